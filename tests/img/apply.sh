@@ -522,7 +522,6 @@ sed -i -e 's/^token.*/&\nwatchdog = 9/' c.conf
 printf '[disks]\ncount = 5\n' >>c.conf
 run 1 <<'END'
 c.conf:20: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the virtual machines, and install all nodes anew
-c.conf:12: error: the time of the watchdog cannot change while the cluster runs: all nodes have to agree on it at every moment. Instead, switch the whole cluster off, and install the system of all nodes afresh, from new media; the data stay
 END
 cp good.conf c.conf
 sed -i 's/^timezone.*//; /^gateway/a timezone = Europe/Berlin' c.conf

@@ -41,22 +41,25 @@ static void world_free(struct world *w)
 	profile_free(&w->profile);
 }
 
-static void two_nodes_keep_their_fencing(void **state)
+static void fencing_changes_together(void **state)
 {
 	struct world old, next;
 	(void)state;
 	world_make(&old, "", "");
 	world_make(&next, "ipmi = 192.0.2.11\nipmi-user = u\n", "ipmi = 192.0.2.12\nipmi-user = u\n");
-	assert_int_equal(apply_allowed(&old.cluster, &old.cluster, &old.report), 0);
-	assert_int_equal(apply_allowed(&old.cluster, &next.cluster, &next.report), -1);
-	assert_int_equal(next.report.count, 1);
-	assert_string_equal(next.report.messages[0].where, "c.conf:7");
+	assert_int_equal(apply_allowed(&old.cluster, &next.cluster, &next.report), 0);
+	assert_int_equal(apply_together(&old.cluster, &next.cluster, NULL), TOGETHER_FENCING);
+	assert_int_equal(apply_together(&next.cluster, &old.cluster, NULL), TOGETHER_FENCING);
+	assert_int_equal(apply_together(&old.cluster, &old.cluster, "/etc/hosts\n"), TOGETHER_NOTHING);
+	/* A change that was cut off ends as it began, whatever the profiles say by now. */
+	assert_int_equal(apply_together(&old.cluster, &old.cluster, "/etc/hosts\ntogether: fencing\n"),
+			 TOGETHER_FENCING);
 	world_free(&old);
 	world_free(&next);
 	/* With one controller more among three nodes, the watchdogs stay. */
 	world_make(&old, "", "[node c]\naddress = 192.0.2.3\n");
 	world_make(&next, "ipmi = 192.0.2.11\nipmi-user = u\n", "[node c]\naddress = 192.0.2.3\n");
-	assert_int_equal(apply_allowed(&old.cluster, &next.cluster, &next.report), 0);
+	assert_int_equal(apply_together(&old.cluster, &next.cluster, NULL), TOGETHER_NOTHING);
 	world_free(&old);
 	world_free(&next);
 }
@@ -141,7 +144,7 @@ static void configurations_differ_by_elements(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(two_nodes_keep_their_fencing),
+		cmocka_unit_test(fencing_changes_together),
 		cmocka_unit_test(each_file_has_a_rule),
 		cmocka_unit_test(configurations_differ_by_elements),
 	};

@@ -13,6 +13,7 @@
 #include "ringlet/apply/node_lan.h"
 #include "ringlet/apply/nodes_reach.h"
 #include "ringlet/apply/secrets_turn.h"
+#include "ringlet/apply/together_check.h"
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"
@@ -97,7 +98,9 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	if (result == 0)
 		show(&nodes, options->json);
 	if (result == 0 && !apply_is_done(&nodes))
-		result = nodes_ready(ssh, NEED_MIB, options->force, report);
+		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
+	if (result == 0)
+		result = together_check(&nodes, report);
 	if (result == 0)
 		result = lan_is_free(&nodes, report);
 	if (result == 0)

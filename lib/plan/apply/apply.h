@@ -8,6 +8,7 @@
  * question to the node.
  */
 
+#include "base/text.h"
 #include "plan/cluster/cluster.h"
 #include "plan/node/files.h"
 
@@ -35,6 +36,7 @@ const struct apply_rule *apply_rule(const char *path);
 
 /* The node's address on the LAN, and the gateway. Its name servers are for systemd-resolved, which no node runs. */
 #define APPLY_LAN "/etc/systemd/network/10-" LAN_BRIDGE ".network"
+#define APPLY_KEYS "/root/.ssh/authorized_keys"
 #define APPLY_COROSYNC "/etc/corosync/corosync.conf"
 
 /* --- the whole profile ------------------------------------------------------------------------- */
@@ -99,6 +101,22 @@ bool apply_any(const struct apply_changes *changes);
 /* What the node has to do for these changes: the most of all that are not kept. */
 enum apply_follow apply_most(const struct apply_changes *changes);
 
+/* --- all nodes together ------------------------------------------------------------------------------- */
+
+/* What has to change on all nodes at the same moment, from the least to the most. */
+enum apply_together {
+	TOGETHER_NOTHING,
+	TOGETHER_MTU,
+	TOGETHER_FENCING, /* Corosync, SBD and Pacemaker restart everywhere, while volumes and guests run on */
+};
+
+/* unfinished: as in struct apply_facts. Among its paths, apply_together_mark() is the line for such a change. */
+enum apply_together apply_together(const struct cluster *old, const struct cluster *next, const char *unfinished);
+const char *apply_together_mark(enum apply_together together);
+
+/* Gives other rules to the files for which no node has to restart in such a change. */
+void apply_together_rules(struct apply_changes *changes, enum apply_together together);
+
 /* --- what the node does ------------------------------------------------------------------------------ */
 
 /*
@@ -113,11 +131,24 @@ enum apply_follow apply_most(const struct apply_changes *changes);
 #define APPLY_CIB_REMOVE APPLY_FOLDER "/cib.remove"   /* ... and remove */
 #define APPLY_UNFINISHED "var/lib/ringlet/unfinished" /* the paths, from the first file to the end of the change */
 
-/*
- * The script for a node, for the caller to free. last: it also tells the whole cluster, because all other nodes have
- * their files. renumbers: addresses on the LAN change, so Corosync is told later, and the change ends later.
- */
-char *apply_script(const struct apply_changes *changes, bool last, bool renumbers);
+/* A node's part in a change. */
+struct apply_turn {
+	bool last;	/* it also tells the whole cluster, because all other nodes have their files */
+	bool renumbers; /* addresses on the LAN change, so Corosync is told later, and the change ends later */
+	enum apply_together together; /* if so, apply_together_script() tells the cluster, and ends the change */
+};
+
+/* The script for a node, for the caller to free. */
+char *apply_script(const struct apply_changes *changes, const struct apply_turn *turn);
+
+/* Where all nodes change together, the last one has two more scripts. For the caller to free. */
+#define APPLY_TELL APPLY_FOLDER "/tell"		/* changes Pacemaker's configuration */
+#define APPLY_TOGETHER APPLY_FOLDER "/together" /* runs all the others */
+char *apply_tell_script(const struct apply_changes *changes);
+char *apply_together_script(const struct cluster *cluster, enum apply_together together);
+
+/* Begins a script in which `each LINE [at-once]` runs a line on all nodes. */
+void apply_script_each(struct text *text, const struct cluster *cluster);
 
 /* --- Pacemaker's configuration --------------------------------------------------------------------- */
 

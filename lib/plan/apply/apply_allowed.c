@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include "plan/cluster/fencing.h"
-
 /* The ways that there are. docs/operate.md describes them. */
 #define ANEW "back up the virtual machines, and install all nodes anew"
 #define ALL "switch the whole cluster off, and install the system of all nodes afresh, from new media; the data stay"
@@ -82,8 +80,6 @@ static void judge_network(const struct judge *judge)
 	       "the network of the cables", "the volumes are mirrored over it", ALL);
 	refuse(judge, old->cable_count != next->cable_count, next->cable_count_line, "the number of cables",
 	       "the volumes are mirrored over them", ALL);
-	refuse(judge, old->cable_mtu != next->cable_mtu, next->cable_mtu_line, "the MTU of the cables",
-	       "both ends of a cable need the same", ALL);
 }
 
 static void judge_disks(const struct judge *judge)
@@ -103,20 +99,6 @@ static void judge_disks(const struct judge *judge)
 	       "the second copies are where they are", ANEW);
 }
 
-/* Nodes that disagree about who is fenced, how and when would risk the data. */
-static void judge_ha(const struct judge *judge, const struct cluster *old, const struct cluster *next)
-{
-	const char *agree = "all nodes have to agree on it at every moment";
-	refuse(judge, judge->old->quorum_device != judge->next->quorum_device, judge->next->quorum_device_line,
-	       "the quorum device", agree, ALL);
-	refuse(judge,
-	       judge->old->quorum_device == judge->next->quorum_device &&
-		       cluster_fails_over(old) != cluster_fails_over(next),
-	       judge->next->nodes[0].ipmi_line, "whether two nodes can fence each other", agree, ALL);
-	refuse(judge, cluster_has_watchdog(next) && judge->old->watchdog != judge->next->watchdog,
-	       judge->next->watchdog_line, "the time of the watchdog", agree, ALL);
-}
-
 int apply_allowed(const struct cluster *old, const struct cluster *next, struct report *report)
 {
 	const struct judge judge = {old->profile, next->profile, report};
@@ -126,6 +108,5 @@ int apply_allowed(const struct cluster *old, const struct cluster *next, struct 
 	if (same_ring(&judge))
 		judge_network(&judge);
 	judge_disks(&judge);
-	judge_ha(&judge, old, next);
 	return report->errors == before ? 0 : -1;
 }

@@ -65,24 +65,39 @@ static void add_commands(struct text *text, const struct apply_changes *changes)
 	}
 }
 
-char *apply_script(const struct apply_changes *changes, bool last, bool renumbers)
+static void add_cib(struct text *text, const struct apply_change *cib)
+{
+	if (!cib)
+		return;
+	text_add(text, "%s", pacemaker);
+	add_file(text, cib);
+}
+
+char *apply_script(const struct apply_changes *changes, const struct apply_turn *turn)
 {
 	struct text text = TEXT_NULL;
-	const struct apply_change *cib = last ? find(changes, CIB) : NULL,
-				  *corosync = last ? find(changes, APPLY_COROSYNC) : NULL;
+	const struct apply_change *cib = turn->last ? find(changes, CIB) : NULL,
+				  *corosync = turn->last ? find(changes, APPLY_COROSYNC) : NULL;
 	text_add(&text, "%s", head);
 	for (size_t i = 0; i < changes->count; i++)
 		if (changes->change[i].deed != APPLY_KEEP && &changes->change[i] != cib)
 			add_file(&text, &changes->change[i]);
 	add_commands(&text, changes);
-	if (corosync && corosync->follow == APPLY_CLUSTER && !renumbers)
+	if (turn->together)
+		return text_take(&text);
+	if (corosync && corosync->follow == APPLY_CLUSTER && !turn->renumbers)
 		text_add(&text, "corosync-cfgtool -R\n");
-	if (cib) {
-		text_add(&text, "%s", pacemaker);
-		add_file(&text, cib);
-	}
+	add_cib(&text, cib);
 	/* Otherwise the node still has to restart, or to give up its old address. */
-	if (apply_most(changes) < APPLY_RESTART && !renumbers)
+	if (apply_most(changes) < APPLY_RESTART && !turn->renumbers)
 		text_add(&text, "rm " APPLY_UNFINISHED "\n");
+	return text_take(&text);
+}
+
+char *apply_tell_script(const struct apply_changes *changes)
+{
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s", head);
+	add_cib(&text, find(changes, CIB));
 	return text_take(&text);
 }

@@ -110,6 +110,14 @@ static int judge(const struct apply_node *node, struct report *report)
 	return report->errors == before ? 0 : 1;
 }
 
+static void find_together(struct apply_nodes *nodes, struct apply_node *node, const char *unfinished)
+{
+	enum apply_together together = apply_together(&node->cluster, nodes->cluster, unfinished);
+	apply_together_rules(&node->changes, together);
+	nodes->together = together > nodes->together ? together : nodes->together;
+	nodes->unmanaged = nodes->unmanaged || (unfinished && together == TOGETHER_FENCING);
+}
+
 static int look(struct apply_nodes *nodes, struct apply_node *node, struct report *report)
 {
 	struct text paths = TEXT_NULL;
@@ -144,6 +152,7 @@ static int look(struct apply_nodes *nodes, struct apply_node *node, struct repor
 	};
 	apply_compare(&node->changes, &facts);
 	free(hash);
+	find_together(nodes, node, facts.unfinished);
 	result = judge(node, report);
 	return result ? result
 		      : release_look(&node->release, nodes->release, nodes->ssh, number, nodes->downgrade, report);

@@ -23,6 +23,8 @@ struct apply_nodes {
 	const struct release *release; /* of the package ringlet-node */
 	const struct secrets *before;  /* that the nodes live by; NULL: the same */
 	bool take_back, downgrade;
+	enum apply_together together; /* found by apply_nodes_look(), as all below */
+	bool unmanaged;		      /* a change of the fencing was cut off, so the cluster cannot be healthy */
 	struct apply_node node[NODES_MAX];
 };
 

@@ -136,14 +136,17 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 {
 	struct text changed = TEXT_NULL, kept = TEXT_NULL;
 	if (list_release(&changed, nodes) + list(&changed, nodes, false))
-		text_add(text, "changes on the nodes of %s, one after the other\n%s\n%s\n",
-			 nodes->cluster->profile->name, changed.s,
+		text_add(text, "changes on the nodes of %s, %s\n%s\n%s\n", nodes->cluster->profile->name,
+			 nodes->together ? "all at once" : "one after the other", changed.s,
 			 any_restarts(nodes)
 				 ? "each node restarts once; its guests are moved to a neighbour before, and "
 				   "back after it"
 				 : "volumes and guests stay where they are");
 	else
 		text_add(text, "the nodes of %s are as the profile says\n", nodes->cluster->profile->name);
+	if (nodes->together == TOGETHER_FENCING)
+		text_add(text,
+			 "Corosync and Pacemaker restart on all nodes; for about a minute nothing would fail over\n");
 	list_addresses(text, nodes);
 	if (list(&kept, nodes, true))
 		text_add(text, "\nedited on the nodes, so it stays (--take-back replaces it)\n%s", kept.s);
@@ -156,7 +159,7 @@ bool apply_is_done(const struct apply_nodes *nodes)
 	for (int i = 0; i < nodes->cluster->n; i++)
 		if (apply_node_changes(&nodes->node[i]))
 			return false;
-	return !lan_renumbers(nodes);
+	return !lan_renumbers(nodes) && !nodes->together;
 }
 
 /* --- JSON --------------------------------------------------------------------------------------------- */
@@ -178,6 +181,7 @@ struct json_object *apply_json(const struct apply_nodes *nodes)
 {
 	struct json_object *root = json_object_new_object(), *all = json_object_new_array();
 	json_put_string(root, "cluster", nodes->cluster->profile->name);
+	json_put_bool(root, "together", nodes->together != TOGETHER_NOTHING);
 	for (int i = 0; i < nodes->cluster->n; i++) {
 		const struct apply_node *node = &nodes->node[i];
 		struct json_object *o = json_object_new_object(), *files = json_object_new_array();

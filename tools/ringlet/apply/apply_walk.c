@@ -9,19 +9,13 @@
 #include "node_gateway.h"
 #include "node_lan.h"
 #include "node_tar.h"
+#include "plan/cluster/fencing.h"
 
 #define CIB "/etc/ringlet/cib.xml"
-#define KEYS "/root/.ssh/authorized_keys"
 
-/*
- * One unit of systemd does it all, from the transfer on: a second `ringlet apply` is refused by its name, and a lost
- * connection does not end it halfway.
- */
-#define RECEIVE                                                                                                        \
-	"systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply --working-directory=/ sh -ec '"              \
-	"rm -rf " APPLY_FOLDER "; mkdir -p -m 700 " APPLY_FOLDER "; tar -C " APPLY_FOLDER " -xpmf -; "                 \
-	"sh " APPLY_SCRIPT " >" APPLY_FOLDER "/log 2>&1 || { cat " APPLY_FOLDER "/log >&2; exit 1; }; "                \
-	"rm -r " APPLY_FOLDER "'"
+#define UNPACK "rm -rf " APPLY_FOLDER "; mkdir -p -m 700 " APPLY_FOLDER "; tar -C " APPLY_FOLDER " -xpmf -"
+#define RUN(script) "sh " script " >" APPLY_FOLDER "/log 2>&1 || { cat " APPLY_FOLDER "/log >&2; exit 1; }"
+#define RECEIVE NODE_APPLY_UNIT "sh -ec '" UNPACK "; " RUN(APPLY_SCRIPT) "; rm -r " APPLY_FOLDER "'"
 
 static const char *below(const char *path)
 {
@@ -44,18 +38,18 @@ static void add_cib(struct node_tar *tar, const struct apply_node *node)
 	apply_cib_free(&cib);
 }
 
-/* What is done to each node in its turn. */
-struct turn {
-	bool last;	/* it tells the whole cluster */
-	bool renumbers; /* the change ends for all nodes together, in lan_end() */
-};
+static void add_script(struct node_tar *tar, const char *path, char *script)
+{
+	add_text(tar, path, script);
+	free(script);
+}
 
-static int pack(struct node_tar *tar, const struct apply_node *node, const struct turn *turn)
+static int pack(struct node_tar *tar, const struct cluster *cluster, const struct apply_node *node,
+		const struct apply_turn *turn)
 {
 	struct text paths = TEXT_NULL;
-	char *script = apply_script(&node->changes, turn->last, turn->renumbers);
 	node_tar_begin(tar);
-	add_text(tar, APPLY_SCRIPT, script);
+	add_script(tar, APPLY_SCRIPT, apply_script(&node->changes, turn));
 	for (size_t i = 0; i < node->changes.count; i++) {
 		const struct apply_change *change = &node->changes.change[i];
 		const struct file *file = &change->file;
@@ -69,11 +63,15 @@ static int pack(struct node_tar *tar, const struct apply_node *node, const struc
 	}
 	if (turn->renumbers)
 		text_add(&paths, APPLY_LAN_BOTH "\n");
+	text_add(&paths, "%s", apply_together_mark(turn->together));
 	add_text(tar, APPLY_PATHS, paths.s);
 	if (turn->last)
 		add_cib(tar, node);
+	if (turn->last && turn->together) {
+		add_script(tar, APPLY_TELL, apply_tell_script(&node->changes));
+		add_script(tar, APPLY_TOGETHER, apply_together_script(cluster, turn->together));
+	}
 	text_free(&paths);
-	free(script);
 	return node_tar_end(tar);
 }
 
@@ -83,15 +81,16 @@ static int pack(struct node_tar *tar, const struct apply_node *node, const struc
  */
 static int check_login(const struct node_walk *walk, const struct apply_node *node, struct report *report)
 {
-	const struct file *old = file_find(&node->now, KEYS);
-	const struct file *next = file_find(&node->next, KEYS);
+	const struct file *old = file_find(&node->now, APPLY_KEYS);
+	const struct file *next = file_find(&node->next, APPLY_KEYS);
 	int number = node->node->number;
 	if (!old || (old->length == next->length && memcmp(old->content, next->content, old->length) == 0) ||
 	    node_ssh_lets_in(walk->ssh, number))
 		return 0;
 	struct text keys = {.s = old->content, .length = old->length};
-	if (node_do(walk, number, "cat >" KEYS ".old && chmod 600 " KEYS ".old && mv " KEYS ".old " KEYS, &keys,
-		    report) == 0)
+	if (node_do(walk, number,
+		    "cat >" APPLY_KEYS ".old && chmod 600 " APPLY_KEYS ".old && mv " APPLY_KEYS ".old " APPLY_KEYS,
+		    &keys, report) == 0)
 		report_error(
 			report, node->node->name,
 			"with the new profile you could no longer log in, so the old keys are back there; add yours "
@@ -99,23 +98,25 @@ static int check_login(const struct node_walk *walk, const struct apply_node *no
 	return -1;
 }
 
-static int change_files(const struct node_walk *walk, const struct apply_node *node, const struct turn *turn,
+static int change_files(const struct node_walk *walk, const struct apply_node *node, const struct apply_turn *turn,
 			struct report *report)
 {
 	struct node_tar tar;
 	int number = node->node->number;
-	int result =
-		pack(&tar, node, turn) < 0 ? report_error(report, node->node->name, "its files cannot be packed") : 0;
+	int result = pack(&tar, walk->ssh->cluster, node, turn) < 0
+			     ? report_error(report, node->node->name, "its files cannot be packed")
+			     : 0;
 	if (result == 0) {
 		node_say(walk, number, "gets its files");
-		result = node_do(walk, number, RECEIVE, &tar.bytes, report);
+		result = node_do(walk, number, turn->together ? NODE_APPLY_UNIT "sh -ec '" UNPACK "'" : RECEIVE,
+				 &tar.bytes, report);
 	}
 	text_free(&tar.bytes);
 	return result == 0 ? check_login(walk, node, report) : result;
 }
 
 /* The release first, because its programs read the files. */
-static int change_node(const struct node_walk *walk, const struct apply_node *node, const struct turn *turn,
+static int change_node(const struct node_walk *walk, const struct apply_node *node, const struct apply_turn *turn,
 		       struct report *report)
 {
 	int number = node->node->number;
@@ -168,7 +169,7 @@ static int change_nodes(const struct node_walk *walk, const struct apply_nodes *
 {
 	int last = apply_nodes_last(nodes), result = 0;
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++) {
-		const struct turn turn = {i + 1 == last, renumbers};
+		const struct apply_turn turn = {.last = i + 1 == last, .renumbers = renumbers};
 		if (apply_node_changes(&nodes->node[i]))
 			result = change_node(walk, &nodes->node[i], &turn, report);
 		if (result < 0)
@@ -177,8 +178,38 @@ static int change_nodes(const struct node_walk *walk, const struct apply_nodes *
 	return result;
 }
 
+/*
+ * The first node does it for all. It also gets its files first, so a second try is refused before it touches the folders
+ * of one that still runs. Without fencing a volume may run only at home, and would restart its guests to get there.
+ */
+static int change_together(const struct node_walk *walk, const struct apply_nodes *nodes, struct report *report)
+{
+	int n = nodes->cluster->n, result = 0;
+	for (int i = 0; i < n && result == 0 && !nodes->unmanaged; i++)
+		if (cluster_fails_over(&nodes->node[i].cluster) && !cluster_fails_over(nodes->cluster))
+			result = node_return(walk, i + 1, report);
+	for (int i = 0; i < n && result == 0; i++)
+		result = change_files(walk, &nodes->node[i],
+				      &(struct apply_turn){.last = i == 0, .together = nodes->together}, report);
+	if (result < 0)
+		return result;
+	node_say(walk, 1, "changes all nodes at once");
+	result = node_do(walk, 1, NODE_APPLY_UNIT "sh -c '" RUN(APPLY_TOGETHER) "'", NULL, report);
+	if (result < 0)
+		report_add(report, SEVERITY_NOTE, NULL,
+			   "%sTo go on, run the same command again; to go back, apply the old profile",
+			   nodes->together == TOGETHER_FENCING
+				   ? "guests run on, but none fails over until this change has ended. "
+				   : "not all nodes may have the new MTU. ");
+	for (int i = 0; i < n && result == 0; i++)
+		result = node_await_healthy(walk, i + 1, report);
+	return result;
+}
+
 int apply_walk(const struct node_walk *walk, const struct apply_nodes *nodes, struct report *report)
 {
+	if (nodes->together)
+		return change_together(walk, nodes, report);
 	bool renumbers = lan_renumbers(nodes);
 	int result = prepare(walk, nodes, report);
 	if (result == 0 && renumbers)

@@ -176,5 +176,5 @@ int node_return(const struct node_walk *walk, int node, struct report *report)
 	free(home);
 	if (result == 0)
 		result = node_await_healthy(walk, node, report);
-	return result == 0 ? node_do(walk, node, "rm " NODE_CHANGING, NULL, report) : result;
+	return result == 0 ? node_do(walk, node, "rm -f " NODE_CHANGING, NULL, report) : result;
 }

@@ -15,6 +15,9 @@
  */
 #define NODE_CHANGING "/var/lib/ringlet/updating"
 
+/* Runs a command as a unit of systemd, which a lost connection does not end. Its name keeps out any other change. */
+#define NODE_APPLY_UNIT "systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply --working-directory=/ "
+
 struct node_walk {
 	const struct node_ssh *ssh;
 	bool keep_running; /* guests keep their memory when they move ... */

@@ -6,17 +6,12 @@
 
 #include "base/text.h"
 #include "node_tar.h"
-#include "plan/node/files.h"
+#include "plan/apply/apply.h"
 
 #define FOLDER "var/lib/ringlet/secrets"
 
-/*
- * A unit of systemd on the first node does it for all, so a lost connection to the person's machine cannot end it
- * halfway. Its name keeps out any other change, also a second try that begins too early.
- */
-#define UNIT "systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply --working-directory=/ "
-#define RECEIVE UNIT "sh -ec 'rm -rf " FOLDER "; mkdir -m 700 " FOLDER "; tar -C " FOLDER " -xpmf -; sync'"
-#define TURN UNIT "sh " FOLDER "/turn"
+#define RECEIVE NODE_APPLY_UNIT "sh -ec 'rm -rf " FOLDER "; mkdir -m 700 " FOLDER "; tar -C " FOLDER " -xpmf -; sync'"
+#define TURN NODE_APPLY_UNIT "sh " FOLDER "/turn"
 
 /* For each node. */
 static const char put[] = "set -eu\n"
@@ -34,12 +29,6 @@ static const char put[] = "set -eu\n"
  * their changes. When drbdadm fails, it prints the secret.
  */
 static const char turn[] =
-	"each() {\n"
-	"	for node in $nodes; do\n"
-	"		ssh -n -o BatchMode=yes -o ConnectTimeout=60 -o ControlMaster=auto -o ControlPersist=60 \\\n"
-	"			-o ControlPath=/run/ringlet/turn-%h \"root@$node-ring\" \"cd / && $1\"\n"
-	"	done\n"
-	"}\n"
 	"drbd='drbdadm adjust all >/dev/null 2>&1 || { echo DRBD does not take its new secret >&2; exit 1; }'\n"
 	"each 'test -e " FOLDER "/put'\n"
 	"each 'sh " FOLDER "/put'\n"
@@ -89,10 +78,8 @@ int secrets_turn(const struct node_walk *walk, const struct secrets *secrets, st
 	const struct cluster *cluster = walk->ssh->cluster;
 	struct text script = TEXT_NULL;
 	int result = 0;
-	text_add(&script, "set -eu\nnodes='");
-	for (int i = 0; i < cluster->n; i++)
-		text_add(&script, "%s%s", i ? " " : "", cluster->node[i].name);
-	text_add(&script, "'\n%s", turn);
+	apply_script_each(&script, cluster);
+	text_add(&script, "%s", turn);
 	for (int node = 1; node <= cluster->n && result == 0; node++)
 		result = send(walk, secrets, node, script.s, report);
 	if (result == 0)
