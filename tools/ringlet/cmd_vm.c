@@ -25,6 +25,8 @@ static int prepare(const struct vm_options *o)
 	struct demo_wish wish = {.disk_size = o->disk_size, .memory_mib = o->memory, .firmware = o->firmware};
 	struct report report = REPORT_NULL;
 	int result = demo_site_open(&site, o->folder, o->profile, o->base, &report);
+	if (result == 0 && !o->qemu.kvm)
+		result = demo_site_emulated(&site, &report);
 	if (result == 0)
 		result = demo_site_fill(&site, &wish, &report);
 	demo_site_close(&site);

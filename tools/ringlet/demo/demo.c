@@ -81,10 +81,10 @@ static int make_new(struct demo *demo, struct report *report)
 		result = demo_site_open(&demo->site, o->folder, o->profile, o->base, report);
 	if (result == 0) {
 		demo->kvm = choose_accel(demo, report);
-		result = o->clock > 1 ? demo_site_slow(&demo->site, report)
-			 : demo->kvm  ? 0
-				      : demo_site_patient(&demo->site, report);
+		result = demo->kvm ? 0 : demo_site_emulated(&demo->site, report);
 	}
+	if (result == 0 && !demo->kvm && o->clock <= 1)
+		result = demo_site_patient(&demo->site, report);
 	if (result == 0)
 		result = demo_site_store(&demo->site, report);
 	if (result == 0) {

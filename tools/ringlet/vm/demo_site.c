@@ -167,12 +167,12 @@ int demo_site_patient(struct demo_site *site, struct report *report)
 	return result;
 }
 
-int demo_site_slow(struct demo_site *site, struct report *report)
+int demo_site_emulated(struct demo_site *site, struct report *report)
 {
 	const char *options = site->loaded.profile.kernel_options;
 	struct text text = TEXT_NULL;
 	add_without(&text, &site->loaded.profile, (int[3]){site->loaded.profile.kernel_options_line});
-	text_add(&text, "\n[cluster]\nkernel-options = no_timer_check%s%s\n", options ? " " : "",
+	text_add(&text, "\n[cluster]\nkernel-options = norandmaps no_timer_check%s%s\n", options ? " " : "",
 		 options ? options : "");
 	int result = put_profile(site, text.s, report);
 	text_free(&text);

@@ -52,8 +52,12 @@ int demo_site_open(struct demo_site *site, const char *folder, const char *profi
 #define DEMO_PATIENT_WATCHDOG 30		 /* seconds */
 #define DEMO_PATIENT_RESYNC (UINT64_C(20) << 20) /* bytes a second */
 int demo_site_patient(struct demo_site *site, struct report *report);
-/* For machines whose clocks run slower: their kernels must not compare them with the processor's cycles. */
-int demo_site_slow(struct demo_site *site, struct report *report);
+/*
+ * Kernel options for emulated machines. QEMU 7.2 translates a program anew for each address at which it is loaded, so
+ * with random addresses a shell script takes four times as long. And a kernel must not check its timer by the processor's
+ * cycles, which neither a busy host nor a slower clock slows down.
+ */
+int demo_site_emulated(struct demo_site *site, struct report *report);
 
 /* For a profile with [backup]: its machines reach no other place than the run folder's (vm_store.h). */
 int demo_site_store(struct demo_site *site, struct report *report);
