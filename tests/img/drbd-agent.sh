@@ -5,7 +5,7 @@
 set -eu
 stock=/usr/lib/ocf/resource.d/linbit
 [ -e $stock/drbd ] || { echo "drbd-utils is not installed"; exit 77; }
-wrapper=$(realpath node/tree/usr/sbin/crm_master)
+wrapper=$(realpath node/tree/usr/sbin/crm_master) own=$(realpath node/tree$stock/drbd)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
@@ -61,3 +61,38 @@ grep -q "Exit code 124" said || fail "nothing about the score that could not be 
 rm busy
 monitor
 [ "$(cat score)" = "-Q -l reboot -v 10000" ] || fail "the next monitor did not set the score: $(cat score)"
+
+# --- The node's own agent in front of it answers only for a volume that is whole.
+mkdir -p front dev/drbd/by-res/r1 proc run/ringlet
+touch dev/drbd0 dev/drbd1
+ln -s ../../../drbd1 dev/drbd/by-res/r1/0
+cp "$own" front/drbd
+# shellcheck disable=SC2016 # they expand that
+printf '#!/bin/sh\necho "${0##*/} $*" >>called\n[ ! -e "fails.${0##*/}" ]\n' | tee bin/drbdadm bin/attrd_updater >front/drbd.distrib
+chmod +x bin/* front/*
+export RINGLET_DEV=dev RINGLET_PROC=proc RINGLET_RUN=run OCF_RESOURCE_INSTANCE=r1-drbd:0 OCF_RESKEY_adjust_master_score='1 2 3 9'
+is() { printf ' %s: cs:%s ro:%s ds:%s C r-----\n' 0 Connected Primary/Secondary UpToDate/UpToDate 1 "$@" >proc/drbd; }
+asked() { # ACTION STATUS CALLED
+	status=0
+	: >called
+	front/drbd "$1" || status=$?
+	[ "$status $(xargs <called)" = "$2 $3" ] || fail "$1 with $(tail -n 1 proc/drbd): $status, $(cat called)"
+}
+scored='attrd_updater --name master-r1-drbd --update 9'
+export OCF_RESKEY_CRM_meta_notify_type=post OCF_RESKEY_CRM_meta_notify_operation=promote
+asked monitor 0 'drbd.distrib monitor'
+is Connected Secondary/Secondary UpToDate/UpToDate
+asked monitor 0 "$scored"
+asked notify 0 ''
+asked promote 0 'drbdadm primary r1'
+for state in 'WFConnection Secondary/Unknown UpToDate/DUnknown' 'Connected Secondary/Secondary Diskless/UpToDate' \
+	'StandAlone Secondary/Unknown Outdated/DUnknown' 'SyncSource Primary/Secondary UpToDate/Inconsistent'; do
+	# shellcheck disable=SC2086 # three words
+	is $state
+	for action in monitor promote demote notify; do asked $action 0 "drbd.distrib $action"; done
+done
+is Connected Primary/Secondary UpToDate/UpToDate
+asked notify 0 "$scored" # LINBIT's may have set a lower one
+touch fails.drbdadm fails.attrd_updater
+asked monitor 8 "$scored"
+asked demote 0 'drbdadm secondary r1 drbd.distrib demote'

@@ -19,7 +19,12 @@ cat >bin/ringctl <<'END'
 echo "ringctl $*" >>"$CALLED"
 [ ! -e "$CALLED.status" ] || { echo "r1 is not as it should be" >&2; exit "$(cat "$CALLED.status")"; }
 END
-chmod +x ocf/resource.d/heartbeat/Filesystem bin/ringctl
+tee bin/mount >bin/umount <<'END'
+#!/bin/sh
+[ -e "$CALLED.plain" ] && echo "${0##*/} $*" >>"$CALLED"
+END
+chmod +x ocf/resource.d/heartbeat/Filesystem bin/*
+: >proc/self/mounts
 
 agent() { # STATUS ACTION; what it called has to be standard input
 	status=0
@@ -30,6 +35,14 @@ agent() { # STATUS ACTION; what it called has to be standard input
 }
 stock="/dev/drbd/by-res/r1/0 $tmp/srv/r1 ext4 relatime,errors=remount-ro"
 
+touch called.plain
+agent 0 start <<END
+ringctl volumes prepare r1
+mount -t ext4 -o relatime,errors=remount-ro,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
+END
+echo "umount $tmp/srv/r1" | agent 0 stop
+# From here on these two fail.
+rm called.plain
 agent 0 start <<END
 ringctl volumes prepare r1
 Filesystem start $stock

@@ -81,7 +81,7 @@ agent 7 monitor </dev/null
 agent 0 stop </dev/null
 printf '%s\n' 4194305 >run/libvirt/qemu/web.pid # a process that cannot be
 agent 7 monitor </dev/null
-# What runs is judged by the stock agent.
+# A process that may not be the guest's is judged by the stock agent.
 runs
 echo "VirtualDomain monitor $config snapshot=" | agent 0 monitor
 echo "VirtualDomain stop $config snapshot= within 180 s" | agent 0 stop
@@ -94,6 +94,8 @@ qemu() { # NAME
 }
 touch hangs
 qemu web
+agent 0 monitor </dev/null
+echo '<on_crash>preserve</on_crash>' >>"$folder/domain.xml"
 echo "VirtualDomain monitor $config snapshot=" | agent 0 monitor
 echo "VirtualDomain stop $config snapshot= within 180 s" | agent 0 stop
 ! kill -0 $! 2>/dev/null || fail "its process is left"

@@ -53,7 +53,9 @@ touch /etc/ringlet/node.ini
 echo Pacemaker >/usr/sbin/crm_master
 dpkg-divert --quiet --rename /usr/sbin/crm_master
 echo "older" >/usr/sbin/crm_master
-mkdir -p /etc/modprobe.d /etc/sysctl.d
+agent=/usr/lib/ocf/resource.d/linbit/drbd
+mkdir -p /etc/modprobe.d /etc/sysctl.d ${agent%/*}
+echo LINBIT >$agent
 echo "older" >/etc/modprobe.d/ringlet.conf
 touch -d @1763769600 /etc/modprobe.d/ringlet.conf
 echo "edited" >/etc/sysctl.d/60-ringlet.conf
@@ -62,10 +64,12 @@ dpkg -V ringlet-node >said
 [ "$(sed 's/.* //' said)" = /etc/sysctl.d/60-ringlet.conf ] || fail "other files than the package's: $(cat said)"
 [ "$(cat /etc/sysctl.d/60-ringlet.conf)" = edited ] || fail "what was edited is lost"
 [ "$(cat /usr/sbin/crm_master.distrib)" = Pacemaker ] || fail "crm_master is not diverted"
+[ "$(cat $agent.distrib)" = LINBIT ] || fail "DRBD's agent is not diverted"
 [ -L /etc/systemd/system/cockpit-issue.service ] || fail "a setting is missing that such a node has not yet"
 [ ! -e /etc/systemd/system/tmp.mount ] || fail "settings that a node had already are made again"
 dpkg --force-depends --purge ringlet-node >said 2>&1 || fail "its removal: $(cat said)"
 [ "$(cat /usr/sbin/crm_master)" = Pacemaker ] || fail "Pacemaker's crm_master did not come back"
+[ "$(cat $agent)" = LINBIT ] || fail "DRBD's agent did not come back"
 END
 # shellcheck disable=SC1091
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
