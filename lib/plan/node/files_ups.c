@@ -44,6 +44,16 @@ static void cable(const struct files_job *job)
 	file_add(job, "/etc/nut/ups.conf", 0644, SHOWN, &text);
 }
 
+/* For a rehearsal: NUT plays a UPS that says what is in a file. */
+static void dummy(const struct files_job *job)
+{
+	struct text text = TEXT_NULL;
+	text_add(&text, "# ups.conf(5)\n[" UPS_NAME "]\n\tdriver = dummy-ups\n\tport = /etc/nut/ups.dev\n");
+	file_add(job, "/etc/nut/ups.conf", 0644, SHOWN, &text);
+	text_add(&text, "ups.status: OL\nbattery.charge: 100\n");
+	file_add(job, "/etc/nut/ups.dev", 0644, SHOWN, &text);
+}
+
 /* It has no users: anybody who reaches it may read, and nobody may change anything. */
 static void server(const struct files_job *job)
 {
@@ -69,6 +79,8 @@ void files_ups(const struct files_job *job)
 		return;
 	if (profile->ups_card)
 		card(job);
+	else if (profile->ups_driver == UPS_DUMMY)
+		dummy(job);
 	else
 		cable(job);
 	server(job);

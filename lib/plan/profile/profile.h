@@ -35,7 +35,7 @@ enum cabling_rule { CABLING_WARN, CABLING_REQUIRE };
 enum return_rule { RETURN_MANUAL, RETURN_AUTO };
 enum sign_of_life { SIGN_NEVER, SIGN_MONTHLY };
 enum restore_rule { RESTORE_NEVER, RESTORE_LATEST };
-enum ups_driver { UPS_USBHID, UPS_QX };
+enum ups_driver { UPS_USBHID, UPS_QX, UPS_DUMMY };
 
 /* A hint which port is the LAN's, for when nothing better is known: the first on the bus, a MAC, or a pattern. */
 enum lan_hint_kind { LAN_HINT_FIRST, LAN_HINT_MAC, LAN_HINT_PATH };

@@ -23,7 +23,7 @@ static const char *const transports[] = {"sata", "scsi", "nvme", "virtio", "mmc"
 static const char *const returns[] = {"manual", "auto", NULL};
 static const char *const signs[] = {"never", "monthly", NULL};
 static const char *const restores[] = {"never", "latest", NULL};
-static const char *const ups_drivers[] = {"usbhid-ups", "nutdrv_qx", NULL};
+static const char *const ups_drivers[] = {"usbhid-ups", "nutdrv_qx", "dummy-ups", NULL};
 static const char *const ciphers[] = {"auto", "3", "17", NULL};
 
 /* Where a value and its line go: a member of struct profile or profile_node, and the compiler checks its type. */
