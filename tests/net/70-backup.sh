@@ -138,6 +138,13 @@ mv "$pack" lost
 tail -n 1 said | grep -q -e '--name ringlet-verified --update -[0-9]' || fail "Pacemaker was told: $(tail -n 1 said)"
 mv lost "$pack"
 
+# A new password opens the old backups, and the old one nothing. An exchange that was cut off says it twice.
+ringctl backup password </dev/null || fail "the password could not be changed"
+for _ in 1 2; do printf another | ringctl backup password || fail "the password is not changed"; done
+! by_hand cat config 2>/dev/null || fail "the old password opens the backups"
+sed -i "s/'pass word'/'another'/" /etc/ringlet/backup.env
+[ "$(count)" = 1 ] || fail "the new password does not open the backups"
+
 # Killed, while restic goes on reading: nobody connects the halves under it, and then the next one does.
 ln -sf slow bin/restic
 ringctl backup half r1 >out 2>&1 &

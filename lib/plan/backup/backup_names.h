@@ -13,6 +13,9 @@
 #define BACKUP_FOLDER "/run/ringlet/backup"
 #define BACKUP_GUESTS BACKUP_FOLDER "/guests/"
 
+/* Where a USB disk for backups is mounted. The repository on it has the name of the cluster. */
+#define BACKUP_DISK "/media/backup"
+
 /* Locked by whoever reads a half. It holds the name of the volume whose half is cut off; empty: none is. */
 #define BACKUP_LOCK "/run/ringlet/backup.lock"
 

@@ -335,7 +335,7 @@ static void check_backup(struct check *c)
 	if (p->backup_line && !p->backup_to_line)
 		flaw(c, p->backup_line,
 		     "[backup] does not say where to; add 'to = ...', such as sftp:backup@192.168.2.9:/srv/backup");
-	if (!p->backup_to)
+	if (!p->backup_to || backup_label(p->backup_to))
 		return;
 	size_t length = backup_host(p->backup_to, &host);
 	char *name = xstrndup(length ? host : "", length);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
 #include "plan/ha/ha_names.h"
+#include "plan/profile/profile_values.h"
 #include "plan/ha/health_parts.h"
 
 static const char *node_name(const struct health_facts *facts, int number)
@@ -183,6 +184,7 @@ static void judge_guest(struct health *health, const struct health_facts *facts,
 
 /* Backups are made every night, one guest after the other, and may take hours. */
 #define BACKUP_HOURS 30
+#define BACKUP_DISK_DAYS 8 /* a USB disk may be there for only one night in a week */
 
 static bool is_stored(const struct profile *profile, const struct ha_guest *guest)
 {
@@ -195,6 +197,7 @@ static bool is_stored(const struct profile *profile, const struct ha_guest *gues
 static void judge_backups(struct health *health, const struct health_facts *facts)
 {
 	const struct profile *profile = facts->cluster->profile;
+	const char *label = backup_label(profile->backup_to);
 	size_t missing = 0, early = 0;
 	for (size_t i = 0; i < facts->ha.guests && profile->backup_to && facts->date; i++) {
 		const struct ha_guest *guest = &facts->ha.guest[i];
@@ -202,7 +205,13 @@ static void judge_backups(struct health *health, const struct health_facts *fact
 			continue;
 		missing += !guest->stored;
 		early += guest->stored && health_backup_hours(facts, guest) < 0;
-		if (guest->stored && health_backup_hours(facts, guest) >= BACKUP_HOURS)
+		if (guest->stored && label && health_backup_hours(facts, guest) >= BACKUP_DISK_DAYS * 24)
+			health_complain(
+				health,
+				"the last backup of guest %s is more than %d days old; plug in the disk %s, then "
+				"run: ringctl backup now",
+				guest->name, BACKUP_DISK_DAYS, label);
+		if (guest->stored && !label && health_backup_hours(facts, guest) >= BACKUP_HOURS)
 			health_complain(health,
 					"the last backup of guest %s is more than %d hours old; to see what is wrong, "
 					"run: ringctl backup now",

@@ -57,6 +57,8 @@ unsigned port_of(const char *s);
 const char *backup_to_flaw(const char *s);
 /* The machine in it: "192.168.2.9" of "sftp:backup@192.168.2.9:/srv". Returns its length; 0: there is none. */
 size_t backup_host(const char *to, const char **host);
+/* The label in "usb:LABEL"; NULL: backups go elsewhere, or nowhere. */
+const char *backup_label(const char *to);
 const char *time_flaw(const char *s);  /* a time of day */
 const char *guest_flaw(const char *s); /* the name of a guest */
 

@@ -32,9 +32,18 @@ size_t backup_host(const char *to, const char **host)
 	return strcspn(*host, ":/");
 }
 
+const char *backup_label(const char *to)
+{
+	return to && starts_with(to, "usb:") ? to + strlen("usb:") : NULL;
+}
+
 const char *backup_to_flaw(const char *s)
 {
-	const char *rest = behind_scheme(s);
+	const char *rest = behind_scheme(s), *label = backup_label(s);
+	if (label)
+		return *label && strlen(label) <= 16 && !label[strspn(label, NAMES)]
+			       ? NULL
+			       : "names no label of a file system; write 1 to 16 letters or digits, such as usb:backup";
 	if (s[strspn(s, PRINTED)])
 		return "has a blank, a quotation mark or a letter outside of ASCII; choose a folder without";
 	if (starts_with(s, "//") || starts_with(s, "smb:") || starts_with(s, "nfs:") || starts_with(s, "cifs:"))
@@ -44,7 +53,7 @@ const char *backup_to_flaw(const char *s)
 		return s[0] == '/' && s[1] ? NULL
 					   : "is not a place for backups; use sftp:USER@ADDRESS:/FOLDER, "
 					     "s3:https://ADDRESS/BUCKET, rest:https://ADDRESS/, b2:BUCKET:FOLDER, "
-					     "azure:CONTAINER:/ or a /FOLDER";
+					     "azure:CONTAINER:/, usb:LABEL or a /FOLDER";
 	if (!*rest)
 		return "names no place; write one, such as sftp:backup@192.168.2.9:/srv/backup";
 	size_t user = strcspn(rest, "@/");

@@ -10,6 +10,7 @@
 
 #include "base/num.h"
 #include "half.h"
+#include "plan/profile/profile_values.h"
 #include "repository.h"
 #include "restic.h"
 #include "ringctl/commands.h"
@@ -81,10 +82,22 @@ static bool is_first(const struct self *self)
 	return first == self->node;
 }
 
+/* A night without its USB disk is no failure. `ringctl status` complains if there are too many. */
+static bool is_due(const struct self *self)
+{
+	const char *label = backup_label(self->profile.backup_to);
+	if (!is_first(self))
+		return false;
+	if (!label || restic_find_disk(self, label))
+		return true;
+	printf("no backup this night: no node has the disk %s\n", label);
+	return false;
+}
+
 static void now(const struct self *self, bool nightly, struct report *report)
 {
 	restic_catch_signals();
-	if ((nightly && !is_first(self)) || restic_begin("", report) < 0 || restic_need_repository(report) < 0)
+	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0)
 		return;
 	store_all(self, report);
 	if (nightly && !restic_stop)
@@ -98,7 +111,7 @@ static void list(const struct self *self, const char *root, const char *guest, s
 	struct snapshots snapshots = {0};
 	struct table table = TABLE_NULL;
 	char when[SNAPSHOT_TIME_TEXT], size[SIZE_TEXT];
-	if (restic_begin(root, report) == 0)
+	if (restic_begin(self, root, report) == 0)
 		restic_snapshots(&snapshots, self->profile.name, report);
 	TABLE_TITLES(&table, "GUEST", "TIME", "SIZE", "VOLUME", "SNAPSHOT");
 	for (size_t i = 0; i < snapshots.count; i++) {
@@ -139,7 +152,7 @@ static void usage(FILE *to)
 static void verify(const struct self *self, struct report *report)
 {
 	restic_catch_signals();
-	if (restic_begin("", report) == 0)
+	if (restic_begin(self, "", report) == 0)
 		repository_verify(self, report);
 }
 
@@ -148,18 +161,18 @@ static void show(const struct self *self, const char *root, struct report *repor
 	if (self->profile.backup_to)
 		repository_show(self, root);
 	else
-		restic_begin(root, report); /* says that there is none */
+		restic_begin(self, root, report); /* says that there is none */
 }
 
 /* The words with their number of arguments. Services and other nodes use those that usage() does not name. */
-enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, WORDS };
+enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, PASSWORD, WORDS };
 static const struct {
 	const char *name;
 	int least, most;
 	bool root; /* takes --root */
 } words[WORDS] = {
 	{"now", 0, 0, false}, {"nightly", 0, 0, false}, {"verify", 0, 0, false}, {"status", 0, 0, true},
-	{"list", 0, 1, true}, {"half", 1, 1, false},	{"freeze", 1, 1, false},
+	{"list", 0, 1, true}, {"half", 1, 1, false},	{"freeze", 1, 1, false}, {"password", 0, 0, false},
 };
 
 /* argument: what follows the word; NULL: nothing. WORDS: not understood. */
@@ -190,6 +203,9 @@ static int act(const struct self *self, enum word word, const char *argument, co
 		break;
 	case STATUS:
 		show(self, root, report);
+		break;
+	case PASSWORD:
+		repository_password(self, report);
 		break;
 	case VERIFY:
 		verify(self, report);

@@ -9,11 +9,13 @@
 
 #include "base/text.h"
 #include "plan/ha/ha_names.h"
+#include "plan/profile/profile_values.h"
 #include "restic.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/table.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_ha.h"
+#include "sys/publish.h"
 
 #define PARTS 13
 #define WEEK (7 * 24 * 3600)
@@ -73,6 +75,42 @@ int repository_verify(const struct self *self, struct report *report)
 	printf("the backups are whole; part %ld of %d was read back, and each week it is the next one\n", number,
 	       PARTS);
 	return 0;
+}
+
+/* --- its password -------------------------------------------------------------------------- */
+
+#define NEW_PASSWORD "/run/ringlet/backup.password"
+
+/* restic's exit status. */
+static int opens(const char *password, struct report *report)
+{
+	struct run r;
+	setenv("RESTIC_PASSWORD", password, 1);
+	restic_run(&r, RUN_ARGV("cat", "config", "--no-lock"), "repository", report);
+	int status = r.status;
+	run_free(&r);
+	return status;
+}
+
+void repository_password(const struct self *self, struct report *report)
+{
+	char next[200];
+	struct report ignored = REPORT_NULL;
+	if (backup_label(self->profile.backup_to)) {
+		report_error(report, NULL, "USB disks that are not plugged in could no longer be read");
+		return;
+	}
+	if (restic_begin(self, "", report) < 0)
+		return;
+	const char *known = getenv("RESTIC_PASSWORD");
+	char *old = xstrdup(known ? known : "");
+	bool given = scanf("%199s", next) == 1;
+	bool has_it = given && (strcmp(old, next) == 0 || opens(next, &ignored) == 0);
+	if (!has_it && opens(old, report) == 0 && given && publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0)
+		restic_tidy(RUN_ARGV("key", "passwd", "--new-password-file", NEW_PASSWORD), report);
+	unlink(NEW_PASSWORD);
+	report_free(&ignored);
+	free(old);
 }
 
 /* --- what is known ------------------------------------------------------------------------ */

@@ -16,6 +16,9 @@ void repository_tend(const struct self *self, struct report *report);
  */
 int repository_verify(const struct self *self, struct report *report);
 
+/* Gives the repository the password on standard input, unless it has that. Without one, only says if it could not. */
+void repository_password(const struct self *self, struct report *report);
+
 /* The cluster remembers when this guest was stored last, in seconds since 1970. */
 void repository_note(const char *node, const char *guest, int64_t time, struct report *report);
 

@@ -10,6 +10,8 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
+#include "plan/profile/profile_values.h"
+#include "ringctl/node_run.h"
 
 #define LONGEST (20 * 3600) /* seconds for one guest */
 
@@ -53,7 +55,35 @@ static int check_folder(const char *to, struct report *report)
 	return 0;
 }
 
-int restic_begin(const char *root, struct report *report)
+int restic_find_disk(const struct self *self, const char *label)
+{
+	for (int node = 1; node <= self->cluster.n; node++) {
+		struct run r = {.argv = RUN_ARGV("/usr/lib/ringlet/backup-disk", label, BACKUP_DISK), .seconds = 300};
+		int result = node_run(self, node, &r);
+		run_free(&r);
+		if (result == 0)
+			return node;
+	}
+	return 0;
+}
+
+/* The other nodes reach it over the ring. */
+static int use_disk(const struct self *self, const char *label, struct report *report)
+{
+	int node = restic_find_disk(self, label);
+	if (!node)
+		return report_error(
+			report, "backup",
+			"no node has a disk with the label %s that can be mounted; plug it into any of them", label);
+	char *to = node == self->node ? xasprintf(BACKUP_DISK "/%s", self->profile.name)
+				      : xasprintf("sftp:root@%s-ring:" BACKUP_DISK "/%s",
+						  self->cluster.node[node - 1].name, self->profile.name);
+	setenv("RESTIC_REPOSITORY", to, 1);
+	free(to);
+	return 0;
+}
+
+int restic_begin(const struct self *self, const char *root, struct report *report)
 {
 	char *path = xasprintf("%s" BACKUP_ENVIRONMENT, root), *text = read_file(path, NULL, 64 << 10), *rest = text;
 	free(path);
@@ -71,7 +101,9 @@ int restic_begin(const char *root, struct report *report)
 	free(text);
 	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
 	const char *to = getenv("RESTIC_REPOSITORY");
-	return *root || !to ? 0 : check_folder(to, report);
+	if (*root || !to)
+		return 0;
+	return backup_label(to) ? use_disk(self, backup_label(to), report) : check_folder(to, report);
 }
 
 /* --- running it ----------------------------------------------------------------------------- */

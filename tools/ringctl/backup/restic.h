@@ -8,10 +8,14 @@
 
 #include "base/report.h"
 #include "plan/backup/snapshots.h"
+#include "ringctl/self.h"
 #include "sys/run.h"
 
 /* Reads BACKUP_ENVIRONMENT below root. Call it first. 0 or -1. */
-int restic_begin(const char *root, struct report *report);
+int restic_begin(const struct self *self, const char *root, struct report *report);
+
+/* The node that has the USB disk with this label, which is then ready; 0: it is plugged in nowhere. */
+int restic_find_disk(const struct self *self, const char *label);
 
 /* Some of its exit statuses. */
 enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_WRONG_PASSWORD = 12 };

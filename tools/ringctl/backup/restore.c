@@ -183,7 +183,7 @@ int cmd_restore(int argc, char **argv)
 		return restore_newborn(wish.root);
 	if (guest_site_load(&site, wish.root) < 0)
 		return EXIT_TROUBLE;
-	int result = restic_begin(wish.root, &report);
+	int result = restic_begin(&site.self, wish.root, &report);
 	if (result == 0)
 		result = restic_snapshots(&snapshots, site.self.profile.name, &report);
 	if (result == 0)

@@ -129,7 +129,7 @@ static int fill(struct newborn *n, int volume)
 /* 0; 1: there is no repository yet; -1: see the report. */
 static int attempt(struct newborn *n)
 {
-	int result = restic_begin(n->site.root, &n->report);
+	int result = restic_begin(&n->site.self, n->site.root, &n->report);
 	if (result == 0)
 		result = restic_snapshots(&n->snapshots, n->site.self.profile.name, &n->report);
 	for (int v = 1; v <= n->site.self.cluster.n && !restic_stop && result == 0; v++)

@@ -65,7 +65,7 @@ int store_half(const struct self *self, const char *volume)
 	struct report report = REPORT_NULL;
 	struct dirent **entry = NULL;
 	restic_catch_signals();
-	if (restic_begin("", &report) == 0) {
+	if (restic_begin(self, "", &report) == 0) {
 		int count = half_begin(&half, self, volume, &report) < 0
 				    ? 0
 				    : scandir(BACKUP_GUESTS, &entry, NULL, alphasort);
