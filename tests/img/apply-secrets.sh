@@ -66,6 +66,10 @@ dpkg-query*ringlet-node) echo 'installed 1.0' ;;
 		cp "$other/etc/corosync/authkey" "state/corosync.$other"
 	done ;;
 'drbdadm adjust all') cat "$NODE"/etc/drbd.d/*.res >"state/drbd.$NODE" ;;
+'ringctl backup password')
+	[ ! -e state/no-store ] || { echo 'the server is off' >&2; exit 1; }
+	password=$(cat)
+	[ ! "$password" ] || echo "$password" >state/repository ;;
 chpasswd*) cat >"state/password.$NODE" ;;
 'systemctl try-restart cockpit.service') ;;
 *) echo "$NODE was told: ${0##*/} $*" >>trouble ;;
@@ -123,10 +127,11 @@ old() {
 	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 	if [ -e c.secrets.new ] || [ -e c.secrets.old ]; then fail "left behind: $(ls c.secrets*)"; fi
 	sed -n 's/^ca-certificate = //p' c.secrets | cmp - c-ca.crt || fail "browsers would know only the old authority"
-	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|ipmi-password|password|AWS_ACCESS_KEY_ID) *= */\1 /p' | sort >"$file.kept"; done
-	[ "$(wc -l <c.secrets.kept)" -eq 5 ] || fail "a password is lost"
+	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|ipmi-password|password|AWS_ACCESS_KEY_ID) *= */\1 /p' | grep -vE ' [0-9a-f]{48}$' | sort >"$file.kept"; done
+	[ "$(wc -l <c.secrets.kept)" -eq 4 ] || fail "a password is lost"
 	cmp "$1.kept" c.secrets.kept || fail "other id or passwords"
-	grep -E '^(ssh-|shared-|ca-key|password-hash)' "$1" | sed 's/^[^=]*= //' | grep -v '^-----' | awk 'length > 30 && !/^b3BlbnNzaC1rZXk/' >lines
+	grep -qx "password = $(cat state/repository)" c.secrets || fail "the backups have another password than the secrets"
+	grep -E '^(ssh-|shared-|ca-key|password)' "$1" | sed 's/^[^=]*= //' | grep -v '^-----' | awk 'length > 30 && !/^b3BlbnNzaC1rZXk/' >lines
 	[ "$(wc -l <lines)" -gt 10 ] || fail "too little to look for"
 	! grep -rFf lines node? state/drbd.* state/shows.* state/password.* || fail "nodes still have something of $1"
 	key=$(sed -n 's/^corosync-key = //p' c.secrets | tr -d '\n')
@@ -155,6 +160,18 @@ cat said
 old first
 grep -q addedByHand node2/etc/ssh/ssh_known_hosts || fail "a host that somebody added is lost"
 grep -q alsoByHand node2/root/.ssh/authorized_keys || fail "a key that somebody added is lost"
+
+# Only what has leaked. Backups that cannot be reached keep their password, and hold up nothing.
+sort -u c.secrets >before
+touch state/no-store
+run 999 --new-secrets --only drbd,backup
+rm state/no-store
+[ $status -eq 0 ] || fail "--only: $(cat said)"
+grep -q 'the backups keep their password (the server is off)' said || fail "no warning: $(cat said)"
+changed=$(sort -u c.secrets | comm -13 before - | cut -d ' ' -f 1 | xargs)
+[ "$changed" = 'shared-secret shared-secret shared-secret' ] || fail "--only has changed: $changed"
+run 999 --new-secrets --only drbd,sh
+[ $status -eq 2 ] || fail "an unknown kind is accepted"
 
 # The desk dies: once in each part of the exchange. What follows is an ordinary run.
 for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 2 / 3)) $((calls - 5))}; do

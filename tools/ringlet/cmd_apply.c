@@ -34,6 +34,7 @@ static const char help[] =
 	"  --downgrade        bring this release also to nodes that have a newer one\n"
 	"  --new-secrets      exchange all keys, too, because a stick or a copy of the secrets was lost. Guests\n"
 	"                     notice nothing. Afterwards the old secrets open nothing any more\n"
+	"  --only KIND,...    with --new-secrets: only those of ssh, corosync, drbd, page or backup\n"
 	"  --keep-running     if a node has to restart: its guests pause while their memory is moved, instead of\n"
 	"                     running on\n"
 	"  --shut-down        the same, but they shut down and boot\n"
@@ -47,7 +48,7 @@ static const char help[] =
 #define NEED_MIB 256 /* free on each node, for a new release and an initramfs */
 
 struct options {
-	const char *profile, *ssh_config, *at;
+	const char *profile, *ssh_config, *at, *only;
 	bool plan, json, take_back, keep_release, downgrade, new_secrets, keep_running, shut_down, force;
 };
 
@@ -60,6 +61,8 @@ static const char *take_words(void *to, int count, char **words)
 	options->profile = words[0];
 	if (options->keep_running && options->shut_down)
 		return "--keep-running and --shut-down exclude each other";
+	if (options->only && (!options->new_secrets || !secrets_renew_kinds(options->only)))
+		return "--only needs --new-secrets, and some of ssh,corosync,drbd,page,backup";
 	if (options->at && !ipv4_parse(options->at, &address))
 		return "--at needs an IPv4 address, such as 192.168.2.141";
 	if (options->at && options->ssh_config)
@@ -126,10 +129,18 @@ static void say_step(int number, const char *what)
 	fflush(stdout);
 }
 
+static int renew(struct nodes_reach *reach, const struct options *options)
+{
+	unsigned kinds = options->only ? secrets_renew_kinds(options->only) : RENEW_ALL;
+	if (kinds & RENEW_BACKUP && !secrets_backup_can_turn(&(struct node_walk){.ssh = &reach->ssh}, &reach->report))
+		kinds -= RENEW_BACKUP;
+	return nodes_reach_renew(reach, kinds);
+}
+
 /* Here the old secrets are still NAME.secrets. */
 static int accept_both(struct nodes_reach *reach, const struct options *options)
 {
-	if (reach->exchange == SECRETS_SETTLED && nodes_reach_renew(reach) < 0)
+	if (reach->exchange == SECRETS_SETTLED && renew(reach, options) < 0)
 		return -1;
 	say_step(1, "all nodes accept the new ssh keys beside the old ones");
 	reach->secrets.also = &reach->other;
@@ -143,9 +154,8 @@ static void say_exchanged(struct nodes_reach *reach)
 {
 	const struct profile *profile = &reach->loaded.profile;
 	char *path = secrets_store_path(profile);
-	printf("\nThe old secrets open nothing any more. %s has the new ones: replace all copies of it. Media that "
-	       "you\n"
-	       "made before no longer fit the cluster.\n",
+	printf("\nThe secrets that were exchanged open nothing any more. %s has the new ones: replace all\n"
+	       "copies of it. Media that you made before no longer fit the cluster.\n",
 	       path);
 	free(path);
 	bool entered = profile->alarm_user;
@@ -222,6 +232,7 @@ int cmd_apply(int argc, char **argv)
 		{"keep-running", .flag = &options.keep_running},
 		{"shut-down", .flag = &options.shut_down},
 		{"force", .flag = &options.force},
+		{"only", .text = &options.only},
 		{"at", .text = &options.at},
 		{"ssh-config", .text = &options.ssh_config},
 		{0},

@@ -46,10 +46,10 @@ static int get_secrets(struct nodes_reach *reach)
 	return result;
 }
 
-int nodes_reach_renew(struct nodes_reach *reach)
+int nodes_reach_renew(struct nodes_reach *reach, unsigned kinds)
 {
 	reach->exchange = SECRETS_COMING;
-	return secrets_renew_begin(&reach->other, &reach->secrets, &reach->loaded.profile, &reach->report);
+	return secrets_renew_begin(&reach->other, &reach->secrets, kinds, &reach->loaded.profile, &reach->report);
 }
 
 int nodes_reach_turn(struct nodes_reach *reach)

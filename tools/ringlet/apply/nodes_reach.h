@@ -30,7 +30,7 @@ int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char 
 void nodes_reach_at(struct nodes_reach *reach, const char *address);
 
 /* An exchange of secrets begins; NAME.secrets.new has the new ones. 0; -1 with a report. */
-int nodes_reach_renew(struct nodes_reach *reach);
+int nodes_reach_renew(struct nodes_reach *reach, unsigned kinds);
 /* All nodes accept both, so the new ones become the secrets, and the old ones the others. 0; -1 with a report. */
 int nodes_reach_turn(struct nodes_reach *reach);
 

@@ -73,6 +73,31 @@ static int send(const struct node_walk *walk, const struct secrets *secrets, int
 	return result;
 }
 
+/* Without a new password it only looks. */
+#define PASSWORD "ringctl backup password"
+
+bool secrets_backup_can_turn(const struct node_walk *walk, struct report *report)
+{
+	struct report why = REPORT_NULL;
+	if (!walk->ssh->cluster->profile->backup_to)
+		return false;
+	bool can = node_do(walk, 1, PASSWORD " </dev/null", NULL, &why) == 0;
+	if (!can)
+		report_warning(report, NULL, "the backups keep their password (%s). To try again, add: --only backup",
+			       why.messages[0].text);
+	report_free(&why);
+	return can;
+}
+
+/* Now the nodes still have the old password, and the ssh key that the backups' server knows. */
+static int turn_backup(const struct node_walk *walk, const struct secrets *secrets, struct report *report)
+{
+	char *next = secrets->backup_password, *old = secrets->also->backup_password;
+	if (!next || !old || strcmp(next, old) == 0)
+		return 0;
+	return node_do(walk, 1, PASSWORD, &(struct text){.s = next, .length = strlen(next)}, report);
+}
+
 int secrets_turn(const struct node_walk *walk, const struct secrets *secrets, struct report *report)
 {
 	const struct cluster *cluster = walk->ssh->cluster;
@@ -87,5 +112,5 @@ int secrets_turn(const struct node_walk *walk, const struct secrets *secrets, st
 	for (int node = 1; node <= cluster->n && result == 0; node++)
 		result = node_await_healthy(walk, node, report);
 	text_free(&script);
-	return result;
+	return result == 0 ? turn_backup(walk, secrets, report) : result;
 }

@@ -12,4 +12,7 @@
 /* 0; -1 with a report: some nodes may have the new ones already, so it has to be done again. */
 int secrets_turn(const struct node_walk *walk, const struct secrets *secrets, struct report *report);
 
+/* Can the backups get another password now? If not, the report has a warning. */
+bool secrets_backup_can_turn(const struct node_walk *walk, struct report *report);
+
 #endif

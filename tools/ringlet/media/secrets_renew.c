@@ -51,7 +51,22 @@ int secrets_renew_look(enum secrets_exchange *exchange, struct secrets *other, c
 	return result;
 }
 
-/* Everything else in it is new. */
+unsigned secrets_renew_kinds(const char *list)
+{
+	static const char *const names[] = {"ssh", "corosync", "drbd", "page", "backup", NULL};
+	unsigned kinds = 0;
+	do {
+		size_t length = strcspn(list, ","), k = 0;
+		while (names[k] && (strlen(names[k]) != length || !starts_with(list, names[k])))
+			k++;
+		if (!names[k])
+			return 0;
+		kinds |= 1U << k;
+		list += length;
+	} while (*list++);
+	return kinds;
+}
+
 static void keep_passwords(struct secrets *next, const struct secrets *old, struct text *text)
 {
 	for (int i = 0; i < next->node_count; i++) {
@@ -67,25 +82,73 @@ static void keep_passwords(struct secrets *next, const struct secrets *old, stru
 	}
 }
 
-/* With a new password nobody could read the old backups. */
-static void keep_backup(struct secrets *next, const struct secrets *old, struct text *text)
+static void keep(char **next, const char *old)
+{
+	secret_forget(*next);
+	*next = xstrdup(old);
+}
+
+static void keep_cluster(struct secrets *next, const struct secrets *old, unsigned kinds)
+{
+	if (!(kinds & RENEW_COROSYNC))
+		memcpy(next->corosync_key, old->corosync_key, COROSYNC_KEY_SIZE);
+	if (kinds & RENEW_SSH)
+		return;
+	keep(&next->cluster_ssh_private, old->cluster_ssh_private);
+	keep(&next->cluster_ssh_public, old->cluster_ssh_public);
+}
+
+static void keep_nodes(struct secrets *next, const struct secrets *old, unsigned kinds, struct text *text)
+{
+	for (int i = 0; i < next->node_count && !(kinds & RENEW_DRBD); i++) {
+		keep(&next->drbd_secret[i], old->drbd_secret[i]);
+		secrets_text_add_volume(text, i + 1, next->drbd_secret[i]);
+	}
+	for (int i = 0; i < next->node_count && !(kinds & RENEW_SSH); i++) {
+		keep(&next->node[i].ssh_host_private, old->node[i].ssh_host_private);
+		keep(&next->node[i].ssh_host_public, old->node[i].ssh_host_public);
+		secrets_text_add_node(text, &next->node[i]);
+	}
+}
+
+static void keep_page(struct secrets *next, const struct secrets *old, struct text *text)
+{
+	keep(&next->page_ca_private, old->page_ca_private);
+	keep(&next->page_ca, old->page_ca);
+	secrets_text_add_ca(text, next);
+	if (!old->page_password)
+		return;
+	keep(&next->page_password, old->page_password);
+	keep(&next->page_hash, old->page_hash);
+	secrets_text_add_password(text, next);
+}
+
+static void renew_backup(struct secrets *next, const struct secrets *old, unsigned kinds, struct text *text)
 {
 	if (!old->backup_password)
 		return;
-	next->backup_password = xstrdup(old->backup_password);
+	next->backup_password =
+		kinds & RENEW_BACKUP ? secrets_random(BACKUP_PASSWORD_DIGITS) : xstrdup(old->backup_password);
 	next->backup_keys = xstrdup(old->backup_keys ? old->backup_keys : "");
 	secrets_text_add_backup(text, next->backup_password);
 	text_add(text, "%s", next->backup_keys);
 }
 
-int secrets_renew_begin(struct secrets *next, const struct secrets *old, const struct profile *profile,
+/* What is not kept is missing, and so it is made anew. */
+int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigned kinds, const struct profile *profile,
 			struct report *report)
 {
 	struct paths paths = paths_of(profile);
 	struct text text = TEXT_NULL;
 	int result = secrets_make_cluster(next, profile, old->cluster_id, &text, report);
+	secret_forget(text_take(&text));
 	if (result == 0) {
-		keep_backup(next, old, &text);
+		keep_cluster(next, old, kinds);
+		secrets_text_add_cluster(&text, next, profile->name);
+		keep_nodes(next, old, kinds, &text);
+		if (!(kinds & RENEW_PAGE))
+			keep_page(next, old, &text);
+		renew_backup(next, old, kinds, &text);
 		result = secrets_make_missing(next, profile, &text, report);
 	}
 	if (result == 0) {

@@ -17,15 +17,21 @@ enum secrets_exchange {
 	SECRETS_GOING,	 /* NAME.secrets.old: some nodes still accept the old ones, or use them */
 };
 
+/* The kinds of secrets that can be exchanged by themselves, as bits. */
+enum { RENEW_SSH = 1, RENEW_COROSYNC = 2, RENEW_DRBD = 4, RENEW_PAGE = 8, RENEW_BACKUP = 16, RENEW_ALL = 31 };
+
+/* Reads "ssh,drbd". 0: a word is no kind. */
+unsigned secrets_renew_kinds(const char *list);
+
 /* Reads the other file. 0; 1: refused; -1: failed; both with a report. Free other in any case. */
 int secrets_renew_look(enum secrets_exchange *exchange, struct secrets *other, const struct profile *profile,
 		       struct report *report);
 
 /*
- * The three steps. Each returns 0, or -1 with a report. The first makes new secrets for the same cluster: all but the
+ * The three steps. Each returns 0, or -1 with a report. The first makes new secrets of these kinds for the same cluster. It keeps the
  * passwords that a person has entered, because those belong to other machines.
  */
-int secrets_renew_begin(struct secrets *next, const struct secrets *old, const struct profile *profile,
+int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigned kinds, const struct profile *profile,
 			struct report *report);
 int secrets_renew_turn(const struct profile *profile, struct report *report);
 int secrets_renew_end(const struct profile *profile, struct report *report);
