@@ -43,7 +43,7 @@ static void add_links(struct text *text)
  * Corosync asks for the device's vote when the membership changes. The vote has to arrive before the watchdogs act on a
  * missing quorum; SBD refuses a sync_timeout longer than its own. The device gives up a dead node after 1.2 times
  * "timeout", so that is set to what is left. TLS is off: its certificates would have to be carried by hand between the
- * device and each node, and on the LAN an attacker could forge a vote, but no data.
+ * device and each node. A forged vote can cost data, so no guest may use the device's address (files_filter.c).
  */
 static void add_device(struct text *text, const struct cluster *cluster)
 {

@@ -31,6 +31,17 @@ static void add_nodes(struct text *text, const struct files_job *job)
 	text_add(text, " }\n\t}\n");
 }
 
+/* A forged vote of the quorum device would let both halves of a volume go on. */
+static void add_trusted(struct text *text, uint32_t address)
+{
+	char said[IPV4_TEXT];
+	if (address)
+		text_add(text,
+			 "add rule bridge ringlet guest ip saddr %s drop\n"
+			 "add rule bridge ringlet guest arp saddr ip %s drop\n",
+			 ipv4_format(address, said), said);
+}
+
 void files_filter(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
@@ -82,5 +93,6 @@ void files_filter(const struct files_job *job)
 			"		drop\n"
 			"	}\n"
 			"}\n");
+	add_trusted(&text, profile->quorum_device);
 	file_add(job, "/etc/ringlet/filter.nft", 0644, SHOWN, &text);
 }
