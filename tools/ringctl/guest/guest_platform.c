@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "guest_away.h"
 #include "guest_read.h"
 #include "sys/run.h"
@@ -63,12 +64,22 @@ static void say_alone(const struct guest_site *site, int other, const char *reas
 		site->self.cluster.node[other - 1].name, reason, guest_site_node(site));
 }
 
+/* A node that is emulated itself has KVM, too, but can panic when a guest uses it. */
+static bool is_emulated(const struct guest_site *site)
+{
+	char *path = xasprintf("%s/proc/cpuinfo", site->root), *text = read_file(path, NULL, 4 << 20);
+	bool emulated = text && strstr(text, "QEMU TCG CPU");
+	free(text);
+	free(path);
+	return emulated;
+}
+
 static bool has_kvm(const struct guest_site *site)
 {
 	char *path = xasprintf("%s/dev/kvm", site->root);
 	bool has = access(path, R_OK | W_OK) == 0;
 	free(path);
-	return has;
+	return has && !is_emulated(site);
 }
 
 /* KVM is used only if both nodes have it, because the definition must suit both. */
