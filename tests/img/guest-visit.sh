@@ -201,7 +201,7 @@ done <<END
 yes going 0 on 0 none here
 yes going 1 on 0 none here
 yes going 3 on 0 none here
-yes going 255 on 0 node3-going nobody
+yes going 255 on 0 node3-stayed here
 yes going 255 off 0 none here
 no going 0 on 0 node3 there
 no going 1 on 1 none nobody
