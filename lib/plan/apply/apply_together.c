@@ -96,10 +96,17 @@ static const char let_go[] =
 	"	done\n"
 	"	echo 'not all nodes have joined Pacemaker again'; exit 1\n"
 	"}\n"
+	"rest() {\n" /* crm_resource --wait does not wait for probes */
+	"	for try in $(seq 300); do\n"
+	"		crmadmin --status \"$(crmadmin --quiet --dc_lookup)\" 2>&1 | grep -q S_IDLE && return\n"
+	"		sleep 2\n"
+	"	done\n"
+	"	echo 'Pacemaker does not come to rest'; exit 1\n"
+	"}\n"
 	"join\n"
 	"crm_attribute --name maintenance-mode --update true\n"
 	"crm_attribute --name stonith-watchdog-timeout --delete\n"
-	"crm_resource --wait --timeout 600s\n"
+	"rest\n"
 	"for node in $nodes; do\n"
 	"	cibadmin --query --xpath \"//node_state[@uname='$node']//nvpair[@value='1']\" 2>/dev/null |\n"
 	"		sed -n \"s/.* name=.\\(ringlet-run-[^\\\"]*\\).*/$node \\1/p\"\n"
@@ -111,7 +118,7 @@ static const char let_go[] =
 static const char take_over[] = "while read -r node name; do\n"
 				"	attrd_updater --node \"$node\" --name \"$name\" --update 1\n"
 				"done <" STARTED "\n"
-				"crm_resource --wait --timeout 600s\n"
+				"rest\n"
 				"crm_attribute --name maintenance-mode --delete\n"
 				"rm " STARTED "\n";
 
