@@ -76,8 +76,8 @@ static void write_again(void)
 
 void care_attributes(const struct self *self, struct report *report)
 {
-	int pid = daemon_pid("pacemaker-controld");
 	struct daemon_seen seen = daemon_seen_read(SEEN);
+	int pid = daemon_pid("pacemaker-controld", seen.pid);
 	if (pid <= 0 || pid == seen.pid)
 		return;
 	enum attributes_sight sight = look(self->cluster.node[self->node - 1].name);

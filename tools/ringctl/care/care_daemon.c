@@ -10,8 +10,20 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-int daemon_pid(const char *program)
+static bool still_runs(const char *program, int pid)
 {
+	char *path = xasprintf("/proc/%d/cmdline", pid), *words = read_file(path, NULL, 4096);
+	bool runs = words && ends_with(words, program);
+	free(words);
+	free(path);
+	return runs;
+}
+
+/* pidof reads three files of every process, so it is asked only when the known one is gone. */
+int daemon_pid(const char *program, int known)
+{
+	if (still_runs(program, known))
+		return known;
 	struct run pidof = {.argv = RUN_ARGV("pidof", program), .seconds = CARE_SECONDS};
 	int pid = run(&pidof) == 0 ? atoi(pidof.output) : 0;
 	run_free(&pidof);

@@ -16,8 +16,8 @@ struct daemon_seen {
 	int times; /* how often a repair was needed since the machine started */
 };
 
-/* Its process id; 0: it is not running. */
-int daemon_pid(const char *program);
+/* Its process id; 0: it is not running. known: the one that it had, or 0. */
+int daemon_pid(const char *program, int known);
 
 /* /run/ringlet/NAME: "PID TIMES". */
 struct daemon_seen daemon_seen_read(const char *name);

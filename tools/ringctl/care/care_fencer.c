@@ -45,8 +45,8 @@ static enum sight_of_fencer ask(void)
 
 void care_fencer(const struct self *self, struct report *report)
 {
-	int pid = cluster_fails_over(&self->cluster) ? daemon_pid("pacemaker-fenced") : 0;
 	struct daemon_seen seen = daemon_seen_read(SEEN);
+	int pid = cluster_fails_over(&self->cluster) ? daemon_pid("pacemaker-fenced", seen.pid) : 0;
 	if (pid <= 1 || pid == seen.pid || seen.times >= TIMES_MAX)
 		return;
 	enum sight_of_fencer sight = ask();

@@ -32,7 +32,7 @@ static int ask(const char *const *argv)
 void care_lan(const struct self *self, struct report *report)
 {
 	struct daemon_seen seen = daemon_seen_read(SEEN);
-	int pid = daemon_pid("pacemaker-attrd");
+	int pid = daemon_pid("pacemaker-attrd", seen.pid);
 	if (pid <= 0 || pid == seen.pid || ask(RUN_ARGV("attrd_updater", "--query", "--name", HA_ATTR_LAN)) != 0)
 		return;
 	char *delay = xasprintf("%u", cib_lan_delay(&self->cluster));

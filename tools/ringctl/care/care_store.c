@@ -73,7 +73,7 @@ static bool is_due(void)
 void care_store(const struct self *self, struct report *report)
 {
 	const char *node = self->cluster.node[self->node - 1].name;
-	int pid = is_due() ? daemon_pid("pacemaker-based") : 0;
+	int pid = is_due() ? daemon_pid("pacemaker-based", 0) : 0;
 	if (pid <= 1)
 		return;
 	daemon_seen_write(SEEN, (struct daemon_seen){.pid = pid}, report);
