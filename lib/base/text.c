@@ -138,6 +138,7 @@ size_t utf8_length(const char *s, size_t room)
 
 size_t utf8_cut(const char *s, size_t length)
 {
+	length = strnlen(s, length);
 	while (length > 0 && ((unsigned char)s[length] & 0xc0) == 0x80)
 		length--;
 	return length;

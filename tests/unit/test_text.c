@@ -66,6 +66,7 @@ static void cuts(void **state)
 	(void)state;
 	assert_int_equal(utf8_cut("abc", 2), 2);
 	assert_int_equal(utf8_cut("abc", 3), 3);
+	assert_int_equal(utf8_cut("abc", 500), 3);
 	assert_int_equal(utf8_cut("a\xe2\x80\x8b", 4), 4);
 	assert_int_equal(utf8_cut("a\xe2\x80\x8b", 3), 1);
 	assert_int_equal(utf8_cut("a\xe2\x80\x8b", 1), 1);
