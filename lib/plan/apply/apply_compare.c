@@ -179,7 +179,7 @@ static void compare(struct apply_changes *changes, const struct apply_facts *fac
 				      .file = copy_of(next ? next : &(struct file){.path = (char *)path})};
 	bool again = is_listed(facts->unfinished, "", path);
 	/* Nobody else has edited what this command was changing. */
-	if (again && (same(now, next) || strcmp(path, APPLY_COROSYNC) == 0))
+	if (again && (same(now, next) || change.rule->follow == APPLY_CLUSTER))
 		change.edited = false;
 	if (next && now && !now->target && lists_keys(path) && !facts->take_back) {
 		keep_keys(&change.file, now, old);

@@ -173,7 +173,9 @@ static void add_permission(struct text *xml, const struct names *n)
 	rule_begin(xml, n, "by-person", "-INFINITY", "and");
 	expression(xml, n, "by-person-standby", "#uname", "eq", n->standby);
 	text_add(xml, "          <rule id=\"%s-by-person-unsaid\" boolean-op=\"or\">\n", n->volume);
+	text_add(xml, "  "); /* apply_cib() reads the depth from the blanks */
 	expression(xml, n, "by-person-none", allow, "not_defined", NULL);
+	text_add(xml, "  ");
 	expression(xml, n, "by-person-no", allow, "ne", "1");
 	text_add(xml, "          </rule>\n");
 	rule_end(xml);

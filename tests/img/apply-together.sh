@@ -1,0 +1,68 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Two pretended nodes without fencing get a quorum device, then IPMI in its place, then neither. Each time they have the files of
+# new ones, and Pacemaker's own tools have made the configuration of a new cluster of the old one.
+set -eu
+ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
+project=$PWD
+FAKE=$(mktemp -d)
+export FAKE
+trap 'rm -rf "$FAKE"' EXIT
+PATH=$PATH:/usr/sbin
+fail() { echo "FAIL: $*"; exit 1; }
+for tool in xorriso cpio cibadmin crm_attribute; do
+	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
+done
+tests/img/mini-iso "$FAKE/base.iso"
+cd "$FAKE"
+# shellcheck source=tests/img/pretended-nodes
+. "$project/tests/img/pretended-nodes"
+for tool in crm_mon crmadmin crm_attribute nc; do cp bin/told bin/$tool; done
+
+printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" \
+	'[node node1]' 'address = 192.0.2.11' '[node node2]' 'address = 192.0.2.12' | tee first.conf >c.conf
+"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+for node in node1 node2; do plan_of out/c-$node.iso && pretend $node plan/root; done
+
+run() { # STATUS WORDS: it says them
+	status=0
+	: >log
+	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
+	{ [ $status -eq "$1" ] && grep -qF "$2" said; } || fail "exit status $status: $(cat said)"
+}
+elements() { sed 1d "$1" | grep -o '<[^/].*' | sort; }
+as_new() {
+	run 0 'done; the cluster is healthy'
+	rm -r out
+	"$ringlet" iso c.conf node1 -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+	plan_of out/c-node1.iso
+	find node1/etc -type d -empty -delete
+	diff -r --no-dereference plan/root/etc node1/etc || fail "other files than those of a new node"
+	elements cib.xml >live
+	elements node1/etc/ringlet/cib.xml | diff - live || fail "Pacemaker has another configuration"
+	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+}
+
+printf '[ha]\nquorum-device = 192.0.2.5\n' >>c.conf
+sed -i 's/ me$/ you/' c.conf
+run 1 'a change of the ssh keys needs one node after the other'
+sed -i 's/ you$/ me/' c.conf
+echo 'nc -z -w 20 192.0.2.5 5403' >state/refuse
+run 1 'the quorum device 192.0.2.5 does not answer'
+
+# Cut off when the files have changed, it ends as it began.
+echo 'drbdadm adjust all' >state/refuse
+run 3 'none fails over until this change has ended'
+rm state/refuse
+as_new
+order=$(grep -oE 'maintenance-mode --[a-z]*|stop .*(pacemaker|corosync)|adjust|start corosync|--modify' log | uniq | xargs)
+[ "$order" = "start corosync maintenance-mode --update stop --job-mode=ignore-dependencies pacemaker stop corosync adjust \
+start corosync --modify maintenance-mode --delete" ] || fail "in this order: $order"
+
+sed 's/^address.*\(.\)$/&\nipmi = 192.0.2.2\1\nipmi-user = ADMIN/' first.conf >c.conf
+sed -i '/^\[node /a ipmi-password = secret' c.secrets
+as_new
+
+cp first.conf c.conf
+as_new
+grep -q '^node2: ringctl home r2' log || fail "a volume may be left where it must not run"
