@@ -83,6 +83,9 @@ static void full(void **state)
 	facts.root_full = facts.boot_full = true;
 	says("not healthy: the root file system is full; /boot is full; to remove old kernels, run: apt autoremove");
 	facts.root_full = facts.boot_full = false;
+	facts.volume_full[0] = true;
+	says("not healthy: r1 is full, so guests with thin disks stop; remove an ISO, or move a guest");
+	facts.volume_full[0] = false;
 }
 
 static void hot(void **state)

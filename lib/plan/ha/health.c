@@ -492,6 +492,11 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	repeat(health, facts->updates_said, health_remark);
 	if (facts->root_read_only)
 		health_complain(health, "the root file system is read-only after an error; to see it, run: dmesg");
+	for (int minor = 0; minor < 2; minor++)
+		if (facts->volume_full[minor])
+			health_complain(health,
+					"%s is full, so guests with thin disks stop; remove an ISO, or move a guest",
+					health_volume_plan(facts, minor)->name);
 	if (facts->root_full)
 		health_complain(health, "the root file system is full");
 	if (facts->boot_full)

@@ -16,6 +16,7 @@
 #include "disk/disk_busy.h"
 #include "disk/probe_disk.h"
 #include "disk_look.h"
+#include "plan/disk/node_ids.h"
 #include "plan/ring/port_text.h"
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
@@ -138,11 +139,24 @@ static bool is_full(const char *folder)
 	return statvfs(folder, &fs) == 0 && fs.f_bavail < fs.f_blocks / 20;
 }
 
+/* Disks that have all their room may fill nearly all of a volume, which does no harm. */
+static bool is_volume_full(const char *volume)
+{
+	struct statvfs fs;
+	char *folder = xasprintf(VOLUME_FOLDER, volume);
+	bool full = statvfs(folder, &fs) == 0 && (uint64_t)fs.f_bavail * fs.f_frsize < 32U << 20;
+	free(folder);
+	return full;
+}
+
 static void gather_mounts(struct health_facts *facts, const char *root)
 {
 	facts->root_read_only = root_read_only(root);
-	for (int minor = 0; minor < 2; minor++)
-		facts->mounted[minor] = probe_mounted(root, health_volume_plan(facts, minor)->name, minor);
+	for (int minor = 0; minor < 2; minor++) {
+		const char *volume = health_volume_plan(facts, minor)->name;
+		facts->mounted[minor] = probe_mounted(root, volume, minor);
+		facts->volume_full[minor] = !*root && facts->mounted[minor] && is_volume_full(volume);
+	}
 	facts->root_full = !*root && is_full("/");
 	facts->boot_full = !*root && is_full("/boot");
 }
