@@ -620,7 +620,15 @@ static void old_backups(void **state)
 	says("not healthy: the last backup of guest a is more than 30 hours old; to see what is wrong, run: ringctl "
 	     "backup now",
 	     "2 guests have no backup yet; to make one, run: ringctl backup now");
-	facts.date--;
+	char *folder = profile.backup_to;
+	profile.backup_to = (char *)"usb:backup"; /* it need not be there each night */
+	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now");
+	facts.date = 1003600 + 8 * 24 * 3600;
+	says("not healthy: the last backup of guest a is more than 8 days old; plug in the disk backup, then run: "
+	     "ringctl backup now",
+	     "2 guests have no backup yet; to make one, run: ringctl backup now");
+	profile.backup_to = folder;
+	facts.date = 1003600 + 30 * 3600 - 1;
 	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now");
 	facts.date = 1000; /* the clock of this node is behind */
 	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now; the last backup of 1 guest "
