@@ -5,7 +5,7 @@ import { tasks } from './tasks.js';
 import { left } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./tasks.js').Task} Task @typedef {import('./tasks.js').Step} Step */
-const SHOWN = 6; /* ended tasks */
+const SHOWN = 3; /* ended tasks */
 const NEWS = 60000; /* ms for which their steps are shown at once */
 const SAID = 5; /* lines of a task before its result */
 
@@ -57,7 +57,7 @@ function taskView({ id, status, words, said, begun, steps }) {
 				'summary',
 				{},
 				h('span', { class: 'mark', 'aria-hidden': 'true' }),
-				h('span', { class: 'what' }, command),
+				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) [-/].*/, '$1')),
 				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
 			),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
@@ -69,7 +69,9 @@ function taskView({ id, status, words, said, begun, steps }) {
 
 /** @param {Cluster} cluster */
 export function activity(cluster) {
-	const all = [...tasks.values()].sort((a, b) => b.begun - a.begun),
+	/* What one node asks of another one is a part of some task. */
+	const isPart = (/** @type {Task} */ task) => cluster.ring.includes(task.from ?? '');
+	const all = [...tasks.values()].filter(task => !isPart(task)).sort((a, b) => b.begun - a.begun),
 		lasting = all.filter(t => t.status === null);
 	const ended = all.filter(t => t.status !== null).slice(0, SHOWN);
 	const list = [...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];

@@ -13,7 +13,7 @@
  *     pending: string | null, autostart: boolean | null, protected: boolean | null, memory: number | null, cpus: number | null,
  *     stored: number | null, started: number | null}} Guest stored: when it was last backed up, seconds since 1970
  * @typedef {{text: string, node: string}} Remark
- * @typedef {{name: string, self: string, nodes: Node[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
+ * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
  *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null}} Cluster
  */
 
@@ -174,6 +174,7 @@ export function clusterOf(self, seen, list) {
 			status: seen.get(n.name) ?? null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,
 		})),
+		ring: own.nodes.map(n => n.ring_address),
 		cables: cables(own, all, vols),
 		volumes: vols,
 		guests: running,

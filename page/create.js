@@ -17,7 +17,7 @@ const WINDOWS = ['--windows', '--firmware', 'secure', '--tpm', '--bus', 'sata', 
 /** @param {Wish} wish */
 export function wordsOf(wish) {
 	const { name, volume, image, memory, cpus, disk } = wish;
-	const room = ['--memory', `${memory}G`, '--cpus', String(cpus), '--disk', `${disk}G`];
+	const room = ['--memory', `${Math.round(memory * 1024)}M`, '--cpus', String(cpus), '--disk', `${disk}G`];
 	const medium = image ? [CD.test(image) ? '--iso' : '--cloud', image] : [];
 	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...(wish.windows ? WINDOWS : [])];
 }
@@ -99,7 +99,8 @@ function sizes(wish) {
 		const oninput = typed(value => {
 			wish[key] = Number(value);
 		});
-		return field(label, h('input', { type: 'number', min: 1, max, value: wish[key], required: true, oninput }));
+		const least = key === 'memory' ? { min: 0.03125, step: 'any' } : { min: 1 };
+		return field(label, h('input', { type: 'number', ...least, max, value: wish[key], required: true, oninput }));
 	};
 	return h(
 		'div',
@@ -148,6 +149,7 @@ export function create(now) {
 			const image = await path;
 			await list();
 			wish.image = image;
+			wish.windows = /win/i.test(image);
 		} catch (error) {
 			why = `${file.name}: ${error instanceof Error ? error.message : error}`;
 		}

@@ -173,6 +173,14 @@ export const bootSync = node => ({
 	at_once: true,
 });
 
+/** @returns {Deed} */
+const backUp = () => ({
+	title: 'Back up now',
+	go: 'Back up',
+	words: ['backup', 'now'],
+	text: 'Stores all guests while they run. One volume after the other is without its mirror meanwhile.',
+});
+
 /**
  * The deed that ringctl recommends, if the page has it.
  * @param {string[]} words @param {string} node where it was said @param {string} text @param {Status | null} status of that node @returns {Deed | null}
@@ -182,6 +190,7 @@ export function recommended(words, node, text, status) {
 	if (one === 'home') return home(two);
 	if (one === 'undrain') return undrain(two);
 	if (one === 'drain' && three === '--force') return giveUp(two, text);
+	if (one === 'backup' && two === 'now') return backUp();
 	if (one === 'boot') return bootSync(node);
 	const disk = one === 'disk' && two === 'replace' ? status?.disks.find(d => d.name === three) : null;
 	return disk ? replace(node, disk) : null;

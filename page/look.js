@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps looking at all nodes while somebody looks at the page. This node knows most; the others tell of their own
-// cables, disks and volumes.
+// Looks at all nodes while somebody looks at the page. This node knows most; the others tell of their own cables, disks and
+// volumes. A look starts several programs, so it is taken when a journal tells of news, and seldom otherwise.
 import { ask, serve } from './ringctl.js';
 
-const OWN = 1500,
-	OTHERS = 4000,
-	GUESTS = 5000,
-	SILENT = 10000; /* ms between an answer and the next question */
+/* ms between an answer and the next question */
+const NEWS = 200; /* at least: news come in bursts */
+const UNWELL = 4000; /* a copy makes progress, and a node comes back, without a word in a journal */
+const QUIET = 30000;
+/* ms between two signs of life of this node; and until one counts as missed */
+const BEAT = 2000,
+	MISSED = 8000;
+
+/** @param {number} ms */
+export const pause = ms =>
+	new Promise(go => {
+		setTimeout(go, ms);
+	});
 
 /**
  * @typedef {object} Seen
@@ -16,65 +25,72 @@ const OWN = 1500,
  * @property {boolean} lost this node does not answer any more
  */
 
-/** @param {(seen: Seen) => void} changed @returns {{seen: Seen, again: () => void}} again: look at once */
+/** @param {(seen: Seen) => void} changed @returns {{seen: Seen, again: () => void}} again: there are news */
 export function look(changed) {
 	/** @type {Seen} */
 	const seen = { self: null, status: new Map(), guests: null, lost: false };
-	/** @type {Map<string, () => void>} */
-	const sleepers = new Map();
-
-	/** @param {string} name @param {number} ms */
-	const sleep = (name, ms) =>
-		new Promise((/** @type {(value?: unknown) => void} */ wake) => {
-			const timer = setTimeout(() => {
-				if (!document.hidden) wake();
-			}, ms);
-			sleepers.set(name, () => {
-				clearTimeout(timer);
-				wake();
-			});
-		});
+	const news = new EventTarget();
 	const again = () => {
-		for (const wake of sleepers.values()) wake();
+		if (!document.hidden) news.dispatchEvent(new Event('news'));
 	};
 
+	/** News that come during a look cause another one. @param {() => Promise<boolean>} once true: all is well */
+	async function repeat(once) {
+		for (;;) {
+			let wake = () => {};
+			const woken = new Promise(go => {
+				wake = () => go(null);
+			});
+			news.addEventListener('news', wake);
+			const begun = Date.now(),
+				well = await once(),
+				rest = pause(Math.min(Date.now() - begun, UNWELL)); /* a node that is busy has better things to do */
+			changed(seen);
+			pause(well ? QUIET : UNWELL).then(() => document.hidden || wake());
+			await woken;
+			news.removeEventListener('news', wake);
+			await Promise.all([pause(NEWS), rest]);
+		}
+	}
 	/** @param {string} node */
 	async function other(node) {
-		for (;;) {
-			const status = await ask(node, ['status']);
-			if (status) seen.status.set(node, status);
-			else seen.status.delete(node);
-			changed(seen);
-			await sleep(node, status ? OTHERS : SILENT);
-		}
+		const status = await ask(node, ['status']);
+		if (status) seen.status.set(node, status);
+		else seen.status.delete(node);
+		return Boolean(status?.healthy);
 	}
 	async function guests() {
-		for (;;) {
-			const list = await ask(null, ['guest', 'list']);
-			if (list) seen.guests = list.guests;
-			changed(seen);
-			await sleep('guests', GUESTS);
-		}
+		const list = await ask(null, ['guest', 'list']);
+		if (list) seen.guests = list.guests;
+		return Boolean(list);
 	}
 	async function own() {
+		/** @type {Status | null} */
+		const status = await ask(null, ['status']);
+		seen.lost = !status;
+		if (status && !seen.self) {
+			seen.self = status.node;
+			serve(status.node);
+			repeat(guests);
+			status.nodes.filter(n => !n.self).forEach(n => repeat(() => other(n.name)));
+		}
+		if (status) seen.status.set(status.node, status);
+		return Boolean(status?.healthy);
+	}
+	/** The connection to a node that has lost its power stays open for a minute. */
+	async function beat() {
 		for (;;) {
-			/** @type {Status | null} */
-			const status = await ask(null, ['status']);
-			seen.lost = !status;
-			if (status && !seen.self) {
-				seen.self = status.node;
-				serve(status.node);
-				guests();
-				status.nodes.filter(n => !n.self).forEach(n => other(n.name));
-			}
-			if (status) seen.status.set(status.node, status);
+			await pause(BEAT);
+			if (document.hidden) continue;
+			const answer = await fetch('/ping', { cache: 'no-store', signal: AbortSignal.timeout(MISSED) }).catch(() => null);
+			if (answer && seen.lost) again();
+			if (answer) continue;
+			seen.lost = true;
 			changed(seen);
-			await sleep('own', OWN);
 		}
 	}
-	own();
-	document.addEventListener('visibilitychange', () => {
-		if (!document.hidden) again();
-	});
+	repeat(own);
+	beat();
+	document.addEventListener('visibilitychange', again);
 	return { seen, again };
 }

@@ -87,7 +87,7 @@ function changed(seen) {
 	for (const n of cluster?.nodes ?? []) {
 		if (followed.has(n.name) || !n.status) continue;
 		followed.add(n.name);
-		follow(n.name, draw);
+		follow(n.name, draw, watch.again);
 	}
 	draw();
 }

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Deeds as tasks. Each runs as a service of its node, so it ends even if the page is closed, and its words go to the
-// journal. The page reads them there, so it also knows the tasks that another page began.
+// journal. The page reads them there, so it also knows the tasks that another page began, and commands that somebody has typed.
+import { pause } from './look.js';
 import { lines, run, there } from './ringctl.js';
 
 const NAME = 'ringlet-task',
 	KEPT = 200,
 	PATIENCE = 10000; /* lines; ms until a node is asked again */
+/** Whose lines in a journal mean that something has changed. A look causes none of them. */
+const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 'ringctl', NAME];
 const TOLD = 'echo "begin $*"; "$@"; echo "end $?"';
 
 /**
  * @typedef {{text: string, state: string, waits: string | null, why: string | null, seconds: number | null}} Step
- * @typedef {{id: string, node: string, words: string[], begun: number, ended: number | null, status: number | null, steps: Step[], said: string[]}} Task
- *     status null: it lasts. said: what it said besides its steps; the last line is the result
+ * @typedef {{id: string, node: string, words: string[], begun: number, ended: number | null, status: number | null, steps: Step[], said: string[], from?: string}} Task
+ *     status null: it lasts. said: what it said besides its steps; the last line is the result.
+ *     from: the address of whoever has typed it
  */
 
 /** @type {Map<string, Task>} */
@@ -43,45 +47,62 @@ function hear(task, line, at) {
 	}
 }
 
-/** A record of the journal, as JSON. @param {string} node @param {string} text */
-function record(node, text) {
-	const entry = JSON.parse(text),
-		unit = entry._SYSTEMD_UNIT ?? '',
-		at = Number(entry.__REALTIME_TIMESTAMP) / 1000;
-	const line = typeof entry.MESSAGE === 'string' ? entry.MESSAGE : '';
-	if (line.startsWith('begin ringctl '))
-		tasks.set(unit, {
-			id: unit,
-			node,
-			words: line.split(' ').slice(2),
-			begun: at,
-			ended: null,
-			status: null,
-			steps: [],
-			said: [],
-		});
-	const task = tasks.get(unit);
-	if (task && !line.startsWith('begin ')) hear(task, line, at);
+/** @param {string} id @param {string} node @param {string} command @param {number} begun */
+function add(id, node, command, begun) {
+	/** @type {Task} */
+	const task = { id, node, words: command.split(' '), begun, ended: null, status: null, steps: [], said: [] };
+	tasks.set(id, task);
+	return task;
 }
 
-/** Reads the tasks of a node for as long as the page lives. @param {string} node @param {() => void} changed */
-export async function follow(node, changed) {
-	const words = ['journalctl', '--boot', '--follow', `--lines=${KEPT}`, '--output=json', `--identifier=${NAME}`];
-	for (;;) {
-		const take = lines(line => {
-			if (line.startsWith('{')) record(node, line);
-		});
-		await cockpit
-			.spawn(there(node, words), { err: 'ignore' })
-			.stream(data => {
-				take(data);
-				changed();
-			})
-			.catch(() => {});
-		await new Promise(wake => {
-			setTimeout(wake, PATIENCE);
-		});
+/** A command that is killed does not tell of its end. @param {Task} task @param {string} pid @param {() => void} changed */
+async function outlive(task, pid, changed) {
+	await pause(PATIENCE);
+	if (task.status !== null) return;
+	await run(task.node, ['tail', `--pid=${pid}`, '-f', '/dev/null']);
+	await pause(PATIENCE);
+	if (task.status !== null) return;
+	task.said.push('it was cut off');
+	task.status = -1;
+	changed();
+}
+
+/** A record of the journal, as JSON. @param {string} node @param {string} text @param {() => void} changed */
+function record(node, text, changed) {
+	const entry = JSON.parse(text),
+		at = Number(entry.__REALTIME_TIMESTAMP) / 1000;
+	const line = typeof entry.MESSAGE === 'string' ? entry.MESSAGE : '';
+	const id = entry.SYSLOG_IDENTIFIER === NAME ? entry._SYSTEMD_UNIT : `${node} ${entry._PID}`;
+	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!guest console)(.*)/.exec(line) ?? [];
+	const task = tasks.get(id);
+	if (line.startsWith('begin ringctl ')) {
+		outlive(add(id, node, line.slice('begin ringctl '.length), at), entry._PID, changed);
+	} else if (command && entry.SYSLOG_IDENTIFIER !== NAME) {
+		outlive(Object.assign(add(id, node, command, at), { from, said: [`typed on ${node} by ${who}`] }), entry._PID, changed);
+	} else if (task) {
+		hear(task, line, at);
 	}
+}
+
+/** Reads a node's journal for as long as the page lives. @param {string} node @param {string[]} words @param {(line: string) => void} take */
+async function read(node, words, take) {
+	for (;;) {
+		const journal = there(node, ['journalctl', '--boot', '--follow', ...words]);
+		await cockpit
+			.spawn(journal, { err: 'ignore' })
+			.stream(lines(take))
+			.catch(() => {});
+		await pause(PATIENCE);
+	}
+}
+
+/** @param {string} node @param {() => void} changed a task has @param {() => void} news anything may have */
+export function follow(node, changed, news) {
+	read(node, ['--lines=0', '--quiet', '--output=cat', ...TELLERS.map(name => `--identifier=${name}`)], news);
+	read(node, [`--lines=${KEPT}`, '--output=json', `--identifier=${NAME}`, '--identifier=ringctl'], line => {
+		if (line.startsWith('{')) record(node, line, changed);
+		changed();
+	});
 }
 
 /**
@@ -94,6 +115,7 @@ export async function begin(node, words) {
 		'systemd-run',
 		'--quiet',
 		'--collect',
+		'--expand-environment=no',
 		`--unit=${unit}`,
 		`--property=SyslogIdentifier=${NAME}`,
 		'--',

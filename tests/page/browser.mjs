@@ -5,8 +5,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const PATIENCE = 60000; /* ms until something has to be on the page */
-const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--hide-scrollbars', '--no-first-run', '--remote-debugging-pipe'];
+const PATIENCE = 1000 * Number(process.env.PATIENCE ?? 60); /* ms until something has to be on the page */
+const FLAGS = ['--headless=new', '--disable-gpu', '--hide-scrollbars', '--no-first-run', '--remote-debugging-pipe'];
+FLAGS.push('--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic');
+if (process.getuid?.() === 0) FLAGS.push('--no-sandbox');
+
+/** An expression: the page has this text. @param {string} text */
+export const says = text => `document.body.innerText.includes(${JSON.stringify(text)})`;
 
 /**
  * @typedef {object} Page
@@ -15,6 +20,8 @@ const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--hide-scroll
  * @property {(text: string) => Promise<void>} click on the first button or link that has this text or label
  * @property {(selector: string, text: string) => Promise<void>} type
  * @property {(file: string) => Promise<void>} shoot
+ * @property {(file: string) => Promise<void>} choose it for an upload
+ * @property {() => Promise<void>} close
  * @property {string[]} faults errors that the page logged
  */
 
@@ -77,7 +84,7 @@ export function browser(program, more = []) {
 				const value = await ask(expression).catch(() => false);
 				if (value) return value;
 				await new Promise(go => {
-					setTimeout(go, 50);
+					setTimeout(go, 100);
 				});
 			}
 			const text = await ask('document.body.innerText');
@@ -93,14 +100,18 @@ export function browser(program, more = []) {
 		}
 		async function type(selector, text) {
 			await wait(`!!document.querySelector(${JSON.stringify(selector)})`);
-			await ask(`document.querySelector(${JSON.stringify(selector)}).focus()`);
+			await ask(`document.querySelector(${JSON.stringify(selector)}).focus(); document.activeElement.select()`);
 			await tell('Input.insertText', { text });
 		}
 		async function shoot(file) {
 			const { data } = await tell('Page.captureScreenshot', { format: 'png', captureBeyondViewport: true });
 			writeFileSync(file, data, 'base64');
 		}
-		return { ask, wait, click, type, shoot, faults };
+		async function choose(file) {
+			const { result } = await tell('Runtime.evaluate', { expression: "document.querySelector('input[type=file]')" });
+			await tell('DOM.setFileInputFiles', { objectId: result.objectId, files: [file] });
+		}
+		return { ask, wait, click, type, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
 	}
 	function close() {
 		/* Its other processes write there a moment longer. */

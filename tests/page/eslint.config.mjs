@@ -19,6 +19,8 @@ const browser = [
 	'fetch',
 	'AbortController',
 	'TextDecoderStream',
+	'AbortSignal',
+	'Event',
 	'EventTarget',
 	'CustomEvent',
 ];

@@ -31,7 +31,7 @@ const load = name =>
 const world = name => recorded.get(name) ?? recorded.set(name, load(name)).get(name);
 
 function tell(unit, text) {
-	const line = `${JSON.stringify({ _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text })}\n`;
+	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text })}\n`;
 	journal.push(line);
 	for (const reader of readers) reader(line);
 }
@@ -104,10 +104,7 @@ async function answer(name, argv, say, gone) {
 		return { exit: 0 };
 	}
 	if (words[0] === 'journalctl' && words.includes('--follow')) {
-		if (node !== 'node1')
-			return new Promise(end => {
-				gone.then(() => end({ exit: 0 }));
-			});
+		if (node !== 'node1') return { exit: 0 }; // a browser keeps only six requests open
 		journal.forEach(say);
 		readers.add(say);
 		await gone;
@@ -147,6 +144,7 @@ async function file(path, response) {
 export const server = createServer(async (request, response) => {
 	const url = new URL(request.url, 'http://page'),
 		name = url.searchParams.get('world') ?? 'healthy';
+	if (url.pathname === '/ping') return response.end('{}');
 	if (url.pathname !== '/spawn' || !worlds[name]) return file(url.pathname, response);
 	let body = '';
 	for await (const part of request) body += part;

@@ -2,7 +2,7 @@
 // The page in headless Chromium: try.mjs CHROMIUM. What a person sees first of a cluster, and what happens after a click.
 import assert from 'node:assert/strict';
 import { ago } from '../../page/words.js';
-import { browser } from './browser.mjs';
+import { browser, says } from './browser.mjs';
 import { server } from './serve.mjs';
 
 await new Promise(ready => {
@@ -11,7 +11,6 @@ await new Promise(ready => {
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 const chromium = browser(process.argv[2]);
 const see = (world, how) => chromium.open(`http://127.0.0.1:${port}/?world=${world}`, how);
-const says = text => `document.body.innerText.includes(${JSON.stringify(text)})`;
 
 async function healthy() {
 	const page = await see('healthy');
@@ -45,6 +44,7 @@ async function healthy() {
 	await page.type('dialog input', 'mail');
 	await page.wait(says('A guest of this name already exists.'));
 	assert.deepEqual(page.faults, []);
+	await page.close();
 }
 
 /** On a phone. A volume does not come home to a node that is off. */
@@ -55,6 +55,25 @@ async function dead() {
 	assert.equal(await page.ask(says('Bring r3 home')), false);
 	assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
 	assert.deepEqual(page.faults, []);
+	await page.close();
+}
+
+/** The first sight of other clusters. SHOTS: a folder for their pictures. */
+async function sights() {
+	for (const [world, text, how] of [
+		['syncing', 'r1 is syncing from node1 to node3', { dark: true }],
+		['split', 'Without quorum no guest can be started here.', {}],
+		['empty', 'There are no guests yet.', { width: 390 }],
+		['seven', '6 of 7 run', {}],
+		['hundred', '89 of 100 run', {}],
+	]) {
+		const page = await see(world, how);
+		await page.wait(says(text));
+		assert.equal(await page.ask('document.documentElement.scrollWidth'), how.width ?? 1280, world);
+		assert.deepEqual(page.faults, [], world);
+		if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/${world}.png`);
+		await page.close();
+	}
 }
 
 /** The node that serves the page fails. */
@@ -77,6 +96,7 @@ try {
 	times();
 	await healthy();
 	await dead();
+	await sights();
 	await lost();
 } catch (error) {
 	console.log(error.stack);

@@ -11,7 +11,7 @@ const few = [
 	{ name: 'trial', volume: 3, memory: 2048, cpus: 2, off: true },
 ];
 const kinds = ['web', 'db', 'desk', 'build', 'cache', 'mail', 'files'];
-const fifty = Array.from({ length: 50 }, (_, i) => ({
+const hundred = Array.from({ length: 100 }, (_, i) => ({
 	name: `${kinds[i % 7]}-${String(i + 1).padStart(2, '0')}`,
 	volume: (i % 3) + 1,
 	memory: 1024 << (i % 4),
@@ -25,7 +25,7 @@ export const worlds = {
 	dead: { nodes: 3, dead: [3], guests: few },
 	syncing: { nodes: 3, syncing: { r1: { percent: 43.7, left: '0:04:12' } }, guests: few },
 	split: { nodes: 3, split: true, guests: few },
-	fifty: { nodes: 3, guests: fifty },
+	hundred: { nodes: 3, guests: hundred },
 	disk: { nodes: 3, missing: [1], guests: few },
 	cable: { nodes: 3, unplugged: [3], guests: few },
 	drained: { nodes: 3, drained: [1], away: { r1: 3 }, guests: few },

@@ -3,6 +3,7 @@
 
 #include <fnmatch.h>
 #include <pwd.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,6 +67,20 @@ static bool find_user(unsigned *id)
 	return found;
 }
 
+static bool logged;
+
+void caller_tell(const char *format, ...)
+{
+	va_list args;
+	if (!logged)
+		return;
+	va_start(args, format);
+	openlog("ringctl", LOG_PID, LOG_AUTHPRIV);
+	vsyslog(LOG_NOTICE, format, args);
+	closelog();
+	va_end(args);
+}
+
 void caller_log(char **argv)
 {
 	unsigned id;
@@ -74,10 +89,8 @@ void caller_log(char **argv)
 	const struct passwd *user = getpwuid(id);
 	char *line = caller_line((const char *const *)argv + 1, user ? user->pw_name : "somebody",
 				 getenv("SSH_CONNECTION"), getenv("XDG_SESSION_ID"));
-	if (line) {
-		openlog("ringctl", LOG_PID, LOG_AUTHPRIV);
-		syslog(LOG_NOTICE, "%s", line);
-		closelog();
-	}
+	logged = line;
+	if (line)
+		caller_tell("%s", line);
 	free(line);
 }

@@ -16,4 +16,7 @@ char *caller_line(const char *const *words, const char *user, const char *connec
 /* Writes the line for this process to the journal, if it needs one. */
 void caller_log(char **argv);
 
+/* Adds a line about that command, if it was logged. The page shows its steps and its "end STATUS". */
+void caller_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
 #endif

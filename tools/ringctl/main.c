@@ -27,5 +27,7 @@ int main(int argc, char **argv)
 {
 	const struct program ringctl = {"ringctl", "ringctl(8)", commands, sizeof commands / sizeof *commands};
 	caller_log(argv);
-	return program_run(&ringctl, argc, argv);
+	int status = program_run(&ringctl, argc, argv);
+	caller_tell("end %d", status);
+	return status;
 }

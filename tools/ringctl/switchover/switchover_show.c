@@ -8,6 +8,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "ringctl/caller.h"
 #include "sys/clock.h"
 
 void switchover_show_init(struct switchover_show *show, const struct cluster *cluster, bool json)
@@ -64,6 +65,7 @@ void switchover_show_begin(struct switchover_show *show, const struct switchover
 	show->since = clock_now();
 	show->step = switchover_step_text(step, show->cluster);
 	show->name = switchover_step_name(step->what);
+	caller_tell("%s", show->step);
 	if (show->form == SHOW_TERMINAL)
 		printf("   ...    %s", show->step);
 	else if (show->form == SHOW_JSON)
@@ -114,6 +116,7 @@ void switchover_show_say(struct switchover_show *show, const char *kind, const c
 	va_start(args, format);
 	text_vadd(&text, format, args);
 	va_end(args);
+	caller_tell("%s", text.s);
 	if (show->form == SHOW_JSON) {
 		struct json_object *object = json_object_new_object();
 		json_put_string(object, "event", kind);
