@@ -502,6 +502,12 @@ guest list --json --here >said || fail "$(cat said)"
 [ "$(jq '.guests[] | select(.name == "web") | .started' said)" = "$(stat -c %Y root/run/libvirt/qemu/web.pid)" ] || fail "$(cat said)"
 [ "$(jq -c '.guests[0]' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","autostart":false,"protected":true,"memory":1073741824,"cpus":2,"started":null}' ] || fail "$(cat said)"
 
+# One that has gone ahead of its volume runs, so nobody copies or resizes its disks.
+put root/run/ringlet/lend-r1 </dev/null
+echo node3 >$folder/db/away
+guest list --here | grep -q "^db .* running" || fail "a guest that has gone ahead counts as stopped"
+rm root/run/ringlet/lend-r1 $folder/db/away
+
 # A folder that was copied would start the original, so Pacemaker is not told of it.
 cp -a $folder/web $folder/web.bak
 expect 0 autostart web on <<'END'

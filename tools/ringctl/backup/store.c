@@ -32,10 +32,11 @@ static void store(const struct half *half, const char *guest, struct report *rep
 	struct run r;
 	time_t cut = half->cut;
 	strftime(when, sizeof when, "%Y-%m-%d %H:%M:%S", localtime(&cut));
-	int result = restic_run(&r,
-				RUN_ARGV("backup", "--host", half->self->profile.name, "--tag", half->volume, "--time",
-					 when, "--exclude", GUEST_KEEP, "--exclude", "*.state", folder),
-				guest, report);
+	int result =
+		restic_run(&r,
+			   RUN_ARGV("backup", "--host", half->self->profile.name, "--tag", half->volume, "--time", when,
+				    "--exclude", GUEST_KEEP, "--exclude", GUEST_AWAY, "--exclude", "*.state", folder),
+			   guest, report);
 	if (!half_is_still(half))
 		result = report_error(report, guest, "is not stored: the halves of %s have met again", half->volume);
 	if (result == 0) {

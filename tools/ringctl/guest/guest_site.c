@@ -279,6 +279,20 @@ static char *pid_file(const struct guest_site *site, const char *name)
 	return xasprintf("%s/run/libvirt/qemu/%s.pid", site->root, name);
 }
 
+/* It has gone ahead of its volume, and writes to its disks through this node's lender (/usr/lib/ringlet/visit). */
+static bool is_ahead(const struct guest_site *site, const char *name)
+{
+	bool ahead = false;
+	for (int v = 1; v <= site->self.cluster.n && !ahead; v++) {
+		char *mark = guest_site_file(site, v, name, GUEST_AWAY);
+		char *lender = xasprintf("%s/run/ringlet/lend-%s", site->root, guest_site_volume_name(site, v));
+		ahead = access(lender, F_OK) == 0 && access(mark, F_OK) == 0;
+		free(lender);
+		free(mark);
+	}
+	return ahead;
+}
+
 bool guest_site_runs(const struct guest_site *site, const char *name)
 {
 	char *path = pid_file(site, name), *text = read_file(path, NULL, 64);
@@ -288,7 +302,7 @@ bool guest_site_runs(const struct guest_site *site, const char *name)
 	bool runs = text && num_parse(text, 1, 1 << 30, &pid) && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
 	free(text);
 	free(path);
-	return runs;
+	return runs || is_ahead(site, name);
 }
 
 time_t guest_site_started(const struct guest_site *site, const char *name)
