@@ -13,7 +13,8 @@ WORKING := tests/iso/repro.sh $(filter-out tests/iso/repro.sh $(WAITING),$(wildc
 TEST_TIME ?= 5000
 END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
 # What only a drill has.
-DRILLS := $(addprefix tests/vm/,12-ring.sh 14-renewed-in-the-ring.sh 17-two-ipmi.sh 18-two-quorum-device.sh 19-two-alone.sh 20-apply.sh 21-released.sh \
+DRILLS := $(addprefix tests/vm/,12-ring.sh 14-renewed-in-the-ring.sh 15-alarms-and-mains.sh 17-two-ipmi.sh 18-two-quorum-device.sh \
+	19-two-alone.sh 20-apply.sh 21-released.sh 22-backup.sh 23-page.sh \
 	24-levels.sh 25-failures-of-a-node.sh 26-failures-around-it.sh 27-burnt.sh 28-twenty-six.sh 29-secure-cluster.sh \
 	35-two-disks.sh 36-sectors-of-4096.sh 37-count-range.sh 38-each-disk-pulled.sh 42-own-keeps-data.sh 43-own-new-disk.sh)
 # First what takes longest, for at the end nobody works alone; last what may be missed where time runs short.

@@ -26,7 +26,8 @@ bring() { "$ringlet" "$1" "$desk/demo.conf" --ssh-config "$dir/ssh_config"; } # 
 kernels() { for node in $nodes; do on "$node" uname -r; done; }
 
 if [ ! -e "$installed/node1-disk4.raw" ]; then
-	"${old:?}/ringlet" demo "$profile" --exit --keep --timeout 1800 --dir "$installed" --base "$old/ringlet-base.iso" \
+	sed '/^name /a kernel-options = norandmaps no_timer_check' "$profile" >"$dir.conf"
+	"${old:?}/ringlet" demo "$dir.conf" --exit --keep --timeout 1800 --dir "$installed" --base "$old/ringlet-base.iso" \
 		--guest build/guest.raw >"$installed.demo" 2>&1 ||
 		fail "release 0.1.0 was not installed: $(tail -n 40 "$installed.demo")"
 	say "release 0.1.0 is installed"

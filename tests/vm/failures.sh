@@ -384,6 +384,14 @@ blank_disks() { # NODE [COUNT]: as many as there were, or so many of the same si
 	for ((k = 1; k <= count; k++)); do qemu-img create -q -f qcow2 "$dir/$1-disk$k.qcow2" "$size"; done
 }
 
+# The place of a disk is emptied, unless it is, and gets a blank one.
+another_disk() { # NODE DISK
+	local bay=("$ringlet" vm "$profile" "$1" --dir "$dir" --medium none)
+	"${bay[@]}" --pull "$2" 2>/dev/null || true
+	qemu-img create -q -f qcow2 "$dir/$1-disk$2.qcow2" "$(stat -c %s "$installed/$1-disk$2.raw")"
+	"${bay[@]}" --insert "$2" || fail "$1 takes no other disk $2"
+}
+
 # Another machine, from the burnt one's medium.
 rebuild() { # NODE SEED
 	blank_disks "$1"

@@ -4,7 +4,8 @@
 #   NAME away SECONDS from SECONDS boots N lost N stale N twice N waited SECONDS
 # away: the longest time without an answer, from: when it began, after since; boots: starts that were seen; lost: acknowledged
 # numbers that were not there later; stale: how often an older copy answered once more; twice: how often it said then that
-# more was acknowledged to it; waited: the longest that a write was not acknowledged.
+# more was acknowledged to it; waited: the longest that a write was not acknowledged. With slower=N, the machines' clocks run
+# N times slower, and all results are in their seconds.
 
 function value(key,    i, at) {
 	for (i = 3; i <= NF; i++)
@@ -52,10 +53,11 @@ $1 > until { next }
 }
 
 END {
+	slower = slower ? slower : 1
 	for (i = 1; i <= guests; i++) {
 		name = order[i]
 		gap(name, until)
-		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f\n", name, away[name], from[name],
-			boots[name], lost[name], stale[name], twice[name], waited[name]
+		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f\n", name, away[name] / slower,
+			from[name] / slower, boots[name], lost[name], stale[name], twice[name], waited[name]
 	}
 }

@@ -31,6 +31,11 @@ fail() {
 	exit 1
 }
 
+needs() { # PROGRAM...
+	local tool
+	for tool; do command -v "$tool" >/dev/null || { echo "$tool is not installed"; exit 77; }; done
+}
+
 # A QEMU that was about to write to an SD card may hang instead of ending: it has five seconds.
 end_process() { # PID
 	kill "$1" 2>/dev/null || return 0

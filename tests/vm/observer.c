@@ -26,6 +26,7 @@ struct observer {
 	struct vm_station station;
 	uint32_t guest[GUESTS_MAX];
 	int guests;
+	unsigned slower; /* the clocks of the machines, by the variable SLOWER: so much less often they are asked */
 };
 
 static uint32_t address_of(const char *text)
@@ -74,7 +75,7 @@ static int observe(struct observer *o)
 			ask(o);
 			next = now - next > 1 ? now + PERIOD : next + PERIOD;
 		}
-		int patience = (int)((next - now) * 1000) + 1;
+		int patience = (int)((next - now) * 1000 * o->slower) + 1;
 		if (poll(&wait, 1, patience < 0 ? 0 : patience) < 0 && errno != EINTR)
 			return 1;
 		hear(o);
@@ -92,6 +93,9 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...\n");
 		return 2;
 	}
+	const char *slower = getenv("SLOWER");
+	o.slower = slower ? (unsigned)atoi(slower) : 1;
+	clock_slow_down(o.slower);
 	uint32_t own = address_of(argv[3]);
 	for (int i = 4; i < argc; i++)
 		o.guest[o.guests++] = address_of(argv[i]);

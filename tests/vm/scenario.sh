@@ -30,6 +30,7 @@ is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | gr
 begin() {
 	layers
 	lan
+	if declare -F beside >/dev/null; then beside; fi
 	start_all
 	until_true 900 "all are healthy" all_healthy
 	watch_guests
@@ -80,7 +81,7 @@ watch_guests() { # ADDRESS...: of others
 	guests=${#addresses[@]}
 	make -s guest build/observer
 	[ -z "${observing:-}" ] || end_process "$observing"
-	$observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${addresses[@]}" >>"$dir/observed" &
+	SLOWER=${slowly[1]:-1} $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${addresses[@]}" >>"$dir/observed" &
 	observing=$!
 	pids+=($!)
 }
@@ -110,6 +111,8 @@ mark() { # WHAT
 	say "$what"
 }
 
+elapsed() { awk "BEGIN { printf \"%.1f\", ($(now) - $since) / ${slowly[1]:-1} }"; } # since then, by the machines' clocks
+
 # GUEST: another start of it answers than the one before the mark.
 starts_again() {
 	awk -v since="$since" -v name="name=$1" '$3 == name && $1 < since { before = $4 }
@@ -122,7 +125,7 @@ starts_again() {
 judge() {
 	local limit until
 	until=$(now)
-	awk -v since="$since" -v until="$until" -f tests/vm/judge.awk "$dir/observed" >"$dir/judged"
+	awk -v since="$since" -v until="$until" -v slower="${slowly[1]:-1}" -f tests/vm/judge.awk "$dir/observed" >"$dir/judged"
 	sed "s/^/${quiet:-seen}: $what: /" "$dir/judged"
 	while read -r guest _ away _ _ _ _ _ lost _ stale _ twice _; do
 		limit=${slack:-$others}
@@ -132,7 +135,6 @@ judge() {
 		[ "$lost" = 0 ] || fail "$what: $guest lost $lost acknowledged writes"
 		[ "$twice" = 0 ] || fail "$what: $guest was written by two"
 		[ -n "${zombie:-}" ] || [ "$stale" = 0 ] || fail "$what: $guest ran twice"
-		limit=$((limit * ${slowly[1]:-1}))
 		[ "$guest" = "${gone:-}" ] || awk "BEGIN { exit !($away <= $limit) }" || fail "$what: $guest was away for $away s, not $limit"
 	done <"$dir/judged"
 }

@@ -20,11 +20,6 @@ INSTALLED=${INSTALLED:-$dir.disks}
 nodes="node1 node2"
 lan_options=(--open)
 
-needs() { # PROGRAM...
-	local tool
-	for tool; do command -v "$tool" >/dev/null || { echo "$tool is not installed"; exit 77; }; done
-}
-
 # The demo's profile with two nodes, and what SED-SCRIPT makes of it; installed, and left as disks.
 install_two() { # SED-SCRIPT
 	profile=$dir.conf

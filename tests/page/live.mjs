@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page of a cluster that runs, in headless Chromium: live.mjs CHROMIUM FOLDER DEED... For what no page can do, such as
+// pulling a plug, it prints a line "do: COMMAND" to tests/vm/23-page.sh, and waits for a line in return. Pictures go to FOLDER.
+import assert from 'node:assert/strict';
+import { createInterface } from 'node:readline';
+import { browser, says } from './browser.mjs';
+
+const [program, folder, ...wanted] = process.argv.slice(2);
+const chromium = browser(program, ['--ignore-certificate-errors', '--no-proxy-server']); // curl judges the certificate
+const answers = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
+const shell = command => {
+	console.log(`do: ${command}`);
+	return answers.next();
+};
+const seen = (what, since) => console.log(`seen: ${what} after ${((Date.now() - since) / 1000 / Number(process.env.SLOWER)).toFixed(1)} s`);
+/** @type {import('./browser.mjs').Page} */
+let page;
+
+async function logIn(address) {
+	page = await chromium.open(`https://${address}/`);
+	await page.wait("document.querySelector('#login-user-input')?.offsetParent && true");
+	await page.type('#login-user-input', 'root');
+	await page.type('#login-password-input', 'ringlet');
+	await page.click('Log in');
+	await page.wait(says('seen from'));
+}
+async function closeAll() {
+	await page.ask("document.querySelectorAll('dialog').forEach(d => d.close())");
+	await page.wait("!document.querySelector('dialog')");
+}
+const tasks = "[...document.querySelectorAll('.task')]";
+
+/** Clicks all these, and waits until the task that they begin is done. */
+async function task(...labels) {
+	const before = JSON.stringify(await page.ask(`${tasks}.map(t => t.dataset.key)`));
+	for (const label of labels) await page.click(label);
+	const ended = `${tasks}.find(t => t.dataset.key.startsWith('ringlet-task') && !${before}.includes(t.dataset.key) && !t.matches('.lasts'))`;
+	const [state, text] = await page.wait(`(t => t && [t.className, t.innerText])(${ended})`);
+	assert.equal(state, 'task done', text);
+	console.log(text.replaceAll(/\n+/g, ' | '));
+	await closeAll();
+}
+const pick = text => page.wait(`[...document.querySelectorAll('label')].some(l => l.innerText.includes('${text}') && !l.click())`);
+const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
+const openNode = async node => page.click(await page.wait(`document.querySelector('[aria-label^="${node}:"]')?.ariaLabel`));
+
+/** Its firmware has written something. */
+async function screen(guest, node) {
+	await page.click(`Screen of ${guest}`);
+	await page.wait(says(`On ${node}.`));
+	await page.wait(
+		"(c => c.width > 700 && c.getContext('2d').getImageData(0, 0, c.width, 100).data.some((b, i) => i % 4 === 0 && b))(document.querySelector('.screen canvas'))",
+	);
+	await page.shoot(`${folder}/screen-${node}.png`);
+	await closeAll();
+}
+
+const deeds = {
+	async sight() {
+		await page.wait(says('guest3'));
+		await page.ask('document.body.remove(); location.reload()');
+		let since = Date.now();
+		await page.wait(says('seen from'));
+		seen('first sight', since);
+		await page.wait("document.title === 'demo: healthy' && document.querySelector('.guest .memory').innerText.includes('MiB')");
+		await shell('sleep 20; unplug node2 to-node3');
+		since = Date.now();
+		await page.wait("document.title === 'demo: not healthy'");
+		seen('a pulled cable of another node is shown', since);
+		await shell('plug node2 to-node3; on node2 ringctl undrain');
+		await page.wait(`${tasks}.some(t => t.matches('.done') && t.textContent.includes('typed on node2 by root'))`);
+	},
+	async create() {
+		await page.click('New guest');
+		await page.type('dialog input', 'web');
+		await page.choose(`${folder}/small.iso`);
+		await page.wait("[...document.querySelectorAll('dialog select')][1].value.endsWith('small.iso')");
+		for (const [n, value] of ['0.0625', '1', '1'].entries()) await page.type(`.three > :nth-child(${n + 1}) input`, value);
+		await task('Create');
+		await runsOn('web', 'node1');
+		await screen('web', 'node1');
+	},
+	async serial() {
+		await page.click('guest2');
+		await page.click('Serial console');
+		await page.wait("document.querySelector('.terminal').textContent.includes('Connected')");
+		await page.shoot(`${folder}/serial.png`);
+		await closeAll();
+	},
+	async killed() {
+		await shell('cut_power node1');
+		await page.wait(says('node1 does not answer any more'));
+		await page.shoot(`${folder}/lost.png`);
+		await page.close();
+		await logIn('192.168.2.142');
+		await runsOn('web', 'node3');
+		await page.shoot(`${folder}/taken-over.png`);
+		await screen('web', 'node3');
+	},
+	async home() {
+		await shell('! is_off node1 || start_node node1; until_true 900 "all are healthy" all_healthy');
+		await openNode('node1');
+		await task('Bring r1 home …', 'Bring home');
+		await runsOn('web', 'node1');
+	},
+	async guest() {
+		await task('web', 'Eject …', 'Eject');
+		await page.click('Shut down web');
+		await pick('Switch it off at once');
+		await task('Shut down');
+		await page.click('web');
+		await page.click('Change …');
+		await page.type('.two input', '0.125');
+		await task('Change');
+		await task('web', 'Move …', 'Move');
+		await task('Start web');
+		await runsOn('web', 'node2');
+		await shell('on node2 virsh dominfo web | grep -q "131072 KiB"');
+		await page.click('web');
+		await page.click('Remove …');
+		await page.type('dialog:last-of-type input', 'web');
+		await task('Remove');
+	},
+	async node() {
+		await openNode('node3');
+		await page.click('Warnings');
+		await page.wait(says('kernel:'));
+		await closeAll();
+		await openNode('node3');
+		await task('Drain, restart, power off …', 'Drain');
+		await runsOn('guest3', 'node2');
+		await page.shoot(`${folder}/drained.png`);
+		await openNode('node3');
+		await task('Undrain …', 'Undrain');
+	},
+	async disk() {
+		await openNode('node3');
+		await task('Take out …', 'Take out');
+		await shell('another_disk node3 1');
+		await openNode('node3');
+		await page.wait(says('blank'));
+		await page.shoot(`${folder}/disk.png`);
+		await task('Use it …', 'Replace');
+	},
+	async off() {
+		await page.click('Power off …');
+		await page.click('Power off');
+		await shell('for node in $nodes; do until_true 900 "$node is off" is_off $node; done');
+	},
+};
+
+try {
+	await logIn('192.168.2.141');
+	for (const name of wanted) {
+		console.log(`page: ${name}`);
+		await deeds[name]();
+	}
+	console.log('page: all done');
+} catch (error) {
+	console.log(error.stack, page?.faults);
+	await page?.shoot(`${folder}/failed.png`);
+}
+chromium.close();
+setTimeout(() => process.exit(), 1000);

@@ -1,0 +1,137 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Backups of real volumes, and what can go wrong in their middle; or the scenarios that are named as arguments. After each of
+# them both halves are up to date by themselves, no guest has lost a write, and a backup is whole or not there.
+dir=build/backup
+# shellcheck source=desk.sh
+. "$(dirname "$0")/desk.sh"
+store=192.168.2.251 # as 'ringlet vm --lan' serves it
+
+back_up() { # TO [LINE...]
+	[ $# -gt 1 ] || ! grep -qx "to = $1" "$desk/demo.conf" || return 0
+	section backup "to = $1" "${@:2}"
+	apply
+}
+to_server() { back_up "rest:http://$store:8000/" "$@"; }
+count() { find "$dir/backup/snapshots" -type f | wc -l; }
+said() { grep "name=$1 " "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
+
+# All three timers ring, and one node acts.
+nightly() {
+	to_server "at = $(on node1 "date -d '+2 min' +%H:%M")"
+	mark "the nightly backup"
+	until_true 1800 "the last guest is stored" on node1 'journalctl -u ringlet-backup | grep "guest3: stored"'
+	until_true 900 "it has ended" on node1 '! systemctl is-active ringlet-backup.service'
+	all_have '! systemctl is-failed ringlet-backup.service' || fail "it has failed"
+	[ "$(count)" = 3 ] || fail "there are $(count) backups of three guests"
+	judge
+	mend
+}
+
+# node3 has begun to read r1, and gets no further, as with a very slow server.
+in_the_middle() { # WHAT
+	to_server
+	on node2 ringctl backup now >"$dir/said" 2>&1 &
+	backing=$!
+	on node3 "timeout 300 sh -c 'until pkill -STOP -f \"^restic .* backup \"; do sleep 0.5; done'" || fail "no backup: $(cat "$dir/said")"
+	before=$(count)
+	mark "during a backup, $1"
+}
+ends_without() { # that of guest1 is not there, and nobody was told that it is
+	wait "$backing" && fail "the backup is said to be done: $(cat "$dir/said")"
+	cat "$dir/said"
+	! grep 'guest1: stored' "$dir/said" || fail "guest1 is said to be stored"
+	mend
+	[ "$(count)" = $((before + $(grep -c ': stored$' "$dir/said" || true))) ] || fail "a part of a backup is there"
+}
+
+hurried() {
+	in_the_middle "people are in a hurry, and the server is gone for a while"
+	on node3 'drbdadm dstate r1 | grep ^Outdated && ! drbdadm primary r1' || fail "the half that is read can be promoted"
+	on node1 '! ringctl drain && ! ringctl drain node3 --reboot' || fail "r1 can be moved, or its reader restarted"
+	on node3 '! ringctl backup half r1' || fail "a second backup begins"
+	on node3 "ip route add unreachable $store; pkill -CONT restic; sleep 10; ip route del $store"
+	wait "$backing" || fail "the backup has failed: $(cat "$dir/said")"
+	judge
+	mend
+}
+
+process_killed() {
+	in_the_middle "its processes are killed"
+	on node3 "pkill -KILL -f '^(restic|ringctl backup)'"
+	ends_without
+	judge
+}
+
+reader_killed() {
+	in_the_middle "the node that reads is killed"
+	cut_power node3
+	start_node node3
+	until_true 900 "guest3 answers again" starts_again guest3
+	judge guest3 "$failover"
+	ends_without
+}
+
+server_killed() {
+	in_the_middle "the node in use is killed"
+	cut_power node1
+	until_true 900 "node1 is fenced" on node3 'crm_mon -1 | grep "OFFLINE:.* node1"'
+	on node3 'crm_resource --wait --timeout 60s; drbdadm role r1 | grep ^Secondary' || fail "the old half is in use"
+	start_node node1
+	until_true 900 "guest1 answers again" starts_again guest1
+	judge guest1 100000
+	until_true 900 "the halves have met" on node3 'drbdadm cstate r1 | grep Connected'
+	on node3 pkill -CONT restic
+	ends_without
+}
+
+power_cut() {
+	in_the_middle "all lose their power"
+	all_at_once
+	ends_without
+}
+
+# The disk is on node2, so the others reach it over the ring. At the end it is full.
+usb_disk() {
+	local qmp=("$ringlet" vm "$profile" node2 --dir "$dir" --qmp)
+	back_up usb:backup
+	on node1 ringctl backup nightly | grep 'no node has the disk' || fail "a night without the disk is a failure"
+	mkfs.ext4 -q -F -L backup "$dir/usb.raw" 32M
+	"${qmp[@]}" device_add --arguments '{"driver": "qemu-xhci"}'
+	"${qmp[@]}" blockdev-add --arguments '{"driver": "file", "node-name": "usb", "filename": "usb.raw"}'
+	"${qmp[@]}" device_add --arguments '{"driver": "usb-storage", "id": "usb", "drive": "usb"}'
+	until_true 60 "node2 has the disk" on node2 test -b /dev/disk/by-label/backup
+	mark "a backup to a USB disk, and a copy of a guest from it"
+	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
+	on node1 'ringctl restore guest1 --as old && ringctl guest remove old --yes' || fail "guest1 does not come back"
+	on node2 '! cat /dev/zero >/media/backup/fill'
+	on node3 '! ringctl backup half r1' || fail "a full disk takes a backup"
+	until_true 120 "the disk is unmounted" on node2 '! findmnt -t ext4 /media/backup'
+	"${qmp[@]}" device_del --arguments '{"id": "usb"}'
+	e2fsck -fn "$dir/usb.raw" || fail "the disk was not left in order"
+	judge
+	mend
+}
+
+# Last of its cluster. Other machines are switched on, and nothing is typed.
+fire() {
+	local k had=()
+	to_server 'restore = latest'
+	for k in 1 2 3; do had[k]=$(said guest$k acknowledged); done
+	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
+	sed -i "/^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
+	"$ringlet" iso "$desk/demo.conf" -o "$desk" >/dev/null || fail "no media"
+	for k in 1 2 3; do cut_power node$k && mv "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
+	mark "all machines burn"
+	for k in 1 2 3; do rebuild node$k $k; done
+	for k in 1 2 3; do
+		until_true 3600 "guest$k is back" starts_again guest$k
+		echo "seen: guest$k had ${had[k]} records before the backup, and found $(said guest$k found)"
+		(($(said guest$k found) >= had[k] && $(said guest$k missing) == 0)) || fail "guest$k lacks records"
+	done
+	echo "seen: $what: the last guest answered after $(elapsed) s"
+	until_true 900 "all are healthy" all_healthy
+}
+
+[ $# -gt 0 ] || set -- nightly hurried process_killed reader_killed server_killed power_cut usb_disk fire
+scenarios "$@"
