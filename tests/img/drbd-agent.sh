@@ -96,3 +96,11 @@ asked notify 0 "$scored" # LINBIT's may have set a lower one
 touch fails.drbdadm fails.attrd_updater
 asked monitor 8 "$scored"
 asked demote 0 'drbdadm secondary r1 drbd.distrib demote'
+
+# Both halves start, and meet a moment later: the home must not keep the lower score.
+rm fails.*
+is WFConnection Secondary/Unknown Consistent/DUnknown
+asked start 0 'drbd.distrib start'
+(sleep 0.3 && is Connected Secondary/Secondary UpToDate/UpToDate) &
+export OCF_RESKEY_CRM_meta_notify_operation=start OCF_RESKEY_CRM_meta_notify_start_uname='node1 node3 '
+asked notify 0 "$scored"
