@@ -56,8 +56,8 @@ speaker_killed() {
 	arrives 'node1 is not in the cluster'
 	mark "node1 is back"
 	node1_returns
-	arrives 'node1.* restarted without a shutdown'
 	until_true 3000 "all is said to be well" is_well
+	arrives 'node1.* restarted without a shutdown'
 	grep '^Subject' "$desk/mail.all" | sed 's/^/seen: /'
 }
 
@@ -101,9 +101,10 @@ mains_back() {
 # The dummy cuts no power, so the test does.
 mains_long() {
 	equip
+	all_have 'journalctl -q -n 1 --cursor-file /var/tmp/before' >/dev/null
 	mark "the mains fail for long"
+	all_have 'kill -RTMIN+20 1' # systemd tells the console what it does
 	ups OB 10
-	arrives 'the mains have failed'
 	for node in $nodes; do until_true 900 "$node waits for the end" has_ended "$node"; done
 	echo "seen: $what: all nodes were down after $(elapsed) s"
 	for node in $nodes; do cut_power "$node"; done
@@ -117,7 +118,8 @@ mains_long() {
 	until_true 900 "all guests answer" all_answer
 	slack=100000 judge
 	nothing_moved
-	all_have '! journalctl -b -1 -t pacemaker-fenced -t sbd -n 50 | grep -iE "requesting|rebooting"' || fail "a node was fenced"
+	all_have '! journalctl --cursor-file /var/tmp/before -t pacemaker-fenced -t sbd | grep -iE "requesting|rebooting"' || fail "a node was fenced"
+	arrives 'the mains have failed'
 	mend
 }
 has_ended() { grep -aq 'Reached target.*\(poweroff\|Power Off\)' "$dir/$1.console"; }

@@ -100,8 +100,9 @@ static int leave(const struct self *self, const char *root, enum ups_step step, 
 		report_error(report, unit, "cannot be started; trying again");
 	else
 		puts(news);
-	if (result == 0 && profile_has_alarm(&self->profile))
-		alarm_note(root, news, report);
+	/* The node may be off before the next minute's look. */
+	if (result == 0 && profile_has_alarm(&self->profile) && alarm_note(root, news, report) == 0)
+		ask(RUN_ARGV("systemctl", "start", "--no-block", "ringlet-alarm.service"));
 	free(news);
 	free(why);
 	return result;
