@@ -88,8 +88,8 @@ static void add_quorum(struct text *text, const struct cluster *cluster)
  * Corosync's parser accepts nothing after an opening brace. The token is that of the profile: without the coefficient
  * it does not grow with the number of nodes. A node is out after 2.2 tokens.
  *
- * After each message the token goes round at full speed until it has found nothing to do for seqno_unchanged_const rounds.
- * With the default of 30, these rounds are most of the work of a cluster at rest.
+ * After each message the token goes round at full speed until it has found nothing to do for seqno_unchanged_const
+ * rounds. With the default of 30, these rounds are most of the work of a cluster at rest.
  */
 static void conf(const struct files_job *job)
 {

@@ -179,8 +179,9 @@ static int change_nodes(const struct node_walk *walk, const struct apply_nodes *
 }
 
 /*
- * The first node does it for all. It also gets its files first, so a second try is refused before it touches the folders
- * of one that still runs. Without fencing a volume may run only at home, and would restart its guests to get there.
+ * The first node does it for all. It also gets its files first, so a second try is refused before it touches the
+ * folders of one that still runs. Without fencing a volume may run only at home, and would restart its guests to get
+ * there.
  */
 static int change_together(const struct node_walk *walk, const struct apply_nodes *nodes, struct report *report)
 {

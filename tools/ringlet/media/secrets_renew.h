@@ -28,8 +28,8 @@ int secrets_renew_look(enum secrets_exchange *exchange, struct secrets *other, c
 		       struct report *report);
 
 /*
- * The three steps. Each returns 0, or -1 with a report. The first makes new secrets of these kinds for the same cluster. It keeps the
- * passwords that a person has entered, because those belong to other machines.
+ * The three steps. Each returns 0, or -1 with a report. The first makes new secrets of these kinds for the same
+ * cluster. It keeps the passwords that a person has entered, because those belong to other machines.
  */
 int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigned kinds, const struct profile *profile,
 			struct report *report);
