@@ -114,14 +114,17 @@ later 200
 look </dev/null
 did </dev/null
 
-# A long one. The drain runs, and is not begun twice.
+# A long one. The drain runs, and is not begun twice. People are told at once.
+printf '[alarm]\nhook = http://192.0.2.9/\n' >>root/etc/ringlet/profile.conf
 later 100
 look <<'END'
 the mains have failed for 5 min: the whole cluster goes off, and starts again when they are back
 END
 did <<'END'
 ringctl drain --all --poweroff --force UPS --limit 86400
+ringctl alarm look
 END
+sed -i '/^.alarm/,$d' root/etc/ringlet/profile.conf
 look </dev/null
 halted
 look </dev/null
