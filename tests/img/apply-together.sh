@@ -50,6 +50,12 @@ sed -i 's/ you$/ me/' c.conf
 echo 'nc -z -w 20 192.0.2.5 5403' >state/refuse
 run 1 'the quorum device 192.0.2.5 does not answer'
 
+# Another change that was cut off is no reason to begin on a cluster that is not healthy.
+echo /etc/hosts >node1/var/lib/ringlet/unfinished
+echo '{"healthy": false, "complaints": ["cable 2 is dead"], "nodes": []}' >state/status.node1
+run 1 'is not healthy: cable 2 is dead'
+cp state/status.node2 state/status.node1
+
 # Cut off when the files have changed, it ends as it began.
 echo 'drbdadm adjust all' >state/refuse
 run 3 'none fails over until this change has ended'

@@ -115,7 +115,8 @@ static void find_together(struct apply_nodes *nodes, struct apply_node *node, co
 	enum apply_together together = apply_together(&node->cluster, nodes->cluster, unfinished);
 	apply_together_rules(&node->changes, together);
 	nodes->together = together > nodes->together ? together : nodes->together;
-	nodes->unmanaged = nodes->unmanaged || (unfinished && together == TOGETHER_FENCING);
+	nodes->unmanaged =
+		nodes->unmanaged || (unfinished && strstr(unfinished, apply_together_mark(TOGETHER_FENCING)));
 }
 
 static int look(struct apply_nodes *nodes, struct apply_node *node, struct report *report)
