@@ -141,7 +141,7 @@ struct apply_turn {
 /* The script for a node, for the caller to free. */
 char *apply_script(const struct apply_changes *changes, const struct apply_turn *turn);
 
-/* Where all nodes change together, the last one has two more scripts. For the caller to free. */
+/* Where all nodes change together, the one that tells has two more scripts. For the caller to free. */
 #define APPLY_TELL APPLY_FOLDER "/tell"		/* changes Pacemaker's configuration */
 #define APPLY_TOGETHER APPLY_FOLDER "/together" /* runs all the others */
 char *apply_tell_script(const struct apply_changes *changes);

@@ -89,7 +89,7 @@ static void add_quorum(struct text *text, const struct cluster *cluster)
  * it does not grow with the number of nodes. A node is out after 2.2 tokens.
  *
  * After each message the token goes round at full speed until it has found nothing to do for seqno_unchanged_const
- * rounds. With the default of 30, these rounds are most of the work of a cluster at rest.
+ * rounds. The default is 30, and every monitor of a volume sends a message.
  */
 static void conf(const struct files_job *job)
 {
