@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Two pretended nodes without fencing get a quorum device, then IPMI in its place, then neither. Each time they have the files of
-# new ones, and Pacemaker's own tools have made the configuration of a new cluster of the old one.
+# Two pretended nodes without fencing get a quorum device, TLS with it, IPMI in its place, then neither. Each time they have the
+# files of new ones, and Pacemaker's own tools have made the configuration of a new cluster of the old one.
 set -eu
 ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
 project=$PWD
@@ -64,6 +64,23 @@ as_new
 order=$(grep -oE 'maintenance-mode --[a-z]*|stop .*(pacemaker|corosync)|adjust|start corosync|--modify' log | uniq | xargs)
 [ "$order" = "start corosync maintenance-mode --update stop --job-mode=ignore-dependencies pacemaker stop corosync adjust \
 start corosync --modify maintenance-mode --delete" ] || fail "in this order: $order"
+
+# TLS begins on both at once. Another certificate only restarts what asks the device.
+certificate() { # WORD
+	sed -i '/^\[quorum-device\]/,$d' c.secrets
+	echo '[quorum-device]' >>c.secrets
+	for pem in 'key:PRIVATE KEY' certificate:CERTIFICATE ca-certificate:CERTIFICATE; do
+		printf '%s\n' "-----BEGIN ${pem#*:}-----" "$1" "-----END ${pem#*:}-----" | sed "s/^/${pem%:*} = /"
+	done >>c.secrets
+}
+echo 'quorum-tls = on' >>c.conf
+run 1 'run: ringlet quorum-device c.conf'
+certificate first
+as_new
+grep -q 'stop corosync' log || fail "Corosync goes on without TLS"
+certificate second
+as_new
+[ "$(grep -oE 'stop corosync|restart corosync-qdevice' log | uniq)" = 'restart corosync-qdevice' ] || fail "$(cat log)"
 
 sed 's/^address.*\(.\)$/&\nipmi = 192.0.2.2\1\nipmi-user = ADMIN/' first.conf >c.conf
 sed -i '/^\[node /a ipmi-password = secret' c.secrets

@@ -3,9 +3,10 @@
 # Corosync and corosync-qdevice of the node image, with the files of the media, on two nodes that are name spaces, and
 # this machine's corosync-qnetd beside them: the node that is left keeps quorum, and not for one moment has none, as SBD
 # would reset it then. Two that lose each other: the device decides. And a device that is away harms nobody.
+# All of that with TLS, by which the nodes also refuse the vote of another machine at the device's address.
 set -eu
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
-root=$PWD/build/root
+root=$PWD/build/root project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 for tool in corosync-qnetd xorriso cpio ip bridge unshare nsenter; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
@@ -26,22 +27,45 @@ say() { echo "[$SECONDS s] $*"; }
 
 # --- two nodes and a LAN -------------------------------------------------------------------------
 
+says() { # STATUS WORDS ARGUMENT...: of ringlet
+	local status=0
+	PATH=$tmp/bin:$PATH "$ringlet" "${@:3}" >said 2>&1 || status=$?
+	{ [ $status = "$1" ] && grep -qF "$2" said; } || fail "ringlet ${*:3} ended with $status: $(cat said)"
+}
+# This machine is the device, with a folder of its own, and ssh leads here. A second certificate takes the place of the first.
 make_media() {
 	tests/img/mini-iso "$tmp/base.iso"
-	sed -e '/^\[node node3\]/,$d' -e 's/^\[ha\].*/&\nquorum-device = 192.168.2.2/' profiles/demo.conf >"$tmp/demo.conf"
+	sed -e '/^\[node node3\]/,$d' -e 's/^\[ha\].*/&\nquorum-device = 192.168.2.2\nquorum-tls = on/' profiles/demo.conf >"$tmp/demo.conf"
 	cd "$tmp"
-	"$ringlet" iso demo.conf -o . --base base.iso >said 2>&1 || fail "$(cat said)"
+	mount -t tmpfs device /etc/corosync/qnetd
+	mkdir bin
+	cat >bin/ssh <<-'END'
+		#!/bin/sh
+		shift $(($# - 2))
+		[ "$1" = root@192.168.2.2 ] || { echo "$1: Permission denied (publickey)." >&2; exit 255; }
+		exec sh -c "$2"
+	END
+	chmod +x bin/ssh
+	says 1 'run: ringlet quorum-device demo.conf' iso demo.conf -o . --base base.iso
+	cp demo.secrets first
+	says 3 'Permission denied' quorum-device demo.conf --login nobody@192.168.2.2
+	cmp first demo.secrets || fail "a refused login has changed the secrets"
+	for _ in 1 2; do says 0 'has the certificate' quorum-device demo.conf; done
+	cmp -n "$(wc -c <first)" first demo.secrets || fail "other secrets have changed"
+	says 0 demo-node2.iso iso demo.conf -o . --base base.iso
 }
 make_node() { # K: its root, a tree of links to the image's
 	local node=node$1 medium=medium$1
 	cp -al "$root" "$node" 2>/dev/null || cp -a "$root" "$node"
 	for folder in bin sbin lib lib64; do ln -sfn "usr/$folder" "$node/$folder"; done
-	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync} "$medium"
+	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet} "$medium"
 	ln -sfn ../run "$node/var/run"
 	xorriso -osirrox on -indev "demo-$node.iso" -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 	(cd "$medium" && cpio -id --quiet <../plan.img)
 	rm plan.img
 	cp "$medium"/plan/root/etc/corosync/* "$node/etc/corosync/"
+	cp -r "$medium/plan/root/etc/ringlet/quorum" "$node/etc/ringlet/"
+	cp "$project/node/tree/usr/lib/ringlet/quorum-certificate" "$node/"
 	sed -i 's/to_stderr: no/to_stderr: yes/' "$node/etc/corosync/corosync.conf"
 	printf 'system {\n\tsched_rr: no\n}\n' >>"$node/etc/corosync/corosync.conf" # a right that name spaces do not give
 }
@@ -65,10 +89,12 @@ start_node() { # K
 		kill -0 $corosync || fail "corosync of node$1 has ended"
 		sleep 0.2
 	done
-	in_node "$1" /usr/sbin/corosync-qdevice -f >>"device-of-node$1.log" 2>&1 &
+	in_node "$1" /quorum-certificate || fail "node$1 cannot use its certificate"
+	# It ends when it meets a forged device, and its unit starts it again.
+	until in_node "$1" /usr/sbin/corosync-qdevice -f; do sleep 2; done >>"device-of-node$1.log" 2>&1 &
 }
-start_device() {
-	corosync-qnetd -4 -f -s "$1" -l 192.168.2.2 -S "lock_file=$tmp/qnetd.pid,local_socket_file=$tmp/qnetd.socket" >>qnetd.log 2>&1 &
+start_device() { # TLS [MORE SETTINGS]
+	corosync-qnetd -4 -f -s "$1" -l 192.168.2.2 -S "lock_file=$tmp/qnetd.pid,local_socket_file=$tmp/qnetd.socket${2:+,$2}" >>qnetd.log 2>&1 &
 	device=$!
 }
 
@@ -97,7 +123,7 @@ ip link add lan type bridge mcast_snooping 0 forward_delay 0
 ip link set lan up
 ip address add 192.168.2.2/24 dev lan
 for k in 1 2; do make_node $k && plug $k; done
-start_device off
+start_device req
 for k in 1 2; do start_node $k; done
 until_true 60 "both nodes and the device vote" both_have 3
 # As a machine that lost its power: nothing comes from it any more, no end of a connection either. Corosync says it when
@@ -120,5 +146,18 @@ until_true 60 "they have found each other" both_have 3
 
 kill "$device"
 until_true 60 "without the device they have two votes" both_have 2
-start_device on
-until_true 60 "it is back" both_have 3
+wait "$device" || true
+
+forged() { # WHAT TLS WORDS: both nodes say them, and have no third vote
+	start_device "$2"
+	for k in 1 2; do until_true 60 "node$k refuses $1" grep -q "$3" "device-of-node$k.log"; done
+	both_have 2 || fail "$1 votes"
+	kill "$device"
+	wait "$device" || true
+}
+mv /etc/corosync/qnetd/nssdb true.nssdb
+corosync-qnetd-certutil -i >/dev/null 2>&1
+forged "a machine without TLS" off 'Incompatible tls'
+forged "one with another authority" on 'certificate verification failure'
+start_device on nss_db_dir=true.nssdb
+until_true 60 "the device is back" both_have 3

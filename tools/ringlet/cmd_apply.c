@@ -165,6 +165,10 @@ static void say_exchanged(struct nodes_reach *reach)
 		puts("It still has the passwords that you entered yourself. Change them on their machines and in this "
 		     "file, then\n"
 		     "run 'ringlet apply' again.");
+	if (profile->quorum_tls)
+		puts("It still has the old certificate for the quorum device. To withdraw that, give the device a new "
+		     "authority, then\n"
+		     "run 'ringlet quorum-device' and 'ringlet apply'.");
 	page_ca_show(&reach->secrets, profile, &reach->report);
 	page_say(&reach->loaded.cluster);
 	known_hosts_say(&reach->loaded.cluster, &reach->secrets);

@@ -39,8 +39,9 @@ static void print_quorum(struct text *text, const struct cluster *cluster)
 	char address[IPV4_TEXT];
 	text_add(text, "  quorum    ");
 	if (cluster->profile->quorum_device)
-		text_add(text, "%d of %d votes, one of them from the quorum device %s\n", cluster->n / 2 + 1,
-			 cluster->n + 1, ipv4_format(cluster->profile->quorum_device, address));
+		text_add(text, "%d of %d votes, one of them from the quorum device %s%s\n", cluster->n / 2 + 1,
+			 cluster->n + 1, ipv4_format(cluster->profile->quorum_device, address),
+			 cluster->profile->quorum_tls ? ", by TLS" : "");
 	else if (cluster_two_node(cluster))
 		text_add(text, "either node, once both have seen each other\n");
 	else

@@ -62,6 +62,8 @@ static const struct apply_rule rules[] = {
 	 "rm -f /etc/cockpit/ws-certs.d/ringlet.cert; "
 	 "systemctl try-restart cockpit.service",
 	 "the page gets a new certificate"},
+	{"/etc/ringlet/quorum/*", APPLY_SERVICE, "systemctl try-restart corosync-qdevice.service",
+	 "the quorum device is asked with this certificate"},
 	{FILES_SUMS, APPLY_NOTHING, NULL, "is the record of these files"},
 
 	/* A token is the same everywhere, so all of these change with it. */

@@ -20,6 +20,7 @@ const char *apply_together_mark(enum apply_together together)
 static bool fencing_differs(const struct cluster *old, const struct cluster *next)
 {
 	return old->profile->quorum_device != next->profile->quorum_device ||
+	       old->profile->quorum_tls != next->profile->quorum_tls ||
 	       cluster_fails_over(old) != cluster_fails_over(next) ||
 	       (cluster_has_watchdog(next) && old->profile->watchdog != next->profile->watchdog);
 }

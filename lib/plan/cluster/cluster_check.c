@@ -242,6 +242,10 @@ static void check_quorum_device(struct check *c)
 		flaw(c, p->quorum_device_line,
 		     "%d nodes need no quorum-device, because they cannot split into equal halves; remove this line",
 		     p->node_count);
+	else if (!p->quorum_tls_line)
+		warn(c, p->quorum_device_line,
+		     "anybody who takes this address can forge its vote, which can cost data; add 'quorum-tls = on', or "
+		     "'quorum-tls = off' to accept that");
 }
 
 static void check_ipmi_against_earlier(struct check *c, const struct profile_node *node)
@@ -318,6 +322,8 @@ static void check_ha(struct check *c)
 	const struct profile *p = c->profile;
 	if (p->quorum_device)
 		check_quorum_device(c);
+	else if (p->quorum_tls && !p->quorum_device_line)
+		flaw(c, p->quorum_tls_line, "quorum-tls needs a quorum-device; add that, or remove this line");
 	for (int i = 0; i < p->node_count; i++)
 		check_ipmi(c, &p->nodes[i]);
 	check_watchdog(c);

@@ -34,6 +34,9 @@ void secrets_free(struct secrets *secrets)
 	free(secrets->page_ca);
 	secret_forget(secrets->page_password);
 	secret_forget(secrets->page_hash);
+	secret_forget(secrets->quorum_private);
+	free(secrets->quorum_certificate);
+	free(secrets->quorum_ca);
 	free(secrets->cluster_ssh_public);
 	secret_forget(secrets->backup_password);
 	secret_forget(secrets->backup_keys);

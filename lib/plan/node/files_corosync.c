@@ -42,8 +42,9 @@ static void add_links(struct text *text)
 /*
  * Corosync asks for the device's vote when the membership changes. The vote has to arrive before the watchdogs act on a
  * missing quorum; SBD refuses a sync_timeout longer than its own. The device gives up a dead node after 1.2 times
- * "timeout", so that is set to what is left. TLS is off: its certificates would have to be carried by hand between the
- * device and each node. A forged vote can cost data, so no guest may use the device's address (files_filter.c).
+ * "timeout", so that is set to what is left. A forged vote can cost data. Corosync's "tls: on" would also believe a
+ * device that offers no TLS, so it is "required". Without TLS it helps that no guest may use the device's address
+ * (files_filter.c).
  */
 static void add_device(struct text *text, const struct cluster *cluster)
 {
@@ -58,10 +59,11 @@ static void add_device(struct text *text, const struct cluster *cluster)
 		 "\t\tnet {\n"
 		 "\t\t\thost: %s\n"
 		 "\t\t\talgorithm: ffsplit\n"
-		 "\t\t\ttls: off\n"
+		 "\t\t\ttls: %s\n"
 		 "\t\t}\n"
 		 "\t}\n",
-		 profile->watchdog * 600, fencing_sync_ms(cluster), ipv4_format(profile->quorum_device, address));
+		 profile->watchdog * 600, fencing_sync_ms(cluster), ipv4_format(profile->quorum_device, address),
+		 profile->quorum_tls ? "required" : "off");
 }
 
 /*
@@ -115,9 +117,24 @@ static void conf(const struct files_job *job)
 	file_add(job, "/etc/corosync/corosync.conf", 0644, SHOWN, &text);
 }
 
+/* node/tree/usr/lib/ringlet/quorum-certificate puts them where corosync-qdevice reads them. */
+static void certificates(const struct files_job *job)
+{
+	const struct secrets *secrets = job->secrets;
+	bool known = secrets && secrets->quorum_ca;
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s%s", known ? secrets->quorum_private : SECRET_PLACEHOLDER "\n",
+		 known ? secrets->quorum_certificate : "");
+	file_add(job, "/etc/ringlet/quorum/cluster.pem", 0600, SECRET, &text);
+	text_add(&text, "%s", known ? secrets->quorum_ca : SECRET_PLACEHOLDER "\n");
+	file_add(job, "/etc/ringlet/quorum/ca.crt", 0644, SHOWN, &text);
+}
+
 void files_corosync(const struct files_job *job)
 {
 	conf(job);
+	if (job->cluster->profile->quorum_tls)
+		certificates(job);
 	struct text key = TEXT_NULL;
 	if (job->secrets)
 		text_add_bytes(&key, job->secrets->corosync_key, COROSYNC_KEY_SIZE);

@@ -33,6 +33,7 @@ enum mirror_across { MIRROR_ACROSS_NONE, MIRROR_ACROSS_CONTROLLER, MIRROR_ACROSS
 enum standby { STANDBY_PREVIOUS, STANDBY_NEXT };
 enum cabling_rule { CABLING_WARN, CABLING_REQUIRE };
 enum return_rule { RETURN_MANUAL, RETURN_AUTO };
+enum toggle { TOGGLE_OFF, TOGGLE_ON };
 enum sign_of_life { SIGN_NEVER, SIGN_MONTHLY };
 enum restore_rule { RESTORE_NEVER, RESTORE_LATEST };
 enum ups_driver { UPS_USBHID, UPS_QX, UPS_DUMMY };
@@ -167,6 +168,8 @@ struct profile {
 	int watchdog_line;
 	uint32_t quorum_device; /* runs corosync-qnetd; 0: none */
 	int quorum_device_line;
+	enum toggle quorum_tls;
+	int quorum_tls_line;
 	uint64_t resync_rate; /* bytes a second */
 	int resync_rate_line;
 

@@ -21,6 +21,7 @@ static const char *const mirror_acrosses[] = {"none", "controller", "group", NUL
 static const char *const cablings[] = {"warn", "require", NULL};
 static const char *const transports[] = {"sata", "scsi", "nvme", "virtio", "mmc", "usb", NULL};
 static const char *const returns[] = {"manual", "auto", NULL};
+static const char *const toggles[] = {"off", "on", NULL};
 static const char *const signs[] = {"never", "monthly", NULL};
 static const char *const restores[] = {"never", "latest", NULL};
 static const char *const ups_drivers[] = {"usbhid-ups", "nutdrv_qx", "dummy-ups", NULL};
@@ -95,6 +96,7 @@ const struct profile_key profile_keys[] = {
 	/* Hardware watchdogs count seconds, and SBD looks once a second. */
 	{"ha", "watchdog", NUMBER(profile, watchdog, 3, 120), .preset = "5"},
 	{"ha", "quorum-device", take_machine, FIELD(profile, quorum_device, uint32_t), .example = "192.168.2.9"},
+	{"ha", "quorum-tls", WORD(profile, quorum_tls, toggles)},
 	/* The most that DRBD's c-max-rate allows is 4 GiB. */
 	{"ha", "resync-rate", SIZE(profile, resync_rate, 1 * MIB, 4 * GIB), .preset = "700M"},
 

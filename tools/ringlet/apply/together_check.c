@@ -53,7 +53,7 @@ int together_check(const struct apply_nodes *nodes, struct report *report)
 			     "all nodes change %s at the same moment, but %s needs one node after the other. "
 			     "Apply the profile with the old %s first, then this one",
 			     fencing ? "their fencing" : "the MTU", other,
-			     fencing ? "watchdog, quorum-device and ipmi" : "mtu");
+			     fencing ? "watchdog, quorum-device, quorum-tls and ipmi" : "mtu");
 		return 1;
 	}
 	return fencing && profile->quorum_device ? device_answers(nodes, report) : 0;

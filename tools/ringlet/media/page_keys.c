@@ -16,15 +16,6 @@
 
 /* --- the authority ----------------------------------------------------------------------- */
 
-/* Cuts "-----BEGIN ...-----END ...-----\n" out of the text. NULL: it is not there. */
-static char *cut_pem(const char *text, const char *what)
-{
-	char *mark = xasprintf("-----BEGIN %s-----\n", what);
-	const char *begin = strstr(text, mark), *end = begin ? strstr(begin, "\n-----END ") : NULL;
-	free(mark);
-	return end ? xstrndup(begin, (size_t)(end - begin) + 1 + strcspn(end + 1, "\n") + 1) : NULL;
-}
-
 /*
  * People tell their browsers to trust this authority, and each node has its key. So it can only vouch for private
  * addresses and those of the cluster's own network, and for no name at all.
@@ -51,8 +42,8 @@ static int make_ca(struct secrets *secrets, const struct profile *profile, struc
 	};
 	int result = run(&openssl);
 	if (result == 0) {
-		secrets->page_ca_private = cut_pem(openssl.output, "PRIVATE KEY");
-		secrets->page_ca = cut_pem(openssl.output, "CERTIFICATE");
+		secrets->page_ca_private = secrets_cut_pem(openssl.output, "PRIVATE KEY");
+		secrets->page_ca = secrets_cut_pem(openssl.output, "CERTIFICATE");
 		result = secrets->page_ca_private && secrets->page_ca ? 0 : -1;
 		explicit_bzero(openssl.output, openssl.output_length);
 	}

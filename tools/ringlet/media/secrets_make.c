@@ -43,6 +43,14 @@ char *secrets_random(size_t digits)
 	return text;
 }
 
+char *secrets_cut_pem(const char *text, const char *what)
+{
+	char *mark = xasprintf("-----BEGIN %s-----\n", what);
+	const char *begin = strstr(text, mark), *end = begin ? strstr(begin, "\n-----END ") : NULL;
+	free(mark);
+	return end ? xstrndup(begin, (size_t)(end - begin) + 1 + strcspn(end + 1, "\n") + 1) : NULL;
+}
+
 /* A UUID of version 4. */
 static void random_id(char id[ID_TEXT])
 {

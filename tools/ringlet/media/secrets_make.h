@@ -20,4 +20,7 @@ int secrets_make_missing(struct secrets *secrets, const struct profile *profile,
 /* An even number of random hexadecimal digits. */
 char *secrets_random(size_t digits);
 
+/* Cuts the first "-----BEGIN WHAT-----" up to its end out of the text. The caller frees it. NULL: it is not there. */
+char *secrets_cut_pem(const char *text, const char *what);
+
 #endif

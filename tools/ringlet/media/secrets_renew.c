@@ -88,6 +88,17 @@ static void keep(char **next, const char *old)
 	*next = xstrdup(old);
 }
 
+/* Only the device can issue another one. */
+static void keep_quorum(struct secrets *next, const struct secrets *old, struct text *text)
+{
+	if (!old->quorum_ca)
+		return;
+	keep(&next->quorum_private, old->quorum_private);
+	keep(&next->quorum_certificate, old->quorum_certificate);
+	keep(&next->quorum_ca, old->quorum_ca);
+	secrets_text_add_quorum(text, next);
+}
+
 static void keep_cluster(struct secrets *next, const struct secrets *old, unsigned kinds)
 {
 	if (!(kinds & RENEW_COROSYNC))
@@ -153,6 +164,7 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 	}
 	if (result == 0) {
 		keep_passwords(next, old, &text);
+		keep_quorum(next, old, &text);
 		result = publish(paths.next, text.s, text.length, 0600, report);
 	}
 	secret_forget(text_take(&text));

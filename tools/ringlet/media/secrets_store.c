@@ -154,6 +154,16 @@ static int need_passwords(const struct secrets *secrets, const struct profile *p
 	return result;
 }
 
+static int need_certificate(const struct secrets *secrets, const struct profile *profile, const char *path,
+			    struct report *report)
+{
+	if (!profile->quorum_tls || secrets->quorum_ca)
+		return 0;
+	report_error(report, path, "has no certificate for quorum-tls; to get one, run: ringlet quorum-device %s",
+		     profile->path);
+	return 1;
+}
+
 static int get(struct secrets *secrets, const struct profile *profile, const char *invented, struct report *report)
 {
 	char *path = secrets_store_path(profile), *text;
@@ -176,7 +186,8 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 	if (result == 0)
 		page_ca_show(secrets, profile, report);
 	if (result == 0)
-		result = need_passwords(secrets, profile, path, report);
+		result = need_passwords(secrets, profile, path, report) |
+			 need_certificate(secrets, profile, path, report);
 	secret_forget(text);
 	if (lock >= 0)
 		close(lock);
@@ -193,6 +204,31 @@ int secrets_store_invent(struct secrets *secrets, const struct profile *profile,
 			 struct report *report)
 {
 	return get(secrets, profile, ipmi_password, report);
+}
+
+int secrets_store_quorum(const struct secrets *issued, const struct profile *profile, struct report *report)
+{
+	struct secrets secrets = {0};
+	struct text text = TEXT_NULL;
+	char *path = secrets_store_path(profile), *old;
+	int lock = lock_folder(path, report);
+	int result = read_store(&old, path, profile, report);
+	if (result == 2)
+		result = report_error(report, path, "is gone");
+	if (result == 0) {
+		secrets_text_add_but_quorum(&text, old);
+		secrets_text_add_quorum(&text, issued);
+		result = secrets_text_read(&secrets, text.s, profile, path, report);
+	}
+	if (result == 0)
+		result = publish(path, text.s, text.length, 0600, report);
+	secrets_free(&secrets);
+	secret_forget(text_take(&text));
+	secret_forget(old);
+	if (lock >= 0)
+		close(lock);
+	free(path);
+	return result;
 }
 
 int secrets_store_read(struct secrets *secrets, const char *path, const struct profile *profile, struct report *report)

@@ -25,6 +25,9 @@ int secrets_store_get(struct secrets *secrets, const struct profile *profile, st
 int secrets_store_invent(struct secrets *secrets, const struct profile *profile, const char *ipmi_password,
 			 struct report *report);
 
+/* Writes the three quorum_ fields of these secrets into the file, in place of older ones. Returns as above. */
+int secrets_store_quorum(const struct secrets *issued, const struct profile *profile, struct report *report);
+
 /* Only reads the file. Returns as above, or 2 without a report: there is no file yet. */
 int secrets_store_look(struct secrets *secrets, const struct profile *profile, struct report *report);
 

@@ -12,6 +12,8 @@
 #include "base/num.h"
 #include "plan/profile/profile_values.h"
 
+#define QUORUM_SECTION "[quorum-device]"
+
 /* --- writing ----------------------------------------------------------------------------- */
 
 static void add_lines(struct text *text, const char *name, const char *value)
@@ -70,6 +72,28 @@ void secrets_text_add_password(struct text *text, const struct secrets *secrets)
 		 secrets->page_password, secrets->page_hash);
 }
 
+void secrets_text_add_quorum(struct text *text, const struct secrets *secrets)
+{
+	text_add(text, "\n" QUORUM_SECTION "\n");
+	add_lines(text, "key", secrets->quorum_private);
+	add_lines(text, "certificate", secrets->quorum_certificate);
+	add_lines(text, "ca-certificate", secrets->quorum_ca);
+}
+
+void secrets_text_add_but_quorum(struct text *text, const char *old)
+{
+	bool inside = false;
+	for (size_t length; *old; old += length) {
+		const char *word = old + strspn(old, " \t");
+		length = strcspn(old, "\n");
+		if (*word == '[')
+			inside = starts_with(word, QUORUM_SECTION);
+		if (!inside || *word == ';' || *word == '#')
+			text_add(text, "%.*s\n", (int)length, old);
+		length += old[length] == '\n';
+	}
+}
+
 /* --- reading ----------------------------------------------------------------------------- */
 
 /* What has been read so far. Keys grow line by line. */
@@ -77,6 +101,7 @@ struct reading {
 	struct secrets *secrets;
 	char *name;
 	struct text format, corosync, cluster_key, node_key[NODES_MAX], backup_keys, page_key, page_ca;
+	struct text quorum_key, quorum_certificate, quorum_ca;
 };
 
 static bool hex_valid(const char *s, size_t digits)
@@ -163,6 +188,17 @@ static bool take_page(struct reading *r, const char *name, const char *value)
 	return to;
 }
 
+static bool take_quorum(struct reading *r, const char *name, const char *value)
+{
+	struct text *to = strcmp(name, "key") == 0		? &r->quorum_key
+			  : strcmp(name, "certificate") == 0	? &r->quorum_certificate
+			  : strcmp(name, "ca-certificate") == 0 ? &r->quorum_ca
+								: NULL;
+	if (to)
+		text_add(to, "%s\n", value);
+	return to;
+}
+
 static bool take_value(struct reading *reading, const char *section, const char *name, const char *value)
 {
 	if (strcmp(section, "cluster") == 0)
@@ -173,6 +209,8 @@ static bool take_value(struct reading *reading, const char *section, const char 
 		return take_backup(reading, name, value);
 	if (strcmp(section, "page") == 0)
 		return take_page(reading, name, value);
+	if (strcmp(section, "quorum-device") == 0)
+		return take_quorum(reading, name, value);
 	if (starts_with(section, "volume "))
 		return take_volume(reading, section + strlen("volume "), name, value);
 	if (starts_with(section, "node "))
@@ -276,6 +314,19 @@ static const char *flaw_of_page(struct reading *r)
 	return pem_valid(r->secrets->page_ca, "CERTIFICATE") ? NULL : "the ca-certificate of [page] is incomplete";
 }
 
+static const char *flaw_of_quorum(struct reading *r)
+{
+	struct secrets *s = r->secrets;
+	if (!r->quorum_key.length && !r->quorum_certificate.length && !r->quorum_ca.length)
+		return NULL;
+	s->quorum_private = text_take(&r->quorum_key);
+	s->quorum_certificate = text_take(&r->quorum_certificate);
+	s->quorum_ca = text_take(&r->quorum_ca);
+	bool whole = pem_valid(s->quorum_private, "PRIVATE KEY") && pem_valid(s->quorum_certificate, "CERTIFICATE") &&
+		     pem_valid(s->quorum_ca, "CERTIFICATE");
+	return whole ? NULL : QUORUM_SECTION " is incomplete";
+}
+
 /* What is missing or wrong in the file; NULL: nothing. */
 static const char *flaw_of(struct reading *r)
 {
@@ -294,6 +345,7 @@ static const char *flaw_of(struct reading *r)
 	if (!s->cluster_ssh_public || !public_valid(s->cluster_ssh_public))
 		return "the ssh-public is incomplete";
 	const char *flaw = flaw_of_page(r);
+	flaw = flaw ? flaw : flaw_of_quorum(r);
 	return flaw ? flaw : flaw_of_nodes(r);
 }
 
@@ -342,6 +394,9 @@ int secrets_text_read(struct secrets *secrets, const char *text, const struct pr
 	text_free(&r.backup_keys);
 	text_free(&r.page_key);
 	text_free(&r.page_ca);
+	text_free(&r.quorum_key);
+	text_free(&r.quorum_certificate);
+	text_free(&r.quorum_ca);
 	for (int i = 0; i < NODES_MAX; i++)
 		text_free(&r.node_key[i]);
 	return result;

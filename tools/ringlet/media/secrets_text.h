@@ -23,6 +23,9 @@ void secrets_text_add_ca(struct text *text, const struct secrets *secrets);
 void secrets_text_add_password(struct text *text, const struct secrets *secrets);
 void secrets_text_add_node(struct text *text, const struct secrets_node *node);
 void secrets_text_add_backup(struct text *text, const char *password);
+void secrets_text_add_quorum(struct text *text, const struct secrets *secrets);
+/* Adds the text of a whole file, without what secrets_text_add_quorum() has added to it. */
+void secrets_text_add_but_quorum(struct text *text, const char *old);
 
 #define SECRETS_FORMAT 1
 #define IPMI_PASSWORD_MAX 20 /* characters, by IPMI 2.0 */
