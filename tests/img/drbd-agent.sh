@@ -6,6 +6,7 @@ set -eu
 stock=/usr/lib/ocf/resource.d/linbit
 [ -e $stock/drbd ] || { echo "drbd-utils is not installed"; exit 77; }
 wrapper=$(realpath node/tree/usr/sbin/crm_master) own=$(realpath node/tree$stock/drbd)
+export RINGLET_LIB="$PWD/node/tree/usr/lib/ringlet"
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
@@ -104,3 +105,10 @@ asked start 0 'drbd.distrib start'
 (sleep 0.3 && is Connected Secondary/Secondary UpToDate/UpToDate) &
 export OCF_RESKEY_CRM_meta_notify_operation=start OCF_RESKEY_CRM_meta_notify_start_uname='node1 node3 '
 asked notify 0 "$scored"
+
+# What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret.
+printf '#!/bin/sh\ndrbdadm -c file adjust r1\n' >front/drbd.distrib
+printf '#!/bin/sh\necho out; echo "drbdsetup connect --shared-secret=0a1b2c --x failed" >&2; exit 10\n' >bin/drbdadm
+status=0
+front/drbd start >out 2>said || status=$?
+[ "$status $(cat out said | xargs)" = '10 out drbdsetup connect --shared-secret=... --x failed' ] || fail "$status: $(cat out said)"
