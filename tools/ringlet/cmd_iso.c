@@ -35,7 +35,7 @@ static const char help[] =
 	"  --all-in-one        make one CLUSTER.iso for all nodes: each machine installs the node whose match in the\n"
 	"                      profile fits it. If a node has no match, somebody must choose in the boot menu\n"
 	"  -o, --output DIR    folder for the ISOs; it is created if necessary\n"
-	"  -o -                write one ISO to standard output: ... | ssh host 'cat >node1.iso'\n"
+	"  -o -                write one ISO to standard output: ... | ssh host 'umask 077; cat >node1.iso'\n"
 	"  --base ISO          the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
 	"                      /usr/share/ringlet/ringlet-base.iso\n"
 	"  --add-ssh-key FILE  let the public keys in FILE log in too; the profile stays as it is\n"
