@@ -117,6 +117,10 @@ int cluster_check_servers(const struct profile *profile, struct report *report)
 	size_t errors = report->errors;
 	check_servers(&check, "dns", &profile->dns);
 	check_servers(&check, "ntp", &profile->ntp);
+	if (profile->nts && !profile->ntp.refused && (!profile->ntp.count || !profile->ntp.lines[0]))
+		flaw(&check, profile->nts_line,
+		     "Debian's pool of time servers has no NTS; add a server that has it, such as 'ntp = "
+		     "ptbtime1.ptb.de'");
 	return report->errors > errors ? -1 : 0;
 }
 
@@ -244,7 +248,8 @@ static void check_quorum_device(struct check *c)
 		     p->node_count);
 	else if (!p->quorum_tls_line)
 		warn(c, p->quorum_device_line,
-		     "anybody who takes this address can forge its vote, which can cost data; add 'quorum-tls = on', or "
+		     "anybody who takes this address can forge its vote, which can cost data; add 'quorum-tls = on', "
+		     "or "
 		     "'quorum-tls = off' to accept that");
 }
 

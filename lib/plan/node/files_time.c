@@ -9,7 +9,7 @@
  * chrony sets the clock whenever it is wrong by a second, not only at the start (makestep). Real time may become
  * reachable long after that, and nothing in the cluster relies on this clock. If no outside source can be reached, all
  * nodes follow the one with the lowest reference id (orphan mode). Their logs and time stamps then agree, even if they
- * are all wrong.
+ * are all wrong. With NTS, chrony follows the other nodes only while a server that has proven itself agrees.
  */
 static void chrony(const struct files_job *job)
 {
@@ -17,8 +17,10 @@ static void chrony(const struct files_job *job)
 	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	for (size_t i = 0; i < profile->ntp.count; i++)
-		text_add(&text, "%s %s iburst\n", strstr(profile->ntp.items[i], ".pool.") ? "pool" : "server",
-			 profile->ntp.items[i]);
+		text_add(&text, "%s %s iburst%s\n", strstr(profile->ntp.items[i], ".pool.") ? "pool" : "server",
+			 profile->ntp.items[i], profile->nts ? " nts" : "");
+	if (profile->nts) /* a machine whose battery is empty has to get its first time, too */
+		text_add(&text, "nocerttimecheck 1\n");
 	text_add(&text, "\n# the other nodes\n");
 	for (int i = 0; i < job->cluster->n; i++)
 		if (job->cluster->node[i].number != job->node->number)

@@ -98,6 +98,8 @@ struct profile {
 	int address_line;
 	struct profile_list dns; /* default: the gateway */
 	struct profile_list ntp; /* default: Debian's pool, if there is a gateway */
+	enum toggle nts;	 /* these have to prove who they are */
+	int nts_line;
 	char *timezone;
 	int timezone_line;
 	struct profile_list ssh_keys; /* lines of authorized_keys */

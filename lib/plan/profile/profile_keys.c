@@ -50,6 +50,7 @@ const struct profile_key profile_keys[] = {
 	{"cluster", "address", take_address, FIELD(profile, address, uint32_t), .example = "192.168.2.140"},
 	{"cluster", "dns", LIST(profile, dns), .check = dns_flaw, .example = "192.168.2.1"},
 	{"cluster", "ntp", LIST(profile, ntp), .check = ntp_flaw, .example = "2.debian.pool.ntp.org"},
+	{"cluster", "nts", WORD(profile, nts, toggles)},
 	{"cluster", "timezone", TEXT(profile, timezone, timezone_flaw), .preset = "UTC", .example = "Europe/Berlin"},
 	{"cluster", "ssh-key", LIST(profile, ssh_keys), .check = ssh_key_flaw, .secret = true,
 	 .example = "ssh-ed25519 AAAA... name"},
