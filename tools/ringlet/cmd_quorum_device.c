@@ -34,7 +34,7 @@ static const char help[] =
 #define ISSUE                                                                                                          \
 	"PATH=$PATH:/usr/sbin; db=/etc/corosync/qnetd/nssdb\n"                                                         \
 	"command -v corosync-qnetd-certutil >/dev/null ||\n"                                                           \
-	"	{ echo 'corosync-qnetd is not installed there' >&2; exit 1; }\n"                                             \
+	" { echo 'corosync-qnetd is not installed there' >&2; exit 1; }\n"                                             \
 	"[ -e $db/pwdfile.txt ] || corosync-qnetd-certutil -i </dev/null >/dev/null\n"                                 \
 	"sed '/^-/d' <<END | base64 -d >$db/cluster-$1.crq\n%sEND\n"                                                   \
 	"rm -f $db/cluster-$1.crt\n"                                                                                   \
@@ -97,7 +97,7 @@ static int have_issued(struct secrets *issued, const char *request, const char *
 	return result;
 }
 
-/* The secrets are made if the cluster has none yet. An exchange that is under way would bring back an old certificate. */
+/* The secrets are made if the cluster has none yet. An exchange under way would bring back an old certificate. */
 static int check(const struct profile *profile, struct report *report)
 {
 	struct profile without = *profile;

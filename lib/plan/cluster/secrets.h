@@ -35,8 +35,8 @@ struct secrets {
 	char *page_ca_private, *page_ca;
 	char *page_password, *page_hash; /* root's password and its crypt(5), where the profile gives none; or NULL */
 	/*
-	 * For TLS with the quorum device, as PEM text: the cluster's key, the certificate that the device has issued for
-	 * it, and the device's authority. All three, or all NULL.
+	 * For TLS with the quorum device, as PEM text: the cluster's key, the certificate that the device has issued
+	 * for it, and the device's authority. All three, or all NULL.
 	 */
 	char *quorum_private, *quorum_certificate, *quorum_ca;
 	struct secrets_node node[NODES_MAX];
