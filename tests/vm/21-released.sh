@@ -1,67 +1,86 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What release 0.1.0 installed lives on: `ringlet apply` brings this release to its nodes, and `ringlet update` the packages
-# and the kernel that Debian has exchanged since. The guests write all the time. The archive is what `make iso` has
-# downloaded; the nodes reach it on 127.0.0.1 by the address of their gateway.
+# and the kernel that Debian has exchanged since; or the scenarios that are named as arguments. The guests write all the time.
+# The desk serves what `make iso` has downloaded as Debian's archive. The old cluster is installed once, and saved as it runs.
 dir=build/released
 if [ -z "${APART:-}" ]; then
-	[ -d .git ] || { echo "only a clone has the old release"; exit 77; }
+	[ -e .git ] || { echo "only a clone has the old release"; exit 77; }
 	old=$(tests/vm/released c84b860) || exit
 	export old
-	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
-	APART=1 exec unshare -rmnpf --mount-proc --kill-child "$0" "$@"
 fi
-PATH=$PATH:/usr/sbin:/sbin
-ip link set lo up
 INSTALLED=${INSTALLED:-$dir.disks}
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
-# shellcheck source=scenario.sh
-. "$(dirname "$0")/scenario.sh"
-# shellcheck source=failures.sh
-. "$(dirname "$0")/failures.sh"
-lan_options=(--open)
-desk=$dir/desk archive=$dir/archive
-bring() { "$ringlet" "$1" "$desk/demo.conf" --ssh-config "$dir/ssh_config"; } # apply|update
-kernels() { for node in $nodes; do on "$node" uname -r; done; }
+# shellcheck source=desk.sh
+. "$(dirname "$0")/desk.sh"
+archive=$dir.archive
 
-if [ ! -e "$installed/node1-disk4.raw" ]; then
-	sed '/^name /a kernel-options = norandmaps no_timer_check' "$profile" >"$dir.conf"
-	"${old:?}/ringlet" demo "$dir.conf" --exit --keep --timeout 1800 --dir "$installed" --base "$old/ringlet-base.iso" \
-		--guest build/guest.raw >"$installed.demo" 2>&1 ||
-		fail "release 0.1.0 was not installed: $(tail -n 40 "$installed.demo")"
-	say "release 0.1.0 is installed"
-fi
-begin
-mkdir "$desk" "$archive"
-cp "$dir/demo.conf" "$dir/demo.secrets" "$desk/"
-ln -s "${CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/ringlet}/debs-node" "$archive/debs"
-(cd "$archive" && dpkg-scanpackages -m debs >Packages 2>/dev/null)
-python3 -m http.server --bind 127.0.0.1 --directory "$archive" 8080 >"$dir/archive.log" 2>&1 &
-pids+=($!)
-for node in $nodes; do
-	on "$node" "echo 'deb [trusted=yes] http://192.168.2.2:8080 ./' >/etc/apt/sources.list"
-done
+# The old ringlet makes the media, and the old ringctl the guests. Its demo knows no slower clock, so the machines are ours.
+install_old() (
+	local k clock=${CLOCK:-4}
+	trap finish EXIT
+	dir=$installed slowly=(--clock "$clock")
+	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
+	lan
+	for node in $nodes; do machine "$node"; done
+	for node in $nodes; do # its profile has no kernel-options, so no norandmaps
+		event "$node" network 'done' 3600
+		until_true 3600 "$node answers" on "$node" 'echo kernel.randomize_va_space=0 | tee /etc/sysctl.d/emulated.conf | sysctl -p -'
+	done
+	for node in $nodes; do event "$node" cluster 'done' 3600; done
+	until_true 3600 "release 0.1.0 is healthy" all_healthy
+	for k in 1 2 3; do
+		guest/stamp build/guest.raw guest$k 192.168.2.15$k "$dir/guest$k.raw"
+		ssh -F "$dir/ssh_config" "${login[@]}" node$k "cat >/var/tmp/guest.raw && ringctl guest import guest$k /var/tmp/guest.raw \
+			--volume r$k --memory 32M --headless --emulate --no-wait" <"$dir/guest$k.raw" &
+	done
+	for k in 1 2 3; do until_true 3600 "guest$k answers" on node$k ping -c 1 192.168.2.15$k; done
+	jq -n '{guests: [{address: "192.168.2.15\(1, 2, 3)"}]}' >"$dir/result.json"
+	save_all "$clock"
+)
 
-mark "release 0.1.0 gets this one"
-bring apply || fail "ringlet apply ended with $?"
-slack=$switchover judge
-all_healthy || fail "the cluster is not healthy"
-all_answer || fail "not every guest answers"
-for node in $nodes; do
-	on "$node" 'dpkg-query -W cockpit-ws && man ringctl' >/dev/null || fail "$node has no page, or no manual pages"
-done
-bring apply | tee "$dir/again"
-grep -q 'as the profile says' "$dir/again" || fail "there is still something to apply"
+serve_archive() {
+	mkdir -p "$archive"
+	ln -sfn "${CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/ringlet}/debs-node" "$archive/debs"
+	(cd "$archive" && dpkg-scanpackages -m debs >Packages 2>/dev/null)
+	python3 -m http.server --bind $desk_address --directory "$archive" 8080 >"$archive/log" 2>&1 &
+	pids+=($!)
+}
+use_archive() { all_have "echo 'deb [trusted=yes] http://$desk_address:8080 ./' >/etc/apt/sources.list"; }
 
-mark "Debian's updates"
-kernels >"$dir/before"
-bring update || fail "ringlet update ended with $?"
-slack=$switchover judge
-all_healthy || fail "the cluster is not healthy"
-kernels | sort -u | tee "$dir/after"
-[ "$(wc -l <"$dir/after")" = 1 ] || fail "the nodes have several kernels"
-no_split
-echo "seen: kernel $(sort -u "$dir/before") became $(cat "$dir/after")"
-forget_logins
-rm -rf "$dir"
+is_well() {
+	echo "seen: $what: it took $(elapsed) s"
+	until_true 60 "all guests answer" all_answer
+	slack=$switchover judge
+	all_healthy >/dev/null || fail "the cluster is not healthy"
+	no_split
+}
+
+# Afterwards the nodes have what a new one has: the files of the profile, those of our package, and all packages of the image.
+upgraded() {
+	use_archive
+	mark "release 0.1.0 gets this one"
+	apply
+	is_well
+	apply | grep 'as the profile says' || fail "there is still something to apply"
+	[ -z "$(all_have 'dpkg --verify ringlet-node; man ringctl >/dev/null || echo no manual' | tee /dev/stderr)" ] ||
+		fail "the package's files are not those of a new node"
+	all_have "dpkg-query -W -f '\${db:Status-Status}\n' $(sed 's/#.*//' node/packages | xargs) | sort -u" | sort -u | xargs |
+		grep -x installed || fail "a node lacks packages of a new one"
+}
+
+kernels() { all_have uname -r | sort -u | xargs; }
+updated() {
+	local before
+	use_archive
+	before=$(kernels)
+	mark "Debian's updates"
+	"$ringlet" update "$desk/demo.conf" || fail "ringlet update ended with $?"
+	is_well
+	[ "$(kernels)" = "$(ls build/root/usr/lib/modules)" ] || fail "the nodes run $(kernels), not the newest kernel"
+	echo "seen: kernel $before became $(kernels)"
+}
+
+[ -e "$installed/saved.json" ] || install_old
+serve_archive
+[ $# -gt 0 ] || set -- upgraded updated
+scenarios "$@"

@@ -24,6 +24,20 @@ start_all() {
 	for node in $nodes; do until_true 300 "$node can go on" is_paused "$node"; done
 	for node in $nodes; do thaw "$node"; done
 }
+# Saves them for that, and switches them off.
+save_all() { # CLOCK
+	local node qmp=("$ringlet" vm "$profile" --dir "$dir")
+	forget_logins
+	for node in $nodes; do freeze "$node"; done
+	for node in $nodes; do
+		"${qmp[@]}" "$node" --qmp migrate-set-parameters --arguments '{"max-bandwidth": 10000000000}'
+		"${qmp[@]}" "$node" --qmp migrate --arguments "{\"uri\": \"exec:cat >$node.memory\"}"
+		until_true 300 "$node is saved" is_saved "$node"
+		power_off "$node"
+	done
+	echo "{\"clock\": $1}" >"$dir/saved.json"
+}
+is_saved() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-migrate | grep -q '"completed"'; }
 is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | grep -q '"paused"'; }
 
 # All there is, healthy, its volumes at home, its guests answering.
