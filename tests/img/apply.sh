@@ -377,9 +377,9 @@ done; the cluster is healthy
 END
 run 0 <want
 did <<'END'
-node1: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb
+node1: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb less nano amd64-microcode intel-microcode
 node2: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb
-node1: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb
+node1: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb less nano amd64-microcode intel-microcode
 node1: apt-get clean
 node2: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb
 node2: apt-get clean

@@ -12,9 +12,12 @@
 #define DEB_SIZE_MAX (64 << 20)
 /*
  * Nodes install no recommended packages by themselves. A node that is older than this one gets those that it
- * recommends, as a new node has them: the page in the browser needs some.
+ * recommends, as a new node has them: the page in the browser needs some. It also gets the processors'
+ * microcode, unless its sources have nothing that is not free.
  */
-#define RECOMMENDED "$(dpkg-query -W ringlet-node >/dev/null 2>&1 || dpkg-deb -f " DEB " Recommends | tr -d ,)"
+#define RECOMMENDED                                                                                                    \
+	"$(dpkg-query -W ringlet-node >/dev/null 2>&1 || { dpkg-deb -f " DEB " Recommends | tr -d ,; "                 \
+	"apt-cache pkgnames amd64-microcode; apt-cache pkgnames intel-microcode; })"
 #define INSTALL "--allow-downgrades --no-remove install " DEB " " RECOMMENDED
 
 /* --- the package ------------------------------------------------------------------------------------------ */
