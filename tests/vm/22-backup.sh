@@ -6,6 +6,7 @@ dir=build/backup
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
 store=192.168.2.251 # as 'ringlet vm --lan' serves it
+had=() # records of each guest that must come back
 
 back_up() { # TO [LINE...]
 	[ $# -gt 1 ] || ! grep -qx "to = $1" "$desk/demo.conf" || return 0
@@ -54,6 +55,16 @@ hurried() {
 	wait "$backing" || fail "the backup has failed: $(cat "$dir/said")"
 	judge
 	mend
+}
+
+# A changed profile has DRBD read its settings anew, which connects the halves under the reader.
+applied_meanwhile() {
+	in_the_middle "a changed profile is applied"
+	sed -i '/^token/a resync-rate = 600M' "$desk/demo.conf"
+	apply
+	on node3 pkill -CONT restic
+	ends_without
+	judge
 }
 
 process_killed() {
@@ -106,32 +117,112 @@ usb_disk() {
 	on node1 'ringctl restore guest1 --as old && ringctl guest remove old --yes' || fail "guest1 does not come back"
 	on node2 '! cat /dev/zero >/media/backup/fill'
 	on node3 '! ringctl backup half r1' || fail "a full disk takes a backup"
-	until_true 120 "the disk is unmounted" on node2 '! findmnt -t ext4 /media/backup'
+	until_true 120 "the disk is unmounted" on node2 '! grep "/media/backup ext4" /proc/mounts' # findmnt would use it
 	"${qmp[@]}" device_del --arguments '{"id": "usb"}'
 	e2fsck -fn "$dir/usb.raw" || fail "the disk was not left in order"
 	judge
 	mend
 }
 
-# Last of its cluster. Other machines are switched on, and nothing is typed.
+# By the manual's commands. The guest that gets the disk has no system, so QEMU is asked.
+single_file() {
+	local disk=/srv/r1/guests/old/disk1.raw
+	to_server
+	on node3 'ringctl backup list guest1 | grep guest1 || ringctl backup half r1'
+	on node1 'ringctl guest create web --memory 64M --disk 1G --emulate && ringctl restore guest1 --as old' || fail "no guests"
+	on node1 "virsh attach-disk web $disk sdz --targetbus usb --subdriver raw --mode readonly" || fail "it is not attached"
+	on node1 "virsh qemu-monitor-command web --hmp info block | grep '$disk (.*read-only)'" || fail "QEMU does not have it"
+	on node1 'virsh detach-disk web sdz && ringctl guest remove old --yes' || fail "the copy is not removed"
+	on node1 'ringctl guest stop web --force && ringctl guest remove web --yes'
+}
+
+# What a backup costs, beside dd and restic alone on the same disks. Each of them gets random bytes of its own.
+figures() {
+	local mib=128 ballast=guests/guest1/ballast restic='set -a; . /etc/ringlet/backup.env; restic -q'
+	to_server
+	on node1 "$restic cat config || restic init" >/dev/null
+	on node1 "head -c ${mib}M /dev/urandom >/srv/r1/$ballast; sync" &
+	on node3 "head -c ${mib}M /dev/urandom >/srv/r3/ballast; sync; echo 1 >/proc/sys/vm/drop_caches"
+	wait $!
+	mark "without a backup"
+	sleep 60
+	writes
+	rate "dd reads" node3 'dd if=/srv/r3/ballast of=/dev/null bs=1M iflag=direct status=none'
+	rate "restic alone stores" node3 "$restic backup --host alone /srv/r3/ballast"
+	rate "ringctl stores" node3 'ringctl backup half r1'
+	writes
+	on node1 dmesg | awk '/drbd.*conn\( Connected -> / { cut = $0 } /drbd0.*pdsk\( Inconsistent -> UpToDate/ { whole = $0 }
+		END { gsub(/[][]/, "", cut); gsub(/[][]/, "", whole); print "seen: r1 was without its mirror for " whole - cut " s" }'
+	rate "dd writes to the volume" node1 "dd if=/dev/zero of=/srv/r1/zeros bs=1M count=$mib conv=fsync status=none"
+	rate "restic alone restores" node1 "$restic restore latest --host alone --target /srv/r1/alone; sync -f /srv/r1"
+	rate "ringctl restores" node1 'ringctl restore guest1 --as old'
+	on node1 "cmp /srv/r1/$ballast /srv/r1/guests/old/ballast" || fail "other bytes came back"
+	on node1 "ringctl guest remove old --yes; cd /srv/r1 && rm -r $ballast zeros alone"
+	on node3 rm /srv/r3/ballast
+	without_data
+}
+# What each of these takes whatever the size, and the loop device by which a half is read.
+without_data() {
+	local loop mib=0
+	rate "restic alone stores" node3 "$restic backup --host alone /etc/hostname"
+	rate "ringctl stores" node3 'ringctl backup half r1'
+	rate "restic alone restores" node1 "$restic restore latest --host alone --target /srv/r1/alone; sync -f /srv/r1"
+	rate "ringctl restores" node1 'ringctl restore guest1 --as old'
+	on node1 'ringctl guest remove old --yes; rm -r /srv/r1/alone'
+	loop=$(on node3 losetup --find --show --read-only --direct-io=on /dev/md/copy) mib=2048
+	rate "dd reads the array" node3 "dd if=/dev/md/copy of=/dev/null bs=1M count=$mib iflag=direct status=none"
+	rate "dd reads the half" node3 "dd if=$loop of=/dev/null bs=1M count=$mib iflag=direct status=none; losetup -d $loop"
+}
+rate() { # WHAT NODE COMMAND
+	mark "$1"
+	on "$2" "$3" || fail "$1: ended with $?"
+	echo "seen: $1: $mib MiB in $(elapsed) s"
+}
+writes() { # of guest1, since the mark
+	awk -v since="$since" -v what="$what" -F '[ =]' '$1 >= since && $4 == "guest1" { if (!up) { up = $8; first = $14 }
+		span = $8 - up; count = $14 - first; if ($16 > longest) longest = $16 }
+		END { printf "seen: %s: guest1 had %.1f writes a second, and waited %.2f s at most\n", what, count / span, longest }' \
+		"$dir/observed"
+}
+
+# Other machines are switched on, with other addresses and one of them with six disks. Nothing is typed. Only two_burn can follow.
 fire() {
-	local k had=()
+	local k
 	to_server 'restore = latest'
 	for k in 1 2 3; do had[k]=$(said guest$k acknowledged); done
 	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
-	sed -i "/^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
+	sed -i -e 's/^count .*/count = 4-6/; /^address/s/\.14/.17/' -e "/^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
+	sed -i 's/^Host node\(.\)$/&\n\tHostName 192.168.2.17\1\n\tPort 22/' "$dir/ssh_config"
 	"$ringlet" iso "$desk/demo.conf" -o "$desk" >/dev/null || fail "no media"
 	for k in 1 2 3; do cut_power node$k && mv "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
 	mark "all machines burn"
-	for k in 1 2 3; do rebuild node$k $k; done
-	for k in 1 2 3; do
-		until_true 3600 "guest$k is back" starts_again guest$k
-		echo "seen: guest$k had ${had[k]} records before the backup, and found $(said guest$k found)"
-		(($(said guest$k found) >= had[k] && $(said guest$k missing) == 0)) || fail "guest$k lacks records"
+	blank_disks node1 6
+	machine node1 --mac-seed 1 --disks 'virtio*6'
+	for k in 2 3; do rebuild node$k $k; done
+	come_back 1 2 3
+}
+come_back() { # NUMBER...: these guests have what they had before the backup
+	local k
+	for k; do
+		until_true 3600 "guest$k is back" starts_again "guest$k"
+		echo "seen: guest$k had ${had[k]} records before the backup, and found $(said "guest$k" found)"
+		(($(said "guest$k" found) >= had[k] && $(said "guest$k" missing) == 0)) || fail "guest$k lacks records"
 	done
 	echo "seen: $what: the last guest answered after $(elapsed) s"
 	until_true 900 "all are healthy" all_healthy
 }
 
-[ $# -gt 0 ] || set -- nightly hurried process_killed reader_killed server_killed power_cut usb_disk fire
+# r2 had both its halves on these two, and comes from the backup. The other volumes have a half on node3, and lose nothing.
+two_burn() {
+	local k
+	for k in 1 2; do cut_power node$k; done
+	for k in 1 3; do had[k]=$(said guest$k acknowledged); done
+	mark "node1 and node2 burn"
+	blank_disks node1 4
+	for k in 1 2; do rebuild node$k 1$k; done
+	come_back 1 2 3
+}
+
+[ $# -gt 0 ] || set -- nightly figures single_file hurried applied_meanwhile process_killed reader_killed server_killed power_cut \
+	usb_disk fire two_burn
 scenarios "$@"
