@@ -3,7 +3,8 @@
 # Corosync and corosync-qdevice of the node image, with the files of the media, on two nodes that are name spaces, and
 # this machine's corosync-qnetd beside them: the node that is left keeps quorum, and not for one moment has none, as SBD
 # would reset it then. Two that lose each other: the device decides. And a device that is away harms nobody.
-# All of that with TLS, by which the nodes also refuse the vote of another machine at the device's address.
+# All of that with TLS, by which the nodes also refuse the vote of another machine at the device's address. At the end
+# they go without it, as by default.
 set -eu
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
 root=$PWD/build/root project=$PWD
@@ -55,17 +56,21 @@ make_media() {
 	says 0 demo-node2.iso iso demo.conf -o . --base base.iso
 }
 make_node() { # K: its root, a tree of links to the image's
-	local node=node$1 medium=medium$1
+	local node=node$1
 	cp -al "$root" "$node" 2>/dev/null || cp -a "$root" "$node"
 	for folder in bin sbin lib lib64; do ln -sfn "usr/$folder" "$node/$folder"; done
-	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet} "$medium"
+	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet} "medium$1"
 	ln -sfn ../run "$node/var/run"
-	xorriso -osirrox on -indev "demo-$node.iso" -extract /ringlet/plan.img plan.img >/dev/null 2>&1
-	(cd "$medium" && cpio -id --quiet <../plan.img)
-	rm plan.img
-	cp "$medium"/plan/root/etc/corosync/* "$node/etc/corosync/"
-	cp -r "$medium/plan/root/etc/ringlet/quorum" "$node/etc/ringlet/"
 	cp "$project/node/tree/usr/lib/ringlet/quorum-certificate" "$node/"
+	take_medium "$1"
+	cp -r "medium$1/plan/root/etc/ringlet/quorum" "$node/etc/ringlet/"
+}
+take_medium() { # K
+	local node=node$1 medium=medium$1
+	xorriso -osirrox on -indev "demo-$node.iso" -extract /ringlet/plan.img plan.img >/dev/null 2>&1
+	(cd "$medium" && cpio -idu --quiet <../plan.img)
+	rm plan.img
+	cp -f "$medium"/plan/root/etc/corosync/* "$node/etc/corosync/"
 	sed -i 's/to_stderr: no/to_stderr: yes/' "$node/etc/corosync/corosync.conf"
 	printf 'system {\n\tsched_rr: no\n}\n' >>"$node/etc/corosync/corosync.conf" # a right that name spaces do not give
 }
@@ -82,13 +87,16 @@ plug() { # K: into the LAN; its two addresses are the node's
 }
 at() { nsenter --target "${space[$1]}" --net --mount --uts "${@:2}"; }          # K COMMAND...
 in_node() { at "$1" chroot "$tmp/node$1" "${@:2}"; }                       # K COMMAND...: of the image
-start_node() { # K
+start_corosync() { # K
 	in_node "$1" /usr/sbin/corosync -f >>"node$1.log" 2>&1 &
-	local corosync=$!
+	corosync[$1]=$!
 	until in_node "$1" /usr/sbin/corosync-cmapctl >/dev/null 2>&1; do
-		kill -0 $corosync || fail "corosync of node$1 has ended"
+		kill -0 "${corosync[$1]}" || fail "corosync of node$1 has ended"
 		sleep 0.2
 	done
+}
+start_node() { # K
+	start_corosync "$1"
 	in_node "$1" /quorum-certificate || fail "node$1 cannot use its certificate"
 	# It ends when it meets a forged device, and its unit starts it again.
 	until in_node "$1" /usr/sbin/corosync-qdevice -f; do sleep 2; done >>"device-of-node$1.log" 2>&1 &
@@ -116,7 +124,7 @@ until_true() { # SECONDS WHAT COMMAND...
 	done
 	say "$what"
 }
-declare -a space
+declare -a space corosync
 make_media
 ip link set lo up
 ip link add lan type bridge mcast_snooping 0 forward_delay 0
@@ -161,3 +169,16 @@ forged "a machine without TLS" off 'Incompatible tls'
 forged "one with another authority" on 'certificate verification failure'
 start_device on nss_db_dir=true.nssdb
 until_true 60 "the device is back" both_have 3
+
+sed -i '/^quorum-tls/d' demo.conf
+says 0 demo-node2.iso iso demo.conf -o . --base base.iso
+kill "$device"
+wait "$device" || true
+for k in 1 2; do
+	in_node $k /usr/sbin/corosync-cfgtool -H --force >/dev/null
+	wait "${corosync[$k]}" || true
+	take_medium $k
+done
+start_device off
+for k in 1 2; do start_corosync $k; done
+until_true 60 "without TLS on either side, both nodes and the device vote" both_have 3
