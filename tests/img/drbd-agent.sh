@@ -106,8 +106,9 @@ asked start 0 'drbd.distrib start'
 export OCF_RESKEY_CRM_meta_notify_operation=start OCF_RESKEY_CRM_meta_notify_start_uname='node1 node3 '
 asked notify 0 "$scored"
 
-# What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret.
-printf '#!/bin/sh\ndrbdadm -c file adjust r1\n' >front/drbd.distrib
+# What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret; wherever that agent looks for programs first.
+# shellcheck disable=SC2016
+printf '#!/bin/sh\nPATH=/elsewhere:$PATH timeout 9 drbdadm -c file adjust r1\n' >front/drbd.distrib
 printf '#!/bin/sh\necho out; echo "drbdsetup connect --shared-secret=0a1b2c --x failed" >&2; exit 10\n' >bin/drbdadm
 status=0
 front/drbd start >out 2>said || status=$?
