@@ -25,6 +25,13 @@ void file_add(const struct files_job *job, const char *path, mode_t mode, int se
 	file->content = text_take(text);
 }
 
+void file_add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content)
+{
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s", content ? content : SECRET_PLACEHOLDER "\n");
+	file_add(job, path, mode, secret, &text);
+}
+
 void file_add_link(const struct files_job *job, const char *path, const char *target)
 {
 	struct file *file = append(job->list, path);

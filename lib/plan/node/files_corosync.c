@@ -126,8 +126,7 @@ static void certificates(const struct files_job *job)
 	text_add(&text, "%s%s", known ? secrets->quorum_private : SECRET_PLACEHOLDER "\n",
 		 known ? secrets->quorum_certificate : "");
 	file_add(job, "/etc/ringlet/quorum/cluster.pem", 0600, SECRET, &text);
-	text_add(&text, "%s", known ? secrets->quorum_ca : SECRET_PLACEHOLDER "\n");
-	file_add(job, "/etc/ringlet/quorum/ca.crt", 0644, SHOWN, &text);
+	file_add_secret(job, "/etc/ringlet/quorum/ca.crt", 0644, SHOWN, known ? secrets->quorum_ca : NULL);
 }
 
 void files_corosync(const struct files_job *job)

@@ -5,13 +5,6 @@
  */
 #include "plan/node/files_parts.h"
 
-static void add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content)
-{
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s", content ? content : SECRET_PLACEHOLDER "\n");
-	file_add(job, path, mode, secret, &text);
-}
-
 /* As openssl wants to have them. */
 static void names(const struct files_job *job)
 {
@@ -28,8 +21,8 @@ static void names(const struct files_job *job)
 void files_page(const struct files_job *job)
 {
 	const struct secrets *secrets = job->secrets;
-	add_secret(job, "/etc/ringlet/page/ca.crt", 0644, SHOWN, secrets ? secrets->page_ca : NULL);
-	add_secret(job, "/etc/ringlet/page/ca.key", 0600, SECRET, secrets ? secrets->page_ca_private : NULL);
+	file_add_secret(job, "/etc/ringlet/page/ca.crt", 0644, SHOWN, secrets ? secrets->page_ca : NULL);
+	file_add_secret(job, "/etc/ringlet/page/ca.key", 0600, SECRET, secrets ? secrets->page_ca_private : NULL);
 	names(job);
 	if (job->cluster->profile->root_password_hash)
 		return;

@@ -19,6 +19,8 @@ enum { SHOWN, SECRET };
 
 /* The text is taken over and null afterwards. */
 void file_add(const struct files_job *job, const char *path, mode_t mode, int secret, struct text *text);
+/* A part of the secrets, or NULL where they are not known. */
+void file_add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content);
 void file_add_link(const struct files_job *job, const char *path, const char *target);
 
 void files_system(const struct files_job *job);
