@@ -249,8 +249,7 @@ static void check_quorum_device(struct check *c)
 	else if (!p->quorum_tls_line)
 		warn(c, p->quorum_device_line,
 		     "anybody who takes this address can forge its vote, which can cost data; add 'quorum-tls = on', "
-		     "or "
-		     "'quorum-tls = off' to accept that");
+		     "or 'quorum-tls = off' to accept that");
 }
 
 static void check_ipmi_against_earlier(struct check *c, const struct profile_node *node)
