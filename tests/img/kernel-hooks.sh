@@ -10,7 +10,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 cd "$tmp"
 mkdir -p bin boot var/lib usr/share/ringlet lib/modules/2
 : >usr/share/ringlet/modules
-echo ':' >bin/depmod
+echo "echo \"\$*\" >>$tmp/indexed" >bin/depmod
 echo "echo \"\$*\" >>$tmp/said" >bin/linux-update-symlinks
 chmod +x bin/*
 PATH=$tmp/bin:$PATH
@@ -41,3 +41,13 @@ leads 2
 rm boot/*.old boot/initrd.img-2
 hook 00ringlet 2
 leads 2
+
+# depmod unpacks all modules. It runs twice only where it has to forget the copies of an earlier time.
+: >indexed
+hook 00ringlet 2
+[ "$(xargs <indexed)" = 2 ] || fail "a new kernel's modules were indexed: $(xargs <indexed)"
+mkdir lib/modules/2/updates
+touch lib/modules/2/updates/old.ko
+hook 00ringlet 2
+[ ! -e lib/modules/2/updates/old.ko ] || fail "an old copy of a module stays"
+[ "$(xargs <indexed)" = '2 2 2' ] || fail "a renewed kernel's modules were not indexed before and after"
