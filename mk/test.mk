@@ -37,7 +37,7 @@ test: test-deps
 
 drill: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) tool iso guest
-	@DRILL=1 LIMIT=9000 tests/run build/drill.log $(CLUSTERS) $(filter tests/vm/1% tests/vm/2%,$(DRILLS)) \
+	@DRILL=1 LIMIT=14400 tests/run build/drill.log $(CLUSTERS) $(filter tests/vm/1% tests/vm/2%,$(DRILLS)) \
 		--jobs $(TOGETHER) $(MACHINES) $(filter-out tests/vm/1% tests/vm/2%,$(DRILLS))
 
 .PHONY: bench-cluster

@@ -18,6 +18,7 @@ archive=$dir.archive
 install_old() (
 	local k clock=${CLOCK:-4}
 	trap finish EXIT
+	login=("${login[@]/$dir/$installed}")
 	dir=$installed slowly=(--clock "$clock")
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
@@ -58,11 +59,12 @@ is_well() {
 # Afterwards the nodes have what a new one has: the files of the profile, those of our package, and all packages of the image.
 upgraded() {
 	use_archive
+	sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf" # as a new demo has
 	mark "release 0.1.0 gets this one"
 	apply
 	is_well
 	apply | grep 'as the profile says' || fail "there is still something to apply"
-	[ -z "$(all_have 'dpkg --verify ringlet-node; man ringctl >/dev/null || echo no manual' | tee /dev/stderr)" ] ||
+	all_have 'dpkg -s ringlet-node >/dev/null && man ringctl >/dev/null && ! dpkg --verify ringlet-node | grep .' ||
 		fail "the package's files are not those of a new node"
 	all_have "dpkg-query -W -f '\${db:Status-Status}\n' $(sed 's/#.*//' node/packages | xargs) | sort -u" | sort -u | xargs |
 		grep -x installed || fail "a node lacks packages of a new one"
