@@ -25,10 +25,16 @@ void file_add(const struct files_job *job, const char *path, mode_t mode, int se
 	file->content = text_take(text);
 }
 
+const char *or_placeholder(const char *secret)
+{
+	return secret ? secret : SECRET_PLACEHOLDER;
+}
+
 void file_add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content)
 {
 	struct text text = TEXT_NULL;
-	text_add(&text, "%s", content ? content : SECRET_PLACEHOLDER "\n");
+	content = or_placeholder(content);
+	text_add(&text, "%s%s", content, ends_with(content, "\n") ? "" : "\n");
 	file_add(job, path, mode, secret, &text);
 }
 

@@ -7,8 +7,7 @@
 /* As curl reads its settings: the password is neither in its arguments nor in the profile. */
 static void login(const struct files_job *job, const char *user)
 {
-	const char *password =
-		job->secrets && job->secrets->alarm_password ? job->secrets->alarm_password : SECRET_PLACEHOLDER;
+	const char *password = or_placeholder(job->secrets ? job->secrets->alarm_password : NULL);
 	struct text text = TEXT_NULL;
 	char *both = xasprintf("%s:%s", user, password);
 	alarm_setting(&text, "user", both);

@@ -16,8 +16,7 @@ static void environment(const struct files_job *job)
 		 "RESTIC_REPOSITORY='%s'\n"
 		 "RESTIC_PASSWORD='%s'\n"
 		 "RESTIC_CACHE_DIR='/var/cache/restic'\n",
-		 job->cluster->profile->backup_to,
-		 secrets && secrets->backup_password ? secrets->backup_password : SECRET_PLACEHOLDER);
+		 job->cluster->profile->backup_to, or_placeholder(secrets ? secrets->backup_password : NULL));
 	for (const char *line = secrets && secrets->backup_keys ? secrets->backup_keys : ""; *line;) {
 		int name = (int)strcspn(line, "="), length = (int)strcspn(line, "\n");
 		text_add(&text, "%.*s='%.*s'\n", name, line, length - name - 1, line + name + 1);

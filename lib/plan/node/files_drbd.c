@@ -130,7 +130,7 @@ static void resource(const struct files_job *job, const struct cluster_volume *v
 		 "		shared-secret \"%s\";\n"
 		 "	}\n",
 		 job->cluster->node[volume->home - 1].name, job->cluster->node[volume->standby - 1].name, volume->cable,
-		 volume->name, secret ? secret : SECRET_PLACEHOLDER);
+		 volume->name, or_placeholder(secret));
 	end_of(&text, job, volume, volume->home);
 	end_of(&text, job, volume, volume->standby);
 	text_add(&text, "}\n");

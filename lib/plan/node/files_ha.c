@@ -103,11 +103,8 @@ static void ipmi_passwords(const struct files_job *job)
 		const struct cluster_node *node = &job->cluster->node[i];
 		if (node == job->node || !(cluster_fencing(job->cluster, node->number) & FENCING_IPMI))
 			continue;
-		const char *password = job->secrets ? job->secrets->node[i].ipmi_password : NULL;
 		char *path = xasprintf(IPMI_PASSWORD_FILE, node->name);
-		struct text text = TEXT_NULL;
-		text_add(&text, "%s\n", password ? password : SECRET_PLACEHOLDER);
-		file_add(job, path, 0600, SECRET, &text);
+		file_add_secret(job, path, 0600, SECRET, job->secrets ? job->secrets->node[i].ipmi_password : NULL);
 		free(path);
 	}
 }

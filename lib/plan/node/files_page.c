@@ -24,9 +24,6 @@ void files_page(const struct files_job *job)
 	file_add_secret(job, "/etc/ringlet/page/ca.crt", 0644, SHOWN, secrets ? secrets->page_ca : NULL);
 	file_add_secret(job, "/etc/ringlet/page/ca.key", 0600, SECRET, secrets ? secrets->page_ca_private : NULL);
 	names(job);
-	if (job->cluster->profile->root_password_hash)
-		return;
-	struct text hash = TEXT_NULL;
-	text_add(&hash, "%s\n", secrets && secrets->page_hash ? secrets->page_hash : SECRET_PLACEHOLDER);
-	file_add(job, FILES_PASSWORD, 0600, SECRET, &hash);
+	if (!job->cluster->profile->root_password_hash)
+		file_add_secret(job, FILES_PASSWORD, 0600, SECRET, secrets ? secrets->page_hash : NULL);
 }

@@ -50,5 +50,6 @@ void files_backup(const struct files_job *job);
 
 /* Stands for a secret in lists that are only shown. */
 #define SECRET_PLACEHOLDER "(secret)"
+const char *or_placeholder(const char *secret);
 
 #endif

@@ -4,18 +4,6 @@
 
 #include <string.h>
 
-static const char *or_placeholder(const char *s)
-{
-	return s ? s : SECRET_PLACEHOLDER;
-}
-
-static void add_text_file(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content)
-{
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s%s", content, ends_with(content, "\n") ? "" : "\n");
-	file_add(job, path, mode, secret, &text);
-}
-
 /* All names and addresses of a node. */
 static void add_names(struct text *text, const struct cluster *cluster, const struct cluster_node *node, char separator)
 {
@@ -93,15 +81,11 @@ void files_ssh(const struct files_job *job)
 {
 	const struct secrets *secrets = job->secrets;
 	const struct secrets_node *own = secrets_of(job->secrets, job->node->name);
-	const char *private = or_placeholder(own ? own->ssh_host_private : NULL);
-	const char *public = or_placeholder(own ? own->ssh_host_public : NULL);
-	add_text_file(job, "/etc/ssh/ssh_host_ed25519_key", 0600, SECRET, private);
-	add_text_file(job, "/etc/ssh/ssh_host_ed25519_key.pub", 0644, SHOWN, public);
+	file_add_secret(job, "/etc/ssh/ssh_host_ed25519_key", 0600, SECRET, own ? own->ssh_host_private : NULL);
+	file_add_secret(job, "/etc/ssh/ssh_host_ed25519_key.pub", 0644, SHOWN, own ? own->ssh_host_public : NULL);
 	known_hosts(job);
 	client(job);
 	authorized_keys(job);
-	private = or_placeholder(secrets ? secrets->cluster_ssh_private : NULL);
-	public = or_placeholder(secrets ? secrets->cluster_ssh_public : NULL);
-	add_text_file(job, "/root/.ssh/id_ed25519", 0600, SECRET, private);
-	add_text_file(job, "/root/.ssh/id_ed25519.pub", 0644, SHOWN, public);
+	file_add_secret(job, "/root/.ssh/id_ed25519", 0600, SECRET, secrets ? secrets->cluster_ssh_private : NULL);
+	file_add_secret(job, "/root/.ssh/id_ed25519.pub", 0644, SHOWN, secrets ? secrets->cluster_ssh_public : NULL);
 }
