@@ -17,7 +17,7 @@ cc -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -static -o $writer tests/v
 
 cluster
 home=10.254.254.17 # node1's address on the ring; it is joined by cable 3 with node3, where r1 has its copy
-ssh -F "$dir/ssh_config" "${login[@]}" node1 'cat >/root/fsync-writer; chmod +x /root/fsync-writer' <$writer
+feed node1 'cat >/root/fsync-writer; chmod +x /root/fsync-writer' <$writer
 on node1 'setsid sh -c "echo \$\$ >/run/writer.pid; exec /root/fsync-writer /srv/r1/ring /run/written" >/dev/null 2>&1 </dev/null &'
 
 # The seconds since node1's boot, on the clock of this machine: the LAN may be away when they are wanted. It is the coming

@@ -58,7 +58,7 @@ secrets() {
 	local logs_in="ssh -F none -i /run/lost -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=60 node2-ring true"
 	section backup 'to = rest:http://192.168.2.251:8000/'
 	apply
-	sed -n 's/^ssh-key = //p' "$desk/demo.secrets" | ssh -F "$dir/ssh_config" "${login[@]}" node1 'umask 077; cat >/run/lost'
+	sed -n 's/^ssh-key = //p' "$desk/demo.secrets" | feed node1 'umask 077; cat >/run/lost'
 	on node1 "$logs_in" || fail "the nodes do not accept the cluster's key"
 	on node1 'cp /etc/ringlet/backup.env /run/lost.env; set -a; . /run/lost.env; restic cat config || restic init' >/dev/null
 	mark "the secrets are exchanged"

@@ -18,7 +18,6 @@ archive=$dir.archive
 install_old() (
 	local k clock=${CLOCK:-4}
 	trap finish EXIT
-	login=("${login[@]/$dir/$installed}")
 	dir=$installed slowly=(--clock "$clock")
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
@@ -31,7 +30,7 @@ install_old() (
 	until_true 3600 "release 0.1.0 is healthy" all_healthy
 	for k in 1 2 3; do
 		guest/stamp build/guest.raw guest$k 192.168.2.15$k "$dir/guest$k.raw"
-		ssh -F "$dir/ssh_config" "${login[@]}" node$k "cat >/var/tmp/guest.raw && ringctl guest import guest$k /var/tmp/guest.raw \
+		feed node$k "cat >/var/tmp/guest.raw && ringctl guest import guest$k /var/tmp/guest.raw \
 			--volume r$k --memory 32M --headless --emulate --no-wait" <"$dir/guest$k.raw" &
 	done
 	for k in 1 2 3; do until_true 3600 "guest$k answers" on node$k ping -c 1 192.168.2.15$k; done

@@ -243,11 +243,11 @@ event() { # NODE STAGE STATE SECONDS: waits for it; another end than the wished 
 
 # By SSH from outside, as the person at the desk would. To log in costs seconds under emulation: so once, and what follows
 # goes the same way. A way whose end lost its power is given up in the end.
-login=(-o BatchMode=yes -o ConnectTimeout=30 -o ControlMaster=auto -o "ControlPath=$dir/%n.login" -o ControlPersist=600
-	-o ServerAliveInterval=5 -o ServerAliveCountMax=12)
-on() { # NODE COMMAND
-	ssh -F "$dir/ssh_config" "${login[@]}" "$@" </dev/null
+feed() { # NODE COMMAND: it reads our standard input
+	ssh -F "$dir/ssh_config" -o BatchMode=yes -o ConnectTimeout=30 -o ControlMaster=auto -o "ControlPath=$dir/%n.login" \
+		-o ControlPersist=600 -o ServerAliveInterval=5 -o ServerAliveCountMax=12 "$@"
 }
+on() { feed "$@" </dev/null; } # NODE COMMAND
 
 # Waits until a node that starts lets people log in. A connection that began before the node had a network is tried again
 # only after many seconds, so this begins new ones; each has a second more, for a slow node.
