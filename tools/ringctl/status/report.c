@@ -39,9 +39,25 @@ struct watch {
 	struct health_facts facts;
 	struct stage stage[STAGES];
 	unsigned refused[2]; /* how many times in a row a volume was refused, by minor */
+	double begun;
 	double cluster_next; /* when to ask Corosync and Pacemaker again */
-	double cluster_pause;
 };
+
+/* Seconds between two looks: few while a cluster usually starts, more when this one waits for a person. */
+static double patience(const struct watch *watch)
+{
+	double since = clock_now() - watch->begun;
+	return since < 60 ? 0.3 : since < 600 ? 2 : 10;
+}
+
+/*
+ * The pause after a look that ran commands: twice as long as they took. So a fast machine is seen to be healthy at
+ * once, and an emulated one, on which they take seconds, has time for its work.
+ */
+static double pause_after(const struct watch *watch, double asked)
+{
+	return clock_later(2 * (clock_now() - asked), patience(watch));
+}
 
 static const char *self_name(const struct watch *watch)
 {
@@ -170,14 +186,13 @@ static int count_yes(const int *fact, int n)
 static void ask_cluster(struct watch *watch)
 {
 	struct health_facts *facts = &watch->facts;
+	double asked = clock_now();
 	probe_corosync(watch->root, facts);
 	bool complete = count_yes(facts->member, facts->cluster->n) == facts->cluster->n && facts->quorate == FACT_YES;
 	if (complete && watch->stage[VOLUMES].done)
 		gather_pacemaker(facts, watch->root);
-	/* A command costs a tenth of a second under emulation. So the pauses between them grow. */
-	watch->cluster_next = clock_now() + (facts->corosync ? watch->cluster_pause : 0.5);
-	if (facts->corosync && watch->cluster_pause < 5)
-		watch->cluster_pause *= 1.2;
+	/* Until the volumes are there, the answer is only shown: nothing waits for it. */
+	watch->cluster_next = clock_now() + clock_later(pause_after(watch, asked), watch->stage[VOLUMES].done ? 0 : 2);
 }
 
 static void watch_cluster(struct watch *watch)
@@ -253,16 +268,13 @@ static void look(struct watch *watch)
 
 static void watch_all(struct watch *watch)
 {
-	double begun = clock_now();
 	for (;;) {
 		look(watch);
-		if (watch->stage[NETWORK].done && watch->stage[VOLUMES].done && watch->stage[CLUSTER].done) {
-			if (watch_health(watch))
-				return;
-			clock_pause(2);
-		}
-		double since = clock_now() - begun;
-		clock_pause(since < 60 ? 0.3 : since < 600 ? 2 : 10);
+		double asked = clock_now();
+		if (watch->stage[NETWORK].done && watch->stage[VOLUMES].done && watch->stage[CLUSTER].done &&
+		    watch_health(watch))
+			return;
+		clock_pause(pause_after(watch, asked));
 	}
 }
 
@@ -303,7 +315,7 @@ static int report(const struct self *self, const char *root)
 		.self = self,
 		.root = root,
 		.stage = {{.name = "network"}, {.name = "volumes"}, {.name = "cluster"}, {.name = "healthy"}},
-		.cluster_pause = 1,
+		.begun = clock_now(),
 	};
 	health_facts_init(&watch.facts, &self->cluster, self->node);
 	event_open(self_name(&watch));
