@@ -7,7 +7,7 @@ DEMO    ?= build/demo
 # deps first, by itself: what it installs is what the rest is built with.
 demo: deps
 	@$(MAKE) --no-print-directory -j$$(nproc) tool iso guest
-	@$(B)/ringlet demo $(PROFILE) --base $(ISO) --guest $(GUEST) --dir $(DEMO) $(ARGS)
+	@$(B)/ringlet demo $(PROFILE) --base $(ISO) --guest $(GUEST) --dir $(DEMO) --clock auto $(ARGS)
 
 demo-stop:
 	@$(B)/ringlet demo --stop --dir $(DEMO)

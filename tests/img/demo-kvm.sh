@@ -1,11 +1,11 @@
-#!/bin/sh
+#!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The demo remembers the result of its test of KVM, but only if a kernel was started. /dev/kvm is a plain file in a /dev of
 # this test, QEMU behaves as $kvm says, and each demo ends early because it asks for too much memory.
 set -eu
 if [ "${1-}" != inside ]; then
 	unshare -r -m true 2>/dev/null || { echo "no name spaces here"; exit 77; }
-	command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
+	for tool in xorriso faketime; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
 	exec unshare -r -m "$0" inside
 fi
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
@@ -34,7 +34,7 @@ esac
 QEMU
 chmod +x bin/qemu-system-x86_64
 export PATH="$tmp/bin:$PATH"
-demo() { kvm=$1 "$ringlet" demo demo.conf --base base.iso --dir run --memory 900000 >said 2>&1 </dev/null || true; }
+demo() { kvm=$1 "$ringlet" demo demo.conf --base base.iso --dir run --memory 900000 "${@:2}" >said 2>&1 </dev/null || true; }
 says() { grep -q -- "$1" said || fail "it does not say: $1"; }
 
 demo busy
@@ -52,3 +52,12 @@ says "^/dev/kvm: note: a test kernel hung with KVM since this machine was starte
 rm run/accel
 demo works
 ! grep -q '^/dev/kvm' said || fail "it was not tried again"
+
+# --clock auto slows only emulated machines down. They need no longer token then.
+demo works --clock auto
+! grep -q 'slower' said || fail "KVM's clocks are to be slower"
+demo works --clock auto --accel tcg
+says '^--clock: note: .* their clocks run 4 times slower than yours'
+! grep -q 'token = 10000' said || fail "a slower clock, and a longer token, too"
+demo works --accel tcg
+says 'token = 10000'

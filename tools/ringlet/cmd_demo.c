@@ -28,6 +28,7 @@ static const char help[] =
 	"                     /usr/share/ringlet/ringlet-base.iso\n"
 	"  --clock N          let the machines' clocks run N times slower (2 to 100), so that an emulated processor\n"
 	"                     seems N times faster to them; all seconds shown are the machines' own; needs faketime\n"
+	"  --clock auto       use KVM if it works, or else emulate with clocks that run 4 times slower\n"
 	"  --timeout SECONDS  how long the installation may take from power-on; default: 1200\n"
 	"  --disk-size SIZE   size of each disk, such as 8G; default: twice the profile's min-size\n"
 	"  --memory MIB       memory of each machine; default: 1536\n"
@@ -69,7 +70,10 @@ static const char *take(void *to, int option, const char *value)
 		return option_number(value, 1, 86400, &o->timeout,
 				     "--timeout must be a number of seconds from 1 to 86400");
 	case CLOCK:
-		return option_number(value, 2, 100, &o->clock, "--clock must be a number from 2 to 100");
+		o->clock = DEMO_CLOCK_AUTO;
+		return strcmp(value, "auto") == 0 ? NULL
+						  : option_number(value, 2, 100, &o->clock,
+								  "--clock must be a number from 2 to 100, or auto");
 	case FIRMWARE:
 		return vm_firmware_named(value, &o->wish.firmware);
 	case MEMORY:

@@ -23,6 +23,12 @@
 #define CONSOLE_LIMIT (64U << 20)
 #define STOP_SECONDS 60
 
+/*
+ * For --clock auto. With ordinary clocks the heartbeats and monitors of three emulated nodes can take all of two
+ * processors, and Pacemaker kills those of its daemons that answer late. A larger number prolongs every wait.
+ */
+#define EMULATED_CLOCK 4
+
 static int catch_signals(void)
 {
 	static const int wanted[] = {SIGINT, SIGTERM, SIGHUP, SIGCHLD, SIGWINCH};
@@ -70,21 +76,32 @@ int demo_slow_down(struct demo *demo, unsigned clock, struct report *report)
 	return 0;
 }
 
+static int emulate(struct demo *demo, struct report *report)
+{
+	int result = demo_site_emulated(&demo->site, report);
+	if (result == 0 && demo->options->clock == DEMO_CLOCK_AUTO) {
+		report_add(report, SEVERITY_NOTE, "--clock",
+			   "emulated machines need more time, so their clocks run %u times slower than yours; all "
+			   "seconds shown are theirs",
+			   EMULATED_CLOCK);
+		result = demo_slow_down(demo, EMULATED_CLOCK, report);
+	}
+	return result == 0 && demo->clock == 1 ? demo_site_patient(&demo->site, report) : result;
+}
+
 /* Makes everything that a new cluster needs. */
 static int make_new(struct demo *demo, struct report *report)
 {
 	const struct demo_options *o = demo->options;
-	int result = demo_slow_down(demo, o->clock, report);
+	int result = demo_slow_down(demo, o->clock == DEMO_CLOCK_AUTO ? 1 : o->clock, report);
 	if (result == 0)
 		result = find_guest(demo, report);
 	if (result == 0)
 		result = demo_site_open(&demo->site, o->folder, o->profile, o->base, report);
 	if (result == 0) {
 		demo->kvm = choose_accel(demo, report);
-		result = demo->kvm ? 0 : demo_site_emulated(&demo->site, report);
+		result = demo->kvm ? 0 : emulate(demo, report);
 	}
-	if (result == 0 && !demo->kvm && o->clock <= 1)
-		result = demo_site_patient(&demo->site, report);
 	if (result == 0)
 		result = demo_site_store(&demo->site, report);
 	if (result == 0) {
@@ -187,8 +204,9 @@ static void say_finished(const struct demo *demo)
 	       "s.\n",
 	       text.s, finished_after(&demo->state), demo->kvm ? "KVM" : "emulation", demo->state.nodes, demo->asked);
 	if (demo->clock > 1)
-		printf("All seconds are those of the machines, whose clocks run %u times slower than yours.\n",
-		       demo->clock);
+		printf("All seconds are those of the machines, whose clocks run %u times slower; by yours, %.0f s have "
+		       "passed.\n",
+		       demo->clock, demo_since(demo) * demo->clock);
 	say_guests(demo);
 	say_ways_in(demo);
 	printf("Times:     %s/result.json\n", folder);
@@ -199,7 +217,7 @@ static void say_finished(const struct demo *demo)
 static void tell(struct demo *demo, bool finished, struct report *report)
 {
 	double seconds = finished ? finished_after(&demo->state) : demo_since(demo);
-	char *result = demo_result(&demo->state, &demo->book, finished, seconds, demo->kvm);
+	char *result = demo_result(&demo->state, &demo->book, finished, seconds, demo->kvm, demo->clock);
 	publish("result.json", result, strlen(result), 0644, report);
 	free(result);
 	if (finished) {

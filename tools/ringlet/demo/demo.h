@@ -23,13 +23,15 @@ enum demo_accel { ACCEL_TRY, ACCEL_KVM, ACCEL_TCG };
 /* The guest that make guest builds. */
 #define DEMO_GUEST_IMAGE "build/guest.raw"
 
+#define DEMO_CLOCK_AUTO 0 /* slower if the machines are emulated */
+
 struct demo_options {
 	const char *profile, *folder;
 	const char *base; /* NULL: the usual places */
 	enum demo_accel accel;
 	struct demo_wish wish;
 	unsigned timeout; /* seconds that the installation may take from power-on */
-	unsigned clock;	  /* the machines' clocks run that much slower; 1: as usual */
+	unsigned clock;	  /* the machines' clocks run that much slower; 1: as usual; or DEMO_CLOCK_AUTO */
 	bool exit;	  /* end as soon as the cluster is finished */
 	bool keep;	  /* keep disks and ISOs */
 	bool resume;	  /* go on with the saved cluster in the folder; profile and machines are as they were */

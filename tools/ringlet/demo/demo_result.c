@@ -36,12 +36,14 @@ static struct json_object *guests_of(const struct demo_book *book)
 	return list;
 }
 
-char *demo_result(const struct demo_state *state, const struct demo_book *book, bool finished, double seconds, bool kvm)
+char *demo_result(const struct demo_state *state, const struct demo_book *book, bool finished, double seconds, bool kvm,
+		  unsigned clock)
 {
 	struct json_object *top = json_object_new_object(), *nodes = json_object_new_array();
 	json_put_bool(top, "finished", finished);
 	json_put_tenths(top, "seconds", seconds);
 	json_put_string(top, "accel", kvm ? "kvm" : "tcg");
+	json_put_number(top, "clock", clock);
 	for (int i = 0; i < state->nodes; i++) {
 		const struct demo_node *node = &state->node[i];
 		struct json_object *o = json_object_new_object();
