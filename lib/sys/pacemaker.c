@@ -72,7 +72,7 @@ static void parse_node(struct ha_state *state, const xmlNode *element)
 	node->online = yes(element, "online");
 	node->pending = yes(element, "pending");
 	node->unclean = yes(element, "unclean");
-	node->standby = yes(element, "standby");
+	node->standby = yes(element, "standby") && !node->pending; /* Pacemaker says that of each node that joins */
 	node->maintenance = yes(element, "maintenance");
 }
 

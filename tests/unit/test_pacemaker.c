@@ -312,6 +312,22 @@ static void whose_claim(void **unused)
 	assert_int_equal(report.count, 0);
 }
 
+/* Or people would be told to end a mode that nobody has set. */
+static void a_node_that_joins_is_not_in_standby(void **unused)
+{
+	(void)unused;
+	struct ha_state s;
+	ha_state_parse(&s, "<pacemaker-result><summary><current_dc present=\"true\"/></summary><nodes>"
+			   "<node name=\"node1\" online=\"true\" standby=\"true\" pending=\"false\"/>"
+			   "<node name=\"node2\" online=\"true\" standby=\"true\" pending=\"true\"/>"
+			   "</nodes><status code=\"0\"/></pacemaker-result>");
+	assert_int_equal(s.nodes, 2);
+	assert_true(s.node[0].standby);
+	assert_false(s.node[1].standby);
+	assert_false(ha_node_joined(&s.node[1]));
+	ha_state_free(&s);
+}
+
 static void who_has_joined(void **unused)
 {
 	(void)unused;
@@ -361,6 +377,7 @@ int main(void)
 		cmocka_unit_test(removed_and_attributes),
 		cmocka_unit_test(meta_and_cleanup),
 		cmocka_unit_test(whose_claim),
+		cmocka_unit_test(a_node_that_joins_is_not_in_standby),
 		cmocka_unit_test(who_has_joined),
 		cmocka_unit_test(nothing_without_quorum),
 	};
