@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make check: a minute or two, no root, no network. Everything runs under ASan and UBSan.
+# make check: three minutes on two slow processors, no root, no network. Everything runs under ASan and UBSan.
 
 # Objects and programs of the checks: the same rules, another folder and other flags.
 SAN := build/san
