@@ -72,7 +72,7 @@ $(IMAGE)/node.tar.zst: $(BASE) $(NODE_DEB) node/install node/clean iso/image
 $(B)/initrd.img: $(ROOT)/ready $(B)/target/ringlet-installer $(wildcard initramfs/*)
 	initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
 
-$(ISO): $(ROOT)/ready $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
+$(ISO): $(ROOT)/ready $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
 		iso/modules iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
 	iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@

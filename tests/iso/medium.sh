@@ -52,7 +52,7 @@ signed "$tmp/mmx64.efi" 'Debian Secure Boot'
 signed "$tmp/vmlinuz" 'Debian Secure Boot'
 
 if command -v grub-script-check >/dev/null; then
-	for cfg in grub/*.cfg; do grub-script-check "$cfg" || fail "GRUB does not understand $cfg"; done
+	for cfg in iso/grub/*.cfg; do grub-script-check "$cfg" || fail "GRUB does not understand $cfg"; done
 fi
 
 # What the medium was made of keeps its times: make would build the node image again each time.

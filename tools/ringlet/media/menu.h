@@ -4,7 +4,7 @@
 
 /*
  * The part of the boot menu that stamping adds: decided once, then written for isolinux, which a BIOS starts, and for
- * GRUB, which UEFI starts. Pure. The entries that every medium has are in isolinux/isolinux.cfg and grub/grub.cfg.
+ * GRUB, which UEFI starts. Pure. The entries that every medium has are in isolinux/isolinux.cfg and iso/grub/grub.cfg.
  */
 
 #include <stddef.h>
