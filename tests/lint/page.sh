@@ -10,6 +10,6 @@ for tool in eslint tsc; do
 	npm install --silent --no-audit --no-fund --prefix "$judges" eslint@9 typescript@5 >/dev/null 2>&1 ||
 		{ echo "npm does not bring $tool"; exit 77; }
 done
-eslint --config tests/page/eslint.config.mjs page tests/page
+eslint --config tests/page/eslint.config.mjs node/page tests/page
 tsc --noEmit --allowJs --checkJs --strict --target es2022 --lib es2024,dom,dom.iterable --module es2022 --moduleResolution bundler \
-	page/types.d.ts page/*.js
+	node/page/types.d.ts node/page/*.js

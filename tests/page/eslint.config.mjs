@@ -58,6 +58,6 @@ const rules = {
 };
 
 export default [
-	{ files: ['page/*.js', 'tests/page/cockpit.js'], languageOptions: { globals: globals(browser) }, rules },
+	{ files: ['node/page/*.js', 'tests/page/cockpit.js'], languageOptions: { globals: globals(browser) }, rules },
 	{ files: ['tests/page/*.mjs'], languageOptions: { globals: globals(node) }, rules },
 ];

@@ -11,7 +11,7 @@ import { worlds } from './worlds.mjs';
 
 const here = new URL('.', import.meta.url).pathname,
 	top = resolve(here, '../..'),
-	page = process.env.PAGE ?? join(top, 'page');
+	page = process.env.PAGE ?? join(top, 'node/page');
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 const POLICY =
 	"default-src 'self'; connect-src 'self' ws:; img-src 'self' data:; style-src 'self'; script-src 'self'; frame-ancestors 'none'";

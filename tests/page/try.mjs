@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page in headless Chromium: try.mjs CHROMIUM. What a person sees first of a cluster, and what happens after a click.
 import assert from 'node:assert/strict';
-import { ago } from '../../page/words.js';
+import { ago } from '../../node/page/words.js';
 import { browser, says } from './browser.mjs';
 import { server } from './serve.mjs';
 
