@@ -1,28 +1,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make guest: the guest for demo and tests, a bootable disk of 1 MiB (guest/main.c says why it has no kernel).
+# make guest: the guest for demo and tests, a bootable disk of 1 MiB (tools/lab/guest/main.c says why it has no kernel).
 
 GUEST := $(B)/guest.raw
 GUEST_FLAGS := -m32 -march=i686 -std=gnu11 -Os -ffreestanding -fno-pic -fno-pie -fno-stack-protector -fcf-protection=none \
-	-fno-asynchronous-unwind-tables -mno-sse -mno-mmx -fno-strict-aliasing -Iguest \
+	-fno-asynchronous-unwind-tables -mno-sse -mno-mmx -fno-strict-aliasing -Itools/lab/guest \
 	-Wall -Wextra -Werror -Wshadow -Wstrict-prototypes
 GUEST_OBJECTS := $(addprefix $(B)/guest/,enter.o main.o machine.o net.o records.o virtio.o)
 
 .PHONY: guest
 guest: $(GUEST)
 
-$(B)/guest/%.o: guest/%.S $(wildcard guest/*.h)
+$(B)/guest/%.o: tools/lab/guest/%.S $(wildcard tools/lab/guest/*.h)
 	@mkdir -p $(@D)
 	$(CC) $(GUEST_FLAGS) -c -o $@ $<
 
-$(B)/guest/%.o: guest/%.c $(wildcard guest/*.h)
+$(B)/guest/%.o: tools/lab/guest/%.c $(wildcard tools/lab/guest/*.h)
 	@mkdir -p $(@D)
 	$(CC) $(GUEST_FLAGS) -c -o $@ $<
 
 $(B)/guest/boot: $(B)/guest/boot.o
 	ld -m elf_i386 -Ttext 0x7c00 -e start --oformat binary -o $@ $<
 
-$(B)/guest/program: guest/guest.ld $(GUEST_OBJECTS)
-	ld -m elf_i386 -z noexecstack -T guest/guest.ld -o $@.elf $(GUEST_OBJECTS)
+$(B)/guest/program: tools/lab/guest/guest.ld $(GUEST_OBJECTS)
+	ld -m elf_i386 -z noexecstack -T tools/lab/guest/guest.ld -o $@.elf $(GUEST_OBJECTS)
 	objcopy -O binary -j .text -j .rodata -j .data $@.elf $@
 
 $(GUEST): $(B)/guest/boot $(B)/guest/program

@@ -4,7 +4,7 @@
 # only. In a drill its analyzer walks through the programs, too, which takes minutes.
 command -v clang-tidy >/dev/null || { echo "clang-tidy is not installed"; exit 77; }
 # shellcheck disable=SC2046 # no path of the tree has a space
-[ $# -gt 0 ] || set -- $(git ls-files 'lib/*.c' 'tools/*.c' 'installer/*.c')
+[ $# -gt 0 ] || set -- $(git ls-files 'lib/*.c' 'tools/ring*.c' 'installer/*.c')
 checks=
 [ -n "${DRILL:-}" ] || checks='-clang-analyzer-*'
 # It tells what it counts and leaves out on standard error.

@@ -29,7 +29,7 @@ install_old() (
 	for node in $nodes; do event "$node" cluster 'done' 3600; done
 	until_true 3600 "release 0.1.0 is healthy" all_healthy
 	for k in 1 2 3; do
-		guest/stamp build/guest.raw guest$k 192.168.2.15$k "$dir/guest$k.raw"
+		tools/lab/guest/stamp build/guest.raw guest$k 192.168.2.15$k "$dir/guest$k.raw"
 		feed node$k "cat >/var/tmp/guest.raw && ringctl guest import guest$k /var/tmp/guest.raw \
 			--volume r$k --memory 32M --headless --emulate --no-wait" <"$dir/guest$k.raw" &
 	done

@@ -102,7 +102,7 @@ watch_guests() { # ADDRESS...: of others
 
 # Another guest on node1's volume. It writes to so many MiB of its memory in each second.
 add_guest() { # NAME ADDRESS MIB
-	guest/stamp build/guest.raw "$1" "$2" "$dir/$1.raw" "busy=$3"
+	tools/lab/guest/stamp build/guest.raw "$1" "$2" "$dir/$1.raw" "busy=$3"
 	feed node1 "cat >/var/tmp/$1.raw && ringctl guest import $1 /var/tmp/$1.raw --volume r1 \
 		--memory 64M --headless --emulate --no-wait" <"$dir/$1.raw" || fail "no $1"
 	watch_guests "$2"

@@ -23,7 +23,7 @@
 
 /* --- image and command --------------------------------------------------------------------- */
 
-/* The guest reads its settings in the second sector of its disk (guest/main.c). */
+/* The guest reads its settings in the second sector of its disk (tools/lab/guest/main.c). */
 #define SECTOR 512
 #define SETTINGS_AT (1 * SECTOR)
 
