@@ -6,9 +6,9 @@ SAN := build/san
 
 UNITS := $(patsubst tests/unit/%.c,$(SAN)/unit/%,$(wildcard tests/unit/*.c))
 # First what takes longest, for at the end nobody works alone.
-LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/img/%.sh,demo page ringctl-guest apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
+LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page ringctl-guest apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
 	$(patsubst %,$(SAN)/unit/test_%,countdown cabling_worlds steps fat switchover afford esp)
-CHECKS = $(LONG) $(filter-out $(LONG),$(UNITS) $(wildcard tests/img/*.sh tests/plans/*.test))
+CHECKS = $(LONG) $(filter-out $(LONG),$(UNITS) $(wildcard tests/cli/*.sh tests/plans/*.test))
 
 .PHONY: check check-needs check-programs sanitized
 
@@ -29,19 +29,19 @@ $(UNITS): %: %.o $(B)/libringlet.a
 	$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o,$^) $(filter %/libinstaller.a %/libdisk.a,$^) $(B)/libringlet.a \
 		$(LIBS_ringlet) $(LIBS_$(@F)) -lcmocka
 
-$(SAN)/probe_files: tests/img/probe_files.c $(B)/libdisk.a $(B)/libringlet.a
+$(SAN)/probe_files: tests/cli/probe_files.c $(B)/libdisk.a $(B)/libringlet.a
 	@mkdir -p $(@D)
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -MMD -MP -o $@ $< $(filter %.a,$^) $(LIBS_BASE) $(LIBS_DISK)
 
-$(SAN)/cib: tests/img/cib.c $(B)/libringlet.a
+$(SAN)/cib: tests/cli/cib.c $(B)/libringlet.a
 	@mkdir -p $(@D)
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -MMD -MP -o $@ $< $(filter %.a,$^) $(LIBS_BASE)
 
 # With a clock that skips their pauses.
-$(SAN)/ringlet-hasty: $(SRC_ringlet:%.c=$(B)/%.o) tests/img/hasty_clock.c $(B)/libringlet.a
+$(SAN)/ringlet-hasty: $(SRC_ringlet:%.c=$(B)/%.o) tests/cli/hasty_clock.c $(B)/libringlet.a
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LIBS_ringlet)
 
-$(SAN)/ringctl-hasty: $(SRC_ringctl:%.c=$(B)/%.o) tests/img/hasty_clock.c $(B)/libdisk.a $(B)/libringlet.a
+$(SAN)/ringctl-hasty: $(SRC_ringctl:%.c=$(B)/%.o) tests/cli/hasty_clock.c $(B)/libdisk.a $(B)/libringlet.a
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LIBS_ringctl)
 
 $(SAN)/stall: tests/net/stall.c

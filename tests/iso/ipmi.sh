@@ -29,7 +29,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 # --- a node, with its files --------------------------------------------------------------------
 
 make_media() {
-	tests/img/mini-iso "$tmp/base.iso"
+	tests/cli/mini-iso "$tmp/base.iso"
 	sed -e '/^\[node node3\]/,$d' -e 's/^\[node node1\]/&\nipmi = 192.168.2.241:6231\nipmi-user = ring.let\nipmi-cipher = 3/' \
 		-e 's/^\[node node2\]/&\nipmi = 192.168.2.242\nipmi-user = ADMIN\nipmi-cipher = 3/' profiles/demo.conf >"$tmp/demo.conf"
 	cd "$tmp"

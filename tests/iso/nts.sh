@@ -14,7 +14,7 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
 chronyd() { "$project/iso/foreign" "$project/build/root" usr/sbin/chronyd -4 -U -u root "$@"; }
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 sed '/^gateway/a ntp = 192.168.2.9\nnts = on' profiles/demo.conf >"$tmp/demo.conf"
 cd "$tmp"
 "$ringlet" iso demo.conf node2 -o . --base base.iso >said 2>&1 || fail "$(cat said)"

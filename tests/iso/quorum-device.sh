@@ -35,7 +35,7 @@ says() { # STATUS WORDS ARGUMENT...: of ringlet
 }
 # This machine is the device, with a folder of its own, and ssh leads here. A second certificate takes the place of the first.
 make_media() {
-	tests/img/mini-iso "$tmp/base.iso"
+	tests/cli/mini-iso "$tmp/base.iso"
 	sed -e '/^\[node node3\]/,$d' -e 's/^\[ha\].*/&\nquorum-device = 192.168.2.2\nquorum-tls = on/' profiles/demo.conf >"$tmp/demo.conf"
 	cd "$tmp"
 	mount -t tmpfs device /etc/corosync/qnetd

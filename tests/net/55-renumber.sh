@@ -29,11 +29,11 @@ fail() {
 	tail -n 5 "$FAKE"/*.log
 	exit 1
 }
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 
-# shellcheck source=tests/img/pretended-nodes
-. "$project/tests/img/pretended-nodes"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
 rm bin/corosync-cfgtool bin/corosync-quorumtool
 cat >bin/systemd-run <<'END'
 #!/bin/sh

@@ -19,7 +19,7 @@ finish() {
 }
 trap finish EXIT
 . tests/captured.sh
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cd "$tmp"
 export TZ=UTC
 ip link set lo up

@@ -13,7 +13,7 @@ if [ -z "${INSIDE-}" ]; then
 	INSIDE=yes exec unshare -n "$0"
 fi
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}") tree=$PWD
-. tests/img/cluster-fake/begin
+. tests/cli/cluster-fake/begin
 rm bin/snmpset # for the real one
 agent='' driver='' server=''
 finish() {
@@ -52,7 +52,7 @@ ups="[ups]
 	card = 192.0.2.9
 	community = sesame"
 cluster "$ups"
-(cd "$tree" && tests/img/mini-iso "$FAKE/base.iso" >/dev/null 2>&1)
+(cd "$tree" && tests/cli/mini-iso "$FAKE/base.iso" >/dev/null 2>&1)
 "$ringlet" iso node1/etc/ringlet/profile.conf node1 -o . --base base.iso >said 2>&1 || fail "$(cat said)"
 xorriso -osirrox on -indev demo-node1.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 cpio -id --quiet <plan.img

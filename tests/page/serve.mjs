@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Serves the page on 127.0.0.1 as Cockpit would, over pretended clusters: serve.mjs [PORT], then /?world=dead. What ringctl
 // says is what it really said of captured trees (record.mjs); a switch-over is walked by the real ringctl, in the pretended
-// cluster of tests/img/cluster-fake.
+// cluster of tests/cli/cluster-fake.
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -38,8 +38,8 @@ function tell(unit, text) {
 
 /** The real ringctl in the pretended cluster; says each line. Resolves to its exit status. */
 function walk(name, words, say) {
-	const script = `. tests/img/cluster-fake/begin; cluster ""; ${LIKE[name] ?? ':'}; "$RINGCTL" "$@" --root node1 2>&1`;
-	const child = spawn('sh', ['-c', script, 'tests/img/page', ...words], {
+	const script = `. tests/cli/cluster-fake/begin; cluster ""; ${LIKE[name] ?? ':'}; "$RINGCTL" "$@" --root node1 2>&1`;
+	const child = spawn('sh', ['-c', script, 'tests/cli/page', ...words], {
 		cwd: top,
 		env: { ...process.env, RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
 	});

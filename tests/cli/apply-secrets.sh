@@ -12,7 +12,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio flock ssh-keygen; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 mkdir bin state
 

@@ -8,7 +8,7 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; [ ! -e "$tmp/said" ] || cat "$tmp/said"; exit 1; }
 for tool in xorriso ssh-keygen; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp"
 cd "$tmp"
 

@@ -19,7 +19,7 @@ for tool in xorriso cpio xxhsum flock /sbin/sfdisk; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/demo.conf"
 cp "$tmp/base.iso" "$tmp/base.kept"
 cd "$tmp"
@@ -191,7 +191,7 @@ printf '\0' | dd of=hurt.iso bs=1 seek=$((1024 + 128)) conv=notrunc status=none 
 refused 1 '^the EFI boot image: error: the medium is damaged here: it is missing' "$ringlet" inspect hurt.iso
 
 # Older media have a DOS partition table.
-(cd "$OLDPWD" && tests/img/mini-iso "$tmp/dos.iso" 3 dos)
+(cd "$OLDPWD" && tests/cli/mini-iso "$tmp/dos.iso" 3 dos)
 /sbin/sfdisk -d dos.iso | grep -qx 'label: dos' || fail "$(/sbin/sfdisk -d dos.iso)"
 "$ringlet" inspect dos.iso | grep -q '^medium: .*, intact$' || fail "an older medium is taken for damaged"
 cp dos.iso hurt.iso
@@ -250,7 +250,7 @@ head -c 1000000 base.iso >short.iso
 refused 1 'is incomplete: it has only 1000000 of' "$ringlet" iso demo.conf -o large --base short.iso
 head -c $(($(stat -c %s base.iso) - 700000)) base.iso >short.iso # in the EFI boot image
 refused 1 'is incomplete: it has only ' "$ringlet" iso demo.conf -o large --base short.iso
-(cd "$OLDPWD" && tests/img/mini-iso "$tmp/next.iso" 4)
+(cd "$OLDPWD" && tests/cli/mini-iso "$tmp/next.iso" 4)
 refused 1 'a Ringlet ISO of format 4 .*knows format 3' "$ringlet" iso demo.conf -o large --base next.iso
 mkdir foreign && echo hello >foreign/file && xorriso -as mkisofs -quiet -R -o foreign.iso foreign >/dev/null 2>&1
 refused 1 'not a Ringlet base ISO' "$ringlet" inspect foreign.iso

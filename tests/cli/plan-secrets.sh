@@ -8,7 +8,7 @@ trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
 command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
 
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp tests/plans/disk.conf "$tmp/demo.conf"
 cd "$tmp"
 "$ringlet" plan demo.conf >before

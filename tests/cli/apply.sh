@@ -14,11 +14,11 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio cibadmin crm_verify; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 
-# shellcheck source=tests/img/pretended-nodes
-. "$project/tests/img/pretended-nodes"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
 
 three_nodes old '[ha]' 'token = 1000'
 cp c.conf first.conf

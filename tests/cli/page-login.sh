@@ -11,7 +11,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in openssl xorriso cpio; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 sed 's/^root-password-hash.*/ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN\/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q me/' profiles/demo.conf >"$tmp/demo.conf"
 grep ^root-password-hash profiles/demo.conf >"$tmp/hash"
 cd "$tmp"

@@ -14,10 +14,10 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio cibadmin git ssh-keygen; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
-# shellcheck source=tests/img/pretended-nodes
-. "$project/tests/img/pretended-nodes"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
 
 # The keys: "key" in the secrets stands for the lines of a private one.
 hex() { od -An -v -tx1 -N "$1" /dev/urandom | tr -d ' \n'; }

@@ -18,7 +18,7 @@ refused() {
 }
 command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
 
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/demo.conf"
 cp profiles/demo.conf "$tmp/first.conf"
 cd "$tmp"

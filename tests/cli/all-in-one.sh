@@ -20,7 +20,7 @@ unpack() { (mkdir "$2" && cd "$2" && cpio -id --quiet <"../$1" 2>/dev/null); } #
 for tool in xorriso cpio xxhsum; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf profiles/seven.conf "$tmp"
 cd "$tmp"
 cp base.iso base.kept

@@ -15,7 +15,7 @@ done
 links=node/tree/etc/systemd/network
 [ "$( (ls $links && echo 73-usb-net-by-mac.link) | grep 'link$' | LC_ALL=C sort | head -n 1)" = 70-ringlet-keep.link ] ||
 	fail "udev would rename the ports: $(ls $links)"
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cd "$tmp"
 
 # profile N STANDBY CABLES: c.conf, and each node's files in nodeK/

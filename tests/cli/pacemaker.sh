@@ -1,12 +1,12 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pacemaker's configuration, judged by Pacemaker without a cluster: crm_verify has nothing to say about it, and
-# crm_simulate places volumes, copies and guests as tests/img/pacemaker.expected has it, after every single failure and
-# on the way back. tests/img/pacemaker.sh --update writes what came out.
+# crm_simulate places volumes, copies and guests as tests/cli/pacemaker.expected has it, after every single failure and
+# on the way back. tests/cli/pacemaker.sh --update writes what came out.
 # A line: what happened, who is fenced, then of each volume the number of the node that it is on, and after a '+' that of
 # its copy's ('-': nowhere). The file system and the guest are with it, unless it says where else.
 set -u
-cib=$PWD/build/san/cib expected=$PWD/tests/img/pacemaker.expected
+cib=$PWD/build/san/cib expected=$PWD/tests/cli/pacemaker.expected
 PATH=$PATH:/usr/sbin:/sbin
 for tool in crm_verify crm_simulate cibadmin; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }

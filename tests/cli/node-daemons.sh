@@ -18,7 +18,7 @@ unshare -rmnu true 2>/dev/null || skip "no name spaces for users here"
 # The program of the image with the libraries of the image, whatever this machine's are.
 of_node() { echo "$root/usr/lib64/ld-linux-x86-64.so.2 --library-path $root/usr/lib/x86_64-linux-gnu $root$1"; }
 
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp"
 cd "$tmp"
 "$ringlet" iso demo.conf node2 -o . --base base.iso >said || fail "$(cat said)"

@@ -13,11 +13,11 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 
-# shellcheck source=tests/img/pretended-nodes
-. "$project/tests/img/pretended-nodes"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
 cp bin/told bin/networkctl
 # Nobody has the new addresses, and the gateway answers: for arping -D, that is a 1.
 cat >bin/arping <<'END'

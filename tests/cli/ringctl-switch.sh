@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# ringctl drain, undrain, home and care, walked in a pretended cluster of three (tests/img/cluster-fake): which change
+# ringctl drain, undrain, home and care, walked in a pretended cluster of three (tests/cli/cluster-fake): which change
 # comes after which, what is refused, and that everything is taken back when a step fails.
 set -eu
 . "$(dirname "$(realpath "$0")")/cluster-fake/begin"

@@ -12,7 +12,7 @@ ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
 tmp=$(mktemp -d)
 trap 'umount -l /dev; umount -l "$tmp/dev"; rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; cat "$tmp/said"; exit 1; }
-tests/img/mini-iso "$tmp/base.iso"
+tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp"
 cd "$tmp"
 

@@ -13,10 +13,10 @@ fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio cibadmin crm_attribute; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-tests/img/mini-iso "$FAKE/base.iso"
+tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
-# shellcheck source=tests/img/pretended-nodes
-. "$project/tests/img/pretended-nodes"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
 for tool in crm_mon crmadmin crm_attribute nc; do cp bin/told bin/$tool; done
 
 printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" \
