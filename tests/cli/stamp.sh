@@ -68,7 +68,7 @@ for line in "set serial='--unit=0 --speed=115200'" 'set timeout=2' 'set default=
 	grep -qx -- "$line" $grub || fail "no '$line' in GRUB's menu: $(cat $grub)"
 done
 [ "$(grep '^# plan.img' $grub)" = "$(grep '^# plan.img' tree/isolinux/stamp.cfg)" ] || fail "two digests of one plan"
-for menu in $grub tree/boot/grub/grub.cfg "$OLDPWD/grub/medium.cfg"; do
+for menu in $grub tree/boot/grub/grub.cfg "$OLDPWD/iso/grub/medium.cfg"; do
 	! command -v grub-script-check >/dev/null || grub-script-check "$menu" || fail "GRUB does not understand $menu"
 done
 xorriso -osirrox on -indev base.iso -extract /boot/vmlinuz kernel >/dev/null 2>&1

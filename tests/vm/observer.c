@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...: asks small guests (tools/lab/guest/main.c) from outside, as a station on the
+ * observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...: asks guests (tools/lab) from outside, as a station on the
  * LAN of the virtual machines in DIR (tools/ringlet/vm/vm_station.h), each ten times a second, until it is ended. A
  * line for each answer: seconds of this machine's clock, the guest's address, what it said. judge.awk makes the sums.
  */
