@@ -4,7 +4,7 @@
 
 /*
  * The node plan, or those of all nodes, as the kernel unpacked them from the medium's reserved area. Every byte is
- * checked before the plan is used. docs/formats.md describes the format.
+ * checked before the plan is used. docs/reference/formats.md describes the format.
  */
 
 #include "plan/cluster/cluster.h"

@@ -3,4 +3,4 @@
 
 .PHONY: picture
 picture: $(B)/ringctl
-	RINGCTL=$< node tests/page/picture.mjs $$(command -v chromium || command -v google-chrome) docs/page.png
+	RINGCTL=$< node tests/page/picture.mjs $$(command -v chromium || command -v google-chrome) docs/pictures/overview.png

@@ -16,7 +16,7 @@
 /*
  * UUID version 8 (RFC 9562, section 5.8): the first 128 bits of
  * SHA-256(cluster_id "/" name), version and variant bits set.
- * docs/formats.md lists the names in use.
+ * docs/reference/formats.md lists the names in use.
  */
 void id_derive(char id[ID_TEXT], const char *cluster_id, const char *format, ...) __attribute__((format(printf, 3, 4)));
 

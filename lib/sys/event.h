@@ -42,7 +42,7 @@ bool event_report_to(const struct event_report *report);
 
 const char *event_state_name(enum event_state state);
 
-/* ---- an event as a line of JSON (docs/formats.md) ---- */
+/* ---- an event as a line of JSON (docs/reference/formats.md) ---- */
 
 /* No line is longer than this, so each fits into one datagram on any Ethernet. */
 #define EVENT_LINE_MAX 1400

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For the type checker only: what Cockpit gives to the page, and what ringctl prints (docs/formats.md).
+// For the type checker only: what Cockpit gives to the page, and what ringctl prints (docs/reference/formats.md).
 
 interface CockpitProblem { problem: string | null; exit_status: number | null; message: string }
 interface CockpitProcess extends Promise<string> {

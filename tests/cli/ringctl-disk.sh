@@ -12,7 +12,7 @@ trap 'rm -rf "$tmp"' EXIT
 cd "$tmp"
 
 cluster=00000000-0000-4000-8000-000000000001
-uuid() { # NAME: docs/formats.md, Ids
+uuid() { # NAME: docs/reference/formats.md, Ids
 	h=$(printf '%s/node1/%s' $cluster "$1" | sha256sum)
 	variant=$(printf '%x' $((0x8 | 0x$(echo "$h" | cut -c 17) & 3)))
 	echo "$(echo "$h" | cut -c 1-8)-$(echo "$h" | cut -c 9-12)-8$(echo "$h" | cut -c 14-16)-$variant$(echo "$h" | cut -c 18-20)-$(echo "$h" | cut -c 21-32)"

@@ -29,14 +29,14 @@ done >"$work/said"
 sed -n 's/^\t{"\([a-z]*\)", "\([a-z-]*\)", .*/\1 \2/p' lib/plan/profile/profile_keys.c >"$work/keys"
 [ -s "$work/keys" ] || complain "no key is found in lib/plan/profile/profile_keys.c"
 while read -r section name; do
-	sed -n "/^### \[$section/,/^##/p" docs/profile.md | grep -q "^|.*\`$name\`.*|" ||
-		complain "docs/profile.md: [$section] $name is missing"
+	sed -n "/^### \[$section/,/^##/p" docs/reference/profile.md | grep -q "^|.*\`$name\`.*|" ||
+		complain "docs/reference/profile.md: [$section] $name is missing"
 done <"$work/keys"
 
 stages=$(sed -n '/stage_share {/,/^};/p' tools/ringlet/progress/demo_state.c | grep -o '"[a-z]*"' | tr -d '"')
 [ -n "$stages" ] || complain "no stage is found in tools/ringlet/progress/demo_state.c"
 for stage in $stages; do
-	grep -q "^|.*\`$stage\`.*|" docs/formats.md || complain "docs/formats.md: the stage $stage is missing"
+	grep -q "^|.*\`$stage\`.*|" docs/reference/formats.md || complain "docs/reference/formats.md: the stage $stage is missing"
 done
 
 # The keys of JSON, as the functions that print them name them.
@@ -45,7 +45,7 @@ for file in tools/ringctl/status/status_json.c tools/ringctl/ring/cables_json.c;
 	keys=$(grep -oE '\([a-z_]+, "[a-z_]+"' "$file" | grep -oE '"[a-z_]+"' | tr -d '"' | sort -u)
 	[ -n "$keys" ] || complain "no key is found in $file"
 	for key in $keys; do
-		grep -qE "[\"\`]${key}[\"\`]" docs/formats.md || complain "docs/formats.md: the key $key of $file is missing"
+		grep -qE "[\"\`]${key}[\"\`]" docs/reference/formats.md || complain "docs/reference/formats.md: the key $key of $file is missing"
 		grep -qw -e "$key" "$work/json" ||
 			complain "docs/man/ringctl.8: the key $key of $file is missing"
 	done
@@ -58,10 +58,10 @@ tr -s '\n ' ' ' <docs/install.md | grep -qF "${words:-no words}" ||
 	complain "docs/install.md does not say how a stick is made: $words"
 
 # What is said about wrong cabling: each example is one that a test expects, word for word.
-sed -n '/^## Wrong cabling/,/^## /s/^| [^|]* | \(.*\) |$/\1/p' docs/ring.md | grep -vx -e 'for example' -e '---' >"$work/examples"
-[ -s "$work/examples" ] || complain "docs/ring.md has no examples of wrong cabling"
+sed -n '/^## Wrong cabling/,/^## /s/^| [^|]* | \(.*\) |$/\1/p' docs/internals/ring.md | grep -vx -e 'for example' -e '---' >"$work/examples"
+[ -s "$work/examples" ] || complain "docs/internals/ring.md has no examples of wrong cabling"
 while IFS= read -r example; do
-	grep -rqF -e "$example" tests/plans || complain "docs/ring.md: nothing says '$example' any more"
+	grep -rqF -e "$example" tests/plans || complain "docs/internals/ring.md: nothing says '$example' any more"
 done <"$work/examples"
 
 # --- links and names of files -------------------------------------------------------------
@@ -71,7 +71,7 @@ headings() {
 	sed -n 's/^##* //p' "$1" | tr '[:upper:] ' '[:lower:]-' | tr -cd 'a-z0-9\n_-'
 }
 
-for page in README.md docs/*.md; do
+for page in README.md docs/*.md docs/*/*.md; do
 	grep -o '](\([^)]*\))' "$page" | sed 's/^](//; s/)$//' | sort -u >"$work/links"
 	while read -r link; do
 		target=$(dirname "$page")/${link%%\#*}
@@ -88,7 +88,7 @@ done
 
 # Paths that begin with a folder of the source tree. What make writes to iso/out is none of it.
 folders=$(git ls-files | sed -n 's|/.*||p' | grep -v '^\.' | sort -u | paste -sd '|')
-for page in README.md CHANGELOG.md docs/*.md docs/man/*; do
+for page in README.md CHANGELOG.md docs/*.md docs/*/*.md docs/man/*; do
 	grep -oE "(^|[^[:alnum:]/._~-])($folders)/[[:alnum:]_./-]*[[:alnum:]]" "$page" | sed 's/^[^[:alnum:]]//' | sort -u |
 		grep -v '^iso/out' >"$work/paths"
 	while read -r path; do
@@ -97,7 +97,7 @@ for page in README.md CHANGELOG.md docs/*.md docs/man/*; do
 done
 
 # And pages that the source names.
-for page in $(git grep -ohE 'docs/[a-z]+\.md' -- ':!docs' | sort -u); do
+for page in $(git grep -ohE 'docs/[a-z/]+\.md' -- ':!docs' | sort -u); do
 	[ -e "$page" ] || complain "the source names $page, which is not there"
 done
 exit $status

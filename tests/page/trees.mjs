@@ -26,7 +26,7 @@ function put(file, text) {
 	writeFileSync(file, Array.isArray(text) ? text.join('\n') + '\n' : text + '\n');
 }
 
-/** An id as docs/formats.md derives it. @param {number} node @param {string} name */
+/** An id as docs/reference/formats.md derives it. @param {number} node @param {string} name */
 function uuid(node, name) {
 	const h = createHash('sha256').update(`${CLUSTER}/node${node}/${name}`).digest('hex');
 	const variant = (0x8 | (parseInt(h[16], 16) & 3)).toString(16);

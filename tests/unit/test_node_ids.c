@@ -2,7 +2,7 @@
 /*
  * The ids and paths that are on the disks of installed nodes. These values never change: a node whose boot loader looks
  * for another id than its disks have does not boot. Each is what sha256sum says of "CLUSTER/" and the name beside it,
- * with the digits for version and variant set (docs/formats.md).
+ * with the digits for version and variant set (docs/reference/formats.md).
  */
 #include <setjmp.h>
 #include <stdarg.h>

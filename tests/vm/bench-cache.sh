@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # tests/vm/bench-cache.sh SSH-CONFIG NODE [VOLUME [OPERATIONS]]: what the cache modes of a guest's disk cost on a DRBD volume of
 # a cluster that runs (the demo's: ssh_config of its folder), by qemu-img bench on the node: the block layer of QEMU as a
-# guest has it, without a guest. Prints a table for docs/measurements.md; writes one file on the volume and removes it.
+# guest has it, without a guest. Prints a table for docs/reference/measurements.md; writes one file on the volume and removes it.
 #   commits   4 KiB written, then flushed, one after the other: a database's way
 #   writes    4 KiB, 16 at a time, a flush after each 64
 #   stream    1 MiB, 4 at a time, a flush after each 16

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # make bench-cluster: what a cluster waits for and works at, by the machines' own clocks, which run CLOCK times slower than
 # this one's (10). So an emulated processor is as fast to them as a real one. The demo is installed; node1 is drained, r1 goes
-# home, and node1 is killed. The floor is what the same machines need without Ringlet. Prints a table for docs/measurements.md,
+# home, and node1 is killed. The floor is what the same machines need without Ringlet. Prints a table for docs/reference/measurements.md,
 # after twenty minutes on two processors.
 # SAVED=FOLDER: goes on with a demo that was run there with --clock and saved.
 dir=${SAVED:-build/bench}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What the mirror costs: r1 beside an array of the same disks (root) and the cable alone, on the cluster that 10-cluster.sh has
 # saved. An emulated processor would be the limit of everything, so QEMU slows the disks down until they are, as in a real
-# machine. Prints tables for docs/measurements.md, by the machines' clocks; or the parts that are named as arguments.
+# machine. Prints tables for docs/reference/measurements.md, by the machines' clocks; or the parts that are named as arguments.
 dir=build/mirror
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -16,7 +16,7 @@
  * All sizes follow from the smallest disk in use on this machine; the profile's min-size only says which disks are too
  * small. So larger disks are not wasted, and machines may differ: a new DRBD resource takes the size of its smaller end
  * at the first connect. Own and copy of one machine are always equal, and only grow with the smallest disk
- * (docs/storage.md).
+ * (docs/internals/storage.md).
  */
 
 #include <stdbool.h>

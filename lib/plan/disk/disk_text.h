@@ -4,7 +4,8 @@
 
 /*
  * Disk facts as text, for people and, inside facts_text.h, for `ringlet plan --facts`: a line for each disk, then an
- * indented line for each thing found on it. What is unknown or false is left out. docs/formats.md describes the format.
+ * indented line for each thing found on it. What is unknown or false is left out. docs/reference/formats.md describes
+ * the format.
  *
  *   disk sda size=500107862016 model="ST500DM002-1BD142" serial=Z3T0ABCD transport=sata rotational
  *     "whole disk" gpt uuid=0ac1f4d1-...

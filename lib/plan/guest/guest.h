@@ -134,7 +134,7 @@ char *guest_domain_moved(const char *xml, const char *from, const char *to);
 /* The older of two machine types of one family, which both hosts know: "pc-q35-9.2" rather than "pc-q35-10.0". */
 const char *guest_machine_older(const char *a, const char *b);
 
-/* guest.conf: what the cluster needs to know about a guest and libvirt does not (docs/formats.md). */
+/* guest.conf: what the cluster needs to know about a guest and libvirt does not (docs/reference/formats.md). */
 
 struct guest_settings {
 	bool autostart;	 /* runs wherever its volume is in use; false: only where it is started by hand */

@@ -4,7 +4,7 @@
 
 /*
  * All that was seen of a machine, as one text: where it was recorded, the machine's ids, its Ethernet ports with what
- * was heard on them (port_text.h), and its disks (disk_text.h). docs/formats.md describes it.
+ * was heard on them (port_text.h), and its disks (disk_text.h). docs/reference/formats.md describes it.
  *
  *   ringlet-facts 1 node=node1 cluster=office
  *   machine serial=B5R4VB1 ...

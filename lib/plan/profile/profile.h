@@ -4,8 +4,8 @@
 
 /*
  * A profile is the text in which a person describes a cluster. This is its parsed form: each value has been checked on
- * its own, and defaults are filled in. cluster.h checks whether the values fit together. docs/profile.md has all keys,
- * profile_keys.c their limits and defaults.
+ * its own, and defaults are filled in. cluster.h checks whether the values fit together. docs/reference/profile.md has
+ * all keys, profile_keys.c their limits and defaults.
  */
 
 #include <stdbool.h>

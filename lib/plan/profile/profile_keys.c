@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The keys of a profile, a row each. A new key needs a row here, a field in struct profile (or profile_node) with its
- * _line, and its row in docs/profile.md. What concerns more than one key is checked in lib/plan/cluster.
+ * _line, and its row in docs/reference/profile.md. What concerns more than one key is checked in lib/plan/cluster.
  */
 #include "plan/profile/profile_keys.h"
 

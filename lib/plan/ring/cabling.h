@@ -16,7 +16,7 @@
  *   6. Guesses, if the caller allows them: the profile's 'lan', similar hardware had the role before, order on the bus.
  *
  * A guess never takes a role from a port that has it. A sender without the key neither gives nor takes a role.
- * For people: docs/ring.md.
+ * For people: docs/internals/ring.md.
  */
 
 #include "base/report.h"

@@ -4,7 +4,7 @@
 
 /*
  * The node plan on the medium, or the plans of all nodes: a cpio archive (newc) that the kernel unpacks to /plan. The
- * same plan always gives the same bytes. docs/formats.md, "Node plan", describes the content.
+ * same plan always gives the same bytes. docs/reference/formats.md, "Node plan", describes the content.
  */
 
 #include "base/report.h"

@@ -3,9 +3,9 @@
 #define RINGLET_SECRETS_STORE_H
 
 /*
- * The cluster's secrets are in a file beside its profile: demo.conf -> demo.secrets (docs/formats.md). They are made
- * once, and change only if a person exchanges all of them (secrets_renew.h). A node that is added to the profile later
- * gets its own keys, at the end of the file.
+ * The cluster's secrets are in a file beside its profile: demo.conf -> demo.secrets (docs/reference/formats.md). They
+ * are made once, and change only if a person exchanges all of them (secrets_renew.h). A node that is added to the
+ * profile later gets its own keys, at the end of the file.
  */
 
 #include "base/report.h"
