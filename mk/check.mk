@@ -70,8 +70,8 @@ $(foreach unit,pacemaker health health_ha,$(eval LIBS_test_$(unit) := $(LIBS_XML
 
 $(SAN)/unit/test_guest_read: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,image read rewrite)
 LIBS_test_guest_read := $(LIBS_XML)
-$(SAN)/unit/test_care: $(patsubst %,$(B)/tools/ringctl/care/care_%.o,attributes daemon fencer store)
-LIBS_test_care := $(LIBS_XML)
+$(SAN)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
+LIBS_test_reconcile := $(LIBS_XML)
 $(SAN)/unit/test_caller: $(patsubst %,$(B)/tools/ringctl/%.o,caller node_run)
 $(SAN)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,mtu names networkd words)
 

@@ -151,7 +151,7 @@ int half_begin(struct half *half, const struct self *self, const char *volume, s
 		return report_error(report, volume, "has no half on this node");
 	if (make_folders(BACKUP_FOLDER) < 0)
 		return report_error(report, BACKUP_FOLDER, "%s", strerror(errno));
-	half_care(self);
+	half_reconcile(self);
 	half->lock = take_lock(O_CREAT);
 	if (half->lock < 0)
 		return report_error(report, volume, "another backup is running on %s", node_name(half));
@@ -199,7 +199,7 @@ int half_end(struct half *half, struct report *report)
 	return result;
 }
 
-void half_care(const struct self *self)
+void half_reconcile(const struct self *self)
 {
 	struct half half;
 	struct report report = REPORT_NULL;

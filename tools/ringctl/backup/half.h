@@ -33,7 +33,7 @@ bool half_is_still(const struct half *half);
 int half_end(struct half *half, struct report *report);
 
 /* For ringctl care: connects what a process that is gone has left cut off. */
-void half_care(const struct self *self);
+void half_reconcile(const struct self *self);
 
 /* `ringctl backup freeze rK`, on the node that has it in use: all writes stop until the other half is cut off. */
 int half_freeze(const struct self *self, const char *volume);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGCTL_CARE_H
-#define RINGCTL_CARE_H
+#ifndef RINGCTL_RECONCILE_H
+#define RINGCTL_RECONCILE_H
 
 /* The parts of ringctl care. Each costs little while there is nothing to do. */
 
@@ -8,49 +8,49 @@
 #include "sys/sight.h"
 
 /* Has the guests of a newborn volume that is in use here brought back from the backup, if that is wanted. */
-void care_newborn(const struct self *self, const struct sight *sight);
+void reconcile_newborn(const struct self *self, const struct sight *sight);
 
 /*
  * Lets everything run again after the whole cluster was switched off; also an hour after that was begun and not
  * finished. With a UPS, not before that could bear another failure. cib: Pacemaker's configuration; NULL: unknown.
  */
-void care_halt(const struct self *self, const char *root, const char *cib);
+void reconcile_halt(const struct self *self, const char *root, const char *cib);
 
 /* Brings this node's volume home when the rule of return says so. */
-void care_return(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_return(const struct self *self, const char *root, const struct sight *sight);
 
 /* Removes what an interrupted switch-over left here: marks on guests, and the constraint that sent a volume. */
-void care_leftovers(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_leftovers(const struct self *self, const char *root, const struct sight *sight);
 
 /* Notes in GATHER_OLDER, a clause a line, the volumes whose newest copy was lost with this node's disks. */
-void care_older(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_older(const struct self *self, const char *root, const struct sight *sight);
 
 /* --- repairs of other software's faults: each file says whose, and when it can be deleted ------------------- */
 
 /* Restarts a fencer of Pacemaker's that started before the configuration was there, and so knows no fencing device. */
-void care_fencer(const struct self *self, struct report *report);
+void reconcile_fencer(const struct self *self, struct report *report);
 /* list: what `stonith_admin --list-registered` printed. Pure. */
-bool care_fencer_is_blind(const char *list);
+bool reconcile_fencer_is_blind(const char *list);
 
 /* Has Pacemaker write its configuration to this node's disk again, if it gave that up. */
-void care_store(const struct self *self, struct report *report);
+void reconcile_store(const struct self *self, struct report *report);
 /*
  * True: the configuration in use is newer than the file. memory: XML, of which the first element is enough. file: "" is
  * older than any. Pure.
  */
-bool care_store_is_behind(const char *memory, const char *file);
+bool reconcile_store_is_behind(const char *memory, const char *file);
 
 /* Has Pacemaker wait until all nodes have looked at their LAN before it believes one of them. */
-void care_lan(const struct self *self, struct report *report);
+void reconcile_lan(const struct self *self, struct report *report);
 
 /* Has Pacemaker write this node's attributes again, if it lost them when its controller restarted. */
-void care_attributes(const struct self *self, struct report *report);
+void reconcile_attributes(const struct self *self, struct report *report);
 enum attributes_sight {
 	ATTRIBUTES_NOT_YET, /* the controller has not joined: what is there may still be deleted */
 	ATTRIBUTES_GONE,
 	ATTRIBUTES_THERE,
 };
 /* node_state: what `cibadmin --query` printed about the node, or "". Pure. */
-enum attributes_sight care_attributes_seen(const char *node_state);
+enum attributes_sight reconcile_attributes_seen(const char *node_state);
 
 #endif

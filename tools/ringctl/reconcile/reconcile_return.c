@@ -9,7 +9,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "care.h"
+#include "reconcile.h"
 #include "plan/ha/return.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
@@ -120,7 +120,7 @@ static bool is_rebuilding(const struct self *self, const char *root)
 	return false;
 }
 
-void care_return(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_return(const struct self *self, const char *root, const struct sight *sight)
 {
 	struct return_facts facts = {
 		.automatic = self->profile.return_rule == RETURN_AUTO,

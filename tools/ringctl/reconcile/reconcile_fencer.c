@@ -16,8 +16,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "care.h"
-#include "care_daemon.h"
+#include "reconcile.h"
+#include "reconcile_daemon.h"
 #include "plan/cluster/fencing.h"
 #include "sys/clock.h"
 #include "sys/run.h"
@@ -25,7 +25,7 @@
 #define SEEN "fencer"
 #define TIMES_MAX 5 /* after that, somebody may want it so */
 
-bool care_fencer_is_blind(const char *list)
+bool reconcile_fencer_is_blind(const char *list)
 {
 	const char *none = strstr(list, "0 fence devices found");
 	return none && (none == list || none[-1] == '\n');
@@ -35,15 +35,15 @@ enum sight_of_fencer { SILENT, BLIND, SEES };
 
 static enum sight_of_fencer ask(void)
 {
-	struct run list = {.argv = RUN_ARGV("stonith_admin", "--list-registered"), .seconds = CARE_SECONDS};
+	struct run list = {.argv = RUN_ARGV("stonith_admin", "--list-registered"), .seconds = RECONCILE_SECONDS};
 	run(&list); /* its exit status is not documented */
 	bool answered = list.output && strstr(list.output, " found");
-	enum sight_of_fencer sight = !answered ? SILENT : care_fencer_is_blind(list.output) ? BLIND : SEES;
+	enum sight_of_fencer sight = !answered ? SILENT : reconcile_fencer_is_blind(list.output) ? BLIND : SEES;
 	run_free(&list);
 	return sight;
 }
 
-void care_fencer(const struct self *self, struct report *report)
+void reconcile_fencer(const struct self *self, struct report *report)
 {
 	struct daemon_seen seen = daemon_seen_read(SEEN);
 	int pid = cluster_fails_over(&self->cluster) ? daemon_pid("pacemaker-fenced", seen.pid) : 0;

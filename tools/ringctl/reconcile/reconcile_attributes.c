@@ -18,8 +18,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "care.h"
-#include "care_daemon.h"
+#include "reconcile.h"
+#include "reconcile_daemon.h"
 #include "sys/run.h"
 #include "sys/xml.h"
 
@@ -38,7 +38,7 @@ static bool has_canary(const xmlNode *state)
 	return false;
 }
 
-enum attributes_sight care_attributes_seen(const char *node_state)
+enum attributes_sight reconcile_attributes_seen(const char *node_state)
 {
 	xmlDoc *doc = xml_parse(node_state);
 	const xmlNode *state = doc ? xmlDocGetRootElement(doc) : NULL;
@@ -54,8 +54,8 @@ enum attributes_sight care_attributes_seen(const char *node_state)
 static enum attributes_sight look(const char *node)
 {
 	char *path = xasprintf("//node_state[@uname='%s']", node);
-	struct run query = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path), .seconds = CARE_SECONDS};
-	enum attributes_sight seen = run(&query) == 0 ? care_attributes_seen(query.output) : ATTRIBUTES_NOT_YET;
+	struct run query = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path), .seconds = RECONCILE_SECONDS};
+	enum attributes_sight seen = run(&query) == 0 ? reconcile_attributes_seen(query.output) : ATTRIBUTES_NOT_YET;
 	run_free(&query);
 	free(path);
 	return seen;
@@ -63,7 +63,7 @@ static enum attributes_sight look(const char *node)
 
 static void write_again(void)
 {
-	struct run refresh = {.argv = RUN_ARGV("attrd_updater", "--refresh"), .seconds = CARE_SECONDS};
+	struct run refresh = {.argv = RUN_ARGV("attrd_updater", "--refresh"), .seconds = RECONCILE_SECONDS};
 	if (run(&refresh) == 0)
 		printf("Pacemaker's controller has restarted and lost this node's attributes; they are written "
 		       "again\n");
@@ -74,7 +74,7 @@ static void write_again(void)
 	run_free(&refresh);
 }
 
-void care_attributes(const struct self *self, struct report *report)
+void reconcile_attributes(const struct self *self, struct report *report)
 {
 	struct daemon_seen seen = daemon_seen_read(SEEN);
 	int pid = daemon_pid("pacemaker-controld", seen.pid);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "care_daemon.h"
+#include "reconcile_daemon.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,7 +24,7 @@ int daemon_pid(const char *program, int known)
 {
 	if (still_runs(program, known))
 		return known;
-	struct run pidof = {.argv = RUN_ARGV("pidof", program), .seconds = CARE_SECONDS};
+	struct run pidof = {.argv = RUN_ARGV("pidof", program), .seconds = RECONCILE_SECONDS};
 	int pid = run(&pidof) == 0 ? atoi(pidof.output) : 0;
 	run_free(&pidof);
 	return pid;

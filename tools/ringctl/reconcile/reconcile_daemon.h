@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGCTL_CARE_DAEMON_H
-#define RINGCTL_CARE_DAEMON_H
+#ifndef RINGCTL_RECONCILE_DAEMON_H
+#define RINGCTL_RECONCILE_DAEMON_H
 
 /*
  * Remembers which process of a daemon was found in order, so that it is not asked again each half minute, but only
@@ -9,7 +9,7 @@
 
 #include "base/report.h"
 
-#define CARE_SECONDS 20 /* time limit of the commands that ask */
+#define RECONCILE_SECONDS 20 /* time limit of the commands that ask */
 
 struct daemon_seen {
 	int pid;   /* of the process that was in order; 0: none yet */

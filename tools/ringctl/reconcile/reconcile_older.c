@@ -10,7 +10,7 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
-#include "care.h"
+#include "reconcile.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/volume/fence_peer_handler.h"
 #include "sys/publish.h"
@@ -44,7 +44,7 @@ static void note(const char *root, const char *volume, const char *peer)
 	free(path);
 }
 
-void care_older(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_older(const struct self *self, const char *root, const struct sight *sight)
 {
 	const struct cluster_node *node = &self->cluster.node[self->node - 1];
 	for (int minor = 0; minor < 2; minor++) {

@@ -17,8 +17,8 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "care.h"
-#include "care_daemon.h"
+#include "reconcile.h"
+#include "reconcile_daemon.h"
 #include "plan/ha/ha_names.h"
 #include "sys/clock.h"
 #include "sys/pacemaker.h"
@@ -37,7 +37,7 @@ static unsigned long number(const xmlNode *cib, const char *name)
 	return strtoul(digits, NULL, 10);
 }
 
-bool care_store_is_behind(const char *memory, const char *file)
+bool reconcile_store_is_behind(const char *memory, const char *file)
 {
 	xmlDoc *now = xml_parse(memory), *then = xml_parse(file);
 	const xmlNode *in_use = now ? xmlDocGetRootElement(now) : NULL,
@@ -54,10 +54,10 @@ bool care_store_is_behind(const char *memory, const char *file)
  */
 static bool is_behind(void)
 {
-	struct run query = {.argv = RUN_ARGV("cibadmin", "--query", "--no-children"), .seconds = CARE_SECONDS};
+	struct run query = {.argv = RUN_ARGV("cibadmin", "--query", "--no-children"), .seconds = RECONCILE_SECONDS};
 	bool answered = run(&query) == 0;
 	char *file = answered ? ha_config_read("") : NULL;
-	bool behind = answered && care_store_is_behind(query.output, file ? file : "");
+	bool behind = answered && reconcile_store_is_behind(query.output, file ? file : "");
 	free(file);
 	run_free(&query);
 	return behind;
@@ -70,7 +70,7 @@ static bool is_due(void)
 	return stat("/run/ringlet/" SEEN, &st) < 0 || now - st.st_mtime >= AGAIN || now < st.st_mtime;
 }
 
-void care_store(const struct self *self, struct report *report)
+void reconcile_store(const struct self *self, struct report *report)
 {
 	const char *node = self->cluster.node[self->node - 1].name;
 	int pid = is_due() ? daemon_pid("pacemaker-based", 0) : 0;

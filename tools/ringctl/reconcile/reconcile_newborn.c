@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "care.h"
+#include "reconcile.h"
 #include "plan/backup/backup_names.h"
 #include "sys/run.h"
 
@@ -18,7 +18,7 @@ static bool waits(const struct self *self, const struct sight *sight, int minor)
 	return marked;
 }
 
-void care_newborn(const struct self *self, const struct sight *sight)
+void reconcile_newborn(const struct self *self, const struct sight *sight)
 {
 	if (!waits(self, sight, MINOR_OWN) && !waits(self, sight, MINOR_COPY))
 		return;

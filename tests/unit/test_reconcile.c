@@ -8,15 +8,15 @@
 #include <cmocka.h>
 
 #include "plan/ha/cib.h"
-#include "ringctl/care/care.h"
+#include "ringctl/reconcile/reconcile.h"
 
 static void test_blind(void **unused)
 {
 	(void)unused;
-	assert_true(care_fencer_is_blind("0 fence devices found\n"));
-	assert_false(care_fencer_is_blind("watchdog\n1 fence device found\n"));
-	assert_false(care_fencer_is_blind("ipmi-node1\nipmi-node2\n10 fence devices found\n"));
-	assert_false(care_fencer_is_blind(""));
+	assert_true(reconcile_fencer_is_blind("0 fence devices found\n"));
+	assert_false(reconcile_fencer_is_blind("watchdog\n1 fence device found\n"));
+	assert_false(reconcile_fencer_is_blind("ipmi-node1\nipmi-node2\n10 fence devices found\n"));
+	assert_false(reconcile_fencer_is_blind(""));
 }
 
 #define STATE(join, attributes)                                                                                        \
@@ -30,13 +30,13 @@ static void test_blind(void **unused)
 static void test_attributes(void **unused)
 {
 	(void)unused;
-	assert_int_equal(care_attributes_seen(STATE("member", LAN FEATURES)), ATTRIBUTES_THERE);
-	assert_int_equal(care_attributes_seen(STATE("member", LAN)), ATTRIBUTES_GONE);
-	assert_int_equal(care_attributes_seen("<node_state uname=\"node1\" join=\"member\"/>"), ATTRIBUTES_GONE);
-	assert_int_equal(care_attributes_seen(STATE("down", LAN FEATURES)), ATTRIBUTES_NOT_YET);
-	assert_int_equal(care_attributes_seen(STATE("pending", "")), ATTRIBUTES_NOT_YET);
-	assert_int_equal(care_attributes_seen(""), ATTRIBUTES_NOT_YET);
-	assert_int_equal(care_attributes_seen("<node_state"), ATTRIBUTES_NOT_YET);
+	assert_int_equal(reconcile_attributes_seen(STATE("member", LAN FEATURES)), ATTRIBUTES_THERE);
+	assert_int_equal(reconcile_attributes_seen(STATE("member", LAN)), ATTRIBUTES_GONE);
+	assert_int_equal(reconcile_attributes_seen("<node_state uname=\"node1\" join=\"member\"/>"), ATTRIBUTES_GONE);
+	assert_int_equal(reconcile_attributes_seen(STATE("down", LAN FEATURES)), ATTRIBUTES_NOT_YET);
+	assert_int_equal(reconcile_attributes_seen(STATE("pending", "")), ATTRIBUTES_NOT_YET);
+	assert_int_equal(reconcile_attributes_seen(""), ATTRIBUTES_NOT_YET);
+	assert_int_equal(reconcile_attributes_seen("<node_state"), ATTRIBUTES_NOT_YET);
 }
 
 /* Its disk was full when a claim was made; what happens to resources is counted elsewhere, and never written. */
@@ -44,12 +44,12 @@ static void test_store(void **unused)
 {
 	(void)unused;
 	static const char file[] = "<cib admin_epoch=\"0\" epoch=\"9\" num_updates=\"0\"><configuration/></cib>\n";
-	assert_false(care_store_is_behind("<cib epoch=\"9\" num_updates=\"44\" admin_epoch=\"0\"/>", file));
-	assert_true(care_store_is_behind("<cib epoch=\"10\" num_updates=\"0\" admin_epoch=\"0\"/>", file));
-	assert_true(care_store_is_behind("<cib epoch=\"1\" num_updates=\"0\" admin_epoch=\"1\"/>", file));
-	assert_false(care_store_is_behind("<cib epoch=\"8\" num_updates=\"0\" admin_epoch=\"0\"/>", file));
-	assert_true(care_store_is_behind("<cib epoch=\"9\" num_updates=\"0\" admin_epoch=\"0\"/>", ""));
-	assert_false(care_store_is_behind("", file));
+	assert_false(reconcile_store_is_behind("<cib epoch=\"9\" num_updates=\"44\" admin_epoch=\"0\"/>", file));
+	assert_true(reconcile_store_is_behind("<cib epoch=\"10\" num_updates=\"0\" admin_epoch=\"0\"/>", file));
+	assert_true(reconcile_store_is_behind("<cib epoch=\"1\" num_updates=\"0\" admin_epoch=\"1\"/>", file));
+	assert_false(reconcile_store_is_behind("<cib epoch=\"8\" num_updates=\"0\" admin_epoch=\"0\"/>", file));
+	assert_true(reconcile_store_is_behind("<cib epoch=\"9\" num_updates=\"0\" admin_epoch=\"0\"/>", ""));
+	assert_false(reconcile_store_is_behind("", file));
 }
 
 /* Whoever looks last at a LAN that is gone has said so before any of it counts. */

@@ -5,7 +5,7 @@
  *
  * Some parts repair faults of other software. Each is a file of its own, which says when it can be deleted.
  */
-#include "care.h"
+#include "reconcile.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,7 +66,7 @@ static bool may_start(const struct self *self, const char *root)
 	return ups_bears(&ups, &self->profile, clock_since_start());
 }
 
-void care_halt(const struct self *self, const char *root, const char *cib)
+void reconcile_halt(const struct self *self, const char *root, const char *cib)
 {
 	char *mark = xasprintf("%s" HA_HALT_MARK, root);
 	struct report report = REPORT_NULL;
@@ -78,7 +78,7 @@ void care_halt(const struct self *self, const char *root, const char *cib)
 	free(mark);
 }
 
-void care_leftovers(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_leftovers(const struct self *self, const char *root, const struct sight *sight)
 {
 	const char *names[2];
 	struct report ignored = REPORT_NULL;
@@ -130,10 +130,10 @@ static void tell_sectors(const struct self *self, const char *cib, struct report
 static void look_after_pacemaker(const struct self *self, const char *cib)
 {
 	struct report report = REPORT_NULL;
-	care_fencer(self, &report);
-	care_store(self, &report);
-	care_attributes(self, &report);
-	care_lan(self, &report);
+	reconcile_fencer(self, &report);
+	reconcile_store(self, &report);
+	reconcile_attributes(self, &report);
+	reconcile_lan(self, &report);
 	end_birth(self, cib, &report);
 	tell_sectors(self, cib, &report);
 	guests_reconcile(self, &report);
@@ -141,23 +141,23 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 	report_free(&report);
 }
 
-static int care(const struct self *self, const char *root)
+static int reconcile(const struct self *self, const char *root)
 {
 	const char *names[2];
 	struct sight sight;
 	char *cib = ha_config_read(root);
 	switchover_names(names, &self->cluster, self->node);
 	sight_look(&sight, root, names);
-	care_older(self, root, &sight);
+	reconcile_older(self, root, &sight);
 	fence_peer_tidy(self, root);
 	if (!*root) { /* these can look only at this machine */
-		half_care(self);
+		half_reconcile(self);
 		look_after_pacemaker(self, cib);
-		care_newborn(self, &sight);
+		reconcile_newborn(self, &sight);
 	}
-	care_halt(self, root, cib);
-	care_leftovers(self, root, &sight);
-	care_return(self, root, &sight);
+	reconcile_halt(self, root, cib);
+	reconcile_leftovers(self, root, &sight);
+	reconcile_return(self, root, &sight);
 	sight_free(&sight);
 	free(cib);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
@@ -187,7 +187,7 @@ int cmd_care(int argc, char **argv)
 	}
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
-	int result = care(&self, root);
+	int result = reconcile(&self, root);
 	self_free(&self);
 	return result;
 }

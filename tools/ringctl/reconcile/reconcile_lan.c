@@ -13,8 +13,8 @@
 #include <stdlib.h>
 
 #include "base/text.h"
-#include "care.h"
-#include "care_daemon.h"
+#include "reconcile.h"
+#include "reconcile_daemon.h"
 #include "plan/ha/cib.h"
 #include "plan/ha/ha_names.h"
 #include "sys/run.h"
@@ -23,13 +23,13 @@
 
 static int ask(const char *const *argv)
 {
-	struct run updater = {.argv = argv, .seconds = CARE_SECONDS};
+	struct run updater = {.argv = argv, .seconds = RECONCILE_SECONDS};
 	int result = run(&updater);
 	run_free(&updater);
 	return result;
 }
 
-void care_lan(const struct self *self, struct report *report)
+void reconcile_lan(const struct self *self, struct report *report)
 {
 	struct daemon_seen seen = daemon_seen_read(SEEN);
 	int pid = daemon_pid("pacemaker-attrd", seen.pid);
