@@ -8,7 +8,7 @@
 #include "sys/probe_cluster.h"
 #include "sys/probe_drbd.h"
 #include "sys/route.h"
-#include "sys/sight.h"
+#include "sys/node_state.h"
 
 static void check(const struct drbd_state *state)
 {
@@ -28,18 +28,18 @@ static void corosync(const char *text)
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 {
-	struct drbd_state state[2];
-	struct sight sight;
+	struct drbd_state drbd[2];
+	struct node_state state;
 	struct route route;
 	char *text = xstrndup((const char *)bytes, length);
-	drbd_parse(text, state, 2);
-	check(&state[0]);
-	check(&state[1]);
+	drbd_parse(text, drbd, 2);
+	check(&drbd[0]);
+	check(&drbd[1]);
 	drbd_parse_newborn(text);
-	must((sight_parse(&sight, text) == 0) == sight.there);
-	for (size_t i = 0; i < sight.guests; i++)
-		must((sight.guest[i].minor == 0 || sight.guest[i].minor == 1) && *sight.guest[i].name);
-	sight_free(&sight);
+	must((node_state_parse(&state, text) == 0) == state.there);
+	for (size_t i = 0; i < state.guests; i++)
+		must((state.guest[i].minor == 0 || state.guest[i].minor == 1) && *state.guest[i].name);
+	node_state_free(&state);
 	route_parse(&route, 0x0afefe12, text); /* 10.254.254.18 */
 	corosync(text);
 	free(text);

@@ -21,14 +21,14 @@
 #include "sys/probe_drbd.h"
 #include "sys/probe_md.h"
 #include "sys/run.h"
-#include "sys/sight.h"
+#include "sys/node_state.h"
 
 /* Seconds. Windows thaws itself after ten. */
 #define AGENT_PATIENCE 5  /* for one guest */
 #define AGENTS_PATIENCE 8 /* after that, no other guest is frozen */
 
 struct freeze {
-	struct sight sight;
+	struct node_state state;
 	int minor;
 	int volume;	   /* descriptor of the mount point */
 	unsigned patience; /* for the cut */
@@ -46,9 +46,9 @@ static int virsh(const char *what, const char *guest)
 static void thaw(const struct freeze *f)
 {
 	ioctl(f->volume, FITHAW, 0); /* fails if it is not frozen */
-	for (size_t i = 0; i < f->sight.guests; i++)
-		if (f->sight.guest[i].running)
-			virsh("domfsthaw", f->sight.guest[i].name);
+	for (size_t i = 0; i < f->state.guests; i++)
+		if (f->state.guest[i].running)
+			virsh("domfsthaw", f->state.guest[i].name);
 }
 
 /* Thaws when this process has ended, or takes too long. It must not hold the pipes by which others hear of the end. */
@@ -72,8 +72,8 @@ static int post_guard(const struct freeze *f)
 static void freeze_guests(struct freeze *f)
 {
 	double began = clock_now();
-	for (size_t i = 0; i < f->sight.guests; i++) {
-		struct sight_guest *guest = &f->sight.guest[i];
+	for (size_t i = 0; i < f->state.guests; i++) {
+		struct node_state_guest *guest = &f->state.guest[i];
 		guest->running = guest->running && clock_now() - began < AGENTS_PATIENCE &&
 				 virsh("domfsfreeze", guest->name) == 0;
 	}
@@ -125,12 +125,12 @@ int half_freeze(const struct self *self, const char *volume)
 	char *folder = xasprintf(VOLUME_FOLDER, names[f.minor]);
 	int result = EXIT_UNWELL;
 	struct array_facts array;
-	sight_look(&f.sight, "", names);
-	for (size_t i = 0; i < f.sight.guests; i++)
-		f.sight.guest[i].running &= f.sight.guest[i].minor == f.minor;
+	node_state_look(&f.state, "", names);
+	for (size_t i = 0; i < f.state.guests; i++)
+		f.state.guest[i].running &= f.state.guest[i].minor == f.minor;
 	probe_array("", f.minor == MINOR_OWN ? "own" : "copy", &array);
 	f.volume = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (strcmp(volume, names[f.minor]) != 0 || !f.sight.mounted[f.minor] || f.volume < 0)
+	if (strcmp(volume, names[f.minor]) != 0 || !f.state.mounted[f.minor] || f.volume < 0)
 		fprintf(stderr, "%s is not in use on this node\n", volume);
 	else if (array.degraded)
 		fprintf(stderr, "%s needs both halves, because array %s lacks a disk\n", volume, array.name);
@@ -138,7 +138,7 @@ int half_freeze(const struct self *self, const char *volume)
 		result = freeze_and_wait(&f, volume);
 	if (f.volume >= 0)
 		close(f.volume);
-	sight_free(&f.sight);
+	node_state_free(&f.state);
 	free(folder);
 	return result;
 }

@@ -78,7 +78,7 @@ void reconcile_halt(const struct self *self, const char *root, const char *cib)
 	free(mark);
 }
 
-void reconcile_leftovers(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_leftovers(const struct self *self, const char *root, const struct node_state *state)
 {
 	const char *names[2];
 	struct report ignored = REPORT_NULL;
@@ -87,9 +87,9 @@ void reconcile_leftovers(const struct self *self, const char *root, const struct
 	if (lock < 0)
 		return;
 	switchover_names(names, &self->cluster, self->node);
-	for (size_t i = 0; i < sight->guests; i++)
-		if (sight->guest[i].keep)
-			unmark(root, names[sight->guest[i].minor], sight->guest[i].name);
+	for (size_t i = 0; i < state->guests; i++)
+		if (state->guest[i].keep)
+			unmark(root, names[state->guest[i].minor], state->guest[i].name);
 	for (int i = 0; i < self->cluster.n; i++)
 		release(root, self->cluster.volume[i].name);
 	close(lock);
@@ -144,21 +144,21 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 static int reconcile(const struct self *self, const char *root)
 {
 	const char *names[2];
-	struct sight sight;
+	struct node_state state;
 	char *cib = ha_config_read(root);
 	switchover_names(names, &self->cluster, self->node);
-	sight_look(&sight, root, names);
-	reconcile_older(self, root, &sight);
+	node_state_look(&state, root, names);
+	reconcile_older(self, root, &state);
 	fence_peer_tidy(self, root);
 	if (!*root) { /* these can look only at this machine */
 		half_reconcile(self);
 		look_after_pacemaker(self, cib);
-		reconcile_newborn(self, &sight);
+		reconcile_newborn(self, &state);
 	}
 	reconcile_halt(self, root, cib);
-	reconcile_leftovers(self, root, &sight);
-	reconcile_return(self, root, &sight);
-	sight_free(&sight);
+	reconcile_leftovers(self, root, &state);
+	reconcile_return(self, root, &state);
+	node_state_free(&state);
 	free(cib);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
 }

@@ -5,10 +5,10 @@
 /* The parts of ringctl care. Each costs little while there is nothing to do. */
 
 #include "ringctl/self.h"
-#include "sys/sight.h"
+#include "sys/node_state.h"
 
 /* Has the guests of a newborn volume that is in use here brought back from the backup, if that is wanted. */
-void reconcile_newborn(const struct self *self, const struct sight *sight);
+void reconcile_newborn(const struct self *self, const struct node_state *state);
 
 /*
  * Lets everything run again after the whole cluster was switched off; also an hour after that was begun and not
@@ -17,13 +17,13 @@ void reconcile_newborn(const struct self *self, const struct sight *sight);
 void reconcile_halt(const struct self *self, const char *root, const char *cib);
 
 /* Brings this node's volume home when the rule of return says so. */
-void reconcile_return(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_return(const struct self *self, const char *root, const struct node_state *state);
 
 /* Removes what an interrupted switch-over left here: marks on guests, and the constraint that sent a volume. */
-void reconcile_leftovers(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_leftovers(const struct self *self, const char *root, const struct node_state *state);
 
 /* Notes in GATHER_OLDER, a clause a line, the volumes whose newest copy was lost with this node's disks. */
-void reconcile_older(const struct self *self, const char *root, const struct sight *sight);
+void reconcile_older(const struct self *self, const char *root, const struct node_state *state);
 
 /* --- repairs of other software's faults: each file says whose, and when it can be deleted ------------------- */
 
@@ -45,12 +45,12 @@ void reconcile_lan(const struct self *self, struct report *report);
 
 /* Has Pacemaker write this node's attributes again, if it lost them when its controller restarted. */
 void reconcile_attributes(const struct self *self, struct report *report);
-enum attributes_sight {
+enum attributes_seen {
 	ATTRIBUTES_NOT_YET, /* the controller has not joined: what is there may still be deleted */
 	ATTRIBUTES_GONE,
 	ATTRIBUTES_THERE,
 };
 /* node_state: what `cibadmin --query` printed about the node, or "". Pure. */
-enum attributes_sight reconcile_attributes_seen(const char *node_state);
+enum attributes_seen reconcile_attributes_seen(const char *node_state);
 
 #endif

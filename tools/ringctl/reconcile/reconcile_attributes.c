@@ -38,24 +38,24 @@ static bool has_canary(const xmlNode *state)
 	return false;
 }
 
-enum attributes_sight reconcile_attributes_seen(const char *node_state)
+enum attributes_seen reconcile_attributes_seen(const char *node_state)
 {
 	xmlDoc *doc = xml_parse(node_state);
 	const xmlNode *state = doc ? xmlDocGetRootElement(doc) : NULL;
 	char join[sizeof "member" + 1];
 	xml_attribute(join, sizeof join, state, "join");
-	enum attributes_sight seen = strcmp(join, "member") != 0 ? ATTRIBUTES_NOT_YET
-				     : has_canary(state)	 ? ATTRIBUTES_THERE
-								 : ATTRIBUTES_GONE;
+	enum attributes_seen seen = strcmp(join, "member") != 0 ? ATTRIBUTES_NOT_YET
+				    : has_canary(state)		? ATTRIBUTES_THERE
+								: ATTRIBUTES_GONE;
 	xmlFreeDoc(doc);
 	return seen;
 }
 
-static enum attributes_sight look(const char *node)
+static enum attributes_seen look(const char *node)
 {
 	char *path = xasprintf("//node_state[@uname='%s']", node);
 	struct run query = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path), .seconds = RECONCILE_SECONDS};
-	enum attributes_sight seen = run(&query) == 0 ? reconcile_attributes_seen(query.output) : ATTRIBUTES_NOT_YET;
+	enum attributes_seen seen = run(&query) == 0 ? reconcile_attributes_seen(query.output) : ATTRIBUTES_NOT_YET;
 	run_free(&query);
 	free(path);
 	return seen;
@@ -80,10 +80,10 @@ void reconcile_attributes(const struct self *self, struct report *report)
 	int pid = daemon_pid("pacemaker-controld", seen.pid);
 	if (pid <= 0 || pid == seen.pid)
 		return;
-	enum attributes_sight sight = look(self->cluster.node[self->node - 1].name);
-	if (sight == ATTRIBUTES_GONE)
+	enum attributes_seen found = look(self->cluster.node[self->node - 1].name);
+	if (found == ATTRIBUTES_GONE)
 		write_again(); /* the next look shows whether it helped */
-	if (sight != ATTRIBUTES_THERE)
+	if (found != ATTRIBUTES_THERE)
 		return;
 	seen.pid = pid;
 	daemon_seen_write(SEEN, seen, report);

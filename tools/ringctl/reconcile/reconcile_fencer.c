@@ -31,16 +31,16 @@ bool reconcile_fencer_is_blind(const char *list)
 	return none && (none == list || none[-1] == '\n');
 }
 
-enum sight_of_fencer { SILENT, BLIND, SEES };
+enum fencer_answer { SILENT, BLIND, SEES };
 
-static enum sight_of_fencer ask(void)
+static enum fencer_answer ask(void)
 {
 	struct run list = {.argv = RUN_ARGV("stonith_admin", "--list-registered"), .seconds = RECONCILE_SECONDS};
 	run(&list); /* its exit status is not documented */
 	bool answered = list.output && strstr(list.output, " found");
-	enum sight_of_fencer sight = !answered ? SILENT : reconcile_fencer_is_blind(list.output) ? BLIND : SEES;
+	enum fencer_answer answer = !answered ? SILENT : reconcile_fencer_is_blind(list.output) ? BLIND : SEES;
 	run_free(&list);
-	return sight;
+	return answer;
 }
 
 void reconcile_fencer(const struct self *self, struct report *report)
@@ -49,16 +49,16 @@ void reconcile_fencer(const struct self *self, struct report *report)
 	int pid = cluster_fails_over(&self->cluster) ? daemon_pid("pacemaker-fenced", seen.pid) : 0;
 	if (pid <= 1 || pid == seen.pid || seen.times >= TIMES_MAX)
 		return;
-	enum sight_of_fencer sight = ask();
-	if (sight == BLIND) { /* it may be about to read the configuration */
+	enum fencer_answer answer = ask();
+	if (answer == BLIND) { /* it may be about to read the configuration */
 		clock_pause(10);
-		sight = ask();
+		answer = ask();
 	}
-	if (sight == BLIND) {
+	if (answer == BLIND) {
 		printf("Pacemaker's fencer started without its configuration; restarting it\n");
 		kill(pid, SIGTERM);
 		seen.times++;
-	} else if (sight == SEES) {
+	} else if (answer == SEES) {
 		seen.pid = pid;
 	}
 	daemon_seen_write(SEEN, seen, report);

@@ -8,19 +8,19 @@
 #include "plan/backup/backup_names.h"
 #include "sys/run.h"
 
-static bool waits(const struct self *self, const struct sight *sight, int minor)
+static bool waits(const struct self *self, const struct node_state *state, int minor)
 {
 	const struct cluster_node *node = &self->cluster.node[self->node - 1];
 	int volume = minor == MINOR_OWN ? node->own : node->copy;
 	char *mark = xasprintf(RESTORE_MARKED, self->cluster.volume[volume - 1].name);
-	bool marked = sight->mounted[minor] && access(mark, F_OK) == 0;
+	bool marked = state->mounted[minor] && access(mark, F_OK) == 0;
 	free(mark);
 	return marked;
 }
 
-void reconcile_newborn(const struct self *self, const struct sight *sight)
+void reconcile_newborn(const struct self *self, const struct node_state *state)
 {
-	if (!waits(self, sight, MINOR_OWN) && !waits(self, sight, MINOR_COPY))
+	if (!waits(self, state, MINOR_OWN) && !waits(self, state, MINOR_COPY))
 		return;
 	/* Changes nothing while it runs. */
 	struct run start = {.argv = RUN_ARGV("systemctl", "start", "--no-block", "ringlet-restore.service"),

@@ -44,14 +44,14 @@ static void note(const char *root, const char *volume, const char *peer)
 	free(path);
 }
 
-void reconcile_older(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_older(const struct self *self, const char *root, const struct node_state *state)
 {
 	const struct cluster_node *node = &self->cluster.node[self->node - 1];
 	for (int minor = 0; minor < 2; minor++) {
 		const struct cluster_volume *v =
 			&self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1];
 		int peer = v->home == self->node ? v->standby : v->home;
-		if (is_filled(&sight->drbd[minor]) && fence_peer_is_claimed(root, v->name, node->name))
+		if (is_filled(&state->drbd[minor]) && fence_peer_is_claimed(root, v->name, node->name))
 			note(root, v->name, self->cluster.node[peer - 1].name);
 	}
 }

@@ -120,11 +120,11 @@ static bool is_rebuilding(const struct self *self, const char *root)
 	return false;
 }
 
-void reconcile_return(const struct self *self, const char *root, const struct sight *sight)
+void reconcile_return(const struct self *self, const char *root, const struct node_state *state)
 {
 	struct return_facts facts = {
 		.automatic = self->profile.return_rule == RETURN_AUTO,
-		.drbd = {sight->drbd[MINOR_OWN], sight->drbd[MINOR_COPY]},
+		.drbd = {state->drbd[MINOR_OWN], state->drbd[MINOR_COPY]},
 		.now = (double)(uint64_t)clock_now(),
 		.date = (uint64_t)time(NULL),
 	};

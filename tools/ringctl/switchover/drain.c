@@ -48,7 +48,7 @@ static int look(const struct self *self, const char *root)
 {
 	const char *names[2];
 	switchover_names(names, &self->cluster, self->node);
-	char *text = sight_text(root, names);
+	char *text = node_state_text(root, names);
 	fputs(text, stdout);
 	free(text);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;

@@ -214,8 +214,8 @@ static time_t latest_date(const struct switchover_world *world)
 {
 	time_t latest = time(NULL);
 	for (int i = 0; i < world->self->cluster.n; i++)
-		if (world->sight[i].there && (time_t)world->sight[i].date > latest)
-			latest = (time_t)world->sight[i].date;
+		if (world->state[i].there && (time_t)world->state[i].date > latest)
+			latest = (time_t)world->state[i].date;
 	return latest;
 }
 
@@ -341,9 +341,9 @@ static void lift_claims(struct switchover_world *world, const struct switchover_
 		if (!moves || !on || !fence_peer_is_claimed(world->root, facts->cluster->volume[i].name, NULL))
 			continue;
 		switchover_look(world, on);
-		const struct sight *sight = &world->sight[on - 1];
-		if (sight->there &&
-		    fence_peer_is_over(&sight->drbd[switchover_minor(facts->cluster, on, i + 1)], false))
+		const struct node_state *state = &world->state[on - 1];
+		if (state->there &&
+		    fence_peer_is_over(&state->drbd[switchover_minor(facts->cluster, on, i + 1)], false))
 			fence_peer_lift(world->root, facts->cluster->volume[i].name);
 	}
 }

@@ -23,7 +23,7 @@ void switchover_world_init(struct switchover_world *world, const struct self *se
 void switchover_world_free(struct switchover_world *world)
 {
 	for (int i = 0; i < NODES_MAX; i++)
-		sight_free(&world->sight[i]);
+		node_state_free(&world->state[i]);
 	ha_state_free(&world->ha);
 }
 
@@ -41,18 +41,18 @@ void switchover_names(const char *names[2], const struct cluster *cluster, int n
 
 void switchover_look(struct switchover_world *world, int node)
 {
-	struct sight *sight = &world->sight[node - 1];
-	sight_free(sight);
+	struct node_state *state = &world->state[node - 1];
+	node_state_free(state);
 	if (node == world->self->node) {
 		const char *names[2];
 		switchover_names(names, &world->self->cluster, node);
-		sight_look(sight, world->root, names);
+		node_state_look(state, world->root, names);
 		return;
 	}
 	if (clock_now() < world->silent_until[node - 1])
 		return;
 	struct run r = {.argv = RUN_ARGV("/usr/sbin/ringctl", "drain", "--look"), .seconds = PATIENCE};
-	if (node_run(world->self, node, &r) < 0 || sight_parse(sight, r.output) < 0)
+	if (node_run(world->self, node, &r) < 0 || node_state_parse(state, r.output) < 0)
 		world->silent_until[node - 1] = clock_now() + SILENCE;
 	run_free(&r);
 }
@@ -94,10 +94,10 @@ static void fill_halves(struct switchover_volume *v, const struct switchover_wor
 {
 	int ends[2] = {plan->home, plan->standby};
 	for (int end = 0; end < 2; end++) {
-		const struct sight *sight = &world->sight[ends[end] - 1];
+		const struct node_state *state = &world->state[ends[end] - 1];
 		const struct drbd_state *d =
-			&sight->drbd[switchover_minor(&world->self->cluster, ends[end], plan->number)];
-		if (!sight->there || (v->seen && v->connection >= d->connection))
+			&state->drbd[switchover_minor(&world->self->cluster, ends[end], plan->number)];
+		if (!state->there || (v->seen && v->connection >= d->connection))
 			continue;
 		v->seen = true;
 		v->connection = d->connection;
@@ -121,7 +121,7 @@ static void note_resource(struct switchover_volume *v, const struct ha_state *ha
 }
 
 static void add_guest(struct switchover_volume *v, const struct switchover_world *world,
-		      const struct sight_guest *guest)
+		      const struct node_state_guest *guest)
 {
 	const char *node = world->self->cluster.node[v->on - 1].name;
 	char *id = xasprintf(HA_GUEST, guest->name), *run_here = xasprintf(HA_ATTR_RUN, guest->name);
@@ -142,13 +142,13 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 
 static void fill_guests(struct switchover_volume *v, const struct switchover_world *world, int volume)
 {
-	const struct sight *sight = &world->sight[v->on - 1];
+	const struct node_state *state = &world->state[v->on - 1];
 	int minor = switchover_minor(&world->self->cluster, v->on, volume);
-	v->looked = sight->there && minor >= 0;
-	v->free = v->looked ? sight->free[minor] : -1;
-	for (size_t i = 0; v->looked && i < sight->guests; i++)
-		if (sight->guest[i].minor == minor && sight->guest[i].running)
-			add_guest(v, world, &sight->guest[i]);
+	v->looked = state->there && minor >= 0;
+	v->free = v->looked ? state->free[minor] : -1;
+	for (size_t i = 0; v->looked && i < state->guests; i++)
+		if (state->guest[i].minor == minor && state->guest[i].running)
+			add_guest(v, world, &state->guest[i]);
 }
 
 static void fill_volume(struct switchover_facts *facts, const struct switchover_world *world,
@@ -186,7 +186,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 	};
 	fill_nodes(facts, &world->ha);
 	for (int i = 0; i < cluster->n; i++)
-		facts->node[i].visits = world->sight[i].visits;
+		facts->node[i].visits = world->state[i].visits;
 	for (int i = 0; i < cluster->n; i++)
 		fill_volume(facts, world, &cluster->volume[i]);
 }

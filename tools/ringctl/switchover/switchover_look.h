@@ -10,13 +10,13 @@
 #include "plan/ha/switchover.h"
 #include "ringctl/self.h"
 #include "sys/pacemaker.h"
-#include "sys/sight.h"
+#include "sys/node_state.h"
 
 struct switchover_world {
 	const struct self *self;
-	const char *root;		/* or the folder below which this machine's files are */
-	struct sight sight[NODES_MAX];	/* index: number - 1 */
-	double silent_until[NODES_MAX]; /* a node that did not answer is not asked again until then */
+	const char *root;		    /* or the folder below which this machine's files are */
+	struct node_state state[NODES_MAX]; /* index: number - 1 */
+	double silent_until[NODES_MAX];	    /* a node that did not answer is not asked again until then */
 	struct ha_state ha;
 	bool outage; /* nodes that go off shall start again when the UPS has power */
 };

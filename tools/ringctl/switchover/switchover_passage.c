@@ -8,20 +8,20 @@
 #include "plan/ha/ha_names.h"
 #include "sys/clock.h"
 
-static bool runs_on(const struct sight *sight, const char *name)
+static bool runs_on(const struct node_state *state, const char *name)
 {
-	for (size_t i = 0; i < sight->guests; i++)
-		if (strcmp(sight->guest[i].name, name) == 0)
-			return sight->guest[i].running;
+	for (size_t i = 0; i < state->guests; i++)
+		if (strcmp(state->guest[i].name, name) == 0)
+			return state->guest[i].running;
 	return false;
 }
 
 /* The names, "web, db", of the guests that run there, or that do not; "": none. For the caller to free. */
-static char *guests_that(const struct switchover_volume *before, const struct sight *sight, bool run_there)
+static char *guests_that(const struct switchover_volume *before, const struct node_state *state, bool run_there)
 {
 	struct text text = TEXT_NULL;
 	for (size_t i = 0; i < before->guests; i++)
-		if (!before->guest[i].outside && runs_on(sight, before->guest[i].name) == run_there)
+		if (!before->guest[i].outside && runs_on(state, before->guest[i].name) == run_there)
 			text_add(&text, "%s%s", text.length ? ", " : "", before->guest[i].name);
 	return text_take(&text);
 }
@@ -30,17 +30,17 @@ static char *guests_that(const struct switchover_volume *before, const struct si
 static char *leaving(const struct switchover_passage *p, const struct switchover_world *world,
 		     const struct switchover_volume *before)
 {
-	const struct sight *sight = &world->sight[p->from - 1];
+	const struct node_state *state = &world->state[p->from - 1];
 	const char *node = world->self->cluster.node[p->from - 1].name;
 	int minor = switchover_minor(&world->self->cluster, p->from, p->volume);
-	if (!sight->there)
+	if (!state->there)
 		return NULL; /* its other end will show it */
-	char *names = guests_that(before, sight, true), *what = NULL;
+	char *names = guests_that(before, state, true), *what = NULL;
 	if (*names)
 		what = xasprintf("still running on %s: %s", node, names);
-	else if (sight->mounted[minor])
+	else if (state->mounted[minor])
 		what = xasprintf("still mounted on %s", node);
-	else if (sight->drbd[minor].role == ROLE_PRIMARY)
+	else if (state->drbd[minor].role == ROLE_PRIMARY)
 		what = xasprintf("unmounted on %s but still promoted there", node);
 	free(names);
 	return what;
@@ -49,16 +49,16 @@ static char *leaving(const struct switchover_passage *p, const struct switchover
 static char *arriving(const struct switchover_passage *p, const struct switchover_world *world,
 		      const struct switchover_volume *before)
 {
-	const struct sight *sight = &world->sight[p->to - 1];
+	const struct node_state *state = &world->state[p->to - 1];
 	const char *node = world->self->cluster.node[p->to - 1].name;
 	int minor = switchover_minor(&world->self->cluster, p->to, p->volume);
-	if (!sight->there)
+	if (!state->there)
 		return NULL; /* Pacemaker will show it */
-	if (sight->drbd[minor].role != ROLE_PRIMARY)
+	if (state->drbd[minor].role != ROLE_PRIMARY)
 		return xasprintf("waiting to be promoted on %s", node);
-	if (!sight->mounted[minor])
+	if (!state->mounted[minor])
 		return xasprintf("promoted on %s, not mounted yet", node);
-	char *names = guests_that(before, sight, false);
+	char *names = guests_that(before, state, false);
 	char *what = *names ? xasprintf("mounted on %s, guests still to start: %s", node, names) : NULL;
 	free(names);
 	return what;
@@ -68,7 +68,7 @@ static char *arriving(const struct switchover_passage *p, const struct switchove
 static bool is_away(const struct switchover_passage *p, const struct switchover_world *world,
 		    const struct switchover_volume *before)
 {
-	const struct sight *from = &world->sight[p->from - 1];
+	const struct node_state *from = &world->state[p->from - 1];
 	if (!from->there)
 		return false;
 	char *stopped = guests_that(before, from, false);
@@ -85,7 +85,7 @@ char *switchover_passage_look(struct switchover_passage *p, const struct switcho
 	char *what = p->from ? leaving(p, world, before) : NULL;
 	if (!what)
 		what = arriving(p, world, before);
-	if (what || !world->sight[p->to - 1].there)
+	if (what || !world->state[p->to - 1].there)
 		p->back = 0;
 	else if (!p->back)
 		p->back = clock_now();
@@ -94,11 +94,11 @@ char *switchover_passage_look(struct switchover_passage *p, const struct switcho
 
 char *switchover_passage_shutting(const struct switchover_world *world, int volume, int node)
 {
-	const struct sight *sight = &world->sight[node - 1];
+	const struct node_state *state = &world->state[node - 1];
 	int minor = switchover_minor(&world->self->cluster, node, volume);
 	struct text text = TEXT_NULL;
-	for (size_t i = 0; i < sight->guests; i++) {
-		const struct sight_guest *g = &sight->guest[i];
+	for (size_t i = 0; i < state->guests; i++) {
+		const struct node_state_guest *g = &state->guest[i];
 		if (g->minor == minor && g->running && !g->away && !g->keep)
 			text_add(&text, "%s%s", text.length ? ", " : "", g->name);
 	}
@@ -107,14 +107,14 @@ char *switchover_passage_shutting(const struct switchover_world *world, int volu
 
 bool switchover_passage_left(const struct switchover_world *world, int volume, int node)
 {
-	const struct sight *sight = &world->sight[node - 1];
+	const struct node_state *state = &world->state[node - 1];
 	int minor = switchover_minor(&world->self->cluster, node, volume);
 	if (minor < 0)
 		return true;
-	if (!sight->there || sight->mounted[minor] || sight->drbd[minor].role == ROLE_PRIMARY)
+	if (!state->there || state->mounted[minor] || state->drbd[minor].role == ROLE_PRIMARY)
 		return false;
-	for (size_t i = 0; i < sight->guests; i++)
-		if (sight->guest[i].minor == minor && sight->guest[i].running)
+	for (size_t i = 0; i < state->guests; i++)
+		if (state->guest[i].minor == minor && state->guest[i].running)
 			return false;
 	return true;
 }

@@ -242,7 +242,7 @@ static const char *on_the_node(struct switchover_walk *walk, const struct switch
 {
 	const struct cluster_node *n = &walk->facts->cluster->node[step->node - 1];
 	const char *id = still_there(&walk->world->ha, n->name);
-	bool left = !walk->world->sight[step->node - 1].there ||
+	bool left = !walk->world->state[step->node - 1].there ||
 		    (switchover_passage_left(walk->world, n->own, step->node) &&
 		     switchover_passage_left(walk->world, n->copy, step->node));
 	return id || left ? id : "a volume";
@@ -282,12 +282,12 @@ static const char *quorum_and_halves(struct switchover_walk *walk, const struct 
 {
 	const struct cluster *cluster = walk->facts->cluster;
 	const struct cluster_node *node = &cluster->node[step->node - 1];
-	const struct sight *sight = &walk->world->sight[step->node - 1];
+	const struct node_state *state = &walk->world->state[step->node - 1];
 	const char *on = ha_promoted(&walk->world->ha, cluster->volume[node->own - 1].name);
-	if (!walk->world->ha.quorum || !sight->there)
+	if (!walk->world->ha.quorum || !state->there)
 		return "quorum";
-	if (on && strcmp(on, node->name) == 0 && is_attached(&sight->drbd[MINOR_OWN]) &&
-	    is_attached(&sight->drbd[MINOR_COPY]))
+	if (on && strcmp(on, node->name) == 0 && is_attached(&state->drbd[MINOR_OWN]) &&
+	    is_attached(&state->drbd[MINOR_COPY]))
 		return NULL;
 	if (!walk->trouble)
 		walk->trouble = clock_now();

@@ -84,8 +84,8 @@ int node_await_healthy(const struct node_walk *walk, int node, struct report *re
 	double end = clock_now() + HEALTHY_SECONDS;
 	char *last = xstrdup("");
 	for (;;) {
-		struct node_state state;
-		node_state_ask(&state, walk->ssh, node);
+		struct node_health state;
+		node_health_ask(&state, walk->ssh, node);
 		bool healthy = state.healthy;
 		if (!healthy && !node_ssh_stopped() && strcmp(last, state.complaint) != 0) {
 			char *what = xasprintf("waiting: %s", state.complaint);
@@ -94,7 +94,7 @@ int node_await_healthy(const struct node_walk *walk, int node, struct report *re
 			free(last);
 			last = xstrdup(state.complaint);
 		}
-		node_state_free(&state);
+		node_health_free(&state);
 		if (healthy || node_ssh_stopped() || clock_now() > end) {
 			if (!healthy && node_ssh_stopped())
 				report_error(report, name_of(walk, node), "interrupted");

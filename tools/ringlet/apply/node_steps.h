@@ -8,7 +8,7 @@
  */
 
 #include "base/text.h"
-#include "node_state.h"
+#include "node_health.h"
 
 /*
  * There from the drain until the volume is back: a node that was cut off still has to restart, and to get its volume.

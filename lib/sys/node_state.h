@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGLET_SIGHT_H
-#define RINGLET_SIGHT_H
+#ifndef RINGLET_NODE_STATE_H
+#define RINGLET_NODE_STATE_H
 
 /*
  * The state of a node's two volumes and their guests. It is read from files alone, cheap enough for every second.
@@ -21,7 +21,7 @@
 
 #include "plan/ha/volume.h"
 
-struct sight_guest {
+struct node_state_guest {
 	char name[64];
 	int minor;	 /* its volume: MINOR_OWN, MINOR_COPY */
 	bool running;	 /* its process exists, here or on the node to which it has gone ahead */
@@ -31,29 +31,29 @@ struct sight_guest {
 	char stays[16];	 /* what keeps it from going ahead of its volume: "TPM"; "": nothing */
 };
 
-struct sight {
+struct node_state {
 	bool there; /* the node has answered completely */
 	struct drbd_state drbd[2];
 	bool mounted[2]; /* at /srv/rK */
 	int64_t free[2]; /* bytes; -1: unknown */
-	struct sight_guest *guest;
+	struct node_state_guest *guest;
 	size_t guests;
 	bool visits;   /* its release can have guests whose volume is elsewhere, and lend disks to them */
 	uint64_t date; /* by its clock, seconds since 1970; 0: an older release does not say */
 };
 
-#define SIGHT_NULL                                                                                                     \
+#define NODE_STATE_NULL                                                                                                \
 	{                                                                                                              \
 		0                                                                                                      \
 	}
 
 /* Of this machine, or of a captured tree below root. The volumes' names by minor: "r1", "r2". */
-void sight_look(struct sight *sight, const char *root, const char *const volume[2]);
+void node_state_look(struct node_state *state, const char *root, const char *const volume[2]);
 
-char *sight_text(const char *root, const char *const volume[2]); /* the same as text, for the caller to free */
+char *node_state_text(const char *root, const char *const volume[2]); /* the same as text, for the caller to free */
 /* 0; -1: the text is cut off or something else, and there is false. */
-int sight_parse(struct sight *sight, const char *text);
+int node_state_parse(struct node_state *state, const char *text);
 
-void sight_free(struct sight *sight);
+void node_state_free(struct node_state *state);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGLET_NODE_STATE_H
-#define RINGLET_NODE_STATE_H
+#ifndef RINGLET_NODE_HEALTH_H
+#define RINGLET_NODE_HEALTH_H
 
 /* How a node is. */
 
@@ -8,7 +8,7 @@
 
 #define NODE_APT_UNIT "ringlet-update" /* the unit in which apt runs for ringlet */
 
-struct node_state {
+struct node_health {
 	bool answers, healthy;
 	char *complaint;   /* why it is not healthy, or does not answer; "": nothing */
 	unsigned free_mib; /* on its root file system */
@@ -16,8 +16,8 @@ struct node_state {
 	bool busy;	   /* apt still runs for a ringlet that was interrupted */
 };
 
-void node_state_ask(struct node_state *state, const struct node_ssh *ssh, int node);
-void node_state_free(struct node_state *state);
+void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node);
+void node_health_free(struct node_health *state);
 
 /*
  * Refuses to begin where something is in the way: a node that does not answer, is not healthy (unless forced), or has

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "sys/sight.h"
+#include "sys/node_state.h"
 
 #include <dirent.h>
 #include <limits.h>
@@ -165,7 +165,7 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 static int is_guest(const struct dirent *entry)
 {
 	return entry->d_name[0] != '.' && !strpbrk(entry->d_name, " \n") &&
-	       strlen(entry->d_name) < sizeof((struct sight_guest *)NULL)->name;
+	       strlen(entry->d_name) < sizeof((struct node_state_guest *)NULL)->name;
 }
 
 static void tell_volume(struct text *text, const char *root, int minor, const char *volume)
@@ -189,7 +189,7 @@ static void tell_volume(struct text *text, const char *root, int minor, const ch
 	free(relative);
 }
 
-char *sight_text(const char *root, const char *const volume[2])
+char *node_state_text(const char *root, const char *const volume[2])
 {
 	struct text text = TEXT_NULL;
 	char *path = xasprintf("%s/proc/drbd", root), *drbd = read_file(path, NULL, PROC_LIMIT);
@@ -211,25 +211,25 @@ static const char *value_of(const char *word, const char *key)
 	return strncmp(word, key, length) == 0 && word[length] == '=' ? word + length + 1 : NULL;
 }
 
-static void parse_mounted(struct sight *sight, int minor, char **save)
+static void parse_mounted(struct node_state *state, int minor, char **save)
 {
-	sight->mounted[minor] = true;
+	state->mounted[minor] = true;
 	for (char *word; (word = strtok_r(NULL, " ", save));) {
 		uint64_t bytes;
 		const char *value = value_of(word, "free");
 		if (value && num_parse(value, 0, INT64_MAX, &bytes))
-			sight->free[minor] = (int64_t)bytes;
+			state->free[minor] = (int64_t)bytes;
 	}
 }
 
-static void parse_guest(struct sight *sight, int minor, char **save)
+static void parse_guest(struct node_state *state, int minor, char **save)
 {
 	const char *name = strtok_r(NULL, " ", save);
-	if (!name || strlen(name) >= sizeof sight->guest->name)
+	if (!name || strlen(name) >= sizeof state->guest->name)
 		return;
-	sight->guest = xrealloc(sight->guest, (sight->guests + 1) * sizeof *sight->guest);
-	struct sight_guest *g = &sight->guest[sight->guests++];
-	*g = (struct sight_guest){.minor = minor};
+	state->guest = xrealloc(state->guest, (state->guests + 1) * sizeof *state->guest);
+	struct node_state_guest *g = &state->guest[state->guests++];
+	*g = (struct node_state_guest){.minor = minor};
 	snprintf(g->name, sizeof g->name, "%s", name);
 	for (char *word; (word = strtok_r(NULL, " ", save));) {
 		const char *value = value_of(word, "memory");
@@ -243,13 +243,13 @@ static void parse_guest(struct sight *sight, int minor, char **save)
 	}
 }
 
-static void parse_line(struct sight *sight, char *line)
+static void parse_line(struct node_state *state, char *line)
 {
 	char *save = NULL;
 	bool guest = starts_with(line, "guest ");
-	sight->visits |= strcmp(line, "visits") == 0;
-	if (starts_with(line, "date ") && !num_parse(line + strlen("date "), 0, INT64_MAX, &sight->date))
-		sight->date = 0;
+	state->visits |= strcmp(line, "visits") == 0;
+	if (starts_with(line, "date ") && !num_parse(line + strlen("date "), 0, INT64_MAX, &state->date))
+		state->date = 0;
 	if (!guest && !starts_with(line, "mounted "))
 		return;
 	strtok_r(line, " ", &save);
@@ -257,33 +257,33 @@ static void parse_line(struct sight *sight, char *line)
 	if (!minor || (strcmp(minor, "0") != 0 && strcmp(minor, "1") != 0))
 		return;
 	if (guest)
-		parse_guest(sight, *minor - '0', &save);
+		parse_guest(state, *minor - '0', &save);
 	else
-		parse_mounted(sight, *minor - '0', &save);
+		parse_mounted(state, *minor - '0', &save);
 }
 
-int sight_parse(struct sight *sight, const char *text)
+int node_state_parse(struct node_state *state, const char *text)
 {
-	*sight = (struct sight){.free = {-1, -1}};
-	drbd_parse(text, sight->drbd, 2); /* none: DRBD is not loaded there */
+	*state = (struct node_state){.free = {-1, -1}};
+	drbd_parse(text, state->drbd, 2); /* none: DRBD is not loaded there */
 	char *copy = xstrdup(text), *save = NULL;
 	for (char *line = strtok_r(copy, "\n", &save); line; line = strtok_r(NULL, "\n", &save)) {
-		sight->there = strcmp(line, "end") == 0;
-		parse_line(sight, line);
+		state->there = strcmp(line, "end") == 0;
+		parse_line(state, line);
 	}
 	free(copy);
-	return sight->there ? 0 : -1;
+	return state->there ? 0 : -1;
 }
 
-void sight_look(struct sight *sight, const char *root, const char *const volume[2])
+void node_state_look(struct node_state *state, const char *root, const char *const volume[2])
 {
-	char *text = sight_text(root, volume);
-	sight_parse(sight, text);
+	char *text = node_state_text(root, volume);
+	node_state_parse(state, text);
 	free(text);
 }
 
-void sight_free(struct sight *sight)
+void node_state_free(struct node_state *state)
 {
-	free(sight->guest);
-	*sight = (struct sight)SIGHT_NULL;
+	free(state->guest);
+	*state = (struct node_state)NODE_STATE_NULL;
 }

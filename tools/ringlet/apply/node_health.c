@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How a node is: by its own `ringctl status`. */
-#include "node_state.h"
+#include "node_health.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +27,7 @@ static char *first_complaint(struct json_object *status)
 							    : "");
 }
 
-static void parse(struct node_state *state, const char *text)
+static void parse(struct node_health *state, const char *text)
 {
 	int packages = 0, busy = 0, read = 0;
 	struct json_object *status = NULL;
@@ -42,10 +42,10 @@ static void parse(struct node_state *state, const char *text)
 	json_object_put(status);
 }
 
-void node_state_ask(struct node_state *state, const struct node_ssh *ssh, int node)
+void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node)
 {
 	struct run r = {.seconds = PATIENCE};
-	*state = (struct node_state){0};
+	*state = (struct node_health){0};
 	node_ssh_run(ssh, node, QUESTION, &r);
 	state->answers = r.status >= 0 && r.status != NODE_SSH_AWAY;
 	if (state->answers)
@@ -55,10 +55,10 @@ void node_state_ask(struct node_state *state, const struct node_ssh *ssh, int no
 	run_free(&r);
 }
 
-void node_state_free(struct node_state *state)
+void node_health_free(struct node_health *state)
 {
 	free(state->complaint);
-	*state = (struct node_state){0};
+	*state = (struct node_health){0};
 }
 
 int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struct report *report)
@@ -66,8 +66,8 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 	size_t before = report->errors;
 	for (int i = 0; i < ssh->cluster->n; i++) {
 		const char *name = ssh->cluster->node[i].name;
-		struct node_state state;
-		node_state_ask(&state, ssh, i + 1);
+		struct node_health state;
+		node_health_ask(&state, ssh, i + 1);
 		if (!state.answers)
 			report_error(report, name, "%s", state.complaint);
 		else if (!state.healthy && !force)
@@ -81,7 +81,7 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 		if (state.half_package)
 			report_error(report, name,
 				     "the installation of a package was cut off there; run: dpkg --configure -a");
-		node_state_free(&state);
+		node_health_free(&state);
 	}
 	return report->errors == before ? 0 : 1;
 }
