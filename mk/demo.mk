@@ -17,7 +17,7 @@ PARTS := $(B)/tools/ringlet
 $(SAN)/unit/test_demo_state: $(PARTS)/progress/demo_state.o
 $(SAN)/unit/test_demo_view: $(patsubst %,$(PARTS)/%.o,progress/demo_view progress/demo_state demo/demo_result)
 $(SAN)/unit/test_demo_answer: $(patsubst %,$(PARTS)/%.o,demo/demo_answer progress/demo_state)
-$(SAN)/unit/test_demo_book: $(patsubst %,$(PARTS)/demo/%.o,demo_book demo_answer demo_board) \
+$(SAN)/unit/test_live_state: $(patsubst %,$(PARTS)/demo/%.o,live_state demo_answer demo_board) \
 	$(patsubst %,$(PARTS)/progress/%.o,demo_view demo_state) $(PARTS)/vm/vm_qmp.o
 $(SAN)/unit/test_demo_command: $(PARTS)/demo/demo_command.o
 $(SAN)/unit/test_menu: $(PARTS)/media/menu.o
@@ -25,4 +25,4 @@ $(SAN)/unit/test_vm_switch: $(patsubst %,$(PARTS)/vm/%.o,vm_wires vm_frame)
 $(SAN)/unit/test_vm_cables: $(patsubst %,$(PARTS)/vm/%.o,vm_wires vm_frame)
 $(SAN)/unit/test_vm_lan: $(patsubst %,$(PARTS)/vm/%.o,vm_lan vm_process vm_wires vm_frame)
 $(SAN)/unit/test_vm_station: $(patsubst %,$(PARTS)/vm/%.o,vm_station vm_frame vm_wires)
-$(SAN)/unit/test_watch: $(PARTS)/progress/watch_book.o $(PARTS)/progress/demo_state.o
+$(SAN)/unit/test_watch: $(PARTS)/progress/watch_state.o $(PARTS)/progress/demo_state.o

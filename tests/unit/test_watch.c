@@ -137,81 +137,81 @@ static void test_order_and_losses(void **unused)
 	assert_int_equal(watch_run_hear(&run, 200), WATCH_AGAIN);
 }
 
-static int say(struct watch_book *book, enum watch_news *news, const char *run, unsigned n, const char *node,
-	       const char *stage, const char *state, double now)
+static int say(struct watch_state *state, enum watch_news *news, const char *run, unsigned n, const char *node,
+	       const char *stage, const char *outcome, double now)
 {
 	static struct watch_line line;
 	char *text =
 		xasprintf("{\"t\":1,\"cluster\":\"office\",\"node\":\"%s\",\"run\":\"%s\",\"n\":%u,\"stage\":\"%s\","
 			  "\"state\":\"%s\"}\n",
-			  node, run, n, stage, state);
-	int i = watch_book_take(book, &line, news, text, strlen(text), 0x7f000001, now);
+			  node, run, n, stage, outcome);
+	int i = watch_state_take(state, &line, news, text, strlen(text), 0x7f000001, now);
 	free(text);
 	return i;
 }
 
 static void test_a_node_that_begins_again(void **unused)
 {
-	struct watch_book book;
+	struct watch_state state;
 	enum watch_news news;
 	(void)unused;
-	watch_book_init(&book, NULL, 8787);
-	assert_int_equal(say(&book, &news, "00000001", 1, "a", "plan", "refused", 100), 0);
-	assert_int_equal(book.state.node[0].outcome, DEMO_FAILED);
-	assert_int_equal(say(&book, &news, "00000002", 1, "a", "start", "start", 200), 0);
-	assert_int_equal(book.state.node[0].outcome, DEMO_RUNNING);
-	assert_int_equal(say(&book, &news, "00000001", 2, "a", "plan", "failed", 201),
+	watch_state_init(&state, NULL, 8787);
+	assert_int_equal(say(&state, &news, "00000001", 1, "a", "plan", "refused", 100), 0);
+	assert_int_equal(state.board.node[0].outcome, DEMO_FAILED);
+	assert_int_equal(say(&state, &news, "00000002", 1, "a", "start", "start", 200), 0);
+	assert_int_equal(state.board.node[0].outcome, DEMO_RUNNING);
+	assert_int_equal(say(&state, &news, "00000001", 2, "a", "plan", "failed", 201),
 			 0); /* a word of the former boot */
 	assert_int_equal(news, WATCH_LATE);
-	assert_int_equal(book.state.node[0].outcome, DEMO_RUNNING);
-	assert_int_equal(say(&book, &news, "00000001", 1, "a", "plan", "refused", 202), -1);
-	assert_int_equal(say(&book, &news, "00000003", 4, "a", "healthy", "done", 250), 0);
-	assert_int_equal(book.state.node[0].outcome, DEMO_FINISHED);
-	assert_true(book.state.node[0].end > 149 && book.state.node[0].end < 151);
-	assert_int_equal(say(&book, &news, "00000003", 9, "b", "start", "start", 250), 1);
-	assert_string_equal(book.state.node[1].name, "office/b");
-	assert_int_equal(watch_book_lost(&book), 0);
-	assert_int_equal(say(&book, &news, "00000003", 11, "b", "start", "done", 250), 1);
-	assert_int_equal(watch_book_lost(&book), 1);
+	assert_int_equal(state.board.node[0].outcome, DEMO_RUNNING);
+	assert_int_equal(say(&state, &news, "00000001", 1, "a", "plan", "refused", 202), -1);
+	assert_int_equal(say(&state, &news, "00000003", 4, "a", "healthy", "done", 250), 0);
+	assert_int_equal(state.board.node[0].outcome, DEMO_FINISHED);
+	assert_true(state.board.node[0].end > 149 && state.board.node[0].end < 151);
+	assert_int_equal(say(&state, &news, "00000003", 9, "b", "start", "start", 250), 1);
+	assert_string_equal(state.board.node[1].name, "office/b");
+	assert_int_equal(watch_state_lost(&state), 0);
+	assert_int_equal(say(&state, &news, "00000003", 11, "b", "start", "done", 250), 1);
+	assert_int_equal(watch_state_lost(&state), 1);
 	for (unsigned run = 10; run < 20; run++)
-		say(&book, &news,
+		say(&state, &news,
 		    (char[9]){'0', '0', '0', '0', '0', '0', (char)('0' + run / 10), (char)('0' + run % 10)}, 1, "b",
 		    "start", "start", 300);
-	assert_int_equal(watch_book_lost(&book), 1);
-	watch_book_free(&book);
+	assert_int_equal(watch_state_lost(&state), 1);
+	watch_state_free(&state);
 }
 
 /* However many there say that they are somebody. */
 static void test_too_many(void **unused)
 {
-	struct watch_book book;
+	struct watch_state state;
 	enum watch_news news;
 	(void)unused;
-	watch_book_init(&book, NULL, 8787);
+	watch_state_init(&state, NULL, 8787);
 	for (int i = 0; i < 20; i++) {
 		char name[16];
 		snprintf(name, sizeof name, "n%d", i);
-		assert_int_equal(say(&book, &news, "00000001", 1, name, "start", "start", 1), i < DEMO_NODES ? i : -1);
+		assert_int_equal(say(&state, &news, "00000001", 1, name, "start", "start", 1), i < DEMO_NODES ? i : -1);
 	}
-	assert_int_equal(book.foreign, 20 - DEMO_NODES);
-	watch_book_free(&book);
+	assert_int_equal(state.foreign, 20 - DEMO_NODES);
+	watch_state_free(&state);
 }
 
 /* A sender that never stops does not fill the memory. */
 static void test_stages_without_end(void **unused)
 {
-	struct watch_book book;
+	struct watch_state state;
 	enum watch_news news;
 	(void)unused;
-	watch_book_init(&book, NULL, WATCH_PORT);
+	watch_state_init(&state, NULL, WATCH_PORT);
 	for (unsigned n = 1; n <= 2 * DEMO_STAGES + 1; n++)
-		assert_int_equal(say(&book, &news, "00000001", n, "node1", n & 1 ? "odd" : "even", "start", n), 0);
-	const struct demo_node *node = &book.state.node[0];
+		assert_int_equal(say(&state, &news, "00000001", n, "node1", n & 1 ? "odd" : "even", "start", n), 0);
+	const struct demo_node *node = &state.board.node[0];
 	assert_int_equal(node->count, DEMO_STAGES);
 	assert_string_equal(node->stages[0].name, "even");
 	assert_float_equal(node->stages[0].start, DEMO_STAGES + 1, 0);
 	assert_string_equal(demo_node_stage(node)->name, "odd");
-	watch_book_free(&book);
+	watch_state_free(&state);
 }
 
 int main(void)

@@ -152,13 +152,13 @@ static void say_guests(const struct demo *demo)
 {
 	char address[IPV4_TEXT];
 	double latest = -1;
-	for (int i = 0; i < demo->book.guests; i++)
-		latest = demo->book.guest[i].first > latest ? demo->book.guest[i].first : latest;
+	for (int i = 0; i < demo->live.guests; i++)
+		latest = demo->live.guest[i].first > latest ? demo->live.guest[i].first : latest;
 	if (latest >= 0)
 		printf("Each node runs a guest; the last one answered on the LAN after %.1f s:", latest);
-	for (int i = 0; i < demo->book.guests && latest >= 0; i++)
-		printf(" %s %s%s", demo->book.guest[i].name, ipv4_format(demo->book.guest[i].address, address),
-		       i + 1 < demo->book.guests ? "," : "\n");
+	for (int i = 0; i < demo->live.guests && latest >= 0; i++)
+		printf(" %s %s%s", demo->live.guest[i].name, ipv4_format(demo->live.guest[i].address, address),
+		       i + 1 < demo->live.guests ? "," : "\n");
 	if (!demo->guest && !demo->options->no_guests)
 		printf("No guests run, because " DEMO_GUEST_IMAGE " is missing; 'make guest' makes it.\n");
 }
@@ -217,7 +217,7 @@ static void say_finished(const struct demo *demo)
 static void tell(struct demo *demo, bool finished, struct report *report)
 {
 	double seconds = finished ? finished_after(&demo->state) : demo_since(demo);
-	char *result = demo_result(&demo->state, &demo->book, finished, seconds, demo->kvm, demo->clock);
+	char *result = demo_result(&demo->state, &demo->live, finished, seconds, demo->kvm, demo->clock);
 	publish("result.json", result, strlen(result), 0644, report);
 	free(result);
 	if (finished) {
@@ -260,7 +260,7 @@ static int follow(struct demo *demo, struct report *report)
 static int go_on(struct demo *demo)
 {
 	struct report report = REPORT_NULL;
-	demo_book_init(&demo->book, &demo->site.loaded.cluster, 0);
+	live_state_init(&demo->live, &demo->site.loaded.cluster, 0);
 	int result = demo_start(demo, &report);
 	if (result == 0)
 		result = demo_resume(demo, &report);
@@ -276,7 +276,7 @@ static int run_machines(struct demo *demo)
 {
 	struct report report = REPORT_NULL;
 	bool finished = install(demo, &report), guests = true;
-	demo_book_init(&demo->book, &demo->site.loaded.cluster, demo_since(demo));
+	live_state_init(&demo->live, &demo->site.loaded.cluster, demo_since(demo));
 	if (finished && demo->guest)
 		guests = demo_guests(demo, &report) == 0;
 	tell(demo, finished, &report);
@@ -318,7 +318,7 @@ int demo_run(const struct demo_options *options)
 		demo_answer_free(&demo.answer[i]);
 	free(demo.said);
 	free(demo.guest);
-	demo_book_free(&demo.book);
+	live_state_free(&demo.live);
 	demo_control_close(&demo.control);
 	vm_station_close(&demo.station);
 	demo_state_free(&demo.state);

@@ -49,7 +49,7 @@ struct demo_tail {
 struct demo_job {
 	struct vm_process process;
 	bool busy;
-	size_t deed; /* its index in the book */
+	size_t deed; /* its index in the live state */
 	int caller;  /* gets the answer; DEMO_NOBODY: the person at the terminal */
 	struct demo_command command;
 };
@@ -83,7 +83,7 @@ struct demo {
 
 	/* Used once the cluster is finished: */
 	bool runs; /* all commands are taken */
-	struct demo_book book;
+	struct live_state live;
 	struct demo_machine done[NODES_MAX];
 	struct vm_events events[NODES_MAX]; /* what QEMU reports about the machines */
 	bool cut[NODES_MAX];		    /* both plugs of cable [i] are out */
@@ -115,7 +115,7 @@ void demo_watch(struct demo *demo);
 int demo_ask(struct demo *demo, struct report *report);
 /* Starts a guest on each node, and waits until each answers on the LAN. -1: not all do. */
 int demo_guests(struct demo *demo, struct report *report);
-/* Opens the station on the LAN, and enters a guest for each node into the book. */
+/* Opens the station on the LAN, and enters a guest for each node into the live state. */
 int demo_guests_expect(struct demo *demo, struct report *report);
 /* Carries out commands until somebody ends the demo. -1: the LAN or all machines ended by themselves. */
 int demo_follow(struct demo *demo, struct report *report);
@@ -142,10 +142,10 @@ double demo_since(const struct demo *demo);
  * calls it. */
 void demo_wait(struct demo *demo, int milliseconds);
 
-/* Reads the new events of machine [i] into its state, or into the book once the cluster is finished. */
+/* Reads the new events of machine [i] into its state, or into the live state once the cluster is finished. */
 void demo_take_events(struct demo *demo, int i);
 
-/* Prints what the book has noted since the last call, unless the board shows it; updates commands.json. */
+/* Prints what the live state has noted since the last call, unless the board shows it; updates commands.json. */
 void demo_tell_news(struct demo *demo);
 
 /* Pings every guest once. */

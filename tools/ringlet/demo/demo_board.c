@@ -28,7 +28,7 @@ static void add_cell(struct row *row, const char *paint, int width, const char *
 	row->used += width;
 }
 
-static void add_guest(struct text *out, const struct book_guest *guest, double now)
+static void add_guest(struct text *out, const struct live_guest *guest, double now)
 {
 	text_add(out, "%s%s", out->length ? ", " : "", guest->name);
 	if (guest->heard < 0)
@@ -44,70 +44,70 @@ static int address_width(const struct demo_screen *screen)
 }
 
 /* Adds the volumes and guests of a node; 0: those that are on no node. */
-static void add_load(struct row *row, const struct demo_book *book, int node, double now)
+static void add_load(struct row *row, const struct live_state *live, int node, double now)
 {
 	struct text volumes = TEXT_NULL, guests = TEXT_NULL;
-	for (int i = 0; i < book->cluster->n; i++)
-		if (book->place[i] == node)
-			text_add(&volumes, "%s%s", volumes.length ? " " : "", book->cluster->volume[i].name);
-	for (int i = 0; i < book->guests; i++)
-		if (book->place[book->guest[i].volume - 1] == node)
-			add_guest(&guests, &book->guest[i], now);
+	for (int i = 0; i < live->cluster->n; i++)
+		if (live->place[i] == node)
+			text_add(&volumes, "%s%s", volumes.length ? " " : "", live->cluster->volume[i].name);
+	for (int i = 0; i < live->guests; i++)
+		if (live->place[live->guest[i].volume - 1] == node)
+			add_guest(&guests, &live->guest[i], now);
 	add_cell(row, PLAIN, VOLUMES, volumes.s ? volumes.s : "");
 	add_cell(row, PLAIN, INT_MAX, guests.s ? guests.s : "");
 	text_free(&volumes);
 	text_free(&guests);
 }
 
-static const char *paint_of(const struct book_node *node)
+static const char *paint_of(const struct live_node *node)
 {
 	if (!node->on || node->frozen || node->unclean == DEMO_YES)
 		return RED;
 	return node->healthy == DEMO_YES ? GREEN : CYAN;
 }
 
-static void add_node(struct text *out, const struct demo_book *book, int i, double now,
+static void add_node(struct text *out, const struct live_state *live, int i, double now,
 		     const struct demo_screen *screen)
 {
-	const struct book_node *node = &book->node[i];
+	const struct live_node *node = &live->node[i];
 	struct row row = {.out = out, .screen = screen};
 	char address[IPV4_TEXT], words[80], since[24] = "";
-	demo_book_condition(node, words, sizeof words);
+	live_state_condition(node, words, sizeof words);
 	if (!node->on || *node->stage)
 		snprintf(since, sizeof since, ", %.0f s", now - node->since);
 	strncat(words, since, sizeof words - strlen(words) - 1);
 	add_cell(&row, BOLD, NAME, node->name);
 	add_cell(&row, PLAIN, address_width(screen), ipv4_format(node->address, address));
 	add_cell(&row, paint_of(node), CONDITION, words);
-	add_load(&row, book, i + 1, now);
+	add_load(&row, live, i + 1, now);
 	demo_cell_end(out);
 }
 
-static bool any_nowhere(const struct demo_book *book)
+static bool any_nowhere(const struct live_state *live)
 {
-	for (int i = 0; i < book->cluster->n; i++)
-		if (!book->place[i])
+	for (int i = 0; i < live->cluster->n; i++)
+		if (!live->place[i])
 			return true;
 	return false;
 }
 
-void demo_board_nodes(struct text *out, const struct demo_book *book, double now, const struct demo_screen *screen)
+void demo_board_nodes(struct text *out, const struct live_state *live, double now, const struct demo_screen *screen)
 {
-	for (int i = 0; i < book->cluster->n; i++)
-		add_node(out, book, i, now, screen);
-	if (any_nowhere(book)) {
+	for (int i = 0; i < live->cluster->n; i++)
+		add_node(out, live, i, now, screen);
+	if (any_nowhere(live)) {
 		struct row row = {.out = out, .screen = screen};
 		add_cell(&row, PLAIN, NAME + address_width(screen) + CONDITION, "(on no node)");
-		add_load(&row, book, 0, now);
+		add_load(&row, live, 0, now);
 		demo_cell_end(out);
 	}
-	if (*book->afford)
-		text_add(out, "The cluster can lose %s\n", book->afford);
-	if (book->complains)
-		text_add(out, "%s says: %s\n", book->node[book->complains - 1].name, book->complaint);
+	if (*live->afford)
+		text_add(out, "The cluster can lose %s\n", live->afford);
+	if (live->complains)
+		text_add(out, "%s says: %s\n", live->node[live->complains - 1].name, live->complaint);
 }
 
-void demo_board_deed(struct text *out, const struct book_deed *deed, double now, size_t notes)
+void demo_board_deed(struct text *out, const struct live_deed *deed, double now, size_t notes)
 {
 	size_t first = deed->notes > notes ? deed->notes - notes : 0;
 	if (*deed->line)
@@ -157,20 +157,20 @@ static const char *last_lines(const char *s, int most)
 }
 
 /* Adds the last commands, as many as fit, the newest at the bottom, each below an empty line. */
-static void add_deeds(struct text *out, const struct demo_book *book, double now, int room)
+static void add_deeds(struct text *out, const struct live_state *live, double now, int room)
 {
-	size_t first = book->deeds;
+	size_t first = live->deeds;
 	int used = 0;
 	while (first > 0) {
-		const struct book_deed *deed = &book->deed[first - 1];
+		const struct live_deed *deed = &live->deed[first - 1];
 		int lines = (int)deed->notes + (*deed->line != '\0') + 1;
-		if (used + lines > room && first < book->deeds)
+		if (used + lines > room && first < live->deeds)
 			break;
 		used += lines;
 		first--;
 	}
-	for (; first < book->deeds; first++) {
-		const struct book_deed *deed = &book->deed[first];
+	for (; first < live->deeds; first++) {
+		const struct live_deed *deed = &live->deed[first];
 		if (!*deed->line && !deed->notes)
 			continue;
 		text_add(out, "\n");
@@ -178,14 +178,14 @@ static void add_deeds(struct text *out, const struct demo_book *book, double now
 	}
 }
 
-static void add_heading(struct text *out, const struct demo_book *book, const struct demo_screen *screen)
+static void add_heading(struct text *out, const struct live_state *live, const struct demo_screen *screen)
 {
 	struct row row = {.out = out, .screen = screen};
 	add_cell(&row, DIM, NAME, "node");
 	add_cell(&row, DIM, address_width(screen), "address");
 	add_cell(&row, DIM, CONDITION, "condition");
 	add_cell(&row, DIM, VOLUMES, "volumes");
-	add_cell(&row, DIM, INT_MAX, book->guests ? "guests" : "");
+	add_cell(&row, DIM, INT_MAX, live->guests ? "guests" : "");
 	demo_cell_end(out);
 }
 
@@ -203,13 +203,13 @@ static void add_cut(struct text *out, const char *s, const struct demo_screen *s
 	}
 }
 
-int demo_board(struct text *out, const struct demo_book *book, const char *title, const char *said, const char *typed,
+int demo_board(struct text *out, const struct live_state *live, const char *title, const char *said, const char *typed,
 	       double now, const struct demo_screen *screen)
 {
 	struct text head = TEXT_NULL, tail = TEXT_NULL;
 	text_add(&head, "%s\n\n", title);
-	add_heading(&head, book, screen);
-	demo_board_nodes(&head, book, now, screen);
+	add_heading(&head, live, screen);
+	demo_board_nodes(&head, live, now, screen);
 	int free_lines = screen->rows - lines_of(head.s) - 5;
 	if (said && *said) {
 		char *wrapped = wrap(said, screen->columns);
@@ -218,7 +218,7 @@ int demo_board(struct text *out, const struct demo_book *book, const char *title
 	}
 	int most = screen->rows - 2; /* one for the typed line, and one stays free */
 	int room = most - lines_of(head.s) - lines_of(tail.s);
-	add_deeds(&head, book, now, room);
+	add_deeds(&head, live, now, room);
 	text_add(&head, "%s", tail.s ? tail.s : "");
 	add_cut(out, head.s, screen);
 	int lines = demo_cell_cut(out, most < 1 ? 1 : most);

@@ -72,7 +72,7 @@ static int kill_node(const struct deed *deed)
 	if (!demo_is_on(demo, deed->i))
 		return refuse(deed, "it is already off");
 	demo_power_off(demo, deed->i);
-	demo_book_power(&demo->book, deed->i + 1, false, "", demo_since(demo));
+	live_state_power(&demo->live, deed->i + 1, false, "", demo_since(demo));
 	return 0;
 }
 
@@ -83,7 +83,7 @@ static int start_node(const struct deed *deed)
 		return refuse(deed, "it is already on; 'reset' restarts it");
 	if (demo_power_on(demo, deed->i, deed->report) < 0)
 		return -1;
-	demo_book_power(&demo->book, deed->i + 1, true, "", demo_since(demo));
+	live_state_power(&demo->live, deed->i + 1, true, "", demo_since(demo));
 	return 0;
 }
 
@@ -116,7 +116,7 @@ static int freeze_node(const struct deed *deed, bool frozen)
 {
 	int result = tell_machine(deed, frozen ? "stop" : "cont");
 	if (result == 0)
-		demo_book_freeze(&deed->demo->book, deed->command->node, frozen, demo_since(deed->demo));
+		live_state_freeze(&deed->demo->live, deed->command->node, frozen, demo_since(deed->demo));
 	return result;
 }
 
@@ -260,7 +260,7 @@ static void do_command(struct demo *demo, const char *line, const struct demo_co
 {
 	struct report report = REPORT_NULL;
 	demo_tell_news(demo);
-	size_t number = demo_book_command(&demo->book, line, demo_since(demo));
+	size_t number = live_state_command(&demo->live, line, demo_since(demo));
 	if (!demo->terminal.live)
 		printf("%s\n", line);
 	struct deed deed = {.demo = demo, .command = command, .number = number, .caller = caller, .report = &report};
@@ -272,7 +272,7 @@ static void do_command(struct demo *demo, const char *line, const struct demo_co
 	if (result != GOES_ON) {
 		int status = result == 0 ? EXIT_FINE : result > 0 ? EXIT_REFUSED : EXIT_TROUBLE;
 		char *said = report_words(&report);
-		demo_book_end(&demo->book, number, status, said);
+		live_state_end(&demo->live, number, status, said);
 		demo_answer_caller(demo, caller, status, said);
 		free(said);
 	}
@@ -284,8 +284,8 @@ static void answer_status(struct demo *demo, int caller)
 {
 	struct text text = TEXT_NULL;
 	double now = demo_since(demo);
-	demo_board_nodes(&text, &demo->book, now, &demo_board_plain);
-	demo_board_deed(&text, demo_book_last(&demo->book), now, SIZE_MAX);
+	demo_board_nodes(&text, &demo->live, now, &demo_board_plain);
+	demo_board_deed(&text, live_state_last(&demo->live), now, SIZE_MAX);
 	demo_answer_caller(demo, caller, EXIT_FINE, text.s);
 	text_free(&text);
 }
@@ -347,7 +347,7 @@ static void end_job(struct demo *demo, struct demo_job *job)
 	int status = job->process.status < 0 ? EXIT_TROUBLE : job->process.status;
 	if (status == 0)
 		note_disk(demo, &job->command);
-	demo_book_end(&demo->book, job->deed, status, said);
+	live_state_end(&demo->live, job->deed, status, said);
 	demo_answer_caller(demo, job->caller, status, said);
 	vm_process_free(&job->process);
 	job->busy = false;

@@ -35,7 +35,7 @@ static int choose_node(struct demo *demo, bool any)
 	int n = demo->state.nodes;
 	for (int k = 0; k < n; k++) {
 		int number = (demo->asked_node + k) % n + 1;
-		const struct book_node *node = &demo->book.node[number - 1];
+		const struct live_node *node = &demo->live.node[number - 1];
 		if (demo_is_on(demo, number - 1) && !node->frozen &&
 		    (any || (!*node->stage && node->member != DEMO_NO)))
 			return number;
@@ -47,7 +47,7 @@ static void ask_one(struct demo *demo, double now)
 {
 	struct report unheard = REPORT_NULL;
 	int number = choose_node(demo, false);
-	demo->ask_again = now + (demo->book.well ? LATER : SOON);
+	demo->ask_again = now + (demo->live.well ? LATER : SOON);
 	if (!number)
 		return;
 	const char *name = demo->state.node[number - 1].name;
@@ -64,18 +64,18 @@ static void take_answer(struct demo *demo, double now)
 {
 	struct demo_seen seen;
 	char *text = read_file(demo->asker.log, NULL, ANSWER_LIMIT);
-	if (text && demo_seen_parse(&seen, demo->book.cluster, text) && seen.from == demo->asked_node)
-		demo_book_see(&demo->book, &seen, now);
+	if (text && demo_seen_parse(&seen, demo->live.cluster, text) && seen.from == demo->asked_node)
+		live_state_see(&demo->live, &seen, now);
 	free(text);
 	vm_process_free(&demo->asker);
 	double took = now - (demo->asker_end - ANSWER_SECONDS);
-	demo->ask_again = now + (demo->book.well ? LATER : took > SOON ? took : SOON);
+	demo->ask_again = now + (demo->live.well ? LATER : took > SOON ? took : SOON);
 }
 
 /* The node was switched off, reset or frozen after the question, or takes too long. */
 static bool is_in_vain(const struct demo *demo, double now)
 {
-	const struct book_node *node = &demo->book.node[demo->asked_node - 1];
+	const struct live_node *node = &demo->live.node[demo->asked_node - 1];
 	return now > demo->asker_end || node->frozen || node->since > demo->asker_end - ANSWER_SECONDS;
 }
 
@@ -100,9 +100,9 @@ void demo_ask_guests(struct demo *demo)
 	if (demo->station.fd < 0)
 		return;
 	demo->sequence++;
-	for (int i = 0; i < demo->book.guests; i++)
-		vm_station_ping(&demo->station, demo->book.guest[i].address, demo->sequence);
-	demo_book_tick(&demo->book, demo_since(demo));
+	for (int i = 0; i < demo->live.guests; i++)
+		vm_station_ping(&demo->station, demo->live.guest[i].address, demo->sequence);
+	live_state_tick(&demo->live, demo_since(demo));
 }
 
 /* --- what is seen of the machines themselves ------------------------------------------------ */
@@ -110,12 +110,12 @@ void demo_ask_guests(struct demo *demo)
 static void look_at_machine(struct demo *demo, int i, double now)
 {
 	char why[200] = ""; /* QEMU ends with status 0 when the machine switches itself off, and when we end it */
-	if (demo_is_on(demo, i) || !demo->book.node[i].on)
+	if (demo_is_on(demo, i) || !demo->live.node[i].on)
 		return;
 	const struct vm_process *process = &demo->machine[i];
 	if (process->status != 0)
 		snprintf(why, sizeof why, "QEMU: %s", process->end);
-	demo_book_power(&demo->book, i + 1, false, why, now);
+	live_state_power(&demo->live, i + 1, false, why, now);
 }
 
 static int running_machines(struct demo *demo)
@@ -134,7 +134,7 @@ static void draw(struct demo *demo, double now)
 	if (!demo->terminal.live)
 		return;
 	text_add(&title, "Ringlet %s: %s, %.0f s    type help or quit", RINGLET_VERSION, demo->state.title, now);
-	int lines = demo_board(&text, &demo->book, title.s, demo->said, demo_input_typed(&demo->input), now,
+	int lines = demo_board(&text, &demo->live, title.s, demo->said, demo_input_typed(&demo->input), now,
 			       &demo->terminal.screen);
 	demo_terminal_put(&demo->terminal, text.s, lines);
 	text_free(&title);
@@ -144,14 +144,14 @@ static void draw(struct demo *demo, double now)
 void demo_tell_news(struct demo *demo)
 {
 	struct report unheard = REPORT_NULL;
-	if (!demo->book.news.length)
+	if (!demo->live.news.length)
 		return;
 	if (!demo->terminal.live) {
-		fputs(demo->book.news.s, stdout);
+		fputs(demo->live.news.s, stdout);
 		fflush(stdout);
 	}
-	text_free(&demo->book.news);
-	char *json = demo_book_json(&demo->book);
+	text_free(&demo->live.news);
+	char *json = live_state_json(&demo->live);
 	publish(COMMANDS, json, strlen(json), 0644, &unheard);
 	report_free(&unheard);
 	free(json);
@@ -178,7 +178,7 @@ int demo_follow(struct demo *demo, struct report *report)
 	demo->terminal.drawn = 0;
 	for (int i = 0; i < demo->state.nodes; i++)
 		demo_listen(demo, i);
-	text_free(&demo->book.news); /* about guests; it was already shown as their stage */
+	text_free(&demo->live.news); /* about guests; it was already shown as their stage */
 	while (!demo->interrupted && result == 0) {
 		double next = clock_now() + TICK_MS / 1000.0;
 		look(demo);
@@ -188,7 +188,7 @@ int demo_follow(struct demo *demo, struct report *report)
 		if (vm_process_ended(&demo->lan))
 			result = report_error(report, "lan", "ended: %s", demo->lan.end);
 		/* A person who has switched all of them off wants to switch them on again. */
-		else if (running_machines(demo) == 0 && demo->book.deeds == 1)
+		else if (running_machines(demo) == 0 && demo->live.deeds == 1)
 			result = report_error(report, "demo", "all machines have ended");
 	}
 	look(demo);

@@ -96,7 +96,7 @@ static void start(struct demo *demo, struct making *making, int i, char *const *
 	struct report unheard = REPORT_NULL; /* the reason below is enough */
 	char *log = xasprintf("%s.guest.log", demo->state.node[i].name);
 	vm_process_free(&making->process);
-	if (vm_process_start(&making->process, demo->book.guest[i].name, argv, log, &unheard) < 0)
+	if (vm_process_start(&making->process, demo->live.guest[i].name, argv, log, &unheard) < 0)
 		fail(demo, making, i, argv[0]);
 	report_free(&unheard);
 	free(log);
@@ -106,7 +106,7 @@ static void start(struct demo *demo, struct making *making, int i, char *const *
 static void copy(struct demo *demo, struct making *making, int i)
 {
 	struct report report = REPORT_NULL;
-	const struct book_guest *guest = &demo->book.guest[i];
+	const struct live_guest *guest = &demo->live.guest[i];
 	char *image = xasprintf("%s.raw", guest->name),
 	     *to = xasprintf("%s:/var/tmp/%s", demo->state.node[i].name, image);
 	char *const argv[] = {"scp", "-q", "-F", VM_LOGIN_CONFIG, image, to, NULL};
@@ -122,7 +122,7 @@ static void copy(struct demo *demo, struct making *making, int i)
 
 static void make(struct demo *demo, struct making *making, int i)
 {
-	const struct book_guest *guest = &demo->book.guest[i];
+	const struct live_guest *guest = &demo->live.guest[i];
 	char *command =
 		import_command(guest->name, demo->site.loaded.cluster.volume[guest->volume - 1].name, !demo->kvm);
 	char *const argv[] = {"ssh", "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[i].name, command, NULL};
@@ -133,7 +133,7 @@ static void make(struct demo *demo, struct making *making, int i)
 
 static void await(struct demo *demo, struct making *making, int i)
 {
-	char *words = xasprintf("%s starts", demo->book.guest[i].name);
+	char *words = xasprintf("%s starts", demo->live.guest[i].name);
 	tell_stage(demo, i, EVENT_PROGRESS, words);
 	making->step = ANSWER;
 	free(words);
@@ -142,8 +142,8 @@ static void await(struct demo *demo, struct making *making, int i)
 static void welcome(struct demo *demo, struct making *making, int i)
 {
 	char address[IPV4_TEXT];
-	char *words = xasprintf("%s answers at %s", demo->book.guest[i].name,
-				ipv4_format(demo->book.guest[i].address, address));
+	char *words = xasprintf("%s answers at %s", demo->live.guest[i].name,
+				ipv4_format(demo->live.guest[i].address, address));
 	tell_stage(demo, i, EVENT_DONE, words);
 	making->step = THERE;
 	free(words);
@@ -152,7 +152,7 @@ static void welcome(struct demo *demo, struct making *making, int i)
 /* Begins the next step if the last one is finished. */
 static void go_on(struct demo *demo, struct making *making, int i)
 {
-	if (making->step == ANSWER && demo->book.guest[i].answers)
+	if (making->step == ANSWER && demo->live.guest[i].answers)
 		welcome(demo, making, i);
 	if (making->step > MAKE || !vm_process_ended(&making->process))
 		return;
@@ -196,17 +196,17 @@ int demo_guests_expect(struct demo *demo, struct report *report)
 	if (vm_lan_addresses(&plan, cluster, report) < 0)
 		return -1;
 	for (int i = 0; i < cluster->n; i++) {
-		char name[BOOK_GUEST_NAME];
+		char name[LIVE_GUEST_NAME];
 		if (!plan.observer || !plan.guest[i])
 			return report_error(report, cluster->profile->path,
 					    "the network has too few free addresses for guests; use --no-guests");
 		snprintf(name, sizeof name, "guest%d", i + 1);
-		demo_book_add_guest(&demo->book, name, plan.guest[i], cluster->node[i].own);
+		live_state_add_guest(&demo->live, name, plan.guest[i], cluster->node[i].own);
 	}
 	return vm_station_open(&demo->station, vm_switch_observer(cluster->n, 0), plan.observer, report);
 }
 
-static void remove_copy(const struct book_guest *guest)
+static void remove_copy(const struct live_guest *guest)
 {
 	char *image = xasprintf("%s.raw", guest->name);
 	unlink(image);
@@ -221,7 +221,7 @@ int demo_guests(struct demo *demo, struct report *report)
 		return -1;
 	make_all(demo, making);
 	for (int i = 0; i < demo->state.nodes; i++) {
-		const char *name = demo->book.guest[i].name;
+		const char *name = demo->live.guest[i].name;
 		vm_process_stop(&making[i].process, 1);
 		if (making[i].step == FAILED)
 			result = report_error(report, name, "%s", making[i].why);
@@ -229,7 +229,7 @@ int demo_guests(struct demo *demo, struct report *report)
 			result = report_error(report, name, "did not answer on the LAN within %d s", GUESTS_SECONDS);
 		vm_process_free(&making[i].process);
 		free(making[i].why);
-		remove_copy(&demo->book.guest[i]);
+		remove_copy(&demo->live.guest[i]);
 	}
 	return result;
 }

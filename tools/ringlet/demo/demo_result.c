@@ -21,11 +21,11 @@ static struct json_object *stages_of(const struct demo_node *node)
 	return list;
 }
 
-static struct json_object *guests_of(const struct demo_book *book)
+static struct json_object *guests_of(const struct live_state *live)
 {
 	struct json_object *list = json_object_new_array();
-	for (int i = 0; i < book->guests; i++) {
-		const struct book_guest *guest = &book->guest[i];
+	for (int i = 0; i < live->guests; i++) {
+		const struct live_guest *guest = &live->guest[i];
 		struct json_object *o = json_object_new_object();
 		char address[IPV4_TEXT];
 		json_put_string(o, "name", guest->name);
@@ -36,8 +36,8 @@ static struct json_object *guests_of(const struct demo_book *book)
 	return list;
 }
 
-char *demo_result(const struct demo_state *state, const struct demo_book *book, bool finished, double seconds, bool kvm,
-		  unsigned clock)
+char *demo_result(const struct demo_state *state, const struct live_state *live, bool finished, double seconds,
+		  bool kvm, unsigned clock)
 {
 	struct json_object *top = json_object_new_object(), *nodes = json_object_new_array();
 	json_put_bool(top, "finished", finished);
@@ -54,7 +54,7 @@ char *demo_result(const struct demo_state *state, const struct demo_book *book, 
 		json_object_array_add(nodes, o);
 	}
 	json_object_object_add(top, "nodes", nodes);
-	json_object_object_add(top, "guests", guests_of(book));
+	json_object_object_add(top, "guests", guests_of(live));
 	return json_text(top);
 }
 

@@ -3,7 +3,7 @@
 #define RINGLET_DEMO_RESULT_H
 
 #include "base/text.h"
-#include "demo_book.h"
+#include "live_state.h"
 #include "ringlet/progress/demo_state.h"
 
 /*
@@ -12,8 +12,8 @@
  * "guests":[{"name":"guest1","address":"192.168.2.144","seconds":121.4},...]}
  * Seconds count from power-on. Pure. The caller frees the text.
  */
-char *demo_result(const struct demo_state *state, const struct demo_book *book, bool finished, double seconds, bool kvm,
-		  unsigned clock);
+char *demo_result(const struct demo_state *state, const struct live_state *live, bool finished, double seconds,
+		  bool kvm, unsigned clock);
 
 /* Adds the last lines of a console without colours and other control characters. Pure. */
 void demo_console_end(struct text *out, const char *console, int lines);

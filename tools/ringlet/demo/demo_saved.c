@@ -26,7 +26,7 @@ static const char *in_the_way(struct demo *demo)
 			return "another command is still running";
 	for (int i = 0; i < demo->state.nodes; i++) {
 		const struct demo_machine *done = &demo->done[i];
-		if (!demo_is_on(demo, i) || demo->book.node[i].frozen)
+		if (!demo_is_on(demo, i) || demo->live.node[i].frozen)
 			return "a node is off or frozen; first 'start' or 'thaw' it";
 		if (done->lan_cut || demo->cut[i])
 			return "a cable is pulled; first 'plug' it in";
@@ -56,7 +56,7 @@ static int write_record(const struct demo *demo, struct report *report)
 	json_put_string(record, "firmware", vm_firmware_name(machine->firmware));
 	json_put_bool(record, "kvm", demo->kvm);
 	json_put_number(record, "clock", demo->clock);
-	json_put_bool(record, "guests", demo->book.guests > 0);
+	json_put_bool(record, "guests", demo->live.guests > 0);
 	char *text = json_text(record);
 	int result = publish(DEMO_SAVED, text, strlen(text), 0644, report);
 	free(text);

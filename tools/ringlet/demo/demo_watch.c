@@ -53,9 +53,9 @@ static void take_frames(struct demo *demo)
 {
 	struct vm_heard heard;
 	while (vm_station_hear(&demo->station, &heard))
-		for (int i = 0; i < demo->book.guests; i++)
-			if (heard.what == VM_HEARD_ECHO_REPLY && heard.from.address == demo->book.guest[i].address)
-				demo_book_heard(&demo->book, i, demo_since(demo));
+		for (int i = 0; i < demo->live.guests; i++)
+			if (heard.what == VM_HEARD_ECHO_REPLY && heard.from.address == demo->live.guest[i].address)
+				live_state_heard(&demo->live, i, demo_since(demo));
 }
 
 /* Notes the machines that QEMU reports as reset. */
@@ -66,7 +66,7 @@ static void take_resets(struct demo *demo)
 					    [VM_EVENT_RESTART] = "restarts itself"};
 	for (int i = 0; i < demo->state.nodes; i++)
 		for (enum vm_event event; (event = vm_events_next(&demo->events[i]));)
-			demo_book_reset(&demo->book, i + 1, words[event], demo_since(demo));
+			live_state_reset(&demo->live, i + 1, words[event], demo_since(demo));
 }
 
 void demo_wait(struct demo *demo, int milliseconds)
@@ -95,7 +95,7 @@ static void take_line(struct demo *demo, int i, const char *line)
 	if (!demo_event_parse(&event, line))
 		return;
 	if (demo->runs) {
-		demo_book_event(&demo->book, i + 1, &event, demo_since(demo));
+		live_state_event(&demo->live, i + 1, &event, demo_since(demo));
 		return;
 	}
 	demo_state_apply(&demo->state.node[i], &event, demo_since(demo));

@@ -21,7 +21,7 @@
 
 struct watch {
 	const struct watch_options *options;
-	struct watch_book book;
+	struct watch_state state;
 	struct demo_terminal terminal;
 	int socket, signals;
 	double until; /* clock; 0: no limit */
@@ -41,10 +41,10 @@ static void print_report(const char *report)
 
 static void show_event(struct watch *watch, int i, const struct watch_line *line)
 {
-	double since = clock_now() - watch->book.begun;
+	double since = clock_now() - watch->state.begun;
 	if (watch->terminal.live)
 		return;
-	demo_terminal_line(&watch->terminal, &watch->book.state.node[i], &line->event, since);
+	demo_terminal_line(&watch->terminal, &watch->state.board.node[i], &line->event, since);
 	print_report(line->report);
 	fflush(stdout);
 }
@@ -53,7 +53,7 @@ static void take_datagram(struct watch *watch, const char *bytes, size_t length,
 {
 	struct watch_line line;
 	enum watch_news news;
-	int i = watch_book_take(&watch->book, &line, &news, bytes, length, sender, clock_now());
+	int i = watch_state_take(&watch->state, &line, &news, bytes, length, sender, clock_now());
 	if (i < 0)
 		return;
 	if (!watch->options->json) {
@@ -120,7 +120,7 @@ static bool goes_on(struct watch *watch)
 		return false;
 	if (!watch->options->once)
 		return true;
-	enum demo_outcome outcome = demo_state_outcome(&watch->book.state);
+	enum demo_outcome outcome = demo_state_outcome(&watch->state.board);
 	if (outcome == DEMO_FAILED && (watch->until <= 0 || watch->until > clock_now() + LAST_WORDS))
 		watch->until = clock_now() + LAST_WORDS;
 	return outcome != DEMO_FINISHED;
@@ -128,7 +128,7 @@ static bool goes_on(struct watch *watch)
 
 static double since_begun(const struct watch *watch)
 {
-	return watch->book.begun > 0 ? clock_now() - watch->book.begun : 0;
+	return watch->state.begun > 0 ? clock_now() - watch->state.begun : 0;
 }
 
 static void listen_all(struct watch *watch)
@@ -136,46 +136,46 @@ static void listen_all(struct watch *watch)
 	struct pollfd wait[] = {{.fd = watch->socket, .events = POLLIN}, {.fd = watch->signals, .events = POLLIN}};
 	while (goes_on(watch)) {
 		if (watch->terminal.live)
-			demo_terminal_draw(&watch->terminal, &watch->book.state, since_begun(watch));
+			demo_terminal_draw(&watch->terminal, &watch->state.board, since_begun(watch));
 		poll(wait, 2, TICK_MS);
 		take_signals(watch);
 		take_datagrams(watch);
 	}
 	if (watch->terminal.live)
-		demo_terminal_draw(&watch->terminal, &watch->book.state, since_begun(watch));
+		demo_terminal_draw(&watch->terminal, &watch->state.board, since_begun(watch));
 }
 
 /* The board shows only the beginning of a refusal, so it is printed in full below. */
 static void say_refusals(const struct watch *watch)
 {
-	for (int i = 0; i < watch->book.state.nodes; i++) {
-		const struct demo_node *node = &watch->book.state.node[i];
+	for (int i = 0; i < watch->state.board.nodes; i++) {
+		const struct demo_node *node = &watch->state.board.node[i];
 		const struct demo_stage *stage = demo_node_stage(node);
 		if (node->outcome != DEMO_FAILED || !watch->terminal.live)
 			continue;
 		printf("\n%s: %s %s: %s\n", node->name, stage->name, event_state_name(stage->state), node->text);
-		print_report(watch->book.node[i].report ? watch->book.node[i].report : "");
+		print_report(watch->state.node[i].report ? watch->state.node[i].report : "");
 	}
 	fflush(stdout);
 }
 
 static void say_what_was_missed(const struct watch *watch)
 {
-	unsigned lost = watch_book_lost(&watch->book);
+	unsigned lost = watch_state_lost(&watch->state);
 	if (lost)
 		fprintf(stderr, "ringlet watch: lost events: %u\n", lost);
-	if (watch->book.strange)
-		fprintf(stderr, "ringlet watch: ignored datagrams that are not events: %u\n", watch->book.strange);
-	if (watch->book.foreign)
+	if (watch->state.strange)
+		fprintf(stderr, "ringlet watch: ignored datagrams that are not events: %u\n", watch->state.strange);
+	if (watch->state.foreign)
 		fprintf(stderr, "ringlet watch: ignored events of nodes that are not watched: %u\n",
-			watch->book.foreign);
+			watch->state.foreign);
 }
 
 static int status_of(const struct watch *watch)
 {
 	if (!watch->options->once)
 		return EXIT_FINE;
-	enum demo_outcome outcome = demo_state_outcome(&watch->book.state);
+	enum demo_outcome outcome = demo_state_outcome(&watch->state.board);
 	return outcome == DEMO_FINISHED ? EXIT_FINE : outcome == DEMO_FAILED ? EXIT_REFUSED : EXIT_TROUBLE;
 }
 
@@ -192,14 +192,14 @@ static int watch_cluster(const struct watch_options *options, const struct clust
 		return say_and_end(&report, -1);
 	}
 	watch.until = options->seconds ? clock_now() + options->seconds : 0;
-	watch_book_init(&watch.book, cluster, port);
+	watch_state_init(&watch.state, cluster, port);
 	if (!options->json)
 		demo_terminal_open(&watch.terminal);
 	listen_all(&watch);
 	say_refusals(&watch);
 	say_what_was_missed(&watch);
 	int status = status_of(&watch);
-	watch_book_free(&watch.book);
+	watch_state_free(&watch.state);
 	close(watch.signals);
 	close(watch.socket);
 	return status;

@@ -68,24 +68,24 @@ struct watch_node {
 	char *report;	      /* of its last refusal or failure; NULL: none */
 };
 
-struct watch_book {
+struct watch_state {
 	const struct cluster *cluster;	    /* NULL: any */
-	struct watch_node node[DEMO_NODES]; /* same order as in state */
-	struct demo_state state;
+	struct watch_node node[DEMO_NODES]; /* same order as on the board */
+	struct demo_state board;
 	unsigned strange, foreign; /* datagrams that are not events; events of nodes that are not watched */
 	double begun;		   /* clock at the first event; 0: none yet */
 };
 
-void watch_book_init(struct watch_book *book, const struct cluster *cluster, unsigned port);
-void watch_book_free(struct watch_book *book);
+void watch_state_init(struct watch_state *state, const struct cluster *cluster, unsigned port);
+void watch_state_free(struct watch_state *state);
 
 /*
  * Takes a datagram from this sender. Returns the index of its node, with the event applied and news set; -1: not an
  * event, not of a watched node, or heard before.
  */
-int watch_book_take(struct watch_book *book, struct watch_line *line, enum watch_news *news, const char *bytes,
-		    size_t length, uint32_t sender, double now);
+int watch_state_take(struct watch_state *state, struct watch_line *line, enum watch_news *news, const char *bytes,
+		     size_t length, uint32_t sender, double now);
 
-unsigned watch_book_lost(const struct watch_book *book);
+unsigned watch_state_lost(const struct watch_state *state);
 
 #endif

@@ -14,7 +14,7 @@
 #include "ringlet/vm/vm_qmp.h"
 
 static struct cluster cluster;
-static struct demo_book book;
+static struct live_state live;
 
 static int begin(void **unused)
 {
@@ -27,11 +27,11 @@ static int begin(void **unused)
 		cluster.volume[i] =
 			(struct cluster_volume){.name = {'r', (char)('1' + i)}, .number = i + 1, .home = i + 1};
 	}
-	demo_book_init(&book, &cluster, 200);
+	live_state_init(&live, &cluster, 200);
 	for (int i = 0; i < 3; i++) {
 		char name[] = {'g', 'u', 'e', 's', 't', (char)('1' + i), '\0'};
-		demo_book_add_guest(&book, name, 0xc0a80290 + (uint32_t)i, i + 1);
-		demo_book_heard(&book, i, 230 + i);
+		live_state_add_guest(&live, name, 0xc0a80290 + (uint32_t)i, i + 1);
+		live_state_heard(&live, i, 230 + i);
 	}
 	return 0;
 }
@@ -39,14 +39,14 @@ static int begin(void **unused)
 static int end(void **unused)
 {
 	(void)unused;
-	demo_book_free(&book);
+	live_state_free(&live);
 	return 0;
 }
 
 static void nodes_are(double now, const char *expected)
 {
 	struct text out = TEXT_NULL;
-	demo_board_nodes(&out, &book, now, &demo_board_plain);
+	demo_board_nodes(&out, &live, now, &demo_board_plain);
 	assert_string_equal(out.s, expected);
 	text_free(&out);
 }
@@ -54,7 +54,7 @@ static void nodes_are(double now, const char *expected)
 static void deed_is(double now, const char *expected)
 {
 	struct text out = TEXT_NULL;
-	demo_board_deed(&out, demo_book_last(&book), now, 100);
+	demo_board_deed(&out, live_state_last(&live), now, 100);
 	assert_string_equal(out.s ? out.s : "", expected);
 	text_free(&out);
 }
@@ -63,14 +63,14 @@ static void tell(int node, const char *stage, enum event_state state, double now
 {
 	struct demo_event event = {.state = state, .percent = state == EVENT_PROGRESS ? 45 : -1};
 	snprintf(event.stage, sizeof event.stage, "%s", stage);
-	demo_book_event(&book, node, &event, now);
+	live_state_event(&live, node, &event, now);
 }
 
 static void see(const char *json, double now)
 {
 	struct demo_seen seen;
 	assert_true(demo_seen_parse(&seen, &cluster, json));
-	demo_book_see(&book, &seen, now);
+	live_state_see(&live, &seen, now);
 }
 
 /* The first so many guests answer all the time. */
@@ -78,8 +78,8 @@ static void hear(int guests, double from, double to)
 {
 	for (double now = from; now < to; now += 0.25) {
 		for (int i = 0; i < guests; i++)
-			demo_book_heard(&book, i, now);
-		demo_book_tick(&book, now);
+			live_state_heard(&live, i, now);
+		live_state_tick(&live, now);
 	}
 }
 
@@ -100,9 +100,9 @@ static void test_a_node_is_killed(void **unused)
 {
 	(void)unused;
 	hear(3, 290, 300);
-	size_t deed = demo_book_command(&book, "kill node3", 300);
-	demo_book_power(&book, 3, false, "", 300.1);
-	demo_book_end(&book, deed, 0, NULL);
+	size_t deed = live_state_command(&live, "kill node3", 300);
+	live_state_power(&live, 3, false, "", 300.1);
+	live_state_end(&live, deed, 0, NULL);
 	hear(2, 300, 310);
 	nodes_are(310,
 		  "node1        192.168.2.141    healthy                       r1        guest1\n"
@@ -119,7 +119,7 @@ static void test_a_node_is_killed(void **unused)
 									   "up to date only on node2\"}}",
 	    314);
 	hear(2, 310, 321.3);
-	demo_book_heard(&book, 2, 321.3);
+	live_state_heard(&live, 2, 321.3);
 	hear(3, 321.5, 325);
 	nodes_are(325, "node1        192.168.2.141    in the cluster                r1        guest1\n"
 		       "node2        192.168.2.142    in the cluster                r2 r3     guest2, guest3\n"
@@ -139,11 +139,11 @@ static void test_a_node_is_killed(void **unused)
 static void test_it_is_rebuilt(void **unused)
 {
 	(void)unused;
-	demo_book_power(&book, 3, false, "", 299);
+	live_state_power(&live, 3, false, "", 299);
 	see("{\"node\":\"node2\",\"healthy\":false," NODE3("\"member\":false") "," R3_ON_2 "}", 299);
-	size_t deed = demo_book_command(&book, "rebuild node3", 300);
-	demo_book_power(&book, 3, true, "", 301);
-	demo_book_end(&book, deed, 0, NULL);
+	size_t deed = live_state_command(&live, "rebuild node3", 300);
+	live_state_power(&live, 3, true, "", 301);
+	live_state_end(&live, deed, 0, NULL);
 	nodes_are(304, "node1        192.168.2.141    healthy                       r1        guest1\n"
 		       "node2        192.168.2.142    in the cluster                r2 r3     guest2, guest3\n"
 		       "node3        192.168.2.143    starting: boot loader, 3 s\n");
@@ -170,7 +170,7 @@ static void test_it_is_rebuilt(void **unused)
 static void test_its_own_watchdog_resets_it(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "panic node1", 300), 0, NULL);
+	live_state_end(&live, live_state_command(&live, "panic node1", 300), 0, NULL);
 	see("{\"node\":\"node2\",\"nodes\":[{\"name\":\"node1\",\"member\":false}]}", 306);
 	tell(1, "system", EVENT_DONE, 330);
 	tell(1, "network", EVENT_START, 331);
@@ -188,9 +188,9 @@ static void test_its_own_watchdog_resets_it(void **unused)
 static void test_a_reset_that_qemu_saw(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "panic node1", 300), 0, NULL);
-	demo_book_reset(&book, 1, "is reset by its watchdog", 309.5);
-	demo_book_reset(&book, 1, "restarts itself", 309.6);
+	live_state_end(&live, live_state_command(&live, "panic node1", 300), 0, NULL);
+	live_state_reset(&live, 1, "is reset by its watchdog", 309.5);
+	live_state_reset(&live, 1, "restarts itself", 309.6);
 	nodes_are(312, "node1        192.168.2.141    starting: boot loader, 2 s\n"
 		       "node2        192.168.2.142    healthy                       r2        guest2\n"
 		       "node3        192.168.2.143    healthy                       r3        guest3\n"
@@ -204,7 +204,7 @@ static void test_a_reset_that_qemu_saw(void **unused)
 		       "(on no node)                                                r1        guest1\n"
 		       "node1 says: r1 is syncing\n");
 	tell(1, "healthy", EVENT_DONE, 350);
-	demo_book_reset(&book, 1, "restarts itself", 360);
+	live_state_reset(&live, 1, "restarts itself", 360);
 	deed_is(361, "panic node1, 61 s ago\n"
 		     "     9.5 s  node1 is reset by its watchdog\n"
 		     "    50.0 s  node1 says that it is healthy\n"
@@ -231,7 +231,7 @@ static void test_words_of_qemu(void **unused)
 static void test_who_has_no_quorum_is_not_believed(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "cut node3 lan", 300), 0, NULL);
+	live_state_end(&live, live_state_command(&live, "cut node3 lan", 300), 0, NULL);
 	see("{\"node\":\"node3\",\"quorum\":{\"quorate\":false},\"nodes\":[{\"name\":\"node1\",\"member\":false}]}",
 	    304);
 	see("{\"node\":\"node3\",\"quorum\":{\"quorate\":false},\"nodes\":[{\"name\":\"node1\",\"member\":false}]}",
@@ -242,13 +242,13 @@ static void test_who_has_no_quorum_is_not_believed(void **unused)
 static void test_a_frozen_one(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "freeze node2", 300), 0, NULL);
-	demo_book_freeze(&book, 2, true, 300);
-	demo_book_freeze(&book, 2, true, 301);
+	live_state_end(&live, live_state_command(&live, "freeze node2", 300), 0, NULL);
+	live_state_freeze(&live, 2, true, 300);
+	live_state_freeze(&live, 2, true, 301);
 	nodes_are(310, "node1        192.168.2.141    healthy                       r1        guest1\n"
 		       "node2        192.168.2.142    frozen                        r2        guest2\n"
 		       "node3        192.168.2.143    healthy                       r3        guest3\n");
-	demo_book_freeze(&book, 2, false, 312);
+	live_state_freeze(&live, 2, false, 312);
 	see("{\"node\":\"node2\",\"healthy\":true}", 313);
 	deed_is(315, "freeze node2, 15 s ago\n"
 		     "     0.0 s  node2 is frozen\n"
@@ -285,11 +285,11 @@ static void test_what_a_status_says(void **unused)
 static void test_as_a_file(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "kill node3", 300.04), 0, NULL);
-	demo_book_power(&book, 3, false, "", 300.1);
-	demo_book_end(&book, demo_book_command(&book, "on node1 false", 310), 3, "exit status 1\n");
-	demo_book_command(&book, "drain node1", 320);
-	char *json = demo_book_json(&book);
+	live_state_end(&live, live_state_command(&live, "kill node3", 300.04), 0, NULL);
+	live_state_power(&live, 3, false, "", 300.1);
+	live_state_end(&live, live_state_command(&live, "on node1 false", 310), 3, "exit status 1\n");
+	live_state_command(&live, "drain node1", 320);
+	char *json = live_state_json(&live);
 	assert_non_null(strstr(json, "\"command\": \"kill node3\",\n      \"at\": 300.0,\n      \"status\": 0,\n"
 				     "      \"said\": null,\n      \"happened\": [\n        {\n"
 				     "          \"after\": 0.1,\n          \"text\": \"node3 is off\"\n"));
@@ -303,11 +303,11 @@ static void test_a_screen(void **unused)
 	struct demo_screen screen = {.columns = 80, .rows = 17};
 	struct text out = TEXT_NULL;
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "cut 1", 280), 0, NULL);
-	demo_book_end(&book, demo_book_command(&book, "kill node3", 300), 0, NULL);
-	demo_book_power(&book, 3, false, "", 300.1);
+	live_state_end(&live, live_state_command(&live, "cut 1", 280), 0, NULL);
+	live_state_end(&live, live_state_command(&live, "kill node3", 300), 0, NULL);
+	live_state_power(&live, 3, false, "", 300.1);
 	assert_int_equal(
-		demo_board(&out, &book, "Ringlet",
+		demo_board(&out, &live, "Ringlet",
 			   "kill: 'node9' is not a node; choose node1, node2, node3, node4, node5, node6 or node7\n",
 			   "start nod", 301, &screen),
 		15);
@@ -346,16 +346,16 @@ static int columns_of(const char *line, size_t length)
 static void test_it_fits_every_terminal(void **unused)
 {
 	(void)unused;
-	demo_book_end(&book, demo_book_command(&book, "kill node3", 300), 0, NULL);
-	demo_book_power(&book, 3, false, "", 300);
+	live_state_end(&live, live_state_command(&live, "kill node3", 300), 0, NULL);
+	live_state_power(&live, 3, false, "", 300);
 	for (int i = 0; i < 20; i++)
-		demo_book_note(&book, 300 + i,
-			       "something is said of node%d that is rather long, so that it has no room", i);
+		live_state_note(&live, 300 + i,
+				"something is said of node%d that is rather long, so that it has no room", i);
 	for (int columns = 1; columns < 130; columns += 3)
 		for (int rows = 3; rows < 40; rows += 2) {
 			struct demo_screen screen = {columns, rows, rows % 4 == 1, true};
 			struct text out = TEXT_NULL;
-			int lines = demo_board(&out, &book, "Ringlet, the title", "said\nmore\n", "some words typed",
+			int lines = demo_board(&out, &live, "Ringlet, the title", "said\nmore\n", "some words typed",
 					       400, &screen);
 			if (lines > rows - 1)
 				fail_msg("%d lines in %d rows", lines, rows);

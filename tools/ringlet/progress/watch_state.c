@@ -124,13 +124,13 @@ enum watch_news watch_run_hear(struct watch_run *run, unsigned n)
 
 /* ---- all nodes ---- */
 
-static struct watch_node *add_node(struct watch_book *book, const char *cluster, const char *name, uint32_t address)
+static struct watch_node *add_node(struct watch_state *state, const char *cluster, const char *name, uint32_t address)
 {
-	struct watch_node *node = &book->node[book->state.nodes];
-	struct demo_node *shown = &book->state.node[book->state.nodes++];
+	struct watch_node *node = &state->node[state->board.nodes];
+	struct demo_node *shown = &state->board.node[state->board.nodes++];
 	snprintf(node->cluster, sizeof node->cluster, "%s", cluster);
 	snprintf(node->name, sizeof node->name, "%s", name);
-	if (book->cluster)
+	if (state->cluster)
 		snprintf(node->shown, sizeof node->shown, "%s", name);
 	else
 		snprintf(node->shown, sizeof node->shown, "%s/%s", cluster, name);
@@ -138,31 +138,31 @@ static struct watch_node *add_node(struct watch_book *book, const char *cluster,
 	return node;
 }
 
-void watch_book_init(struct watch_book *book, const struct cluster *cluster, unsigned port)
+void watch_state_init(struct watch_state *state, const struct cluster *cluster, unsigned port)
 {
-	*book = (struct watch_book){.cluster = cluster};
+	*state = (struct watch_state){.cluster = cluster};
 	for (int i = 0; cluster && i < cluster->n; i++)
-		add_node(book, cluster->profile->name, cluster->node[i].name, cluster->node[i].address);
-	snprintf(book->state.title, sizeof book->state.title, "%s%s, UDP port %u", cluster ? "cluster " : "all nodes",
+		add_node(state, cluster->profile->name, cluster->node[i].name, cluster->node[i].address);
+	snprintf(state->board.title, sizeof state->board.title, "%s%s, UDP port %u", cluster ? "cluster " : "all nodes",
 		 cluster ? cluster->profile->name : "", port);
 }
 
-void watch_book_free(struct watch_book *book)
+void watch_state_free(struct watch_state *state)
 {
-	for (int i = 0; i < book->state.nodes; i++)
-		free(book->node[i].report);
-	demo_state_free(&book->state);
+	for (int i = 0; i < state->board.nodes; i++)
+		free(state->node[i].report);
+	demo_state_free(&state->board);
 }
 
-static int find_node(struct watch_book *book, const struct watch_line *line, uint32_t sender)
+static int find_node(struct watch_state *state, const struct watch_line *line, uint32_t sender)
 {
-	for (int i = 0; i < book->state.nodes; i++)
-		if (strcmp(book->node[i].cluster, line->cluster) == 0 && strcmp(book->node[i].name, line->node) == 0)
+	for (int i = 0; i < state->board.nodes; i++)
+		if (strcmp(state->node[i].cluster, line->cluster) == 0 && strcmp(state->node[i].name, line->node) == 0)
 			return i;
-	if (book->cluster || book->state.nodes == DEMO_NODES)
+	if (state->cluster || state->board.nodes == DEMO_NODES)
 		return -1;
-	add_node(book, line->cluster, line->node, sender);
-	return book->state.nodes - 1;
+	add_node(state, line->cluster, line->node, sender);
+	return state->board.nodes - 1;
 }
 
 /* An unknown run is a new boot. */
@@ -191,19 +191,19 @@ static void apply(struct watch_node *node, struct demo_node *shown, const struct
 	node->report = *line->report ? xstrdup(line->report) : NULL;
 }
 
-int watch_book_take(struct watch_book *book, struct watch_line *line, enum watch_news *news, const char *bytes,
-		    size_t length, uint32_t sender, double now)
+int watch_state_take(struct watch_state *state, struct watch_line *line, enum watch_news *news, const char *bytes,
+		     size_t length, uint32_t sender, double now)
 {
 	if (!watch_line_parse(line, bytes, length)) {
-		book->strange++;
+		state->strange++;
 		return -1;
 	}
-	int i = find_node(book, line, sender);
+	int i = find_node(state, line, sender);
 	if (i < 0) {
-		book->foreign++;
+		state->foreign++;
 		return -1;
 	}
-	struct watch_node *node = &book->node[i];
+	struct watch_node *node = &state->node[i];
 	struct watch_run *run = find_run(node, line->run);
 	bool first = run->highest == 0;
 	*news = watch_run_hear(run, line->n);
@@ -211,20 +211,20 @@ int watch_book_take(struct watch_book *book, struct watch_line *line, enum watch
 		return -1;
 	if (run != &node->run[0])
 		*news = WATCH_LATE; /* from an earlier boot */
-	if (book->begun <= 0)
-		book->begun = now;
+	if (state->begun <= 0)
+		state->begun = now;
 	if (*news == WATCH_NEWS)
-		apply(node, &book->state.node[i], line, first, now - book->begun);
+		apply(node, &state->board.node[i], line, first, now - state->begun);
 	return i;
 }
 
-unsigned watch_book_lost(const struct watch_book *book)
+unsigned watch_state_lost(const struct watch_state *state)
 {
 	unsigned lost = 0;
-	for (int i = 0; i < book->state.nodes; i++) {
-		lost += book->node[i].lost_before;
-		for (size_t r = 0; r < book->node[i].runs; r++)
-			lost += book->node[i].run[r].lost;
+	for (int i = 0; i < state->board.nodes; i++) {
+		lost += state->node[i].lost_before;
+		for (size_t r = 0; r < state->node[i].runs; r++)
+			lost += state->node[i].run[r].lost;
 	}
 	return lost;
 }
