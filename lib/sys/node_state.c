@@ -247,7 +247,7 @@ static void parse_line(struct node_state *state, char *line)
 {
 	char *save = NULL;
 	bool guest = starts_with(line, "guest ");
-	state->visits |= strcmp(line, "visits") == 0;
+	state->migrates |= strcmp(line, "visits") == 0;
 	if (starts_with(line, "date ") && !num_parse(line + strlen("date "), 0, INT64_MAX, &state->date))
 		state->date = 0;
 	if (!guest && !starts_with(line, "mounted "))

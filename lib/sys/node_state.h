@@ -38,7 +38,7 @@ struct node_state {
 	int64_t free[2]; /* bytes; -1: unknown */
 	struct node_state_guest *guest;
 	size_t guests;
-	bool visits;   /* its release can have guests whose volume is elsewhere, and lend disks to them */
+	bool migrates; /* its release can have guests whose volume is elsewhere, and lend disks to them */
 	uint64_t date; /* by its clock, seconds since 1970; 0: an older release does not say */
 };
 

@@ -34,7 +34,7 @@ struct switchover_node {
 	bool drained;	 /* attribute ringlet-drain */
 	bool soon;	 /* somebody is about to drain it, or was interrupted while doing so */
 	bool no_carrier; /* lan0 is known to have none */
-	bool visits;	 /* it answers, and its release can have guests whose volume is elsewhere */
+	bool migrates;	 /* it answers, and its release can have guests whose volume is elsewhere */
 };
 
 struct switchover_volume {

@@ -150,9 +150,9 @@ static bool runs_on(const struct switchover_job *job, const struct switchover_vo
 	return !w->keep && !w->live && !w->shut_down && !w->force && to && f->failover && v->looked;
 }
 
-static bool can_visit(const struct switchover_job *job, const struct switchover_volume *v, int to)
+static bool can_migrate(const struct switchover_job *job, const struct switchover_volume *v, int to)
 {
-	return job->facts->node[v->on - 1].visits && job->facts->node[to - 1].visits;
+	return job->facts->node[v->on - 1].migrates && job->facts->node[to - 1].migrates;
 }
 
 /* Half of the time is for the rest: the move, and whatever takes longer than it should. */
@@ -169,7 +169,7 @@ struct switchover_way switchover_way(const struct switchover_job *job, const str
 		return (struct switchover_way){.keep = v->guests};
 	if (job->wish->live)
 		return (struct switchover_way){.go = go, .keep = go < v->guests};
-	if (!runs_on(job, v, to) || !can_visit(job, v, to))
+	if (!runs_on(job, v, to) || !can_migrate(job, v, to))
 		return (struct switchover_way){0};
 	uint64_t bytes = kept_bytes(v, true);
 	bool room = bytes && v->free >= 0 && bytes <= (uint64_t)v->free;
@@ -243,8 +243,8 @@ void switchover_judge_guests(struct switchover_job *job, const struct cluster_vo
 				  job->wish->live ? "--live" : "--keep-running", switchover_node_name(job, v->on));
 		return;
 	}
-	if ((job->wish->live || calm) && v->guests && !can_visit(job, v, to)) {
-		const char *who = switchover_node_name(job, job->facts->node[to - 1].visits ? v->on : to);
+	if ((job->wish->live || calm) && v->guests && !can_migrate(job, v, to)) {
+		const char *who = switchover_node_name(job, job->facts->node[to - 1].migrates ? v->on : to);
 		if (calm)
 			report_add(job->report, SEVERITY_NOTE, plan->name,
 				   "its guests " SWITCHOVER_CANNOT

@@ -84,7 +84,7 @@ static int mark(const struct switchover_world *world, int node, const char *path
 }
 
 /* For all guests of a volume. */
-#define VISIT_SECONDS 7200
+#define MIGRATE_SECONDS 7200
 
 /* A line for each guest that could not go: its name, and why. */
 static void note_stayed(char *said, const char *volume, struct report *report)
@@ -101,8 +101,8 @@ static void note_stayed(char *said, const char *volume, struct report *report)
  * Each guest goes, or comes back, one after the other. systemd runs that, so that it is not cut off with this command:
  * it ends with each guest on one of the two nodes.
  */
-static int visit(const struct switchover_world *world, const struct switchover_volume *v,
-		 const struct switchover_step *step, struct report *report)
+static int migrate(const struct switchover_world *world, const struct switchover_volume *v,
+		   const struct switchover_step *step, struct report *report)
 {
 	const struct cluster *cluster = &world->self->cluster;
 	const char *volume = cluster->volume[step->volume - 1].name;
@@ -120,7 +120,7 @@ static int visit(const struct switchover_world *world, const struct switchover_v
 	for (size_t i = 0; i < v->guests; i++)
 		if (!*v->guest[i].stays)
 			argv_add(&argv, "%s", v->guest[i].name);
-	struct run r = {.argv = (const char *const *)argv.word, .seconds = VISIT_SECONDS};
+	struct run r = {.argv = (const char *const *)argv.word, .seconds = MIGRATE_SECONDS};
 	int result = tell_run(world, here, &r, report);
 	if (result == 0 && step->some)
 		note_stayed(r.output, volume, report);
@@ -364,7 +364,7 @@ int switchover_do(struct switchover_world *world, const struct switchover_facts 
 		return keep(world, v, step, report);
 	case SWITCHOVER_GO:
 	case SWITCHOVER_COME_BACK:
-		return visit(world, v, step, report);
+		return migrate(world, v, step, report);
 	case SWITCHOVER_FOLLOW:
 		return follow(v, node, "1", report);
 	case SWITCHOVER_FORGET:

@@ -186,7 +186,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 	};
 	fill_nodes(facts, &world->ha);
 	for (int i = 0; i < cluster->n; i++)
-		facts->node[i].visits = world->state[i].visits;
+		facts->node[i].migrates = world->state[i].migrates;
 	for (int i = 0; i < cluster->n; i++)
 		fill_volume(facts, world, &cluster->volume[i]);
 }
