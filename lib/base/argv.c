@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-static void take(struct argv *argv, char *word)
+static void append(struct argv *argv, char *word)
 {
 	argv->word = xrealloc(argv->word, (argv->count + 2) * sizeof *argv->word);
 	argv->word[argv->count++] = word;
@@ -20,7 +20,7 @@ void argv_add(struct argv *argv, const char *format, ...)
 	va_start(args, format);
 	text_vadd(&word, format, args);
 	va_end(args);
-	take(argv, text_take(&word));
+	append(argv, text_take(&word));
 }
 
 void argv_pair(struct argv *argv, const char *option, const char *format, ...)
@@ -30,8 +30,8 @@ void argv_pair(struct argv *argv, const char *option, const char *format, ...)
 	va_start(args, format);
 	text_vadd(&word, format, args);
 	va_end(args);
-	take(argv, xstrdup(option));
-	take(argv, text_take(&word));
+	append(argv, xstrdup(option));
+	append(argv, text_take(&word));
 }
 
 void argv_print(const struct argv *argv, FILE *to)

@@ -195,7 +195,7 @@ int alarm_hook(const struct alarm_sender *sender, const struct alarm_message *me
 
 /* --- test --------------------------------------------------------------------------------- */
 
-static void take(struct alarm_answers *answers, const char *server, int result, char *said)
+static void note_answer(struct alarm_answers *answers, const char *server, int result, char *said)
 {
 	answers->answer[answers->count++] = (struct alarm_answer){server, result == 0, said};
 	answers->arrived = answers->arrived && result == 0;
@@ -210,11 +210,11 @@ void alarm_test(struct alarm_answers *answers, const struct alarm_sender *sender
 	*answers = (struct alarm_answers){.arrived = true};
 	if (profile->alarm_mail.count) {
 		int result = alarm_mail(sender, &message, true, &said);
-		take(answers, profile->alarm_server, result, said);
+		note_answer(answers, profile->alarm_server, result, said);
 	}
 	if (profile->alarm_hook) {
 		int result = alarm_hook(sender, &message, &said);
-		take(answers, "web hook", result, said);
+		note_answer(answers, "web hook", result, said);
 	}
 	free(subject);
 }

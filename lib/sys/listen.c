@@ -177,7 +177,7 @@ static unsigned ethertype(const uint8_t *frame, size_t length)
 	return length < 14 ? 0 : (unsigned)frame[12] << 8 | frame[13];
 }
 
-static void take(struct listener *listener, double now)
+static void receive_frames(struct listener *listener, double now)
 {
 	static uint8_t frame[HELLO_FRAME_MAX + 64];
 	unsigned ifindex;
@@ -253,7 +253,7 @@ bool listener_turn(struct listener *listener, double seconds)
 	double now = now_of(listener), end = now + seconds;
 	for (;;) {
 		look_if_needed(listener, now);
-		take(listener, now);
+		receive_frames(listener, now);
 		double next = say(listener, now);
 		bool news = is_news(listener, now);
 		if (news || now >= end)

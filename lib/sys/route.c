@@ -29,7 +29,7 @@ static int take_attribute(const struct nlattr *attr, void *context)
 	return MNL_CB_OK;
 }
 
-static int take(const struct nlmsghdr *nlh, void *context)
+static int read_route(const struct nlmsghdr *nlh, void *context)
 {
 	struct found *found = context;
 	const struct rtmsg *head = mnl_nlmsg_get_payload(nlh);
@@ -53,7 +53,7 @@ static int ask(struct mnl_socket *socket, struct found *found, uint32_t address)
 	if (mnl_socket_bind(socket, 0, MNL_SOCKET_AUTOPID) < 0 || mnl_socket_sendto(socket, nlh, nlh->nlmsg_len) < 0)
 		return -1;
 	ssize_t n = mnl_socket_recvfrom(socket, buffer, sizeof buffer);
-	return n < 0 ? -1 : mnl_cb_run(buffer, (size_t)n, 1, mnl_socket_get_portid(socket), take, found);
+	return n < 0 ? -1 : mnl_cb_run(buffer, (size_t)n, 1, mnl_socket_get_portid(socket), read_route, found);
 }
 
 /* A forbidden route ("unreachable", "blackhole") counts as none. */

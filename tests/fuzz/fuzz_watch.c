@@ -26,7 +26,7 @@ static void check(const struct watch_state *state)
 	}
 }
 
-static void take(struct watch_state *state, const uint8_t *bytes, size_t length, double now)
+static void feed(struct watch_state *state, const uint8_t *bytes, size_t length, double now)
 {
 	static struct watch_line line;
 	enum watch_news news;
@@ -64,11 +64,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 	double now = 100;
 	for (int i = 0; i < 2; i++) {
 		watch_state_init(&states[i], i ? NULL : fuzz_three(), WATCH_PORT);
-		take(&states[i], bytes, length, now);
+		feed(&states[i], bytes, length, now);
 		for (size_t at = 0; at < length; now++) {
 			const uint8_t *end = memchr(bytes + at, '\n', length - at);
 			size_t size = end ? (size_t)(end + 1 - bytes) - at : length - at;
-			take(&states[i], bytes + at, size, now);
+			feed(&states[i], bytes + at, size, now);
 			at += size;
 		}
 		if (states[i].board.nodes)

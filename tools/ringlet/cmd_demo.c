@@ -59,7 +59,7 @@ struct options {
 	bool stop;
 };
 
-static const char *take(void *to, int option, const char *value)
+static const char *set_option(void *to, int option, const char *value)
 {
 	struct demo_options *o = &((struct options *)to)->demo;
 	switch (option) {
@@ -124,7 +124,7 @@ int cmd_demo(int argc, char **argv)
 	text_add(&text, "%s", help);
 	demo_command_help(&text, "  ");
 	text_add(&text, "%s", statuses);
-	struct option_line line = {text.s, rows, take, take_words};
+	struct option_line line = {text.s, rows, set_option, take_words};
 	int status = option_read(&line, &options, argc, argv);
 	text_free(&text);
 	if (status >= 0)

@@ -56,7 +56,7 @@ static const char *take_name(const char *value, const char **name)
 		       : "names of storages and bridges may contain only letters, digits, - and _";
 }
 
-static const char *take(void *to, int option, const char *value)
+static const char *set_option(void *to, int option, const char *value)
 {
 	struct options *o = to;
 	switch (option) {
@@ -173,7 +173,7 @@ int cmd_qm(int argc, char **argv)
 		{"firmware", .id = FIRMWARE},
 		{0},
 	};
-	const struct option_line line = {help, rows, take, take_words};
+	const struct option_line line = {help, rows, set_option, take_words};
 	int status = option_read(&line, &options, argc, argv);
 	return status < 0 ? render(&options) : status;
 }

@@ -25,7 +25,7 @@ static const char help[] =
 
 enum option_id { PORT, SECONDS };
 
-static const char *take(void *to, int option, const char *value)
+static const char *set_option(void *to, int option, const char *value)
 {
 	struct watch_options *o = to;
 	switch (option) {
@@ -57,7 +57,7 @@ int cmd_watch(int argc, char **argv)
 		{"once", .flag = &options.once},
 		{0},
 	};
-	const struct option_line line = {help, rows, take, take_words};
+	const struct option_line line = {help, rows, set_option, take_words};
 	int status = option_read(&line, &options, argc, argv);
 	return status < 0 ? watch_events(&options) : status;
 }

@@ -12,7 +12,7 @@
 #define ROWS_MAX 50
 #define FIRST 256 /* what getopt_long() returns for the first row */
 
-static const char *take(const struct option_line *line, void *to, int c, const char *value)
+static const char *set_option(const struct option_line *line, void *to, int c, const char *value)
 {
 	const struct option_row *row = line->rows;
 	while (row->name && (c == 'o' ? strcmp(row->name, "output") != 0 : c != FIRST + (int)(row - line->rows)))
@@ -40,7 +40,7 @@ int option_read(const struct option_line *line, void *to, int argc, char **argv)
 			fputs(line->help, stdout);
 			return EXIT_FINE;
 		}
-		wrong = take(line, to, c, optarg);
+		wrong = set_option(line, to, c, optarg);
 	}
 	if (!wrong)
 		wrong = line->take_words(to, argc - optind, argv + optind);

@@ -36,7 +36,7 @@ static const char *only(struct json_object *o, const char *key)
 	return first ? first : "";
 }
 
-static bool take(char *to, size_t room, const char *text)
+static bool copy_whole(char *to, size_t room, const char *text)
 {
 	snprintf(to, room, "%s", text);
 	return *text && strlen(text) < room;
@@ -50,8 +50,9 @@ static bool read_one(struct snapshot *s, struct json_object *o)
 	*s = (struct snapshot){.time = time_of(json_string(o, "time")),
 			       .bytes = bytes ? (uint64_t)json_object_get_int64(bytes) : 0};
 	return starts_with(path, BACKUP_GUESTS) && !strchr(path + strlen(BACKUP_GUESTS), '/') &&
-	       take(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) && s->time > 0 &&
-	       take(s->volume, sizeof s->volume, only(o, "tags")) && take(s->id, sizeof s->id, json_string(o, "id"));
+	       copy_whole(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) && s->time > 0 &&
+	       copy_whole(s->volume, sizeof s->volume, only(o, "tags")) &&
+	       copy_whole(s->id, sizeof s->id, json_string(o, "id"));
 }
 
 static int by_guest_and_time(const void *a, const void *b)

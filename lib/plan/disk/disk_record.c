@@ -10,7 +10,8 @@
 #include "plan/disk/disk_drive.h"
 #include "plan/disk/disk_text.h"
 
-static int take(struct disk_record *record, const struct disk_facts *disk, const char *path, struct report *report)
+static int record_disk(struct disk_record *record, const struct disk_facts *disk, const char *path,
+		       struct report *report)
 {
 	uint64_t number;
 	if (!num_parse(disk->name, 1, DISKS_MAX, &number))
@@ -30,7 +31,7 @@ int disk_record_read(struct disk_record *record, const char *path, const char *t
 	if (disk_facts_parse(&facts, &count, path, text, report) < 0)
 		return -1;
 	for (size_t i = 0; i < count; i++)
-		result |= take(record, &facts[i], path, report);
+		result |= record_disk(record, &facts[i], path, report);
 	disk_facts_free(facts, count);
 	free(facts);
 	return result;

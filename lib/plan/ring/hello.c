@@ -166,7 +166,7 @@ struct cursor {
 };
 
 /* The next bytes; NULL: there are not that many. */
-static const uint8_t *take(struct cursor *cursor, size_t count)
+static const uint8_t *next_bytes(struct cursor *cursor, size_t count)
 {
 	const uint8_t *at = cursor->at;
 	if (cursor->broken || (size_t)(cursor->end - at) < count) {
@@ -179,7 +179,7 @@ static const uint8_t *take(struct cursor *cursor, size_t count)
 
 static uint64_t take_number(struct cursor *cursor, size_t bytes)
 {
-	const uint8_t *at = take(cursor, bytes);
+	const uint8_t *at = next_bytes(cursor, bytes);
 	uint64_t value = 0;
 	for (size_t i = 0; at && i < bytes; i++)
 		value = value << 8 | at[i];
@@ -197,7 +197,7 @@ static uint64_t take_within(struct cursor *cursor, size_t bytes, uint64_t min, u
 /* Reads a name of at least one character, with nothing but zeros after it. */
 static void take_name(struct cursor *cursor, char name[NAME_BYTES])
 {
-	const uint8_t *at = take(cursor, NAME_BYTES);
+	const uint8_t *at = next_bytes(cursor, NAME_BYTES);
 	size_t length = 0;
 	while (at && length < NAME_BYTES && plain(at[length]))
 		length++;
@@ -215,7 +215,7 @@ static void take_name(struct cursor *cursor, char name[NAME_BYTES])
 static void take_addresses(struct cursor *cursor, struct hello *hello)
 {
 	static const uint8_t none[6];
-	const uint8_t *to = take(cursor, 6), *from = take(cursor, 6);
+	const uint8_t *to = next_bytes(cursor, 6), *from = next_bytes(cursor, 6);
 	if (cursor->broken)
 		return;
 	hello->way = memcmp(to, hello_address[HELLO_DIRECT], 6) == 0 ? HELLO_DIRECT : HELLO_GROUP;
@@ -227,7 +227,7 @@ static void take_addresses(struct cursor *cursor, struct hello *hello)
 /* Reads the fields that can be shown without the key. */
 static void take_sender(struct cursor *cursor, struct hello *hello)
 {
-	const uint8_t *id = take(cursor, ID_BYTES);
+	const uint8_t *id = next_bytes(cursor, ID_BYTES);
 	if (id)
 		id_text(hello->cluster, id);
 	take_name(cursor, hello->cluster_name);
@@ -261,11 +261,11 @@ static void take_rest(struct cursor *cursor, struct hello *hello)
 static enum hello_verdict take_head(struct cursor *cursor, struct hello *hello)
 {
 	struct cursor peek = {cursor->at, cursor->end, false};
-	const uint8_t *is = take(&peek, 12) ? take(&peek, sizeof head) : NULL;
+	const uint8_t *is = next_bytes(&peek, 12) ? next_bytes(&peek, sizeof head) : NULL;
 	if (!is || memcmp(is, head, sizeof head) != 0)
 		return HELLO_NOT_ONE;
 	take_addresses(cursor, hello);
-	take(cursor, sizeof head);
+	next_bytes(cursor, sizeof head);
 	if (take_number(cursor, 1) != HELLO_VERSION)
 		return cursor->broken ? HELLO_BROKEN : HELLO_VERSION_UNKNOWN;
 	take_within(cursor, 1, 0, 0);

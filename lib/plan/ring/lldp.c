@@ -55,7 +55,7 @@ static void put_id(char text[LLDP_TEXT], const struct tlv *tlv, unsigned mac, un
 }
 
 /* The first three TLVs must come first, in their order, and only once. */
-static int take(struct lldp *lldp, const struct tlv *tlv, unsigned place)
+static int read_tlv(struct lldp *lldp, const struct tlv *tlv, unsigned place)
 {
 	bool first = place <= TLV_SECONDS;
 	if (first ? tlv->type != place : tlv->type <= TLV_SECONDS)
@@ -95,7 +95,7 @@ int lldp_decode(struct lldp *lldp, const uint8_t *frame, size_t length)
 	if (length < HEADER || frame[12] != LLDP_ETHERTYPE >> 8 || frame[13] != (LLDP_ETHERTYPE & 0xff))
 		return -1;
 	const uint8_t *at = frame + HEADER, *end = frame + length;
-	while ((result = next(&tlv, &at, end)) > 0 && (result = take(lldp, &tlv, place)) == 0)
+	while ((result = next(&tlv, &at, end)) > 0 && (result = read_tlv(lldp, &tlv, place)) == 0)
 		place++;
 	if (result == 0 && place > TLV_SECONDS)
 		return 0;

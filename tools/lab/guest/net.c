@@ -172,7 +172,7 @@ static void answer_datagram(const struct net *net, const uint8_t *question)
 	send_back(net, frame, question, 17, length);
 }
 
-static void take(const struct net *net, const uint8_t *frame, size_t length)
+static void answer_frame(const struct net *net, const uint8_t *frame, size_t length)
 {
 	if (length < ARP_LENGTH)
 		return;
@@ -197,5 +197,5 @@ void net_step(struct net *net)
 	uint32_t length;
 	for (int piece; (piece = virtio_take(&in, &length)) >= 0; expect((uint16_t)piece))
 		if (length > HEADER)
-			take(net, received[piece] + HEADER, length - HEADER);
+			answer_frame(net, received[piece] + HEADER, length - HEADER);
 }

@@ -17,7 +17,7 @@
 
 #define PATIENCE 20 /* seconds */
 
-static void take(struct alarm_words *words, const struct cluster *cluster, const xmlNode *attribute)
+static void read_attribute(struct alarm_words *words, const struct cluster *cluster, const xmlNode *attribute)
 {
 	char host[NODE_NAME_MAX + 2];
 	xml_attribute(host, sizeof host, attribute, "host");
@@ -35,7 +35,7 @@ void alarm_words_parse(struct alarm_words *words, const struct cluster *cluster,
 	*words = (struct alarm_words){0};
 	for (const xmlNode *a = top ? top->children : NULL; a; a = a->next)
 		if (xml_is(a, "attribute"))
-			take(words, cluster, a);
+			read_attribute(words, cluster, a);
 	xmlFreeDoc(doc);
 }
 

@@ -12,7 +12,7 @@
 #include "plan/guest/guest.h"
 #include "ringctl/commands.h"
 
-static bool take(struct guest_args *args, int c)
+static bool set_option(struct guest_args *args, int c)
 {
 	switch (c) {
 	case 'v':
@@ -67,7 +67,7 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 	int c;
 	*args = (struct guest_args){.argc = argc, .argv = argv, .root = ""};
 	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1)
-		if (!take(args, c) || (strchr("yfjnemcd", c) && !strchr(takes, c)))
+		if (!set_option(args, c) || (strchr("yfjnemcd", c) && !strchr(takes, c)))
 			return false;
 	if (argc - optind != words)
 		return false;

@@ -26,7 +26,7 @@ static bool take_disk(struct guest_disk *disk, unsigned *number, const char *wor
 }
 
 /* What was asked for; its only disk is number K. 0; -1: see the report. */
-static int take(struct guest *wish, unsigned *number, const struct guest_args *args, struct report *report)
+static int parse_wish(struct guest *wish, unsigned *number, const struct guest_args *args, struct report *report)
 {
 	uint64_t cpus = 1;
 	*wish = (struct guest){.memory = 1 << 30, .disks = args->disk ? 1 : 0};
@@ -128,7 +128,7 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 {
 	struct guest wish;
 	unsigned number = 0;
-	if (take(&wish, &number, args, report) < 0)
+	if (parse_wish(&wish, &number, args, report) < 0)
 		return -1;
 	char *xml = guest_site_domain(site, volume, args->name);
 	char *new = xml ? guest_rewrite_sizes(xml, args->memory ? wish.memory : 0, args->cpus ? wish.cpus : 0) : NULL;

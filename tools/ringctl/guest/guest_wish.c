@@ -215,7 +215,7 @@ static const struct {
 #define OPTIONS (sizeof options / sizeof *options)
 #define FIRST 256 /* what getopt_long returns for the first option; no letter is that high */
 
-static int take(struct guest_wish *wish, size_t i)
+static int set_option(struct guest_wish *wish, size_t i)
 {
 	void *member = (char *)wish + options[i].member;
 	switch (options[i].kind) {
@@ -242,7 +242,7 @@ static int take_options(struct guest_wish *wish, int argc, char **argv)
 	}
 	int i, result = 0;
 	while (result == 0 && (i = getopt_long(argc, argv, "", longs, NULL)) != -1)
-		result = i < FIRST ? EXIT_USAGE : take(wish, (size_t)(i - FIRST));
+		result = i < FIRST ? EXIT_USAGE : set_option(wish, (size_t)(i - FIRST));
 	return result;
 }
 

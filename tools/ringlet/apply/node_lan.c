@@ -68,7 +68,7 @@ int lan_is_free(const struct apply_nodes *nodes, struct report *report)
 
 /* --- both addresses ------------------------------------------------------------------------------------ */
 
-static int take(const struct node_walk *walk, const struct apply_node *node, struct report *report)
+static int add_new_address(const struct node_walk *walk, const struct apply_node *node, struct report *report)
 {
 	const struct cluster *next = walk->ssh->cluster;
 	int number = node->node->number;
@@ -127,7 +127,7 @@ int lan_begin(const struct node_walk *walk, const struct apply_nodes *nodes, str
 	int result = 0;
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++)
 		if (moves(&nodes->node[i], nodes->cluster))
-			result = take(walk, &nodes->node[i], report);
+			result = add_new_address(walk, &nodes->node[i], report);
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++)
 		if (moves(&nodes->node[i], nodes->cluster))
 			result = reach(walk, &nodes->node[i], report);

@@ -222,7 +222,7 @@ static bool take_value(struct reading *reading, const char *section, const char 
  * Callback of libinih; returns 0 if a line is wrong. A comment may follow a value and a blank. libinih would also cut
  * off a password that begins with ';'.
  */
-static int take(void *reading, const char *section, const char *name, const char *line)
+static int read_ini_line(void *reading, const char *section, const char *name, const char *line)
 {
 	const char *end = strstr(line, " ;"), *tab = strstr(line, "\t;");
 	if (!end || (tab && tab < end))
@@ -384,7 +384,7 @@ int secrets_text_read(struct secrets *secrets, const char *text, const struct pr
 	for (int i = 0; i < profile->node_count; i++)
 		secrets->node[i].name = xstrdup(profile->nodes[i].name);
 	ini_allow_inline_comments = false;
-	int bad_line = ini_parse_string(text, take, &r);
+	int bad_line = ini_parse_string(text, read_ini_line, &r);
 	ini_allow_inline_comments = true;
 	int result = judge(&r, bad_line, profile, where, report);
 	free(r.name);

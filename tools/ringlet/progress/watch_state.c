@@ -61,7 +61,7 @@ static void take_report(struct watch_line *line, struct json_object *object)
 	*to = '\0';
 }
 
-static bool take(struct watch_line *line, struct json_object *object)
+static bool read_line(struct watch_line *line, struct json_object *object)
 {
 	if (!json_object_is_type(object, json_type_object) || !take_numbers(line, object) ||
 	    !take_string(object, "cluster", line->cluster, sizeof line->cluster) || cluster_name_flaw(line->cluster) ||
@@ -96,7 +96,7 @@ bool watch_line_parse(struct watch_line *line, const char *bytes, size_t length)
 		return false;
 	char *text = xstrndup(bytes, length);
 	struct json_object *object = parse_strictly(text, length);
-	bool good = object && take(line, object) && demo_event_parse(&line->event, text);
+	bool good = object && read_line(line, object) && demo_event_parse(&line->event, text);
 	json_object_put(object);
 	free(text);
 	return good;

@@ -203,7 +203,7 @@ static const char *take_choice(struct vm_options *o, int option, const char *val
 	}
 }
 
-static const char *take(void *to, int option, const char *value)
+static const char *set_option(void *to, int option, const char *value)
 {
 	struct vm_options *o = to;
 	switch (option) {
@@ -313,6 +313,6 @@ int vm_options_read(struct vm_options *options, int argc, char **argv)
 		{"open", .flag = &options->open},
 		{0},
 	};
-	const struct option_line line = {help, rows, take, take_words};
+	const struct option_line line = {help, rows, set_option, take_words};
 	return option_read(&line, options, argc, argv);
 }

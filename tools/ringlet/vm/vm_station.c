@@ -90,7 +90,7 @@ void vm_station_tell(struct vm_station *station, uint32_t whom, uint16_t from_po
 		send_frame(station, frame, vm_frame_udp(frame, &station->me, from_port, to, to_port, payload, length));
 }
 
-static void take(struct vm_station *station, const struct vm_heard *heard)
+static void note_heard(struct vm_station *station, const struct vm_heard *heard)
 {
 	uint8_t frame[VM_FRAME_MAX];
 	struct vm_peer *peer = peer_of(station, heard->from.address);
@@ -109,7 +109,7 @@ bool vm_station_hear(struct vm_station *station, struct vm_heard *heard)
 		*heard = vm_frame_read(station->frame, (size_t)got, &station->me);
 		if (heard->what == VM_HEARD_NOTHING)
 			continue;
-		take(station, heard);
+		note_heard(station, heard);
 		return true;
 	}
 	return false;
