@@ -40,11 +40,21 @@ SRC_installer  := $(wildcard installer/*.c)
 .PHONY: all tool target check test demo demo-stop iso deps clean distclean
 .DELETE_ON_ERROR:
 
+# The build prints a line for each step, and keeps the rest in build/log (mk/step). V=1 shows everything.
+#   $(call step,TITLE) COMMAND         a command as a step
+#   +$(call submake,TITLE,ARGUMENTS)   a make as a step, if it has anything to do
+step    = mk/step "$1"
+submake = $(MAKE) --no-print-directory -q $2 || $(call step,$1) $(MAKE) --no-print-directory $2
+ifneq ($(V),1)
+.SILENT:
+endif
+
 all: tool iso
 
 # --- programs -----------------------------------------------------------------------------
 
-tool: $(B)/ringlet
+tool:
+	+$(call submake,compiling ringlet,$(B)/ringlet)
 
 # The programs of medium and node; iso/ runs this inside the node image's own release.
 target: $(B)/ringlet-installer $(B)/ringctl

@@ -80,7 +80,7 @@ check-needs:
 	@iso/deps --compile "make test-deps" iso/deps.list tests/deps.list
 
 sanitized:
-	@$(MAKE) --no-print-directory -j$$(nproc) check-programs B=$(SAN) CFLAGS="-O1 -g1 $(SANITIZE)" LDFLAGS="$(SANITIZE) -no-pie"
+	+$(call submake,compiling the tests,-j$$(nproc) check-programs B=$(SAN) CFLAGS="-O1 -g1 $(SANITIZE)" LDFLAGS="$(SANITIZE) -no-pie")
 
 # More at a time than there are processors, for many wait most of the time.
 check: check-needs

@@ -8,7 +8,7 @@ HOST_DEB  := $(DEB)/ringlet_$(RINGLET_BUILD)_$(shell dpkg --print-architecture 2
 SCREENS := $(CACHE)/screens-$(shell sha256sum node/screens | cut -c 1-12)
 $(SCREENS)/ready: | deps
 	@mkdir -p $(CACHE)
-	$(SUDO) flock $(SCREENS).lock sh -ec '[ -e $@ ] || node/screens $(SCREENS)'
+	$(call step,fetching noVNC and xterm.js) $(SUDO) flock $(SCREENS).lock sh -ec '[ -e $@ ] || node/screens $(SCREENS)'
 
 .PHONY: deb
 deb: deps
@@ -24,4 +24,4 @@ $(HOST_DEB): $(B)/ringlet $(GUEST) docs/man/ringlet.1 $(wildcard profiles/*.conf
 # The packages of earlier commits go.
 $(NODE_DEB) $(MEDIA_DEB) $(HOST_DEB):
 	@rm -f $(@D)/$(firstword $(subst _, ,$(@F)))_*.deb
-	deb/build $< $@
+	$(call step,packing $(firstword $(subst _, ,$(@F)))) deb/build $< $@

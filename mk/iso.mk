@@ -7,7 +7,7 @@ export SOURCE_DATE_EPOCH := 1763769600
 export CACHE
 
 # What root's part of the work gets from the user's environment.
-KEPT  := CACHE,SOURCE_DATE_EPOCH,RINGLET_MIRROR,RINGLET_SECURITY,http_proxy,https_proxy,no_proxy
+KEPT  := V,CACHE,SOURCE_DATE_EPOCH,RINGLET_MIRROR,RINGLET_SECURITY,http_proxy,https_proxy,no_proxy
 SUDO  := $(if $(filter-out 0,$(shell id -u)),sudo --preserve-env=$(KEPT))
 
 ISO := iso/out/ringlet-base.iso
@@ -39,7 +39,7 @@ iso: $(ISO)
 # All working copies share it: one makes it, the others wait and find it. Its name has the sum of its list, so it is never made anew.
 $(SDK)/ready: | deps
 	@mkdir -p $(CACHE)
-	$(SUDO) flock $(SDK).lock sh -ec '[ ! -e $@ ] || exit 0; \
+	$(call step,installing the build root) $(SUDO) flock $(SDK).lock sh -ec '[ ! -e $@ ] || exit 0; \
 		node/bootstrap iso/packages $(SDK).tar; \
 		rm -rf $(SDK); \
 		mkdir $(SDK); \
@@ -49,7 +49,8 @@ $(SDK)/ready: | deps
 
 $(BASE): node/packages node/firmware node/bootstrap node/clean $(shell find node/before -type f) $(wildcard $(B)/firmware) | deps
 	@mkdir -p $(CACHE) $(B)
-	$(SUDO) node/bootstrap node/packages $@ node/before $(if $(filter no,$(FIRMWARE)),,node/firmware)
+	$(call step,installing Debian for the nodes) \
+		$(SUDO) node/bootstrap node/packages $@ node/before $(if $(filter no,$(FIRMWARE)),,node/firmware)
 
 $(ROOT)/ready: $(BASE)
 	rm -rf $(ROOT)
@@ -62,20 +63,20 @@ $(ROOT)/ready: $(BASE)
 $(B)/target/stamp: Makefile VERSION $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) \
 		$(shell find lib installer tools/ringctl -name '*.h') $(B)/version iso/sdk $(SDK)/ready
 	@mkdir -p $(@D)
-	$(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)
+	$(call step,compiling installer and ringctl) $(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)
 $(B)/target/ringlet-installer $(B)/target/ringctl: $(B)/target/stamp ;
 
 $(IMAGE)/node.tar.zst: $(BASE) $(NODE_DEB) node/install node/clean iso/image
 	@mkdir -p $(IMAGE)
-	$(SUDO) iso/image $(BASE) $(SDK) $(NODE_DEB) $(IMAGE)
+	$(call step,packing the node image) $(SUDO) iso/image $(BASE) $(SDK) $(NODE_DEB) $(IMAGE)
 
 $(B)/initrd.img: $(ROOT)/ready $(B)/target/ringlet-installer $(wildcard initramfs/*)
-	initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
+	$(call step,packing the initramfs) initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
 
 $(ISO): $(ROOT)/ready $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
 		iso/modules iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
-	iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@
+	$(call step,writing $@) iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@
 
 # The cheap parts once more, elsewhere: they have to come out the same, byte for byte.
 repro: $(ISO)

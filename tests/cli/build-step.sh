@@ -1,0 +1,21 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A step of the build is one line. If it fails, the first error, the last lines and the name of its log are shown.
+set -eu
+unset V
+step=$PWD/mk/step tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+fail() { echo "FAIL: $*"; exit 1; }
+cd "$tmp"
+
+"$step" counting seq 100 >said 2>&1 || fail "$(cat said)"
+[ "$(cat said)" = "counting ..." ] || fail "more than a line: $(cat said)"
+grep -qx 50 build/log/counting.log || fail "the log lacks the output"
+
+"$step" "going wrong" sh -c 'echo "a.c:1: error: early" >&2; seq 100; exit 3' >said 2>&1 && fail "the failure is lost"
+for line in "a.c:1: error: early" 100 "going wrong: FAILED; see build/log/going-wrong.log"; do
+	grep -qxF "$line" said || fail "'$line' is missing: $(cat said)"
+done
+! grep -qx 50 said || fail "it shows the whole log"
+
+[ "$(V=1 "$step" counting seq 100)" = "$(seq 100)" ] || fail "V=1 does not show everything"
