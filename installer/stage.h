@@ -4,7 +4,7 @@
 
 /*
  * What the installer shows. Each stage is one line on the consoles, with a bar if it takes long, and a few events. All
- * but the bars is also in a log, which is copied to the node. docs/reference/formats.md lists the stages.
+ * but the bars is also in a log, which is copied to the node. docs/internals/installer.md lists the stages.
  */
 
 #include "base/report.h"

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What can happen to a cluster of three, a function each, behind scenario.sh: it is healthy before and afterwards, r1 has its
-# home on node1 and its copy on node3, and a guest is on each volume. The table of docs/failures.md, row by row.
+# home on node1 and its copy on node3, and a guest is on each volume. The tables of docs/repair.md, row by row.
 #
 # Seconds that the guest of a lost node may be away, and one that is shut down and started elsewhere. Emulated, with
 # the demo's token and watchdog; with hardware virtualization and the usual ones: 26 and 10.

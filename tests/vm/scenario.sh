@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What the failure tests share, behind lib.sh: a finished cluster with its guests, started from layers over the disks that
 # 10-cluster.sh left (nothing of what happens here gets into those), deeds, and a judgement of what was seen from outside.
-# Expected outcomes and their reasons: docs/failures.md.
+# Expected outcomes: docs/repair.md.
 observer=build/observer
 begun=0 # since when nothing old may have been answered
 others=${OTHERS_LIMIT:-10} # seconds that a guest may be away which has nothing to do with a failure

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # time.awk: what a node's journal (journalctl -o short-unix) says about a fail-over, in seconds since since=, on node=.
-# detect, fence, promote, mount, start: what docs/reference/measurements.md adds up.
+# The stages are detect, fence, promote, mount and start.
 
 function tell(stage, text) {
 	sub(/^ *(notice|warning|error|info): */, "", text)

@@ -20,8 +20,8 @@
 #define GUEST_NICS_MAX 4
 
 /*
- * How the host treats a guest's writes; docs/guests.md has the reasons. All modes but unsafe keep flushed data through
- * a power cut.
+ * How the host treats a guest's writes; docs/internals/storage.md has the reasons. All modes but unsafe keep flushed
+ * data through a power cut.
  */
 enum guest_cache { CACHE_NONE, CACHE_WRITEBACK, CACHE_DIRECTSYNC, CACHE_UNSAFE, GUEST_CACHES };
 

@@ -214,7 +214,7 @@ static int command(const char *where, const char *const *argv, const volatile si
 
 /*
  * Full disks take all their room at the start, without writing it. So a guest never stops because another one has
- * filled the volume. See docs/guests.md.
+ * filled the volume. See docs/internals/storage.md.
  */
 static const char *preallocation(const struct guest_disk *disk)
 {

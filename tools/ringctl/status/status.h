@@ -22,7 +22,7 @@ struct json_object *ups_json(const struct health_facts *facts);
 /* The table of disks, and the same as JSON. opened: it is known which disks can boot. */
 void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour);
 struct json_object *disks_json(const struct disk_set *set, bool opened);
-/* The JSON object described in ringctl(8), and a newline. For the caller to free. */
+/* The JSON object described in docs/reference/formats.md, and a newline. For the caller to free. */
 char *status_json(const struct self *self, const struct health_facts *facts, const struct health *health);
 /* "demo node1: healthy", without a newline: the message of the day. For the caller to free. */
 char *status_brief(const struct self *self, const struct health *health);
