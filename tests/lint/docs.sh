@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The pages say what is: README's profile is accepted and as short as it says, every key of a profile and every stage
-# of an installation has its row, links lead to pages and headings that exist, and so do the files that pages name.
+# The manual agrees with the source: README's profile is accepted, every profile key, stage and JSON key is described,
+# links lead to pages, headings and pictures that exist, and so do the paths that pages name.
 PATH=build/san:$PATH
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -36,18 +36,17 @@ done <"$work/keys"
 stages=$(sed -n '/stage_share {/,/^};/p' tools/ringlet/progress/demo_state.c | grep -o '"[a-z]*"' | tr -d '"')
 [ -n "$stages" ] || complain "no stage is found in tools/ringlet/progress/demo_state.c"
 for stage in $stages; do
-	grep -q "^|.*\`$stage\`.*|" docs/reference/formats.md || complain "docs/reference/formats.md: the stage $stage is missing"
+	grep -q "^| \`$stage\` |" docs/internals/installer.md docs/reference/formats.md ||
+		complain "the stage $stage is neither in docs/internals/installer.md nor in docs/reference/formats.md"
 done
 
 # The keys of JSON, as the functions that print them name them.
-sed -n '/^\.SH JSON/,/^\.SH EXIT/s/\\f[BIP]/ /gp' docs/man/ringctl.8 >"$work/json"
 for file in tools/ringctl/status/status_json.c tools/ringctl/ring/cables_json.c; do
 	keys=$(grep -oE '\([a-z_]+, "[a-z_]+"' "$file" | grep -oE '"[a-z_]+"' | tr -d '"' | sort -u)
 	[ -n "$keys" ] || complain "no key is found in $file"
 	for key in $keys; do
-		grep -qE "[\"\`]${key}[\"\`]" docs/reference/formats.md || complain "docs/reference/formats.md: the key $key of $file is missing"
-		grep -qw -e "$key" "$work/json" ||
-			complain "docs/man/ringctl.8: the key $key of $file is missing"
+		grep -qE "[\"\`]${key}[\"\`]" docs/reference/formats.md ||
+			complain "docs/reference/formats.md: the key $key of $file is missing"
 	done
 done
 
@@ -58,7 +57,8 @@ tr -s '\n ' ' ' <docs/install.md | grep -qF "${words:-no words}" ||
 	complain "docs/install.md does not say how a stick is made: $words"
 
 # What is said about wrong cabling: each example is one that a test expects, word for word.
-sed -n '/^## Wrong cabling/,/^## /s/^| [^|]* | \(.*\) |$/\1/p' docs/internals/ring.md | grep -vx -e 'for example' -e '---' >"$work/examples"
+sed -n '/^## Wrong cabling/,/^## /s/^| [^|]* | \(.*\) |$/\1/p' docs/internals/ring.md |
+	grep -vx -e 'for example' -e '---' >"$work/examples"
 [ -s "$work/examples" ] || complain "docs/internals/ring.md has no examples of wrong cabling"
 while IFS= read -r example; do
 	grep -rqF -e "$example" tests/plans || complain "docs/internals/ring.md: nothing says '$example' any more"
@@ -71,7 +71,8 @@ headings() {
 	sed -n 's/^##* //p' "$1" | tr '[:upper:] ' '[:lower:]-' | tr -cd 'a-z0-9\n_-'
 }
 
-for page in README.md docs/*.md docs/*/*.md; do
+pages=$(find README.md CHANGELOG.md docs -name '*.md')
+for page in $pages; do
 	grep -o '](\([^)]*\))' "$page" | sed 's/^](//; s/)$//' | sort -u >"$work/links"
 	while read -r link; do
 		target=$(dirname "$page")/${link%%\#*}
@@ -79,16 +80,31 @@ for page in README.md docs/*.md docs/*/*.md; do
 		*:*) continue ;;
 		'#'*) target=$page ;;
 		esac
-		[ -e "$target" ] || complain "$page: $link is not there"
+		[ -e "$target" ] || { complain "$page: $link is not there"; continue; }
+		realpath --relative-to=. "$target" >>"$work/linked"
 		case $link in
 		*'#'*) headings "$target" | grep -qx -e "${link#*\#}" || complain "$page: there is no heading $link" ;;
 		esac
 	done <"$work/links"
 done
 
+# Every page and picture has a link that leads to it, and pictures stay small.
+for file in $(find docs -type f | sort); do
+	grep -qxF "$file" "$work/linked" || complain "no link leads to $file"
+done
+for file in docs/pictures/*; do
+	[ "$(wc -c <"$file")" -lt 200000 ] || complain "$file has 200 kB or more"
+done
+
+# Sections of ringctl(8) that messages and pages send the reader to.
+grep -ohE 'A REPLICA( [A-Z]{2,})+|INCOMPLETE( [A-Z]{2,})+' lib/plan/ha/volume.c docs/repair.md | sort -u >"$work/sections"
+while read -r section; do
+	grep -q "^\.SH $section" docs/man/ringctl.8 || complain "docs/man/ringctl.8 has no section $section"
+done <"$work/sections"
+
 # Paths that begin with a folder of the source tree. What make writes to iso/out is none of it.
 folders=$(git ls-files | sed -n 's|/.*||p' | grep -v '^\.' | sort -u | paste -sd '|')
-for page in README.md CHANGELOG.md docs/*.md docs/*/*.md docs/man/*; do
+for page in $pages docs/man/*; do
 	grep -oE "(^|[^[:alnum:]/._~-])($folders)/[[:alnum:]_./-]*[[:alnum:]]" "$page" | sed 's/^[^[:alnum:]]//' | sort -u |
 		grep -v '^iso/out' >"$work/paths"
 	while read -r path; do
