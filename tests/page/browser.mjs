@@ -19,7 +19,7 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {(expression: string) => Promise<any>} wait until it is true
  * @property {(text: string) => Promise<void>} click on the first button or link that has this text or label
  * @property {(selector: string, text: string) => Promise<void>} type
- * @property {(file: string) => Promise<void>} shoot
+ * @property {(file: string, part?: DOMRect) => Promise<void>} shoot
  * @property {(file: string) => Promise<void>} choose it for an upload
  * @property {() => Promise<void>} close
  * @property {string[]} faults errors that the page logged
@@ -103,8 +103,9 @@ export function browser(program, more = []) {
 			await ask(`document.querySelector(${JSON.stringify(selector)}).focus(); document.activeElement.select()`);
 			await tell('Input.insertText', { text });
 		}
-		async function shoot(file) {
-			const { data } = await tell('Page.captureScreenshot', { format: 'png', captureBeyondViewport: true });
+		async function shoot(file, part) {
+			const clip = part && { x: part.x, y: part.y, width: part.width, height: part.height, scale: 1 };
+			const { data } = await tell('Page.captureScreenshot', { format: 'png', captureBeyondViewport: true, clip });
 			writeFileSync(file, data, 'base64');
 		}
 		async function choose(file) {
