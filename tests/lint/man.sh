@@ -50,13 +50,15 @@ for page in ringlet.1 ringctl.8; do
 	commands=$("$tool" --help | sed -n 's/^  \([a-z]*\)  .*/\1/p')
 	[ -n "$commands" ] || complain "$tool --help names no command"
 	render "$file" >"$work/page"
+	# An option that most commands share is described once.
+	sed -n '/^DESCRIPTION/,/^COMMANDS/p' "$work/page" | grep -o -e --root >"$work/common"
 	for command in $commands; do
 		"$tool" "$command" --help | options >"$work/known"
 		# What the page has of a command: its lines of the synopsis, and its section.
 		grep -E "^ +$tool $command( |$)" "$work/page" >"$work/synopsis" || complain "$file: there is no '$tool $command'"
 		awk -v head="   $tool $command" '/^( {3})?[^ ]/ {in_it = $0 == head; next} in_it' "$work/page" >"$work/section"
 		[ -s "$work/section" ] || complain "$file: there is no section '$tool $command'"
-		cat "$work/synopsis" "$work/section" | options >"$work/told"
+		cat "$work/common" "$work/synopsis" "$work/section" | options >"$work/told"
 		for option in $(comm -23 "$work/known" "$work/told"); do
 			complain "$file: $tool $command has $option, and the page does not say so"
 		done
