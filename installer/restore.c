@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#define XXH_INLINE_ALL
 #include "restore.h"
 
 #include <archive.h>
@@ -7,7 +8,6 @@
 #include <fcntl.h>
 #include <ini.h>
 #include <linux/fs.h>
-#include <nettle/sha2.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +15,7 @@
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 #include "base/num.h"
 #include "base/text.h"
@@ -33,8 +34,8 @@ static int take_key(void *data, const char *section, const char *key, const char
 		return num_parse(value, 1, UINT64_MAX, &facts->used);
 	if (strcmp(key, "minimum") == 0)
 		return num_parse(value, 0, UINT64_MAX, &facts->minimum);
-	if (strcmp(key, "sha256") == 0)
-		snprintf(facts->sha256, sizeof facts->sha256, "%s", value);
+	if (strcmp(key, "xxh64") == 0)
+		snprintf(facts->xxh64, sizeof facts->xxh64, "%s", value);
 	else if (strcmp(key, "kernel") == 0)
 		snprintf(facts->kernel, sizeof facts->kernel, "%s", value);
 	return 1;
@@ -46,7 +47,7 @@ int image_facts_read(struct image_facts *facts, const char *path, struct report 
 	int line = ini_parse(path, take_key, facts);
 	if (line < 0)
 		return report_error(report, path, "cannot be read: the medium is damaged");
-	if (line > 0 || !facts->size || !facts->used || strlen(facts->sha256) != DIGEST_TEXT - 1)
+	if (line > 0 || !facts->size || !facts->used || strlen(facts->xxh64) != IMAGE_SUM_TEXT - 1)
 		return report_error(report, path, "does not describe the node image: the medium is damaged");
 	return 0;
 }
@@ -61,7 +62,7 @@ struct reader {
 	struct buffers *buffers;
 	int fd;
 	char *path;
-	struct sha256_ctx digest;
+	XXH64_state_t digest;
 	int error;    /* errno of a failed read; 0 */
 	bool holding; /* the block from the last reader_next() is still in use */
 };
@@ -76,7 +77,7 @@ static void *read_ahead(void *data)
 		if (n < 0) {
 			reader->error = errno;
 		} else if (n > 0) {
-			sha256_update(&reader->digest, (size_t)n, block->bytes);
+			XXH64_update(&reader->digest, block->bytes, (size_t)n);
 			block->length = (size_t)n;
 			buffers_filled(reader->buffers);
 		}
@@ -97,7 +98,7 @@ static struct reader *reader_open(const char *path, struct report *report)
 	reader->fd = fd;
 	reader->path = xstrdup(path);
 	reader->buffers = buffers_new(READ_AHEAD, READ_SIZE);
-	sha256_init(&reader->digest);
+	XXH64_reset(&reader->digest, 0);
 	if (pthread_create(&reader->thread, NULL, read_ahead, reader) != 0)
 		abort();
 	return reader;
@@ -114,22 +115,14 @@ static size_t reader_next(struct reader *reader, const void **bytes)
 	return block ? block->length : 0;
 }
 
-static void digest_text(struct sha256_ctx *context, char text[DIGEST_TEXT])
-{
-	uint8_t bytes[SHA256_DIGEST_SIZE];
-	sha256_digest(context, sizeof bytes, bytes);
-	for (size_t i = 0; i < sizeof bytes; i++)
-		snprintf(text + 2 * i, 3, "%02x", bytes[i]);
-}
-
-/* Reads on to the end. 0: digest is the archive's SHA-256; -1: it could not be read. */
-static int reader_finish(struct reader *reader, char digest[DIGEST_TEXT], struct report *report)
+/* Reads on to the end. 0: digest is the archive's XXH64; -1: it could not be read. */
+static int reader_finish(struct reader *reader, char digest[IMAGE_SUM_TEXT], struct report *report)
 {
 	const void *bytes;
 	while (reader_next(reader, &bytes) > 0)
 		;
 	pthread_join(reader->thread, NULL);
-	digest_text(&reader->digest, digest);
+	snprintf(digest, IMAGE_SUM_TEXT, "%016llx", (unsigned long long)XXH64_digest(&reader->digest));
 	int result = 0;
 	if (reader->error)
 		result = report_error(report, reader->path, "cannot be read: %s", strerror(reader->error));
@@ -213,17 +206,18 @@ static int copy_blocks(const struct restore *job, struct archive *archive, struc
 
 static int check_digest(const struct restore *job, const char *digest, struct report *report)
 {
-	if (strcmp(digest, job->image->sha256) == 0)
+	if (strcmp(digest, job->image->xxh64) == 0)
 		return 0;
 	return report_error(report, job->archive,
-			    "the medium is damaged: the image's SHA-256 is %s, but must be %s. Write the medium again; "
+			    "the medium is damaged: the image's XXH64 is %s, but must be %s. Write the medium again; "
 			    "the disks cannot boot now",
-			    digest, job->image->sha256);
+			    digest, job->image->xxh64);
 }
 
 /*
  * Reads the whole archive, decompresses it and writes it to the target. A damaged archive usually fails to decompress
- * first. But people can compare the digest, so it is always computed and reported.
+ * first. But people can compare the digest, so it is always computed and reported. The medium has been verified
+ * already, but whatever did not fit in the page cache is read from it a second time.
  */
 static int copy_image(const struct restore *job, struct writer *writer, struct extents *extents, struct report *report)
 {
@@ -236,7 +230,7 @@ static int copy_image(const struct restore *job, struct writer *writer, struct e
 		result = copy_blocks(job, archive, writer, report);
 	archive_read_free(archive);
 
-	char digest[DIGEST_TEXT];
+	char digest[IMAGE_SUM_TEXT];
 	if (reader_finish(reader, digest, report) < 0 || (result <= 0 && check_digest(job, digest, report) < 0))
 		result = result ? result : -1;
 	if (restore_writer_finish(writer, job->image->size, extents, report) < 0)

@@ -10,15 +10,16 @@
 
 #include <stdint.h>
 
-#include "base/id.h"
 #include "base/report.h"
+
+#define IMAGE_SUM_TEXT 17 /* 16 hexadecimal digits, as xxhsum -H64 writes them */
 
 /* What /ringlet/node.ini of the medium says about the image beside it. */
 struct image_facts {
-	uint64_t size;		  /* of the file system within, bytes */
-	uint64_t used;		  /* of it, bytes that have to be written */
-	uint64_t minimum;	  /* smallest root array it fits on, bytes; 0: its size */
-	char sha256[DIGEST_TEXT]; /* of the compressed archive */
+	uint64_t size;		    /* of the file system within, bytes */
+	uint64_t used;		    /* of it, bytes that have to be written */
+	uint64_t minimum;	    /* smallest root array it fits on, bytes; 0: its size */
+	char xxh64[IMAGE_SUM_TEXT]; /* of the compressed archive */
 	char kernel[64];
 };
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the image to a plain file: what arrives, and what the report says if something is wrong. */
+#define XXH_INLINE_ALL
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -15,6 +16,7 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 #include "../../installer/restore.h"
 #include "../../installer/restore_parts.h"
@@ -53,6 +55,15 @@ static void fill_image(void)
 		}
 }
 
+static void sum_archive(void)
+{
+	size_t length = 0;
+	char *bytes = read_file(f.archive, &length, IMAGE_SIZE);
+	assert_non_null(bytes);
+	snprintf(f.facts.xxh64, sizeof f.facts.xxh64, "%016llx", (unsigned long long)XXH64(bytes, length, 0));
+	free(bytes);
+}
+
 static void write_archive(const char *name, size_t size)
 {
 	struct archive *a = archive_write_new();
@@ -72,7 +83,7 @@ static void write_archive(const char *name, size_t size)
 	archive_write_close(a);
 	archive_write_free(a);
 	f.facts = (struct image_facts){.size = IMAGE_SIZE, .used = 5 << 20};
-	assert_int_equal(digest_of_file(f.facts.sha256, f.archive), 0);
+	sum_archive();
 }
 
 static void write_target(size_t size)
@@ -163,15 +174,15 @@ static void damaged_archive(void **state)
 	(void)state;
 	flip(f.archive, 3 << 20);
 	assert_int_equal(go(), -1);
-	assert_true(said("the medium is damaged: the image's SHA-256 is "));
+	assert_true(said("the medium is damaged: the image's XXH64 is "));
 }
 
 static void another_digest(void **state)
 {
 	(void)state;
-	f.facts.sha256[0] = f.facts.sha256[0] == '0' ? '1' : '0';
+	f.facts.xxh64[0] = f.facts.xxh64[0] == '0' ? '1' : '0';
 	assert_int_equal(go(), -1);
-	assert_true(said("the medium is damaged: the image's SHA-256 is "));
+	assert_true(said("the medium is damaged: the image's XXH64 is "));
 }
 
 static void shortened_archive(void **state)
@@ -180,7 +191,7 @@ static void shortened_archive(void **state)
 	struct stat st;
 	assert_int_equal(stat(f.archive, &st), 0);
 	assert_int_equal(truncate(f.archive, st.st_size / 2), 0);
-	assert_int_equal(digest_of_file(f.facts.sha256, f.archive), 0);
+	sum_archive();
 	assert_int_equal(go(), -1);
 	assert_true(f.report.errors > 0);
 }
