@@ -18,10 +18,8 @@
 #include "guest_site.h"
 #include "plan/ha/ha_names.h"
 #include "sys/publish.h"
-#include "sys/run.h"
 
 #define SEEN "/run/ringlet/guests"
-#define READY "/run/ringlet/guests-ready"
 #define SEEN_LIMIT (1 << 20)
 #define SEEN_SECONDS 600
 
@@ -181,38 +179,6 @@ static int bring_together(const struct finds *finds, const struct guest_site *si
 	return result;
 }
 
-static void start_libvirtd(void)
-{
-	struct run r = {.argv = RUN_ARGV("systemctl", "start", "--no-block", "libvirtd.service"), .seconds = 10};
-	run(&r); /* if this fails, the first virsh starts it */
-	run_free(&r);
-}
-
-/*
- * Starts libvirtd on a node that may get guests, before they come. Its start, above all the first one, takes time that
- * would make an interruption longer. A node without guests does not need it.
- */
-static void be_ready(const struct guest_site *site)
-{
-	const struct cluster_node *self = &site->self.cluster.node[site->self.node - 1];
-	struct report ignored = REPORT_NULL;
-	struct guest_resource *list;
-	bool wanted = false;
-	if (*site->root || seen_before(READY, ""))
-		return;
-	int count = guest_resources(&list, &ignored);
-	for (int i = 0; i < count; i++) {
-		int volume = guest_site_volume(site, list[i].volume);
-		wanted |= volume && (volume == self->own || volume == self->copy);
-	}
-	free(list);
-	report_free(&ignored);
-	if (wanted)
-		start_libvirtd();
-	if (count >= 0)
-		remember(READY, "");
-}
-
 int guest_site_reconcile(const struct guest_site *site, struct report *report)
 {
 	struct finds finds = {0};
@@ -241,6 +207,5 @@ int guests_reconcile(const struct self *self, struct report *report)
 {
 	struct guest_site site = {.self = *self, .root = ""}; /* a borrowed self, which is not freed here */
 	guest_site_look(&site);
-	be_ready(&site);
 	return guest_site_reconcile(&site, report);
 }
