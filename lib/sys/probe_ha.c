@@ -378,6 +378,14 @@ bool ha_config_halted(const char *cib)
 	return cib && strstr(cib, "\"" HA_HALT "-stop-all-resources\"");
 }
 
+bool ha_config_claimed(const char *cib)
+{
+	char *id = xasprintf("\"" HA_FENCE, "");
+	bool claimed = cib && strstr(cib, id);
+	free(id);
+	return claimed;
+}
+
 /* --- the watchdog ----------------------------------------------------------------------------- */
 
 /* The first line of a file in its folder; "" if there is none. */

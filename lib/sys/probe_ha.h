@@ -16,6 +16,8 @@
 char *ha_config_read(const char *root);
 /* Does it say that nothing may run (HA_HALT)? cib: NULL: unknown, which is no. */
 bool ha_config_halted(const char *cib);
+/* Is any volume claimed in it (HA_FENCE)? The same for NULL. */
+bool ha_config_claimed(const char *cib);
 
 /*
  * Fills online, pacemaker, and ha without the watchdog. Call it again for newer facts, and ha_facts_free at the end.

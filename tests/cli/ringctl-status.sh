@@ -179,6 +179,17 @@ timeout 60 "$ringctl" report --root root >shown || fail "does not report that it
 [ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "reported: $(cat shown)"
 [ "$(cat root/run/ringlet/motd)" = "demo node1: healthy" ] || fail "who logs in is told: $(cat root/run/ringlet/motd)"
 
+# A claim on a volume holds the report back until it is lifted.
+cib=root/var/lib/pacemaker/cib/cib.xml
+cp $cib lifted
+sed -i 's,<constraints>,&<rsc_location id="ringlet-fence-r1"/>,' $cib
+timeout 60 "$ringctl" report --root root >shown &
+sleep 1
+! grep '^healthy' shown || fail "it did not wait for the claim"
+mv lifted $cib
+wait $!
+[ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "after the claim: $(cat shown)"
+
 # Syncing, and a disk of one array gone.
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent,' root/proc/drbd
 sed -i "/oos:0/{

@@ -25,6 +25,8 @@
 #include "sys/probe_ha.h"
 #include "sys/probe_net.h"
 
+#define LIFTING 5 /* seconds in which the claim on a volume with two good halves is usually lifted */
+
 enum { NETWORK, VOLUMES, CLUSTER, HEALTHY, STAGES };
 
 struct stage {
@@ -41,6 +43,7 @@ struct watch {
 	unsigned refused[2]; /* how many times in a row a volume was refused, by minor */
 	double begun;
 	double cluster_next; /* when to ask Corosync and Pacemaker again */
+	bool claimed;	     /* a volume was claimed at the last look */
 };
 
 /* Seconds between two looks: few while a cluster usually starts, more when this one waits for a person. */
@@ -253,6 +256,22 @@ static void early_motd(struct watch *watch)
 	health_free(&health);
 }
 
+/*
+ * No node is healthy while a volume is claimed, as each one is at its birth. Pacemaker's file shows that for free. So
+ * the first question waits for the last claim to be lifted, and none waits longer than that.
+ */
+static void watch_claims(struct watch *watch)
+{
+	char *cib = ha_config_read(watch->root);
+	bool claimed = ha_config_claimed(cib);
+	if (claimed && watch->cluster_next == 0)
+		watch->cluster_next = clock_now() + LIFTING;
+	else if (!claimed && watch->claimed)
+		watch->cluster_next = 0;
+	watch->claimed = claimed;
+	free(cib);
+}
+
 static void look(struct watch *watch)
 {
 	gather_links(&watch->facts, watch->root);
@@ -262,6 +281,8 @@ static void look(struct watch *watch)
 		watch_network(watch);
 	if (!watch->stage[VOLUMES].done)
 		watch_volumes(watch);
+	if (watch->stage[VOLUMES].done)
+		watch_claims(watch);
 	if (!watch->stage[CLUSTER].done)
 		watch_cluster(watch);
 }
