@@ -177,7 +177,6 @@ printf '[ups]\nnode = node1\n' >>root/etc/ringlet/profile.conf
 printf 'ups.status: OL\n' | put root/captured/upsc
 timeout 60 "$ringctl" report --root root >shown || fail "does not report that it is healthy: $(cat shown)"
 [ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "reported: $(cat shown)"
-[ "$(cat root/run/ringlet/motd)" = "demo node1: healthy" ] || fail "who logs in is told: $(cat root/run/ringlet/motd)"
 
 # A claim on a volume holds the report back until it is lifted.
 cib=root/var/lib/pacemaker/cib/cib.xml

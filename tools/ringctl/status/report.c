@@ -18,7 +18,6 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/self.h"
-#include "status.h"
 #include "sys/clock.h"
 #include "sys/event_report.h"
 #include "sys/probe_cluster.h"
@@ -236,7 +235,6 @@ static bool watch_health(struct watch *watch)
 		ask_cluster(watch);
 	health_judge(&health, &watch->facts);
 	char *line = health_line(&health);
-	status_motd(watch->self, watch->root, &health);
 	bool healthy = health.count == 0;
 	if (healthy)
 		done(stage, line);
@@ -245,15 +243,6 @@ static bool watch_health(struct watch *watch)
 	free(line);
 	health_free(&health);
 	return healthy;
-}
-
-/* Shows those who log in before the end what is known so far. */
-static void early_motd(struct watch *watch)
-{
-	struct health health;
-	health_judge(&health, &watch->facts);
-	status_motd(watch->self, watch->root, &health);
-	health_free(&health);
 }
 
 /*
@@ -343,7 +332,6 @@ static int report(const struct self *self, const char *root)
 	report_by_udp(&watch);
 	event_send("system", EVENT_DONE, 0, NULL);
 	gather_local(&watch.facts, root);
-	early_motd(&watch);
 	watch_all(&watch);
 	event_report_end(LAST_EVENTS);
 	ha_facts_free(&watch.facts.ha);

@@ -11,45 +11,32 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/probe_ha.h"
-#include "sys/publish.h"
 
 #define ECHO_PATIENCE 700 /* ms; emulated neighbours under load need a few hundred */
 
-enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF, FORM_MOTD };
+enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF };
 
 static void usage(FILE *to)
 {
-	fputs("usage: ringctl status [--ring | --json | --brief | --motd] [--root FOLDER]\n\n"
+	fputs("usage: ringctl status [--ring | --json | --brief] [--root FOLDER]\n\n"
 	      "Shows whether this node and its cluster are healthy. If not, it begins with what\n"
 	      "is wrong and what you can do. Tables of nodes, links, disks, volumes and guests\n"
 	      "follow. The last line sums up.\n\n"
 	      "  --ring         also draw the ring\n"
 	      "  --json         print the same as JSON\n"
 	      "  --brief        print one line only\n"
-	      "  --motd         write that line to " MOTD ", which is shown at login\n"
 	      "  --root FOLDER  look at a captured tree instead of this machine\n\n"
 	      "Exit status: 0 healthy, 1 not healthy, 2 wrong usage, 3 this machine does not\n"
 	      "know which node it is.\n",
 	      to);
 }
 
-char *status_brief(const struct self *self, const struct health *health)
+static char *status_brief(const struct self *self, const struct health *health)
 {
 	char *line = health_line(health);
 	char *brief = xasprintf("%s %s: %s", self->profile.name, self->cluster.node[self->node - 1].name, line);
 	free(line);
 	return brief;
-}
-
-void status_motd(const struct self *self, const char *root, const struct health *health)
-{
-	struct report ignored = REPORT_NULL;
-	char *brief = status_brief(self, health), *line = xasprintf("%s\n", brief), *path = xasprintf("%s" MOTD, root);
-	publish_with_folders(path, line, strlen(line), 0644, &ignored);
-	report_free(&ignored);
-	free(path);
-	free(line);
-	free(brief);
 }
 
 static char *drawing(const struct cluster *cluster)
@@ -59,8 +46,7 @@ static char *drawing(const struct cluster *cluster)
 	return text_take(&text);
 }
 
-static void show(enum form form, const struct self *self, const char *root, const struct health_facts *facts,
-		 const struct health *health)
+static void show(enum form form, const struct self *self, const struct health_facts *facts, const struct health *health)
 {
 	char *text = NULL;
 	switch (form) {
@@ -79,9 +65,6 @@ static void show(enum form form, const struct self *self, const char *root, cons
 		text = status_brief(self, health);
 		puts(text);
 		break;
-	case FORM_MOTD:
-		status_motd(self, root, health);
-		break;
 	}
 	free(text);
 }
@@ -99,7 +82,7 @@ static int status(enum form form, const char *root)
 	gather_echo(&facts, root, ECHO_PATIENCE);
 	gather_cluster(&facts, root);
 	health_judge(&health, &facts);
-	show(form, &self, root, &facts, &health);
+	show(form, &self, &facts, &health);
 	int result = health.count ? EXIT_UNWELL : EXIT_FINE;
 	health_free(&health);
 	ha_facts_free(&facts.ha);
@@ -110,13 +93,9 @@ static int status(enum form form, const char *root)
 int cmd_status(int argc, char **argv)
 {
 	static const struct option options[] = {
-		{"ring", no_argument, NULL, 'g'},
-		{"json", no_argument, NULL, 'j'},
-		{"brief", no_argument, NULL, 'b'},
-		{"motd", no_argument, NULL, 'm'},
-		{"root", required_argument, NULL, 'r'},
-		{"help", no_argument, NULL, 'h'},
-		{0},
+		{"ring", no_argument, NULL, 'g'},  {"json", no_argument, NULL, 'j'},
+		{"brief", no_argument, NULL, 'b'}, {"root", required_argument, NULL, 'r'},
+		{"help", no_argument, NULL, 'h'},  {0},
 	};
 	enum form form = FORM_TEXT;
 	const char *root = "";
@@ -132,9 +111,6 @@ int cmd_status(int argc, char **argv)
 			break;
 		case 'b':
 			form = FORM_BRIEF;
-			break;
-		case 'm':
-			form = FORM_MOTD;
 			break;
 		case 'r':
 			root = optarg;

@@ -24,12 +24,5 @@ void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour);
 struct json_object *disks_json(const struct disk_set *set, bool opened);
 /* The JSON object described in docs/reference/formats.md, and a newline. For the caller to free. */
 char *status_json(const struct self *self, const struct health_facts *facts, const struct health *health);
-/* "demo node1: healthy", without a newline: the message of the day. For the caller to free. */
-char *status_brief(const struct self *self, const struct health *health);
-
-/* The message of the day. /etc/motd is a link to it. */
-#define MOTD "/run/ringlet/motd"
-/* Writes the message of the day. A failure is ignored, as a login must not depend on it. */
-void status_motd(const struct self *self, const char *root, const struct health *health);
 
 #endif
