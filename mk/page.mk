@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make picture: the manual's pictures of the web interface, over pretended clusters. Needs nodejs and chromium.
+# make picture: the manual's pictures of the web interface, over pretended clusters. Needs nodejs, chromium
+# and fonts-inter.
 
 .PHONY: picture
 picture: $(B)/ringctl
