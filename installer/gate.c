@@ -91,7 +91,7 @@ static int image_fits(const struct installation *it, struct report *report)
 		return 0;
 	report_error(report, NULL, "the root array would have %s, but the node image needs %s%s",
 		     size_format(root->usable, have), size_format(needed, want),
-		     it->plan.renew ? "; a renewal cannot divide the disks differently"
+		     it->plan.renew ? "; a reinstallation cannot divide the disks differently"
 				    : "; use larger disks, or a larger root-size in [disks]");
 	return 1;
 }

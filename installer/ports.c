@@ -175,7 +175,8 @@ _Noreturn static void listen_for_ever(const struct installation *it)
 	ears.link = link_open();
 	ears.listener = open_listener(&ears, &report);
 	if (!ears.listener) {
-		stage_note("cannot say hello on the ports: %s: %s", report.messages[0].where, report.messages[0].text);
+		stage_note("cannot send discovery frames on the ports: %s: %s", report.messages[0].where,
+			   report.messages[0].text);
 		_exit(1);
 	}
 	for (;;) {
@@ -195,14 +196,14 @@ void ports_listen(const struct installation *it)
 	if (listening == 0)
 		listen_for_ever(it);
 	if (listening < 0)
-		stage_note("cannot say hello on the ports: %s", strerror(errno));
+		stage_note("cannot send discovery frames on the ports: %s", strerror(errno));
 }
 
 bool ports_listening(void)
 {
 	int status;
 	if (listening > 0 && waitpid(listening, &status, WNOHANG) == listening) {
-		stage_note("the process that says hello has ended, wait status %d", status);
+		stage_note("the process that sends discovery frames has ended, wait status %d", status);
 		listening = 0;
 	}
 	return listening > 0;

@@ -49,7 +49,8 @@ struct listener *listener_open(const struct listener_setup *setup, struct report
 	if (setup->wire) {
 		listener->wire = *setup->wire;
 	} else if (wire_open(&listener->wire, setup->root, setup->only) < 0) {
-		report_error(report, "network", "cannot exchange hellos with the neighbours: %s", strerror(errno));
+		report_error(report, "network", "cannot exchange discovery frames with the neighbours: %s",
+			     strerror(errno));
 		free(listener);
 		return NULL;
 	}

@@ -21,7 +21,7 @@ const PAUSE = { label: 'Guests keep their memory and pause meanwhile', words: ['
 
 /** @type {Choice[]} */
 const WAY = [
-	{ label: 'Guests run on, if they can', words: [] },
+	{ label: 'Guests migrate live, if they can', words: [] },
 	PAUSE,
 	{ label: 'Guests shut down and boot again', words: ['--shut-down'] },
 ];
@@ -32,7 +32,7 @@ export const drain = node => ({
 	go: 'Drain',
 	words: ['drain', node],
 	plans: true,
-	text: 'Moves each volume that is in use there to its other node, with its guests. The copies on the drained node stay up to date.',
+	text: 'Moves each volume that is in use there to its other node, with its guests. The replicas on the drained node stay up to date.',
 	choices: [
 		[
 			{ label: `${node} stays on`, words: [] },
@@ -178,7 +178,7 @@ const backUp = () => ({
 	title: 'Back up now',
 	go: 'Back up',
 	words: ['backup', 'now'],
-	text: 'Stores all guests while they run. One volume after the other is without its mirror meanwhile.',
+	text: 'Stores all guests while they run. Each volume in turn runs on only one replica meanwhile.',
 });
 
 /**

@@ -99,7 +99,7 @@ function details(status) {
 function summary(n, cluster) {
 	const uses = cluster.volumes.filter(v => v.on === n.name).map(v => v.name);
 	if (n.state === 'gone') return n.unclean ? 'Not in the cluster; it has to be fenced.' : 'Not in the cluster.';
-	if (n.state === 'drained') return 'Drained: it keeps its halves up to date, but takes no volume.';
+	if (n.state === 'drained') return 'Drained: it keeps its replicas up to date, but takes no volume.';
 	return uses.length ? `Uses ${uses.join(' and ')}.` : 'Uses no volume.';
 }
 

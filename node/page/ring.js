@@ -82,9 +82,9 @@ function halfOf(p, name, half, sync) {
 		: half.used
 			? 'is in use'
 			: half.good === false
-				? 'is old'
+				? 'is outdated'
 				: half.good
-					? 'is an up-to-date copy'
+					? 'is an up-to-date replica'
 					: 'is not known';
 	const box = { x: p.x - HALF.w, y: p.y - HALF.h, height: 2 * HALF.h, rx: 8 };
 	return s(
@@ -234,5 +234,5 @@ export const legend = () =>
 		'p',
 		{ class: 'legend', 'aria-hidden': 'true' },
 		html('span', { class: 'used' }, 'volume in use'),
-		html('span', { class: 'copy' }, 'its copy'),
+		html('span', { class: 'copy' }, 'its replica'),
 	);

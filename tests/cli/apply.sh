@@ -521,7 +521,7 @@ cp c.conf good.conf
 sed -i -e 's/^token.*/&\nwatchdog = 9/' c.conf
 printf '[disks]\ncount = 5\n' >>c.conf
 run 1 <<'END'
-c.conf:20: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the virtual machines, and install all nodes anew
+c.conf:20: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the guests, and install all nodes from scratch
 END
 cp good.conf c.conf
 sed -i 's/^timezone.*//; /^gateway/a timezone = Europe/Berlin' c.conf
@@ -559,7 +559,7 @@ END
 sed -i 's/node2/other/' c.conf
 cp c.secrets kept.secrets
 run 1 <<'END'
-c.secrets: error: has no keys for other: a cluster that runs keeps the number and the names of its nodes. To change them, back up the virtual machines, and install all nodes anew
+c.secrets: error: has no keys for other: a cluster that runs keeps the number and the names of its nodes. To change them, back up the guests, and install all nodes from scratch
 END
 cmp c.secrets kept.secrets || fail "new keys were made"
 cp good.conf c.conf

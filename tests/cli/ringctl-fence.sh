@@ -212,7 +212,7 @@ drbd "cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent"
 care ''
 drbd "cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate"
 care cibadmin --delete,
-grep -q "r1: both halves are up to date again" said || fail "care said: $(cat said)"
+grep -q "r1: both replicas are up to date again" said || fail "care said: $(cat said)"
 put root/var/lib/ringlet/births/r1 </dev/null
 care ''
 # The other half has lost its disk, and the connection never broke: nobody was asked, so the volume is claimed now, once, and
@@ -240,7 +240,7 @@ care ''
 sed -i s/node3/node1/ root/var/lib/pacemaker/cib/cib.xml
 care ''
 care ''
-grep -q "^r1 went back to the older copy of node3 on 20..-..-..: " root/var/lib/ringlet/older || fail "not noted: $(cat said)"
+grep -q "^r1 went back to the older replica of node3 on 20..-..-..: " root/var/lib/ringlet/older || fail "not noted: $(cat said)"
 [ "$(wc -l <root/var/lib/ringlet/older)" -eq 1 ] || fail "noted twice: $(cat root/var/lib/ringlet/older)"
 # One that stayed frozen goes on when there is an answer.
 capture

@@ -349,9 +349,9 @@ expect 1 "not healthy: disk 2 (sdb) does not start by UEFI: EFI/BOOT/grubx64.efi
 
 # What `ringctl care` has noted is no illness.
 capture
-line root/var/lib/ringlet/older "r1 went back to the older copy of node3"
+line root/var/lib/ringlet/older "r1 went back to the older replica of node3"
 expect 0 healthy
-grep -qx "note: r1 went back to the older copy of node3" shown || fail "the note is not shown: $(cat shown)"
+grep -qx "note: r1 went back to the older replica of node3" shown || fail "the note is not shown: $(cat shown)"
 
 # Nor are updates.
 capture

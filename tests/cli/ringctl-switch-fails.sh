@@ -11,8 +11,8 @@ echo "r1-fs node3" >state/broken
 run 1 drain <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3
 S  node1 takes no more volumes
           promoted on node3, not mounted yet
 S  r1 moves from node1 to node3: FAILED: something has failed in Pacemaker (see crm_mon -1)
@@ -22,7 +22,7 @@ S  node1 may take volumes again
           waiting for Pacemaker to confirm
 S  r1 moves from node3 to node1
 S  r1 stays where it is
-S  guests of r1 come back to node1
+S  guests of r1 migrate back to node1
 drain node1: undone, everything is back where it was
 END
 did <<'END'
@@ -44,12 +44,12 @@ r2: note: can run only on node2 while node1 is drained
 r1: no estimate yet of the interruption; its guests will shut down and boot again
 S  node1 takes no more volumes
           promoted on node3, not mounted yet
-S  r1 moves from node1 to node3: FAILED: not done within 10 s: r1-fs is nowhere, vm-db is nowhere, vm-web is nowhere; scores of its halves: node1 10000, node3 10000
+S  r1 moves from node1 to node3: FAILED: not done within 10 s: r1-fs is nowhere, vm-db is nowhere, vm-web is nowhere; scores of its replicas: node1 10000, node3 10000
 undoing everything
 S  r1 is sent to node1
 S  node1 may take volumes again: FAILED: pacemaker: crm_attribute: exit status 76: Call failed: told so
           unmounted on node3 but still promoted there
-S  r1 moves from node3 to node1: FAILED: not done within 10 s: r1-fs is nowhere, vm-db is nowhere, vm-web is nowhere; scores of its halves: node1 10000, node3 10000
+S  r1 moves from node3 to node1: FAILED: not done within 10 s: r1-fs is nowhere, vm-db is nowhere, vm-web is nowhere; scores of its replicas: node1 10000, node3 10000
 S  r1 stays where it is
 drain node1: not completed; see above and ringctl status
 END

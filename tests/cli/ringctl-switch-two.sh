@@ -79,11 +79,11 @@ for volume in r1 r2; do line state/on/$volume none; done
 for mark in frozen no-quorum offline/node2; do : >state/$mark; done
 bin/render
 run 0 drain node2 --force "it burnt" <<'END'
-node2: warning: make sure that it is off: if it still runs, or was the last to write, node1 goes on with old copies
-          its halves of the volumes
+node2: warning: make sure that it is off: if it still runs, or was the last to write, node1 goes on with outdated replicas
+          its replicas of the volumes
 S  node1 goes on without node2
 node1 goes on without node2
-r2: warning: make sure that node2 is off: if it still runs, or was the last to write, node1 goes on with an old copy
+r2: warning: make sure that node2 is off: if it still runs, or was the last to write, node1 goes on with an outdated replica
 r2: no estimate yet of the interruption; its guests will shut down and boot again
 S  r2 may be used only on node1
           waiting for Pacemaker to confirm

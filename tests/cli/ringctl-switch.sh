@@ -10,7 +10,7 @@ cluster ""
 run 0 drain --plan <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
- 1. guests of r1 go to node3 and run on
+ 1. guests of r1 migrate live to node3
  2. node1 takes no more volumes
  3. r1 moves from node1 to node3
  4. nothing runs on node1
@@ -19,8 +19,8 @@ END
 run 0 drain <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3
 S  node1 takes no more volumes
           waiting for Pacemaker to confirm
 S  r1 moves from node1 to node3
@@ -62,7 +62,7 @@ END
 uses r1 node3
 run 0 home r1 <<'END'
 r1: the last move interrupted it for S
-S  guests of r1 go to node1 and run on
+S  guests of r1 migrate live to node1
 S  r1 is sent to node1
           waiting for Pacemaker to confirm
 S  r1 moves from node3 to node1
@@ -132,8 +132,8 @@ cluster ""
 run 0 drain --live <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3
 S  node1 takes no more volumes
           waiting for Pacemaker to confirm
 S  r1 moves from node1 to node3
@@ -164,8 +164,8 @@ echo "web could not go to node3: error: no such processor" >state/says
 run 0 drain <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3
 web cannot run on meanwhile: it could not go to node3: error: no such processor; it shuts down and boots with r1
 S  node1 takes no more volumes
           waiting for Pacemaker to confirm
@@ -180,9 +180,9 @@ line state/refuse "systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/
 run 0 drain <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on: FAILED: node1: systemd-run: exit status 76: Call failed: told so
-S  guests of r1 come back to node1
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3: FAILED: node1: systemd-run: exit status 76: Call failed: told so
+S  guests of r1 migrate back to node1
 S  node1 takes no more volumes
           waiting for Pacemaker to confirm
 S  r1 moves from node1 to node3
@@ -228,10 +228,10 @@ line state/refuse "systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/
 run 1 drain --live <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on: FAILED: node1: systemd-run: exit status 76: Call failed: told so
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3: FAILED: node1: systemd-run: exit status 76: Call failed: told so
 undoing everything
-S  guests of r1 come back to node1
+S  guests of r1 migrate back to node1
 drain node1: undone, everything is back where it was
 END
 did <<'END'
@@ -244,12 +244,12 @@ cluster ""
 line state/disk/r1.node3 Inconsistent
 bin/render
 run 1 drain <<'END'
-r1: error: cannot move to node3: its half on node3 is Inconsistent; it would stay down until it can
+r1: error: cannot move to node3: its replica on node3 is Inconsistent; it would stay down until it can
 note: to do it anyway, add: --force REASON
 refused; nothing was changed
 END
 run 0 drain --force "the fan burns" <<'END'
-r1: warning: cannot move to node3: its half on node3 is Inconsistent; it would stay down until it can
+r1: warning: cannot move to node3: its replica on node3 is Inconsistent; it would stay down until it can
 r2: note: can run only on node2 while node1 is drained
 S  node1 takes no more volumes
 S  r1 stops on node1
@@ -265,8 +265,8 @@ echo soon >state/meanwhile
 run 1 drain <<'END'
 r1: note: can run only on node3 while node1 is drained
 r2: note: can run only on node2 while node1 is drained
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node3 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node3
 S  node1 takes no more volumes: FAILED: node3: is being drained, too; if that is not so, run: ringctl undrain node3
 undoing everything
 S  r1 is sent to node1
@@ -274,7 +274,7 @@ S  node1 may take volumes again
           waiting for Pacemaker to confirm
 S  r1 moves from node3 to node1
 S  r1 stays where it is
-S  guests of r1 come back to node1
+S  guests of r1 migrate back to node1
 drain node1: undone, everything is back where it was
 END
 did <<'END'
@@ -408,8 +408,8 @@ care </dev/null
 [ -s node1/run/ringlet/return ] || fail "that it is quiet is not noted"
 printf '1\n0\n' >node1/run/ringlet/return
 care <<'END'
-r1: no estimate yet of the interruption; its guests will run on, and wait for their disks meanwhile
-S  guests of r1 go to node1 and run on
+r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+S  guests of r1 migrate live to node1
 S  r1 is sent to node1
           waiting for Pacemaker to confirm
 S  r1 moves from node3 to node1
@@ -434,7 +434,7 @@ rm state/attribute/node1.ringlet-drain
 date +%s | sed 'p;p' >node1/var/lib/ringlet/returns
 printf '1\n0\n' >node1/run/ringlet/return
 care <<'END'
-return: r1 came home 3 times within a day and is away again; find out why, then run: ringctl home r1
+return: r1 came home 3 times within a day and is on its standby again; find out why, then run: ringctl home r1
 END
 care </dev/null # not each half minute
 [ ! -s log ] || fail "care did something: $(cat log)"

@@ -160,7 +160,7 @@ connected "after a killed backup"
 # The halves meet again: what was read since is no backup.
 before=$(count)
 (for _ in {1..100}; do grep -q StandAlone drbd3 && break; sleep 0.1; done; sleep 1; drbdadm adjust r1) &
-half 1 'web: error: is not stored: the halves of r1 have met again'
+half 1 'web: error: is not stored: the replicas of r1 have reconnected'
 [ "$(count)" = "$before" ] || fail "a bad backup was kept"
 
 # The half cannot be cut off: the guests go on all the same.

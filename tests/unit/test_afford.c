@@ -164,7 +164,7 @@ static void of_three(void **unused)
 	f.volume[1].good[1] = false; /* r2 on node2 alone */
 	says(&f, "node1: r1 is syncing, 9 s left; r2 is up to date only on node2");
 	f.volume[2].good[0] = f.volume[2].good[1] = false;
-	says(&f, "no node: r1 is syncing, 9 s left; r2 is up to date only on node2; r3 has no up-to-date copy");
+	says(&f, "no node: r1 is syncing, 9 s left; r2 is up to date only on node2; r3 has no up-to-date replica");
 	make(&f, 3);
 	f.closed[2] = true; /* drained: the others' volumes have no other place */
 	says(&f, "node3: r1 may run only on node1; r3 may run only on node2");

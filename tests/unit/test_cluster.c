@@ -153,14 +153,14 @@ static void drawn(void **state)
 	ring_drawing(&text, &s.cluster);
 	assert_string_equal(text.s, "  +--------------------------------+\n"
 				    "  | n1           192.168.2.11      |- 10.254.254.3  to2-n2 --------------.\n"
-				    "  | home of r1, copy of r2         |                                     |\n"
+				    "  | home of r1, replica of r2      |                                     |\n"
 				    "  +--------------------------------+                                     |\n"
 				    "      |  10.254.254.0     to-n2                                 cable 2  |\n"
 				    "      |  cable 1                                                         |\n"
 				    "      |  10.254.254.1     to-n1                                          |\n"
 				    "  +--------------------------------+                                     |\n"
 				    "  | n2           192.168.2.12      |- 10.254.254.2  to2-n1 --------------'\n"
-				    "  | home of r2, copy of r1         |\n"
+				    "  | home of r2, replica of r1      |\n"
 				    "  +--------------------------------+\n");
 	text_free(&text);
 	end(&s);

@@ -299,9 +299,9 @@ static void only_one_may(void **state)
 	    "<rsc_location id=\"ringlet-fence-r1\"><rule><expression value=\"node1\"/></rule></rsc_location>"
 	    "<rsc_location id=\"ringlet-fence-r3\"><rule><expression "
 	    "value=\"node3\"/></rule></rsc_location></constraints>");
-	says("not healthy: only node1 may use r1 (ringlet-fence-r1), though both halves are up to date; ringctl care "
+	says("not healthy: only node1 may use r1 (ringlet-fence-r1), though both replicas are up to date; ringctl care "
 	     "lifts that; only node3 has "
-	     "a good copy of r3",
+	     "a good replica of r3",
 	     "");
 	can_lose("any one node except node3: r3 is up to date only on node3" LINKS_AND_DISKS);
 }
@@ -327,7 +327,7 @@ static void no_scores(void **state)
 	(void)state;
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"10000\"/></node><node name=\"node3\">",
 	    "</node><node name=\"node3\">");
-	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the copy there is good", "");
+	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the replica there is good", "");
 }
 
 /* A drained node has good copies, and takes no volume. */
@@ -438,12 +438,13 @@ static void compared(void **state)
 	says("healthy", "");
 	facts.volume[0].connection = DRBD_CONNECTED;
 	facts.volume[0].permille = -1;
-	says("healthy", "r1's two halves differ in 4 KiB (found by drbdadm verify); that is harmless where nothing was "
-			"ever written; to make them equal, run on node3: drbdadm disconnect r1 && drbdadm connect r1");
+	says("healthy",
+	     "r1's two replicas differ in 4 KiB (found by drbdadm verify); that is harmless where nothing was "
+	     "ever written; to make them equal, run on node3: drbdadm disconnect r1 && drbdadm connect r1");
 	facts.volume[0].differ = 0;
 	facts.volume[1].differ = 3ULL << 30;
 	says("healthy",
-	     "r2's two halves differ in 3.0 GiB (found by drbdadm verify); that is harmless where nothing was "
+	     "r2's two replicas differ in 3.0 GiB (found by drbdadm verify); that is harmless where nothing was "
 	     "ever written; to make them equal, run on node1: drbdadm disconnect r2 && drbdadm connect r2");
 	facts.volume[1].differ = 0;
 }
@@ -577,7 +578,7 @@ static void a_half_is_read(void **state)
 	facts.volume[0].peer_disk = DISK_OUTDATED;
 	says("not healthy: r1 runs without its copy on node3 (WFConnection)", "");
 	reads("node3", "r1");
-	says("healthy", "r1 is being backed up: node3 reads its half, which catches up afterwards");
+	says("healthy", "r1 is being backed up: node3 reads its replica, which catches up afterwards");
 	facts.volume[0].suspended = true;
 	says("not healthy: r1 runs without its copy on node3 (WFConnection)", "");
 }
@@ -590,9 +591,9 @@ static void a_half_is_read_here(void **state)
 	facts.volume[1].disk = DISK_OUTDATED;
 	facts.volume[1].peer_disk = DISK_UNKNOWN;
 	reads("node1", "r2");
-	says("healthy", "r2 is being backed up: node1 reads its half, which catches up afterwards");
+	says("healthy", "r2 is being backed up: node1 reads its replica, which catches up afterwards");
 	put(&xml, "id=\"r2-fs\" role=\"Started\"", "id=\"r2-fs\" role=\"Stopped\"");
-	says("not healthy: r2 waits for its half on node2: the one here is being read for a backup, and is older; "
+	says("not healthy: r2 waits for its replica on node2: the one here is being read for a backup, and is older; "
 	     "r2 is primary on node2 but not mounted there",
 	     "");
 }
@@ -602,7 +603,7 @@ static void a_half_is_read_far_away(void **state)
 	(void)state;
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"10000\"/></node><node name=\"node3\">",
 	    "</node><node name=\"node3\">");
-	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the copy there is good", "");
+	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the replica there is good", "");
 	reads("node2", "r3");
 	says("healthy", "");
 }

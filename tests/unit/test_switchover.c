@@ -126,7 +126,7 @@ static void both_volumes_of_a_node_move(void **unused)
 	facts.volume[1].on = 1; /* r2 is here, too */
 	assert_int_equal(drain(1, WISH()), 0);
 	assert_steps("guests of r1 that were started by hand may run on node3\n"
-		     "guests of r1 go to node3 and run on\n"
+		     "guests of r1 migrate live to node3\n"
 		     "node1 takes no more volumes\n"
 		     "r1 moves from node1 to node3\n"
 		     "r2 moves from node1 to node2\n"
@@ -188,13 +188,13 @@ static void a_node_that_is_gone(void **unused)
 						     .free = -1};
 	assert_int_equal(drain(1, WISH()), 1);
 	assert_said("r1: make sure that node1 is off: if it still runs, or was the last to write, node2 goes on with "
-		    "an old copy\n"
+		    "an outdated replica\n"
 		    "to do it anyway, add: --force REASON\n");
 	assert_int_equal(drain(1, WISH(.force = true)), 0);
 	assert_steps("r1 may be used only on node2\nr1 starts on node2\nnode1 takes no more volumes\n");
 	facts.volume[0].disk[1] = DISK_INCONSISTENT;
 	assert_int_equal(drain(1, WISH(.force = true)), 1);
-	assert_said("r1: cannot move to node2: its half on node2 is Inconsistent\n--force does not help here\n");
+	assert_said("r1: cannot move to node2: its replica on node2 is Inconsistent\n--force does not help here\n");
 	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_POWEROFF)), 1);
 	assert_said("node1: is offline: --poweroff, --reboot, --live and --keep-running need a node that is online\n");
 	/* Where the cluster fails over by itself there is nothing to permit. */
@@ -212,7 +212,7 @@ static void what_is_refused(void **unused)
 	facts.volume[0].disk[1] = DISK_INCONSISTENT;
 	facts.volume[0].connection = DRBD_SYNC_SOURCE;
 	assert_int_equal(drain(1, WISH()), 1);
-	assert_said("r1: cannot move to node3: its half on node3 is Inconsistent; it would stay down until it can\n"
+	assert_said("r1: cannot move to node3: its replica on node3 is Inconsistent; it would stay down until it can\n"
 		    "to do it anyway, add: --force REASON\n");
 	assert_int_equal(drain(1, WISH(.force = true)), 0);
 	assert_steps("node1 takes no more volumes\nr1 stops on node1\nnothing runs on node1\n");
@@ -220,12 +220,14 @@ static void what_is_refused(void **unused)
 	well(3);
 	facts.volume[0].connection = DRBD_WF_CONNECTION;
 	assert_int_equal(drain(1, WISH()), 1);
-	assert_said("r1: cannot move to node3: its halves are not connected (WFConnection), so the one on node3 is "
-		    "old; it would stay down until it can\nto do it anyway, add: --force REASON\n");
+	assert_said("r1: cannot move to node3: its replicas are not connected (WFConnection), so the one on node3 is "
+		    "outdated; it would stay down until it can\n"
+		    "to do it anyway, add: --force REASON\n");
 
 	facts.volume[0].read_by = 3;
 	assert_int_equal(drain(1, WISH()), 1);
-	assert_said("r1: cannot move to node3: its half on node3 is being read for a backup, and is old until that has "
+	assert_said("r1: cannot move to node3: its replica on node3 is being read for a backup, and is outdated until "
+		    "that has "
 		    "ended; it would stay down until it can\nto do it anyway, add: --force REASON\n");
 	assert_int_equal(drain(3, WISH()), 0);
 	assert_int_equal(drain(3, WISH(.then = SWITCHOVER_THEN_REBOOT)), 1);
@@ -236,7 +238,7 @@ static void what_is_refused(void **unused)
 	facts.volume[1].disk[0] = DISK_DISKLESS;
 	assert_int_equal(drain(1, WISH()), 0); /* node1 stays on: r2 goes on reading from there */
 	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_REBOOT, .force = true)), 1);
-	assert_said("r2: is in use on node2, whose own half is Diskless: it reads from node1, which must stay on\n"
+	assert_said("r2: is in use on node2, whose own replica is Diskless: it reads from node1, which must stay on\n"
 		    "--force does not help here\n");
 
 	well(3);
@@ -267,7 +269,7 @@ static void two_nodes_wait_for_each_other(void **unused)
 	facts.quorum = facts.node[0].online = false;
 	assert_int_equal(drain(1, WISH()), 1);
 	assert_said("node1: make sure that it is off: if it still runs, or was the last to write, node2 goes on with "
-		    "old copies\n"
+		    "outdated replicas\n"
 		    "to do it anyway, add: --force REASON\n");
 	assert_int_equal(drain(1, WISH(.force = true)), 0);
 	assert_steps("node2 goes on without node1\n");
@@ -348,14 +350,14 @@ static void guests_go_ahead(void **unused)
 	well(3);
 	assert_int_equal(drain(1, WISH(.live = true)), 0);
 	assert_steps("guests of r1 that were started by hand may run on node3\n"
-		     "guests of r1 go to node3 and run on\nnode1 takes no more volumes\n"
+		     "guests of r1 migrate live to node3\nnode1 takes no more volumes\n"
 		     "r1 moves from node1 to node3\n"
 		     "guests of r1 that were started by hand may no longer run on node1\nnothing runs on node1\n");
 	struct switchover_plan undo;
 	switchover_undo(&undo, &plan, 4);
 	plan = undo;
 	assert_steps("r1 is sent to node1\nnode1 may take volumes again\nr1 moves from node3 to node1\n"
-		     "r1 stays where it is\nguests of r1 come back to node1\n"
+		     "r1 stays where it is\nguests of r1 migrate back to node1\n"
 		     "guests of r1 that were started by hand may no longer run on node3\n");
 	strcpy(guests[0].stays, "TPM");
 	assert_int_equal(drain(1, WISH(.live = true)), 0);
@@ -384,7 +386,7 @@ static void the_best_way_that_there_is(void **unused)
 	assert_int_equal(drain(1, WISH()), 0);
 	assert_steps("some guests of r1 on node1 will save their memory when they stop\n"
 		     "guests of r1 that were started by hand may run on node3\n"
-		     "guests of r1 go to node3 and run on\nnode1 takes no more volumes\n"
+		     "guests of r1 migrate live to node3\nnode1 takes no more volumes\n"
 		     "r1 moves from node1 to node3\n"
 		     "guests of r1 that were started by hand may no longer run on node1\nnothing runs on node1\n");
 	assert_said("web: cannot run on meanwhile (TPM): it pauses, as with --keep-running\n" LEFT_ALONE);
@@ -422,8 +424,8 @@ static void the_best_way_that_there_is(void **unused)
 	well(3);
 	guests[0].memory = UINT64_C(100) << 30;
 	assert_int_equal(drain(1, WISH()), 0);
-	assert_said("r1: up to 100.2 GiB of its guests' memory go ahead of it (at 1 Gbit/s: 16 min); the guests run "
-		    "on\n" LEFT_ALONE);
+	assert_said("r1: live migration sends up to 100.2 GiB of its guests' memory (at 1 Gbit/s: 16 min); the guests "
+		    "keep running\n" LEFT_ALONE);
 	assert_int_equal(switchover_off(&plan, &facts, &WISH(.then = SWITCHOVER_THEN_POWEROFF), &report), 0);
 	assert_steps("all guests and volumes stop\nall nodes are powered off\n");
 }
@@ -437,7 +439,8 @@ static void home_is_refused(void **unused)
 	facts.volume[0].on = 3;
 	facts.volume[0].disk[0] = DISK_INCONSISTENT;
 	assert_int_equal(home(1, WISH(.force = true)), 1);
-	assert_said("r1: cannot come home to node1: its half on node1 is Inconsistent\n--force does not help here\n");
+	assert_said(
+		"r1: cannot come home to node1: its replica on node1 is Inconsistent\n--force does not help here\n");
 	facts.volume[0].disk[0] = DISK_UP_TO_DATE;
 	facts.node[0].no_carrier = true;
 	assert_int_equal(home(1, WISH()), 1);

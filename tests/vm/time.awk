@@ -15,7 +15,7 @@ $1 < since { next }
 /pacemaker-controld.*(State transition|peer on the DC)/ { tell("detect", substr($0, index($0, "]: ") + 3)) }
 /pacemaker-(controld|attrd|based).*(is now lost|is now member)/ { tell("detect", substr($0, index($0, "]: ") + 3)) }
 /kernel: drbd.*(fence-peer|susp|role\(|conn\( Connected -> )/ { tell("promote", substr($0, index($0, "kernel: ") + 8)) }
-/ringctl.*(fence|claim)/ { tell("promote", substr($0, index($0, "]: ") + 3)) }
+/ringctl.*(fence|fencing constraint|claim)/ { tell("promote", substr($0, index($0, "]: ") + 3)) }
 /kernel: EXT4-fs \(drbd[0-9]+\): mounted/ { tell("mount", substr($0, index($0, "kernel: ") + 8, 60)) }
 /pacemaker-controld.*(Initiating|Requesting local execution of) / { tell("order", substr($0, index($0, "]: ") + 3, 100)) }
 /pacemaker-controld.*Result of / { tell("result", substr($0, index($0, "]: ") + 3, 110)) }

@@ -54,14 +54,14 @@ static void print_volume(struct text *text, const struct cluster *cluster, const
 {
 	const char *home = cluster->node[volume->home - 1].name, *standby = cluster->node[volume->standby - 1].name;
 	const char *name = volume->name;
-	text_add(text, "\n  %s  is used on %s, with its file system and guests; its copy is on %s\n", name, home,
-		 standby);
+	text_add(text, "\n  %s  is used on %s, with its file system and guests; its second replica is on %s\n", name,
+		 home, standby);
 	if (cluster_fails_over(cluster))
 		text_add(text, "      if %s fails, it is fenced and %s takes over %s\n", home, standby, name);
 	else
-		text_add(text, "      if %s fails, %s stands still until a person allows it on %s\n", home, name,
+		text_add(text, "      if %s fails, %s stays down until a person allows it on %s\n", home, name,
 			 standby);
-	text_add(text, "      if %s fails, %s stays in use, without a copy\n", standby, name);
+	text_add(text, "      if %s fails, %s stays in use, without a second replica\n", standby, name);
 }
 
 void plan_print_ha(struct text *text, const struct cluster *cluster)
@@ -75,7 +75,7 @@ void plan_print_ha(struct text *text, const struct cluster *cluster)
 	print_quorum(text, cluster);
 	text_add(text, "  return    %s: when its home node is back, a volume %s\n",
 		 return_rule_name(profile->return_rule),
-		 profile->return_rule == RETURN_AUTO ? "returns there as soon as both copies are up to date and quiet"
+		 profile->return_rule == RETURN_AUTO ? "returns there as soon as both replicas are up to date and quiet"
 						     : "stays where it is until 'ringctl home'");
 	for (int i = 0; i < cluster->n; i++)
 		print_volume(text, cluster, &cluster->volume[i]);

@@ -234,7 +234,7 @@ static void print_kind(struct text *text, const struct disk_plan *plan)
 		text_add(text, "plan      finish: the installation was interrupted at its very end\n");
 	else if (plan->renew)
 		text_add(text,
-			 "plan      renewal: boot and root get a new system; own and copy are kept as they are\n");
+			 "plan      reinstall: boot and root get a new system; own and copy are kept as they are\n");
 }
 
 static void print_disks(struct text *text, const struct disk_plan *plan)
@@ -320,7 +320,7 @@ void plan_print_node(struct text *text, const struct node_view *view)
 	const struct cluster_node *node = view->node;
 	char medium[MEDIUM_ID], address[IPV4_TEXT];
 	print_head(text, cluster);
-	text_add(text, "node      %s (%d of %d), home of %s, copy of %s\n", node->name, node->number, cluster->n,
+	text_add(text, "node      %s (%d of %d), home of %s, replica of %s\n", node->name, node->number, cluster->n,
 		 cluster->volume[node->own - 1].name, cluster->volume[node->copy - 1].name);
 	text_add(text, "ring      %s\n", ipv4_format(node->ring, address));
 	if (cluster->profile->nodes[node->number - 1].match_count) {

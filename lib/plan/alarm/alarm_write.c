@@ -112,14 +112,14 @@ static void add_meaning(struct text *text, const struct alarm_memory *memory, co
 		text_add(text, "something that should run does not. Look at it now.\n");
 	else if (has(memory, COMPLAINT_MAINS))
 		text_add(text,
-			 "if the mains stay away, all virtual machines shut down before the battery is empty. They "
-			 "start again by themselves when the mains are back. See whether only a fuse has blown.\n");
+			 "if the mains do not come back, all guests shut down before the battery is empty. They start "
+			 "again by themselves when the mains are back. See whether only a fuse has blown.\n");
 	else if (facts->spare)
 		text_add(text, "nothing has stopped, and any one node can still fail without harm. Repair it in the "
 			       "morning.\n");
 	else
 		text_add(text,
-			 "nothing has stopped, but another failure may stop virtual machines. Repair it in the morning "
+			 "nothing has stopped, but another failure may stop guests. Repair it in the morning "
 			 "at the latest.\nThe cluster can lose now: %s.\n",
 			 facts->can_lose ? facts->can_lose : "unknown");
 }

@@ -16,7 +16,7 @@ static void number(struct text *text, const char *name, const char *help, int va
 
 static void add_volumes(struct text *text, const struct health_facts *facts)
 {
-	head(text, "volume_copies", "Halves of the volume that are up to date.");
+	head(text, "volume_copies", "Replicas of the volume that are up to date.");
 	for (int i = 0; i < facts->cluster->n; i++)
 		text_add(text, "ringlet_volume_copies{volume=\"%s\"} %d\n", facts->cluster->volume[i].name,
 			 facts->ha.volume[i].good[0] + facts->ha.volume[i].good[1]);
@@ -25,7 +25,7 @@ static void add_volumes(struct text *text, const struct health_facts *facts)
 /* Only those that should run, and only those that have a backup. */
 static void add_guests(struct text *text, const struct health_facts *facts)
 {
-	head(text, "guest_runs", "The virtual machine, which should run, does.");
+	head(text, "guest_runs", "Whether the guest is running; only for guests that should run.");
 	for (size_t i = 0; i < facts->ha.guests; i++)
 		if (facts->ha.guest[i].wanted)
 			text_add(text, "ringlet_guest_runs{guest=\"%s\"} %d\n", facts->ha.guest[i].name,

@@ -5,8 +5,8 @@
 #include <string.h>
 
 /* The ways that there are. docs/operate.md describes them. */
-#define ANEW "back up the virtual machines, and install all nodes anew"
-#define ALL "switch the whole cluster off, and install the system of all nodes afresh, from new media; the data stay"
+#define ANEW "back up the guests, and install all nodes from scratch"
+#define ALL "switch the whole cluster off, and reinstall the system of all nodes from new media; the data stay"
 
 struct judge {
 	const struct profile *old, *next;
@@ -96,7 +96,7 @@ static void judge_disks(const struct judge *judge)
 	refuse(judge, old->mirror_across != next->mirror_across || !same_list(&old->mirror_group, &next->mirror_group),
 	       next->mirror_across_line, "mirror-across", divided, ANEW);
 	refuse(judge, old->standby != next->standby, next->standby_line, "standby",
-	       "the second copies are where they are", ANEW);
+	       "the replicas cannot move to other nodes", ANEW);
 }
 
 int apply_allowed(const struct cluster *old, const struct cluster *next, struct report *report)

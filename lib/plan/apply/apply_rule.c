@@ -61,7 +61,7 @@ static const struct apply_rule rules[] = {
 	{"/etc/ringlet/page/*", APPLY_SERVICE,
 	 "rm -f /etc/cockpit/ws-certs.d/ringlet.cert; "
 	 "systemctl try-restart cockpit.service",
-	 "the page gets a new certificate"},
+	 "the web interface gets a new certificate"},
 	{"/etc/ringlet/quorum/*", APPLY_SERVICE, "systemctl try-restart corosync-qdevice.service",
 	 "the quorum device is asked with this certificate"},
 	{FILES_SUMS, APPLY_NOTHING, NULL, "is the record of these files"},

@@ -68,7 +68,7 @@ static void check_sound_level(struct check *c, int line)
 {
 	enum level level = c->profile->level;
 	if (level == LEVEL_RAID0 || level == LEVEL_SINGLE)
-		warn(c, line, "level %s keeps no second copy: when one disk fails, the whole node fails",
+		warn(c, line, "level %s has no redundancy: when one disk fails, the whole node fails",
 		     level_name(level));
 	each_count(c, no_room);
 }

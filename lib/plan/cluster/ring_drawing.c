@@ -56,7 +56,7 @@ static void draw_node(struct canvas *canvas, const struct cluster *cluster, cons
 	}
 	put(canvas, row + 1, BOX_COLUMN + 2, "%-*s  %s", NODE_NAME_MAX, node->name,
 	    ipv4_format(node->address, address));
-	put(canvas, row + 2, BOX_COLUMN + 2, "home of %s, copy of %s", cluster->volume[node->own - 1].name,
+	put(canvas, row + 2, BOX_COLUMN + 2, "home of %s, replica of %s", cluster->volume[node->own - 1].name,
 	    cluster->volume[node->copy - 1].name);
 }
 

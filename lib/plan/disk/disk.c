@@ -88,9 +88,8 @@ static int report_no_room(const struct profile *profile, unsigned disks, uint64_
 	int line = profile->root_size ? profile->root_size_line : profile->disk_min_size_line;
 	char *where = profile_where(profile, line);
 	report_add(report, SEVERITY_ERROR, where,
-		   "disks of %s are too small for boot, root%s, own data and the neighbour's copy: for %s on %u disks, "
-		   "each "
-		   "must have at least %s",
+		   "disks of %s are too small for boot, root%s, own data and the neighbour's replica: for %s on %u "
+		   "disks, each must have at least %s",
 		   size_format(smallest, have), profile->root_size ? " (root-size)" : "", level_name(profile->level),
 		   disks, size_format(needed, need));
 	free(where);

@@ -142,8 +142,8 @@ static int check_count(const struct renewal *r)
 			      xasprintf("no disk tells how many disks it was installed on, and the profile asks for %s",
 					disk_count_format(profile, asked)));
 	if (!disk_count_exact(profile) && (count < profile->disk_least || count > profile->disk_most))
-		return refuse(r, xasprintf("it was installed on %u disks and can only be renewed on as many, but the "
-					   "profile asks for %s",
+		return refuse(r, xasprintf("it was installed on %u disks and can only be reinstalled on as many, but "
+					   "the profile asks for %s",
 					   count, disk_count_format(profile, asked)));
 	return 0;
 }
@@ -155,8 +155,8 @@ static int check_set(const struct renewal *r)
 	while (!r->by_number[most])
 		most--;
 	if (most > count)
-		return refuse(
-			r, xasprintf("it was installed on at least %u disks and cannot be renewed on %u", most, count));
+		return refuse(r, xasprintf("it was installed on at least %u disks and cannot be reinstalled on %u",
+					   most, count));
 	if (out)
 		return refuse(r, xasprintf("%s is one of its disks, but is not counted", out->disk->name));
 	return 0;

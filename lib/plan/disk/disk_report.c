@@ -77,7 +77,7 @@ static void own_text(struct text *text, const struct candidates *all, const stru
 	static const char *const states[] = {
 		[MARK_NONE] = "its first sector has lost the mark that says how far the installation got",
 		[MARK_NEWBORN] = "it is unfinished, but holds something that Ringlet did not put there",
-		[MARK_RENEWING] = "its system was being renewed; a medium with existing = own would continue that",
+		[MARK_RENEWING] = "its system was being reinstalled; a medium with existing = own would continue that",
 		[MARK_COMPLETE] = "it is complete, but the set of disks that it belongs to is not",
 		[MARK_SEALED] = "it is finished, but the set of disks that it belongs to is not complete",
 	};
@@ -283,8 +283,8 @@ static void hint_existing(const struct candidates *all, const struct profile *pr
 	char *where = profile_where(profile, profile->existing_line);
 	if (profile->existing == EXISTING_REFUSE && keepable(all, profile))
 		report_add(report, SEVERITY_NOTE, where,
-			   "[disks] existing = own would install the system afresh and keep own and copy; blank disks "
-			   "can replace lost ones");
+			   "[disks] existing = own would reinstall the system and keep own and copy; blank disks can "
+			   "replace lost ones");
 	report_add(report, SEVERITY_NOTE, where,
 		   "[disks] existing = %s%s; existing = erase would erase %s and everything on %s",
 		   existing_name(profile->existing), profile->existing_line ? "" : " is the default",

@@ -72,7 +72,7 @@ static void warn_not_again(const struct profile *profile, struct report *report)
 	char *where = profile_where(profile, profile->existing_line);
 	report_warning(report, where,
 		       "you chose to install again, but existing = refuse leaves a finished node as it is; existing = "
-		       "own would renew its system, existing = erase would erase it");
+		       "own would reinstall its system, existing = erase would erase it");
 	free(where);
 }
 

@@ -183,7 +183,7 @@ static void add_assemble(struct step_list *list, const struct disk_plan *plan, e
 static void add_renew(struct step_list *list, const struct disk_target *target)
 {
 	add(list, STEP_RENEW, target, NULL,
-	    xasprintf("disk %s: mark it as renewing: %s", target->disk->name,
+	    xasprintf("disk %s: mark it as being reinstalled: %s", target->disk->name,
 		      target->added ? "from now on its parts of own and copy hold data"
 				    : "it can no longer boot, but keeps own and copy"));
 }

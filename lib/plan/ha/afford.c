@@ -109,7 +109,7 @@ static void add_volume(struct text *text, const struct afford_facts *f, const st
 	}
 	text_add(text, "%s%s ", text->length ? "; " : "", v->name);
 	if (!home && !standby)
-		text_add(text, "has no up-to-date copy");
+		text_add(text, "has no up-to-date replica");
 	else if (!v->syncing)
 		text_add(text, "is up to date only on %s", f->name[(home ? v->home : v->standby) - 1]);
 	else {

@@ -30,7 +30,7 @@ __attribute__((format(printf, 4, 5))) static void say(struct fence_peer_verdict 
 static void judge_older(struct fence_peer_verdict *v, const struct fence_peer_facts *f)
 {
 	if (f->primary)
-		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s stays frozen here: the good copy is on %s", f->volume,
+		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s stays frozen here: the good replica is on %s", f->volume,
 		    f->peer_name);
 	else
 		say(v, FENCE_PEER_END, FENCE_PEER_OLDER, "%s is older here than on %s", f->volume, f->peer_name);
@@ -39,13 +39,13 @@ static void judge_older(struct fence_peer_verdict *v, const struct fence_peer_fa
 static void judge_unclaimed(struct fence_peer_verdict *v, const struct fence_peer_facts *f)
 {
 	if (f->primary || f->member != FACT_YES)
-		say(v, FENCE_PEER_CLAIM, 0, "%s is claimed for this node", f->volume);
+		say(v, FENCE_PEER_CLAIM, 0, "%s gets a fencing constraint that keeps it on this node", f->volume);
 	else if (f->peer == PEER_UNKNOWN)
 		say(v, FENCE_PEER_ASK, 0, "%s may be in use on %s", f->volume, f->peer_name);
 	else if (f->peer == PEER_PROMOTED)
 		say(v, FENCE_PEER_END, FENCE_PEER_OLDER, "%s is in use on %s", f->volume, f->peer_name);
 	else
-		say(v, FENCE_PEER_CLAIM, 0, "%s is claimed for this node", f->volume);
+		say(v, FENCE_PEER_CLAIM, 0, "%s gets a fencing constraint that keeps it on this node", f->volume);
 }
 
 /* The peer is no member any more, and each side might think so of the other. */
@@ -63,19 +63,18 @@ static void judge_two(struct fence_peer_verdict *v, const struct fence_peer_fact
 static void judge_claimed(struct fence_peer_verdict *v, const struct fence_peer_facts *f)
 {
 	if (!f->stored)
-		say(v, FENCE_PEER_WAIT, 0, "%s: the claim is not on the disk yet", f->volume);
+		say(v, FENCE_PEER_WAIT, 0, "%s: the fencing constraint is not on the disk yet", f->volume);
 	else if (f->known == FACT_UNKNOWN)
-		say(v, FENCE_PEER_ASK, 0, "%s: do the other nodes know that this node has claimed it?", f->volume);
+		say(v, FENCE_PEER_ASK, 0, "%s: do the other nodes know of the fencing constraint?", f->volume);
 	else if (f->known == FACT_NO)
-		say(v, FENCE_PEER_WAIT, 0, "%s waits until the other nodes know that this node has claimed it",
-		    f->volume);
+		say(v, FENCE_PEER_WAIT, 0, "%s waits until the other nodes know of the fencing constraint", f->volume);
 	else if (f->member == FACT_NO && f->two_node)
 		judge_two(v, f);
 	else if (f->member == FACT_NO)
 		say(v, FENCE_PEER_END, FENCE_PEER_OUTDATED, "%s goes on without %s, which left the cluster", f->volume,
 		    f->peer_name);
 	else
-		say(v, FENCE_PEER_END, FENCE_PEER_OUTDATED, "%s goes on without its half on %s", f->volume,
+		say(v, FENCE_PEER_END, FENCE_PEER_OUTDATED, "%s goes on without its replica on %s", f->volume,
 		    f->peer_name);
 }
 
@@ -83,13 +82,14 @@ void fence_peer_judge(struct fence_peer_verdict *v, const struct fence_peer_fact
 {
 	*v = (struct fence_peer_verdict){0};
 	if (f->connected)
-		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s has found its half on %s again", f->volume, f->peer_name);
+		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s has found its replica on %s again", f->volume,
+		    f->peer_name);
 	else if (f->quorate != FACT_YES)
 		say(v, FENCE_PEER_WAIT, 0, "%s stays frozen here: this node has no majority", f->volume);
 	else if (f->joined == FACT_UNKNOWN)
 		say(v, FENCE_PEER_ASK, 0, "%s: does this node know the newest configuration?", f->volume);
 	else if (f->joined == FACT_NO)
-		say(v, FENCE_PEER_WAIT, 0, "%s: too few nodes have joined to tell whether this half is the newest",
+		say(v, FENCE_PEER_WAIT, 0, "%s: too few nodes have joined to tell whether this replica is the newest",
 		    f->volume);
 	else if (f->holder == HOLDER_PEER)
 		judge_older(v, f);

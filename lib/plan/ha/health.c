@@ -127,9 +127,8 @@ static void judge_difference(struct health *health, const struct health_facts *f
 	if (d->connection == DRBD_CONNECTED && d->differ && (d->role == ROLE_PRIMARY || d->peer_role == ROLE_PRIMARY))
 		health_remark(
 			health,
-			"%s's two halves differ in %s (found by drbdadm verify); that is harmless where nothing "
-			"was ever written; to make them equal, run on %s: drbdadm disconnect %s && drbdadm connect "
-			"%s",
+			"%s's two replicas differ in %s (found by drbdadm verify); that is harmless where nothing was "
+			"ever written; to make them equal, run on %s: drbdadm disconnect %s && drbdadm connect %s",
 			v->name, size_format(d->differ, size),
 			d->role == ROLE_PRIMARY ? v->peer : node_name(facts, facts->node), v->name, v->name);
 }
@@ -167,12 +166,12 @@ static bool judge_backup(struct health *health, const struct health_facts *facts
 		return false;
 	if (here && !ha->mounted) {
 		health_complain(health,
-				"%s waits for its half on %s: the one here is being read for a backup, and is older",
+				"%s waits for its replica on %s: the one here is being read for a backup, and is older",
 				v->name, v->peer);
 		health_mark(health, health->count - 1, COMPLAINT_SHARED | COMPLAINT_HEARSAY);
 	} else {
-		health_remark(health, "%s is being backed up: %s reads its half, which catches up afterwards", v->name,
-			      node_name(facts, ha->read_by));
+		health_remark(health, "%s is being backed up: %s reads its replica, which catches up afterwards",
+			      v->name, node_name(facts, ha->read_by));
 	}
 	return true;
 }

@@ -108,7 +108,7 @@ static void judge_far_copies(struct health *health, const struct health_facts *f
 		else if (v->promoted != node[half])
 			health_complain(
 				health,
-				"%s cannot move to %s now: Pacemaker does not know whether the copy there is good",
+				"%s cannot move to %s now: Pacemaker does not know whether the replica there is good",
 				plan->name, node_name(facts, node[half]));
 	}
 }
@@ -120,11 +120,11 @@ static void judge_place(struct health *health, const struct health_facts *facts,
 	size_t first = health->count;
 	if (v->only && has_half_here(facts, plan))
 		health_complain(health,
-				"only %s may use %s (ringlet-fence-%s), though both halves are up to date; ringctl "
+				"only %s may use %s (ringlet-fence-%s), though both replicas are up to date; ringctl "
 				"care lifts that",
 				node_name(facts, v->only), plan->name, plan->name);
 	else if (v->only)
-		health_complain(health, "only %s has a good copy of %s", node_name(facts, v->only), plan->name);
+		health_complain(health, "only %s has a good replica of %s", node_name(facts, v->only), plan->name);
 	else if (!has_half_here(facts, plan) && !v->read_by)
 		judge_far_copies(health, facts, plan);
 	health_mark(health, first, has_half_here(facts, plan) ? COMPLAINT_PASSING : COMPLAINT_HEARSAY);

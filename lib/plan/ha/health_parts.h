@@ -6,6 +6,10 @@
 
 #include "plan/ha/health.h"
 
+/*
+ * Alarms recognise a complaint by its words, also across releases. Reworded, it counts as one trouble that has ended
+ * and another that has begun. Text in parentheses or after a ';' may change, as may passing and hearsay complaints.
+ */
 void health_complain(struct health *health, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Marks the complaints from the one with this index on (COMPLAINT_*). */

@@ -161,7 +161,7 @@ static void plan_gone(struct switchover_job *job, int node)
 		else
 			switchover_doubt(job, plan->name,
 					 "make sure that %s is off: if it still runs, or was the last to write, %s "
-					 "goes on with an old copy",
+					 "goes on with an outdated replica",
 					 switchover_node_name(job, node), switchover_node_name(job, to));
 		free(why);
 		add_permission(job, plan, to);
@@ -182,10 +182,10 @@ static bool waits_for(const struct switchover_facts *f, int node)
 /* The needs of its volumes can only be seen once it has quorum. Then a new plan is made. */
 static int plan_alone(struct switchover_job *job, int node)
 {
-	switchover_doubt(
-		job, switchover_node_name(job, node),
-		"make sure that it is off: if it still runs, or was the last to write, %s goes on with old copies",
-		switchover_node_name(job, 3 - node));
+	switchover_doubt(job, switchover_node_name(job, node),
+			 "make sure that it is off: if it still runs, or was the last to write, %s goes on with "
+			 "outdated replicas",
+			 switchover_node_name(job, 3 - node));
 	add(job, SWITCHOVER_ALONE, 0, 3 - node, node);
 	return ended(job);
 }

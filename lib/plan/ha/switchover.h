@@ -17,7 +17,10 @@
 #include "plan/cluster/cluster.h"
 #include "plan/ha/volume.h"
 
-/* In each sentence about guests that pause or boot though no way was named. ringlet update looks for it. */
+/*
+ * In each sentence about guests that pause or boot though no way was named. ringlet update looks for it, also in what
+ * nodes of another release say, so these words must not change.
+ */
 #define SWITCHOVER_CANNOT "cannot run on meanwhile"
 
 /* A guest that runs on the node where its volume is in use. */

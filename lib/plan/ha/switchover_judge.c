@@ -70,15 +70,16 @@ char *switchover_obstacle(const struct switchover_job *job, const struct cluster
 	if (node->drained)
 		return xasprintf("%s is drained, too (to end that, run: ringctl undrain %s)", name, name);
 	if (!v->seen)
-		return xasprintf("the state of its halves is unknown, because neither %s nor %s answers",
+		return xasprintf("the state of its replicas is unknown, because neither %s nor %s answers",
 				 switchover_node_name(job, plan->home), switchover_node_name(job, plan->standby));
 	if (v->on && v->connection < DRBD_CONNECTED && v->read_by == to)
-		return xasprintf("its half on %s is being read for a backup, and is old until that has ended", name);
+		return xasprintf("its replica on %s is being read for a backup, and is outdated until that has ended",
+				 name);
 	if (v->on && v->connection < DRBD_CONNECTED)
-		return xasprintf("its halves are not connected (%s), so the one on %s is old",
+		return xasprintf("its replicas are not connected (%s), so the one on %s is outdated",
 				 drbd_connection_name(v->connection), name);
 	if (v->disk[switchover_end(plan, to)] != DISK_UP_TO_DATE)
-		return xasprintf("its half on %s is %s", name, drbd_disk_name(v->disk[switchover_end(plan, to)]));
+		return xasprintf("its replica on %s is %s", name, drbd_disk_name(v->disk[switchover_end(plan, to)]));
 	if (v->suspended)
 		return xasprintf("its reads and writes are frozen");
 	return NULL;
@@ -211,7 +212,8 @@ static void note_time(struct switchover_job *job, const struct cluster_volume *p
 			   (int)(saved / BYTES_A_MINUTE));
 	if (sent > BYTES_A_MINUTE)
 		report_add(job->report, SEVERITY_NOTE, plan->name,
-			   "up to %s of its guests' memory go ahead of it (at 1 Gbit/s: %d min); the guests run on",
+			   "live migration sends up to %s of its guests' memory (at 1 Gbit/s: %d min); the guests keep "
+			   "running",
 			   size_format(sent, size), (int)(sent / BYTES_A_MINUTE));
 }
 
@@ -276,10 +278,10 @@ static void judge_copy(struct switchover_job *job, const struct cluster_volume *
 		   *half = drbd_disk_name(v->disk[!end]);
 	if (v->on)
 		switchover_refuse(job, plan->name,
-				  "is in use on %s, whose own half is %s: it reads from %s, which must stay on", there,
-				  half, switchover_node_name(job, node));
+				  "is in use on %s, whose own replica is %s: it reads from %s, which must stay on",
+				  there, half, switchover_node_name(job, node));
 	else
-		switchover_doubt(job, plan->name, "has its only good half on %s; the one on %s is %s",
+		switchover_doubt(job, plan->name, "has its only good replica on %s; the one on %s is %s",
 				 switchover_node_name(job, node), there, half);
 }
 

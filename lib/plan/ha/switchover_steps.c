@@ -35,9 +35,9 @@ char *switchover_step_text(const struct switchover_step *step, const struct clus
 		return xasprintf("%sguests of %s on %s will save their memory when they stop",
 				 step->some ? "some " : "", volume, node);
 	case SWITCHOVER_GO:
-		return xasprintf("guests of %s go to %s and run on", volume, node);
+		return xasprintf("guests of %s migrate live to %s", volume, node);
 	case SWITCHOVER_COME_BACK:
-		return xasprintf("guests of %s come back to %s", volume, node);
+		return xasprintf("guests of %s migrate back to %s", volume, node);
 	case SWITCHOVER_FOLLOW:
 		return xasprintf("guests of %s that were started by hand may run on %s", volume, node);
 	case SWITCHOVER_ALLOW:

@@ -73,11 +73,12 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 		    "%s and its other half on %s hold different changes (split brain), or that half is too small",
 		    f->name, f->peer);
 		hint(v,
-		     "to see which, run: journalctl -k -g drbd; to end a split brain, choose the half to give up, run "
-		     "there: drbdadm connect --discard-my-data %s; and on the other node: drbdadm connect %s",
+		     "to see which, run: journalctl -k -g drbd; to end a split brain, choose the replica to give up, "
+		     "run there: drbdadm connect --discard-my-data %s; and on the other node: drbdadm connect %s",
 		     f->name, f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->newborn == 0) {
-		say(v, VOLUME_REFUSE, "%s is incomplete both here and on %s: no good copy is known", f->name, f->peer);
+		say(v, VOLUME_REFUSE, "%s is incomplete both here and on %s: no good replica is known", f->name,
+		    f->peer);
 		hint(v, "to see why, run on both nodes: journalctl -k -g drbd");
 	} else if (f->drbd.connection == DRBD_STANDALONE) {
 		say(v, VOLUME_REFUSE,
@@ -112,9 +113,11 @@ static void judge_incomplete(struct volume_verdict *v, const struct volume_facts
 	else if (f->newborn < 0)
 		say(v, VOLUME_LOOK, "%s may be newborn", f->name);
 	else if (f->newborn)
-		say(v, VOLUME_DECLARE, "%s is newborn on both nodes: its halves are declared equal", f->name);
+		say(v, VOLUME_DECLARE, "%s is uninitialised on both nodes: its replicas are declared equal", f->name);
 	else {
-		say(v, VOLUME_REFUSE, "%s is incomplete on both nodes and not newborn: no good copy is known", f->name);
+		say(v, VOLUME_REFUSE,
+		    "%s is incomplete on both nodes and not marked as uninitialised: no good replica is known",
+		    f->name);
 		hint(v, "see ringctl(8), INCOMPLETE VOLUMES");
 	}
 }
@@ -190,11 +193,13 @@ void volume_judge_content(struct volume_verdict *v, const struct volume_facts *f
 	else if (f->content == CONTENT_OURS)
 		say(v, VOLUME_REST, "%s holds its file system", f->name);
 	else if (f->content == CONTENT_NONE && f->birth)
-		say(v, VOLUME_MKFS, "%s is newborn and gets its file system", f->name);
+		say(v, VOLUME_MKFS, "%s is uninitialised and gets its file system", f->name);
 	else if (f->content == CONTENT_NONE) {
 		/* It may have been born on its other node. */
 		say(v, VOLUME_WAIT,
-		    "%s holds no file system, but it is not newborn on this node, so it is left as it is", f->name);
+		    "%s holds no file system, but it is not marked as uninitialised on this node, so it is left as it "
+		    "is",
+		    f->name);
 		hint(v, "if it is meant to be empty, run: touch /var/lib/ringlet/births/%s && crm_resource --cleanup",
 		     f->name);
 	} else {

@@ -40,7 +40,7 @@ static void store_volume(const struct health_facts *facts, const struct self *se
 		report_error(report, volume->name, "is not in use, so its guests are not stored");
 		return;
 	}
-	printf("%s: %s reads its half\n", volume->name, self->cluster.node[reader - 1].name);
+	printf("%s: %s reads its replica\n", volume->name, self->cluster.node[reader - 1].name);
 	fflush(stdout);
 	struct run r = {.argv = RUN_ARGV("ringctl", "backup", "half", volume->name),
 			.seconds = 24 * 3600,

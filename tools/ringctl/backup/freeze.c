@@ -133,7 +133,7 @@ int half_freeze(const struct self *self, const char *volume)
 	if (strcmp(volume, names[f.minor]) != 0 || !f.state.mounted[f.minor] || f.volume < 0)
 		fprintf(stderr, "%s is not in use on this node\n", volume);
 	else if (array.degraded)
-		fprintf(stderr, "%s needs both halves, because array %s lacks a disk\n", volume, array.name);
+		fprintf(stderr, "%s needs both replicas, because array %s lacks a disk\n", volume, array.name);
 	else
 		result = freeze_and_wait(&f, volume);
 	if (f.volume >= 0)

@@ -123,7 +123,7 @@ static int mount_it(const struct half *half, struct report *report)
 				 &device, report);
 	if (result == 0 && (unshare(CLONE_NEWNS) < 0 || mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0 ||
 			    mount(device, BACKUP_FOLDER, "ext4", MS_RDONLY | MS_NODEV | MS_NOSUID | MS_NOEXEC, NULL)))
-		result = report_error(report, half->volume, "its half cannot be mounted: %s", strerror(errno));
+		result = report_error(report, half->volume, "its replica cannot be mounted: %s", strerror(errno));
 	if (device && *device) /* at the end of the mount */
 		command(half, RUN_ARGV("losetup", "--detach", device), NULL, report);
 	free(device);
@@ -137,7 +137,7 @@ static int check(const struct half *half, struct report *report)
 {
 	struct drbd_state drbd = look(half);
 	if (drbd.connection != DRBD_CONNECTED || drbd.disk != DISK_UP_TO_DATE || drbd.peer_disk != DISK_UP_TO_DATE)
-		return report_error(report, half->volume, "its halves are not both up to date (%s, %s/%s)",
+		return report_error(report, half->volume, "its replicas are not both up to date (%s, %s/%s)",
 				    drbd_connection_name(drbd.connection), drbd_disk_name(drbd.disk),
 				    drbd_disk_name(drbd.peer_disk));
 	if (drbd.role != ROLE_SECONDARY || drbd.peer_role != ROLE_PRIMARY)
@@ -148,7 +148,7 @@ static int check(const struct half *half, struct report *report)
 int half_begin(struct half *half, const struct self *self, const char *volume, struct report *report)
 {
 	if (!find(half, self, volume))
-		return report_error(report, volume, "has no half on this node");
+		return report_error(report, volume, "has no replica on this node");
 	if (make_folders(BACKUP_FOLDER) < 0)
 		return report_error(report, BACKUP_FOLDER, "%s", strerror(errno));
 	half_reconcile(self);
@@ -210,7 +210,7 @@ void half_reconcile(const struct self *self)
 	if (pread(lock, name, sizeof name - 1, 0) > 0 && find(&half, self, name)) {
 		half.lock = lock;
 		if (connect(&half, 0, &report) == 0)
-			printf("%s: its halves are connected again after a backup that was cut off\n", name);
+			printf("%s: its replicas are connected again after a backup that was cut off\n", name);
 	}
 	close(lock);
 	report_print(&report, stderr, false);

@@ -139,7 +139,7 @@ static void show(const struct health_facts *facts)
 	char when[SNAPSHOT_TIME_TEXT];
 	for (int v = 0; v < facts->cluster->n; v++)
 		if (ha->volume[v].read_by)
-			printf("%s is being stored: %s reads its half\n", facts->cluster->volume[v].name,
+			printf("%s is being stored: %s reads its replica\n", facts->cluster->volume[v].name,
 			       facts->cluster->node[ha->volume[v].read_by - 1].name);
 	if (ha->verified)
 		printf("last verified %s: %s\n", snapshot_time_format(ha->verified, when),

@@ -38,7 +38,8 @@ static void store(const struct half *half, const char *guest, struct report *rep
 				    "--exclude", GUEST_KEEP, "--exclude", GUEST_AWAY, "--exclude", "*.state", folder),
 			   guest, report);
 	if (!half_is_still(half))
-		result = report_error(report, guest, "is not stored: the halves of %s have met again", half->volume);
+		result =
+			report_error(report, guest, "is not stored: the replicas of %s have reconnected", half->volume);
 	if (result == 0) {
 		repository_note(half->self->cluster.node[half->self->node - 1].name, guest, half->cut, report);
 		printf("%s: stored\n", guest);

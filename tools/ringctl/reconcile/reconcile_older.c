@@ -30,8 +30,8 @@ static void note(const char *root, const char *volume, const char *peer)
 	strftime(date, sizeof date, "%Y-%m-%d", localtime_r(&now, &tm));
 	if (!before || !strstr(before, begin)) {
 		struct report report = REPORT_NULL;
-		char *text = xasprintf("%s%s to the older copy of %s on %s: the newest was on this node's former disks "
-				       "(rm " GATHER_OLDER " ends this note)\n",
+		char *text = xasprintf("%s%s to the older replica of %s on %s: the newest was on this node's former "
+				       "disks (rm " GATHER_OLDER " ends this note)\n",
 				       before ? before : "", begin, peer, date);
 		if (publish(path, text, strlen(text), 0644, &report) == 0)
 			printf("%s", text + (before ? strlen(before) : 0));

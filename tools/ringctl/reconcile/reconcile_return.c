@@ -138,7 +138,7 @@ void reconcile_return(const struct self *self, const char *root, const struct no
 	if (step == RETURN_ASK)
 		bring(self, root, &memory, facts.date);
 	else if (step == RETURN_ENOUGH)
-		printf("return: %s came home %d times within a day and is away again; find out why, then run: ringctl "
-		       "home %s\n",
+		printf("return: %s came home %d times within a day and is on its standby again; find out why, then "
+		       "run: ringctl home %s\n",
 		       own, RETURN_A_DAY, own);
 }

@@ -16,9 +16,10 @@ static void drain_usage(FILE *to)
 	      "       ringctl drain --all --poweroff [--keep-running] [--force REASON]\n"
 	      "                     [--limit SECONDS] [--plan] [--json]\n\n"
 	      "Empties a node, this one unless you name another: moves the volumes in use there\n"
-	      "to their other node, with their guests. Guests run on if they can, and only\n"
-	      "wait for their disks; --plan names those that pause or boot. The copies on the\n"
-	      "drained node stay up to date. It takes no volumes until 'ringctl undrain'.\n\n"
+	      "to their other node, with their guests. Guests move by live migration if they\n"
+	      "can, and their disk I/O blocks while the volume follows; --plan names those that\n"
+	      "pause or boot. The replicas on the drained node stay up to date. It takes no\n"
+	      "volumes until 'ringctl undrain'.\n\n"
 	      "  --poweroff        switch the node off once it is empty\n"
 	      "  --reboot          restart it once it is empty; it stays drained\n"
 	      "  --all             with --poweroff: stop all guests, then switch off all nodes\n"
@@ -26,8 +27,8 @@ static void drain_usage(FILE *to)
 	      "                    With --force UPS, and [ups] in the profile, the UPS cuts\n"
 	      "                    the power, and the nodes start again when it is back\n"
 	      "  --force REASON    go on even if a volume has to stay down, or the other nodes\n"
-	      "                    lose quorum. An old copy is never put into use. Guests shut\n"
-	      "                    down and boot\n",
+	      "                    lose quorum. An outdated replica is never put into use.\n"
+	      "                    Guests shut down and boot\n",
 	      to);
 	switchover_help(to);
 }

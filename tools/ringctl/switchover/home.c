@@ -12,11 +12,12 @@ static void usage(FILE *to)
 {
 	fputs("usage: ringctl home rK [--live | --keep-running | --shut-down] [--force REASON]\n"
 	      "                    [--limit SECONDS] [--plan] [--json]\n\n"
-	      "Moves a volume and its guests from its standby node back to its home. Guests run\n"
-	      "on if they can, and only wait for their disks.\n\n"
+	      "Moves a volume and its guests from its standby node back to its home. Guests\n"
+	      "move by live migration if they can, and their disk I/O blocks while the volume\n"
+	      "follows.\n\n"
 	      "  --force REASON    move it even if one of its resources has failed, or its home\n"
-	      "                    has no LAN. An old copy is never put into use. Guests shut\n"
-	      "                    down and boot\n",
+	      "                    has no LAN. An outdated replica is never put into use.\n"
+	      "                    Guests shut down and boot\n",
 	      to);
 	switchover_help(to);
 }

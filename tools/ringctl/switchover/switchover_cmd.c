@@ -19,13 +19,13 @@
 
 void switchover_help(FILE *to)
 {
-	fputs("  --live            refuse, or undo everything, if guests cannot run on\n"
+	fputs("  --live            refuse, or undo everything, if guests cannot migrate live\n"
 	      "  --keep-running    save the guests' memory on the volume and move it along: they\n"
 	      "                    pause, but do not reboot\n"
 	      "  --shut-down       shut the guests down, and boot them\n"
 	      "  --limit SECONDS   undo everything if it takes longer: 10 to 86400; by default\n"
-	      "                    600, and more where memory is saved. The time in which guests\n"
-	      "                    go ahead of their volume does not count\n"
+	      "                    600, and more where memory is saved. The time that live\n"
+	      "                    migration takes does not count\n"
 	      "  --plan            show the steps, but do nothing\n"
 	      "  --json            print events, one JSON object a line\n\n"
 	      "To cancel, press ^C: everything is undone.\n"
@@ -255,7 +255,7 @@ static const char *fate_of_guests(const struct switchover_plan *plan, int volume
 		if (plan->step[i].volume != volume)
 			continue;
 		if (plan->step[i].what == SWITCHOVER_GO)
-			return "run on, and wait for their disks meanwhile";
+			return "migrate live, and their disk I/O will block meanwhile";
 		if (plan->step[i].what == SWITCHOVER_KEEP)
 			fate = "pause meanwhile";
 	}

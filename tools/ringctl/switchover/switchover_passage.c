@@ -227,7 +227,7 @@ static void add_scores(struct text *text, const struct ha_state *ha, const struc
 	char *name = xasprintf(HA_ATTR_SCORE, v->name);
 	for (int i = 0; i < 2; i++) {
 		const char *node = cluster->node[nodes[i] - 1].name, *score = ha_attribute(ha, node, name);
-		text_add(text, "%s%s %s", i ? ", " : "; scores of its halves: ", node, score ? score : "nothing");
+		text_add(text, "%s%s %s", i ? ", " : "; scores of its replicas: ", node, score ? score : "nothing");
 	}
 	free(name);
 }

@@ -291,7 +291,7 @@ static const char *quorum_and_halves(struct switchover_walk *walk, const struct 
 		return NULL;
 	if (!walk->trouble)
 		walk->trouble = clock_now();
-	return clock_now() - walk->trouble > HALVES ? NULL : "its halves of the volumes";
+	return clock_now() - walk->trouble > HALVES ? NULL : "its replicas of the volumes";
 }
 
 /* --- walking ------------------------------------------------------------------------------ */

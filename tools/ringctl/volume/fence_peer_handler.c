@@ -181,7 +181,8 @@ static void claim(struct fence_work *work)
 		work->facts.known = FACT_UNKNOWN;
 		work->claimed = clock_now();
 	} else if (result < 0) {
-		syslog(LOG_WARNING, "%s cannot be claimed: %s", work->volume->name, report.messages[0].text);
+		syslog(LOG_WARNING, "the fencing constraint of %s cannot be set: %s", work->volume->name,
+		       report.messages[0].text);
 		clock_pause(2);
 	}
 	report_free(&report);
@@ -258,7 +259,7 @@ int fence_peer_handler(const char *root, const char *volume)
 	if (volume && begin(&work, &self, root, volume))
 		status = find_answer(&work, PRIMARY_PATIENCE).status;
 	else
-		syslog(LOG_ERR, "fence: %s has no half on this node", volume ? volume : "a volume without a name");
+		syslog(LOG_ERR, "fence: %s has no replica on this node", volume ? volume : "a volume without a name");
 	self_free(&self);
 	return status;
 }
@@ -281,7 +282,7 @@ void fence_peer_lift(const char *root, const char *volume)
 	struct report report = REPORT_NULL;
 	char *id = xasprintf(HA_FENCE, volume);
 	if (ha_cib_remove("constraints", "rsc_location", id, &report) == 0)
-		printf("%s: both halves are up to date again; either node may use it\n", volume);
+		printf("%s: both replicas are up to date again; either node may use it\n", volume);
 	report_print(&report, stderr, false);
 	report_free(&report);
 	free(id);
@@ -297,7 +298,7 @@ static void claim_alone(struct health_facts *health, const char *root, const cha
 		return;
 	struct report report = REPORT_NULL;
 	if (make_claim(volume, health->cluster->node[health->node - 1].name, health->ring, &report) == 0)
-		printf("%s: its other half is lost; only this node may use the volume until both halves are up to "
+		printf("%s: its other replica is lost; only this node may use the volume until both replicas are up to "
 		       "date\n",
 		       volume);
 	report_print(&report, stderr, false);

@@ -135,8 +135,8 @@ static int minor_of(const struct health_facts *facts, const char *name)
 	for (int minor = 0; minor < 2; minor++)
 		if (strcmp(health_volume_plan(facts, minor)->name, name) == 0)
 			return minor;
-	fprintf(stderr, "%s has no half on this node; %s and %s do\n", name, health_volume_plan(facts, MINOR_OWN)->name,
-		health_volume_plan(facts, MINOR_COPY)->name);
+	fprintf(stderr, "%s has no replica on this node; %s and %s do\n", name,
+		health_volume_plan(facts, MINOR_OWN)->name, health_volume_plan(facts, MINOR_COPY)->name);
 	return -1;
 }
 
@@ -180,15 +180,15 @@ static void usage(FILE *to)
 	      "'status' is for you; the services of a node run the others.\n\n"
 	      "  status         show what each volume waits for. Exit status: 0 nothing is left\n"
 	      "                 to do, 1 something is\n"
-	      "  start          bring up the two volumes that have a half on this node;\n"
+	      "  start          bring up the two volumes that have a replica on this node;\n"
 	      "                 Pacemaker then puts them into use\n"
 	      "  stop           take them down, after Pacemaker has stopped\n"
-	      "  prepare        make the file system of a newborn volume, on the node where it\n"
-	      "                 is primary. Exit status 1: it holds something else, and is left\n"
-	      "                 as it is\n"
-	      "  fence          DRBD asks: may this half go on without the other? Exit status 4\n"
-	      "                 or 7: it may\n"
-	      "  unfence        DRBD reports that both halves are up to date again\n"
+	      "  prepare        make the file system of an uninitialised volume, on the node\n"
+	      "                 where it is primary. Exit status 1: it holds something else,\n"
+	      "                 and is left as it is\n"
+	      "  fence          DRBD asks: may this replica go on without the other? Exit\n"
+	      "                 status 4 or 7: it may\n"
+	      "  unfence        DRBD reports that both replicas are up to date again\n"
 	      "  --root FOLDER  look at a captured tree instead of this machine\n",
 	      to);
 }

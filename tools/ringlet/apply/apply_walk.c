@@ -200,7 +200,7 @@ static int change_together(const struct node_walk *walk, const struct apply_node
 		report_add(report, SEVERITY_NOTE, NULL,
 			   "%sTo go on, run the same command again; to go back, apply the old profile",
 			   nodes->together == TOGETHER_FENCING
-				   ? "guests run on, but none fails over until this change has ended. "
+				   ? "guests keep running, but none fails over until this change has ended. "
 				   : "not all nodes may have the new MTU. ");
 	for (int i = 0; i < n && result == 0; i++)
 		result = node_await_healthy(walk, i + 1, report);

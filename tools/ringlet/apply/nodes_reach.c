@@ -13,11 +13,10 @@ static int find_keys(const struct nodes_reach *reach, const char *path, struct r
 	const struct secrets *secrets = &reach->secrets;
 	for (int i = 0; i < secrets->node_count; i++)
 		if (!secrets->node[i].ssh_host_private || !secrets->drbd_secret[i]) {
-			report_error(
-				report, path,
-				"has no keys for %s: a cluster that runs keeps the number and the names of its nodes. "
-				"To change them, back up the virtual machines, and install all nodes anew",
-				reach->loaded.profile.nodes[i].name);
+			report_error(report, path,
+				     "has no keys for %s: a cluster that runs keeps the number and the names of its "
+				     "nodes. To change them, back up the guests, and install all nodes from scratch",
+				     reach->loaded.profile.nodes[i].name);
 			return 1;
 		}
 	return 0;

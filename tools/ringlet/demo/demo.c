@@ -168,7 +168,7 @@ static void say_page(const struct demo *demo, const char *page)
 	const struct profile *profile = &demo->site.loaded.profile;
 	const char *hash = profile->root_password_hash;
 	char *ca = xasprintf("%s/%s-ca.crt", demo->site.folder, profile->name);
-	printf("Page:      %s as root, password: ", page);
+	printf("Browser:   %s as root, password: ", page);
 	if (hash)
 		puts(password_hash_is_demo(hash) ? "ringlet" : "that of the profile");
 	else

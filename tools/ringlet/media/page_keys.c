@@ -48,7 +48,7 @@ static int make_ca(struct secrets *secrets, const struct profile *profile, struc
 		explicit_bzero(openssl.output, openssl.output_length);
 	}
 	if (result < 0)
-		report_error(report, NULL, "the authority for the page's certificates cannot be made: %s",
+		report_error(report, NULL, "the authority for the web interface's certificates cannot be made: %s",
 			     openssl.reason ? openssl.reason : "openssl printed none");
 	run_free(&openssl);
 	free(name);
@@ -78,7 +78,7 @@ static int hash_password(char **hash, const char *password, struct report *repor
 	if (result == 0)
 		*hash = xstrndup(openssl.output, strcspn(openssl.output, "\n"));
 	else
-		report_error(report, NULL, "a password for the page cannot be made: %s", openssl.reason);
+		report_error(report, NULL, "a password for the web interface cannot be made: %s", openssl.reason);
 	run_free(&openssl);
 	return result;
 }
@@ -116,7 +116,7 @@ void page_ca_show(const struct secrets *secrets, const struct profile *profile, 
 	if ((!old || strcmp(old, secrets->page_ca) != 0) &&
 	    publish(path, secrets->page_ca, strlen(secrets->page_ca), 0644, &failed) < 0)
 		report_warning(report, path,
-			       "cannot be written, so browsers will not know the certificates of the nodes' pages");
+			       "cannot be written, so browsers will not know the certificates of the web interface");
 	report_free(&failed);
 	free(old);
 	free(path);
@@ -126,7 +126,7 @@ void page_say(const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
 	char address[IPV4_TEXT], *secrets = secrets_store_path(profile), *ca = ca_path(profile);
-	printf("\nEach node shows the cluster in your browser: https://%s/\n",
+	printf("\nEach node serves the cluster's web interface: https://%s/\n",
 	       ipv4_format(cluster->node[0].address, address));
 	if (profile->root_password_hash)
 		printf("  log in      as root, with the password of the profile\n");
