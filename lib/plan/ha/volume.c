@@ -86,12 +86,13 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 		    "or larger than array %s",
 		    f->name, f->peer, f->array);
 		hint(v, "to see which, run on both nodes: journalctl -k -g drbd; then see ringctl(8), INCOMPLETE "
-			"VOLUMES or A HALF THAT IS TOO SMALL");
+			"VOLUMES or A REPLICA THAT IS TOO SMALL");
 	} else {
 		say(v, VOLUME_WAIT, "%s waits for its other half on %s", f->name, f->peer);
 		if (f->drbd.disk > DISK_INCONSISTENT)
 			hint(v,
-			     "%s may have newer data; if it is gone for good, see ringctl(8), A HALF WITHOUT ITS PEER",
+			     "%s may have newer data; if it is gone for good, see ringctl(8), A REPLICA WITHOUT ITS "
+			     "PEER",
 			     f->peer);
 	}
 }
