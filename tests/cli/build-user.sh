@@ -10,7 +10,7 @@ command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 mkdir -p "$tmp/copy" "$tmp/bin" "$root/src"
-tar -c --exclude=iso/out Makefile VERSION mk iso node lib tools installer | tar -x -C "$tmp/copy"
+tar -c --exclude=iso/out Makefile VERSION .gitattributes mk iso node lib tools installer | tar -x -C "$tmp/copy"
 : >"$tmp/copy/iso/deps"
 touch "$root/ready"
 printf '#!/bin/sh\necho 1000\n' >"$tmp/bin/id"
@@ -44,10 +44,11 @@ for file in build/target/ringctl build/lib/base/program.o; do
 	grep -q '47\.11' $file || fail "$file is of the old version"
 done
 
-# A clone also says its commit: the same from a copy without history, and not as if nothing had been changed since.
+# A clone also says its commit: the same from a copy without history or a source archive, and not as if nothing had been changed since.
 if command -v git >/dev/null; then
-	commit() { git -c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -q --allow-empty -m "$1"; }
-	git init -q && git add VERSION && commit one && commit two
+	export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+	commit() { git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m "$1"; }
+	git init -q && git add VERSION .gitattributes mk/commit && commit one && commit two
 	hash=$(git rev-parse --short=10 HEAD)
 	build build/lib/base/program.o
 	grep -qE "47\.11\+[0-9]{8}\.[0-9]{6}\.$hash" build/lib/base/program.o || fail "the commit $hash is not named"
@@ -56,6 +57,11 @@ if command -v git >/dev/null; then
 	cp -r Makefile mk iso node lib tools installer "$tmp/shallow"
 	env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/shallow" CACHE="$tmp/cache" build/lib/base/program.o
 	[ "$(cat "$tmp/shallow/build/version")" = "$said" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $said"
+	mkdir "$tmp/archive"
+	cp -r Makefile mk iso node lib tools installer "$tmp/archive"
+	TZ=Pacific/Auckland git archive HEAD | tar -x -C "$tmp/archive"
+	TZ=America/Lima env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/archive" CACHE="$tmp/cache" build/lib/base/program.o
+	[ "$(cat "$tmp/archive/build/version")" = "$said" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $said"
 	echo 47.12 >VERSION
 	build build/lib/base/program.o
 	grep -q "$hash\.changed" build/lib/base/program.o || fail "a change is not told: $(cat build/version)"
