@@ -5,6 +5,8 @@
 set -eu
 stock=/usr/lib/ocf/resource.d/linbit
 [ -e $stock/drbd ] || { echo "drbd-utils is not installed"; exit 77; }
+linbit=$stock/drbd
+[ ! -e $linbit.distrib ] || linbit=$linbit.distrib # the package ringlet-node is installed, and has diverted it
 wrapper=$(realpath node/tree/usr/sbin/crm_master) own=$(realpath node/tree$stock/drbd)
 export RINGLET_LIB="$PWD/node/tree/usr/lib/ringlet"
 tmp=$(mktemp -d)
@@ -15,7 +17,7 @@ cd "$tmp"
 # This machine has no DRBD: ordinary files stand for /proc/drbd and the volume's device.
 mkdir bin
 touch proc-drbd device
-sed -e "s|/proc/drbd|$tmp/proc-drbd|" -e 's|test -b|test -e|' $stock/drbd >drbd
+sed -e "s|/proc/drbd|$tmp/proc-drbd|" -e 's|test -b|test -e|' $linbit >drbd
 cp $stock/drbd.shellfuncs.sh .
 cp "$wrapper" bin/
 cat >ocf-shellfuncs <<'END'

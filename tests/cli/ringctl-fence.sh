@@ -320,5 +320,5 @@ rm root/etc/ringlet/node.ini
 : >asked
 fence 1
 status=0
-DRBD_RESOURCE=r9 "$ringctl" volumes fence >said 2>&1 || status=$?
+DRBD_RESOURCE=r9 "$ringctl" volumes fence --root nowhere >said 2>&1 || status=$?
 [ $status -eq 1 ] || fail "exit status $status on a machine that is no node"

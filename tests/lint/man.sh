@@ -3,6 +3,7 @@
 # The manual pages are well formed for mandoc and groff, whichever is there. For each command a page has the options that
 # its --help has, and no other; ringlet(1) describes them in the same words. It asks the programs of make check.
 PATH=build/san:$PATH
+[ -x build/san/ringlet ] || { echo "build/san/ringlet is missing: make sanitized"; exit 1; } # an installed one must not answer
 has_mandoc=$(command -v mandoc) has_man=$(command -v man && command -v groff)
 [ -n "$has_mandoc$has_man" ] || { echo "neither mandoc nor man and groff are installed"; exit 77; }
 work=$(mktemp -d)

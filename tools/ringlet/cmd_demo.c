@@ -25,7 +25,7 @@ static const char help[] =
 	"                     short test shows that it works here\n"
 	"  --dir DIR          folder for disks, ISOs and logs; default: build/demo\n"
 	"  --base ISO         the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
-	"                     /usr/share/ringlet/ringlet-base.iso\n"
+	"                     /usr/share/ringlet/ringlet-base.iso, if ringlet is installed\n"
 	"  --clock N          let the machines' clocks run N times slower (2 to 100), so that an emulated processor\n"
 	"                     seems N times faster to them; all seconds shown are the machines' own; needs faketime\n"
 	"  --clock auto       use KVM if it works, or else emulate with clocks that run 4 times slower\n"

@@ -37,7 +37,7 @@ static const char help[] =
 	"  -o, --output DIR    folder for the ISOs; it is created if necessary\n"
 	"  -o -                write one ISO to standard output: ... | ssh host 'umask 077; cat >node1.iso'\n"
 	"  --base ISO          the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
-	"                      /usr/share/ringlet/ringlet-base.iso\n"
+	"                      /usr/share/ringlet/ringlet-base.iso, if ringlet is installed\n"
 	"  --add-ssh-key FILE  let the public keys in FILE log in too; the profile stays as it is\n"
 	"  --json              print what was written as JSON\n"
 	"\n"

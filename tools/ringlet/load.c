@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/auxv.h>
 #include <unistd.h>
 
 #include "base/read_file.h"
@@ -146,9 +147,18 @@ int say_and_end(struct report *report, int result)
 	return result == 0 ? EXIT_FINE : result > 0 ? EXIT_REFUSED : EXIT_TROUBLE;
 }
 
+bool is_installed(void)
+{
+	/* Not /proc/self/exe: a chroot may have no /proc. NOLINTNEXTLINE(performance-no-int-to-ptr) */
+	char *self = realpath((const char *)getauxval(AT_EXECFN), NULL);
+	bool installed = self && (starts_with(self, "/usr/bin/") || starts_with(self, "/usr/local/bin/"));
+	free(self);
+	return installed;
+}
+
 const char *own_file(const char *in_source, const char *in_package)
 {
-	return access(in_source, R_OK) < 0 && access(in_package, R_OK) == 0 ? in_package : in_source;
+	return is_installed() && access(in_source, R_OK) < 0 && access(in_package, R_OK) == 0 ? in_package : in_source;
 }
 
 void load_free(struct loaded *loaded)

@@ -38,7 +38,13 @@ int say_and_end(struct report *report, int result);
 
 void load_free(struct loaded *loaded);
 
-/* A file that comes with ringlet: that of the source tree, if it is in the current folder, else the package's. */
+/* True if this program lies in /usr/bin or /usr/local/bin. */
+bool is_installed(void);
+
+/*
+ * A file that comes with ringlet: that of the source tree, if it is in the current folder, else the package's. Only an
+ * installed ringlet takes the package's: one that was built in a source tree may be of another release.
+ */
 const char *own_file(const char *in_source, const char *in_package);
 
 /* The number of the line that a message is about; 0: none. */

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "plan/node/medium_areas.h"
 #include "plan/node/medium_sums.h"
+#include "ringlet/load.h"
 #include "sys/medium_check.h"
 
 /* --- the EFI boot image ------------------------------------------------------------------------ */
@@ -300,14 +301,16 @@ int iso_files_check(const struct iso_areas *areas, const char *path, size_t *cou
 
 const char *iso_base(const char *given, struct report *report)
 {
-	static const char *const places[] = {"iso/out/ringlet-base.iso", "/usr/share/ringlet/ringlet-base.iso"};
-	for (size_t i = 0; !given && i < sizeof places / sizeof *places; i++)
-		if (access(places[i], R_OK) == 0)
-			given = places[i];
-	if (!given)
+	static const char built[] = "iso/out/ringlet-base.iso", packaged[] = "/usr/share/ringlet/ringlet-base.iso";
+	const char *path = given ? given : own_file(built, packaged);
+	if (given || access(path, R_OK) == 0)
+		return path;
+	if (is_installed())
 		report_error(report, NULL,
-			     "there is no base ISO at %s or %s; build it with 'make iso', install the package "
-			     "ringlet-media, or name one with --base",
-			     places[0], places[1]);
-	return given;
+			     "there is no base ISO at %s; install the package ringlet-media, or name one with --base",
+			     packaged);
+	else
+		report_error(report, NULL,
+			     "there is no base ISO at %s; build it with 'make iso', or name one with --base", built);
+	return NULL;
 }
