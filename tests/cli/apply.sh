@@ -348,9 +348,9 @@ same_cib
 
 # --- a new release ----------------------------------------------------------------------------------------------------
 
-# node1 is older than the package, and node2 has an older one. The profile stays.
+# node1 has release 0.1.0, which had no package. node2 has 0.2.0, whose package has the version 0.1.0. The profile stays.
 : >state/release.node1
-printf 'installed 0.1.0+20251122.120000.0123456789' >state/release.node2
+printf 'installed 0.1.0+20261226.052322.c62b38179e' >state/release.node2
 cat >state/with <<'END'
 Reading package lists...
 Inst man-db (2.13.1-1 Debian:13.2/stable [amd64])
@@ -359,8 +359,8 @@ Conf man-db (2.13.1-1 Debian:13.2/stable [amd64])
 END
 sed "s/RELEASE/$release/" >want <<'END'
 changes on the nodes of c, one after the other
-  ringlet-node  node1: RELEASE, with man-db
-  ringlet-node  node2: RELEASE instead of 0.1.0+20251122.120000.0123456789, with man-db
+  ringlet-node  node1: RELEASE instead of 0.1.0, with man-db
+  ringlet-node  node2: RELEASE instead of 0.2.0 (package 0.1.0+20261226.052322.c62b38179e), with man-db
 
 volumes and guests stay where they are
 END
@@ -385,13 +385,46 @@ node2: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb
 node2: apt-get clean
 END
 
+# Two builds of an edited source have the same version. The checksum tells them apart, and apt has to be told so.
+printf 'installed %s another' "$release" >state/release.node2
+: >state/with
+run 0 --keep-release <<'END'
+the nodes of c are as the profile says
+END
+run 0 <<END
+changes on the nodes of c, one after the other
+  ringlet-node  node2: $release instead of another build of that version
+
+volumes and guests stay where they are
+node2: gets its release
+done; the cluster is healthy
+END
+did <<'END'
+node2: apt-get -q -y --download-only --reinstall --allow-downgrades --no-remove install ringlet-node.deb
+node2: apt-get -q -y --reinstall --allow-downgrades --no-remove install ringlet-node.deb
+node2: apt-get clean
+END
+
+# A node whose package is not configured is not taken for one without a package.
+printf 'unpacked %s checksum' "$release" >state/release.node2
+run 1 --keep-release <<END
+node2: error: has only a part of ringlet-node $release. Bring this release to it: leave out --keep-release, or run 'make iso', which makes its package
+END
+run 0 --plan <<END
+changes on the nodes of c, one after the other
+  ringlet-node  node2: $release instead of a partly installed $release
+
+volumes and guests stay where they are
+END
+cp state/release.new state/release.node2
+
 # If Pacemaker is renewed with it, the node is emptied first. It was cut off before it restarted, so it still has to.
 printf 'installed 0.1.0' >state/release.node3
 echo 'Inst pacemaker [3.0.0-1] (3.0.1-1 Debian:13.2/stable [amd64])' >state/with
 echo 'ringctl drain --reboot' >state/refuse
 sed "s/RELEASE/$release/" >want <<'END'
 changes on the nodes of c, one after the other
-  ringlet-node  node3: RELEASE instead of 0.1.0, with pacemaker
+  ringlet-node  node3: RELEASE instead of 0.2.0 (package 0.1.0), with pacemaker
 
 each node restarts once; its guests are moved to a neighbour before, and back after it
 node3: its volumes move away
@@ -439,7 +472,7 @@ grep -qF "node3: $release instead of 7.0" said || fail "--downgrade: $(cat said)
 mv build built
 sed "s/RELEASE/$release/" >want <<'END'
 the nodes of c are as the profile says
-note: the nodes keep their release, because there is no build/deb/ringlet-node_RELEASE_amd64.deb. 'make iso' makes it, and the package ringlet-media of this version has it
+note: the nodes keep their release, because there is no build/deb/ringlet-node_RELEASE_amd64.deb. 'make iso' makes it
 END
 run 0 <want
 mv built build

@@ -125,7 +125,7 @@ static int change_node(const struct node_walk *walk, const struct apply_node *no
 	if (result == 0 && restart)
 		result = node_drain(walk, number, report);
 	if (result == 0 && node->release.comes)
-		result = release_install(walk, number, report);
+		result = release_install(walk, number, &node->release, report);
 	if (result == 0 && apply_any(&node->changes))
 		result = change_files(walk, node, turn, report);
 	if (result == 0 && restart)
@@ -157,7 +157,7 @@ static int prepare(const struct node_walk *walk, const struct apply_nodes *nodes
 	int result = 0;
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++)
 		if (nodes->node[i].release.comes)
-			result = release_download(walk, i + 1, nodes->release, report);
+			result = release_download(walk, i + 1, &nodes->node[i].release, nodes->release, report);
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++)
 		if (nodes->node[i].release.begun)
 			result = node_take_up(walk, i + 1, report);

@@ -16,16 +16,18 @@ int release_find(struct release *release, struct report *report);
 void release_free(struct release *release);
 
 struct release_node {
-	char *has;     /* the version that is there; "": none, because the node is older than the package */
+	char *has;     /* the version of its package; "": none, because the node has release 0.1.0 */
 	bool comes;    /* it gets this release */
+	bool rebuilt;  /* its package has this version, but other contents */
+	bool partial;  /* dpkg has not finished installing its package */
 	bool begun;    /* a change was cut off there */
 	bool restarts; /* it has to, for that reason, or because Debian's packages are renewed, too */
 	char *with;    /* "+NAME": a package that comes along, "-NAME": one that is renewed; a line each */
 };
 
 /*
- * Asks a node, and changes nothing there. 0; 1 with a report: it has a newer release, and downgrade is false; -1 with a
- * report. Free the result in any case.
+ * Asks a node, and changes nothing there. 0; 1 with a report: it has a newer release, and downgrade is false, or it
+ * needs a package and gets none; -1 with a report. Free the result in any case.
  */
 int release_look(struct release_node *node, const struct release *release, const struct node_ssh *ssh, int number,
 		 bool downgrade, struct report *report);
@@ -35,8 +37,9 @@ void release_node_free(struct release_node *node);
 char *release_words(const struct release_node *node, const struct release *release);
 
 /* Takes the package to a node, and has it download what comes along. 0; -1 with a report. */
-int release_download(const struct node_walk *walk, int number, const struct release *release, struct report *report);
+int release_download(const struct node_walk *walk, int number, const struct release_node *node,
+		     const struct release *release, struct report *report);
 /* Then installs it. 0; -1 with a report. */
-int release_install(const struct node_walk *walk, int number, struct report *report);
+int release_install(const struct node_walk *walk, int number, const struct release_node *node, struct report *report);
 
 #endif
