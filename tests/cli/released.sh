@@ -1,17 +1,18 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What release 0.1.0 wrote is still understood. tests/released/0.1.0 has a profile, the secrets that its `ringlet iso` made, and
-# the files of the nodes that it installed: node1.diff makes node1 of nothing, the others make their nodes of node1. Keys are
-# not kept there, but made here. `ringlet apply` makes of these nodes what a new medium would install.
+# What earlier releases wrote is still understood, and `ringlet apply` makes of their nodes what a new medium would install.
+# tests/released/README.md says what is kept of each.
 set -eu
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
 project=$PWD
-old=$project/tests/released/0.1.0
+ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
 FAKE=$(mktemp -d)
 export FAKE
 trap 'rm -rf "$FAKE"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio cibadmin git ssh-keygen; do
+PATH=$PATH:/usr/sbin
+. tests/captured.sh
+export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+for tool in xorriso cpio cibadmin git ssh-keygen xz qemu-img xmllint jq; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 tests/cli/mini-iso "$FAKE/base.iso"
@@ -19,6 +20,25 @@ cd "$FAKE"
 # shellcheck source=tests/cli/pretended-nodes
 . "$project/tests/cli/pretended-nodes"
 
+upgrade() { # RELEASE: the three nodes get this one, without a restart
+	: >state/with
+	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
+	grep -qF "$release instead of $1" said || fail "the nodes' release is not called $1: $(cat said)"
+	! grep 'node restarts' said || fail "the nodes restart"
+	for node in node1 node2 node3; do cmp state/release.new state/release.$node || fail "$node keeps its release"; done
+	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "a second apply: $(cat said)"
+	grep -q 'are as the profile says' said || fail "there is still something to apply: $(cat said)"
+}
+like_new() { # NODE: into the file "differs", how it differs from a new one
+	plan_of new/office-"$1".iso
+	rm -rf "$1/proc" "$1/var/lib/ringlet" "$1/password"
+	sed -i "s/^version = 0.1.0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
+	diff -r --no-dereference "$1" plan/root >differs 2>&1 || :
+}
+
+# --- 0.1.0 ------------------------------------------------------------------------------------------------------------
+
+old=$project/tests/released/0.1.0
 # The keys: "key" in the secrets stands for the lines of a private one.
 hex() { od -An -v -tx1 -N "$1" /dev/urandom | tr -d ' \n'; }
 for name in cluster node1 node2 node3; do
@@ -55,14 +75,84 @@ for node in node1 node2 node3; do
 	find $node -exec touch -h -d '2026-12-19 12:00' {} +
 done
 echo '192.0.2.7 printer' >>node2/etc/hosts
-: >state/with
-"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
-! grep 'node restarts' said || fail "the nodes restart"
+upgrade 0.1.0
 for node in node1 node2 node3; do
-	plan_of new/office-$node.iso
 	grep -qF "$(sed -n 's/^password-hash = //p' office.secrets)" $node/password || fail "$node has no password for its page"
-	rm -r $node/proc $node/var/lib/ringlet $node/password
-	diff -r --no-dereference $node plan/root >differs || :
+	like_new $node
 	[ $node = node2 ] || [ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"
 done
 grep -q printer node2/etc/hosts || fail "what was edited is lost"
+
+# --- 0.2.0 ------------------------------------------------------------------------------------------------------------
+
+old=$project/tests/released/0.2.0
+rm -rf node? new office* cib.xml
+
+# Profile and secrets need nothing added.
+cp "$old/office.conf" .
+install -m 600 "$old/secrets" office.secrets
+"$ringlet" iso office.conf -o new --base base.iso >said 2>&1 || fail "profile and secrets: $(cat said)"
+cmp -n "$(stat -c %s "$old/secrets")" office.secrets "$old/secrets" || fail "the secrets were changed"
+
+# Its media are intact, belong to this cluster, and serve as the base of new ones.
+tar -xJf "$old/media.tar.xz"
+for medium in office.iso office-node2.iso; do
+	"$ringlet" inspect $medium >said 2>&1 || fail "$medium: $(cat said)"
+	grep -q '^medium: .*, intact$' said || fail "$medium: $(cat said)"
+	grep -qF "office ($(sed -n 's/^id = //p' office.secrets))" said || fail "$medium is of another cluster: $(cat said)"
+	"$ringlet" iso office.conf node1 -o again --base $medium >said 2>&1 || fail "$medium as a base: $(cat said)"
+done
+
+# The nodes that they install.
+for node in node1 node2 node3; do
+	plan_of office-$node.iso
+	[ $node != node1 ] || cp -a plan/root root
+	pretend $node plan/root
+	printf 'installed 0.1.0+20261226.052322.c62b38179e' >state/release.$node
+done
+upgrade '0.2.0 (package 0.1.0+20261226.052322.c62b38179e)'
+for node in node1 node2 node3; do
+	like_new $node
+	[ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"
+done
+
+# Today's ringctl among the files of such a node, as before `ringlet apply` has renewed them. Its guest is read and changed.
+export CIB_file="$FAKE/cib.xml" TZ=UTC LC_ALL=C
+sed '/<cib /s/validate-with="[^"]*"/validate-with="none"/' root/etc/ringlet/cib.xml >cib.xml
+rm bin/cibadmin
+play() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
+play ssh 'exit 255'
+play corosync-quorumtool 'printf "Nodes: 3\nQuorate:          Yes\n"'
+play crm_mon "echo '<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>'"
+for tool in virsh attrd_updater crm_attribute; do play $tool :; done
+line root/proc/self/mounts '/dev/drbd0 /srv/r1 ext4 rw 0 0'
+guests=root/srv/r1/guests
+mkdir -p $guests
+cp -r "$old/web" $guests/
+echo 'The data of web.' >data.raw
+truncate -s 1M data.raw
+cp data.raw $guests/web/disk1.raw
+ctl() { "$ringctl" "$@" --root "$FAKE/root" >said 2>&1 </dev/null || fail "ringctl $*: $(cat said)"; }
+web_is() { # MEMORY
+	ctl guest list --here --json
+	[ "$(jq -c '.guests[] | [.name, .volume, .autostart, .protected, .memory, .cpus]' said)" = "[\"web\",\"r1\",true,true,$1,2]" ] ||
+		fail "the guest: $(cat said)"
+}
+web_is $((256 << 20))
+ctl guest set web --memory 512M
+web_is $((512 << 20))
+ctl guest remove web --yes
+
+# Its backup comes back, by the password that the node has. Only the repository's place is another one.
+restic=$project/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
+[ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed: the backup was not tried"; exit 77; }
+case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is too old: the backup was not tried"; exit 77 ;; esac
+ln -s "$restic" bin/
+cp -r "$old/backup" repository
+sed -i "s|'/srv/nas'|'$FAKE/repository'|; s|'/var/cache[^']*'|'$FAKE/cache'|" root/etc/ringlet/backup.env
+ctl backup list
+grep -q '^web  *2026-12-26 ..:..  *1 MiB  *r1 ' said || fail "the backups: $(cat said)"
+ctl restore web
+cmp data.raw $guests/web/disk1.raw || fail "another disk came back"
+web_is $((256 << 20))
+[ "$(xmllint --xpath "string(//primitive[@id='vm-web']/@type)" cib.xml)" = guest ] || fail "Pacemaker does not know web"
