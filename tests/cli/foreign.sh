@@ -154,7 +154,7 @@ le 8 1048576 | put 176
 holds 'whole disk BitLocker'
 # No signature at all: what VeraCrypt and plain dm-crypt look like, and a boot sector that nobody knows.
 disk random
-head -c 1048576 /dev/urandom | put 0
+LC_ALL=C awk -v seed="${RINGLET_SEED:-1}" 'BEGIN { srand(seed); for (i = 0; i < 1048576; i++) printf "%c", int(rand() * 256) }' | put 0
 holds 'whole disk random data (encrypted?)'
 disk boots
 printf 'a boot loader of its own' | put 0

@@ -149,9 +149,9 @@ cp out/demo-node2.iso header.iso
 printf 'x' | dd of=header.iso bs=1 seek="$offset" conv=notrunc status=none
 refused 1 'the node plan on it cannot be read' "$ringlet" inspect header.iso
 
-# A wrong bit anywhere in the areas is found. The places are the same in each run.
+# A wrong bit anywhere in the areas is found. The places are the same in each run, unless RINGLET_SEED chooses others.
 size=30000 # the archive and some of the zeros after it
-for at in $(awk -v offset="$offset" -v size=$size 'BEGIN { srand(1); for (i = 0; i < 20; i++) print offset + int(rand() * size) }') \
+for at in $(awk -v offset="$offset" -v size=$size -v seed="${RINGLET_SEED:-1}" 'BEGIN { srand(seed); for (i = 0; i < 20; i++) print offset + int(rand() * size) }') \
 	$((offset + 1048575)); do
 	cp out/demo-node2.iso flipped.iso
 	byte=$(dd if=flipped.iso bs=1 skip="$at" count=1 status=none | od -An -tu1)

@@ -1,8 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Each reader of foreign bytes gets arbitrary ones for some seconds, most of them the two to which anybody on the LAN can
-# send (hello, watch). After a change to a reader give it minutes: SECONDS is for each. Inputs that reached new code stay in
-# build/fuzz for the next time. An input that does harm is left there, too, and what was seen of it is printed.
+# Each reader of foreign bytes gets a fixed number of arbitrary inputs. They are the same in each run of one build;
+# RINGLET_SEED=N chooses others.
+# After a change to a reader give it minutes: SECONDS is for each. Such a run goes on from the inputs that reached new code in
+# earlier ones, which stay in build/fuzz. An input that does harm is left there, too, and what was seen of it is printed.
 #
 #   tests/fuzz/run.sh [SECONDS [NAME...]]
 #
@@ -35,23 +36,35 @@ seeds() { # NAME: the folders whose files it begins with, those that are made ma
 	esac
 }
 
-default() { # NAME: its seconds
+runs() { # NAME: how many inputs it gets
 	case $1 in
-	hello) echo 25 ;;
-	watch) echo 15 ;;
-	*) echo 5 ;;
+	hello) echo 80000 ;;
+	profile) echo 15000 ;;
+	*) echo 25000 ;;
 	esac
 }
 
+# The fuzzer learns from comparisons, also from those of addresses, so these have to be the same each time.
+# The size of the environment moves the stack, too.
+fixed="setarch -R"
+$fixed true 2>/dev/null || fixed=
+
 # libarchive asks for as much memory as a damaged archive says that a name is long, up to 4 GiB. It can do without.
-export ASAN_OPTIONS=max_allocation_size_mb=100:allocator_may_return_null=1
+asan=max_allocation_size_mb=100:allocator_may_return_null=1
 
 for name; do
 	folders=$(seeds "$name") || exit 1
-	mkdir -p "$fuzz/corpus/$name"
+	if [ "$seconds" ]; then
+		corpus=$fuzz/corpus/$name limit=-max_total_time=$seconds
+	else
+		corpus=$fuzz/fresh/$name limit=-runs=$(runs "$name")
+		rm -rf "$corpus"
+	fi
+	mkdir -p "$corpus"
 	# shellcheck disable=SC2086
-	"$fuzz/fuzz_$name" -max_total_time="${seconds:-$(default "$name")}" -timeout=10 -print_final_stats=1 \
-		-verbosity=0 -max_len=8192 -artifact_prefix="$fuzz/$name-" "$fuzz/corpus/$name" $folders \
+	env -i PATH=/usr/bin:/bin ASAN_OPTIONS=$asan $fixed "$fuzz/fuzz_$name" "$limit" -seed="${RINGLET_SEED:-1}" \
+		-reload=0 -timeout=10 -print_final_stats=1 \
+		-verbosity=0 -max_len=8192 -artifact_prefix="$fuzz/$name-" "$corpus" $folders \
 		>"$fuzz/$name.log" 2>&1 ||
 		{ tail -n 50 "$fuzz/$name.log"; exit 1; }
 	echo "$name: $(sed -n 's/^stat::number_of_executed_units: *//p' "$fuzz/$name.log") inputs did no harm"

@@ -15,6 +15,7 @@
 
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
+#include "seed.h"
 
 #define PORTS 4
 #define ROUNDS 12
@@ -318,14 +319,14 @@ static void any_size(void (*story)(void), int times)
 {
 	for (int nodes = 2; nodes <= NODES_MAX; nodes++)
 		for (int t = 0; t < times; t++) {
-			seed = (unsigned)(nodes * 10000 + t);
+			seed = test_seed((unsigned)(nodes * 10000 + t));
 			plan(nodes, "");
 			build(3 + t % 2);
 			story();
 		}
 	plan(2, "[cables]\ncount=1\n");
 	for (int t = 0; t < times; t++) {
-		seed = (unsigned)t;
+		seed = test_seed((unsigned)t);
 		build(2 + t % 3);
 		story();
 	}

@@ -13,6 +13,7 @@
 
 #include "base/text.h"
 #include "disk/fat.h"
+#include "seed.h"
 #include "sys/run.h"
 
 #define SIZE (64U << 20)
@@ -183,7 +184,7 @@ static unsigned next_random(unsigned *seed)
 static void damaged_ones_get_an_answer(void **state)
 {
 	(void)state;
-	unsigned seed = 1, found[FAT_UNREADABLE + 1] = {0};
+	unsigned seed = test_seed(1), found[FAT_UNREADABLE + 1] = {0};
 	for (unsigned sector = 512; sector <= 4096; sector *= 8) {
 		make(sector, sector == 512 ? SIZE : SIZE_4KN);
 		int fd = open(image, O_RDWR | O_CLOEXEC);
@@ -256,7 +257,7 @@ static void missing_tools_are_named(void **state)
 static int set_up(void **state)
 {
 	(void)state;
-	unsigned seed = 7;
+	unsigned seed = test_seed(7);
 	for (size_t i = 0; i < LARGE; i++)
 		large[i] = (unsigned char)next_random(&seed);
 	strcpy(image, "/tmp/ringlet-fat-XXXXXX");

@@ -13,6 +13,7 @@
 #include "plan/profile/profile.h"
 #include "plan/profile/profile_keys.h"
 #include "plan/profile/profile_values.h"
+#include "seed.h"
 
 #define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAm5Yx1F0GqSLl3iYkn8dYlYQzF0qZ5Zbq0VQ3nq8rY1"
 
@@ -265,7 +266,7 @@ static void plain_values(void **state)
 static void junk(void **state)
 {
 	(void)state;
-	unsigned seed = 1;
+	unsigned seed = test_seed(1);
 	for (size_t i = 0; i < 2 * sizeof full; i++) {
 		char *text = xstrdup(full);
 		if (i < sizeof full)

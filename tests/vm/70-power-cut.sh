@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The power fails in the middle of an installation, many times: at the beginning of every stage and at random moments
 # within the long ones. No disk boots what is half there, the medium begins again by itself, and once everything was
-# verified it only finishes what is missing. make test cuts at three of the ten middle moments, other ones each time, with
-# DRILL=1 at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N repeats a run's random moments.
+# verified it only finishes what is missing. make test cuts at three of the ten middle moments, the same each time, with
+# DRILL=1 at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses other moments.
 dir=build/vm-power-cut
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-RANDOM=${RINGLET_SEED:-$$}
-say "RINGLET_SEED=${RINGLET_SEED:-$$}"
+RANDOM=${RINGLET_SEED:-1}
+say "RINGLET_SEED=${RINGLET_SEED:-1}"
 cuts=0
 
 cut_power() { # STAGE [MILLISECONDS]: as soon as node1 is in it, or so long after
