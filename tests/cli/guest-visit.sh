@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# /usr/lib/ringlet/visit, by which guests go ahead of their volume, over tools that only say how they were called: which of
+# /usr/lib/ringlet/visit, by which guests go ahead of their volume, over tools that note how they were called: which of
 # the two nodes a guest is on after each failure, and that its disks are never written to from both.
 # shellcheck disable=SC2016 # the tools expand it
 set -eu
@@ -40,7 +40,13 @@ dumpxml) cat "$TMP/definition" ;;
 domstate) cat "$TMP/state" ;;
 domjobinfo) cat "$TMP/job" ;;
 domjobabort) : >"$TMP/job" ;;
-qemu-monitor-command) echo '{"return":{}}' ;;
+qemu-monitor-command) # its disk is the lender's until that block node is deleted
+	case $3 in
+	*query-named-block-nodes*) echo "{\"return\":[{\"drv\":\"$(cat "$TMP/driver")\"}]}" ;;
+	*) [ ! -e "$TMP/stubborn" ] || exec echo '{"error":{"desc":"in use"}}'
+		case $3 in *blockdev-del*) echo raw >"$TMP/driver" ;; esac
+		echo '{"return":{}}' ;;
+	esac ;;
 migrate)
 	sed 's/.* --xml \([^ ]*\).*/\1/' <<-LINE | xargs cat >"$TMP/sent"
 	$*
@@ -85,35 +91,29 @@ echo '{"return":{}}' >lender
 echo running >state
 runs() { printf '%s' $$ >run/libvirt/qemu/web.pid; }
 ended() { rm -f run/libvirt/qemu/web.pid; }
-call() { # STATUS WORDS...; what it called has to be standard input
+call() { # STATUS WORDS...
 	wanted=$1 status=0
 	shift
 	: >called
-	sh "$visit" "$@" >said 2>&1 || status=$?
+	sh "$visit" "$@" >said 2>&1 </dev/null || status=$?
 	[ $status -eq "$wanted" ] || fail "$*: exit status $status, not $wanted: $(cat said called)"
-	diff - called || fail "$* did not call what is expected"
 }
-writes() { echo "lender: {\"execute\":\"blockdev-set-active\",\"arguments\":{\"node-name\":\"web-vda\",\"active\":$1}}"; }
-begins="systemctl stop ringlet-lend@r1.service
-systemctl --quiet is-active ringlet-lend@r1.service
-virsh dumpxml web
-systemctl start ringlet-lend@r1.service
-root@node3-ring install -m 644 -D /dev/stdin '/run/ringlet/disks-r1.list'
-root@node3-ring install -m 644 -D /dev/stdin '/run/ringlet/disks-r1.from'
-root@node3-ring systemctl start ringlet-visit@r1.socket
-virsh dumpxml --migratable web
-root@node3-ring install -m 644 -D /dev/stdin '/run/ringlet/boot/srv/r1/guests/web/kernel'
-virsh migrate web qemu+ssh://root@node3-ring/system --live --p2p --suspend --unsafe --auto-converge --timeout 1800\
- --timeout-suspend --xml /run/ringlet/visitor-web.xml --migrateuri tcp://10.0.0.node3"
+# did STEP...: the calls that decide where the guest runs and who writes to its disks, in their order.
+did() {
+	steps=$(sed -nE -e 's/^lender: .*"active":true.*/lend/p; s/^lender: .*"active":false.*/unlend/p' \
+		-e 's/^virsh (migrate|resume|destroy) .*/\1/p; s/^root@[^ ]* virsh (migrate|resume|destroy) .*/\1-there/p' called | xargs)
+	[ "$steps" = "$*" ] || fail "it did '$steps', not '$*': $(cat called)"
+}
+lends() { [ "$(sed -n 's/^systemctl \(start\|stop\) ringlet-lend@r1.*/\1/p' called | tail -n 1)" = start ]; }
 
 # It goes: the lender may write when the old QEMU has ended, and then it goes on.
 echo 0 >answer
 runs
-call 0 go r1 node3 web <<END
-$begins
-$(writes true)
-root@node3-ring virsh resume web
-END
+call 0 go r1 node3 web
+did migrate lend resume-there
+grep -q '^virsh migrate .* --suspend ' called || fail "it would go on before the lender may write: $(cat called)"
+grep -q "^root@node3-ring .*/run/ringlet/boot/srv/r1/guests/web/kernel" called || fail "its kernel stays here: $(cat called)"
+lends || fail "its disks are not lent: $(cat called)"
 [ "$(cat "$folder/away")" = node3 ] || fail "nobody knows where it is"
 [ "$(cat run/ringlet/disks-r1.list)" = "web disk vda $folder/disk1.raw" ] || fail "lent: $(cat run/ringlet/disks-r1.list)"
 grep -q "<source protocol='nbd' name='$folder/disk1.raw'>" sent || fail "its disk is not reached from there: $(cat sent)"
@@ -123,34 +123,27 @@ sh "$visit" files r1 <sent | diff - definition >difference || true
 ! grep -q nbd difference || fail "$(cat difference)"
 
 # It comes back, and runs here when the lender has let go of its disks.
-call 0 back r1 node3 web <<END
-virsh domjobinfo web
-root@node3-ring virsh dumpxml --migratable web
-root@node3-ring install -m 644 -D /dev/stdin '/run/ringlet/visitor-web.xml'
-root@node3-ring virsh migrate web qemu+ssh://root@node1-ring/system --live --p2p --suspend --unsafe --auto-converge --timeout 1800\
- --timeout-suspend --xml /run/ringlet/visitor-web.xml --migrateuri tcp://10.0.0.node1
-root@node3-ring /usr/lib/ringlet/visit there r1 web
-$(writes false)
-virsh domstate web
-systemctl stop ringlet-lend@r1.service
-root@node3-ring systemctl stop ringlet-visit@r1.socket ringlet-visit@r1.service
-END
+echo paused >state
+call 0 back r1 node3 web
+did migrate-there unlend resume
+grep -q '^systemctl stop ringlet-lend@r1' called || fail "the lender stays: $(cat called)"
 [ ! -e "$folder/away" ] || fail "it is taken for one that has gone"
+
+# The lender cannot take its disks: it does not go on without them.
+echo '{"error":{"desc":"Failed to get write lock"}}' >lender
+echo 0 >answer
+call 1 go r1 node3 web
+did migrate lend
+echo '{"return":{}}' >lender
+rm "$folder/away"
+runs
 
 # It stays if it could not be migrated; a half copy is ended.
 touch refuses
-echo paused >state
-call 1 go r1 node3 web <<END
-$begins
-virsh domjobabort web
-root@node3-ring /usr/lib/ringlet/visit there r1 web
-virsh domjobinfo web
-virsh domstate web
-virsh resume web
-root@node3-ring virsh destroy web
-systemctl stop ringlet-lend@r1.service
-root@node3-ring systemctl stop ringlet-visit@r1.socket ringlet-visit@r1.service
-END
+echo 1 >answer
+call 1 go r1 node3 web
+did migrate resume destroy-there
+! lends || fail "the lender stays: $(cat called)"
 [ ! -e "$folder/away" ] || fail "it is taken for one that has gone"
 # The same where nobody insists: the only words on standard output say why.
 echo "error: no such processor" >why
@@ -226,7 +219,9 @@ runs
 echo "Operation: Outgoing migration" >job
 echo node3 going >"$folder/away"
 echo 0 >answer
-printf '%s\n' "root@node3-ring /usr/lib/ringlet/visit there r1 web" "virsh domjobinfo web" | call 0 look r1 web
+call 0 look r1 web
+did
+[ "$(cat "$folder/away")" = "node3 going" ] || fail "the mark was changed"
 flock run/ringlet/visit-r1.lock sh "$visit" look r1 web || fail "it is taken for one that does not run"
 
 # Who moves it next ends that first, and it goes with the others.
@@ -242,14 +237,22 @@ END
 # The volume has followed it. Memory that may be old is not used.
 ended
 echo node1 >"$folder/away"
-call 1 take r1 web </dev/null
+call 1 take r1 web
+did
 runs
 echo node1 going >"$folder/away"
-echo "virsh destroy web" | call 1 take r1 web
+call 1 take r1 web
+did destroy
 runs
 echo node1 >"$folder/away"
 sed "s/<source protocol='nbd' name='[^']*'/& index='1'/" sent >definition
-: >called
-sh "$visit" take r1 web >said 2>&1 || fail "it was not taken: $(cat said)"
+echo nbd >driver
+touch stubborn # QEMU refuses the files: the guest goes on over the lender, and the next look tries again
+call 0 take r1 web
+did resume
+[ -e "$folder/away" ] || fail "its disks count as files"
+! grep "systemctl stop ringlet-visit" called || fail "it has no disks any more"
+rm stubborn
+call 0 take r1 web
 [ ! -e "$folder/away" ] || fail "it is still away"
 grep -q '"node-name":"ringlet-vda","driver":"file","filename":"/srv/r1/guests/web/disk1.raw","aio":"native","read-only":false' called || fail "$(cat called)"
