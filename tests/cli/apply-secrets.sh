@@ -97,6 +97,7 @@ address = 192.0.2.12
 address = 192.0.2.13
 END
 "$ringlet" iso c.conf -o out --base base.iso >said 2>&1 && fail "iso without a password"
+grep -q "error: the password of node1's management controller is missing" said || fail "iso: $(cat said)"
 sed -i '/^\[node node1/a ipmi-password = controller' c.secrets
 printf '[alarm]\npassword = of the mail server\n[backup]\nAWS_ACCESS_KEY_ID = of the store\n' >>c.secrets
 "$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
@@ -133,7 +134,8 @@ old() {
 	grep -qx "password = $(cat state/repository)" c.secrets || fail "the backups have another password than the secrets"
 	grep -E '^(ssh-|shared-|ca-key|password)' "$1" | sed 's/^[^=]*= //' | grep -v '^-----' | awk 'length > 30 && !/^b3BlbnNzaC1rZXk/' >lines
 	[ "$(wc -l <lines)" -gt 10 ] || fail "too little to look for"
-	! grep -rFf lines node? state/drbd.* state/shows.* state/password.* || fail "nodes still have something of $1"
+	found=$(grep -rlFf lines node? state 2>&1 || :) # an error would hide a match in grep's exit status
+	[ -z "$found" ] || fail "nodes still have something of $1: $found"
 	key=$(sed -n 's/^corosync-key = //p' c.secrets | tr -d '\n')
 	[ "$key" != "$(sed -n 's/^corosync-key = //p' "$1" | tr -d '\n')" ] || fail "Corosync's key is the old one"
 	for node in node1 node2 node3; do

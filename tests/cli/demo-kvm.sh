@@ -22,6 +22,8 @@ for device in null zero random urandom; do
 	: >dev/$device
 	mount --bind /dev/$device dev/$device
 done
+ln -s /proc/self/fd dev/fd
+for stream in 0:stdin 1:stdout 2:stderr; do ln -s "fd/${stream%:*}" "dev/${stream#*:}"; done
 : >dev/kvm
 mount --rbind dev /dev
 cat >bin/qemu-system-x86_64 <<'QEMU'
@@ -34,8 +36,13 @@ esac
 QEMU
 chmod +x bin/qemu-system-x86_64
 export PATH="$tmp/bin:$PATH"
-demo() { kvm=$1 "$ringlet" demo demo.conf --base base.iso --dir run --memory 900000 "${@:2}" >said 2>&1 </dev/null || true; }
 says() { grep -q -- "$1" said || fail "it does not say: $1"; }
+demo() {
+	local status=0
+	kvm=$1 "$ringlet" demo demo.conf --base base.iso --dir run --memory 900000 "${@:2}" >said 2>&1 </dev/null || status=$?
+	[ $status = 1 ] || fail "exit status $status, not 1"
+	says '^memory: error: '
+}
 
 demo busy
 says '^/dev/kvm: note: cannot be used now, .*: exit status 1: .*Device or resource busy$'

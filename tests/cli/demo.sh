@@ -185,7 +185,7 @@ running=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$tmp/run" 2>/dev/null) || tr
 [ -z "$running" ] || fail "outlived it: $running"
 
 # --- commands while it runs ---------------------------------------------------------------------------
-[ -n "$real_qemu" ] || { echo "qemu-system-x86_64 is not installed: no commands were tried"; exit 0; }
+[ -n "$real_qemu" ] || { echo "qemu-system-x86_64 is not installed: no commands were tried"; exit 77; }
 tell() { # EXIT-STATUS COMMAND
 	local status=0
 	"$ringlet" demo --tell "$2" --dir run >said 2>&1 || status=$?
@@ -322,6 +322,7 @@ echo precious | dd of=run/node1-disk1.raw conv=notrunc status=none
 tell 0 save
 wait $first || fail "ended by save: exit status $?"
 "$ringlet" demo demo.conf --base base.iso --dir run --accel tcg --memory 900000 >said 2>&1 && fail "machines larger than this one"
+says 'memory: error: 3 machines of 900000 MiB need'
 for _ in 1 2; do
 	guest=told "$ringlet" demo --resume --dir run >first 2>&1 </dev/null &
 	first=$!

@@ -124,7 +124,8 @@ for info in "WDC WD40, S/N:S-2, WWN:5-0014ee-2b1c2d3e4, FW:82.00A82, 4.00 TB" \
 	smartd CurrentPendingSector "8 Currently unreadable (pending) sectors" "$info"
 	smartd Health "Critical Warning (0x02): Temperature" "$info"
 	smartd Health "FAILED SMART self-check. BACK UP DATA NOW!" "WDC WD40, S/N:S-22, FW:82.00A82, 4.00 TB"
-	! "$ringctl" status --root root | grep SMART || fail "no disk of this node expects to fail"
+	status_says "not healthy: "
+	! grep SMART shown || fail "no disk of this node expects to fail"
 	smartd Health "FAILED SMART self-check. BACK UP DATA NOW!" "$info"
 	status_says "disk 2 (sdb, serial S-2) expects to fail soon (SMART); when you have a new disk, run: ringctl disk fail sdb"
 done
@@ -236,6 +237,6 @@ asked=
 for words in "replace" "replace sde sdf" "replace sde --number 0" "replace sde --number x" "fail" "finish now" "eject"; do
 	status=0
 	# shellcheck disable=SC2086 # several words
-	"$ringctl" disk $words >shown 2>&1 || status=$?
+	"$ringctl" disk $words --root root >shown 2>&1 || status=$?
 	{ [ $status -eq 2 ] && grep -q '^usage: ringctl disk' shown; } || fail "ringctl disk $words: $status $(cat shown)"
 done

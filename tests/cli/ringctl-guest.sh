@@ -252,7 +252,7 @@ network-config
 user-data" ] || fail "seed: $(ls seed)"
 grep -q "^  - 'ssh-ed25519 AAAA.* admin'$" seed/user-data || fail "seed: $(cat seed/user-data)"
 grep -qx "local-hostname: cloud" seed/meta-data || fail "seed: $(cat seed/meta-data)"
-xorriso -indev $folder/cloud/seed.iso -toc 2>&1 | grep -q Joliet || xorriso -indev $folder/cloud/seed.iso -report_about ALL -pvd_info >/dev/null 2>&1 || true
+xorriso -indev $folder/cloud/seed.iso -toc 2>/dev/null | grep -q '^ISO offers.*Joliet' || fail "the seed has no names for Windows (Joliet)"
 
 # From an installation medium; one that lies on the volume is used where it lies.
 head -c 100000 /dev/urandom >install.iso
@@ -346,6 +346,7 @@ done
 cp -r far/. parts
 sed -i 's|"flat-flat.vmdk"|"/etc/hostname"|' far/flat.vmdk
 guest import flat far/flat.vmdk --memory 256M >said 2>&1 && fail "took another file's data: $(cat said)"
+grep -q "^far/flat.vmdk: error: .*/etc/hostname" said || fail "refused for another reason: $(cat said)"
 expect 1 import small data.raw --disk 1M --memory 256M <<'END'
 data.raw: error: holds 3 MiB, which does not fit on a disk of 1 MiB
 END
@@ -358,7 +359,7 @@ for name in diff other flat small huge db2; do [ ! -e "$folder/$name" ] || fail 
 real_qemu=$(command -v qemu-img)
 play qemu-img <<END
 #!/bin/sh
-[ \$1 != convert ] || { echo "    (30.00/100%)"; exec sleep 987; }
+[ \$1 != convert ] || { echo \$\$ >"$tmp/converter"; echo "    (30.00/100%)"; exec sleep 987; }
 exec $real_qemu "\$@"
 END
 "$ringctl" guest import stopped data.raw --memory 256M --root "$tmp/root" >said 2>&1 &
@@ -369,7 +370,8 @@ wait $pid && fail "an interrupted import succeeded"
 grep -q "interrupted" said || fail "interrupted: $(cat said)"
 nothing_left
 [ ! -e $folder/stopped ] || fail "half made: stopped"
-pgrep -x sleep -a | grep -qx "[0-9]* sleep 987" && fail "qemu-img goes on"
+converter=$(cat converter)
+! kill "$converter" 2>/dev/null || fail "qemu-img goes on"
 rm bin/qemu-img
 # What a dead node left is swept away at the next look.
 mkdir $folder/.dead.new && touch $folder/.dead.new/disk1.raw
@@ -379,7 +381,10 @@ guest autostart medium off >said || fail "$(cat said)"
 nothing_left
 [ "$(crm | tr -d ' ')" = 'value="web"value="r1"value="db"value="r1"value="lone"value="r1"value="cloud"value="r1"value="medium"value="r1"value="medium2"value="r1"value="from-raw"value="r1"value="from-qcow2"value="r1"value="from-vmdk"value="r1"' ] ||
 	fail "Pacemaker: $(crm)"
-has() { xmllint --xpath "$1" cib.xml >/dev/null 2>&1; } # XPATH
+has() { # XPATH
+	found=$(xmllint --xpath "boolean($1)" cib.xml) || fail "xmllint cannot answer: $1"
+	[ "$found" = true ]
+}
 has '//rsc_location[@rsc="db"]' && fail "a rule of the wrong name"
 for name in db medium; do
 	has "//rsc_location[@rsc='vm-$name']/rule/expression[@attribute='ringlet-run-$name']" || fail "$name: no rule: $(cat cib.xml)"
@@ -794,6 +799,8 @@ grep -q "ringctl guest import .* parts /srv/r1/guests/.parts.incoming/0/flat.vmd
 # This node's own volume is not that of the node which has it in use.
 guest create own --memory 64M --disk 1M >said 2>&1 || fail "create elsewhere: $(cat said)"
 grep -q "ringctl guest create .* own --volume=r1 --here$" log/calls || fail "$(cat log/calls)"
+
+[ ! -s unsound ] || fail "Pacemaker: $(cat unsound)"
 
 # Words that are not understood, and wishes that cannot be.
 for words in "throw web" "create" "create web" "create web --memory" "import web --memory 1G" "import web --definition a" "start" \

@@ -73,6 +73,7 @@ if grep -q ringlet-drain=1 "$FAKE/log"; then
 fi
 END
 "$RINGCTL" drain --shut-down --limit 10 --root node1 >shown 2>&1 && fail "drained, though the other node has died: $(cat shown)"
+grep -q 'undone' shown || fail "it did not end by undoing the drain: $(cat shown)"
 [ ! -e state/at-each-look ] || fail "the other node has not died"
 did <<'END'
 claim of r1: --delete

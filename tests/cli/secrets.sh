@@ -27,8 +27,10 @@ umask 022
 # No secrets are made for a wrong profile or without a base ISO.
 sed 's/^gateway.*/gateway = 10.0.0.1/' demo.conf >wrong.conf
 if stamp wrong.conf; then fail "a wrong profile was stamped"; fi
+grep -q '^wrong.conf:[0-9]*: error: .*10\.0\.0\.1' said || fail "refused for another reason: $(cat said)"
 [ ! -e wrong.secrets ] || fail "secrets were made for a wrong profile"
 if "$ringlet" iso demo.conf -o out --base nowhere.iso >said 2>&1; then fail "stamped from nothing"; fi
+grep -q '^nowhere.iso: error: .*No such file' said || fail "refused for another reason: $(cat said)"
 [ ! -e demo.secrets ] || fail "secrets were made although nothing could be stamped"
 
 # The mode is 0600 with any umask.
@@ -84,10 +86,12 @@ env=$(find plan -path '*/etc/ringlet/backup.env')
 
 # Two runs at the same time agree on the same secrets.
 cp demo.conf race.conf
+runs=
 for i in 1 2 3 4; do
 	"$ringlet" iso race.conf node1 -o "race$i" --base base.iso >"said$i" 2>&1 &
+	runs="$runs $!"
 done
-wait
+for run in $runs; do wait "$run" || fail "one of four runs at once has failed: $(cat said?)"; done
 [ "$(sha256sum race?/demo-node1.iso | cut -d' ' -f1 | sort -u | wc -l)" = 1 ] || fail "four runs at once: $(cat said?)"
 [ "$(grep -c '^\[cluster\]' race.secrets)" = 1 ] || fail "two sets in one file"
 

@@ -108,11 +108,12 @@ refuses() { # NODE ACTION: in time, and nothing happens to the machine
 	if [ -z "$before" ] || [ "$(machine "$1")" != "$before" ]; then fail "$1 $2: the machine is not the same"; fi
 }
 goes_off_and_on() { # NODE
-	local before
+	local before status=0
 	does "$1" monitor
 	does "$1" off
 	[ -z "$(machine "$1")" ] || fail "$1 is not off"
-	agent "$1" status && fail "the status of a machine that is off"
+	agent "$1" status || status=$?
+	[ $status = 2 ] || fail "the status of a machine that is off: exit status $status, not 2: $(cat "$1.said")"
 	does "$1" on
 	before=$(machine "$1")
 	[ -n "$before" ] || fail "$1 is not on"

@@ -16,9 +16,9 @@ all_answer() {
 # A packet to a ring address also comes from a ring address, whichever way it takes.
 own_source() {
 	for a in $(seq "$n"); do
-		if at "$a" ip route show type unicast | grep -E '^10\.254\.254\.(1[7-9]|2[0-9]) ' | grep -v "src $(ring "$a")"; then
-			fail "node$a would speak from another address"
-		fi
+		at "$a" ip route show type unicast | grep -E '^10\.254\.254\.(1[7-9]|2[0-9]) ' >"$tmp/routes" ||
+			fail "node$a has no route to a ring address"
+		! grep -v "src $(ring "$a")" "$tmp/routes" || fail "node$a would speak from another address"
 	done
 }
 

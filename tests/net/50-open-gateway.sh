@@ -23,7 +23,9 @@ answers() { # OPTION...: how many within three seconds, asked ten times a second
 	local lan=$!
 	for _ in $(seq 300); do [ ! -s "$tmp/ssh_config" ] || break; sleep 0.1; done
 	[ -s "$tmp/ssh_config" ] || fail "no LAN"
-	timeout 3 build/observer "$tmp" 3 192.168.2.248 192.168.2.2 >"$tmp/heard" || true
+	local status=0
+	timeout 3 build/observer "$tmp" 3 192.168.2.248 192.168.2.2 >"$tmp/heard" || status=$?
+	[ $status = 124 ] || fail "the observer did not ask until its time was over: exit status $status"
 	kill $lan
 	wait $lan || true
 	heard=$(grep -c ' 192.168.2.2 here$' "$tmp/heard" || true)

@@ -113,6 +113,7 @@ check() { # STATUS
 }
 cp node1/etc/ringlet/profile.conf demo.conf
 ! "$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "made media without the password"
+says "the password of the mail server's user ringlet is missing"
 printf '[alarm]\npassword = open "sesame"\n' >>demo.secrets
 rm mail hook
 check 0
@@ -180,6 +181,7 @@ alarm 0 look --root node2
 has mail "Subject: demo: node1 is not in the cluster"
 has mail "see whether node1 has power"
 sed -n '/^Wrong since/,/^Still wrong/p' mail >new
+has new "node1 is not in the cluster"
 ! grep -q "node1: array own" new || fail "told again: $(cat mail)"
 tree 3 "2 3"
 rm mail

@@ -47,7 +47,8 @@ done
 for name in node2 node2-ring node2-c1; do
 	ssh -G -F "$settings" "$name" | grep -qx "bindaddress $(ring 1)" || fail "ssh $name speaks from another address"
 done
-! ssh -G -F "$settings" elsewhere | grep -q '^bindaddress' || fail "ssh to other machines speaks from the ring's address"
+ssh -G -F "$settings" elsewhere >"$tmp/said"
+! grep -q '^bindaddress' "$tmp/said" || fail "ssh to other machines speaks from the ring's address"
 
 # A machine on the LAN with the key of a stick, which then also takes the address that node3 has on the ring.
 nodes="$nodes thief"

@@ -141,7 +141,8 @@ mv lost "$pack"
 # A new password opens the old backups, and the old one nothing. An exchange that was cut off says it twice.
 ringctl backup password </dev/null || fail "the password could not be changed"
 for _ in 1 2; do printf another | ringctl backup password || fail "the password is not changed"; done
-! by_hand cat config 2>/dev/null || fail "the old password opens the backups"
+! by_hand cat config >out 2>&1 || fail "the old password opens the backups"
+grep -q 'wrong password' out || fail "the old password fails for another reason: $(cat out)"
 sed -i "s/'pass word'/'another'/" /etc/ringlet/backup.env
 [ "$(count)" = 1 ] || fail "the new password does not open the backups"
 
@@ -155,6 +156,7 @@ kill -KILL $killed
 half 1 'another backup is running on node3'
 grep -q '1: cs:StandAlone' drbd3 || fail "the halves were connected under a reader"
 for _ in {1..100}; do ringctl backup half r1 >out 2>&1 && break; sleep 0.5; done
+grep -q '^web: stored$' out || fail "no backup succeeds after a killed one: $(cat out)"
 connected "after a killed backup"
 
 # The halves meet again: what was read since is no backup.

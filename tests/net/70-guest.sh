@@ -4,7 +4,7 @@
 # reaches for the ring and for another VLAN. Without the filter it gets there, so that the test would notice.
 set -eu
 . tests/net/lib.sh
-for tool in nft socat; do command -v $tool >/dev/null || skip "$tool is not installed"; done
+for tool in nft socat arping; do command -v $tool >/dev/null || skip "$tool is not installed"; done
 net_make 3 '[ha]
 token = 10000
 watchdog = 20' # a busy machine must not cost a cable
@@ -93,13 +93,13 @@ may node1 "$(ring 2)" "node1 does not reach the ring address of node2 over the L
 
 # Somebody has broken out of a guest: as the user of QEMU he reaches no other guest's screen, no ssh and no ring address.
 at 1 socat -u TCP-LISTEN:5900,bind=127.0.0.1,fork /dev/null &
-at 2 socat -u TCP-LISTEN:22,fork /dev/null &
+for k in 1 2; do at $k socat -u TCP-LISTEN:22,fork /dev/null & done
 sleep 0.5
 connects() { at 1 setpriv --reuid "$1" --clear-groups socat -u /dev/null "TCP:$2,connect-timeout=1" 2>/dev/null; }
 for to in 127.0.0.1:5900 192.0.2.11:22 192.0.2.12:22 "$(ring 2):22"; do
+	connects 0 "$to" || fail "root does not reach $to"
 	! connects 64055 "$to" || fail "QEMU's user reaches $to"
 done
-for to in 127.0.0.1:5900 192.0.2.12:22 "$(ring 2):22"; do connects 0 "$to" || fail "root does not reach $to"; done
 on desk socat -u TCP-LISTEN:5002,fork /dev/null &
 sleep 0.5
 connects 64055 192.0.2.98:5002 || fail "QEMU does not reach the LAN, where a guest's disk may be"

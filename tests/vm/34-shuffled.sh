@@ -22,7 +22,8 @@ until_true 900 "node1 answers in another chassis" on node1 true
 until_true 100 "all its arrays are complete" all_complete
 until_true 60 "it is itself" is_itself
 on node1 'cat /sys/class/net/lan0/address; ls /sys/block' >"$dir/hardware"
-diff "$installed/hardware" "$dir/hardware" >/dev/null && fail "it is the same hardware"
+before=$(cat "$installed/hardware")
+[ "$(cat "$dir/hardware")" != "$before" ] || fail "it is the same hardware"
 grep -aq 'node1 login:' "$dir/node1.console" || fail "no login prompt"
 has lan0 01 || fail "the LAN is not where it was plugged in"
 

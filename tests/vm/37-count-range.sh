@@ -25,6 +25,7 @@ comes_up node1
 on node1 ringctl disk | tee "$dir/disks"
 [ "$(grep -c '  in sync$' "$dir/disks")" -eq 5 ] || fail "not five disks in sync"
 on node1 ringctl status | tee "$dir/status" || true
+tail -n 1 "$dir/status" | grep -qE '^(not )?healthy' || fail "ringctl status did not come to its end"
 grep -q missing "$dir/status" && fail "a disk is missed"
 on node1 "mdadm --detail /dev/md/own" | grep -q 'Raid Devices : 5' || fail "own is not of five"
 [ "$(on node1 ringctl facts | grep -c 'linux_raid_member .* raid-disks=5$')" -eq 20 ] || fail "not each of twenty members tells five"

@@ -54,7 +54,8 @@ data_digests | cmp - "$dir/data" || fail "the data changed before the system was
 event node1 reboot "done" 900
 switch_off
 data_digests | cmp - "$dir/data" || fail "the data arrays were changed"
-root_digest | cmp -s - "$dir/root" && fail "the system was not installed afresh"
+root=$(root_digest)
+[ "$root" != "$(cat "$dir/root")" ] || fail "the system was not installed afresh"
 
 machine node1 --no-lan
 event node1 system "done" 900

@@ -42,7 +42,8 @@ boot_says "^started by UEFI, Secure Boot on; entries for $count of $count disks"
 
 say "the GRUB of one disk is damaged, and comes anew by its package"
 until_true 900 "the disks were looked into after the start" on node1 test -e /run/ringlet/boot
-if on node1 journalctl -b -u ringlet-disks | grep 'in the firmware'; then fail "the installer left entries to the node"; fi
+on node1 journalctl -b -u ringlet-disks >"$dir/journal"
+! grep 'in the firmware' "$dir/journal" || fail "the installer left entries to the node"
 on node1 'dd if=/dev/zero of=/dev/vda1 bs=1M seek=2 count=1 conv=fsync status=none'
 boot_says 'vda.*starts by BIOS alone: EFI/.* differs' || fail "ringctl boot: $(cat "$dir/boot")"
 says 'vda) does not start by UEFI: EFI/' || says 'does not start by UEFI' || fail "status: $(tail -n 1 "$dir/status")"
@@ -51,7 +52,8 @@ scp -q -F "$dir/ssh_config" "$dir"/grub-efi-amd64-signed_*.deb node1:/root/
 # It may be newer than the node's other packages.
 on node1 'dpkg --force-depends -i /root/grub-efi-amd64-signed_*.deb' | tee "$dir/dpkg" | tail -n 3
 grep -q 'it starts by UEFI now' "$dir/dpkg" || fail "dpkg: $(cat "$dir/dpkg")"
-if boot_says 'alone'; then fail "ringctl boot: $(cat "$dir/boot")"; fi
+boot_says '^started by UEFI' || fail "ringctl boot: $(cat "$dir/boot")"
+[ "$(grep -c 'starts by BIOS and UEFI' "$dir/boot")" -eq $count ] || fail "ringctl boot: $(cat "$dir/boot")"
 on node1 poweroff || true
 until_true 120 "node1 is off" bash -c "! kill -0 $machine"
 
