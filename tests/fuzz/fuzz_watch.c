@@ -3,6 +3,7 @@
  * libFuzzer: anybody on the LAN can send anything to `ringlet watch`. It counts right all the same, and prints nothing
  * but plain text. Each line of an input is a datagram, and so is the whole input. Run by tests/fuzz/run.sh.
  */
+#include <json-c/linkhash.h>
 #include <string.h>
 
 #include "fuzz.h"
@@ -62,6 +63,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 {
 	static struct watch_state states[2]; /* one watches a cluster, the other every node */
 	double now = 100;
+	/* json-c's usual hash has a random seed, which would change the comparisons that the fuzzer learns from. */
+	json_global_set_string_hash(JSON_C_STR_HASH_PERLLIKE);
 	for (int i = 0; i < 2; i++) {
 		watch_state_init(&states[i], i ? NULL : fuzz_three(), WATCH_PORT);
 		feed(&states[i], bytes, length, now);
