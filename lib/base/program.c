@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
+
 static void usage(const struct program *program, FILE *to)
 {
 	fprintf(to, "usage: %s COMMAND [ARGUMENT...]\n\n", program->name);
@@ -52,8 +54,10 @@ static int run(const struct program *program, int argc, char **argv)
 		return 0;
 	}
 	for (size_t i = 0; i < program->count; i++)
-		if (strcmp(argv[1], program->commands[i].name) == 0)
+		if (strcmp(argv[1], program->commands[i].name) == 0) {
+			option_begin(program->name, argv[1]);
 			return program->commands[i].call(argc - 1, argv + 1);
+		}
 	fprintf(stderr, "%s: there is no command '%s'\n", program->name, argv[1]);
 	usage(program, stderr);
 	return PROGRAM_USAGE;

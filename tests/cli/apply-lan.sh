@@ -82,7 +82,7 @@ run() { # STATUS OPTION...: applies c.conf; what it says, without the files, has
 	shift
 	: >log
 	"$ringlet" apply c.conf "$@" >said 2>&1 || status=$?
-	sed -i '/^  \//d; /^$/d; /^changes on/d; /^These lines/,$d; /^usage/,$d' said
+	sed -i '/^  \//d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
 	diff - said || fail "apply $*: said is not what is expected"
 	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }

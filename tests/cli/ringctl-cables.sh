@@ -197,7 +197,7 @@ done
 for bad in --loud "--blink lan0 --json" "--seconds 3" lan0; do
 	# shellcheck disable=SC2086 # several words
 	expect 2 $bad
-	grep -q '^usage: ringctl cables' said || fail "'$bad': $(cat said)"
+	grep -qx "For help, run 'ringctl cables --help'." said || fail "'$bad': $(cat said)"
 done
 
 # It does not know itself.

@@ -812,5 +812,5 @@ for words in "throw web" "create" "create web" "create web --memory" "import web
 	status=0
 	# shellcheck disable=SC2086 # several words
 	"$ringctl" guest $words --root "$tmp/root" >said 2>&1 || status=$?
-	{ [ $status -eq 2 ] && grep -q '^usage: ringctl guest' said; } || fail "ringctl guest $words: $status $(cat said)"
+	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl guest --help'." said; } || fail "ringctl guest $words: $status $(cat said)"
 done

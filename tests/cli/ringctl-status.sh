@@ -422,4 +422,4 @@ status=0
 { [ $status -eq 3 ] && grep -q "does not know which node it is" said; } || fail "an unknown machine: $status $(cat said)"
 status=0
 "$ringctl" status --loud >shown 2>said || status=$?
-{ [ $status -eq 2 ] && grep -q '^usage: ringctl status' said; } || fail "an unknown option: $status $(cat said)"
+{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl status --help'." said; } || fail "an unknown option: $status $(cat said)"

@@ -550,7 +550,7 @@ for words in "drain node1 node2" "drain --poweroff --reboot" "drain --force=" "d
 	status=0
 	# shellcheck disable=SC2086 # several words
 	"$RINGCTL" $words --root node1 >shown 2>&1 || status=$?
-	{ [ $status -eq 2 ] && grep -q '^usage: ringctl' shown; } || fail "ringctl $words: $status $(cat shown)"
+	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl ${words%% *} --help'." shown; } || fail "ringctl $words: $status $(cat shown)"
 done
 run 1 drain node9 <<'END'
 ringctl: the cluster has no node node9

@@ -2,7 +2,6 @@
 #include "self.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +10,6 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/node/node_ini.h"
-#include "ringctl/commands.h"
 
 static int read_ini(struct node_ini *ini, const char *path, struct report *report)
 {
@@ -65,23 +63,8 @@ int self_load_or_say(struct self *self, const char *root)
 	return result;
 }
 
-int self_root_option(const char **root, int argc, char **argv, void (*usage)(FILE *to))
+int self_root_option(const char **root, struct option_words *words, const char *help, int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"root", required_argument, NULL, 'r'}, {"help", no_argument, NULL, 'h'}, {0}};
-	int c;
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		switch (c) {
-		case 'r':
-			*root = optarg;
-			break;
-		case 'h':
-			usage(stdout);
-			return EXIT_FINE;
-		default:
-			usage(stderr);
-			return EXIT_USAGE;
-		}
-	}
-	return -1;
+	const struct option_row rows[] = {{"root", .text = root}, {0}};
+	return option_read_words(help, rows, words, argc, argv);
 }

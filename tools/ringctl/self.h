@@ -9,6 +9,7 @@
 
 #include <stdio.h>
 
+#include "base/option.h"
 #include "plan/cluster/cluster.h"
 
 struct self {
@@ -27,7 +28,7 @@ void self_free(struct self *self);
 /* The same, but prints on standard error what is wrong. */
 int self_load_or_say(struct self *self, const char *root);
 
-/* Reads the options of a command that has only --root and --help. -1: go on at argv[optind]; else the exit status. */
-int self_root_option(const char **root, int argc, char **argv, void (*usage)(FILE *to));
+/* option_read_words() for a command whose only option is --root. */
+int self_root_option(const char **root, struct option_words *words, const char *help, int argc, char **argv);
 
 #endif

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/option.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
 #include "ringlet/apply/node_gateway.h"

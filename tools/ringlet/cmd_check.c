@@ -4,10 +4,10 @@
 #include <stdlib.h>
 
 #include "base/json.h"
+#include "base/option.h"
 #include "check_alarm.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "plan/cluster/secrets.h"
 
 static const char help[] =

@@ -2,9 +2,9 @@
 /* ringlet demo: installs a whole cluster in virtual machines. */
 #include <string.h>
 
+#include "base/option.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/demo/demo.h"
 #include "ringlet/vm/vm_firmware.h"
 

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "base/json.h"
+#include "base/option.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "plan/machine/match.h"
 #include "plan/profile/profile_values.h"
 #include "ringlet/media/iso_area.h"

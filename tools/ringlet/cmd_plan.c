@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "base/json.h"
+#include "base/option.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "plan_facts.h"
 #include "plan_print.h"
 #include "ringlet/media/secrets_store.h"

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/option.h"
 #include "base/program.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/vm/hardware_qm.h"
 #include "ringlet/vm/vm_firmware.h"
 #include "sys/publish.h"

@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/option.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/media/secrets_make.h"
 #include "ringlet/media/secrets_renew.h"
 #include "ringlet/media/secrets_store.h"

@@ -2,10 +2,10 @@
 /* ringlet reset: turns node ISOs back into the base ISO. */
 #include <stdio.h>
 
+#include "base/option.h"
 #include "base/program.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/media/stamp.h"
 
 static const char help[] =

@@ -2,9 +2,9 @@
 /* ringlet update: installs Debian's updates on the nodes of a running cluster. */
 #include <stdio.h>
 
+#include "base/option.h"
 #include "commands.h"
 #include "load.h"
-#include "option.h"
 #include "ringlet/apply/nodes_reach.h"
 #include "ringlet/apply/update_walk.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* ringlet watch: shows live what nodes report by UDP. */
 
+#include "base/option.h"
 #include "commands.h"
-#include "option.h"
 #include "ringlet/progress/watch.h"
 
 static const char help[] =

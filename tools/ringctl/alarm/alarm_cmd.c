@@ -7,25 +7,22 @@
 #include <unistd.h>
 
 #include "alarm_do.h"
+#include "base/option.h"
 #include "base/text.h"
 #include "ringctl/commands.h"
 #include "sys/alarm_send.h"
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl alarm [--root FOLDER]\n"
-	      "       ringctl alarm test [--root FOLDER]\n"
-	      "       ringctl alarm note TEXT [--root FOLDER]\n\n"
-	      "Shows what people were told by mail or web hook, and what waits for delivery.\n"
-	      "[alarm] in the profile says whom to tell. ringlet-alarm.timer looks each minute\n"
-	      "(ringctl alarm look).\n\n"
-	      "  test           send a message now, and print what the server said\n"
-	      "  note TEXT      tell people of an event, such as a backup that failed\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-	      "Exit status: 0 done, 1 the test did not arrive or there is no [alarm], 2 wrong\n"
-	      "usage, 3 something failed.\n",
-	      to);
-}
+static const char help[] = "usage: ringctl alarm [--root FOLDER]\n"
+			   "       ringctl alarm test [--root FOLDER]\n"
+			   "       ringctl alarm note TEXT [--root FOLDER]\n\n"
+			   "Shows what people were told by mail or web hook, and what waits for delivery.\n"
+			   "[alarm] in the profile says whom to tell. ringlet-alarm.timer looks each minute\n"
+			   "(ringctl alarm look).\n\n"
+			   "  test           send a message now, and print what the server said\n"
+			   "  note TEXT      tell people of an event, such as a backup that failed\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
+			   "Exit status: 0 done, 1 the test did not arrive or there is no [alarm], 2 wrong\n"
+			   "usage, 3 something failed.\n";
 
 /* --- test --------------------------------------------------------------------------------- */
 
@@ -100,39 +97,38 @@ static int note(const char *root, const char *text)
 	return result == 0 ? EXIT_FINE : EXIT_TROUBLE;
 }
 
-static int alarm_do(const struct self *self, const char *root, char **words, int count)
+static int alarm_do(const struct self *self, const char *root, const char *word, const char *text)
 {
 	if (!profile_has_alarm(&self->profile)) {
 		fputs("ringctl alarm: the profile has no [alarm], so nobody is told anything\n", stderr);
 		return EXIT_UNWELL;
 	}
-	if (count == 0)
+	if (!word)
 		return show(self, root);
-	if (strcmp(words[0], "test") == 0)
+	if (strcmp(word, "test") == 0)
 		return test(self, root);
-	return count == 2 ? note(root, words[1]) : alarm_look(self, root);
-}
-
-static bool understood(char **words, int count)
-{
-	return count == 0 || (count == 1 && (strcmp(words[0], "test") == 0 || strcmp(words[0], "look") == 0)) ||
-	       (count == 2 && strcmp(words[0], "note") == 0 && *words[1]);
+	return text ? note(root, text) : alarm_look(self, root);
 }
 
 int cmd_alarm(int argc, char **argv)
 {
 	const char *root = "";
 	struct self self;
-	int status = self_root_option(&root, argc, argv, usage);
+	struct option_words words = {.most = 2};
+	int status = self_root_option(&root, &words, help, argc, argv);
 	if (status >= 0)
 		return status;
-	if (!understood(argv + optind, argc - optind)) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	const char *word = words.word[0], *text = words.word[1];
+	bool notes = word && strcmp(word, "note") == 0;
+	if (word && !notes && strcmp(word, "test") != 0 && strcmp(word, "look") != 0)
+		return option_wrong(OPTION_NO_SUBCOMMAND, word);
+	if (notes && (!text || !*text))
+		return option_wrong("the text of the note is missing");
+	if (!notes && text)
+		return option_wrong(OPTION_UNEXPECTED, text);
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
-	int result = alarm_do(&self, root, argv + optind, argc - optind);
+	int result = alarm_do(&self, root, word, text);
 	self_free(&self);
 	return result;
 }

@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/num.h"
+#include "base/option.h"
 #include "half.h"
 #include "plan/profile/profile_values.h"
 #include "repository.h"
@@ -133,21 +134,17 @@ static void list(const struct self *self, const char *root, const char *guest, s
 
 /* --- the command ---------------------------------------------------------------------------- */
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl backup now | verify | status | list [GUEST] [--root FOLDER]\n\n"
-	      "Guests are stored every night as [backup] in the profile says. ringctl status\n"
-	      "shows when each was stored last; ringctl restore brings one back.\n\n"
-	      "  now     store all guests now; Ctrl-C ends that\n"
-	      "  list    show all backups, or those of one guest\n"
-	      "  status  show where backups go, when the last ones were made, and whether\n"
-	      "          they were whole\n"
-	      "  verify  read a part of the backups back, and compare it; this also happens\n"
-	      "          every Sunday\n\n"
-	      "  --root FOLDER  use a captured tree instead of this machine\n\n"
-	      "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n",
-	      to);
-}
+static const char help[] = "usage: ringctl backup now | verify | status | list [GUEST] [--root FOLDER]\n\n"
+			   "Guests are stored every night as [backup] in the profile says. ringctl status\n"
+			   "shows when each was stored last; ringctl restore brings one back.\n\n"
+			   "  now     store all guests now; Ctrl-C ends that\n"
+			   "  list    show all backups, or those of one guest\n"
+			   "  status  show where backups go, when the last ones were made, and whether\n"
+			   "          they were whole\n"
+			   "  verify  read a part of the backups back, and compare it; this also happens\n"
+			   "          every Sunday\n\n"
+			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
+			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
 
 static void verify(const struct self *self, struct report *report)
 {
@@ -164,7 +161,7 @@ static void show(const struct self *self, const char *root, struct report *repor
 		restic_begin(self, root, report); /* says that there is none */
 }
 
-/* The words with their number of arguments. Services and other nodes use those that usage() does not name. */
+/* The words with their number of arguments. Services and other nodes use those that the help does not name. */
 enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, PASSWORD, WORDS };
 static const struct {
 	const char *name;
@@ -175,20 +172,23 @@ static const struct {
 	{"list", 0, 1, true}, {"half", 1, 1, false},	{"freeze", 1, 1, false}, {"password", 0, 0, false},
 };
 
-/* argument: what follows the word; NULL: nothing. WORDS: not understood. */
-static enum word parse(int argc, char **argv, const char **argument, const char **root)
+/* argument: what follows the word; NULL: nothing. -1: go on; else the exit status. */
+static int parse(enum word *word, const char **argument, const char **root, int argc, char **argv)
 {
-	enum word word = 0;
-	while (word < WORDS && (argc < 2 || strcmp(argv[1], words[word].name) != 0))
-		word++;
-	if (word == WORDS)
-		return WORDS;
-	if (words[word].root && argc > 3 && strcmp(argv[argc - 2], "--root") == 0) {
-		*root = argv[argc - 1];
-		argc -= 2;
-	}
-	*argument = argc > 2 ? argv[2] : NULL;
-	return argc - 2 >= words[word].least && argc - 2 <= words[word].most ? word : WORDS;
+	struct option_words given = {.most = 2, .needs = {"the subcommand"}};
+	int status = self_root_option(root, &given, help, argc, argv);
+	if (status >= 0)
+		return status;
+	while (*word < WORDS && strcmp(given.word[0], words[*word].name) != 0)
+		++*word;
+	*argument = given.word[1];
+	if (*word == WORDS)
+		return option_wrong(OPTION_NO_SUBCOMMAND, given.word[0]);
+	if (*argument && !words[*word].most)
+		return option_wrong(OPTION_UNEXPECTED, *argument);
+	if (!*argument && words[*word].least)
+		return option_wrong("the volume is missing");
+	return *root && !words[*word].root ? option_wrong("--root is only for status and list") : -1;
 }
 
 static int act(const struct self *self, enum word word, const char *argument, const char *root, struct report *report)
@@ -220,16 +220,12 @@ int cmd_backup(int argc, char **argv)
 {
 	struct self self;
 	struct report report = REPORT_NULL;
-	const char *argument = NULL, *root = "";
-	if (argc == 2 && strcmp(argv[1], "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
-	enum word word = parse(argc, argv, &argument, &root);
-	if (word == WORDS) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	const char *argument = NULL, *root = NULL;
+	enum word word = 0;
+	int status = parse(&word, &argument, &root, argc, argv);
+	if (status >= 0)
+		return status;
+	root = root ? root : "";
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
 	int result = act(&self, word, argument, root, &report);

@@ -2,12 +2,12 @@
 /* `ringctl restore`: a guest as it was, in its place or beside the one that runs; or all that are lost. */
 #include "restore.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/argv.h"
+#include "base/option.h"
 #include "restic.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_args.h"
@@ -21,22 +21,18 @@ struct wish {
 	bool newborn; /* for ringlet-restore.service, see restore.h */
 };
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl restore GUEST [--at TIME] [--as NAME] [--volume rK]\n"
-	      "       ringctl restore --all\n\n"
-	      "Brings a guest back from its last backup. If the guest still exists, give the\n"
-	      "copy another name: it lies beside the running one, has its own network\n"
-	      "addresses, and starts only by hand. All backups: ringctl backup list.\n\n"
-	      "  --at TIME    the last backup up to then: '2026-12-23' or '2026-12-23 01:00'\n"
-	      "  --as NAME    restore it under this name\n"
-	      "  --volume rK  put it on this volume; default: the one that it was on\n"
-	      "  --all        bring back every guest that has a backup and does not exist\n\n"
-	      "  --root FOLDER  use a captured tree instead of this machine\n\n"
-	      "Exit status: 0 done, 1 failed, and nothing is left behind, 2 wrong usage,\n"
-	      "3 trouble.\n",
-	      to);
-}
+static const char help[] = "usage: ringctl restore GUEST [--at TIME] [--as NAME] [--volume rK]\n"
+			   "       ringctl restore --all\n\n"
+			   "Brings a guest back from its last backup. If the guest still exists, give the\n"
+			   "copy another name: it lies beside the running one, has its own network\n"
+			   "addresses, and starts only by hand. All backups: ringctl backup list.\n\n"
+			   "  --at TIME    the last backup up to then: '2026-12-23' or '2026-12-23 01:00'\n"
+			   "  --as NAME    restore it under this name\n"
+			   "  --volume rK  put it on this volume; default: the one that it was on\n"
+			   "  --all        bring back every guest that has a backup and does not exist\n\n"
+			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
+			   "Exit status: 0 done, 1 failed, and nothing is left behind, 2 wrong usage,\n"
+			   "3 trouble.\n";
 
 /* On the node that has the volume in use. */
 static int elsewhere(const struct guest_site *site, int node, const struct wish *wish, const char *guest)
@@ -126,43 +122,25 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 	return result;
 }
 
-static bool parse(struct wish *wish, int argc, char **argv)
+/* -1: go on; else the exit status. */
+static int parse(struct wish *wish, int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"at", required_argument, NULL, 't'},	  {"as", required_argument, NULL, 'n'},
-		{"volume", required_argument, NULL, 'v'}, {"here", no_argument, NULL, 'h'},
-		{"all", no_argument, NULL, 'a'},	  {"newborn", no_argument, NULL, 'b'},
-		{"root", required_argument, NULL, 'r'},	  {0}};
-	int c;
+	const struct option_row rows[] = {
+		{"at", .text = &wish->at},	   {"as", .text = &wish->as},
+		{"volume", .text = &wish->volume}, {"here", .flag = &wish->here},
+		{"all", .flag = &wish->all},	   {"newborn", .flag = &wish->newborn},
+		{"root", .text = &wish->root},	   {0},
+	};
+	struct option_words words = {.most = 1};
 	*wish = (struct wish){.root = ""};
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1)
-		switch (c) {
-		case 't':
-			wish->at = optarg;
-			break;
-		case 'n':
-			wish->as = optarg;
-			break;
-		case 'v':
-			wish->volume = optarg;
-			break;
-		case 'h':
-			wish->here = true;
-			break;
-		case 'r':
-			wish->root = optarg;
-			break;
-		case 'a':
-			wish->all = true;
-			break;
-		case 'b':
-			wish->all = wish->newborn = true;
-			break;
-		default:
-			return false;
-		}
-	wish->guest = argv[optind];
-	return wish->all ? optind == argc && !wish->at && !wish->as && !wish->volume : optind + 1 == argc;
+	int status = option_read_words(help, rows, &words, argc, argv);
+	if (status >= 0)
+		return status;
+	wish->guest = words.word[0];
+	wish->all |= wish->newborn;
+	if (wish->all && (wish->guest || wish->at || wish->as || wish->volume))
+		return option_wrong("--all cannot be used with a guest's name, --at, --as or --volume");
+	return wish->all || wish->guest ? -1 : option_wrong("give the name of a guest, or --all");
 }
 
 int cmd_restore(int argc, char **argv)
@@ -171,14 +149,9 @@ int cmd_restore(int argc, char **argv)
 	struct guest_site site;
 	struct snapshots snapshots = {0};
 	struct report report = REPORT_NULL;
-	if (argc == 2 && strcmp(argv[1], "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
-	if (!parse(&wish, argc, argv)) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	int status = parse(&wish, argc, argv);
+	if (status >= 0)
+		return status;
 	if (wish.newborn)
 		return restore_newborn(wish.root);
 	if (guest_site_load(&site, wish.root) < 0)

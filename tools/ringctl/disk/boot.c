@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/text.h"
 #include "disk/sector.h"
 #include "disk_do.h"
@@ -101,17 +102,14 @@ int boot_sync(const struct cluster *cluster, int node, struct report *report)
 
 /* ---- ringctl boot ---- */
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl boot [status]\n"
-	      "       ringctl boot sync\n\n"
-	      "Shows which disks can start this node.\n\n"
-	      "sync updates the ESP (EFI system partition) of each disk from the packages' shim and GRUB and from\n"
-	      "/etc/ringlet/grub.cfg, and UEFI's boot entries. This also happens at boot and after each change of\n"
-	      "packages.\n\n"
-	      "Exit status: 0 every disk can start the node, 1 not every disk can, 2 usage, 3 trouble.\n",
-	      to);
-}
+static const char help[] =
+	"usage: ringctl boot [status]\n"
+	"       ringctl boot sync\n\n"
+	"Shows which disks can start this node.\n\n"
+	"sync updates the ESP (EFI system partition) of each disk from the packages' shim and GRUB and from\n"
+	"/etc/ringlet/grub.cfg, and UEFI's boot entries. This also happens at boot and after each change of\n"
+	"packages.\n\n"
+	"Exit status: 0 every disk can start the node, 1 not every disk can, 2 usage, 3 trouble.\n";
 
 static void show_disks(const struct boot_look *look)
 {
@@ -183,13 +181,11 @@ static int boot(bool sync)
 
 int cmd_boot(int argc, char **argv)
 {
-	bool sync = argc == 2 && strcmp(argv[1], "sync") == 0;
-	if (argc == 2 && strcmp(argv[1], "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
-	if (sync || argc == 1 || (argc == 2 && strcmp(argv[1], "status") == 0))
-		return boot(sync);
-	usage(stderr);
-	return EXIT_USAGE;
+	struct option_words words = {.most = 1, .word = {"status"}};
+	int result = option_read_words(help, NULL, &words, argc, argv);
+	if (result >= 0)
+		return result;
+	bool sync = strcmp(words.word[0], "sync") == 0;
+	return sync || strcmp(words.word[0], "status") == 0 ? boot(sync)
+							    : option_wrong(OPTION_NO_SUBCOMMAND, words.word[0]);
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/disk/disk_fail.h"
 
-#include <getopt.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "disk.h"
 #include "disk_do.h"
 #include "ringctl/commands.h"
@@ -62,13 +62,8 @@ static int fail(const char *root, const char *which)
 
 int disk_cmd_fail(int argc, char **argv)
 {
-	static const struct option options[] = {{"root", required_argument, NULL, 'r'}, {0}};
 	const char *root = "";
-	int c;
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		if (c != 'r')
-			return EXIT_USAGE;
-		root = optarg;
-	}
-	return optind + 1 == argc ? fail(root, argv[optind]) : EXIT_USAGE;
+	struct option_words words = {.most = 1, .needs = {"the disk's number or name"}};
+	int status = self_root_option(&root, &words, NULL, argc, argv);
+	return status >= 0 ? status : fail(root, words.word[0]);
 }

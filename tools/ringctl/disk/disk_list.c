@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include <getopt.h>
 #include <unistd.h>
 
 #include "base/json.h"
+#include "base/option.h"
 #include "disk.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/disk_look.h"
@@ -30,25 +30,9 @@ static int list(const char *root, bool json)
 
 int disk_cmd_list(int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"json", no_argument, NULL, 'j'},
-		{"root", required_argument, NULL, 'r'},
-		{0},
-	};
 	const char *root = "";
 	bool json = false;
-	int c;
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		switch (c) {
-		case 'j':
-			json = true;
-			break;
-		case 'r':
-			root = optarg;
-			break;
-		default:
-			return EXIT_USAGE;
-		}
-	}
-	return optind == argc ? list(root, json) : EXIT_USAGE;
+	const struct option_row rows[] = {{"json", .flag = &json}, {"root", .text = &root}, {0}};
+	int status = option_read_words(NULL, rows, NULL, argc, argv);
+	return status >= 0 ? status : list(root, json);
 }

@@ -4,14 +4,13 @@
  * replace first gets permission, and shows the progress. finish runs as ringlet-disks.service, at boot and beside every
  * replace, so that neither a power cut nor a lost terminal leaves a disk half done.
  */
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/program.h"
-#include "base/num.h"
 #include "boot.h"
 #include "disk.h"
 #include "disk_do.h"
@@ -245,52 +244,23 @@ static int replace(const struct wish *wish)
 	return status;
 }
 
-static int number_option(int *number, const char *text)
-{
-	uint64_t value;
-	if (!num_parse(text, 1, DISKS_MAX, &value)) {
-		fprintf(stderr, "--number: '%s' is not a disk number (1 to %d)\n", text, DISKS_MAX);
-		return -1;
-	}
-	*number = (int)value;
-	return 0;
-}
-
 int disk_cmd_replace(int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"number", required_argument, NULL, 'n'}, {"erase", no_argument, NULL, 'e'},
-		{"yes", no_argument, NULL, 'y'},	  {"no-wait", no_argument, NULL, 'w'},
-		{"root", required_argument, NULL, 'r'},	  {0},
-	};
 	struct wish wish = {.root = ""};
-	int c;
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		switch (c) {
-		case 'n':
-			if (number_option(&wish.disk.number, optarg) < 0)
-				return EXIT_USAGE;
-			break;
-		case 'e':
-			wish.disk.erase = true;
-			break;
-		case 'y':
-			wish.yes = true;
-			break;
-		case 'w':
-			wish.no_wait = true;
-			break;
-		case 'r':
-			wish.root = optarg;
-			break;
-		default:
-			return EXIT_USAGE;
-		}
-	}
-	if (optind + 1 != argc)
-		return EXIT_USAGE;
-	wish.disk.name = argv[optind];
-	return replace(&wish);
+	unsigned number = 0;
+	const struct option_row rows[] = {
+		{"number", .number = &number, .min = 1, .max = DISKS_MAX},
+		{"erase", .flag = &wish.disk.erase},
+		{"yes", .flag = &wish.yes},
+		{"no-wait", .flag = &wish.no_wait},
+		{"root", .text = &wish.root},
+		{0},
+	};
+	struct option_words words = {.most = 1, .needs = {"the new disk's name"}};
+	int status = option_read_words(NULL, rows, &words, argc, argv);
+	wish.disk.name = words.word[0];
+	wish.disk.number = (int)number;
+	return status >= 0 ? status : replace(&wish);
 }
 
 /* ---- finish ---- */
@@ -345,6 +315,6 @@ static int finish(void)
 
 int disk_cmd_finish(int argc, char **argv)
 {
-	(void)argv;
-	return argc == 1 ? finish() : EXIT_USAGE;
+	int status = option_read_words(NULL, NULL, NULL, argc, argv);
+	return status >= 0 ? status : finish();
 }

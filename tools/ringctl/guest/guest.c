@@ -1,109 +1,97 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest.h"
 
-#include <stdio.h>
-#include <string.h>
-
+#include "base/option.h"
 #include "ringctl/commands.h"
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl guest [list] [--json]\n"
-	      "       ringctl guest show NAME\n"
-	      "       ringctl guest create NAME --memory SIZE [--cpus N] [--disk SIZE]... [--cloud FILE] [--iso FILE] "
-	      "[...]\n"
-	      "       ringctl guest import NAME FILE... --memory SIZE [--cpus N] [--definition FILE.xml] [...]\n"
-	      "       ringctl guest adopt NAME\n"
-	      "       ringctl guest start | stop NAME [--force] [--no-wait]\n"
-	      "       ringctl guest console NAME\n"
-	      "       ringctl guest autostart NAME on | off\n"
-	      "       ringctl guest set NAME [--memory SIZE] [--cpus N] [--disk K=SIZE]\n"
-	      "       ringctl guest eject NAME\n"
-	      "       ringctl guest pin NAME [--emulate]\n"
-	      "       ringctl guest windows NAME on | off\n"
-	      "       ringctl guest move NAME rK | NODE\n"
-	      "       ringctl guest remove NAME [--yes]\n\n"
-	      "A guest lies on a volume and runs on the node that has this volume in use. Give its commands on any "
-	      "node.\n\n"
-	      "  list       shows all guests, where they are and whether they run\n"
-	      "  show       shows one guest: its disks and addresses, and which nodes it is made for\n"
-	      "  create     makes a new guest from an installation CD (--iso), a cloud image (--cloud) or a kernel\n"
-	      "  import     makes a guest from existing disk images: qcow2, raw, vmdk\n"
-	      "  adopt      takes over a guest that was made on this node with virt-install, virt-manager or virsh\n"
-	      "  start      starts it\n"
-	      "  stop       shuts it down; --force switches it off at once\n"
-	      "  console    opens its serial console; ^] leaves it\n"
-	      "  autostart  on: it runs wherever its volume is in use; off: it runs only where it is started by hand\n"
-	      "  set        gives it other memory and CPUs from its next start on, or a larger or further disk K\n"
-	      "  eject      removes the installation medium from its drive\n"
-	      "  pin        gives it a machine type and CPU that home and standby both have, with KVM if both have it\n"
-	      "  windows    on: it has Windows, which wants a clock with local time and Hyper-V; off: another system\n"
-	      "  move       shuts it down and moves it with all its disks to another volume\n"
-	      "  remove     deletes it and all its disks\n\n",
-	      to);
-	fputs("Options of create and import:\n"
-	      "  --volume rK           put it on this volume; a node's name means that node's volume; default: this "
-	      "node's\n"
-	      "  --memory SIZE         its memory, such as 512M or 2G\n"
-	      "  --cpus N              its number of CPUs; default: 1\n"
-	      "  --disk SIZE           add an empty disk, or enlarge the disk of an image; may be repeated\n"
-	      "  --thin                let disks take room as they are written, not at once\n"
-	      "  --iso FILE            install from this CD image\n"
-	      "  --cloud FILE          copy this cloud image to the first disk; these settings go to cloud-init:\n"
-	      "    --ssh-key FILE        keys that may log in; default: those of the nodes\n"
-	      "    --password-hash HASH  root's password, for the console\n"
-	      "    --user-data FILE      your own user-data, in place of the above\n"
-	      "  --kernel FILE         start this kernel, with --initrd FILE and --append TEXT\n"
-	      "  --bridge NAME         add a network port on this bridge; default: one on br0; none: no network\n"
-	      "  --mac ADDRESS         address of a network port; may be repeated\n"
-	      "  --nic e1000e          and --bus sata: for systems without virtio drivers\n"
-	      "  --windows             for Windows: a clock with local time, and Hyper-V; by itself with a CD of "
-	      "Windows\n"
-	      "  --firmware FIRMWARE   bios, uefi, or secure: UEFI with Secure Boot and Microsoft's keys\n"
-	      "  --tpm                 add a TPM 2.0, which Windows 11 needs\n"
-	      "  --cache MODE          none, writeback, directsync, or unsafe (only with --unprotected)\n"
-	      "  --no-autostart        start it only by hand, as with autostart off\n"
-	      "  --unprotected         do not start it again after a failure\n"
-	      "  --emulate             do not use KVM\n"
-	      "  --headless            no screen, only a serial console\n"
-	      "  --definition FILE     import: take memory, CPUs, addresses and firmware from this libvirt XML\n"
-	      "  --nvram FILE          import: take its UEFI settings from this file\n"
-	      "  --no-wait             do not wait until it runs\n\n"
-	      "Options of all commands:\n"
-	      "  --volume rK           the guest on this volume, if its name exists on two\n"
-	      "  --here                ask no other node\n"
-	      "  --root FOLDER         read a captured tree\n\n"
-	      "Exit status: 0 done, 1 refused or not all done, 2 usage, 3 trouble.\n",
-	      to);
-}
+static const char help[] =
+	"usage: ringctl guest [list] [--json]\n"
+	"       ringctl guest show NAME\n"
+	"       ringctl guest create NAME --memory SIZE [--cpus N] [--disk SIZE]... [--cloud FILE] [--iso FILE] "
+	"[...]\n"
+	"       ringctl guest import NAME FILE... --memory SIZE [--cpus N] [--definition FILE.xml] [...]\n"
+	"       ringctl guest adopt NAME\n"
+	"       ringctl guest start | stop NAME [--force] [--no-wait]\n"
+	"       ringctl guest console NAME\n"
+	"       ringctl guest autostart NAME on | off\n"
+	"       ringctl guest set NAME [--memory SIZE] [--cpus N] [--disk K=SIZE]\n"
+	"       ringctl guest eject NAME\n"
+	"       ringctl guest pin NAME [--emulate]\n"
+	"       ringctl guest windows NAME on | off\n"
+	"       ringctl guest move NAME rK | NODE\n"
+	"       ringctl guest remove NAME [--yes]\n\n"
+	"A guest lies on a volume and runs on the node that has this volume in use. Give its commands on any "
+	"node.\n\n"
+	"  list       shows all guests, where they are and whether they run\n"
+	"  show       shows one guest: its disks and addresses, and which nodes it is made for\n"
+	"  create     makes a new guest from an installation CD (--iso), a cloud image (--cloud) or a kernel\n"
+	"  import     makes a guest from existing disk images: qcow2, raw, vmdk\n"
+	"  adopt      takes over a guest that was made on this node with virt-install, virt-manager or virsh\n"
+	"  start      starts it\n"
+	"  stop       shuts it down; --force switches it off at once\n"
+	"  console    opens its serial console; ^] leaves it\n"
+	"  autostart  on: it runs wherever its volume is in use; off: it runs only where it is started by hand\n"
+	"  set        gives it other memory and CPUs from its next start on, or a larger or further disk K\n"
+	"  eject      removes the installation medium from its drive\n"
+	"  pin        gives it a machine type and CPU that home and standby both have, with KVM if both have it\n"
+	"  windows    on: it has Windows, which wants a clock with local time and Hyper-V; off: another system\n"
+	"  move       shuts it down and moves it with all its disks to another volume\n"
+	"  remove     deletes it and all its disks\n\n"
+	"Options of create and import:\n"
+	"  --volume rK           put it on this volume; a node's name means that node's volume; default: this "
+	"node's\n"
+	"  --memory SIZE         its memory, such as 512M or 2G\n"
+	"  --cpus N              its number of CPUs; default: 1\n"
+	"  --disk SIZE           add an empty disk, or enlarge the disk of an image; may be repeated\n"
+	"  --thin                let disks take room as they are written, not at once\n"
+	"  --iso FILE            install from this CD image\n"
+	"  --cloud FILE          copy this cloud image to the first disk; these settings go to cloud-init:\n"
+	"    --ssh-key FILE        keys that may log in; default: those of the nodes\n"
+	"    --password-hash HASH  root's password, for the console\n"
+	"    --user-data FILE      your own user-data, in place of the above\n"
+	"  --kernel FILE         start this kernel, with --initrd FILE and --append TEXT\n"
+	"  --bridge NAME         add a network port on this bridge; default: one on br0; none: no network\n"
+	"  --mac ADDRESS         address of a network port; may be repeated\n"
+	"  --nic e1000e          and --bus sata: for systems without virtio drivers\n"
+	"  --windows             for Windows: a clock with local time, and Hyper-V; by itself with a CD of "
+	"Windows\n"
+	"  --firmware FIRMWARE   bios, uefi, or secure: UEFI with Secure Boot and Microsoft's keys\n"
+	"  --tpm                 add a TPM 2.0, which Windows 11 needs\n"
+	"  --cache MODE          none, writeback, directsync, or unsafe (only with --unprotected)\n"
+	"  --no-autostart        start it only by hand, as with autostart off\n"
+	"  --unprotected         do not start it again after a failure\n"
+	"  --emulate             do not use KVM\n"
+	"  --headless            no screen, only a serial console\n"
+	"  --definition FILE     import: take memory, CPUs, addresses and firmware from this libvirt XML\n"
+	"  --nvram FILE          import: take its UEFI settings from this file\n"
+	"  --no-wait             do not wait until it runs\n\n"
+	"Options of all commands:\n"
+	"  --volume rK           the guest on this volume, if its name exists on two\n"
+	"  --here                ask no other node\n"
+	"  --root FOLDER         read a captured tree\n\n"
+	"Exit status: 0 done, 1 refused or not all done, 2 usage, 3 trouble.\n";
 
-static const struct {
-	const char *name;
-	int (*call)(int argc, char **argv);
-} subcommands[] = {
-	{"list", guest_cmd_list},     {"show", guest_cmd_show},	      {"create", guest_cmd_create},
-	{"import", guest_cmd_import}, {"adopt", guest_cmd_adopt},     {"start", guest_cmd_start},
-	{"stop", guest_cmd_stop},     {"console", guest_cmd_console}, {"autostart", guest_cmd_autostart},
-	{"pin", guest_cmd_pin},	      {"move", guest_cmd_move},	      {"land", guest_cmd_land},
-	{"remove", guest_cmd_remove}, {"eject", guest_cmd_eject},     {"windows", guest_cmd_windows},
+static const struct option_subcommand subcommands[] = {
+	{"list", guest_cmd_list},
+	{"show", guest_cmd_show},
+	{"create", guest_cmd_create},
+	{"import", guest_cmd_import},
+	{"adopt", guest_cmd_adopt},
+	{"start", guest_cmd_start},
+	{"stop", guest_cmd_stop},
+	{"console", guest_cmd_console},
+	{"autostart", guest_cmd_autostart},
+	{"pin", guest_cmd_pin},
+	{"move", guest_cmd_move},
+	{"land", guest_cmd_land},
+	{"remove", guest_cmd_remove},
+	{"eject", guest_cmd_eject},
+	{"windows", guest_cmd_windows},
 	{"set", guest_cmd_set},
+	{0},
 };
 
 int cmd_guest(int argc, char **argv)
 {
-	int result = EXIT_USAGE;
-	for (int i = 1; i < argc; i++)
-		if (strcmp(argv[i], "--help") == 0) {
-			usage(stdout);
-			return EXIT_FINE;
-		}
-	if (argc < 2 || argv[1][0] == '-')
-		result = guest_cmd_list(argc, argv);
-	else
-		for (size_t i = 0; i < sizeof subcommands / sizeof *subcommands; i++)
-			if (strcmp(argv[1], subcommands[i].name) == 0)
-				result = subcommands[i].call(argc - 1, argv + 1);
-	if (result == EXIT_USAGE)
-		usage(stderr);
-	return result;
+	return option_subcommand(help, subcommands, argc, argv);
 }

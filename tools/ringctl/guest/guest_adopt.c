@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
@@ -196,8 +197,10 @@ int guest_cmd_adopt(int argc, char **argv)
 	struct guest_args args;
 	struct guest_site site;
 	struct report report = REPORT_NULL;
-	if (!guest_args_parse(&args, argc, argv, "", 1) || args.volume)
+	if (!guest_args_parse(&args, argc, argv, "", 1))
 		return EXIT_USAGE;
+	if (args.volume)
+		return option_wrong("adopt takes no --volume");
 	if (guest_site_load(&site, args.root) < 0)
 		return EXIT_TROUBLE;
 	const char *wrong = guest_new_name_wrong(args.name);

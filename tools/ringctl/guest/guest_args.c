@@ -1,79 +1,45 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_args.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/argv.h"
+#include "base/option.h"
 #include "guest_away.h"
 #include "guest_pacemaker.h"
 #include "plan/guest/guest.h"
 #include "ringctl/commands.h"
 
-static bool set_option(struct guest_args *args, int c)
-{
-	switch (c) {
-	case 'v':
-		args->volume = optarg;
-		break;
-	case 'r':
-		args->root = optarg;
-		break;
-	case 'm':
-		args->memory = optarg;
-		break;
-	case 'c':
-		args->cpus = optarg;
-		break;
-	case 'd':
-		args->disk = optarg;
-		break;
-	case 'h':
-		args->here = true;
-		break;
-	case 'y':
-		args->yes = true;
-		break;
-	case 'f':
-		args->force = true;
-		break;
-	case 'j':
-		args->json = true;
-		break;
-	case 'n':
-		args->no_wait = true;
-		break;
-	case 'e':
-		args->emulate = true;
-		break;
-	default:
-		return false;
-	}
-	return true;
-}
-
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words)
 {
-	static const struct option options[] = {
-		{"volume", required_argument, NULL, 'v'}, {"root", required_argument, NULL, 'r'},
-		{"memory", required_argument, NULL, 'm'}, {"cpus", required_argument, NULL, 'c'},
-		{"disk", required_argument, NULL, 'd'},	  {"here", no_argument, NULL, 'h'},
-		{"yes", no_argument, NULL, 'y'},	  {"force", no_argument, NULL, 'f'},
-		{"json", no_argument, NULL, 'j'},	  {"no-wait", no_argument, NULL, 'n'},
-		{"emulate", no_argument, NULL, 'e'},	  {0},
+	const struct option_row rows[] = {
+		{"volume", .text = &args->volume},
+		{"root", .text = &args->root},
+		{"here", .flag = &args->here},
+		{"memory", .text = &args->memory, .absent = !strchr(takes, 'm')},
+		{"cpus", .text = &args->cpus, .absent = !strchr(takes, 'c')},
+		{"disk", .text = &args->disk, .absent = !strchr(takes, 'd')},
+		{"yes", .flag = &args->yes, .absent = !strchr(takes, 'y')},
+		{"force", .flag = &args->force, .absent = !strchr(takes, 'f')},
+		{"json", .flag = &args->json, .absent = !strchr(takes, 'j')},
+		{"no-wait", .flag = &args->no_wait, .absent = !strchr(takes, 'n')},
+		{"emulate", .flag = &args->emulate, .absent = !strchr(takes, 'e')},
+		{0},
 	};
-	int c;
+	bool on_off = strchr(takes, 'o');
+	struct option_words given = {.most = words,
+				     .needs = {"the guest's name", on_off ? "'on' or 'off'" : "the target"}};
 	*args = (struct guest_args){.argc = argc, .argv = argv, .root = ""};
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1)
-		if (!set_option(args, c) || (strchr("yfjnemcd", c) && !strchr(takes, c)))
-			return false;
-	if (argc - optind != words)
+	if (option_read_words(NULL, rows, &given, argc, argv) >= 0)
 		return false;
-	args->name = words > 0 ? argv[optind] : NULL;
-	args->more = words > 1 ? argv[optind + 1] : NULL;
-	return !strchr(takes, 'o') || strcmp(args->more, "on") == 0 || strcmp(args->more, "off") == 0;
+	args->name = given.word[0];
+	args->more = given.word[1];
+	if (!on_off || strcmp(args->more, "on") == 0 || strcmp(args->more, "off") == 0)
+		return true;
+	option_wrong("give 'on' or 'off', not '%s'", args->more);
+	return false;
 }
 
 static int volume_here(const struct guest_site *site, const char *name)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/option.h"
 #include "base/program.h"
 #include "base/argv.h"
 #include "base/num.h"
@@ -202,7 +203,7 @@ static int create_on(struct guest_wish *wish, const struct guest_site *site)
 	struct report report = REPORT_NULL;
 	int volume = wish->volume ? guest_volume(site, wish->volume) : site->self.node;
 	if (!volume)
-		return EXIT_USAGE;
+		return option_point_to_help();
 	int node = guest_holder(site, volume, wish->here);
 	if (!node)
 		return EXIT_UNWELL;

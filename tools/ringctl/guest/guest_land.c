@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/read_file.h"
 #include "guest.h"
 #include "guest_args.h"
@@ -101,8 +102,10 @@ int guest_cmd_land(int argc, char **argv)
 	struct guest_args args;
 	struct guest_site site;
 	struct report report = REPORT_NULL;
-	if (!guest_args_parse(&args, argc, argv, "", 2) || !args.volume || guest_name_wrong(args.name))
+	if (!guest_args_parse(&args, argc, argv, "", 2))
 		return EXIT_USAGE;
+	if (!args.volume || guest_name_wrong(args.name))
+		return option_wrong("land needs --volume and a valid name");
 	if (guest_site_load(&site, args.root) < 0)
 		return EXIT_TROUBLE;
 	int volume = guest_site_volume(&site, args.volume), result = -1;

@@ -2,248 +2,232 @@
 #include "guest_wish.h"
 
 #include <errno.h>
-#include <getopt.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "base/num.h"
+#include "base/option.h"
 #include "base/read_file.h"
 #include "guest_args.h"
 #include "guest_read.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/commands.h"
 
-static int wrong(const char *option, const char *value, const char *accepted)
+/* ---- single options; each function returns NULL, or says what is wrong ---- */
+
+static const char *wrong(const char *option, const char *value, const char *accepted)
 {
-	fprintf(stderr, "%s: '%s' is not possible; give %s\n", option, value, accepted);
-	return EXIT_USAGE;
+	return option_flaw("%s: '%s' is not possible; give %s", option, value, accepted);
 }
 
-static int too_many(const char *option, int most)
+static const char *too_many(const char *option, int most)
 {
-	fprintf(stderr, "%s: at most %d can be given\n", option, most);
-	return EXIT_USAGE;
+	return option_flaw("%s: at most %d can be given", option, most);
 }
 
-/* ---- single options; each takes optarg, and returns 0 or the exit status ---- */
-
-static int take_file(struct guest_wish *wish, const char **file)
+static const char *take_file(struct guest_wish *wish, const char **file, const char *value)
 {
 	if (wish->file_count == GUEST_FILES_MAX)
 		return too_many("files", GUEST_FILES_MAX);
-	*file = optarg;
+	*file = value;
 	wish->files[wish->file_count++] = file;
-	return 0;
+	return NULL;
 }
 
-static int take_size(uint64_t *size, const char *option)
+static const char *take_size(uint64_t *size, const char *option, const char *value)
 {
-	return size_parse(optarg, size) ? 0 : wrong(option, optarg, "a size, such as 512M or 20G");
-}
-
-static int take_memory(struct guest_wish *wish)
-{
-	return take_size(&wish->guest.memory, "--memory");
-}
-
-static int take_disk(struct guest_wish *wish)
-{
-	if (wish->guest.disks == GUEST_DISKS_MAX)
-		return too_many("--disk", GUEST_DISKS_MAX);
-	return take_size(&wish->guest.disk[wish->guest.disks++].size, "--disk");
-}
-
-static int take_thin(struct guest_wish *wish)
-{
-	for (int i = 0; i < GUEST_DISKS_MAX; i++)
-		wish->guest.disk[i].thin = true;
-	return 0;
-}
-
-static int take_cpus(struct guest_wish *wish)
-{
-	uint64_t value;
-	if (!num_parse(optarg, 1, 1000, &value))
-		return wrong("--cpus", optarg, "a number, such as 2");
-	wish->guest.cpus = (unsigned)value;
-	return 0;
-}
-
-static int take_ssh_key(struct guest_wish *wish)
-{
-	if (wish->ssh_keys == sizeof wish->ssh_key / sizeof *wish->ssh_key)
-		return too_many("--ssh-key", sizeof wish->ssh_key / sizeof *wish->ssh_key);
-	return take_file(wish, &wish->ssh_key[wish->ssh_keys++]);
-}
-
-static int take_hash(struct guest_wish *wish)
-{
-	const char *flaw = password_hash_flaw(optarg);
-	if (flaw)
-		fprintf(stderr, "--password-hash: %s\n", flaw);
-	wish->password_hash = optarg;
-	return flaw ? EXIT_USAGE : 0;
+	return size_parse(value, size) ? NULL : wrong(option, value, "a size, such as 512M or 20G");
 }
 
 /* Accepts names that libvirt and the kernel accept. */
-static int take_bridge(struct guest_wish *wish)
+static const char *take_bridge(struct guest_wish *wish, const char *value)
 {
 	static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
 	if (wish->bridges == GUEST_NICS_MAX)
 		return too_many("--bridge", GUEST_NICS_MAX);
-	if (!*optarg || strlen(optarg) > 15 || optarg[strspn(optarg, good)])
-		return wrong("--bridge", optarg, "the name of a bridge, such as br0");
-	snprintf(wish->guest.nic[wish->bridges].bridge, sizeof wish->guest.nic[0].bridge, "%s", optarg);
+	if (!*value || strlen(value) > 15 || value[strspn(value, good)])
+		return wrong("--bridge", value, "the name of a bridge, such as br0");
+	snprintf(wish->guest.nic[wish->bridges].bridge, sizeof wish->guest.nic[0].bridge, "%s", value);
 	wish->bridges++;
-	return 0;
+	return NULL;
 }
 
-static int take_mac(struct guest_wish *wish)
+static const char *take_mac(struct guest_wish *wish, const char *value)
 {
 	if (wish->macs == GUEST_NICS_MAX)
 		return too_many("--mac", GUEST_NICS_MAX);
-	if (!guest_mac_parse(wish->guest.nic[wish->macs].mac, optarg))
-		return wrong("--mac", optarg, "the address of a single machine, such as 52:54:00:12:34:56");
+	if (!guest_mac_parse(wish->guest.nic[wish->macs].mac, value))
+		return wrong("--mac", value, "the address of a single machine, such as 52:54:00:12:34:56");
 	wish->macs++;
-	return 0;
+	return NULL;
 }
 
-static int take_either(bool *second, const char *option, const char *first_word, const char *second_word)
+static const char *take_virtio_or(const char *other, bool *is_other, const char *option, const char *value)
 {
 	char accepted[40];
-	snprintf(accepted, sizeof accepted, "%s or %s", first_word, second_word);
-	*second = strcmp(optarg, second_word) == 0;
-	return *second || strcmp(optarg, first_word) == 0 ? 0 : wrong(option, optarg, accepted);
+	snprintf(accepted, sizeof accepted, "virtio or %s", other);
+	*is_other = strcmp(value, other) == 0;
+	return *is_other || strcmp(value, "virtio") == 0 ? NULL : wrong(option, value, accepted);
 }
 
-static int take_nic(struct guest_wish *wish)
-{
-	return take_either(&wish->guest.e1000e, "--nic", "virtio", "e1000e");
-}
-
-static int take_bus(struct guest_wish *wish)
-{
-	return take_either(&wish->guest.sata, "--bus", "virtio", "sata");
-}
-
-static int take_cloud(struct guest_wish *wish)
-{
-	wish->images = 1;
-	wish->cloud = true;
-	return wish->image[0] ? too_many("--cloud", 1) : take_file(wish, &wish->image[0]);
-}
-
-static int take_append(struct guest_wish *wish)
-{
-	free(wish->guest.append);
-	wish->guest.append = xstrdup(optarg);
-	return 0;
-}
-
-static int take_cache(struct guest_wish *wish)
-{
-	return guest_cache_parse(&wish->guest.cache, optarg)
-		       ? 0
-		       : wrong("--cache", optarg, "none, writeback, directsync or unsafe");
-}
-
-static int take_firmware(struct guest_wish *wish)
-{
-	wish->firmware = true;
-	return guest_firmware_parse(&wish->guest.firmware, optarg)
-		       ? 0
-		       : wrong("--firmware", optarg, "bios, uefi or secure");
-}
-
-static int take_no_autostart(struct guest_wish *wish)
-{
-	wish->guest.autostart = false;
-	return 0;
-}
-
-static int take_unprotected(struct guest_wish *wish)
-{
-	wish->guest.unprotected = true;
-	return take_no_autostart(wish);
-}
-
-/* FLAG, WORD and PATH set one member of the wish; VALUE and DEED call a function, with and without an argument. */
-enum kind { FLAG, WORD, PATH, VALUE, DEED };
-
-static const struct {
-	const char *name;
-	enum kind kind;
-	size_t member;
-	int (*take)(struct guest_wish *wish);
-} options[] = {
-#define MEMBER(m) offsetof(struct guest_wish, m), NULL
-	{"memory", VALUE, 0, take_memory},
-	{"cpus", VALUE, 0, take_cpus},
-	{"disk", VALUE, 0, take_disk},
-	{"thin", DEED, 0, take_thin},
-	{"iso", PATH, MEMBER(iso)},
-	{"cloud", VALUE, 0, take_cloud},
-	{"ssh-key", VALUE, 0, take_ssh_key},
-	{"password-hash", VALUE, 0, take_hash},
-	{"user-data", PATH, MEMBER(user_data)},
-	{"kernel", PATH, MEMBER(kernel)},
-	{"initrd", PATH, MEMBER(initrd)},
-	{"append", VALUE, 0, take_append},
-	{"bridge", VALUE, 0, take_bridge},
-	{"mac", VALUE, 0, take_mac},
-	{"nic", VALUE, 0, take_nic},
-	{"bus", VALUE, 0, take_bus},
-	{"cache", VALUE, 0, take_cache},
-	{"firmware", VALUE, 0, take_firmware},
-	{"nvram", PATH, MEMBER(nvram)},
-	{"tpm", FLAG, MEMBER(guest.tpm)},
-	{"no-autostart", DEED, 0, take_no_autostart},
-	{"windows", FLAG, MEMBER(guest.windows)},
-	{"unprotected", DEED, 0, take_unprotected},
-	{"emulate", FLAG, MEMBER(emulate)},
-	{"headless", FLAG, MEMBER(guest.headless)},
-	{"definition", PATH, MEMBER(definition)},
-	{"volume", WORD, MEMBER(volume)},
-	{"here", FLAG, MEMBER(here)},
-	{"no-wait", FLAG, MEMBER(no_wait)},
-	{"root", WORD, MEMBER(root)},
-#undef MEMBER
+enum option_id {
+	MEMORY,
+	DISK,
+	PASSWORD_HASH,
+	APPEND,
+	BRIDGE,
+	MAC,
+	NIC,
+	BUS,
+	CACHE,
+	FIRMWARE,
+	CLOUD,
+	SSH_KEY,
+	ISO,
+	USER_DATA,
+	KERNEL,
+	INITRD,
+	NVRAM,
+	DEFINITION /* these name files */
 };
-#define OPTIONS (sizeof options / sizeof *options)
-#define FIRST 256 /* what getopt_long returns for the first option; no letter is that high */
 
-static int set_option(struct guest_wish *wish, size_t i)
+static const char *set_file(struct guest_wish *wish, int id, const char *value)
 {
-	void *member = (char *)wish + options[i].member;
-	switch (options[i].kind) {
-	case FLAG:
-		*(bool *)member = true;
-		return 0;
-	case WORD:
-		*(const char **)member = optarg;
-		return 0;
-	case PATH:
-		return take_file(wish, member);
+	const unsigned keys_max = sizeof wish->ssh_key / sizeof *wish->ssh_key;
+	const char **single[] = {
+		[ISO] = &wish->iso,	  [USER_DATA] = &wish->user_data, [KERNEL] = &wish->kernel,
+		[INITRD] = &wish->initrd, [NVRAM] = &wish->nvram,	  [DEFINITION] = &wish->definition,
+	};
+	switch (id) {
+	case CLOUD:
+		wish->images = 1;
+		wish->cloud = true;
+		return wish->image[0] ? too_many("--cloud", 1) : take_file(wish, &wish->image[0], value);
+	case SSH_KEY:
+		return wish->ssh_keys == keys_max ? too_many("--ssh-key", (int)keys_max)
+						  : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
 	default:
-		return options[i].take(wish);
+		return take_file(wish, single[id], value);
 	}
 }
 
-static int take_options(struct guest_wish *wish, int argc, char **argv)
+static const char *set_option(void *to, int id, const char *value)
 {
-	struct option longs[OPTIONS + 1] = {0};
-	for (size_t i = 0; i < OPTIONS; i++) {
-		bool bare = options[i].kind == FLAG || options[i].kind == DEED;
-		longs[i] =
-			(struct option){options[i].name, bare ? no_argument : required_argument, NULL, FIRST + (int)i};
+	struct guest_wish *wish = to;
+	struct guest *guest = &wish->guest;
+	switch (id) {
+	case MEMORY:
+		return take_size(&guest->memory, "--memory", value);
+	case DISK:
+		return guest->disks == GUEST_DISKS_MAX ? too_many("--disk", GUEST_DISKS_MAX)
+						       : take_size(&guest->disk[guest->disks++].size, "--disk", value);
+	case PASSWORD_HASH:
+		wish->password_hash = value;
+		return password_hash_flaw(value) ? option_flaw("--password-hash: %s", password_hash_flaw(value)) : NULL;
+	case APPEND:
+		free(guest->append);
+		guest->append = xstrdup(value);
+		return NULL;
+	case BRIDGE:
+		return take_bridge(wish, value);
+	case MAC:
+		return take_mac(wish, value);
+	case NIC:
+		return take_virtio_or("e1000e", &guest->e1000e, "--nic", value);
+	case BUS:
+		return take_virtio_or("sata", &guest->sata, "--bus", value);
+	case CACHE:
+		return guest_cache_parse(&guest->cache, value)
+			       ? NULL
+			       : wrong("--cache", value, "none, writeback, directsync or unsafe");
+	case FIRMWARE:
+		wish->firmware = true;
+		return guest_firmware_parse(&guest->firmware, value)
+			       ? NULL
+			       : wrong("--firmware", value, "bios, uefi or secure");
+	default:
+		return set_file(wish, id, value);
 	}
-	int i, result = 0;
-	while (result == 0 && (i = getopt_long(argc, argv, "", longs, NULL)) != -1)
-		result = i < FIRST ? EXIT_USAGE : set_option(wish, (size_t)(i - FIRST));
-	return result;
+}
+
+static const char *take_name(struct guest_wish *wish, int count, char **words)
+{
+	if (!count)
+		return "the guest's name is missing";
+	if (guest_new_name_wrong(words[0]))
+		return option_flaw("'%s': %s", words[0], guest_new_name_wrong(words[0]));
+	snprintf(wish->guest.name, sizeof wish->guest.name, "%s", words[0]);
+	return NULL;
+}
+
+static const char *create_words(void *to, int count, char **words)
+{
+	struct guest_wish *wish = to;
+	if (wish->definition || wish->nvram)
+		return "--definition and --nvram are only for import";
+	return count > 1 ? option_flaw(OPTION_UNEXPECTED, words[1]) : take_name(wish, count, words);
+}
+
+static const char *import_words(void *to, int count, char **words)
+{
+	struct guest_wish *wish = to;
+	if (wish->cloud)
+		return "--cloud is only for create";
+	const char *flaw = count == 1 ? "the disk images are missing" : take_name(wish, count, words);
+	for (int i = 1; i < count && !flaw; i++)
+		flaw = wish->images == GUEST_DISKS_MAX ? too_many("images", GUEST_DISKS_MAX)
+						       : take_file(wish, &wish->image[wish->images++], words[i]);
+	return flaw;
+}
+
+/* 0, or the exit status. */
+static int read_line(struct guest_wish *wish, bool import)
+{
+	struct guest *guest = &wish->guest;
+	bool thin = false, by_hand = false;
+	const struct option_row rows[] = {
+		{"memory", .id = MEMORY},
+		{"cpus", .number = &guest->cpus, .min = 1, .max = 1000},
+		{"disk", .id = DISK},
+		{"thin", .flag = &thin},
+		{"iso", .id = ISO},
+		{"cloud", .id = CLOUD},
+		{"ssh-key", .id = SSH_KEY},
+		{"password-hash", .id = PASSWORD_HASH},
+		{"user-data", .id = USER_DATA},
+		{"kernel", .id = KERNEL},
+		{"initrd", .id = INITRD},
+		{"append", .id = APPEND},
+		{"bridge", .id = BRIDGE},
+		{"mac", .id = MAC},
+		{"nic", .id = NIC},
+		{"bus", .id = BUS},
+		{"cache", .id = CACHE},
+		{"firmware", .id = FIRMWARE},
+		{"nvram", .id = NVRAM},
+		{"tpm", .flag = &guest->tpm},
+		{"no-autostart", .flag = &by_hand},
+		{"windows", .flag = &guest->windows},
+		{"unprotected", .flag = &guest->unprotected},
+		{"emulate", .flag = &wish->emulate},
+		{"headless", .flag = &guest->headless},
+		{"definition", .id = DEFINITION},
+		{"volume", .text = &wish->volume},
+		{"here", .flag = &wish->here},
+		{"no-wait", .flag = &wish->no_wait},
+		{"root", .text = &wish->root},
+		{0},
+	};
+	const struct option_line line = {NULL, rows, set_option, import ? import_words : create_words};
+	if (option_read(&line, wish, wish->argc, wish->argv) >= 0)
+		return EXIT_USAGE;
+	for (int i = 0; i < GUEST_DISKS_MAX; i++)
+		guest->disk[i].thin = thin;
+	if (by_hand || guest->unprotected)
+		guest->autostart = false;
+	return 0;
 }
 
 /* ---- the definition of a guest from elsewhere ---- */
@@ -319,19 +303,6 @@ static void settle_nics(struct guest_wish *wish)
 		guest->nics = 0;
 }
 
-static int take_images(struct guest_wish *wish, int argc, char **argv)
-{
-	for (int i = optind + 1; i < argc; i++) {
-		if (wish->images == GUEST_DISKS_MAX)
-			return too_many("images", GUEST_DISKS_MAX);
-		optarg = argv[i];
-		int result = take_file(wish, &wish->image[wish->images++]);
-		if (result)
-			return result;
-	}
-	return 0;
-}
-
 static int judge(struct guest_wish *wish)
 {
 	struct report report = REPORT_NULL;
@@ -349,25 +320,15 @@ static int judge(struct guest_wish *wish)
 	if (!guest->disks && !wish->iso && !wish->kernel)
 		report_error(&report, NULL,
 			     "the guest has nothing to start from; give --disk, --iso, --cloud or --kernel");
-	int result = report.errors ? EXIT_USAGE : 0;
+	bool good = !report.errors;
 	guest_say(&report);
-	return result;
+	return good ? 0 : option_point_to_help();
 }
 
 int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import)
 {
 	*wish = (struct guest_wish){.guest = GUEST_NULL, .root = "", .argc = argc, .argv = argv};
-	int result = take_options(wish, argc, argv);
-	if (result || optind == argc)
-		return result ? result : EXIT_USAGE;
-	if (import ? optind + 1 == argc || wish->images : optind + 1 != argc || wish->definition || wish->nvram)
-		return EXIT_USAGE;
-	if (guest_new_name_wrong(argv[optind])) {
-		fprintf(stderr, "'%s': %s\n", argv[optind], guest_new_name_wrong(argv[optind]));
-		return EXIT_USAGE;
-	}
-	snprintf(wish->guest.name, sizeof wish->guest.name, "%s", argv[optind]);
-	result = import ? take_images(wish, argc, argv) : 0;
+	int result = read_line(wish, import);
 	if (result == 0 && wish->definition)
 		result = take_definition(wish);
 	if (wish->guest.disks < wish->images)

@@ -163,28 +163,20 @@ static int reconcile(const struct self *self, const char *root)
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
 }
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl care [--root FOLDER]\n\n"
-	      "Tidies up after failures: removes what Pacemaker's configuration no longer\n"
-	      "needs, matches it to the guests on the volumes, and, with return = auto in the\n"
-	      "profile, brings this node's volume home. ringlet-care.timer runs it every half\n"
-	      "minute.\n\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n",
-	      to);
-}
+static const char help[] = "usage: ringctl care [--root FOLDER]\n\n"
+			   "Tidies up after failures: removes what Pacemaker's configuration no longer\n"
+			   "needs, matches it to the guests on the volumes, and, with return = auto in the\n"
+			   "profile, brings this node's volume home. ringlet-care.timer runs it every half\n"
+			   "minute.\n\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n";
 
 int cmd_care(int argc, char **argv)
 {
 	const char *root = "";
 	struct self self;
-	int status = self_root_option(&root, argc, argv, usage);
+	int status = self_root_option(&root, NULL, help, argc, argv);
 	if (status >= 0)
 		return status;
-	if (optind != argc) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
 	int result = reconcile(&self, root);

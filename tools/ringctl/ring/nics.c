@@ -8,13 +8,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <getopt.h>
 #include <net/if.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
 
+#include "base/option.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/ring/hello.h"
@@ -255,51 +255,29 @@ static int wait_for_addresses(const struct self *self)
 	return lan && ring ? EXIT_FINE : EXIT_UNWELL;
 }
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl nics run [--root FOLDER] [--only PATTERN]\n"
-	      "       ringctl nics --wait\n\n"
-	      "Names the Ethernet ports after what they are cabled to, lan0 or to-NODE, and keeps the names right\n"
-	      "when cables move. ringlet-nics.service runs it. To see the cabling: ringctl cables\n\n"
-	      "  --wait          only waits until br0 and lo have their addresses, at most 20 s\n\n"
-	      "For tests:\n"
-	      "  --root FOLDER   reads and writes /etc, /var and /run below FOLDER\n"
-	      "  --only PATTERN  uses only ports whose names match, even virtual ones (fnmatch, with @(a|b))\n",
-	      to);
-}
-
-static int run_options(int argc, char **argv, struct options *options)
-{
-	static const struct option known[] = {
-		{"root", required_argument, NULL, 'r'}, {"only", required_argument, NULL, 'o'}, {0}};
-	int c;
-	optind = 0;
-	while ((c = getopt_long(argc, argv, "", known, NULL)) != -1) {
-		if (c == 'r')
-			options->root = optarg;
-		else if (c == 'o')
-			options->only = optarg;
-		else
-			return -1;
-	}
-	return optind == argc ? 0 : -1;
-}
+static const char help[] =
+	"usage: ringctl nics run [--root FOLDER] [--only PATTERN]\n"
+	"       ringctl nics --wait\n\n"
+	"Names the Ethernet ports after what they are cabled to, lan0 or to-NODE, and keeps the names right\n"
+	"when cables move. ringlet-nics.service runs it. To see the cabling: ringctl cables\n\n"
+	"  --wait          only waits until br0 and lo have their addresses, at most 20 s\n\n"
+	"For tests:\n"
+	"  --root FOLDER   reads and writes /etc, /var and /run below FOLDER\n"
+	"  --only PATTERN  uses only ports whose names match, even virtual ones (fnmatch, with @(a|b))\n";
 
 int cmd_nics(int argc, char **argv)
 {
 	struct self self;
 	struct options options = {.root = ""};
-	const char *what = argc > 1 ? argv[1] : "";
-	bool wait = argc == 2 && strcmp(what, "--wait") == 0;
-	bool daemon = strcmp(what, "run") == 0 && run_options(argc - 1, argv + 1, &options) == 0;
-	if (argc == 2 && strcmp(what, "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
-	if (!wait && !daemon) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	bool wait = false;
+	const struct option_row rows[] = {
+		{"root", .text = &options.root}, {"only", .text = &options.only}, {"wait", .flag = &wait}, {0}};
+	struct option_words words = {.most = 1, .word = {""}};
+	int status = option_read_words(help, rows, &words, argc, argv);
+	if (status >= 0)
+		return status;
+	if (wait ? argc != 2 : strcmp(words.word[0], "run") != 0)
+		return option_wrong("give either 'run' or --wait alone");
 	if (self_load_or_say(&self, options.root) < 0)
 		return EXIT_TROUBLE;
 	int result = wait ? wait_for_addresses(&self) : run_daemon(&self, &options);

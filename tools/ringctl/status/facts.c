@@ -18,15 +18,11 @@
 #include "sys/probe_machine.h"
 #include "sys/probe_net.h"
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl facts [--root FOLDER]\n\n"
-	      "Prints the Ethernet ports of this machine, the neighbours heard on them, and its\n"
-	      "disks. Save this in a file, and 'ringlet plan PROFILE NODE --facts FILE' shows\n"
-	      "what an installation medium would do here.\n\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n",
-	      to);
-}
+static const char help[] = "usage: ringctl facts [--root FOLDER]\n\n"
+			   "Prints the Ethernet ports of this machine, the neighbours heard on them, and its\n"
+			   "disks. Save this in a file, and 'ringlet plan PROFILE NODE --facts FILE' shows\n"
+			   "what an installation medium would do here.\n\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n";
 
 /* Notes on each disk that boots which medium installed this node, as the installer would read it there. */
 static void put_installed(struct disk_look *look)
@@ -103,11 +99,6 @@ static int facts(const char *root)
 int cmd_facts(int argc, char **argv)
 {
 	const char *root = "";
-	int status = self_root_option(&root, argc, argv, usage);
-	if (status >= 0)
-		return status;
-	if (optind == argc)
-		return facts(root);
-	usage(stderr);
-	return EXIT_USAGE;
+	int status = self_root_option(&root, NULL, help, argc, argv);
+	return status >= 0 ? status : facts(root);
 }

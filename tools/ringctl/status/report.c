@@ -340,26 +340,18 @@ static int report(const struct self *self, const char *root)
 	return EXIT_FINE;
 }
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl report [--root FOLDER]\n\n"
-	      "Reports the stages from the start of the system to a healthy cluster as events,\n"
-	      "and ends when this node is healthy. ringlet-report.service runs it at boot.\n\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n",
-	      to);
-}
+static const char help[] = "usage: ringctl report [--root FOLDER]\n\n"
+			   "Reports the stages from the start of the system to a healthy cluster as events,\n"
+			   "and ends when this node is healthy. ringlet-report.service runs it at boot.\n\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n";
 
 int cmd_report(int argc, char **argv)
 {
 	struct self self;
 	const char *root = "";
-	int result = self_root_option(&root, argc, argv, usage);
+	int result = self_root_option(&root, NULL, help, argc, argv);
 	if (result >= 0)
 		return result;
-	if (argv[optind]) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
 	result = report(&self, root);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "status.h"
 
-#include <getopt.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/text.h"
 #include "plan/cluster/ring_drawing.h"
 #include "ringctl/commands.h"
@@ -16,20 +16,16 @@
 
 enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF };
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl status [--ring | --json | --brief] [--root FOLDER]\n\n"
-	      "Shows whether this node and its cluster are healthy. If not, it begins with what\n"
-	      "is wrong and what you can do. Tables of nodes, links, disks, volumes and guests\n"
-	      "follow. The last line sums up.\n\n"
-	      "  --ring         also draw the ring\n"
-	      "  --json         print the same as JSON\n"
-	      "  --brief        print one line only\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-	      "Exit status: 0 healthy, 1 not healthy, 2 wrong usage, 3 this machine does not\n"
-	      "know which node it is.\n",
-	      to);
-}
+static const char help[] = "usage: ringctl status [--ring | --json | --brief] [--root FOLDER]\n\n"
+			   "Shows whether this node and its cluster are healthy. If not, it begins with what\n"
+			   "is wrong and what you can do. Tables of nodes, links, disks, volumes and guests\n"
+			   "follow. The last line sums up.\n\n"
+			   "  --ring         also draw the ring\n"
+			   "  --json         print the same as JSON\n"
+			   "  --brief        print one line only\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
+			   "Exit status: 0 healthy, 1 not healthy, 2 wrong usage, 3 this machine does not\n"
+			   "know which node it is.\n";
 
 static char *status_brief(const struct self *self, const struct health *health)
 {
@@ -92,40 +88,15 @@ static int status(enum form form, const char *root)
 
 int cmd_status(int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"ring", no_argument, NULL, 'g'},  {"json", no_argument, NULL, 'j'},
-		{"brief", no_argument, NULL, 'b'}, {"root", required_argument, NULL, 'r'},
-		{"help", no_argument, NULL, 'h'},  {0},
-	};
-	enum form form = FORM_TEXT;
+	int form = FORM_TEXT;
 	const char *root = "";
-	int c;
-
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		switch (c) {
-		case 'g':
-			form = FORM_RING;
-			break;
-		case 'j':
-			form = FORM_JSON;
-			break;
-		case 'b':
-			form = FORM_BRIEF;
-			break;
-		case 'r':
-			root = optarg;
-			break;
-		case 'h':
-			usage(stdout);
-			return EXIT_FINE;
-		default:
-			usage(stderr);
-			return EXIT_USAGE;
-		}
-	}
-	if (optind != argc) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
-	return status(form, root);
+	const struct option_row rows[] = {
+		{"ring", .choice = &form, .id = FORM_RING},
+		{"json", .choice = &form, .id = FORM_JSON},
+		{"brief", .choice = &form, .id = FORM_BRIEF},
+		{"root", .text = &root},
+		{0},
+	};
+	int result = option_read_words(help, rows, NULL, argc, argv);
+	return result >= 0 ? result : status(form, root);
 }

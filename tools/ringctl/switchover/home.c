@@ -8,19 +8,14 @@
 #include "base/text.h"
 #include "ringctl/commands.h"
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl home rK [--live | --keep-running | --shut-down] [--force REASON]\n"
-	      "                    [--limit SECONDS] [--plan] [--json]\n\n"
-	      "Moves a volume and its guests from its standby node back to its home. Guests\n"
-	      "move by live migration if they can, and their disk I/O blocks while the volume\n"
-	      "follows.\n\n"
-	      "  --force REASON    move it even if one of its resources has failed, or its home\n"
-	      "                    has no LAN. An outdated replica is never put into use.\n"
-	      "                    Guests shut down and boot\n",
-	      to);
-	switchover_help(to);
-}
+static const char help[] = "usage: ringctl home rK [--live | --keep-running | --shut-down] [--force REASON]\n"
+			   "                    [--limit SECONDS] [--plan] [--json]\n\n"
+			   "Moves a volume and its guests from its standby node back to its home. Guests\n"
+			   "move by live migration if they can, and their disk I/O blocks while the volume\n"
+			   "follows.\n\n"
+			   "  --force REASON    move it even if one of its resources has failed, or its home\n"
+			   "                    has no LAN. An outdated replica is never put into use.\n"
+			   "                    Guests shut down and boot\n" SWITCHOVER_HELP;
 
 int home_bring(const struct self *self, const struct switchover_options *o, int number, bool *refused)
 {
@@ -57,14 +52,9 @@ int cmd_home(int argc, char **argv)
 	struct report report = REPORT_NULL;
 	int result = EXIT_UNWELL;
 	bool refused;
-	if (argc == 2 && strcmp(argv[1], "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
-	if (switchover_options_read(&o, argc, argv, "klsFLP") < 0 || !o.name) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	int status = switchover_options_read(&o, COMMAND_HOME, help, argc, argv);
+	if (status >= 0)
+		return status;
 	if (self_load_or_say(&self, o.root) < 0)
 		return EXIT_TROUBLE;
 	int number = volume_named(&self, o.name);

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <getopt.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -11,104 +10,58 @@
 #include <unistd.h>
 
 #include "base/num.h"
+#include "base/option.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "ringctl/commands.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 
-void switchover_help(FILE *to)
+static const char *options_flaw(const struct switchover_options *o, bool poweroff, bool reboot)
 {
-	fputs("  --live            refuse, or undo everything, if guests cannot migrate live\n"
-	      "  --keep-running    save the guests' memory on the volume and move it along: they\n"
-	      "                    pause, but do not reboot\n"
-	      "  --shut-down       shut the guests down, and boot them\n"
-	      "  --limit SECONDS   undo everything if it takes longer: 10 to 86400; by default\n"
-	      "                    600, and more where memory is saved. The time that live\n"
-	      "                    migration takes does not count\n"
-	      "  --plan            show the steps, but do nothing\n"
-	      "  --json            print events, one JSON object a line\n\n"
-	      "To cancel, press ^C: everything is undone.\n"
-	      "Exit status: 0 done, 1 refused or undone, 2 wrong usage, 3 not completed.\n",
-	      to);
+	if (poweroff && reboot)
+		return "use either --poweroff or --reboot, not both";
+	if (o->reason && o->reason[strspn(o->reason, " ")] == '\0')
+		return "--force needs a reason";
+	if (o->wish.live + o->wish.keep + o->wish.shut_down > 1)
+		return "use only one of --live, --keep-running and --shut-down";
+	if (o->all && (o->name || o->wish.live || !poweroff))
+		return "--all needs --poweroff, and cannot be used with a node's name or --live";
+	return NULL;
 }
 
-int switchover_options_read(struct switchover_options *o, int argc, char **argv, const char *letters)
+int switchover_options_read(struct switchover_options *o, enum switchover_command command, const char *help, int argc,
+			    char **argv)
 {
-	static const struct option options[] = {
-		{"poweroff", no_argument, NULL, 'p'},
-		{"reboot", no_argument, NULL, 'r'},
-		{"keep-running", no_argument, NULL, 'k'},
-		{"live", no_argument, NULL, 'l'},
-		{"force", required_argument, NULL, 'F'},
-		{"limit", required_argument, NULL, 'L'},
-		{"plan", no_argument, NULL, 'P'},
-		{"json", no_argument, NULL, 'j'},
-		{"look", no_argument, NULL, 'o'},
-		{"root", required_argument, NULL, 'R'},
-		{"all", no_argument, NULL, 'a'},
-		{"shut-down", no_argument, NULL, 's'},
+	bool drains = command == COMMAND_DRAIN, moves = command != COMMAND_UNDRAIN, poweroff = false, reboot = false;
+	unsigned limit = 0;
+	const struct option_row rows[] = {
+		{"poweroff", .flag = &poweroff, .absent = !drains},
+		{"reboot", .flag = &reboot, .absent = !drains},
+		{"all", .flag = &o->all, .absent = !drains},
+		{"look", .flag = &o->look, .absent = !drains},
+		{"keep-running", .flag = &o->wish.keep, .absent = !moves},
+		{"live", .flag = &o->wish.live, .absent = !moves},
+		{"shut-down", .flag = &o->wish.shut_down, .absent = !moves},
+		{"force", .text = &o->reason, .absent = !moves},
+		{"limit", .number = &limit, .min = 10, .max = 86400},
+		{"plan", .flag = &o->plan},
+		{"json", .flag = &o->json},
+		{"root", .text = &o->root},
 		{0},
 	};
-	uint64_t seconds;
-	int c;
+	struct option_words words = {.most = 1, .needs = {command == COMMAND_HOME ? "the volume" : NULL}};
 	*o = (struct switchover_options){.root = ""};
-	while ((c = getopt_long(argc, argv, "", options, NULL)) != -1) {
-		if (!strchr("jR", c) && !strchr(letters, c))
-			return -1;
-		if ((c == 'p' && o->wish.then == SWITCHOVER_THEN_REBOOT) ||
-		    (c == 'r' && o->wish.then == SWITCHOVER_THEN_POWEROFF) ||
-		    (c == 'F' && optarg[strspn(optarg, " ")] == '\0') ||
-		    (c == 'L' && !num_parse(optarg, 10, 86400, &seconds)))
-			return -1;
-		switch (c) {
-		case 'p':
-			o->wish.then = SWITCHOVER_THEN_POWEROFF;
-			break;
-		case 'r':
-			o->wish.then = SWITCHOVER_THEN_REBOOT;
-			break;
-		case 'k':
-			o->wish.keep = true;
-			break;
-		case 'l':
-			o->wish.live = true;
-			break;
-		case 's':
-			o->wish.shut_down = true;
-			break;
-		case 'F':
-			o->reason = optarg;
-			break;
-		case 'L':
-			o->wish.limit = (double)seconds;
-			break;
-		case 'P':
-			o->plan = true;
-			break;
-		case 'j':
-			o->json = true;
-			break;
-		case 'o':
-			o->look = true;
-			break;
-		case 'a':
-			o->all = true;
-			break;
-		case 'R':
-			o->root = optarg;
-			break;
-		default:
-			return -1;
-		}
-	}
+	int status = option_read_words(help, rows, &words, argc, argv);
+	if (status >= 0)
+		return status;
+	o->name = words.word[0];
 	o->wish.force = o->reason != NULL;
-	o->name = optind < argc ? argv[optind] : NULL;
-	if (o->wish.live + o->wish.keep + o->wish.shut_down > 1 || (o->wish.live && o->all))
-		return -1;
-	if (o->all && (o->name || o->wish.then != SWITCHOVER_THEN_POWEROFF))
-		return -1;
-	return optind + 1 >= argc ? 0 : -1;
+	o->wish.limit = limit;
+	if (poweroff || reboot)
+		o->wish.then = poweroff ? SWITCHOVER_THEN_POWEROFF : SWITCHOVER_THEN_REBOOT;
+	const char *flaw = options_flaw(o, poweroff, reboot);
+	return flaw ? option_wrong("%s", flaw) : -1;
 }
 
 int switchover_node(const struct self *self, const char *name)

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "ringctl/alarm/alarm_do.h"
@@ -19,19 +20,15 @@
 
 #define MEMORY "/run/ringlet/ups" /* "SINCE LOW", as struct ups_memory */
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl ups [start] [--root FOLDER]\n\n"
-	      "Shows the UPS of the cluster, which [ups] in the profile names. If the mains\n"
-	      "fail for too long, ringlet-ups.timer switches the whole cluster off\n"
-	      "(ringctl ups look).\n\n"
-	      "  start          after the cluster was off: start everything now, and do not\n"
-	      "                 wait until the battery is charged\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-	      "Exit status: 0 done, 1 the profile has no UPS, it does not answer, or the start\n"
-	      "was refused, 2 wrong usage, 3 something failed.\n",
-	      to);
-}
+static const char help[] = "usage: ringctl ups [start] [--root FOLDER]\n\n"
+			   "Shows the UPS of the cluster, which [ups] in the profile names. If the mains\n"
+			   "fail for too long, ringlet-ups.timer switches the whole cluster off\n"
+			   "(ringctl ups look).\n\n"
+			   "  start          after the cluster was off: start everything now, and do not\n"
+			   "                 wait until the battery is charged\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
+			   "Exit status: 0 done, 1 the profile has no UPS, it does not answer, or the start\n"
+			   "was refused, 2 wrong usage, 3 something failed.\n";
 
 static bool is_halted(const char *root)
 {
@@ -205,14 +202,13 @@ int cmd_ups(int argc, char **argv)
 {
 	const char *root = "";
 	struct self self;
-	int status = self_root_option(&root, argc, argv, usage);
+	struct option_words words = {.most = 1};
+	int status = self_root_option(&root, &words, help, argc, argv);
 	if (status >= 0)
 		return status;
-	const char *word = argv[optind];
-	if (word && (argv[optind + 1] || (strcmp(word, "start") != 0 && strcmp(word, "look") != 0))) {
-		usage(stderr);
-		return EXIT_USAGE;
-	}
+	const char *word = words.word[0];
+	if (word && strcmp(word, "start") != 0 && strcmp(word, "look") != 0)
+		return option_wrong(OPTION_NO_SUBCOMMAND, word);
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
 	int result = ups_do(&self, root, word);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/option.h"
 #include "base/text.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
@@ -172,26 +173,22 @@ static int prepare(const struct self *self, const char *name)
 	return EXIT_FINE;
 }
 
-static void usage(FILE *to)
-{
-	fputs("usage: ringctl volumes start | stop | status | prepare rK\n"
-	      "       ringctl volumes fence [rK] [--root FOLDER]\n"
-	      "       ringctl volumes unfence\n\n"
-	      "'status' is for you; the services of a node run the others.\n\n"
-	      "  status         show what each volume waits for. Exit status: 0 nothing is left\n"
-	      "                 to do, 1 something is\n"
-	      "  start          bring up the two volumes that have a replica on this node;\n"
-	      "                 Pacemaker then puts them into use\n"
-	      "  stop           take them down, after Pacemaker has stopped\n"
-	      "  prepare        make the file system of an uninitialised volume, on the node\n"
-	      "                 where it is primary. Exit status 1: it holds something else,\n"
-	      "                 and is left as it is\n"
-	      "  fence          DRBD asks: may this replica go on without the other? Exit\n"
-	      "                 status 4 or 7: it may\n"
-	      "  unfence        DRBD reports that both replicas are up to date again\n"
-	      "  --root FOLDER  look at a captured tree instead of this machine\n",
-	      to);
-}
+static const char help[] = "usage: ringctl volumes start | stop | status | prepare rK\n"
+			   "       ringctl volumes fence [rK] [--root FOLDER]\n"
+			   "       ringctl volumes unfence\n\n"
+			   "'status' is for you; the services of a node run the others.\n\n"
+			   "  status         show what each volume waits for. Exit status: 0 nothing is left\n"
+			   "                 to do, 1 something is\n"
+			   "  start          bring up the two volumes that have a replica on this node;\n"
+			   "                 Pacemaker then puts them into use\n"
+			   "  stop           take them down, after Pacemaker has stopped\n"
+			   "  prepare        make the file system of an uninitialised volume, on the node\n"
+			   "                 where it is primary. Exit status 1: it holds something else,\n"
+			   "                 and is left as it is\n"
+			   "  fence          DRBD asks: may this replica go on without the other? Exit\n"
+			   "                 status 4 or 7: it may\n"
+			   "  unfence        DRBD reports that both replicas are up to date again\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n";
 
 /* fence [rK] [--root FOLDER] */
 static int fence(int argc, char **argv)
@@ -210,30 +207,33 @@ int cmd_volumes(int argc, char **argv)
 {
 	static const struct {
 		const char *name;
-		int words;
+		bool volume; /* follows the name */
 		int (*call)(const struct self *self, const char *volume);
-	} commands[] = {{"start", 2, start}, {"stop", 2, stop}, {"status", 2, status}, {"prepare", 3, prepare}};
+	} commands[] = {
+		{"start", false, start}, {"stop", false, stop}, {"status", false, status}, {"prepare", true, prepare}};
 	const char *name = argc >= 2 ? argv[1] : "";
+	struct option_words words = {.most = 2, .needs = {"the subcommand"}};
 	struct self self;
 
-	if (argc == 2 && strcmp(name, "--help") == 0) {
-		usage(stdout);
-		return EXIT_FINE;
-	}
 	/* The kernel runs these two, and expects exit statuses of its own. */
 	if (strcmp(name, "fence") == 0)
 		return fence(argc, argv);
 	if (strcmp(name, "unfence") == 0)
 		return unfence_peer_handler();
+	int result = option_read_words(help, NULL, &words, argc, argv);
+	if (result >= 0)
+		return result;
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-		if (strcmp(name, commands[i].name) != 0 || argc != commands[i].words)
+		const char *volume = words.word[1];
+		if (strcmp(words.word[0], commands[i].name) != 0)
 			continue;
+		if (commands[i].volume != (volume != NULL))
+			return volume ? option_wrong(OPTION_UNEXPECTED, volume) : option_wrong("the volume is missing");
 		if (self_load_or_say(&self, "") < 0)
 			return EXIT_TROUBLE;
-		int result = commands[i].call(&self, argv[2]);
+		result = commands[i].call(&self, volume);
 		self_free(&self);
 		return result;
 	}
-	usage(stderr);
-	return EXIT_USAGE;
+	return option_wrong(OPTION_NO_SUBCOMMAND, words.word[0]);
 }

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/num.h"
-#include "ringlet/option.h"
+#include "base/option.h"
 #include "vm_bays.h"
 #include "vm_firmware.h"
 

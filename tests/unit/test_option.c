@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The forms of a command line that both commands accept, and what they say about a wrong one. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/option.h"
+#include "base/text.h"
+
+#define POINTER "For help, run 'ringctl try --help'.\n"
+
+/* expected: what the line has set if it is accepted; else the exit status and what was printed. */
+static void check(const char *line, const char *expected)
+{
+	bool here = false, yes = false;
+	const char *output = "";
+	unsigned limit = 0;
+	int form = 0, argc = 0;
+	const struct option_row rows[] = {
+		{"here", .flag = &here},
+		{"yes", .flag = &yes, .absent = true},
+		{"output", .text = &output},
+		{"limit", .number = &limit, .min = 10, .max = 99},
+		{"list", .choice = &form, .id = 1},
+		{"json", .choice = &form, .id = 2},
+		{0},
+	};
+	struct option_words words = {.most = 2, .needs = {"the name"}, .word = {"", ""}};
+	char *copy = xasprintf("try %s", line), *rest = copy, *argv[16] = {0}, *said;
+	while ((argv[argc] = strtok_r(NULL, " ", &rest)))
+		argc++;
+	size_t length;
+	FILE *out = stdout, *err = stderr, *both = open_memstream(&said, &length);
+	stdout = stderr = both;
+	option_begin("ringctl", "try");
+	int status = option_read_words("the help\n", rows, &words, argc, argv);
+	stdout = out;
+	stderr = err;
+	fclose(both);
+	char *got = status >= 0 ? xasprintf("%d %s", status, said)
+				: xasprintf("%s%s,%s here=%d output=%s limit=%u form=%d", said, words.word[0],
+					    words.word[1], here, output, limit, form);
+	assert_string_equal(got, expected);
+	free(got);
+	free(said);
+	free(copy);
+}
+
+static void accepted(void **state)
+{
+	(void)state;
+	check("a", "a, here=0 output= limit=0 form=0");
+	check("a --limit 10 b --output=x", "a,b here=0 output=x limit=10 form=0");
+	check("--lim=99 -ox a", "a, here=0 output=x limit=99 form=0");
+	check("-o --help a", "a, here=0 output=--help limit=0 form=0");
+	check("--json --list a", "a, here=0 output= limit=0 form=1");
+	check("--here -- --json -h", "--json,-h here=1 output= limit=0 form=0");
+}
+
+static void help_gives_way_to_an_own_option(void **state)
+{
+	(void)state;
+	check("--help", "0 the help\n");
+	check("a -h", "0 the help\n");
+	check("a --hel", "0 the help\n");
+	check("a --he", "a, here=1 output= limit=0 form=0");
+}
+
+static void refused(void **state)
+{
+	(void)state;
+	check("", "2 ringctl try: the name is missing\n" POINTER);
+	check("a b c", "2 ringctl try: unexpected word 'c'\n" POINTER);
+	check("a --yes", "2 ringctl try: unknown option '--yes'\n" POINTER);
+	check("a --pasword=secret", "2 ringctl try: unknown option '--pasword'\n" POINTER);
+	check("a -xy", "2 ringctl try: unknown option '-x'\n" POINTER);
+	check("a --li", "2 ringctl try: ambiguous option '--li'\n" POINTER);
+	check("a --lim", "2 ringctl try: --limit needs a value\n" POINTER);
+	check("a -o", "2 ringctl try: -o needs a value\n" POINTER);
+	check("a --here=1", "2 ringctl try: --here takes no value\n" POINTER);
+	check("a --limit 9", "2 ringctl try: --limit takes a number from 10 to 99, not '9'\n" POINTER);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(accepted),
+		cmocka_unit_test(help_gives_way_to_an_own_option),
+		cmocka_unit_test(refused),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
