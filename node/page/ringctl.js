@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The only door to the cluster: runs ringctl on this node or, over the ring, on another one.
 
-const SSH = [
-	'ssh',
-	'-o',
-	'BatchMode=yes',
-	'-o',
+/** ssh to another node, with the options of lib/plan/cluster/ring_ssh.c. @param {string | null} node @param {string[]} options */
+const ssh = (node, options) => ['ssh', '-o', 'BatchMode=yes', ...options, `root@${node}-ring`];
+const SHARED = [
 	'ConnectTimeout=5',
-	'-o',
 	'ServerAliveInterval=2',
-	'-o',
 	'ServerAliveCountMax=3',
-	'-o',
 	'ControlMaster=auto',
-	'-o',
 	'ControlPersist=60',
-	'-o',
 	'ControlPath=/run/ringlet/ssh-%C',
-];
+].flatMap(option => ['-o', option]);
 
 /** ssh gives the other node's shell one line. @param {string} word */
 const quote = word => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
@@ -33,7 +26,10 @@ export const serve = node => {
 export const isHere = node => !node || node === here;
 
 /** The command line that runs these words on that node; null: on this one. @param {string | null} node @param {string[]} words */
-export const there = (node, words) => (isHere(node) ? words : [...SSH, `root@${node}-ring`, words.map(quote).join(' ')]);
+export const there = (node, words) => (isHere(node) ? words : [...ssh(node, SHARED), words.map(quote).join(' ')]);
+
+/** The command line that connects to a port of another node. @param {string | null} node @param {string} to ADDRESS:PORT */
+export const tunnel = (node, to) => ssh(node, ['-W', to]);
 
 /**
  * What a command said. Status 1 is an answer, too: not healthy, or refused. status null: it could not be run.

@@ -2,7 +2,7 @@
 // A guest's screen (noVNC) and its serial console (xterm.js), whichever node it runs on. Both are loaded when first used.
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
-import { isHere, run, there } from './ringctl.js';
+import { isHere, run, there, tunnel } from './ringctl.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
 const FIRST = 5900; /* the port of screen :0 */
@@ -26,7 +26,7 @@ async function portOf(name, node) {
 function wire(node, port) {
 	const address = '127.0.0.1';
 	if (isHere(node)) return socket({ port, address });
-	return socket({ spawn: ['ssh', '-o', 'BatchMode=yes', '-W', `${address}:${port}`, `root@${node}-ring`] });
+	return socket({ spawn: tunnel(node, `${address}:${port}`) });
 }
 
 /** @param {string} name @param {Cluster} cluster */

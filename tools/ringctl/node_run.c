@@ -3,8 +3,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/text.h"
+#include "plan/cluster/ring_ssh.h"
 
 #define SHORTEST 5 /* seconds */
 
@@ -41,28 +43,29 @@ unsigned node_run_patience(const struct self *self)
 	return seconds > SHORTEST ? seconds : SHORTEST;
 }
 
-/*
- * Connecting is what takes time, so one connection serves for a minute. A node that dies is noticed within some
- * seconds.
- */
+/* Connecting is what takes time, so commands without a terminal share one connection. */
+struct argv node_run_argv(const struct self *self, int node, const char *const *words, bool terminal)
+{
+	struct argv argv = ARGV_NULL;
+	char *line = node_run_line(words);
+	ring_ssh(&argv, node_run_patience(self), terminal ? NULL : "/run/ringlet/ssh-%C");
+	if (terminal) /* with one there as well, ^C and the window's width get through */
+		argv_pair(&argv, "-q", isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? "-t" : "-T");
+	argv_add(&argv, RING_SSH_HOST, self->cluster.node[node - 1].name);
+	argv_add(&argv, "%s", line);
+	free(line);
+	return argv;
+}
+
 int node_run(const struct self *self, int node, struct run *run_)
 {
 	if (node == self->node)
 		return run(run_);
-	char *line = node_run_line(run_->argv);
-	char *host = xasprintf("root@%s-ring", self->cluster.node[node - 1].name);
-	unsigned seconds = node_run_patience(self);
-	char *connect = xasprintf("ConnectTimeout=%u", seconds);
-	char *alive = xasprintf("ServerAliveCountMax=%u", (seconds + 1) / 2); /* each counts for two seconds */
 	const char *const *own = run_->argv;
-	run_->argv = RUN_ARGV("ssh", "-o", "BatchMode=yes", "-o", connect, "-o", "ServerAliveInterval=2", "-o", alive,
-			      "-o", "ControlMaster=auto", "-o", "ControlPersist=60", "-o",
-			      "ControlPath=/run/ringlet/ssh-%C", host, line);
+	struct argv argv = node_run_argv(self, node, own, false);
+	run_->argv = (const char *const *)argv.word;
 	int result = run(run_);
 	run_->argv = own;
-	free(line);
-	free(alive);
-	free(connect);
-	free(host);
+	argv_free(&argv);
 	return result;
 }

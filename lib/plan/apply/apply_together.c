@@ -6,10 +6,12 @@
 #include "plan/apply/apply.h"
 
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
+#include "plan/cluster/ring_ssh.h"
 
 const char *apply_together_mark(enum apply_together together)
 {
@@ -61,6 +63,7 @@ void apply_together_rules(struct apply_changes *changes, enum apply_together tog
 
 void apply_script_each(struct text *text, const struct cluster *cluster)
 {
+	char *ssh = ring_ssh_line(60, "/run/ringlet/turn-%h");
 	text_add(text, "set -eu\nnodes='");
 	for (int i = 0; i < cluster->n; i++)
 		text_add(text, "%s%s", i ? " " : "", cluster->node[i].name);
@@ -69,14 +72,15 @@ void apply_script_each(struct text *text, const struct cluster *cluster)
 		 "each() {\n"
 		 "	jobs= status=0\n"
 		 "	for node in $nodes; do\n"
-		 "		ssh -n -o BatchMode=yes -o ConnectTimeout=60 -o ControlMaster=auto \\\n"
-		 "			-o ControlPersist=60 -o ControlPath=/run/ringlet/turn-%%h \\\n"
-		 "			\"root@$node-ring\" \"cd / && $1\" &\n"
+		 "		%s -n \\\n"
+		 "			\"" RING_SSH_HOST "\" \"cd / && $1\" &\n"
 		 "		if [ \"${2-}\" = at-once ]; then jobs=\"$jobs $!\"; else wait $! || return; fi\n"
 		 "	done\n"
 		 "	for job in $jobs; do wait $job || status=1; done\n"
 		 "	return $status\n"
-		 "}\n");
+		 "}\n",
+		 ssh, "$node");
+	free(ssh);
 }
 
 /*

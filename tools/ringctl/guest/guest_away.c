@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/argv.h"
+#include "plan/cluster/ring_ssh.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 
@@ -39,22 +40,6 @@ int guest_away_run(const struct guest_site *site, int node, const char *const *w
 	return result;
 }
 
-/* With a terminal there as well, ^C and the window's width get through. */
-static struct argv ssh_argv(const struct guest_site *site, int node, const char *const *words)
-{
-	struct argv argv = ARGV_NULL;
-	char *line = node_run_line(words);
-	argv_add(&argv, "ssh");
-	argv_add(&argv, "-q");
-	argv_pair(&argv, "-o", "BatchMode=yes");
-	argv_pair(&argv, "-o", "ConnectTimeout=%u", node_run_patience(&site->self));
-	argv_add(&argv, isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? "-t" : "-T");
-	argv_add(&argv, "root@%s-ring", site->self.cluster.node[node - 1].name);
-	argv_add(&argv, "%s", line);
-	free(line);
-	return argv;
-}
-
 /* Waits for a child that uses this terminal. ^C is left to the child. */
 static int wait_for(pid_t pid)
 {
@@ -80,7 +65,7 @@ static int with_terminal(const char *const *argv)
 
 int guest_away_do(const struct guest_site *site, int node, const char *const *words)
 {
-	struct argv argv = ssh_argv(site, node, words);
+	struct argv argv = node_run_argv(&site->self, node, words, true);
 	int status = with_terminal((const char *const *)argv.word);
 	argv_free(&argv);
 	if (status != SSH_FAILED && status != 127)
@@ -96,7 +81,7 @@ int guest_away_become(const struct guest_site *site, int node, const char *const
 		fprintf(stderr, "%s cannot be started: %s\n", words[0], strerror(errno));
 		return EXIT_TROUBLE;
 	}
-	struct argv argv = ssh_argv(site, node, words);
+	struct argv argv = node_run_argv(&site->self, node, words, true);
 	execvp(argv.word[0], argv.word);
 	fprintf(stderr, "ssh cannot be started: %s\n", strerror(errno));
 	argv_free(&argv);
@@ -106,7 +91,7 @@ int guest_away_become(const struct guest_site *site, int node, const char *const
 int guest_away_copy(const struct guest_site *site, const char *from, int node, const char *to, struct report *report)
 {
 	const char *host = site->self.cluster.node[node - 1].name;
-	char *there = node == site->self.node ? xstrdup(to) : xasprintf("root@%s-ring:%s", host, to);
+	char *there = node == site->self.node ? xstrdup(to) : xasprintf(RING_SSH_HOST ":%s", host, to);
 	/*
 	 * Links to files are followed. A name with a colon would be taken for a host, unless a slash comes before it.
 	 */
@@ -114,7 +99,7 @@ int guest_away_copy(const struct guest_site *site, const char *from, int node, c
 	char *name = *from == '/' ? xstrdup(from) : xasprintf("./%s", from);
 	const char *progress = isatty(STDOUT_FILENO) ? "--info=progress2" : "--info=NAME0";
 	/* The folder's time is that of its arrival; the other node deletes it if it is left alone for a day. */
-	char *ssh = xasprintf("ssh -o BatchMode=yes -o ConnectTimeout=%u", node_run_patience(&site->self));
+	char *ssh = ring_ssh_line(node_run_patience(&site->self), NULL);
 	const char *const *argv = RUN_ARGV("rsync", "-a", links, "--omit-dir-times", "--sparse", "--protect-args",
 					   progress, "-e", ssh, name, there);
 	int status = with_terminal(argv);
