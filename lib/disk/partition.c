@@ -19,7 +19,7 @@
 #include "disk/esp.h"
 #include "disk/sector.h"
 #include "disk/wipe.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 
 #define PATIENCE 0.05  /* s */
 #define NODES_LIMIT 10 /* s, until devtmpfs shows the partitions and other programs release the disk */
@@ -97,10 +97,10 @@ int partition_write_table(const char *path, const struct disk_target *target, st
  */
 static int lock(const char *path, struct report *report)
 {
-	double end = clock_now() + NODES_LIMIT;
+	struct await wait = await_begin(NODES_LIMIT, PATIENCE);
 	int fd = open(path, O_RDONLY | O_CLOEXEC), result = -1;
-	while (fd >= 0 && (result = flock(fd, LOCK_EX | LOCK_NB)) < 0 && errno == EWOULDBLOCK && clock_now() < end)
-		clock_pause(PATIENCE);
+	while (fd >= 0 && (result = flock(fd, LOCK_EX | LOCK_NB)) < 0 && errno == EWOULDBLOCK && await_more(&wait))
+		;
 	if (result == 0)
 		return fd;
 	report_error(report, path, "cannot be locked: %s", strerror(errno));
@@ -112,10 +112,10 @@ static int lock(const char *path, struct report *report)
 /* A program that opened a partition before the lock may still have it open. */
 static int reread(int fd, const char *path, struct report *report)
 {
-	double end = clock_now() + NODES_LIMIT;
+	struct await wait = await_begin(NODES_LIMIT, PATIENCE);
 	int result;
-	while ((result = ioctl(fd, BLKRRPART)) < 0 && errno == EBUSY && clock_now() < end)
-		clock_pause(PATIENCE);
+	while ((result = ioctl(fd, BLKRRPART)) < 0 && errno == EBUSY && await_more(&wait))
+		;
 	if (result < 0)
 		report_error(report, path, "the kernel does not read the new table: %s", strerror(errno));
 	return result;
@@ -123,12 +123,10 @@ static int reread(int fd, const char *path, struct report *report)
 
 static int wait_for_node(const char *path, struct report *report)
 {
-	double end = clock_now() + NODES_LIMIT;
-	while (access(path, F_OK) < 0) {
-		if (clock_now() > end)
+	struct await wait = await_begin(NODES_LIMIT, PATIENCE);
+	while (access(path, F_OK) < 0)
+		if (!await_more(&wait))
 			return report_error(report, path, "does not appear after partitioning");
-		clock_pause(PATIENCE);
-	}
 	return 0;
 }
 

@@ -19,7 +19,7 @@
 #include "ringctl/node_run.h"
 #include "ringctl/table.h"
 #include "store.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 #include "sys/probe_ha.h"
 
 #define BUSY 600 /* seconds that Pacemaker may take to answer at night */
@@ -46,7 +46,7 @@ static void store_volume(const struct health_facts *facts, const struct self *se
 	struct run r = {.argv = RUN_ARGV("ringctl", "backup", "half", volume->name),
 			.seconds = 24 * 3600,
 			.heard = pass_on,
-			.stop = &restic_stop};
+			.stop = &await_cancelled};
 	if (node_run(self, reader, &r) < 0) {
 		fputs(r.errors, stderr);
 		report_error(report, volume->name, "not everything was stored");
@@ -61,7 +61,7 @@ static void store_all(const struct self *self, struct report *report)
 	gather_cluster(&facts, "");
 	if (!facts.pacemaker)
 		report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
-	for (int v = 1; v <= self->cluster.n && facts.pacemaker && !restic_stop; v++)
+	for (int v = 1; v <= self->cluster.n && facts.pacemaker && !await_cancelled; v++)
 		store_volume(&facts, self, v, report);
 	ha_facts_free(&facts.ha);
 }
@@ -71,14 +71,13 @@ static bool is_first(const struct self *self)
 {
 	struct health_facts facts;
 	int first = 0;
-	for (double end = clock_now() + BUSY; !restic_stop;) {
+	for (struct await wait = await_begin(BUSY, 5); !await_cancelled;) {
 		health_facts_init(&facts, &self->cluster, self->node);
 		gather_cluster(&facts, "");
 		first = health_first_node(&facts);
 		ha_facts_free(&facts.ha);
-		if (first || clock_now() > end)
+		if (first || !await_more(&wait))
 			break;
-		clock_pause(5);
 	}
 	return first == self->node;
 }
@@ -101,7 +100,7 @@ static void now(const struct self *self, bool nightly, struct report *report)
 	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0)
 		return;
 	store_all(self, report);
-	if (nightly && !restic_stop)
+	if (nightly && !await_cancelled)
 		repository_tend(self, report);
 }
 
@@ -230,7 +229,7 @@ int cmd_backup(int argc, char **argv)
 		return EXIT_TROUBLE;
 	int result = act(&self, word, argument, root, &report);
 	report_print(&report, stderr, false);
-	result = report.errors || restic_stop ? EXIT_UNWELL : result;
+	result = report.errors || await_cancelled ? EXIT_UNWELL : result;
 	report_free(&report);
 	self_free(&self);
 	return result;

@@ -17,6 +17,7 @@
 #include "plan/disk/node_ids.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/probe_drbd.h"
 #include "sys/probe_md.h"
@@ -54,7 +55,7 @@ static void thaw(const struct freeze *f)
 /* Thaws when this process has ended, or takes too long. It must not hold the pipes by which others hear of the end. */
 static int post_guard(const struct freeze *f)
 {
-	double end = clock_now() + AGENTS_PATIENCE + AGENT_PATIENCE + f->patience + 5;
+	struct await wait = await_begin(AGENTS_PATIENCE + AGENT_PATIENCE + f->patience + 5, 0.1);
 	pid_t parent = getpid(), pid = fork();
 	if (pid != 0)
 		return pid;
@@ -62,8 +63,8 @@ static int post_guard(const struct freeze *f)
 	int null = open("/dev/null", O_RDWR);
 	for (int fd = 0; fd < 3; fd++)
 		dup2(null, fd);
-	while (getppid() == parent && clock_now() < end)
-		clock_pause(0.1);
+	while (getppid() == parent && await_more(&wait))
+		;
 	thaw(f);
 	_exit(0);
 }

@@ -18,7 +18,7 @@
 #include "plan/ha/ha_names.h"
 #include "restic.h"
 #include "ringctl/node_run.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
@@ -177,9 +177,9 @@ static int connect(const struct half *half, unsigned patience, struct report *re
 {
 	if (command(half, RUN_ARGV("drbdadm", "adjust", half->volume), NULL, report) < 0)
 		return -1;
-	for (double end = clock_now() + patience; clock_now() < end && !restic_stop; clock_pause(1)) {
+	for (struct await wait = await_begin(patience, 1);;) {
 		struct drbd_state drbd = look(half);
-		if (drbd.connection == DRBD_CONNECTED && drbd.disk == DISK_UP_TO_DATE)
+		if ((drbd.connection == DRBD_CONNECTED && drbd.disk == DISK_UP_TO_DATE) || !await_more(&wait))
 			break;
 	}
 	if (ha_transient_attribute(node_name(half), HA_ATTR_BACKUP, NULL, report) < 0)

@@ -13,6 +13,7 @@
 #include "restic.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/table.h"
+#include "sys/await.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
@@ -31,10 +32,10 @@ void repository_tend(const struct self *self, struct report *report)
 	restic_tidy(RUN_ARGV("forget", "--quiet", "--host", p->name, "--group-by", "host,paths", "--keep-daily", daily,
 			     "--keep-weekly", weekly, "--keep-monthly", monthly),
 		    report);
-	if (localtime(&now)->tm_wday != 0 || restic_stop)
+	if (localtime(&now)->tm_wday != 0 || await_cancelled)
 		return;
 	restic_tidy(RUN_ARGV("prune", "--quiet"), report);
-	if (!restic_stop)
+	if (!await_cancelled)
 		repository_verify(self, report);
 }
 
@@ -67,7 +68,7 @@ int repository_verify(const struct self *self, struct report *report)
 	snprintf(part, sizeof part, "--read-data-subset=%ld/%d", number, PARTS);
 	size_t errors = report->errors;
 	restic_tidy(RUN_ARGV("check", part), report);
-	if (restic_stop)
+	if (await_cancelled)
 		return -1;
 	remember(self, report->errors == errors, report);
 	if (report->errors > errors)

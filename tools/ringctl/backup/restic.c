@@ -12,6 +12,7 @@
 #include "plan/backup/backup_names.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/node_run.h"
+#include "sys/await.h"
 
 #define LONGEST (20 * 3600) /* seconds for one guest */
 
@@ -23,19 +24,9 @@
 	"sftp.args=-o BatchMode=yes -o StrictHostKeyChecking=accept-new -o ConnectTimeout=20 -o "                      \
 	"ServerAliveInterval=15"
 
-volatile sig_atomic_t restic_stop;
-
-static void on_signal(int number)
-{
-	restic_stop = number;
-}
-
 void restic_catch_signals(void)
 {
-	struct sigaction action = {.sa_handler = on_signal};
-	sigaction(SIGINT, &action, NULL);
-	sigaction(SIGTERM, &action, NULL);
-	sigaction(SIGHUP, &action, NULL);
+	await_catch_signals();
 	signal(SIGPIPE, SIG_IGN); /* hear() notices */
 }
 
@@ -119,7 +110,7 @@ static void hear(void *user, const char *bytes, size_t length)
 			printf("%s: %.*s\n", what, (int)(newline - line), line);
 	}
 	if (fflush(stdout) != 0)
-		restic_stop = SIGPIPE; /* whoever asked for this is gone */
+		await_cancelled++; /* whoever asked for this is gone */
 }
 
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report)
@@ -128,7 +119,8 @@ int restic_run(struct run *r, const char *const *words, const char *what, struct
 	size_t count = 5;
 	for (; *words && count < sizeof argv / sizeof *argv - 1; words++)
 		argv[count++] = *words;
-	*r = (struct run){.argv = argv, .seconds = LONGEST, .heard = hear, .user = (void *)what, .stop = &restic_stop};
+	*r = (struct run){
+		.argv = argv, .seconds = LONGEST, .heard = hear, .user = (void *)what, .stop = &await_cancelled};
 	int result = run(r);
 	r->argv = NULL;
 	if (r->status == RESTIC_WRONG_PASSWORD)

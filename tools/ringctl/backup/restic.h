@@ -35,8 +35,7 @@ int restic_need_repository(struct report *report);
 /* All backups of this cluster. 0; 1: there is no repository yet; -1: failed. See the report. */
 int restic_snapshots(struct snapshots *snapshots, const char *cluster, struct report *report);
 
-/* Not 0 after a signal to end, or when nobody reads the output any more; then restic is ended. */
-extern volatile sig_atomic_t restic_stop;
+/* From now on a signal to end, or an output that nobody reads any more, sets await_cancelled and ends restic. */
 void restic_catch_signals(void);
 
 #endif

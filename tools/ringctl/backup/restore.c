@@ -13,6 +13,7 @@
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_away.h"
 #include "ringctl/guest/guest_pacemaker.h"
+#include "sys/await.h"
 
 struct wish {
 	const char *guest, *at, *as, *volume;
@@ -110,7 +111,7 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 		     struct report *report)
 {
 	int result = 0;
-	for (size_t i = 0; i < snapshots->count && !restic_stop; i++) {
+	for (size_t i = 0; i < snapshots->count && !await_cancelled; i++) {
 		const struct snapshot *s = &snapshots->list[i];
 		char volume[4] = "";
 		if (i + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0)

@@ -18,7 +18,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_pacemaker.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 #include "sys/pacemaker.h"
 #include "sys/publish.h"
 
@@ -115,7 +115,7 @@ static int fill(struct newborn *n, int volume)
 	const struct snapshot **list = xcalloc(n->snapshots.count + 1, sizeof *list);
 	const char *name = guest_site_volume_name(&n->site, volume);
 	size_t count = snapshots_return(&n->snapshots, volume, cluster->n, first->items, first->count, list), there = 0;
-	for (size_t i = 0; i < count && !restic_stop; i++) {
+	for (size_t i = 0; i < count && !await_cancelled; i++) {
 		tell_progress(n, name, there, count);
 		there += bring(n, volume, list[i]) == 0;
 	}
@@ -132,7 +132,7 @@ static int attempt(struct newborn *n)
 	int result = restic_begin(&n->site.self, n->site.root, &n->report);
 	if (result == 0)
 		result = restic_snapshots(&n->snapshots, n->site.self.profile.name, &n->report);
-	for (int v = 1; v <= n->site.self.cluster.n && !restic_stop && result == 0; v++)
+	for (int v = 1; v <= n->site.self.cluster.n && !await_cancelled && result == 0; v++)
 		if (is_newborn(n, v) && fill(n, v) < 0)
 			result = -1;
 	snapshots_free(&n->snapshots);
@@ -174,9 +174,9 @@ static void pause_between(unsigned failures)
 	unsigned seconds = PAUSE;
 	for (unsigned i = 1; i < failures && seconds < PAUSE_MAX; i++)
 		seconds *= 2;
-	double end = clock_now() + (seconds < PAUSE_MAX ? seconds : PAUSE_MAX);
-	while (clock_now() < end && !restic_stop)
-		clock_pause(1);
+	struct await wait = await_begin(seconds < PAUSE_MAX ? seconds : PAUSE_MAX, 1);
+	while (await_more(&wait))
+		;
 }
 
 /* Profile and volumes are looked at anew each time. False: nothing is left to do here. */
@@ -204,7 +204,7 @@ int restore_newborn(const char *root)
 	struct newborn n = {.report = REPORT_NULL};
 	int status;
 	restic_catch_signals();
-	while (once(&n, root, &status) && !*root && !restic_stop)
+	while (once(&n, root, &status) && !*root && !await_cancelled)
 		if (status != EXIT_FINE)
 			pause_between(n.failures);
 	free(n.said);

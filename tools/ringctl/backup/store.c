@@ -15,6 +15,7 @@
 #include "repository.h"
 #include "restic.h"
 #include "ringctl/commands.h"
+#include "sys/await.h"
 
 /* What was read while the halves met again, or lacks a file, is no backup. */
 static void forget(const char *output, struct report *report)
@@ -72,14 +73,14 @@ int store_half(const struct self *self, const char *volume)
 				    ? 0
 				    : scandir(BACKUP_GUESTS, &entry, NULL, alphasort);
 		for (int i = 0; i < count; i++) {
-			if (!restic_stop && is_wanted(&self->profile, entry[i]->d_name))
+			if (!await_cancelled && is_wanted(&self->profile, entry[i]->d_name))
 				store(&half, entry[i]->d_name, &report);
 			free(entry[i]);
 		}
 		free(entry);
 		half_end(&half, &report);
 	}
-	if (restic_stop)
+	if (await_cancelled)
 		report_error(&report, volume, "interrupted");
 	report_print(&report, stderr, false);
 	int result = report.errors ? EXIT_UNWELL : EXIT_FINE;

@@ -19,6 +19,7 @@
 #include "guest_read.h"
 #include "plan/disk/node_ids.h"
 #include "plan/profile/profile_values.h"
+#include "sys/await.h"
 
 #define TEXT_LIMIT (1 << 20)
 
@@ -124,7 +125,7 @@ static int make_disks(const struct guest_wish *wish, const struct guest_make *ma
 		char *name = xasprintf(GUEST_DISK, k + 1), *path = guest_make_file(make, name);
 		const struct guest_disk *disk = &wish->guest.disk[k];
 		result = wish->image[k]
-				 ? guest_image_take(path, disk, wish->image[k], &images[k], &guest_make_stop, report)
+				 ? guest_image_take(path, disk, wish->image[k], &images[k], &await_cancelled, report)
 				 : guest_image_new(path, disk, report);
 		if (result == 0 && chmod(path, 0600) < 0)
 			result = report_error(report, path, "%s", strerror(errno));
@@ -140,7 +141,7 @@ static int copy_into(const struct guest_make *make, const char *name, const char
 		     struct report *report)
 {
 	char *path = guest_make_file(make, name);
-	int result = from ? guest_image_copy_file(path, from, &guest_make_stop, report) : 0;
+	int result = from ? guest_image_copy_file(path, from, &await_cancelled, report) : 0;
 	if (from && result == 0 && chmod(path, mode) < 0)
 		result = report_error(report, path, "%s", strerror(errno));
 	free(path);

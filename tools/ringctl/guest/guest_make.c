@@ -17,25 +17,10 @@
 #include "base/num.h"
 #include "guest_away.h"
 #include "plan/disk/node_ids.h"
+#include "sys/await.h"
 #include "sys/publish.h"
 
 #define HALF ".new" /* ".NAME.new" */
-
-volatile sig_atomic_t guest_make_stop;
-
-static void on_signal(int number)
-{
-	guest_make_stop = number;
-}
-
-static void catch_signals(void)
-{
-	struct sigaction action = {.sa_handler = on_signal};
-	guest_make_stop = 0;
-	sigaction(SIGINT, &action, NULL);
-	sigaction(SIGTERM, &action, NULL);
-	sigaction(SIGHUP, &action, NULL);
-}
 
 /* ---- taking away ---- */
 
@@ -144,7 +129,7 @@ int guest_make_begin(struct guest_make *make, const struct guest_site *site, int
 	char *folder = guest_site_folder(site, volume, name);
 	*make = (struct guest_make){.site = site, .volume = volume, .name = name, .lock = -1};
 	int result = 0;
-	catch_signals();
+	await_catch_signals();
 	if (!site->here[volume])
 		result = report_error(report, guest_site_volume_name(site, volume), "is not in use on this node");
 	else if (access(folder, F_OK) == 0)
@@ -215,7 +200,7 @@ static int sync_all(const struct guest_make *make, struct report *report)
 int guest_make_finish(struct guest_make *make, struct report *report)
 {
 	char *folder = guest_site_folder(make->site, make->volume, make->name);
-	int result = guest_make_stop ? report_error(report, make->name, "interrupted") : sync_all(make, report);
+	int result = await_cancelled ? report_error(report, make->name, "interrupted") : sync_all(make, report);
 	if (result == 0 && (rename(make->folder, folder) < 0 || sync_folder_of(folder) < 0))
 		result = report_error(report, folder, "%s", strerror(errno));
 	if (result == 0) {

@@ -8,8 +8,6 @@
  * next look deletes it (guests_reconcile).
  */
 
-#include <signal.h>
-
 #include "guest_site.h"
 #include "plan/guest/guest.h"
 
@@ -26,10 +24,7 @@ struct guest_make {
 		.lock = -1                                                                                             \
 	}
 
-/* Not 0 after a signal asked this to stop. Valid while a guest is being made. */
-extern volatile sig_atomic_t guest_make_stop;
-
-/* 0; -1: see the report. There may be a guest of this name already. */
+/* 0; -1: see the report. There may be a guest of this name already. From now on signals set await_cancelled. */
 int guest_make_begin(struct guest_make *make, const struct guest_site *site, int volume, const char *name,
 		     struct report *report);
 /* The path of a file in the new folder. Free it. */

@@ -20,6 +20,7 @@
 #include "plan/ring/hello.h"
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/notify.h"
 #include "sys/probe_net.h"
@@ -239,15 +240,12 @@ static int run_daemon(const struct self *self, const struct options *options)
 static int wait_for_addresses(const struct self *self)
 {
 	const struct cluster_node *node = &self->cluster.node[self->node - 1];
-	double end = clock_now() + PATIENCE_ADDRESSES;
-	bool lan = false, ring = false;
-	for (;;) {
+	struct await wait = await_begin(PATIENCE_ADDRESSES, 0.05);
+	bool lan, ring;
+	do {
 		lan = probe_address(LAN_BRIDGE, node->address);
 		ring = probe_address("lo", node->ring);
-		if ((lan && ring) || clock_now() >= end)
-			break;
-		clock_pause(0.05);
-	}
+	} while (!(lan && ring) && await_more(&wait));
 	if (!lan)
 		fputs("ringctl nics: " LAN_BRIDGE " still has no address\n", stderr);
 	if (!ring)

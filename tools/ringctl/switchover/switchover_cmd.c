@@ -14,7 +14,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "ringctl/commands.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 #include "sys/publish.h"
 
 static const char *options_flaw(const struct switchover_options *o, bool poweroff, bool reboot)
@@ -107,14 +107,12 @@ static bool is_forming(const struct switchover_world *world)
 
 static void ask_when_formed(struct switchover_world *world)
 {
-	double end = clock_now() + FORMING;
+	struct await wait = await_begin(FORMING, FORMING_LOOK);
 	switchover_ask(world);
 	if (is_forming(world))
 		fputs("ringctl: note: Pacemaker has only just started here; waiting until it is ready\n", stderr);
-	while (is_forming(world) && clock_now() < end) {
-		clock_pause(FORMING_LOOK);
+	while (is_forming(world) && await_more(&wait))
 		switchover_ask(world);
-	}
 }
 
 void switchover_begin(struct switchover_world *world, struct switchover_facts *facts, const struct self *self,

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "switchover_do.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 
 /* Seconds between two looks at this node (files) and at others (ssh), and between two questions to Pacemaker. */
@@ -23,22 +24,12 @@
 
 /* --- signals ------------------------------------------------------------------------------ */
 
-static volatile sig_atomic_t signals;
-
-static void count_signal(int number)
-{
-	(void)number;
-	signals++;
-}
-
 /* The terminal may be closed without ending this, as half a switch-over helps nobody. */
 static void catch_signals(void)
 {
-	struct sigaction stop = {.sa_handler = count_signal}, ignore = {.sa_handler = SIG_IGN};
-	sigaction(SIGINT, &stop, NULL);
-	sigaction(SIGTERM, &stop, NULL);
-	sigaction(SIGHUP, &ignore, NULL);
-	sigaction(SIGPIPE, &ignore, NULL);
+	await_catch_signals();
+	signal(SIGHUP, SIG_IGN);
+	signal(SIGPIPE, SIG_IGN);
 }
 
 /* --- looking ------------------------------------------------------------------------------ */
@@ -69,7 +60,7 @@ static bool ask(struct switchover_walk *walk, struct pace *pace, double wait)
 /* Why to stop waiting; NULL: go on. For the caller to free. */
 static char *out_of_patience(const struct switchover_walk *walk)
 {
-	if ((unsigned)signals > walk->signals)
+	if ((unsigned)await_cancelled > walk->signals)
 		return xstrdup("cancelled");
 	if (clock_now() > walk->end)
 		return xasprintf("not done within %.0f s", walk->limit);
@@ -356,7 +347,7 @@ static int walk_step(struct switchover_walk *walk, const struct switchover_step 
 static bool can_do_without(struct switchover_walk *walk, const struct switchover_step *step)
 {
 	const struct switchover_step back = {SWITCHOVER_COME_BACK, step->volume, step->from, step->node, false};
-	return step->what == SWITCHOVER_GO && step->some && !signals && walk_step(walk, &back) == 0;
+	return step->what == SWITCHOVER_GO && step->some && !await_cancelled && walk_step(walk, &back) == 0;
 }
 
 /*
@@ -391,10 +382,10 @@ static enum switchover_end_of take_back(struct switchover_walk *walk, const stru
 	switchover_undo(&undo, plan, begun);
 	walk->end = clock_now() + walk->limit;
 	walk->back = true;
-	walk->signals = (unsigned)signals + 1; /* the next signal is ignored, the one after it ends this */
+	walk->signals = (unsigned)await_cancelled + 1; /* the next signal is ignored, the one after it ends this */
 	note_passages(walk, &undo);
 	switchover_show_say(walk->show, "undo", "undoing everything%s",
-			    signals ? "; press ^C twice to leave things as they are" : "");
+			    await_cancelled ? "; press ^C twice to leave things as they are" : "");
 	for (size_t i = 0; i < undo.count; i++)
 		if (walk_step(walk, &undo.step[i]) < 0)
 			result = SWITCHOVER_LEFT;
@@ -408,11 +399,11 @@ static enum switchover_end_of walk_steps(struct switchover_walk *walk, const str
 		enum switchover_what what = plan->step[i].what;
 		/* No machine is switched off unless its volumes are known to be elsewhere, nor after ^C. */
 		if ((what == SWITCHOVER_POWEROFF || what == SWITCHOVER_REBOOT) &&
-		    (result != SWITCHOVER_DONE || signals))
+		    (result != SWITCHOVER_DONE || await_cancelled))
 			return SWITCHOVER_LEFT;
 		if (walk_step(walk, &plan->step[i]) < 0 && !can_do_without(walk, &plan->step[i]))
 			result = SWITCHOVER_LEFT;
-		if (i < plan->settled && (result == SWITCHOVER_LEFT || signals))
+		if (i < plan->settled && (result == SWITCHOVER_LEFT || await_cancelled))
 			return take_back(walk, plan, i + 1);
 	}
 	return result;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 
 #define UNIT "ringlet-lan"
 #define MINUTES 5		  /* until a node that nobody reaches takes its old address back */
@@ -185,15 +185,15 @@ static int give_up(const struct node_walk *walk, const struct apply_node *node, 
 	node_ssh_run(walk->ssh, number, line, &r);
 	run_free(&r);
 	free(line);
-	int result = -1;
+	struct await wait = await_begin(PATIENCE, 1);
+	int result;
 	/* For a moment the node may have no address at all, which this machine notices before ssh loses patience. */
-	for (double end = clock_now() + PATIENCE; result < 0 && clock_now() < end && !node_ssh_stopped();) {
+	do {
 		struct run forget = {.seconds = 150};
 		node_ssh_leave(walk->ssh, number);
 		result = node_ssh_run(walk->ssh, number, "systemctl stop " UNIT ".timer; cd / && rm -f ." OFF, &forget);
 		run_free(&forget);
-		clock_pause(result < 0 ? 1 : 0);
-	}
+	} while (result < 0 && await_more(&wait));
 	if (result < 0)
 		report_error(report, node->node->name,
 			     "cannot be reached without its old address, and takes that back by itself within %d "

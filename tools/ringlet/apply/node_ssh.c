@@ -2,7 +2,6 @@
 #include "node_ssh.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,23 +10,11 @@
 #include "base/argv.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "sys/await.h"
 #include "sys/publish.h"
 
 #define HOSTS "hosts"
 #define ANY "any.node" /* for ssh, the name of a node whose name is not known; no node can have it */
-
-static volatile sig_atomic_t stop;
-
-static void note_signal(int number)
-{
-	(void)number;
-	stop = 1;
-}
-
-bool node_ssh_stopped(void)
-{
-	return stop;
-}
 
 static char *known_hosts(const struct secrets *secrets)
 {
@@ -51,10 +38,7 @@ static char *make_folder(void)
 int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const struct secrets *secrets,
 		  const char *config, struct report *report)
 {
-	struct sigaction note = {.sa_handler = note_signal};
-	sigaction(SIGINT, &note, NULL);
-	sigaction(SIGTERM, &note, NULL);
-	sigaction(SIGHUP, &note, NULL);
+	await_catch_signals();
 	program_outlive_reader();
 	*ssh = (struct node_ssh){.cluster = cluster, .config = config, .folder = make_folder()};
 	ssh->address = xmalloc((NODES_MAX + 1) * sizeof *ssh->address);
@@ -141,7 +125,7 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 	argv_add(&argv, "root@%s", address_of(ssh, node, address));
 	argv_add(&argv, "%s", line);
 	run_->argv = (const char *const *)argv.word;
-	run_->stop = &stop;
+	run_->stop = &await_cancelled;
 	int result = run(run_);
 	run_->argv = NULL;
 	argv_free(&argv);
@@ -165,7 +149,7 @@ bool node_ssh_lets_in(const struct node_ssh *ssh, int node)
 
 char *node_ssh_why(const struct run *run)
 {
-	if (stop)
+	if (await_cancelled)
 		return xstrdup("interrupted");
 	if (strstr(run->errors, "Host key verification failed") ||
 	    strstr(run->errors, "HOST IDENTIFICATION HAS CHANGED"))

@@ -23,9 +23,6 @@ int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const str
 		  const char *config, struct report *report);
 void node_ssh_close(struct node_ssh *ssh);
 
-/* Somebody has pressed ^C: begin nothing more. */
-bool node_ssh_stopped(void);
-
 #define NODE_SSH_AWAY 255 /* exit status: the node was not reached, or is another machine */
 
 /* run() for a line of the node's shell: 0 or -1, with run's results. argv is set here. */

@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "plan/ha/switchover.h"
-#include "sys/clock.h"
+#include "sys/await.h"
 
 /* Seconds. Guests with much memory may take hours to go to another node, and a server's firmware its time to start. */
 #define STEP_SECONDS 14400
@@ -81,13 +81,14 @@ int node_apt(const struct node_walk *walk, int node, const char *words, struct r
 
 int node_await_healthy(const struct node_walk *walk, int node, struct report *report)
 {
-	double end = clock_now() + HEALTHY_SECONDS;
+	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
 	char *last = xstrdup("");
-	for (;;) {
+	bool healthy;
+	do {
 		struct node_health state;
 		node_health_ask(&state, walk->ssh, node);
-		bool healthy = state.healthy;
-		if (!healthy && !node_ssh_stopped() && strcmp(last, state.complaint) != 0) {
+		healthy = state.healthy;
+		if (!healthy && !await_cancelled && strcmp(last, state.complaint) != 0) {
 			char *what = xasprintf("waiting: %s", state.complaint);
 			node_say(walk, node, what);
 			free(what);
@@ -95,16 +96,13 @@ int node_await_healthy(const struct node_walk *walk, int node, struct report *re
 			last = xstrdup(state.complaint);
 		}
 		node_health_free(&state);
-		if (healthy || node_ssh_stopped() || clock_now() > end) {
-			if (!healthy && node_ssh_stopped())
-				report_error(report, name_of(walk, node), "interrupted");
-			else if (!healthy)
-				report_error(report, name_of(walk, node), "is not healthy: %s", last);
-			free(last);
-			return healthy ? 0 : -1;
-		}
-		clock_pause(LOOK_SECONDS);
-	}
+	} while (!healthy && await_more(&wait));
+	if (!healthy && await_cancelled)
+		report_error(report, name_of(walk, node), "interrupted");
+	else if (!healthy)
+		report_error(report, name_of(walk, node), "is not healthy: %s", last);
+	free(last);
+	return healthy ? 0 : -1;
 }
 
 /* The id of the node's present start; NULL: it does not answer. For the caller to free. */
@@ -150,19 +148,19 @@ int node_drain(const struct node_walk *walk, int node, struct report *report)
 int node_restart(const struct node_walk *walk, int node, struct report *report)
 {
 	char *before = boot_id(walk, node);
-	double end = clock_now() + HEALTHY_SECONDS;
 	if (!before)
 		return report_error(report, name_of(walk, node), "does not answer any more");
 	node_say(walk, node, "restarts");
 	int result = node_do(walk, node, "ringctl drain --reboot", NULL, report);
-	for (bool back = false; result == 0 && !back;) {
-		clock_pause(LOOK_SECONDS);
+	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
+	bool back = false;
+	while (result == 0 && !back && await_more(&wait)) {
 		char *now = boot_id(walk, node);
 		back = now && strcmp(now, before) != 0;
 		free(now);
-		if (!back && (node_ssh_stopped() || clock_now() > end))
-			result = report_error(report, name_of(walk, node), "has not come back from its restart");
 	}
+	if (result == 0 && !back)
+		result = report_error(report, name_of(walk, node), "has not come back from its restart");
 	free(before);
 	return result == 0 ? node_await_healthy(walk, node, report) : result;
 }

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "sys/await.h"
+
+#include <stddef.h>
+
+#include "sys/clock.h"
+
+volatile sig_atomic_t await_cancelled;
+
+struct await await_begin(double seconds, double pause)
+{
+	return (struct await){clock_now() + seconds, pause};
+}
+
+bool await_more(const struct await *wait)
+{
+	if (await_cancelled || clock_now() >= wait->end)
+		return false;
+	clock_pause(wait->pause); /* a signal ends it early */
+	return !await_cancelled;
+}
+
+static void count_signal(int number)
+{
+	(void)number;
+	await_cancelled++;
+}
+
+void await_catch_signals(void)
+{
+	struct sigaction count = {.sa_handler = count_signal};
+	sigaction(SIGINT, &count, NULL);
+	sigaction(SIGTERM, &count, NULL);
+	sigaction(SIGHUP, &count, NULL);
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_AWAIT_H
+#define RINGLET_AWAIT_H
+
+/*
+ * Waiting for something that has to be looked at again and again, with a time limit, until a person cancels:
+ *
+ *	struct await wait = await_begin(20, 0.5);
+ *	while (!is_there() && await_more(&wait))
+ *		;
+ */
+
+#include <signal.h>
+#include <stdbool.h>
+
+struct await {
+	double end;   /* by clock_now() */
+	double pause; /* seconds between two looks */
+};
+
+struct await await_begin(double seconds, double pause);
+
+/* Pauses until the next look. False: the time is over, or the program was cancelled; then it does not pause. */
+bool await_more(const struct await *wait);
+
+/* How often the program was asked to end. It never goes back to 0. Give its address to run() as stop. */
+extern volatile sig_atomic_t await_cancelled;
+
+/* From now on SIGINT, SIGTERM and SIGHUP only count in await_cancelled, so that the program can tidy up. */
+void await_catch_signals(void);
+
+#endif
