@@ -171,6 +171,8 @@ CAN LOSE   any one node; any one cable of this node; any one disk of this node
 healthy
 END
 expect 0 "demo node1: healthy" --brief
+"$ringctl" status --motd --root root || fail "--motd, an option of release 0.2.0, ended with $?"
+[ "$(cat root/run/ringlet/motd)" = "demo node1: healthy" ] || fail "--motd writes: $(cat root/run/ringlet/motd)"
 
 # After a start, the same is reported once all of it is well; also the UPS.
 printf '[ups]\nnode = node1\n' >>root/etc/ringlet/profile.conf

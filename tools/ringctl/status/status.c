@@ -11,18 +11,21 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/probe_ha.h"
+#include "sys/publish.h"
 
+#define MOTD "/run/ringlet/motd"
 #define ECHO_PATIENCE 700 /* ms; emulated neighbours under load need a few hundred */
 
-enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF };
+enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF, FORM_MOTD };
 
-static const char help[] = "usage: ringctl status [--ring | --json | --brief] [--root FOLDER]\n\n"
+static const char help[] = "usage: ringctl status [--ring | --json | --brief | --motd] [--root FOLDER]\n\n"
 			   "Shows whether this node and its cluster are healthy. If not, it begins with what\n"
 			   "is wrong and what you can do. Tables of nodes, links, disks, volumes and guests\n"
 			   "follow. The last line sums up.\n\n"
 			   "  --ring         also draw the ring\n"
 			   "  --json         print the same as JSON\n"
 			   "  --brief        print one line only\n"
+			   "  --motd         write that line to " MOTD "\n"
 			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
 			   "Exit status: 0 healthy, 1 not healthy, 2 wrong usage, 3 this machine does not\n"
 			   "know which node it is.\n";
@@ -35,6 +38,17 @@ static char *status_brief(const struct self *self, const struct health *health)
 	return brief;
 }
 
+/* A failure is ignored, as a login must not depend on it. */
+static void write_motd(const char *root, const char *brief)
+{
+	struct report ignored = REPORT_NULL;
+	char *line = xasprintf("%s\n", brief), *path = xasprintf("%s" MOTD, root);
+	publish_with_folders(path, line, strlen(line), 0644, &ignored);
+	report_free(&ignored);
+	free(path);
+	free(line);
+}
+
 static char *drawing(const struct cluster *cluster)
 {
 	struct text text = TEXT_NULL;
@@ -42,7 +56,8 @@ static char *drawing(const struct cluster *cluster)
 	return text_take(&text);
 }
 
-static void show(enum form form, const struct self *self, const struct health_facts *facts, const struct health *health)
+static void show(enum form form, const struct self *self, const char *root, const struct health_facts *facts,
+		 const struct health *health)
 {
 	char *text = NULL;
 	switch (form) {
@@ -61,6 +76,10 @@ static void show(enum form form, const struct self *self, const struct health_fa
 		text = status_brief(self, health);
 		puts(text);
 		break;
+	case FORM_MOTD:
+		text = status_brief(self, health);
+		write_motd(root, text);
+		break;
 	}
 	free(text);
 }
@@ -78,7 +97,7 @@ static int status(enum form form, const char *root)
 	gather_echo(&facts, root, ECHO_PATIENCE);
 	gather_cluster(&facts, root);
 	health_judge(&health, &facts);
-	show(form, &self, &facts, &health);
+	show(form, &self, root, &facts, &health);
 	int result = health.count ? EXIT_UNWELL : EXIT_FINE;
 	health_free(&health);
 	ha_facts_free(&facts.ha);
@@ -94,6 +113,7 @@ int cmd_status(int argc, char **argv)
 		{"ring", .choice = &form, .id = FORM_RING},
 		{"json", .choice = &form, .id = FORM_JSON},
 		{"brief", .choice = &form, .id = FORM_BRIEF},
+		{"motd", .choice = &form, .id = FORM_MOTD},
 		{"root", .text = &root},
 		{0},
 	};
