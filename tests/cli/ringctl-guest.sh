@@ -38,7 +38,7 @@ play virsh <<'END'
 echo "virsh $*" >>log/calls
 case $* in
 *domcapabilities*) cat capabilities-node1 ;;
-*hypervisor-cpu-baseline*) cp "${!#}" log/baseline; cat cpu ;;
+*hypervisor-cpu-baseline*--migratable*) cp "${!#}" log/baseline; cat cpu ;;
 *dumpxml*) cat dumped ;;
 *) ;;
 esac

@@ -33,7 +33,10 @@ static int ask(struct host *host, const struct guest_site *site, int node, bool 
 	return result;
 }
 
-/* libvirt finds the best CPU that both nodes have, from a file with the answers of both. */
+/*
+ * libvirt finds the best CPU that both nodes have, from a file with the answers of both. Without --migratable it would
+ * keep invtsc, which nearly all real processors have, and QEMU could neither migrate nor save the guest.
+ */
 static char *baseline(const struct host *hosts, int count, const char *machine, struct report *report)
 {
 	char path[] = "/tmp/ringctl-cpu.XXXXXX", *cpu = NULL;
@@ -45,7 +48,8 @@ static char *baseline(const struct host *hosts, int count, const char *machine, 
 		report_error(report, path, "cannot be written");
 		return NULL;
 	}
-	struct run r = {.argv = VIRSH("hypervisor-cpu-baseline", "--virttype", "kvm", "--machine", machine, path),
+	struct run r = {.argv = VIRSH("hypervisor-cpu-baseline", "--virttype", "kvm", "--machine", machine,
+				      "--migratable", path),
 			.seconds = PATIENCE};
 	if (run(&r) < 0)
 		report_error(report, "libvirt", "%s", r.reason);
