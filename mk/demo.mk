@@ -4,10 +4,15 @@
 PROFILE ?= profiles/demo.conf
 DEMO    ?= build/demo
 
+# The Debian guest costs minutes under emulation, so it comes by itself only where the PC has KVM.
+DEBIAN  ?= $(if $(shell [ -w /dev/kvm ] && grep -m 1 -owE 'vmx|svm' /proc/cpuinfo),yes,no)
+WITH_DEBIAN = $(filter yes,$(DEBIAN))
+
 # deps first, by itself: what it installs is what the rest is built with.
 demo: deps
-	@$(MAKE) --no-print-directory -j$$(nproc) tool iso guest
-	@$(B)/ringlet demo $(PROFILE) --base $(ISO) --guest $(GUEST) --dir $(DEMO) --clock auto $(ARGS)
+	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator $(if $(WITH_DEBIAN),debian)
+	@$(B)/ringlet demo $(PROFILE) --base $(ISO) --guest $(GUEST) $(if $(WITH_DEBIAN),--debian $(DEBIAN_GUEST)) \
+		--emulator $(EMULATOR) --dir $(DEMO) --clock auto $(ARGS)
 
 demo-stop:
 	@$(B)/ringlet demo --stop --dir $(DEMO)

@@ -23,6 +23,9 @@ static const char help[] =
 	"  --keep             keep the machines' disks and ISOs in DIR at the end\n"
 	"  --accel kvm|tcg    run the machines with KVM, or emulate them (tcg), which is slow; default: KVM, if a\n"
 	"                     short test shows that it works here\n"
+	"  --emulator QEMU    without KVM, run the machines in this program, a QEMU 10 or later. They then have "
+	"AMD-V,\n"
+	"                     and run their guests with KVM; default: this PC's QEMU, and emulated guests\n"
 	"  --dir DIR          folder for disks, ISOs and logs; default: build/demo\n"
 	"  --base ISO         the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
 	"                     /usr/share/ringlet/ringlet-base.iso, if ringlet is installed\n"
@@ -35,6 +38,7 @@ static const char help[] =
 	"  --firmware bios|uefi|secure  firmware of each machine; secure is UEFI with Secure Boot; default: bios\n"
 	"  --guest IMAGE      disk image of a small guest, which each node runs at the end; default:\n"
 	"                     build/guest.raw, which 'make guest' makes, or else that of the package\n"
+	"  --debian IMAGE     also run this Debian guest on the first volume; 'make debian' makes build/debian.qcow2\n"
 	"  --no-guests        run no guests\n"
 	"  --tell COMMAND     give the demo that runs in DIR a command, and wait until it is done\n"
 	"  --stop             end the demo that runs in DIR\n"
@@ -116,6 +120,8 @@ int cmd_demo(int argc, char **argv)
 		{"stop", .flag = &options.stop},
 		{"resume", .flag = &options.demo.resume},
 		{"guest", .text = &options.demo.guest},
+		{"debian", .text = &options.demo.debian},
+		{"emulator", .text = &options.demo.emulator},
 		{"no-guests", .flag = &options.demo.no_guests},
 		{"firmware", .id = FIRMWARE},
 		{0},

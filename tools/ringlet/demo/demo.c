@@ -18,6 +18,7 @@
 #include "ringlet/vm/vm_lan.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
+#include "sys/run.h"
 
 #define CONSOLE_LINES 25
 #define CONSOLE_LIMIT (64U << 20)
@@ -64,6 +65,20 @@ static int find_guest(struct demo *demo, struct report *report)
 	demo->guest = realpath(o->guest ? o->guest : own_file(DEMO_GUEST_IMAGE, "/usr/share/ringlet/guest.raw"), NULL);
 	if (!demo->guest && o->guest)
 		return report_error(report, o->guest, "%s", strerror(errno)), 1;
+	if (o->debian && !(demo->debian = realpath(o->debian, NULL)))
+		return report_error(report, o->debian, "%s; 'make debian' makes the image", strerror(errno)), 1;
+	demo->has_debian = demo->guest && demo->debian;
+	return 0;
+}
+
+static int find_emulator(struct demo *demo, struct report *report)
+{
+	const char *name = demo->options->emulator;
+	if (!name)
+		return 0;
+	demo->emulator = strchr(name, '/') ? realpath(name, NULL) : run_finds(name) ? xstrdup(name) : NULL;
+	if (!demo->emulator || (demo->emulator[0] == '/' && access(demo->emulator, X_OK) < 0))
+		return report_error(report, name, "is no program; --emulator needs a QEMU 10 or later"), 1;
 	return 0;
 }
 
@@ -96,6 +111,8 @@ static int make_new(struct demo *demo, struct report *report)
 	int result = demo_slow_down(demo, o->clock == DEMO_CLOCK_AUTO ? 1 : o->clock, report);
 	if (result == 0)
 		result = find_guest(demo, report);
+	if (result == 0)
+		result = find_emulator(demo, report);
 	if (result == 0)
 		result = demo_site_open(&demo->site, o->folder, o->profile, o->base, report);
 	if (result == 0) {
@@ -190,6 +207,8 @@ static void say_ways_in(const struct demo *demo)
 	printf("Log in:    ssh -F %s/" VM_LOGIN_CONFIG " %s\n", demo->site.folder, demo->state.node[0].name);
 	if (page)
 		say_page(demo, page);
+	if (demo->has_debian)
+		puts("Debian:    open the screen of the guest 'debian' there, and log in as root, password: ringlet");
 	free(page);
 }
 
@@ -318,6 +337,8 @@ int demo_run(const struct demo_options *options)
 		demo_answer_free(&demo.answer[i]);
 	free(demo.said);
 	free(demo.guest);
+	free(demo.debian);
+	free(demo.emulator);
 	live_state_free(&demo.live);
 	demo_control_close(&demo.control);
 	vm_station_close(&demo.station);

@@ -36,7 +36,9 @@ struct demo_options {
 	bool keep;	  /* keep disks and ISOs */
 	bool resume;	  /* go on with the saved cluster in the folder; profile and machines are as they were */
 	bool no_guests;
-	const char *guest; /* image of a guest; NULL: the one that comes with ringlet, if it exists */
+	const char *guest;    /* image of a guest; NULL: the one that comes with ringlet, if it exists */
+	const char *debian;   /* image of the Debian guest; NULL: none */
+	const char *emulator; /* a QEMU 10 or later; NULL: the PC's own */
 };
 
 /* A file that is read line by line while it grows. */
@@ -75,11 +77,14 @@ struct demo {
 	bool kvm;
 	unsigned clock;	  /* the machines' clocks run that much slower; 1: as usual */
 	bool has_guests;  /* the saved cluster runs guests */
+	bool has_debian;  /* one of the guests is the Debian guest */
 	bool saved;	  /* the folder has this cluster as it ran once: its disks and media stay */
 	bool interrupted; /* the demo is to end */
 	double power_on;  /* as clock_now() */
 	double asked;	  /* when all nodes had confirmed that they are healthy; seconds since power-on */
 	char *guest;	  /* absolute path of the image; NULL: no guests */
+	char *debian;	  /* the same for the Debian guest */
+	char *emulator;	  /* absolute path, or a name in PATH; NULL: the PC's own QEMU */
 
 	/* Used once the cluster is finished: */
 	bool runs; /* all commands are taken */

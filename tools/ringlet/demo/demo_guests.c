@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The last stage: each node gets a small guest, made with 'ringctl guest import' as a person would do it. A guest
- * counts as running when it answers on the LAN.
+ * The last stage: each node gets a small guest, and the first one the Debian guest, if that is wanted. They are made with
+ * 'ringctl guest import', as a person would do it. A guest counts as running when it answers on the LAN.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -15,53 +15,101 @@
 #include "ringlet/vm/vm_wires.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
+#include "sys/run.h"
 
-#define STAGE "guest"
 #define TICK_MS 200
 /* For all guests together: on an emulated node, libvirt examines its QEMU for minutes. */
 #define GUESTS_SECONDS 600
 
 /* --- image and command --------------------------------------------------------------------- */
 
-/* The guest reads its settings in the second sector of its disk (tools/lab/guest/main.c). */
+/* Both kinds of guest read their settings in the second sector of their disk (tools/lab/guest/main.c). */
 #define SECTOR 512
 #define SETTINGS_AT (1 * SECTOR)
 
 #define IMAGE_LIMIT (64U << 20)
 
-/* Copies the image and writes the name and address of the guest into it. 0; -1 with a report. */
-static int make_image(const char *from, const char *to, const char *name, uint32_t address, struct report *report)
+struct kind {
+	const char *stage, *suffix, *options;
+};
+static const struct kind small = {"guest", "raw", "--memory 32M --headless"};
+static const struct kind debian = {"debian", "qcow2", "--memory 256M"};
+
+/* The Debian guest is the last one. */
+static const struct kind *kind_of(const struct demo *demo, int i)
+{
+	return i < demo->state.nodes ? &small : &debian;
+}
+
+static struct demo_node *node_of(struct demo *demo, int i)
+{
+	return &demo->state.node[i < demo->state.nodes ? i : 0];
+}
+
+static char *image_of(const struct demo *demo, int i)
+{
+	return xasprintf("%s.%s", demo->live.guest[i].name, kind_of(demo, i)->suffix);
+}
+
+static int stamp_small(const char *from, const char *to, const char *settings, struct report *report)
 {
 	size_t length = 0;
-	char *image = read_file(from, &length, IMAGE_LIMIT), text[IPV4_TEXT];
+	char *image = read_file(from, &length, IMAGE_LIMIT);
 	int result = -1;
 	if (!image)
 		return report_error(report, from, "%s", strerror(errno));
 	if (length < SETTINGS_AT + SECTOR) {
 		report_error(report, from, "is too small for the image of a guest: %zu bytes", length);
 	} else {
-		memset(image + SETTINGS_AT, 0, SECTOR);
-		snprintf(image + SETTINGS_AT, SECTOR, "ringlet guest\nname=%s\naddress=%s\n", name,
-			 ipv4_format(address, text));
+		memcpy(image + SETTINGS_AT, settings, SECTOR);
 		result = publish(to, image, length, 0644, report);
 	}
 	free(image);
 	return result;
 }
 
-/*
- * The command that makes a guest of the copy in /var/tmp of a node. On an emulated node the guest is emulated too:
- * QEMU 7.2 emulates SVM, but nodes that used it panicked.
- */
-static char *import_command(const char *name, const char *volume, bool emulate)
+static int stamp_debian(const char *from, const char *to, const char *settings, struct report *report)
 {
-	return xasprintf("ringctl guest import %s /var/tmp/%s.raw --volume %s --memory 32M --headless --no-wait%s",
-			 name, name, volume, emulate ? " --emulate" : "");
+	struct run copy = {.argv = RUN_ARGV("cp", "--no-preserve=mode", from, to)};
+	struct run write = {.argv = RUN_ARGV("qemu-io", "-f", "qcow2", "-c", "write -s debian.settings 512 512", to)};
+	int result = publish("debian.settings", settings, SECTOR, 0644, report);
+	if (result == 0 && run(&copy) < 0)
+		result = report_error(report, from, "%s", copy.reason);
+	if (result == 0 && run(&write) < 0)
+		result = report_error(report, from, "%s", write.reason);
+	unlink("debian.settings");
+	run_free(&copy);
+	run_free(&write);
+	return result;
+}
+
+/* Copies the image of guest [i], with its name, its address and the demo's ssh key. 0; -1 with a report. */
+static int make_image(const struct demo *demo, int i, const char *to, struct report *report)
+{
+	const struct live_guest *guest = &demo->live.guest[i];
+	char settings[SECTOR] = "", address[IPV4_TEXT], *key = vm_login_key(report);
+	if (!key)
+		return -1;
+	snprintf(settings, sizeof settings, "ringlet guest\nname=%s\naddress=%s\nprefix=%u\nkey=%s\n", guest->name,
+		 ipv4_format(guest->address, address), (unsigned)demo->site.loaded.profile.network.prefix, key);
+	free(key);
+	return kind_of(demo, i) == &small ? stamp_small(demo->guest, to, settings, report)
+					  : stamp_debian(demo->debian, to, settings, report);
+}
+
+/* The command that makes a guest of the copy in /var/tmp of a node. */
+static char *import_command(const struct demo *demo, int i)
+{
+	const struct live_guest *guest = &demo->live.guest[i];
+	const struct kind *kind = kind_of(demo, i);
+	return xasprintf("ringctl guest import %s /var/tmp/%s.%s --volume %s %s --no-wait%s", guest->name, guest->name,
+			 kind->suffix, demo->site.loaded.cluster.volume[guest->volume - 1].name, kind->options,
+			 demo->kvm || demo->emulator ? "" : " --emulate");
 }
 
 /* --- steps --------------------------------------------------------------------------------- */
 
-enum step { COPY, MAKE, ANSWER, THERE, FAILED };
+enum step { WAIT, COPY, MAKE, ANSWER, THERE, FAILED };
 
 struct making {
 	enum step step;
@@ -71,11 +119,12 @@ struct making {
 
 static void tell_stage(struct demo *demo, int i, enum event_state state, const char *text)
 {
-	struct demo_event event = {.stage = STAGE, .state = state, .percent = -1};
+	struct demo_event event = {.state = state, .percent = -1};
 	double now = demo_since(demo);
+	demo_text_copy(event.stage, sizeof event.stage, kind_of(demo, i)->stage);
 	demo_text_copy(event.text, sizeof event.text, text);
-	demo_state_after(&demo->state.node[i], &event, now);
-	demo_terminal_line(&demo->terminal, &demo->state.node[i], &event, now);
+	demo_state_after(node_of(demo, i), &event, now);
+	demo_terminal_line(&demo->terminal, node_of(demo, i), &event, now);
 }
 
 static void give_up(struct demo *demo, struct making *making, int i, char *why)
@@ -94,7 +143,7 @@ static void fail(struct demo *demo, struct making *making, int i, const char *wh
 static void start(struct demo *demo, struct making *making, int i, char *const *argv)
 {
 	struct report unheard = REPORT_NULL; /* the reason below is enough */
-	char *log = xasprintf("%s.guest.log", demo->state.node[i].name);
+	char *log = xasprintf("%s.%s.log", node_of(demo, i)->name, kind_of(demo, i)->stage);
 	vm_process_free(&making->process);
 	if (vm_process_start(&making->process, demo->live.guest[i].name, argv, log, &unheard) < 0)
 		fail(demo, making, i, argv[0]);
@@ -106,12 +155,11 @@ static void start(struct demo *demo, struct making *making, int i, char *const *
 static void copy(struct demo *demo, struct making *making, int i)
 {
 	struct report report = REPORT_NULL;
-	const struct live_guest *guest = &demo->live.guest[i];
-	char *image = xasprintf("%s.raw", guest->name),
-	     *to = xasprintf("%s:/var/tmp/%s", demo->state.node[i].name, image);
+	char *image = image_of(demo, i), *to = xasprintf("%s:/var/tmp/%s", node_of(demo, i)->name, image);
 	char *const argv[] = {"scp", "-q", "-F", VM_LOGIN_CONFIG, image, to, NULL};
+	making->step = COPY;
 	tell_stage(demo, i, EVENT_START, "copying its image to the node");
-	if (make_image(demo->guest, image, guest->name, guest->address, &report) < 0)
+	if (make_image(demo, i, image, &report) < 0)
 		give_up(demo, making, i, xstrdup(report.messages[0].text));
 	else
 		start(demo, making, i, argv);
@@ -122,10 +170,8 @@ static void copy(struct demo *demo, struct making *making, int i)
 
 static void make(struct demo *demo, struct making *making, int i)
 {
-	const struct live_guest *guest = &demo->live.guest[i];
-	char *command =
-		import_command(guest->name, demo->site.loaded.cluster.volume[guest->volume - 1].name, !demo->kvm);
-	char *const argv[] = {"ssh", "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[i].name, command, NULL};
+	char *command = import_command(demo, i);
+	char *const argv[] = {"ssh", "-F", VM_LOGIN_CONFIG, (char *)node_of(demo, i)->name, command, NULL};
 	tell_stage(demo, i, EVENT_PROGRESS, "ringctl imports it");
 	start(demo, making, i, argv);
 	free(command);
@@ -154,7 +200,7 @@ static void go_on(struct demo *demo, struct making *making, int i)
 {
 	if (making->step == ANSWER && demo->live.guest[i].answers)
 		welcome(demo, making, i);
-	if (making->step > MAKE || !vm_process_ended(&making->process))
+	if (making->step == WAIT || making->step > MAKE || !vm_process_ended(&making->process))
 		return;
 	if (making->process.status != 0) {
 		fail(demo, making, i,
@@ -178,12 +224,14 @@ static bool is_open(const struct making *making, int count)
 static void make_all(struct demo *demo, struct making *making)
 {
 	double end = clock_now() + GUESTS_SECONDS;
-	for (int i = 0; i < demo->state.nodes; i++)
-		copy(demo, &making[i], i);
-	while (!demo->interrupted && is_open(making, demo->state.nodes) && clock_now() < end) {
+	while (!demo->interrupted && is_open(making, demo->live.guests) && clock_now() < end) {
+		/* A node shows one stage at a time, so the Debian guest waits for the small one. */
+		for (int i = 0; i < demo->live.guests; i++)
+			if (making[i].step == WAIT && (kind_of(demo, i) == &small || making[0].step >= THERE))
+				copy(demo, &making[i], i);
 		demo_ask_guests(demo);
 		demo_wait(demo, TICK_MS);
-		for (int i = 0; i < demo->state.nodes; i++)
+		for (int i = 0; i < demo->live.guests; i++)
 			go_on(demo, &making[i], i);
 		demo_terminal_draw(&demo->terminal, &demo->state, demo_since(demo));
 	}
@@ -197,30 +245,32 @@ int demo_guests_expect(struct demo *demo, struct report *report)
 		return -1;
 	for (int i = 0; i < cluster->n; i++) {
 		char name[LIVE_GUEST_NAME];
-		if (!plan.observer || !plan.guest[i])
+		if (!plan.observer || !plan.guest[i] || (demo->has_debian && !plan.debian))
 			return report_error(report, cluster->profile->path,
 					    "the network has too few free addresses for guests; use --no-guests");
 		snprintf(name, sizeof name, "guest%d", i + 1);
 		live_state_add_guest(&demo->live, name, plan.guest[i], cluster->node[i].own);
 	}
+	if (demo->has_debian)
+		live_state_add_guest(&demo->live, "debian", plan.debian, cluster->node[0].own);
 	return vm_station_open(&demo->station, vm_switch_observer(cluster->n, 0), plan.observer, report);
 }
 
-static void remove_copy(const struct live_guest *guest)
+static void remove_copy(const struct demo *demo, int i)
 {
-	char *image = xasprintf("%s.raw", guest->name);
+	char *image = image_of(demo, i);
 	unlink(image);
 	free(image);
 }
 
 int demo_guests(struct demo *demo, struct report *report)
 {
-	struct making making[NODES_MAX] = {0};
+	struct making making[LIVE_GUESTS] = {0};
 	int result = demo_guests_expect(demo, report);
 	if (result < 0)
 		return -1;
 	make_all(demo, making);
-	for (int i = 0; i < demo->state.nodes; i++) {
+	for (int i = 0; i < demo->live.guests; i++) {
 		const char *name = demo->live.guest[i].name;
 		vm_process_stop(&making[i].process, 1);
 		if (making[i].step == FAILED)
@@ -229,7 +279,7 @@ int demo_guests(struct demo *demo, struct report *report)
 			result = report_error(report, name, "did not answer on the LAN within %d s", GUESTS_SECONDS);
 		vm_process_free(&making[i].process);
 		free(making[i].why);
-		remove_copy(&demo->live.guest[i]);
+		remove_copy(demo, i);
 	}
 	return result;
 }

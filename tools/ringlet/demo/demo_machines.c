@@ -51,8 +51,11 @@ static int open_tail(struct demo_tail *tail, const char *name, struct report *re
 static int start_process(struct demo *demo, int i, bool resume, struct report *report)
 {
 	const struct hardware_machine *machine = &demo->site.hardware.machine[i];
-	struct qemu_options options = {
-		.kvm = demo->kvm, .without = demo->done[i].without, .clock = demo->clock, .resume = resume};
+	struct qemu_options options = {.kvm = demo->kvm,
+				       .emulator = demo->emulator,
+				       .without = demo->done[i].without,
+				       .clock = demo->clock,
+				       .resume = resume};
 	struct argv argv = ARGV_NULL;
 	char *log = xasprintf("%s.log", machine->name);
 

@@ -57,6 +57,9 @@ static int write_record(const struct demo *demo, struct report *report)
 	json_put_bool(record, "kvm", demo->kvm);
 	json_put_number(record, "clock", demo->clock);
 	json_put_bool(record, "guests", demo->live.guests > 0);
+	json_put_bool(record, "debian", demo->has_debian);
+	if (demo->emulator)
+		json_put_string(record, "emulator", demo->emulator);
 	char *text = json_text(record);
 	int result = publish(DEMO_SAVED, text, strlen(text), 0644, report);
 	free(text);
@@ -122,6 +125,9 @@ int demo_saved_open(struct demo *demo, struct report *report)
 	vm_firmware_named(json_string(record, "firmware"), &wish.firmware);
 	demo->kvm = json_object_get_boolean(json_member(record, "kvm", json_type_boolean));
 	demo->has_guests = json_object_get_boolean(json_member(record, "guests", json_type_boolean));
+	demo->has_debian = json_object_get_boolean(json_member(record, "debian", json_type_boolean));
+	if (json_member(record, "emulator", json_type_string)) /* saved memory suits only the QEMU that wrote it */
+		demo->emulator = xstrdup(json_string(record, "emulator"));
 	int result = demo_slow_down(demo, (unsigned)number(record, "clock"), report);
 	if (result == 0)
 		result = demo_site_reopen(&demo->site, demo->options->folder, json_string(record, "profile"), &wish,

@@ -42,7 +42,7 @@ void live_state_free(struct live_state *live)
 
 void live_state_add_guest(struct live_state *live, const char *name, uint32_t address, int volume)
 {
-	if (live->guests == NODES_MAX)
+	if (live->guests == LIVE_GUESTS)
 		return;
 	struct live_guest *guest = &live->guest[live->guests++];
 	*guest = (struct live_guest){.address = address, .volume = volume, .first = -1, .heard = -1};

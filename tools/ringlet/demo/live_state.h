@@ -14,6 +14,7 @@
 #include "demo_answer.h"
 #include "ringlet/progress/demo_state.h"
 
+#define LIVE_GUESTS (NODES_MAX + 1) /* a small one for each node, and the Debian guest */
 #define LIVE_GUEST_NAME 24
 #define LIVE_SILENCE 2.0 /* a guest counts as silent after so many seconds without an answer */
 
@@ -55,7 +56,7 @@ struct live_state {
 	const struct cluster *cluster;
 	struct live_node node[NODES_MAX];
 	int place[NODES_MAX]; /* number of the node where volume [i] is in use; 0: on no node, or not known */
-	struct live_guest guest[NODES_MAX];
+	struct live_guest guest[LIVE_GUESTS];
 	int guests;
 	bool served, well; /* as the last note about them said */
 	int complains;	   /* number of the node that complained last; 0: none */

@@ -42,6 +42,20 @@ static const char *writable(const struct qemu_options *options)
 	return options->snapshot ? ",cache=unsafe,snapshot=on" : ",cache=unsafe";
 }
 
+/*
+ * Emulation handles string instructions element by element. If it promises a fast "rep movsb", the kernel and the C
+ * library copy byte by byte, with 190 MB/s instead of 1000. Emulated five-level page tables sometimes fault without a
+ * reason (QEMU's issue 1023). The PC's own QEMU may be 7.2, where kernels panic after cmpxchg16b and with AMD-V.
+ * So ringctl avoids KVM on a processor with QEMU's usual name, and one that is sound gets another name.
+ */
+static const char *cpu_model(const struct qemu_options *options)
+{
+	if (options->kvm)
+		return "max";
+	return options->emulator ? "max,-erms,-fsrm,-la57,model-id=Emulated processor with AMD-V"
+				 : "max,-erms,-fsrm,-la57,-cx16";
+}
+
 static void add_frame(struct argv *argv, const struct hardware_machine *machine, const struct qemu_options *options)
 {
 	if (options->clock > 1) {
@@ -49,20 +63,14 @@ static void add_frame(struct argv *argv, const struct hardware_machine *machine,
 		argv_add(argv, "LD_PRELOAD=" QEMU_SLOW_CLOCK);
 		argv_add(argv, "FAKETIME=+0 x%.4f", 1.0 / options->clock);
 	}
-	argv_add(argv, "qemu-system-x86_64");
+	argv_add(argv, "%s", options->emulator && !options->kvm ? options->emulator : "qemu-system-x86_64");
 	argv_pair(argv, "-name", "%s", machine->name);
 	argv_add(argv, "-no-user-config");
 	argv_add(argv, "-nodefaults");
 	argv_pair(argv, "-machine", "%s%s", machine->q35 ? "q35" : "pc",
 		  machine->firmware == FIRMWARE_SECURE ? ",smm=on" : "");
 	argv_pair(argv, "-accel", "%s", options->kvm ? "kvm" : "tcg,thread=multi");
-	/*
-	 * Emulation handles string instructions element by element. If it promises a fast "rep movsb", the kernel and
-	 * the C library copy byte by byte, with 190 MB/s instead of 1000. Emulated five-level page tables sometimes
-	 * fault without a reason (QEMU's issue 1023). In QEMU 7.2 the instruction cmpxchg16b can leave an address in
-	 * the flags, and the kernel panics when it restores them.
-	 */
-	argv_pair(argv, "-cpu", "%s", options->kvm ? "max" : "max,-erms,-fsrm,-la57,-cx16");
+	argv_pair(argv, "-cpu", "%s", cpu_model(options));
 	argv_pair(argv, "-smp", "%u", machine->cpus);
 	argv_pair(argv, "-m", "%u", machine->memory_mib);
 	argv_pair(argv, "-smbios", "type=1,serial=%s,uuid=%s", machine->serial, machine->uuid);

@@ -54,6 +54,7 @@ struct qemu_options {
 	enum cd_bus cd_bus;		       /* of the CD drive */
 	unsigned without;		       /* bit K: disk K is pulled */
 	struct disk_label label[BAYS_MAX + 1]; /* of disk K */
+	const char *emulator;		       /* a QEMU 10 or later, for a machine without KVM; NULL: the PC's own */
 	const char *nic;		       /* QEMU's name of the network card; NULL: virtio-net-pci */
 	const char *iso;		       /* NULL: NAME.iso */
 	const char *ovmf;		       /* folder with the UEFI firmware; NULL: OVMF_FOLDER */

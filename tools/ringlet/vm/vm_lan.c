@@ -105,7 +105,7 @@ static bool is_taken(const struct cluster *cluster, const struct vm_lan_plan *pl
 		if (plan->guest[i] == address)
 			return true;
 	return address == cluster->profile->gateway || address == plan->observer || address == plan->gateway ||
-	       address == plan->dns || address == plan->dhcp || address == plan->store;
+	       address == plan->dns || address == plan->dhcp || address == plan->store || address == plan->debian;
 }
 
 /* The highest free address; 0: there is none. */
@@ -144,6 +144,7 @@ int vm_lan_addresses(struct vm_lan_plan *plan, const struct cluster *cluster, st
 		for (int i = 0; i < cluster->n; i++)
 			plan->guest[i] = address_behind_nodes(cluster, plan);
 		plan->store = free_address(cluster, plan);
+		plan->debian = address_behind_nodes(cluster, plan);
 		return 0;
 	}
 	return report_error(report, cluster->profile->path,

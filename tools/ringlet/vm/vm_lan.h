@@ -26,6 +26,7 @@ struct vm_lan_plan {
 	uint32_t gateway, dns, dhcp;	     /* QEMU needs these three */
 	uint16_t port[NODES_MAX];	     /* of 127.0.0.1, for ssh to node [i] */
 	uint16_t page[NODES_MAX];	     /* for its page */
+	uint32_t debian;		     /* for the demo's Debian guest; 0: none is left */
 	uint32_t observer, guest[NODES_MAX]; /* for a guest of each node, and for pinging them; 0: none is left */
 	uint32_t store;			     /* for backups; 0: none is left */
 };

@@ -64,6 +64,7 @@ static const char help[] =
 	"  --usb-stick FILE   add a USB stick with this image\n"
 	"  --nic virtio|e1000e|rtl8139|i82551  kind of the network cards; default: virtio\n"
 	"  --mac-seed N       use another chassis, 1 to 255: its serial number, UUID, MAC addresses and slots differ\n"
+	"  --emulator QEMU    without KVM, run this program, a QEMU 10 or later; the machine then has AMD-V\n"
 	"  --no-lan           start without a LAN\n"
 	"  --watchdog on|off  hardware watchdog, which resets the machine if it hangs; default: on\n"
 	"  --accel kvm|tcg    run the machine with KVM, or emulate it (tcg); default: tcg\n"
@@ -297,6 +298,7 @@ int vm_options_read(struct vm_options *options, int argc, char **argv)
 		{"foreign-format", .text = &options->qemu.foreign_format},
 		{"snapshot", .flag = &options->qemu.snapshot},
 		{"resume", .flag = &options->qemu.resume},
+		{"emulator", .text = &options->qemu.emulator},
 		{"no-lan", .flag = &options->qemu.no_lan},
 		{"accel", .id = ACCEL},
 		{"memory", .id = MEMORY},

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make guest: the guest for demo and tests, a bootable disk of 1 MiB (tools/lab/guest/main.c says why it has no kernel).
+# What demo and tests run on and in a cluster (tools/lab).
+# make guest: the small guest, a bootable disk of 1 MiB without a kernel. make debian: the Debian guest.
+# make emulator: the QEMU of the node image, for this machine.
 
 GUEST := $(B)/guest.raw
 GUEST_FLAGS := -m32 -march=i686 -std=gnu11 -Os -ffreestanding -fno-pic -fno-pie -fno-stack-protector -fcf-protection=none \
@@ -7,8 +9,23 @@ GUEST_FLAGS := -m32 -march=i686 -std=gnu11 -Os -ffreestanding -fno-pic -fno-pie 
 	-Wall -Wextra -Werror -Wshadow -Wstrict-prototypes
 GUEST_OBJECTS := $(addprefix $(B)/guest/,enter.o main.o machine.o net.o records.o virtio.o)
 
-.PHONY: guest
+EMULATOR := $(B)/qemu/qemu-system-x86_64
+DEBIAN_GUEST := $(B)/debian.qcow2
+
+.PHONY: guest debian emulator
 guest: $(GUEST)
+debian: $(DEBIAN_GUEST)
+emulator: $(EMULATOR)
+
+# dpkg's list of the image comes with it: the saved cluster of the tests depends on that.
+$(EMULATOR): tools/lab/qemu $(ROOT)/ready
+	rm -rf $(@D)
+	mkdir -p $(@D)
+	tar -C $(@D) -xf $(BASE) --no-same-owner ./usr/share/qemu ./usr/share/seabios ./var/lib/dpkg/status
+	cp $< $@
+
+$(DEBIAN_GUEST): $(shell find tools/lab/debian -type f) | $(ROOT)/ready
+	$(call step,installing the Debian guest) $(SUDO) tools/lab/debian/build $(ROOT) $@
 
 $(B)/guest/%.o: tools/lab/guest/%.S $(wildcard tools/lab/guest/*.h)
 	@mkdir -p $(@D)
