@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# tests/run itself: what passes, fails, skips, takes too long, and what the END of all leaves out.
+# tests/run itself: what passes, fails, skips, takes too long, and what gets a second try.
 set -eu
-unset END SPARE LIMIT
+unset END LIMIT PASSED
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for t in good:'true' bad:'echo wrong; exit 3' none:'echo no machine; exit 77' long:'sleep 30'; do
@@ -32,11 +32,20 @@ tests ./good --jobs 2 ./bad ./good --jobs 1 ./none
 expect '2 passed, 1 failed, 1 skipped' 1 "three groups"
 LIMIT=1 tests ./long
 expect 'FAIL  ./long (not at its end after ' 1 "a test that takes too long"
-END=$(($(date +%s) + 60)) tests ./good
-expect 'skip  ./good: no time left for it' 0 "a test that would begin in the last minutes"
-END=$(($(date +%s) + 12)) SPARE=1 tests ./bad ./long
-expect 'FAIL  ./bad' 1 "a failure while there is time"
-expect 'and no time was left' 1 "a test that runs at the end of all"
-expect '0 passed, 1 failed, 1 skipped' 1 "its skip"
-END=$(($(date +%s) + 60)) SPARE=1 LIMIT=1 tests ./long
-expect 'FAIL  ./long (not at its end after ' 1 "a test that hangs while there is time"
+END=$(date +%s) tests ./good
+expect '0 passed, 1 failed, 0 skipped' 1 "a test for which no time is left"
+END=$(($(date +%s) + 2)) tests ./long
+expect 'FAIL  ./long (not at its end after ' 1 "a test that runs at the end of all"
+
+# It fails once, and writes down its seed and its arguments.
+mkdir "$work/vm"
+# shellcheck disable=SC2016 # the test expands them
+printf '#!/bin/sh\necho "$RINGLET_SEED $*" >>tries\n[ "$(wc -l <tries)" = 2 ]\n' | tee "$work/once" >"$work/vm/once"
+chmod +x "$work/once" "$work/vm/once"
+tests ./once
+expect '0 passed, 1 failed' 1 "a test without machines that fails once"
+rm "$work/tries"
+RINGLET_SEED=7 PASSED='echo told' tests ./vm/once:a,b
+expect 'passed only at the second try: ./vm/once:a,b' 0 "a test with machines that fails once"
+expect 'told ./vm/once:a,b ' 0 "the command for what has passed"
+[ "$(cat "$work/tries")" = $'7 a b\n7 a b' ] || { echo "the tries had: $(cat "$work/tries")"; exit 1; }

@@ -4,18 +4,20 @@
 # nothing and keeps its carriers, and trades places with the other; while the LAN is pulled, and both cables. Each time:
 # the longest that a write took, the way that DRBD's packets go, whether it lost its connection, and Corosync's members.
 # In the end both copies are the same, and no acknowledged line is missing. Then the card of that cable is replaced.
-# Goes on with the cluster that 10-cluster.sh left, and hands it on.
-dir=build/vm
+dir=build/ring
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+# shellcheck source=scenario.sh
+. tests/vm/scenario.sh
 # By bare hands a second or three are aimed at; an emulated, busy processor gets more.
 limit=${RING_LIMIT:-10}
 # A cable's carrier is back before the routes are, and they before anybody is content.
-settled=${RING_SETTLED:-10}
+settled=${RING_SETTLED:-5}
 writer=build/fsync-writer
 cc -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -static -o $writer tests/vm/fsync-writer.c
 
-cluster
+begin
+mark "cables are pulled"
 home=10.254.254.17 # node1's address on the ring; it is joined by cable 3 with node3, where r1 has its copy
 feed node1 'cat >/root/fsync-writer; chmod +x /root/fsync-writer' <$writer
 on node1 'setsid sh -c "echo \$\$ >/run/writer.pid; exec /root/fsync-writer /srv/r1/ring /run/written" >/dev/null 2>&1 </dev/null &'
@@ -24,8 +26,8 @@ on node1 'setsid sh -c "echo \$\$ >/run/writer.pid; exec /root/fsync-writer /srv
 # of the answer that counts: before it there is a login, which takes seconds under emulation.
 here() { cut -d ' ' -f 1 /proc/uptime; }
 read -r there _ < <(on node1 cat /proc/uptime)
-ahead=$(awk "BEGIN { printf \"%.2f\", $there - $(here) }")
-at() { awk "BEGIN { printf \"%.2f\", $(here) + $ahead }"; }
+start=$(here)
+at() { awk "BEGIN { printf \"%.2f\", $there + ($(here) - $start) / $clock }"; }
 
 # All at once, since to log in takes a while under emulation: node3's way to node1, its copy of r1, how often that lost its
 # connection, and the members. It is node3 that is asked, which has its LAN whatever happens to node1's.
@@ -47,10 +49,10 @@ is_well() { # WAY
 look
 lost_before=$lost
 phase() { # WHAT WAY COMMAND...: and what comes of it
-	sleep 2
+	pause 1
 	echo "$(at) $1" >>"$dir/phases"
 	"${@:3}"
-	sleep "$settled"
+	pause "$settled"
 	until_true 90 "$1: by $2, connected, three members" is_well "$2"
 	echo "$2	$((lost - lost_before))" >>"$dir/ways"
 	lost_before=$lost
@@ -95,9 +97,7 @@ paste "$dir/longest" "$dir/ways" <(cut -d ' ' -f 2- "$dir/phases") |
 awk -v limit="$limit" '$1 > limit { exit 1 }' "$dir/longest" || fail "a write took longer than $limit s"
 
 say "no volume split, and nothing that was acknowledged is missing at either end"
-for node in node1 node2 node3; do
-	on $node dmesg | grep -i split-brain && fail "$node has seen a split brain"
-done
+no_split
 whole() { # on standard input: line K begins with K, and there are as many as were acknowledged, or one more
 	awk -v acknowledged="$(awk 'END { print $3 }' "$dir/written")" \
 		'$1 != NR { exit bad = 1 } END { exit bad || NR < acknowledged || NR > acknowledged + 1 }'
@@ -115,5 +115,4 @@ replace_card node1 to-node3 0x4 $new_card
 is_new() { [ "$(mac to-node3)" = $new_card ]; }
 until_true 60 "the new card is called to-node3" is_new
 until_true 90 "r1 goes by it" is_well to-node1
-until_true 120 "all three are healthy" all_healthy
-hand_on
+mend

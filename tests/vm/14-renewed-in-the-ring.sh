@@ -2,16 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A member of a finished cluster gets its system afresh from another medium (existing = own) while the others work on:
 # its own data are what they were, what its neighbour wrote meanwhile follows, and only that: no full resync.
-# Goes on with the cluster that 10-cluster.sh left, and ends it; its disks stay.
-dir=build/vm
+dir=build/renewed
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+# shellcheck source=scenario.sh
+. tests/vm/scenario.sh
 system_of() { on node1 "stat -c %W /etc/hostname"; }
 
-cluster
+begin
 on node1 'dd if=/dev/urandom of=/srv/r1/ledger bs=1M count=5 2>/dev/null; sync; sha256sum </srv/r1/ledger' >"$dir/ledger"
 system_of >"$dir/system"
-power_off node1
+mark "node1 is reinstalled"
+cut_power node1
 
 say "node1 lost its power; node2 writes on"
 on node2 'dd if=/dev/urandom of=/srv/r2/orders bs=1M count=24 2>/dev/null; sync; sha256sum </srv/r2/orders' >"$dir/orders"
@@ -37,8 +39,4 @@ say "the copy of r2 on node1 is node2's, byte for byte"
 away r2 node2 node1
 on node1 'sha256sum </srv/r2/orders' | cmp - "$dir/orders" || fail "the copy of r2 differs"
 home r2 node2
-
-say "the demo is stopped from elsewhere"
-[ -z "$demo_is_ours" ] || "$ringlet" demo --stop --dir "$dir" || fail "it cannot be stopped"
-demo_is_ours=
-[ -s "$dir/node1-disk1.raw" ] || fail "the disks were to be kept"
+mend

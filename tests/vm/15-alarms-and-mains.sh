@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Things really break, and the alarms arrive at a mail server and a web hook on the LAN. The mains fail, as NUT's dummy says: for
-# a moment, until the middle of the shutdown, and for long. Or the scenarios that are named as arguments.
+# a moment, until the middle of the shutdown, and for long. Arguments: its functions.
 dir=build/alarms
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
@@ -76,7 +76,7 @@ mains_short() {
 	says node2 'on battery' || fail "node2 does not know"
 	ups OL 94
 	until_true 60 "node1 has stopped counting" on node1 'grep "^0 " /run/ringlet/ups'
-	slack=$others ran_on guest1 guest2 guest3
+	slack=$others ran_on guest1 guest2 guest3 debian
 }
 
 mains_back() {
@@ -125,5 +125,4 @@ mains_long() {
 has_ended() { grep -aq 'Reached target.*\(poweroff\|Power Off\)' "$dir/$1.console"; }
 
 needs python3
-[ $# -gt 0 ] || set -- mains_short mains_back broken speaker_killed mains_long
-scenarios "$@"
+scenario "$@"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A telling few of what can happen to a node while its guest writes, judged from outside; or those named as arguments.
+# What can happen to a cluster of three while its guests write, judged from outside. Arguments: functions of failures.sh.
 dir=build/fo
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -9,5 +9,4 @@ dir=build/fo
 # shellcheck source=failures.sh
 . "$(dirname "$0")/failures.sh"
 
-[ $# -gt 0 ] || set -- killed ${DRILL:+kept cables_cut lan_cut}
-scenarios "$@"
+scenario "$@"

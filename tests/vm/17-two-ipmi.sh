@@ -17,7 +17,7 @@ put_controller() { # NODE
 	cat >"$dir/$1.power" <<-END
 		#!/bin/bash
 		cd "$PWD/$dir"
-		machine="^qemu-system-x86_64 -name $1 "
+		machine="qemu-system-x86_64 .*-name $1 "
 		case "\$*" in
 		*"get power"*) echo power:\$(pgrep -c -f "\$machine") ;;
 		*"set power 0") pkill -KILL -f "\$machine" ;;
@@ -45,9 +45,10 @@ put_controller() { # NODE
 tell_controller() { # NODE status|on|off
 	ipmitool -I lanplus -C 3 -L operator -H 127.0.0.1 -p "${port[$1]}" -U fencer -P ringlet chassis power "$2"
 }
-qemu_of() { pgrep -f "^qemu-system-x86_64 -name $1 "; } # NODE
+qemu_of() { pgrep -f "qemu-system-x86_64 .*-name $1 "; } # NODE
 is_another() { [ -n "$(qemu_of "$1")" ] && [ "$(qemu_of "$1")" != "${process[$1]}" ]; } # NODE: than the one that is known
 
+beside() { put_controller node1 && put_controller node2; }
 start_node() { # NODE: by its controller
 	forget_logins "$1"
 	[ -n "${controller[$1]:-}" ] || put_controller "$1"
@@ -84,7 +85,7 @@ both_alone() {
 	was_started_by_controller node2
 	until_true 900 "guest2 answers from node1" starts_again guest2
 	until_true 60 "r2 is on node1" is_at r2 node1
-	sleep 20
+	pause 10
 	where_time_goes node1
 	judge guest1 "$failover" guest2 "$failover"
 	[ "$(boot_id node1)" = "$before" ] || fail "node1 was off, too"
@@ -99,7 +100,7 @@ killed_with_its_controller() {
 	kill -KILL "${controller[node1]}"
 	unset "controller[node1]"
 	cut_power node1
-	sleep 120
+	pause 45
 	starts_again guest1 && fail "guest1 was started on node2, and nobody knows that node1 is off"
 	slack=$others judge guest1 1000
 	on node2 ringctl status >"$dir/status" && fail "node2 says that all is well"
@@ -113,8 +114,7 @@ killed_with_its_controller() {
 }
 
 install_two 's/^\[node node\([12]\)\]/&\nipmi = 192.168.2.2:623\1\nipmi-user = fencer\nipmi-cipher = 3/'
-begin
 until_true 900 "each watches the controller of the other" controllers_watched
 [ $# -gt 0 ] || set -- killed both_alone killed_with_its_controller
 for failure; do "$failure"; done
-forget_installed
+clean_up

@@ -6,20 +6,6 @@
 dir=build/two-quorum
 # shellcheck source=two.sh
 . "$(dirname "$0")/two.sh"
-needs corosync-qnetd corosync-qnetd-tool
-
-# No address to listen on (-l): where there is only lo, it finds none, 127.0.0.1 not either.
-start_device() {
-	mkdir -p "$dir.device"
-	corosync-qnetd -4 -f -s off -S "lock_file=$dir.device/pid,local_socket_file=$dir.device/socket" >>"$dir.device/log" 2>&1 &
-	device=$!
-	pids+=($!)
-	until_true 30 "the device answers" corosync-qnetd-tool -s -p "$dir.device/socket"
-}
-votes() { # NODE NUMBER: as many are counted there
-	on "$1" corosync-quorumtool -s | grep -q "^Total votes: *$2\$"
-}
-all_vote() { votes node1 3 && votes node2 3; }
 
 killed() {
 	mark "node1 is killed"
@@ -35,7 +21,7 @@ device_away() {
 	mark "the device is away"
 	kill "$device"
 	until_true 60 "node1 counts without it" votes node1 2
-	sleep 40
+	pause 30
 	judge
 	start_device
 	until_true 120 "all vote again" all_vote
@@ -63,7 +49,7 @@ both_alone() {
 	before=$(cat <(boot_id node1) <(boot_id node2))
 	part
 	until_true 900 "one of them has everything" one_has_all
-	sleep 10
+	pause 5
 	survivor=$(cat "$dir/survivor") lost=$(other "$(cat "$dir/survivor")")
 	say "$survivor goes on, $lost was reset"
 	where_time_goes "$survivor"
@@ -81,11 +67,7 @@ one_has_all() {
 	return 1
 }
 
-install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2/'
-start_device
-begin
-until_true 120 "all vote" all_vote
+install_with_device
 [ $# -gt 0 ] || set -- controller_killed killed device_away upgraded both_alone
 for failure; do "$failure"; done
-rm -rf "$dir.device"
-forget_installed
+clean_up

@@ -19,7 +19,7 @@ node1_is_back() {
 killed() {
 	mark "node1 is killed"
 	cut_power node1
-	sleep 120
+	pause 45
 	starts_again guest1 && fail "guest1 was started on node2, and nobody said that node1 is off"
 	slack=$others judge guest1 1000
 	on node2 ringctl status >"$dir/status" && fail "node2 says that all is well"
@@ -47,7 +47,6 @@ power_cut() {
 }
 
 install_two ''
-begin
 killed
 power_cut
-forget_installed
+clean_up

@@ -1,7 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Changed profiles come to a running cluster, whose guests write all the time and notice nothing; or the scenarios that are named
-# as arguments.
+# Changed profiles come to a running cluster, whose guests write all the time and notice nothing. Arguments: its functions.
 dir=build/apply
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
@@ -11,7 +10,7 @@ edit() { sed -i "$@" "$desk/demo.conf"; }
 # No guest was away, and there is nothing left to apply.
 unnoticed() {
 	echo "seen: $what: it took $(elapsed) s"
-	slack=$others ran_on guest1 guest2 guest3
+	slack=$others ran_on guest1 guest2 guest3 debian
 	all_healthy >/dev/null || fail "the cluster is not healthy"
 	apply | grep 'as the profile says' || fail "there is still something to apply"
 	no_split
@@ -101,5 +100,4 @@ ports() {
 	on node1 'grep "^libvirt-.*(enforce)" /proc/$(cat /run/libvirt/qemu/guest1.pid)/attr/current' || fail "guest1 is not confined"
 }
 
-[ $# -gt 0 ] || set -- ports settings mtu watchdog secrets renumbered
-scenarios "$@"
+scenario "$@"

@@ -16,9 +16,8 @@ archive=$dir.archive
 
 # The old ringlet makes the media, and the old ringctl the guests. Its demo knows no slower clock, so the machines are ours.
 install_old() (
-	local k clock=${CLOCK:-4}
 	trap finish EXIT
-	dir=$installed slowly=(--clock "$clock")
+	dir=$installed clock=$cluster_clock
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
 	for node in $nodes; do machine "$node"; done
@@ -28,14 +27,9 @@ install_old() (
 	done
 	for node in $nodes; do event "$node" cluster 'done' 3600; done
 	until_true 3600 "release 0.1.0 is healthy" all_healthy
-	for k in 1 2 3; do
-		tools/lab/guest/stamp build/guest.raw guest$k 192.168.2.15$k "$dir/guest$k.raw"
-		feed node$k "cat >/var/tmp/guest.raw && ringctl guest import guest$k /var/tmp/guest.raw \
-			--volume r$k --memory 32M --headless --emulate --no-wait" <"$dir/guest$k.raw" &
-	done
-	for k in 1 2 3; do until_true 3600 "guest$k answers" on node$k ping -c 1 192.168.2.15$k; done
+	import_guests --emulate
 	jq -n '{guests: [{address: "192.168.2.15\(1, 2, 3)"}]}' >"$dir/result.json"
-	save_all "$clock"
+	save_all
 )
 
 serve_archive() {
@@ -84,4 +78,4 @@ updated() {
 [ -e "$installed/saved.json" ] || install_old
 serve_archive
 [ $# -gt 0 ] || set -- upgraded updated
-scenarios "$@"
+scenario "$@"

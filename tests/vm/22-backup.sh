@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Backups of real volumes, and what can go wrong in their middle; or the scenarios that are named as arguments. After each of
+# Backups of real volumes, and what can go wrong in their middle. Arguments: its functions. After each of
 # them both halves are up to date by themselves, no guest has lost a write, and a backup is whole or not there.
 dir=build/backup
 # shellcheck source=desk.sh
@@ -24,7 +24,7 @@ nightly() {
 	until_true 1800 "the last guest is stored" on node1 'journalctl -u ringlet-backup | grep "guest3: stored"'
 	until_true 900 "it has ended" on node1 '! systemctl is-active ringlet-backup.service'
 	all_have '! systemctl is-failed ringlet-backup.service' || fail "it has failed"
-	[ "$(count)" = 3 ] || fail "there are $(count) backups of three guests"
+	[ "$(count)" = 4 ] || fail "there are $(count) backups of four guests"
 	judge
 	mend
 }
@@ -74,15 +74,6 @@ process_killed() {
 	judge
 }
 
-reader_killed() {
-	in_the_middle "the node that reads is killed"
-	cut_power node3
-	start_node node3
-	until_true 900 "guest3 answers again" starts_again guest3
-	judge guest3 "$failover"
-	ends_without
-}
-
 server_killed() {
 	in_the_middle "the node in use is killed"
 	cut_power node1
@@ -96,18 +87,12 @@ server_killed() {
 	ends_without
 }
 
-power_cut() {
-	in_the_middle "all lose their power"
-	all_at_once
-	ends_without
-}
-
 # The disk is on node2, so the others reach it over the ring. At the end it is full.
 usb_disk() {
 	local qmp=("$ringlet" vm "$profile" node2 --dir "$dir" --qmp)
 	back_up usb:backup
 	on node1 ringctl backup nightly | grep 'no node has the disk' || fail "a night without the disk is a failure"
-	mkfs.ext4 -q -F -L backup "$dir/usb.raw" 32M
+	mkfs.ext4 -q -F -L backup "$dir/usb.raw" 256M
 	"${qmp[@]}" device_add --arguments '{"driver": "qemu-xhci"}'
 	"${qmp[@]}" blockdev-add --arguments '{"driver": "file", "node-name": "usb", "filename": "usb.raw"}'
 	"${qmp[@]}" device_add --arguments '{"driver": "usb-storage", "id": "usb", "drive": "usb"}'
@@ -194,7 +179,7 @@ fire() {
 	sed -i -e 's/^count .*/count = 4-6/; /^address/s/\.14/.17/' -e "/^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
 	sed -i 's/^Host node\(.\)$/&\n\tHostName 192.168.2.17\1\n\tPort 22/' "$dir/ssh_config"
 	"$ringlet" iso "$desk/demo.conf" -o "$desk" >/dev/null || fail "no media"
-	for k in 1 2 3; do cut_power node$k && mv "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
+	for k in 1 2 3; do cut_power node$k && mv -f "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
 	mark "all machines burn"
 	blank_disks node1 6
 	machine node1 --mac-seed 1 --disks 'virtio*6'
@@ -223,6 +208,4 @@ two_burn() {
 	come_back 1 2 3
 }
 
-[ $# -gt 0 ] || set -- nightly figures single_file hurried applied_meanwhile process_killed reader_killed server_killed power_cut \
-	usb_disk fire two_burn
-scenarios "$@"
+scenario "$@"

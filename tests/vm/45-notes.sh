@@ -26,6 +26,9 @@ same_refusal() { # PATH: of facts
 machine node1 --no-lan --medium usb-rw
 event node1 plan refused 900
 until_true 60 "it says where its log is" grep -aq 'This log is on the medium' "$dir/node1.console"
+for word in payroll ext4 ringlet-node1-3 existing; do # label, content, serial number, and the key that would allow it
+	grep -aq $word "$dir/node1.console" || fail "the refusal on the console does not say '$word'"
+done
 switch_off
 "$ringlet" inspect "$dir/node1.iso" | grep '^medium:' || fail "the stick is no whole medium any more"
 extracted /ringlet/report.txt "$dir/stick/report.txt"
@@ -44,7 +47,7 @@ extracted /ringlet/plan.img "$dir/plan.img"
 truncate -s %512 "$dir/initrd.img"
 cat "$dir/plan.img" >>"$dir/initrd.img"
 rm -f "$dir/node1.console" "$dir/node1.events"
-mapfile -t argv < <("$ringlet" vm "$profile" node1 --dir "$dir" --no-lan --usb-stick "$PWD/$dir/notes.img")
+command_line node1 --no-lan --usb-stick "$PWD/$dir/notes.img"
 (cd "$dir" && exec "${argv[@]}" -kernel vmlinuz -initrd initrd.img -append 'console=ttyS0,115200 quiet ringlet.mode=look') </dev/null &
 machine=$!
 pids+=($!)

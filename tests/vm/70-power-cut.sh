@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The power fails in the middle of an installation, many times: at the beginning of every stage and at random moments
 # within the long ones. No disk boots what is half there, the medium begins again by itself, and once everything was
-# verified it only finishes what is missing. make test cuts at three of the ten middle moments, the same each time, with
-# DRILL=1 at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses other moments.
+# verified it only finishes what is missing. It cuts at three of the ten middle moments, the same each time, with
+# the argument "all" at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses other moments.
 dir=build/vm-power-cut
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -65,7 +65,7 @@ cut_power arrays
 dd if="$dir/node1-disk1.raw" of="$dir/newborn" bs=440 count=1 status=none
 stages=("partition:$((RANDOM % 400))" "arrays:$((RANDOM % 1500))" restore "restore:$((RANDOM % 8000))"
 	"restore:$((RANDOM % 8000))" files "files:$((RANDOM % 6000))" bootloader verify "verify:$((RANDOM % 2000))")
-while [ "${DRILL:-0}" = 0 ] && [ ${#stages[@]} -gt 3 ]; do
+while [ "${1-}" != all ] && [ ${#stages[@]} -gt 3 ]; do
 	unset "stages[$((RANDOM % ${#stages[@]}))]"
 	stages=("${stages[@]}")
 done

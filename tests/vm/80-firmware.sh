@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The medium starts wherever it is: by a BIOS, by UEFI, and by UEFI with Secure Boot, where the kernel has to be locked down;
 # in a CD drive, in a USB CD drive as a remote console has one, and on a stick that is larger than the ISO. A disk that holds
-# something makes each start end in a refusal. Network cards get their firmware. With DRILL=1 every firmware with every medium.
+# something makes each start end in a refusal. Network cards get their firmware. With the argument "all", every firmware with every medium.
 dir=build/vm-firmware
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -75,7 +75,7 @@ boots() { # FIRMWARE MEDIUM OPTION...
 boots uefi cd --usb-stick "$PWD/$dir/node2.iso" # another node's medium is not taken for ours
 boots secure usb --iso "$stick"
 boots bios cd-usb --nic i82551
-if [ "${DRILL:-0}" != 0 ]; then
+if [ "${1-}" = all ]; then
 	boots bios nvme
 	boots bios usb --iso "$stick"
 	boots bios cd-sata

@@ -1,13 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # UEFI with Secure Boot on, and no key pressed: the medium installs, each disk starts the node without the others, a
-# damaged ESP is noticed and mended when GRUB's package comes anew. The disks have sectors of 4096 bytes; with DRILL=1
+# damaged ESP is noticed and mended when GRUB's package comes anew. The disks have sectors of 4096 bytes; with "mixed"
 # there are three of three kinds, with 512.
 dir=build/vm-uefi
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 disks=nvme:4k,virtio:4k count=2 sector=4096
-[ "${DRILL:-0}" = 0 ] || { disks=sata,nvme,virtio count=3 sector=512; }
+[ "${1-}" != mixed ] || { disks=sata,nvme,virtio count=3 sector=512; }
 with_disks "count = $count" 'min-size = 4G' 'level = raid1' "sector-size = $sector"
 options=(--firmware secure --disks "$disks")
 says() { on node1 ringctl status >"$dir/status"; tail -n 1 "$dir/status" | grep -qF -- "$1"; }

@@ -20,7 +20,7 @@ else
 	mkdir -p build
 	profile=build/bench.conf
 	sed -e '/^token/d' -e '/^watchdog/d' profiles/demo.conf >$profile # the defaults, as on real machines
-	"$ringlet" demo $profile --clock "$clock" --keep --dir "$dir" >build/bench.log 2>&1 &
+	"$ringlet" demo $profile --emulator "$emulator" --clock "$clock" --keep --dir "$dir" >build/bench.log 2>&1 &
 fi
 demo=$!
 demo_is_ours=1
@@ -64,7 +64,7 @@ floor() {
 	healthy=$(jq '[.nodes[].seconds] | max' "$dir/result.json")
 	mib=$(($(sed -n 's/^used = //p' build/image/node.ini) >> 20))
 	"$ringlet" demo --stop --dir "$dir" >&2
-	dir=$dir.floor demo_is_ours='' slowly=(--clock "$clock")
+	dir=$dir.floor demo_is_ours=''
 	prepare --base iso/out/ringlet-base.iso >&2
 	begin=$EPOCHREALTIME
 	bare "mount -t devtmpfs dev /dev && modprobe virtio_blk && dd if=/dev/zero of=/dev/vda bs=1M count=$mib oflag=direct conv=fsync &&"

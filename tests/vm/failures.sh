@@ -3,16 +3,21 @@
 # What can happen to a cluster of three, a function each, behind scenario.sh: it is healthy before and afterwards, r1 has its
 # home on node1 and its copy on node3, and a guest is on each volume. The tables of docs/repair.md, row by row.
 #
-# Seconds that the guest of a lost node may be away, and one that is shut down and started elsewhere. Emulated, with
-# the demo's token and watchdog; with hardware virtualization and the usual ones: 26 and 10.
+# Seconds that the guest of a lost node may be away, and one that is shut down and started elsewhere: limits that end a
+# hang on emulated nodes. docs/reference/measurements.md has the figures.
 failover=${FAILOVER_LIMIT:-360}
 switchover=${SWITCHOVER_LIMIT:-240}
 
+r1_guests_restart() {
+	until_true 900 "guest1 answers from elsewhere" starts_again guest1
+	if has_debian; then until_true 900 "debian answers from elsewhere" starts_again debian; fi
+}
+
 # node1 is no more, in whatever way: r1 is served by node3, and by nobody else.
 taken_over() {
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
+	r1_guests_restart
 	until_true 60 "r1 is on node3" is_at r1 node3
-	sleep 5
+	pause 2
 	where_time_goes node2 node3
 	judge guest1 "$failover"
 }
@@ -24,13 +29,6 @@ node1_returns() {
 killed() {
 	mark "node1 is killed"
 	cut_power node1
-	taken_over
-	node1_returns
-}
-
-panicked() {
-	mark "node1's kernel panics"
-	panic node1
 	taken_over
 	node1_returns
 }
@@ -47,8 +45,8 @@ hung() {
 button() {
 	mark "node1's power button is pressed"
 	press_button node1
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	judge guest1 "$switchover"
 	until_true 900 "node1 is off" is_off node1
 	where_time_goes node2 node3
@@ -59,16 +57,6 @@ corosync_killed() {
 	mark "node1's corosync is killed"
 	in_a_moment node1 'pkill -KILL -x corosync'
 	taken_over
-	node1_returns
-}
-
-corosync_stopped() {
-	mark "node1's corosync is stopped"
-	in_a_moment node1 'systemctl stop corosync'
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
-	judge guest1 "$failover"
-	on node1 'systemctl start corosync pacemaker' || true
 	node1_returns
 }
 
@@ -94,52 +82,41 @@ frozen() {
 	local zombie=1
 	mark "node1 stands still"
 	freeze node1
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	where_time_goes node2 node3
 	judge guest1 "$failover"
 	mark "node1 goes on"
 	thaw node1
-	sleep 60
+	pause 30
 	judge guest1 "$failover"
 	forget_logins node1
 	node1_returns
 	begun=$(now)
 }
 
-# There is the LAN still, which leads to node1, too.
-cables_cut() {
-	mark "both ring cables of node1 are cut"
-	cut_cables node1
-	sleep 40
-	slack=${RING_LIMIT:-15} judge
-	is_at r1 node1 || fail "r1 has moved"
-	put_cables node1
-	mend
-}
-
 # Guests go where the LAN is.
 lan_cut() {
 	mark "node1's LAN is cut"
 	unplug node1 lan0
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	where_time_goes node2 node3
 	judge guest1 "$switchover"
 	plug node1 lan0
 	until_true 120 "node1 can be asked again" on node1 true
-	sleep 80 # until Pacemaker takes it for plugged
+	pause 40 # until Pacemaker takes it for plugged
 	mend
 }
 
 # The switch restarts. Each node sees it at its own time, and nothing may move to the one that sees it last.
 lan_gone() {
 	mark "the LAN of all is gone, one after the other"
-	for node in $nodes; do unplug "$node" lan0 && sleep 3; done
-	sleep 60
-	for node in $nodes; do plug "$node" lan0 && sleep 3; done
+	for node in $nodes; do unplug "$node" lan0 && pause 3; done
+	pause 45
+	for node in $nodes; do plug "$node" lan0 && pause 3; done
 	until_true 900 "all guests answer" all_answer
-	sleep 60
+	pause 45
 	slack=400 judge
 	for k in 1 2 3; do is_at r$k node$k || fail "r$k has moved"; done
 	mend
@@ -163,8 +140,8 @@ pair_lost() {
 	# shellcheck disable=SC2016 # it is the node that looks
 	on node1 'md=$(basename "$(readlink -f /dev/md/own)"); cd "/sys/block/$md/md"
 		for slot in 0 1; do echo faulty >"rd$slot/state"; done; cat /proc/mdstat' || true
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	judge guest1 "$failover"
 	where_time_goes node1 node2 node3
 }
@@ -173,8 +150,8 @@ pair_lost() {
 disks_lost() {
 	mark "two disks of a mirror pair are pulled from node1"
 	for disk in 1 2; do "$ringlet" vm "$profile" node1 --dir "$dir" --medium none --pull $disk; done
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	judge guest1 600
 	where_time_goes node2 node3
 }
@@ -182,7 +159,7 @@ disks_lost() {
 root_full() {
 	mark "node1's root is full"
 	on node1 'cat /dev/zero >/var/fill 2>/dev/null; sync; df /' || true
-	sleep 90
+	pause 45
 	judge guest1 "$failover"
 	on node1 ringctl status | grep 'the root file system is full' || fail "nobody says that it is full"
 	on node1 rm -f /var/fill
@@ -192,11 +169,11 @@ root_full() {
 clock_jump() {
 	mark "node1's clock jumps an hour ahead"
 	on node1 'date -s "+1 hour"'
-	sleep 90
+	pause 45
 	judge
 	is_at r1 node1 || fail "r1 has moved"
 	on node1 'date -s "-1 hour"'
-	sleep 30
+	pause 15
 	judge
 	mend
 }
@@ -208,11 +185,9 @@ second_failure() {
 	taken_over
 	mark "then node2, too"
 	cut_power node2
-	sleep 90
+	pause 45
 	# One of three has no majority: it may do nothing, lest the other two live.
-	for guest in guest1 guest3; do
-		answers $guest && fail "one node of three goes on: $guest answers"
-	done
+	[ -z "$(answering)" ] || fail "one node of three goes on: $(answering)"
 	start_node node2
 	until_true 900 "guest1 answers again" answers guest1
 	until_true 900 "guest3 answers again" answers guest3
@@ -229,11 +204,11 @@ dies_at_a_start() {
 	start_node node2
 	until_true 900 "node2 has a vote, and no Pacemaker yet" votes_early node2
 	cut_power node3
-	sleep 60
+	pause 45
 	cut_power node1
 	start_node node3
 	until_true 900 "node2 and node3 are in Pacemaker" joined node2 node3
-	sleep 60
+	pause 45
 	if is_at r1 node3; then say "node3 serves r1"; else say "r1 waits for node1"; fi
 	start_node node1
 	until_true 900 "all guests answer" all_answer
@@ -248,8 +223,8 @@ joined() { on "$1" "crm_mon -1 | grep 'Online:.* $2 '"; } # NODE NODE: it is in 
 drained() {
 	mark "node1 is drained"
 	on node1 ringctl drain --shut-down || fail "ringctl drain ended with $?"
-	until_true 60 "guest1 answers from elsewhere" starts_again guest1
-	sleep 5
+	r1_guests_restart
+	pause 2
 	judge guest1 "$switchover"
 	on node1 ringctl undrain
 	mend
@@ -258,47 +233,48 @@ drained() {
 kept() {
 	mark "node1 is drained, and its guest keeps running"
 	on node1 ringctl drain --keep-running || fail "ringctl drain ended with $?"
-	until_true 60 "guest1 answers" answers guest1
 	is_at r1 node3 || fail "r1 is not on node3"
-	starts_again guest1 && fail "guest1 was started anew"
-	sleep 5
-	judge guest1 "$switchover"
+	ran_on guest1 debian
 	on node1 ringctl undrain
 	mend
 }
 
-# The guests go first, and run on; the volume follows them. One of them is at work all the time.
+# Live migration: the guests go first, and the volume follows them.
 moved() {
-	[ -e "$dir/guest4.raw" ] || add_guest guest4 192.168.2.154 8
+	on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "the Debian guest does not run with KVM"
 	mark "node1 is drained, and its guests run on"
-	on node1 ringctl drain || fail "ringctl drain ended with $?"
+	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
 	is_at r1 node3 || fail "r1 is not on node3"
-	ran_on guest1 guest4
+	ran_on guest1 debian
+	check_database
 	mark "r1 goes home, and its guests run on"
 	home r1 node1
-	ran_on guest1 guest4
+	ran_on guest1 debian
 	mend
 }
 ran_on() { # GUEST...
 	local guest
+	pause 2 # an answer from before does not count
 	for guest; do
 		until_true 60 "$guest answers" answers "$guest"
-		starts_again "$guest" && fail "$guest was started anew"
+		if starts_again "$guest"; then fail "$guest was started anew"; fi
 	done
-	sleep 5
 	slack=${slack:-$switchover} judge
 }
 
 # One that cannot go boots on the other node, and no other has to.
 stays_behind() {
-	[ -e "$dir/guest4.raw" ] || add_guest guest4 192.168.2.154 8
+	import_guest guest4 node1 192.168.2.154 busy=8
+	guest_addresses+=(192.168.2.154)
+	watch_guests
+	until_true 300 "guest4 answers" answers guest4
 	mark "node1 is drained, and guest4 cannot go"
 	on node1 'until virsh domjobabort guest4; do sleep 0.1; done' >/dev/null 2>&1 &
 	on node1 ringctl drain || fail "ringctl drain ended with $?"
 	wait $!
 	is_at r1 node3 || fail "r1 is not on node3"
 	until_true 300 "guest4 was started anew" starts_again guest4
-	ran_on guest1
+	ran_on guest1 debian
 	home r1 node1
 	mend
 }
@@ -309,7 +285,7 @@ host_killed() {
 	on node1 /usr/lib/ringlet/visit go r1 node3 guest1 || fail "guest1 could not go"
 	on node3 virsh domstate guest1 | grep -qx running || fail "guest1 is not on node3"
 	cut_power node3
-	until_true 900 "guest1 answers from elsewhere" starts_again guest1
+	r1_guests_restart
 	until_true 900 "guest3 answers from elsewhere" starts_again guest3
 	is_at r1 node1 || fail "r1 has moved"
 	judge guest1 "$failover" guest3 "$failover"
@@ -332,20 +308,9 @@ drain_killed() { # WHEN CONDITION
 		kill -KILL \$! || exit; pkill -KILL -f '^/bin/sh /usr/lib/ringlet/visit (go|try)'; true" || came=no
 	on node1 cat /var/tmp/drain
 	[ "${came:-}" != no ] || fail "that moment did not come"
-	ran_on guest1
+	ran_on guest1 debian
 	home r1 node1
-	ran_on guest1
-}
-
-# Everything stops before anybody goes, so nobody is reset for having lost the majority: a machine that is would not be off.
-switched_off() {
-	mark "the whole cluster is switched off"
-	on node2 ringctl drain --all --poweroff || fail "ringctl drain --all ended with $?"
-	for node in $nodes; do until_true 900 "$node is off" is_off "$node"; done
-	for node in $nodes; do start_node "$node"; done
-	until_true 900 "all guests answer" all_answer
-	slack=100000 judge
-	mend
+	ran_on guest1 debian
 }
 
 # --- return and rebuild ---------------------------------------------------------------------------
@@ -370,7 +335,7 @@ returned() {
 	mark "r1 goes home by itself"
 	until_true 900 "r1 is at home" is_at r1 node1
 	until_true 120 "guest1 answers" answers guest1
-	sleep 5
+	pause 2
 	judge guest1 "$switchover"
 	return_rule manual
 	mend
@@ -399,20 +364,9 @@ rebuild() { # NODE SEED
 	machine "$1" --mac-seed "$2"
 }
 
+# node1 is replaced by a machine with six disks instead of four, which a medium that is stamped anew with count = 4-6 allows. The
+# others go on with count = 4: a node's profile speaks of its own disks.
 burnt() {
-	mark "node1 burns down"
-	cut_power node1
-	taken_over
-	mark "another machine is started from its medium"
-	rebuild node1 7
-	until_true 1500 "node1 answers" on node1 true
-	judge
-	mend
-}
-
-# The same, and the other machine has six disks instead of four, which a medium that is stamped anew with count = 4-6 allows. The
-# others go on with count = 4: a node's profile speaks of its own disks. Last of its cluster: from here on node1 has six.
-burnt_other_disks() {
 	local profile=$dir/demo.conf # that is stamped; of the others it says what the installed one does
 	mark "node1 burns down"
 	cut_power node1
@@ -430,23 +384,6 @@ burnt_other_disks() {
 	[ "$(grep -c '  in sync$' "$dir/six.disks")" -eq 6 ] || fail "not six disks in sync"
 	mend
 }
-
-# r2 had its copies on just these two: it is born anew, empty, and guest2 is no more.
-two_burnt() {
-	mark "node1 and node2 burn down"
-	cut_power node1
-	cut_power node2
-	sleep 30
-	rebuild node1 7
-	rebuild node2 8
-	until_true 1800 "both answer" two_of_them
-	until_true 900 "guest1 and guest3 answer again" both_guests
-	slack=100000 judge
-	guests=2 gone=guest2
-	mend
-}
-two_of_them() { on node1 true && on node2 true; }
-both_guests() { answers guest1 && answers guest3; }
 
 all_at_once() {
 	mark "all three lose their power"

@@ -10,15 +10,22 @@ profile=profiles/demo.conf
 nodes="node1 node2 node3"
 lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
-slowly=() # how much slower its clocks run: that of a cluster that was installed so
+emulator=$PWD/build/qemu/qemu-system-x86_64
+clock=1 # so much slower the machines' clocks run
+# shellcheck disable=SC2034 # for tests that install a cluster
+cluster_clock=${CLOCK:-4} # that of a new cluster, whose heartbeats would take all of two processors
+declare -A hardware_of # options of "ringlet vm" that a node has at each start
 dir=${dir:?the test names its run folder first}
 pids=()
 shortest=300
 declare -A process # of a machine that was started here
-installed=${INSTALLED:-build/vm} # the folder of 10-cluster.sh
-demo_is_ours= # a demo in $dir ends with the test, unless it is handed on
+installed=${INSTALLED:-$(tests/vm/saved)} # the folder of 10-cluster.sh
+demo_is_ours= # a demo in $dir ends with the test
 
 say() { echo "[$SECONDS s] $*"; }
+
+# To see that nothing happens takes time: SECONDS by the machines' clocks.
+pause() { sleep $(($1 * clock)); }
 
 fail() {
 	say "FAIL: $*"
@@ -99,7 +106,10 @@ lan() { # the LAN, until the test ends
 }
 
 command_line() { # NODE OPTION...: into $argv
-	mapfile -t argv < <("$ringlet" vm "$profile" "$1" --dir "$dir" "${slowly[@]}" "${@:2}")
+	local options
+	read -ra options <<<"${hardware_of[$1]:-}"
+	[ "$clock" = 1 ] || options+=(--clock "$clock")
+	mapfile -t argv < <("$ringlet" vm "$profile" "$1" --dir "$dir" --emulator "$emulator" "${options[@]}" "${@:2}")
 	[ "${#argv[@]}" -gt 0 ] || fail "no command line for $1"
 	argv+=("${qemu_options[@]}")
 }
@@ -124,34 +134,20 @@ switch_off() { # the machine that was started last loses its power
 # The run folder, anew: keys and media of the installed cluster, and layers over its disks.
 layers() {
 	local disk file
-	[ -s "$installed/node1-disk4.raw" ] || { echo "there is no finished cluster in $installed"; exit 77; }
-	[ ! -s "$installed/ssh_config" ] || "$ringlet" demo --stop --dir "$installed" || true
-	mapfile -t slowly < <(jq -r '.clock | select(. > 1) | "--clock", .' "$installed/saved.json" 2>/dev/null)
+	[ -e "$installed/saved.json" ] || fail "there is no saved cluster in $installed; make drill ONLY=installed makes it"
+	clock=$(jq .clock "$installed/saved.json")
 	rm -rf "$dir"
 	mkdir -p "$dir"
 	for file in "$installed"/*; do
 		case ${file##*/} in
 		id_* | known_hosts | *.conf | *.secrets | result.json) cp "$file" "$dir/" ;;
-		*.iso | *.memory) ln "$file" "$dir/" ;;
+		*.iso | *.memory) ln -s "$(realpath "$file")" "$dir/" ;;
 		esac
 	done
 	for disk in "$installed"/node*-disk*.raw; do
 		file=${disk##*/}
 		qemu-img create -q -f qcow2 -F raw -b "$(realpath "$disk")" "$dir/${file%.raw}.qcow2"
 	done
-}
-
-# The three of 10-cluster.sh, healthy: as a demo that was handed on, or started from the disks that it left.
-cluster() {
-	[ -s "$dir/node1-disk4.raw" ] || { echo "10-cluster.sh left no finished cluster"; exit 77; }
-	if [ -s "$dir/ssh_config" ] && on node1 true; then
-		demo_is_ours=1
-	else
-		lan
-		for node in node2 node3 node1; do machine $node --medium none; done
-	fi
-	until_true 900 "all three are healthy" all_healthy
-	all_home
 }
 
 # After a power cut a volume may have come up on its standby, when its home was the last to be there.
@@ -174,9 +170,6 @@ home() { # VOLUME HOME
 	is_at "$1" "$2" || on "$2" ringctl home "$1" || fail "ringctl home $1 ended with $?"
 	until_true 120 "$1 is at home" is_at "$1" "$2"
 }
-
-# The next test goes on with the demo as it runs.
-hand_on() { demo_is_ours=; }
 
 power_off() { # NODE: at once, whoever started it
 	forget_logins "$1"

@@ -4,6 +4,7 @@
 # 10-cluster.sh left (nothing of what happens here gets into those), deeds, and a judgement of what was seen from outside.
 # Expected outcomes: docs/repair.md.
 observer=build/observer
+guest_addresses=()
 begun=0 # since when nothing old may have been answered
 others=${OTHERS_LIMIT:-10} # seconds that a guest may be away which has nothing to do with a failure
 
@@ -25,7 +26,7 @@ start_all() {
 	for node in $nodes; do thaw "$node"; done
 }
 # Saves them for that, and switches them off.
-save_all() { # CLOCK
+save_all() {
 	local node qmp=("$ringlet" vm "$profile" --dir "$dir")
 	forget_logins
 	for node in $nodes; do freeze "$node"; done
@@ -35,88 +36,101 @@ save_all() { # CLOCK
 		until_true 300 "$node is saved" is_saved "$node"
 		power_off "$node"
 	done
-	echo "{\"clock\": $1}" >"$dir/saved.json"
+	echo "{\"clock\": $clock}" >"$dir/saved.json"
 }
 is_saved() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-migrate | grep -q '"completed"'; }
 is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | grep -q '"paused"'; }
 
-# All there is, healthy, its volumes at home, its guests answering.
-begin() {
+# The saved cluster may be older than the tree: its nodes get today's package. Nobody needs man's index, which takes long.
+renew_package() {
+	local node package=(build/deb/ringlet-node_*.deb) working=()
+	[ -e "$installed/ringlet-node.deb" ] && ! cmp -s "$installed/ringlet-node.deb" "${package[0]}" || return 0
+	for node in $nodes; do
+		feed "$node" 'cat >/run/new.deb && rm -f /var/lib/man-db/auto-update && dpkg -i /run/new.deb' \
+			<"${package[0]}" >"$dir/$node.dpkg" 2>&1 &
+		working+=($!)
+	done
+	for node in "${working[@]}"; do wait "$node" || fail "today's package is not installed: $(cat "$dir"/*.dpkg)"; done
+	say "the nodes have ${package[0]##*/}"
+}
+
+# The saved cluster runs, with today's package.
+resume() {
 	layers
 	lan
 	if declare -F beside >/dev/null; then beside; fi
 	start_all
+	renew_package
+}
+
+# All there is, healthy, its volumes at home, its guests answering.
+begin() {
+	resume
 	until_true 900 "all are healthy" all_healthy
+	mapfile -t guest_addresses < <(jq -r '.guests[].address' "$dir/result.json")
 	watch_guests
 	all_home
 	until_true 900 "all guests answer" all_answer
 }
 
-# Each scenario in turn, on one cluster as long as they go well. One that fails ends alone: the next has a cluster that is
-# started anew from the installed disks, so that one fault does not hide the others.
-scenarios() { # NAME...
-	local over=$dir.over status
-	local -a good bad=()
-	while [ $# -gt 0 ]; do
-		: >"$over"
-		in_turn "$over" "$@" &
-		wait $! && status=0 || status=$?
-		[ $status != 77 ] || exit 77
-		mapfile -t good <"$over"
-		shift ${#good[@]}
-		[ $status != 0 ] || break
-		[ $# -gt 0 ] || fail "the last scenario passed, and its end did not"
-		bad+=("$1")
-		say "NOT AS EXPECTED: $1"
-		shift
-	done
-	rm -f "$over"
-	[ ${#bad[@]} = 0 ] || fail "not as expected: ${bad[*]}"
-}
-in_turn() { # FILE NAME...: those that are over go into the file
-	local scenario
-	trap finish EXIT
+scenario() { # FUNCTION...: one after the other, on one cluster
+	local part
+	for part; do declare -F "$part" >/dev/null || fail "there is no scenario $part"; done
+	[ $# -gt 0 ] || fail "name a scenario; tests/vm/scenarios lists them"
 	begin
-	for scenario in "${@:2}"; do
-		"$scenario"
-		echo "$scenario" >>"$1"
-	done
+	for part; do "$part"; done
+	rm -f "$dir"/*.qcow2
 }
 
 # --- the guests, from outside -----------------------------------------------------------------
 
 now() { date +%s.%3N; }
 
-# Those of the demo have their addresses in what it left.
-watch_guests() { # ADDRESS...: of others
-	local addresses
-	mapfile -t addresses < <({ grep -o '"address": *"[0-9.]*"' "$dir/result.json" && printf '"%s"\n' "$@"; } | grep -o '[0-9][0-9.]*' | sort -u)
-	[ "${#addresses[@]}" -gt 0 ] || fail "the demo made no guests: was there no build/guest.raw? (make guest)"
-	guests=${#addresses[@]}
-	make -s guest build/observer
+watch_guests() {
 	[ -z "${observing:-}" ] || end_process "$observing"
-	SLOWER=${slowly[1]:-1} $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${addresses[@]}" >>"$dir/observed" &
+	SLOWER=$clock $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${guest_addresses[@]}" >>"$dir/observed" &
 	observing=$!
 	pids+=($!)
 }
 
-# Another guest on node1's volume. It writes to so many MiB of its memory in each second.
-add_guest() { # NAME ADDRESS MIB
-	tools/lab/guest/stamp build/guest.raw "$1" "$2" "$dir/$1.raw" "busy=$3"
-	feed node1 "cat >/var/tmp/$1.raw && ringctl guest import $1 /var/tmp/$1.raw --volume r1 \
-		--memory 64M --headless --emulate --no-wait" <"$dir/$1.raw" || fail "no $1"
-	watch_guests "$2"
-	until_true 300 "$1 answers" answers "$1"
+# A small guest on the volume of a node.
+import_guest() { # NAME NODE ADDRESS [SETTING [OPTION]]
+	tools/lab/guest/stamp build/guest.raw "$1" "$3" "$dir/$1.raw" "${4-}"
+	feed "$2" "cat >/var/tmp/$1.raw && ringctl guest import $1 /var/tmp/$1.raw --volume r${2#node} \
+		--memory 64M --headless --no-wait ${5-}" <"$dir/$1.raw" || fail "$1 is not imported"
+}
+# One for each node: guest1 at 192.168.2.151, and so on.
+import_guests() { # [OPTION]
+	local k working=()
+	for k in ${nodes//node/}; do
+		import_guest "guest$k" "node$k" "192.168.2.15$k" '' "${1-}" &
+		working+=($!) guest_addresses+=("192.168.2.15$k")
+	done
+	for k in "${working[@]}"; do wait "$k"; done
+	watch_guests
+	until_true 1800 "all guests answer" all_answer
 }
 
-# Each has answered within the last two seconds.
-all_answer() {
-	awk -v since="$(now)" '$1 > since - 2 { heard[$2] } END { for (a in heard) n++; print n + 0 }' \
-		<(tail -n 400 "$dir/observed") | grep -qx "$guests"
+has_debian() { grep -qs ' name=debian ' "$dir/observed"; }
+in_debian() { # COMMAND: by ssh, through node2
+	ssh -F none -i "$dir/id_ed25519" -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
+		-o LogLevel=ERROR -o "ProxyCommand=ssh -F $dir/ssh_config -o ControlPath=$dir/node2.login node2 nc %h %p" \
+		"root@$(jq -r '.guests[] | select(.name == "debian").address' "$dir/result.json")" "$1" </dev/null
 }
-answers() { # GUEST
-	tail -n 400 "$dir/observed" | awk -v since="$(now)" -v name="name=$1" '$1 > since - 2 && $3 == name { n++ } END { exit !n }'
+# SQLite itself is asked: the database is whole, and has each commit that the observer has heard acknowledged.
+check_database() {
+	local heard said
+	heard=$(sed -n 's/.* name=debian .* acknowledged=\([0-9]*\) .*/\1/p' "$dir/observed" | sort -n | tail -n 1)
+	said=$(in_debian "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check;
+		SELECT count(*) FROM ledger WHERE number <= $heard'" | xargs) || fail "the Debian guest does not answer by ssh"
+	[[ $heard -gt 0 && $said = "ok $heard" ]] || fail "$heard commits were acknowledged, but SQLite says: $said"
+	echo "seen: the Debian guest's database is whole, with all of its $heard acknowledged commits"
 }
+
+# Those that have answered within the last two seconds of the machines.
+answering() { tail -n 400 "$dir/observed" | awk -v since="$(now)" -v clock="$clock" '$1 > since - 2 * clock { print $3 }' | sort -u; }
+all_answer() { [ "$(answering | wc -l)" = ${#guest_addresses[@]} ]; }
+answers() { grep -qx "name=$1" <<<"$(answering)"; } # GUEST
 
 # What happens now is judged by itself.
 mark() { # WHAT
@@ -125,7 +139,7 @@ mark() { # WHAT
 	say "$what"
 }
 
-elapsed() { awk "BEGIN { printf \"%.1f\", ($(now) - $since) / ${slowly[1]:-1} }"; } # since then, by the machines' clocks
+elapsed() { awk "BEGIN { printf \"%.1f\", ($(now) - $since) / $clock }"; } # since then, by the machines' clocks
 
 # GUEST: another start of it answers than the one before the mark.
 starts_again() {
@@ -134,30 +148,34 @@ starts_again() {
 }
 
 # GUEST SECONDS...: the longest that each may be away, by the machines' clocks; one that is not named: $slack, or what a busy
-# emulation takes. Lost numbers, splits, and a guest that writes at two places are never allowed; one that answers at two only
-# to those with $zombie. $gone is a guest that burnt, and stays away.
+# emulation takes. The Debian guest shares the fate and the limit of guest1. Lost numbers, splits, and a guest that writes at two
+# places are never allowed; one that answers at two only to those with $zombie.
 judge() {
 	local limit until
 	until=$(now)
-	awk -v since="$since" -v until="$until" -v slower="${slowly[1]:-1}" -f tests/vm/judge.awk "$dir/observed" >"$dir/judged"
+	awk -v since="$since" -v until="$until" -v slower="$clock" -f tests/vm/judge.awk "$dir/observed" >"$dir/judged"
+	[ "$(wc -l <"$dir/judged")" = ${#guest_addresses[@]} ] || fail "$what: not every guest was ever heard: $(cat "$dir/judged")"
 	sed "s/^/${quiet:-seen}: $what: /" "$dir/judged"
 	while read -r guest _ away _ _ _ _ _ lost _ stale _ twice _; do
 		limit=${slack:-$others}
 		for ((i = 1; i < $#; i += 2)); do
-			[ "${!i}" != "$guest" ] || { i=$((i + 1)) && limit=${!i}; }
+			[ "${!i}" != "${guest/#debian/guest1}" ] || { i=$((i + 1)) && limit=${!i}; }
 		done
 		[ "$lost" = 0 ] || fail "$what: $guest lost $lost acknowledged writes"
 		[ "$twice" = 0 ] || fail "$what: $guest was written by two"
 		[ -n "${zombie:-}" ] || [ "$stale" = 0 ] || fail "$what: $guest ran twice"
-		[ "$guest" = "${gone:-}" ] || awk "BEGIN { exit !($away <= $limit) }" || fail "$what: $guest was away for $away s, not $limit"
+		awk "BEGIN { exit !($away <= $limit) }" || fail "$what: $guest was away for $away s, not $limit"
 	done <"$dir/judged"
 }
 
+# By the kernels' messages of all boots.
 no_split() {
+	local node
 	for node in $nodes; do
-		on "$node" dmesg 2>/dev/null | grep -i 'split-brain' && fail "$node has seen a split brain"
+		on "$node" 'journalctl -q -o cat _TRANSPORT=kernel' >"$dir/kernel" || fail "$node does not show its journal"
+		grep -q '^drbd' "$dir/kernel" || fail "the journal of $node has nothing of DRBD"
+		if grep -i 'split-brain' "$dir/kernel"; then fail "$node has seen a split brain"; fi
 	done
-	return 0
 }
 
 # Where the seconds went, by the journals of those who live.
@@ -188,7 +206,8 @@ explain() {
 mend() {
 	until_true 900 "all are healthy again" all_healthy
 	all_home
-	until_true 120 "all guests answer" all_answer
+	until_true 900 "all guests answer" all_answer
+	if has_debian; then check_database; fi
 	no_split
 	own_panics
 	judge_all_time

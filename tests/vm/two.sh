@@ -9,8 +9,6 @@ if [ -z "${APART:-}" ]; then
 fi
 PATH=$PATH:/usr/sbin:/sbin
 ip link set lo up
-given=${INSTALLED:-} # disks of an earlier run, for who works on such a test
-INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=scenario.sh
@@ -20,18 +18,20 @@ INSTALLED=${INSTALLED:-$dir.disks}
 nodes="node1 node2"
 lan_options=(--open)
 
-# The demo's profile with two nodes, and what SED-SCRIPT makes of it; installed, and left as disks.
+# The demo's profile with two nodes, and what SED-SCRIPT makes of it: from empty disks to healthy, each with a guest.
 install_two() { # SED-SCRIPT
-	profile=$dir.conf
+	local node
+	profile=$dir.conf clock=$cluster_clock
 	mkdir -p build
 	sed -e '/^\[node node3\]/,$d' -e "$1" profiles/demo.conf >"$profile"
-	[ -z "$given" ] || return 0
-	rm -rf "$installed"
-	"$ringlet" demo "$profile" --exit --keep --timeout "${INSTALL_LIMIT:-1800}" --dir "$installed" >"$installed.demo" 2>&1 ||
-		fail "the demo did not finish: $(tail -n 40 "$installed.demo")"
-	say "two nodes are installed"
+	prepare
+	lan
+	if declare -F beside >/dev/null; then beside; fi
+	for node in $nodes; do machine "$node"; done
+	for node in $nodes; do event "$node" healthy 'done' 1800; done
+	import_guests
 }
-forget_installed() { [ -n "$given" ] || rm -rf "$installed" "$installed.demo" "$profile" "$dir"; }
+clean_up() { rm -f "$profile" "$dir"/*.raw "$dir"/*.iso; }
 
 other() { if [ "$1" = node1 ]; then echo node2; else echo node1; fi; } # NODE
 
@@ -50,11 +50,29 @@ meet() { # SURVIVOR: the other one has forgotten at its start
 	on "$1" 'ip neigh flush nud permanent dev br0'
 }
 
+# Debian's corosync-qnetd. No address to listen on (-l): where there is only lo, it finds none, 127.0.0.1 not either.
+start_device() {
+	corosync-qnetd -4 -f -s off -S "lock_file=$dir/device.pid,local_socket_file=$dir/device.socket" >>"$dir/device.log" 2>&1 &
+	# shellcheck disable=SC2034 # a test ends it
+	device=$!
+	pids+=($!)
+	until_true 30 "the device answers" corosync-qnetd-tool -s -p "$dir/device.socket"
+}
+install_with_device() {
+	needs corosync-qnetd corosync-qnetd-tool
+	# shellcheck disable=SC2317 # install_two calls it
+	beside() { start_device; }
+	install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2/'
+	until_true 120 "all vote" all_vote
+}
+votes() { on "$1" "corosync-quorumtool -s | grep '^Total votes: *$2\$'"; } # NODE NUMBER: as many are counted there
+all_vote() { votes node1 3 && votes node2 3; }
+
 # What node1 had is on node2.
 node2_takes_over() {
 	until_true 900 "guest1 answers from node2" starts_again guest1
 	until_true 60 "r1 is on node2" is_at r1 node2
-	sleep 5
+	pause 2
 	where_time_goes node2
 	judge guest1 "$failover"
 }

@@ -1,21 +1,25 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A machine without a screen: what its installer and then its node report by UDP reaches 'ringlet watch'. First a refusal, with
-# its reason: a damaged node image on the medium is refused before the first write, by the name of the file, and no byte of any
-# disk changes. Then the intact medium installs, and is heard from the first stage on, nothing lost and each event once.
-dir=build/vm-watch
+# One installation with all that is unusual. The machine has 768 MB and a disk of every kind: SATA that only pretends to have
+# sectors of 512 bytes, NVMe, SCSI, virtio that asks for large I/O as RAID controllers do, and an MMC card; they become a RAID5.
+# Its medium is a stick that comes first in the boot order, and hands over to what it has installed.
+# It has no screen: what it reports by UDP reaches 'ringlet watch', nothing lost and each event once. First comes a refusal: a
+# damaged node image is named before the first write, and no byte of any disk changes.
+dir=build/vm-mixed
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-heard=build/vm-watch.heard
+heard=$dir.heard
 port=$((20000 + $$ % 20000))
-profile=build/vm-watch.conf
-sed "/^gateway/a report-to = 192.168.2.2:$port" profiles/demo.conf >"$profile"
-grep -q "^report-to = 192.168.2.2:$port" "$profile" || fail "the profile has no report-to"
+with_disks 'count = 5' 'min-size = 4G' 'level = raid5' 'transport = sata' 'transport = nvme' 'transport = scsi' \
+	'transport = virtio' 'transport = mmc'
+sed -i "/^gateway/a report-to = 192.168.2.2:$port" "$profile"
+hardware_of[node1]='--machine q35 --disks sata:512e,nvme,scsi,virtio,mmc --medium usb --memory 768'
+qemu_options=(-global virtio-blk-device.min_io_size=262144 -global virtio-blk-device.opt_io_size=2097152)
 
 hears() { grep -q "\"cluster\":\"demo\",\"node\":\"node1\",\"run\":\"[0-9a-f]*\",\"n\":[0-9]*,\"stage\":\"$1\",\"state\":\"$2\"" "$heard"; }
 run_of() { grep "\"stage\":\"$1\"" "$heard" | head -n 1 | sed 's/.*"run":"\([0-9a-f]*\)".*/\1/'; }
 
-prepare --memory 1536
+prepare --disk-size 4G
 lan
 
 say "a damaged image"
@@ -59,7 +63,10 @@ event node1 system "done" 900
 until_true 120 "watch hears system" hears system "done"
 until_true 60 "watch hears network" hears network start
 [ "$(run_of seal)" != "$(run_of system)" ] || fail "installer and node have the same run"
+until_true 900 "a login prompt on the serial console" grep -aq 'node1 login:' "$dir/node1.console"
 switch_off
+[ "$(grep -c '"stage":"restore","state":"done"' "$dir/node1.events")" -eq 1 ] || fail "it installed more than once"
+arrays_hold node1 5 raid5
 kill "$watcher"
 wait "$watcher" || fail "watch ended with status $?"
 grep lost "$heard.err" && fail "events were lost"
