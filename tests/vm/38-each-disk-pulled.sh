@@ -1,11 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A finished node starts without any one of its disks, and says which one is missing.
-# Runs on the disks that the cluster tests left, and forgets what it wrote to them.
-dir=build/vm
+# Runs on the disks of the saved cluster, and forgets what it wrote to them.
+dir=build/vm-pulled
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-[ -s "$dir/node1-disk4.raw" ] || { echo "the cluster tests left no finished cluster"; exit 77; }
+layers
 lan
 for disk in 1 2 3 4; do
 	say "node1 without disk $disk"
@@ -19,3 +19,4 @@ for disk in 1 2 3 4; do
 	grep -q 'degraded' "$dir/status" || fail "status does not say what is wrong"
 	switch_off
 done
+rm -rf "$dir"

@@ -103,4 +103,4 @@ resync() {
 }
 
 [ $# -gt 0 ] || set -- beside_the_array cable schedulers activity_log resync
-scenarios "$@"
+scenario "$@"
