@@ -29,10 +29,11 @@ all_home
 system_of | cmp -s - "$dir/system" && fail "the system is the old one"
 on node1 'sha256sum </srv/r1/ledger' | cmp - "$dir/ledger" || fail "r1 is not what it was"
 
-# What was sent to make the ends equal, in KiB: of a volume of gigabytes not more than its neighbour wrote.
+# What was sent to make the ends equal, in KiB: of a volume of gigabytes not more than its neighbour wrote, and what was in
+# r1's activity log when the power failed. That has all of the Debian guest's disk, 384 MiB.
 on node1 dmesg | grep -oE 'Began resync as Sync[A-Za-z]+ \(will sync [0-9]+ KB' | tee "$dir/resync"
 kilobytes=$(awk '{ sum += $(NF - 1) } END { print sum + 0 }' "$dir/resync")
-((kilobytes >= 24 << 10 && kilobytes <= 200 << 10)) || fail "$kilobytes KiB were resynchronised"
+((kilobytes >= 24 << 10 && kilobytes <= 600 << 10)) || fail "$kilobytes KiB were resynchronised"
 say "$kilobytes KiB were resynchronised"
 
 say "the copy of r2 on node1 is node2's, byte for byte"

@@ -161,7 +161,7 @@ root_full() {
 	on node1 'cat /dev/zero >/var/fill 2>/dev/null; sync; df /' || true
 	pause 45
 	judge guest1 "$failover"
-	on node1 ringctl status | grep 'the root file system is full' || fail "nobody says that it is full"
+	on node1 "ringctl status | grep 'the root file system is full'" || fail "nobody says that it is full"
 	on node1 rm -f /var/fill
 	mend
 }
@@ -285,7 +285,7 @@ host_killed() {
 	on node1 /usr/lib/ringlet/visit go r1 node3 guest1 || fail "guest1 could not go"
 	on node3 virsh domstate guest1 | grep -qx running || fail "guest1 is not on node3"
 	cut_power node3
-	r1_guests_restart
+	until_true 900 "guest1 answers from node1" starts_again guest1
 	until_true 900 "guest3 answers from elsewhere" starts_again guest3
 	is_at r1 node1 || fail "r1 has moved"
 	judge guest1 "$failover" guest3 "$failover"
