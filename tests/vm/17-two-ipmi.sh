@@ -17,7 +17,7 @@ put_controller() { # NODE
 	cat >"$dir/$1.power" <<-END
 		#!/bin/bash
 		cd "$PWD/$dir"
-		machine="qemu-system-x86_64 .*-name $1 "
+		machine="[q]emu-system-x86_64 .*-name $1 "
 		case "\$*" in
 		*"get power"*) echo power:\$(pgrep -c -f "\$machine") ;;
 		*"set power 0") pkill -KILL -f "\$machine" ;;
@@ -45,7 +45,7 @@ put_controller() { # NODE
 tell_controller() { # NODE status|on|off
 	ipmitool -I lanplus -C 3 -L operator -H 127.0.0.1 -p "${port[$1]}" -U fencer -P ringlet chassis power "$2"
 }
-qemu_of() { pgrep -f "qemu-system-x86_64 .*-name $1 "; } # NODE
+qemu_of() { pgrep -f "[q]emu-system-x86_64 .*-name $1 "; } # NODE; [q]: not the pgrep of its controller
 is_another() { [ -n "$(qemu_of "$1")" ] && [ "$(qemu_of "$1")" != "${process[$1]}" ]; } # NODE: than the one that is known
 
 beside() { put_controller node1 && put_controller node2; }

@@ -4,7 +4,7 @@
 # within the long ones. No disk boots what is half there, the medium begins again by itself, and once everything was
 # verified it only finishes what is missing. It cuts at three of the ten middle moments, the same each time, with
 # the argument "all" at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses other moments.
-dir=build/vm-power-cut
+dir=build/vm-power-cut${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 RANDOM=${RINGLET_SEED:-1}

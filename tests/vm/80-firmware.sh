@@ -3,7 +3,7 @@
 # The medium starts wherever it is: by a BIOS, by UEFI, and by UEFI with Secure Boot, where the kernel has to be locked down;
 # in a CD drive, in a USB CD drive as a remote console has one, and on a stick that is larger than the ISO. A disk that holds
 # something makes each start end in a refusal. Network cards get their firmware. With the argument "all", every firmware with every medium.
-dir=build/vm-firmware
+dir=build/vm-firmware${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }

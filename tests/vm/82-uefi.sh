@@ -3,7 +3,7 @@
 # UEFI with Secure Boot on, and no key pressed: the medium installs, each disk starts the node without the others, a
 # damaged ESP is noticed and mended when GRUB's package comes anew. The disks have sectors of 4096 bytes; with "mixed"
 # there are three of three kinds, with 512.
-dir=build/vm-uefi
+dir=build/vm-uefi${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 disks=nvme:4k,virtio:4k count=2 sector=4096
