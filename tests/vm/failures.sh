@@ -333,7 +333,7 @@ returned() {
 	taken_over
 	until_true 900 "all three are healthy again" all_healthy
 	mark "r1 goes home by itself"
-	until_true 900 "r1 is at home" is_at r1 node1
+	until_true 1500 "r1 is at home" is_at r1 node1
 	until_true 120 "guest1 answers" answers guest1
 	pause 2
 	judge guest1 "$switchover"

@@ -207,9 +207,10 @@ put_card() { # refused as long as the old one is there
 		\"id\": \"card-$2\", \"netdev\": \"$2\", \"addr\": \"$3\", \"mac\": \"$4\", \"romfile\": \"\"}"
 }
 
-# Asks again after as long as the answer took, so that slow machines do not do nothing but answer.
+# Asks again after as long as the answer took, so that slow machines do not do nothing but answer. The limits are for clocks at
+# half speed or more; with slower ones the nodes' timers take longer, and so the limits grow.
 until_true() { # SECONDS WHAT COMMAND...: waits for COMMAND to be true
-	local end=$((SECONDS + ($1 > shortest ? $1 : shortest))) what=$2 asked
+	local end=$((SECONDS + ($1 > shortest ? $1 : shortest) * (clock > 2 ? clock : 2) / 2)) what=$2 asked
 	shift 2
 	while asked=$SECONDS && ! "$@" >/dev/null 2>&1; do
 		[ $SECONDS -lt $end ] || fail "not within its time: $what"

@@ -230,7 +230,7 @@ panic() { in_a_moment "$1" 'echo c >/proc/sysrq-trigger'; }
 hang() {
 	in_a_moment "$1" "echo -1 >/proc/sys/kernel/sched_rt_runtime_us
 		for cpu in \$(seq \$(nproc)); do chrt -f 99 taskset -c \$((cpu - 1)) sh -c \"while :; do :; done\" & done"
-	sleep 2
+	pause 2
 	chrt --all-tasks --idle --pid 0 "${process[$1]}"
 }
 hang_ends() { chrt --all-tasks --other --pid 0 "${process[$1]}"; }
