@@ -6,7 +6,7 @@ dir=build/backup
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
 store=192.168.2.251 # as 'ringlet vm --lan' serves it
-had=() # records of each guest that must come back
+declare -A had # records of each guest that must come back
 
 back_up() { # TO [LINE...]
 	[ $# -gt 1 ] || ! grep -qx "to = $1" "$desk/demo.conf" || return 0
@@ -38,10 +38,10 @@ in_the_middle() { # WHAT
 	before=$(count)
 	mark "during a backup, $1"
 }
-ends_without() { # that of guest1 is not there, and nobody was told that it is
+ends_without() { # those of r1's guests are not there, and nobody was told that they are
 	wait "$backing" && fail "the backup is said to be done: $(cat "$dir/said")"
 	cat "$dir/said"
-	! grep 'guest1: stored' "$dir/said" || fail "guest1 is said to be stored"
+	! grep -E '(debian|guest1): stored' "$dir/said" || fail "a guest of r1 is said to be stored"
 	mend
 	[ "$(count)" = $((before + $(grep -c ': stored$' "$dir/said" || true))) ] || fail "a part of a backup is there"
 }
@@ -174,7 +174,7 @@ writes() { # of guest1, since the mark
 fire() {
 	local k
 	to_server 'restore = latest'
-	for k in 1 2 3; do had[k]=$(said guest$k acknowledged); done
+	note_records guest1 guest2 guest3 debian
 	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
 	sed -i -e 's/^count .*/count = 4-6/; /^address/s/\.14/.17/' -e "/^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
 	sed -i 's/^Host node\(.\)$/&\n\tHostName 192.168.2.17\1\n\tPort 22/' "$dir/ssh_config"
@@ -184,14 +184,18 @@ fire() {
 	blank_disks node1 6
 	machine node1 --mac-seed 1 --disks 'virtio*6'
 	for k in 2 3; do rebuild node$k $k; done
-	come_back 1 2 3
+	come_back
 }
-come_back() { # NUMBER...: these guests have what they had before the backup
-	local k
-	for k; do
-		until_true 3600 "guest$k is back" starts_again "guest$k"
-		echo "seen: guest$k had ${had[k]} records before the backup, and found $(said "guest$k" found)"
-		(($(said "guest$k" found) >= had[k] && $(said "guest$k" missing) == 0)) || fail "guest$k lacks records"
+note_records() { # GUEST...
+	local guest
+	for guest; do had[$guest]=$(said "$guest" acknowledged); done
+}
+come_back() { # the guests have what they had before the backup
+	local guest
+	for guest in "${!had[@]}"; do
+		until_true 3600 "$guest is back" starts_again "$guest"
+		echo "seen: $guest had ${had[$guest]} records before the backup, and found $(said "$guest" found)"
+		(($(said "$guest" found) >= ${had[$guest]} && $(said "$guest" missing) == 0)) || fail "$guest lacks records"
 	done
 	echo "seen: $what: the last guest answered after $(elapsed) s"
 	until_true 900 "all are healthy" all_healthy
@@ -201,11 +205,11 @@ come_back() { # NUMBER...: these guests have what they had before the backup
 two_burn() {
 	local k
 	for k in 1 2; do cut_power node$k; done
-	for k in 1 3; do had[k]=$(said guest$k acknowledged); done
+	note_records guest1 guest3 debian
 	mark "node1 and node2 burn"
 	blank_disks node1 4
 	for k in 1 2; do rebuild node$k 1$k; done
-	come_back 1 2 3
+	come_back
 }
 
 scenario "$@"
