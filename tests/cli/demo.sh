@@ -127,6 +127,10 @@ truncate -s 1M guest.raw
 guest=full demo 3 --exit --guest guest.raw
 says '^guest2: error: its image could not be copied: exit status 1: scp: No space left on device$'
 demo 0 --exit --no-guests --guest guest.raw
+demo 1 --guest guest.raw --debian missing.qcow2
+says "^missing.qcow2: error: No such file or directory; 'make debian' makes the image$"
+demo 1 --emulator ./guest.raw
+says '^./guest.raw: error: is no program; --emulator needs a QEMU 10 or later$'
 
 # Virtual machines have no management controllers, so their passwords are not needed.
 cp demo.conf real.conf

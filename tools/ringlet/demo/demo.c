@@ -324,10 +324,12 @@ int demo_run(const struct demo_options *options)
 	int status = prepare(&demo);
 	if (status == EXIT_FINE) {
 		status = options->resume ? go_on(&demo) : run_machines(&demo);
-		if (options->exit && status == EXIT_FINE && !demo.interrupted)
+		/* A shutdown takes minutes under emulation, and only disks that are kept need one. */
+		bool shut_down = options->exit && options->keep && status == EXIT_FINE && !demo.interrupted;
+		if (shut_down)
 			puts("Powering off ...");
 		fflush(stdout);
-		demo_end(&demo, options->exit && status == EXIT_FINE && !demo.interrupted);
+		demo_end(&demo, shut_down);
 		if (demo.saved)
 			demo_saved_close(&demo);
 		else if (!options->keep)
