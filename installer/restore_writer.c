@@ -4,7 +4,9 @@
  * With little memory the cache would only be filled and written out again, and reading back from it would prove
  * nothing.
  */
+#ifndef __clang_analyzer__ /* it takes xxHash's own test for NULL as a sign that NULL is passed */
 #define XXH_INLINE_ALL
+#endif
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>

@@ -110,7 +110,7 @@ int option_read(const struct option_line *line, void *to, int argc, char **argv)
 	for (int c; !wrong && (c = getopt_long(argc, argv, output < 0 ? ":" : ":o:", longs, NULL)) != -1;) {
 		if (c == '?' || c == ':')
 			return help_or_refuse(line, longs, c, argv[optind - 1]);
-		wrong = set_option(line, &line->rows[c == 'o' ? output : c - FIRST], to, optarg);
+		wrong = set_option(line, &line->rows[output >= 0 && c == 'o' ? output : c - FIRST], to, optarg);
 	}
 	if (!wrong)
 		wrong = line->take_words(to, argc - optind, argv + optind);

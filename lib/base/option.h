@@ -68,7 +68,7 @@ struct option_path {
 	const char *path;
 	bool json;
 };
-int option_read_path(struct option_path *to, const char *help, int argc, char **argv);
+int option_read_path(struct option_path *to, const char *help, int argc, char **argv) __attribute__((nonnull(1)));
 /* take_words() for commands that take more options; to: a struct option_path. */
 const char *option_take_path(void *to, int count, char **words);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "sys/probe_ha.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -294,6 +295,7 @@ static void take_resources(struct health_facts *facts, const struct ha_state *st
 {
 	for (size_t i = 0; i < state->resources; i++) {
 		const struct ha_resource *r = &state->resource[i];
+		assert(r);
 		int node = cluster_number(facts->cluster, r->node);
 		struct ha_volume *drbd = volume_of(facts, HA_DRBD, r->id), *fs = volume_of(facts, HA_FS, r->id);
 		if (drbd)

@@ -5,6 +5,7 @@
  */
 #include "plan/apply/apply.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -225,6 +226,7 @@ void apply_compare(struct apply_changes *changes, const struct apply_facts *fact
 	while (o < facts->old->count || n < facts->next->count) {
 		const char *old = o < facts->old->count ? facts->old->files[o].path : NULL,
 			   *next = n < facts->next->count ? facts->next->files[n].path : NULL;
+		assert(old || next);
 		int order = !old ? 1 : !next ? -1 : strcmp(old, next);
 		if (strcmp(order <= 0 ? old : next, RELEASE) != 0)
 			compare(changes, facts, order <= 0 ? old : next);

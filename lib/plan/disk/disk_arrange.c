@@ -2,6 +2,7 @@
 /* Do the disks fit each other? Their sizes, their sectors, and the mirrors between them. */
 #include "plan/disk/disk_judge.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,6 +28,7 @@ static void extremes(const struct candidates *all, const struct disk_facts **sma
 		if (!*largest || disk->size > (*largest)->size)
 			*largest = disk;
 	}
+	assert(*smallest && *largest);
 }
 
 int disks_fit_sizes(const struct candidates *all, struct report *report)

@@ -73,7 +73,7 @@ int disks_count(struct candidates *all, struct report *report)
 		return 0;
 	struct told told = ask(all);
 	all->set = told.first ? told.first->raid_disks : 0;
-	if (told.other && profile->existing != EXISTING_ERASE)
+	if (told.first && told.other && profile->existing != EXISTING_ERASE)
 		return refuse(all, &told, report);
 	if (told.other)
 		all->set = 0;

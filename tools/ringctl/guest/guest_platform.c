@@ -110,7 +110,8 @@ static bool both_have_kvm(struct host host[2], const struct guest_site *site, in
 static void host_free(struct host *host)
 {
 	free(host->text);
-	*host = (struct host){0};
+	host->text = NULL;
+	host->machine[0] = '\0';
 }
 
 static int emulated(struct host host[2], const struct guest_site *site, int other, bool *absent, struct report *report)

@@ -226,8 +226,10 @@ static int run_daemon(const struct self *self, const struct options *options)
 	struct nics *nics = &only;
 	double next = 0;
 	nics->self = self;
-	if (!is_alone(options->root) || open_all(nics, options) < 0)
+	if (!is_alone(options->root) || open_all(nics, options) < 0) {
+		nics->self = NULL; /* it ends with the caller */
 		return EXIT_TROUBLE;
+	}
 	for (;;) {
 		bool news = listener_turn(nics->listener, next);
 		next = do_round(nics, news);
