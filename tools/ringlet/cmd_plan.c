@@ -79,6 +79,8 @@ static void show_node(struct node_view *view, const struct secrets *secrets, boo
 		fputs(text.s, stdout);
 		text_free(&text);
 	}
+	view->steps = NULL;
+	view->files = view->blanked = NULL;
 	step_list_free(&steps);
 	file_list_free(&files);
 	file_list_free(&blanked);

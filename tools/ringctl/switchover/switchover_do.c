@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "switchover_do.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -361,13 +362,17 @@ int switchover_do(struct switchover_world *world, const struct switchover_facts 
 		return alone(world, step, report);
 	case SWITCHOVER_KEEP:
 	case SWITCHOVER_UNKEEP:
+		assert(v);
 		return keep(world, v, step, report);
 	case SWITCHOVER_GO:
 	case SWITCHOVER_COME_BACK:
+		assert(v);
 		return migrate(world, v, step, report);
 	case SWITCHOVER_FOLLOW:
+		assert(v);
 		return follow(v, node, "1", report);
 	case SWITCHOVER_FORGET:
+		assert(v);
 		return follow(v, node, NULL, report);
 	case SWITCHOVER_ALLOW:
 		return allow(world, facts, step, report);

@@ -117,7 +117,7 @@ int release_look(struct release_node *node, const struct release *release, const
 	free(line);
 	if (result == 0 && !rest)
 		result = report_error(report, name, "does not say which release it has");
-	if (result == 0) {
+	else if (result == 0) {
 		*node = (struct release_node){.has = xstrdup(has),
 					      .comes = release->deb.length > 0 && strcmp(order, "same") != 0,
 					      .rebuilt = strcmp(order, "rebuilt") == 0,
