@@ -194,7 +194,8 @@ static int take_end(struct demo_command *command, const char *word, const struct
 	if (found == 1)
 		return 0;
 	if (found > 1)
-		text_add(wrong, "%d cables join %s and %s; give the number of one", found, name, other->name);
+		text_add(wrong, "%d cables join %s and %s; give the number of one", found, name,
+			 other ? other->name : word);
 	else if (*word)
 		text_add(wrong, "no cable goes from %s to '%s'", name, word);
 	else

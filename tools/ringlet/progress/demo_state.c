@@ -97,7 +97,7 @@ static struct demo_stage *open_stage(struct demo_node *node, const char *name, d
 	struct demo_stage *before = last(node);
 	if (before && before->end < 0)
 		before->end = now;
-	if (node->count == DEMO_STAGES)
+	if (before && node->count == DEMO_STAGES)
 		memmove(node->stages, node->stages + 1, --node->count * sizeof *node->stages);
 	node->stages = xrealloc(node->stages, (node->count + 1) * sizeof *node->stages);
 	struct demo_stage *stage = &node->stages[node->count++];
