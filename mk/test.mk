@@ -9,7 +9,7 @@ WAITING += $(filter-out $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
 WORKING := tests/iso/repro.sh $(filter-out tests/iso/repro.sh $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
 
 # The minutes that CI gives to scenarios of whole clusters, and to those of single machines.
-CI_MINUTES ?= 17 8
+CI_MINUTES ?= 18 5
 # After so many seconds, the build included, all that is left has failed. It ends a hang on a slow host.
 TEST_TIME ?= 5200
 END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))

@@ -45,8 +45,8 @@ chooses() { # WANTED ARGUMENT...
 chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2' only killed
 chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new --jobs 2' part 1
 chooses '--jobs 1 21-d.sh --jobs 2 30-e.sh' part 2
-chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2 30-e.sh' fit 18 3
-chooses '--jobs 1 10-a.sh --jobs 2' fit 17 2
+chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2 30-e.sh' fit 18 6
+chooses '--jobs 1 10-a.sh --jobs 2' fit 17 5
 touch saved/saved.json
 chooses '--jobs 1 16-b.sh:killed --jobs 2' fit 15 0
 [[ $("$table" fit 999 0) != *:new* ]] || fail "CI chooses what has never passed"
