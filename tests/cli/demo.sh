@@ -244,7 +244,7 @@ grep -q '^Each node runs a guest; the last one answered .*: guest1 192.168.2.144
 	fail "$(cat first)"
 grep -q '^ringctl guest import guest3 /var/tmp/guest3.raw --volume r3 .* --emulate$' run/node3.imported || fail "$(cat run/node3.imported)"
 [ "$(dd if=run/node2-guest2.raw bs=512 skip=1 count=1 status=none | tr -d '\0' | tr '\n' ' ')" = \
-	'ringlet guest name=guest2 address=192.168.2.145 ' ] || fail "guest2 is not told who it is"
+	"ringlet guest name=guest2 address=192.168.2.145 prefix=24 key=$(cat run/id_ed25519.pub) " ] || fail "guest2 is not told who it is"
 tell 0 ''
 says '^node3 .* healthy  *r3  *guest3$'
 tell 0 help
