@@ -18,6 +18,7 @@ throttle() { # BYTES OPERATIONS: of each disk in a second; 0: no limit
 		done
 	done
 }
+without_debian() { on node1 ringctl guest stop debian; } # its commits would take the time of the slowed disks
 both() { on node1 "$1" && on node3 "$1"; }
 
 files=(/var/tmp/bench /srv/r1/bench)
@@ -103,4 +104,4 @@ resync() {
 }
 
 [ $# -gt 0 ] || set -- beside_the_array cable schedulers activity_log resync
-scenario "$@"
+scenario without_debian "$@"
