@@ -50,9 +50,11 @@ meet() { # SURVIVOR: the other one has forgotten at its start
 	on "$1" 'ip neigh flush nud permanent dev br0'
 }
 
-# Debian's corosync-qnetd. No address to listen on (-l): where there is only lo, it finds none, 127.0.0.1 not either.
+# Debian's corosync-qnetd, with the nodes' clock: by ours their heartbeats would be late, and it would drop them.
+# No address to listen on (-l): where there is only lo, it finds none, 127.0.0.1 not either.
 start_device() {
-	corosync-qnetd -4 -f -s off -S "lock_file=$dir/device.pid,local_socket_file=$dir/device.socket" >>"$dir/device.log" 2>&1 &
+	LD_PRELOAD=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1 FAKETIME="+0 x$(awk "BEGIN { print 1 / $clock }")" \
+		corosync-qnetd -4 -f -s off -S "lock_file=$dir/device.pid,local_socket_file=$dir/device.socket" >>"$dir/device.log" 2>&1 &
 	# shellcheck disable=SC2034 # a test ends it
 	device=$!
 	pids+=($!)
@@ -62,7 +64,7 @@ install_with_device() {
 	needs corosync-qnetd corosync-qnetd-tool
 	# shellcheck disable=SC2317 # install_two calls it
 	beside() { start_device; }
-	install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2/'
+	install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2\nquorum-tls = off/'
 	until_true 120 "all vote" all_vote
 }
 votes() { on "$1" "corosync-quorumtool -s | grep '^Total votes: *$2\$'"; } # NODE NUMBER: as many are counted there
