@@ -11,6 +11,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 tmp=$(mktemp -d)
 cd "$tmp"
 # The system chooses a free port. restic would try the usual one of http without it.
+: >log # it is read before the server may have opened it
 socat -dd TCP-LISTEN:0,bind=127.0.0.1,fork EXEC:"$ringlet vm --store" 2>log &
 server=$!
 trap 'kill $server; rm -rf "$tmp"' EXIT
