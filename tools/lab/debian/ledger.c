@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * ledger DATABASE: the work of the Debian guest. It commits numbered rows to SQLite, and answers each datagram on port 7
- * with the line of the small guest (tools/lab/guest/main.c), so that one observer judges both. sqlite3 is a process of
- * its own, because the answers must go on while a commit waits for the disk. After any error of the database, and if
- * that is not whole, the answers end.
+ * ledger DATABASE: the work of the Debian guest. It commits numbered rows to SQLite, and answers each datagram on
+ * port 7 with the line of the small guest (tools/lab/guest/main.c), so that one observer judges both. sqlite3 is a
+ * process of its own, because the answers must go on while a commit waits for the disk. The answers end after any
+ * error of the database, and never begin if it is damaged.
  */
 #include <err.h>
 #include <netinet/in.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The last stage: each node gets a small guest, and the first one the Debian guest, if that is wanted. They are made with
- * 'ringctl guest import', as a person would do it. A guest counts as running when it answers on the LAN.
+ * The last stage: each node gets a small guest, and the first one the Debian guest, if that is wanted. They are made
+ * with 'ringctl guest import', as a person would do it. A guest counts as running when it answers on the LAN.
  */
 #include <errno.h>
 #include <stdio.h>
