@@ -40,5 +40,6 @@ void secrets_free(struct secrets *secrets)
 	free(secrets->cluster_ssh_public);
 	secret_forget(secrets->backup_password);
 	secret_forget(secrets->backup_keys);
+	free(secrets->backup_cacert);
 	explicit_bzero(secrets, sizeof *secrets);
 }

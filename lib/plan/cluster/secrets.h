@@ -23,6 +23,7 @@ struct secrets_node {
 };
 
 struct secrets {
+	int format; /* of the file that they were read from; 0: they are new */
 	char cluster_id[ID_TEXT];
 	uint8_t corosync_key[COROSYNC_KEY_SIZE];
 	char *drbd_secret[NODES_MAX]; /* of each volume, r1 at [0]: 48 hex digits; the kernel takes up to 63 */
@@ -31,6 +32,7 @@ struct secrets {
 	char *alarm_password;  /* of the mail server's user, entered by a person; NULL: none */
 	char *backup_password; /* of the repository: hex digits; NULL: the cluster has no backups */
 	char *backup_keys;     /* what a person wrote for its server: lines of "AWS_ACCESS_KEY_ID=..."; or NULL */
+	char *backup_cacert;   /* PEM text of the file that the profile names; NULL: none */
 	/* Who signs the certificates of the nodes' pages, as PEM text. It may do so only for addresses of the LAN. */
 	char *page_ca_private, *page_ca;
 	char *page_password, *page_hash; /* root's password and its crypt(5), where the profile gives none; or NULL */

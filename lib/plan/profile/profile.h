@@ -190,8 +190,14 @@ struct profile {
 
 	/* [backup] */
 	int backup_line; /* of the section; 0: there is none, and no backups */
-	char *backup_to; /* restic's name for the repository; NULL: no backups */
+	char *backup_to; /* the repository: restic's name for it, a share or a USB disk; NULL: no backups */
 	int backup_to_line;
+	char *backup_cacert; /* file with the server's certificate, from the profile's folder; NULL: none */
+	int backup_cacert_line;
+	char *backup_region; /* of S3; NULL: none */
+	int backup_region_line;
+	enum toggle backup_append_only; /* the server refuses to delete anything but locks */
+	int backup_append_only_line;
 	char *backup_at; /* "01:00", by the cluster's clock */
 	int backup_at_line;
 	unsigned keep_daily, keep_weekly, keep_monthly; /* how many backups of each guest stay */

@@ -110,6 +110,9 @@ const struct profile_key profile_keys[] = {
 	{"alarm", "sign-of-life", WORD(profile, sign_of_life, signs)},
 
 	{"backup", "to", TEXT(profile, backup_to, backup_to_flaw), .example = "sftp:backup@192.168.2.9:/srv/backup"},
+	{"backup", "cacert", TEXT(profile, backup_cacert, file_flaw), .example = "nas.crt"},
+	{"backup", "region", TEXT(profile, backup_region, region_flaw), .example = "eu-central-1"},
+	{"backup", "append-only", WORD(profile, backup_append_only, toggles)},
 	{"backup", "at", TEXT(profile, backup_at, time_flaw), .preset = "01:00"},
 	{"backup", "keep-daily", NUMBER(profile, keep_daily, 1, 999), .preset = "7"},
 	{"backup", "keep-weekly", NUMBER(profile, keep_weekly, 0, 999), .preset = "5"},

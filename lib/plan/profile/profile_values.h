@@ -59,6 +59,8 @@ const char *backup_to_flaw(const char *s);
 size_t backup_host(const char *to, const char **host);
 /* The label in "usb:LABEL"; NULL: backups go elsewhere, or nowhere. */
 const char *backup_label(const char *to);
+const char *file_flaw(const char *s);
+const char *region_flaw(const char *s);
 const char *time_flaw(const char *s);  /* a time of day */
 const char *guest_flaw(const char *s); /* the name of a guest */
 

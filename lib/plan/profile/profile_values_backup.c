@@ -64,6 +64,17 @@ const char *backup_to_flaw(const char *s)
 	return NULL;
 }
 
+const char *file_flaw(const char *s)
+{
+	return strstr(s, "-----BEGIN") ? "is not the name of a file; save it as one beside the profile, and name that"
+				       : NULL;
+}
+
+const char *region_flaw(const char *s)
+{
+	return s[strspn(s, NAMES)] ? "is not the name of a region; write one such as eu-central-1" : NULL;
+}
+
 const char *time_flaw(const char *s)
 {
 	uint64_t hour, minute;
