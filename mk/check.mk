@@ -19,6 +19,7 @@ $(addprefix $(SAN)/,ringlet ringlet-hasty ringctl ringctl-hasty): override LDFLA
 
 # Run by sanitized in a make of its own, with B=$(SAN) and the sanitizers' flags.
 check-programs: $(SAN)/ringlet $(SAN)/ringlet-hasty $(SAN)/ringctl $(SAN)/ringctl-hasty $(SAN)/probe_files $(SAN)/cib $(SAN)/stall $(UNITS)
+check-programs: $(SAN)/libvirt/libvirt-qemu.so.0
 
 # Not optimized: that takes half of the time, and what they test is. gcc then guesses wrong how long a number can get.
 $(UNITS:%=%.o): $(SAN)/unit/%.o: tests/unit/%.c VERSION
@@ -43,6 +44,11 @@ $(SAN)/ringlet-hasty: $(SRC_ringlet:%.c=$(B)/%.o) tests/cli/hasty_clock.c $(B)/l
 
 $(SAN)/ringctl-hasty: $(SRC_ringctl:%.c=$(B)/%.o) tests/cli/hasty_clock.c $(B)/libdisk.a $(B)/libringlet.a
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LIBS_ringctl)
+
+# Stands in for libvirt, in tests that set LD_LIBRARY_PATH.
+$(SAN)/libvirt/libvirt-qemu.so.0: tests/cli/libvirt.c
+	@mkdir -p $(@D)
+	$(CC) $(CPPFLAGS) -std=gnu11 -Wall -Werror -shared -fPIC -o $@ $<
 
 $(SAN)/stall: tests/net/stall.c
 	@mkdir -p $(@D)

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_HYPERVISOR_H
+#define RINGLET_HYPERVISOR_H
+
+/*
+ * The door to libvirt's C API on this node. Its calls have no time limit and wait for ever if the daemon hangs, so they
+ * are made in a child process, which is killed when its time is up. The library brings dozens of others, so it is not
+ * linked but loaded by the first call: commands that do not need it start as fast as before.
+ *
+ *	static int resume(struct hypervisor *h)
+ *	{
+ *		return VIR(virDomainResume)(h->domain);
+ *	}
+ *	...
+ *	hypervisor_do("web", 30, resume, NULL, NULL, &report);
+ *
+ * Tests put tests/cli/libvirt.c in the library's place.
+ */
+
+#include <libvirt/libvirt.h>
+
+#include "base/report.h"
+#include "base/text.h"
+
+struct hypervisor {
+	virConnectPtr connection;
+	virDomainPtr domain; /* NULL if no guest was named */
+	const void *with;    /* the caller's argument */
+	struct text answer;  /* all that gets back to the caller; after a failure, if not empty, the reason */
+};
+
+/* Runs in the child, so it need not free anything and cannot change the caller's memory. Negative: it failed. */
+typedef int hypervisor_work(struct hypervisor *h);
+
+/* Any function of libvirt or libvirt-qemu, with its own type. Only within a hypervisor_work. */
+#define VIR(function) ((__typeof__(&function))hypervisor_function(#function))
+void (*hypervisor_function(const char *name))(void);
+
+enum {
+	HYPERVISOR_ABSENT = 1, /* libvirt knows no guest of this name */
+	HYPERVISOR_SILENT = 2, /* no answer in time. The daemon may still carry the request out */
+};
+
+struct hypervisor_call {
+	const char *guest; /* NULL: the work is about the host */
+	unsigned seconds;
+	hypervisor_work *work;
+	const void *with;
+	void (*meanwhile)(void *user); /* NULL, or called in this process once a second while the work goes on */
+	void *user;
+};
+
+/*
+ * 0: done, and answer (which may be NULL) is to be freed. Otherwise -1 or an outcome from above: the answer is NULL,
+ * and the report (which may be NULL) has one error.
+ */
+int hypervisor_call(const struct hypervisor_call *call, char **answer, struct report *report);
+int hypervisor_do(const char *guest, unsigned seconds, hypervisor_work *work, const void *with, char **answer,
+		  struct report *report);
+
+/* What many need. Each waits for HYPERVISOR_SECONDS, and returns like hypervisor_call(). */
+#define HYPERVISOR_SECONDS 30
+/* state: a virDomainState; reason: of that state, such as VIR_DOMAIN_PAUSED_IOERROR. */
+int hypervisor_state(const char *guest, int *state, int *reason, struct report *report);
+int hypervisor_xml(const char *guest, unsigned flags, char **xml, struct report *report); /* virDomainXMLFlags */
+int hypervisor_resume(const char *guest, struct report *report);
+int hypervisor_abort_job(const char *guest, struct report *report);
+
+#endif
