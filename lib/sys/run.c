@@ -125,7 +125,7 @@ static void drain(int *fd, struct text *into, const struct run *heard_by)
 		close_fd(fd);
 }
 
-/* Serves the pipes until the command has closed them. False: time is up. */
+/* Serves the pipes until the command has closed them. False: time is up, or it is to stop. */
 static bool serve(struct run *run, struct pipes *p, struct text *out, struct text *err, int *exec_error)
 {
 	int64_t end = now_ms() + 1000 * (int64_t)(run->seconds ? run->seconds : 60);
@@ -140,8 +140,10 @@ static bool serve(struct run *run, struct pipes *p, struct text *out, struct tex
 		for (int i = 0; i < PIPES; i++)
 			polls[i] = (struct pollfd){.fd = p->parent[i], .events = i == IN ? POLLOUT : POLLIN};
 		int64_t left = end - now_ms(),
-			most = run->stop ? 500 : INT_MAX; /* a signal may come just before poll */
+			most = run->stop || run->tick ? 500 : INT_MAX; /* a signal may come just before poll */
 		int ready = left > 0 ? poll(polls, PIPES, (int)(left < most ? left : most)) : 0;
+		if (run->tick)
+			run->tick(run->user);
 		if (ready < 0 || (ready == 0 && now_ms() < end && !stopped(run)))
 			continue;
 		if (ready == 0 || stopped(run)) {
@@ -247,6 +249,8 @@ int run(struct run *run)
 
 	void (*old)(int) = signal(SIGPIPE, SIG_IGN);
 	bool in_time = serve(run, &p, &out, &err, &exec_error);
+	if (!in_time && run->grace && kill(pid, SIGINT) == 0)
+		serve(&(struct run){.seconds = run->grace}, &p, &out, &err, &exec_error);
 	signal(SIGPIPE, old);
 	close_pipes(&p);
 	int status = await(pid, 1000 * (int64_t)(run->seconds ? run->seconds : 60), &in_time);

@@ -22,6 +22,8 @@ struct run {
 		      size_t length); /* NULL, or a function that also gets standard output as it comes */
 	void *user;
 	const volatile sig_atomic_t *stop; /* NULL, or a flag: when it is not 0, the command is killed */
+	void (*tick)(void *user);	   /* NULL, or a function that is called at least twice a second meanwhile */
+	unsigned grace;			   /* seconds that it gets after SIGINT, before it is killed; 0: no SIGINT */
 
 	/* results */
 	char *output; /* standard output, NUL-terminated; free with run_free */

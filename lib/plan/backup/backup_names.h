@@ -13,6 +13,20 @@
 #define BACKUP_FOLDER "/run/ringlet/backup"
 #define BACKUP_GUESTS BACKUP_FOLDER "/guests/"
 
+/*
+ * A snapshot is first made under this host, and gets the cluster's name only once it is known to be complete. So
+ * whoever asks for the cluster's snapshots sees no other kind. docs/reference/formats.md has more.
+ */
+#define BACKUP_UNCONFIRMED "%s.unconfirmed" /* the cluster's name */
+
+/*
+ * What else is known of a backup stands in its snapshot's "excludes", as patterns that match no file: 0.2.0 ignores a
+ * snapshot with a second tag, and the list of snapshots has no other free field.
+ */
+#define BACKUP_LABEL_ALLOCATED "/ringlet/allocated="	   /* bytes that its files took on the volume */
+#define BACKUP_LABEL_INSTALLATION "/ringlet/installation=" /* which installation of the cluster made it */
+#define BACKUP_LABEL_STATE "/ringlet/state="		   /* of the guest: "frozen", "running" or "stopped" */
+
 /* Where a USB disk for backups is mounted. The repository on it has the name of the cluster. */
 #define BACKUP_DISK "/media/backup"
 

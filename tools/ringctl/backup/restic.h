@@ -6,6 +6,7 @@
 
 #include <signal.h>
 
+#include "base/json.h"
 #include "base/report.h"
 #include "plan/backup/snapshots.h"
 #include "ringctl/self.h"
@@ -18,18 +19,29 @@ int restic_begin(const struct self *self, const char *root, struct report *repor
 int restic_find_disk(const struct self *self, const char *label);
 
 /* Some of its exit statuses. */
-enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_WRONG_PASSWORD = 12 };
+enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_LOCKED = 11, RESTIC_WRONG_PASSWORD = 12 };
 
 /*
- * words: what follows "restic", ending with NULL. what: the guest or thing that it is about; its progress is printed
- * twice a minute. 0; -1: the report says why. r: results, for run_free() in any case.
+ * words: what follows "restic", ending with NULL; give "--json" wherever its answer is read. what: the guest or thing
+ * that it is about; its progress is printed twice a minute. 0; -1: the report says why, except if the status is
+ * RESTIC_NO_REPOSITORY. r: results, for run_free() in any case. When it is interrupted, restic removes its lock.
  */
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report);
 
-/* The same for a command that needs the repository for itself: first removes locks of processes that are gone. */
+/* The same, but asks go_on() twice a second, and interrupts restic once that is false. */
+int restic_run_while(struct run *r, const char *const *words, const char *what, bool (*go_on)(void *user), void *user,
+		     struct report *report);
+
+/* The last message of this type ("summary") that it printed with --json, for json_object_put(); NULL: none. */
+struct json_object *restic_message(const struct run *r, const char *type);
+
+/* Removes the locks of processes that are gone. Call it before a command that needs the repository for itself. */
+void restic_unlock(void);
+
+/* restic_unlock(), and such a command. */
 void restic_tidy(const char *const *words, struct report *report);
 
-/* Makes the repository if there is none. 0 or -1. */
+/* Makes the repository if there is none, and removes stale locks. 0 or -1. */
 int restic_need_repository(struct report *report);
 
 /* All backups of this cluster. 0; 1: there is no repository yet; -1: failed. See the report. */
