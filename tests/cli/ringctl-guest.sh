@@ -231,6 +231,9 @@ expect 0 create much --memory 64M --disk 1M <<'END'
 node1: warning: too little memory if a neighbour fails: the guests here have 1.6 GiB, and the node's 3.0 GiB must then hold the neighbour's guests too; some may be killed
 much is created on r1
 END
+expect 1 set much --memory 64G <<'END'
+--memory: error: 64.0 GiB is more than the 3.0 GiB that node1 has
+END
 rm root/proc/meminfo
 guest remove much --yes >said 2>&1 || fail "$(cat said)"
 
@@ -297,7 +300,7 @@ medium CCCOMA_X64FRE_EN-US_DV9 "MICROSOFT CORPORATION"
 medium virtio-win-0.1.271 ""
 medium Debian "DEBIAN PROJECT"
 for iso in CCCOMA_X64FRE_EN-US_DV9 virtio-win-0.1.271 Debian; do
-	guest create win --memory 64M --disk 1M --iso $iso.iso >said 2>&1 || fail "$(cat said)"
+	guest create win --memory 64M --disk 1M --iso $iso.iso --drivers Debian.iso --bus sata >said 2>&1 || fail "$(cat said)"
 	valid win
 	clock=localtime
 	[ $iso != Debian ] || clock=utc
@@ -315,6 +318,16 @@ win has a clock with UTC
 END
 valid win
 ! grep -E "hyperv|localtime" $folder/win/domain.xml || fail "Windows is left"
+guest remove win --yes >said 2>&1 || fail "$(cat said)"
+expect 0 create win --memory 64M --disk 1M --iso CCCOMA_X64FRE_EN-US_DV9.iso --drivers virtio-win-0.1.271.iso --tpm <<'END'
+win: warning: is too small for the setup of Windows 11, which needs --memory 4G --cpus 2 --disk 64G; to enlarge it: ringctl guest set
+win is created on r1
+END
+cmp virtio-win-0.1.271.iso $folder/win/drivers.iso || fail "the drivers are not there"
+expect 0 eject win <<'END'
+win: /srv/r1/guests/win/install.iso is ejected and deleted
+win: /srv/r1/guests/win/drivers.iso is ejected and deleted
+END
 guest remove win --yes >said 2>&1 || fail "$(cat said)"
 guest import win cloud.qcow2 --memory 64M --windows >said 2>&1 || fail "$(cat said)"
 valid win

@@ -43,6 +43,7 @@ static void rewrite(const char *xml)
 	check(guest_rewrite_tpm(xml, "/srv/r1/tpm"), NULL);
 	check(guest_rewrite_windows(xml, true), "localtime");
 	check(guest_rewrite_awake(xml), NULL);
+	check(guest_rewrite_mend(xml), NULL);
 	check(guest_rewrite_eject(xml, &targets, &media, &count), NULL);
 	for (size_t i = 0; i < count; i++) {
 		free(targets[i]);

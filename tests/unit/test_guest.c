@@ -130,6 +130,7 @@ static const char plain[] = "<domain type='qemu'>\n"
 			    "  </features>\n"
 			    "  <cpu mode='custom' match='exact' check='none'>\n"
 			    "    <model fallback='forbid'>Nehalem</model>\n"
+			    "    <topology sockets='1' cores='2' threads='1'/>\n"
 			    "  </cpu>\n"
 			    "  <clock offset='utc'>\n"
 			    "    <timer name='rtc' tickpolicy='catchup'/>\n"
@@ -218,10 +219,11 @@ static void domain_of_what_was_wished(void **state)
 	struct guest guest = small();
 	/* The CPU that both hosts have, as libvirt gave it. */
 	guest.platform.kvm = true;
-	guest.platform.cpu = xstrdup("<cpu mode='custom' match='exact'>\n  <model>X</model>\n</cpu>\n");
+	guest.platform.cpu = xstrdup("<cpu mode='custom' match='exact'>\n    <model>X</model>\n  </cpu>");
 	assert_has(&guest, "<domain type='kvm'>", true);
 	assert_has(&guest,
-		   "  </features>\n  <cpu mode='custom' match='exact'>\n    <model>X</model>\n  </cpu>\n  <clock",
+		   "  </features>\n  <cpu mode='custom' match='exact'>\n    <model>X</model>\n"
+		   "    <topology sockets='1' cores='2' threads='1'/>\n  </cpu>\n  <clock",
 		   true);
 	/* Windows reads its clock as local time, and knows KVM if it looks like Hyper-V. */
 	assert_has(&guest, "hyperv", false);

@@ -252,6 +252,55 @@ static void windows(void **state)
 	assert_null(guest_rewrite_windows("", true));
 }
 
+/* NULL: it stays as it is. */
+static void mended(void **state)
+{
+	(void)state;
+	static const struct {
+		const char *before, *after;
+	} cases[] = {
+		{"<vcpu>4</vcpu><cpu mode='custom'><model>M</model><feature policy='require' name='invtsc'/>"
+		 "<feature policy='require' name='vmx'/></cpu>",
+		 "<vcpu>4</vcpu><cpu mode=\"custom\" check=\"none\"><model>M</model><feature policy=\"require\" "
+		 "name=\"vmx\"/><topology sockets=\"1\" cores=\"4\" threads=\"1\"/></cpu>"},
+		{"<vcpu>2</vcpu>", "<vcpu>2</vcpu><cpu><topology sockets=\"1\" cores=\"2\" threads=\"1\"/></cpu>"},
+		{"<vcpu>3</vcpu><cpu><topology sockets='1' cores='2' threads='1'/></cpu>",
+		 "<vcpu>3</vcpu><cpu><topology sockets=\"1\" cores=\"3\" threads=\"1\"/></cpu>"},
+		{"<vcpu>8</vcpu><cpu><topology sockets='2' cores='2' threads='2'/></cpu>", NULL},
+		{"<vcpu>8</vcpu><cpu><numa/></cpu>", NULL},
+		{"<vcpu>1</vcpu><cpu mode='custom' check='full'><model>M</model><feature name='invtsc'/></cpu>", NULL},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		char *xml = xasprintf("<domain><uuid>u</uuid>%s<devices/></domain>", cases[i].before);
+		char *new = guest_rewrite_mend(xml);
+		if (cases[i].after) {
+			char *wanted = xasprintf("<domain><uuid>u</uuid>%s<devices/></domain>\n", cases[i].after);
+			assert_string_equal(new, wanted);
+			free(wanted);
+		}
+		assert_null(cases[i].after ? guest_rewrite_mend(new) : new);
+		free(new);
+		free(xml);
+	}
+	assert_null(guest_rewrite_mend(""));
+}
+
+static void topology_survives(void **state)
+{
+	(void)state;
+	const char *own = "<topology sockets=\"2\" cores=\"2\" threads=\"1\"/>";
+	char *xml = xasprintf("<domain><vcpu>4</vcpu><os><type/></os><cpu>%s</cpu><devices/></domain>", own);
+	char *pinned = guest_rewrite_platform(xml, &(struct guest_platform){.machine = "pc-q35-10.0"});
+	char *same = guest_rewrite_sizes(xml, 0, 4), *more = guest_rewrite_sizes(xml, 0, 6);
+	assert_non_null(strstr(pinned, own));
+	assert_non_null(strstr(same, own));
+	assert_non_null(strstr(more, "<cpu><topology sockets=\"1\" cores=\"6\" threads=\"1\"/></cpu>"));
+	free(more);
+	free(same);
+	free(pinned);
+	free(xml);
+}
+
 static void suspending(void **state)
 {
 	(void)state;
@@ -365,10 +414,19 @@ static void progress(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_definition), cmocka_unit_test(units_of_memory), cmocka_unit_test(firmware),
-		cmocka_unit_test(tpm),		cmocka_unit_test(hosts),	   cmocka_unit_test(another_platform),
-		cmocka_unit_test(windows),	cmocka_unit_test(suspending),	   cmocka_unit_test(pacemakers_guests),
-		cmocka_unit_test(images),	cmocka_unit_test(progress),
+		cmocka_unit_test(a_definition),
+		cmocka_unit_test(units_of_memory),
+		cmocka_unit_test(firmware),
+		cmocka_unit_test(tpm),
+		cmocka_unit_test(hosts),
+		cmocka_unit_test(another_platform),
+		cmocka_unit_test(windows),
+		cmocka_unit_test(suspending),
+		cmocka_unit_test(pacemakers_guests),
+		cmocka_unit_test(images),
+		cmocka_unit_test(progress),
+		cmocka_unit_test(mended),
+		cmocka_unit_test(topology_survives),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

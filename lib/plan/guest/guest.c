@@ -18,6 +18,7 @@
 void guest_free(struct guest *guest)
 {
 	free(guest->cdrom);
+	free(guest->drivers);
 	free(guest->append);
 	free(guest->platform.cpu);
 	*guest = (struct guest){0};

@@ -59,6 +59,7 @@ struct guest {
 	enum guest_firmware firmware;
 	bool tpm;		     /* version 2.0, emulated */
 	char *cdrom;		     /* path of the installation medium; NULL: none */
+	char *drivers;		     /* path of a medium for a second drive; NULL: none */
 	bool seed;		     /* has a seed for cloud-init */
 	bool kernel, initrd;	     /* starts these files directly, without a boot loader */
 	char *append;		     /* the kernel's command line; NULL: none */
@@ -79,6 +80,7 @@ struct guest {
 #define GUEST_DISK "disk%u.raw" /* from 1 */
 #define GUEST_SEED "seed.iso"
 #define GUEST_CDROM "install.iso"
+#define GUEST_DRIVERS "drivers.iso"
 #define GUEST_KERNEL "kernel"
 #define GUEST_INITRD "initrd"
 #define GUEST_NVRAM "nvram.fd"	/* the settings of a UEFI firmware: boot entries, keys */

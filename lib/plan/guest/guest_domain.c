@@ -43,19 +43,13 @@ const char guest_emulated_cpu[] = "<cpu mode='custom' match='exact' check='none'
 				  "    <model fallback='forbid'>Nehalem</model>\n"
 				  "  </cpu>";
 
-/* The element <cpu>, indented like the rest. */
-static void add_cpu(struct text *xml, const struct guest_platform *platform)
+/* The CPUs are cores of one socket, because Windows 11 uses only one or two sockets. */
+static void add_cpu(struct text *xml, const struct guest *guest)
 {
-	if (!platform->kvm || !platform->cpu) {
-		text_add(xml, "  %s\n", guest_emulated_cpu);
-		return;
-	}
-	for (const char *line = platform->cpu; *line;) {
-		size_t length = strcspn(line, "\n");
-		if (length)
-			text_add(xml, "  %.*s\n", (int)length, line);
-		line += length + (line[length] == '\n');
-	}
+	const char *cpu = guest->platform.kvm && guest->platform.cpu ? guest->platform.cpu : guest_emulated_cpu;
+	const char *end = strstr(cpu, "</cpu>");
+	text_add(xml, "  %.*s  <topology sockets='1' cores='%u' threads='1'/>\n  </cpu>\n",
+		 (int)(end ? (size_t)(end - cpu) : strlen(cpu)), cpu, guest->cpus);
 }
 
 /*
@@ -115,7 +109,7 @@ static void add_machine(struct text *xml, const struct guest *guest)
 	if (guest->firmware == GUEST_SECURE)
 		text_add(xml, "    <smm state='on'/>\n");
 	text_add(xml, "  </features>\n");
-	add_cpu(xml, &guest->platform);
+	add_cpu(xml, guest);
 	text_add(xml,
 		 "  <clock offset='%s'>\n"
 		 "    <timer name='rtc' tickpolicy='catchup'/>\n"
@@ -174,6 +168,8 @@ static void add_media(struct text *xml, const struct guest *guest, const char *f
 		add_cdrom(xml, path, (char)(letter + 1), 0);
 		free(path);
 	}
+	if (guest->drivers)
+		add_cdrom(xml, guest->drivers, (char)(letter + 1 + guest->seed), 0);
 }
 
 static void add_nics(struct text *xml, const struct guest *guest)

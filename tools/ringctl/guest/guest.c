@@ -45,6 +45,7 @@ static const char help[] =
 	"  --disk SIZE           add an empty disk, or enlarge the disk of an image; may be repeated\n"
 	"  --thin                let disks take room as they are written, not at once\n"
 	"  --iso FILE            install from this CD image\n"
+	"  --drivers FILE        put this CD image into a second drive, such as the virtio drivers for Windows\n"
 	"  --cloud FILE          copy this cloud image to the first disk; these settings go to cloud-init:\n"
 	"    --ssh-key FILE        keys that may log in; default: those of the nodes\n"
 	"    --password-hash HASH  root's password, for the console\n"

@@ -15,6 +15,7 @@
 
 #include "base/num.h"
 #include "base/read_file.h"
+#include "guest_fit.h"
 #include "guest_platform.h"
 #include "guest_read.h"
 #include "plan/disk/node_ids.h"
@@ -106,12 +107,12 @@ uint64_t guest_fill_room(const struct guest_wish *wish, const struct guest_image
 	uint64_t room = guest_room(&wish->guest) + (8 << 20); /* the rest is small */
 	for (unsigned k = 0; k < wish->guest.disks; k++)
 		room += wish->guest.disk[k].thin ? images[k].used : 0;
-	return room + size_of(wish->iso) + size_of(wish->kernel) + size_of(wish->initrd);
+	return room + size_of(wish->iso) + size_of(wish->drivers) + size_of(wish->kernel) + size_of(wish->initrd);
 }
 
 uint64_t guest_fill_files(const struct guest_wish *wish, const struct guest_image images[GUEST_DISKS_MAX])
 {
-	uint64_t room = size_of(wish->iso) + size_of(wish->kernel) + size_of(wish->initrd);
+	uint64_t room = size_of(wish->iso) + size_of(wish->drivers) + size_of(wish->kernel) + size_of(wish->initrd);
 	for (unsigned k = 0; k < wish->guest.disks; k++)
 		room += images[k].used;
 	return room;
@@ -152,11 +153,11 @@ static int copy_into(const struct guest_make *make, const char *name, const char
  * A medium that is on the volume already moves with it, so it is used where it is. One whose name a definition cannot
  * hold, because it is not UTF-8, is copied like those from elsewhere.
  */
-static char *medium_on_volume(const struct guest_wish *wish, const struct guest_site *site, int volume)
+static char *medium_on_volume(const struct guest_wish *wish, const char *iso, const struct guest_site *site, int volume)
 {
 	char real[PATH_MAX];
 	char *point = xasprintf("%s" VOLUME_FOLDER "/", site->root, guest_site_volume_name(site, volume));
-	bool on = wish->iso && realpath(wish->iso, real) && starts_with(real, point) && !wish->here &&
+	bool on = realpath(iso, real) && starts_with(real, point) && !wish->here &&
 		  plain_text_flaw(real, strlen(real)) < 0;
 	char *path = on ? xstrdup(real + strlen(site->root)) : NULL;
 	free(point);
@@ -179,17 +180,30 @@ static bool is_for_windows(const char *iso)
 		strncasecmp(label + 40, "virtio-win", 10) == 0);
 }
 
-static int make_medium(struct guest_wish *wish, const struct guest_make *make, const char *folder,
-		       struct report *report)
+/* name: of its copy in the guest's folder. *drive: the path for the definition. */
+static int make_medium(struct guest_wish *wish, const struct guest_make *make, const char *iso, const char *name,
+		       char **drive, struct report *report)
 {
-	if (!wish->iso)
+	if (!iso)
 		return 0;
-	wish->guest.windows |= is_for_windows(wish->iso);
-	wish->guest.cdrom = medium_on_volume(wish, make->site, make->volume);
-	if (wish->guest.cdrom)
+	wish->guest.windows |= is_for_windows(iso);
+	*drive = medium_on_volume(wish, iso, make->site, make->volume);
+	if (*drive)
 		return 0;
-	wish->guest.cdrom = xasprintf("%s/" GUEST_CDROM, folder);
-	return copy_into(make, GUEST_CDROM, wish->iso, 0644, report);
+	char *folder = guest_place(wish->guest.volume, wish->guest.name);
+	*drive = xasprintf("%s/%s", folder, name);
+	free(folder);
+	return copy_into(make, name, iso, 0644, report);
+}
+
+/* Only Windows 11 needs a TPM, so a guest that installs Windows and has one is taken for that. */
+static void judge_windows(const struct guest *guest, struct report *report)
+{
+	if (guest->windows && guest->tpm && guest->cdrom &&
+	    (guest->memory < 4ULL << 30 || guest->cpus < 2 || !guest->disks || guest->disk[0].size < 64ULL << 30))
+		report_warning(report, guest->name,
+			       "is too small for the setup of Windows 11, which needs --memory 4G --cpus 2 --disk 64G; "
+			       "to enlarge it: ringctl guest set");
 }
 
 /* ---- the seed for cloud-init ---- */
@@ -327,6 +341,8 @@ int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct re
 	char pinned[32], *folder = guest_place(wish->guest.volume, wish->guest.name);
 	int result = guest_fill_look(wish, images, report);
 	if (result == 0)
+		result = guest_fit_size(make->site, wish->guest.memory, report);
+	if (result == 0)
 		result = guest_make_room(make, guest_fill_room(wish, images), report);
 	if (result == 0)
 		result = settle_macs(wish, make->site, report);
@@ -341,7 +357,9 @@ int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct re
 	if (result == 0)
 		result = make_disks(wish, make, images, report);
 	if (result == 0)
-		result = make_medium(wish, make, folder, report);
+		result = make_medium(wish, make, wish->iso, GUEST_CDROM, &wish->guest.cdrom, report);
+	if (result == 0)
+		result = make_medium(wish, make, wish->drivers, GUEST_DRIVERS, &wish->guest.drivers, report);
 	if (result == 0)
 		result = copy_into(make, GUEST_KERNEL, wish->kernel, 0644, report);
 	if (result == 0)
@@ -352,6 +370,8 @@ int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct re
 		result = make_seed(wish, make, report);
 	if (result == 0)
 		result = make_texts(wish, make, pinned, folder, report);
+	if (result == 0)
+		judge_windows(&wish->guest, report);
 	free(folder);
 	return result;
 }

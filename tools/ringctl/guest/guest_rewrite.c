@@ -6,14 +6,19 @@
 
 #include "sys/xml.h"
 
+/* The arrangement of the CPUs is the guest's own, and stays. */
 static bool replace_cpu(xmlDoc *doc, xmlNode *domain, const char *text)
 {
+	static const char *const kept[] = {"topology", "numa"};
 	xmlDoc *from = xml_parse(text);
 	xmlNode *cpu = from ? xmlDocCopyNode(xmlDocGetRootElement(from), doc, 1) : NULL,
 		*old = xml_child(domain, "cpu");
 	xmlFreeDoc(from);
 	if (!cpu)
 		return false;
+	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
+		if (xml_child(old, kept[i]))
+			xmlAddChild(cpu, xmlDocCopyNode(xml_child(old, kept[i]), doc, 1));
 	if (old) {
 		xmlReplaceNode(old, cpu);
 		xmlFreeNode(old);
@@ -45,6 +50,38 @@ static void drop(xmlNode *child)
 	if (child)
 		xmlUnlinkNode(child);
 	xmlFreeNode(child);
+}
+
+static unsigned long count_in(const xmlNode *topology, const char *name)
+{
+	char value[8];
+	xml_attribute(value, sizeof value, topology, name);
+	return *value ? strtoul(value, NULL, 10) : 1;
+}
+
+/*
+ * Makes the CPUs cores of one socket, because Windows 11 uses only one or two sockets. A topology that has the right
+ * number of CPUs stays, and so does that of a guest with NUMA cells. True: something was changed.
+ */
+static bool arrange_cpus(xmlNode *domain)
+{
+	static const char *const levels[] = {"sockets", "dies", "clusters", "cores", "threads"};
+	xmlNode *vcpu = xml_child(domain, "vcpu"), *cpu = xml_child(domain, "cpu");
+	xmlNode *topology = xml_child(cpu, "topology");
+	xmlChar *text = vcpu ? xmlNodeGetContent(vcpu) : NULL;
+	unsigned long cpus = text ? strtoul((const char *)text, NULL, 10) : 0, arranged = 1;
+	xmlFree(text);
+	for (size_t i = 0; i < sizeof levels / sizeof *levels; i++)
+		arranged *= count_in(topology, levels[i]);
+	if (!cpus || arranged == cpus)
+		return false;
+	drop(topology);
+	if (xml_child(cpu, "numa"))
+		return topology != NULL;
+	char *one = xasprintf("<topology sockets='1' cores='%lu' threads='1'/>", cpus);
+	add_text(need(domain, "cpu", xml_child(domain, "devices")), one);
+	free(one);
+	return true;
 }
 
 static void drop_hyperv(const xmlNode *domain)
@@ -108,8 +145,43 @@ char *guest_rewrite_platform(const char *xml, const struct guest_platform *platf
 		xmlSetProp(type, (const xmlChar *)"machine", (const xmlChar *)platform->machine);
 		if (!platform->kvm) /* libvirt would refuse to start it */
 			drop_hyperv(domain);
+		arrange_cpus(domain);
 		result = xml_text(doc, domain);
 	}
+	xmlFreeDoc(doc);
+	return result;
+}
+
+/*
+ * Releases before 0.3.0 wrote libvirt's list of all flags that both nodes had, which is known by its missing "check".
+ * With invtsc in it, QEMU can neither migrate nor save the guest. With a check, libvirt refuses the start as soon as a
+ * microcode update or another server lacks one flag. True: something was changed.
+ */
+static bool loosen_cpu(xmlNode *cpu)
+{
+	char word[16];
+	xml_attribute(word, sizeof word, cpu, "mode");
+	if (strcmp(word, "custom") != 0 || !xml_child(cpu, "model") || xmlHasProp(cpu, (const xmlChar *)"check"))
+		return false;
+	xmlSetProp(cpu, (const xmlChar *)"check", (const xmlChar *)"none");
+	for (xmlNode *c = cpu->children; c; c = c->next) {
+		xml_attribute(word, sizeof word, xml_is(c, "feature") ? c : NULL, "name");
+		if (strcmp(word, "invtsc") == 0) {
+			drop(c);
+			break;
+		}
+	}
+	return true;
+}
+
+char *guest_rewrite_mend(const char *xml)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL;
+	bool understood = xml_child(domain, "devices");
+	bool loosened = understood && loosen_cpu(xml_child(domain, "cpu"));
+	bool arranged = understood && arrange_cpus(domain);
+	char *result = loosened || arranged ? xml_text(doc, domain) : NULL;
 	xmlFreeDoc(doc);
 	return result;
 }
@@ -170,7 +242,7 @@ char *guest_rewrite_sizes(const char *xml, uint64_t memory, unsigned cpus)
 	}
 	if (devices && cpus) {
 		set_number(need(domain, "vcpu", devices), cpus);
-		drop(xml_child(xml_child(domain, "cpu"), "topology"));
+		arrange_cpus(domain);
 	}
 	char *result = devices ? xml_text(doc, domain) : NULL;
 	xmlFreeDoc(doc);

@@ -9,6 +9,7 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
+#include "guest_fit.h"
 #include "guest_image.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
@@ -128,7 +129,8 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 {
 	struct guest wish;
 	unsigned number = 0;
-	if (parse_wish(&wish, &number, args, report) < 0)
+	if (parse_wish(&wish, &number, args, report) < 0 ||
+	    (args->memory && guest_fit_size(site, wish.memory, report) < 0))
 		return -1;
 	char *xml = guest_site_domain(site, volume, args->name);
 	char *new = xml ? guest_rewrite_sizes(xml, args->memory ? wish.memory : 0, args->cpus ? wish.cpus : 0) : NULL;
@@ -139,6 +141,8 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 		result = guest_site_domain_store(site, volume, args->name, new, report);
 	if (result == 0)
 		say(args, &wish, number, guest_site_runs(site, args->name));
+	if (result == 0 && args->memory)
+		guest_fit_warn(site, volume, args->name, report);
 	free(new);
 	free(xml);
 	return result;

@@ -166,15 +166,14 @@ static int open_drive(const struct guest_site *site, const char *name, const cha
  */
 static void drop(const struct guest_site *site, int volume, const char *name, const char *medium)
 {
-	char *place = guest_place(guest_site_volume_name(site, volume), name),
-	     *own = xasprintf("%s/" GUEST_CDROM, place);
+	char *place = guest_place(guest_site_volume_name(site, volume), name);
 	char *path = xasprintf("%s%s", site->root, medium);
-	bool ours = strcmp(medium, own) == 0;
+	const char *file = starts_with(medium, place) ? medium + strlen(place) : "";
+	bool ours = strcmp(file, "/" GUEST_CDROM) == 0 || strcmp(file, "/" GUEST_DRIVERS) == 0;
 	if (ours)
 		unlink(path);
 	printf("%s: %s is ejected%s\n", name, medium, ours ? " and deleted" : "");
 	free(path);
-	free(own);
 	free(place);
 }
 

@@ -86,6 +86,7 @@ enum option_id {
 	CLOUD,
 	SSH_KEY,
 	ISO,
+	DRIVERS,
 	USER_DATA,
 	KERNEL,
 	INITRD,
@@ -97,8 +98,9 @@ static const char *set_file(struct guest_wish *wish, int id, const char *value)
 {
 	const unsigned keys_max = sizeof wish->ssh_key / sizeof *wish->ssh_key;
 	const char **single[] = {
-		[ISO] = &wish->iso,	  [USER_DATA] = &wish->user_data, [KERNEL] = &wish->kernel,
-		[INITRD] = &wish->initrd, [NVRAM] = &wish->nvram,	  [DEFINITION] = &wish->definition,
+		[ISO] = &wish->iso,	    [USER_DATA] = &wish->user_data, [KERNEL] = &wish->kernel,
+		[INITRD] = &wish->initrd,   [NVRAM] = &wish->nvram,	    [DEFINITION] = &wish->definition,
+		[DRIVERS] = &wish->drivers,
 	};
 	switch (id) {
 	case CLOUD:
@@ -193,6 +195,7 @@ static int read_line(struct guest_wish *wish, bool import)
 		{"disk", .id = DISK},
 		{"thin", .flag = &thin},
 		{"iso", .id = ISO},
+		{"drivers", .id = DRIVERS},
 		{"cloud", .id = CLOUD},
 		{"ssh-key", .id = SSH_KEY},
 		{"password-hash", .id = PASSWORD_HASH},

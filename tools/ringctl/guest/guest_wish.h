@@ -14,7 +14,7 @@ struct guest_wish {
 	bool here, emulate, no_wait, cloud;
 	const char *image[GUEST_DISKS_MAX]; /* what disk K is made from; NULL: an empty disk */
 	unsigned images;
-	const char *iso, *kernel, *initrd, *definition, *user_data, *nvram;
+	const char *iso, *drivers, *kernel, *initrd, *definition, *user_data, *nvram;
 	char *nvram_found; /* nvram, if only the definition names it */
 	bool firmware;	   /* --firmware was given */
 	const char *ssh_key[8];
