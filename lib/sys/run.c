@@ -14,6 +14,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -68,7 +69,10 @@ static int64_t now_ms(void)
 	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-/* In the child: runs the command, or reports by the EXEC pipe why it cannot. */
+/*
+ * In the child: runs the command, or reports by the EXEC pipe why it cannot. A command with a grace period has work
+ * that must not go on unwatched, so it dies with its parent.
+ */
 static void __attribute__((noreturn)) become(const struct run *run, struct pipes *p)
 {
 	/* First moves them above 2, because a pipe may itself have one of these three numbers. */
@@ -78,6 +82,8 @@ static void __attribute__((noreturn)) become(const struct run *run, struct pipes
 	for (int i = IN; i <= ERR; i++)
 		dup2(moved[i], i);
 	setpgid(0, 0);
+	if (run->grace)
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
 
 	sigset_t none;
 	sigemptyset(&none);

@@ -30,6 +30,16 @@
 /* Where a USB disk for backups is mounted. The repository on it has the name of the cluster. */
 #define BACKUP_DISK "/media/backup"
 
+/*
+ * While a guest is being stored. On its volume, a folder of its name holds the blocks that the guest has overwritten
+ * since, and the mark that it may be frozen. On the node, another has the copies of its small files; beside that lie
+ * the locks.
+ */
+#define BACKUP_SCRATCH "/srv/%s/.backup" /* rK */
+#define BACKUP_FROZEN "frozen"
+#define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
+#define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the qemu-storage-daemon that shows its disks */
+
 /* Locked by whoever reads a half. It holds the name of the volume whose half is cut off; empty: none is. */
 #define BACKUP_LOCK "/run/ringlet/backup.lock"
 
