@@ -10,6 +10,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/ha/ha_names.h"
+#include "sys/backup_notes.h"
 #include "sys/xml.h"
 
 #define CONFIG_LIMIT (64U << 20) /* a thousand guests take 2 MB */
@@ -255,37 +256,14 @@ static void take_config(struct health_facts *facts, const struct ha_state *state
 	xmlFreeDoc(doc);
 }
 
-/* The last check counts, whichever node made it. */
-static void take_verified(struct ha_facts *ha, const char *value)
-{
-	uint64_t when;
-	bool spoiled = value && *value == '-';
-	if (value && num_parse(value + spoiled, 0, INT64_MAX, &when) && (int64_t)when > ha->verified) {
-		ha->verified = (int64_t)when;
-		ha->spoiled = spoiled;
-	}
-}
-
-/* What nodes say about backups. A guest may have been stored by another node the night before. */
+/* Which replicas are being read. */
 static void take_backups(struct health_facts *facts, const struct ha_state *state)
 {
-	struct ha_facts *ha = &facts->ha;
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const char *node = facts->cluster->node[i].name, *read = ha_attribute(state, node, HA_ATTR_BACKUP);
 		struct ha_volume *volume = read ? volume_of(facts, "%s", read) : NULL;
 		if (volume)
 			volume->read_by = i + 1;
-		take_verified(ha, ha_attribute(state, node, HA_ATTR_VERIFIED));
-		const char *restore = ha_attribute(state, node, HA_ATTR_RESTORE);
-		snprintf(ha->restore[i], sizeof ha->restore[i], "%s", restore ? restore : "");
-		for (size_t g = 0; g < ha->guests; g++) {
-			char *name = xasprintf(HA_ATTR_STORED, ha->guest[g].name);
-			const char *value = ha_attribute(state, node, name);
-			uint64_t when;
-			if (value && num_parse(value, 0, INT64_MAX, &when) && (int64_t)when > ha->guest[g].stored)
-				ha->guest[g].stored = (int64_t)when;
-			free(name);
-		}
 	}
 }
 
@@ -357,6 +335,7 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 		take_config(facts, state, cib);
 	ha->halted = ha_config_halted(cib);
 	take_only(facts);
+	backup_notes_take(facts, state, cib);
 	if (ha->guests)
 		qsort(ha->guest, ha->guests, sizeof *ha->guest, compare_guests);
 }

@@ -20,6 +20,7 @@ case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is older tha
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . "$(dirname "$(realpath "$0")")/../captured.sh"
+. "$(dirname "$(realpath "$0")")/../repository.sh"
 cd "$tmp"
 mkdir bin
 ln -s "$restic" bin/
@@ -39,7 +40,7 @@ put cib.xml <<END
 <cib crm_feature_set="3.16.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
   <configuration>
     <crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-    <nodes/>
+    <nodes><node id="1" uname="node1"/></nodes>
     <resources><primitive id="r1-fs" class="ocf" provider="heartbeat" type="Dummy"/>
       <primitive id="r2-fs" class="ocf" provider="heartbeat" type="Dummy"/></resources>
     <constraints/>
@@ -50,7 +51,7 @@ END
 play() { cat >"bin/$1" && chmod +x "bin/$1"; }
 play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
 play attrd_updater <<<"echo \"\$*\" >>'$tmp/told'"
-cp bin/attrd_updater bin/crm_attribute
+play crm_attribute <<<"echo \"\$*\" >>'$tmp/told'; exec $(command -v crm_attribute) \"\$@\""
 play crm_mon <<<'echo "<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>"'
 play ssh <<<'exit 255'
 play virsh <<'END'
@@ -101,7 +102,7 @@ store() { # VOLUME NAME TIME
 guest r1 web 8M
 guest r1 db 4M
 guest r2 mail 4M
-by_hand init
+quick_repository repository
 store r1 web '2026-12-22 01:00:00'
 cp "$guests/web/disk1.raw" old.raw
 echo changed | dd of="$guests/web/disk1.raw" conv=notrunc status=none
@@ -127,10 +128,13 @@ END
 
 # After a loss everything comes back to where it was, and only once. r2 is in use nowhere here.
 back=root/srv/r1/guests
-expect 1 restore --all <<'END'
+foreign="the repository belongs to another installation of this cluster; if that one is gone for good, run: ringctl backup take-over"
+expect 1 restore --all <<END
+web is back as of 2026-12-23 01:00, on r1
 db is back as of 2026-12-23 01:00, on r1
 r2 is not in use on any node; for details: ringctl status
-web is back as of 2026-12-23 01:00, on r1
+warning: no backups are made: $foreign
+mail: error: is still missing
 END
 [ "$(ls -A $back)" = "db
 web" ] || fail "on r1: $(ls -A $back)"
@@ -140,6 +144,7 @@ for name in web db; do
 done
 expect 1 restore --all <<'END'
 r2 is not in use on any node; for details: ringctl status
+mail: error: is still missing
 END
 
 # Beside the running one, as it was the night before.
@@ -167,8 +172,8 @@ expect 1 restore web --at yesterday --as older <<'END'
 yesterday: error: is not a time; write '2026-12-23' or '2026-12-23 01:00'
 END
 
-# A newborn volume gets its guests back by itself: those of the profile's `first` before the others, none that was removed
-# long ago, and nothing a second time. r4 is a volume that this cluster no longer has; Pacemaker still knows the lost ones.
+# A newborn volume gets its guests back by itself: those of the profile's `first` before the others, one with an old
+# backup switched off, and nothing a second time. r4 is a volume that this cluster no longer has; Pacemaker still knows the lost ones.
 again() { "$ringctl" restore --newborn --root "$tmp/root" >said 2>&1 </dev/null; }
 guest r1 gone 4M
 guest r4 far 4M
@@ -186,13 +191,18 @@ web is back on r1
 db is back on r1
 far is made for node1
 far is back on r1
-r1 has all its guests from the backup: 3
+gone is back on r1, switched off: its last backup is of 2026-12-01 01:00
+warning: node1 has no KVM, so the guest is emulated and slow
+warning: node3 does not answer (ssh: exit status 255), so the guest is made for node1 alone; when both answer, run: ringctl guest pin
+r1 has all its guests from the backup: 4
 END
+grep -q '^autostart = no' "$back/gone/guest.conf" || fail "a guest with an old backup starts by itself"
+grep -q 'r1 is back from the backup, but gone is switched off' cib.xml || fail "the status does not name it: $(cat told)"
 grep -q pc-q35-10.0 "$back/far/domain.xml" || fail "far was not made for the new machines: $(cat "$back/far/domain.xml")"
 [ ! -e root/srv/r1/.restore ] || fail "r1 is still marked as newborn"
-grep -q 'r1 gets its guests back from the backup: 1 of 3 are there' told || fail "the cluster was told: $(cat told)"
+grep -q 'r1 gets its guests back from the backup; still missing: db, far, gone' told || fail "the cluster was told: $(cat told)"
 grep -qE -e '--name ringlet-stored-web --update [0-9]+$' told || fail "the cluster does not know of the backup: $(cat told)"
-tail -n 1 told | grep -q -e '--name ringlet-restore --delete' || fail "the last word: $(tail -n 1 told)"
+tail -n 1 told | grep -q -e '--name ringlet-newborn-r1 --delete' || fail "the last word: $(tail -n 1 told)"
 
 # A repository that cannot be used now: nothing is lost, and the next attempt goes on where this one ended.
 touch root/srv/r1/.restore
@@ -206,9 +216,11 @@ mv away repository
 expect 0 restore --newborn <<'END'
 far is made for node1
 far is back on r1
-r1 has all its guests from the backup: 3
+warning: node1 has no KVM, so the guest is emulated and slow
+warning: node3 does not answer (ssh: exit status 255), so the guest is made for node1 alone; when both answer, run: ringctl guest pin
+r1 has all its guests from the backup: 4
 END
-rm -r "$back/far" "$back/db"
+rm -r "$back/far" "$back/db" "$back/gone"
 
 sed -i "s/pass word/other/" root/etc/ringlet/backup.env
 expect 1 restore web --as older <<'END'

@@ -41,6 +41,17 @@ ringctl volumes prepare r1
 mount -t ext4 -o relatime,errors=remount-ro,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
 END
 echo "umount $tmp/srv/r1" | agent 0 stop
+# The cluster knows that a newborn volume lacks its guests before it knows that the volume is mounted.
+cp bin/mount bin/crm_attribute
+cp bin/mount bin/systemctl
+touch srv/r1/.restore
+OCF_RESKEY_CRM_meta_on_node=node1 agent 0 start <<END
+ringctl volumes prepare r1
+mount -t ext4 -o relatime,errors=remount-ro,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
+crm_attribute --lifetime forever --node node1 --name ringlet-newborn-r1 --update r1 waits for its guests from the backup
+systemctl start --no-block ringlet-restore.service
+END
+rm srv/r1/.restore bin/crm_attribute bin/systemctl
 # From here on these two fail.
 rm called.plain
 agent 0 start <<END

@@ -218,6 +218,22 @@ static void drained(void **unused)
 	     {8 * MIN, "d2|2 sdc is missing", ""}, {9 * MIN, "d2|2 sdc is missing", "demo: node2: sdc is missing|"});
 }
 
+/* Each note is still there when the next night's comes. */
+static void an_event_each_night(void **unused)
+{
+	struct alarm_memory memory = {.begun = NOON};
+	(void)unused;
+	for (int64_t hour = 0; hour < 72; hour++) {
+		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + hour * HOUR, .reports = {true}};
+		facts.can_lose = xstrdup("any one node");
+		alarm_add_event(&facts, 1, "no backup", NOON + hour / 24 * DAY);
+		alarm_decide(&memory, &facts);
+		assert_int_equal(memory.messages, hour / 24 + 1);
+		alarm_facts_free(&facts);
+	}
+	alarm_memory_free(&memory);
+}
+
 static void events(void **unused)
 {
 	(void)unused;
@@ -324,7 +340,7 @@ int main(void)
 		cmocka_unit_test(flapping),  cmocka_unit_test(reminders),     cmocka_unit_test(drained),
 		cmocka_unit_test(events),    cmocka_unit_test(signs_of_life), cmocka_unit_test(a_new_cluster),
 		cmocka_unit_test(the_words), cmocka_unit_test(deliveries),    cmocka_unit_test(damaged_memory),
-		cmocka_unit_test(a_reset),   cmocka_unit_test(the_mains),
+		cmocka_unit_test(a_reset),   cmocka_unit_test(the_mains),     cmocka_unit_test(an_event_each_night),
 	};
 	setenv("TZ", "UTC", 1);
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -645,6 +645,63 @@ static void old_backups(void **state)
 	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now");
 }
 
+static void notes(const char *name, const char *value)
+{
+	char *with =
+		xasprintf("<node name=\"node2\"><attribute name=\"ringlet-%s\" value=\"%s\"/><attribute", name, value);
+	put(&xml, "<node name=\"node2\"><attribute", with);
+	free(with);
+}
+
+static void never_stored(void **state)
+{
+	struct health health;
+	(void)state;
+	profile.backup_to = xstrdup("/backup");
+	notes("since-a", "1000000");
+	notes("stored-b", "1100000");
+	notes("stored-c", "1000"); /* restored from an old backup */
+	notes("since-c", "1100000");
+	facts.date = 1000000 + 30 * 3600 - 1;
+	says("healthy", "1 guest has no backup yet; to make one, run: ringctl backup now");
+	facts.date++;
+	says("not healthy: the first backup of guest a is overdue; to see what is wrong, run: ringctl backup now", "");
+
+	notes("verified", "-1"); /* none of this holds up an update */
+	facts.date += 30 * 3600;
+	pacemaker_parse(xml, cib, &facts);
+	health_judge(&health, &facts);
+	assert_int_equal(health.count, 4);
+	for (size_t i = 0; i < health.count; i++)
+		assert_true(health_is_about_backups(health.complaints[i]));
+	health_free(&health);
+}
+
+/* crm_mon shows no attributes of such a node. */
+static void noted_by_a_node_that_is_off(void **state)
+{
+	(void)state;
+	profile.backup_to = xstrdup("/backup");
+	put(&xml, "name=\"node3\" online=\"true\"", "name=\"node3\" online=\"false\"");
+	put(&cib, "<configuration>",
+	    "<configuration><nodes><node uname=\"node3\"><instance_attributes>"
+	    "<nvpair name=\"ringlet-verified\" value=\"-5\"/><nvpair name=\"ringlet-stored-a\" value=\"7\"/>"
+	    "</instance_attributes></node></nodes>");
+	pacemaker_parse(xml, cib, &facts);
+	assert_true(facts.ha.spoiled);
+	assert_int_equal(facts.ha.guest[0].stored, 7);
+}
+
+static void a_newborn_volume(void **state)
+{
+	(void)state;
+	notes("newborn-r3", "r3 waits");
+	says("not healthy: r3 waits", "");
+	put(&xml, "r3 waits", "?r3 has no repository");
+	notes("restored-r2", "1000 r2 lacks db");
+	says("healthy", "r2 lacks db; r3 has no repository");
+}
+
 static void one_for_all(void **state)
 {
 	(void)state;
@@ -694,6 +751,9 @@ int main(void)
 		TEST(old_backups),
 		TEST(a_half_is_read_far_away),
 		TEST(guests_come_back),
+		TEST(never_stored),
+		TEST(noted_by_a_node_that_is_off),
+		TEST(a_newborn_volume),
 		TEST(one_for_all),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

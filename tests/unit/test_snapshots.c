@@ -4,12 +4,15 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
 #include <cmocka.h>
 
+#include "base/text.h"
+#include "plan/backup/notes.h"
 #include "plan/backup/snapshots.h"
 
 #define ID(digit) #digit "111111111111111111111111111111111111111111111111111111111111111"
@@ -53,27 +56,141 @@ static void snapshots(void **state)
 	}
 }
 
-/* Of a cluster that had four volumes; the new one has three. "old" was removed a week before. */
+#define DAY 86400
+#define T 1797984000 /* a Wednesday */
+
+static void returns(const struct snapshots *all, int64_t at, const char *expected)
+{
+	static const char *const fates[] = {"", " old", " removed", " lost"};
+	char *first[] = {"none", "d", "c"};
+	struct returning *guest;
+	struct text text = TEXT_NULL;
+	size_t count = snapshots_return(all, at, 3, first, 3, &guest);
+	for (size_t i = 0; i < count; i++)
+		text_add(&text, "%s r%d%s, ", guest[i].guest, guest[i].volume, fates[guest[i].fate]);
+	assert_string_equal(text.s ? text.s : "", expected);
+	text_free(&text);
+	free(guest);
+}
+
+static struct snapshot known[] = {
+	{.guest = "a", .volume = "r1", .time = T - DAY}, {.guest = "a", .volume = "r2", .time = T},
+	{.guest = "b", .volume = "r1", .time = T - DAY}, {.guest = "behind", .volume = "r1", .time = T - 8 * DAY},
+	{.guest = "c", .volume = "r4", .time = T},	 {.guest = "d", .volume = "r1", .time = T},
+	{.guest = "x", .volume = "odd", .time = T},
+};
+
+/* Of a cluster that had four volumes; the new one has three. Every guest is accounted for. */
 static void after_a_loss(void **state)
 {
-	static struct snapshot known[] = {
-		{.guest = "a", .volume = "r1", .time = 9000000}, {.guest = "a", .volume = "r2", .time = 9000100},
-		{.guest = "b", .volume = "r1", .time = 9000000}, {.guest = "c", .volume = "r4", .time = 9000000},
-		{.guest = "d", .volume = "r1", .time = 9000000}, {.guest = "old", .volume = "r1", .time = 8395300},
-		{.guest = "x", .volume = "", .time = 9000000},
-	};
-	const struct snapshots all = {known, sizeof known / sizeof *known};
-	const struct snapshot *chosen[sizeof known / sizeof *known];
-	char *first[] = {"none", "d", "c"};
+	struct snapshots all = {.list = known, .count = sizeof known / sizeof *known};
+	char has[] = "r2/a r3/new ", removed[] = "b d ";
 	(void)state;
-	assert_int_equal(snapshots_return(&all, 1, 3, first, 3, chosen), 3);
-	assert_string_equal(chosen[0]->guest, "d");
-	assert_string_equal(chosen[1]->guest, "c");
-	assert_string_equal(chosen[2]->guest, "b");
-	assert_int_equal(snapshots_return(&all, 2, 3, NULL, 0, chosen), 1);
-	assert_ptr_equal(chosen[0], &known[1]);
-	assert_int_equal(snapshots_return(&all, 3, 3, NULL, 0, chosen), 0);
-	assert_int_equal(snapshots_return(&(struct snapshots){0}, 1, 3, NULL, 0, chosen), 0);
+	returns(&all, 0, "d r1, c r1, a r2, b r1, x r1, behind r1 old, ");
+	all.record = (struct record){.number = 1, .time = T - 5, .has = has, .removed = removed};
+	returns(&all, 0, "d r1, c r1, a r2, x r1, behind r1 old, b r1 removed, new r3 lost, "); /* d is a new guest */
+	returns(&all, T - 10, "a r1, b r1, behind r1 old, new r3 lost, ");
+	returns(&(struct snapshots){0}, 0, "");
+}
+
+static void the_record(void **state)
+{
+	static const char json[] =
+		"[{\"time\":\"2026-12-23T00:00:00Z\",\"paths\":[\"/"
+		"ringlet-record\"],\"tags\":[\"number=2\",\"owner=ab\","
+		"\"checked=5\",\"part=13\",\"damage=part\",\"read=db\",\"has=r1/db\",\"has=r2/web\",\"removed=x\"]},"
+		"{\"time\":\"2036-01-01T00:00:00Z\",\"paths\":[\"/"
+		"ringlet-record\"],\"tags\":[\"number=1\",\"owner=cd\"]},"
+		"{\"time\":\"2026-12-23T00:00:00Z\",\"paths\":[\"" GUESTS
+		"db\"],\"tags\":[\"r1\",\"rewrite\"],\"id\":\"1\","
+		"\"excludes\":[\"/ringlet/allocated=7\",\"/ringlet/state=frozen\"]}]";
+	struct snapshots s;
+	(void)state;
+	assert_int_equal(snapshots_parse(&s, json), 0);
+	char *tags = record_tags(&s.record);
+	assert_string_equal(tags,
+			    "number=2,owner=ab,checked=5,part=13,damage=part,read=db,has=r1/db,has=r2/web,removed=x");
+	assert_int_equal(s.count, 1);
+	assert_int_equal(s.list[0].allocated, 7);
+	assert_string_equal(s.list[0].state, "frozen");
+	free(tags);
+	snapshots_free(&s);
+}
+
+static void checks(void **state)
+{
+	struct snapshots all = {.list = known, .count = sizeof known / sizeof *known};
+	struct record *r = &all.record;
+	(void)state;
+	setenv("TZ", "UTC", 1);
+	tzset();
+	assert_true(record_check_is_due(r, T));
+	r->checked = T + 7200;
+	for (int day = 1; day <= 7; day++) /* on Sunday; for a disk that is away then, after a week */
+		assert_int_equal(record_check_is_due(r, T + day * DAY + 3600), day == 4 || day == 7);
+
+	r->checked = T;
+	r->part = 13;
+	assert_int_equal(record_next_part(r, 0, T), 1);
+	assert_int_equal(record_next_part(r, T + 1, T), 0); /* a restore has met damage */
+	r->damage = DAMAGE_PART;
+	assert_int_equal(record_next_part(r, T, T + 7 * DAY), 13);
+	r->damage = DAMAGE_ANYWHERE;
+	assert_int_equal(record_next_part(r, T, T), 0);
+
+	for (const char *turn = "abcdxa"; *turn; turn++) {
+		strcpy(r->read, snapshots_next_to_read(&all)->guest);
+		assert_string_equal(r->read, ((char[]){*turn, 0}));
+	}
+	assert_null(snapshots_next_to_read(&(struct snapshots){0}));
+}
+
+static void note(struct notes *notes, const char *name, int64_t time)
+{
+	char value[24];
+	snprintf(value, sizeof value, "%lld", (long long)time);
+	notes_add(notes, "node1", name, value);
+}
+
+static void the_notes(void **state)
+{
+	struct notes_guest guests[] = {{"db", false}, {"scratch", true}};
+	struct notes notes = {.guest = guests, .guests = 2};
+	(void)state;
+	assert_true(notes_is_new(&notes, "db"));
+	assert_false(notes_is_new(&notes, "scratch"));
+	note(&notes, NOTE_STORED "db", T);
+	assert_false(notes_is_new(&notes, "db"));
+	assert_true(notes_have_stored(&notes));
+	note(&notes, NOTE_GONE "db", T + 1); /* and another guest has got its name */
+	assert_true(notes_is_new(&notes, "db"));
+	note(&notes, NOTE_SINCE "db", T + 2);
+	assert_false(notes_have_stored(&notes));
+	note(&notes, NOTE_SINCE "scratch", T);
+	note(&notes, NOTE_STORED "other", T);
+	for (size_t i = 0; i < notes.count; i++)
+		assert_int_equal(notes_is_spent(&notes, &notes.list[i], T + 34 * DAY), i >= 3);
+	assert_true(notes_is_spent(&notes, &notes.list[1], T + 36 * DAY));
+	free(notes.list);
+}
+
+/* In London, 28 March 2027 has no 01:00. */
+static void a_missed_night(void **state)
+{
+	const int64_t midnight = 1806192000;
+	struct notes_guest guest = {"db", false};
+	struct notes notes = {.guest = &guest, .guests = 1};
+	(void)state;
+	setenv("TZ", "GMT0BST,M3.5.0/1,M10.5.0", 1);
+	tzset();
+	assert_false(notes_night_is_missed(&notes, "01:00", midnight + 3 * 3600)); /* a new guest has missed nothing */
+	note(&notes, NOTE_STORED "db", midnight - 23 * 3600 + 5);
+	assert_false(notes_night_is_missed(&notes, "01:00", midnight + 1800));
+	assert_true(notes_night_is_missed(&notes, "01:00", midnight + 2 * 3600));
+	note(&notes, NOTE_TRIED, midnight + 2 * 3600);
+	assert_false(notes_night_is_missed(&notes, "01:00", midnight + 9 * 3600));
+	assert_true(notes_night_is_missed(&notes, "01:00", midnight + 25 * 3600));
+	free(notes.list);
 }
 
 static void times(void **state)
@@ -93,7 +210,9 @@ static void times(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots), cmocka_unit_test(after_a_loss),
+	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	 cmocka_unit_test(after_a_loss),
+					   cmocka_unit_test(the_record), cmocka_unit_test(checks),
+					   cmocka_unit_test(the_notes),	 cmocka_unit_test(a_missed_night),
 					   cmocka_unit_test(times)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -21,8 +21,9 @@ static bool fits(const char *line, const char *const *patterns)
 
 static bool changes(const char *line)
 {
-	static const char *const changing[] = {"drain*",      "undrain*",   "home *",	 "restore *", "guest [a-z]*",
-					       "disk [a-z]*", "backup now", "ups start", NULL};
+	static const char *const changing[] = {"drain*",       "undrain*",    "home *",	    "restore *",
+					       "guest [a-z]*", "disk [a-z]*", "backup now", "backup take-over",
+					       "ups start",    NULL};
 	static const char *const looking[] = {"guest list*", "guest show*", "disk list*", "* --help*",
 					      "* --plan*",   "* --root*",   NULL};
 	return fits(line, changing) && !fits(line, looking);

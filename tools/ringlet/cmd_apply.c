@@ -111,7 +111,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		const struct node_walk walk = {ssh, options->keep_running, options->shut_down};
 		result = apply_walk(&walk, &nodes, report);
 		if (result == 0)
-			puts("done; the cluster is healthy");
+			puts(node_health_done());
 		if (result == 0 && lan_renumbers(&nodes))
 			known_hosts_say(ssh->cluster, secrets);
 	}

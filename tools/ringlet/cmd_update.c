@@ -56,7 +56,7 @@ static int update(const struct node_walk *walk, const struct options *options, s
 	if (result == 0 && !options->plan && !update_is_done(&nodes)) {
 		result = update_walk(&nodes, walk, report);
 		if (result == 0)
-			puts("done; the cluster is healthy");
+			puts(node_health_done());
 	}
 	update_free(&nodes);
 	return result;

@@ -38,17 +38,27 @@ static bool same(const struct alarm_clause *a, const struct alarm_clause *b)
 	return same_words(a->text, b->text);
 }
 
-void alarm_add(struct alarm_facts *facts, int node, const char *text, unsigned marks)
+static void add(struct alarm_facts *facts, struct alarm_clause clause)
 {
-	struct alarm_clause clause = {marks & COMPLAINT_SHARED ? 0 : node, (char *)text, marks};
-	if (marks & COMPLAINT_HEARSAY)
-		return;
-	for (size_t i = 0; i < facts->count; i++)
-		if (same(&facts->wrong[i], &clause))
+	for (struct alarm_clause *c = facts->wrong; c && c < facts->wrong + facts->count; c++)
+		if (same(c, &clause)) {
+			c->date = clause.date > c->date ? clause.date : c->date;
 			return;
-	clause.text = xstrdup(text);
+		}
+	clause.text = xstrdup(clause.text);
 	facts->wrong = xrealloc(facts->wrong, (facts->count + 1) * sizeof *facts->wrong);
 	facts->wrong[facts->count++] = clause;
+}
+
+void alarm_add(struct alarm_facts *facts, int node, const char *text, unsigned marks)
+{
+	if (!(marks & COMPLAINT_HEARSAY))
+		add(facts, (struct alarm_clause){marks & COMPLAINT_SHARED ? 0 : node, (char *)text, marks, 0});
+}
+
+void alarm_add_event(struct alarm_facts *facts, int node, const char *text, int64_t date)
+{
+	add(facts, (struct alarm_clause){node, (char *)text, ALARM_EVENT, date});
 }
 
 void alarm_facts_free(struct alarm_facts *facts)
@@ -82,6 +92,10 @@ static void look_again(struct alarm_trouble *t, const struct alarm_facts *facts)
 	}
 	if (t->gone && !t->told)
 		t->since = facts->now;
+	if (t->told && now->date >= t->told + ALARM_AGAIN && now->date <= facts->now) {
+		t->told = 0;
+		t->since = facts->now;
+	}
 	t->gone = 0;
 	t->clause.marks = now->marks;
 	if (strcmp(t->clause.text, now->text) != 0 && !(now->marks & COMPLAINT_PASSING)) {

@@ -26,6 +26,7 @@ void alarm_setting(struct text *text, const char *name, const char *value);
 
 #define ALARM_LASTS 60	     /* seconds; what is over sooner is no news */
 #define ALARM_WELL 300	     /* seconds that something has to stay well; six times longer after each relapse */
+#define ALARM_AGAIN 3600     /* seconds after which the same event is news again */
 #define ALARM_DAY 86400	     /* seconds after which people are reminded */
 #define ALARM_MONTH 2592000  /* seconds between two signs of life */
 #define ALARM_PATIENCE 3600  /* seconds that a new cluster has to become healthy */
@@ -35,6 +36,7 @@ struct alarm_clause {
 	int node; /* whose it is; 0: the cluster's */
 	char *text;
 	unsigned marks;
+	int64_t date; /* of an event in the facts: when it last happened; 0: unknown */
 };
 
 struct alarm_facts {
@@ -82,6 +84,8 @@ struct alarm_memory {
 
 /* Adds what a node complains about, unless other nodes know better or have said the same. */
 void alarm_add(struct alarm_facts *facts, int node, const char *text, unsigned marks);
+/* The same for an event. If it happens again an hour after people were told, they are told again. */
+void alarm_add_event(struct alarm_facts *facts, int node, const char *text, int64_t date);
 void alarm_facts_free(struct alarm_facts *facts);
 
 /* Adds new messages to the memory, to be delivered by mail and hook. */

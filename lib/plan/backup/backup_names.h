@@ -27,6 +27,9 @@
 #define BACKUP_LABEL_INSTALLATION "/ringlet/installation=" /* which installation of the cluster made it */
 #define BACKUP_LABEL_STATE "/ringlet/state="		   /* of the guest: "frozen", "running" or "stopped" */
 
+/* The path of the snapshot in which a cluster tells of itself (struct record). */
+#define BACKUP_RECORD "/ringlet-record"
+
 /* Where a USB disk for backups is mounted. The repository on it has the name of the cluster. */
 #define BACKUP_DISK "/media/backup"
 

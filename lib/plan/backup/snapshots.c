@@ -7,8 +7,12 @@
 #include <time.h>
 
 #include "base/json.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
+
+#define DAY (24 * 3600)
+#define WEEK (7 * DAY)
 
 /* "2026-12-23T01:00:00.123456789+01:00"; 0: not understood. */
 static int64_t time_of(const char *text)
@@ -26,14 +30,41 @@ static int64_t time_of(const char *text)
 	return timegm(&tm) - (*rest == '-' ? -offset : offset);
 }
 
-/* The only string in a list; "": there are none or several. */
-static const char *only(struct json_object *o, const char *key)
+static size_t length_of(struct json_object *o, const char *key)
 {
 	struct json_object *list = json_member(o, key, json_type_array);
-	const char *first = list && json_object_array_length(list) == 1
-				    ? json_object_get_string(json_object_array_get_idx(list, 0))
-				    : NULL;
-	return first ? first : "";
+	return list ? json_object_array_length(list) : 0;
+}
+
+/* A string of a list; "": there is none. */
+static const char *item(struct json_object *o, const char *key, size_t index)
+{
+	const char *text =
+		index < length_of(o, key)
+			? json_object_get_string(json_object_array_get_idx(json_member(o, key, json_type_array), index))
+			: NULL;
+	return text ? text : "";
+}
+
+/* The rest of the string in a list that begins with the prefix; "": there is none. */
+static const char *labelled(struct json_object *o, const char *key, const char *prefix)
+{
+	for (size_t i = 0; i < length_of(o, key); i++)
+		if (starts_with(item(o, key, i), prefix))
+			return item(o, key, i) + strlen(prefix);
+	return "";
+}
+
+/* 0: it is none. */
+static uint64_t number(const char *text, uint64_t most)
+{
+	uint64_t value;
+	return num_parse(text, 0, most, &value) ? value : 0;
+}
+
+static uint64_t summed(struct json_object *o, const char *key)
+{
+	return json_object_get_uint64(json_member(json_member(o, "summary", json_type_object), key, json_type_int));
 }
 
 static bool copy_whole(char *to, size_t room, const char *text)
@@ -42,18 +73,92 @@ static bool copy_whole(char *to, size_t room, const char *text)
 	return *text && strlen(text) < room;
 }
 
+/* The name goes into paths and commands. */
+static bool copy_name(char *to, size_t room, const char *name)
+{
+	return copy_whole(to, room, name) && *name != '.' && *name != '-' && !strpbrk(name, "/, ");
+}
+
+/* Further tags, such as a person's, do not hide a backup. */
 static bool read_one(struct snapshot *s, struct json_object *o)
 {
-	struct json_object *bytes =
-		json_member(json_member(o, "summary", json_type_object), "total_bytes_processed", json_type_int);
-	const char *path = only(o, "paths");
+	const char *path = length_of(o, "paths") == 1 ? item(o, "paths", 0) : "";
 	*s = (struct snapshot){.time = time_of(json_string(o, "time")),
-			       .bytes = bytes ? (uint64_t)json_object_get_int64(bytes) : 0};
-	return starts_with(path, BACKUP_GUESTS) && !strchr(path + strlen(BACKUP_GUESTS), '/') &&
-	       copy_whole(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) && s->time > 0 &&
-	       copy_whole(s->volume, sizeof s->volume, only(o, "tags")) &&
+			       .bytes = summed(o, "total_bytes_processed"),
+			       .files = summed(o, "total_files_processed"),
+			       .allocated = number(labelled(o, "excludes", BACKUP_LABEL_ALLOCATED), INT64_MAX)};
+	copy_whole(s->state, sizeof s->state, labelled(o, "excludes", BACKUP_LABEL_STATE));
+	return starts_with(path, BACKUP_GUESTS) && copy_name(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) &&
+	       s->time > 0 && copy_whole(s->volume, sizeof s->volume, item(o, "tags", 0)) &&
 	       copy_whole(s->id, sizeof s->id, json_string(o, "id"));
 }
+
+/* --- the record ----------------------------------------------------------------------------- */
+
+static const char *const damages[] = {"none", "part", "anywhere"};
+
+static char *read_list(struct json_object *o, const char *prefix)
+{
+	struct text list = TEXT_NULL;
+	for (size_t i = 0; i < length_of(o, "tags"); i++)
+		if (starts_with(item(o, "tags", i), prefix))
+			text_add(&list, "%s ", item(o, "tags", i) + strlen(prefix));
+	return list.s;
+}
+
+static void read_record(struct record *known, struct json_object *o)
+{
+	struct record r = {.number = number(labelled(o, "tags", "number="), INT64_MAX),
+			   .time = time_of(json_string(o, "time")),
+			   .checked = (int64_t)number(labelled(o, "tags", "checked="), INT64_MAX),
+			   .part = (unsigned)number(labelled(o, "tags", "part="), CHECK_PARTS)};
+	if (strcmp(item(o, "paths", 0), BACKUP_RECORD) != 0 || !r.number || r.number < known->number ||
+	    (r.number == known->number && r.time < known->time))
+		return;
+	copy_whole(r.owner, sizeof r.owner, labelled(o, "tags", "owner="));
+	copy_whole(r.read, sizeof r.read, labelled(o, "tags", "read="));
+	for (enum record_damage d = DAMAGE_NONE; d <= DAMAGE_ANYWHERE; d++)
+		if (strcmp(labelled(o, "tags", "damage="), damages[d]) == 0)
+			r.damage = d;
+	r.has = read_list(o, "has=");
+	r.removed = read_list(o, "removed=");
+	free(known->has);
+	free(known->removed);
+	*known = r;
+}
+
+/* The word after this one in a list; "" at its end. */
+static const char *next_word(const char *word)
+{
+	word += strcspn(word, " ");
+	return word + strspn(word, " ");
+}
+
+static void add_list(struct text *tags, const char *key, const char *list)
+{
+	for (const char *word = list ? list : ""; *word; word = next_word(word))
+		text_add(tags, ",%s=%.*s", key, (int)strcspn(word, " "), word);
+}
+
+char *record_tags(const struct record *r)
+{
+	struct text tags = TEXT_NULL;
+	text_add(&tags, "number=%llu,owner=%s,checked=%lld,part=%u,damage=%s,read=%s", (unsigned long long)r->number,
+		 r->owner, (long long)r->checked, r->part, damages[r->damage], r->read);
+	add_list(&tags, "has", r->has);
+	add_list(&tags, "removed", r->removed);
+	return text_take(&tags);
+}
+
+bool record_lists(const char *list, const char *wanted)
+{
+	for (const char *word = list ? list : ""; *word; word = next_word(word))
+		if (strcspn(word, " ") == strlen(wanted) && starts_with(word, wanted))
+			return true;
+	return false;
+}
+
+/* --- the list ------------------------------------------------------------------------------- */
 
 static int by_guest_and_time(const void *a, const void *b)
 {
@@ -72,8 +177,10 @@ int snapshots_parse(struct snapshots *snapshots, const char *json)
 	}
 	size_t length = json_object_array_length(all);
 	snapshots->list = xcalloc(length + 1, sizeof *snapshots->list);
-	for (size_t i = 0; i < length; i++)
+	for (size_t i = 0; i < length; i++) {
 		snapshots->count += read_one(&snapshots->list[snapshots->count], json_object_array_get_idx(all, i));
+		read_record(&snapshots->record, json_object_array_get_idx(all, i));
+	}
 	json_object_put(all);
 	qsort(snapshots->list, snapshots->count, sizeof *snapshots->list, by_guest_and_time);
 	return 0;
@@ -82,6 +189,8 @@ int snapshots_parse(struct snapshots *snapshots, const char *json)
 void snapshots_free(struct snapshots *snapshots)
 {
 	free(snapshots->list);
+	free(snapshots->record.has);
+	free(snapshots->record.removed);
 	*snapshots = (struct snapshots){0};
 }
 
@@ -96,40 +205,116 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 	return found;
 }
 
-#define REMOVED_SECONDS (7 * 24 * 3600)
+/* --- who comes back ------------------------------------------------------------------------- */
 
-static int64_t newest(const struct snapshots *snapshots)
+static int64_t newest(const struct snapshots *snapshots, int64_t at)
 {
 	int64_t time = 0;
 	for (size_t i = 0; i < snapshots->count; i++)
-		time = snapshots->list[i].time > time ? snapshots->list[i].time : time;
+		if (snapshots->list[i].time > time && (!at || snapshots->list[i].time <= at))
+			time = snapshots->list[i].time;
 	return time;
 }
 
-/* "r5" of a cluster that has three: volume 2. 0: no volume. */
+/* "r5" of a cluster that has three: volume 2. Anything else goes to the first. */
 static int new_place(const char *volume, int volumes)
 {
-	int old = atoi(volume + (*volume == 'r'));
-	return old > 0 ? (old - 1) % volumes + 1 : 0;
+	long old = *volume == 'r' ? strtol(volume + 1, NULL, 10) : 0;
+	return old > 0 ? (int)((old - 1) % volumes) + 1 : 1;
 }
 
-size_t snapshots_return(const struct snapshots *snapshots, int volume, int volumes, char *const *first, size_t firsts,
-			const struct snapshot **chosen)
+/* s: a guest's last backup up to then. An old backup alone does not show whether its guest was removed. */
+static enum fate fate_of(const struct snapshots *snapshots, const struct snapshot *s, int64_t at)
+{
+	const struct record *record = &snapshots->record;
+	if (record_lists(record->removed, s->guest) && s->time <= record->time && (!at || at >= record->time))
+		return FATE_REMOVED;
+	return s->time > newest(snapshots, at) - WEEK ? FATE_BACK : FATE_OLD;
+}
+
+static void append(struct returning **list, size_t *count, struct returning one)
+{
+	*list = xrealloc(*list, (*count + 1) * sizeof **list);
+	(*list)[(*count)++] = one;
+}
+
+static size_t rank(const struct returning *r, char *const *first, size_t firsts)
+{
+	size_t place = 0;
+	while (place < firsts && strcmp(first[place], r->guest) != 0)
+		place++;
+	return r->fate * (firsts + 1) + place;
+}
+
+/* Guests of the same rank keep their order. */
+static void sort_by_rank(struct returning *list, size_t count, char *const *first, size_t firsts)
+{
+	for (size_t i = 1; i < count; i++) {
+		struct returning one = list[i];
+		size_t k = i;
+		for (; k > 0 && rank(&list[k - 1], first, firsts) > rank(&one, first, firsts); k--)
+			list[k] = list[k - 1];
+		list[k] = one;
+	}
+}
+
+size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
+			struct returning **list)
 {
 	size_t count = 0;
-	int64_t limit = newest(snapshots) - REMOVED_SECONDS;
-	for (size_t turn = 0; turn <= firsts; turn++)
-		for (size_t i = 0; i < snapshots->count; i++) {
-			const struct snapshot *s = &snapshots->list[i];
-			size_t rank = 0;
-			while (rank < firsts && strcmp(first[rank], s->guest) != 0)
-				rank++;
-			if (rank == turn && s == snapshots_pick(snapshots, s->guest, 0) && s->time > limit &&
-			    new_place(s->volume, volumes) == volume)
-				chosen[count++] = s;
-		}
+	*list = NULL;
+	for (size_t i = 0; i < snapshots->count; i++) {
+		const struct snapshot *s = &snapshots->list[i];
+		bool superseded =
+			i + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0 && (!at || s[1].time <= at);
+		if (superseded || (at && s->time > at))
+			continue;
+		struct returning one = {"", fate_of(snapshots, s, at), new_place(s->volume, volumes), s};
+		copy_whole(one.guest, sizeof one.guest, s->guest);
+		append(list, &count, one);
+	}
+	for (const char *word = snapshots->record.has ? snapshots->record.has : ""; *word; word = next_word(word)) {
+		struct returning one = {"", FATE_LOST, new_place(word, volumes), NULL};
+		if (sscanf(word, "%*[^/ ]/%32[^ ]", one.guest) == 1 && !snapshots_pick(snapshots, one.guest, at))
+			append(list, &count, one);
+	}
+	sort_by_rank(*list, count, first, firsts);
 	return count;
 }
+
+/* --- checks --------------------------------------------------------------------------------- */
+
+/* A night's backup ends some hours earlier or later, hence the half days. */
+bool record_check_is_due(const struct record *record, int64_t now)
+{
+	struct tm tm;
+	time_t t = now;
+	int64_t age = now - record->checked;
+	localtime_r(&t, &tm);
+	return age < 0 || age >= (tm.tm_wday == 0 ? DAY : WEEK) - DAY / 2;
+}
+
+unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now)
+{
+	if (record->damage == DAMAGE_ANYWHERE || spoiled > record->checked)
+		return 0;
+	if (!record->part)
+		return (unsigned)(now / WEEK % CHECK_PARTS) + 1;
+	return record->damage == DAMAGE_PART ? record->part : record->part % CHECK_PARTS + 1;
+}
+
+const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
+{
+	struct returning *list;
+	const struct snapshot *next = NULL;
+	for (size_t i = snapshots_return(snapshots, 0, 1, NULL, 0, &list); i-- > 0;)
+		if (list[i].fate == FATE_BACK && (strcmp(list[i].guest, snapshots->record.read) > 0 || (!next && !i)))
+			next = list[i].snapshot;
+	free(list);
+	return next;
+}
+
+/* --- times ---------------------------------------------------------------------------------- */
 
 int64_t snapshot_time(const char *text)
 {

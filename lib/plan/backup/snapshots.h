@@ -4,6 +4,7 @@
 
 /* The backups in a repository, from what `restic snapshots --json` prints (0.18). Pure. */
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -14,11 +15,32 @@ struct snapshot {
 	char volume[4]; /* "r1", where it was */
 	int64_t time;	/* seconds since 1970 */
 	uint64_t bytes; /* size of its files; 0: unknown */
+
+	uint64_t files;	    /* their number; 0: unknown */
+	uint64_t allocated; /* bytes that they took on the volume; 0: unknown */
+	char state[8];	    /* of the guest then: "frozen", "running", "stopped"; "": unknown */
+};
+
+/*
+ * What a cluster has written into the repository about itself. This outlives the cluster, and travels with a USB disk.
+ * It is a snapshot of BACKUP_RECORD, whose tags are these fields; docs/reference/formats.md has them.
+ */
+struct record {
+	uint64_t number; /* the highest counts; 0: there is no record */
+	char owner[33];	 /* the installation that may write */
+	char *has;	 /* its guests, each with its volume and a blank: "r1/web r2/db "; NULL: none */
+	char *removed;	 /* guests that a person has removed: "old test "; NULL: none */
+	int64_t time;	 /* at which it was written */
+	int64_t checked; /* time of the last check; 0: never */
+	unsigned part;	 /* of the data that was read then, from 1 */
+	enum record_damage { DAMAGE_NONE, DAMAGE_PART, DAMAGE_ANYWHERE } damage;
+	char read[33]; /* the last guest that was read back without errors */
 };
 
 struct snapshots {
 	struct snapshot *list; /* by guest, the oldest first */
 	size_t count;
+	struct record record;
 };
 
 /* Leaves out snapshots that are none of ours. 0; -1: the text is something else. Free them in either case. */
@@ -28,14 +50,43 @@ void snapshots_free(struct snapshots *snapshots);
 /* The newest one of this guest that is not younger than `at` (0: any); NULL: there is none. */
 const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const char *guest, int64_t at);
 
+/* The fields of a record as restic's tags, with commas between them. Free it. */
+char *record_tags(const struct record *record);
+/* True if a list such as record.removed has this word. */
+bool record_lists(const char *list, const char *word);
+
+/* What becomes of a guest when everything is restored. Each outcome but the first has to be named. */
+enum fate {
+	FATE_BACK,    /* it comes back as it was */
+	FATE_OLD,     /* it comes back switched off: its last backup is a week older than those of the others */
+	FATE_REMOVED, /* it stays away, as a person has removed it */
+	FATE_LOST,    /* the cluster had it, but there is no backup */
+};
+struct returning {
+	char guest[33];
+	enum fate fate;
+	int volume;			 /* its number. Those that the new cluster lacks are shared out */
+	const struct snapshot *snapshot; /* NULL: FATE_LOST */
+};
+
 /*
- * After a total loss: the backups that volume rK of a cluster with so many volumes gets back, in this order: guests
- * that are named in `first`, then the others. A volume that the new cluster lacks is shared out. Leaves out guests that
- * were last stored a week before the newest backup: they had been removed. Returns the count; chosen needs room for
- * snapshots->count.
+ * All guests of which the repository knows, as of `at` (0: now), for a cluster with this many volumes. They are sorted
+ * by fate, and those named in `first` come before the others. Returns their number; free *list.
  */
-size_t snapshots_return(const struct snapshots *snapshots, int volume, int volumes, char *const *first, size_t firsts,
-			const struct snapshot **chosen);
+size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
+			struct returning **list);
+
+#define CHECK_PARTS 13 /* one a week, so everything is read within a quarter of a year */
+
+/* The check is due on Sundays, and on any day if it was left out for a week. */
+bool record_check_is_due(const struct record *record, int64_t now);
+/*
+ * The part that the next check reads; 0: all of them. A part with errors is read again until it has none. spoiled: when
+ * the cluster last saw errors that it has not seen mended; 0: never.
+ */
+unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now);
+/* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */
+const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots);
 
 /*
  * A time as a person writes it, by this machine's clock: "2026-12-23 01:00", or only the day, which means its end.

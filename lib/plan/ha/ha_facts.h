@@ -26,6 +26,10 @@ struct ha_volume {
 	bool blocked;	  /* and Pacemaker does not try again */
 	char pending[24]; /* what is being done: "Promoting", "Starting"; "" */
 	int read_by;	  /* number of the node that reads its unused half for a backup */
+
+	/* Clauses for people, or "". */
+	char newborn[240];  /* it waits for its guests; perhaps after HA_RESTORE_STUCK or HA_RESTORE_NOTHING */
+	char restored[240]; /* guests that did not come back as they were */
 };
 
 struct ha_guest {
@@ -36,6 +40,7 @@ struct ha_guest {
 	bool failed, blocked, unmanaged;
 	char pending[24];
 	int64_t stored; /* when its last backup was made, in seconds since 1970; 0: unknown */
+	int64_t since;	/* when it appeared, likewise; 0: before that backup, or unknown */
 };
 
 struct ha_facts {
@@ -47,11 +52,12 @@ struct ha_facts {
 	bool standby[NODES_MAX];      /* in Pacemaker's standby mode: nothing may run there */
 	bool unclean[NODES_MAX];      /* it may still be using what it had, and must be fenced */
 	bool fencer_down[NODES_MAX];  /* no node runs the resource that reaches its management controller */
-	char restore[NODES_MAX][240]; /* how far each is with bringing guests back (HA_ATTR_RESTORE); "" */
+	char restore[NODES_MAX][240]; /* how far each node of 0.2.0 is with bringing guests back (HA_ATTR_RESTORE) */
 	unsigned sector[NODES_MAX];   /* of the arrays below its volumes, in bytes; 0: unknown */
 	struct ha_volume volume[NODES_MAX];
 	int64_t verified;	/* when the backups were last checked, in seconds since 1970; 0: unknown */
 	bool spoiled;		/* with errors */
+	bool foreign;		/* they belong to another installation, so none are made */
 	struct ha_guest *guest; /* owned; sys/probe_ha.h makes and frees it */
 	size_t guests;
 

@@ -53,16 +53,14 @@
 #define HA_ATTR_ALARM "ringlet-alarm"
 /* Transient: the volume whose unused half this node is reading for a backup, "r1". */
 #define HA_ATTR_BACKUP "ringlet-backup"
-/*
- * Permanent: when this node last checked the backups and read a part of them back, in seconds since 1970; with a minus
- * sign if that found errors.
- */
-#define HA_ATTR_VERIFIED "ringlet-verified"
-/* Transient: how far this node is with bringing guests back from the backup, a clause for people. */
+/* The permanent ones about backups are in plan/backup/notes.h. */
+/* Transient, set by 0.2.0: how far this node is with bringing guests back from the backup, a clause for people. */
 #define HA_ATTR_RESTORE "ringlet-restore"
-#define HA_RESTORE_STUCK '!' /* before that clause: it cannot go on */
-/* Permanent: when this node last stored the guest NAME, in seconds since 1970. */
-#define HA_ATTR_STORED "ringlet-stored-%s"
+#define HA_RESTORE_STUCK '!'   /* before such a clause: it cannot go on */
+#define HA_RESTORE_NOTHING '?' /* there is no repository, as at a cluster's first installation */
+#define HA_FOREIGN_BACKUPS                                                                                             \
+	"the repository belongs to another installation of this cluster; if that one is gone for good, run: ringctl "  \
+	"backup take-over"
 /* Transient, set by ocf:ringlet:lan. 1: lan0 has a carrier. Older releases had ethmonitor set it, hence the name. */
 #define HA_ATTR_LAN "ethmonitor-lan0"
 

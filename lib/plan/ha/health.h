@@ -125,6 +125,11 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 	return (long)((facts->date - guest->stored) / 3600);
 }
 
+/* The profile has [backup], and does not except this guest. */
+bool health_needs_backups(const struct profile *profile, const char *guest);
+/* Such a complaint is no reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
+bool health_is_about_backups(const char *complaint);
+
 /* Is the node in the cluster, as this one sees it? */
 bool health_joined(const struct health_facts *facts, int node);
 /* The first such node, which does what one has to do for all. 0: nobody answers here, so that is unknown. */

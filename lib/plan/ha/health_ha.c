@@ -182,64 +182,6 @@ static void judge_guest(struct health *health, const struct health_facts *facts,
 	health_mark(health, first, !failed && *guest->pending ? COMPLAINT_PASSING : COMPLAINT_STOPPED);
 }
 
-/* Backups are made every night, one guest after the other, and may take hours. */
-#define BACKUP_HOURS 30
-#define BACKUP_DISK_DAYS 8 /* a USB disk may be there for only one night in a week */
-
-static bool is_stored(const struct profile *profile, const struct ha_guest *guest)
-{
-	for (size_t i = 0; i < profile->backup_except.count; i++)
-		if (strcmp(profile->backup_except.items[i], guest->name) == 0)
-			return false;
-	return true;
-}
-
-static void judge_backups(struct health *health, const struct health_facts *facts)
-{
-	const struct profile *profile = facts->cluster->profile;
-	const char *label = backup_label(profile->backup_to);
-	size_t missing = 0, early = 0;
-	for (size_t i = 0; i < facts->ha.guests && profile->backup_to && facts->date; i++) {
-		const struct ha_guest *guest = &facts->ha.guest[i];
-		if (!is_stored(profile, guest))
-			continue;
-		missing += !guest->stored;
-		early += guest->stored && health_backup_hours(facts, guest) < 0;
-		if (guest->stored && label && health_backup_hours(facts, guest) >= BACKUP_DISK_DAYS * 24)
-			health_complain(
-				health,
-				"the last backup of guest %s is more than %d days old; plug in the disk %s, then "
-				"run: ringctl backup now",
-				guest->name, BACKUP_DISK_DAYS, label);
-		if (guest->stored && !label && health_backup_hours(facts, guest) >= BACKUP_HOURS)
-			health_complain(health,
-					"the last backup of guest %s is more than %d hours old; to see what is wrong, "
-					"run: ringctl backup now",
-					guest->name, BACKUP_HOURS);
-	}
-	if (profile->backup_to && facts->ha.spoiled)
-		health_complain(health, "the backups have errors; to see them, run: ringctl backup verify");
-	if (missing)
-		health_remark(health, "%zu guest%s no backup yet; to make one, run: ringctl backup now", missing,
-			      missing == 1 ? " has" : "s have");
-	if (early)
-		health_remark(health,
-			      "the last backup of %zu guest%s lies in the future, so the clock of a node is or was "
-			      "wrong; to check it, run: timedatectl",
-			      early, early == 1 ? "" : "s");
-}
-
-static void judge_restore(struct health *health, const struct health_facts *facts)
-{
-	for (int i = 0; i < facts->cluster->n; i++) {
-		const char *clause = facts->ha.restore[i];
-		if (*clause == HA_RESTORE_STUCK)
-			health_complain(health, "%s", clause + 1);
-		else if (*clause)
-			health_remark(health, "%s", clause);
-	}
-}
-
 /* --- the cluster -------------------------------------------------------------------------- */
 
 /* The others wait for that. Only where a controller fences can it fail: a watchdog's time always passes. */
@@ -397,8 +339,7 @@ void health_judge_ha(struct health *health, const struct health_facts *facts, co
 	}
 	for (size_t i = 0; i < facts->ha.guests; i++)
 		judge_guest(health, facts, &facts->ha.guest[i]);
-	judge_restore(health, facts);
-	judge_backups(health, facts);
+	health_judge_backups(health, facts);
 	judge_nodes(health, facts);
 	judge_sectors(health, facts);
 	health_mark(health, first, COMPLAINT_SHARED);

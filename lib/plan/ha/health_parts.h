@@ -23,6 +23,9 @@ void health_remark(struct health *health, const char *format, ...) __attribute__
  */
 void health_judge_ha(struct health *health, const struct health_facts *facts, const bool spoken[2]);
 
+/* Judges the backups, and the volumes that wait for their guests. */
+void health_judge_backups(struct health *health, const struct health_facts *facts);
+
 /* Judges the LAN and the cables, how they are plugged, and which ways the traffic takes. */
 void health_judge_ring(struct health *health, const struct health_facts *facts);
 

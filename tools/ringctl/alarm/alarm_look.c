@@ -116,18 +116,18 @@ static bool memory_agree(struct alarm_memory *memory, const struct alarm_words *
 
 /* --- what is wrong ------------------------------------------------------------------------ */
 
-static void add_wrong(struct json_object *list, const char *text, unsigned marks)
+static struct json_object *add_wrong(struct json_object *list, const char *text, unsigned marks)
 {
 	struct json_object *o = json_object_new_object();
 	json_put_string(o, "text", text);
 	json_put_number(o, "marks", marks);
 	json_object_array_add(list, o);
+	return o;
 }
 
 static void add_event(void *list, int64_t date, const char *text)
 {
-	(void)date;
-	add_wrong(list, text, ALARM_EVENT);
+	json_put_number(add_wrong(list, text, ALARM_EVENT), "date", date);
 }
 
 /*
@@ -154,8 +154,11 @@ static void take_wrong(struct alarm_facts *facts, int node, struct json_object *
 	for (size_t i = 0; list && i < json_object_array_length(list); i++) {
 		struct json_object *o = json_object_array_get_idx(list, i);
 		struct json_object *text = json_member(o, "text", json_type_string),
-				   *marks = json_member(o, "marks", json_type_int);
-		if (text && marks)
+				   *marks = json_member(o, "marks", json_type_int),
+				   *date = json_member(o, "date", json_type_int);
+		if (text && date)
+			alarm_add_event(facts, node, json_object_get_string(text), json_object_get_int64(date));
+		else if (text && marks)
 			alarm_add(facts, node, json_object_get_string(text), (unsigned)json_object_get_int(marks));
 	}
 }

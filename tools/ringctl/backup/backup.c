@@ -8,7 +8,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/num.h"
 #include "base/option.h"
 #include "half.h"
 #include "plan/profile/profile_values.h"
@@ -17,7 +16,6 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/node_run.h"
-#include "ringctl/table.h"
 #include "store.h"
 #include "sys/await.h"
 #include "sys/probe_ha.h"
@@ -97,51 +95,28 @@ static bool is_due(const struct self *self)
 static void now(const struct self *self, bool nightly, struct report *report)
 {
 	restic_catch_signals();
-	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0)
+	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0 ||
+	    repository_claim(self, report) < 0)
 		return;
 	store_all(self, report);
 	if (nightly && !await_cancelled)
 		repository_tend(self, report);
 }
 
-/* --- list ----------------------------------------------------------------------------------- */
-
-static void list(const struct self *self, const char *root, const char *guest, struct report *report)
-{
-	struct snapshots snapshots = {0};
-	struct table table = TABLE_NULL;
-	char when[SNAPSHOT_TIME_TEXT], size[SIZE_TEXT];
-	if (restic_begin(self, root, report) == 0)
-		restic_snapshots(&snapshots, self->profile.name, report);
-	TABLE_TITLES(&table, "GUEST", "TIME", "SIZE", "VOLUME", "SNAPSHOT");
-	for (size_t i = 0; i < snapshots.count; i++) {
-		const struct snapshot *s = &snapshots.list[i];
-		if (guest && strcmp(guest, s->guest) != 0)
-			continue;
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", s->guest);
-		table_cell(&table, MOOD_PLAIN, "%s", snapshot_time_format(s->time, when));
-		table_cell(&table, MOOD_PLAIN, "%s", size_format(s->bytes, size));
-		table_cell(&table, MOOD_PLAIN, "%s", s->volume);
-		table_cell(&table, MOOD_PLAIN, "%.8s", s->id);
-	}
-	if (table.count > 1)
-		table_print(&table, stdout, false);
-	table_free(&table);
-	snapshots_free(&snapshots);
-}
-
 /* --- the command ---------------------------------------------------------------------------- */
 
-static const char help[] = "usage: ringctl backup now | verify | status | list [GUEST] [--root FOLDER]\n\n"
+static const char help[] = "usage: ringctl backup now | verify | status | list [GUEST] | take-over\n\n"
 			   "Guests are stored every night as [backup] in the profile says. ringctl status\n"
 			   "shows when each was stored last; ringctl restore brings one back.\n\n"
 			   "  now     store all guests now; Ctrl-C ends that\n"
 			   "  list    show all backups, or those of one guest\n"
 			   "  status  show where backups go, when the last ones were made, and whether\n"
 			   "          they were whole\n"
-			   "  verify  read a part of the backups back, and compare it; this also happens\n"
-			   "          every Sunday\n\n"
+			   "  verify  read a part of the backups and one whole guest back, and compare\n"
+			   "          them; this also happens once a week\n"
+			   "  take-over  back up to a repository that another installation has owned, as\n"
+			   "          after a total loss; that one can only read from then on\n\n"
+			   "  --json         for list and status: print JSON\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
 			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
 
@@ -152,30 +127,32 @@ static void verify(const struct self *self, struct report *report)
 		repository_verify(self, report);
 }
 
-static void show(const struct self *self, const char *root, struct report *report)
+static void show(const struct self *self, const char *root, bool json, struct report *report)
 {
 	if (self->profile.backup_to)
-		repository_show(self, root);
+		repository_show(self, root, json);
 	else
 		restic_begin(self, root, report); /* says that there is none */
 }
 
 /* The words with their number of arguments. Services and other nodes use those that the help does not name. */
-enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, PASSWORD, WORDS };
+enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, PASSWORD, TAKE_OVER, WORDS };
 static const struct {
 	const char *name;
 	int least, most;
-	bool root; /* takes --root */
+	bool root; /* takes --root and --json */
 } words[WORDS] = {
-	{"now", 0, 0, false}, {"nightly", 0, 0, false}, {"verify", 0, 0, false}, {"status", 0, 0, true},
-	{"list", 0, 1, true}, {"half", 1, 1, false},	{"freeze", 1, 1, false}, {"password", 0, 0, false},
+	{"now", 0, 0, false},	 {"nightly", 0, 0, false},  {"verify", 0, 0, false},
+	{"status", 0, 0, true},	 {"list", 0, 1, true},	    {"half", 1, 1, false},
+	{"freeze", 1, 1, false}, {"password", 0, 0, false}, {"take-over", 0, 0, false},
 };
 
 /* argument: what follows the word; NULL: nothing. -1: go on; else the exit status. */
-static int parse(enum word *word, const char **argument, const char **root, int argc, char **argv)
+static int parse(enum word *word, const char **argument, const char **root, bool *json, int argc, char **argv)
 {
 	struct option_words given = {.most = 2, .needs = {"the subcommand"}};
-	int status = self_root_option(root, &given, help, argc, argv);
+	const struct option_row rows[] = {{"root", .text = root}, {"json", .flag = json}, {0}};
+	int status = option_read_words(help, rows, &given, argc, argv);
 	if (status >= 0)
 		return status;
 	while (*word < WORDS && strcmp(given.word[0], words[*word].name) != 0)
@@ -187,10 +164,13 @@ static int parse(enum word *word, const char **argument, const char **root, int 
 		return option_wrong(OPTION_UNEXPECTED, *argument);
 	if (!*argument && words[*word].least)
 		return option_wrong("the volume is missing");
+	if (*json && !words[*word].root)
+		return option_wrong("--json is only for status and list");
 	return *root && !words[*word].root ? option_wrong("--root is only for status and list") : -1;
 }
 
-static int act(const struct self *self, enum word word, const char *argument, const char *root, struct report *report)
+static int act(const struct self *self, enum word word, const char *argument, const char *root, bool json,
+	       struct report *report)
 {
 	switch (word) {
 	case HALF:
@@ -198,10 +178,14 @@ static int act(const struct self *self, enum word word, const char *argument, co
 	case FREEZE:
 		return half_freeze(self, argument);
 	case LIST:
-		list(self, root, argument, report);
+		if (restic_begin(self, root, report) == 0)
+			repository_list(self, argument, json, report);
 		break;
 	case STATUS:
-		show(self, root, report);
+		show(self, root, json, report);
+		break;
+	case TAKE_OVER:
+		repository_take_over(self, report);
 		break;
 	case PASSWORD:
 		repository_password(self, report);
@@ -221,13 +205,14 @@ int cmd_backup(int argc, char **argv)
 	struct report report = REPORT_NULL;
 	const char *argument = NULL, *root = NULL;
 	enum word word = 0;
-	int status = parse(&word, &argument, &root, argc, argv);
+	bool json = false;
+	int status = parse(&word, &argument, &root, &json, argc, argv);
 	if (status >= 0)
 		return status;
 	root = root ? root : "";
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;
-	int result = act(&self, word, argument, root, &report);
+	int result = act(&self, word, argument, root, json, &report);
 	report_print(&report, stderr, false);
 	result = report.errors || await_cancelled ? EXIT_UNWELL : result;
 	report_free(&report);

@@ -1,81 +1,188 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Who owns the repository, and what only its owner may do to it. */
 #include "repository.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/text.h"
+#include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "plan/profile/profile_values.h"
 #include "restic.h"
-#include "ringctl/look/gather.h"
-#include "ringctl/table.h"
-#include "sys/await.h"
-#include "sys/pacemaker.h"
-#include "sys/probe_ha.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "sys/backup_notes.h"
 #include "sys/publish.h"
 
-#define PARTS 13
-#define WEEK (7 * 24 * 3600)
-
-void repository_tend(const struct self *self, struct report *report)
+int repository_look(struct repository *repository, const struct self *self, struct report *report)
 {
-	const struct profile *p = &self->profile;
-	char daily[12], weekly[12], monthly[12];
-	time_t now = time(NULL);
-	snprintf(daily, sizeof daily, "%u", p->keep_daily);
-	snprintf(weekly, sizeof weekly, "%u", p->keep_weekly);
-	snprintf(monthly, sizeof monthly, "%u", p->keep_monthly);
-	restic_tidy(RUN_ARGV("forget", "--quiet", "--host", p->name, "--group-by", "host,paths", "--keep-daily", daily,
-			     "--keep-weekly", weekly, "--keep-monthly", monthly),
-		    report);
-	if (localtime(&now)->tm_wday != 0 || await_cancelled)
-		return;
-	restic_tidy(RUN_ARGV("prune", "--quiet"), report);
-	if (!await_cancelled)
-		repository_verify(self, report);
+	*repository = (struct repository){.self = self, .node = self->cluster.node[self->node - 1].name};
+	int result = restic_snapshots(&repository->snapshots, self->profile.name, report);
+	return result == 0 ? backup_notes_ask(&repository->notes, &self->profile, report) : result;
+}
+
+void repository_free(struct repository *repository)
+{
+	snapshots_free(&repository->snapshots);
+	notes_free(&repository->notes);
 }
 
 void repository_note(const char *node, const char *guest, int64_t time, struct report *report)
 {
-	char *name = xasprintf(HA_ATTR_STORED, guest), *value = xasprintf("%lld", (long long)time);
-	ha_node_attribute(node, name, value, report);
-	free(value);
-	free(name);
+	backup_note_time(node, NOTE_STORED, guest, time, report);
 }
 
-/* A fault is remembered until a later check finds none. */
-static void remember(const struct self *self, bool whole, struct report *report)
+/* --- its owner ------------------------------------------------------------------------------ */
+
+/* Pacemaker's configuration keeps it. That outlives any one node, and is new when all are installed anew. */
+static void installation(const struct notes *notes, char id[INSTALLATION_TEXT])
 {
-	char *value = xasprintf("%s%lld", whole ? "" : "-", (long long)time(NULL));
-	ha_node_attribute(self->cluster.node[self->node - 1].name, HA_ATTR_VERIFIED, value, report);
-	free(value);
+	const struct note *note = notes_find(notes, NOTE_INSTALLATION, "");
+	snprintf(id, INSTALLATION_TEXT, "%.*s", INSTALLATION_TEXT - 1, note ? note->value : "");
 }
 
-int repository_verify(const struct self *self, struct report *report)
+void repository_installation(const struct self *self, char id[INSTALLATION_TEXT])
 {
-	struct snapshots snapshots;
-	char part[40];
-	long number = (long)(time(NULL) / WEEK % PARTS) + 1;
-	/* A server that cannot be reached is no damage. */
-	int result = restic_snapshots(&snapshots, self->profile.name, report);
-	snapshots_free(&snapshots);
-	if (result != 0)
+	struct notes notes;
+	struct report ignored = REPORT_NULL;
+	backup_notes_ask(&notes, &self->profile, &ignored);
+	installation(&notes, id);
+	notes_free(&notes);
+	report_free(&ignored);
+}
+
+static int need_installation(struct repository *r, char id[INSTALLATION_TEXT], struct report *report)
+{
+	unsigned long long bits;
+	installation(&r->notes, id);
+	if (*id)
+		return 0;
+	if (getrandom(&bits, sizeof bits, 0) != sizeof bits)
+		return report_error(report, "getrandom", "%s", strerror(errno));
+	snprintf(id, INSTALLATION_TEXT, "%016llx", bits);
+	notes_add(&r->notes, r->node, NOTE_INSTALLATION, id);
+	return backup_note(r->node, NOTE_INSTALLATION, "", id, report);
+}
+
+/* A repository of 0.2.0 names no owner. It belongs to the cluster that has been making backups. */
+bool repository_is_ours(const struct repository *r)
+{
+	char id[INSTALLATION_TEXT];
+	installation(&r->notes, id);
+	if (r->snapshots.record.number)
+		return *id && strcmp(id, r->snapshots.record.owner) == 0;
+	return !r->snapshots.count || notes_have_stored(&r->notes);
+}
+
+int repository_record(struct repository *r, struct report *report)
+{
+	struct record *record = &r->snapshots.record;
+	struct run run;
+	if (need_installation(r, record->owner, report) < 0)
 		return -1;
-	snprintf(part, sizeof part, "--read-data-subset=%ld/%d", number, PARTS);
-	size_t errors = report->errors;
-	restic_tidy(RUN_ARGV("check", part), report);
-	if (await_cancelled)
-		return -1;
-	remember(self, report->errors == errors, report);
-	if (report->errors > errors)
-		return -1;
-	printf("the backups are whole; part %ld of %d was read back, and each week it is the next one\n", number,
-	       PARTS);
-	return 0;
+	record->number++;
+	char *tags = record_tags(record);
+	int result = restic_run(&run,
+				RUN_ARGV("backup", "--json", "--host", r->self->profile.name, "--tag", tags,
+					 "--stdin-filename", BACKUP_RECORD, "--stdin-from-command", "--", "echo",
+					 "The tags of this snapshot are Ringlet's record."),
+				"repository", report);
+	run_free(&run);
+	free(tags);
+	return result;
+}
+
+/* Only a person's command counts as a removal: a guest that is merely missing may have been lost. */
+static char *list_removed(const struct repository *r)
+{
+	struct text list = TEXT_NULL;
+	for (size_t i = 0; i < r->snapshots.count; i++) {
+		const struct snapshot *s = &r->snapshots.list[i];
+		if ((i + 1 < r->snapshots.count && strcmp(s[1].guest, s->guest) == 0) ||
+		    notes_guest(&r->notes, s->guest))
+			continue;
+		if (notes_time(&r->notes, NOTE_GONE, s->guest) >= s->time ||
+		    record_lists(r->snapshots.record.removed, s->guest))
+			text_add(&list, "%s ", s->guest);
+	}
+	return list.s;
+}
+
+static int list_guests(struct repository *r, struct report *report)
+{
+	struct record *record = &r->snapshots.record;
+	struct guest_resource *guest = NULL;
+	struct text has = TEXT_NULL;
+	int count = guest_resources(&guest, report);
+	char *removed = list_removed(r);
+	for (int i = 0; i < count; i++)
+		text_add(&has, "%s/%s ", guest[i].volume, guest[i].name);
+	free(guest);
+	free(record->has);
+	free(record->removed);
+	record->has = has.s;
+	record->removed = removed;
+	return count < 0 ? -1 : 0;
+}
+
+/* Most nights nothing has changed, and nothing is written. */
+static int own(struct repository *r, bool by_force, struct report *report)
+{
+	struct record *record = &r->snapshots.record;
+	char *before = record_tags(record);
+	int result = list_guests(r, report);
+	char *after = record_tags(record);
+	if (result == 0 && (by_force || !record->number || strcmp(before, after) != 0))
+		result = repository_record(r, report);
+	free(before);
+	free(after);
+	return result == 0 ? backup_notes_drop(&r->notes, NOTE_FOREIGN, "", report) : -1;
+}
+
+/* Damage that was found on a USB disk counts again when that disk is back, and so does that of a burnt cluster. */
+static void recall_damage(const struct repository *r, struct report *report)
+{
+	const struct note *verified = notes_find(&r->notes, NOTE_VERIFIED, "");
+	if (r->snapshots.record.damage != DAMAGE_NONE && !(verified && *verified->value == '-') &&
+	    backup_notes_drop(&r->notes, NOTE_VERIFIED, "", report) == 0)
+		backup_note_time(r->node, NOTE_VERIFIED, "", -r->snapshots.record.checked, report);
+}
+
+static int claim(const struct self *self, bool by_force, struct report *report)
+{
+	struct repository r;
+	int result = repository_look(&r, self, report) == 0 ? 0 : -1;
+	if (result == 0 && !by_force)
+		backup_note_time(r.node, NOTE_TRIED, "", time(NULL), report);
+	if (result == 0 && !by_force && !repository_is_ours(&r)) {
+		result = report_error(report, "backup", HA_FOREIGN_BACKUPS);
+		backup_note_time(r.node, NOTE_FOREIGN, "", time(NULL), report);
+	} else if (result == 0) {
+		recall_damage(&r, report);
+		result = own(&r, by_force, report);
+	}
+	repository_free(&r);
+	return result;
+}
+
+int repository_claim(const struct self *self, struct report *report)
+{
+	return claim(self, false, report);
+}
+
+void repository_take_over(const struct self *self, struct report *report)
+{
+	restic_catch_signals();
+	if (restic_begin(self, "", report) < 0)
+		return;
+	restic_unlock();
+	if (claim(self, true, report) == 0)
+		printf("the repository now belongs to this installation; to make a backup, run: ringctl backup now\n");
 }
 
 /* --- its password -------------------------------------------------------------------------- */
@@ -93,6 +200,17 @@ static int opens(const char *password, struct report *report)
 	return status;
 }
 
+/* Another password would lock the owner out. */
+static bool may_change(const struct self *self, struct report *report)
+{
+	struct repository r;
+	bool known = repository_look(&r, self, report) == 0, ours = known && repository_is_ours(&r);
+	if (known && !ours)
+		report_error(report, NULL, HA_FOREIGN_BACKUPS);
+	repository_free(&r);
+	return ours;
+}
+
 void repository_password(const struct self *self, struct report *report)
 {
 	char next[200];
@@ -101,63 +219,20 @@ void repository_password(const struct self *self, struct report *report)
 		report_error(report, NULL, "USB disks that are not plugged in could no longer be read");
 		return;
 	}
+	if (self->profile.backup_append_only) {
+		report_error(report, NULL, "an append-only server would keep the old password valid");
+		return;
+	}
 	if (restic_begin(self, "", report) < 0)
 		return;
 	const char *known = getenv("RESTIC_PASSWORD");
 	char *old = xstrdup(known ? known : "");
 	bool given = scanf("%199s", next) == 1;
 	bool has_it = given && (strcmp(old, next) == 0 || opens(next, &ignored) == 0);
-	if (!has_it && opens(old, report) == 0 && given && publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0)
+	if (!has_it && opens(old, report) == 0 && may_change(self, report) && given &&
+	    publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0)
 		restic_tidy(RUN_ARGV("key", "passwd", "--new-password-file", NEW_PASSWORD), report);
 	unlink(NEW_PASSWORD);
 	report_free(&ignored);
 	free(old);
-}
-
-/* --- what is known ------------------------------------------------------------------------ */
-
-static void show_guests(const struct health_facts *facts)
-{
-	struct table table = TABLE_NULL;
-	char when[SNAPSHOT_TIME_TEXT];
-	TABLE_TITLES(&table, "GUEST", "VOLUME", "LAST BACKUP");
-	for (size_t i = 0; i < facts->ha.guests; i++) {
-		const struct ha_guest *guest = &facts->ha.guest[i];
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", guest->name);
-		table_cell(&table, MOOD_PLAIN, "%s",
-			   guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-");
-		table_cell(&table, MOOD_PLAIN, "%s",
-			   guest->stored ? snapshot_time_format(guest->stored, when) : "none yet");
-	}
-	table_print(&table, stdout, isatty(STDOUT_FILENO));
-	table_free(&table);
-}
-
-static void show(const struct health_facts *facts)
-{
-	const struct ha_facts *ha = &facts->ha;
-	char when[SNAPSHOT_TIME_TEXT];
-	for (int v = 0; v < facts->cluster->n; v++)
-		if (ha->volume[v].read_by)
-			printf("%s is being stored: %s reads its replica\n", facts->cluster->volume[v].name,
-			       facts->cluster->node[ha->volume[v].read_by - 1].name);
-	if (ha->verified)
-		printf("last verified %s: %s\n", snapshot_time_format(ha->verified, when),
-		       ha->spoiled ? "errors were found; to see them, run: ringctl backup verify" : "no errors");
-	else
-		printf("not verified yet; this happens every Sunday\n");
-	if (ha->guests)
-		show_guests(facts);
-}
-
-void repository_show(const struct self *self, const char *root)
-{
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
-	gather_cluster(&facts, root);
-	printf("every night at %s to %s\n", self->profile.backup_at, self->profile.backup_to);
-	if (facts.pacemaker)
-		show(&facts);
-	ha_facts_free(&facts.ha);
 }

@@ -2,17 +2,35 @@
 #ifndef RINGCTL_REPOSITORY_H
 #define RINGCTL_REPOSITORY_H
 
-/* Keeps the repository in order, and says how the backups are. */
+/*
+ * Keeps the repository in order, and says how the backups are. A repository belongs to one installation of the cluster.
+ * Any other one, such as a rehearsal from the same media, only reads. Call restic_begin() first.
+ */
 
 #include "base/report.h"
+#include "plan/backup/notes.h"
+#include "plan/backup/snapshots.h"
 #include "ringctl/self.h"
 
-/* After each night's backup: lets old ones go. On Sundays also deletes what no backup needs any more, and verifies. */
+/*
+ * Call this before guests are stored, on a repository that exists. Records there which guests the cluster has, and
+ * which were removed. 0; -1: nothing may be stored, see the report.
+ */
+int repository_claim(const struct self *self, struct report *report);
+
+/* `ringctl backup take-over`: the same, whoever owned the repository. */
+void repository_take_over(const struct self *self, struct report *report);
+
+/* The id of this installation, which a cluster has once repository_claim() has succeeded; else "". */
+#define INSTALLATION_TEXT 33
+void repository_installation(const struct self *self, char id[INSTALLATION_TEXT]);
+
+/* After each night's backup: lets old ones go. Once a week also deletes what no backup needs any more, and verifies. */
 void repository_tend(const struct self *self, struct report *report);
 
 /*
- * Checks the repository, reads a thirteenth of it back and compares that. So all of it is compared within a quarter of
- * a year. The cluster remembers the result. 0; -1: see the report.
+ * Checks the repository, and reads a thirteenth of its data and one whole guest back, each in turn. Errors are
+ * remembered until the same data was read without any. 0; -1: see the report.
  */
 int repository_verify(const struct self *self, struct report *report);
 
@@ -23,6 +41,29 @@ void repository_password(const struct self *self, struct report *report);
 void repository_note(const char *node, const char *guest, int64_t time, struct report *report);
 
 /* What the cluster knows of its backups, without asking the repository. */
-void repository_show(const struct self *self, const char *root);
+void repository_show(const struct self *self, const char *root, bool json);
+
+/* All backups, or those of one guest. */
+void repository_list(const struct self *self, const char *guest, bool json, struct report *report);
+
+/* --- for repository*.c and restore*.c --- */
+
+/* What the repository and the cluster know, at one moment. */
+struct repository {
+	const struct self *self;
+	const char *node; /* this one's name */
+	struct snapshots snapshots;
+	struct notes notes;
+};
+
+/* 0; 1: there is no repository yet; -1: failed. See the report. Free it in any case. */
+int repository_look(struct repository *repository, const struct self *self, struct report *report);
+void repository_free(struct repository *repository);
+
+/* This installation owns the repository, or may become its owner without asking. */
+bool repository_is_ours(const struct repository *repository);
+
+/* Stores snapshots.record as the newest one, with this installation as the owner. 0 or -1. */
+int repository_record(struct repository *repository, struct report *report);
 
 #endif

@@ -2,15 +2,29 @@
 #ifndef RINGCTL_RESTORE_H
 #define RINGCTL_RESTORE_H
 
-#include "plan/backup/snapshots.h"
+#include "repository.h"
 #include "ringctl/guest/guest_site.h"
 
-/*
- * Brings a guest back, under this name, to a volume that is in use here: whole, or not at all. With another name than
- * its own it is a copy, which gets addresses of its own and starts only by hand. 0; -1: see the report.
- */
-int restore_one(const struct guest_site *site, int volume, const struct snapshot *snapshot, const char *name,
-		struct report *report);
+struct restore_order {
+	const struct snapshot *snapshot;
+	const char
+		*name; /* with another one than its own it is a copy, which gets addresses of its own and stays off */
+	int volume;    /* one that is in use here */
+	bool off;      /* it starts only by hand */
+	bool partial;  /* it is kept, switched off, even if something is missing */
+};
+
+/* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */
+int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report);
+
+/* 0: the backup holds a definition, and that names no disk outside the guest's folder; -1: see the report. */
+int restore_is_complete(const struct snapshot *snapshot, struct report *report);
+
+/* Prints what has become of a guest when all were restored. */
+void restore_say(const struct guest_site *site, const struct returning *guest);
+
+/* True if the repository belongs to another installation, and the cluster has only now noted that. */
+bool restore_note_foreign(const struct repository *repository, struct report *report);
 
 /*
  * `ringctl restore --newborn`: brings the guests of newborn volumes back that are in use here, and ends when all are
@@ -18,7 +32,10 @@ int restore_one(const struct guest_site *site, int volume, const struct snapshot
  */
 int restore_newborn(const char *root);
 
-/* The definition of a guest as that of a copy with this name, to free; NULL: it is not understood. */
-char *restore_rename(const char *xml, const char *name, const char *cluster_id);
+/*
+ * The definition of a guest as that of a copy with this name, to free; NULL: it is not understood. It loses whatever
+ * it would write to outside the guest's folder, place.
+ */
+char *restore_rename(const char *xml, const char *name, const char *cluster_id, const char *place);
 
 #endif

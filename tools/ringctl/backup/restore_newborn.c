@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * After a total loss: newborn volumes get their guests back from the backup, without a person. ringctl care starts this
- * on the node that has such a volume in use, so all nodes do it at once. It goes on until all guests are there, through
- * restarts, fail-overs, and a repository that is reachable only later.
+ * After a total loss: newborn volumes get their guests back from the backup, without a person. This is started when
+ * such a volume is mounted, so all nodes do it at once. It goes on until all guests are there, through restarts,
+ * fail-overs, and a repository that is reachable only later. Until then the cluster is not healthy (NOTE_NEWBORN).
  */
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "plan/backup/backup_names.h"
@@ -19,35 +19,41 @@
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "sys/await.h"
-#include "sys/pacemaker.h"
+#include "sys/backup_notes.h"
 #include "sys/publish.h"
 
 /* Seconds between two attempts; each pause is twice as long as the one before. */
 #define PAUSE 30
 #define PAUSE_MAX 600
-#define FAILURES 3 /* after so many attempts the cluster is not healthy: a network may come late */
+#define FAILURES 3 /* after so many attempts people are told: a network may come late */
 
 struct newborn {
 	struct guest_site site;
-	struct snapshots snapshots;
+	struct repository repository;
 	struct report report;
-	unsigned failures; /* attempts in a row that did not bring everything */
-	char *said;	   /* the last error in the journal */
+	unsigned failures;	   /* attempts in a row that did not bring everything */
+	char *said[NODES_MAX + 1]; /* by volume: the last error in the journal */
 };
 
-/* For `ringctl status` on all nodes. NULL: nothing is going on. */
-static void tell(const struct newborn *n, const char *clause)
+/* For `ringctl status` on all nodes. clause NULL: there is nothing to tell any more. 0 or -1. */
+static int tell(struct newborn *n, const char *kind, int volume, const char *clause)
 {
-	struct report ignored = REPORT_NULL; /* it is told again soon */
-	ha_transient_attribute(guest_site_node(&n->site), HA_ATTR_RESTORE, clause, &ignored);
-	report_free(&ignored);
+	char *line = clause ? xstrndup(clause, utf8_cut(clause, sizeof(struct note){0}.value - 1)) : NULL;
+	for (char *c = line; c && *c; c++)
+		*c = (unsigned char)*c < ' ' ? ' ' : *c;
+	int result = backup_note(guest_site_node(&n->site), kind, guest_site_volume_name(&n->site, volume), line,
+				 &n->report);
+	free(line);
+	return result;
 }
 
-static void tell_progress(const struct newborn *n, const char *volume, size_t there, size_t count)
+/* By mail or hook, if the profile has [alarm]. */
+static void alert(const struct newborn *n, const char *text)
 {
-	char *clause = xasprintf("%s gets its guests back from the backup: %zu of %zu are there", volume, there, count);
-	tell(n, clause);
-	free(clause);
+	struct run r = {.argv = RUN_ARGV("ringctl", "alarm", "note", text)};
+	if (!*n->site.root)
+		run(&r);
+	run_free(&r);
 }
 
 static char *mark_of(const struct newborn *n, int volume)
@@ -64,46 +70,80 @@ static bool is_newborn(const struct newborn *n, int volume)
 	return newborn;
 }
 
-/* The first one; 0: none is left. */
-static int find(const struct newborn *n)
-{
-	for (int v = 1; v <= n->site.self.cluster.n; v++)
-		if (is_newborn(n, v))
-			return v;
-	return 0;
-}
+/* --- one volume ----------------------------------------------------------------------------- */
 
-/* A new cluster does not know yet that the guest has a backup, nor from when. */
-static void tell_stored(const struct newborn *n, const struct snapshot *snapshot)
+/*
+ * Pacemaker may still know a guest whose volume was lost with both its halves. If the guest had moved there since its
+ * backup, that volume is restored without it, and Pacemaker forgets it only then.
+ */
+static int is_there(struct newborn *n, const struct returning *r)
 {
-	struct report ignored = REPORT_NULL; /* the next backup tells it */
-	repository_note(guest_site_node(&n->site), snapshot->guest, snapshot->time, &ignored);
-	report_free(&ignored);
-}
-
-/* Pacemaker may still know a guest whose volume was lost with both its halves. */
-static int bring(struct newborn *n, int volume, const struct snapshot *snapshot)
-{
-	const char *name = snapshot->guest;
 	char known[4] = "";
-	if (guest_site_has(&n->site, volume, name))
-		return 0;
-	if (guest_resource_volume(name, known, &n->report) < 0)
+	if (guest_site_has(&n->site, r->volume, r->guest))
+		return 1;
+	if (guest_resource_volume(r->guest, known, &n->report) < 0)
 		return -1;
-	if (*known && strcmp(known, guest_site_volume_name(&n->site, volume)) != 0)
+	if (!*known || strcmp(known, guest_site_volume_name(&n->site, r->volume)) == 0)
 		return 0;
-	if (restore_one(&n->site, volume, snapshot, name, &n->report) < 0)
+	if (r->fate < FATE_REMOVED && notes_find(&n->repository.notes, NOTE_NEWBORN, known))
+		return report_error(&n->report, r->guest, "may be on %s, which is not restored yet", known);
+	return 1;
+}
+
+/* 0: it is there now, or cannot come; -1: see the report. */
+static int bring(struct newborn *n, const struct returning *r, struct text *news)
+{
+	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate == FATE_OLD};
+	int there = is_there(n, r);
+	if (there < 0 || (!there && r->fate < FATE_REMOVED && restore_one(&n->site, &order, &n->report) < 0))
 		return -1;
-	tell_stored(n, snapshot);
-	printf("%s is back on %s\n", name, guest_site_volume_name(&n->site, volume));
-	fflush(stdout);
+	if (!there)
+		restore_say(&n->site, r);
+	if (r->fate == FATE_OLD && guest_site_has(&n->site, r->volume, r->guest))
+		text_add(news, ", %s is switched off as its backup is old", r->guest);
+	if (r->fate == FATE_LOST && !there)
+		text_add(news, ", %s has no backup", r->guest);
 	return 0;
 }
 
-static int forget_mark(struct newborn *n, int volume)
+/* A volume that is stuck stays so while it is tried again. */
+static void tell_missing(struct newborn *n, int volume, const struct returning *list, size_t count)
+{
+	struct text missing = TEXT_NULL;
+	for (size_t i = 0; i < count; i++)
+		if (list[i].volume == volume && list[i].fate < FATE_REMOVED &&
+		    !guest_site_has(&n->site, volume, list[i].guest))
+			text_add(&missing, "%s%s", missing.length ? ", " : "", list[i].guest);
+	if (missing.length && n->failures < FAILURES) {
+		char *clause = xasprintf("%s gets its guests back from the backup; still missing: %s",
+					 guest_site_volume_name(&n->site, volume), missing.s);
+		tell(n, NOTE_NEWBORN, volume, clause);
+		free(clause);
+	}
+	text_free(&missing);
+}
+
+static int tell_news(struct newborn *n, int volume, const char *news)
+{
+	char *clause = xasprintf("%lld %s is back from the backup, but%s", (long long)time(NULL),
+				 guest_site_volume_name(&n->site, volume), news + 1);
+	int result = tell(n, NOTE_RESTORED, volume, clause);
+	alert(n, strchr(clause, ' ') + 1);
+	free(clause);
+	return result;
+}
+
+/* Pacemaker has to know exactly the guests of the volume before the cluster may be healthy. */
+static int finish(struct newborn *n, int volume, const char *news)
 {
 	char *mark = mark_of(n, volume);
-	int result = unlink(mark) == 0 ? sync_folder_of(mark) : report_error(&n->report, mark, "cannot be removed");
+	int result = guest_site_reconcile(&n->site, &n->report);
+	if (result == 0 && news)
+		result = tell_news(n, volume, news);
+	if (result == 0 && (unlink(mark) < 0 || sync_folder_of(mark) < 0))
+		result = report_error(&n->report, mark, "cannot be removed");
+	if (result == 0)
+		tell(n, NOTE_NEWBORN, volume, NULL); /* or else ringctl care does */
 	free(mark);
 	return result;
 }
@@ -112,61 +152,77 @@ static int fill(struct newborn *n, int volume)
 {
 	const struct cluster *cluster = &n->site.self.cluster;
 	const struct profile_list *first = &cluster->profile->restore_first;
-	const struct snapshot **list = xcalloc(n->snapshots.count + 1, sizeof *list);
-	const char *name = guest_site_volume_name(&n->site, volume);
-	size_t count = snapshots_return(&n->snapshots, volume, cluster->n, first->items, first->count, list), there = 0;
+	struct returning *list;
+	struct text news = TEXT_NULL;
+	size_t count = snapshots_return(&n->repository.snapshots, 0, cluster->n, first->items, first->count, &list),
+	       back = 0;
+	int result = guest_site_reconcile(&n->site, &n->report);
 	for (size_t i = 0; i < count && !await_cancelled; i++) {
-		tell_progress(n, name, there, count);
-		there += bring(n, volume, list[i]) == 0;
-	}
-	free(list);
-	if (there < count)
-		return -1;
-	printf("%s has all its guests from the backup: %zu\n", name, count);
-	return forget_mark(n, volume);
-}
-
-/* 0; 1: there is no repository yet; -1: see the report. */
-static int attempt(struct newborn *n)
-{
-	int result = restic_begin(&n->site.self, n->site.root, &n->report);
-	if (result == 0)
-		result = restic_snapshots(&n->snapshots, n->site.self.profile.name, &n->report);
-	for (int v = 1; v <= n->site.self.cluster.n && !await_cancelled && result == 0; v++)
-		if (is_newborn(n, v) && fill(n, v) < 0)
+		if (list[i].volume != volume)
+			continue;
+		if (list[i].fate < FATE_REMOVED) {
+			tell_missing(n, volume, list, count);
+			back++;
+		}
+		if (bring(n, &list[i], &news) < 0)
 			result = -1;
-	snapshots_free(&n->snapshots);
+	}
+	result = result < 0 || await_cancelled ? -1 : finish(n, volume, news.s);
+	if (result == 0) {
+		guest_say(&n->report);
+		printf("%s has all its guests from the backup: %zu\n", guest_site_volume_name(&n->site, volume), back);
+	}
+	text_free(&news);
+	free(list);
 	return result;
 }
 
-/* The first error, on one line. */
-static char *reason(const struct report *report)
+/* --- again and again ------------------------------------------------------------------------ */
+
+static char *first_error(const struct report *report)
 {
-	const struct message *m = report->count ? &report->messages[0] : NULL;
-	char *text = m ? xasprintf("%s%s%s", m->where ? m->where : "", m->where ? ": " : "", m->text)
-		       : xstrdup("interrupted");
-	for (char *c = text; *c; c++)
-		*c = (unsigned char)*c < ' ' ? ' ' : *c;
-	return text;
+	for (const struct message *m = report->messages; m && m < report->messages + report->count; m++)
+		if (m->severity == SEVERITY_ERROR)
+			return xasprintf("%s%s%s", m->where ? m->where : "", m->where ? ": " : "", m->text);
+	return xstrdup("interrupted");
 }
 
 /* Tells the cluster each time, and the journal once. */
 static void complain(struct newborn *n, int volume, bool no_repository)
 {
-	char *why = reason(&n->report), *name = xstrdup(guest_site_volume_name(&n->site, volume));
-	char *clause = no_repository
-			       ? xasprintf("%s waits for a backup to get its guests from, but there is no "
-					   "repository yet; the first backup ends that",
-					   name)
-			       : xasprintf("%s%s cannot get all its guests back from the backup: %s",
-					   n->failures < FAILURES ? "" : (char[]){HA_RESTORE_STUCK, '\0'}, name, why);
-	tell(n, clause);
-	if (!n->said || strcmp(n->said, why) != 0)
+	const char *name = guest_site_volume_name(&n->site, volume);
+	char *why = first_error(&n->report);
+	char *clause = no_repository ? xasprintf("%c%s waits for a backup to get its guests from, but there is no "
+						 "repository yet; the first backup ends that",
+						 HA_RESTORE_NOTHING, name)
+				     : xasprintf("%s%s cannot get all its guests back from the backup: %s",
+						 n->failures + 1 < FAILURES ? "" : (char[]){HA_RESTORE_STUCK, '\0'},
+						 name, why);
+	tell(n, NOTE_NEWBORN, volume, clause);
+	if (!n->said[volume] || strcmp(n->said[volume], why) != 0)
 		report_print(&n->report, stderr, false);
-	free(n->said);
-	n->said = why;
+	free(n->said[volume]);
+	n->said[volume] = why;
 	free(clause);
-	free(name);
+}
+
+/* True: the volume has its guests. */
+static bool attempt(struct newborn *n, int volume)
+{
+	int result = restic_begin(&n->site.self, n->site.root, &n->report);
+	if (result == 0)
+		result = repository_look(&n->repository, &n->site.self, &n->report);
+	if (result == 0 && restore_note_foreign(&n->repository, &n->report))
+		alert(n, "no backups are made: " HA_FOREIGN_BACKUPS);
+	if (result == 0)
+		result = fill(n, volume);
+	if (result != 0)
+		complain(n, volume, result > 0);
+	fflush(stdout);
+	report_free(&n->report);
+	n->report = (struct report)REPORT_NULL;
+	repository_free(&n->repository);
+	return result == 0;
 }
 
 static void pause_between(unsigned failures)
@@ -182,21 +238,20 @@ static void pause_between(unsigned failures)
 /* Profile and volumes are looked at anew each time. False: nothing is left to do here. */
 static bool once(struct newborn *n, const char *root, int *status)
 {
-	if (guest_site_load(&n->site, root) < 0) {
-		*status = EXIT_TROUBLE;
+	bool any = false;
+	*status = guest_site_load(&n->site, root) < 0 ? EXIT_TROUBLE : EXIT_FINE;
+	if (*status == EXIT_TROUBLE)
 		return false;
+	for (int v = 1; v <= n->site.self.cluster.n && !await_cancelled; v++) {
+		if (!is_newborn(n, v))
+			continue;
+		any = true;
+		if (!attempt(n, v))
+			*status = EXIT_UNWELL;
 	}
-	int volume = find(n), result = volume ? attempt(n) : 0;
-	n->failures = result == 0 ? 0 : n->failures + 1;
-	if (result != 0)
-		complain(n, volume, result > 0);
-	else
-		tell(n, NULL);
-	*status = result == 0 ? EXIT_FINE : EXIT_UNWELL;
-	report_free(&n->report);
-	n->report = (struct report)REPORT_NULL;
+	n->failures = *status == EXIT_FINE ? 0 : n->failures + 1;
 	guest_site_free(&n->site);
-	return volume != 0;
+	return any;
 }
 
 int restore_newborn(const char *root)
@@ -207,6 +262,7 @@ int restore_newborn(const char *root)
 	while (once(&n, root, &status) && !*root && !await_cancelled)
 		if (status != EXIT_FINE)
 			pause_between(n.failures);
-	free(n.said);
+	for (int v = 0; v <= NODES_MAX; v++)
+		free(n.said[v]);
 	return status;
 }

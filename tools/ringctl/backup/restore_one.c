@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Brings one guest back, after looking whether its backup holds all that it needs, and whether there is room. */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "base/read_file.h"
 #include "base/text.h"
@@ -13,22 +17,133 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
+#include "sys/await.h"
+#include "sys/backup_notes.h"
 
-static int fetch(const struct guest_make *make, const struct snapshot *snapshot, struct report *report)
+/* --- what the backup holds ------------------------------------------------------------------ */
+
+/* The path of a file within the guest's folder, from its first slash on; NULL: it lies elsewhere. */
+static const char *within(const char *path, const char *place)
 {
-	char *what = xasprintf("%s:" BACKUP_GUESTS "%s", snapshot->id, snapshot->guest);
+	return starts_with(path, place) && path[strlen(place)] == '/' && !strstr(path, "/../") ? path + strlen(place)
+											       : NULL;
+}
+
+/* 0; -1: see the report. Free the facts in either case. */
+static int read_definition(struct guest_facts *facts, const struct snapshot *s, struct report *report)
+{
+	char *path = xasprintf(BACKUP_GUESTS "%s/" GUEST_DOMAIN, s->guest);
 	struct run r;
-	int result = restic_run(&r, RUN_ARGV("restore", what, "--sparse", "--no-lock", "--target", make->folder),
-				make->name, report);
+	*facts = (struct guest_facts){0};
+	int result = restic_run(&r, RUN_ARGV("dump", "--json", "--no-lock", s->id, path), s->guest, report);
+	if (result < 0 || guest_read(facts, r.output) < 0)
+		result = report_error(report, s->guest, "no definition can be read from its backup");
+	run_free(&r);
+	free(path);
+	return result;
+}
+
+/* 0.2.0 stored only the folder, and called that a backup. Returns how many files it left out. */
+static int name_outside(const struct guest_facts *facts, const struct snapshot *s, struct report *report)
+{
+	char *place = guest_place(s->volume, s->guest);
+	int count = 0;
+	for (size_t i = 0; i < facts->sources; i++)
+		if (facts->written[i] && !within(facts->source[i], place))
+			count -= report_error(report, s->guest, "its backup lacks the disk %s", facts->source[i]);
+	if (facts->nvram && !within(facts->nvram, place))
+		count -= report_error(report, s->guest, "its backup lacks the firmware's settings, %s", facts->nvram);
+	if (facts->tpm && !within(facts->tpm, place))
+		count -= report_error(report, s->guest, "its backup lacks the state of its TPM, %s", facts->tpm);
+	free(place);
+	return count;
+}
+
+int restore_is_complete(const struct snapshot *snapshot, struct report *report)
+{
+	struct guest_facts facts;
+	int result = read_definition(&facts, snapshot, report) < 0 || name_outside(&facts, snapshot, report) ? -1 : 0;
+	guest_facts_free(&facts);
+	return result;
+}
+
+/* --- fetching it ---------------------------------------------------------------------------- */
+
+struct job {
+	const struct restore_order *order;
+	struct guest_make make;
+	struct guest_facts facts; /* of the definition in the backup */
+	char *from, *to;	  /* the guest's folder then and now */
+	bool lacks;		  /* something could not be restored */
+	bool full;		  /* the restore was stopped for lack of room */
+};
+
+static uint64_t room(const struct job *job, uint64_t *size)
+{
+	struct statvfs fs = {0};
+	statvfs(job->make.folder, &fs);
+	*size = (uint64_t)fs.f_blocks * fs.f_frsize;
+	return (uint64_t)fs.f_bavail * fs.f_frsize;
+}
+
+/* Running guests with thin disks would pause on a full volume, so a hundredth of it is left to them. */
+static bool has_room(void *user)
+{
+	struct job *job = user;
+	uint64_t size, free = room(job, &size);
+	job->full |= free < size / 100;
+	return !job->full;
+}
+
+static bool has_thin_disk(const struct guest_facts *facts)
+{
+	for (size_t i = 0; i < facts->sources; i++)
+		if (facts->written[i] && facts->thin[i])
+			return true;
+	return false;
+}
+
+/* The cluster is not healthy until a check has read all data. */
+static void note_damage(const struct job *job, struct report *report)
+{
+	backup_note_time(guest_site_node(job->make.site), NOTE_VERIFIED, "", -time(NULL), report);
+}
+
+/*
+ * Thin disks need less than their size, but how much is not known exactly, and not at all for a backup of 0.2.0. So the
+ * room is watched if their whole size would not fit. 0; 1: not everything could be read; -1: failed.
+ */
+static int fetch(struct job *job, struct report *report)
+{
+	const struct snapshot *s = job->order->snapshot;
+	uint64_t size, least = has_thin_disk(&job->facts) && s->allocated < s->bytes ? s->allocated : s->bytes;
+	if (guest_make_room(&job->make, least, report) < 0)
+		return -1;
+	char *what = xasprintf("%s:" BACKUP_GUESTS "%s", s->id, s->guest);
+	struct run r;
+	int result = restic_run_while(
+		&r, RUN_ARGV("restore", what, "--json", "--sparse", "--no-lock", "--target", job->make.folder),
+		job->make.name, s->bytes > room(job, &size) ? has_room : NULL, job, report);
+	if (result < 0 && (job->full || strstr(r.errors, "no space left")))
+		report_error(report, job->make.name, "does not fit on %s; make room, or give another --volume",
+			     guest_site_volume_name(job->make.site, job->make.volume));
+	else if (result < 0 && !await_cancelled && strstr(r.errors, "There were "))
+		result = 1;
+	if (result > 0 && (strstr(r.errors, "ciphertext verification failed") || strstr(r.errors, "not found in repo")))
+		note_damage(job, report);
 	run_free(&r);
 	free(what);
 	return result;
 }
 
-static int become_copy(const struct guest_make *make, struct report *report)
+/* --- making it a guest ---------------------------------------------------------------------- */
+
+/* A copy must never use a file of the original. */
+static int become_copy(const struct job *job, struct report *report)
 {
+	const struct guest_make *make = &job->make;
 	char *path = guest_make_file(make, GUEST_DOMAIN), *xml = read_file(path, NULL, 1 << 20);
-	char *renamed = xml ? restore_rename(xml, make->name, make->site->self.cluster.id) : NULL;
+	char *renamed = xml ? restore_rename(xml, make->name, make->site->self.cluster.id, job->from) : NULL;
 	struct guest_settings settings = {.autostart = false, .protect = true};
 	int result = renamed ? guest_make_texts(make, renamed, &settings, report)
 			     : report_error(report, path, "is not a definition that can be renamed");
@@ -38,20 +153,53 @@ static int become_copy(const struct guest_make *make, struct report *report)
 	return result;
 }
 
-static int fill(const struct guest_make *make, const struct snapshot *snapshot, struct report *report)
+static int switch_off(const struct guest_make *make, struct report *report)
 {
-	char *from = guest_place(snapshot->volume, snapshot->guest),
-	     *to = guest_place(guest_site_volume_name(make->site, make->volume), make->name);
-	int result = guest_make_room(make, snapshot->bytes, report);
-	if (result == 0)
-		result = fetch(make, snapshot, report);
-	if (result == 0 && strcmp(snapshot->guest, make->name) != 0)
-		result = become_copy(make, report);
-	if (result == 0)
-		result = guest_land_definition(make->folder, from, to, report);
-	free(from);
-	free(to);
-	return result;
+	struct guest_settings settings;
+	const char *hidden = strrchr(make->folder, '/') + 1;
+	if (guest_site_settings(&settings, make->site, make->volume, hidden, report) < 0)
+		return -1;
+	settings.autostart = false;
+	return guest_site_settings_store(&settings, make->site, make->volume, hidden, report);
+}
+
+/* An ISO image or a kernel outside the folder is not part of a backup, but the guest does not start without it. */
+static void name_missing_media(const struct job *job, struct report *report)
+{
+	for (size_t i = 0; i < job->facts.sources; i++) {
+		char *path = xasprintf("%s%s", job->make.site->root, job->facts.source[i]);
+		if (!job->facts.written[i] && !within(job->facts.source[i], job->from) && access(path, F_OK) < 0)
+			report_warning(report, job->make.name,
+				       "needs %s, which is neither in its backup nor on this node",
+				       job->facts.source[i]);
+		free(path);
+	}
+}
+
+static int refuse_part(const struct job *job, struct report *report)
+{
+	return report_error(report, job->make.name,
+			    "is not restored; take an older backup with --at, or keep what there is with --partial");
+}
+
+static int fill(struct job *job, struct report *report)
+{
+	const struct restore_order *order = job->order;
+	if (read_definition(&job->facts, order->snapshot, report) < 0)
+		return -1;
+	job->lacks = name_outside(&job->facts, order->snapshot, report);
+	if (job->lacks && !order->partial)
+		return refuse_part(job, report);
+	int result = fetch(job, report);
+	if (result > 0 && !order->partial)
+		return refuse_part(job, report);
+	job->lacks |= result > 0;
+	if (result >= 0 && strcmp(order->snapshot->guest, order->name) != 0)
+		result = become_copy(job, report);
+	else if (result >= 0 && (order->off || job->lacks))
+		result = switch_off(&job->make, report);
+	name_missing_media(job, report);
+	return result < 0 ? -1 : guest_land_definition(job->make.folder, job->from, job->to, report);
 }
 
 /* It was made for the processors of that time, and those of new machines may lack something. */
@@ -71,23 +219,51 @@ static bool lacks_processor(const struct guest_site *site, int volume, const cha
 	return lacks;
 }
 
-int restore_one(const struct guest_site *site, int volume, const struct snapshot *snapshot, const char *name,
-		struct report *report)
+/* A new cluster does not know yet that the guest has a backup. Without these notes it merely waits for the next one. */
+static void note_back(const struct guest_site *site, const struct snapshot *snapshot)
 {
-	struct guest_make make = GUEST_MAKE_NULL;
+	struct report ignored = REPORT_NULL;
+	struct notes notes;
+	const char *node = guest_site_node(site);
+	if (backup_note_time(node, NOTE_SINCE, snapshot->guest, time(NULL), &ignored) == 0)
+		backup_note_time(node, NOTE_STORED, snapshot->guest, snapshot->time, &ignored);
+	backup_notes_ask(&notes, &site->self.profile, &ignored);
+	backup_notes_drop(&notes, NOTE_GONE, snapshot->guest, &ignored);
+	notes_free(&notes);
+	report_free(&ignored);
+}
+
+static int enlist(const struct guest_site *site, const struct restore_order *order, struct report *report)
+{
 	struct guest_settings settings;
-	int result = guest_make_begin(&make, site, volume, name, report);
+	if (lacks_processor(site, order->volume, order->name))
+		guest_pin(site, order->volume, order->name, false,
+			  report); /* if that fails, it is there all the same */
+	if (guest_site_settings(&settings, site, order->volume, order->name, report) < 0)
+		return -1;
+	return guest_resource_put(order->name, guest_site_volume_name(site, order->volume), settings.autostart, report);
+}
+
+int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
+{
+	const struct snapshot *s = order->snapshot;
+	struct job job = {.order = order,
+			  .make = GUEST_MAKE_NULL,
+			  .from = guest_place(s->volume, s->guest),
+			  .to = guest_place(guest_site_volume_name(site, order->volume), order->name)};
+	int result = guest_make_begin(&job.make, site, order->volume, order->name, report);
 	restic_catch_signals();
 	if (result == 0)
-		result = fill(&make, snapshot, report);
+		result = fill(&job, report);
 	if (result == 0)
-		result = guest_make_finish(&make, report);
-	guest_make_end(&make, report);
-	if (result == 0 && lacks_processor(site, volume, name))
-		guest_pin(site, volume, name, false, report); /* if that fails, it is there all the same */
+		result = guest_make_finish(&job.make, report);
+	guest_make_end(&job.make, report);
 	if (result == 0)
-		result = guest_site_settings(&settings, site, volume, name, report);
-	if (result == 0)
-		result = guest_resource_put(name, guest_site_volume_name(site, volume), settings.autostart, report);
-	return result;
+		result = enlist(site, order, report);
+	if (result == 0 && !job.lacks && strcmp(s->guest, order->name) == 0)
+		note_back(site, s);
+	guest_facts_free(&job.facts);
+	free(job.from);
+	free(job.to);
+	return result < 0 ? -1 : job.lacks;
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "plan/guest/guest.h"
 #include "restore.h"
 #include "sys/xml.h"
@@ -25,7 +26,45 @@ static unsigned count_nics(const xmlNode *devices)
 	return count;
 }
 
-char *restore_rename(const char *xml, const char *name, const char *cluster_id)
+/* Whether the element's <source>, or else its text, names something outside the folder. */
+static bool is_outside(const xmlNode *element, const char *place)
+{
+	const xmlNode *source = xml_child(element, "source");
+	xmlChar *path = !source ? xmlNodeGetContent(element) : xmlGetProp(source, (const xmlChar *)"file");
+	path = path ? path : xmlGetProp(source, (const xmlChar *)"path");
+	const char *s = path ? (const char *)path : "";
+	bool outside = !starts_with(s, place) || s[strlen(place)] != '/' || strstr(s, "/../");
+	xmlFree(path);
+	return outside;
+}
+
+static void drop(xmlNode *element)
+{
+	xmlUnlinkNode(element);
+	xmlFreeNode(element);
+}
+
+/* libvirt gives a guest without these paths new settings of the firmware, and a new TPM. */
+static void drop_outside(xmlNode *domain, xmlNode *devices, const char *place)
+{
+	xmlNode *nvram = xml_child(xml_child(domain, "os"), "nvram"),
+		*tpm = xml_child(xml_child(devices, "tpm"), "backend");
+	if (nvram && is_outside(nvram, place))
+		drop(nvram);
+	if (xml_child(tpm, "source") && is_outside(tpm, place))
+		drop(xml_child(tpm, "source"));
+	for (xmlNode *c = devices->children, *next; c; c = next) {
+		char device[8];
+		next = c->next;
+		if (!xml_is(c, "disk") || !xml_child(c, "source"))
+			continue;
+		xml_attribute(device, sizeof device, c, "device");
+		if (strcmp(device, "cdrom") != 0 && !xml_child(c, "readonly") && is_outside(c, place))
+			drop(c);
+	}
+}
+
+char *restore_rename(const char *xml, const char *name, const char *cluster_id, const char *place)
 {
 	xmlDoc *doc = xml_parse(xml);
 	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *own = xml_child(domain, "name"),
@@ -40,6 +79,7 @@ char *restore_rename(const char *xml, const char *name, const char *cluster_id)
 		if (uuid)
 			xmlNodeSetContent(uuid, (const xmlChar *)guest.uuid);
 		readdress(devices, &guest);
+		drop_outside(domain, devices, place);
 		result = xml_text(doc, domain);
 	}
 	xmlFreeDoc(doc);

@@ -10,6 +10,7 @@
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "ringctl/commands.h"
+#include "sys/backup_notes.h"
 
 /* Refuses while the guest is copied to another volume: a start would damage the copy, and a change would be lost. */
 static int is_settled(const struct guest_site *site, const char *name, struct report *report)
@@ -98,6 +99,9 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 		result = guest_make_undo(site, volume, args->name, report);
 	if (is_known && result == 0)
 		result = guest_resource_remove(args->name, report);
+	if (is_known && result == 0 &&
+	    site->self.profile.backup_to) /* so that no restore of everything brings it back */
+		backup_note_time(guest_site_node(site), NOTE_GONE, args->name, time(NULL), report);
 	guest_make_sweep(site, volume);
 	if (result == 0)
 		printf("%s is deleted from %s\n", args->name, volume_name);

@@ -153,7 +153,7 @@ static int reconcile(const struct self *self, const char *root)
 	if (!*root) { /* these can look only at this machine */
 		half_reconcile(self);
 		look_after_pacemaker(self, cib);
-		reconcile_newborn(self, &state);
+		reconcile_backup(self, cib, &state);
 	}
 	reconcile_halt(self, root, cib);
 	reconcile_leftovers(self, root, &state);

@@ -7,8 +7,8 @@
 #include "ringctl/self.h"
 #include "sys/node_state.h"
 
-/* Has the guests of a newborn volume that is in use here brought back from the backup, if that is wanted. */
-void reconcile_newborn(const struct self *self, const struct node_state *state);
+/* Restores newborn volumes, notes new guests, and catches up on a missed backup. cib: read before the state. */
+void reconcile_backup(const struct self *self, const char *cib, const struct node_state *state);
 
 /*
  * Lets everything run again after the whole cluster was switched off; also an hour after that was begun and not

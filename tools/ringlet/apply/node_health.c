@@ -8,6 +8,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "plan/ha/health.h"
 
 /* Three numbers, a line each, then the JSON. ringctl ends with 1 if the node is not healthy. */
 #define QUESTION                                                                                                       \
@@ -20,11 +21,30 @@ static bool is_true(struct json_object *object, const char *key)
 	return json_object_get_boolean(json_member(object, key, json_type_boolean));
 }
 
-static char *first_complaint(struct json_object *status)
+/* Whether a node has complained of the backups, the last time that one was asked. */
+static bool backups_are_wrong;
+
+/* Takes the first complaint that is a reason to wait. Bad backups are none: the change may be what mends them. */
+static void take_complaint(struct node_health *state, struct json_object *status)
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
-	return xstrdup(all && json_object_array_length(all) ? json_object_get_string(json_object_array_get_idx(all, 0))
-							    : "");
+	const char *first = NULL;
+	backups_are_wrong = false;
+	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
+		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
+		if (text && health_is_about_backups(text))
+			backups_are_wrong = true;
+		else if (!first)
+			first = text;
+	}
+	state->healthy = is_true(status, "healthy") || (backups_are_wrong && !first);
+	state->complaint = xstrdup(first ? first : "");
+}
+
+const char *node_health_done(void)
+{
+	return backups_are_wrong ? "done; the cluster is in order but for its backups; for details: ringctl status"
+				 : "done; the cluster is healthy";
 }
 
 static void parse(struct node_health *state, const char *text)
@@ -35,10 +55,10 @@ static void parse(struct node_health *state, const char *text)
 		status = json_tokener_parse(text + read);
 	state->busy = busy > 0;
 	state->half_package = packages > 0 && !busy;
-	state->healthy = is_true(status, "healthy");
-	state->complaint = json_member(status, "healthy", json_type_boolean)
-				   ? first_complaint(status)
-				   : xstrdup("'ringctl status' does not say how it is");
+	if (json_member(status, "healthy", json_type_boolean))
+		take_complaint(state, status);
+	else
+		state->complaint = xstrdup("'ringctl status' does not say how it is");
 	json_object_put(status);
 }
 

@@ -9,15 +9,18 @@
 #define NODE_APT_UNIT "ringlet-update" /* the unit in which apt runs for ringlet */
 
 struct node_health {
-	bool answers, healthy;
-	char *complaint;   /* why it is not healthy, or does not answer; "": nothing */
-	unsigned free_mib; /* on its root file system */
-	bool half_package; /* dpkg was cut off */
-	bool busy;	   /* apt still runs for a ringlet that was interrupted */
+	bool answers, healthy; /* its backups do not count here */
+	char *complaint;       /* why it is not healthy, or does not answer; "": nothing */
+	unsigned free_mib;     /* on its root file system */
+	bool half_package;     /* dpkg was cut off */
+	bool busy;	       /* apt still runs for a ringlet that was interrupted */
 };
 
 void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node);
 void node_health_free(struct node_health *state);
+
+/* The last line of work that ended with healthy nodes. */
+const char *node_health_done(void);
 
 /*
  * Refuses to begin where something is in the way: a node that does not answer, is not healthy (unless forced), or has

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_NOTES_H
+#define RINGLET_NOTES_H
+
+/*
+ * What the cluster remembers of its backups, so that its health needs no look into the repository. A note is a
+ * permanent attribute of the node that made it. Of several with one name, the latest counts. Pure; all times are
+ * seconds since 1970.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* For each guest, with its name appended: a time. */
+#define NOTE_STORED "ringlet-stored-" /* of its last backup */
+#define NOTE_SINCE "ringlet-since-"   /* it appeared, and needs backups from then on */
+#define NOTE_GONE "ringlet-gone-"     /* a person removed it */
+
+/* For each volume, with its name appended. */
+#define NOTE_NEWBORN "ringlet-newborn-"	  /* it waits for its guests: struct ha_volume has the values */
+#define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and which guests did not come back as they were */
+
+#define NOTE_VERIFIED "ringlet-verified"	 /* time of the last check; negative if errors were found */
+#define NOTE_TRIED "ringlet-tried"		 /* time at which the last backup began */
+#define NOTE_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
+#define NOTE_INSTALLATION "ringlet-installation" /* random; tells this cluster from others of the same media */
+
+struct note {
+	char node[16], name[64], value[240];
+};
+
+struct notes {
+	struct note *list;
+	size_t count;
+	struct notes_guest {
+		char name[64];
+		bool excepted; /* it gets no backups */
+	} * guest;	       /* all that the cluster has */
+	size_t guests;
+};
+
+void notes_add(struct notes *notes, const char *node, const char *name, const char *value);
+void notes_free(struct notes *notes);
+
+/* The latest note of this kind. of: the guest or volume, else "". NULL: there is none. */
+const struct note *notes_find(const struct notes *notes, const char *kind, const char *of);
+/* Its time; 0: there is none. */
+int64_t notes_time(const struct notes *notes, const char *kind, const char *of);
+/* The same for NOTE_STORED and NOTE_SINCE, without what is known of a removed guest of the same name. */
+int64_t notes_guest_time(const struct notes *notes, const char *kind, const char *guest);
+
+/* NULL: the cluster has no such guest. */
+const struct notes_guest *notes_guest(const struct notes *notes, const char *name);
+
+/* The guest needs backups, but neither has one nor NOTE_SINCE. So nothing says yet when one is overdue. */
+bool notes_is_new(const struct notes *notes, const char *guest);
+/* The note is of no use any more. */
+bool notes_is_spent(const struct notes *notes, const struct note *note, int64_t now);
+/* This cluster has itself made a backup of one of its guests, and has not only restored one. */
+bool notes_have_stored(const struct notes *notes);
+
+/*
+ * The backup that was due last, at this time of day ("01:00"), has not begun for an hour: the nodes were off, or the
+ * hour was skipped for summer time.
+ */
+bool notes_night_is_missed(const struct notes *notes, const char *at, int64_t now);
+
+#endif

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Keeps the cluster's notes about backups true (plan/backup/notes.h), has the guests of newborn volumes brought back,
+ * and catches up on a night that was missed.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "plan/backup/backup_names.h"
+#include "reconcile.h"
+#include "ringctl/look/gather.h"
+#include "sys/backup_notes.h"
+#include "sys/probe_ha.h"
+#include "sys/run.h"
+
+struct care {
+	const struct self *self;
+	const char *node; /* this one's name */
+	struct notes notes;
+	struct report report;
+};
+
+/* Changes nothing while the unit runs. */
+static void start(const char *unit)
+{
+	struct run r = {.argv = RUN_ARGV("systemctl", "start", "--no-block", unit), .seconds = 10};
+	run(&r);
+	run_free(&r);
+}
+
+/* Without quorum it is done at a later turn. */
+static void note(struct care *care, const char *kind, const char *of, const char *value)
+{
+	if (ha_quorate())
+		backup_note(care->node, kind, of, value, &care->report);
+}
+
+static bool has_noted(const struct care *care, const char *kind, const char *of)
+{
+	for (const struct note *n = care->notes.list; n && n < care->notes.list + care->notes.count; n++)
+		if (strcmp(n->node, care->node) == 0 && starts_with(n->name, kind) &&
+		    strcmp(n->name + strlen(kind), of) == 0)
+			return true;
+	return false;
+}
+
+/* The agent of the file system does both at the mount. But it may have failed, or a person may have given up. */
+static void look_at_volume(struct care *care, const struct node_state *state, int minor)
+{
+	const struct cluster_node *node = &care->self->cluster.node[care->self->node - 1];
+	const char *volume = care->self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1].name;
+	char *mark = xasprintf(RESTORE_MARKED, volume),
+	     *clause = xasprintf("%s waits for its guests from the backup", volume);
+	bool waits = state->mounted[minor] && access(mark, F_OK) == 0;
+	if (waits != has_noted(care, NOTE_NEWBORN, volume))
+		note(care, NOTE_NEWBORN, volume, waits ? clause : NULL);
+	if (waits)
+		start("ringlet-restore.service");
+	free(clause);
+	free(mark);
+}
+
+static void look_at_guests(struct care *care, const struct node_state *state, int64_t now)
+{
+	char since[24];
+	snprintf(since, sizeof since, "%lld", (long long)now);
+	for (size_t i = 0; i < state->guests; i++)
+		if (notes_is_new(&care->notes, state->guest[i].name))
+			note(care, NOTE_SINCE, state->guest[i].name, since);
+	for (const struct note *n = care->notes.list; n && n < care->notes.list + care->notes.count; n++)
+		if (strcmp(n->node, care->node) == 0 && notes_is_spent(&care->notes, n, now))
+			note(care, n->name, "", NULL);
+}
+
+/* One node does it for all, and not while the cluster is still starting. */
+static bool may_catch_up(const struct self *self)
+{
+	struct health_facts facts;
+	health_facts_init(&facts, &self->cluster, self->node);
+	gather_cluster(&facts, "");
+	bool may = health_first_node(&facts) == self->node && facts.quorate == FACT_YES;
+	for (int i = 0; i < self->cluster.n; i++)
+		may = may && facts.ha.volume[i].mounted;
+	for (size_t i = 0; i < facts.ha.guests; i++)
+		may = may && !*facts.ha.guest[i].pending;
+	ha_facts_free(&facts.ha);
+	return may;
+}
+
+static void catch_up(struct care *care, int64_t now)
+{
+	if (!notes_night_is_missed(&care->notes, care->self->profile.backup_at, now) || !may_catch_up(care->self) ||
+	    backup_note_time(care->node, NOTE_TRIED, "", now, &care->report) < 0)
+		return;
+	printf("the last night's backup did not take place; it begins now\n");
+	start("ringlet-backup.service");
+}
+
+void reconcile_backup(const struct self *self, const char *cib, const struct node_state *state)
+{
+	struct care care = {self, self->cluster.node[self->node - 1].name, .report = REPORT_NULL};
+	if (backup_notes_parse(&care.notes, cib, &self->profile) == 0) {
+		look_at_volume(&care, state, MINOR_OWN);
+		look_at_volume(&care, state, MINOR_COPY);
+		look_at_guests(&care, state, time(NULL));
+		catch_up(&care, time(NULL));
+	}
+	report_print(&care.report, stderr, false);
+	report_free(&care.report);
+	notes_free(&care.notes);
+}
