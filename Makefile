@@ -7,8 +7,9 @@ B       ?= build
 
 # What --version says: the release and the commit, by its time and name. Only the commit decides it, so a clone without
 # history says the same, and so does a source archive (mk/commit). iso/sdk, which copies the source without .git, is told.
+# The table that the drill writes is no change: everything would be built anew after each scenario.
 COMMIT := $(shell TZ=UTC0 git --git-dir=.git log -1 --date=format-local:%Y%m%d.%H%M%S --abbrev=10 --format=%cd.%h 2>/dev/null)
-DIRTY  := $(if $(COMMIT),$(shell git --git-dir=.git --work-tree=. diff --quiet HEAD 2>/dev/null || echo .changed))
+DIRTY  := $(if $(COMMIT),$(shell git --git-dir=.git --work-tree=. diff --quiet HEAD -- :!tests/vm/scenarios 2>/dev/null || echo .changed))
 ARCHIVED := $(shell grep -Ex '[0-9]+ [0-9a-f]+' mk/commit)
 ifneq ($(ARCHIVED),)
 COMMIT := $(or $(COMMIT),$(shell date -u -d @$(firstword $(ARCHIVED)) +%Y%m%d.%H%M%S.$$(printf %.10s $(lastword $(ARCHIVED)))))
