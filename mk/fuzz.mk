@@ -8,7 +8,7 @@ $(B)/fuzz_%: tests/fuzz/fuzz_%.c $(B)/libringlet.a
 # Readers that are not in the library.
 $(B)/fuzz_guest: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,read rewrite)
 $(B)/fuzz_medium: $(B)/tools/ringlet/media/node_cpio.o
-$(B)/fuzz_secrets: $(B)/tools/ringlet/media/secrets_text.o
+$(B)/fuzz_secrets: $(B)/tools/ringlet/media/secrets_text.o $(B)/tools/ringlet/media/secrets_typed.o
 $(B)/fuzz_watch: $(patsubst %,$(B)/tools/ringlet/progress/%.o,watch_state demo_state demo_view)
 
 $(B)/seeds_%: tests/fuzz/seeds_%.c $(B)/libringlet.a

@@ -71,9 +71,10 @@ stamp demo.conf || fail "with three nodes again: $(cat said)"
 cmp demo.secrets four || fail "a node that left took its keys along"
 
 # A backup gets a password. Keys that a person wrote for its server go to the nodes with it, as a shell reads them.
-{ cat demo.conf && printf '[backup]\nto = s3:https://nas.lan/office\n'; } >stored.conf
+{ cat demo.conf && printf '[backup]\nto = s3:https://nas.lan/office\ncacert = nas.pem\nregion = cellar\n'; } >stored.conf
+printf -- '-----BEGIN %s-----\nAAAA\n-----END %s-----\n' 'PRIVATE KEY' 'PRIVATE KEY' CERTIFICATE CERTIFICATE >nas.pem
 # shellcheck disable=SC2016 # these are the characters themselves
-printf '\n[backup]\nAWS_SECRET_ACCESS_KEY = a/b+c$d;"#=\n' >>four
+printf '\n[backup]\nAWS_SECRET_ACCESS_KEY = a/b+c$d;"#=\nexport AWS_ACCESS_KEY_ID="it'\''s" # new\n' >>four
 install -m 600 four stored.secrets
 sed -i 's/^name .*/name = stored/' stored.conf && sed -i 's/cluster demo/cluster stored/; s/^name = demo/name = stored/' stored.secrets
 stamp stored.conf || fail "with a backup: $(cat said)"
@@ -82,7 +83,16 @@ xorriso -osirrox on -indev out/stored-node1.iso -extract /ringlet/plan.img plan.
 env=$(find plan -path '*/etc/ringlet/backup.env')
 # shellcheck source=/dev/null disable=SC2016
 (. "./$env" && [ "$AWS_SECRET_ACCESS_KEY" = 'a/b+c$d;"#=' ] && [ "$RESTIC_REPOSITORY" = s3:https://nas.lan/office ] &&
+	[ "$AWS_ACCESS_KEY_ID $AWS_DEFAULT_REGION $RESTIC_CACERT" = "it's cellar /etc/ringlet/backup.crt" ] &&
 	[ "$RESTIC_PASSWORD" = "$(sed -n 's/^password = //p' stored.secrets)" ]) || fail "backup.env: $(cat "$env")"
+tail -n 3 nas.pem | cmp - "${env%.env}.crt" || fail "the node does not get the certificate alone"
+# In format 1, quotes and " #" are a part of the value.
+sed -i 's/^format = 2/format = 1/; s/^AWS_SECRET_ACCESS_KEY.*/AWS_SECRET_ACCESS_KEY = "a" #b ; c/' stored.secrets
+rm -r out plan plan.img
+stamp stored.conf || fail "with format 1: $(cat said)"
+xorriso -osirrox on -indev out/stored-node1.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
+(mkdir plan && cd plan && cpio -id --quiet <../plan.img 2>/dev/null)
+grep -qx "AWS_SECRET_ACCESS_KEY='\"a\" #b'" "$env" || fail "format 1: $(cat "$env")"
 
 # Two runs at the same time agree on the same secrets.
 cp demo.conf race.conf
@@ -119,7 +129,7 @@ damaged 'line .* cannot be understood' 's/^id = /id = x/'
 damaged 'line .* cannot be understood' 's/^name = /nome = /'
 damaged 'line .* cannot be understood' 's/^shared-secret = .*/shared-secret/'
 damaged "secrets of cluster 'other', but the profile describes 'demo'" 's/^name = demo/name = other/'
-damaged 'format 2 is not known' 's/^format = 1/format = 2/'
+damaged 'format 3 is not known' 's/^format = 2/format = 3/'
 damaged 'the corosync-key is incomplete' '/^corosync-key/q'
 rm demo.secrets
 (umask 077 && : >demo.secrets)

@@ -19,7 +19,7 @@ static inline void must(bool holds)
 		abort();
 }
 
-/* Plans the cluster of a correct profile. libinih keeps the settings for it, as in ringctl and ringlet. */
+/* Plans the cluster of a correct profile. */
 static inline void fuzz_plan(struct cluster *cluster, struct profile *profile, const char *text, const char *id)
 {
 	struct report report = REPORT_NULL;

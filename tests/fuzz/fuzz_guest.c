@@ -70,7 +70,6 @@ static void answers(const char *xml)
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 {
 	struct guest_facts facts;
-	fuzz_three(); /* for the settings of libinih */
 	char *text = xstrndup((const char *)bytes, length);
 	if (guest_read(&facts, text) == 0)
 		rewrite(text);

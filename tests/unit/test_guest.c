@@ -354,6 +354,8 @@ static void settings(void **state)
 	free(text);
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "; nothing said\n", &report), 0);
 	assert_true(s.autostart && s.protect && !*s.pinned);
+	assert_int_equal(guest_settings_read(&s, "guest.conf", "  Autostart = \"No\" # for now\r\n", &report), 0);
+	assert_false(s.autostart);
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "autostart = no\nlater = 1\n", &report), 0);
 	assert_int_equal(report.errors, 0);
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "protected = yes\nautostart = maybe\n", &report), -1);

@@ -6,7 +6,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "ringlet/media/secrets_store.h"
 #include "sys/run.h"
 
 #define TEXT                                                                                                           \
@@ -16,48 +15,19 @@
 
 /* --- what is missing ---------------------------------------------------------------------- */
 
-static void check_password(struct loaded *loaded, const struct secrets *secrets, const char *path, bool test)
+void check_alarm(struct loaded *loaded, const struct secrets *secrets, const char *path)
 {
 	const struct profile *profile = &loaded->profile;
-	if (profile->alarm_user && !secrets->alarm_password)
-		report_add(&loaded->report, test ? SEVERITY_ERROR : SEVERITY_WARNING, path,
-			   "the password of the mail server's user %s is missing: add the lines '[alarm]' and "
-			   "'password = ...'",
-			   profile->alarm_user);
-	if (!profile->alarm_user && secrets->alarm_password)
-		report_warning(&loaded->report, path,
-			       "the password in [alarm] is of no use without a user; add 'user = ...' to [alarm] in %s",
-			       profile->path);
-}
-
-char *check_alarm(struct loaded *loaded, bool test)
-{
-	const struct profile *profile = &loaded->profile;
-	struct secrets secrets;
-	struct report ignored = REPORT_NULL; /* 'ringlet iso' refuses a file that is damaged */
-	bool needed = test && profile->alarm_user;
-	if (test && !profile_has_alarm(profile))
+	if (!profile_has_alarm(profile))
 		report_error(&loaded->report, profile->path,
 			     "nobody would get a test message; add 'mail = ADDRESS' or 'hook = URL' to [alarm]");
-	else if (test && !run_finds("curl"))
+	else if (!run_finds("curl"))
 		report_error(&loaded->report, "curl", "is not installed: apt install curl");
-	if (!profile_has_alarm(profile))
-		return NULL;
-	char *path = secrets_store_path(profile);
-	int result = secrets_store_look(&secrets, profile, needed ? &loaded->report : &ignored);
-	if (result == 0)
-		check_password(loaded, &secrets, path, test);
-	else if (result == 2 && needed) /* without a test, 'ringlet iso' says what belongs in them */
+	if (profile->alarm_user && !secrets && access(path, F_OK) < 0)
 		report_error(&loaded->report, path,
 			     "does not exist yet, and the password of the mail server's user %s belongs in it; run "
 			     "'ringlet iso', which makes it and says where",
 			     profile->alarm_user);
-	char *password = secrets.alarm_password;
-	secrets.alarm_password = NULL;
-	secrets_free(&secrets);
-	report_free(&ignored);
-	free(path);
-	return password;
 }
 
 /* --- the test ----------------------------------------------------------------------------- */
@@ -77,7 +47,7 @@ static int keep_login(const char *user, const char *password)
 
 void check_alarm_send(struct alarm_answers *answers, const struct cluster *cluster, const char *password)
 {
-	int fd = password ? keep_login(cluster->profile->alarm_user, password) : -1;
+	int fd = password && cluster->profile->alarm_user ? keep_login(cluster->profile->alarm_user, password) : -1;
 	char *login = xasprintf("/dev/fd/%d", fd);
 	struct alarm_sender sender = {cluster, cluster->node[0].name, login};
 	alarm_test(answers, &sender, TEXT);

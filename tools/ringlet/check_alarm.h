@@ -5,13 +5,11 @@
 /* Whether alarms would arrive, as far as the machine can tell on which the media are made. */
 
 #include "load.h"
+#include "plan/cluster/secrets.h"
 #include "sys/alarm_send.h"
 
-/*
- * Warns of a password that is missing or of no use. test: a message is to be sent, so what that lacks is an error.
- * Returns the password of the mail server's user, for secret_forget(); NULL: there is none.
- */
-char *check_alarm(struct loaded *loaded, bool test);
+/* Reports what a test message lacks. secrets: those of the file at path; NULL: it was not read. */
+void check_alarm(struct loaded *loaded, const struct secrets *secrets, const char *path);
 
 /* Sends a test message in the same way as the nodes will. */
 void check_alarm_send(struct alarm_answers *answers, const struct cluster *cluster, const char *password);

@@ -6,21 +6,31 @@
 #include "base/json.h"
 #include "base/option.h"
 #include "check_alarm.h"
+#include "check_backup.h"
 #include "commands.h"
 #include "load.h"
-#include "plan/cluster/secrets.h"
+#include "ringlet/media/secrets_store.h"
+#include "ringlet/media/secrets_typed.h"
 
-static const char help[] =
-	"usage: ringlet check PROFILE [--test-alarm] [--json]\n"
-	"\n"
-	"Checks a profile and reports everything that is wrong with it, line by line. Writes nothing.\n"
-	"\n"
-	"  --test-alarm  send a test message by the mail server and web hook of [alarm], and\n"
-	"                print what they answered\n"
-	"  --json        print the result as JSON\n"
-	"\n"
-	"exit status: 0 no errors (there may be warnings); 1 errors, or the test message did\n"
-	"not arrive; 2 wrong usage.\n";
+static const char help[] = "usage: ringlet check PROFILE [--test-alarm] [--test-backup] [--json]\n"
+			   "\n"
+			   "Checks a profile and its secrets, and reports everything that is wrong, line by line.\n"
+			   "Writes no file.\n"
+			   "\n"
+			   "  --test-alarm   send a test message by the mail server and web hook of [alarm], and\n"
+			   "                 print what they answered\n"
+			   "  --test-backup  open the repository of [backup] and write to it, or make it if there is\n"
+			   "                 none; needs restic, and root for a share\n"
+			   "  --json         print the result as JSON\n"
+			   "\n"
+			   "exit status: 0 no errors (there may be warnings); 1 errors, or a test has failed;\n"
+			   "2 wrong usage.\n";
+
+struct tests {
+	bool alarm, backup;
+	struct alarm_answers answers;
+	struct backup_answer place;
+};
 
 static const char *plural(size_t count)
 {
@@ -65,7 +75,7 @@ static json_object *answers_json(const struct alarm_answers *answers)
 	return list;
 }
 
-static void print_json(const struct loaded *loaded, const char *path, bool fine, const struct alarm_answers *answers)
+static void print_json(const struct loaded *loaded, const char *path, bool fine, const struct tests *tests)
 {
 	json_object *top = json_object_new_object(), *messages = json_object_new_array();
 	json_put_string(top, "profile", path);
@@ -82,32 +92,79 @@ static void print_json(const struct loaded *loaded, const char *path, bool fine,
 	for (size_t i = 0; i < loaded->report.count; i++)
 		json_object_array_add(messages, message_json(&loaded->report.messages[i]));
 	json_object_object_add(top, "messages", messages);
-	if (answers->count)
-		json_object_object_add(top, "alarm_test", answers_json(answers));
+	if (tests->answers.count)
+		json_object_object_add(top, "alarm_test", answers_json(&tests->answers));
+	if (tests->place.said) {
+		json_object *o = json_object_new_object();
+		json_put_string(o, "to", loaded->profile.backup_to);
+		json_put_bool(o, "works", tests->place.works);
+		json_put_string(o, "said", tests->place.said);
+		json_object_object_add(top, "backup_test", o);
+	}
 	json_print(top);
 }
 
-static int check(const char *path, bool test, bool json)
+/*
+ * True if there are secrets that can be used. Unless a test needs them, it is no error that they are somebody else's,
+ * or still lack a password: a profile is also checked long before, and far from, the making of media.
+ */
+static bool check_secrets(struct secrets *secrets, struct loaded *loaded, const char *path, const struct tests *tests)
+{
+	const struct profile *profile = &loaded->profile;
+	struct report why = REPORT_NULL, *report = &loaded->report;
+	enum severity lack = tests->backup || (tests->alarm && profile->alarm_user) ? SEVERITY_ERROR : SEVERITY_WARNING;
+	bool usable = secrets_store_usable(profile, &why);
+	if (why.count)
+		report_add(report, lack, path, "%s", why.messages[0].text);
+	report_free(&why);
+	if (!usable)
+		secrets_store_cacert(&secrets->backup_cacert, profile, report);
+	if (!usable || secrets_store_look(secrets, profile, report) != 0)
+		return false;
+	secrets_typed_check_ipmi(secrets, profile, SEVERITY_WARNING, path, report);
+	secrets_typed_check_alarm(secrets, profile, tests->alarm ? SEVERITY_ERROR : SEVERITY_WARNING, path, report);
+	secrets_typed_check_backup(secrets, profile, tests->backup ? SEVERITY_ERROR : SEVERITY_WARNING, path, report);
+	return true;
+}
+
+static void check_beside(struct secrets *secrets, struct loaded *loaded, const struct tests *tests)
+{
+	char *path = secrets_store_path(&loaded->profile);
+	const struct secrets *known = check_secrets(secrets, loaded, path, tests) ? secrets : NULL;
+	if (tests->alarm)
+		check_alarm(loaded, known, path);
+	if (tests->backup && !loaded->report.errors)
+		check_backup(loaded, known, path);
+	free(path);
+}
+
+static int check(const char *path, struct tests *tests, bool json)
 {
 	struct loaded loaded;
-	struct alarm_answers answers = {.arrived = true};
-	bool fine = load_profile(&loaded, path, CLUSTER_ID_NONE) == 0;
-	char *password = fine ? check_alarm(&loaded, test) : NULL;
-	fine = fine && !loaded.report.errors;
+	struct secrets secrets = {0};
+	if (load_profile(&loaded, path, CLUSTER_ID_NONE) == 0)
+		check_beside(&secrets, &loaded, tests);
+	bool fine = !loaded.report.errors;
 	if (!json) {
 		report_print(&loaded.report, stdout, wants_colour(stdout));
 		print_summary(&loaded, path, fine);
 		fflush(stdout); /* a server may take a minute to answer */
 	}
-	if (fine && test)
-		check_alarm_send(&answers, &loaded.cluster, password);
+	if (fine && tests->alarm)
+		check_alarm_send(&tests->answers, &loaded.cluster, secrets.alarm_password);
+	if (!json)
+		alarm_answers_print(&tests->answers, stdout);
+	if (fine && tests->backup)
+		check_backup_try(&tests->place, &loaded.profile, &secrets);
 	if (json)
-		print_json(&loaded, path, fine, &answers);
-	else
-		alarm_answers_print(&answers, stdout);
-	int status = fine && answers.arrived ? EXIT_FINE : EXIT_REFUSED;
-	alarm_answers_free(&answers);
-	secret_forget(password);
+		print_json(&loaded, path, fine, tests);
+	else if (tests->place.said)
+		printf("%s: %s: %s\n", loaded.profile.backup_to, tests->place.works ? "works" : "does not work",
+		       tests->place.said);
+	int status = fine && tests->answers.arrived && tests->place.works ? EXIT_FINE : EXIT_REFUSED;
+	alarm_answers_free(&tests->answers);
+	free(tests->place.said);
+	secrets_free(&secrets);
 	load_free(&loaded);
 	return status;
 }
@@ -115,9 +172,12 @@ static int check(const char *path, bool test, bool json)
 int cmd_check(int argc, char **argv)
 {
 	struct option_path options = {0};
-	bool test = false;
-	const struct option_row rows[] = {{"test-alarm", .flag = &test}, {"json", .flag = &options.json}, {0}};
+	struct tests tests = {.answers.arrived = true, .place.works = true};
+	const struct option_row rows[] = {{"test-alarm", .flag = &tests.alarm},
+					  {"test-backup", .flag = &tests.backup},
+					  {"json", .flag = &options.json},
+					  {0}};
 	const struct option_line line = {help, rows, NULL, option_take_path};
 	int status = option_read(&line, &options, argc, argv);
-	return status < 0 ? check(options.path, test, options.json) : status;
+	return status < 0 ? check(options.path, &tests, options.json) : status;
 }

@@ -50,7 +50,7 @@ static const struct apply_rule rules[] = {
 	 "systemctl daemon-reload; if [ -e " ALARM_TIMER_LINK " ]; then systemctl start ringlet-alarm.timer; else "
 	 "systemctl stop ringlet-alarm.timer; fi",
 	 "starts or ends the alarms"},
-	{"/etc/ringlet/backup.env", APPLY_NOTHING, NULL, "counts from the next backup"},
+	{"/etc/ringlet/backup.*", APPLY_NOTHING, NULL, "counts from the next backup"},
 	{"/etc/systemd/system/ringlet-backup.timer.d/*", APPLY_SERVICE,
 	 "systemctl daemon-reload && systemctl restart ringlet-backup.timer", "the time of backups changes"},
 	{UPS_TIMER_LINK, APPLY_SERVICE, UPS_ANEW, "starts or ends the watch of the UPS"},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #ifndef RINGLET_BACKUP_NAMES_H
 #define RINGLET_BACKUP_NAMES_H
+#define BACKUP_CACERT "/etc/ringlet/backup.crt"
 
 /* Names that backups use on a node and in the repository. Those in Pacemaker are in plan/ha/ha_names.h. */
 

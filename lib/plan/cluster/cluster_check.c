@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
+#include "plan/profile/place.h"
 #include "plan/profile/profile_values.h"
 
 static uint32_t last_address(struct ipv4_net net)
@@ -121,6 +122,10 @@ int cluster_check_servers(const struct profile *profile, struct report *report)
 		flaw(&check, profile->nts_line,
 		     "Debian's pool of time servers has no NTS; add a server that has it, such as 'ntp = "
 		     "ptbtime1.ptb.de'");
+	char *doubt = profile->backup_to ? place_doubt(profile->backup_to) : NULL;
+	if (doubt)
+		flaw(&check, profile->backup_to_line, "to '%.60s' %s", profile->backup_to, doubt);
+	free(doubt);
 	return report->errors > errors ? -1 : 0;
 }
 
@@ -340,27 +345,30 @@ static void check_ha(struct check *c)
 static void check_backup(struct check *c)
 {
 	const struct profile *p = c->profile;
-	const char *host;
+	struct place place;
 	uint32_t address;
 	if (p->backup_line && !p->backup_to_line)
 		flaw(c, p->backup_line,
 		     "[backup] does not say where to; add 'to = ...', such as sftp:backup@192.168.2.9:/srv/backup");
-	if (!p->backup_to || backup_label(p->backup_to))
+	if (!p->backup_to)
 		return;
-	size_t length = backup_host(p->backup_to, &host);
-	char *name = xstrndup(length ? host : "", length);
-	if (p->backup_to[0] == '/')
+	place_parse(&place, p->backup_to);
+	if (p->backup_cacert && !place.tls)
+		flaw(c, p->backup_cacert_line, "cacert is for a server that is reached by https; remove this line");
+	if (p->backup_region && place.kind != PLACE_S3)
+		flaw(c, p->backup_region_line, "only an s3: server has a region; remove this line");
+	if (place.kind == PLACE_FOLDER)
 		warn(c, p->backup_to_line,
 		     "each node stores its backups in its own %s; they are lost with the cluster, unless a disk or "
 		     "share from elsewhere is mounted there on every node",
 		     p->backup_to);
-	else if (length && ipv4_parse(name, &address))
+	else if (place.host && ipv4_parse(place.host, &address))
 		check_other_machine(c, p->backup_to_line, "the backup's machine", address,
 				    "backups there would be lost with the cluster");
-	else if (!p->gateway_line && !length)
+	else if (!p->gateway_line && (place.kind == PLACE_B2 || place.kind == PLACE_AZURE))
 		flaw(c, p->backup_to_line, "%s is outside the network, and there is no gateway to reach it",
 		     p->backup_to);
-	free(name);
+	place_free(&place);
 }
 
 int cluster_check(const struct profile *profile, struct report *report)

@@ -10,7 +10,7 @@
 int cluster_check(const struct profile *profile, struct report *report);
 
 /*
- * Refuses name servers and time servers that no node could reach. Not a part of cluster_plan(): nodes that were
+ * Refuses servers for names, time and backups that no node could reach. Not a part of cluster_plan(): nodes that were
  * installed from a profile with such a line read it at every start, and have to go on.
  */
 int cluster_check_servers(const struct profile *profile, struct report *report);

@@ -2,11 +2,12 @@
 #include "plan/guest/guest.h"
 
 #include <ctype.h>
-#include <ini.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "base/conf.h"
 #include "base/num.h"
 
 /* Kernels of today need at least this much memory to start. */
@@ -194,32 +195,37 @@ char *guest_settings_text(const struct guest_settings *settings)
 
 static bool take_yes(bool *yes, const char *value)
 {
-	*yes = strcmp(value, "yes") == 0;
-	return *yes || strcmp(value, "no") == 0;
+	*yes = strcasecmp(value, "yes") == 0;
+	return *yes || strcasecmp(value, "no") == 0;
 }
 
 /* Unknown keys are accepted, because a later version may have written them. */
-static int take_key(void *user, const char *section, const char *key, const char *value)
+static bool take_key(struct guest_settings *settings, const char *key, const char *value)
 {
-	struct guest_settings *settings = user;
-	if (*section)
-		return 1;
-	if (strcmp(key, "autostart") == 0)
+	if (strcasecmp(key, "autostart") == 0)
 		return take_yes(&settings->autostart, value);
-	if (strcmp(key, "protected") == 0)
+	if (strcasecmp(key, "protected") == 0)
 		return take_yes(&settings->protect, value);
-	if (strcmp(key, "pinned") == 0)
+	if (strcasecmp(key, "pinned") == 0)
 		snprintf(settings->pinned, sizeof settings->pinned, "%s", value);
-	return 1;
+	return true;
 }
 
 int guest_settings_read(struct guest_settings *settings, const char *where, const char *text, struct report *report)
 {
 	*settings = (struct guest_settings)GUEST_SETTINGS_NULL;
-	int line = ini_parse_string(text, take_key, settings);
-	if (line != 0)
+	const char *wrong = conf_encoding_flaw(text, strlen(text));
+	if (wrong)
+		return report_error(report, where, "%s", wrong);
+	struct conf conf = conf_begin(text);
+	bool fine = true;
+	while (fine && conf_next(&conf) && !conf.section) /* sections are for later versions, too */
+		fine = conf.value && take_key(settings, conf.key, conf.value);
+	fine = fine && !conf.flaw;
+	conf_free(&conf);
+	if (!fine)
 		return report_error(report, where,
-				    "line %d is not understood; autostart and protected must be yes or no", line);
+				    "line %d is not understood; autostart and protected must be yes or no", conf.line);
 	if (!settings->protect && settings->autostart)
 		return report_error(report, where, "a guest that is not protected cannot have autostart = yes");
 	return 0;

@@ -1,28 +1,40 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Backups: what restic has to know, and when it starts. Without [backup] in the profile there is nothing. */
-#include "plan/node/files_parts.h"
+#include "plan/node/files_backup.h"
 
 #include <string.h>
 
 #include "plan/backup/backup_names.h"
+#include "plan/node/files_parts.h"
 
-/* In quotes, so that a shell and ringctl read the same. No value has a quote in it. */
-static void environment(const struct files_job *job)
+/* In single quotes, so that a shell and place_export() read the same. */
+static void add_variable(struct text *text, const char *name, size_t name_length, const char *value)
 {
-	const struct secrets *secrets = job->secrets;
+	text_add(text, "%.*s='", (int)name_length, name);
+	for (; *value && *value != '\n'; value++)
+		text_add(text, *value == '\'' ? "'\\''" : "%c", *value);
+	text_add(text, "'\n");
+}
+
+char *files_backup_environment(const struct profile *profile, const struct secrets *secrets)
+{
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "# To run restic by hand: set -a; . " BACKUP_ENVIRONMENT "; restic snapshots\n"
 		 "RESTIC_REPOSITORY='%s'\n"
 		 "RESTIC_PASSWORD='%s'\n"
 		 "RESTIC_CACHE_DIR='/var/cache/restic'\n",
-		 job->cluster->profile->backup_to, or_placeholder(secrets ? secrets->backup_password : NULL));
+		 profile->backup_to, or_placeholder(secrets ? secrets->backup_password : NULL));
 	for (const char *line = secrets && secrets->backup_keys ? secrets->backup_keys : ""; *line;) {
-		int name = (int)strcspn(line, "="), length = (int)strcspn(line, "\n");
-		text_add(&text, "%.*s='%.*s'\n", name, line, length - name - 1, line + name + 1);
+		size_t name = strcspn(line, "="), length = strcspn(line, "\n");
+		add_variable(&text, line, name, line + name + 1);
 		line += length + (line[length] == '\n');
 	}
-	file_add(job, BACKUP_ENVIRONMENT, 0600, SECRET, &text);
+	if (profile->backup_region)
+		text_add(&text, "AWS_DEFAULT_REGION='%s'\n", profile->backup_region);
+	if (profile->backup_cacert)
+		text_add(&text, "RESTIC_CACERT='" BACKUP_CACERT "'\n");
+	return text_take(&text);
 }
 
 void files_backup(const struct files_job *job)
@@ -30,7 +42,11 @@ void files_backup(const struct files_job *job)
 	struct text text = TEXT_NULL;
 	if (!job->cluster->profile->backup_to)
 		return;
-	environment(job);
+	char *environment = files_backup_environment(job->cluster->profile, job->secrets);
+	file_add_secret(job, BACKUP_ENVIRONMENT, 0600, SECRET, environment);
+	secret_forget(environment);
+	if (job->cluster->profile->backup_cacert)
+		file_add_secret(job, BACKUP_CACERT, 0644, SECRET, job->secrets ? job->secrets->backup_cacert : NULL);
 	text_add(&text, "[Timer]\nOnCalendar=\nOnCalendar=*-*-* %s\n", job->cluster->profile->backup_at);
 	file_add(job, "/etc/systemd/system/ringlet-backup.timer.d/ringlet.conf", 0644, SHOWN, &text);
 }

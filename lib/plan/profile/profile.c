@@ -90,7 +90,7 @@ static void fields_free(void *owner, bool of_node)
 		void *field = (char *)owner + key->field;
 		if ((strcmp(key->section, "node") == 0) != of_node)
 			continue;
-		if (key->take == take_text)
+		if (key->take == take_text || key->take == take_place)
 			free(*(char **)field);
 		else if (key->take == take_item)
 			list_free(field);

@@ -109,7 +109,8 @@ const struct profile_key profile_keys[] = {
 	{"alarm", "hook", TEXT(profile, alarm_hook, hook_flaw), .secret = true, .example = "https://example.com/alarm"},
 	{"alarm", "sign-of-life", WORD(profile, sign_of_life, signs)},
 
-	{"backup", "to", TEXT(profile, backup_to, backup_to_flaw), .example = "sftp:backup@192.168.2.9:/srv/backup"},
+	{"backup", "to", take_place, FIELD(profile, backup_to, char *),
+	 .example = "sftp:backup@192.168.2.9:/srv/backup"},
 	{"backup", "cacert", TEXT(profile, backup_cacert, file_flaw), .example = "nas.crt"},
 	{"backup", "region", TEXT(profile, backup_region, region_flaw), .example = "eu-central-1"},
 	{"backup", "append-only", WORD(profile, backup_append_only, toggles)},

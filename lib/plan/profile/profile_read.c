@@ -1,33 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * Reads a profile line by line and finds the row of each key in profile_keys.c, which takes the value.
- *
- * libinih splits a line into key and value. As Debian builds it, it reports neither line numbers nor sections without
- * keys, so this reader hands it one line at a time, counts them, and finds the section headers itself.
- */
+/* Reads a profile line by line and finds the row of each key in profile_keys.c, which takes the value. */
 #include "plan/profile/profile_keys.h"
 
 #include <errno.h>
-#include <ini.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "base/conf.h"
 #include "base/read_file.h"
 #include "base/suggest.h"
 #include "base/text.h"
-#include "plan/profile/profile_line.h"
 #include "plan/profile/profile_values.h"
 
 #define PROFILE_SIZE_MAX (256 * 1024) /* bytes; the medium has 1 MiB for the profile and more */
-#define LINE_MAX_BYTES 8192	      /* twice the longest RSA key with options */
+#define LINE_MAX_BYTES 8190	      /* twice the longest RSA key with options */
 #define ERRORS_MAX 100		      /* with more than these, it is hardly a profile */
 
 struct reader {
 	struct profile_input in;
-	const char *rest;	     /* the text from the next line on */
-	const char *resume;	     /* the lines before it belong to a key file, which has been reported */
 	int seen[PROFILE_KEYS_MAX];  /* for each key, the line where it was given; 0: not yet */
 	bool too_many;		     /* there are too many nodes, which has been reported */
 	struct profile_node surplus; /* takes the keys of nodes that are too many, so that these are checked, too */
@@ -59,16 +51,13 @@ static void begin_node(struct reader *reader, const char *name)
 	reader->in.node->line = reader->in.line;
 }
 
-/* words: the text between the brackets. */
-static void begin_section(struct reader *reader, char *words)
+/* name: the text between the brackets. */
+static void begin_section(struct reader *reader, char *name)
 {
-	char *name = words + strspn(words, " \t");
 	char *rest = name + strcspn(name, " \t");
 	if (*rest)
 		*rest++ = '\0';
 	rest += strspn(rest, " \t");
-	for (size_t end = strlen(rest); end > 0 && strchr(" \t", rest[end - 1]); end--)
-		rest[end - 1] = '\0';
 
 	reader->in.section = NULL;
 	for (const char *const *s = sections; *s; s++)
@@ -116,6 +105,11 @@ static void unknown_key(struct reader *reader, const char *name)
 		     name);
 		return;
 	}
+	if (strcmp(reader->in.section, "backup") == 0 && strchr(name, '_') &&
+	    !strpbrk(name, "abcdefghijklmnopqrstuvwxyz")) {
+		flaw(&reader->in, "'%.60s' is a variable for restic; write it below [backup] in NAME.secrets", name);
+		return;
+	}
 	const char *names[PROFILE_KEYS_MAX];
 	int n = 0;
 	for (int i = 0; profile_keys[i].section; i++) {
@@ -140,25 +134,21 @@ static void unknown_key(struct reader *reader, const char *name)
 	text_free(&all);
 }
 
-/* Called by libinih for each line that is neither empty, nor a comment, nor a section header. */
-static int take_line(void *user, const char *section, const char *name, const char *value)
+static void take_pair(struct reader *reader, const char *name, const char *value)
 {
-	struct reader *reader = user;
-	(void)section; /* libinih cuts it off at 49 bytes, and does not know its line */
 	if (reader->in.unknown)
-		return 1;
+		return;
 	if (!reader->in.section) {
 		flaw(&reader->in, "'%.60s' comes before the first section; begin the file with [cluster]", name);
-		return 1;
+		return;
 	}
 	const struct profile_key *key = profile_keys;
 	while (key->section && (strcmp(key->section, reader->in.section) != 0 || strcasecmp(key->name, name) != 0))
 		key++;
 	int *seen = &reader->seen[key - profile_keys];
-	char *plain = line_unquote(value ? value : "");
 	if (!key->section) {
 		unknown_key(reader, name);
-	} else if (!*plain) {
+	} else if (!value || !*value) {
 		flaw(&reader->in, "'%s' has no value; write one, such as '%s = %s', or remove the line", name, name,
 		     profile_key_example(key));
 	} else if (*seen && !key->repeatable) {
@@ -166,97 +156,79 @@ static int take_line(void *user, const char *section, const char *name, const ch
 	} else {
 		*seen = reader->in.line;
 		reader->in.key = key;
-		key->take(&reader->in, plain);
+		key->take(&reader->in, value);
 	}
-	free(plain);
-	return 1;
 }
 
 /* --- lines ------------------------------------------------------------------------------ */
 
-/* Handles section headers. Returns false if libinih need not see the line. */
-static bool look_at_line(struct reader *reader, char *line)
+/*
+ * If the line begins a key file of ssh or PuTTY, whose lines are no keys of the profile: the end of that file in rest,
+ * the lines that follow. Otherwise, or if the end is missing, rest.
+ */
+static const char *after_key_file(const char *line, const char *rest)
 {
-	char *s = line + strspn(line, " \t");
-	if (*s != '[')
-		return true;
-	char *end = strchr(s, ']');
-	if (end) {
-		const char *rest = end + 1 + strspn(end + 1, " \t");
-		if (*rest && *rest != ';' && *rest != '#')
-			flaw(&reader->in, "nothing may follow ']' on this line");
-		*end = '\0';
-		begin_section(reader, s + 1);
+	static const struct {
+		const char *begins, *ends;
+	} files[] = {
+		{"-----BEGIN ", "-----END "},
+		{"---- BEGIN ", "---- END "},
+		{"PuTTY-User-Key-File-", "Private-MAC: "},
+	};
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+		const char *end = strstr(line, files[i].begins) ? strstr(rest, files[i].ends) : NULL;
+		const char *section = strstr(rest, "\n[");
+		if (end && (!section || end < section))
+			return end + strcspn(end, "\n");
+	}
+	return rest;
+}
+
+static void take_line(struct reader *reader, struct conf *conf)
+{
+	if (conf->raw_length > LINE_MAX_BYTES) {
+		flaw(&reader->in, "this line has %zu characters; the limit is %d", conf->raw_length, LINE_MAX_BYTES);
+	} else if (conf->key) {
+		take_pair(reader, conf->key, conf->value);
 	} else {
-		flaw(&reader->in, "the ']' after this section's name is missing");
-		reader->in.unknown = true;
+		if (conf->flaw)
+			flaw(&reader->in, "%s", conf->flaw);
+		if (memchr(conf->raw, ']', conf->raw_length))
+			begin_section(reader, conf->section);
+		else
+			reader->in.unknown = true;
 	}
-	return false;
 }
 
-/* Gives libinih the next line, as fgets() would. A line that it need not see becomes an empty one. */
-static char *next_line(char *line, int size, void *user)
+static void read_lines(struct reader *reader, const char *text)
 {
-	struct reader *reader = user;
-	for (; reader->rest < reader->resume; reader->rest++)
-		reader->in.line += *reader->rest == '\n';
-	if (!*reader->rest || reader->in.report->errors >= ERRORS_MAX)
-		return NULL;
-	reader->in.line++;
-	size_t length = strcspn(reader->rest, "\n");
-	const char *next = reader->rest + length + (reader->rest[length] == '\n');
-	length = trimmed_length(reader->rest, length);
-	if (length + 2 > (size_t)size) {
-		flaw(&reader->in, "this line has %zu characters; the limit is %d", length, size - 2);
-		length = 0;
+	struct conf conf = conf_begin(text);
+	while (reader->in.report->errors < ERRORS_MAX && conf_next(&conf)) {
+		reader->in.line = conf.line;
+		take_line(reader, &conf);
+		const char *next = conf.key ? after_key_file(conf.value ? conf.value : conf.key, conf.rest) : conf.rest;
+		for (; conf.rest < next; conf.rest++)
+			conf.line += *conf.rest == '\n';
 	}
-	memcpy(line, reader->rest, length);
-	line[length] = '\0';
-	length = line_tidy(line);
-	reader->resume = line_after_key_file(line, next);
-	if (!look_at_line(reader, line))
-		length = 0;
-	strcpy(line + length, "\n");
-	reader->rest = next;
-	return line;
-}
-
-static void read_lines(struct reader *reader)
-{
-	/* libinih's settings are global variables. Those that are not set here have Debian's defaults. */
-	ini_use_stack = false;
-	ini_initial_alloc = ini_max_line = LINE_MAX_BYTES;
-	ini_allow_multiline = false;
-	ini_allow_no_value = true;
-	ini_allow_inline_comments = false; /* it would cut ssh-keys with a ';' in quotes */
-	ini_parse_stream(next_line, reader, take_line, reader);
-	ini_allow_inline_comments = true;
-	ini_allow_no_value = false; /* readers of other files do not expect keys without a value */
-	if (*reader->rest)
+	if (*conf.rest)
 		flaw(&reader->in, "stopped after %d errors; the lines from here on were not read", ERRORS_MAX);
+	conf_free(&conf);
 }
 
-/* In UTF-16 every letter of a profile has a null byte next to it, and most files begin with a mark. */
-static bool is_utf16(const char *bytes, size_t length)
+/* True, with a report, if the bytes are not plain text. */
+static bool not_text(struct reader *reader, const char *bytes, size_t length)
 {
-	return length >= 2 &&
-	       (memcmp(bytes, "\xff\xfe", 2) == 0 || memcmp(bytes, "\xfe\xff", 2) == 0 || !bytes[0] != !bytes[1]);
-}
-
-static void not_text(struct reader *reader, const char *bytes, size_t length, size_t at)
-{
+	const char *wrong = conf_encoding_flaw(bytes, length);
+	long at = plain_text_flaw(bytes, length);
 	reader->in.line = 1;
-	for (size_t i = 0; i < at; i++)
+	for (long i = 0; i < at; i++)
 		reader->in.line += bytes[i] == '\n';
-	if (bytes[at] == '\r')
-		flaw(&reader->in,
-		     "the lines of this file end as on old Macs; save it with line ends of Linux or Windows");
-	else if (is_utf16(bytes, length))
-		flaw(&reader->in, "this file is in UTF-16 (Windows calls it Unicode); save it as plain text in UTF-8");
-	else
+	if (wrong)
+		flaw(&reader->in, "%s", wrong);
+	else if (at >= 0)
 		flaw(&reader->in, "byte 0x%02x cannot be part of a profile; save the file as plain text in UTF-8",
 		     (unsigned char)bytes[at]);
-	reader->in.profile->text[0] = '\0';
+	return wrong || at >= 0;
 }
 
 /* Fills in the defaults, which the lines of the file then replace. */
@@ -284,15 +256,11 @@ static int read_bytes(struct profile *profile, const char *path, char *bytes, si
 {
 	size_t errors = report->errors;
 	*profile = (struct profile){.path = xstrdup(path), .text = bytes};
-	struct reader reader = {.in = {.profile = profile, .report = report}, .rest = bytes + mark_length(bytes)};
-	long flaw_at = plain_text_flaw(bytes, length);
-	if (flaw_at < 0 && !strchr(bytes, '\n') && strchr(bytes, '\r'))
-		flaw_at = strchr(bytes, '\r') - bytes;
+	struct reader reader = {.in = {.profile = profile, .report = report}};
 	take_presets(profile, report);
-	if (flaw_at < 0)
-		read_lines(&reader);
-	else
-		not_text(&reader, bytes, length, (size_t)flaw_at);
+	if (not_text(&reader, bytes, length))
+		bytes[0] = '\0';
+	read_lines(&reader, bytes);
 	fill_servers(profile);
 	profile_node_free(&reader.surplus);
 	return report->errors > errors ? -1 : 0;

@@ -9,6 +9,7 @@
 
 #include "base/hardware_id.h"
 #include "base/text.h"
+#include "plan/profile/place.h"
 #include "plan/profile/profile_values.h"
 
 static void lower(char *s)
@@ -228,4 +229,18 @@ void take_match(struct profile_input *in, const char *value)
 		take_one_match(in, word);
 	}
 	free(copy);
+}
+
+void take_place(struct profile_input *in, const char *value)
+{
+	struct place place;
+	const char *wrong = place_parse(&place, value);
+	in->profile->backup_to_line = in->line;
+	if (wrong && place.has_password)
+		flaw(in, "this place %s", wrong);
+	else if (wrong)
+		flaw(in, "to '%.60s' %s", value, wrong);
+	else
+		in->profile->backup_to = xstrdup(place.name);
+	place_free(&place);
 }

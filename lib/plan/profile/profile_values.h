@@ -53,10 +53,6 @@ char *host_of(const char *s);
 /* The port of a valid server; 0: none is given. */
 unsigned port_of(const char *s);
 
-/* Where restic can store: a folder, or a server that it knows by itself. No password may be in it. */
-const char *backup_to_flaw(const char *s);
-/* The machine in it: "192.168.2.9" of "sftp:backup@192.168.2.9:/srv". Returns its length; 0: there is none. */
-size_t backup_host(const char *to, const char **host);
 /* The label in "usb:LABEL"; NULL: backups go elsewhere, or nowhere. */
 const char *backup_label(const char *to);
 const char *file_flaw(const char *s);

@@ -117,6 +117,7 @@ static const char help[] = "usage: ringctl backup now | verify | status | list [
 			   "  take-over  back up to a repository that another installation has owned, as\n"
 			   "          after a total loss; that one can only read from then on\n\n"
 			   "  --json         for list and status: print JSON\n"
+			   "  restic  run restic on the repository, with the words that follow\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
 			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
 
@@ -201,6 +202,8 @@ static int act(const struct self *self, enum word word, const char *argument, co
 
 int cmd_backup(int argc, char **argv)
 {
+	if (argc > 1 && strcmp(argv[1], "restic") == 0)
+		return restic_by_hand(argc - 2, argv + 2);
 	struct self self;
 	struct report report = REPORT_NULL;
 	const char *argument = NULL, *root = NULL;

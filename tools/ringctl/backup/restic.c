@@ -1,102 +1,24 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "restic.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "base/num.h"
-#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "plan/profile/profile_values.h"
-#include "ringctl/node_run.h"
 #include "sys/await.h"
+#include "sys/place_reach.h"
 
 #define LONGEST (20 * 3600) /* seconds for one guest */
 #define GRACE 20	    /* seconds in which an interrupted restic can remove its lock */
-
-/*
- * The key by which nodes know each other also opens the backup's machine. Whoever answers there the first time is
- * believed: it gets nothing that it could read.
- */
-#define SSH                                                                                                            \
-	"sftp.args=-o BatchMode=yes -o StrictHostKeyChecking=accept-new -o ConnectTimeout=20 -o "                      \
-	"ServerAliveInterval=15"
 
 void restic_catch_signals(void)
 {
 	await_catch_signals();
 	signal(SIGPIPE, SIG_IGN); /* hear() notices */
-}
-
-/* --- its environment ------------------------------------------------------------------------ */
-
-/* A folder where nothing is mounted would fill the node's own disks, and be lost with them. */
-static int check_folder(const char *to, struct report *report)
-{
-	struct stat own, there;
-	if (*to != '/')
-		return 0;
-	if (stat(to, &there) < 0)
-		return report_error(report, to, "%s; mount the disk or share for backups", strerror(errno));
-	if (stat("/", &own) == 0 && own.st_dev == there.st_dev)
-		return report_error(report, to,
-				    "is on this node's own disks; mount the disk or share for backups there");
-	return 0;
-}
-
-int restic_find_disk(const struct self *self, const char *label)
-{
-	for (int node = 1; node <= self->cluster.n; node++) {
-		struct run r = {.argv = RUN_ARGV("/usr/lib/ringlet/backup-disk", label, BACKUP_DISK), .seconds = 300};
-		int result = node_run(self, node, &r);
-		run_free(&r);
-		if (result == 0)
-			return node;
-	}
-	return 0;
-}
-
-/* The other nodes reach it over the ring. */
-static int use_disk(const struct self *self, const char *label, struct report *report)
-{
-	int node = restic_find_disk(self, label);
-	if (!node)
-		return report_error(
-			report, "backup",
-			"no node has a disk with the label %s that can be mounted; plug it into any of them", label);
-	char *to = node == self->node ? xasprintf(BACKUP_DISK "/%s", self->profile.name)
-				      : xasprintf("sftp:root@%s-ring:" BACKUP_DISK "/%s",
-						  self->cluster.node[node - 1].name, self->profile.name);
-	setenv("RESTIC_REPOSITORY", to, 1);
-	free(to);
-	return 0;
-}
-
-int restic_begin(const struct self *self, const char *root, struct report *report)
-{
-	char *path = xasprintf("%s" BACKUP_ENVIRONMENT, root), *text = read_file(path, NULL, 64 << 10), *rest = text;
-	free(path);
-	if (!text)
-		return report_error(report, "backup",
-				    "this cluster has none: its profile says nothing about it in [backup]");
-	for (char *line; (line = strsep(&rest, "\n"));) { /* NAME='value' */
-		char *value = strstr(line, "='");
-		if (*line == '#' || !value)
-			continue;
-		line[strlen(line) - 1] = '\0';
-		*value = '\0';
-		setenv(line, value + 2, 1);
-	}
-	free(text);
-	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
-	const char *to = getenv("RESTIC_REPOSITORY");
-	if (*root || !to)
-		return 0;
-	return backup_label(to) ? use_disk(self, backup_label(to), report) : check_folder(to, report);
 }
 
 /* --- running it ----------------------------------------------------------------------------- */
@@ -190,7 +112,7 @@ static void explain(const struct run *r, const char *what, struct report *report
 int restic_run_while(struct run *r, const char *const *words, const char *what, bool (*go_on)(void *user), void *user,
 		     struct report *report)
 {
-	const char *argv[40] = {"restic", "-o", SSH, "--retry-lock", "10m"};
+	const char *argv[40] = {"restic", "-o", "sftp.args=" PLACE_SSH, "--retry-lock", "10m"};
 	struct watch watch = {.what = what, .go_on = go_on, .user = user};
 	size_t count = 5;
 	for (; *words && count < sizeof argv / sizeof *argv - 1; words++)

@@ -12,8 +12,14 @@
 #include "ringctl/self.h"
 #include "sys/run.h"
 
-/* Reads BACKUP_ENVIRONMENT below root. Call it first. 0 or -1. */
+/*
+ * Reads BACKUP_ENVIRONMENT below root. Call it first. With a share, mounts that this process makes from then on are
+ * seen only by itself and its children. 0 or -1.
+ */
 int restic_begin(const struct self *self, const char *root, struct report *report);
+
+/* `ringctl backup restic WORD...`: becomes restic, with these words. Returns an exit status if it cannot. */
+int restic_by_hand(int argc, char **argv);
 
 /* The node that has the USB disk with this label, which is then ready; 0: it is plugged in nowhere. */
 int restic_find_disk(const struct self *self, const char *label);

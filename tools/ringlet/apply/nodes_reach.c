@@ -27,7 +27,12 @@ static int get_secrets(struct nodes_reach *reach)
 {
 	const struct profile *profile = &reach->loaded.profile;
 	char *path = secrets_store_path(profile);
-	int result = secrets_store_look(&reach->secrets, profile, &reach->report);
+	struct report first = REPORT_NULL; /* the second look repeats its warnings */
+	int result = secrets_store_look(&reach->secrets, profile, &first);
+	for (size_t i = 0; result != 0 && i < first.count; i++)
+		report_add(&reach->report, first.messages[i].severity, first.messages[i].where, "%s",
+			   first.messages[i].text);
+	report_free(&first);
 	if (result == 2)
 		report_error(&reach->report, path,
 			     "is missing; only with the secrets that made the media can the cluster be reached");

@@ -12,6 +12,7 @@
 #include "secrets_make.h"
 #include "secrets_store.h"
 #include "secrets_text.h"
+#include "secrets_typed.h"
 #include "sys/publish.h"
 
 #define SIZE_LIMIT (1U << 20)
@@ -67,25 +68,30 @@ unsigned secrets_renew_kinds(const char *list)
 	return kinds;
 }
 
-static void keep_passwords(struct secrets *next, const struct secrets *old, struct text *text)
-{
-	for (int i = 0; i < next->node_count; i++) {
-		const char *password = old->node[i].ipmi_password;
-		if (!password)
-			continue;
-		next->node[i].ipmi_password = xstrdup(password);
-		text_add(text, "\n[node %s]\nipmi-password = %s\n", next->node[i].name, password);
-	}
-	if (old->alarm_password) {
-		next->alarm_password = xstrdup(old->alarm_password);
-		text_add(text, "\n[alarm]\npassword = %s\n", next->alarm_password);
-	}
-}
-
 static void keep(char **next, const char *old)
 {
 	secret_forget(*next);
 	*next = xstrdup(old);
+}
+
+/* What a person wrote. */
+static int keep_typed(struct secrets *next, const struct secrets *old, const char *path, struct text *text,
+		      struct report *report)
+{
+	int result;
+	char *lines = load_file(path, NULL, SIZE_LIMIT, &result, report);
+	if (lines)
+		secrets_text_add_typed(text, lines);
+	secret_forget(lines);
+	for (int i = 0; i < next->node_count; i++)
+		if (old->node[i].ipmi_password)
+			keep(&next->node[i].ipmi_password, old->node[i].ipmi_password);
+	if (old->alarm_password)
+		keep(&next->alarm_password, old->alarm_password);
+	if (old->backup_cacert)
+		keep(&next->backup_cacert, old->backup_cacert);
+	keep(&next->backup_keys, old->backup_keys ? old->backup_keys : "");
+	return result;
 }
 
 /* Only the device can issue another one. */
@@ -138,11 +144,10 @@ static void renew_backup(struct secrets *next, const struct secrets *old, unsign
 {
 	if (!old->backup_password)
 		return;
-	next->backup_password =
-		kinds & RENEW_BACKUP ? secrets_random(BACKUP_PASSWORD_DIGITS) : xstrdup(old->backup_password);
-	next->backup_keys = xstrdup(old->backup_keys ? old->backup_keys : "");
+	/* The nodes would go on with a password that a person gave, and so be locked out. */
+	bool renew = kinds & RENEW_BACKUP && !secrets_variable(old, "RESTIC_PASSWORD");
+	next->backup_password = renew ? secrets_random(BACKUP_PASSWORD_DIGITS) : xstrdup(old->backup_password);
 	secrets_text_add_backup(text, next->backup_password);
-	text_add(text, "%s", next->backup_keys);
 }
 
 /* What is not kept is missing, and so it is made anew. */
@@ -154,6 +159,7 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 	int result = secrets_make_cluster(next, profile, old->cluster_id, &text, report);
 	secret_forget(text_take(&text));
 	if (result == 0) {
+		next->format = old->format;
 		keep_cluster(next, old, kinds);
 		secrets_text_add_cluster(&text, next, profile->name);
 		keep_nodes(next, old, kinds, &text);
@@ -162,8 +168,9 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 		renew_backup(next, old, kinds, &text);
 		result = secrets_make_missing(next, profile, &text, report);
 	}
+	if (result == 0)
+		result = keep_typed(next, old, paths.now, &text, report);
 	if (result == 0) {
-		keep_passwords(next, old, &text);
 		keep_quorum(next, old, &text);
 		result = publish(paths.next, text.s, text.length, 0600, report);
 	}

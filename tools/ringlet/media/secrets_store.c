@@ -9,14 +9,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "page_keys.h"
 #include "ringlet/load.h"
 #include "secrets_make.h"
 #include "secrets_text.h"
+#include "secrets_typed.h"
 #include "sys/publish.h"
 
 #define SIZE_LIMIT (1U << 20)
+#define CACERT_LIMIT (64U << 10) /* it has to fit on the medium */
 
 /* On these, all files have the same mode, and chmod has no effect and reports no error. */
 #define WITHOUT_MODES "a FAT or exFAT stick, a Windows share"
@@ -130,30 +133,6 @@ static void invent_passwords(struct secrets *secrets, const struct profile *prof
 		secrets->alarm_password = xstrdup(password);
 }
 
-/* The passwords of other machines are the only secrets that a person must write into the file. */
-static int need_passwords(const struct secrets *secrets, const struct profile *profile, const char *path,
-			  struct report *report)
-{
-	int result = 0;
-	for (int i = 0; i < profile->node_count; i++)
-		if (profile->nodes[i].ipmi && !secrets->node[i].ipmi_password) {
-			report_error(report, path,
-				     "the password of %s's management controller is missing: add the line "
-				     "'ipmi-password = ...' below [node %s]",
-				     secrets->node[i].name, secrets->node[i].name);
-			result = 1;
-		}
-	if (profile->alarm_user && !secrets->alarm_password) {
-		report_error(
-			report, path,
-			"the password of the mail server's user %s is missing: add the lines '[alarm]' and 'password "
-			"= ...'",
-			profile->alarm_user);
-		result = 1;
-	}
-	return result;
-}
-
 static int need_certificate(const struct secrets *secrets, const struct profile *profile, const char *path,
 			    struct report *report)
 {
@@ -162,6 +141,40 @@ static int need_certificate(const struct secrets *secrets, const struct profile 
 	report_error(report, path, "has no certificate for quorum-tls; to get one, run: ringlet quorum-device %s",
 		     profile->path);
 	return 1;
+}
+
+/* Only the certificates: the file may have the server's key, too. */
+static char *certificates_in(const char *pem)
+{
+	static const char last[] = "-----END CERTIFICATE-----";
+	struct text text = TEXT_NULL;
+	for (const char *end; (pem = strstr(pem, "-----BEGIN CERTIFICATE-----")) && (end = strstr(pem, last));
+	     pem = end)
+		text_add(&text, "%.*s%s\n", (int)(end - pem), pem, last);
+	return text.s;
+}
+
+int secrets_store_cacert(char **pem, const struct profile *profile, struct report *report)
+{
+	const char *name = profile->backup_cacert;
+	if (!name)
+		return 0;
+	char *folder = folder_of(profile->path);
+	char *path = *name == '/' ? xstrdup(name) : xasprintf("%s/%s", folder, name);
+	char *text = read_file(path, NULL, CACERT_LIMIT);
+	*pem = text ? certificates_in(text) : NULL;
+	if (!text)
+		profile_say(profile, report, SEVERITY_ERROR, profile->backup_cacert_line, "%s cannot be read: %s", path,
+			    strerror(errno));
+	else if (!*pem)
+		profile_say(profile, report, SEVERITY_ERROR, profile->backup_cacert_line,
+			    "%s has no certificate as PEM text; to convert a binary one, run: openssl x509 -inform der "
+			    "-in %s -out nas.pem",
+			    path, path);
+	secret_forget(text);
+	free(path);
+	free(folder);
+	return !*pem;
 }
 
 static int get(struct secrets *secrets, const struct profile *profile, const char *invented, struct report *report)
@@ -186,8 +199,11 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 	if (result == 0)
 		page_ca_show(secrets, profile, report);
 	if (result == 0)
-		result = need_passwords(secrets, profile, path, report) |
-			 need_certificate(secrets, profile, path, report);
+		result = secrets_typed_check_ipmi(secrets, profile, SEVERITY_ERROR, path, report) |
+			 secrets_typed_check_alarm(secrets, profile, SEVERITY_ERROR, path, report) |
+			 secrets_typed_check_backup(secrets, profile, SEVERITY_WARNING, path, report) |
+			 need_certificate(secrets, profile, path, report) |
+			 secrets_store_cacert(&secrets->backup_cacert, profile, report);
 	secret_forget(text);
 	if (lock >= 0)
 		close(lock);
@@ -238,8 +254,19 @@ int secrets_store_read(struct secrets *secrets, const char *path, const struct p
 	int result = read_store(&text, path, profile, report);
 	if (result == 0)
 		result = secrets_text_read(secrets, text, profile, path, report);
+	if (result == 0)
+		result = secrets_store_cacert(&secrets->backup_cacert, profile, report);
 	secret_forget(text);
 	return result;
+}
+
+bool secrets_store_usable(const struct profile *profile, struct report *report)
+{
+	char *path = secrets_store_path(profile), *text;
+	int result = read_store(&text, path, profile, report);
+	secret_forget(text);
+	free(path);
+	return result == 0;
 }
 
 int secrets_store_look(struct secrets *secrets, const struct profile *profile, struct report *report)

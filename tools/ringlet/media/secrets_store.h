@@ -31,7 +31,13 @@ int secrets_store_quorum(const struct secrets *issued, const struct profile *pro
 /* Only reads the file. Returns as above, or 2 without a report: there is no file yet. */
 int secrets_store_look(struct secrets *secrets, const struct profile *profile, struct report *report);
 
-/* The same for another file of that format. */
+/* True if the file is there, and its owner and mode are right. The report says why not, unless there is none. */
+bool secrets_store_usable(const struct profile *profile, struct report *report);
+
+/* Reads the profile's cacert, if it has one, as the functions above do. 0; 1 with a report. */
+int secrets_store_cacert(char **pem, const struct profile *profile, struct report *report);
+
+/* Like secrets_store_look() for another file of that format. */
 int secrets_store_read(struct secrets *secrets, const char *path, const struct profile *profile, struct report *report);
 
 /* The path of the file: the profile's, with .secrets instead of .conf. The caller frees it. */

@@ -5,12 +5,15 @@
  */
 #include "secrets_text.h"
 
-#include <ini.h>
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "base/conf.h"
 #include "base/num.h"
 #include "plan/profile/profile_values.h"
+#include "secrets_typed.h"
 
 #define QUORUM_SECTION "[quorum-device]"
 
@@ -32,7 +35,7 @@ void secrets_text_add_cluster(struct text *text, const struct secrets *secrets, 
 		 "; Without this file no further medium fits the cluster; with it anybody can join it.\n"
 		 "; Keep it with the profile, and keep both safe.\n\n"
 		 "[cluster]\nformat = %d\nname = %s\nid = %s\n",
-		 name, SECRETS_FORMAT, name, secrets->cluster_id);
+		 name, secrets->format ? secrets->format : SECRETS_FORMAT, name, secrets->cluster_id);
 	for (int i = 0; i < COROSYNC_KEY_SIZE; i++)
 		text_add(text, "%s%02x%s", i % 32 ? "" : "corosync-key = ", secrets->corosync_key[i],
 			 i % 32 == 31 ? "\n" : "");
@@ -80,6 +83,16 @@ void secrets_text_add_quorum(struct text *text, const struct secrets *secrets)
 	add_lines(text, "ca-certificate", secrets->quorum_ca);
 }
 
+/* In small letters, with one blank before a name. To be freed. */
+static char *section_of(const struct conf *conf)
+{
+	struct text text = TEXT_NULL;
+	for (const char *s = conf->section; *s; s++)
+		if (!isblank((unsigned char)*s) || !isblank((unsigned char)s[1]))
+			text_add(&text, "%c", *s == '\t' ? ' ' : tolower((unsigned char)*s));
+	return text_take(&text);
+}
+
 void secrets_text_add_but_quorum(struct text *text, const char *old)
 {
 	bool inside = false;
@@ -87,11 +100,40 @@ void secrets_text_add_but_quorum(struct text *text, const char *old)
 		const char *word = old + strspn(old, " \t");
 		length = strcspn(old, "\n");
 		if (*word == '[')
-			inside = starts_with(word, QUORUM_SECTION);
+			inside = strncasecmp(word + 1 + strspn(word + 1, " \t"), "quorum-device", 13) == 0;
 		if (!inside || *word == ';' || *word == '#')
 			text_add(text, "%.*s\n", (int)length, old);
 		length += old[length] == '\n';
 	}
+}
+
+/* True if a person wrote this line. */
+static bool is_typed(const char *section, const char *key)
+{
+	if (strcmp(section, "backup") == 0)
+		return strcasecmp(key, "password") != 0 || strcmp(key, "PASSWORD") == 0;
+	if (starts_with(section, "node "))
+		return strcasecmp(key, "ipmi-password") == 0;
+	return strcmp(section, "alarm") == 0 && strcasecmp(key, "password") == 0;
+}
+
+void secrets_text_add_typed(struct text *text, const char *old)
+{
+	char *section = xstrdup("");
+	bool headed = false;
+	for (struct conf conf = conf_begin(old); conf_next(&conf);) {
+		if (conf.section) {
+			free(section);
+			section = section_of(&conf);
+			headed = false;
+		} else if (is_typed(section, conf.key)) {
+			if (!headed)
+				text_add(text, "\n[%s]\n", section);
+			text_add(text, "%.*s\n", (int)conf.raw_length, conf.raw);
+			headed = true;
+		}
+	}
+	free(section);
 }
 
 /* --- reading ----------------------------------------------------------------------------- */
@@ -99,8 +141,10 @@ void secrets_text_add_but_quorum(struct text *text, const char *old)
 /* What has been read so far. Keys grow line by line. */
 struct reading {
 	struct secrets *secrets;
-	char *name;
-	struct text format, corosync, cluster_key, node_key[NODES_MAX], backup_keys, page_key, page_ca;
+	const char *where;
+	struct report *report;
+	char *name, *format;
+	struct text corosync, cluster_key, node_key[NODES_MAX], backup_keys, page_key, page_ca;
 	struct text quorum_key, quorum_certificate, quorum_ca;
 };
 
@@ -122,10 +166,10 @@ static bool take_cluster(struct reading *r, const char *name, const char *value)
 {
 	struct secrets *s = r->secrets;
 	if (strcmp(name, "format") == 0)
-		text_add(&r->format, "%s", value);
-	else if (strcmp(name, "name") == 0)
+		return strcmp(value, r->format) == 0;
+	if (strcmp(name, "name") == 0)
 		return take_once(&r->name, value);
-	else if (strcmp(name, "id") == 0 && !*s->cluster_id && id_valid(value))
+	if (strcmp(name, "id") == 0 && !*s->cluster_id && id_valid(value))
 		memcpy(s->cluster_id, value, ID_TEXT);
 	else if (strcmp(name, "corosync-key") == 0)
 		text_add(&r->corosync, "%s", value);
@@ -163,15 +207,9 @@ static bool take_node(struct reading *r, const char *node, const char *name, con
 	return true;
 }
 
-/* Besides the password, variables for restic's environment. Programs that read them take a value up to the quote. */
-static bool take_backup(struct reading *r, const char *name, const char *value)
+static bool take_backup(struct reading *r, const char *value)
 {
-	if (strcmp(name, "password") == 0)
-		return hex_valid(value, BACKUP_PASSWORD_DIGITS) && take_once(&r->secrets->backup_password, value);
-	if (!*name || name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] || !*value || strchr(value, '\''))
-		return false;
-	text_add(&r->backup_keys, "%s=%s\n", name, value);
-	return true;
+	return hex_valid(value, BACKUP_PASSWORD_DIGITS) && take_once(&r->secrets->backup_password, value);
 }
 
 static bool take_page(struct reading *r, const char *name, const char *value)
@@ -204,9 +242,9 @@ static bool take_value(struct reading *reading, const char *section, const char 
 	if (strcmp(section, "cluster") == 0)
 		return take_cluster(reading, name, value);
 	if (strcmp(section, "alarm") == 0)
-		return strcmp(name, "password") == 0 && *value && take_once(&reading->secrets->alarm_password, value);
+		return strcmp(name, "password") == 0 && take_once(&reading->secrets->alarm_password, value);
 	if (strcmp(section, "backup") == 0)
-		return take_backup(reading, name, value);
+		return take_backup(reading, value);
 	if (strcmp(section, "page") == 0)
 		return take_page(reading, name, value);
 	if (strcmp(section, "quorum-device") == 0)
@@ -218,19 +256,77 @@ static bool take_value(struct reading *reading, const char *section, const char 
 	return false;
 }
 
-/*
- * Callback of libinih; returns 0 if a line is wrong. A comment may follow a value and a blank. libinih would also cut
- * off a password that begins with ';'.
- */
-static int read_ini_line(void *reading, const char *section, const char *name, const char *line)
+/* Nothing of the line is shown, because any part of it may be a secret. */
+static void explain(struct reading *r, const char *section, const struct conf *conf)
 {
-	const char *end = strstr(line, " ;"), *tab = strstr(line, "\t;");
-	if (!end || (tab && tab < end))
-		end = tab;
-	char *value = xstrndup(line, trimmed_length(line, end ? (size_t)(end - line) : strlen(line)));
-	bool taken = take_value(reading, section, name, value);
+	static const char *const sections[] = {"cluster", "alarm", "backup", "page", "quorum-device", NULL};
+	bool node = starts_with(section, "node "), known = node || starts_with(section, "volume ");
+	for (const char *const *s = sections; *s; s++)
+		known = known || strcmp(*s, section) == 0;
+	const char *why =
+		"cannot be understood: the file is damaged; undo the last change, or restore it from a backup";
+	if (!known)
+		why = "is in no known section; write it below [backup], [alarm] or [node NAME]";
+	else if (secrets_is_variable(conf->key))
+		why = "is a variable for restic; write it below [backup]";
+	else if (is_typed(section, conf->key))
+		why = "gives a second password; keep only one of them";
+	else if (strcmp(section, "alarm") == 0)
+		why = "has an unknown key; [alarm] takes only 'password = ...' here, and the rest in the profile";
+	else if (node && strncasecmp(conf->key, "ssh-", 4) != 0)
+		why = "has an unknown key; for the management controller, write 'ipmi-password = ...'";
+	else if (strcmp(section, "backup") == 0)
+		why = "is not the one password of 48 hexadecimal digits that ringlet has made for the repository; for "
+		      "that of "
+		      "a share, write 'SMB_PASSWORD = ...'";
+	report_error(r->report, r->where, "line %d %s", conf->line, why);
+}
+
+static void take_line(struct reading *r, const char *section, struct conf *conf)
+{
+	bool typed = is_typed(section, conf->key), variable = typed && strcmp(section, "backup") == 0;
+	char *value = typed ? secrets_typed_value(conf, variable, r->secrets->format, r->where, r->report)
+			    : xstrdup(conf->value ? conf->value : "");
+	for (char *s = conf->key; *s; s++)
+		*s = (char)(variable ? toupper((unsigned char)*s) : tolower((unsigned char)*s));
+	if (value && variable)
+		text_add(&r->backup_keys, "%s=%s\n", conf->key, value);
+	else if (value && (!conf->value || !take_value(r, section, conf->key, value)))
+		explain(r, section, conf);
 	secret_forget(value);
-	return taken;
+}
+
+/* Stops at the first error, because the lines behind a wrong heading would all be wrong. */
+static bool take_lines(struct reading *r, const char *text)
+{
+	size_t errors = r->report->errors;
+	char *section = xstrdup("");
+	struct conf conf = conf_begin(text);
+	while (r->report->errors == errors && conf_next(&conf)) {
+		if (conf.flaw && (r->secrets->format > 1 || !memchr(conf.raw, ']', conf.raw_length)))
+			report_error(r->report, r->where, "line %d: %s", conf.line, conf.flaw);
+		if (conf.key) {
+			take_line(r, section, &conf);
+		} else {
+			free(section);
+			section = section_of(&conf);
+		}
+	}
+	conf_free(&conf);
+	free(section);
+	return r->report->errors == errors;
+}
+
+/* The format decides how other lines are read, and these may come first. */
+static char *find_format(const char *text)
+{
+	struct conf conf = conf_begin(text);
+	char *format = NULL;
+	while (!format && conf_next(&conf))
+		if (conf.value && strcasecmp(conf.key, "format") == 0)
+			format = xstrdup(conf.value);
+	conf_free(&conf);
+	return format;
 }
 
 /* --- is it whole? ------------------------------------------------------------------------ */
@@ -349,16 +445,20 @@ static const char *flaw_of(struct reading *r)
 	return flaw ? flaw : flaw_of_nodes(r);
 }
 
-static int judge(struct reading *r, int bad_line, const struct profile *profile, const char *where,
-		 struct report *report)
+static int judge(struct reading *r, const char *text, const struct profile *profile)
 {
-	const char *flaw;
-	if (bad_line)
-		report_error(report, where,
-			     "line %d cannot be understood: the file is damaged; restore it from a backup", bad_line);
-	else if (!r->format.s || strcmp(r->format.s, "1") != 0)
-		report_error(report, where, "format %s is not known to this ringlet (%s)",
-			     r->format.s ? r->format.s : "(none)", RINGLET_VERSION);
+	struct report *report = r->report;
+	const char *where = r->where, *flaw = conf_encoding_flaw(text, strlen(text));
+	uint64_t format = 0;
+	if (r->format && num_parse(r->format, 1, SECRETS_FORMAT, &format))
+		r->secrets->format = (int)format;
+	if (flaw)
+		report_error(report, where, "%s", flaw);
+	else if (!r->secrets->format)
+		report_error(report, where, "format %.20s is not known to this ringlet (%s)",
+			     r->format ? r->format : "(none)", RINGLET_VERSION);
+	else if (!take_lines(r, text))
+		return 1;
 	else if (!r->name || strcmp(r->name, profile->name) != 0)
 		report_error(report, where,
 			     "these are the secrets of cluster '%s', but the profile describes '%s'; "
@@ -379,16 +479,13 @@ static int judge(struct reading *r, int bad_line, const struct profile *profile,
 int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
 		      struct report *report)
 {
-	struct reading r = {.secrets = secrets};
+	struct reading r = {.secrets = secrets, .where = where, .report = report, .format = find_format(text)};
 	*secrets = (struct secrets){.node_count = profile->node_count};
 	for (int i = 0; i < profile->node_count; i++)
 		secrets->node[i].name = xstrdup(profile->nodes[i].name);
-	ini_allow_inline_comments = false;
-	int bad_line = ini_parse_string(text, read_ini_line, &r);
-	ini_allow_inline_comments = true;
-	int result = judge(&r, bad_line, profile, where, report);
+	int result = judge(&r, text, profile);
 	free(r.name);
-	text_free(&r.format);
+	free(r.format);
 	text_free(&r.corosync);
 	text_free(&r.cluster_key);
 	text_free(&r.backup_keys);

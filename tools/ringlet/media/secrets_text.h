@@ -23,11 +23,13 @@ void secrets_text_add_ca(struct text *text, const struct secrets *secrets);
 void secrets_text_add_password(struct text *text, const struct secrets *secrets);
 void secrets_text_add_node(struct text *text, const struct secrets_node *node);
 void secrets_text_add_backup(struct text *text, const char *password);
+/* Adds the lines of a whole file that a person wrote, as they are. They keep their meaning in a file of that format. */
+void secrets_text_add_typed(struct text *text, const char *old);
 void secrets_text_add_quorum(struct text *text, const struct secrets *secrets);
 /* Adds the text of a whole file, without what secrets_text_add_quorum() has added to it. */
 void secrets_text_add_but_quorum(struct text *text, const char *old);
 
-#define SECRETS_FORMAT 1
+#define SECRETS_FORMAT 2     /* in 1, quotes and " #" are a part of what a person wrote */
 #define IPMI_PASSWORD_MAX 20 /* characters, by IPMI 2.0 */
 /* drbd.conf(5) and drbdadm allow 64 characters, but the kernel counts the NUL too and refuses more than 63. */
 #define DRBD_SECRET_DIGITS 48

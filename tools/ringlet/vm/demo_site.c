@@ -192,7 +192,7 @@ int demo_site_store(struct demo_site *site, struct report *report)
 	if (!plan.store)
 		return report_error(report, p->path, "the network has no free address for backups; remove [backup]"), 1;
 	report_add(report, SEVERITY_NOTE, "[backup]", "this demo stores backups in %s/" VM_STORE, site->folder);
-	add_without(&text, p, (int[3]){p->backup_to_line});
+	add_without(&text, p, (int[3]){p->backup_to_line, p->backup_cacert_line, p->backup_region_line});
 	text_add(&text, "\n[backup]\nto = rest:http://%s:%d/\n", ipv4_format(plan.store, address), VM_STORE_PORT);
 	int result = put_profile(site, text.s, report);
 	text_free(&text);

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_CONF_H
+#define RINGLET_CONF_H
+
+/*
+ * The one syntax of the files that people edit: profile, secrets and guest.conf (docs/reference/profile.md). It takes
+ * lines as they are typed, or pasted from a web page or a shell script. What keys and values mean is the caller's.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct conf {
+	const char *rest; /* the text from the next line on */
+	int line;	  /* the number of this line */
+
+	const char *raw; /* this line as it stands in the text, without blanks around it */
+	size_t raw_length;
+	char *section;	     /* of a heading, without brackets; NULL: it is no heading */
+	const char *flaw;    /* what is wrong with the heading; NULL: nothing */
+	char *key;	     /* NULL: it is a heading */
+	char *value;	     /* without quotes and comment; NULL: the key has no '=' */
+	char quote;	     /* that stood around the value; 0: none did */
+	bool shell;	     /* "export" or the like stood before the key */
+	const char *comment; /* from its '#' or ';' on; NULL: none */
+
+	char *buffer;
+	size_t size;
+};
+
+struct conf conf_begin(const char *text);
+/* Goes to the next line that is neither empty nor a comment. False: there is none. */
+bool conf_next(struct conf *conf);
+/* Overwrites what it has held, which may be secret. */
+void conf_free(struct conf *conf);
+
+/* Why no line can be read, with advice: UTF-16, or line ends of old Macs. NULL: they can. */
+const char *conf_encoding_flaw(const char *bytes, size_t length);
+
+#endif

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_FILES_BACKUP_H
+#define RINGLET_FILES_BACKUP_H
+
+#include "plan/cluster/secrets.h"
+
+/* The text of a node's BACKUP_ENVIRONMENT, for secret_forget(). secrets: NULL gives placeholders. */
+char *files_backup_environment(const struct profile *profile, const struct secrets *secrets);
+
+#endif

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PLACE_H
+#define RINGLET_PLACE_H
+
+/* The place for backups, `to` in [backup], taken apart. Shares may be written as Windows, mount or a browser do. */
+
+#include <stdbool.h>
+
+enum place_kind {
+	PLACE_NONE,
+	PLACE_FOLDER,
+	PLACE_USB,
+	PLACE_SFTP,
+	PLACE_REST,
+	PLACE_S3,
+	PLACE_B2,
+	PLACE_AZURE,
+	PLACE_SMB,
+	PLACE_NFS,
+};
+
+struct place {
+	enum place_kind kind;
+	/* As it was written; a share as smb://HOST/SHARE or nfs://HOST/FOLDER, which restic cannot take for a folder. */
+	char *name;
+	char *user, *host; /* NULL: none is named */
+	unsigned port;	   /* 0: the usual one */
+	char *path;	   /* what follows the host or the scheme: "/srv/backup", "/share/folder", a disk's label */
+	bool tls;
+	bool has_password; /* which is refused, and must not be shown */
+};
+
+/* NULL: fine. Otherwise the end of a sentence, as in profile_values.h. Free the place in any case. */
+const char *place_parse(struct place *place, const char *to);
+void place_free(struct place *place);
+
+/* The same for a valid place that restic would hardly read as it was meant. To be freed. */
+char *place_doubt(const char *to);
+
+static inline bool place_is_share(const struct place *place)
+{
+	return place->kind == PLACE_SMB || place->kind == PLACE_NFS;
+}
+
+#endif

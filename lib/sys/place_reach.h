@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PLACE_REACH_H
+#define RINGLET_PLACE_REACH_H
+
+/* Prepares this process to run restic, in the same way on a node and for `ringlet check --test-backup`. */
+
+#include "base/report.h"
+#include "plan/profile/place.h"
+
+/*
+ * Options of ssh. The key by which nodes know each other also opens the backup's machine. Whoever answers there the
+ * first time is believed: it gets nothing that it could read.
+ */
+#define PLACE_SSH "-o BatchMode=yes -o StrictHostKeyChecking=accept-new -o ConnectTimeout=20 -o ServerAliveInterval=15"
+
+/* Puts the variables into the environment. text: lines of NAME='value', as files_backup_environment() makes them. */
+void place_export(const char *text);
+
+/*
+ * Mounts the share for this process and its children alone, until they end, and points RESTIC_REPOSITORY there. Takes
+ * SMB_USER and SMB_PASSWORD from the environment. Needs root, and may be called again. 0; -1 with a report.
+ */
+int place_mount(const struct place *place, struct report *report);
+
+#endif

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Before restic runs: its environment, and the disk or share that has the repository. */
+#include "restic.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/backup/backup_names.h"
+#include "plan/cluster/secrets.h"
+#include "plan/profile/profile_values.h"
+#include "ringctl/commands.h"
+#include "ringctl/node_run.h"
+#include "sys/place_reach.h"
+
+/* A folder where nothing is mounted would fill the node's own disks, and be lost with them. */
+static int check_folder(const char *to, struct report *report)
+{
+	struct stat own, there;
+	if (stat(to, &there) < 0)
+		return report_error(report, to, "%s; mount the disk or share for backups", strerror(errno));
+	if (stat("/", &own) == 0 && own.st_dev == there.st_dev)
+		return report_error(report, to,
+				    "is on this node's own disks; mount the disk or share for backups there");
+	return 0;
+}
+
+int restic_find_disk(const struct self *self, const char *label)
+{
+	for (int node = 1; node <= self->cluster.n; node++) {
+		struct run r = {.argv = RUN_ARGV("/usr/lib/ringlet/backup-disk", label, BACKUP_DISK), .seconds = 300};
+		int result = node_run(self, node, &r);
+		run_free(&r);
+		if (result == 0)
+			return node;
+	}
+	return 0;
+}
+
+/* The other nodes reach it over the ring. */
+static int use_disk(const struct self *self, const char *label, struct report *report)
+{
+	int node = restic_find_disk(self, label);
+	if (!node)
+		return report_error(
+			report, "backup",
+			"no node has a disk with the label %s that can be mounted; plug it into any of them", label);
+	char *to = node == self->node ? xasprintf(BACKUP_DISK "/%s", self->profile.name)
+				      : xasprintf("sftp:root@%s-ring:" BACKUP_DISK "/%s",
+						  self->cluster.node[node - 1].name, self->profile.name);
+	setenv("RESTIC_REPOSITORY", to, 1);
+	free(to);
+	return 0;
+}
+
+static int reach(const struct self *self, const struct place *place, struct report *report)
+{
+	if (place->kind == PLACE_USB)
+		return use_disk(self, place->path, report);
+	if (place_is_share(place))
+		return place_mount(place, report);
+	return *place->name == '/' ? check_folder(place->name, report) : 0;
+}
+
+int restic_begin(const struct self *self, const char *root, struct report *report)
+{
+	char *path = xasprintf("%s" BACKUP_ENVIRONMENT, root), *text = read_file(path, NULL, 64 << 10);
+	free(path);
+	if (!text)
+		return report_error(report, "backup",
+				    "this cluster has none: its profile says nothing about it in [backup]");
+	place_export(text);
+	secret_forget(text);
+	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
+	const char *to = getenv("RESTIC_REPOSITORY");
+	if (*root || !to)
+		return 0;
+	struct place place;
+	place_parse(&place, to); /* the secrets may name a place that only restic knows */
+	int result = reach(self, &place, report);
+	place_free(&place);
+	return result;
+}
+
+int restic_by_hand(int argc, char **argv)
+{
+	struct self self;
+	struct report report = REPORT_NULL;
+	if (self_load_or_say(&self, "") < 0)
+		return EXIT_TROUBLE;
+	if (restic_begin(&self, "", &report) == 0) {
+		const char **words = xcalloc((size_t)argc + 4, sizeof *words);
+		memcpy(words, RUN_ARGV("restic", "-o", "sftp.args=" PLACE_SSH), 3 * sizeof *words);
+		memcpy(words + 3, argv, (size_t)argc * sizeof *words);
+		unsetenv("RESTIC_PROGRESS_FPS");
+		execvp(words[0], (char *const *)words);
+		report_error(&report, "restic", "cannot be started: %s", strerror(errno));
+		free(words);
+	}
+	report_print(&report, stderr, false);
+	report_free(&report);
+	self_free(&self);
+	return EXIT_TROUBLE;
+}

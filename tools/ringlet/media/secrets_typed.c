@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "secrets_typed.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/suggest.h"
+#include "base/text.h"
+#include "plan/profile/place.h"
+#include "plan/profile/profile_values.h"
+
+#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+
+/* Others in capitals are passed on, too. */
+static const char *const variables[] = {"AWS_ACCESS_KEY_ID",
+					"AWS_SECRET_ACCESS_KEY",
+					"AWS_SESSION_TOKEN",
+					"AWS_DEFAULT_REGION",
+					"B2_ACCOUNT_ID",
+					"B2_ACCOUNT_KEY",
+					"AZURE_ACCOUNT_NAME",
+					"AZURE_ACCOUNT_KEY",
+					"AZURE_ACCOUNT_SAS",
+					"RESTIC_REST_USERNAME",
+					"RESTIC_REST_PASSWORD",
+					"RESTIC_REPOSITORY",
+					"RESTIC_PASSWORD",
+					"RESTIC_PASSWORD_FILE",
+					"RESTIC_CACERT",
+					"RESTIC_CACHE_DIR",
+					"RESTIC_COMPRESSION",
+					"RESTIC_PACK_SIZE",
+					"SMB_USER",
+					"SMB_PASSWORD",
+					"HTTP_PROXY",
+					"HTTPS_PROXY",
+					"NO_PROXY",
+					NULL};
+
+bool secrets_is_variable(const char *name)
+{
+	const char *near = suggest(name, variables);
+	return near && strcasecmp(near, name) == 0;
+}
+
+/* Its value, up to a newline; NULL: it is not set. */
+static const char *find_variable(const struct secrets *secrets, const char *name)
+{
+	const char *found = NULL;
+	for (const char *line = secrets->backup_keys; line && *line; line += strcspn(line, "\n") + 1)
+		if (starts_with(line, name) && line[strlen(name)] == '=')
+			found = line + strlen(name) + 1;
+	return found;
+}
+
+bool secrets_variable(const struct secrets *secrets, const char *name)
+{
+	return find_variable(secrets, name);
+}
+
+/* --- one line ------------------------------------------------------------------------------- */
+
+/* As format 1 has it: all up to a blank and ';'. NULL: releases with that format refused the line. */
+static char *literal_value(const struct conf *line, bool variable)
+{
+	const char *key = line->key, *s = line->raw + strlen(key), *end = line->raw + line->raw_length;
+	bool ipmi = strcmp(key, "ipmi-password") == 0;
+	if (!starts_with(line->raw, key) || !line->value ||
+	    (variable ? key[strspn(key, CAPITALS)] != '\0' : !ipmi && strcmp(key, "password") != 0))
+		return NULL;
+	s += strspn(s, " \t");
+	if (!strchr("=:", *s))
+		return NULL;
+	s += 1 + strspn(s + 1, " \t");
+	size_t length = 0;
+	while (s + length < end && !(length && s[length] == ';' && strchr(" \t", s[length - 1])))
+		length++;
+	char *value = xstrndup(s, trimmed_length(s, length));
+	if (*value && !strpbrk(value, variable ? "'" : ipmi ? " \t" : ""))
+		return value;
+	secret_forget(value);
+	return NULL;
+}
+
+static const char *value_flaw(const struct conf *line)
+{
+	const char *value = line->value;
+	if (!value || !*value)
+		return "has no value; write KEY = VALUE";
+	if (plain_text_flaw(value, strlen(value)) >= 0)
+		return "has a byte that is not plain text; save the file in UTF-8";
+	if (line->shell && line->quote != '\'' && strpbrk(value, line->quote ? "$`\\" : "$`\\ \t\"';"))
+		return "has signs that a shell would replace or remove; write the value itself, in single quotes";
+	return NULL;
+}
+
+static const char *value_doubt(const struct conf *line)
+{
+	static const char *const quotes[] = {"\"", "'", "\u201c", "\u201e", "\u2018"};
+	for (size_t i = 0; i < sizeof quotes / sizeof *quotes && !line->quote; i++)
+		if (starts_with(line->value, quotes[i]))
+			return "the quotation mark counts as a part of the value; if it is one, put plain quotes "
+			       "around "
+			       "the whole value";
+	if (!line->quote && line->comment && !strchr(" \t", line->comment[1]))
+		return "the value ends at the comment; if '#' or ';' belongs to it, put quotes around the whole value";
+	return NULL;
+}
+
+static bool check_name(const struct conf *line, const char *where, struct report *report)
+{
+	const char *key = line->key, *near = suggest(key, variables);
+	bool capitals = *key && !key[strspn(key, CAPITALS)], known = secrets_is_variable(key);
+	if (near && !known)
+		report_add(report, capitals ? SEVERITY_WARNING : SEVERITY_ERROR, where,
+			   "line %d has an unknown variable; did you mean %s?", line->line, near);
+	else if (!capitals && !known)
+		report_error(report, where,
+			     "line %d has an unknown key; [backup] takes variables here, such as AWS_ACCESS_KEY_ID or "
+			     "SMB_USER",
+			     line->line);
+	return capitals || known;
+}
+
+char *secrets_typed_value(const struct conf *line, bool variable, int format, const char *where, struct report *report)
+{
+	if (variable && line->value && !check_name(line, where, report))
+		return NULL;
+	char *literal = format == 1 ? literal_value(line, variable) : NULL;
+	if (literal && strcmp(literal, line->value) != 0)
+		report_warning(report, where,
+			       "line %d: %s as a part of the value, because the file has 'format = 1'; if that is not "
+			       "meant, change it to 'format = 2'",
+			       line->line,
+			       line->quote     ? "the quotes count"
+			       : line->comment ? "what looks like a comment counts"
+					       : "an invisible character counts");
+	if (literal)
+		return literal;
+	const char *flaw = value_flaw(line), *doubt = flaw ? NULL : value_doubt(line);
+	if (flaw)
+		report_error(report, where, "line %d %s", line->line, flaw);
+	if (doubt)
+		report_warning(report, where, "line %d: %s", line->line, doubt);
+	return flaw ? NULL : xstrdup(line->value);
+}
+
+/* --- all of them, and the profile ------------------------------------------------------------- */
+
+int secrets_typed_check_ipmi(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			     const char *where, struct report *report)
+{
+	size_t errors = report->errors;
+	for (int i = 0; i < profile->node_count; i++)
+		if (profile->nodes[i].ipmi && !secrets->node[i].ipmi_password)
+			report_add(report, lack, where,
+				   "the password of %s's management controller is missing: add the line "
+				   "'ipmi-password = ...' below [node %s]",
+				   secrets->node[i].name, secrets->node[i].name);
+	return report->errors > errors;
+}
+
+int secrets_typed_check_alarm(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			      const char *where, struct report *report)
+{
+	size_t errors = report->errors;
+	if (profile->alarm_user && !secrets->alarm_password)
+		report_add(report, lack, where,
+			   "the password of the mail server's user %s is missing: add the lines '[alarm]' and "
+			   "'password = ...'",
+			   profile->alarm_user);
+	if (profile_has_alarm(profile) && !profile->alarm_user && secrets->alarm_password)
+		report_warning(report, where,
+			       "the password in [alarm] is of no use without a user; add 'user = ...' to [alarm] in %s",
+			       profile->path);
+	return report->errors > errors;
+}
+
+static void check_login(const struct secrets *secrets, const struct place *place, enum severity lack, const char *where,
+			struct report *report)
+{
+	static const struct {
+		enum place_kind kind;
+		const char *name, *key;
+	} logins[] = {
+		{PLACE_S3, "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"},
+		{PLACE_B2, "B2_ACCOUNT_ID", "B2_ACCOUNT_KEY"},
+		{PLACE_AZURE, "AZURE_ACCOUNT_NAME", "AZURE_ACCOUNT_KEY"},
+		{PLACE_REST, "RESTIC_REST_USERNAME", "RESTIC_REST_PASSWORD"},
+		{PLACE_SMB, "SMB_USER", "SMB_PASSWORD"},
+	};
+	const char *user = find_variable(secrets, "SMB_USER");
+	bool smb = place->kind == PLACE_SMB;
+	if (smb && user && user[strcspn(user, ",%\n")] != '\n')
+		report_error(report, where, "SMB_USER cannot have ',' or '%%'; write NAME or DOMAIN\\NAME");
+	for (size_t i = 0; i < sizeof logins / sizeof *logins; i++) {
+		bool name = secrets_variable(secrets, logins[i].name) || (smb && place->user);
+		bool key = secrets_variable(secrets, logins[i].key) || (smb && user && starts_with(user, "guest\n")) ||
+			   (place->kind == PLACE_AZURE && name); /* it knows several kinds */
+		if (logins[i].kind != place->kind || (name && key))
+			continue;
+		if (name || key)
+			report_error(report, where,
+				     "half of the login for backups is missing: add '%s = ...' below [backup]",
+				     name ? logins[i].key : logins[i].name);
+		else if (place->kind != PLACE_REST)
+			report_add(report, smb ? SEVERITY_ERROR : lack, where,
+				   "the login for backups is missing: add '%s = ...' and '%s = ...' below [backup]",
+				   logins[i].name, logins[i].key);
+	}
+}
+
+int secrets_typed_check_backup(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			       const char *where, struct report *report)
+{
+	static const struct {
+		const char *name, *why;
+	} doubts[] = {
+		{"RESTIC_CACERT",
+		 "names a file that the nodes do not get; write 'cacert = FILE' in [backup] of the profile"},
+		{"RESTIC_PASSWORD_FILE", "names a file that the nodes do not get; write RESTIC_PASSWORD instead"},
+		{"RESTIC_REPOSITORY", "takes the place of 'to' in the profile; remove it"},
+	};
+	size_t errors = report->errors;
+	struct place place;
+	if (!profile->backup_to)
+		return 0;
+	for (size_t i = 0; i < sizeof doubts / sizeof *doubts; i++)
+		if (secrets_variable(secrets, doubts[i].name))
+			report_add(report, lack, where, "%s %s", doubts[i].name, doubts[i].why);
+	place_parse(&place, profile->backup_to);
+	check_login(secrets, &place, lack, where, report);
+	place_free(&place);
+	return report->errors > errors;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_SECRETS_TYPED_H
+#define RINGLET_SECRETS_TYPED_H
+
+/*
+ * The secrets that a person types or pastes: passwords of controllers and mail server, and variables for restic. Pure.
+ * No message repeats a value. where: the file.
+ */
+
+#include "base/conf.h"
+#include "base/report.h"
+#include "plan/cluster/secrets.h"
+
+/* The value of such a line in a file of this format, for secret_forget(). NULL with a report: the line is wrong. */
+char *secrets_typed_value(const struct conf *line, bool variable, int format, const char *where, struct report *report);
+
+/* True if restic or a mount is known to read a variable of this name. */
+bool secrets_is_variable(const char *name);
+/* True if the secrets set this variable. */
+bool secrets_variable(const struct secrets *secrets, const char *name);
+
+/* These report what the profile needs and the secrets lack, with this severity. 0; 1: there is an error. */
+int secrets_typed_check_ipmi(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			     const char *where, struct report *report);
+int secrets_typed_check_alarm(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			      const char *where, struct report *report);
+/* A node may get its login in another way. But half of a login is always an error. */
+int secrets_typed_check_backup(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			       const char *where, struct report *report);
+
+#endif
