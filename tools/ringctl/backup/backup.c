@@ -112,12 +112,12 @@ static const char help[] = "usage: ringctl backup now | verify | status | list [
 			   "  list    show all backups, or those of one guest\n"
 			   "  status  show where backups go, when the last ones were made, and whether\n"
 			   "          they were whole\n"
+			   "  restic  run restic on the repository, with the words that follow\n"
 			   "  verify  read a part of the backups and one whole guest back, and compare\n"
 			   "          them; this also happens once a week\n"
 			   "  take-over  back up to a repository that another installation has owned, as\n"
 			   "          after a total loss; that one can only read from then on\n\n"
 			   "  --json         for list and status: print JSON\n"
-			   "  restic  run restic on the repository, with the words that follow\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
 			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
 
