@@ -145,6 +145,45 @@ static bool runs(const char *root, const char *name)
 	return running;
 }
 
+/* What follows the key in a file of /proc, to free; "" if it is not there. */
+static char *proc_value(const char *root, const char *file, const char *key)
+{
+	char *path = xasprintf("%s/proc/%s", root, file), *text = read_file(path, NULL, 4 << 20);
+	const char *at = text ? strstr(text, key) : NULL;
+	at = at ? at + strlen(key) + strspn(at + strlen(key), " \t:") : "";
+	char *value = xstrndup(at, strcspn(at, " \n"));
+	free(text);
+	free(path);
+	return value;
+}
+
+static void tell_bytes(struct text *text, const char *word, const char *root, const char *file, const char *key)
+{
+	char *kib = proc_value(root, file, key);
+	if (*kib)
+		text_add(text, " %s=%llu", word, strtoull(kib, NULL, 10) << 10);
+	free(kib);
+}
+
+static void tell_used(struct text *text, const char *root, const char *name)
+{
+	char *path = xasprintf("%s/run/libvirt/qemu/%s.pid", root, name), *pid = read_file(path, NULL, 64);
+	char *status = xasprintf("%ld/status", pid ? atol(pid) : 0);
+	tell_bytes(text, "used", root, status, "RssAnon");
+	free(status);
+	free(pid);
+	free(path);
+}
+
+static void tell_machine(struct text *text, const char *root)
+{
+	char *vendor = proc_value(root, "cpuinfo", "vendor_id");
+	text_add(text, "machine");
+	tell_bytes(text, "available", root, "meminfo", "MemAvailable");
+	text_add(text, " vendor=%s\n", vendor);
+	free(vendor);
+}
+
 /* --- a volume ----------------------------------------------------------------------------- */
 
 static void tell_guest(struct text *text, const char *root, int minor, const char *volume, const char *name)
@@ -154,9 +193,11 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 	if (exists(folder, GUEST_DOMAIN)) {
 		bool away = exists(folder, GUEST_AWAY), running = away || runs(root, name);
 		uint64_t memory = read_domain(root, volume, folder, &why);
-		text_add(text, "guest %d %s%s%s%s memory=%llu%s%s\n", minor, name, running ? " running" : "",
+		text_add(text, "guest %d %s%s%s%s memory=%llu%s%s", minor, name, running ? " running" : "",
 			 away ? " away" : "", exists(folder, GUEST_KEEP) ? " keep" : "", (unsigned long long)memory,
 			 *why ? " stays=" : "", why);
+		tell_used(text, root, name);
+		text_add(text, "\n");
 	}
 	free(guests);
 	free(folder);
@@ -197,6 +238,7 @@ char *node_state_text(const char *root, const char *const volume[2])
 	for (int minor = 0; minor < 2; minor++)
 		if (probe_mounted(root, volume[minor], minor))
 			tell_volume(&text, root, minor, volume[minor]);
+	tell_machine(&text, root);
 	text_add(&text, "visits\ndate %llu\nend\n", (unsigned long long)time(NULL));
 	free(drbd);
 	free(path);
@@ -238,8 +280,22 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 		g->keep = g->keep || strcmp(word, "keep") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &g->memory))
 			g->memory = 0;
+		if ((value = value_of(word, "used")) && !num_parse(value, 0, INT64_MAX, &g->used))
+			g->used = 0;
 		if ((value = value_of(word, "stays")))
 			snprintf(g->stays, sizeof g->stays, "%s", value);
+	}
+}
+
+static void parse_machine(struct node_state *state, char *line)
+{
+	char *save = NULL;
+	for (char *word = strtok_r(line, " ", &save); word; word = strtok_r(NULL, " ", &save)) {
+		const char *value = value_of(word, "available");
+		if (value && !num_parse(value, 0, INT64_MAX, &state->available))
+			state->available = 0;
+		if ((value = value_of(word, "vendor")))
+			snprintf(state->vendor, sizeof state->vendor, "%s", value);
 	}
 }
 
@@ -250,6 +306,8 @@ static void parse_line(struct node_state *state, char *line)
 	state->migrates |= strcmp(line, "visits") == 0;
 	if (starts_with(line, "date ") && !num_parse(line + strlen("date "), 0, INT64_MAX, &state->date))
 		state->date = 0;
+	if (starts_with(line, "machine "))
+		parse_machine(state, line);
 	if (!guest && !starts_with(line, "mounted "))
 		return;
 	strtok_r(line, " ", &save);

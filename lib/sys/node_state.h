@@ -8,8 +8,9 @@
  *
  *   (all of /proc/drbd)
  *   mounted 0 free=6871947673
- *   guest 0 web running keep memory=536870912 stays=TPM
+ *   guest 0 web running keep memory=536870912 used=268435456 stays=TPM
  *   guest 0 db running away memory=536870912
+ *   machine available=8589934592 vendor=GenuineIntel
  *   visits
  *   date 1766496000
  *   end
@@ -28,6 +29,7 @@ struct node_state_guest {
 	bool away;	 /* on that other node */
 	bool keep;	 /* stopping it saves its memory */
 	uint64_t memory; /* bytes; 0: unknown */
+	uint64_t used;	 /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	 /* what keeps it from going ahead of its volume: "TPM"; "": nothing */
 };
 
@@ -38,8 +40,10 @@ struct node_state {
 	int64_t free[2]; /* bytes; -1: unknown */
 	struct node_state_guest *guest;
 	size_t guests;
-	bool migrates; /* its release can have guests whose volume is elsewhere, and lend disks to them */
-	uint64_t date; /* by its clock, seconds since 1970; 0: an older release does not say */
+	bool migrates;	    /* its release can have guests whose volume is elsewhere, and lend disks to them */
+	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
+	char vendor[16];    /* of its processor; "": unknown */
+	uint64_t date;	    /* by its clock, seconds since 1970; 0: an older release does not say */
 };
 
 #define NODE_STATE_NULL                                                                                                \

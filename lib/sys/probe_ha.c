@@ -164,6 +164,28 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 	note_pending(guest->pending, sizeof guest->pending, r);
 }
 
+static void take_clause(char clause[240], const struct ha_state *state, const char *node, const char *format,
+			const char *guest)
+{
+	char *name = xasprintf(format, guest);
+	const char *value = ha_attribute(state, node, name);
+	snprintf(clause, 240, "%s", value ? value : "");
+	free(name);
+}
+
+/* Only the node that has a guest now is believed. */
+static void take_clauses(struct health_facts *facts, const struct ha_state *state)
+{
+	for (size_t i = 0; i < facts->ha.guests; i++) {
+		struct ha_guest *guest = &facts->ha.guest[i];
+		if (!guest->node)
+			continue;
+		const char *node = facts->cluster->node[guest->node - 1].name;
+		take_clause(guest->paused, state, node, HA_ATTR_PAUSED, guest->name);
+		take_clause(guest->unfit, state, node, HA_ATTR_UNFIT, guest->name);
+	}
+}
+
 static int compare_guests(const void *a, const void *b)
 {
 	const struct ha_guest *x = a, *y = b;
@@ -331,6 +353,7 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	take_scores(facts, state);
 	take_permissions(facts, state);
 	take_backups(facts, state);
+	take_clauses(facts, state);
 	if (cib)
 		take_config(facts, state, cib);
 	ha->halted = ha_config_halted(cib);

@@ -25,7 +25,7 @@ export function change(g, shown) {
 	/** @type {Wish} */
 	const wish = { memory: String((g.memory ?? GIB) / GIB), cpus: String(g.cpus ?? 1), disk: '', size: '' };
 	const known = disks(shown),
-		runs = g.state === 'running';
+		runs = ['running', 'paused'].includes(g.state);
 	/** @type {string | null} */
 	let why = null;
 	const ready = () => wordsOf(g, wish) !== null && (!wish.disk || Number(wish.size) > 0);

@@ -7,19 +7,37 @@ import { begin } from './tasks.js';
 
 /**
  * @typedef {import('./cluster.js').Cluster} Cluster
- * @typedef {{name: string, volume: string, image: string, windows: boolean, memory: number, cpus: number, disk: number}} Wish
+ * @typedef {{name: string, volume: string, image: string, drivers: string, windows: boolean, memory: number, cpus: number, disk: number}} Wish
  * @typedef {{part: number, cancel: () => void, name: string}} Sending
  */
 const NAME = /^[a-z0-9][a-z0-9.-]*$/i,
-	CD = /\.iso$/i;
-const WINDOWS = ['--windows', '--firmware', 'secure', '--tpm', '--bus', 'sata', '--nic', 'e1000e'];
+	CD = /\.iso$/i,
+	DRIVERS = /virtio[^/]*\.iso$/i;
+const WINDOWS = ['--windows', '--firmware', 'secure', '--tpm'],
+	WITHOUT_DRIVERS = ['--bus', 'sata', '--nic', 'e1000e'];
+
+/** Windows gets at least what the setup of Windows 11 accepts. @param {Wish} wish @param {boolean} windows */
+function setSystem(wish, windows) {
+	wish.windows = windows;
+	if (!windows) return;
+	wish.memory = Math.max(wish.memory, 4);
+	wish.cpus = Math.max(wish.cpus, 2);
+	wish.disk = Math.max(wish.disk, 64);
+}
+
+/** @param {Wish} wish @param {string} image */
+function setImage(wish, image) {
+	wish.image = image;
+	setSystem(wish, /win/i.test(image));
+}
 
 /** @param {Wish} wish */
 export function wordsOf(wish) {
 	const { name, volume, image, memory, cpus, disk } = wish;
 	const room = ['--memory', `${Math.round(memory * 1024)}M`, '--cpus', String(cpus), '--disk', `${disk}G`];
 	const medium = image ? [CD.test(image) ? '--iso' : '--cloud', image] : [];
-	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...(wish.windows ? WINDOWS : [])];
+	const windows = wish.windows ? [...WINDOWS, ...(wish.drivers ? ['--drivers', wish.drivers] : WITHOUT_DRIVERS)] : [];
+	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...windows];
 }
 
 /** Where it runs, and where if that node fails. @param {Cluster | null} cluster @param {Wish} wish @param {() => void} changed */
@@ -27,7 +45,7 @@ function places(cluster, wish, changed) {
 	const volumes = cluster?.volumes.filter(v => v.on) ?? [];
 	const choose = typed(value => {
 		wish.volume = value;
-		wish.image = '';
+		wish.image = wish.drivers = '';
 		changed();
 	});
 	const options = volumes.map(v => {
@@ -44,8 +62,7 @@ function places(cluster, wish, changed) {
 /** @param {string[] | null} known @param {Wish} wish @param {() => void} draw */
 function media(known, wish, draw) {
 	const choose = typed(value => {
-		wish.image = value;
-		wish.windows = /win/i.test(value);
+		setImage(wish, value);
 		draw();
 	});
 	const options = (known ?? []).map(path => {
@@ -54,6 +71,18 @@ function media(known, wish, draw) {
 	});
 	const none = h('option', { value: '', selected: !wish.image }, known ? 'its empty disk' : 'Looking …');
 	return field('Starts from', h('select', { disabled: !known, onchange: choose }, none, options));
+}
+
+/** Only if the volume has such a CD. @param {string[] | null} known @param {Wish} wish */
+function drivers(known, wish) {
+	const choose = typed(value => {
+		wish.drivers = value;
+	});
+	const options = (known ?? [])
+		.filter(path => DRIVERS.test(path))
+		.map(path => h('option', { value: path, selected: path === wish.drivers }, `virtio, with ${path.replace(/.*\//, '')}`));
+	const none = h('option', { value: '', selected: !wish.drivers }, 'SATA and e1000e, which need no drivers');
+	return wish.windows && options.length > 0 && field('Disk and network', h('select', { onchange: choose }, none, options));
 }
 
 /** @param {Sending} sending */
@@ -80,7 +109,7 @@ function sender(send) {
 function system(wish, draw) {
 	const choice = (/** @type {boolean} */ windows, /** @type {string} */ label) => {
 		const onchange = () => {
-			wish.windows = windows;
+			setSystem(wish, windows);
 			draw();
 		};
 		return h(
@@ -115,7 +144,7 @@ function sizes(wish) {
 export function create(now) {
 	const first = now()?.volumes.find(v => v.on)?.name ?? '';
 	/** @type {Wish} */
-	const wish = { name: '', volume: first, image: '', windows: false, memory: 2, cpus: 2, disk: 20 };
+	const wish = { name: '', volume: first, image: '', drivers: '', windows: false, memory: 2, cpus: 2, disk: 20 };
 	/** @type {string[] | null} */
 	let known = null;
 	/** @type {Sending | null} */
@@ -148,8 +177,8 @@ export function create(now) {
 		try {
 			const image = await path;
 			await list();
-			wish.image = image;
-			wish.windows = /win/i.test(image);
+			if (DRIVERS.test(image)) wish.drivers = image;
+			else setImage(wish, image);
 		} catch (error) {
 			why = `${file.name}: ${error instanceof Error ? error.message : error}`;
 		}
@@ -178,6 +207,7 @@ export function create(now) {
 			media(known, wish, frame.draw),
 			sending ? progress(sending) : sender(send),
 			system(wish, frame.draw),
+			drivers(known, wish),
 			sizes(wish),
 			why && h('p', { class: 'error', role: 'alert' }, why),
 			h(

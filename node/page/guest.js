@@ -28,7 +28,7 @@ function facts(g) {
 /** @param {Guest} g @param {Cluster} cluster @param {Hands} hands @param {string} shown */
 function actions(g, cluster, hands, shown) {
 	const { name, volume, autostart } = g,
-		runs = g.state === 'running',
+		runs = ['running', 'paused'].includes(g.state),
 		off = ['stopped', 'saved', 'failed'].includes(g.state);
 	const others = cluster.volumes.map(v => v.name).filter(v => v !== volume),
 		able = cluster.quorate !== false;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // CD and disk images on a volume: which are there, and how one gets there from this computer.
 import { run, there } from './ringctl.js';
+import { size } from './words.js';
 
 const PIECE = 64 << 10,
 	AHEAD = 64; /* bytes of a message: Cockpit drops longer ones than 128 KiB; messages on the way */
+const SPARE = 64 << 20;
 
 /** @param {string} volume */
 const folder = volume => `/srv/${volume}/iso`;
@@ -12,6 +14,15 @@ const folder = volume => `/srv/${volume}/iso`;
 export async function images(node, volume) {
 	const { out } = await run(node, ['find', folder(volume), '-maxdepth', '1', '-type', 'f', '!', '-name', '.*']);
 	return out.split('\n').filter(Boolean).sort();
+}
+
+/** A full volume would pause its guests, so some room stays free. @param {string | null} node @param {string} volume @param {number} bytes */
+async function needRoom(node, volume, bytes) {
+	const { status, out, err } = await run(node, ['stat', '--file-system', '--format=%a %S', `/srv/${volume}`]);
+	if (status !== 0) throw new Error(err || 'the node does not answer');
+	const [blocks, block] = out.split(' ').map(Number);
+	if (bytes + SPARE > blocks * block)
+		throw new Error(`not enough room on ${volume}: ${size(bytes + SPARE)} needed, ${size(blocks * block) || 'nothing'} free`);
 }
 
 /** Waits until the other end has taken what was sent. @param {CockpitChannel} channel @param {number} sequence */
@@ -36,8 +47,12 @@ export function upload(node, volume, file, progress) {
 		part = `${folder(volume)}/.${name}.part`;
 	/** @type {CockpitChannel | null} */
 	let channel = null;
+	let cancelled = false;
 	async function send() {
+		await run(node, ['rm', '-f', part]); // what an earlier attempt has left would count against the room
+		await needRoom(node, volume, file.size);
 		await run(node, ['mkdir', '-p', folder(volume)]);
+		if (cancelled) throw new Error('cancelled');
 		const open = (channel = cockpit.channel({
 			payload: 'stream',
 			binary: true,
@@ -63,11 +78,17 @@ export function upload(node, volume, file, progress) {
 		if (status !== 0) throw new Error(err);
 		return path;
 	}
+	/** If the page is closed instead, `ringctl care` deletes the part. @param {unknown} error @returns {Promise<never>} */
+	async function undo(error) {
+		channel?.close('cancelled');
+		await run(node, ['rm', '-f', part]);
+		throw error;
+	}
 	return {
-		path: send(),
+		path: send().catch(undo),
 		cancel: () => {
+			cancelled = true;
 			channel?.close('cancelled');
-			run(node, ['rm', '-f', part]);
 		},
 	};
 }

@@ -53,6 +53,6 @@ interface Status {
 	healthy: boolean; complaints: string[]; remarks: string[];
 }
 interface ListedGuest {
-	name: string; volume: string | null; node: string | null; state: 'running' | 'stopped' | 'saved' | 'unknown';
+	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'unknown';
 	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null;
 }

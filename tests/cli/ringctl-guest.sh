@@ -37,8 +37,9 @@ play virsh <<'END'
 #!/bin/bash
 echo "virsh $*" >>log/calls
 case $* in
+*domcapabilities*kvm) grep '>kvm<' capabilities-node1 >/dev/null && exec cat capabilities-node1
+	echo "error: invalid argument: the accel 'kvm' is not supported" >&2; exit 1 ;;
 *domcapabilities*) cat capabilities-node1 ;;
-*hypervisor-cpu-baseline*--migratable*) cp "${!#}" log/baseline; cat cpu ;;
 *dumpxml*) cat dumped ;;
 *) ;;
 esac
@@ -49,7 +50,10 @@ echo "ssh ${*: -2}" >>log/calls
 host=${*: -2:1} node=${host#root@} node=${node%-ring}
 case $* in
 *domcapabilities*) [ -e "capabilities-$node" ] || { echo "ssh: connect to host $node-ring port 22: No route to host" >&2; exit 255; }
+	[[ $* != *" kvm" ]] || grep -q '>kvm<' "capabilities-$node" ||
+		{ echo "error: invalid argument: the accel 'kvm' is not supported by '/usr/bin/qemu-system-x86_64' on this host" >&2; exit 1; }
 	cat "capabilities-$node" ;;
+*/proc/meminfo*) cat "look-$node" ;;
 *" stat "*) cat room ;;
 "mkdir "* | *" mkdir "* | *" rm -rf "* | *guest\ create* | *guest\ import*) ;;
 *'guest list '*) cat "list-$node" 2>/dev/null || exit 255 ;;
@@ -68,13 +72,19 @@ if [ -e lossy ]; then # a colleague sees that it is off; then the terminal is cl
 fi
 ringctl guest autostart lone on >/dev/null # this sweeps, as ringctl care does at any time
 END
+play virt-fw-vars <<'END'
+#!/bin/bash
+{ echo "Microsoft Corporation KEK 2K CA 2023, Windows UEFI CA 2023, Microsoft UEFI CA 2023"; cat "$2" /dev/zero; } 2>/dev/null |
+	head -c 540672 >"$4"
+END
 play attrd_updater <<<'echo "attrd_updater $*" >>log/calls'
 play crm_mon <<<'echo "<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>"'
 capabilities() { # NODE MACHINE TYPE [FIRMWARE]
 	put "capabilities-$1" <<-END
 		<domainCapabilities><path>/usr/bin/qemu-system-x86_64</path><domain>$3</domain><machine>$2</machine>
 		<os supported='yes'><enum name='firmware'><value>${4-efi}</value></enum></os>
-		<cpu><mode name='host-model' supported='yes'><model>$1</model></mode></cpu></domainCapabilities>
+		<cpu><mode name='host-model' supported='yes'><vendor>AMD</vendor></mode>
+		<mode name='custom'><model usable='yes'>EPYC-Milan</model></mode></cpu></domainCapabilities>
 	END
 }
 emulated() { rm -f root/dev/kvm; capabilities node1 pc-q35-10.0 qemu; capabilities node3 pc-q35-9.2 qemu; }
@@ -196,19 +206,26 @@ guest remove grown --yes >said 2>&1 || fail "$(cat said)"
 touch root/dev/kvm
 capabilities node1 pc-q35-10.0 kvm
 capabilities node3 pc-q35-10.0 kvm
-put cpu <<<"<cpu mode='custom' match='exact'><model fallback='forbid'>Both</model></cpu>"
 expect 0 create db --memory 1G --cpus 2 --disk 8M --thin --mac 52:54:00:00:00:01 --no-autostart <<'END'
 db is created on r1
 END
 valid db
-grep -q "<model fallback='forbid'>Both</model>" $folder/db/domain.xml || grep -q '<model fallback="forbid">Both</model>' $folder/db/domain.xml ||
-	fail "CPU: $(cat $folder/db/domain.xml)"
-grep -c "<domainCapabilities>" log/baseline | grep -qx 2 || fail "baseline: $(cat log/baseline)"
+grep -q ">EPYC-Milan</model>" $folder/db/domain.xml || fail "CPU: $(cat $folder/db/domain.xml)"
 [ "$(stat -c %b $folder/db/disk1.raw)" -lt 100 ] || fail "not thin: $(stat $folder/db/disk1.raw)"
 expect 1 create db2 --memory 1G --disk 8M --mac 52:54:00:00:00:01 <<'END'
 52:54:00:00:00:01: error: another guest already has this address
 END
 nothing_left
+# The standby has virtualization switched off, and lacks a bridge.
+capabilities node3 pc-q35-10.0 qemu
+put look-node3 <<<'/sys/class/net/br0 /sys/class/net/lan0'
+expect 0 create slow --memory 64M --disk 1M --bridge br7 <<'END'
+warning: node3 has no KVM, so the guest is emulated and slow
+slow: warning: would not start on node3, which has no bridge br7; add that bridge there
+slow is created on r1
+END
+guest remove slow --yes >said 2>&1 || fail "$(cat said)"
+rm -r look-node3 root/run/ringlet/hosts
 # The standby is away: that is said, by show as well.
 rm capabilities-node3
 expect 0 create lone --memory 64M --disk 1M <<'END'
@@ -547,6 +564,12 @@ guest autostart lone on >said 2>&1 || fail "$(cat said)"
 has '//rsc_location[@rsc="vm-web"]' || fail "web has no rule"
 guest autostart web on >said 2>&1 || fail "$(cat said)"
 
+# An upload that nobody has written to for long is deleted.
+mkdir -p root/srv/r1/iso && touch root/srv/r1/iso/.new.iso.part && touch -d "1 hour ago" root/srv/r1/iso/{.old.iso.part,install.iso}
+guest autostart web on >said || fail "$(cat said)"
+[ "$(ls -A root/srv/r1/iso | xargs)" = ".new.iso.part install.iso" ] || fail "uploads: $(ls -A root/srv/r1/iso)"
+rm root/srv/r1/iso/.new.iso.part
+
 # A folder that is gone: Pacemaker forgets it, and nothing else; unless the volume is not here.
 rm -r $folder/medium
 guest autostart web on >said || fail "$(cat said)"
@@ -572,8 +595,12 @@ cat >bin/ringctl <<-END
 	[ "\$2" != land ] || [ ! -e deaf ] || exit 255
 END
 chmod +x bin/ringctl
+mkdir -p root/sys/class/net/br1
+expect 1 move db r2 <<<"db: error: would not start on node1, which has no bridge br0; add that bridge there"
+rm -r root/sys
 touch lossy
 expect 1 move db r2 <<-END
+	db: warning: will be emulated and slow, because node1 has no KVM
 	db is stopped on node1
 	node1: error: ringctl: exit status 1: TMP/root/srv/r2/guests/.db.moving/disk1.raw: error: No such file or directory
 	db stays on r1
@@ -594,12 +621,15 @@ expect 0 move web node2 <<-END
 	web is now on r2
 END
 rm deaf
+grep -qx "pinned = node1" root/srv/r2/guests/web/guest.conf || fail "made for: $(cat root/srv/r2/guests/web/guest.conf)"
 sha256sum <root/srv/r2/guests/web/disk2.raw | cmp - digest || fail "another content"
 [ ! -e $folder/web ] || fail "it is still on r1"
 [ "$(stat -c '%b*%B' root/srv/r2/guests/web/disk1.raw)" = "$((20971520 / 512))*512" ] || fail "it has lost its room"
 grep -q "<source file='/srv/r2/guests/web/disk1.raw'/>" root/srv/r2/guests/web/domain.xml || fail "$(cat root/srv/r2/guests/web/domain.xml)"
 has '//primitive[@id="vm-web"]//nvpair[@name="volume" and @value="r2"]' || fail "Pacemaker: $(cat cib.xml)"
 has '//rsc_colocation[@rsc="vm-web" and @with-rsc="r2-fs"]' || fail "Pacemaker: $(cat cib.xml)"
+guest move db r2 >said 2>&1 || fail "$(cat said)" # this node has no KVM any more
+grep -q '<domain type="qemu">' root/srv/r2/guests/db/domain.xml || fail "$(cat said root/srv/r2/guests/db/domain.xml)"
 expect 1 move lone r2 <<-'END'
 	lone: error: its saved memory cannot be used on another volume; start it first
 END
@@ -661,9 +691,25 @@ warning: node1 has no KVM, so the guest is emulated and slow
 efi is created on r1
 END
 valid efi
+expect 0 certificates efi <<<"efi has Microsoft's certificates of 2023 already"
 head -c 540672 /dev/urandom >was.fd
 cp was.fd $folder/efi/nvram.fd
+cp $folder/efi/domain.xml before.xml
+sed -i "s|</devices>|<tpm><backend type='emulator'/></tpm>&|" $folder/efi/domain.xml
+expect 1 certificates efi <<'END'
+efi: error: has a TPM, so BitLocker would ask for its recovery key; suspend BitLocker, shut the guest down, and repeat this with --yes
+END
+put root/run/libvirt/qemu/efi.pid <<<$$
+expect 1 certificates efi --yes <<<"efi: error: has to be off while its firmware settings change; shut it down first"
+rm root/run/libvirt/qemu/efi.pid
+expect 0 certificates efi --yes <<'END'
+efi has Microsoft's certificates of 2023; its former settings are in /srv/r1/guests/efi/nvram.fd.old
+END
+cmp -s was.fd $folder/efi/nvram.fd && fail "no certificates were added"
+cp before.xml $folder/efi/domain.xml
+mv $folder/efi/nvram.fd.old $folder/efi/nvram.fd
 guest show efi >said
+grep -q "lacks Microsoft's certificates of 2023" said || fail "show: $(cat said)"
 grep -qx "firmware   UEFI with Secure Boot, settings in /srv/r1/guests/efi/nvram.fd" said || fail "show: $(cat said)"
 expect 0 move efi r2 <<-'END'
 	efi is stopped on node1

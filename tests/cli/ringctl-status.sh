@@ -376,7 +376,7 @@ capture
 expect 0 "}" --json
 if command -v jq >/dev/null; then
 	[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, .remarks, .guests[1], .volumes[1].on]' shown)" = \
-		'[["node1","node2","node3"],true,true,[],{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"stored":null},"node2"]' ] ||
+		'[["node1","node2","node3"],true,true,[],{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null},"node2"]' ] ||
 		fail "JSON: $(cat shown)"
 	[ "$(jq -c '.fencing' shown)" = '{"by":"watchdog","on":true,"watchdog":"i6300ESB timer","watchdog_active":true,"watchdog_seconds":5}' ] ||
 		fail "JSON: $(cat shown)"

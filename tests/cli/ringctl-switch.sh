@@ -387,6 +387,7 @@ rm state/frozen
 care() { # what it says has to be standard input
 	: >log
 	"$RINGCTL" care --root node1 >raw 2>&1 || fail "ringctl care: $(cat raw)"
+	sed -i '/meminfo\|domcapabilities/d' log # the look at the standby, which guest-health.sh judges
 	sed 's/[0-9][0-9]*\.[0-9] s/S/g; s/^ *S/S/' raw >shown
 	diff - shown || fail "care says something else"
 }

@@ -60,7 +60,6 @@ static void answers(const char *xml)
 	char machine[32];
 	guest_read_machine(machine, xml);
 	guest_read_uefi(xml);
-	free(guest_read_cpu(xml));
 	int count = guest_read_resources(&list, xml);
 	for (int i = 0; i < count; i++)
 		must(memchr(list[i].name, '\0', sizeof list[i].name) && memchr(list[i].volume, '\0', 4));

@@ -26,11 +26,11 @@ may() { reaches "$1" "$2" || fail "$3"; }
 may_not() { ! reaches "$1" "$2" || fail "$3"; }
 for who in guest desk; do on "$who" ip route add "$(ring 2)" via 192.0.2.12; done
 
-# says HEADER TEXT: the guest sends a frame with this after its address, and whether the desk hears it.
+# says HEADER TEXT [WHO]: the guest sends a frame with this after its address, and whether the desk hears it.
 ip netns exec "$net-desk" socat -u INTERFACE:eth0 "OPEN:$tmp/heard,creat,append" &
 sleep 0.5
 says() {
-	printf '\377\377\377\377\377\377\122\124\000\000\000\001%b%s%060d' "$1" "$2" 0 | on guest socat -u - INTERFACE:eth0
+	printf '\377\377\377\377\377\377\122\124\000\000\000\001%b%s%060d' "$1" "$2" 0 | on "${3-guest}" socat -u - INTERFACE:eth0
 	sleep 0.5
 	grep -qa "$2" "$tmp/heard"
 }
@@ -72,6 +72,21 @@ says "$other" other-after || fail "the filter drops any frame"
 ! says "$hello" hello-after || fail "the guest says hello like a node"
 may_not guest "$(ring 2)" "the guest reaches the ring"
 may_not desk "$(ring 2)" "the LAN reaches the ring"
+
+# A router guest has a second card on a bridge of its own. There it forwards the nodes' packets, and has VLANs.
+ip -n "$net-node1" link add br1 up type bridge
+station router 97 "$net-node1" br1
+station provider 96 "$net-node1" br1
+on router ip address add 192.0.2.12/32 dev eth0
+on router ping -qc 1 -W 1 -I 192.0.2.12 192.0.2.96 >/dev/null || fail "the router cannot forward a node's packet"
+ip netns exec "$net-router" socat -u INTERFACE:eth0 "OPEN:$tmp/heard,append" &
+sleep 0.5
+says "$vlan" tagged-provider provider || fail "the provider's VLAN does not reach the router"
+mac=$(ip -n "$net-node1" -o link show br1 | sed 's/.*ether \([^ ]*\).*/\1/')
+on router ip route add "$(ring 1)" dev eth0
+on router ip neigh add "$(ring 1)" lladdr "$mac" dev eth0
+at 1 ip route add 192.0.2.97 dev br1
+may_not router "$(ring 1)" "the ring is reached by the other bridge"
 
 # The guest says that it is node2: it has that address, then also that MAC.
 mac=$(ip -n "$net-node2" -o link show br0 | sed 's/.*ether \([^ ]*\).*/\1/')

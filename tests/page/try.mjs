@@ -43,6 +43,11 @@ async function healthy() {
 	await page.click('New guest');
 	await page.type('dialog input', 'mail');
 	await page.wait(says('A guest of this name already exists.'));
+	await page.ask("document.querySelectorAll('dialog [name=system]')[1].click()");
+	await page.wait(says('Disk and network'));
+	assert.equal(await page.ask("[...document.querySelectorAll('dialog .three input')].map(i => i.value).join()"), '4,2,64');
+	await page.choose(process.execPath);
+	await page.wait(says('not enough room on r1'));
 	assert.deepEqual(page.faults, []);
 	await page.close();
 }

@@ -178,11 +178,6 @@ static void hosts(void **state)
 	assert_false(guest_read_machine(machine, "<domainCapabilities/>"));
 	assert_false(guest_read_machine(machine, "<domainCapabilities><machine>a'b</machine></domainCapabilities>"));
 	assert_false(guest_read_machine(machine, "error: failed to connect"));
-	char *cpu = guest_read_cpu("<cpu mode='custom'><model>X</model></cpu>");
-	assert_string_equal(cpu, "<cpu mode=\"custom\"><model>X</model></cpu>\n");
-	free(cpu);
-	assert_null(guest_read_cpu("<cpu mode='custom'/>"));
-	assert_null(guest_read_cpu(""));
 }
 
 static void another_platform(void **state)
@@ -205,6 +200,9 @@ static void another_platform(void **state)
 	xml = guest_rewrite_platform("<domain><os><type/></os><devices/></domain>", &platform);
 	assert_string_equal(xml, "<domain type=\"kvm\"><os><type machine=\"pc-q35-10.0\"/></os><cpu mode=\"custom\">"
 				 "<model>Both</model></cpu><devices/></domain>\n");
+	free(xml);
+	xml = guest_rewrite_platform("<domain><os><type machine='pc-i440fx-7.2'/></os><devices/></domain>", &platform);
+	assert_non_null(strstr(xml, "pc-i440fx-7.2"));
 	free(xml);
 	assert_null(guest_rewrite_platform("<domain/>", &platform));
 	assert_null(guest_rewrite_platform("", &platform));

@@ -375,6 +375,25 @@ static void guests(void **state)
 	says("healthy", "guest a is not managed by Pacemaker");
 }
 
+/* Only the node that has the guest is believed. */
+static void paused_and_unfit(void **state)
+{
+	(void)state;
+	put(&xml, "<node name=\"node3\"><attribute",
+	    "<node name=\"node3\"><attribute name=\"ringlet-paused-a\" value=\"long ago\"/><attribute");
+	says("healthy", "");
+	put(&xml, "<attribute name=\"ringlet-run-b\"",
+	    "<attribute name=\"ringlet-unfit-a\" value=\"lacks\"/><attribute name=\"ringlet-run-b\"");
+	says("healthy", "guest a lacks");
+	can_lose("any one node; any one cable of this node; any one disk of this node");
+	put(&xml, "\"lacks", "\"?lacks");
+	says("healthy", "guest a lacks");
+	can_lose("any one node except node1: guest a needs node1; any one cable of this node; any one disk of this "
+		 "node");
+	put(&xml, "\"?lacks\"/>", "\"!lacks\"/><attribute name=\"ringlet-paused-b\" value=\"by QEMU\"/>");
+	says("not healthy: guest b is paused by QEMU; guest a lacks", "");
+}
+
 static void the_cluster(void **state)
 {
 	(void)state;
@@ -740,6 +759,7 @@ int main(void)
 		TEST(drained),
 		TEST(syncing),
 		TEST(guests),
+		TEST(paused_and_unfit),
 		TEST(the_cluster),
 		TEST(two),
 		TEST(compared),

@@ -756,6 +756,35 @@ static void three_times_a_day(void **unused)
 	assert_int_equal(judged(&m, away(2000 + RETURN_DAY)), RETURN_ASK);
 }
 
+static void the_target_must_suit(void **state)
+{
+	(void)state;
+	well(3);
+	facts.node[2].available = 400U << 20;
+	assert_int_equal(drain(1, WISH(0)), 0);
+	assert_string_equal(report.messages[0].text,
+			    "its guests may use up to 512 MiB of memory, and node3 has only 400 MiB free");
+	guests[0].used = guests[1].used = 250U << 20;
+	assert_int_equal(drain(1, WISH(0)), 1);
+	assert_string_equal(report.messages[0].text,
+			    "its guests use 500 MiB of memory, and node3 has only 400 MiB free; stop a guest first");
+	assert_int_equal(drain(1, WISH(.force = true)), 0);
+	guests[0].ahead = true;
+	assert_int_equal(drain(1, WISH(0)), 0);
+	guests[1].unfit = true;
+	assert_int_equal(drain(1, WISH(0)), 1);
+	well(3);
+	strcpy(facts.node[0].vendor, "GenuineIntel");
+	strcpy(facts.node[2].vendor, "AuthenticAMD");
+	assert_int_equal(drain(1, WISH(0)), 0);
+	assert_non_null(
+		strstr(report.messages[0].text, SWITCHOVER_CANNOT ", because node3 has a processor of another"));
+	for (size_t i = 0; i < plan.count; i++)
+		assert_true(plan.step[i].what != SWITCHOVER_GO && plan.step[i].what != SWITCHOVER_KEEP);
+	assert_int_equal(drain(1, WISH(.live = true)), 1);
+	assert_int_equal(drain(1, WISH(.keep = true)), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -766,6 +795,7 @@ int main(void)
 		cmocka_unit_test(a_standby_that_is_gone),
 		cmocka_unit_test(what_is_refused),
 		cmocka_unit_test(memory_needs_room),
+		cmocka_unit_test(the_target_must_suit),
 		cmocka_unit_test(guests_go_ahead),
 		cmocka_unit_test(the_best_way_that_there_is),
 		cmocka_unit_test(home_is_refused),

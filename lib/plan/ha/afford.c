@@ -43,7 +43,8 @@ unsigned afford_nodes(const struct afford_facts *f)
 {
 	unsigned set = 0;
 	for (int node = 1; node <= f->n; node++) {
-		bool can = f->quorate && f->member[node - 1] && !f->unfenced[node - 1] && quorum_without(f, node);
+		bool can = f->quorate && f->member[node - 1] && !f->unfenced[node - 1] && !f->stranded[node - 1] &&
+			   quorum_without(f, node);
 		for (int v = 0; v < f->n; v++)
 			can = can && place_without(f, &f->volume[v], node);
 		if (can)
@@ -149,6 +150,9 @@ static char *reasons(const struct afford_facts *f, unsigned lost)
 	for (int v = 0; v < f->n; v++)
 		add_volume(&text, f, &f->volume[v]);
 	add_unfenced(&text, f, lost);
+	for (int i = 0; i < f->n; i++)
+		if (lost & 1U << i && f->stranded[i])
+			text_add(&text, "%sguest %s needs %s", text.length ? "; " : "", f->stranded[i], f->name[i]);
 	return text_take(&text);
 }
 

@@ -5,7 +5,8 @@
 /*
  * Which nodes the cluster can afford to lose now, one at a time. A node can be lost if the others still have quorum
  * without it and an up-to-date half of every volume. They must also be allowed to use those halves: something has to
- * make sure that the lost node is off, and the nodes that have them must not be drained. Pure.
+ * make sure that the lost node is off, and the nodes that have them must not be drained. They
+ * must be able to run its guests. Pure.
  */
 
 #include <stdbool.h>
@@ -25,12 +26,13 @@ struct afford_facts {
 	const char *name[NODES_MAX]; /* of the nodes */
 	bool member[NODES_MAX];	     /* it belongs to the same part of the cluster as this node */
 	bool quorate;
-	unsigned votes, expected; /* a quorum device's included */
-	bool two_node;		  /* one of two is enough */
-	bool tie_breaker;	  /* half is enough with the first of those that were there */
-	bool fails_over;	  /* the cluster fails over by itself; false: a person has to act */
-	bool closed[NODES_MAX];	  /* no volume may go there: it is drained, or in Pacemaker's standby */
-	bool unfenced[NODES_MAX]; /* nothing could fence it now, so its volumes would stay down */
+	unsigned votes, expected;	 /* a quorum device's included */
+	bool two_node;			 /* one of two is enough */
+	bool tie_breaker;		 /* half is enough with the first of those that were there */
+	bool fails_over;		 /* the cluster fails over by itself; false: a person has to act */
+	bool closed[NODES_MAX];		 /* no volume may go there: it is drained, or in Pacemaker's standby */
+	bool unfenced[NODES_MAX];	 /* nothing could fence it now, so its volumes would stay down */
+	const char *stranded[NODES_MAX]; /* a guest there that its other node may not be able to run; NULL: none */
 	struct afford_volume volume[NODES_MAX];
 };
 

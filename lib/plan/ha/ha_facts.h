@@ -41,6 +41,8 @@ struct ha_guest {
 	char pending[24];
 	int64_t stored; /* when its last backup was made, in seconds since 1970; 0: unknown */
 	int64_t since;	/* when it appeared, likewise; 0: before that backup, or unknown */
+
+	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
 };
 
 struct ha_facts {

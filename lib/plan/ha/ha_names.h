@@ -61,6 +61,11 @@
 #define HA_FOREIGN_BACKUPS                                                                                             \
 	"the repository belongs to another installation of this cluster; if that one is gone for good, run: ringctl "  \
 	"backup take-over"
+/* Transient: clauses for people about a guest on this node, by ringctl care. */
+#define HA_ATTR_PAUSED "ringlet-paused-%s" /* why it stands still */
+#define HA_ATTR_UNFIT "ringlet-unfit-%s"   /* what the other node of its volume lacks for it */
+#define HA_UNFIT_SURELY "!"		   /* before that clause: it would not survive the loss of this node */
+#define HA_UNFIT_PERHAPS "?"		   /* it might not */
 /* Transient, set by ocf:ringlet:lan. 1: lan0 has a carrier. Older releases had ethmonitor set it, hence the name. */
 #define HA_ATTR_LAN "ethmonitor-lan0"
 

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
+#include "plan/ha/ha_names.h"
 #include "plan/ha/health.h"
 
 /* For one of this node's volumes: DRBD knows the other half while the two are connected. */
@@ -52,6 +53,11 @@ void health_afford(struct afford_facts *afford, const struct health_facts *facts
 		afford->unfenced[i] =
 			facts->ha.fencer_down[i] && cluster_fencing(facts->cluster, i + 1) == FENCING_IPMI;
 		take_volume(&afford->volume[i], facts, &facts->cluster->volume[i]);
+	}
+	for (size_t i = 0; i < facts->ha.guests; i++) {
+		const struct ha_guest *guest = &facts->ha.guest[i];
+		if (strspn(guest->unfit, HA_UNFIT_SURELY HA_UNFIT_PERHAPS) && !afford->stranded[guest->node - 1])
+			afford->stranded[guest->node - 1] = guest->name;
 	}
 }
 

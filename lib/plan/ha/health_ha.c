@@ -177,9 +177,21 @@ static void judge_guest(struct health *health, const struct health_facts *facts,
 		health_complain(health, "guest %s is not ready yet (%s)", guest->name, guest->pending);
 	else if (at && guest->wanted && !guest->node && !facts->ha.halted)
 		health_complain(health, "guest %s should run on %s but does not", guest->name, node_name(facts, at));
+	else if (*guest->paused && !*guest->pending)
+		health_complain(health, "guest %s is paused %s", guest->name, guest->paused);
 	else if (guest->unmanaged)
 		health_remark(health, "guest %s is not managed by Pacemaker", guest->name);
 	health_mark(health, first, !failed && *guest->pending ? COMPLAINT_PASSING : COMPLAINT_STOPPED);
+}
+
+/* Too little memory is no complaint, because guests may never use all of theirs. */
+static void judge_fit(struct health *health, const struct ha_guest *guest)
+{
+	const char *clause = guest->unfit + strspn(guest->unfit, HA_UNFIT_SURELY HA_UNFIT_PERHAPS);
+	if (starts_with(guest->unfit, HA_UNFIT_SURELY))
+		health_complain(health, "guest %s %s", guest->name, clause);
+	else if (*clause)
+		health_remark(health, "guest %s %s", guest->name, clause);
 }
 
 /* --- the cluster -------------------------------------------------------------------------- */
@@ -339,6 +351,8 @@ void health_judge_ha(struct health *health, const struct health_facts *facts, co
 	}
 	for (size_t i = 0; i < facts->ha.guests; i++)
 		judge_guest(health, facts, &facts->ha.guest[i]);
+	for (size_t i = 0; i < facts->ha.guests; i++)
+		judge_fit(health, &facts->ha.guest[i]);
 	health_judge_backups(health, facts);
 	judge_nodes(health, facts);
 	judge_sectors(health, facts);

@@ -29,15 +29,20 @@ struct switchover_guest {
 	bool by_hand;	 /* it has no autostart: a person started it there */
 	bool outside;	 /* Pacemaker does not know that it runs */
 	uint64_t memory; /* bytes; 0: unknown */
+	uint64_t used;	 /* bytes that its process has now; 0: unknown */
+	bool ahead;	 /* it runs on the other node already */
+	bool unfit;	 /* it would not start on the other node (HA_ATTR_UNFIT) */
 	char stays[16];	 /* what keeps it from going ahead of its volume: "TPM"; "": nothing */
 };
 
 struct switchover_node {
-	bool online;	 /* Pacemaker may use it */
-	bool drained;	 /* attribute ringlet-drain */
-	bool soon;	 /* somebody is about to drain it, or was interrupted while doing so */
-	bool no_carrier; /* lan0 is known to have none */
-	bool migrates;	 /* it answers, and its release can have guests whose volume is elsewhere */
+	bool online;	    /* Pacemaker may use it */
+	bool drained;	    /* attribute ringlet-drain */
+	bool soon;	    /* somebody is about to drain it, or was interrupted while doing so */
+	bool no_carrier;    /* lan0 is known to have none */
+	bool migrates;	    /* it answers, and its release can have guests whose volume is elsewhere */
+	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
+	char vendor[16];    /* of its processor; "": unknown */
 };
 
 struct switchover_volume {

@@ -4,6 +4,7 @@
 
 #include <stdarg.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/num.h"
 #include "base/text.h"
@@ -156,6 +157,13 @@ static bool can_migrate(const struct switchover_job *job, const struct switchove
 	return job->facts->node[v->on - 1].migrates && job->facts->node[to - 1].migrates;
 }
 
+/* KVM shows a guest the vendor of its node, and a running system does not expect that to change. */
+static bool is_unlike(const struct switchover_job *job, const struct switchover_volume *v, int to)
+{
+	const char *here = job->facts->node[v->on - 1].vendor, *there = to ? job->facts->node[to - 1].vendor : "";
+	return *here && *there && strcmp(here, there) != 0;
+}
+
 /* Half of the time is for the rest: the move, and whatever takes longer than it should. */
 static bool has_time(const struct switchover_job *job, uint64_t bytes)
 {
@@ -170,7 +178,7 @@ struct switchover_way switchover_way(const struct switchover_job *job, const str
 		return (struct switchover_way){.keep = v->guests};
 	if (job->wish->live)
 		return (struct switchover_way){.go = go, .keep = go < v->guests};
-	if (!runs_on(job, v, to) || !can_migrate(job, v, to))
+	if (!runs_on(job, v, to) || !can_migrate(job, v, to) || is_unlike(job, v, to))
 		return (struct switchover_way){0};
 	uint64_t bytes = kept_bytes(v, true);
 	bool room = bytes && v->free >= 0 && bytes <= (uint64_t)v->free;
@@ -233,11 +241,60 @@ static void note_who_stays(struct switchover_job *job, const struct cluster_volu
 				   v->guest[i].stays, fate);
 }
 
+/* Nodes have no swap, so the kernel would kill guests. What guests have not touched yet may never be needed. */
+static void judge_target(struct switchover_job *job, const struct cluster_volume *plan, int to)
+{
+	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
+	const uint64_t available = job->facts->node[to - 1].available;
+	const char *name = switchover_node_name(job, to);
+	uint64_t used = 0, memory = 0;
+	char wanted[SIZE_TEXT], there[SIZE_TEXT];
+	for (size_t i = 0; i < v->guests; i++) {
+		used += v->guest[i].ahead ? 0 : v->guest[i].used;
+		memory += v->guest[i].ahead ? 0 : v->guest[i].memory;
+		if (v->guest[i].unfit)
+			switchover_doubt(job, plan->name,
+					 "guest %s would not start on %s; to see why, run: ringctl status",
+					 v->guest[i].name, name);
+	}
+	size_format(available, there);
+	if (available && used > available)
+		switchover_doubt(job, plan->name,
+				 "its guests use %s of memory, and %s has only %s free; stop a guest first",
+				 size_format(used, wanted), name, there);
+	else if (available && memory > available)
+		report_warning(job->report, plan->name,
+			       "its guests may use up to %s of memory, and %s has only %s free",
+			       size_format(memory, wanted), name, there);
+}
+
+/* True: they shut down and boot, which has been said. */
+static bool judge_vendors(struct switchover_job *job, const struct cluster_volume *plan, int to)
+{
+	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
+	const bool unlike = v->guests && is_unlike(job, v, to), calm = runs_on(job, v, to);
+	if (unlike && calm)
+		report_add(job->report, SEVERITY_NOTE, plan->name,
+			   "its guests " SWITCHOVER_CANNOT ", because %s has a processor of another vendor: they shut "
+			   "down and boot",
+			   switchover_node_name(job, to));
+	else if (unlike && (job->wish->live || job->wish->keep))
+		switchover_doubt(
+			job, plan->name,
+			"%s has a processor of another vendor, on which running guests may crash; use --shut-down",
+			switchover_node_name(job, to));
+	return unlike && calm;
+}
+
 void switchover_judge_guests(struct switchover_job *job, const struct cluster_volume *plan, int to)
 {
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	const struct switchover_way way = switchover_way(job, plan, to);
 	const bool calm = runs_on(job, v, to);
+	if (to)
+		judge_target(job, plan, to);
+	if (judge_vendors(job, plan, to))
+		return;
 	if (job->wish->live && !job->facts->failover)
 		switchover_refuse(job, plan->name, "--live needs nodes that can be fenced; use --keep-running instead");
 	if ((job->wish->live || job->wish->keep) && !v->looked) {

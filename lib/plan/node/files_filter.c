@@ -2,7 +2,8 @@
 /*
  * Filter of the frames that reach a node's bridge from its guests and from the LAN; ringlet-filter.service loads it. A
  * guest cannot pose as a node or reach another VLAN, and only nodes reach the ring's addresses and the services that
- * nodes have for each other. What guests and the LAN say to each other is not looked at.
+ * nodes have for each other. Only frames for the node itself and for lan0 are judged, so that a router guest can use
+ * further bridges as it likes.
  *
  * Whoever breaks out of a guest is the user of all QEMUs. That one reaches neither the screens of other guests nor the
  * ring: QEMU answers to the node's own addresses, but connects to none of the nodes.
@@ -57,8 +58,20 @@ void files_filter(const struct files_job *job)
 	add_nodes(&text, job);
 	text_add(&text,
 		 "	define ring = %s/%u\n"
+		 "	# Before the bridge learns the address.\n"
 		 "	chain arriving {\n"
 		 "		type filter hook prerouting priority -300\n"
+		 "		iifname != lan0 ether saddr @nodes drop\n"
+		 "	}\n"
+		 "	chain for_node {\n"
+		 "		type filter hook input priority -300\n"
+		 "		jump sender\n"
+		 "	}\n"
+		 "	chain for_lan {\n"
+		 "		type filter hook forward priority -300\n"
+		 "		oifname lan0 jump sender\n"
+		 "	}\n"
+		 "	chain sender {\n"
 		 "		iifname lan0 ether saddr @nodes accept\n"
 		 "		iifname != lan0 jump guest\n"
 		 "		ip saddr $ring drop\n"
@@ -71,7 +84,6 @@ void files_filter(const struct files_job *job)
 		 "	}\n"
 		 "	# A guest is no node, says no hello, and stays in the network that its card is in.\n"
 		 "	chain guest {\n"
-		 "		ether saddr @nodes drop\n"
 		 "		ether type 0x88b5 drop\n"
 		 "		ether type { 8021q, 8021ad } drop\n"
 		 "		ip saddr @addresses drop\n"

@@ -18,6 +18,7 @@ static const char help[] =
 	"       ringctl guest eject NAME\n"
 	"       ringctl guest pin NAME [--emulate]\n"
 	"       ringctl guest windows NAME on | off\n"
+	"       ringctl guest certificates NAME [--yes]\n"
 	"       ringctl guest move NAME rK | NODE\n"
 	"       ringctl guest remove NAME [--yes]\n\n"
 	"A guest lies on a volume and runs on the node that has this volume in use. Give its commands on any "
@@ -35,6 +36,7 @@ static const char help[] =
 	"  eject      removes the installation medium from its drive\n"
 	"  pin        gives it a machine type and CPU that home and standby both have, with KVM if both have it\n"
 	"  windows    on: it has Windows, which wants a clock with local time and Hyper-V; off: another system\n"
+	"  certificates  adds Microsoft's certificates of 2023 to its Secure Boot, while it is off\n"
 	"  move       shuts it down and moves it with all its disks to another volume\n"
 	"  remove     deletes it and all its disks\n\n"
 	"Options of create and import:\n"
@@ -83,6 +85,7 @@ static const struct option_subcommand subcommands[] = {
 	{"console", guest_cmd_console},
 	{"autostart", guest_cmd_autostart},
 	{"pin", guest_cmd_pin},
+	{"certificates", guest_cmd_certificates},
 	{"move", guest_cmd_move},
 	{"land", guest_cmd_land},
 	{"remove", guest_cmd_remove},

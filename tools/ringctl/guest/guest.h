@@ -11,6 +11,9 @@
  */
 int guests_reconcile(const struct self *self, struct report *report);
 
+/* Tells all nodes of guests here that are paused, or would not start on their other node (guest_health.h). */
+void guests_watch(const struct self *self, const char *root, struct report *report);
+
 /*
  * For a guest's files that came from elsewhere: paths in its definition that lie below the place `from` now lead below
  * `to`, and disks that are not thin take their room. folder: where the files are now. 0; -1: see the report.
@@ -31,6 +34,7 @@ int guest_cmd_eject(int argc, char **argv);
 int guest_cmd_set(int argc, char **argv);
 int guest_cmd_windows(int argc, char **argv);
 int guest_cmd_pin(int argc, char **argv);
+int guest_cmd_certificates(int argc, char **argv);
 int guest_cmd_move(int argc, char **argv);
 int guest_cmd_land(int argc, char **argv);
 int guest_cmd_remove(int argc, char **argv);

@@ -12,6 +12,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
+#include "guest_fit.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
@@ -185,6 +186,8 @@ static int adopt(const struct guest_site *site, const char *name, struct report 
 		result = judge(site, name, &facts, &volume, report);
 	if (result == 0)
 		result = take_over(site, name, volume, &facts, &xml, report);
+	if (result == 0)
+		guest_fit_warn(site, volume, name, report);
 	if (result == 0)
 		printf("%s is now a guest of the cluster, on %s\n", name, guest_site_volume_name(site, volume));
 	guest_facts_free(&facts);

@@ -149,6 +149,17 @@ static int copy_into(const struct guest_make *make, const char *name, const char
 	return result;
 }
 
+/* Settings that a guest brings stay as they are, because its TPM or its system may depend on them. */
+static int make_nvram(const struct guest_wish *wish, const struct guest_make *make, struct report *report)
+{
+	if (wish->nvram || wish->guest.firmware != GUEST_SECURE)
+		return copy_into(make, GUEST_NVRAM, wish->nvram, 0600, report);
+	char *path = guest_make_file(make, GUEST_NVRAM);
+	int result = guest_certificates_new(path, wish->guest.name, report);
+	free(path);
+	return result;
+}
+
 /*
  * A medium that is on the volume already moves with it, so it is used where it is. One whose name a definition cannot
  * hold, because it is not UTF-8, is copied like those from elsewhere.
@@ -365,7 +376,7 @@ int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct re
 	if (result == 0)
 		result = copy_into(make, GUEST_INITRD, wish->initrd, 0644, report);
 	if (result == 0)
-		result = copy_into(make, GUEST_NVRAM, wish->nvram, 0600, report);
+		result = make_nvram(wish, make, report);
 	if (result == 0)
 		result = make_seed(wish, make, report);
 	if (result == 0)

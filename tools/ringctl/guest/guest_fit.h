@@ -2,7 +2,7 @@
 #ifndef RINGCTL_GUEST_FIT_H
 #define RINGCTL_GUEST_FIT_H
 
-/* Whether guests fit on the two nodes of their volume. */
+/* For the commands that make, change or move a guest: whether it fits on the two nodes of its volume. */
 
 #include "guest_site.h"
 
@@ -11,5 +11,11 @@ int guest_fit_size(const struct guest_site *site, uint64_t memory, struct report
 
 /* After a guest was made or changed: warns of what would keep it from running on one of its nodes. */
 void guest_fit_warn(const struct guest_site *site, int volume, const char *name, struct report *report);
+
+/* Before a guest moves to the volume "to", in use on that node. 0, perhaps with warnings; -1: it would not start. */
+int guest_fit_move(const struct guest_site *site, int from, const char *name, int to, int node, struct report *report);
+
+/* After it has moved here: it keeps its machine type and CPU if both nodes have them, and gets others if not. */
+void guest_fit_settle(const struct guest_site *site, int volume, const char *name, struct report *report);
 
 #endif

@@ -13,6 +13,7 @@
 #include "base/read_file.h"
 #include "guest.h"
 #include "guest_args.h"
+#include "guest_fit.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
@@ -83,6 +84,8 @@ static int land(const struct guest_args *args, const struct guest_site *site, in
 		result = report_error(report, name, "a guest of this name already exists on %s", to_volume);
 	if (result == 0)
 		result = take_name(lock, moving, folder, report);
+	if (result == 0) /* if this fails, the guest has arrived all the same */
+		guest_fit_settle(site, volume, name, report);
 	if (result == 0)
 		result = guest_site_settings(&settings, site, volume, name, report);
 	if (result == 0)

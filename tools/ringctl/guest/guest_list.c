@@ -13,6 +13,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
+#include "guest_health.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "ringctl/commands.h"
@@ -32,9 +33,10 @@ static struct json_object *guest_json(const struct guest_site *site, int volume,
 	json_put_string(guest, "volume", guest_site_volume_name(site, volume));
 	json_put_string(guest, "node", guest_site_node(site));
 	json_put_string(guest, "state",
-			guest_site_runs(site, name)	       ? "running"
-			: guest_site_saved(site, volume, name) ? "saved"
-							       : "stopped");
+			guest_health_paused(site, volume, name) ? "paused"
+			: guest_site_runs(site, name)		? "running"
+			: guest_site_saved(site, volume, name)	? "saved"
+								: "stopped");
 	json_put_bool(guest, "autostart", set && settings.autostart);
 	json_put_bool(guest, "protected", set && settings.protect);
 	json_put_number(guest, "memory", readable ? (int64_t)facts.memory : 0);
@@ -142,7 +144,11 @@ static void add_row(struct table *table, struct json_object *guest)
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "name"));
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "volume"));
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "node"));
-	table_cell(table, strcmp(state, "running") == 0 ? MOOD_GOOD : MOOD_DIM, "%s", state);
+	table_cell(table,
+		   strcmp(state, "running") == 0  ? MOOD_GOOD
+		   : strcmp(state, "paused") == 0 ? MOOD_BAD
+						  : MOOD_DIM,
+		   "%s", state);
 	table_cell(table, MOOD_PLAIN, "%s", !autostart ? "-" : json_object_get_boolean(autostart) ? "yes" : "no");
 	table_cell(table, MOOD_PLAIN, "%s", bytes ? size_format((uint64_t)bytes, memory) : "-");
 	if (cpus)

@@ -14,6 +14,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
+#include "guest_fit.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
@@ -257,7 +258,8 @@ static void outlive_terminal(void)
 /* 0; -1: refused, and nothing has happened to the guest; 1: it was stopped and has to stay. */
 static int bring(struct move *move, const struct guest_args *args, struct report *report)
 {
-	if (aim(move, args, report) < 0 || has_room(move, report) < 0)
+	if (aim(move, args, report) < 0 || has_room(move, report) < 0 ||
+	    guest_fit_move(move->site, move->from, move->name, move->to, move->node, report) < 0)
 		return -1;
 	guest_say(report);
 	outlive_terminal();

@@ -7,66 +7,10 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
-#include "guest_away.h"
-#include "guest_read.h"
-#include "sys/run.h"
-
-/* s; the first question starts libvirtd, which then tries out QEMU. That takes long on an emulated node. */
-#define PATIENCE 90
-
-/* What one node can run. text NULL: it cannot do this, or does not answer. */
-struct host {
-	char *text;
-	char machine[32];
-};
-
-/* 0; -1: *reason says why, to free. */
-static int ask(struct host *host, const struct guest_site *site, int node, bool kvm, char **reason)
-{
-	const char *const *words = VIRSH("domcapabilities", "--machine", "q35", "--virttype", kvm ? "kvm" : "qemu");
-	*reason = NULL;
-	int result = guest_away_ask(site, node, words, PATIENCE, &host->text, reason);
-	if (result == 0 && !guest_read_machine(host->machine, host->text)) {
-		*reason = xstrdup("the answer of virsh domcapabilities is not understood");
-		result = -1;
-	}
-	return result;
-}
-
-/*
- * libvirt finds the best CPU that both nodes have, from a file with the answers of both. Without --migratable it would
- * keep invtsc, which nearly all real processors have, and QEMU could neither migrate nor save the guest.
- */
-static char *baseline(const struct host *hosts, int count, const char *machine, struct report *report)
-{
-	char path[] = "/tmp/ringctl-cpu.XXXXXX", *cpu = NULL;
-	int fd = mkstemp(path);
-	FILE *file = fd < 0 ? NULL : fdopen(fd, "w");
-	for (int i = 0; file && i < count; i++)
-		fputs(hosts[i].text, file);
-	if (!file || fclose(file) != 0) {
-		report_error(report, path, "cannot be written");
-		return NULL;
-	}
-	struct run r = {.argv = VIRSH("hypervisor-cpu-baseline", "--virttype", "kvm", "--machine", machine,
-				      "--migratable", path),
-			.seconds = PATIENCE};
-	if (run(&r) < 0)
-		report_error(report, "libvirt", "%s", r.reason);
-	else if (!(cpu = guest_read_cpu(r.output)))
-		report_error(report, "libvirt", "the answer of virsh hypervisor-cpu-baseline is not understood");
-	run_free(&r);
-	unlink(path);
-	return cpu;
-}
-
-static void say_alone(const struct guest_site *site, int other, const char *reason, struct report *report)
-{
-	report_warning(
-		report, NULL,
-		"%s does not answer (%s), so the guest is made for %s alone; when both answer, run: ringctl guest pin",
-		site->self.cluster.node[other - 1].name, reason, guest_site_node(site));
-}
+#include "guest_ask.h"
+#include "guest_rewrite.h"
+#include "plan/ha/ha_names.h"
+#include "sys/publish.h"
 
 /* A node that is emulated itself has KVM, too, but can panic when a guest uses it. */
 static bool is_emulated(const struct guest_site *site)
@@ -86,71 +30,70 @@ static bool has_kvm(const struct guest_site *site)
 	return has && !is_emulated(site);
 }
 
-/* KVM is used only if both nodes have it, because the definition must suit both. */
-static bool both_have_kvm(struct host host[2], const struct guest_site *site, int other, bool *absent,
-			  struct report *report)
+static void say_emulated(const char *node, struct report *report)
 {
-	char *reason = NULL;
-	bool both = has_kvm(site) && ask(&host[0], site, site->self.node, true, &reason) == 0;
-	if (both && ask(&host[1], site, other, true, &reason) < 0) {
-		*absent = !strstr(reason, "KVM is not supported");
-		if (*absent)
-			say_alone(site, other, reason, report);
-		else
-			report_warning(report, NULL, "%s has no KVM, so the guest is emulated and slow",
-				       site->self.cluster.node[other - 1].name);
-		both = *absent;
-	} else if (!both) {
-		report_warning(report, NULL, "%s has no KVM, so the guest is emulated and slow", guest_site_node(site));
-	}
-	free(reason);
-	return both;
+	report_warning(report, NULL, "%s has no KVM, so the guest is emulated and slow", node);
 }
 
-static void host_free(struct host *host)
-{
-	free(host->text);
-	host->text = NULL;
-	host->machine[0] = '\0';
-}
-
-static int emulated(struct host host[2], const struct guest_site *site, int other, bool *absent, struct report *report)
+/* The number of nodes that have answered: this one is the first. 0: see the report. */
+static int ask_both(struct guest_host host[2], const struct guest_site *site, int other, bool kvm,
+		    struct report *report)
 {
 	char *reason = NULL;
-	host_free(&host[0]);
-	host_free(&host[1]);
-	if (ask(&host[0], site, site->self.node, false, &reason) < 0) {
+	int count = 2;
+	guest_host_free(&host[0]);
+	guest_host_free(&host[1]);
+	if (guest_ask_platform(&host[0], site, site->self.node, kvm, &reason) < 0) {
 		report_error(report, "libvirt", "%s", reason);
-		free(reason);
-		return -1;
+		count = 0;
+	} else if (host[0].no_kvm) {
+		count = 1;
+	} else if (guest_ask_platform(&host[1], site, other, kvm, &reason) < 0) {
+		report_warning(report, NULL,
+			       "%s does not answer (%s), so the guest is made for %s alone; when both answer, run: "
+			       "ringctl guest pin",
+			       host[1].name, reason, host[0].name);
+		count = 1;
 	}
-	*absent = ask(&host[1], site, other, false, &reason) < 0;
-	if (*absent)
-		say_alone(site, other, reason, report);
 	free(reason);
-	return 0;
+	return count;
 }
 
+/* KVM is used only if both nodes have it, because the definition must suit both. */
 int guest_platform_ask(struct guest_platform *platform, char pinned[32], const struct guest_site *site, int volume,
 		       bool emulate, struct report *report)
 {
-	int other = guest_site_other(site, volume), result = 0;
-	bool absent = false;
-	struct host host[2] = {0};
-	*platform = (struct guest_platform){.kvm = !emulate && both_have_kvm(host, site, other, &absent, report)};
-	if (!platform->kvm)
-		result = emulated(host, site, other, &absent, report);
-	if (result == 0)
-		snprintf(platform->machine, sizeof platform->machine, "%s",
-			 absent ? host[0].machine : guest_machine_older(host[0].machine, host[1].machine));
-	platform->uefi = result == 0 && guest_read_uefi(host[0].text) && (absent || guest_read_uefi(host[1].text));
-	if (result == 0 && platform->kvm) {
-		platform->cpu = baseline(host, absent ? 1 : 2, platform->machine, report);
-		result = platform->cpu ? 0 : -1;
+	struct guest_host host[2] = {0};
+	int other = guest_site_other(site, volume);
+	*platform = (struct guest_platform){.kvm = !emulate && has_kvm(site)};
+	if (!emulate && !platform->kvm)
+		say_emulated(guest_site_node(site), report);
+	int count = ask_both(host, site, other, platform->kvm, report);
+	if (count && host[count - 1].no_kvm) {
+		say_emulated(host[count - 1].name, report);
+		platform->kvm = false;
+		count = ask_both(host, site, other, false, report);
 	}
-	snprintf(pinned, 32, "%s%s%s", guest_site_node(site), absent ? "" : " ",
-		 absent ? "" : site->self.cluster.node[other - 1].name);
-	host_free(&host[0]);
-	host_free(&host[1]);
-	return result;
+	if (count) {
+		const struct guest_host *a = &host[0], *b = &host[count - 1];
+		snprintf(platform->machine, sizeof platform->machine, "%s",
+			 guest_machine_older(a->machine, b->machine));
+		platform->uefi = a->uefi && b->uefi;
+		platform->cpu = platform->kvm ? guest_host_cpu(a, b) : NULL;
+		snprintf(pinned, 32, "%s%s%s", a->name, count == 2 ? " " : "", count == 2 ? b->name : "");
+	}
+	guest_host_free(&host[0]);
+	guest_host_free(&host[1]);
+	return count ? 0 : -1;
+}
+
+void guest_mend(const char *folder, struct report *report)
+{
+	char *path = xasprintf("%s/" GUEST_DOMAIN, folder), *xml = read_file(path, NULL, 1 << 20);
+	char *mended = xml ? guest_rewrite_mend(xml) : NULL;
+	if (mended)
+		publish(path, mended, strlen(mended), 0600, report);
+	free(mended);
+	free(xml);
+	free(path);
 }

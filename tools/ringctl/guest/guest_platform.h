@@ -2,7 +2,7 @@
 #ifndef RINGCTL_GUEST_PLATFORM_H
 #define RINGCTL_GUEST_PLATFORM_H
 
-/* Finds out what both nodes of a volume can run, by asking libvirt on both. */
+/* A guest's machine: the type and CPU that both nodes of its volume can run, and its firmware's certificates. */
 
 #include "guest_site.h"
 #include "plan/guest/guest.h"
@@ -16,5 +16,17 @@ int guest_platform_ask(struct guest_platform *platform, char pinned[32], const s
 
 /* Makes a guest that exists for what both nodes of its volume can run; counts from its next start. 0 or -1. */
 int guest_pin(const struct guest_site *site, int volume, const char *name, bool emulate, struct report *report);
+
+/*
+ * Before a guest boots from the definition in this folder: corrects what older releases wrote about its CPUs. Ids,
+ * addresses, machine type and CPU model stay, and older releases can start the result. Saved memory and a migration
+ * bring their own definition, so they are not affected. After a failure, which is in the report, it can boot as it is.
+ */
+void guest_mend(const char *folder, struct report *report);
+
+/* Writes the firmware settings of a new guest with Secure Boot. 0, with a warning if it has to do without; -1. */
+int guest_certificates_new(const char *path, const char *name, struct report *report);
+/* The firmware settings in this file have Microsoft's certificates of 2023. */
+bool guest_certificates_are_in(const char *path);
 
 #endif

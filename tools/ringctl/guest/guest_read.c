@@ -256,15 +256,6 @@ bool guest_read_uefi(const char *xml)
 	return has;
 }
 
-char *guest_read_cpu(const char *xml)
-{
-	xmlDoc *doc = parse(xml, "cpu");
-	xmlNode *cpu = doc ? xmlDocGetRootElement(doc) : NULL;
-	char *text = xml_child(cpu, "model") ? xml_text(doc, cpu) : NULL;
-	xmlFreeDoc(doc);
-	return text;
-}
-
 /* --- Pacemaker ---------------------------------------------------------------------------- */
 
 static void take_parameter(struct guest_resource *guest, const xmlNode *pair)

@@ -39,8 +39,6 @@ void guest_facts_free(struct guest_facts *facts);
 bool guest_read_machine(char machine[32], const char *xml);
 /* From the same: a UEFI firmware for guests is installed. */
 bool guest_read_uefi(const char *xml);
-/* From `virsh hypervisor-cpu-baseline`: the element <cpu> as text, to free. NULL: not understood. */
-char *guest_read_cpu(const char *xml);
 
 /* A guest in the answer of `cibadmin --query --scope resources`, or configuration. */
 struct guest_resource {

@@ -4,24 +4,29 @@
  * remembers what it saw and asks Pacemaker only after a change. It also asks every ten minutes, because someone else
  * may have changed Pacemaker's configuration.
  */
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/read_file.h"
 #include "guest.h"
 #include "guest_cib.h"
+#include "guest_health.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "guest_site.h"
+#include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
 #include "sys/publish.h"
 
 #define SEEN "/run/ringlet/guests"
 #define SEEN_LIMIT (1 << 20)
 #define SEEN_SECONDS 600
+#define UPLOAD_SECONDS 900
 
 struct found {
 	int volume;
@@ -57,12 +62,27 @@ static void add(struct finds *finds, const struct guest_site *site, int volume, 
 	f->autostart = !f->unclear && settings.autostart;
 }
 
+/* The page writes an upload to iso/.NAME.part. If its tab is closed, gigabytes would stay there, hidden. */
+static void sweep_uploads(const struct guest_site *site, int volume)
+{
+	glob_t found;
+	struct stat st;
+	char *pattern = xasprintf("%s" VOLUME_FOLDER "/iso/.*.part", site->root, guest_site_volume_name(site, volume));
+	size_t count = glob(pattern, GLOB_NOSORT, NULL, &found) == 0 ? found.gl_pathc : 0;
+	for (size_t i = 0; i < count; i++)
+		if (lstat(found.gl_pathv[i], &st) == 0 && time(NULL) - st.st_mtime > UPLOAD_SECONDS)
+			unlink(found.gl_pathv[i]);
+	globfree(&found);
+	free(pattern);
+}
+
 /* Finds the guests of a volume. -1: not readable, so a missing guest does not mean that it was deleted. */
 static int look(struct finds *finds, const struct guest_site *site, int volume, struct report *report)
 {
 	char **names;
 	int count = guest_site_names(site, volume, &names, report);
 	guest_make_sweep(site, volume);
+	sweep_uploads(site, volume);
 	for (int i = 0; i < count; i++)
 		add(finds, site, volume, names[i], report);
 	if (count >= 0)
@@ -208,4 +228,11 @@ int guests_reconcile(const struct self *self, struct report *report)
 	struct guest_site site = {.self = *self, .root = ""}; /* a borrowed self, which is not freed here */
 	guest_site_look(&site);
 	return guest_site_reconcile(&site, report);
+}
+
+void guests_watch(const struct self *self, const char *root, struct report *report)
+{
+	struct guest_site site = {.self = *self, .root = root};
+	guest_site_look(&site);
+	guest_health_look(&site, report);
 }

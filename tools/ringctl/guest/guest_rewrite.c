@@ -142,7 +142,10 @@ char *guest_rewrite_platform(const char *xml, const struct guest_platform *platf
 	if (type && xml_child(domain, "devices") &&
 	    replace_cpu(doc, domain, platform->kvm ? platform->cpu : guest_emulated_cpu)) {
 		xmlSetProp(domain, (const xmlChar *)"type", (const xmlChar *)(platform->kvm ? "kvm" : "qemu"));
-		xmlSetProp(type, (const xmlChar *)"machine", (const xmlChar *)platform->machine);
+		char machine[32];
+		xml_attribute(machine, sizeof machine, type, "machine");
+		if (!*machine || strstr(machine, "q35")) /* an adopted i440FX has devices that a Q35 lacks */
+			xmlSetProp(type, (const xmlChar *)"machine", (const xmlChar *)platform->machine);
 		if (!platform->kvm) /* libvirt would refuse to start it */
 			drop_hyperv(domain);
 		arrange_cpus(domain);

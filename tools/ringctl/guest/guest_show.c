@@ -10,6 +10,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
+#include "guest_health.h"
 #include "guest_platform.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
@@ -59,11 +60,16 @@ static void show_pin(const struct guest_site *site, int volume, const char *name
 		       *settings->pinned ? settings->pinned : "one node", home, standby, name);
 }
 
-static void show_firmware(const struct guest_facts *facts)
+static void show_firmware(const struct guest_site *site, const char *name, const struct guest_facts *facts)
 {
 	static const char *const names[GUEST_FIRMWARES] = {"BIOS", "UEFI", "UEFI with Secure Boot"};
 	printf("%-10s %s%s%s\n", "firmware", names[facts->firmware], facts->nvram ? ", settings in " : "",
 	       facts->nvram ? facts->nvram : "");
+	char *path = xasprintf("%s%s", site->root, facts->nvram ? facts->nvram : "");
+	if (facts->firmware == GUEST_SECURE && !guest_certificates_are_in(path))
+		printf("%-10s lacks Microsoft's certificates of 2023; to add them: ringctl guest certificates %s\n", "",
+		       name);
+	free(path);
 	if (facts->tpm)
 		printf("%-10s %s\n", "TPM", facts->tpm);
 }
@@ -79,13 +85,16 @@ static int show(const struct guest_args *args, const struct guest_site *site, in
 	guest_site_settings(&settings, site, volume, args->name, report);
 	printf("%-10s %s\n", "guest", args->name);
 	printf("%-10s %s, in use on %s\n", "volume", guest_site_volume_name(site, volume), guest_site_node(site));
-	printf("%-10s %s\n", "state", guest_site_runs(site, args->name) ? "running" : "stopped");
+	printf("%-10s %s\n", "state",
+	       guest_health_paused(site, volume, args->name) ? "paused"
+	       : guest_site_runs(site, args->name)	     ? "running"
+							     : "stopped");
 	printf("%-10s %s%s\n", "autostart", settings.autostart ? "yes" : "no",
 	       settings.protect ? "" : ", not protected: not started again after a failure");
 	if (readable) {
 		printf("%-10s %s, %u CPU%s\n", "memory", size_format(facts.memory, memory), facts.cpus,
 		       facts.cpus == 1 ? "" : "s");
-		show_firmware(&facts);
+		show_firmware(site, args->name, &facts);
 		if (facts.windows)
 			printf("%-10s local time, for Windows\n", "clock");
 		for (size_t i = 0; i < facts.sources; i++)

@@ -141,6 +141,14 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 	report_free(&report);
 }
 
+static void look_after_guests(const struct self *self, const char *root)
+{
+	struct report report = REPORT_NULL;
+	guests_watch(self, root, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+}
+
 static int reconcile(const struct self *self, const char *root)
 {
 	const char *names[2];
@@ -157,6 +165,7 @@ static int reconcile(const struct self *self, const char *root)
 	}
 	reconcile_halt(self, root, cib);
 	reconcile_leftovers(self, root, &state);
+	look_after_guests(self, root);
 	reconcile_return(self, root, &state);
 	node_state_free(&state);
 	free(cib);

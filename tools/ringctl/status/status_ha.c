@@ -11,6 +11,7 @@ static const char *guest_state(const struct ha_guest *guest)
 {
 	return guest->failed || guest->blocked ? "failed"
 	       : *guest->pending	       ? guest->pending
+	       : *guest->paused		       ? "paused"
 	       : guest->node		       ? "runs"
 	       : guest->wanted		       ? "does not run"
 					       : "off";
@@ -44,6 +45,7 @@ static void guests(const struct health_facts *facts, FILE *to, bool colour)
 		table_cell(&table,
 			   guest->failed || guest->blocked ? MOOD_BAD
 			   : *guest->pending		   ? MOOD_BUSY
+			   : *guest->paused		   ? MOOD_BAD
 			   : guest->node		   ? MOOD_GOOD
 			   : guest->wanted		   ? MOOD_BAD
 							   : MOOD_DIM,
@@ -141,6 +143,7 @@ struct json_object *guests_json(const struct health_facts *facts)
 		json_put_bool(o, "wanted", guest->wanted);
 		json_put_bool(o, "failed", guest->failed || guest->blocked);
 		json_put_string(o, "pending", *guest->pending ? guest->pending : NULL);
+		json_put_bool(o, "paused", *guest->paused);
 		json_object_object_add(o, "stored", guest->stored ? json_object_new_int64(guest->stored) : NULL);
 		json_object_array_add(list, o);
 	}

@@ -125,6 +125,8 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 {
 	const char *node = world->self->cluster.node[v->on - 1].name;
 	char *id = xasprintf(HA_GUEST, guest->name), *run_here = xasprintf(HA_ATTR_RUN, guest->name);
+	char *unfit_name = xasprintf(HA_ATTR_UNFIT, guest->name);
+	const char *unfit = ha_attribute(&world->ha, node, unfit_name);
 	const struct ha_resource *r = ha_find(&world->ha, id, node);
 	v->guest = xrealloc(v->guest, (v->guests + 1) * sizeof *v->guest);
 	struct switchover_guest *g = &v->guest[v->guests++];
@@ -132,12 +134,16 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 		.by_hand = attribute_is(&world->ha, node, run_here, "1"),
 		.outside = !r || !r->active,
 		.memory = guest->memory,
+		.used = guest->used,
+		.ahead = guest->away,
+		.unfit = unfit && starts_with(unfit, HA_UNFIT_SURELY),
 	};
 	snprintf(g->name, sizeof g->name, "%s", guest->name);
 	snprintf(g->stays, sizeof g->stays, "%s", guest->stays);
 	note_resource(v, &world->ha, id);
 	free(id);
 	free(run_here);
+	free(unfit_name);
 }
 
 static void fill_guests(struct switchover_volume *v, const struct switchover_world *world, int volume)
@@ -185,8 +191,11 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 		.maintenance = world->ha.maintenance,
 	};
 	fill_nodes(facts, &world->ha);
-	for (int i = 0; i < cluster->n; i++)
+	for (int i = 0; i < cluster->n; i++) {
 		facts->node[i].migrates = world->state[i].migrates;
+		facts->node[i].available = world->state[i].available;
+		memcpy(facts->node[i].vendor, world->state[i].vendor, sizeof facts->node[i].vendor);
+	}
 	for (int i = 0; i < cluster->n; i++)
 		fill_volume(facts, world, &cluster->volume[i]);
 }

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_GUEST_HOST_H
+#define RINGLET_GUEST_HOST_H
+
+/*
+ * What a node offers to guests, and what follows from it: the CPU for a new guest, and whether a guest would start
+ * there. Pure. Lists are words with blanks between them; NULL: unknown, and nothing is concluded from it.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct guest_host_model {
+	char name[48];
+	char *lacks; /* its features that this node cannot give; "": it is usable */
+};
+
+struct guest_host {
+	const char *name; /* not owned */
+	uint64_t memory;  /* bytes; 0: unknown */
+	uint64_t carried; /* bytes of the guests that run there on its other volume */
+	uint64_t running; /* and on the volume in question, if that is in use there */
+	char *ports;	  /* its network interfaces, bridges among them */
+	bool no_kvm;	  /* it is known to have none */
+	bool uefi;	  /* a UEFI firmware for guests is installed */
+	char machine[32]; /* its newest type, "pc-q35-10.0"; "": unknown */
+	char vendor[16];  /* of its processor: "Intel", "AMD" */
+	struct guest_host_model *model;
+	size_t models;
+};
+
+void guest_host_free(struct guest_host *host);
+
+/* What a guest's definition asks of a node. */
+struct guest_needs {
+	uint64_t memory; /* bytes */
+	char *bridges;
+	bool kvm;
+	char machine[32];
+	char model[48];		   /* "": that of its node, or QEMU's default */
+	char *required, *disabled; /* features, beside those of the model */
+	bool strict;		   /* libvirt refuses to start it without one of them */
+};
+
+void guest_needs_free(struct guest_needs *needs);
+
+/* The element <cpu> for a guest with KVM that is to run on both nodes, which may be the same one. Free it. */
+char *guest_host_cpu(const struct guest_host *a, const struct guest_host *b);
+
+/* The worst first. */
+enum guest_lack {
+	LACK_BRIDGE,   /* it would not start */
+	LACK_PLATFORM, /* likewise, for KVM, machine type or CPU */
+	LACK_MEMORY,   /* the kernel may kill guests */
+	LACK_FEATURES, /* it would boot with a lesser CPU, but not migrate there */
+	LACK_NOTHING,
+};
+
+/*
+ * beside: bytes of the guests that would come to the node with this one. *clause, to free, is NULL if nothing lacks;
+ * else it says what does, and what to do: "would not start on node3, which has no bridge br7; ...".
+ */
+enum guest_lack guest_host_judge(const struct guest_host *host, const char *guest, const struct guest_needs *needs,
+				 uint64_t beside, char **clause);
+
+#endif

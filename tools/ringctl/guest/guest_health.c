@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_health.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "guest_ask.h"
+#include "plan/ha/ha_names.h"
+#include "sys/hypervisor.h"
+#include "sys/pacemaker.h"
+#include "sys/probe_drbd.h"
+#include "sys/publish.h"
+#include "sys/xml.h"
+
+#define TOLD "/run/ringlet/guests-told" /* exists while this node may have such attributes */
+#define ROOM (32U << 20)		/* bytes; with less, ringctl status calls a volume full */
+#define FORGOTTEN 600			/* s, after which a pause belongs to no migration any more */
+
+struct telling {
+	struct ha_attribute *list;
+	size_t count;
+	uint64_t memory; /* bytes of the guests that were judged so far */
+};
+
+/* The value is a clause, behind a mark of HA_UNFIT_* if there is one. */
+static void tell(struct telling *telling, const char *format, const char *guest, const char *mark, const char *clause)
+{
+	telling->list = xrealloc(telling->list, (telling->count + 1) * sizeof *telling->list);
+	struct ha_attribute *attribute = &telling->list[telling->count++];
+	snprintf(attribute->name, sizeof attribute->name, format, guest);
+	snprintf(attribute->value, sizeof attribute->value, "%s%s", mark, clause);
+}
+
+/* ---- pauses ---- */
+
+enum pause { PAUSE_NONE, PAUSE_DISK, PAUSE_PERSON, PAUSE_OTHER };
+
+struct guest_at {
+	const struct guest_site *site;
+	int volume;
+	const char *name;
+};
+
+/* It is on its way to or from another node, or its memory is to be saved. Only those who do that may let it go on. */
+static bool is_marked(const struct guest_at *at)
+{
+	char *away = guest_site_file(at->site, at->volume, at->name, GUEST_AWAY);
+	char *keep = guest_site_file(at->site, at->volume, at->name, GUEST_KEEP);
+	bool marked = access(away, F_OK) == 0 || access(keep, F_OK) == 0;
+	free(keep);
+	free(away);
+	return marked;
+}
+
+/* KVM's internal errors have the reason "unknown". Most others are steps of libvirt's own work. */
+static enum pause pause_for(const char *reason, time_t age)
+{
+	if (strcmp(reason, "ioerror") == 0)
+		return PAUSE_DISK;
+	if (strcmp(reason, "user") == 0)
+		return PAUSE_PERSON;
+	return strcmp(reason, "unknown") == 0 || age > FORGOTTEN ? PAUSE_OTHER : PAUSE_NONE;
+}
+
+/* libvirt rewrites this file at each change: <domstatus state='paused' reason='ioerror'>, with a <job> during one. */
+static enum pause pause_of(const struct guest_at *at)
+{
+	char *path = xasprintf("%s/run/libvirt/qemu/%s.xml", at->site->root, at->name);
+	char *xml = read_file(path, NULL, 4 << 20), state[16], reason[24];
+	xmlDoc *doc = xml ? xml_parse(xml) : NULL;
+	const xmlNode *status = doc ? xmlDocGetRootElement(doc) : NULL;
+	struct stat st;
+	xml_attribute(state, sizeof state, status, "state");
+	xml_attribute(reason, sizeof reason, status, "reason");
+	bool paused = strcmp(state, "paused") == 0 && !xml_child(status, "job") && stat(path, &st) == 0 &&
+		      guest_site_runs(at->site, at->name) && !is_marked(at);
+	xmlFreeDoc(doc);
+	free(xml);
+	free(path);
+	return paused ? pause_for(reason, time(NULL) - st.st_mtime) : PAUSE_NONE;
+}
+
+bool guest_health_paused(const struct guest_site *site, int volume, const char *name)
+{
+	return pause_of(&(struct guest_at){site, volume, name}) != PAUSE_NONE;
+}
+
+static bool has_room(const struct guest_at *at)
+{
+	struct statvfs fs;
+	char *folder = guest_site_folder(at->site, at->volume, at->name);
+	bool room = statvfs(folder, &fs) == 0 && (uint64_t)fs.f_bavail * fs.f_frsize >= ROOM;
+	free(folder);
+	return room;
+}
+
+/*
+ * QEMU repeats the request that failed, and pauses the guest again if the cause is still there. The marks are looked at
+ * last, because a guest whose memory has been saved must not write again.
+ */
+static int resume(struct hypervisor *h)
+{
+	int state, reason;
+	if (VIR(virDomainGetState)(h->domain, &state, &reason, 0) < 0)
+		return -1;
+	if (state != VIR_DOMAIN_PAUSED || reason != VIR_DOMAIN_PAUSED_IOERROR || is_marked(h->with))
+		return 0;
+	text_add(&h->answer, "resumed");
+	if (VIR(virDomainResume)(h->domain) == 0)
+		return 0;
+	text_free(&h->answer);
+	return -1;
+}
+
+/* A guest that was resumed is still told of, until the next look finds it running. */
+static void look_at_pause(struct telling *telling, const struct guest_at *at, struct report *report)
+{
+	enum pause pause = pause_of(at);
+	char *answer = NULL, *clause = NULL;
+	if (pause == PAUSE_DISK && has_room(at) &&
+	    hypervisor_do(at->name, HYPERVISOR_SECONDS, resume, at, &answer, report) == 0 && *answer)
+		printf("%s: a disk error had paused it; it is resumed\n", at->name);
+	if (pause == PAUSE_DISK)
+		clause = xasprintf("after a disk error; it goes on by itself when %s has room and can be written",
+				   guest_site_volume_name(at->site, at->volume));
+	else if (pause == PAUSE_PERSON)
+		clause = xasprintf("by a command; to let it go on, run on %s: virsh resume %s",
+				   guest_site_node(at->site), at->name);
+	else if (pause == PAUSE_OTHER)
+		clause = xasprintf("by QEMU; see /var/log/libvirt/qemu/%s.log on %s, then run virsh resume there, or "
+				   "stop it with --force and start it",
+				   at->name, guest_site_node(at->site));
+	if (clause)
+		tell(telling, HA_ATTR_PAUSED, at->name, "", clause);
+	free(clause);
+	free(answer);
+}
+
+/* ---- the other node ---- */
+
+struct runner {
+	const char *name;
+	bool follows; /* Pacemaker starts it on the other node when this one fails */
+	struct guest_needs needs;
+};
+
+static bool is_connected(const struct guest_site *site, int volume)
+{
+	struct drbd_state state[2] = {DRBD_STATE_NULL, DRBD_STATE_NULL};
+	int minor = site->self.cluster.volume[volume - 1].home == site->self.node ? MINOR_OWN : MINOR_COPY;
+	return probe_drbd(site->root, state, 2) == 0 && state[minor].connection >= DRBD_CONNECTED;
+}
+
+/* True: a guest would not start there. telling may be NULL. */
+static bool judge_all(struct telling *telling, const struct guest_host *host, const struct runner *runner, int count)
+{
+	bool bad = false;
+	uint64_t beside = 0;
+	for (int i = 0; i < count; i++) {
+		char *clause;
+		enum guest_lack lack = guest_host_judge(host, runner[i].name, &runner[i].needs, beside, &clause);
+		beside += runner[i].follows ? runner[i].needs.memory : 0;
+		bad |= lack <= LACK_PLATFORM && runner[i].follows;
+		const char *mark = !runner[i].follows	   ? ""
+				   : lack <= LACK_PLATFORM ? HA_UNFIT_SURELY
+				   : lack == LACK_MEMORY   ? HA_UNFIT_PERHAPS
+							   : "";
+		if (clause && telling)
+			tell(telling, HA_ATTR_UNFIT, runner[i].name, mark, clause);
+		free(clause);
+	}
+	if (telling)
+		telling->memory += beside;
+	return bad;
+}
+
+/* A complaint never rests on an old answer, so it also ends as soon as its cause is mended. */
+static void look_at_other(struct telling *telling, const struct guest_site *site, int volume,
+			  const struct runner *runner, int count)
+{
+	struct guest_host host;
+	int other = guest_site_other(site, volume);
+	bool kvm = false, connected = is_connected(site, volume);
+	for (int i = 0; i < count; i++)
+		kvm |= runner[i].needs.kvm;
+	guest_ask_host(&host, site, other, volume, kvm, connected ? ASK_IF_OLD : ASK_LATER);
+	if (connected && judge_all(NULL, &host, runner, count)) {
+		guest_host_free(&host);
+		guest_ask_host(&host, site, other, volume, kvm, ASK_NOW);
+	}
+	if (site->self.cluster.n == 2 && site->here[1] && site->here[2]) /* both volumes would go there */
+		host.carried = telling->memory;
+	judge_all(telling, &host, runner, count);
+	guest_host_free(&host);
+}
+
+static void look_at_volume(struct telling *telling, const struct guest_site *site, int volume, struct report *report)
+{
+	struct report ignored = REPORT_NULL; /* guest_site_reconcile() says it */
+	char **names;
+	int count = guest_site_names(site, volume, &names, &ignored), running = 0;
+	struct runner *runner = xcalloc(count > 0 ? (size_t)count : 1, sizeof *runner);
+	for (int i = 0; i < count; i++) {
+		struct guest_settings settings;
+		if (!guest_site_runs(site, names[i]))
+			continue;
+		look_at_pause(telling, &(struct guest_at){site, volume, names[i]}, report);
+		char *xml = guest_site_domain(site, volume, names[i]);
+		runner[running].name = names[i];
+		runner[running].follows =
+			guest_site_settings(&settings, site, volume, names[i], &ignored) < 0 || settings.autostart;
+		guest_ask_read_needs(&runner[running++].needs, xml ? xml : "");
+		free(xml);
+	}
+	if (running)
+		look_at_other(telling, site, volume, runner, running);
+	for (int i = 0; i < running; i++)
+		guest_needs_free(&runner[i].needs);
+	free(runner);
+	guest_names_free(names, count);
+	report_free(&ignored);
+}
+
+/* ---- Pacemaker ---- */
+
+static bool is_of(const char *name, const char *format)
+{
+	return strncmp(name, format, strcspn(format, "%")) == 0;
+}
+
+static bool is_stale(const struct ha_attribute *attribute, const struct telling *telling)
+{
+	for (size_t i = 0; i < telling->count; i++)
+		if (strcmp(telling->list[i].name, attribute->name) == 0)
+			return false;
+	return is_of(attribute->name, HA_ATTR_PAUSED) || is_of(attribute->name, HA_ATTR_UNFIT);
+}
+
+/* Writes only differences, because each makes Pacemaker think. 0 or -1. */
+static int set_attributes(const struct telling *telling, const char *node, struct report *report)
+{
+	struct ha_state state;
+	ha_state_read(&state);
+	int result = state.known && state.quorum ? 0 : -1;
+	for (size_t i = 0; i < telling->count && result == 0; i++) {
+		const char *value = ha_attribute(&state, node, telling->list[i].name);
+		if (!value || strcmp(value, telling->list[i].value) != 0)
+			result = ha_transient_attribute(node, telling->list[i].name, telling->list[i].value, report);
+	}
+	for (size_t i = 0; i < state.attributes && result == 0; i++)
+		if (strcmp(state.attribute[i].node, node) == 0 && is_stale(&state.attribute[i], telling))
+			result = ha_transient_attribute(node, state.attribute[i].name, NULL, report);
+	ha_state_free(&state);
+	return result;
+}
+
+void guest_health_look(const struct guest_site *site, struct report *report)
+{
+	struct telling telling = {0};
+	char *told = xasprintf("%s" TOLD, site->root);
+	for (int v = 1; v <= site->self.cluster.n; v++)
+		if (site->here[v])
+			look_at_volume(&telling, site, v, report);
+	if (telling.count)
+		publish_with_folders(told, "", 0, 0644, report);
+	if ((telling.count || access(told, F_OK) == 0) &&
+	    set_attributes(&telling, guest_site_node(site), report) == 0 && !telling.count)
+		unlink(told);
+	free(told);
+	free(telling.list);
+}
