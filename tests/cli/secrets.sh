@@ -86,6 +86,10 @@ env=$(find plan -path '*/etc/ringlet/backup.env')
 	[ "$AWS_ACCESS_KEY_ID $AWS_DEFAULT_REGION $RESTIC_CACERT" = "it's cellar /etc/ringlet/backup.crt" ] &&
 	[ "$RESTIC_PASSWORD" = "$(sed -n 's/^password = //p' stored.secrets)" ]) || fail "backup.env: $(cat "$env")"
 tail -n 3 nas.pem | cmp - "${env%.env}.crt" || fail "the node does not get the certificate alone"
+# In capitals it is still the repository's password, and no variable beside which a new one would be made.
+sed -i '/^\[backup/,$s/^password/PASSWORD/' stored.secrets && cp stored.secrets before
+stamp stored.conf || fail "with PASSWORD: $(cat said)"
+cmp stored.secrets before || fail "the repository got another password"
 # In format 1, quotes and " #" are a part of the value.
 sed -i 's/^format = 2/format = 1/; s/^AWS_SECRET_ACCESS_KEY.*/AWS_SECRET_ACCESS_KEY = "a" #b ; c/' stored.secrets
 rm -r out plan plan.img

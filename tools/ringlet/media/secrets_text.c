@@ -108,10 +108,12 @@ void secrets_text_add_but_quorum(struct text *text, const char *old)
 }
 
 /* True if a person wrote this line. */
-static bool is_typed(const char *section, const char *key)
+static bool is_typed(const char *section, const struct conf *conf)
 {
+	const char *key = conf->key;
 	if (strcmp(section, "backup") == 0)
-		return strcasecmp(key, "password") != 0 || strcmp(key, "PASSWORD") == 0;
+		return strcasecmp(key, "password") != 0 ||
+		       (strcmp(key, "PASSWORD") == 0 && conf->value && strlen(conf->value) != BACKUP_PASSWORD_DIGITS);
 	if (starts_with(section, "node "))
 		return strcasecmp(key, "ipmi-password") == 0;
 	return strcmp(section, "alarm") == 0 && strcasecmp(key, "password") == 0;
@@ -126,7 +128,7 @@ void secrets_text_add_typed(struct text *text, const char *old)
 			free(section);
 			section = section_of(&conf);
 			headed = false;
-		} else if (is_typed(section, conf.key)) {
+		} else if (is_typed(section, &conf)) {
 			if (!headed)
 				text_add(text, "\n[%s]\n", section);
 			text_add(text, "%.*s\n", (int)conf.raw_length, conf.raw);
@@ -269,7 +271,7 @@ static void explain(struct reading *r, const char *section, const struct conf *c
 		why = "is in no known section; write it below [backup], [alarm] or [node NAME]";
 	else if (secrets_is_variable(conf->key))
 		why = "is a variable for restic; write it below [backup]";
-	else if (is_typed(section, conf->key))
+	else if (is_typed(section, conf))
 		why = "gives a second password; keep only one of them";
 	else if (strcmp(section, "alarm") == 0)
 		why = "has an unknown key; [alarm] takes only 'password = ...' here, and the rest in the profile";
@@ -284,7 +286,7 @@ static void explain(struct reading *r, const char *section, const struct conf *c
 
 static void take_line(struct reading *r, const char *section, struct conf *conf)
 {
-	bool typed = is_typed(section, conf->key), variable = typed && strcmp(section, "backup") == 0;
+	bool typed = is_typed(section, conf), variable = typed && strcmp(section, "backup") == 0;
 	char *value = typed ? secrets_typed_value(conf, variable, r->secrets->format, r->where, r->report)
 			    : xstrdup(conf->value ? conf->value : "");
 	for (char *s = conf->key; *s; s++)
