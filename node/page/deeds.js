@@ -173,12 +173,12 @@ export const bootSync = node => ({
 	at_once: true,
 });
 
-/** @returns {Deed} */
-const backUp = () => ({
-	title: 'Back up now',
+/** @param {string} [name] of a guest; without: all @returns {Deed} */
+export const backUp = name => ({
+	title: `Back up ${name ?? 'all guests'} now`,
 	go: 'Back up',
-	words: ['backup', 'now'],
-	text: 'Stores all guests while they run. Each volume in turn runs on only one replica meanwhile.',
+	words: ['backup', 'now', ...(name ? [name] : [])],
+	text: 'Guests go on running meanwhile.',
 });
 
 /**

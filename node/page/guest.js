@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One guest: what is known of it, and all that can be done with it.
+import { askBackups, backups } from './backups.js';
 import { change } from './change.js';
 import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
@@ -52,6 +53,7 @@ function actions(g, cluster, hands, shown) {
 /** @param {string} name @param {() => Cluster | null} now @param {Hands} hands */
 export function guest(name, now, hands) {
 	let details = '';
+	askBackups();
 	const self = dialog(name, () => {
 		const cluster = now(),
 			g = cluster?.guests.find(one => one.name === name);
@@ -61,6 +63,7 @@ export function guest(name, now, hands) {
 			h('p', { class: `guest ${g.state} lead` }, h('span', { class: 'lamp', 'aria-hidden': 'true' }), state),
 			facts(g),
 			actions(g, cluster, hands, details),
+			backups(name, cluster),
 			details && h('pre', {}, details),
 		];
 	});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page: what is seen becomes one cluster, and the cluster becomes what is shown.
 import { activity } from './activity.js';
+import { gone } from './backups.js';
 import { clusterOf } from './cluster.js';
 import { perform } from './confirm.js';
 import { create } from './create.js';
@@ -32,6 +33,7 @@ const hands = {
 	draw,
 	screen: showScreen,
 	create: () => create(now),
+	restore: () => gone(now),
 	open: (/** @type {string} */ name) => guest(name, now, { screen: showScreen, terminal }),
 };
 

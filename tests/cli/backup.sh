@@ -161,6 +161,27 @@ grep -q "file=./srv/r1/guests/web-old/disk1.raw" "$back/web-old/domain.xml" || f
 ! grep -q -e 52:54:00:11:11:11 -e 11111111-1111 "$back/web-old/domain.xml" || fail "it has the addresses of web"
 cmp "$guests/web/domain.xml" "$back/web/domain.xml" || fail "web was changed"
 
+# In place of the running one, which is stopped only when the backup is there.
+sleep 600 &
+echo $! | put root/run/libvirt/qemu/web.pid
+play crm_resource <<END
+#!/bin/sh
+case \$* in *Stopped*) cmp '$tmp/old.raw' '$tmp/$back/.web.new/disk1.raw' && kill $! && rm '$tmp/root/run/libvirt/qemu/web.pid' || exit 1 ;; esac
+exec $(command -v crm_resource) "\$@"
+END
+expect 0 restore web --at 2026-12-22 --replace <<'END'
+web is stopped on node1
+web starts again
+web is back as of 2026-12-22 01:00, on r1
+END
+rm bin/crm_resource
+cmp old.raw "$back/web/disk1.raw" || fail "web was not replaced"
+[ ! -e "$back/.web.new" ] || fail "its former disks are left behind"
+! grep -q Stopped cib.xml || fail "web stays off: $(cat cib.xml)"
+expect 1 restore mail --replace <<'END'
+mail: error: does not exist; leave out --replace
+END
+
 # What cannot be done changes nothing.
 expect 1 restore nobody <<'END'
 nobody: error: has no backup; to see all, run: ringctl backup list

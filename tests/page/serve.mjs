@@ -60,6 +60,10 @@ const SAID = {
 	eject: 'has no medium to eject',
 };
 
+/** The repository of the world "stored", as `ringctl backup list --json` has it (tests/cli/backup.sh). */
+const backup = (guest, day) => ({ guest, volume: 'r1', at: `2026-12-${day} 01:00`, size: 20 * 2 ** 30, state: day === 21 ? 'running' : 'frozen' });
+const backups = [backup('shop', 12), ...[17, 18, 19, 20, 21, 22].map(day => backup('web', day))];
+
 async function task(name, unit, words) {
 	tell(unit, `begin ${words.join(' ')}`);
 	let status = 0;
@@ -74,7 +78,8 @@ async function task(name, unit, words) {
 		await new Promise(go => {
 			setTimeout(go, 700);
 		});
-		tell(unit, `${words[3]} ${SAID[words[2]] ?? 'done'}`);
+		if (words[1] === 'backup') backups.push(backup(words[3], 23));
+		tell(unit, words[1] === 'guest' ? `${words[3]} ${SAID[words[2]] ?? 'done'}` : `done: ${words.slice(1).join('|')}`);
 	}
 	tell(unit, `end ${status}`);
 }
@@ -111,7 +116,10 @@ async function answer(name, argv, say, gone) {
 		readers.delete(say);
 		return { exit: 0 };
 	}
-	if (all.startsWith('ringctl guest show'))
+	if (all === 'ringctl backup list --json' && name !== 'stored')
+		return { exit: 1, message: 'backup: error: this cluster has none: its profile says nothing about it in [backup]' };
+	if (all === 'ringctl backup list --json') say(JSON.stringify({ backups }));
+	else if (all.startsWith('ringctl guest show'))
 		say(
 			`${words[3]}: runs\nfirmware  BIOS\ndisk       /srv/r1/guests/${words[3]}/disk1.raw, 20 GiB, 3.1 GiB used\nnetwork    52:54:00:a1:b2:c3\n`,
 		);

@@ -20,6 +20,7 @@ async function healthy() {
 	await page.wait(says('trial runs'));
 
 	await page.click('print-server');
+	await page.wait(says('This cluster makes none'));
 	await page.click('Change …');
 	await page.ask(`(i => { i.value = '4'; i.oninput({ target: i }); })([...document.querySelectorAll('dialog')].pop().querySelector('input'))`);
 
@@ -48,6 +49,31 @@ async function healthy() {
 	assert.equal(await page.ask("[...document.querySelectorAll('dialog .three input')].map(i => i.value).join()"), '4,2,64');
 	await page.choose(process.execPath);
 	await page.wait(says('not enough room on r1'));
+	assert.deepEqual(page.faults, []);
+	await page.close();
+}
+
+/** Each deed is two clicks away from a guest's backups. */
+async function stored() {
+	const page = await see('stored');
+	const alone = "document.querySelectorAll('dialog').length === 1";
+	await page.click('web');
+	await page.wait(says('2 older backups'));
+	for (const [first, second, words] of [
+		['Back up now …', 'Back up', 'backup|now|web'],
+		['Restore a copy: web of 2026-12-23 01:00', 'Restore', 'restore|web|--at|2026-12-23 01:00|--as|web-old'],
+		['Restore: web of 2026-12-21 01:00', 'Replace web', 'restore|web|--at|2026-12-21 01:00|--replace'],
+	]) {
+		await page.click(first);
+		await page.click(second);
+		await page.wait(`${alone} && document.querySelector('.backups').innerText.includes('done: ${words}')`);
+	}
+	await page.click('Close');
+	await page.wait("!document.querySelector('dialog')");
+	await page.click('Restore …');
+	await page.click('Restore: shop of 2026-12-12 01:00');
+	await page.click('Restore');
+	await page.wait(says('done: restore|shop|--at|2026-12-12 01:00'));
 	assert.deepEqual(page.faults, []);
 	await page.close();
 }
@@ -100,6 +126,7 @@ let status = 0;
 try {
 	times();
 	await healthy();
+	await stored();
 	await dead();
 	await sights();
 	await lost();

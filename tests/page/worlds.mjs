@@ -22,6 +22,7 @@ const hundred = Array.from({ length: 100 }, (_, i) => ({
 /** @type {Record<string, World>} */
 export const worlds = {
 	healthy: { nodes: 3, guests: few },
+	stored: { nodes: 3, guests: few },
 	dead: { nodes: 3, dead: [3], guests: few },
 	syncing: { nodes: 3, syncing: { r1: { percent: 43.7, left: '0:04:12' } }, guests: few },
 	split: { nodes: 3, split: true, guests: few },

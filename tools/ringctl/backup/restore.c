@@ -21,12 +21,13 @@
 struct wish {
 	const char *guest, *at, *as, *volume;
 	const char *root; /* "": this machine; else a captured tree */
-	bool here, all, partial;
+	bool here, all, partial, replace;
 	bool off;     /* for another node: the guest starts only by hand */
 	bool newborn; /* for ringlet-restore.service, see restore.h */
 };
 
 static const char help[] = "usage: ringctl restore GUEST [--at TIME] [--as NAME] [--volume rK] [--partial]\n"
+			   "       ringctl restore GUEST [--at TIME] --replace\n"
 			   "       ringctl restore --all [--at TIME]\n\n"
 			   "Brings a guest back from its last backup. If the guest still exists, give the\n"
 			   "copy another name: it lies beside the running one, has its own network\n"
@@ -35,6 +36,8 @@ static const char help[] = "usage: ringctl restore GUEST [--at TIME] [--as NAME]
 			   "  --as NAME    restore it under this name\n"
 			   "  --volume rK  put it on this volume; default: the one that it was on\n"
 			   "  --partial    keep what can be read of a damaged backup, switched off\n"
+			   "  --replace    when all is read, shut the guest down, put the backup in its\n"
+			   "               place, and start it again; its present disks are deleted\n"
 			   "  --all        bring back every guest that has a backup and does not exist,\n"
 			   "               unless a person has removed it; names all that it leaves out\n\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
@@ -52,10 +55,12 @@ static int elsewhere(const struct guest_site *site, int node, const struct wish 
 		argv_pair(&words, "--at", "%s", wish->at);
 	if (wish->as)
 		argv_pair(&words, "--as", "%s", wish->as);
-	if (wish->volume)
+	if (wish->volume && !wish->replace)
 		argv_pair(&words, "--volume", "%s", wish->volume);
 	if (wish->partial)
 		argv_add(&words, "--partial");
+	if (wish->replace)
+		argv_add(&words, "--replace");
 	if (wish->off)
 		argv_add(&words, "--off");
 	argv_add(&words, "--here");
@@ -76,7 +81,7 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 		return -1;
 	if (node != site->self.node)
 		return elsewhere(site, node, wish, snapshot->guest);
-	const struct restore_order order = {snapshot, name, volume, wish->off, wish->partial};
+	const struct restore_order order = {snapshot, name, volume, wish->off, wish->partial, wish->replace};
 	int result = restore_one(site, &order, report);
 	if (result < 0)
 		return -1;
@@ -115,6 +120,15 @@ static int bring_one(const struct guest_site *site, const struct wish *wish, con
 	if (!s)
 		return report_error(report, wish->guest, "has no backup%s%s; to see all, run: ringctl backup list",
 				    wish->at ? " of that time or before: " : "", wish->at ? wish->at : "");
+	char volume[4] = "";
+	struct wish there = *wish;
+	there.volume = volume;
+	if (wish->replace && guest_resource_volume(wish->guest, volume, report) < 0)
+		return -1;
+	if (wish->replace && !*volume)
+		return report_error(report, wish->guest, "does not exist; leave out --replace");
+	if (wish->replace)
+		return bring(site, &there, s, report);
 	if (check_name(wish->as ? wish->as : wish->guest, wish, report) < 0)
 		return -1;
 	return bring(site, wish, s, report);
@@ -189,11 +203,17 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 static int parse(struct wish *wish, int argc, char **argv)
 {
 	const struct option_row rows[] = {
-		{"at", .text = &wish->at},	   {"as", .text = &wish->as},
-		{"volume", .text = &wish->volume}, {"here", .flag = &wish->here},
-		{"all", .flag = &wish->all},	   {"newborn", .flag = &wish->newborn},
-		{"root", .text = &wish->root},	   {"partial", .flag = &wish->partial},
-		{"off", .flag = &wish->off},	   {0},
+		{"at", .text = &wish->at},
+		{"as", .text = &wish->as},
+		{"volume", .text = &wish->volume},
+		{"here", .flag = &wish->here},
+		{"all", .flag = &wish->all},
+		{"newborn", .flag = &wish->newborn},
+		{"root", .text = &wish->root},
+		{"partial", .flag = &wish->partial},
+		{"off", .flag = &wish->off},
+		{"replace", .flag = &wish->replace},
+		{0},
 	};
 	struct option_words words = {.most = 1};
 	*wish = (struct wish){.root = ""};
@@ -202,6 +222,8 @@ static int parse(struct wish *wish, int argc, char **argv)
 		return status;
 	wish->guest = words.word[0];
 	wish->all |= wish->newborn;
+	if (wish->replace && (wish->all || wish->as || wish->volume || wish->partial))
+		return option_wrong("--replace cannot be used with --all, --as, --volume or --partial");
 	if (wish->all && (wish->guest || wish->as || wish->volume || wish->partial))
 		return option_wrong("--all cannot be used with a guest's name, --as, --volume or --partial");
 	return wish->all || wish->guest ? -1 : option_wrong("give the name of a guest, or --all");

@@ -12,6 +12,7 @@ struct restore_order {
 	int volume;    /* one that is in use here */
 	bool off;      /* it starts only by hand */
 	bool partial;  /* it is kept, switched off, even if something is missing */
+	bool replace;  /* it takes the place of the guest of this name, which is on that volume */
 };
 
 /* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Brings one guest back, after looking whether its backup holds all that it needs, and whether there is room. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
@@ -12,6 +13,7 @@
 #include "plan/ha/ha_names.h"
 #include "restic.h"
 #include "restore.h"
+#include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
@@ -244,6 +246,34 @@ static int enlist(const struct guest_site *site, const struct restore_order *ord
 	return guest_resource_put(order->name, guest_site_volume_name(site, order->volume), settings.autostart, report);
 }
 
+/*
+ * The present guest runs until all of the backup is on the volume. Whether it starts by itself stays as it is, because
+ * Pacemaker has rules for that. *ran: it was shut down.
+ */
+static int take_its_place(struct guest_make *make, bool *ran, struct report *report)
+{
+	const struct guest_site *site = make->site;
+	const char *hidden = strrchr(make->folder, '/') + 1;
+	struct guest_settings now, then;
+	if (guest_site_settings(&now, site, make->volume, make->name, report) < 0 ||
+	    guest_site_settings(&then, site, make->volume, hidden, report) < 0)
+		return -1;
+	memcpy(now.pinned, then.pinned, sizeof now.pinned);
+	if (guest_site_settings_store(&now, site, make->volume, hidden, report) < 0)
+		return -1;
+	int hold = guest_moving_hold(site, make->name, report);
+	if (hold < 0)
+		return -1;
+	*ran = guest_site_runs(site, make->name);
+	int result = guest_want(site, make->volume, make->name, false, report);
+	if (result == 0 && guest_wait(site, make->name, false) != EXIT_FINE)
+		result = report_error(report, make->name, "did not stop, so it is not replaced");
+	if (result == 0)
+		result = guest_make_exchange(make, report);
+	close(hold);
+	return result;
+}
+
 int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
 {
 	const struct snapshot *s = order->snapshot;
@@ -251,16 +281,23 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 			  .make = GUEST_MAKE_NULL,
 			  .from = guest_place(s->volume, s->guest),
 			  .to = guest_place(guest_site_volume_name(site, order->volume), order->name)};
-	int result = guest_make_begin(&job.make, site, order->volume, order->name, report);
+	bool ran = false;
+	int result = (order->replace ? guest_make_begin_again : guest_make_begin)(&job.make, site, order->volume,
+										  order->name, report);
 	restic_catch_signals();
 	if (result == 0)
 		result = fill(&job, report);
 	if (result == 0)
-		result = guest_make_finish(&job.make, report);
+		result =
+			order->replace ? take_its_place(&job.make, &ran, report) : guest_make_finish(&job.make, report);
 	guest_make_end(&job.make, report);
 	if (result == 0)
 		result = enlist(site, order, report);
-	if (result == 0 && !job.lacks && strcmp(s->guest, order->name) == 0)
+	if (ran && guest_want(site, order->volume, order->name, true, report) < 0)
+		result = -1;
+	if (order->replace && result == 0)
+		printf("%s %s\n", order->name, ran ? "starts again" : "was off, and stays off");
+	if (result == 0 && !order->replace && !job.lacks && strcmp(s->guest, order->name) == 0)
 		note_back(site, s);
 	guest_facts_free(&job.facts);
 	free(job.from);

@@ -211,6 +211,28 @@ int guest_make_finish(struct guest_make *make, struct report *report)
 	return result;
 }
 
+int guest_make_begin_again(struct guest_make *make, const struct guest_site *site, int volume, const char *name,
+			   struct report *report)
+{
+	*make = (struct guest_make){.site = site, .volume = volume, .name = name, .lock = -1};
+	await_catch_signals();
+	if (!guest_site_has(site, volume, name))
+		return report_error(report, name, "has no folder on %s here", guest_site_volume_name(site, volume));
+	return new_folder(make, report);
+}
+
+/* The old folder gets the name of the unfinished one, and so its fate. */
+int guest_make_exchange(struct guest_make *make, struct report *report)
+{
+	char *folder = guest_site_folder(make->site, make->volume, make->name);
+	int result = await_cancelled ? report_error(report, make->name, "interrupted") : sync_all(make, report);
+	if (result == 0 &&
+	    (renameat2(AT_FDCWD, make->folder, AT_FDCWD, folder, RENAME_EXCHANGE) < 0 || sync_folder_of(folder) < 0))
+		result = report_error(report, folder, "%s", strerror(errno));
+	free(folder);
+	return result;
+}
+
 void guest_make_end(struct guest_make *make, struct report *report)
 {
 	if (make->folder)

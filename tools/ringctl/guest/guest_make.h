@@ -38,6 +38,10 @@ int guest_make_texts(const struct guest_make *make, const char *domain, const st
 		     struct report *report);
 /* Syncs everything and gives the folder its final name. 0 or -1. */
 int guest_make_finish(struct guest_make *make, struct report *report);
+/* The same two for a folder that takes the place of the guest's present one, in one step. The guest has to be off. */
+int guest_make_begin_again(struct guest_make *make, const struct guest_site *site, int volume, const char *name,
+			   struct report *report);
+int guest_make_exchange(struct guest_make *make, struct report *report);
 /* Call this in any case: deletes what is not finished. */
 void guest_make_end(struct guest_make *make, struct report *report);
 

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The backups of a guest, and of those that are gone. The repository is asked only when somebody looks: it may be far away.
+import { perform } from './confirm.js';
+import { backUp } from './deeds.js';
+import { dialog, drawDialogs } from './dialog.js';
+import { button, h } from './dom.js';
+import { run } from './ringctl.js';
+import { tasks } from './tasks.js';
+import { count, size } from './words.js';
+
+/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./deeds.js').Deed} Deed */
+/** @typedef {{guest: string, volume: string, at: string, size: number, state: string | null}} Backup at: by the cluster's clock */
+
+const SHOWN = 4; /* the older ones are folded away */
+const NAME_MAX = 32;
+/** @type {Record<string, string>} */
+const STATES = { frozen: 'consistent', running: 'crash-consistent', stopped: 'switched off' };
+
+/** @type {{list: Backup[] | null, why: string, asking: boolean, again: boolean}} list: the newest first */
+const known = { list: null, why: '', asking: false, again: false };
+
+/** One question at a time, or they would pile up at a server that hangs. */
+export async function askBackups() {
+	known.again = known.asking;
+	if (known.asking) return;
+	known.asking = true;
+	const { out, err } = await run(null, ['ringctl', 'backup', 'list', '--json']);
+	try {
+		known.list = JSON.parse(out).backups.reverse();
+	} catch {
+		known.list = null;
+		known.why = err.replace(/^(backup|repository): error: /gm, '') || 'ringctl does not answer';
+	}
+	known.asking = false;
+	drawDialogs();
+	if (known.again) askBackups();
+}
+
+/** @param {Backup} b @returns {Deed} */
+const bringBack = b => ({
+	title: `Restore ${b.guest}`,
+	go: 'Restore',
+	words: ['restore', b.guest, '--at', b.at],
+	text: `Brings ${b.guest} back to ${b.volume} as it was on ${b.at}. If it had autostart, it then starts.`,
+});
+
+/** @param {Backup} b @returns {Deed} */
+const replace = b => ({
+	title: `Restore ${b.guest}`,
+	go: `Replace ${b.guest}`,
+	words: ['restore', b.guest, '--at', b.at, '--replace'],
+	grave: true,
+	text:
+		`All that ${b.guest} has written since ${b.at} will be lost. Nothing changes until the whole backup has been ` +
+		'read. Then the guest is shut down and replaced, and starts again if it was running.',
+});
+
+/** @param {Backup} b @param {Cluster} cluster @returns {Deed} */
+function beside(b, cluster) {
+	const called = (/** @type {string} */ end) => b.guest.slice(0, NAME_MAX - end.length) + end;
+	const taken = new Set([...cluster.guests.map(g => g.name), ...lasting().map(t => t.words.at(-1))]);
+	let name = called('-old');
+	for (let n = 2; taken.has(name); n++) name = called(`-old${n}`);
+	return {
+		title: `Restore ${b.guest} as ${name}`,
+		go: 'Restore',
+		words: ['restore', b.guest, '--at', b.at, '--as', name],
+		text: `Makes the guest ${name} from the backup of ${b.at}, and leaves ${b.guest} as it is. The copy gets its own MAC addresses, and stays off until you start it.`,
+	};
+}
+
+const lasting = () => [...tasks.values()].filter(t => t.status === null);
+
+/** @param {Backup} b @param {Cluster} cluster */
+function row(b, cluster) {
+	const exists = cluster.guests.some(g => g.name === b.guest);
+	const act = (/** @type {string} */ label, /** @type {() => Deed} */ deed) =>
+		button(`${label} …`, () => perform(deed()), {
+			class: 'small',
+			'aria-label': `${label}: ${b.guest} of ${b.at}`,
+			disabled: cluster.quorate === false,
+		});
+	return h(
+		'li',
+		{ 'data-key': b.at },
+		h('span', {}, b.at, h('small', { class: 'quiet' }, [size(b.size), STATES[b.state ?? '']].filter(Boolean).join(', '))),
+		exists && act('Restore a copy', () => beside(b, cluster)),
+		act('Restore', () => (exists ? replace(b) : bringBack(b))),
+	);
+}
+
+/** Of several in one minute, --at can name only the last. @param {string} name @param {Cluster} cluster */
+function rows(name, cluster) {
+	const own = (known.list ?? []).filter(b => b.guest === name);
+	const all = own.filter((b, i) => b.at !== own[i - 1]?.at).map(b => row(b, cluster));
+	const older = all.splice(SHOWN);
+	if (all.length === 0) return [h('p', { class: 'quiet' }, `${name} has no backup yet.`)];
+	return [
+		h('ul', {}, all),
+		older.length > 0 && h('details', {}, h('summary', {}, count(older.length, 'older backup')), h('ul', {}, older)),
+	];
+}
+
+const unknown = () => h('p', { class: 'quiet', role: 'status' }, known.asking ? 'Asking the repository …' : known.why);
+
+/** The tasks that the list has been asked again for. @type {Set<string>} */
+const counted = new Set();
+
+/** The dialog covers the page's own list of tasks. @param {string} name */
+function lastTask(name) {
+	const about = (/** @type {string[]} */ [one, two, three]) =>
+		one === 'restore' ? two === name : one === 'backup' && two === 'now' && (three ?? name) === name;
+	const task = [...tasks.values()].filter(t => about(t.words)).sort((a, b) => b.begun - a.begun)[0];
+	if (!task || (task.status !== null && Date.now() - (task.ended ?? 0) > 600000)) return null;
+	if (task.status !== null && !counted.has(task.id)) {
+		counted.add(task.id);
+		askBackups();
+	}
+	const doing = task.words[0] === 'restore' ? 'Restoring …' : 'Backing up …';
+	const text = [task.status === null && doing, task.said.at(-1)].filter(Boolean).join(' ');
+	return h('p', { class: task.status ? 'error' : 'quiet', role: 'status', 'data-key': 'task' }, text);
+}
+
+/** @param {string} name @param {Cluster} cluster */
+export function backups(name, cluster) {
+	const none = !known.list && known.why.startsWith('this cluster has none');
+	return h(
+		'section',
+		{ class: 'backups', 'aria-label': 'Backups', 'data-key': 'backups' },
+		h('header', {}, h('h3', {}, 'Backups'), !none && button('Back up now …', () => perform(backUp(name)), { class: 'small' })),
+		lastTask(name),
+		none ? h('p', { class: 'quiet' }, 'This cluster makes none; add [backup] to its profile.') : known.list ? rows(name, cluster) : unknown(),
+	);
+}
+
+/** Guests that have backups, but are not in the cluster. @param {() => Cluster | null} now */
+export function gone(now) {
+	askBackups();
+	dialog('Restore a guest that is gone', () => {
+		const cluster = now();
+		if (!cluster || !known.list) return [unknown()];
+		const names = [...new Set(known.list.map(b => b.guest))].filter(name => !cluster.guests.some(g => g.name === name)).sort();
+		if (names.length === 0) return [h('p', {}, "No guest that has a backup is missing. To see a guest's backups, click its name.")];
+		return names.map(name =>
+			h('section', { class: 'backups', 'data-key': name }, h('header', {}, h('h3', {}, name)), lastTask(name), rows(name, cluster)),
+		);
+	});
+}
