@@ -14,6 +14,7 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
@@ -78,7 +79,11 @@ int backup_job_lock(const char *volume, const char *guest)
 
 static bool runs(const char *root, const char *guest)
 {
-	return exists(xasprintf("%s/run/libvirt/qemu/%s.pid", root, guest));
+	char *path = xasprintf("%s/run/libvirt/qemu/%s.pid", root, guest), *text = read_file(path, NULL, 64);
+	pid_t pid = text ? (pid_t)strtol(text, NULL, 10) : 0;
+	free(text);
+	free(path);
+	return pid > 0 && kill(pid, 0) == 0;
 }
 
 /*

@@ -27,10 +27,10 @@ int backup_job_sweep(const char *root, const char *volume, struct report *report
 
 /* --- for the backup itself --- */
 
-/* Takes the lock of a guest, or of the volume (NULL). Returns a descriptor to close; -1: errno, EAGAIN if it is held. */
+/* Takes the lock of a guest, or of the volume (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held. */
 int backup_job_lock(const char *volume, const char *guest);
 
-/* Thaws the guest if it has the mark BACKUP_FROZEN. 0: it was still frozen; 1: it was not; -1: not known to be thawed. */
+/* Thaws the guest if it has the mark BACKUP_FROZEN. 0: it was frozen; 1: it was not; -1: it may still be. */
 int backup_job_thaw(const char *root, const char *volume, const char *guest, struct report *report);
 
 /* Undoes everything. The caller has the guest's lock. */

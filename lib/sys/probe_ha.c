@@ -278,17 +278,6 @@ static void take_config(struct health_facts *facts, const struct ha_state *state
 	xmlFreeDoc(doc);
 }
 
-/* Which replicas are being read. */
-static void take_backups(struct health_facts *facts, const struct ha_state *state)
-{
-	for (int i = 0; i < facts->cluster->n; i++) {
-		const char *node = facts->cluster->node[i].name, *read = ha_attribute(state, node, HA_ATTR_BACKUP);
-		struct ha_volume *volume = read ? volume_of(facts, "%s", read) : NULL;
-		if (volume)
-			volume->read_by = i + 1;
-	}
-}
-
 /* --- all of it ------------------------------------------------------------------------------ */
 
 static void take_resources(struct health_facts *facts, const struct ha_state *state)
@@ -352,7 +341,6 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	take_fencers(facts, state);
 	take_scores(facts, state);
 	take_permissions(facts, state);
-	take_backups(facts, state);
 	take_clauses(facts, state);
 	if (cib)
 		take_config(facts, state, cib);

@@ -668,12 +668,20 @@ put dumped <<'END'
 </domain>
 END
 : >log/calls
+expect 1 adopt made <<'END'
+made: warning: uses libvirt's network 'default', which exists only on this node; connect it to br0
+made: warning: uses the CPU of its node; to make it run on both nodes: ringctl guest pin made
+made: error: /srv/r1/images/made.raw cannot be moved into its folder: No such file or directory
+END
+put root/srv/r1/images/made.raw <<<precious
 expect 0 adopt made <<'END'
 made: warning: uses libvirt's network 'default', which exists only on this node; connect it to br0
 made: warning: uses the CPU of its node; to make it run on both nodes: ringctl guest pin made
+/srv/r1/images/made.raw is now /srv/r1/guests/made/disk1.raw
 made is now a guest of the cluster, on r1
 END
-cmp dumped $folder/made/domain.xml || fail "its definition"
+grep -q 'file="/srv/r1/guests/made/disk1.raw"' $folder/made/domain.xml || fail "$(cat $folder/made/domain.xml)"
+[[ $(cat $folder/made/disk1.raw) = precious && ! -e root/srv/r1/images/made.raw ]] || fail "its disk has not moved"
 grep -q "undefine made" log/calls || fail "libvirt keeps it: $(cat log/calls)"
 has '//primitive[@id="vm-made"]' || fail "Pacemaker does not have it"
 sed -i -e 's|made|other|' -e 's|/srv/r1/images|/var/lib/libvirt/images|' -e 's|</devices>|<hostdev/></devices>|' dumped
@@ -787,11 +795,14 @@ put root/var/lib/libvirt/qemu/nvram/bare_VARS.fd <was.fd
 put root/var/lib/libvirt/swtpm/0-1/tpm2/tpm2-00.permall <<<kept
 put root/run/libvirt/qemu/bare.pid <<<$$
 : >log/calls
+put root/srv/r1/images/bare.raw <<<precious
 expect 0 adopt bare <<'END'
 bare: warning: changes to its firmware settings are lost until it starts anew; run: ringctl guest stop bare, then start
 bare: warning: may still suspend itself, which the cluster takes for a failure, until it starts anew; run: ringctl guest stop bare, then start
+/srv/r1/images/bare.raw is now /srv/r1/guests/bare/disk1.raw
 bare is now a guest of the cluster, on r1
 END
+[ "$(readlink root/srv/r1/images/bare.raw)" = /srv/r1/guests/bare/disk1.raw ] || fail "libvirt's name of its disk is gone"
 cmp was.fd $folder/bare/nvram.fd || fail "its firmware has forgotten"
 grep -q '<nvram template="/t">/srv/r1/guests/bare/nvram.fd</nvram>' $folder/bare/domain.xml || fail "$(cat $folder/bare/domain.xml)"
 grep -q '<suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/>' $folder/bare/domain.xml || fail "$(cat $folder/bare/domain.xml)"

@@ -559,12 +559,3 @@ END
 run 1 home r9 <<'END'
 ringctl: the cluster has no volume r9; it has r1 to r3
 END
-
-# A node does not go off in the middle of the backup that it makes.
-cluster ""
-line state/attribute/node3.ringlet-backup r1
-run 1 drain node3 --reboot <<'END'
-r1: error: is being backed up by node3, which would break that off; wait for the end
-note: to do it anyway, add: --force REASON
-refused; nothing was changed
-END

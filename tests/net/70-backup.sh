@@ -1,175 +1,376 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# ringctl backup half, as node3 reads its half of r1 while node1 writes to the other: what is stored is the moment of the cut,
-# writes never stop for long, and whoever is killed at any moment, the halves are connected again. File systems, loop
-# devices, restic and the freezing are real; DRBD, Pacemaker and ssh are played. Everything lies in a name space of its
-# own, with file systems of its own over /etc, /dev, /run and /srv: nothing of this machine is written to.
-# shellcheck disable=SC2016,SC1091 # what is in quotes is for the players; the keys are written here
+# ringctl backup store, with the libvirt, QEMU and restic of the nodes: what is stored is the moment of the cut, and
+# whatever happens meanwhile, the guest runs on, nothing is left over, and a backup is whole or not there. Only Pacemaker
+# is played, and a loop device stands for DRBD. All of it happens in namespaces, on an overlay of the nodes' root.
+# Arguments: its functions. slow_agent and figures take minutes, and run only when they are named.
+# shellcheck disable=SC2016,SC1091,SC2317 # what is in quotes is for the players; the keys are written here
 set -eu
-[ "$(id -u)" = 0 ] || { echo "needs root"; exit 77; }
-for tool in losetup cc; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
-[ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed"; exit 77; }
-case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is older than that of the nodes"; exit 77 ;; esac
-if [ -z "${PLAY-}" ]; then
-	PLAY=$(mktemp -d)
-	export PLAY
-	trap 'rm -rf "$PLAY"' EXIT # nothing is mounted below it here
-	unshare --mount --propagation private "$0"
+. "$(dirname "$0")/../captured.sh"
+if [ "$$" != 1 ]; then
+	[ "$(id -u)" = 0 ] || { echo "needs root"; exit 77; }
+	for need in /dev/fuse /dev/loop-control build/node-base.tar build/root/ready build/guest.raw; do
+		[ -e $need ] || { echo "needs $need"; exit 77; }
+	done
+	tmp=$(mktemp -d)
+	trap 'rm -rf "$tmp"' EXIT # nothing is mounted below it here
+	unshare --mount --net --pid --fork --kill-child --propagation private bash "$0" "$tmp" "$@"
 	exit
 fi
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$PLAY"
-mkdir bin up work
-ln -s "$restic" bin/
-export PATH="$PLAY/bin:$PATH" LC_ALL=C ASAN_OPTIONS=verify_asan_link_order=0
-play() { { echo '#!/bin/sh'; cat; } >"bin/$1" && chmod +x "bin/$1"; }
 
-# --- node3, and what it has of node1
-for k in 1 3; do
-	captured_plan tree $k 00000000-0000-4000-8000-000000000001 '[backup]
-to = /srv/nas'
-	cp tree/etc/ringlet/node.ini node$k.ini
+# --- node1, with r1 in use
+tmp=$1 root=$1/root
+shift
+mkdir "$root" "$tmp/up" "$tmp/work"
+mount -t overlay overlay -o "lowerdir=build/root,upperdir=$tmp/up,workdir=$tmp/work" "$root"
+tar -C "$root" -xf build/node-base.tar ./{bin,sbin,lib,lib64,etc,var/run} ./var/{lib,cache,log}/libvirt ./usr/share/{qemu,seabios,libvirt}
+mkdir -p "$root"/{dev,proc,sys,run,tmp,root,t/lib,t/bin,old,srv/r1,srv/nas}
+cp "${RINGCTL:-build/san/ringctl}" build/guest.raw "$root/t"
+! command -v rclone >/dev/null || cp "$(command -v rclone)" "$root/t/bin"
+[ "$*" = "${*/slow_agent/}" ] || cp build/debian.qcow2 "$root/t"
+for library in $(ldd "$root/t/ringctl" | awk '/=>/ { print $3 }'); do
+	[ -e "$root/usr/lib/x86_64-linux-gnu/${library##*/}" ] || cp "$library" "$root/t/lib"
 done
-mount -t overlay overlay -o "lowerdir=/etc,upperdir=$PLAY/up,workdir=$PLAY/work" /etc
-mkdir -p /etc/ringlet
-cp tree/etc/ringlet/* /etc/ringlet/
-printf "RESTIC_%s='%s'\n" REPOSITORY /srv/nas PASSWORD 'pass word' CACHE_DIR /run/cache >/etc/ringlet/backup.env
-truncate -s 64M disk1 disk3
-mkfs.ext4 -q -F disk1
-own=$(losetup --find --show disk1)
-copy=$(losetup --find --show disk3)
-trap 'touch enough; wait; umount /srv/r1 || :; losetup -d "$own" "$copy"' EXIT
-mount -t tmpfs tmpfs /run
-mkdir /run/dev
-mount -t tmpfs tmpfs /run/dev
-cp -a /dev/null /dev/zero /dev/urandom /dev/loop* /run/dev/
-cp -a "$own" /run/dev/drbd0
-mkdir /run/dev/md
-ln -s "../${copy##*/}" /run/dev/md/copy
-mount --move /run/dev /dev
-mount -t tmpfs tmpfs /srv
-mkdir /srv/r1 /srv/nas
-mount -t tmpfs tmpfs /srv/nas
-mount -t ext4 /dev/drbd0 /srv/r1
-
-# --- the players. /proc/drbd of a node is the file drbdK.
-cc -shared -fPIC -o played.so -x c - <<'END'
+cc -shared -fPIC -o "$root/t/lib/drbd.so" -x c - <<'END'
 #define _GNU_SOURCE
-#include <dlfcn.h>
-#include <stdlib.h>
-#include <string.h>
-#define PLAYED(name)                                                                                                    \
-	int name(const char *path, int flags, int mode)                                                                \
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#define PLAYED(name, type)                                                                                             \
+	int name(int fd, struct type *st)                                                                              \
 	{                                                                                                              \
-		int (*real)(const char *, int, int) = dlsym(RTLD_NEXT, #name);                                         \
-		return real(strcmp(path, "/proc/drbd") == 0 ? getenv("DRBD") : path, flags, mode);                     \
+		int result = fstatat(fd, "", (struct stat *)st, AT_EMPTY_PATH);                                        \
+		if (S_ISDIR(st->st_mode) && major(st->st_dev) == 7)                                                    \
+			st->st_dev = makedev(147, 0);                                                                  \
+		return result;                                                                                         \
 	}
-PLAYED(open)
-PLAYED(open64)
+PLAYED(fstat, stat)
+PLAYED(fstat64, stat64)
 END
-play ringctl <<<"LD_PRELOAD=$PLAY/played.so exec $ringctl \"\$@\""
-play drbdadm <<'END'
-state() { # NODE MINOR CONNECTION ROLES DISKS: the other volume of that node is well
-	{
-		echo 'version: 8.4.11 (api:1/proto:86-101)'
-		for minor in 0 1; do
-			[ $minor = "$2" ] && words="cs:$3 ro:$4 ds:$5" || words="cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate"
-			printf ' %s: %s C r-----\n    ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:0\n' $minor "$words"
-		done
-	} >"$PLAY/new$1" && mv "$PLAY/new$1" "$PLAY/drbd$1"
-}
-case $1 in
-disconnect)
-	[ ! -e "$PLAY/hangs" ] || { sleep 8; exit 1; }
-	cp --sparse=always "$PLAY/disk1" "$PLAY/cut" && dd if="$PLAY/cut" of="$PLAY/disk3" bs=1M conv=notrunc status=none
-	state 3 1 StandAlone Secondary/Unknown Outdated/DUnknown
-	state 1 0 WFConnection Primary/Unknown UpToDate/Outdated ;;
-adjust)
-	state 3 1 Connected Secondary/Primary UpToDate/UpToDate
-	state 1 0 Connected Primary/Secondary UpToDate/UpToDate ;;
-esac
-END
-play ssh <<'END'
-for line; do :; done
-export DRBD=$PLAY/drbd1
-exec unshare --mount sh -c "mount --bind -o ro $PLAY/node1.ini /etc/ringlet/node.ini && $line"
-END
+captured_plan "$root" 1 00000000-0000-4000-8000-000000000001 '[backup]
+to = /srv/nas'
+printf "RESTIC_%s='%s'\n" REPOSITORY /srv/nas PASSWORD 'pass word' CACHE_DIR /run/cache >"$root/etc/ringlet/backup.env"
+printf '%s\n' 'security_driver = "none"' 'cgroup_controllers = []' 'stdio_handler = "file"' >"$root/etc/libvirt/qemu.conf"
+mount -t proc proc "$root/proc"
+mount -t sysfs sysfs "$root/sys"
+for folder in dev run srv/nas; do mount -t tmpfs tmpfs "$root/$folder"; done
+cp -a /dev/{null,zero,random,urandom,fuse,fd,stdin,stdout,stderr} "$root/dev"
+truncate -s 2G "$tmp/volume"
+mkfs.ext4 -q -m 1 "$tmp/volume"
+loop=$(losetup --find --show --direct-io=on "$tmp/volume")
+cp -a "$loop" "$root/dev/drbd0"
+chroot "$root" mount /dev/drbd0 /srv/r1 || :
+losetup --detach "$loop" # when it is unmounted
+cd "$root"
+pivot_root . old
+export PATH=/t/bin:/usr/sbin:/usr/bin LC_ALL=C
+hash -r
+umount --lazy /old
+mount --make-rshared /
+cd /t
+play() { { echo '#!/bin/sh'; cat; } >"bin/$1" && chmod +x "bin/$1"; }
+play ringctl <<<'ASAN_OPTIONS=verify_asan_link_order=0 LD_LIBRARY_PATH=/t/lib LD_PRELOAD=drbd.so exec /t/ringctl "$@"'
 play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
-play attrd_updater <<<'echo "$*" >>$PLAY/said'
-play crm_attribute <<<'echo "$*" >>$PLAY/said'
-play virsh <<<'exit 1'
-play slow <<<"case \" \$* \" in *' backup '*) sleep 3 ;; esac; exec $restic \"\$@\""
-export DRBD=$PLAY/drbd3
-drbdadm adjust r1
-
-# --- a guest that writes
-mkdir -p /srv/r1/guests/web
-head -c 8M /dev/urandom >/srv/r1/guests/web/disk1.raw
-echo '<domain/>' >/srv/r1/guests/web/domain.xml
-(while [ ! -e enough ]; do date +%s.%N >>/srv/r1/guests/web/writes; sync /srv/r1/guests/web/writes; sleep 0.05; done) &
-by_hand() { (set -a && . /etc/ringlet/backup.env && "$restic" -q "$@"); }
+for tool in attrd_updater crm_attribute; do play $tool <<<'echo "$*" >>/t/told'; done
+play cibadmin <<'END'
+echo '<cib><configuration><nodes><node uname="node1"><instance_attributes><nvpair name="ringlet-stored-web" value="1"/>
+	</instance_attributes></node></nodes><resources><primitive id="vm-web"/></resources></configuration></cib>'
+END
+play restic <<'END'
+case " $* " in *' backup '*) [ ! -p /t/gate ] || read -r _ </t/gate ;; esac
+exec /usr/bin/restic "$@"
+END
+by_hand() { (set -a && . /etc/ringlet/backup.env && /usr/bin/restic -q "$@"); }
+libvirtd --daemon
 by_hand init
-count() { by_hand snapshots --json | grep -o short_id | wc -l; }
-half() { # STATUS PATTERN: what it says
-	status=0
-	ringctl backup half r1 >out 2>&1 || status=$?
+
+view=/run/ringlet/backup/guests guests=/srv/r1/guests
+define() { # NAME FILE...: its disks
+	local name=$1 file letter disks=
+	shift
+	for letter in a b c; do
+		[ $# -gt 0 ] || break
+		file=$1 && shift
+		[[ $file = /* ]] || file=$guests/$name/$file
+		disks+="<disk type='file' device='disk'><driver name='qemu' type='${file##*.}' cache='none'/>
+			<source file='$file'/><target dev='vd$letter' bus='virtio'/></disk>"
+	done
+	put "$guests/$name/domain.xml" <<-END
+		<domain type='qemu'><name>$name</name><memory unit='MiB'>${memory-64}</memory><os><type machine='pc'>hvm</type></os>
+		<features><acpi/></features><devices>$disks<controller type='usb' model='none'/>
+		<channel type='unix'><target type='virtio' name='org.qemu.guest_agent.0'/></channel></devices></domain>
+	END
+}
+start() { virsh -q create "$guests/$1/domain.xml"; }
+write() { # BYTE RANGE: as the guest web would, to its second disk
+	virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"write -q -P $1 $2\"" >/dev/null
+}
+count() { by_hand snapshots --no-lock --json --host demo | grep -o short_id | wc -l; }
+stored() { by_hand dump --no-lock --host demo --path "$view/$1" latest "$view/$1/$2"; } # GUEST FILE
+begin() { # [GUEST]: the cut is made, and restic waits until go_on
+	before=$(count)
+	mkfifo gate
+	ringctl backup store r1 "${1-web}" >out 2>&1 &
+	backup=$!
+	exec 8>gate
+	rm gate
+}
+go_on() { exec 8>&-; }
+nothing_is_left() {
+	local left
+	left=$(find /srv/r1/.backup $view /run/ringlet/backup/r1 -mindepth 1 ! -name '*.lock' 2>/dev/null || :)
+	[ -z "$left" ] || fail "left over: $left"
+	! pgrep -r DRS qemu-storage || fail "the daemon is left over"
+	virsh domjobinfo web | grep -q 'Job type: *None' || fail "libvirt's job is left over"
+	[ "$(virsh domstate web)" = running ] || fail "web is $(virsh domstate web --reason)"
+}
+ends() { # STATUS PATTERN
+	local status=0
+	wait "$backup" || status=$?
 	[ "$status" = "$1" ] || fail "exit status $status, not $1: $(cat out)"
 	grep -q "$2" out || fail "did not say '$2' but: $(cat out)"
+	nothing_is_left
 }
-connected() { grep -q '1: cs:Connected' drbd3 || fail "the halves are not connected $1"; }
+fails() { # PATTERN
+	ends 1 "$1"
+	[ "$(count)" = "$before" ] || fail "a bad backup counts"
+}
+store() { # GUEST STATUS PATTERN
+	ringctl backup store r1 "$1" >out 2>&1 &
+	backup=$!
+	ends "$2" "$3"
+}
+define web disk1.raw disk2.raw
+cp guest.raw $guests/web/disk1.raw
+head -c 8M /dev/urandom >$guests/web/disk2.raw
+fallocate -l 64M $guests/web/disk2.raw
+start web
 
-half 0 '^web: stored$'
-connected "after a backup"
-[ ! -s /run/ringlet/backup.lock ] || fail "the lock is not empty"
-[ "$(tail -n 1 said)" = '--node node3 --name ringlet-backup --delete' ] || fail "Pacemaker was told: $(cat said)"
-by_hand dump latest /run/ringlet/backup/guests/web/disk1.raw | cmp - /srv/r1/guests/web/disk1.raw || fail "another disk"
+# It shares its blocks with a backup of the plain file, as 0.2.0 made it.
+moment() {
+	cp $guests/web/disk2.raw was
+	by_hand backup --host plain was
+	local size
+	size=$(du -sk /srv/nas | cut -f 1)
+	touch $guests/web/{keep,web.state}
+	begin
+	write 7 '0 16M'
+	go_on
+	ends 0 '^web: stored$'
+	rm $guests/web/{keep,web.state}
+	! cmp -s was $guests/web/disk2.raw || fail "the guest has not written"
+	stored web disk2.raw | cmp - was || fail "the backup is of another moment"
+	(($(du -sk /srv/nas | cut -f 1) - size < 1024)) || fail "the blocks are not shared"
+	by_hand ls -l --host demo latest | awk '/^-/ && /web/ { sub(".*/", "", $NF); print $NF, /disk/ ? $1 : $NF }' >listed
+	diff - listed <<<$'disk1.raw -rw-------\ndisk2.raw -rw-------\ndomain.xml domain.xml' || fail "other files"
+	by_hand snapshots --json --host demo | grep -q '"tags":\["r1"\]' || fail "0.2.0 would not see it"
+	grep -q ringlet-stored-web told || fail "the cluster was not told"
+}
 
-# What is stored is read back, and the cluster remembers how that went.
-ringctl backup verify >out 2>&1 || fail "verify: $(cat out)"
-grep -q '^the backups are whole; part' out || fail "verify said: $(cat out)"
-tail -n 1 said | grep -q -e '--name ringlet-verified --update [0-9]' || fail "Pacemaker was told: $(tail -n 1 said)"
-pack=$(find /srv/nas/data -type f -size +1M | head -n 1)
-mv "$pack" lost
-! ringctl backup verify >out 2>&1 || fail "verify misses a lost file: $(cat out)"
-tail -n 1 said | grep -q -e '--name ringlet-verified --update -[0-9]' || fail "Pacemaker was told: $(tail -n 1 said)"
-mv lost "$pack"
+# Its name is that of a file which backups leave out. Its image leans on a file elsewhere.
+stopped() {
+	define keep disk1.raw disk2.qcow2
+	cp guest.raw $guests/keep/disk1.raw
+	head -c 1M /dev/urandom >/srv/r1/base
+	qemu-img create -q -f qcow2 -b /srv/r1/base -F raw $guests/keep/disk2.qcow2
+	store keep 0 '^keep: stored$'
+	stored keep disk1.raw | cmp - guest.raw || fail "keep lacks its disk"
+	stored keep disk2.qcow2 | cmp - /srv/r1/base || fail "the image is not complete"
+	! stored keep domain.xml | grep 'type=.qcow2' || fail "the definition does not match the disk"
+	begin keep
+	start keep
+	go_on
+	fails 'keep: error: is not stored: disk1.raw was changed'
+	virsh -q destroy keep
+	define keep /srv/r1/base.raw
+	mv /srv/r1/base{,.raw}
+	store keep 1 'keep: error: is not stored: its disk /srv/r1/base.raw is not a file in'
+	rm -r $guests/keep
+}
+
+job_ends() {
+	begin
+	virsh -q domjobabort web
+	go_on
+	fails "web: error: is not stored: the guest or libvirt's backup job ended"
+}
+
+gives_way() {
+	begin
+	ringctl backup store r1 2>&1 | grep -q 'another backup of this volume is running' || fail "two backups at once"
+	ringctl backup end r1 || fail "it does not end"
+	nothing_is_left
+	go_on
+	fails 'gave way'
+}
+
+killed() {
+	begin
+	pkill -KILL --parent $backup
+	fails 'web: error: is not stored: its backup was killed'
+	go_on
+	begin
+	kill -STOP $backup
+	pkill -KILL --parent $backup
+	kill -KILL $backup
+	wait $backup 2>/dev/null || :
+	go_on
+	store web 0 '^web: stored$'
+}
+
+# Somebody else takes all the room at once, and the guest overwrites its whole disk.
+volume_full() {
+	begin
+	kill -STOP "$(pgrep --parent $backup)"
+	fallocate -l 2G /srv/r1/fill 2>/dev/null || :
+	write 9 '0 60M'
+	cmp -n 60M $guests/web/disk2.raw <(tr '\0' '\11' </dev/zero) || fail "the guest's write has failed"
+	pkill -CONT --parent $backup
+	fails 'web: error: is not stored: its volume is running out of room'
+	go_on
+	rm /srv/r1/fill
+}
+
+# Another restic holds a lock that is not stale.
+locked() {
+	mkfifo input
+	by_hand backup --host other --stdin <input &
+	local other=$!
+	exec 7>input
+	echo data >&7
+	until [ "$(by_hand list locks --no-lock)" ]; do sleep 0.1; done
+	store web 0 '^web: stored$'
+	exec 7>&-
+	wait $other
+}
+
+# Its backup is interrupted while restic has the lock; and a check is killed, which leaves an exclusive one.
+no_lock_stays() {
+	local locks=/srv/nas/locks
+	ringctl backup store r1 web >out 2>&1 &
+	backup=$!
+	until compgen -G "$locks/$(printf '?%.0s' {1..64})" >/dev/null; do sleep 0.01; done
+	kill $backup
+	wait $backup || :
+	[ -z "$(ls $locks)" ] || fail "an interrupted restic leaves its lock"
+	by_hand check --read-data --limit-download 1000 &
+	until compgen -G "$locks/$(printf '?%.0s' {1..64})" >/dev/null; do sleep 0.01; done
+	pkill -KILL -x restic
+	wait $! || :
+	ringctl backup now >out 2>&1 || : # it gets as far as Pacemaker
+	[ -z "$(ls $locks)" ] || fail "a stale lock stays: $(cat out)"
+}
+
+# Nothing can be forgotten there.
+append_only() {
+	[ -e bin/rclone ] || { echo "skipped: rclone is not installed"; return; }
+	ip link set lo up
+	rclone -q serve restic --append-only --addr 127.0.0.1:8000 /srv/nas 2>/dev/null &
+	local server=$! good
+	until curl -so /dev/null 127.0.0.1:8000/config; do sleep 0.1; done
+	sed -i "s|'/srv/nas'|'rest:http://127.0.0.1:8000/'|" /etc/ringlet/backup.env
+	good=$(count)
+	store web 0 '^web: stored$'
+	job_ends
+	[ "$(count)" = $((good + 1)) ] || fail "not one more backup"
+	sed -i "s|'rest:.*'|'/srv/nas'|" /etc/ringlet/backup.env
+	kill $server
+}
 
 # A new password opens the old backups, and the old one nothing. An exchange that was cut off says it twice.
-ringctl backup password </dev/null || fail "the password could not be changed"
-for _ in 1 2; do printf another | ringctl backup password || fail "the password is not changed"; done
-! by_hand cat config >out 2>&1 || fail "the old password opens the backups"
-grep -q 'wrong password' out || fail "the old password fails for another reason: $(cat out)"
-sed -i "s/'pass word'/'another'/" /etc/ringlet/backup.env
-[ "$(count)" = 1 ] || fail "the new password does not open the backups"
+password() {
+	ringctl backup password </dev/null || fail "the password could not be changed"
+	for _ in 1 2; do printf another | ringctl backup password || fail "the password is not changed"; done
+	by_hand cat config 2>&1 | grep -q 'wrong password' || fail "the old password opens the backups"
+	sed -i "s/'pass word'/'another'/" /etc/ringlet/backup.env
+	by_hand cat config >/dev/null || fail "the new password does not open the backups"
+}
 
-# Killed, while restic goes on reading: nobody connects the halves under it, and then the next one does.
-ln -sf slow bin/restic
-ringctl backup half r1 >out 2>&1 &
-killed=$!
-for _ in {1..100}; do grep -q StandAlone drbd3 && break; sleep 0.1; done
-sleep 1
-kill -KILL $killed
-half 1 'another backup is running on node3'
-grep -q '1: cs:StandAlone' drbd3 || fail "the halves were connected under a reader"
-for _ in {1..100}; do ringctl backup half r1 >out 2>&1 && break; sleep 0.5; done
-grep -q '^web: stored$' out || fail "no backup succeeds after a killed one: $(cat out)"
-connected "after a killed backup"
+# The Debian guest, whose freeze takes as long as /delay says.
+slow_agent() {
+	local run
+	agent() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2\}}"; }
+	inside() { agent exec "{\"path\": \"/bin/sh\", \"input-data\": \"$(base64 -w 0)\"}" >/dev/null; }
+	thawed() { agent fsfreeze-status | grep -q thawed || fail "db is frozen"; }
+	memory=512 define db disk1.qcow2
+	mv debian.qcow2 $guests/db/disk1.qcow2
+	start db
+	until agent ping >/dev/null 2>&1; do sleep 2; done
+	store db 0 '^db: stored$'
+	by_hand snapshots --json --host demo --path $view/db | grep -q state=frozen || fail "it was not frozen: $(cat out)"
+	thawed
+	inside <<-'END'
+		printf '#!/bin/sh\n[ $1 = thaw ] || sleep $(cat /delay)\n' >/hook; chmod +x /hook; echo 40 >/delay
+		mkdir -p /etc/qemu; printf '[general]\nfsfreeze-hook=/hook\n' >/etc/qemu/qemu-ga.conf
+		systemctl --no-block restart qemu-guest-agent
+	END
+	sleep 20
+	run=$SECONDS
+	store db 0 '^db: stored$'
+	{ ((SECONDS - run >= 40)) && ! grep crash-consistent out; } || fail "40 s for the freeze: $(cat out)"
+	thawed
+	inside <<<'echo 100 >/delay'
+	sleep 2
+	store db 0 'could not be frozen, so its backup is crash-consistent'
+	thawed
+	inside <<<'echo 15 >/delay'
+	sleep 2
+	ringctl backup store r1 db >out 2>&1 &
+	backup=$!
+	until [ -e /srv/r1/.backup/db/frozen ]; do sleep 0.1; done
+	sleep 1
+	ringctl backup end r1 || fail "it does not end in the middle of a freeze"
+	thawed
+	ends 1 'gave way'
+	virsh -q destroy db
+}
 
-# The halves meet again: what was read since is no backup.
-before=$(count)
-(for _ in {1..100}; do grep -q StandAlone drbd3 && break; sleep 0.1; done; sleep 1; drbdadm adjust r1) &
-half 1 'web: error: is not stored: the replicas of r1 have reconnected'
-[ "$(count)" = "$before" ] || fail "a bad backup was kept"
+# ringctl beside restic alone, each with bytes of its own, then again with the same; and what is left without any data.
+figures() {
+	local disk=$guests/web/disk2.raw
+	took() { local began=$EPOCHREALTIME; "${@:2}" >/dev/null; awk -v w="$1" "BEGIN { printf \"seen: %s: %.2f s\n\", w, $EPOCHREALTIME - $began }"; }
+	both() { # WHAT
+		dd if=/srv/r1/plain iflag=nocache count=0 status=none
+		took "$1, restic alone" by_hand backup --force --host alone /srv/r1/plain
+		took "$1, ringctl" ringctl backup store r1 web
+	}
+	disks() { # COMMAND FILE makes one
+		virsh -q destroy web
+		for file in $disk /srv/r1/plain; do rm -f "$file" && "$@" "$file"; done
+		sync
+		virsh -q create --paused $guests/web/domain.xml
+	}
+	random() { head -c 500M /dev/urandom >"$1"; }
+	writes() { # WHEN FIRST-MiB [SIZE]: each in another 64 KiB, and each waits for the disk
+		local k
+		for ((k = 0; k < 1000; k++)); do
+			echo "qemu-monitor-command web --hmp 'qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"write -q -f $(($2 * 1024 + k * 64))k ${3-4k}\"'"
+		done >commands
+		took "1000 writes of ${3-4k}, $1" virsh -q <commands
+	}
+	disks truncate -s 1M
+	both "no data"
+	disks truncate -s 4G
+	both "4 GiB of holes"
+	disks random
+	both "500 MiB, new"
+	both "500 MiB, known"
+	virsh -q resume web
+	writes "which is only the way to QEMU" 0 0
+	writes "without a backup" 0
+	writes "without a backup" 100 64k
+	begin
+	writes "while restic waits" 0
+	writes "while restic waits" 100 64k
+	writes "the same places again" 0
+	go_on
+	writes "while restic reads" 200
+	ends 0 '^web: stored$'
+	writes "without a backup" 200
+}
 
-# The half cannot be cut off: the guests go on all the same.
-touch hangs
-half 1 'r1 was not cut off while it was frozen'
-touch enough
-wait
-awk 'p && $1 - p > m { m = $1 - p } { p = $1 } END { print "seen: writes stood still for " m " s at most"; exit m > 7 }' \
-	/srv/r1/guests/web/writes || fail "writes stood still for too long"
-connected "at the end"
+[ $# -gt 0 ] || set -- moment stopped job_ends gives_way killed volume_full locked no_lock_stays append_only password
+for step; do
+	echo "$step"
+	"$step"
+done

@@ -588,33 +588,15 @@ static void reads(const char *node, const char *volume)
 	free(with);
 }
 
-/* A half that is cut off to be read is no loss, whichever node is asked. */
+/* A node that has 0.2.0 detaches its replica for a backup. */
 static void a_half_is_read(void **state)
 {
 	(void)state;
 	facts.volume[0].connection = DRBD_WF_CONNECTION;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.volume[0].peer_disk = DISK_OUTDATED;
-	says("not healthy: r1 runs without its copy on node3 (WFConnection)", "");
 	reads("node3", "r1");
-	says("healthy", "r1 is being backed up: node3 reads its replica, which catches up afterwards");
-	facts.volume[0].suspended = true;
 	says("not healthy: r1 runs without its copy on node3 (WFConnection)", "");
-}
-
-static void a_half_is_read_here(void **state)
-{
-	(void)state;
-	facts.volume[1].connection = DRBD_STANDALONE;
-	facts.volume[1].peer_role = ROLE_UNKNOWN;
-	facts.volume[1].disk = DISK_OUTDATED;
-	facts.volume[1].peer_disk = DISK_UNKNOWN;
-	reads("node1", "r2");
-	says("healthy", "r2 is being backed up: node1 reads its replica, which catches up afterwards");
-	put(&xml, "id=\"r2-fs\" role=\"Started\"", "id=\"r2-fs\" role=\"Stopped\"");
-	says("not healthy: r2 waits for its replica on node2: the one here is being read for a backup, and is older; "
-	     "r2 is primary on node2 but not mounted there",
-	     "");
 }
 
 static void a_half_is_read_far_away(void **state)
@@ -622,9 +604,8 @@ static void a_half_is_read_far_away(void **state)
 	(void)state;
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"10000\"/></node><node name=\"node3\">",
 	    "</node><node name=\"node3\">");
-	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the replica there is good", "");
 	reads("node2", "r3");
-	says("healthy", "");
+	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the replica there is good", "");
 }
 
 static void old_backups(void **state)
@@ -767,7 +748,6 @@ int main(void)
 		TEST(fenced_by_ipmi),
 		TEST(the_quorum_device),
 		TEST(a_half_is_read),
-		TEST(a_half_is_read_here),
 		TEST(old_backups),
 		TEST(a_half_is_read_far_away),
 		TEST(guests_come_back),

@@ -224,16 +224,6 @@ static void what_is_refused(void **unused)
 		    "outdated; it would stay down until it can\n"
 		    "to do it anyway, add: --force REASON\n");
 
-	facts.volume[0].read_by = 3;
-	assert_int_equal(drain(1, WISH()), 1);
-	assert_said("r1: cannot move to node3: its replica on node3 is being read for a backup, and is outdated until "
-		    "that has "
-		    "ended; it would stay down until it can\nto do it anyway, add: --force REASON\n");
-	assert_int_equal(drain(3, WISH()), 0);
-	assert_int_equal(drain(3, WISH(.then = SWITCHOVER_THEN_REBOOT)), 1);
-	assert_said("r1: is being backed up by node3, which would break that off; wait for the end\n"
-		    "to do it anyway, add: --force REASON\n");
-
 	well(3);
 	facts.volume[1].disk[0] = DISK_DISKLESS;
 	assert_int_equal(drain(1, WISH()), 0); /* node1 stays on: r2 goes on reading from there */

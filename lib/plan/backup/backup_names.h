@@ -8,8 +8,8 @@
 #define BACKUP_ENVIRONMENT "/etc/ringlet/backup.env" /* where the repository is, and its keys, for restic */
 
 /*
- * Where a node mounts the half that it reads. Each guest has snapshots of its own: the path is its folder here, the tag
- * its volume ("r1"), and the host is the cluster's name.
+ * Where restic is shown the folder of a guest. Each guest has snapshots of its own: the path is its folder here, the
+ * tag its volume ("r1"), and the host is the cluster's name.
  */
 #define BACKUP_FOLDER "/run/ringlet/backup"
 #define BACKUP_GUESTS BACKUP_FOLDER "/guests/"
@@ -43,9 +43,6 @@
 #define BACKUP_FROZEN "frozen"
 #define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
 #define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the qemu-storage-daemon that shows its disks */
-
-/* Locked by whoever reads a half. It holds the name of the volume whose half is cut off; empty: none is. */
-#define BACKUP_LOCK "/run/ringlet/backup.lock"
 
 /*
  * On a volume: its guests are to come back from the backup. The mark is made with the file system, so only a newborn

@@ -25,7 +25,6 @@ struct ha_volume {
 	int failed_on;	  /* where */
 	bool blocked;	  /* and Pacemaker does not try again */
 	char pending[24]; /* what is being done: "Promoting", "Starting"; "" */
-	int read_by;	  /* number of the node that reads its unused half for a backup */
 
 	/* Clauses for people, or "". */
 	char newborn[240];  /* it waits for its guests; perhaps after HA_RESTORE_STUCK or HA_RESTORE_NOTHING */

@@ -51,8 +51,6 @@
 #define HA_ATTR_RUN "ringlet-run-%s"
 /* Transient, and only in the attribute managers' memory: what the node complains about (tools/ringctl/alarm). */
 #define HA_ATTR_ALARM "ringlet-alarm"
-/* Transient: the volume whose unused half this node is reading for a backup, "r1". */
-#define HA_ATTR_BACKUP "ringlet-backup"
 /* The permanent ones about backups are in plan/backup/notes.h. */
 /* Transient, set by 0.2.0: how far this node is with bringing guests back from the backup, a clause for people. */
 #define HA_ATTR_RESTORE "ringlet-restore"

@@ -151,31 +151,6 @@ static void judge_use(struct health *health, const struct health_facts *facts, c
 				v->name);
 }
 
-/*
- * True: one half is read for a backup, or catches up after that. It is no loss while the other one serves; if that one
- * is gone, the volume waits for it, because this half is older.
- */
-static bool judge_backup(struct health *health, const struct health_facts *facts, const struct volume_facts *v,
-			 int minor)
-{
-	const struct ha_volume *ha = &facts->ha.volume[health_volume_plan(facts, minor)->number - 1];
-	const struct drbd_state *d = &v->drbd;
-	bool here = ha->read_by == facts->node;
-	if (!facts->pacemaker || !ha->read_by ||
-	    (!here && (d->role != ROLE_PRIMARY || d->disk != DISK_UP_TO_DATE || d->suspended)))
-		return false;
-	if (here && !ha->mounted) {
-		health_complain(health,
-				"%s waits for its replica on %s: the one here is being read for a backup, and is older",
-				v->name, v->peer);
-		health_mark(health, health->count - 1, COMPLAINT_SHARED | COMPLAINT_HEARSAY);
-	} else {
-		health_remark(health, "%s is being backed up: %s reads its replica, which catches up afterwards",
-			      v->name, node_name(facts, ha->read_by));
-	}
-	return true;
-}
-
 static void judge_volume(struct health *health, const struct health_facts *facts, int minor)
 {
 	struct volume_facts v;
@@ -183,8 +158,6 @@ static void judge_volume(struct health *health, const struct health_facts *facts
 	const struct drbd_state *d = &v.drbd;
 	size_t first = health->count;
 
-	if (judge_backup(health, facts, &v, minor))
-		return;
 	if (drbd_syncs(d) && d->permille >= 0)
 		health_complain(health, "%s is syncing %s %s (%d %%)", v.name,
 				d->disk == DISK_UP_TO_DATE ? "to" : "from", v.peer, d->permille / 10);

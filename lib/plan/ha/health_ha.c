@@ -125,7 +125,7 @@ static void judge_place(struct health *health, const struct health_facts *facts,
 				node_name(facts, v->only), plan->name, plan->name);
 	else if (v->only)
 		health_complain(health, "only %s has a good replica of %s", node_name(facts, v->only), plan->name);
-	else if (!has_half_here(facts, plan) && !v->read_by)
+	else if (!has_half_here(facts, plan))
 		judge_far_copies(health, facts, plan);
 	health_mark(health, first, has_half_here(facts, plan) ? COMPLAINT_PASSING : COMPLAINT_HEARSAY);
 	if (v->promoted == plan->standby && !facts->ha.drained[plan->home - 1] &&

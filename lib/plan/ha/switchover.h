@@ -51,7 +51,6 @@ struct switchover_volume {
 	enum drbd_connection connection;
 	enum drbd_disk disk[2]; /* at home, at the standby */
 	bool suspended;
-	int read_by;	 /* number of the node that reads its half for a backup, or catches up after one; 0: none */
 	bool allowed[2]; /* home and standby may use it; matters only without automatic fail-over */
 	char failed[64]; /* a resource of it that has failed; "" */
 	char stuck[64];	 /* a resource of it that Pacemaker will not touch: blocked, or not managed; "" */

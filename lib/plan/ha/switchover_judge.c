@@ -73,9 +73,6 @@ char *switchover_obstacle(const struct switchover_job *job, const struct cluster
 	if (!v->seen)
 		return xasprintf("the state of its replicas is unknown, because neither %s nor %s answers",
 				 switchover_node_name(job, plan->home), switchover_node_name(job, plan->standby));
-	if (v->on && v->connection < DRBD_CONNECTED && v->read_by == to)
-		return xasprintf("its replica on %s is being read for a backup, and is outdated until that has ended",
-				 name);
 	if (v->on && v->connection < DRBD_CONNECTED)
 		return xasprintf("its replicas are not connected (%s), so the one on %s is outdated",
 				 drbd_connection_name(v->connection), name);
@@ -366,10 +363,6 @@ void switchover_judge_off(struct switchover_job *job, int node)
 	bool online[NODES_MAX] = {false};
 	for (int i = 0; i < job->facts->cluster->n; i++) {
 		judge_copy(job, &job->facts->cluster->volume[i], node);
-		if (job->facts->volume[i].read_by == node)
-			switchover_doubt(job, job->facts->cluster->volume[i].name,
-					 "is being backed up by %s, which would break that off; wait for the end",
-					 switchover_node_name(job, node));
 		online[i] = job->facts->node[i].online;
 	}
 	if (!switchover_quorate(job->facts->cluster, job->facts->device, online, node))

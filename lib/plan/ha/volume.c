@@ -65,8 +65,7 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 {
 	if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk == DISK_OUTDATED) {
 		say(v, VOLUME_REFUSE, "%s is cut off from its other half on %s, which is newer", f->name, f->peer);
-		hint(v,
-		     "a backup connects them at its end; if none is running (ringctl status), run: drbdadm connect %s",
+		hint(v, "a backup by 0.2.0 connects them at its end; if none is running, run: drbdadm connect %s",
 		     f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk > DISK_INCONSISTENT) {
 		say(v, VOLUME_REFUSE,

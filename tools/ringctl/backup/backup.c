@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * `ringctl backup`: has one node after the other store the guests of the volumes that are in use on its neighbour. So
- * only one volume at a time is without its mirror, and they do not share the way to the repository.
+ * `ringctl backup`: has each node store the guests of the volumes that it uses. One volume comes after the other, so
+ * they do not share the way to the repository.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,6 @@
 #include <time.h>
 
 #include "base/option.h"
-#include "half.h"
 #include "plan/profile/profile_values.h"
 #include "repository.h"
 #include "restic.h"
@@ -18,6 +17,7 @@
 #include "ringctl/node_run.h"
 #include "store.h"
 #include "sys/await.h"
+#include "sys/backup_job.h"
 #include "sys/probe_ha.h"
 
 #define BUSY 600 /* seconds that Pacemaker may take to answer at night */
@@ -31,36 +31,70 @@ static void pass_on(void *unused, const char *bytes, size_t length)
 	fflush(stdout);
 }
 
-static void store_volume(const struct health_facts *facts, const struct self *self, int number, struct report *report)
+/* What `ringctl backup now` is to do. */
+struct wish {
+	const char *guest; /* NULL: all */
+	bool plan;
+};
+
+/* Returns its exit status, or -1. EXIT_USAGE is the answer of a node that has 0.2.0; errors are printed otherwise. */
+static int ask(const struct self *self, int node, const char *const *words)
 {
-	const struct cluster_volume *volume = &self->cluster.volume[number - 1];
-	int used = facts->ha.volume[number - 1].mounted, reader = used == volume->home ? volume->standby : volume->home;
-	if (!used) {
-		report_error(report, volume->name, "is not in use, so its guests are not stored");
-		return;
-	}
-	printf("%s: %s reads its replica\n", volume->name, self->cluster.node[reader - 1].name);
+	struct run r = {.argv = words, .seconds = 48 * 3600, .heard = pass_on, .stop = &await_cancelled, .grace = 60};
 	fflush(stdout);
-	struct run r = {.argv = RUN_ARGV("ringctl", "backup", "half", volume->name),
-			.seconds = 24 * 3600,
-			.heard = pass_on,
-			.stop = &await_cancelled};
-	if (node_run(self, reader, &r) < 0) {
+	node_run(self, node, &r);
+	if (r.status != EXIT_USAGE)
 		fputs(r.errors, stderr);
-		report_error(report, volume->name, "not everything was stored");
-	}
 	run_free(&r);
+	return r.status;
 }
 
-static void store_all(const struct self *self, struct report *report)
+/* Two nodes that both have 0.2.0 still do it their way: the one that does not use the volume reads its replica. */
+static void ask_for_volume(const struct self *self, const struct cluster_volume *volume, int used,
+			   const struct wish *wish, struct report *report)
+{
+	int other = used == volume->home ? volume->standby : volume->home;
+	const char *name = self->cluster.node[used - 1].name;
+	printf("%s: on %s\n", volume->name, name);
+	int status = ask(self, used,
+			 wish->plan ? RUN_ARGV("ringctl", "backup", "store", "--plan", volume->name, wish->guest)
+				    : RUN_ARGV("ringctl", "backup", "store", volume->name, wish->guest));
+	if (status == EXIT_USAGE && other != self->node && !wish->plan && !wish->guest)
+		status = ask(self, other, RUN_ARGV("ringctl", "backup", "half", volume->name));
+	if (status == EXIT_USAGE)
+		report_error(report, volume->name, "%s has an older release; upgrade it with ringlet apply", name);
+	else if (status != EXIT_FINE)
+		report_error(report, volume->name, "not everything %s stored", wish->plan ? "would be" : "was");
+}
+
+/* 0: there is no such guest. */
+static int volume_of(const struct ha_facts *ha, const char *guest)
+{
+	for (size_t i = 0; i < ha->guests; i++)
+		if (strcmp(ha->guest[i].name, guest) == 0)
+			return ha->guest[i].volume;
+	return 0;
+}
+
+static void store_all(const struct self *self, const struct wish *wish, struct report *report)
 {
 	struct health_facts facts;
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_cluster(&facts, "");
+	int only = wish->guest ? volume_of(&facts.ha, wish->guest) : 0;
 	if (!facts.pacemaker)
 		report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
-	for (int v = 1; v <= self->cluster.n && facts.pacemaker && !await_cancelled; v++)
-		store_volume(&facts, self, v, report);
+	else if (wish->guest && !only)
+		report_error(report, wish->guest, "there is no such guest; ringctl guest list shows them");
+	for (int v = 1; v <= self->cluster.n && facts.pacemaker && !await_cancelled; v++) {
+		const struct cluster_volume *volume = &self->cluster.volume[v - 1];
+		if (wish->guest && v != only)
+			continue;
+		if (facts.ha.volume[v - 1].mounted)
+			ask_for_volume(self, volume, facts.ha.volume[v - 1].mounted, wish, report);
+		else
+			report_error(report, volume->name, "is not in use, so its guests are not stored");
+	}
 	ha_facts_free(&facts.ha);
 }
 
@@ -92,23 +126,47 @@ static bool is_due(const struct self *self)
 	return false;
 }
 
-static void now(const struct self *self, bool nightly, struct report *report)
+static void now(const struct self *self, bool nightly, const struct wish *wish, struct report *report)
 {
 	restic_catch_signals();
 	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0 ||
 	    repository_claim(self, report) < 0)
 		return;
-	store_all(self, report);
+	store_all(self, wish, report);
+	if (!report->errors && !await_cancelled && !wish->guest)
+		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)
 		repository_tend(self, report);
 }
 
+/* --- for nodes that have 0.2.0 --------------------------------------------------------------- */
+
+/* This node is asked to detach its replica and read it. It asks the volume's other node instead. */
+static int for_older_asker(const struct self *self, const struct cluster_volume *volume)
+{
+	int status = ask(self, volume->home == self->node ? volume->standby : volume->home,
+			 RUN_ARGV("ringctl", "backup", "store", volume->name));
+	return status == EXIT_FINE || status == EXIT_USAGE ? status : EXIT_UNWELL;
+}
+
+/* The neighbour is about to detach its replica, and does not if this fails. It would not wait for a whole backup. */
+static void for_older_reader(const char *volume, struct report *report)
+{
+	struct run r = {
+		.argv = RUN_ARGV("systemd-run", "--collect", "--nice=10", "ringctl", "backup", "store", volume)};
+	if (run(&r) < 0)
+		report_error(report, volume, "%s", r.reason);
+	else
+		report_error(report, volume, "is stored by its own node, in the background; see ringctl backup status");
+	run_free(&r);
+}
+
 /* --- the command ---------------------------------------------------------------------------- */
 
-static const char help[] = "usage: ringctl backup now | verify | status | list [GUEST] | take-over\n\n"
+static const char help[] = "usage: ringctl backup now [GUEST] | verify | status | list [GUEST] | take-over\n\n"
 			   "Guests are stored every night as [backup] in the profile says. ringctl status\n"
 			   "shows when each was stored last; ringctl restore brings one back.\n\n"
-			   "  now     store all guests now; Ctrl-C ends that\n"
+			   "  now     store all guests now, or one; Ctrl-C ends that\n"
 			   "  list    show all backups, or those of one guest\n"
 			   "  status  show where backups go, when the last ones were made, and whether\n"
 			   "          they were whole\n"
@@ -117,6 +175,7 @@ static const char help[] = "usage: ringctl backup now | verify | status | list [
 			   "          them; this also happens once a week\n"
 			   "  take-over  back up to a repository that another installation has owned, as\n"
 			   "          after a total loss; that one can only read from then on\n\n"
+			   "  --plan         for now: only say how each guest would be stored\n"
 			   "  --json         for list and status: print JSON\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
 			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
@@ -137,53 +196,81 @@ static void show(const struct self *self, const char *root, bool json, struct re
 }
 
 /* The words with their number of arguments. Services and other nodes use those that the help does not name. */
-enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, HALF, FREEZE, PASSWORD, TAKE_OVER, WORDS };
+enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, STORE, END, HALF, FREEZE, PASSWORD, TAKE_OVER, WORDS };
 static const struct {
 	const char *name;
 	int least, most;
-	bool root; /* takes --root and --json */
+	bool root, json, plan; /* takes that option */
 } words[WORDS] = {
-	{"now", 0, 0, false},	 {"nightly", 0, 0, false},  {"verify", 0, 0, false},
-	{"status", 0, 0, true},	 {"list", 0, 1, true},	    {"half", 1, 1, false},
-	{"freeze", 1, 1, false}, {"password", 0, 0, false}, {"take-over", 0, 0, false},
+	[NOW] = {"now", 0, 1, .plan = true},
+	[NIGHTLY] = {"nightly"},
+	[VERIFY] = {"verify"},
+	[STATUS] = {"status", .root = true, .json = true},
+	[LIST] = {"list", 0, 1, .root = true, .json = true},
+	[STORE] = {"store", 1, 2, .plan = true},
+	[END] = {"end", 1, 1, .root = true},
+	[HALF] = {"half", 1, 1},
+	[FREEZE] = {"freeze", 1, 1},
+	[PASSWORD] = {"password"},
+	[TAKE_OVER] = {"take-over"},
 };
 
-/* argument: what follows the word; NULL: nothing. -1: go on; else the exit status. */
-static int parse(enum word *word, const char **argument, const char **root, bool *json, int argc, char **argv)
+struct command {
+	enum word word;
+	const char *argument[2]; /* NULL: not given */
+	const char *root;
+	bool json, plan;
+};
+
+static const char *take_words(void *to, int count, char **given)
 {
-	struct option_words given = {.most = 2, .needs = {"the subcommand"}};
-	const struct option_row rows[] = {{"root", .text = root}, {"json", .flag = json}, {0}};
-	int status = option_read_words(help, rows, &given, argc, argv);
-	if (status >= 0)
-		return status;
-	while (*word < WORDS && strcmp(given.word[0], words[*word].name) != 0)
-		++*word;
-	*argument = given.word[1];
-	if (*word == WORDS)
-		return option_wrong(OPTION_NO_SUBCOMMAND, given.word[0]);
-	if (*argument && !words[*word].most)
-		return option_wrong(OPTION_UNEXPECTED, *argument);
-	if (!*argument && words[*word].least)
-		return option_wrong("the volume is missing");
-	if (*json && !words[*word].root)
-		return option_wrong("--json is only for status and list");
-	return *root && !words[*word].root ? option_wrong("--root is only for status and list") : -1;
+	struct command *c = to;
+	if (!count)
+		return "the subcommand is missing";
+	while (c->word < WORDS && strcmp(given[0], words[c->word].name) != 0)
+		c->word++;
+	if (c->word == WORDS)
+		return option_flaw(OPTION_NO_SUBCOMMAND, given[0]);
+	if (count - 1 > words[c->word].most)
+		return option_flaw(OPTION_UNEXPECTED, given[words[c->word].most + 1]);
+	if (count - 1 < words[c->word].least)
+		return "the volume is missing";
+	for (int i = 1; i < count; i++)
+		c->argument[i - 1] = given[i];
+	if (c->json && !words[c->word].json)
+		return "--json is only for status and list";
+	if (c->plan && !words[c->word].plan)
+		return "--plan is only for now";
+	return *c->root && !words[c->word].root ? "--root is only for status and list" : NULL;
 }
 
-static int act(const struct self *self, enum word word, const char *argument, const char *root, bool json,
-	       struct report *report)
+/* The subcommands that need an argument begin with a volume. */
+static int act(const struct self *self, const struct command *c, struct report *report)
 {
-	switch (word) {
+	const struct wish wish = {c->argument[0], c->plan};
+	const struct cluster_volume *volume = NULL;
+	for (int v = 0; v < self->cluster.n && c->argument[0]; v++)
+		if (strcmp(self->cluster.volume[v].name, c->argument[0]) == 0)
+			volume = &self->cluster.volume[v];
+	if (words[c->word].least && !volume)
+		return report_error(report, c->argument[0], "the cluster has no such volume");
+	switch (c->word) {
+	case STORE:
+		return store_volume(volume->number, c->argument[1], c->plan, report);
+	case END:
+		backup_job_end_volume(c->root, volume->name, report);
+		break;
 	case HALF:
-		return store_half(self, argument);
+		return for_older_asker(self, volume);
 	case FREEZE:
-		return half_freeze(self, argument);
+		for_older_reader(volume->name, report);
+		break;
 	case LIST:
-		if (restic_begin(self, root, report) == 0)
-			repository_list(self, argument, json, report);
+		if (restic_begin(self, c->root, report) == 0)
+			repository_list(self, c->argument[0], c->json, report);
 		break;
 	case STATUS:
-		show(self, root, json, report);
+		show(self, c->root, c->json, report);
 		break;
 	case TAKE_OVER:
 		repository_take_over(self, report);
@@ -195,7 +282,10 @@ static int act(const struct self *self, enum word word, const char *argument, co
 		verify(self, report);
 		break;
 	default:
-		now(self, word == NIGHTLY, report);
+		if (c->plan)
+			store_all(self, &wish, report);
+		else
+			now(self, c->word == NIGHTLY, &wish, report);
 	}
 	return EXIT_FINE;
 }
@@ -206,16 +296,16 @@ int cmd_backup(int argc, char **argv)
 		return restic_by_hand(argc - 2, argv + 2);
 	struct self self;
 	struct report report = REPORT_NULL;
-	const char *argument = NULL, *root = NULL;
-	enum word word = 0;
-	bool json = false;
-	int status = parse(&word, &argument, &root, &json, argc, argv);
+	struct command command = {.root = ""};
+	const struct option_row rows[] = {
+		{"root", .text = &command.root}, {"json", .flag = &command.json}, {"plan", .flag = &command.plan}, {0}};
+	const struct option_line line = {.help = help, .rows = rows, .take_words = take_words};
+	int status = option_read(&line, &command, argc, argv);
 	if (status >= 0)
 		return status;
-	root = root ? root : "";
-	if (self_load_or_say(&self, root) < 0)
+	if (self_load_or_say(&self, command.root) < 0)
 		return EXIT_TROUBLE;
-	int result = act(&self, word, argument, root, json, &report);
+	int result = act(&self, &command, &report);
 	report_print(&report, stderr, false);
 	result = report.errors || await_cancelled ? EXIT_UNWELL : result;
 	report_free(&report);

@@ -34,10 +34,6 @@ static void show(const struct health_facts *facts)
 {
 	const struct ha_facts *ha = &facts->ha;
 	char when[SNAPSHOT_TIME_TEXT];
-	for (int v = 0; v < facts->cluster->n; v++)
-		if (ha->volume[v].read_by)
-			printf("%s is being stored: %s reads its replica\n", facts->cluster->volume[v].name,
-			       facts->cluster->node[ha->volume[v].read_by - 1].name);
 	if (ha->foreign)
 		printf("no backups are made: " HA_FOREIGN_BACKUPS "\n");
 	if (ha->verified)

@@ -1,89 +1,287 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Each guest is stored by a process of its own. Whoever has to stop or move the guest ends that process (see
+ * sys/backup_job.h), and the next guest has its turn.
+ */
 #include "store.h"
 
-#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "half.h"
+#include "base/argv.h"
 #include "plan/backup/backup_names.h"
-#include "plan/ha/ha_names.h"
 #include "repository.h"
 #include "restic.h"
 #include "ringctl/commands.h"
 #include "sys/await.h"
+#include "sys/backup_job.h"
+#include "view.h"
 
-/* What was read while the halves met again, or lacks a file, is no backup. */
-static void forget(const char *output, struct report *report)
+#define BUSY 300 /* seconds that a guest may take to stop or to move */
+
+struct store {
+	const struct guest_site *site;
+	int volume;
+	const char *guest;
+	char installation[INSTALLATION_TEXT];
+	char *view;	   /* the path that restic stores */
+	char snapshot[65]; /* its id, while it is unconfirmed */
+	int64_t time;
+};
+
+/* --- restic's part -------------------------------------------------------------------------- */
+
+/* A served disk has no times of its own by which restic could tell that it is unchanged. */
+static struct argv backup_words(const struct store *store, const struct cut *cut)
 {
-	char id[65] = "";
-	const char *line = strstr(output, "\nsnapshot ");
-	if (line && sscanf(line, "\nsnapshot %64[0-9a-f] saved", id) == 1)
-		restic_tidy(RUN_ARGV("forget", "--quiet", id), report);
+	const struct backup_facts *facts = &cut->source->facts;
+	struct argv words = ARGV_NULL;
+	char when[20];
+	strftime(when, sizeof when, "%Y-%m-%d %H:%M:%S", localtime(&(time_t){cut->time}));
+	argv_pair(&words, "backup", "--json");
+	argv_add(&words, "--host=" BACKUP_UNCONFIRMED, store->site->self.profile.name);
+	argv_add(&words, "--tag=%s", cut->source->volume);
+	argv_add(&words, "--time=%s", when);
+	argv_add(&words, backup_count(facts, BACKUP_FILE) < facts->files ? "--force" : "--group-by=paths");
+	for (size_t i = 0; backup_left_out[i]; i++)
+		argv_add(&words, "--exclude=%s/%s", store->view, backup_left_out[i]);
+	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu", (unsigned long long)source_allocated(cut->source));
+	argv_add(&words, "--exclude=" BACKUP_LABEL_INSTALLATION "%s", store->installation);
+	argv_add(&words, "--exclude=" BACKUP_LABEL_STATE "%s",
+		 cut->frozen	  ? "frozen"
+		 : facts->running ? "running"
+				  : "stopped");
+	argv_add(&words, "%s", store->view);
+	return words;
 }
 
-/* A guest's saved memory belongs to another moment than its disks. */
-static void store(const struct half *half, const char *guest, struct report *report)
+static void read_view(struct store *store, struct cut *cut, struct backup_outcome *outcome, struct report *report)
 {
-	char *folder = xasprintf(BACKUP_GUESTS "%s", guest), when[20];
 	struct run r;
-	time_t cut = half->cut;
-	strftime(when, sizeof when, "%Y-%m-%d %H:%M:%S", localtime(&cut));
-	int result =
-		restic_run(&r,
-			   RUN_ARGV("backup", "--host", half->self->profile.name, "--tag", half->volume, "--time", when,
-				    "--exclude", GUEST_KEEP, "--exclude", GUEST_AWAY, "--exclude", "*.state", folder),
-			   guest, report);
-	if (!half_is_still(half))
-		result =
-			report_error(report, guest, "is not stored: the replicas of %s have reconnected", half->volume);
-	if (result == 0) {
-		repository_note(half->self->cluster.node[half->self->node - 1].name, guest, half->cut, report);
-		printf("%s: stored\n", guest);
-		fflush(stdout);
-	} else {
-		forget(r.output, report);
+	struct argv words = backup_words(store, cut);
+	int result = restic_run_while(&r, (const char *const *)words.word, store->guest, cut_keep_room, cut, report);
+	struct json_object *summary = restic_message(&r, "summary");
+	if (r.status == RESTIC_NO_REPOSITORY)
+		report_error(report, store->guest, "is not stored: the repository does not exist");
+	snprintf(store->snapshot, sizeof store->snapshot, "%s", json_string(summary, "snapshot_id"));
+	outcome->saved = result == 0 && *store->snapshot;
+	outcome->bytes = (uint64_t)json_object_get_int64(json_member(summary, "total_bytes_processed", json_type_int));
+	outcome->job_lost = !await_cancelled && !cut_holds(cut);
+	outcome->changed = source_changed(cut->source);
+	json_object_put(summary);
+	run_free(&r);
+	argv_free(&words);
+}
+
+static bool is_confirmed(const struct store *store, struct report *report)
+{
+	struct run r;
+	bool found = false;
+	restic_run(&r,
+		   RUN_ARGV("snapshots", "--json", "--no-lock", "--host", store->site->self.profile.name, "--path",
+			    store->view),
+		   store->guest, report);
+	struct json_object *all = json_tokener_parse(r.output);
+	for (size_t i = 0; json_object_is_type(all, json_type_array) && i < json_object_array_length(all); i++)
+		found |= strcmp(json_string(json_object_array_get_idx(all, i), "original"), store->snapshot) == 0;
+	json_object_put(all);
+	run_free(&r);
+	return found;
+}
+
+/*
+ * Without --forget the copy gets a tag that hides it from 0.2.0. With it, restic needs the repository for itself, and
+ * fails on an append-only server after it has made the copy. So only the list tells whether the copy is there.
+ */
+static int confirm(const struct store *store, struct report *report)
+{
+	const char *cluster = store->site->self.profile.name;
+	struct report why = REPORT_NULL;
+	struct run r;
+	restic_run(&r,
+		   RUN_ARGV("rewrite", "--json", "--new-host", cluster, "--forget", "--retry-lock=0", store->snapshot),
+		   store->guest, &why);
+	if (r.status == RESTIC_LOCKED) {
+		run_free(&r);
+		report_free(&why);
+		restic_run(&r, RUN_ARGV("rewrite", "--json", "--new-host", cluster, store->snapshot), store->guest,
+			   &why);
 	}
 	run_free(&r);
-	free(folder);
-}
-
-static bool is_wanted(const struct profile *profile, const char *guest)
-{
-	char *domain = xasprintf(BACKUP_GUESTS "%s/" GUEST_DOMAIN, guest);
-	bool wanted = *guest != '.' && access(domain, F_OK) == 0;
-	for (size_t i = 0; i < profile->backup_except.count; i++)
-		wanted &= strcmp(profile->backup_except.items[i], guest) != 0;
-	free(domain);
-	return wanted;
-}
-
-int store_half(const struct self *self, const char *volume)
-{
-	struct half half;
-	struct report report = REPORT_NULL;
-	struct dirent **entry = NULL;
-	restic_catch_signals();
-	if (restic_begin(self, "", &report) == 0) {
-		int count = half_begin(&half, self, volume, &report) < 0
-				    ? 0
-				    : scandir(BACKUP_GUESTS, &entry, NULL, alphasort);
-		for (int i = 0; i < count; i++) {
-			if (!await_cancelled && is_wanted(&self->profile, entry[i]->d_name))
-				store(&half, entry[i]->d_name, &report);
-			free(entry[i]);
-		}
-		free(entry);
-		half_end(&half, &report);
-	}
-	if (await_cancelled)
-		report_error(&report, volume, "interrupted");
-	report_print(&report, stderr, false);
-	int result = report.errors ? EXIT_UNWELL : EXIT_FINE;
-	report_free(&report);
+	int result = is_confirmed(store, &why)
+			     ? 0
+			     : report_error(report, store->guest, "is not stored: %s",
+					    why.count ? why.messages[0].text : "its snapshot is gone");
+	report_free(&why);
 	return result;
+}
+
+/* --- one guest ------------------------------------------------------------------------------ */
+
+/* When the cause is known, restic's error is only its echo. */
+static int take_snapshot(struct store *store, const struct source *source, struct report *report)
+{
+	struct cut cut;
+	struct backup_outcome outcome = {0};
+	struct report echo = REPORT_NULL;
+	if (cut_make(&cut, source, report) == 0 && view_make(store->view, &cut, &outcome.disk_bytes, report) == 0)
+		read_view(store, &cut, &outcome, &echo);
+	outcome.full = cut.full;
+	outcome.cancelled = await_cancelled;
+	store->time = cut.time;
+	char *flaw = backup_flaw(&outcome);
+	if (flaw && (*flaw || !report->errors))
+		report_error(report, store->guest, "is not stored: %s",
+			     *flaw	  ? flaw
+			     : echo.count ? echo.messages[0].text
+					  : "restic has made no snapshot");
+	int result = flaw ? -1 : 0;
+	free(flaw);
+	report_free(&echo);
+	cut_free(&cut);
+	return result;
+}
+
+static int await_lock(const char *volume, const char *guest, struct report *report)
+{
+	int lock;
+	for (struct await wait = await_begin(BUSY, 0.5); (lock = backup_job_lock(volume, guest)) < 0;)
+		if (errno != EAGAIN || !await_more(&wait))
+			return report_error(report, guest, "is not stored: it is being stopped or moved");
+	return lock;
+}
+
+/* The guest is left in peace again before its snapshot is confirmed. */
+static int store_guest(struct store *store, struct report *report)
+{
+	const char *volume = guest_site_volume_name(store->site, store->volume);
+	struct source source;
+	int lock = await_lock(volume, store->guest, report);
+	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
+		return -1;
+	int result = source_look(&source, store->site, store->volume, store->guest, report);
+	if (result == 0)
+		result = backup_judge(&source.facts, report);
+	if (result == 0)
+		result = take_snapshot(store, &source, report);
+	source_free(&source);
+	backup_job_undo("", volume, store->guest, report);
+	close(lock);
+	if (result < 0 || confirm(store, report) < 0)
+		return -1;
+	repository_note(guest_site_node(store->site), store->guest, store->time, report);
+	return 0;
+}
+
+static void __attribute__((noreturn)) become_storer(const struct guest_site *site, int volume, const char *guest)
+{
+	struct store store = {
+		.site = site, .volume = volume, .guest = guest, .view = xasprintf(BACKUP_GUESTS "%s", guest)};
+	struct report report = REPORT_NULL;
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	repository_installation(&site->self, store.installation);
+	if (store_guest(&store, &report) == 0)
+		printf("%s: stored\n", guest);
+	fflush(stdout);
+	report_print(&report, stderr, false);
+	_exit(report.errors ? EXIT_UNWELL : EXIT_FINE);
+}
+
+static int store_apart(const struct guest_site *site, int volume, const char *guest, struct report *report)
+{
+	int status = 0;
+	fflush(stdout);
+	pid_t child = fork();
+	if (child == 0)
+		become_storer(site, volume, guest);
+	if (child < 0)
+		return report_error(report, guest, "is not stored: %s", strerror(errno));
+	do
+		if (await_cancelled)
+			kill(child, SIGTERM);
+	while (waitpid(child, &status, 0) < 0 && errno == EINTR);
+	if (WIFEXITED(status))
+		return WEXITSTATUS(status) == EXIT_FINE ? 0 : -1;
+	report_error(report, guest, "is not stored: its backup was killed");
+	backup_job_sweep("", guest_site_volume_name(site, volume), report);
+	return -1;
+}
+
+static int show_plan(const struct guest_site *site, int volume, const char *guest, struct report *report)
+{
+	struct source source;
+	struct text text = TEXT_NULL;
+	int result = source_look(&source, site, volume, guest, report);
+	if (result == 0)
+		result = backup_judge(&source.facts, report);
+	if (result == 0) {
+		backup_describe(&text, &source.facts);
+		fputs(text.s, stdout);
+	}
+	text_free(&text);
+	source_free(&source);
+	return result;
+}
+
+/* --- all of them ---------------------------------------------------------------------------- */
+
+static bool is_wanted(const struct profile *profile, const char *guest, const char *only)
+{
+	for (size_t i = 0; i < profile->backup_except.count && !only; i++)
+		if (strcmp(profile->backup_except.items[i], guest) == 0)
+			return false;
+	return !only || strcmp(only, guest) == 0;
+}
+
+static int each_guest(const struct guest_site *site, int volume, const char *only, bool plan, struct report *report)
+{
+	char **names = NULL;
+	int count = guest_site_names(site, volume, &names, report), result = 0;
+	if (only && !guest_site_has(site, volume, only))
+		report_error(report, only, "is not on %s", guest_site_volume_name(site, volume));
+	for (int i = 0; i < count && !await_cancelled; i++)
+		if (is_wanted(&site->self.profile, names[i], only) &&
+		    (plan ? show_plan : store_apart)(site, volume, names[i], report) < 0)
+			result = -1;
+	if (count >= 0)
+		guest_names_free(names, count);
+	return result;
+}
+
+/* The volume is looked for under its lock, which whoever unmounts it takes first. */
+static int store_here(struct guest_site *site, int volume, const char *only, bool plan, struct report *report)
+{
+	const char *name = guest_site_volume_name(site, volume);
+	int lock = -1, result = -1;
+	if (!plan && (lock = backup_job_lock(name, NULL)) < 0)
+		return report_error(report, name, "%s",
+				    errno == EAGAIN ? "another backup of this volume is running" : strerror(errno));
+	guest_site_look(site);
+	if (!site->here[volume])
+		report_error(report, name, "is not in use on %s", guest_site_node(site));
+	else if (plan || restic_begin(&site->self, "", report) == 0)
+		result = each_guest(site, volume, only, plan, report);
+	if (await_cancelled)
+		report_error(report, name, "its backup was interrupted, or gave way to a move");
+	if (lock >= 0)
+		close(lock);
+	return result;
+}
+
+int store_volume(int volume, const char *guest, bool plan, struct report *report)
+{
+	struct guest_site site;
+	if (guest_site_load(&site, "") < 0)
+		return EXIT_TROUBLE;
+	restic_catch_signals();
+	int result = store_here(&site, volume, guest, plan, report);
+	guest_site_free(&site);
+	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
 }

@@ -2,9 +2,14 @@
 #ifndef RINGCTL_STORE_H
 #define RINGCTL_STORE_H
 
-#include "ringctl/self.h"
+/* Stores the guests of a volume that is in use on this node, one after the other. */
 
-/* `ringctl backup half rK`: stores the guests of a volume whose unused half is here. Returns the exit status. */
-int store_half(const struct self *self, const char *volume);
+#include "base/report.h"
+
+/*
+ * `ringctl backup store rK [GUEST]`. guest NULL: all but those that the profile excepts. plan: only says what would be
+ * done. Each guest's errors are printed at once, others are in the report. Returns the exit status.
+ */
+int store_volume(int volume, const char *guest, bool plan, struct report *report);
 
 #endif

@@ -2,10 +2,14 @@
 /*
  * `ringctl guest adopt`: takes over a guest that was made on this node with virt-install, virt-manager or virsh and has
  * its disks on a volume. It may be running. libvirt's own record of it is deleted, because it would stay on this node
- * and sooner or later differ from the definition on the volume.
+ * and sooner or later differ from the definition on the volume. Its disks move into its folder, because backups and
+ * moves take only that.
  */
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/option.h"
@@ -19,6 +23,7 @@
 #include "guest_rewrite.h"
 #include "guest_site.h"
 #include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 
 /* A command on this node; if it fails, the report says why. */
@@ -135,6 +140,76 @@ static int bring_all(const struct guest_make *make, const struct guest_facts *fa
 	return result;
 }
 
+/* Where a disk will be: "/srv/r1/guests/web/disk2.qcow2". To be freed. */
+static char *disk_place(const struct guest_make *make, const struct guest_facts *facts, size_t source)
+{
+	const char *ending = strrchr(strrchr(facts->source[source], '/'), '.');
+	unsigned number = 0;
+	for (size_t i = 0; i <= source; i++)
+		number += facts->written[i];
+	return xasprintf(GUESTS_FOLDER "/%s/disk%u%s", guest_site_volume_name(make->site, make->volume), make->name,
+			 number, ending && strcmp(ending, ".qcow2") == 0 ? ending : ".raw");
+}
+
+static bool is_of_a_guest(const char *file)
+{
+	char *folder = folder_of(file), *domain = xasprintf("%s/" GUEST_DOMAIN, folder);
+	bool found = strstr(folder, "/guests/") && access(domain, F_OK) == 0;
+	free(domain);
+	free(folder);
+	return found;
+}
+
+/* The disk gets a second name, so nothing is lost if the new folder is deleted after a failure. */
+static int link_disk(const struct guest_make *make, const char *source, const char *place, char **xml,
+		     struct report *report)
+{
+	char *from = xasprintf("%s%s", make->site->root, source), *real = realpath(from, NULL);
+	char *to = guest_make_file(make, strrchr(place, '/') + 1), *new = guest_rewrite_source(*xml, source, place);
+	int result = 0;
+	if (real && is_of_a_guest(real))
+		result = report_error(report, make->name, "%s belongs to another guest", source);
+	else if (!new)
+		result = report_error(report, make->name, "%s is not a file", source);
+	else if (linkat(AT_FDCWD, from, AT_FDCWD, to, AT_SYMLINK_FOLLOW) < 0)
+		result = report_error(report, make->name, "%s cannot be moved into its folder: %s", source,
+				      strerror(errno));
+	free(*xml);
+	*xml = new;
+	free(to);
+	free(real);
+	free(from);
+	return result;
+}
+
+/* While the guest runs on, libvirt knows the disk by its old name, which therefore leads to the new one. */
+static void leave_old_name(const struct guest_make *make, const char *source, const char *place, struct report *report)
+{
+	char *from = xasprintf("%s%s", make->site->root, source), *link = xasprintf("%s.moved", from);
+	if (guest_site_runs(make->site, make->name) ? symlink(place, link) < 0 || rename(link, from) < 0
+						    : unlink(from) < 0)
+		report_warning(report, make->name, "%s stays, as a second name of its disk: %s", source,
+			       strerror(errno));
+	printf("%s is now %s\n", source, place);
+	free(link);
+	free(from);
+}
+
+/* With xml: before the folder is finished; without: afterwards. */
+static int move_disks(const struct guest_make *make, const struct guest_facts *facts, char **xml, struct report *report)
+{
+	int result = 0;
+	for (size_t i = 0; i < facts->sources && result == 0; i++) {
+		char *place = disk_place(make, facts, i);
+		if (facts->written[i] && xml)
+			result = link_disk(make, facts->source[i], place, xml, report);
+		else if (facts->written[i])
+			leave_old_name(make, facts->source[i], place, report);
+		free(place);
+	}
+	return result;
+}
+
 /* virt-install forbids it, but virsh and others may not have. */
 static int forbid_suspending(const struct guest_site *site, const char *name, char **xml, struct report *report)
 {
@@ -158,6 +233,8 @@ static int take_over(const struct guest_site *site, const char *name, int volume
 	struct guest_settings settings = GUEST_SETTINGS_NULL;
 	int result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
+		result = move_disks(&make, facts, xml, report);
+	if (result == 0)
 		result = bring_all(&make, facts, xml, report);
 	if (result == 0 && facts->suspends)
 		result = forbid_suspending(site, name, xml, report);
@@ -167,6 +244,8 @@ static int take_over(const struct guest_site *site, const char *name, int volume
 		result = undefine(site, name, report);
 	if (result == 0)
 		result = guest_make_finish(&make, report);
+	if (result == 0)
+		move_disks(&make, facts, NULL, report);
 	guest_make_end(&make, report);
 	if (result == 0)
 		result = guest_resource_put(name, guest_site_volume_name(site, volume), true, report);

@@ -189,6 +189,24 @@ char *guest_rewrite_mend(const char *xml)
 	return result;
 }
 
+char *guest_rewrite_source(const char *xml, const char *from, const char *to)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *devices = xml_child(domain, "devices");
+	bool found = false;
+	for (xmlNode *c = devices ? devices->children : NULL; c && !found; c = c->next) {
+		xmlNode *source = xml_is(c, "disk") ? xml_child(c, "source") : NULL;
+		xmlChar *file = source ? xmlGetProp(source, (const xmlChar *)"file") : NULL;
+		found = xmlStrEqual(file, (const xmlChar *)from);
+		if (found)
+			xmlSetProp(source, (const xmlChar *)"file", (const xmlChar *)to);
+		xmlFree(file);
+	}
+	char *result = found ? xml_text(doc, domain) : NULL;
+	xmlFreeDoc(doc);
+	return result;
+}
+
 char *guest_rewrite_nvram(const char *xml, const char *path)
 {
 	xmlDoc *doc = xml_parse(xml);

@@ -19,6 +19,9 @@ char *guest_rewrite_sizes(const char *xml, uint64_t memory, unsigned cpus);
 /* Adds a disk like its first one, with this file; NULL also if it has none to go by. */
 char *guest_rewrite_disk(const char *xml, const char *path);
 
+/* Gives the disk with the file `from` another one. */
+char *guest_rewrite_source(const char *xml, const char *from, const char *to);
+
 /* Sets the file with the settings of its UEFI firmware. */
 char *guest_rewrite_nvram(const char *xml, const char *path);
 

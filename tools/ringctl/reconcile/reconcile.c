@@ -17,12 +17,12 @@
 #include "base/text.h"
 #include "plan/ha/cib_move.h"
 #include "plan/ha/ha_names.h"
-#include "ringctl/backup/half.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"
 #include "ringctl/volume/fence_peer_handler.h"
+#include "sys/backup_job.h"
 #include "sys/clock.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_ha.h"
@@ -149,6 +149,16 @@ static void look_after_guests(const struct self *self, const char *root)
 	report_free(&report);
 }
 
+static void sweep_backups(const char *const volume[2], const struct node_state *state)
+{
+	struct report report = REPORT_NULL;
+	for (int minor = 0; minor < 2; minor++)
+		if (state->mounted[minor])
+			backup_job_sweep("", volume[minor], &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+}
+
 static int reconcile(const struct self *self, const char *root)
 {
 	const char *names[2];
@@ -159,7 +169,7 @@ static int reconcile(const struct self *self, const char *root)
 	reconcile_older(self, root, &state);
 	fence_peer_tidy(self, root);
 	if (!*root) { /* these can look only at this machine */
-		half_reconcile(self);
+		sweep_backups(names, &state);
 		look_after_pacemaker(self, cib);
 		reconcile_backup(self, cib, &state);
 	}

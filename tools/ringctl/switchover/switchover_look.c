@@ -164,9 +164,6 @@ static void fill_volume(struct switchover_facts *facts, const struct switchover_
 	const char *on = ha_promoted(&world->ha, plan->name);
 	char *drbd = xasprintf(HA_DRBD, plan->name), *fs = xasprintf(HA_FS, plan->name);
 	*v = (struct switchover_volume){.on = on ? cluster_number(facts->cluster, on) : 0, .free = -1};
-	for (int i = 0; i < facts->cluster->n; i++)
-		if (attribute_is(&world->ha, facts->cluster->node[i].name, HA_ATTR_BACKUP, plan->name))
-			v->read_by = i + 1;
 	ha_allowed(v->allowed, &world->ha, plan->name, facts->cluster->node[plan->home - 1].name,
 		   facts->cluster->node[plan->standby - 1].name);
 	fill_halves(v, world, plan);

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_BACKUP_RULES_H
+#define RINGLET_BACKUP_RULES_H
+
+/* Whether and how one guest is stored, and whether what was stored counts. Pure. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/report.h"
+#include "base/text.h"
+
+/* A disk, a medium, or the state of firmware or TPM, as the guest's definition names it. */
+struct backup_file {
+	char *path;
+	char *name;	 /* within the guest's folder, "disk1.raw"; NULL: it lies elsewhere, or is missing */
+	bool missing;	 /* there is no such file */
+	bool disk;	 /* the guest writes to it as a disk */
+	bool state;	 /* of its firmware or TPM */
+	char format[16]; /* of a disk: "raw", "qcow2" */
+	char target[16]; /* "vda" if the running guest has this disk open, else "" */
+};
+
+struct backup_facts {
+	char *guest;
+	char *folder; /* "/srv/r1/guests/web" */
+	struct backup_file *file;
+	size_t files;
+	bool running;
+	bool away;     /* it is in the middle of a live migration */
+	bool agent;    /* its guest agent is connected */
+	uint64_t free; /* bytes on its volume */
+};
+
+/* How a disk gets to restic. */
+enum backup_way {
+	BACKUP_FILE,	/* as it is; it must not change meanwhile */
+	BACKUP_JOB,	/* by libvirt's backup job, as it was at the cut */
+	BACKUP_CONVERT, /* an image that nobody has open, as the raw disk that it holds; it must not change either */
+};
+enum backup_way backup_way(const struct backup_file *file);
+size_t backup_count(const struct backup_facts *facts, enum backup_way way);
+
+/* 0: it can be stored; -1: not. The report also warns of each file that its backup will lack. */
+int backup_judge(const struct backup_facts *facts, struct report *report);
+
+/* What will be done, as lines for a person. */
+void backup_describe(struct text *text, const struct backup_facts *facts);
+
+/* Patterns for names in a guest's folder that belong to another moment than its disks. Ends with NULL. */
+extern const char *const backup_left_out[];
+bool backup_leaves_out(const char *name);
+
+/*
+ * What a guest overwrites during its backup is first copied to a scratch file on the volume, and if that fails, the
+ * guest is paused. So each scratch file owns room beyond its end, and the backup gives up while some is still free.
+ */
+#define BACKUP_LEAST_FREE (256ULL << 20)
+uint64_t backup_reserve(const struct backup_facts *facts); /* bytes beyond the end of each */
+bool backup_may_take(uint64_t bytes, uint64_t free);
+
+struct backup_outcome {
+	bool cancelled;
+	bool full;	     /* the volume ran out of room */
+	bool job_lost;	     /* libvirt's job ended before restic did */
+	const char *changed; /* NULL, or the name of a disk that was changed while it was read */
+	bool saved;	     /* restic has read every file, and made a snapshot */
+	uint64_t bytes;	     /* in that snapshot */
+	uint64_t disk_bytes; /* of all disks */
+};
+
+/* NULL: the snapshot is a backup. Otherwise why not, to be freed; "" if restic's own error says it. */
+char *backup_flaw(const struct backup_outcome *outcome);
+
+#endif
