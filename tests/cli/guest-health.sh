@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What ringctl care tells Pacemaker of a guest that is paused or would not start on the standby, and which pauses it ends.
 # libvirt, Pacemaker and the standby are played.
+# shellcheck disable=SC2016 # the played parts expand their own words
 set -eu
 ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
 tmp=$(mktemp -d)
