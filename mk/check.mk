@@ -6,7 +6,7 @@ SAN := build/san
 
 UNITS := $(patsubst tests/unit/%.c,$(SAN)/unit/%,$(wildcard tests/unit/*.c))
 # First what takes longest, for at the end nobody works alone.
-LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page ringctl-guest apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
+LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page backup ringctl-guest apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
 	$(patsubst %,$(SAN)/unit/test_%,countdown cabling_worlds steps fat switchover afford esp)
 CHECKS = $(LONG) $(filter-out $(LONG),$(UNITS) $(wildcard tests/cli/*.sh tests/plans/*.test))
 

@@ -11,7 +11,7 @@ if [ -z "${OWN_RUN-}" ]; then
 fi
 mount -t tmpfs tmpfs /run
 ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
-for tool in cibadmin qemu-img mkfs.ext4 xmllint; do
+for tool in cibadmin rclone qemu-img mkfs.ext4 xmllint; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
@@ -248,3 +248,93 @@ expect 1 restore web --as older <<'END'
 repository: error: the repository has another password than this cluster: it belongs to another one, or NAME.secrets is not the file of that time
 END
 [ "$(ls -A $back)" = "web" ] || fail "left behind: $(ls -A $back)"
+
+# --- From here on the tree is this machine, with a repository of its own.
+cp -a /etc/{passwd,group,ld.so.cache,alternatives} root/etc/
+mount --bind root/etc /etc
+to() { printf "RESTIC_%s='%s'\n" REPOSITORY "$1" PASSWORD 'pass word;#' CACHE_DIR "$tmp/cache" >/etc/ringlet/backup.env; }
+says() { # STATUS PATTERN WORD...
+	status=0
+	"$ringctl" "${@:3}" >said 2>&1 </dev/null || status=$?
+	[ -z "${SHOW-}" ] || { echo "--- ${*:3}"; cat said; }
+	{ [ $status = "$1" ] && grep -q -e "$2" said; } || fail "ringctl ${*:3}: exit status $status: $(cat said)"
+}
+noted() { xmllint --xpath "string(//nvpair[@name='ringlet-$1']/@value)" cib.xml; }
+to /run/nas
+quick_repository /run/nas
+head -c 3M /dev/urandom | dd of="$guests/web/disk1.raw" conv=notrunc status=none
+for hour in 00 01 02; do store r1 web "2026-12-23 $hour:00:00"; done
+store r1 db '2026-12-23 01:00:00'
+by_hand backup --host demo.unconfirmed --tag r1 --time '2026-12-23 03:00:00' "$guests/web"
+
+# This cluster has only restored, as a rehearsal does. It reads, and changes nothing until a person says so.
+before=$(find /run/nas -type f | sort)
+says 1 'belongs to another installation' backup tend
+says 1 'belongs to another installation' backup password
+says 0 'the backups are whole' backup verify
+[ "$(find /run/nas -type f | sort)" = "$before" ] || fail "another installation has changed the repository"
+says 0 'now belongs to this installation' backup take-over
+[ -z "$(noted foreign)" ] || fail "the cluster still believes that it may not write"
+says 0 'and all of guest db' backup tend
+[ "$(by_hand snapshots --json --path "$guests/web" | grep -o '"time":"[^"]*' | cut -c20-21 | xargs)" = "00 02" ] ||
+	fail "the oldest and the day's last are not what stays: $(by_hand snapshots --json)"
+says 0 'and all of guest web' backup verify
+sed 's/ringlet-installation/other/g' cib.xml >second.xml
+CIB_file=$tmp/second.xml says 1 'belongs to another installation' backup tend
+
+# A removal is recorded, and nothing is left out in silence.
+root=(--root "$tmp/root")
+crm_attribute --lifetime forever --node node1 --name ringlet-gone-db --update 1798000000
+cibadmin --delete-all --force --xpath "//constraints/*[contains(@id, '-db')]"
+cibadmin --delete-all --force --xpath "//primitive[@id='vm-db']"
+"$ringctl" backup tend
+says 0 'db is left out, as it had been removed' restore --all "${root[@]}"
+touch root/srv/r1/.restore
+says 0 'far is left out: the cluster had it, but it has no backup' restore --newborn "${root[@]}"
+
+# Damage is remembered until it is mended.
+pack=$(find /run/nas/data -type f -size +1M | head -n 1)
+chmod u+w "$pack"
+printf XXXX | dd of="$pack" bs=1 seek=500000 conv=notrunc status=none
+says 1 'keep what there is with --partial' restore web --as rest "${root[@]}"
+[ ! -e "$back/rest" ] || fail "a damaged guest was kept unasked"
+[[ $(noted verified) = -* ]] || fail "the damage that a restore has met is not noted"
+says 1 'rest is only partly back' restore web --as rest --partial "${root[@]}"
+[ "$(stat -c %s "$back/rest/disk1.raw")" = 8388608 ] || fail "the disk has another size"
+for _ in 1 2; do says 1 "this pack is damaged: ${pack##*/}" backup verify; done
+by_hand repair packs "${pack##*/}" >/dev/null 2>&1
+says 1 'has errors' backup verify
+by_hand repair snapshots --forget >/dev/null
+says 1 'but [0-9]* in 3 were stored' restore web --as shifted "${root[@]}"
+store r1 web '2026-12-24 01:00:00'
+says 0 'the backups are whole; all data' backup verify
+[[ $(noted verified) = [1-9]* ]] || fail "the damage is still noted"
+
+# 0.2.0 called it a backup though a disk lay outside the folder. A copy must not get the original's.
+guest r1 adopted 4M
+sed -i "s|<interface|<disk type='file'><source file='/srv/r1/images/a.raw'/><target dev='vdb'/></disk>&|" "$guests/adopted/domain.xml"
+store r1 adopted '2026-12-24 01:00:00'
+says 1 'lacks the disk /srv/r1/images/a.raw' restore adopted "${root[@]}"
+says 1 'copy is only partly back' restore adopted --as copy --partial "${root[@]}"
+[ "$(grep -o '/srv/[^"]*' "$back/copy/domain.xml")" = /srv/r1/guests/copy/disk1.raw ] || fail "$(cat "$back/copy/domain.xml")"
+says 1 'lacks the disk' backup verify
+
+# Thin disks need no room for their holes, but must not fill the volume.
+mount -t tmpfs -o size=2M tmpfs root/srv/r1
+says 1 'does not fit on r1' restore web --as big "${root[@]}"
+says 0 'small is back' restore db --as small "${root[@]}"
+umount root/srv/r1
+
+# A server that refuses to delete.
+play rclone <<<"#!/bin/sh
+exec $(command -v rclone) \"\$@\" --append-only --config /dev/null"
+rm -r /run/nas
+quick_repository /run/nas
+to rclone:/run/nas
+says 0 'now belongs' backup take-over
+for hour in 01 02 03; do store r1 db "2026-12-23 $hour:00:00"; done
+by_hand backup --host demo.unconfirmed --tag r1 --time '2026-12-23 04:00:00' "$guests/db"
+says 1 "write 'append-only = on'" backup tend
+sed -i '/^to =/a append-only = on' /etc/ringlet/profile.conf
+"$ringctl" backup tend || fail "a night with an append-only server fails"
+says 0 'as of 2026-12-23 03:00' restore db --as newest "${root[@]}"

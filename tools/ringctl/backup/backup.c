@@ -196,7 +196,7 @@ static void show(const struct self *self, const char *root, bool json, struct re
 }
 
 /* The words with their number of arguments. Services and other nodes use those that the help does not name. */
-enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, STORE, END, HALF, FREEZE, PASSWORD, TAKE_OVER, WORDS };
+enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, STORE, END, HALF, FREEZE, PASSWORD, TAKE_OVER, TEND, WORDS };
 static const struct {
 	const char *name;
 	int least, most;
@@ -213,6 +213,7 @@ static const struct {
 	[FREEZE] = {"freeze", 1, 1},
 	[PASSWORD] = {"password"},
 	[TAKE_OVER] = {"take-over"},
+	[TEND] = {"tend"},
 };
 
 struct command {
@@ -271,6 +272,10 @@ static int act(const struct self *self, const struct command *c, struct report *
 		break;
 	case STATUS:
 		show(self, c->root, c->json, report);
+		break;
+	case TEND: /* all that a night does, but store */
+		if (restic_begin(self, "", report) == 0 && repository_claim(self, report) == 0)
+			repository_tend(self, report);
 		break;
 	case TAKE_OVER:
 		repository_take_over(self, report);

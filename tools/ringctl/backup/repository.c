@@ -137,8 +137,10 @@ static int own(struct repository *r, bool by_force, struct report *report)
 	char *before = record_tags(record);
 	int result = list_guests(r, report);
 	char *after = record_tags(record);
-	if (result == 0 && (by_force || !record->number || strcmp(before, after) != 0))
-		result = repository_record(r, report);
+	bool new_owner = by_force || !record->number;
+	/* The owner goes on without it, so that a repository that is full is still pruned. */
+	if (result == 0 && (new_owner || strcmp(before, after) != 0) && repository_record(r, report) < 0 && new_owner)
+		result = -1;
 	free(before);
 	free(after);
 	return result == 0 ? backup_notes_drop(&r->notes, NOTE_FOREIGN, "", report) : -1;

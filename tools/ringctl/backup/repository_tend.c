@@ -49,29 +49,6 @@ static int check(unsigned part, bool ours, struct report *report)
 	return result;
 }
 
-/* The files that the snapshot lists have to be those that were counted when it was made. */
-static int compare_files(const struct snapshot *s, struct report *report)
-{
-	struct run r;
-	uint64_t files = 0, bytes = 0;
-	int result = restic_run(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest, report);
-	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));) {
-		struct json_object *node = json_tokener_parse(line);
-		if (strcmp(json_string(node, "type"), "file") == 0) {
-			files++;
-			bytes += json_object_get_uint64(json_member(node, "size", json_type_int));
-		}
-		json_object_put(node);
-	}
-	run_free(&r);
-	if (result == 0 && s->files && (files != s->files || bytes != s->bytes))
-		return report_error(report, s->guest,
-				    "its backup has %llu files of %llu bytes, but %llu of %llu were stored",
-				    (unsigned long long)files, (unsigned long long)bytes, (unsigned long long)s->files,
-				    (unsigned long long)s->bytes);
-	return result;
-}
-
 /* Needs no room. restic compares each block with its SHA-256, and a tar archive takes only files of the listed size. */
 static int read_back(const struct snapshot *s, struct report *report)
 {
@@ -84,7 +61,7 @@ static int read_back(const struct snapshot *s, struct report *report)
 		s->guest, report);
 	run_free(&r);
 	free(folder);
-	return result == 0 && compare_files(s, report) == 0 ? restore_is_complete(s, report) : -1;
+	return result == 0 ? restore_is_complete(s, report) : -1;
 }
 
 /* Hours may have passed, so the record is read anew. The cluster's note comes first: a full repository takes none. */

@@ -18,7 +18,7 @@ struct restore_order {
 /* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */
 int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report);
 
-/* 0: the backup holds a definition, and that names no disk outside the guest's folder; -1: see the report. */
+/* 0: the backup has the files that were stored, and its guest needs no disk beside them; -1: see the report. */
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 
 /* Prints what has become of a guest when all were restored. */

@@ -154,6 +154,7 @@ static int fill(struct newborn *n, int volume)
 	const struct profile_list *first = &cluster->profile->restore_first;
 	struct returning *list;
 	struct text news = TEXT_NULL;
+	bool lost = false;
 	size_t count = snapshots_return(&n->repository.snapshots, 0, cluster->n, first->items, first->count, &list),
 	       back = 0;
 	int result = guest_site_reconcile(&n->site, &n->report);
@@ -164,13 +165,15 @@ static int fill(struct newborn *n, int volume)
 			tell_missing(n, volume, list, count);
 			back++;
 		}
+		lost |= list[i].fate == FATE_LOST && !guest_site_has(&n->site, volume, list[i].guest);
 		if (bring(n, &list[i], &news) < 0)
 			result = -1;
 	}
 	result = result < 0 || await_cancelled ? -1 : finish(n, volume, news.s);
 	if (result == 0) {
 		guest_say(&n->report);
-		printf("%s has all its guests from the backup: %zu\n", guest_site_volume_name(&n->site, volume), back);
+		printf("%s has %s: %zu\n", guest_site_volume_name(&n->site, volume),
+		       lost ? "those of its guests that had a backup" : "all its guests from the backup", back);
 	}
 	text_free(&news);
 	free(list);

@@ -61,10 +61,43 @@ static int name_outside(const struct guest_facts *facts, const struct snapshot *
 	return count;
 }
 
+/*
+ * The files have to be those that were counted when the backup was made. `restic repair snapshots`, for one, closes
+ * the gaps in a damaged disk, which shifts all data behind them. 0; 1: they differ; -1: failed.
+ */
+static int compare_files(const struct snapshot *s, struct report *report)
+{
+	struct run r;
+	uint64_t files = 0, bytes = 0;
+	int result = restic_run(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest, report);
+	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));) {
+		struct json_object *node = json_tokener_parse(line);
+		if (strcmp(json_string(node, "type"), "file") == 0) {
+			files++;
+			bytes += json_object_get_uint64(json_member(node, "size", json_type_int));
+		}
+		json_object_put(node);
+	}
+	run_free(&r);
+	if (result < 0 || !s->files || (files == s->files && bytes == s->bytes))
+		return result;
+	report_error(report, s->guest, "its backup has %llu bytes in %llu files, but %llu in %llu were stored",
+		     (unsigned long long)bytes, (unsigned long long)files, (unsigned long long)s->bytes,
+		     (unsigned long long)s->files);
+	return 1;
+}
+
+/* 0: it is complete; 1: it lacks something; -1: failed. See the report, and free the facts in any case. */
+static int examine(struct guest_facts *facts, const struct snapshot *s, struct report *report)
+{
+	int result = read_definition(facts, s, report) < 0 ? -1 : compare_files(s, report);
+	return result < 0 ? -1 : name_outside(facts, s, report) || result;
+}
+
 int restore_is_complete(const struct snapshot *snapshot, struct report *report)
 {
 	struct guest_facts facts;
-	int result = read_definition(&facts, snapshot, report) < 0 || name_outside(&facts, snapshot, report) ? -1 : 0;
+	int result = examine(&facts, snapshot, report) == 0 ? 0 : -1;
 	guest_facts_free(&facts);
 	return result;
 }
@@ -131,7 +164,7 @@ static int fetch(struct job *job, struct report *report)
 			     guest_site_volume_name(job->make.site, job->make.volume));
 	else if (result < 0 && !await_cancelled && strstr(r.errors, "There were "))
 		result = 1;
-	if (result > 0 && (strstr(r.errors, "ciphertext verification failed") || strstr(r.errors, "not found in repo")))
+	if (strstr(r.errors, "ciphertext verification failed") || strstr(r.errors, "Unknown blob"))
 		note_damage(job, report);
 	run_free(&r);
 	free(what);
@@ -187,12 +220,13 @@ static int refuse_part(const struct job *job, struct report *report)
 static int fill(struct job *job, struct report *report)
 {
 	const struct restore_order *order = job->order;
-	if (read_definition(&job->facts, order->snapshot, report) < 0)
+	int result = examine(&job->facts, order->snapshot, report);
+	if (result < 0)
 		return -1;
-	job->lacks = name_outside(&job->facts, order->snapshot, report);
+	job->lacks = result;
 	if (job->lacks && !order->partial)
 		return refuse_part(job, report);
-	int result = fetch(job, report);
+	result = fetch(job, report);
 	if (result > 0 && !order->partial)
 		return refuse_part(job, report);
 	job->lacks |= result > 0;
