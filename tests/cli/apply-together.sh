@@ -54,6 +54,8 @@ run 1 'the quorum device 192.0.2.5 does not answer'
 echo /etc/hosts >node1/var/lib/ringlet/unfinished
 echo '{"healthy": false, "complaints": ["cable 2 is dead"], "nodes": []}' >state/status.node1
 run 1 'is not healthy: cable 2 is dead'
+sed -i 's/"cable/"the backups have errors", &/' state/status.node1
+run 1 'is not healthy: cable 2 is dead'
 cp state/status.node2 state/status.node1
 
 # Cut off when the files have changed, it ends as it began.
@@ -89,3 +91,10 @@ as_new
 cp first.conf c.conf
 as_new
 grep -q '^node2: ringctl home r2' log || fail "a volume may be left where it must not run"
+
+# Bad backups hold up nothing: the change may be what mends them.
+for k in 1 2; do
+	sed -i 's/"healthy": *true/"healthy": false/; s/"complaints": *\[/&"the last backup of guest a is old"/' state/status.node$k
+done
+sed -i '/^network/a timezone = Europe/Berlin' c.conf
+run 0 'done; the cluster is in order but for its backups'

@@ -332,6 +332,7 @@ rm -r /run/nas
 quick_repository /run/nas
 to rclone:/run/nas
 says 0 'now belongs' backup take-over
+says 0 'all data' backup verify
 for hour in 01 02 03; do store r1 db "2026-12-23 $hour:00:00"; done
 by_hand backup --host demo.unconfirmed --tag r1 --time '2026-12-23 04:00:00' "$guests/db"
 says 1 "write 'append-only = on'" backup tend
