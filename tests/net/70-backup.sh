@@ -204,6 +204,19 @@ gives_way() {
 	fails 'gave way'
 }
 
+# ssh ends, as after ^C on another node.
+asker_gone() {
+	before=$(count)
+	mkfifo gate heard
+	ringctl backup store r1 >heard 2>out &
+	backup=$!
+	exec 7<heard 8>gate
+	rm gate heard
+	exec 7<&-
+	fails interrupted
+	go_on
+}
+
 killed() {
 	begin
 	pkill -KILL --parent $backup
@@ -289,31 +302,29 @@ password() {
 # The Debian guest, whose freeze takes as long as /delay says.
 slow_agent() {
 	local run
-	agent() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2\}}"; }
+	agent() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2}}"; }
 	inside() { agent exec "{\"path\": \"/bin/sh\", \"input-data\": \"$(base64 -w 0)\"}" >/dev/null; }
 	thawed() { agent fsfreeze-status | grep -q thawed || fail "db is frozen"; }
 	memory=512 define db disk1.qcow2
 	mv debian.qcow2 $guests/db/disk1.qcow2
 	start db
-	until agent ping >/dev/null 2>&1; do sleep 2; done
-	store db 0 '^db: stored$'
-	by_hand snapshots --json --host demo --path $view/db | grep -q state=frozen || fail "it was not frozen: $(cat out)"
-	thawed
+	for _ in {1..60}; do ! agent ping >/dev/null 2>&1 || break; sleep 2; done
 	inside <<-'END'
 		printf '#!/bin/sh\n[ $1 = thaw ] || sleep $(cat /delay)\n' >/hook; chmod +x /hook; echo 40 >/delay
 		mkdir -p /etc/qemu; printf '[general]\nfsfreeze-hook=/hook\n' >/etc/qemu/qemu-ga.conf
 		systemctl --no-block restart qemu-guest-agent
 	END
-	sleep 20
+	sleep 10
 	run=$SECONDS
 	store db 0 '^db: stored$'
-	{ ((SECONDS - run >= 40)) && ! grep crash-consistent out; } || fail "40 s for the freeze: $(cat out)"
+	((SECONDS - run >= 40)) || fail "the freeze was not slow"
+	by_hand snapshots --json --host demo --path $view/db | grep -q state=frozen || fail "it was not frozen: $(cat out)"
 	thawed
-	inside <<<'echo 100 >/delay'
+	inside <<<'echo 95 >/delay'
 	sleep 2
 	store db 0 'could not be frozen, so its backup is crash-consistent'
 	thawed
-	inside <<<'echo 15 >/delay'
+	inside <<<'echo 8 >/delay'
 	sleep 2
 	ringctl backup store r1 db >out 2>&1 &
 	backup=$!
@@ -321,7 +332,8 @@ slow_agent() {
 	sleep 1
 	ringctl backup end r1 || fail "it does not end in the middle of a freeze"
 	thawed
-	ends 1 'gave way'
+	! wait $backup || fail "it is said to be stored"
+	nothing_is_left
 	virsh -q destroy db
 }
 
@@ -369,7 +381,7 @@ figures() {
 	writes "without a backup" 200
 }
 
-[ $# -gt 0 ] || set -- moment stopped job_ends gives_way killed volume_full locked no_lock_stays append_only password
+[ $# -gt 0 ] || set -- moment stopped job_ends gives_way asker_gone killed volume_full locked no_lock_stays append_only password
 for step; do
 	echo "$step"
 	"$step"

@@ -76,26 +76,32 @@ static int volume_of(const struct ha_facts *ha, const char *guest)
 	return 0;
 }
 
-static void store_all(const struct self *self, const struct wish *wish, struct report *report)
+/* Hours pass between one volume and the next, so each is looked for when its turn has come. -1: no more. */
+static int store_one(const struct self *self, const struct cluster_volume *volume, const struct wish *wish,
+		     struct report *report)
 {
 	struct health_facts facts;
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_cluster(&facts, "");
-	int only = wish->guest ? volume_of(&facts.ha, wish->guest) : 0;
+	int used = facts.ha.volume[volume->number - 1].mounted, result = 0;
+	int wanted = wish->guest ? volume_of(&facts.ha, wish->guest) : volume->number;
 	if (!facts.pacemaker)
-		report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
-	else if (wish->guest && !only)
-		report_error(report, wish->guest, "there is no such guest; ringctl guest list shows them");
-	for (int v = 1; v <= self->cluster.n && facts.pacemaker && !await_cancelled; v++) {
-		const struct cluster_volume *volume = &self->cluster.volume[v - 1];
-		if (wish->guest && v != only)
-			continue;
-		if (facts.ha.volume[v - 1].mounted)
-			ask_for_volume(self, volume, facts.ha.volume[v - 1].mounted, wish, report);
-		else
-			report_error(report, volume->name, "is not in use, so its guests are not stored");
-	}
+		result = report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
+	else if (!wanted)
+		result = report_error(report, wish->guest, "there is no such guest; ringctl guest list shows them");
+	else if (wanted == volume->number && !used)
+		report_error(report, volume->name, "is not in use, so its guests are not stored");
+	else if (wanted == volume->number)
+		ask_for_volume(self, volume, used, wish, report);
 	ha_facts_free(&facts.ha);
+	return wish->guest && wanted == volume->number ? -1 : result;
+}
+
+static void store_all(const struct self *self, const struct wish *wish, struct report *report)
+{
+	for (int v = 0; v < self->cluster.n && !await_cancelled; v++)
+		if (store_one(self, &self->cluster.volume[v], wish, report) < 0)
+			break;
 }
 
 /* One does it for all. Pacemaker may be too busy to answer, just when a node joins. */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "restic.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/num.h"
 #include "base/text.h"
@@ -18,7 +20,16 @@
 void restic_catch_signals(void)
 {
 	await_catch_signals();
-	signal(SIGPIPE, SIG_IGN); /* hear() notices */
+	signal(SIGPIPE, SIG_IGN); /* restic_is_cancelled() notices */
+}
+
+/* ssh passes no signal on. When the asker is gone, its end of the output is closed. */
+bool restic_is_cancelled(void)
+{
+	struct pollfd output = {.fd = STDOUT_FILENO};
+	if (poll(&output, 1, 0) > 0 && (output.revents & (POLLERR | POLLHUP)))
+		await_cancelled++;
+	return await_cancelled;
 }
 
 /* --- running it ----------------------------------------------------------------------------- */
@@ -79,15 +90,14 @@ static void hear(void *user, const char *bytes, size_t length)
 		length -= taken;
 	}
 	text_add_bytes(&watch->line, bytes, length);
-	if (fflush(stdout) != 0)
-		await_cancelled++; /* whoever asked for this is gone */
+	fflush(stdout);
 }
 
 static void tick(void *user)
 {
 	struct watch *watch = user;
 	if (!watch->stop)
-		watch->stop = await_cancelled || (watch->go_on && !watch->go_on(watch->user));
+		watch->stop = restic_is_cancelled() || (watch->go_on && !watch->go_on(watch->user));
 }
 
 /* With --json, its standard error names the first file that failed, and why it gave up. */

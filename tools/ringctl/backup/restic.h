@@ -55,5 +55,6 @@ int restic_snapshots(struct snapshots *snapshots, const char *cluster, struct re
 
 /* From now on a signal to end, or an output that nobody reads any more, sets await_cancelled and ends restic. */
 void restic_catch_signals(void);
+bool restic_is_cancelled(void);
 
 #endif

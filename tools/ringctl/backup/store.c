@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -66,6 +67,7 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 {
 	struct run r;
 	struct argv words = backup_words(store, cut);
+	setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
 	int result = restic_run_while(&r, (const char *const *)words.word, store->guest, cut_keep_room, cut, report);
 	struct json_object *summary = restic_message(&r, "summary");
 	if (r.status == RESTIC_NO_REPOSITORY)
@@ -246,7 +248,7 @@ static int each_guest(const struct guest_site *site, int volume, const char *onl
 	int count = guest_site_names(site, volume, &names, report), result = 0;
 	if (only && !guest_site_has(site, volume, only))
 		report_error(report, only, "is not on %s", guest_site_volume_name(site, volume));
-	for (int i = 0; i < count && !await_cancelled; i++)
+	for (int i = 0; i < count && !restic_is_cancelled(); i++)
 		if (is_wanted(&site->self.profile, names[i], only) &&
 		    (plan ? show_plan : store_apart)(site, volume, names[i], report) < 0)
 			result = -1;
