@@ -117,6 +117,24 @@ bool mac_valid(const char *s)
 	return i == MAC_TEXT - 1;
 }
 
+bool mac_read(char mac[MAC_TEXT], const char *s)
+{
+	static const char *const forms[] = {"xx:xx:xx:xx:xx:xx", "xx-xx-xx-xx-xx-xx", "xxxx.xxxx.xxxx", "xxxxxxxxxxxx"};
+	for (size_t f = 0; f < sizeof forms / sizeof *forms; f++) {
+		const char *form = forms[f];
+		char d[13] = "";
+		size_t i = 0, n = 0;
+		for (; form[i] && (form[i] == 'x' ? isxdigit((unsigned char)s[i]) : s[i] == form[i]); i++)
+			if (form[i] == 'x')
+				d[n++] = (char)tolower((unsigned char)s[i]);
+		if (form[i] || s[i])
+			continue;
+		snprintf(mac, MAC_TEXT, "%.2s:%.2s:%.2s:%.2s:%.2s:%.2s", d, d + 2, d + 4, d + 6, d + 8, d + 10);
+		return true;
+	}
+	return false;
+}
+
 void uuid_swapped(char swapped[ID_TEXT], const char uuid[ID_TEXT])
 {
 	/* Where each pair of digits comes from and goes to, in the parts of four, two and two bytes. */

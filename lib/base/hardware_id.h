@@ -23,6 +23,8 @@ bool mac_is_placeholder(const char *mac);
 
 /* Six pairs of digits with colons, in upper or lower case. */
 bool mac_valid(const char *s);
+/* Reads that form, and those of Windows, switches and labels; writes it as Linux does. False: no MAC address. */
+bool mac_read(char mac[MAC_TEXT], const char *s);
 
 /* The UUID with the bytes of its first three parts reversed. */
 void uuid_swapped(char swapped[ID_TEXT], const char uuid[ID_TEXT]);

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/num.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 bool num_parse(const char *s, uint64_t min, uint64_t max, uint64_t *value)
 {
@@ -21,31 +23,37 @@ bool num_parse(const char *s, uint64_t min, uint64_t max, uint64_t *value)
 	return true;
 }
 
-bool size_parse(const char *s, uint64_t *bytes)
+/* "G", "gb", " GiB": the power of two that it stands for; -1: no unit. */
+static int unit_shift(const char *unit)
 {
 	static const char units[] = "KMGT";
-	char digits[24];
-	size_t n = strspn(s, "0123456789");
-	if (n == 0 || n >= sizeof digits)
-		return false;
-	memcpy(digits, s, n);
-	digits[n] = '\0';
+	if (!*unit)
+		return 0;
+	unit += strspn(unit, " ");
+	const char *u = *unit ? strchr(units, toupper((unsigned char)*unit)) : NULL;
+	if (!u || (unit[1] && strcasecmp(unit + 1, "B") != 0 && strcasecmp(unit + 1, "iB") != 0))
+		return -1;
+	return 10 * (int)(u - units + 1);
+}
 
-	const char *unit = s + n;
-	unsigned shift = 0;
-	const char *u = *unit ? strchr(units, *unit) : NULL;
-	if (u) {
-		shift = 10 * (unsigned)(u - units + 1);
-		unit++;
-		if (strcmp(unit, "iB") == 0)
-			unit += 2;
-	}
-	if (*unit)
+bool size_parse(const char *s, uint64_t *bytes)
+{
+	char digits[24];
+	size_t n = strspn(s, "0123456789"), decimals = s[n] == '.' ? strspn(s + n + 1, "0123456789") : 0;
+	int shift = unit_shift(s + n + (decimals ? decimals + 1 : 0));
+	if (n >= sizeof digits || shift < 0 || decimals > 6 || (decimals && !shift))
 		return false;
-	uint64_t v;
-	if (!num_parse(digits, 0, UINT64_MAX >> shift, &v))
+	snprintf(digits, sizeof digits, "%.*s", (int)n, s);
+	uint64_t whole, part = 0, scale = 1;
+	if (!num_parse(digits, 0, UINT64_MAX >> shift, &whole))
 		return false;
-	*bytes = v << shift;
+	for (size_t i = 1; i <= decimals; i++, scale *= 10)
+		part = part * 10 + (uint64_t)(s[n + i] - '0');
+	/* A fraction is rounded up to the next smaller unit, so that 1.1G is whole pages and sectors. */
+	part = part ? ((part * 1024 + scale - 1) / scale) << (shift - 10) : 0;
+	if (part > UINT64_MAX - (whole << shift))
+		return false;
+	*bytes = (whole << shift) + part;
 	return true;
 }
 

@@ -10,7 +10,7 @@
 /* Reads a decimal number. False: there is anything else than digits, or it is not within min and max. */
 bool num_parse(const char *s, uint64_t min, uint64_t max, uint64_t *value);
 
-/* "4G", "512M", "1536" (bytes). The units K M G T are powers of 1024; "4GiB" is the same as "4G". */
+/* "4G", "1.5g", "512 MB", "4GiB", "1536" (bytes). The units K M G T are powers of 1024, however they are written. */
 bool size_parse(const char *s, uint64_t *bytes);
 
 #define SIZE_TEXT 16

@@ -187,5 +187,5 @@ const char *option_memory(const char *value, unsigned *mib)
 
 const char *option_disk_size(const char *value, uint64_t *bytes)
 {
-	return size_parse(value, bytes) ? NULL : "--disk-size must be a whole number with M, G or T, such as 8G";
+	return size_parse(value, bytes) ? NULL : "--disk-size must be a number with M, G or T, such as 8G";
 }

@@ -31,8 +31,20 @@ static void sizes(void **state)
 	assert_true(size_parse("512M", &v) && v == UINT64_C(512) << 20);
 	assert_true(size_parse("4GiB", &v) && v == UINT64_C(4) << 30);
 	assert_true(size_parse("2T", &v) && v == UINT64_C(2) << 40);
-	static const char *const wrong[] = {"",	    "G",   "4g",    "4GB",	    "4 G",
-					    "1.5G", "-4G", "4GiBs", "99999999999T", "111111111111111111111111111111"};
+	assert_true(size_parse("4 gb", &v) && v == UINT64_C(4) << 30);
+	assert_true(size_parse("1.5G", &v) && v == UINT64_C(1536) << 20);
+	assert_true(size_parse("1.1G", &v) && v == UINT64_C(1127) << 20);
+	static const char *const wrong[] = {"",
+					    "G",
+					    "4 ",
+					    "1.5",
+					    "1.G",
+					    "1,5G",
+					    "-4G",
+					    "4GiBs",
+					    "99999999999T",
+					    "16777215.9999T",
+					    "111111111111111111111111111111"};
 	for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
 		assert_false(size_parse(wrong[i], &v));
 }

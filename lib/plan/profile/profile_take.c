@@ -131,8 +131,8 @@ void take_size(struct profile_input *in, const char *value)
 	char from[SIZE_TEXT], to[SIZE_TEXT];
 	*field = 0;
 	if (!size_parse(value, &size))
-		flaw(in, "%s '%.60s' is not a size; write a whole number and M, G or T, such as 512M or 4G",
-		     in->key->name, value);
+		flaw(in, "%s '%.60s' is not a size; write a number and M, G or T, such as 512M or 4G", in->key->name,
+		     value);
 	else if (size < min || size > max)
 		flaw(in, "%s '%.60s' is out of range; use %s to %s", in->key->name, value, size_format(min, from),
 		     size_format(max, to));

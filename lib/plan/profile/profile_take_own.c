@@ -18,28 +18,11 @@ static void lower(char *s)
 		*s = (char)tolower((unsigned char)*s);
 }
 
-/* The hexadecimal digits of s, if it has exactly this form, in which x stands for one. */
-static bool digits_of(const char *s, const char *form, char digits[13])
-{
-	size_t n = 0, i = 0;
-	for (; form[i]; i++) {
-		if (form[i] == 'x' ? !isxdigit((unsigned char)s[i]) : s[i] != form[i])
-			return false;
-		if (form[i] == 'x')
-			digits[n++] = s[i];
-	}
-	return !s[i];
-}
-
 /* A MAC as Linux writes it, of one as Windows, switches and labels do. Other texts stay as they are. To be freed. */
 static char *plain_mac(const char *s)
 {
-	static const char *const forms[] = {"xx-xx-xx-xx-xx-xx", "xxxx.xxxx.xxxx", "xxxxxxxxxxxx"};
-	char d[13];
-	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
-		if (digits_of(s, forms[i], d))
-			return xasprintf("%.2s:%.2s:%.2s:%.2s:%.2s:%.2s", d, d + 2, d + 4, d + 6, d + 8, d + 10);
-	return xstrdup(s);
+	char mac[MAC_TEXT];
+	return xstrdup(mac_read(mac, s) ? mac : s);
 }
 
 /* "4", or from so many to so many: "4-6". */
