@@ -6,7 +6,7 @@ SAN := build/san
 
 UNITS := $(patsubst tests/unit/%.c,$(SAN)/unit/%,$(wildcard tests/unit/*.c))
 # First what takes longest, for at the end nobody works alone.
-LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page backup ringctl-guest apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
+LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page backup ringctl-guest ringctl-import apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
 	$(patsubst %,$(SAN)/unit/test_%,countdown cabling_worlds steps fat switchover afford esp)
 CHECKS = $(LONG) $(filter-out $(LONG),$(UNITS) $(wildcard tests/cli/*.sh tests/plans/*.test))
 
@@ -74,8 +74,10 @@ $(foreach unit,$(DISK_UNITS),$(eval LIBS_$(unit) := $(LIBS_DISK)))
 
 $(foreach unit,pacemaker health health_ha,$(eval LIBS_test_$(unit) := $(LIBS_XML)))
 
-$(SAN)/unit/test_guest_read: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,image read rewrite)
+$(SAN)/unit/test_guest_read: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,read rewrite)
 LIBS_test_guest_read := $(LIBS_XML)
+$(SAN)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ringctl/import/,kind.c origin*.c progress.c)))
+LIBS_test_import := $(LIBS_XML)
 $(SAN)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
 LIBS_test_reconcile := $(LIBS_XML)
 $(SAN)/unit/test_caller: $(patsubst %,$(B)/tools/ringctl/%.o,caller node_run)

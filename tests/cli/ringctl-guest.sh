@@ -189,7 +189,7 @@ expect 1 set grown --memory 1K --cpus many <<'END'
 --cpus: error: 'many' is not a number, such as 2
 END
 expect 1 set grown <<'END'
-error: say what to change: --memory SIZE, --cpus N or --disk K=SIZE
+error: say what to change, such as --memory SIZE, --cpus N or --disk K=SIZE
 END
 mkdir -p root/run/libvirt/qemu && echo $$ >root/run/libvirt/qemu/grown.pid
 expect 1 set grown --disk 1=32M <<'END'
@@ -353,21 +353,13 @@ guest remove win --yes >said 2>&1 || fail "$(cat said)"
 emulated
 
 # Import: the same content in each format; what is no whole image is refused, and nothing is left.
-head -c 3145728 /dev/urandom >data.raw
+{ head -c 510 /dev/zero; printf '\125\252'; head -c 3145216 /dev/urandom; } >data.raw
 for format in raw qcow2 vmdk; do
 	qemu-img convert -f raw -O $format data.raw "data.$format.img"
 	guest import "from-$format" "data.$format.img" --memory 256M >said 2>&1 || fail "import $format: $(cat said)"
 	cmp data.raw "$folder/from-$format/disk1.raw" || fail "import $format: another content"
 	valid "from-$format"
 done
-qemu-img create -q -f qcow2 -b data.qcow2.img -F qcow2 diff.qcow2
-expect 1 import diff diff.qcow2 --memory 256M <<'END'
-diff.qcow2: error: holds only the differences to data.qcow2.img; merge both into one file first, with qemu-img convert
-END
-qemu-img create -q -f vdi other.vdi 1M
-expect 1 import other other.vdi --memory 256M <<'END'
-other.vdi: error: has the format vdi; only qcow2, raw and vmdk can be imported
-END
 mkdir far && qemu-img create -q -f vmdk -o subformat=monolithicFlat far/flat.vmdk 1M
 for name in far/flat.vmdk ./far/flat.vmdk "$tmp/far/flat.vmdk"; do
 	guest import flat "$name" --memory 256M >said 2>&1 || fail "import $name: $(cat said)"
@@ -383,7 +375,7 @@ END
 guest import huge data.raw --disk 900T --memory 256M >said 2>&1 && fail "huge: $(cat said)"
 grep -q "^r1: error: not enough room: 900.0 TiB needed, .* free$" said || fail "huge: $(cat said)"
 nothing_left
-for name in diff other flat small huge db2; do [ ! -e "$folder/$name" ] || fail "half made: $name"; done
+for name in flat small huge db2; do [ ! -e "$folder/$name" ] || fail "half made: $name"; done
 
 # An interruption leaves nothing: not of the guest, and not the program that was just at work.
 real_qemu=$(command -v qemu-img)
@@ -748,6 +740,7 @@ put was.xml <<END
 <os firmware='efi'><type arch='x86_64' machine='pc-q35-7.2'>hvm</type><nvram>$tmp/was.fd</nvram></os><devices/></domain>
 END
 expect 0 import old cloud.qcow2 --definition was.xml <<'END'
+was.xml: note: it has no network card, and gets one on br0; for none: --bridge none
 cloud.qcow2: 100 %
 warning: node1 has no KVM, so the guest is emulated and slow
 old is created on r1
@@ -759,6 +752,7 @@ grep -q "secure='no'.*/OVMF_CODE_4M.fd<" $folder/old/domain.xml || fail "$(cat $
 mv was.fd here.fd
 expect 0 import old2 cloud.qcow2 --definition was.xml --here <<'END'
 was.xml: note: TMP/was.fd is missing or not usable, so its UEFI firmware starts with default settings; to keep the old ones: --nvram FILE
+was.xml: note: it has no network card, and gets one on br0; for none: --bridge none
 cloud.qcow2: 100 %
 warning: node1 has no KVM, so the guest is emulated and slow
 old2 is created on r1
@@ -768,7 +762,7 @@ grep -q "/OVMF_CODE_4M.fd<" $folder/old2/domain.xml || fail "$(cat $folder/old2/
 mkdir -p .brought.incoming/0 # the node that it comes from has said that
 cp was.xml .brought.incoming/0/
 guest import brought cloud.qcow2 --definition .brought.incoming/0/was.xml --here >said 2>&1 || fail "$(cat said)"
-! grep note said || fail "said twice"
+! grep nvram said || fail "said twice"
 expect 0 import old3 cloud.qcow2 --memory 64M --firmware uefi --nvram here.fd <<'END'
 cloud.qcow2: 100 %
 warning: node1 has no KVM, so the guest is emulated and slow
@@ -876,8 +870,8 @@ grep -q "ringctl guest create .* own --volume=r1 --here$" log/calls || fail "$(c
 for words in "throw web" "create" "create web" "create web --memory" "import web --memory 1G" "import web --definition a" "start" \
 	"start web db" "stop web --yes" "autostart web maybe" "windows web" "windows web maybe" "move web" "create web --cpus 0 --memory 1G --disk 1G" \
 	"create ../x --memory 1G --disk 1G" "create web --memory 1G --disk 1G --cache unsafe" "create web --memory 1G" \
-	"create web --memory 1G --disk 1G --firmware efi" \
-	"create web --memory 1G --disk 1G --firmware uefi --nvram a" "import web a --memory 1G --nvram b" \
+	"create web --memory 1G --disk 1G --firmware coreboot" "create web --memory 2048 --disk 1G" "import web a --sha256 12" \
+	"create web --memory 1G --disk 1G --firmware uefi --nvram a" "import web a --json" \
 	"create web --memory 1G --disk 1G --mac 01:00:00:00:00:00" "create web --memory 1G --disk 1G --bridge a/b"; do
 	status=0
 	# shellcheck disable=SC2086 # several words

@@ -43,6 +43,10 @@ static void rewrite(const char *xml)
 	check(guest_rewrite_tpm(xml, "/srv/r1/tpm"), NULL);
 	check(guest_rewrite_windows(xml, true), "localtime");
 	check(guest_rewrite_awake(xml), NULL);
+	check(guest_rewrite_firmware(xml, GUEST_SECURE, "/srv/r1"), "OVMF_CODE");
+	check(guest_rewrite_bus(xml, 0, BUS_SCSI), "virtio-scsi");
+	check(guest_rewrite_card(xml, 0, "model", "type", "e1000"), "e1000");
+	check(guest_rewrite_bridge(xml, 2, "br1", "52:54:00:00:00:01"), "br1");
 	check(guest_rewrite_mend(xml), NULL);
 	check(guest_rewrite_eject(xml, &targets, &media, &count), NULL);
 	for (size_t i = 0; i < count; i++) {

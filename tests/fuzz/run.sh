@@ -7,8 +7,8 @@
 #
 #   tests/fuzz/run.sh [SECONDS [NAME...]]
 #
-# NAME: hello, watch, lldp, profile, facts, ports, secrets, pacemaker, volumes, guest, medium. fuzz_NAME.c says what
-# each of them reads.
+# NAME: hello, watch, lldp, profile, facts, ports, secrets, pacemaker, volumes, guest, medium, import, archive.
+# fuzz_NAME.c says what each of them reads.
 cd "$(dirname "$0")/../.." || exit 1
 fuzz=build/fuzz
 clang -fsanitize=fuzzer -x c -o /dev/null - 2>/dev/null <<'EOF' || { echo "no clang with libFuzzer"; exit 77; }
@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const unsigned char *bytes, unsigned long length) { r
 EOF
 seconds=$1
 [ $# = 0 ] || shift
-[ $# = 0 ] && set -- hello watch lldp profile facts ports secrets pacemaker volumes guest medium
+[ $# = 0 ] && set -- hello watch lldp profile facts ports secrets pacemaker volumes guest medium import archive
 
 programs=
 for name; do programs="$programs $fuzz/fuzz_$name"; done
@@ -30,6 +30,7 @@ make --no-print-directory -s CC=clang B=$fuzz CFLAGS="-O1 -g $sanitize -fsanitiz
 seeds() { # NAME: the folders whose files it begins with, those that are made made anew
 	case $1 in
 	hello) mkdir -p $fuzz/seeds/hello && $fuzz/seeds_hello $fuzz/seeds/hello && echo $fuzz/seeds/hello ;;
+	import | archive) tests/fuzz/seeds_import.sh $fuzz/seeds/import && echo $fuzz/seeds/import tests/fuzz/import ;;
 	profile) echo profiles ;;
 	pacemaker) echo tests/fuzz/pacemaker tests/unit/crm_mon ;;
 	*) echo "tests/fuzz/$1" ;;
@@ -39,7 +40,8 @@ seeds() { # NAME: the folders whose files it begins with, those that are made ma
 runs() { # NAME: how many inputs it gets
 	case $1 in
 	hello) echo 80000 ;;
-	profile) echo 15000 ;;
+	archive) echo 5000 ;;
+	profile | import) echo 15000 ;;
 	*) echo 25000 ;;
 	esac
 }

@@ -63,13 +63,14 @@ static void addresses(void **state)
 	assert_string_equal(mac, "52:54:00:ab:cd:0f");
 	assert_false(guest_mac_parse(mac, "53:54:00:ab:cd:0f")); /* a group's */
 	assert_false(guest_mac_parse(mac, "52:54:00:ab:cd"));
-	assert_false(guest_mac_parse(mac, "52-54-00-ab-cd-0f"));
+	assert_true(guest_mac_parse(mac, "52-54-00-AB-CD-0F") && strcmp(mac, "52:54:00:ab:cd:0f") == 0);
 	assert_false(guest_mac_parse(mac, "52:54:00:ab:cd:0g"));
 	assert_false(guest_mac_parse(mac, "52:54:00:ab:cd:0f0"));
 	/* The same cluster and name give the same; another name, port or try another one. */
 	struct guest a = small(), b = small(), c = small();
 	strcpy(b.name, "db");
 	b.nic[0].mac[0] = '\0';
+	*b.uuid = '\0';
 	guest_identify(&b, ID);
 	assert_string_equal(a.nic[0].mac, c.nic[0].mac);
 	assert_string_not_equal(a.nic[0].mac, b.nic[0].mac);
@@ -111,8 +112,8 @@ static void room(void **state)
 	(void)state;
 	struct guest guest = small();
 	guest.disks = 3;
-	guest.disk[1] = (struct guest_disk){1ULL << 30, true};
-	guest.disk[2] = (struct guest_disk){2ULL << 30, false};
+	guest.disk[1] = (struct guest_disk){.size = 1ULL << 30, .thin = true};
+	guest.disk[2] = (struct guest_disk){.size = 2ULL << 30, .thin = false};
 	assert_int_equal(guest_room(&guest), 22ULL << 30);
 }
 
@@ -257,7 +258,8 @@ static void domain_of_what_was_wished(void **state)
 		   "      <readonly/>\n    </disk>",
 		   true);
 	/* Where there are no drivers for virtio. */
-	guest.sata = guest.e1000e = true;
+	guest.disk[0].bus = guest.disk[1].bus = BUS_SATA;
+	guest.nic[0].model = MODEL_E1000E;
 	assert_has(&guest, "      <target dev='sdb' bus='sata'/>\n    </disk>", true);
 	assert_has(&guest, "      <target dev='sdc' bus='sata'/>\n      <readonly/>\n      <boot", true);
 	assert_has(&guest, "<model type='e1000e'/>", true);
@@ -284,7 +286,7 @@ static void firmware(void **state)
 {
 	(void)state;
 	struct guest guest = small();
-	assert_false(guest_firmware_parse(&guest.firmware, "efi"));
+	assert_false(guest_firmware_parse(&guest.firmware, "coreboot"));
 	assert_true(guest_firmware_parse(&guest.firmware, "uefi"));
 	assert_has(&guest,
 		   "'>hvm</type>\n"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What others say of guests and their images: definitions, hosts, Pacemaker's resources, qemu-img. */
+/* What others say of guests: definitions, hosts, Pacemaker's resources. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "ringctl/guest/guest_image.h"
 #include "ringctl/guest/guest_read.h"
 #include "ringctl/guest/guest_rewrite.h"
 
@@ -345,70 +344,6 @@ static void pacemakers_guests(void **state)
 	assert_int_equal(guest_read_resources(&list, "Could not connect"), -1);
 }
 
-/* What qemu-img says of an image at /x/a.img, and what is made of it. */
-static void images(void **state)
-{
-	(void)state;
-	static const struct {
-		const char *json, *said; /* said NULL: accepted */
-	} cases[] = {
-		{"{\"format\": \"raw\", \"virtual-size\": 1024, \"actual-size\": 512}", NULL},
-		{"{\"format\": \"qcow2\", \"virtual-size\": 1024, \"format-specific\": {\"data\": {\"compat\": "
-		 "\"1.1\"}}}",
-		 NULL},
-		{"{\"format\": \"vmdk\", \"virtual-size\": 1024, \"format-specific\": {\"data\": {\"extents\":"
-		 " [{\"filename\": \"/x/a-flat.vmdk\"}]}}}",
-		 NULL},
-		{"{\"format\": \"vmdk\", \"virtual-size\": 1024, \"format-specific\": {\"data\": {\"extents\":"
-		 " [{\"filename\": \"/x/a-flat.vmdk\"}, {\"filename\": \"/dev/sda\"}]}}}",
-		 "takes its data from /dev/sda, which is not in the same folder"},
-		{"{\"format\": \"qcow2\", \"virtual-size\": 1024, \"format-specific\": {\"data\": {\"data-file\": "
-		 "\"/dev/sda\"}}}",
-		 "keeps its data in another file (/dev/sda); convert it with qemu-img first"},
-		{"{\"format\": \"qcow2\", \"virtual-size\": 1024, \"backing-filename\": \"/etc/shadow\"}",
-		 "holds only the differences to /etc/shadow; merge both into one file first, with qemu-img convert"},
-		{"{\"format\": \"qcow2\", \"virtual-size\": 1024, \"encrypted\": true}", "is encrypted"},
-		{"{\"format\": \"luks\", \"virtual-size\": 1024}",
-		 "has the format luks; only qcow2, raw and vmdk can be imported"},
-		{"{\"virtual-size\": 1024}", "has the format unknown; only qcow2, raw and vmdk can be imported"},
-		{"{\"format\": \"raw\", \"virtual-size\": 1000}",
-		 "has 1000 bytes; it needs whole sectors of 512 bytes"},
-		{"{\"format\": \"raw\", \"virtual-size\": 0}", "has 0 bytes; it needs whole sectors of 512 bytes"},
-		{"[]", "qemu-img gives no information about it"},
-		{"", "qemu-img gives no information about it"},
-	};
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct report report = REPORT_NULL;
-		struct guest_image image;
-		assert_int_equal(guest_image_judge(&image, "/x/a.img", cases[i].json, &report), cases[i].said ? 1 : 0);
-		if (cases[i].said)
-			assert_string_equal(report.messages[0].text, cases[i].said);
-		else
-			assert_int_equal(image.size, 1024);
-		report_free(&report);
-	}
-}
-
-static void progress(void **state)
-{
-	(void)state;
-	static const struct {
-		const char *text;
-		int permille;
-	} cases[] = {
-		{"    (0.00/100%)\r", 0},
-		{"    (12.34/100%)\r", 123},
-		{"    (1.00/100%)\r    (100.00/100%)\r", 1000},
-		{"", -1},
-		{"(", -1},
-		{"(x/100%)", -1},
-		{"(200.00/100%)", -1},
-		{"    (12.", -1},
-	};
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-		assert_int_equal(guest_image_progress(cases[i].text, strlen(cases[i].text)), cases[i].permille);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -421,8 +356,6 @@ int main(void)
 		cmocka_unit_test(windows),
 		cmocka_unit_test(suspending),
 		cmocka_unit_test(pacemakers_guests),
-		cmocka_unit_test(images),
-		cmocka_unit_test(progress),
 		cmocka_unit_test(mended),
 		cmocka_unit_test(topology_survives),
 	};

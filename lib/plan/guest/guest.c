@@ -63,24 +63,83 @@ const char *guest_cache_name(enum guest_cache cache)
 	return cache_names[cache];
 }
 
+/* The first name of each is its own. */
+#define NAMES 4
+static const char *const firmware_names[GUEST_FIRMWARES][NAMES] = {
+	{"bios", "seabios", "legacy"}, {"uefi", "efi", "ovmf"}, {"secure", "secure-boot", "secureboot"}};
+static const char *const bus_names[GUEST_BUSES][NAMES] = {
+	{"virtio", "virtio-blk"}, {"sata", "ahci"}, {"scsi", "virtio-scsi"}};
+static const char *const model_names[GUEST_MODELS][NAMES] = {
+	{"virtio", "virtio-net", "virtio-net-pci"}, {"e1000e"}, {"e1000"}, {"vmxnet3"}, {"rtl8139"}};
+
+/* -1: none of them. */
+static int find_name(const char *const names[][NAMES], int count, const char *word)
+{
+	for (int i = 0; i < count; i++)
+		for (int k = 0; k < NAMES && names[i][k]; k++)
+			if (strcasecmp(word, names[i][k]) == 0)
+				return i;
+	return -1;
+}
+
 bool guest_firmware_parse(enum guest_firmware *firmware, const char *word)
 {
-	static const char *const names[GUEST_FIRMWARES] = {"bios", "uefi", "secure"};
-	for (int i = 0; i < GUEST_FIRMWARES; i++)
-		if (strcmp(word, names[i]) == 0) {
-			*firmware = (enum guest_firmware)i;
-			return true;
-		}
-	return false;
+	int i = find_name(firmware_names, GUEST_FIRMWARES, word);
+	*firmware = i < 0 ? *firmware : (enum guest_firmware)i;
+	return i >= 0;
+}
+
+bool guest_bus_parse(enum guest_bus *bus, const char *word)
+{
+	int i = find_name(bus_names, GUEST_BUSES, word);
+	*bus = i < 0 ? *bus : (enum guest_bus)i;
+	return i >= 0;
+}
+
+bool guest_model_parse(enum guest_model *model, const char *word)
+{
+	int i = find_name(model_names, GUEST_MODELS, word);
+	*model = i < 0 ? *model : (enum guest_model)i;
+	return i >= 0;
+}
+
+const char *guest_firmware_name(enum guest_firmware firmware)
+{
+	return firmware_names[firmware][0];
+}
+
+const char *guest_bus_name(enum guest_bus bus)
+{
+	return bus_names[bus][0];
+}
+
+const char *guest_model_name(enum guest_model model)
+{
+	return model_names[model][0];
+}
+
+bool guest_bridge_valid(const char *name)
+{
+	return *name && strlen(name) <= 15 &&
+	       !name[strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_")];
+}
+
+/* A bare number counts bytes. Whoever types a small one means MiB or GiB, and other programs differ in which. */
+const char *guest_size_wrong(uint64_t *bytes, const char *word)
+{
+	bool bare = *word && !word[strspn(word, "0123456789.")], read = size_parse(word, bytes);
+	if (bare && (!read || (*bytes && *bytes < DISK_MIN)))
+		return "lacks its unit; add M or G, as in 512M or 20G";
+	return read ? NULL : "is not a size, such as 512M, 1.5G or 20GB";
 }
 
 bool guest_mac_parse(char mac[MAC_TEXT], const char *word)
 {
+	char read[MAC_TEXT];
 	/* The lowest bit of the first byte marks group addresses. */
-	if (!mac_valid(word) || !strchr("02468aceACE", word[1]))
+	if (!mac_read(read, word) || !strchr("02468ace", read[1]))
 		return false;
-	for (int i = 0; i < MAC_TEXT; i++)
-		mac[i] = (char)tolower((unsigned char)word[i]);
+	memcpy(mac, read, MAC_TEXT);
 	return true;
 }
 
@@ -97,7 +156,8 @@ static void derive_mac(char mac[MAC_TEXT], const char *cluster_id, const char *n
 
 void guest_identify(struct guest *guest, const char *cluster_id)
 {
-	id_derive(guest->uuid, cluster_id, "guest/%s", guest->name);
+	if (!*guest->uuid)
+		id_derive(guest->uuid, cluster_id, "guest/%s", guest->name);
 	for (unsigned k = 0; k < guest->nics; k++)
 		if (!*guest->nic[k].mac)
 			derive_mac(guest->nic[k].mac, cluster_id, guest->name, k, 0);

@@ -17,7 +17,7 @@
 
 #define GUEST_NAME_TEXT 33 /* with its NUL */
 #define GUEST_DISKS_MAX 8
-#define GUEST_NICS_MAX 4
+#define GUEST_NICS_MAX 8
 
 /*
  * How the host treats a guest's writes; docs/internals/storage.md has the reasons. All modes but unsafe keep flushed
@@ -28,7 +28,16 @@ enum guest_cache { CACHE_NONE, CACHE_WRITEBACK, CACHE_DIRECTSYNC, CACHE_UNSAFE, 
 /* GUEST_SECURE is UEFI with Microsoft's keys, and starts only what these keys have signed. */
 enum guest_firmware { GUEST_BIOS, GUEST_UEFI, GUEST_SECURE, GUEST_FIRMWARES };
 
+/* SCSI is virtio-scsi. SATA and the cards other than virtio are for systems without virtio drivers. */
+enum guest_bus { BUS_VIRTIO, BUS_SATA, BUS_SCSI, GUEST_BUSES };
+enum guest_model { MODEL_VIRTIO, MODEL_E1000E, MODEL_E1000, MODEL_VMXNET3, MODEL_RTL8139, GUEST_MODELS };
+
+#define GUEST_FIRMWARE_WORDS "bios, uefi or secure"
+#define GUEST_BUS_WORDS "virtio, sata or scsi"
+#define GUEST_MODEL_WORDS "virtio, e1000e, e1000, vmxnet3 or rtl8139"
+
 struct guest_disk {
+	enum guest_bus bus;
 	uint64_t size; /* bytes; 0: as large as its image */
 	bool thin;     /* takes room as it is written and gives it back by discard; else takes all of it at once */
 };
@@ -36,6 +45,8 @@ struct guest_disk {
 struct guest_nic {
 	char mac[MAC_TEXT]; /* "": derived from the guest's name */
 	char bridge[16];
+	enum guest_model model;
+	bool unplugged; /* the card is there, and has no link */
 };
 
 /* What both home and standby can run. */
@@ -65,7 +76,6 @@ struct guest {
 	char *append;		     /* the kernel's command line; NULL: none */
 	bool headless;		     /* serial console only: no screen, no USB */
 	bool windows;		     /* its clock has local time, and it gets what Windows knows of Hyper-V */
-	bool sata, e1000e;	     /* hardware that every system has drivers for; else virtio */
 	bool autostart, unprotected; /* see struct guest_settings */
 	struct guest_platform platform;
 	char uuid[ID_TEXT];
@@ -98,13 +108,24 @@ const char *guest_new_name_wrong(const char *name);
 bool guest_cache_parse(enum guest_cache *cache, const char *word);
 const char *guest_cache_name(enum guest_cache cache);
 
-/* False: not one of bios, uefi, secure. */
+/* In upper or lower case, and by the names of other hypervisors too ("efi", "ovmf"). False: not known. */
 bool guest_firmware_parse(enum guest_firmware *firmware, const char *word);
+bool guest_bus_parse(enum guest_bus *bus, const char *word);
+bool guest_model_parse(enum guest_model *model, const char *word);
+const char *guest_firmware_name(enum guest_firmware firmware);
+const char *guest_bus_name(enum guest_bus bus);
+const char *guest_model_name(enum guest_model model);
 
-/* Accepts six bytes with colons that address a single machine, and writes them in lower case. False: anything else. */
+/* A name that libvirt and the kernel accept for a bridge. */
+bool guest_bridge_valid(const char *name);
+
+/* A size of memory or of a disk. NULL, or what is wrong, to be printed behind "'WORD' ". */
+const char *guest_size_wrong(uint64_t *bytes, const char *word);
+
+/* Accepts what mac_read() does, if it addresses a single machine. False: anything else, and mac is unchanged. */
 bool guest_mac_parse(char mac[MAC_TEXT], const char *word);
 
-/* Sets the UUID and the missing addresses of network ports. The same cluster, name and number give the same result. */
+/* Sets the UUID and addresses of network ports, if missing. The same cluster, name and number give the same result. */
 void guest_identify(struct guest *guest, const char *cluster_id);
 /* Gives port K (from 0) another address, because its own is taken. Each try (from 1) gives the same one every time. */
 void guest_mac_next(struct guest *guest, const char *cluster_id, unsigned k, unsigned try);
@@ -120,6 +141,9 @@ uint64_t guest_room(const struct guest *guest);
 
 /* The libvirt definition. folder: where the guest's files will be. */
 void guest_domain(struct text *xml, const struct guest *guest, const char *folder);
+
+/* The elements of <os> that choose this firmware; none for a BIOS. */
+void guest_domain_firmware(struct text *xml, enum guest_firmware firmware, const char *folder);
 
 /*
  * What speeds up Windows, as it then takes KVM for Hyper-V: an element of <features>, and a timer of <clock>. Emulated

@@ -56,11 +56,11 @@ static void add_cpu(struct text *xml, const struct guest *guest)
  * The firmware is named, not left to libvirt, because saved memory needs the firmware that it ran with. libvirt creates
  * the settings file from the template if it is missing, as at the first start.
  */
-static void add_firmware(struct text *xml, const struct guest *guest, const char *folder)
+void guest_domain_firmware(struct text *xml, enum guest_firmware firmware, const char *folder)
 {
-	bool secure = guest->firmware == GUEST_SECURE;
+	bool secure = firmware == GUEST_SECURE;
 	const char *kind = secure ? ".ms" : "";
-	if (guest->firmware == GUEST_BIOS)
+	if (firmware == GUEST_BIOS)
 		return;
 	text_add(xml,
 		 "    <loader readonly='yes' secure='%s' type='pflash'>/usr/share/OVMF/OVMF_CODE_4M%s.fd</loader>\n"
@@ -71,7 +71,7 @@ static void add_firmware(struct text *xml, const struct guest *guest, const char
 static void add_os(struct text *xml, const struct guest *guest, const char *folder)
 {
 	text_add(xml, "  <os>\n    <type arch='x86_64' machine='%s'>hvm</type>\n", guest->platform.machine);
-	add_firmware(xml, guest, folder);
+	guest_domain_firmware(xml, guest->firmware, folder);
 	if (guest->kernel)
 		text_add(xml, "    <kernel>%s/" GUEST_KERNEL "</kernel>\n", folder);
 	if (guest->initrd)
@@ -132,13 +132,16 @@ static void add_machine(struct text *xml, const struct guest *guest)
 static void add_disk(struct text *xml, const struct guest *guest, const char *folder, unsigned k)
 {
 	bool direct = guest->cache == CACHE_NONE || guest->cache == CACHE_DIRECTSYNC, thin = guest->disk[k].thin;
+	enum guest_bus bus = guest->disk[k].bus;
 	text_add(xml,
 		 "    <disk type='file' device='disk'>\n"
 		 "      <driver name='qemu' type='raw' cache='%s' io='%s' discard='%s'/>\n"
 		 "      <source file='%s/" GUEST_DISK "'/>\n"
 		 "      <target dev='%cd%c' bus='%s'/>\n",
 		 guest_cache_name(guest->cache), direct && !thin ? "native" : "threads", thin ? "unmap" : "ignore",
-		 folder, k + 1, guest->sata ? 's' : 'v', 'a' + (char)k, guest->sata ? "sata" : "virtio");
+		 folder, k + 1, bus == BUS_VIRTIO ? 'v' : 's', 'a' + (char)k, guest_bus_name(bus));
+	if (bus == BUS_SCSI) /* libvirt would put the eighth on a controller of its own */
+		text_add(xml, "      <address type='drive' controller='0' unit='%u'/>\n", k);
 	if (k == 0 && !guest->kernel)
 		text_add(xml, "      <boot order='1'/>\n");
 	text_add(xml, "    </disk>\n");
@@ -158,9 +161,16 @@ static void add_cdrom(struct text *xml, const char *path, char letter, int order
 /* A blank disk cannot boot, so the installation medium comes next. Once the disk is installed, it comes first. */
 static void add_media(struct text *xml, const struct guest *guest, const char *folder)
 {
-	char letter = guest->sata ? (char)('a' + guest->disks) : 'a';
-	for (unsigned k = 0; k < guest->disks; k++)
+	char letter = 'a';
+	bool scsi = false;
+	for (unsigned k = 0; k < guest->disks; k++) {
 		add_disk(xml, guest, folder, k);
+		scsi |= guest->disk[k].bus == BUS_SCSI;
+		if (guest->disk[k].bus != BUS_VIRTIO)
+			letter = (char)('a' + k + 1);
+	}
+	if (scsi)
+		text_add(xml, "    <controller type='scsi' index='0' model='virtio-scsi'/>\n");
 	if (guest->cdrom)
 		add_cdrom(xml, guest->cdrom, letter, guest->kernel ? 0 : 2);
 	if (guest->seed) {
@@ -180,9 +190,10 @@ static void add_nics(struct text *xml, const struct guest *guest)
 			 "    <interface type='bridge'>\n"
 			 "      <mac address='%s'/>\n"
 			 "      <source bridge='%s'/>\n"
-			 "      <model type='%s'/>\n%s"
+			 "      <model type='%s'/>\n%s%s"
 			 "    </interface>\n",
-			 guest->nic[k].mac, guest->nic[k].bridge, guest->e1000e ? "e1000e" : "virtio",
+			 guest->nic[k].mac, guest->nic[k].bridge, guest_model_name(guest->nic[k].model),
+			 guest->nic[k].unplugged ? "      <link state='down'/>\n" : "",
 			 boot && k == 0 ? "      <boot order='1'/>\n" : "");
 }
 

@@ -8,19 +8,20 @@
 
 struct guest_args {
 	int argc;
-	char **argv;			  /* as given; argv[0] is the subcommand's name */
-	const char *name;		  /* the guest */
-	const char *more;		  /* the second word; NULL: none */
-	const char *volume;		  /* --volume; NULL: not given */
-	const char *root;		  /* "": this machine */
-	const char *memory, *cpus, *disk; /* as given; NULL: not */
-	bool here;			  /* --here: ask no other node; another one has sent this command */
+	char **argv;					 /* as given; argv[0] is the subcommand's name */
+	const char *name;				 /* the guest */
+	const char *more;				 /* the second word; NULL: none */
+	const char *volume;				 /* --volume; NULL: not given */
+	const char *root;				 /* "": this machine */
+	const char *memory, *cpus, *disk;		 /* as given; NULL: not */
+	const char *firmware, *bus, *nic, *bridge, *mac; /* likewise */
+	bool here; /* --here: ask no other node; another one has sent this command */
 	bool yes, force, json, no_wait, emulate;
 };
 
 /*
  * takes: letters of the options allowed beside --volume, --here and --root: y(es), f(orce), j(son), n(o-wait),
- * e(mulate), m(emory), c(pus), d(isk); o: the second word has to be "on" or "off". words: how many words follow.
+ * e(mulate), m(emory), c(pus), d(isk), h(ardware); o: the second word has to be "on" or "off". words: how many words follow.
  * False: not understood, and that was printed.
  */
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/option.h"
 #include "base/program.h"
@@ -16,6 +17,7 @@
 #include "guest_away.h"
 #include "guest_fill.h"
 #include "guest_fit.h"
+#include "guest_import.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "plan/ha/ha_names.h"
@@ -23,21 +25,36 @@
 
 /* ---- on this node ---- */
 
+/* Downloads and unpacks on the volume, because the root file system is small. 0, -1, or an exit status. */
+static int fill(struct guest_wish *wish, const struct guest_make *make, struct report *report)
+{
+	char *scratch = guest_make_file(make, ".unpacked");
+	struct machine machine = {.intake = {.scratch = scratch, .room = guest_make_spare(make)}};
+	int result = guest_import(wish, &machine, make->site, report);
+	guest_say(report);
+	if (result == 0)
+		result = guest_fill(wish, machine.image, make, report);
+	if (result == 0 && access(scratch, F_OK) == 0)
+		result = guest_folder_remove(scratch, report);
+	machine_free(&machine);
+	free(scratch);
+	return result;
+}
+
 static int make_guest(struct guest_wish *wish, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_make make = GUEST_MAKE_NULL;
 	const char *name = wish->guest.name;
-	snprintf(wish->guest.volume, sizeof wish->guest.volume, "%s", guest_site_volume_name(site, volume));
 	int result = guest_resource_free(name, report);
 	if (result == 0)
 		result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
-		result = guest_fill(wish, &make, report);
+		result = fill(wish, &make, report);
 	if (result == 0)
 		result = guest_make_finish(&make, report);
 	guest_make_end(&make, report);
-	if (result < 0)
-		return -1;
+	if (result)
+		return result;
 	if (guest_resource_put(name, wish->guest.volume, wish->guest.autostart, report) < 0) {
 		report_add(report, SEVERITY_NOTE, name,
 			   "is created, and will be added to Pacemaker as soon as that is possible");
@@ -49,8 +66,9 @@ static int make_guest(struct guest_wish *wish, const struct guest_site *site, in
 
 static int create_here(struct guest_wish *wish, const struct guest_site *site, int volume, struct report *report)
 {
-	if (make_guest(wish, site, volume, report) < 0)
-		return -1;
+	int result = make_guest(wish, site, volume, report);
+	if (result)
+		return result;
 	guest_say(report);
 	printf("%s is created on %s\n", wish->guest.name, wish->guest.volume);
 	fflush(stdout);
@@ -61,29 +79,25 @@ static int create_here(struct guest_wish *wish, const struct guest_site *site, i
 
 /* ---- on another node ---- */
 
-static int bring_parts(const char *image, const struct guest_site *site, int node, const char *to,
-		       struct report *report)
+static bool is_local_file(const struct piece *piece)
 {
-	char **parts;
-	size_t count = guest_image_parts(image, &parts);
-	int result = 0;
-	for (size_t i = 0; i < count; i++) {
-		if (result == 0)
-			result = guest_away_copy(site, parts[i], node, to, report);
-		free(parts[i]);
-	}
-	free(parts);
-	return result;
+	return !piece->own && !piece->slice;
 }
 
-static bool is_image(const struct guest_wish *wish, const char *const *file)
+/* The files that a named one has led to: disks, their slices and bases. */
+static int bring_parts(const struct machine *machine, const char *file, const struct guest_site *site, int node,
+		       const char *to, struct report *report)
 {
-	return file >= wish->image && file < wish->image + GUEST_DISKS_MAX;
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
+		if (is_local_file(p) && p != p->named && strcmp(p->named->label, file) == 0 &&
+		    guest_away_copy(site, p->path, node, to, report) < 0)
+			return -1;
+	return 0;
 }
 
 /* Each file gets a folder of its own, because two files may have the same name. rsync makes these folders. */
-static int bring_files(const struct guest_wish *wish, const struct guest_site *site, int node, const char *folder,
-		       char *there[GUEST_FILES_MAX], struct report *report)
+static int bring_files(const struct guest_wish *wish, const struct machine *machine, const struct guest_site *site,
+		       int node, const char *folder, char *there[GUEST_FILES_MAX], struct report *report)
 {
 	int result = 0;
 	for (unsigned i = 0; i < wish->file_count && result == 0; i++) {
@@ -91,8 +105,8 @@ static int bring_files(const struct guest_wish *wish, const struct guest_site *s
 		char *to = xasprintf("%s/%u/", folder, i);
 		there[i] = xasprintf("%s%s", to, slash ? slash + 1 : file);
 		result = guest_away_copy(site, file, node, to, report);
-		if (result == 0 && is_image(wish, wish->files[i]))
-			result = bring_parts(file, site, node, to, report);
+		if (result == 0)
+			result = bring_parts(machine, file, site, node, to, report);
 		free(to);
 	}
 	return result;
@@ -130,23 +144,24 @@ static int create_away(const struct guest_wish *wish, const struct guest_site *s
 	return result;
 }
 
-static int create_there(struct guest_wish *wish, const struct guest_site *site, int volume, int node,
-			struct report *report)
+static int create_there(const struct guest_wish *wish, const struct machine *machine, const struct guest_site *site,
+			int volume, int node, struct report *report)
 {
-	struct guest_image images[GUEST_DISKS_MAX] = {0};
-	if (guest_fill_look(wish, images, report) < 0)
-		return -1;
+	report_free(report); /* the other node says all that again */
+	*report = (struct report)REPORT_NULL;
 	char *there[GUEST_FILES_MAX] = {0};
 	char *folder = xasprintf(GUESTS_FOLDER "/.%s.incoming", guest_site_volume_name(site, volume), wish->guest.name);
 	const char *const *make = RUN_ARGV("mkdir", "-p", folder), *const *clear = RUN_ARGV("rm", "-rf", folder);
 	guest_away_ask(site, node, clear, 60, NULL, NULL); /* an earlier attempt that was cut off would take room */
 	/* The copied files lie on the volume beside the guest that is made from them. */
-	uint64_t room = guest_fill_room(wish, images) + guest_fill_files(wish, images);
+	uint64_t room = guest_fill_room(wish, machine->image) + guest_fill_media(wish);
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
+		room += is_local_file(p) ? p->used : 0;
 	int result = guest_make_room_there(site, volume, node, room, report);
 	if (result == 0)
 		result = guest_away_run(site, node, make, 20, NULL, site->self.cluster.node[node - 1].name, report);
 	if (result == 0)
-		result = bring_files(wish, site, node, folder, there, report);
+		result = bring_files(wish, machine, site, node, folder, there, report);
 	guest_say(report);
 	if (result == 0)
 		result = create_away(wish, site, volume, node, there);
@@ -159,6 +174,35 @@ static int create_there(struct guest_wish *wish, const struct guest_site *site, 
 
 /* ---- the commands ---- */
 
+static int plan(const struct guest_wish *wish, const struct machine *machine, const struct guest_site *site, int volume,
+		int node, struct report *report)
+{
+	const char *name = wish->guest.name;
+	int result =
+		site->here[volume] && guest_site_has(site, volume, name)
+			? report_error(report, name, "a guest of this name already exists on %s", wish->guest.volume)
+			: guest_resource_free(name, report);
+	if (result == 0)
+		result = guest_make_room_there(site, volume, node, guest_fill_room(wish, machine->image), report);
+	if (wish->json)
+		guest_import_json(&wish->guest, machine, report);
+	else
+		guest_import_print(&wish->guest, machine);
+	return result;
+}
+
+/* Both begin with a look at the images that writes nothing. */
+static int plan_or_send(struct guest_wish *wish, const struct guest_site *site, int volume, int node,
+			struct report *report)
+{
+	struct machine machine = {0};
+	int result = guest_import(wish, &machine, site, report);
+	if (result == 0)
+		result = (wish->plan ? plan : create_there)(wish, &machine, site, volume, node, report);
+	machine_free(&machine);
+	return result;
+}
+
 static int create_on(struct guest_wish *wish, const struct guest_site *site)
 {
 	struct report report = REPORT_NULL;
@@ -169,8 +213,9 @@ static int create_on(struct guest_wish *wish, const struct guest_site *site)
 	if (!node)
 		return EXIT_UNWELL;
 	program_outlive_reader();
-	int result = node == site->self.node ? create_here(wish, site, volume, &report)
-					     : create_there(wish, site, volume, node, &report);
+	snprintf(wish->guest.volume, sizeof wish->guest.volume, "%s", guest_site_volume_name(site, volume));
+	int result = node == site->self.node && !wish->plan ? create_here(wish, site, volume, &report)
+							    : plan_or_send(wish, site, volume, node, &report);
 	guest_say(&report);
 	return result < 0 ? EXIT_UNWELL : result;
 }

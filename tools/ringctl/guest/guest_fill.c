@@ -16,6 +16,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "guest_fit.h"
+#include "guest_image.h"
 #include "guest_platform.h"
 #include "guest_read.h"
 #include "plan/disk/node_ids.h"
@@ -40,7 +41,7 @@ static bool mac_taken(const struct guest_site *site, int volume, char **names, i
 }
 
 /* Looks at the volumes in use here. A clash with a guest elsewhere has a chance of one in sixteen million. */
-static bool mac_taken_anywhere(const struct guest_site *site, const char *mac)
+bool guest_mac_taken(const struct guest_site *site, const char *mac)
 {
 	bool taken = false;
 	for (int v = 1; v <= site->self.cluster.n; v++) {
@@ -59,11 +60,14 @@ static bool mac_taken_anywhere(const struct guest_site *site, const char *mac)
 static int settle_macs(struct guest_wish *wish, const struct guest_site *site, struct report *report)
 {
 	struct guest *guest = &wish->guest;
+	bool given[GUEST_NICS_MAX];
+	for (unsigned k = 0; k < GUEST_NICS_MAX; k++)
+		given[k] = *guest->nic[k].mac;
 	guest_identify(guest, site->self.cluster.id);
 	for (unsigned k = 0, try = 1; k < guest->nics; k++) {
-		while (k >= wish->macs && mac_taken_anywhere(site, guest->nic[k].mac))
+		while (!given[k] && guest_mac_taken(site, guest->nic[k].mac))
 			guest_mac_next(guest, site->self.cluster.id, k, try++);
-		if (k < wish->macs && mac_taken_anywhere(site, guest->nic[k].mac))
+		if (given[k] && guest_mac_taken(site, guest->nic[k].mac))
 			return report_error(report, guest->nic[k].mac, "another guest already has this address");
 	}
 	return 0;
@@ -71,63 +75,39 @@ static int settle_macs(struct guest_wish *wish, const struct guest_site *site, s
 
 /* ---- the disks ---- */
 
-static int judge_size(struct guest_disk *disk, const char *path, const struct guest_image *image, struct report *report)
-{
-	char wanted[SIZE_TEXT], has[SIZE_TEXT];
-	if (disk->size && disk->size < image->size)
-		return report_error(report, path, "holds %s, which does not fit on a disk of %s",
-				    size_format(image->size, has), size_format(disk->size, wanted));
-	if (!disk->size)
-		disk->size = image->size;
-	return 0;
-}
-
 static uint64_t size_of(const char *path)
 {
 	struct stat st;
 	return path && stat(path, &st) == 0 ? (uint64_t)st.st_size : 0;
 }
 
-int guest_fill_look(struct guest_wish *wish, struct guest_image images[GUEST_DISKS_MAX], struct report *report)
+uint64_t guest_fill_media(const struct guest_wish *wish)
 {
-	size_t before = report->errors;
-	for (unsigned k = 0; k < wish->guest.disks; k++)
-		if (wish->image[k] && guest_image_look(&images[k], wish->image[k], report) == 0)
-			judge_size(&wish->guest.disk[k], wish->image[k], &images[k], report);
-	if (wish->nvram && size_of(wish->nvram) != GUEST_NVRAM_SIZE)
-		report_error(
-			report, wish->nvram,
-			"does not hold the settings of a UEFI firmware; such a file has %d bytes, like OVMF_VARS_4M.fd",
-			GUEST_NVRAM_SIZE);
-	return report->errors == before ? 0 : -1;
+	return size_of(wish->iso) + size_of(wish->drivers) + size_of(wish->kernel) + size_of(wish->initrd);
 }
 
-uint64_t guest_fill_room(const struct guest_wish *wish, const struct guest_image images[GUEST_DISKS_MAX])
+uint64_t guest_fill_room(const struct guest_wish *wish, const struct image *images)
 {
-	uint64_t room = guest_room(&wish->guest) + (8 << 20); /* the rest is small */
-	for (unsigned k = 0; k < wish->guest.disks; k++)
-		room += wish->guest.disk[k].thin ? images[k].used : 0;
-	return room + size_of(wish->iso) + size_of(wish->drivers) + size_of(wish->kernel) + size_of(wish->initrd);
-}
-
-uint64_t guest_fill_files(const struct guest_wish *wish, const struct guest_image images[GUEST_DISKS_MAX])
-{
-	uint64_t room = size_of(wish->iso) + size_of(wish->drivers) + size_of(wish->kernel) + size_of(wish->initrd);
-	for (unsigned k = 0; k < wish->guest.disks; k++)
-		room += images[k].used;
+	uint64_t room = guest_fill_media(wish) + (8 << 20); /* the rest is small */
+	for (unsigned k = 0; k < wish->guest.disks; k++) {
+		uint64_t needs = wish->guest.disk[k].thin ? images[k].used : wish->guest.disk[k].size;
+		uint64_t has = image_is_ready(&images[k]) ? images[k].used : 0;
+		room += needs > has ? needs - has : 0;
+	}
 	return room;
 }
 
-static int make_disks(const struct guest_wish *wish, const struct guest_make *make, const struct guest_image *images,
+static int make_disks(const struct guest_wish *wish, const struct guest_make *make, const struct image *images,
 		      struct report *report)
 {
 	int result = 0;
 	for (unsigned k = 0; k < wish->guest.disks && result == 0; k++) {
 		char *name = xasprintf(GUEST_DISK, k + 1), *path = guest_make_file(make, name);
 		const struct guest_disk *disk = &wish->guest.disk[k];
-		result = wish->image[k]
-				 ? guest_image_take(path, disk, wish->image[k], &images[k], &await_cancelled, report)
-				 : guest_image_new(path, disk, report);
+		result = images[k].piece ? image_write(&images[k], path, disk->thin, report)
+					 : guest_image_new(path, disk, report);
+		if (result == 0 && images[k].piece && disk->size > images[k].size)
+			result = guest_image_enlarge(path, disk, report);
 		if (result == 0 && chmod(path, 0600) < 0)
 			result = report_error(report, path, "%s", strerror(errno));
 		free(path);
@@ -346,13 +326,11 @@ static int make_texts(struct guest_wish *wish, const struct guest_make *make, co
 	return result;
 }
 
-int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct report *report)
+int guest_fill(struct guest_wish *wish, const struct image *images, const struct guest_make *make,
+	       struct report *report)
 {
-	struct guest_image images[GUEST_DISKS_MAX] = {0};
 	char pinned[32], *folder = guest_place(wish->guest.volume, wish->guest.name);
-	int result = guest_fill_look(wish, images, report);
-	if (result == 0)
-		result = guest_fit_size(make->site, wish->guest.memory, report);
+	int result = guest_fit_size(make->site, wish->guest.memory, report);
 	if (result == 0)
 		result = guest_make_room(make, guest_fill_room(wish, images), report);
 	if (result == 0)

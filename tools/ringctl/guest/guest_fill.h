@@ -2,21 +2,22 @@
 #ifndef RINGCTL_GUEST_FILL_H
 #define RINGCTL_GUEST_FILL_H
 
-/* What a new guest is made of: its images are checked, then its folder gets disks, media, seed and definition. */
+/* What a new guest is made of: its folder gets disks, media, seed and definition. */
 
-#include "guest_image.h"
 #include "guest_make.h"
 #include "guest_wish.h"
+#include "ringctl/import/image.h"
 
-/* Checks the images and gives each disk its size. 0 or -1. */
-int guest_fill_look(struct guest_wish *wish, struct guest_image images[GUEST_DISKS_MAX], struct report *report);
+/* A guest on a volume that is in use here has this address. */
+bool guest_mac_taken(const struct guest_site *site, const char *mac);
 
-/* The room that the guest will take on its volume, in bytes. */
-uint64_t guest_fill_room(const struct guest_wish *wish, const struct guest_image images[GUEST_DISKS_MAX]);
-/* The room that the given files take, in bytes. */
-uint64_t guest_fill_files(const struct guest_wish *wish, const struct guest_image images[GUEST_DISKS_MAX]);
+/* The room that the guest will take on its volume, in bytes. images: by disk. */
+uint64_t guest_fill_room(const struct guest_wish *wish, const struct image *images);
+/* The room that its media and kernel take, in bytes. */
+uint64_t guest_fill_media(const struct guest_wish *wish);
 
 /* Fills the folder of a guest that is being made. 0 or -1. */
-int guest_fill(struct guest_wish *wish, const struct guest_make *make, struct report *report);
+int guest_fill(struct guest_wish *wish, const struct image *images, const struct guest_make *make,
+	       struct report *report);
 
 #endif

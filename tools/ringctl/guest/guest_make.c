@@ -162,6 +162,13 @@ int guest_make_room(const struct guest_make *make, uint64_t bytes, struct report
 			  report);
 }
 
+uint64_t guest_make_spare(const struct guest_make *make)
+{
+	struct statvfs fs;
+	uint64_t room = statvfs(make->folder, &fs) == 0 ? (uint64_t)fs.f_bavail * fs.f_frsize : 0;
+	return room - (room / 10 < 1 << 30 ? room / 10 : 1 << 30);
+}
+
 int guest_make_room_there(const struct guest_site *site, int volume, int node, uint64_t bytes, struct report *report)
 {
 	const char *name = guest_site_volume_name(site, volume);

@@ -368,3 +368,143 @@ char *guest_rewrite_disk(const char *xml, const char *path)
 	xmlFreeDoc(doc);
 	return result;
 }
+
+/* ---- firmware, buses and cards ---- */
+
+static void set(xmlNode *element, const char *name, const char *value)
+{
+	xmlSetProp(element, (const xmlChar *)name, (const xmlChar *)value);
+}
+
+/* Frees the document. */
+static char *text_if(bool changed, xmlDoc *doc)
+{
+	char *result = changed ? xml_text(doc, xmlDocGetRootElement(doc)) : NULL;
+	xmlFreeDoc(doc);
+	return result;
+}
+
+char *guest_rewrite_firmware(const char *xml, enum guest_firmware firmware, const char *folder)
+{
+	static const char *const old[] = {"firmware", "loader", "nvram"};
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *os = xml_child(domain, "os");
+	if (!os)
+		return text_if(false, doc);
+	xmlUnsetProp(os, (const xmlChar *)"firmware");
+	for (size_t i = 0; i < sizeof old / sizeof *old; i++)
+		drop(xml_child(os, old[i]));
+	struct text lines = TEXT_NULL;
+	guest_domain_firmware(&lines, firmware, folder);
+	for (char *rest = lines.s, *line; (line = strsep(&rest, "\n")) && *line;)
+		add_text(os, line);
+	text_free(&lines);
+	if (firmware != GUEST_BIOS)
+		need(need(domain, "features", NULL), "acpi", NULL);
+	drop(xml_child(xml_child(domain, "features"), "smm"));
+	if (firmware == GUEST_SECURE)
+		add_text(xml_child(domain, "features"), "<smm state='on'/>");
+	return text_if(true, doc);
+}
+
+static void need_virtio_scsi(xmlNode *devices)
+{
+	char type[8];
+	for (xmlNode *c = devices->children; c; c = c->next) {
+		xml_attribute(type, sizeof type, xml_is(c, "controller") ? c : NULL, "type");
+		if (strcmp(type, "scsi") == 0) {
+			set(c, "model", "virtio-scsi");
+			return;
+		}
+	}
+	add_text(devices, "<controller type='scsi' index='0' model='virtio-scsi'/>");
+}
+
+/* The disk has no name at this point, and gets the first that is free. */
+static void put_on_bus(xmlNode *devices, xmlNode *disk, enum guest_bus bus)
+{
+	static const char *const of_virtio[] = {"iothread", "queues", "queue_size"};
+	xmlNode *target = xml_child(disk, "target"), *named = xmlCopyNode(disk, 1);
+	char name[16];
+	set(xml_child(named, "target"), "dev", bus == BUS_VIRTIO ? "vda" : "sda");
+	name_target(devices, named);
+	xml_attribute(name, sizeof name, xml_child(named, "target"), "dev");
+	xmlFreeNode(named);
+	set(target, "dev", name);
+	set(target, "bus", guest_bus_name(bus));
+	drop(xml_child(disk, "address"));
+	for (size_t i = 0; bus != BUS_VIRTIO && i < sizeof of_virtio / sizeof *of_virtio; i++)
+		xmlUnsetProp(xml_child(disk, "driver"), (const xmlChar *)of_virtio[i]);
+	if (bus != BUS_SCSI)
+		return;
+	char *address = xasprintf("<address type='drive' controller='0' unit='%d'/>", name[2] - 'a');
+	add_text(disk, address);
+	free(address);
+	need_virtio_scsi(devices);
+}
+
+char *guest_rewrite_bus(const char *xml, unsigned k, enum guest_bus bus)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *devices = xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices"), *chosen[26];
+	unsigned n = 0, count = 0;
+	for (xmlNode *c = devices ? devices->children : NULL; c && count < 26; c = c->next)
+		if (is_disk(c) && (++n == k || !k))
+			set(need(chosen[count++] = c, "target", NULL), "dev", "");
+	for (unsigned i = 0; i < count; i++)
+		put_on_bus(devices, chosen[i], bus);
+	return text_if(count, doc);
+}
+
+/* NULL: it has fewer. */
+static xmlNode *card_of(const xmlNode *devices, unsigned k)
+{
+	xmlNode *c = devices && k ? devices->children : NULL;
+	while (c && !(xml_is(c, "interface") && --k == 0))
+		c = c->next;
+	return c;
+}
+
+char *guest_rewrite_card(const char *xml, unsigned k, const char *element, const char *name, const char *value)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *devices = xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices"), *card;
+	bool changed = false;
+	for (unsigned n = k ? k : 1; (!k || n == k) && (card = card_of(devices, n)); n++, changed = true) {
+		set(need(card, element, NULL), name, value);
+		if (strcmp(element, "model") == 0) { /* these fit only the old one */
+			drop(xml_child(card, "driver"));
+			drop(xml_child(card, "address"));
+		}
+	}
+	return text_if(changed, doc);
+}
+
+/* A new card has the model of the one before it. */
+static xmlNode *add_card(xmlNode *devices, xmlNode *last, const char *mac)
+{
+	char model[32];
+	xmlNode *card = xmlNewNode(NULL, (const xmlChar *)"interface");
+	xml_attribute(model, sizeof model, xml_child(last, "model"), "type");
+	set(need(card, "mac", NULL), "address", mac);
+	set(need(card, "model", NULL), "type", *model ? model : "virtio");
+	return last ? xmlAddNextSibling(last, card) : xmlAddChild(devices, card);
+}
+
+char *guest_rewrite_bridge(const char *xml, unsigned k, const char *bridge, const char *mac)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *devices = xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices"), *card = card_of(devices, k);
+	if (!card && bridge && devices && (k == 1 || card_of(devices, k - 1)))
+		card = add_card(devices, card_of(devices, k - 1), mac);
+	bool found = card;
+	if (card && bridge) {
+		drop(xml_child(card, "source"));
+		drop(xml_child(card, "link"));
+		set(card, "type", "bridge");
+		set(need(card, "source", NULL), "bridge", bridge);
+	} else {
+		drop(card);
+	}
+	return text_if(found, doc);
+}

@@ -22,6 +22,21 @@ char *guest_rewrite_disk(const char *xml, const char *path);
 /* Gives the disk with the file `from` another one. */
 char *guest_rewrite_source(const char *xml, const char *from, const char *to);
 
+/* Gives it another firmware, whose settings are in this folder. */
+char *guest_rewrite_firmware(const char *xml, enum guest_firmware firmware, const char *folder);
+
+/* Puts disk K (from 1; 0: all) on another bus; NULL also if there is no such disk. */
+char *guest_rewrite_bus(const char *xml, unsigned k, enum guest_bus bus);
+
+/*
+ * Sets an attribute of network card K (from 1; 0: all), such as "model", "type", "e1000"; NULL also if there is no such
+ * card.
+ */
+char *guest_rewrite_card(const char *xml, unsigned k, const char *element, const char *name, const char *value);
+
+/* Plugs card K into a bridge; NULL: removes the card. The card after its last is added, with this address. */
+char *guest_rewrite_bridge(const char *xml, unsigned k, const char *bridge, const char *mac);
+
 /* Sets the file with the settings of its UEFI firmware. */
 char *guest_rewrite_nvram(const char *xml, const char *path);
 

@@ -10,6 +10,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_fit.h"
+#include "guest_hardware.h"
 #include "guest_image.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
@@ -20,7 +21,7 @@ static bool take_disk(struct guest_disk *disk, unsigned *number, const char *wor
 	uint64_t k;
 	char *digits = xstrndup(word, strcspn(word, "="));
 	bool fine = word[strlen(digits)] && num_parse(digits, 1, GUEST_DISKS_MAX, &k) &&
-		    size_parse(word + strlen(digits) + 1, &disk->size);
+		    !guest_size_wrong(&disk->size, word + strlen(digits) + 1);
 	*number = fine ? (unsigned)k : 0;
 	free(digits);
 	return fine;
@@ -31,10 +32,11 @@ static int parse_wish(struct guest *wish, unsigned *number, const struct guest_a
 {
 	uint64_t cpus = 1;
 	*wish = (struct guest){.memory = 1 << 30, .disks = args->disk ? 1 : 0};
-	if (!args->memory && !args->cpus && !args->disk)
-		report_error(report, NULL, "say what to change: --memory SIZE, --cpus N or --disk K=SIZE");
-	if (args->memory && !size_parse(args->memory, &wish->memory))
-		report_error(report, "--memory", "'%s' is not a size, such as 2G", args->memory);
+	if (!args->memory && !args->cpus && !args->disk && !guest_hardware_asked(args))
+		report_error(report, NULL, "say what to change, such as --memory SIZE, --cpus N or --disk K=SIZE");
+	if (args->memory && guest_size_wrong(&wish->memory, args->memory))
+		report_error(report, "--memory", "'%s' %s", args->memory,
+			     guest_size_wrong(&wish->memory, args->memory));
 	if (args->cpus && !num_parse(args->cpus, 0, 1000000, &cpus))
 		report_error(report, "--cpus", "'%s' is not a number, such as 2", args->cpus);
 	if (args->disk && !take_disk(&wish->disk[0], number, args->disk))
@@ -135,13 +137,21 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 	char *xml = guest_site_domain(site, volume, args->name);
 	char *new = xml ? guest_rewrite_sizes(xml, args->memory ? wish.memory : 0, args->cpus ? wish.cpus : 0) : NULL;
 	int result = new ? 0 : report_error(report, args->name, "has no libvirt domain definition");
+	struct text said = TEXT_NULL;
+	if (result == 0 && guest_hardware_asked(args))
+		result = guest_hardware_set(&new, &said, args, site, volume, report);
 	if (result == 0 && args->disk)
 		result = set_disk(&new, args, site, volume, &wish.disk[0], number, report);
+	if (result == 0 && args->firmware)
+		result = guest_hardware_reset(new, &said, args, site, volume, report);
 	if (result == 0)
 		result = guest_site_domain_store(site, volume, args->name, new, report);
 	if (result == 0)
 		say(args, &wish, number, guest_site_runs(site, args->name));
-	if (result == 0 && args->memory)
+	if (result == 0 && said.s)
+		fputs(said.s, stdout);
+	text_free(&said);
+	if (result == 0 && (args->memory || args->bridge))
 		guest_fit_warn(site, volume, args->name, report);
 	free(new);
 	free(xml);
@@ -150,5 +160,5 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 
 int guest_cmd_set(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "mcd", 1, set);
+	return guest_on_its_node(argc, argv, "hmcd", 1, set);
 }

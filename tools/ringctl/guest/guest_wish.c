@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_wish.h"
 
-#include <errno.h>
+#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <strings.h>
 
 #include "base/num.h"
 #include "base/option.h"
-#include "base/read_file.h"
 #include "guest_args.h"
-#include "guest_read.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/commands.h"
+#include "ringctl/import/piece.h"
 
 /* ---- single options; each function returns NULL, or says what is wrong ---- */
 
@@ -36,18 +35,44 @@ static const char *take_file(struct guest_wish *wish, const char **file, const c
 	return NULL;
 }
 
-static const char *take_size(uint64_t *size, const char *option, const char *value)
+/* The node that has the volume downloads a URL itself. */
+static const char *take_image(struct guest_wish *wish, const char *value)
 {
-	return size_parse(value, size) ? NULL : wrong(option, value, "a size, such as 512M or 20G");
+	if (wish->images == GUEST_DISKS_MAX)
+		return option_flaw("at most %d images can be given; of a VMDK in slices, name only the small file that "
+				   "describes it",
+				   GUEST_DISKS_MAX);
+	const char **image = &wish->image[wish->images++];
+	*image = value;
+	return piece_is_url(value) ? NULL : take_file(wish, image, value);
 }
 
-/* Accepts names that libvirt and the kernel accept. */
+static const char *take_digest(struct guest_wish *wish, const char *value)
+{
+	const char *digest = value + (strncasecmp(value, "sha256:", 7) == 0 ? 7 : 0);
+	if (wish->digests == GUEST_DISKS_MAX)
+		return too_many("--sha256", GUEST_DISKS_MAX);
+	wish->sha256[wish->digests++] = digest;
+	return strlen(digest) == 64 && strspn(digest, "0123456789abcdefABCDEF") == 64
+		       ? NULL
+		       : wrong("--sha256", value, "the 64 hexadecimal digits that sha256sum prints");
+}
+
+static const char *take_size(const struct guest_wish *wish, uint64_t *size, const char *option, const char *value)
+{
+	const char *flaw = guest_size_wrong(size, value), *next = optind < wish->argc ? wish->argv[optind] : "";
+	char joined[32];
+	snprintf(joined, sizeof joined, "%s %s", value, next);
+	if (flaw && size_parse(joined, size))
+		return option_flaw("%s: '%s' is a word of its own here; write %s%s", option, next, value, next);
+	return flaw ? option_flaw("%s: '%s' %s", option, value, flaw) : NULL;
+}
+
 static const char *take_bridge(struct guest_wish *wish, const char *value)
 {
-	static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
 	if (wish->bridges == GUEST_NICS_MAX)
 		return too_many("--bridge", GUEST_NICS_MAX);
-	if (!*value || strlen(value) > 15 || value[strspn(value, good)])
+	if (!guest_bridge_valid(value))
 		return wrong("--bridge", value, "the name of a bridge, such as br0");
 	snprintf(wish->guest.nic[wish->bridges].bridge, sizeof wish->guest.nic[0].bridge, "%s", value);
 	wish->bridges++;
@@ -64,12 +89,22 @@ static const char *take_mac(struct guest_wish *wish, const char *value)
 	return NULL;
 }
 
-static const char *take_virtio_or(const char *other, bool *is_other, const char *option, const char *value)
+static const char *take_bus(struct guest_wish *wish, const char *value)
 {
-	char accepted[40];
-	snprintf(accepted, sizeof accepted, "virtio or %s", other);
-	*is_other = strcmp(value, other) == 0;
-	return *is_other || strcmp(value, "virtio") == 0 ? NULL : wrong(option, value, accepted);
+	wish->bus = true;
+	for (int k = 0; k < GUEST_DISKS_MAX; k++)
+		if (!guest_bus_parse(&wish->guest.disk[k].bus, value))
+			return wrong("--bus", value, GUEST_BUS_WORDS);
+	return NULL;
+}
+
+static const char *take_model(struct guest_wish *wish, const char *value)
+{
+	wish->model = true;
+	for (int k = 0; k < GUEST_NICS_MAX; k++)
+		if (!guest_model_parse(&wish->guest.nic[k].model, value))
+			return wrong("--nic", value, GUEST_MODEL_WORDS);
+	return NULL;
 }
 
 enum option_id {
@@ -83,6 +118,8 @@ enum option_id {
 	BUS,
 	CACHE,
 	FIRMWARE,
+	FORMAT,
+	SHA256,
 	CLOUD,
 	SSH_KEY,
 	ISO,
@@ -104,9 +141,8 @@ static const char *set_file(struct guest_wish *wish, int id, const char *value)
 	};
 	switch (id) {
 	case CLOUD:
-		wish->images = 1;
 		wish->cloud = true;
-		return wish->image[0] ? too_many("--cloud", 1) : take_file(wish, &wish->image[0], value);
+		return wish->images ? too_many("--cloud", 1) : take_image(wish, value);
 	case SSH_KEY:
 		return wish->ssh_keys == keys_max ? too_many("--ssh-key", (int)keys_max)
 						  : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
@@ -121,10 +157,11 @@ static const char *set_option(void *to, int id, const char *value)
 	struct guest *guest = &wish->guest;
 	switch (id) {
 	case MEMORY:
-		return take_size(&guest->memory, "--memory", value);
+		return take_size(wish, &guest->memory, "--memory", value);
 	case DISK:
-		return guest->disks == GUEST_DISKS_MAX ? too_many("--disk", GUEST_DISKS_MAX)
-						       : take_size(&guest->disk[guest->disks++].size, "--disk", value);
+		return guest->disks == GUEST_DISKS_MAX
+			       ? too_many("--disk", GUEST_DISKS_MAX)
+			       : take_size(wish, &guest->disk[guest->disks++].size, "--disk", value);
 	case PASSWORD_HASH:
 		wish->password_hash = value;
 		return password_hash_flaw(value) ? option_flaw("--password-hash: %s", password_hash_flaw(value)) : NULL;
@@ -137,18 +174,23 @@ static const char *set_option(void *to, int id, const char *value)
 	case MAC:
 		return take_mac(wish, value);
 	case NIC:
-		return take_virtio_or("e1000e", &guest->e1000e, "--nic", value);
+		return take_model(wish, value);
 	case BUS:
-		return take_virtio_or("sata", &guest->sata, "--bus", value);
+		return take_bus(wish, value);
+	case FORMAT:
+		wish->raw = strcasecmp(value, "raw") == 0;
+		return wish->raw ? NULL
+				 : wrong("--format", value, "raw, or leave it out: other formats are recognised");
+	case SHA256:
+		return take_digest(wish, value);
 	case CACHE:
 		return guest_cache_parse(&guest->cache, value)
 			       ? NULL
 			       : wrong("--cache", value, "none, writeback, directsync or unsafe");
 	case FIRMWARE:
 		wish->firmware = true;
-		return guest_firmware_parse(&guest->firmware, value)
-			       ? NULL
-			       : wrong("--firmware", value, "bios, uefi or secure");
+		return guest_firmware_parse(&guest->firmware, value) ? NULL
+								     : wrong("--firmware", value, GUEST_FIRMWARE_WORDS);
 	default:
 		return set_file(wish, id, value);
 	}
@@ -167,8 +209,8 @@ static const char *take_name(struct guest_wish *wish, int count, char **words)
 static const char *create_words(void *to, int count, char **words)
 {
 	struct guest_wish *wish = to;
-	if (wish->definition || wish->nvram)
-		return "--definition and --nvram are only for import";
+	if (wish->definition || wish->nvram || wish->plan)
+		return "--definition, --nvram and --plan are only for import";
 	return count > 1 ? option_flaw(OPTION_UNEXPECTED, words[1]) : take_name(wish, count, words);
 }
 
@@ -179,8 +221,7 @@ static const char *import_words(void *to, int count, char **words)
 		return "--cloud is only for create";
 	const char *flaw = count == 1 ? "the disk images are missing" : take_name(wish, count, words);
 	for (int i = 1; i < count && !flaw; i++)
-		flaw = wish->images == GUEST_DISKS_MAX ? too_many("images", GUEST_DISKS_MAX)
-						       : take_file(wish, &wish->image[wish->images++], words[i]);
+		flaw = take_image(wish, words[i]);
 	return flaw;
 }
 
@@ -217,6 +258,10 @@ static int read_line(struct guest_wish *wish, bool import)
 		{"emulate", .flag = &wish->emulate},
 		{"headless", .flag = &guest->headless},
 		{"definition", .id = DEFINITION},
+		{"format", .id = FORMAT},
+		{"sha256", .id = SHA256},
+		{"plan", .flag = &wish->plan},
+		{"json", .flag = &wish->json},
 		{"volume", .text = &wish->volume},
 		{"here", .flag = &wish->here},
 		{"no-wait", .flag = &wish->no_wait},
@@ -233,71 +278,14 @@ static int read_line(struct guest_wish *wish, bool import)
 	return 0;
 }
 
-/* ---- the definition of a guest from elsewhere ---- */
-
-static bool fits(const char *nvram)
-{
-	struct stat st;
-	return nvram && stat(nvram, &st) == 0 && st.st_size == GUEST_NVRAM_SIZE;
-}
-
-/* The definition came from another node, which has looked for the file already and said so if it is missing. */
-static bool is_brought(const char *definition)
-{
-	return strstr(definition, ".incoming/") != NULL;
-}
-
-/* The firmware settings are taken only if they are on this machine: elsewhere that path is another guest's. */
-static void take_nvram(struct guest_wish *wish, const char *nvram)
-{
-	if (!wish->guest.firmware || wish->nvram || is_brought(wish->definition))
-		return;
-	if (fits(nvram) && wish->file_count < GUEST_FILES_MAX) {
-		wish->nvram = wish->nvram_found = xstrdup(nvram);
-		wish->files[wish->file_count++] = &wish->nvram;
-		return;
-	}
-	fprintf(stderr,
-		"%s: note: %s is missing or not usable, so its UEFI firmware starts with default settings; to keep the "
-		"old ones: --nvram FILE\n",
-		wish->definition, nvram ? nvram : "the file with its firmware settings");
-}
-
-static void take_facts(struct guest_wish *wish, const struct guest_facts *facts)
-{
-	struct guest *guest = &wish->guest;
-	guest->memory = guest->memory ? guest->memory : facts->memory;
-	guest->cpus = guest->cpus ? guest->cpus : facts->cpus;
-	guest->firmware = wish->firmware ? guest->firmware : facts->firmware;
-	guest->tpm |= facts->tpm != NULL;
-	guest->windows |= facts->windows;
-	for (; wish->macs < facts->macs && wish->macs < GUEST_NICS_MAX; wish->macs++)
-		memcpy(guest->nic[wish->macs].mac, facts->mac[wish->macs], MAC_TEXT);
-	take_nvram(wish, facts->nvram);
-}
-
-static int take_definition(struct guest_wish *wish)
-{
-	struct guest_facts facts = {0};
-	char *xml = read_file(wish->definition, NULL, 1 << 20);
-	int result = xml ? guest_read(&facts, xml) : -1;
-	if (result < 0)
-		fprintf(stderr, "%s: %s\n", wish->definition,
-			xml ? "is not a libvirt domain definition" : strerror(errno));
-	else
-		take_facts(wish, &facts);
-	guest_facts_free(&facts);
-	free(xml);
-	return result < 0 ? EXIT_UNWELL : 0;
-}
-
 /* ---- the whole ---- */
 
 /* One port for each bridge or address given, else one on br0. "--bridge none" means no port. */
 static void settle_nics(struct guest_wish *wish)
 {
 	struct guest *guest = &wish->guest;
-	guest->nics = wish->macs > wish->bridges ? wish->macs : wish->bridges;
+	guest->nics = wish->macs > guest->nics ? wish->macs : guest->nics;
+	guest->nics = wish->bridges > guest->nics ? wish->bridges : guest->nics;
 	guest->nics = guest->nics ? guest->nics : 1;
 	for (unsigned i = 0; i < guest->nics; i++)
 		if (!*guest->nic[i].bridge)
@@ -306,7 +294,8 @@ static void settle_nics(struct guest_wish *wish)
 		guest->nics = 0;
 }
 
-static int judge(struct guest_wish *wish)
+/* early: the images have not been looked into, and may still tell what is missing. */
+static int judge(struct guest_wish *wish, bool early)
 {
 	struct report report = REPORT_NULL;
 	struct guest *guest = &wish->guest;
@@ -318,9 +307,13 @@ static int judge(struct guest_wish *wish)
 		guest_check(guest, &report);
 	if (guest->append && plain_text_flaw(guest->append, strlen(guest->append)) >= 0)
 		report_error(&report, "--append", "is not plain text in UTF-8");
-	if (wish->nvram && !guest->firmware)
+	if (wish->digests && wish->digests != wish->images)
+		report_error(&report, "--sha256", "give it once for each image, in their order");
+	if (wish->json && !wish->plan)
+		report_error(&report, "--json", "needs --plan");
+	if (wish->nvram && !guest->firmware && !early)
 		report_error(&report, "--nvram", "needs --firmware uefi or secure, because a BIOS keeps no such file");
-	if (!guest->disks && !wish->iso && !wish->kernel)
+	if (!guest->disks && !wish->images && !wish->iso && !wish->kernel)
 		report_error(&report, NULL,
 			     "the guest has nothing to start from; give --disk, --iso, --cloud or --kernel");
 	bool good = !report.errors;
@@ -332,14 +325,21 @@ int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import
 {
 	*wish = (struct guest_wish){.guest = GUEST_NULL, .root = "", .argc = argc, .argv = argv};
 	int result = read_line(wish, import);
-	if (result == 0 && wish->definition)
-		result = take_definition(wish);
-	if (wish->guest.disks < wish->images)
-		wish->guest.disks = wish->images;
 	wish->guest.kernel = wish->kernel;
 	wish->guest.initrd = wish->initrd;
+	if (result || !wish->images)
+		return result ? result : guest_wish_settle(wish);
+	struct guest_wish so_far = *wish; /* a typing error must not cost a download */
+	if (import && !so_far.guest.memory)
+		so_far.guest.memory = 1 << 30;
+	settle_nics(&so_far);
+	return judge(&so_far, true);
+}
+
+int guest_wish_settle(struct guest_wish *wish)
+{
 	settle_nics(wish);
-	return result ? result : judge(wish);
+	return judge(wish, false);
 }
 
 void guest_wish_free(struct guest_wish *wish)

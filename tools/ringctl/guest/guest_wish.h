@@ -12,11 +12,13 @@ struct guest_wish {
 	struct guest guest;
 	const char *root, *volume; /* volume NULL: this node's own */
 	bool here, emulate, no_wait, cloud;
-	const char *image[GUEST_DISKS_MAX]; /* what disk K is made from; NULL: an empty disk */
-	unsigned images;
+	bool plan, json, raw;
+	const char *image[GUEST_DISKS_MAX]; /* the files and URLs that its disks come from */
+	const char *sha256[GUEST_DISKS_MAX];
+	unsigned images, digests;
 	const char *iso, *drivers, *kernel, *initrd, *definition, *user_data, *nvram;
-	char *nvram_found; /* nvram, if only the definition names it */
-	bool firmware;	   /* --firmware was given */
+	char *nvram_found;	   /* nvram, if only the definition names it */
+	bool firmware, bus, model; /* --firmware, --bus or --nic was given */
 	const char *ssh_key[8];
 	unsigned ssh_keys;
 	const char *password_hash;
@@ -34,6 +36,11 @@ struct guest_wish {
  * for something impossible, and the reason was printed.
  */
 int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import);
+/*
+ * A wish with images is complete only when these have been looked into. This then fills in the defaults and checks it.
+ * Returns as above.
+ */
+int guest_wish_settle(struct guest_wish *wish);
 void guest_wish_free(struct guest_wish *wish);
 
 #endif

@@ -1,0 +1,193 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringctl guest import with real images, archives and downloads, on a captured tree.
+set -eu
+samples=$PWD/tests/fuzz/import
+PATH=$PATH:/usr/sbin
+for tool in qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq; do
+	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
+done
+# shellcheck source=played-node
+. tests/cli/played-node
+
+guest() { "$ringctl" guest "$@" --root "$tmp/root" >said 2>&1; }
+said() { grep -qF -- "$1" said || fail "'$1' was not said: $(cat said)"; }
+has() { grep -q -- "$1" $guests/g/domain.xml || fail "no $1: $(cat $guests/g/domain.xml)"; }
+takes() { # CONTENT ARGUMENT...: the guest g is made, and that is its first disk
+	rm -rf $guests/g
+	guest import g "${@:2}" --emulate || fail "import ${*:2}: $(cat said)"
+	cmp "$1" $guests/g/disk1.raw || fail "import ${*:2}: another content"
+	[ ! -e $guests/g/.unpacked ] || fail "import ${*:2}: left what it has unpacked"
+}
+refuses() { # WORDS ARGUMENT...
+	local status=0
+	guest import no "${@:2}" || status=$?
+	[ $status = 1 ] || fail "import ${*:2}: exit status $status: $(cat said)"
+	said "$1"
+	[ -z "$(find root/srv -name no -o -name '.no*')" ] || fail "import ${*:2}: left $(find root/srv)"
+}
+system() { # FILE WORD
+	{ yes "$2" | head -c 510; printf '\125\252'; yes "$2" | head -c 200000; } >"$1"
+	truncate -s 1M "$1"
+}
+as() { qemu-img convert -f raw -O "$1" "${@:3}" disk "$2"; } # FORMAT FILE OPTION...
+spoil() { printf X | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; }
+
+# Each format, whole and cut off. No name tells what a file is.
+system disk today
+as qcow2 qcow2,1
+as vmdk stream -o subformat=streamOptimized
+as vmdk sparse
+as vhdx vhdx -o block_size=1M
+as vpc vhd -o force_size=on
+as vpc fixed -o force_size=on,subformat=fixed
+as vdi vdi
+for file in vhdx vhd fixed vdi; do takes disk $file; done
+for file in qcow2,1 sparse vhdx vhd vdi; do
+	head -c -1024 $file >short
+	refuses "cut off" short
+done
+head -c 66000 stream >short
+refuses "cut off" short
+
+# A raw disk has to show that it is one.
+echo '<html>This file has moved.</html>' >page
+refuses "is a web page" page
+{ printf 'VMA\0'; cat disk; } | zstd -q >backup
+refuses "vma extract" backup
+truncate -s 1M blank
+refuses "add --format raw" blank
+takes blank blank --format raw
+mkswap -q blank 2>/dev/null
+takes blank blank
+truncate -s 4M efi
+printf 'label: gpt\nsize=2MiB, type=U\n' | sfdisk -q efi
+takes efi efi
+said "cannot start by BIOS, so the guest gets UEFI"
+has OVMF_CODE
+truncate -s 2M efi
+refuses "of its partitions are missing" efi
+
+# Packings.
+xz <qcow2,1 >xz
+bzip2 <disk >bzip2
+{ gzip <disk; echo "a signature"; } >gzip
+echo "read me" >README
+python3 -m zipfile -c zip README xz
+for file in bzip2 gzip zip; do takes disk $file; done
+gzip <disk >gzip
+spoil gzip $(($(stat -c %s gzip) - 6))
+refuses "incorrect data check" gzip
+head -c -20 xz >short
+refuses "cut off" short
+gzip <zip | zstd -q >deep
+refuses "more than 3 layers" deep
+tar -cf two vdi vhd
+refuses "holds both vdi and vhd" two
+truncate -s 15T huge
+tar -Scf bomb huge
+refuses "unpacks to more than" bomb
+
+# An OVA: the plan, the guest, its twin, and a manifest that does not fit.
+cp "$samples/shop.ovf" .
+cp stream "shop disk.vmdk"
+sha256sum --tag "shop disk.vmdk" >shop.mf
+tar -cf shop.ova shop.ovf shop.mf "shop disk.vmdk"
+guest import shop shop.ova --plan || fail "$(cat said)"
+diff - said <<'END' || fail "the plan"
+shop would be created on r1; nothing has been copied
+memory     256 MiB
+CPUs       2
+firmware   UEFI
+UUID       42120000-1111-4222-8333-444455556666
+disk 1     1 MiB on sata, from shop.ova: shop disk.vmdk (VMDK)
+disk 2     2 MiB on sata, empty
+card 1     vmxnet3, on br0, 00:50:56:00:00:01
+card 2     e1000, unplugged, a new MAC address
+shop.ova: shop.ovf: note: the CD drive stays behind
+shop.ova: shop.ovf: note: disk 1 was on emulated SCSI, and is put on sata
+shop.ova: shop.ovf: note: disk 2 was on emulated SCSI, and is put on sata
+shop.ova: shop.ovf: note: its UEFI boot entries stay behind, so it starts the disk's default loader
+shop.ova: shop.ovf: note: card 1 was on 'Office', and is put on br0
+shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --bridge once for each card, or later: ringctl guest set shop --bridge 2=BRIDGE
+shop.ova: shop.ovf: note: card 2 was PCNet32, and becomes e1000
+shop.ova: shop.ovf: note: card 2 gets a new MAC address, because none is given; to choose it: --mac
+END
+[ "$(ls -A $guests)" = g ] || fail "the plan has made $(ls -A $guests)"
+"$ringctl" guest import shop shop.ova --plan --json --bridge br0 --bridge br1 --memory 1.5GB --root "$tmp/root" 2>/dev/null |
+	jq -e '.memory == 1610612736 and .cards[1].bridge == "br1" and .disks[1].size == 2097152' >/dev/null || fail "the plan as JSON"
+takes disk shop.ova
+has "<uuid>42120000-" && has "<mac address='00:50:56:00:00:01'/>" && has "<link state='down'/>"
+guest import twin shop.ovf --emulate || fail "$(cat said)"
+! grep -e 42120000- -e 00:50:56 $guests/twin/domain.xml || fail "two guests have the same ids"
+rm -r $guests/twin
+
+# Its hardware changes afterwards.
+touch $guests/g/nvram.fd
+guest set g --firmware SeaBIOS --bus 2=scsi --nic virtio --bridge 2=br1 --mac 2=00-15-5D-00-00-09 || fail "$(cat said)"
+has '<target dev="sdb" bus="scsi"/>' && has 'model="virtio-scsi"' && has 'bridge="br1"' && has 00:15:5d:00:00:09
+! grep -e OVMF -e '<link' -e vmxnet3 $guests/g/domain.xml || fail "the old hardware is left"
+[ -e $guests/g/nvram.fd.old ] || fail "the old settings are not set aside"
+guest set g --firmware efi --bus virtio --bridge 3=br2 || fail "$(cat said)"
+has '>/srv/r1/guests/g/nvram.fd</nvram>' && has '<target dev="vdb" bus="virtio"/>' && has 'bridge="br2"'
+guest set g --bus 3=sata && fail "a third disk"
+said "has no disk 3"
+
+# From a URL, packed as a whole.
+zstd -q shop.ova
+python3 -u -m http.server --bind 127.0.0.1 0 >port 2>/dev/null &
+server=$!
+until url=$(grep -o 'http://127[^)]*' port); do kill -0 $server && sleep 0.05; done
+takes disk "${url}shop.ova.zst?token=1" --sha256 "$(sha256sum <shop.ova.zst | cut -c -64)"
+refuses "does not have the digest" "${url}xz" --sha256 "$(sha256sum <disk | cut -c -64)"
+refuses 404 "${url}missing"
+refuses "only URLs with http" "file://$tmp/disk"
+cp sparse "shop disk.vmdk"
+refuses "does not match its manifest" shop.ovf
+
+# VMware's folder, with a snapshot; also from a tar.
+mkdir erp
+system old january
+qemu-img convert -f raw -O vmdk -o subformat=monolithicFlat old erp/erp.vmdk
+takes old erp/erp-flat.vmdk
+qemu-img create -q -f vmdk -o subformat=twoGbMaxExtentSparse -b erp.vmdk -F vmdk erp/erp-000001.vmdk
+qemu-img convert -n -f raw -O vmdk disk erp/erp-000001.vmdk
+printf 'memSize = "64"\nscsi0:0.present = "TRUE"\nscsi0:0.fileName = "erp-000001.vmdk"\n' >erp/erp.vmx
+tar -cf erp.tar erp
+takes disk erp.tar
+refuses "the snapshot erp-000001.vmdk has newer data" erp/erp-flat.vmdk
+refuses "name only erp-000001.vmdk" erp/erp-000001-s001.vmdk
+sed -i 's/^CID=.*/CID=12345678/' erp/erp.vmdk
+refuses "has changed since its snapshot" erp/erp.vmx
+touch vdi.vhdx vdi_00000000-0000-4000-8000-000000000000.avhdx
+refuses "the checkpoint vdi_0" vdi.vhdx
+
+# Proxmox VE, as vma extract leaves it.
+mkdir pve
+cp "$samples/104.conf" pve/qemu-server.conf
+cp disk pve/disk-drive-virtio1.raw
+cp old pve/vm-104-disk-0.raw
+takes disk pve/qemu-server.conf --firmware bios
+cmp old $guests/g/disk2.raw
+has "<target dev='sdb' bus='scsi'/>"
+
+# A stranger's files lead to no other file, not even to a disk.
+mkdir bad
+qemu-img create -q -f qcow2 -b "$tmp/disk" -F raw bad/base
+qemu-img create -q -f qcow2 -o "data_file=$tmp/data" bad/data 1M
+sed 's|erp-000001.vmdk|../disk|' erp/erp.vmx >bad/vmx
+sed 's|erp-flat.vmdk|link.vmdk|' erp/erp.vmdk >bad/linked
+sed 's|erp-flat.vmdk|key|; s/^RW 2048/RW 1/' erp/erp.vmdk >bad/beside
+ln -s ../disk bad/link.vmdk
+yes secret | head -c 512 >bad/key
+tar -cf bad/link.tar bad/link.vmdk
+tar -Pcf bad/up.tar bad/../disk
+tar -Pcf bad/absolute.tar "$tmp/disk"
+refuses "outside its folder" bad/base
+refuses "outside its folder" bad/vmx
+refuses "keeps its data in another file" bad/data
+refuses "is a link" bad/linked
+refuses "is a link" bad/link.tar
+refuses "no part of a VMDK" bad/beside
+refuses "leads out of the archive" bad/up.tar
+refuses "leads out of the archive" bad/absolute.tar

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What other hypervisors say of a machine, what a disk's first sectors tell, and how far a copy is. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/read_file.h"
+#include "ringctl/import/origin.h"
+#include "ringctl/import/progress.h"
+
+/* The machine in a line, and then what was said about it. */
+static void assert_reads(const char *bytes, size_t length, const char *expected)
+{
+	static struct sample sample;
+	struct report report = REPORT_NULL;
+	struct text said = TEXT_NULL;
+	struct origin o;
+	const char *flaw;
+	sample = (struct sample){.size = length};
+	memcpy(sample.head, bytes, length);
+	enum kind kind = kind_of(&sample, &flaw);
+	assert_true(kind_is_description(kind));
+	char *text = kind_text(bytes, length);
+	if (origin_read(&o, kind, text, "x", &report) == 0) {
+		text_add(&said, "%uM %u %s%s%s %.18s", (unsigned)(o.memory >> 20), o.cpus,
+			 guest_firmware_name(o.firmware), o.tpm ? " tpm" : "", o.windows ? " windows" : "", o.uuid);
+		for (const struct origin_disk *d = o.disk; d < o.disk + o.disks; d++)
+			text_add(&said, " [%s %s]", d->file, guest_bus_name(d->bus));
+		for (const struct origin_card *c = o.card; c < o.card + o.cards; c++)
+			text_add(&said, " (%s %s %s%s)", guest_model_name(c->model), c->mac, c->network,
+				 c->unplugged ? " down" : "");
+	}
+	for (size_t i = 0; i < report.count; i++)
+		text_add(&said, "; %s", report.messages[i].text);
+	assert_string_equal(said.s, expected);
+	text_free(&said);
+	report_free(&report);
+	free(text);
+}
+
+/* Also as PowerShell saves it: UTF-16, with carriage returns. */
+static void descriptions(void **state)
+{
+	(void)state;
+	static const char *const cases[][2] = {
+		{"shop.ovf",
+		 "256M 2 uefi 42120000-1111-4222 [shop disk.vmdk sata] [ sata] (vmxnet3 00:50:56:00:00:01 Office) "
+		 "(e1000  Outside); the CD drive stays behind"},
+		{"box.ovf", "512M 0 uefi tpm windows 5b0c0000-1111-4222 [box.vmdk sata] "
+			    "(e1000 08:00:27:00:00:ab InternalNetwork lab)"},
+		{"erp.vmx", "4096M 4 secure windows 02014d56-0403-0605 [erp.vmdk sata] [data#1.vmdk sata] "
+			    "(e1000e 00:0c:29:00:00:02 VM Network); the CD drive (sata0:1) stays behind; "
+			    "a PCI device of the host stays behind"},
+		{"104.conf", "1024M 4 secure 10400000-1111-4222 [vm-104-disk-1.qcow2 virtio] [vm-104-disk-0 scsi] "
+			     "(virtio bc:24:11:00:00:01 vmbr0, VLAN 20); the CD drive (ide2) stays behind"},
+		{"wall.xml", "0M 0 bios 7d1e0000-1111-4222 [wall sata] [data.raw sata] (rtl8139  br1, VLAN 7 down); "
+			     "a USB device of the host stays behind"},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		char *path = xasprintf("tests/fuzz/import/%s", cases[i][0]), *text = read_file(path, NULL, 1 << 16);
+		struct text wide = TEXT_NULL;
+		assert_non_null(text);
+		assert_reads(text, strlen(text), cases[i][1]);
+		text_add(&wide, "\xff\xfe");
+		for (const char *c = text; *c; c++)
+			text_add_bytes(&wide, *c == '\n' ? "\r\0\n" : (char[]){*c, 0}, *c == '\n' ? 4 : 2);
+		assert_reads(wide.s, wide.length, cases[i][1]);
+		text_free(&wide);
+		free(text);
+		free(path);
+	}
+}
+
+static void refusals(void **state)
+{
+	(void)state;
+	static const char *const cases[][2] = {
+		{"<!DOCTYPE a [<!ENTITY e SYSTEM 'secret'>]><Envelope>&e;</Envelope>",
+		 "; has a DOCTYPE, which could read other files; no hypervisor writes one"},
+		{"<Envelope><VirtualSystem>", "; is not an OVF description: its XML is cut off or damaged"},
+		{"<Envelope><VirtualSystemCollection/></Envelope>",
+		 "; describes several machines; export them one by one"},
+		{"memSize = \"2,048\"", "; memSize is '2,048', which is not a whole number, or too large"},
+		{"ostype: l26\ncores: 4294967297",
+		 "; cores is '4294967297', which is not a whole number, or too large"},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		assert_reads(cases[i][0], strlen(cases[i][0]), cases[i][1]);
+}
+
+/* A GPT with an EFI system partition, and a second one of this type. */
+static struct partitions gpt(const char *code, const char *type)
+{
+	static uint8_t head[KIND_HEAD];
+	memset(head, 0, sizeof head);
+	strcpy((char *)head, code);
+	strcpy((char *)head + 512, "EFI PART");
+	head[512 + 72] = 2, head[512 + 80] = 128, head[512 + 84] = 128;
+	memcpy(head + 1024, "\x28\x73\x2a\xc1", 4);
+	memcpy(head + 1024 + 128, type, 4);
+	head[1024 + 128 + 40] = 99;
+	return kind_partitions(head);
+}
+
+static void firmware_of_a_disk(void **state)
+{
+	(void)state;
+	struct partitions windows = gpt("\x33\xc0", "\x16\xe3\xc9\xe3");
+	assert_true(windows.uefi && windows.windows && windows.end == 100 * 512);
+	assert_true(gpt("", "Hah!").uefi); /* GRUB's partition, without its code */
+	assert_false(gpt("\xeb\x63", "Hah!").uefi);
+}
+
+static void progress(void **state)
+{
+	(void)state;
+	static const struct {
+		const char *text;
+		int permille;
+	} cases[] = {
+		{"    (0.00/100%)\r", 0}, {"    (1.00/100%)\r    (100.00/100%)\r", 1000},
+		{"\r####   12.3%", 123},  {"", -1},
+		{"(x/100%)", -1},	  {"(200.00/100%)", -1},
+		{"    (12.", -1},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		assert_int_equal(progress_read(cases[i].text, strlen(cases[i].text)), cases[i].permille);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions), cmocka_unit_test(refusals),
+					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(progress)};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

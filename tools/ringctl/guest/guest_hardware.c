@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_hardware.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "guest_fill.h"
+#include "guest_read.h"
+#include "guest_rewrite.h"
+
+struct change {
+	char **xml;
+	struct text *said;
+	const char *name;
+	const struct guest_site *site;
+	struct report *report;
+};
+
+bool guest_hardware_asked(const struct guest_args *args)
+{
+	return args->firmware || args->bus || args->nic || args->bridge || args->mac;
+}
+
+/* "2=sata" is for number 2. Without a number, *k stays. Returns the rest. */
+static const char *numbered(const char *word, unsigned *k)
+{
+	if (*word < '1' || *word > '9' || word[1] != '=')
+		return word;
+	*k = (unsigned)(*word - '0');
+	return word + 2;
+}
+
+static int wrong(const struct change *c, const char *option, const char *word, const char *accepted)
+{
+	return report_error(c->report, option, "'%s' is not possible; give %s", word, accepted);
+}
+
+/* new: from guest_rewrite.h. what: "disk" or "card". */
+static int take(const struct change *c, char *new, const char *what, unsigned k, const char *how, const char *value)
+{
+	if (!new)
+		return report_error(c->report, c->name, "has no %s %u", what, k ? k : 1);
+	free(*c->xml);
+	*c->xml = new;
+	if (k)
+		text_add(c->said, "%s %u of %s %s%s\n", what, k, c->name, how, value);
+	else
+		text_add(c->said, "each %s of %s %s%s\n", what, c->name, how, value);
+	return 0;
+}
+
+static enum guest_firmware firmware_of(const char *xml)
+{
+	struct guest_facts facts;
+	enum guest_firmware firmware = xml && guest_read(&facts, xml) == 0 ? facts.firmware : GUEST_BIOS;
+	if (xml)
+		guest_facts_free(&facts);
+	return firmware;
+}
+
+static int set_firmware(const struct change *c, const char *word, int volume)
+{
+	enum guest_firmware firmware = GUEST_BIOS;
+	if (!guest_firmware_parse(&firmware, word))
+		return wrong(c, "--firmware", word, GUEST_FIRMWARE_WORDS);
+	if (firmware == GUEST_SECURE && (strstr(*c->xml, "<kernel>") || !strstr(*c->xml, "q35")))
+		return report_error(c->report, "--firmware",
+				    "secure needs the machine type q35, and a start without --kernel");
+	char *folder = guest_place(guest_site_volume_name(c->site, volume), c->name);
+	char *new =
+		firmware == firmware_of(*c->xml) ? xstrdup(*c->xml) : guest_rewrite_firmware(*c->xml, firmware, folder);
+	free(folder);
+	if (!new)
+		return report_error(c->report, c->name, "has no libvirt domain definition");
+	free(*c->xml);
+	*c->xml = new;
+	text_add(c->said, "%s has the firmware %s\n", c->name, guest_firmware_name(firmware));
+	return 0;
+}
+
+static int set_bus(const struct change *c, const char *word)
+{
+	enum guest_bus bus = BUS_VIRTIO;
+	unsigned k = 0;
+	if (!guest_bus_parse(&bus, numbered(word, &k)))
+		return wrong(c, "--bus", word, GUEST_BUS_WORDS ", or 2=sata for one disk");
+	return take(c, guest_rewrite_bus(*c->xml, k, bus), "disk", k, "is on ", guest_bus_name(bus));
+}
+
+static int set_model(const struct change *c, const char *word)
+{
+	enum guest_model model = MODEL_VIRTIO;
+	unsigned k = 0;
+	if (!guest_model_parse(&model, numbered(word, &k)))
+		return wrong(c, "--nic", word, GUEST_MODEL_WORDS ", or 2=e1000 for one card");
+	const char *name = guest_model_name(model);
+	return take(c, guest_rewrite_card(*c->xml, k, "model", "type", name), "card", k, "is ", name);
+}
+
+static int set_mac(const struct change *c, const char *word)
+{
+	char mac[MAC_TEXT];
+	unsigned k = 1;
+	if (!guest_mac_parse(mac, numbered(word, &k)))
+		return wrong(c, "--mac", word, "the address of a single machine, such as 1=52:54:00:12:34:56");
+	if (guest_mac_taken(c->site, mac))
+		return report_error(c->report, mac, "a guest already has this address");
+	return take(c, guest_rewrite_card(*c->xml, k, "mac", "address", mac), "card", k, "has ", mac);
+}
+
+static int set_bridge(const struct change *c, const char *word)
+{
+	struct guest guest = {0};
+	unsigned k = 1, try = 0;
+	const char *bridge = numbered(word, &k);
+	bool none = strcmp(bridge, "none") == 0;
+	if (!guest_bridge_valid(bridge) || k > GUEST_NICS_MAX)
+		return wrong(c, "--bridge", word, "a card and its bridge, such as 1=br0, or 1=none to remove the card");
+	snprintf(guest.name, sizeof guest.name, "%s", c->name);
+	do
+		guest_mac_next(&guest, c->site->self.cluster.id, k - 1, try++);
+	while (guest_mac_taken(c->site, guest.nic[k - 1].mac));
+	return take(c, guest_rewrite_bridge(*c->xml, k, none ? NULL : bridge, guest.nic[k - 1].mac), "card", k,
+		    none ? "is removed" : "is on ", none ? "" : bridge);
+}
+
+int guest_hardware_set(char **xml, struct text *said, const struct guest_args *args, const struct guest_site *site,
+		       int volume, struct report *report)
+{
+	const struct change c = {xml, said, args->name, site, report};
+	if (guest_site_runs(site, args->name) || guest_site_saved(site, volume, args->name))
+		return report_error(report, args->name, "has to be off while its hardware changes; shut it down first");
+	bool failed = (args->firmware && set_firmware(&c, args->firmware, volume) < 0) ||
+		      (args->bus && set_bus(&c, args->bus) < 0) || (args->bridge && set_bridge(&c, args->bridge) < 0) ||
+		      (args->nic && set_model(&c, args->nic) < 0) || (args->mac && set_mac(&c, args->mac) < 0);
+	return failed ? -1 : 0;
+}
+
+int guest_hardware_reset(const char *xml, struct text *said, const struct guest_args *args,
+			 const struct guest_site *site, int volume, struct report *report)
+{
+	char *before = guest_site_domain(site, volume, args->name);
+	char *file = guest_site_file(site, volume, args->name, GUEST_NVRAM), *aside = xasprintf("%s.old", file);
+	bool differs = firmware_of(before) != firmware_of(xml);
+	int result = 0;
+	if (differs && rename(file, aside) == 0)
+		text_add(said, "its old firmware settings are kept as " GUEST_NVRAM ".old in its folder\n");
+	else if (differs && errno != ENOENT)
+		result = report_error(report, file, "cannot be set aside: %s", strerror(errno));
+	free(aside);
+	free(file);
+	free(before);
+	return result;
+}

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_import.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/argv.h"
+#include "base/num.h"
+#include "guest_read.h"
+#include "plan/ha/ha_names.h"
+#include "ringctl/node_run.h"
+
+#define DEFAULT_MEMORY (2ULL << 30)
+
+#define note(report, where, ...) report_add(report, SEVERITY_NOTE, where, __VA_ARGS__)
+
+/* ---- firmware ---- */
+
+static bool holds_nvram(const char *path)
+{
+	struct stat st;
+	return path && stat(path, &st) == 0 && st.st_size == GUEST_NVRAM_SIZE;
+}
+
+/*
+ * The settings are taken only if they are on this machine: elsewhere that path is another guest's. A definition that
+ * came from another node has been looked at there.
+ */
+static void take_nvram(struct guest_wish *wish, const char *nvram)
+{
+	if (!wish->guest.firmware || wish->nvram || strstr(wish->definition, ".incoming/"))
+		return;
+	if (holds_nvram(nvram) && wish->file_count < GUEST_FILES_MAX) {
+		wish->nvram = wish->nvram_found = xstrdup(nvram);
+		wish->files[wish->file_count++] = &wish->nvram;
+		return;
+	}
+	fprintf(stderr,
+		"%s: note: %s is missing or not usable, so its UEFI firmware starts with default settings; to keep the "
+		"old ones: --nvram FILE\n",
+		wish->definition, nvram ? nvram : "the file with its firmware settings");
+}
+
+/* ---- the description ---- */
+
+static void take_settings(struct guest_wish *wish, struct machine *machine, struct report *report)
+{
+	struct guest *guest = &wish->guest;
+	struct origin *origin = &machine->origin;
+	struct guest_facts facts = {0};
+	bool libvirt = machine->description->kind == KIND_LIBVIRT;
+	if (libvirt) {
+		guest_read(&facts, origin_without_declaration(machine->text));
+		origin->memory = facts.memory;
+		origin->cpus = facts.cpus;
+		origin->firmware = facts.firmware;
+		origin->tpm = facts.tpm;
+		origin->windows = facts.windows;
+	}
+	guest->memory = guest->memory ? guest->memory : origin->memory;
+	guest->cpus = guest->cpus ? guest->cpus : origin->cpus;
+	guest->firmware = wish->firmware ? guest->firmware : origin->firmware;
+	guest->tpm |= origin->tpm;
+	guest->windows |= origin->windows;
+	memcpy(guest->uuid, origin->uuid, ID_TEXT);
+	if (libvirt && wish->definition) /* only a person's own definition may name a file of this node */
+		take_nvram(wish, facts.nvram);
+	else if (guest->firmware && !wish->nvram)
+		note(report, origin->where,
+		     "its UEFI boot entries stay behind, so it starts the disk's default loader");
+	if (origin->tpm)
+		report_warning(report, origin->where,
+			       "its TPM is new and empty, so BitLocker will ask for its recovery key");
+	guest_facts_free(&facts);
+}
+
+/* The network that is put on br0: one of that name, or else that of the first card with a link. */
+static const char *main_network(const struct origin *origin)
+{
+	const char *first = NULL;
+	for (unsigned k = 0; k < origin->cards; k++)
+		if (strcmp(origin->card[k].network, "br0") == 0)
+			return "br0";
+		else if (!first && !origin->card[k].unplugged)
+			first = origin->card[k].network;
+	return first ? first : "";
+}
+
+/* A firewall with both its sides on one LAN does harm at once. So the cards of other networks get no link. */
+static void plug(struct guest_wish *wish, const struct origin *origin, unsigned k, struct report *report)
+{
+	const struct origin_card *card = &origin->card[k];
+	struct guest_nic *nic = &wish->guest.nic[k];
+	const char *bridge = k < wish->bridges ? nic->bridge : "br0";
+	bool foreign = strcmp(card->network, main_network(origin)) != 0;
+	for (unsigned i = 0; i < wish->bridges && i < origin->cards; i++)
+		foreign |= strcmp(wish->guest.nic[i].bridge, "br0") == 0 &&
+			   strcmp(origin->card[i].network, card->network) != 0;
+	nic->unplugged = k >= wish->bridges && (foreign || card->unplugged);
+	if (nic->unplugged)
+		report_warning(
+			report, origin->where,
+			"card %u was on '%s'%s, and is left unplugged; give --bridge once for each card, or later: "
+			"ringctl guest set %s --bridge %u=BRIDGE",
+			k + 1, card->network, card->unplugged ? " without a link" : ", another network",
+			wish->guest.name, k + 1);
+	else if (*card->network && strcmp(card->network, bridge) != 0)
+		note(report, origin->where, "card %u was on '%s', and is put on %s", k + 1, card->network, bridge);
+}
+
+static void take_cards(struct guest_wish *wish, const struct origin *origin, struct report *report)
+{
+	if (wish->bridges == 1 && strcmp(wish->guest.nic[0].bridge, "none") == 0)
+		return;
+	if (!origin->cards && !wish->bridges && !wish->macs)
+		note(report, origin->where, "it has no network card, and gets one on br0; for none: --bridge none");
+	wish->guest.nics = origin->cards;
+	for (unsigned k = 0; k < origin->cards; k++) {
+		const struct origin_card *card = &origin->card[k];
+		struct guest_nic *nic = &wish->guest.nic[k];
+		plug(wish, origin, k, report);
+		nic->model = wish->model ? nic->model : card->model;
+		if (*card->was && !wish->model)
+			note(report, origin->where, "card %u was %s, and becomes %s", k + 1, card->was,
+			     guest_model_name(nic->model));
+		if (k >= wish->macs)
+			memcpy(nic->mac, card->mac, MAC_TEXT);
+		if (!*nic->mac)
+			note(report, origin->where,
+			     "card %u gets a new MAC address, because none is given; to choose it: --mac", k + 1);
+	}
+}
+
+/* ---- twins ---- */
+
+/* Adds those of its ids that a guest on this volume has. False: the volume's node does not answer. */
+static bool find_ids(struct text *found, const struct guest *guest, const struct guest_site *site, int volume)
+{
+	struct argv words = ARGV_NULL;
+	int node = guest_site_holder(site, volume);
+	argv_pair(&words, "grep", "-rshoiF");
+	argv_add(&words, "--include=" GUEST_DOMAIN);
+	if (*guest->uuid)
+		argv_pair(&words, "-e", "%s", guest->uuid);
+	for (unsigned k = 0; k < guest->nics; k++)
+		if (*guest->nic[k].mac)
+			argv_pair(&words, "-e", "%s", guest->nic[k].mac);
+	bool any = words.count > 3;
+	argv_add(&words, "%s" GUESTS_FOLDER, node == site->self.node ? site->root : "",
+		 guest_site_volume_name(site, volume));
+	struct run r = {.argv = (const char *const *)words.word};
+	if (any && node)
+		node_run(&site->self, node, &r);
+	bool answered = !any || !node || (r.status >= 0 && r.status <= 2);
+	text_add(found, "%s", r.output ? r.output : "");
+	run_free(&r);
+	argv_free(&words);
+	return answered;
+}
+
+/*
+ * An appliance may be imported twice. libvirt runs no two guests with one UUID, which would show only when a failover
+ * brings them together.
+ */
+static void tell_twins_apart(struct guest_wish *wish, const struct guest_site *site, struct report *report)
+{
+	struct guest *guest = &wish->guest;
+	struct text found = TEXT_NULL;
+	for (int v = 1; v <= site->self.cluster.n; v++)
+		if (!find_ids(&found, guest, site, v))
+			report_warning(report, guest_site_volume_name(site, v),
+				       "cannot be asked whether one of its guests has the same UUID or MAC address");
+	if (*guest->uuid && strcasestr(found.s, guest->uuid)) {
+		note(report, guest->name, "gets a new UUID, because another guest has %s", guest->uuid);
+		*guest->uuid = '\0';
+	}
+	for (unsigned k = wish->macs; k < guest->nics; k++)
+		if (*guest->nic[k].mac && strcasestr(found.s, guest->nic[k].mac)) {
+			report_warning(report, guest->name,
+				       "card %u gets a new MAC address, because another guest has %s", k + 1,
+				       guest->nic[k].mac);
+			*guest->nic[k].mac = '\0';
+		}
+	text_free(&found);
+}
+
+/* ---- the disks ---- */
+
+static int take_disks(struct guest_wish *wish, const struct machine *machine, struct report *report)
+{
+	struct guest *guest = &wish->guest;
+	char wanted[SIZE_TEXT], has[SIZE_TEXT];
+	guest->disks = guest->disks > machine->disks ? guest->disks : machine->disks;
+	for (unsigned k = 0; k < guest->disks; k++) {
+		const struct image *image = &machine->image[k];
+		const struct origin_disk *old = machine->disk[k];
+		struct guest_disk *disk = &guest->disk[k];
+		if (disk->size && disk->size < image->size)
+			return report_error(report, image->piece->label, "holds %s, which does not fit on a disk of %s",
+					    size_format(image->size, has), size_format(disk->size, wanted));
+		if (!disk->size)
+			disk->size = image->piece || !old ? image->size : (old->size + SECTOR - 1) / SECTOR * SECTOR;
+		if (!wish->bus)
+			disk->bus = old ? old->bus : guest->disk[0].bus;
+		if (!wish->bus && old && *old->was)
+			note(report, machine->origin.where, "disk %u was on %s, and is put on %s", k + 1, old->was,
+			     guest_bus_name(disk->bus));
+		if (image->snapshots)
+			note(report, image->piece->label,
+			     "is merged with its base; the states of its snapshots stay behind");
+		if (wish->raw && image->format && image->piece->kind != KIND_RAW)
+			note(report, image->piece->label, "is read as %s; --format raw is only for unknown content",
+			     image->format);
+	}
+	return 0;
+}
+
+/* Windows from another hypervisor has no virtio drivers. One from KVM may have no others. */
+static void guess_windows(struct guest_wish *wish, const struct image *image, struct report *report)
+{
+	struct guest *guest = &wish->guest;
+	if (image->piece->kind == KIND_RAW || image->piece->kind == KIND_QCOW2) {
+		report_warning(
+			report, image->piece->label,
+			"seems to hold Windows; unless that has virtio drivers, add --bus sata --nic e1000e, or run "
+			"ringctl guest set with these later");
+		return;
+	}
+	note(report, image->piece->label, "seems to hold Windows, so the guest gets --windows --bus sata%s",
+	     wish->model ? "" : " --nic e1000e");
+	guest->windows = true;
+	for (unsigned k = 0; k < guest->disks; k++)
+		guest->disk[k].bus = BUS_SATA;
+	for (unsigned k = 0; k < GUEST_NICS_MAX && !wish->model; k++)
+		guest->nic[k].model = MODEL_E1000E;
+}
+
+static void ask_first_disk(struct guest_wish *wish, const struct machine *machine, struct report *report)
+{
+	const struct image *image = &machine->image[0];
+	bool needs_uefi = image->table.uefi && !wish->guest.firmware && !wish->kernel;
+	if (needs_uefi && wish->firmware) {
+		report_warning(report, image->piece->label, "cannot start by BIOS; it needs --firmware uefi");
+	} else if (needs_uefi) {
+		note(report, image->piece->label, "cannot start by BIOS, so the guest gets UEFI");
+		wish->guest.firmware = GUEST_UEFI;
+	}
+	if (image->table.windows && !machine->disk[0] && !wish->bus && !wish->cloud)
+		guess_windows(wish, image, report);
+}
+
+/* ---- the whole ---- */
+
+int guest_import(struct guest_wish *wish, struct machine *machine, const struct guest_site *site, struct report *report)
+{
+	const struct machine_order order = {wish->image, wish->sha256, wish->images, wish->definition};
+	machine->intake.raw = wish->raw;
+	machine->intake.report = report;
+	if (!wish->images)
+		return 0;
+	if (wish->nvram && !holds_nvram(wish->nvram))
+		return report_error(
+			report, wish->nvram,
+			"does not hold the settings of a UEFI firmware; such a file has %d bytes, like OVMF_VARS_4M.fd",
+			GUEST_NVRAM_SIZE);
+	if (machine_open(machine, &order) < 0 || take_disks(wish, machine, report) < 0)
+		return -1;
+	if (machine->description) {
+		take_settings(wish, machine, report);
+		take_cards(wish, &machine->origin, report);
+		tell_twins_apart(wish, site, report);
+	}
+	ask_first_disk(wish, machine, report);
+	if (!wish->guest.memory && !machine->sealed)
+		note(report, wish->guest.name,
+		     "gets 2 GiB of memory, because nothing says how much it had; to choose: --memory");
+	wish->guest.memory = wish->guest.memory ? wish->guest.memory : DEFAULT_MEMORY;
+	return machine->sealed && wish->nvram ? 0 : guest_wish_settle(wish);
+}

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl guest import --plan`: the guest that would be made. */
+#include <stdio.h>
+
+#include "base/json.h"
+#include "base/num.h"
+#include "guest_import.h"
+
+static void print_disk(const struct guest_disk *disk, const struct image *image, unsigned number)
+{
+	char size[SIZE_TEXT];
+	printf("disk %u     %s on %s", number, disk->size ? size_format(disk->size, size) : "of unknown size",
+	       guest_bus_name(disk->bus));
+	if (image->piece)
+		printf(", from %s (%s)\n", image->piece->label, image->format ? image->format : "not unpacked yet");
+	else
+		printf(", empty\n");
+}
+
+void guest_import_print(const struct guest *guest, const struct machine *machine)
+{
+	static const char *const firmwares[GUEST_FIRMWARES] = {"BIOS", "UEFI", "UEFI with Secure Boot"};
+	char size[SIZE_TEXT];
+	printf("%s would be created on %s; nothing has been copied\n", guest->name, guest->volume);
+	if (machine->sealed) {
+		printf("its settings and disks are known only when the import has downloaded and unpacked it\n");
+		return;
+	}
+	printf("memory     %s\nCPUs       %u\nfirmware   %s%s\n", size_format(guest->memory, size), guest->cpus,
+	       firmwares[guest->firmware], guest->tpm ? ", TPM" : "");
+	if (guest->windows)
+		printf("clock      local time, for Windows\n");
+	printf("UUID       %s\n", *guest->uuid ? guest->uuid : "a new one");
+	for (unsigned k = 0; k < guest->disks; k++)
+		print_disk(&guest->disk[k], &machine->image[k], k + 1);
+	for (const struct guest_nic *nic = guest->nic; nic < guest->nic + guest->nics; nic++)
+		printf("card %d     %s, %s%s, %s\n", (int)(nic - guest->nic) + 1, guest_model_name(nic->model),
+		       nic->unplugged ? "unplugged" : "on ", nic->unplugged ? "" : nic->bridge,
+		       *nic->mac ? nic->mac : "a new MAC address");
+	fflush(stdout);
+}
+
+static struct json_object *add_to(struct json_object *array)
+{
+	struct json_object *object = json_object_new_object();
+	json_object_array_add(array, object);
+	return object;
+}
+
+static struct json_object *put_array(struct json_object *object, const char *key)
+{
+	struct json_object *array = json_object_new_array();
+	json_object_object_add(object, key, array);
+	return array;
+}
+
+static void put_machine(struct json_object *all, const struct guest *guest, const struct machine *machine)
+{
+	json_put_number(all, "memory", (int64_t)guest->memory);
+	json_put_number(all, "cpus", guest->cpus);
+	json_put_string(all, "firmware", guest_firmware_name(guest->firmware));
+	json_put_bool(all, "tpm", guest->tpm);
+	json_put_bool(all, "windows", guest->windows);
+	json_put_string(all, "uuid", *guest->uuid ? guest->uuid : NULL);
+	struct json_object *disks = put_array(all, "disks"), *cards = put_array(all, "cards");
+	for (unsigned k = 0; k < guest->disks; k++) {
+		struct json_object *disk = add_to(disks);
+		if (guest->disk[k].size)
+			json_put_number(disk, "size", (int64_t)guest->disk[k].size);
+		else
+			json_put_string(disk, "size", NULL);
+		json_put_string(disk, "bus", guest_bus_name(guest->disk[k].bus));
+		json_put_string(disk, "from", machine->image[k].piece ? machine->image[k].piece->label : NULL);
+		json_put_string(disk, "format", machine->image[k].format);
+	}
+	for (const struct guest_nic *nic = guest->nic; nic < guest->nic + guest->nics; nic++) {
+		struct json_object *card = add_to(cards);
+		json_put_string(card, "model", guest_model_name(nic->model));
+		json_put_string(card, "bridge", nic->unplugged ? NULL : nic->bridge);
+		json_put_string(card, "mac", *nic->mac ? nic->mac : NULL);
+	}
+}
+
+void guest_import_json(const struct guest *guest, const struct machine *machine, const struct report *report)
+{
+	struct json_object *all = json_object_new_object();
+	json_put_string(all, "name", guest->name);
+	json_put_string(all, "volume", guest->volume);
+	json_put_bool(all, "known", !machine->sealed);
+	if (!machine->sealed)
+		put_machine(all, guest, machine);
+	struct json_object *changes = put_array(all, "changes");
+	for (const struct message *m = report->messages; m < report->messages + report->count; m++)
+		if (m->severity != SEVERITY_ERROR)
+			json_object_array_add(changes, json_object_new_string(m->text));
+	json_print(all);
+}

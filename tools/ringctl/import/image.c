@@ -1,0 +1,456 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "image.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/fd.h"
+#include "base/json.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "progress.h"
+#include "sys/await.h"
+#include "sys/run.h"
+
+#define CHECK_LEAKS 3 /* the exit status of qemu-img check for wasted room, which does no harm */
+#define AGAIN "; copy or download it again"
+
+#define refuse(intake, piece, ...) report_error((intake)->report, (piece)->label, __VA_ARGS__)
+
+static const struct {
+	const char *driver, *name;
+} formats[] = {
+	[KIND_RAW] = {"raw", "raw"},	     [KIND_QCOW2] = {"qcow2", "qcow2"}, [KIND_VMDK] = {"vmdk", "VMDK"},
+	[KIND_VMDK_TEXT] = {"vmdk", "VMDK"}, [KIND_VHDX] = {"vhdx", "VHDX"},	[KIND_VHD] = {"vpc", "VHD"},
+	[KIND_VHD_FIXED] = {"raw", "VHD"},   [KIND_VDI] = {"vdi", "VDI"},
+};
+
+void image_free(struct image *image)
+{
+	free(image->options);
+	*image = (struct image){0};
+}
+
+/* ---- qemu-img ---- */
+
+/* depth: how many snapshots lie on it. */
+static void add_options(struct text *text, const struct piece *piece, unsigned depth)
+{
+	struct text key = TEXT_NULL;
+	uint64_t size = piece->size - (piece->kind == KIND_VHD_FIXED ? SECTOR : 0);
+	text_add(&key, ",");
+	while (depth--)
+		text_add(&key, "backing.");
+	text_add(text, "%sdriver=%s", key.s + !text->length, formats[piece->kind].driver);
+	text_add(&key, "file.");
+	if (piece->slice || size != piece->size) {
+		text_add(text, "%sdriver=raw%soffset=%llu%ssize=%llu", key.s, key.s, (unsigned long long)piece->offset,
+			 key.s, (unsigned long long)(size + SECTOR - 1) / SECTOR * SECTOR);
+		text_add(&key, "file.");
+	}
+	text_add(text, "%sdriver=%s%sfilename=", key.s, piece->device ? "host_device" : "file", key.s);
+	for (const char *c = piece->path; *c; c++)
+		text_add(text, *c == ',' ? ",," : "%c", *c);
+	text_free(&key);
+}
+
+/* The first line of its errors, without the options that it repeats there. Free it. */
+static char *complaint(const struct run *r)
+{
+	char *line = xstrndup(r->errors, strcspn(r->errors, "\n"));
+	const char *why =
+		strstr(line, "Could not open 'driver=") && strstr(line, "': ") ? strstr(line, "': ") + 3 : line;
+	char *printable = piece_printable(*why && r->status >= 0 ? why : r->reason);
+	free(line);
+	return printable;
+}
+
+/* Returns what it printed, to free. NULL: see the report. */
+static char *ask(struct intake *intake, const struct piece *piece, const char *const *argv)
+{
+	struct run r = {.argv = argv, .seconds = 3600, .stop = &await_cancelled};
+	char *output = run(&r) == 0 || r.status == CHECK_LEAKS ? xstrdup(r.output) : NULL;
+	char *why = output ? NULL : complaint(&r);
+	if (why && (r.status < 0 || strstr(why, " lock")))
+		refuse(intake, piece, "%s%s", why, r.status < 0 ? "" : "; shut down the machine that uses it");
+	else if (why && strstr(why, "replayed"))
+		refuse(intake, piece, "was not closed properly; repair it first: qemu-img check -r all FILE");
+	else if (why && piece->kind == KIND_VHDX && strstr(why, "not supported"))
+		refuse(intake, piece,
+		       "is a checkpoint, or has sectors of 4096 bytes; delete the checkpoints in Hyper-V, and export "
+		       "again");
+	else if (why)
+		refuse(intake, piece, "is a %s image, but cut off or damaged (%s)" AGAIN, formats[piece->kind].name,
+		       why);
+	free(why);
+	run_free(&r);
+	return output;
+}
+
+/* qemu-img info does not open the base of a snapshot. */
+static struct json_object *info_of(struct intake *intake, const struct piece *piece)
+{
+	struct text options = TEXT_NULL;
+	add_options(&options, piece, 0);
+	char *output = ask(intake, piece, RUN_ARGV("qemu-img", "info", "--output=json", "--image-opts", options.s));
+	struct json_object *info = output ? json_tokener_parse(output) : NULL;
+	if (output && !info)
+		refuse(intake, piece, "qemu-img gives no information about it");
+	free(output);
+	text_free(&options);
+	return info;
+}
+
+static int64_t number_of(struct json_object *object, const char *key)
+{
+	return json_object_get_int64(json_member(object, key, json_type_int));
+}
+
+static struct json_object *specific(struct json_object *info)
+{
+	return json_member(json_member(info, "format-specific", json_type_object), "data", json_type_object);
+}
+
+/* ---- VMware's files ---- */
+
+char *image_descriptor_name(const char *name)
+{
+	const char *dash = strrchr(name, '-');
+	if (!dash || !ends_with(name, ".vmdk"))
+		return NULL;
+	size_t digits = dash[1] == 's' || dash[1] == 'f' ? strspn(dash + 2, "0123456789") : 0;
+	bool part = (digits >= 3 && dash[2 + digits] == '.') || strcmp(dash, "-flat.vmdk") == 0 ||
+		    strcmp(dash, "-delta.vmdk") == 0 || strcmp(dash, "-sesparse.vmdk") == 0;
+	return part ? xasprintf("%.*s.vmdk", (int)(dash - name), name) : NULL;
+}
+
+/* Flat data can be any bytes. So it must at least be called a VMDK, or a descriptor could name a key beside it. */
+static int take_extent(struct image *image, struct intake *intake, const struct piece *piece,
+		       const struct extent *extent)
+{
+	const struct piece *part = piece_beside(intake, piece, extent->file);
+	if (!part)
+		return -1;
+	image->used += part->used;
+	if (extent->flat ? part->kind != KIND_RAW && !ends_with(part->name, ".vmdk")
+			 : (part->kind != KIND_VMDK && part->kind != KIND_VMDK_PART) || part->flaw)
+		return refuse(intake, piece, "takes its data from %s, which is no part of a VMDK", part->name);
+	return extent->flat && part->size < extent->end ? refuse(intake, part, "is cut off" AGAIN) : 0;
+}
+
+static int take_extents(struct image *image, struct intake *intake, const struct piece *piece)
+{
+	struct extent extent;
+	char *bytes = piece_bytes(intake, piece);
+	const char *text = bytes;
+	int result = bytes ? 0 : -1, found;
+	for (int n = 0; result == 0 && (found = kind_extent(&extent, &text)); n++)
+		result = found < 0 || n == PIECE_MEMBERS ? refuse(intake, piece,
+								  "has extents that cannot be read here, such as a raw "
+								  "device; clone it in VMware first")
+							 : take_extent(image, intake, piece, &extent);
+	free(bytes);
+	return result;
+}
+
+static const char *last_part(const char *path)
+{
+	const char *last = path;
+	for (; *path; path++)
+		if (*path == '/' || *path == '\\')
+			last = path + 1;
+	return last;
+}
+
+/* The file is a VMDK that names this base. */
+static bool lies_on(const char *folder, const char *file, const char *base)
+{
+	static const char key[] = "parentFileNameHint=\"";
+	char head[8192] = "", *path = xasprintf("%s/%s", folder, file);
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW);
+	char *hint =
+		fd >= 0 && read(fd, head, sizeof head - 1) > 0 ? memmem(head, sizeof head, key, strlen(key)) : NULL;
+	if (fd >= 0)
+		close(fd);
+	free(path);
+	if (!hint)
+		return false;
+	hint += strlen(key);
+	hint[strcspn(hint, "\"")] = '\0';
+	return strcmp(last_part(hint), base) == 0;
+}
+
+/* Hyper-V calls a checkpoint of NAME.vhdx NAME_GUID.avhdx. */
+static bool is_checkpoint(const char *file, const char *base)
+{
+	const char *dot = strrchr(base, '.'), *own = strrchr(file, '.');
+	size_t stem = dot ? (size_t)(dot - base) : 0;
+	return stem && own && strncasecmp(own, ".avhd", 5) == 0 && strncmp(file, base, stem) == 0 &&
+	       file[stem] == '_' && own - file == (ptrdiff_t)stem + 37;
+}
+
+/* A base holds the data of the day when its snapshot was taken, and nothing in it says so. */
+static int refuse_if_outdated(struct intake *intake, const struct piece *piece)
+{
+	char *folder = folder_of(piece->path);
+	DIR *dir = piece->slice ? NULL : opendir(folder);
+	const char *base = last_part(piece->name);
+	int result = 0;
+	for (struct dirent *entry; dir && result == 0 && (entry = readdir(dir));) {
+		char *file = piece_printable(entry->d_name);
+		if (is_checkpoint(file, base))
+			result = refuse(
+				intake, piece,
+				"is outdated: the checkpoint %s has newer data; delete the checkpoints in Hyper-V, "
+				"and export again",
+				file);
+		else if (ends_with(file, ".vmdk") && lies_on(folder, file, base))
+			result = refuse(
+				intake, piece,
+				"is outdated: the snapshot %s has newer data; import that file or the .vmx. For the "
+				"old data, move the snapshot to another folder",
+				file);
+		free(file);
+	}
+	if (dir)
+		closedir(dir);
+	free(folder);
+	return result;
+}
+
+/* ---- is it whole? ---- */
+
+/* qemu-img check overlooks a file that ends within its last cluster. */
+static int check_end(struct intake *intake, const struct piece *piece, const char *options)
+{
+	char *map = ask(intake, piece, RUN_ARGV("qemu-img", "map", "--output=json", "--image-opts", options)),
+	     *rest = map;
+	int result = map ? 0 : -1;
+	for (char *line; result == 0 && (line = strsep(&rest, "\n"));) {
+		struct json_object *range = strchr(line, '{') ? json_tokener_parse(strchr(line, '{')) : NULL;
+		if (json_member(range, "offset", json_type_int) && !number_of(range, "depth") &&
+		    json_object_get_boolean(json_member(range, "data", json_type_boolean)) &&
+		    (uint64_t)number_of(range, "offset") + (uint64_t)number_of(range, "length") > piece->size)
+			result = refuse(intake, piece, "is a %s image, but cut off" AGAIN, formats[piece->kind].name);
+		json_object_put(range);
+	}
+	free(map);
+	return result;
+}
+
+/* QEMU reads zeros beyond the end of these formats. It notices by itself if a VHD or VHDX is cut off. */
+static int check(struct intake *intake, const struct piece *piece, const char *options, bool compressed)
+{
+	if (piece->kind != KIND_QCOW2 && piece->kind != KIND_VMDK && piece->kind != KIND_VMDK_TEXT)
+		return 0;
+	char *output = ask(intake, piece, RUN_ARGV("qemu-img", "check", "--image-opts", options));
+	int result = output ? 0 : -1;
+	free(output);
+	if (result == 0 && piece->kind != KIND_VMDK_TEXT && !compressed && piece->size % 65536)
+		result = check_end(intake, piece, options);
+	return result;
+}
+
+static int read_partitions(struct image *image, struct intake *intake)
+{
+	int fd = memfd_create("head", MFD_CLOEXEC);
+	char *from = xasprintf("if=%s", image->options), *to = xasprintf("of=/proc/%d/fd/%d", (int)getpid(), fd);
+	char *output = ask(intake, image->piece,
+			   RUN_ARGV("qemu-img", "dd", "--image-opts", "-O", "raw", "bs=65536", "count=1", from, to));
+	uint8_t *head = xcalloc(KIND_HEAD, 1);
+	int result = output ? 0 : -1;
+	if (output && fd_read_all(fd, head, KIND_HEAD, 0) > 0)
+		image->table = kind_partitions(head);
+	close(fd);
+	free(head);
+	free(output);
+	free(to);
+	free(from);
+	return result;
+}
+
+/* ---- opening ---- */
+
+static int judge_kind(struct intake *intake, struct piece *piece)
+{
+	if (intake->raw && piece->size && (piece->kind == KIND_UNKNOWN || piece->kind == KIND_FOREIGN))
+		piece->kind = KIND_RAW, piece->flaw = NULL;
+	if (piece->flaw)
+		return refuse(intake, piece, "%s", piece->flaw);
+	if (piece->kind == KIND_VMDK_PART)
+		return refuse(intake, piece, "is only a part of a VMDK; name the small .vmdk that describes it");
+	if (piece->kind < KIND_RAW)
+		return refuse(intake, piece, "is %s, not a disk image",
+			      kind_is_description(piece->kind) ? "the description of a machine"
+							       : "packed or an archive");
+	return 0;
+}
+
+/* VMware often names a base with the folder that it had there. Its content id tells whether it is the right one. */
+static struct piece *base_of(struct intake *intake, const struct piece *piece, const char *name)
+{
+	struct piece *base = piece_beside(intake, piece, piece->kind == KIND_QCOW2 ? name : last_part(name));
+	if (!base || !(base->slice || base->kind == KIND_VHD_FIXED))
+		return base;
+	refuse(intake, piece, "is a snapshot of %s, which cannot be read as it is; unpack or convert both first",
+	       base->name);
+	return NULL;
+}
+
+struct layer {
+	const struct piece *piece;
+	bool compressed;
+};
+
+/* Follows the snapshots down to their base. Returns the number of layers; -1: see the report. */
+static int find_layers(struct image *image, struct intake *intake, struct piece *piece, struct layer *layers)
+{
+	int64_t wanted = -1;
+	for (int n = 0; n <= IMAGE_SNAPSHOTS; n++) {
+		if (judge_kind(intake, piece) < 0 ||
+		    (piece->kind == KIND_VMDK_TEXT && take_extents(image, intake, piece) < 0))
+			return -1;
+		struct json_object *info = info_of(intake, piece);
+		if (!info)
+			return -1;
+		const char *name = json_string(info, "backing-filename");
+		bool vmdk = json_member(specific(info), "cid", json_type_int), last = !*name;
+		bool stream = strcmp(json_string(specific(info), "create-type"), "streamOptimized") == 0;
+		layers[n] = (struct layer){piece, stream};
+		image->size = n ? image->size : (uint64_t)number_of(info, "virtual-size");
+		image->used += piece->used;
+		if (wanted >= 0 && (!vmdk || wanted != number_of(specific(info), "cid")))
+			piece = (refuse(intake, piece,
+					"has changed since its snapshot %s was taken, or is another disk",
+					layers[n - 1].piece->name),
+				 NULL);
+		else if (!last)
+			piece = base_of(intake, piece, name);
+		wanted = vmdk ? number_of(specific(info), "parent-cid") : -1;
+		json_object_put(info);
+		if (!piece || last)
+			return piece ? n + 1 : -1;
+	}
+	return refuse(intake, image->piece, "has more than %d snapshots; merge them first", IMAGE_SNAPSHOTS);
+}
+
+static int judge_size(const struct image *image, struct intake *intake)
+{
+	const struct piece *piece = image->piece;
+	char size[SIZE_TEXT];
+	if (!image->size || image->size % SECTOR)
+		return refuse(intake, piece, "holds %llu bytes; a disk has whole sectors of 512 bytes",
+			      (unsigned long long)image->size);
+	if (piece->kind != KIND_RAW || intake->raw)
+		return 0;
+	if (image->table.end > image->size)
+		return refuse(intake, piece,
+			      "is cut off: %s of its partitions are missing" AGAIN ", or add --format raw",
+			      size_format(image->table.end - image->size, size));
+	if (piece->size % SECTOR)
+		return refuse(intake, piece, "is cut off within a sector" AGAIN ", or add --format raw");
+	return 0;
+}
+
+int image_open(struct image *image, struct intake *intake, struct piece *piece)
+{
+	struct layer layers[IMAGE_SNAPSHOTS + 1];
+	image->piece = piece = piece_unpack(intake, piece);
+	if (!piece || piece->sealed)
+		return piece ? 0 : -1;
+	int count = find_layers(image, intake, piece, layers);
+	for (int top = count - 1; top >= 0; top--) {
+		struct text options = TEXT_NULL;
+		for (int i = top; i < count; i++)
+			add_options(&options, layers[i].piece, (unsigned)(i - top));
+		free(image->options);
+		image->options = text_take(&options);
+		if (check(intake, layers[top].piece, image->options, layers[top].compressed) < 0)
+			return -1;
+	}
+	if (count < 0 || (image->size && read_partitions(image, intake) < 0))
+		return -1;
+	image->format = formats[piece->kind].name;
+	image->snapshots = (unsigned)count - 1;
+	return judge_size(image, intake);
+}
+
+int image_open_named(struct image *image, struct intake *intake, struct piece *piece)
+{
+	char *whole = piece->sealed ? NULL : image_descriptor_name(last_part(piece->name));
+	bool has = whole && piece_has_beside(intake, piece, whole);
+	if (has && ends_with(piece->name, "-flat.vmdk")) /* the same data */
+		piece = piece_beside(intake, piece, whole);
+	else if (has)
+		piece = (refuse(intake, piece, "is only a part of a disk; name only %s", whole), NULL);
+	free(whole);
+	if (!piece || (!piece->sealed && refuse_if_outdated(intake, piece) < 0))
+		return -1;
+	return image_open(image, intake, piece);
+}
+
+/* ---- writing ---- */
+
+bool image_is_ready(const struct image *image)
+{
+	const struct piece *piece = image->piece;
+	return piece && piece->kind == KIND_RAW && piece->own && !piece->archive && piece->size == image->size;
+}
+
+static int take_as_it_is(const struct image *image, const char *path, bool thin, struct report *report)
+{
+	int fd = rename(image->piece->path, path) < 0 ? -1 : open(path, O_WRONLY | O_CLOEXEC);
+	int error = fd < 0 ? errno : thin ? 0 : posix_fallocate(fd, 0, (off_t)image->size);
+	if (fd >= 0)
+		close(fd);
+	return error ? report_error(report, path, "cannot be written: %s", strerror(error)) : 0;
+}
+
+static int convert(const struct image *image, const char *path, bool thin, struct report *report)
+{
+	struct progress progress = {.what = last_part(image->piece->name)};
+	struct run r = {.argv = RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw",
+					 "-o", thin ? "preallocation=off" : "preallocation=falloc", image->options,
+					 path),
+			.seconds = PROGRESS_PATIENCE,
+			.stop = &await_cancelled,
+			.heard = progress_heard,
+			.user = &progress};
+	int result = run(&r);
+	progress_end(&progress);
+	char *why = result < 0 ? complaint(&r) : NULL;
+	if (why)
+		report_error(report, image->piece->label,
+			     strstr(why, "while reading") ? "is cut off or damaged (%s)" AGAIN : "%s", why);
+	free(why);
+	run_free(&r);
+	return result;
+}
+
+/* The digest is computed by a second process, while qemu-img reads the same bytes. */
+int image_write(const struct image *image, const char *path, bool thin, struct report *report)
+{
+	if (image_is_ready(image) && !image->summed)
+		return take_as_it_is(image, path, thin, report);
+	fflush(stdout);
+	pid_t checker = image->summed ? fork() : -1;
+	if (checker == 0)
+		_exit(piece_verify(image->summed, image->digest, false) != 0);
+	int result = convert(image, path, thin, report), status = -1;
+	if (checker > 0 && result < 0)
+		kill(checker, SIGKILL);
+	while (checker > 0 && waitpid(checker, &status, 0) < 0 && errno == EINTR)
+		;
+	if (result < 0 || !image->summed || await_cancelled ||
+	    (checker > 0 ? status : piece_verify(image->summed, image->digest, true)) == 0)
+		return result;
+	return report_error(report, image->summed->label, "is damaged: it does not match its manifest (.mf)" AGAIN);
+}

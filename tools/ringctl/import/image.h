@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_IMPORT_IMAGE_H
+#define RINGCTL_IMPORT_IMAGE_H
+
+/*
+ * A disk image that has passed every check. qemu-img never guesses a format here, and opens only files that were
+ * found by piece_beside().
+ */
+
+#include "piece.h"
+
+#define IMAGE_SNAPSHOTS 32
+
+struct image {
+	const struct piece *piece; /* NULL: there is no image. If it is sealed, nothing else is known */
+	const char *format;	   /* for people */
+	char *options;		   /* for qemu-img --image-opts; it names the bases of a snapshot too */
+	uint64_t size;		   /* as the guest sees it */
+	uint64_t used;		   /* the room that its files take */
+	unsigned snapshots;
+	struct partitions table;
+	const struct piece *summed; /* NULL, or its file as a manifest lists it, with this digest */
+	char digest[129];
+};
+
+/* 0; -1: refused, see the intake's report. Free the image in either case. */
+int image_open(struct image *image, struct intake *intake, struct piece *piece);
+void image_free(struct image *image);
+
+/* The same for a file that a person has named, who may have picked the wrong one of a machine's files. */
+int image_open_named(struct image *image, struct intake *intake, struct piece *piece);
+
+/* For "erp-flat.vmdk" or "erp-s001.vmdk": "erp.vmdk". Free it. NULL: the name is not that of such a part. */
+char *image_descriptor_name(const char *name);
+
+/* It is a raw file in the scratch folder, which becomes the disk without a copy. */
+bool image_is_ready(const struct image *image);
+
+/* Makes a raw disk of it, with progress. thin: else it takes all its room. 0 or -1. */
+int image_write(const struct image *image, const char *path, bool thin, struct report *report);
+
+#endif

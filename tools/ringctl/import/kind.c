@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "kind.h"
+
+#include <iconv.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/text.h"
+
+#define HAS(bytes, at, magic) (memcmp((bytes) + (at), magic, sizeof(magic) - 1) == 0)
+#define CUT_OFF "is cut off or damaged; copy or download it again"
+
+static uint64_t little(const uint8_t *bytes, int length)
+{
+	uint64_t value = 0;
+	while (length--)
+		value = value << 8 | bytes[length];
+	return value;
+}
+
+/* ---- texts ---- */
+
+static char *recode(const char *from, const void *bytes, size_t length)
+{
+	size_t room = 3 * length;
+	char *text = xcalloc(room + 1, 1), *in = (char *)bytes, *out = text;
+	iconv_t coder = iconv_open("UTF-8", from);
+	if ((intptr_t)coder == -1)
+		return text;
+	while (iconv(coder, &in, &length, &out, &room) == (size_t)-1 && length > 2)
+		in += 2, length -= 2; /* no character */
+	iconv_close(coder);
+	return text;
+}
+
+static bool is_utf8(const char *s, size_t length)
+{
+	size_t i = 0, here = 1;
+	while (i < length && (here = utf8_length(s + i, length - i)))
+		i += here;
+	return here || length - i < 4; /* a sample may end within a character */
+}
+
+char *kind_text(const void *bytes, size_t length)
+{
+	const char *s = bytes;
+	bool wide = length >= 2 && (HAS(s, 0, "\xff\xfe") || HAS(s, 0, "\xfe\xff"));
+	while (!wide && length && !s[length - 1])
+		length--;
+	if (!length || (!wide && memchr(s, '\0', length)))
+		return NULL;
+	char *text = wide		  ? recode("UTF-16", s, length)
+		     : is_utf8(s, length) ? xstrndup(s, length)
+					  : recode("WINDOWS-1252", s, length);
+	char *to = text;
+	for (const char *c = text + mark_length(text); *c; c++)
+		if (HAS(c, 0, "\xc2") && c[1] == '\xa0') /* a blank from a web page */
+			*to++ = ' ', c++;
+		else if (*c == '\r')
+			*to++ = '\n', c += c[1] == '\n';
+		else if (((unsigned char)*c >= ' ' && *c != 0x7f) || *c == '\n' || *c == '\t')
+			*to++ = *c;
+	*to = '\0';
+	return text;
+}
+
+/* A line begins with one of these keys, and the sign follows. */
+static bool has_key(const char *text, const char *const *keys, char sign)
+{
+	for (const char *line = text; *line; line += strcspn(line, "\n")) {
+		line += strspn(line, " \t\n");
+		for (const char *const *key = keys; *key; key++) {
+			size_t n = strlen(*key);
+			if (strncasecmp(line, *key, n) == 0 && line[n + strspn(line + n, " \t")] == sign)
+				return true;
+		}
+	}
+	return false;
+}
+#define HAS_KEY(text, sign, ...) has_key(text, (const char *const[]){__VA_ARGS__, NULL}, sign)
+
+static enum kind kind_of_markup(const char *text, const char **flaw)
+{
+	if (strstr(text, "<Envelope") || strstr(text, ":Envelope"))
+		return KIND_OVF;
+	if (strstr(text, "<domain"))
+		return KIND_LIBVIRT;
+	if (strstr(text, "<VirtualBox"))
+		*flaw = "holds the settings of VirtualBox; choose File, Export Appliance there, and import the .ova";
+	else if (strcasestr(text, "<html") || strcasestr(text, "<!doctype html"))
+		*flaw = "is a web page, not a disk image; the download probably failed or needs a login";
+	else
+		*flaw = "is XML, but neither OVF nor a libvirt domain definition, and no disk image";
+	return KIND_FOREIGN;
+}
+
+static enum kind kind_of_text(const char *text, const char **flaw)
+{
+	if (text[strspn(text, " \t\n")] == '<')
+		return kind_of_markup(text, flaw);
+	if (HAS_KEY(text, '=', "createType"))
+		return KIND_VMDK_TEXT;
+	if (HAS_KEY(text, '=', "encryption.keySafe") && !HAS_KEY(text, '=', "memSize"))
+		*flaw = "belongs to an encrypted machine; remove the encryption in VMware first";
+	else if (HAS_KEY(text, '=', "config.version", "virtualHW.version", "memSize", "guestOS"))
+		return KIND_VMX;
+	else if (HAS_KEY(text, ':', "rootfs"))
+		*flaw = "describes a container of Proxmox VE; only virtual machines can be imported";
+	else if (HAS_KEY(text, ':', "ostype", "smbios1", "scsihw", "bootdisk", "net0", "scsi0", "virtio0", "sata0",
+			 "ide0"))
+		return KIND_PROXMOX;
+	else
+		*flaw = "is text, not a disk image, and no description of a machine (OVF, .vmx, Proxmox VE, libvirt)";
+	return KIND_FOREIGN;
+}
+
+/* QEMU reads a line in the same way, so that both find the same files. */
+int kind_extent(struct extent *extent, const char **text)
+{
+	while (**text) {
+		char access[11], type[11];
+		int64_t sectors = 0, offset = 0;
+		int got = sscanf(*text, "%10s %" SCNd64 " %10s \"%511[^\n\r\"]\" %" SCNd64, access, &sectors, type,
+				 extent->file, &offset);
+		*text += strcspn(*text, "\n");
+		*text += **text == '\n';
+		if (got < 3 ||
+		    (strcmp(access, "RW") != 0 && strcmp(access, "RDONLY") != 0 && strcmp(access, "NOACCESS") != 0))
+			continue;
+		extent->flat = strcmp(type, "FLAT") == 0 || strcmp(type, "VMFS") == 0;
+		bool sparse =
+			strcmp(type, "SPARSE") == 0 || strcmp(type, "VMFSSPARSE") == 0 || strcmp(type, "SESPARSE") == 0;
+		if (got < 4 || strcmp(access, "RW") != 0 || (!extent->flat && !sparse) || sectors <= 0 || offset < 0 ||
+		    (sectors | offset) >> 48)
+			return -1;
+		extent->end = (uint64_t)(sectors + offset) * SECTOR;
+		return 1;
+	}
+	return 0;
+}
+
+/* ---- images ---- */
+
+/* The header has the way of encryption at 32, and from version 3 on its features at 72, both big-endian. */
+static enum kind kind_of_qcow2(const uint8_t *head, const char **flaw)
+{
+	if (head[7] < 2)
+		*flaw = "has the old format qcow; convert it first: qemu-img convert -O qcow2 FILE NEW";
+	else if (little(head + 32, 4))
+		*flaw = "is encrypted; decrypt it first, with qemu-img convert";
+	else if (head[7] > 2 && head[79] & 4)
+		*flaw = "keeps its data in another file; convert it first: qemu-img convert -O qcow2 FILE NEW";
+	return KIND_QCOW2;
+}
+
+/* With a capacity (at 12) of 0, QEMU would follow a descriptor inside it to any other file. */
+static enum kind kind_of_vmdk(const uint8_t *head, const char **flaw)
+{
+	if (!little(head + 12, 8))
+		*flaw = "is a VMDK without a capacity, which no hypervisor writes";
+	bool compressed = head[77];
+	return compressed || strstr((const char *)head + SECTOR, "createType") ? KIND_VMDK : KIND_VMDK_PART;
+}
+
+/* The footer has the type at 63. QEMU would read a differencing disk without its parent. */
+static enum kind kind_of_vhd(const struct sample *sample, const char **flaw)
+{
+	const uint8_t *footer = HAS(sample->head, 0, "conectix") ? sample->head : sample->tail;
+	uint64_t size = __builtin_bswap64(little(footer + 48, 8));
+	if (footer[63] == 4)
+		*flaw = "is a differencing VHD; merge it with its parent in Hyper-V first (Merge-VHD)";
+	else if (footer[63] == 2 && size != sample->size - SECTOR)
+		*flaw = CUT_OFF;
+	return footer[63] == 2 ? KIND_VHD_FIXED : KIND_VHD;
+}
+
+/* The header has the type at 76, where the data begins at 344, a block's size at 376, and their number at 388. */
+static enum kind kind_of_vdi(const struct sample *sample, const char **flaw)
+{
+	const uint8_t *head = sample->head;
+	if (head[76] > 2)
+		*flaw = "is a snapshot of VirtualBox; choose File, Export Appliance there, and import the .ova";
+	else if (little(head + 344, 4) + little(head + 376, 4) * little(head + 388, 4) > sample->size)
+		*flaw = CUT_OFF;
+	return KIND_VDI;
+}
+
+#define MAGIC(at, bytes) at, sizeof(bytes) - 1, bytes
+static const struct {
+	size_t at, length;
+	const char *bytes;
+	enum kind kind;
+	const char *flaw;
+} magics[] = {
+	{MAGIC(0, "\x1f\x8b\x08"), KIND_GZIP, NULL},
+	{MAGIC(0, "\xfd"
+		  "7zXZ\0"),
+	 KIND_PACKED, NULL},
+	{MAGIC(0, "\x28\xb5\x2f\xfd"), KIND_PACKED, NULL},
+	{MAGIC(0, "\x50\x2a\x4d\x18"), KIND_PACKED, NULL}, /* as pzstd begins */
+	{MAGIC(4, "1AY&SY"), KIND_PACKED, NULL},
+	{MAGIC(0, "PK\3\4"), KIND_ZIP, NULL},
+	{MAGIC(257, "ustar"), KIND_TAR, NULL},
+	{MAGIC(0, "vhdxfile"), KIND_VHDX, NULL},
+	{MAGIC(0, "COWD"), KIND_VMDK_PART, NULL},
+	{MAGIC(0, "\xbe\xba\xfe\xca\0\0\0\0"), KIND_VMDK_PART, NULL},
+	{MAGIC(0, "VMA\0"), KIND_FOREIGN,
+	 "is a backup of Proxmox VE; unpack it on such a host by 'vma extract FILE.vma FOLDER' (after zstd -d, if it "
+	 "is "
+	 "packed), and import FOLDER/qemu-server.conf"},
+	{MAGIC(0, "\x89LZO"), KIND_FOREIGN, "is packed by lzop; unpack it first: lzop -d FILE"},
+	{MAGIC(0, "\x04\x22\x4d\x18"), KIND_FOREIGN, "is packed by lz4; unpack it first: lz4 -d FILE"},
+	{MAGIC(0, "7z\xbc\xaf"), KIND_FOREIGN, "is a 7z archive; unpack it first: 7z x FILE"},
+	{MAGIC(0, "Rar!\x1a"), KIND_FOREIGN, "is a RAR archive; unpack it first: unrar x FILE"},
+	{MAGIC(0, "QED\0"), KIND_FOREIGN, "has the format QED; convert it first: qemu-img convert -O qcow2 FILE NEW"},
+	{MAGIC(0, "Withou"), KIND_FOREIGN,
+	 "is a disk of Parallels; convert it first: qemu-img convert -O qcow2 FILE NEW"},
+	{MAGIC(0, "LUKS\xba\xbe"), KIND_FOREIGN, "is encrypted by LUKS; if the guest unlocks it, add --format raw"},
+	{MAGIC(32769, "CD001"), KIND_FOREIGN,
+	 "is a CD image, not a disk; to install from it: ringctl guest create NAME --iso FILE"},
+};
+
+enum kind kind_of(const struct sample *sample, const char **flaw)
+{
+	const uint8_t *head = sample->head;
+	*flaw = NULL;
+	if (HAS(head, 0, "QFI\xfb"))
+		return kind_of_qcow2(head, flaw);
+	if (HAS(head, 0, "KDMV"))
+		return kind_of_vmdk(head, flaw);
+	if (HAS(head, 64, "\x7f\x10\xda\xbe"))
+		return kind_of_vdi(sample, flaw);
+	if (HAS(head, 0, "conectix"))
+		return kind_of_vhd(sample, flaw);
+	for (size_t i = 0; i < sizeof magics / sizeof *magics; i++)
+		if (memcmp(head + magics[i].at, magics[i].bytes, magics[i].length) == 0) {
+			*flaw = magics[i].flaw;
+			return magics[i].kind;
+		}
+	if (HAS(sample->tail, 0, "conectix"))
+		return kind_of_vhd(sample, flaw);
+	if (HAS(head, 510, "\x55\xaa"))
+		return KIND_RAW;
+	char *text = kind_text(head, sample->size < KIND_HEAD ? sample->size : KIND_HEAD);
+	bool padded = sample->size > KIND_HEAD && !head[KIND_HEAD - 1] && !head[KIND_HEAD - 2];
+	enum kind kind = text && !padded ? kind_of_text(text, flaw) : KIND_UNKNOWN;
+	free(text);
+	if (kind == KIND_UNKNOWN)
+		*flaw = sample->size ? "is no known disk image, and has no partition table, boot code or file system; "
+				       "if it is a raw disk all the same, add --format raw"
+				     : "is empty";
+	return kind;
+}
+
+/* ---- partitions ---- */
+
+/* The first four bytes of a GUID tell these types of partitions apart. */
+#define GPT_EFI 0xc12a7328
+#define GPT_GRUB 0x21686148
+#define GPT_FREEBSD_BOOT 0x83bd6b9d
+#define GPT_MICROSOFT_RESERVED 0xe3c9e316
+
+/* Windows writes boot code onto disks that only UEFI can start. So the code counts only if it has something to load. */
+static struct partitions read_gpt(const uint8_t *head, bool code)
+{
+	struct partitions table = {0};
+	uint64_t first = little(head + SECTOR + 72, 8), count = little(head + SECTOR + 80, 4);
+	bool efi = false, bios = memmem(head, 440, "GRUB", 4);
+	if (first >= KIND_HEAD / SECTOR || little(head + SECTOR + 84, 4) != 128)
+		return table;
+	for (const uint8_t *entry = head + first * SECTOR; count-- && entry < head + KIND_HEAD; entry += 128) {
+		uint64_t type = little(entry, 4), end = (little(entry + 40, 6) + 1) * SECTOR;
+		efi |= type == GPT_EFI;
+		bios |= type == GPT_GRUB || type == GPT_FREEBSD_BOOT || (type && entry[48] & 4); /* "legacy bootable" */
+		table.windows |= type == GPT_MICROSOFT_RESERVED;
+		table.end = type && end > table.end ? end : table.end;
+	}
+	table.uefi = efi && !(code && bios);
+	return table;
+}
+
+struct partitions kind_partitions(const uint8_t head[KIND_HEAD])
+{
+	struct partitions table = {0};
+	bool code = little(head, 8) != 0;
+	if (HAS(head, SECTOR, "EFI PART"))
+		return read_gpt(head, code);
+	for (const uint8_t *entry = head + 446; HAS(head, 510, "\x55\xaa") && entry < head + 510; entry += 16) {
+		uint64_t end = (little(entry + 8, 4) + little(entry + 12, 4)) * SECTOR;
+		if (entry[0] & 0x7f || entry[4] == 0xee) /* code in place of a table; a GPT with larger sectors */
+			return (struct partitions){0};
+		table.uefi |= entry[4] == 0xef && !code;
+		table.windows |= entry[4] == 0x07 && entry[0];
+		table.end = entry[4] && end > table.end ? end : table.end;
+	}
+	return table;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_IMPORT_KIND_H
+#define RINGCTL_IMPORT_KIND_H
+
+/* What a file is, by its content and never by its name. Nothing here touches a machine. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define KIND_HEAD 65536 /* how many bytes of a file's beginning tell what it is */
+#define SECTOR 512
+
+enum kind {
+	KIND_UNKNOWN,
+	KIND_FOREIGN, /* known, but nothing that can be imported */
+	KIND_GZIP,
+	KIND_PACKED, /* xz, zstd, bzip2 */
+	KIND_TAR,
+	KIND_ZIP,
+	/* descriptions of a machine; an archive with several is read by the first in this order */
+	KIND_OVF,
+	KIND_VMX,
+	KIND_PROXMOX,
+	KIND_LIBVIRT,
+	/* disks */
+	KIND_RAW,
+	KIND_QCOW2,
+	KIND_VMDK,	/* has its data in itself */
+	KIND_VMDK_TEXT, /* a descriptor, which names the files with the data */
+	KIND_VMDK_PART, /* one of those files, and useless alone */
+	KIND_VHDX,
+	KIND_VHD,
+	KIND_VHD_FIXED, /* a raw disk and a footer */
+	KIND_VDI,
+};
+
+static inline bool kind_is_packed(enum kind kind)
+{
+	return kind == KIND_GZIP || kind == KIND_PACKED;
+}
+
+static inline bool kind_is_archive(enum kind kind)
+{
+	return kind == KIND_TAR || kind == KIND_ZIP;
+}
+
+static inline bool kind_is_description(enum kind kind)
+{
+	return kind >= KIND_OVF && kind <= KIND_LIBVIRT;
+}
+
+struct sample {
+	uint8_t head[KIND_HEAD + 1]; /* filled up with zeros */
+	uint8_t tail[SECTOR];	     /* the last bytes; zeros if the file is shorter */
+	uint64_t size;		     /* of the file */
+};
+
+/* *flaw: NULL, or why the file is of no use and what to do, to be printed behind its name. */
+enum kind kind_of(const struct sample *sample, const char **flaw);
+
+/* What the partition table and boot code of a disk tell. */
+struct partitions {
+	uint64_t end; /* of its last partition, in bytes; 0: unknown */
+	bool uefi;    /* it has an EFI system partition, and no BIOS can start it */
+	bool windows;
+};
+
+struct partitions kind_partitions(const uint8_t head[KIND_HEAD]);
+
+/* A text in UTF-8, UTF-16 or Windows-1252 as UTF-8, without control characters. Free it. NULL: it is no text. */
+char *kind_text(const void *bytes, size_t length);
+
+/* A line of a VMDK descriptor that names a file. */
+struct extent {
+	char file[512];
+	bool flat;
+	uint64_t end; /* flat: the size that the file must have */
+};
+
+/* Reads the next such line, and moves *text behind it. 1; 0: there is none; -1: QEMU would leave its data out. */
+int kind_extent(struct extent *extent, const char **text);
+
+#endif

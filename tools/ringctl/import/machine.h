@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_IMPORT_MACHINE_H
+#define RINGCTL_IMPORT_MACHINE_H
+
+/* The one door: from the files and URLs that a person names to a description and checked disks, or to a refusal. */
+
+#include "image.h"
+#include "origin.h"
+
+struct machine_order {
+	const char *const *words;  /* files or URLs; only the first may be a description or hold one */
+	const char *const *sha256; /* for each of them, or NULL */
+	unsigned count;
+	const char *definition; /* NULL, or a description whose disks are replaced by the words */
+};
+
+struct machine {
+	struct intake intake;		 /* to be filled before machine_open() */
+	const struct piece *description; /* NULL: there is none */
+	char *text;			 /* of the description */
+	struct origin origin;
+	struct image image[GUEST_DISKS_MAX];
+	const struct origin_disk *disk[GUEST_DISKS_MAX]; /* NULL: the description does not know it */
+	unsigned disks;
+	bool sealed; /* the first word could not be looked into, and may hold a description and more disks */
+};
+
+/* 0; -1: see the intake's report. Free the machine in either case. */
+int machine_open(struct machine *machine, const struct machine_order *order);
+void machine_free(struct machine *machine);
+
+/* Finds "SHA256(FILE)= DIGEST" in a manifest. False: it does not list the file. */
+bool machine_manifest_digest(char digest[129], const char *manifest, const char *file);
+
+#endif

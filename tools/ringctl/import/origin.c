@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "origin.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/num.h"
+#include "sys/xml.h"
+
+struct origin_disk *origin_add_disk(struct origin *origin, const char *file, const char *bus, unsigned rank)
+{
+	if (origin->disks == GUEST_DISKS_MAX) {
+		origin_refuse(origin, "has too many disks: %.80s would be one more than the %d that a guest can have",
+			      file, GUEST_DISKS_MAX);
+		return NULL;
+	}
+	struct origin_disk *disk = &origin->disk[origin->disks++];
+	for (; disk > origin->disk && disk[-1].rank > rank; disk--)
+		*disk = disk[-1];
+	*disk = (struct origin_disk){.rank = rank, .bus = BUS_SATA}; /* every system has a driver for it */
+	snprintf(disk->file, sizeof disk->file, "%s", file);
+	if (!guest_bus_parse(&disk->bus, bus))
+		snprintf(disk->was, sizeof disk->was, "%s", bus);
+	return disk;
+}
+
+void origin_add_card(struct origin *origin, const char *mac, const char *model, const char *network, bool unplugged)
+{
+	if (origin->cards == GUEST_NICS_MAX) {
+		report_warning(origin->report, origin->where,
+			       "a guest has at most %d network cards; the one on '%.80s' is left out", GUEST_NICS_MAX,
+			       network);
+		return;
+	}
+	struct origin_card *card = &origin->card[origin->cards++];
+	*card = (struct origin_card){.model = MODEL_E1000, .unplugged = unplugged};
+	if (*mac && !guest_mac_parse(card->mac, mac))
+		report_warning(origin->report, origin->where, "'%.40s' is no MAC address, so card %u gets a new one",
+			       mac, origin->cards);
+	if (!guest_model_parse(&card->model, model))
+		snprintf(card->was, sizeof card->was, "%s", model);
+	snprintf(card->network, sizeof card->network, "%s", network);
+}
+
+/* Blanks, dashes and braces may stand anywhere. */
+void origin_set_uuid(struct origin *origin, const char *digits)
+{
+	char uuid[ID_TEXT] = "";
+	size_t n = 0;
+	for (const char *c = digits; *c && n < ID_TEXT; c++) {
+		if (strchr(" -{}", *c))
+			continue;
+		if (n == 8 || n == 13 || n == 18 || n == 23)
+			uuid[n++] = '-';
+		uuid[n++] = (char)tolower((unsigned char)*c);
+	}
+	if (n == ID_TEXT - 1 && id_valid(uuid) && !uuid_is_placeholder(uuid))
+		memcpy(origin->uuid, uuid, ID_TEXT);
+	else if (*digits)
+		report_add(origin->report, SEVERITY_NOTE, origin->where,
+			   "its UUID '%.60s' is not usable, so the guest gets a new one", digits);
+}
+
+uint64_t origin_number(struct origin *origin, const char *name, const char *value, uint64_t unit)
+{
+	uint64_t number = 0;
+	if (*value && !num_parse(value, 0, unit > 1 ? (UINT64_MAX >> 8) / unit : UINT64_MAX >> 8, &number))
+		origin_refuse(origin, "%s is '%.40s', which is not a whole number, or too large", name, value);
+	return number * unit;
+}
+
+void origin_drop(struct origin *origin, const char *what, const char *name)
+{
+	report_add(origin->report, SEVERITY_NOTE, origin->where, "%s%s%.80s%s stays behind", what, *name ? " (" : "",
+		   name, *name ? ")" : "");
+}
+
+/* ---- lines ---- */
+
+static char *trim(char *s)
+{
+	s += strspn(s, " \t");
+	s[trimmed_length(s, strlen(s))] = '\0';
+	return s;
+}
+
+struct pairs pairs_read(const char *text, char sign)
+{
+	struct pairs pairs = {.text = xstrdup(text)};
+	size_t room = 0;
+	for (char *rest = pairs.text, *line; (line = strsep(&rest, "\n")) && *(line = trim(line)) != '[';) {
+		char *value = strchr(line, sign);
+		if (!value || *line == '#')
+			continue;
+		*value++ = '\0';
+		value = trim(value);
+		if (*value == '"')
+			value++, value[strcspn(value, "\"")] = '\0';
+		for (char *c = line; *c; c++)
+			*c = (char)tolower((unsigned char)*c);
+		if (pairs.count == room)
+			pairs.pair = xrealloc(pairs.pair, (room = 2 * room + 64) * sizeof *pairs.pair);
+		pairs.pair[pairs.count++] = (struct pair){trim(line), value};
+	}
+	return pairs;
+}
+
+const char *pairs_get(const struct pairs *pairs, const char *format, ...)
+{
+	char key[64];
+	va_list args;
+	va_start(args, format);
+	vsnprintf(key, sizeof key, format, args);
+	va_end(args);
+	for (size_t i = pairs->count; i--;)
+		if (strcmp(pairs->pair[i].key, key) == 0)
+			return pairs->pair[i].value;
+	return "";
+}
+
+void pairs_free(struct pairs *pairs)
+{
+	free(pairs->text);
+	free(pairs->pair);
+}
+
+/* ---- the whole ---- */
+
+const char *origin_without_declaration(const char *text)
+{
+	text += strspn(text, " \t\n");
+	return starts_with(text, "<?xml") && strstr(text, "?>") ? strstr(text, "?>") + 2 : text;
+}
+
+/* Entities can only be declared in a DOCTYPE. */
+static void read_xml(struct origin *origin, enum kind kind, const char *text)
+{
+	if (strstr(text, "<!DOCTYPE")) {
+		origin_refuse(origin, "has a DOCTYPE, which could read other files; no hypervisor writes one");
+		return;
+	}
+	xmlDoc *doc = xml_parse(origin_without_declaration(text));
+	const xmlNode *top = doc && !doc->intSubset ? xmlDocGetRootElement(doc) : NULL;
+	if (top && kind == KIND_OVF && xml_is(top, "Envelope"))
+		origin_from_ovf(origin, top);
+	else if (top && kind == KIND_LIBVIRT && xml_is(top, "domain"))
+		origin_from_libvirt(origin, top);
+	else
+		origin_refuse(origin, "is not %s: its XML is cut off or damaged",
+			      kind == KIND_OVF ? "an OVF description" : "a libvirt domain definition");
+	xmlFreeDoc(doc);
+}
+
+int origin_read(struct origin *origin, enum kind kind, const char *text, const char *where, struct report *report)
+{
+	size_t before = report->errors;
+	*origin = (struct origin){.where = where, .report = report};
+	if (kind == KIND_VMX)
+		origin_from_vmx(origin, text);
+	else if (kind == KIND_PROXMOX)
+		origin_from_proxmox(origin, text);
+	else
+		read_xml(origin, kind, text);
+	return report->errors == before ? 0 : -1;
+}

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_IMPORT_ORIGIN_H
+#define RINGCTL_IMPORT_ORIGIN_H
+
+/* A machine as its old hypervisor describes it. Text goes in, and no file is touched. */
+
+#include "kind.h"
+#include "plan/guest/guest.h"
+
+#define ORIGIN_WORD 32
+
+struct origin_disk {
+	char file[256];	       /* as the description has it; "": an empty disk */
+	char key[ORIGIN_WORD]; /* "scsi0" in Proxmox VE */
+	uint64_t size;	       /* of an empty disk */
+	enum guest_bus bus;
+	char was[ORIGIN_WORD]; /* its old bus, if guests cannot have that; else "" */
+	unsigned rank;	       /* the lowest comes first */
+};
+
+struct origin_card {
+	char mac[MAC_TEXT]; /* "": none is given */
+	enum guest_model model;
+	char was[ORIGIN_WORD]; /* as for a disk */
+	char network[96];      /* its name there */
+	bool unplugged;
+};
+
+struct origin {
+	uint64_t memory; /* bytes; 0: not given */
+	unsigned cpus;	 /* likewise */
+	enum guest_firmware firmware;
+	bool tpm, windows;
+	char uuid[ID_TEXT]; /* as the guest sees it; "": not given */
+	struct origin_disk disk[GUEST_DISKS_MAX];
+	unsigned disks;
+	struct origin_card card[GUEST_NICS_MAX];
+	unsigned cards;
+	const char *where;
+	struct report *report;
+};
+
+/*
+ * text: from kind_text(). The report gets a line for each device that stays behind. 0; -1: refused, see the report.
+ * Of a libvirt definition this takes only the UUID and the devices, because guest_read() knows the rest.
+ */
+int origin_read(struct origin *origin, enum kind kind, const char *text, const char *where, struct report *report);
+
+/* XML from kind_text() is UTF-8, whatever its declaration says. */
+const char *origin_without_declaration(const char *text);
+
+/* ---- for the readers ---- */
+
+struct _xmlNode;
+void origin_from_ovf(struct origin *origin, const struct _xmlNode *envelope);
+void origin_from_libvirt(struct origin *origin, const struct _xmlNode *domain);
+void origin_from_vmx(struct origin *origin, const char *text);
+void origin_from_proxmox(struct origin *origin, const char *text);
+
+/* bus and model in any hypervisor's words. A disk keeps its place only until the next one is added. NULL: too many. */
+struct origin_disk *origin_add_disk(struct origin *origin, const char *file, const char *bus, unsigned rank);
+void origin_add_card(struct origin *origin, const char *mac, const char *model, const char *network, bool unplugged);
+void origin_set_uuid(struct origin *origin, const char *digits);
+/* A number times a unit; 0 for "". Anything else is an error, with this name. */
+uint64_t origin_number(struct origin *origin, const char *name, const char *value, uint64_t unit);
+void origin_drop(struct origin *origin, const char *what, const char *name);
+
+#define origin_refuse(origin, ...) report_error((origin)->report, (origin)->where, __VA_ARGS__)
+
+/* Lines of the form KEY = VALUE, or with another sign. */
+struct pairs {
+	char *text;
+	struct pair {
+		const char *key, *value;
+	} * pair;
+	size_t count;
+};
+
+/* Stops at a line that begins with '['. Keys get lower case, and values lose their quotation marks. */
+struct pairs pairs_read(const char *text, char sign);
+/* The last value of this key; "": none. */
+const char *pairs_get(const struct pairs *pairs, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void pairs_free(struct pairs *pairs);
+
+#endif

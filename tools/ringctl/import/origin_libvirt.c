@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The devices in a definition as `virsh dumpxml` prints it. */
+#include <string.h>
+
+#include "origin.h"
+#include "sys/xml.h"
+
+#define VALUE 256
+
+static char *attribute(char value[VALUE], const xmlNode *parent, const char *child, const char *name)
+{
+	xml_attribute(value, VALUE, child ? xml_child(parent, child) : parent, name);
+	return value;
+}
+
+static bool has_virtio_scsi(const xmlNode *devices)
+{
+	char model[VALUE];
+	for (const xmlNode *c = devices->children; c; c = c->next)
+		if (xml_is(c, "controller") && strcmp(attribute(model, c, NULL, "model"), "virtio-scsi") == 0)
+			return true;
+	return false;
+}
+
+static void take_disk(struct origin *origin, const xmlNode *disk)
+{
+	static const char *const places[] = {"file", "dev", "volume", "name"};
+	char device[VALUE], bus[VALUE], file[VALUE] = "", order[VALUE];
+	attribute(device, disk, NULL, "device");
+	if (strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0) {
+		origin_drop(origin, *device == 'c' ? "the CD drive" : "the floppy drive",
+			    attribute(bus, disk, "target", "dev"));
+		return;
+	}
+	for (size_t i = 0; !*file && i < sizeof places / sizeof *places; i++)
+		attribute(file, disk, "source", places[i]);
+	if (!*attribute(bus, disk, "target", "bus"))
+		strcpy(bus, "virtio");
+	if (strcmp(bus, "scsi") == 0 && !has_virtio_scsi(disk->parent))
+		strcpy(bus, "emulated SCSI");
+	attribute(order, disk, "boot", "order");
+	origin_add_disk(origin, strrchr(file, '/') ? strrchr(file, '/') + 1 : file, bus,
+			*order && !order[1] ? (unsigned char)*order : VALUE);
+}
+
+static void take_card(struct origin *origin, const xmlNode *card)
+{
+	static const char *const places[] = {"network", "bridge", "dev"};
+	char mac[VALUE], model[VALUE], name[VALUE] = "", detail[VALUE], network[3 * VALUE], link[VALUE];
+	for (size_t i = 0; !*name && i < sizeof places / sizeof *places; i++)
+		attribute(name, card, "source", places[i]);
+	bool vlan = *attribute(detail, xml_child(card, "vlan"), "tag", "id");
+	if (!vlan)
+		attribute(detail, card, "source", "portgroup");
+	snprintf(network, sizeof network, "%s%s%s", name, vlan ? ", VLAN " : *detail ? ", " : "", detail);
+	origin_add_card(origin, attribute(mac, card, "mac", "address"),
+			*attribute(model, card, "model", "type") ? model : "virtio", network,
+			strcmp(attribute(link, card, "link", "state"), "down") == 0);
+}
+
+void origin_from_libvirt(struct origin *origin, const xmlNode *domain)
+{
+	static const char *const others[][2] = {
+		{"filesystem", "a shared folder"}, {"sound", "the sound card"}, {"smartcard", "the smart card"},
+		{"parallel", "the parallel port"}, {"shmem", "shared memory"},
+	};
+	const xmlNode *devices = xml_child(domain, "devices");
+	xmlChar *uuid = xmlNodeGetContent(xml_child(domain, "uuid"));
+	char type[VALUE];
+	origin_set_uuid(origin, uuid ? (const char *)uuid : "");
+	xmlFree(uuid);
+	for (const xmlNode *c = devices ? devices->children : NULL; c; c = c->next) {
+		if (xml_is(c, "disk"))
+			take_disk(origin, c);
+		else if (xml_is(c, "interface"))
+			take_card(origin, c);
+		else if (xml_is(c, "hostdev") && strcmp(attribute(type, c, NULL, "type"), "usb") == 0)
+			origin_drop(origin, "a USB device of the host", "");
+		else if (xml_is(c, "hostdev"))
+			origin_drop(origin, "a device of the host", type);
+		for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+			if (xml_is(c, others[i][0]))
+				origin_drop(origin, others[i][1], "");
+	}
+}

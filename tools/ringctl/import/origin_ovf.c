@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* OVF 1 and 2 (DMTF DSP0243), with what VMware and VirtualBox add. Prefixes of names differ, and are ignored. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "origin.h"
+#include "sys/xml.h"
+
+#define VALUE 256
+
+/* An item's ResourceType, from CIM. */
+enum {
+	OTHER = 1,
+	CPU = 3,
+	MEMORY,
+	IDE,
+	SCSI,
+	CARD = 10,
+	FLOPPY = 14,
+	CD,
+	DVD,
+	DISK,
+	STORAGE = 20,
+	SERIAL,
+	PARALLEL,
+	USB,
+	VIDEO,
+	LOGICAL_DISK = 31,
+	SOUND = 35
+};
+
+static char *attribute(char value[VALUE], const xmlNode *element, const char *name)
+{
+	xml_attribute(value, VALUE, element, name);
+	return value;
+}
+
+static bool attribute_is(const xmlNode *element, const char *name, const char *wanted)
+{
+	char value[VALUE];
+	return strcmp(attribute(value, element, name), wanted) == 0;
+}
+
+/* The text of a child, without blanks at its ends. */
+static char *field(char value[VALUE], const xmlNode *item, const char *name)
+{
+	xmlChar *content = xmlNodeGetContent(xml_child(item, name));
+	const char *s = content ? (const char *)content : "";
+	s += strspn(s, " \t\n");
+	snprintf(value, VALUE, "%.*s", (int)trimmed_length(s, strcspn(s, "\n")), s);
+	xmlFree(content);
+	return value;
+}
+
+static const xmlNode *child_with(const xmlNode *parent, const char *name, const char *wanted)
+{
+	const xmlNode *c = parent ? parent->children : NULL;
+	while (c && (c->type != XML_ELEMENT_NODE || !attribute_is(c, name, wanted)))
+		c = c->next;
+	return c;
+}
+
+/* "byte * 2^20", "MegaBytes" */
+static uint64_t bytes_of(struct origin *origin, const char *name, const char *number, const char *unit)
+{
+	static const char prefixes[] = "kmgt";
+	const char *prefix = *unit ? strchr(prefixes, tolower((unsigned char)*unit)) : NULL;
+	unsigned base = 2, power = prefix ? 10 * (unsigned)(prefix - prefixes + 1) : 0;
+	uint64_t factor = 1;
+	if (!prefix && *unit && strcasecmp(unit, "byte") != 0 && strcasecmp(unit, "bytes") != 0 &&
+	    (sscanf(unit, "byte * %2u ^ %2u", &base, &power) != 2 || power > (base == 2	   ? 40
+									      : base == 10 ? 12
+											   : 0)))
+		return origin_refuse(origin, "%s has the unknown unit '%.40s'", name, unit), 0;
+	while (power--)
+		factor *= base;
+	return origin_number(origin, name, number, factor);
+}
+
+/* ---- disks ---- */
+
+static const char *bus_of(const xmlNode *controller)
+{
+	char type[VALUE], subtype[VALUE];
+	long number = strtol(field(type, controller, "ResourceType"), NULL, 10);
+	if (strcasestr(field(subtype, controller, "ResourceSubType"), "virtio"))
+		return strcasestr(subtype, "scsi") ? "scsi" : "virtio";
+	return number == IDE ? "IDE" : number == SCSI ? "emulated SCSI" : strcasestr(subtype, "nvme") ? "NVMe" : "sata";
+}
+
+/* The boot disk comes first. The others go by controller, in the order of their first disks, and then by address. */
+static unsigned rank_of(const xmlNode *item, const xmlNode **controller)
+{
+	char parent[VALUE], value[VALUE];
+	unsigned rank = 1, n = 0;
+	field(parent, item, "Parent");
+	for (const xmlNode *c = item->parent->children; c; c = c->next, n++) {
+		if (*parent && strcmp(field(value, c, "InstanceID"), parent) == 0)
+			*controller = c;
+		if (rank == 1 && strstr(field(value, c, "HostResource"), "/disk/") &&
+		    strcmp(field(value, c, "Parent"), parent) == 0)
+			rank += 256 * n;
+	}
+	const xmlNode *boot = child_with(item->parent->parent, "type", "disk"); /* VMware's BootOrderSection */
+	if (boot && attribute_is(boot, "instanceId", field(value, item, "InstanceID")))
+		return 0;
+	return rank + (unsigned char)strtol(field(value, item, "AddressOnParent"), NULL, 10);
+}
+
+/* A reference is a URL, in which "%20" stands for a blank. */
+static void decode(char *href)
+{
+	char *to = href;
+	for (unsigned byte; *href; href++)
+		if (*href == '%' && isxdigit((unsigned char)href[1]) && isxdigit((unsigned char)href[2]) &&
+		    sscanf(href + 1, "%2x", &byte) == 1 && byte >= ' ')
+			*to++ = (char)byte, href += 2;
+		else
+			*to++ = *href;
+	*to = '\0';
+}
+
+static void take_disk(struct origin *origin, const xmlNode *envelope, const xmlNode *item)
+{
+	char resource[VALUE], value[VALUE], href[VALUE], unit[VALUE];
+	const char *slash = strrchr(field(resource, item, "HostResource"), '/'), *id = slash ? slash + 1 : resource;
+	const xmlNode *disk = *id ? child_with(xml_child(envelope, "DiskSection"), "diskId", id) : NULL,
+		      *controller = NULL;
+	const char *reference = disk ? attribute(value, disk, "fileRef") : id;
+	const xmlNode *file = *reference ? child_with(xml_child(envelope, "References"), "id", reference) : NULL;
+	decode(attribute(href, file, "href"));
+	if (!*href && (!disk || *reference)) {
+		origin_refuse(origin, "has a disk '%.80s' without a file", resource);
+	} else if (*attribute(value, file, "chunkSize") || *attribute(value, disk, "parentRef")) {
+		origin_refuse(origin, "has %.80s in chunks or as a snapshot; export the machine again without these",
+			      href);
+	} else {
+		unsigned rank = rank_of(item, &controller);
+		struct origin_disk *added = origin_add_disk(origin, href, bus_of(controller), rank);
+		if (added && !*href)
+			added->size = bytes_of(origin, "the capacity of a disk", attribute(value, disk, "capacity"),
+					       attribute(unit, disk, "capacityAllocationUnits"));
+	}
+}
+
+/* ---- items ---- */
+
+static void take_card(struct origin *origin, const xmlNode *item)
+{
+	char mac[VALUE], model[VALUE], network[VALUE], connected[VALUE];
+	origin_add_card(origin, field(mac, item, "Address"), *field(model, item, "ResourceSubType") ? model : "e1000",
+			field(network, item, "Connection"),
+			strcmp(field(connected, item, "AutomaticAllocation"), "false") == 0);
+}
+
+static void take_item(struct origin *origin, const xmlNode *envelope, const xmlNode *item)
+{
+	char value[VALUE], unit[VALUE];
+	long type = strtol(field(value, item, "ResourceType"), NULL, 10);
+	field(value, item, "VirtualQuantity");
+	if (type == CPU)
+		origin->cpus = (unsigned)(origin_number(origin, "the number of CPUs", value, 1ULL << 32) >> 32);
+	else if (type == MEMORY)
+		origin->memory =
+			bytes_of(origin, "the memory", value, *field(unit, item, "AllocationUnits") ? unit : "MB");
+	else if (type == DISK || type == LOGICAL_DISK)
+		take_disk(origin, envelope, item);
+	else if (type == CARD)
+		take_card(origin, item);
+	else if (type == CD || type == DVD || type == FLOPPY)
+		origin_drop(origin, type == FLOPPY ? "the floppy drive" : "the CD drive", "");
+	else if (strcmp(field(value, item, "ResourceSubType"), "vmware.vtpm") == 0)
+		origin->tpm = true;
+	else if (type == SOUND || strstr(value, "soundcard"))
+		origin_drop(origin, "the sound card", "");
+	else if (type != IDE && type != SCSI && type != STORAGE && type != USB && type != VIDEO && type != SERIAL &&
+		 strcmp(value, "vmware.vmci") != 0)
+		origin_drop(origin, "a device", *field(unit, item, "ElementName") ? unit : value);
+}
+
+/* An appliance may come in several sizes. Its default counts, or else the first. */
+static bool is_chosen(const xmlNode *envelope, const xmlNode *item)
+{
+	const xmlNode *options = xml_child(envelope, "DeploymentOptionSection");
+	char list[VALUE], chosen[VALUE], *rest = attribute(list, item, "configuration");
+	if (attribute_is(item, "bound", "min") || attribute_is(item, "bound", "max"))
+		return false;
+	if (!*list)
+		return true;
+	attribute(chosen, child_with(options, "default", "true") ?: xml_child(options, "Configuration"), "id");
+	for (const char *word; (word = strsep(&rest, " "));)
+		if (strcmp(word, chosen) == 0)
+			return true;
+	return false;
+}
+
+/* ---- what the makers add ---- */
+
+static void take_vmware(struct origin *origin, const xmlNode *hardware)
+{
+	char value[VALUE];
+	bool secure = attribute_is(child_with(hardware, "key", "bootOptions.efiSecureBootEnabled"), "value", "true") ||
+		      attribute_is(child_with(hardware, "key", "uefi.secureBoot.enabled"), "value", "true");
+	if (attribute_is(child_with(hardware, "key", "firmware"), "value", "efi"))
+		origin->firmware = secure ? GUEST_SECURE : GUEST_UEFI;
+	origin_set_uuid(origin, attribute(value, child_with(hardware, "key", "uuid"), "value"));
+}
+
+/* The items say only "Internal" or "Bridged". The adapter's own child names the network. */
+static void take_adapter(struct origin *origin, const xmlNode *adapter)
+{
+	char mac[VALUE], type[VALUE], name[VALUE], network[2 * VALUE] = "";
+	for (const xmlNode *c = adapter->children; c; c = c->next)
+		if (c->type == XML_ELEMENT_NODE && !xml_is(c, "DisabledModes"))
+			snprintf(network, sizeof network, "%.80s%s%s", (const char *)c->name,
+				 *attribute(name, c, "name") ? " " : "", name);
+	attribute(type, adapter, "type");
+	origin_add_card(origin, attribute(mac, adapter, "MACAddress"),
+			starts_with(type, "8254") ? "e1000"
+			: *type			  ? type
+						  : "Am79C973",
+			network, attribute_is(adapter, "cable", "false"));
+}
+
+static void take_virtualbox(struct origin *origin, const xmlNode *machine)
+{
+	char value[VALUE];
+	const xmlNode *hardware = xml_child(machine, "Hardware"), *network = xml_child(hardware, "Network");
+	if (starts_with(attribute(value, xml_child(hardware, "Firmware"), "type"), "EFI"))
+		origin->firmware = GUEST_UEFI;
+	origin->tpm |= *attribute(value, xml_child(hardware, "TrustedPlatformModule"), "type") == 'v';
+	origin->windows |= starts_with(attribute(value, machine, "OSType"), "Windows");
+	origin_set_uuid(origin, *attribute(value, hardware, "uuid") ? value : attribute(value, machine, "uuid"));
+	if (child_with(network, "enabled", "true"))
+		origin->cards = 0;
+	for (const xmlNode *c = network ? network->children : NULL; c; c = c->next)
+		if (xml_is(c, "Adapter") && attribute_is(c, "enabled", "true"))
+			take_adapter(origin, c);
+}
+
+void origin_from_ovf(struct origin *origin, const xmlNode *envelope)
+{
+	char value[VALUE];
+	const xmlNode *system = xml_child(envelope, "VirtualSystem"),
+		      *hardware = xml_child(system, "VirtualHardwareSection");
+	const xmlNode *os = xml_child(system, "OperatingSystemSection");
+	if (!hardware) {
+		origin_refuse(origin, xml_child(envelope, "VirtualSystemCollection")
+					      ? "describes several machines; export them one by one"
+					      : "describes no machine");
+		return;
+	}
+	size_t errors = origin->report->errors;
+	for (const xmlNode *c = hardware->children; c && origin->report->errors == errors; c = c->next)
+		if (xml_child(c, "ResourceType") && is_chosen(envelope, c))
+			take_item(origin, envelope, c);
+	origin->windows = starts_with(attribute(value, os, "osType"), "win") ||
+			  strstr(field(value, os, "Description"), "Windows");
+	take_vmware(origin, hardware);
+	take_virtualbox(origin, xml_child(system, "Machine"));
+	for (const xmlNode *c = system->children; c; c = c->next)
+		if (xml_is(c, "ProductSection") && xml_child(c, "Property")) {
+			report_add(origin->report, SEVERITY_NOTE, origin->where,
+				   "its OVF properties are not passed on, so set up the appliance on its screen");
+			break;
+		}
+}

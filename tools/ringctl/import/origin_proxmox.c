@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The settings of a virtual machine of Proxmox VE, /etc/pve/qemu-server/ID.conf. Its snapshots follow in sections. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "origin.h"
+
+#define VALUE 256
+
+/* One of the properties in "local:vm-1-disk-0,size=4G". bare: it may also stand without its name. "": not there. */
+static char *property(char value[VALUE], const char *list, const char *name, bool bare)
+{
+	size_t n = strlen(name);
+	*value = '\0';
+	for (size_t length; *list; list += length + (list[length] == ',')) {
+		list += strspn(list, " \t");
+		length = strcspn(list, ",");
+		if (strncmp(list, name, n) == 0 && list[n] == '=')
+			snprintf(value, VALUE, "%.*s", (int)(length - n - 1), list + n + 1);
+		else if (bare && !memchr(list, '=', length))
+			snprintf(value, VALUE, "%.*s", (int)length, list);
+	}
+	value[trimmed_length(value, strlen(value))] = '\0';
+	return value;
+}
+
+/* Its place in "order=scsi0;ide2;net0", or 0 for the boot disk of older releases; else later. */
+static unsigned boot_rank(const struct pairs *conf, const char *key, unsigned later)
+{
+	char order[VALUE], *rest = property(order, pairs_get(conf, "boot"), "order", false);
+	unsigned rank = 1;
+	for (const char *word; (word = strsep(&rest, ";")); rank++)
+		if (strcmp(word, key) == 0)
+			return rank;
+	return !*order && strcmp(pairs_get(conf, "bootdisk"), key) == 0 ? 0 : VALUE + later;
+}
+
+static void take_drive(struct origin *origin, const struct pairs *conf, const char *key, const char *bus,
+		       unsigned later)
+{
+	const char *list = pairs_get(conf, "%s", key);
+	char file[VALUE], media[VALUE];
+	if (!*property(file, list, "file", true) && !*property(file, list, "volume", false))
+		return;
+	if (strstr(file, "cloudinit") || strcmp(property(media, list, "media", false), "cdrom") == 0) {
+		origin_drop(origin, strstr(file, "cloudinit") ? "the drive for cloud-init" : "the CD drive", key);
+		return;
+	}
+	const char *name = strrchr(file, '/') ?: strrchr(file, ':');
+	struct origin_disk *disk = origin_add_disk(origin, name ? name + 1 : file, bus, boot_rank(conf, key, later));
+	if (disk)
+		snprintf(disk->key, sizeof disk->key, "%s", key);
+}
+
+static void take_drives(struct origin *origin, const struct pairs *conf)
+{
+	const char *controller = pairs_get(conf, "scsihw");
+	const char *scsi = starts_with(controller, "virtio-scsi") ? "scsi" : *controller ? controller : "lsi";
+	const char *const buses[][2] = {{"ide", "IDE"}, {"scsi", scsi}, {"virtio", "virtio"}, {"sata", "sata"}};
+	for (unsigned rank = 0; rank < 4 * 32; rank++) {
+		char key[16];
+		snprintf(key, sizeof key, "%s%u", buses[rank / 32][0], rank % 32);
+		take_drive(origin, conf, key, buses[rank / 32][1], rank);
+	}
+}
+
+/* "virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=20", or with model= and macaddr=. */
+static void take_card(struct origin *origin, const char *list)
+{
+	char model[VALUE], mac[VALUE], bridge[VALUE], tag[VALUE], down[VALUE];
+	if (!*property(model, list, "model", true))
+		snprintf(model, sizeof model, "%.*s", (int)strcspn(list, "=,"), list);
+	if (!*property(mac, list, "macaddr", false))
+		property(mac, list, model, false);
+	property(tag, list, "tag", false);
+	char *network = xasprintf("%s%s%s", property(bridge, list, "bridge", false), *tag ? ", VLAN " : "", tag);
+	origin_add_card(origin, mac, model, network, *property(down, list, "link_down", false) == '1');
+	if (*property(down, list, "firewall", false) == '1')
+		origin_drop(origin, "the firewall of Proxmox VE", network);
+	free(network);
+}
+
+static void drop_others(struct origin *origin, const struct pairs *conf)
+{
+	static const char *const devices[][2] = {
+		{"hostpci", "a PCI device of the host"},
+		{"usb", "a USB device of the host"},
+		{"unused", "an unused disk"},
+		{"virtiofs", "a shared folder"},
+		{"audio", "the sound card"},
+		{"parallel", "the parallel port"},
+		{"args", "a line of options for QEMU"},
+		{"hookscript", "the hook script"},
+		{"cpulimit", "the CPU limit"},
+		{"startup", "the order of starting"},
+		{"watchdog", "the watchdog"},
+	};
+	for (const struct pair *p = conf->pair; p < conf->pair + conf->count; p++)
+		for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
+			if (starts_with(p->key, devices[i][0]))
+				origin_drop(origin, devices[i][1], p->key);
+}
+
+static unsigned count_of(struct origin *origin, const struct pairs *conf, const char *key)
+{
+	return (unsigned)(origin_number(origin, key, pairs_get(conf, "%s", key), 1ULL << 44) >> 44);
+}
+
+void origin_from_proxmox(struct origin *origin, const char *text)
+{
+	struct pairs conf = pairs_read(text, ':');
+	char value[VALUE];
+	property(value, pairs_get(&conf, "memory"), "current", true);
+	origin->memory = origin_number(origin, "memory", *value ? value : "512", 1 << 20);
+	origin->cpus = count_of(origin, &conf, "vcpus")
+			       ?: (count_of(origin, &conf, "cores") ?: 1) * (count_of(origin, &conf, "sockets") ?: 1);
+	property(value, pairs_get(&conf, "efidisk0"), "pre-enrolled-keys", false);
+	if (strcmp(pairs_get(&conf, "bios"), "ovmf") == 0)
+		origin->firmware = *value == '1' ? GUEST_SECURE : GUEST_UEFI;
+	origin->tpm = *pairs_get(&conf, "tpmstate0");
+	origin->windows = *pairs_get(&conf, "ostype") == 'w';
+	origin_set_uuid(origin, property(value, pairs_get(&conf, "smbios1"), "uuid", false));
+	take_drives(origin, &conf);
+	for (unsigned k = 0; k < 32; k++)
+		if (*pairs_get(&conf, "net%u", k))
+			take_card(origin, pairs_get(&conf, "net%u", k));
+	drop_others(origin, &conf);
+	pairs_free(&conf);
+}

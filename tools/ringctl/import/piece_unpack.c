@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Packings and archives, one layer at a time. The files of a tar are read where they are, so that an OVA takes no room
+ * and no time. All else is unpacked into the scratch folder, with holes in place of zeros.
+ */
+#include <archive.h>
+#include <archive_entry.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <zlib.h>
+
+#include "base/fd.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "piece.h"
+#include "progress.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+
+#define CHUNK (1 << 16)
+
+/* A piece that is being read. gzip is left to zlib, because libarchive ignores its checksum. */
+struct reader {
+	struct intake *intake;
+	const struct piece *piece;
+	int fd;
+	uint64_t at; /* in the piece */
+	struct archive *archive;
+	gzFile gzip;
+	struct progress progress;
+	char in[CHUNK], out[CHUNK];
+};
+
+#define refuse(reader, ...) report_error((reader)->intake->report, (reader)->piece->label, __VA_ARGS__)
+
+static la_ssize_t on_read(struct archive *archive, void *user, const void **bytes)
+{
+	struct reader *r = user;
+	uint64_t left = r->at < r->piece->size ? r->piece->size - r->at : 0;
+	ssize_t got = pread(r->fd, r->in, left < CHUNK ? left : CHUNK, (off_t)(r->piece->offset + r->at));
+	if (got < 0)
+		archive_set_error(archive, errno, "%s", strerror(errno));
+	r->at += got > 0 ? (uint64_t)got : 0;
+	*bytes = r->in;
+	return got;
+}
+
+static la_int64_t on_seek(struct archive *archive, void *user, la_int64_t offset, int whence)
+{
+	(void)archive;
+	struct reader *r = user;
+	uint64_t to = (uint64_t)offset + (whence == SEEK_SET ? 0 : whence == SEEK_CUR ? r->at : r->piece->size);
+	return to > r->piece->size ? ARCHIVE_FATAL : (la_int64_t)(r->at = to);
+}
+
+static la_int64_t on_skip(struct archive *archive, void *user, la_int64_t length)
+{
+	return on_seek(archive, user, length, SEEK_CUR) < 0 ? 0 : length;
+}
+
+static int damaged(struct reader *r)
+{
+	int code;
+	const char *why = r->gzip ? gzerror(r->gzip, &code) : archive_error_string(r->archive);
+	if (r->gzip && strstr(why, ">: ")) /* behind the number of the descriptor */
+		why = strstr(why, ">: ") + 3;
+	char *printable = piece_printable(why ? why : "it ends too early");
+	refuse(r, "cannot be unpacked, and is probably cut off or damaged (%s); copy or download it again", printable);
+	free(printable);
+	return -1;
+}
+
+static int open_archive(struct reader *r)
+{
+	struct archive *archive = r->archive = archive_read_new();
+	if (r->piece->kind == KIND_TAR) {
+		archive_read_support_format_tar(archive);
+	} else if (r->piece->kind == KIND_ZIP) {
+		archive_read_support_format_zip_seekable(archive);
+	} else {
+		archive_read_support_filter_xz(archive);
+		archive_read_support_filter_zstd(archive);
+		archive_read_support_filter_bzip2(archive);
+		archive_read_support_format_raw(archive);
+	}
+	archive_read_set_seek_callback(archive, on_seek);
+	return archive_read_open2(archive, r, NULL, on_read, on_skip, NULL) == ARCHIVE_OK ? 0 : damaged(r);
+}
+
+static void reader_close(struct reader *r)
+{
+	progress_end(&r->progress);
+	archive_read_free(r->archive);
+	if (r->gzip)
+		gzclose(r->gzip);
+	else if (r->fd >= 0)
+		close(r->fd);
+	free(r);
+}
+
+static int too_deep(struct reader *r)
+{
+	return refuse(r, "is packed more than %d layers deep; unpack it first", PIECE_LAYERS);
+}
+
+static struct reader *reader_open(struct intake *intake, const struct piece *piece)
+{
+	struct reader *r = xcalloc(1, sizeof *r);
+	r->intake = intake;
+	r->piece = piece;
+	r->progress = (struct progress){.verb = "unpacking ", .what = piece->name};
+	r->fd = open(piece->path, O_RDONLY | O_CLOEXEC);
+	int result = 0;
+	if (piece->layers >= PIECE_LAYERS)
+		result = too_deep(r);
+	else if (r->fd < 0 || lseek(r->fd, (off_t)piece->offset, SEEK_SET) < 0 ||
+		 (piece->kind == KIND_GZIP && !(r->gzip = gzdopen(r->fd, "r"))))
+		result = refuse(r, "cannot be read: %s", strerror(errno));
+	else if (!r->gzip)
+		result = open_archive(r);
+	if (result == 0)
+		return r;
+	reader_close(r);
+	return NULL;
+}
+
+/* ---- writing ---- */
+
+/* The number of bytes now in r->out; 0: the end; -1: see the report. */
+static ssize_t pull(struct reader *r)
+{
+	int code = Z_OK;
+	ssize_t got = r->gzip ? gzread(r->gzip, r->out, CHUNK) : archive_read_data(r->archive, r->out, CHUNK);
+	if (r->gzip) {
+		gzerror(r->gzip, &code);
+		r->at = (uint64_t)gzoffset(r->gzip) - r->piece->offset;
+	}
+	if (got < 0 || code != Z_OK)
+		return damaged(r);
+	progress_show(&r->progress, r->at < r->piece->size ? (int)(r->at * 1000 / r->piece->size) : 1000);
+	return await_cancelled ? refuse(r, "interrupted") : got;
+}
+
+static int too_large(struct reader *r, uint64_t room)
+{
+	char size[SIZE_TEXT];
+	return refuse(r, "unpacks to more than the %s that the volume can spare", size_format(room, size));
+}
+
+/* A backup of Proxmox VE is refused at its first bytes, not after a terabyte. */
+static int judge_start(struct reader *r, size_t length)
+{
+	struct sample *sample = xcalloc(1, sizeof *sample);
+	const char *flaw;
+	memcpy(sample->head, r->out, length);
+	sample->size = length;
+	bool foreign = length == KIND_HEAD && kind_of(sample, &flaw) == KIND_FOREIGN;
+	free(sample);
+	return foreign && !r->intake->raw && kind_is_packed(r->piece->kind) ? refuse(r, "%s", flaw) : 0;
+}
+
+/* Zeros count against the room too. That ends a small file which unpacks for ever. */
+static int pour(struct reader *r, int to)
+{
+	uint64_t size = 0;
+	ssize_t got;
+	for (; (got = pull(r)) > 0; size += (uint64_t)got) {
+		bool zeros = !r->out[0] && memcmp(r->out, r->out + 1, (size_t)got - 1) == 0;
+		if (size == 0 && judge_start(r, (size_t)got) < 0)
+			return -1;
+		if (size + (uint64_t)got > r->intake->room)
+			return too_large(r, r->intake->room);
+		if (!zeros && fd_write_all(to, r->out, (size_t)got, (off_t)size) < 0)
+			break;
+	}
+	r->intake->room -= size;
+	if (got > 0 || (got == 0 && ftruncate(to, (off_t)size) < 0))
+		return refuse(r, "cannot be unpacked: %s", strerror(errno));
+	return (int)got;
+}
+
+static int write_piece(struct reader *r, struct piece *piece)
+{
+	char *folder = folder_of(piece->path);
+	int to = make_folders(folder) < 0 ? -1 : open(piece->path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	int result = to < 0 ? report_error(r->intake->report, piece->label, "cannot be unpacked: %s", strerror(errno))
+			    : pour(r, to);
+	if (to >= 0 && close(to) < 0 && result == 0)
+		result = refuse(r, "cannot be unpacked: %s", strerror(errno));
+	free(folder);
+	piece->own = true;
+	return result == 0 && piece_look(r->intake, piece) ? 0 : -1;
+}
+
+/* ---- packings ---- */
+
+static struct piece *unpack_once(struct reader *r)
+{
+	const struct piece *packed = r->piece;
+	struct archive_entry *entry;
+	int layers = r->gzip ? 1 : archive_filter_count(r->archive) - 1; /* libarchive goes on by itself */
+	if (!r->gzip && (layers < 1 || archive_read_next_header(r->archive, &entry) != ARCHIVE_OK))
+		return damaged(r), NULL;
+	if (packed->layers + (unsigned)layers > PIECE_LAYERS)
+		return too_deep(r), NULL;
+	char *folder = piece_folder(r->intake);
+	if (!folder)
+		return NULL;
+	struct piece *piece =
+		piece_add(r->intake, packed, xstrdup(packed->label), packed->name, xasprintf("%s/unpacked", folder));
+	free(folder);
+	piece->layers += (unsigned)layers;
+	return write_piece(r, piece) == 0 ? piece : NULL;
+}
+
+struct piece *piece_unpack(struct intake *intake, struct piece *piece)
+{
+	while (piece && kind_is_packed(piece->kind) && !(piece->sealed = !intake->scratch)) {
+		struct reader *r = reader_open(intake, piece);
+		if (!r)
+			return NULL;
+		piece = unpack_once(r);
+		reader_close(r);
+	}
+	return piece;
+}
+
+/* ---- archives ---- */
+
+static const char *member_flaw(struct archive_entry *entry, const char *name)
+{
+	char *printable = piece_printable(name), *framed = xasprintf("/%s/", name);
+	const char *flaw = NULL;
+	if (*name == '/' || strstr(framed, "/../"))
+		flaw = "leads out of the archive";
+	else if (strcmp(printable, name) != 0)
+		flaw = "has control characters in its name";
+	else if (archive_entry_hardlink(entry) ||
+		 (archive_entry_filetype(entry) != AE_IFREG && archive_entry_filetype(entry) != AE_IFDIR))
+		flaw = "is a link or device";
+	else if (archive_entry_is_encrypted(entry))
+		flaw = "is encrypted";
+	free(framed);
+	free(printable);
+	return flaw;
+}
+
+/* 0; 1: it cannot be read where it is; -1: see the report. */
+static int slice(struct reader *r, struct archive_entry *entry, struct piece *member)
+{
+	uint64_t at = (uint64_t)archive_filter_bytes(r->archive, 0);
+	if (archive_entry_sparse_count(entry))
+		return 1;
+	member->slice = true;
+	member->offset = r->piece->offset + at;
+	member->size = (uint64_t)archive_entry_size(entry);
+	if (at > r->piece->size || member->size > r->piece->size - at)
+		return refuse(r, "is cut off within %s; copy or download it again", member->name);
+	if (!piece_look(r->intake, member))
+		return -1;
+	return member->kind == KIND_VMDK_TEXT || member->kind == KIND_VMX; /* QEMU looks for files beside these */
+}
+
+/* folder NULL: read it where it is. Returns as slice() does. */
+static int take_member(struct reader *r, struct archive_entry *entry, const char *folder)
+{
+	const char *name = archive_entry_pathname(entry), *flaw = name ? member_flaw(entry, name) : NULL;
+	if (!name)
+		return damaged(r);
+	if (flaw) {
+		char *printable = piece_printable(name);
+		refuse(r, "is refused, because its file %s %s", printable, flaw);
+		free(printable);
+		return -1;
+	}
+	if (archive_entry_filetype(entry) == AE_IFDIR)
+		return 0;
+	if (folder && (uint64_t)archive_entry_size(entry) > r->intake->room)
+		return too_large(r, r->intake->room);
+	name += starts_with(name, "./") ? 2 : 0;
+	struct piece *member = piece_add(r->intake, r->piece, xasprintf("%s: %s", r->piece->label, name), name,
+					 folder ? xasprintf("%s/%s", folder, name) : xstrdup(r->piece->path));
+	member->archive = r->piece;
+	member->layers++;
+	return folder ? write_piece(r, member) : slice(r, entry, member);
+}
+
+static int walk(struct intake *intake, const struct piece *archive, const char *folder)
+{
+	struct reader *r = reader_open(intake, archive);
+	struct archive_entry *entry;
+	int result = r ? 0 : -1, status;
+	for (int n = 0; result == 0 && (status = archive_read_next_header(r->archive, &entry)) != ARCHIVE_EOF; n++)
+		result = status < ARCHIVE_WARN ? damaged(r)
+			 : n == PIECE_MEMBERS  ? refuse(r, "has more than %d files", PIECE_MEMBERS)
+					       : take_member(r, entry, folder);
+	if (r)
+		reader_close(r);
+	return result;
+}
+
+static int list(struct intake *intake, struct piece *archive)
+{
+	int result = archive->kind == KIND_TAR ? walk(intake, archive, NULL) : 1;
+	if (result <= 0)
+		return result;
+	for (struct piece *piece = intake->pieces; piece; piece = piece->next)
+		if (piece->archive == archive)
+			piece->archive = NULL;
+	archive->sealed = !intake->scratch;
+	if (archive->sealed)
+		return 0;
+	char *folder = piece_folder(intake);
+	result = folder ? walk(intake, archive, folder) : -1;
+	free(folder);
+	return result;
+}
+
+/* libarchive gives names in the character set of the locale. */
+int piece_list(struct intake *intake, struct piece *archive)
+{
+	locale_t utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", NULL), before = uselocale(utf8);
+	int result = list(intake, archive);
+	uselocale(before);
+	if (utf8)
+		freelocale(utf8);
+	return result;
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_IMPORT_PROGRESS_H
+#define RINGCTL_IMPORT_PROGRESS_H
+
+/* How far long work is: on a terminal one line that changes; else a line for each quarter. */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#define PROGRESS_PATIENCE (7 * 24 * 3600) /* s; enough for a large image over a slow ring */
+
+struct progress {
+	const char *verb; /* "unpacking "; NULL: none */
+	const char *what; /* "debian.qcow2" */
+	double since;
+	int said; /* the last per cent or quarter that was printed */
+	bool line;
+};
+
+void progress_show(struct progress *progress, int permille);
+/* For run(): shows what qemu-img -p or curl --progress-bar print. user: a struct progress. */
+void progress_heard(void *user, const char *bytes, size_t length);
+void progress_end(struct progress *progress);
+
+/* Per mille from the end of such output, "    (12.34/100%)" or "###  12.3%". -1: none found. */
+int progress_read(const char *bytes, size_t length);
+
+#endif
