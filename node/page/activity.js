@@ -7,7 +7,7 @@ import { left } from './words.js';
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./tasks.js').Task} Task @typedef {import('./tasks.js').Step} Step */
 const SHOWN = 3; /* ended tasks */
 const NEWS = 60000; /* ms for which their steps are shown at once */
-const SAID = 5; /* lines of a task before its result */
+const SAID = 5; /* lines of a task before its result, besides its notes and warnings */
 
 /** @param {string} text @param {number | null} percent null: unknown @param {string} more */
 function work(text, percent, more) {
@@ -57,11 +57,14 @@ function taskView({ id, status, words, said, begun, steps }) {
 				'summary',
 				{},
 				h('span', { class: 'mark', 'aria-hidden': 'true' }),
-				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) [-/].*/, '$1')),
+				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) ([-/]|https?:).*/, '$1')),
 				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
 			),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
-			said.slice(-SAID - 1, -1).map(text => h('p', { class: 'before' }, text)),
+			said
+				.slice(0, -1)
+				.filter((text, i) => /: (note|warning): /.test(text) || (i >= said.length - SAID - 1 && !/: \d+ %/.test(text)))
+				.map(text => h('p', { class: 'before' }, text)),
 		),
 		result && h('p', { class: 'result' }, result),
 	);

@@ -40,8 +40,11 @@ export function wordsOf(wish) {
 	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...windows];
 }
 
-/** Where it runs, and where if that node fails. @param {Cluster | null} cluster @param {Wish} wish @param {() => void} changed */
-function places(cluster, wish, changed) {
+/**
+ * Where it runs, and where if that node fails.
+ * @param {Cluster | null} cluster @param {{volume: string, image: string}} wish @param {() => void} changed
+ */
+export function places(cluster, wish, changed) {
 	const volumes = cluster?.volumes.filter(v => v.on) ?? [];
 	const choose = typed(value => {
 		wish.volume = value;
@@ -86,7 +89,7 @@ function drivers(known, wish) {
 }
 
 /** @param {Sending} sending */
-const progress = ({ part, name, cancel }) =>
+export const progress = ({ part, name, cancel }) =>
 	h(
 		'div',
 		{ class: 'sending' },

@@ -6,7 +6,7 @@ import { button, h, typed } from './dom.js';
 import { count, size, span } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Guest} Guest */
-/** @typedef {(guest: string) => void} Open @typedef {{find: string, open: Open, screen: Open, create: () => void, restore: () => void, draw: () => void}} Hands */
+/** @typedef {(guest: string) => void} Open @typedef {{find: string, open: Open, screen: Open, create: () => void, restore: () => void, bring: () => void, draw: () => void}} Hands */
 const MANY = 8; /* from here on a field to search in */
 const NONE = 'There are no guests yet. A guest is a virtual machine. If its node fails, it starts on another one by itself.';
 
@@ -76,6 +76,7 @@ export function guests(cluster, hands, known) {
 			h('span', { class: 'quiet' }, all.length > 0 && summary),
 			all.length > MANY && search(hands),
 			button('Restore …', hands.restore),
+			button('Import', hands.bring, { disabled: !able }),
 			button('New guest', hands.create, { class: 'main', disabled: !able }),
 		),
 		!able && h('p', { class: 'error' }, 'Without quorum no guest can be started here.'),

@@ -10,6 +10,7 @@ import { drawDialogs } from './dialog.js';
 import { button, h, show } from './dom.js';
 import { guest } from './guest.js';
 import { guests } from './guests.js';
+import { importGuest } from './import.js';
 import { look } from './look.js';
 import { node } from './node.js';
 import { legend, ring } from './ring.js';
@@ -34,6 +35,7 @@ const hands = {
 	screen: showScreen,
 	create: () => create(now),
 	restore: () => gone(now),
+	bring: () => importGuest(now),
 	open: (/** @type {string} */ name) => guest(name, now, { screen: showScreen, terminal }),
 };
 

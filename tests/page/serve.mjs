@@ -49,11 +49,26 @@ function walk(name, words, say) {
 	});
 }
 
+/** The real ringctl looks at an OVA that it has in place of any file. */
+function importPlan(words, say) {
+	const script = `samples=$PWD/tests/fuzz/import; . tests/cli/played-node; cp "$samples/shop.ovf" .
+		qemu-img create -q -f vmdk "shop disk.vmdk" 20M; tar -cf shop.ova shop*; "$ringctl" "$@" --root "$tmp/root" 2>&1`;
+	const child = spawn('bash', ['-c', script, 'tests/cli/page', ...words.map(word => (word.startsWith('/') ? 'shop.ova' : word))], {
+		cwd: top,
+		env: { ...process.env, RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
+	});
+	child.stdout.on('data', data => say(String(data)));
+	return new Promise(end => {
+		child.on('close', exit => end({ exit }));
+	});
+}
+
 /** What `ringctl guest` and `disk` say when all is well. */
 const SAID = {
 	start: 'runs',
 	stop: 'is off',
 	create: 'is created on r1',
+	import: 'is created on r1',
 	remove: 'is deleted from r1',
 	move: 'is now on r2',
 	set: 'has 4 GiB of memory',
@@ -103,6 +118,7 @@ async function answer(name, argv, say, gone) {
 		say(known.out);
 		return { exit: known.status, message: known.err };
 	}
+	if (all.startsWith('ringctl guest import')) return importPlan(words.slice(1), say);
 	if (words.includes('--plan')) return { exit: await walk(name, words.slice(1), say) };
 	if (words[0] === 'systemd-run') {
 		task(name, words.find(w => w.startsWith('--unit=')).slice(7), words.slice(words.indexOf('sh') + 1));

@@ -78,6 +78,22 @@ async function stored() {
 	await page.close();
 }
 
+async function imported() {
+	const page = await see('healthy');
+	await page.wait(says('5 of 6 run'));
+	await page.click('Import');
+	await page.type('dialog input', 'shop');
+	await page.type('dialog [name=url]', 'file:///shop.ova');
+	await page.wait(says('only URLs with http:// or https://'));
+	await page.choose(new URL('../fuzz/import/shop.ovf', import.meta.url).pathname);
+	await page.wait(says("card 2 was on 'Outside', another network, and is left unplugged"));
+	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/import.png`);
+	await page.click('Import');
+	await page.wait(says('shop is created on r1'));
+	assert.deepEqual(page.faults, []);
+	await page.close();
+}
+
 /** On a phone. A volume does not come home to a node that is off. */
 async function dead() {
 	const page = await see('dead', { width: 390, height: 800 });
@@ -127,6 +143,7 @@ try {
 	times();
 	await healthy();
 	await stored();
+	await imported();
 	await dead();
 	await sights();
 	await lost();
