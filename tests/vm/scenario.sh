@@ -112,11 +112,12 @@ import_guests() { # [OPTION]
 }
 
 has_debian() { grep -qs ' name=debian ' "$dir/observed"; }
-in_debian() { # COMMAND: by ssh, through node2
+in_guest() { # ADDRESS COMMAND: by ssh, through node2
 	ssh -F none -i "$dir/id_ed25519" -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
 		-o LogLevel=ERROR -o "ProxyCommand=ssh -F $dir/ssh_config -o ControlPath=$dir/node2.login node2 nc %h %p" \
-		"root@$(jq -r '.guests[] | select(.name == "debian").address' "$dir/result.json")" "$1" </dev/null
+		"root@$1" "$2" </dev/null
 }
+in_debian() { in_guest "$(jq -r '.guests[] | select(.name == "debian").address' "$dir/result.json")" "$1"; } # COMMAND
 # SQLite itself is asked: the database is whole, and has each commit that the observer has heard acknowledged.
 check_database() {
 	local heard said
