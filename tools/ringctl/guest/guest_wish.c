@@ -147,7 +147,8 @@ static const char *set_file(struct guest_wish *wish, int id, const char *value)
 		return wish->ssh_keys == keys_max ? too_many("--ssh-key", (int)keys_max)
 						  : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
 	default:
-		return take_file(wish, single[id], value);
+		return piece_is_url(value) ? "only disk images can come from a URL; download the other files first"
+					   : take_file(wish, single[id], value);
 	}
 }
 
