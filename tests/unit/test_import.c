@@ -76,7 +76,7 @@ static void descriptions(void **state)
 	}
 }
 
-static void refusals(void **state)
+static void edited_by_hand(void **state)
 {
 	(void)state;
 	static const char *const cases[][2] = {
@@ -85,6 +85,8 @@ static void refusals(void **state)
 		{"<Envelope><VirtualSystem>", "; is not an OVF description: its XML is cut off or damaged"},
 		{"<Envelope><VirtualSystemCollection/></Envelope>",
 		 "; describes several machines; export them one by one"},
+		{"ostype: l26\nbios: OVMF # for the GPU", "512M 1 uefi "},
+		{"ostype: l26\nbios: ovfm", "; has the unknown firmware 'ovfm'; write bios or uefi in its place"},
 		{"memSize = \"2,048\"", "; memSize is '2,048', which is not a whole number, or too large"},
 		{"ostype: l26\ncores: 4294967297",
 		 "; cores is '4294967297', which is not a whole number, or too large"},
@@ -134,7 +136,7 @@ static void progress(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions), cmocka_unit_test(refusals),
+	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions), cmocka_unit_test(edited_by_hand),
 					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(progress)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -11,8 +11,8 @@
 struct origin_disk *origin_add_disk(struct origin *origin, const char *file, const char *bus, unsigned rank)
 {
 	if (origin->disks == GUEST_DISKS_MAX) {
-		origin_refuse(origin, "has too many disks: %.80s would be one more than the %d that a guest can have",
-			      file, GUEST_DISKS_MAX);
+		if (!origin->report->errors)
+			origin_refuse(origin, "has more than the %d disks that a guest can have", GUEST_DISKS_MAX);
 		return NULL;
 	}
 	struct origin_disk *disk = &origin->disk[origin->disks++];
@@ -62,6 +62,14 @@ void origin_set_uuid(struct origin *origin, const char *digits)
 			   "its UUID '%.60s' is not usable, so the guest gets a new one", digits);
 }
 
+void origin_set_firmware(struct origin *origin, const char *word, bool secure)
+{
+	if (*word && !guest_firmware_parse(&origin->firmware, word))
+		origin_refuse(origin, "has the unknown firmware '%.40s'; write bios or uefi in its place", word);
+	if (origin->firmware && secure)
+		origin->firmware = GUEST_SECURE;
+}
+
 uint64_t origin_number(struct origin *origin, const char *name, const char *value, uint64_t unit)
 {
 	uint64_t number = 0;
@@ -97,6 +105,8 @@ struct pairs pairs_read(const char *text, char sign)
 		value = trim(value);
 		if (*value == '"')
 			value++, value[strcspn(value, "\"")] = '\0';
+		else if (strstr(value, " #"))
+			value[trimmed_length(value, (size_t)(strstr(value, " #") - value))] = '\0';
 		for (char *c = line; *c; c++)
 			*c = (char)tolower((unsigned char)*c);
 		if (pairs.count == room)

@@ -203,8 +203,7 @@ static void take_vmware(struct origin *origin, const xmlNode *hardware)
 	char value[VALUE];
 	bool secure = attribute_is(child_with(hardware, "key", "bootOptions.efiSecureBootEnabled"), "value", "true") ||
 		      attribute_is(child_with(hardware, "key", "uefi.secureBoot.enabled"), "value", "true");
-	if (attribute_is(child_with(hardware, "key", "firmware"), "value", "efi"))
-		origin->firmware = secure ? GUEST_SECURE : GUEST_UEFI;
+	origin_set_firmware(origin, attribute(value, child_with(hardware, "key", "firmware"), "value"), secure);
 	origin_set_uuid(origin, attribute(value, child_with(hardware, "key", "uuid"), "value"));
 }
 

@@ -115,8 +115,7 @@ void origin_from_proxmox(struct origin *origin, const char *text)
 	origin->cpus = count_of(origin, &conf, "vcpus")
 			       ?: (count_of(origin, &conf, "cores") ?: 1) * (count_of(origin, &conf, "sockets") ?: 1);
 	property(value, pairs_get(&conf, "efidisk0"), "pre-enrolled-keys", false);
-	if (strcmp(pairs_get(&conf, "bios"), "ovmf") == 0)
-		origin->firmware = *value == '1' ? GUEST_SECURE : GUEST_UEFI;
+	origin_set_firmware(origin, pairs_get(&conf, "bios"), *value == '1');
 	origin->tpm = *pairs_get(&conf, "tpmstate0");
 	origin->windows = *pairs_get(&conf, "ostype") == 'w';
 	origin_set_uuid(origin, property(value, pairs_get(&conf, "smbios1"), "uuid", false));

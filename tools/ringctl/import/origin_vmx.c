@@ -103,8 +103,7 @@ void origin_from_vmx(struct origin *origin, const char *text)
 	char uuid[ID_TEXT];
 	origin->memory = origin_number(origin, "memSize", pairs_get(&vmx, "memsize"), 1 << 20);
 	origin->cpus = (unsigned)(origin_number(origin, "numvcpus", pairs_get(&vmx, "numvcpus"), 1ULL << 32) >> 32);
-	if (strcasecmp(pairs_get(&vmx, "firmware"), "efi") == 0)
-		origin->firmware = is_true(pairs_get(&vmx, "uefi.secureboot.enabled")) ? GUEST_SECURE : GUEST_UEFI;
+	origin_set_firmware(origin, pairs_get(&vmx, "firmware"), is_true(pairs_get(&vmx, "uefi.secureboot.enabled")));
 	origin->tpm = is_true(pairs_get(&vmx, "vtpm.present"));
 	origin->windows = strncasecmp(pairs_get(&vmx, "guestos"), "win", 3) == 0 ||
 			  strncasecmp(pairs_get(&vmx, "guestos"), "longhorn", 8) == 0;
