@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * libFuzzer: a stranger's file is recognised, and read as each kind of description, as a VMDK descriptor, a manifest and
+ * libFuzzer: a stranger's file is recognised, and read as a description, a VMDK descriptor, a manifest and
  * a partition table. What comes out can go into a definition. Run by tests/fuzz/run.sh.
  */
 #include "fuzz.h"

@@ -21,8 +21,8 @@ struct guest_args {
 
 /*
  * takes: letters of the options allowed beside --volume, --here and --root: y(es), f(orce), j(son), n(o-wait),
- * e(mulate), m(emory), c(pus), d(isk), h(ardware); o: the second word has to be "on" or "off". words: how many words follow.
- * False: not understood, and that was printed.
+ * e(mulate), m(emory), c(pus), d(isk), h(ardware); o: the second word has to be "on" or "off". words: how many
+ * words follow. False: not understood, and that was printed.
  */
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words);
 

@@ -9,7 +9,7 @@
 
 /*
  * Opens the wish's images, if it has any, and completes the wish. The report says what differs from the old machine.
- * machine: with the scratch folder and room of its intake; free it in any case. 0; -1: see the report; or an exit status.
+ * machine: its intake has scratch folder and room; always free it. 0; -1: see the report; or an exit status.
  */
 int guest_import(struct guest_wish *wish, struct machine *machine, const struct guest_site *site,
 		 struct report *report);

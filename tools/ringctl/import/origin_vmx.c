@@ -107,7 +107,7 @@ void origin_from_vmx(struct origin *origin, const char *text)
 	origin->tpm = is_true(pairs_get(&vmx, "vtpm.present"));
 	origin->windows = strncasecmp(pairs_get(&vmx, "guestos"), "win", 3) == 0 ||
 			  strncasecmp(pairs_get(&vmx, "guestos"), "longhorn", 8) == 0;
-	/* These are the bytes of the SMBIOS table. Its version, from hardware 13 on, has them reversed (hardware_id.h). */
+	/* These are the bytes in SMBIOS. From hardware 13 on, the guest reads them reversed (hardware_id.h). */
 	origin_set_uuid(origin, pairs_get(&vmx, "uuid.bios"));
 	memcpy(uuid, origin->uuid, ID_TEXT);
 	if (*uuid && strtol(pairs_get(&vmx, "virtualhw.version"), NULL, 10) >= 13)
