@@ -143,7 +143,7 @@ async function answer(name, argv, say, gone) {
 		say(
 			'/srv/r1/iso/debian-13.2.0-amd64-netinst.iso\n/srv/r1/iso/debian-13-genericcloud-amd64.qcow2\n/srv/r1/iso/Win11_25H2_English_x64.iso\n/srv/r1/iso/virtio-win.iso\n',
 		);
-	else if (words[0] === 'stat') say('1000 4096\n');
+	else if (words[0] === 'stat') say(name === 'empty' ? '100000 4096\n' : '1000 4096\n');
 	else if (words[0] === 'journalctl') say('Dec 23 16:02:11 kernel: ata2: SATA link down (SStatus 0 SControl 300)\n');
 	else if (words.includes('vncdisplay'))
 		return { exit: 1, message: 'error: Failed to get VNC port. Is this domain using VNC?' };

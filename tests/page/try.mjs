@@ -79,8 +79,8 @@ async function stored() {
 }
 
 async function imported() {
-	const page = await see('healthy');
-	await page.wait(says('5 of 6 run'));
+	const page = await see('empty');
+	await page.wait(says('There are no guests yet.'));
 	await page.click('Import');
 	await page.type('dialog input', 'shop');
 	await page.type('dialog [name=url]', 'file:///shop.ova');
