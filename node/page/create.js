@@ -42,7 +42,7 @@ export function wordsOf(wish) {
 
 /**
  * Where it runs, and where if that node fails.
- * @param {Cluster | null} cluster @param {{volume: string, image: string}} wish @param {() => void} changed
+ * @param {Cluster | null} cluster @param {{volume: string, image: string, drivers?: string}} wish @param {() => void} changed
  */
 export function places(cluster, wish, changed) {
 	const volumes = cluster?.volumes.filter(v => v.on) ?? [];

@@ -69,16 +69,16 @@ truncate -s 2M efi
 refuses "of its partitions are missing" efi
 
 # Packings.
-xz <qcow2,1 >xz
-bzip2 <disk >bzip2
-{ gzip <disk; echo "a signature"; } >gzip
+xz <qcow2,1 >1
+bzip2 <disk >2
+{ gzip <disk; echo "a signature"; } >3
 echo "read me" >README
-python3 -m zipfile -c zip README xz
-for file in bzip2 gzip zip; do takes disk $file; done
-gzip <disk >gzip
-spoil gzip $(($(stat -c %s gzip) - 6))
-refuses "incorrect data check" gzip
-head -c -20 xz >short
+python3 -m zipfile -c zip README 1
+for file in 2 3 zip; do takes disk $file; done
+gzip <disk >3
+spoil 3 $(($(stat -c %s 3) - 6))
+refuses "incorrect data check" 3
+head -c -20 1 >short
 refuses "cut off" short
 gzip <zip | zstd -q >deep
 refuses "more than 3 layers" deep
@@ -139,7 +139,7 @@ python3 -u -m http.server --bind 127.0.0.1 0 >port 2>/dev/null &
 server=$!
 until url=$(grep -o 'http://127[^)]*' port); do kill -0 $server && sleep 0.05; done
 takes disk "${url}shop.ova.zst?token=1" --sha256 "$(sha256sum <shop.ova.zst | cut -c -64)"
-refuses "does not have the digest" "${url}xz" --sha256 "$(sha256sum <disk | cut -c -64)"
+refuses "does not have the digest" "${url}1" --sha256 "$(sha256sum <disk | cut -c -64)"
 refuses 404 "${url}missing"
 refuses "only URLs with http" "file://$tmp/disk"
 cp sparse "shop disk.vmdk"

@@ -7,7 +7,7 @@ tar --mtime=@0 --owner=0 --group=0 -b 1 -C tests/fuzz/import -cf "$1/tar" erp.mf
 tar --mtime=@0 --owner=0 --group=0 -b 1 -C tests/fuzz -cf "$1/unpacked" import/erp.vmdk
 cd "$1"
 for packer in gzip xz zstd bzip2; do
-	! command -v $packer >/dev/null || $packer -c <tar >$packer
+	! command -v $packer >/dev/null || $packer -c <tar >tar.$packer
 done
 touch -d 2020-01-01 tar
 python3 -m zipfile -c zip tar
