@@ -124,7 +124,7 @@ static void take_trouble(struct alarm_memory *memory, struct json_object *o)
 		return;
 	memory->trouble = xrealloc(memory->trouble, (memory->count + 1) * sizeof *memory->trouble);
 	memory->trouble[memory->count++] = (struct alarm_trouble){
-		.clause = {(int)node, string(o, "text"), (unsigned)number(o, "marks")},
+		.clause = {(int)node, string(o, "text"), (unsigned)number(o, "marks"), 0},
 		.since = number(o, "since"),
 		.gone = number(o, "gone"),
 		.told = number(o, "told"),
