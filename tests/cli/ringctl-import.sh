@@ -69,16 +69,16 @@ truncate -s 2M efi
 refuses "of its partitions are missing" efi
 
 # Packings.
-xz <qcow2,1 >1
-bzip2 <disk >2
-{ gzip <disk; echo "a signature"; } >3
+xz <qcow2,1 >a
+bzip2 <disk >b
+{ gzip <disk; echo "a signature"; } >c
 echo "read me" >README
-python3 -m zipfile -c zip README 1
-for file in 2 3 zip; do takes disk $file; done
-gzip <disk >3
-spoil 3 $(($(stat -c %s 3) - 6))
-refuses "incorrect data check" 3
-head -c -20 1 >short
+python3 -m zipfile -c zip README a
+for file in b c zip; do takes disk $file; done
+gzip <disk >c
+spoil c $(($(stat -c %s c) - 6))
+refuses "incorrect data check" c
+head -c -20 a >short
 refuses "cut off" short
 gzip <zip | zstd -q >deep
 refuses "more than 3 layers" deep
@@ -139,7 +139,7 @@ python3 -u -m http.server --bind 127.0.0.1 0 >port 2>/dev/null &
 server=$!
 until url=$(grep -o 'http://127[^)]*' port); do kill -0 $server && sleep 0.05; done
 takes disk "${url}shop.ova.zst?token=1" --sha256 "$(sha256sum <shop.ova.zst | cut -c -64)"
-refuses "does not have the digest" "${url}1" --sha256 "$(sha256sum <disk | cut -c -64)"
+refuses "does not have the digest" "${url}a" --sha256 "$(sha256sum <disk | cut -c -64)"
 refuses 404 "${url}missing"
 refuses "only URLs with http" "file://$tmp/disk"
 cp sparse "shop disk.vmdk"
