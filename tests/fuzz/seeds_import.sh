@@ -14,6 +14,7 @@ python3 -m zipfile -c zip tar
 for format in qcow2 vmdk vdi vpc; do
 	! qemu-img create -q -f $format $format 1M 2>/dev/null || truncate -s 512 $format
 done
+rm -f gpt
 truncate -s 1M gpt
 printf 'label: gpt\nlabel-id: 00000000-0000-4000-8000-000000000001\nsize=8, type=U, uuid=00000000-0000-4000-8000-000000000002\n' |
 	PATH=$PATH:/usr/sbin sfdisk -q gpt
