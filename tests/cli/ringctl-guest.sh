@@ -559,7 +559,7 @@ guest autostart web on >said 2>&1 || fail "$(cat said)"
 # An upload that nobody has written to for long is deleted.
 mkdir -p root/srv/r1/iso && touch root/srv/r1/iso/.new.iso.part && touch -d "1 hour ago" root/srv/r1/iso/{.old.iso.part,install.iso}
 guest autostart web on >said || fail "$(cat said)"
-[ "$(ls -A root/srv/r1/iso | xargs)" = ".new.iso.part install.iso" ] || fail "uploads: $(ls -A root/srv/r1/iso)"
+[ "$(ls -A root/srv/r1/iso)" = $'.new.iso.part\ninstall.iso' ] || fail "uploads: $(ls -A root/srv/r1/iso)"
 rm root/srv/r1/iso/.new.iso.part
 
 # A folder that is gone: Pacemaker forgets it, and nothing else; unless the volume is not here.
