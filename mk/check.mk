@@ -6,7 +6,7 @@ SAN := build/san
 
 UNITS := $(patsubst tests/unit/%.c,$(SAN)/unit/%,$(wildcard tests/unit/*.c))
 # First what takes longest, for at the end nobody works alone.
-LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page backup ringctl-guest ringctl-import apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
+LONG := $(SAN)/unit/test_renewal $(patsubst %,tests/cli/%.sh,demo page backup ringctl-guest ringctl-import guest-visit-faults apply-secrets apply apply-lan pacemaker run watch ringctl-fence demo-kvm) \
 	$(patsubst %,$(SAN)/unit/test_%,countdown cabling_worlds steps fat switchover afford esp)
 CHECKS = $(LONG) $(filter-out $(LONG),$(UNITS) $(wildcard tests/cli/*.sh tests/plans/*.test))
 
@@ -80,6 +80,8 @@ $(SAN)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ri
 LIBS_test_import := $(LIBS_XML)
 $(SAN)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
 LIBS_test_reconcile := $(LIBS_XML)
+$(SAN)/unit/test_visit: $(B)/tools/ringctl/agent/visitor.o
+LIBS_test_visit := $(LIBS_XML)
 $(SAN)/unit/test_caller: $(patsubst %,$(B)/tools/ringctl/%.o,caller node_run)
 $(SAN)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,mtu names networkd words)
 

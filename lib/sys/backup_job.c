@@ -186,6 +186,15 @@ static void remove_scratch(const char *scratch)
 	free(pattern);
 }
 
+/* libvirt has written the guest's AppArmor profile anew. After a live migration to this node, that lacks its disks. */
+static void permit_disks(const char *root, const char *volume, const char *guest, struct report *report)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "visit", "permit", volume, guest)};
+	if (exists(xasprintf("%s/run/ringlet/disks-%s.list", root, volume)) && run(&r) < 0)
+		report_warning(report, guest, "%s", r.reason);
+	run_free(&r);
+}
+
 static int undo_job(const char *root, const char *volume, const char *guest, struct report *report)
 {
 	char *scratch = xasprintf("%s" BACKUP_SCRATCH "/%s", root, volume, guest);
@@ -194,6 +203,8 @@ static int undo_job(const char *root, const char *volume, const char *guest, str
 		int thawed = backup_job_thaw(root, volume, guest, report);
 		if (runs(root, guest))
 			result = hypervisor_do(guest, HYPERVISOR_SECONDS, end_job, NULL, NULL, NULL);
+		if (result == 0 && runs(root, guest))
+			permit_disks(root, volume, guest, report);
 		if (result == 0 || result == HYPERVISOR_ABSENT || !runs(root, guest)) {
 			remove_scratch(scratch);
 			result = thawed < 0 ? -1 : 0;

@@ -183,6 +183,16 @@ int hypervisor_xml(const char *guest, unsigned flags, char **xml, struct report 
 	return hypervisor_do(guest, HYPERVISOR_SECONDS, get_xml, &flags, xml, report);
 }
 
+static int suspend(struct hypervisor *h)
+{
+	return VIR(virDomainSuspend)(h->domain);
+}
+
+int hypervisor_suspend(const char *guest, struct report *report)
+{
+	return hypervisor_do(guest, HYPERVISOR_SECONDS, suspend, NULL, NULL, report);
+}
+
 static int resume(struct hypervisor *h)
 {
 	return VIR(virDomainResume)(h->domain);

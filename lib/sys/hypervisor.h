@@ -63,6 +63,7 @@ int hypervisor_do(const char *guest, unsigned seconds, hypervisor_work *work, co
 /* state: a virDomainState; reason: of that state, such as VIR_DOMAIN_PAUSED_IOERROR. */
 int hypervisor_state(const char *guest, int *state, int *reason, struct report *report);
 int hypervisor_xml(const char *guest, unsigned flags, char **xml, struct report *report); /* virDomainXMLFlags */
+int hypervisor_suspend(const char *guest, struct report *report);
 int hypervisor_resume(const char *guest, struct report *report);
 int hypervisor_abort_job(const char *guest, struct report *report);
 

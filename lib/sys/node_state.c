@@ -14,6 +14,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/disk/node_ids.h"
+#include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
 #include "sys/probe_drbd.h"
 #include "sys/xml.h"
@@ -49,16 +50,11 @@ static uint64_t memory_of(const xmlNode *element)
 	return amount;
 }
 
-/* Its file is on the guest's volume. An empty drive has none. */
-static bool is_on_volume(const char *root, const char *volume, const xmlNode *disk)
+/* The list of lent files has a line for each. */
+static bool is_on_volume(const char *root, const char *volume, const char *file)
 {
-	char file[PATH_MAX];
-	const xmlNode *source = xml_child(disk, "source");
-	if (!source)
-		return true;
-	xml_attribute(file, sizeof file, source, "file");
 	char *path = xasprintf("%s%s", root, file), *folder = xasprintf("%s" VOLUME_FOLDER "/", root, volume);
-	bool there = starts_with(path, folder) && access(path, F_OK) == 0;
+	bool there = starts_with(path, folder) && !strchr(file, '\n') && access(path, F_OK) == 0;
 	free(folder);
 	free(path);
 	return there;
@@ -70,7 +66,7 @@ static bool is_on_volume(const char *root, const char *volume, const xmlNode *di
  */
 static const char *disk_stays(const char *root, const char *volume, const xmlNode *devices)
 {
-	char word[16];
+	char word[16], file[PATH_MAX];
 	for (const xmlNode *disk = devices ? devices->children : NULL; disk; disk = disk->next) {
 		if (!xml_is(disk, "disk"))
 			continue;
@@ -80,19 +76,47 @@ static const char *disk_stays(const char *root, const char *volume, const xmlNod
 		xml_attribute(word, sizeof word, xml_child(disk, "driver"), "type");
 		if (*word && strcmp(word, "raw") != 0)
 			return "disk-format";
-		if (!is_on_volume(root, volume, disk))
+		if (xml_child(disk, "shareable") && !xml_child(disk, "readonly"))
+			return "shared-disk";
+		xml_attribute(file, sizeof file, xml_child(disk, "source"), "file");
+		if (xml_child(disk, "source") && !is_on_volume(root, volume, file)) /* an empty drive has none */
 			return "disk-elsewhere";
 	}
 	return "";
 }
 
-/*
- * What the other node has not while the volume is here, in a word that has no blank. Disks alone can be reached from
- * there.
- */
-static const char *stays(const char *root, const char *volume, const xmlNode *domain)
+static bool attribute_is(const xmlNode *element, const char *name, const char *value)
 {
-	static const char *const elements[][2] = {{"tpm", "TPM"}, {"hostdev", "device"}, {"filesystem", "folder"}};
+	char there[PATH_MAX];
+	xml_attribute(there, sizeof there, element, name);
+	return strcmp(there, value) == 0;
+}
+
+/* UEFI settings are lent like a disk. */
+static bool nvram_stays(const char *root, const char *volume, const xmlNode *nvram)
+{
+	xmlChar *file = nvram ? xmlNodeGetContent(nvram) : NULL;
+	bool lent = file && is_on_volume(root, volume, (const char *)file) && !attribute_is(nvram, "format", "qcow2");
+	xmlFree(file);
+	return nvram && !lent;
+}
+
+/* Only a TPM as `ringctl guest` makes it can go along. A key that encrypts its state would be on one node only. */
+static bool tpm_stays(const char *volume, const char *guest, const xmlNode *tpm)
+{
+	const xmlNode *backend = xml_child(tpm, "backend"), *source = xml_child(backend, "source");
+	char *folder = xasprintf(GUESTS_FOLDER "/%s/" GUEST_TPM, volume, guest);
+	bool goes = attribute_is(source, "type", "dir") && attribute_is(source, "path", folder) &&
+		    attribute_is(backend, "persistent_state", "yes") && !attribute_is(backend, "version", "1.2") &&
+		    !xml_child(backend, "encryption");
+	free(folder);
+	return tpm && !goes;
+}
+
+/* What the other node has not while the volume is here, in a word that has no blank. */
+static const char *stays(const char *root, const char *volume, const char *guest, const xmlNode *domain)
+{
+	static const char *const elements[][2] = {{"hostdev", "device"}, {"filesystem", "folder"}};
 	const xmlNode *devices = xml_child(domain, "devices");
 	const char *disk = disk_stays(root, volume, devices);
 	if (*disk)
@@ -100,7 +124,9 @@ static const char *stays(const char *root, const char *volume, const xmlNode *do
 	for (size_t i = 0; i < sizeof elements / sizeof *elements; i++)
 		if (xml_child(devices, elements[i][0]))
 			return elements[i][1];
-	return xml_child(xml_child(domain, "os"), "nvram") ? "UEFI" : "";
+	if (tpm_stays(volume, guest, xml_child(devices, "tpm")))
+		return "TPM";
+	return nvram_stays(root, volume, xml_child(xml_child(domain, "os"), "nvram")) ? "UEFI" : "";
 }
 
 /* <domain><memory unit='KiB'>65536</memory>: the maximum. */
@@ -116,7 +142,7 @@ static uint64_t read_domain(const char *root, const char *volume, const char *fo
 		if (xml_is(c, "memory"))
 			memory = memory_of(c);
 	if (domain)
-		*why = stays(root, volume, domain);
+		*why = stays(root, volume, strrchr(folder, '/') + 1, domain);
 	xmlFreeDoc(doc);
 	free(xml);
 	free(path);
@@ -186,6 +212,28 @@ static void tell_machine(struct text *text, const char *root)
 
 /* --- a volume ----------------------------------------------------------------------------- */
 
+static char *read_small(const char *folder, const char *name)
+{
+	char *path = xasprintf("%s/%s", folder, name), *text = read_file(path, NULL, 64U << 10);
+	free(path);
+	return text;
+}
+
+static void tell_stop(struct text *text, const char *folder)
+{
+	struct report ignored = REPORT_NULL;
+	struct guest_settings settings;
+	char *conf = read_small(folder, GUEST_SETTINGS), *last = read_small(folder, GUEST_LAST_STOP);
+	if (conf && guest_settings_read(&settings, GUEST_SETTINGS, conf, &ignored) == 0 && settings.shutdown_seconds)
+		text_add(text, " shutdown=%u", settings.shutdown_seconds);
+	for (unsigned i = 0; i < GUEST_MISHAPS; i++)
+		if (guest_mishaps(last) & 1U << i)
+			text_add(text, " %s", guest_mishap_word(i));
+	report_free(&ignored);
+	free(last);
+	free(conf);
+}
+
 static void tell_guest(struct text *text, const char *root, int minor, const char *volume, const char *name)
 {
 	char *guests = xasprintf(GUESTS_FOLDER, volume), *folder = xasprintf("%s%s/%s", root, guests, name);
@@ -197,6 +245,7 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 			 away ? " away" : "", exists(folder, GUEST_KEEP) ? " keep" : "", (unsigned long long)memory,
 			 *why ? " stays=" : "", why);
 		tell_used(text, root, name);
+		tell_stop(text, folder);
 		text_add(text, "\n");
 	}
 	free(guests);
@@ -239,7 +288,7 @@ char *node_state_text(const char *root, const char *const volume[2])
 		if (probe_mounted(root, volume[minor], minor))
 			tell_volume(&text, root, minor, volume[minor]);
 	tell_machine(&text, root);
-	text_add(&text, "visits\ndate %llu\nend\n", (unsigned long long)time(NULL));
+	text_add(&text, "visits 2\ndate %llu\nend\n", (unsigned long long)time(NULL));
 	free(drbd);
 	free(path);
 	return text_take(&text);
@@ -284,6 +333,10 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 			g->used = 0;
 		if ((value = value_of(word, "stays")))
 			snprintf(g->stays, sizeof g->stays, "%s", value);
+		uint64_t seconds;
+		if ((value = value_of(word, "shutdown")) && num_parse(value, 0, GUEST_SHUTDOWN_SECONDS_MAX, &seconds))
+			g->shutdown = (unsigned)seconds;
+		g->mishaps |= guest_mishaps(word);
 	}
 }
 
@@ -303,7 +356,8 @@ static void parse_line(struct node_state *state, char *line)
 {
 	char *save = NULL;
 	bool guest = starts_with(line, "guest ");
-	state->migrates |= strcmp(line, "visits") == 0;
+	if (starts_with(line, "visits"))
+		state->migrates = line[strlen("visits")] ? (unsigned)strtoul(line + strlen("visits"), NULL, 10) : 1;
 	if (starts_with(line, "date ") && !num_parse(line + strlen("date "), 0, INT64_MAX, &state->date))
 		state->date = 0;
 	if (starts_with(line, "machine "))

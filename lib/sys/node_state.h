@@ -8,10 +8,10 @@
  *
  *   (all of /proc/drbd)
  *   mounted 0 free=6871947673
- *   guest 0 web running keep memory=536870912 used=268435456 stays=TPM
- *   guest 0 db running away memory=536870912
+ *   guest 0 web running keep memory=536870912 used=268435456 stays=floppy shutdown=600
+ *   guest 0 db running away memory=536870912 unplugged
  *   machine available=8589934592 vendor=GenuineIntel
- *   visits
+ *   visits 2
  *   date 1766496000
  *   end
  */
@@ -24,13 +24,15 @@
 
 struct node_state_guest {
 	char name[64];
-	int minor;	 /* its volume: MINOR_OWN, MINOR_COPY */
-	bool running;	 /* its process exists, here or on the node to which it has gone ahead */
-	bool away;	 /* on that other node */
-	bool keep;	 /* stopping it saves its memory */
-	uint64_t memory; /* bytes; 0: unknown */
-	uint64_t used;	 /* bytes of them that it has touched; 0: unknown */
-	char stays[16];	 /* what keeps it from going ahead of its volume: "TPM"; "": nothing */
+	int minor;	   /* its volume: MINOR_OWN, MINOR_COPY */
+	bool running;	   /* its process exists, here or on the node to which it has gone ahead */
+	bool away;	   /* on that other node */
+	bool keep;	   /* stopping it saves its memory */
+	uint64_t memory;   /* bytes; 0: unknown */
+	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
+	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
+	unsigned shutdown; /* seconds that it may take to shut down; 0: the usual ones */
+	unsigned mishaps;  /* of its last stop (plan/guest/guest_end.h) */
 };
 
 struct node_state {
@@ -40,7 +42,8 @@ struct node_state {
 	int64_t free[2]; /* bytes; -1: unknown */
 	struct node_state_guest *guest;
 	size_t guests;
-	bool migrates;	    /* its release can have guests whose volume is elsewhere, and lend disks to them */
+	/* Guests migrate live between nodes with the same number here. 1: release 0.2.0; 2: later ones; 0: none do. */
+	unsigned migrates;
 	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
 	char vendor[16];    /* of its processor; "": unknown */
 	uint64_t date;	    /* by its clock, seconds since 1970; 0: an older release does not say */

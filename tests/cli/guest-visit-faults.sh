@@ -1,47 +1,64 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A guest goes from node1 to node3 by the real /usr/lib/ringlet/visit, and before each of its steps, in turn, each fault happens.
-# Two played libvirts know where the guest is. It never runs twice, never goes on with old memory, and its disk never has two
-# writers. When Pacemaker has looked, it runs on one of the nodes, or may boot because its QEMU is lost.
+# A guest goes from node1 to node3 by the real ringctl, and before each of its steps, in turn, each fault happens. Two played
+# libvirts know where the guest is. It never runs twice, never goes on with old memory, its disk never has two writers, and
+# its TPM is never lost. When Pacemaker has looked, it runs on one of the nodes, or may boot because its QEMU is lost.
+# shellcheck disable=SC2016 # the tools expand it
 set -eu
-VISIT=$(realpath node/tree/usr/lib/ringlet/visit)
+command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
+export RINGCTL="$PWD/build/san/ringctl-hasty" LD_LIBRARY_PATH="$PWD/build/san/libvirt"
 tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+trap 'kill $lender; rm -rf "$tmp"' EXIT
+fail() { echo "FAIL: $*" && cat state said && exit 1; }
 cd "$tmp"
-mkdir -p bin srv/r1/guests/web node1/ringlet node1/libvirt/qemu node3/ringlet node3/libvirt/qemu
-export VISIT RINGLET_SRV=srv PATH="$tmp/bin:$PATH" LIVING=$$
+export PATH="$tmp/bin:$PATH" folder=srv/r1/guests/web
+mkdir -p bin $folder
+for node in node1 node3; do # both see the volume, and no process has this number
+	mkdir -p $node/run/ringlet $node/run/libvirt/qemu $node/proc/sys/kernel $node/proc/4194305
+	echo $node >$node/proc/sys/kernel/hostname
+	printf 'qemu\0guest=web\0' >$node/proc/4194305/cmdline
+	ln -s ../srv $node/srv
+done
+cat >$folder/domain.xml <<END
+<domain><name>web</name><os><kernel>/$folder/kernel</kernel><nvram>/$folder/nvram.fd</nvram></os><devices>
+<disk type='file' device='disk'><source file='/$folder/disk1.raw' index='1'/><target dev='vda'/></disk>
+<tpm><backend><source type='dir' path='/$folder/tpm'/></backend></tpm></devices></domain>
+END
+: >$folder/kernel
 
 # node1, node3: the guest's QEMU there. job: how far libvirt is. old: node3's memory is older than the disk. left: steps until
-# the fault. reach: what node1 gets from node3.
+# the fault. reach: what node1 gets from node3. disk: QEMU's driver on node3.
 cat >world <<'END'
 . ./state
+there=node3/run/ringlet/visitors/$folder/tpm
 keep() {
 	[ "$node1 $node3" != 'running running' ] || echo "it runs twice" >>wrong
 	[ "$node3 $old" != 'running yes' ] || echo "it goes on with old memory" >>wrong
 	[ "$node1 $lent" != 'running true' ] || echo "its disk has two writers" >>wrong
-	echo "node1=$node1 node3=$node3 job=$job old=$old lent=$lent left=$left fault=$fault reach=$reach" >state
-	echo "${node1:+$LIVING}" >node1/libvirt/qemu/web.pid
-	echo "${node3:+$LIVING}" >node3/libvirt/qemu/web.pid
+	echo "node1=$node1 node3=$node3 job=$job old=$old lent=$lent left=$left fault=$fault reach=$reach disk=$disk" >state
+	echo "${node1:+4194305}" >node1/run/libvirt/qemu/web.pid
+	echo "${node3:+4194305}" >node3/run/libvirt/qemu/web.pid
 }
 abort() { # a whole copy stays
 	[ "$job" ] || return 0
 	job= old=yes node1=${node1:+running}
-	[ "$node3" = paused ] || node3=
+	[ "$node3" = paused ] || { node3= && rm -f "$there"/*; }
 }
+die() { keep && read -r mover <mover && kill -KILL "$mover" 0; }
 step() {
 	left=$((left - 1))
 	[ $left -ne 0 ] || case $fault in
-	killed) keep && kill -KILL 0 ;;
+	killed) die ;;
 	aborted) abort ;;
 	cut*) abort && reach=nothing ;;
 	new-dead) abort && node3= reach=nothing ;;
-	old-dead) node1= lent=false && abort && keep && kill -KILL 0 ;;
+	old-dead) node1= lent=false && abort && die ;;
 	esac
-	case $job in # libvirt goes on, whoever looks
+	case $job in # libvirt goes on, whoever looks. It may delete the TPM of a guest that has left
 	1) job=2 node3=incoming ;;
 	2) job=3 node1=paused ;;
 	3) job=4 node3=paused ;;
-	4) job= node1= ;;
+	4) job= node1= && rm -r "$folder/tpm" ;;
 	esac
 	keep
 }
@@ -50,72 +67,157 @@ cat >bin/virsh <<'END'
 #!/bin/sh
 . ./world
 step
-eval "own=\$$RINGLET_RUN"
+eval "own=\$$NODE"
 case ${0##*/}:$1:$own in
 ssh:*)
 	while [ "${1#root@}" = "$1" ]; do shift; done
 	[ "$reach" = all ] || exit 255
-	export RINGLET_RUN=node3
+	export NODE=node3
 	case $2 in
-	*/visit) shift 2 && exec "$VISIT" "$@" ;;
-	virsh) shift && exec "$@" ;;
-	esac ;;
-nc:-U:*)
-	read -r _ && echo '{"return":{}}' && read -r line
-	line=${line##*:} lent=${line%'}}'}
-	keep
-	echo '{"return":{}}' ;;
-crm_mon:*) [ "$reach" != fenced ] || echo '<node name="node3" online="false" unclean="false"/>' ;;
-virsh:*:) exit 1 ;;
-virsh:dumpxml:*) printf '%s\n' "<disk device='disk'>" "<source file='disk'/>" "<target dev='vda'/>" '</disk>' ;;
-virsh:domstate:incoming) echo 'paused (migrating)' ;;
+	/usr/lib/ringlet/visit*) "$RINGCTL" visit ${2#* } --root "$PWD/node3" ;;
+	virsh*) $2 ;;
+	*) echo "$2" >>told ;;
+	esac
+	status=$?
+	. ./state
+	[ "$reach" = all ] && exit $status || exit 255 ;;
+crm_mon:*)
+	[ "$reach" = fenced ] && unclean=false || unclean=true
+	echo "<pacemaker-result><summary/><nodes><node name='node3' online='false' unclean='$unclean'/></nodes>
+		<status code='0'/></pacemaker-result>" ;;
+virsh:create:*) echo "$NODE" >booted ;;
+virsh:*:) exit 44 ;;
+virsh:dumpxml:*) if [ "$NODE" = node1 ]; then cat "$folder/domain.xml"; else sed "s/ protocol=/ index='1'&/g" sent; fi ;;
+virsh:domjobinfo:incoming) exit 1 ;;
+virsh:domjobinfo:*) [ "$NODE" = node3 ] || echo "${job:+Outgoing}" ;;
 virsh:domstate:*) echo "$own" ;;
-virsh:domjobinfo:*) echo "${job:+Outgoing}" ;;
 virsh:domjobabort:*) abort && keep ;;
-virsh:resume:paused) eval "$RINGLET_RUN=running" && keep ;;
-virsh:destroy:*) eval "$RINGLET_RUN=" && keep ;;
+virsh:resume:paused) eval "$NODE=running" && keep ;;
+virsh:destroy:*) eval "$NODE=" && keep ;;
+virsh:qemu-monitor-command:*)
+	case $3:$disk in
+	*query*) echo "{\"return\":[{\"node-name\":\"libvirt-1-storage\",\"drv\":\"${disk#in-use-}\"}]}" && exit ;;
+	*blockdev-del*:in-use*) echo '{"error":{"desc":"in use"}}' && exit ;;
+	*blockdev-del*) disk=raw && keep ;;
+	esac
+	echo '{"return":{}}' ;;
 virsh:migrate:*)
+	echo "$4" >sent
+	[ "$5" = --suspend ] || echo "it would go on before the lender may write" >>wrong
+	[ "$NODE" = node1 ] || { node1=paused node3= && keep && exit; }
 	[ "$reach" = all ] && job=1
 	while [ "$job" ]; do step; done
-	[ ! "$node1" ] ;;
+	[ ! "$node1" ] || { echo "no such processor" >&2 && exit 1; } ;;
 esac
 END
-printf '#!/bin/sh\n' | tee bin/getent bin/sync >bin/chown
-# shellcheck disable=SC2016 # it expands that
-printf '#!/bin/sh\n[ "$2" != is-active ]\n' >bin/systemctl
+cat >bin/lender <<'END'
+#!/bin/sh
+while read -r line; do
+	case $line in
+	*query*) echo "{\"return\":[{\"node-name\":\"d2\",\"file\":\"/$folder/disk1.raw\"}]}" && continue ;;
+	*set-active*)
+		. ./world
+		step
+		line=${line##*:} lent=${line%'}}'}
+		keep ;;
+	esac
+	echo '{"return":{}}'
+done
+END
+cat >bin/systemctl <<'END'
+#!/bin/sh
+case $1:$2 in
+start:ringlet-lend*) ln -f lender node1/run/ringlet/lend-r1 ;;
+stop:ringlet-lend*) rm node1/run/ringlet/lend-r1 && . ./world && lent=false && keep ;;
+esac
+END
+printf '#!/bin/sh\nprintf "%%s\\n" "$@"\n' >bin/qemu-storage-daemon
 chmod +x bin/*
-for tool in ssh nc crm_mon; do ln -s virsh bin/$tool; done
+for tool in ssh crm_mon; do ln -s virsh bin/$tool; done
+socat UNIX-LISTEN:lender,fork EXEC:bin/lender,setsid 2>/dev/null &
+lender=$!
+until [ -S lender ]; do sleep 0.1; done
 
-on() { RINGLET_RUN=$1 setsid -w "$VISIT" "$2" r1 ${3+"$3"} web >>said 2>&1 </dev/null; } # NODE VERB [NODE]
+on() { # NODE WORD...
+	node=$1 && shift
+	NODE=$node setsid -w sh -c 'echo $$ >mover && exec "$@"' - "$RINGCTL" "$@" --root "$tmp/$node" >>said 2>&1 </dev/null
+}
 becomes() { sh -c ". ./world; $1; keep"; }
 is() { grep -qE "$1" state; }
+begin() { # FAULT STEP
+	rm -rf $folder/away $folder/tpm.kept said told booted node?/run/ringlet/lend-r1 node?/run/ringlet/visitors
+	mkdir -p $folder/tpm
+	echo keys >$folder/tpm/tpm2-00.permall
+	echo "node1=running left=$2 fault=$1 reach=all lent=false disk=nbd" >state
+	becomes :
+}
+tpm_has() { [ "$(cat $folder/tpm/tpm2-00.permall)" = "$1" ] && [ ! -e $folder/tpm.kept ]; }
+luggage=run/ringlet/visitors/$folder
+
+# Without a fault. What its TPM learns on node3 comes back with it, or to the volume when that follows, or when it ends there.
+arrives() {
+	begin none 0
+	on node1 visit go r1 node3 web || fail "it did not go"
+	is '^node1= node3=running .*lent=true' && [ "$(cat $folder/away)" = node3 ] || fail "it has not arrived"
+	echo "$1" >node3/$luggage/tpm/tpm2-00.permall
+}
+arrives one
+grep -qx "install .* /$luggage/kernel" told || fail "its kernel stays here: $(cat told)"
+on node1 visit back r1 node3 web || fail "it did not come back"
+is '^node1=running node3= .*lent=false' && [ ! -e $folder/away ] && [ ! -e node1/run/ringlet/lend-r1 ] || fail "it is not back"
+[ node1/$luggage/tpm -ef $folder/tpm ] && grep -q "path=\"/$luggage/tpm\"" sent || fail "its TPM is not on the volume"
+arrives two
+becomes node3=
+on node1 agent start r1 web && [ -e booted ] && tpm_has two || fail "it has ended there, and its TPM forgets"
+arrives three
+becomes disk=in-use-nbd # QEMU refuses a file: the guest goes on over the export, and the next look tries again
+on node3 agent start r1 web && [ -e $folder/away ] || fail "its disks count as files"
+grep -qx "web: error: blockdev-del: in use (vda)" said || fail "nobody says why"
+becomes disk=nbd
+on node3 agent monitor r1 web && [ ! -e $folder/away ] && is 'disk=raw' || fail "it does not get its files"
+[ node3/$luggage/tpm -ef $folder/tpm ] && tpm_has three || fail "its TPM is not on the volume"
+
+# A guest that cannot go ends "go". With "try", standard output says why it stays.
+for verb in go try; do
+	begin aborted 11
+	status=0
+	NODE=node1 "$RINGCTL" visit $verb r1 node3 web --root "$tmp/node1" >why 2>said || status=$?
+	[ "$status $(cat why)" = "$([ $verb = go ] && echo '1 ' || echo '0 web could not go to node3: no such processor')" ] ||
+		fail "$verb: exit status $status: $(cat why)"
+done
+
+# Names that QEMU would refuse, and a CD in two drives.
+printf '%s\n' "3cx cdrom sda /srv/r1/iso/a & b.iso" "web cdrom sda /srv/r1/iso/a & b.iso" "web flash nvram /nvram.fd" \
+	"web disk vda /disk1.raw" >node1/run/ringlet/disks-r1.list
+"$RINGCTL" visit lend r1 --root "$tmp/node1" >said
+[ "$(grep '"driver"' said | jq -r '"\(."node-name") \(.filename) \(.active) \(.locking)"')" = "d1 /srv/r1/iso/a & b.iso null off
+d3 /nvram.fd true off
+d4 /disk1.raw false null" ] || fail "these are lent"
 
 cases=0
 for fault in killed aborted cut cut-and-crashed new-dead old-dead; do
-	for at in $(seq 4 99); do # the first steps only look
-		rm -f srv/r1/guests/web/away said
-		echo "node1=running left=$at fault=$fault reach=all lent=false" >state
-		becomes :
-		{ on node1 try node3 || true; } 2>/dev/null
+	for at in $(seq 6 99); do # the first steps only prepare
+		begin $fault "$at"
+		{ on node1 visit try r1 node3 web || true; } 2>/dev/null
 		! is 'left=[1-9]' || break
-		may_boot=no
 		if [ $fault = old-dead ]; then
-			on node3 take || may_boot=yes
+			on node3 agent start r1 web || echo "it does not start" >>wrong
 		else
-			on node1 look || echo "it may boot before anybody knows that it is lost" >>wrong
+			on node1 agent monitor r1 web || echo "it may boot before anybody knows that it is lost" >>wrong
 			[ $fault != cut-and-crashed ] || becomes node1=
 			if [ $fault = new-dead ]; then becomes reach=fenced; else becomes reach=all; fi
-			{ on node1 look && on node1 look; } || may_boot=yes
+			{ on node1 agent monitor r1 web && on node1 agent monitor r1 web; } || on node1 agent start r1 web
 		fi
-		case $may_boot:$fault in
-		yes:*-dead | yes:*-crashed) is '^node1= node3= .*lent=false' ;;
-		no:old-dead) is '^node1= node3=running' ;;
-		no:*) is '^node1=running node3= |^node1= node3=running .*lent=true' ;;
+		case $([ -e booted ] && echo boots || echo runs):$fault in
+		boots:*-dead | boots:*-crashed) is '^node1= node3= .*lent=false' && tpm_has keys ;;
+		runs:old-dead) is '^node1= node3=running' && tpm_has keys ;;
+		runs:*) if is '^node1=running node3= '; then grep -qx keys $folder/tpm/*; else
+			is '^node1= node3=running .*lent=true' && grep -qx keys $folder/tpm.kept; fi ;;
 		*) false ;;
-		esac || echo "at the end: may boot: $may_boot" >>wrong
-		[ ! -e wrong ] || { echo "FAIL: $fault before step $at:" && cat wrong state said && exit 1; }
+		esac || echo "at the end: booted on $(cat booted), with: $(ls $folder $folder/tpm)" >>wrong
+		[ ! -e wrong ] || fail "$fault before step $at: $(cat wrong)"
 		cases=$((cases + 1))
 	done
 done
-[ $cases -gt 50 ] || { echo "FAIL: only $cases cases"; exit 1; }
+[ $cases -ge 66 ] || fail "only $cases cases"
 echo "seen: $cases interrupted moves"

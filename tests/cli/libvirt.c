@@ -119,3 +119,80 @@ int virDomainAbortJob(virDomainPtr domain)
 {
 	return VIRSH("domjobabort", NAME(domain));
 }
+
+int virDomainSuspend(virDomainPtr domain)
+{
+	return VIRSH("suspend", NAME(domain));
+}
+
+int virDomainShutdown(virDomainPtr domain)
+{
+	return VIRSH("shutdown", NAME(domain));
+}
+
+int virDomainDestroy(virDomainPtr domain)
+{
+	return VIRSH("destroy", NAME(domain));
+}
+
+int virDomainUndefineFlags(virDomainPtr domain, unsigned flags)
+{
+	return flags == (VIR_DOMAIN_UNDEFINE_KEEP_NVRAM | VIR_DOMAIN_UNDEFINE_KEEP_TPM)
+		       ? 0
+		       : VIRSH("undefine", NAME(domain));
+}
+
+/* From here on, a word has the XML itself where virsh would take a file. */
+virDomainPtr virDomainCreateXML(virConnectPtr connection, const char *xml, unsigned flags)
+{
+	return VIRSH("create", xml) ? NULL : (virDomainPtr)xml;
+}
+
+int virDomainMigrateToURI3(virDomainPtr domain, const char *to, virTypedParameterPtr values, unsigned count,
+			   unsigned flags)
+{
+	return VIRSH("migrate", NAME(domain), to, values[count - 1].value.s,
+		     flags & VIR_MIGRATE_PAUSED ? "--suspend" : NULL);
+}
+
+virDomainSnapshotPtr virDomainSnapshotCreateXML(virDomainPtr domain, const char *xml, unsigned flags)
+{
+	return VIRSH("snapshot-create", NAME(domain), xml) ? NULL : (virDomainSnapshotPtr)xml;
+}
+
+int virDomainSave(virDomainPtr domain, const char *file)
+{
+	return VIRSH("save", NAME(domain), file);
+}
+
+char *virDomainSaveImageGetXMLDesc(virConnectPtr connection, const char *file, unsigned flags)
+{
+	return VIRSH("save-image-dumpxml", file) ? NULL : said;
+}
+
+int virDomainRestoreFlags(virConnectPtr connection, const char *file, const char *xml, unsigned flags)
+{
+	return VIRSH("restore", file, xml);
+}
+
+int virDomainQemuMonitorCommand(virDomainPtr domain, const char *command, char **answer, unsigned flags)
+{
+	*answer = said;
+	return VIRSH("qemu-monitor-command", NAME(domain), command);
+}
+
+/* The test's virsh says "Outgoing", "Backup" or nothing. */
+int virDomainGetJobStats(virDomainPtr domain, int *type, virTypedParameterPtr *values, int *count, unsigned flags)
+{
+	int result = VIRSH("domjobinfo", NAME(domain));
+	*type = *said ? VIR_DOMAIN_JOB_UNBOUNDED : VIR_DOMAIN_JOB_NONE;
+	*values = NULL;
+	*count = 0;
+	return result;
+}
+
+int virTypedParamsGetInt(virTypedParameterPtr values, int count, const char *name, int *value)
+{
+	*value = strstr(said, "Outgoing") ? VIR_DOMAIN_JOB_OPERATION_MIGRATION_OUT : VIR_DOMAIN_JOB_OPERATION_BACKUP;
+	return 1;
+}

@@ -152,7 +152,7 @@ guest.conf" ] || fail "$(ls $folder/web)"
 [ "$(stat -c %s:%a $folder/web/disk1.raw)" = 20971520:600 ] || fail "disk1: $(stat $folder/web/disk1.raw)"
 [ "$(stat -c '%b*%B' $folder/web/disk1.raw)" = "$((20971520 / 512))*512" ] || fail "it does not have its room: $(stat $folder/web/disk1.raw)"
 grep -q "machine='pc-q35-9.2'" $folder/web/domain.xml || fail "machine: $(cat $folder/web/domain.xml)"
-printf 'autostart = yes\nprotected = yes\npinned = node1 node3\n' | diff - $folder/web/guest.conf || fail "guest.conf"
+printf 'autostart = yes\nprotected = yes\npinned = node1 node3\non-shutdown = stay-off\n' | diff - $folder/web/guest.conf || fail "guest.conf"
 [ "$(crm)" = ' value="web" value="r1"' ] || fail "Pacemaker: $(crm)"
 
 expect 1 create web --memory 512M --disk 20M <<'END'
@@ -191,6 +191,17 @@ END
 expect 1 set grown <<'END'
 error: say what to change, such as --memory SIZE, --cpus N or --disk K=SIZE
 END
+expect 1 set grown --memory 1G --on-shutdown off --shutdown-timeout 1h <<'END'
+--on-shutdown: error: 'off' is neither stay-off nor restart
+--shutdown-timeout: error: '1h' is not a number of seconds from 10 to 3000
+END
+expect 0 set grown --on-shutdown restart --shutdown-timeout 600 <<'END'
+grown is started again when it shuts itself down
+grown has 600 s to shut down
+END
+echo unplugged >$folder/grown/last-stop
+[ "$(guest show grown | grep -E '^(shutdown|last stop)')" = "shutdown   may take 600 s; from inside: it is started again
+last stop  it did not shut down in time, and was powered off" ] || fail "show: $(guest show grown)"
 mkdir -p root/run/libvirt/qemu && echo $$ >root/run/libvirt/qemu/grown.pid
 expect 1 set grown --disk 1=32M <<'END'
 grown: error: has to be off while its disks change; shut it down first

@@ -158,6 +158,13 @@ web: note: cannot run on meanwhile (${device%% *}): it pauses, as with --keep-ru
  4. r1 stays where it is
 END
 done
+DEVICE="<tpm><backend persistent_state='yes'><source type='dir' path='/srv/r1/guests/NAME/tpm'/></backend></tpm>" bin/render
+"$RINGCTL" home r1 --plan --root node1 2>&1 | head -n 1 | grep -q 'guests of r1 migrate live' || fail "a TPM keeps its guest"
+# A pulled plug is reported.
+cluster ""
+echo unplugged >state/last-stop
+"$RINGCTL" drain --shut-down --root node1 >shown 2>&1 || fail "$(cat shown)"
+grep -qx 'web did not shut down in time, and was powered off' shown || fail "$(cat shown)"
 # One could not go: it boots, and the other one runs on.
 cluster ""
 echo "web could not go to node3: error: no such processor" >state/says
@@ -220,7 +227,7 @@ if grep -q "still shutting down" "$FAKE/raw"; then
 fi
 END
 "$RINGCTL" drain --shut-down --limit 60 --root node1 >raw 2>&1 || fail "guests that shut down late: $(cat raw)"
-slow='still shutting down: db, web; after three minutes each is switched off; to do that now, run on node1: virsh destroy NAME'
+slow='still shutting down: db, web; each is switched off when its time is up (three minutes by default); to do that now, run on node1: virsh destroy NAME'
 [ "$(grep -cxF "$slow" raw)" -eq 1 ] || fail "how to end the wait is not said once: $(cat raw)"
 # With --live nothing moves if they could not go.
 cluster ""

@@ -41,7 +41,7 @@ static void well(int n)
 	ring(n);
 	facts = (struct switchover_facts){.cluster = &cluster, .failover = n > 2, .known = true, .quorum = true};
 	for (int i = 0; i < n; i++) {
-		facts.node[i].online = facts.node[i].migrates = true;
+		facts.node[i] = (struct switchover_node){.online = true, .migrates = 1};
 		facts.volume[i] = (struct switchover_volume){.on = i + 1,
 							     .seen = true,
 							     .connection = DRBD_CONNECTED,
@@ -399,6 +399,11 @@ static void the_best_way_that_there_is(void **unused)
 		    "they shut down and boot\n" LEFT_ALONE);
 	assert_int_equal(drain(1, WISH(.live = true)), 1);
 	assert_said("r1: --live: node3 does not answer or has an older release\n");
+	facts.node[2].migrates = 2; /* beside a node of release 0.2.0 */
+	assert_int_equal(drain(1, WISH()), 0);
+	assert_steps(SHUT_DOWN);
+	assert_said("r1: its guests cannot run on meanwhile, because node1 does not answer or has an older release: "
+		    "they shut down and boot\n" LEFT_ALONE);
 	facts.node[2].migrates = true;
 	assert_int_equal(drain(1, WISH(.shut_down = true)), 0);
 	assert_steps(SHUT_DOWN);

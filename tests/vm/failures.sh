@@ -7,6 +7,7 @@
 # hang on emulated nodes. docs/reference/measurements.md has the figures.
 failover=${FAILOVER_LIMIT:-360}
 switchover=${SWITCHOVER_LIMIT:-240}
+words= # that the Debian guest has noted in its TPM and its firmware
 
 r1_guests_restart() {
 	until_true 900 "guest1 answers from elsewhere" starts_again guest1
@@ -239,18 +240,81 @@ kept() {
 	mend
 }
 
-# Live migration: the guests go first, and the volume follows them.
+# Live migration: the guests go first, and the volume follows them. The Debian guest has KVM, Secure Boot and a TPM, as
+# Windows would. It ends without node1.
 moved() {
-	on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "the Debian guest does not run with KVM"
+	debian_stays_off
+	debian_gets_a_tpm
 	mark "node1 is drained, and its guests run on"
 	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
 	is_at r1 node3 || fail "r1 is not on node3"
 	ran_on guest1 debian
-	check_database
+	remembers drained
 	mark "r1 goes home, and its guests run on"
 	home r1 node1
 	ran_on guest1 debian
-	mend
+	remembers home
+	check_database
+	no_split
+
+	mark "node1 is killed in the middle of a drain"
+	in_a_moment node1 'ringctl drain'
+	# shellcheck disable=SC2016 # it is the node that counts
+	on node3 'for _ in $(seq 600); do virsh domstate debian 2>/dev/null | grep -x running && exit; sleep 0.5; done; false' ||
+		fail "debian does not arrive on node3"
+	is_at r1 node1 || fail "that moment is over"
+	cut_power node1
+	until_true 900 "r1 is on node3" is_at r1 node3
+	until_true 300 "its guests have their files" on node3 '! ls /srv/r1/guests/*/away'
+	until_true 300 "all guests answer" all_answer
+	slack=$failover ran_on debian
+	remembers killed
+
+	mark "debian crashes, and boots with what is on the volume"
+	# shellcheck disable=SC2016 # likewise
+	on node3 'sync; kill -KILL "$(cat /run/libvirt/qemu/debian.pid)"'
+	until_true 900 "debian is started again" starts_again debian
+	remembers booted
+	check_database
+	judge_all_time
+}
+debian_stays_off() {
+	mark "debian shuts itself down"
+	on node1 ringctl guest set debian --on-shutdown stay-off || fail "ringctl guest set ended with $?"
+	in_debian 'systemctl --no-block poweroff' || true
+	until_true 300 "Pacemaker has stopped it" on node1 'crm_mon -1 -r | grep "vm-debian.*Stopped (disabled)"'
+	if on node1 'crm_mon -1 -f | grep vm-debian_'; then fail "that counts as a failure"; fi
+}
+debian_gets_a_tpm() {
+	mark "debian is made anew, with Secure Boot and a TPM"
+	on node1 'mv /srv/r1/guests/debian/disk1.raw /srv/r1/debian.raw && ringctl guest remove debian --yes &&
+		ringctl guest import debian /srv/r1/debian.raw --memory 256M --firmware secure --tpm --no-autostart &&
+		rm /srv/r1/debian.raw' || fail "it is not imported"
+	# QEMU 10.0, which emulates the node, aborts if a guest's firmware writes CR8 while an interrupt waits. Without an
+	# interrupt controller of its own, KVM takes each such write itself.
+	local namespace=http://libvirt.org/schemas/domain/qemu/1.0
+	local option="<qemu:commandline><qemu:arg value='-machine'/><qemu:arg value='kernel-irqchip=off'/></qemu:commandline>"
+	on node1 "sed -i \"s|<domain |&xmlns:qemu='$namespace' |; s|</domain>|$option&|\" /srv/r1/guests/debian/domain.xml &&
+		ringctl guest autostart debian on" || fail "it does not start"
+	until_true 1800 "debian answers" starts_again debian
+	on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "it does not run with KVM"
+	until_true 300 "its kernel is locked down" in_debian "grep -F '[integrity]' /sys/kernel/security/lockdown"
+	# As BitLocker does: only with the same keys of Secure Boot.
+	in_debian "cd /tmp && tpm2_createprimary -Q -G ecc -c parent && tpm2_createpolicy -Q --policy-pcr -l sha256:7 -L policy &&
+		printf sesame | tpm2_create -Q -C parent -L policy -i - -c sealed && tpm2_evictcontrol -Q -c sealed 0x81000010 &&
+		tpm2_nvdefine -Q 1 -s 64 -a 'ownerread|ownerwrite'" || fail "it cannot seal a secret"
+	remembers sealed
+}
+# WORD: the Debian guest unseals its secret, its TPM and its firmware have all earlier words, and they learn this one.
+remembers() {
+	local said variable=/sys/firmware/efi/efivars/Words-52696e67-6c65-4000-8000-64656269616e
+	said=$(in_debian "tpm2_unseal -c 0x81000010 -p pcr:sha256:7; echo
+		[ ! -e $variable ] || { tpm2_nvread -C o -s ${#words} 1; echo; cut -b 5- $variable; }" | xargs)
+	[ "$said" = "sesame${words:+ $words $words}" ] || fail "$what: debian remembers '$said', not its secret and '$words'"
+	echo "seen: $what: debian remembers $said"
+	words+=$1,
+	in_debian "printf $words | tpm2_nvwrite -C o -i - 1 && printf '\\7\\0\\0\\0$words' >/tmp/variable &&
+		{ [ ! -e $variable ] || chattr -i $variable; } && cat /tmp/variable >$variable" || fail "$what: debian cannot note $1"
 }
 ran_on() { # GUEST...
 	local guest
@@ -305,7 +369,7 @@ drain_killed() { # WHEN CONDITION
 	mark "ringctl drain is killed $1"
 	on node1 "ringctl drain >/var/tmp/drain 2>&1 &
 		until $2; do kill -0 \$! || break; sleep 0.2; done 2>/dev/null
-		kill -KILL \$! || exit; pkill -KILL -f '^/bin/sh /usr/lib/ringlet/visit (go|try)'; true" || came=no
+		kill -KILL \$! || exit; pkill -KILL -f '^/usr/sbin/ringctl visit (go|try)'; true" || came=no
 	on node1 cat /var/tmp/drain
 	[ "${came:-}" != no ] || fail "that moment did not come"
 	ran_on guest1 debian

@@ -21,6 +21,8 @@ static const struct command commands[] = {
 	{"facts", cmd_facts, "print the hardware of this machine, for 'ringlet plan --facts'"},
 	{"nics", cmd_nics, "name the Ethernet ports by their roles (a service)"},
 	{"report", cmd_report, "report the way to a healthy cluster as events (runs at boot)"},
+	{"agent", cmd_agent, "start, stop or monitor a guest (for Pacemaker)"},
+	{"visit", cmd_visit, "carry out a part of a live migration (for drain and home)"},
 };
 
 int main(int argc, char **argv)

@@ -48,7 +48,7 @@ struct argv node_run_argv(const struct self *self, int node, const char *const *
 {
 	struct argv argv = ARGV_NULL;
 	char *line = node_run_line(words);
-	ring_ssh(&argv, node_run_patience(self), terminal ? NULL : "/run/ringlet/ssh-%C");
+	ring_ssh(&argv, node_run_patience(self), terminal ? NULL : NODE_RUN_SHARED);
 	if (terminal) /* with one there as well, ^C and the window's width get through */
 		argv_pair(&argv, "-q", isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? "-t" : "-T");
 	argv_add(&argv, RING_SSH_HOST, self->cluster.node[node - 1].name);

@@ -8,6 +8,8 @@
 #include "self.h"
 #include "sys/run.h"
 
+#define NODE_RUN_SHARED "/run/ringlet/ssh-%C" /* the connection that commands without a terminal share */
+
 /* Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. */
 int node_run(const struct self *self, int node, struct run *run);
 

@@ -250,7 +250,31 @@ char *guest_settings_text(const struct guest_settings *settings)
 		 settings->protect ? "yes" : "no");
 	if (*settings->pinned)
 		text_add(&text, "pinned = %s\n", settings->pinned);
+	if (settings->stays_off)
+		text_add(&text, "on-shutdown = stay-off\n");
+	if (settings->shutdown_seconds)
+		text_add(&text, "shutdown-timeout = %u\n", settings->shutdown_seconds);
 	return text_take(&text);
+}
+
+unsigned guest_shutdown_seconds(const struct guest_settings *settings)
+{
+	return settings->shutdown_seconds ? settings->shutdown_seconds : GUEST_SHUTDOWN_SECONDS;
+}
+
+bool guest_on_shutdown_parse(struct guest_settings *settings, const char *value)
+{
+	settings->stays_off = strcasecmp(value, "stay-off") == 0;
+	return settings->stays_off || strcasecmp(value, "restart") == 0;
+}
+
+bool guest_shutdown_timeout_parse(struct guest_settings *settings, const char *value)
+{
+	uint64_t seconds;
+	if (!num_parse(value, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX, &seconds))
+		return false;
+	settings->shutdown_seconds = (unsigned)seconds;
+	return true;
 }
 
 static bool take_yes(bool *yes, const char *value)
@@ -266,6 +290,10 @@ static bool take_key(struct guest_settings *settings, const char *key, const cha
 		return take_yes(&settings->autostart, value);
 	if (strcasecmp(key, "protected") == 0)
 		return take_yes(&settings->protect, value);
+	if (strcasecmp(key, "on-shutdown") == 0)
+		return guest_on_shutdown_parse(settings, value);
+	if (strcasecmp(key, "shutdown-timeout") == 0)
+		return guest_shutdown_timeout_parse(settings, value);
 	if (strcasecmp(key, "pinned") == 0)
 		snprintf(settings->pinned, sizeof settings->pinned, "%s", value);
 	return true;
@@ -278,11 +306,18 @@ int guest_settings_read(struct guest_settings *settings, const char *where, cons
 	if (wrong)
 		return report_error(report, where, "%s", wrong);
 	struct conf conf = conf_begin(text);
-	bool fine = true;
-	while (fine && conf_next(&conf) && !conf.section) /* sections are for later versions, too */
+	bool fine = true, of_shutdown = false;
+	while (fine && conf_next(&conf) && !conf.section) { /* sections are for later versions, too */
 		fine = conf.value && take_key(settings, conf.key, conf.value);
+		of_shutdown = !fine && conf.value && strcasestr(conf.key, "shutdown");
+	}
 	fine = fine && !conf.flaw;
 	conf_free(&conf);
+	if (of_shutdown)
+		return report_error(report, where,
+				    "line %d is not understood; on-shutdown must be stay-off or restart, and "
+				    "shutdown-timeout from %d to %d seconds",
+				    conf.line, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
 	if (!fine)
 		return report_error(report, where,
 				    "line %d is not understood; autostart and protected must be yes or no", conf.line);

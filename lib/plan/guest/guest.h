@@ -163,10 +163,20 @@ const char *guest_machine_older(const char *a, const char *b);
 /* guest.conf: what the cluster needs to know about a guest and libvirt does not (docs/reference/formats.md). */
 
 struct guest_settings {
-	bool autostart;	 /* runs wherever its volume is in use; false: only where it is started by hand */
-	bool protect;	 /* false: it is not started again after a failure, and so not by itself either */
-	char pinned[32]; /* nodes that are known to be able to run it: "node1 node2"; "": unknown */
+	bool autostart;		   /* runs wherever its volume is in use; false: only where it is started by hand */
+	bool protect;		   /* false: it is not started again after a failure, and so not by itself either */
+	char pinned[32];	   /* nodes that are known to be able to run it: "node1 node2"; "": unknown */
+	bool stays_off;		   /* when it shuts itself down; false: it is started again, as after a crash */
+	unsigned shutdown_seconds; /* then it is powered off; 0: GUEST_SHUTDOWN_SECONDS */
 };
+
+#define GUEST_SHUTDOWN_SECONDS 180
+#define GUEST_SHUTDOWN_SECONDS_MIN 10
+#define GUEST_SHUTDOWN_SECONDS_MAX 3000 /* Pacemaker fences a node whose guest takes an hour to stop */
+unsigned guest_shutdown_seconds(const struct guest_settings *settings);
+/* The values of the keys on-shutdown and shutdown-timeout. False: wrong. */
+bool guest_on_shutdown_parse(struct guest_settings *settings, const char *value);
+bool guest_shutdown_timeout_parse(struct guest_settings *settings, const char *value);
 
 #define GUEST_SETTINGS_NULL                                                                                            \
 	{                                                                                                              \

@@ -319,9 +319,22 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
 
 #define LIMIT_SECONDS 600
 
+/* Guests shut down at the same time, so the slowest one counts. */
+static unsigned slowest(const struct switchover_plan *plan, const struct switchover_facts *facts)
+{
+	unsigned seconds = 0;
+	for (const struct switchover_step *s = plan->step; s < plan->step + plan->count; s++)
+		for (int i = 0; i < facts->cluster->n; i++)
+			for (size_t k = 0;
+			     (s->volume == i + 1 || s->what == SWITCHOVER_HALT) && k < facts->volume[i].guests; k++)
+				if (facts->volume[i].guest[k].slower > seconds)
+					seconds = facts->volume[i].guest[k].slower;
+	return seconds;
+}
+
 double switchover_seconds(const struct switchover_plan *plan, const struct switchover_facts *facts)
 {
-	double seconds = LIMIT_SECONDS;
+	double seconds = LIMIT_SECONDS + slowest(plan, facts);
 	for (size_t i = 0; i < plan->count; i++) {
 		const struct switchover_step *s = &plan->step[i];
 		if (s->what != SWITCHOVER_KEEP)

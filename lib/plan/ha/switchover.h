@@ -32,7 +32,8 @@ struct switchover_guest {
 	uint64_t used;	 /* bytes that its process has now; 0: unknown */
 	bool ahead;	 /* it runs on the other node already */
 	bool unfit;	 /* it would not start on the other node (HA_ATTR_UNFIT) */
-	char stays[16];	 /* what keeps it from going ahead of its volume: "TPM"; "": nothing */
+	char stays[16];	 /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
+	unsigned slower; /* seconds that its shutdown may take longer than usual */
 };
 
 struct switchover_node {
@@ -40,7 +41,7 @@ struct switchover_node {
 	bool drained;	    /* attribute ringlet-drain */
 	bool soon;	    /* somebody is about to drain it, or was interrupted while doing so */
 	bool no_carrier;    /* lan0 is known to have none */
-	bool migrates;	    /* it answers, and its release can have guests whose volume is elsewhere */
+	unsigned migrates;  /* guests migrate live between nodes with the same number; 0: not, or it does not answer */
 	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
 	char vendor[16];    /* of its processor; "": unknown */
 };
@@ -145,7 +146,7 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
  */
 uint64_t switchover_keep_bytes(const struct switchover_volume *volume, size_t guest, bool some);
 
-/* Seconds that the plan may take, besides the time in which guests go ahead. Saving memory adds to them. */
+/* Seconds that the plan may take, besides the time in which guests go ahead. Saving memory and slow guests add to them. */
 double switchover_seconds(const struct switchover_plan *plan, const struct switchover_facts *facts);
 
 /* Makes the plan that brings everything back to where it was, after that many steps were begun. */

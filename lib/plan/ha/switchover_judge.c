@@ -151,7 +151,8 @@ static bool runs_on(const struct switchover_job *job, const struct switchover_vo
 
 static bool can_migrate(const struct switchover_job *job, const struct switchover_volume *v, int to)
 {
-	return job->facts->node[v->on - 1].migrates && job->facts->node[to - 1].migrates;
+	const unsigned from = job->facts->node[v->on - 1].migrates;
+	return from && from == job->facts->node[to - 1].migrates;
 }
 
 /* KVM shows a guest the vendor of its node, and a running system does not expect that to change. */
@@ -300,7 +301,9 @@ void switchover_judge_guests(struct switchover_job *job, const struct cluster_vo
 		return;
 	}
 	if ((job->wish->live || calm) && v->guests && !can_migrate(job, v, to)) {
-		const char *who = switchover_node_name(job, job->facts->node[to - 1].migrates ? v->on : to);
+		const struct switchover_node *node = job->facts->node;
+		const char *who =
+			switchover_node_name(job, node[to - 1].migrates > node[v->on - 1].migrates ? v->on : to);
 		if (calm)
 			report_add(job->report, SEVERITY_NOTE, plan->name,
 				   "its guests " SWITCHOVER_CANNOT

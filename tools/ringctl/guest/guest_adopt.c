@@ -231,6 +231,7 @@ static int take_over(const struct guest_site *site, const char *name, int volume
 {
 	struct guest_make make = GUEST_MAKE_NULL;
 	struct guest_settings settings = GUEST_SETTINGS_NULL;
+	settings.stays_off = true;
 	int result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
 		result = move_disks(&make, facts, xml, report);

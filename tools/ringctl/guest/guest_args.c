@@ -26,6 +26,8 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 		{"nic", .text = &args->nic, .absent = !strchr(takes, 'h')},
 		{"bridge", .text = &args->bridge, .absent = !strchr(takes, 'h')},
 		{"mac", .text = &args->mac, .absent = !strchr(takes, 'h')},
+		{"on-shutdown", .text = &args->on_shutdown, .absent = !strchr(takes, 's')},
+		{"shutdown-timeout", .text = &args->shutdown_timeout, .absent = !strchr(takes, 's')},
 		{"yes", .flag = &args->yes, .absent = !strchr(takes, 'y')},
 		{"force", .flag = &args->force, .absent = !strchr(takes, 'f')},
 		{"json", .flag = &args->json, .absent = !strchr(takes, 'j')},

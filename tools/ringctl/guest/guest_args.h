@@ -15,14 +15,15 @@ struct guest_args {
 	const char *root;				 /* "": this machine */
 	const char *memory, *cpus, *disk;		 /* as given; NULL: not */
 	const char *firmware, *bus, *nic, *bridge, *mac; /* likewise */
+	const char *on_shutdown, *shutdown_timeout;	 /* likewise */
 	bool here; /* --here: ask no other node; another one has sent this command */
 	bool yes, force, json, no_wait, emulate;
 };
 
 /*
  * takes: letters of the options allowed beside --volume, --here and --root: y(es), f(orce), j(son), n(o-wait),
- * e(mulate), m(emory), c(pus), d(isk), h(ardware); o: the second word has to be "on" or "off". words: how many
- * words follow. False: not understood, and that was printed.
+ * e(mulate), m(emory), c(pus), d(isk), h(ardware), s(hutdown); o: the second word has to be "on" or "off". words: how
+ * many words follow. False: not understood, and that was printed.
  */
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words);
 

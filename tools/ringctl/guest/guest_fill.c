@@ -317,7 +317,8 @@ static int make_seed(struct guest_wish *wish, const struct guest_make *make, str
 static int make_texts(struct guest_wish *wish, const struct guest_make *make, const char *pinned, const char *folder,
 		      struct report *report)
 {
-	struct guest_settings settings = {.autostart = wish->guest.autostart, .protect = !wish->guest.unprotected};
+	struct guest_settings settings = {
+		.autostart = wish->guest.autostart, .protect = !wish->guest.unprotected, .stays_off = true};
 	struct text xml = TEXT_NULL;
 	snprintf(settings.pinned, sizeof settings.pinned, "%s", pinned);
 	guest_domain(&xml, &wish->guest, folder);

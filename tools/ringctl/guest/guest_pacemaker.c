@@ -17,10 +17,9 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-#define START_PATIENCE 180		/* s */
-#define STOP_PATIENCE 300		/* s; a guest may need time to shut down or to save its memory */
-#define ASK 15				/* s between questions to Pacemaker */
-#define MOVING "/run/ringlet/moving-%s" /* not on the volume, which could not be unmounted then */
+#define START_PATIENCE 180 /* s */
+#define STOP_PATIENCE 120  /* s, beside those that the guest has to shut down */
+#define ASK 15		   /* s between questions to Pacemaker */
 
 /* ---- what Pacemaker has ---- */
 
@@ -158,6 +157,15 @@ static int is_pacemakers(const struct guest_site *site, int volume, const char *
 		has, meant, name, meant);
 }
 
+/* It may have shut itself down a moment ago. When the resource agent finds that, it must not keep the guest off. */
+static int note_wanted(const struct guest_site *site, const char *name, struct report *report)
+{
+	char *path = xasprintf("%s" GUEST_WANTED, site->root, name);
+	int result = publish_with_folders(path, "", 0, 0644, report);
+	free(path);
+	return result;
+}
+
 int guest_want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
 {
 	struct guest_settings settings;
@@ -171,7 +179,8 @@ int guest_want(const struct guest_site *site, int volume, const char *name, bool
 		return ha_meta(id, "target-role", "Stopped", report);
 	if (!running)
 		return guest_mark(site, name, false, report);
-	if (has_failed(id) && ha_cleanup(id, report) < 0)
+	if ((!guest_site_runs(site, name) && note_wanted(site, name, report) < 0) ||
+	    (has_failed(id) && ha_cleanup(id, report) < 0))
 		return -1;
 	if (!settings.autostart && guest_mark(site, name, true, report) < 0)
 		return -1;
@@ -180,7 +189,7 @@ int guest_want(const struct guest_site *site, int volume, const char *name, bool
 
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report)
 {
-	char *path = xasprintf("%s" MOVING, site->root, name), *folder = folder_of(path);
+	char *path = xasprintf("%s" GUEST_MOVING, site->root, name), *folder = folder_of(path);
 	make_folders(folder);
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0) {
@@ -234,12 +243,33 @@ static void say_end(void)
 		printf("\r\033[K");
 }
 
+static int volume_of(const struct guest_site *site, const char *name)
+{
+	int volume = site->self.cluster.n;
+	while (volume && !(site->here[volume] && guest_site_has(site, volume, name)))
+		volume--;
+	return volume;
+}
+
+static unsigned stop_patience(const struct guest_site *site, int volume, const char *name)
+{
+	struct guest_settings settings = GUEST_SETTINGS_NULL;
+	struct report ignored = REPORT_NULL;
+	if (volume)
+		guest_site_settings(&settings, site, volume, name, &ignored);
+	report_free(&ignored);
+	return STOP_PATIENCE + guest_shutdown_seconds(&settings);
+}
+
 int guest_wait(const struct guest_site *site, const char *name, bool running)
 {
+	const int volume = volume_of(site, name);
+	const unsigned patience = running ? START_PATIENCE : stop_patience(site, volume, name);
+	const bool stops = !running && volume && guest_site_runs(site, name);
 	double since = clock_now(), asked = since;
 	const char *why = NULL;
 	while (guest_site_runs(site, name) != running && !why) {
-		if (clock_now() - since > (running ? START_PATIENCE : STOP_PATIENCE))
+		if (clock_now() - since > patience)
 			why = "it takes longer than expected";
 		else if (clock_now() - asked > ASK) {
 			why = hopeless(name, running);
@@ -254,6 +284,10 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 			running ? "does not run" : "still runs", why);
 		return EXIT_UNWELL;
 	}
+	if (stops && guest_site_mishaps(site, volume, name) & 1U << GUEST_UNPLUGGED)
+		fprintf(stderr,
+			"%s: warning: it %s; to give it more time: ringctl guest set %s --shutdown-timeout SECONDS\n",
+			name, guest_mishap_text(GUEST_UNPLUGGED), name);
 	printf("%s %s %s\n", name, running ? "runs on" : "is stopped on", guest_site_node(site));
 	return EXIT_FINE;
 }

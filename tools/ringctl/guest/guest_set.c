@@ -127,7 +127,7 @@ static void say(const struct guest_args *args, const struct guest *wish, unsigne
 		printf("disk %u of %s has %s\n", number, args->name, size_format(wish->disk[0].size, size));
 }
 
-static int set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+static int set_hardware(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest wish;
 	unsigned number = 0;
@@ -158,7 +158,35 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 	return result;
 }
 
+static int parse_shutdown(struct guest_settings *settings, const struct guest_args *args, struct report *report)
+{
+	if (args->on_shutdown && !guest_on_shutdown_parse(settings, args->on_shutdown))
+		report_error(report, "--on-shutdown", "'%s' is neither stay-off nor restart", args->on_shutdown);
+	if (args->shutdown_timeout && !guest_shutdown_timeout_parse(settings, args->shutdown_timeout))
+		report_error(report, "--shutdown-timeout", "'%s' is not a number of seconds from %d to %d",
+			     args->shutdown_timeout, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
+	return report->errors ? -1 : 0;
+}
+
+static int set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	const bool hardware = args->memory || args->cpus || args->disk || guest_hardware_asked(args);
+	struct guest_settings settings;
+	if (!args->on_shutdown && !args->shutdown_timeout)
+		return set_hardware(args, site, volume, report);
+	if (guest_site_settings(&settings, site, volume, args->name, report) < 0 ||
+	    parse_shutdown(&settings, args, report) < 0 || (hardware && set_hardware(args, site, volume, report) < 0) ||
+	    guest_site_settings_store(&settings, site, volume, args->name, report) < 0)
+		return -1;
+	if (args->on_shutdown)
+		printf("%s %s when it shuts itself down\n", args->name,
+		       settings.stays_off ? "stays off" : "is started again");
+	if (args->shutdown_timeout)
+		printf("%s has %u s to shut down\n", args->name, settings.shutdown_seconds);
+	return 0;
+}
+
 int guest_cmd_set(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "hmcd", 1, set);
+	return guest_on_its_node(argc, argv, "hmcds", 1, set);
 }

@@ -91,6 +91,11 @@ static int show(const struct guest_args *args, const struct guest_site *site, in
 							     : "stopped");
 	printf("%-10s %s%s\n", "autostart", settings.autostart ? "yes" : "no",
 	       settings.protect ? "" : ", not protected: not started again after a failure");
+	printf("%-10s may take %u s; from inside: it %s\n", "shutdown", guest_shutdown_seconds(&settings),
+	       settings.stays_off ? "stays off" : "is started again");
+	for (unsigned i = 0, mishaps = guest_site_mishaps(site, volume, args->name); i < GUEST_MISHAPS; i++)
+		if (mishaps & 1U << i)
+			printf("%-10s it %s\n", "last stop", guest_mishap_text(i));
 	if (readable) {
 		printf("%-10s %s, %u CPU%s\n", "memory", size_format(facts.memory, memory), facts.cpus,
 		       facts.cpus == 1 ? "" : "s");

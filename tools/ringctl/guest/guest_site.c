@@ -279,7 +279,7 @@ static char *pid_file(const struct guest_site *site, const char *name)
 	return xasprintf("%s/run/libvirt/qemu/%s.pid", site->root, name);
 }
 
-/* It has gone ahead of its volume, and writes to its disks through this node's lender (/usr/lib/ringlet/visit). */
+/* It has gone ahead of its volume, and writes to its disks through this node's lender (agent/lender.h). */
 static bool is_ahead(const struct guest_site *site, const char *name)
 {
 	bool ahead = false;
@@ -303,6 +303,15 @@ bool guest_site_runs(const struct guest_site *site, const char *name)
 	free(text);
 	free(path);
 	return runs || is_ahead(site, name);
+}
+
+unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name)
+{
+	char *path = guest_site_file(site, volume, name, GUEST_LAST_STOP), *text = read_file(path, NULL, 256);
+	unsigned mishaps = guest_mishaps(text);
+	free(text);
+	free(path);
+	return mishaps;
 }
 
 time_t guest_site_started(const struct guest_site *site, const char *name)

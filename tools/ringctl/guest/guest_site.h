@@ -9,7 +9,7 @@
 
 #include <time.h>
 
-#include "plan/guest/guest.h"
+#include "plan/guest/guest_end.h"
 #include "ringctl/self.h"
 
 struct guest_site {
@@ -53,6 +53,9 @@ bool guest_site_runs(const struct guest_site *site, const char *name);
 time_t guest_site_started(const struct guest_site *site, const char *name);
 /* Its memory is saved. */
 bool guest_site_saved(const struct guest_site *site, int volume, const char *name);
+
+/* What went wrong at its last stop, as guest_mishaps() has it. */
+unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name);
 
 /* Its libvirt definition as text, to free; NULL: not readable. */
 char *guest_site_domain(const struct guest_site *site, int volume, const char *name);

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
+#include "plan/guest/guest.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/node_run.h"
 #include "sys/clock.h"
@@ -137,6 +138,7 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 		.used = guest->used,
 		.ahead = guest->away,
 		.unfit = unfit && starts_with(unfit, HA_UNFIT_SURELY),
+		.slower = guest->shutdown > GUEST_SHUTDOWN_SECONDS ? guest->shutdown - GUEST_SHUTDOWN_SECONDS : 0,
 	};
 	snprintf(g->name, sizeof g->name, "%s", guest->name);
 	snprintf(g->stays, sizeof g->stays, "%s", guest->stays);

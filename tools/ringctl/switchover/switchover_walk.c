@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "plan/guest/guest_end.h"
 #include "switchover_do.h"
 #include "sys/await.h"
 #include "sys/clock.h"
@@ -125,18 +126,18 @@ static void add_state(char **why, const struct switchover_walk *walk, int volume
 	*why = both;
 }
 
-/* Once for each step. Pacemaker's agent waits three minutes for a guest, and one without a system ignores that. */
+/* Once for each step. Pacemaker's agent waits minutes for a guest, and one without a system ignores that. */
 static void name_slow(const struct switchover_walk *walk, const struct switchover_step *step, double *since)
 {
 	if (!step->from || !*since || clock_now() - *since < SHUTTING)
 		return;
 	char *names = switchover_passage_shutting(walk->world, step->volume, step->from);
 	if (*names) {
-		switchover_show_say(
-			walk->show, "note",
-			"still shutting down: %s; after three minutes each is switched off; to do that now, "
-			"run on %s: virsh destroy NAME",
-			names, walk->facts->cluster->node[step->from - 1].name);
+		switchover_show_say(walk->show, "note",
+				    "still shutting down: %s; each is switched off when its time is up (three minutes "
+				    "by default); to do that now, "
+				    "run on %s: virsh destroy NAME",
+				    names, walk->facts->cluster->node[step->from - 1].name);
 		*since = 0;
 	}
 	free(names);
@@ -296,12 +297,28 @@ static char *first_error(const struct report *report)
 	return xstrdup("it failed");
 }
 
+/* What did not go as the plan has said, for the guests that have just arrived. */
+static void note_mishaps(const struct switchover_walk *walk, const struct switchover_step *step, struct report *report)
+{
+	const struct node_state *state = &walk->world->state[step->node - 1];
+	const struct switchover_volume *before = &walk->facts->volume[step->volume - 1];
+	for (const struct node_state_guest *g = state->guest; g && g < state->guest + state->guests; g++)
+		for (size_t i = 0; i < before->guests; i++)
+			for (unsigned k = 0; k < GUEST_MISHAPS && strcmp(before->guest[i].name, g->name) == 0; k++)
+				if (g->mishaps & 1U << k)
+					report_warning(report, NULL, "%s %s", g->name, guest_mishap_text(k));
+}
+
 /* The report gets notes of what was done. */
 static int do_step(struct switchover_walk *walk, const struct switchover_step *step, char **why, struct report *report)
 {
 	switch (step->what) {
 	case SWITCHOVER_AWAIT:
-		return await(walk, step, why);
+		if (await(walk, step, why) < 0)
+			return -1;
+		if (step->from && !walk->back)
+			note_mishaps(walk, step, report);
+		return 0;
 	case SWITCHOVER_AWAIT_STOP:
 		return await_stop(walk, step, why);
 	case SWITCHOVER_SETTLE:

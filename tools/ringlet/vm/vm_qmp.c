@@ -3,101 +3,26 @@
 
 #include <errno.h>
 #include <json-c/json.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "base/text.h"
+#include "sys/qmp.h"
 
 /* A QEMU that does not answer in this time hangs. */
 #define PATIENCE_MS 5000
 /* A guest may need a while to release a device. */
 #define UNPLUG_MS 60000
-#define LINE_LIMIT (1U << 20)
 #define SOCKET_TEXT 64
-
-static int dial(const char *path)
-{
-	struct sockaddr_un address = {.sun_family = AF_UNIX};
-	if (strlen(path) >= sizeof address.sun_path) {
-		errno = ENAMETOOLONG;
-		return -1;
-	}
-	memcpy(address.sun_path, path, strlen(path));
-	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (fd >= 0 && connect(fd, (struct sockaddr *)&address, sizeof address) < 0) {
-		int error = errno;
-		close(fd);
-		errno = error;
-		return -1;
-	}
-	return fd;
-}
-
-/* Reads a line byte by byte, because answers are short. Returns false if none came in time. */
-static bool read_line(int fd, int patience_ms, struct text *line)
-{
-	char byte = 0;
-	struct pollfd wait = {.fd = fd, .events = POLLIN};
-	text_free(line);
-	while (byte != '\n') {
-		if (line->length > LINE_LIMIT || poll(&wait, 1, patience_ms) <= 0 || read(fd, &byte, 1) != 1)
-			return false;
-		text_add_bytes(line, &byte, 1);
-	}
-	return true;
-}
-
-/* 1: done; -1 with a report: refused; 0: the line is no answer, but a greeting or an event. */
-static int judge(const char *line, const char *socket, const char *command, struct report *report)
-{
-	struct json_object *object = json_tokener_parse(line), *part, *text;
-	int verdict = 0;
-	if (json_object_object_get_ex(object, "return", NULL))
-		verdict = 1;
-	else if (json_object_object_get_ex(object, "error", &part)) {
-		bool said = json_object_object_get_ex(part, "desc", &text);
-		verdict = report_error(report, socket, "%s: %s", command, said ? json_object_get_string(text) : line);
-	}
-	json_object_put(object);
-	return verdict;
-}
-
-/* Returns the line of the answer, to be freed by the caller; NULL with a report. */
-static char *ask(int fd, const char *socket, const char *command, const char *arguments, struct report *report)
-{
-	struct text line = TEXT_NULL;
-	int verdict = 0;
-	text_add(&line, "{\"execute\":\"%s\"%s%s}\n", command, arguments ? ",\"arguments\":" : "",
-		 arguments ? arguments : "");
-	if (send(fd, line.s, line.length, MSG_NOSIGNAL) == (ssize_t)line.length)
-		while (verdict == 0 && read_line(fd, PATIENCE_MS, &line))
-			verdict = judge(line.s, socket, command, report);
-	if (verdict > 0)
-		return text_take(&line);
-	text_free(&line);
-	if (verdict == 0)
-		report_error(report, socket, "%s: no answer", command);
-	return NULL;
-}
 
 /* Opens a connection that takes commands, and fills in the path of its socket; -1 with a report. */
 static int open_socket(char socket[SOCKET_TEXT], const char *machine, struct report *report)
 {
 	snprintf(socket, SOCKET_TEXT, "%s.qmp", machine);
-	int fd = dial(socket);
-	if (fd < 0)
-		return report_error(report, socket, "no connection, is the machine running? (%s)", strerror(errno));
-	char *answer = ask(fd, socket, "qmp_capabilities", NULL, report);
-	free(answer);
-	if (answer)
-		return fd;
-	close(fd);
-	return -1;
+	return qmp_open(socket, PATIENCE_MS, report);
 }
 
 char *vm_qmp_answer(const char *machine, const char *command, const char *arguments, struct report *report)
@@ -106,7 +31,7 @@ char *vm_qmp_answer(const char *machine, const char *command, const char *argume
 	int fd = open_socket(socket, machine, report);
 	if (fd < 0)
 		return NULL;
-	char *answer = ask(fd, socket, command, arguments, report);
+	char *answer = qmp_ask(fd, socket, command, arguments, PATIENCE_MS, report);
 	close(fd);
 	return answer;
 }
@@ -137,10 +62,10 @@ static int await_gone(int fd, const char *socket, const char *device, struct rep
 	struct text line = TEXT_NULL;
 	int verdict = 0;
 	bool gone = false;
-	while (verdict >= 0 && !(verdict && gone) && read_line(fd, UNPLUG_MS, &line)) {
+	while (verdict >= 0 && !(verdict && gone) && qmp_read_line(fd, UNPLUG_MS, &line)) {
 		gone = gone || is_gone(line.s, device);
 		if (verdict == 0)
-			verdict = judge(line.s, socket, "device_del", report);
+			verdict = qmp_judge(line.s, socket, "device_del", report);
 	}
 	text_free(&line);
 	if (verdict < 0)
@@ -190,7 +115,7 @@ bool vm_events_open(struct vm_events *events, const char *path)
 {
 	static const char begin[] = "{\"execute\":\"qmp_capabilities\"}\n";
 	*events = (struct vm_events)VM_EVENTS_NULL;
-	events->fd = dial(path);
+	events->fd = qmp_dial(path);
 	if (events->fd >= 0 && send(events->fd, begin, sizeof begin - 1, MSG_NOSIGNAL) == (ssize_t)sizeof begin - 1)
 		return true;
 	vm_events_close(events);

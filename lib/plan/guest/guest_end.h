@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_GUEST_END_H
+#define RINGLET_GUEST_END_H
+
+/* How a guest has ended. */
+
+#include "plan/guest/guest.h"
+
+#define GUEST_LAST_STOP "last-stop"	      /* in its folder; see below */
+#define GUEST_MOVING "/run/ringlet/moving-%s" /* locked while it is copied; not on the volume, which would be busy */
+#define GUEST_WANTED "/run/ringlet/wanted-%s" /* somebody has asked to start it since it last ran on this node */
+
+/* What went wrong at its last stop and the start after it. Its file GUEST_LAST_STOP has a line with the word of each. */
+enum guest_mishap { GUEST_UNSAVED, GUEST_UNPLUGGED, GUEST_UNRESTORED, GUEST_MISHAPS };
+
+const char *guest_mishap_word(enum guest_mishap mishap);
+const char *guest_mishap_text(enum guest_mishap mishap); /* to stand behind the guest's name */
+/* Those that the text names (NULL: none), as bits: 1 << GUEST_UNSAVED. */
+unsigned guest_mishaps(const char *text);
+
+/* From the end of libvirt's log of the guest: its own system has switched it off. */
+bool guest_end_is_shutdown(const char *log);
+
+#endif

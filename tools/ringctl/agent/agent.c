@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl agent`: what Pacemaker's agent ocf:ringlet:guest does with a guest. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <syslog.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/option.h"
+#include "base/read_file.h"
+#include "lender.h"
+#include "memory.h"
+#include "plan/guest/guest_end.h"
+#include "plan/ha/ha_names.h"
+#include "power.h"
+#include "ringctl/commands.h"
+#include "ringctl/guest/guest_platform.h"
+#include "ringctl/guest/guest_read.h"
+#include "settle.h"
+#include "sys/backup_job.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "sys/pacemaker.h"
+#include "sys/publish.h"
+#include "tpm.h"
+
+static const char help[] = "usage: ringctl agent start | stop | monitor VOLUME GUEST [--probe]\n\n"
+			   "Pacemaker's resource agent ocf:ringlet:guest calls this. People use 'ringctl guest'.\n\n"
+			   "  --probe        monitor: Pacemaker does not know yet whether the guest runs\n"
+			   "  --root FOLDER  read a captured tree\n\n"
+			   "Exit status: 0 done or running, 1 failed, 2 usage, 7 not running.\n";
+
+enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
+
+/*
+ * Seconds for saving and shutting down together. If a stop takes an hour, its node is fenced. When Pacemaker itself
+ * stops, as its node does, it gives up after 20 minutes.
+ */
+#define STOP_SECONDS 3420
+#define STOP_SECONDS_LEAVING 1020
+/* A volume follows within minutes. After this time, ringctl was interrupted. */
+#define VISIT_SECONDS 7200
+#define LOCK_SECONDS 120
+
+struct job {
+	struct place place;
+	const char *guest;
+	bool probe;
+};
+
+/* The defaults, if they cannot be read: `ringctl care` complains about that. */
+static struct guest_settings settings_of(const struct job *job)
+{
+	struct guest_settings settings = GUEST_SETTINGS_NULL;
+	struct report ignored = REPORT_NULL;
+	char *text = read_file(place_file(&job->place, job->guest, GUEST_SETTINGS).s, NULL, 64U << 10);
+	if (text && guest_settings_read(&settings, GUEST_SETTINGS, text, &ignored) < 0)
+		settings = (struct guest_settings)GUEST_SETTINGS_NULL;
+	report_free(&ignored);
+	free(text);
+	return settings;
+}
+
+static unsigned shutdown_seconds(const struct job *job)
+{
+	const struct guest_settings settings = settings_of(job);
+	return guest_shutdown_seconds(&settings);
+}
+
+/* For whoever waits for the guest, on whichever node, and for the journal. */
+static void note_mishap(const struct job *job, enum guest_mishap mishap)
+{
+	const struct path path = place_file(&job->place, job->guest, GUEST_LAST_STOP);
+	char *old = read_file(path.s, NULL, 256), *new = xasprintf("%s%s\n", old ? old : "", guest_mishap_word(mishap));
+	report_warning(job->place.report, job->guest, "%s", guest_mishap_text(mishap));
+	if (!*job->place.root)
+		syslog(LOG_WARNING, "%s %s", job->guest, guest_mishap_text(mishap));
+	publish(path.s, new, strlen(new), 0644, job->place.report);
+	free(new);
+	free(old);
+}
+
+static bool is_elsewhere(const struct job *job, struct away *away)
+{
+	return place_away(&job->place, job->guest, away) && strcmp(away->node, job->place.node) != 0;
+}
+
+/* --- start -------------------------------------------------------------------------------------- */
+
+static int may_start(const struct job *job)
+{
+	const struct place *place = &job->place;
+	const struct path path = place_file(place, job->guest, GUEST_DOMAIN);
+	struct guest_facts facts = {0};
+	char *xml = read_file(path.s, NULL, 1U << 20);
+	/* The definition in a copy of another guest's folder would start that guest, on its own disks. */
+	bool own = xml && guest_read(&facts, xml) == 0 && strcmp(facts.name, job->guest) == 0;
+	guest_facts_free(&facts);
+	free(xml);
+	if (!own)
+		return report_error(place->report, NULL, "%s does not define a guest named %s", path.s, job->guest);
+	const struct path moving = place_path(place, GUEST_MOVING, job->guest);
+	if (access(moving.s, F_OK) < 0)
+		return 0;
+	int lock = place_lock(moving.s, 0);
+	if (lock < 0)
+		return report_error(place->report, NULL, "%s is being moved to another volume", job->guest);
+	close(lock);
+	return 0;
+}
+
+static int start(const struct job *job)
+{
+	const struct place *place = &job->place;
+	if (may_start(job) < 0)
+		return OCF_ERR_GENERIC;
+	if (place_has(place, job->guest, GUEST_AWAY)) {
+		enum settled settled = settle_soon(place, job->guest, 0);
+		if (settled != SETTLED_LOST)
+			return settled == SETTLED_RUNS ? OCF_SUCCESS : OCF_ERR_GENERIC;
+	}
+	unlink(place_path(place, GUEST_WANTED, job->guest).s);
+	int restored = tpm_release(place, job->guest) < 0 ? -1 : memory_restore(place, job->guest);
+	if (restored == MEMORY_SET_ASIDE)
+		note_mishap(job, GUEST_UNRESTORED);
+	if (restored > 0 && !place_process(place, job->guest)) {
+		guest_mend(place_file(place, job->guest, NULL).s, place->report);
+		restored = power_boot(place, job->guest);
+	}
+	if (restored < 0)
+		return OCF_ERR_GENERIC;
+	unlink(place_file(place, job->guest, GUEST_KEEP).s);
+	return OCF_SUCCESS;
+}
+
+/* --- stop --------------------------------------------------------------------------------------- */
+
+/* Otherwise a guest that has gone ahead is only stopped because its volume moves to where it is. */
+static bool is_wanted_off(const struct job *job)
+{
+	char *path = xasprintf("//nvpair[@name='stop-all-resources' and @value='true'] | //primitive[@id='" HA_GUEST
+			       "']/meta_attributes/nvpair[@name='target-role' and @value='Stopped']",
+			       job->guest);
+	struct run r = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path)};
+	bool found = run(&r) == 0;
+	run_free(&r);
+	free(path);
+	return found;
+}
+
+static unsigned stop_seconds(void)
+{
+	struct run r = {.argv = RUN_ARGV("systemctl", "is-active", "pacemaker.service")};
+	run(&r);
+	bool leaving = starts_with(r.output, "deactivating");
+	run_free(&r);
+	return leaving ? STOP_SECONDS_LEAVING : STOP_SECONDS;
+}
+
+static void stop_there(const struct job *job, const char *node)
+{
+	char seconds[16];
+	const unsigned limit = (unsigned)clock_sooner(shutdown_seconds(job), stop_seconds() - LOCK_SECONDS);
+	snprintf(seconds, sizeof seconds, "%u", limit);
+	struct run halt = {.argv = RUN_ARGV(PLACE_VISIT, "halt", job->place.volume, job->guest, seconds),
+			   .seconds = limit + 90};
+	unlink(place_file(&job->place, job->guest, GUEST_LAST_STOP).s);
+	if (place_run(node, &halt) < 0)
+		report_error(job->place.report, node, "%s", halt.reason);
+	else if (strstr(halt.output, guest_mishap_word(GUEST_UNPLUGGED)))
+		note_mishap(job, GUEST_UNPLUGGED);
+	run_free(&halt);
+	settle_soon(&job->place, job->guest, LOCK_SECONDS);
+	lender_close(&job->place, node);
+}
+
+static int stop_here(const struct job *job)
+{
+	const struct place *place = &job->place;
+	const bool keep = place_has(place, job->guest, GUEST_KEEP);
+	const unsigned own = shutdown_seconds(job);
+	const unsigned all = keep || own > STOP_SECONDS_LEAVING ? stop_seconds() : own;
+	const double end = clock_now() + all;
+	unlink(place_file(place, job->guest, GUEST_LAST_STOP).s);
+	if (keep && memory_save(place, job->guest, all - GUEST_SHUTDOWN_SECONDS) == 0)
+		return 0;
+	if (keep)
+		note_mishap(job, GUEST_UNSAVED);
+	if (power_shut_down(place, job->guest, clock_sooner(own, end - clock_now())))
+		return 0;
+	note_mishap(job, GUEST_UNPLUGGED); /* first, for whoever waits for the process to end */
+	return power_cut(place, job->guest);
+}
+
+static int stop(const struct job *job)
+{
+	const struct place *place = &job->place;
+	struct away away;
+	if (place_has(place, job->guest, GUEST_DOMAIN))
+		backup_job_end(place->root, place->volume, job->guest, place->report);
+	if (place_away(place, job->guest, &away) && place_process(place, job->guest)) {
+		hypervisor_abort_job(job->guest, NULL); /* its migration must not delay the stop */
+		settle_soon(place, job->guest, LOCK_SECONDS);
+	}
+	if (!place_process(place, job->guest) && is_elsewhere(job, &away) && is_wanted_off(job))
+		stop_there(job, away.node);
+	if (place_process(place, job->guest) &&
+	    (place_has(place, job->guest, GUEST_DOMAIN) ? stop_here(job) : power_cut(place, job->guest)) < 0)
+		return OCF_ERR_GENERIC;
+	if (place_away(place, job->guest, &away) && !is_elsewhere(job, &away))
+		settle(place, job->guest); /* the state of its TPM has to be on the volume before that leaves */
+	return OCF_SUCCESS;
+}
+
+/* --- monitor ------------------------------------------------------------------------------------ */
+
+/* Pacemaker is told that the guest is to be off, as by `ringctl guest stop`. So it never sees a failure. */
+static bool stays_off(const struct job *job)
+{
+	const struct place *place = &job->place;
+	const struct guest_settings settings = settings_of(job);
+	if (job->probe || !settings.stays_off || !power_went_off(place, job->guest) ||
+	    access(place_path(place, GUEST_WANTED, job->guest).s, F_OK) == 0)
+		return false;
+	char *name = xasprintf(settings.autostart ? HA_GUEST : HA_ATTR_RUN, job->guest);
+	unlink(place_file(place, job->guest, GUEST_LAST_STOP).s);
+	if (!*place->root)
+		syslog(LOG_NOTICE, "%s has shut itself down, and stays off", job->guest);
+	if (settings.autostart)
+		ha_meta(name, "target-role", "Stopped", place->report);
+	else
+		ha_transient_attribute(place->node, name, NULL, place->report);
+	free(name);
+	return true; /* if Pacemaker was not reached, the next look tells it again */
+}
+
+static void fetch_if_late(const struct job *job)
+{
+	struct away away;
+	struct stat st;
+	if (is_elsewhere(job, &away) && stat(place_file(&job->place, job->guest, GUEST_AWAY).s, &st) == 0 &&
+	    time(NULL) - st.st_mtime > VISIT_SECONDS) {
+		char *unit = xasprintf("--unit=ringlet-back-%s", job->guest); /* one at a time */
+		place_do(&job->place, NULL,
+			 RUN_ARGV("systemd-run", "--quiet", "--collect", unit, PLACE_VISIT, "back", job->place.volume,
+				  away.node, job->guest));
+		free(unit);
+	}
+}
+
+static int monitor(const struct job *job)
+{
+	const struct place *place = &job->place;
+	int state, reason;
+	/* It is looked for before its mark is: a guest that is leaving has its mark before its process ends. */
+	const bool runs = place_process(place, job->guest);
+	if (place_has(place, job->guest, GUEST_AWAY)) {
+		if (settle_soon(place, job->guest, 0) != SETTLED_RUNS)
+			return OCF_NOT_RUNNING;
+		fetch_if_late(job);
+		return OCF_SUCCESS;
+	}
+	if (!runs && !place_process(place, job->guest))
+		return stays_off(job) ? OCF_SUCCESS : OCF_NOT_RUNNING;
+	/* Pacemaker has to know of a guest that runs where its volume is not, unless it is only ahead of that. */
+	if (!place_has(place, job->guest, GUEST_DOMAIN))
+		return access(place_path(place, PLACE_SOCKET, place->volume).s, F_OK) == 0 ? OCF_NOT_RUNNING
+											   : OCF_SUCCESS;
+	memory_tidy(place, job->guest);
+	/* A definition may keep the process after a crash. If libvirt hangs, the guest does not. */
+	if (hypervisor_state(job->guest, &state, &reason, NULL) != 0 || state != VIR_DOMAIN_CRASHED)
+		return OCF_SUCCESS;
+	report_error(place->report, NULL, "%s has crashed", job->guest);
+	return OCF_ERR_GENERIC;
+}
+
+/* --- the command ---------------------------------------------------------------------------------- */
+
+struct wish {
+	int (*action)(const struct job *job);
+	const char *volume, *guest;
+};
+
+static const char *take_words(void *to, int count, char **words)
+{
+	struct wish *wish = to;
+	if (count != 3)
+		return "give the action, the volume and the guest";
+	*wish = (struct wish){.volume = words[1], .guest = words[2]};
+	wish->action = strcmp(words[0], "start") == 0 ? start : strcmp(words[0], "stop") == 0 ? stop : NULL;
+	if (strcmp(words[0], "monitor") == 0)
+		wish->action = monitor;
+	return wish->action ? guest_name_wrong(wish->guest) : option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
+}
+
+int cmd_agent(int argc, char **argv)
+{
+	struct report report = REPORT_NULL;
+	struct wish wish;
+	struct job job = {0};
+	const char *root = "";
+	const struct option_row rows[] = {{"probe", .flag = &job.probe}, {"root", .text = &root}, {0}};
+	int status = option_read(&(struct option_line){help, rows, NULL, take_words}, &wish, argc, argv);
+	if (status >= 0)
+		return status;
+	job.guest = wish.guest;
+	status = place_init(&job.place, root, wish.volume, &report) < 0 ? OCF_ERR_GENERIC : wish.action(&job);
+	report_print(&report, stderr, false);
+	if (status == OCF_ERR_GENERIC && report.count) /* Pacemaker shows this line beside the failure */
+		fprintf(stderr, "ocf-exit-reason:%s\n", report.messages[report.count - 1].text);
+	report_free(&report);
+	return status;
+}

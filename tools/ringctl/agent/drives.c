@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "drives.h"
+
+#include <errno.h>
+#include <json-c/json.h>
+#include <libvirt/libvirt-qemu.h>
+#include <pwd.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "sys/hypervisor.h"
+#include "visitor.h"
+
+#define SECONDS 90 /* for all drives; requests that are on their way have to end first */
+#define PROFILE "libvirt-%s"
+
+/* --- in the process that talks to libvirt ------------------------------------------------------ */
+
+/* Returns what QEMU answers; NULL: it refuses, and the reason is the work's answer. */
+static struct json_object *ask(struct hypervisor *h, const char *command, struct json_object *arguments)
+{
+	struct json_object *request = json_object_new_object(), *done;
+	char *line;
+	json_put_string(request, "execute", command);
+	json_object_object_add(request, "arguments", arguments);
+	if (VIR(virDomainQemuMonitorCommand)(h->domain, json_object_to_json_string(request), &line, 0) < 0)
+		return NULL;
+	struct json_object *answer = json_tokener_parse(line);
+	if (json_object_object_get_ex(answer, "return", &done))
+		return done;
+	text_add(&h->answer, "%s: %s", command, json_string(json_member(answer, "error", json_type_object), "desc"));
+	return NULL;
+}
+
+/* The driver of a block node; "": there is no such node. */
+static const char *driver_of(struct json_object *nodes, const char *name)
+{
+	for (size_t i = 0; i < json_object_array_length(nodes); i++)
+		if (strcmp(json_string(json_object_array_get_idx(nodes, i), "node-name"), name) == 0)
+			return json_string(json_object_array_get_idx(nodes, i), "drv");
+	return "";
+}
+
+static struct json_object *named(const char *name)
+{
+	struct json_object *node = json_object_new_object();
+	json_put_string(node, "node-name", name);
+	return node;
+}
+
+/* below: NULL for the file itself, else the node that this one only passes on. */
+static bool add_node(struct hypervisor *h, const struct visitor_drive *drive, const char *name, const char *below)
+{
+	struct json_object *node = named(name), *cache = json_object_new_object();
+	json_put_string(node, "driver", below ? "raw" : "file");
+	json_put_string(node, below ? "file" : "filename", below ? below : drive->file);
+	if (!below)
+		json_put_string(node, "aio", drive->direct && !drive->unmap ? "native" : "threads");
+	json_put_bool(node, "read-only", drive->read_only);
+	json_put_string(node, "discard", drive->unmap ? "unmap" : "ignore");
+	json_put_bool(cache, "direct", drive->direct);
+	json_object_object_add(node, "cache", cache);
+	return ask(h, "blockdev-add", node);
+}
+
+static bool attach(struct hypervisor *h, const struct visitor_drive *drive, const char *node)
+{
+	struct json_object *arguments = json_object_new_object();
+	json_put_string(arguments, "path", drive->device);
+	json_put_string(arguments, "property", "drive");
+	json_put_string(arguments, "value", node);
+	return ask(h, "qom-set", arguments);
+}
+
+/*
+ * libvirt goes on using its name for the drive's node, so a node of that name has to be there again in the end. This
+ * goes on wherever an earlier try has ended.
+ */
+static bool use_file(struct hypervisor *h, struct json_object *nodes, const struct visitor_drive *drive)
+{
+	const char *file = xasprintf("ringlet-%s", drive->target), *driver = driver_of(nodes, drive->node);
+	if (!*driver_of(nodes, file) && !add_node(h, drive, file, NULL))
+		return false;
+	if (strcmp(driver, "nbd") == 0 && !(attach(h, drive, file) && ask(h, "blockdev-del", named(drive->node))))
+		return false;
+	return (strcmp(driver, "raw") == 0 || add_node(h, drive, drive->node, file)) && attach(h, drive, drive->node);
+}
+
+static struct json_object *all_nodes(struct hypervisor *h)
+{
+	return ask(h, "query-named-block-nodes", json_tokener_parse("{\"flat\":true}"));
+}
+
+static int use_files(struct hypervisor *h)
+{
+	const struct visitor *visitor = h->with;
+	struct json_object *nodes = all_nodes(h);
+	for (size_t i = 0; nodes && i < visitor->drives; i++)
+		if (visitor->drive[i].exported && !use_file(h, nodes, &visitor->drive[i])) {
+			if (h->answer.length)
+				text_add(&h->answer, " (%s)", visitor->drive[i].target);
+			return -1;
+		}
+	if (!nodes || !(nodes = all_nodes(h)))
+		return -1;
+	for (size_t i = 0; i < json_object_array_length(nodes); i++)
+		if (strcmp(json_string(json_object_array_get_idx(nodes, i), "drv"), "nbd") == 0) {
+			text_add(&h->answer, "QEMU still uses an export");
+			return -1;
+		}
+	return 0;
+}
+
+/* --- what libvirt would have prepared ------------------------------------------------------------ */
+
+static int permit(const struct visitor *visitor, const char *guest, const char *xml, struct report *report)
+{
+	char *name = xasprintf(PROFILE, visitor->uuid), *profile = xasprintf("/etc/apparmor.d/libvirt/%s", name);
+	char *files = visitor_definition(xml, VISITOR_AT_HOME, NULL);
+	struct run r = {.argv = RUN_ARGV("/usr/lib/libvirt/virt-aa-helper", "--replace", "--uuid", name),
+			.input = files,
+			.input_length = files ? strlen(files) : 0};
+	int result = access(profile, F_OK) == 0 && run(&r) < 0 ? report_error(report, guest, "%s", r.reason) : 0;
+	run_free(&r);
+	free(files);
+	free(profile);
+	free(name);
+	return result;
+}
+
+/* xml is to be freed, and so is the visitor. */
+static int look(struct visitor *visitor, char **xml, const char *guest, struct report *report)
+{
+	*visitor = (struct visitor){0};
+	if (hypervisor_xml(guest, 0, xml, report) != 0)
+		return -1;
+	return visitor_read(visitor, *xml) < 0 ? report_error(report, guest, "its definition is not understood") : 0;
+}
+
+int drives_permit(const char *guest, struct report *report)
+{
+	struct visitor visitor;
+	char *xml;
+	int result = look(&visitor, &xml, guest, report) < 0 ? -1 : permit(&visitor, guest, xml, report);
+	visitor_free(&visitor);
+	free(xml);
+	return result;
+}
+
+int drives_use_files(const struct place *place, const char *guest)
+{
+	const struct passwd *qemu = *place->root ? NULL : getpwnam("libvirt-qemu");
+	struct visitor visitor;
+	char *xml;
+	int result = look(&visitor, &xml, guest, place->report);
+	for (size_t i = 0; qemu && i < visitor.drives; i++)
+		if (visitor.drive[i].exported && chown(visitor.drive[i].file, qemu->pw_uid, qemu->pw_gid) < 0)
+			result = report_error(place->report, visitor.drive[i].file, "%s", strerror(errno));
+	if (result == 0)
+		result = permit(&visitor, guest, xml, place->report);
+	if (result == 0 && hypervisor_do(guest, SECONDS, use_files, &visitor, NULL, place->report) != 0)
+		result = -1;
+	visitor_free(&visitor);
+	free(xml);
+	return result;
+}

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "lender.h"
+
+#include <errno.h>
+#include <json-c/json.h>
+#include <netdb.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/ha/ha_names.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "sys/publish.h"
+#include "sys/qmp.h"
+
+#define PORT "1080%s" /* and the volume's number */
+#define PATIENCE_MS 30000
+#define START_SECONDS 20
+
+/* --- the list ------------------------------------------------------------------------------- */
+
+/*
+ * Only a disk changes hands by QEMU's lock. A QEMU that starts asks which parts of the UEFI settings are zero, and an
+ * export that may not write refuses that. They are written only by the copy of the guest that runs.
+ */
+struct lent {
+	const char *guest, *file;
+	bool writable, locked;
+};
+
+struct list {
+	char *text;
+	struct lent *line;
+	size_t lines;
+};
+
+static struct list list_read(const struct place *place)
+{
+	struct list list = {.text = read_file(place_path(place, PLACE_LIST, place->volume).s, NULL, 16U << 20)};
+	for (char *rest = list.text, *line; (line = strsep(&rest, "\n"));) {
+		const char *guest = strsep(&line, " "), *device = strsep(&line, " ");
+		if (!strsep(&line, " ") || !line)
+			continue;
+		list.line = xrealloc(list.line, (list.lines + 1) * sizeof *list.line);
+		list.line[list.lines++] =
+			(struct lent){guest, line, strcmp(device, "cdrom") != 0, strcmp(device, "disk") == 0};
+	}
+	return list;
+}
+
+static void list_free(struct list *list)
+{
+	free(list->text);
+	free(list->line);
+}
+
+/* The first line with that file, of that guest or of any (NULL); NULL: none. */
+static const struct lent *list_find(const struct list *list, const char *guest, const char *file)
+{
+	for (size_t i = 0; i < list->lines; i++)
+		if (strcmp(list->line[i].file, file) == 0 && (!guest || strcmp(list->line[i].guest, guest) == 0))
+			return &list->line[i];
+	return NULL;
+}
+
+bool lender_has(const struct place *place, const char *guest, const struct visitor *visitor)
+{
+	struct list list = list_read(place);
+	bool all = true;
+	for (size_t i = 0; i < visitor->drives; i++)
+		all = all && list_find(&list, guest, visitor->drive[i].file);
+	list_free(&list);
+	return all;
+}
+
+/* A guest that runs on neither node adds nothing. */
+static void list_add(struct text *list, const struct place *place, const char *visited, const char *guest)
+{
+	struct run there = {.argv = RUN_ARGV("virsh", "dumpxml", guest)};
+	struct visitor visitor = {0};
+	char *xml = NULL;
+	if (place_process(place, guest))
+		hypervisor_xml(guest, 0, &xml, place->report);
+	else if (place_run(visited, &there) == 0)
+		xml = xstrdup(there.output);
+	if (xml)
+		visitor_read(&visitor, xml);
+	for (const struct visitor_drive *d = visitor.drive; d && d < visitor.drive + visitor.drives; d++)
+		text_add(list, "%s %s %s %s\n", guest,
+			 d->read_only ? "cdrom"
+			 : d->flash   ? "flash"
+				      : "disk",
+			 d->target, d->file);
+	visitor_free(&visitor);
+	run_free(&there);
+	free(xml);
+}
+
+static int list_write(const struct place *place, const char *visited, char *const *guests)
+{
+	struct text list = TEXT_NULL;
+	struct argv gone = place_gone(place);
+	for (size_t i = 0; i < gone.count; i++)
+		list_add(&list, place, visited, gone.word[i]);
+	for (; guests && *guests; guests++)
+		if (!place_has(place, *guests, GUEST_AWAY))
+			list_add(&list, place, visited, *guests);
+	int result = publish(place_path(place, PLACE_LIST, place->volume).s, list.s, list.length, 0644, place->report);
+	argv_free(&gone);
+	text_free(&list);
+	return result;
+}
+
+/* --- on the node that has the volume -------------------------------------------------------- */
+
+/* verb for ringlet-NAME@rK.KIND. */
+static int unit(const struct place *place, const char *node, const char *verb, const char *name, const char *kind)
+{
+	char word[64];
+	snprintf(word, sizeof word, "ringlet-%s@%s.%s", name, place->volume, kind);
+	return place_do(place, node, RUN_ARGV("systemctl", verb, word));
+}
+
+/* Its monitor answers only when all exports are there. */
+static bool answers(const struct place *place)
+{
+	struct report ignored = REPORT_NULL;
+	int fd = qmp_open(place_path(place, PLACE_LENDER, place->volume).s, PATIENCE_MS, &ignored);
+	report_free(&ignored);
+	if (fd >= 0)
+		close(fd);
+	return fd >= 0;
+}
+
+static bool listens(const struct place *place)
+{
+	int fd = qmp_dial(place_path(place, PLACE_LENDER, place->volume).s);
+	if (fd >= 0)
+		close(fd);
+	return fd >= 0;
+}
+
+int lender_start(const struct place *place, const char *visited, char *const *guests)
+{
+	if (listens(place))
+		return 0;
+	if (list_write(place, visited, guests) < 0 || unit(place, NULL, "start", "lend", "service") < 0)
+		return -1;
+	const struct await wait = await_begin(START_SECONDS, 0.2);
+	while (!answers(place)) /* libvirt would wait for it without end */
+		if (!await_more(&wait))
+			return report_error(place->report, NULL,
+					    "the disks of %s cannot be lent; see journalctl -u ringlet-lend@%s",
+					    place->volume, place->volume);
+	return 0;
+}
+
+int lender_announce(const struct place *place, const char *visited)
+{
+	const struct place there = {.root = ""};
+	const struct path list = place_path(place, PLACE_LIST, place->volume);
+	const struct path from = place_path(place, PLACE_FROM, place->volume);
+	char *text = xasprintf("%s-ring:" PORT "\n", place->node, place->volume + 1);
+	int result = publish(from.s, text, strlen(text), 0644, place->report);
+	free(text);
+	if (result < 0 || place_give(place, visited, list.s, place_path(&there, PLACE_LIST, place->volume).s) < 0 ||
+	    place_give(place, visited, from.s, place_path(&there, PLACE_FROM, place->volume).s) < 0)
+		return -1;
+	return unit(place, visited, "start", "visit", "socket");
+}
+
+/* The export itself is asked for the names of its block nodes, because release 0.2.0 may have started it. */
+static int switch_nodes(const struct place *place, int fd, const char *guest, bool writes)
+{
+	const struct path socket = place_path(place, PLACE_LENDER, place->volume);
+	char *line = qmp_ask(fd, socket.s, "query-named-block-nodes", "{\"flat\":true}", PATIENCE_MS, place->report);
+	struct json_object *answer = line ? json_tokener_parse(line) : NULL;
+	struct json_object *nodes = json_member(answer, "return", json_type_array);
+	struct list list = list_read(place);
+	int result = nodes ? 0 : -1;
+	for (size_t i = 0; result == 0 && i < json_object_array_length(nodes); i++) {
+		struct json_object *node = json_object_array_get_idx(nodes, i);
+		const struct lent *lent = list_find(&list, guest, json_string(node, "file"));
+		if (!lent || !lent->locked)
+			continue;
+		char *arguments = xasprintf("{\"node-name\":\"%s\",\"active\":%s}", json_string(node, "node-name"),
+					    writes ? "true" : "false");
+		char *done = qmp_ask(fd, socket.s, "blockdev-set-active", arguments, PATIENCE_MS, place->report);
+		result = done ? 0 : -1;
+		free(done);
+		free(arguments);
+	}
+	list_free(&list);
+	json_object_put(answer);
+	free(line);
+	return result;
+}
+
+int lender_switch(const struct place *place, const char *guest, bool writes)
+{
+	if (!writes && !listens(place))
+		return 0;
+	int fd = qmp_open(place_path(place, PLACE_LENDER, place->volume).s, PATIENCE_MS, place->report);
+	if (fd < 0)
+		return -1;
+	int result = switch_nodes(place, fd, guest, writes);
+	close(fd);
+	return result;
+}
+
+/* If the visited node does not answer, its socket stays, which does no harm. */
+void lender_close(const struct place *place, const char *visited)
+{
+	struct argv gone = place_gone(place);
+	bool idle = gone.count == 0, is_here = visited && strcmp(visited, place->node) == 0;
+	char *socket = xasprintf("ringlet-visit@%s.socket", place->volume);
+	char *service = xasprintf("ringlet-visit@%s.service", place->volume);
+	struct run stop = {.argv = RUN_ARGV("systemctl", "stop", socket, service)};
+	if (idle && listens(place))
+		unit(place, NULL, "stop", "lend", "service");
+	if (idle && visited)
+		place_run(is_here ? NULL : visited, &stop);
+	run_free(&stop);
+	free(service);
+	free(socket);
+	argv_free(&gone);
+}
+
+/* --- the services ----------------------------------------------------------------------------- */
+
+static void add_object(struct argv *argv, const char *option, struct json_object *object)
+{
+	argv_pair(argv, option, "%s", json_object_to_json_string_ext(object, JSON_C_TO_STRING_NOSLASHESCAPE));
+	json_object_put(object);
+}
+
+/* QEMU's names are short and begin with a letter, so they are not made of the guest's. */
+static void add_export(struct argv *argv, const struct lent *lent, size_t number, bool visited)
+{
+	struct json_object *node =
+		json_tokener_parse("{\"driver\":\"file\",\"aio\":\"native\",\"cache\":{\"direct\":true}}");
+	struct json_object *export = json_tokener_parse("{\"type\":\"nbd\"}");
+	char name[32];
+	snprintf(name, sizeof name, "d%zu", number);
+	json_put_string(node, "node-name", name);
+	json_put_string(node, "filename", lent->file);
+	json_put_bool(node, "read-only", !lent->writable);
+	if (visited || !lent->locked) /* a visitor takes its file while this still has it open */
+		json_put_string(node, "locking", "off");
+	json_put_string(export, "id", name);
+	json_put_string(export, "node-name", name);
+	json_put_string(export, "name", lent->file);
+	if (lent->writable) {
+		json_put_bool(node, "active", visited || !lent->locked);
+		json_put_bool(export, "writable", true);
+		json_put_bool(export, "allow-inactive", true);
+		json_put_bool(export, "writethrough", true);
+	}
+	add_object(argv, "--blockdev", node);
+	add_object(argv, "--export", export);
+}
+
+static int become(const struct place *place, struct argv *argv)
+{
+	execvp(argv->word[0], argv->word);
+	report_error(place->report, argv->word[0], "cannot be started: %s", strerror(errno));
+	argv_free(argv);
+	return -1;
+}
+
+/* Guests may share a CD, which is exported once. */
+static int export_all(const struct place *place, bool visited)
+{
+	struct argv argv = ARGV_NULL;
+	struct list list = list_read(place);
+	argv_add(&argv, "qemu-storage-daemon");
+	if (visited)
+		argv_pair(&argv, "--nbd-server", "addr.type=fd,addr.str=3,max-connections=0");
+	else
+		argv_pair(&argv, "--nbd-server",
+			  "addr.type=inet,addr.host=%s-ring,addr.port=" PORT ",max-connections=0", place->node,
+			  place->volume + 1);
+	for (size_t i = 0; i < list.lines; i++)
+		if (list_find(&list, NULL, list.line[i].file) == &list.line[i])
+			add_export(&argv, &list.line[i], i + 1, visited);
+	if (!visited) {
+		argv_pair(&argv, "--chardev", "socket,id=c,path=%s,server=on,wait=off",
+			  place_path(place, PLACE_LENDER, place->volume).s);
+		argv_pair(&argv, "--monitor", "chardev=c");
+	}
+	list_free(&list);
+	return become(place, &argv);
+}
+
+int lender_lend(const struct place *place)
+{
+	unlink(place_path(place, PLACE_LENDER, place->volume).s);
+	return export_all(place, false);
+}
+
+static bool accepts(const char *host, const char *port)
+{
+	const struct addrinfo wish = {.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};
+	const struct timeval patience = {.tv_sec = 1};
+	struct addrinfo *address;
+	if (getaddrinfo(host, port, &wish, &address) != 0)
+		return false;
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	bool connected = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience) == 0 &&
+			 connect(fd, address->ai_addr, address->ai_addrlen) == 0;
+	if (fd >= 0)
+		close(fd);
+	freeaddrinfo(address);
+	return connected;
+}
+
+static bool has_volume(const struct place *place)
+{
+	return access(place_path(place, GUESTS_FOLDER, place->volume).s, F_OK) == 0 &&
+	       access(place_path(place, PLACE_PARTING, place->volume).s, F_OK) < 0;
+}
+
+/* Connections wait in the socket until somebody has the volume: a guest that is refused tries again only after seconds. */
+int lender_serve(const struct place *place)
+{
+	for (; !has_volume(place); clock_pause(0.2)) {
+		char *from = read_file(place_path(place, PLACE_FROM, place->volume).s, NULL, 256), host[128], port[8];
+		bool lends = from && sscanf(from, "%127[^:]:%7s", host, port) == 2 && accepts(host, port);
+		free(from);
+		if (!lends)
+			continue;
+		struct argv argv = ARGV_NULL;
+		argv_add(&argv, "/usr/lib/systemd/systemd-socket-proxyd");
+		argv_pair(&argv, "--exit-idle-time=10ms", "%s:%s", host, port);
+		return become(place, &argv);
+	}
+	return export_all(place, true);
+}
+
+/* A connection to a node that lost its power would stay open for a quarter of an hour. */
+void lender_turn(const struct place *place)
+{
+	char *service = xasprintf("ringlet-visit@%s.service", place->volume);
+	struct run show = {.argv = RUN_ARGV("systemctl", "show", "--property", "MainPID", "--value", service)};
+	pid_t pid = run(&show) == 0 ? (pid_t)strtol(show.output, NULL, 10) : 0;
+	char *name = pid > 0 ? read_file(place_path(place, "/proc/%d/comm", pid).s, NULL, 64) : NULL;
+	if (name && starts_with(name, "systemd-socket"))
+		kill(pid, SIGTERM);
+	free(name);
+	run_free(&show);
+	free(service);
+}

@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "memory.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "plan/ha/ha_names.h"
+#include "power.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "sys/publish.h"
+#include "sys/xml.h"
+#include "visitor.h"
+
+#define RESTORE_SECONDS 3300
+#define RESTORING "restoring" /* the folder of the file while it is read */
+
+/* NAME.state, with something before and behind the name. */
+static struct path state_file(const struct place *place, const char *guest, const char *before, const char *behind)
+{
+	return place_path(place, GUESTS_FOLDER "/%s/%s%s%s", place->volume, guest, before, guest, behind);
+}
+
+static int move(const struct place *place, const char *from, const char *to)
+{
+	if (rename(from, to) < 0 || sync_folder_of(to) < 0 || sync_folder_of(from) < 0)
+		return report_error(place->report, from, "%s", strerror(errno));
+	return 0;
+}
+
+/* --- saving ----------------------------------------------------------------------------------- */
+
+struct saving {
+	const char *guest;
+	struct path file;
+	char *request;
+	off_t size;   /* of the file, at which the pass that is being written becomes the last */
+	double hurry; /* the time for the same; 0: it is the last */
+};
+
+/* NULL: the guest has no disk of its own, and libvirt would let it go on. A disk that is not named gets an overlay. */
+static char *snapshot_request(const char *xml, const char *file)
+{
+	xmlDoc *domain = xml_parse(xml),
+	       *doc = xml_parse("<domainsnapshot><memory snapshot='external'/><disks/></domainsnapshot>");
+	xmlNode *request = xmlDocGetRootElement(doc), *disks = xml_child(request, "disks");
+	const xmlNode *devices = domain ? xml_child(xmlDocGetRootElement(domain), "devices") : NULL;
+	xmlSetProp(xml_child(request, "memory"), BAD_CAST "file", BAD_CAST file);
+	for (const xmlNode *disk = xml_child(devices, "disk"); disk; disk = disk->next) {
+		char word[32];
+		xml_attribute(word, sizeof word, disk, "device");
+		if (!xml_is(disk, "disk") || strcmp(word, "cdrom") == 0)
+			continue;
+		xml_attribute(word, sizeof word, xml_child(disk, "target"), "dev");
+		xmlNode *named = xmlNewChild(disks, NULL, BAD_CAST "disk", NULL);
+		xmlSetProp(named, BAD_CAST "name", BAD_CAST word);
+		xmlSetProp(named, BAD_CAST "snapshot", BAD_CAST "manual");
+	}
+	char *text = disks->children ? xml_text(doc, request) : NULL;
+	xmlFreeDoc(doc);
+	xmlFreeDoc(domain);
+	return text;
+}
+
+static int snapshot(struct hypervisor *h)
+{
+	const unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_NO_METADATA | VIR_DOMAIN_SNAPSHOT_CREATE_LIVE;
+	return VIR(virDomainSnapshotCreateXML)(h->domain, h->with, flags) ? 0 : -1;
+}
+
+/* Each pass over the memory makes the file longer. */
+static void hurry(void *user)
+{
+	struct saving *s = user;
+	struct stat st;
+	bool due = clock_now() > s->hurry || (stat(s->file.s, &st) == 0 && st.st_size >= s->size);
+	if (s->hurry > 0 && due && hypervisor_suspend(s->guest, NULL) == 0)
+		s->hurry = 0;
+}
+
+static bool is_saving(int lock)
+{
+	struct stat st;
+	return fstat(lock, &st) == 0 && st.st_size > 0;
+}
+
+static int set_saving(int lock, bool saving)
+{
+	return ftruncate(lock, saving);
+}
+
+static void go_on(const struct place *place, const char *guest, int lock)
+{
+	hypervisor_abort_job(guest, NULL);
+	power_resume(place, guest);
+	unlink(state_file(place, guest, "", ".new.state").s);
+	set_saving(lock, false);
+}
+
+/* The memory is written while the guest runs, so that it pauses only for the last pass. */
+static int save_running(const struct place *place, struct saving *s, unsigned seconds)
+{
+	const struct hypervisor_call call = {s->guest, seconds, snapshot, s->request, hurry, s};
+	int lock = place_lock(place_path(place, PLACE_SAVING, s->guest).s, 60), result = 0;
+	if (lock < 0)
+		return report_error(place->report, s->guest, "its memory is being saved already");
+	if (is_saving(lock))
+		go_on(place, s->guest, lock);
+	if (place_process(place, s->guest)) { /* else another stop, cut off from Pacemaker, has saved it */
+		set_saving(lock, true);
+		if (hypervisor_call(&call, NULL, place->report) == 0 && power_cut(place, s->guest) == 0) {
+			result = move(place, s->file.s, state_file(place, s->guest, "", ".state").s);
+			set_saving(lock, false);
+		} else {
+			go_on(place, s->guest, lock);
+			result = -1;
+		}
+	}
+	close(lock);
+	return result;
+}
+
+static int save(struct hypervisor *h)
+{
+	return VIR(virDomainSave)(h->domain, h->with);
+}
+
+static int save_paused(const struct place *place, const char *guest, unsigned seconds)
+{
+	if (hypervisor_do(guest, seconds, save, state_file(place, guest, "", ".state").s, NULL, place->report) == 0)
+		return 0;
+	hypervisor_abort_job(guest, NULL);
+	return -1;
+}
+
+/* The file "keep" has no size in it if there is too little room for more than one pass, or a release is older. */
+int memory_save(const struct place *place, const char *guest, unsigned seconds)
+{
+	char *keep = read_file(place_file(place, guest, GUEST_KEEP).s, NULL, 64), *xml = NULL;
+	struct saving s = {.guest = guest,
+			   .file = state_file(place, guest, "", ".new.state"),
+			   .size = keep ? strtoll(keep, NULL, 10) : 0,
+			   .hurry = clock_now() + seconds / 3.0};
+	if (s.size > 0 && hypervisor_xml(guest, 0, &xml, NULL) == 0)
+		s.request = snapshot_request(xml, s.file.s);
+	int result = s.request ? save_running(place, &s, seconds) : save_paused(place, guest, seconds);
+	free(s.request);
+	free(xml);
+	free(keep);
+	return result;
+}
+
+void memory_tidy(const struct place *place, const char *guest)
+{
+	int lock = place_lock(place_path(place, PLACE_SAVING, guest).s, 0);
+	if (lock < 0)
+		return;
+	if (is_saving(lock))
+		go_on(place, guest, lock);
+	close(lock);
+}
+
+/* --- restoring -------------------------------------------------------------------------------- */
+
+/* A guest that was saved after a live migration would look for its disks on the other node. */
+static int restore(struct hypervisor *h)
+{
+	const char *saved = VIR(virDomainSaveImageGetXMLDesc)(h->connection, h->with, VIR_DOMAIN_SAVE_IMAGE_XML_SECURE);
+	if (!saved)
+		return -1;
+	const char *xml = strstr(saved, "/run/ringlet/") ? visitor_definition(saved, VISITOR_AT_HOME, NULL) : NULL;
+	return VIR(virDomainRestoreFlags)(h->connection, h->with, xml, VIR_DOMAIN_SAVE_RUNNING);
+}
+
+static int set_aside(const struct place *place, const char *guest, const char *file)
+{
+	return move(place, file, state_file(place, guest, "", ".state.failed").s) < 0 ? -1 : MEMORY_SET_ASIDE;
+}
+
+/* The file first moves to another folder, durably. If it is still there at the next start, the guest may have run. */
+int memory_restore(const struct place *place, const char *guest)
+{
+	const struct path saved = state_file(place, guest, "", ".state"), folder = place_file(place, guest, RESTORING);
+	const struct path reading = state_file(place, guest, RESTORING "/", ".state");
+	int result = access(reading.s, F_OK) == 0 ? set_aside(place, guest, reading.s) : MEMORY_NONE;
+	unlink(state_file(place, guest, "", ".new.state").s);
+	if (access(saved.s, F_OK) == 0) {
+		/* A full volume has no room for a folder, but a file can still be renamed. */
+		if (make_folders(folder.s) < 0 || move(place, saved.s, reading.s) < 0)
+			return set_aside(place, guest, saved.s);
+		if (place_process(place, guest) ||
+		    hypervisor_do(NULL, RESTORE_SECONDS, restore, reading.s, NULL, place->report) == 0)
+			result = 0;
+		else if ((result = set_aside(place, guest, reading.s)) < 0)
+			return -1;
+		unlink(reading.s);
+	}
+	rmdir(folder.s);
+	return result;
+}

@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "migrate.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lender.h"
+#include "plan/cluster/ring_ssh.h"
+#include "plan/guest/guest_end.h"
+#include "plan/ha/ha_names.h"
+#include "settle.h"
+#include "sys/await.h"
+#include "sys/backup_job.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "tpm.h"
+
+#define HURRY_SECONDS 1800 /* then the guest pauses for the rest of its migration */
+#define MIGRATE_SECONDS 7200
+
+/* --- one migration ---------------------------------------------------------------------------- */
+
+struct migration {
+	const char *guest, *to;
+	char *xml;
+	double hurry; /* by clock_now(); 0: done */
+};
+
+/* The guest stays paused at the end, so that only one of its two copies can go on. */
+static int send_memory(struct hypervisor *h)
+{
+	const struct migration *m = h->with;
+	virTypedParameter values[] = {
+		{VIR_MIGRATE_PARAM_URI, VIR_TYPED_PARAM_STRING, {.s = xasprintf("tcp://%s-ring", m->to)}},
+		{VIR_MIGRATE_PARAM_DEST_XML, VIR_TYPED_PARAM_STRING, {.s = m->xml}},
+	};
+	return VIR(virDomainMigrateToURI3)(h->domain, xasprintf("qemu+ssh://" RING_SSH_HOST "/system", m->to), values,
+					   2,
+					   VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED |
+						   VIR_MIGRATE_UNSAFE | VIR_MIGRATE_AUTO_CONVERGE);
+}
+
+static void hurry(void *user)
+{
+	struct migration *m = user;
+	if (m->hurry > 0 && clock_now() > m->hurry && hypervisor_suspend(m->guest, NULL) == 0)
+		m->hurry = 0;
+}
+
+static int migrate(const struct place *place, const char *guest, const char *to, const char *xml,
+		   enum visitor_form form)
+{
+	char *socket = xasprintf(PLACE_SOCKET, place->volume);
+	struct migration m = {guest, to, visitor_definition(xml, form, socket), clock_now() + HURRY_SECONDS};
+	const struct hypervisor_call call = {guest, MIGRATE_SECONDS, send_memory, &m, hurry, &m};
+	int result = m.xml ? hypervisor_call(&call, NULL, place->report)
+			   : report_error(place->report, guest, "its definition is not understood");
+	free(m.xml);
+	free(socket);
+	return result == 0 ? 0 : -1;
+}
+
+/* If whoever moved the guest was killed, libvirt goes on by itself. */
+static void leave_off(const struct place *place, const char *guest)
+{
+	const struct await wait = await_begin(20, 0.2);
+	while (settle_copy(place, guest) == VISIT_MOVING) {
+		hypervisor_abort_job(guest, NULL);
+		if (!await_more(&wait))
+			return;
+	}
+}
+
+/* Right after a migration libvirt may still be ending one of the two copies. */
+static void settle_after(const struct place *place, const char *guest, enum visit_mark moving)
+{
+	struct away away;
+	const size_t errors = place->report->errors;
+	for (int tries = 0; tries < 3 && place->report->errors == errors; tries++) {
+		clock_pause(tries);
+		settle(place, guest);
+		if (!place_away(place, guest, &away) || away.mark != moving)
+			return;
+	}
+}
+
+/* --- going -------------------------------------------------------------------------------------- */
+
+static int give_luggage(const struct place *place, const char *guest, const char *to, const struct visitor *visitor)
+{
+	int result = visitor->tpm ? tpm_send(place, guest, to) : 0;
+	for (int i = 0; i < 2 && result == 0; i++) {
+		if (!visitor->boot[i])
+			continue;
+		char *as = xasprintf(PLACE_LUGGAGE "%s", visitor->boot[i]);
+		result = place_give(place, to, place_path(place, "%s", visitor->boot[i]).s, as);
+		free(as);
+	}
+	return result;
+}
+
+static void set_out(const struct place *place, const char *guest, const char *to, const char *xml)
+{
+	struct visitor visitor;
+	int result = 0;
+	visitor_read(&visitor, xml);
+	if (!lender_has(place, guest, &visitor))
+		result = report_error(place->report, guest, "it was started or changed after others had gone");
+	else if (give_luggage(place, guest, to, &visitor) < 0 || place_mark(place, guest, to, VISIT_GOING) < 0)
+		result = -1;
+	visitor_free(&visitor);
+	if (result < 0) {
+		tpm_release(place, guest);
+		return;
+	}
+	unlink(place_file(place, guest, GUEST_LAST_STOP).s);
+	if (migrate(place, guest, to, xml, VISITOR_AWAY) < 0)
+		leave_off(place, guest);
+	settle_after(place, guest, VISIT_GOING);
+}
+
+static bool has_arrived(const struct place *place, const char *guest, const char *to)
+{
+	struct away away;
+	return place_away(place, guest, &away) && away.mark == VISIT_ARRIVED && strcmp(away.node, to) == 0 &&
+	       !place_process(place, guest);
+}
+
+/* NULL: it runs there, or had been stopped before. Else the reason, which is valid until the report grows. */
+static const char *send_guest(const struct place *place, const char *guest, const char *to)
+{
+	const struct report *report = place->report;
+	char *xml = NULL;
+	backup_job_end(place->root, place->volume, guest, place->report);
+	const size_t first = report->count;
+	if (place_has(place, guest, GUEST_AWAY)) {
+		leave_off(place, guest);
+		settle(place, guest);
+	}
+	if (!place_process(place, guest))
+		return NULL;
+	if (!place_has(place, guest, GUEST_AWAY) &&
+	    hypervisor_xml(guest, VIR_DOMAIN_XML_MIGRATABLE, &xml, place->report) == 0)
+		set_out(place, guest, to, xml);
+	free(xml);
+	for (size_t i = first; i < report->count; i++)
+		if (report->messages[i].severity == SEVERITY_ERROR)
+			return report->messages[i].text;
+	return has_arrived(place, guest, to) ? NULL : "its migration is not settled yet";
+}
+
+static int send_all(const struct place *place, const char *to, char *const *guests, bool insist)
+{
+	for (; *guests; guests++) {
+		const char *why = send_guest(place, *guests, to);
+		if (why && insist)
+			return report_error(place->report, NULL, "%s could not go to %s: %s", *guests, to, why);
+		/* If it has left, it goes on there when Pacemaker asks for it, or when the volume has arrived. */
+		if (why && place_process(place, *guests))
+			printf("%s could not go to %s: %.*s\n", *guests, to, (int)strcspn(why, "\n"), why);
+	}
+	return 0;
+}
+
+int migrate_go(const struct place *place, const char *to, char *const *guests, bool insist)
+{
+	int lock = place_lock(place_path(place, PLACE_LOCK, place->volume).s, 30), result = -1;
+	if (lock < 0)
+		return report_error(place->report, NULL, "guests of %s are on their way already", place->volume);
+	lender_close(place, NULL); /* one that is left over has other files */
+	if (lender_start(place, to, guests) == 0 && lender_announce(place, to) == 0)
+		result = send_all(place, to, guests, insist);
+	lender_close(place, to);
+	close(lock);
+	return result;
+}
+
+/* --- coming back -------------------------------------------------------------------------------- */
+
+int migrate_leave(const struct place *place, const char *to, const char *guest)
+{
+	char *xml;
+	if (hypervisor_xml(guest, VIR_DOMAIN_XML_MIGRATABLE, &xml, place->report) != 0)
+		return -1;
+	int result = migrate(place, guest, to, xml, VISITOR_COMING);
+	free(xml);
+	return result;
+}
+
+static int fetch_guest(const struct place *place, const char *guest, const char *from)
+{
+	struct run leave = {.argv = RUN_ARGV(PLACE_VISIT, "leave", place->volume, place->node, guest),
+			    .seconds = MIGRATE_SECONDS};
+	leave_off(place, guest);
+	settle(place, guest);
+	if (has_arrived(place, guest, from) && tpm_expect_back(place, guest) == 0) {
+		if (place_run(from, &leave) < 0)
+			report_error(place->report, from, "%s", leave.reason);
+		settle_after(place, guest, VISIT_ARRIVED);
+	}
+	run_free(&leave);
+	if (place_has(place, guest, GUEST_AWAY))
+		return report_error(place->report, NULL, "%s could not come back from %s", guest, from);
+	return 0;
+}
+
+int migrate_back(const struct place *place, const char *from, char *const *guests)
+{
+	const struct await wait = await_begin(MIGRATE_SECONDS, 0);
+	int lock, result = 0;
+	while ((lock = place_lock(place_path(place, PLACE_LOCK, place->volume).s, 5)) < 0) {
+		if (!await_more(&wait))
+			return report_error(place->report, NULL, "guests of %s are still on their way", place->volume);
+		for (char *const *guest = guests; *guest; guest++) /* some are still going there */
+			hypervisor_abort_job(*guest, NULL);
+	}
+	for (; *guests && result == 0; guests++)
+		if (place_has(place, *guests, GUEST_AWAY))
+			result = fetch_guest(place, *guests, from);
+	lender_close(place, from);
+	close(lock);
+	return result;
+}

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_PLACE_H
+#define RINGCTL_PLACE_H
+
+/*
+ * Where `ringctl agent` and `ringctl visit` work: one volume, this node, and the way to its neighbour. They do not read
+ * the profile, because a typing error in it must not make a stop fail and the node be fenced.
+ */
+
+#include <limits.h>
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "base/argv.h"
+#include "base/report.h"
+#include "plan/ha/visit.h"
+#include "sys/run.h"
+
+/* Their files below /run/ringlet. Units, agents and nodes of release 0.2.0 know these names, too. */
+#define PLACE_SOCKET "/run/ringlet/disks-%s"	  /* rK: visitors reach their disks here */
+#define PLACE_LIST "/run/ringlet/disks-%s.list"	  /* rK: the lent files, "GUEST disk|cdrom|flash TARGET FILE" */
+#define PLACE_FROM "/run/ringlet/disks-%s.from"	  /* rK: "HOST:PORT" of their export */
+#define PLACE_LENDER "/run/ringlet/lend-%s"	  /* rK: the monitor of that export */
+#define PLACE_PARTING "/run/ringlet/parting-%s"	  /* rK: the volume is about to be unmounted */
+#define PLACE_LOCK "/run/ringlet/visit-%s.lock"	  /* rK: held while guests are on their way */
+#define PLACE_TPM_LOCK "/run/ringlet/tpm-%s.lock" /* rK: held while a TPM's state is written to the volume */
+#define PLACE_SAVING "/run/ringlet/saving-%s"	  /* guest: locked and not empty while its memory is saved */
+#define PLACE_LUGGAGE "/run/ringlet/visitors"	  /* before the path of what a visitor has on this node itself */
+
+#define PLACE_VISIT "/usr/lib/ringlet/visit" /* `ringctl visit`, by the name that every release has */
+#define PLACE_NODE_TEXT 65
+
+struct place {
+	const char *root; /* "": this machine */
+	const char *volume;
+	char node[PLACE_NODE_TEXT]; /* this one */
+	struct report *report;
+};
+
+struct path {
+	char s[PATH_MAX];
+};
+
+/* 0; -1: see the report. */
+int place_init(struct place *place, const char *root, const char *volume, struct report *report);
+
+/* A path below the root, and a file in a guest's folder (NULL: the folder). */
+struct path place_path(const struct place *place, const char *format, ...) __attribute__((format(printf, 2, 3)));
+struct path place_file(const struct place *place, const char *guest, const char *file);
+bool place_has(const struct place *place, const char *guest, const char *file);
+
+/* Returns a descriptor to close; -1: somebody else still has the lock after that many seconds. */
+int place_lock(const char *path, double seconds);
+
+/* The guest's QEMU on this node, by libvirt's file and the process's own command line; 0: there is none. */
+pid_t place_process(const struct place *place, const char *guest);
+
+/* A guest's file "away". It lies on the volume, so whoever has that knows where the guest may be. */
+struct away {
+	char node[PLACE_NODE_TEXT];
+	enum visit_mark mark;
+};
+bool place_away(const struct place *place, const char *guest, struct away *away); /* false: it has none */
+int place_mark(const struct place *place, const char *guest, const char *node, enum visit_mark mark);
+/* The guests that have that file; the list ends with NULL. Free it with argv_free(). */
+struct argv place_gone(const struct place *place);
+
+/* Like run(), on another node (NULL: on this one). The status is PLACE_NO_SSH if that was not reached. */
+#define PLACE_NO_SSH 255
+int place_run(const char *node, struct run *run);
+/* The same for a command whose output does not matter. 0; -1: see the report. */
+int place_do(const struct place *place, const char *node, const char *const *words);
+/* Copies a file of this node to a path on another one. */
+int place_give(const struct place *place, const char *node, const char *file, const char *as);
+
+#endif

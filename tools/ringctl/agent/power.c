@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "power.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "plan/guest/guest_end.h"
+#include "plan/ha/ha_names.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+
+#define BOOT_SECONDS 240
+#define BUTTON_SECONDS 10 /* Windows with a sleeping display only wakes up at the first press */
+#define SIGNAL_SECONDS 10
+#define LOG_TAIL 4096
+
+/* A definition that somebody has left in libvirt would be in the way. Only the one on the volume counts. */
+static int create(struct hypervisor *h)
+{
+	const char *const *with = h->with, *guest = with[0], *xml = with[1];
+	virDomainPtr left = VIR(virDomainLookupByName)(h->connection, guest);
+	if (left)
+		VIR(virDomainUndefineFlags)(left, VIR_DOMAIN_UNDEFINE_KEEP_NVRAM | VIR_DOMAIN_UNDEFINE_KEEP_TPM);
+	return VIR(virDomainCreateXML)(h->connection, xml, 0) ? 0 : -1;
+}
+
+int power_boot(const struct place *place, const char *guest)
+{
+	const struct path path = place_file(place, guest, GUEST_DOMAIN);
+	char *xml = read_file(path.s, NULL, 1U << 20);
+	if (!xml)
+		return report_error(place->report, path.s, "%s", strerror(errno));
+	int result = hypervisor_do(NULL, BOOT_SECONDS, create, (const char *[]){guest, xml}, NULL, place->report);
+	free(xml);
+	return result == 0 ? 0 : -1;
+}
+
+static int resume_if_paused(struct hypervisor *h)
+{
+	int state, reason;
+	if (VIR(virDomainGetState)(h->domain, &state, &reason, 0) < 0)
+		return -1;
+	return state == VIR_DOMAIN_PAUSED ? VIR(virDomainResume)(h->domain) : 0;
+}
+
+int power_resume(const struct place *place, const char *guest)
+{
+	return hypervisor_do(guest, HYPERVISOR_SECONDS, resume_if_paused, NULL, NULL, place->report) == 0 ? 0 : -1;
+}
+
+static bool ends_within(const struct place *place, const char *guest, double seconds)
+{
+	const struct await wait = await_begin(seconds, 0.5);
+	while (place_process(place, guest))
+		if (!await_more(&wait))
+			return false;
+	return true;
+}
+
+/* After the process has ended libvirt still gives back its files, and writes to its log. Its own file goes last. */
+static void await_libvirt(const struct place *place, const char *guest)
+{
+	const struct await wait = await_begin(SIGNAL_SECONDS, 0.1);
+	while (access(place_path(place, "/run/libvirt/qemu/%s.xml", guest).s, F_OK) == 0 && await_more(&wait))
+		;
+}
+
+static int destroy(struct hypervisor *h)
+{
+	return VIR(virDomainDestroy)(h->domain);
+}
+
+/* QEMU first writes to the disks what it still has, when it is asked to end. */
+int power_cut(const struct place *place, const char *guest)
+{
+	static const int signals[] = {SIGTERM, SIGKILL};
+	hypervisor_do(guest, HYPERVISOR_SECONDS, destroy, NULL, NULL, NULL);
+	for (int i = 0; i < 2; i++) {
+		pid_t pid = place_process(place, guest);
+		if (!pid)
+			return 0;
+		report_warning(place->report, guest, "libvirt does not stop it; ending its process %d (%s)", pid,
+			       sigabbrev_np(signals[i]));
+		kill(pid, signals[i]);
+		if (ends_within(place, guest, SIGNAL_SECONDS))
+			return 0;
+	}
+	return report_error(place->report, guest, "its process does not end");
+}
+
+/* libvirt asks the guest's agent, if there is one. A paused guest would not notice; a crashed one cannot. */
+static int press_button(struct hypervisor *h)
+{
+	int state, reason;
+	if (VIR(virDomainGetState)(h->domain, &state, &reason, 0) < 0)
+		return -1;
+	if (state == VIR_DOMAIN_CRASHED)
+		return destroy(h);
+	if (state == VIR_DOMAIN_PAUSED && *(const bool *)h->with)
+		VIR(virDomainResume)(h->domain);
+	return VIR(virDomainShutdown)(h->domain);
+}
+
+bool power_shut_down(const struct place *place, const char *guest, double seconds)
+{
+	/* Otherwise this may be a copy that must not run. */
+	const bool may_resume = place_has(place, guest, GUEST_DOMAIN) && !place_has(place, guest, GUEST_AWAY);
+	for (const double end = clock_now() + seconds; clock_now() < end;) {
+		hypervisor_do(guest, HYPERVISOR_SECONDS, press_button, &may_resume, NULL, NULL);
+		if (ends_within(place, guest, clock_sooner(BUTTON_SECONDS, end - clock_now()))) {
+			await_libvirt(place, guest);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* libvirt forgets a guest when it ends, but for its log. */
+bool power_went_off(const struct place *place, const char *guest)
+{
+	char tail[LOG_TAIL + 1] = "";
+	await_libvirt(place, guest);
+	int fd = open(place_path(place, "/var/log/libvirt/qemu/%s.log", guest).s, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	off_t size = lseek(fd, 0, SEEK_END);
+	bool readable = pread(fd, tail, LOG_TAIL, size > LOG_TAIL ? size - LOG_TAIL : 0) > 0;
+	close(fd);
+	return readable && guest_end_is_shutdown(tail);
+}

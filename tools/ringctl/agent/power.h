@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_POWER_H
+#define RINGCTL_POWER_H
+
+/* A guest on this node is switched on and off. Nothing here waits for libvirt without a limit. 0; -1: see the report. */
+
+#include "place.h"
+
+int power_boot(const struct place *place, const char *guest);
+
+/* Lets it go on, if it is paused. */
+int power_resume(const struct place *place, const char *guest);
+
+/* Presses its power button until it has shut down. False: it still runs after that time. */
+bool power_shut_down(const struct place *place, const char *guest, double seconds);
+
+/* Ends its QEMU at once; without libvirt, if that hangs or is down. */
+int power_cut(const struct place *place, const char *guest);
+
+/* For a guest that has just ended: did its own system switch it off? False if it has crashed, or was killed. */
+bool power_went_off(const struct place *place, const char *guest);
+
+#endif

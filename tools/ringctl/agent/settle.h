@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_SETTLE_H
+#define RINGCTL_SETTLE_H
+
+/* Looks where a guest with the file "away" is, and walks the steps that plan/ha/visit.h decides. */
+
+#include "place.h"
+
+enum settled {
+	SETTLED_RUNS,  /* here or there, or it may: it must not boot. The report has the steps that have failed */
+	SETTLED_LOST,  /* it runs nowhere, and may boot */
+	SETTLED_STUCK, /* it does not go on, but must not boot yet; see the report */
+};
+
+/* The guest's QEMU on this node. */
+enum visit_copy settle_copy(const struct place *place, const char *guest);
+
+/* On the node that has the volume, for a caller that holds PLACE_LOCK. The guest need not have the file. */
+enum settled settle(const struct place *place, const char *guest);
+
+/* The same for one who does not. If another keeps the lock for that many seconds, the guest is in its hands. */
+enum settled settle_soon(const struct place *place, const char *guest, double seconds);
+
+#endif

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_VISITOR_H
+#define RINGCTL_VISITOR_H
+
+/*
+ * A guest's libvirt definition in its forms: with files on the volume, and as a visitor, whose disks and UEFI settings
+ * are NBD exports with the names of those files. Every form is accepted as input. Pure.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum visitor_form {
+	VISITOR_AT_HOME, /* all is on the volume */
+	VISITOR_COMING,	 /* the same, but for the TPM (tpm.h) */
+	VISITOR_AWAY,	 /* nothing is */
+};
+
+/* socket: where the exports are, for VISITOR_AWAY. Returns the definition, to be freed; NULL: that is no XML. */
+char *visitor_definition(const char *xml, enum visitor_form form, const char *socket);
+
+/* A disk, a CD or the UEFI settings. */
+struct visitor_drive {
+	char *file;
+	char target[32];       /* "vda"; "nvram" */
+	bool read_only, flash; /* flash: the UEFI settings */
+	bool direct, unmap;    /* QEMU bypasses the page cache; passes discards on */
+	/* Only in the definition of a guest that runs: */
+	bool exported;	 /* it has begun with the export */
+	char device[96]; /* the drive's path in QEMU */
+	char node[48];	 /* libvirt's name for its block node */
+};
+
+struct visitor {
+	char uuid[40];
+	struct visitor_drive *drive;
+	size_t drives;
+	char *boot[2]; /* the files of its kernel and initrd, if they are on a volume; NULL: none */
+	bool tpm;
+};
+
+/* 0; -1: that is no XML. Free it in either case. */
+int visitor_read(struct visitor *visitor, const char *xml);
+void visitor_free(struct visitor *visitor);
+
+#endif
