@@ -45,6 +45,7 @@ is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | gr
 renew_package() {
 	local node package=(build/deb/ringlet-node_*.deb) working=()
 	[ -e "$installed/ringlet-node.deb" ] && ! cmp -s "$installed/ringlet-node.deb" "${package[0]}" || return 0
+	for node in $nodes; do until_true 300 "$node answers" on "$node" true; done
 	for node in $nodes; do
 		feed "$node" 'cat >/run/new.deb && rm -f /var/lib/man-db/auto-update && dpkg -i /run/new.deb' \
 			<"${package[0]}" >"$dir/$node.dpkg" 2>&1 &
