@@ -92,7 +92,7 @@ export const stop = name => ({
 	title: `Shut down ${name}`,
 	go: 'Shut down',
 	words: ['guest', 'stop', name],
-	text: 'If that takes more than three minutes, it is switched off. Even a guest with autostart then stays off until you start it.',
+	text: 'After its time limit, three minutes by default, it is switched off. Even a guest with autostart then stays off until you start it.',
 	choices: [
 		[
 			{ label: 'Shut it down', words: [] },

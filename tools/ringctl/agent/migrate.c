@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "migrate.h"
 
+#include <libvirt/virterror.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,10 +37,15 @@ static int send_memory(struct hypervisor *h)
 		{VIR_MIGRATE_PARAM_URI, VIR_TYPED_PARAM_STRING, {.s = xasprintf("tcp://%s-ring", m->to)}},
 		{VIR_MIGRATE_PARAM_DEST_XML, VIR_TYPED_PARAM_STRING, {.s = m->xml}},
 	};
-	return VIR(virDomainMigrateToURI3)(h->domain, xasprintf("qemu+ssh://" RING_SSH_HOST "/system", m->to), values,
-					   2,
-					   VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED |
-						   VIR_MIGRATE_UNSAFE | VIR_MIGRATE_AUTO_CONVERGE);
+	int result = VIR(virDomainMigrateToURI3)(h->domain, xasprintf("qemu+ssh://" RING_SSH_HOST "/system", m->to),
+						 values, 2,
+						 VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED |
+							 VIR_MIGRATE_UNSAFE | VIR_MIGRATE_AUTO_CONVERGE);
+	/* If the other node refuses the guest, libvirt may only tell of the connection that it has closed since. */
+	if (result < 0 && starts_with(VIR(virGetLastErrorMessage)(), "End of file"))
+		text_add(&h->answer, "libvirt there has refused it, or was cut off; see journalctl -u libvirtd on %s",
+			 m->to);
+	return result;
 }
 
 static void hurry(void *user)
