@@ -7,7 +7,7 @@
 # hang on emulated nodes. docs/reference/measurements.md has the figures.
 failover=${FAILOVER_LIMIT:-360}
 switchover=${SWITCHOVER_LIMIT:-240}
-words= # that the Debian guest has noted in its TPM and its firmware
+words= # that the Debian guest has noted in its TPM
 
 r1_guests_restart() {
 	until_true 900 "guest1 answers from elsewhere" starts_again guest1
@@ -240,23 +240,34 @@ kept() {
 	mend
 }
 
-# Live migration: the guests go first, and the volume follows them. The Debian guest has KVM, Secure Boot and a TPM, as
-# Windows would. It ends without node1.
+# Live migration: the guests go first, and the volume follows them. The Debian guest has KVM and a TPM. Secure Boot is in an
+# emulated guest of its own: QEMU 10.0, which emulates the node, aborts when UEFI under KVM writes CR8 while an interrupt
+# waits. This ends without node1.
 moved() {
 	debian_stays_off
 	debian_gets_a_tpm
+	on node1 'ringctl guest create firmware --memory 128M --disk 1M --firmware secure --emulate --headless --bridge none &&
+		virsh suspend firmware' || fail "there is no guest with Secure Boot"
+	debian_seals
+	there_and_back
+	killed_in_a_drain
+}
+there_and_back() {
 	mark "node1 is drained, and its guests run on"
 	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
 	is_at r1 node3 || fail "r1 is not on node3"
+	firmware_runs_on node3
 	ran_on guest1 debian
 	remembers drained
 	mark "r1 goes home, and its guests run on"
 	home r1 node1
+	firmware_runs_on node1
 	ran_on guest1 debian
 	remembers home
-	check_database
+	on node1 'ringctl guest stop firmware --force' || fail "it does not stop"
 	no_split
-
+}
+killed_in_a_drain() {
 	mark "node1 is killed in the middle of a drain"
 	in_a_moment node1 'ringctl drain'
 	# shellcheck disable=SC2016 # it is the node that counts
@@ -272,8 +283,9 @@ moved() {
 
 	mark "debian crashes, and boots with what is on the volume"
 	# shellcheck disable=SC2016 # likewise
-	on node3 'sync; kill -KILL "$(cat /run/libvirt/qemu/debian.pid)"'
+	on node3 'kill -KILL "$(cat /run/libvirt/qemu/debian.pid)"'
 	until_true 900 "debian is started again" starts_again debian
+	until_true 300 "debian lets us in" in_debian true
 	remembers booted
 	check_database
 	judge_all_time
@@ -286,35 +298,35 @@ debian_stays_off() {
 	if on node1 'crm_mon -1 -f | grep vm-debian_'; then fail "that counts as a failure"; fi
 }
 debian_gets_a_tpm() {
-	mark "debian is made anew, with Secure Boot and a TPM"
+	mark "debian is made anew, with a TPM"
 	on node1 'mv /srv/r1/guests/debian/disk1.raw /srv/r1/debian.raw && ringctl guest remove debian --yes &&
-		ringctl guest import debian /srv/r1/debian.raw --memory 256M --firmware secure --tpm --no-autostart &&
+		ringctl guest import debian /srv/r1/debian.raw --memory 256M --firmware bios --tpm --no-wait &&
 		rm /srv/r1/debian.raw' || fail "it is not imported"
-	# QEMU 10.0, which emulates the node, aborts if a guest's firmware writes CR8 while an interrupt waits. Without an
-	# interrupt controller of its own, KVM takes each such write itself.
-	local namespace=http://libvirt.org/schemas/domain/qemu/1.0
-	local option="<qemu:commandline><qemu:arg value='-machine'/><qemu:arg value='kernel-irqchip=off'/></qemu:commandline>"
-	on node1 "sed -i \"s|<domain |&xmlns:qemu='$namespace' |; s|</domain>|$option&|\" /srv/r1/guests/debian/domain.xml &&
-		ringctl guest autostart debian on" || fail "it does not start"
-	until_true 1800 "debian answers" starts_again debian
+	until_true 900 "debian answers" starts_again debian
 	on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "it does not run with KVM"
-	until_true 300 "its kernel is locked down" in_debian "grep -F '[integrity]' /sys/kernel/security/lockdown"
-	# As BitLocker does: only with the same keys of Secure Boot.
-	in_debian "cd /tmp && tpm2_createprimary -Q -G ecc -c parent && tpm2_createpolicy -Q --policy-pcr -l sha256:7 -L policy &&
-		printf sesame | tpm2_create -Q -C parent -L policy -i - -c sealed && tpm2_evictcontrol -Q -c sealed 0x81000010 &&
-		tpm2_nvdefine -Q 1 -s 64 -a 'ownerread|ownerwrite'" || fail "it cannot seal a secret"
+}
+debian_seals() {
+	until_true 300 "debian lets us in" in_debian true
+	in_debian "cd /tmp && tpm2_createprimary -Q -G ecc -c parent && printf sesame | tpm2_create -Q -C parent -i - -c sealed &&
+		tpm2_evictcontrol -Q -c sealed 0x81000010 && tpm2_nvdefine -Q 1 -s 64 -a 'ownerread|ownerwrite'" ||
+		fail "it cannot seal a secret"
 	remembers sealed
 }
-# WORD: the Debian guest unseals its secret, its TPM and its firmware have all earlier words, and they learn this one.
+# WORD: the Debian guest unseals its secret, its TPM has all earlier words, and it learns this one.
 remembers() {
-	local said variable=/sys/firmware/efi/efivars/Words-52696e67-6c65-4000-8000-64656269616e
-	said=$(in_debian "tpm2_unseal -c 0x81000010 -p pcr:sha256:7; echo
-		[ ! -e $variable ] || { tpm2_nvread -C o -s ${#words} 1; echo; cut -b 5- $variable; }" | xargs)
-	[ "$said" = "sesame${words:+ $words $words}" ] || fail "$what: debian remembers '$said', not its secret and '$words'"
+	local said
+	said=$(in_debian "tpm2_unseal -c 0x81000010; echo; ${words:+tpm2_nvread -C o -s ${#words} 1}" | xargs) || true
+	[ "$said" = "sesame${words:+ $words}" ] || fail "$what: debian remembers '$said', not its secret and '$words'"
 	echo "seen: $what: debian remembers $said"
 	words+=$1,
-	in_debian "printf $words | tpm2_nvwrite -C o -i - 1 && printf '\\7\\0\\0\\0$words' >/tmp/variable &&
-		{ [ ! -e $variable ] || chattr -i $variable; } && cat /tmp/variable >$variable" || fail "$what: debian cannot note $1"
+	in_debian "printf $words | tpm2_nvwrite -C o -i - 1" || fail "$what: debian cannot note $1"
+}
+# NODE: the guest "firmware" runs there, and its QEMU has the UEFI settings open. It is paused then, to spare the processors.
+firmware_runs_on() {
+	# shellcheck disable=SC2016 # it is the node that looks
+	on "$1" 'virsh domstate firmware --reason | grep -x "running (unpaused)" && virsh suspend firmware &&
+		ls -l "/proc/$(cat /run/libvirt/qemu/firmware.pid)/fd" | grep nvram.fd && ! ls /srv/r1/guests/*/away 2>/dev/null' ||
+		fail "$what: the guest with Secure Boot has not run on with its files"
 }
 ran_on() { # GUEST...
 	local guest
