@@ -10,7 +10,7 @@
 #define GUEST_MOVING "/run/ringlet/moving-%s" /* locked while it is copied; not on the volume, which would be busy */
 #define GUEST_WANTED "/run/ringlet/wanted-%s" /* somebody has asked to start it since it last ran on this node */
 
-/* What went wrong at its last stop and the start after it. Its file GUEST_LAST_STOP has a line with the word of each. */
+/* What went wrong at its last stop and the start after it. GUEST_LAST_STOP has a line with the word of each. */
 enum guest_mishap { GUEST_UNSAVED, GUEST_UNPLUGGED, GUEST_UNRESTORED, GUEST_MISHAPS };
 
 const char *guest_mishap_word(enum guest_mishap mishap);

@@ -146,7 +146,7 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
  */
 uint64_t switchover_keep_bytes(const struct switchover_volume *volume, size_t guest, bool some);
 
-/* Seconds that the plan may take, besides the time in which guests go ahead. Saving memory and slow guests add to them. */
+/* Seconds that the plan may take, besides the time in which guests go ahead. Saves and slow guests add to them. */
 double switchover_seconds(const struct switchover_plan *plan, const struct switchover_facts *facts);
 
 /* Makes the plan that brings everything back to where it was, after that many steps were begun. */

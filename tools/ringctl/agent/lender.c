@@ -328,7 +328,7 @@ static bool has_volume(const struct place *place)
 	       access(place_path(place, PLACE_PARTING, place->volume).s, F_OK) < 0;
 }
 
-/* Connections wait in the socket until somebody has the volume: a guest that is refused tries again only after seconds. */
+/* Connections wait in the socket until somebody has the volume: a refused guest tries again only after seconds. */
 int lender_serve(const struct place *place)
 {
 	for (; !has_volume(place); clock_pause(0.2)) {

@@ -2,7 +2,7 @@
 #ifndef RINGCTL_POWER_H
 #define RINGCTL_POWER_H
 
-/* A guest on this node is switched on and off. Nothing here waits for libvirt without a limit. 0; -1: see the report. */
+/* A guest on this node is switched on and off. No wait for libvirt is without a limit. 0; -1: see the report. */
 
 #include "place.h"
 
