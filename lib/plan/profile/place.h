@@ -21,7 +21,7 @@ enum place_kind {
 
 struct place {
 	enum place_kind kind;
-	/* As it was written; a share as smb://HOST/SHARE or nfs://HOST/FOLDER, which restic cannot take for a folder. */
+	/* As it was written; a share as smb://... or nfs://..., which restic cannot take for a folder. */
 	char *name;
 	char *user, *host; /* NULL: none is named */
 	unsigned port;	   /* 0: the usual one */
