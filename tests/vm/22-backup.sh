@@ -50,13 +50,13 @@ ends_without() { # NODE: r1 is there. The backup is not, and nobody was told tha
 	until_true 120 "its scratch file is gone" on "$1" 'test -d /srv/r1/.backup -a ! -e /srv/r1/.backup/debian'
 }
 
+# node1 stays off, so nothing can follow.
 server_killed() {
 	in_the_middle "the node in use is killed"
 	cut_power node1
 	taken_over
 	check_database
 	ends_without node3
-	node1_returns
 }
 
 # After its migration, libvirt does not know that the guest's disk is a file again.
@@ -72,7 +72,6 @@ drained_meanwhile() {
 	slack=$others ran_on guest1 debian
 	home r1 node1
 	ran_on guest1 debian
-	mend
 }
 
 process_killed() {
