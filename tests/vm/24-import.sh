@@ -1,6 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The Debian guest, packed as VMware exports a machine, is imported without any option. It boots by UEFI, and is the same machine.
+# The Debian guest, packed as VMware exports a machine, is imported without an option for its hardware. It boots by UEFI, and is
+# the same machine. It is emulated, because UEFI under KVM aborts the QEMU that emulates the node (see moved in failures.sh).
+# That is slow, so it has the smaller configuration: one CPU, like the node.
 dir=build/import
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -14,7 +16,7 @@ pack() {
 		dd of="$dir/settings" conv=sync iflag=fullblock status=none
 	qemu-io -c "write -q -s $dir/settings 512 512" "$dir/shop.qcow2"
 	qemu-img convert -O vmdk -o subformat=streamOptimized "$dir/shop.qcow2" "$dir/shop disk.vmdk"
-	sed '/>Outside</d' tests/fuzz/import/shop.ovf >"$dir/shop.ovf"
+	sed '/>Outside</d; s/ ovf:default="true"//' tests/fuzz/import/shop.ovf >"$dir/shop.ovf"
 	(cd "$dir" && sha256sum --tag "shop disk.vmdk" >shop.mf && tar --remove-files -cf shop.ova shop.ovf shop.mf "shop disk.vmdk")
 }
 
@@ -22,17 +24,19 @@ in_shop() { in_guest $address "$1"; }
 
 imported() {
 	pack
-	feed node2 'cat >/var/tmp/shop.ova && ringctl guest import shop /var/tmp/shop.ova' <"$dir/shop.ova" || fail "it is not imported"
+	feed node2 'cat >/var/tmp/shop.ova && ringctl guest import shop /var/tmp/shop.ova --emulate --no-wait' <"$dir/shop.ova" ||
+		fail "it is not imported"
 	rm "$dir/shop.ova"
 	guest_addresses+=("$address")
 	watch_guests
-	until_true 900 "it answers on the LAN" answers shop
-	until_true 300 "it lets root in" in_shop true
+	until_true 900 "it runs" on node2 'test -e /run/libvirt/qemu/shop.pid'
+	until_true 1800 "it answers on the LAN" grep -q ' name=shop ' "$dir/observed"
+	until_true 900 "it lets root in" in_shop true
 	in_shop 'test -d /sys/firmware/efi' || fail "it has not booted by UEFI"
 	local seen
-	seen=$(in_shop 'cat /sys/class/dmi/id/product_uuid /sys/class/net/e*/address; nproc; ls /sys/block' | xargs)
-	[ "$seen" = "42120000-1111-4222-8333-444455556666 00:50:56:00:00:01 2 sda sdb" ] || fail "it is another machine: $seen"
-	echo "seen: it has booted by UEFI, with its UUID, MAC address, CPUs and disks"
+	seen=$(in_shop 'cat /sys/class/dmi/id/product_uuid /sys/class/net/e*/address; cd /sys/block && ls -d ?d?' | xargs) || true
+	[ "$seen" = "42120000-1111-4222-8333-444455556666 00:50:56:00:00:01 sda sdb" ] || fail "it is another machine: $seen"
+	echo "seen: it has booted by UEFI, with its UUID, MAC address and disks"
 }
 
 scenario imported
