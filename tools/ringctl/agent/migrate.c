@@ -41,10 +41,9 @@ static int send_memory(struct hypervisor *h)
 						 values, 2,
 						 VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED |
 							 VIR_MIGRATE_UNSAFE | VIR_MIGRATE_AUTO_CONVERGE);
-	/* If the other node refuses the guest, libvirt may only tell of the connection that it has closed since. */
+	/* In place of the reason, libvirt may tell of the connection that it has closed since. */
 	if (result < 0 && starts_with(VIR(virGetLastErrorMessage)(), "End of file"))
-		text_add(&h->answer, "libvirt there has refused it, or was cut off; see journalctl -u libvirtd on %s",
-			 m->to);
+		text_add(&h->answer, "libvirt gives no reason; see journalctl -u libvirtd on both nodes");
 	return result;
 }
 
