@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The agent ocf:ringlet:guest and ringctl behind it, over a libvirt that notes how it was called: how a guest is stopped,
 # when memory is saved and restored, that saved memory is never restored twice, and who stays off.
-# shellcheck disable=SC2016 # the tools expand it
+# shellcheck disable=SC2016,SC2015 # the tools expand it; whichever part is false, the test fails
 set -eu
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/guest)
 export LD_LIBRARY_PATH="$PWD/build/san/libvirt"

@@ -3,7 +3,8 @@
 # A guest goes from node1 to node3 by the real ringctl, and before each of its steps, in turn, each fault happens. Two played
 # libvirts know where the guest is. It never runs twice, never goes on with old memory, its disk never has two writers, and
 # its TPM is never lost. When Pacemaker has looked, it runs on one of the nodes, or may boot because its QEMU is lost.
-# shellcheck disable=SC2016 # the tools expand it
+# shellcheck disable=SC2016,SC2015 # the tools expand it; whichever part is false, the test fails
+# shellcheck disable=SC3013 # dash has -ef
 set -eu
 command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
 export RINGCTL="$PWD/build/san/ringctl-hasty" LD_LIBRARY_PATH="$PWD/build/san/libvirt"
