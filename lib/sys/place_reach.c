@@ -27,8 +27,8 @@
 
 void place_export(const char *text)
 {
-	char *copy = xstrdup(text), *rest = copy;
-	for (char *line; (line = strsep(&rest, "\n"));) {
+	char *copy = xstrdup(text), *rest;
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
 		char *value = strstr(line, "='"), *to = value;
 		if (*line == '#' || !value)
 			continue;

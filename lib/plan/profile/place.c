@@ -199,7 +199,7 @@ char *place_doubt(const char *to)
 		doubt = xstrdup(PORT);
 	else if (place.kind == PLACE_SFTP)
 		doubt = doubt_sftp(&place);
-	else if (starts_with(to, "s3://") && !place.port && !strchr(place.host, '.'))
+	else if (starts_with(to, "s3://") && place.host && !place.port && !strchr(place.host, '.'))
 		doubt = xasprintf("names no server; write s3:https://SERVER/%s, where Amazon's is s3.amazonaws.com",
 				  to + strlen("s3://"));
 	else if (place.kind == PLACE_S3 && strlen(place.path) < 2)

@@ -255,12 +255,10 @@ static const char *take_words(void *to, int count, char **given)
 static int act(const struct self *self, const struct command *c, struct report *report)
 {
 	const struct wish wish = {c->argument[0], c->plan};
-	const struct cluster_volume *volume = NULL;
-	for (int v = 0; v < self->cluster.n && c->argument[0]; v++)
-		if (strcmp(self->cluster.volume[v].name, c->argument[0]) == 0)
-			volume = &self->cluster.volume[v];
-	if (words[c->word].least && !volume)
-		return report_error(report, c->argument[0], "the cluster has no such volume");
+	const struct cluster_volume *volume = self->cluster.volume, *end = volume + self->cluster.n;
+	while (words[c->word].least && strcmp(volume->name, c->argument[0]) != 0)
+		if (++volume == end)
+			return report_error(report, c->argument[0], "the cluster has no such volume");
 	switch (c->word) {
 	case STORE:
 		return store_volume(volume->number, c->argument[1], c->plan, report);

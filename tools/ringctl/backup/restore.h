@@ -22,7 +22,7 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 
 /* Prints what has become of a guest when all were restored. */
-void restore_say(const struct guest_site *site, const struct returning *guest);
+void restore_say(const struct guest_site *site, const struct returning *r);
 
 /* True if the repository belongs to another installation, and the cluster has only now noted that. */
 bool restore_note_foreign(const struct repository *repository, struct report *report);

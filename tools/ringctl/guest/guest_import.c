@@ -172,18 +172,19 @@ static void tell_twins_apart(struct guest_wish *wish, const struct guest_site *s
 		if (!find_ids(&found, guest, site, v))
 			report_warning(report, guest_site_volume_name(site, v),
 				       "cannot be asked whether one of its guests has the same UUID or MAC address");
-	if (*guest->uuid && strcasestr(found.s, guest->uuid)) {
+	char *taken = text_take(&found);
+	if (*guest->uuid && strcasestr(taken, guest->uuid)) {
 		note(report, guest->name, "gets a new UUID, because another guest has %s", guest->uuid);
 		*guest->uuid = '\0';
 	}
 	for (unsigned k = wish->macs; k < guest->nics; k++)
-		if (*guest->nic[k].mac && strcasestr(found.s, guest->nic[k].mac)) {
+		if (*guest->nic[k].mac && strcasestr(taken, guest->nic[k].mac)) {
 			report_warning(report, guest->name,
 				       "card %u gets a new MAC address, because another guest has %s", k + 1,
 				       guest->nic[k].mac);
 			*guest->nic[k].mac = '\0';
 		}
-	text_free(&found);
+	free(taken);
 }
 
 /* ---- the disks ---- */
@@ -207,6 +208,8 @@ static int take_disks(struct guest_wish *wish, const struct machine *machine, st
 		if (!wish->bus && old && *old->was)
 			note(report, machine->origin.where, "disk %u was on %s, and is put on %s", k + 1, old->was,
 			     guest_bus_name(disk->bus));
+		if (!image->piece)
+			continue;
 		if (image->snapshots)
 			note(report, image->piece->label,
 			     "is merged with its base; the states of its snapshots stay behind");
