@@ -128,10 +128,13 @@ agent 0 stop 'save web web.state'
 echo good >$web/web.state
 agent 0 start 'restore restoring/web.state'
 has domain.xml
-# It cannot be saved: it shuts down.
-runs && : >$web/keep && echo save >refused
+# It cannot be saved: it shuts down. A file that libvirt has left, or that an earlier stop has, is outdated by that.
+runs && : >$web/keep && echo save >refused && echo good >$web/web.state
 agent 0 stop 'save web web.state' 'domjobabort web' 'shutdown web'
-noted unsaved
+has domain.xml keep last-stop && noted unsaved
+new && runs && echo good >$web/web.state
+agent 0 stop 'shutdown web'
+agent 0 start create
 # With a size in "keep" its memory is saved while it runs. Its disks are named, and the file gets its name at the end.
 saves='snapshot-create web <domainsnapshot><memory snapshot="external" file="web.new.state"/><disks><disk name="vda" snapshot="manual"/></disks></domainsnapshot>'
 new && runs && echo 4000 >$web/keep

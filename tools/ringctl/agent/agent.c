@@ -186,6 +186,7 @@ static int stop_here(const struct job *job)
 	unlink(place_file(place, job->guest, GUEST_LAST_STOP).s);
 	if (keep && memory_save(place, job->guest, all - GUEST_SHUTDOWN_SECONDS) == 0)
 		return 0;
+	memory_forget(place, job->guest);
 	if (keep)
 		note_mishap(job, GUEST_UNSAVED);
 	if (power_shut_down(place, job->guest, clock_sooner(own, end - clock_now())))

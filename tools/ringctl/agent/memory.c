@@ -165,6 +165,14 @@ void memory_tidy(const struct place *place, const char *guest)
 	close(lock);
 }
 
+/* libvirt may have finished the file and then failed to end the guest, or somebody has booted that by virsh. */
+void memory_forget(const struct place *place, const char *guest)
+{
+	const struct path saved = state_file(place, guest, "", ".state");
+	if (place_process(place, guest) && unlink(saved.s) == 0)
+		sync_folder_of(saved.s);
+}
+
 /* --- restoring -------------------------------------------------------------------------------- */
 
 /* A guest that was saved after a live migration would look for its disks on the other node. */

@@ -15,6 +15,9 @@ int memory_save(const struct place *place, const char *guest, unsigned seconds);
 /* Lets a guest go on whose saving was interrupted. */
 void memory_tidy(const struct place *place, const char *guest);
 
+/* For a guest that goes on: memory that was saved before is older than its disks from now on. */
+void memory_forget(const struct place *place, const char *guest);
+
 enum {
 	MEMORY_NONE = 1,  /* there was nothing to restore: boot the guest */
 	MEMORY_SET_ASIDE, /* it could not be restored: likewise */
