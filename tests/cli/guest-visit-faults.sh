@@ -170,6 +170,10 @@ is '^node1=running node3= .*lent=false' && [ ! -e $folder/away ] && [ ! -e node1
 arrives two
 becomes node3=
 on node1 agent start r1 web && [ -e booted ] && tpm_has two || fail "it has ended there, and its TPM forgets"
+arrives gone
+becomes node3=
+rm node3/$luggage/tpm/tpm2-00.permall
+on node3 agent start r1 web && [ -e booted ] && tpm_has keys || fail "the second copy of its TPM is not used"
 arrives three
 becomes disk=in-use-nbd # QEMU refuses a file: the guest goes on over the export, and the next look tries again
 on node3 agent start r1 web && [ -e $folder/away ] || fail "its disks count as files"

@@ -206,6 +206,7 @@ static int hold(const struct place *place, const char *guest, pid_t swtpm)
 	return report_error(place->report, guest, "its TPM does not stop writing");
 }
 
+/* libvirt may have emptied this node's folder. Then no swtpm runs, and the volume has all that is left. */
 static int move_to_volume(const struct place *place, const char *guest)
 {
 	const struct path local = luggage(place, guest, LOCAL), folder = place_file(place, guest, GUEST_TPM);
@@ -213,10 +214,10 @@ static int move_to_volume(const struct place *place, const char *guest)
 	struct state state = state_read(luggage(place, guest, LOCAL STATE).s);
 	struct stat st;
 	int result = state.bytes ? store(place, guest, state.bytes, state.length) : 0;
-	free(state.bytes);
-	if (result == 0 && stat(local.s, &st) == 0 &&
+	if (result == 0 && state.bytes && stat(local.s, &st) == 0 &&
 	    (chown(folder.s, st.st_uid, st.st_gid) < 0 || chown(file.s, st.st_uid, st.st_gid) < 0))
 		result = fail(place, file.s);
+	free(state.bytes);
 	return result < 0 ? -1 : turn_link(place, guest, folder.s);
 }
 
