@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The Debian guest, packed as VMware exports a machine, is imported without an option for its hardware. It boots by UEFI, and is
 # the same machine. It is emulated, because UEFI under KVM aborts the QEMU that emulates the node (see moved in failures.sh).
-# That is slow, so it has the smaller configuration: one CPU, like the node.
+# That is slow, so it has the smaller configuration: one CPU, like the node. Its card is virtio.
 dir=build/import
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -16,7 +16,7 @@ pack() {
 		dd of="$dir/settings" conv=sync iflag=fullblock status=none
 	qemu-io -c "write -q -s $dir/settings 512 512" "$dir/shop.qcow2"
 	qemu-img convert -O vmdk -o subformat=streamOptimized "$dir/shop.qcow2" "$dir/shop disk.vmdk"
-	sed '/>Outside</d; s/ ovf:default="true"//' tests/fuzz/import/shop.ovf >"$dir/shop.ovf"
+	sed '/>Outside</d; s/ ovf:default="true"//; s/VmxNet3/virtio/' tests/fuzz/import/shop.ovf >"$dir/shop.ovf"
 	(cd "$dir" && sha256sum --tag "shop disk.vmdk" >shop.mf && tar --remove-files -cf shop.ova shop.ovf shop.mf "shop disk.vmdk")
 }
 
