@@ -42,7 +42,8 @@ const taken = (channel, sequence) =>
  * @returns {{path: Promise<string>, cancel: () => void}} path rejects with an Error
  */
 export function upload(node, volume, file, progress) {
-	const name = file.name.replace(/[^\w.+-]/g, '_').replace(/^\.+/, ''),
+	// The name stays, because an OVF, a .vmx or a VMDK finds its other files by theirs.
+	const name = file.name.replace(/[\p{Cc}/\\]/gu, '_').replace(/^\.+/, ''),
 		path = `${folder(volume)}/${name}`,
 		part = `${folder(volume)}/.${name}.part`;
 	/** @type {CockpitChannel | null} */

@@ -25,7 +25,7 @@ function planView({ out, err, status }) {
 		.filter(line => !table.includes(line))
 		.map(line => {
 			const [, subject, kind = 'error', text = line] = SAID.exec(line) ?? [];
-			const file = subject?.replace(/.*[/ ]/, '');
+			const file = subject?.replace(/.*(\/|: )/, '');
 			return h('li', { class: kind }, file ? `${file}: ${text}` : text);
 		});
 	return h('div', { role: 'status' }, table.length > 1 && h('pre', {}, table.slice(1).join('\n')), h('ul', { class: 'said' }, said));

@@ -58,6 +58,11 @@ refuses "vma extract" backup
 truncate -s 1M blank
 refuses "add --format raw" blank
 takes blank blank --format raw
+cp --sparse=never blank late
+takes disk disk blank late
+said "holds only zeros, so disk 3 is blank"
+spoil late 1048575
+refuses "add --format raw" disk late
 mkswap -q blank 2>/dev/null
 takes blank blank
 truncate -s 4M efi
@@ -74,13 +79,15 @@ bzip2 <disk >b
 { gzip <disk; echo "a signature"; } >c
 echo "read me" >README
 python3 -m zipfile -c zip README a
+gzip <zip | zstd -q >deep
 for file in b c zip; do takes disk $file; done
+printf '\11' | dd of=zip bs=1 seek=8 conv=notrunc status=none
+refuses "cannot be read here" zip
 gzip <disk >c
 spoil c $(($(stat -c %s c) - 6))
 refuses "incorrect data check" c
 head -c -20 a >short
 refuses "cut off" short
-gzip <zip | zstd -q >deep
 refuses "more than 3 layers" deep
 tar -cf two vdi vhd
 refuses "holds both vdi and vhd" two
@@ -170,6 +177,9 @@ cp old pve/vm-104-disk-0.raw
 takes disk pve/qemu-server.conf --firmware bios
 cmp old $guests/g/disk2.raw
 has "<target dev='sdb' bus='scsi'/>"
+echo 'scsi0: local:104/vm-104-disk-2.raw' >pve/105.conf
+as qcow2 pve/vm-104-disk-2.qcow2
+takes disk pve/105.conf
 
 # A stranger's files lead to no other file, not even to a disk.
 mkdir bad
@@ -183,6 +193,12 @@ yes secret | head -c 512 >bad/key
 tar -cf bad/link.tar bad/link.vmdk
 tar -Pcf bad/up.tar bad/../disk
 tar -Pcf bad/absolute.tar "$tmp/disk"
+truncate -s 540672 vars
+echo "<domain><name>x</name><memory>65536</memory><os><nvram>$tmp/bad/../vars</nvram><kernel>$tmp/disk</kernel></os></domain>" >bad/xml
+takes disk disk --definition bad/xml
+said "vars is outside its folder"
+said "the kernel that it names"
+[ ! -e $guests/g/nvram.fd ] || fail "a definition has fetched a file of the node"
 refuses "outside its folder" bad/base
 refuses "outside its folder" bad/vmx
 refuses "keeps its data in another file" bad/data

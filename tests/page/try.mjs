@@ -85,7 +85,13 @@ async function imported() {
 	await page.type('dialog input', 'shop');
 	await page.type('dialog [name=url]', 'file:///shop.ova');
 	await page.wait(says('only URLs with http:// or https://'));
-	await page.choose(new URL('../fuzz/import/shop.ovf', import.meta.url).pathname);
+	await page.ask(`(input => {
+		const chosen = new DataTransfer();
+		chosen.items.add(new File(['x'], 'Büro (1).ovf'));
+		input.files = chosen.files;
+		input.dispatchEvent(new Event('change'));
+	})(document.querySelector('input[type=file]'))`);
+	await page.wait(says('as /srv/r1/iso/Büro (1).ovf'));
 	await page.wait(says("card 2 was on 'Outside', another network, and is left unplugged"));
 	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/import.png`);
 	await page.click('Import');

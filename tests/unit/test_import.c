@@ -85,6 +85,15 @@ static void edited_by_hand(void **state)
 		{"<Envelope><VirtualSystem>", "; is not an OVF description: its XML is cut off or damaged"},
 		{"<Envelope><VirtualSystemCollection/></Envelope>",
 		 "; describes several machines; export them one by one"},
+		{"<Envelope><VirtualSystem><VirtualHardwareSection>"
+		 "<System><VirtualSystemType>vmx-13</VirtualSystemType></System>"
+		 "<Config key='uuid' value='42120102-0304-0506-8333-444455556666'/>"
+		 "</VirtualHardwareSection></VirtualSystem></Envelope>",
+		 "0M 0 bios 02011242-0403-0605"},
+		{"virtualHW.version = 11\nuuid.bios = 42120102-0304-0506-8333-444455556666",
+		 "0M 0 bios 42120102-0304-0506"},
+		{"guestOS = windows9-64\nuuid.bios = 42120102-0304-0506-8333-444455556666",
+		 "0M 0 bios windows 02011242-0403-0605"},
 		{"ostype: l26\nbios: OVMF # for the GPU", "512M 1 uefi "},
 		{"ostype: l26\nbios: ovfm", "; has the unknown firmware 'ovfm'; write bios or uefi in its place"},
 		{"memSize = \"2,048\"", "; memSize is '2,048', which is not a whole number, or too large"},

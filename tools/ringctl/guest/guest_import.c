@@ -13,6 +13,7 @@
 #include "ringctl/node_run.h"
 
 #define DEFAULT_MEMORY (2ULL << 30)
+#define LIBVIRT_NVRAM "/var/lib/libvirt/qemu/nvram"
 
 #define note(report, where, ...) report_add(report, SEVERITY_NOTE, where, __VA_ARGS__)
 
@@ -24,6 +25,19 @@ static bool holds_nvram(const char *path)
 	return path && stat(path, &st) == 0 && st.st_size == GUEST_NVRAM_SIZE;
 }
 
+/* A stranger's definition must not fetch the settings of another guest, or any other file of their size. */
+static bool may_name(const char *definition, const char *nvram)
+{
+	char *folder = folder_of(definition), *own = realpath(folder, NULL), *file = realpath(nvram, NULL);
+	char *its = file ? folder_of(file) : NULL;
+	bool may = own && its && (strcmp(its, own) == 0 || strcmp(its, LIBVIRT_NVRAM) == 0);
+	free(its);
+	free(file);
+	free(own);
+	free(folder);
+	return may;
+}
+
 /*
  * The settings are taken only if they are on this machine: elsewhere that path is another guest's. A definition that
  * came from another node has been looked at there.
@@ -32,15 +46,17 @@ static void take_nvram(struct guest_wish *wish, const char *nvram)
 {
 	if (!wish->guest.firmware || wish->nvram || strstr(wish->definition, ".incoming/"))
 		return;
-	if (holds_nvram(nvram) && wish->file_count < GUEST_FILES_MAX) {
+	bool holds = holds_nvram(nvram);
+	if (holds && may_name(wish->definition, nvram) && wish->file_count < GUEST_FILES_MAX) {
 		wish->nvram = wish->nvram_found = xstrdup(nvram);
 		wish->files[wish->file_count++] = &wish->nvram;
 		return;
 	}
 	fprintf(stderr,
-		"%s: note: %s is missing or not usable, so its UEFI firmware starts with default settings; to keep the "
+		"%s: note: %s is %s, so its UEFI firmware starts with default settings; to keep the "
 		"old ones: --nvram FILE\n",
-		wish->definition, nvram ? nvram : "the file with its firmware settings");
+		wish->definition, nvram ? nvram : "the file with its firmware settings",
+		holds ? "outside its folder" : "missing or not usable");
 }
 
 /* ---- the description ---- */

@@ -30,6 +30,16 @@ static char *text_of(struct machine *machine, const struct piece *piece)
 	return text;
 }
 
+/* A data disk may never have been used. As the first disk, zeros are rather a copy that has failed. */
+static struct piece *allow_blank(struct machine *machine, struct piece *piece, unsigned k)
+{
+	if (k && piece->kind == KIND_UNKNOWN && !piece->sealed && piece->size && piece_is_blank(piece)) {
+		piece->kind = KIND_RAW, piece->flaw = NULL;
+		report_warning(machine->intake.report, piece->label, "holds only zeros, so disk %u is blank", k + 1);
+	}
+	return piece;
+}
+
 /* ---- archives ---- */
 
 static bool may_be_disk(const struct machine *machine, const struct piece *member)
@@ -104,10 +114,11 @@ static int find_digest(struct machine *machine, struct image *image, const struc
 	return result;
 }
 
-/* A volume of Proxmox VE has no ending until it is copied into a file, and `vma extract` names it by its drive. */
+/* The copy of a volume of Proxmox VE has the ending of its new format, and `vma extract` names it by its drive. */
 static struct piece *file_of(struct machine *machine, const struct origin_disk *disk)
 {
-	char *names[] = {xasprintf("%s.raw", disk->file), xasprintf("%s.qcow2", disk->file),
+	int stem = (int)strcspn(disk->file, ".");
+	char *names[] = {xasprintf("%.*s.raw", stem, disk->file), xasprintf("%.*s.qcow2", stem, disk->file),
 			 xasprintf("disk-drive-%s.raw", disk->key)};
 	const char *name = disk->file;
 	for (size_t i = 0; *disk->key && i < sizeof names / sizeof *names; i++)
@@ -132,7 +143,7 @@ static int take_described_disks(struct machine *machine)
 		if (!*disk->file && disk->size)
 			continue;
 		struct piece *file = file_of(machine, disk);
-		if (!file || image_open(&machine->image[k], &machine->intake, file) < 0 ||
+		if (!file || image_open(&machine->image[k], &machine->intake, allow_blank(machine, file, k)) < 0 ||
 		    find_digest(machine, &machine->image[k], file) < 0)
 			return -1;
 	}
@@ -187,7 +198,7 @@ static int take_word(struct machine *machine, const char *word, const char *sha2
 	unsigned k = machine->disks++;
 	machine->sealed |= piece->sealed && k == 0 && !machine->description;
 	machine->disk[k] = described_as(machine, piece, k);
-	return image_open_named(&machine->image[k], &machine->intake, piece);
+	return image_open_named(&machine->image[k], &machine->intake, allow_blank(machine, piece, k));
 }
 
 static int refuse_twins(struct machine *machine)

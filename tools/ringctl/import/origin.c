@@ -62,6 +62,16 @@ void origin_set_uuid(struct origin *origin, const char *digits)
 			   "its UUID '%.60s' is not usable, so the guest gets a new one", digits);
 }
 
+/* VMware writes the bytes of SMBIOS. Windows reads them reversed (hardware_id.h), and from hardware 13 on all do. */
+void origin_set_vmware_uuid(struct origin *origin, const char *digits, const char *hardware)
+{
+	char uuid[ID_TEXT];
+	origin_set_uuid(origin, digits);
+	memcpy(uuid, origin->uuid, ID_TEXT);
+	if (*uuid && (origin->windows || strtol(hardware + strcspn(hardware, "0123456789"), NULL, 10) >= 13))
+		uuid_swapped(origin->uuid, uuid);
+}
+
 void origin_set_firmware(struct origin *origin, const char *word, bool secure)
 {
 	if (*word && !guest_firmware_parse(&origin->firmware, word))

@@ -61,6 +61,8 @@ void origin_from_proxmox(struct origin *origin, const char *text);
 struct origin_disk *origin_add_disk(struct origin *origin, const char *file, const char *bus, unsigned rank);
 void origin_add_card(struct origin *origin, const char *mac, const char *model, const char *network, bool unplugged);
 void origin_set_uuid(struct origin *origin, const char *digits);
+/* hardware: its version, "19" or "vmx-19". Set origin->windows first. */
+void origin_set_vmware_uuid(struct origin *origin, const char *digits, const char *hardware);
 /* "": a BIOS. */
 void origin_set_firmware(struct origin *origin, const char *word, bool secure);
 /* A number times a unit; 0 for "". Anything else is an error, with this name. */

@@ -69,6 +69,8 @@ void origin_from_libvirt(struct origin *origin, const xmlNode *domain)
 	char type[VALUE];
 	origin_set_uuid(origin, uuid ? (const char *)uuid : "");
 	xmlFree(uuid);
+	if (xml_child(xml_child(domain, "os"), "kernel"))
+		origin_drop(origin, "the kernel that it names", "see --kernel, --initrd and --append");
 	for (const xmlNode *c = devices ? devices->children : NULL; c; c = c->next) {
 		if (xml_is(c, "disk"))
 			take_disk(origin, c);

@@ -200,11 +200,12 @@ static bool is_chosen(const xmlNode *envelope, const xmlNode *item)
 
 static void take_vmware(struct origin *origin, const xmlNode *hardware)
 {
-	char value[VALUE];
+	char value[VALUE], version[VALUE];
 	bool secure = attribute_is(child_with(hardware, "key", "bootOptions.efiSecureBootEnabled"), "value", "true") ||
 		      attribute_is(child_with(hardware, "key", "uefi.secureBoot.enabled"), "value", "true");
 	origin_set_firmware(origin, attribute(value, child_with(hardware, "key", "firmware"), "value"), secure);
-	origin_set_uuid(origin, attribute(value, child_with(hardware, "key", "uuid"), "value"));
+	origin_set_vmware_uuid(origin, attribute(value, child_with(hardware, "key", "uuid"), "value"),
+			       field(version, xml_child(hardware, "System"), "VirtualSystemType"));
 }
 
 /* The items say only "Internal" or "Bridged". The adapter's own child names the network. */

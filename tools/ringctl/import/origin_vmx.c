@@ -100,18 +100,13 @@ static void drop_others(struct origin *origin, const struct pairs *vmx)
 void origin_from_vmx(struct origin *origin, const char *text)
 {
 	struct pairs vmx = pairs_read(text, '=');
-	char uuid[ID_TEXT];
 	origin->memory = origin_number(origin, "memSize", pairs_get(&vmx, "memsize"), 1 << 20);
 	origin->cpus = (unsigned)(origin_number(origin, "numvcpus", pairs_get(&vmx, "numvcpus"), 1ULL << 32) >> 32);
 	origin_set_firmware(origin, pairs_get(&vmx, "firmware"), is_true(pairs_get(&vmx, "uefi.secureboot.enabled")));
 	origin->tpm = is_true(pairs_get(&vmx, "vtpm.present"));
 	origin->windows = strncasecmp(pairs_get(&vmx, "guestos"), "win", 3) == 0 ||
 			  strncasecmp(pairs_get(&vmx, "guestos"), "longhorn", 8) == 0;
-	/* These are the bytes in SMBIOS. From hardware 13 on, the guest reads them reversed (hardware_id.h). */
-	origin_set_uuid(origin, pairs_get(&vmx, "uuid.bios"));
-	memcpy(uuid, origin->uuid, ID_TEXT);
-	if (*uuid && strtol(pairs_get(&vmx, "virtualhw.version"), NULL, 10) >= 13)
-		uuid_swapped(origin->uuid, uuid);
+	origin_set_vmware_uuid(origin, pairs_get(&vmx, "uuid.bios"), pairs_get(&vmx, "virtualhw.version"));
 	take_drives(origin, &vmx);
 	for (unsigned k = 0; k < 20; k++)
 		if (is_true(pairs_get(&vmx, "ethernet%u.present", k)))

@@ -133,6 +133,26 @@ char *piece_bytes(const struct intake *intake, const struct piece *piece)
 	return bytes;
 }
 
+bool piece_is_blank(const struct piece *piece)
+{
+	int fd = open(piece->path, O_RDONLY | O_CLOEXEC);
+	char *chunk = xmalloc(CHUNK);
+	bool blank = fd >= 0;
+	for (off_t at = (off_t)piece->offset, end = at + (off_t)piece->size; blank && at < end; at += CHUNK) {
+		off_t data = lseek(fd, at, SEEK_DATA);
+		if (data >= end || (data < 0 && errno == ENXIO))
+			break;
+		at = data < 0 ? at : data;
+		ssize_t length = end - at < CHUNK ? end - at : CHUNK;
+		blank = !await_cancelled && fd_read_all(fd, chunk, (size_t)length, at) == length && !*chunk &&
+			memcmp(chunk, chunk + 1, (size_t)length - 1) == 0;
+	}
+	if (fd >= 0)
+		close(fd);
+	free(chunk);
+	return blank;
+}
+
 /* ---- digests ---- */
 
 static int hash_all(int fd, const struct piece *piece, const struct nettle_hash *hash, void *state, bool show)

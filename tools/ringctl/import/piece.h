@@ -63,6 +63,9 @@ int piece_list(struct intake *intake, struct piece *archive);
 /* Its content, with a NUL behind it. Free it. NULL: too large or not readable, see the report. */
 char *piece_bytes(const struct intake *intake, const struct piece *piece);
 
+/* It holds nothing but zeros. */
+bool piece_is_blank(const struct piece *piece);
+
 /* 0: it has this digest, which is SHA-1, SHA-256 or SHA-512 by its length; 1: another; -1: errno. */
 int piece_verify(const struct piece *piece, const char *digest, bool progress);
 

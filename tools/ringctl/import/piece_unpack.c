@@ -70,7 +70,11 @@ static int damaged(struct reader *r)
 	if (r->gzip && strstr(why, ">: ")) /* behind the number of the descriptor */
 		why = strstr(why, ">: ") + 3;
 	char *printable = piece_printable(why ? why : "it ends too early");
-	refuse(r, "cannot be unpacked, and is probably cut off or damaged (%s); copy or download it again", printable);
+	if (strstr(printable, "ZIP compression method")) /* Windows packs large files by Deflate64 */
+		refuse(r, "is packed in a way that cannot be read here (%s); unpack it first", printable);
+	else
+		refuse(r, "cannot be unpacked, and is probably cut off or damaged (%s); copy or download it again",
+		       printable);
 	free(printable);
 	return -1;
 }
