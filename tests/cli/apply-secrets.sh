@@ -185,3 +185,11 @@ for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 2 / 3)) $((calls - 5)
 	[ $status -eq 0 ] || fail "after a death at $at of $calls: $status $(cat said)"
 	cmp -s before c.secrets || old before
 done
+
+# A password that a person gave stays, and that is said.
+printf '[backup]\nRESTIC_PASSWORD = mine\n' >>c.secrets
+run 999 --new-secrets --only backup
+[ $status -eq 0 ] || fail "RESTIC_PASSWORD: $(cat said)"
+grep -q 'keep their password, as it is RESTIC_PASSWORD' said || fail "no warning: $(cat said)"
+grep -qx "password = $(cat state/repository)" c.secrets || fail "the secrets have a new password"
+[ "$(grep ^RESTIC_PASSWORD node1/etc/ringlet/backup.env | tail -n 1)" = "RESTIC_PASSWORD='mine'" ] || fail "node1 lacks it"

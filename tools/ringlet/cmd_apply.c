@@ -17,6 +17,7 @@
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"
+#include "ringlet/media/secrets_typed.h"
 
 static const char help[] =
 	"usage: ringlet apply PROFILE [OPTION...]\n"
@@ -131,6 +132,14 @@ static void say_step(int number, const char *what)
 static int renew(struct nodes_reach *reach, const struct options *options)
 {
 	unsigned kinds = options->only ? secrets_renew_kinds(options->only) : RENEW_ALL;
+	/* The nodes would go on with the password that a person gave, and so be locked out. */
+	if (kinds & RENEW_BACKUP && secrets_variable(&reach->secrets, "RESTIC_PASSWORD")) {
+		report_warning(
+			&reach->report, NULL,
+			"the backups keep their password, as it is RESTIC_PASSWORD in the secrets. To change it, "
+			"run 'ringctl backup restic key passwd' on a node, write it there, and apply");
+		kinds -= RENEW_BACKUP;
+	}
 	if (kinds & RENEW_BACKUP && !secrets_backup_can_turn(&(struct node_walk){.ssh = &reach->ssh}, &reach->report))
 		kinds -= RENEW_BACKUP;
 	return nodes_reach_renew(reach, kinds);

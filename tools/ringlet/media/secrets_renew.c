@@ -12,7 +12,6 @@
 #include "secrets_make.h"
 #include "secrets_store.h"
 #include "secrets_text.h"
-#include "secrets_typed.h"
 #include "sys/publish.h"
 
 #define SIZE_LIMIT (1U << 20)
@@ -144,8 +143,7 @@ static void renew_backup(struct secrets *next, const struct secrets *old, unsign
 {
 	if (!old->backup_password)
 		return;
-	/* The nodes would go on with a password that a person gave, and so be locked out. */
-	bool renew = kinds & RENEW_BACKUP && !secrets_variable(old, "RESTIC_PASSWORD");
+	bool renew = kinds & RENEW_BACKUP;
 	next->backup_password = renew ? secrets_random(BACKUP_PASSWORD_DIGITS) : xstrdup(old->backup_password);
 	secrets_text_add_backup(text, next->backup_password);
 }
