@@ -6,12 +6,12 @@
 set -eu
 # A node reads below /run, so this test has a /run of its own: an empty file system that ends with it.
 if [ -z "${OWN_RUN-}" ]; then
-	unshare --map-root-user --mount true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
-	OWN_RUN=yes exec unshare --map-root-user --mount "$0"
+	unshare --map-root-user --mount --net true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
+	OWN_RUN=yes exec unshare --map-root-user --mount --net "$0"
 fi
 mount -t tmpfs tmpfs /run
 ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
-for tool in cibadmin rclone qemu-img mkfs.ext4 xmllint; do
+for tool in cibadmin rclone ip qemu-img mkfs.ext4 xmllint; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
@@ -271,6 +271,7 @@ by_hand backup --host demo.unconfirmed --tag r1 --time '2026-12-23 03:00:00' "$g
 before=$(find /run/nas -type f | sort)
 says 1 'belongs to another installation' backup tend
 says 1 'belongs to another installation' backup password
+says 1 'belongs to another installation' backup store r1
 says 0 'the backups are whole' backup verify
 [ "$(find /run/nas -type f | sort)" = "$before" ] || fail "another installation has changed the repository"
 says 0 'now belongs to this installation' backup take-over
@@ -284,9 +285,8 @@ CIB_file=$tmp/second.xml says 1 'belongs to another installation' backup tend
 
 # A removal is recorded, and nothing is left out in silence.
 root=(--root "$tmp/root")
-crm_attribute --lifetime forever --node node1 --name ringlet-gone-db --update 1798000000
-cibadmin --delete-all --force --xpath "//constraints/*[contains(@id, '-db')]"
-cibadmin --delete-all --force --xpath "//primitive[@id='vm-db']"
+put "$back/db/domain.xml" <"$guests/db/domain.xml"
+says 0 'db is deleted' guest remove db --yes "${root[@]}"
 "$ringctl" backup tend
 says 0 'db is left out, as it had been removed' restore --all "${root[@]}"
 touch root/srv/r1/.restore
@@ -319,6 +319,12 @@ says 1 'copy is only partly back' restore adopted --as copy --partial "${root[@]
 [ "$(grep -o '/srv/[^"]*' "$back/copy/domain.xml")" = /srv/r1/guests/copy/disk1.raw ] || fail "$(cat "$back/copy/domain.xml")"
 says 1 'lacks the disk' backup verify
 
+# A TPM outside the folder does not keep a guest from being stored, so it does not keep it from coming back.
+sed -i "s|<interface|<tpm><backend type='emulator'/></tpm>&|" "$guests/web/domain.xml"
+store r1 web '2026-12-24 02:00:00'
+says 0 'warning: its backup lacks the state of its TPM' restore web --as sealed "${root[@]}"
+says 1 'error: its backup lacks the state of its TPM' restore web --replace "${root[@]}"
+
 # Thin disks need no room for their holes, but must not fill the volume.
 mount -t tmpfs -o size=2M tmpfs root/srv/r1
 says 1 'does not fit on r1' restore web --as big "${root[@]}"
@@ -326,11 +332,14 @@ says 0 'small is back' restore db --as small "${root[@]}"
 umount root/srv/r1
 
 # A server that refuses to delete.
-play rclone <<<"#!/bin/sh
-exec $(command -v rclone) \"\$@\" --append-only --config /dev/null"
 rm -r /run/nas
 quick_repository /run/nas
-to rclone:/run/nas
+ip link set lo up
+rclone -q serve restic --append-only --config /dev/null --addr 127.0.0.1:8000 /run/nas 2>/dev/null &
+server=$!
+trap 'kill $server; rm -rf "$tmp"' EXIT
+until (: </dev/tcp/127.0.0.1/8000) 2>/dev/null; do kill -0 $server; sleep 0.1; done
+to rest:http://127.0.0.1:8000/ # with "rclone:", restic would repeat what is refused for a quarter of a minute
 says 0 'now belongs' backup take-over
 says 0 'all data' backup verify
 for hour in 01 02 03; do store r1 db "2026-12-23 $hour:00:00"; done

@@ -74,6 +74,7 @@ play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
 for tool in attrd_updater crm_attribute; do play $tool <<<'echo "$*" >>/t/told'; done
 play cibadmin <<'END'
 echo '<cib><configuration><nodes><node uname="node1"><instance_attributes><nvpair name="ringlet-stored-web" value="1"/>
+	<nvpair name="ringlet-installation" value="1"/>
 	</instance_attributes></node></nodes><resources><primitive id="vm-web"/></resources></configuration></cib>'
 END
 play restic <<'END'

@@ -79,6 +79,16 @@ bool repository_is_ours(const struct repository *r)
 	return !r->snapshots.count || notes_have_stored(&r->notes);
 }
 
+bool repository_may_write(const struct self *self, struct report *report)
+{
+	struct repository r;
+	bool known = repository_look(&r, self, report) == 0, ours = known && repository_is_ours(&r);
+	if (known && !ours)
+		report_error(report, NULL, HA_FOREIGN_BACKUPS);
+	repository_free(&r);
+	return ours;
+}
+
 int repository_record(struct repository *r, struct report *report)
 {
 	struct record *record = &r->snapshots.record;
@@ -202,17 +212,6 @@ static int opens(const char *password, struct report *report)
 	return status;
 }
 
-/* Another password would lock the owner out. */
-static bool may_change(const struct self *self, struct report *report)
-{
-	struct repository r;
-	bool known = repository_look(&r, self, report) == 0, ours = known && repository_is_ours(&r);
-	if (known && !ours)
-		report_error(report, NULL, HA_FOREIGN_BACKUPS);
-	repository_free(&r);
-	return ours;
-}
-
 void repository_password(const struct self *self, struct report *report)
 {
 	char next[200];
@@ -231,7 +230,7 @@ void repository_password(const struct self *self, struct report *report)
 	char *old = xstrdup(known ? known : "");
 	bool given = scanf("%199s", next) == 1;
 	bool has_it = given && (strcmp(old, next) == 0 || opens(next, &ignored) == 0);
-	if (!has_it && opens(old, report) == 0 && may_change(self, report) && given &&
+	if (!has_it && opens(old, report) == 0 && repository_may_write(self, report) && given &&
 	    publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0)
 		restic_tidy(RUN_ARGV("key", "passwd", "--new-password-file", NEW_PASSWORD), report);
 	unlink(NEW_PASSWORD);

@@ -18,6 +18,9 @@
  */
 int repository_claim(const struct self *self, struct report *report);
 
+/* Only looks. False: the repository is another installation's, or cannot be read; see the report. */
+bool repository_may_write(const struct self *self, struct report *report);
+
 /* `ringctl backup take-over`: the same, whoever owned the repository. */
 void repository_take_over(const struct self *self, struct report *report);
 

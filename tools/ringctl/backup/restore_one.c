@@ -45,20 +45,24 @@ static int read_definition(struct guest_facts *facts, const struct snapshot *s, 
 	return result;
 }
 
-/* 0.2.0 stored only the folder, and called that a backup. Returns how many files it left out. */
-static int name_outside(const struct guest_facts *facts, const struct snapshot *s, struct report *report)
+/*
+ * 0.2.0 stored only the folder, and called that a backup. True: something is missing that counts as an error. A guest
+ * is stored without firmware settings or a TPM that lie elsewhere, and libvirt makes new ones; state is their severity.
+ */
+static bool name_outside(const struct guest_facts *facts, const struct snapshot *s, enum severity state,
+			 struct report *report)
 {
 	char *place = guest_place(s->volume, s->guest);
-	int count = 0;
+	size_t errors = report->errors;
 	for (size_t i = 0; i < facts->sources; i++)
 		if (facts->written[i] && !within(facts->source[i], place))
-			count -= report_error(report, s->guest, "its backup lacks the disk %s", facts->source[i]);
+			report_error(report, s->guest, "its backup lacks the disk %s", facts->source[i]);
 	if (facts->nvram && !within(facts->nvram, place))
-		count -= report_error(report, s->guest, "its backup lacks the firmware's settings, %s", facts->nvram);
+		report_add(report, state, s->guest, "its backup lacks the firmware's settings, %s", facts->nvram);
 	if (facts->tpm && !within(facts->tpm, place))
-		count -= report_error(report, s->guest, "its backup lacks the state of its TPM, %s", facts->tpm);
+		report_add(report, state, s->guest, "its backup lacks the state of its TPM, %s", facts->tpm);
 	free(place);
-	return count;
+	return report->errors > errors;
 }
 
 /*
@@ -88,16 +92,16 @@ static int compare_files(const struct snapshot *s, struct report *report)
 }
 
 /* 0: it is complete; 1: it lacks something; -1: failed. See the report, and free the facts in any case. */
-static int examine(struct guest_facts *facts, const struct snapshot *s, struct report *report)
+static int examine(struct guest_facts *facts, const struct snapshot *s, enum severity state, struct report *report)
 {
 	int result = read_definition(facts, s, report) < 0 ? -1 : compare_files(s, report);
-	return result < 0 ? -1 : name_outside(facts, s, report) || result;
+	return result < 0 ? -1 : name_outside(facts, s, state, report) || result;
 }
 
 int restore_is_complete(const struct snapshot *snapshot, struct report *report)
 {
 	struct guest_facts facts;
-	int result = examine(&facts, snapshot, report) == 0 ? 0 : -1;
+	int result = examine(&facts, snapshot, SEVERITY_WARNING, report) == 0 ? 0 : -1;
 	guest_facts_free(&facts);
 	return result;
 }
@@ -214,13 +218,15 @@ static void name_missing_media(const struct job *job, struct report *report)
 static int refuse_part(const struct job *job, struct report *report)
 {
 	return report_error(report, job->make.name,
-			    "is not restored; take an older backup with --at, or keep what there is with --partial");
+			    "is not restored; take an older backup with --at, or keep what there is with %s--partial",
+			    job->order->replace ? "--as NAME " : "");
 }
 
 static int fill(struct job *job, struct report *report)
 {
 	const struct restore_order *order = job->order;
-	int result = examine(&job->facts, order->snapshot, report);
+	/* The guest that is replaced may have the only TPM that opens these disks. */
+	int result = examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
 	if (result < 0)
 		return -1;
 	job->lacks = result;

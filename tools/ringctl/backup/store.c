@@ -268,7 +268,7 @@ static int store_here(struct guest_site *site, int volume, const char *only, boo
 	guest_site_look(site);
 	if (!site->here[volume])
 		report_error(report, name, "is not in use on %s", guest_site_node(site));
-	else if (plan || restic_begin(&site->self, "", report) == 0)
+	else
 		result = each_guest(site, volume, only, plan, report);
 	if (await_cancelled)
 		report_error(report, name, "its backup was interrupted, or gave way to a move");
@@ -283,7 +283,9 @@ int store_volume(int volume, const char *guest, bool plan, struct report *report
 	if (guest_site_load(&site, "") < 0)
 		return EXIT_TROUBLE;
 	restic_catch_signals();
-	int result = store_here(&site, volume, guest, plan, report);
+	/* A person, or a node that has 0.2.0, has not looked whose the repository is. */
+	bool may = plan || (restic_begin(&site.self, "", report) == 0 && repository_may_write(&site.self, report));
+	int result = may ? store_here(&site, volume, guest, plan, report) : -1;
 	guest_site_free(&site);
 	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
 }
