@@ -33,6 +33,7 @@ struct newborn {
 	struct report report;
 	unsigned failures;	   /* attempts in a row that did not bring everything */
 	char *said[NODES_MAX + 1]; /* by volume: the last error in the journal */
+	bool read[NODES_MAX + 1];  /* by volume: its last attempt could read the repository */
 };
 
 /* For `ringctl status` on all nodes. clause NULL: there is nothing to tell any more. 0 or -1. */
@@ -106,7 +107,7 @@ static int bring(struct newborn *n, const struct returning *r, struct text *news
 	return 0;
 }
 
-/* A volume that is stuck stays so while it is tried again. */
+/* A volume that is stuck at a guest stays so while it is tried again. One that waited for the repository does not. */
 static void tell_missing(struct newborn *n, int volume, const struct returning *list, size_t count)
 {
 	struct text missing = TEXT_NULL;
@@ -114,7 +115,7 @@ static void tell_missing(struct newborn *n, int volume, const struct returning *
 		if (list[i].volume == volume && list[i].fate < FATE_REMOVED &&
 		    !guest_site_has(&n->site, volume, list[i].guest))
 			text_add(&missing, "%s%s", missing.length ? ", " : "", list[i].guest);
-	if (missing.length && n->failures < FAILURES) {
+	if (missing.length && (n->failures < FAILURES || !n->read[volume])) {
 		char *clause = xasprintf("%s gets its guests back from the backup; still missing: %s",
 					 guest_site_volume_name(&n->site, volume), missing.s);
 		tell(n, NOTE_NEWBORN, volume, clause);
@@ -217,8 +218,10 @@ static bool attempt(struct newborn *n, int volume)
 		result = repository_look(&n->repository, &n->site.self, &n->report);
 	if (result == 0 && restore_note_foreign(&n->repository, &n->report))
 		alert(n, "no backups are made: " HA_FOREIGN_BACKUPS);
-	if (result == 0)
+	bool read = result == 0;
+	if (read)
 		result = fill(n, volume);
+	n->read[volume] = read;
 	if (result != 0)
 		complain(n, volume, result > 0);
 	fflush(stdout);
@@ -228,13 +231,26 @@ static bool attempt(struct newborn *n, int volume)
 	return result == 0;
 }
 
-static void pause_between(unsigned failures)
+/* A bit for each volume that is mounted here and has the mark. */
+static uint64_t marks(void)
+{
+	uint64_t bits = 0;
+	for (int v = 1; v <= NODES_MAX; v++) {
+		char *mark = xasprintf("/srv/r%d/" RESTORE_MARK, v);
+		bits = bits << 1 | (access(mark, F_OK) == 0);
+		free(mark);
+	}
+	return bits;
+}
+
+/* The mount of another volume cannot start this service, as it runs already. So that ends the pause. */
+static void pause_between(unsigned failures, uint64_t known)
 {
 	unsigned seconds = PAUSE;
 	for (unsigned i = 1; i < failures && seconds < PAUSE_MAX; i++)
 		seconds *= 2;
 	struct await wait = await_begin(seconds < PAUSE_MAX ? seconds : PAUSE_MAX, 1);
-	while (await_more(&wait))
+	while (marks() == known && await_more(&wait))
 		;
 }
 
@@ -262,9 +278,9 @@ int restore_newborn(const char *root)
 	struct newborn n = {.report = REPORT_NULL};
 	int status;
 	restic_catch_signals();
-	while (once(&n, root, &status) && !*root && !await_cancelled)
+	for (uint64_t known = marks(); once(&n, root, &status) && !*root && !await_cancelled; known = marks())
 		if (status != EXIT_FINE)
-			pause_between(n.failures);
+			pause_between(n.failures, known);
 	for (int v = 0; v <= NODES_MAX; v++)
 		free(n.said[v]);
 	return status;
