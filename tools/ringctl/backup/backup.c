@@ -209,17 +209,17 @@ static const struct {
 	bool root, json, plan; /* takes that option */
 } words[WORDS] = {
 	[NOW] = {"now", 0, 1, .plan = true},
-	[NIGHTLY] = {"nightly"},
-	[VERIFY] = {"verify"},
+	[NIGHTLY] = {.name = "nightly"},
+	[VERIFY] = {.name = "verify"},
 	[STATUS] = {"status", .root = true, .json = true},
 	[LIST] = {"list", 0, 1, .root = true, .json = true},
 	[STORE] = {"store", 1, 2, .plan = true},
 	[END] = {"end", 1, 1, .root = true},
-	[HALF] = {"half", 1, 1},
-	[FREEZE] = {"freeze", 1, 1},
-	[PASSWORD] = {"password"},
-	[TAKE_OVER] = {"take-over"},
-	[TEND] = {"tend"},
+	[HALF] = {.name = "half", .least = 1, .most = 1},
+	[FREEZE] = {.name = "freeze", .least = 1, .most = 1},
+	[PASSWORD] = {.name = "password"},
+	[TAKE_OVER] = {.name = "take-over"},
+	[TEND] = {.name = "tend"},
 };
 
 struct command {

@@ -122,7 +122,7 @@ static void explain(const struct run *r, const char *what, struct report *report
 int restic_run_while(struct run *r, const char *const *words, const char *what, bool (*go_on)(void *user), void *user,
 		     struct report *report)
 {
-	const char *argv[40] = {"restic", "-o", "sftp.args=" PLACE_SSH, "--retry-lock", "10m"};
+	const char *argv[40] = {"restic", "-o", ("sftp.args=" PLACE_SSH), "--retry-lock", "10m"};
 	struct watch watch = {.what = what, .go_on = go_on, .user = user};
 	size_t count = 5;
 	for (; *words && count < sizeof argv / sizeof *argv - 1; words++)
