@@ -1,0 +1,100 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What ringctl care does for backups, and ringlet-restore.service between its attempts. Both look only at this machine,
+# so name spaces make it node1 of three. Pacemaker's configuration is a file; systemd and restic are played.
+set -eu
+if [ $$ != 1 ]; then
+	apart=(unshare --map-root-user --mount --net --pid --fork --kill-child --mount-proc)
+	"${apart[@]}" true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
+	exec "${apart[@]}" bash "$0"
+fi
+ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+for tool in cibadmin xmllint perl; do
+	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
+done
+. "$(dirname "$0")/../captured.sh"
+mount -t tmpfs tmpfs /run
+cp "$ringctl" /run/ringctl # it may lie below /srv
+cd /run
+export PATH=/run/bin:$PATH CIB_file=/run/cib.xml LC_ALL=C TZ=UTC
+now=$(date +%s)
+captured_plan root 1 00000000-0000-4000-8000-000000000001 "[backup]
+to = rest:http://192.0.2.9/
+at = $(date -d "@$((now - 7200))" +%H:%M)"
+line root/etc/ringlet/backup.env "RESTIC_PASSWORD='none'"
+cp -a /etc/{passwd,group,ld.so.cache,alternatives} root/etc/
+mount --bind root/etc /etc
+for folder in /srv /var/lib; do mount -t tmpfs tmpfs $folder; done
+mkdir /srv/r1 /srv/r2
+mount -t tmpfs /dev/drbd0 /srv/r1
+r2_comes() { mount -t tmpfs /dev/drbd1 /srv/r2 && touch /srv/r2/.restore; }
+perl -MIO::Socket::UNIX -e '@s = map IO::Socket::UNIX->new(Local => "\0$_", Listen => 1), qw(quorum crmd); sleep' &
+
+put cib.xml <<END
+<cib crm_feature_set="3.16.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+  <crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+  <nodes><node id="1" uname="node1"/></nodes>
+  <resources>$(printf '<primitive id="vm-%s" class="ocf" provider="heartbeat" type="Dummy"/>' web db)</resources>
+  <constraints/></configuration><status/></cib>
+END
+play() { { echo '#!/bin/sh'; cat; } | put "bin/$1" && chmod +x "bin/$1"; }
+play systemctl <<<'echo "$*" >>/run/started'
+play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
+play crm_mon <<END
+echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
+$(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)</resources><status code="0"/></pacemaker-result>'
+END
+for tool in ssh virsh drbdsetup; do play $tool <<<'exit 255'; done
+noted() { xmllint --xpath "string(//nvpair[@name='ringlet-$1']/@value)" cib.xml; }
+await() { for _ in {1..250}; do "$@" && return; sleep 0.1; done; fail "never: $*: $(cat said cib.xml)"; }
+care() { # UNIT...: it starts these
+	put /var/lib/pacemaker/cib/cib.xml <cib.xml
+	: >started
+	./ringctl care >said 2>&1 || fail "care: $(cat said)"
+	[ "$(sed -n 's/^start --no-block ringlet-\(.*\).service/\1/p' started | xargs)" = "$*" ] || fail "started: $(cat started said)"
+}
+: >said
+await grep -q @crmd /proc/net/unix
+
+# db has its backup, web is new, and another guest is no more.
+for name in web db; do
+	line /srv/r1/guests/$name/domain.xml "<domain type='qemu'><name>$name</name><memory>65536</memory><devices/></domain>"
+done
+stored() { crm_attribute --lifetime forever --node node1 --name "ringlet-stored-$1" --update "$2"; }
+stored db $((now - 600))
+stored former 1
+care
+[ "$(noted since-web)" -ge "$now" ] || fail "nothing says when web's first backup is overdue: $(cat said)"
+[ -z "$(noted since-db)$(noted stored-former)" ] || fail "notes without use: $(cat cib.xml)"
+
+# A missed night is caught up once.
+stored db $((now - 86400))
+care backup
+care
+
+touch /srv/r1/.restore
+care restore
+[ "$(noted newborn-r1)" = 'r1 waits for its guests from the backup' ] || fail "a newborn volume is healthy: $(cat cib.xml)"
+rm /srv/r1/.restore
+care
+[ -z "$(noted newborn-r1)" ] || fail "a person cannot give up"
+
+# No repository is no complaint. The service pauses for minutes then, but not if a volume comes or goes.
+play restic <<'END'
+case $* in *' snapshots '*) echo >>/run/asked; cat /run/snapshots || exit 10 ;; *) sleep 600 ;; esac
+END
+says() { [[ $(noted "newborn-$1") = $2* ]]; }
+asked() { [ "$(wc -l <asked)" -ge "$1" ]; }
+touch /srv/r1/.restore asked
+./ringctl restore --newborn >said 2>&1 &
+await says r1 '[?]r1 waits for a backup'
+r2_comes
+await says r2 '[?]r2 waits for a backup'
+umount --lazy /srv/r2
+await asked 4
+
+# However late the repository comes: from then on the cluster is not healthy until the guests are back.
+echo '[{"id": "ab", "time": "2026-12-23T01:00:00Z", "tags": ["r1"], "paths": ["/run/ringlet/backup/guests/mail"]}]' >next
+mv next snapshots
+r2_comes
+await says r1 'r1 gets its guests back from the backup; still missing: mail'
