@@ -153,6 +153,7 @@ moment() {
 	by_hand backup --host plain was
 	local size
 	size=$(du -sk /srv/nas | cut -f 1)
+	ringctl backup store --plan r1 | grep -x "  disk2.raw is read by libvirt's backup job" || fail "another plan"
 	touch $guests/web/{keep,web.state}
 	begin
 	write 7 '0 16M'
