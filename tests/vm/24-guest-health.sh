@@ -7,7 +7,8 @@ dir=build/gh
 # shellcheck source=scenario.sh
 . "$(dirname "$0")/scenario.sh"
 
-names() { on node2 ringctl status --json | jq -e --arg words "$1" 'any(.complaints[]; startswith($words))'; }
+status() { on node2 ringctl status "$@" || true; } # it ends with 1 when there is a complaint
+names() { status --json | jq -e --arg words "$1" 'any(.complaints[]; startswith($words))'; }
 
 paused() {
 	on node1 virsh suspend guest1 || fail "guest1 is not paused"
@@ -20,7 +21,7 @@ stranded() {
 	on node1 ip link add br7 up type bridge || fail "node1 has no br7"
 	import_guest guest4 node1 192.168.2.154 '' '--bridge br7'
 	until_true 600 "status names the guest" names "guest guest4 would not start on node3, which has no bridge br7"
-	on node2 ringctl status | grep "except node1: guest guest4 needs node1" || fail "node1 is said to be dispensable"
+	status | grep "except node1: guest guest4 needs node1" || fail "node1 is said to be dispensable"
 	on node1 ringctl drain --plan && fail "node1 could be drained"
 	on node3 ip link add br7 up type bridge || fail "node3 has no br7"
 	until_true 300 "all are healthy" all_healthy
