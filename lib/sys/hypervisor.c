@@ -193,16 +193,6 @@ int hypervisor_suspend(const char *guest, struct report *report)
 	return hypervisor_do(guest, HYPERVISOR_SECONDS, suspend, NULL, NULL, report);
 }
 
-static int resume(struct hypervisor *h)
-{
-	return VIR(virDomainResume)(h->domain);
-}
-
-int hypervisor_resume(const char *guest, struct report *report)
-{
-	return hypervisor_do(guest, HYPERVISOR_SECONDS, resume, NULL, NULL, report);
-}
-
 static int abort_job(struct hypervisor *h)
 {
 	return VIR(virDomainAbortJob)(h->domain);

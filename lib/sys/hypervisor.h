@@ -64,7 +64,6 @@ int hypervisor_do(const char *guest, unsigned seconds, hypervisor_work *work, co
 int hypervisor_state(const char *guest, int *state, int *reason, struct report *report);
 int hypervisor_xml(const char *guest, unsigned flags, char **xml, struct report *report); /* virDomainXMLFlags */
 int hypervisor_suspend(const char *guest, struct report *report);
-int hypervisor_resume(const char *guest, struct report *report);
 int hypervisor_abort_job(const char *guest, struct report *report);
 
 #endif
