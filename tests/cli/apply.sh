@@ -535,7 +535,7 @@ END
 cp state/status.node1 kept
 cp c.conf good.conf
 sed -i '/^gateway/a ntp = 192.0.2.7' c.conf
-echo '{"healthy": false, "complaints": ["r1 is being copied"], "nodes": []}' >state/status.node1
+echo '{"healthy": false, "complaints": ["r1 is being copied"], "nodes": []}' >state/becomes.node1
 "$ringlet" apply c.conf --ssh-config none --force >said 2>&1 &
 for _ in $(seq 600); do grep -q waiting said && break; sleep 0.1; done
 kill -INT $!

@@ -6,48 +6,76 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/argv.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/ha/health.h"
+#include "sys/await.h"
 
 /* Three numbers, a line each, then the JSON. ringctl ends with 1 if the node is not healthy. */
 #define QUESTION                                                                                                       \
 	"df --output=avail -m / | tail -n 1; dpkg --audit | wc -l; "                                                   \
 	"systemctl is-active " NODE_APT_UNIT " | grep -cx active; ringctl status --json"
 #define PATIENCE 300 /* seconds: an emulated node takes its time */
+#define HEALTHY_SECONDS 3600
+#define LOOK_SECONDS 2
 
 static bool is_true(struct json_object *object, const char *key)
 {
 	return json_object_get_boolean(json_member(object, key, json_type_boolean));
 }
 
-/* Whether a node has complained of the backups, the last time that one was asked. */
-static bool backups_are_wrong;
+/* What each node has said during this run of the program. */
+static struct heard {
+	bool begun;	       /* nodes_ready() has heard it */
+	struct argv accepted;  /* its complaints then, if the work was forced */
+	bool lasting, backups; /* its last answer had one of those, or one about the backups */
+} heard[NODES_MAX];
+
+static bool is_accepted(const struct heard *node, const char *complaint)
+{
+	for (size_t i = 0; i < node->accepted.count; i++)
+		if (strcmp(node->accepted.word[i], complaint) == 0)
+			return true;
+	return false;
+}
 
 /* Takes the first complaint that is a reason to wait. Bad backups are none: the change may be what mends them. */
-static void take_complaint(struct node_health *state, struct json_object *status)
+static void take_complaint(struct node_health *state, struct heard *node, struct json_object *status, bool accept)
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
 	const char *first = NULL;
-	backups_are_wrong = false;
+	node->lasting = node->backups = false;
 	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
 		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
-		if (text && health_is_about_backups(text))
-			backups_are_wrong = true;
+		if (!text)
+			continue;
+		if (accept)
+			argv_add(&node->accepted, "%s", text);
+		if (health_is_about_backups(text))
+			node->backups = true;
+		else if (is_accepted(node, text))
+			node->lasting = true;
 		else if (!first)
 			first = text;
 	}
-	state->healthy = is_true(status, "healthy") || (backups_are_wrong && !first);
+	state->healthy = is_true(status, "healthy") || ((node->backups || node->lasting) && !first);
 	state->complaint = xstrdup(first ? first : "");
 }
 
 const char *node_health_done(void)
 {
-	return backups_are_wrong ? "done; the cluster is in order but for its backups; for details: ringctl status"
-				 : "done; the cluster is healthy";
+	bool backups = false;
+	for (int i = 0; i < NODES_MAX; i++) {
+		if (heard[i].lasting)
+			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
+		backups = backups || heard[i].backups;
+	}
+	return backups ? "done; the cluster is in order but for its backups; for details: ringctl status"
+		       : "done; the cluster is healthy";
 }
 
-static void parse(struct node_health *state, const char *text)
+static void parse(struct node_health *state, int node, const char *text, bool accept)
 {
 	int packages = 0, busy = 0, read = 0;
 	struct json_object *status = NULL;
@@ -56,23 +84,28 @@ static void parse(struct node_health *state, const char *text)
 	state->busy = busy > 0;
 	state->half_package = packages > 0 && !busy;
 	if (json_member(status, "healthy", json_type_boolean))
-		take_complaint(state, status);
+		take_complaint(state, &heard[node - 1], status, accept);
 	else
 		state->complaint = xstrdup("'ringctl status' does not say how it is");
 	json_object_put(status);
 }
 
-void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node)
+static void ask(struct node_health *state, const struct node_ssh *ssh, int node, bool accept)
 {
 	struct run r = {.seconds = PATIENCE};
 	*state = (struct node_health){0};
 	node_ssh_run(ssh, node, QUESTION, &r);
 	state->answers = r.status >= 0 && r.status != NODE_SSH_AWAY;
 	if (state->answers)
-		parse(state, r.output);
+		parse(state, node, r.output, accept);
 	else
 		state->complaint = node_ssh_why(&r);
 	run_free(&r);
+}
+
+void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node)
+{
+	ask(state, ssh, node, false);
 }
 
 void node_health_free(struct node_health *state)
@@ -87,7 +120,8 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 	for (int i = 0; i < ssh->cluster->n; i++) {
 		const char *name = ssh->cluster->node[i].name;
 		struct node_health state;
-		node_health_ask(&state, ssh, i + 1);
+		ask(&state, ssh, i + 1, force && !heard[i].begun);
+		heard[i].begun = true;
 		if (!state.answers)
 			report_error(report, name, "%s", state.complaint);
 		else if (!state.healthy && !force)
@@ -104,4 +138,42 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 		node_health_free(&state);
 	}
 	return report->errors == before ? 0 : 1;
+}
+
+/* The first of these nodes that is not healthy, with its complaint for the caller to free; 0: all are. */
+static int find_ill(const struct node_ssh *ssh, int first, int last, char **complaint)
+{
+	for (int node = first; node <= last; node++) {
+		struct node_health state;
+		ask(&state, ssh, node, false);
+		if (!state.healthy) {
+			*complaint = state.complaint;
+			return node;
+		}
+		node_health_free(&state);
+	}
+	return 0;
+}
+
+int nodes_await(const struct node_ssh *ssh, int node, struct report *report)
+{
+	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
+	char *last = NULL, *complaint;
+	int ill;
+	while ((ill = find_ill(ssh, node ? node : 1, node ? node : ssh->cluster->n, &complaint))) {
+		if (!await_cancelled && (!last || strcmp(last, complaint) != 0)) {
+			printf("%s: waiting: %s\n", ssh->cluster->node[ill - 1].name, complaint);
+			fflush(stdout);
+		}
+		free(last);
+		last = complaint;
+		if (!await_more(&wait))
+			break;
+	}
+	if (ill && await_cancelled)
+		report_error(report, ssh->cluster->node[ill - 1].name, "interrupted");
+	else if (ill)
+		report_error(report, ssh->cluster->node[ill - 1].name, "is not healthy: %s", last);
+	free(last);
+	return ill ? -1 : 0;
 }

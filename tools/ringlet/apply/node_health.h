@@ -9,7 +9,7 @@
 #define NODE_APT_UNIT "ringlet-update" /* the unit in which apt runs for ringlet */
 
 struct node_health {
-	bool answers, healthy; /* its backups do not count here */
+	bool answers, healthy; /* its backups do not count here, nor complaints that nodes_ready() has accepted */
 	char *complaint;       /* why it is not healthy, or does not answer; "": nothing */
 	unsigned free_mib;     /* on its root file system */
 	bool half_package;     /* dpkg was cut off */
@@ -19,13 +19,21 @@ struct node_health {
 void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node);
 void node_health_free(struct node_health *state);
 
-/* The last line of work that ended with healthy nodes. */
+/* The last line of work that ended with nodes_await() for all nodes. */
 const char *node_health_done(void);
 
 /*
  * Refuses to begin where something is in the way: a node that does not answer, is not healthy (unless forced), or has
- * less room. 0 or 1 with a report.
+ * less room. If the first call is forced, the complaints that it hears are accepted from then on, but no others.
+ * 0 or 1 with a report.
  */
 int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struct report *report);
+
+/*
+ * Waits until this node is healthy, or with NODES_ALL until each one is in the same round. A node knows only its own
+ * disks, so ask all before a drain and at the end. 0; -1 with a report.
+ */
+#define NODES_ALL 0
+int nodes_await(const struct node_ssh *ssh, int node, struct report *report);
 
 #endif

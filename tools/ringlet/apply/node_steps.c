@@ -81,28 +81,7 @@ int node_apt(const struct node_walk *walk, int node, const char *words, struct r
 
 int node_await_healthy(const struct node_walk *walk, int node, struct report *report)
 {
-	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
-	char *last = xstrdup("");
-	bool healthy;
-	do {
-		struct node_health state;
-		node_health_ask(&state, walk->ssh, node);
-		healthy = state.healthy;
-		if (!healthy && !await_cancelled && strcmp(last, state.complaint) != 0) {
-			char *what = xasprintf("waiting: %s", state.complaint);
-			node_say(walk, node, what);
-			free(what);
-			free(last);
-			last = xstrdup(state.complaint);
-		}
-		node_health_free(&state);
-	} while (!healthy && await_more(&wait));
-	if (!healthy && await_cancelled)
-		report_error(report, name_of(walk, node), "interrupted");
-	else if (!healthy)
-		report_error(report, name_of(walk, node), "is not healthy: %s", last);
-	free(last);
-	return healthy ? 0 : -1;
+	return nodes_await(walk->ssh, node, report);
 }
 
 /* The id of the node's present start; NULL: it does not answer. For the caller to free. */
@@ -141,6 +120,8 @@ static int move(const struct node_walk *walk, int node, const char *command, str
 
 int node_drain(const struct node_walk *walk, int node, struct report *report)
 {
+	if (nodes_await(walk->ssh, NODES_ALL, report) < 0)
+		return -1;
 	node_say(walk, node, "its volumes move away");
 	return move(walk, node, "mkdir -p /var/lib/ringlet && touch " NODE_CHANGING " && ringctl drain", report);
 }
@@ -173,6 +154,6 @@ int node_return(const struct node_walk *walk, int node, struct report *report)
 	int result = move(walk, node, home, report);
 	free(home);
 	if (result == 0)
-		result = node_await_healthy(walk, node, report);
+		result = nodes_await(walk->ssh, NODES_ALL, report);
 	return result == 0 ? node_do(walk, node, "rm -f " NODE_CHANGING, NULL, report) : result;
 }

@@ -52,13 +52,13 @@ int node_await_healthy(const struct node_walk *walk, int node, struct report *re
  */
 int node_take_up(const struct node_walk *walk, int node, struct report *report);
 
-/* Moves the volumes away. */
+/* Waits until all nodes are healthy, and moves the volumes away. */
 int node_drain(const struct node_walk *walk, int node, struct report *report);
 
 /* Restarts the drained node, and waits until it is healthy again. */
 int node_restart(const struct node_walk *walk, int node, struct report *report);
 
-/* Ends the drain, and brings the node's own volume home. */
+/* Ends the drain, brings the node's own volume home, and waits until all nodes are healthy. */
 int node_return(const struct node_walk *walk, int node, struct report *report);
 
 #endif
