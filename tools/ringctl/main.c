@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/program.h"
+#include "base/read_file.h"
 #include "caller.h"
 #include "commands.h"
+#include "plan/node/files_proxy.h"
+#include "sys/place_reach.h"
 
 static const struct command commands[] = {
 	{"status", cmd_status, "show whether this node and its cluster are healthy, and what to do if not"},
@@ -25,10 +28,20 @@ static const struct command commands[] = {
 	{"visit", cmd_visit, "carry out a part of a live migration (for drain and home)"},
 };
 
+/* Units, the web interface and ssh start with no such variables, and curl and restic look for nothing else. */
+static void export_proxy(void)
+{
+	char *text = read_file(PROXY_ENVIRONMENT, NULL, 64 << 10);
+	if (text)
+		place_export(text);
+	secret_forget(text);
+}
+
 int main(int argc, char **argv)
 {
 	const struct program ringctl = {"ringctl", "ringctl(8)", commands, sizeof commands / sizeof *commands};
 	caller_log(argv);
+	export_proxy();
 	int status = program_run(&ringctl, argc, argv);
 	caller_tell("end %d", status);
 	return status;

@@ -7,6 +7,7 @@
 
 #include "plan/alarm/alarm.h"
 #include "plan/ha/ups.h"
+#include "plan/node/files_proxy.h"
 
 #define ANEW "reads it anew"
 #define NEXT_START "counts from the next start: the volumes move away, and the node restarts"
@@ -31,6 +32,8 @@ static const struct apply_rule rules[] = {
 	{"/etc/ssh/ssh_config.d/*", APPLY_NOTHING, NULL, "counts at once"},
 	{"/etc/hosts", APPLY_NOTHING, NULL, "counts at once"},
 	{"/etc/resolv.conf", APPLY_NOTHING, NULL, "counts at once"},
+	{PROXY_APT, APPLY_NOTHING, NULL, "counts at once"},
+	{PROXY_ENVIRONMENT, APPLY_NOTHING, NULL, "counts from the next alarm, backup or import"},
 	/* ringlet-nics listens for the gateway. */
 	{APPLY_LAN, APPLY_SERVICE, "networkctl reload; systemctl restart ringlet-nics.service",
 	 "has address and gateway, which each node tries first"},

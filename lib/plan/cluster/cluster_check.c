@@ -112,12 +112,28 @@ static void check_servers(struct check *c, const char *what, const struct profil
 	}
 }
 
+static void check_proxy(struct check *c)
+{
+	const struct profile *p = c->profile;
+	int line = p->no_proxy.count ? p->no_proxy.lines[0] : p->proxy_user_line;
+	if (!p->proxy_line && line)
+		flaw(c, line, "this is of no use without a proxy; add 'proxy = http://HOST:PORT' to [cluster]");
+	if (!p->proxy)
+		return;
+	check_host(c, p->proxy_line, "proxy", p->proxy);
+	if (p->ntp.count && !p->ntp.lines[0])
+		warn(c, p->proxy_line,
+		     "time does not pass a proxy; if the nodes cannot reach the Internet without it, add 'ntp = ...' "
+		     "with a time server of your own");
+}
+
 int cluster_check_servers(const struct profile *profile, struct report *report)
 {
 	struct check check = {profile, report};
 	size_t errors = report->errors;
 	check_servers(&check, "dns", &profile->dns);
 	check_servers(&check, "ntp", &profile->ntp);
+	check_proxy(&check);
 	if (profile->nts && !profile->ntp.refused && (!profile->ntp.count || !profile->ntp.lines[0]))
 		flaw(&check, profile->nts_line,
 		     "Debian's pool of time servers has no NTS; add a server that has it, such as 'ntp = "

@@ -32,6 +32,8 @@ struct check {
 void cluster_check_disks(struct check *check);
 /* cluster_check_alarm.c */
 void cluster_check_alarm(struct check *check);
+/* Nodes have to find and reach the host of this server or URL. */
+void check_host(struct check *check, int line, const char *what, const char *server);
 /* cluster_check_ups.c */
 void cluster_check_ups(struct check *check);
 /*

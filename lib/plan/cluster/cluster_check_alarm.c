@@ -5,7 +5,7 @@
 #include "plan/cluster/cluster_check.h"
 #include "plan/profile/profile_values.h"
 
-static void check_host(struct check *c, int line, const char *what, const char *server)
+void check_host(struct check *c, int line, const char *what, const char *server)
 {
 	const struct profile *p = c->profile;
 	char *host = host_of(server);

@@ -30,6 +30,7 @@ void secrets_free(struct secrets *secrets)
 	}
 	secret_forget(secrets->cluster_ssh_private);
 	secret_forget(secrets->alarm_password);
+	secret_forget(secrets->proxy_password);
 	secret_forget(secrets->page_ca_private);
 	free(secrets->page_ca);
 	secret_forget(secrets->page_password);

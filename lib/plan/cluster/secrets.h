@@ -30,6 +30,7 @@ struct secrets {
 	char *cluster_ssh_private;    /* root's key on every node, with which nodes log in on each other */
 	char *cluster_ssh_public;
 	char *alarm_password;  /* of the mail server's user, entered by a person; NULL: none */
+	char *proxy_password;  /* of the proxy's user, likewise */
 	char *backup_password; /* of the repository: hex digits; NULL: the cluster has no backups */
 	char *backup_keys;     /* what a person wrote for its server: lines of "AWS_ACCESS_KEY_ID=..."; or NULL */
 	char *backup_cacert;   /* PEM text of the file that the profile names; NULL: none */

@@ -81,6 +81,7 @@ void node_files(struct file_list *list, const struct cluster *cluster, const str
 	files_filter(&job);
 	files_routing(&job);
 	files_time(&job);
+	files_proxy(&job);
 	files_ssh(&job);
 	files_drbd(&job);
 	files_corosync(&job);

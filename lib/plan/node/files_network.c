@@ -30,9 +30,12 @@ static void hosts(const struct files_job *job)
 			"::1\tlocalhost ip6-localhost ip6-loopback\n"
 			"ff02::1\tip6-allnodes\n"
 			"ff02::2\tip6-allrouters\n\n");
-	for (int i = 0; i < job->cluster->n; i++)
-		text_add(&text, "%s\t%s\n", ipv4_format(job->cluster->node[i].address, address),
-			 job->cluster->node[i].name);
+	for (int i = 0; i < job->cluster->n; i++) {
+		text_add(&text, "%s\t", ipv4_format(job->cluster->node[i].address, address));
+		if (job->cluster->profile->domain)
+			text_add(&text, "%s.%s ", job->cluster->node[i].name, job->cluster->profile->domain);
+		text_add(&text, "%s\n", job->cluster->node[i].name);
+	}
 	text_add(&text, "\n");
 	for (int i = 0; i < job->cluster->n; i++)
 		text_add(&text, "%s\t%s-ring\n", ipv4_format(job->cluster->node[i].ring, address),
@@ -46,6 +49,8 @@ static void resolv_conf(const struct files_job *job)
 {
 	const struct profile_list *dns = &job->cluster->profile->dns;
 	struct text text = TEXT_NULL;
+	if (job->cluster->profile->domain)
+		text_add(&text, "search %s\n", job->cluster->profile->domain);
 	for (size_t i = 0; i < dns->count; i++)
 		text_add(&text, "nameserver %s\n", dns->items[i]);
 	if (dns->count == 0)

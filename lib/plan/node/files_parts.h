@@ -29,6 +29,7 @@ void files_network(const struct files_job *job);
 void files_filter(const struct files_job *job);
 void files_routing(const struct files_job *job);
 void files_time(const struct files_job *job);
+void files_proxy(const struct files_job *job);
 void files_ssh(const struct files_job *job);
 void files_drbd(const struct files_job *job);
 void files_corosync(const struct files_job *job);

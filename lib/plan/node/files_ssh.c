@@ -9,6 +9,8 @@ static void add_names(struct text *text, const struct cluster *cluster, const st
 {
 	char address[IPV4_TEXT];
 	text_add(text, "%s%c%s", node->name, separator, ipv4_format(node->address, address));
+	if (cluster->profile->domain)
+		text_add(text, "%c%s.%s", separator, node->name, cluster->profile->domain);
 	text_add(text, "%c%s-ring%c%s", separator, node->name, separator, ipv4_format(node->ring, address));
 	for (int c = 0; c < cluster->cables; c++) {
 		int end = cable_end(&cluster->cable[c], node->number);

@@ -100,6 +100,13 @@ struct profile {
 	struct profile_list ntp; /* default: Debian's pool, if there is a gateway */
 	enum toggle nts;	 /* these have to prove who they are */
 	int nts_line;
+	char *domain; /* of the nodes' full names, in small letters; NULL: none */
+	int domain_line;
+	char *proxy; /* "http://HOST:PORT", perhaps with a slash; NULL: none */
+	int proxy_line;
+	char *proxy_user; /* its password is in the secrets; NULL: the proxy wants none */
+	int proxy_user_line;
+	struct profile_list no_proxy; /* reached directly, as the LAN is; default: the domain */
 	char *timezone;
 	int timezone_line;
 	struct profile_list ssh_keys; /* lines of authorized_keys */

@@ -51,6 +51,12 @@ const struct profile_key profile_keys[] = {
 	{"cluster", "dns", LIST(profile, dns), .check = dns_flaw, .example = "192.168.2.1"},
 	{"cluster", "ntp", LIST(profile, ntp), .check = ntp_flaw, .example = "2.debian.pool.ntp.org"},
 	{"cluster", "nts", WORD(profile, nts, toggles)},
+	{"cluster", "domain", TEXT(profile, domain, domain_flaw), .lower = true, .example = "example.com"},
+	/* People write a password into it. */
+	{"cluster", "proxy", TEXT(profile, proxy, proxy_flaw), .lower = true, .secret = true,
+	 .example = "http://proxy.example.com:3128"},
+	{"cluster", "proxy-user", TEXT(profile, proxy_user, mail_user_flaw), .secret = true, .example = "ringlet"},
+	{"cluster", "no-proxy", LIST(profile, no_proxy), .check = no_proxy_flaw, .example = "10.0.0.0/8"},
 	{"cluster", "timezone", TEXT(profile, timezone, timezone_flaw), .preset = "UTC", .example = "Europe/Berlin"},
 	{"cluster", "ssh-key", LIST(profile, ssh_keys), .check = ssh_key_flaw, .secret = true,
 	 .example = "ssh-ed25519 AAAA... name"},

@@ -250,6 +250,8 @@ static void fill_servers(struct profile *profile)
 		profile_list_add(&profile->dns, ipv4_format(profile->gateway, a), 0);
 	if (profile->gateway && profile->ntp.count == 0)
 		profile_list_add(&profile->ntp, "2.debian.pool.ntp.org", 0);
+	if (profile->proxy && profile->domain && profile->no_proxy.count == 0)
+		profile_list_add(&profile->no_proxy, profile->domain, 0);
 }
 
 static int read_bytes(struct profile *profile, const char *path, char *bytes, size_t length, struct report *report)

@@ -41,6 +41,12 @@ const char *report_to_flaw(const char *s, uint32_t *address, uint16_t *port);
 /* Up to 16 letters, digits and . _ - @; IPMI 2.0 allows no more. */
 const char *ipmi_user_flaw(const char *s);
 
+const char *domain_flaw(const char *s);
+/* http://HOST:PORT */
+const char *proxy_flaw(const char *s);
+/* A name, an address or a network. */
+const char *no_proxy_flaw(const char *s);
+
 /* NAME@DOMAIN, as SMTP takes it. */
 const char *mail_address_flaw(const char *s);
 /* HOST or HOST:PORT. */

@@ -87,6 +87,8 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 			keep(&next->node[i].ipmi_password, old->node[i].ipmi_password);
 	if (old->alarm_password)
 		keep(&next->alarm_password, old->alarm_password);
+	if (old->proxy_password)
+		keep(&next->proxy_password, old->proxy_password);
 	if (old->backup_cacert)
 		keep(&next->backup_cacert, old->backup_cacert);
 	keep(&next->backup_keys, old->backup_keys ? old->backup_keys : "");

@@ -131,6 +131,8 @@ static void invent_passwords(struct secrets *secrets, const struct profile *prof
 			secrets->node[i].ipmi_password = xstrdup(password);
 	if (profile->alarm_user && !secrets->alarm_password)
 		secrets->alarm_password = xstrdup(password);
+	if (profile->proxy_user && !secrets->proxy_password)
+		secrets->proxy_password = xstrdup(password);
 }
 
 static int need_certificate(const struct secrets *secrets, const struct profile *profile, const char *path,
@@ -201,6 +203,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 	if (result == 0)
 		result = secrets_typed_check_ipmi(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_alarm(secrets, profile, SEVERITY_ERROR, path, report) |
+			 secrets_typed_check_proxy(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_backup(secrets, profile, SEVERITY_WARNING, path, report) |
 			 need_certificate(secrets, profile, path, report) |
 			 secrets_store_cacert(&secrets->backup_cacert, profile, report);

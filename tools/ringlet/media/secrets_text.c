@@ -116,7 +116,7 @@ static bool is_typed(const char *section, const struct conf *conf)
 		       (strcmp(key, "PASSWORD") == 0 && conf->value && strlen(conf->value) != BACKUP_PASSWORD_DIGITS);
 	if (starts_with(section, "node "))
 		return strcasecmp(key, "ipmi-password") == 0;
-	return strcmp(section, "alarm") == 0 && strcasecmp(key, "password") == 0;
+	return (strcmp(section, "alarm") == 0 || strcmp(section, "proxy") == 0) && strcasecmp(key, "password") == 0;
 }
 
 void secrets_text_add_typed(struct text *text, const char *old)
@@ -245,6 +245,8 @@ static bool take_value(struct reading *reading, const char *section, const char 
 		return take_cluster(reading, name, value);
 	if (strcmp(section, "alarm") == 0)
 		return strcmp(name, "password") == 0 && take_once(&reading->secrets->alarm_password, value);
+	if (strcmp(section, "proxy") == 0)
+		return strcmp(name, "password") == 0 && take_once(&reading->secrets->proxy_password, value);
 	if (strcmp(section, "backup") == 0)
 		return take_backup(reading, value);
 	if (strcmp(section, "page") == 0)
@@ -261,20 +263,22 @@ static bool take_value(struct reading *reading, const char *section, const char 
 /* Nothing of the line is shown, because any part of it may be a secret. */
 static void explain(struct reading *r, const char *section, const struct conf *conf)
 {
-	static const char *const sections[] = {"cluster", "alarm", "backup", "page", "quorum-device", NULL};
+	static const char *const sections[] = {"cluster", "alarm", "backup", "page", "proxy", "quorum-device", NULL};
 	bool node = starts_with(section, "node "), known = node || starts_with(section, "volume ");
 	for (const char *const *s = sections; *s; s++)
 		known = known || strcmp(*s, section) == 0;
 	const char *why =
 		"cannot be understood: the file is damaged; undo the last change, or restore it from a backup";
 	if (!known)
-		why = "is in no known section; write it below [backup], [alarm] or [node NAME]";
+		why = "is in no known section; write it below [backup], [alarm], [proxy] or [node NAME]";
 	else if (secrets_is_variable(conf->key))
 		why = "is a variable for restic; write it below [backup]";
 	else if (is_typed(section, conf))
 		why = "gives a second password; keep only one of them";
 	else if (strcmp(section, "alarm") == 0)
 		why = "has an unknown key; [alarm] takes only 'password = ...' here, and the rest in the profile";
+	else if (strcmp(section, "proxy") == 0)
+		why = "has an unknown key; [proxy] takes only 'password = ...', and the rest is in the profile";
 	else if (node && strncasecmp(conf->key, "ssh-", 4) != 0)
 		why = "has an unknown key; for the management controller, write 'ipmi-password = ...'";
 	else if (strcmp(section, "backup") == 0)

@@ -177,6 +177,22 @@ int secrets_typed_check_alarm(const struct secrets *secrets, const struct profil
 	return report->errors > errors;
 }
 
+int secrets_typed_check_proxy(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			      const char *where, struct report *report)
+{
+	size_t errors = report->errors;
+	if (profile->proxy_user && !secrets->proxy_password)
+		report_add(
+			report, lack, where,
+			"the password of the proxy's user %s is missing: add the lines '[proxy]' and 'password = ...'",
+			profile->proxy_user);
+	if (profile->proxy && !profile->proxy_user && secrets->proxy_password)
+		report_warning(report, where,
+			       "the password in [proxy] is of no use without a user; add 'proxy-user = ...' to %s",
+			       profile->path);
+	return report->errors > errors;
+}
+
 static void check_login(const struct secrets *secrets, const struct place *place, enum severity lack, const char *where,
 			struct report *report)
 {

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_FILES_PROXY_H
+#define RINGLET_FILES_PROXY_H
+
+#include "plan/cluster/secrets.h"
+
+/* Variables for curl and restic, as place_export() reads them. `ringctl` hands them to whatever it runs. */
+#define PROXY_ENVIRONMENT "/etc/ringlet/proxy.env"
+#define PROXY_APT "/etc/apt/apt.conf.d/90ringlet-proxy"
+
+/*
+ * "http://USER:PASSWORD@HOST:PORT", for secret_forget(); NULL: the profile has no proxy. It has no character that
+ * needs quotes. secrets: NULL gives a placeholder.
+ */
+char *files_proxy_url(const struct profile *profile, const struct secrets *secrets);
+
+#endif
