@@ -1,12 +1,20 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What release 0.1.0 installed lives on: `ringlet apply` brings this release to its nodes, and `ringlet update` the packages
-# and the kernel that Debian has exchanged since; or the scenarios that are named as arguments. The guests write all the time.
-# The desk serves what `make iso` has downloaded as Debian's archive. The old cluster is installed once, and saved as it runs.
-dir=build/released
+# 21-released.sh RELEASE [upgraded [updated]]: what an earlier release installed lives on. `ringlet apply` brings this release to
+# its nodes, and `ringlet update` the packages and the kernel that Debian has exchanged since. The guests write all the time.
+# The desk serves what `make iso` has downloaded as Debian's archive.
+# The old cluster is installed once, and saved as it runs, in build/released-RELEASE.disks or in $INSTALLED. With RELEASE alone,
+# as in `tests/vm/21-released.sh 0.2.0`, that is all.
+release=${1-}
+case $release in
+0.1.0) commit=c84b860 ;;
+0.2.0) commit=c62b381 ;;
+*) echo "name a release: 0.1.0 or 0.2.0" >&2; exit 2 ;;
+esac
+dir=build/released-$release
 if [ -z "${APART:-}" ]; then
 	[ -e .git ] || { echo "only a clone has the old release"; exit 77; }
-	old=$(tests/vm/released c84b860) || exit
+	old=$(tests/vm/released $commit) || exit
 	export old
 fi
 INSTALLED=${INSTALLED:-$dir.disks}
@@ -14,19 +22,20 @@ INSTALLED=${INSTALLED:-$dir.disks}
 . "$(dirname "$0")/desk.sh"
 archive=$dir.archive
 
-# The old ringlet makes the media, and the old ringctl the guests. Its demo knows no slower clock, so the machines are ours.
+# The old ringlet makes the media, and the old ringctl the guests. The machines are today's.
 install_old() (
 	trap finish EXIT
 	dir=$installed clock=$cluster_clock
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
 	for node in $nodes; do machine "$node"; done
-	for node in $nodes; do # its profile has no kernel-options, so no norandmaps
+	for node in $nodes; do
+		[ "$release" = 0.1.0 ] || break # only its profile has no kernel-options, so no norandmaps
 		event "$node" network 'done' 3600
 		until_true 3600 "$node answers" on "$node" 'echo kernel.randomize_va_space=0 | tee /etc/sysctl.d/emulated.conf | sysctl -p -'
 	done
 	for node in $nodes; do event "$node" cluster 'done' 3600; done
-	until_true 3600 "release 0.1.0 is healthy" all_healthy
+	until_true 3600 "release $release is healthy" all_healthy
 	import_guests --emulate
 	jq -n '{guests: [{address: "192.168.2.15\(1, 2, 3)"}]}' >"$dir/result.json"
 	save_all
@@ -39,21 +48,26 @@ serve_archive() {
 	python3 -m http.server --bind $desk_address --directory "$archive" 8080 >"$archive/log" 2>&1 &
 	pids+=($!)
 }
-use_archive() { all_have "echo 'deb [trusted=yes] http://$desk_address:8080 ./' >/etc/apt/sources.list"; }
+use_archive() { # nobody needs man's index, which takes long
+	all_have "rm -f /var/lib/man-db/auto-update /etc/apt/sources.list.d/*
+		echo 'deb [trusted=yes] http://$desk_address:8080 ./' >/etc/apt/sources.list"
+}
 
 is_well() {
 	echo "seen: $what: it took $(elapsed) s"
 	until_true 60 "all guests answer" all_answer
-	slack=$switchover judge
-	all_healthy >/dev/null || fail "the cluster is not healthy"
+	# The guests of 0.1.0 cannot migrate.
+	if [ "$release" = 0.1.0 ]; then slack=$switchover judge; else ran_on guest1 guest2 guest3; fi
+	until_true 300 "all are healthy" all_healthy
 	no_split
 }
 
 # Afterwards the nodes have what a new one has: the files of the profile, those of our package, and all packages of the image.
 upgraded() {
 	use_archive
-	sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf" # as a new demo has
-	mark "release 0.1.0 gets this one"
+	[ "$release" != 0.1.0 ] || # as a new demo has
+		sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf"
+	mark "release $release gets this one"
 	apply
 	is_well
 	apply | grep 'as the profile says' || fail "there is still something to apply"
@@ -76,6 +90,6 @@ updated() {
 }
 
 [ -e "$installed/saved.json" ] || install_old
+[ $# -gt 1 ] || exit 0
 serve_archive
-[ $# -gt 0 ] || set -- upgraded updated
-scenario "$@"
+scenario "${@:2}"
