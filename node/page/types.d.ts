@@ -43,10 +43,12 @@ interface StatusVolume {
 }
 interface StatusGuest { name: string; volume: string | null; on: string | null; wanted: boolean | null; failed: boolean; pending: string | null; stored: number | null }
 interface StatusUps { answers: boolean; model: string | null; on_battery: boolean; battery_low: boolean; charge: number | null; seconds_left: number | null; halted: boolean }
+interface StatusNetwork { name: string; vlan: number | null; bridge: string }
 interface Status {
 	cluster: string; node: string; version: string; nodes: StatusNode[]; lan: StatusLink & { port: string }; cables: StatusCable[];
 	listening: boolean; disks: StatusDisk[]; arrays: StatusArray[]; volumes: StatusVolume[];
 	quorum: { quorate: boolean | null; votes: number | null; expected: number | null };
+	networks: StatusNetwork[];
 	guests: StatusGuest[];
 	can_lose: { text: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };
 	ups: StatusUps | null;

@@ -116,7 +116,7 @@ shop.ova: shop.ovf: note: disk 1 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: disk 2 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: its UEFI boot entries stay behind, so it starts the disk's default loader
 shop.ova: shop.ovf: note: card 1 was on 'Office', and is put on br0
-shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --bridge once for each card, or later: ringctl guest set shop --bridge 2=BRIDGE
+shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --network once for each card, or later: ringctl guest set shop --network 2=NAME
 shop.ova: shop.ovf: note: card 2 was PCNet32, and becomes e1000
 shop.ova: shop.ovf: note: card 2 gets a new MAC address, because none is given; to choose it: --mac
 END
@@ -139,6 +139,28 @@ guest set g --firmware efi --bus virtio --bridge 3=br2 || fail "$(cat said)"
 has '>/srv/r1/guests/g/nvram.fd</nvram>' && has '<target dev="vdb" bus="virtio"/>' && has 'bridge="br2"'
 guest set g --bus 3=sata && fail "a third disk"
 said "has no disk 3"
+
+# In a cluster with VLANs, a card finds its own by tag or name. A card with an unknown tag never gets onto the LAN.
+cp root/etc/ringlet/profile.conf plain.conf
+sed -i 's/^\[cluster\].*/&\nvlan = 30\nguest-vlan = 20 Outside\nguest-vlan = 21/' root/etc/ringlet/profile.conf
+cards() { # BRIDGES ARGUMENT...
+	guest import shop "${@:2}" --plan || fail "$(cat said)"
+	[ "$(sed -n 's/^card [^,]*, \(on \)\?\([^,]*\),.*/\2/p' said | xargs)" = "$1" ] || fail "not $1: $(cat said)"
+}
+tags() { # CARD...: as Proxmox VE has them
+	printf '%s\n' 'memory: 64' 'scsi0: local-lvm:vm-100-disk-0,size=1M'
+	for k in $(seq $#); do echo "net$((k - 1)): virtio=BC:24:11:00:00:0$k,bridge=${!k}"; done
+}
+cards 'br0 br20' shop.ova
+cards 'br21 br0' shop.ova --network 21 --network LAN
+tags vmbr0,tag=99 vmbr0,tag=21 vmbr0 vmbr1 >100.conf && cards 'unplugged br21 br0 unplugged' disk --definition 100.conf
+tags vmbr0 vmbr0,tag=30 Lab-VLAN21 >100.conf && cards 'unplugged br0 br21' disk --definition 100.conf
+guest set g --network 2=outside && said "card 2 of g is on Outside" && has 'bridge="br20"' || fail "$(cat said)"
+guest set g --network 22 && fail "a VLAN that the profile lacks"
+said "has no network '22'; use lan (30), Outside (20) or vlan21"
+guest create no --memory 64M --disk 1M --network dmz && fail "a name that the profile lacks"
+said "has no network 'dmz'"
+mv plain.conf root/etc/ringlet/profile.conf
 
 # From a URL, packed as a whole.
 zstd -q shop.ova

@@ -78,6 +78,8 @@ static void judge_network(const struct judge *judge)
 		judge_address(judge, next->gateway_line, "the gateway", next->gateway, -1);
 	refuse(judge, !same_net(&old->cable_network, &next->cable_network), next->cable_network_line,
 	       "the network of the cables", "the volumes are mirrored over it", ALL);
+	refuse(judge, old->vlan != next->vlan, next->vlan_line, "the LAN's vlan",
+	       "a node with another tag than its port of the switch is cut off", ALL);
 	refuse(judge, old->cable_count != next->cable_count, next->cable_count_line, "the number of cables",
 	       "the volumes are mirrored over them", ALL);
 }

@@ -87,6 +87,7 @@ int cluster_plan(struct cluster *cluster, const struct profile *profile, const c
 	derive_nodes(cluster);
 	derive_cables(cluster);
 	derive_volumes(cluster);
+	cluster_derive_networks(cluster);
 	return 0;
 }
 

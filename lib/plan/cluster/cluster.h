@@ -49,6 +49,13 @@ struct cluster_volume {
 	unsigned port; /* TCP: 7788 + number */
 };
 
+/* A network that a guest's card can be in. */
+struct cluster_network {
+	char name[VLAN_NAME_MAX + 1]; /* "lan"; of the profile, or else "vlan20" */
+	unsigned vlan;		      /* its tag at the switch; 0: none */
+	char bridge[IFNAME_TEXT];     /* LAN_BRIDGE, "br20" */
+};
+
 struct cluster {
 	const struct profile *profile; /* must outlive the plan */
 	char id[ID_TEXT];
@@ -57,6 +64,8 @@ struct cluster {
 	int cables;
 	struct cluster_cable cable[NODES_MAX];
 	struct cluster_volume volume[NODES_MAX]; /* n of them */
+	int networks;
+	struct cluster_network network[1 + GUEST_VLANS_MAX]; /* the LAN, then the VLANs of guests by their tags */
 };
 
 /* Used as the cluster's id until its secrets are made. */
@@ -77,6 +86,25 @@ const struct cluster_node *cluster_find(const struct cluster *cluster, const cha
 
 /* The number of the node with this name; 0: there is none. */
 int cluster_number(const struct cluster *cluster, const char *name);
+
+/* The network with this name, tag or bridge, in upper or lower case; NULL: there is none. */
+const struct cluster_network *cluster_network(const struct cluster *cluster, const char *word);
+/* The network with this tag; NULL: there is none. */
+const struct cluster_network *cluster_vlan(const struct cluster *cluster, unsigned tag);
+/* "lan, dmz (20) or vlan21", for a message. To be freed. */
+char *cluster_network_names(const struct cluster *cluster);
+
+/* The LAN has a tag, or guests have VLANs. */
+static inline bool cluster_has_vlans(const struct cluster *cluster)
+{
+	return cluster->network[0].vlan || cluster->networks > 1;
+}
+
+/* Switches and Linux's bridges count frames without a tag as VLAN 1. */
+static inline unsigned profile_lan_vlan(const struct profile *profile)
+{
+	return profile->vlan ? profile->vlan : 1;
+}
 
 /* The end of the cable (0 or 1) that is plugged into the node; -1: neither. */
 int cable_end(const struct cluster_cable *cable, int node);

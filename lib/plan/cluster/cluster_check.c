@@ -41,6 +41,20 @@ static void check_on_lan(struct check *c, int line, const char *what, uint32_t a
 		     ipv4_format(lan.address + 1, first), ipv4_format(last_address(lan) - 1, last));
 }
 
+static void check_gateway(struct check *c)
+{
+	const struct profile *p = c->profile;
+	char a[IPV4_TEXT], first[IPV4_TEXT], last[IPV4_TEXT];
+	if (!is_known(p->network) || ipv4_net_contains(p->network, p->gateway))
+		check_on_lan(c, p->gateway_line, "gateway", p->gateway);
+	else
+		flaw(c, p->gateway_line,
+		     "gateway %s is outside the network; use one from %s to %s. Rented servers with such a gateway "
+		     "need a private network between them, with a router in it",
+		     ipv4_format(p->gateway, a), ipv4_format(p->network.address + 1, first),
+		     ipv4_format(last_address(p->network) - 1, last));
+}
+
 static void check_lan(struct check *c)
 {
 	const struct profile *p = c->profile;
@@ -49,7 +63,7 @@ static void check_lan(struct check *c)
 	if (!p->network_line)
 		flaw(c, 0, "the cluster has no network; add 'network = ...' to [cluster], such as 192.168.2.0/24");
 	if (p->gateway)
-		check_on_lan(c, p->gateway_line, "gateway", p->gateway);
+		check_gateway(c);
 	if (!p->gateway_line)
 		warn(c, 0, "without a gateway the nodes reach nothing outside their network%s",
 		     p->ntp.count ? "" : ", and have no time server");
@@ -392,6 +406,7 @@ int cluster_check(const struct profile *profile, struct report *report)
 	struct check check = {profile, report};
 	size_t errors = report->errors;
 	check_lan(&check);
+	cluster_check_networks(&check);
 	check_address(&check);
 	if (profile->report_to)
 		check_other_machine(&check, profile->report_to_line, "report-to", profile->report_to,

@@ -34,6 +34,10 @@ void cluster_check_disks(struct check *check);
 void cluster_check_alarm(struct check *check);
 /* Nodes have to find and reach the host of this server or URL. */
 void check_host(struct check *check, int line, const char *what, const char *server);
+/* cluster_networks.c */
+struct cluster;
+void cluster_check_networks(struct check *check);
+void cluster_derive_networks(struct cluster *cluster);
 /* cluster_check_ups.c */
 void cluster_check_ups(struct check *check);
 /*

@@ -11,6 +11,7 @@
 #include "plan/node/files_parts.h"
 
 #define QEMU_USER "64055" /* libvirt-qemu: Debian reserves this number for it */
+#define NOT_OF_GUESTS "ether type { 0x88b5, 8021q, 8021ad } drop\n"
 
 static void add_addresses(struct text *text, const struct files_job *job)
 {
@@ -41,6 +42,25 @@ static void add_trusted(struct text *text, uint32_t address)
 			 "add rule bridge ringlet guest ip saddr %s drop\n"
 			 "add rule bridge ringlet guest arp saddr ip %s drop\n",
 			 ipv4_format(address, said), said);
+}
+
+/*
+ * A bridge that sorts by tags puts one on each frame that it takes in, so what a guest has sent shows only before that.
+ * A second tag inside the LAN's would lead into a VLAN of guests. Their frames pass the node's bridge on their way to
+ * br0.20, and may have any address, because they go no further than br20.
+ */
+static void add_vlans(struct text *text, const struct cluster *cluster)
+{
+	text_add(text, "# VLANs: a guest sends no tags, and the node takes nothing from the bridges of guests.\n"
+		       "add rule bridge ringlet arriving iifname lan0 ether type 8021ad drop\n"
+		       "add rule bridge ringlet arriving iifname lan0 vlan type { 8021q, 8021ad } drop\n"
+		       "add rule bridge ringlet arriving meta ibrname " LAN_BRIDGE " iifname != lan0 " NOT_OF_GUESTS);
+	for (const struct cluster_network *n = cluster->network + 1; n < cluster->network + cluster->networks; n++)
+		text_add(text,
+			 "add rule bridge ringlet arriving meta ibrname %s " NOT_OF_GUESTS
+			 "insert rule bridge ringlet for_node meta ibrname %s drop\n"
+			 "insert rule bridge ringlet for_node iifname lan0 vlan id %u accept\n",
+			 n->bridge, n->bridge, n->vlan);
 }
 
 void files_filter(const struct files_job *job)
@@ -84,8 +104,7 @@ void files_filter(const struct files_job *job)
 		 "	}\n"
 		 "	# A guest is no node, says no hello, and stays in the network that its card is in.\n"
 		 "	chain guest {\n"
-		 "		ether type 0x88b5 drop\n"
-		 "		ether type { 8021q, 8021ad } drop\n"
+		 "%s"
 		 "		ip saddr @addresses drop\n"
 		 "		arp saddr ip @addresses drop\n"
 		 "	}\n"
@@ -95,8 +114,11 @@ void files_filter(const struct files_job *job)
 		 "	chain leaving {\n"
 		 "		type filter hook output priority 0\n"
 		 "		meta skuid " QEMU_USER " ip daddr { 127.0.0.0/8, %s/%u,",
-		 ipv4_format(profile->cable_network.address, network), profile->cable_network.prefix, network,
-		 profile->cable_network.prefix);
+		 ipv4_format(profile->cable_network.address, network), profile->cable_network.prefix,
+		 cluster_has_vlans(job->cluster) ? ""
+						 : "		ether type 0x88b5 drop\n"
+						   "		ether type { 8021q, 8021ad } drop\n",
+		 network, profile->cable_network.prefix);
 	add_addresses(&text, job);
 	text_add(&text, " } goto qemu\n"
 			"	}\n"
@@ -106,5 +128,7 @@ void files_filter(const struct files_job *job)
 			"	}\n"
 			"}\n");
 	add_trusted(&text, profile->quorum_device);
+	if (cluster_has_vlans(job->cluster))
+		add_vlans(&text, job->cluster);
 	file_add(job, "/etc/ringlet/filter.nft", 0644, SHOWN, &text);
 }

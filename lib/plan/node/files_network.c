@@ -237,6 +237,7 @@ void files_network(const struct files_job *job)
 	bridge(job);
 	lan(job);
 	lan_port(job);
+	files_vlan(job);
 	for (int c = 0; c < job->cluster->cables; c++) {
 		int end = cable_end(&job->cluster->cable[c], job->node->number);
 		if (end >= 0)

@@ -26,6 +26,7 @@ void file_add_link(const struct files_job *job, const char *path, const char *ta
 void files_system(const struct files_job *job);
 void files_boot(const struct files_job *job);
 void files_network(const struct files_job *job);
+void files_vlan(const struct files_job *job);
 void files_filter(const struct files_job *job);
 void files_routing(const struct files_job *job);
 void files_time(const struct files_job *job);

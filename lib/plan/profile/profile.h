@@ -18,6 +18,9 @@
 #define NODES_MIN 2
 #define NODES_MAX 7
 #define DISKS_MAX 26
+#define VLAN_MAX 4094
+#define VLAN_NAME_MAX 63
+#define GUEST_VLANS_MAX 64
 /* "to2-NAME" is a network interface, whose name can have 15 characters in Linux. */
 #define NODE_NAME_MAX 11
 #define CLUSTER_NAME_MAX 15
@@ -92,7 +95,10 @@ struct profile {
 	int name_line;
 	struct ipv4_net network; /* the LAN; the address is the network's own */
 	int network_line;
-	uint32_t gateway; /* 0: none */
+	unsigned vlan; /* the tag that the LAN has at the switch; 0: none */
+	int vlan_line;
+	struct profile_list guest_vlans; /* "20 dmz": a tag, and perhaps a name */
+	uint32_t gateway;		 /* 0: none */
 	int gateway_line;
 	uint32_t address; /* moves to a node that lives; 0: none */
 	int address_line;

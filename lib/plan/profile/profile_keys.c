@@ -46,6 +46,8 @@ static const char *const ciphers[] = {"auto", "3", "17", NULL};
 const struct profile_key profile_keys[] = {
 	{"cluster", "name", TEXT(profile, name, cluster_name_flaw), .example = "office"},
 	{"cluster", "network", NETWORK(profile, network, 30), .example = "192.168.2.0/24"},
+	{"cluster", "vlan", NUMBER(profile, vlan, 1, VLAN_MAX), .example = "30"},
+	{"cluster", "guest-vlan", LIST(profile, guest_vlans), .check = guest_vlan_flaw, .example = "20 dmz"},
 	{"cluster", "gateway", take_address, FIELD(profile, gateway, uint32_t), .example = "192.168.2.1"},
 	{"cluster", "address", take_address, FIELD(profile, address, uint32_t), .example = "192.168.2.140"},
 	{"cluster", "dns", LIST(profile, dns), .check = dns_flaw, .example = "192.168.2.1"},

@@ -47,6 +47,13 @@ const char *proxy_flaw(const char *s);
 /* A name, an address or a network. */
 const char *no_proxy_flaw(const char *s);
 
+/* "20", or with a name: "20 dmz". */
+const char *guest_vlan_flaw(const char *s);
+/* The tag of a valid one. *name points into s; "": it has none. */
+unsigned guest_vlan_split(const char *s, const char **name);
+/* The tag that a word stands for by itself, such as "20", "vlan20", "VLAN 20" or "br20"; 0: none. */
+unsigned vlan_of_word(const char *s);
+
 /* NAME@DOMAIN, as SMTP takes it. */
 const char *mail_address_flaw(const char *s);
 /* HOST or HOST:PORT. */

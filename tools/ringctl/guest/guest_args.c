@@ -25,6 +25,7 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 		{"bus", .text = &args->bus, .absent = !strchr(takes, 'h')},
 		{"nic", .text = &args->nic, .absent = !strchr(takes, 'h')},
 		{"bridge", .text = &args->bridge, .absent = !strchr(takes, 'h')},
+		{"network", .text = &args->network, .absent = !strchr(takes, 'h')},
 		{"mac", .text = &args->mac, .absent = !strchr(takes, 'h')},
 		{"on-shutdown", .text = &args->on_shutdown, .absent = !strchr(takes, 's')},
 		{"shutdown-timeout", .text = &args->shutdown_timeout, .absent = !strchr(takes, 's')},

@@ -228,7 +228,8 @@ static int create(int argc, char **argv, bool import)
 	if (result == 0 && guest_site_load(&site, wish.root) < 0) {
 		result = EXIT_TROUBLE;
 	} else if (result == 0) {
-		result = create_on(&wish, &site);
+		result = guest_wish_networks(&wish, &site.self.cluster);
+		result = result ? result : create_on(&wish, &site);
 		guest_site_free(&site);
 	}
 	guest_wish_free(&wish);

@@ -8,6 +8,7 @@
 #include "guest_fill.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
+#include "guest_wish.h"
 
 struct change {
 	char **xml;
@@ -19,7 +20,7 @@ struct change {
 
 bool guest_hardware_asked(const struct guest_args *args)
 {
-	return args->firmware || args->bus || args->nic || args->bridge || args->mac;
+	return args->firmware || args->bus || args->nic || args->bridge || args->network || args->mac;
 }
 
 /* "2=sata" is for number 2. Without a number, *k stays. Returns the rest. */
@@ -109,20 +110,38 @@ static int set_mac(const struct change *c, const char *word)
 	return take(c, guest_rewrite_card(*c->xml, k, "mac", "address", mac), "card", k, "has ", mac);
 }
 
-static int set_bridge(const struct change *c, const char *word)
+/* said: the bridge or its network, for people. */
+static int plug(const struct change *c, unsigned k, const char *bridge, const char *said)
 {
 	struct guest guest = {0};
-	unsigned k = 1, try = 0;
-	const char *bridge = numbered(word, &k);
+	unsigned try = 0;
 	bool none = strcmp(bridge, "none") == 0;
-	if (!guest_bridge_valid(bridge) || k > GUEST_NICS_MAX)
-		return wrong(c, "--bridge", word, "a card and its bridge, such as 1=br0, or 1=none to remove the card");
 	snprintf(guest.name, sizeof guest.name, "%s", c->name);
 	do
 		guest_mac_next(&guest, c->site->self.cluster.id, k - 1, try++);
 	while (guest_mac_taken(c->site, guest.nic[k - 1].mac));
 	return take(c, guest_rewrite_bridge(*c->xml, k, none ? NULL : bridge, guest.nic[k - 1].mac), "card", k,
-		    none ? "is removed" : "is on ", none ? "" : bridge);
+		    none ? "is removed" : "is on ", none ? "" : said);
+}
+
+static int set_bridge(const struct change *c, const char *word)
+{
+	unsigned k = 1;
+	const char *bridge = numbered(word, &k);
+	if (!guest_bridge_valid(bridge) || k > GUEST_NICS_MAX)
+		return wrong(c, "--bridge", word, "a card and its bridge, such as 1=br0, or 1=none to remove the card");
+	return plug(c, k, bridge, bridge);
+}
+
+static int set_network(const struct change *c, const char *word)
+{
+	const struct cluster *cluster = &c->site->self.cluster;
+	unsigned k = 1;
+	const char *bridge = guest_network_bridge(cluster, numbered(word, &k), c->report);
+	if (k > GUEST_NICS_MAX)
+		return wrong(c, "--network", word, "a card and its network, such as 1=lan");
+	const struct cluster_network *network = bridge ? cluster_network(cluster, bridge) : NULL;
+	return bridge ? plug(c, k, bridge, network ? network->name : "") : -1;
 }
 
 int guest_hardware_set(char **xml, struct text *said, const struct guest_args *args, const struct guest_site *site,
@@ -133,6 +152,7 @@ int guest_hardware_set(char **xml, struct text *said, const struct guest_args *a
 		return report_error(report, args->name, "has to be off while its hardware changes; shut it down first");
 	bool failed = (args->firmware && set_firmware(&c, args->firmware, volume) < 0) ||
 		      (args->bus && set_bus(&c, args->bus) < 0) || (args->bridge && set_bridge(&c, args->bridge) < 0) ||
+		      (args->network && set_network(&c, args->network) < 0) ||
 		      (args->nic && set_model(&c, args->nic) < 0) || (args->mac && set_mac(&c, args->mac) < 0);
 	return failed ? -1 : 0;
 }

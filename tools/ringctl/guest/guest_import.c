@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_import.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -92,41 +93,83 @@ static void take_settings(struct guest_wish *wish, struct machine *machine, stru
 	guest_facts_free(&facts);
 }
 
-/* The network that is put on br0: one of that name, or else that of the first card with a link. */
-static const char *main_network(const struct origin *origin)
+/* The tag in "vmbr0, VLAN 20", or in a name such as "DMZ-VLAN20"; 0: none. */
+static unsigned tag_in(const char *network)
 {
-	const char *first = NULL;
-	for (unsigned k = 0; k < origin->cards; k++)
-		if (strcmp(origin->card[k].network, "br0") == 0)
-			return "br0";
-		else if (!first && !origin->card[k].unplugged)
-			first = origin->card[k].network;
-	return first ? first : "";
+	unsigned tag = 0;
+	for (const char *at = network; (at = strcasestr(at, "vlan")); at++) {
+		const char *digits = at + 4 + strspn(at + 4, " -_");
+		if (isdigit((unsigned char)*digits))
+			tag = (unsigned)strtoul(digits, NULL, 10);
+	}
+	return tag;
 }
 
-/* A firewall with both its sides on one LAN does harm at once. So the cards of other networks get no link. */
-static void plug(struct guest_wish *wish, const struct origin *origin, unsigned k, struct report *report)
+/* The cluster's network that has the name or the tag of the card's; NULL: none. */
+static const struct cluster_network *same_network(const struct cluster *cluster, const struct origin_card *card)
+{
+	const struct cluster_network *network = cluster_network(cluster, card->network);
+	return network ? network : cluster_vlan(cluster, tag_in(card->network));
+}
+
+/*
+ * The network that is put on the LAN: one that is the same, or else the first with a link that is no VLAN. In a cluster
+ * without VLANs it may be one. NULL: none.
+ */
+static const char *main_network(const struct cluster *cluster, const struct origin *origin)
+{
+	const char *first = NULL;
+	for (const struct origin_card *card = origin->card; card < origin->card + origin->cards; card++) {
+		const struct cluster_network *same = same_network(cluster, card);
+		if (same == cluster->network)
+			return card->network;
+		if (!first && !card->unplugged && !same && !(tag_in(card->network) && cluster_has_vlans(cluster)))
+			first = card->network;
+	}
+	return first;
+}
+
+/* Where a card goes that no option speaks of; NULL: nowhere. */
+static const struct cluster_network *network_for(const struct guest_wish *wish, const struct cluster *cluster,
+						 const struct origin *origin, const struct origin_card *card)
+{
+	const struct cluster_network *same = same_network(cluster, card);
+	const char *lan = main_network(cluster, origin);
+	if (same && same != cluster->network)
+		return same;
+	bool foreign = !lan || strcmp(card->network, lan) != 0;
+	for (unsigned i = 0; i < wish->bridges && i < origin->cards; i++)
+		foreign |= strcmp(wish->guest.nic[i].bridge, LAN_BRIDGE) == 0 &&
+			   strcmp(origin->card[i].network, card->network) != 0;
+	return foreign ? NULL : cluster->network;
+}
+
+/* A firewall with both its sides on one LAN does harm at once. So the cards of unknown networks get no link. */
+static void plug(struct guest_wish *wish, const struct cluster *cluster, const struct origin *origin, unsigned k,
+		 struct report *report)
 {
 	const struct origin_card *card = &origin->card[k];
 	struct guest_nic *nic = &wish->guest.nic[k];
-	const char *bridge = k < wish->bridges ? nic->bridge : "br0";
-	bool foreign = strcmp(card->network, main_network(origin)) != 0;
-	for (unsigned i = 0; i < wish->bridges && i < origin->cards; i++)
-		foreign |= strcmp(wish->guest.nic[i].bridge, "br0") == 0 &&
-			   strcmp(origin->card[i].network, card->network) != 0;
-	nic->unplugged = k >= wish->bridges && (foreign || card->unplugged);
+	const struct cluster_network *network =
+		k < wish->bridges ? cluster_network(cluster, nic->bridge) : network_for(wish, cluster, origin, card);
+	if (k >= wish->bridges) {
+		snprintf(nic->bridge, sizeof nic->bridge, "%s", network ? network->bridge : LAN_BRIDGE);
+		nic->unplugged = !network || card->unplugged;
+	}
+	const char *place = network && network != cluster->network ? network->name : nic->bridge;
 	if (nic->unplugged)
 		report_warning(
 			report, origin->where,
-			"card %u was on '%s'%s, and is left unplugged; give --bridge once for each card, or later: "
-			"ringctl guest set %s --bridge %u=BRIDGE",
+			"card %u was on '%s'%s, and is left unplugged; give --network once for each card, or later: "
+			"ringctl guest set %s --network %u=NAME",
 			k + 1, card->network, card->unplugged ? " without a link" : ", another network",
 			wish->guest.name, k + 1);
-	else if (*card->network && strcmp(card->network, bridge) != 0)
-		note(report, origin->where, "card %u was on '%s', and is put on %s", k + 1, card->network, bridge);
+	else if (*card->network && strcasecmp(card->network, place) != 0)
+		note(report, origin->where, "card %u was on '%s', and is put on %s", k + 1, card->network, place);
 }
 
-static void take_cards(struct guest_wish *wish, const struct origin *origin, struct report *report)
+static void take_cards(struct guest_wish *wish, const struct cluster *cluster, const struct origin *origin,
+		       struct report *report)
 {
 	if (wish->bridges == 1 && strcmp(wish->guest.nic[0].bridge, "none") == 0)
 		return;
@@ -136,7 +179,7 @@ static void take_cards(struct guest_wish *wish, const struct origin *origin, str
 	for (unsigned k = 0; k < origin->cards; k++) {
 		const struct origin_card *card = &origin->card[k];
 		struct guest_nic *nic = &wish->guest.nic[k];
-		plug(wish, origin, k, report);
+		plug(wish, cluster, origin, k, report);
 		nic->model = wish->model ? nic->model : card->model;
 		if (*card->was && !wish->model)
 			note(report, origin->where, "card %u was %s, and becomes %s", k + 1, card->was,
@@ -288,7 +331,7 @@ int guest_import(struct guest_wish *wish, struct machine *machine, const struct 
 		return -1;
 	if (machine->description) {
 		take_settings(wish, machine, report);
-		take_cards(wish, &machine->origin, report);
+		take_cards(wish, &site->self.cluster, &machine->origin, report);
 		tell_twins_apart(wish, site, report);
 	}
 	ask_first_disk(wish, machine, report);

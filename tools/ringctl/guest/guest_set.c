@@ -151,7 +151,7 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	if (result == 0 && said.s)
 		fputs(said.s, stdout);
 	text_free(&said);
-	if (result == 0 && (args->memory || args->bridge))
+	if (result == 0 && (args->memory || args->bridge || args->network))
 		guest_fit_warn(site, volume, args->name, report);
 	free(new);
 	free(xml);

@@ -79,6 +79,14 @@ static const char *take_bridge(struct guest_wish *wish, const char *value)
 	return NULL;
 }
 
+static const char *take_network(struct guest_wish *wish, const char *value)
+{
+	if (wish->bridges == GUEST_NICS_MAX)
+		return too_many("--network", GUEST_NICS_MAX);
+	wish->network[wish->bridges] = value;
+	return take_bridge(wish, strcmp(value, "none") == 0 ? value : LAN_BRIDGE);
+}
+
 static const char *take_mac(struct guest_wish *wish, const char *value)
 {
 	if (wish->macs == GUEST_NICS_MAX)
@@ -113,6 +121,7 @@ enum option_id {
 	PASSWORD_HASH,
 	APPEND,
 	BRIDGE,
+	NETWORK,
 	MAC,
 	NIC,
 	BUS,
@@ -172,6 +181,8 @@ static const char *set_option(void *to, int id, const char *value)
 		return NULL;
 	case BRIDGE:
 		return take_bridge(wish, value);
+	case NETWORK:
+		return take_network(wish, value);
 	case MAC:
 		return take_mac(wish, value);
 	case NIC:
@@ -246,6 +257,7 @@ static int read_line(struct guest_wish *wish, bool import)
 		{"initrd", .id = INITRD},
 		{"append", .id = APPEND},
 		{"bridge", .id = BRIDGE},
+		{"network", .id = NETWORK},
 		{"mac", .id = MAC},
 		{"nic", .id = NIC},
 		{"bus", .id = BUS},
@@ -335,6 +347,33 @@ int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import
 		so_far.guest.memory = 1 << 30;
 	settle_nics(&so_far);
 	return judge(&so_far, true);
+}
+
+const char *guest_network_bridge(const struct cluster *cluster, const char *word, struct report *report)
+{
+	const struct cluster_network *network = cluster_network(cluster, word);
+	if (network || strcmp(word, "none") == 0)
+		return network ? network->bridge : word;
+	char *names = cluster_network_names(cluster);
+	report_error(report, "--network",
+		     "this cluster has no network '%s'; use %s, or add a guest-vlan to the profile", word, names);
+	free(names);
+	return NULL;
+}
+
+int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster)
+{
+	struct report report = REPORT_NULL;
+	for (unsigned k = 0; k < wish->bridges; k++) {
+		const char *bridge = wish->network[k] ? guest_network_bridge(cluster, wish->network[k], &report) : NULL;
+		if (bridge && strcmp(bridge, "none") == 0 && wish->bridges > 1)
+			report_error(&report, "--network", "none means no card at all; give it alone");
+		else if (bridge)
+			snprintf(wish->guest.nic[k].bridge, sizeof wish->guest.nic[k].bridge, "%s", bridge);
+	}
+	bool good = !report.errors;
+	guest_say(&report);
+	return good ? 0 : option_point_to_help();
 }
 
 int guest_wish_settle(struct guest_wish *wish)

@@ -23,6 +23,7 @@ struct guest_wish {
 	unsigned ssh_keys;
 	const char *password_hash;
 	unsigned macs, bridges;
+	const char *network[GUEST_NICS_MAX]; /* --network in place of --bridge; NULL: not for this card */
 	/* If another node has the volume, these members name the files to copy there, and these words are said again.
 	 */
 	const char **files[GUEST_FILES_MAX];
@@ -36,6 +37,10 @@ struct guest_wish {
  * for something impossible, and the reason was printed.
  */
 int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import);
+/* Gives each card with --network the bridge of that network. Returns as above. */
+int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster);
+/* The bridge for a word of --network; "none" stays as it is. NULL: see the report. */
+const char *guest_network_bridge(const struct cluster *cluster, const char *word, struct report *report);
 /*
  * A wish with images is complete only when these have been looked into. This then fills in the defaults and checks it.
  * Returns as above.

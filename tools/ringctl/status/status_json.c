@@ -71,6 +71,19 @@ static struct json_object *lan(const struct health_facts *facts)
 	return o;
 }
 
+static struct json_object *networks(const struct cluster *cluster)
+{
+	struct json_object *list = json_object_new_array();
+	for (int i = 0; i < cluster->networks; i++) {
+		struct json_object *o = json_object_new_object();
+		json_put_string(o, "name", cluster->network[i].name);
+		put_known(o, "vlan", (int)cluster->network[i].vlan, 1);
+		json_put_string(o, "bridge", cluster->network[i].bridge);
+		json_object_array_add(list, o);
+	}
+	return list;
+}
+
 static struct json_object *cables(const struct health_facts *facts)
 {
 	struct json_object *list = json_object_new_array();
@@ -222,6 +235,7 @@ char *status_json(const struct self *self, const struct health_facts *facts, con
 	json_put_string(o, "version", self->version);
 	json_object_object_add(o, "nodes", nodes(facts));
 	json_object_object_add(o, "lan", lan(facts));
+	json_object_object_add(o, "networks", networks(facts->cluster));
 	json_object_object_add(o, "cables", cables(facts));
 	put_fact(o, "listening", facts->listening);
 	json_object_object_add(o, "disks", disks_json(&facts->disks, false));
