@@ -7,7 +7,6 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "array.h"
@@ -16,6 +15,7 @@
 #include "disk/partition.h"
 #include "plan/disk/disk_kin.h"
 #include "stage.h"
+#include "sys/kernel_files.h"
 
 #define DEVICE "/dev/md/boot"
 #define BOOT_ARRAY "/run/ringlet/installed"
@@ -117,45 +117,6 @@ void boot_array_read_medium(struct installation *it)
 
 /* ---- its kernel, started by the file-load call: the running kernel itself checks the signature ---- */
 
-#define CONF BOOT_ARRAY "/extlinux/extlinux.conf"
-#define CONF_LIMIT 65536
-
-/* The first APPEND line belongs to the default entry, as files_boot.c writes it. */
-static char *command_line(void)
-{
-	char *conf = read_file(CONF, NULL, CONF_LIMIT);
-	char *rest = conf, *line, *found = NULL;
-	while (rest && !found && (line = strsep(&rest, "\n"))) {
-		line += strspn(line, " \t");
-		if (starts_with(line, "APPEND "))
-			found = xstrdup(line + strlen("APPEND "));
-	}
-	free(conf);
-	return found;
-}
-
-static int load(struct report *report)
-{
-	char *line = command_line();
-	if (!line)
-		return report_error(report, "extlinux.conf", "has no APPEND line");
-	int kernel = open(BOOT_ARRAY "/vmlinuz", O_RDONLY | O_CLOEXEC);
-	int initrd = open(BOOT_ARRAY "/initrd.img", O_RDONLY | O_CLOEXEC);
-	int result = 0;
-	if (kernel < 0 || initrd < 0)
-		result = report_error(report, "/boot", "kernel or initrd cannot be opened: %s", strerror(errno));
-	else if (syscall(SYS_kexec_file_load, kernel, initrd, strlen(line) + 1, line, 0UL) < 0)
-		result = report_error(report, "/boot/vmlinuz", "cannot be loaded by kexec: %s", strerror(errno));
-	else
-		stage_note("kexec: loaded with '%s'", line);
-	if (kernel >= 0)
-		close(kernel);
-	if (initrd >= 0)
-		close(initrd);
-	free(line);
-	return result;
-}
-
 int boot_array_kexec(struct installation *it)
 {
 	char *members[DISKS_MAX] = {0};
@@ -164,7 +125,7 @@ int boot_array_kexec(struct installation *it)
 		members[i] = partition_device(&it->plan.target[i], PART_BOOT);
 	int result = open_array(it, (const char *const *)members, count, &it->report);
 	if (result == 0) {
-		result = load(&it->report);
+		result = kernel_load(BOOT_ARRAY, BOOT_ARRAY, "", &it->report);
 		close_array();
 	}
 	for (unsigned i = 0; i < count; i++)

@@ -21,6 +21,7 @@ static const struct command commands[] = {
 	{"ups", cmd_ups, "show the UPS; start everything before its battery is charged"},
 	{"disk", cmd_disk, "show the disks of this node; replace one or take one out"},
 	{"boot", cmd_boot, "show which disks this node can start from; update their boot files (runs after updates)"},
+	{"kernel", cmd_kernel, "show which kernel this node starts; go on after a new one has failed"},
 	{"facts", cmd_facts, "print the hardware of this machine, for 'ringlet plan --facts'"},
 	{"nics", cmd_nics, "name the Ethernet ports by their roles (a service)"},
 	{"report", cmd_report, "report the way to a healthy cluster as events (runs at boot)"},

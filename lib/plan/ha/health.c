@@ -440,6 +440,31 @@ static void judge_cluster(struct health *health, const struct health_facts *fact
 		health_complain(health, facts->ha_busy ? "Pacemaker does not answer" : "Pacemaker is not running");
 }
 
+/* A node that has gone on alone, by a person's word, passes too: a restart would stop its guests. */
+const char *health_trial_lacks(const struct health_facts *facts)
+{
+	bool replica = false, others = false, answer = false;
+	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++)
+		replica |= facts->mounted[minor] || facts->volume[minor].peer_disk != DISK_UNKNOWN;
+	for (int i = 0; i < facts->cluster->n; i++) {
+		others |= i + 1 != facts->node && facts->member[i] == FACT_YES;
+		answer |= i + 1 != facts->node && facts->reachable[i] == FACT_YES;
+	}
+	return !facts->drbd_loaded		? "it had no DRBD"
+	       : facts->quorate != FACT_YES	? "the node did not join its cluster"
+	       : !replica			? "no volume was connected"
+	       : others				? (answer ? NULL : "no other node answered on the LAN")
+	       : facts->lan.carrier != FACT_YES ? "the LAN had no link"
+						: NULL;
+}
+
+static void judge_kernel(struct health *health, const struct kernel_facts *kernel)
+{
+	char *news = kernel_news(kernel);
+	repeat(health, news, kernel_state(kernel) == KERNEL_FAILED ? health_complain : health_remark);
+	free(news);
+}
+
 void health_judge(struct health *health, const struct health_facts *facts)
 {
 	bool spoken[2] = {true, true};
@@ -460,6 +485,7 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	judge_heat(health, "processor", facts->processor_hot);
 	judge_heat(health, "memory", facts->memory_hot);
 	repeat(health, facts->boot_said, health_complain); /* here no disk is opened */
+	judge_kernel(health, &facts->kernel);
 	repeat(health, facts->older_said, health_remark);
 	repeat(health, facts->updates_said, health_remark);
 	if (facts->root_read_only)

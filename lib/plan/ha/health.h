@@ -14,6 +14,7 @@
 #include "plan/cluster/way.h"
 #include "plan/disk/array_facts.h"
 #include "plan/disk/disk_set.h"
+#include "plan/disk/kernel.h"
 #include "plan/ha/afford.h"
 #include "plan/ha/ha_facts.h"
 #include "plan/ha/ups.h"
@@ -65,7 +66,8 @@ struct health_facts {
 	/* clauses that other commands found, one a line; NULL: unknown, or none. Not owned */
 	const char *boot_said;	  /* `ringctl boot`: disks that do not start */
 	const char *older_said;	  /* `ringctl care`: volumes of which an older copy is in use */
-	const char *updates_said; /* security updates that are due, a kernel that waits for a restart */
+	const char *updates_said; /* updates that are due */
+	struct kernel_facts kernel;
 
 	bool corosync; /* it runs */
 	int quorate;   /* FACT_* */
@@ -129,6 +131,12 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 bool health_needs_backups(const struct profile *profile, const char *guest);
 /* Such a complaint is no reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
 bool health_is_about_backups(const char *complaint);
+
+/*
+ * What a kernel on trial has not achieved yet, as a clause in the past tense; NULL: it has passed. This asks less than
+ * health does, because a sync or a missing disk is not the kernel's fault.
+ */
+const char *health_trial_lacks(const struct health_facts *facts);
 
 /* Is the node in the cluster, as this one sees it? */
 bool health_joined(const struct health_facts *facts, int node);

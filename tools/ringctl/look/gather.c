@@ -18,6 +18,7 @@
 #include "disk_look.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ring/port_text.h"
+#include "sys/kernel_files.h"
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_drbd.h"
@@ -234,6 +235,7 @@ void gather_local(struct health_facts *facts, const char *root)
 	gather_arrays(facts, root);
 	gather_disks(facts, root);
 	gather_said(facts, root);
+	kernel_look(&facts->kernel, root);
 	gather_volumes(facts, root);
 	probe_watchdog(root, &facts->ha);
 	probe_heat(root, facts);

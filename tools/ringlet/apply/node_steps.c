@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "node_kernel.h"
 #include "plan/ha/switchover.h"
 #include "sys/await.h"
 
@@ -126,7 +127,7 @@ int node_drain(const struct node_walk *walk, int node, struct report *report)
 	return move(walk, node, "mkdir -p /var/lib/ringlet && touch " NODE_CHANGING " && ringctl drain", report);
 }
 
-int node_restart(const struct node_walk *walk, int node, struct report *report)
+static int restart(const struct node_walk *walk, int node, struct report *report)
 {
 	char *before = boot_id(walk, node);
 	if (!before)
@@ -143,7 +144,22 @@ int node_restart(const struct node_walk *walk, int node, struct report *report)
 	if (result == 0 && !back)
 		result = report_error(report, name_of(walk, node), "has not come back from its restart");
 	free(before);
-	return result == 0 ? node_await_healthy(walk, node, report) : result;
+	return result;
+}
+
+/*
+ * A kernel that has passed its trial is started once more, by the firmware. So no node serves guests after a kexec, and
+ * a fault of the boot files shows on one node, not on all after the next power cut.
+ */
+int node_restart(const struct node_walk *walk, int node, struct report *report)
+{
+	struct node_kernel kernel = {0};
+	int result = 0;
+	for (int round = 0; result == 0 && round <= kernel.by_trial && round < 2; round++)
+		if (restart(walk, node, report) < 0 || node_kernel_await(&kernel, walk->ssh, node, report) < 0 ||
+		    nodes_await(walk->ssh, node, report) < 0)
+			result = -1;
+	return result;
 }
 
 int node_return(const struct node_walk *walk, int node, struct report *report)

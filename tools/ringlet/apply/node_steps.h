@@ -55,7 +55,7 @@ int node_take_up(const struct node_walk *walk, int node, struct report *report);
 /* Waits until all nodes are healthy, and moves the volumes away. */
 int node_drain(const struct node_walk *walk, int node, struct report *report);
 
-/* Restarts the drained node, and waits until it is healthy again. */
+/* Restarts the drained node, and waits until it is healthy again. It fails if a new kernel does not come up. */
 int node_restart(const struct node_walk *walk, int node, struct report *report);
 
 /* Ends the drain, brings the node's own volume home, and waits until all nodes are healthy. */

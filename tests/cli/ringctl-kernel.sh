@@ -1,0 +1,90 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringctl kernel on a tree of files: which kernel the boot loaders find, as packages come and go and trials pass or fail.
+set -eu
+ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+fail() { echo "FAIL: $*"; exit 1; }
+cd "$tmp"
+mkdir -p bin boot etc proc/sys/kernel
+# shellcheck disable=SC2016 # for the stand-in
+printf '#!/bin/sh\necho "7 $GOAL.target start waiting"\n' >bin/systemctl
+chmod +x bin/systemctl
+PATH=$tmp/bin:$PATH
+
+kernel() { "$ringctl" kernel --root "$tmp" "$@"; }
+comes() { for name in vmlinuz initrd.img; do echo "$1" >"boot/$name-$1"; done; }
+boots() { # VERSION [WORD]
+	echo "$1" >proc/sys/kernel/osrelease
+	echo "root=x ${2-}" >proc/cmdline
+	rm -rf run
+}
+# is STATE KERNEL INITRAMFS PREVIOUS: the last three are what the boot loaders would read
+is() {
+	now=$({ kernel --json || :; } | sed -n 's/.*"state": *"\([a-z]*\)".*/\1/p' |
+		cat - boot/vmlinuz boot/initrd.img boot/initrd.img.old | xargs)
+	[ "$now" = "$*" ] || fail "$now, not $*"
+}
+says() { kernel | grep -F "$1" >/dev/null || fail "it says: $(kernel)"; }
+# There is no extlinux.conf, so nothing is loaded into the kernel that runs this test.
+restarts() { ! GOAL=reboot kernel load 2>/dev/null || fail "a kernel was loaded"; }
+a=6.12.9+deb13-amd64 b=6.12.74+deb13-amd64 c=6.12.74+deb13+1-amd64
+
+# A node of an older release has installed a kernel, and still runs the one before.
+comes $a
+comes $b
+boots $a
+for name in vmlinuz initrd.img; do
+	ln -s $name-$b boot/$name
+	ln -s $name-$a boot/$name.old
+done
+is unknown $b $b $a
+kernel sync
+is waiting $a $a $a
+grep -qx 'do_symlinks = no' etc/kernel-img.conf || fail "Debian's packages would change the links"
+! kernel skip 2>/dev/null || fail "it skips a kernel that has not failed"
+
+GOAL=poweroff kernel load
+is waiting $a $a $a
+restarts
+is failed $a $a $a
+says "the kernel $b did not come up (extlinux.conf has no APPEND line)"
+! kernel >/dev/null || fail "a failure has the exit status 0"
+kernel retry >/dev/null
+is waiting $a $a $a
+restarts
+rm boot/trial/why
+boots $b ringlet.trial
+is trying $a $a $a
+boots $a
+says 'it crashed or hung'
+GOAL=reboot kernel load # not again
+kernel skip >/dev/null
+is skipped $a $a $a
+
+# The next one gets its own trial, but not before its initramfs is there.
+echo $c >boot/vmlinuz-$c
+is skipped $a $a $a
+comes $c
+is waiting $a $a $a
+kernel accept >/dev/null
+is settled $c $c $a
+says "still runs the kernel $a"
+boots $c
+
+# update-initramfs renames another file into place.
+echo rebuilt >new && mv new boot/initrd.img-$c
+kernel sync
+is waiting $c $c $a
+says 'the new initramfs waits for a restart'
+
+# Without its package a kernel has no modules.
+rm boot/*-$c boot/*-$b
+kernel sync
+is settled $a $a $a
+comes $b
+kernel accept >/dev/null
+rm boot/*-$a
+kernel sync
+is settled $b $b $b
