@@ -1,12 +1,12 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The notes on security updates (node/tree/usr/lib/ringlet/updates), with an apt, a kernel and routes that are pretended.
+# The notes on updates (node/tree/usr/lib/ringlet/updates), with an apt, a firmware and routes that are pretended.
 set -eu
 updates=$PWD/node/tree/usr/lib/ringlet/updates
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 cd "$tmp"
-mkdir -p bin boot run/ringlet
+mkdir -p bin run/ringlet lib/ringlet
 cat >bin/apt-get <<'END'
 #!/bin/sh
 case $1 in
@@ -16,36 +16,56 @@ update) exit "$(cat fails)" ;;
 esac
 END
 printf '#!/bin/sh\ncat route\n' >bin/ip
-printf '#!/bin/sh\necho 6.12.48-amd64\n' >bin/uname
+printf '#!/bin/sh\ncat firmware\n' >bin/mokutil
+printf '#!/bin/sh\necho "$*" >>alarms\n' >bin/ringctl
 chmod +x bin/*
-ln -s vmlinuz-6.12.48-amd64 boot/vmlinuz
 echo 0 >fails
 echo 'default via 192.0.2.1 dev br0' >route
+touch firmware alarms
 says() { # TEXT [ARGUMENT]: the notes
 	text=$1
 	shift
-	PATH=$tmp/bin:$PATH RINGLET_RUN=run RINGLET_BOOT=boot "$updates" "$@"
+	PATH=$tmp/bin:$PATH RINGLET_RUN=run RINGLET_LIB=lib "$updates" "$@"
 	[ "$(cat run/ringlet/updates)" = "$text" ] || { echo "FAIL: $(cat run/ringlet/updates)"; exit 1; }
 }
+days() { touch -d "$1 days ago" lib/ringlet/updates-waiting; }
+alarms() { [ "$(wc -l <alarms)" = "$1" ] || { echo "FAIL: not $1 alarms: $(cat alarms)"; exit 1; }; }
+how='on the admin PC, run: ringlet update PROFILE'
 
-cat >due <<'END'
-Reading package lists...
-Inst vim-tiny [2:9.1.1230-1] (2:9.1.1230-2 Debian:13.2/stable [amd64])
-Conf vim-tiny (2:9.1.1230-2 Debian:13.2/stable [amd64])
-END
+echo 'Reading package lists...' >due
 says ''
+echo 'Inst rsync [3.4.1-5] (3.4.1-5+deb13u2 Debian:13.2/stable [amd64])' >>due
+says "1 update is due; $how"
+days 29
 echo 'Inst libc6 [2.41-12] (2.41-12+deb13u1 Debian-Security:13/stable-security [amd64])' >>due
-says '1 security update is due; to install it, drain this node and run: apt full-upgrade'
-echo 'Inst openssh-server [1:10.0p1-7] (1:10.0p1-7+deb13u1 Debian-Security:13/stable-security [amd64]) []' >>due
-says '2 security updates are due; to install them, drain this node and run: apt full-upgrade'
+says "2 updates are due; $how"
+alarms 0
+days 30
+says "2 updates are due; $how"
+says "2 updates are due; $how"
+alarms 1
 
-# They are installed, with a new kernel.
-ln -sfn vmlinuz-6.12.57-amd64 boot/vmlinuz
-says 'this node still runs the kernel 6.12.48-amd64; to use the installed 6.12.57-amd64, drain and restart it' installed
-ln -sfn vmlinuz-6.12.48-amd64 boot/vmlinuz
+# They are installed, and the next ones have not waited.
+days 30
+says '' installed
+echo 'Inst libc6 [2.41-12+deb13u1] (2.41-13 Debian:13.3/stable [amd64])' >due
+says "1 update is due; $how"
+alarms 1
 
-# The mirror does not answer. A cluster without a gateway has none.
+rm due
+says 'nobody knows whether updates are due, because this fails: apt-get -s full-upgrade'
 echo 100 >fails
-says 'nobody knows whether security updates are due, because this fails: apt update'
-: >route && : >due
-says ''
+days 30
+says 'nobody knows whether updates are due, because this fails: apt update'
+alarms 2
+# A cluster without a gateway gets the note, but no alarm.
+: >route
+days 30
+says 'nobody knows whether updates are due, because this fails: apt update'
+alarms 2
+
+printf '%s\n' 'SecureBoot enabled' 'Subject: CN=Microsoft Corporation UEFI CA 2011' >firmware
+says "the firmware lacks the certificate 'Microsoft UEFI CA 2023', which later versions of shim need; update the firmware, \
+or until then run: apt-mark hold shim-signed" installed
+echo 'Subject: C=US, O=Microsoft Corporation, CN=Microsoft UEFI CA 2023' >>firmware
+says '' installed
