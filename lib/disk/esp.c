@@ -8,6 +8,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "disk/direct.h"
+#include "plan/disk/sbat.h"
 
 #define WHAT "its ESP"
 #define OPENS "the first sector of its ESP"
@@ -44,6 +45,20 @@ int esp_read(struct esp *esp, const char *root, struct report *report)
 	for (int i = 0; i < ESP_FILES; i++)
 		esp->file[i] = (struct fat_file){contents[i].path, esp->source[contents[i].source],
 						 length[contents[i].source]};
+	return result;
+}
+
+int esp_check(const struct esp *esp, const char *path, struct report *report)
+{
+	const struct fat_file *shim = &esp->file[0], *grub = &esp->file[1];
+	char *why = sbat_refusal(shim->bytes, shim->length, grub->bytes, grub->length);
+	int result =
+		!why ? 0
+		     : report_error(
+			       report, path,
+			       "its ESP stays as it is, because %s; to complete the upgrade, run: apt full-upgrade",
+			       why);
+	free(why);
 	return result;
 }
 

@@ -54,6 +54,8 @@ void esp_free(struct esp *esp);
 
 /* The path is that of the whole disk, a device or a file; target says where the ESP is. 0; -1: see the report. */
 
+/* 0: shim would start GRUB under Secure Boot. An upgrade that was cut off can leave a pair for which that is not so. */
+int esp_check(const struct esp *esp, const char *path, struct report *report);
 /* Writes all of it and leaves it closed. */
 int esp_write(const char *path, const struct disk_target *target, struct esp *esp, struct report *report);
 /* 0: it is closed and still what esp_write() wrote. */

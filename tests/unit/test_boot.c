@@ -10,6 +10,7 @@
 
 #include "base/text.h"
 #include "plan/disk/boot.h"
+#include "plan/disk/sbat.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -154,14 +155,43 @@ static int tear_down(void **state)
 	return 0;
 }
 
+/* A PE file with one section, whose name is among the long ones, as in Debian's shim. */
+static void pe(char file[512], const char *name, const char *content, size_t length)
+{
+	memset(file, 0, 512);
+	file[60] = 64;
+	file[64 + 6] = 1;
+	file[64 + 13] = 1; /* strings at 256 */
+	strcpy(file + 88, "/4");
+	strcpy(file + 260, name);
+	file[88 + 16] = (char)length;
+	file[88 + 20] = 44, file[88 + 21] = 1; /* content at 300 */
+	memcpy(file + 300, content, length);
+}
+
+static void shim_may_refuse_grub(void **state)
+{
+	static const char levels[] = "\0\0\0\0\10\0\0\0\0\0\0\0sbat,1,2025\ngrub,5\ngrub.debian,4\n\0grub,9\n";
+	static const char fit[] = "sbat,1,x\ngrub,5,x\ngrub.debian13,1,x\n", old[] = "grub,7,x\ngrub.debian,3,x\n";
+	char shim[512], grub[512];
+	(void)state;
+	pe(shim, ".sbatlevel", levels, sizeof levels);
+	pe(grub, ".sbat", fit, sizeof fit);
+	assert_null(sbat_refusal(shim, 512, grub, 512));
+	pe(grub, ".sbat", old, sizeof old);
+	char *why = sbat_refusal(shim, 512, grub, 512);
+	assert_string_equal(why, "shim demands generation 4 of grub.debian, and GRUB has 3");
+	free(why);
+	for (size_t cut = 0; cut < 512; cut++)
+		free(sbat_refusal(shim, cut, grub, 512 - cut));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_a_disk_needs),
-		cmocka_unit_test(lines_are_read),
-		cmocka_unit_test(nothing_of_ours_nothing_goes),
-		cmocka_unit_test(what_leads_to_a_disk_stays),
-		cmocka_unit_test(what_leads_elsewhere_goes),
+		cmocka_unit_test(what_a_disk_needs),	      cmocka_unit_test(lines_are_read),
+		cmocka_unit_test(shim_may_refuse_grub),	      cmocka_unit_test(nothing_of_ours_nothing_goes),
+		cmocka_unit_test(what_leads_to_a_disk_stays), cmocka_unit_test(what_leads_elsewhere_goes),
 	};
 	return cmocka_run_group_tests(tests, set_up, tear_down);
 }

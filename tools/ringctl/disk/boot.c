@@ -20,7 +20,7 @@
 
 static int write_and_open(const char *path, const struct disk_target *target, struct esp *esp, struct report *report)
 {
-	if (esp_write(path, target, esp, report) < 0)
+	if (esp_check(esp, path, report) < 0 || esp_write(path, target, esp, report) < 0)
 		return -1;
 	return esp_open(path, target, report) == 0 ? 0 : -1;
 }
