@@ -20,6 +20,7 @@ for tool in xorriso cpio xxhsum flock /sbin/sfdisk; do
 done
 
 tests/cli/mini-iso "$tmp/base.iso"
+DEBIAN_DAY=2025-08-09 tests/cli/mini-iso "$tmp/aged.iso"
 cp profiles/demo.conf "$tmp/demo.conf"
 cp "$tmp/base.iso" "$tmp/base.kept"
 cd "$tmp"
@@ -30,6 +31,9 @@ for node in node1 node2 node3; do says "^out/demo-$node.iso  3 MiB  "; done
 [ "$(ls out)" = "$(printf 'demo-node%d.iso\n' 1 2 3)" ] || fail "other files in out/: $(ls out)"
 [ "$(stat -c %a out/demo-node1.iso)" = 600 ] || fail "a node ISO is readable by others"
 cmp base.iso base.kept || fail "the base ISO was changed"
+
+"$ringlet" iso demo.conf node1 -o aged --base aged.iso >said 2>&1
+says 'aged.iso: warning: its Debian is from 2025-08-09'
 
 # Nobody reads what is said: the work is done all the same.
 { sleep 0.3; status=0; "$ringlet" iso demo.conf -o unread --base base.iso || status=$?; echo $status >status; } | :

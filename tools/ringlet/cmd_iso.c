@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -107,12 +108,26 @@ static int read_keys(char **keys, const char *path, struct report *report)
 	return result;
 }
 
+#define OLD_DAYS 90
+
+static void check_age(const struct iso_areas *areas, const char *base, struct report *report)
+{
+	struct tm day = {0};
+	if (strptime(areas->debian, "%Y-%m-%d", &day) && time(NULL) - timegm(&day) > OLD_DAYS * 86400L)
+		report_warning(report, base,
+			       "its Debian is from %s, so nodes begin without later security updates, and Secure Boot "
+			       "may refuse it; for a newer one, run: make clean && make tool iso",
+			       areas->debian);
+}
+
 /* Checks the base ISO before any secret is made. */
 static int check_base(const char **base, struct report *report)
 {
 	struct iso_areas areas;
 	*base = iso_base(*base, report);
 	int result = *base ? iso_areas_find(&areas, *base, report) : 1;
+	if (result == 0)
+		check_age(&areas, *base, report);
 	if (*base)
 		iso_areas_free(&areas);
 	return result;

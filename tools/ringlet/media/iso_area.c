@@ -203,6 +203,7 @@ static int read_version(iso9660_t *iso, const char *path, struct iso_areas *area
 	    !value_of(text, "version", areas->version, sizeof areas->version))
 		return refuse(report, path, "its /ringlet/version cannot be understood");
 	value_of(text, "efi", areas->efi, sizeof areas->efi);
+	value_of(text, "debian", areas->debian, sizeof areas->debian);
 	if (number != ISO_FORMAT)
 		return refuse(report, path,
 			      "is a Ringlet ISO of format %llu (version %s); this ringlet (%s) knows format %d",

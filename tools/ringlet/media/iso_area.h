@@ -36,6 +36,7 @@ struct iso_areas {
 	uint64_t offset[AREA_COUNT];   /* bytes */
 	char version[32];	       /* of Ringlet, from the ISO */
 	char efi[17];		       /* XXH64 of the EFI boot image, from the ISO; "": it has none */
+	char debian[11];	       /* "2026-12-15": the day of its kernel; "": it does not say */
 	char *sums;		       /* text of /ringlet/XXH64SUMS */
 	char sums_digest[DIGEST_TEXT]; /* SHA-256 of that text */
 };
