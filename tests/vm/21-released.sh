@@ -20,6 +20,8 @@ fi
 INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
+# shellcheck source=kernels.sh
+. tests/vm/kernels.sh
 archive=$dir.archive
 
 # The old ringlet makes the media, and the old ringctl the guests. The machines are today's.
