@@ -551,6 +551,45 @@ cluster "[ups]
 "$RINGCTL" drain --poweroff --force UPS --root node1 >shown 2>&1 || fail "drain: $(cat shown)"
 { [ -e node1/run/ringlet/ups-off ] && [ -e node1/var/lib/ringlet/ups-drained ]; } || fail "not marked: $(cat log)"
 
+# On a battery nothing is refused, and nothing is undone. db shuts down when it is asked; web does not.
+cat >bin/virsh <<'END'
+#!/bin/sh
+case $1 in
+list) ls "$FAKE/state/running" ;;
+shutdown) rm -f "$FAKE/state/running/db" ;;
+destroy) rm "$FAKE/state/running/$3" ;;
+esac
+END
+chmod +x bin/virsh
+on_battery() { # SECONDS-LEFT
+	cluster "[ups]
+	node = node1"
+	for guest in web db; do line state/running/$guest 1; done
+	printf 'ups.status: OB\nbattery.runtime: %s\n' "$1" | put node1/captured/upsc
+	: >state/frozen
+}
+all_went_off() { [ "$(grep -c 'ups-off; systemctl --no-block poweroff' log)" = 3 ] || fail "nodes stay on: $(cat log)"; }
+on_battery 50
+run 0 drain --all --poweroff --force UPS <<'END'
+          r1-drbd
+S  all guests and volumes stop: FAILED: the battery is nearly empty, still waiting for r1-drbd
+S  guests shut down without Pacemaker, then all nodes are powered off
+web had not shut down in time, and was switched off
+the cluster goes off
+END
+all_went_off
+on_battery 900
+sed -i 's/maintenance-mode="false"/maintenance-mode="true"/' bin/crm_mon
+run 0 drain --all --poweroff --force UPS <<'END'
+warning: Pacemaker is in maintenance mode and moves nothing; to end that, run: crm_attribute -n maintenance-mode -D
+S  guests shut down without Pacemaker, then all nodes are powered off
+web had not shut down in time, and was switched off
+the cluster goes off
+END
+all_went_off
+cp "$fake/crm_mon" bin
+rm state/frozen
+
 # Words that are not understood.
 for words in "drain node1 node2" "drain --poweroff --reboot" "drain --force=" "drain --limit 5" "undrain --poweroff" "home" \
 	"home r1 --reboot" "care now" "drain --all" "drain --all --reboot" "drain node1 --all --poweroff" \

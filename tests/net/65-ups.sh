@@ -56,8 +56,8 @@ hear() { # STATUS CHARGE: until upsc says so
 	done
 	fail "the UPS never said $1: $(cat heard driver.log server.log)"
 }
-ups() { # STATUS CHARGE
-	printf 'ups.status: %s\nbattery.charge: %s\nbattery.runtime: 900\n' "$1" "$2" >new
+ups() { # STATUS CHARGE [SECONDS]
+	printf 'battery.runtime: %s\nups.status: %s\nbattery.charge: %s\n' "${3-900}" "$1" "$2" >new
 	mv new nut/ups.dev
 	hear "$@"
 }
@@ -141,6 +141,18 @@ END
 look </dev/null
 runs
 [ "$(cat root/run/ringlet/ups)" = "0 0" ] || fail "remembered: $(cat root/run/ringlet/ups)"
+
+# The battery lasts only for a shutdown, though the UPS does not call it low.
+ups OB 60 200
+look </dev/null
+later 10
+look <<'END'
+the mains have failed and the UPS's battery is low: the whole cluster goes off, and starts again when they are back
+END
+did <<'END'
+ringctl drain --all --poweroff --force UPS --limit 86400
+END
+rm active root/run/ringlet/ups
 
 # The battery is low at once. With the mains back it is still empty, so the nodes go off, and wait after their start.
 ups "OB LB" 8

@@ -165,6 +165,23 @@ static void in_turn(void **state)
 	assert_int_equal(at(520, BATTERY, false, false, 3), UPS_LEAVE);
 }
 
+/* A battery that is low, or lasts only for a shutdown, leaves no time for turns or for slow guests. */
+static void hurries(void **state)
+{
+	(void)state;
+	use("[ups]\nserver = ups@192.168.2.5\n");
+	at(100, BATTERY, false, false, 3);
+	assert_int_equal(at(110, "ups.status: OB\nbattery.runtime: 241\n", false, false, 3), UPS_REST);
+	assert_int_equal(at(120, "ups.status: OB\nbattery.runtime: 0\n", false, false, 3), UPS_REST);
+	assert_int_equal(at(130, "ups.status: OB\nbattery.runtime: 240\n", false, false, 3), UPS_LEAVE);
+	struct ups_facts ups = says("ups.status: OB LB\nbattery.runtime: 61\n");
+	assert_false(ups_is_spent(&ups, 500));
+	ups = says(LOW);
+	assert_true(!ups_is_spent(&ups, 59) && ups_is_spent(&ups, 60));
+	ups = says("ups.status: OL LB\nbattery.runtime: 20\n");
+	assert_false(ups_is_spent(&ups, 500));
+}
+
 static void is_asked(void **state)
 {
 	(void)state;
@@ -332,7 +349,7 @@ int main(void)
 		cmocka_unit_test(falls_silent), cmocka_unit_test(comes_back), cmocka_unit_test(in_turn),
 		cmocka_unit_test(is_asked),	cmocka_unit_test(starts),     cmocka_unit_test(is_judged),
 		cmocka_unit_test(one_for_each), cmocka_unit_test(the_worst),  cmocka_unit_test(by_network),
-		cmocka_unit_test(is_applied),
+		cmocka_unit_test(is_applied),	cmocka_unit_test(hurries),
 	};
 	int result = cmocka_run_group_tests(tests, NULL, NULL);
 	profile_free(&profile);

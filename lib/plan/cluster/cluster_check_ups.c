@@ -56,6 +56,9 @@ void cluster_check_ups(struct check *c)
 	bool node = p->ups_node.count || p->ups_node.refused;
 	if (p->ups_community_line && !p->ups_card_line)
 		flaw(c, p->ups_community_line, "'community' is only for a UPS with 'card = ...'");
+	if (p->ups_option.count && !node)
+		flaw(c, p->ups_option.lines[0],
+		     "settings of a driver are only for a UPS on a node's cable, with 'node = ...'");
 	if (!node && !p->ups_server_line && !p->ups_card_line) {
 		alone(c, p->ups_driver_line, "driver");
 		alone(c, p->ups_minutes_line, "minutes");
@@ -80,7 +83,7 @@ void cluster_check_ups(struct check *c)
 		flaw(c, p->ups_driver_line, "a network card needs no driver here; remove this line");
 	if (p->ups_card)
 		check_other_machine(c, p->ups_card_line, "card", p->ups_card, "name the UPS's own address");
-	if (p->ups_server)
+	if (p->ups_server && ups_server_address(p->ups_server))
 		check_other_machine(c, p->ups_server_line, "server", ups_server_address(p->ups_server),
 				    "if the UPS hangs on that node, write 'node = ...' instead");
 }

@@ -255,6 +255,17 @@ int switchover_off(struct switchover_plan *plan, const struct switchover_facts *
 	return 0;
 }
 
+void switchover_last_resort(struct switchover_plan *plan, int node, struct report *report)
+{
+	struct report kept = REPORT_NULL;
+	for (const struct message *m = report->messages; m && m < report->messages + report->count; m++)
+		if (m->severity != SEVERITY_NOTE)
+			report_warning(&kept, m->where, "%s", m->text);
+	report_free(report);
+	*report = kept;
+	*plan = (struct switchover_plan){.step = {{SWITCHOVER_LAST, 0, node, 0, false}}, .count = 1, .settled = 0};
+}
+
 /* --- back --------------------------------------------------------------------------------- */
 
 int switchover_undrain(struct switchover_plan *plan, const struct switchover_facts *facts, int node,

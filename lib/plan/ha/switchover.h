@@ -109,6 +109,7 @@ enum switchover_what {
 	SWITCHOVER_RESUME,     /* everything may run again; wait until it does */
 	SWITCHOVER_POWEROFF,   /* node; 0: all, at the same moment */
 	SWITCHOVER_REBOOT,
+	SWITCHOVER_LAST, /* the guests of node (0: of all) end without Pacemaker, and then it is powered off */
 };
 
 struct switchover_step {
@@ -134,6 +135,8 @@ int switchover_drain(struct switchover_plan *plan, const struct switchover_facts
 /* Switches off all nodes once nothing runs anywhere. wish->then is SWITCHOVER_THEN_POWEROFF. */
 int switchover_off(struct switchover_plan *plan, const struct switchover_facts *facts,
 		   const struct switchover_wish *wish, struct report *report);
+/* On a battery nothing is refused: this is the plan if there is no other, or that one fails. Errors become warnings. */
+void switchover_last_resort(struct switchover_plan *plan, int node, struct report *report);
 int switchover_undrain(struct switchover_plan *plan, const struct switchover_facts *facts, int node,
 		       struct report *report);
 int switchover_home(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,

@@ -18,7 +18,7 @@ const char *switchover_step_name(enum switchover_what what)
 		[SWITCHOVER_FORGET] = "forget",		[SWITCHOVER_UNKEEP] = "unkeep",
 		[SWITCHOVER_SETTLE] = "settle",		[SWITCHOVER_POWEROFF] = "poweroff",
 		[SWITCHOVER_REBOOT] = "reboot",		[SWITCHOVER_GO] = "go",
-		[SWITCHOVER_COME_BACK] = "come-back",
+		[SWITCHOVER_COME_BACK] = "come-back",	[SWITCHOVER_LAST] = "last-resort",
 	};
 	return names[what];
 }
@@ -70,6 +70,9 @@ char *switchover_step_text(const struct switchover_step *step, const struct clus
 		return step->node ? xasprintf("%s is powered off", node) : xstrdup("all nodes are powered off");
 	case SWITCHOVER_REBOOT:
 		return xasprintf("%s is rebooted", node);
+	case SWITCHOVER_LAST:
+		return xasprintf("guests shut down without Pacemaker, then %s%s powered off", node,
+				 step->node ? " is" : "all nodes are");
 	}
 	return xstrdup("?");
 }

@@ -54,11 +54,13 @@ void ups_read(struct ups_facts *ups, const char *text)
 		return;
 	ups->known = true;
 	ups->battery = has_word(status, "OB") && !has_word(status, "CAL");
-	ups->low = ups->battery && (has_word(status, "LB") || has_word(status, "FSD"));
 	ups->replace = has_word(status, "RB");
 	ups->overload = has_word(status, "OVER");
 	ups->charge = number_of(text, "battery.charge");
 	ups->left = number_of(text, "battery.runtime");
+	/* Some say 0 because they do not know. */
+	ups->low = ups->battery && (has_word(status, "LB") || has_word(status, "FSD") ||
+				    (ups->left > 0 && ups->left <= UPS_GUESTS + UPS_NODES));
 	if ((model = value_of(text, "ups.model")) || (model = value_of(text, "device.model")))
 		snprintf(ups->model, sizeof ups->model, "%.*s", (int)strcspn(model, "\n"), model);
 }
@@ -125,7 +127,7 @@ static bool is_charged(const struct ups_facts *ups, const struct profile *profil
 
 /*
  * Where all nodes watch, the first one on battery acts for all. The next ones see that by the halt, and act only if it
- * did not.
+ * did not. A low battery leaves no time for that.
  */
 static long turn(const struct ups_moment *moment)
 {
@@ -181,7 +183,15 @@ enum ups_step ups_judge(struct ups_memory *memory, const struct ups_moment *mome
 		return UPS_REST;
 	if (others_suffice(moment))
 		return UPS_MOVE;
-	return moment->now - memory->since >= limit + turn(moment) ? UPS_LEAVE : UPS_REST;
+	return memory->low || moment->now - memory->since >= limit + turn(moment) ? UPS_LEAVE : UPS_REST;
+}
+
+/* By default a UPS calls its battery low about two minutes before the end. */
+bool ups_is_spent(const struct ups_facts *ups, double low)
+{
+	if (ups->known && !ups->battery)
+		return false;
+	return ups->left > 0 ? ups->left <= UPS_NODES : low >= UPS_NODES;
 }
 
 bool ups_bears(const struct ups_facts *ups, const struct profile *profile, double up)

@@ -30,12 +30,14 @@
 
 #define UPS_SURE 5	 /* seconds: a single look may be wrong */
 #define UPS_TURN 60	 /* seconds that each node leaves to the one before it, where several watch */
+#define UPS_GUESTS 180	 /* seconds that guests usually get to shut down */
+#define UPS_NODES 60	 /* seconds of battery that are kept for the nodes' own shutdown */
 #define UPS_PATIENCE 600 /* seconds after its start that a node waits for a UPS that does not answer */
 
 struct ups_facts {
-	bool known;    /* it answers; if not, nothing else here counts */
-	bool battery;  /* the mains have failed */
-	bool low;      /* its battery is nearly empty, or its server says that it is about to cut the power */
+	bool known;   /* it answers; if not, nothing else here counts */
+	bool battery; /* the mains have failed */
+	bool low; /* its battery is nearly empty or lasts only for a shutdown, or its server is about to cut the power */
 	bool replace;  /* it wants a new battery */
 	bool overload; /* its load is too high */
 	int charge;    /* per cent; -1: unknown */
@@ -86,6 +88,9 @@ enum ups_step {
 };
 
 enum ups_step ups_judge(struct ups_memory *memory, const struct ups_moment *moment);
+
+/* Guests can be waited for no longer. low: seconds since its battery was first seen to be low; 0: it was not. */
+bool ups_is_spent(const struct ups_facts *ups, double low);
 
 /* ---- coming back ---- */
 

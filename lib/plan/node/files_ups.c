@@ -6,7 +6,11 @@
  */
 #include "plan/node/files_parts.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "plan/ha/ups.h"
+#include "plan/profile/profile_values.h"
 
 /*
  * sys/ups_cut.h has the power cut. Without offdelay and ondelay, which the driver would write to the card when it
@@ -27,20 +31,49 @@ static void card(const struct files_job *job)
 	file_add(job, "/etc/nut/ups.conf", 0640, SECRET, &text); /* nut-server.service gives it to NUT's group */
 }
 
+static int name_length(const char *option)
+{
+	return (int)strcspn(option, " \t=");
+}
+
+/* A line that the profile may replace. */
+static void preset(struct text *text, const struct profile_list *options, const char *line)
+{
+	for (size_t i = 0; i < options->count; i++)
+		if (name_length(options->items[i]) == name_length(line) &&
+		    strncmp(options->items[i], line, (size_t)name_length(line)) == 0)
+			return;
+	text_add(text, "\t%s\n", line);
+}
+
+/*
+ * Drivers do not start with a setting that they do not know, and blazer's ondelay is in minutes, three by default. Some
+ * UPSes of nutdrv_qx stay off if theirs is below three minutes.
+ */
 static void cable(const struct files_job *job)
 {
+	const struct profile_list *options = &job->cluster->profile->ups_option;
+	const enum ups_driver driver = job->cluster->profile->ups_driver;
 	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "# ups.conf(5)\n"
-		 "[" UPS_NAME "]\n"
-		 "\tdriver = %s\n"
-		 "\tport = auto\n"
-		 "\t# At the end of a shutdown: cut the power after so many seconds, when all nodes are off, and give "
-		 "it\n"
-		 "\t# back with the mains, but no sooner than this. In whole minutes, as some round down.\n"
-		 "\toffdelay = 60\n"
-		 "\tondelay = 120\n",
-		 ups_driver_name(job->cluster->profile->ups_driver));
+	text_add(&text, "# ups.conf(5)\n[" UPS_NAME "]\n\tdriver = %s\n", ups_driver_name(driver));
+	preset(&text, options, "port = auto");
+	if (driver <= UPS_BLAZER_SERIAL) {
+		text_add(&text,
+			 "\t# At the end of a shutdown: cut the power after so many seconds, when all nodes are off, "
+			 "and give it\n"
+			 "\t# back with the mains, but no sooner than this. In whole minutes, as some round down.\n");
+		preset(&text, options, "offdelay = 60");
+	}
+	if (driver <= UPS_QX)
+		preset(&text, options, driver == UPS_QX ? "ondelay = 180" : "ondelay = 120");
+	for (size_t i = 0; i < options->count; i++) {
+		char *value = ups_option_value(options->items[i]);
+		text_add(&text, "\t%.*s", name_length(options->items[i]), options->items[i]);
+		if (value)
+			text_add(&text, " = \"%s\"", value);
+		text_add(&text, "\n");
+		free(value);
+	}
 	file_add(job, "/etc/nut/ups.conf", 0644, SHOWN, &text);
 }
 

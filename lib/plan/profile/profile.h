@@ -39,7 +39,7 @@ enum return_rule { RETURN_MANUAL, RETURN_AUTO };
 enum toggle { TOGGLE_OFF, TOGGLE_ON };
 enum sign_of_life { SIGN_NEVER, SIGN_MONTHLY };
 enum restore_rule { RESTORE_NEVER, RESTORE_LATEST };
-enum ups_driver { UPS_USBHID, UPS_QX, UPS_DUMMY };
+enum ups_driver { UPS_USBHID, UPS_QX, UPS_DUMMY, UPS_BLAZER_USB, UPS_BLAZER_SERIAL /* and more, by number */ };
 
 /* A hint which port is the LAN's, for when nothing better is known: the first on the bus, a MAC, or a pattern. */
 enum lan_hint_kind { LAN_HINT_FIRST, LAN_HINT_MAC, LAN_HINT_PATH };
@@ -230,7 +230,8 @@ struct profile {
 	int ups_community_line;
 	enum ups_driver ups_driver; /* of the node with the cable */
 	int ups_driver_line;
-	unsigned ups_minutes; /* on battery before the cluster goes off */
+	struct profile_list ups_option; /* lines for its ups.conf: "NAME = VALUE", or "NAME" */
+	unsigned ups_minutes;		/* on battery before the cluster goes off */
 	int ups_minutes_line;
 	unsigned ups_charge; /* per cent that the battery needs before everything starts again */
 	int ups_charge_line;

@@ -24,7 +24,9 @@ static const char *const returns[] = {"manual", "auto", NULL};
 static const char *const toggles[] = {"off", "on", NULL};
 static const char *const signs[] = {"never", "monthly", NULL};
 static const char *const restores[] = {"never", "latest", NULL};
-static const char *const ups_drivers[] = {"usbhid-ups", "nutdrv_qx", "dummy-ups", NULL};
+static const char *const ups_drivers[] = {"usbhid-ups",	  "nutdrv_qx",	"dummy-ups",  "blazer_usb",    "blazer_ser",
+					  "apcsmart",	  "bcmxcp_usb", "mge-shut",   "powercom",      "powerpanel",
+					  "richcomm_usb", "riello_usb", "riello_ser", "tripplite_usb", NULL};
 static const char *const ciphers[] = {"auto", "3", "17", NULL};
 
 /* Where a value and its line go: a member of struct profile or profile_node, and the compiler checks its type. */
@@ -42,6 +44,7 @@ static const char *const ciphers[] = {"auto", "3", "17", NULL};
 #define NETWORK(owner, member, longest) .take = take_network, FIELD(owner, member, struct ipv4_net), .max = longest
 /* Each line with this key adds one item. */
 #define LIST(owner, member) .take = take_item, PLACE(owner, member, struct profile_list), .repeatable = true
+#define UPS_SETTING .take = take_setting, PLACE(profile, ups_option, struct profile_list), .check = ups_setting_flaw
 
 const struct profile_key profile_keys[] = {
 	{"cluster", "name", TEXT(profile, name, cluster_name_flaw), .example = "office"},
@@ -130,12 +133,20 @@ const struct profile_key profile_keys[] = {
 	{"backup", "restore", WORD(profile, restore, restores)},
 	{"backup", "first", LIST(profile, restore_first), .check = guest_flaw, .example = "db"},
 
-	{"ups", "node", LIST(profile, ups_node), .check = node_name_flaw, .example = "node1"},
+	{"ups", "node", LIST(profile, ups_node), .check = ups_node_flaw, .example = "node1"},
 	{"ups", "server", TEXT(profile, ups_server, ups_server_flaw), .example = "ups@192.168.2.5"},
 	{"ups", "card", take_machine, FIELD(profile, ups_card, uint32_t), .example = "192.168.2.6"},
 	{"ups", "community", TEXT(profile, ups_community, ups_community_flaw), .secret = true, .preset = "public",
 	 .example = "private"},
 	{"ups", "driver", WORD(profile, ups_driver, ups_drivers)},
+	{"ups", "port", UPS_SETTING, .example = "/dev/ttyUSB0"},
+	{"ups", "vendorid", UPS_SETTING, .example = "0665"},
+	{"ups", "productid", UPS_SETTING, .example = "5161"},
+	{"ups", "subdriver", UPS_SETTING, .example = "cypress"},
+	{"ups", "protocol", UPS_SETTING, .example = "megatec"},
+	{"ups", "offdelay", UPS_SETTING, .example = "60"},
+	{"ups", "ondelay", UPS_SETTING, .example = "180"},
+	{"ups", "option", LIST(profile, ups_option), .check = ups_option_flaw, .example = "pollfreq = 15"},
 	{"ups", "minutes", NUMBER(profile, ups_minutes, 1, 600), .preset = "5"},
 	{"ups", "charge", take_percent, FIELD(profile, ups_charge, unsigned), LIMITS(0, 95), .preset = "30%",
 	 .example = "30%"},

@@ -52,6 +52,7 @@ void profile_node_free(struct profile_node *node);
 
 void take_text(struct profile_input *in, const char *value);	/* char *: check, secret */
 void take_item(struct profile_input *in, const char *value);	/* struct profile_list: check or words, secret */
+void take_setting(struct profile_input *in, const char *value); /* "KEY = VALUE" for a list of another key: check */
 void take_word(struct profile_input *in, const char *value);	/* an enum, in the order of words */
 void take_number(struct profile_input *in, const char *value);	/* unsigned: min, max */
 void take_percent(struct profile_input *in, const char *value); /* the same, with or without "%" */

@@ -90,6 +90,14 @@ void take_item(struct profile_input *in, const char *value)
 		profile_list_add(list, value, in->line);
 }
 
+void take_setting(struct profile_input *in, const char *value)
+{
+	char *line = xasprintf("%s = %s", in->key->name, value);
+	if (!refused(in, value))
+		profile_list_add(profile_field(in), line, in->line);
+	free(line);
+}
+
 /* --- numbers ---------------------------------------------------------------------------- */
 
 /* Returns false if it is no number within the key's limits; the field is null then. */

@@ -76,6 +76,10 @@ const char *guest_flaw(const char *s); /* the name of a guest */
 /* NAME@ADDRESS, as NUT's tools take it. */
 const char *ups_server_flaw(const char *s);
 const char *ups_community_flaw(const char *s);
+const char *ups_node_flaw(const char *s);
+const char *ups_setting_flaw(const char *s); /* a value in ups.conf */
+const char *ups_option_flaw(const char *s);  /* a line of it */
+char *ups_option_value(const char *s);	     /* without quotes, to be freed; NULL: the line has none */
 /* The address of a valid one. */
 uint32_t ups_server_address(const char *s);
 

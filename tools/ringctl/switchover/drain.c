@@ -23,7 +23,8 @@ static const char drain_help[] = "usage: ringctl drain [NODE] [--poweroff | --re
 				 "  --all             with --poweroff: stop all guests, then switch off all nodes\n"
 				 "                    at once. When you start them again, so do the guests.\n"
 				 "                    With --force UPS, and [ups] in the profile, the UPS cuts\n"
-				 "                    the power, and the nodes start again when it is back\n"
+				 "                    the power, and the nodes start again when it is back.\n"
+				 "                    With that reason nothing is refused\n"
 				 "  --force REASON    go on even if a volume has to stay down, or the other nodes\n"
 				 "                    lose quorum. An outdated replica is never put into use.\n"
 				 "                    Guests shut down and boot\n" SWITCHOVER_HELP;
@@ -58,7 +59,12 @@ static int off(const struct self *self, const struct switchover_options *o, stru
 	struct switchover_plan plan;
 	switchover_begin(&world, &facts, self, o->root);
 	world.outage = profile_has_ups(&self->profile) && for_ups(o);
+	world.hurry = for_ups(o);
 	int refused = switchover_off(&plan, &facts, &o->wish, report);
+	if (refused && world.hurry) {
+		switchover_last_resort(&plan, 0, report);
+		refused = 0;
+	}
 	int result = switchover_carry_out(&world, &facts, o, refused, &plan, report, "drain --all --poweroff",
 					  "the cluster goes off");
 	switchover_finish(&world, &facts);
@@ -75,7 +81,12 @@ static int drain(const struct self *self, const struct switchover_options *o, in
 		return off(self, o, report);
 	switchover_begin(&world, &facts, self, o->root);
 	world.outage = profile_has_ups_each(&self->profile) && for_ups(o);
+	world.hurry = for_ups(o) && o->wish.then == SWITCHOVER_THEN_POWEROFF && node == self->node;
 	int refused = switchover_drain(&plan, &facts, node, &o->wish, report);
+	if (refused && world.hurry) {
+		switchover_last_resort(&plan, node, report);
+		refused = 0;
+	}
 	char *what = xasprintf("drain %s%s", name,
 			       o->wish.then == SWITCHOVER_THEN_POWEROFF ? " --poweroff"
 			       : o->wish.then == SWITCHOVER_THEN_REBOOT ? " --reboot"

@@ -15,6 +15,7 @@
 #include "plan/ha/ups.h"
 #include "ringctl/node_run.h"
 #include "ringctl/volume/fence_peer_handler.h"
+#include "switchover_last.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 #include "sys/ups_cut.h"
@@ -180,6 +181,36 @@ static int halt(const struct switchover_world *world, const struct switchover_fa
 		if (facts->node[node - 1].online && mark(world, node, HA_HALT_MARK, report) < 0)
 			return -1;
 	return ha_halt(true, report);
+}
+
+/* Keeps Pacemaker from starting the guests again, as far as it listens, or lets it. */
+static void hold(const struct switchover_world *world, const struct switchover_facts *facts, int node, bool on)
+{
+	struct report ignored = REPORT_NULL;
+	if (facts->known && node)
+		ha_node_attribute(facts->cluster->node[node - 1].name, HA_ATTR_DRAIN,
+				  on || facts->node[node - 1].drained ? "1" : NULL, &ignored);
+	else if (facts->known && on)
+		halt(world, facts, &ignored);
+	else if (facts->known)
+		ha_halt(false, &ignored);
+	report_free(&ignored);
+}
+
+static int last_resort(struct switchover_world *world, const struct switchover_facts *facts, int node,
+		       struct report *report)
+{
+	const struct switchover_step one = {SWITCHOVER_POWEROFF, 0, node, 0, false};
+	struct switchover_facts now = *facts;
+	bool reached[NODES_MAX];
+	hold(world, facts, node, true);
+	if (switchover_end_guests(world, node, reached, report) < 0) {
+		hold(world, facts, node, false);
+		return -1;
+	}
+	for (int i = 0; i < NODES_MAX; i++)
+		now.node[i].online = reached[i];
+	return node ? off(world, &one, report) : all_off(world, &now, report);
 }
 
 static int alone(const struct switchover_world *world, const struct switchover_step *step, struct report *report)
@@ -394,6 +425,8 @@ int switchover_do(struct switchover_world *world, const struct switchover_facts 
 		return off(world, step, report);
 	case SWITCHOVER_REBOOT:
 		return off(world, step, report);
+	case SWITCHOVER_LAST:
+		return last_resort(world, facts, step->node, report);
 	case SWITCHOVER_AWAIT:
 	case SWITCHOVER_AWAIT_STOP:
 	case SWITCHOVER_SETTLE:

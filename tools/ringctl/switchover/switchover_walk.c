@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "plan/guest/guest_end.h"
 #include "switchover_do.h"
+#include "switchover_last.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 
@@ -63,6 +64,8 @@ static char *out_of_patience(const struct switchover_walk *walk)
 {
 	if ((unsigned)await_cancelled > walk->signals)
 		return xstrdup("cancelled");
+	if (!walk->back && switchover_battery_is_spent(walk->world))
+		return xstrdup("the battery is nearly empty");
 	if (clock_now() > walk->end)
 		return xasprintf("not done within %.0f s", walk->limit);
 	return NULL;
@@ -420,6 +423,13 @@ static enum switchover_end_of walk_steps(struct switchover_walk *walk, const str
 			return SWITCHOVER_LEFT;
 		if (walk_step(walk, &plan->step[i]) < 0 && !can_do_without(walk, &plan->step[i]))
 			result = SWITCHOVER_LEFT;
+		/* To undo it would start everything again on an empty battery. */
+		if (result == SWITCHOVER_LEFT && walk->world->hurry && !await_cancelled && what != SWITCHOVER_LAST &&
+		    what != SWITCHOVER_POWEROFF) {
+			const struct switchover_step last = {SWITCHOVER_LAST, 0, plan->step[plan->count - 1].node, 0,
+							     false};
+			return walk_step(walk, &last) == 0 ? SWITCHOVER_DONE : SWITCHOVER_LEFT;
+		}
 		if (i < plan->settled && (result == SWITCHOVER_LEFT || await_cancelled))
 			return take_back(walk, plan, i + 1);
 	}
