@@ -75,6 +75,9 @@ endif
 $(PROGRAM:%.c=$(B)/%.o): $(B)/version
 $(PROGRAM:%.c=$(B)/%.o): override CPPFLAGS += -DRINGLET_BUILD='"$(RINGLET_BUILD)"'
 
+# It has the scripts built in.
+$(B)/tools/ringlet/apply/node_script.o: $(wildcard tools/ringlet/apply/*.sh)
+
 $(B)/libringlet.a: $(LIB:%.c=$(B)/%.o)
 	@rm -f $@
 	$(AR) rcs $@ $^

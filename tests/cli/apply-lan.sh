@@ -50,7 +50,7 @@ esac
 END
 # The way back would come minutes later: state/later.NODE has it.
 # shellcheck disable=SC2016 # for that script
-sed -i 's/--\*) ;;/--on-active=*) later=1 ;; &/; s/^exec/[ -z "$later" ] || { shift 2; echo "$*" >"$FAKE\/state\/later.$NODE"; exit; }\n&/' bin/systemd-run
+sed -i 's/--\*) ;;/--on-active=*) later=1 ;; &/; s/^exec/[ -z "$later" ] || { echo "$*" >"$FAKE\/state\/later.$NODE"; exit; }\n&/' bin/systemd-run
 # A node is reached at an address that it has, if this machine has a way there. state/ways: the beginnings of such addresses;
 # state/return: what the node needs for its answer.
 mv bin/ssh bin/ssh-name
@@ -82,7 +82,7 @@ run() { # STATUS OPTION...: applies c.conf; what it says, without the files, has
 	shift
 	: >log
 	"$ringlet" apply c.conf "$@" >said 2>&1 || status=$?
-	sed -i '/^  \//d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
+	sed -i '/^  \//d; /^steps$/d; /^ *[0-9]*\. /d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
 	diff - said || fail "apply $*: said is not what is expected"
 	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }
@@ -188,7 +188,7 @@ note: all nodes have their new addresses, and some the old ones, too. To go on, 
 END
 run 3 <want
 have node1 198.51.100.11/24
-(cd node1 && sh -c "$(cat ../state/later.node1)")
+(cd node1 && NODE=node1 sh -c "$(cat ../state/later.node1)")
 for k in 1 2 3; do have node$k 192.0.2.1$k/24 198.51.100.1$k/24; done
 
 echo >state/return

@@ -5,8 +5,9 @@
 # dies at any command, running it again ends the exchange. Afterwards no node has anything left of the old secrets.
 set -eu
 ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+REAL_RINGCTL=$(realpath "${RINGCTL:-build/san/ringctl}")
 FAKE=$(mktemp -d)
-export FAKE
+export FAKE REAL_RINGCTL
 trap 'rm -rf "$FAKE"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
 for tool in xorriso cpio flock ssh-keygen; do
@@ -42,11 +43,11 @@ echo $((left - 1)) >state/kill
 [ "$left" -ne 0 ] || kill -KILL "$(cat state/desk)"
 export NODE="$node"
 cd "$node"
-exec sh -c "$(echo "$2" | sed "s|cd / |cd $FAKE/$node |; s|directory=/ |directory=$FAKE/$node |; s|rm /|rm $FAKE/$node/|")"
+exec sh -c "$(printf '%s\n' "$2" | sed -E "s#cd / #cd $FAKE/$node #; s#([ =])/var/#\1$FAKE/$node/var/#g")"
 EOF
 cat >bin/systemd-run <<'END'
 #!/bin/sh
-while :; do case $1 in --working-directory=*) cd "${1#*=}" || exit 1 ;; --*) ;; *) break ;; esac; shift; done
+while :; do case $1 in --*) ;; *) break ;; esac; shift; done
 exec flock -n -E 1 "$FAKE/state/unit.$NODE" "$@"
 END
 cat >bin/told <<'END'
@@ -56,6 +57,8 @@ set -eu
 cd "$FAKE"
 case "${0##*/} $*" in
 'ringctl status --json') echo '{"healthy": true, "complaints": [], "nodes": [{"self": true, "drained": false}], "volumes": []}' ;;
+'ringctl apply') exec "$REAL_RINGCTL" apply --root "$NODE" ;;
+'ringctl status --brief --root '*) cd "$NODE" && exec "$REAL_RINGCTL" "$@" ;;
 'dpkg --audit' | 'systemctl is-active ringlet-update') ;;
 dpkg-query*ringlet-node) echo 'installed 1.0' ;;
 'systemctl reload ssh.service') cut -d ' ' -f 2 "$NODE/etc/ssh/ssh_host_ed25519_key.pub" >"state/shows.$NODE" ;;

@@ -30,6 +30,8 @@ run() {
 	shift
 	: >log
 	"$ringlet" $command c.conf --ssh-config none "$@" >said 2>&1 || status=$?
+	sed -n '/^steps$/,${/^ *[0-9]*\. /p}' said >steps
+	sed -i -z 's/\nsteps\n\( *[0-9]*\. [^\n]*\n\)*//' said
 	diff - said || fail "apply $*: said is not what is expected"
 	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }
@@ -62,6 +64,7 @@ changes on the nodes of c, one after the other
 volumes and guests stay where they are
 END
 did </dev/null
+printf '  %s. node%s: gets its files\n' 1 1 2 2 3 3 | diff - steps || fail "the plan has other steps"
 run 0 <<'END'
 changes on the nodes of c, one after the other
   /etc/bird/bird.conf                                        node1 node2 node3: the routing daemon reads it anew
@@ -92,7 +95,7 @@ node3: systemctl reload bird.service
 node3: drbdadm adjust all
 node3: systemctl daemon-reload
 node3: corosync-cfgtool -R
-node3: cibadmin --modify --allow-create --scope configuration --xml-file var/lib/ringlet/apply/cib.xml
+node3: cibadmin --modify --allow-create --scope configuration --xml-pipe
 END
 [ "$(grep -v ^from node2/root/.ssh/authorized_keys | cut -d ' ' -f 3 | xargs)" = "new added" ] || fail "keys: $(cat node2/root/.ssh/authorized_keys)"
 same_cib() { # apart from the first line, Pacemaker has what a new cluster would have; no file tells crm_verify of watchdogs
@@ -366,11 +369,12 @@ volumes and guests stay where they are
 END
 run 0 --plan <want
 did </dev/null
-[ ! -e node1/var/lib/ringlet/ringlet-node.deb ] || fail "a plan leaves something on a node"
 run 1 --keep-release <<'END'
-node1: error: has release 0.1.0, which lacks what the new files name. They can only come together with the new release: leave out --keep-release, or run 'make iso', which makes its package
+node1: error: lacks the package ringlet-node, as nodes of release 0.1.0 do, and the new files need it: leave out --keep-release
 END
 cat >>want <<'END'
+node1: downloads packages
+node2: downloads packages
 node1: gets its release
 node2: gets its release
 done; the cluster is healthy
@@ -408,7 +412,7 @@ END
 # A node whose package is not configured is not taken for one without a package.
 printf 'unpacked %s checksum' "$release" >state/release.node2
 run 1 --keep-release <<END
-node2: error: has only a part of ringlet-node $release. Bring this release to it: leave out --keep-release, or run 'make iso', which makes its package
+node2: error: has only a part of ringlet-node $release, so it needs this release: leave out --keep-release
 END
 run 0 --plan <<END
 changes on the nodes of c, one after the other
@@ -427,6 +431,7 @@ changes on the nodes of c, one after the other
   ringlet-node  node3: RELEASE instead of 0.2.0 (package 0.1.0), with pacemaker
 
 each node restarts once; its guests are moved to a neighbour before, and back after it
+node3: downloads packages
 node3: its volumes move away
 node3: gets its release
 node3: restarts
@@ -457,7 +462,8 @@ END
 printf 'installed 0.1.0' >state/release.node3
 echo 'ringlet-node : Depends: man-db but it is not installable' >state/unmet
 run 3 <<'END'
-node3: error: ringlet-node : Depends: man-db but it is not installable. To bring only the profile, add --keep-release
+node3: error: ringlet-node : Depends: man-db but it is not installable
+note: to bring only the profile, add --keep-release
 END
 rm state/unmet
 
@@ -470,13 +476,51 @@ run 1 <want
 "$ringlet" apply c.conf --ssh-config none --plan --downgrade >said || fail "--downgrade: $(cat said)"
 grep -qF "node3: $release instead of 7.0" said || fail "--downgrade: $(cat said)"
 mv build built
-sed "s/RELEASE/$release/" >want <<'END'
-the nodes of c are as the profile says
-note: the nodes keep their release, because there is no build/deb/ringlet-node_RELEASE_amd64.deb. 'make iso' makes it
+run 1 <<END
+node3: error: has ringlet-node 7.0, so this ringlet needs its own package, but there is no ${ringlet%/*}/deb/ringlet-node_${release}_amd64.deb. 'make iso' makes it
 END
-run 0 <want
 mv built build
-cp state/release.new state/release.node3
+
+# A node that keeps release 0.2.0 is changed by the ringctl of the package. No node gets a profile that one cannot read.
+printf 'installed 0.1.0' >state/release.node3
+echo ntp >state/unknown.node3
+sed -i '/^gateway/a ntp = 192.0.2.6' c.conf
+: >log
+"$ringlet" apply c.conf --ssh-config none --keep-release >said 2>&1 && fail "an unknown key is accepted"
+grep -q '^node3: error: its release cannot read the new profile (profile.conf:5: .*ntp-new' said || fail "$(cat said)"
+! grep 192.0.2.6 node?/etc/ringlet/profile.conf || fail "a node has the profile"
+did </dev/null
+rm state/unknown.node3
+"$ringlet" apply c.conf --ssh-config none --keep-release >said 2>&1 || fail "--keep-release: $(cat said)"
+grep -q 192.0.2.6 node3/etc/chrony/chrony.conf || fail "release 0.2.0 gets no files"
+[ "$(cat state/release.node3)" = 'installed 0.1.0' ] || fail "the release was not kept"
+
+# Another initramfs is tried by a restart, when all nodes have the release. The download passes the new profile's proxy.
+printf 'installed 0.1.0' >state/release.node2
+echo another >state/initramfs
+: >state/with
+cp c.conf good.conf
+sed -i '/^gateway/a proxy = http://192.0.2.4:3128' c.conf
+"$ringlet" apply c.conf --ssh-config none --plan >said 2>&1 || fail "initramfs: $(cat said)"
+grep -q '^Acquire::http::Proxy "http://192.0.2.4:3128"' node2/var/cache/ringlet/apt.conf || fail "apt has no proxy"
+cp good.conf c.conf
+run 0 <<END
+changes on the nodes of c, one after the other
+  ringlet-node  node2 node3: $release instead of 0.2.0 (package 0.1.0); its initramfs changes
+
+each node restarts once; its guests are moved to a neighbour before, and back after it
+node2: gets its release
+node3: gets its release
+node2: its volumes move away
+node2: restarts
+node2: its volume comes home
+node3: its volumes move away
+node3: restarts
+node3: its volume comes home
+done; the cluster is healthy
+END
+[ -z "$(find node?/var/cache/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/cache/ringlet)"
+rm state/initramfs
 
 # Another gateway: each node tries it before its files change, and forgets the way back when it is reached again.
 for tool in arping ip networkctl; do cp bin/told bin/$tool; done
@@ -544,6 +588,18 @@ grep -v '^note' said | tail -n 2 | diff - /dev/fd/3 3<<'END' || fail "^C: $(cat 
 node1: waiting: r1 is being copied
 node1: error: interrupted
 END
+
+# --force accepts the complaints of the start, and no others. At the end all nodes are asked.
+sed -i '/^gateway/a ntp = 192.0.2.5' c.conf
+"$ringlet" apply c.conf --ssh-config none --force >said 2>&1 || fail "--force: $(cat said)"
+grep -q '^done; the cluster is still not healthy' said || fail "--force: $(cat said)"
+printf 'installed 0.1.0' >state/release.node3
+echo '{"healthy": false, "complaints": ["r1 is being copied", "sdb is dead"], "nodes": []}' >state/becomes.node1
+"$ringlet" apply c.conf --ssh-config none --force >said 2>&1 &
+for _ in $(seq 600); do grep -qE 'waiting|^done' said && break; sleep 0.1; done
+kill -INT $!
+wait $! && fail "a new complaint of another node is not heard: $(cat said)"
+grep -qx 'node1: waiting: sdb is dead' said || fail "a new complaint: $(cat said)"
 mv kept state/status.node1
 cp good.conf c.conf
 "$ringlet" apply c.conf --ssh-config none >said 2>&1 || fail "back again: $(cat said)"
@@ -554,7 +610,7 @@ cp c.conf good.conf
 sed -i -e 's/^token.*/&\nwatchdog = 9/' c.conf
 printf '[disks]\ncount = 5\n' >>c.conf
 run 1 <<'END'
-c.conf:20: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the guests, and install all nodes from scratch
+c.conf:21: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the guests, and install all nodes from scratch
 END
 cp good.conf c.conf
 sed -i 's/^timezone.*//; /^gateway/a timezone = Europe/Berlin' c.conf
@@ -618,7 +674,7 @@ node3: 2 packages: linux-image-amd64 pacemaker; removed: linux-image-6.12.41+deb
 END
 did </dev/null
 echo 'ringctl drain --reboot' >state/refuse
-printf '%s\n' "r1: note: can run only on node3" "web: note: cannot run on meanwhile (TPM): it pauses" >state/says
+printf '%s\n' "web: note: cannot run on meanwhile (TPM): it pauses" >state/says
 run 3 <<'END'
 node1: is up to date
 node2: 1 package: libc6

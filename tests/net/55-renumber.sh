@@ -32,12 +32,13 @@ fail() {
 tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 
+RINGCTL=${RINGCTL:-build/san/ringctl} # which waits in real time
 # shellcheck source=tests/cli/pretended-nodes
 . "$project/tests/cli/pretended-nodes"
 rm bin/corosync-cfgtool bin/corosync-quorumtool
 cat >bin/systemd-run <<'END'
 #!/bin/sh
-while :; do case $1 in --working-directory=*) cd "${1#*=}" ;; --on-active=*) exit ;; --*) ;; *) break ;; esac; shift; done
+while :; do case $1 in --on-active=*) exit ;; --*) ;; *) break ;; esac; shift; done
 exec "$@"
 END
 mv bin/ssh bin/ssh-name

@@ -12,6 +12,7 @@
 
 #include "base/text.h"
 #include "plan/apply/apply.h"
+#include "plan/apply/manifest.h"
 
 #define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHJg0hlEc5bDLfE0aLGlXeJAcl8RyqsnOReg7ea+vr8X a@b"
 #define ID "11111111-2222-4333-8444-555555555555"
@@ -86,6 +87,21 @@ static void each_file_has_a_rule(void **state)
 	world_free(&w);
 }
 
+static void commands_need_no_shell(void **state)
+{
+	struct json_object *manifest = manifest_new();
+	(void)state;
+	manifest_rule(manifest, "-a b; ?/x c; !/y d");
+	assert_string_equal(json_object_to_json_string_ext(json_member(manifest, "acts", json_type_array),
+							   JSON_C_TO_STRING_NOSLASHESCAPE),
+			    "[{\"act\":\"run\",\"argv\":[\"a\",\"b\"],\"may_fail\":true},"
+			    "{\"act\":\"run\",\"argv\":[\"c\"],\"if\":\"/x\"},"
+			    "{\"act\":\"run\",\"argv\":[\"d\"],\"unless\":\"/y\"}]");
+	json_object_put(manifest);
+	for (const struct apply_rule *rule = apply_rule(APPLY_KEYS); rule->follow != APPLY_NEVER; rule++)
+		assert_null(strpbrk(rule->command ? rule->command : "", "&|<>$*[]'\""));
+}
+
 static void configurations_differ_by_elements(void **state)
 {
 	static const char old[] = "<cib>\n"
@@ -146,6 +162,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(fencing_changes_together),
 		cmocka_unit_test(each_file_has_a_rule),
+		cmocka_unit_test(commands_need_no_shell),
 		cmocka_unit_test(configurations_differ_by_elements),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

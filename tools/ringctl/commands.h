@@ -27,6 +27,7 @@ int cmd_backup(int argc, char **argv);
 int cmd_restore(int argc, char **argv);
 int cmd_care(int argc, char **argv);
 int cmd_alarm(int argc, char **argv);
+int cmd_apply(int argc, char **argv);
 int cmd_agent(int argc, char **argv);
 int cmd_visit(int argc, char **argv);
 int cmd_ups(int argc, char **argv);

@@ -26,6 +26,7 @@ static const struct command commands[] = {
 	{"nics", cmd_nics, "name the Ethernet ports by their roles (a service)"},
 	{"report", cmd_report, "report the way to a healthy cluster as events (runs at boot)"},
 	{"agent", cmd_agent, "start, stop or monitor a guest (for Pacemaker)"},
+	{"apply", cmd_apply, "carry out a part of a change (for 'ringlet apply')"},
 	{"visit", cmd_visit, "carry out a part of a live migration (for drain and home)"},
 };
 

@@ -7,13 +7,11 @@
 #include "base/option.h"
 #include "commands.h"
 #include "load.h"
+#include "ringlet/apply/apply_nodes.h"
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
-#include "ringlet/apply/node_gateway.h"
-#include "ringlet/apply/node_lan.h"
 #include "ringlet/apply/nodes_reach.h"
-#include "ringlet/apply/secrets_turn.h"
-#include "ringlet/apply/together_check.h"
+#include "ringlet/apply/secrets_backup.h"
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"
@@ -28,7 +26,7 @@ static const char help[] =
 	"It needs the secrets that made the media (demo.conf -> demo.secrets), and a key with which you can log in\n"
 	"without a question. If it is interrupted, run it again.\n"
 	"\n"
-	"  --plan             only show what would change\n"
+	"  --plan             only show what would change, and the steps\n"
 	"  --json             with --plan: as JSON\n"
 	"  --take-back        replace also files that somebody has edited on a node; otherwise they stay\n"
 	"  --keep-release     leave the nodes' release as it is\n"
@@ -70,54 +68,63 @@ static const char *take_words(void *to, int count, char **words)
 	return options->json && !options->plan ? "--json needs --plan" : NULL;
 }
 
-static void show(const struct apply_nodes *nodes, bool json)
+static void show(const struct apply_nodes *nodes, const struct apply_steps *steps, const struct options *options)
 {
 	struct text text = TEXT_NULL;
-	if (json) {
-		json_print(apply_json(nodes));
+	if (options->json) {
+		json_print(apply_json(nodes, steps));
 		return;
 	}
 	apply_show(&text, nodes);
+	if (options->plan)
+		apply_show_steps(&text, steps, nodes->cluster);
 	fputs(text.s, stdout);
 	fflush(stdout);
 	text_free(&text);
+}
+
+/* look: all but its release. Free the nodes in any case. */
+static int ask(struct apply_nodes *nodes, struct apply_look look, const struct options *options, struct report *report)
+{
+	struct release release = {.keep = options->keep_release, .downgrade = options->downgrade};
+	look.release = &release;
+	int result = release_find(&release, report);
+	if (result == 0)
+		result = apply_nodes_look(nodes, &look, report);
+	if (result == 0 && release.missing && !release.keep)
+		report_add(report, SEVERITY_NOTE, NULL, "the nodes keep their build of this version, because %s",
+			   release.missing);
+	release_free(&release);
+	return result;
 }
 
 /* before: the secrets that the nodes live by; NULL: the same */
 static int apply(const struct node_ssh *ssh, const struct secrets *secrets, const struct secrets *before,
 		 const struct options *options, struct report *report)
 {
-	struct release release = {0};
-	struct apply_nodes nodes = {.ssh = ssh,
-				    .cluster = ssh->cluster,
-				    .secrets = secrets,
-				    .before = before,
-				    .release = &release,
-				    .take_back = options->take_back,
-				    .downgrade = options->downgrade};
-	int result = options->keep_release ? 0 : release_find(&release, report);
-	if (result == 0)
-		result = apply_nodes_look(&nodes, report);
-	if (result == 0)
-		show(&nodes, options->json);
-	if (result == 0 && !apply_is_done(&nodes))
+	const struct apply_look look = {
+		.ssh = ssh, .secrets = secrets, .before = before, .take_back = options->take_back};
+	struct apply_nodes nodes = {0};
+	struct apply_steps steps = {0};
+	int result = ask(&nodes, look, options, report);
+	if (result == 0) {
+		result = apply_steps(&steps, &nodes, report);
+		show(&nodes, &steps, options);
+	}
+	if (result == 0 && steps.count)
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
-		result = together_check(&nodes, report);
-	if (result == 0)
-		result = lan_is_free(&nodes, report);
-	if (result == 0)
-		result = gateway_answers(&nodes, report);
-	if (result == 0 && !options->plan && !apply_is_done(&nodes)) {
+		result = apply_check(ssh, &steps, report);
+	if (result == 0 && steps.count && !options->plan) {
 		const struct node_walk walk = {ssh, options->keep_running, options->shut_down};
-		result = apply_walk(&walk, &nodes, report);
+		result = apply_walk(&walk, &nodes, &steps, report);
 		if (result == 0)
 			puts(node_health_done());
-		if (result == 0 && lan_renumbers(&nodes))
+		if (result == 0 && apply_renumbers(&nodes))
 			known_hosts_say(ssh->cluster, secrets);
 	}
+	apply_steps_free(&steps);
 	apply_nodes_free(&nodes);
-	release_free(&release);
 	return result;
 }
 
@@ -158,6 +165,23 @@ static int accept_both(struct nodes_reach *reach, const struct options *options)
 	return result == 0 ? nodes_reach_turn(reach) : result;
 }
 
+/* If it fails, some nodes may have the new secrets already, so it has to be done again. */
+static int turn_shared(struct nodes_reach *reach, const struct options *options)
+{
+	const struct apply_look look = {.ssh = &reach->ssh, .secrets = &reach->secrets, .only_release = true};
+	const struct node_walk walk = {.ssh = &reach->ssh};
+	struct apply_nodes nodes = {0};
+	struct apply_steps steps = {0};
+	int result = ask(&nodes, look, options, &reach->report);
+	if (result == 0) {
+		apply_steps_secrets(&steps, &nodes);
+		result = apply_walk(&walk, &nodes, &steps, &reach->report);
+	}
+	apply_steps_free(&steps);
+	apply_nodes_free(&nodes);
+	return result == 0 ? secrets_backup_turn(&walk, &reach->secrets, &reach->report) : result;
+}
+
 static void say_exchanged(struct nodes_reach *reach)
 {
 	const struct profile *profile = &reach->loaded.profile;
@@ -186,12 +210,11 @@ static void say_exchanged(struct nodes_reach *reach)
 static int exchange(struct nodes_reach *reach, const struct options *wanted)
 {
 	struct options calm = *wanted, *options = &calm;
-	const struct node_walk walk = {&reach->ssh, options->keep_running, options->shut_down};
 	int result = reach->exchange == SECRETS_GOING ? 0 : accept_both(reach, options);
 	calm.keep_release = true; /* it has come with the first step */
 	if (result == 0) {
 		say_step(2, "Corosync, DRBD and the cables get new keys, on all nodes at once");
-		result = secrets_turn(&walk, &reach->secrets, &reach->report);
+		result = turn_shared(reach, options);
 	}
 	if (result == 0) {
 		say_step(3, "all nodes use the new ssh keys");

@@ -147,12 +147,19 @@ int say_and_end(struct report *report, int result)
 	return result == 0 ? EXIT_FINE : result > 0 ? EXIT_REFUSED : EXIT_TROUBLE;
 }
 
-bool is_installed(void)
+char *own_folder(void)
 {
 	/* Not /proc/self/exe: a chroot may have no /proc. NOLINTNEXTLINE(performance-no-int-to-ptr) */
-	char *self = realpath((const char *)getauxval(AT_EXECFN), NULL);
-	bool installed = self && (starts_with(self, "/usr/bin/") || starts_with(self, "/usr/local/bin/"));
+	char *self = realpath((const char *)getauxval(AT_EXECFN), NULL), *folder = folder_of(self ? self : "");
 	free(self);
+	return folder;
+}
+
+bool is_installed(void)
+{
+	char *folder = own_folder();
+	bool installed = strcmp(folder, "/usr/bin") == 0 || strcmp(folder, "/usr/local/bin") == 0;
+	free(folder);
 	return installed;
 }
 

@@ -41,6 +41,9 @@ void load_free(struct loaded *loaded);
 /* True if this program lies in /usr/bin or /usr/local/bin. */
 bool is_installed(void);
 
+/* The folder of this program, for the caller to free. */
+char *own_folder(void);
+
 /*
  * A file that comes with ringlet: that of the source tree, if it is in the current folder, else the package's. Only an
  * installed ringlet takes the package's: one that was built in a source tree may be of another release.

@@ -24,8 +24,12 @@ enum apply_follow {
 struct apply_rule {
 	const char *path; /* a pattern (fnmatch(3)) */
 	enum apply_follow follow;
-	const char *command; /* on the node, once all its files are in place; NULL: none */
-	const char *words;   /* what follows, for a person */
+	/*
+	 * For the node, once all its files are in place; NULL: none. No shell reads it: ";" divides commands, and blanks
+	 * their words. One that begins with "-" may fail. "?PATH " before it: only if that exists; "!PATH ": only if not.
+	 */
+	const char *command;
+	const char *words; /* what follows, for a person */
 };
 
 /* The rule for a file of node_files(); every file has one. */
@@ -36,8 +40,12 @@ const struct apply_rule *apply_rule(const char *path);
 
 /* The node's address on the LAN, and the gateway. Its name servers are for systemd-resolved, which no node runs. */
 #define APPLY_LAN "/etc/systemd/network/10-" LAN_BRIDGE ".network"
+#define APPLY_PROFILE "/etc/ringlet/profile.conf"
 #define APPLY_KEYS "/root/.ssh/authorized_keys"
 #define APPLY_COROSYNC "/etc/corosync/corosync.conf"
+
+/* On a node, the paths that change, a line each, from the first file to the end of the change. */
+#define APPLY_UNFINISHED "/var/lib/ringlet/unfinished"
 
 /* --- the whole profile ------------------------------------------------------------------------- */
 
@@ -57,9 +65,6 @@ bool apply_lan_moves(const struct cluster *old, const struct cluster *next, int 
 
 /* "192.168.2.141/24", a node's address on the LAN as `ip` shows it; for the caller to free. */
 char *apply_lan_address(const struct cluster *cluster, int node);
-
-/* The contents of APPLY_LAN_BOTH; for the caller to free. */
-char *apply_lan_both(const struct cluster *old, const struct cluster *next, int node);
 
 /* --- a node's files ------------------------------------------------------------------------------ */
 
@@ -116,39 +121,6 @@ const char *apply_together_mark(enum apply_together together);
 
 /* Gives other rules to the files for which no node has to restart in such a change. */
 void apply_together_rules(struct apply_changes *changes, enum apply_together together);
-
-/* --- what the node does ------------------------------------------------------------------------------ */
-
-/*
- * A node gets its new files in a folder, and beside them a script that puts them in place and tells the services. So
- * nodes of any release can do it. Paths are relative to the node's root, where the script runs.
- */
-#define APPLY_FOLDER "var/lib/ringlet/apply"
-#define APPLY_NEW APPLY_FOLDER "/new"		      /* below it the new files, by their paths */
-#define APPLY_SCRIPT APPLY_FOLDER "/do"		      /* the script */
-#define APPLY_PATHS APPLY_FOLDER "/paths"	      /* all paths that change, a line each */
-#define APPLY_CIB APPLY_FOLDER "/cib.xml"	      /* struct apply_cib, merge ... */
-#define APPLY_CIB_REMOVE APPLY_FOLDER "/cib.remove"   /* ... and remove */
-#define APPLY_UNFINISHED "var/lib/ringlet/unfinished" /* the paths, from the first file to the end of the change */
-
-/* A node's part in a change. */
-struct apply_turn {
-	bool last;	/* it also tells the whole cluster, because all other nodes have their files */
-	bool renumbers; /* addresses on the LAN change, so Corosync is told later, and the change ends later */
-	enum apply_together together; /* if so, apply_together_script() tells the cluster, and ends the change */
-};
-
-/* The script for a node, for the caller to free. */
-char *apply_script(const struct apply_changes *changes, const struct apply_turn *turn);
-
-/* Where all nodes change together, the one that tells has two more scripts. For the caller to free. */
-#define APPLY_TELL APPLY_FOLDER "/tell"		/* changes Pacemaker's configuration */
-#define APPLY_TOGETHER APPLY_FOLDER "/together" /* runs all the others */
-char *apply_tell_script(const struct apply_changes *changes);
-char *apply_together_script(const struct cluster *cluster, enum apply_together together);
-
-/* Begins a script in which `each LINE [at-once]` runs a line on all nodes. */
-void apply_script_each(struct text *text, const struct cluster *cluster);
 
 /* --- Pacemaker's configuration --------------------------------------------------------------------- */
 

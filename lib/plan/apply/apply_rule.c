@@ -19,10 +19,9 @@
  */
 #define UPS_UNITS "nut-driver@" UPS_NAME ".service nut-server.service"
 #define UPS_ANEW                                                                                                       \
-	"systemctl daemon-reload; systemctl stop ringlet-ups.timer " UPS_UNITS " || :; "                               \
-	"if [ -e /etc/systemd/system/multi-user.target.wants/nut-server.service ]; then "                              \
-	"systemctl start --no-block " UPS_UNITS "; fi; "                                                               \
-	"if [ -e " UPS_TIMER_LINK " ]; then systemctl start ringlet-ups.timer; fi"
+	"systemctl daemon-reload; -systemctl stop ringlet-ups.timer " UPS_UNITS "; "                                   \
+	"?/etc/systemd/system/multi-user.target.wants/nut-server.service systemctl start --no-block " UPS_UNITS "; "   \
+	"?" UPS_TIMER_LINK " systemctl start ringlet-ups.timer"
 
 static const struct apply_rule rules[] = {
 	{"/root/.ssh/authorized_keys", APPLY_NOTHING, NULL, "counts from the next login"},
@@ -41,7 +40,7 @@ static const struct apply_rule rules[] = {
 	{"/etc/localtime", APPLY_NOTHING, NULL, "counts at once; a service that runs keeps the old zone"},
 	{"/etc/chrony/chrony.conf", APPLY_SERVICE, "systemctl restart chrony.service", "chrony restarts"},
 	{"/etc/default/keyboard", APPLY_SERVICE, "systemctl restart console-setup.service", "the console " ANEW},
-	{APPLY_PASSWORD, APPLY_SERVICE, "chpasswd --encrypted <" APPLY_NEW APPLY_PASSWORD, "is root's password"},
+	{APPLY_PASSWORD, APPLY_SERVICE, "chpasswd --encrypted", "is root's password"},
 	{"/etc/ringlet/profile.conf", APPLY_NOTHING, NULL, "counts at once"},
 	{"/etc/ringlet/ipmi/*", APPLY_NOTHING, NULL, "counts at once"},
 	{"/etc/ringlet/filter.nft", APPLY_SERVICE, "systemctl restart ringlet-filter.service",
@@ -50,19 +49,19 @@ static const struct apply_rule rules[] = {
 	 "says where the journal is sent"},
 	{ALARM_LOGIN_FILE, APPLY_NOTHING, NULL, "counts from the next alarm"},
 	{ALARM_TIMER_LINK, APPLY_SERVICE,
-	 "systemctl daemon-reload; if [ -e " ALARM_TIMER_LINK " ]; then systemctl start ringlet-alarm.timer; else "
-	 "systemctl stop ringlet-alarm.timer; fi",
+	 "systemctl daemon-reload; ?" ALARM_TIMER_LINK " systemctl start ringlet-alarm.timer; "
+	 "!" ALARM_TIMER_LINK " systemctl stop ringlet-alarm.timer",
 	 "starts or ends the alarms"},
 	{"/etc/ringlet/backup.*", APPLY_NOTHING, NULL, "counts from the next backup"},
 	{"/etc/systemd/system/ringlet-backup.timer.d/*", APPLY_SERVICE,
-	 "systemctl daemon-reload && systemctl restart ringlet-backup.timer", "the time of backups changes"},
+	 "systemctl daemon-reload; systemctl restart ringlet-backup.timer", "the time of backups changes"},
 	{UPS_TIMER_LINK, APPLY_SERVICE, UPS_ANEW, "starts or ends the watch of the UPS"},
 	{"/etc/nut/*", APPLY_SERVICE, UPS_ANEW, "NUT " ANEW},
 	{"/etc/systemd/system/*/nut-*", APPLY_SERVICE, UPS_ANEW, "starts or ends NUT"},
 	{FILES_PASSWORD, APPLY_NOTHING, NULL, "is root's password as the secrets have it"},
 	/* The page makes its certificate when it starts. */
 	{"/etc/ringlet/page/*", APPLY_SERVICE,
-	 "rm -f /etc/cockpit/ws-certs.d/ringlet.cert; "
+	 "rm -f etc/cockpit/ws-certs.d/ringlet.cert; "
 	 "systemctl try-restart cockpit.service",
 	 "the web interface gets a new certificate"},
 	{"/etc/ringlet/quorum/*", APPLY_SERVICE, "systemctl try-restart corosync-qdevice.service",

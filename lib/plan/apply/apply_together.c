@@ -3,15 +3,13 @@
  * Changes that cannot wait for one node after the other. Both ends of a cable need the same MTU. And nodes that
  * disagree about who is fenced, how and when would risk the data.
  */
-#include "plan/apply/apply.h"
-
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
+#include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
-#include "plan/cluster/ring_ssh.h"
 
 const char *apply_together_mark(enum apply_together together)
 {
@@ -59,28 +57,87 @@ void apply_together_rules(struct apply_changes *changes, enum apply_together tog
 			}
 }
 
-/* --- the script ------------------------------------------------------------------------------ */
+/* --- before ------------------------------------------------------------------------------------------ */
 
-void apply_script_each(struct text *text, const struct cluster *cluster)
+/* What is tried on one node before the next one gets it. NULL: nothing of that. */
+static const char *needs_turns(const struct apply_job *job, const struct apply_node *node)
 {
-	char *ssh = ring_ssh_line(60, "/run/ringlet/turn-%h");
-	text_add(text, "set -eu\nnodes='");
-	for (int i = 0; i < cluster->n; i++)
-		text_add(text, "%s%s", i ? " " : "", cluster->node[i].name);
-	text_add(text,
-		 "'\n"
-		 "each() {\n"
-		 "	jobs= status=0\n"
-		 "	for node in $nodes; do\n"
-		 "		%s -n \\\n"
-		 "			\"" RING_SSH_HOST "\" \"cd / && $1\" &\n"
-		 "		if [ \"${2-}\" = at-once ]; then jobs=\"$jobs $!\"; else wait $! || return; fi\n"
-		 "	done\n"
-		 "	for job in $jobs; do wait $job || status=1; done\n"
-		 "	return $status\n"
-		 "}\n",
-		 ssh, "$node");
-	free(ssh);
+	if (node->release.comes)
+		return "a new release";
+	if (job->renumbers || node->profile.gateway != job->nodes->cluster->profile->gateway)
+		return "a change of the LAN";
+	if (apply_node_restarts(node))
+		return "a restart";
+	return apply_node_change(node, APPLY_KEYS) ? "a change of the ssh keys" : NULL;
+}
+
+/* Without its vote, two nodes would be worse off than before: the loss of one would reset the other. */
+static void ask_device(struct apply_job *job)
+{
+	char address[IPV4_TEXT];
+	char *why = xasprintf("the quorum device %s does not answer it on port 5403; start corosync-qnetd there",
+			      ipv4_format(job->nodes->cluster->profile->quorum_device, address));
+	for (int node = 1; node <= job->nodes->cluster->n; node++) {
+		struct json_object *manifest = apply_step(job, APPLY_STEP_CHECK, node, NULL)->manifest;
+		json_put_string(manifest_run(manifest, "nc -z -w 20 %s 5403", address), "else", why);
+	}
+	free(why);
+}
+
+int apply_together_check(struct apply_job *job, struct report *report)
+{
+	const struct profile *profile = job->nodes->cluster->profile;
+	bool fencing = job->nodes->together == TOGETHER_FENCING;
+	for (int i = 0; i < job->nodes->cluster->n; i++) {
+		const char *other = needs_turns(job, &job->nodes->node[i]);
+		if (!other)
+			continue;
+		report_error(report, profile->path,
+			     "all nodes change %s at the same moment, but %s needs one node after the other. "
+			     "Apply the profile with the old %s first, then this one",
+			     fencing ? "their fencing" : "the MTU", other,
+			     fencing ? "watchdog, quorum-device, quorum-tls and ipmi" : "mtu");
+		return 1;
+	}
+	if (fencing && profile->quorum_device)
+		ask_device(job);
+	return 0;
+}
+
+/* --- the first node leads all ---------------------------------------------------------------------------- */
+
+struct each {
+	int n;
+	struct json_object *manifest[NODES_MAX]; /* still empty; they belong to the leader's */
+};
+
+static struct each on_each(struct json_object *leader, const struct apply_nodes *nodes, bool at_once)
+{
+	struct json_object *act = manifest_act(leader, "on"), *list = json_object_new_array();
+	struct each each = {.n = nodes->cluster->n};
+	for (int i = 0; i < each.n; i++) {
+		struct json_object *node = json_object_new_object();
+		json_put_string(node, "name", nodes->node[i].node->name);
+		json_put_string(node, "program", apply_node_program(&nodes->node[i]));
+		json_object_object_add(node, "manifest", each.manifest[i] = manifest_new());
+		json_object_array_add(list, node);
+	}
+	json_object_object_add(act, "nodes", list);
+	json_put_bool(act, "at_once", at_once);
+	return each;
+}
+
+static void run_at_once(struct json_object *leader, const struct apply_nodes *nodes, const char *command)
+{
+	struct each each = on_each(leader, nodes, true);
+	for (int i = 0; i < each.n; i++)
+		manifest_rule(each.manifest[i], command);
+}
+
+static void join(struct json_object *leader, const struct apply_nodes *nodes)
+{
+	run_at_once(leader, nodes, "systemctl daemon-reload; systemctl start corosync.service pacemaker.service");
+	manifest_act(leader, "join");
 }
 
 /*
@@ -90,58 +147,105 @@ void apply_script_each(struct text *text, const struct cluster *cluster)
  *
  * An earlier try may have been cut off anywhere, so this begins with a start.
  */
-#define STARTED "var/lib/ringlet/started"
-static const char let_go[] =
-	"join() {\n"
-	"	each 'systemctl daemon-reload && systemctl start corosync.service pacemaker.service' at-once\n"
-	"	for try in $(seq 300); do\n"
-	"		state=$(crm_mon --one-shot --output-as=xml --include=none,nodes) &&\n"
-	"			case $state in *'online=\"false\"'* | *'pending=\"true\"'*) ;; *) return ;; esac\n"
-	"		sleep 2\n"
-	"	done\n"
-	"	echo 'not all nodes have joined Pacemaker again'; exit 1\n"
-	"}\n"
-	"rest() {\n" /* crm_resource --wait does not wait for probes */
-	"	for try in $(seq 300); do\n"
-	"		crmadmin --status \"$(crmadmin --quiet --dc_lookup)\" 2>&1 | grep -q S_IDLE && return\n"
-	"		sleep 2\n"
-	"	done\n"
-	"	echo 'Pacemaker does not come to rest'; exit 1\n"
-	"}\n"
-	"join\n"
-	"crm_attribute --name maintenance-mode --update true\n"
-	"crm_attribute --name stonith-watchdog-timeout --delete\n"
-	"rest\n"
-	"for node in $nodes; do\n"
-	"	cibadmin --query --xpath \"//node_state[@uname='$node']//nvpair[@value='1']\" 2>/dev/null |\n"
-	"		sed -n \"s/.* name=.\\(ringlet-run-[^\\\"]*\\).*/$node \\1/p\"\n"
-	"done >>" STARTED "\n"
-	"each 'systemctl stop --job-mode=ignore-dependencies pacemaker.service' at-once\n"
-	"each 'systemctl stop corosync.service' at-once\n";
-
-/* Before Pacemaker acts again, it has found out what runs, and how good each half is. */
-static const char take_over[] = "while read -r node name; do\n"
-				"	attrd_updater --node \"$node\" --name \"$name\" --update 1\n"
-				"done <" STARTED "\n"
-				"rest\n"
-				"crm_attribute --name maintenance-mode --delete\n"
-				"rm " STARTED "\n";
-
-char *apply_together_script(const struct cluster *cluster, enum apply_together together)
+static void let_go(struct json_object *leader, const struct apply_nodes *nodes)
 {
-	struct text text = TEXT_NULL;
-	bool fencing = together == TOGETHER_FENCING;
-	apply_script_each(&text, cluster);
-	text_add(&text,
-		 "each 'cp " APPLY_PATHS " " APPLY_UNFINISHED " && sync " APPLY_UNFINISHED "' at-once\n"
-		 "%s"
-		 "each 'sh " APPLY_SCRIPT "' at-once\n"
-		 "%s\n"
-		 "sh " APPLY_TELL "\n",
-		 fencing ? let_go : "", fencing ? "join" : "corosync-cfgtool -R");
-	if (fencing && cluster_has_watchdog(cluster))
-		text_add(&text, "crm_attribute --name stonith-watchdog-timeout --update %us\n",
-			 fencing_watchdog_seconds(cluster));
-	text_add(&text, "%seach 'rm -r " APPLY_UNFINISHED " " APPLY_FOLDER "' at-once\n", fencing ? take_over : "");
-	return text_take(&text);
+	join(leader, nodes);
+	manifest_run(leader, "crm_attribute --name maintenance-mode --update true");
+	manifest_run(leader, "crm_attribute --name stonith-watchdog-timeout --delete");
+	manifest_act(leader, "rest");
+	for (int i = 0; i < nodes->cluster->n; i++)
+		json_put_string(manifest_act(leader, "remember"), "name", nodes->node[i].node->name);
+	run_at_once(leader, nodes, "systemctl stop --job-mode=ignore-dependencies pacemaker.service");
+	run_at_once(leader, nodes, "systemctl stop corosync.service");
+}
+
+/* Before Pacemaker acts again, it has found out what runs, and how good each replica is. */
+static void take_over(struct json_object *leader, const struct cluster *cluster)
+{
+	if (cluster_has_watchdog(cluster))
+		manifest_run(leader, "crm_attribute --name stonith-watchdog-timeout --update %us",
+			     fencing_watchdog_seconds(cluster));
+	manifest_act(leader, "recall");
+	manifest_act(leader, "rest");
+	manifest_run(leader, "crm_attribute --name maintenance-mode --delete");
+	manifest_remove(leader, APPLY_STARTED);
+}
+
+static void lead(struct json_object *leader, const struct apply_job *job)
+{
+	const struct apply_nodes *nodes = job->nodes;
+	bool fencing = nodes->together == TOGETHER_FENCING;
+	struct each each = on_each(leader, nodes, true);
+	for (int i = 0; i < each.n; i++)
+		apply_files_begin(each.manifest[i], job, &nodes->node[i]);
+	if (fencing)
+		let_go(leader, nodes);
+	each = on_each(leader, nodes, true);
+	for (int i = 0; i < each.n; i++)
+		apply_files_put(each.manifest[i], &nodes->node[i], i == 0);
+	if (fencing)
+		join(leader, nodes);
+	else
+		manifest_run(leader, "corosync-cfgtool -R");
+	apply_files_tell(leader, &nodes->node[0]);
+	if (fencing)
+		take_over(leader, nodes->cluster);
+	each = on_each(leader, nodes, true);
+	for (int i = 0; i < each.n; i++)
+		manifest_remove(each.manifest[i], APPLY_UNFINISHED);
+}
+
+/* Without fencing a volume may run only at home, and would restart its guests to get there. */
+void apply_together_steps(struct apply_job *job)
+{
+	const struct apply_nodes *nodes = job->nodes;
+	for (int i = 0; i < nodes->cluster->n && !nodes->unmanaged; i++)
+		if (cluster_fails_over(&nodes->node[i].cluster) && !cluster_fails_over(nodes->cluster))
+			apply_step(job, APPLY_STEP_RETURN, i + 1, "its volume comes home");
+	job->outlook = nodes->together == TOGETHER_FENCING
+			       ? "guests keep running, but none fails over until this change has ended. " APPLY_AGAIN
+			       : "not all nodes may have the new MTU. " APPLY_AGAIN;
+	lead(apply_step(job, APPLY_STEP_CHANGE, 1, "changes all nodes at once")->manifest, job);
+	job->outlook = NULL;
+}
+
+/* --- secrets ----------------------------------------------------------------------------------------- */
+
+static void put_shared(struct json_object *manifest, const struct file_list *files)
+{
+	for (size_t i = 0; i < files->count; i++) {
+		const char *path = files->files[i].path;
+		if (strcmp(path, "/etc/corosync/authkey") == 0 || fnmatch("/etc/drbd.d/*.res", path, 0) == 0)
+			manifest_put(manifest, &files->files[i]);
+	}
+}
+
+/*
+ * Nobody can accept two of these secrets, so nothing begins before the first node has reached all.
+ *
+ * Corosync loads the new key on all nodes beside the old one, then uses it, then forgets the old one. A node without
+ * the new file would be cut off, so each has it before the first is told. Each is told, because one that restarted in
+ * the middle of an earlier try may be alone.
+ *
+ * DRBD looks at its secret when two replicas connect. The second round reconnects those that lost each other between
+ * their changes. When drbdadm fails, it prints the secret.
+ */
+void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *nodes)
+{
+	struct apply_job job = {.steps = steps, .nodes = nodes};
+	*steps = (struct apply_steps){0};
+	struct json_object *leader = apply_step(&job, APPLY_STEP_CHANGE, 1, NULL)->manifest;
+	on_each(leader, nodes, false);
+	struct each files = on_each(leader, nodes, false), corosync = on_each(leader, nodes, false), drbd[2];
+	for (int round = 0; round < 2; round++)
+		drbd[round] = on_each(leader, nodes, false);
+	for (int i = 0; i < files.n; i++) {
+		put_shared(files.manifest[i], &nodes->node[i].next);
+		manifest_run(corosync.manifest[i], "corosync-cfgtool -R");
+		for (int round = 0; round < 2; round++)
+			json_put_string(manifest_run(drbd[round].manifest[i], "drbdadm adjust all"), "else",
+					"DRBD does not take its new secret");
+		manifest_run(drbd[1].manifest[i], "systemctl restart ringlet-nics.service");
+	}
+	apply_step(&job, APPLY_STEP_AWAIT, 0, NULL);
 }

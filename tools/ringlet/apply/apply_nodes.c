@@ -5,37 +5,38 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "node_tar.h"
+#include "node_send.h"
 #include "plan/node/node_ini.h"
 
 #define INI "/etc/ringlet/node.ini"
-#define PROFILE "/etc/ringlet/profile.conf"
 
 /* --- asking -------------------------------------------------------------------------------------- */
 
-/* Adds what the node has of these files. 0; -1 with a report. */
-static int fetch(struct apply_nodes *nodes, struct apply_node *node, const char *paths, struct report *report)
+/* Adds what the node has of the files in the list, but for those in another. 0; -1 with a report. */
+static int fetch(const struct node_ssh *ssh, struct apply_node *node, const struct file_list *list,
+		 const struct file_list *but, struct report *report)
 {
-	char *line = xasprintf("cd / && tar --ignore-failed-read -cf -%s", paths);
-	struct run r = {.seconds = 300};
-	int result = node_ssh_run(nodes->ssh, node->node->number, line, &r);
-	free(line);
-	if (result < 0) {
-		char *why = node_ssh_why(&r);
-		report_error(report, node->node->name, "%s", why);
-		free(why);
-	} else if (node_tar_read(&node->now, r.output, r.output_length) < 0) {
-		result = report_error(report, node->node->name, "its answer was cut off");
-	}
-	run_free(&r);
-	return result;
-}
-
-static void add_paths(struct text *paths, const struct file_list *list, const struct file_list *but)
-{
+	struct json_object *manifest = manifest_new(), *paths = json_object_new_array();
+	char *why = NULL;
 	for (size_t i = 0; i < list->count; i++)
 		if (!but || !file_find(but, list->files[i].path))
-			text_add(paths, " %s", list->files[i].path + 1);
+			json_object_array_add(paths, json_object_new_string(list->files[i].path));
+	if (!but) {
+		json_object_array_add(paths, json_object_new_string(APPLY_UNFINISHED));
+		json_object_array_add(paths, json_object_new_string(APPLY_LAN_BOTH));
+	}
+	json_object_object_add(manifest_act(manifest, "read"), "paths", paths);
+	const struct node_send send = {.node = node->node->number,
+				       .program = apply_node_program(node),
+				       .manifest = manifest,
+				       .seconds = 300,
+				       .files = &node->now};
+	int result = 0;
+	if (json_object_array_length(paths) > 0 && node_send(ssh, &send, &why) != 0)
+		result = report_error(report, node->node->name, "%s", why);
+	json_object_put(manifest);
+	free(why);
+	return result;
 }
 
 static const char *content(const struct apply_node *node, const char *path)
@@ -64,8 +65,8 @@ static int identify(const struct apply_nodes *nodes, const struct apply_node *no
 /* The plan that the node lives by. */
 static int read_profile(const struct apply_nodes *nodes, struct apply_node *node, struct report *report)
 {
-	char *where = xasprintf("%s:" PROFILE, node->node->name);
-	const char *text = content(node, PROFILE);
+	char *where = xasprintf("%s:" APPLY_PROFILE, node->node->name);
+	const char *text = content(node, APPLY_PROFILE);
 	struct report said = REPORT_NULL;
 	int result = profile_read_text(&node->profile, where, text ? text : "", &said);
 	if (cluster_plan(&node->cluster, &node->profile, nodes->cluster->id, &said) < 0)
@@ -85,10 +86,10 @@ static char *old_hash(const struct apply_node *node)
 	return hash ? xstrdup(hash) : given ? xstrndup(given, strcspn(given, "\n")) : NULL;
 }
 
-static const char *next_hash(const struct apply_nodes *nodes)
+static const char *next_hash(const struct apply_look *look)
 {
-	const char *hash = nodes->cluster->profile->root_password_hash;
-	return hash ? hash : nodes->secrets->page_hash;
+	const char *hash = look->ssh->cluster->profile->root_password_hash;
+	return hash ? hash : look->secrets->page_hash;
 }
 
 static int judge(const struct apply_node *node, struct report *report)
@@ -119,26 +120,21 @@ static void find_together(struct apply_nodes *nodes, struct apply_node *node, co
 		nodes->unmanaged || (unfinished && strstr(unfinished, apply_together_mark(TOGETHER_FENCING)));
 }
 
-static int look(struct apply_nodes *nodes, struct apply_node *node, struct report *report)
+static int look_at(struct apply_nodes *nodes, struct apply_node *node, const struct apply_look *look,
+		   struct report *report)
 {
-	struct text paths = TEXT_NULL;
 	int number = node->node->number;
-	node_files(&node->next, nodes->cluster, nodes->secrets, number, NULL);
-	add_paths(&paths, &node->next, NULL);
-	text_add(&paths, " " APPLY_UNFINISHED " %s", &APPLY_LAN_BOTH[1]);
-	int result = fetch(nodes, node, paths.s, report);
-	text_free(&paths);
-	if (result < 0)
+	node_files(&node->next, nodes->cluster, look->secrets, number, NULL);
+	int result = release_probe(node, look->release, look->ssh, report);
+	if (result != 0 || look->only_release)
+		return result;
+	if (fetch(look->ssh, node, &node->next, NULL, report) < 0)
 		return -1;
 	if (identify(nodes, node, report) < 0 || read_profile(nodes, node, report) < 0 ||
 	    apply_allowed(&node->cluster, nodes->cluster, report) < 0)
 		return 1;
-	node_files(&node->old, &node->cluster, nodes->before ? nodes->before : nodes->secrets, number, NULL);
-	add_paths(&paths, &node->old, &node->next);
-	if (paths.length)
-		result = fetch(nodes, node, paths.s, report);
-	text_free(&paths);
-	if (result < 0)
+	node_files(&node->old, &node->cluster, look->before ? look->before : look->secrets, number, NULL);
+	if (fetch(look->ssh, node, &node->old, &node->next, report) < 0)
 		return -1;
 	char *hash = old_hash(node);
 	const struct apply_facts facts = {
@@ -146,68 +142,32 @@ static int look(struct apply_nodes *nodes, struct apply_node *node, struct repor
 		.old = &node->old,
 		.next = &node->next,
 		.sums = content(node, FILES_SUMS),
-		.unfinished = content(node, "/" APPLY_UNFINISHED),
+		.unfinished = content(node, APPLY_UNFINISHED),
 		.old_hash = hash,
-		.next_hash = next_hash(nodes),
-		.take_back = nodes->take_back,
+		.next_hash = next_hash(look),
+		.take_back = look->take_back,
 	};
 	apply_compare(&node->changes, &facts);
 	free(hash);
 	find_together(nodes, node, facts.unfinished);
-	result = judge(node, report);
-	return result ? result
-		      : release_look(&node->release, nodes->release, nodes->ssh, number, nodes->downgrade, report);
+	return judge(node, report) ? 1 : release_along(node, look->ssh, report);
 }
 
 /* What one node refuses because of the profile, all would. Who does not answer is told of each. */
-int apply_nodes_look(struct apply_nodes *nodes, struct report *report)
+int apply_nodes_look(struct apply_nodes *nodes, const struct apply_look *look, struct report *report)
 {
 	int result = 0, away = 0;
+	*nodes = (struct apply_nodes){.cluster = look->ssh->cluster, .version = look->release->version};
 	for (int i = 0; i < nodes->cluster->n; i++)
 		nodes->node[i].node = &nodes->cluster->node[i];
 	for (int i = 0; i < nodes->cluster->n && result <= 0; i++) {
-		int looked = look(nodes, &nodes->node[i], report);
+		int looked = look_at(nodes, &nodes->node[i], look, report);
 		away += looked < 0;
 		result = looked ? looked : result;
 	}
-	if (away == nodes->cluster->n && !nodes->ssh->config)
+	if (away == nodes->cluster->n && !nodes->node[0].now.count && !look->ssh->config)
 		report_add(report, SEVERITY_NOTE, NULL,
 			   "if the profile has new addresses for the nodes, add --at and an address that one of them "
 			   "has now");
 	return result;
-}
-
-void apply_nodes_free(struct apply_nodes *nodes)
-{
-	for (int i = 0; i < NODES_MAX; i++) {
-		struct apply_node *node = &nodes->node[i];
-		profile_free(&node->profile);
-		file_list_free(&node->now);
-		file_list_free(&node->old);
-		file_list_free(&node->next);
-		apply_changes_free(&node->changes);
-		release_node_free(&node->release);
-	}
-}
-
-bool apply_node_changes(const struct apply_node *node)
-{
-	return node->release.comes || node->release.restarts || apply_any(&node->changes);
-}
-
-bool apply_node_restarts(const struct apply_node *node)
-{
-	return node->release.restarts || apply_most(&node->changes) == APPLY_RESTART;
-}
-
-int apply_nodes_last(const struct apply_nodes *nodes)
-{
-	int last = 0;
-	for (int i = 0; i < nodes->cluster->n; i++)
-		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
-			const struct apply_change *change = &nodes->node[i].changes.change[k];
-			if (change->follow == APPLY_CLUSTER && change->deed != APPLY_KEEP)
-				last = i + 1;
-		}
-	return last;
 }

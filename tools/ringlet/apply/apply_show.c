@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "node_lan.h"
 
 #define PACKAGE "ringlet-node"
 
@@ -43,7 +42,7 @@ static size_t longest(const struct apply_nodes *nodes)
 {
 	size_t most = 0;
 	for (int i = 0; i < nodes->cluster->n; i++) {
-		const struct release_node *release = &nodes->node[i].release;
+		const struct apply_release *release = &nodes->node[i].release;
 		if ((release->comes || release->begun) && most < strlen(PACKAGE))
 			most = strlen(PACKAGE);
 		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
@@ -77,13 +76,31 @@ static size_t list(struct text *text, const struct apply_nodes *nodes, bool kept
 	return lines;
 }
 
+/* What happens to the node's release, as words for a person; "": nothing. For the caller to free. */
+static char *release_words(const struct apply_release *node, const char *version)
+{
+	struct text text = TEXT_NULL;
+	if (!node->comes)
+		return xstrdup(node->begun ? "a change was cut off, and goes on" : "");
+	text_add(&text, "%s instead of %s", version, node->partial ? "a partly installed " : "");
+	if (node->rebuilt)
+		text_add(&text, "another build of that version");
+	else if (apply_release_is_second(node->has))
+		text_add(&text, "0.2.0 (package %s)", node->has);
+	else
+		text_add(&text, "%s", *node->has ? node->has : "0.1.0");
+	text_add(&text, "%s%s%s", *node->with ? ", with" : "", node->with,
+		 node->initramfs ? "; its initramfs changes" : "");
+	return text_take(&text);
+}
+
 /* A line for each group of nodes to which the same happens. Returns how many there were. */
 static size_t list_release(struct text *text, const struct apply_nodes *nodes)
 {
 	char *words[NODES_MAX];
 	size_t lines = 0, width = longest(nodes);
 	for (int i = 0; i < nodes->cluster->n; i++)
-		words[i] = release_words(&nodes->node[i].release, nodes->release);
+		words[i] = release_words(&nodes->node[i].release, nodes->version);
 	for (int i = 0; i < nodes->cluster->n; i++) {
 		struct text on = TEXT_NULL;
 		for (int k = i; k < nodes->cluster->n; k++)
@@ -128,7 +145,7 @@ static void list_addresses(struct text *text, const struct apply_nodes *nodes)
 		free(next);
 		free(old);
 	}
-	if (!any && lan_renumbers(nodes))
+	if (!any && apply_renumbers(nodes))
 		text_add(text, "\na change of the addresses on the LAN was cut off, and goes on\n");
 }
 
@@ -154,12 +171,16 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 	text_free(&kept);
 }
 
-bool apply_is_done(const struct apply_nodes *nodes)
+void apply_show_steps(struct text *text, const struct apply_steps *steps, const struct cluster *cluster)
 {
-	for (int i = 0; i < nodes->cluster->n; i++)
-		if (apply_node_changes(&nodes->node[i]))
-			return false;
-	return !lan_renumbers(nodes) && !nodes->together;
+	int number = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		const struct apply_step *step = &steps->step[i];
+		if (!step->words)
+			continue;
+		text_add(text, "%s", number ? "" : "\nsteps\n");
+		text_add(text, "%3d. %s: %s\n", ++number, cluster->node[step->node - 1].name, step->words);
+	}
 }
 
 /* --- JSON --------------------------------------------------------------------------------------------- */
@@ -177,7 +198,22 @@ static struct json_object *file_json(const struct apply_change *change)
 	return o;
 }
 
-struct json_object *apply_json(const struct apply_nodes *nodes)
+/* Without the manifests, which have secrets. */
+static struct json_object *steps_json(const struct apply_steps *steps, const struct cluster *cluster)
+{
+	struct json_object *all = json_object_new_array();
+	for (size_t i = 0; i < steps->count; i++) {
+		const struct apply_step *step = &steps->step[i];
+		struct json_object *o = json_object_new_object();
+		json_put_string(o, "node", step->node ? cluster->node[step->node - 1].name : NULL);
+		json_put_string(o, "step", apply_kind_name(step->kind));
+		json_put_string(o, "text", step->words);
+		json_object_array_add(all, o);
+	}
+	return all;
+}
+
+struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps)
 {
 	struct json_object *root = json_object_new_object(), *all = json_object_new_array();
 	json_put_string(root, "cluster", nodes->cluster->profile->name);
@@ -194,12 +230,13 @@ struct json_object *apply_json(const struct apply_nodes *nodes)
 		}
 		json_put_string(o, "release", node->release.has);
 		if (node->release.comes)
-			json_put_string(o, "next_release", nodes->release->version);
+			json_put_string(o, "next_release", nodes->version);
 		for (size_t k = 0; k < node->changes.count; k++)
 			json_object_array_add(files, file_json(&node->changes.change[k]));
 		json_object_object_add(o, "files", files);
 		json_object_array_add(all, o);
 	}
 	json_object_object_add(root, "nodes", all);
+	json_object_object_add(root, "steps", steps_json(steps, nodes->cluster));
 	return root;
 }

@@ -4,14 +4,10 @@
 
 /* Shows what will change on which node. Pure. */
 
-#include "apply_nodes.h"
-#include "base/json.h"
-#include "base/text.h"
+#include "plan/apply/apply_steps.h"
 
 void apply_show(struct text *text, const struct apply_nodes *nodes);
-struct json_object *apply_json(const struct apply_nodes *nodes);
-
-/* No node has anything to change. */
-bool apply_is_done(const struct apply_nodes *nodes);
+void apply_show_steps(struct text *text, const struct apply_steps *steps, const struct cluster *cluster);
+struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps);
 
 #endif

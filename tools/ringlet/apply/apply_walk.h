@@ -2,9 +2,16 @@
 #ifndef RINGLET_APPLY_WALK_H
 #define RINGLET_APPLY_WALK_H
 
-#include "apply_nodes.h"
+/* Carries out the steps of plan/apply/apply_steps.h. It decides nothing. */
 
-/* Changes one node after the other. 0; -1 with a report of what went wrong, how things stand, and how to go on. */
-int apply_walk(const struct node_walk *walk, const struct apply_nodes *nodes, struct report *report);
+#include "node_steps.h"
+#include "plan/apply/apply_steps.h"
+
+/* All checks. 0; 1 with a report of each that fails; -1: a node does not answer. */
+int apply_check(const struct node_ssh *ssh, const struct apply_steps *steps, struct report *report);
+
+/* The other steps. 0; -1 with a report of what went wrong, how things stand, and how to go on. */
+int apply_walk(const struct node_walk *walk, const struct apply_nodes *nodes, const struct apply_steps *steps,
+	       struct report *report);
 
 #endif

@@ -9,13 +9,10 @@
 #include "base/argv.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "node_script.h"
 #include "plan/ha/health.h"
 #include "sys/await.h"
 
-/* Three numbers, a line each, then the JSON. ringctl ends with 1 if the node is not healthy. */
-#define QUESTION                                                                                                       \
-	"df --output=avail -m / | tail -n 1; dpkg --audit | wc -l; "                                                   \
-	"systemctl is-active " NODE_APT_UNIT " | grep -cx active; ringctl status --json"
 #define PATIENCE 300 /* seconds: an emulated node takes its time */
 #define HEALTHY_SECONDS 3600
 #define LOOK_SECONDS 2
@@ -94,7 +91,9 @@ static void ask(struct node_health *state, const struct node_ssh *ssh, int node,
 {
 	struct run r = {.seconds = PATIENCE};
 	*state = (struct node_health){0};
-	node_ssh_run(ssh, node, QUESTION, &r);
+	char *line = node_script_line(node_script_probe, "health");
+	node_ssh_run(ssh, node, line, &r);
+	free(line);
 	state->answers = r.status >= 0 && r.status != NODE_SSH_AWAY;
 	if (state->answers)
 		parse(state, node, r.output, accept);

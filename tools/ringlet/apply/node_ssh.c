@@ -110,6 +110,9 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 	argv_add(&argv, "ssh");
 	if (ssh->config)
 		argv_pair(&argv, "-F", "%s", ssh->config);
+	/* The person's configuration may ask for a terminal, or have a command of its own. */
+	argv_add(&argv, "-T");
+	option(&argv, "RemoteCommand", "", "none");
 	option(&argv, "BatchMode", "", "yes");
 	/* Emulated machines are slow, and have such a file. */
 	option(&argv, "ConnectTimeout", "", ssh->config ? "120" : "30");
@@ -141,20 +144,27 @@ int node_ssh_run(const struct node_ssh *ssh, int node, const char *line, struct 
 bool node_ssh_lets_in(const struct node_ssh *ssh, int node)
 {
 	struct run r = {.seconds = 300};
-	run_there(ssh, node, "true", true, &r);
-	bool denied = strstr(r.errors, "Permission denied");
+	int result = run_there(ssh, node, "true", true, &r);
 	run_free(&r);
-	return !denied;
+	return result == 0;
 }
 
 char *node_ssh_why(const struct run *run)
 {
 	if (await_cancelled)
 		return xstrdup("interrupted");
+	/* ssh knows no address for the other end of a ProxyJump or ProxyCommand. The cause comes before that line. */
+	if (strstr(run->errors, "UNKNOWN port 65535") && !strstr(run->errors, "Too many authentication failures"))
+		return xasprintf("your jump host or ProxyCommand does not lead there (%.*s)",
+				 (int)strcspn(run->errors, "\r\n"), run->errors);
+	if (strstr(run->errors, "Too many authentication failures"))
+		return xstrdup("it accepts none of the first ssh keys that you offer; name the right one in "
+			       "~/.ssh/config, by IdentityFile and 'IdentitiesOnly yes'");
 	if (strstr(run->errors, "Host key verification failed") ||
 	    strstr(run->errors, "HOST IDENTIFICATION HAS CHANGED"))
 		return xstrdup("another machine answers there, or these are the secrets of another cluster");
 	if (strstr(run->errors, "Permission denied"))
-		return xstrdup("it accepts none of your ssh keys");
+		return xstrdup(
+			"it accepts none of your ssh keys; one with a passphrase has to be in ssh-agent (ssh-add)");
 	return xasprintf("it cannot be reached (%s)", run->reason);
 }

@@ -7,7 +7,8 @@
 
 #include "base/text.h"
 #include "node_kernel.h"
-#include "plan/ha/switchover.h"
+#include "node_script.h"
+#include "ringlet/commands.h"
 #include "sys/await.h"
 
 /* Seconds. Guests with much memory may take hours to go to another node, and a server's firmware its time to start. */
@@ -28,11 +29,9 @@ void node_say(const struct node_walk *walk, int node, const char *what)
 
 /* --- commands ------------------------------------------------------------------------------------- */
 
-static int run_line(const struct node_walk *walk, int node, const char *line, struct run *r, struct report *report)
+static int judge(const struct node_walk *walk, int node, const struct run *r, struct report *report)
 {
-	r->seconds = STEP_SECONDS;
-	int result = node_ssh_run(walk->ssh, node, line, r);
-	if (result == 0)
+	if (r->status == 0)
 		return 0;
 	bool away = r->status < 0 || r->status == NODE_SSH_AWAY;
 	char *why = away ? node_ssh_why(r) : run_last_line(r);
@@ -44,8 +43,10 @@ static int run_line(const struct node_walk *walk, int node, const char *line, st
 int node_ask(const struct node_walk *walk, int node, const char *line, const struct text *input, char **answer,
 	     struct report *report)
 {
-	struct run r = {.input = input ? input->s : NULL, .input_length = input ? input->length : 0};
-	int result = run_line(walk, node, line, &r, report);
+	struct run r = {
+		.input = input ? input->s : NULL, .input_length = input ? input->length : 0, .seconds = STEP_SECONDS};
+	node_ssh_run(walk->ssh, node, line, &r);
+	int result = judge(walk, node, &r, report);
 	*answer = xstrdup(r.output);
 	run_free(&r);
 	return result;
@@ -59,30 +60,15 @@ int node_do(const struct node_walk *walk, int node, const char *line, const stru
 	return result;
 }
 
-/*
- * apt writes to a shell of the same unit: it would break off if its output led to a connection that is gone. Otherwise
- * systemd would look for variables in the line.
- */
+/* The script comes on standard input, where systemd does not look for variables. */
 int node_apt(const struct node_walk *walk, int node, const char *words, struct report *report)
 {
-	char *line = xasprintf(
-		"systemd-run --quiet --collect --wait --pipe --expand-environment=no --unit=" NODE_APT_UNIT
-		" --setenv=DEBIAN_FRONTEND=noninteractive sh -c '"
-		"said=$(apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confdef "
-		"-o Dpkg::Options::=--force-confold -o Dpkg::Options::=\"--path-include=/usr/share/man/man*\" "
-		"%s 2>&1) || "
-		"{ echo \"$said\" | " NODE_APT_ERROR " >&2; exit 1; }'",
-		words);
-	int result = node_do(walk, node, line, NULL, report);
+	char *line =
+		xasprintf("systemd-run --quiet --collect --wait --pipe --unit=" NODE_APT_UNIT " sh -s -- %s", words);
+	const struct text script = {.s = (char *)node_script_apt, .length = strlen(node_script_apt)};
+	int result = node_do(walk, node, line, &script, report);
 	free(line);
 	return result;
-}
-
-/* --- waiting --------------------------------------------------------------------------------------- */
-
-int node_await_healthy(const struct node_walk *walk, int node, struct report *report)
-{
-	return nodes_await(walk->ssh, node, report);
 }
 
 /* The id of the node's present start; NULL: it does not answer. For the caller to free. */
@@ -102,19 +88,25 @@ int node_take_up(const struct node_walk *walk, int node, struct report *report)
 	return node_do(walk, node, "ringctl undrain", NULL, report);
 }
 
-/* Moves volumes, and says which guests could not run on. A release that does not know --shut-down does that anyway. */
+/* Moves volumes, and passes on the notes, such as which guests could not migrate. */
 static int move(const struct node_walk *walk, int node, const char *command, struct report *report)
 {
-	char *line = xasprintf("%s%s 2>&1", command,
+	char *line = xasprintf("%s%s", command,
 			       walk->keep_running ? " --keep-running"
-			       : walk->shut_down  ? " $(ringctl drain --help | grep -o -m 1 -e --shut-down)"
+			       : walk->shut_down  ? " --shut-down"
 						  : "");
-	char *answer, *save = NULL;
-	int result = node_ask(walk, node, line, NULL, &answer, report);
-	for (char *said = strtok_r(answer, "\n", &save); said; said = strtok_r(NULL, "\n", &save))
-		if (strstr(said, SWITCHOVER_CANNOT))
-			node_say(walk, node, said);
-	free(answer);
+	struct run r = {.seconds = STEP_SECONDS};
+	char *save = NULL;
+	/* Release 0.1.0 does not know --shut-down, and does that anyway. */
+	if (node_ssh_run(walk->ssh, node, line, &r) < 0 && r.status == EXIT_USAGE && walk->shut_down) {
+		run_free(&r);
+		r = (struct run){.seconds = STEP_SECONDS};
+		node_ssh_run(walk->ssh, node, command, &r);
+	}
+	int result = judge(walk, node, &r, report);
+	for (char *said = strtok_r(r.errors, "\n", &save); said && result == 0; said = strtok_r(NULL, "\n", &save))
+		node_say(walk, node, said);
+	run_free(&r);
 	free(line);
 	return result;
 }
@@ -124,7 +116,9 @@ int node_drain(const struct node_walk *walk, int node, struct report *report)
 	if (nodes_await(walk->ssh, NODES_ALL, report) < 0)
 		return -1;
 	node_say(walk, node, "its volumes move away");
-	return move(walk, node, "mkdir -p /var/lib/ringlet && touch " NODE_CHANGING " && ringctl drain", report);
+	if (node_do(walk, node, "install -D -m 644 /dev/null " NODE_CHANGING, NULL, report) < 0)
+		return -1;
+	return move(walk, node, "ringctl drain", report);
 }
 
 static int restart(const struct node_walk *walk, int node, struct report *report)
@@ -165,9 +159,9 @@ int node_restart(const struct node_walk *walk, int node, struct report *report)
 int node_return(const struct node_walk *walk, int node, struct report *report)
 {
 	const char *volume = walk->ssh->cluster->volume[walk->ssh->cluster->node[node - 1].own - 1].name;
-	char *home = xasprintf("ringctl undrain && ringctl home %s", volume);
+	char *home = xasprintf("ringctl home %s", volume);
 	node_say(walk, node, "its volume comes home");
-	int result = move(walk, node, home, report);
+	int result = node_take_up(walk, node, report) < 0 ? -1 : move(walk, node, home, report);
 	free(home);
 	if (result == 0)
 		result = nodes_await(walk->ssh, NODES_ALL, report);

@@ -9,14 +9,7 @@
 
 #include "base/text.h"
 #include "node_health.h"
-
-/*
- * There from the drain until the volume is back: a node that was cut off still has to restart, and to get its volume.
- */
-#define NODE_CHANGING "/var/lib/ringlet/updating"
-
-/* Runs a command as a unit of systemd, which a lost connection does not end. Its name keeps out any other change. */
-#define NODE_APPLY_UNIT "systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply --working-directory=/ "
+#include "plan/apply/apply_steps.h"
 
 struct node_walk {
 	const struct node_ssh *ssh;
@@ -34,17 +27,11 @@ int node_do(const struct node_walk *walk, int node, const char *line, const stru
 int node_ask(const struct node_walk *walk, int node, const char *line, const struct text *input, char **answer,
 	     struct report *report);
 
-/* Finds in the output of apt-get what went wrong; also inside single quotes. */
-#define NODE_APT_ERROR "sed -n \"/^E: \\| Depends: \\|^dpkg: error/{s/^E: //;s/^ *//;p;q}\""
-
 /*
  * Runs apt-get there without a question; what an admin has edited stays. It goes on if the connection is lost. If it
  * fails, the report has the first error of apt or dpkg.
  */
 int node_apt(const struct node_walk *walk, int node, const char *words, struct report *report);
-
-/* Waits until the node and its cluster are healthy. */
-int node_await_healthy(const struct node_walk *walk, int node, struct report *report);
 
 /*
  * Ends the drain of a node that was cut off. Its volume stays away, but other nodes can be drained, and it is drained

@@ -10,17 +10,10 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "node_script.h"
 
 /* apt removes old kernels only if it is told to; /boot would fill up. */
 #define UPGRADE "-o APT::Get::AutomaticRemove::Kernels=true full-upgrade"
-
-/* The daily look for updates holds the lock of apt's lists, for which apt does not wait. */
-#define LOOK                                                                                                           \
-	"systemctl stop ringlet-updates.service 2>/dev/null; "                                                         \
-	"said=$(apt-get -q -o APT::Update::Error-Mode=any update 2>&1 && apt-get -s " UPGRADE " 2>&1) || "             \
-	"{ echo \"$said\" | " NODE_APT_ERROR " >&2; exit 1; }; "                                                       \
-	"echo \"$said\" | sed -n 's/^Inst \\([^ ]*\\).*/+\\1/p; s/^Remv \\([^ ]*\\).*/-\\1/p'; "                       \
-	"if [ -e " NODE_CHANGING " ]; then echo '*'; fi"
 
 /* Refuses where the node would lose what makes it one. ringlet-node needs all of that. */
 static int judge(const char *packages, const char *node, struct report *report)
@@ -39,10 +32,11 @@ static int judge(const char *packages, const char *node, struct report *report)
 
 int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct report *report)
 {
+	char *line = node_script_line(node_script_probe, "updates " UPGRADE);
 	int result = 0;
 	for (int i = 0; i < walk->ssh->cluster->n; i++) {
 		char *mark = NULL;
-		int looked = node_ask(walk, i + 1, LOOK, NULL, &nodes->packages[i], report);
+		int looked = node_ask(walk, i + 1, line, NULL, &nodes->packages[i], report);
 		if (looked == 0 && (mark = strchr(nodes->packages[i], '*')))
 			*mark = '\0';
 		nodes->begun[i] = mark;
@@ -51,6 +45,7 @@ int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct
 		if (looked < 0 || result == 0)
 			result = looked;
 	}
+	free(line);
 	return result;
 }
 

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The order of all steps, and the turns in which one node after the other changes. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/apply/apply_parts.h"
+
+/* --- a node ------------------------------------------------------------------------------------------ */
+
+bool apply_release_is_second(const char *version)
+{
+	return strcmp(version, "0.1.0") == 0 || starts_with(version, "0.1.0+");
+}
+
+const struct apply_change *apply_node_change(const struct apply_node *node, const char *path)
+{
+	for (size_t i = 0; i < node->changes.count; i++)
+		if (node->changes.change[i].deed != APPLY_KEEP && strcmp(node->changes.change[i].file.path, path) == 0)
+			return &node->changes.change[i];
+	return NULL;
+}
+
+bool apply_node_changes(const struct apply_node *node)
+{
+	return node->release.comes || node->release.begun || apply_any(&node->changes);
+}
+
+/* These files wait until the node is empty. */
+static bool files_are_late(const struct apply_node *node)
+{
+	return node->release.renews || apply_most(&node->changes) == APPLY_RESTART;
+}
+
+/* So does the release, if Pacemaker or QEMU may be renewed with it. Release 0.1.0 cannot migrate guests anyway. */
+static bool release_is_late(const struct apply_node *node)
+{
+	return node->release.renews || (!*node->release.has && files_are_late(node));
+}
+
+bool apply_node_restarts(const struct apply_node *node)
+{
+	return node->release.begun || node->release.initramfs || files_are_late(node);
+}
+
+const char *apply_node_program(const struct apply_node *node)
+{
+	return node->release.carried ? APPLY_CARRIED : "ringctl";
+}
+
+void apply_nodes_free(struct apply_nodes *nodes)
+{
+	for (int i = 0; i < NODES_MAX; i++) {
+		struct apply_node *node = &nodes->node[i];
+		profile_free(&node->profile);
+		file_list_free(&node->now);
+		file_list_free(&node->old);
+		file_list_free(&node->next);
+		apply_changes_free(&node->changes);
+		free(node->release.has);
+		free(node->release.also);
+		free(node->release.with);
+	}
+}
+
+/* --- the list ---------------------------------------------------------------------------------------- */
+
+struct apply_step *apply_step(struct apply_job *job, enum apply_kind kind, int node, const char *words)
+{
+	struct apply_steps *steps = job->steps;
+	steps->step = xrealloc(steps->step, (steps->count + 1) * sizeof *steps->step);
+	struct apply_step *step = &steps->step[steps->count++];
+	*step = (struct apply_step){
+		.kind = kind, .node = node, .words = words, .outlook = job->outlook ? xstrdup(job->outlook) : NULL};
+	if (kind <= APPLY_STEP_LOGIN) {
+		step->program = job->installed[node - 1] ? "ringctl" : apply_node_program(&job->nodes->node[node - 1]);
+		step->manifest = manifest_new();
+	}
+	return step;
+}
+
+void apply_steps_free(struct apply_steps *steps)
+{
+	for (size_t i = 0; i < steps->count; i++) {
+		json_object_put(steps->step[i].manifest);
+		json_object_put(steps->step[i].undo);
+		free(steps->step[i].failure);
+		free(steps->step[i].outlook);
+	}
+	free(steps->step);
+	*steps = (struct apply_steps){0};
+}
+
+const char *apply_kind_name(enum apply_kind kind)
+{
+	static const char *const names[] = {"check",	"send",	   "change",  "try",   "confirm", "reach",  "login",
+					    "download", "install", "take-up", "drain", "restart", "return", "await"};
+	return names[kind];
+}
+
+/* --- turns ------------------------------------------------------------------------------------------- */
+
+/* The last node to get a file of which the whole cluster is told; 0: there is none. */
+static int find_teller(const struct apply_nodes *nodes)
+{
+	int last[2] = {0, 0};
+	for (int i = 0; i < nodes->cluster->n; i++)
+		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
+			const struct apply_change *change = &nodes->node[i].changes.change[k];
+			if (change->follow == APPLY_CLUSTER && change->deed != APPLY_KEEP)
+				last[files_are_late(&nodes->node[i])] = i + 1;
+		}
+	return last[true] ? last[true] : last[false];
+}
+
+static void add_release(struct apply_job *job, const struct apply_node *node, bool restarts_later)
+{
+	int number = node->node->number;
+	if (restarts_later)
+		manifest_put_text(apply_step(job, APPLY_STEP_SEND, number, NULL)->manifest, NODE_CHANGING, 0644, "");
+	apply_step(job, APPLY_STEP_INSTALL, number, "gets its release");
+	job->installed[number - 1] = true;
+	struct json_object *tidy = apply_step(job, APPLY_STEP_SEND, number, NULL)->manifest;
+	manifest_remove(tidy, APPLY_DEB);
+	manifest_remove(tidy, APPLY_APT);
+	manifest_remove(tidy, APPLY_CARRIED);
+	manifest_run(tidy, "apt-get clean");
+}
+
+/* A profile without the key of whoever runs this would lock that person out. The first node shows it. */
+static void add_login(struct apply_job *job, const struct apply_node *node)
+{
+	const struct file *old = file_find(&node->now, APPLY_KEYS);
+	if (!old || !apply_node_change(node, APPLY_KEYS))
+		return;
+	struct apply_step *step = apply_step(job, APPLY_STEP_LOGIN, node->node->number, NULL);
+	manifest_put(step->manifest, old);
+	step->failure = xstrdup("with the new profile you could no longer log in, so the old keys are back there; add "
+				"yours as ssh-key");
+}
+
+static void add_files(struct apply_job *job, const struct apply_node *node)
+{
+	const struct apply_change *corosync = apply_node_change(node, APPLY_COROSYNC);
+	bool tells = node->node->number == find_teller(job->nodes);
+	if (!apply_any(&node->changes))
+		return;
+	struct json_object *manifest =
+		apply_step(job, APPLY_STEP_CHANGE, node->node->number, "gets its files")->manifest;
+	if (node->release.comes)
+		apply_files_read_profile(manifest, node);
+	apply_files_begin(manifest, job, node);
+	apply_files_put(manifest, node, tells);
+	if (tells && corosync && corosync->follow == APPLY_CLUSTER && !job->renumbers)
+		manifest_run(manifest, "corosync-cfgtool -R");
+	if (tells)
+		apply_files_tell(manifest, node);
+	/* Otherwise the node still has to restart, or to give up its old address. */
+	if (apply_most(&node->changes) < APPLY_RESTART && !job->renumbers)
+		manifest_remove(manifest, APPLY_UNFINISHED);
+	add_login(job, node);
+}
+
+/* What a node gets while its guests stay. The release is first, because its programs read the files. */
+static void turn_in_use(struct apply_job *job, const struct apply_node *node)
+{
+	size_t before = job->steps->count;
+	if (!files_are_late(node))
+		apply_lan_try_gateway(job, node);
+	if (node->release.comes && !release_is_late(node))
+		add_release(job, node, node->release.initramfs);
+	if (!files_are_late(node))
+		add_files(job, node);
+	if (job->steps->count > before)
+		apply_step(job, APPLY_STEP_AWAIT, node->node->number, NULL);
+}
+
+static void turn_drained(struct apply_job *job, const struct apply_node *node)
+{
+	int number = node->node->number;
+	if (!apply_node_restarts(node))
+		return;
+	if (files_are_late(node))
+		apply_lan_try_gateway(job, node);
+	apply_step(job, APPLY_STEP_DRAIN, number, "its volumes move away");
+	if (node->release.comes && release_is_late(node))
+		add_release(job, node, false);
+	if (files_are_late(node))
+		add_files(job, node);
+	apply_step(job, APPLY_STEP_RESTART, number, "restarts");
+	if (!job->renumbers)
+		manifest_remove(apply_step(job, APPLY_STEP_SEND, number, NULL)->manifest, APPLY_UNFINISHED);
+	apply_step(job, APPLY_STEP_RETURN, number, "its volume comes home");
+}
+
+/* touched: the nodes that have had a turn. For the caller to free. */
+static char *outlook_at(const struct apply_nodes *nodes, int at, const bool *touched)
+{
+	struct text rest = TEXT_NULL;
+	for (int i = 0; i < nodes->cluster->n; i++)
+		if (i != at && !touched[i] && apply_node_changes(&nodes->node[i]))
+			text_add(&rest, "%s %s", rest.length ? "" : "; nothing has changed yet on",
+				 nodes->node[i].node->name);
+	char *outlook = xasprintf("stopped at %s%s. " APPLY_AGAIN, nodes->node[at].node->name, rest.s ? rest.s : "");
+	text_free(&rest);
+	return outlook;
+}
+
+/* No node is drained before all have the release: guests migrate live only between nodes of the same one. */
+static void add_turns(struct apply_job *job)
+{
+	bool touched[NODES_MAX] = {false};
+	for (int round = 0; round < 2; round++)
+		for (int i = 0; i < job->nodes->cluster->n; i++) {
+			size_t before = job->steps->count;
+			char *outlook = outlook_at(job->nodes, i, touched);
+			job->outlook = outlook;
+			(round == 0 ? turn_in_use : turn_drained)(job, &job->nodes->node[i]);
+			touched[i] = touched[i] || job->steps->count > before;
+			job->outlook = NULL;
+			free(outlook);
+		}
+}
+
+/* What may take long, or fail, comes before any node changes. */
+static void add_preparation(struct apply_job *job)
+{
+	const struct apply_nodes *nodes = job->nodes;
+	for (int i = 0; i < nodes->cluster->n; i++)
+		if (nodes->node[i].release.comes)
+			apply_step(job, APPLY_STEP_DOWNLOAD, i + 1,
+				   *nodes->node[i].release.with ? "downloads packages" : NULL);
+	for (int i = 0; i < nodes->cluster->n; i++)
+		if (nodes->node[i].release.begun)
+			apply_step(job, APPLY_STEP_TAKE_UP, i + 1, NULL);
+}
+
+/* One key that a node's ringctl does not know would stop its fence handler, its take-overs and its alarms. */
+static void add_profile_checks(struct apply_job *job)
+{
+	for (int i = 0; i < job->nodes->cluster->n; i++) {
+		const struct apply_node *node = &job->nodes->node[i];
+		if (!node->release.comes && apply_node_change(node, APPLY_PROFILE))
+			apply_files_read_profile(apply_step(job, APPLY_STEP_CHECK, i + 1, NULL)->manifest, node);
+	}
+}
+
+int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, struct report *report)
+{
+	struct apply_job job = {.steps = steps, .nodes = nodes, .renumbers = apply_renumbers(nodes)};
+	*steps = (struct apply_steps){0};
+	add_profile_checks(&job);
+	if (nodes->together) {
+		if (apply_together_check(&job, report) != 0)
+			return 1;
+		apply_together_steps(&job);
+	} else {
+		apply_lan_check(&job);
+		add_preparation(&job);
+		apply_lan_begin(&job);
+		add_turns(&job);
+		apply_lan_end(&job);
+	}
+	if (steps->count > 0)
+		apply_step(&job, APPLY_STEP_AWAIT, 0, NULL);
+	return 0;
+}

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_APPLY_STEPS_H
+#define RINGLET_APPLY_STEPS_H
+
+/*
+ * The way from what the nodes have to what a new profile and this release give them, as a list of steps. Pure.
+ * `ringlet apply --plan` shows the list, and `ringlet apply` walks it. If the walk is cut off after any step, the nodes'
+ * next answers give a list that ends the change.
+ */
+
+#include "plan/apply/apply.h"
+#include "plan/apply/manifest.h"
+
+/* --- what the nodes have answered ---------------------------------------------------------------- */
+
+/* A node of another release is changed by this release's ringctl, which the probe takes out of the package. */
+#define APPLY_CACHE "/var/cache/ringlet"
+#define APPLY_CARRIED APPLY_CACHE "/ringctl"
+#define APPLY_DEB APPLY_CACHE "/ringlet-node.deb"
+#define APPLY_APT APPLY_CACHE "/apt.conf" /* the new profile's proxy, before the node has its files */
+
+/* There from a drain until the volume is back: a node that was cut off still has to restart, and to get its volume. */
+#define NODE_CHANGING "/var/lib/ringlet/updating"
+
+struct apply_release {
+	char *has;	/* the version of its package; "": none, as in release 0.1.0 */
+	bool comes;	/* it gets this release */
+	bool carried;	/* it has APPLY_CARRIED, because its own ringctl is another one */
+	bool rebuilt;	/* its package has this version, but other contents */
+	bool partial;	/* dpkg has not finished installing its package */
+	bool begun;	/* it has NODE_CHANGING */
+	bool renews;	/* packages of Debian that it has are renewed, too */
+	bool initramfs; /* the package that comes has other files for the initramfs */
+	char *also;	/* packages to install beside ours, each behind a blank */
+	char *with;	/* packages that come along, likewise */
+};
+
+/* Is this version of the package that of release 0.2.0, which still calls itself 0.1.0? */
+bool apply_release_is_second(const char *version);
+
+struct apply_node {
+	const struct cluster_node *node; /* of the new profile */
+	struct profile profile;		 /* the one that the node has */
+	struct cluster cluster;		 /* its plan */
+	struct file_list now, old, next;
+	struct apply_changes changes;
+	struct apply_release release;
+};
+
+struct apply_nodes {
+	const struct cluster *cluster; /* of the new profile */
+	const char *version;	       /* of this release */
+	enum apply_together together;
+	bool unmanaged; /* a change of the fencing was cut off, so the cluster cannot be healthy */
+	struct apply_node node[NODES_MAX];
+};
+
+void apply_nodes_free(struct apply_nodes *nodes);
+
+/* Is there anything to do on the node? And does it have to restart for it? */
+bool apply_node_changes(const struct apply_node *node);
+bool apply_node_restarts(const struct apply_node *node);
+
+/* What the node does with this file; NULL: nothing. */
+const struct apply_change *apply_node_change(const struct apply_node *node, const char *path);
+
+/* The ringctl that carries out manifests on the node, as long as its release stays. */
+const char *apply_node_program(const struct apply_node *node);
+
+/* Do the nodes get other addresses on the LAN, or did such a change not come to its end? */
+bool apply_renumbers(const struct apply_nodes *nodes);
+
+/* --- the steps ------------------------------------------------------------------------------------- */
+
+enum apply_kind {
+	APPLY_STEP_CHECK,    /* the manifest changes nothing. If it fails, the change is refused */
+	APPLY_STEP_SEND,     /* the manifest */
+	APPLY_STEP_CHANGE,   /* the same; it goes on without the connection, and keeps out any other change */
+	APPLY_STEP_TRY,	     /* the same; it may break the connection, so no answer is no failure */
+	APPLY_STEP_CONFIRM,  /* the same, over a new connection */
+	APPLY_STEP_REACH,    /* the same, at the node's address in the new profile, where it is reached from now on */
+	APPLY_STEP_LOGIN,    /* a new login has to succeed; if not, the manifest goes over the old one */
+	APPLY_STEP_DOWNLOAD, /* what the package needs */
+	APPLY_STEP_INSTALL,
+	APPLY_STEP_TAKE_UP, /* ends the drain of a node that was cut off */
+	APPLY_STEP_DRAIN,
+	APPLY_STEP_RESTART,
+	APPLY_STEP_RETURN, /* ends the drain, and brings the node's volume home */
+	APPLY_STEP_AWAIT,  /* until the node is healthy */
+};
+
+struct apply_step {
+	enum apply_kind kind;
+	int node;	   /* its number; 0: all, for APPLY_STEP_AWAIT */
+	const char *words; /* what the node does, for a person; NULL: not worth a line */
+	const char *program;
+	struct json_object *manifest;
+	unsigned patience; /* seconds for which APPLY_STEP_CONFIRM is tried again */
+	char *failure;	   /* what it means if the node is not reached, or does not let in; NULL: nothing special */
+	char *outlook;	   /* how things stand if it fails; NULL: as they were */
+	bool takes_back;   /* if it fails, each step's undo is sent ... */
+	struct json_object *undo;
+	uint32_t undo_at; /* ... to this address */
+};
+
+struct apply_steps {
+	struct apply_step *step;
+	size_t count; /* 0: the nodes are as the profile says */
+};
+
+/* All checks come first. 0; 1 with a report: there is no way. Free the steps in any case. */
+int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, struct report *report);
+
+/*
+ * Exchanges the secrets that nodes share: Corosync's key, by which they also recognise each other on cables, and those
+ * of DRBD. It needs of each node only its release and its next files.
+ */
+void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *nodes);
+
+void apply_steps_free(struct apply_steps *steps);
+
+/* For JSON: "check", "drain". */
+const char *apply_kind_name(enum apply_kind kind);
+
+#endif

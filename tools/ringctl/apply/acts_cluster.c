@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The acts that reach beyond this node: Pacemaker, and the other nodes. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "acts.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/cluster/ring_ssh.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+
+#define PACEMAKER_SECONDS 900
+#define NO_SUCH 105 /* cibadmin's exit status */
+
+/* The output of a command, for the caller to free; NULL: it has failed. */
+static char *output_of(const char *const *argv, int *status)
+{
+	struct run r = {.argv = argv, .seconds = 300};
+	char *output = run(&r) == 0 ? xasprintf("%s%s", r.output, r.errors) : NULL;
+	if (status)
+		*status = r.status;
+	run_free(&r);
+	return output;
+}
+
+/* --- Pacemaker --------------------------------------------------------------------------------------- */
+
+static bool is_quorate(void)
+{
+	struct run r = {.argv = RUN_ARGV("corosync-quorumtool", "-s")};
+	run(&r);
+	const char *at = strstr(r.output, "Quorate:");
+	bool quorate = at && starts_with(at + strspn(at + strlen("Quorate:"), " ") + strlen("Quorate:"), "Yes");
+	run_free(&r);
+	return quorate;
+}
+
+/* *found: NULL if nothing fits; else for the caller to free. */
+static int query(const char *xpath, char **found, struct report *report)
+{
+	int status;
+	*found = output_of(RUN_ARGV("cibadmin", "--query", "--xpath", xpath), &status);
+	return *found || status == NO_SUCH ? 0 : report_error(report, NULL, "Pacemaker does not answer");
+}
+
+/* Pacemaker 3 accepts changes without quorum, and they might win over the majority's. */
+int act_cib(struct json_object *act, struct report *report)
+{
+	const char *merge = json_string(act, "merge");
+	if (!is_quorate())
+		return report_error(report, NULL, "the cluster has lost its majority");
+	if (*merge &&
+	    act_command(RUN_ARGV("cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-pipe"),
+			merge, NULL, report) < 0)
+		return -1;
+	char *ids = xstrdup(json_string(act, "remove")), *save = NULL;
+	int result = 0;
+	for (char *id = strtok_r(ids, "\n", &save); id && result == 0; id = strtok_r(NULL, "\n", &save)) {
+		char *xpath = xasprintf("//*[@id='%s']", id), *found;
+		result = query(xpath, &found, report);
+		if (found)
+			result = act_command(RUN_ARGV("cibadmin", "--delete", "--xpath", xpath), NULL, NULL, report);
+		free(found);
+		free(xpath);
+	}
+	free(ids);
+	return result;
+}
+
+static bool all_have_joined(void)
+{
+	char *xml = output_of(RUN_ARGV("crm_mon", "--one-shot", "--output-as=xml", "--include=none,nodes"), NULL);
+	bool joined = xml && !strstr(xml, "online=\"false\"") && !strstr(xml, "pending=\"true\"");
+	free(xml);
+	return joined;
+}
+
+/* crm_resource --wait does not wait for probes. */
+static bool rests(void)
+{
+	char *dc = output_of(RUN_ARGV("crmadmin", "--quiet", "--dc_lookup"), NULL), *state = NULL;
+	if (dc) {
+		dc[strcspn(dc, "\n")] = '\0';
+		state = output_of(RUN_ARGV("crmadmin", "--status", dc), NULL);
+	}
+	bool idle = state && strstr(state, "S_IDLE");
+	free(state);
+	free(dc);
+	return idle;
+}
+
+static int await_that(bool (*is_so)(void), const char *failure, struct report *report)
+{
+	struct await wait = await_begin(PACEMAKER_SECONDS, 2);
+	while (!is_so())
+		if (!await_more(&wait))
+			return report_error(report, NULL, "%s", failure);
+	return 0;
+}
+
+int act_join(struct json_object *act, struct report *report)
+{
+	(void)act;
+	return await_that(all_have_joined, "not all nodes have joined Pacemaker again", report);
+}
+
+int act_rest(struct json_object *act, struct report *report)
+{
+	(void)act;
+	return await_that(rests, "Pacemaker does not come to rest", report);
+}
+
+/* What an earlier try has noted stays: Pacemaker may have forgotten it since. */
+int act_remember(struct json_object *act, struct report *report)
+{
+	static const char key[] = " name=\"";
+	const char *node = json_string(act, "name");
+	char *xpath = xasprintf("//node_state[@uname='%s']//nvpair[@value='1']", node), *found;
+	char *before = read_file(&APPLY_STARTED[1], NULL, 1 << 20);
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s", before ? before : "");
+	int result = query(xpath, &found, report);
+	for (const char *at = found; at && (at = strstr(at, key));)
+		if (starts_with(at += strlen(key), "ringlet-run-"))
+			text_add(&text, "%s %.*s\n", node, (int)strcspn(at, "\""), at);
+	if (result == 0)
+		result = publish(&APPLY_STARTED[1], text.s, text.length, 0644, report);
+	text_free(&text);
+	free(before);
+	free(found);
+	free(xpath);
+	return result;
+}
+
+int act_recall(struct json_object *act, struct report *report)
+{
+	char *text = read_file(&APPLY_STARTED[1], NULL, 1 << 20), *rest = text;
+	int result = text ? 0 : report_error(report, APPLY_STARTED, "cannot be read: %s", strerror(errno));
+	(void)act;
+	for (char *name; result == 0 && (name = strsep(&rest, "\n"));) {
+		const char *node = strsep(&name, " ");
+		if (name)
+			result = act_command(RUN_ARGV("attrd_updater", "--node", node, "--name", name, "--update", "1"),
+					     NULL, NULL, report);
+	}
+	free(text);
+	return result;
+}
+
+/* --- other nodes ------------------------------------------------------------------------------------- */
+
+struct outcome {
+	bool done;
+	char why[512];
+};
+
+static void send_to(struct json_object *node, struct outcome *outcome)
+{
+	const char *manifest = json_object_to_json_string(json_member(node, "manifest", json_type_object));
+	struct argv argv = ARGV_NULL;
+	ring_ssh(&argv, 60, "/run/ringlet/turn-%h");
+	argv_add(&argv, RING_SSH_HOST, json_string(node, "name"));
+	argv_add(&argv, "%s apply", json_string(node, "program"));
+	struct run r = {.argv = (const char *const *)argv.word,
+			.input = manifest,
+			.input_length = strlen(manifest),
+			.seconds = 3600};
+	outcome->done = run(&r) == 0;
+	struct json_object *answer = json_tokener_parse(r.output);
+	const char *error = json_string(answer, "error");
+	if (!outcome->done)
+		snprintf(outcome->why, sizeof outcome->why, "%s", *error ? error : r.reason);
+	json_object_put(answer);
+	run_free(&r);
+	argv_free(&argv);
+}
+
+/* A process for each node. All are awaited, also if one fails. */
+static void send_at_once(struct json_object *nodes, struct outcome *outcomes)
+{
+	pid_t child[NODES_MAX];
+	size_t count = json_object_array_length(nodes);
+	for (size_t i = 0; i < count; i++) {
+		strcpy(outcomes[i].why, "the process that speaks to it has died");
+		if ((child[i] = fork()) == 0) {
+			send_to(json_object_array_get_idx(nodes, i), &outcomes[i]);
+			_exit(0);
+		}
+	}
+	for (size_t i = 0; i < count; i++)
+		while (child[i] > 0 && waitpid(child[i], NULL, 0) < 0 && errno == EINTR)
+			;
+}
+
+int act_on(struct json_object *act, struct report *report)
+{
+	struct json_object *nodes = json_member(act, "nodes", json_type_array);
+	bool at_once = json_object_get_boolean(json_member(act, "at_once", json_type_boolean));
+	size_t size = NODES_MAX * sizeof(struct outcome);
+	struct outcome *outcomes = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	int result = 0;
+	if (outcomes == MAP_FAILED)
+		return report_error(report, NULL, "%s", strerror(errno));
+	if (at_once)
+		send_at_once(nodes, outcomes);
+	for (size_t i = 0; i < json_object_array_length(nodes) && result == 0; i++) {
+		struct json_object *node = json_object_array_get_idx(nodes, i);
+		if (!at_once)
+			send_to(node, &outcomes[i]);
+		if (!outcomes[i].done)
+			result = report_error(report, NULL, "on %s: %s", json_string(node, "name"), outcomes[i].why);
+	}
+	munmap(outcomes, size);
+	return result;
+}

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* ringctl apply: carries out what `ringlet apply` sends. It decides nothing, and does not read the node's profile. */
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "acts.h"
+#include "base/argv.h"
+#include "base/program.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "ringctl/commands.h"
+#include "ringctl/self.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+
+static const char help[] =
+	"usage: ringctl apply [FILE] [--root DIR]\n"
+	"\n"
+	"For 'ringlet apply': checks the manifest in FILE or on standard input, carries it out, and\n"
+	"answers in JSON.\n"
+	"\n"
+	"  --root DIR  change the files below DIR; commands run there, but as they are\n"
+	"\n"
+	"exit status: 0 done; 1 refused, or an act failed; 2 wrong usage.\n";
+
+#define FILE_SIZE_MAX (16 << 20)
+#define COMMAND_SECONDS 3600
+#define UNTIL_SECONDS 20
+
+/* --- files ------------------------------------------------------------------------------------------- */
+
+static int read_one(struct json_object *files, const char *path, struct report *report)
+{
+	char target[PATH_MAX] = "";
+	struct stat st;
+	if (lstat(path + 1, &st) < 0)
+		return errno == ENOENT || errno == ENOTDIR ? 0 : report_error(report, path, "%s", strerror(errno));
+	struct file file = {.path = (char *)path, .mode = st.st_mode & 07777, .time = st.st_mtime};
+	if (S_ISLNK(st.st_mode))
+		file.target = readlink(path + 1, target, sizeof target - 1) > 0 ? target : NULL;
+	else if (S_ISREG(st.st_mode))
+		file.content = read_file(path + 1, &file.length, FILE_SIZE_MAX);
+	else
+		return 0;
+	if (!file.target && !file.content)
+		return report_error(report, path, "cannot be read: %s", strerror(errno));
+	struct json_object *object = json_object_new_object();
+	manifest_file_write(object, &file);
+	json_object_array_add(files, object);
+	free(file.content);
+	return 0;
+}
+
+static int act_read(struct json_object *act, struct json_object *files, struct report *report)
+{
+	struct json_object *paths = json_member(act, "paths", json_type_array);
+	int result = 0;
+	for (size_t i = 0; i < json_object_array_length(paths) && result == 0; i++)
+		result = read_one(files, json_object_get_string(json_object_array_get_idx(paths, i)), report);
+	return result;
+}
+
+static int put_link(const struct file *file, struct report *report)
+{
+	char *folder = folder_of(file->path + 1), *beside = xasprintf("%s.ringlet-new", file->path + 1);
+	unlink(beside);
+	bool done = make_folders(folder) == 0 && symlink(file->target, beside) == 0 &&
+		    rename(beside, file->path + 1) == 0 && sync_folder_of(file->path + 1) == 0;
+	int result = done ? 0 : report_error(report, file->path, "cannot be made: %s", strerror(errno));
+	free(beside);
+	free(folder);
+	return result;
+}
+
+static int act_put(struct json_object *act, struct report *report)
+{
+	struct file_list list = FILE_LIST_NULL;
+	manifest_file_read(&list, act);
+	const struct file *file = list.files;
+	int result = file->target
+			     ? put_link(file, report)
+			     : publish_with_folders(file->path + 1, file->content, file->length, file->mode, report);
+	file_list_free(&list);
+	return result;
+}
+
+static int act_remove(struct json_object *act, struct report *report)
+{
+	const char *path = json_string(act, "path");
+	if (unlink(path + 1) < 0 ? errno == ENOENT : sync_folder_of(path + 1) == 0)
+		return 0;
+	return report_error(report, path, "cannot be removed: %s", strerror(errno));
+}
+
+/* --- the profile ------------------------------------------------------------------------------------- */
+
+/* This program may be of another release than the node's. All since 0.2.0 have this command and its exit statuses. */
+static int ask_installed(const char *root, struct report *report)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--brief", "--root", root), .seconds = 300};
+	run(&r);
+	int result = r.status == EXIT_FINE || r.status == EXIT_UNWELL ? 0 : -1;
+	const char *line = strstr(r.errors, ": error: ");
+	while (line && line > r.errors && line[-1] != '/' && line[-1] != '\n')
+		line--;
+	if (result < 0 && line)
+		report_error(report, NULL,
+			     "its release cannot read the new profile (%.*s). Bring the new release with it, or take "
+			     "that line out",
+			     (int)strcspn(line, "\n"), line);
+	else if (result < 0)
+		report_error(report, NULL, "its ringctl has not read the new profile: %s", r.reason);
+	run_free(&r);
+	return result;
+}
+
+static int act_profile(struct json_object *act, struct report *report)
+{
+	char root[] = "var/lib/ringlet/profile.XXXXXX";
+	if (make_folders("var/lib/ringlet") < 0 || !mkdtemp(root))
+		return report_error(report, "/var/lib/ringlet", "%s", strerror(errno));
+	const char *text = json_string(act, "text");
+	char *profile = xasprintf("%s/etc/ringlet/profile.conf", root), *ini = xasprintf("%s/etc/ringlet/", root);
+	int result = publish_with_folders(profile, text, strlen(text), 0600, report);
+	if (result == 0)
+		result = act_command(RUN_ARGV("cp", "etc/ringlet/node.ini", ini), NULL, NULL, report);
+	if (result == 0)
+		result = ask_installed(root, report);
+	if (act_command(RUN_ARGV("rm", "-r", root), NULL, NULL, report) < 0)
+		result = -1;
+	free(ini);
+	free(profile);
+	return result;
+}
+
+/* --- commands ---------------------------------------------------------------------------------------- */
+
+static int report_run(const struct run *r, const char *why, struct report *report)
+{
+	char *line = run_last_line(r);
+	report_error(report, NULL, "%s", r->status < 0 ? r->reason : why ? why : *line ? line : r->reason);
+	free(line);
+	return -1;
+}
+
+int act_command(const char *const *argv, const char *input, const char *why, struct report *report)
+{
+	struct run r = {
+		.argv = argv, .input = input, .input_length = input ? strlen(input) : 0, .seconds = COMMAND_SECONDS};
+	int result = run(&r) == 0 ? 0 : report_run(&r, why, report);
+	run_free(&r);
+	return result;
+}
+
+static int run_until(const char *const *argv, const char *has, const char *lacks, struct report *report)
+{
+	struct await wait = await_begin(UNTIL_SECONDS, 0.1);
+	bool there, gone;
+	do {
+		struct run r = {.argv = argv};
+		run(&r);
+		there = strstr(r.output, has);
+		gone = !*lacks || !strstr(r.output, lacks);
+		run_free(&r);
+	} while (!(there && gone) && await_more(&wait));
+	if (there && gone)
+		return 0;
+	return report_error(report, NULL, "after %d s, %s %s '%s'", UNTIL_SECONDS, argv[0],
+			    there ? "still shows" : "does not show", there ? lacks : has);
+}
+
+static int run_once(const char *const *argv, struct json_object *act, struct report *report)
+{
+	const char *input = json_string(act, "input"), *why = json_string(act, "else");
+	struct run r = {.argv = argv,
+			.input = *input ? input : NULL,
+			.input_length = strlen(input),
+			.seconds = COMMAND_SECONDS};
+	run(&r);
+	bool good = r.status == json_object_get_int(json_member(act, "status", json_type_int)) ||
+		    json_object_get_boolean(json_member(act, "may_fail", json_type_boolean));
+	if (!good && r.status == 0)
+		report_error(report, NULL, "%s", *why ? why : "a command has succeeded that should not");
+	else if (!good)
+		report_run(&r, *why ? why : NULL, report);
+	run_free(&r);
+	return good ? 0 : -1;
+}
+
+static int act_run(struct json_object *act, struct report *report)
+{
+	struct json_object *words = json_member(act, "argv", json_type_array);
+	const char *needs = json_string(act, "if"), *unless = json_string(act, "unless"),
+		   *has = json_string(act, "has");
+	struct argv argv = ARGV_NULL;
+	struct stat st;
+	if ((*needs && lstat(needs + 1, &st) < 0) || (*unless && lstat(unless + 1, &st) == 0))
+		return 0;
+	for (size_t i = 0; i < json_object_array_length(words); i++)
+		argv_add(&argv, "%s", json_object_get_string(json_object_array_get_idx(words, i)));
+	const char *const *line = (const char *const *)argv.word;
+	int result = *has ? run_until(line, has, json_string(act, "lacks"), report) : run_once(line, act, report);
+	argv_free(&argv);
+	return result;
+}
+
+/* --- the manifest ------------------------------------------------------------------------------------ */
+
+static int carry_out(struct json_object *act, struct json_object *files, struct report *report)
+{
+	static const struct {
+		const char *name;
+		int (*call)(struct json_object *act, struct report *report);
+	} acts[] = {{"profile", act_profile},	{"put", act_put},      {"remove", act_remove}, {"run", act_run},
+		    {"cib", act_cib},		{"on", act_on},	       {"join", act_join},     {"rest", act_rest},
+		    {"remember", act_remember}, {"recall", act_recall}};
+	for (size_t i = 0; i < sizeof acts / sizeof *acts; i++)
+		if (strcmp(acts[i].name, json_string(act, "act")) == 0)
+			return acts[i].call(act, report);
+	return act_read(act, files, report);
+}
+
+static int walk(const char *root, const char *path, struct json_object *files, struct report *report)
+{
+	if (chdir(*root ? root : "/") < 0)
+		return report_error(report, root, "%s", strerror(errno));
+	struct json_object *manifest = path ? json_object_from_file(path) : json_object_from_fd(STDIN_FILENO);
+	struct json_object *acts = json_member(manifest, "acts", json_type_array);
+	int result = manifest_check(manifest, report);
+	for (size_t i = 0; result == 0 && i < json_object_array_length(acts); i++)
+		result = carry_out(json_object_array_get_idx(acts, i), files, report);
+	json_object_put(manifest);
+	return result;
+}
+
+int cmd_apply(int argc, char **argv)
+{
+	struct option_words words = {.most = 1};
+	struct report report = REPORT_NULL;
+	const char *root = "";
+	int status = self_root_option(&root, &words, help, argc, argv);
+	if (status >= 0)
+		return status;
+	program_outlive_reader();
+	umask(022);
+	struct json_object *answer = json_object_new_object(), *files = json_object_new_array();
+	int result = walk(root, words.word[0], files, &report);
+	json_put_bool(answer, "done", result == 0);
+	json_object_object_add(answer, "files", files);
+	if (result < 0) {
+		const struct message *first = &report.messages[0];
+		char *error =
+			xasprintf("%s%s%s", first->where ? first->where : "", first->where ? ": " : "", first->text);
+		json_put_string(answer, "error", error);
+		free(error);
+	}
+	json_print(answer);
+	report_free(&report);
+	return result == 0 ? EXIT_FINE : EXIT_UNWELL;
+}

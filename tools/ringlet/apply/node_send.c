@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "node_send.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+
+#define UNIT "systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply "
+#define LONGEST 14400
+
+static int take_files(struct file_list *list, struct json_object *answer)
+{
+	struct json_object *files = json_member(answer, "files", json_type_array);
+	int result = files ? 0 : -1;
+	for (size_t i = 0; result == 0 && i < json_object_array_length(files); i++)
+		result = manifest_file_read(list, json_object_array_get_idx(files, i));
+	return result;
+}
+
+static char *why_not(const struct run *r, struct json_object *answer)
+{
+	if (*json_string(answer, "error"))
+		return xstrdup(json_string(answer, "error"));
+	if (r->status == 0)
+		return xstrdup("its answer is no JSON of 'ringctl apply'; does a login there print something?");
+	char *line = run_last_line(r);
+	if (*line)
+		return line;
+	free(line);
+	return xstrdup(r->reason);
+}
+
+int node_send(const struct node_ssh *ssh, const struct node_send *send, char **why)
+{
+	const char *manifest = json_object_to_json_string_ext(send->manifest, JSON_C_TO_STRING_PLAIN);
+	char *line = xasprintf("%s%s apply", send->alone ? UNIT : "", send->program);
+	struct run r = {.input = manifest,
+			.input_length = strlen(manifest),
+			.seconds = send->seconds ? send->seconds : LONGEST};
+	node_ssh_run(ssh, send->node, line, &r);
+	struct json_object *answer = json_tokener_parse(r.output);
+	bool done = r.status == 0 && json_object_get_boolean(json_member(answer, "done", json_type_boolean)) &&
+		    (!send->files || take_files(send->files, answer) == 0);
+	bool away = r.status < 0 || r.status == NODE_SSH_AWAY;
+	*why = done ? NULL : away ? node_ssh_why(&r) : why_not(&r, answer);
+	json_object_put(answer);
+	run_free(&r);
+	free(line);
+	return done ? 0 : away ? -1 : 1;
+}
