@@ -14,20 +14,21 @@ struct alarm_sender {
 	const char *login; /* path of a file like ALARM_LOGIN_FILE; only used if the profile names a user */
 };
 
-/*
- * 0: the server has taken it; -1: it has not. *said: the server's own words, or curl's if there are none; to be freed.
- * every: fail if one of several recipients is refused.
- */
-int alarm_mail(const struct alarm_sender *sender, const struct alarm_message *message, bool every, char **said);
-int alarm_hook(const struct alarm_sender *sender, const struct alarm_message *message, char **said);
+#define ALARM_PARTLY 1 /* the mail server has taken it, but has refused some of the recipients */
 
-/* What came of a test, by mail and by web hook, as far as the profile has them. */
+/*
+ * Sends by a channel that the profile has. 0: the server has taken it; -1: it has not; or ALARM_PARTLY.
+ * *said: the server's own words, or curl's if there are none; to be freed.
+ */
+int alarm_send(const struct alarm_sender *sender, int channel, const struct alarm_message *message, char **said);
+
+/* What came of a test, by each channel that the profile has. */
 struct alarm_answers {
 	struct alarm_answer {
-		const char *server; /* the mail server, as the profile names it, or "web hook" */
+		char *server; /* the mail server, as the profile names it, or the channel's name */
 		bool arrived;
 		char *said;
-	} answer[2];
+	} answer[ALARM_CHANNELS];
 	int count;
 	bool arrived; /* all of them */
 };

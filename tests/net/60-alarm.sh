@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Alarms, judged by what arrives at a mail server and a web hook in a network namespace of the test's own: the test of
-# the way there, a server's refusals, what is delivered later, and the second node, which goes on where the first died.
+# the way there, a server's refusals, what is delivered later, the second node, which goes on where the first died,
+# and what is heard when a channel, the sender's LAN or Pacemaker has failed.
 set -eu
 if [ -z "${INSIDE-}" ]; then
 	[ "$(id -u)" = 0 ] || { echo "network namespaces want root"; exit 77; }
@@ -49,6 +50,7 @@ tree() {
 mail = admin@example.com
 mail = second@example.com
 server = 198.51.100.9:2525
+heartbeat = http://198.51.100.9:8080/ping
 hook = http://198.51.100.9:8080/alarm?key=1"
 	printf ' @quorum\n @crmd\n' | put "node$1/proc/net/unix"
 	{
@@ -64,9 +66,10 @@ hook = http://198.51.100.9:8080/alarm?key=1"
 		done
 		echo '</nodes><resources/><status code="0" message="OK"/></pacemaker-result>'
 	} | put "node$1/captured/crm_mon"
+	touch -d yesterday "node$1"/etc/ringlet/*
 }
 # Everything that a node remembers was longer ago.
-later() { perl -pi -e 's/("(since|gone|again|told)": )([1-9]\d*)/$1 . ($3 - '"$2"')/e' "$1/var/lib/ringlet/alarm"; }
+later() { perl -pi -e 's/("(since|gone|again|told|tried|alone)": )([1-9]\d*)/$1 . ($3 - '"$2"')/e' "$1/${3:-var/lib}"/ringlet/alarm*; }
 
 # --- the test
 tree 1 "1 2 3"
@@ -80,13 +83,23 @@ has mail "From: Ringlet demo <admin@example.com>"
 has mail "node1 can reach you this way."
 has hook "/alarm?key=1 application/json"
 has hook '"kind":"test"'
+says "heartbeat: arrived"
 
 # --- the servers' own words
 echo "550 5.1.1 no such user" >refuse
 alarm 1 test --root node1
 says "198.51.100.9:2525: did not arrive: 550 5.1.1 no such user"
 says "web hook: did not arrive: (22) The requested URL returned error: 403: 550 5.1.1 no such user"
+printf '550-5.1.1 nobody has this address. Read more at\n550 5.1.1 https://example.com\n' >refuse-second
 rm refuse
+sed -i '/^hook/a ntfy = http://198.51.100.9:8080/moved' node1/etc/ringlet/profile.conf
+alarm 1 test --root node1
+says "refused second@example.com (550-5.1.1 nobody has this address. Read more at)"
+says "web hook: arrived: ok"
+says "web hook 2: did not arrive: status 301, a redirect"
+has hook "/moved text/plain"
+sed -i '/^ntfy/d' node1/etc/ringlet/profile.conf
+rm refuse-second
 
 # --- a password is only told to the right server
 sed -i '/^server/a user = ringlet' node1/etc/ringlet/profile.conf
@@ -192,6 +205,67 @@ alarm 0 look --root node3
 alarm 0 note "the backup of web has failed" --root node2
 alarm 0 look --root node2
 has mail "Subject: demo: node2: the backup of web has failed"
+
+# --- a recipient is refused, and the others hear of that
+echo "550 5.1.1 no such user" >refuse-second
+alarm 0 note "one" --root node2
+alarm 0 look --root node2
+alarm 0 look --root node2
+has mail "node2: the mail server has refused second@example.com (550 5.1.1 no such user)"
+
+# --- the mail fails. The hook goes on, and hears of it. The heartbeat ends with the last channel.
+cp refuse-second refuse-admin
+for note in two three; do
+	alarm 0 note $note --root node2
+	alarm 0 look --root node2
+	has hook.all "demo: node2: $note"
+	later node2 400
+done
+"$ringctl" status --root node2 >said || true
+says "alarms do not arrive by mail (550 5.1.1 no such user); to try it, run: ringctl alarm test"
+alarm 0 look --root node2
+later node2 100
+rm beat
+alarm 0 look --root node2
+has hook.all '"subject":"demo: alarms do not arrive by mail"'
+has beat /ping
+mv refuse-admin refuse
+alarm 0 note four --root node2
+alarm 0 look --root node2
+later node2 400
+rm beat
+alarm 0 look --root node2
+[ ! -e beat ] || fail "a heartbeat, although no alarm arrives"
+rm refuse refuse-second
+
+# --- node2 has lost its LAN, so node3 delivers for it. The ssh is a pretended one.
+put cut/ssh <<END
+#!/bin/bash
+[ "\${*: -2:1}" = root@node3-ring ] && command=\${*: -1} && PATH=\${PATH#*:} exec $ringctl \${command#ringctl} --root node3
+END
+printf '#!/bin/sh\necho "curl: (7) No route to host" >&2; exit 7\n' | put cut/curl
+chmod +x cut/*
+line node2/captured/ip "10.254.254.19 via 10.254.254.3 dev to-node3 src 10.254.254.18 uid 0"
+touch node2/etc/ringlet/profile.conf
+later node2 1
+PATH=$tmp/cut:$PATH alarm 0 look --root node2
+says "told people by mail through node3: demo: node2: two"
+has hook.all "demo: node2: four"
+has beat /ping
+"$ringctl" status --root node2 >said || true
+! grep "alarms do not" said || fail "still complained of"
+
+# --- Pacemaker runs nowhere, and nothing can be written below /var/lib
+: >node3/proc/net/unix
+rm node3/captured/crm_mon node3/captured/corosync-quorumtool hook beat
+put node3/run/ringlet/alarm <node2/var/lib/ringlet/alarm
+line node3/var/lib ""
+alarm 0 look --root node3
+[ ! -e hook ] || fail "told at once: $(cat hook)"
+later node3 400 run
+alarm 0 look --root node3
+has hook '"subject":"demo: node3: Pacemaker is not running'
+[ ! -e beat ] || fail "a heartbeat from outside the cluster"
 
 # --- without [alarm]
 sed -i '/alarm/,/^hook/d' node1/etc/ringlet/profile.conf

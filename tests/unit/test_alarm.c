@@ -86,9 +86,8 @@ static void deliver(struct alarm_memory *memory, struct text *subjects)
 {
 	for (size_t i = 0; i < memory->messages; i++) {
 		text_add(subjects, "%s|", memory->message[i].subject);
-		memory->message[i].mail = memory->message[i].hook = false;
 	}
-	alarm_tried(memory, NOON, false);
+	alarm_channels_follow(memory, &profile, 0); /* which has no channel */
 }
 
 static void play(const struct moment *moments)
@@ -297,24 +296,121 @@ static void the_words(void **unused)
 	alarm_memory_free(&memory);
 }
 
-/* A server that is down is asked less and less often; what waits is not lost. */
+static const struct profile mail_and_hooks = {.alarm_mail = {.count = 1}, .alarm_hook = {{.count = 2}}};
+
+/* A server that is down is asked less and less often. What waits for it is not lost, and holds up no other. */
 static void deliveries(void **unused)
 {
 	(void)unused;
 	static const int64_t waits[] = {60, 120, 240, 480, 960, 3600, 3600};
 	struct alarm_memory memory = {.begun = NOON, .first = NOON, .alive = NOON - 40 * DAY};
-	decide(&memory, &(struct moment){0, "", NULL});
-	memory.message[0].hook = false;
-	for (size_t i = 0; i < sizeof waits / sizeof *waits; i++) {
-		alarm_tried(&memory, NOON, true);
-		assert_int_equal(memory.messages, 1);
-		assert_int_equal(memory.again - NOON, waits[i]);
+	int64_t now = NOON;
+	decide(&memory, &(struct moment){0, "3e the backup has failed", NULL});
+	alarm_channels_follow(&memory, &mail_and_hooks, 0);
+	for (size_t i = 0; i < sizeof waits / sizeof *waits; now += waits[i++]) {
+		assert_non_null(alarm_due(&memory, 2, now));
+		alarm_tried(&memory, 2, now, "(7) no; never");
+		reread(&memory);
+		assert_null(alarm_due(&memory, 2, now + waits[i] - 1));
+		char *complaints = alarm_complaints(&memory);
+		assert_string_equal(complaints, i < 3 ? ""
+						      : "alarms do not arrive by web hook 2 (7 no, never); to try it, "
+							"run: ringctl alarm test\n");
+		assert_true(i < 3 || health_is_about_backups(complaints)); /* ringlet apply may be what mends it */
+		free(complaints);
 	}
-	memory.message[0].mail = false;
-	alarm_tried(&memory, NOON, false);
+	for (int i = 0; i < 4; i++) {
+		assert_non_null(alarm_due(&memory, i / 2, NOON));
+		alarm_tried(&memory, i / 2, NOON, NULL);
+	}
+	assert_int_equal(memory.messages, 2);
+	alarm_channels_follow(&memory, &mail_and_hooks, now - 1); /* the profile is mended */
+	for (int i = 0; i < 2; i++) {
+		assert_non_null(alarm_due(&memory, 2, now - 1));
+		alarm_tried(&memory, 2, now - 1, NULL);
+	}
 	assert_int_equal(memory.messages, 0);
-	assert_int_equal(memory.again, 0);
 	alarm_memory_free(&memory);
+}
+
+static void heartbeat(void **unused)
+{
+	(void)unused;
+	struct alarm_memory memory = {0};
+	assert_false(alarm_works(&memory, &mail_and_hooks));
+	memory.begun = NOON;
+	for (int channel = 0; channel < 3; channel++) {
+		assert_true(alarm_works(&memory, &mail_and_hooks));
+		alarm_tried(&memory, channel, NOON, "no");
+		alarm_tried(&memory, channel, NOON + 5 * MIN, "no");
+	}
+	assert_false(alarm_works(&memory, &mail_and_hooks));
+}
+
+static void memory_of_0_2_0(void **unused)
+{
+	(void)unused;
+	struct alarm_memory memory;
+	struct json_object *json = json_tokener_parse(
+		"{'version':7,'first':1,'begun':2,'alive':2,'again':99,'tries':3,'drained':[],'troubles':[{'node':2,"
+		"'text':'/boot is "
+		"full','marks':0,'since':3,'gone':0,'told':4,'well':0,'times':0}],'messages':[{'date':4,"
+		"'kind':'wrong','subject':'S','text':'T','mail':false,'hook':true}]}");
+	alarm_memory_read(&memory, json);
+	assert_int_equal(memory.trouble[0].told, 4);
+	assert_null(alarm_due(&memory, ALARM_MAIL, 5));
+	assert_string_equal(alarm_due(&memory, 1, 5)->subject, "S");
+	alarm_memory_free(&memory);
+	json_object_put(json);
+}
+
+/* Pacemaker stops on node2, which then cannot see the guest that has failed. */
+static void alone(void **unused)
+{
+	(void)unused;
+	struct alarm_memory common = {.begun = NOON, .alive = NOON}, own = {0};
+	struct text subjects = TEXT_NULL;
+	for (int minute = 0; minute < 2; minute++)
+		decide(&common, &(struct moment){minute * MIN, "0s guest web has failed", NULL});
+	deliver(&common, &subjects);
+	for (int minute = 2; minute < 60; minute++) {
+		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + minute * MIN, .reports = {false, true}};
+		alarm_add(&facts, 2, "Pacemaker is not running", COMPLAINT_STOPPED);
+		alarm_decide_alone(&own, &common, &facts, 2);
+		reread(&own);
+		assert_int_equal(own.messages, minute >= 7);
+		assert_int_equal(alarm_has_spoken(&own), minute >= 7);
+		alarm_facts_free(&facts);
+	}
+	for (int minute = 60; minute < 90; minute++) { /* it is back, and its message has not arrived yet */
+		alarm_merge(&common, &own, 2);
+		decide(&common, &(struct moment){minute * MIN, "0s guest web has failed", NULL});
+		reread(&common);
+		deliver(&common, &subjects);
+	}
+	assert_string_equal(subjects.s, "demo: guest web has failed|demo: node2: Pacemaker is not running|"
+					"demo: well again: node2: Pacemaker is not running|");
+	text_free(&subjects);
+	alarm_memory_free(&common);
+	alarm_memory_free(&own);
+}
+
+static void who_speaks(void **unused)
+{
+	(void)unused;
+	struct health_facts facts = {.cluster = &cluster,
+				     .node = 2,
+				     .corosync = true,
+				     .pacemaker = true,
+				     .member = {1, 1, 1},
+				     .online = {1, 1, 1}};
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){NOON, NOON}, NOON + 10 * MIN), 1);
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){NOON, NOON}, NOON + 21 * MIN), 2);
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){-1, NOON}, NOON), 1); /* 0.2.0 */
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){0, NOON}, NOON), 2);  /* node1 has just booted */
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){0}, NOON), 1);
+	facts.pacemaker = false;
+	assert_int_equal(alarm_speaker(&facts, (int64_t[NODES_MAX]){NOON, NOON}, NOON), 0);
 }
 
 static void damaged_memory(void **unused)
@@ -336,11 +432,13 @@ static void damaged_memory(void **unused)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_disk),    cmocka_unit_test(a_node),	      cmocka_unit_test(short_troubles),
-		cmocka_unit_test(flapping),  cmocka_unit_test(reminders),     cmocka_unit_test(drained),
-		cmocka_unit_test(events),    cmocka_unit_test(signs_of_life), cmocka_unit_test(a_new_cluster),
-		cmocka_unit_test(the_words), cmocka_unit_test(deliveries),    cmocka_unit_test(damaged_memory),
-		cmocka_unit_test(a_reset),   cmocka_unit_test(the_mains),     cmocka_unit_test(an_event_each_night),
+		cmocka_unit_test(a_disk),     cmocka_unit_test(a_node),		 cmocka_unit_test(short_troubles),
+		cmocka_unit_test(flapping),   cmocka_unit_test(reminders),	 cmocka_unit_test(drained),
+		cmocka_unit_test(events),     cmocka_unit_test(signs_of_life),	 cmocka_unit_test(a_new_cluster),
+		cmocka_unit_test(the_words),  cmocka_unit_test(deliveries),	 cmocka_unit_test(damaged_memory),
+		cmocka_unit_test(a_reset),    cmocka_unit_test(the_mains),	 cmocka_unit_test(an_event_each_night),
+		cmocka_unit_test(heartbeat),  cmocka_unit_test(memory_of_0_2_0), cmocka_unit_test(alone),
+		cmocka_unit_test(who_speaks),
 	};
 	setenv("TZ", "UTC", 1);
 	return cmocka_run_group_tests(tests, NULL, NULL);

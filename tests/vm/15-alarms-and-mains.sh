@@ -10,12 +10,14 @@ equip() {
 	[ ! -e "$desk/ready" ] || return 0
 	tests/net/alarm-servers "$desk" "$desk_address" &
 	pids+=($!)
-	section alarm 'mail = admin@example.com' "server = $desk_address:2525" "hook = http://$desk_address:8080/"
+	section alarm 'mail = admin@example.com' "server = $desk_address:2525" "hook = http://$desk_address:8080/" \
+		"heartbeat = http://$desk_address:8080/ping"
 	section ups 'node = node1' 'driver = dummy-ups' 'minutes = 1'
 	section backup "to = sftp:nobody@$desk_address:/nothing"
 	apply
 	mark "alarms are set up"
 	arrives 'alarms arrive here'
+	until_true 600 "the heartbeat has come" test -e "$desk/beat"
 }
 
 has_arrived() { grep -qsiE "$1" "$desk/mail.all" && grep -qsiE "$1" "$desk/hook.all"; }
@@ -59,6 +61,16 @@ speaker_killed() {
 	until_true 3000 "all is said to be well" is_well
 	arrives 'node1.* restarted without a shutdown'
 	grep '^Subject' "$desk/mail.all" | sed 's/^/seen: /'
+}
+
+# The sender cannot reach the LAN's servers, so another node delivers for it.
+cut_off() {
+	equip
+	mark "node1 has no route to the servers"
+	on node1 "ip rule add to $desk_address ipproto tcp dport 2525-8080 unreachable && ringctl alarm note 'sent by a neighbour'"
+	arrives 'sent by a neighbour'
+	until_true 300 "node1 has logged its helper" on node1 'journalctl -u ringlet-alarm | grep "by mail through node"'
+	on node1 "ip rule del to $desk_address ipproto tcp dport 2525-8080 unreachable"
 }
 
 ups() { on node1 "printf 'ups.status: %s\nbattery.charge: %s\n' '$1' $2 >/etc/nut/ups.dev && sync"; } # STATUS CHARGE

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/json.h"
 #include "base/text.h"
 #include "plan/alarm/alarm_parts.h"
 
@@ -110,22 +111,26 @@ static bool is_done(const struct alarm_trouble *t, int64_t now)
 	return t->gone && (t->clause.marks & ALARM_EVENT || (!t->told && now - t->well > ALARM_DAY));
 }
 
+/* The trouble that is the same as this clause. It is added if there is none. */
+static struct alarm_trouble *trouble_of(struct alarm_memory *memory, const struct alarm_clause *clause, int64_t since)
+{
+	for (size_t i = 0; i < memory->count; i++)
+		if (same(&memory->trouble[i].clause, clause))
+			return &memory->trouble[i];
+	memory->trouble = xrealloc(memory->trouble, (memory->count + 1) * sizeof *memory->trouble);
+	struct alarm_trouble *new = &memory->trouble[memory->count++];
+	*new = (struct alarm_trouble){.clause = *clause, .since = since};
+	new->clause.text = xstrdup(clause->text);
+	return new;
+}
+
 static void compare(struct alarm_memory *memory, const struct alarm_facts *facts)
 {
-	size_t kept = 0, old = memory->count;
-	for (size_t i = 0; i < old; i++)
+	size_t kept = 0;
+	for (size_t i = 0; i < memory->count; i++)
 		look_again(&memory->trouble[i], facts);
-	for (size_t k = 0; k < facts->count; k++) {
-		size_t i = 0;
-		while (i < old && !same(&memory->trouble[i].clause, &facts->wrong[k]))
-			i++;
-		if (i < old)
-			continue;
-		memory->trouble = xrealloc(memory->trouble, (memory->count + 1) * sizeof *memory->trouble);
-		struct alarm_trouble *new = &memory->trouble[memory->count++];
-		*new = (struct alarm_trouble){.clause = facts->wrong[k], .since = facts->now};
-		new->clause.text = xstrdup(new->clause.text);
-	}
+	for (size_t k = 0; k < facts->count; k++)
+		trouble_of(memory, &facts->wrong[k], facts->now);
 	for (size_t i = 0; i < memory->count; i++)
 		if (is_done(&memory->trouble[i], facts->now))
 			free(memory->trouble[i].clause.text);
@@ -275,13 +280,8 @@ static void begin(struct alarm_memory *memory, const struct alarm_facts *facts)
 		alarm_write(memory, facts, "alive");
 }
 
-void alarm_decide(struct alarm_memory *memory, const struct alarm_facts *facts)
+static void tell_wrong(struct alarm_memory *memory, const struct alarm_facts *facts)
 {
-	compare(memory, facts);
-	if (!memory->begun)
-		begin(memory, facts);
-	if (!memory->begun)
-		return;
 	if (choose_new(memory, facts)) {
 		alarm_write(memory, facts, "wrong");
 		note_told(memory, facts->now);
@@ -290,6 +290,16 @@ void alarm_decide(struct alarm_memory *memory, const struct alarm_facts *facts)
 		alarm_write(memory, facts, "still wrong");
 		note_told(memory, facts->now);
 	}
+}
+
+void alarm_decide(struct alarm_memory *memory, const struct alarm_facts *facts)
+{
+	compare(memory, facts);
+	if (!memory->begun)
+		begin(memory, facts);
+	if (!memory->begun)
+		return;
+	tell_wrong(memory, facts);
 	if (choose_well(memory, facts)) {
 		alarm_write(memory, facts, "well");
 		note_well(memory, facts->now);
@@ -300,18 +310,52 @@ void alarm_decide(struct alarm_memory *memory, const struct alarm_facts *facts)
 	}
 }
 
-void alarm_tried(struct alarm_memory *memory, int64_t now, bool failed)
+/* --- outside the cluster ------------------------------------------------------------------ */
+
+void alarm_decide_alone(struct alarm_memory *own, const struct alarm_memory *common, const struct alarm_facts *facts,
+			int node)
 {
-	size_t kept = 0;
-	for (size_t i = 0; i < memory->messages; i++) {
-		struct alarm_message *m = &memory->message[i];
-		if (m->mail || m->hook) {
-			memory->message[kept++] = *m;
-			continue;
-		}
-		alarm_message_free(m);
+	if (!own->alone || own->alone > facts->now) {
+		struct json_object *json = alarm_memory_json(common);
+		uint64_t version = own->version;
+		alarm_memory_free(own);
+		alarm_memory_read(own, json);
+		json_object_put(json);
+		own->version = version;
+		own->alone = facts->now;
 	}
-	memory->messages = kept;
-	memory->tries = failed ? memory->tries + 1 : 0;
-	memory->again = failed ? now + (memory->tries < 6 ? 60 << (memory->tries - 1) : 3600) : 0;
+	own->until = facts->now;
+	compare(own, facts);
+	if (alarm_may_speak(own, node))
+		tell_wrong(own, facts);
+}
+
+/* It is no news for a while if the cluster is still being installed, or somebody works on the node. */
+bool alarm_may_speak(const struct alarm_memory *own, int node)
+{
+	return own->until - own->alone >= (!own->begun || own->drained[node - 1] ? ALARM_PATIENCE : ALARM_ALONE);
+}
+
+bool alarm_has_spoken(const struct alarm_memory *own)
+{
+	for (size_t i = 0; i < own->count; i++)
+		if (own->trouble[i].told > own->alone)
+			return true;
+	return false;
+}
+
+void alarm_merge(struct alarm_memory *common, const struct alarm_memory *own, int node)
+{
+	int64_t known = common->merged[node - 1] > own->alone ? common->merged[node - 1] : own->alone;
+	if (!own->until || own->until == common->merged[node - 1])
+		return;
+	for (const struct alarm_trouble *t = own->trouble; t && t < own->trouble + own->count; t++)
+		if (t->told > known)
+			trouble_of(common, &t->clause, t->since)->told = t->told;
+	for (const struct alarm_message *m = own->message; m && m < own->message + own->messages; m++)
+		if (m->date > known) {
+			alarm_post(common, m->kind, m->date, xstrdup(m->subject), xstrdup(m->text));
+			common->message[common->messages - 1].waits = m->waits;
+		}
+	common->merged[node - 1] = own->until;
 }

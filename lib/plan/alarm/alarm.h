@@ -17,6 +17,8 @@
 #define ALARM_LOGIN_FILE "/etc/ringlet/alarm.curl" /* the mail server's user and password, as settings of curl */
 /* Adds one of them: name = "value", and the end of the line. */
 void alarm_setting(struct text *text, const char *name, const char *value);
+/* Adds the value of a header of mail or HTTP, which has only plain characters. */
+void alarm_header(struct text *text, const char *value);
 
 /* It starts the looks; without [alarm] a node does not have it. */
 #define ALARM_TIMER_LINK "/etc/systemd/system/timers.target.wants/ringlet-alarm.timer"
@@ -31,6 +33,13 @@ void alarm_setting(struct text *text, const char *name, const char *value);
 #define ALARM_MONTH 2592000  /* seconds between two signs of life */
 #define ALARM_PATIENCE 3600  /* seconds that a new cluster has to become healthy */
 #define ALARM_MESSAGES_MAX 8 /* that wait for delivery */
+#define ALARM_FAILING 300    /* seconds of failed tries after which a channel is complained of */
+#define ALARM_ALONE 300	     /* seconds that a node outside the cluster waits before it speaks for itself */
+#define ALARM_PULSE 300	     /* seconds after which a node tells the others again that it looks */
+#define ALARM_STALE 1200     /* seconds without that, after which it does not */
+
+/* The channels by number: the mail, the web hooks from 1 on, and the heartbeat, which takes no messages. */
+enum { ALARM_MAIL, ALARM_HEARTBEAT = HOOKS_MAX + 1, ALARM_CHANNELS };
 
 struct alarm_clause {
 	int node; /* whose it is; 0: the cluster's */
@@ -65,7 +74,15 @@ struct alarm_message {
 	int64_t date;
 	char *kind; /* "wrong", "still wrong", "well", "alive", "test" */
 	char *subject, *text;
-	bool mail, hook; /* it is still to be delivered there */
+	unsigned waits; /* a bit for each channel that has not taken it yet */
+};
+
+/* All null while it works. */
+struct alarm_channel {
+	unsigned tries;	      /* that failed in a row */
+	int64_t since, tried; /* the first and the last of them */
+	int64_t again;	      /* when to try again */
+	char why[160];
 };
 
 struct alarm_memory {
@@ -78,8 +95,9 @@ struct alarm_memory {
 	size_t count;
 	struct alarm_message *message;
 	size_t messages;
-	int64_t again;	/* when to try the delivery again */
-	unsigned tries; /* that failed in a row */
+	struct alarm_channel channel[ALARM_CHANNELS];
+	int64_t alone, until;	   /* in a node's own memory: its first and last look outside the cluster; else 0 */
+	int64_t merged[NODES_MAX]; /* "until" of that node's own memory, when this one took it in */
 };
 
 /* Adds what a node complains about, unless other nodes know better or have said the same. */
@@ -91,8 +109,51 @@ void alarm_facts_free(struct alarm_facts *facts);
 /* Adds new messages to the memory, to be delivered by mail and hook. */
 void alarm_decide(struct alarm_memory *memory, const struct alarm_facts *facts);
 
-/* After an attempt to deliver: forgets what has arrived everywhere, and says when to try the rest. */
-void alarm_tried(struct alarm_memory *memory, int64_t now, bool failed);
+/*
+ * For a node that Pacemaker does not join to the others. It tells what it sees by a memory of its own, which begins as
+ * a copy of the common one. It gives no all-clear, because it sees too little.
+ */
+void alarm_decide_alone(struct alarm_memory *own, const struct alarm_memory *common, const struct alarm_facts *facts,
+			int node);
+/* Has it been outside for so long that it delivers? */
+bool alarm_may_speak(const struct alarm_memory *own, int node);
+/* Has it told people anything in that time? */
+bool alarm_has_spoken(const struct alarm_memory *own);
+/* When the node is back, the common memory takes that in, with what still waits. So the all-clear comes once. */
+void alarm_merge(struct alarm_memory *common, const struct alarm_memory *own, int node);
+
+/* ---- alarm_sender.c ---- */
+
+/*
+ * The node that speaks for all: the first one in the cluster that looks. 0: this node is outside the cluster.
+ * looked: when each node last said that it looks; 0: it has said nothing; -1: it does not say when, as in 0.2.0.
+ */
+int alarm_speaker(const struct health_facts *facts, const int64_t looked[NODES_MAX], int64_t now);
+bool alarm_is_stale(int64_t looked, int64_t now);
+/* A node that can be reached over the ring, another one for each turn. 0: there is none. */
+int alarm_other_node(const struct health_facts *facts, unsigned turn);
+
+/* ---- alarm_channel.c ---- */
+
+bool alarm_has_channel(const struct profile *profile, int channel);
+/* "mail", "web hook", "web hook 2", "heartbeat". For the caller to free. */
+char *alarm_channel_name(int channel);
+/* Forgets channels that the profile does not have. Those that failed before it was changed are due at once. */
+void alarm_channels_follow(struct alarm_memory *memory, const struct profile *profile, int64_t changed);
+/* The message that this channel is to get now; NULL: none. */
+const struct alarm_message *alarm_due(const struct alarm_memory *memory, int channel, int64_t now);
+/* After an attempt to deliver that message, which may be freed here. why it failed; NULL: it has arrived. */
+void alarm_tried(struct alarm_memory *memory, int channel, int64_t now, const char *why);
+/* A line for each channel that has failed for a while. For the caller to free. */
+char *alarm_complaints(const struct alarm_memory *memory);
+/* Would people hear of a trouble, by one channel at least? */
+bool alarm_works(const struct alarm_memory *memory, const struct profile *profile);
+
+/* ---- alarm_memory.c ---- */
+
+struct json_object *alarm_message_json(const struct alarm_message *message);
+struct alarm_message alarm_message_read(struct json_object *json);
+void alarm_message_free(struct alarm_message *message);
 
 /* The memory as JSON, and back. An unreadable text gives an empty memory. */
 struct json_object *alarm_memory_json(const struct alarm_memory *memory);

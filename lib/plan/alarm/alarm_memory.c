@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What is remembered between two looks, and its form as JSON. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,7 +38,7 @@ void alarm_post(struct alarm_memory *memory, const char *kind, int64_t date, cha
 		alarm_message_free(&memory->message[0]);
 		memmove(&memory->message[0], &memory->message[1], --memory->messages * sizeof *memory->message);
 	}
-	*add_message(memory) = (struct alarm_message){date, xstrdup(kind), subject, text, true, true};
+	*add_message(memory) = (struct alarm_message){date, xstrdup(kind), subject, text, (1U << ALARM_HEARTBEAT) - 1};
 }
 
 /* --- writing ------------------------------------------------------------------------------ */
@@ -56,38 +57,63 @@ static struct json_object *trouble_json(const struct alarm_trouble *t)
 	return o;
 }
 
-static struct json_object *message_json(const struct alarm_message *m)
+/* "mail" and "hook" are all that 0.2.0 knows. */
+struct json_object *alarm_message_json(const struct alarm_message *m)
 {
 	struct json_object *o = json_object_new_object();
 	json_put_number(o, "date", m->date);
 	json_put_string(o, "kind", m->kind);
 	json_put_string(o, "subject", m->subject);
 	json_put_string(o, "text", m->text);
-	json_put_bool(o, "mail", m->mail);
-	json_put_bool(o, "hook", m->hook);
+	json_put_bool(o, "mail", m->waits & 1U << ALARM_MAIL);
+	json_put_bool(o, "hook", m->waits & 1U << 1);
+	json_put_number(o, "more-hooks", m->waits >> 2);
 	return o;
+}
+
+static struct json_object *channels_json(const struct alarm_memory *memory)
+{
+	struct json_object *list = json_object_new_array();
+	for (const struct alarm_channel *c = memory->channel; c < memory->channel + ALARM_CHANNELS; c++) {
+		if (!c->tries)
+			continue;
+		struct json_object *o = json_object_new_object();
+		json_put_number(o, "channel", c - memory->channel);
+		json_put_number(o, "tries", c->tries);
+		json_put_number(o, "since", c->since);
+		json_put_number(o, "tried", c->tried);
+		json_put_number(o, "again", c->again);
+		json_put_string(o, "why", c->why);
+		json_object_array_add(list, o);
+	}
+	return list;
 }
 
 struct json_object *alarm_memory_json(const struct alarm_memory *memory)
 {
 	struct json_object *o = json_object_new_object(), *drained = json_object_new_array(),
-			   *troubles = json_object_new_array(), *messages = json_object_new_array();
+			   *troubles = json_object_new_array(), *messages = json_object_new_array(),
+			   *merged = json_object_new_array();
 	json_put_number(o, "version", (int64_t)memory->version);
 	json_put_number(o, "first", memory->first);
 	json_put_number(o, "begun", memory->begun);
 	json_put_number(o, "alive", memory->alive);
-	json_put_number(o, "again", memory->again);
-	json_put_number(o, "tries", memory->tries);
+	json_put_number(o, "alone", memory->alone);
+	json_put_number(o, "until", memory->until);
+	for (int i = 0; i < NODES_MAX; i++)
+		json_object_array_add(merged, json_object_new_int64(memory->merged[i]));
 	for (int i = 0; i < NODES_MAX; i++)
 		if (memory->drained[i])
 			json_object_array_add(drained, json_object_new_int(i + 1));
 	for (size_t i = 0; i < memory->count; i++)
 		json_object_array_add(troubles, trouble_json(&memory->trouble[i]));
 	for (size_t i = 0; i < memory->messages; i++)
-		json_object_array_add(messages, message_json(&memory->message[i]));
+		json_object_array_add(messages, alarm_message_json(&memory->message[i]));
 	json_object_object_add(o, "drained", drained);
 	json_object_object_add(o, "troubles", troubles);
 	json_object_object_add(o, "messages", messages);
+	json_object_object_add(o, "channels", channels_json(memory));
+	json_object_object_add(o, "merged", merged);
 	return o;
 }
 
@@ -133,18 +159,40 @@ static void take_trouble(struct alarm_memory *memory, struct json_object *o)
 	};
 }
 
+static void take_channel(struct alarm_memory *memory, struct json_object *o)
+{
+	if (number(o, "channel") >= ALARM_CHANNELS)
+		return;
+	struct alarm_channel *c = &memory->channel[number(o, "channel")];
+	c->tries = (unsigned)number(o, "tries");
+	c->since = number(o, "since");
+	c->tried = number(o, "tried");
+	c->again = number(o, "again");
+	snprintf(c->why, sizeof c->why, "%s", json_string(o, "why"));
+}
+
+struct alarm_message alarm_message_read(struct json_object *o)
+{
+	unsigned waits =
+		(unsigned)flag(o, "mail") | (unsigned)flag(o, "hook") << 1 | (unsigned)number(o, "more-hooks") << 2;
+	return (struct alarm_message){number(o, "date"), string(o, "kind"), string(o, "subject"), string(o, "text"),
+				      waits & ((1U << ALARM_HEARTBEAT) - 1)};
+}
+
 void alarm_memory_read(struct alarm_memory *memory, struct json_object *json)
 {
 	struct json_object *drained = json_member(json, "drained", json_type_array),
 			   *troubles = json_member(json, "troubles", json_type_array),
-			   *messages = json_member(json, "messages", json_type_array);
+			   *messages = json_member(json, "messages", json_type_array),
+			   *channels = json_member(json, "channels", json_type_array),
+			   *merged = json_member(json, "merged", json_type_array);
 	*memory = (struct alarm_memory){
 		.version = (uint64_t)number(json, "version"),
 		.first = number(json, "first"),
 		.begun = number(json, "begun"),
 		.alive = number(json, "alive"),
-		.again = number(json, "again"),
-		.tries = (unsigned)number(json, "tries"),
+		.alone = number(json, "alone"),
+		.until = number(json, "until"),
 	};
 	for (size_t i = 0; i < length(drained); i++) {
 		int node = json_object_get_int(json_object_array_get_idx(drained, i));
@@ -153,10 +201,10 @@ void alarm_memory_read(struct alarm_memory *memory, struct json_object *json)
 	}
 	for (size_t i = 0; i < length(troubles); i++)
 		take_trouble(memory, json_object_array_get_idx(troubles, i));
-	for (size_t i = 0; i < length(messages) && i < ALARM_MESSAGES_MAX; i++) {
-		struct json_object *o = json_object_array_get_idx(messages, i);
-		*add_message(memory) =
-			(struct alarm_message){number(o, "date"), string(o, "kind"), string(o, "subject"),
-					       string(o, "text"), flag(o, "mail"),   flag(o, "hook")};
-	}
+	for (size_t i = 0; i < length(messages) && i < ALARM_MESSAGES_MAX; i++)
+		*add_message(memory) = alarm_message_read(json_object_array_get_idx(messages, i));
+	for (size_t i = 0; i < length(channels); i++)
+		take_channel(memory, json_object_array_get_idx(channels, i));
+	for (size_t i = 0; i < length(merged) && i < NODES_MAX; i++)
+		memory->merged[i] = json_object_get_int64(json_object_array_get_idx(merged, i));
 }

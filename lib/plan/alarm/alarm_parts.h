@@ -14,6 +14,5 @@ void alarm_write(struct alarm_memory *memory, const struct alarm_facts *facts, c
 
 /* Takes over subject and text. If too many wait already, the oldest message is lost. */
 void alarm_post(struct alarm_memory *memory, const char *kind, int64_t date, char *subject, char *text);
-void alarm_message_free(struct alarm_message *message);
 
 #endif

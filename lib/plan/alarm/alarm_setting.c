@@ -5,6 +5,15 @@ void alarm_setting(struct text *text, const char *name, const char *value)
 {
 	text_add(text, "%s = \"", name);
 	for (; *value; value++)
-		text_add(text, "%s%c", *value == '"' || *value == '\\' ? "\\" : "", *value);
+		if (*value == '\n')
+			text_add(text, "\\n");
+		else
+			text_add(text, "%s%c", *value == '"' || *value == '\\' ? "\\" : "", *value);
 	text_add(text, "\"\n");
+}
+
+void alarm_header(struct text *text, const char *value)
+{
+	for (; *value; value++)
+		text_add(text, "%c", *value < ' ' || *value > '~' ? '?' : *value);
 }

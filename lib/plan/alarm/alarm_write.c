@@ -108,7 +108,9 @@ static bool has(const struct alarm_memory *memory, unsigned mark)
 static void add_meaning(struct text *text, const struct alarm_memory *memory, const struct alarm_facts *facts)
 {
 	text_add(text, "\nWhat it means: ");
-	if (has(memory, COMPLAINT_STOPPED))
+	if (memory->alone)
+		text_add(text, "this node is outside the cluster and cannot see whether guests run. Look at it now.\n");
+	else if (has(memory, COMPLAINT_STOPPED))
 		text_add(text, "something that should run does not. Look at it now.\n");
 	else if (has(memory, COMPLAINT_MAINS))
 		text_add(text,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks whether alarms can arrive, as far as a profile tells. `ringctl alarm test` tells the rest. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "plan/cluster/cluster_check.h"
 #include "plan/profile/profile_values.h"
@@ -43,15 +44,43 @@ static void check_mail(struct check *c)
 	}
 }
 
+/* Returns whether the profile has a line for a hook, valid or not. */
+static bool check_hooks(struct check *c)
+{
+	const struct profile *p = c->profile;
+	size_t count = 0, refused = 0;
+	for (int kind = 0; kind < HOOK_KINDS; kind++) {
+		const struct profile_list *list = &p->alarm_hook[kind];
+		refused += list->refused;
+		for (size_t i = 0; i < list->count; i++) {
+			const char *url = list->items[i];
+			check_host(c, list->lines[i], "hook", url);
+			if (++count == HOOKS_MAX + 1)
+				flaw(c, list->lines[i], "there are %zu web hooks; the limit is %d", profile_hooks(p),
+				     HOOKS_MAX);
+			if ((kind == HOOK_TELEGRAM || strstr(url, "//api.telegram.org/")) && !strstr(url, "chat_id="))
+				profile_say(p, c->report, SEVERITY_WARNING, list->lines[i],
+					    "Telegram needs to know the chat; end the URL with "
+					    "/sendMessage?chat_id=NUMBER");
+		}
+	}
+	return count || refused;
+}
+
 void cluster_check_alarm(struct check *c)
 {
 	const struct profile *p = c->profile;
 	check_mail(c);
 	if (p->alarm_server)
 		check_host(c, p->alarm_server_line, "server", p->alarm_server);
-	if (p->alarm_hook)
-		check_host(c, p->alarm_hook_line, "hook", p->alarm_hook);
-	if (p->sign_of_life_line && !p->alarm_mail.count && !p->alarm_mail.refused && !p->alarm_hook_line)
+	bool anybody = check_hooks(c) || p->alarm_mail.count || p->alarm_mail.refused;
+	if (p->alarm_heartbeat)
+		check_host(c, p->alarm_heartbeat_line, "heartbeat", p->alarm_heartbeat);
+	if (p->alarm_heartbeat_line && !anybody)
+		flaw(c, p->alarm_heartbeat_line,
+		     "a heartbeat says that alarms work, but nobody would get them; add 'mail = ADDRESS' or 'hook = "
+		     "URL' to [alarm]");
+	if (p->sign_of_life_line && !anybody)
 		flaw(c, p->sign_of_life_line,
 		     "nobody would get this sign of life; add 'mail = ADDRESS' or 'hook = URL' to [alarm]");
 }

@@ -436,8 +436,19 @@ static void judge_cluster(struct health *health, const struct health_facts *fact
 		health_complain(health, "Corosync is not running");
 	else if (facts->quorate != FACT_YES)
 		judge_quorum(health, facts);
-	if (!facts->pacemaker)
+	if (!facts->pacemaker) {
 		health_complain(health, facts->ha_busy ? "Pacemaker does not answer" : "Pacemaker is not running");
+		health_mark(health, health->count - 1, facts->ha_busy ? 0 : COMPLAINT_STOPPED);
+	}
+}
+
+/* The node that sends knows better. */
+static void judge_alarms(struct health *health, const struct health_facts *facts)
+{
+	size_t first = health->count;
+	if (profile_has_alarm(facts->cluster->profile))
+		repeat(health, facts->alarms_said, health_complain);
+	health_mark(health, first, COMPLAINT_SHARED | COMPLAINT_HEARSAY);
 }
 
 /* A node that has gone on alone, by a person's word, passes too: a restart would stop its guests. */
@@ -502,4 +513,5 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	health_judge_ring(health, facts);
 	judge_nodes(health, facts);
 	judge_cluster(health, facts);
+	judge_alarms(health, facts);
 }

@@ -64,6 +64,7 @@ struct health_facts {
 	/* degrees Celsius, if it has reached the limit that it names itself; 0: it has not, or names none */
 	int processor_hot, memory_hot;
 	/* clauses that other commands found, one a line; NULL: unknown, or none. Not owned */
+	const char *alarms_said;  /* `ringctl alarm`: channels that fail */
 	const char *boot_said;	  /* `ringctl boot`: disks that do not start */
 	const char *older_said;	  /* `ringctl care`: volumes of which an older copy is in use */
 	const char *updates_said; /* updates that are due */
@@ -129,7 +130,8 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
-/* Such a complaint is no reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
+#define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
+/* Or about alarms. Such a complaint is no reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
 bool health_is_about_backups(const char *complaint);
 
 /*

@@ -27,7 +27,7 @@ bool health_needs_backups(const struct profile *profile, const char *guest)
 bool health_is_about_backups(const char *complaint)
 {
 	return starts_with(complaint, "the last backup of ") || starts_with(complaint, "the first backup of ") ||
-	       starts_with(complaint, "the backups ");
+	       starts_with(complaint, "the backups ") || starts_with(complaint, HEALTH_ALARMS_FAIL);
 }
 
 static bool is_overdue(const struct health_facts *facts, const struct ha_guest *guest)

@@ -27,9 +27,17 @@ const char *disk_count_format(const struct profile *profile, char text[DISK_COUN
 	return text;
 }
 
+size_t profile_hooks(const struct profile *profile)
+{
+	size_t count = 0;
+	for (int kind = 0; kind < HOOK_KINDS; kind++)
+		count += profile->alarm_hook[kind].count;
+	return count;
+}
+
 bool profile_has_alarm(const struct profile *profile)
 {
-	return profile->alarm_mail.count || profile->alarm_hook;
+	return profile->alarm_mail.count || profile_hooks(profile);
 }
 
 bool profile_has_ups(const struct profile *profile)

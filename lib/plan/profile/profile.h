@@ -64,6 +64,10 @@ struct profile_list {
 	size_t refused; /* how many more lines there were, with wrong values */
 };
 
+#define HOOKS_MAX 8
+/* The services whose web hooks want a form of their own. */
+enum hook_kind { HOOK_ANY, HOOK_SLACK, HOOK_TEAMS, HOOK_DISCORD, HOOK_TELEGRAM, HOOK_NTFY, HOOK_GOTIFY, HOOK_KINDS };
+
 struct profile_node {
 	char *name;
 	int line; /* of its section */
@@ -196,8 +200,9 @@ struct profile {
 	int alarm_server_line;
 	char *alarm_user; /* its password is in the secrets; NULL: the server wants none */
 	int alarm_user_line;
-	char *alarm_hook; /* URL; NULL: none */
-	int alarm_hook_line;
+	struct profile_list alarm_hook[HOOK_KINDS]; /* URLs, by the key that names them */
+	char *alarm_heartbeat;			    /* URL; NULL: none */
+	int alarm_heartbeat_line;
 	enum sign_of_life sign_of_life;
 	int sign_of_life_line;
 
@@ -269,6 +274,7 @@ const char *disk_count_format(const struct profile *profile, char text[DISK_COUN
 
 /* Alarms are wanted. */
 bool profile_has_alarm(const struct profile *profile);
+size_t profile_hooks(const struct profile *profile); /* of all kinds */
 /* There is a UPS that the nodes watch. */
 bool profile_has_ups(const struct profile *profile);
 /* All nodes ask the same UPS, over the network. */

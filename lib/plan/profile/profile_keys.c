@@ -45,6 +45,9 @@ static const char *const ciphers[] = {"auto", "3", "17", NULL};
 /* Each line with this key adds one item. */
 #define LIST(owner, member) .take = take_item, PLACE(owner, member, struct profile_list), .repeatable = true
 #define UPS_SETTING .take = take_setting, PLACE(profile, ups_option, struct profile_list), .check = ups_setting_flaw
+/* Such an address often contains the right to use it. */
+#define HOOK(kind)                                                                                                     \
+	LIST(profile, alarm_hook[kind]), .check = hook_flaw, .secret = true, .example = "https://example.com/alarm"
 
 const struct profile_key profile_keys[] = {
 	{"cluster", "name", TEXT(profile, name, cluster_name_flaw), .example = "office"},
@@ -116,8 +119,15 @@ const struct profile_key profile_keys[] = {
 	{"alarm", "from", TEXT(profile, alarm_from, mail_address_flaw), .example = "ringlet@example.com"},
 	{"alarm", "server", TEXT(profile, alarm_server, mail_server_flaw), .example = "smtp.example.com"},
 	{"alarm", "user", TEXT(profile, alarm_user, mail_user_flaw), .example = "ringlet@example.com"},
-	/* Such an address often contains the right to use it. */
-	{"alarm", "hook", TEXT(profile, alarm_hook, hook_flaw), .secret = true, .example = "https://example.com/alarm"},
+	{"alarm", "hook", HOOK(HOOK_ANY)},
+	{"alarm", "slack", HOOK(HOOK_SLACK)},
+	{"alarm", "teams", HOOK(HOOK_TEAMS)},
+	{"alarm", "discord", HOOK(HOOK_DISCORD)},
+	{"alarm", "telegram", HOOK(HOOK_TELEGRAM)},
+	{"alarm", "ntfy", HOOK(HOOK_NTFY)},
+	{"alarm", "gotify", HOOK(HOOK_GOTIFY)},
+	{"alarm", "heartbeat", TEXT(profile, alarm_heartbeat, hook_flaw), .secret = true,
+	 .example = "https://example.com/ping"},
 	{"alarm", "sign-of-life", WORD(profile, sign_of_life, signs)},
 
 	{"backup", "to", take_place, FIELD(profile, backup_to, char *),

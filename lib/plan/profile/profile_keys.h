@@ -38,7 +38,7 @@ struct profile_key {
 
 /* By section; the last row is null. */
 extern const struct profile_key profile_keys[];
-#define PROFILE_KEYS_MAX 96
+#define PROFILE_KEYS_MAX 128
 
 const char *profile_key_example(const struct profile_key *key);
 

@@ -134,7 +134,22 @@ static void unknown_key(struct reader *reader, const char *name)
 	text_free(&all);
 }
 
-static void take_pair(struct reader *reader, const char *name, const char *value)
+/* Mail programs put "; " between addresses. It stays a comment, because nodes have stored such profiles. */
+static void doubt_comment(struct reader *reader, const struct profile_key *key, const char *comment)
+{
+	if (!key->repeatable || !key->check || !comment || *comment != ';')
+		return;
+	comment += 1 + strspn(comment + 1, " \t");
+	char *word = xstrndup(comment, strcspn(comment, " \t;,"));
+	if (strchr(word, '.') && !ends_with(word, ".") && !key->check(word))
+		profile_say(reader->in.profile, reader->in.report, SEVERITY_WARNING, reader->in.line,
+			    "what follows ';' is a comment and is left out; if it is a second value, give it a line "
+			    "of its own: %s = ...",
+			    key->name);
+	free(word);
+}
+
+static void take_pair(struct reader *reader, const char *name, const char *value, const char *comment)
 {
 	if (reader->in.unknown)
 		return;
@@ -157,6 +172,7 @@ static void take_pair(struct reader *reader, const char *name, const char *value
 		*seen = reader->in.line;
 		reader->in.key = key;
 		key->take(&reader->in, value);
+		doubt_comment(reader, key, comment);
 	}
 }
 
@@ -189,7 +205,7 @@ static void take_line(struct reader *reader, struct conf *conf)
 	if (conf->raw_length > LINE_MAX_BYTES) {
 		flaw(&reader->in, "this line has %zu characters; the limit is %d", conf->raw_length, LINE_MAX_BYTES);
 	} else if (conf->key) {
-		take_pair(reader, conf->key, conf->value);
+		take_pair(reader, conf->key, conf->value, conf->comment);
 	} else {
 		if (conf->flaw)
 			flaw(&reader->in, "%s", conf->flaw);

@@ -56,13 +56,37 @@ static void put_time(int64_t date)
 	printf("%s  ", text);
 }
 
+static void show_waiting(const struct alarm_memory *memory)
+{
+	bool failed = false;
+	for (int c = 0; c < ALARM_HEARTBEAT; c++)
+		failed |= memory->channel[c].tries > 0;
+	if (memory->messages)
+		printf("Not delivered yet%s:\n", failed ? "; journalctl -u ringlet-alarm says why" : "");
+	for (size_t i = 0; i < memory->messages; i++) {
+		put_time(memory->message[i].date);
+		puts(memory->message[i].subject);
+	}
+	for (int c = 0; c < ALARM_CHANNELS; c++) {
+		char *name = alarm_channel_name(c);
+		if (memory->channel[c].tries)
+			printf("The last try by %s failed: %s\n", name, memory->channel[c].why);
+		free(name);
+	}
+}
+
 static int show(const struct self *self, const char *root)
 {
-	struct alarm_memory memory;
+	struct alarm_kept kept;
 	size_t known = 0;
-	alarm_memory_load(&memory, root);
-	for (size_t i = 0; i < memory.count; i++) {
-		const struct alarm_trouble *t = &memory.trouble[i];
+	alarm_load(&kept, root, ALARM_OWN);
+	if (!kept.memory.alone) {
+		alarm_kept_free(&kept);
+		alarm_load(&kept, root, ALARM_COMMON);
+	}
+	const struct alarm_memory *memory = &kept.memory;
+	for (size_t i = 0; i < memory->count; i++) {
+		const struct alarm_trouble *t = &memory->trouble[i];
 		if (!t->told)
 			continue;
 		if (!known++)
@@ -71,18 +95,13 @@ static int show(const struct self *self, const char *root)
 		printf("%s%s%s\n", t->clause.node ? self->cluster.node[t->clause.node - 1].name : "",
 		       t->clause.node ? ": " : "", t->clause.text);
 	}
-	if (memory.messages)
-		printf("Not delivered yet%s:\n", memory.tries ? "; journalctl -u ringlet-alarm says why" : "");
-	for (size_t i = 0; i < memory.messages; i++) {
-		put_time(memory.message[i].date);
-		puts(memory.message[i].subject);
-	}
-	if (!known && !memory.messages)
-		puts(memory.begun
+	show_waiting(memory);
+	if (!known && !memory->messages)
+		puts(memory->begun
 			     ? "People know of nothing that is wrong, and nothing waits for delivery."
 			     : "No message was sent yet: the first one comes when the cluster is healthy, or after "
 			       "an hour.");
-	alarm_memory_free(&memory);
+	alarm_kept_free(&kept);
 	return EXIT_FINE;
 }
 
@@ -107,6 +126,8 @@ static int alarm_do(const struct self *self, const char *root, const char *word,
 		return show(self, root);
 	if (strcmp(word, "test") == 0)
 		return test(self, root);
+	if (strcmp(word, "send") == 0)
+		return alarm_send_for_other(self, root, text);
 	return text ? note(root, text) : alarm_look(self, root);
 }
 
@@ -119,12 +140,14 @@ int cmd_alarm(int argc, char **argv)
 	if (status >= 0)
 		return status;
 	const char *word = words.word[0], *text = words.word[1];
-	bool notes = word && strcmp(word, "note") == 0;
-	if (word && !notes && strcmp(word, "test") != 0 && strcmp(word, "look") != 0)
+	bool notes = word && strcmp(word, "note") == 0, sends = word && strcmp(word, "send") == 0;
+	if (word && !notes && !sends && strcmp(word, "test") != 0 && strcmp(word, "look") != 0)
 		return option_wrong(OPTION_NO_SUBCOMMAND, word);
 	if (notes && (!text || !*text))
 		return option_wrong("the text of the note is missing");
-	if (!notes && text)
+	if (sends && !text)
+		return option_wrong("the number of the channel is missing");
+	if (!notes && !sends && text)
 		return option_wrong(OPTION_UNEXPECTED, text);
 	if (self_load_or_say(&self, root) < 0)
 		return EXIT_TROUBLE;

@@ -9,7 +9,7 @@
 
 /* ---- alarm_share.c: what the nodes tell each other, by Pacemaker's attribute managers ---- */
 
-/* What one node says: {"wrong": [{"text", "marks"}], "memory": {...}}. NULL: nothing. */
+/* What one node says: {"wrong": [{"text", "marks"}], "looked": TIME, "memory": {...}, "own": {...}}. NULL: nothing. */
 struct alarm_words {
 	struct json_object *node[NODES_MAX];
 };
@@ -21,12 +21,51 @@ void alarm_words_free(struct alarm_words *words);
 /* Says it to the other nodes, unless they know. Takes over mine. */
 void alarm_say(const struct alarm_words *words, const struct self *self, const char *root, struct json_object *mine);
 
-/* ---- alarm_look.c ---- */
+/* ---- alarm_store.c ---- */
 
-/* Looks at the cluster, and sends what is to be sent if this node speaks for all. An exit status. */
-int alarm_look(const struct self *self, const char *root);
 /* Notes an event, which the next look tells. 0, or -1 with a report. */
 int alarm_note(const char *root, const char *text, struct report *report);
-void alarm_memory_load(struct alarm_memory *memory, const char *root);
+/* Calls take for each event of the last day. */
+void alarm_events_read(const char *root, int64_t now, void (*take)(void *user, int64_t date, const char *text),
+		       void *user);
+
+#define ALARM_COMMON "alarm"	/* the memory of all nodes */
+#define ALARM_OWN "alarm-alone" /* this node's, of a time outside the cluster */
+
+/* A memory and its file. */
+struct alarm_kept {
+	struct alarm_memory memory;
+	const char *root, *name;
+	char *last; /* its text when it was saved */
+};
+
+void alarm_load(struct alarm_kept *kept, const char *root, const char *name);
+/* Takes and saves this memory if it is newer. json may be NULL. */
+void alarm_take(struct alarm_kept *kept, struct json_object *json);
+/* Saves the memory as a new version, if it has changed. */
+void alarm_keep(struct alarm_kept *kept);
+/* Empties it, and removes its file. */
+void alarm_drop(struct alarm_kept *kept);
+void alarm_kept_free(struct alarm_kept *kept);
+
+/* ---- alarm_deliver.c ---- */
+
+struct alarm_job {
+	const struct self *self;
+	const char *root;
+	const struct health_facts *facts;
+};
+
+/* Gives each channel what is due. */
+void alarm_deliver(const struct alarm_job *job, struct alarm_kept *kept);
+/* Sends the heartbeat, if the profile has one and alarms work. */
+void alarm_beat(const struct alarm_job *job, struct alarm_kept *kept);
+/* ringctl alarm send CHANNEL. An exit status. */
+int alarm_send_for_other(const struct self *self, const char *root, const char *channel);
+
+/* ---- alarm_look.c ---- */
+
+/* Looks at the cluster, and sends what this node has to send. An exit status. */
+int alarm_look(const struct self *self, const char *root);
 
 #endif

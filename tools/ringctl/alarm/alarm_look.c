@@ -2,7 +2,7 @@
 /*
  * The look of each minute. Every node says what is wrong with it. The first one that is in the cluster speaks for all:
  * it collects that, decides what people have to know, and sends it. Its memory goes to the others, so that the next one
- * can go on if it dies.
+ * can go on if it dies. A node outside the cluster hears nobody, and speaks for itself.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,106 +12,39 @@
 
 #include "alarm_do.h"
 #include "base/json.h"
-#include "base/num.h"
-#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/alarm/metrics.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
-#include "sys/alarm_send.h"
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
 
-#define MEMORY "/var/lib/ringlet/alarm"	       /* JSON (alarm_memory_json) */
-#define EVENTS "/var/lib/ringlet/alarm-events" /* a line each: seconds since 1970, a blank, and the text */
-#define EVENTS_LIMIT (64 << 10)		       /* bytes */
-#define ECHO_PATIENCE 700		       /* ms, as ringctl status */
+#define ECHO_PATIENCE 700 /* ms, as ringctl status */
 
-/* --- events ------------------------------------------------------------------------------- */
+struct look {
+	struct alarm_job job;
+	struct alarm_words words;
+	int64_t looked[NODES_MAX]; /* as alarm_speaker() wants it */
+	struct alarm_kept common, own;
+	struct alarm_facts all;
+};
 
-/* Calls take for each event of the last day. */
-static void events_read(const char *root, int64_t now, void (*take)(void *user, int64_t date, const char *text),
-			void *user)
+/* --- what the others say ------------------------------------------------------------------ */
+
+/* Takes the newest memory that any node has. Returns true if all others have an older one, or none. */
+static bool hear(struct look *look)
 {
-	char *path = xasprintf("%s" EVENTS, root), *text = read_file(path, NULL, EVENTS_LIMIT), *rest = text, *line;
-	while ((line = strsep(&rest, "\n"))) {
-		char *end;
-		long long date = strtoll(line, &end, 10);
-		if (*end == ' ' && end[1] && date <= now && now - date < ALARM_DAY)
-			take(user, date, end + 1);
-	}
-	free(text);
-	free(path);
-}
-
-static void keep_event(void *user, int64_t date, const char *text)
-{
-	text_add(user, "%lld %s\n", (long long)date, text);
-}
-
-int alarm_note(const char *root, const char *text, struct report *report)
-{
-	struct text all = TEXT_NULL;
-	int64_t now = time(NULL);
-	char *path = xasprintf("%s" EVENTS, root), *line = xstrndup(text, utf8_cut(text, 500));
-	for (char *s = line; *s; s++)
-		if ((unsigned char)*s < ' ')
-			*s = ' ';
-	events_read(root, now, keep_event, &all);
-	text_add(&all, "%lld %s\n", (long long)now, line);
-	int result = publish_with_folders(path, all.s, all.length, 0644, report);
-	text_free(&all);
-	free(line);
-	free(path);
-	return result;
-}
-
-/* --- memory ------------------------------------------------------------------------------- */
-
-static char *memory_text(const struct alarm_memory *memory)
-{
-	return json_text(alarm_memory_json(memory));
-}
-
-void alarm_memory_load(struct alarm_memory *memory, const char *root)
-{
-	char *path = xasprintf("%s" MEMORY, root), *text = read_file(path, NULL, 1 << 20);
-	struct json_object *json = text ? json_tokener_parse(text) : NULL;
-	alarm_memory_read(memory, json);
-	json_object_put(json);
-	free(text);
-	free(path);
-}
-
-static void memory_save(const struct alarm_memory *memory, const char *root)
-{
-	char *path = xasprintf("%s" MEMORY, root), *text = memory_text(memory);
-	struct report report = REPORT_NULL;
-	publish_with_folders(path, text, strlen(text), 0600, &report);
-	report_print(&report, stderr, false);
-	report_free(&report);
-	free(text);
-	free(path);
-}
-
-/* Takes the newest that any node has. Returns true if others have an older one, or none. */
-static bool memory_agree(struct alarm_memory *memory, const struct alarm_words *words, const char *root)
-{
-	uint64_t own = memory->version, seen = 0;
+	int64_t seen = 0;
+	alarm_words_read(&look->words, look->job.self, look->job.root);
 	for (int i = 0; i < NODES_MAX; i++) {
-		struct alarm_memory other;
-		alarm_memory_read(&other, json_member(words->node[i], "memory", json_type_object));
-		seen = other.version > seen ? other.version : seen;
-		if (other.version > memory->version) {
-			struct alarm_memory old = *memory;
-			*memory = other;
-			other = old;
-		}
-		alarm_memory_free(&other);
+		struct json_object *said = look->words.node[i], *memory = json_member(said, "memory", json_type_object),
+				   *looked = json_member(said, "looked", json_type_int);
+		int64_t version = json_object_get_int64(json_member(memory, "version", json_type_int));
+		seen = version > seen ? version : seen;
+		look->looked[i] = looked ? json_object_get_int64(looked) : said ? -1 : 0;
+		alarm_take(&look->common, memory);
 	}
-	if (memory->version > own)
-		memory_save(memory, root);
-	return memory->version > seen;
+	return look->common.memory.version > (uint64_t)seen;
 }
 
 /* --- what is wrong ------------------------------------------------------------------------ */
@@ -145,7 +78,7 @@ static struct json_object *wrong_here(const struct health *health, const char *r
 			add_wrong(list, steady, health->marks[i]);
 		free(steady);
 	}
-	events_read(root, now, add_event, list);
+	alarm_events_read(root, now, add_event, list);
 	return list;
 }
 
@@ -163,63 +96,47 @@ static void take_wrong(struct alarm_facts *facts, int node, struct json_object *
 	}
 }
 
-static void collect(struct alarm_facts *all, const struct health_facts *facts, const struct alarm_words *words,
-		    struct json_object *here)
+/* Channels that fail are complained of through the others. */
+static void take_channels(struct alarm_facts *all, const struct alarm_memory *memory)
 {
+	char *lines = alarm_complaints(memory), *rest = lines, *line;
+	while ((line = strsep(&rest, "\n")) && *line)
+		alarm_add(all, 0, line, COMPLAINT_SHARED);
+	free(lines);
+}
+
+static void take_node(struct look *look, int node)
+{
+	struct alarm_facts *all = &look->all;
+	struct json_object *wrong = json_member(look->words.node[node - 1], "wrong", json_type_array);
+	bool stale = alarm_is_stale(look->looked[node - 1], all->now);
+	char *silent = xasprintf("%s no longer reports what is wrong with it; to see why, run there: systemctl status "
+				 "ringlet-alarm.timer ringlet-alarm.service",
+				 all->cluster->node[node - 1].name);
+	all->reports[node - 1] = wrong && !stale;
+	if (stale)
+		alarm_add(all, node, silent, COMPLAINT_SHARED);
+	else
+		take_wrong(all, node, wrong);
+	free(silent);
+}
+
+static void collect(struct look *look, struct json_object *here)
+{
+	const struct health_facts *facts = look->job.facts;
+	struct alarm_facts *all = &look->all;
 	struct afford_facts afford;
 	health_afford(&afford, facts);
 	all->can_lose = afford_text(&afford);
 	all->spare = strcmp(all->can_lose, "any one node") == 0;
+	all->reports[facts->node - 1] = true;
 	take_wrong(all, facts->node, here); /* first, because its own words are the newest */
 	for (int i = 0; i < facts->cluster->n; i++) {
-		struct json_object *wrong = json_member(words->node[i], "wrong", json_type_array);
 		bool there = health_joined(facts, i + 1);
 		all->drained[i] = !there ? FACT_UNKNOWN : facts->ha.drained[i] ? FACT_YES : FACT_NO;
-		all->reports[i] = i + 1 == facts->node || (there && wrong);
-		if (all->reports[i] && i + 1 != facts->node)
-			take_wrong(all, i + 1, wrong);
+		if (there && i + 1 != facts->node)
+			take_node(look, i + 1);
 	}
-}
-
-/* --- delivery ----------------------------------------------------------------------------- */
-
-static bool deliver(const struct alarm_sender *sender, struct alarm_message *m)
-{
-	char *said = NULL;
-	if (m->mail && alarm_mail(sender, m, false, &said) == 0)
-		m->mail = false;
-	if (m->mail)
-		fprintf(stderr, "the mail '%s' was not delivered: %s\n", m->subject, said);
-	free(said);
-	said = NULL;
-	if (m->hook && alarm_hook(sender, m, &said) == 0)
-		m->hook = false;
-	if (m->hook)
-		fprintf(stderr, "the web hook did not take '%s': %s\n", m->subject, said);
-	free(said);
-	return !m->mail && !m->hook;
-}
-
-/* In order. After a failure the rest waits, as it would fail, too. */
-static void deliver_all(const struct self *self, const char *root, struct alarm_memory *memory)
-{
-	bool failed = false;
-	int64_t now = time(NULL);
-	if (!memory->messages || (memory->again > now && memory->again - now <= 3600))
-		return;
-	char *login = xasprintf("%s" ALARM_LOGIN_FILE, root);
-	struct alarm_sender sender = {&self->cluster, self->cluster.node[self->node - 1].name, login};
-	for (size_t i = 0; i < memory->messages; i++) {
-		struct alarm_message *m = &memory->message[i];
-		m->mail = m->mail && self->profile.alarm_mail.count;
-		m->hook = m->hook && self->profile.alarm_hook;
-		if (!failed && deliver(&sender, m))
-			printf("told people: %s\n", m->subject);
-		else
-			failed = true;
-	}
-	free(login);
-	alarm_tried(memory, now, failed);
 }
 
 /* --- the look ----------------------------------------------------------------------------- */
@@ -239,55 +156,98 @@ static void write_metrics(const struct health *health, const struct health_facts
 	free(folder);
 }
 
-/* Saves the memory if it has changed. last: its text when it was saved. */
-static void keep(struct alarm_memory *memory, const char *root, char **last)
+/* For ringctl status. */
+static void write_failing(const struct alarm_memory *memory, const char *root)
 {
-	char *text = memory_text(memory);
-	if (strcmp(text, *last) != 0) {
-		memory->version++;
-		memory_save(memory, root);
-		free(text);
-		text = memory_text(memory);
+	struct report report = REPORT_NULL;
+	char *path = xasprintf("%s" GATHER_ALARMS, root), *text = alarm_complaints(memory);
+	if (*text)
+		publish_with_folders(path, text, strlen(text), 0644, &report);
+	else
+		unlink(path);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	free(text);
+	free(path);
+}
+
+static void speak_for_all(struct look *look)
+{
+	struct alarm_memory *memory = &look->common.memory;
+	alarm_merge(memory, &look->own.memory, look->job.self->node);
+	for (int i = 0; i < look->all.cluster->n; i++) {
+		struct alarm_memory own;
+		alarm_memory_read(&own, json_member(look->words.node[i], "own", json_type_object));
+		if (i + 1 != look->job.self->node)
+			alarm_merge(memory, &own, i + 1);
+		alarm_memory_free(&own);
 	}
-	free(*last);
-	*last = text;
+	take_channels(&look->all, memory);
+	alarm_decide(memory, &look->all);
+	alarm_deliver(&look->job, &look->common);
+	alarm_beat(&look->job, &look->common);
 }
 
-/* Keeps a message before it is sent: one that is cut off is sent again, not forgotten. */
-static void speak(const struct self *self, const char *root, struct alarm_memory *memory, struct alarm_facts *all)
+/* It sends no heartbeat, which would hide that the others have stopped. */
+static void speak_alone(struct look *look)
 {
-	char *last = memory_text(memory);
-	alarm_decide(memory, all);
-	keep(memory, root, &last);
-	deliver_all(self, root, memory);
-	keep(memory, root, &last);
-	free(last);
+	int node = look->job.self->node;
+	take_channels(&look->all, &look->own.memory);
+	alarm_decide_alone(&look->own.memory, &look->common.memory, &look->all, node);
+	alarm_keep(&look->own);
+	if (alarm_may_speak(&look->own.memory, node))
+		alarm_deliver(&look->job, &look->own);
 }
 
-static void look(const struct self *self, const char *root, const struct health_facts *facts)
+/* Back in the cluster, a node shows its own memory until the common one has taken it in. */
+static void hand_in(struct look *look, struct json_object *mine)
+{
+	const struct alarm_memory *own = &look->own.memory;
+	if (alarm_has_spoken(own) && own->until != look->common.memory.merged[look->job.self->node - 1])
+		json_object_object_add(mine, "own", alarm_memory_json(own));
+	else if (own->alone)
+		alarm_drop(&look->own);
+}
+
+static void act(struct look *look, struct json_object *here)
+{
+	const struct alarm_job *job = &look->job;
+	struct json_object *mine = json_object_new_object();
+	bool newest = hear(look);
+	int speaker = alarm_speaker(job->facts, look->looked, look->all.now);
+	collect(look, here);
+	if (speaker == job->self->node)
+		speak_for_all(look);
+	if (speaker)
+		hand_in(look, mine);
+	else
+		speak_alone(look);
+	write_failing(speaker ? &look->common.memory : &look->own.memory, job->root);
+	json_object_object_add(mine, "wrong", here);
+	json_put_number(mine, "looked", time(NULL) / ALARM_PULSE * ALARM_PULSE); /* Pacemaker logs each change */
+	if (speaker == job->self->node || newest)
+		json_object_object_add(mine, "memory", alarm_memory_json(&look->common.memory));
+	alarm_say(&look->words, job->self, job->root, mine);
+}
+
+static void look_at(const struct self *self, const char *root, const struct health_facts *facts)
 {
 	struct health health;
-	struct alarm_words words;
-	struct alarm_memory memory;
-	struct alarm_facts all = {
-		.cluster = &self->cluster, .now = time(NULL), .monthly = self->profile.sign_of_life == SIGN_MONTHLY};
+	struct look look = {
+		.job = {self, root, facts},
+		.all = {.cluster = &self->cluster,
+			.now = time(NULL),
+			.monthly = self->profile.sign_of_life == SIGN_MONTHLY},
+	};
 	health_judge(&health, facts);
 	write_metrics(&health, facts, root);
-	alarm_words_read(&words, self, root);
-	alarm_memory_load(&memory, root);
-	struct json_object *mine = json_object_new_object(), *here = wrong_here(&health, root, all.now);
-	bool newest = memory_agree(&memory, &words, root), speaks = health_first_node(facts) == self->node;
-	json_object_object_add(mine, "wrong", here);
-	if (speaks) {
-		collect(&all, facts, &words, here);
-		speak(self, root, &memory, &all);
-	}
-	if (speaks || newest)
-		json_object_object_add(mine, "memory", alarm_memory_json(&memory));
-	alarm_say(&words, self, root, mine);
-	alarm_facts_free(&all);
-	alarm_memory_free(&memory);
-	alarm_words_free(&words);
+	alarm_load(&look.common, root, ALARM_COMMON);
+	alarm_load(&look.own, root, ALARM_OWN);
+	act(&look, wrong_here(&health, root, look.all.now));
+	alarm_facts_free(&look.all);
+	alarm_kept_free(&look.common);
+	alarm_kept_free(&look.own);
+	alarm_words_free(&look.words);
 	health_free(&health);
 }
 
@@ -298,7 +258,7 @@ int alarm_look(const struct self *self, const char *root)
 	gather_local(&facts, root);
 	gather_echo(&facts, root, ECHO_PATIENCE);
 	gather_cluster(&facts, root);
-	look(self, root, &facts);
+	look_at(self, root, &facts);
 	ha_facts_free(&facts.ha);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
 }

@@ -14,8 +14,9 @@ void gather_volumes(struct health_facts *facts, const char *root); /* and where 
 /* All of these, the disks, the ports, and which way the traffic to each node takes. */
 void gather_local(struct health_facts *facts, const char *root);
 
-#define GATHER_OLDER "/var/lib/ringlet/older" /* where `ringctl care` notes its remarks */
-#define GATHER_UPDATES "/run/ringlet/updates" /* where /usr/lib/ringlet/updates notes its remarks */
+#define GATHER_ALARMS "/run/ringlet/alarm-failing" /* where `ringctl alarm` notes its complaints */
+#define GATHER_OLDER "/var/lib/ringlet/older"	   /* where `ringctl care` notes its remarks */
+#define GATHER_UPDATES "/run/ringlet/updates"	   /* where /usr/lib/ringlet/updates notes its remarks */
 
 /* ---- slower ---- */
 

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_ALARM_HOOK_H
+#define RINGLET_ALARM_HOOK_H
+
+/* The web hooks of a profile, and a message as each service wants it. Pure. */
+
+#include "plan/alarm/alarm.h"
+
+struct alarm_hook {
+	const char *url; /* the profile's; a secret. NULL: there is no such hook */
+	enum hook_kind kind;
+};
+
+/* Hooks count from 1, in the order of the profile's lines. */
+struct alarm_hook alarm_hook_of(const struct profile *profile, int number);
+
+struct alarm_request {
+	char *url;
+	char *headers; /* a line each */
+	char *body;
+};
+
+void alarm_request(struct alarm_request *request, struct alarm_hook hook, const char *cluster,
+		   const struct alarm_message *message);
+void alarm_request_free(struct alarm_request *request);
+
+/* A server's answer without what it repeats of the URL's login, path and query. For the caller to free. */
+char *alarm_without_url(const char *answer, const char *url);
+
+#endif

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Delivers what waits. The fault may be this node's own, such as a dead LAN cable, so after each failure another node
+ * tries, asked over the ring:
+ *
+ *   ringctl alarm send CHANNEL     reads the message as JSON, and prints the server's words
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "alarm_do.h"
+#include "base/json.h"
+#include "base/num.h"
+#include "base/option.h"
+#include "plan/cluster/ring_ssh.h"
+#include "ringctl/commands.h"
+#include "ringctl/node_run.h"
+#include "sys/alarm_send.h"
+
+#define PATIENCE 100 /* seconds for the other node; more than its curl has */
+
+/* True if it has arrived. A recipient whom the mail server refuses becomes an event, so the others hear of that. */
+static bool send_here(const struct self *self, const char *root, int channel, const struct alarm_message *message,
+		      char **said)
+{
+	char *login = xasprintf("%s" ALARM_LOGIN_FILE, root);
+	struct alarm_sender sender = {&self->cluster, self->cluster.node[self->node - 1].name, login};
+	int result = alarm_send(&sender, channel, message, said);
+	if (result == ALARM_PARTLY) {
+		struct report report = REPORT_NULL;
+		alarm_note(root, *said, &report);
+		report_print(&report, stderr, false);
+		report_free(&report);
+	}
+	free(login);
+	return result >= 0;
+}
+
+int alarm_send_for_other(const struct self *self, const char *root, const char *number)
+{
+	uint64_t channel;
+	if (!num_parse(number, 0, ALARM_CHANNELS - 1, &channel) || !alarm_has_channel(&self->profile, (int)channel))
+		return option_wrong("the profile has no channel %s", number);
+	struct json_object *json = json_object_from_fd(0);
+	if (!json_member(json, "subject", json_type_string)) {
+		json_object_put(json);
+		return option_wrong("standard input is no message");
+	}
+	char *said;
+	struct alarm_message message = alarm_message_read(json);
+	bool arrived = send_here(self, root, (int)channel, &message, &said);
+	puts(said);
+	free(said);
+	alarm_message_free(&message);
+	json_object_put(json);
+	return arrived ? EXIT_FINE : EXIT_UNWELL;
+}
+
+/* On a connection of its own: a shared one would end with this service, under its other users. */
+static bool send_there(const struct self *self, int node, int channel, const struct alarm_message *message)
+{
+	struct argv argv = ARGV_NULL;
+	char *json = json_text(alarm_message_json(message));
+	ring_ssh(&argv, node_run_patience(self), NULL);
+	argv_add(&argv, RING_SSH_HOST, self->cluster.node[node - 1].name);
+	argv_add(&argv, "ringctl alarm send %d", channel);
+	struct run ssh = {.argv = (const char *const *)argv.word,
+			  .input = json,
+			  .input_length = strlen(json),
+			  .seconds = PATIENCE};
+	bool arrived = run(&ssh) == 0;
+	run_free(&ssh);
+	argv_free(&argv);
+	free(json);
+	return arrived;
+}
+
+/* Tries here, then on the other node whose turn it is. Notes the outcome. */
+static void attempt(const struct alarm_job *job, struct alarm_memory *memory, int channel,
+		    const struct alarm_message *message, unsigned turn)
+{
+	char *said, *name = alarm_channel_name(channel);
+	bool arrived = send_here(job->self, job->root, channel, message, &said);
+	int other = arrived ? 0 : alarm_other_node(job->facts, turn);
+	if (other)
+		arrived = send_there(job->self, other, channel, message);
+	if (!arrived)
+		fprintf(stderr, "%s: '%s' was not delivered: %s\n", name, message->subject, said);
+	else if (channel != ALARM_HEARTBEAT)
+		printf("told people by %s%s%s: %s\n", name, other ? " through " : "",
+		       other ? job->self->cluster.node[other - 1].name : "", message->subject);
+	alarm_tried(memory, channel, time(NULL), arrived ? NULL : said);
+	free(name);
+	free(said);
+}
+
+/* When the profile or the password was last written; 0: unknown. */
+static int64_t changed(const char *root)
+{
+	static const char *const files[] = {"/etc/ringlet/profile.conf", ALARM_LOGIN_FILE};
+	int64_t last = 0;
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+		struct stat st;
+		char *path = xasprintf("%s%s", root, files[i]);
+		if (stat(path, &st) == 0 && st.st_mtime > last && st.st_mtime <= time(NULL))
+			last = st.st_mtime;
+		free(path);
+	}
+	return last;
+}
+
+/* The memory is kept before and after each try: a message that is cut off is sent again, not forgotten. */
+void alarm_deliver(const struct alarm_job *job, struct alarm_kept *kept)
+{
+	struct alarm_memory *memory = &kept->memory;
+	alarm_channels_follow(memory, &job->self->profile, changed(job->root));
+	alarm_keep(kept);
+	for (int failed = 0; failed < 2; failed++) /* a channel that has failed may take minutes to fail again */
+		for (int c = 0; c < ALARM_HEARTBEAT; c++)
+			for (const struct alarm_message *m;
+			     (failed || !memory->channel[c].tries) && (m = alarm_due(memory, c, time(NULL)));) {
+				attempt(job, memory, c, m, memory->channel[c].tries);
+				alarm_keep(kept);
+				if (memory->channel[c].tries)
+					break;
+			}
+}
+
+void alarm_beat(const struct alarm_job *job, struct alarm_kept *kept)
+{
+	struct alarm_message beat = {.kind = (char *)"", .subject = (char *)"alarms work", .text = (char *)""};
+	if (!job->self->profile.alarm_heartbeat || !alarm_works(&kept->memory, &job->self->profile))
+		return;
+	attempt(job, &kept->memory, ALARM_HEARTBEAT, &beat, (unsigned)(time(NULL) / 60));
+	alarm_keep(kept);
+}
