@@ -181,6 +181,11 @@ int virDomainQemuMonitorCommand(virDomainPtr domain, const char *command, char *
 	return VIRSH("qemu-monitor-command", NAME(domain), command);
 }
 
+char *virDomainQemuAgentCommand(virDomainPtr domain, const char *command, int seconds, unsigned flags)
+{
+	return VIRSH("qemu-agent-command", NAME(domain), command, seconds > 0 ? "--timeout" : NULL) ? NULL : said;
+}
+
 /* The test's virsh says "Outgoing", "Backup" or nothing. */
 int virDomainGetJobStats(virDomainPtr domain, int *type, virTypedParameterPtr *values, int *count, unsigned flags)
 {

@@ -16,6 +16,7 @@ int cmd_boot(int argc, char **argv);
 int cmd_kernel(int argc, char **argv);
 int cmd_disk(int argc, char **argv);
 int cmd_guest(int argc, char **argv);
+int cmd_load(int argc, char **argv);
 int cmd_facts(int argc, char **argv);
 int cmd_nics(int argc, char **argv);
 int cmd_volumes(int argc, char **argv);

@@ -11,6 +11,7 @@ static const struct command commands[] = {
 	{"cables", cmd_cables, "show how this node is cabled and what is wrong; blink a port"},
 	{"volumes", cmd_volumes, "show what the two volumes of this node wait for; start or stop them"},
 	{"guest", cmd_guest, "show, create, import, start, stop and move guests"},
+	{"load", cmd_load, "show how busy this node and its guests are, and how full its volumes"},
 	{"backup", cmd_backup, "show the backups of the guests; make one now"},
 	{"restore", cmd_restore, "bring a guest back from a backup"},
 	{"drain", cmd_drain, "move all volumes off a node; switch it off or restart it"},

@@ -182,15 +182,19 @@ static enum guest_lack judge_platform(const struct guest_host *host, const struc
 }
 
 /* A node needs some memory itself, and has no swap. */
+uint64_t guest_host_room(const struct guest_host *host)
+{
+	return host->memory - (host->memory / 4 < 1 << 30 ? host->memory / 4 : 1 << 30);
+}
+
 static char *judge_memory(const struct guest_host *host, uint64_t wanted)
 {
 	char sum[SIZE_TEXT], room[SIZE_TEXT];
-	uint64_t own = host->memory / 4 < 1 << 30 ? host->memory / 4 : 1 << 30;
-	if (!host->memory || wanted <= host->memory - own)
+	if (!host->memory || wanted <= guest_host_room(host))
 		return NULL;
 	return xasprintf("may not fit into the memory of %s (guests would have %s of %s); give guests less memory, or "
 			 "move one",
-			 host->name, size_format(wanted, sum), size_format(host->memory - own, room));
+			 host->name, size_format(wanted, sum), size_format(guest_host_room(host), room));
 }
 
 static char *judge_bridges(const struct guest_host *host, const struct guest_needs *needs)

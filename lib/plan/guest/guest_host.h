@@ -32,6 +32,9 @@ struct guest_host {
 
 void guest_host_free(struct guest_host *host);
 
+/* The bytes of memory that all its guests together can have. */
+uint64_t guest_host_room(const struct guest_host *host);
+
 /* What a guest's definition asks of a node. */
 struct guest_needs {
 	uint64_t memory; /* bytes */

@@ -221,7 +221,7 @@ void guest_ask_host(struct guest_host *host, const struct guest_site *site, int 
 	*host = (struct guest_host){.name = there->name};
 	if (asking == ASK_LATER)
 		utime(path, &(struct utimbuf){0});
-	else if (asking == ASK_NOW || is_old(path))
+	else if (asking == ASK_NOW || (asking == ASK_IF_OLD && is_old(path)))
 		asking = guest_away_ask(site, node, words, 30, &answer, NULL) == 0 ? asking : ASK_LATER;
 	if (answer)
 		keep(path, answer);

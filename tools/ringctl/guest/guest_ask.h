@@ -18,6 +18,7 @@ enum guest_asking {
 	ASK_NOW,
 	ASK_IF_OLD,
 	ASK_LATER, /* the node is away: its last answers count, and are old when it is back */
+	ASK_NEVER, /* its last answers count, and stay as they are */
 };
 
 /*

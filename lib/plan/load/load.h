@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_LOAD_H
+#define RINGLET_LOAD_H
+
+/* How busy a node and its guests are: two readings of counters give rates, and rates make a history. Pure. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* A node has only the first two. Received and sent are seen from the guest. */
+enum load_figure { LOAD_CPU, LOAD_MEMORY, LOAD_READ, LOAD_WRITTEN, LOAD_RECEIVED, LOAD_SENT, LOAD_FIGURES };
+#define LOAD_NODE_FIGURES 2
+extern const char *const load_figure_name[LOAD_FIGURES];
+
+#define LOAD_UNKNOWN (-1.0)
+
+struct load_reading {
+	int64_t time;  /* seconds since 1970 */
+	double uptime; /* of the node, in seconds; 0: this is no reading */
+	uint64_t born; /* differs after each start of a guest, when its counters begin anew */
+	unsigned cpus;
+	double count[LOAD_FIGURES]; /* seconds of processor time, bytes of memory now, and bytes so far; or unknown */
+};
+
+/* Percent of its CPUs, bytes of memory, and bytes a second; or unknown. */
+struct load_rates {
+	double value[LOAD_FIGURES];
+};
+
+enum load_span { LOAD_HOUR, LOAD_DAY, LOAD_SPANS };
+#define LOAD_POINTS_MAX 96
+extern const struct load_scale {
+	const char *name;
+	int step, points; /* seconds of a point, and how many are kept */
+} load_scale[LOAD_SPANS];
+
+#define LOAD_ADDRESSES 4
+#define LOAD_ADDRESS_TEXT 46
+struct load_addresses {
+	char text[LOAD_ADDRESSES][LOAD_ADDRESS_TEXT]; /* IPv4 first; "": no more */
+};
+
+/* All that is kept of a node or a guest. All zeros: nothing yet. */
+struct load_history {
+	struct load_reading last;
+	struct load_rates rates; /* up to that reading */
+	struct load_point {
+		int64_t number; /* its time divided by the step */
+		float sum[LOAD_FIGURES];
+		uint8_t minutes[LOAD_FIGURES];
+	} point[LOAD_SPANS][LOAD_POINTS_MAX];
+	struct load_addresses addresses; /* as the guest's agent gave them */
+	double asked; /* the uptime at which the agent was last asked; 0: not since the guest's start */
+};
+
+/* The average since the last reading that was recorded. Only the memory is known if that reading is of no use. */
+struct load_rates load_rates(const struct load_history *history, const struct load_reading *now);
+
+void load_record(struct load_history *history, const struct load_reading *now);
+
+/* The number of the oldest point that is shown at this time. */
+int64_t load_first_point(enum load_span span, int64_t time);
+/* The average of a point; or unknown. */
+double load_point(const struct load_history *history, enum load_span span, int64_t number, enum load_figure figure);
+
+/*
+ * Takes the answer of a guest's agent to guest-network-get-interfaces, which may be anything. macs: of the guest's
+ * cards, in lower case. Addresses on other interfaces, such as a container's, count only if the cards have none.
+ */
+void load_addresses_read(struct load_addresses *addresses, const char *answer, const char *macs);
+/* From /proc/net/arp, which has only guests that have talked with the node. */
+void load_addresses_overheard(struct load_addresses *addresses, const char *arp, const char *macs);
+
+/* ---- a whole node ---- */
+
+struct load_guest {
+	char name[64];
+	int volume;	 /* index into load.volume; -1: none */
+	uint64_t memory; /* bytes that it was given */
+	char macs[8 * 18 + 1];
+	bool agent; /* its guest agent is connected */
+	struct load_reading now;
+	struct load_history history;
+	struct load_addresses overheard;
+};
+
+struct load_volume {
+	const char *name, *other; /* other: the node that has its other replica */
+	double size, free;	  /* bytes; or unknown */
+	double needs;		  /* bytes of memory of its running guests */
+	double spare;		  /* bytes of memory that the other node has left for them; or unknown */
+};
+
+struct load {
+	const char *node;
+	double memory; /* bytes; or unknown */
+	struct load_reading now;
+	struct load_history history;
+	struct load_volume volume[2]; /* those in use here */
+	int volumes;
+	struct load_guest *guest; /* those that run here, by name */
+	size_t guests;
+};
+
+/* The agent's, or else those that were overheard. */
+const struct load_addresses *load_guest_addresses(const struct load_guest *guest);
+
+/* Prometheus's text format. For the caller to free. */
+char *load_metrics(const struct load *load);
+
+#endif

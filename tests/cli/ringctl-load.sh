@@ -1,0 +1,79 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringctl load on a captured tree whose counters and clock move on: rates, history, addresses, and Prometheus's file.
+set -eu
+command -v jq >/dev/null || { echo "jq is not installed"; exit 77; }
+export LD_LIBRARY_PATH=$PWD/build/san/libvirt
+. tests/cli/played-node
+prom=root/var/lib/prometheus/node-exporter
+mkdir -p $prom
+load() { "$ringctl" load "$@" --root root; }
+is() { [ "$(jq -c "$1" said)" = "$2" ] || fail "$1 is $(jq -c "$1" said), not $2"; }
+
+# So long after the node's start, a quarter of its two processors was busy, and web has used half of one of its two.
+at() { # SECONDS [WEB'S-START]
+	local ran=$(($1 - ${2:-0}))
+	line root/proc/uptime "$1.00 0.00"
+	printf 'cpu  %d 0 0 9 9 0 0 0 0 0\ncpu0 0\ncpu1 0\nbtime 1800000000\n' $(($1 * 50)) >root/proc/stat
+	line root/proc/41/stat "41 (qemu) (x 1) S 1 40 40 0 -1 0 0 0 0 0 $((ran * 40)) $((ran * 10)) 0 0 20 0 5 0 ${2:-0}00 9 256 0"
+	printf 'rchar: 1\nread_bytes: %d\nwrite_bytes: %d\ncancelled_write_bytes: 0\n' $((ran * 1024)) $((ran * 2048)) >root/proc/41/io
+	printf 'Inter-|\n face |\nvnet10: 9 9 0 0 0 0 0 0 9 9\n vnet1: %d 1 0 0 0 0 0 0 %d 1\n' $((ran * 30)) $((ran * 40)) |
+		put root/proc/net/dev
+}
+status_of() { # NAME PID
+	line "root/run/libvirt/qemu/$1.xml" "<domstatus state='running' pid='$2'><domain><memory>2097152</memory><vcpu>2</vcpu>
+	<devices><interface><mac address='52:54:00:00:00:0a'/><target dev='vnet1'/></interface>
+	<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel></devices></domain></domstatus>"
+}
+printf 'MemTotal: 8388608 kB\nMemFree: 1 kB\nMemAvailable: 6291456 kB\n' >root/proc/meminfo
+status_of web 41
+status_of dead 42
+put root/proc/net/arp <<'END'
+IP address       HW type     Flags       HW address            Mask     Device
+192.0.2.8        0x1         0x0         52:54:00:00:00:0a     *        br0
+192.0.2.9        0x1         0x2         52:54:00:00:00:0a     *        br0
+END
+play virsh 'echo "$*" >>asked; cat answer'
+play ssh 'echo ssh >>asked; exit 255'
+jq -c . >answer <<'END'
+{"return": [7, {"hardware-address": "02:42:00:00:00:01", "ip-addresses": [{"ip-address": "172.17.0.1"}]},
+ {"hardware-address": "52:54:00:00:00:0A", "ip-addresses": [{"ip-address": "fe80::1"}, {"ip-address": "2001:DB8::7"},
+  {"ip-address": "1\"} 1"}, {"ip-address": "169.254.1.1"}, {"ip-address": "192.0.2.7"}]}]}
+END
+
+# Before the first record there are no rates, and a look asks nobody.
+at 1000
+load --json >said
+is '[.node.cpu, .node.memory, .volumes[0].spare_memory, [.guests[] | .name, .cpu, .addresses]]' '[null,2147483648,null,["web",null,["192.0.2.9"]]]'
+[ ! -e asked ] || fail "$(cat asked)"
+
+# A timer that is late leaves no gap. The agent is asked once, with a time limit.
+line root/run/ringlet/hosts/node3.look 'MemTotal: 2097152 kB'
+for second in 1000 1060 1185; do at $second && load collect; done
+[ "$(cat asked)" = 'qemu-agent-command web {"execute":"guest-network-get-interfaces"} --timeout' ] || fail "$(cat asked)"
+load --json >said
+is '[.node.cpu == 25, (.volumes[0] | .guest_memory, .other, .spare_memory)]' '[true,2147483648,"node3",1610612736]'
+is '.guests[0] | [.cpu == 25, .memory, .read, .written, .received, .sent, .addresses]' '[true,1048576,1024,2048,40,30,["192.0.2.7","2001:db8::7"]]'
+load >said
+grep -q '^r1 .* 2.0 GiB  *node3: no$' said && grep -q '^web  *25 % .* 192.0.2.7$' said || fail "$(cat said)"
+load history web >said
+is '[.hour.from, .hour.sent[-4:], .day.from, .day.read[-2:]]' '[1799997540,[null,30,30,30],1799915400,[null,1024]]'
+grep -qx 'ringlet_guest_cpu_seconds_total{guest="web"} 592.5' $prom/ringlet-load.prom || fail "$(cat $prom/*)"
+! command -v promtool >/dev/null || promtool check metrics <$prom/ringlet-load.prom
+
+# After a new start its counters begin anew, and its addresses may be others. A libvirt that has hung is left alone.
+touch root/run/ringlet/load/libvirt-silent
+at 1245 1200
+load collect
+load --json >said
+is '.guests[0] | [.cpu, .read, .addresses]' '[null,null,["192.0.2.9"]]'
+[ "$(wc -l <asked)" = 1 ] || fail "$(cat asked)"
+
+# An hour later, the old minutes are not taken for new ones. A damaged history begins anew.
+at 4800 1200
+load history web >said
+is '[(.hour.read | unique), (.day.read | unique)]' '[[null],[null,1024]]'
+truncate -s 100 root/run/ringlet/load/guest-web.*
+load history web >said
+is '.day.read | unique' '[null]'
+! load history ../x 2>/dev/null || fail "any name will do"

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Asks guest agents for addresses. An agent serves one request at a time, and shutdowns, snapshots and backups need it
+ * too. virDomainInterfaceAddresses() would wait for ever for one that hangs, so the command is sent with a time limit.
+ */
+#include <libvirt/libvirt-qemu.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "load_do.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "sys/publish.h"
+
+#define AGAIN 290	/* s until an agent is asked again */
+#define YOUNG 600	/* s after a guest's start in which it may still wait for an address */
+#define AGENT_SECONDS 2 /* for one answer */
+#define ALL_SECONDS 10	/* after these, the others wait for the next minute */
+#define SILENT LOAD_FOLDER "/libvirt-silent"
+#define REST 3600 /* s without questions after that, as each one that hangs takes one of libvirt's threads */
+#define TICKS 100 /* a second has these in load_reading.born */
+
+struct turn {
+	struct load_guest **guest; /* who has waited longest comes first */
+	size_t count;
+};
+
+static bool is_due(const struct load_guest *guest)
+{
+	const struct load_history *history = &guest->history;
+	bool waits = !*history->addresses.text[0] && guest->now.uptime - (double)guest->now.born / TICKS < YOUNG;
+	return guest->agent && (history->asked == 0 || waits || guest->now.uptime - history->asked >= AGAIN);
+}
+
+static int by_waiting(const void *a, const void *b)
+{
+	double one = (*(struct load_guest *const *)a)->history.asked,
+	       two = (*(struct load_guest *const *)b)->history.asked;
+	return (one > two) - (one < two);
+}
+
+/* The answer has a line for each guest that was asked: the agent's JSON, or nothing. */
+static int ask(struct hypervisor *h)
+{
+	const struct turn *turn = h->with;
+	const double end = clock_since_start() + ALL_SECONDS;
+	for (size_t i = 0; i < turn->count && clock_since_start() < end; i++) {
+		virDomainPtr domain = VIR(virDomainLookupByName)(h->connection, turn->guest[i]->name);
+		const char *said =
+			domain ? VIR(virDomainQemuAgentCommand)(
+					 domain, "{\"execute\":\"guest-network-get-interfaces\"}", AGENT_SECONDS, 0)
+			       : NULL;
+		text_add(&h->answer, "%.*s\n", said ? (int)strcspn(said, "\n") : 0, said ? said : "");
+		if (domain)
+			VIR(virDomainFree)(domain);
+	}
+	return 0;
+}
+
+/* An agent that is frozen for a backup refuses, and then its guest keeps the addresses that it had. */
+static void take(const struct turn *turn, char *answer)
+{
+	for (size_t i = 0; i < turn->count && answer && *answer; i++) {
+		struct load_guest *guest = turn->guest[i];
+		const char *line = strsep(&answer, "\n");
+		guest->history.asked = guest->now.uptime;
+		if (*line)
+			load_addresses_read(&guest->history.addresses, line, guest->macs);
+	}
+}
+
+bool load_ask_agents(struct load *load, const char *root, struct report *report)
+{
+	struct turn turn = {xcalloc(load->guests + 1, sizeof(struct load_guest *)), 0};
+	char *mark = xasprintf("%s" SILENT, root), *answer = NULL;
+	struct stat st;
+	bool rests = stat(mark, &st) == 0 && llabs((long long)(time(NULL) - st.st_mtime)) < REST;
+	for (size_t i = 0; i < load->guests && !rests; i++)
+		if (is_due(&load->guest[i]))
+			turn.guest[turn.count++] = &load->guest[i];
+	qsort(turn.guest, turn.count, sizeof(struct load_guest *), by_waiting);
+	if (turn.count && hypervisor_do(NULL, HYPERVISOR_SECONDS, ask, &turn, &answer, NULL) == HYPERVISOR_SILENT) {
+		report_warning(report, "libvirt",
+			       "does not answer; guests are not asked for their addresses for an hour");
+		publish_with_folders(mark, "", 0, 0644, report);
+	}
+	bool answered = answer;
+	take(&turn, answer);
+	free(answer);
+	free(mark);
+	free(turn.guest);
+	return answered;
+}

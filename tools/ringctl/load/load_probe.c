@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "load_do.h"
+#include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
+#include "ringctl/guest/guest_ask.h"
+#include "sys/xml.h"
+
+#define RUNNING "/run/libvirt/qemu" /* NAME.xml: <domstatus pid='N'>, with the live <domain> in it */
+
+/* "" if it cannot be read. pid 0: a file of /proc itself. Free it. */
+static char *proc(const char *root, unsigned long pid, const char *file)
+{
+	char *path = pid ? xasprintf("%s/proc/%lu/%s", root, pid, file) : xasprintf("%s/proc/%s", root, file);
+	char *text = read_file(path, NULL, 4 << 20);
+	free(path);
+	return text ? text : xstrdup("");
+}
+
+/* The number behind a word, in that unit; or unknown. */
+static double behind(const char *text, const char *word, double unit)
+{
+	const char *at = strstr(text, word);
+	return at ? strtod(at + strlen(word), NULL) * unit : LOAD_UNKNOWN;
+}
+
+static double seconds_of(double ticks)
+{
+	return ticks / (double)sysconf(_SC_CLK_TCK);
+}
+
+static void probe_node(struct load *load, const char *root)
+{
+	char *stat = proc(root, 0, "stat"), *memory = proc(root, 0, "meminfo"), *uptime = proc(root, 0, "uptime");
+	struct load_reading *now = &load->now;
+	double user, nice, system, irq, soft, available = behind(memory, "MemAvailable:", 1024);
+	for (int f = 0; f < LOAD_FIGURES; f++)
+		now->count[f] = LOAD_UNKNOWN;
+	now->uptime = strtod(uptime, NULL);
+	now->time = (int64_t)(behind(stat, "\nbtime ", 1) + now->uptime);
+	for (const char *at = stat; (at = strstr(at, "\ncpu")); at++)
+		now->cpus++;
+	if (sscanf(stat, "cpu %lf %lf %lf %*f %*f %lf %lf", &user, &nice, &system, &irq, &soft) == 5)
+		now->count[LOAD_CPU] = seconds_of(user + nice + system + irq + soft);
+	load->memory = behind(memory, "MemTotal:", 1024);
+	if (available >= 0)
+		now->count[LOAD_MEMORY] = load->memory - available;
+	free(uptime);
+	free(memory);
+	free(stat);
+}
+
+/* ---- guests ---- */
+
+/* False: there is no such process. Its name, in brackets, may have blanks. */
+static bool probe_process(struct load_reading *now, const char *root, unsigned long pid)
+{
+	char *stat = proc(root, pid, "stat"), *io = proc(root, pid, "io");
+	const char *rest = strrchr(stat, ')');
+	double user, system, pages;
+	unsigned long long born;
+	bool found = rest && sscanf(rest,
+				    ") %*c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %lf %lf %*s %*s %*s %*s %*s %*s "
+				    "%llu %*s %lf",
+				    &user, &system, &born, &pages) == 4;
+	if (found) {
+		now->born = born;
+		now->count[LOAD_CPU] = seconds_of(user + system);
+		now->count[LOAD_MEMORY] = pages * (double)sysconf(_SC_PAGESIZE);
+		now->count[LOAD_READ] = behind(io, "\nread_bytes:", 1);
+		now->count[LOAD_WRITTEN] = behind(io, "\nwrite_bytes:", 1);
+	}
+	free(io);
+	free(stat);
+	return found;
+}
+
+/* ports: /proc/net/dev. What the node's end of a card receives, the guest has sent. */
+static void take_card(struct load_guest *guest, const xmlNode *card, const char *ports)
+{
+	char mac[MAC_TEXT], port[16], title[24], line[200];
+	double in, out;
+	xml_attribute(mac, sizeof mac, xml_child(card, "mac"), "address");
+	xml_attribute(port, sizeof port, xml_child(card, "target"), "dev");
+	size_t length = strlen(guest->macs);
+	snprintf(guest->macs + length, sizeof guest->macs - length, "%s ", mac);
+	snprintf(title, sizeof title, "\n%6s:", port);
+	const char *at = strstr(ports, title);
+	snprintf(line, sizeof line, "%.199s", at ? at + strlen(title) : "");
+	if (sscanf(line, "%lf %*s %*s %*s %*s %*s %*s %*s %lf", &in, &out) == 2) {
+		guest->now.count[LOAD_SENT] += in;
+		guest->now.count[LOAD_RECEIVED] += out;
+	}
+}
+
+static bool is_connected_agent(const xmlNode *channel)
+{
+	char name[32], state[16];
+	xml_attribute(name, sizeof name, xml_child(channel, "target"), "name");
+	xml_attribute(state, sizeof state, xml_child(channel, "target"), "state");
+	return strcmp(name, "org.qemu.guest_agent.0") == 0 && strcmp(state, "connected") == 0;
+}
+
+static uint64_t number_in(const xmlNode *element)
+{
+	xmlChar *text = element ? xmlNodeGetContent(element) : NULL;
+	uint64_t number = text ? strtoull((const char *)text, NULL, 10) : 0;
+	xmlFree(text);
+	return number;
+}
+
+static bool probe_guest(struct load_guest *guest, const char *root, const char *xml, const char *ports)
+{
+	char pid[16];
+	xmlDoc *doc = xml_parse(xml);
+	const xmlNode *status = doc ? xmlDocGetRootElement(doc) : NULL, *domain = xml_child(status, "domain");
+	const xmlNode *devices = xml_child(domain, "devices");
+	xml_attribute(pid, sizeof pid, status, "pid");
+	guest->memory = number_in(xml_child(domain, "memory")) << 10; /* libvirt writes KiB */
+	guest->now.cpus = (unsigned)number_in(xml_child(domain, "vcpu"));
+	for (const xmlNode *c = devices ? devices->children : NULL; c; c = c->next)
+		if (xml_is(c, "interface"))
+			take_card(guest, c, ports);
+		else if (xml_is(c, "channel"))
+			guest->agent |= is_connected_agent(c);
+	xmlFreeDoc(doc);
+	unsigned long number = strtoul(pid, NULL, 10);
+	return number && probe_process(&guest->now, root, number);
+}
+
+/* By the paths in its definition. A guest without any file counts for the first volume. */
+static int volume_of(const struct load *load, const char *name, const char *xml)
+{
+	int found = load->volumes ? 0 : -1;
+	if (load->volumes == 2) {
+		char *folder = xasprintf(GUESTS_FOLDER "/%s/", load->volume[1].name, name);
+		found = strstr(xml, folder) ? 1 : 0;
+		free(folder);
+	}
+	return found;
+}
+
+static int is_status(const struct dirent *entry)
+{
+	return ends_with(entry->d_name, ".xml");
+}
+
+static void probe_guests(struct load *load, const char *root)
+{
+	char *folder = xasprintf("%s" RUNNING, root), *ports = proc(root, 0, "net/dev"),
+	     *arp = proc(root, 0, "net/arp");
+	struct dirent **entry = NULL;
+	int count = scandir(folder, &entry, is_status, alphasort);
+	load->guest = xcalloc(count > 0 ? (size_t)count : 1, sizeof *load->guest);
+	for (int i = 0; i < count; i++) {
+		struct load_guest *guest = &load->guest[load->guests];
+		const char *file = entry[i]->d_name;
+		char *path = xasprintf("%s/%s", folder, file), *xml = read_file(path, NULL, 4 << 20);
+		*guest = (struct load_guest){.now = {.time = load->now.time, .uptime = load->now.uptime}};
+		snprintf(guest->name, sizeof guest->name, "%.*s", (int)(strlen(file) - strlen(".xml")), file);
+		if (xml && !guest_name_wrong(guest->name) && probe_guest(guest, root, xml, ports)) {
+			guest->volume = volume_of(load, guest->name, xml);
+			load_addresses_overheard(&guest->overheard, arp, guest->macs);
+			load->guests++;
+		}
+		free(xml);
+		free(path);
+		free(entry[i]);
+	}
+	free(entry);
+	free(arp);
+	free(ports);
+	free(folder);
+}
+
+/* ---- volumes ---- */
+
+/* The other node's memory is what ringctl care has last heard. */
+static void probe_volume(struct load_volume *volume, const struct guest_site *site, int number)
+{
+	struct guest_host other;
+	struct statvfs fs;
+	volume->name = guest_site_volume_name(site, number);
+	char *folder = xasprintf("%s" VOLUME_FOLDER, site->root, volume->name);
+	bool known = statvfs(folder, &fs) == 0;
+	volume->size = known ? (double)fs.f_blocks * (double)fs.f_frsize : LOAD_UNKNOWN;
+	volume->free = known ? (double)fs.f_bavail * (double)fs.f_frsize : LOAD_UNKNOWN;
+	guest_ask_host(&other, site, guest_site_other(site, number), number, false, ASK_NEVER);
+	if (site->self.cluster.n == 2 && site->here[1] && site->here[2])
+		other.carried = 0; /* whatever it has said before */
+	uint64_t room = guest_host_room(&other);
+	volume->other = other.name;
+	volume->spare = !other.memory ? LOAD_UNKNOWN : room > other.carried ? (double)(room - other.carried) : 0;
+	guest_host_free(&other);
+	free(folder);
+}
+
+/* In a cluster of two, both volumes would go to the same node. */
+static void share_spare(struct load *load)
+{
+	for (int v = 0; v < 2; v++) {
+		double *spare = &load->volume[v].spare, beside = load->volume[1 - v].needs;
+		if (*spare >= 0)
+			*spare = *spare > beside ? *spare - beside : 0;
+	}
+}
+
+void load_probe(struct load *load, const struct guest_site *site)
+{
+	*load = (struct load){.node = guest_site_node(site)};
+	probe_node(load, site->root);
+	for (int v = 1; v <= site->self.cluster.n; v++)
+		if (site->here[v])
+			probe_volume(&load->volume[load->volumes++], site, v);
+	probe_guests(load, site->root);
+	for (size_t i = 0; i < load->guests; i++)
+		if (load->guest[i].volume >= 0)
+			load->volume[load->guest[i].volume].needs += (double)load->guest[i].memory;
+	if (load->volumes == 2 && site->self.cluster.n == 2)
+		share_spare(load);
+}

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The load as tables, and as JSON (docs/reference/formats.md). */
+#include <string.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "base/num.h"
+#include "load_do.h"
+#include "ringctl/table.h"
+
+/* ---- tables ---- */
+
+static void bytes_cell(struct table *table, double bytes, const char *behind)
+{
+	char text[SIZE_TEXT];
+	if (bytes < 0)
+		table_cell(table, MOOD_DIM, "-");
+	else
+		table_cell(table, MOOD_PLAIN, "%s%s", size_format((uint64_t)bytes, text), behind);
+}
+
+static void rates_row(struct table *table, const char *name, struct load_rates rates, int figures)
+{
+	table_row(table);
+	table_cell(table, MOOD_PLAIN, "%s", name);
+	if (rates.value[LOAD_CPU] < 0)
+		table_cell(table, MOOD_DIM, "-");
+	else
+		table_cell(table, MOOD_PLAIN, "%.0f %%", rates.value[LOAD_CPU]);
+	for (int f = LOAD_MEMORY; f < figures; f++)
+		bytes_cell(table, rates.value[f], f == LOAD_MEMORY ? "" : "/s");
+}
+
+static void volume_row(struct table *table, const struct load_volume *v)
+{
+	table_row(table);
+	table_cell(table, MOOD_PLAIN, "%s", v->name);
+	bytes_cell(table, v->free, "");
+	bytes_cell(table, v->size, "");
+	bytes_cell(table, v->needs, "");
+	if (v->spare < 0)
+		table_cell(table, MOOD_DIM, "%s: unknown", v->other);
+	else
+		table_cell(table, v->needs <= v->spare ? MOOD_GOOD : MOOD_BAD, "%s: %s", v->other,
+			   v->needs <= v->spare ? "yes" : "no");
+}
+
+void load_print(const struct load *load)
+{
+	struct table table = TABLE_NULL;
+	const bool colour = isatty(STDOUT_FILENO);
+	TABLE_TITLES(&table, "NODE", "CPU", "MEMORY", "OF");
+	rates_row(&table, load->node, load_rates(&load->history, &load->now), LOAD_NODE_FIGURES);
+	bytes_cell(&table, load->memory, "");
+	table_end(&table, stdout, colour);
+	TABLE_TITLES(&table, "VOLUME", "FREE", "OF", "GUESTS' MEMORY", "FITS ON");
+	for (int v = 0; v < load->volumes; v++)
+		volume_row(&table, &load->volume[v]);
+	table_end(&table, stdout, colour);
+	TABLE_TITLES(&table, "GUEST", "CPU", "MEMORY", "READ", "WRITTEN", "RECEIVED", "SENT", "ADDRESS");
+	for (const struct load_guest *g = load->guest; g < load->guest + load->guests; g++) {
+		const char *address = load_guest_addresses(g)->text[0];
+		rates_row(&table, g->name, load_rates(&g->history, &g->now), LOAD_FIGURES);
+		table_cell(&table, *address ? MOOD_PLAIN : MOOD_DIM, "%s", *address ? address : "-");
+	}
+	table_print(&table, stdout, colour);
+	table_free(&table);
+}
+
+/* ---- JSON ---- */
+
+static struct json_object *number(double value, enum load_figure figure)
+{
+	char text[32];
+	snprintf(text, sizeof text, figure == LOAD_CPU ? "%.1f" : "%.0f", value);
+	return value < 0 ? NULL : json_object_new_double_s(value, text);
+}
+
+static void put_bytes(struct json_object *object, const char *key, double bytes)
+{
+	json_object_object_add(object, key, number(bytes, LOAD_MEMORY));
+}
+
+static struct json_object *series(const struct load_history *history, enum load_span span, enum load_figure figure,
+				  int64_t time)
+{
+	struct json_object *list = json_object_new_array();
+	for (int i = 0; i < load_scale[span].points; i++)
+		json_object_array_add(
+			list, number(load_point(history, span, load_first_point(span, time) + i, figure), figure));
+	return list;
+}
+
+static struct json_object *subject_json(const char *name, const struct load_history *history,
+					const struct load_reading *now, int figures)
+{
+	struct json_object *object = json_object_new_object();
+	const struct load_rates rates = load_rates(history, now);
+	json_put_string(object, "name", name);
+	json_put_number(object, "cpus", now->cpus);
+	for (int f = 0; f < figures; f++)
+		json_object_object_add(object, load_figure_name[f], number(rates.value[f], f));
+	return object;
+}
+
+static struct json_object *guest_json(const struct load_guest *guest)
+{
+	struct json_object *object = subject_json(guest->name, &guest->history, &guest->now, LOAD_FIGURES);
+	struct json_object *list = json_object_new_array();
+	const struct load_addresses *addresses = load_guest_addresses(guest);
+	for (int i = 0; i < LOAD_ADDRESSES && *addresses->text[i]; i++)
+		json_object_array_add(list, json_object_new_string(addresses->text[i]));
+	json_put_bool(object, "agent", guest->agent);
+	json_object_object_add(object, "addresses", list);
+	json_object_object_add(object, "cpu_hour", series(&guest->history, LOAD_HOUR, LOAD_CPU, guest->now.time));
+	return object;
+}
+
+static struct json_object *volume_json(const struct load_volume *volume)
+{
+	struct json_object *object = json_object_new_object();
+	json_put_string(object, "name", volume->name);
+	put_bytes(object, "size", volume->size);
+	put_bytes(object, "free", volume->free);
+	put_bytes(object, "guest_memory", volume->needs);
+	json_put_string(object, "other", volume->other);
+	put_bytes(object, "spare_memory", volume->spare);
+	return object;
+}
+
+void load_print_json(const struct load *load)
+{
+	struct json_object *all = json_object_new_object(), *volumes = json_object_new_array();
+	struct json_object *node = subject_json(load->node, &load->history, &load->now, LOAD_NODE_FIGURES);
+	struct json_object *guests = json_object_new_array();
+	put_bytes(node, "memory_size", load->memory);
+	for (int v = 0; v < load->volumes; v++)
+		json_object_array_add(volumes, volume_json(&load->volume[v]));
+	for (size_t i = 0; i < load->guests; i++)
+		json_object_array_add(guests, guest_json(&load->guest[i]));
+	json_object_object_add(all, "node", node);
+	json_object_object_add(all, "volumes", volumes);
+	json_object_object_add(all, "guests", guests);
+	json_print(all);
+}
+
+void load_print_history(const struct load_history *history, int figures, int64_t time)
+{
+	struct json_object *all = json_object_new_object();
+	for (int span = 0; span < LOAD_SPANS; span++) {
+		struct json_object *object = json_object_new_object();
+		json_put_number(object, "from", load_first_point(span, time) * load_scale[span].step);
+		json_put_number(object, "step", load_scale[span].step);
+		for (int f = 0; f < figures; f++)
+			json_object_object_add(object, load_figure_name[f], series(history, span, f, time));
+		json_object_object_add(all, load_scale[span].name, object);
+	}
+	json_print(all);
+}
