@@ -6,7 +6,7 @@
 
 static const char help[] =
 	"usage: ringctl guest [list] [--json]\n"
-	"       ringctl guest show NAME\n"
+	"       ringctl guest show NAME [--json]\n"
 	"       ringctl guest create NAME --memory SIZE [--cpus N] [--disk SIZE]... [--cloud FILE] [--iso FILE] "
 	"[...]\n"
 	"       ringctl guest import NAME FILE | URL ... [--plan] [...]\n"
@@ -17,6 +17,7 @@ static const char help[] =
 	"       ringctl guest set NAME [--memory SIZE] [--cpus N] [--disk K=SIZE]\n"
 	"                              [--firmware FIRMWARE] [--bus [K=]BUS] [--nic [K=]MODEL]\n"
 	"                              [--network K=NAME] [--bridge K=NAME] [--mac K=ADDRESS]\n"
+	"                              [--iso FILE] [--boot DEVICE,...]\n"
 	"                              [--on-shutdown stay-off | restart] [--shutdown-timeout SECONDS]\n"
 	"       ringctl guest eject NAME\n"
 	"       ringctl guest pin NAME [--emulate]\n"
@@ -42,6 +43,7 @@ static const char help[] =
 	"  autostart  on: it runs wherever its volume is in use; off: it runs only where it is started by hand\n"
 	"  set        gives it other memory and CPUs from its next start on, or a larger or further disk K;\n"
 	"             while it is off, another firmware, bus or card. --network adds card K; K=none removes it.\n"
+	"             --iso inserts a CD from its volume; --boot takes an order such as cd1,disk1,card1.\n"
 	"             Also says what happens when it shuts itself down, and how long a shutdown may take\n"
 	"  eject      removes the installation medium from its drive\n"
 	"  pin        gives it a machine type and CPU that home and standby both have, with KVM if both have it\n"

@@ -20,6 +20,10 @@ void guests_watch(const struct self *self, const char *root, struct report *repo
  */
 int guest_land_definition(const char *folder, const char *from, const char *to, struct report *report);
 
+/* What `ringctl guest list --json` says of a guest on a volume that is in use here. */
+struct guest_site;
+struct json_object *guest_json(const struct guest_site *site, int volume, const char *name);
+
 /* The subcommands of `ringctl guest`; argv[0] is the subcommand's own name. */
 int guest_cmd_list(int argc, char **argv);
 int guest_cmd_show(int argc, char **argv);

@@ -27,6 +27,8 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 		{"bridge", .text = &args->bridge, .absent = !strchr(takes, 'h')},
 		{"network", .text = &args->network, .absent = !strchr(takes, 'h')},
 		{"mac", .text = &args->mac, .absent = !strchr(takes, 'h')},
+		{"iso", .text = &args->iso, .absent = !strchr(takes, 'h')},
+		{"boot", .text = &args->boot, .absent = !strchr(takes, 'h')},
 		{"on-shutdown", .text = &args->on_shutdown, .absent = !strchr(takes, 's')},
 		{"shutdown-timeout", .text = &args->shutdown_timeout, .absent = !strchr(takes, 's')},
 		{"yes", .flag = &args->yes, .absent = !strchr(takes, 'y')},

@@ -16,6 +16,7 @@ struct guest_args {
 	const char *memory, *cpus, *disk;		 /* as given; NULL: not */
 	const char *firmware, *bus, *nic, *bridge, *mac; /* likewise */
 	const char *network;				 /* likewise */
+	const char *iso, *boot;				 /* likewise */
 	const char *on_shutdown, *shutdown_timeout;	 /* likewise */
 	bool here; /* --here: ask no other node; another one has sent this command */
 	bool yes, force, json, no_wait, emulate;

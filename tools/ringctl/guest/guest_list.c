@@ -21,7 +21,7 @@
 
 #define PATIENCE 20 /* s, for another node to answer */
 
-static struct json_object *guest_json(const struct guest_site *site, int volume, const char *name)
+struct json_object *guest_json(const struct guest_site *site, int volume, const char *name)
 {
 	struct report ignored = REPORT_NULL; /* `show` reports these errors */
 	struct guest_settings settings;
@@ -41,6 +41,7 @@ static struct json_object *guest_json(const struct guest_site *site, int volume,
 	json_put_bool(guest, "protected", set && settings.protect);
 	json_put_number(guest, "memory", readable ? (int64_t)facts.memory : 0);
 	json_put_number(guest, "cpus", readable ? facts.cpus : 0);
+	json_put_bool(guest, "screen", readable && facts.screen);
 	time_t started = guest_site_started(site, name);
 	json_object_object_add(guest, "started", started ? json_object_new_int64(started) : NULL);
 	guest_facts_free(&facts);
@@ -117,6 +118,7 @@ static void add_nowhere(struct json_object *list, struct report *report)
 		json_put_string(guest, "protected", NULL);
 		json_put_string(guest, "memory", NULL);
 		json_put_string(guest, "cpus", NULL);
+		json_put_string(guest, "screen", NULL);
 		json_put_string(guest, "started", NULL);
 		json_object_array_add(list, guest);
 	}

@@ -119,6 +119,8 @@ static void take_devices(struct guest_facts *facts, const xmlNode *devices)
 			take_interface(facts, c);
 		else if (xml_is(c, "hostdev"))
 			facts->hostdev = true;
+		else if (xml_is(c, "graphics"))
+			facts->screen = true;
 		else if (xml_is(c, "tpm"))
 			take_tpm(facts, c);
 	}

@@ -24,6 +24,7 @@ struct guest_facts {
 	char *tpm;	  /* where its emulated TPM keeps its state, a folder or a file; NULL: no TPM */
 	bool windows;	  /* its clock has local time */
 	bool suspends;	  /* its system may suspend it */
+	bool screen;	  /* has one, besides its serial line */
 	bool hostdev;	  /* uses a device of the host */
 	char network[64]; /* the first network other than a bridge that a port is on; "": none */
 	char bridge[16];  /* the first bridge that a port is on */

@@ -9,6 +9,7 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
+#include "guest_devices.h"
 #include "guest_fit.h"
 #include "guest_hardware.h"
 #include "guest_image.h"
@@ -27,12 +28,17 @@ static bool take_disk(struct guest_disk *disk, unsigned *number, const char *wor
 	return fine;
 }
 
+static bool changes_definition(const struct guest_args *args)
+{
+	return args->memory || args->cpus || args->disk || args->iso || args->boot || guest_hardware_asked(args);
+}
+
 /* What was asked for; its only disk is number K. 0; -1: see the report. */
 static int parse_wish(struct guest *wish, unsigned *number, const struct guest_args *args, struct report *report)
 {
 	uint64_t cpus = 1;
 	*wish = (struct guest){.memory = 1 << 30, .disks = args->disk ? 1 : 0};
-	if (!args->memory && !args->cpus && !args->disk && !guest_hardware_asked(args))
+	if (!changes_definition(args))
 		report_error(report, NULL, "say what to change, such as --memory SIZE, --cpus N or --disk K=SIZE");
 	if (args->memory && guest_size_wrong(&wish->memory, args->memory))
 		report_error(report, "--memory", "'%s' %s", args->memory,
@@ -138,12 +144,17 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	char *new = xml ? guest_rewrite_sizes(xml, args->memory ? wish.memory : 0, args->cpus ? wish.cpus : 0) : NULL;
 	int result = new ? 0 : report_error(report, args->name, "has no libvirt domain definition");
 	struct text said = TEXT_NULL;
+	char *drive = NULL;
 	if (result == 0 && guest_hardware_asked(args))
 		result = guest_hardware_set(&new, &said, args, site, volume, report);
+	if (result == 0 && (args->iso || args->boot))
+		result = guest_devices_set(&new, &said, &drive, args, site, volume, report);
 	if (result == 0 && args->disk)
 		result = set_disk(&new, args, site, volume, &wish.disk[0], number, report);
 	if (result == 0 && args->firmware)
 		result = guest_hardware_reset(new, &said, args, site, volume, report);
+	if (result == 0 && drive && guest_site_runs(site, args->name))
+		result = guest_devices_insert(drive, args, site, report);
 	if (result == 0)
 		result = guest_site_domain_store(site, volume, args->name, new, report);
 	if (result == 0)
@@ -153,6 +164,7 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	text_free(&said);
 	if (result == 0 && (args->memory || args->bridge || args->network))
 		guest_fit_warn(site, volume, args->name, report);
+	free(drive);
 	free(new);
 	free(xml);
 	return result;
@@ -170,7 +182,7 @@ static int parse_shutdown(struct guest_settings *settings, const struct guest_ar
 
 static int set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	const bool hardware = args->memory || args->cpus || args->disk || guest_hardware_asked(args);
+	const bool hardware = changes_definition(args);
 	struct guest_settings settings;
 	if (!args->on_shutdown && !args->shutdown_timeout)
 		return set_hardware(args, site, volume, report);

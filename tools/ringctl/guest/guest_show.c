@@ -10,6 +10,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_away.h"
+#include "guest_devices.h"
 #include "guest_health.h"
 #include "guest_platform.h"
 #include "guest_read.h"
@@ -74,7 +75,7 @@ static void show_firmware(const struct guest_site *site, const char *name, const
 		printf("%-10s %s\n", "TPM", facts->tpm);
 }
 
-static int show(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+static int show_text(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_settings settings;
 	struct guest_facts facts;
@@ -110,6 +111,34 @@ static int show(const struct guest_args *args, const struct guest_site *site, in
 	}
 	guest_facts_free(&facts);
 	return report->errors ? -1 : 0;
+}
+
+static int show_json(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	struct guest_settings settings;
+	struct guest_facts facts = {0};
+	char *xml = guest_site_domain(site, volume, args->name);
+	int result = xml && guest_read(&facts, xml) == 0
+			     ? guest_site_settings(&settings, site, volume, args->name, report)
+			     : no_domain(args->name, report);
+	if (result == 0) {
+		struct json_object *guest = guest_json(site, volume, args->name);
+		json_put_string(guest, "on_shutdown", settings.stays_off ? "stay-off" : "restart");
+		json_put_number(guest, "shutdown_timeout", guest_shutdown_seconds(&settings));
+		json_put_string(guest, "firmware", guest_firmware_name(facts.firmware));
+		json_put_bool(guest, "tpm", facts.tpm);
+		json_put_bool(guest, "windows", facts.windows);
+		guest_devices_json(guest, xml, site->root);
+		json_print(guest);
+	}
+	guest_facts_free(&facts);
+	free(xml);
+	return result;
+}
+
+static int show(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	return (args->json ? show_json : show_text)(args, site, volume, report);
 }
 
 /* ---- pin ---- */
@@ -222,7 +251,7 @@ static int eject(const struct guest_args *args, const struct guest_site *site, i
 
 int guest_cmd_show(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "", 1, show);
+	return guest_on_its_node(argc, argv, "j", 1, show);
 }
 
 int guest_cmd_pin(int argc, char **argv)

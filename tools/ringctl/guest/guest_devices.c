@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_devices.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/num.h"
+#include "guest_away.h"
+#include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
+#include "plan/profile/profile_values.h"
+#include "sys/xml.h"
+
+#define DEVICES_MAX 64
+#define DRIVES_MAX 2 /* besides that of cloud-init */
+
+enum kind { DISK, CD, CARD, KINDS };
+static const char *const kind_name[KINDS] = {"disk", "cd", "card"};
+
+struct device {
+	xmlNode *node;
+	enum kind kind;
+	unsigned number; /* from 1, within its kind */
+	char name[16];
+};
+
+struct machine {
+	xmlDoc *doc;
+	xmlNode *os, *devices;
+	struct device device[DEVICES_MAX];
+	unsigned count, of_kind[KINDS];
+};
+
+/* An attribute of a child, as a value that lives as long as its expression. */
+struct word {
+	char s[1024];
+};
+
+static struct word said_by(const xmlNode *parent, const char *child, const char *attribute)
+{
+	struct word word;
+	xml_attribute(word.s, sizeof word.s, child ? xml_child(parent, child) : parent, attribute);
+	return word;
+}
+
+static void set(xmlNode *element, const char *name, const char *value)
+{
+	xmlSetProp(element, (const xmlChar *)name, (const xmlChar *)value);
+}
+
+static xmlNode *add(xmlNode *parent, const char *name)
+{
+	return xmlNewChild(parent, NULL, (const xmlChar *)name, NULL);
+}
+
+static void drop_all(const xmlNode *parent, const char *name)
+{
+	for (xmlNode *c; (c = xml_child(parent, name)); xmlFreeNode(c))
+		xmlUnlinkNode(c);
+}
+
+/* KINDS: none of them. The drive with the settings for cloud-init is not for people. */
+static enum kind kind_of(const xmlNode *node)
+{
+	if (!xml_is(node, "disk"))
+		return xml_is(node, "interface") ? CARD : KINDS;
+	const struct word device = said_by(node, NULL, "device"), file = said_by(node, "source", "file");
+	if (strcmp(device.s, "cdrom") == 0)
+		return ends_with(file.s, "/" GUEST_SEED) ? KINDS : CD;
+	return !*device.s || strcmp(device.s, "disk") == 0 ? DISK : KINDS;
+}
+
+static struct device *take(struct machine *m, xmlNode *node)
+{
+	enum kind kind = kind_of(node);
+	if (kind == KINDS || m->count == DEVICES_MAX)
+		return NULL;
+	struct device *d = &m->device[m->count++];
+	*d = (struct device){.node = node, .kind = kind, .number = ++m->of_kind[kind]};
+	snprintf(d->name, sizeof d->name, "%s%u", kind_name[kind], d->number);
+	return d;
+}
+
+/* Free m->doc. */
+static void machine_read(struct machine *m, const char *xml)
+{
+	*m = (struct machine){.doc = xml_parse(xml)};
+	const xmlNode *domain = m->doc ? xmlDocGetRootElement(m->doc) : NULL;
+	m->os = xml_child(domain, "os");
+	m->devices = xml_child(domain, "devices");
+	for (xmlNode *c = m->devices ? m->devices->children : NULL; c; c = c->next)
+		take(m, c);
+}
+
+/* "cd" is "cd1". NULL: it has none. */
+static const struct device *named(const struct machine *m, const char *name)
+{
+	for (const struct device *d = m->device; d < m->device + m->count; d++)
+		if (strcmp(d->name, name) == 0 || (d->number == 1 && strcmp(kind_name[d->kind], name) == 0))
+			return d;
+	return NULL;
+}
+
+/* ---- as JSON ---- */
+
+static void put_word(struct json_object *to, const char *key, struct word word)
+{
+	json_put_string(to, key, *word.s ? word.s : NULL);
+}
+
+static void put_disk(struct json_object *to, const xmlNode *disk, const char *root)
+{
+	const struct word file = said_by(disk, "source", "file");
+	char *path = xasprintf("%s%s", root, file.s);
+	struct stat st;
+	bool there = *file.s && stat(path, &st) == 0;
+	put_word(to, "file", file);
+	put_word(to, "bus", said_by(disk, "target", "bus"));
+	json_object_object_add(to, "size", there ? json_object_new_int64(st.st_size) : NULL);
+	json_object_object_add(to, "used", there ? json_object_new_int64(st.st_blocks * 512) : NULL);
+	free(path);
+}
+
+static struct json_object *device_json(const struct device *d, const char *root)
+{
+	struct json_object *object = json_object_new_object();
+	json_put_number(object, "number", d->number);
+	if (d->kind != CARD) {
+		put_disk(object, d->node, root);
+		return object;
+	}
+	const struct word link = said_by(d->node, "link", "state");
+	put_word(object, "mac", said_by(d->node, "mac", "address"));
+	put_word(object, "model", said_by(d->node, "model", "type"));
+	put_word(object, "bridge", said_by(d->node, "source", "bridge"));
+	json_put_bool(object, "plugged", strcmp(link.s, "down") != 0);
+	return object;
+}
+
+/* Devices have places in the order; or <os> names kinds of them, as virt-install has it. */
+static struct json_object *boot_json(const struct machine *m)
+{
+	static const char *const in_os[KINDS] = {"hd", "cdrom", "network"};
+	struct json_object *list = json_object_new_array();
+	for (unsigned long place = 1; place <= DEVICES_MAX; place++)
+		for (const struct device *d = m->device; d < m->device + m->count; d++) {
+			const struct word order = said_by(d->node, "boot", "order");
+			if (strtoul(order.s, NULL, 10) == place)
+				json_object_array_add(list, json_object_new_string(d->name));
+		}
+	for (const xmlNode *c = m->os ? m->os->children : NULL; c; c = c->next) {
+		const struct word dev = said_by(xml_is(c, "boot") ? c : NULL, NULL, "dev");
+		for (int kind = 0; kind < KINDS; kind++)
+			if (strcmp(dev.s, in_os[kind]) == 0 && m->of_kind[kind])
+				json_object_array_add(list, json_object_new_string(named(m, kind_name[kind])->name));
+	}
+	return list;
+}
+
+void guest_devices_json(struct json_object *to, const char *xml, const char *root)
+{
+	static const char *const keys[KINDS] = {"disks", "drives", "cards"};
+	struct machine m;
+	machine_read(&m, xml);
+	for (enum kind kind = 0; kind < KINDS; kind++) {
+		struct json_object *list = json_object_new_array();
+		for (const struct device *d = m.device; d < m.device + m.count; d++)
+			if (d->kind == kind)
+				json_object_array_add(list, device_json(d, root));
+		json_object_object_add(to, keys[kind], list);
+	}
+	json_object_object_add(to, "boot", boot_json(&m));
+	json_put_bool(to, "kernel", xml_child(m.os, "kernel"));
+	json_put_bool(to, "serial", xml_child(m.devices, "serial") || xml_child(m.devices, "console"));
+	xmlFreeDoc(m.doc);
+}
+
+/* ---- a CD ---- */
+
+/* The other node must find the CD at the same path, so it has to be on the volume, and not by a link. */
+static int check_medium(const char *iso, const struct guest_site *site, int volume, struct report *report)
+{
+	const char *name = guest_site_volume_name(site, volume);
+	char *path = xasprintf("%s%s", site->root, iso), *folder = xasprintf("%s" VOLUME_FOLDER, site->root, name);
+	char *real = realpath(path, NULL), *top = realpath(folder, NULL);
+	char *within = xasprintf(VOLUME_FOLDER "/", name), *really_within = xasprintf("%s/", top ? top : folder);
+	struct stat st;
+	int result = 0;
+	if (!starts_with(iso, within) || (real && !starts_with(real, really_within)))
+		result = report_error(report, "--iso", "'%s' is not on the guest's volume; copy it to %siso on %s", iso,
+				      within, guest_site_node(site));
+	else if (stat(path, &st) < 0 || !S_ISREG(st.st_mode) || !st.st_size)
+		result = report_error(report, "--iso", "'%s' is missing on %s, or is no CD image", iso,
+				      guest_site_node(site));
+	else if (plain_text_flaw(iso, strlen(iso)) >= 0)
+		result = report_error(report, "--iso", "the file's name is not plain text; rename it");
+	free(really_within);
+	free(within);
+	free(top);
+	free(real);
+	free(folder);
+	free(path);
+	return result;
+}
+
+static bool has_target(const struct machine *m, const char *name)
+{
+	for (const xmlNode *c = m->devices->children; c; c = c->next) {
+		const struct word dev = said_by(xml_is(c, "disk") ? c : NULL, "target", "dev");
+		if (strcmp(dev.s, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+static struct device *add_drive(struct machine *m)
+{
+	char name[] = "sda";
+	while (name[2] < 'z' && has_target(m, name))
+		name[2]++;
+	xmlNode *drive = add(m->devices, "disk"), *driver = add(drive, "driver"), *target = add(drive, "target");
+	set(drive, "device", "cdrom");
+	set(driver, "name", "qemu");
+	set(driver, "type", "raw");
+	set(target, "dev", name);
+	set(target, "bus", "sata");
+	add(drive, "readonly");
+	return take(m, drive);
+}
+
+static int insert(struct machine *m, char **drive, const struct guest_args *args, bool off, struct report *report)
+{
+	struct device *found = NULL;
+	for (struct device *d = m->device; d < m->device + m->count && !found; d++) {
+		const struct word file = said_by(d->node, "source", "file"), dev = said_by(d->node, "source", "dev");
+		found = d->kind == CD && !*file.s && !*dev.s ? d : NULL;
+	}
+	if (!found && off && m->of_kind[CD] < DRIVES_MAX)
+		found = add_drive(m);
+	if (!found && m->of_kind[CD])
+		return report_error(report, args->name, "has no empty CD drive; to empty it: ringctl guest eject %s",
+				    args->name);
+	if (!found)
+		return report_error(report, args->name,
+				    "has no CD drive, and has to be off to get one; shut it down first");
+	const struct word target = said_by(found->node, "target", "dev");
+	drop_all(found->node, "source");
+	set(found->node, "type", "file");
+	set(add(found->node, "source"), "file", args->iso);
+	*drive = xstrdup(target.s);
+	return 0;
+}
+
+int guest_devices_insert(const char *drive, const struct guest_args *args, const struct guest_site *site,
+			 struct report *report)
+{
+	return guest_away_run(site, site->self.node,
+			      VIRSH("change-media", args->name, drive, args->iso, "--update", "--live", "--force"), 60,
+			      NULL, args->name, report);
+}
+
+/* ---- the boot order ---- */
+
+static int no_such(const struct machine *m, const char *word, const char *guest, struct report *report)
+{
+	struct text all = TEXT_NULL;
+	for (unsigned i = 0; i < m->count; i++)
+		text_add(&all, "%s%s", i ? "," : "", m->device[i].name);
+	report_error(report, "--boot", "%s has no '%s'; give some of %s", guest, word, all.s ? all.s : "its devices");
+	text_free(&all);
+	return -1;
+}
+
+static int set_boot(struct machine *m, const struct guest_args *args, struct report *report)
+{
+	if (xml_child(m->os, "kernel"))
+		return report_error(report, "--boot", "%s starts a kernel of its own, and has no boot order",
+				    args->name);
+	drop_all(m->os, "boot");
+	for (const xmlNode *c = m->devices->children; c; c = c->next)
+		if (c->type == XML_ELEMENT_NODE)
+			drop_all(c, "boot");
+	char *words = xstrdup(args->boot), *rest = words, order[16];
+	int result = 0;
+	for (unsigned place = 1; rest && result == 0; place++) {
+		const char *word = strsep(&rest, ",");
+		const struct device *d = named(m, word);
+		snprintf(order, sizeof order, "%u", place);
+		if (!d)
+			result = no_such(m, word, args->name, report);
+		else if (xml_child(d->node, "boot"))
+			result = report_error(report, "--boot", "%s is named twice", d->name);
+		else
+			set(add(d->node, "boot"), "order", order);
+	}
+	free(words);
+	return result;
+}
+
+int guest_devices_set(char **xml, struct text *said, char **drive, const struct guest_args *args,
+		      const struct guest_site *site, int volume, struct report *report)
+{
+	struct machine m;
+	const bool runs = guest_site_runs(site, args->name);
+	if (args->iso && !runs && guest_site_saved(site, volume, args->name))
+		return report_error(report, args->name, "has its memory saved; start it first");
+	if (args->iso && check_medium(args->iso, site, volume, report) < 0)
+		return -1;
+	machine_read(&m, *xml);
+	bool failed = (args->iso && insert(&m, drive, args, !runs, report) < 0) ||
+		      (args->boot && set_boot(&m, args, report) < 0);
+	char *new = failed ? NULL : xml_text(m.doc, xmlDocGetRootElement(m.doc));
+	xmlFreeDoc(m.doc);
+	if (!new)
+		return failed ? -1 : report_error(report, args->name, "has no libvirt domain definition");
+	free(*xml);
+	*xml = new;
+	if (args->iso)
+		text_add(said, "%s has the CD %s\n", args->name, args->iso);
+	if (args->boot)
+		text_add(said, "%s boots from %s%s\n", args->name, args->boot, runs ? ", from its next start on" : "");
+	return 0;
+}
