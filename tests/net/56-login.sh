@@ -56,7 +56,7 @@ run() { # STATUS WORDS LINE...: with these lines in ssh's configuration, it says
 }
 run 3 'has to be in ssh-agent (ssh-add)' "IdentityFile $FAKE/locked"
 ssh-add -q key2 key3 key4 key5 key6
-run 3 'jump host or ProxyCommand does not lead there (No ED25519 host key is known' 'ProxyJump jump:2201'
+run 3 'jump host or ProxyCommand does not lead there' 'ProxyJump jump:2201'
 ssh-add -q key1
 run 0 'are as the profile says' 'RequestTTY force' 'RemoteCommand tmux'
 

@@ -153,10 +153,10 @@ char *node_ssh_why(const struct run *run)
 {
 	if (await_cancelled)
 		return xstrdup("interrupted");
-	/* ssh knows no address for the other end of a ProxyJump or ProxyCommand. The cause comes before that line. */
+	/* ssh knows no address for the other end of a ProxyJump or ProxyCommand. With ControlPersist it hides the cause. */
 	if (strstr(run->errors, "UNKNOWN port 65535") && !strstr(run->errors, "Too many authentication failures"))
-		return xasprintf("your jump host or ProxyCommand does not lead there (%.*s)",
-				 (int)strcspn(run->errors, "\r\n"), run->errors);
+		return xstrdup(
+			"your jump host or ProxyCommand does not lead there; to see why, log in with ssh yourself");
 	if (strstr(run->errors, "Too many authentication failures"))
 		return xstrdup("it accepts none of the first ssh keys that you offer; name the right one in "
 			       "~/.ssh/config, by IdentityFile and 'IdentitiesOnly yes'");
