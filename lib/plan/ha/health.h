@@ -131,7 +131,7 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
 #define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
-/* Or about alarms. Such a complaint is no reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
+/* Or about alarms. Neither is a reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
 bool health_is_about_backups(const char *complaint);
 
 /*
