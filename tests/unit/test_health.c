@@ -426,11 +426,31 @@ static void disks(void **state)
 	says("healthy");
 }
 
+/* A kernel passes its trial with a degraded array, or alone, but not without DRBD, cluster or LAN. */
+static void on_trial(void **state)
+{
+	(void)state;
+	facts.array[1].members = 3;
+	assert_null(health_trial_lacks(&facts));
+	facts.reachable[1] = facts.reachable[2] = FACT_NO;
+	assert_string_equal(health_trial_lacks(&facts), "no other node answered on the LAN");
+	facts.member[1] = facts.member[2] = FACT_NO;
+	facts.volume[0] = facts.volume[1] = (struct drbd_state)DRBD_STATE_NULL;
+	assert_null(health_trial_lacks(&facts));
+	facts.mounted[0] = false;
+	assert_string_equal(health_trial_lacks(&facts), "no volume was connected");
+	facts.quorate = FACT_NO;
+	assert_string_equal(health_trial_lacks(&facts), "the node did not join its cluster");
+	facts.drbd_loaded = false;
+	assert_string_equal(health_trial_lacks(&facts), "it had no DRBD");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(healthy),
 		TEST(disks),
+		TEST(on_trial),
 		TEST(full),
 		TEST(hot),
 		TEST(marked),

@@ -456,7 +456,7 @@ const char *health_trial_lacks(const struct health_facts *facts)
 {
 	bool replica = false, others = false, answer = false;
 	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++)
-		replica |= facts->mounted[minor] || facts->volume[minor].peer_disk != DISK_UNKNOWN;
+		replica |= facts->mounted[minor] || facts->volume[minor].connection >= DRBD_CONNECTED;
 	for (int i = 0; i < facts->cluster->n; i++) {
 		others |= i + 1 != facts->node && facts->member[i] == FACT_YES;
 		answer |= i + 1 != facts->node && facts->reachable[i] == FACT_YES;
