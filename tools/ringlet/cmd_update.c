@@ -14,6 +14,7 @@ static const char help[] =
 	"Installs Debian's updates on the nodes of a running cluster, by ssh. One node after the other is emptied,\n"
 	"updated and restarted, and gets its volume back; the next one begins when the cluster is healthy again.\n"
 	"Guests move by live migration; those that cannot are named. If it is interrupted, run it again.\n"
+	"A node whose new kernel does not come up goes back to the previous one, and the update stops there.\n"
 	"\n"
 	"  --plan             only list the packages; changes nothing but the nodes' lists of packages\n"
 	"  --keep-running     guests pause while their memory is moved\n"

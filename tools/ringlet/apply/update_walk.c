@@ -11,6 +11,9 @@
 
 #include "base/text.h"
 #include "node_script.h"
+#include "sys/await.h"
+
+#define JOIN_SECONDS 900
 
 /* apt removes old kernels only if it is told to; /boot would fill up. */
 #define UPGRADE "-o APT::Get::AutomaticRemove::Kernels=true full-upgrade"
@@ -41,6 +44,8 @@ int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct
 			*mark = '\0';
 		nodes->begun[i] = mark;
 		if (looked == 0)
+			nodes->kernel[i] = node_kernel_ask(walk->ssh, i + 1);
+		if (looked == 0)
 			looked = judge(nodes->packages[i], walk->ssh->cluster->node[i].name, report);
 		if (looked < 0 || result == 0)
 			result = looked;
@@ -49,9 +54,27 @@ int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct
 	return result;
 }
 
+/* The names that have this sign. Returns how many there are. */
+static int names_of(struct text *names, const char *packages, char sign)
+{
+	int count = 0;
+	for (const char *at = packages, *end; at && (end = strchr(at, '\n')); at = end + 1)
+		if (*at == sign) {
+			if (names)
+				text_add(names, " %.*s", (int)(end - at - 1), at + 1);
+			count++;
+		}
+	return count;
+}
+
+static bool has_packages(const struct update_nodes *nodes, int i)
+{
+	return names_of(NULL, nodes->packages[i], '+') || names_of(NULL, nodes->packages[i], '-');
+}
+
 static bool has_work(const struct update_nodes *nodes, int i)
 {
-	return nodes->begun[i] || (nodes->packages[i] && *nodes->packages[i]);
+	return nodes->begun[i] || has_packages(nodes, i) || nodes->kernel[i].state == KERNEL_WAITING;
 }
 
 bool update_is_done(const struct update_nodes *nodes)
@@ -62,31 +85,31 @@ bool update_is_done(const struct update_nodes *nodes)
 	return true;
 }
 
-/* The names that have this sign. Returns how many there are. */
-static int names_of(struct text *names, const char *packages, char sign)
-{
-	int count = 0;
-	for (const char *at = packages, *end; (end = strchr(at, '\n')); at = end + 1)
-		if (*at == sign) {
-			text_add(names, " %.*s", (int)(end - at - 1), at + 1);
-			count++;
-		}
-	return count;
-}
-
 void update_show(struct text *text, const struct update_nodes *nodes, const struct cluster *cluster)
 {
 	for (int i = 0; i < cluster->n; i++) {
-		struct text come = TEXT_NULL, go = TEXT_NULL;
+		struct text come = TEXT_NULL, go = TEXT_NULL, held = TEXT_NULL;
+		names_of(&held, nodes->packages[i], '=');
 		int count = names_of(&come, nodes->packages[i], '+');
 		text_add(text, "%s: ", cluster->node[i].name);
 		if (count)
 			text_add(text, "%d package%s:%s", count, count == 1 ? "" : "s", come.s);
 		else
-			text_add(text, "%s", nodes->begun[i] ? "its update was cut off, and goes on" : "is up to date");
+			text_add(text, "%s",
+				 nodes->begun[i] ? "its update was cut off, and goes on"
+				 : nodes->kernel[i].state == KERNEL_WAITING
+					 ? "a new kernel or initramfs waits for a restart"
+				 : held.length ? "has nothing to install"
+					       : "is up to date");
 		if (names_of(&go, nodes->packages[i], '-'))
 			text_add(text, "; removed:%s", go.s);
+		if (held.length)
+			text_add(text, "; held back:%s", held.s);
+		if (nodes->kernel[i].older && strstr(nodes->packages[i], "+linux-image-"))
+			text_add(text, "; its release of Ringlet cannot go back if the kernel fails, so better run "
+				       "ringlet apply first");
 		text_add(text, "\n");
+		text_free(&held);
 		text_free(&come);
 		text_free(&go);
 	}
@@ -120,11 +143,25 @@ static int download(const struct update_nodes *nodes, const struct node_walk *wa
 {
 	int result = 0;
 	for (int i = 0; i < walk->ssh->cluster->n && result == 0; i++)
-		if (*nodes->packages[i]) {
+		if (has_packages(nodes, i)) {
 			node_say(walk, i + 1, "downloads the updates");
 			result = node_apt(walk, i + 1, "--download-only " UPGRADE, report);
 		}
 	return result;
+}
+
+/* A node that is back on its previous kernel can stand in for its neighbours, as soon as its Pacemaker runs. */
+static bool is_back_in_service(const struct node_walk *walk, int node)
+{
+	if (await_cancelled || node_kernel_ask(walk->ssh, node).state != KERNEL_FAILED)
+		return false;
+	struct await wait = await_begin(JOIN_SECONDS, 10);
+	struct report ignored = REPORT_NULL;
+	int result;
+	while ((result = node_take_up(walk, node, &ignored)) < 0 && await_more(&wait))
+		;
+	report_free(&ignored);
+	return result == 0;
 }
 
 int update_walk(const struct update_nodes *nodes, const struct node_walk *walk, struct report *report)
@@ -137,7 +174,12 @@ int update_walk(const struct update_nodes *nodes, const struct node_walk *walk, 
 		const char *name = walk->ssh->cluster->node[i].name;
 		if (has_work(nodes, i))
 			result = update(walk, i + 1, report);
-		if (result < 0)
+		if (result < 0 && is_back_in_service(walk, i + 1))
+			report_add(report, SEVERITY_NOTE, NULL,
+				   "stopped at %s, which may have volumes again. When you have chosen what becomes of "
+				   "its kernel, run the same command again",
+				   name);
+		else if (result < 0)
 			report_add(report, SEVERITY_NOTE, NULL,
 				   "stopped at %s. To go on, run the same command again. Until then %s may stay "
 				   "drained; to end that, run there: ringctl undrain",

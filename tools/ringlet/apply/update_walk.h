@@ -4,11 +4,13 @@
 
 /* Debian's updates for the nodes of a running cluster. */
 
+#include "node_kernel.h"
 #include "node_steps.h"
 
 struct update_nodes {
-	char *packages
-		[NODES_MAX];   /* "+NAME" is installed or renewed, "-NAME" removed; a line each; "": nothing to do */
+	/* a line each: "+NAME" is installed or renewed, "-NAME" removed, "=NAME" held back */
+	char *packages[NODES_MAX];
+	struct node_kernel kernel[NODES_MAX];
 	bool begun[NODES_MAX]; /* an update of the node was cut off */
 };
 
