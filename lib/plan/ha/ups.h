@@ -35,9 +35,9 @@
 #define UPS_PATIENCE 600 /* seconds after its start that a node waits for a UPS that does not answer */
 
 struct ups_facts {
-	bool known;   /* it answers; if not, nothing else here counts */
-	bool battery; /* the mains have failed */
-	bool low; /* its battery is nearly empty or lasts only for a shutdown, or its server is about to cut the power */
+	bool known;    /* it answers; if not, nothing else here counts */
+	bool battery;  /* the mains have failed */
+	bool low;      /* its battery lasts only for a shutdown, or its server is about to cut the power */
 	bool replace;  /* it wants a new battery */
 	bool overload; /* its load is too high */
 	int charge;    /* per cent; -1: unknown */
