@@ -66,7 +66,12 @@ int node_apt(const struct node_walk *walk, int node, const char *words, struct r
 	char *line =
 		xasprintf("systemd-run --quiet --collect --wait --pipe --unit=" NODE_APT_UNIT " sh -s -- %s", words);
 	const struct text script = {.s = (char *)node_script_apt, .length = strlen(node_script_apt)};
-	int result = node_do(walk, node, line, &script, report);
+	char *said;
+	int result = node_ask(walk, node, line, &script, &said, report);
+	if (result < 0 && *said)
+		report_add(report, SEVERITY_NOTE, name_of(walk, node), "apt's last lines:\n%.*s", (int)strlen(said) - 1,
+			   said);
+	free(said);
 	free(line);
 	return result;
 }

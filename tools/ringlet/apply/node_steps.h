@@ -29,7 +29,7 @@ int node_ask(const struct node_walk *walk, int node, const char *line, const str
 
 /*
  * Runs apt-get there without a question; what an admin has edited stays. It goes on if the connection is lost. If it
- * fails, the report has the first error of apt or dpkg.
+ * fails, the report has the first error of apt or dpkg, and the last twenty lines.
  */
 int node_apt(const struct node_walk *walk, int node, const char *words, struct report *report);
 

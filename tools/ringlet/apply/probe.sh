@@ -4,7 +4,7 @@
 #   probe.sh health                    room, dpkg and apt, then `ringctl status --json`
 #   probe.sh release VERSION <PACKAGE  the node's package beside this one, which may be empty: lines of key and value
 #   probe.sh along WORD... <APT.CONF   what `apt-get WORD...` would install
-#   probe.sh updates WORD...           the same with new lists: +NAME comes, -NAME goes; * if an update was cut off
+#   probe.sh updates WORD...           the same with new lists: +NAME comes, -NAME goes, =NAME is held; * if an update was cut off
 set -u
 cache=/var/cache/ringlet
 deb=$cache/ringlet-node.deb
@@ -55,8 +55,9 @@ simulate() {
 # The daily look for updates holds the lock of apt's lists, for which apt does not wait.
 updates() {
 	systemctl stop ringlet-updates.service 2>/dev/null
-	said=$(apt-get -q -o APT::Update::Error-Mode=any update 2>&1 && apt-get -s "$@" 2>&1) || apt_has_failed
+	said=$(apt-get -q -o APT::Update::Error-Mode=any update 2>&1 && LC_ALL=C apt-get -s "$@" 2>&1) || apt_has_failed
 	echo "$said" | sed -n 's/^Inst \([^ ]*\).*/+\1/p; s/^Remv \([^ ]*\).*/-\1/p'
+	echo "$said" | sed -n '/have been kept back:$/,/^[^ ]/s/^ //p' | xargs -r printf '=%s\n'
 	[ ! -e /var/lib/ringlet/updating ] || echo '*'
 }
 

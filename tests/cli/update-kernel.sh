@@ -1,0 +1,81 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringlet update on pretended nodes: kernels that pass their trial or fail it, held packages, and an apt that breaks off.
+set -eu
+ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
+project=$PWD
+FAKE=$(mktemp -d)
+export FAKE
+trap 'rm -rf "$FAKE"' EXIT
+PATH=$PATH:/usr/sbin
+fail() { echo "FAIL: $*"; exit 1; }
+for tool in xorriso cpio; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
+tests/cli/mini-iso "$FAKE/base.iso"
+cd "$FAKE"
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
+three_nodes admin
+
+run() { # STATUS OPTION...: what it says has to be standard input
+	want=$1 status=0
+	shift
+	: >log
+	"$ringlet" update c.conf --ssh-config none "$@" >said 2>&1 || status=$?
+	diff - said || fail "update $*: said is not what is expected"
+	[ $status -eq "$want" ] || fail "update $*: exit status $status, not $want"
+}
+
+for node in node1 node2; do echo 'Inst linux-image-amd64 [1] (2 Debian:13.3/stable [amd64])' >state/packages.$node; done
+printf '%s\n' 'The following packages have been kept back:' '  shim-signed qemu-utils' '0 upgraded' >state/packages.node3
+echo '{"state": "failed", "message": "the kernel 2 did not come up"}' >state/kernel.node1
+run 3 <<'END'
+node1: 1 package: linux-image-amd64
+node2: 1 package: linux-image-amd64
+node3: has nothing to install; held back: shim-signed qemu-utils
+node1: downloads the updates
+node2: downloads the updates
+node1: its volumes move away
+node1: installs the updates
+node1: restarts
+node1: error: the kernel 2 did not come up
+note: stopped at node1, which may have volumes again. When you have chosen what becomes of its kernel, run the same command again
+END
+[ "$(tail -n 1 log)" = 'node1: ringctl undrain' ] || fail "node1 stays drained: $(cat log)"
+
+# After a trial the firmware starts the node once more.
+: >state/packages.node2
+echo '{"state": "settled", "by_trial": true}' >state/kernel.node1
+run 0 <<'END'
+node1: its update was cut off, and goes on
+node2: is up to date
+node3: has nothing to install; held back: shim-signed qemu-utils
+node1: its volumes move away
+node1: installs the updates
+node1: restarts
+node1: restarts
+node1: its volume comes home
+done; the cluster is healthy
+END
+
+# What apt said last tells why it broke off.
+echo '{"state": "waiting"}' >state/kernel.node2
+mv bin/apt-get bin/apt-get.good
+cat >bin/apt-get <<'END'
+#!/bin/sh
+case $* in *force-confold*) ;; *) exit 0 ;; esac
+printf '%s\n' 'No valid UEFI Secure Boot signatures found' 'dpkg: error processing archive shim-signed.deb (--unpack):'
+exit 100
+END
+chmod +x bin/apt-get
+run 3 <<'END'
+node1: is up to date
+node2: a new kernel or initramfs waits for a restart
+node3: is up to date
+node2: its volumes move away
+node2: installs the updates
+node2: error: dpkg: error processing archive shim-signed.deb (--unpack):
+node2: note: apt's last lines:
+    No valid UEFI Secure Boot signatures found
+    dpkg: error processing archive shim-signed.deb (--unpack):
+note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
+END
