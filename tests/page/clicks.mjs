@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a person does on the page in several clicks, on a pretended cluster or on one that runs.
+import assert from 'node:assert/strict';
+import { says } from './browser.mjs';
+
+/** @typedef {import('./browser.mjs').Page} Page */
+const TASKS = "[...document.querySelectorAll('.task')]";
+
+/** @param {ReturnType<typeof import('./browser.mjs').browser>} chromium @param {string} address */
+export async function logIn(chromium, address) {
+	const page = await chromium.open(`https://${address}/`);
+	await page.wait("document.querySelector('#login-user-input')?.offsetParent && true");
+	await page.type('#login-user-input', 'root');
+	await page.type('#login-password-input', 'ringlet');
+	await page.click('Log in');
+	await page.wait(says('seen from'));
+	return page;
+}
+
+/** @param {Page} page */
+export async function closeAll(page) {
+	await page.ask("document.querySelectorAll('dialog').forEach(d => d.close())");
+	await page.wait("!document.querySelector('dialog')");
+}
+
+/** Clicks all these, and waits until the task that they begin is done. @param {Page} page @returns {Promise<string>} its last line */
+export async function task(page, ...labels) {
+	for (const label of labels.slice(0, -1)) await page.click(label);
+	const since = Date.now();
+	await page.click(labels.at(-1));
+	/* The name of a task's unit has the browser's time; old tasks may still be arriving from the journals. */
+	const isNew = `parseInt(t.dataset.key.slice(13, 21), 36) >= ${since}`;
+	const ended = `${TASKS}.find(t => t.dataset.key.startsWith('ringlet-task-') && ${isNew} && !t.matches('.lasts'))`;
+	const [state, all, last] = await page.wait(`(t => t && [t.className, t.textContent, t.querySelector('.result').textContent])(${ended})`);
+	assert.equal(state, 'task done', all);
+	await closeAll(page);
+	return last;
+}
+
+/** Each gives the last line of its task. @param {Page} page @param {string} guest */
+export function snapshotDeeds(page, guest) {
+	async function named(labels, name, go) {
+		for (const label of labels) await page.click(label);
+		await page.type('dialog:last-of-type input[type=text]', name);
+		return task(page, go);
+	}
+	return {
+		snapshot: name => named([guest, 'Snapshots', 'Take a snapshot …'], name, 'Take snapshot'),
+		rollback: name => task(page, guest, 'Snapshots', `Roll back: ${name}`, 'Roll back'),
+		clone: (name, snapshot) => named(snapshot ? [guest, 'Snapshots', `Clone: ${snapshot}`] : [guest, 'Clone …'], name, 'Clone'),
+		start: () => task(page, `Start ${guest}`),
+	};
+}
