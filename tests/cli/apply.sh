@@ -431,6 +431,13 @@ changes on the nodes of c, one after the other
   ringlet-node  node3: RELEASE instead of 0.2.0 (package 0.1.0), with pacemaker
 
 each node restarts once; its guests are moved to a neighbour before, and back after it
+END
+cat want - >refused <<'END'
+node3: error: has to be drained for newer packages of Debian, and guests cannot migrate live between release 0.2.0 and this one. Run 'ringlet update' first, or add --keep-running or --shut-down
+END
+run 1 <refused
+did </dev/null
+cat >>want <<'END'
 node3: downloads packages
 node3: its volumes move away
 node3: gets its release
@@ -438,7 +445,7 @@ node3: restarts
 node3: error: told so
 note: stopped at node3. To go on, run the same command again; to go back, apply the old profile
 END
-run 3 <want
+run 3 --shut-down <want
 rm state/refuse
 run 0 <<'END'
 changes on the nodes of c, one after the other

@@ -69,6 +69,8 @@ upgraded() {
 	use_archive
 	[ "$release" != 0.1.0 ] || # as a new demo has
 		sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf"
+	# New packages would have each node build an initramfs, which takes long, and which no node of 0.2.0 starts here.
+	[ "$release" = 0.1.0 ] || all_have 'echo update_initramfs=no >>/etc/initramfs-tools/update-initramfs.conf'
 	mark "release $release gets this one"
 	apply
 	is_well

@@ -98,6 +98,20 @@ static int ask(struct apply_nodes *nodes, struct apply_look look, const struct o
 	return result;
 }
 
+/* No guest is shut down unless a person has chosen that. 0; 1 with a report. */
+static int judge_guests(const struct apply_nodes *nodes, const struct options *options, struct report *report)
+{
+	for (int i = 0; i < nodes->cluster->n && !options->shut_down && !options->keep_running; i++)
+		if (apply_node_cannot_migrate(&nodes->node[i])) {
+			report_error(report, nodes->node[i].node->name,
+				     "has to be drained for newer packages of Debian, and guests cannot migrate live "
+				     "between release 0.2.0 and this one. Run 'ringlet update' first, or add "
+				     "--keep-running or --shut-down");
+			return 1;
+		}
+	return 0;
+}
+
 /* before: the secrets that the nodes live by; NULL: the same */
 static int apply(const struct node_ssh *ssh, const struct secrets *secrets, const struct secrets *before,
 		 const struct options *options, struct report *report)
@@ -111,6 +125,8 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		result = apply_steps(&steps, &nodes, report);
 		show(&nodes, &steps, options);
 	}
+	if (result == 0)
+		result = judge_guests(&nodes, options, report);
 	if (result == 0 && steps.count)
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)

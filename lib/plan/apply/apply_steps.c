@@ -42,6 +42,11 @@ bool apply_node_restarts(const struct apply_node *node)
 	return node->release.begun || node->release.initramfs || files_are_late(node);
 }
 
+bool apply_node_cannot_migrate(const struct apply_node *node)
+{
+	return node->release.comes && release_is_late(node) && apply_release_is_second(node->release.has);
+}
+
 const char *apply_node_program(const struct apply_node *node)
 {
 	return node->release.carried ? APPLY_CARRIED : "ringctl";
@@ -205,7 +210,7 @@ static char *outlook_at(const struct apply_nodes *nodes, int at, const bool *tou
 	return outlook;
 }
 
-/* No node is drained before all have the release: guests migrate live only between nodes of the same one. */
+/* Unless it is late, all have the release before a drain: guests migrate live only between nodes of the same one. */
 static void add_turns(struct apply_job *job)
 {
 	bool touched[NODES_MAX] = {false};

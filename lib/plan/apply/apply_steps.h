@@ -61,6 +61,9 @@ void apply_nodes_free(struct apply_nodes *nodes);
 bool apply_node_changes(const struct apply_node *node);
 bool apply_node_restarts(const struct apply_node *node);
 
+/* Is it drained while it has release 0.2.0? Guests do not migrate live between that and this one. */
+bool apply_node_cannot_migrate(const struct apply_node *node);
+
 /* What the node does with this file; NULL: nothing. */
 const struct apply_change *apply_node_change(const struct apply_node *node, const char *path);
 

@@ -138,11 +138,15 @@ int release_probe(struct apply_node *node, const struct release *release, const 
 	return result;
 }
 
-/* apt takes a package of the installed version for the installed one, unless it is told to reinstall. */
+/*
+ * apt takes a package of the installed version for the installed one, unless it is told to reinstall. With a new package
+ * it would renew all installed ones of the same source, which nothing demands, and for which the node would restart.
+ */
 static char *apt_words(const char *first, const struct apply_release *node)
 {
-	return xasprintf("%s-c " APPLY_APT " %s--allow-downgrades --no-remove install " APPLY_DEB "%s", first,
-			 node->rebuilt ? "--reinstall " : "", node->also);
+	return xasprintf("%s-c " APPLY_APT " -o APT::Get::Upgrade-By-Source-Package=false "
+			 "%s--allow-downgrades --no-remove install " APPLY_DEB "%s",
+			 first, node->rebuilt ? "--reinstall " : "", node->also);
 }
 
 int release_along(struct apply_node *node, const struct node_ssh *ssh, struct report *report)
