@@ -19,6 +19,8 @@
 #define LOOK_PAUSE 1
 #define LINGER 86400 /* a machine that refused may wait long until somebody comes or plugs in its cable */
 
+#define TAGGED "tagged0" /* has the address if the LAN has a tag */
+
 static struct lan {
 	const struct cluster *cluster;
 	const struct cluster_node *node;
@@ -36,6 +38,8 @@ static const char *set_up(struct link_socket *link, unsigned index)
 		return "cannot be reached by netlink";
 	if (link_up(link, index, true) < 0)
 		return "cannot be brought up";
+	if (profile->vlan && (link_vlan(link, index, TAGGED, profile->vlan) < 0 || !(index = if_nametoindex(TAGGED))))
+		return "does not accept the LAN's tag";
 	if (link_address(link, index, lan.node->address, profile->network.prefix) < 0)
 		return "does not accept its address";
 	if (profile->gateway && link_default_route(link, index, profile->gateway) < 0)
@@ -46,8 +50,12 @@ static const char *set_up(struct link_socket *link, unsigned index)
 /* The port that had the address before was only guessed. */
 static void take_back(struct link_socket *link)
 {
-	unsigned index = if_nametoindex(lan.port);
-	if (link && index && link_no_address(link, index, lan.node->address, lan.cluster->profile->network.prefix) < 0)
+	const struct profile *profile = lan.cluster->profile;
+	unsigned index = if_nametoindex(profile->vlan ? TAGGED : lan.port);
+	if (!link || !index)
+		return;
+	if ((profile->vlan ? link_delete(link, index)
+			   : link_no_address(link, index, lan.node->address, profile->network.prefix)) < 0)
 		stage_note("LAN: %s keeps its address: %s", lan.port, strerror(errno));
 }
 

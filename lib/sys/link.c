@@ -182,6 +182,31 @@ int link_mtu(struct link_socket *link, unsigned index, unsigned mtu)
 	return ask(link, link_message_mtu(buffer, index, mtu));
 }
 
+int link_vlan(struct link_socket *link, unsigned index, const char *name, unsigned vlan)
+{
+	char buffer[LINK_MESSAGE_ROOM];
+	struct nlmsghdr *nlh = link_message_change(buffer, 0, name, IFF_UP, IFF_UP);
+	if (nlh) {
+		nlh->nlmsg_flags |= NLM_F_CREATE | NLM_F_EXCL;
+		mnl_attr_put_u32(nlh, IFLA_LINK, index);
+		struct nlattr *info = mnl_attr_nest_start(nlh, IFLA_LINKINFO);
+		mnl_attr_put_strz(nlh, IFLA_INFO_KIND, "vlan");
+		struct nlattr *data = mnl_attr_nest_start(nlh, IFLA_INFO_DATA);
+		mnl_attr_put_u16(nlh, IFLA_VLAN_ID, (uint16_t)vlan);
+		mnl_attr_nest_end(nlh, data);
+		mnl_attr_nest_end(nlh, info);
+	}
+	return ask(link, nlh);
+}
+
+int link_delete(struct link_socket *link, unsigned index)
+{
+	char buffer[LINK_MESSAGE_ROOM];
+	struct nlmsghdr *nlh = link_message_change(buffer, index, NULL, 0, 0);
+	nlh->nlmsg_type = RTM_DELLINK;
+	return ask(link, nlh);
+}
+
 int link_address(struct link_socket *link, unsigned index, uint32_t address, unsigned prefix)
 {
 	char buffer[LINK_MESSAGE_ROOM];

@@ -23,6 +23,9 @@ int link_rename(struct link_socket *link, unsigned index, const char *name);
 int link_up(struct link_socket *link, unsigned index, bool up);
 int link_alone(struct link_socket *link, unsigned index);	      /* out of the bridge that it is a port of */
 int link_mtu(struct link_socket *link, unsigned index, unsigned mtu); /* some drivers drop the carrier for seconds */
+/* Makes a device for one VLAN of the port, and brings it up. */
+int link_vlan(struct link_socket *link, unsigned index, const char *name, unsigned vlan);
+int link_delete(struct link_socket *link, unsigned index);
 /* Addresses are in host byte order. They replace existing ones, so each function may be called again. */
 int link_address(struct link_socket *link, unsigned index, uint32_t address, unsigned prefix);
 int link_no_address(struct link_socket *link, unsigned index, uint32_t address, unsigned prefix);

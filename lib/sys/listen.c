@@ -48,7 +48,7 @@ struct listener *listener_open(const struct listener_setup *setup, struct report
 	struct listener *listener = xcalloc(1, sizeof *listener);
 	if (setup->wire) {
 		listener->wire = *setup->wire;
-	} else if (wire_open(&listener->wire, setup->root, setup->only) < 0) {
+	} else if (wire_open(&listener->wire, setup->root, setup->only, cluster_has_vlans(setup->cluster)) < 0) {
 		report_error(report, "network", "cannot exchange discovery frames with the neighbours: %s",
 			     strerror(errno));
 		free(listener);
@@ -173,11 +173,6 @@ void listener_role(struct listener *listener, size_t port, const char *role)
 
 /* --- frames ------------------------------------------------------------------------------- */
 
-static unsigned ethertype(const uint8_t *frame, size_t length)
-{
-	return length < 14 ? 0 : (unsigned)frame[12] << 8 | frame[13];
-}
-
 static void receive_frames(struct listener *listener, double now)
 {
 	static uint8_t frame[HELLO_FRAME_MAX + 64];
@@ -187,19 +182,7 @@ static void receive_frames(struct listener *listener, double now)
 		length = listener->wire.receive(listener->wire.self, &ifindex, frame, sizeof frame);
 		if (length == 0)
 			break;
-		size_t port = known_as(listener, ifindex);
-		if (port == listener->count)
-			continue;
-		switch (ethertype(frame, length)) {
-		case HELLO_ETHERTYPE:
-			hearing_hello(listener->hearing, port, frame, length, now);
-			break;
-		case LLDP_ETHERTYPE:
-			hearing_lldp(listener->hearing, port, frame, length, now);
-			break;
-		default:
-			hearing_arp(listener->hearing, port, frame, length, now);
-		}
+		hearing_frame(listener->hearing, known_as(listener, ifindex), frame, length, now);
 	}
 }
 

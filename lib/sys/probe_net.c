@@ -141,6 +141,7 @@ size_t probe_nics(const char *root, struct nic_facts *facts, size_t room)
 }
 
 #define ETHERNET "0x0200" /* the PCI class; two digits more are its interface */
+#define USB4 "0x0c0340"	  /* Thunderbolt 4 has this class, too */
 
 static void look_at_card(const char *folder, const char *place, struct report *report)
 {
@@ -148,6 +149,11 @@ static void look_at_card(const char *folder, const char *place, struct report *r
 	read_line(folder, "class", class, sizeof class);
 	read_line(folder, "vendor", vendor, sizeof vendor);
 	read_line(folder, "device", device, sizeof device);
+	if (strcmp(class, USB4) == 0)
+		report_add(report, SEVERITY_NOTE, NULL,
+			   "%s is Thunderbolt or USB4, whose cables do not count; add Ethernet ports, such as USB "
+			   "adapters",
+			   place);
 	/* Parts of a card that are meant for guests have none until they get one. */
 	if (!starts_with(class, ETHERNET) || exists(folder, "driver") || exists(folder, "physfn"))
 		return;

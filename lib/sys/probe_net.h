@@ -25,7 +25,7 @@ size_t probe_nics(const char *root, struct nic_facts *facts, size_t room);
  */
 size_t probe_nics_only(const char *root, const char *only, struct nic_facts *facts, size_t room);
 
-/* Warns of each Ethernet card that no driver has taken, so that its ports are missing. */
+/* Warns of each Ethernet card that no driver has taken, so that its ports are missing, and names Thunderbolt. */
 void probe_idle_cards(const char *root, struct report *report);
 
 /* One port by its name; fills everything but the address. */

@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "plan/ring/hello.h"
 #include "plan/ring/lldp.h"
+#include "plan/ring/tag.h"
 #include "sys/clock.h"
 #include "sys/link.h"
 #include "sys/probe_net.h"
@@ -33,12 +34,13 @@
  * filter has the kernel drop everything else before it copies a frame or wakes us. The kernel removes VLAN tags but
  * remembers them (0: none, or only a priority).
  */
-static int set_filter(int fd)
+static int set_filter(int fd, bool tags)
 {
 	struct sock_filter code[] = {
 		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (unsigned)(SKF_AD_OFF + SKF_AD_VLAN_TAG)),
-		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0xfff, 7, 0),
+		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, tags ? 0 : 0xfff, 8, 0),
 		BPF_STMT(BPF_LD | BPF_H | BPF_ABS, 12), /* EtherType */
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, LACP_ETHERTYPE, 5, 0),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, HELLO_ETHERTYPE, 4, 0),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, LLDP_ETHERTYPE, 3, 0),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ETH_P_ARP, 0, 3),
@@ -52,11 +54,11 @@ static int set_filter(int fd)
 }
 
 /* The filter comes first, or other frames would arrive before it is set. */
-static int set_up(int fd)
+static int set_up(int fd, bool tags)
 {
 	struct sockaddr_ll all = {.sll_family = AF_PACKET, .sll_protocol = htons(ETH_P_ALL)};
 	int yes = 1, room = 256 << 10, priority = TC_PRIO_CONTROL;
-	if (set_filter(fd) < 0)
+	if (set_filter(fd, tags) < 0 || setsockopt(fd, SOL_PACKET, PACKET_AUXDATA, &yes, sizeof yes) < 0)
 		return -1;
 	/* Otherwise the kernel would copy every frame that leaves the machine. */
 	if (setsockopt(fd, SOL_PACKET, PACKET_IGNORE_OUTGOING, &yes, sizeof yes) < 0)
@@ -67,12 +69,12 @@ static int set_up(int fd)
 	return bind(fd, (const struct sockaddr *)&all, sizeof all);
 }
 
-int packet_open(void)
+int packet_open(bool tags)
 {
 	int fd = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (fd < 0)
 		return -1;
-	if (set_up(fd) == 0)
+	if (set_up(fd, tags) == 0)
 		return fd;
 	int error = errno;
 	close(fd);
@@ -80,32 +82,58 @@ int packet_open(void)
 	return -1;
 }
 
-int packet_join(int fd, unsigned ifindex)
+/* Ends an earlier membership first, because the kernel counts them. address NULL: all frames. */
+static int become_member(int fd, unsigned ifindex, const uint8_t *address)
 {
-	struct packet_mreq request = {.mr_ifindex = (int)ifindex, .mr_type = PACKET_MR_MULTICAST, .mr_alen = 6};
-	for (int way = 0; way < 2; way++) {
-		memcpy(request.mr_address, hello_address[way], 6);
-		/* Ends an earlier membership first, because the kernel counts them. */
-		(void)setsockopt(fd, SOL_PACKET, PACKET_DROP_MEMBERSHIP, &request, sizeof request);
-		if (setsockopt(fd, SOL_PACKET, PACKET_ADD_MEMBERSHIP, &request, sizeof request) < 0)
-			return -1;
+	struct packet_mreq request = {.mr_ifindex = (int)ifindex, .mr_type = PACKET_MR_PROMISC};
+	if (address) {
+		request.mr_type = PACKET_MR_MULTICAST;
+		request.mr_alen = ETH_ALEN;
+		memcpy(request.mr_address, address, ETH_ALEN);
 	}
-	return 0;
+	(void)setsockopt(fd, SOL_PACKET, PACKET_DROP_MEMBERSHIP, &request, sizeof request);
+	return setsockopt(fd, SOL_PACKET, PACKET_ADD_MEMBERSHIP, &request, sizeof request);
+}
+
+int packet_join(int fd, unsigned ifindex, bool tags)
+{
+	static const uint8_t lacp[ETH_ALEN] = {0x01, 0x80, 0xc2, 0x00, 0x00, 0x02};
+	bool failed = become_member(fd, ifindex, hello_address[HELLO_DIRECT]) < 0 ||
+		      become_member(fd, ifindex, hello_address[HELLO_GROUP]) < 0 ||
+		      become_member(fd, ifindex, lacp) < 0 || (tags && become_member(fd, ifindex, NULL) < 0);
+	return failed ? -1 : 0;
+}
+
+/* The VLAN of the tag that the kernel has taken out of the frame; 0: none. */
+static unsigned vlan_of(struct msghdr *message)
+{
+	struct tpacket_auxdata aux = {0};
+	const struct cmsghdr *c = CMSG_FIRSTHDR(message);
+	if (c && c->cmsg_level == SOL_PACKET && c->cmsg_type == PACKET_AUXDATA)
+		memcpy(&aux, CMSG_DATA(c), sizeof aux);
+	return aux.tp_status & TP_STATUS_VLAN_VALID ? aux.tp_vlan_tci & 0xfffU : 0;
 }
 
 size_t packet_receive(int fd, unsigned *ifindex, uint8_t *frame, size_t room)
 {
 	for (int i = 0; i < AT_ONCE; i++) {
 		struct sockaddr_ll from = {0};
-		socklen_t length = sizeof from;
-		ssize_t n = recvfrom(fd, frame, room, MSG_TRUNC, (struct sockaddr *)&from, &length);
+		struct iovec bytes = {frame, room};
+		_Alignas(struct cmsghdr) char aux[CMSG_SPACE(sizeof(struct tpacket_auxdata))];
+		struct msghdr message = {.msg_name = &from,
+					 .msg_namelen = sizeof from,
+					 .msg_iov = &bytes,
+					 .msg_iovlen = 1,
+					 .msg_control = aux,
+					 .msg_controllen = sizeof aux};
+		ssize_t n = recvmsg(fd, &message, MSG_TRUNC);
 		if (n < 0 && (errno == EAGAIN || errno == EBADF))
 			return 0;
 		/* Other errors (ENETDOWN, ENOBUFS, EINTR) are reported once, and more frames may follow. */
-		if (n <= 0 || (size_t)n > room || from.sll_pkttype == PACKET_OUTGOING)
+		if (n <= 0 || (size_t)n + TAG_SIZE > room || from.sll_pkttype == PACKET_OUTGOING)
 			continue;
 		*ifindex = (unsigned)from.sll_ifindex;
-		return (size_t)n;
+		return tag_put(frame, (size_t)n, vlan_of(&message));
 	}
 	return 0;
 }
@@ -137,7 +165,7 @@ struct machine {
 	size_t room;		  /* for so many */
 	struct nic_facts nics[PORTS_MAX];
 	unsigned joined[PORTS_MAX]; /* by their indices; 0: free */
-	bool looked;
+	bool looked, tags;
 };
 
 static int machine_fds(void *self, int fds[2])
@@ -226,7 +254,7 @@ static void join(struct machine *m, unsigned ifindex)
 		if (m->joined[i] == 0)
 			room = i;
 	}
-	if (packet_join(m->packets, ifindex) == 0 && room < PORTS_MAX)
+	if (packet_join(m->packets, ifindex, m->tags) == 0 && room < PORTS_MAX)
 		m->joined[room] = ifindex;
 }
 
@@ -261,12 +289,13 @@ static void machine_close(void *self)
 	free(m);
 }
 
-int wire_open(struct wire *wire, const char *root, const char *only)
+int wire_open(struct wire *wire, const char *root, const char *only, bool tags)
 {
 	struct machine *m = xcalloc(1, sizeof *m);
 	m->root = xstrdup(root);
 	m->only = only ? xstrdup(only) : NULL;
-	m->packets = packet_open();
+	m->tags = tags;
+	m->packets = packet_open(tags);
 	m->watch = m->packets < 0 ? NULL : link_watch_open();
 	m->link = m->watch ? link_open() : NULL;
 	if (!m->link) {

@@ -39,25 +39,29 @@ struct wire {
 
 /*
  * The machine's own, in this network namespace. root: where /sys is, "". only: NULL, or a pattern of names (fnmatch(3)
- * with its extensions) of ports without hardware, whose alias stands for their place. 0, or -1 with errno.
+ * with its extensions) of ports without hardware, whose alias stands for their place. tags: frames of VLANs are
+ * wanted, too. 0, or -1 with errno.
  */
-int wire_open(struct wire *wire, const char *root, const char *only);
+int wire_open(struct wire *wire, const char *root, const char *only, bool tags);
 
 /* ---- frames ---- */
 
 /*
  * Raw Ethernet frames on all interfaces of this network namespace. Only hellos, ARP answers and what switches say about
- * themselves (LLDP) pass, and nothing with a VLAN tag. The socket sees frames before a bridge does, so it also hears a
- * bridge's ports.
+ * themselves (LLDP, LACP) pass, and those with a VLAN's tag only if tags is true. The socket sees frames before a bridge
+ * does, so it also hears a bridge's ports.
  */
 
 /* A descriptor to be polled for reading; -1: errno. */
-int packet_open(void);
+int packet_open(bool tags);
 
-/* Lets the port receive what is sent to the two addresses of hellos. May be called again. 0, or -1 with errno. */
-int packet_join(int fd, unsigned ifindex);
+/*
+ * Lets the port receive these. With tags it becomes promiscuous, because many cards drop the frames of VLANs that they
+ * were not told of. May be called again. 0, or -1 with errno.
+ */
+int packet_join(int fd, unsigned ifindex, bool tags);
 
-/* Returns the length of the next frame; 0: there is none. Never waits. Skips frames longer than room. */
+/* Returns the length of the next frame; 0: there is none. Never waits. Skips frames that leave no room for a tag. */
 size_t packet_receive(int fd, unsigned *ifindex, uint8_t *frame, size_t room);
 
 /* Header included. 0, or -1 with errno. */

@@ -14,7 +14,8 @@
  *     stored: number | null, started: number | null}} Guest stored: when it was last backed up, seconds since 1970
  * @typedef {{text: string, node: string}} Remark
  * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
- *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null}} Cluster
+ *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null,
+ *     networks: StatusNetwork[]}} Cluster
  */
 
 /** @param {StatusNode} n @returns {NodeState} */
@@ -187,6 +188,7 @@ export function clusterOf(self, seen, list) {
 			cables: spare(all, 'any_cable', 'cable'),
 			disks: spare(all, 'any_disk', 'disk'),
 		},
+		networks: own.networks,
 		ups: all.find(s => s.ups)?.ups ?? null,
 	};
 }

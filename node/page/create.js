@@ -7,7 +7,8 @@ import { begin } from './tasks.js';
 
 /**
  * @typedef {import('./cluster.js').Cluster} Cluster
- * @typedef {{name: string, volume: string, image: string, drivers: string, windows: boolean, memory: number, cpus: number, disk: number}} Wish
+ * @typedef {{name: string, volume: string, image: string, drivers: string, windows: boolean, memory: number, cpus: number, disk: number,
+ *     network: string}} Wish network: its bridge; '': the LAN
  * @typedef {{part: number, cancel: () => void, name: string}} Sending
  */
 const NAME = /^[a-z0-9][a-z0-9.-]*$/i,
@@ -37,7 +38,8 @@ export function wordsOf(wish) {
 	const room = ['--memory', `${Math.round(memory * 1024)}M`, '--cpus', String(cpus), '--disk', `${disk}G`];
 	const medium = image ? [CD.test(image) ? '--iso' : '--cloud', image] : [];
 	const windows = wish.windows ? [...WINDOWS, ...(wish.drivers ? ['--drivers', wish.drivers] : WITHOUT_DRIVERS)] : [];
-	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...windows];
+	const network = wish.network ? ['--network', wish.network] : [];
+	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...network, ...windows];
 }
 
 /**
@@ -60,6 +62,22 @@ export function places(cluster, wish, changed) {
 		);
 	});
 	return field('Runs on', h('select', { onchange: choose }, options));
+}
+
+/** The value of each is its bridge, which --network takes, too. @param {StatusNetwork[]} networks @param {string} chosen */
+export const networkOptions = (networks, chosen) =>
+	networks.map(({ name, vlan, bridge }) => {
+		const label = name === 'lan' ? 'LAN' : name === `vlan${vlan}` ? `VLAN ${vlan}` : `${name} (VLAN ${vlan})`;
+		return h('option', { value: bridge, selected: bridge === chosen }, label);
+	});
+
+/** Only if there is a choice. @param {StatusNetwork[]} networks @param {Wish} wish */
+function card(networks, wish) {
+	const onchange = typed(value => {
+		wish.network = value;
+	});
+	const options = networkOptions(networks, wish.network || 'br0');
+	return networks.length > 1 && field('Network', h('select', { name: 'network', onchange }, options));
 }
 
 /** @param {string[] | null} known @param {Wish} wish @param {() => void} draw */
@@ -147,7 +165,7 @@ function sizes(wish) {
 export function create(now) {
 	const first = now()?.volumes.find(v => v.on)?.name ?? '';
 	/** @type {Wish} */
-	const wish = { name: '', volume: first, image: '', drivers: '', windows: false, memory: 2, cpus: 2, disk: 20 };
+	const wish = { name: '', volume: first, image: '', drivers: '', windows: false, memory: 2, cpus: 2, disk: 20, network: '' };
 	/** @type {string[] | null} */
 	let known = null;
 	/** @type {Sending | null} */
@@ -212,6 +230,7 @@ export function create(now) {
 			system(wish, frame.draw),
 			drivers(known, wish),
 			sizes(wish),
+			card(now()?.networks ?? [], wish),
 			why && h('p', { class: 'error', role: 'alert' }, why),
 			h(
 				'footer',

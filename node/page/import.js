@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A machine from elsewhere, from a file or a URL. ringctl says beforehand what guest it would become, or why none.
-import { places, progress } from './create.js';
+import { networkOptions, places, progress } from './create.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { images, upload } from './images.js';
 import { run } from './ringctl.js';
 import { begin } from './tasks.js';
 
-/** @typedef {{name: string, volume: string, image: string, url: string, sha256: string}} Wish image '': from the URL */
+/**
+ * @typedef {{name: string, volume: string, image: string, url: string, sha256: string, cards: string[]}} Wish
+ *     image '': from the URL; cards: the bridge of each, or '' to leave the choice to ringctl
+ */
 const CALM = 400; /* ms without typing until ringctl is asked */
 const SAID = /^(?:ringctl guest: |(.*?): (error|warning|note): )(.*)/;
 
 /** @param {Wish} wish */
-function wordsOf({ name, volume, image, url, sha256 }) {
+function wordsOf({ name, volume, image, url, sha256, cards }) {
 	const from = image ? [image] : [url, ...(sha256 ? ['--sha256', sha256] : [])];
-	return ['guest', 'import', name, ...from, '--volume', volume];
+	const networks = cards.flatMap((bridge, k) => (bridge ? ['--network', `${k + 1}=${bridge}`] : []));
+	return ['guest', 'import', name, ...from, ...networks, '--volume', volume];
 }
 
 /** @param {import('./ringctl.js').Answer} plan */
@@ -36,6 +40,7 @@ function source(known, wish, changed) {
 	const set = (/** @type {'image' | 'url' | 'sha256'} */ key) =>
 		typed(value => {
 			wish[key] = value.trim();
+			if (key !== 'sha256') wish.cards = [];
 			changed();
 		});
 	const text = (/** @type {'url' | 'sha256'} */ key, /** @type {string} */ label, /** @type {string} */ placeholder) =>
@@ -50,6 +55,19 @@ function source(known, wish, changed) {
 	];
 }
 
+/** Only if there is a choice. @param {StatusNetwork[]} networks @param {Wish} wish @param {() => void} changed */
+function cardChoices(networks, wish, changed) {
+	const choices = wish.cards.map((bridge, k) => {
+		const onchange = typed(value => {
+			wish.cards[k] = value;
+			changed();
+		});
+		const automatic = h('option', { value: '', selected: !bridge }, 'Automatic');
+		return field(`Card ${k + 1}`, h('select', { name: `card${k + 1}`, onchange }, automatic, networkOptions(networks, bridge)));
+	});
+	return networks.length > 1 && choices.length > 0 && h('div', { class: 'three' }, choices);
+}
+
 /** @param {(files: File[]) => void} send */
 function sender(send) {
 	const onchange = (/** @type {Event} */ event) => send([...(/** @type {HTMLInputElement} */ (event.target).files ?? [])]);
@@ -60,7 +78,7 @@ function sender(send) {
 /** @param {() => import('./cluster.js').Cluster | null} now */
 export function importGuest(now) {
 	/** @type {Wish} */
-	const wish = { name: '', volume: now()?.volumes.find(v => v.on)?.name ?? '', image: '', url: '', sha256: '' };
+	const wish = { name: '', volume: now()?.volumes.find(v => v.on)?.name ?? '', image: '', url: '', sha256: '', cards: [] };
 	/** @type {string[]} */
 	let known = [];
 	/** @type {import('./create.js').Sending | null} */
@@ -80,6 +98,9 @@ export function importGuest(now) {
 		const mine = (timer = window.setTimeout(async () => {
 			const answer = complete() ? await run(node(), ['ringctl', ...wordsOf(wish), '--plan'], true) : null;
 			if (mine === timer) plan = answer;
+			/* The cards of a download are not known yet; most machines have one. */
+			const cards = plan?.status === 0 ? (plan.out.match(/^card \d/gm)?.length ?? 1) : 0;
+			while (wish.cards.length < cards) wish.cards.push('');
 			self.draw();
 		}, CALM));
 		self.draw();
@@ -103,6 +124,7 @@ export function importGuest(now) {
 				paths.push(await path);
 			}
 			wish.image = paths.find(path => /\.(ovf|vmx|conf)$/i.test(path)) ?? paths[0] ?? wish.image;
+			wish.cards = [];
 		} catch (error) {
 			why = `${sending?.name}: ${error instanceof Error ? error.message : error}`;
 		}
@@ -129,6 +151,7 @@ export function importGuest(now) {
 			places(now(), wish, list),
 			source(known, wish, changed),
 			sending ? progress(sending) : sender(send),
+			cardChoices(now()?.networks ?? [], wish, changed),
 			plan ? planView(plan) : complete() && h('p', { class: 'quiet', role: 'status' }, 'Looking into it …'),
 			wish.image && h('p', { class: 'quiet' }, `The file stays on the volume, as ${wish.image}.`),
 			why && h('p', { class: 'error', role: 'alert' }, why),

@@ -143,6 +143,7 @@ pci() { mkdir -p "root/sys/bus/pci/devices/$1" && echo "$2" >"root/sys/bus/pci/d
 capture
 pci 0000:06:00.0 0x020000
 pci 0000:07:00.0 0x010802
+pci 0000:00:0d.2 0x0c0340
 pci 0000:08:00.0 0x020000 && mkdir root/sys/bus/pci/devices/0000:08:00.0/physfn
 pci 0000:09:00.0 0x020000 && mkdir root/sys/bus/pci/devices/0000:09:00.0/driver
 expect 0
@@ -150,6 +151,7 @@ expect 0
 sed -i '/ to-node3 /d' root/run/ringlet/ports
 expect 1
 diff - said <<'END' || fail "a card without a driver"
+note: 0000:00:0d.2 is Thunderbolt or USB4, whose cables do not count; add Ethernet ports, such as USB adapters
 warning: network card 0000:06:00.0 (PCI id 8086:57b0) has no driver: this kernel does not know it, or its firmware is missing
 END
 

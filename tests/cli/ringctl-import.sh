@@ -116,7 +116,7 @@ shop.ova: shop.ovf: note: disk 1 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: disk 2 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: its UEFI boot entries stay behind, so it starts the disk's default loader
 shop.ova: shop.ovf: note: card 1 was on 'Office', and is put on br0
-shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --network once for each card, or later: ringctl guest set shop --network 2=NAME
+shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --network 2=NAME, now or later with ringctl guest set shop
 shop.ova: shop.ovf: note: card 2 was PCNet32, and becomes e1000
 shop.ova: shop.ovf: note: card 2 gets a new MAC address, because none is given; to choose it: --mac
 END
@@ -153,6 +153,7 @@ tags() { # CARD...: as Proxmox VE has them
 }
 cards 'br0 br20' shop.ova
 cards 'br21 br0' shop.ova --network 21 --network LAN
+cards 'br0 br21 br20' shop.ova --network 2=vlan21 --network 3=20
 tags vmbr0,tag=99 vmbr0,tag=21 vmbr0 vmbr1 >100.conf && cards 'unplugged br21 br0 unplugged' disk --definition 100.conf
 tags vmbr0 vmbr0,tag=30 Lab-VLAN21 >100.conf && cards 'unplugged br0 br21' disk --definition 100.conf
 guest set g --network 2=outside && said "card 2 of g is on Outside" && has 'bridge="br20"' || fail "$(cat said)"

@@ -52,6 +52,7 @@ function walk(name, words, say) {
 /** The real ringctl looks at an OVA that it has in place of any file. */
 function importPlan(words, say) {
 	const script = `samples=$PWD/tests/fuzz/import; . tests/cli/played-node; cp "$samples/shop.ovf" .
+		sed -i '1a guest-vlan = 20 dmz' root/etc/ringlet/profile.conf
 		qemu-img create -q -f vmdk "shop disk.vmdk" 20M; tar -cf shop.ova shop*; "$ringctl" "$@" --root "$tmp/root" 2>&1`;
 	const child = spawn('bash', ['-c', script, 'tests/cli/page', ...words.map(word => (word.startsWith('/') ? 'shop.ova' : word))], {
 		cwd: top,

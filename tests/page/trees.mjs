@@ -16,6 +16,7 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {number[]} [unplugged] cables without a carrier
  * @property {Record<string, number>} [away] volumes that another node than their home uses
  * @property {number[]} [missing] nodes without their disk 2, and with a new one
+ * @property {string[]} [vlans] of guests, as in the profile
  * @property {boolean} [split] this node hears nobody
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
  */
@@ -312,6 +313,7 @@ export function writeTrees(w, folder) {
 		]).flat();
 		put(join(root, 'etc/ringlet/profile.conf'), [
 			'[cluster]',
+			...(world.vlans ?? []).map(vlan => `guest-vlan = ${vlan}`),
 			'name = demo',
 			'network = 192.0.2.0/24',
 			'ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q admin',

@@ -93,9 +93,14 @@ async function imported() {
 	})(document.querySelector('input[type=file]'))`);
 	await page.wait(says('as /srv/r1/iso/Büro (1).ovf'));
 	await page.wait(says("card 2 was on 'Outside', another network, and is left unplugged"));
+	await page.ask("(s => { s.value = 'br20'; s.onchange({ target: s }); })(document.querySelector('[name=card2]'))");
+	await page.wait(says("card 2 was on 'Outside', and is put on dmz"));
 	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/import.png`);
 	await page.click('Import');
 	await page.wait(says('shop is created on r1'));
+	await page.click('New guest');
+	await page.wait("document.querySelector('[name=network]')?.innerText.split('\\n').join() === 'LAN,dmz (VLAN 20),VLAN 21'");
+	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/create.png`);
 	assert.deepEqual(page.faults, []);
 	await page.close();
 }

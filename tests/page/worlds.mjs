@@ -30,7 +30,7 @@ export const worlds = {
 	disk: { nodes: 3, missing: [1], guests: few },
 	cable: { nodes: 3, unplugged: [3], guests: few },
 	drained: { nodes: 3, drained: [1], away: { r1: 3 }, guests: few },
-	empty: { nodes: 3 },
+	empty: { nodes: 3, vlans: ['20 dmz', '21'] },
 	two: { nodes: 2, guests: few.filter(g => g.volume < 3) },
 	seven: { nodes: 7, guests: [...few, { name: 'lab', volume: 6, memory: 4096, cpus: 4 }] },
 };

@@ -32,7 +32,8 @@ struct world_port {
 	char name[IFNAME_TEXT];
 	int cable; /* 0: nothing is plugged in */
 	unsigned mtu, mtu_max, speed, flaps;
-	bool deaf; /* nothing comes in: one way */
+	bool deaf;	/* nothing comes in: one way */
+	unsigned lacks; /* a VLAN that the switch does not carry at this port; 0: none */
 	size_t waiting;
 	struct world_frame frame[WORLD_FRAMES];
 };
@@ -206,9 +207,11 @@ static inline int world_send(void *self, unsigned ifindex, const uint8_t *bytes,
 	world->sent++;
 	bool kept = world->bridge[from->cable] && memcmp(bytes, hello_address[HELLO_DIRECT], 6) == 0;
 	bool too_long = world->largest[from->cable] && length > world->largest[from->cable] + 14;
+	unsigned vlan = bytes[12] == 0x81 ? (unsigned)bytes[14] << 8 | bytes[15] : 0;
 	for (size_t i = 0; i < world->count && !kept && !too_long; i++) {
 		struct world_port *to = &world->port[i];
-		if (to != from && to->there && to->up && to->cable == from->cable)
+		bool carried = !vlan || (vlan != from->lacks && vlan != to->lacks);
+		if (to != from && to->there && to->up && to->cable == from->cable && carried)
 			world_put(to, bytes, length);
 	}
 	return 0;

@@ -10,6 +10,8 @@
 #include <string.h>
 
 #include "memory_wire.h"
+#include "plan/ring/cabling.h"
+#include "plan/ring/port_text.h"
 #include "sys/listen.h"
 
 #define NODES 3
@@ -29,15 +31,20 @@ static struct world world;
 static struct listener *node[NODES];
 static unsigned lan[NODES], next[NODES], previous[NODES];
 
-static struct listener *start(int machine)
+static struct listener *start_in(const struct cluster *plan, int machine)
 {
 	struct report report = REPORT_NULL;
 	struct wire wire = world_wire(&world, machine);
 	const struct listener_setup setup = {
-		.cluster = &cluster, .node = machine + 1, .key = key, .root = "", .wire = &wire};
+		.cluster = plan, .node = machine + 1, .key = key, .root = "", .wire = &wire};
 	struct listener *listener = listener_open(&setup, &report);
 	assert_non_null(listener);
 	return listener;
+}
+
+static struct listener *start(int machine)
+{
+	return start_in(&cluster, machine);
 }
 
 static int begin(void **state)
@@ -304,13 +311,136 @@ static void test_switch(void **state)
 	expect_ring();
 }
 
+/* --- VLANs -------------------------------------------------------------------------------- */
+
+static struct profile own_profile[NODES];
+static struct cluster own_cluster[NODES];
+
+/* It starts again, with more lines in its profile. */
+static void give_lines(int machine, const char *lines)
+{
+	struct report report = REPORT_NULL;
+	char *text = xasprintf(PROFILE "[cluster]\n%s", lines);
+	listener_close(node[machine]);
+	profile_free(&own_profile[machine]);
+	assert_int_equal(profile_read_text(&own_profile[machine], "t", text, &report), 0);
+	assert_int_equal(cluster_plan(&own_cluster[machine], &own_profile[machine], cluster.id, &report), 0);
+	report_free(&report);
+	free(text);
+	node[machine] = start_in(&own_cluster[machine], machine);
+	listener_turn(node[machine], 0);
+	listener_role(node[machine], 0, "lan0");
+}
+
+/* By way of the text in which the daemon tells `ringctl status`. */
+static void expect_said(int machine, enum cabling_flaw flaw, const char *wanted)
+{
+	static struct port_facts read[8];
+	struct text text = TEXT_NULL;
+	struct report report = REPORT_NULL;
+	struct cabling cabling;
+	size_t count;
+	const struct port_facts *ports = listener_ports(node[machine], &count);
+	port_facts_format(&text, ports, count);
+	assert_int_equal(port_file_parse(read, 8, "ports", text.s, &report), count);
+	text_free(&text);
+	cabling_decide(&cabling, &own_cluster[machine], machine + 1, read, count, NULL, 0, false);
+	for (size_t i = 0; i < cabling.complaint_count; i++)
+		if (cabling.complaints[i].flaw == flaw)
+			text_add(&text, "%s", cabling.complaints[i].text);
+	assert_string_equal(text.s ? text.s : "", wanted);
+	text_free(&text);
+	cabling_free(&cabling);
+}
+
+/* Nodes that speak without the tag, or with another, are not on the LAN. Their cables work. */
+static void test_tagged_lan(void **state)
+{
+	(void)state;
+	give_lines(0, "vlan=30\n");
+	give_lines(1, "vlan=31\n");
+	pass(6);
+	assert_int_equal(port(0, lan[0])->heard_count + port(1, lan[1])->heard_count + port(2, lan[2])->heard_count, 0);
+	expect_cable(0, next[0], 2);
+	expect_said(
+		0, FLAW_LAN,
+		"cannot tell which port is on the LAN: with the tag of VLAN 30, no other node is heard through a "
+		"switch, and the profile names no gateway; port eth0 (0000:00:00.0) is used for now, as it has this "
+		"role already");
+	give_lines(1, "vlan=30\n");
+	give_lines(2, "vlan=30\n");
+	pass(6);
+	expect_ring();
+}
+
+#define CHECK "; check the tagged VLANs of its port at the switch"
+
+static void test_missing_vlan(void **state)
+{
+	static const char lines[] = "guest-vlan=21\nguest-vlan=20 dmz\n";
+	(void)state;
+	world_port(&world, lan[2])->lacks = 21;
+	give_lines(0, lines);
+	give_lines(1, lines);
+	give_lines(2, "guest-vlan=20\n");
+	pass(25);
+	for (int i = 0; i < NODES; i++) /* c does not have this profile yet */
+		expect_said(i, FLAW_VLAN, "");
+	give_lines(2, lines);
+	pass(25);
+	expect_said(0, FLAW_VLAN, "VLAN 21 does not reach c from a" CHECK);
+	expect_said(2, FLAW_VLAN, "VLAN 21 does not reach c from any other node" CHECK);
+	expect_ring();
+
+	world_port(&world, lan[2])->lacks = 0;
+	world_port(&world, world_add(&world, 0, "eth3", LAN))->lacks = 20;
+	pass(25);
+	expect_said(0, FLAW_VLAN,
+		    "VLAN 20 does not reach the spare port eth3 (0000:00:09.0) of a from any other node" CHECK);
+	expect_said(1, FLAW_VLAN, "");
+	expect_said(2, FLAW_VLAN, "");
+}
+
+/* Each of them is heard in time, and no hello of the LAN counts as a flood. */
+static void test_most_vlans(void **state)
+{
+	struct text lines = TEXT_NULL;
+	(void)state;
+	for (int k = 0; k < GUEST_VLANS_MAX; k++)
+		text_add(&lines, "guest-vlan=%d\n", VLAN_MAX - k);
+	for (int i = 0; i < NODES; i++)
+		give_lines(i, lines.s);
+	text_free(&lines);
+	world_port(&world, lan[1])->lacks = VLAN_MAX;
+	pass(25);
+	expect_ring();
+	expect_said(0, FLAW_VLAN, "VLAN 4094 does not reach b from a" CHECK);
+}
+
+static void test_lacp(void **state)
+{
+	static const uint8_t said[124] = "\x01\x80\xc2\0\0\x02\0\x1b\x21\xaa\xbb\xcc\x88\x09\x01\x01";
+	(void)state;
+	give_lines(0, "vlan=30\n");
+	pass(1);
+	world_put(world_port(&world, lan[0]), said, sizeof said);
+	pass(31);
+	expect_said(
+		0, FLAW_LACP,
+		"the switch expects LACP on port eth0 (0000:00:00.0), and may block it; take the port out of its LAG "
+		"there. A second port needs no LACP to take over");
+	pass(70);
+	expect_said(0, FLAW_LACP, "");
+}
+
 int main(void)
 {
 #define STORY(name) cmocka_unit_test_setup_teardown(name, begin, end)
 	const struct CMUnitTest tests[] = {
-		STORY(test_ring),      STORY(test_moved_and_swapped), STORY(test_replaced), STORY(test_silent),
-		STORY(test_restarted), STORY(test_up_once),	      STORY(test_roles),    STORY(test_settled),
-		STORY(test_sizes),     STORY(test_confused),	      STORY(test_rubbish),  STORY(test_switch),
+		STORY(test_ring),	STORY(test_moved_and_swapped), STORY(test_replaced),   STORY(test_silent),
+		STORY(test_restarted),	STORY(test_up_once),	       STORY(test_roles),      STORY(test_settled),
+		STORY(test_sizes),	STORY(test_confused),	       STORY(test_rubbish),    STORY(test_switch),
+		STORY(test_tagged_lan), STORY(test_missing_vlan),      STORY(test_most_vlans), STORY(test_lacp),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

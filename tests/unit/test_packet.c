@@ -61,11 +61,11 @@ static void test_filter(void **unused)
 		skip();
 	}
 	unsigned a = if_nametoindex("pa"), b = if_nametoindex("pb");
-	int fd = packet_open();
+	int fd = packet_open(false);
 	assert_true(fd >= 0);
 	clock_pause(0.3);
-	assert_int_equal(packet_join(fd, b), 0);
-	assert_int_equal(packet_join(fd, b), 0);
+	assert_int_equal(packet_join(fd, b, false), 0);
+	assert_int_equal(packet_join(fd, b, false), 0);
 	assert_int_equal(packet_send(fd, a, frame, make(frame, hello_address[HELLO_DIRECT], HELLO_ETHERTYPE, 200)), 0);
 	assert_int_equal(next_type(fd, &ifindex), HELLO_ETHERTYPE);
 	assert_int_equal(ifindex, b);
@@ -81,6 +81,8 @@ static void test_filter(void **unused)
 	packet_send(fd, a, frame,
 		    make(frame, hello_address[HELLO_DIRECT], LLDP_ETHERTYPE, 60)); /* to the same address */
 	assert_int_equal(next_type(fd, &ifindex), LLDP_ETHERTYPE);
+	packet_send(fd, a, frame, make(frame, (const uint8_t *)"\x01\x80\xc2\0\0\x02", LACP_ETHERTYPE, 124));
+	assert_int_equal(next_type(fd, &ifindex), LACP_ETHERTYPE);
 	packet_send(fd, a, frame, make(frame, hello_address[HELLO_GROUP], HELLO_ETHERTYPE, 200));
 	assert_int_equal(packet_receive(fd, &ifindex, frame, 100), 0); /* longer than there is room for */
 	assert_int_equal(packet_send(fd, a, frame, 13), -1);
@@ -96,18 +98,28 @@ static void test_tagged(void **unused)
 	(void)unused;
 	if (!prepare(PAIR))
 		skip();
-	int fd = packet_open();
+	int fd = packet_open(false);
 	size_t n = make(frame, hello_address[HELLO_GROUP], 0x8100, 200);
 	frame[15] = 5; /* VLAN 5 */
 	frame[16] = HELLO_ETHERTYPE >> 8;
 	frame[17] = HELLO_ETHERTYPE & 0xff;
 	clock_pause(0.3);
-	packet_join(fd, if_nametoindex("pb"));
+	packet_join(fd, if_nametoindex("pb"), false);
 	packet_send(fd, if_nametoindex("pa"), frame, n);
 	assert_int_equal(next_type(fd, &ifindex), 0);
 	frame[15] = 0; /* a priority alone */
 	packet_send(fd, if_nametoindex("pa"), frame, n);
 	assert_int_equal(next_type(fd, &ifindex), HELLO_ETHERTYPE);
+	close(fd);
+
+	uint8_t heard[2000];
+	fd = packet_open(true);
+	assert_int_equal(packet_join(fd, if_nametoindex("pb"), true), 0);
+	frame[14] = 0x0f, frame[15] = 0xfe; /* VLAN 4094 */
+	packet_send(fd, if_nametoindex("pa"), frame, n);
+	clock_pause(0.1);
+	assert_int_equal(packet_receive(fd, &ifindex, heard, sizeof heard), n);
+	assert_memory_equal(heard, frame, n);
 	close(fd);
 }
 
@@ -120,11 +132,11 @@ static void test_port_of_a_bridge(void **unused)
 	if (!prepare(PAIR
 		     " && ip link add bridge0 type bridge && ip link set pb master bridge0 && ip link set bridge0 up"))
 		skip();
-	int fd = packet_open();
+	int fd = packet_open(false);
 	clock_pause(0.5);
 	for (int way = 0; way < 2; way++) {
 		bool seen = false;
-		packet_join(fd, if_nametoindex("pb"));
+		packet_join(fd, if_nametoindex("pb"), false);
 		packet_send(fd, if_nametoindex("pa"), frame, make(frame, hello_address[way], HELLO_ETHERTYPE, 200));
 		while (next_type(fd, &ifindex))
 			seen |= ifindex == if_nametoindex("pb");
@@ -148,7 +160,7 @@ static void test_ports(void **unused)
 	(void)unused;
 	if (!prepare(PAIR " && ip link set pa alias /devices/one && ip link set pb mtu 9000") || !mount_sysfs())
 		skip();
-	assert_int_equal(wire_open(&wire, "", "p[ab]"), 0);
+	assert_int_equal(wire_open(&wire, "", "p[ab]", false), 0);
 	assert_true(wire.changed(wire.self));
 	assert_int_equal(wire.ports(wire.self, ports, 4), 2);
 	const struct wire_port *a = &ports[strcmp(ports[0].nic.ifname, "pa") != 0], *b = &ports[a == ports];

@@ -13,6 +13,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/text.h"
+#include "plan/ring/tag.h"
 #include "ringlet/vm/vm_wires.h"
 
 #define PORTS 4
@@ -115,6 +117,58 @@ static int plug(const char *path)
 	strcpy(address.sun_path, path);
 	assert_int_equal(bind(fd, (struct sockaddr *)&address, sizeof address), 0);
 	return fd;
+}
+
+/* Sends a broadcast into a port, and says with which tag it comes out of each: "- 30 0 -". */
+static void expect_tags(struct vm_switch *vswitch, const int *plugs, int from, unsigned vlan, const char *wanted)
+{
+	struct sockaddr_un to = vm_switch_address(from, "switch");
+	struct text got = TEXT_NULL;
+	uint8_t frame[100] = {0};
+	memcpy(frame, everybody, ETHERNET_ADDRESS);
+	assert_true(sendto(plugs[from], frame, tag_put(frame, 60, vlan), 0, (struct sockaddr *)&to, sizeof to) > 0);
+	vm_switch_serve(vswitch, from);
+	for (int i = 0; i < PORTS; i++) {
+		ssize_t n = recv(plugs[i], frame, sizeof frame, MSG_DONTWAIT);
+		size_t length = (size_t)n;
+		if (n < 0)
+			text_add(&got, " -");
+		else
+			text_add(&got, " %u", tag_take(frame, &length));
+		assert_true(n < 0 || length == 60);
+	}
+	assert_string_equal(got.s + 1, wanted);
+	text_free(&got);
+}
+
+/* The gateway, two nodes and an observer. */
+static void test_tags(void **unused)
+{
+	char folder[] = "/tmp/ringlet-switch.XXXXXX";
+	struct report report = REPORT_NULL;
+	struct vm_switch vswitch;
+	int plugs[PORTS];
+	(void)unused;
+	assert_non_null(mkdtemp(folder));
+	assert_int_equal(chdir(folder), 0);
+	assert_int_equal(vm_switch_open(&vswitch, PORTS, 1, &report), 0);
+	vswitch.vlan = 30;
+	for (int i = 0; i < PORTS; i++)
+		plugs[i] = plug(vm_switch_address(i, "plug").sun_path);
+	expect_tags(&vswitch, plugs, 0, 0, "- 30 30 0");
+	expect_tags(&vswitch, plugs, 1, 30, "0 - 30 0");
+	expect_tags(&vswitch, plugs, 1, 0, "- - - -");
+	expect_tags(&vswitch, plugs, 3, 20, "- 20 20 -");
+	close(plug("lan2.lacks20"));
+	expect_tags(&vswitch, plugs, 1, 20, "- - - 20");
+	expect_tags(&vswitch, plugs, 2, 20, "- - - -");
+	for (int i = 0; i < PORTS; i++) {
+		close(plugs[i]);
+		unlink(vm_switch_address(i, "plug").sun_path);
+	}
+	vm_switch_close(&vswitch);
+	unlink("lan2.lacks20");
+	assert_int_equal(rmdir(folder), 0);
 }
 
 /* Through real sockets, with one plug missing: every other port gets the frame once. */
@@ -255,6 +309,7 @@ int main(void)
 		cmocka_unit_test(test_a_stump_goes_nowhere),
 		cmocka_unit_test(test_what_is_meant_for_the_other_end_of_a_cable_is_not_passed_on),
 		cmocka_unit_test(test_frames_travel),
+		cmocka_unit_test(test_tags),
 		cmocka_unit_test(test_what_is_an_event),
 		cmocka_unit_test(test_events_come_out),
 	};

@@ -3,6 +3,7 @@
  * observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...: asks guests (tools/lab) from outside, as a station on the
  * LAN of the virtual machines in DIR (tools/ringlet/vm/vm_station.h), each ten times a second, until it is ended. A
  * line for each answer: seconds of this machine's clock, the guest's address, what it said. judge.awk makes the sums.
+ * ADDRESS@20 is a guest in VLAN 20.
  */
 #include <arpa/inet.h>
 #include <errno.h>
@@ -97,12 +98,15 @@ int main(int argc, char **argv)
 	o.slower = slower ? (unsigned)atoi(slower) : 1;
 	clock_slow_down(o.slower);
 	uint32_t own = address_of(argv[3]);
-	for (int i = 4; i < argc; i++)
-		o.guest[o.guests++] = address_of(argv[i]);
 	/* The first observer's port is the demo's. */
 	if (vm_station_open(&o.station, vm_switch_observer(nodes, 1), own, &report) < 0) {
 		report_print(&report, stderr, false);
 		return 1;
+	}
+	for (int i = 4; i < argc; i++) {
+		char *vlan = argv[i];
+		o.guest[o.guests] = address_of(strsep(&vlan, "@"));
+		vm_station_expect(&o.station, o.guest[o.guests++], vlan ? (unsigned)atoi(vlan) : 0);
 	}
 	int result = observe(&o);
 	vm_station_close(&o.station);

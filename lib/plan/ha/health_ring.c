@@ -133,8 +133,10 @@ static void judge_plugging(struct ring *ring)
 	for (size_t i = 0; i < ring->cabling.complaint_count; i++) {
 		const struct cabling_complaint *c = &ring->cabling.complaints[i];
 		bool old = ring->said[i] || ((c->flaw == FLAW_MISSING || c->flaw == FLAW_PORTS) && ring->cut);
-		if (c->wrong && !old)
+		if ((c->wrong && !old) || c->flaw == FLAW_VLAN)
 			health_complain(ring->health, "%s", c->text);
+		else if (c->flaw == FLAW_LACP)
+			health_remark(ring->health, "%s", c->text);
 	}
 }
 

@@ -105,6 +105,10 @@ static void unknown_key(struct reader *reader, const char *name)
 		     name);
 		return;
 	}
+	if (strcasecmp(name, "thunderbolt") == 0 || strcasecmp(name, "usb4") == 0) {
+		flaw(&reader->in, "unknown key '%s': the ring's cables must be Ethernet; USB adapters will do", name);
+		return;
+	}
 	if (strcmp(reader->in.section, "backup") == 0 && strchr(name, '_') &&
 	    !strpbrk(name, "abcdefghijklmnopqrstuvwxyz")) {
 		flaw(&reader->in, "'%.60s' is a variable for restic; write it below [backup] in NAME.secrets", name);

@@ -121,8 +121,8 @@ const char *evidence_name(enum evidence evidence)
 
 const char *flaw_name(enum cabling_flaw flaw)
 {
-	static const char *const names[] = {"ports",	 "missing", "crossed", "loop", "one-way", "foreign",
-					    "duplicate", "forged",  "slow",    "mtu",  "spare",	  "lan"};
+	static const char *const names[] = {"ports",  "missing", "crossed", "loop",  "one-way", "foreign", "duplicate",
+					    "forged", "slow",	 "mtu",	    "spare", "lan",	"vlan",	   "lacp"};
 	return names[flaw];
 }
 

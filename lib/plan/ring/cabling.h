@@ -54,6 +54,8 @@ enum cabling_flaw {
 	FLAW_MTU,	/* passes smaller frames than the other cable, or than the profile asks for */
 	FLAW_SPARE,	/* a cable that the ring does not need */
 	FLAW_LAN,	/* the LAN's port is unknown, two ports are on the LAN, or a cable leads through a bridge */
+	FLAW_VLAN,	/* the switch does not carry a VLAN of guests between two nodes */
+	FLAW_LACP,	/* the switch expects a bond */
 };
 
 struct cabling_complaint {

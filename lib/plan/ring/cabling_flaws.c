@@ -28,6 +28,8 @@ static void add_why_lan(struct text *text, const struct work *work)
 	char address[IPV4_TEXT];
 	size_t port = port_of_gateway(work);
 	uint32_t gateway = work->cluster->profile->gateway;
+	if (work->cluster->profile->vlan)
+		text_add(text, "with the tag of VLAN %u, ", work->cluster->profile->vlan);
 	text_add(text, "no other node is heard through a switch, and ");
 	if (port != SIZE_MAX) {
 		text_add(text, "the gateway %s answers only on port ", ipv4_format(gateway, address));
@@ -360,6 +362,7 @@ void cabling_find_flaws(struct cabling *cabling, const struct work *work)
 		find_lan_unknown(&flaws);
 	}
 	find_lan_hint(&flaws);
+	cabling_find_flaws_of_switch(&flaws);
 	if (cabling->complaint_count > 1)
 		qsort(cabling->complaints, cabling->complaint_count, sizeof *cabling->complaints, compare);
 }

@@ -80,6 +80,7 @@ struct flaws {
 
 void cabling_find_flaws(struct cabling *cabling, const struct work *work);
 void cabling_find_flaws_of_port(struct flaws *flaws, size_t port);
+void cabling_find_flaws_of_switch(struct flaws *flaws);
 
 /* Adds a complaint, and takes the sentence. */
 void cabling_complain(struct flaws *flaws, enum cabling_flaw flaw, size_t port, bool wrong, struct text *sentence);

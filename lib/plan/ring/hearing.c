@@ -35,6 +35,17 @@ bool hearing_lldp(struct hearing *hearing, size_t port, const uint8_t *frame, si
 	return news;
 }
 
+#define LACP_SUBTYPE 1
+#define LACP_FORGET 95.0 /* a switch speaks at least every 30 s */
+
+void hearing_lacp(struct hearing *hearing, size_t port, const uint8_t *frame, double now)
+{
+	if (frame[HELLO_HEADER] != LACP_SUBTYPE || !has_carrier(&hearing->facts[port]))
+		return;
+	hearing->facts[port].lacp = true;
+	hearing->ear[port].lacp_last = now;
+}
+
 /* Longer than a neighbour goes on listing us after it last heard us. A listed sequence may be twice as old. */
 #define MARK_PERIOD 4.0
 #define LONGEST_PERIOD 150.0 /* the MTU is tried each minute: one try may get lost */
@@ -83,7 +94,7 @@ static void forget_all(struct hearing *hearing, size_t port, double now)
 	struct ear *ear = &hearing->ear[port];
 	struct port_facts *facts = &hearing->facts[port];
 	ear->count = 0;
-	facts->gateway = facts->answered = false;
+	facts->gateway = facts->answered = facts->lacp = false;
 	lldp_forget(hearing, port);
 	facts->carrier_since = now;
 	hearing_saying_begin(&ear->saying, now);
@@ -101,7 +112,7 @@ static void port_add(struct hearing *hearing, size_t port, const struct port_fac
 	struct ear *ear = &hearing->ear[port];
 	struct port_facts *facts = &hearing->facts[port];
 	ear->speaks = mac_parse(ear->mac, given->nic.mac);
-	ear->strangers.at = HEARING_NEVER;
+	ear->strangers.at = ear->in_vlans.at = HEARING_NEVER;
 	facts->nic = given->nic;
 	forget_all(hearing, port, now);
 }
@@ -215,6 +226,7 @@ static void ear_age(struct hearing *hearing, size_t port, double now)
 		if (sender_age(&ear->sender[i], &hearing->facts[port], now))
 			ear->sender[kept++] = ear->sender[i];
 	ear->count = kept;
+	hearing->facts[port].lacp &= now - ear->lacp_last < LACP_FORGET;
 	lldp_age(hearing, port, now);
 }
 

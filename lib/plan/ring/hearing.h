@@ -32,7 +32,10 @@ void hearing_free(struct hearing *hearing);
  */
 void hearing_ports(struct hearing *hearing, const struct port_facts *ports, size_t count, double now);
 
-/* The next three take a frame as it came in. port is an index. They return true if something has changed. */
+/* Takes any frame as it came in, and removes its tag. If the tag is right, it goes to one of the next three. */
+void hearing_frame(struct hearing *hearing, size_t port, uint8_t *frame, size_t length, double now);
+
+/* The next three take a frame without a tag. port is an index. They return true if something has changed. */
 
 /* A frame of HELLO_ETHERTYPE. */
 bool hearing_hello(struct hearing *hearing, size_t port, const uint8_t *frame, size_t length, double now);
@@ -45,8 +48,8 @@ bool hearing_lldp(struct hearing *hearing, size_t port, const uint8_t *frame, si
 
 /*
  * Writes the next frame that is due, and the port on which to send it: a hello, a long hello that tries the MTU, or an
- * ARP request for the gateway. Returns its length. 0: nothing is due; call again at *next, at most a HEARING_PERIOD
- * away.
+ * ARP request for the gateway, with its tag. Returns its length. 0: nothing is due; call again at *next, at most a
+ * HEARING_PERIOD away.
  */
 size_t hearing_due(struct hearing *hearing, size_t *port, uint8_t frame[HELLO_FRAME_MAX], double now, double *next);
 

@@ -17,12 +17,9 @@ static const struct {
 	double rate, burst;
 } known_limit = {20, 40}, stranger_limit = {40, 100};
 
-/* How many frames of its session may overtake a frame, as they come through other ports. */
-#define LAG 256
-
 /* --- floods ------------------------------------------------------------------------------- */
 
-static bool bucket_take(struct bucket *bucket, double rate, double burst, double now)
+bool hearing_bucket_take(struct bucket *bucket, double rate, double burst, double now)
 {
 	double filled = bucket->tokens + (now - bucket->at) * rate;
 	bucket->tokens = filled < burst ? filled : burst;
@@ -41,8 +38,8 @@ static bool within_limits(const struct hearing *hearing, struct ear *ear, const 
 		return true;
 	for (size_t i = 0; i < ear->count; i++)
 		if (of_the_key(ear->sender[i].heard.kind) && memcmp(ear->sender[i].mac, frame + 6, 6) == 0)
-			return bucket_take(&ear->sender[i].bucket, known_limit.rate, known_limit.burst, now);
-	return bucket_take(&ear->strangers, stranger_limit.rate, stranger_limit.burst, now);
+			return hearing_bucket_take(&ear->sender[i].bucket, known_limit.rate, known_limit.burst, now);
+	return hearing_bucket_take(&ear->strangers, stranger_limit.rate, stranger_limit.burst, now);
 }
 
 /* --- who it is ---------------------------------------------------------------------------- */
@@ -105,7 +102,7 @@ static bool is_recording(const struct hearing *hearing, const struct sender *sen
 	bool same = peer->session == hello->session;
 	if (!fresh && !same && now - peer->last < HEARING_FORGET)
 		return true;
-	if (same && peer->highest > LAG && hello->sequence < peer->highest - LAG)
+	if (same && peer->highest > HEARING_LAG && hello->sequence < peer->highest - HEARING_LAG)
 		return true;
 	if (!sender)
 		return false;
@@ -246,6 +243,7 @@ static bool hear_session(struct hearing *hearing, size_t port, struct sender *se
 	unsigned longest = hearing_longest_get(&sender->longest);
 	bool news = sender->session != hello->session;
 	note(sender, hello, now);
+	hearing_vlans_note(hearing, sender, hello, now);
 	note_session(sender, hello, seen, &hearing->facts[port]);
 	if (sender->heard.kind == HEARD_SELF)
 		note_self(hearing, sender);

@@ -4,7 +4,7 @@
 
 /*
  * Shared by the hearing_*.c files only: hearing.c keeps the book, hearing_judge.c decides what a frame may change in
- * it, hearing_send.c says hello, hearing_gateway.c asks for the gateway.
+ * it, hearing_send.c says hello, hearing_gateway.c asks for the gateway, hearing_vlan.c minds the tags.
  */
 
 #include "plan/ring/hearing.h"
@@ -29,6 +29,7 @@ struct sender {
 	struct longest longest; /* of its frames that reached us */
 	double by[2];		/* when it was last heard by each address */
 	struct bucket bucket;
+	double in_vlan[GUEST_VLANS_MAX]; /* when it was last heard in each VLAN of guests */
 };
 
 /* When the next hellos of a port are due. */
@@ -40,6 +41,8 @@ struct saying {
 	uint64_t try_with; /* the neighbours' sessions, summed up */
 	int try_round, try_step;
 	double try_at;
+	int vlan; /* the network of the cluster that had the last hello of its own */
+	double vlan_at;
 };
 
 /* When to ask for the gateway next. */
@@ -55,7 +58,8 @@ struct ear {
 	bool speaks; /* it has a valid MAC address, so it may send */
 	size_t count;
 	struct sender sender[HEARD_MAX];
-	struct bucket strangers;
+	struct bucket strangers, in_vlans;
+	double lacp_last;
 	struct saying saying;
 	struct asking asking;
 };
@@ -84,6 +88,12 @@ struct hearing {
 };
 
 #define HEARING_NEVER (-1e9) /* longer ago than anything is remembered */
+
+/* How many frames of its session may overtake a frame, as they come through other ports. */
+#define HEARING_LAG 256
+
+/* False: the frame is one too many. rate: a second. */
+bool hearing_bucket_take(struct bucket *bucket, double rate, double burst, double now);
 
 static inline bool has_carrier(const struct port_facts *facts)
 {
@@ -118,6 +128,16 @@ unsigned hearing_sender_mtu(const struct sender *sender, const struct port_facts
 void hearing_saying_begin(struct saying *saying, double now);
 /* There is news for those who listen: send the next hello soon. */
 void hearing_saying_soon(struct saying *saying, double now);
+
+/* A frame of LACP_ETHERTYPE that has more than its header. */
+void hearing_lacp(struct hearing *hearing, size_t port, const uint8_t *frame, double now);
+
+/* hello_vlans() if the port says hello in the VLANs of guests; else 0. */
+unsigned hearing_vlans_of(const struct hearing *hearing, size_t port);
+/* The VLAN of guests in which a hello is due; 0: none. */
+unsigned hearing_vlan_due(struct hearing *hearing, size_t port, double now);
+/* An ordinary hello has come, and is not noted yet: finds the VLANs in which its sender is missed. */
+void hearing_vlans_note(const struct hearing *hearing, struct sender *sender, const struct hello *hello, double now);
 
 void hearing_asking_begin(struct asking *asking, double now);
 /* Writes the ARP request that is due. Returns its length; 0: none is. */

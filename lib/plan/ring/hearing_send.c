@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "plan/ring/hearing_parts.h"
+#include "plan/ring/tag.h"
 
 #define ANSWER_GAP 0.2 /* at least this long after the last hello, even with news */
 #define FIRST_GAPS                                                                                                     \
@@ -82,6 +83,7 @@ static size_t hello_write(struct hearing *hearing, size_t port, uint8_t *frame, 
 		.cable = cable_of(facts->role),
 		.speed = facts->nic.speed > 0 ? (unsigned)facts->nic.speed : 0,
 		.mtu = facts->mtu,
+		.vlans = hearing_vlans_of(hearing, port),
 	};
 	memcpy(hello.cluster, hearing->cluster->id, sizeof hello.cluster);
 	strncpy(hello.cluster_name, hearing->cluster->profile->name, CLUSTER_NAME_MAX);
@@ -111,7 +113,14 @@ static size_t say_hello(struct hearing *hearing, size_t port, uint8_t *frame, do
 		return 0;
 	enum hello_way way = saying->ways & 1 << HELLO_DIRECT ? HELLO_DIRECT : HELLO_GROUP;
 	saying->ways &= ~(1U << way);
-	return hello_write(hearing, port, frame, way, 0);
+	size_t length = hello_write(hearing, port, frame, way, 0);
+	return tag_put(frame, length, way == HELLO_GROUP ? hearing->cluster->profile->vlan : 0);
+}
+
+static size_t say_in_vlan(struct hearing *hearing, size_t port, uint8_t *frame, double now)
+{
+	unsigned vlan = hearing_vlan_due(hearing, port, now);
+	return vlan ? tag_put(frame, hello_write(hearing, port, frame, HELLO_GROUP, 0), vlan) : 0;
 }
 
 /* --- the MTU ------------------------------------------------------------------------------ */
@@ -224,7 +233,9 @@ static size_t port_due(struct hearing *hearing, size_t port, uint8_t *frame, dou
 	if (!length)
 		length = say_try(hearing, port, frame, now);
 	if (!length)
-		length = hearing_asking_due(hearing, port, frame, now);
+		length = tag_put(frame, hearing_asking_due(hearing, port, frame, now), hearing->cluster->profile->vlan);
+	if (!length)
+		length = say_in_vlan(hearing, port, frame, now);
 	return length;
 }
 
@@ -241,6 +252,8 @@ size_t hearing_due(struct hearing *hearing, size_t *port, uint8_t frame[HELLO_FR
 		}
 		if (has_carrier(&hearing->facts[i]))
 			*next = next_of(&hearing->ear[i], *next);
+		if (has_carrier(&hearing->facts[i]) && hearing->ear[i].speaks && hearing_vlans_of(hearing, i))
+			*next = earlier(*next, hearing->ear[i].saying.vlan_at);
 	}
 	if (*next < now + WAIT_MIN)
 		*next = now + WAIT_MIN;

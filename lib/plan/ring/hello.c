@@ -27,6 +27,7 @@
  *                            2  2  longest frame
  *                            4  4  sequence
  *                            8  8  session
+ *           4  which VLANs of guests the port says hello in; left out if none
  *              zeros, if the frame is to be longer
  *  L-18    32  HMAC-SHA-256 of all bytes before it
  */
@@ -41,6 +42,7 @@
 #define ID_BYTES 16
 #define NAME_BYTES 16
 #define SEEN_BYTES 16
+#define VLANS_BYTES 4
 #define LENGTH_MIN (AT_SEEN - HELLO_HEADER + HMAC_SIZE)
 
 _Static_assert(CLUSTER_NAME_MAX + 1 == NAME_BYTES && IFNAME_TEXT == NAME_BYTES, "names fill their fields");
@@ -140,12 +142,14 @@ static void put_fields(uint8_t **to, const struct hello *hello, size_t length)
 	put(to, 0, 3);
 	for (size_t i = 0; i < hello->seen_count; i++)
 		put_seen(to, &hello->seen[i]);
+	if (hello->vlans)
+		put(to, hello->vlans, VLANS_BYTES);
 }
 
 size_t hello_encode(uint8_t frame[HELLO_FRAME_MAX], const struct hello *hello, const uint8_t key[HELLO_KEY_SIZE],
 		    size_t length)
 {
-	size_t shortest = LENGTH_MIN + hello->seen_count * SEEN_BYTES;
+	size_t shortest = LENGTH_MIN + hello->seen_count * SEEN_BYTES + (hello->vlans ? VLANS_BYTES : 0);
 	if (length < shortest)
 		length = shortest;
 	if (length > HELLO_LENGTH_MAX)
@@ -255,6 +259,8 @@ static void take_rest(struct cursor *cursor, struct hello *hello)
 	take_within(cursor, 3, 0, 0);
 	for (size_t i = 0; !cursor->broken && i < hello->seen_count; i++)
 		take_seen(cursor, &hello->seen[i]);
+	if (cursor->end - cursor->at >= VLANS_BYTES)
+		hello->vlans = (unsigned)take_number(cursor, VLANS_BYTES);
 }
 
 /* Reads type, magic, version and length. Bytes after that length were added on the way, and are cut off. */
@@ -315,4 +321,13 @@ void hello_key(uint8_t key[HELLO_KEY_SIZE], const uint8_t *corosync_key, size_t 
 {
 	static const char purpose[] = "ringlet hello 1";
 	hmac_of(key, corosync_key, length, purpose, sizeof purpose - 1);
+}
+
+/* FNV-1a over the tags, made positive. */
+unsigned hello_vlans(const struct cluster *cluster)
+{
+	uint32_t sum = 2166136261U;
+	for (int i = 1; i < cluster->networks; i++)
+		sum = (uint32_t)((uint64_t)(sum ^ cluster->network[i].vlan) * 16777619U);
+	return cluster->networks > 1 ? sum % HELLO_VLANS_MAX + 1 : 0;
 }

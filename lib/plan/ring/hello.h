@@ -53,9 +53,14 @@ struct hello {
 	unsigned cable;		/* 1 or 2: which of two cables to the same neighbour this is; 0: not said */
 	unsigned speed;		/* Mbit/s; 0: unknown */
 	unsigned mtu;		/* set on the port now; 0: unknown */
+	unsigned vlans;		/* hello_vlans(), if the port says hello in those; else 0 */
 	size_t seen_count;
 	struct hello_seen seen[HELLO_SEEN_MAX]; /* on this port */
 };
+
+/* A number that stands for the cluster's VLANs of guests; 0: it has none. */
+#define HELLO_VLANS_MAX 0x7fffffffU
+unsigned hello_vlans(const struct cluster *cluster);
 
 /* Writes the frame, padded with zeros to length bytes after the header; 0: as short as possible. Returns all its bytes.
  */

@@ -11,6 +11,7 @@
 #include "plan/ring/nic.h"
 
 #define PORTS_MAX 256 /* probe_nics() leaves out virtual functions first */
+#define LACP_ETHERTYPE 0x8809
 #define PORT_MTU_MAX 65536
 #define HEARD_MAX 8 /* senders remembered on one port; if there are more, those of the own cluster stay */
 
@@ -35,6 +36,8 @@ struct port_heard {
 	unsigned speed;	    /* of its port, Mbit/s; 0: unknown */
 	unsigned port_mtu;  /* the MTU set on its port; 0: unknown */
 	unsigned mtu;	    /* the largest MTU that works in both directions; 0: not known yet */
+	unsigned vlans;	    /* hello_vlans(), if it says hello in the same VLANs of guests as this node; else 0 */
+	uint64_t lacks;	    /* bits: those in which it is not heard, by their order in the cluster */
 	double since, last; /* first and last heard */
 };
 
@@ -44,6 +47,7 @@ struct port_facts {
 	unsigned mtu, mtu_max;	/* 0: unknown */
 	bool gateway;		/* the gateway answers ARP here */
 	bool answered;		/* the gateway, or a member through a switch, since the carrier came */
+	bool lacp;		/* the switch wants to bond this port with others */
 	double carrier_since;	/* when the carrier last came or went */
 	double listened;	/* for how many seconds it has been listened to without losing its carrier */
 	size_t heard_count;

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "plan/ring/hello.h"
+
 #define SPEED_MAX 800000 /* Mbit/s */
 
 static const char *const kinds[] = {"member", "self", "duplicate", "foreign", "forged"};
@@ -17,7 +19,7 @@ const char *heard_kind_name(enum heard_kind kind)
 
 /* ---- the words ---- */
 
-enum form { STRING, NUMBER, SECONDS, FLAG, STATE };
+enum form { STRING, NUMBER, BITS, SECONDS, FLAG, STATE };
 
 /* A word of a line, and the field of a struct that it is about. Lines have their words in the order of the table. */
 struct word {
@@ -30,6 +32,7 @@ struct word {
 
 #define STRING_OF(type, field) STRING, offsetof(struct type, field), sizeof((struct type *)0)->field, NULL
 #define NUMBER_OF(type, field, most, what) NUMBER, offsetof(struct type, field), most, what
+#define BITS_OF(type, field) BITS, offsetof(struct type, field), 0, NULL
 #define SECONDS_OF(type, field) SECONDS, offsetof(struct type, field), 0, NULL
 #define FLAG_OF(type, field) FLAG, offsetof(struct type, field), 0, NULL
 #define STATE_OF(type, field, value) STATE, offsetof(struct type, field), value, NULL
@@ -46,6 +49,7 @@ static const struct word port_words[] = {
 	{"mtu-max", NUMBER_OF(port_facts, mtu_max, PORT_MTU_MAX, "an MTU")},
 	{"gateway", FLAG_OF(port_facts, gateway)},
 	{"answered", FLAG_OF(port_facts, answered)},
+	{"lacp", FLAG_OF(port_facts, lacp)},
 	{"carrier-since", SECONDS_OF(port_facts, carrier_since)},
 	{"listened", SECONDS_OF(port_facts, listened)},
 	{0},
@@ -63,6 +67,8 @@ static const struct word heard_words[] = {
 	{"speed", NUMBER_OF(port_heard, speed, SPEED_MAX, "a speed in Mbit/s")},
 	{"port-mtu", NUMBER_OF(port_heard, port_mtu, PORT_MTU_MAX, "an MTU")},
 	{"mtu", NUMBER_OF(port_heard, mtu, PORT_MTU_MAX, "an MTU")},
+	{"vlans", NUMBER_OF(port_heard, vlans, HELLO_VLANS_MAX, "a number")},
+	{"lacks", BITS_OF(port_heard, lacks)},
 	{"since", SECONDS_OF(port_heard, since)},
 	{"last", SECONDS_OF(port_heard, last)},
 	{0},
@@ -90,6 +96,9 @@ static void put_words(struct text *text, const struct word *word, const void *fr
 		case NUMBER: /* -1 is unknown, like 0 */
 			fact_add_number(text, word->key, *(const int *)field > 0 ? *(const unsigned *)field : 0);
 			break;
+		case BITS:
+			fact_add_number(text, word->key, *(const uint64_t *)field);
+			break;
 		case SECONDS:
 			fact_add_seconds(text, word->key, *(const double *)field);
 			break;
@@ -112,6 +121,10 @@ static int set_word(void *into, const struct word *word, const struct fact_line 
 		return fact_set_string(line, field, word->most, value);
 	case NUMBER:
 		return fact_set_number(line, field, 1, word->most, word->what, value);
+	case BITS:
+		return value && num_parse(value, 1, UINT64_MAX, field)
+			       ? 0
+			       : fact_fail(line, "expected a number for", word->key);
 	case SECONDS:
 		return fact_set_seconds(line, field, value);
 	case FLAG:

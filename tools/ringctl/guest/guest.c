@@ -72,7 +72,7 @@ static const char help[] =
 	"    --user-data FILE      your own user-data, in place of the above\n"
 	"  --kernel FILE         start this kernel, with --initrd FILE and --append TEXT\n"
 	"  --network NAME        add a card in this network: lan, or a guest-vlan of the profile by name or tag;\n"
-	"                        may be repeated; default: one in lan; none: no card\n"
+	"                        repeatable; K=NAME is for card K; default: one in lan; none: no card\n"
 	"  --bridge NAME         likewise, on a bridge of your own\n"
 	"  --mac ADDRESS         address of a network port; may be repeated\n"
 	"  --nic MODEL           virtio; without its drivers: e1000e, e1000, vmxnet3 or rtl8139\n"

@@ -129,6 +129,11 @@ static const char *main_network(const struct cluster *cluster, const struct orig
 	return first;
 }
 
+static bool is_chosen(const struct guest_wish *wish, unsigned k)
+{
+	return k < wish->bridges || wish->network[k];
+}
+
 /* Where a card goes that no option speaks of; NULL: nowhere. */
 static const struct cluster_network *network_for(const struct guest_wish *wish, const struct cluster *cluster,
 						 const struct origin *origin, const struct origin_card *card)
@@ -138,8 +143,8 @@ static const struct cluster_network *network_for(const struct guest_wish *wish, 
 	if (same && same != cluster->network)
 		return same;
 	bool foreign = !lan || strcmp(card->network, lan) != 0;
-	for (unsigned i = 0; i < wish->bridges && i < origin->cards; i++)
-		foreign |= strcmp(wish->guest.nic[i].bridge, LAN_BRIDGE) == 0 &&
+	for (unsigned i = 0; i < origin->cards; i++)
+		foreign |= is_chosen(wish, i) && strcmp(wish->guest.nic[i].bridge, LAN_BRIDGE) == 0 &&
 			   strcmp(origin->card[i].network, card->network) != 0;
 	return foreign ? NULL : cluster->network;
 }
@@ -151,8 +156,8 @@ static void plug(struct guest_wish *wish, const struct cluster *cluster, const s
 	const struct origin_card *card = &origin->card[k];
 	struct guest_nic *nic = &wish->guest.nic[k];
 	const struct cluster_network *network =
-		k < wish->bridges ? cluster_network(cluster, nic->bridge) : network_for(wish, cluster, origin, card);
-	if (k >= wish->bridges) {
+		is_chosen(wish, k) ? cluster_network(cluster, nic->bridge) : network_for(wish, cluster, origin, card);
+	if (!is_chosen(wish, k)) {
 		snprintf(nic->bridge, sizeof nic->bridge, "%s", network ? network->bridge : LAN_BRIDGE);
 		nic->unplugged = !network || card->unplugged;
 	}
@@ -160,10 +165,10 @@ static void plug(struct guest_wish *wish, const struct cluster *cluster, const s
 	if (nic->unplugged)
 		report_warning(
 			report, origin->where,
-			"card %u was on '%s'%s, and is left unplugged; give --network once for each card, or later: "
-			"ringctl guest set %s --network %u=NAME",
-			k + 1, card->network, card->unplugged ? " without a link" : ", another network",
-			wish->guest.name, k + 1);
+			"card %u was on '%s'%s, and is left unplugged; give --network %u=NAME, now or later with "
+			"ringctl guest set %s",
+			k + 1, card->network, card->unplugged ? " without a link" : ", another network", k + 1,
+			wish->guest.name);
 	else if (*card->network && strcasecmp(card->network, place) != 0)
 		note(report, origin->where, "card %u was on '%s', and is put on %s", k + 1, card->network, place);
 }
@@ -173,7 +178,7 @@ static void take_cards(struct guest_wish *wish, const struct cluster *cluster, c
 {
 	if (wish->bridges == 1 && strcmp(wish->guest.nic[0].bridge, "none") == 0)
 		return;
-	if (!origin->cards && !wish->bridges && !wish->macs)
+	if (!origin->cards && !is_chosen(wish, 0) && !wish->macs)
 		note(report, origin->where, "it has no network card, and gets one on br0; for none: --bridge none");
 	wish->guest.nics = origin->cards;
 	for (unsigned k = 0; k < origin->cards; k++) {

@@ -79,8 +79,14 @@ static const char *take_bridge(struct guest_wish *wish, const char *value)
 	return NULL;
 }
 
+/* "2=dmz" is for card 2 alone. Without a number it is for the next card. */
 static const char *take_network(struct guest_wish *wish, const char *value)
 {
+	if (*value >= '1' && *value < '1' + GUEST_NICS_MAX && value[1] == '=') {
+		wish->network[*value - '1'] = value + 2;
+		return strcmp(value + 2, "none") == 0 ? wrong("--network", value, "none alone, for no card at all")
+						      : NULL;
+	}
 	if (wish->bridges == GUEST_NICS_MAX)
 		return too_many("--network", GUEST_NICS_MAX);
 	wish->network[wish->bridges] = value;
@@ -299,6 +305,8 @@ static void settle_nics(struct guest_wish *wish)
 	struct guest *guest = &wish->guest;
 	guest->nics = wish->macs > guest->nics ? wish->macs : guest->nics;
 	guest->nics = wish->bridges > guest->nics ? wish->bridges : guest->nics;
+	for (unsigned i = guest->nics; i < GUEST_NICS_MAX; i++)
+		guest->nics = wish->network[i] ? i + 1 : guest->nics;
 	guest->nics = guest->nics ? guest->nics : 1;
 	for (unsigned i = 0; i < guest->nics; i++)
 		if (!*guest->nic[i].bridge)
@@ -364,7 +372,7 @@ const char *guest_network_bridge(const struct cluster *cluster, const char *word
 int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster)
 {
 	struct report report = REPORT_NULL;
-	for (unsigned k = 0; k < wish->bridges; k++) {
+	for (unsigned k = 0; k < GUEST_NICS_MAX; k++) {
 		const char *bridge = wish->network[k] ? guest_network_bridge(cluster, wish->network[k], &report) : NULL;
 		if (bridge && strcmp(bridge, "none") == 0 && wish->bridges > 1)
 			report_error(&report, "--network", "none means no card at all; give it alone");

@@ -273,6 +273,7 @@ int vm_lan_run(const struct cluster *cluster, bool open, struct report *report)
 	int ports = vm_switch_observer(cluster->n, VM_SWITCH_OBSERVERS);
 	if (vm_switch_open(&vswitch, ports, VM_SWITCH_OBSERVERS, report) < 0)
 		return -1;
+	vswitch.vlan = cluster->profile->vlan;
 	vswitch.report = vm_report_open(cluster->profile->report_to, cluster->profile->report_port);
 	int result = run_with(&vswitch, cluster, open, report);
 	vm_switch_close(&vswitch);

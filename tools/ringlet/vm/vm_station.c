@@ -7,6 +7,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "plan/ring/tag.h"
 #include "sys/clock.h"
 #include "vm_wires.h"
 
@@ -38,13 +39,6 @@ void vm_station_close(struct vm_station *station)
 	station->fd = -1;
 }
 
-/* If the switch is full or missing, the frame is lost, as on every wire. */
-static void send_frame(const struct vm_station *station, const uint8_t *frame, size_t length)
-{
-	struct sockaddr_un to = vm_switch_address(station->port, "switch");
-	(void)!sendto(station->fd, frame, length, MSG_NOSIGNAL, (struct sockaddr *)&to, sizeof to);
-}
-
 /* If the table is full, a new peer replaces the last one. */
 static struct vm_peer *peer_of(struct vm_station *station, uint32_t address)
 {
@@ -58,10 +52,25 @@ static struct vm_peer *peer_of(struct vm_station *station, uint32_t address)
 	return peer;
 }
 
+/* If the switch is full or missing, the frame is lost, as on every wire. */
+static void send_frame(struct vm_station *station, uint32_t whom, const uint8_t *frame, size_t length)
+{
+	struct sockaddr_un to = vm_switch_address(station->port, "switch");
+	uint8_t tagged[VM_FRAME_MAX + TAG_SIZE];
+	memcpy(tagged, frame, length);
+	length = tag_put(tagged, length, peer_of(station, whom)->vlan);
+	(void)!sendto(station->fd, tagged, length, MSG_NOSIGNAL, (struct sockaddr *)&to, sizeof to);
+}
+
+void vm_station_expect(struct vm_station *station, uint32_t whom, unsigned vlan)
+{
+	peer_of(station, whom)->vlan = vlan;
+}
+
 void vm_station_look_for(struct vm_station *station, uint32_t whom)
 {
 	uint8_t frame[VM_FRAME_MAX];
-	send_frame(station, frame, vm_frame_arp_request(frame, &station->me, whom));
+	send_frame(station, whom, frame, vm_frame_arp_request(frame, &station->me, whom));
 }
 
 /* The peer to send to; NULL: its Ethernet address is not known yet. */
@@ -78,7 +87,8 @@ void vm_station_ping(struct vm_station *station, uint32_t whom, uint16_t sequenc
 	uint8_t frame[VM_FRAME_MAX];
 	const struct vm_party *to = find(station, whom);
 	if (to)
-		send_frame(station, frame, vm_frame_echo(frame, &station->me, to, (uint16_t)station->port, sequence));
+		send_frame(station, whom, frame,
+			   vm_frame_echo(frame, &station->me, to, (uint16_t)station->port, sequence));
 }
 
 void vm_station_tell(struct vm_station *station, uint32_t whom, uint16_t from_port, uint16_t to_port,
@@ -87,7 +97,8 @@ void vm_station_tell(struct vm_station *station, uint32_t whom, uint16_t from_po
 	uint8_t frame[VM_FRAME_MAX];
 	const struct vm_party *to = find(station, whom);
 	if (to)
-		send_frame(station, frame, vm_frame_udp(frame, &station->me, from_port, to, to_port, payload, length));
+		send_frame(station, whom, frame,
+			   vm_frame_udp(frame, &station->me, from_port, to, to_port, payload, length));
 }
 
 static void note_heard(struct vm_station *station, const struct vm_heard *heard)
@@ -97,17 +108,19 @@ static void note_heard(struct vm_station *station, const struct vm_heard *heard)
 	peer->party = heard->from;
 	peer->heard = clock_now();
 	if (heard->what == VM_HEARD_ARP_REQUEST)
-		send_frame(station, frame, vm_frame_arp_reply(frame, &station->me, &heard->from));
+		send_frame(station, heard->from.address, frame, vm_frame_arp_reply(frame, &station->me, &heard->from));
 }
 
 bool vm_station_hear(struct vm_station *station, struct vm_heard *heard)
 {
 	ssize_t got;
 	while (station->fd >= 0 && (got = recv(station->fd, station->frame, sizeof station->frame, MSG_TRUNC)) >= 0) {
-		if ((size_t)got > sizeof station->frame)
+		size_t length = (size_t)got;
+		if (length > sizeof station->frame)
 			continue;
-		*heard = vm_frame_read(station->frame, (size_t)got, &station->me);
-		if (heard->what == VM_HEARD_NOTHING)
+		unsigned vlan = tag_take(station->frame, &length);
+		*heard = vm_frame_read(station->frame, length, &station->me);
+		if (heard->what == VM_HEARD_NOTHING || vlan != peer_of(station, heard->from.address)->vlan)
 			continue;
 		note_heard(station, heard);
 		return true;

@@ -27,6 +27,7 @@
 struct vm_peer {
 	struct vm_party party; /* its MAC is valid once it was heard */
 	double heard;	       /* clock; 0: never */
+	unsigned vlan;	       /* 0: it is on the LAN */
 };
 
 struct vm_station {
@@ -51,6 +52,9 @@ int vm_station_open(struct vm_station *station, int port, uint32_t address, stru
 
 /* Safe if it was never opened. */
 void vm_station_close(struct vm_station *station);
+
+/* That machine is in a VLAN of guests. From now on it is asked and heard only there. */
+void vm_station_expect(struct vm_station *station, uint32_t whom, unsigned vlan);
 
 /* Sends an ICMP echo request, with the station's port as identifier. */
 void vm_station_ping(struct vm_station *station, uint32_t whom, uint16_t sequence);

@@ -10,6 +10,8 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "plan/ring/tag.h"
+
 #define FRAME_MAX 65536
 
 /* A datagram socket with this name. If a receiver is busy, sending waits this long. -1: errno. */
@@ -236,19 +238,47 @@ static void switch_frame(struct vm_switch *vswitch, int from, int to, const uint
 	vswitch->full[to] = pass_on(vswitch->fd[from], &plug, waits, frame, length);
 }
 
+static unsigned lan_tag(const struct vm_switch *vswitch, int port)
+{
+	return port == GATEWAY || port >= vswitch->ports - vswitch->observers ? 0 : vswitch->vlan;
+}
+
+/* For a VLAN other than the LAN. */
+static bool carries(int port, unsigned vlan)
+{
+	char name[32];
+	snprintf(name, sizeof name, "lan%d.lacks%u", port, vlan);
+	return vlan && port != GATEWAY && access(name, F_OK) < 0;
+}
+
+/* The frame has room for a tag. */
+static void take_frame(struct vm_switch *vswitch, int from, uint8_t *frame, size_t length)
+{
+	unsigned vlan = tag_take(frame, &length);
+	bool lan = vlan == lan_tag(vswitch, from);
+	if (!lan && !carries(from, vlan))
+		return;
+	if (lan && from != GATEWAY)
+		vm_report_pass(&vswitch->report, frame, length);
+	unsigned targets = vm_switch_decide(&vswitch->table, vswitch->ports, from, frame, length);
+	for (int to = 0; to < vswitch->ports; to++) {
+		if (!(targets & 1U << to) || (!lan && !carries(to, vlan)))
+			continue;
+		size_t tagged = tag_put(frame, length, lan ? lan_tag(vswitch, to) : vlan);
+		switch_frame(vswitch, from, to, frame, tagged);
+		if (tagged > length)
+			tag_take(frame, &tagged);
+	}
+}
+
 void vm_switch_serve(struct vm_switch *vswitch, int port)
 {
-	static uint8_t frame[FRAME_MAX];
+	static uint8_t frame[FRAME_MAX + TAG_SIZE];
 	for (int turn = 0; turn < TURN; turn++) {
-		ssize_t length = recv(vswitch->fd[port], frame, sizeof frame, MSG_DONTWAIT);
+		ssize_t length = recv(vswitch->fd[port], frame, FRAME_MAX, MSG_DONTWAIT);
 		if (length < 0)
 			return;
-		if (port != GATEWAY)
-			vm_report_pass(&vswitch->report, frame, (size_t)length);
-		unsigned targets = vm_switch_decide(&vswitch->table, vswitch->ports, port, frame, (size_t)length);
-		for (int to = 0; to < vswitch->ports; to++)
-			if (targets & 1U << to)
-				switch_frame(vswitch, port, to, frame, (size_t)length);
+		take_frame(vswitch, port, frame, (size_t)length);
 	}
 }
 

@@ -77,6 +77,10 @@ void vm_report_pass(const struct vm_report *report, const uint8_t *frame, size_t
  * Port 0 is the gateway's. It gets no frames for unknown addresses, because QEMU's user network answers every packet,
  * whatever its address. Then come the nodes. The last ports are for observers (vm_station.h). An observer that does not
  * take a frame at once loses it, so that it delays nobody.
+ *
+ * If the LAN has a tag, it has it on the ports of the nodes, and these pass nothing without one. Gateway and observers
+ * have the LAN untagged. Frames of other VLANs keep their tags, and reach all but the gateway. Port P lacks VLAN V while
+ * there is a file lanP.lacksV.
  */
 #define VM_SWITCH_OBSERVERS 2
 #define VM_SWITCH_PORTS (1 + NODES_MAX + VM_SWITCH_OBSERVERS)
@@ -95,6 +99,7 @@ struct vm_switch_table {
 
 struct vm_switch {
 	int ports, observers;
+	unsigned vlan; /* the LAN's tag; set by the caller after opening */
 	int fd[VM_SWITCH_PORTS];
 	bool full[VM_SWITCH_PORTS]; /* did not take its last frame in time */
 	struct vm_switch_table table;

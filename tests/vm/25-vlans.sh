@@ -1,0 +1,70 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Three nodes install themselves on a LAN with a tag, whose switch passes nothing of theirs without one. Two guests of node1 are
+# in two VLANs. All have addresses of one network, so that only the tags keep them apart. Then node1 is killed.
+dir=build/vlans
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+# shellcheck source=scenario.sh
+. tests/vm/scenario.sh
+# shellcheck source=failures.sh
+. tests/vm/failures.sh
+profile=$dir.conf clock=$cluster_clock
+
+# One more card on that bridge pings nodes and guests. ANSWERS: the last numbers of the addresses that have to answer, and no others.
+reaches() { # NODE BRIDGE ANSWERS
+	local heard
+	heard=$(
+		feed "$1" sh -es "$2" <<-'END' | sort | xargs
+			ip netns add card
+			ip link add card type veth peer name eth0 netns card
+			ip link set card master $1 up
+			ip -n card address add 192.168.2.200/24 dev eth0
+			ip -n card link set eth0 up
+			for k in 141 142 143 151 152; do ip netns exec card ping -c 1 -W 1 192.168.2.$k >/dev/null & done
+			wait
+			for k in 141 142 143 151 152; do ip netns exec card ping -c 1 -w 4 192.168.2.$k >/dev/null && echo $k & done
+			wait
+			ip link delete card
+			ip netns delete card
+		END
+	) || fail "$1 gets no further card on $2"
+	[ "$heard" = "$3" ] || fail "a card on $2 of $1 reaches '$heard', not '$3'"
+	echo "seen: a card on $2 of $1 reaches only $3"
+}
+says() { on "$1" "ringctl status --json | grep -F '$2'"; } # NODE TEXT
+
+mkdir -p build
+sed 's/^gateway.*/&\nvlan = 30\nguest-vlan = 20 dmz\nguest-vlan = 21/' profiles/demo.conf >"$profile"
+prepare
+lan
+for node in $nodes; do machine "$node"; done
+for node in $nodes; do event "$node" healthy 'done' 1800; done
+until_true 900 "all are healthy" all_healthy
+all_home
+
+import_guest guest1 node1 192.168.2.151 '' '--network dmz'
+import_guest guest2 node1 192.168.2.152 '' '--network 21'
+guest_addresses=(192.168.2.151@20 192.168.2.152@21)
+watch_guests
+until_true 900 "both guests answer in their VLANs" all_answer
+reaches node1 br20 151
+reaches node1 br0 '141 142 143'
+reaches node2 br21 152
+
+mark "the switch lacks VLAN 21 at the port of node3"
+touch "$dir/lan3.lacks21"
+until_true 300 "node3 says so" says node3 'VLAN 21 does not reach node3 from any other node'
+until_true 300 "node1 says so" says node1 'VLAN 21 does not reach node3 from node1'
+echo "seen: $what: both have said so after $(elapsed) s"
+rm "$dir/lan3.lacks21"
+until_true 300 "all are healthy again" all_healthy
+
+mark "node1 is killed"
+cut_power node1
+for guest in guest1 guest2; do until_true 900 "$guest answers from elsewhere, in its VLAN" starts_again $guest; done
+is_at r1 node3 || fail "r1 is not on node3"
+pause 2
+judge guest1 "$failover" guest2 "$failover"
+reaches node3 br21 152
+rm -f "$profile" "$dir"/*.raw "$dir"/*.iso
