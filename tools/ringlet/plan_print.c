@@ -49,6 +49,11 @@ static void print_head(struct text *text, const struct cluster *cluster)
 	text_add(text, "id        %s%s\n", cluster->id,
 		 none ? " (a placeholder; the first 'ringlet iso' makes the real one)" : "");
 	text_add(text, "network   %s/%u\n", ipv4_format(profile->network.address, address), profile->network.prefix);
+	if (cluster_has_vlans(cluster)) {
+		char *names = cluster_network_names(cluster);
+		text_add(text, "VLANs     %s\n", names);
+		free(names);
+	}
 	text_add(text, "gateway   %s\n", profile->gateway ? ipv4_format(profile->gateway, address) : "none");
 	print_list(text, "dns", &profile->dns);
 	print_list(text, "ntp", &profile->ntp);
