@@ -313,7 +313,7 @@ export function writeTrees(w, folder) {
 		]).flat();
 		put(join(root, 'etc/ringlet/profile.conf'), [
 			'[cluster]',
-			...(world.vlans ?? []).map(vlan => `guest-vlan = ${vlan}`),
+			...(w.vlans ?? []).map(vlan => `guest-vlan = ${vlan}`),
 			'name = demo',
 			'network = 192.0.2.0/24',
 			'ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q admin',

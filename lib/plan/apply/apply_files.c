@@ -62,7 +62,9 @@ void apply_files_put(struct json_object *manifest, const struct apply_node *node
 		else if (change->deed == APPLY_REMOVE)
 			manifest_remove(manifest, change->file.path);
 	}
+	apply_vlan_begin(manifest, node);
 	add_commands(manifest, &node->changes);
+	apply_vlan_end(manifest, node);
 }
 
 void apply_files_tell(struct json_object *manifest, const struct apply_node *node)

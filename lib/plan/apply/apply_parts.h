@@ -32,6 +32,11 @@ void apply_lan_begin(struct apply_job *job);
 void apply_lan_try_gateway(struct apply_job *job, const struct apply_node *node);
 void apply_lan_end(struct apply_job *job);
 
+/* apply_vlan.c. The last two stand before and after the commands that follow from a node's files. */
+void apply_vlan_check(struct apply_job *job);
+void apply_vlan_begin(struct json_object *manifest, const struct apply_node *node);
+void apply_vlan_end(struct json_object *manifest, const struct apply_node *node);
+
 /* apply_together.c. The check: 0; 1 with a report. */
 int apply_together_check(struct apply_job *job, struct report *report);
 void apply_together_steps(struct apply_job *job);

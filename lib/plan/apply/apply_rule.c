@@ -36,6 +36,8 @@ static const struct apply_rule rules[] = {
 	/* ringlet-nics listens for the gateway. */
 	{APPLY_LAN, APPLY_SERVICE, "networkctl reload; systemctl restart ringlet-nics.service",
 	 "has address and gateway, which each node tries first"},
+	{"/etc/systemd/network/*vlan*", APPLY_SERVICE, "networkctl reload; systemctl restart ringlet-nics.service",
+	 "adds or removes a VLAN"},
 	{"/etc/timezone", APPLY_NOTHING, NULL, "counts at once; a service that runs keeps the old zone"},
 	{"/etc/localtime", APPLY_NOTHING, NULL, "counts at once; a service that runs keeps the old zone"},
 	{"/etc/chrony/chrony.conf", APPLY_SERVICE, "systemctl restart chrony.service", "chrony restarts"},

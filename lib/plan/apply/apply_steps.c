@@ -254,6 +254,7 @@ int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, stru
 	struct apply_job job = {.steps = steps, .nodes = nodes, .renumbers = apply_renumbers(nodes)};
 	*steps = (struct apply_steps){0};
 	add_profile_checks(&job);
+	apply_vlan_check(&job);
 	if (nodes->together) {
 		if (apply_together_check(&job, report) != 0)
 			return 1;

@@ -172,6 +172,8 @@ static bool is_whole(struct json_object *act, const char *name, struct report *r
 		return is_path(json_string(act, "path"));
 	if (strcmp(name, "run") == 0)
 		return has_words(act, "argv", false);
+	if (strcmp(name, "unused") == 0)
+		return json_member(act, "vlan", json_type_int);
 	if (strcmp(name, "cib") == 0)
 		return has_text(act, "merge") && has_text(act, "remove");
 	if (strcmp(name, "on") == 0)

@@ -13,6 +13,7 @@
  *   run       argv, without a shell, in the root folder. Optional: input; if, unless: a path that has to exist, or must
  *             not; status: the good one, if not 0; may_fail; else: what to say in place of its own last line;
  *             has, lacks: it is run until its output has this text and lacks that one
+ *   unused    vlan: no guest on the node may have a card in it
  *   cib       merge, remove: struct apply_cib
  *   on        nodes, each with name, program and manifest; at_once, or else one after the other
  *   join      waits until all nodes are in Pacemaker

@@ -2,6 +2,7 @@
 /* ringctl apply: carries out what `ringlet apply` sends. It decides nothing, and does not read the node's profile. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -138,6 +139,41 @@ static int act_profile(struct json_object *act, struct report *report)
 	return result;
 }
 
+/* --- VLANs ------------------------------------------------------------------------------------------- */
+
+static bool has_card(const char *path, int vlan)
+{
+	char *xml = read_file(path, NULL, FILE_SIZE_MAX);
+	char *ours = xasprintf("bridge='br%d'", vlan), *rewritten = xasprintf("bridge=\"br%d\"", vlan);
+	bool has = xml && (strstr(xml, ours) || strstr(xml, rewritten));
+	free(rewritten);
+	free(ours);
+	free(xml);
+	return has;
+}
+
+/* Guests that are off count, too. */
+static int act_unused(struct json_object *act, struct report *report)
+{
+	int vlan = json_object_get_int(json_member(act, "vlan", json_type_int));
+	struct text users = TEXT_NULL;
+	glob_t found = {0};
+	glob("srv/r?/guests/*/domain.xml", 0, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *name = found.gl_pathv[i] + strlen("srv/r?/guests/");
+		if (has_card(found.gl_pathv[i], vlan))
+			text_add(&users, "%s%.*s", users.length ? ", " : "", (int)strcspn(name, "/"), name);
+	}
+	globfree(&found);
+	int result = users.length ? report_error(report, NULL,
+						 "VLAN %d cannot be removed, because it is used by %s. Move each card "
+						 "with 'ringctl guest set NAME --network K=lan', or keep the line",
+						 vlan, users.s)
+				  : 0;
+	text_free(&users);
+	return result;
+}
+
 /* --- commands ---------------------------------------------------------------------------------------- */
 
 static int report_run(const struct run *r, const char *why, struct report *report)
@@ -216,9 +252,9 @@ static int carry_out(struct json_object *act, struct json_object *files, struct 
 	static const struct {
 		const char *name;
 		int (*call)(struct json_object *act, struct report *report);
-	} acts[] = {{"profile", act_profile},	{"put", act_put},      {"remove", act_remove}, {"run", act_run},
-		    {"cib", act_cib},		{"on", act_on},	       {"join", act_join},     {"rest", act_rest},
-		    {"remember", act_remember}, {"recall", act_recall}};
+	} acts[] = {{"profile", act_profile}, {"put", act_put},		  {"remove", act_remove}, {"run", act_run},
+		    {"unused", act_unused},   {"cib", act_cib},		  {"on", act_on},	  {"join", act_join},
+		    {"rest", act_rest},	      {"remember", act_remember}, {"recall", act_recall}};
 	for (size_t i = 0; i < sizeof acts / sizeof *acts; i++)
 		if (strcmp(acts[i].name, json_string(act, "act")) == 0)
 			return acts[i].call(act, report);

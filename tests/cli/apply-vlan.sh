@@ -1,0 +1,61 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringlet apply adds and removes VLANs on three pretended nodes. No node restarts, and no guest loses its VLAN.
+set -eu
+ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
+project=$PWD
+FAKE=$(mktemp -d)
+export FAKE
+trap 'rm -rf "$FAKE"' EXIT
+fail() { echo "FAIL: $*"; exit 1; }
+for tool in xorriso cpio; do
+	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
+done
+tests/cli/mini-iso "$FAKE/base.iso"
+cd "$FAKE"
+
+# shellcheck source=tests/cli/pretended-nodes
+. "$project/tests/cli/pretended-nodes"
+cp bin/told bin/networkctl
+cat >bin/ip <<'END'
+#!/bin/sh
+echo "$NODE: ip $*" >>"$FAKE/log"
+[ "$1" != -o ] || echo "9: $4@br0: <UP> master br${4#*.} state UP"
+END
+chmod +x bin/ip
+three_nodes old
+cp node2/etc/ringlet/files.sha256 plain
+
+run() { # STATUS SED-SCRIPT
+	status=0
+	: >log
+	sed -i "$2" c.conf
+	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
+	[ $status = "$1" ] || fail "$2: exit status $status: $(cat said)"
+}
+did() { sed -n 's/^node2: //p' log >node2.log && diff - node2.log || fail "node2 has done something else"; }
+
+run 0 '/^gateway/a guest-vlan = 20 dmz\nguest-vlan = 2'
+did <<'END'
+systemctl restart ringlet-filter.service
+networkctl reload
+systemctl restart ringlet-nics.service
+ip -o link show br0.2
+ip -o link show br0.20
+END
+
+mkdir -p node3/srv/r3/guests/web node3/srv/r1/guests/wall node2/sys/class/net/br2 node2/sys/class/net/br0.2
+echo "<source bridge='br20'/>" >node3/srv/r3/guests/web/domain.xml
+echo '<source bridge="br0"/><source bridge="br20"/>' >node3/srv/r1/guests/wall/domain.xml
+run 0 '/^guest-vlan = 2$/d'
+grep -qx 'node2: ip link delete br2' log && grep -qx 'node2: ip link delete br0.2' log || fail "its devices stay: $(cat log)"
+run 1 '/^guest-vlan/d'
+grep -q '^node3: error: VLAN 20 cannot be removed, because it is used by wall, web\.' said && [ ! -s log ] || fail "$(cat said log)"
+
+rm -r node3/srv
+run 0 ''
+grep -qx 'node2: ip link set br0 type bridge vlan_filtering 0' log || fail "the bridge still filters: $(cat log)"
+cmp plain node2/etc/ringlet/files.sha256 && ! find node2 -type f -path '*vlan*' -o -name keep.conf | grep . || fail "files are left"
+
+run 1 '/^gateway/a vlan = 30'
+grep -q "the LAN's vlan cannot change" said || fail "$(cat said)"
