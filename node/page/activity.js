@@ -6,13 +6,13 @@ import { left } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./tasks.js').Task} Task @typedef {import('./tasks.js').Step} Step */
 const SHOWN = 3; /* ended tasks */
-const NEWS = 60000; /* ms for which their steps are shown at once */
+const NEWS = 600000; /* ms for which a guest's dialog shows the end of a task */
 const SAID = 5; /* lines of a task before its result, besides its notes and warnings */
 
 /** @param {string} text @param {number | null} percent null: unknown @param {string} more */
 function work(text, percent, more) {
-	const words = h('div', { class: 'line' }, h('span', {}, text), h('span', { class: 'quiet' }, more));
-	return h('li', { class: 'work', 'data-key': text }, words, h('progress', { max: 100, value: percent, 'aria-label': text }));
+	const bar = h('progress', { max: 100, value: percent, 'aria-label': text });
+	return h('li', { class: 'work', 'data-key': text }, h('span', {}, text), bar, h('span', { class: 'quiet' }, more));
 }
 
 /** @param {Cluster} cluster */
@@ -41,10 +41,10 @@ function stepView({ state, text, why, waits, seconds }) {
 	return h('li', { class: state }, text, h('span', { class: 'quiet' }, more ? `: ${more}` : took));
 }
 
-/** @param {Task} task */
+/** One line until it is opened; then its last line moves to the end of the others. @param {Task} task */
 function taskView({ id, status, words, said, begun, steps }) {
 	const state = status === null ? 'lasts' : status === 0 ? 'done' : 'failed',
-		result = said.at(-1);
+		latest = (status === null && steps.at(-1)?.text) || said.at(-1);
 	const time = new Date(begun).toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
 	const command = words.filter(word => word !== '--json' && word !== '--yes').join(' ');
 	return h(
@@ -52,22 +52,36 @@ function taskView({ id, status, words, said, begun, steps }) {
 		{ class: `task ${state}`, 'data-key': id },
 		h(
 			'details',
-			{ open: state !== 'done' || Date.now() - begun < NEWS },
+			{},
 			h(
 				'summary',
 				{},
 				h('span', { class: 'mark', 'aria-hidden': 'true' }),
 				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) ([-/]|https?:).*/, '$1')),
+				h('span', { class: 'result' }, latest),
 				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
 			),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
 			said
-				.slice(0, -1)
-				.filter((text, i) => /: (note|warning): /.test(text) || (i >= said.length - SAID - 1 && !/: \d+ %/.test(text)))
-				.map(text => h('p', { class: 'before' }, text)),
+				.filter((text, i) => /: (note|warning): /.test(text) || i === said.length - 1 || (i >= said.length - SAID - 1 && !/: \d+ %/.test(text)))
+				.map(text => h('p', {}, text)),
 		),
-		result && h('p', { class: 'result' }, result),
 	);
+}
+
+/** @param {string} name of a guest @param {boolean} [ended] only one that has ended @returns {Task | undefined} */
+export function lastTask(name, ended = false) {
+	const about = (/** @type {string[]} */ [one, two, three]) =>
+		one === 'restore' ? two === name : one === 'guest' ? three === name : one === 'backup' && two === 'now' && (three ?? name) === name;
+	const all = [...tasks.values()].filter(t => about(t.words) && (!ended || t.status !== null));
+	return all.sort((a, b) => b.begun - a.begun)[0];
+}
+
+/** A dialog covers the page's own list of tasks, so it says how its guest's last one goes. @param {Task} task */
+export function taskLine({ status, ended, words, said }) {
+	if (status !== null && Date.now() - (ended ?? 0) > NEWS) return null;
+	const text = status === null ? `${words.slice(0, 3).join(' ')} … ${said.at(-1) ?? ''}` : said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning): /.test(line)).join('\n');
+	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text);
 }
 
 /** @param {Cluster} cluster */
@@ -78,10 +92,8 @@ export function activity(cluster) {
 		lasting = all.filter(t => t.status === null);
 	const ended = all.filter(t => t.status !== null).slice(0, SHOWN);
 	const list = [...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];
-	return h(
-		'section',
-		{ class: 'activity', 'aria-label': 'What is going on' },
-		h('h3', {}, 'What is going on'),
-		list.length ? h('ul', { 'aria-live': 'polite' }, list) : h('p', { class: 'quiet' }, 'Nothing at the moment.'),
+	return (
+		list.length > 0 &&
+		h('section', { class: 'activity', 'aria-label': 'What is going on', 'data-key': 'activity' }, h('ul', { 'aria-live': 'polite' }, list))
 	);
 }

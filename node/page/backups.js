@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The backups of a guest, and of those that are gone. The repository is asked only when somebody looks: it may be far away.
+import { lastTask, taskLine } from './activity.js';
 import { perform } from './confirm.js';
 import { backUp } from './deeds.js';
 import { dialog, drawDialogs } from './dialog.js';
@@ -14,7 +15,7 @@ import { count, size } from './words.js';
 const SHOWN = 4; /* the older ones are folded away */
 const NAME_MAX = 32;
 /** @type {Record<string, string>} */
-const STATES = { frozen: 'consistent', running: 'crash-consistent', stopped: 'switched off' };
+export const STATES = { frozen: 'consistent', running: 'crash-consistent', stopped: 'switched off' };
 
 /** @type {{list: Backup[] | null, why: string, asking: boolean, again: boolean}} list: the newest first */
 const known = { list: null, why: '', asking: false, again: false };
@@ -106,30 +107,24 @@ const unknown = () => h('p', { class: 'quiet', role: 'status' }, known.asking ? 
 /** The tasks that the list has been asked again for. @type {Set<string>} */
 const counted = new Set();
 
-/** The dialog covers the page's own list of tasks. @param {string} name */
-function lastTask(name) {
-	const about = (/** @type {string[]} */ [one, two, three]) =>
-		one === 'restore' ? two === name : one === 'backup' && two === 'now' && (three ?? name) === name;
-	const task = [...tasks.values()].filter(t => about(t.words)).sort((a, b) => b.begun - a.begun)[0];
-	if (!task || (task.status !== null && Date.now() - (task.ended ?? 0) > 600000)) return null;
-	if (task.status !== null && !counted.has(task.id)) {
-		counted.add(task.id);
-		askBackups();
-	}
-	const doing = task.words[0] === 'restore' ? 'Restoring …' : 'Backing up …';
-	const text = [task.status === null && doing, task.said.at(-1)].filter(Boolean).join(' ');
-	return h('p', { class: task.status ? 'error' : 'quiet', role: 'status', 'data-key': 'task' }, text);
+/** @param {string} name */
+function askAfterTask(name) {
+	const task = lastTask(name, true);
+	if (!task || task.words[0] === 'guest' || counted.has(task.id)) return;
+	counted.add(task.id);
+	askBackups();
 }
 
 /** @param {string} name @param {Cluster} cluster */
 export function backups(name, cluster) {
-	const none = !known.list && known.why.startsWith('this cluster has none');
+	askAfterTask(name);
+	if (!known.list && known.why.startsWith('this cluster has none'))
+		return h('p', { class: 'quiet' }, 'This cluster makes none; add [backup] to its profile.');
 	return h(
 		'section',
-		{ class: 'backups', 'aria-label': 'Backups', 'data-key': 'backups' },
-		h('header', {}, h('h3', {}, 'Backups'), !none && button('Back up now …', () => perform(backUp(name)), { class: 'small' })),
-		lastTask(name),
-		none ? h('p', { class: 'quiet' }, 'This cluster makes none; add [backup] to its profile.') : known.list ? rows(name, cluster) : unknown(),
+		{ class: 'kept', 'aria-label': 'Backups' },
+		h('p', {}, button('Back up now …', () => perform(backUp(name)))),
+		known.list ? rows(name, cluster) : unknown(),
 	);
 }
 
@@ -141,8 +136,9 @@ export function gone(now) {
 		if (!cluster || !known.list) return [unknown()];
 		const names = [...new Set(known.list.map(b => b.guest))].filter(name => !cluster.guests.some(g => g.name === name)).sort();
 		if (names.length === 0) return [h('p', {}, "No guest that has a backup is missing. To see a guest's backups, click its name.")];
-		return names.map(name =>
-			h('section', { class: 'backups', 'data-key': name }, h('header', {}, h('h3', {}, name)), lastTask(name), rows(name, cluster)),
-		);
+		return names.map(name => {
+			const task = lastTask(name);
+			return h('section', { class: 'kept', 'data-key': name }, h('h3', {}, name), task && taskLine(task), rows(name, cluster));
+		});
 	});
 }

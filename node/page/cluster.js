@@ -3,15 +3,16 @@
 
 /**
  * @typedef {'well' | 'drained' | 'gone' | 'unknown'} NodeState gone: not in the cluster
- * @typedef {{name: string, address: string, self: boolean, state: NodeState, unclean: boolean, status: Status | null, guests: number}} Node
+ * @typedef {{name: string, address: string, self: boolean, state: NodeState, unclean: boolean, status: Status | null, load: Load | null, guests: number}} Node
  * @typedef {{on: string, good: boolean | null, used: boolean}} Half
  * @typedef {{from: string, to: string, percent: number | null, seconds: number | null}} Sync
  * @typedef {{name: string, home: string, standby: string, on: string | null, halves: [Half, Half], sync: Sync | null, over: string | null}} Volume
  *     over: the way of its mirror traffic, if that is not its own cable
  * @typedef {{number: number, nodes: [string, string], carrier: boolean | null, mbit: number | null, volume: Volume | null}} Cable
  * @typedef {{name: string, volume: string | null, on: string | null, state: 'running' | 'paused' | 'stopped' | 'saved' | 'failed' | 'changing' | 'unknown',
- *     pending: string | null, autostart: boolean | null, protected: boolean | null, memory: number | null, cpus: number | null,
- *     stored: number | null, started: number | null}} Guest stored: when it was last backed up, seconds since 1970
+ *     pending: string | null, memory: number | null, cpus: number | null,
+ *     stored: number | null, started: number | null, screen: boolean | null, load: LoadGuest | null}} Guest
+ *     stored: when it was last backed up, seconds since 1970
  * @typedef {{text: string, node: string}} Remark
  * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
  *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null,
@@ -103,6 +104,12 @@ const unlessLost = nodes => guest =>
 		? { ...guest, state: 'changing', pending: `failed with ${guest.on}` }
 		: guest;
 
+/** @param {Map<string, Load>} loads @returns {(guest: Guest) => Guest} */
+const withLoad = loads => guest =>
+	['running', 'paused'].includes(guest.state)
+		? { ...guest, load: loads.get(guest.on ?? '')?.guests.find(g => g.name === guest.name) ?? null }
+		: guest;
+
 /** @param {Status} own @param {ListedGuest[]} list @returns {Guest[]} */
 function guests(own, list) {
 	const names = new Set([...own.guests.map(g => g.name), ...list.map(g => g.name)]);
@@ -115,12 +122,12 @@ function guests(own, list) {
 			on: seen?.on ?? listed?.node ?? null,
 			state: guestState(seen, listed),
 			pending: seen?.pending ?? null,
-			autostart: listed?.autostart ?? null,
-			protected: listed?.protected ?? null,
 			memory: listed?.memory ?? null,
 			cpus: listed?.cpus ?? null,
 			stored: seen?.stored ?? null,
 			started: listed?.started ?? null,
+			screen: listed?.screen ?? null,
+			load: null,
 		};
 	});
 }
@@ -154,15 +161,15 @@ function spare(all, what, noun) {
 }
 
 /**
- * @param {string} self @param {Map<string, Status>} seen @param {ListedGuest[] | null} list
+ * @param {string} self @param {Map<string, Status>} seen @param {ListedGuest[] | null} list @param {Map<string, Load>} loads
  * @returns {Cluster | null}
  */
-export function clusterOf(self, seen, list) {
+export function clusterOf(self, seen, list, loads) {
 	const own = seen.get(self);
 	if (!own) return null;
 	const all = [own, ...[...seen.values()].filter(s => s !== own).sort((a, b) => (a.node < b.node ? -1 : 1))];
 	const vols = volumes(all),
-		running = guests(own, list ?? []).map(unlessLost(own.nodes));
+		running = guests(own, list ?? []).map(unlessLost(own.nodes)).map(withLoad(loads));
 	return {
 		name: own.cluster,
 		self,
@@ -173,6 +180,7 @@ export function clusterOf(self, seen, list) {
 			state: nodeState(n),
 			unclean: n.unclean === true,
 			status: seen.get(n.name) ?? null,
+			load: (seen.has(n.name) && loads.get(n.name)) || null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,
 		})),
 		ring: own.nodes.map(n => n.ring_address),

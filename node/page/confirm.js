@@ -40,7 +40,7 @@ function choices(deed, chosen, changed) {
 function confirm(deed) {
 	const chosen = (deed.choices ?? []).map(() => 0),
 		node = deed.node ?? null;
-	let word = '',
+	let word = deed.named?.preset ?? '',
 		reason = '',
 		busy = false,
 		asked = 0;
@@ -49,10 +49,16 @@ function confirm(deed) {
 	/** @type {string | null} */
 	let why = null;
 
-	const words = () => [...deed.words, ...chosen.flatMap((c, group) => deed.choices?.[group][c].words ?? [])];
+	const words = () => [
+		...deed.words,
+		...(deed.named && word ? [word] : []),
+		...(deed.behind ?? []),
+		...chosen.flatMap((c, group) => deed.choices?.[group][c].words ?? []),
+	];
+	const wrong = () => !busy && deed.named?.wrong(word);
 	const forced = () => Boolean(deed.reason || (known?.refused && known.forcible));
 	const allowed = () => !deed.plans || (known !== null && (!known.refused || forced()));
-	const ready = () => !busy && allowed() && (!deed.typed || word === deed.typed.word) && (!forced() || reason.trim() !== '');
+	const ready = () => !busy && !wrong() && allowed() && (!deed.typed || word === deed.typed.word) && (!forced() || reason.trim() !== '');
 
 	async function think() {
 		const mine = ++asked;
@@ -99,6 +105,12 @@ function confirm(deed) {
 					deed.typed.says,
 					h('input', { type: 'text', autocomplete: 'off', spellcheck: 'false', oninput: typing }),
 				),
+			deed.named &&
+				field(
+					deed.named.says,
+					h('input', { type: 'text', value: deed.named.preset, autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: typing }),
+				),
+			wrong() && h('p', { class: 'error', role: 'alert' }, wrong()),
 			why && h('p', { class: 'error', role: 'alert' }, why),
 			h(
 				'footer',

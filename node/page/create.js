@@ -14,6 +14,7 @@ import { begin } from './tasks.js';
 const NAME = /^[a-z0-9][a-z0-9.-]*$/i,
 	CD = /\.iso$/i,
 	DRIVERS = /virtio[^/]*\.iso$/i;
+const DISK = 20; /* GiB */
 const WINDOWS = ['--windows', '--firmware', 'secure', '--tpm'],
 	WITHOUT_DRIVERS = ['--bus', 'sata', '--nic', 'e1000e'];
 
@@ -64,12 +65,12 @@ export function places(cluster, wish, changed) {
 	return field('Runs on', h('select', { onchange: choose }, options));
 }
 
+/** @param {StatusNetwork} network */
+export const networkName = ({ name, vlan }) => (name === 'lan' ? 'LAN' : name === `vlan${vlan}` ? `VLAN ${vlan}` : `${name} (VLAN ${vlan})`);
+
 /** The value of each is its bridge, which --network takes, too. @param {StatusNetwork[]} networks @param {string} chosen */
 export const networkOptions = (networks, chosen) =>
-	networks.map(({ name, vlan, bridge }) => {
-		const label = name === 'lan' ? 'LAN' : name === `vlan${vlan}` ? `VLAN ${vlan}` : `${name} (VLAN ${vlan})`;
-		return h('option', { value: bridge, selected: bridge === chosen }, label);
-	});
+	networks.map(n => h('option', { value: n.bridge, selected: n.bridge === chosen }, networkName(n)));
 
 /** Only if there is a choice. @param {StatusNetwork[]} networks @param {Wish} wish */
 function card(networks, wish) {
@@ -181,8 +182,15 @@ export function create(now) {
 	}
 	const ready = () => Boolean(wish.name && !fault() && !sending && wish.volume);
 
+	/** At most half of the volume's free room is proposed. What a person has typed stays. */
+	let proposed = wish.disk;
+	function propose() {
+		const free = now()?.nodes.flatMap(n => n.load?.volumes ?? []).find(v => v.name === wish.volume)?.free ?? Infinity;
+		if (wish.disk === proposed) wish.disk = proposed = Math.max(1, Math.min(DISK, Math.floor(free / 2 ** 31)));
+	}
 	async function list() {
 		known = null;
+		propose();
 		self.draw();
 		known = await images(node(), wish.volume);
 		self.draw();

@@ -12,6 +12,8 @@
  * @property {boolean} [plans] it can say beforehand what it would do, or why it refuses
  * @property {Choice[][]} [choices] of each group one
  * @property {{says: string, word: string}} [typed] what has to be typed, and ringctl's words for it
+ * @property {{says: string, preset: string, wrong: (word: string) => string | false}} [named] asks for a name, which follows the words
+ * @property {string[]} [behind] words that follow the name
  * @property {boolean} [grave]
  * @property {boolean} [reason] it is done only with --force and a reason
  * @property {boolean} [at_once] needs no confirmation
@@ -117,14 +119,6 @@ export const remove = (name, volume) => ({
 	words: ['guest', 'remove', name, '--yes'],
 	grave: true,
 	typed: { says: `This deletes ${name} and all its disks on ${volume}. To confirm, type its name:`, word: name },
-});
-
-/** @param {string} name @param {boolean} on @returns {Deed} */
-export const autostart = (name, on) => ({
-	title: `Autostart of ${name}`,
-	go: on ? 'On' : 'Off',
-	words: ['guest', 'autostart', name, on ? 'on' : 'off'],
-	at_once: true,
 });
 
 /** @param {string} name @returns {Deed} */

@@ -9,14 +9,15 @@ const open = new Map();
 
 /**
  * @param {string} title @param {(dialog: Dialog) => import('./dom.js').Child[]} content
- * @param {{wide?: boolean, closed?: () => void}} [how] @returns {Dialog}
+ * @param {{wide?: boolean, tall?: boolean, closed?: () => void}} [how] tall: its top stays in place as its content changes
+ * @returns {Dialog}
  */
 export function dialog(title, content, how = {}) {
 	const body = h('div', { class: 'body' }),
 		name = `title-${Date.now()}`;
 	const element = h(
 		'dialog',
-		{ class: how.wide ? 'wide' : '', 'aria-labelledby': name },
+		{ class: [how.wide && 'wide', how.tall && 'tall'].filter(Boolean).join(' '), 'aria-labelledby': name },
 		h(
 			'header',
 			{},

@@ -3,22 +3,40 @@
 import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { button, h, typed } from './dom.js';
-import { count, size, span } from './words.js';
+import { drawing } from './figures.js';
+import { count, percent, rate, size, span } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Guest} Guest */
-/** @typedef {(guest: string) => void} Open @typedef {{find: string, open: Open, screen: Open, create: () => void, restore: () => void, bring: () => void, draw: () => void}} Hands */
-const MANY = 8; /* from here on a field to search in */
+/** @typedef {(guest: string) => void} Open */
+/** @typedef {{find: string, order: string, open: Open, screen: Open, terminal: Open, create: () => void, restore: () => void, bring: () => void, draw: () => void}} Hands */
 const NONE = 'There are no guests yet. A guest is a virtual machine. If its node fails, it starts on another one by itself.';
 
 /** @param {Guest} g */
 export const stateWords = g => (g.pending ? g.pending.toLowerCase() : g.state === 'failed' ? 'should run but does not' : g.state);
 
+/** @param {number | null | undefined} one @param {number | null | undefined} two */
+const sum = (one, two) => (typeof one === 'number' && typeof two === 'number' ? one + two : null);
+const disks = (/** @type {Guest} */ g) => sum(g.load?.read, g.load?.written);
+const network = (/** @type {Guest} */ g) => sum(g.load?.received, g.load?.sent);
+
+/** The columns, each with the number by which it sorts; the largest comes first. @type {Record<string, (g: Guest) => number | null>} */
+const COLUMNS = {
+	Name: () => 0,
+	Node: g => (g.volume ? -Number(g.volume.slice(1)) / 10 : null),
+	Processor: g => g.load?.cpu ?? null,
+	Memory: g => g.load?.memory ?? null,
+	Disks: disks,
+	Network: network,
+};
+
 /** What is wanted most, one click away. @param {Guest} g @param {Hands} hands @param {boolean} able without quorum nothing starts */
-function shortcuts({ name, state }, hands, able) {
+function shortcuts({ name, state, screen }, hands, able) {
 	const small = (/** @type {string} */ label) => ({ class: 'small', 'aria-label': `${label} ${name}` });
 	if (state === 'running')
 		return [
-			button('Screen', () => hands.screen(name), small('Screen of')),
+			screen === false
+				? button('Console', () => hands.terminal(name), small('Console of'))
+				: button('Screen', () => hands.screen(name), small('Screen of')),
 			button('Shut down', () => perform(deeds.stop(name)), small('Shut down')),
 		];
 	if (['stopped', 'saved', 'failed'].includes(state))
@@ -28,58 +46,95 @@ function shortcuts({ name, state }, hands, able) {
 
 /** @param {Guest} g @param {Hands} hands @param {boolean} able */
 function row(g, hands, able) {
-	const name = [h('span', { class: 'lamp', 'aria-hidden': 'true' }), h('span', {}, g.name)];
+	const { load } = g,
+		name = [h('span', { class: 'lamp', 'aria-hidden': 'true' }), h('span', {}, g.name)];
+	const below = (/** @type {string | null | undefined} */ text, kind = '') => h('small', { class: kind }, text);
+	const runs = g.state === 'running';
 	return h(
 		'li',
 		{ class: `guest ${g.state}`, 'data-key': g.name },
-		h('button', { class: 'plain name', onclick: () => hands.open(g.name) }, name),
-		h('span', { class: 'state' }, stateWords(g), g.state === 'running' && g.started && ` for ${span(g.started)}`),
-		h('span', { class: 'where' }, g.on ?? '–', g.volume && h('span', { class: 'quiet' }, ` ${g.volume}`)),
-		h('span', { class: 'memory' }, size(g.memory)),
-		h('span', { class: 'cpus' }, g.cpus ? count(g.cpus, 'CPU') : ''),
+		h(
+			'span',
+			{ class: 'who' },
+			h('button', { class: 'plain name', onclick: () => hands.open(g.name) }, name),
+			below(runs ? (load?.addresses[0] ?? 'running') : stateWords(g), 'state'),
+		),
+		h('span', { class: 'where' }, g.on ?? '–', below([g.volume, runs && g.started && span(g.started)].filter(Boolean).join(', '))),
+		h(
+			'span',
+			{ class: 'cpu' },
+			load && drawing([load.cpu_hour], 100),
+			h('span', {}, load && percent(load.cpu), below(g.cpus ? count(g.cpus, 'CPU') : '')),
+		),
+		h('span', { class: 'memory' }, size(load?.memory), below(`${load ? 'of ' : ''}${size(g.memory)}`)),
+		h('span', { class: 'rate' }, load && rate(disks(g))),
+		h('span', { class: 'rate' }, load && rate(network(g))),
 		h('span', { class: 'do' }, shortcuts(g, hands, able)),
 	);
 }
 
 /** @param {Hands} hands */
-function search(hands) {
+function titles(hands) {
+	const title = (/** @type {string} */ column) => {
+		const sort = () => {
+			hands.order = column;
+			hands.draw();
+		};
+		return button(column, sort, { class: 'plain', 'aria-label': `Sort by ${column}`, 'aria-pressed': String(hands.order === column) });
+	};
+	return h('li', { class: 'titles' }, Object.keys(COLUMNS).map(title));
+}
+
+/** @param {Guest[]} all @param {Hands} hands */
+function found(all, hands) {
+	const wanted = hands.find.toLowerCase().split(' '),
+		weight = (/** @type {Guest} */ g) => COLUMNS[hands.order](g) ?? -1;
+	const fits = (/** @type {Guest} */ g) => {
+		const text = [g.name, g.on, g.volume, stateWords(g), ...(g.load?.addresses ?? [])].join(' ').toLowerCase();
+		return wanted.every(word => text.includes(word));
+	};
+	return all.filter(fits).sort((a, b) => weight(b) - weight(a));
+}
+
+/** Enter opens the first guest that fits. @param {Guest | undefined} first @param {Hands} hands */
+function search(first, hands) {
 	const oninput = typed(value => {
 		hands.find = value;
 		hands.draw();
 	});
-	return h('input', { type: 'search', placeholder: 'Find a guest', 'aria-label': 'Find a guest', oninput });
-}
-
-/** @param {Guest[]} all @param {Hands} hands @param {boolean} known @param {boolean} able */
-function list(all, hands, known, able) {
-	const wanted = hands.find.trim().toLowerCase();
-	const fits = (/** @type {Guest} */ g) =>
-		[g.name, g.on, g.volume, stateWords(g)].some(text => text?.toLowerCase().includes(wanted));
-	const found = all.filter(fits).map(g => row(g, hands, able));
-	if (found.length > 0) return h('ul', { class: 'rows' }, found);
-	return h('p', { class: 'nothing' }, all.length > 0 ? 'No guest fits.' : known ? NONE : 'Looking for guests …');
+	const onkeydown = (/** @type {KeyboardEvent} */ event) => {
+		if (event.key !== 'Enter' || !first) return;
+		event.preventDefault();
+		hands.open(first.name);
+	};
+	const about = { placeholder: 'Find by name or address', 'aria-label': 'Find a guest', 'aria-keyshortcuts': '/' };
+	return h('input', { type: 'search', 'data-key': 'find', ...about, oninput, onkeydown });
 }
 
 /** @param {Cluster} cluster @param {Hands} hands @param {boolean} known */
 export function guests(cluster, hands, known) {
 	const all = cluster.guests,
+		shown = found(all, hands),
 		running = all.filter(g => g.state === 'running').length,
 		able = cluster.quorate !== false;
 	const summary = running === all.length ? `all ${all.length} run` : `${running} of ${all.length} run`;
+	const rows = shown.map(g => row(g, hands, able));
 	return h(
 		'section',
-		{ class: 'guests', 'aria-label': 'Guests' },
+		{ class: 'guests', 'aria-label': 'Guests', 'data-key': 'guests' },
 		h(
 			'header',
 			{},
 			h('h3', {}, 'Guests'),
 			h('span', { class: 'quiet' }, all.length > 0 && summary),
-			all.length > MANY && search(hands),
+			all.length > 0 && search(shown[0], hands),
 			button('Restore …', hands.restore),
 			button('Import', hands.bring, { disabled: !able }),
 			button('New guest', hands.create, { class: 'main', disabled: !able }),
 		),
 		!able && h('p', { class: 'error' }, 'Without quorum no guest can be started here.'),
-		list(all, hands, known, able),
+		rows.length > 0
+			? h('ul', { class: 'rows' }, titles(hands), rows)
+			: h('p', { class: 'nothing' }, all.length > 0 ? 'No guest fits.' : known ? NONE : 'Looking for guests …'),
 	);
 }

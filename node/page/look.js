@@ -7,6 +7,7 @@ import { ask, serve } from './ringctl.js';
 const NEWS = 200; /* at least: news come in bursts */
 const UNWELL = 4000; /* a copy makes progress, and a node comes back, without a word in a journal */
 const QUIET = 30000;
+const FIGURES = 10000; /* of the load, which no journal tells of */
 /* ms between two signs of life of this node; and until one counts as missed */
 const BEAT = 2000,
 	MISSED = 8000;
@@ -21,6 +22,7 @@ export const pause = ms =>
  * @typedef {object} Seen
  * @property {string | null} self the node that serves the page
  * @property {Map<string, Status>} status by node; without those that do not answer
+ * @property {Map<string, Load>} load likewise; and without those of an older release
  * @property {ListedGuest[] | null} guests
  * @property {boolean} lost this node does not answer any more
  */
@@ -28,7 +30,7 @@ export const pause = ms =>
 /** @param {(seen: Seen) => void} changed @returns {{seen: Seen, again: () => void}} again: there are news */
 export function look(changed) {
 	/** @type {Seen} */
-	const seen = { self: null, status: new Map(), guests: null, lost: false };
+	const seen = { self: null, status: new Map(), load: new Map(), guests: null, lost: false };
 	const news = new EventTarget();
 	const again = () => {
 		if (!document.hidden) news.dispatchEvent(new Event('news'));
@@ -59,6 +61,21 @@ export function look(changed) {
 		else seen.status.delete(node);
 		return Boolean(status?.healthy);
 	}
+	/** @param {string} node */
+	async function figures(node) {
+		for (;;) {
+			if (!document.hidden) {
+				const begun = Date.now(),
+					load = await ask(node, ['load']);
+				if (load) seen.load.set(node, load);
+				else seen.load.delete(node);
+				changed(seen);
+				await pause(FIGURES + 4 * Math.min(Date.now() - begun, FIGURES)); /* longer on a node that is busy */
+			} else {
+				await pause(BEAT);
+			}
+		}
+	}
 	async function guests() {
 		const list = await ask(null, ['guest', 'list']);
 		if (list) seen.guests = list.guests;
@@ -72,6 +89,7 @@ export function look(changed) {
 			seen.self = status.node;
 			serve(status.node);
 			repeat(guests);
+			status.nodes.forEach(n => figures(n.name));
 			status.nodes.filter(n => !n.self).forEach(n => repeat(() => other(n.name)));
 		}
 		if (status) seen.status.set(status.node, status);

@@ -13,6 +13,7 @@ import { guests } from './guests.js';
 import { importGuest } from './import.js';
 import { look } from './look.js';
 import { node } from './node.js';
+import { nodes } from './nodes.js';
 import { legend, ring } from './ring.js';
 import { screen, terminal } from './screen.js';
 import { follow } from './tasks.js';
@@ -24,13 +25,15 @@ const page = /** @type {HTMLElement} */ (document.querySelector('main')),
 let cluster = null;
 /** @type {Set<string>} */
 const followed = new Set();
-const phone = matchMedia('(max-width: 640px)');
 const now = () => cluster;
 const showScreen = (/** @type {string} */ name) => {
 	if (cluster) screen(name, cluster);
 };
+const showNode = (/** @type {string} */ name) => node(name, now);
 const hands = {
 	find: '',
+	order: 'Name',
+	terminal,
 	draw,
 	screen: showScreen,
 	create: () => create(now),
@@ -55,6 +58,7 @@ function draw() {
 	show(bar, [
 		h('h1', {}, cluster?.name ?? 'Ringlet'),
 		cluster && h('span', { class: 'quiet' }, `seen from ${cluster.self}`),
+		cluster && button('Nodes', () => /** @type {HTMLElement} */ (page.querySelector('.nodes button')).focus(), { class: 'plain skip' }),
 		cluster && button('Power off …', () => perform(allOff()), { class: 'plain' }),
 		button('Log out', () => cockpit.logout(true), { class: 'plain' }),
 	]);
@@ -72,21 +76,21 @@ function draw() {
 	show(page, [
 		watch.seen.lost && lost(),
 		verdict(cluster),
+		guests(cluster, hands, watch.seen.guests !== null),
 		h(
-			'section',
-			{ class: 'drawing', 'data-key': 'drawing' },
-			ring(cluster, phone.matches, name => node(name, now)),
-			legend(),
+			'aside',
+			{ 'data-key': 'nodes' },
+			nodes(cluster, showNode),
+			h('section', { class: 'drawing' }, ring(cluster, showNode), legend()),
 		),
 		activity(cluster),
-		guests(cluster, hands, watch.seen.guests !== null),
 	]);
 	drawDialogs();
 }
 
 /** @param {import('./look.js').Seen} seen */
 function changed(seen) {
-	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests) ?? cluster) : null;
+	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests, seen.load) ?? cluster) : null;
 	document.title = cluster ? `${cluster.name}: ${cluster.healthy ? 'healthy' : 'not healthy'}` : 'Ringlet';
 	for (const n of cluster?.nodes ?? []) {
 		if (followed.has(n.name) || !n.status) continue;
@@ -97,4 +101,9 @@ function changed(seen) {
 }
 
 const watch = look(changed);
-phone.addEventListener('change', draw);
+document.addEventListener('keydown', event => {
+	const search = /** @type {HTMLElement | null} */ (document.querySelector('.guests input'));
+	if (event.key !== '/' || !search || search === event.target || document.querySelector('dialog')) return;
+	event.preventDefault();
+	search.focus();
+});

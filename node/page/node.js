@@ -4,6 +4,7 @@ import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
+import { graphs } from './figures.js';
 import { run } from './ringctl.js';
 import { size, speed } from './words.js';
 
@@ -118,6 +119,7 @@ function actions(n, cluster) {
 
 /** @param {string} name @param {() => Cluster | null} now */
 export function node(name, now) {
+	const history = graphs(null);
 	const content = () => {
 		const cluster = now(),
 			n = cluster?.nodes.find(one => one.name === name);
@@ -132,6 +134,7 @@ export function node(name, now) {
 					complaints.map(text => h('li', {}, text)),
 				),
 			actions(n, cluster),
+			n.load && history([name], n.load.node, n.load.node.memory_size),
 			...(n.status
 				? details(n.status)
 				: [h('p', { class: 'quiet' }, 'It does not answer, so its links and disks are unknown.')]),

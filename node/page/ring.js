@@ -6,14 +6,13 @@ import { count, left, speed } from './words.js';
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Cable} Cable @typedef {import('./cluster.js').Node} Node */
 /** @typedef {{x: number, y: number}} Point */
 
-const WIDE = 680,
-	NARROW = 410,
+const WIDTH = 410,
 	HALF = { w: 20, h: 13 };
 
-/** @param {number} n @param {boolean} narrow @returns {{at: Point[], middle: Point, width: number, height: number, w: number, h: number}} where nodes stand, and half their size */
-function places(n, narrow) {
-	const width = narrow ? NARROW : WIDE,
-		w = n > 4 ? (narrow ? 50 : 56) : narrow ? 64 : 70,
+/** @param {number} n @returns {{at: Point[], middle: Point, width: number, height: number, w: number, h: number}} where nodes stand, and half their size */
+function places(n) {
+	const width = WIDTH,
+		w = n > 4 ? 50 : 64,
 		h = n > 4 ? 30 : 36,
 		x = width / 2;
 	if (n === 2)
@@ -29,7 +28,7 @@ function places(n, narrow) {
 			h,
 		};
 	const rx = (x - w - 6) / (n === 3 ? 0.87 : n === 4 ? 0.71 : 1),
-		ry = narrow ? (n > 4 ? 290 : 215) : n === 4 ? 235 : 225;
+		ry = n > 4 ? 290 : n === 4 ? 215 : 180;
 	const first = n % 2 ? -90 : -90 - 180 / n;
 	const at = Array.from({ length: n }, (_, i) => {
 		const angle = ((first + (360 * i) / n) * Math.PI) / 180;
@@ -145,7 +144,7 @@ function cableOf(c, cluster, where) {
 }
 
 /** @param {Node} n */
-const nodeWords = n =>
+export const nodeWords = n =>
 	n.unclean
 		? 'has to be fenced'
 		: n.state === 'gone'
@@ -211,9 +210,9 @@ function lan(cluster, where) {
 	);
 }
 
-/** @param {Cluster} cluster @param {boolean} narrow @param {(node: string) => void} open */
-export function ring(cluster, narrow, open) {
-	const where = places(cluster.nodes.length, narrow);
+/** @param {Cluster} cluster @param {(node: string) => void} open */
+export function ring(cluster, open) {
+	const where = places(cluster.nodes.length);
 	return s(
 		'svg',
 		{

@@ -9,6 +9,8 @@ const NAME = 'ringlet-task',
 	PATIENCE = 10000; /* lines; ms until a node is asked again */
 /** Whose lines in a journal mean that something has changed. A look causes none of them. */
 const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 'ringctl', NAME];
+/** Under this facility a switch-over repeats its last line, for the journal's other readers. */
+const DAEMON = '3';
 const TOLD = 'echo "begin $*"; "$@"; echo "end $?"';
 
 /**
@@ -72,8 +74,9 @@ function record(node, text, changed) {
 	const entry = JSON.parse(text),
 		at = Number(entry.__REALTIME_TIMESTAMP) / 1000;
 	const line = typeof entry.MESSAGE === 'string' ? entry.MESSAGE : '';
+	if (entry.SYSLOG_IDENTIFIER !== NAME && entry.SYSLOG_FACILITY === DAEMON) return;
 	const id = entry.SYSLOG_IDENTIFIER === NAME ? entry._SYSTEMD_UNIT : `${node} ${entry._PID}`;
-	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!guest console)(.*)/.exec(line) ?? [];
+	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!guest (?:console|snapshots) )(.*)/.exec(line) ?? [];
 	const task = tasks.get(id);
 	if (line.startsWith('begin ringctl ')) {
 		outlive(add(id, node, line.slice('begin ringctl '.length), at), entry._PID, changed);

@@ -56,5 +56,20 @@ interface Status {
 }
 interface ListedGuest {
 	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'unknown';
-	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null;
+	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null; screen?: boolean | null;
 }
+interface ShownDisk { number: number; file: string | null; bus: string | null; size: number | null; used: number | null }
+interface ShownCard { number: number; mac: string | null; model: string | null; bridge: string | null; plugged: boolean }
+interface ShownGuest extends ListedGuest {
+	volume: string; on_shutdown: string; shutdown_timeout: number; firmware: string; tpm: boolean; kernel: boolean; serial: boolean;
+	disks: ShownDisk[]; drives: ShownDisk[]; cards: ShownCard[]; boot: string[];
+}
+interface Snapshot { name: string; time: number; state: string; added: string[] }
+interface Snapshots { volume: string; live: boolean; snapshots: Snapshot[] }
+
+type Figure = 'cpu' | 'memory' | 'read' | 'written' | 'received' | 'sent';
+interface LoadGuest extends Record<Figure, number | null> { name: string; agent: boolean; addresses: string[]; cpu_hour: (number | null)[] }
+interface LoadVolume { name: string; size: number | null; free: number | null; guest_memory: number; other: string; spare_memory: number | null }
+interface Load { node: { cpus: number; cpu: number | null; memory: number | null; memory_size: number | null }; volumes: LoadVolume[]; guests: LoadGuest[] }
+interface Series extends Partial<Record<Figure, (number | null)[]>> { from: number; step: number; cpu: (number | null)[] }
+interface LoadHistory { hour: Series; day: Series }

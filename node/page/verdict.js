@@ -83,18 +83,17 @@ export function verdict(cluster) {
 		mends = !healthy && complaints.every(c => MENDS.test(c.text));
 	return h(
 		'section',
-		{ class: 'verdict', 'aria-label': 'Health' },
+		{ class: 'verdict', 'aria-label': 'Health', 'data-key': 'verdict' },
 		h(
 			'div',
 			{ class: 'headline', role: 'status' },
 			sign(healthy ? 'good' : mends ? 'mends' : 'bad'),
 			h('h2', {}, healthy ? 'Healthy' : 'Not healthy'),
 		),
+		h('div', {}, h('h3', {}, 'You can lose now'), h('ul', { class: 'spare' }, [spare.nodes, spare.cables, spare.disks].map(spared))),
+		more.map(([term, text]) => h('div', { 'data-key': term }, h('h3', {}, term), h('p', {}, text))),
 		sentences(complaints, cluster, mends ? 'complaints mends' : 'complaints'),
 		mends && h('p', { class: 'quiet' }, 'The cluster is repairing this. There is nothing for you to do.'),
 		sentences(remarks, cluster, 'remarks'),
-		h('h3', {}, 'You can lose now'),
-		h('ul', { class: 'spare' }, [spare.nodes, spare.cables, spare.disks].map(spared)),
-		more.length > 0 && h('dl', { class: 'more' }, more.map(([term, text]) => [h('dt', {}, term), h('dd', {}, text)]).flat()),
 	);
 }

@@ -7,8 +7,14 @@ export function size(bytes) {
 	const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 	let unit = 0;
 	for (; bytes >= 1024 && unit < 4; unit++) bytes /= 1024;
-	return `${bytes >= 100 || Number.isInteger(bytes) ? Math.round(bytes) : bytes.toFixed(1)} ${units[unit]}`;
+	return `${bytes >= 100 ? Math.round(bytes) : Number(bytes.toFixed(1))} ${units[unit]}`;
 }
+
+/** @param {number | null} bytes a second; less than 1 KiB is as good as nothing */
+export const rate = bytes => (bytes === null ? '–' : bytes < 1024 ? '0' : `${size(bytes)}/s`);
+
+/** @param {number | null} value */
+export const percent = value => (value === null ? '–' : `${Math.round(value)} %`);
 
 /** @param {number | null | undefined} mbit */
 export const speed = mbit => (!mbit ? '' : mbit >= 1000 ? `${mbit / 1000} Gbit/s` : `${mbit} Mbit/s`);

@@ -19,6 +19,8 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {(expression: string) => Promise<any>} wait until it is true
  * @property {(text: string) => Promise<void>} click on the first button or link that has this text or label
  * @property {(selector: string, text: string) => Promise<void>} type
+ * @property {(selector: string, value: string) => Promise<void>} pick an option
+ * @property {(key: string) => Promise<void>} press a character, or Enter
  * @property {(file: string, part?: DOMRect) => Promise<void>} shoot
  * @property {(file: string) => Promise<void>} choose it for an upload
  * @property {() => Promise<void>} close
@@ -103,16 +105,25 @@ export function browser(program, more = []) {
 			await ask(`document.querySelector(${JSON.stringify(selector)}).focus(); document.activeElement.select()`);
 			await tell('Input.insertText', { text });
 		}
+		async function pick(selector, value) {
+			const list = `document.querySelector(${JSON.stringify(selector)})`;
+			await wait(`(l => { l.value = ${JSON.stringify(value)}; return l.selectedIndex >= 0 && l.dispatchEvent(new Event('change')); })(${list})`);
+		}
+		async function press(key) {
+			const how = key === 'Enter' ? { text: '\r', windowsVirtualKeyCode: 13 } : { text: key };
+			await tell('Input.dispatchKeyEvent', { type: 'keyDown', key, ...how });
+			await tell('Input.dispatchKeyEvent', { type: 'keyUp', key });
+		}
 		async function shoot(file, part) {
 			const clip = part && { x: part.x, y: part.y, width: part.width, height: part.height, scale: 1 };
-			const { data } = await tell('Page.captureScreenshot', { format: 'png', captureBeyondViewport: true, clip });
+			const { data } = await tell('Page.captureScreenshot', { format: 'png', captureBeyondViewport: Boolean(part), clip });
 			writeFileSync(file, data, 'base64');
 		}
 		async function choose(file) {
 			const { result } = await tell('Runtime.evaluate', { expression: "document.querySelector('input[type=file]')" });
 			await tell('DOM.setFileInputFiles', { objectId: result.objectId, files: [file] });
 		}
-		return { ask, wait, click, type, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
+		return { ask, wait, click, type, pick, press, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
 	}
 	function close() {
 		/* Its other processes write there a moment longer. */

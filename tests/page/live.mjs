@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page of a cluster that runs, in headless Chromium: live.mjs CHROMIUM FOLDER DEED... For what no page can do, such as
 // pulling a plug, it prints a line "do: COMMAND" to tests/vm/23-page.sh, and waits for a line in return. Pictures go to FOLDER.
-import assert from 'node:assert/strict';
 import { createInterface } from 'node:readline';
 import { browser, says } from './browser.mjs';
+import * as clicks from './clicks.mjs';
 
 const [program, folder, ...wanted] = process.argv.slice(2);
 const chromium = browser(program, ['--ignore-certificate-errors', '--no-proxy-server']); // curl judges the certificate
@@ -17,29 +17,11 @@ const seen = (what, since) => console.log(`seen: ${what} after ${((Date.now() - 
 let page;
 
 async function logIn(address) {
-	page = await chromium.open(`https://${address}/`);
-	await page.wait("document.querySelector('#login-user-input')?.offsetParent && true");
-	await page.type('#login-user-input', 'root');
-	await page.type('#login-password-input', 'ringlet');
-	await page.click('Log in');
-	await page.wait(says('seen from'));
+	page = await clicks.logIn(chromium, address);
 }
-async function closeAll() {
-	await page.ask("document.querySelectorAll('dialog').forEach(d => d.close())");
-	await page.wait("!document.querySelector('dialog')");
-}
+const closeAll = () => clicks.closeAll(page);
+const task = async (...labels) => console.log(await clicks.task(page, ...labels));
 const tasks = "[...document.querySelectorAll('.task')]";
-
-/** Clicks all these, and waits until the task that they begin is done. */
-async function task(...labels) {
-	const before = JSON.stringify(await page.ask(`${tasks}.map(t => t.dataset.key)`));
-	for (const label of labels) await page.click(label);
-	const ended = `${tasks}.find(t => t.dataset.key.startsWith('ringlet-task') && !${before}.includes(t.dataset.key) && !t.matches('.lasts'))`;
-	const [state, text] = await page.wait(`(t => t && [t.className, t.innerText])(${ended})`);
-	assert.equal(state, 'task done', text);
-	console.log(text.replaceAll(/\n+/g, ' | '));
-	await closeAll();
-}
 const pick = text => page.wait(`[...document.querySelectorAll('label')].some(l => l.innerText.includes('${text}') && !l.click())`);
 const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
 const openNode = async node => page.click(await page.wait(`document.querySelector('[aria-label^="${node}:"]')?.ariaLabel`));
@@ -63,6 +45,8 @@ const deeds = {
 		await page.wait(says('seen from'));
 		seen('first sight', since);
 		await page.wait("document.title === 'demo: healthy' && document.querySelector('.guest .memory').innerText.includes('MiB')");
+		await page.wait("document.querySelectorAll('.carried').length === 3 && /\\d %/.test(document.querySelector('.guest .cpu').innerText)");
+		await page.shoot(`${folder}/load.png`);
 		await shell('sleep 20; unplug node2 to-node3');
 		since = Date.now();
 		await page.wait("document.title === 'demo: not healthy'");
@@ -104,14 +88,20 @@ const deeds = {
 		await runsOn('web', 'node1');
 	},
 	async guest() {
-		await task('web', 'Eject …', 'Eject');
+		await task('web', 'Settings', 'Eject …', 'Eject');
+		await page.click('web');
+		await page.click('Settings');
+		await page.pick('[aria-label=CD]', '/srv/r1/iso/small.iso');
+		await task('Insert: CD');
+		await shell('on node1 virsh domblklist web | grep small.iso');
+		await task('web', 'Settings', 'Eject …', 'Eject');
 		await page.click('Shut down web');
 		await pick('Switch it off at once');
 		await task('Shut down');
 		await page.click('web');
-		await page.click('Change …');
-		await page.type('.two input', '0.125');
-		await task('Change');
+		await page.click('Settings');
+		await page.type('[aria-label=Memory]', '0.125');
+		await task('Save: Memory');
 		await task('web', 'Move …', 'Move');
 		await task('Start web');
 		await runsOn('web', 'node2');

@@ -13,8 +13,8 @@ const DIALOG = "[...document.querySelectorAll('dialog')].pop()";
 
 /** @param {string} world */
 async function see(world) {
-	const page = await chromium.open(`http://127.0.0.1:${port}/?world=${world}`, { width: 1100, height: 880 });
-	await page.wait(`${says('5 of 6 run')} && document.querySelectorAll('.ring .spoke:not(.unseen)').length === 3`);
+	const page = await chromium.open(`http://127.0.0.1:${port}/?world=${world}`, { width: 1280, height: 910 });
+	await page.wait(`${says('5 of 6 run')} && document.querySelectorAll('.ring .spoke:not(.unseen)').length === 3 && document.querySelectorAll('.carried').length === 3`);
 	return page;
 }
 
@@ -29,6 +29,13 @@ async function overview() {
 	const page = await see('healthy');
 	await page.shoot(`${folder}/overview.png`);
 	await page.close();
+}
+
+async function guest() {
+	const page = await see('healthy');
+	await page.click('accounting');
+	await page.wait(`document.querySelectorAll('figure').length === 4 && ${says('Clone …')}`);
+	await shootDialog(page, 'guest');
 }
 
 async function newGuest() {
@@ -61,6 +68,7 @@ async function disk() {
 let status = 0;
 try {
 	await overview();
+	await guest();
 	await newGuest();
 	await drain();
 	await disk();

@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { counters, pretend } from './guests.mjs';
 import { writeTrees } from './trees.mjs';
 import { worlds } from './worlds.mjs';
 
@@ -35,15 +36,25 @@ export async function record(name) {
 	const folder = mkdtempSync(join(tmpdir(), 'ringlet-page-'));
 	/** @type {Recording} */
 	const recording = {};
+	const shown = {};
 	let guests = { status: 0, out: '{"guests":[]}', err: '' };
 	for (const node of writeTrees(worlds[name], folder)) {
 		const root = join(folder, node);
 		recording[node] = {};
 		for (const words of ['status --json', 'cables --json', 'disk --json'])
 			recording[node][words] = await ask(words.split(' '), root);
-		guests = join2(guests, await ask(['guest', 'list', '--here', '--json'], root));
+		const list = await ask(['guest', 'list', '--here', '--json'], root),
+			here = JSON.parse(list.out).guests;
+		guests = join2(guests, list);
+		if (worlds[name].older?.includes(Number(node.slice(4)))) continue;
+		counters(root, here, 0);
+		await ask(['load', 'collect'], root);
+		counters(root, here, 60);
+		Object.assign(recording[node], pretend(await ask(['load', '--json'], root), worlds[name].free));
+		for (const { name: guest, volume } of name === 'healthy' ? here : [])
+			shown[`guest show ${guest} --json`] = await ask(['guest', 'show', guest, '--volume', volume, '--json'], root);
 	}
-	for (const node of Object.keys(recording)) recording[node]['guest list --json'] = guests;
+	for (const node of Object.keys(recording)) Object.assign(recording[node], shown, { 'guest list --json': guests });
 	rmSync(folder, { recursive: true });
 	return recording;
 }

@@ -30,8 +30,8 @@ const load = name =>
 	process.env.RECORDED ? readFile(join(process.env.RECORDED, `${name}.json`), 'utf8').then(JSON.parse) : record(name);
 const world = name => recorded.get(name) ?? recorded.set(name, load(name)).get(name);
 
-function tell(unit, text) {
-	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text })}\n`;
+export function tell(unit, text, more = {}) {
+	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text, ...more })}\n`;
 	journal.push(line);
 	for (const reader of readers) reader(line);
 }
@@ -72,13 +72,13 @@ const SAID = {
 	import: 'is created on r1',
 	remove: 'is deleted from r1',
 	move: 'is now on r2',
-	set: 'has 4 GiB of memory',
-	eject: 'has no medium to eject',
 };
 
 /** The repository of the world "stored", as `ringctl backup list --json` has it (tests/cli/backup.sh). */
 const backup = (guest, day) => ({ guest, volume: 'r1', at: `2026-12-${day} 01:00`, size: 20 * 2 ** 30, state: day === 21 ? 'running' : 'frozen' });
 const backups = [backup('shop', 12), ...[17, 18, 19, 20, 21, 22].map(day => backup('web', day))];
+
+const snapshots = [{ name: 'installed', time: 1797000000, state: 'stopped', added: ['disk2.raw'] }];
 
 async function task(name, unit, words) {
 	tell(unit, `begin ${words.join(' ')}`);
@@ -94,8 +94,9 @@ async function task(name, unit, words) {
 		await new Promise(go => {
 			setTimeout(go, 700);
 		});
+		if (words[2] === 'snapshot') snapshots.push({ name: words[4], time: Date.now() / 1000, state: 'frozen', added: [] });
 		if (words[1] === 'backup') backups.push(backup(words[3], 23));
-		tell(unit, words[1] === 'guest' ? `${words[3]} ${SAID[words[2]] ?? 'done'}` : `done: ${words.slice(1).join('|')}`);
+		tell(unit, words[1] === 'guest' && SAID[words[2]] ? `${words[3]} ${SAID[words[2]]}` : `done: ${words.slice(1).join('|')}`);
 	}
 	tell(unit, `end ${status}`);
 }
@@ -136,6 +137,7 @@ async function answer(name, argv, say, gone) {
 	if (all === 'ringctl backup list --json' && name !== 'stored')
 		return { exit: 1, message: 'backup: error: this cluster has none: its profile says nothing about it in [backup]' };
 	if (all === 'ringctl backup list --json') say(JSON.stringify({ backups }));
+	else if (all.startsWith('ringctl guest snapshots') && name === 'healthy') say(JSON.stringify({ volume: 'r1', live: true, snapshots }));
 	else if (all.startsWith('ringctl guest show'))
 		say(
 			`${words[3]}: runs\nfirmware  BIOS\ndisk       /srv/r1/guests/${words[3]}/disk1.raw, 20 GiB, 3.1 GiB used\nnetwork    52:54:00:a1:b2:c3\n`,

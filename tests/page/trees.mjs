@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { define } from './guests.mjs';
 
 const CLUSTER = '00000000-0000-4000-8000-000000000001';
 
@@ -17,6 +18,8 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {Record<string, number>} [away] volumes that another node than their home uses
  * @property {number[]} [missing] nodes without their disk 2, and with a new one
  * @property {string[]} [vlans] of guests, as in the profile
+ * @property {number} [free] GiB on each volume
+ * @property {number[]} [older] nodes of a release without figures
  * @property {boolean} [split] this node hears nobody
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
  */
@@ -194,11 +197,7 @@ function volumes(w, root, k) {
 	for (const guest of w.guests ?? []) {
 		if (user(w, guest.volume) !== k) continue;
 		const at = join(root, `srv/r${guest.volume}/guests`, guest.name);
-		put(
-			join(at, 'domain.xml'),
-			`<domain type='kvm'><name>${guest.name}</name><memory unit='MiB'>${guest.memory}</memory>` +
-				`<vcpu>${guest.cpus}</vcpu></domain>`,
-		);
+		define(root, guest);
 		put(join(at, 'guest.conf'), [`autostart = ${guest.off ? 'no' : 'yes'}`, 'protected = yes']);
 		const pid = join(root, 'run/libvirt/qemu', `${guest.name}.pid`),
 			since = Date.now() / 1000 - 86400 * (9 + guest.volume);

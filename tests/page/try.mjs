@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { ago } from '../../node/page/words.js';
 import { browser, says } from './browser.mjs';
-import { server } from './serve.mjs';
+import { closeAll, snapshotDeeds } from './clicks.mjs';
+import { server, tell } from './serve.mjs';
 
 await new Promise(ready => {
 	server.listen(0, '127.0.0.1', () => ready(null));
@@ -12,6 +13,10 @@ const { port } = /** @type {import('node:net').AddressInfo} */ (server.address()
 const chromium = browser(process.argv[2]);
 const see = (world, how) => chromium.open(`http://127.0.0.1:${port}/?world=${world}`, how);
 
+const shoot = (page, name) => process.env.SHOTS && page.shoot(`${process.env.SHOTS}/${name}.png`);
+const offers = (page, text) => page.ask(`[...document.querySelectorAll('dialog button')].some(b => b.textContent === '${text}')`);
+const labelled = label => `[aria-label="${label}"]`;
+
 async function healthy() {
 	const page = await see('healthy');
 	await page.wait(says('5 of 6 run'));
@@ -19,20 +24,10 @@ async function healthy() {
 	await page.click('Start trial');
 	await page.wait(says('trial runs'));
 
-	await page.click('print-server');
-	await page.wait(says('This cluster makes none'));
-	await page.click('Change …');
-	await page.ask(`(i => { i.value = '4'; i.oninput({ target: i }); })([...document.querySelectorAll('dialog')].pop().querySelector('input'))`);
-
-	await page.click('Change');
-	await page.wait(says('print-server has 4 GiB of memory'));
-	await page.click('Close');
-
-	await page.click('Screen');
-	await page.wait(says(': serial console')); // it has no screen
+	await page.click('Console of print-server'); // it has no screen
 	await page.wait(says('The console cannot be shown: xterm.js is not there'));
 	page.faults.length = 0;
-	await page.click('Close');
+	await closeAll(page);
 
 	await page.click('node1: 2 guests');
 	await page.click('Drain, restart, power off …');
@@ -53,11 +48,65 @@ async function healthy() {
 	await page.close();
 }
 
+/** Figures, the search, and a guest's own view. */
+async function daily() {
+	const page = await see('healthy');
+	const done = words => page.wait(`document.querySelector('.told')?.innerText === 'done: guest|${words}'`);
+	await page.wait("document.querySelectorAll('.carried.yes').length === 3");
+	await page.click('Sort by Memory');
+	await page.wait("document.querySelector('.guest:last-child').dataset.key === 'trial'");
+	const address = await page.ask("document.querySelector('[data-key=print-server] .state').innerText");
+	for (const key of ['/', ...address, 'Enter']) await page.press(key);
+	await page.wait("document.querySelector('dialog h2').innerText === 'print-server' && document.querySelectorAll('figure').length === 4");
+	await shoot(page, 'guest');
+	await page.click('Settings');
+	await page.type(labelled('Memory'), '4');
+	await page.press('Enter');
+	await done('set|print-server|--memory|4096M');
+	assert.deepEqual([await offers(page, 'Screen'), await offers(page, 'Eject …')], [false, false]);
+	assert.equal(await page.ask(`document.querySelector('${labelled('Firmware')}')`), null); // it runs
+	await closeAll(page);
+
+	await page.ask("(i => { i.value = ''; i.oninput({ target: i }); })(document.querySelector('.guests input'))");
+	await page.click('trial');
+	await page.click('Settings');
+	for (const [field, value, go, words] of [
+		['CD', '/srv/r1/iso/virtio-win.iso', 'Insert: CD', '--iso|/srv/r1/iso/virtio-win.iso'],
+		['Boot device 1', 'cd1', 'Save: Boot order', '--boot|cd1,disk1'],
+		['Card 2', 'br0', 'Add: Card 2', '--network|2=br0'],
+	]) {
+		await page.pick(labelled(field), value);
+		await page.click(go);
+		await done(`set|trial|${words}`);
+	}
+	assert.equal(await offers(page, 'Eject …'), true);
+	await shoot(page, 'settings');
+	await closeAll(page);
+
+	const deeds = snapshotDeeds(page, 'web');
+	assert.match(await deeds.snapshot('before'), /guest.snapshot.web.before$/);
+	assert.match(await deeds.rollback('before'), /guest.rollback.web.before.--yes$/);
+	assert.match(await deeds.rollback('installed'), /--yes.--force$/);
+	assert.match(await deeds.clone('twin', 'before'), /guest.clone.web.twin.--snapshot.before$/);
+
+	/* A switch-over that was typed logs its end twice. */
+	for (const [facility, text] of [['10', 'root: ringctl home r1'], ['10', 'r1 is home'], ['3', 'home r1: r1 is home'], ['10', 'end 0']])
+		tell('', text, { SYSLOG_IDENTIFIER: 'ringctl', SYSLOG_FACILITY: facility, _PID: '7' });
+	const typed = 'document.querySelector(\'.task.done[data-key="node1 7"]\')';
+	assert.ok((await page.wait(`${typed}.offsetHeight`)) < 40);
+	await page.ask(`${typed}.querySelector('summary').click()`);
+	assert.equal(await page.ask(`${typed}.innerText.match(/r1 is home/g).length`), 1);
+	await shoot(page, 'tasks');
+	assert.deepEqual(page.faults, []);
+	await page.close();
+}
+
 /** Each deed is two clicks away from a guest's backups. */
 async function stored() {
 	const page = await see('stored');
 	const alone = "document.querySelectorAll('dialog').length === 1";
 	await page.click('web');
+	await page.click('Backups');
 	await page.wait(says('2 older backups'));
 	for (const [first, second, words] of [
 		['Back up now …', 'Back up', 'backup|now|web'],
@@ -66,7 +115,7 @@ async function stored() {
 	]) {
 		await page.click(first);
 		await page.click(second);
-		await page.wait(`${alone} && document.querySelector('.backups').innerText.includes('done: ${words}')`);
+		await page.wait(`${alone} && document.querySelector('.told').innerText.includes('done: ${words}')`);
 	}
 	await page.click('Close');
 	await page.wait("!document.querySelector('dialog')");
@@ -81,6 +130,10 @@ async function stored() {
 async function imported() {
 	const page = await see('empty');
 	await page.wait(says('There are no guests yet.'));
+	await page.wait(says('1.9 GiB free'));
+	await page.click('New guest');
+	assert.equal(await page.ask("document.querySelector('.three > :last-child input').value"), '1');
+	await closeAll(page);
 	await page.click('Import');
 	await page.type('dialog input', 'shop');
 	await page.type('dialog [name=url]', 'file:///shop.ova');
@@ -110,6 +163,8 @@ async function dead() {
 	const page = await see('dead', { width: 390, height: 800 });
 	await page.wait(says('node3 is not in the cluster'));
 	await page.wait(says('r3 is on node2, its standby'));
+	await page.wait(says('node3 cannot carry it: it is away'));
+	await shoot(page, 'phone');
 	assert.equal(await page.ask(says('Bring r3 home')), false);
 	assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
 	assert.deepEqual(page.faults, []);
@@ -123,13 +178,14 @@ async function sights() {
 		['split', 'Without quorum no guest can be started here.', {}],
 		['empty', 'There are no guests yet.', { width: 390 }],
 		['seven', '6 of 7 run', {}],
-		['hundred', '89 of 100 run', {}],
+		['three', 'No figures.', {}],
+		['hundred', 'node3 lacks', { dark: true }],
 	]) {
 		const page = await see(world, how);
 		await page.wait(says(text));
 		assert.equal(await page.ask('document.documentElement.scrollWidth'), how.width ?? 1280, world);
 		assert.deepEqual(page.faults, [], world);
-		if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/${world}.png`);
+		await shoot(page, world);
 		await page.close();
 	}
 }
@@ -153,6 +209,7 @@ let status = 0;
 try {
 	times();
 	await healthy();
+	await daily();
 	await stored();
 	await imported();
 	await dead();

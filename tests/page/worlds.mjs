@@ -7,7 +7,7 @@ const few = [
 	{ name: 'mail', volume: 2, memory: 4096, cpus: 2 },
 	{ name: 'accounting', volume: 3, memory: 16384, cpus: 8 },
 	{ name: 'web', volume: 1, memory: 2048, cpus: 2 },
-	{ name: 'print-server', volume: 2, memory: 1024, cpus: 1 },
+	{ name: 'print-server', volume: 2, memory: 1024, cpus: 1, headless: true },
 	{ name: 'trial', volume: 3, memory: 2048, cpus: 2, off: true },
 ];
 const kinds = ['web', 'db', 'desk', 'build', 'cache', 'mail', 'files'];
@@ -26,11 +26,12 @@ export const worlds = {
 	dead: { nodes: 3, dead: [3], guests: few },
 	syncing: { nodes: 3, syncing: { r1: { percent: 43.7, left: '0:04:12' } }, guests: few },
 	split: { nodes: 3, split: true, guests: few },
+	three: { nodes: 3, older: [3], guests: few.slice(0, 3) },
 	hundred: { nodes: 3, guests: hundred },
 	disk: { nodes: 3, missing: [1], guests: few },
 	cable: { nodes: 3, unplugged: [3], guests: few },
 	drained: { nodes: 3, drained: [1], away: { r1: 3 }, guests: few },
-	empty: { nodes: 3, vlans: ['20 dmz', '21'] },
+	empty: { nodes: 3, free: 1.9, vlans: ['20 dmz', '21'] },
 	two: { nodes: 2, guests: few.filter(g => g.volume < 3) },
 	seven: { nodes: 7, guests: [...few, { name: 'lab', volume: 6, memory: 4096, cpus: 4 }] },
 };
