@@ -150,6 +150,14 @@ static int end_job(struct hypervisor *h)
 	return state == VIR_DOMAIN_PAUSED && reason == VIR_DOMAIN_PAUSED_IOERROR ? VIR(virDomainResume)(h->domain) : 0;
 }
 
+static int resume(struct hypervisor *h)
+{
+	int state, reason;
+	if (VIR(virDomainGetState)(h->domain, &state, &reason, 0) < 0)
+		return -1;
+	return state == VIR_DOMAIN_PAUSED && reason == VIR_DOMAIN_PAUSED_USER ? VIR(virDomainResume)(h->domain) : 0;
+}
+
 /* --- undoing -------------------------------------------------------------------------------- */
 
 /* Removing the mount point also detaches the guest's folder in the namespace of a backup whose children linger. */
@@ -195,11 +203,23 @@ static void permit_disks(const char *root, const char *volume, const char *guest
 	run_free(&r);
 }
 
+static int undo_pause(const char *root, const char *scratch, const char *guest, struct report *report)
+{
+	char *mark = xasprintf("%s/" BACKUP_PAUSED, scratch);
+	int result = 0;
+	if (access(mark, F_OK) == 0 && runs(root, guest))
+		result = hypervisor_do(guest, HYPERVISOR_SECONDS, resume, NULL, NULL, report);
+	if (result == 0)
+		unlink(mark);
+	free(mark);
+	return result == 0 ? 0 : -1;
+}
+
 static int undo_job(const char *root, const char *volume, const char *guest, struct report *report)
 {
 	char *scratch = xasprintf("%s" BACKUP_SCRATCH "/%s", root, volume, guest);
-	int result = 0;
-	if (access(scratch, F_OK) == 0) {
+	int result = undo_pause(root, scratch, guest, report);
+	if (result == 0 && access(scratch, F_OK) == 0) {
 		int thawed = backup_job_thaw(root, volume, guest, report);
 		if (runs(root, guest))
 			result = hypervisor_do(guest, HYPERVISOR_SECONDS, end_job, NULL, NULL, NULL);

@@ -5,6 +5,7 @@
 /*
  * How the backup of a guest on this node ends. While it runs, libvirt neither saves nor migrates the guest, and the
  * volume cannot be unmounted. So whoever needs to do that ends the backup first, and that backup is not there.
+ * A snapshot or clone of a running guest takes the same lock and ends the same way; it may also have paused the guest.
  *
  * Everything that a backup sets up can be undone by another process, from what the files say. root: "" or a test's
  * tree. volume: "r1". Functions with a report return 0, or -1 if something is left that a later call has to undo.

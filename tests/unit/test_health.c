@@ -84,8 +84,13 @@ static void full(void **state)
 	says("not healthy: the root file system is full; /boot is full; to remove old kernels, run: apt autoremove");
 	facts.root_full = facts.boot_full = false;
 	facts.volume_full[0] = true;
-	says("not healthy: r1 is full, so guests with thin disks stop; remove an ISO, or move a guest");
+	says("not healthy: r1 is full, so guests with thin disks or snapshots stop; delete a snapshot or an ISO, or "
+	     "move a guest");
 	facts.volume_full[0] = false;
+	facts.volume_short[0] = true;
+	says("not healthy: r1 has less than a tenth free, and its snapshots and clones can fill that; delete one, or "
+	     "move a guest");
+	facts.volume_short[0] = false;
 }
 
 static void hot(void **state)

@@ -41,6 +41,7 @@
  */
 #define BACKUP_SCRATCH "/srv/%s/.backup" /* rK */
 #define BACKUP_FROZEN "frozen"
+#define BACKUP_PAUSED "paused"		/* another mark, while a snapshot or clone is taken */
 #define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
 #define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the qemu-storage-daemon that shows its disks */
 

@@ -504,7 +504,13 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	for (int minor = 0; minor < 2; minor++)
 		if (facts->volume_full[minor])
 			health_complain(health,
-					"%s is full, so guests with thin disks stop; remove an ISO, or move a guest",
+					"%s is full, so guests with thin disks or snapshots stop; delete a snapshot or "
+					"an ISO, or move a guest",
+					health_volume_plan(facts, minor)->name);
+		else if (facts->volume_short[minor])
+			health_complain(health,
+					"%s has less than a tenth free, and its snapshots and clones can fill that; "
+					"delete one, or move a guest",
 					health_volume_plan(facts, minor)->name);
 	if (facts->root_full)
 		health_complain(health, "the root file system is full");

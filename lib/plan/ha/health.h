@@ -61,6 +61,7 @@ struct health_facts {
 	bool root_read_only;	     /* as ext4 makes it after an error */
 	bool root_full, boot_full;   /* less than a twentieth is free; in /boot that is one kernel */
 	bool volume_full[2];	     /* by minor */
+	bool volume_short[2];	     /* less than a tenth is free, and snapshots or clones may take that */
 	/* degrees Celsius, if it has reached the limit that it names itself; 0: it has not, or names none */
 	int processor_hot, memory_hot;
 	/* clauses that other commands found, one a line; NULL: unknown, or none. Not owned */

@@ -37,44 +37,44 @@ static int freeze_all(struct hypervisor *h)
 	return VIR(virDomainFSFreeze)(h->domain, NULL, 0, 0);
 }
 
-/* A freeze cannot be called off, and a thaw has to wait for its end. Returns like backup_job_thaw(). */
-static int thaw(const struct cut *cut, struct report *report)
+/* A freeze cannot be called off, and a thaw has to wait for its end. */
+int cut_thaw(const struct source *source, const char *what, struct report *report)
 {
-	const char *guest = cut->source->facts.guest;
+	const char *guest = source->facts.guest;
 	struct report ignored = REPORT_NULL;
 	struct await wait = await_begin(THAW_PATIENCE, 1);
 	int result;
-	while ((result = backup_job_thaw("", cut->source->volume, guest, &ignored)) < 0 && await_more(&wait))
+	while ((result = backup_job_thaw("", source->volume, guest, &ignored)) < 0 && await_more(&wait))
 		;
 	report_free(&ignored);
 	if (result >= 0 || await_cancelled)
 		return result;
-	char *note = xasprintf("%s may be frozen since its backup: its guest agent does not answer. If the guest "
+	char *note = xasprintf("%s may be frozen since its %s: its guest agent does not answer. If the guest "
 			       "hangs, restart it",
-			       guest);
+			       guest, what);
 	struct run alarm = {.argv = RUN_ARGV("ringctl", "alarm", "note", note)};
 	run(&alarm);
 	run_free(&alarm);
 	free(note);
-	return report_error(report, guest, "is not stored: its guest agent does not confirm the thaw");
+	return report_error(report, guest, "gets no %s: its guest agent does not confirm the thaw", what);
 }
 
-/* The mark comes first, so that whoever finds it thaws the guest. 0: frozen; 1: it runs; -1: see the report. */
-static int freeze(const struct cut *cut, struct report *report)
+/* The mark comes first, so that whoever finds it thaws the guest. */
+int cut_freeze(const struct source *source, const char *what, struct report *report)
 {
-	const char *guest = cut->source->facts.guest;
+	const char *guest = source->facts.guest;
 	struct report why = REPORT_NULL;
-	char *mark = xasprintf("%s/" BACKUP_FROZEN, cut->scratch);
+	char *mark = xasprintf(BACKUP_SCRATCH "/%s/" BACKUP_FROZEN, source->volume, guest);
 	int result = 1;
 	if (hypervisor_do(guest, HYPERVISOR_SECONDS, greet, NULL, NULL, &why) == 0 &&
 	    publish(mark, "", 0, 0600, &why) == 0) {
 		if (hypervisor_do(guest, FREEZE_PATIENCE, freeze_all, NULL, NULL, &why) == 0)
 			result = 0;
-		else if (thaw(cut, report) < 0)
+		else if (cut_thaw(source, what, report) < 0)
 			result = -1;
 	}
 	if (why.count)
-		report_warning(report, guest, "could not be frozen, so its backup is crash-consistent: %s",
+		report_warning(report, guest, "could not be frozen, so its %s is crash-consistent: %s", what,
 			       why.messages[0].text);
 	report_free(&why);
 	free(mark);
@@ -191,14 +191,14 @@ int cut_make(struct cut *cut, const struct source *source, struct report *report
 			    .socket = xasprintf("/var/lib/libvirt/qemu/domain-%s-%.20s/backup", source->id, guest)};
 	if (make_places(cut, job, report) < 0)
 		return -1;
-	int frozen = job && source->facts.agent ? freeze(cut, report) : 1;
+	int frozen = job && source->facts.agent ? cut_freeze(source, "backup", report) : 1;
 	int result = frozen < 0 || await_cancelled ? -1 : job ? begin_job(cut, report) : 0;
 	cut->time = time(NULL);
 	if (result == 0 && cut_keep_room(cut))
 		result = copy_state(cut, report);
 	if (frozen != 0)
 		return cut->full ? -1 : result;
-	int thawed = thaw(cut, report);
+	int thawed = cut_thaw(source, "backup", report);
 	cut->frozen = thawed == 0;
 	if (thawed > 0 && result == 0)
 		report_warning(report, guest, "did not stay frozen, so its backup is crash-consistent");

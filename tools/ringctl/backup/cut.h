@@ -32,4 +32,12 @@ bool cut_keep_room(void *cut);
 /* True: the job still runs, so all that was read by now belongs to that moment. */
 bool cut_holds(const struct cut *cut);
 
+/*
+ * Also for snapshots and clones; what: "backup", for messages. The guest's folder in BACKUP_SCRATCH has to exist.
+ * 0: frozen; 1: it runs; -1: see the report.
+ */
+int cut_freeze(const struct source *source, const char *what, struct report *report);
+/* Returns like backup_job_thaw(). */
+int cut_thaw(const struct source *source, const char *what, struct report *report);
+
 #endif

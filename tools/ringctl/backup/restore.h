@@ -3,7 +3,7 @@
 #define RINGCTL_RESTORE_H
 
 #include "repository.h"
-#include "ringctl/guest/guest_site.h"
+#include "ringctl/guest/guest_make.h"
 
 struct restore_order {
 	const struct snapshot *snapshot;
@@ -17,6 +17,12 @@ struct restore_order {
 
 /* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */
 int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report);
+
+/*
+ * Stops the guest, and puts the finished folder in the place of its present one. at_once: without a shutdown. *ran: the
+ * caller has to start it again, also after a failure. 0; -1: see the report.
+ */
+int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct report *report);
 
 /* 0: the backup has the files that were stored, and its guest needs no disk beside them; -1: see the report. */
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);

@@ -15,6 +15,7 @@
 #include "restore.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_fill.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
@@ -186,6 +187,8 @@ static int become_copy(const struct job *job, struct report *report)
 	struct guest_settings settings = {.autostart = false, .protect = true};
 	int result = renamed ? guest_make_texts(make, renamed, &settings, report)
 			     : report_error(report, path, "is not a definition that can be renamed");
+	if (result == 0)
+		result = guest_fill_reseed(make, job->order->snapshot->guest, report);
 	free(renamed);
 	free(xml);
 	free(path);
@@ -286,11 +289,8 @@ static int enlist(const struct guest_site *site, const struct restore_order *ord
 	return guest_resource_put(order->name, guest_site_volume_name(site, order->volume), settings.autostart, report);
 }
 
-/*
- * The present guest runs until all of the backup is on the volume. Whether it starts by itself stays as it is, because
- * Pacemaker has rules for that. *ran: it was shut down.
- */
-static int take_its_place(struct guest_make *make, bool *ran, struct report *report)
+/* Whether it starts by itself stays as it is, because Pacemaker has rules for that. */
+int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct report *report)
 {
 	const struct guest_site *site = make->site;
 	const char *hidden = strrchr(make->folder, '/') + 1;
@@ -306,6 +306,8 @@ static int take_its_place(struct guest_make *make, bool *ran, struct report *rep
 		return -1;
 	*ran = guest_site_runs(site, make->name);
 	int result = guest_want(site, make->volume, make->name, false, report);
+	if (result == 0 && *ran && at_once)
+		result = guest_power_off(site, make->name, report);
 	if (result == 0 && guest_wait(site, make->name, false) != EXIT_FINE)
 		result = report_error(report, make->name, "did not stop, so it is not replaced");
 	if (result == 0)
@@ -328,8 +330,8 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 	if (result == 0)
 		result = fill(&job, report);
 	if (result == 0)
-		result =
-			order->replace ? take_its_place(&job.make, &ran, report) : guest_make_finish(&job.make, report);
+		result = order->replace ? restore_take_place(&job.make, false, &ran, report)
+					: guest_make_finish(&job.make, report);
 	guest_make_end(&job.make, report);
 	if (result == 0)
 		result = enlist(site, order, report);

@@ -64,6 +64,21 @@ static void drop_outside(xmlNode *domain, xmlNode *devices, const char *place)
 	}
 }
 
+/* libvirt refuses a second UUID that differs. It fills in an empty generation id, by which Windows notices a copy. */
+static void forget_ids(xmlNode *domain)
+{
+	xmlNode *genid = xml_child(domain, "genid"), *system = xml_child(xml_child(domain, "sysinfo"), "system");
+	if (genid)
+		xmlNodeSetContent(genid, NULL);
+	for (xmlNode *c = system ? system->children : NULL, *next; c; c = next) {
+		char name[8];
+		next = c->next;
+		xml_attribute(name, sizeof name, xml_is(c, "entry") ? c : NULL, "name");
+		if (strcmp(name, "uuid") == 0)
+			drop(c);
+	}
+}
+
 char *restore_rename(const char *xml, const char *name, const char *cluster_id, const char *place)
 {
 	xmlDoc *doc = xml_parse(xml);
@@ -78,6 +93,7 @@ char *restore_rename(const char *xml, const char *name, const char *cluster_id, 
 		xmlNodeSetContent(own, (const xmlChar *)name);
 		if (uuid)
 			xmlNodeSetContent(uuid, (const xmlChar *)guest.uuid);
+		forget_ids(domain);
 		readdress(devices, &guest);
 		drop_outside(domain, devices, place);
 		result = xml_text(doc, domain);

@@ -171,7 +171,7 @@ int source_look(struct source *source, const struct guest_site *site, int volume
 	free(away);
 	source->facts.free = source_room(source);
 	if (!source->definition || read_definition(source) < 0)
-		return report_error(report, guest, "is not stored: %s/" GUEST_DOMAIN " is not a libvirt definition",
+		return report_error(report, guest, "%s/" GUEST_DOMAIN " is not a libvirt definition",
 				    source->facts.folder);
 	source->facts.running = guest_site_runs(site, guest);
 	return source->facts.running && !source->facts.away ? ask_libvirt(source, report) : 0;
@@ -206,11 +206,11 @@ const char *source_changed(const struct source *source)
 	return NULL;
 }
 
-uint64_t source_allocated(const struct source *source)
+uint64_t source_allocated(const char *folder)
 {
 	uint64_t bytes = 0;
-	size_t length = strlen(source->facts.folder);
-	FTS *walk = fts_open((char *[]){source->facts.folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	size_t length = strlen(folder);
+	FTS *walk = fts_open((char *[]){(char *)folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	for (FTSENT *entry; walk && (entry = fts_read(walk));)
 		if (entry->fts_info == FTS_F && !backup_leaves_out(entry->fts_path + length + 1))
 			bytes += 512 * (uint64_t)entry->fts_statp->st_blocks;

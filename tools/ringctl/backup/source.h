@@ -25,8 +25,8 @@ void source_free(struct source *source);
 /* The name of a disk that is not behind libvirt's job and has changed since source_look(); NULL: none. */
 const char *source_changed(const struct source *source);
 
-/* Bytes that the files to be stored take on the volume. */
-uint64_t source_allocated(const struct source *source);
+/* Bytes that the files to be stored of a guest's folder take on the volume. */
+uint64_t source_allocated(const char *folder);
 
 /* Bytes that guests can still take on its volume. */
 uint64_t source_room(const struct source *source);

@@ -53,7 +53,8 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 	argv_add(&words, backup_count(facts, BACKUP_FILE) < facts->files ? "--force" : "--group-by=paths");
 	for (size_t i = 0; backup_left_out[i]; i++)
 		argv_add(&words, "--exclude=%s/%s", store->view, backup_left_out[i]);
-	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu", (unsigned long long)source_allocated(cut->source));
+	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu",
+		 (unsigned long long)source_allocated(cut->source->facts.folder));
 	argv_add(&words, "--exclude=" BACKUP_LABEL_INSTALLATION "%s", store->installation);
 	argv_add(&words, "--exclude=" BACKUP_LABEL_STATE "%s",
 		 cut->frozen	  ? "frozen"

@@ -42,5 +42,10 @@ int guest_cmd_certificates(int argc, char **argv);
 int guest_cmd_move(int argc, char **argv);
 int guest_cmd_land(int argc, char **argv);
 int guest_cmd_remove(int argc, char **argv);
+/* In tools/ringctl/snapshot. */
+int guest_cmd_snapshot(int argc, char **argv);
+int guest_cmd_snapshots(int argc, char **argv);
+int guest_cmd_rollback(int argc, char **argv);
+int guest_cmd_clone(int argc, char **argv);
 
 #endif

@@ -31,6 +31,8 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 		{"boot", .text = &args->boot, .absent = !strchr(takes, 'h')},
 		{"on-shutdown", .text = &args->on_shutdown, .absent = !strchr(takes, 's')},
 		{"shutdown-timeout", .text = &args->shutdown_timeout, .absent = !strchr(takes, 's')},
+		{"snapshot", .text = &args->snapshot, .absent = !strchr(takes, 'S')},
+		{"delete", .flag = &args->delete, .absent = !strchr(takes, 'D')},
 		{"yes", .flag = &args->yes, .absent = !strchr(takes, 'y')},
 		{"force", .flag = &args->force, .absent = !strchr(takes, 'f')},
 		{"json", .flag = &args->json, .absent = !strchr(takes, 'j')},
@@ -39,8 +41,11 @@ bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char
 		{0},
 	};
 	bool on_off = strchr(takes, 'o');
-	struct option_words given = {.most = words,
-				     .needs = {"the guest's name", on_off ? "'on' or 'off'" : "the target"}};
+	const char *second = on_off		  ? "'on' or 'off'"
+			     : strchr(takes, 'R') ? "the snapshot's name"
+			     : strchr(takes, 'S') ? "the clone's name"
+						  : "the target";
+	struct option_words given = {.most = words, .needs = {"the guest's name", strchr(takes, '?') ? NULL : second}};
 	*args = (struct guest_args){.argc = argc, .argv = argv, .root = ""};
 	if (option_read_words(NULL, rows, &given, argc, argv) >= 0)
 		return false;
@@ -141,6 +146,21 @@ static int turn(const struct guest_args *args, const struct guest_site *site, in
 	result = guest_away_do(site, node, (const char *const *)words.word);
 	argv_free(&words);
 	return result;
+}
+
+/* It asks for the name, because "yes" is typed too fast. */
+bool guest_confirmed(const char *name, const char *deed)
+{
+	char line[64];
+	printf("This %s. To confirm, type its name: ", deed);
+	fflush(stdout);
+	if (!fgets(line, sizeof line, stdin))
+		line[0] = '\0';
+	line[strcspn(line, "\n")] = '\0';
+	if (strcmp(line, name) == 0)
+		return true;
+	fputs("not confirmed; nothing was done\n", stderr);
+	return false;
 }
 
 void guest_say(struct report *report)

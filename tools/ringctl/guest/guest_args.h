@@ -18,13 +18,14 @@ struct guest_args {
 	const char *network;				 /* likewise */
 	const char *iso, *boot;				 /* likewise */
 	const char *on_shutdown, *shutdown_timeout;	 /* likewise */
+	const char *snapshot;				 /* likewise */
 	bool here; /* --here: ask no other node; another one has sent this command */
-	bool yes, force, json, no_wait, emulate;
+	bool yes, force, json, no_wait, emulate, delete;
 };
 
 /*
  * takes: letters of the options allowed beside --volume, --here and --root: y(es), f(orce), j(son), n(o-wait),
- * e(mulate), m(emory), c(pus), d(isk), h(ardware), s(hutdown); o: the second word has to be "on" or "off". words: how
+ * e(mulate), m(emory), c(pus), d(isk), h(ardware), s(hutdown); S(napshot), D(elete). The second word has to be "on" or "off" (o), is a snapshot (R), or may be missing (?). words: how
  * many words follow. False: not understood, and that was printed.
  */
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words);
@@ -47,6 +48,9 @@ typedef int guest_command(const struct guest_args *args, const struct guest_site
 
 /* Runs such a subcommand on the right node, prints its report, and returns the exit status. */
 int guest_on_its_node(int argc, char **argv, const char *takes, int words, guest_command *here);
+
+/* Asks before a deed such as "deletes web". False: not confirmed, and that was printed. */
+bool guest_confirmed(const char *name, const char *deed);
 
 /* Prints a report on standard error and empties it. */
 void guest_say(struct report *report);

@@ -312,6 +312,55 @@ static int make_seed(struct guest_wish *wish, const struct guest_make *make, str
 	return result;
 }
 
+/* NULL: it has none. */
+static char *read_user_data(const char *path)
+{
+	struct archive *archive = archive_read_new();
+	struct archive_entry *entry;
+	char *text = NULL;
+	archive_read_support_format_iso9660(archive);
+	bool more = archive_read_open_filename(archive, path, 1 << 16) == ARCHIVE_OK;
+	while (more && archive_read_next_header(archive, &entry) == ARCHIVE_OK) {
+		const la_int64_t size = archive_entry_size(entry);
+		if (strcmp(archive_entry_pathname(entry), "user-data") != 0 || size > TEXT_LIMIT)
+			continue;
+		text = xcalloc(1, (size_t)size + 1);
+		if (archive_read_data(archive, text, (size_t)size) != size) {
+			free(text);
+			text = NULL;
+		}
+		more = false;
+	}
+	archive_read_free(archive);
+	return text;
+}
+
+/* The old seed would give the copy the old host name, and no network, for that is found by its MAC addresses. */
+int guest_fill_reseed(const struct guest_make *make, const char *original, struct report *report)
+{
+	struct guest guest = GUEST_NULL;
+	struct guest_facts facts;
+	char *path = guest_make_file(make, GUEST_SEED), *old = read_user_data(path);
+	int result = 0;
+	guest_site_facts(&facts, make->site, make->volume, strrchr(make->folder, '/') + 1);
+	snprintf(guest.name, sizeof guest.name, "%s", make->name);
+	guest.nics = facts.macs < GUEST_NICS_MAX ? (unsigned)facts.macs : GUEST_NICS_MAX;
+	guest_identify(&guest, make->site->self.cluster.id);
+	if (old) {
+		char *line = xasprintf("\nhostname: %s\n", original), *at = strstr(old, line);
+		char *new =
+			at ? xasprintf("%.*s\nhostname: %s\n%s", (int)(at - old), old, make->name, at + strlen(line))
+			   : xstrdup(old);
+		result = write_seed(path, &guest, &(struct guest_seed){.user_data = new}, report);
+		free(new);
+		free(line);
+	}
+	guest_facts_free(&facts);
+	free(old);
+	free(path);
+	return result;
+}
+
 /* ---- all of it ---- */
 
 static int make_texts(struct guest_wish *wish, const struct guest_make *make, const char *pinned, const char *folder,

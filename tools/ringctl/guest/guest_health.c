@@ -10,6 +10,7 @@
 
 #include "base/read_file.h"
 #include "guest_ask.h"
+#include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "sys/hypervisor.h"
 #include "sys/pacemaker.h"
@@ -46,12 +47,15 @@ struct guest_at {
 	const char *name;
 };
 
-/* It is on its way to or from another node, or its memory is to be saved. Only those who do that may let it go on. */
+/* It is on its way to or from another node, to be saved, or being copied. Only those who do that may let it go on. */
 static bool is_marked(const struct guest_at *at)
 {
 	char *away = guest_site_file(at->site, at->volume, at->name, GUEST_AWAY);
 	char *keep = guest_site_file(at->site, at->volume, at->name, GUEST_KEEP);
-	bool marked = access(away, F_OK) == 0 || access(keep, F_OK) == 0;
+	char *copied = xasprintf("%s" BACKUP_SCRATCH "/%s/" BACKUP_PAUSED, at->site->root,
+				 guest_site_volume_name(at->site, at->volume), at->name);
+	bool marked = access(away, F_OK) == 0 || access(keep, F_OK) == 0 || access(copied, F_OK) == 0;
+	free(copied);
 	free(keep);
 	free(away);
 	return marked;

@@ -20,6 +20,7 @@
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "sys/blocks.h"
 #include "sys/publish.h"
 
 /* Checks that each disk is there. The copy has holes where the disk had zeros, so full disks take their room again. */
@@ -32,7 +33,7 @@ static int take_room(const struct guest_facts *facts, const char *folder, const 
 		char *path = xasprintf("%s%s", folder, facts->source[i] + strlen(place));
 		int fd = open(path, O_RDWR | O_CLOEXEC);
 		off_t size = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
-		if (size < 0 || (size > 0 && !facts->thin[i] && fallocate(fd, 0, 0, size) < 0))
+		if (size < 0 || (!facts->thin[i] && blocks_take(fd, (uint64_t)size) < 0))
 			result = report_error(report, path, "%s", strerror(errno));
 		if (fd >= 0)
 			close(fd);

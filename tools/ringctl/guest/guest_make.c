@@ -99,6 +99,18 @@ int guest_make_undo(const struct guest_site *site, int volume, const char *name,
 	return result;
 }
 
+int guest_make_discard(const struct guest_site *site, int volume, const char *folder, struct report *report)
+{
+	char *hidden = xasprintf(".%d.gone" HALF, (int)getpid()), *gone = guest_site_folder(site, volume, hidden);
+	sweep_one(gone);
+	int result = rename(folder, gone) < 0 || sync_folder_of(gone) < 0
+			     ? report_error(report, folder, "cannot be removed: %s", strerror(errno))
+			     : guest_folder_remove(gone, report);
+	free(gone);
+	free(hidden);
+	return result;
+}
+
 /* ---- making ---- */
 
 static int new_folder(struct guest_make *make, struct report *report)
@@ -112,7 +124,7 @@ static int new_folder(struct guest_make *make, struct report *report)
 	if (result == 0)
 		make->lock = guest_folder_lock(path);
 	if (result < 0 && errno == EEXIST)
-		report_error(report, make->name, "is being created by someone else right now");
+		report_error(report, make->name, "is being created or copied by someone else right now");
 	else if (result < 0)
 		report_error(report, path, "cannot be created: %s", strerror(errno));
 	if (result == 0)
@@ -204,16 +216,26 @@ static int sync_all(const struct guest_make *make, struct report *report)
 	return report_error(report, make->folder, "cannot be written: %s", strerror(errno));
 }
 
-int guest_make_finish(struct guest_make *make, struct report *report)
+int guest_make_finish_as(struct guest_make *make, const char *folder, struct report *report)
 {
-	char *folder = guest_site_folder(make->site, make->volume, make->name);
-	int result = await_cancelled ? report_error(report, make->name, "interrupted") : sync_all(make, report);
+	char *above = folder_of(folder);
+	int result = await_cancelled	       ? report_error(report, make->name, "interrupted")
+		     : make_folders(above) < 0 ? report_error(report, above, "%s", strerror(errno))
+					       : sync_all(make, report);
 	if (result == 0 && (rename(make->folder, folder) < 0 || sync_folder_of(folder) < 0))
 		result = report_error(report, folder, "%s", strerror(errno));
 	if (result == 0) {
 		free(make->folder);
 		make->folder = NULL;
 	}
+	free(above);
+	return result;
+}
+
+int guest_make_finish(struct guest_make *make, struct report *report)
+{
+	char *folder = guest_site_folder(make->site, make->volume, make->name);
+	int result = guest_make_finish_as(make, folder, report);
 	free(folder);
 	return result;
 }

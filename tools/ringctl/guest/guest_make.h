@@ -40,7 +40,9 @@ int guest_make_texts(const struct guest_make *make, const char *domain, const st
 		     struct report *report);
 /* Syncs everything and gives the folder its final name. 0 or -1. */
 int guest_make_finish(struct guest_make *make, struct report *report);
-/* The same two for a folder that takes the place of the guest's present one, in one step. The guest has to be off. */
+/* The same with another path on the volume. */
+int guest_make_finish_as(struct guest_make *make, const char *folder, struct report *report);
+/* Beginning and end for a folder that takes the place of the guest's present one, in one step. The guest has to be off. */
 int guest_make_begin_again(struct guest_make *make, const struct guest_site *site, int volume, const char *name,
 			   struct report *report);
 int guest_make_exchange(struct guest_make *make, struct report *report);
@@ -52,6 +54,8 @@ void guest_make_sweep(const struct guest_site *site, int volume);
 
 /* Turns a guest's folder into one that is no guest, durably. The next guest_make_sweep() deletes it. 0 or -1. */
 int guest_make_undo(const struct guest_site *site, int volume, const char *name, struct report *report);
+/* Deletes a folder of the volume whose lock the caller has, completely or not at all. 0 or -1. */
+int guest_make_discard(const struct guest_site *site, int volume, const char *folder, struct report *report);
 
 /*
  * Keeps a folder from being swept away. Returns a descriptor to close; -1 with errno: EWOULDBLOCK if it is held

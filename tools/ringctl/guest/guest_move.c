@@ -18,6 +18,7 @@
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
+#include "guest_snapshots.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 
@@ -133,6 +134,10 @@ static int aim(struct move *move, const struct guest_args *args, struct report *
 	if (guest_site_saved(move->site, move->from, move->name)) /* saved memory contains the disks' old paths */
 		return report_error(report, move->name,
 				    "its saved memory cannot be used on another volume; start it first");
+	if (guest_has_snapshots(move->site, move->from, move->name))
+		return report_error(report, move->name,
+				    "its snapshots cannot move with it; delete them first: ringctl guest snapshots %s",
+				    move->name);
 	return is_whole(move, report);
 }
 

@@ -9,9 +9,11 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "guest_away.h"
 #include "plan/ha/cib_guest.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/pacemaker.h"
 #include "sys/publish.h"
@@ -290,4 +292,33 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 			name, guest_mishap_text(GUEST_UNPLUGGED), name);
 	printf("%s %s %s\n", name, running ? "runs on" : "is stopped on", guest_site_node(site));
 	return EXIT_FINE;
+}
+
+int guest_is_settled(const struct guest_site *site, const char *name, struct report *report)
+{
+	int hold = guest_moving_hold(site, name, report);
+	if (hold >= 0)
+		close(hold);
+	return hold < 0 ? -1 : 0;
+}
+
+/* Pacemaker may not have noticed yet. If it were told to start the guest now, it would find it dead, as a failure. */
+int guest_power_off(const struct guest_site *site, const char *name, struct report *report)
+{
+	struct report ignored = REPORT_NULL; /* it may have stopped by itself; guest_wait() tells */
+	struct await wait = await_begin(STOP_PATIENCE, 0.5);
+	char id[64];
+	bool active;
+	snprintf(id, sizeof id, HA_GUEST, name);
+	guest_away_run(site, site->self.node, VIRSH("destroy", name), 60, NULL, name, &ignored);
+	report_free(&ignored);
+	do {
+		struct ha_state state;
+		ha_state_read(&state);
+		active = false;
+		for (size_t i = 0; i < state.resources; i++)
+			active |= strcmp(state.resource[i].id, id) == 0 && state.resource[i].active;
+		ha_state_free(&state);
+	} while (active && await_more(&wait));
+	return active ? report_error(report, name, "is powered off, but Pacemaker has not confirmed that") : 0;
 }

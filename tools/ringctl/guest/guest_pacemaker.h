@@ -47,5 +47,10 @@ int guest_wait(const struct guest_site *site, const char *name, bool running);
  * moved already, see the report. The agent ocf:ringlet:guest checks the same lock.
  */
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report);
+/* Refuses while the guest is copied to another volume: a start would damage the copy, and a change would be lost. */
+int guest_is_settled(const struct guest_site *site, const char *name, struct report *report);
+
+/* Powers off a guest that Pacemaker was told to stop, and waits until Pacemaker knows. 0 or -1. */
+int guest_power_off(const struct guest_site *site, const char *name, struct report *report);
 
 #endif

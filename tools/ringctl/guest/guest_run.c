@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `ringctl guest start`, `stop`, `autostart`, `console` and `remove`. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -9,21 +10,13 @@
 #include "guest_away.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
+#include "guest_snapshots.h"
 #include "ringctl/commands.h"
 #include "sys/backup_notes.h"
 
-/* Refuses while the guest is copied to another volume: a start would damage the copy, and a change would be lost. */
-static int is_settled(const struct guest_site *site, const char *name, struct report *report)
-{
-	int hold = guest_moving_hold(site, name, report);
-	if (hold >= 0)
-		close(hold);
-	return hold < 0 ? -1 : 0;
-}
-
 static int start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	if (is_settled(site, args->name, report) < 0 || guest_site_reconcile(site, report) < 0 ||
+	if (guest_is_settled(site, args->name, report) < 0 || guest_site_reconcile(site, report) < 0 ||
 	    guest_want(site, volume, args->name, true, report) < 0)
 		return -1;
 	guest_say(report);
@@ -45,7 +38,7 @@ static int autostart(const struct guest_args *args, const struct guest_site *sit
 {
 	struct guest_settings settings;
 	bool on = strcmp(args->more, "on") == 0, runs = guest_site_runs(site, args->name);
-	if (is_settled(site, args->name, report) < 0 ||
+	if (guest_is_settled(site, args->name, report) < 0 ||
 	    guest_site_settings(&settings, site, volume, args->name, report) < 0)
 		return -1;
 	if (on && !settings.protect)
@@ -63,21 +56,6 @@ static int autostart(const struct guest_args *args, const struct guest_site *sit
 
 /* ---- remove ---- */
 
-/* It asks for the name, because "yes" is typed too fast. */
-static bool confirmed(const char *name, const char *volume)
-{
-	char line[64];
-	printf("This deletes %s and all its disks on %s. To confirm, type its name: ", name, volume);
-	fflush(stdout);
-	if (!fgets(line, sizeof line, stdin))
-		line[0] = '\0';
-	line[strcspn(line, "\n")] = '\0';
-	if (strcmp(line, name) == 0)
-		return true;
-	fputs("not confirmed; nothing was done\n", stderr);
-	return false;
-}
-
 /*
  * The guest is stopped, its folder gets another name, Pacemaker forgets it, and only then are its files deleted. In
  * another order ringctl care would find a guest that Pacemaker does not know, and add it again. A second folder of the
@@ -87,7 +65,11 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 {
 	char known[4];
 	const char *volume_name = guest_site_volume_name(site, volume);
-	if (!args->yes && !confirmed(args->name, volume_name))
+	char *deed = xasprintf("deletes %s and all its disks%s on %s", args->name,
+			       guest_has_snapshots(site, volume, args->name) ? " and snapshots" : "", volume_name);
+	const bool confirmed = args->yes || guest_confirmed(args->name, deed);
+	free(deed);
+	if (!confirmed)
 		return EXIT_UNWELL;
 	int result = guest_resource_volume(args->name, known, report);
 	bool is_known = result == 0 && strcmp(known, volume_name) == 0;
@@ -95,6 +77,8 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 		result = guest_want(site, volume, args->name, false, report);
 	if (is_known && result == 0)
 		result = guest_wait(site, args->name, false) == EXIT_FINE ? 0 : -1;
+	if (result == 0) /* first, or a new guest of this name would inherit them */
+		result = guest_snapshots_delete(site, volume, args->name, NULL, report);
 	if (result == 0)
 		result = guest_make_undo(site, volume, args->name, report);
 	if (is_known && result == 0)

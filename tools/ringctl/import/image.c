@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "progress.h"
 #include "sys/await.h"
+#include "sys/blocks.h"
 #include "sys/run.h"
 
 #define CHECK_LEAKS 3 /* the exit status of qemu-img check for wasted room, which does no harm */
@@ -408,7 +409,7 @@ bool image_is_ready(const struct image *image)
 static int take_as_it_is(const struct image *image, const char *path, bool thin, struct report *report)
 {
 	int fd = rename(image->piece->path, path) < 0 ? -1 : open(path, O_WRONLY | O_CLOEXEC);
-	int error = fd < 0 ? errno : thin ? 0 : posix_fallocate(fd, 0, (off_t)image->size);
+	int error = fd < 0 || (!thin && blocks_take(fd, image->size) < 0) ? errno : 0;
 	if (fd >= 0)
 		close(fd);
 	return error ? report_error(report, path, "cannot be written: %s", strerror(error)) : 0;

@@ -18,8 +18,9 @@
 #include "disk_look.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ring/port_text.h"
-#include "sys/kernel_files.h"
+#include "sys/blocks.h"
 #include "sys/clock.h"
+#include "sys/kernel_files.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_drbd.h"
 #include "sys/probe_ha.h"
@@ -157,6 +158,9 @@ static void gather_mounts(struct health_facts *facts, const char *root)
 		const char *volume = health_volume_plan(facts, minor)->name;
 		facts->mounted[minor] = probe_mounted(root, volume, minor);
 		facts->volume_full[minor] = !*root && facts->mounted[minor] && is_volume_full(volume);
+		char *folder = xasprintf(VOLUME_FOLDER, volume);
+		facts->volume_short[minor] = !*root && facts->mounted[minor] && blocks_run_short(folder);
+		free(folder);
 	}
 	facts->root_full = !*root && is_full("/");
 	facts->boot_full = !*root && is_full("/boot");

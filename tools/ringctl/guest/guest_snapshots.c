@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_snapshots.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "guest_make.h"
+#include "plan/disk/node_ids.h"
+
+char *guest_snapshot_folder(const struct guest_site *site, int volume, const char *guest, const char *snapshot)
+{
+	return xasprintf("%s" VOLUME_FOLDER "/snapshots/%s%s%s", site->root, guest_site_volume_name(site, volume),
+			 guest, snapshot ? "/" : "", snapshot ? snapshot : "");
+}
+
+glob_t guest_snapshots(const struct guest_site *site, int volume, const char *guest)
+{
+	glob_t found = {0};
+	char *pattern = guest_snapshot_folder(site, volume, guest, "*");
+	glob(pattern, 0, NULL, &found);
+	free(pattern);
+	return found;
+}
+
+bool guest_has_snapshots(const struct guest_site *site, int volume, const char *guest)
+{
+	glob_t found = guest_snapshots(site, volume, guest);
+	const bool has = found.gl_pathc > 0;
+	globfree(&found);
+	return has;
+}
+
+/* Whoever copies a snapshot holds its lock. */
+static int delete_one(const struct guest_site *site, int volume, const char *folder, struct report *report)
+{
+	const int lock = guest_folder_lock(folder);
+	if (lock < 0)
+		return report_error(report, folder, "%s",
+				    errno == EWOULDBLOCK ? "is being copied; try again afterwards" : strerror(errno));
+	const int result = guest_make_discard(site, volume, folder, report);
+	close(lock);
+	return result;
+}
+
+int guest_snapshots_delete(const struct guest_site *site, int volume, const char *guest, const char *snapshot,
+			   struct report *report)
+{
+	glob_t found = guest_snapshots(site, volume, guest);
+	char *all = guest_snapshot_folder(site, volume, guest, NULL);
+	int result = 0;
+	for (size_t i = 0; i < found.gl_pathc && result == 0; i++)
+		if (!snapshot || strcmp(strrchr(found.gl_pathv[i], '/') + 1, snapshot) == 0)
+			result = delete_one(site, volume, found.gl_pathv[i], report);
+	rmdir(all); /* if that was the last one */
+	free(all);
+	globfree(&found);
+	return result;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_GUEST_SNAPSHOTS_H
+#define RINGCTL_GUEST_SNAPSHOTS_H
+
+/*
+ * Where a guest's snapshots are: each is a copy of its folder, in /srv/rK/snapshots/NAME. A snapshot gets there and
+ * leaves by one rename, so all that are there are complete. tools/ringctl/snapshot makes and uses them.
+ */
+
+#include <glob.h>
+
+#include "guest_site.h"
+
+/* snapshot NULL: the folder of all of them. Free it. */
+char *guest_snapshot_folder(const struct guest_site *site, int volume, const char *guest, const char *snapshot);
+
+/* Their folders, for globfree(). */
+glob_t guest_snapshots(const struct guest_site *site, int volume, const char *guest);
+bool guest_has_snapshots(const struct guest_site *site, int volume, const char *guest);
+
+/* Deletes one, or all (NULL). Fine if there is none. 0; -1: see the report. */
+int guest_snapshots_delete(const struct guest_site *site, int volume, const char *guest, const char *snapshot,
+			   struct report *report);
+
+#endif

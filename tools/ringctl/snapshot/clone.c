@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `ringctl guest clone`. A clone keeps the TPM of its original, without which encrypted disks would not open. It starts
+ * only by hand, because its system may have the original's IP address.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "ringctl/backup/restore.h"
+#include "ringctl/commands.h"
+#include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_fill.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "snapshot.h"
+
+static int give_identity(const char *original, const struct guest_make *make, struct report *report)
+{
+	const struct guest_site *site = make->site;
+	const char *hidden = strrchr(make->folder, '/') + 1, *volume = guest_site_volume_name(site, make->volume);
+	char *from = guest_place(volume, original), *to = guest_place(volume, make->name);
+	char *xml = guest_site_domain(site, make->volume, hidden);
+	char *renamed = xml ? restore_rename(xml, make->name, site->self.cluster.id, from) : NULL;
+	char *moved = renamed ? guest_domain_moved(renamed, from, to) : NULL;
+	struct guest_settings settings;
+	int result = moved ? guest_site_settings(&settings, site, make->volume, hidden, report)
+			   : report_error(report, original, "its definition cannot be renamed");
+	settings.autostart = false;
+	if (result == 0)
+		result = guest_make_texts(make, moved, &settings, report);
+	if (result == 0)
+		result = guest_fill_reseed(make, original, report);
+	free(moved);
+	free(renamed);
+	free(xml);
+	free(to);
+	free(from);
+	return result;
+}
+
+static int fill(const struct guest_args *args, const struct guest_make *make, struct moment *moment,
+		struct report *report)
+{
+	if (!args->snapshot)
+		return moment_take(moment, args->name, "clone", make, report);
+	char *folder = snapshot_find(args, make->site, make->volume, args->snapshot, report);
+	const int result = folder ? snapshot_copy(folder, make, report) : -1;
+	free(folder);
+	return result;
+}
+
+static int clone_guest(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	const char *name = args->more, *wrong = guest_new_name_wrong(name), *on = guest_site_volume_name(site, volume);
+	struct guest_make make = GUEST_MAKE_NULL;
+	struct moment moment, *taken = args->snapshot ? NULL : &moment;
+	if (wrong)
+		return report_error(report, name, "%s", wrong);
+	const bool made = guest_resource_free(name, report) == 0 &&
+			  guest_make_begin(&make, site, volume, name, report) == 0 &&
+			  fill(args, &make, taken, report) == 0 && give_identity(args->name, &make, report) == 0 &&
+			  guest_make_finish(&make, report) == 0;
+	guest_make_end(&make, report);
+	if (!made)
+		return -1;
+	snapshot_settle(site, volume, name, report);
+	if (guest_resource_put(name, on, false, report) < 0)
+		return -1;
+	guest_say(report);
+	if (args->json) {
+		json_print(snapshot_answer(name, on, args->snapshot, taken));
+		return EXIT_FINE;
+	}
+	printf("%s is a clone of %s", name, args->name);
+	snapshot_say(taken);
+	printf("It is off. To run it, also after a failover: ringctl guest autostart %s on\n", name);
+	return EXIT_FINE;
+}
+
+int guest_cmd_clone(int argc, char **argv)
+{
+	return guest_on_its_node(argc, argv, "jS", 2, clone_guest);
+}

@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl guest snapshot` and `snapshots`. */
+#include "snapshot.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/option.h"
+#include "copy.h"
+#include "plan/disk/node_ids.h"
+#include "ringctl/commands.h"
+#include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_read.h"
+#include "ringctl/guest/guest_snapshots.h"
+#include "ringctl/table.h"
+#include "sys/blocks.h"
+#include "sys/publish.h"
+
+#define NAME_MOST 40
+
+static int check_name(const char *name, struct report *report)
+{
+	bool fine = isalnum((unsigned char)*name) && strlen(name) <= NAME_MOST;
+	for (const char *c = name; *c; c++)
+		fine = fine && (isalnum((unsigned char)*c) || strchr("-_.", *c));
+	return fine ? 0
+		    : report_error(report, name,
+				   "a snapshot's name has up to %d letters, digits, '-', '_' and '.', and begins with "
+				   "a letter or digit",
+				   NAME_MOST);
+}
+
+char *snapshot_find(const struct guest_args *args, const struct guest_site *site, int volume, const char *snapshot,
+		    struct report *report)
+{
+	if (check_name(snapshot, report) < 0)
+		return NULL;
+	char *folder = guest_snapshot_folder(site, volume, args->name, snapshot);
+	if (access(folder, F_OK) == 0)
+		return folder;
+	free(folder);
+	report_error(report, args->name, "has no snapshot '%s'; all of them: ringctl guest snapshots %s", snapshot,
+		     args->name);
+	return NULL;
+}
+
+/* The lock keeps it from being deleted. Several clones may be made at once. */
+int snapshot_copy(const char *folder, const struct guest_make *make, struct report *report)
+{
+	const int lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int result = lock < 0 || flock(lock, LOCK_SH) < 0 ? report_error(report, folder, "%s", strerror(errno))
+							  : moment_room(folder, make, report);
+	if (result == 0)
+		result = copy_folder(folder, make->folder, report);
+	if (lock >= 0)
+		close(lock);
+	return result;
+}
+
+/* The name of a file in the guest's folder; NULL: it lies elsewhere. */
+static const char *within(const struct guest_site *site, int volume, const char *guest, const char *path)
+{
+	char *place = guest_place(guest_site_volume_name(site, volume), guest);
+	const size_t length = strlen(place);
+	const bool inside = starts_with(path, place) && path[length] == '/';
+	free(place);
+	return inside ? path + length + 1 : NULL;
+}
+
+struct json_object *snapshot_lacks(const struct guest_site *site, int volume, const char *guest, const char *folder)
+{
+	struct json_object *names = json_object_new_array();
+	struct guest_facts facts;
+	guest_site_facts(&facts, site, volume, guest);
+	for (size_t i = 0; i < facts.sources; i++) {
+		const char *name = facts.written[i] ? within(site, volume, guest, facts.source[i]) : NULL;
+		char *path = name ? xasprintf("%s/%s", folder, name) : NULL;
+		if (path && access(path, F_OK) < 0)
+			json_object_array_add(names, json_object_new_string(name));
+		free(path);
+	}
+	guest_facts_free(&facts);
+	return names;
+}
+
+static void warn_of_room(const struct guest_site *site, int volume, struct report *report)
+{
+	const char *name = guest_site_volume_name(site, volume);
+	char *point = xasprintf("%s" VOLUME_FOLDER, site->root, name);
+	if (blocks_run_short(point))
+		report_warning(report, name,
+			       "less than a tenth is free, and snapshots and clones take room as guests write; when it "
+			       "is full, these guests pause");
+	free(point);
+}
+
+/* It looks first, because a failed attempt would leave the volume full. */
+static bool take_room(const char *path)
+{
+	struct stat st;
+	const int fd = open(path, O_WRONLY | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	const bool taken = fstat(fd, &st) == 0 &&
+			   st.st_size <= st.st_blocks * 512 + (off_t)(blocks_free(path) / 10 * 9) &&
+			   blocks_take(fd, (uint64_t)st.st_size) == 0;
+	close(fd);
+	return taken;
+}
+
+void snapshot_settle(const struct guest_site *site, int volume, const char *guest, struct report *report)
+{
+	struct guest_facts facts;
+	guest_site_facts(&facts, site, volume, guest);
+	for (size_t i = 0; i < facts.sources; i++) {
+		char *path = xasprintf("%s%s", site->root, facts.source[i]);
+		if (*facts.source[i] == '/' && access(path, F_OK) < 0)
+			report_warning(report, guest,
+				       "needs %s, which is gone; put it back, or run: ringctl guest eject %s",
+				       facts.source[i], guest);
+		else if (facts.written[i] && !facts.thin[i] && within(site, volume, guest, facts.source[i]) &&
+			 !take_room(path))
+			report_warning(report, guest, "%s did not get all its room, and takes it as the guest writes",
+				       facts.source[i]);
+		free(path);
+	}
+	guest_facts_free(&facts);
+	warn_of_room(site, volume, report);
+}
+
+struct json_object *snapshot_answer(const char *guest, const char *volume, const char *snapshot,
+				    const struct moment *moment)
+{
+	struct json_object *answer = json_object_new_object();
+	json_put_string(answer, "guest", guest);
+	json_put_string(answer, "volume", volume);
+	json_put_string(answer, "snapshot", snapshot);
+	if (moment) {
+		json_put_string(answer, "state", moment->state);
+		json_put_tenths(answer, "paused", moment->paused);
+	}
+	return answer;
+}
+
+void snapshot_say(const struct moment *moment)
+{
+	if (moment && moment->paused > 0)
+		printf(" (%s; paused for %.2f s)",
+		       strcmp(moment->state, "frozen") == 0 ? "frozen by its guest agent" : "crash-consistent",
+		       moment->paused);
+	printf("\n");
+}
+
+/* --- taking and deleting ---------------------------------------------------------------------- */
+
+static int write_facts(const struct guest_make *make, const struct moment *moment, struct report *report)
+{
+	struct json_object *facts = json_object_new_object();
+	json_put_number(facts, "time", moment->time);
+	json_put_string(facts, "state", moment->state);
+	char *path = guest_make_file(make, SNAPSHOT_FACTS), *text = json_text(facts);
+	const int result = publish(path, text, strlen(text), 0644, report);
+	free(text);
+	free(path);
+	return result;
+}
+
+static int take(const struct guest_args *args, const struct guest_site *site, int volume, const char *name,
+		struct report *report)
+{
+	struct guest_make make = GUEST_MAKE_NULL;
+	struct moment moment;
+	char *folder = guest_snapshot_folder(site, volume, args->name, name);
+	int result = access(folder, F_OK) == 0 ? report_error(report, args->name, "already has a snapshot '%s'", name)
+					       : guest_make_begin_again(&make, site, volume, args->name, report);
+	if (result == 0 && (moment_take(&moment, args->name, "snapshot", &make, report) < 0 ||
+			    write_facts(&make, &moment, report) < 0 || guest_make_finish_as(&make, folder, report) < 0))
+		result = -1;
+	guest_make_end(&make, report);
+	free(folder);
+	if (result < 0)
+		return -1;
+	warn_of_room(site, volume, report);
+	guest_say(report);
+	if (args->json) {
+		json_print(snapshot_answer(args->name, guest_site_volume_name(site, volume), name, &moment));
+	} else {
+		printf("%s has the snapshot %s", args->name, name);
+		snapshot_say(&moment);
+	}
+	return EXIT_FINE;
+}
+
+static int delete_one(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	char *folder = snapshot_find(args, site, volume, args->more, report);
+	const int result = folder ? guest_snapshots_delete(site, volume, args->name, args->more, report) : -1;
+	free(folder);
+	if (result == 0 && args->json)
+		json_print(snapshot_answer(args->name, guest_site_volume_name(site, volume), args->more, NULL));
+	else if (result == 0)
+		printf("the snapshot %s of %s is deleted\n", args->more, args->name);
+	return result;
+}
+
+static int snapshot(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	char date[NAME_MOST];
+	const time_t now = time(NULL);
+	if (args->delete)
+		return args->more ? delete_one(args, site, volume, report)
+				  : option_wrong("--delete needs the snapshot's name");
+	strftime(date, sizeof date, "%Y-%m-%d-%H%M%S", localtime(&now));
+	const char *name = args->more ? args->more : date;
+	return check_name(name, report) < 0 ? -1 : take(args, site, volume, name, report);
+}
+
+/* --- listing ---------------------------------------------------------------------------------- */
+
+static int64_t time_of(struct json_object *snapshot)
+{
+	return json_object_get_int64(json_member(snapshot, "time", json_type_int));
+}
+
+static int by_time(const void *a, const void *b)
+{
+	struct json_object *x = *(struct json_object *const *)a, *y = *(struct json_object *const *)b;
+	if (time_of(x) != time_of(y))
+		return time_of(x) < time_of(y) ? -1 : 1;
+	return strcmp(json_string(x, "name"), json_string(y, "name"));
+}
+
+static struct json_object *describe(const struct guest_site *site, int volume, const char *guest, const char *folder)
+{
+	char *path = xasprintf("%s/" SNAPSHOT_FACTS, folder);
+	struct json_object *facts = json_object_from_file(path), *one = json_object_new_object();
+	json_put_string(one, "name", strrchr(folder, '/') + 1);
+	json_object_object_add(one, "time", json_object_get(json_member(facts, "time", json_type_int)));
+	json_object_object_add(one, "state", json_object_get(json_member(facts, "state", json_type_string)));
+	json_object_object_add(one, "added", snapshot_lacks(site, volume, guest, folder));
+	json_object_put(facts);
+	free(path);
+	return one;
+}
+
+static void print_table(struct json_object *list)
+{
+	struct table table = TABLE_NULL;
+	TABLE_TITLES(&table, "SNAPSHOT", "TAKEN", "GUEST WAS");
+	for (size_t i = 0; i < json_object_array_length(list); i++) {
+		struct json_object *one = json_object_array_get_idx(list, i);
+		const time_t when = time_of(one);
+		char date[32] = "?";
+		if (when)
+			strftime(date, sizeof date, "%Y-%m-%d %H:%M", localtime(&when));
+		table_row(&table);
+		table_cell(&table, MOOD_PLAIN, "%s", json_string(one, "name"));
+		table_cell(&table, MOOD_PLAIN, "%s", date);
+		table_cell(&table, MOOD_PLAIN, "%s", json_string(one, "state"));
+	}
+	table_print(&table, stdout, isatty(STDOUT_FILENO));
+	table_free(&table);
+}
+
+static int list_all(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	struct json_object *all = json_object_new_object(), *list = json_object_new_array();
+	char *folder = guest_site_folder(site, volume, args->name);
+	glob_t found = guest_snapshots(site, volume, args->name);
+	(void)report;
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		json_object_array_add(list, describe(site, volume, args->name, found.gl_pathv[i]));
+	json_object_array_sort(list, by_time);
+	json_put_string(all, "guest", args->name);
+	json_put_string(all, "volume", guest_site_volume_name(site, volume));
+	json_put_bool(all, "live", blocks_are_xfs(folder));
+	json_object_object_add(all, "snapshots", list);
+	if (args->json)
+		json_print(json_object_get(all));
+	else if (found.gl_pathc)
+		print_table(list);
+	else
+		printf("%s has no snapshots\n", args->name);
+	json_object_put(all);
+	globfree(&found);
+	free(folder);
+	return EXIT_FINE;
+}
+
+int guest_cmd_snapshot(int argc, char **argv)
+{
+	return guest_on_its_node(argc, argv, "jD?", 2, snapshot);
+}
+
+int guest_cmd_snapshots(int argc, char **argv)
+{
+	return guest_on_its_node(argc, argv, "j", 1, list_all);
+}
