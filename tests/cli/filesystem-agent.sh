@@ -17,6 +17,7 @@ END
 cat >bin/ringctl <<'END'
 #!/bin/sh
 echo "ringctl $*" >>"$CALLED"
+[ ! -e "$CALLED.type" ] || cat "$CALLED.type"
 [ ! -e "$CALLED.status" ] || { echo "r1 is not as it should be" >&2; exit "$(cat "$CALLED.status")"; }
 END
 tee bin/mount >bin/umount <<'END'
@@ -41,6 +42,12 @@ ringctl volumes prepare r1
 mount -t ext4 -o relatime,errors=remount-ro,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
 END
 echo "umount $tmp/srv/r1" | agent 0 stop
+echo xfs >called.type
+agent 0 start <<END
+ringctl volumes prepare r1
+mount -t xfs -o relatime,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
+END
+rm called.type
 # The cluster knows that a newborn volume lacks its guests before it knows that the volume is mounted.
 cp bin/mount bin/crm_attribute
 cp bin/mount bin/systemctl

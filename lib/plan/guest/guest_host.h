@@ -23,6 +23,7 @@ struct guest_host {
 	uint64_t running; /* and on the volume in question, if that is in use there */
 	char *ports;	  /* its network interfaces, bridges among them */
 	bool no_kvm;	  /* it is known to have none */
+	bool no_xfs;	  /* the volume in question has XFS, which its release cannot mount */
 	bool uefi;	  /* a UEFI firmware for guests is installed */
 	char machine[32]; /* its newest type, "pc-q35-10.0"; "": unknown */
 	char vendor[16];  /* of its processor: "Intel", "AMD" */
@@ -54,7 +55,7 @@ char *guest_host_cpu(const struct guest_host *a, const struct guest_host *b);
 /* The worst first. */
 enum guest_lack {
 	LACK_BRIDGE,   /* it would not start */
-	LACK_PLATFORM, /* likewise, for KVM, machine type or CPU */
+	LACK_PLATFORM, /* likewise, for XFS, KVM, machine type or CPU */
 	LACK_MEMORY,   /* the kernel may kill guests */
 	LACK_FEATURES, /* it would boot with a lesser CPU, but not migrate there */
 	LACK_NOTHING,

@@ -78,6 +78,9 @@
 #define HA_SCORE_ALONE 3000
 #define HA_SCORE_WHOLE 10000
 
+/* A node that has this file can mount volumes with XFS, and refuses a release that cannot. */
+#define XFS_GUARD "/usr/lib/ringlet/keep-xfs"
+
 /* --- files on a volume ---------------------------------------------------------------------- */
 #define GUESTS_FOLDER "/srv/%s/guests" /* rK; in it a folder per guest, of the guest's name, with: */
 #define GUEST_DOMAIN "domain.xml"      /* libvirt's definition */

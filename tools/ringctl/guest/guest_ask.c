@@ -10,6 +10,9 @@
 #include "base/read_file.h"
 #include "guest_away.h"
 #include "guest_read.h"
+#include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
+#include "sys/blocks.h"
 #include "sys/node_state.h"
 #include "sys/publish.h"
 #include "sys/xml.h"
@@ -18,6 +21,7 @@
 #define PATIENCE 90
 #define KEPT "/run/ringlet/hosts/%s.%s" /* a node's name, and the question */
 #define KEPT_SECONDS 900
+#define NO_XFS "mounts-only-ext4"
 #define NO_KVM "accel 'kvm' is not supported" /* libvirt has no code of its own for this error */
 
 /* ---- libvirt's XML ---- */
@@ -150,7 +154,7 @@ int guest_ask_platform(struct guest_host *host, const struct guest_site *site, i
 /* Its first line is new after each start of the node. $1 is the root of a captured tree. */
 static const char look[] =
 	"cat \"$1\"/proc/sys/kernel/random/boot_id \"$1\"/proc/meminfo; echo \"$1\"/sys/class/net/*; "
-	"ringctl drain --look; true";
+	"[ -e " XFS_GUARD " ] || echo " NO_XFS "; ringctl drain --look; true";
 
 static char *ports(const char *answer)
 {
@@ -212,6 +216,14 @@ static void ask_cpu(struct guest_host *host, const struct guest_site *site, int 
 	free(path);
 }
 
+static bool has_xfs(const struct guest_site *site, int volume)
+{
+	char *point = xasprintf(VOLUME_FOLDER, guest_site_volume_name(site, volume));
+	bool has = !*site->root && site->here[volume] && blocks_are_xfs(point);
+	free(point);
+	return has;
+}
+
 void guest_ask_host(struct guest_host *host, const struct guest_site *site, int node, int volume, bool kvm,
 		    enum guest_asking asking)
 {
@@ -229,6 +241,7 @@ void guest_ask_host(struct guest_host *host, const struct guest_site *site, int 
 		answer = read_file(path, NULL, 1 << 20);
 	if (answer) {
 		take_look(host, answer, there->own == volume ? MINOR_OWN : MINOR_COPY);
+		host->no_xfs = strstr(answer, NO_XFS) && has_xfs(site, volume);
 		char *start = xasprintf("%.*s\n", (int)strcspn(answer, "\n"), answer);
 		if (kvm)
 			ask_cpu(host, site, node, start, asking);
