@@ -24,6 +24,8 @@
 
 /* A file for each volume whose birth was begun on this node. Only for these a file system may be made later. */
 #define BIRTHS "/var/lib/ringlet/births"
+/* mkfs.xfs writes its super block first. So it gets this label, and the volume's name only when all is written. */
+#define UNFINISHED "unfinished"
 
 /*
  * A failed step is tried again after the next look, each time a little later. The journal gets the first failure and
@@ -120,28 +122,31 @@ static int ask_newborn(const struct volume_work *work)
 	return newborn;
 }
 
-/* The super block of ext2, 3 and 4 is at byte 1024: magic at 56 (little endian), UUID at 104. */
-static bool has_our_ext4(const struct volume_work *work)
+static bool is_our_uuid(const struct volume_work *work, const unsigned char *bytes)
 {
-	unsigned char block[1024];
-	int fd = open(work->device, O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : pread(fd, block, sizeof block, 1024);
-	if (fd >= 0)
-		close(fd);
-	if (n != sizeof block || block[56] != 0x53 || block[57] != 0xef)
-		return false;
 	struct text uuid = TEXT_NULL;
 	for (int i = 0; i < 16; i++)
-		text_add(&uuid, "%s%02x", i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", block[104 + i]);
+		text_add(&uuid, "%s%02x", i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", bytes[i]);
 	bool ours = strcmp(uuid.s, work->fs_uuid) == 0;
 	text_free(&uuid);
 	return ours;
 }
 
-/* blkid ends with 2 when it found nothing, and with 8 when it found several things. */
-static enum volume_content ask_content(const struct volume_work *work)
+/*
+ * The super block of XFS is at byte 0: magic at 0, UUID at 32, label at 108. That of ext4 is at byte 1024: magic at 56
+ * (little endian), UUID at 104. blkid ends with 2 when it found nothing, and with 8 when it found several things.
+ */
+static enum volume_content ask_content(struct volume_work *work)
 {
-	if (has_our_ext4(work))
+	unsigned char xfs[2048] = {0}, *ext4 = xfs + 1024;
+	int fd = open(work->device, O_RDONLY | O_CLOEXEC);
+	ssize_t n = fd < 0 ? -1 : pread(fd, xfs, sizeof xfs, 0);
+	if (fd >= 0)
+		close(fd);
+	work->xfs = n == sizeof xfs && memcmp(xfs, "XFSB", 4) == 0 && is_our_uuid(work, xfs + 32);
+	if (work->xfs)
+		return memcmp(xfs + 108, UNFINISHED, sizeof UNFINISHED) == 0 ? CONTENT_NONE : CONTENT_OURS;
+	if (n == sizeof xfs && ext4[56] == 0x53 && ext4[57] == 0xef && is_our_uuid(work, ext4 + 104))
 		return CONTENT_OURS;
 	struct run r = {.argv = RUN_ARGV("blkid", "--probe", work->device)};
 	run(&r);
@@ -262,16 +267,51 @@ static int mark_restore(void)
 }
 
 /*
- * The kernel initialises the rest while the volume is in use. No discards: DRBD would send them round the ring, for a
- * disk that is blank anyway.
+ * Sectors of 4096 bytes suit every disk that a half may get later, and so does a layout without stripes. The whole log
+ * is written to both nodes now, so it is small. The map of owners would only slow clones down.
  */
-int volume_make_file_system(struct volume_work *work)
+static int make_xfs(struct volume_work *work)
+{
+	static const char list[] = "-\n0 0\nd--755 0 0\n" RESTORE_MARK " ---644 0 0 " CONTENT "/" RESTORE_MARK "\n$\n";
+	struct report report = REPORT_NULL;
+	char *features = xasprintf("reflink=1,rmapbt=0,uuid=%s", work->fs_uuid),
+	     *label = xasprintf("label %s", work->name);
+	int result = work->restores ? publish(CONTENT ".list", list, strlen(list), 0644, &report) : 0;
+	report_print(&report, stderr, false);
+	if (result == 0)
+		result = command(work, RUN_ARGV("mkfs.xfs", "-q", "-f", "-K", "-L", UNFINISHED, "-m", features, "-s",
+						"size=4096", "-d", "noalign", "-l", "size=64m", work->device,
+						work->restores ? "-p" : NULL, CONTENT ".list"));
+	if (result == 0)
+		result = command(work, RUN_ARGV("xfs_db", "-x", "-c", label, work->device));
+	report_free(&report);
+	free(label);
+	free(features);
+	return result;
+}
+
+/*
+ * The kernel initialises the rest of an ext4 while the volume is in use. No discards: DRBD would send them round the
+ * ring, for a disk that is blank anyway.
+ */
+int volume_make_file_system(struct volume_work *work, bool xfs)
 {
 	if (work->restores && mark_restore() < 0)
 		return -1;
+	if (xfs)
+		return make_xfs(work);
 	return command(work, RUN_ARGV("mkfs.ext4", "-q", "-m", "1", "-L", work->name, "-U", work->fs_uuid, "-E",
 				      "lazy_itable_init=1,lazy_journal_init=1,nodiscard", work->device,
 				      work->restores ? "-d" : NULL, CONTENT));
+}
+
+bool volume_fits_xfs(const struct volume_work *work)
+{
+	int fd = open(work->device, O_RDONLY | O_CLOEXEC);
+	off_t size = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
+	if (fd >= 0)
+		close(fd);
+	return size >= 400 << 20; /* mkfs.xfs refuses less than 300 MiB */
 }
 
 void volume_forget_birth(const struct volume_work *work)

@@ -18,6 +18,7 @@ struct volume_work {
 	uint32_t address;  /* address of this node on the ring */
 	bool claims;	   /* Pacemaker may promote either half by itself */
 	bool restores;	   /* a newborn volume gets its guests back from the backup */
+	bool xfs;	   /* what volume_know_content() found; false: ext4, or nothing */
 	bool up;	   /* it was brought up, by us or before us */
 	bool look;	   /* the last verdict wants to know whether our half is newborn */
 	unsigned failures; /* failed steps in a row */
@@ -47,7 +48,9 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up);
 bool volume_do(struct volume_work *work, enum volume_step step);
 
 /* Makes the file system, with a UUID derived from the cluster's id. 0; -1: failed, and printed why. */
-int volume_make_file_system(struct volume_work *work);
+int volume_make_file_system(struct volume_work *work, bool xfs);
+/* It is large enough for that. */
+bool volume_fits_xfs(const struct volume_work *work);
 /* True: its birth was begun on this node, and its file system is not made yet. */
 bool volume_is_being_born(const char *root, const char *name);
 /* To be called when the birth is over, or there was none. */

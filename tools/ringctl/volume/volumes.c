@@ -6,19 +6,24 @@
  */
 #include <stdlib.h>
 #include <string.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "base/option.h"
 #include "base/text.h"
+#include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/node_run.h"
 #include "ringctl/self.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
 #include "volume_do.h"
 #include "fence_peer_handler.h"
 
 #define PACEMAKER_SOCKET "crmd" /* its controller listens on this socket */
+#define PEER_PATIENCE 30	/* seconds; twice as many are half of what Pacemaker allows for a mount */
 
 /* Seconds until the next look: few while things are about to happen, more later. */
 static double patience(unsigned round)
@@ -141,6 +146,25 @@ static int minor_of(const struct health_facts *facts, const char *name)
 	return -1;
 }
 
+/* An older release cannot mount XFS, and neither, perhaps, can a node that does not answer. */
+static bool gets_xfs(const struct self *self, const struct volume_work *work, const char *peer)
+{
+	struct await wait = await_begin(PEER_PATIENCE, 1);
+	int status;
+	if (!volume_fits_xfs(work))
+		return false;
+	do {
+		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = PEER_PATIENCE};
+		node_run(self, cluster_find(&self->cluster, peer)->number, &r);
+		status = r.status;
+		run_free(&r);
+	} while (status != 0 && status != 1 && await_more(&wait));
+	if (status != 0)
+		syslog(LOG_WARNING, "%s gets ext4, because %s %s", work->name, peer,
+		       status == 1 ? "has an older release" : "does not answer by ssh");
+	return status == 0;
+}
+
 /* Looks at the volume and decides; does so a second time after making the file system. */
 static int prepare(const struct self *self, const char *name)
 {
@@ -159,7 +183,8 @@ static int prepare(const struct self *self, const char *name)
 		health_volume(&v, &facts, minor);
 		volume_know_content(&work, &v);
 		volume_judge_content(&verdict, &v);
-		if (verdict.step == VOLUME_MKFS && (tries > 0 || volume_make_file_system(&work) < 0))
+		if (verdict.step == VOLUME_MKFS &&
+		    (tries > 0 || volume_make_file_system(&work, gets_xfs(self, &work, v.peer)) < 0))
 			return EXIT_TROUBLE;
 	}
 	if (verdict.step != VOLUME_REST) {
@@ -170,6 +195,7 @@ static int prepare(const struct self *self, const char *name)
 		volume_forget_birth(&work);
 		unfence_peer_handler(); /* the other half may be promoted now, too */
 	}
+	printf("%s\n", work.xfs ? "xfs" : "ext4");
 	return EXIT_FINE;
 }
 
@@ -183,8 +209,8 @@ static const char help[] = "usage: ringctl volumes start | stop | status | prepa
 			   "                 Pacemaker then puts them into use\n"
 			   "  stop           take them down, after Pacemaker has stopped\n"
 			   "  prepare        make the file system of an uninitialised volume, on the node\n"
-			   "                 where it is primary. Exit status 1: it holds something else,\n"
-			   "                 and is left as it is\n"
+			   "                 where it is primary, and print its type. Exit status 1: it\n"
+			   "                 holds something else, and is left as it is\n"
 			   "  fence          DRBD asks: may this replica go on without the other? Exit\n"
 			   "                 status 4 or 7: it may\n"
 			   "  unfence        DRBD reports that both replicas are up to date again\n"
