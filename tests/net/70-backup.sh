@@ -4,73 +4,16 @@
 # whatever happens meanwhile, the guest runs on, nothing is left over, and a backup is whole or not there. Only Pacemaker
 # is played, and a loop device stands for DRBD. All of it happens in namespaces, on an overlay of the nodes' root.
 # Arguments: its functions. slow_agent and figures take minutes, and run only when they are named.
-# shellcheck disable=SC2016,SC1091,SC2317 # what is in quotes is for the players; the keys are written here
+# shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players; the keys are written here
 set -eu
-. "$(dirname "$0")/../captured.sh"
-if [ "$$" != 1 ]; then
-	[ "$(id -u)" = 0 ] || { echo "needs root"; exit 77; }
-	for need in /dev/fuse /dev/loop-control build/node-base.tar build/root/ready build/guest.raw; do
-		[ -e $need ] || { echo "needs $need"; exit 77; }
-	done
-	tmp=$(mktemp -d)
-	trap 'rm -rf "$tmp"' EXIT # nothing is mounted below it here
-	unshare --mount --net --pid --fork --kill-child --propagation private bash "$0" "$tmp" "$@"
-	exit
-fi
-
-# --- node1, with r1 in use
-tmp=$1 root=$1/root
-shift
-mkdir "$root" "$tmp/up" "$tmp/work"
-mount -t overlay overlay -o "lowerdir=build/root,upperdir=$tmp/up,workdir=$tmp/work" "$root"
-tar -C "$root" -xf build/node-base.tar ./{bin,sbin,lib,lib64,etc,var/run} ./var/{lib,cache,log}/libvirt ./usr/share/{qemu,seabios,libvirt}
-mkdir -p "$root"/{dev,proc,sys,run,tmp,root,t/lib,t/bin,old,srv/r1,srv/nas}
-cp "${RINGCTL:-build/san/ringctl}" build/guest.raw "$root/t"
-! command -v rclone >/dev/null || cp "$(command -v rclone)" "$root/t/bin"
-[ "$*" = "${*/slow_agent/}" ] || cp build/debian.qcow2 "$root/t"
-for library in $(ldd "$root/t/ringctl" | awk '/=>/ { print $3 }'); do
-	[ -e "$root/usr/lib/x86_64-linux-gnu/${library##*/}" ] || cp "$library" "$root/t/lib"
-done
-cc -shared -fPIC -o "$root/t/lib/drbd.so" -x c - <<'END'
-#define _GNU_SOURCE
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <sys/sysmacros.h>
-#define PLAYED(name, type)                                                                                             \
-	int name(int fd, struct type *st)                                                                              \
-	{                                                                                                              \
-		int result = fstatat(fd, "", (struct stat *)st, AT_EMPTY_PATH);                                        \
-		if (S_ISDIR(st->st_mode) && major(st->st_dev) == 7)                                                    \
-			st->st_dev = makedev(147, 0);                                                                  \
-		return result;                                                                                         \
-	}
-PLAYED(fstat, stat)
-PLAYED(fstat64, stat64)
-END
-captured_plan "$root" 1 00000000-0000-4000-8000-000000000001 '[backup]
-to = /srv/nas'
-printf "RESTIC_%s='%s'\n" REPOSITORY /srv/nas PASSWORD 'pass word' CACHE_DIR /run/cache >"$root/etc/ringlet/backup.env"
-printf '%s\n' 'security_driver = "none"' 'cgroup_controllers = []' 'stdio_handler = "file"' >"$root/etc/libvirt/qemu.conf"
-mount -t proc proc "$root/proc"
-mount -t sysfs sysfs "$root/sys"
-for folder in dev run srv/nas; do mount -t tmpfs tmpfs "$root/$folder"; done
-cp -a /dev/{null,zero,random,urandom,fuse,fd,stdin,stdout,stderr} "$root/dev"
-truncate -s 2G "$tmp/volume"
-mkfs.ext4 -q -m 1 "$tmp/volume"
-loop=$(losetup --find --show --direct-io=on "$tmp/volume")
-cp -a "$loop" "$root/dev/drbd0"
-chroot "$root" mount /dev/drbd0 /srv/r1 || :
-losetup --detach "$loop" # when it is unmounted
-cd "$root"
-pivot_root . old
-export PATH=/t/bin:/usr/sbin:/usr/bin LC_ALL=C
-hash -r
-umount --lazy /old
-mount --make-rshared /
-cd /t
-play() { { echo '#!/bin/sh'; cat; } >"bin/$1" && chmod +x "bin/$1"; }
-play ringctl <<<'ASAN_OPTIONS=verify_asan_link_order=0 LD_LIBRARY_PATH=/t/lib LD_PRELOAD=drbd.so exec /t/ringctl "$@"'
-play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
+profile=$'[backup]\nto = /srv/nas'
+[ "$*" = "${*/slow_agent/}" ] || debian=yes
+. "$(dirname "$0")/libvirt-node"
+mkfs.ext4 -q -m 1 /dev/drbd0
+mount /dev/drbd0 /srv/r1
+mkdir /srv/nas
+mount -t tmpfs tmpfs /srv/nas
+printf "RESTIC_%s='%s'\n" REPOSITORY /srv/nas PASSWORD 'pass word' CACHE_DIR /run/cache >/etc/ringlet/backup.env
 for tool in attrd_updater crm_attribute; do play $tool <<<'echo "$*" >>/t/told'; done
 play cibadmin <<'END'
 echo '<cib><configuration><nodes><node uname="node1"><instance_attributes><nvpair name="ringlet-stored-web" value="1"/>
@@ -85,27 +28,7 @@ by_hand() { (set -a && . /etc/ringlet/backup.env && /usr/bin/restic -q "$@"); }
 libvirtd --daemon
 by_hand init
 
-view=/run/ringlet/backup/guests guests=/srv/r1/guests
-define() { # NAME FILE...: its disks
-	local name=$1 file letter disks=
-	shift
-	for letter in a b c; do
-		[ $# -gt 0 ] || break
-		file=$1 && shift
-		[[ $file = /* ]] || file=$guests/$name/$file
-		disks+="<disk type='file' device='disk'><driver name='qemu' type='${file##*.}' cache='none'/>
-			<source file='$file'/><target dev='vd$letter' bus='virtio'/></disk>"
-	done
-	put "$guests/$name/domain.xml" <<-END
-		<domain type='qemu'><name>$name</name><memory unit='MiB'>${memory-64}</memory><os><type machine='pc'>hvm</type></os>
-		<features><acpi/></features><devices>$disks<controller type='usb' model='none'/>
-		<channel type='unix'><target type='virtio' name='org.qemu.guest_agent.0'/></channel></devices></domain>
-	END
-}
-start() { virsh -q create "$guests/$1/domain.xml"; }
-write() { # BYTE RANGE: as the guest web would, to its second disk
-	virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"write -q -P $1 $2\"" >/dev/null
-}
+view=/run/ringlet/backup/guests
 count() { by_hand snapshots --no-lock --json --host demo | grep -o short_id | wc -l; }
 stored() { by_hand dump --no-lock --host demo --path "$view/$1" latest "$view/$1/$2"; } # GUEST FILE
 begin() { # [GUEST]: the cut is made, and restic waits until go_on

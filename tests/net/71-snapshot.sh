@@ -1,0 +1,336 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A volume is born with XFS, and its guests get snapshots, rollbacks and clones, with the xfsprogs, libvirt and QEMU of
+# the nodes. Pacemaker, DRBD's state and the neighbour are played.
+# Arguments: its functions. database and figures take minutes, and run only when they are named.
+# shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
+set -eu
+grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "needs a kernel with XFS"; exit 77; }
+profile=$'[backup]\nto = /srv/nas\nrestore = latest'
+[ "$*" = "${*/database/}" ] || debian=yes size=4G
+[ "$*" = "${*/figures/}" ] || size=1200G
+bring() {
+	cc -shared -fPIC -o "$1/lib/cut.so" tests/net/power-cut.c
+	cp node/tree/usr/lib/ocf/resource.d/ringlet/filesystem node/tree/usr/lib/ringlet/keep-xfs "$1"
+}
+. "$(dirname "$0")/libvirt-node"
+
+sed -i 's/LD_PRELOAD=drbd.so/LD_PRELOAD=cut.so:drbd.so/' bin/ringctl
+for tool in attrd_updater crm_attribute systemctl; do play $tool </dev/null; done
+play crm_mon <<<"echo '<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>'"
+play cibadmin <<<'case $* in *--query*) echo "<configuration><resources/><constraints/></configuration>" ;; *) cat >/dev/null ;; esac'
+play crm_resource <<<'case $* in *--delete-parameter*) virsh -q create "/srv/r1/guests/${2#vm-}/domain.xml" ;; esac'
+play ssh <<'END'
+for line; do :; done
+case $line in *keep-xfs) exit "$(cat /t/neighbour)" ;; virsh*) eval "exec $line" ;; esac
+exit 255
+END
+mkdir -p /dev/drbd/by-res/r1 /dev/md /dev/pts /var/lib/ringlet/births /t/proc
+mount -t devpts -o newinstance,ptmxmode=666 devpts /dev/pts
+ln -s pts/ptmx /dev/ptmx
+ln -s /dev/drbd0 /dev/drbd/by-res/r1/0
+ln -s /dev/drbd0 /dev/md/copy
+libvirtd --daemon
+
+# The ringctl that the agent calls has a /proc with DRBD in it.
+agent() { OCF_RESKEY_volume=r1 PATH=/t/primary:$PATH ./filesystem "$1"; }
+put primary/ringctl <<'END'
+#!/bin/sh
+[ -n "$APART" ] || APART=1 exec unshare --mount "$0" "$@"
+mount --rbind /proc /t/proc && mount -t tmpfs tmpfs /proc && ln -s /t/proc/[a-z]* /proc
+printf '%s\n' 'version: 8.4.11' ' 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----' >/proc/drbd
+exec /t/bin/ringctl "$@"
+END
+chmod +x primary/ringctl
+born() { # WHAT-THE-NEIGHBOUR-ANSWERS TYPE
+	echo "$1" >neighbour
+	touch /var/lib/ringlet/births/r1
+	agent start || fail "it is not born"
+	[ "$(findmnt -no FSTYPE /srv/r1) $(blkid -p -o value -s LABEL /dev/drbd0)" = "$2 r1" ] ||
+		fail "not $2: $(blkid -p /dev/drbd0)"
+	[ "$(stat -c %a /srv/r1)" = 755 ] || fail "QEMU cannot get to its files"
+	rm /srv/r1/.restore || fail "its guests would not be restored"
+}
+guest() { # STATUS PATTERN WORD...
+	local status=0
+	ringctl guest "${@:3}" >out 2>&1 </dev/null || status=$?
+	[ $status = "$1" ] || fail "${*:3}: exit status $status, not $1: $(cat out)"
+	tr -d '\n' <out | grep -qE -- "$2" || fail "${*:3}: did not say '$2' but: $(cat out)"
+}
+runs_on() {
+	[ "$(virsh domstate "${1-web}")" = running ] || fail "it is $(virsh domstate "${1-web}" --reason)"
+	[ -z "$(find /srv/r1/.backup $guests/.[a-z0-9]* -mindepth 1 2>/dev/null)" ] || fail "left over: $(find /srv/r1)"
+}
+new_web() {
+	define web disk1.raw disk2.raw
+	cp guest.raw $guests/web/disk1.raw
+	head -c 8M /dev/urandom >was
+	truncate -s 64M was
+	cp was $guests/web/disk2.raw
+	fallocate -l 64M $guests/web/disk2.raw
+}
+is_old() { cmp -s was "$1/disk2.raw"; }
+is_full() { (($(stat -c %b "$1") * 512 >= $(stat -c %s "$1"))); }
+snapshots=/srv/r1/snapshots
+
+# Beside an older release.
+ext4() {
+	born 1 ext4
+	new_web
+	start web
+	guest 1 'has ext4, so a snapshot is a plain copy; stop the guest first' snapshot web one
+	virsh -q destroy web
+	guest 0 '^web has the snapshot one$' snapshot web one
+	guest 0 '"live": false.*"state": "stopped"' snapshots web --json
+	start web
+	write 7 '0 16M'
+	guest 0 'web is rolled back to one$' rollback web one --yes
+	is_old $guests/web && is_full $guests/web/disk2.raw || fail "it is not as it was"
+	runs_on
+	virsh -q destroy web
+	guest 0 'deleted' remove web --yes
+	[ ! -e $snapshots/web ] || fail "a new guest would inherit its snapshots"
+	agent stop
+	wipefs -aq /dev/drbd0
+}
+
+# The first try is cut off behind mkfs. A volume that is finished is never made again.
+birth() {
+	echo 0 >neighbour
+	touch /var/lib/ringlet/births/r1
+	play xfs_db <<<'exit 1'
+	! agent start 2>/dev/null || fail "an unfinished file system is mounted"
+	rm bin/xfs_db
+	born 0 xfs
+	new_web
+	agent stop
+	touch /var/lib/ringlet/births/r1
+	agent start && agent monitor && is_old $guests/web || fail "it is not found again"
+	xfs_io -x -c shutdown /srv/r1
+	! agent monitor 2>/dev/null || fail "a file system that has stopped counts as running"
+	agent stop && agent start || fail "it is not mounted again"
+}
+
+downgrade() {
+	package() { # DEPENDS
+		printf '%s\n' 'Package: ringlet-node' 'Version: 1' 'Architecture: all' 'Maintainer: x' 'Description: x' "Depends: $1" |
+			put deb/DEBIAN/control
+		dpkg-deb --build deb ringlet-node.deb >/dev/null
+		echo /t/ringlet-node.deb
+	}
+	! package mdadm | ./keep-xfs 2>/dev/null || fail "a release without XFS is let in"
+	package 'mdadm, xfsprogs' | ./keep-xfs && echo /t/less.deb | ./keep-xfs || fail "too much is refused"
+}
+
+running() {
+	start web
+	touch $guests/web/web.state
+	guest 0 '^web has the snapshot one \(crash-consistent; paused for' snapshot web one
+	rm $guests/web/web.state
+	runs_on
+	guest 1 "already has a snapshot 'one'" snapshot web one
+	guest 1 "a snapshot's name has up to 40" snapshot web ../x --delete
+	guest 1 "has no snapshot 'two'" rollback web two --yes
+	guest 1 'not confirmed' rollback web one
+	write 7 '4M 16M'
+	is_old $snapshots/web/one && ! is_old $guests/web || fail "the snapshot is of another moment"
+	guest 0 '"snapshot": "[0-9-]{17}", *"state": "running"' snapshot web --json
+	define web disk1.raw disk2.raw disk3.raw
+	truncate -s 1M $guests/web/disk3.raw
+	guest 0 '"live": true.*"name": "one".*"added": \[ *"disk3.raw"' snapshots web --json
+	guest 1 'got disk3.raw after this snapshot' rollback web one --yes
+	ringctl guest rollback web one --yes --force --json 2>/dev/null | tr -d '\n' | grep -qx '{.*"running": true}' || fail "no JSON"
+	is_old $guests/web && is_full $guests/web/disk2.raw || fail "it is not as it was"
+	[ "$(cd $guests/web && echo *)" = 'disk1.raw disk2.raw domain.xml guest.conf' ] || fail "it has $(ls $guests/web)"
+	runs_on
+	echo node3 >$guests/web/away
+	guest 1 'is moving to another node' snapshot web
+	guest 1 'is moving to another node' rollback web one --yes
+	rm $guests/web/away
+	virsh -q suspend web
+	guest 1 'is paused' snapshot web
+	virsh -q resume web
+}
+
+# With UEFI, a TPM and a seed.
+clone() {
+	ip link add br0 type bridge
+	mkdir -p /dev/net /var/lib/swtpm-localca /var/log/swtpm/libvirt/qemu
+	mknod /dev/net/tun c 10 200
+	play swtpm_setup <<<'case $* in *--print*) exec /usr/bin/swtpm_setup "$@" ;; esac' # its keys take long
+	guest 0 '' create old --memory 64M --disk 8M --firmware uefi --tpm --emulate --headless --password-hash '$6$a$b' --no-wait
+	[ -e /run/libvirt/qemu/old.pid ] || start old
+	guest 0 '^new is a clone of old \(crash' clone old new
+	start new
+	runs_on old
+	runs_on new
+	[ "$(virsh domuuid old)" != "$(virsh domuuid new)" ] || fail "one UUID"
+	local mac
+	mac=$(virsh -q domiflist new | awk 'NF { print $NF }')
+	! virsh dumpxml new | grep guests/old && ! virsh domiflist old | grep "$mac" || fail "it has something of the original"
+	[ "$(grep -acE "^(local-)?hostname: new$|macaddress: '$mac'|instance-id: $(virsh domuuid new)|hashed_passwd" \
+		$guests/new/seed.iso)" = 5 ] || fail "its seed: $(strings $guests/new/seed.iso)"
+	grep -q 'autostart *= no' $guests/new/guest.conf || fail "it would start by itself"
+	guest 0 '' snapshot old one
+	virsh -q destroy old
+	virsh -q destroy new
+	echo changed | tee $guests/old/nvram.fd >$guests/old/tpm/tpm2-00.permall
+	guest 0 'and stays off' rollback old one --yes
+	diff -r -x snapshot.json -x guest.conf $snapshots/old/one $guests/old || fail "firmware or TPM are not back"
+	guest 0 '^third is a clone of old' clone old third --snapshot one
+	guest 1 'already exists' clone old web
+	rm -r $guests/{old,new,third} $snapshots/old
+}
+
+# The process that has paused the guest, and then all of them.
+killed() {
+	paused_snapshot() {
+		head -c 900k /dev/zero >small
+		mkdir $guests/web/many && tee $guests/web/many/{1..100} <small >/dev/null
+		ringctl guest snapshot web cut >out 2>&1 &
+		command=$!
+		until [ -e $guests/.web.new/many ]; do :; done
+		worker=$(pgrep --parent $command)
+		pkill -STOP --parent "$worker"
+		[ "$(virsh domstate web)" = paused ] || fail "too late: $(cat out)"
+	}
+	nothing_happened() {
+		wait "$command" 2>/dev/null && fail "it is said to be done"
+		[ ! -e $snapshots/web/cut ] || fail "a part counts"
+		rm -rf $guests/web/many $guests/.web.new
+	}
+	paused_snapshot
+	kill -KILL "$worker"
+	nothing_happened
+	runs_on
+	paused_snapshot
+	kill -KILL "$command" "$worker"
+	nothing_happened
+	ringctl backup end r1 # as before a stop, or ringctl care
+	runs_on
+}
+
+full() {
+	local free
+	free=$(($(stat -f -c '%a * %S' /srv/r1)))
+	fallocate -l $((free - (70 << 20))) /srv/r1/fill
+	write 8 '0 64M'
+	fallocate -l $(($(stat -f -c '%a * %S' /srv/r1) - (1 << 20))) /srv/r1/more
+	guest 1 'not enough room' snapshot web two
+	rm /srv/r1/more /srv/r1/fill
+	guest 0 '' snapshot web two
+	sync
+	fallocate -l $(($(stat -f -c '%a * %S' /srv/r1) - (50 << 20))) /srv/r1/fill
+	ringctl status | grep -q 'r1 has less than a tenth free, and its snapshots' || fail "no warning: $(ringctl status)"
+	head -c 60M /dev/zero >/srv/r1/more 2>/dev/null || :
+	ringctl status | grep -q 'r1 is full' || fail "no complaint: $(ringctl status)"
+	for k in {1..200}; do head -c 4k /dev/zero >"/srv/r1/more$k" || break; done 2>/dev/null
+	until [[ $(virsh domstate web --reason) = 'paused (I/O error)'* ]]; do sleep 0.1; done # it writes by itself
+	guest 0 '^the snapshot two of web is deleted$' snapshot web two --delete
+	virsh -q resume web
+	! ringctl status | grep 'r1 is full' || fail "the room is not back"
+	rm /srv/r1/{fill,more*}
+	runs_on
+	cmp $guests/web/disk2.raw <(head -c 64M /dev/zero | tr '\0' '\10') || fail "the disk has suffered"
+}
+
+# At each step of each command.
+power_cut() {
+	virsh -q destroy web 2>/dev/null || :
+	play crm_resource </dev/null
+	sums() { (cd "$1" 2>/dev/null && cat disk*.raw | cksum && [ -s domain.xml ]) || echo none; }
+	cuts() { # FOLDER BEFORE AFTER WORD...: the function again undoes it
+		local at log status
+		for log in '' CUT_LOG=1; do
+			for ((at = 1, status = 99; status == 99; at++)); do
+				again
+				sync -f /srv/r1
+				status=0
+				env CUT_AT=$at $log ringctl guest "${@:4}" >out 2>&1 || status=$?
+				[ $status != 0 ] || xfs_io -x -c shutdown /srv/r1
+				umount /srv/r1
+				mount /dev/drbd0 /srv/r1
+				case $status:$(sums "$1") in
+				"99:$2" | "99:$3" | "0:$3") ;;
+				*) fail "${*:4}, cut at step $at: status $status, neither old nor new: $(cat out)" ;;
+				esac
+			done
+		done
+		((at > 4)) || fail "${*:4} was not cut"
+		echo "seen: ${*:4}: old or new after a cut at each of $((at - 2)) steps"
+	}
+	local old new
+	rm -rf $snapshots/web
+	truncate -s 2M $guests/web/disk2.raw
+	old=$(sums $guests/web)
+	again() { rm -rf $snapshots/web; }
+	cuts $snapshots/web/one none "$old" snapshot web one
+	again() { rm -rf $guests/copy; }
+	cuts $guests/copy none "$old" clone web copy
+	again() { for k in 1 2; do dd if=guest.raw of=$guests/web/disk$k.raw bs=64k seek=1 count=1 conv=notrunc status=none; done; }
+	again
+	new=$(sums $guests/web)
+	cuts $guests/web "$new" "$old" rollback web one --yes
+	again() { [ -e $snapshots/web/one ] || ringctl guest snapshot web one >/dev/null; }
+	cuts $snapshots/web/one "$old" none snapshot web one --delete
+	ringctl guest autostart web on >/dev/null # sweeps, as ringctl care does
+	[ "$(ls -A $guests)" = $'copy\nweb' ] || fail "left over: $(ls -A $guests)"
+	umount /srv/r1
+	xfs_repair -n /dev/drbd0 >out 2>&1 || fail "$(cat out)"
+}
+
+# The Debian guest gets a snapshot while it commits, is broken, and is rolled back.
+database() {
+	local rows
+	agent_says() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2}}"; }
+	inside() { # COMMAND
+		local pid said
+		pid=$(agent_says exec "{\"path\": \"/bin/sh\", \"capture-output\": true, \"input-data\": \"$(base64 -w 0 <<<"$1")\"}" | tr -dc 0-9)
+		until said=$(agent_says exec-status "{\"pid\": $pid}") && [[ $said = *'"exited":true'* ]]; do sleep 1; done
+		sed -n 's/.*"out-data":"\([^"]*\)".*/\1/p' <<<"$said" | base64 -d | xargs
+	}
+	ledger() {
+		until agent_says ping >/dev/null 2>&1; do sleep 2; done
+		inside "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check; SELECT count(*) FROM ledger'"
+	}
+	memory=512 define db disk1.raw
+	qemu-img convert debian.qcow2 $guests/db/disk1.raw
+	start db
+	until rows=$(ledger) && [[ $rows = 'ok '[1-9]* ]]; do sleep 1; done
+	guest 0 'frozen by its guest agent' snapshot db one
+	echo "seen: $(cat out)"
+	inside 'dd if=/dev/urandom of=/var/lib/ledger.db bs=4k count=4 conv=notrunc,fsync; rm /usr/bin/sqlite3; sync'
+	guest 0 'rolled back' rollback db one --yes
+	read -r verdict count <<<"$(ledger)"
+	[[ $verdict = ok && $count -ge ${rows#ok } ]] || fail "it had $rows, and has $verdict $count"
+	virsh -q destroy db
+}
+
+# A benchmark: the pause for a disk of 1 TiB, after more and more scattered writes, while these go on.
+figures() {
+	local disk=$guests/web/disk2.raw writes=0 count writer
+	scatter() { # COUNT STEP: through the running QEMU they would take hours
+		qemu-img bench -q -w -f raw -t none -c "$1" -d 16 -s 4k -S "$2" -o $((writes * 4096)) --pattern 1 $disk >/dev/null
+	}
+	rm $disk
+	fallocate -l 1T $disk
+	for count in ${WRITES-10000 40000 100000 250000}; do
+		scatter "$count" $(((1 << 40) / count / 4096 * 4096 - 4096))
+		writes=$((writes + count))
+		start web
+		while :; do write 2 "$((RANDOM * 32))M 4k"; done &
+		writer=$!
+		SECONDS=0
+		guest 0 paused snapshot web "after-$writes"
+		echo "seen: $(xfs_io -r -c stat $disk | sed -n 's/^fsxattr.nextents = //p') extents: $SECONDS s in all; $(cat out)"
+		kill $writer
+		virsh -q destroy web
+	done
+}
+
+[ $# -gt 0 ] || set -- ext4 birth downgrade running clone killed full power_cut
+[ "$*" != "${*/birth/}" ] || { born 0 xfs && new_web; }
+for step; do
+	echo "$step"
+	"$step"
+done
