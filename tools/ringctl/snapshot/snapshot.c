@@ -20,6 +20,7 @@
 #include "ringctl/guest/guest_snapshots.h"
 #include "ringctl/table.h"
 #include "sys/blocks.h"
+#include "sys/clock.h"
 #include "sys/publish.h"
 
 #define NAME_MOST 40
@@ -100,6 +101,18 @@ static void warn_of_room(const struct guest_site *site, int volume, struct repor
 	free(point);
 }
 
+/* XFS gives back the room of deleted files in the background. */
+static bool has_room(const char *path, uint64_t bytes)
+{
+	uint64_t room = blocks_free(path);
+	for (uint64_t before = UINT64_MAX; room / 10 * 9 < bytes && (before == UINT64_MAX || room > before);
+	     room = blocks_free(path)) {
+		before = room;
+		clock_pause(1);
+	}
+	return room / 10 * 9 >= bytes;
+}
+
 /* It looks first, because a failed attempt would leave the volume full. */
 static bool take_room(const char *path)
 {
@@ -107,9 +120,10 @@ static bool take_room(const char *path)
 	const int fd = open(path, O_WRONLY | O_CLOEXEC);
 	if (fd < 0)
 		return false;
-	const bool taken = fstat(fd, &st) == 0 &&
-			   st.st_size <= st.st_blocks * 512 + (off_t)(blocks_free(path) / 10 * 9) &&
-			   blocks_take(fd, (uint64_t)st.st_size) == 0;
+	const bool taken =
+		fstat(fd, &st) == 0 &&
+		(st.st_size <= st.st_blocks * 512 || has_room(path, (uint64_t)(st.st_size - st.st_blocks * 512))) &&
+		blocks_take(fd, (uint64_t)st.st_size) == 0;
 	close(fd);
 	return taken;
 }
