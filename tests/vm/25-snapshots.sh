@@ -1,12 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The Debian guest gets a snapshot while it commits, is broken and rolled back, and its clone runs beside it. The commands
-# are given on node2, which has no replica of r1.
+# The Debian guest gets a snapshot while it commits, is broken and rolled back, and its clone runs beside it. All of it is
+# clicked on the page of node2, which has no replica of r1; with CLICKS=no, it is commanded there.
 dir=build/snap
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
-# shellcheck source=scenario.sh
-. "$(dirname "$0")/scenario.sh"
+# shellcheck source=desk.sh
+. "$(dirname "$0")/desk.sh"
 
 clone_address=192.168.2.160
 acknowledged() { sed -n 's/.* name=debian .* acknowledged=\([0-9]*\) .*/\1/p' "$dir/observed" | tail -n 1; }
@@ -15,6 +13,12 @@ is_whole() { # COMMAND THAT ASKS A GUEST: its database has each commit from befo
 		SELECT count(*) FROM ledger WHERE number <= $before'" | xargs)" = "ok $before" ]
 }
 guest() { on node2 ringctl guest "$@" || fail "ringctl guest $* ended with $?"; }
+click() { # "DEED OF snapshot.mjs" COMMAND...: the same without the page
+	[ "${CLICKS-}" != no ] || { guest "${@:2}"; return; }
+	# shellcheck disable=SC2086 # words
+	PATIENCE=${PATIENCE:-900} SHOTS=$PWD/$dir node tests/page/snapshot.mjs chromium 192.168.2.142 $1 </dev/null ||
+		fail "$1 did not work on the page; see $dir/${1%% *}.png"
+}
 
 taken() {
 	[ "$(on node1 findmnt -no FSTYPE /srv/r1)" = xfs ] || fail "r1 was not born with XFS; is the saved cluster older?"
@@ -22,30 +26,31 @@ taken() {
 	mark "debian gets a snapshot"
 	before=$(acknowledged)
 	((before > 0)) || fail "debian does not commit"
-	guest snapshot debian good
+	click "snapshot debian good" snapshot debian good
 	guest snapshots debian --json | jq -e '.snapshots[0].state == "frozen"' || fail "it was not frozen"
 	until_true 300 "all guests answer" all_answer
-	judge guest1 60
+	slack=60 judge
 }
 
 rolled_back() {
 	mark "debian is broken, and rolled back"
 	in_debian 'systemctl stop ledger && rm /var/lib/ledger.db* /usr/bin/sqlite3 && sync' || fail "it could not be broken"
-	guest rollback debian good --yes
+	click "rollback debian good" rollback debian good --yes
 	until_true 900 "debian's database is whole, with the $before commits before the snapshot" is_whole in_debian
 }
 
 # This guest has its name and address on its disk.
 cloned() {
 	mark "debian is cloned"
-	guest clone debian twin --snapshot good
+	click "clone debian twin good" clone debian twin --snapshot good
 	printf 'ringlet guest\nname=twin\naddress=%s\nkey=%s\n' $clone_address "$(ssh-keygen -yf "$dir/id_ed25519")" |
 		feed node1 dd of=/srv/r1/guests/twin/disk1.raw bs=512 seek=1 count=1 iflag=fullblock conv=notrunc,sync,fsync status=none
-	guest start twin
+	click "start twin" start twin
 	until_true 900 "the clone's database is whole" is_whole in_guest $clone_address
 	[ "$(in_debian hostname) $(in_guest $clone_address hostname)" = 'debian twin' ] || fail "they do not both run"
 	guest snapshot debian good --delete
 	until_true 600 "all are healthy" all_healthy
 }
 
+needs node chromium
 scenario "$@"
