@@ -25,8 +25,9 @@ struct guest_args {
 
 /*
  * takes: letters of the options allowed beside --volume, --here and --root: y(es), f(orce), j(son), n(o-wait),
- * e(mulate), m(emory), c(pus), d(isk), h(ardware), s(hutdown); S(napshot), D(elete). The second word has to be "on" or "off" (o), is a snapshot (R), or may be missing (?). words: how
- * many words follow. False: not understood, and that was printed.
+ * e(mulate), m(emory), c(pus), d(isk), h(ardware), s(hutdown); S(napshot), D(elete). The second word has to be "on" or
+ * "off" (o), is a snapshot (R), or may be missing (?). words: how many words follow. False: not understood, and that
+ * was printed.
  */
 bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words);
 

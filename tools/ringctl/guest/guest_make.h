@@ -42,7 +42,7 @@ int guest_make_texts(const struct guest_make *make, const char *domain, const st
 int guest_make_finish(struct guest_make *make, struct report *report);
 /* The same with another path on the volume. */
 int guest_make_finish_as(struct guest_make *make, const char *folder, struct report *report);
-/* Beginning and end for a folder that takes the place of the guest's present one, in one step. The guest has to be off. */
+/* For a folder that takes the place of the guest's present one, in one step. The guest has to be off by then. */
 int guest_make_begin_again(struct guest_make *make, const struct guest_site *site, int volume, const char *name,
 			   struct report *report);
 int guest_make_exchange(struct guest_make *make, struct report *report);
