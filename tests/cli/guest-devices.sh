@@ -8,11 +8,14 @@ done
 . tests/cli/played-node
 guest() { "$ringctl" guest "$@" --root root >said 2>&1; }
 is() { # FILTER VALUE
-	guest show web --json && [ "$(jq -c "$1" said)" = "$2" ] || fail "$1 is not $2: $(cat said)"
+	guest show web --json || fail "$(cat said)"
+	[ "$(jq -c "$1" said)" = "$2" ] || fail "$1 is not $2: $(cat said)"
 }
 refused() { # TEXT OPTION...
 	cp $guests/web/domain.xml before
-	! guest set web "${@:2}" && grep -qF -e "$1" said && cmp before $guests/web/domain.xml || fail "$*: $(cat said)"
+	! guest set web "${@:2}" || fail "$*: it was done"
+	grep -qF -e "$1" said || fail "$*: $(cat said)"
+	cmp before $guests/web/domain.xml || fail "$*: its definition has changed"
 }
 iso="/srv/r1/iso/a & 'b'.iso"
 line "root$iso" CD

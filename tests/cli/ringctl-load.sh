@@ -55,7 +55,8 @@ load --json >said
 is '[.node.cpu == 25, (.volumes[0] | .guest_memory, .other, .spare_memory)]' '[true,2147483648,"node3",1610612736]'
 is '.guests[0] | [.cpu == 25, .memory, .read, .written, .received, .sent, .addresses]' '[true,1048576,1024,2048,40,30,["192.0.2.7","2001:db8::7"]]'
 load >said
-grep -q '^r1 .* 2.0 GiB  *node3: no$' said && grep -q '^web  *25 % .* 192.0.2.7$' said || fail "$(cat said)"
+grep -q '^r1 .* 2.0 GiB  *node3: no$' said || fail "$(cat said)"
+grep -q '^web  *25 % .* 192.0.2.7$' said || fail "$(cat said)"
 load history web >said
 is '[.hour.from, .hour.sent[-4:], .day.from, .day.read[-2:]]' '[1799997540,[null,30,30,30],1799915400,[null,1024]]'
 grep -qx 'ringlet_guest_cpu_seconds_total{guest="web"} 592.5' $prom/ringlet-load.prom || fail "$(cat $prom/*)"
