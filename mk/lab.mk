@@ -18,10 +18,11 @@ debian: $(DEBIAN_GUEST)
 emulator: $(EMULATOR)
 
 # dpkg's list of the image comes with it: the saved cluster of the tests depends on that.
-$(EMULATOR): tools/lab/qemu $(ROOT)/ready
+$(EMULATOR): tools/lab/qemu tools/lab/cr8.c $(ROOT)/ready
 	rm -rf $(@D)
 	mkdir -p $(@D)
 	tar -C $(@D) -xf $(BASE) --no-same-owner ./usr/share/qemu ./usr/share/seabios ./var/lib/dpkg/status
+	$(CC) -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -o $(@D)/cr8.so tools/lab/cr8.c
 	cp $< $@
 
 $(DEBIAN_GUEST): $(shell find tools/lab/debian -type f) | $(ROOT)/ready

@@ -1,8 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The Debian guest, packed as VMware exports a machine, is imported without an option for its hardware. It boots by UEFI, and is
-# the same machine. It is emulated, because UEFI under KVM aborts the QEMU that emulates the node (see moved in failures.sh).
-# That is slow, so it has the smaller configuration: one CPU, like the node. Its card is virtio.
+# The Debian guest, packed as VMware exports a machine, is imported without an option. It boots by UEFI, and is the same
+# machine. It has the description's smaller configuration: one CPU, like the node. Its card is virtio.
 dir=build/import
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -24,13 +23,12 @@ in_shop() { in_guest $address "$1"; }
 
 imported() {
 	pack
-	feed node2 'cat >/var/tmp/shop.ova && ringctl guest import shop /var/tmp/shop.ova --emulate --no-wait' <"$dir/shop.ova" ||
+	feed node2 'cat >/var/tmp/shop.ova && ringctl guest import shop /var/tmp/shop.ova' <"$dir/shop.ova" ||
 		fail "it is not imported"
 	rm "$dir/shop.ova"
 	guest_addresses+=("$address")
 	watch_guests
-	until_true 900 "it runs" on node2 'test -e /run/libvirt/qemu/shop.pid'
-	until_true 1800 "it answers on the LAN" grep -q ' name=shop ' "$dir/observed"
+	until_true 900 "it answers on the LAN" grep -q ' name=shop ' "$dir/observed"
 	until_true 900 "it lets root in" in_shop true
 	in_shop 'test -d /sys/firmware/efi' || fail "it has not booted by UEFI"
 	local seen

@@ -241,8 +241,7 @@ kept() {
 }
 
 # Live migration: the guests go first, and the volume follows them. The Debian guest has KVM and a TPM. Secure Boot is in an
-# emulated guest of its own: QEMU 10.0, which emulates the node, aborts when UEFI under KVM writes CR8 while an interrupt
-# waits. This ends without node1.
+# emulated guest of its own. This ends without node1.
 moved() {
 	debian_stays_off
 	debian_gets_a_tpm
