@@ -101,7 +101,10 @@ void boot_array_read_medium(struct installation *it)
 	size_t count = find_members(it, members);
 	struct report report = REPORT_NULL;
 	char id[MEDIUM_ID] = "";
-	if (count && open_array(it, members, count, &report) == 0) {
+	/* Somebody has to plug a new stick in, but a machine finds a new medium on the network by itself. */
+	if (it->medium.network) {
+		medium_id(id, &it->area.cluster, it->area.node);
+	} else if (count && open_array(it, members, count, &report) == 0) {
 		read_id(id);
 		close_array();
 	}

@@ -11,7 +11,7 @@
 
 /*
  * Finds out which medium installed the sealed disks of this node, and fills disk_facts.installed. It stays "" if that
- * fails; the log says why.
+ * fails; the log says why. A medium from the network takes them for its own work, and so leaves them alone.
  */
 void boot_array_read_medium(struct installation *it);
 

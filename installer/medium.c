@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/fs.h>
+#include <linux/loop.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,6 +22,7 @@
 #include "base/text.h"
 #include "modules.h"
 #include "stage.h"
+#include "sys/efi.h"
 
 /* ---- finding it ---- */
 
@@ -89,6 +91,7 @@ static int try_device(struct medium *medium, const char *name, const char *sums,
 		} else if (holds_our_plan(sums)) {
 			snprintf(medium->device, sizeof medium->device, "%.39s", name);
 			disk_of(medium->disk, sizeof medium->disk, name);
+			medium->network = starts_with(name, "pmem") || starts_with(name, "loop");
 			found = 1;
 		} else {
 			umount(MEDIUM_FOLDER);
@@ -123,13 +126,45 @@ static int look_once(struct medium *medium, const char *sums, struct text *seen)
 	return found;
 }
 
+/* The kernel leaves holes in a file that does not fit into memory. */
+static int take_file(struct medium *medium, const char *sums, const char *modules, struct report *report)
+{
+	struct text seen = TEXT_NULL;
+	struct stat st;
+	if (modules_load(modules, (const char *const[]){"loop", NULL}, report) < 0)
+		return -1;
+	int file = open("/" MEDIUM_IN_MEMORY, O_RDONLY | O_CLOEXEC), loop = open("/dev/loop0", O_RDONLY | O_CLOEXEC);
+	int result = 0;
+	if (file < 0 || loop < 0 || fstat(file, &st) < 0 || ioctl(loop, LOOP_SET_FD, file) < 0)
+		result = report_error(report, MEDIUM_IN_MEMORY, "cannot be attached to loop0: %s", strerror(errno));
+	else if (st.st_blocks * 512 < st.st_size)
+		result = report_error(report, NULL,
+				      "the medium did not arrive whole: a start from the network needs 1.5 GiB of "
+				      "memory, and a folder that is not changed meanwhile");
+	else if (!try_device(medium, "loop0", sums, &seen))
+		result = report_error(report, NULL,
+				      "the ISO that came over the network does not belong to the plan beside it; run "
+				      "'ringlet iso --netboot' again");
+	if (file >= 0)
+		close(file);
+	if (loop >= 0)
+		close(loop);
+	text_free(&seen);
+	return result;
+}
+
 int medium_find(struct medium *medium, const char *sums, unsigned seconds, struct report *report)
 {
 	struct text seen = TEXT_NULL;
 	long end = devices_clock() + (long)seconds * 1000;
 	mkdir(MEDIUM_FOLDER, 0755);
-	int found = look_once(medium, sums, &seen);
 	char *folder = modules_folder("");
+	if (access("/" MEDIUM_IN_MEMORY, F_OK) == 0) {
+		int result = take_file(medium, sums, folder, report);
+		free(folder);
+		return result;
+	}
+	int found = look_once(medium, sums, &seen);
 	while (!found && devices_clock() < end) {
 		if (devices_wait(WAIT)) /* new devices may need drivers themselves */
 			modules_for_hardware(folder, DRIVERS_STORAGE);
@@ -142,6 +177,9 @@ int medium_find(struct medium *medium, const char *sums, unsigned seconds, struc
 			     "labelled " LABEL " holds this node's plan%s%s",
 			     seen.length ? "; found " : "", seen.length ? seen.s : "");
 		report_add(report, SEVERITY_NOTE, NULL, WHOLE);
+		if (efi_started())
+			report_add(report, SEVERITY_NOTE, NULL,
+				   "after HTTP boot, not every firmware hands the ISO on to Linux; use PXE then");
 	}
 	free(folder);
 	text_free(&seen);
@@ -249,6 +287,8 @@ static const char *why_not(const struct medium *medium)
 {
 	if (starts_with(medium->device, "sr"))
 		return "is a CD";
+	if (medium->network)
+		return "came over the network";
 	char *path = xasprintf("/sys/class/block/%s/ro", medium->device);
 	char *value = read_file(path, NULL, 16);
 	bool read_only = value && *value == '1';

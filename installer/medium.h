@@ -5,6 +5,7 @@
 /*
  * The medium that this machine was started from. Of all CDs, disks and partitions it is the one with a file system
  * labelled RINGLET that holds the same plan as the boot loader gave us. So two sticks in one machine are told apart.
+ * After a start from the network it is the firmware's RAM disk, or a file in the initramfs.
  */
 
 #include <stdbool.h>
@@ -19,6 +20,7 @@
 struct medium {
 	char device[40]; /* "sr0", "sdb", "sdb1": what is mounted */
 	char disk[40];	 /* "sr0", "sdb": never a target */
+	bool network;	 /* it came over the network, and lies in memory */
 };
 
 /* Mounts it at MEDIUM_FOLDER. Waits that many seconds for slow drives. 0; -1: the report says what it found. */

@@ -66,12 +66,12 @@ bool devices_wait(int ms)
 /* Drivers for sound, graphics or cameras take seconds to load and are useless here. */
 static const struct {
 	enum drivers set;
-	const char *folder[17];
+	const char *folder[18];
 } wanted[] = {
 	{DRIVERS_STORAGE,
 	 {"drivers/ata", "drivers/scsi", "drivers/nvme", "drivers/block", "drivers/md", "drivers/usb", "drivers/virtio",
 	  "drivers/mmc", "drivers/message", "drivers/cdrom", "drivers/char/virtio", "drivers/memstick", "drivers/pci",
-	  "drivers/hv", "drivers/ufs", NULL}},
+	  "drivers/hv", "drivers/ufs", "drivers/acpi/nfit", "drivers/nvdimm", NULL}},
 	{DRIVERS_NETWORK, {"drivers/net", "drivers/phy", "drivers/ptp", NULL}},
 	{DRIVERS_PEOPLE, {"drivers/hid", NULL}},
 };
@@ -177,7 +177,7 @@ static size_t one_round(struct kmod_ctx *kmod, enum drivers drivers)
 		"/sys/bus/vmbus/devices/*/modalias",   "/sys/bus/xen/devices/*/modalias",
 		"/sys/bus/auxiliary/devices/*/uevent", /* parts of a card; neither these nor MMC cards have a modalias
 							*/
-		"/sys/bus/mmc/devices/*/uevent",
+		"/sys/bus/mmc/devices/*/uevent",       "/sys/bus/nd/devices/*/modalias",
 	};
 	size_t loaded = 0;
 	for (size_t p = 0; p < sizeof patterns / sizeof *patterns; p++) {

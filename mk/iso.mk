@@ -59,6 +59,14 @@ $(ROOT)/ready: $(BASE)
 		./boot ./etc/mke2fs.conf ./usr/bin ./usr/sbin ./usr/lib ./usr/lib64 ./usr/share/pacemaker
 	touch $@
 
+# The boot loader for PXE with a BIOS, which no node needs. Its modules are those of the node's extlinux.
+PXELINUX := usr/lib/PXELINUX/pxelinux.0
+$(CACHE)/pxelinux/$(PXELINUX): | deps
+	@mkdir -p $(CACHE)
+	$(call step,fetching PXELINUX) $(SUDO) flock $(CACHE)/pxelinux.lock sh -ec '[ -e $@ ] || iso/fetch $(CACHE)/pxelinux pxelinux'
+$(ROOT)/$(PXELINUX): $(CACHE)/pxelinux/$(PXELINUX) $(ROOT)/ready
+	install -D -m 644 $< $@
+
 # Both programs come out of one run; each file changes only when its bytes do.
 $(B)/target/stamp: Makefile VERSION $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) \
 		$(shell find lib installer tools/ringctl -name '*.h') $(B)/version iso/sdk $(SDK)/ready
@@ -73,7 +81,7 @@ $(IMAGE)/node.tar.zst: $(BASE) $(NODE_DEB) node/install node/clean iso/image
 $(B)/initrd.img: $(ROOT)/ready $(B)/target/ringlet-installer $(wildcard initramfs/*)
 	$(call step,packing the initramfs) initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
 
-$(ISO): $(ROOT)/ready $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
+$(ISO): $(ROOT)/$(PXELINUX) $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
 		iso/modules iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
 	$(call step,writing $@) iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@

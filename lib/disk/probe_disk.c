@@ -123,8 +123,8 @@ static bool has_disk(const char *root, const char *name)
 
 static bool is_disk(const char *root, const char *name)
 {
-	static const char *const never[] = {".",  "loop", "ram", "zram",     "md",   "dm-",
-					    "sr", "fd",	  "nbd", "mtdblock", "drbd", "bcache"};
+	static const char *const never[] = {".",  "loop", "ram",      "zram", "md",	"dm-", "sr",
+					    "fd", "nbd",  "mtdblock", "drbd", "bcache", "pmem"};
 	for (size_t i = 0; i < sizeof never / sizeof *never; i++)
 		if (starts_with(name, never[i]))
 			return false;

@@ -18,6 +18,7 @@
 #include "plan/profile/profile_values.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/known_hosts.h"
+#include "ringlet/media/netboot.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"
 #include "ringlet/media/stamp.h"
@@ -27,6 +28,7 @@
 static const char help[] =
 	"usage: ringlet iso PROFILE [NODE...] -o DIR [OPTION...]\n"
 	"       ringlet iso --all-in-one PROFILE -o DIR [OPTION...]\n"
+	"       ringlet iso --netboot DIR PROFILE [--url URL] [OPTION...]\n"
 	"\n"
 	"Makes a bootable DIR/CLUSTER-NODE.iso for each node of the profile, or only for the nodes that you name.\n"
 	"Nobody else can read these files, because they contain the cluster's secrets. The first run makes the\n"
@@ -35,6 +37,9 @@ static const char help[] =
 	"\n"
 	"  --all-in-one        make one CLUSTER.iso for all nodes: each machine installs the node whose match in the\n"
 	"                      profile fits it. If a node has no match, somebody must choose in the boot menu\n"
+	"  --netboot DIR       write that ISO and what PXE needs into DIR, and print the lines for dnsmasq. Each node\n"
+	"                      needs a match. Everybody can read these files, and so the secrets\n"
+	"  --url URL           where a web server offers DIR: adds the lines for UEFI HTTP boot\n"
 	"  -o, --output DIR    folder for the ISOs; it is created if necessary\n"
 	"  -o -                write one ISO to standard output: ... | ssh host 'umask 077; cat >node1.iso'\n"
 	"  --base ISO          the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
@@ -48,7 +53,7 @@ static const char help[] =
 #define KEYS_LIMIT (16U << 20) /* bytes; stamping checks whether they fit into the area */
 
 struct options {
-	const char *profile, *output, *base, *key_file;
+	const char *profile, *output, *base, *key_file, *netboot, *url;
 	char **nodes; /* the words after the profile */
 	int node_count;
 	bool json, all_in_one;
@@ -69,6 +74,14 @@ static const char *take_words(void *to, int count, char **words)
 	options->profile = words[0];
 	options->nodes = words + 1;
 	options->node_count = count - 1;
+	if (options->url && !options->netboot)
+		return "--url is of no use without --netboot DIR";
+	if (options->netboot && (options->output || options->node_count || strcmp(options->netboot, "-") == 0))
+		return "--netboot DIR writes one folder for all nodes; leave out -o and the names of nodes";
+	if (options->netboot) {
+		options->output = options->netboot;
+		options->all_in_one = true;
+	}
 	if (!options->output)
 		return "-o DIR is missing: where should the ISOs go?";
 	if (options->all_in_one && options->node_count)
@@ -140,10 +153,19 @@ static void say_one(const struct written *w)
 	fflush(stdout);
 }
 
-static void say_next(const struct cluster *cluster, bool all_in_one)
+/* dnsmasq: its lines; NULL: the ISOs are for sticks. */
+static void say_next(const struct cluster *cluster, bool all_in_one, const char *dnsmasq)
 {
 	char address[IPV4_TEXT];
-	if (all_in_one)
+	if (dnsmasq)
+		printf("\nAdd these lines, which are in dnsmasq.conf beside the ISO, to the dnsmasq that hands out "
+		       "addresses:\n"
+		       "\n%s\n"
+		       "Anybody on that network can then fetch the cluster's secrets. Remove lines and folder "
+		       "afterwards.\n"
+		       "Start the machines from the network. Each finds out which node it is.\n",
+		       dnsmasq);
+	else if (all_in_one)
 		printf("\nThis ISO is for all %d machines. Write it to USB sticks (cp %s.iso /dev/sdX; sync), or put\n"
 		       "it into the machines' (virtual) CD drives. Then switch the machines on. %s\n",
 		       cluster->n, cluster->profile->name,
@@ -159,7 +181,7 @@ static void say_next(const struct cluster *cluster, bool all_in_one)
 	       ipv4_format(cluster->node[0].address, address));
 }
 
-static void say_json(const struct cluster *cluster, const struct written *written, int count)
+static void say_json(const struct cluster *cluster, const struct written *written, int count, const char *dnsmasq)
 {
 	struct json_object *root = json_object_new_object(), *isos = json_object_new_array();
 	for (int i = 0; i < count; i++) {
@@ -172,6 +194,8 @@ static void say_json(const struct cluster *cluster, const struct written *writte
 	}
 	json_put_string(root, "cluster", cluster->profile->name);
 	json_object_object_add(root, "isos", isos);
+	if (dnsmasq)
+		json_put_string(root, "dnsmasq", dnsmasq);
 	json_print(root);
 }
 
@@ -206,6 +230,7 @@ static int stamp_all(const struct work *work, const struct cluster_node **nodes,
 	struct written written[NODES_MAX] = {0};
 	bool to_file = strcmp(work->options->output, "-") != 0;
 	int result = 0, done = 0;
+	char *dnsmasq = NULL;
 	if (to_file && make_folders(work->options->output) < 0)
 		return report_error(report, work->options->output, "cannot be created: %s", strerror(errno));
 	while (done < count && result == 0) {
@@ -214,13 +239,16 @@ static int stamp_all(const struct work *work, const struct cluster_node **nodes,
 			say_one(&written[done]);
 		done++;
 	}
+	if (result == 0 && work->options->netboot)
+		result = netboot_write(&dnsmasq, written[0].path, work->options->url, report);
 	if (result == 0 && work->options->json)
-		say_json(work->cluster, written, done);
+		say_json(work->cluster, written, done, dnsmasq);
 	else if (result == 0 && to_file)
-		say_next(work->cluster, work->options->all_in_one), page_say(work->cluster),
+		say_next(work->cluster, work->options->all_in_one, dnsmasq), page_say(work->cluster),
 			known_hosts_say(work->cluster, work->secrets);
 	for (int i = 0; i < done; i++)
 		free(written[i].path);
+	free(dnsmasq);
 	return result;
 }
 
@@ -267,6 +295,8 @@ static int make_isos(struct loaded *loaded, const struct options *options, struc
 	struct work work = {options, &loaded->cluster, &secrets, options->base, NULL};
 	int count = choose(nodes, options, &loaded->cluster, report);
 	int result = count < 0 ? 1 : check_base(&work.base, report);
+	if (result == 0 && options->netboot)
+		result = netboot_check(&loaded->cluster, work.base, options->netboot, options->url, report);
 	if (result == 0 && options->key_file)
 		result = read_keys(&work.keys, options->key_file, report);
 	for (int i = 0; i < count && result == 0; i++) /* before secrets are made that nobody needs */
@@ -292,6 +322,8 @@ int cmd_iso(int argc, char **argv)
 		{"base", .text = &options.base},
 		{"add-ssh-key", .text = &options.key_file},
 		{"all-in-one", .flag = &options.all_in_one},
+		{"netboot", .text = &options.netboot},
+		{"url", .text = &options.url},
 		{"json", .flag = &options.json},
 		{0},
 	};

@@ -13,4 +13,7 @@
 #define REPORT_AREA "ringlet/report.txt"
 #define REPORT_AREA_SIZE ((size_t)512 << 10)
 
+/* After a start by PXE, the whole medium is this file at the top of the initramfs. */
+#define MEDIUM_IN_MEMORY "medium.iso"
+
 #endif

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "plan/node/medium_areas.h"
@@ -260,6 +261,29 @@ void iso_areas_free(struct iso_areas *areas)
 {
 	free(areas->sums);
 	areas->sums = NULL;
+}
+
+#define FILE_LIMIT (256U << 20)
+
+char *iso_file_read(const char *path, const char *name, size_t *length)
+{
+	uint64_t offset, size;
+	char *bytes = NULL;
+	iso9660_t *iso = iso9660_open_ext(path, ISO_EXTENSION_ROCK_RIDGE);
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (iso && fd >= 0 && find_file(iso, name, &offset, &size) == 0 && size <= FILE_LIMIT) {
+		*length = (size_t)size;
+		bytes = xcalloc(*length + 1, 1);
+	}
+	if (bytes && fd_read_all(fd, bytes, *length, (off_t)offset) != (ssize_t)*length) {
+		free(bytes);
+		bytes = NULL;
+	}
+	if (fd >= 0)
+		close(fd);
+	if (iso)
+		iso9660_close(iso);
+	return bytes;
 }
 
 /* ---- all files against the list of sums ---- */

@@ -48,6 +48,9 @@ const char *iso_base(const char *given, struct report *report);
 int iso_areas_find(struct iso_areas *areas, const char *path, struct report *report);
 void iso_areas_free(struct iso_areas *areas);
 
+/* A file of the ISO with a null byte behind it, to be freed; NULL: it is not there, or cannot be read. */
+char *iso_file_read(const char *path, const char *name, size_t *length);
+
 /*
  * Checks every file in the ISO's list of checksums, and the EFI boot image. 0: all are intact; 1: the report names
  * those that are not; -1: the ISO cannot be read. *count: files that were checked; *bytes: their size.

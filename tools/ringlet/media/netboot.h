@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_NETBOOT_H
+#define RINGLET_NETBOOT_H
+
+/*
+ * A folder from which machines start the installer over the network. UEFI's HTTP boot takes the ISO as it is. For PXE
+ * the boot loaders, menus and kernel are copied out of it, and the loader appends the ISO to the initramfs: the
+ * installer could not download it, because its network drivers are in there.
+ */
+
+#include "base/report.h"
+#include "plan/cluster/cluster.h"
+
+/* Checks what can be known before anything is written. url: NULL: none. 0; 1: refused, with a report. */
+int netboot_check(const struct cluster *cluster, const char *base_iso, const char *folder, const char *url,
+		  struct report *report);
+
+/*
+ * Fills the folder in which this stamped ISO lies, and lets everybody read all of it, as the servers must. *lines: for
+ * dnsmasq, as they are in dnsmasq.conf there; to be freed. 0; -1 with a report.
+ */
+int netboot_write(char **lines, const char *iso, const char *url, struct report *report);
+
+#endif
