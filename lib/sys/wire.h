@@ -48,8 +48,8 @@ int wire_open(struct wire *wire, const char *root, const char *only, bool tags);
 
 /*
  * Raw Ethernet frames on all interfaces of this network namespace. Only hellos, ARP answers and what switches say about
- * themselves (LLDP, LACP) pass, and those with a VLAN's tag only if tags is true. The socket sees frames before a bridge
- * does, so it also hears a bridge's ports.
+ * themselves (LLDP, LACP) pass, and those with a VLAN's tag only if tags is true. The socket sees frames before a
+ * bridge does, so it also hears a bridge's ports.
  */
 
 /* A descriptor to be polled for reading; -1: errno. */

@@ -79,8 +79,8 @@ void vm_report_pass(const struct vm_report *report, const uint8_t *frame, size_t
  * take a frame at once loses it, so that it delays nobody.
  *
  * If the LAN has a tag, it has it on the ports of the nodes, and these pass nothing without one. Gateway and observers
- * have the LAN untagged. Frames of other VLANs keep their tags, and reach all but the gateway. Port P lacks VLAN V while
- * there is a file lanP.lacksV.
+ * have the LAN untagged. Frames of other VLANs keep their tags, and reach all but the gateway. Port P lacks VLAN V
+ * while there is a file lanP.lacksV.
  */
 #define VM_SWITCH_OBSERVERS 2
 #define VM_SWITCH_PORTS (1 + NODES_MAX + VM_SWITCH_OBSERVERS)
