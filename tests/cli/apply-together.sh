@@ -98,3 +98,6 @@ for k in 1 2; do
 done
 sed -i '/^network/a timezone = Europe/Berlin' c.conf
 run 0 'done; the cluster is in order but for its backups'
+sed -i 's/the last backup of guest a is old/alarms do not arrive by mail/' state/status.node?
+sed -i 's|Europe/Berlin|Europe/Paris|' c.conf
+run 0 'done; the cluster is in order but for its alarms'

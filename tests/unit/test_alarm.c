@@ -316,7 +316,7 @@ static void deliveries(void **unused)
 		assert_string_equal(complaints, i < 3 ? ""
 						      : "alarms do not arrive by web hook 2 (7 no, never); to try it, "
 							"run: ringctl alarm test\n");
-		assert_true(i < 3 || health_is_about_backups(complaints)); /* ringlet apply may be what mends it */
+		assert_true(i < 3 || health_allows_work(complaints)); /* ringlet apply may be what mends it */
 		free(complaints);
 	}
 	for (int i = 0; i < 4; i++) {

@@ -673,7 +673,7 @@ static void never_stored(void **state)
 	health_judge(&health, &facts);
 	assert_int_equal(health.count, 4);
 	for (size_t i = 0; i < health.count; i++)
-		assert_true(health_is_about_backups(health.complaints[i]));
+		assert_true(health_allows_work(health.complaints[i]));
 	health_free(&health);
 }
 

@@ -132,8 +132,8 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
 #define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
-/* Or about alarms. Neither is a reason to put off work on the nodes. Judged by its words, which 0.2.0 uses too. */
-bool health_is_about_backups(const char *complaint);
+/* A complaint about backups or alarms is no reason to put off work. Judged by its words, which 0.2.0 uses too. */
+bool health_allows_work(const char *complaint);
 
 /*
  * What a kernel on trial has not achieved yet, as a clause in the past tense; NULL: it has passed. This asks less than

@@ -24,7 +24,7 @@ bool health_needs_backups(const struct profile *profile, const char *guest)
 	return profile->backup_to;
 }
 
-bool health_is_about_backups(const char *complaint)
+bool health_allows_work(const char *complaint)
 {
 	return starts_with(complaint, "the last backup of ") || starts_with(complaint, "the first backup of ") ||
 	       starts_with(complaint, "the backups ") || starts_with(complaint, HEALTH_ALARMS_FAIL);

@@ -24,9 +24,9 @@ static bool is_true(struct json_object *object, const char *key)
 
 /* What each node has said during this run of the program. */
 static struct heard {
-	bool begun;	       /* nodes_ready() has heard it */
-	struct argv accepted;  /* its complaints then, if the work was forced */
-	bool lasting, backups; /* its last answer had one of those, or one about the backups */
+	bool begun;		       /* nodes_ready() has heard it */
+	struct argv accepted;	       /* its complaints then, if the work was forced */
+	bool lasting, backups, alarms; /* its last answer had one of those, or one about backups or alarms */
 } heard[NODES_MAX];
 
 static bool is_accepted(const struct heard *node, const char *complaint)
@@ -37,37 +37,43 @@ static bool is_accepted(const struct heard *node, const char *complaint)
 	return false;
 }
 
-/* Takes the first complaint that is a reason to wait. Bad backups are none: the change may be what mends them. */
+/* Takes the first complaint that is a reason to wait. Backups and alarms are none: the change may mend them. */
 static void take_complaint(struct node_health *state, struct heard *node, struct json_object *status, bool accept)
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
 	const char *first = NULL;
-	node->lasting = node->backups = false;
+	node->lasting = node->backups = node->alarms = false;
 	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
 		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
 		if (!text)
 			continue;
 		if (accept)
 			argv_add(&node->accepted, "%s", text);
-		if (health_is_about_backups(text))
+		if (starts_with(text, HEALTH_ALARMS_FAIL))
+			node->alarms = true;
+		else if (health_allows_work(text))
 			node->backups = true;
 		else if (is_accepted(node, text))
 			node->lasting = true;
 		else if (!first)
 			first = text;
 	}
-	state->healthy = is_true(status, "healthy") || ((node->backups || node->lasting) && !first);
+	state->healthy = is_true(status, "healthy") || ((node->backups || node->alarms || node->lasting) && !first);
 	state->complaint = xstrdup(first ? first : "");
 }
 
 const char *node_health_done(void)
 {
-	bool backups = false;
+	bool backups = false, alarms = false;
 	for (int i = 0; i < NODES_MAX; i++) {
 		if (heard[i].lasting)
 			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
 		backups = backups || heard[i].backups;
+		alarms = alarms || heard[i].alarms;
 	}
+	if (alarms)
+		return backups ? "done; the cluster is in order but for backups and alarms; for details: ringctl status"
+			       : "done; the cluster is in order but for its alarms; for details: ringctl status";
 	return backups ? "done; the cluster is in order but for its backups; for details: ringctl status"
 		       : "done; the cluster is healthy";
 }
