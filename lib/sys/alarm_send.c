@@ -90,6 +90,7 @@ static int mail_outcome(const struct run *curl, int result, char **said)
 		result = ALARM_PARTLY;
 	} else {
 		*said = result == 0 ? last_line(curl->errors, "< 250 ") : refusal ? xstrdup(refusal) : NULL;
+		result = result < 0 && refusal ? ALARM_REFUSED : result;
 	}
 	if (!*said)
 		*said = curl_words(curl);
@@ -155,10 +156,13 @@ static char *mail_text(const struct cluster *cluster, const struct alarm_message
  */
 static void add_security(struct argv *argv, const char *login, unsigned port)
 {
-	if (login)
+	if (login) {
 		argv_pair(argv, "--config", "%s", login);
-	else
+		/* Not Kerberos: curl prefers that for a name with '@', and gives up because it has no ticket. */
+		argv_pair(argv, "--login-options", "AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM");
+	} else {
 		argv_add(argv, "--insecure");
+	}
 	if (port != 465)
 		argv_add(argv, "%s", login ? "--ssl-reqd" : "--ssl");
 }
@@ -202,7 +206,7 @@ static int web_outcome(const struct run *curl, int result, const char *url, char
 	size_t length = trimmed_length(body, strcspn(body, "\n"));
 	*said = xasprintf("%s%s%.*s", why ? why : "", why && length ? ": " : "",
 			  (int)(length < 200 ? length : utf8_cut(body, 200)), body);
-	result = why ? -1 : 0;
+	result = !why ? 0 : status && *status >= '4' ? ALARM_REFUSED : -1;
 	free(body);
 	free(why);
 	free(status);

@@ -14,10 +14,11 @@ struct alarm_sender {
 	const char *login; /* path of a file like ALARM_LOGIN_FILE; only used if the profile names a user */
 };
 
-#define ALARM_PARTLY 1 /* the mail server has taken it, but has refused some of the recipients */
+#define ALARM_PARTLY 1	   /* the mail server has taken it, but has refused some of the recipients */
+#define ALARM_REFUSED (-2) /* the server has answered, and said no */
 
 /*
- * Sends by a channel that the profile has. 0: the server has taken it; -1: it has not; or ALARM_PARTLY.
+ * Sends by a channel that the profile has. 0: the server has taken it; -1: it was not reached; or one of those two.
  * *said: the server's own words, or curl's if there are none; to be freed.
  */
 int alarm_send(const struct alarm_sender *sender, int channel, const struct alarm_message *message, char **said);

@@ -102,8 +102,8 @@ sed -i '/^ntfy/d' node1/etc/ringlet/profile.conf
 rm refuse-second
 
 # --- a password is only told to the right server
-sed -i '/^server/a user = ringlet' node1/etc/ringlet/profile.conf
-printf 'user = "ringlet:open \\"sesame\\""\n' | put node1/etc/ringlet/alarm.curl
+sed -i '/^server/a user = ringlet@example.com' node1/etc/ringlet/profile.conf
+printf 'user = "ringlet@example.com:open \\"sesame\\""\n' | put node1/etc/ringlet/alarm.curl
 alarm 1 test --root node1
 says "198.51.100.9:2525: did not arrive: "
 openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -days 2 -subj /CN=mail.example.com \
@@ -114,7 +114,7 @@ alarm 1 test --root node1
 says "certificate"
 export CURL_CA_BUNDLE=$tmp/cert
 alarm 0 test --root node1
-echo 'user = "ringlet:wrong"' >node1/etc/ringlet/alarm.curl
+echo 'user = "ringlet@example.com:wrong"' >node1/etc/ringlet/alarm.curl
 alarm 1 test --root node1
 says "did not arrive: 535 5.7.8 wrong password"
 
@@ -126,7 +126,7 @@ check() { # STATUS
 }
 cp node1/etc/ringlet/profile.conf demo.conf
 ! "$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "made media without the password"
-says "the password of the mail server's user ringlet is missing"
+says "the password of the mail server's user ringlet@example.com is missing"
 printf '[alarm]\npassword = open "sesame"\n' >>demo.secrets
 rm mail hook
 check 0
@@ -205,6 +205,17 @@ alarm 0 look --root node3
 alarm 0 note "the backup of web has failed" --root node2
 alarm 0 look --root node2
 has mail "Subject: demo: node2: the backup of web has failed"
+
+# --- a message that is refused for what it says holds up no other
+for note in lottery next; do
+	alarm 0 note $note --root node2
+	alarm 0 look --root node2
+	later node2 100
+done
+has mail.all "Subject: demo: something is wrong"
+has hook.all '"subject":"demo: something is wrong"'
+has mail "Subject: demo: node2: next"
+has hook "demo: node2: next"
 
 # --- a recipient is refused, and the others hear of that
 echo "550 5.1.1 no such user" >refuse-second

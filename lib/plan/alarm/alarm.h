@@ -144,6 +144,11 @@ void alarm_channels_follow(struct alarm_memory *memory, const struct profile *pr
 const struct alarm_message *alarm_due(const struct alarm_memory *memory, int channel, int64_t now);
 /* After an attempt to deliver that message, which may be freed here. why it failed; NULL: it has arrived. */
 void alarm_tried(struct alarm_memory *memory, int channel, int64_t now, const char *why);
+/*
+ * Plain words in place of a message that a server keeps refusing, perhaps for what it says. Later messages must not
+ * overtake it, or an old all-clear could come last. For the caller to free.
+ */
+struct alarm_message alarm_substitute(const struct alarm_message *message, const char *cluster);
 /* A line for each channel that has failed for a while. For the caller to free. */
 char *alarm_complaints(const struct alarm_memory *memory);
 /* Would people hear of a trouble, by one channel at least? */

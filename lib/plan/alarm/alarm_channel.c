@@ -100,6 +100,18 @@ void alarm_tried(struct alarm_memory *memory, int number, int64_t now, const cha
 	note_why(channel, why);
 }
 
+struct alarm_message alarm_substitute(const struct alarm_message *message, const char *cluster)
+{
+	return (struct alarm_message){
+		.date = message->date,
+		.kind = xstrdup(message->kind),
+		.subject = xasprintf("%s: %s", cluster,
+				     ends_with(message->kind, "wrong") ? "something is wrong" : "there is news"),
+		.text = xstrdup(
+			"The server has refused the full message. For details, run on a node: ringctl status\n"),
+	};
+}
+
 /* --- which of them work ------------------------------------------------------------------- */
 
 char *alarm_complaints(const struct alarm_memory *memory)

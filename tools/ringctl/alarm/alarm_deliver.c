@@ -22,9 +22,9 @@
 
 #define PATIENCE 100 /* seconds for the other node; more than its curl has */
 
-/* True if it has arrived. A recipient whom the mail server refuses becomes an event, so the others hear of that. */
-static bool send_here(const struct self *self, const char *root, int channel, const struct alarm_message *message,
-		      char **said)
+/* As alarm_send(). A recipient whom the mail server refuses becomes an event, so the others hear of that. */
+static int send_here(const struct self *self, const char *root, int channel, const struct alarm_message *message,
+		     char **said)
 {
 	char *login = xasprintf("%s" ALARM_LOGIN_FILE, root);
 	struct alarm_sender sender = {&self->cluster, self->cluster.node[self->node - 1].name, login};
@@ -36,7 +36,7 @@ static bool send_here(const struct self *self, const char *root, int channel, co
 		report_free(&report);
 	}
 	free(login);
-	return result >= 0;
+	return result;
 }
 
 int alarm_send_for_other(const struct self *self, const char *root, const char *number)
@@ -51,7 +51,7 @@ int alarm_send_for_other(const struct self *self, const char *root, const char *
 	}
 	char *said;
 	struct alarm_message message = alarm_message_read(json);
-	bool arrived = send_here(self, root, (int)channel, &message, &said);
+	bool arrived = send_here(self, root, (int)channel, &message, &said) >= 0;
 	puts(said);
 	free(said);
 	alarm_message_free(&message);
@@ -78,12 +78,23 @@ static bool send_there(const struct self *self, int node, int channel, const str
 	return arrived;
 }
 
+static bool send_substitute(const struct alarm_job *job, int channel, const struct alarm_message *message)
+{
+	char *said;
+	struct alarm_message plain = alarm_substitute(message, job->self->profile.name);
+	bool arrived = send_here(job->self, job->root, channel, &plain, &said) >= 0;
+	alarm_message_free(&plain);
+	free(said);
+	return arrived;
+}
+
 /* Tries here, then on the other node whose turn it is. Notes the outcome. */
 static void attempt(const struct alarm_job *job, struct alarm_memory *memory, int channel,
 		    const struct alarm_message *message, unsigned turn)
 {
 	char *said, *name = alarm_channel_name(channel);
-	bool arrived = send_here(job->self, job->root, channel, message, &said);
+	int result = send_here(job->self, job->root, channel, message, &said);
+	bool arrived = result >= 0;
 	int other = arrived ? 0 : alarm_other_node(job->facts, turn);
 	if (other)
 		arrived = send_there(job->self, other, channel, message);
@@ -92,6 +103,9 @@ static void attempt(const struct alarm_job *job, struct alarm_memory *memory, in
 	else if (channel != ALARM_HEARTBEAT)
 		printf("told people by %s%s%s: %s\n", name, other ? " through " : "",
 		       other ? job->self->cluster.node[other - 1].name : "", message->subject);
+	if (!arrived && result == ALARM_REFUSED && channel != ALARM_HEARTBEAT && memory->channel[channel].tries &&
+	    (arrived = send_substitute(job, channel, message)))
+		printf("told people by %s that a message was refused\n", name);
 	alarm_tried(memory, channel, time(NULL), arrived ? NULL : said);
 	free(name);
 	free(said);
