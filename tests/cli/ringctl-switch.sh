@@ -570,6 +570,8 @@ on_battery() { # SECONDS-LEFT
 }
 all_went_off() { [ "$(grep -c 'ups-off; systemctl --no-block poweroff' log)" = 3 ] || fail "nodes stay on: $(cat log)"; }
 on_battery 50
+mkdir -p node1/run/ringlet
+exec 9>node1/run/ringlet/switch.lock && flock 9 # another switch-over is under way
 run 0 drain --all --poweroff --force UPS <<'END'
           r1-drbd
 S  all guests and volumes stop: FAILED: the battery is nearly empty, still waiting for r1-drbd
@@ -577,6 +579,7 @@ S  guests shut down without Pacemaker, then all nodes are powered off
 web had not shut down in time, and was switched off
 the cluster goes off
 END
+exec 9>&-
 all_went_off
 on_battery 900
 sed -i 's/maintenance-mode="false"/maintenance-mode="true"/' bin/crm_mon

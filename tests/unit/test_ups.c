@@ -175,7 +175,9 @@ static void hurries(void **state)
 	assert_int_equal(at(120, "ups.status: OB\nbattery.runtime: 0\n", false, false, 3), UPS_REST);
 	assert_int_equal(at(130, "ups.status: OB\nbattery.runtime: 240\n", false, false, 3), UPS_LEAVE);
 	struct ups_facts ups = says("ups.status: OB LB\nbattery.runtime: 61\n");
-	assert_false(ups_is_spent(&ups, 500));
+	assert_true(!ups_is_spent(&ups, 179) && ups_is_spent(&ups, 180));
+	ups = says("ups.status: FSD OB\nbattery.runtime: 1200\n");
+	assert_true(!ups_is_spent(&ups, 59) && ups_is_spent(&ups, 60));
 	ups = says(LOW);
 	assert_true(!ups_is_spent(&ups, 59) && ups_is_spent(&ups, 60));
 	ups = says("ups.status: OL LB\nbattery.runtime: 20\n");

@@ -58,9 +58,10 @@ void ups_read(struct ups_facts *ups, const char *text)
 	ups->overload = has_word(status, "OVER");
 	ups->charge = number_of(text, "battery.charge");
 	ups->left = number_of(text, "battery.runtime");
+	ups->forced = ups->battery && has_word(status, "FSD");
 	/* Some say 0 because they do not know. */
-	ups->low = ups->battery && (has_word(status, "LB") || has_word(status, "FSD") ||
-				    (ups->left > 0 && ups->left <= UPS_GUESTS + UPS_NODES));
+	ups->low = ups->battery &&
+		   (has_word(status, "LB") || ups->forced || (ups->left > 0 && ups->left <= UPS_GUESTS + UPS_NODES));
 	if ((model = value_of(text, "ups.model")) || (model = value_of(text, "device.model")))
 		snprintf(ups->model, sizeof ups->model, "%.*s", (int)strcspn(model, "\n"), model);
 }
@@ -186,12 +187,17 @@ enum ups_step ups_judge(struct ups_memory *memory, const struct ups_moment *mome
 	return memory->low || moment->now - memory->since >= limit + turn(moment) ? UPS_LEAVE : UPS_REST;
 }
 
-/* By default a UPS calls its battery low about two minutes before the end. */
+/*
+ * By default a UPS calls its battery low about two minutes before the end. Its estimate may promise more, but some
+ * never change, and that of a worn battery is far too high.
+ */
 bool ups_is_spent(const struct ups_facts *ups, double low)
 {
 	if (ups->known && !ups->battery)
 		return false;
-	return ups->left > 0 ? ups->left <= UPS_NODES : low >= UPS_NODES;
+	if (ups->left > 0 && ups->left <= UPS_NODES)
+		return true;
+	return low >= (ups->left > 0 && !ups->forced ? UPS_GUESTS : UPS_NODES);
 }
 
 bool ups_bears(const struct ups_facts *ups, const struct profile *profile, double up)

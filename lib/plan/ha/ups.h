@@ -38,6 +38,7 @@ struct ups_facts {
 	bool known;    /* it answers; if not, nothing else here counts */
 	bool battery;  /* the mains have failed */
 	bool low;      /* its battery lasts only for a shutdown, or its server is about to cut the power */
+	bool forced;   /* the latter, however long the battery would last */
 	bool replace;  /* it wants a new battery */
 	bool overload; /* its load is too high */
 	int charge;    /* per cent; -1: unknown */

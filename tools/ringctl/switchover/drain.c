@@ -134,9 +134,13 @@ static int command(int argc, char **argv, enum switchover_command which, const c
 		return EXIT_TROUBLE;
 	int node = o.look ? 0 : switchover_node(&self, o.name);
 	int lock = node && !o.plan ? switchover_lock(o.root, &report) : -1;
+	/* A battery does not wait for another switch-over, whose guests may migrate for hours. */
+	bool urgent = o.all && for_ups(&o);
+	if (node && urgent)
+		report_free(&report);
 	if (o.look)
 		result = look(&self, o.root);
-	else if (node && (o.plan || lock >= 0))
+	else if (node && (o.plan || urgent || lock >= 0))
 		result = call(&self, &o, node, &report);
 	else
 		report_print(&report, stderr, isatty(STDERR_FILENO));
