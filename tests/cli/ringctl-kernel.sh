@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl kernel on a tree of files: which kernel the boot loaders find, as packages come and go and trials pass or fail.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-build/san/ringctl-hasty}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
+. tests/captured.sh
 cd "$tmp"
 mkdir -p bin boot etc proc/sys/kernel
 # shellcheck disable=SC2016 # for the stand-in
@@ -88,3 +88,22 @@ kernel accept >/dev/null
 rm boot/*-$a
 kernel sync
 is settled $b $b $b
+
+# A trial is passed only in the cluster.
+captured_plan . 1 00000000-0000-4000-8000-000000000001
+printf '%s\n' 'version: 8.4.11 (api:1/proto:86-101)' ' 0: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----' |
+	put proc/drbd
+line sys/class/net/lan0/carrier 1
+comes $c
+restarts
+boots $c ringlet.trial
+! kernel watch 2>/dev/null || fail "it passes outside the cluster"
+boots $b
+is failed $b $b $b
+says 'the node did not join its cluster'
+boots $c ringlet.trial
+line proc/net/unix ' @quorum'
+printf '%s\n' 'Quorum information' 'Quorate:          Yes' 'Membership information' '         1          1 192.0.2.1' |
+	put captured/corosync-quorumtool
+kernel watch >/dev/null
+is settled $c $c $b

@@ -27,6 +27,12 @@ run() { # STATUS OPTION...: what it says has to be standard input
 
 for node in node1 node2; do echo 'Inst linux-image-amd64 [1] (2 Debian:13.3/stable [amd64])' >state/packages.$node; done
 printf '%s\n' 'The following packages have been kept back:' '  shim-signed qemu-utils' '0 upgraded' >state/packages.node3
+echo '{"state": "unknown"}' >state/kernel.node3
+run 1 <<'END'
+node3: error: does not say which kernel it starts; run there: mount /boot; ringctl kernel sync
+END
+rm state/kernel.node3
+
 echo '{"state": "failed", "message": "the kernel 2 did not come up"}' >state/kernel.node1
 run 3 <<'END'
 node1: 1 package: linux-image-amd64

@@ -18,10 +18,18 @@
 /* apt removes old kernels only if it is told to; /boot would fill up. */
 #define UPGRADE "-o APT::Get::AutomaticRemove::Kernels=true full-upgrade"
 
-/* Refuses where the node would lose what makes it one. ringlet-node needs all of that. */
-static int judge(const char *packages, const char *node, struct report *report)
+/*
+ * Refuses where the node would lose what makes it one; ringlet-node needs all of that. And where it has started without
+ * /boot, as it may: a new kernel would lie where no boot loader looks.
+ */
+static int judge(const char *packages, const struct node_kernel *kernel, const char *node, struct report *report)
 {
 	static const char *const needed[] = {"-ringlet-node\n", "-pacemaker\n"};
+	if (!kernel->older && kernel->state == KERNEL_UNKNOWN) {
+		report_error(report, node,
+			     "does not say which kernel it starts; run there: mount /boot; ringctl kernel sync");
+		return 1;
+	}
 	for (size_t i = 0; i < sizeof needed / sizeof *needed; i++)
 		if (strstr(packages, needed[i])) {
 			report_error(report, node,
@@ -46,7 +54,7 @@ int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct
 		if (looked == 0)
 			nodes->kernel[i] = node_kernel_ask(walk->ssh, i + 1);
 		if (looked == 0)
-			looked = judge(nodes->packages[i], walk->ssh->cluster->node[i].name, report);
+			looked = judge(nodes->packages[i], &nodes->kernel[i], walk->ssh->cluster->node[i].name, report);
 		if (looked < 0 || result == 0)
 			result = looked;
 	}
