@@ -143,7 +143,7 @@ void alarm_channels_follow(struct alarm_memory *memory, const struct profile *pr
 /* The message that this channel is to get now; NULL: none. */
 const struct alarm_message *alarm_due(const struct alarm_memory *memory, int channel, int64_t now);
 /* After an attempt to deliver that message, which may be freed here. why it failed; NULL: it has arrived. */
-void alarm_tried(struct alarm_memory *memory, int channel, int64_t now, const char *why);
+void alarm_tried(struct alarm_memory *memory, int number, int64_t now, const char *why);
 /*
  * Plain words in place of a message that a server keeps refusing, perhaps for what it says. Later messages must not
  * overtake it, or an old all-clear could come last. For the caller to free.

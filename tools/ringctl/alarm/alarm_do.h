@@ -61,7 +61,7 @@ void alarm_deliver(const struct alarm_job *job, struct alarm_kept *kept);
 /* Sends the heartbeat, if the profile has one and alarms work. */
 void alarm_beat(const struct alarm_job *job, struct alarm_kept *kept);
 /* ringctl alarm send CHANNEL. An exit status. */
-int alarm_send_for_other(const struct self *self, const char *root, const char *channel);
+int alarm_send_for_other(const struct self *self, const char *root, const char *number);
 
 /* ---- alarm_look.c ---- */
 
