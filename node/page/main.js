@@ -42,6 +42,13 @@ const hands = {
 	open: (/** @type {string} */ name) => guest(name, now, { screen: showScreen, terminal }),
 };
 
+/**
+ * By its full name if this node was reached so: the firm's certificate may have no addresses.
+ * @param {{name: string, address: string}} node
+ */
+const hostOf = node =>
+	location.hostname.startsWith(`${cluster?.self}.`) ? location.hostname.replace(/^[^.]*/, node.name) : node.address;
+
 /** This node does not answer any more, but the others serve the same page. */
 const lost = () =>
 	h(
@@ -50,7 +57,7 @@ const lost = () =>
 		`${cluster?.self ?? 'This node'} does not answer any more. Go on with `,
 		(cluster?.nodes ?? [])
 			.filter(n => !n.self)
-			.map(n => [h('a', { href: `https://${n.address}/` }, n.name), ' '])
+			.map(n => [h('a', { href: `https://${hostOf(n)}/` }, n.name), ' '])
 			.flat(),
 	);
 

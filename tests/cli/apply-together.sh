@@ -101,3 +101,8 @@ run 0 'done; the cluster is in order but for its backups'
 sed -i 's/the last backup of guest a is old/alarms do not arrive by mail/' state/status.node?
 sed -i 's|Europe/Berlin|Europe/Paris|' c.conf
 run 0 'done; the cluster is in order but for its alarms'
+
+# Nor does a certificate near its end.
+sed -i "s/alarms do not arrive by mail/the web interface's certificate is valid only until 2027-01-29/" state/status.node[12]
+sed -i 's|Europe/Paris|Europe/Rome|' c.conf
+run 0 'done; the cluster is in order but for its certificate'

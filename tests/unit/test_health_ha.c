@@ -182,6 +182,25 @@ static void can_lose(const char *expected)
 
 /* --- volumes ---------------------------------------------------------------------------------- */
 
+static void the_certificate_ends(void **state)
+{
+	(void)state;
+	facts.date = 1800000000;
+	facts.certificate_until = facts.date + 14 * 86400L;
+	says("healthy", "");
+	for (int day = 0; day < 2; day++, facts.date += 20 * 86400L) {
+		struct health health;
+		facts.date++;
+		health_judge(&health, &facts);
+		assert_int_equal(health.count, 1);
+		assert_string_equal(health.complaints[0],
+				    "the web interface's certificate is valid only until 2027-01-29; renew its file "
+				    "beside the profile, and run: ringlet apply");
+		assert_int_equal(health.marks[0], COMPLAINT_SHARED);
+		health_free(&health);
+	}
+}
+
 static void in_order(void **state)
 {
 	(void)state;
@@ -755,6 +774,7 @@ int main(void)
 		TEST(noted_by_a_node_that_is_off),
 		TEST(a_newborn_volume),
 		TEST(one_for_all),
+		TEST(the_certificate_ends),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 # A machine without a medium installs itself from a real dnsmasq, which has the lines that ringlet printed: by PXE with a BIOS
 # ("bios"), by PXE with Secure Boot ("uefi"), or by HTTP boot with Secure Boot ("http"). The last one keeps the network first in
 # its boot order, and finds there the medium of a changed profile that allows erasing: it starts its installed system.
+# The first one starts from its disk afterwards.
 # The test runs in a network of its own, which has nothing but the cable to the machine.
 if [ -z "${APART:-}" ]; then
 	unshare -rmnpf --mount-proc ip tuntap add boot mode tap 2>/dev/null || { echo "no name spaces with a tap device here"; exit 77; }
@@ -66,6 +67,10 @@ if [ "$how" = http ]; then
 	[ "$(grep -c '"stage":"partition","state":"done"' "$dir/node2.events")" = 1 ] || fail "it was installed twice"
 fi
 switch_off
-member "$dir/node2-disk1.raw" 3 >"$dir/member.txt"
-grep -q 'Name : .*root' "$dir/member.txt" || fail "no root array: $(cat "$dir/member.txt")"
+if [ "$how" = bios ]; then
+	qemu_options=()
+	machine node2 --medium none --no-lan --firmware bios
+	until_true 900 "it boots from its disk" grep -aqs 'node2 login:' "$dir/node2.console"
+	switch_off
+fi
 rm -rf "$dir" "$dir.conf" "$dir.secrets" "$dir-ca.crt"

@@ -293,7 +293,7 @@ int cmd_apply(int argc, char **argv)
 	int status = option_read(&line, &options, argc, argv);
 	if (status >= 0)
 		return status;
-	status = nodes_reach_open(&reach, options.profile, options.ssh_config);
+	status = nodes_reach_open(&reach, options.profile, options.ssh_config, false);
 	if (status == EXIT_FINE && options.at)
 		nodes_reach_at(&reach, options.at);
 	if (status == EXIT_FINE)

@@ -118,7 +118,7 @@ static bool check_secrets(struct secrets *secrets, struct loaded *loaded, const 
 		report_add(report, lack, path, "%s", why.messages[0].text);
 	report_free(&why);
 	if (!usable)
-		secrets_store_cacert(&secrets->backup_cacert, profile, report);
+		secrets_store_named(secrets, profile, report);
 	if (!usable || secrets_store_look(secrets, profile, report) != 0)
 		return false;
 	secrets_typed_check_ipmi(secrets, profile, SEVERITY_WARNING, path, report);

@@ -79,7 +79,7 @@ int cmd_update(int argc, char **argv)
 	int status = option_read(&line, &options, argc, argv);
 	if (status >= 0)
 		return status;
-	status = nodes_reach_open(&reach, options.profile, options.ssh_config);
+	status = nodes_reach_open(&reach, options.profile, options.ssh_config, true);
 	if (status == EXIT_FINE) {
 		const struct node_walk walk = {&reach.ssh, options.keep_running, options.shut_down};
 		status = say_and_end(&reach.report, update(&walk, &options, &reach.report));

@@ -148,6 +148,8 @@ int cluster_check_servers(const struct profile *profile, struct report *report)
 	check_servers(&check, "dns", &profile->dns);
 	check_servers(&check, "ntp", &profile->ntp);
 	check_proxy(&check);
+	if (profile->certificate_key && !profile->certificate_line)
+		flaw(&check, profile->certificate_key_line, "this key is of no use alone; add 'certificate = FILE'");
 	if (profile->nts && !profile->ntp.refused && (!profile->ntp.count || !profile->ntp.lines[0]))
 		flaw(&check, profile->nts_line,
 		     "Debian's pool of time servers has no NTS; add a server that has it, such as 'ntp = "

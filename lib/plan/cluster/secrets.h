@@ -34,9 +34,12 @@ struct secrets {
 	char *backup_password; /* of the repository: hex digits; NULL: the cluster has no backups */
 	char *backup_keys;     /* what a person wrote for its server: lines of "AWS_ACCESS_KEY_ID=..."; or NULL */
 	char *backup_cacert;   /* PEM text of the file that the profile names; NULL: none */
-	/* Who signs the certificates of the nodes' pages, as PEM text. It may do so only for addresses of the LAN. */
+	/* Who signs the certificates of the nodes' pages, as PEM text. It may do so only for their LAN and names. */
 	char *page_ca_private, *page_ca;
 	char *page_password, *page_hash; /* root's password and its crypt(5), where the profile gives none; or NULL */
+	/* The firm's own certificate with its issuers and its key, as PEM text from the profile's files; or NULL. */
+	char *own_chain, *own_key;
+	int64_t own_until; /* when the first of them expires; seconds since 1970 */
 	/*
 	 * For TLS with the quorum device, as PEM text: the cluster's key, the certificate that the device has issued
 	 * for it, and the device's authority. All three, or all NULL.
@@ -50,6 +53,9 @@ struct secrets {
 
 /* The secrets of the node with this name; NULL: there are none. */
 const struct secrets_node *secrets_of(const struct secrets *secrets, const char *node);
+
+/* May page_ca vouch for NODE.DOMAIN? Only if the profile had that domain when it was made. */
+bool secrets_ca_permits(const struct secrets *secrets, const char *node, const char *domain);
 
 void secrets_free(struct secrets *secrets);
 

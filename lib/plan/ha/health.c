@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/num.h"
 #include "base/text.h"
@@ -476,6 +477,23 @@ static void judge_kernel(struct health *health, const struct kernel_facts *kerne
 	free(news);
 }
 
+/* The words stay the same from day to day, or each day would bring a new alarm. */
+static void judge_certificate(struct health *health, const struct health_facts *facts)
+{
+	char day[16];
+	struct tm tm;
+	time_t until = facts->certificate_until;
+	size_t first = health->count;
+	if (!until || !facts->date || until - facts->date >= CERTIFICATE_NOTICE)
+		return;
+	strftime(day, sizeof day, "%F", gmtime_r(&until, &tm));
+	health_complain(health,
+			HEALTH_CERTIFICATE
+			"is valid only until %s; renew its file beside the profile, and run: ringlet apply",
+			day);
+	health_mark(health, first, COMPLAINT_SHARED);
+}
+
 void health_judge(struct health *health, const struct health_facts *facts)
 {
 	bool spoken[2] = {true, true};
@@ -520,4 +538,5 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	judge_nodes(health, facts);
 	judge_cluster(health, facts);
 	judge_alarms(health, facts);
+	judge_certificate(health, facts);
 }

@@ -26,6 +26,9 @@
 #define FACT_YES 1
 #define FACT_UNKNOWN (-1)
 
+/* Seconds before its end from which people are told. Automatic renewals come sooner. */
+#define CERTIFICATE_NOTICE (14 * 86400L)
+
 struct link_facts {
 	bool there;
 	int carrier;  /* FACT_*; unknown while the port is down */
@@ -70,6 +73,7 @@ struct health_facts {
 	const char *older_said;	  /* `ringctl care`: volumes of which an older copy is in use */
 	const char *updates_said; /* updates that are due */
 	struct kernel_facts kernel;
+	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
 
 	bool corosync; /* it runs */
 	int quorate;   /* FACT_* */
@@ -134,6 +138,7 @@ bool health_needs_backups(const struct profile *profile, const char *guest);
 #define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
 /* A complaint about backups or alarms is no reason to put off work. Judged by its words, which 0.2.0 uses too. */
 bool health_allows_work(const char *complaint);
+#define HEALTH_CERTIFICATE "the web interface's certificate " /* nor is a complaint that begins so */
 
 /*
  * What a kernel on trial has not achieved yet, as a clause in the past tense; NULL: it has passed. This asks less than

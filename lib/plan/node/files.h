@@ -37,6 +37,9 @@ struct file_list {
 /* The hash of root's password, on nodes whose profile gives none; it comes from the secrets. */
 #define FILES_PASSWORD "/etc/ringlet/root-password"
 
+/* When the firm's own certificate for the web interface expires, in seconds since 1970. */
+#define FILES_CERTIFICATE_UNTIL "/etc/ringlet/page/own.until"
+
 /* For how many seconds the installer ran. It writes that to the node, whose first start takes it away. */
 #define INSTALLER_SECONDS "/var/lib/ringlet/installer-seconds"
 

@@ -5,17 +5,32 @@
  */
 #include "plan/node/files_parts.h"
 
-/* As openssl wants to have them. */
+#include <stdlib.h>
+
+/* As openssl wants to have them. A name that the authority may not sign would spoil the whole certificate. */
 static void names(const struct files_job *job)
 {
 	struct text text = TEXT_NULL;
 	char address[IPV4_TEXT];
 	uint32_t shared = job->cluster->profile->address;
+	const char *domain = job->cluster->profile->domain;
+	if (domain && (!job->secrets || secrets_ca_permits(job->secrets, job->node->name, domain)))
+		text_add(&text, "DNS:%s.%s,", job->node->name, domain);
 	text_add(&text, "IP:%s,", ipv4_format(job->node->address, address));
 	if (shared)
 		text_add(&text, "IP:%s,", ipv4_format(shared, address));
 	text_add(&text, "IP:127.0.0.1\n");
 	file_add(job, "/etc/ringlet/page/names", 0644, SHOWN, &text);
+}
+
+static void own_certificate(const struct files_job *job)
+{
+	const struct secrets *secrets = job->secrets;
+	char *until = secrets ? xasprintf("%lld", (long long)secrets->own_until) : NULL;
+	file_add_secret(job, "/etc/ringlet/page/own.crt", 0644, SECRET, secrets ? secrets->own_chain : NULL);
+	file_add_secret(job, "/etc/ringlet/page/own.key", 0600, SECRET, secrets ? secrets->own_key : NULL);
+	file_add_secret(job, FILES_CERTIFICATE_UNTIL, 0644, SHOWN, until);
+	free(until);
 }
 
 void files_page(const struct files_job *job)
@@ -24,6 +39,8 @@ void files_page(const struct files_job *job)
 	file_add_secret(job, "/etc/ringlet/page/ca.crt", 0644, SHOWN, secrets ? secrets->page_ca : NULL);
 	file_add_secret(job, "/etc/ringlet/page/ca.key", 0600, SECRET, secrets ? secrets->page_ca_private : NULL);
 	names(job);
+	if (job->cluster->profile->certificate)
+		own_certificate(job);
 	if (!job->cluster->profile->root_password_hash)
 		file_add_secret(job, FILES_PASSWORD, 0600, SECRET, secrets ? secrets->page_hash : NULL);
 }

@@ -116,7 +116,9 @@ struct profile {
 	int proxy_line;
 	char *proxy_user; /* its password is in the secrets; NULL: the proxy wants none */
 	int proxy_user_line;
-	struct profile_list no_proxy; /* reached directly, as the LAN is; default: the domain */
+	struct profile_list no_proxy;	     /* reached directly, as the LAN is; default: the domain */
+	char *certificate, *certificate_key; /* files for the web interface, from the profile's folder; or NULL */
+	int certificate_line, certificate_key_line;
 	char *timezone;
 	int timezone_line;
 	struct profile_list ssh_keys; /* lines of authorized_keys */

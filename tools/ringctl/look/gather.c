@@ -17,6 +17,7 @@
 #include "disk/probe_disk.h"
 #include "disk_look.h"
 #include "plan/disk/node_ids.h"
+#include "plan/node/files.h"
 #include "plan/ring/port_text.h"
 #include "sys/blocks.h"
 #include "sys/clock.h"
@@ -227,6 +228,13 @@ static void gather_said(struct health_facts *facts, const char *root)
 	facts->updates_said = said(&updates, root, GATHER_UPDATES);
 }
 
+static void gather_certificate(struct health_facts *facts, const char *root)
+{
+	char *text = NULL;
+	facts->certificate_until = said(&text, root, FILES_CERTIFICATE_UNTIL) ? strtoll(text, NULL, 10) : 0;
+	free(text);
+}
+
 void gather_volumes(struct health_facts *facts, const char *root)
 {
 	facts->drbd_loaded = probe_drbd(root, facts->volume, 2) != 1;
@@ -240,6 +248,7 @@ void gather_local(struct health_facts *facts, const char *root)
 	gather_arrays(facts, root);
 	gather_disks(facts, root);
 	gather_said(facts, root);
+	gather_certificate(facts, root);
 	kernel_look(&facts->kernel, root);
 	gather_volumes(facts, root);
 	probe_watchdog(root, &facts->ha);

@@ -27,6 +27,7 @@ static struct heard {
 	bool begun;		       /* nodes_ready() has heard it */
 	struct argv accepted;	       /* its complaints then, if the work was forced */
 	bool lasting, backups, alarms; /* its last answer had one of those, or one about backups or alarms */
+	bool certificate;
 } heard[NODES_MAX];
 
 static bool is_accepted(const struct heard *node, const char *complaint)
@@ -37,12 +38,13 @@ static bool is_accepted(const struct heard *node, const char *complaint)
 	return false;
 }
 
-/* Takes the first complaint that is a reason to wait. Backups and alarms are none: the change may mend them. */
+/* Takes the first complaint that is a reason to wait. Backups, alarms and certificate are none: the change
+ * may mend them. */
 static void take_complaint(struct node_health *state, struct heard *node, struct json_object *status, bool accept)
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
 	const char *first = NULL;
-	node->lasting = node->backups = node->alarms = false;
+	node->lasting = node->backups = node->alarms = node->certificate = false;
 	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
 		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
 		if (!text)
@@ -51,6 +53,8 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 			argv_add(&node->accepted, "%s", text);
 		if (starts_with(text, HEALTH_ALARMS_FAIL))
 			node->alarms = true;
+		else if (starts_with(text, HEALTH_CERTIFICATE))
+			node->certificate = true;
 		else if (health_allows_work(text))
 			node->backups = true;
 		else if (is_accepted(node, text))
@@ -58,19 +62,23 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 		else if (!first)
 			first = text;
 	}
-	state->healthy = is_true(status, "healthy") || ((node->backups || node->alarms || node->lasting) && !first);
+	state->healthy = is_true(status, "healthy") ||
+			 ((node->backups || node->alarms || node->certificate || node->lasting) && !first);
 	state->complaint = xstrdup(first ? first : "");
 }
 
 const char *node_health_done(void)
 {
-	bool backups = false, alarms = false;
+	bool backups = false, alarms = false, certificate = false;
 	for (int i = 0; i < NODES_MAX; i++) {
 		if (heard[i].lasting)
 			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
 		backups = backups || heard[i].backups;
 		alarms = alarms || heard[i].alarms;
+		certificate = certificate || heard[i].certificate;
 	}
+	if (certificate && !alarms && !backups)
+		return "done; the cluster is in order but for its certificate; for details: ringctl status";
 	if (alarms)
 		return backups ? "done; the cluster is in order but for backups and alarms; for details: ringctl status"
 			       : "done; the cluster is in order but for its alarms; for details: ringctl status";

@@ -23,13 +23,13 @@ static int find_keys(const struct nodes_reach *reach, const char *path, struct r
 }
 
 /* The second look finds passwords that the profile needs now, and a person has to enter. */
-static int get_secrets(struct nodes_reach *reach)
+static int get_secrets(struct nodes_reach *reach, bool only_login)
 {
 	const struct profile *profile = &reach->loaded.profile;
 	char *path = secrets_store_path(profile);
 	struct report first = REPORT_NULL; /* the second look repeats its warnings */
 	int result = secrets_store_look(&reach->secrets, profile, &first);
-	for (size_t i = 0; result != 0 && i < first.count; i++)
+	for (size_t i = 0; (result != 0 || only_login) && i < first.count; i++)
 		report_add(&reach->report, first.messages[i].severity, first.messages[i].where, "%s",
 			   first.messages[i].text);
 	report_free(&first);
@@ -38,7 +38,7 @@ static int get_secrets(struct nodes_reach *reach)
 			     "is missing; only with the secrets that made the media can the cluster be reached");
 	if (result == 0)
 		result = find_keys(reach, path, &reach->report);
-	if (result == 0) {
+	if (result == 0 && !only_login) {
 		secrets_free(&reach->secrets);
 		result = secrets_store_get(&reach->secrets, profile, &reach->report);
 	}
@@ -73,14 +73,19 @@ int nodes_reach_turn(struct nodes_reach *reach)
 	return node_ssh_open(&reach->ssh, &reach->loaded.cluster, &reach->secrets, config, &reach->report);
 }
 
-int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config)
+int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login)
 {
 	struct report said_before = REPORT_NULL;
 	*reach = (struct nodes_reach){0};
 	int status = load_or_say(&reach->loaded, profile, CLUSTER_ID_NONE);
 	if (status != EXIT_FINE)
 		return status;
-	int result = get_secrets(reach);
+	if (only_login) { /* so these files are not read */
+		free(reach->loaded.profile.certificate);
+		free(reach->loaded.profile.backup_cacert);
+		reach->loaded.profile.certificate = reach->loaded.profile.backup_cacert = NULL;
+	}
+	int result = get_secrets(reach, only_login);
 	if (result == 0)
 		result = cluster_plan(&reach->loaded.cluster, &reach->loaded.profile, reach->secrets.cluster_id,
 				      &said_before);

@@ -19,9 +19,9 @@ struct nodes_reach {
 
 /*
  * Asks no node yet. ssh_config: as in node_ssh.h. Returns EXIT_FINE, or another status after printing why. Close it in
- * any case.
+ * any case. only_login: no file of the nodes will be written, so what only those need may be wrong or missing.
  */
-int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config);
+int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login);
 
 /*
  * The profile has new addresses for the nodes, and one of them has this one. It knows those of the others. Nodes that

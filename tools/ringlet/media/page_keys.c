@@ -18,16 +18,21 @@
 
 /*
  * People tell their browsers to trust this authority, and each node has its key. So it can only vouch for private
- * addresses and those of the cluster's own network, and for no name at all.
+ * addresses, those of the cluster's own network, and the nodes' full names: not for the rest of the firm's domain.
  */
 static char *limits_of(const struct profile *profile)
 {
 	char network[IPV4_TEXT], mask[IPV4_TEXT];
-	return xasprintf("nameConstraints=critical,permitted;DNS:invalid,permitted;IP:127.0.0.0/255.0.0.0,"
-			 "permitted;IP:10.0.0.0/255.0.0.0,permitted;IP:172.16.0.0/255.240.0.0,"
-			 "permitted;IP:192.168.0.0/255.255.0.0,permitted;IP:%s/%s",
-			 ipv4_format(profile->network.address & ipv4_net_mask(profile->network.prefix), network),
-			 ipv4_format(ipv4_net_mask(profile->network.prefix), mask));
+	struct text text = TEXT_NULL;
+	text_add(&text,
+		 "nameConstraints=critical,permitted;DNS:invalid,permitted;IP:127.0.0.0/255.0.0.0,"
+		 "permitted;IP:10.0.0.0/255.0.0.0,permitted;IP:172.16.0.0/255.240.0.0,"
+		 "permitted;IP:192.168.0.0/255.255.0.0,permitted;IP:%s/%s",
+		 ipv4_format(profile->network.address & ipv4_net_mask(profile->network.prefix), network),
+		 ipv4_format(ipv4_net_mask(profile->network.prefix), mask));
+	for (int i = 0; profile->domain && i < profile->node_count; i++)
+		text_add(&text, ",permitted;DNS:%s.%s", profile->nodes[i].name, profile->domain);
+	return text_take(&text);
 }
 
 /* The key comes through a pipe, so it never lies on a disk by itself. */
@@ -117,6 +122,13 @@ void page_ca_show(const struct secrets *secrets, const struct profile *profile, 
 	    publish(path, secrets->page_ca, strlen(secrets->page_ca), 0644, &failed) < 0)
 		report_warning(report, path,
 			       "cannot be written, so browsers will not know the certificates of the web interface");
+	if (profile->domain && !profile->certificate &&
+	    !secrets_ca_permits(secrets, profile->nodes[0].name, profile->domain))
+		profile_say(
+			profile, report, SEVERITY_WARNING, profile->domain_line,
+			"%s is older than this domain, so browsers accept the nodes only by address; for a new one, "
+			"run: ringlet apply %s --new-secrets --only page",
+			path, profile->path);
 	report_free(&failed);
 	free(old);
 	free(path);
@@ -126,13 +138,18 @@ void page_say(const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
 	char address[IPV4_TEXT], *secrets = secrets_store_path(profile), *ca = ca_path(profile);
-	printf("\nEach node serves the cluster's web interface: https://%s/\n",
-	       ipv4_format(cluster->node[0].address, address));
+	if (profile->certificate && profile->domain)
+		printf("\nEach node serves the cluster's web interface: https://%s.%s/\n", cluster->node[0].name,
+		       profile->domain);
+	else
+		printf("\nEach node serves the cluster's web interface: https://%s/\n",
+		       ipv4_format(cluster->node[0].address, address));
 	if (profile->root_password_hash)
 		printf("  log in      as root, with the password of the profile\n");
 	else
 		printf("  log in      as root, with the password below [page] in %s\n", secrets);
-	printf("  no warning  once you have imported %s into the browser, as an authority\n", ca);
+	if (!profile->certificate)
+		printf("  no warning  once you have imported %s into the browser, as an authority\n", ca);
 	free(ca);
 	free(secrets);
 }

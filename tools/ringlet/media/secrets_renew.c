@@ -91,6 +91,11 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 		keep(&next->proxy_password, old->proxy_password);
 	if (old->backup_cacert)
 		keep(&next->backup_cacert, old->backup_cacert);
+	if (old->own_chain) {
+		keep(&next->own_chain, old->own_chain);
+		keep(&next->own_key, old->own_key);
+		next->own_until = old->own_until;
+	}
 	keep(&next->backup_keys, old->backup_keys ? old->backup_keys : "");
 	return result;
 }

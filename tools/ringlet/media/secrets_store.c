@@ -11,6 +11,7 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
+#include "page_certificate.h"
 #include "page_keys.h"
 #include "ringlet/load.h"
 #include "secrets_make.h"
@@ -156,7 +157,7 @@ static char *certificates_in(const char *pem)
 	return text.s;
 }
 
-int secrets_store_cacert(char **pem, const struct profile *profile, struct report *report)
+static int read_cacert(char **pem, const struct profile *profile, struct report *report)
 {
 	const char *name = profile->backup_cacert;
 	if (!name)
@@ -177,6 +178,11 @@ int secrets_store_cacert(char **pem, const struct profile *profile, struct repor
 	free(path);
 	free(folder);
 	return !*pem;
+}
+
+int secrets_store_named(struct secrets *secrets, const struct profile *profile, struct report *report)
+{
+	return read_cacert(&secrets->backup_cacert, profile, report) | page_certificate_read(secrets, profile, report);
 }
 
 static int get(struct secrets *secrets, const struct profile *profile, const char *invented, struct report *report)
@@ -206,7 +212,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 			 secrets_typed_check_proxy(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_backup(secrets, profile, SEVERITY_WARNING, path, report) |
 			 need_certificate(secrets, profile, path, report) |
-			 secrets_store_cacert(&secrets->backup_cacert, profile, report);
+			 secrets_store_named(secrets, profile, report);
 	secret_forget(text);
 	if (lock >= 0)
 		close(lock);
@@ -258,7 +264,7 @@ int secrets_store_read(struct secrets *secrets, const char *path, const struct p
 	if (result == 0)
 		result = secrets_text_read(secrets, text, profile, path, report);
 	if (result == 0)
-		result = secrets_store_cacert(&secrets->backup_cacert, profile, report);
+		result = secrets_store_named(secrets, profile, report);
 	secret_forget(text);
 	return result;
 }

@@ -34,8 +34,8 @@ int secrets_store_look(struct secrets *secrets, const struct profile *profile, s
 /* True if the file is there, and its owner and mode are right. The report says why not, unless there is none. */
 bool secrets_store_usable(const struct profile *profile, struct report *report);
 
-/* Reads the profile's cacert, if it has one, as the functions above do. 0; 1 with a report. */
-int secrets_store_cacert(char **pem, const struct profile *profile, struct report *report);
+/* Reads the certificates that the profile names, as the functions above do. 0; 1 with a report. */
+int secrets_store_named(struct secrets *secrets, const struct profile *profile, struct report *report);
 
 /* Like secrets_store_look() for another file of that format. */
 int secrets_store_read(struct secrets *secrets, const char *path, const struct profile *profile, struct report *report);

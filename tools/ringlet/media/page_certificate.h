@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PAGE_CERTIFICATE_H
+#define RINGLET_PAGE_CERTIFICATE_H
+
+/*
+ * The firm's own certificate for the web interface. It stays in the files that the profile names, and is read at each
+ * run. A node's web server does not start with a wrong one, so openssl judges it here.
+ */
+
+#include "base/report.h"
+#include "plan/cluster/secrets.h"
+
+/* Fills the own_ fields of the secrets, if the profile names a certificate. 0; 1: refused, with a report. */
+int page_certificate_read(struct secrets *secrets, const struct profile *profile, struct report *report);
+
+#endif
