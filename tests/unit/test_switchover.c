@@ -585,6 +585,7 @@ static void apply(struct left *left, const struct switchover_step *s)
 	case SWITCHOVER_SETTLE:
 	case SWITCHOVER_POWEROFF:
 	case SWITCHOVER_REBOOT:
+	case SWITCHOVER_LAST:
 		break;
 	}
 }
