@@ -16,7 +16,7 @@ $1 < since { next }
 /pacemaker-(controld|attrd|based).*(is now lost|is now member)/ { tell("detect", substr($0, index($0, "]: ") + 3)) }
 /kernel: drbd.*(fence-peer|susp|role\(|conn\( Connected -> )/ { tell("promote", substr($0, index($0, "kernel: ") + 8)) }
 /ringctl.*(fence|fencing constraint|claim)/ { tell("promote", substr($0, index($0, "]: ") + 3)) }
-/kernel: EXT4-fs \(drbd[0-9]+\): mounted/ { tell("mount", substr($0, index($0, "kernel: ") + 8, 60)) }
+/kernel: (EXT4-fs|XFS) \(drbd[0-9]+\): (mounted|Ending)/ { tell("mount", substr($0, index($0, "kernel: ") + 8, 60)) }
 /pacemaker-controld.*(Initiating|Requesting local execution of) / { tell("order", substr($0, index($0, "]: ") + 3, 100)) }
 /pacemaker-controld.*Result of / { tell("result", substr($0, index($0, "]: ") + 3, 110)) }
 /systemd-machined.*New machine|systemd.*Started.*Virtual Machine/ { tell("start", substr($0, index($0, "]: ") + 3, 80)) }

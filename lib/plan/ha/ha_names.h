@@ -82,6 +82,7 @@
 #define XFS_GUARD "/usr/lib/ringlet/keep-xfs"
 
 /* --- files on a volume ---------------------------------------------------------------------- */
+#define WHY_EXT4 ".why-ext4"	       /* why a volume that this release made has no XFS; a clause */
 #define GUESTS_FOLDER "/srv/%s/guests" /* rK; in it a folder per guest, of the guest's name, with: */
 #define GUEST_DOMAIN "domain.xml"      /* libvirt's definition */
 #define GUEST_SETTINGS "guest.conf"    /* Ringlet's settings: autostart, protected (docs/reference/formats.md) */

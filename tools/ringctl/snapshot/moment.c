@@ -14,8 +14,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "copy.h"
 #include "plan/backup/backup_names.h"
+#include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
 #include "ringctl/backup/cut.h"
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_health.h"
@@ -51,6 +54,18 @@ static bool is_plain(const struct backup_facts *facts, const struct backup_file 
 	       !backup_leaves_out(file->name);
 }
 
+static int refuse_on_ext4(const struct take *take, struct report *report)
+{
+	char *path = xasprintf("%s" VOLUME_FOLDER "/" WHY_EXT4, take->make->site->root, take->source.volume);
+	char *why = read_file(path, NULL, 200);
+	report_error(report, take->source.facts.guest,
+		     "runs on %s, which has ext4 because %s. There a %s is a plain copy; stop the guest first",
+		     take->source.volume, why ? why : "an older release made it", take->what);
+	free(why);
+	free(path);
+	return -1;
+}
+
 static int judge(const struct take *take, struct report *report)
 {
 	const struct backup_facts *facts = &take->source.facts;
@@ -58,9 +73,7 @@ static int judge(const struct take *take, struct report *report)
 	if (facts->away)
 		return report_error(report, facts->guest, "is moving to another node; try again afterwards");
 	if (facts->running && !blocks_are_xfs(facts->folder))
-		return report_error(report, facts->guest,
-				    "runs on %s, which has ext4, so a %s is a plain copy; stop the guest first",
-				    take->source.volume, take->what);
+		return refuse_on_ext4(take, report);
 	if (guest_health_paused(take->make->site, take->make->volume, facts->guest))
 		return report_error(report, facts->guest, "is paused; resume or stop it first");
 	for (const struct backup_file *file = facts->file; file && file < facts->file + facts->files; file++)

@@ -88,14 +88,12 @@ void volume_work_init(struct volume_work *work, const struct health_facts *facts
 	volume_fs_id(work->fs_uuid, cluster, plan->name);
 }
 
-int volume_load_module(void)
+int volume_load_module(const char *name)
 {
-	if (access("/proc/drbd", F_OK) == 0)
-		return 0;
-	struct run r = {.argv = RUN_ARGV("modprobe", "drbd")};
+	struct run r = {.argv = RUN_ARGV("modprobe", name)};
 	int result = run(&r);
 	if (result < 0)
-		fprintf(stderr, "cannot load the drbd module: %s\n", r.reason);
+		fprintf(stderr, "cannot load the %s module: %s\n", name, r.reason);
 	run_free(&r);
 	return result;
 }
@@ -255,11 +253,12 @@ static int declare(struct volume_work *work)
 
 #define CONTENT "/run/ringlet/newborn" /* what is in a newborn volume */
 
-/* Part of the file system from its first moment, so that no power cut can separate the two. */
-static int mark_restore(void)
+/* Part of the file system from its first moment, so that no power cut can separate the two. text NULL: no such file. */
+static int put_content(const char *path, const char *text)
 {
 	struct report report = REPORT_NULL;
-	int result = publish_with_folders(CONTENT "/" RESTORE_MARK, "", 0, 0644, &report);
+	unlink(path);
+	int result = text ? publish_with_folders(path, text, strlen(text), 0644, &report) : 0;
 	chmod(CONTENT, 0755); /* mkfs may give the volume the same mode */
 	report_print(&report, stderr, false);
 	report_free(&report);
@@ -294,15 +293,15 @@ static int make_xfs(struct volume_work *work)
  * The kernel initialises the rest of an ext4 while the volume is in use. No discards: DRBD would send them round the
  * ring, for a disk that is blank anyway.
  */
-int volume_make_file_system(struct volume_work *work, bool xfs)
+int volume_make_file_system(struct volume_work *work, const char *why_ext4)
 {
-	if (work->restores && mark_restore() < 0)
+	if (put_content(CONTENT "/" RESTORE_MARK, work->restores ? "" : NULL) < 0 ||
+	    put_content(CONTENT "/" WHY_EXT4, why_ext4) < 0)
 		return -1;
-	if (xfs)
+	if (!why_ext4)
 		return make_xfs(work);
 	return command(work, RUN_ARGV("mkfs.ext4", "-q", "-m", "1", "-L", work->name, "-U", work->fs_uuid, "-E",
-				      "lazy_itable_init=1,lazy_journal_init=1,nodiscard", work->device,
-				      work->restores ? "-d" : NULL, CONTENT));
+				      "lazy_itable_init=1,lazy_journal_init=1,nodiscard", "-d", CONTENT, work->device));
 }
 
 bool volume_fits_xfs(const struct volume_work *work)

@@ -27,8 +27,8 @@ struct volume_work {
 
 void volume_work_init(struct volume_work *work, const struct health_facts *facts, int minor);
 
-/* Loads the drbd module if necessary. 0; -1: failed, and printed why. */
-int volume_load_module(void);
+/* Loads a kernel module. 0; -1: failed, and printed why. */
+int volume_load_module(const char *name);
 
 /* If the last verdict asked for it, adds to the facts whether our half is newborn. */
 void volume_know(struct volume_work *work, struct volume_facts *facts);
@@ -47,9 +47,12 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up);
  */
 bool volume_do(struct volume_work *work, enum volume_step step);
 
-/* Makes the file system, with a UUID derived from the cluster's id. 0; -1: failed, and printed why. */
-int volume_make_file_system(struct volume_work *work, bool xfs);
-/* It is large enough for that. */
+/*
+ * Makes the file system, with a UUID derived from the cluster's id: XFS, unless a reason for ext4 is given, which the
+ * volume then keeps. 0; -1: failed, and printed why.
+ */
+int volume_make_file_system(struct volume_work *work, const char *why_ext4);
+/* It is large enough for XFS. */
 bool volume_fits_xfs(const struct volume_work *work);
 /* True: its birth was begun on this node, and its file system is not made yet. */
 bool volume_is_being_born(const char *root, const char *name);

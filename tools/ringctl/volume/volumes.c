@@ -23,7 +23,7 @@
 #include "fence_peer_handler.h"
 
 #define PACEMAKER_SOCKET "crmd" /* its controller listens on this socket */
-#define PEER_PATIENCE 30	/* seconds; twice as many are half of what Pacemaker allows for a mount */
+#define PEER_PATIENCE 60	/* seconds: half of what Pacemaker allows for a mount */
 
 /* Seconds until the next look: few while things are about to happen, more later. */
 static double patience(unsigned round)
@@ -74,7 +74,7 @@ static int start(const struct self *self, const char *unused)
 	struct volume_work work[2];
 	bool rest[2] = {false, false};
 
-	if (volume_load_module() < 0)
+	if (access("/proc/drbd", F_OK) < 0 && volume_load_module("drbd") < 0)
 		return EXIT_TROUBLE;
 	health_facts_init(&facts, &self->cluster, self->node);
 	for (int minor = 0; minor < 2; minor++)
@@ -85,6 +85,7 @@ static int start(const struct self *self, const char *unused)
 		if (!rest[0] || !rest[1])
 			clock_pause(patience(round));
 	}
+	volume_load_module("xfs"); /* is large, and a failover should not wait for it */
 	return EXIT_FINE;
 }
 
@@ -146,23 +147,36 @@ static int minor_of(const struct health_facts *facts, const char *name)
 	return -1;
 }
 
-/* An older release cannot mount XFS, and neither, perhaps, can a node that does not answer. */
-static bool gets_xfs(const struct self *self, const struct volume_work *work, const char *peer)
+/*
+ * Why the volume cannot get XFS, to be freed; NULL: it can. An older release cannot mount it, and neither, perhaps, can
+ * a node that does not answer. At a first boot its sshd may still be starting.
+ */
+static char *against_xfs(const struct self *self, const struct volume_work *work, const char *peer)
 {
 	struct await wait = await_begin(PEER_PATIENCE, 1);
 	int status;
 	if (!volume_fits_xfs(work))
-		return false;
+		return xstrdup("it is too small for XFS");
 	do {
-		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = PEER_PATIENCE};
+		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = wait.end - clock_now() + 5};
 		node_run(self, cluster_find(&self->cluster, peer)->number, &r);
 		status = r.status;
 		run_free(&r);
 	} while (status != 0 && status != 1 && await_more(&wait));
-	if (status != 0)
-		syslog(LOG_WARNING, "%s gets ext4, because %s %s", work->name, peer,
-		       status == 1 ? "has an older release" : "does not answer by ssh");
-	return status == 0;
+	if (status == 0)
+		return NULL;
+	return xasprintf("%s %s when it was made", peer,
+			 status == 1 ? "had an older release" : "did not answer by ssh");
+}
+
+static int make_file_system(const struct self *self, struct volume_work *work, const char *peer)
+{
+	char *why = against_xfs(self, work, peer);
+	if (why)
+		syslog(LOG_WARNING, "%s has ext4, because %s", work->name, why);
+	const int result = volume_make_file_system(work, why);
+	free(why);
+	return result;
 }
 
 /* Looks at the volume and decides; does so a second time after making the file system. */
@@ -183,8 +197,7 @@ static int prepare(const struct self *self, const char *name)
 		health_volume(&v, &facts, minor);
 		volume_know_content(&work, &v);
 		volume_judge_content(&verdict, &v);
-		if (verdict.step == VOLUME_MKFS &&
-		    (tries > 0 || volume_make_file_system(&work, gets_xfs(self, &work, v.peer)) < 0))
+		if (verdict.step == VOLUME_MKFS && (tries > 0 || make_file_system(self, &work, v.peer) < 0))
 			return EXIT_TROUBLE;
 	}
 	if (verdict.step != VOLUME_REST) {
