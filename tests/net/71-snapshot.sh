@@ -70,7 +70,148 @@ new_web() {
 	fallocate -l 64M $guests/web/disk2.raw
 }
 is_old() { cmp -s was "$1/disk2.raw"; }
-is_full() {
+is_full() { (($(stat -c %b "$1") * 512 >= $(stat -c %s "$1"))); }
+snapshots=/srv/r1/snapshots
+
+# Beside an older release.
+ext4() {
+	born 1 ext4
+	new_web
+	start web
+	guest 1 'has ext4 because node. had an older release when it was made. There a snapshot is a plain copy; stop the guest first' snapshot web one
+	virsh -q destroy web
+	guest 0 '^web has the snapshot one$' snapshot web one
+	guest 0 '"live": false.*"state": "stopped"' snapshots web --json
+	start web
+	write 7 '0 16M'
+	guest 0 'web is rolled back to one$' rollback web one --yes
+	is_old $guests/web && is_full $guests/web/disk2.raw || fail "it is not as it was"
+	runs_on
+	virsh -q destroy web
+	guest 0 'deleted' remove web --yes
+	[ ! -e $snapshots/web ] || fail "a new guest would inherit its snapshots"
+	agent stop
+	wipefs -aq /dev/drbd0
+}
+
+# The first try is cut off behind mkfs. A volume that is finished is never made again.
+birth() {
+	echo 0 >neighbour
+	touch /var/lib/ringlet/births/r1
+	play xfs_db <<<'exit 1'
+	! agent start 2>/dev/null || fail "an unfinished file system is mounted"
+	rm bin/xfs_db
+	born 0 xfs
+	new_web
+	agent stop
+	touch /var/lib/ringlet/births/r1
+	agent start && agent monitor && is_old $guests/web || fail "it is not found again"
+	xfs_io -x -c shutdown /srv/r1
+	! agent monitor 2>/dev/null || fail "a file system that has stopped counts as running"
+	agent stop && agent start || fail "it is not mounted again"
+}
+
+downgrade() {
+	package() { # DEPENDS
+		printf '%s\n' 'Package: ringlet-node' 'Version: 1' 'Architecture: all' 'Maintainer: x' 'Description: x' "Depends: $1" |
+			put deb/DEBIAN/control
+		dpkg-deb --build deb ringlet-node.deb >/dev/null
+		echo /t/ringlet-node.deb
+	}
+	! package mdadm | ./keep-xfs 2>/dev/null || fail "a release without XFS is let in"
+	package 'mdadm, xfsprogs' | ./keep-xfs && echo /t/less.deb | ./keep-xfs || fail "too much is refused"
+}
+
+running() {
+	start web
+	touch $guests/web/web.state
+	guest 0 '^web has the snapshot one \(crash-consistent; paused for' snapshot web one
+	rm $guests/web/web.state
+	runs_on
+	guest 1 "already has a snapshot 'one'" snapshot web one
+	guest 1 "a snapshot's name has up to 40" snapshot web ../x --delete
+	guest 1 "has no snapshot 'two'" rollback web two --yes
+	guest 1 'not confirmed' rollback web one
+	write 7 '4M 16M'
+	is_old $snapshots/web/one && ! is_old $guests/web || fail "the snapshot is of another moment"
+	guest 0 '"snapshot": "[0-9-]{17}", *"state": "running"' snapshot web --json
+	define web disk1.raw disk2.raw disk3.raw
+	truncate -s 1M $guests/web/disk3.raw
+	guest 0 '"live": true.*"name": "one".*"added": \[ *"disk3.raw"' snapshots web --json
+	guest 1 'got disk3.raw after this snapshot' rollback web one --yes
+	ringctl guest rollback web one --yes --force --json 2>/dev/null | tr -d '\n' | grep -qx '{.*"running": true}' || fail "no JSON"
+	is_old $guests/web && is_full $guests/web/disk2.raw || fail "it is not as it was"
+	[ "$(cd $guests/web && echo *)" = 'disk1.raw disk2.raw domain.xml guest.conf' ] || fail "it has $(ls $guests/web)"
+	runs_on
+	echo node3 >$guests/web/away
+	guest 1 'is moving to another node' snapshot web
+	guest 1 'is moving to another node' rollback web one --yes
+	rm $guests/web/away
+	virsh -q suspend web
+	guest 1 'is paused' snapshot web
+	virsh -q resume web
+}
+
+# With UEFI, a TPM and a seed.
+clone() {
+	ip link add br0 type bridge
+	mkdir -p /dev/net /var/lib/swtpm-localca /var/log/swtpm/libvirt/qemu
+	mknod /dev/net/tun c 10 200
+	play swtpm_setup <<<'case $* in *--print*) exec /usr/bin/swtpm_setup "$@" ;; esac' # its keys take long
+	guest 0 '' create old --memory 64M --disk 8M --firmware uefi --tpm --emulate --headless --no-wait \
+		--password-hash "$(openssl passwd -6 word)"
+	[ -e /run/libvirt/qemu/old.pid ] || start old
+	guest 0 '^new is a clone of old \(crash' clone old new
+	start new
+	runs_on old
+	runs_on new
+	[ "$(virsh domuuid old)" != "$(virsh domuuid new)" ] || fail "one UUID"
+	local mac
+	mac=$(virsh -q domiflist new | awk 'NF { print $NF }')
+	! virsh dumpxml new | grep guests/old && ! virsh domiflist old | grep "$mac" || fail "it has something of the original"
+	[ "$(grep -acE "^(local-)?hostname: new$|macaddress: '$mac'|instance-id: $(virsh domuuid new)|hashed_passwd" \
+		$guests/new/seed.iso)" = 5 ] || fail "its seed: $(strings $guests/new/seed.iso)"
+	grep -q 'autostart *= no' $guests/new/guest.conf || fail "it would start by itself"
+	guest 0 '' snapshot old one
+	virsh -q destroy old
+	virsh -q destroy new
+	echo changed | tee $guests/old/nvram.fd >$guests/old/tpm/tpm2-00.permall
+	guest 0 'and stays off' rollback old one --yes
+	diff -r -x snapshot.json -x guest.conf $snapshots/old/one $guests/old || fail "firmware or TPM are not back"
+	guest 0 '^third is a clone of old' clone old third --snapshot one
+	guest 1 'already exists' clone old web
+	rm -r $guests/{old,new,third} $snapshots/old
+}
+
+# The process that has paused the guest, and then all of them.
+killed() {
+	paused_snapshot() {
+		head -c 900k /dev/zero >small
+		mkdir $guests/web/many && tee $guests/web/many/{1..100} <small >/dev/null
+		ringctl guest snapshot web cut >out 2>&1 &
+		command=$!
+		until [ -e $guests/.web.new/many ]; do :; done
+		worker=$(pgrep --parent $command)
+		pkill -STOP --parent "$worker"
+		[ "$(virsh domstate web)" = paused ] || fail "too late: $(cat out)"
+	}
+	nothing_happened() {
+		wait "$command" 2>/dev/null && fail "it is said to be done"
+		[ ! -e $snapshots/web/cut ] || fail "a part counts"
+		rm -rf $guests/web/many $guests/.web.new
+	}
+	paused_snapshot
+	kill -KILL "$worker"
+	nothing_happened
+	runs_on
+	paused_snapshot
+	kill -KILL "$command" "$worker"
+	nothing_happened
+	ringctl backup end r1 # as before a stop, or ringctl care
+	runs_on
+}
+
+full() {
 	leave() { sync -f /srv/r1 && fallocate -l $(($(stat -f -c '%a * %S' /srv/r1) - ($1 << 20))) "/srv/r1/fill$1"; } # MiB
 	write 8 '0 64M'
 	virsh -q destroy web
