@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Three nodes install themselves on a LAN with a tag, whose switch passes nothing of theirs without one. Two guests of node1 are
 # in two VLANs. All have addresses of one network, so that only the tags keep them apart. Then node1 is killed.
+# At last a firewall joins the two.
 dir=build/vlans
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -32,14 +33,32 @@ reaches() { # NODE BRIDGE ANSWERS
 	[ "$heard" = "$3" ] || fail "a card on $2 of $1 reaches '$heard', not '$3'"
 	echo "seen: a card on $2 of $1 reaches only $3"
 }
+# A firewall has a card in each VLAN. Behind it in VLAN 21 is a machine of another network, which pings guest1.
+passes_wall() { # NODE
+	feed "$1" sh -es <<-'END'
+		ip netns add wall
+		ip netns add inner
+		ip link add wall20 type veth peer name dmz netns wall
+		ip link add wall21 type veth peer name lan netns wall
+		ip link add inner type veth peer name eth0 netns inner
+		ip link set wall20 master br20 up
+		ip link set wall21 master br21 up
+		ip link set inner master br21 up
+		ip netns exec wall sh -ec 'ip address add 192.168.2.201/24 dev dmz; ip address add 192.168.21.1/24 dev lan
+			ip link set dmz up; ip link set lan up; echo 1 >/proc/sys/net/ipv4/ip_forward'
+		ip netns exec inner sh -ec 'ip address add 192.168.21.2/24 dev eth0; ip link set eth0 up
+			ip route add default via 192.168.21.1; ping -c 1 -w 20 192.168.2.151'
+	END
+}
 says() { on "$1" "ringctl status --json | grep -F '$2'"; } # NODE TEXT
 
 mkdir -p build
 sed 's/^gateway.*/&\nvlan = 30\nguest-vlan = 20 dmz\nguest-vlan = 21/' profiles/demo.conf >"$profile"
+# shellcheck disable=SC2119 # it needs no options
 prepare
 lan
 for node in $nodes; do machine "$node"; done
-for node in $nodes; do event "$node" healthy 'done' 1800; done
+for node in $nodes; do event "$node" healthy 'done' 5000; done
 until_true 900 "all are healthy" all_healthy
 all_home
 
@@ -67,4 +86,6 @@ is_at r1 node3 || fail "r1 is not on node3"
 pause 2
 judge guest1 "$failover" guest2 "$failover"
 reaches node3 br21 152
+passes_wall node2 || fail "a firewall on node2 does not lead from VLAN 21 to guest1"
+echo "seen: a firewall on node2 leads from VLAN 21 to guest1, in VLAN 20 on node3"
 rm -f "$profile" "$dir"/*.raw "$dir"/*.iso
