@@ -38,7 +38,7 @@ explain() { tail -n 20 "$dir/dnsmasq.log"; }
 
 firmware=secure
 case $how in
-bios) firmware=bios qemu_options=(-device "$card,romfile=/usr/lib/ipxe/qemu/pxe-virtio.rom") ;;
+bios) firmware=bios qemu_options=(-device "$card,disable-legacy=on,romfile=/usr/lib/ipxe/qemu/pxe-virtio.rom") ;; # the ROM's PCI id
 uefi) qemu_options=(-device "$card,romfile=") ;;
 http)
 	qemu_options=(-device "$card,romfile=")
