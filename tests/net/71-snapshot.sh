@@ -37,7 +37,7 @@ agent() { OCF_RESKEY_volume=r1 PATH=/t/primary:$PATH ./filesystem "$1"; }
 put primary/ringctl <<'END'
 #!/bin/sh
 [ -n "$APART" ] || APART=1 exec unshare --mount "$0" "$@"
-mount --rbind /proc /t/proc && mount -t tmpfs tmpfs /proc && ln -s /t/proc/[a-z]* /proc
+mount --rbind /proc /t/proc && mount -t tmpfs tmpfs /proc && ln -s /t/proc/[a-z]* /t/proc/$$ /proc
 printf '%s\n' 'version: 8.4.11' ' 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----' >/proc/drbd
 exec /t/bin/ringctl "$@"
 END
@@ -186,19 +186,19 @@ clone() {
 # The process that has paused the guest, and then all of them.
 killed() {
 	paused_snapshot() {
-		head -c 900k /dev/zero >small
-		mkdir $guests/web/many && tee $guests/web/many/{1..100} <small >/dev/null
-		ringctl guest snapshot web cut >out 2>&1 &
+		ln -s domain.xml $guests/web/link
+		HALT=1 ringctl guest snapshot web cut >out 2>&1 &
 		command=$!
-		until [ -e $guests/.web.new/many ]; do :; done
-		worker=$(pgrep --parent $command)
-		pkill -STOP --parent "$worker"
-		[ "$(virsh domstate web)" = paused ] || fail "too late: $(cat out)"
+		until worker=$(pgrep --parent $command -x ringctl) && pgrep -r T --parent "$worker" >/dev/null; do
+			kill -0 $command || fail "it has ended: $(cat out)"
+			sleep 0.1
+		done
+		[ "$(virsh domstate web)" = paused ] || fail "it is copied while it runs"
 	}
 	nothing_happened() {
 		wait "$command" 2>/dev/null && fail "it is said to be done"
 		[ ! -e $snapshots/web/cut ] || fail "a part counts"
-		rm -rf $guests/web/many $guests/.web.new
+		rm -rf $guests/web/link $guests/.web.new
 	}
 	paused_snapshot
 	kill -KILL "$worker"
@@ -220,10 +220,13 @@ full() {
 	ringctl status | grep -q 'r1 has less than a tenth free, and its snapshots' || fail "no warning: $(ringctl status)"
 	guest 1 'not enough room' snapshot web three
 	leave 2
-	for k in {1..999}; do fallocate -l 16k "/srv/r1/fill.$k" || break; done 2>/dev/null
 	ringctl status | grep -q 'r1 is full' || fail "no complaint: $(ringctl status)"
 	start web # it writes by itself
-	for k in {1..300}; do [[ $(virsh domstate web) = running ]] || break; sleep 0.1; done
+	for k in {1..100}; do # XFS gives back what it had set aside, bit by bit
+		dd if=/dev/zero of=/srv/r1/fill bs=4k oflag=append conv=notrunc,fsync 2>/dev/null || :
+		[[ $(virsh domstate web) = running ]] || break
+		sleep 0.1
+	done
 	[ "$(virsh domstate web --reason)" = 'paused (I/O error)' ] || fail "it is $(virsh domstate web --reason)"
 	guest 0 '^the snapshot two of web is deleted$' snapshot web two --delete
 	rm /srv/r1/fill*

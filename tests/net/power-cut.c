@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A library to preload. Before call number $CUT_AT of those below, the XFS at /srv/r1 stops as in a power cut, and the
- * program ends. With $CUT_LOG its log is written first, so that what was not synced is there, too.
+ * program ends. With $CUT_LOG its log is written first, so that what was not synced is there, too. With $HALT
+ * the program stands still before it makes a symbolic link.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/ioctl.h>
@@ -18,6 +20,13 @@ static void step(void)
 		return;
 	uint32_t how = getenv("CUT_LOG") ? 1 : 2;
 	_exit(ioctl(open("/srv/r1", O_RDONLY), _IOR('X', 125, uint32_t), &how) == 0 ? 99 : 98);
+}
+
+int symlink(const char *target, const char *path)
+{
+	if (getenv("HALT"))
+		raise(SIGSTOP);
+	return symlinkat(target, AT_FDCWD, path);
 }
 
 #define STEP(name, parameters, ...)                                                                                    \
