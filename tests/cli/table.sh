@@ -10,7 +10,7 @@ while read -r name _ _ test folders; do
 	[ -x "$file" ] || fail "$name: there is no $file"
 	for folder in ${folders#saved}; do [ -e "$folder" ] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		grep -q "^$part() {" "$file" tests/vm/failures.sh || fail "$name: there is no function $part"
+		[[ $part = [0-9].* ]] || grep -q "^$part() {" "$file" tests/vm/{failures,kernels}.sh || fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
 for file in tests/vm/[0-9]*.sh; do grep -qF " ${file##*/}" tests/vm/scenarios || fail "$file is in no scenario"; done

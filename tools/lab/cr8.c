@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 /*
- * Preloaded into the QEMU that emulates nodes, so that their KVM guests can boot by UEFI. That firmware writes CR8 in each
- * interrupt. If KVM has queued another meanwhile, QEMU 10.0 raises it once more, without its big lock, and an assertion in
- * tcg_handle_interrupt() ends the node. The interrupt was raised at VMRUN already, so this returns from that function instead.
- * It can go when the scenario "imported" passes without it.
+ * Preloaded into the QEMU that emulates nodes, so that their KVM guests can boot by UEFI. That firmware writes CR8 in
+ * each interrupt. If KVM has queued another meanwhile, QEMU 10.0 raises it once more, without its big lock, and an
+ * assertion in tcg_handle_interrupt() ends the node. The interrupt was raised at VMRUN already, so this returns from
+ * that function instead. It can go when the scenario "imported" passes without it.
  */
 #include <stdio.h>
 #include <stdlib.h>

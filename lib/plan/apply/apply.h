@@ -25,8 +25,9 @@ struct apply_rule {
 	const char *path; /* a pattern (fnmatch(3)) */
 	enum apply_follow follow;
 	/*
-	 * For the node, once all its files are in place; NULL: none. No shell reads it: ";" divides commands, and blanks
-	 * their words. One that begins with "-" may fail. "?PATH " before it: only if that exists; "!PATH ": only if not.
+	 * For the node, once all its files are in place; NULL: none. No shell reads it: ";" divides commands, and
+	 * blanks their words. One that begins with "-" may fail. "?PATH " before it: only if that exists; "!PATH ":
+	 * only if not.
 	 */
 	const char *command;
 	const char *words; /* what follows, for a person */

@@ -3,9 +3,9 @@
 #define RINGLET_APPLY_STEPS_H
 
 /*
- * The way from what the nodes have to what a new profile and this release give them, as a list of steps. Pure.
- * `ringlet apply --plan` shows the list, and `ringlet apply` walks it. If the walk is cut off after any step, the nodes'
- * next answers give a list that ends the change.
+ * The way from what the nodes have to what a new profile and this release give them, as a list of steps. Pure. `ringlet
+ * apply --plan` shows the list, and `ringlet apply` walks it. If the walk is cut off after any step, the nodes' next
+ * answers give a list that ends the change.
  */
 
 #include "plan/apply/apply.h"

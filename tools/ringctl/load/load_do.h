@@ -10,8 +10,8 @@
 #define LOAD_FOLDER "/run/ringlet/load" /* in memory, so that a minute's figures wear no disk */
 
 /*
- * Reads the kernel's counters, and libvirt's notes on the guests that run. It asks no daemon and no other node, and opens
- * nothing on a volume, so it neither waits for them nor stands in the way of a fail-over. Free load->guest.
+ * Reads the kernel's counters, and libvirt's notes on the guests that run. It asks no daemon and no other node, and
+ * opens nothing on a volume, so it neither waits for them nor stands in the way of a fail-over. Free load->guest.
  */
 void load_probe(struct load *load, const struct guest_site *site);
 

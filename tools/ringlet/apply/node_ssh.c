@@ -153,7 +153,7 @@ char *node_ssh_why(const struct run *run)
 {
 	if (await_cancelled)
 		return xstrdup("interrupted");
-	/* ssh knows no address for the other end of a ProxyJump or ProxyCommand. With ControlPersist it hides the cause. */
+	/* ssh knows no address behind a ProxyJump or ProxyCommand. With ControlPersist it hides the cause. */
 	if (strstr(run->errors, "UNKNOWN port 65535") && !strstr(run->errors, "Too many authentication failures"))
 		return xstrdup(
 			"your jump host or ProxyCommand does not lead there; to see why, log in with ssh yourself");

@@ -139,8 +139,9 @@ int release_probe(struct apply_node *node, const struct release *release, const 
 }
 
 /*
- * apt takes a package of the installed version for the installed one, unless it is told to reinstall. With a new package
- * it would renew all installed ones of the same source, which nothing demands, and for which the node would restart.
+ * apt takes a package of the installed version for the installed one, unless it is told to reinstall. With a new
+ * package it would renew all installed ones of the same source, which nothing demands, and for which the node would
+ * restart.
  */
 static char *apt_words(const char *first, const struct apply_release *node)
 {
