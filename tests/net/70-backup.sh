@@ -4,12 +4,13 @@
 # whatever happens meanwhile, the guest runs on, nothing is left over, and a backup is whole or not there. Only Pacemaker
 # is played, and a loop device stands for DRBD. All of it happens in namespaces, on an overlay of the nodes' root.
 # Arguments: its functions. slow_agent and figures take minutes, and run only when they are named.
+# The volume has XFS; with FS=ext4, or if the kernel lacks XFS, ext4.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players; the keys are written here
 set -eu
 profile=$'[backup]\nto = /srv/nas'
 [ "$*" = "${*/slow_agent/}" ] || debian=yes
 . "$(dirname "$0")/libvirt-node"
-mkfs.ext4 -q -m 1 /dev/drbd0
+if [ "${FS-}" != ext4 ] && grep -qw xfs /proc/filesystems; then mkfs.xfs -q /dev/drbd0; else mkfs.ext4 -q -m 1 /dev/drbd0; fi
 mount /dev/drbd0 /srv/r1
 mkdir /srv/nas
 mount -t tmpfs tmpfs /srv/nas
@@ -160,7 +161,10 @@ killed() {
 volume_full() {
 	begin
 	kill -STOP "$(pgrep --parent $backup)"
-	fallocate -l 2G /srv/r1/fill 2>/dev/null || :
+	local step
+	for step in 64M 1M 4k; do # XFS gives all or nothing
+		while fallocate -o "$(stat -c %s /srv/r1/fill || echo 0)" -l $step /srv/r1/fill; do :; done 2>/dev/null
+	done
 	write 9 '0 60M'
 	cmp -n 60M $guests/web/disk2.raw <(tr '\0' '\11' </dev/zero) || fail "the guest's write has failed"
 	pkill -CONT --parent $backup
