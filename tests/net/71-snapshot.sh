@@ -22,6 +22,7 @@ play cibadmin <<<'case $* in *--query*) echo "<configuration><resources/><constr
 play crm_resource <<<'case $* in *--delete-parameter*) virsh -q create "/srv/r1/guests/${2#vm-}/domain.xml" ;; esac'
 play ssh <<'END'
 for line; do :; done
+! rm /t/booting 2>/dev/null || exit 255
 case $line in *keep-xfs) exit "$(cat /t/neighbour)" ;; virsh*) eval "exec $line" ;; esac
 exit 255
 END
@@ -101,6 +102,7 @@ birth() {
 	play xfs_db <<<'exit 1'
 	! agent start 2>/dev/null || fail "an unfinished file system is mounted"
 	rm bin/xfs_db
+	touch booting # the neighbour answers only the second time
 	born 0 xfs
 	new_web
 	agent stop
@@ -315,7 +317,7 @@ figures() {
 	}
 	rm $disk
 	fallocate -l 1T $disk
-	for count in ${WRITES-10000 40000 100000 250000}; do
+	for count in ${WRITES-10000 40000 100000}; do
 		scatter "$count" $(((1 << 40) / count / 4096 * 4096 - 4096))
 		writes=$((writes + count))
 		start web

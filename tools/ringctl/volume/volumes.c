@@ -158,7 +158,8 @@ static char *against_xfs(const struct self *self, const struct volume_work *work
 	if (!volume_fits_xfs(work))
 		return xstrdup("it is too small for XFS");
 	do {
-		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = wait.end - clock_now() + 5};
+		const double left = wait.end - clock_now();
+		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = left > 5 ? (unsigned)left : 5};
 		node_run(self, cluster_find(&self->cluster, peer)->number, &r);
 		status = r.status;
 		run_free(&r);
