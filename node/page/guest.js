@@ -8,6 +8,7 @@ import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { graphs } from './figures.js';
 import { stateWords } from './guests.js';
+import { pause } from './look.js';
 import { ask, run } from './ringctl.js';
 import { settings } from './settings.js';
 import { clone, snapshots } from './snapshots.js';
@@ -17,6 +18,7 @@ import { ago, count, size, span } from './words.js';
 /** @typedef {{screen: (guest: string) => void, terminal: (guest: string) => void}} Hands */
 /** @typedef {{shown: ShownGuest | null, snapshots: Snapshots | null, text: string}} Known text: if its node gives no JSON */
 const TABS = ['Overview', 'Settings', 'Snapshots', 'Backups'];
+const AGAIN = 3000; /* ms until a node that gave no answer is asked again; twice as long each time */
 
 /** @param {Guest} g */
 function addresses({ load }) {
@@ -71,7 +73,8 @@ export function guest(name, now, hands) {
 	/** @type {Known} */
 	let known = { shown: null, snapshots: null, text: '' };
 	let tab = TABS[0],
-		asked = '';
+		asked = '',
+		rest = AGAIN;
 	const history = graphs(name),
 		change = settings(name);
 
@@ -82,6 +85,12 @@ export function guest(name, now, hands) {
 		const answer = await learn(name);
 		if (news !== asked) return;
 		known = answer;
+		self.draw();
+		if (answer.shown && answer.snapshots) return;
+		await pause(rest);
+		rest *= 2;
+		if (news !== asked || !self.element.open) return;
+		asked = '';
 		self.draw();
 	}
 	const choice = (/** @type {string} */ which) => {

@@ -68,7 +68,10 @@ export function browser(program, more = []) {
 		await Promise.all([tell('Runtime.enable'), tell('Log.enable'), tell('Page.enable')]);
 		await tell('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: width < 600 });
 		await tell('Emulation.setEmulatedMedia', {
-			features: [{ name: 'prefers-color-scheme', value: dark ? 'dark' : 'light' }],
+			features: [
+				{ name: 'prefers-color-scheme', value: dark ? 'dark' : 'light' },
+				{ name: 'prefers-reduced-motion', value: 'reduce' } /* without a GPU, animations take a processor from the nodes */,
+			],
 		});
 		await tell('Page.navigate', { url });
 
@@ -82,11 +85,11 @@ export function browser(program, more = []) {
 			return result.value;
 		}
 		async function wait(expression) {
-			for (const end = Date.now() + PATIENCE; Date.now() < end; ) {
+			for (const begun = Date.now(); Date.now() < begun + PATIENCE; ) {
 				const value = await ask(expression).catch(() => false);
 				if (value) return value;
 				await new Promise(go => {
-					setTimeout(go, 100);
+					setTimeout(go, Math.min(100 + (Date.now() - begun) / 50, 1000));
 				});
 			}
 			const text = await ask('document.body.innerText');

@@ -24,7 +24,7 @@ export async function closeAll(page) {
 }
 
 /** Clicks all these, and waits until the task that they begin is done. @param {Page} page @returns {Promise<string>} its last line */
-export async function task(page, ...labels) {
+async function perform(page, ...labels) {
 	for (const label of labels.slice(0, -1)) await page.click(label);
 	const since = Date.now();
 	await page.click(labels.at(-1));
@@ -33,21 +33,28 @@ export async function task(page, ...labels) {
 	const ended = `${TASKS}.find(t => t.dataset.key.startsWith('ringlet-task-') && ${isNew} && !t.matches('.lasts'))`;
 	const [state, all, last] = await page.wait(`(t => t && [t.className, t.textContent, t.querySelector('.result').textContent])(${ended})`);
 	assert.equal(state, 'task done', all);
+	return last;
+}
+
+/** The same, and closes the dialogs. @param {Page} page */
+export async function task(page, ...labels) {
+	const last = await perform(page, ...labels);
 	await closeAll(page);
 	return last;
 }
 
-/** Each gives the last line of its task. @param {Page} page @param {string} guest */
+/** Each gives the last line of its task, and leaves the guest's dialog open. @param {Page} page @param {string} guest */
 export function snapshotDeeds(page, guest) {
-	async function named(labels, name, go) {
+	async function deed(labels, go, name) {
+		await closeAll(page);
 		for (const label of labels) await page.click(label);
-		await page.type('dialog:last-of-type input[type=text]', name);
-		return task(page, go);
+		if (name) await page.type('dialog:last-of-type input[type=text]', name);
+		return perform(page, go);
 	}
 	return {
-		snapshot: name => named([guest, 'Snapshots', 'Take a snapshot …'], name, 'Take snapshot'),
-		rollback: name => task(page, guest, 'Snapshots', `Roll back: ${name}`, 'Roll back'),
-		clone: (name, snapshot) => named(snapshot ? [guest, 'Snapshots', `Clone: ${snapshot}`] : [guest, 'Clone …'], name, 'Clone'),
-		start: () => task(page, `Start ${guest}`),
+		snapshot: name => deed([guest, 'Snapshots', 'Take a snapshot …'], 'Take snapshot', name),
+		rollback: name => deed([guest, 'Snapshots', `Roll back: ${name}`], 'Roll back'),
+		clone: (name, snapshot) => deed(snapshot ? [guest, 'Snapshots', `Clone: ${snapshot}`] : [guest, 'Clone …'], 'Clone', name),
+		start: () => deed([], `Start ${guest}`),
 	};
 }

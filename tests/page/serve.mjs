@@ -30,6 +30,9 @@ const load = name =>
 	process.env.RECORDED ? readFile(join(process.env.RECORDED, `${name}.json`), 'utf8').then(JSON.parse) : record(name);
 const world = name => recorded.get(name) ?? recorded.set(name, load(name)).get(name);
 
+/** Commands that get no answer, once. */
+export const silent = new Set();
+
 export function tell(unit, text, more = {}) {
 	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text, ...more })}\n`;
 	journal.push(line);
@@ -115,6 +118,7 @@ async function answer(name, argv, say, gone) {
 	const recording = await world(name),
 		all = words.join(' ');
 	if (!recording[node]) return { exit: 255, message: `ssh: connect to host ${node}-ring port 22: No route to host` };
+	if (silent.delete(all)) return { exit: 3, message: 'node1 cannot be reached by ssh over the ring' };
 	const known = words[0] === 'ringctl' && recording[node][all.slice(8)];
 	if (known) {
 		say(known.out);

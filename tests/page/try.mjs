@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { ago } from '../../node/page/words.js';
 import { browser, says } from './browser.mjs';
 import { closeAll, snapshotDeeds } from './clicks.mjs';
-import { server, tell } from './serve.mjs';
+import { server, silent, tell } from './serve.mjs';
 
 await new Promise(ready => {
 	server.listen(0, '127.0.0.1', () => ready(null));
@@ -84,10 +84,12 @@ async function daily() {
 	await closeAll(page);
 
 	const deeds = snapshotDeeds(page, 'web');
+	silent.add('ringctl guest snapshots web --json'); // it is asked again
 	assert.match(await deeds.snapshot('before'), /guest.snapshot.web.before$/);
 	assert.match(await deeds.rollback('before'), /guest.rollback.web.before.--yes$/);
 	assert.match(await deeds.rollback('installed'), /--yes.--force$/);
 	assert.match(await deeds.clone('twin', 'before'), /guest.clone.web.twin.--snapshot.before$/);
+	await closeAll(page);
 
 	/* A switch-over that was typed logs its end twice. */
 	for (const [facility, text] of [['10', 'root: ringctl home r1'], ['10', 'r1 is home'], ['3', 'home r1: r1 is home'], ['10', 'end 0']])
