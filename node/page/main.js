@@ -44,10 +44,10 @@ const hands = {
 
 /**
  * By its full name if this node was reached so: the firm's certificate may have no addresses.
- * @param {{name: string, address: string}} node
+ * @param {{name: string, address: string}} other
  */
-const hostOf = node =>
-	location.hostname.startsWith(`${cluster?.self}.`) ? location.hostname.replace(/^[^.]*/, node.name) : node.address;
+const hostOf = other =>
+	location.hostname.startsWith(`${cluster?.self}.`) ? location.hostname.replace(/^[^.]*/, other.name) : other.address;
 
 /** This node does not answer any more, but the others serve the same page. */
 const lost = () =>

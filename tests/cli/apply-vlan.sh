@@ -33,7 +33,7 @@ run() { # STATUS SED-SCRIPT
 	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
 	[ $status = "$1" ] || fail "$2: exit status $status: $(cat said)"
 }
-did() { sed -n 's/^node2: //p' log >node2.log && diff - node2.log || fail "node2 has done something else"; }
+did() { diff - <(sed -n 's/^node2: //p' log) || fail "node2 has done something else"; }
 
 run 0 '/^gateway/a guest-vlan = 20 dmz\nguest-vlan = 2'
 did <<'END'
@@ -48,14 +48,16 @@ mkdir -p node3/srv/r3/guests/web node3/srv/r1/guests/wall node2/sys/class/net/br
 echo "<source bridge='br20'/>" >node3/srv/r3/guests/web/domain.xml
 echo '<source bridge="br0"/><source bridge="br20"/>' >node3/srv/r1/guests/wall/domain.xml
 run 0 '/^guest-vlan = 2$/d'
-grep -qx 'node2: ip link delete br2' log && grep -qx 'node2: ip link delete br0.2' log || fail "its devices stay: $(cat log)"
+for device in br2 br0.2; do grep -qx "node2: ip link delete $device" log || fail "$device stays: $(cat log)"; done
 run 1 '/^guest-vlan/d'
-grep -q '^node3: error: VLAN 20 cannot be removed, because it is used by wall, web\.' said && [ ! -s log ] || fail "$(cat said log)"
+grep -q '^node3: error: VLAN 20 cannot be removed, because it is used by wall, web\.' said || fail "$(cat said)"
+[ ! -s log ] || fail "something was done: $(cat log)"
 
 rm -r node3/srv
 run 0 ''
 grep -qx 'node2: ip link set br0 type bridge vlan_filtering 0' log || fail "the bridge still filters: $(cat log)"
-cmp plain node2/etc/ringlet/files.sha256 && ! find node2 -type f -path '*vlan*' -o -name keep.conf | grep . || fail "files are left"
+cmp plain node2/etc/ringlet/files.sha256 || fail "the files are not those of a cluster without VLANs"
+! find node2 -type f -path '*vlan*' -o -name keep.conf | grep . || fail "files are left"
 
 run 1 '/^gateway/a vlan = 30'
 grep -q "the LAN's vlan cannot change" said || fail "$(cat said)"

@@ -156,7 +156,7 @@ cards 'br21 br0' shop.ova --network 21 --network LAN
 cards 'br0 br21 br20' shop.ova --network 2=vlan21 --network 3=20
 tags vmbr0,tag=99 vmbr0,tag=21 vmbr0 vmbr1 >100.conf && cards 'unplugged br21 br0 unplugged' disk --definition 100.conf
 tags vmbr0 vmbr0,tag=30 Lab-VLAN21 >100.conf && cards 'unplugged br0 br21' disk --definition 100.conf
-guest set g --network 2=outside && said "card 2 of g is on Outside" && has 'bridge="br20"' || fail "$(cat said)"
+{ guest set g --network 2=outside && said "card 2 of g is on Outside" && has 'bridge="br20"'; } || fail "$(cat said)"
 guest set g --network 22 && fail "a VLAN that the profile lacks"
 said "has no network '22'; use lan (30), Outside (20) or vlan21"
 guest create no --memory 64M --disk 1M --network dmz && fail "a name that the profile lacks"
