@@ -33,7 +33,10 @@ run() { # STATUS SED-SCRIPT
 	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
 	[ $status = "$1" ] || fail "$2: exit status $status: $(cat said)"
 }
-did() { diff - <(sed -n 's/^node2: //p' log) || fail "node2 has done something else"; }
+did() {
+	sed -n 's/^node2: //p' log >node2.log
+	diff - node2.log || fail "node2 has done something else"
+}
 
 run 0 '/^gateway/a guest-vlan = 20 dmz\nguest-vlan = 2'
 did <<'END'
