@@ -130,12 +130,24 @@ static int attempt(const struct hypervisor_call *call, struct text *heard)
 	return WIFEXITED(status) && WEXITSTATUS(status) == CHILD_ABSENT ? HYPERVISOR_ABSENT : -1;
 }
 
+/* libvirt's reasons quote a guest's agent, which must not write lines of its own or steer a terminal. */
+static void flatten(char *reason)
+{
+	for (unsigned char *c = (unsigned char *)reason; *c; c++)
+		if (c[0] == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0) /* the second set of control characters, in UTF-8 */
+			c[0] = c[1] = ' ';
+		else if (*c < ' ' || *c == 0x7f)
+			*c = ' ';
+}
+
 int hypervisor_call(const struct hypervisor_call *call, char **answer, struct report *report)
 {
 	struct text heard = TEXT_NULL;
 	int result = attempt(call, &heard);
-	if (result && report)
+	if (result && report) {
+		flatten(heard.s);
 		report_error(report, call->guest, "%s", heard.s);
+	}
 	if (answer)
 		*answer = result ? NULL : text_take(&heard);
 	text_free(&heard);

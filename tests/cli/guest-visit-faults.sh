@@ -108,7 +108,7 @@ virsh:migrate:*)
 	[ "$NODE" = node1 ] || { node1=paused node3= && keep && exit; }
 	[ "$reach" = all ] && job=1
 	while [ "$job" ]; do step; done
-	[ ! "$node1" ] || { echo "no such processor" >&2 && exit 1; } ;;
+	[ ! "$node1" ] || { printf 'no\nsuch\033processor\n' >&2 && exit 1; } ;; # ringctl shows blanks
 esac
 END
 cat >bin/lender <<'END'

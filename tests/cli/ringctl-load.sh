@@ -77,4 +77,12 @@ is '[(.hour.read | unique), (.day.read | unique)]' '[[null],[null,1024]]'
 truncate -s 100 root/run/ringlet/load/guest-web.*
 load history web >said
 is '.day.read | unique' '[null]'
+
+# An answer that would fill the node's memory is not read.
+rm root/run/ringlet/load/libvirt-silent
+jq -c '.ballast = [range(100000) | {}]' answer >long && mv long answer
+load collect
+load --json >said
+is '.guests[0].addresses' '["192.0.2.9"]'
+[ "$(wc -l <asked)" = 2 ] || fail "$(cat asked)"
 ! load history ../x 2>/dev/null || fail "any name will do"
