@@ -157,7 +157,7 @@ bool alarm_works(const struct alarm_memory *memory, const struct profile *profil
 /* ---- alarm_memory.c ---- */
 
 struct json_object *alarm_message_json(const struct alarm_message *message);
-struct alarm_message alarm_message_read(struct json_object *json);
+struct alarm_message alarm_message_read(struct json_object *o);
 void alarm_message_free(struct alarm_message *message);
 
 /* The memory as JSON, and back. An unreadable text gives an empty memory. */

@@ -240,6 +240,8 @@ static int act_run(struct json_object *act, struct report *report)
 	for (size_t i = 0; i < json_object_array_length(words); i++)
 		argv_add(&argv, "%s", json_object_get_string(json_object_array_get_idx(words, i)));
 	const char *const *line = (const char *const *)argv.word;
+	if (!line)
+		return report_error(report, NULL, "a command in the manifest is empty");
 	int result = *has ? run_until(line, has, json_string(act, "lacks"), report) : run_once(line, act, report);
 	argv_free(&argv);
 	return result;

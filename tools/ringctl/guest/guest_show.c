@@ -115,7 +115,7 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 
 static int show_json(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	struct guest_settings settings;
+	struct guest_settings settings = {0};
 	struct guest_facts facts = {0};
 	char *xml = guest_site_domain(site, volume, args->name);
 	int result = xml && guest_read(&facts, xml) == 0

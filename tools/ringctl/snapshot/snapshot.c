@@ -189,7 +189,7 @@ static int take(const struct guest_args *args, const struct guest_site *site, in
 		struct report *report)
 {
 	struct guest_make make = GUEST_MAKE_NULL;
-	struct moment moment;
+	struct moment moment = {.state = ""};
 	char *folder = guest_snapshot_folder(site, volume, args->name, name);
 	int result = access(folder, F_OK) == 0 ? report_error(report, args->name, "already has a snapshot '%s'", name)
 					       : guest_make_begin_again(&make, site, volume, args->name, report);
