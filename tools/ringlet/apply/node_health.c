@@ -116,11 +116,6 @@ static void ask(struct node_health *state, const struct node_ssh *ssh, int node,
 	run_free(&r);
 }
 
-void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node)
-{
-	ask(state, ssh, node, false);
-}
-
 void node_health_free(struct node_health *state)
 {
 	free(state->complaint);

@@ -16,7 +16,6 @@ struct node_health {
 	bool busy;	       /* apt still runs for a ringlet that was interrupted */
 };
 
-void node_health_ask(struct node_health *state, const struct node_ssh *ssh, int node);
 void node_health_free(struct node_health *state);
 
 /* The last line of work that ended with nodes_await() for all nodes. */
