@@ -3,21 +3,8 @@
 # ringlet apply gives the nodes other addresses on the LAN: in which order, what is refused, and how it goes on after it was
 # cut off. The nodes are trees of files; tests/net/55-renumber.sh tries the same with real addresses.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-PATH=$PATH:/usr/sbin
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+# shellcheck source=tests/cli/pretended-desk
+. tests/cli/pretended-desk
 cp bin/told bin/networkctl
 # Nobody has the new addresses, and the gateway answers: for arping -D, that is a 1.
 cat >bin/arping <<'END'

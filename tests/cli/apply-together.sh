@@ -3,20 +3,9 @@
 # Two pretended nodes without fencing get a quorum device, TLS with it, IPMI in its place, then neither. Each time they have the
 # files of new ones, and Pacemaker's own tools have made the configuration of a new cluster of the old one.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-PATH=$PATH:/usr/sbin
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio cibadmin crm_attribute; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+needs='cibadmin crm_attribute'
+# shellcheck source=tests/cli/pretended-desk
+. tests/cli/pretended-desk
 for tool in crm_mon crmadmin crm_attribute nc; do cp bin/told bin/$tool; done
 
 printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" \

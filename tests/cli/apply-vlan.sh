@@ -2,20 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet apply adds and removes VLANs on three pretended nodes. No node restarts, and no guest loses its VLAN.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+# shellcheck source=tests/cli/pretended-desk
+. tests/cli/pretended-desk
 cp bin/told bin/networkctl
 cat >bin/ip <<'END'
 #!/bin/sh

@@ -4,21 +4,9 @@
 # changes, what is told to whom, what is refused, and that a change that was cut off is taken up again. Pacemaker's own
 # cibadmin judges what it is told.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-PATH=$PATH:/usr/sbin
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio cibadmin crm_verify; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+needs='cibadmin crm_verify'
+# shellcheck source=tests/cli/pretended-desk
+. tests/cli/pretended-desk
 
 three_nodes old '[ha]' 'token = 1000'
 cp c.conf first.conf

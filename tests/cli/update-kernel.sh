@@ -2,18 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet update on pretended nodes: kernels that pass their trial or fail it, held packages, and an apt that breaks off.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet-hasty}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-PATH=$PATH:/usr/sbin
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+# shellcheck source=tests/cli/pretended-desk
+. tests/cli/pretended-desk
 three_nodes admin
 
 run() { # STATUS OPTION...: what it says has to be standard input
