@@ -23,6 +23,7 @@ start_all() {
 	done
 	[ -e "$dir/node1.memory" ] || return 0
 	for node in $nodes; do until_true 300 "$node can go on" is_paused "$node"; done
+	if declare -F cables >/dev/null; then cables; fi # of a test that has moved plugs
 	for node in $nodes; do thaw "$node"; done
 }
 # Saves them for that, and switches them off.
