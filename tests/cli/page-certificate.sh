@@ -40,6 +40,10 @@ rm $cert
 sh certify 2>/dev/null
 if trusted demo-ca.crt; then fail "it vouches for the firm's mail server"; fi
 
+printf '[node node4]\naddress = 192.168.2.144\n' >>demo.conf
+serves
+grep -q 'is older than this node' said || fail "no warning about a node that came later: $(cat said)"
+
 # One that is older than the domain goes on with addresses.
 profile 'domain = example.org'
 serves

@@ -29,6 +29,13 @@ upgrade() { # RELEASE: the three nodes get this one, without a restart
 	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "a second apply: $(cat said)"
 	grep -q 'are as the profile says' said || fail "there is still something to apply: $(cat said)"
 }
+grows() { # one more node gets its medium, and the secrets only get longer
+	mkdir more && cp -p office.conf office.secrets more/
+	printf '[node node4]\naddress = %s\n' "$(sed -n 's/^address *= \(.*\.\).*/\199/p' office.conf | tail -n 1)" >>more/office.conf
+	"$ringlet" iso more/office.conf node4 -o more --base base.iso >said 2>&1 || fail "a fourth node: $(cat said)"
+	cmp -n "$(stat -c %s office.secrets)" office.secrets more/office.secrets || fail "a fourth node has changed the secrets"
+	rm -r more
+}
 like_new() { # NODE: into the file "differs", how it differs from a new one
 	plan_of new/office-"$1".iso
 	rm -rf "$1/proc" "$1/var/cache" "$1/var/lib/ringlet" "$1/password"
@@ -57,6 +64,7 @@ done >office.secrets
 chmod 600 office.secrets
 cp office.secrets before
 cp "$old/office.conf" .
+grows
 "$ringlet" iso office.conf -o new --base base.iso >said 2>&1 || fail "profile and secrets: $(cat said)"
 cmp -n "$(stat -c %s before)" office.secrets before || fail "the secrets were changed"
 
@@ -91,6 +99,7 @@ rm -rf node? new office* cib.xml
 # Profile and secrets need nothing added.
 cp "$old/office.conf" .
 install -m 600 "$old/secrets" office.secrets
+grows
 "$ringlet" iso office.conf -o new --base base.iso >said 2>&1 || fail "profile and secrets: $(cat said)"
 cmp -n "$(stat -c %s "$old/secrets")" office.secrets "$old/secrets" || fail "the secrets were changed"
 

@@ -60,7 +60,11 @@ sha256sum --quiet -c sums || fail "the second stamping made other ISOs"
 
 # A new node gets keys, and every old byte stays.
 printf '[node node4]\naddress = 192.168.2.144\n' >>demo.conf
+cp -p first demo.secrets.new
+refused 'gets no keys for node4 while its secrets are half exchanged'
+rm demo.secrets.new
 stamp demo.conf || fail "with a fourth node: $(cat said)"
+grep -q 'note: gets keys for node4.*ringlet apply demo.conf --plan' said || fail "it does not say how the node joins: $(cat said)"
 cmp -n "$(stat -c %s first)" demo.secrets first || fail "an old secret was changed"
 tail -c "+$(($(stat -c %s first) + 1))" demo.secrets >added
 [ "$(grep '^\[' added | tr '\n' ' ')" = '[volume r4] [node node4] ' ] || fail "added: $(grep '^\[' added)"
@@ -69,6 +73,9 @@ cp -p demo.secrets four
 sed -i '/^\[node node4\]/,$d' demo.conf
 stamp demo.conf || fail "with three nodes again: $(cat said)"
 cmp demo.secrets four || fail "a node that left took its keys along"
+{ cat demo.conf && printf '[node node4]\naddress = 192.168.2.145\n'; } >back.conf && cp -p four back.secrets
+stamp back.conf || fail "with that node again: $(cat said)"
+cmp back.secrets four || fail "a node that came back got other keys"
 
 # A backup gets a password. Keys that a person wrote for its server go to the nodes with it, as a shell reads them.
 { cat demo.conf && printf '[backup]\nto = s3:https://nas.lan/office\ncacert = nas.pem\nregion = cellar\n'; } >stored.conf

@@ -173,9 +173,8 @@ static void say_next(const struct cluster *cluster, bool all_in_one, const char 
 					  : "Choose in the boot menu which node each is.");
 	else
 		printf("\nEach ISO is for one machine. Write it to a USB stick (cp NODE.iso /dev/sdX; sync), or put\n"
-		       "it into the machine's (virtual) CD drive. Then switch all %d machines on. The boot menu names\n"
-		       "the node.\n",
-		       cluster->n);
+		       "it into the machine's (virtual) CD drive. Then switch the machine on. The boot menu names the "
+		       "node.\n");
 	printf("The machines install themselves and find each other. They are finished when this says 'healthy':\n"
 	       "  ssh root@%s ringctl status\n",
 	       ipv4_format(cluster->node[0].address, address));

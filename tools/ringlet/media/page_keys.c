@@ -114,6 +114,21 @@ static char *ca_path(const struct profile *profile)
 	return path;
 }
 
+/* A domain or a node may be younger than the authority. */
+static void check_names(const struct secrets *secrets, const struct profile *profile, const char *path,
+			struct report *report)
+{
+	int i = 0;
+	while (i < profile->node_count && secrets_ca_permits(secrets, profile->nodes[i].name, profile->domain))
+		i++;
+	if (i < profile->node_count)
+		profile_say(profile, report, SEVERITY_WARNING, i ? profile->nodes[i].line : profile->domain_line,
+			    "%s is older than this %s only by address; for a new one, run: ringlet apply %s "
+			    "--new-secrets --only page",
+			    path, i ? "node, so browsers accept the node" : "domain, so browsers accept the nodes",
+			    profile->path);
+}
+
 void page_ca_show(const struct secrets *secrets, const struct profile *profile, struct report *report)
 {
 	struct report failed = REPORT_NULL;
@@ -122,13 +137,8 @@ void page_ca_show(const struct secrets *secrets, const struct profile *profile, 
 	    publish(path, secrets->page_ca, strlen(secrets->page_ca), 0644, &failed) < 0)
 		report_warning(report, path,
 			       "cannot be written, so browsers will not know the certificates of the web interface");
-	if (profile->domain && !profile->certificate &&
-	    !secrets_ca_permits(secrets, profile->nodes[0].name, profile->domain))
-		profile_say(
-			profile, report, SEVERITY_WARNING, profile->domain_line,
-			"%s is older than this domain, so browsers accept the nodes only by address; for a new one, "
-			"run: ringlet apply %s --new-secrets --only page",
-			path, profile->path);
+	if (profile->domain && !profile->certificate)
+		check_names(secrets, profile, path, report);
 	report_free(&failed);
 	free(old);
 	free(path);

@@ -101,6 +101,37 @@ static void check_kept(const char *path, struct report *report)
 			       (unsigned)(st.st_mode & 07777), path);
 }
 
+/* The other file of an exchange (secrets_renew.h) would lack the new node's keys. */
+static bool is_exchanged(const char *path)
+{
+	char *next = xasprintf("%s.new", path), *old = xasprintf("%s.old", path);
+	bool there = access(next, F_OK) == 0 || access(old, F_OK) == 0;
+	free(next);
+	free(old);
+	return there;
+}
+
+/* Says what follows for nodes that the file does not know yet. 0; 1: refused. */
+static int welcome(const struct secrets *secrets, const struct profile *profile, const char *path,
+		   struct report *report)
+{
+	for (const struct secrets_node *node = secrets->node; node < secrets->node + secrets->node_count; node++) {
+		if (node->ssh_host_private)
+			continue;
+		if (is_exchanged(path))
+			return report_error(report, path,
+					    "gets no keys for %s while its secrets are half exchanged; first run "
+					    "'ringlet apply' without that node in the profile",
+					    node->name),
+			       1;
+		report_add(report, SEVERITY_NOTE, path,
+			   "gets keys for %s. If the cluster runs already, install that node. It then waits until you "
+			   "add it; to see how, run: ringlet apply %s --plan",
+			   node->name, profile->path);
+	}
+	return 0;
+}
+
 /* old NULL: there is no file yet. */
 static int complete(struct secrets *secrets, const char *old, const struct profile *profile, const char *path,
 		    struct report *report)
@@ -111,6 +142,7 @@ static int complete(struct secrets *secrets, const char *old, const struct profi
 		text_add_bytes(&text, old, strlen(old));
 		if (!ends_with(old, "\n"))
 			text_add(&text, "\n");
+		result = welcome(secrets, profile, path, report);
 	} else {
 		result = secrets_make_cluster(secrets, profile, NULL, &text, report);
 	}
