@@ -215,6 +215,8 @@ static int end_stage(const struct judgement *now, int refused, const struct repo
 		return stage_refused(said);
 	if (now->cabling.wrong)
 		stage_warned(said, "cabled wrongly; going on, because of cabling = warn");
+	else if (now->cabling.newcomer)
+		stage_warned(said, "the other nodes do not know this one yet; going on");
 	else if (said->count)
 		stage_warned(said, "cabled correctly, with warnings:");
 	else

@@ -93,6 +93,22 @@ static void full(void **state)
 	facts.volume_short[0] = false;
 }
 
+/* The last node hears the others, which ignore it. Its own disks still count. */
+static void newcomer(void **state)
+{
+	(void)state;
+	static const struct port_facts lan = {.heard_count = 2, .heard = {{.node = 1}, {.node = 2}}};
+	facts.node = 3;
+	facts.ports = &lan;
+	facts.port_count = 1;
+	assert_false(health_is_newcomer(&facts));
+	facts.quorate = FACT_NO;
+	facts.volume[0].connection = facts.volume[1].connection = DRBD_WF_CONNECTION;
+	facts.array[0].there = false;
+	says("not healthy: node3 waits to be added to the cluster; to see how, run on the admin PC: ringlet apply "
+	     "--plan; array boot is missing");
+}
+
 static void hot(void **state)
 {
 	(void)state;
@@ -458,6 +474,7 @@ int main(void)
 		TEST(on_trial),
 		TEST(full),
 		TEST(hot),
+		TEST(newcomer),
 		TEST(marked),
 		TEST(syncing),
 		TEST(in_use_beside_pacemaker),

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
 #include "plan/ha/health_parts.h"
+#include "plan/ring/cabling.h"
 
 static const char *const array_names[ARRAYS] = {"boot", "root", "own", "copy"};
 
@@ -494,19 +495,29 @@ static void judge_certificate(struct health *health, const struct health_facts *
 	health_mark(health, first, COMPLAINT_SHARED);
 }
 
+bool health_is_newcomer(const struct health_facts *facts)
+{
+	return facts->quorate != FACT_YES && facts->ports &&
+	       cabling_is_newcomer(facts->cluster, facts->node, facts->ports, facts->port_count);
+}
+
+/* Of a newcomer only the machine is judged: it lacks everything else for one reason. */
 void health_judge(struct health *health, const struct health_facts *facts)
 {
-	bool spoken[2] = {true, true};
+	bool spoken[2] = {true, true}, newcomer = health_is_newcomer(facts);
 	*health = (struct health)HEALTH_NULL;
+	if (newcomer)
+		health_complain(health, CABLING_NEWCOMER, node_name(facts, facts->node));
 	if (!facts->drbd_loaded)
 		health_complain(health, "the drbd module is not loaded; to see why, run: modprobe drbd");
-	else
+	else if (!newcomer)
 		for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
 			size_t before = health->count;
 			judge_volume(health, facts, minor);
 			spoken[minor] = health->count > before;
 		}
-	health_judge_ha(health, facts, spoken);
+	if (!newcomer)
+		health_judge_ha(health, facts, spoken);
 	health_judge_ups(health, facts);
 	judge_disks(health, &facts->disks);
 	for (int i = 0; i < ARRAYS; i++)
@@ -534,6 +545,8 @@ void health_judge(struct health *health, const struct health_facts *facts)
 		health_complain(health, "the root file system is full");
 	if (facts->boot_full)
 		health_complain(health, "/boot is full; to remove old kernels, run: apt autoremove");
+	if (newcomer)
+		return;
 	health_judge_ring(health, facts);
 	judge_nodes(health, facts);
 	judge_cluster(health, facts);

@@ -146,6 +146,9 @@ bool health_allows_work(const char *complaint);
  */
 const char *health_trial_lacks(const struct health_facts *facts);
 
+/* The other nodes run without this one, which is not in their profile (cabling_is_newcomer()). */
+bool health_is_newcomer(const struct health_facts *facts);
+
 /* Is the node in the cluster, as this one sees it? */
 bool health_joined(const struct health_facts *facts, int node);
 /* The first such node, which does what one has to do for all. 0: nobody answers here, so that is unknown. */

@@ -91,6 +91,8 @@ bool health_afford_disk(const struct health_facts *facts)
 char *health_can_lose(const struct health_facts *facts)
 {
 	struct afford_facts afford;
+	if (health_is_newcomer(facts))
+		return xstrdup("unknown: this node is not in the cluster");
 	if (!facts->corosync || !facts->pacemaker)
 		return xasprintf("unknown: %s",
 				 !facts->corosync ? "Corosync is not running" : "Pacemaker does not answer");

@@ -72,6 +72,7 @@ struct cabling {
 	size_t complaint_count;
 	bool complete; /* each cable was heard, and the LAN was heard or has the gateway */
 	bool wrong;    /* one of the complaints is wrong */
+	bool newcomer; /* cabling_is_newcomer(); its cables are not judged then */
 };
 
 #define CABLING_NULL                                                                                                   \
@@ -86,6 +87,13 @@ struct cabling {
 void cabling_decide(struct cabling *cabling, const struct cluster *cluster, int node, const struct port_facts *ports,
 		    size_t count, const struct port_memory *memory, size_t memory_count, bool guess);
 void cabling_free(struct cabling *cabling);
+
+/*
+ * True if the others run with a profile that lacks this node, as before it is added or after it was removed. They
+ * ignore its frames then. So it is the last node, and hears several of them, of which none hears it.
+ */
+bool cabling_is_newcomer(const struct cluster *cluster, int node, const struct port_facts *ports, size_t count);
+#define CABLING_NEWCOMER "%s waits to be added to the cluster; to see how, run on the admin PC: ringlet apply --plan"
 
 bool cabling_lacks_ports(const struct cabling *cabling); /* this node has fewer than it needs */
 

@@ -337,6 +337,35 @@ static void find_missing(struct flaws *flaws)
 	}
 }
 
+/* ---- a node that the others do not know ---- */
+
+bool cabling_is_newcomer(const struct cluster *cluster, int node, const struct port_facts *ports, size_t count)
+{
+	int deaf = 0;
+	bool several = false;
+	for (const struct port_facts *port = ports; port < ports + count; port++)
+		for (const struct port_heard *heard = port->heard; heard < port->heard + port->heard_count; heard++) {
+			if (heard->kind == HEARD_DUPLICATE || (heard->kind == HEARD_MEMBER && heard->two_way))
+				return false;
+			if (heard->kind != HEARD_MEMBER || cabling_is_fresh(heard))
+				continue;
+			several |= deaf && deaf != heard->node;
+			deaf = heard->node;
+		}
+	return several && node == cluster->n;
+}
+
+static bool find_newcomer(struct flaws *flaws)
+{
+	const struct work *work = flaws->work;
+	struct text text = TEXT_NULL;
+	if (!cabling_is_newcomer(work->cluster, work->node, work->ports, work->count))
+		return false;
+	text_add(&text, CABLING_NEWCOMER, cabling_node_name(work, work->node));
+	cabling_complain(flaws, FLAW_ONE_WAY, SIZE_MAX, false, &text);
+	return true;
+}
+
 /* ---- all ---- */
 
 static int compare(const void *a, const void *b)
@@ -354,10 +383,13 @@ static int compare(const void *a, const void *b)
 void cabling_find_flaws(struct cabling *cabling, const struct work *work)
 {
 	struct flaws flaws = {.cabling = cabling, .work = work};
-	for (size_t i = 0; i < work->count; i++)
+	cabling->newcomer = find_newcomer(&flaws);
+	for (size_t i = 0; i < work->count && !cabling->newcomer; i++)
 		cabling_find_flaws_of_port(&flaws, work->order[i]);
 	find_too_few(&flaws);
-	if (!find_unheard(&flaws)) {
+	if (cabling->newcomer) {
+		find_lan_unknown(&flaws);
+	} else if (!find_unheard(&flaws)) {
 		find_missing(&flaws);
 		find_lan_unknown(&flaws);
 	}

@@ -134,13 +134,19 @@ static void find_foreign(struct flaws *flaws, size_t port, const struct port_hea
 	if (!heard->direct || is_lan(flaws, port) || cabling_cable_heard_on(flaws->work, port))
 		return;
 	struct text text = begin(flaws, port);
-	if (strcmp(heard->cluster, cluster_name(flaws)) == 0)
+	bool namesake = strcmp(heard->cluster, cluster_name(flaws)) == 0;
+	bool beyond = namesake && heard->node > flaws->work->cluster->n;
+	if (beyond)
+		text_add(&text, " is cabled to node %d, which is not in the cluster", heard->node);
+	else if (namesake)
 		text_add(&text,
 			 " is cabled to node %d of another cluster that is also named %s (stamped with other secrets)",
 			 heard->node, heard->cluster);
 	else
 		text_add(&text, " is cabled to node %d of another cluster, %s", heard->node, heard->cluster);
 	bool wrong = cabling_add_what_to_do(flaws, &text, port, false);
+	if (beyond)
+		text_add(&text, "%s add that node by 'ringlet apply'", wrong ? ", or" : ";");
 	cabling_complain(flaws, FLAW_FOREIGN, port, wrong, &text);
 }
 

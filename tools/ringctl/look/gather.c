@@ -102,7 +102,18 @@ static void gather_way(struct health_facts *facts, const char *captured, int to)
 					   : way_judge(facts->cluster, facts->node, to, route.ifname, route.gateway);
 }
 
-/* What ringlet-nics.service knows of the ports, and which way the traffic to each node takes. */
+void gather_ports(struct health_facts *facts, const char *root)
+{
+	static struct port_facts ports[PORTS_MAX];
+	struct report ignored = REPORT_NULL; /* `ringctl cables` says it */
+	int count = port_state(ports, PORTS_MAX, root, &ignored);
+	report_free(&ignored);
+	facts->listening = count >= 0 ? FACT_YES : FACT_NO;
+	facts->ports = count >= 0 ? ports : NULL;
+	facts->port_count = count >= 0 ? (size_t)count : 0;
+}
+
+/* The ports, and which way the traffic to each node takes. */
 static void gather_ring(struct health_facts *facts, const char *root)
 {
 	char *path = xasprintf("%s/captured/ip", root), *captured = *root ? read_file(path, NULL, 64 << 10) : NULL;
@@ -111,13 +122,7 @@ static void gather_ring(struct health_facts *facts, const char *root)
 			gather_way(facts, captured, to);
 	free(captured);
 	free(path);
-	static struct port_facts ports[PORTS_MAX];
-	struct report ignored = REPORT_NULL; /* `ringctl cables` says it */
-	int count = port_state(ports, PORTS_MAX, root, &ignored);
-	report_free(&ignored);
-	facts->listening = count >= 0 ? FACT_YES : FACT_NO;
-	facts->ports = count >= 0 ? ports : NULL;
-	facts->port_count = count >= 0 ? (size_t)count : 0;
+	gather_ports(facts, root);
 }
 
 /* By an error: it is mounted to be written to. */

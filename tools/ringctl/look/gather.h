@@ -11,7 +11,8 @@
 void gather_links(struct health_facts *facts, const char *root);
 void gather_arrays(struct health_facts *facts, const char *root);
 void gather_volumes(struct health_facts *facts, const char *root); /* and where they are mounted */
-/* All of these, the disks, the ports, and which way the traffic to each node takes. */
+void gather_ports(struct health_facts *facts, const char *root);   /* as ringlet-nics.service knows them */
+/* All of these, the disks, and which way the traffic to each node takes. */
 void gather_local(struct health_facts *facts, const char *root);
 
 #define GATHER_ALARMS "/run/ringlet/alarm-failing" /* where `ringctl alarm` notes its complaints */

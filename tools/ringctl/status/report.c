@@ -15,6 +15,7 @@
 
 #include "base/text.h"
 #include "plan/ha/volume.h"
+#include "plan/ring/cabling.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/self.h"
@@ -190,6 +191,8 @@ static void ask_cluster(struct watch *watch)
 	struct health_facts *facts = &watch->facts;
 	double asked = clock_now();
 	probe_corosync(watch->root, facts);
+	if (facts->quorate != FACT_YES)
+		gather_ports(facts, watch->root);
 	bool complete = count_yes(facts->member, facts->cluster->n) == facts->cluster->n && facts->quorate == FACT_YES;
 	if (complete && watch->stage[VOLUMES].done)
 		gather_pacemaker(facts, watch->root);
@@ -211,6 +214,8 @@ static void watch_cluster(struct watch *watch)
 	const char *quorum = facts->quorate == FACT_YES ? ", quorum" : "";
 	if (online == n)
 		done(stage, "all nodes are members, with quorum, and online in Pacemaker");
+	else if (health_is_newcomer(facts))
+		progress(stage, 0, xasprintf(CABLING_NEWCOMER, self_name(watch)));
 	else if (!facts->corosync)
 		progress(stage, 0, xstrdup("Corosync does not answer yet"));
 	else if (!watch->stage[VOLUMES].done)
