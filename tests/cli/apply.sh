@@ -605,8 +605,10 @@ cp c.conf good.conf
 sed -i -e 's/^token.*/&\nwatchdog = 9/' c.conf
 printf '[disks]\ncount = 5\n' >>c.conf
 run 1 <<'END'
-c.conf:21: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, back up the guests, and install all nodes from scratch
+c.conf:21: error: the number of disks cannot change while the cluster runs: the disks are divided by it. Instead, widen count to a range such as 4-6, and replace node after node
 END
+{ cat good.conf && printf '[disks]\ncount = 4-6\n'; } >c.conf
+"$ringlet" apply c.conf --ssh-config none --plan >said 2>&1 || fail "count cannot widen: $(cat said)"
 cp good.conf c.conf
 sed -i 's/^timezone.*//; /^gateway/a timezone = Europe/Berlin' c.conf
 echo 'ssh: connect to host 192.0.2.12 port 22: No route to host' >state/mute.node2

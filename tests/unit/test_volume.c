@@ -241,6 +241,27 @@ static void wants_disk(void **state)
 	assert_false(volume_wants_disk(&lost, &array));
 }
 
+/* Of all states, a file system grows in one: in use here, with two complete replicas. */
+static void may_grow(void **state)
+{
+	(void)state;
+	struct drbd_state whole = STATE(CONNECTED, PRIMARY, SECONDARY, UP_TO_DATE, UP_TO_DATE), d = whole;
+	unsigned states = 0;
+	for (d.connection = 0; d.connection < DRBD_CONNECTIONS; d.connection++)
+		for (d.role = 0; d.role < DRBD_ROLES; d.role++)
+			for (d.disk = 0; d.disk < DRBD_DISKS; d.disk++)
+				for (d.peer_disk = 0; d.peer_disk < DRBD_DISKS; d.peer_disk++)
+					states += volume_may_grow(&d, true, 200, 100);
+	assert_int_equal(states, 1);
+	assert_true(volume_may_grow(&whole, true, 200, 100));
+	assert_true(volume_may_grow(&whole, true, 200, 0));
+	assert_false(volume_may_grow(&whole, true, 200, 200));
+	assert_false(volume_may_grow(&whole, true, 0, 100));
+	assert_false(volume_may_grow(&whole, false, 200, 100));
+	whole.suspended = true;
+	assert_false(volume_may_grow(&whole, true, 200, 100));
+}
+
 typedef void on_facts(const struct volume_facts *facts, const struct volume_verdict *verdict);
 
 /* Every state there is, possible or not, with every answer to the questions. */
@@ -300,7 +321,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_row),	 cmocka_unit_test(waits_for_pacemaker),
 		cmocka_unit_test(every_content), cmocka_unit_test(wants_disk),
-		cmocka_unit_test(never),
+		cmocka_unit_test(may_grow),	 cmocka_unit_test(never),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -88,8 +88,8 @@ static void judge_disks(const struct judge *judge)
 {
 	const struct profile *old = judge->old, *next = judge->next;
 	const char *divided = "the disks are divided by it";
-	refuse(judge, old->disk_least != next->disk_least || old->disk_most != next->disk_most, next->disk_count_line,
-	       "the number of disks", divided, ANEW);
+	refuse(judge, old->disk_least < next->disk_least || old->disk_most > next->disk_most, next->disk_count_line,
+	       "the number of disks", divided, "widen count to a range such as 4-6, and replace node after node");
 	refuse(judge, old->level != next->level, next->level_line, "the RAID level", divided, ANEW);
 	refuse(judge, old->layout != next->layout, next->layout_line, "the layout of the arrays", divided, ANEW);
 	refuse(judge, old->root_size != next->root_size, next->root_size_line, "root-size", divided, ANEW);

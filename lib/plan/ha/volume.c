@@ -183,6 +183,12 @@ bool volume_wants_disk(const struct drbd_state *d, const struct array_facts *arr
 	       array->degraded == 0;
 }
 
+bool volume_may_grow(const struct drbd_state *d, bool mounted, uint64_t size, uint64_t filled)
+{
+	return mounted && size && size != filled && d->role == ROLE_PRIMARY && !d->suspended &&
+	       d->connection == DRBD_CONNECTED && d->disk == DISK_UP_TO_DATE && d->peer_disk == DISK_UP_TO_DATE;
+}
+
 void volume_judge_content(struct volume_verdict *v, const struct volume_facts *f)
 {
 	*v = (struct volume_verdict){0};

@@ -134,6 +134,13 @@ bool volume_is_settled(const struct volume_facts *facts);
 bool volume_wants_disk(const struct drbd_state *drbd, const struct array_facts *array);
 
 /*
+ * Is it time to enlarge the file system? DRBD takes the size of the smaller half whenever the halves connect, also
+ * while it is mounted, and counts the new part as out of sync. A file system cannot shrink again, so it follows only
+ * when the new half is complete. size: of the device; filled: the size that the file system is known to fill, or 0.
+ */
+bool volume_may_grow(const struct drbd_state *drbd, bool mounted, uint64_t size, uint64_t filled);
+
+/*
  * To be asked before mounting the volume, where Pacemaker made it primary. REST: mount it. MKFS: make the file system
  * first. REFUSE: neither here nor on the other node. WAIT: not here and now.
  */

@@ -176,6 +176,7 @@ static int reconcile(const struct self *self, const char *root)
 	reconcile_halt(self, root, cib);
 	reconcile_leftovers(self, root, &state);
 	look_after_guests(self, root);
+	reconcile_size(root, names, &state);
 	reconcile_return(self, root, &state);
 	node_state_free(&state);
 	free(cib);
@@ -184,9 +185,9 @@ static int reconcile(const struct self *self, const char *root)
 
 static const char help[] = "usage: ringctl care [--root FOLDER]\n\n"
 			   "Tidies up after failures: removes what Pacemaker's configuration no longer\n"
-			   "needs, matches it to the guests on the volumes, and, with return = auto in the\n"
-			   "profile, brings this node's volume home. ringlet-care.timer runs it every half\n"
-			   "minute.\n\n"
+			   "needs, matches it to the guests on the volumes, lets volumes fill larger disks,\n"
+			   "and, with return = auto in the profile, brings this node's volume home.\n"
+			   "ringlet-care.timer runs it every half minute.\n\n"
 			   "  --root FOLDER  look at a captured tree instead of this machine\n";
 
 int cmd_care(int argc, char **argv)

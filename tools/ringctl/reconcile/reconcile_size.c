@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lets a volume's file system fill its device, while guests run. Only the file system's own tool knows how much of a
+ * device it can use. So the tool runs once for each size that the device has, and does nothing in most cases.
+ */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/disk/node_ids.h"
+#include "reconcile.h"
+#include "ringctl/switchover/switchover_cmd.h"
+#include "sys/blocks.h"
+#include "sys/publish.h"
+#include "sys/run.h"
+
+#define FILLED "/run/ringlet/filled/%s" /* sectors of the device for which the tool has run */
+#define PATIENCE 1800			/* seconds */
+
+/* 0: there is no such file. */
+static uint64_t number_in(const char *path)
+{
+	char *text = read_file(path, NULL, 64);
+	uint64_t number = text ? strtoull(text, NULL, 10) : 0;
+	free(text);
+	return number;
+}
+
+static uint64_t size_of(const char *folder)
+{
+	struct statvfs fs;
+	return statvfs(folder, &fs) == 0 ? (uint64_t)fs.f_blocks * fs.f_frsize : 0;
+}
+
+static int grow(const char *root, const char *volume, int minor, struct report *report)
+{
+	char *folder = xasprintf("%s" VOLUME_FOLDER, root, volume),
+	     *device = xasprintf("%s" VOLUME_DEVICE, root, minor);
+	char from[SIZE_TEXT], to[SIZE_TEXT];
+	uint64_t before = size_of(folder);
+	struct run tool = {
+		.argv = blocks_are_xfs(folder) ? RUN_ARGV("xfs_growfs", "-d", folder) : RUN_ARGV("resize2fs", device),
+		.seconds = PATIENCE,
+	};
+	int result = run(&tool);
+	if (result < 0)
+		report_error(report, volume, "its file system cannot be enlarged: %s", tool.reason);
+	else if (size_of(folder) > before)
+		printf("%s has grown from %s to %s\n", volume, size_format(before, from),
+		       size_format(size_of(folder), to));
+	run_free(&tool);
+	free(folder);
+	free(device);
+	return result;
+}
+
+/* Not during a switch-over, because the tool would keep the volume busy. */
+static void fill(const char *root, const char *volume, int minor, const struct node_state *state, struct report *report)
+{
+	char *sectors = xasprintf("%s/sys/block/drbd%d/size", root, minor),
+	     *note = xasprintf("%s" FILLED, root, volume);
+	uint64_t size = number_in(sectors);
+	char *text = xasprintf("%" PRIu64 "\n", size);
+	struct report ignored = REPORT_NULL;
+	bool due = volume_may_grow(&state->drbd[minor], state->mounted[minor], size, number_in(note));
+	int lock = due ? switchover_lock(root, &ignored) : -1;
+	if (lock >= 0 && grow(root, volume, minor, report) == 0)
+		publish_with_folders(note, text, strlen(text), 0644, report);
+	if (lock >= 0)
+		close(lock);
+	report_free(&ignored);
+	free(text);
+	free(note);
+	free(sectors);
+}
+
+void reconcile_size(const char *root, const char *const volume[2], const struct node_state *state)
+{
+	struct report report = REPORT_NULL;
+	for (int minor = 0; minor < 2; minor++)
+		fill(root, volume[minor], minor, state, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+}
