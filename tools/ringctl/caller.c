@@ -24,8 +24,9 @@ static bool changes(const char *line)
 	static const char *const changing[] = {"drain*",       "undrain*",    "home *",	    "restore *",
 					       "guest [a-z]*", "disk [a-z]*", "backup now", "backup take-over",
 					       "ups start",    NULL};
-	static const char *const looking[] = {"guest list*", "guest show*", "guest snapshots *", "disk list*",
-					      "* --help*",   "* --plan*",   "* --root*",	 NULL};
+	static const char *const looking[] = {"guest list*",	     "guest show*", "guest snapshots *",
+					      "guest arrive look *", "disk list*",  "* --help*",
+					      "* --plan*",	     "* --root*",   NULL};
 	return fits(line, changing) && !fits(line, looking);
 }
 

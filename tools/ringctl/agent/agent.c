@@ -16,6 +16,7 @@
 #include "plan/ha/ha_names.h"
 #include "power.h"
 #include "ringctl/commands.h"
+#include "ringctl/guest/guest_marks.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
 #include "settle.h"
@@ -87,6 +88,41 @@ static bool is_elsewhere(const struct job *job, struct away *away)
 	return place_away(&job->place, job->guest, away) && strcmp(away->node, job->place.node) != 0;
 }
 
+/* --- a move to another volume ------------------------------------------------------------------- */
+
+static enum move_mark leaving(const struct job *job)
+{
+	return guest_leaving(job->place.root, job->place.volume, job->guest, NULL);
+}
+
+static bool is_being_moved(const struct job *job)
+{
+	const struct path moving = place_path(&job->place, GUEST_MOVING, job->guest);
+	if (access(moving.s, F_OK) < 0)
+		return false;
+	int lock = place_lock(moving.s, 0);
+	if (lock >= 0)
+		close(lock);
+	return lock < 0;
+}
+
+/*
+ * Before a start or a stop. backup_job_end() also ends a live move, so the mark no longer changes after it. If the volume
+ * has come to the node that the guest was moving to, the process here is the copy, which must never run. 1: the guest has
+ * gone, and Pacemaker will be told of that.
+ */
+static int end_move(const struct job *job)
+{
+	const struct place *place = &job->place;
+	char to[4];
+	if (place_has(place, job->guest, GUEST_DOMAIN))
+		backup_job_end(place->root, place->volume, job->guest, place->report);
+	const enum move_mark mark = guest_leaving(place->root, place->volume, job->guest, to);
+	if (mark == MOVE_GOING && place_process_of(place, job->guest, to))
+		return power_cut(place, job->guest);
+	return mark == MOVE_GONE;
+}
+
 /* --- start -------------------------------------------------------------------------------------- */
 
 static int may_start(const struct job *job)
@@ -101,20 +137,18 @@ static int may_start(const struct job *job)
 	free(xml);
 	if (!own)
 		return report_error(place->report, NULL, "%s does not define a guest named %s", path.s, job->guest);
-	const struct path moving = place_path(place, GUEST_MOVING, job->guest);
-	if (access(moving.s, F_OK) < 0)
-		return 0;
-	int lock = place_lock(moving.s, 0);
-	if (lock < 0)
+	if (leaving(job) == MOVE_UNMARKED && is_being_moved(job))
 		return report_error(place->report, NULL, "%s is being moved to another volume", job->guest);
-	close(lock);
 	return 0;
 }
 
 static int start(const struct job *job)
 {
 	const struct place *place = &job->place;
-	if (may_start(job) < 0)
+	const int moved = leaving(job) == MOVE_UNMARKED ? 0 : end_move(job);
+	if (moved > 0)
+		return OCF_SUCCESS;
+	if (moved < 0 || may_start(job) < 0)
 		return OCF_ERR_GENERIC;
 	if (place_has(place, job->guest, GUEST_AWAY)) {
 		enum settled settled = settle_soon(place, job->guest, 0);
@@ -199,8 +233,9 @@ static int stop(const struct job *job)
 {
 	const struct place *place = &job->place;
 	struct away away;
-	if (place_has(place, job->guest, GUEST_DOMAIN))
-		backup_job_end(place->root, place->volume, job->guest, place->report);
+	const int moved = end_move(job);
+	if (moved)
+		return moved < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
 	if (place_away(place, job->guest, &away) && place_process(place, job->guest)) {
 		hypervisor_abort_job(job->guest, NULL); /* its migration must not delay the stop */
 		settle_soon(place, job->guest, LOCK_SECONDS);
@@ -251,6 +286,19 @@ static void fetch_if_late(const struct job *job)
 	}
 }
 
+/* Its process has left for another volume. The lock comes first: a move sets its last mark before it lets go. */
+static bool is_on_its_way(const struct job *job)
+{
+	return (leaving(job) == MOVE_GOING && is_being_moved(job)) || leaving(job) == MOVE_GONE;
+}
+
+/* It is ahead of its volume, or moves to one that is here. */
+static bool is_expected(const struct job *job)
+{
+	return access(place_path(&job->place, PLACE_SOCKET, job->place.volume).s, F_OK) == 0 ||
+	       guest_is_arriving(job->place.root, "*", job->guest);
+}
+
 static int monitor(const struct job *job)
 {
 	const struct place *place = &job->place;
@@ -264,11 +312,10 @@ static int monitor(const struct job *job)
 		return OCF_SUCCESS;
 	}
 	if (!runs && !place_process(place, job->guest))
-		return stays_off(job) ? OCF_SUCCESS : OCF_NOT_RUNNING;
-	/* Pacemaker has to know of a guest that runs where its volume is not, unless it is only ahead of that. */
+		return is_on_its_way(job) || stays_off(job) ? OCF_SUCCESS : OCF_NOT_RUNNING;
+	/* Pacemaker has to know of a guest that runs where its volume is not, unless it has a reason to be here. */
 	if (!place_has(place, job->guest, GUEST_DOMAIN))
-		return access(place_path(place, PLACE_SOCKET, place->volume).s, F_OK) == 0 ? OCF_NOT_RUNNING
-											   : OCF_SUCCESS;
+		return is_expected(job) ? OCF_NOT_RUNNING : OCF_SUCCESS;
 	memory_tidy(place, job->guest);
 	/* A definition may keep the process after a crash. If libvirt hangs, the guest does not. */
 	if (hypervisor_state(job->guest, &state, &reason, NULL) != 0 || state != VIR_DOMAIN_CRASHED)

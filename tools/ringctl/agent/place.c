@@ -89,6 +89,18 @@ pid_t place_process(const struct place *place, const char *guest)
 	return found;
 }
 
+pid_t place_process_of(const struct place *place, const char *guest, const char *volume)
+{
+	size_t length = 0;
+	const pid_t pid = place_process(place, guest);
+	char *line = pid ? read_file(place_path(place, "/proc/%d/cmdline", pid).s, &length, 1U << 20) : NULL;
+	char *folder = xasprintf(GUESTS_FOLDER "/%s/", volume, guest);
+	const bool has = line && memmem(line, length, folder, strlen(folder));
+	free(folder);
+	free(line);
+	return has ? pid : 0;
+}
+
 /* --- the mark ----------------------------------------------------------------------------- */
 
 bool place_away(const struct place *place, const char *guest, struct away *away)

@@ -54,6 +54,8 @@ int place_lock(const char *path, double seconds);
 
 /* The guest's QEMU on this node, by libvirt's file and the process's own command line; 0: there is none. */
 pid_t place_process(const struct place *place, const char *guest);
+/* The same, if it was started with files of that volume. While a guest moves, this tells its copy from it. */
+pid_t place_process_of(const struct place *place, const char *guest, const char *volume);
 
 /* A guest's file "away". It lies on the volume, so whoever has that knows where the guest may be. */
 struct away {

@@ -55,7 +55,7 @@ static const char help[] =
 	"  rollback   powers it off, discards all changes since the snapshot, and starts it again if it ran;\n"
 	"             --force also deletes disks that were added since\n"
 	"  clone      copies it, or a snapshot of it, to a new guest on the same volume, which stays off\n"
-	"  move       shuts it down and moves it with all its disks to another volume\n"
+	"  move       moves it with all its disks to another volume; it runs meanwhile, if it can\n"
 	"  remove     deletes it with all its disks and snapshots\n\n"
 	"Options of create and import:\n"
 	"  --volume rK           put it on this volume; a node's name means that node's volume; default: this "
@@ -116,6 +116,7 @@ static const struct option_subcommand subcommands[] = {
 	{"clone", guest_cmd_clone},
 	{"move", guest_cmd_move},
 	{"land", guest_cmd_land},
+	{"arrive", guest_cmd_arrive},
 	{"remove", guest_cmd_remove},
 	{"eject", guest_cmd_eject},
 	{"windows", guest_cmd_windows},

@@ -39,9 +39,11 @@ int guest_cmd_set(int argc, char **argv);
 int guest_cmd_windows(int argc, char **argv);
 int guest_cmd_pin(int argc, char **argv);
 int guest_cmd_certificates(int argc, char **argv);
-int guest_cmd_move(int argc, char **argv);
 int guest_cmd_land(int argc, char **argv);
 int guest_cmd_remove(int argc, char **argv);
+/* In tools/ringctl/move. */
+int guest_cmd_move(int argc, char **argv);
+int guest_cmd_arrive(int argc, char **argv);
 /* In tools/ringctl/snapshot. */
 int guest_cmd_snapshot(int argc, char **argv);
 int guest_cmd_snapshots(int argc, char **argv);

@@ -182,7 +182,8 @@ int guest_on_its_node(int argc, char **argv, const char *takes, int words, guest
 		return EXIT_TROUBLE;
 	int result = turn(&args, &site, &volume);
 	if (result < 0) {
-		result = here(&args, &site, volume, &report);
+		const bool may = !strchr(takes, '!') || guest_is_settled(&site, volume, args.name, &report) == 0;
+		result = may ? here(&args, &site, volume, &report) : -1;
 		result = result < 0 ? EXIT_UNWELL : result;
 	}
 	guest_say(&report);

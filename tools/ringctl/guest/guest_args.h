@@ -47,7 +47,10 @@ int guest_find(const struct guest_args *args, const struct guest_site *site, int
 typedef int guest_command(const struct guest_args *args, const struct guest_site *site, int volume,
 			  struct report *report);
 
-/* Runs such a subcommand on the right node, prints its report, and returns the exit status. */
+/*
+ * Runs such a subcommand on the right node, prints its report, and returns the exit status. With '!' among takes it is
+ * refused while the guest moves to another volume.
+ */
 int guest_on_its_node(int argc, char **argv, const char *takes, int words, guest_command *here);
 
 /* Asks before a deed such as "deletes web". False: not confirmed, and that was printed. */

@@ -88,7 +88,8 @@ int guest_away_become(const struct guest_site *site, int node, const char *const
 	return EXIT_TROUBLE;
 }
 
-int guest_away_copy(const struct guest_site *site, const char *from, int node, const char *to, struct report *report)
+int guest_away_copy(const struct guest_site *site, const char *from, int node, const char *to, char *const *without,
+		    struct report *report)
 {
 	const char *host = site->self.cluster.node[node - 1].name;
 	char *there = node == site->self.node ? xstrdup(to) : xasprintf(RING_SSH_HOST ":%s", host, to);
@@ -100,9 +101,16 @@ int guest_away_copy(const struct guest_site *site, const char *from, int node, c
 	const char *progress = isatty(STDOUT_FILENO) ? "--info=progress2" : "--info=NAME0";
 	/* The folder's time is that of its arrival; the other node deletes it if it is left alone for a day. */
 	char *ssh = ring_ssh_line(node_run_patience(&site->self), NULL);
-	const char *const *argv = RUN_ARGV("rsync", "-a", links, "--omit-dir-times", "--sparse", "--protect-args",
-					   progress, "-e", ssh, name, there);
-	int status = with_terminal(argv);
+	struct argv argv = ARGV_NULL;
+	for (const char *const *word = RUN_ARGV("rsync", "-a", links, "--omit-dir-times", "--sparse", "--protect-args",
+						progress, "-e", ssh);
+	     *word; word++)
+		argv_add(&argv, "%s", *word);
+	for (; without && *without; without++)
+		argv_add(&argv, "--exclude=%s", *without);
+	argv_pair(&argv, name, "%s", there);
+	int status = with_terminal((const char *const *)argv.word);
+	argv_free(&argv);
 	if (status != 0)
 		report_error(report, from, "cannot be copied to %s: rsync ended with exit status %d", there, status);
 	free(ssh);

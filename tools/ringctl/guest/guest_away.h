@@ -30,7 +30,11 @@ int guest_away_do(const struct guest_site *site, int node, const char *const *wo
 /* Replaces this process with that command, here or there. For consoles. Returns only if that fails. */
 int guest_away_become(const struct guest_site *site, int node, const char *const *words);
 
-/* Copies a file or folder to a node and shows the progress on a terminal. Sparse files stay sparse. 0 or -1. */
-int guest_away_copy(const struct guest_site *site, const char *from, int node, const char *to, struct report *report);
+/*
+ * Copies a file or folder to a node and shows the progress on a terminal. Sparse files stay sparse. without: NULL, or
+ * files of the folder to leave out, as "/disk1.raw", ending with NULL. 0 or -1.
+ */
+int guest_away_copy(const struct guest_site *site, const char *from, int node, const char *to, char *const *without,
+		    struct report *report);
 
 #endif

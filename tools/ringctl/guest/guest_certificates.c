@@ -138,5 +138,5 @@ static int certificates(const struct guest_args *args, const struct guest_site *
 
 int guest_cmd_certificates(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "y", 1, certificates);
+	return guest_on_its_node(argc, argv, "y!", 1, certificates);
 }

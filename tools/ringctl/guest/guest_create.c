@@ -90,7 +90,7 @@ static int bring_parts(const struct machine *machine, const char *file, const st
 {
 	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
 		if (is_local_file(p) && p != p->named && strcmp(p->named->label, file) == 0 &&
-		    guest_away_copy(site, p->path, node, to, report) < 0)
+		    guest_away_copy(site, p->path, node, to, NULL, report) < 0)
 			return -1;
 	return 0;
 }
@@ -104,7 +104,7 @@ static int bring_files(const struct guest_wish *wish, const struct machine *mach
 		const char *file = *wish->files[i], *slash = strrchr(file, '/');
 		char *to = xasprintf("%s/%u/", folder, i);
 		there[i] = xasprintf("%s%s", to, slash ? slash + 1 : file);
-		result = guest_away_copy(site, file, node, to, report);
+		result = guest_away_copy(site, file, node, to, NULL, report);
 		if (result == 0)
 			result = bring_parts(machine, file, site, node, to, report);
 		free(to);

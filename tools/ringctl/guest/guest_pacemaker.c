@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "guest_away.h"
+#include "guest_marks.h"
 #include "plan/ha/cib_guest.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
@@ -294,12 +295,20 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 	return EXIT_FINE;
 }
 
-int guest_is_settled(const struct guest_site *site, const char *name, struct report *report)
+int guest_is_whole_here(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	const char *here = guest_site_volume_name(site, volume);
+	if (guest_leaving(site->root, here, name, NULL) == MOVE_GONE || guest_is_arriving(site->root, here, name))
+		return report_error(report, name, "is at the end of a move to another volume; try again in a minute");
+	return 0;
+}
+
+int guest_is_settled(const struct guest_site *site, int volume, const char *name, struct report *report)
 {
 	int hold = guest_moving_hold(site, name, report);
 	if (hold >= 0)
 		close(hold);
-	return hold < 0 ? -1 : 0;
+	return hold < 0 ? -1 : guest_is_whole_here(site, volume, name, report);
 }
 
 /* Pacemaker may not have noticed yet. If it were told to start the guest now, it would find it dead, as a failure. */

@@ -48,7 +48,9 @@ int guest_wait(const struct guest_site *site, const char *name, bool running);
  */
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report);
 /* Refuses while the guest is copied to another volume: a start would damage the copy, and a change would be lost. */
-int guest_is_settled(const struct guest_site *site, const char *name, struct report *report);
+int guest_is_settled(const struct guest_site *site, int volume, const char *name, struct report *report);
+/* Refuses only in the last moments of a live move, when Pacemaker may still have the guest on the wrong volume. */
+int guest_is_whole_here(const struct guest_site *site, int volume, const char *name, struct report *report);
 
 /* Powers off a guest that Pacemaker was told to stop, and waits until Pacemaker knows. 0 or -1. */
 int guest_power_off(const struct guest_site *site, const char *name, struct report *report);

@@ -16,6 +16,7 @@
 #include "guest_cib.h"
 #include "guest_health.h"
 #include "guest_make.h"
+#include "guest_marks.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "guest_site.h"
@@ -140,9 +141,9 @@ static int put_all(const struct finds *finds, const struct guest_site *site, str
 		const struct found *f = &finds->list[i];
 		const struct guest_resource *r = known(list, count, f->name);
 		const char *volume = guest_site_volume_name(site, f->volume);
-		/*
-		 * A move that was cut off leaves the same name on two volumes. Pacemaker keeps the one that it knows.
-		 */
+		if (guest_is_arriving(site->root, volume, f->name))
+			continue; /* its move tells Pacemaker */
+		/* A move that was cut off leaves the same name on two volumes. Pacemaker keeps the one that it knows. */
 		if (r && strcmp(r->volume, volume) != 0)
 			report_warning(report, f->name,
 				       "exists on %s and on %s; only the one on %s is used. To delete the other: "
@@ -179,6 +180,7 @@ static int remove_gone(const struct finds *finds, const struct guest_site *site,
 	for (int i = 0; i < count; i++) {
 		int volume = guest_site_volume(site, list[i].volume);
 		if (volume && readable[volume] && !is_there(finds, volume, list[i].name) &&
+		    guest_leaving(site->root, list[i].volume, list[i].name, NULL) != MOVE_GONE &&
 		    guest_resource_remove(list[i].name, report) < 0)
 			result = -1;
 	}

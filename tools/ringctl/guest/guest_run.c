@@ -16,8 +16,7 @@
 
 static int start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	if (guest_is_settled(site, args->name, report) < 0 || guest_site_reconcile(site, report) < 0 ||
-	    guest_want(site, volume, args->name, true, report) < 0)
+	if (guest_site_reconcile(site, report) < 0 || guest_want(site, volume, args->name, true, report) < 0)
 		return -1;
 	guest_say(report);
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, true);
@@ -25,7 +24,8 @@ static int start(const struct guest_args *args, const struct guest_site *site, i
 
 static int stop(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	if (guest_want(site, volume, args->name, false, report) < 0)
+	if (guest_is_whole_here(site, volume, args->name, report) < 0 ||
+	    guest_want(site, volume, args->name, false, report) < 0)
 		return -1;
 	if (args->force && guest_site_runs(site, args->name) &&
 	    guest_away_run(site, site->self.node, VIRSH("destroy", args->name), 60, NULL, args->name, report) < 0)
@@ -38,8 +38,7 @@ static int autostart(const struct guest_args *args, const struct guest_site *sit
 {
 	struct guest_settings settings;
 	bool on = strcmp(args->more, "on") == 0, runs = guest_site_runs(site, args->name);
-	if (guest_is_settled(site, args->name, report) < 0 ||
-	    guest_site_settings(&settings, site, volume, args->name, report) < 0)
+	if (guest_site_settings(&settings, site, volume, args->name, report) < 0)
 		return -1;
 	if (on && !settings.protect)
 		return report_error(report, args->name, "is not protected, so it can only be started by hand");
@@ -96,7 +95,7 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 
 int guest_cmd_start(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "n", 1, start);
+	return guest_on_its_node(argc, argv, "n!", 1, start);
 }
 
 int guest_cmd_stop(int argc, char **argv)
@@ -106,12 +105,12 @@ int guest_cmd_stop(int argc, char **argv)
 
 int guest_cmd_autostart(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "o", 2, autostart);
+	return guest_on_its_node(argc, argv, "o!", 2, autostart);
 }
 
 int guest_cmd_remove(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "y", 1, remove_guest);
+	return guest_on_its_node(argc, argv, "y!", 1, remove_guest);
 }
 
 int guest_cmd_console(int argc, char **argv)

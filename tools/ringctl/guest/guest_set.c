@@ -200,5 +200,5 @@ static int set(const struct guest_args *args, const struct guest_site *site, int
 
 int guest_cmd_set(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "hmcds", 1, set);
+	return guest_on_its_node(argc, argv, "hmcds!", 1, set);
 }

@@ -256,15 +256,15 @@ int guest_cmd_show(int argc, char **argv)
 
 int guest_cmd_pin(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "e", 1, pin);
+	return guest_on_its_node(argc, argv, "e!", 1, pin);
 }
 
 int guest_cmd_windows(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "o", 2, windows);
+	return guest_on_its_node(argc, argv, "o!", 2, windows);
 }
 
 int guest_cmd_eject(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "", 1, eject);
+	return guest_on_its_node(argc, argv, "!", 1, eject);
 }

@@ -13,6 +13,7 @@
 
 #include "base/num.h"
 #include "base/read_file.h"
+#include "guest_marks.h"
 #include "guest_read.h"
 #include "plan/disk/node_ids.h"
 #include "plan/guest/guest.h"
@@ -223,12 +224,13 @@ static bool is_of_drbd(int fd)
 	return fstat(fd, &st) == 0 && major(st.st_dev) == DRBD_MAJOR;
 }
 
-static int read_names(DIR *dir, char ***names)
+static int read_names(const struct guest_site *site, int volume, DIR *dir, char ***names)
 {
 	int count = 0;
 	struct dirent *entry;
 	while (errno = 0, (entry = readdir(dir))) {
-		if (!is_guest(dirfd(dir), entry->d_name))
+		if (!is_guest(dirfd(dir), entry->d_name) ||
+		    guest_leaving(site->root, guest_site_volume_name(site, volume), entry->d_name, NULL) == MOVE_GONE)
 			continue;
 		*names = xrealloc(*names, (size_t)(count + 1) * sizeof **names);
 		(*names)[count++] = xstrdup(entry->d_name);
@@ -253,7 +255,7 @@ int guest_site_names(const struct guest_site *site, int volume, char ***names, s
 	} else {
 		int fd = openat(top, "guests", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 		DIR *dir = fd < 0 ? NULL : fdopendir(fd);
-		count = dir ? read_names(dir, names) : errno == ENOENT ? 0 : -1;
+		count = dir ? read_names(site, volume, dir, names) : errno == ENOENT ? 0 : -1;
 		if (count < 0)
 			report_error(report, point, "its guests cannot be read: %s", strerror(errno));
 		if (dir)

@@ -74,7 +74,10 @@ int guest_site_settings_store(const struct guest_settings *settings, const struc
 
 /* ---- all of them ---- */
 
-/* Sorted names of the guests on a volume that is in use here. Free them with guest_names_free(). -1: see the report. */
+/*
+ * Sorted names of the guests on a volume that is in use here, without those that a live move has taken away. Free them
+ * with guest_names_free(). -1: see the report.
+ */
 int guest_site_names(const struct guest_site *site, int volume, char ***names, struct report *report);
 void guest_names_free(char **names, int count);
 

@@ -33,7 +33,7 @@ static void say_left(const struct progress *p, int permille)
 void progress_show(struct progress *p, int permille)
 {
 	bool terminal = isatty(STDOUT_FILENO);
-	int step = permille / (terminal ? 10 : 250);
+	int step = permille / (terminal ? 10 : p->every ? p->every : 250);
 	if (p->since == 0)
 		p->since = clock_now();
 	if (permille < 0 || (step == p->said && p->line == terminal))

@@ -12,6 +12,7 @@
 struct progress {
 	const char *verb; /* "unpacking "; NULL: none */
 	const char *what; /* "debian.qcow2" */
+	int every;	  /* per mille between two lines, in place of a quarter; 0: none */
 	double since;
 	int said; /* the last per cent or quarter that was printed */
 	bool line;

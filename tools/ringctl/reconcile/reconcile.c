@@ -19,6 +19,7 @@
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/move/move.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"
 #include "ringctl/volume/fence_peer_handler.h"
@@ -136,6 +137,7 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 	reconcile_lan(self, &report);
 	end_birth(self, cib, &report);
 	tell_sectors(self, cib, &report);
+	moves_tidy(self, &report);
 	guests_reconcile(self, &report);
 	report_print(&report, stderr, false);
 	report_free(&report);

@@ -212,7 +212,7 @@ int moment_take(struct moment *moment, const char *guest, const char *what, cons
 		struct report *report)
 {
 	struct take take = {.make = make, .what = what, .moment = moment};
-	if (guest_is_settled(make->site, guest, report) < 0)
+	if (guest_is_settled(make->site, make->volume, guest, report) < 0)
 		return -1;
 	int result = source_look(&take.source, make->site, make->volume, guest, report);
 	if (result == 0)
@@ -220,5 +220,5 @@ int moment_take(struct moment *moment, const char *guest, const char *what, cons
 	if (result == 0)
 		result = take.source.facts.running ? take_running(&take, report) : take_stopped(&take, report);
 	source_free(&take.source);
-	return result < 0 ? -1 : guest_is_settled(make->site, guest, report);
+	return result < 0 ? -1 : guest_is_settled(make->site, make->volume, guest, report);
 }

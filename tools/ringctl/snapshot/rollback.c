@@ -89,5 +89,5 @@ static int rollback(const struct guest_args *args, const struct guest_site *site
 
 int guest_cmd_rollback(int argc, char **argv)
 {
-	return guest_on_its_node(argc, argv, "jyfnR", 2, rollback);
+	return guest_on_its_node(argc, argv, "jyfnR!", 2, rollback);
 }

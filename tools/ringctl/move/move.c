@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * `ringctl guest move`: moves a guest to another volume, on whichever node has that in use. The guest is shut down, its
- * folder is copied, and the other node turns the copy into a guest ("land"). Only then is the folder here deleted. If
- * this is cut off in between, there are two copies, and Pacemaker knows one of them.
+ * `ringctl guest move`: moves a guest to another volume, on whichever node has that in use. A running guest moves live
+ * if it can (live.c). Otherwise it is shut down, its folder is copied, and the other node turns the copy into a guest
+ * ("land"). Only then is the folder here deleted. If that is cut off, there are two copies, and Pacemaker knows one.
  */
 #include <signal.h>
 #include <stdio.h>
@@ -11,27 +11,20 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "guest.h"
-#include "guest_args.h"
-#include "guest_away.h"
-#include "guest_fit.h"
-#include "guest_make.h"
-#include "guest_pacemaker.h"
-#include "guest_read.h"
-#include "guest_snapshots.h"
-#include "plan/ha/ha_names.h"
+#include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_args.h"
+#include "ringctl/guest/guest_away.h"
+#include "ringctl/guest/guest_fit.h"
+#include "ringctl/guest/guest_make.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "ringctl/guest/guest_read.h"
+#include "ringctl/guest/guest_snapshots.h"
+#include "move.h"
+#include "ringctl/caller.h"
 #include "ringctl/commands.h"
+#include "ringctl/guest/guest_marks.h"
 
 #define LAND_PATIENCE 3600 /* s; the whole copy has to reach the disks of two nodes */
-#define MOVING GUESTS_FOLDER "/.%s.moving"
-
-struct move {
-	const struct guest_site *site;
-	const char *name;
-	int from, to; /* volumes */
-	int node;     /* the node that has `to` in use */
-	bool ran;
-};
 
 /* ---- over there ---- */
 
@@ -49,7 +42,7 @@ static const char *root_of(const struct move *move)
 
 static char *place_of(const struct move *move)
 {
-	return xasprintf("%s" MOVING, root_of(move), guest_site_volume_name(move->site, move->to), move->name);
+	return xasprintf("%s" MOVE_COPY, root_of(move), guest_site_volume_name(move->site, move->to), move->name);
 }
 
 static int clear(const struct move *move, struct report *report)
@@ -67,9 +60,12 @@ static bool is_free(const struct move *move)
 	struct report ignored = REPORT_NULL;
 	char *place = guest_place(guest_site_volume_name(move->site, move->to), move->name);
 	char *folder = xasprintf("%s%s", root_of(move), place);
-	const char *const words[] = {"test", "!", "-e", folder, NULL};
+	char *mark =
+		xasprintf("%s" GUEST_LEAVING, root_of(move), guest_site_volume_name(move->site, move->to), move->name);
+	const char *const words[] = {"test", "!", "-e", folder, "-a", "!", "-e", mark, NULL};
 	int result = there(move, words, 120, &ignored);
 	report_free(&ignored);
+	free(mark);
 	free(folder);
 	free(place);
 	return result == 0;
@@ -172,7 +168,7 @@ static int copy(const struct move *move, const char *place, struct report *repor
 	const char *const make[] = {"mkdir", "-p", place, NULL};
 	int result = there(move, make, 120, report);
 	if (result == 0)
-		result = guest_away_copy(move->site, from, move->node, to, report);
+		result = guest_away_copy(move->site, from, move->node, to, NULL, report);
 	free(to);
 	free(from);
 	free(folder);
@@ -253,24 +249,42 @@ static void stay(const struct move *move, struct report *report)
 		guest_wait(move->site, move->name, true);
 }
 
-/* The guest is off until it runs again, here or there. Closing the terminal must not end this halfway. */
+/* A move takes long, and the guest may be off meanwhile. Closing the terminal must not end it halfway. */
 static void outlive_terminal(void)
 {
 	signal(SIGHUP, SIG_IGN);
 	signal(SIGPIPE, SIG_IGN);
 }
 
-/* 0; -1: refused, and nothing has happened to the guest; 1: it was stopped and has to stay. */
-static int bring(struct move *move, const struct guest_args *args, struct report *report)
+/* An earlier move may have been cut off. */
+static int is_settled(const struct move *move, struct report *report)
 {
-	if (aim(move, args, report) < 0 || has_room(move, report) < 0 ||
-	    guest_fit_move(move->site, move->from, move->name, move->to, move->node, report) < 0)
+	const char *root = move->site->root, *from = guest_site_volume_name(move->site, move->from);
+	char to[4];
+	if (guest_is_whole_here(move->site, move->from, move->name, report) < 0 ||
+	    move_tidy(move->site, move->from, move->name, report) < 0)
 		return -1;
-	guest_say(report);
-	outlive_terminal();
-	int result = stop(move, report) < 0 || bring_over(move, report) < 0;
-	guest_say(report);
-	return result;
+	if (guest_leaving(root, from, move->name, to) == MOVE_UNMARKED)
+		return 0;
+	return report_error(report, move->name, "its last move cannot be undone until %s is in use again", to);
+}
+
+static int check(struct move *move, const struct guest_args *args, struct report *report)
+{
+	if (is_settled(move, report) < 0 || aim(move, args, report) < 0 || has_room(move, report) < 0)
+		return -1;
+	return guest_fit_move(move->site, move->from, move->name, move->to, move->node, report);
+}
+
+static bool stays_on(struct move *move, struct report *report)
+{
+	if (!guest_site_runs(move->site, move->name))
+		return false;
+	char *why = move_obstacle(move);
+	if (why)
+		report_add(report, SEVERITY_NOTE, move->name, "is shut down for the move, because %s", why);
+	free(why);
+	return !why;
 }
 
 static int remove_here(const struct move *move, struct report *report)
@@ -281,22 +295,72 @@ static int remove_here(const struct move *move, struct report *report)
 	return result;
 }
 
+static void say_moved(const struct move *move, struct report *report)
+{
+	guest_say(report);
+	printf("%s is now on %s\n", move->name, guest_site_volume_name(move->site, move->to));
+	caller_tell("%s is now on %s", move->name, guest_site_volume_name(move->site, move->to));
+}
+
+/* Both close hold. */
+static int move_while_off(struct move *move, int hold, struct report *report)
+{
+	const bool failed = stop(move, report) < 0 || bring_over(move, report) < 0;
+	guest_say(report);
+	const int removed = failed ? 0 : remove_here(move, report);
+	close(hold); /* the lock would keep it from starting */
+	if (failed) {
+		stay(move, report);
+		return -1;
+	}
+	say_moved(move, report);
+	int started = move->ran ? start_there(move, report) : EXIT_FINE;
+	return removed < 0 ? -1 : started;
+}
+
+/* Somebody may have stopped it in the last moment, or it may have crashed. */
+static int say_running(const struct move *move, struct report *report)
+{
+	char *process = xasprintf("/run/libvirt/qemu/%s.pid", move->name);
+	const char *node = move->site->self.cluster.node[move->node - 1].name;
+	const bool runs = guest_away_ask(move->site, move->node, RUN_ARGV("test", "-e", process), 120, NULL, NULL) == 0;
+	free(process);
+	if (!runs)
+		return report_error(report, move->name, "does not run on %s; see ringctl guest list", node);
+	printf("%s runs on %s\n", move->name, node);
+	return EXIT_FINE;
+}
+
+static int move_while_on(struct move *move, int hold, struct report *report)
+{
+	const int result = move_live(move, report);
+	close(hold);
+	if (result < 0) {
+		guest_say(report);
+		fprintf(stderr, "%s stays on %s\n", move->name, guest_site_volume_name(move->site, move->from));
+		return -1;
+	}
+	say_moved(move, report);
+	return result == 0 ? say_running(move, report) : -1;
+}
+
 static int move_guest(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	struct move move = {.site = site, .name = args->name, .from = volume};
+	struct move move = {.site = site, .name = args->name, .from = volume, .others = -1};
 	int hold = guest_moving_hold(site, move.name, report);
 	if (hold < 0)
 		return -1;
-	int result = bring(&move, args, report), removed = result == 0 ? remove_here(&move, report) : 0;
-	close(hold); /* the lock would keep it from starting */
-	if (result > 0)
-		stay(&move, report);
-	if (result != 0)
+	if (check(&move, args, report) < 0) {
+		close(hold);
 		return -1;
+	}
+	const bool live = stays_on(&move, report);
 	guest_say(report);
-	printf("%s is now on %s\n", move.name, guest_site_volume_name(site, move.to));
-	int started = move.ran ? start_there(&move, report) : EXIT_FINE;
-	return removed < 0 ? -1 : started;
+	outlive_terminal();
+	int result = (live ? move_while_on : move_while_off)(&move, hold, report);
+	visitor_free(&move.visitor);
+	free(move.xml);
+	return result;
 }
 
 int guest_cmd_move(int argc, char **argv)

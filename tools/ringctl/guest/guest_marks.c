@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_marks.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "sys/publish.h"
+
+enum move_mark guest_leaving(const char *root, const char *volume, const char *guest, char to[4])
+{
+	char *path = xasprintf("%s" GUEST_LEAVING, root, volume, guest), *text = read_file(path, NULL, 64);
+	char unwanted[4], word[8];
+	bool marked = text && sscanf(text, "%3s %7s", to ? to : unwanted, word) == 2;
+	free(text);
+	free(path);
+	return !marked ? MOVE_UNMARKED : strcmp(word, "going") == 0 ? MOVE_GOING : MOVE_GONE;
+}
+
+int guest_leaving_store(const char *root, const char *volume, const char *guest, const char *to, enum move_mark mark,
+			struct report *report)
+{
+	char *path = xasprintf("%s" GUEST_LEAVING, root, volume, guest);
+	char *text = xasprintf("%s %s\n", to, mark == MOVE_GOING ? "going" : "gone");
+	int result = 0;
+	if (mark != MOVE_UNMARKED)
+		result = publish(path, text, strlen(text), 0644, report);
+	else if (unlink(path) < 0 || sync_folder_of(path) < 0)
+		result = report_error(report, path, "%s", strerror(errno));
+	free(text);
+	free(path);
+	return result;
+}
+
+bool guest_is_arriving(const char *root, const char *volume, const char *guest)
+{
+	glob_t found = {0};
+	char *pattern = xasprintf("%s" GUEST_ARRIVING, root, volume, guest, "r?");
+	bool is = glob(pattern, GLOB_NOSORT, NULL, &found) == 0;
+	globfree(&found);
+	free(pattern);
+	return is;
+}

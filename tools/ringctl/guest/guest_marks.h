@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_GUEST_MARKS_H
+#define RINGCTL_GUEST_MARKS_H
+
+/*
+ * The files by which both volumes know of a live move (plan/ha/move.h). They lie beside the guest's folder, so that no
+ * backup or clone has them. volume: "r1".
+ */
+
+#include "base/report.h"
+#include "plan/ha/ha_names.h"
+#include "plan/ha/move.h"
+
+#define GUEST_LEAVING GUESTS_FOLDER "/.%s.leaving"  /* old volume, guest: "r2 going" or "r2 gone" */
+#define GUEST_ARRIVING GUESTS_FOLDER "/.%s.from-%s" /* new volume, guest, old volume: its definition */
+
+/* to (may be NULL) gets the new volume. */
+enum move_mark guest_leaving(const char *root, const char *volume, const char *guest, char to[4]);
+/* Sets or removes that mark, durably. 0 or -1. */
+int guest_leaving_store(const char *root, const char *volume, const char *guest, const char *to, enum move_mark mark,
+			struct report *report);
+
+/* volume may be "*": any that is in use here. */
+bool guest_is_arriving(const char *root, const char *volume, const char *guest);
+
+#endif

@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `ringctl guest arrive STEP NAME FROM TO`: the steps of a live move (plan/ha/move.h) on the node that has TO in use.
+ * Called by the node that has FROM, not by people. This side decides nothing, and all steps but the first can be repeated.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <ftw.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/option.h"
+#include "base/read_file.h"
+#include "move.h"
+#include "plan/guest/guest.h"
+#include "ringctl/agent/power.h"
+#include "ringctl/agent/settle.h"
+#include "ringctl/commands.h"
+#include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_args.h"
+#include "ringctl/guest/guest_fit.h"
+#include "ringctl/guest/guest_make.h"
+#include "ringctl/guest/guest_marks.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+
+struct arrival {
+	struct guest_site site;
+	struct place place;
+	int volume;
+	const char *name, *from;
+	struct path copy, folder, mark;
+};
+
+static bool exists(const struct path *path)
+{
+	return access(path->s, F_OK) == 0;
+}
+
+static int fail(const struct arrival *a, const char *path)
+{
+	return report_error(a->place.report, path, "%s", strerror(errno));
+}
+
+static pid_t process(const struct arrival *a)
+{
+	return place_process_of(&a->place, a->name, a->place.volume);
+}
+
+/* Prints an enum move_there. A volume that cannot be read must not look as if it had lost the guest. */
+static int look(const struct arrival *a)
+{
+	const struct path definition = place_file(&a->place, a->name, GUEST_DOMAIN);
+	enum move_there there = MOVE_THERE_NOTHING;
+	if (exists(&a->mark))
+		there = MOVE_THERE_ARRIVING;
+	else if (errno == ENOENT && exists(&definition))
+		there = MOVE_THERE_GUEST;
+	else if (errno != ENOENT)
+		return fail(a, a->folder.s);
+	char **names;
+	int count = guest_site_names(&a->site, a->volume, &names, a->place.report); /* it is still mounted */
+	guest_names_free(names, count);
+	if (count >= 0)
+		printf("%d\n", there);
+	return count < 0 ? -1 : 0;
+}
+
+/* Standard input has a line "BYTES FILE" for each. */
+static int make_disks(const struct arrival *a)
+{
+	char file[1024];
+	long long size;
+	int result = 0;
+	while (result == 0 && scanf("%lld %1023[^\n]", &size, file) == 2) {
+		char *path = xasprintf("%s/%s", a->copy.s, file);
+		int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+		if (fd < 0 || ftruncate(fd, size) < 0)
+			result = fail(a, path);
+		if (fd >= 0)
+			close(fd);
+		free(path);
+	}
+	return result;
+}
+
+/* The definition becomes the mark, so the folder never has its name without one, and is no guest. */
+static int prepare(const struct arrival *a)
+{
+	struct report *report = a->place.report;
+	char *from = guest_place(a->from, a->name), *to = guest_place(a->place.volume, a->name);
+	char *definition = xasprintf("%s/" GUEST_DOMAIN, a->copy.s);
+	int lock = guest_folder_lock(a->copy.s), result = lock < 0 ? fail(a, a->copy.s) : make_disks(a);
+	if (result == 0)
+		result = guest_land_definition(a->copy.s, from, to, report);
+	if (result == 0 && exists(&a->folder))
+		result = report_error(report, a->name, "a guest of this name already exists on %s", a->place.volume);
+	if (result == 0 && (rename(definition, a->mark.s) < 0 || syncfs(lock) < 0 ||
+			    rename(a->copy.s, a->folder.s) < 0 || sync_folder_of(a->folder.s) < 0))
+		result = fail(a, a->folder.s);
+	if (lock >= 0)
+		close(lock);
+	free(definition);
+	free(to);
+	free(from);
+	return result < 0 ? -1 : move_sockets_make(report);
+}
+
+static int sync_one(const char *path, const struct stat *st, int kind, struct FTW *at)
+{
+	(void)st;
+	(void)at;
+	if (kind == FTW_SL)
+		return 0;
+	int fd = open(path, O_RDONLY | O_CLOEXEC), result = fd < 0 ? -1 : fsync(fd);
+	if (fd >= 0)
+		close(fd);
+	return result;
+}
+
+/* The guest waits for this, so the files of other guests are not synced with its own. */
+static int secure(const struct arrival *a)
+{
+	if (!process(a))
+		return report_error(a->place.report, a->name, "its copy has ended on %s", a->place.node);
+	return nftw(a->folder.s, sync_one, 16, FTW_PHYS) == 0 ? 0 : fail(a, a->folder.s);
+}
+
+static int take(const struct arrival *a)
+{
+	char *xml = read_file(a->mark.s, NULL, 1U << 20);
+	int result = !xml ? fail(a, a->mark.s) : process(a) ? power_resume(&a->place, a->name) : 0;
+	if (result == 0 && !guest_site_has(&a->site, a->volume, a->name))
+		result = guest_site_domain_store(&a->site, a->volume, a->name, xml, a->place.report);
+	free(xml);
+	return result;
+}
+
+/*
+ * Pacemaker then stops the resource on the old node, where nothing is left, and starts it here, where the agent finds it
+ * running.
+ */
+static int tell(const struct arrival *a)
+{
+	struct report *report = a->place.report, ignored = REPORT_NULL;
+	struct guest_settings settings;
+	guest_fit_settle(&a->site, a->volume, a->name,
+			 &ignored); /* ringctl status tells of a guest that does not fit */
+	report_free(&ignored);
+	if (guest_site_settings(&settings, &a->site, a->volume, a->name, report) < 0 ||
+	    (!settings.autostart && process(a) && guest_mark(&a->site, a->name, true, report) < 0) ||
+	    guest_resource_put(a->name, a->place.volume, settings.autostart, report) < 0)
+		return -1;
+	return (unlink(a->mark.s) < 0 && errno != ENOENT) || sync_folder_of(a->mark.s) < 0 ? fail(a, a->mark.s) : 0;
+}
+
+/* If the move was killed, its first step may still be at work here, and has the lock. */
+static int remove_folder(const struct arrival *a, const struct path *folder)
+{
+	int lock = guest_folder_lock(folder->s);
+	if (lock < 0)
+		return errno == ENOENT ? 0 : fail(a, folder->s);
+	int result = guest_folder_remove(folder->s, a->place.report);
+	close(lock);
+	return result;
+}
+
+/* Without the mark, or with a definition, a folder of this name is not the copy. */
+static int discard(const struct arrival *a)
+{
+	const struct await wait = await_begin(30, 0.2);
+	if (remove_folder(a, &a->copy) < 0)
+		return -1;
+	if (!exists(&a->mark) || guest_site_has(&a->site, a->volume, a->name))
+		return 0;
+	for (pid_t pid; (pid = process(a));) /* by its number: the guest itself may be about to boot on this node */
+		if ((kill(pid, SIGKILL) < 0 && errno != ESRCH) || !await_more(&wait))
+			return report_error(a->place.report, a->name, "the process of its copy does not end");
+	if (remove_folder(a, &a->folder) < 0)
+		return -1;
+	return unlink(a->mark.s) < 0 ? fail(a, a->mark.s) : 0;
+}
+
+static const struct step {
+	const char *name;
+	int (*call)(const struct arrival *a);
+} steps[] = {{"look", look}, {"prepare", prepare}, {"secure", secure},
+	     {"take", take}, {"tell", tell},	   {"discard", discard}};
+
+static int arrive(struct arrival *a, const struct step *step, const char *to, struct report *report)
+{
+	a->volume = guest_site_volume(&a->site, to);
+	if (!a->volume || !a->site.here[a->volume] || !guest_site_volume(&a->site, a->from))
+		return report_error(report, to, "is not in use on this node, or %s is no volume", a->from);
+	if (place_init(&a->place, a->site.root, to, report) < 0)
+		return -1;
+	a->copy = place_path(&a->place, MOVE_COPY, to, a->name);
+	a->folder = place_file(&a->place, a->name, NULL);
+	a->mark = place_path(&a->place, GUEST_ARRIVING, to, a->name, a->from);
+	return step->call(a);
+}
+
+int guest_cmd_arrive(int argc, char **argv)
+{
+	struct report report = REPORT_NULL;
+	const struct step *step = NULL;
+	for (size_t i = 0; argc == 5 && i < sizeof steps / sizeof *steps; i++)
+		step = strcmp(argv[1], steps[i].name) == 0 ? &steps[i] : step;
+	if (!step || guest_name_wrong(argv[2]))
+		return option_wrong("arrive needs a step, a guest and two volumes");
+	struct arrival a = {.name = argv[2], .from = argv[3]};
+	if (guest_site_load(&a.site, "") < 0)
+		return EXIT_TROUBLE;
+	int result = arrive(&a, step, argv[4], &report);
+	guest_say(&report);
+	guest_site_free(&a.site);
+	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+}

@@ -1,0 +1,415 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A live move, from the side of the old volume: the facts for plan/ha/move.h, and its steps. */
+#include <errno.h>
+#include <glob.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "move.h"
+#include "ringctl/agent/power.h"
+#include "ringctl/agent/settle.h"
+#include "ringctl/commands.h"
+#include "ringctl/guest/guest_ask.h"
+#include "ringctl/guest/guest_away.h"
+#include "ringctl/guest/guest_make.h"
+#include "ringctl/guest/guest_marks.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "ringctl/node_run.h"
+#include "sys/await.h"
+#include "sys/backup_job.h"
+#include "sys/hypervisor.h"
+#include "sys/node_state.h"
+#include "sys/pacemaker.h"
+
+#define STEP_SECONDS 600
+#define SETTLE_SECONDS 300 /* for Pacemaker to follow */
+
+static const char *old_volume(const struct move *move)
+{
+	return guest_site_volume_name(move->site, move->from);
+}
+
+static const char *new_volume(const struct move *move)
+{
+	return guest_site_volume_name(move->site, move->to);
+}
+
+static const char *new_node(const struct move *move)
+{
+	return move->site->self.cluster.node[move->node - 1].name;
+}
+
+/* Runs a command on the new volume's node, and frees r. */
+static int there(const struct move *move, struct run *r, struct report *report)
+{
+	r->seconds = STEP_SECONDS;
+	int result = node_run(&move->site->self, move->node, r) < 0
+			     ? report_error(report, new_node(move), "%s", r->reason)
+			     : 0;
+	run_free(r);
+	return result;
+}
+
+#define ARRIVE(move, step)                                                                                             \
+	RUN_ARGV("ringctl", "guest", "arrive", step, (move)->name, old_volume(move), new_volume(move))
+
+static int arrive(const struct move *move, const char *step, struct report *report)
+{
+	return there(move, &(struct run){.argv = ARRIVE(move, step)}, report);
+}
+
+/* ---- can it stay on? ---- */
+
+/* The old volume's other node has to know the mark, too, or it would boot a guest that has gone. */
+static char *release_obstacle(const struct move *move)
+{
+	const int nodes[] = {move->node, guest_site_other(move->site, move->from)};
+	char *why = NULL;
+	for (int i = 0; i < 2 && !why; i++) {
+		struct run r = {.argv = ARRIVE(move, "look")};
+		node_run(&move->site->self, nodes[i], &r);
+		if (r.status == EXIT_USAGE)
+			why = xasprintf("%s has an older release", move->site->self.cluster.node[nodes[i] - 1].name);
+		run_free(&r);
+	}
+	return why;
+}
+
+static char *device_obstacle(const struct move *move)
+{
+	const struct guest_site *site = move->site;
+	const struct cluster_node *node = &site->self.cluster.node[site->self.node - 1];
+	const char *const volumes[] = {[MINOR_OWN] = guest_site_volume_name(site, node->own),
+				       [MINOR_COPY] = guest_site_volume_name(site, node->copy)};
+	struct node_state state;
+	char *why = NULL;
+	node_state_look(&state, site->root, volumes);
+	for (size_t i = 0; i < state.guests && !why; i++) {
+		const struct node_state_guest *g = &state.guest[i];
+		if (strcmp(g->name, move->name) == 0 && (g->away || *g->stays))
+			why = xasprintf("it cannot migrate (%s)", g->away ? "a drain has not ended" : g->stays);
+	}
+	node_state_free(&state);
+	return why;
+}
+
+/* What counts is the guest as it runs, which its folder's definition may no longer describe. */
+static char *definition_obstacle(struct move *move)
+{
+	char *xml, *place = guest_place(old_volume(move), move->name), *why = NULL;
+	if (hypervisor_xml(move->name, VIR_DOMAIN_XML_MIGRATABLE | VIR_DOMAIN_XML_SECURE, &xml, NULL) == 0)
+		move->xml = visitor_definition(xml, VISITOR_AT_HOME, NULL);
+	if (!move->xml || visitor_read(&move->visitor, move->xml) < 0)
+		why = xstrdup("libvirt does not describe it");
+	else if (move->visitor.drives == 0)
+		why = xstrdup("it has no disk");
+	for (size_t i = 0; i < move->visitor.drives && !why; i++) {
+		const char *file = move->visitor.drive[i].file;
+		if (!starts_with(file, place) || file[strlen(place)] != '/')
+			why = xasprintf("it still uses %s, outside its folder", file);
+	}
+	free(place);
+	free(xml);
+	return why;
+}
+
+static char *processor_obstacle(const struct move *move)
+{
+	struct guest_needs needs;
+	struct guest_host host;
+	char *clause = NULL, *reason = NULL, *why = NULL;
+	guest_ask_read_needs(&needs, move->xml);
+	if (guest_ask_platform(&host, move->site, move->node, needs.kvm, &reason) == 0 &&
+	    guest_host_judge(&host, move->name, &needs, 0, &clause) != LACK_NOTHING)
+		why = xasprintf("%s cannot give it the same machine and CPU", new_node(move));
+	else if (strstr(move->xml, "policy=\"require\" name=\"invtsc\""))
+		why = xstrdup("it cannot migrate (invtsc)");
+	free(reason);
+	free(clause);
+	guest_host_free(&host);
+	guest_needs_free(&needs);
+	return why;
+}
+
+char *move_obstacle(struct move *move)
+{
+	char *why;
+	if (move->node == move->site->self.node)
+		return xasprintf("%s and %s are both in use on %s, and a live move needs two nodes", old_volume(move),
+				 new_volume(move), new_node(move));
+	if ((why = device_obstacle(move)) || (why = definition_obstacle(move)) || (why = release_obstacle(move)))
+		return why;
+	return processor_obstacle(move);
+}
+
+/* ---- facts ---- */
+
+static enum move_there look_there(const struct move *move)
+{
+	char *said = NULL;
+	long there = MOVE_THERE_SILENT;
+	if (move->node && guest_away_ask(move->site, move->node, ARRIVE(move, "look"), 60, &said, NULL) == 0)
+		there = strtol(said, NULL, 10);
+	free(said);
+	return there > 0 && there < MOVE_THERES ? (enum move_there)there : MOVE_THERE_SILENT;
+}
+
+static enum move_ha look_at_pacemaker(const struct move *move)
+{
+	struct report ignored = REPORT_NULL;
+	struct ha_state state;
+	char volume[4];
+	const int asked = guest_resource_volume(move->name, volume, &ignored);
+	report_free(&ignored);
+	if (asked < 0 || !*volume || strcmp(volume, old_volume(move)) == 0)
+		return asked < 0 ? MOVE_HA_SILENT : *volume ? MOVE_HA_OLD : MOVE_HA_NOWHERE;
+	char *id = xasprintf(HA_GUEST, move->name);
+	ha_state_read(&state);
+	const struct ha_resource *r = ha_find(&state, id, NULL);
+	const char *holder = ha_promoted(&state, volume);
+	const enum move_ha ha = !state.known || !state.quorum				 ? MOVE_HA_SILENT
+				: !r							 ? MOVE_HA_OFF
+				: !*r->pending && holder && strcmp(r->node, holder) == 0 ? MOVE_HA_RUNS
+											 : MOVE_HA_BUSY;
+	ha_state_free(&state);
+	free(id);
+	return ha;
+}
+
+/* A mark may be old, so a pause that a person or a drain has caused does not count. */
+static bool is_held(const struct place *place, const char *name)
+{
+	int state, reason;
+	return !place_has(place, name, GUEST_AWAY) && place_process_of(place, name, place->volume) &&
+	       settle_copy(place, name) == VISIT_PAUSED && hypervisor_state(name, &state, &reason, NULL) == 0 &&
+	       state == VIR_DOMAIN_PAUSED && reason == VIR_DOMAIN_PAUSED_MIGRATION;
+}
+
+/* ---- steps ---- */
+
+static int prepare(const struct move *move, const struct place *place)
+{
+	struct argv without = ARGV_NULL;
+	struct text disks = TEXT_NULL;
+	struct stat st;
+	char *from = xasprintf("%s/", place_file(place, move->name, NULL).s);
+	char *to = xasprintf(MOVE_COPY "/", new_volume(move), move->name);
+	int result = 0;
+	for (const struct visitor_drive *d = move->visitor.drive; d < move->visitor.drive + move->visitor.drives; d++) {
+		if (!move_mirrors(d))
+			continue;
+		if (stat(d->file, &st) < 0)
+			result = report_error(place->report, d->file, "%s", strerror(errno));
+		else
+			text_add(&disks, "%lld %s\n", (long long)st.st_size, d->file + strlen(from));
+		argv_add(&without, "/%s", d->file + strlen(from));
+	}
+	struct run r = {.argv = ARRIVE(move, "prepare"), .input = disks.s, .input_length = disks.length};
+	if (result < 0 || there(move, &(struct run){.argv = RUN_ARGV("mkdir", "-p", to)}, place->report) < 0 ||
+	    guest_away_copy(move->site, from, move->node, to, without.word, place->report) < 0 ||
+	    there(move, &r, place->report) < 0)
+		result = -1;
+	free(to);
+	free(from);
+	text_free(&disks);
+	argv_free(&without);
+	return result;
+}
+
+/* The UEFI settings have come with the memory, but the new QEMU writes them only when it goes on. */
+static int secure(const struct move *move, struct report *report)
+{
+	const struct visitor_drive *flash = move->visitor.drive; /* it comes first */
+	if (guest_site_runs(move->site, move->name))
+		return report_error(report, move->name, "libvirt has not ended its old process");
+	if (!flash->flash)
+		return arrive(move, "secure", report);
+	char *place = guest_place(old_volume(move), move->name);
+	char *to = xasprintf("of=" GUESTS_FOLDER "/%s%s", new_volume(move), move->name, flash->file + strlen(place));
+	struct run r = {.argv = RUN_ARGV("dd", to, "bs=1M", "conv=notrunc,nocreat", "status=none")};
+	char *bytes = read_file(flash->file, &r.input_length, 64U << 20);
+	r.input = bytes;
+	int result = bytes ? there(move, &r, report) : report_error(report, flash->file, "%s", strerror(errno));
+	free(bytes);
+	free(to);
+	free(place);
+	return result < 0 ? -1 : arrive(move, "secure", report);
+}
+
+static int probe(const struct move *move, const struct place *place)
+{
+	char *id = xasprintf(HA_GUEST, move->name);
+	int result = place_do(place, NULL,
+			      RUN_ARGV("crm_resource", "--refresh", "--resource", id, "--node", new_node(move)));
+	free(id);
+	return result;
+}
+
+/* A guest without autostart was started by hand on this node, which must not count when its new volume comes here. */
+static int remove_old(const struct move *move, struct report *report)
+{
+	if (move->node != move->site->self.node && guest_mark(move->site, move->name, false, report) < 0)
+		return -1;
+	if (guest_site_has(move->site, move->from, move->name) &&
+	    guest_make_undo(move->site, move->from, move->name, report) < 0)
+		return -1;
+	guest_make_sweep(move->site, move->from);
+	return 0;
+}
+
+static int mark(const struct move *move, enum move_mark mark, struct report *report)
+{
+	return guest_leaving_store(move->site->root, old_volume(move), move->name, new_volume(move), mark, report);
+}
+
+/* From now on the guest may be stopped and started here, so this process must decide nothing any more. */
+static void let_others(struct move *move)
+{
+	if (move->others >= 0)
+		close(move->others);
+	move->others = -1;
+}
+
+static int do_step(struct move *move, const struct place *place, enum move_step step)
+{
+	struct report *report = place->report;
+	switch (step) {
+	case MOVE_MARK_GOING:
+		return mark(move, MOVE_GOING, report);
+	case MOVE_PREPARE:
+		return prepare(move, place);
+	case MOVE_MIGRATE:
+		return move_transfer(move, report);
+	case MOVE_SECURE:
+		return secure(move, report);
+	case MOVE_MARK_GONE:
+		return mark(move, MOVE_GONE, report);
+	case MOVE_TAKE:
+		let_others(move);
+		return arrive(move, "take", report);
+	case MOVE_TELL:
+		return arrive(move, "tell", report);
+	case MOVE_PROBE:
+		return probe(move, place);
+	case MOVE_REMOVE:
+		return remove_old(move, report);
+	case MOVE_RESUME:
+		return power_resume(place, move->name);
+	case MOVE_DISCARD:
+		return arrive(move, "discard", report);
+	case MOVE_UNMARK:
+		return mark(move, MOVE_UNMARKED, report);
+	}
+	return -1;
+}
+
+static int walk(struct move *move, const struct place *place, struct move_plan plan)
+{
+	for (size_t i = 0; i < plan.count; i++)
+		if (do_step(move, place, plan.step[i]) < 0)
+			return -1;
+	return 0;
+}
+
+/* ---- the whole ---- */
+
+int move_tidy(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	struct move move = {.site = site, .name = name, .from = volume, .others = -1};
+	struct place place;
+	char to[4];
+	struct move_facts facts = {.mark = guest_leaving(site->root, old_volume(&move), name, to)};
+	if (facts.mark == MOVE_UNMARKED)
+		return 0;
+	if (place_init(&place, site->root, old_volume(&move), report) < 0)
+		return -1;
+	move.to = guest_site_volume(site, to);
+	if (!move.to && facts.mark == MOVE_GOING) /* that volume has left the cluster, with the copy */
+		return guest_leaving_store(site->root, old_volume(&move), name, to, MOVE_UNMARKED, report);
+	move.node = move.to ? guest_site_holder(site, move.to) : 0;
+	facts.folder = guest_site_has(site, volume, name);
+	facts.held = is_held(&place, name);
+	facts.there = look_there(&move);
+	if (facts.mark == MOVE_GONE)
+		facts.ha = look_at_pacemaker(&move);
+	if (facts.ha == MOVE_HA_NOWHERE && facts.there == MOVE_THERE_NOTHING && facts.folder)
+		report_warning(report, name, "has moved to %s and is no longer there; its old folder is still %s", to,
+			       place_file(&place, name, NULL).s);
+	return walk(&move, &place, move_settle(&facts));
+}
+
+void moves_tidy(const struct self *self, struct report *report)
+{
+	struct guest_site site = {.self = *self, .root = ""}; /* a borrowed self, which is not freed here */
+	guest_site_look(&site);
+	for (int v = 1; v <= self->cluster.n; v++) {
+		glob_t marks = {0};
+		char *pattern = xasprintf(GUEST_LEAVING, guest_site_volume_name(&site, v), "*");
+		if (site.here[v])
+			glob(pattern, 0, NULL, &marks);
+		for (size_t i = 0; i < marks.gl_pathc; i++) {
+			struct report busy = REPORT_NULL;
+			char *name = strrchr(marks.gl_pathv[i], '/') + strlen("/.");
+			*strrchr(name, '.') = '\0';
+			int hold = guest_moving_hold(&site, name, &busy);
+			if (hold >= 0) {
+				move_tidy(&site, v, name, report);
+				close(hold);
+			}
+			report_free(&busy);
+		}
+		globfree(&marks);
+		free(pattern);
+	}
+}
+
+static enum move_mark mark_of(const struct move *move)
+{
+	return guest_leaving(move->site->root, old_volume(move), move->name, NULL);
+}
+
+/* In maintenance mode Pacemaker would not follow. */
+static int begin(struct move *move, struct report *report)
+{
+	struct ha_state state;
+	ha_state_read(&state);
+	const bool ready = state.known && state.quorum && !state.maintenance;
+	ha_state_free(&state);
+	if (!ready)
+		return report_error(report, "pacemaker",
+				    "is in maintenance mode, or has no quorum; see ringctl status");
+	if (backup_job_end(move->site->root, old_volume(move), move->name, report) < 0)
+		return -1;
+	await_catch_signals();
+	signal(SIGHUP, SIG_IGN);
+	move->others = backup_job_lock(old_volume(move), move->name);
+	return move->others < 0 ? report_error(report, move->name, "is being stopped or drained; try again afterwards")
+				: 0;
+}
+
+int move_live(struct move *move, struct report *report)
+{
+	struct place place;
+	if (place_init(&place, move->site->root, old_volume(move), report) < 0 || begin(move, report) < 0)
+		return -1;
+	walk(move, &place, move_begin());
+	let_others(move);
+	if (mark_of(move) != MOVE_GONE) {
+		move_tidy(move->site, move->from, move->name, report);
+		return -1;
+	}
+	const struct await wait = await_begin(SETTLE_SECONDS, 2);
+	while (move_tidy(move->site, move->from, move->name, report) == 0 && mark_of(move) == MOVE_GONE &&
+	       await_more(&wait))
+		;
+	if (mark_of(move) == MOVE_UNMARKED)
+		return guest_site_has(move->site, move->from, move->name) ? -1 : 0;
+	report_error(report, move->name,
+		     "Pacemaker has not taken it over on %s yet; the cluster goes on with that by itself",
+		     new_volume(move));
+	return 1;
+}

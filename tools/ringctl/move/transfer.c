@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * libvirt's migration with the guest's disks. QEMU may connect to no node, so the disks go through an ssh tunnel. So
+ * does libvirt's own connection: the tunnel ends with this process, or when the other node is silent, and then libvirt
+ * ends the copy and the guest goes on here.
+ */
+#include <errno.h>
+#include <pwd.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "move.h"
+#include "plan/cluster/ring_ssh.h"
+#include "plan/guest/guest.h"
+#include "ringctl/caller.h"
+#include "ringctl/guest/guest_read.h"
+#include "ringctl/import/progress.h"
+#include "ringctl/node_run.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/hypervisor.h"
+#include "sys/publish.h"
+
+#define LIBVIRT_THERE "/run/ringlet/libvirt-for-%s"
+#define DETECT_ZEROES "migrate_disks_detect_zeroes" /* headers before libvirt 10.9 lack its name */
+#define HURRY_SECONDS 1800			    /* for its memory; then the guest pauses for the rest */
+#define STEP 20					    /* per mille between two lines of progress */
+
+struct transfer {
+	const struct move *move;
+	const char *node;
+	pid_t tunnel; /* 0: it has ended */
+	uint64_t memory;
+	double hurry; /* by clock_now(); 0: the disks are still being copied */
+	struct progress progress;
+	int permille;
+};
+
+int move_sockets_make(struct report *report)
+{
+	const struct passwd *qemu = getpwnam("libvirt-qemu");
+	if (!qemu || make_folders(MOVE_SOCKETS) < 0 || chown(MOVE_SOCKETS, qemu->pw_uid, qemu->pw_gid) < 0)
+		return report_error(report, MOVE_SOCKETS, "cannot be given to QEMU: %s", strerror(errno));
+	return 0;
+}
+
+/* ---- the tunnel ---- */
+
+static void __attribute__((noreturn)) become_tunnel(const struct transfer *t, const char *disks, const char *libvirt)
+{
+	const unsigned patience = node_run_patience(&t->move->site->self);
+	struct argv ssh = ARGV_NULL;
+	ring_ssh(&ssh, patience, NULL);
+	argv_pair(&ssh, "-o", "ServerAliveInterval=2");
+	argv_pair(&ssh, "-o", "ServerAliveCountMax=%u", patience);
+	argv_pair(&ssh, "-o", "ExitOnForwardFailure=yes");
+	argv_pair(&ssh, "-L", "%s:%s", disks, disks);
+	argv_pair(&ssh, "-L", "%s:/run/libvirt/libvirt-sock", libvirt);
+	argv_pair(&ssh, "-nN", RING_SSH_HOST, t->node);
+	execvp(ssh.word[0], ssh.word);
+	_exit(127);
+}
+
+static bool tunnel_lives(struct transfer *t)
+{
+	if (t->tunnel && waitpid(t->tunnel, NULL, WNOHANG) != 0)
+		t->tunnel = 0;
+	return t->tunnel;
+}
+
+static void tunnel_close(struct transfer *t)
+{
+	if (t->tunnel && kill(t->tunnel, SIGKILL) == 0)
+		waitpid(t->tunnel, NULL, 0);
+	t->tunnel = 0;
+}
+
+static int tunnel_open(struct transfer *t, const char *disks, const char *libvirt, struct report *report)
+{
+	const struct await wait = await_begin(60, 0.1);
+	const pid_t parent = getpid(), child = fork();
+	if (child == 0 && (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent))
+		_exit(127);
+	if (child == 0)
+		become_tunnel(t, disks, libvirt);
+	t->tunnel = child < 0 ? 0 : child;
+	while (access(libvirt, F_OK) < 0)
+		if (!tunnel_lives(t) || !await_more(&wait))
+			return report_error(report, t->node, "ssh opens no tunnel to it");
+	return 0;
+}
+
+/* ---- the migration ---- */
+
+static void add(virTypedParameter *values, int *count, const char *name, char *text)
+{
+	virTypedParameter *value = &values[(*count)++];
+	*value = (virTypedParameter){.type = VIR_TYPED_PARAM_STRING, .value.s = text};
+	snprintf(value->field, sizeof value->field, "%s", name);
+}
+
+/*
+ * Each write of the guest waits for the copy, so that this ends however busy the guest is. Zeros are sent as holes; a
+ * full disk keeps its room all the same, because it ignores discards.
+ */
+static int migrate(struct hypervisor *h)
+{
+	const struct transfer *t = h->with;
+	const struct move *move = t->move;
+	virTypedParameter *values = xcalloc(3 + 2 * move->visitor.drives, sizeof *values);
+	unsigned flags = VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED | VIR_MIGRATE_UNSAFE |
+			 VIR_MIGRATE_AUTO_CONVERGE;
+	int count = 0;
+	add(values, &count, VIR_MIGRATE_PARAM_URI, xasprintf("tcp://%s-ring", t->node));
+	add(values, &count, VIR_MIGRATE_PARAM_DISKS_URI, xasprintf("unix://" MOVE_SOCKET, move->name));
+	add(values, &count, VIR_MIGRATE_PARAM_DEST_XML,
+	    guest_domain_moved(move->xml, guest_place(guest_site_volume_name(move->site, move->from), move->name),
+			       guest_place(guest_site_volume_name(move->site, move->to), move->name)));
+	for (size_t i = 0; i < move->visitor.drives; i++) {
+		if (!move_mirrors(&move->visitor.drive[i]))
+			continue;
+		add(values, &count, VIR_MIGRATE_PARAM_MIGRATE_DISKS, move->visitor.drive[i].target);
+		add(values, &count, DETECT_ZEROES, move->visitor.drive[i].target);
+		flags |= VIR_MIGRATE_NON_SHARED_DISK | VIR_MIGRATE_NON_SHARED_SYNCHRONOUS_WRITES;
+	}
+	return VIR(virDomainMigrateToURI3)(h->domain,
+					   xasprintf("qemu+unix:///system?socket=" LIBVIRT_THERE, move->name), values,
+					   (unsigned)count, flags);
+}
+
+/* Answers per mille, and whether memory is being sent. */
+static int measure(struct hypervisor *h)
+{
+	const struct transfer *t = h->with;
+	virDomainJobInfo job;
+	if (VIR(virDomainGetJobInfo)(h->domain, &job) < 0 || job.dataTotal == 0)
+		return -1;
+	const double done = (double)(job.fileProcessed + job.memTotal - job.memRemaining);
+	const double all = (double)(job.fileTotal + (job.memTotal ? job.memTotal : t->memory));
+	text_add(&h->answer, "%d %d", (int)(999 * done / all), job.memTotal > 0);
+	return 0;
+}
+
+static void show(struct transfer *t, int permille)
+{
+	if (permille / STEP > t->permille / STEP)
+		caller_tell("%s: %d %%", t->progress.what, permille / 10);
+	if (permille > t->permille) /* what the guest writes meanwhile is new work */
+		t->permille = permille;
+	progress_show(&t->progress, t->permille);
+}
+
+static void meanwhile(void *user)
+{
+	struct transfer *t = user;
+	char *answer, *rest;
+	if (await_cancelled || !tunnel_lives(t)) {
+		tunnel_close(t);
+		hypervisor_abort_job(t->move->name, NULL); /* the memory has a connection of its own */
+		return;
+	}
+	if (hypervisor_do(t->move->name, HYPERVISOR_SECONDS, measure, t, &answer, NULL) != 0)
+		return;
+	show(t, (int)strtol(answer, &rest, 10));
+	if (strtol(rest, NULL, 10) && t->hurry == 0)
+		t->hurry = clock_now() + HURRY_SECONDS;
+	if (t->hurry > 0 && clock_now() > t->hurry)
+		hypervisor_suspend(t->move->name, NULL);
+	free(answer);
+}
+
+/* libvirt would tell only of the connection that it has lost. */
+static int transfer(struct transfer *t, struct report *report)
+{
+	const struct hypervisor_call call = {t->move->name, PROGRESS_PATIENCE, migrate, t, meanwhile, t};
+	struct report said = REPORT_NULL;
+	int result = hypervisor_call(&call, NULL, &said) == 0 ? 0 : -1;
+	progress_end(&t->progress);
+	if (result < 0 && await_cancelled)
+		report_error(report, call.guest, "its move was interrupted, or gave way to a stop or a drain");
+	else if (result < 0 && !tunnel_lives(t))
+		report_error(report, t->node, "the connection to it was lost");
+	else if (result < 0)
+		report_error(report, call.guest, "%s; to move it while it is off, stop it first",
+			     said.messages[0].text);
+	report_free(&said);
+	return result;
+}
+
+int move_transfer(const struct move *move, struct report *report)
+{
+	struct guest_facts facts;
+	char *disks = xasprintf(MOVE_SOCKET, move->name), *libvirt = xasprintf(LIBVIRT_THERE, move->name);
+	char *what = xasprintf("copying %s to %s", move->name, guest_site_volume_name(move->site, move->to));
+	guest_read(&facts, move->xml);
+	struct transfer t = {.move = move,
+			     .node = move->site->self.cluster.node[move->node - 1].name,
+			     .memory = facts.memory,
+			     .progress = {.what = what, .every = STEP}};
+	unlink(disks);
+	unlink(libvirt);
+	int result = move_sockets_make(report) < 0 || tunnel_open(&t, disks, libvirt, report) < 0
+			     ? -1
+			     : transfer(&t, report);
+	tunnel_close(&t);
+	unlink(disks);
+	unlink(libvirt);
+	guest_facts_free(&facts);
+	free(what);
+	free(libvirt);
+	free(disks);
+	return result;
+}
