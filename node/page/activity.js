@@ -41,8 +41,15 @@ function stepView({ state, text, why, waits, seconds }) {
 	return h('li', { class: state }, text, h('span', { class: 'quiet' }, more ? `: ${more}` : took));
 }
 
+/** A bar, while a task's last line tells how far it is. @param {Task} task */
+function taskBar({ status, said }) {
+	const [, text, percent] = /^(.*): (\d+) %/.exec(said.at(-1) ?? '') ?? [];
+	return status === null && Boolean(percent) && h('progress', { max: 100, value: Number(percent), 'aria-label': text });
+}
+
 /** One line until it is opened; then its last line moves to the end of the others. @param {Task} task */
-function taskView({ id, status, words, said, begun, steps }) {
+function taskView(task) {
+	const { id, status, words, said, begun, steps } = task;
 	const state = status === null ? 'lasts' : status === 0 ? 'done' : 'failed',
 		latest = (status === null && steps.at(-1)?.text) || said.at(-1);
 	const time = new Date(begun).toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
@@ -59,6 +66,7 @@ function taskView({ id, status, words, said, begun, steps }) {
 				h('span', { class: 'mark', 'aria-hidden': 'true' }),
 				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) ([-/]|https?:).*/, '$1')),
 				h('span', { class: 'result' }, latest),
+				taskBar(task),
 				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
 			),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
@@ -78,10 +86,11 @@ export function lastTask(name, ended = false) {
 }
 
 /** A dialog covers the page's own list of tasks, so it says how its guest's last one goes. @param {Task} task */
-export function taskLine({ status, ended, words, said }) {
+export function taskLine(task) {
+	const { status, ended, words, said } = task;
 	if (status !== null && Date.now() - (ended ?? 0) > NEWS) return null;
-	const text = status === null ? `${words.slice(0, 3).join(' ')} … ${said.at(-1) ?? ''}` : said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning): /.test(line)).join('\n');
-	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text);
+	const text = status === null ? `${words.slice(0, 3).join(' ')} … ${said.at(-1) ?? ''}` : said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning|note): /.test(line)).join('\n');
+	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text, taskBar(task));
 }
 
 /** @param {Cluster} cluster */

@@ -108,7 +108,7 @@ export const move = (name, volume, others) => ({
 	title: `Move ${name}`,
 	go: 'Move',
 	words: ['guest', 'move', name],
-	text: `Moves it with all its disks from ${volume} to another volume. It is shut down, copied, started there, and then removed here.`,
+	text: `Moves it with all its disks from ${volume} to another volume. It keeps running meanwhile. If it cannot migrate, or one node has both volumes in use, it is shut down and started there.`,
 	choices: [others.map(other => ({ label: other, words: [other] }))],
 });
 

@@ -197,6 +197,34 @@ grep -qx "ocf-exit-reason:web is being moved to another volume" said || fail "$(
 exec 9>&-
 agent 0 start create
 agent 3 migrate_to ''
+
+# A live move. Its process has left: that is no failure while the move lives, and afterwards the old folder counts.
+new
+echo "r2 going" >srv/r1/guests/.web.leaving
+exec 9>run/ringlet/moving-web
+flock 9
+agent 0 monitor ''
+exec 9>&-
+agent 7 monitor ''
+agent 0 start create
+# The volume has come to the node of the copy, which is ended and never resumed.
+printf '/srv/r2/guests/web/disk1.raw\0' >>proc/4194305/cmdline
+runs && echo 'paused (user)' >state
+agent 0 start 'destroy web' create
+runs
+agent 0 stop 'destroy web'
+# It has gone: the old folder never boots, and a process here is the guest on its new volume.
+echo "r2 gone" >srv/r1/guests/.web.leaving
+agent 0 monitor ''
+agent 0 start ''
+runs
+agent 0 stop ''
+# On the new node Pacemaker does not take the copy for a second instance.
+rm -r srv
+agent 0 monitor ''
+mkdir -p srv/r2/guests && touch srv/r2/guests/.web.from-r1
+agent 7 monitor ''
+new
 "$agent" meta-data | xmllint --noout --nonet - || fail "its metadata are no XML"
 
 # It has shut itself down. Only a guest with the setting stays off, and not if a start was asked for, or after a crash.

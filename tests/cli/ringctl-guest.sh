@@ -644,6 +644,9 @@ END
 expect 1 stop web --volume r1 <<-'END'
 	web: error: is on r2; the copy on r1 is left over from a move. To delete it: ringctl guest remove web --volume r1
 END
+echo "r2 gone" >$folder/.web.leaving # a live move removes it by itself
+expect 1 remove web --volume r1 --yes <<<"web: error: is at the end of a move to another volume; try again in a minute"
+rm $folder/.web.leaving
 expect 0 remove web --volume r1 --yes <<-'END'
 	web is deleted from r1
 END

@@ -94,6 +94,7 @@ async function task(name, unit, words) {
 			lines.forEach(line => tell(unit, line));
 		});
 	} else {
+		if (words[2] === 'move') tell(unit, `copying ${words[3]} to ${words[4]}: 42 %, 9 min left`);
 		await new Promise(go => {
 			setTimeout(go, 700);
 		});
