@@ -18,12 +18,15 @@ is_left_with() { # GUEST NODE: Pacemaker has it there, and has seen no failure
 	grep -q "vm-$1.*Started $2" "$dir/pacemaker" || fail "$what: $(cat "$dir/pacemaker")"
 	if grep "vm-$1_\|vm-$1:.*fail" "$dir/pacemaker"; then fail "$what: that counts as a failure"; fi
 }
+begin_move() { # NODE GUEST VOLUME COMMAND: that follows as soon as the copy has begun
+	on "$1" "ringctl guest move $2 $3 >/run/move 2>&1 &
+		until grep -q ^copying /run/move; do kill -0 \$! || { cat /run/move; exit 1; }; sleep 0.2; done
+		$4 && cat /run/move" || fail "$what: that moment did not come"
+}
 
 interrupted() {
 	mark "the move of debian is killed during the copy"
-	on node1 'ringctl guest move debian r3 >/run/move 2>&1 &
-		until grep -q "^copying debian" /run/move; do kill -0 $! || break; sleep 0.2; done
-		kill -KILL $!; killed=$?; cat /run/move; exit $killed' || fail "that moment did not come"
+	begin_move node1 debian r3 'kill -KILL $!'
 	on node3 test -e /srv/r3/guests/debian/disk1.raw || fail "there is no copy"
 	on node1 systemctl start ringlet-care.service
 	until_true 120 "the copy is gone" has_nothing node3 r3 debian
@@ -45,6 +48,31 @@ arrives() {
 	in_debian 'sync && echo 3 >/proc/sys/vm/drop_caches' || fail "it does not let us in" # so that SQLite reads the copy
 	check_database
 	until_true 300 "all are healthy" all_healthy
+}
+
+# A drain has changed the guest's disks behind libvirt's back.
+after_a_drain() {
+	mark "node2 is drained, and guest2 moves on from there"
+	away r2 node2 node1
+	on node1 'virsh dumpxml guest2 | grep nbd' || fail "guest2 has not migrated"
+	on node1 ringctl guest move guest2 r3 || fail "ringctl guest move ended with $?"
+	is_left_with guest2 node3
+	slack=60 ran_on guest2
+	on node2 ringctl undrain
+}
+
+# The old volume fails over to the very node that has the copy.
+old_node_dies() {
+	mark "node3 is killed while debian moves from r3 to r2"
+	is_at r2 node2 || home r2 node2
+	begin_move node3 debian r2 true
+	cut_power node3
+	until_true 900 "debian answers from elsewhere" starts_again debian
+	until_true 300 "the copy is gone" on node2 '! ls -A /srv/r2/guests | grep debian'
+	until_true 300 "debian lets us in" in_debian true
+	until_true 300 "all guests answer" all_answer
+	slack=$failover judge
+	check_database
 }
 
 scenario "$@"
