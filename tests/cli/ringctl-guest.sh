@@ -657,6 +657,24 @@ expect 1 move web r1 <<-'END'
 END
 rmdir $folder/web
 
+# The new volume's side of a live move. A copy is no guest, and only a copy is ever discarded.
+put root/proc/sys/kernel/hostname <<<node1
+prepare() {
+	mkdir $folder/.web.moving && cp root/srv/r2/guests/web/{domain.xml,guest.conf} $folder/.web.moving
+	printf '1048576 disk%d.raw\n' 1 2 3 | guest arrive prepare web r2 r1 || fail "no copy is prepared"
+}
+prepare
+[ ! -e $folder/web/domain.xml ] || fail "the copy is a guest"
+expect 1 arrive secure web r2 r1 <<<"web: error: its copy has ended on node1"
+guest arrive discard web r2 r1
+[ "$(find $folder -name '*web*')" = '' ] || fail "left: $(ls -A $folder)"
+prepare
+guest arrive take web r2 r1
+guest arrive discard web r2 r1
+grep -q "<source file='/srv/r1/guests/web/disk1.raw'/>" $folder/web/domain.xml || fail "the guest was discarded"
+expect 1 remove web --volume r1 --yes <<<"web: error: is at the end of a move to another volume; try again in a minute"
+rm -r $folder/web $folder/.web.from-r2
+
 # What was made by virt-install is taken over; what the other node does not have is refused.
 mkdir -p root/srv/r1/images
 put dumped <<'END'

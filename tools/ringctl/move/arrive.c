@@ -107,7 +107,7 @@ static int prepare(const struct arrival *a)
 	free(definition);
 	free(to);
 	free(from);
-	return result < 0 ? -1 : move_sockets_make(report);
+	return result < 0 || *a->site.root ? result : move_sockets_make(report);
 }
 
 static int sync_one(const char *path, const struct stat *st, int kind, struct FTW *at)
@@ -191,31 +191,52 @@ static const struct step {
 } steps[] = {{"look", look}, {"prepare", prepare}, {"secure", secure},
 	     {"take", take}, {"tell", tell},	   {"discard", discard}};
 
-static int arrive(struct arrival *a, const struct step *step, const char *to, struct report *report)
+struct wish {
+	const struct step *step;
+	const char *name, *from, *to;
+};
+
+static const char *take_words(void *to, int count, char **words)
 {
-	a->volume = guest_site_volume(&a->site, to);
-	if (!a->volume || !a->site.here[a->volume] || !guest_site_volume(&a->site, a->from))
-		return report_error(report, to, "is not in use on this node, or %s is no volume", a->from);
-	if (place_init(&a->place, a->site.root, to, report) < 0)
+	if (count != 4)
+		return "give the step, the guest and both volumes";
+	for (const struct step *step = steps; step < steps + sizeof steps / sizeof *steps; step++)
+		if (strcmp(step->name, words[0]) == 0) {
+			*(struct wish *)to = (struct wish){step, words[1], words[2], words[3]};
+			return guest_name_wrong(words[1]);
+		}
+	return option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
+}
+
+static int arrive(struct arrival *a, const struct wish *wish, struct report *report)
+{
+	a->name = wish->name;
+	a->from = wish->from;
+	a->volume = guest_site_volume(&a->site, wish->to);
+	if (!guest_site_volume(&a->site, a->from))
+		return report_error(report, a->from, "is not a volume of this cluster");
+	if (!a->volume || !a->site.here[a->volume])
+		return report_error(report, wish->to, "is not in use on this node");
+	if (place_init(&a->place, a->site.root, wish->to, report) < 0)
 		return -1;
-	a->copy = place_path(&a->place, MOVE_COPY, to, a->name);
+	a->copy = place_path(&a->place, MOVE_COPY, wish->to, a->name);
 	a->folder = place_file(&a->place, a->name, NULL);
-	a->mark = place_path(&a->place, GUEST_ARRIVING, to, a->name, a->from);
-	return step->call(a);
+	a->mark = place_path(&a->place, GUEST_ARRIVING, wish->to, a->name, a->from);
+	return wish->step->call(a);
 }
 
 int guest_cmd_arrive(int argc, char **argv)
 {
 	struct report report = REPORT_NULL;
-	const struct step *step = NULL;
-	for (size_t i = 0; argc == 5 && i < sizeof steps / sizeof *steps; i++)
-		step = strcmp(argv[1], steps[i].name) == 0 ? &steps[i] : step;
-	if (!step || guest_name_wrong(argv[2]))
-		return option_wrong("arrive needs a step, a guest and two volumes");
-	struct arrival a = {.name = argv[2], .from = argv[3]};
-	if (guest_site_load(&a.site, "") < 0)
+	struct arrival a;
+	struct wish wish;
+	const char *root = "";
+	const struct option_row rows[] = {{"root", .text = &root}, {0}};
+	if (option_read(&(struct option_line){NULL, rows, NULL, take_words}, &wish, argc, argv) >= 0)
+		return EXIT_USAGE;
+	if (guest_site_load(&a.site, root) < 0)
 		return EXIT_TROUBLE;
-	int result = arrive(&a, step, argv[4], &report);
+	int result = arrive(&a, &wish, &report);
 	guest_say(&report);
 	guest_site_free(&a.site);
 	return result < 0 ? EXIT_UNWELL : EXIT_FINE;

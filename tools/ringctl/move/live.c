@@ -226,7 +226,7 @@ static int secure(const struct move *move, struct report *report)
 	const struct visitor_drive *flash = move->visitor.drive; /* it comes first */
 	if (guest_site_runs(move->site, move->name))
 		return report_error(report, move->name, "libvirt has not ended its old process");
-	if (!flash->flash)
+	if (!flash || !flash->flash)
 		return arrive(move, "secure", report);
 	char *place = guest_place(old_volume(move), move->name);
 	char *to = xasprintf("of=" GUESTS_FOLDER "/%s%s", new_volume(move), move->name, flash->file + strlen(place));
