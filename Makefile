@@ -36,7 +36,7 @@ LIBS_ringlet   := $(LIBS_BASE) -larchive -liso9660 -lcdio -lpthread
 LIBS_DISK      := -lfdisk -lblkid
 LIBS_XML       := -lxml2
 LIBS_installer := $(LIBS_BASE) $(LIBS_DISK) -larchive -lkmod -lpthread
-LIBS_ringctl   := $(LIBS_BASE) $(LIBS_DISK) $(LIBS_XML) -larchive -lz
+LIBS_ringctl   := $(LIBS_BASE) $(LIBS_DISK) $(LIBS_XML) -larchive -lz -lpthread
 
 SRC_ringlet    := $(wildcard tools/ringlet/*.c tools/ringlet/*/*.c) $(PROGRAM)
 SRC_ringctl    := $(wildcard tools/ringctl/*.c tools/ringctl/*/*.c) $(PROGRAM)

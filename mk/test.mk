@@ -34,6 +34,17 @@ drill: machines
 	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(if $(PART),part $(PART),all))) && \
 		LIMIT=14400 PASSED='tests/vm/table passed' tests/run build/drill.log $$chosen
 
+# The last section of docs/rehearsal.md, from the scenario that plays every step.
+.PHONY: rehearsal-report
+$(B)/rehearsal/whole.txt:
+	@$(MAKE) --no-print-directory drill ONLY=rehearsed-crash
+rehearsal-report: $(B)/rehearsal/whole.txt
+	tail -n 1 $< | grep '^passed'
+	printf '%s\n\n' "$$(sed '/^## The report of the demo/,$$d' docs/rehearsal.md)" '## The report of the demo' \
+		'Its nodes are emulated, so these figures say nothing about real servers.' >$(B)/rehearsal.md
+	sed 's/^./    &/' $< >>$(B)/rehearsal.md
+	mv $(B)/rehearsal.md docs/rehearsal.md
+
 # The package alone is built, not the media.
 try: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) tool $(NODE_DEB)

@@ -30,7 +30,7 @@ static void read_guest(struct notes *notes, const xmlNode *primitive, const stru
 	char id[72];
 	struct notes_guest guest = {0};
 	xml_attribute(id, sizeof id, primitive, "id");
-	if (sscanf(id, "vm-%63s", guest.name) != 1) /* HA_GUEST */
+	if (sscanf(id, "vm-%63s", guest.name) != 1 /* HA_GUEST */ || starts_with(guest.name, GUEST_REHEARSAL))
 		return;
 	guest.excepted = !health_needs_backups(profile, guest.name);
 	notes->guest = xrealloc(notes->guest, (notes->guests + 1) * sizeof *notes->guest);

@@ -16,7 +16,7 @@
  * @typedef {{text: string, node: string}} Remark
  * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
  *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null,
- *     networks: StatusNetwork[]}} Cluster
+ *     networks: StatusNetwork[], rehearsal: StatusRehearsal | null}} Cluster
  */
 
 /** @param {StatusNode} n @returns {NodeState} */
@@ -198,5 +198,6 @@ export function clusterOf(self, seen, list, loads) {
 		},
 		networks: own.networks,
 		ups: all.find(s => s.ups)?.ups ?? null,
+		rehearsal: all.flatMap(s => s.rehearsal ?? []).sort((a, b) => b.time - a.time)[0] ?? null,
 	};
 }

@@ -29,6 +29,7 @@ interface StatusNode {
 	name: string; address: string; self: boolean; reachable: boolean | null; ring_address: string; ring_reachable: boolean | null;
 	way: string | null; way_by: string | null; member: boolean | null; online: boolean | null; unclean: boolean | null; drained: boolean | null;
 }
+interface StatusRehearsal { time: number; outcome: string; text: string }
 interface StatusLink { there: boolean; carrier: boolean | null; mbit: number | null; mtu: number | null }
 interface StatusCable extends Partial<StatusLink> { number: number; nodes: [string, string]; here: boolean; port?: string }
 interface StatusDisk {
@@ -51,7 +52,7 @@ interface Status {
 	networks: StatusNetwork[];
 	guests: StatusGuest[];
 	can_lose: { text: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };
-	ups: StatusUps | null;
+	ups: StatusUps | null; rehearsal?: StatusRehearsal | null;
 	healthy: boolean; complaints: string[]; remarks: string[];
 }
 interface ListedGuest {

@@ -79,6 +79,7 @@ export function verdict(cluster) {
 		more = [
 			['Backups', backups(cluster)],
 			['UPS', power(cluster.ups)],
+			['Rehearsal', cluster.rehearsal && `${cluster.rehearsal.outcome}, ${ago(cluster.rehearsal.time)}`],
 		].filter(([, text]) => text),
 		mends = !healthy && complaints.every(c => MENDS.test(c.text));
 	return h(

@@ -20,6 +20,7 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {string[]} [vlans] of guests, as in the profile
  * @property {number} [free] GiB on each volume
  * @property {number[]} [older] nodes of a release without figures
+ * @property {string} [rehearsed] the outcome of a rehearsal three days ago
  * @property {boolean} [split] this node hears nobody
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
  */
@@ -306,6 +307,7 @@ export function writeTrees(w, folder) {
 		rmSync(root, { recursive: true, force: true });
 		if (!alive(w, k) || (w.split && k > 1)) continue;
 		living.push(`node${k}`);
+		if (w.rehearsed) put(join(root, 'var/lib/ringlet/rehearsal/last'), `${Math.floor(Date.now() / 1000) - 3 * 86400} ${w.rehearsed}`);
 		const names = Array.from({ length: w.nodes }, (_, i) => [
 			`[node node${i + 1}]`,
 			`address = 192.0.2.${i + 1}`,

@@ -20,6 +20,7 @@ const labelled = label => `[aria-label="${label}"]`;
 async function healthy() {
 	const page = await see('healthy');
 	await page.wait(says('5 of 6 run'));
+	await page.wait(says('passed, 3 days ago'));
 	assert.equal(await page.ask('document.title'), 'demo: healthy');
 	await page.click('Start trial');
 	await page.wait(says('trial runs'));

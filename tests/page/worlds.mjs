@@ -21,7 +21,7 @@ const hundred = Array.from({ length: 100 }, (_, i) => ({
 
 /** @type {Record<string, World>} */
 export const worlds = {
-	healthy: { nodes: 3, guests: few },
+	healthy: { nodes: 3, guests: few, rehearsed: 'passed' },
 	stored: { nodes: 3, guests: few },
 	dead: { nodes: 3, dead: [3], guests: few },
 	syncing: { nodes: 3, syncing: { r1: { percent: 43.7, left: '0:04:12' } }, guests: few },

@@ -31,6 +31,7 @@ int cmd_alarm(int argc, char **argv);
 int cmd_apply(int argc, char **argv);
 int cmd_agent(int argc, char **argv);
 int cmd_visit(int argc, char **argv);
+int cmd_rehearsal(int argc, char **argv);
 int cmd_ups(int argc, char **argv);
 
 #endif

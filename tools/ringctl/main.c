@@ -28,6 +28,7 @@ static const struct command commands[] = {
 	{"report", cmd_report, "report the way to a healthy cluster as events (runs at boot)"},
 	{"agent", cmd_agent, "start, stop or monitor a guest (for Pacemaker)"},
 	{"apply", cmd_apply, "carry out a part of a change (for 'ringlet apply')"},
+	{"rehearsal", cmd_rehearsal, "carry out a part of a rehearsal (for 'ringlet rehearse')"},
 	{"visit", cmd_visit, "carry out a part of a live migration (for drain and home)"},
 };
 

@@ -22,6 +22,7 @@ int cmd_vm(int argc, char **argv);
 int cmd_demo(int argc, char **argv);
 int cmd_apply(int argc, char **argv);
 int cmd_update(int argc, char **argv);
+int cmd_rehearse(int argc, char **argv);
 int cmd_quorum_device(int argc, char **argv);
 int cmd_watch(int argc, char **argv);
 int cmd_qm(int argc, char **argv);

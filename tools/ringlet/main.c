@@ -10,6 +10,7 @@ static const struct command commands[] = {
 	{"reset", cmd_reset, "turn a node ISO back into the base ISO"},
 	{"apply", cmd_apply, "bring a changed profile to a running cluster"},
 	{"update", cmd_update, "install Debian's updates on a running cluster"},
+	{"rehearse", cmd_rehearse, "test failures on a running cluster, and write a report"},
 	{"quorum-device", cmd_quorum_device, "get the cluster's certificate from its quorum device"},
 	{"demo", cmd_demo, "install a whole cluster in virtual machines, and try it out"},
 	{"watch", cmd_watch, "show live how nodes install themselves"},

@@ -78,6 +78,9 @@
 #define HA_SCORE_ALONE 3000
 #define HA_SCORE_WHOLE 10000
 
+/* Guests whose names begin so belong to a rehearsal. They get no backups, and its end deletes them. */
+#define GUEST_REHEARSAL "ringlet-rehearsal-"
+
 /* A node that has this file can mount volumes with XFS, and refuses a release that cannot. */
 #define XFS_GUARD "/usr/lib/ringlet/keep-xfs"
 

@@ -68,10 +68,11 @@ struct health_facts {
 	/* degrees Celsius, if it has reached the limit that it names itself; 0: it has not, or names none */
 	int processor_hot, memory_hot;
 	/* clauses that other commands found, one a line; NULL: unknown, or none. Not owned */
-	const char *alarms_said;  /* `ringctl alarm`: channels that fail */
-	const char *boot_said;	  /* `ringctl boot`: disks that do not start */
-	const char *older_said;	  /* `ringctl care`: volumes of which an older copy is in use */
-	const char *updates_said; /* updates that are due */
+	const char *alarms_said;    /* `ringctl alarm`: channels that fail */
+	const char *boot_said;	    /* `ringctl boot`: disks that do not start */
+	const char *older_said;	    /* `ringctl care`: volumes of which an older copy is in use */
+	const char *updates_said;   /* updates that are due */
+	const char *rehearsal_said; /* `ringctl rehearsal`: the last one */
 	struct kernel_facts kernel;
 	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
 

@@ -21,7 +21,7 @@ bool health_needs_backups(const struct profile *profile, const char *guest)
 	for (size_t i = 0; i < profile->backup_except.count; i++)
 		if (strcmp(profile->backup_except.items[i], guest) == 0)
 			return false;
-	return profile->backup_to;
+	return profile->backup_to && !starts_with(guest, GUEST_REHEARSAL);
 }
 
 bool health_allows_work(const char *complaint)

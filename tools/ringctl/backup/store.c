@@ -19,6 +19,7 @@
 #include "base/argv.h"
 #include "plan/backup/backup_names.h"
 #include "repository.h"
+#include "plan/ha/health.h"
 #include "restic.h"
 #include "ringctl/commands.h"
 #include "sys/await.h"
@@ -237,10 +238,7 @@ static int show_plan(const struct guest_site *site, int volume, const char *gues
 
 static bool is_wanted(const struct profile *profile, const char *guest, const char *only)
 {
-	for (size_t i = 0; i < profile->backup_except.count && !only; i++)
-		if (strcmp(profile->backup_except.items[i], guest) == 0)
-			return false;
-	return !only || strcmp(only, guest) == 0;
+	return only ? strcmp(only, guest) == 0 : health_needs_backups(profile, guest);
 }
 
 static int each_guest(const struct guest_site *site, int volume, const char *only, bool plan, struct report *report)

@@ -11,6 +11,7 @@
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_snapshots.h"
+#include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "sys/backup_notes.h"
 
@@ -82,7 +83,7 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 		result = guest_make_undo(site, volume, args->name, report);
 	if (is_known && result == 0)
 		result = guest_resource_remove(args->name, report);
-	if (is_known && result == 0 &&
+	if (is_known && result == 0 && !starts_with(args->name, GUEST_REHEARSAL) &&
 	    site->self.profile.backup_to) /* so that no restore of everything brings it back */
 		backup_note_time(guest_site_node(site), NOTE_GONE, args->name, time(NULL), report);
 	guest_make_sweep(site, volume);

@@ -226,11 +226,12 @@ static const char *said(char **kept, const char *root, const char *name)
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
-	static char *alarms, *boot, *older, *updates;
+	static char *alarms, *boot, *older, *updates, *rehearsal;
 	facts->alarms_said = said(&alarms, root, GATHER_ALARMS);
 	facts->boot_said = said(&boot, root, BOOT_SAID);
 	facts->older_said = said(&older, root, GATHER_OLDER);
 	facts->updates_said = said(&updates, root, GATHER_UPDATES);
+	facts->rehearsal_said = said(&rehearsal, root, GATHER_REHEARSAL);
 }
 
 static void gather_certificate(struct health_facts *facts, const char *root)

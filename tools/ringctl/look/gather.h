@@ -15,9 +15,10 @@ void gather_ports(struct health_facts *facts, const char *root);   /* as ringlet
 /* All of these, the disks, and which way the traffic to each node takes. */
 void gather_local(struct health_facts *facts, const char *root);
 
-#define GATHER_ALARMS "/run/ringlet/alarm-failing" /* where `ringctl alarm` notes its complaints */
-#define GATHER_OLDER "/var/lib/ringlet/older"	   /* where `ringctl care` notes its remarks */
-#define GATHER_UPDATES "/run/ringlet/updates"	   /* where /usr/lib/ringlet/updates notes its remarks */
+#define GATHER_ALARMS "/run/ringlet/alarm-failing"	   /* where `ringctl alarm` notes its complaints */
+#define GATHER_OLDER "/var/lib/ringlet/older"		   /* where `ringctl care` notes its remarks */
+#define GATHER_UPDATES "/run/ringlet/updates"		   /* where /usr/lib/ringlet/updates notes its remarks */
+#define GATHER_REHEARSAL "/var/lib/ringlet/rehearsal/last" /* the last rehearsal: TIME OUTCOME TEXT */
 
 /* ---- slower ---- */
 

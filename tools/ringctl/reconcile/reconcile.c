@@ -20,6 +20,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/move/move.h"
+#include "ringctl/rehearsal/lease.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"
 #include "ringctl/volume/fence_peer_handler.h"
@@ -179,6 +180,7 @@ static int reconcile(const struct self *self, const char *root)
 	reconcile_leftovers(self, root, &state);
 	look_after_guests(self, root);
 	reconcile_size(root, names, &state);
+	lease_care(root);
 	reconcile_return(self, root, &state);
 	node_state_free(&state);
 	free(cib);

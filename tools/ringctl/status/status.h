@@ -19,6 +19,8 @@ struct json_object *fencing_json(const struct health_facts *facts);
 struct json_object *can_lose_json(const struct health_facts *facts);
 /* NULL: the profile has none. */
 struct json_object *ups_json(const struct health_facts *facts);
+/* NULL: there was none. */
+struct json_object *rehearsal_json(const struct health_facts *facts);
 /* The table of disks, and the same as JSON. opened: it is known which disks can boot. */
 void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour);
 struct json_object *disks_json(const struct disk_set *set, bool opened);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The part of the status that comes from Pacemaker: guests, quorum, fencing, and what the cluster can lose. */
 #include <stdlib.h>
+#include <string.h>
+#include <time.h>
 
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
@@ -87,6 +89,36 @@ static void ups_row(struct table *table, const struct ups_facts *ups)
 	free(text);
 }
 
+struct json_object *rehearsal_json(const struct health_facts *facts)
+{
+	long long time;
+	char outcome[16], text[160] = "";
+	if (!facts->rehearsal_said || sscanf(facts->rehearsal_said, "%lld %15s %159[^\n]", &time, outcome, text) < 2)
+		return NULL;
+	struct json_object *o = json_object_new_object();
+	json_put_number(o, "time", time);
+	json_put_string(o, "outcome", outcome);
+	json_put_string(o, "text", text);
+	return o;
+}
+
+/* Its outcome is no complaint: it says how the cluster was then. */
+static void rehearsal_row(struct table *table, const struct health_facts *facts)
+{
+	struct json_object *last = rehearsal_json(facts);
+	const char *outcome = json_string(last, "outcome"), *words = json_string(last, "text");
+	time_t time = json_object_get_int64(json_member(last, "time", json_type_int));
+	char date[32] = "";
+	struct tm tm;
+	if (localtime_r(&time, &tm))
+		strftime(date, sizeof date, "%Y-%m-%d %H:%M", &tm);
+	char *text = xasprintf("%s, %s%s%s", date, outcome, *words ? ": " : "", words);
+	if (last)
+		row(table, "REHEARSAL", strcmp(outcome, "passed") == 0 ? MOOD_PLAIN : MOOD_BUSY, text);
+	free(text);
+	json_object_put(last);
+}
+
 static enum mood lose_mood(const struct health_facts *facts)
 {
 	struct afford_facts afford;
@@ -122,6 +154,7 @@ void status_ha(const struct health_facts *facts, FILE *to, bool colour)
 	    fencing);
 	if (profile_has_ups(facts->cluster->profile))
 		ups_row(&table, &facts->ups);
+	rehearsal_row(&table, facts);
 	row(&table, "CAN LOSE", lose_mood(facts), lose);
 	table_end(&table, to, colour);
 	free(quorum);

@@ -246,6 +246,7 @@ char *status_json(const struct self *self, const struct health_facts *facts, con
 	json_object_object_add(o, "fencing", fencing_json(facts));
 	json_object_object_add(o, "can_lose", can_lose_json(facts));
 	json_object_object_add(o, "ups", ups_json(facts));
+	json_object_object_add(o, "rehearsal", rehearsal_json(facts));
 	json_put_bool(o, "healthy", health->count == 0);
 	json_object_object_add(o, "complaints", strings(health->complaints, health->count));
 	json_object_object_add(o, "remarks", strings(health->remarks, health->remark_count));

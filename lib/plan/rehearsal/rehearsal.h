@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_REHEARSAL_H
+#define RINGLET_REHEARSAL_H
+
+/*
+ * A rehearsal: what is played, in which order, what refuses it, and whether each step went as promised. Pure. The admin
+ * PC walks the steps (tools/ringlet/rehearse). A node plays each, and measures by its own clock
+ * (tools/ringctl/rehearsal).
+ */
+
+#include "base/json.h"
+#include "plan/cluster/cluster.h"
+
+/*
+ * Test guests have addresses that RFC 5737 reserves for documentation, so no machine has them. The guest on rK has
+ * this one + K. Frames go to its MAC, so the asking node needs neither an address nor a route there.
+ */
+#define REHEARSAL_NETWORK 0xc6336400U /* 198.51.100.0/24 */
+
+/* The admin PC touches the lease on each node. A node whose lease is older than this undoes the rehearsal. */
+#define REHEARSAL_FOLDER "/var/lib/ringlet/rehearsal"
+#define REHEARSAL_LEASE REHEARSAL_FOLDER "/lease"
+#define REHEARSAL_LEASE_SECONDS 120
+
+/* A crashed kernel restarts by itself after this time, if nothing has reset it. */
+#define REHEARSAL_PANIC_SECONDS 600
+
+/* What the nodes say: the JSON of these commands. Not owned. */
+struct rehearsal_facts {
+	const struct cluster *cluster;
+	struct json_object *machine[NODES_MAX]; /* ringctl rehearsal look */
+	struct json_object *status[NODES_MAX];	/* ringctl status --json */
+	struct json_object *guests;		/* ringctl guest list --json */
+	struct json_object *backups;		/* ringctl backup list --json; NULL: not asked, or no answer */
+};
+
+struct rehearsal_wish {
+	bool migrate, crash;
+	int only;	/* the one node that is drained or crashed; 0: each */
+	unsigned typed; /* a bit for each node whose name a person has typed; node 1 is the lowest */
+};
+
+enum rehearsal_kind {
+	STEP_GUESTS,
+	STEP_ARRAY,
+	STEP_CABLE,
+	STEP_MIRROR,
+	STEP_CUT,
+	STEP_ALARM,
+	STEP_RESTORE,
+	STEP_NEIGHBOUR,
+	STEP_UNNOTICED,
+	STEP_MIGRATE,
+	STEP_CRASH,
+	STEP_END,
+};
+const char *rehearsal_kind_word(enum rehearsal_kind kind); /* "guests", "array" ... */
+
+enum rehearsal_outcome { OUTCOME_NOT_REACHED, OUTCOME_PASSED, OUTCOME_NOT_TESTED, OUTCOME_FAILED };
+const char *rehearsal_outcome_word(enum rehearsal_outcome outcome); /* "not reached", "passed" ... */
+
+struct rehearsal_step {
+	enum rehearsal_kind kind;
+	int number;	   /* of its node, cable or volume; 0: none */
+	int node;	   /* which plays it, and watches the test guests */
+	const char *guest; /* to be restored; in the facts */
+	uint64_t bytes;	   /* of that */
+	char *title;
+	enum rehearsal_outcome outcome; /* the plan says NOT_TESTED of what this cluster cannot show */
+	char *text;			/* what was seen, or why not; NULL: nothing yet */
+	struct json_object *figures;	/* the node's answer; NULL: none */
+};
+
+struct rehearsal {
+	const struct cluster *cluster;
+	struct rehearsal_step
+		step[7 * NODES_MAX + 5]; /* seven kinds for each node, cable or volume, and five that come once */
+	int count;
+};
+
+/* The elements of an object's list. NULL: there are no more. */
+struct json_object *rehearsal_item(struct json_object *object, const char *list, size_t i);
+/* A member that is a number. 0: there is none. */
+double rehearsal_figure(struct json_object *object, const char *key);
+
+/* ---- rehearsal_plan.c ---- */
+
+/* 0; 1: it cannot begin, and the report says why. */
+int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report);
+void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts, const struct rehearsal_wish *wish);
+void rehearsal_free(struct rehearsal *plan);
+
+/* The real guests that run on the node, as "db, web"; "": none. To be freed. */
+char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node);
+/* Why the node must not crash now, to be freed; NULL: it may. */
+char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_wish *wish, int node);
+
+/* ---- rehearsal_judge.c ---- */
+
+/* Seconds that a test guest may be silent, or wait for a write, in such a step. */
+double rehearsal_limit(const struct cluster *cluster, enum rehearsal_kind kind);
+
+/* Gives the step its outcome by a node's answer, which it keeps. */
+void rehearsal_judge(struct rehearsal *plan, struct rehearsal_step *step, struct json_object *answer);
+/* The same for STEP_UNNOTICED and STEP_END, by two answers of ringctl guest list. */
+void rehearsal_judge_guests(struct rehearsal_step *step, struct json_object *before, struct json_object *now);
+void rehearsal_conclude(struct rehearsal_step *step, enum rehearsal_outcome outcome, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+
+bool rehearsal_failed(const struct rehearsal *plan);
+/* "17 steps passed, 2 not tested", or which one has failed. To be freed. */
+char *rehearsal_summary(const struct rehearsal *plan);
+
+#endif

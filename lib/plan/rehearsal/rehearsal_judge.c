@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Verdicts. A node's answer has the figures of its step, or "error" or "untested"; and what the test guests said. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "plan/cluster/fencing.h"
+#include "rehearsal.h"
+
+#define MIGRATION_SECONDS 30 /* after which guests' systems give a disk up */
+#define TAKEOVER_SECONDS 120 /* to promote, mount and start, once the node is fenced */
+
+const char *rehearsal_kind_word(enum rehearsal_kind kind)
+{
+	static const char *const words[] = {"guests",  "array",	    "cable",	 "mirror",  "cut",   "alarm",
+					    "restore", "neighbour", "unnoticed", "migrate", "crash", "end"};
+	return words[kind];
+}
+
+const char *rehearsal_outcome_word(enum rehearsal_outcome outcome)
+{
+	static const char *const words[] = {"not reached", "passed", "not tested", "failed"};
+	return words[outcome];
+}
+
+void rehearsal_conclude(struct rehearsal_step *step, enum rehearsal_outcome outcome, const char *format, ...)
+{
+	struct text text = TEXT_NULL;
+	va_list args;
+	va_start(args, format);
+	text_vadd(&text, format, args);
+	va_end(args);
+	free(step->text);
+	step->text = text_take(&text);
+	step->outcome = outcome;
+}
+
+/* The token says for how long these machines may hang. */
+double rehearsal_limit(const struct cluster *cluster, enum rehearsal_kind kind)
+{
+	double token = cluster->profile->token / 1000.0;
+	if (kind == STEP_CRASH)
+		return ceil(2.2 * token) + fencing_watchdog_seconds(cluster) + TAKEOVER_SECONDS;
+	return ceil(3 * token) + (kind == STEP_MIGRATE ? MIGRATION_SECONDS : 2);
+}
+
+/* --- the test guests ----------------------------------------------------------------------- */
+
+static double pause_of(struct json_object *guest)
+{
+	return fmax(rehearsal_figure(guest, "away"), rehearsal_figure(guest, "waited"));
+}
+
+/* False: the step has failed. In a crash, guests on other nodes wait for the dead node's replica. */
+static bool judge_guest(const struct cluster *cluster, struct rehearsal_step *step, int volume)
+{
+	struct json_object *guest = rehearsal_item(step->figures, "guests", (size_t)volume - 1);
+	double limit = rehearsal_limit(cluster, step->kind), lost = rehearsal_figure(guest, "lost");
+	int boots = (int)rehearsal_figure(guest, "boots"), wanted = step->kind == STEP_CRASH && step->number == volume;
+	char *flaw = NULL;
+	if (!guest)
+		flaw = xstrdup("was not watched");
+	else if (lost > 0)
+		flaw = xasprintf("has lost %.0f acknowledged writes", lost);
+	else if (rehearsal_figure(guest, "twice") > 0)
+		flaw = xstrdup("ran twice at the same time");
+	else if ((boots > 0) != wanted)
+		flaw = xstrdup(boots ? "was restarted without need" : "was not restarted");
+	else if (pause_of(guest) > limit)
+		flaw = xasprintf("stood still for %.1f s; the limit is %.0f s", pause_of(guest), limit);
+	if (flaw)
+		rehearsal_conclude(step, OUTCOME_FAILED, "the test guest on r%d %s", volume, flaw);
+	free(flaw);
+	return step->outcome != OUTCOME_FAILED;
+}
+
+static double longest(struct json_object *figures, const char *key, int except)
+{
+	struct json_object *guest;
+	double most = 0;
+	for (int i = 0; (guest = rehearsal_item(figures, "guests", (size_t)i)); i++)
+		if (i + 1 != except)
+			most = fmax(most, key ? rehearsal_figure(guest, key) : pause_of(guest));
+	return most;
+}
+
+/* --- the steps ----------------------------------------------------------------------------- */
+
+static double speed_of(const struct rehearsal *plan, enum rehearsal_kind kind, int number)
+{
+	for (const struct rehearsal_step *s = plan->step; s < plan->step + plan->count; s++)
+		if (s->kind == kind && s->number == number)
+			return rehearsal_figure(s->figures, "write");
+	return 0;
+}
+
+/* A write passes the disks of both nodes, and the cable between them. */
+static char *mirror_text(const struct rehearsal *plan, const struct rehearsal_step *step)
+{
+	const struct cluster_volume *v = &plan->cluster->volume[step->number - 1];
+	double write = rehearsal_figure(step->figures, "write"), cable = speed_of(plan, STEP_CABLE, v->cable);
+	int slower =
+		speed_of(plan, STEP_ARRAY, v->standby) < speed_of(plan, STEP_ARRAY, v->home) ? v->standby : v->home;
+	double disks = speed_of(plan, STEP_ARRAY, slower);
+	struct text text = TEXT_NULL;
+	text_add(&text, "writes %.0f MB/s; a flushed write takes %.1f ms; limit: ", write,
+		 rehearsal_figure(step->figures, "flush_ms"));
+	if (write < fmin(disks, cable) / 2)
+		text_add(&text, "neither disks nor cable");
+	else if (cable < disks)
+		text_add(&text, "cable %d", v->cable);
+	else
+		text_add(&text, "the disks of %s", plan->cluster->node[slower - 1].name);
+	return text_take(&text);
+}
+
+static char *passed_text(const struct rehearsal *plan, const struct rehearsal_step *step)
+{
+	struct json_object *f = step->figures;
+	switch (step->kind) {
+	case STEP_GUESTS:
+		return xasprintf("all %d acknowledge writes, and answer on the LAN", plan->cluster->n);
+	case STEP_ARRAY:
+		return xasprintf("writes %.0f MB/s, reads %.0f MB/s", rehearsal_figure(f, "write"),
+				 rehearsal_figure(f, "read"));
+	case STEP_CABLE:
+		return xasprintf("carries %.0f MB/s", rehearsal_figure(f, "write"));
+	case STEP_MIRROR:
+		return mirror_text(plan, step);
+	case STEP_CUT:
+		return xasprintf("traffic went %s; longest pause %.1f s", json_string(f, "way"), longest(f, NULL, 0));
+	case STEP_RESTORE:
+		return xasprintf("restored in %.0f s; wrote to its disk %.0f s after its start, without a network",
+				 rehearsal_figure(f, "restored"), rehearsal_figure(f, "booted"));
+	case STEP_MIGRATE:
+		return xasprintf("longest pause %.1f s, slowest write %.1f s; no restart", longest(f, "away", 0),
+				 longest(f, "waited", 0));
+	case STEP_CRASH:
+		return xasprintf("its guest was back after %.1f s, and lost no write; others paused for up to %.1f s; "
+				 "the node was reset and booted after %.0f s",
+				 rehearsal_figure(rehearsal_item(f, "guests", (size_t)step->number - 1), "away"),
+				 longest(f, NULL, step->number), rehearsal_figure(f, "reset"));
+	default:
+		return xstrdup(json_string(f, "said"));
+	}
+}
+
+void rehearsal_judge(struct rehearsal *plan, struct rehearsal_step *step, struct json_object *answer)
+{
+	const char *error = json_string(answer, "error"), *untested = json_string(answer, "untested");
+	step->figures = answer;
+	if (*error) {
+		rehearsal_conclude(step, OUTCOME_FAILED, "%s", error);
+		return;
+	}
+	for (int volume = 1; volume <= plan->cluster->n; volume++)
+		if (!judge_guest(plan->cluster, step, volume))
+			return;
+	char *text = passed_text(plan, step);
+	if (*untested)
+		rehearsal_conclude(step, OUTCOME_NOT_TESTED, "%s", untested);
+	else if (step->kind == STEP_CRASH && rehearsal_figure(answer, "reset") >= REHEARSAL_PANIC_SECONDS)
+		rehearsal_conclude(step, OUTCOME_FAILED,
+				   "neither watchdog nor IPMI has reset the node; it booted only after %.0f s",
+				   rehearsal_figure(answer, "reset"));
+	else
+		rehearsal_conclude(step, OUTCOME_PASSED, "%s", text);
+	free(text);
+}
+
+/* --- the real guests ----------------------------------------------------------------------- */
+
+static struct json_object *guest_named(struct json_object *list, const char *name)
+{
+	struct json_object *guest;
+	for (size_t i = 0; (guest = rehearsal_item(list, "guests", i)); i++)
+		if (strcmp(json_string(guest, "name"), name) == 0)
+			break;
+	return guest;
+}
+
+/* A migration or a crash gives a guest a new process, so its start counts only before those. */
+void rehearsal_judge_guests(struct rehearsal_step *step, struct json_object *before, struct json_object *now)
+{
+	struct json_object *was;
+	int running = 0;
+	for (size_t i = 0; (was = rehearsal_item(before, "guests", i)); i++) {
+		const char *name = json_string(was, "name"), *node = json_string(was, "node");
+		struct json_object *is = guest_named(now, name);
+		if (strcmp(json_string(was, "state"), "running") != 0)
+			continue;
+		running++;
+		if (strcmp(json_string(is, "state"), "running") != 0 || strcmp(json_string(is, "node"), node) != 0)
+			rehearsal_conclude(step, OUTCOME_FAILED, "guest %s no longer runs on %s", name, node);
+		else if (step->kind != STEP_END && rehearsal_figure(is, "started") != rehearsal_figure(was, "started"))
+			rehearsal_conclude(step, OUTCOME_FAILED, "guest %s was restarted", name);
+	}
+	if (step->outcome == OUTCOME_FAILED)
+		return;
+	if (step->kind == STEP_END)
+		rehearsal_conclude(step, OUTCOME_PASSED, "healthy; test guests removed; all else runs where it ran");
+	else if (running)
+		rehearsal_conclude(step, OUTCOME_PASSED, "%d running; none was stopped, restarted or moved", running);
+	else
+		rehearsal_conclude(step, OUTCOME_NOT_TESTED, "no real guest runs");
+}
+
+/* --- all of it ----------------------------------------------------------------------------- */
+
+static int count(const struct rehearsal *plan, enum rehearsal_outcome outcome)
+{
+	int found = 0;
+	for (int i = 0; i < plan->count; i++)
+		found += plan->step[i].outcome == outcome;
+	return found;
+}
+
+bool rehearsal_failed(const struct rehearsal *plan)
+{
+	return count(plan, OUTCOME_FAILED) || count(plan, OUTCOME_NOT_REACHED);
+}
+
+char *rehearsal_summary(const struct rehearsal *plan)
+{
+	struct text text = TEXT_NULL;
+	for (int i = 0; i < plan->count; i++)
+		if (plan->step[i].outcome == OUTCOME_FAILED)
+			return xasprintf("stopped at \"%s\"", plan->step[i].title);
+	text_add(&text, "%d steps as promised", count(plan, OUTCOME_PASSED));
+	if (count(plan, OUTCOME_NOT_TESTED))
+		text_add(&text, ", %d not tested", count(plan, OUTCOME_NOT_TESTED));
+	return text_take(&text);
+}

@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The harmless steps come first, and each step relies only on what those before it have shown. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "plan/cluster/fencing.h"
+#include "plan/guest/guest.h"
+#include "plan/ha/ha_facts.h"
+#include "plan/ha/ha_names.h"
+#include "rehearsal.h"
+
+#define NIGHT (12 * 3600) /* seconds before the newest backup that count as the same night */
+
+struct json_object *rehearsal_item(struct json_object *object, const char *list, size_t i)
+{
+	struct json_object *all = json_member(object, list, json_type_array);
+	return all ? json_object_array_get_idx(all, i) : NULL;
+}
+
+double rehearsal_figure(struct json_object *object, const char *key)
+{
+	struct json_object *whole = json_member(object, key, json_type_int);
+	return json_object_get_double(whole ? whole : json_member(object, key, json_type_double));
+}
+
+static bool is_true(struct json_object *object, const char *key)
+{
+	return json_object_get_boolean(json_member(object, key, json_type_boolean));
+}
+
+static const char *name_of(const struct cluster *cluster, int node)
+{
+	return cluster->node[node - 1].name;
+}
+
+/* --- refusals ------------------------------------------------------------------------------ */
+
+/* Every volume has to be at home, so that a node can undo a rehearsal without knowing how far it came. */
+static void refuse_node(const struct rehearsal_facts *facts, int node, struct report *report)
+{
+	struct json_object *status = facts->status[node - 1], *complaint = rehearsal_item(status, "complaints", 0);
+	const char *name = name_of(facts->cluster, node), *own = facts->cluster->volume[node - 1].name;
+	if (is_true(facts->machine[node - 1], "busy"))
+		report_error(report, name, "another rehearsal is running, or is being undone; try again in 5 minutes");
+	else if (!is_true(status, "healthy"))
+		report_error(report, name, "is not healthy: %s",
+			     complaint ? json_object_get_string(complaint) : "'ringctl status' does not say why");
+	else if (is_true(rehearsal_item(status, "nodes", (size_t)node - 1), "drained"))
+		report_error(report, name, "is drained; first run: ringctl undrain %s", name);
+	else if (strcmp(json_string(rehearsal_item(status, "volumes", MINOR_OWN), "on"), name) != 0)
+		report_error(report, name, "%s is not at home; first run: ringctl home %s", own, own);
+}
+
+int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report)
+{
+	const struct ipv4_net ours = {REHEARSAL_NETWORK, 24};
+	const struct profile *profile = facts->cluster->profile;
+	size_t errors = report->errors;
+	struct json_object *guest;
+	for (int node = 1; node <= facts->cluster->n; node++)
+		refuse_node(facts, node, report);
+	for (size_t i = 0; report->errors == errors && (guest = rehearsal_item(facts->guests, "guests", i)); i++)
+		if (starts_with(json_string(guest, "name"), GUEST_REHEARSAL))
+			report_error(report, json_string(guest, "name"),
+				     "a rehearsal deletes all guests whose names begin with " GUEST_REHEARSAL
+				     "; clone this one to another name, and remove it");
+	if (ipv4_net_overlaps(ours, profile->network) || ipv4_net_overlaps(ours, profile->cable_network))
+		report_error(report, profile->path,
+			     "uses 198.51.100.0/24, in which the test guests have their addresses");
+	return report->errors > errors;
+}
+
+static bool runs_on(struct json_object *guest, const char *node)
+{
+	const char *state = json_string(guest, "state");
+	return strcmp(json_string(guest, "node"), node) == 0 && strcmp(state, "stopped") != 0 &&
+	       strcmp(state, "saved") != 0 && !starts_with(json_string(guest, "name"), GUEST_REHEARSAL);
+}
+
+char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node)
+{
+	struct text names = TEXT_NULL;
+	struct json_object *guest;
+	for (size_t i = 0; (guest = rehearsal_item(facts->guests, "guests", i)); i++)
+		if (runs_on(guest, name_of(facts->cluster, node)))
+			text_add(&names, "%s%s", names.length ? ", " : "", json_string(guest, "name"));
+	return text_take(&names);
+}
+
+char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_wish *wish, int node)
+{
+	const char *name = name_of(facts->cluster, node);
+	struct json_object *item, *can_lose = json_member(facts->status[node - 1], "can_lose", json_type_object);
+	bool spare = false;
+	for (size_t i = 0; (item = rehearsal_item(can_lose, "nodes", i)); i++)
+		spare |= strcmp(json_object_get_string(item), name) == 0;
+	if (!spare)
+		return xasprintf("the cluster cannot lose %s now; it can lose %s", name, json_string(can_lose, "text"));
+	for (size_t i = 0; (item = rehearsal_item(facts->guests, "guests", i)); i++) {
+		if (runs_on(item, name) && !is_true(item, "autostart"))
+			return xasprintf("guest %s has no autostart, and would stay off after a crash; stop it first",
+					 json_string(item, "name"));
+		if (runs_on(item, name) && !(wish->typed & 1U << (node - 1)))
+			return xasprintf("guest %s runs on %s and would crash, too; stop it, or type the node's name",
+					 json_string(item, "name"), name);
+	}
+	return NULL;
+}
+
+/* --- the steps ----------------------------------------------------------------------------- */
+
+/* It takes the title. */
+static struct rehearsal_step *add(struct rehearsal *plan, enum rehearsal_kind kind, int number, int node, char *title)
+{
+	struct rehearsal_step *step = &plan->step[plan->count++];
+	*step = (struct rehearsal_step){.kind = kind, .number = number, .node = node};
+	step->title = title;
+	return step;
+}
+
+static void leave_out(struct rehearsal_step *step, const char *why)
+{
+	rehearsal_conclude(step, OUTCOME_NOT_TESTED, "%s", why);
+}
+
+static void add_cables(struct rehearsal *plan, enum rehearsal_kind kind, const char *before, const char *after)
+{
+	const struct cluster *cluster = plan->cluster;
+	for (const struct cluster_cable *c = cluster->cable; c < cluster->cable + cluster->cables; c++)
+		add(plan, kind, c->number, c->node[0],
+		    xasprintf("%scable %d (%s to %s)%s", before, c->number, name_of(cluster, c->node[0]),
+			      name_of(cluster, c->node[1]), after));
+}
+
+/* The smallest guest of the last night, because it is back soonest and takes the least room. */
+static struct json_object *pick_backup(struct json_object *backups)
+{
+	struct json_object *one, *best = NULL;
+	double newest = 0;
+	for (size_t i = 0; (one = rehearsal_item(backups, "backups", i)); i++)
+		if (rehearsal_figure(one, "time") > newest)
+			newest = rehearsal_figure(one, "time");
+	for (size_t i = 0; (one = rehearsal_item(backups, "backups", i)); i++) {
+		const char *guest = json_string(one, "guest");
+		bool its_last = strcmp(guest, json_string(rehearsal_item(backups, "backups", i + 1), "guest")) != 0;
+		if (its_last && !guest_name_wrong(guest) && rehearsal_figure(one, "time") >= newest - NIGHT &&
+		    (!best || rehearsal_figure(one, "size") < rehearsal_figure(best, "size")))
+			best = one;
+	}
+	return best;
+}
+
+static void add_restore(struct rehearsal *plan, const struct rehearsal_facts *facts)
+{
+	struct json_object *backup = pick_backup(facts->backups);
+	int volume = 1;
+	for (int i = 0; i < plan->cluster->n; i++)
+		if (strcmp(json_string(backup, "volume"), plan->cluster->volume[i].name) == 0)
+			volume = i + 1;
+	struct rehearsal_step *step =
+		add(plan, STEP_RESTORE, volume, volume,
+		    xasprintf("a copy of %s is restored and boots", backup ? json_string(backup, "guest") : "a guest"));
+	step->guest = json_string(backup, "guest");
+	step->bytes = (uint64_t)rehearsal_figure(backup, "size");
+	if (!plan->cluster->profile->backup_to)
+		leave_out(step, "the profile has no [backup]");
+	else if (!backup)
+		leave_out(step, "no backup was made yet; to make one, run: ringctl backup now");
+}
+
+static void add_harmless(struct rehearsal *plan, const struct rehearsal_facts *facts)
+{
+	const struct cluster *cluster = plan->cluster;
+	const struct cluster_volume *first = cluster->volume, *end = first + cluster->n;
+	add(plan, STEP_GUESTS, 0, 1, xstrdup("a test guest starts on each volume"));
+	for (int node = 1; node <= cluster->n; node++)
+		add(plan, STEP_ARRAY, node, node, xasprintf("speed of the disks of %s", name_of(cluster, node)));
+	add_cables(plan, STEP_CABLE, "speed of ", "");
+	for (const struct cluster_volume *v = first; v < end; v++)
+		add(plan, STEP_MIRROR, v->number, v->home, xasprintf("speed of the mirror %s", v->name));
+	add_cables(plan, STEP_CUT, "", " goes down");
+	struct rehearsal_step *alarm = add(plan, STEP_ALARM, 0, 1, xstrdup("an alarm arrives"));
+	if (!profile_has_alarm(cluster->profile))
+		leave_out(alarm, "the profile has no [alarm]");
+	add_restore(plan, facts);
+	for (const struct cluster_volume *v = first; v < end; v++)
+		add(plan, STEP_NEIGHBOUR, v->number, v->home,
+		    xasprintf("%s could run the guests of %s", name_of(cluster, v->standby), v->name));
+	add(plan, STEP_UNNOTICED, 0, 1, xstrdup("real guests ran on meanwhile"));
+}
+
+/* Why a crash would prove nothing, or leave the guests down; NULL: it can be played. */
+static const char *crash_hindrance(const struct rehearsal_facts *facts, int node)
+{
+	const char *watchdog =
+		json_string(json_member(facts->status[node - 1], "fencing", json_type_object), "watchdog");
+	enum fencing fencing = cluster_fencing(facts->cluster, node);
+	if (fencing == FENCING_NONE)
+		return "two nodes without IPMI or a quorum device have no automatic failover";
+	if (fencing == FENCING_WATCHDOG && (!*watchdog || strcmp(watchdog, SOFTDOG) == 0))
+		return "it has neither a hardware watchdog nor IPMI, so nothing would reset it";
+	return NULL;
+}
+
+static const char *migration_hindrance(const struct rehearsal_facts *facts, int node)
+{
+	struct json_object *other = facts->machine[facts->cluster->volume[node - 1].standby - 1];
+	if (!cluster_fails_over(facts->cluster))
+		return "two nodes without IPMI or a quorum device cannot migrate guests live";
+	if (strcmp(json_string(facts->machine[node - 1], "processor_vendor"), json_string(other, "processor_vendor")) !=
+	    0)
+		return "its neighbour has a processor of another vendor, so guests cannot migrate live";
+	return NULL;
+}
+
+/* A node's standby watches it. Steps that were not asked for are named, so that the report shows its gaps. */
+static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *facts, const struct rehearsal_wish *wish,
+			 enum rehearsal_kind kind)
+{
+	const struct cluster *cluster = plan->cluster;
+	bool crash = kind == STEP_CRASH;
+	const char *what = crash ? "crashes, and comes back" : "is drained, and comes home";
+	if (!(crash ? wish->crash : wish->migrate)) {
+		leave_out(add(plan, kind, 0, 0, xasprintf("each node %s", what)),
+			  crash ? "only with --crash" : "only with --migrate");
+		return;
+	}
+	for (int node = 1; node <= cluster->n; node++) {
+		struct rehearsal_step *step = add(plan, kind, node, cluster->volume[node - 1].standby,
+						  xasprintf("%s %s", name_of(cluster, node), what));
+		const char *hindrance = (crash ? crash_hindrance : migration_hindrance)(facts, node);
+		if (wish->only && wish->only != node)
+			leave_out(step, "left out by --only");
+		else if (hindrance)
+			leave_out(step, hindrance);
+	}
+}
+
+void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts, const struct rehearsal_wish *wish)
+{
+	*plan = (struct rehearsal){.cluster = facts->cluster};
+	add_harmless(plan, facts);
+	add_failures(plan, facts, wish, STEP_MIGRATE);
+	add_failures(plan, facts, wish, STEP_CRASH);
+	add(plan, STEP_END, 0, 1, xstrdup("the cluster is as it was"));
+}
+
+void rehearsal_free(struct rehearsal *plan)
+{
+	for (int i = 0; i < plan->count; i++) {
+		free(plan->step[i].title);
+		free(plan->step[i].text);
+		json_object_put(plan->step[i].figures);
+	}
+	plan->count = 0;
+}

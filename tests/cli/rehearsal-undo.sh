@@ -1,0 +1,77 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A rehearsal and its undo are cut off behind each of their deeds. Each time ringctl care alone puts the played nodes
+# back as they were, but not while the lease lasts.
+set -eu
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+RING=$tmp/ring
+. tests/cli/played-ring-make
+ln -s "$PWD/tests/cli/played-ring" "$RING/bin/ip"
+cp -a "$RING" "$tmp/fresh"
+truncate -s 1M "$tmp/image"
+cd "$tmp"
+lease=var/lib/ringlet/rehearsal/lease
+
+anew() { rm -rf ring && cp -a fresh ring; }
+on() { NODE=$1 ringctl "${@:2}" >said 2>&1; } # NODE'S-NUMBER WORD...
+state() { (cd ring && find r? node?/run node?/var/lib drained.* down.* -type f ! -name last 2>/dev/null | grep -v '\.lock$' | sort; cat at.r?); }
+age() { touch -c -d "-$1" ring/node{1,2,3}/$lease; }
+care() { for k in 1 2 3; do [[ ! -e ring/node$k/$lease && ! -e ring/node$k/${lease%/*}/undo ]] || on $k care || fail "$(cat said)"; done; }
+says() { on 1 "${@:2}" && grep -q "$1" said; } # PATTERN WORD...
+before=$(state)
+
+# What a step does while it watches is done here by the same commands.
+begin() { on 1 rehearsal begin && on 2 rehearsal begin && on 3 rehearsal begin; }
+rehearse() {
+	begin && on 1 rehearsal place <image && on 3 rehearsal place <image &&
+		NODE=1 sh -ec 'ip link set to-node2 down; ringctl restore web --as ringlet-rehearsal-copy --volume r2; :' &&
+		on 1 rehearsal drain && on 1 rehearsal return && on 3 rehearsal drain &&
+		{ NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || :; } &&
+		on 1 rehearsal end && on 2 rehearsal end && on 3 rehearsal end && on 1 rehearsal end
+}
+mkdir cuts
+CUTS=$tmp/cuts rehearse || fail "$(cat said)"
+[ "$(state)" = "$before" ] || fail "a whole rehearsal leaves: $(state)"
+[ "$(cat ring/node1/proc/sys/kernel/panic)" = 600 ] || fail "the kernel would restart by itself too soon"
+grep -q '^node3: ringctl home r3 --live$' ring/log || fail "r3 did not come home live"
+
+deeds=$(wc -l <ring/log)
+for cut in $(seq "$deeds"); do
+	rm -rf ring
+	mv "cuts/$cut" ring
+	age '121 seconds'
+	care && care
+	[ "$(state)" = "$before" ] || fail "cut at $(sed -n "${cut}p" ring/log), it leaves: $(state)"
+	[ "$(cat ring/node?/var/lib/ringlet/rehearsal/last | grep -c '^[0-9]* interrupted')" = 3 ] || fail "nobody knows of the interruption"
+done
+echo "seen: undone after each of $deeds deeds"
+
+anew
+begin && on 1 rehearsal place <image
+age '100 seconds'
+care
+[ -e ring/r1/guests/ringlet-rehearsal-r1 ] || fail "care did not wait for the lease"
+! on 1 rehearsal begin || fail "a second rehearsal begins"
+age '121 seconds'
+! on 1 rehearsal drain || fail "a node is drained without a lease"
+! on 1 rehearsal panic || fail "a node crashes without a lease"
+
+# A drain that is a person's stays.
+touch ring/drained.2
+care
+[ -e ring/drained.2 ] || fail "node2 was undrained"
+
+# A volume that cannot come home is left alone after an hour.
+anew
+begin && on 1 rehearsal drain
+echo 'ringctl home r1 --plan --live' >ring/refuse
+age '50 minutes'
+care
+says '"busy": true' rehearsal look || fail "it gave up too soon"
+touch -d '-61 minutes' ring/node1/var/lib/ringlet/rehearsal/undo
+says 'run: ringctl home r1' care || fail "it does not say what to do: $(cat said)"
+says '"busy": false' rehearsal look || fail "it goes on trying"
+
+on 1 rehearsal note passed '17 steps as promised'
+"$REAL_RINGCTL" status --root ring/node1 | grep -qE '^REHEARSAL +20[0-9: -]*, passed: 17 steps as promised$' || fail "the status has no rehearsal"

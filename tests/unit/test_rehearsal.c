@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A rehearsal of rings of 2 to 7 nodes: its steps, what refuses it, and its verdicts. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "plan/rehearsal/heard.h"
+#include "plan/rehearsal/rehearsal.h"
+
+static struct profile profile;
+static struct cluster cluster;
+static struct rehearsal_facts facts;
+static struct rehearsal plan;
+static const struct rehearsal_wish all = {.migrate = true, .crash = true};
+
+#define WEB(node, more) "{'guests': [{'name': 'web', 'node': '" node "', 'state': 'running', " more "}]}"
+
+static void set(struct json_object **where, const char *text)
+{
+	json_object_put(*where);
+	assert_non_null(*where = json_tokener_parse(text));
+}
+
+static void change(struct json_object *object, const char *key, const char *value)
+{
+	json_object_object_add(object, key, json_tokener_parse(value));
+}
+
+static void make(int n, const char *more)
+{
+	struct text text = TEXT_NULL;
+	struct report report = REPORT_NULL;
+	text_add(&text,
+		 "[cluster]\nname = t\nnetwork = 192.168.2.0/24\ngateway = 192.168.2.1\n"
+		 "root-password-hash = $5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n%s\n",
+		 more);
+	for (int k = 1; k <= n; k++) {
+		char *status = xasprintf("{'healthy': true, 'volumes': [{'on': 'n%d'}], 'can_lose': {'nodes': ['n%d']},"
+					 "'fencing': {'watchdog': 'iTCO_wdt'}}",
+					 k, k);
+		text_add(&text, "[node n%d]\naddress = 192.168.2.%d\n", k, 10 + k);
+		set(&facts.status[k - 1], status);
+		set(&facts.machine[k - 1], "{}");
+		free(status);
+	}
+	profile_free(&profile);
+	assert_int_equal(profile_read_text(&profile, "t", text.s, &report), 0);
+	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
+	facts.cluster = &cluster;
+	set(&facts.guests, "{}");
+	set(&facts.backups, "{}");
+	report_free(&report);
+	text_free(&text);
+}
+
+static void plan_for(const struct rehearsal_wish *wish)
+{
+	rehearsal_free(&plan);
+	rehearsal_plan(&plan, &facts, wish);
+}
+
+static struct rehearsal_step *step(enum rehearsal_kind kind, int number)
+{
+	int i = 0;
+	while (plan.step[i].kind != kind || (number && plan.step[i].number != number))
+		assert_true(++i < plan.count);
+	return &plan.step[i];
+}
+
+static void says(const struct rehearsal_step *s, enum rehearsal_outcome outcome, const char *words)
+{
+	if (s->outcome != outcome || !strstr(s->text, words))
+		fail_msg("%s: %s: %s", s->title, rehearsal_outcome_word(s->outcome), s->text);
+}
+
+static void every_ring(void **state)
+{
+	(void)state;
+	for (int n = NODES_MIN; n <= NODES_MAX; n++) {
+		struct report report = REPORT_NULL;
+		make(n, "");
+		assert_int_equal(rehearsal_refuse(&facts, &report), 0);
+		plan_for(&all);
+		assert_int_equal(plan.count, 5 + 5 * n + 2 * cluster.cables);
+		for (int i = 1; i < plan.count; i++)
+			assert_true(plan.step[i - 1].kind <= plan.step[i].kind);
+		for (int k = 1; k <= n; k++)
+			for (enum rehearsal_kind kind = STEP_MIGRATE; kind <= STEP_CRASH; kind++) {
+				assert_int_not_equal(step(kind, k)->node, k);
+				assert_int_equal(step(kind, k)->outcome,
+						 n > 2 ? OUTCOME_NOT_REACHED : OUTCOME_NOT_TESTED);
+			}
+		says(step(STEP_ALARM, 0), OUTCOME_NOT_TESTED, "no [alarm]");
+		says(step(STEP_RESTORE, 0), OUTCOME_NOT_TESTED, "no [backup]");
+		assert_true(rehearsal_failed(&plan)); /* nothing was played */
+	}
+}
+
+static void what_cannot_be_shown(void **state)
+{
+	(void)state;
+	make(2, "[cables]\ncount = 1\n[ha]\nquorum-device = 192.168.2.9");
+	plan_for(&all);
+	assert_int_equal(plan.count, 17);
+	assert_int_equal(step(STEP_CRASH, 2)->outcome, OUTCOME_NOT_REACHED);
+
+	make(4, "");
+	change(facts.status[1], "fencing", "{'watchdog': 'Software Watchdog'}");
+	change(facts.machine[2], "processor_vendor", "'AuthenticAMD'");
+	plan_for(&all);
+	says(step(STEP_CRASH, 2), OUTCOME_NOT_TESTED, "nothing would reset it");
+	says(step(STEP_MIGRATE, 3), OUTCOME_NOT_TESTED, "another vendor");
+	says(step(STEP_MIGRATE, 4), OUTCOME_NOT_TESTED, "another vendor");
+	plan_for(&(struct rehearsal_wish){.crash = true, .only = 3});
+	says(step(STEP_MIGRATE, 0), OUTCOME_NOT_TESTED, "only with --migrate");
+	says(step(STEP_CRASH, 1), OUTCOME_NOT_TESTED, "--only");
+	assert_int_equal(step(STEP_CRASH, 3)->outcome, OUTCOME_NOT_REACHED);
+}
+
+static void smallest_of_last_night(void **state)
+{
+	(void)state;
+	make(3, "[backup]\nto = /mnt");
+	plan_for(&all);
+	says(step(STEP_RESTORE, 0), OUTCOME_NOT_TESTED, "no backup was made yet");
+	set(&facts.backups,
+	    "{'backups': [{'guest': 'a;b', 'time': 900000, 'size': 1},"
+	    "{'guest': 'db', 'time': 899000, 'size': 2}, {'guest': 'db', 'time': 900000, 'size': 9},"
+	    "{'guest': 'old', 'time': 1, 'size': 1}, {'guest': 'web', 'time': 890000, 'size': 5, 'volume': 'r3'}]}");
+	plan_for(&all);
+	assert_string_equal(step(STEP_RESTORE, 3)->guest, "web");
+}
+
+static void refused(const char *words)
+{
+	struct report report = REPORT_NULL;
+	assert_int_equal(rehearsal_refuse(&facts, &report), 1);
+	assert_non_null(strstr(report.messages[0].text, words));
+	report_free(&report);
+	make(3, "");
+}
+
+static void crash_refused(unsigned typed, const char *words)
+{
+	char *why = rehearsal_crash_refused(&facts, &(struct rehearsal_wish){.typed = typed}, 2);
+	assert_true(words ? why && strstr(why, words) : !why);
+	free(why);
+}
+
+static void refusals(void **state)
+{
+	(void)state;
+	make(3, "[cables]\nnetwork = 198.51.100.0/24");
+	refused("198.51.100.0/24");
+	set(&facts.status[2], "{'healthy': false, 'complaints': ['disk 2 is missing']}");
+	refused("is not healthy: disk 2 is missing");
+	change(facts.status[0], "nodes", "[{'drained': true}]");
+	refused("ringctl undrain n1");
+	change(facts.status[1], "volumes", "[{'on': 'n1'}]");
+	refused("ringctl home r2");
+	change(facts.machine[1], "busy", "true");
+	refused("another rehearsal");
+	set(&facts.guests, "{'guests': [{'name': 'ringlet-rehearsal-r1', 'node': 'n2', 'state': 'running'}]}");
+	crash_refused(0, NULL);
+	refused("deletes all guests");
+
+	set(&facts.guests, WEB("n2", "'autostart': true"));
+	crash_refused(5, "guest web runs on n2");
+	crash_refused(2, NULL);
+	set(&facts.guests, WEB("n2", "'autostart': false"));
+	crash_refused(2, "would stay off");
+	change(facts.status[1], "can_lose", "{'nodes': ['n1'], 'text': 'n1'}");
+	crash_refused(2, "cannot lose n2");
+}
+
+/* second: what the guest on r2 has said. */
+static struct rehearsal_step *judged(enum rehearsal_kind kind, int number, const char *figures, const char *second)
+{
+	struct rehearsal_step *s = step(kind, number);
+	char *answer = xasprintf("{%s 'guests': [{'away': 0.1}, {%s}, {'away': 0.1}]}", figures, second);
+	json_object_put(s->figures);
+	s->outcome = OUTCOME_NOT_REACHED;
+	rehearsal_judge(&plan, s, json_tokener_parse(answer));
+	free(answer);
+	return s;
+}
+
+static void verdicts(void **state)
+{
+	(void)state;
+	make(3, "");
+	plan_for(&all);
+	judged(STEP_ARRAY, 1, "'write': 200,", "");
+	judged(STEP_ARRAY, 2, "'write': 300,", "");
+	judged(STEP_CABLE, 1, "'write': 117,", "");
+	says(judged(STEP_MIRROR, 2, "'write': 110,", ""), OUTCOME_PASSED, "limit: cable 1");
+	judged(STEP_CABLE, 1, "'write': 1170,", "");
+	says(judged(STEP_MIRROR, 2, "'write': 110,", ""), OUTCOME_PASSED, "limit: the disks of n1");
+	says(judged(STEP_MIRROR, 2, "'write': 90,", ""), OUTCOME_PASSED, "neither");
+
+	says(judged(STEP_CUT, 1, "'way': 'through n3',", "'waited': 0.8"), OUTCOME_PASSED,
+	     "through n3; longest pause 0.8 s");
+	says(judged(STEP_CUT, 1, "", "'waited': 5.1"), OUTCOME_FAILED, "r2 stood still for 5.1 s; the limit is 5 s");
+	says(judged(STEP_CUT, 1, "'error': 'no way',", ""), OUTCOME_FAILED, "no way");
+	says(judged(STEP_RESTORE, 1, "'untested': 'no room',", ""), OUTCOME_NOT_TESTED, "no room");
+	says(judged(STEP_MIGRATE, 2, "", "'boots': 1"), OUTCOME_FAILED, "restarted without need");
+	says(judged(STEP_CRASH, 2, "'reset': 70,", "'boots': 1, 'away': 18.4"), OUTCOME_PASSED, "back after 18.4 s");
+	says(judged(STEP_CRASH, 2, "'reset': 670,", "'boots': 1"), OUTCOME_FAILED, "neither watchdog nor IPMI");
+	says(judged(STEP_CRASH, 2, "", ""), OUTCOME_FAILED, "was not restarted");
+	says(judged(STEP_CRASH, 2, "", "'boots': 1, 'lost': 3"), OUTCOME_FAILED, "lost 3");
+	says(judged(STEP_CRASH, 2, "", "'boots': 1, 'twice': 1"), OUTCOME_FAILED, "twice");
+	rehearsal_judge(&plan, step(STEP_GUESTS, 0), json_tokener_parse("{}"));
+	says(step(STEP_GUESTS, 0), OUTCOME_FAILED, "was not watched");
+}
+
+static void real_guests(void **state)
+{
+	(void)state;
+	make(3, "");
+	plan_for(&all);
+	set(&facts.guests, WEB("n1", "'started': 5"));
+	set(&facts.backups, WEB("n1", "'started': 9"));
+	rehearsal_judge_guests(step(STEP_UNNOTICED, 0), facts.guests, facts.backups);
+	says(step(STEP_UNNOTICED, 0), OUTCOME_FAILED, "web was restarted");
+	rehearsal_judge_guests(step(STEP_END, 0), facts.guests, facts.backups);
+	says(step(STEP_END, 0), OUTCOME_PASSED, "healthy");
+	set(&facts.backups, WEB("n3", "'started': 5"));
+	rehearsal_judge_guests(step(STEP_END, 0), facts.guests, facts.backups);
+	says(step(STEP_END, 0), OUTCOME_FAILED, "no longer runs on n1");
+}
+
+static void answers(void **state)
+{
+	(void)state;
+	struct heard h = {0};
+	assert_false(heard_take(&h, "name=a boot=", 1));
+	heard_take(&h, "name=a boot=0a up=9.00 found=0 missing=0 acknowledged=40 waits=0.00 longest=7.00", 1);
+	heard_take(&h, "name=a boot=0a up=9.50 found=0 missing=0 acknowledged=42 waits=0.25 longest=7.00", 1.5);
+	assert_true(h.away == 0.5 && h.waited == 0.25); /* the slow write was before */
+	heard_take(&h, "name=a boot=0b up=0.10 found=40 missing=1 acknowledged=40 waits=0.00 longest=0.50", 21.5);
+	assert_true(h.away == 20 && h.waited == 0.5 && h.boots == 1 && h.lost == 3 && h.twice == 0);
+	heard_take(&h, "name=a boot=0a up=30.0 found=0 missing=0 acknowledged=43 waits=0.00 longest=7.00", 22);
+	assert_true(h.boots == 1 && h.twice == 1);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(every_ring),
+		cmocka_unit_test(what_cannot_be_shown),
+		cmocka_unit_test(smallest_of_last_night),
+		cmocka_unit_test(refusals),
+		cmocka_unit_test(verdicts),
+		cmocka_unit_test(real_guests),
+		cmocka_unit_test(answers),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

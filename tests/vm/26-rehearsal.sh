@@ -1,0 +1,100 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringlet rehearse from the desk, judged a second time by the observer of the real guests. Arguments: its functions.
+# NODE=node3 has only that node drained and crashed.
+dir=build/rehearsal
+# shellcheck source=desk.sh
+. "$(dirname "$0")/desk.sh"
+
+rehearse() { "$ringlet" rehearse "$desk/demo.conf" -o "$dir/$1" "${@:2}"; } # REPORT OPTION...
+has() { jq -e "$2" "$dir/$1.json" >/dev/null || fail "in the report $1 it is not so: $2"; }
+remembers() { # OUTCOME
+	local node
+	for node in $nodes; do
+		on "$node" ringctl status --json | jq -e ".healthy and .rehearsal.outcome == \"$1\"" || return 1
+	done
+}
+
+# All that a rehearsal might leave behind.
+traces() {
+	local node
+	on node1 'cibadmin --query --xpath /cib/configuration' | grep -oE '<(primitive|rsc_[a-z]*) [^>]*|[a-z-]*rehearsal[a-z0-9-]*' | sort
+	for node in $nodes; do
+		on "$node" 'ls -A /srv/r?/guests; ip -br link | grep ^to-; virsh list --all --name | sort; sysctl kernel.panic
+			ringctl rehearsal look | grep busy'
+	done
+}
+is_as_before() { traces >"$dir/after" && diff "$dir/before" "$dir/after"; }
+
+# Alarms and a backup, so that every step can be played.
+equipped() {
+	tests/net/alarm-servers "$desk" "$desk_address" &
+	pids+=($!)
+	section alarm "hook = http://$desk_address:8080/"
+	section backup 'to = rest:http://192.168.2.251:8000/'
+	apply
+	on node2 ringctl backup now guest2 || fail "guest2 is not stored"
+	until_true 600 "all are healthy" all_healthy
+}
+
+rehearsed() {
+	traces >"$dir/before"
+	rehearse plan --plan --ssh-config "$dir/ssh_config" || fail "there is no plan by the demo's ssh_config"
+	mark "a rehearsal"
+	rehearse harmless || fail "ringlet rehearse ended with $?"
+	judge
+	has harmless '[.steps[] | select(.outcome != "passed").step] == ["migrate", "crash"] and .outcome == "passed"'
+	has harmless '[.steps[] | select(.step | test("array|cable|mirror")).figures.write | select(. > 0)] | length == 9'
+	has harmless '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'
+	has harmless '.steps[] | select(.step == "restore") | (.title | test("guest2")) and .figures.booted > 0'
+	has harmless '.nodes | length == 3 and all(.memory > 0 and (.disks | length) == 4)'
+	grep -q 'can reach you this way' "$desk/hook.all" || fail "no alarm has arrived"
+	! grep '"kind": *"wrong"' "$desk/hook.all" || fail "there was a false alarm"
+	is_as_before || fail "the cluster is not as it was"
+	remembers passed || fail "the status does not say that it has passed"
+	mend
+}
+
+# The desk dies while a cable is down.
+abandoned() {
+	local rehearsing
+	traces >"$dir/before"
+	mark "a rehearsal is killed"
+	"$ringlet" rehearse "$desk/demo.conf" -o "$dir/abandoned" >"$dir/said" 2>&1 &
+	rehearsing=$!
+	pids+=($!)
+	until_true 900 "the test guests run" grep -q '^speed of' "$dir/said"
+	on node1 ringctl backup now --plan >"$dir/stored" || fail "there is no plan for a backup"
+	[[ $(<"$dir/stored") = *guest3:* && $(<"$dir/stored") != *rehearsal* ]] || fail "a backup would store: $(cat "$dir/stored")"
+	on node1 'timeout 600 sh -c "while ip link show to-node2 up | grep -q .; do sleep 1; done"' ||
+		fail "no cable goes down: $(cat "$dir/said")"
+	kill -KILL $rehearsing
+	until_true 900 "the nodes have undone it" is_as_before
+	echo "seen: $what: the cluster was as before $(elapsed) s after the rehearsal began"
+	judge
+	until_true 300 "the status says so" remembers interrupted
+	mend
+}
+
+# Its report is the one that the manual shows.
+crashed() {
+	local node status=0 chosen=${NODE:-$nodes}
+	traces >"$dir/before"
+	rehearse whole --crash </dev/null || status=$?
+	[ $status = 1 ] || fail "a crash of real guests is not refused: status $status"
+	mark "nodes are drained, and crash"
+	tr ' ' '\n' <<<"$chosen" | rehearse whole --migrate --crash ${NODE:+--only "$NODE"} || fail "ringlet rehearse ended with $?"
+	forget_logins
+	until_true 900 "all guests answer" all_answer
+	slack=$failover judge
+	for node in $chosen; do
+		has whole "[.steps[] | select(.number == ${node#node} and (.step | test(\"migrate|crash\"))).outcome] == [\"passed\", \"passed\"]"
+		[ "$(grep -ac 'Kernel panic.*sysrq triggered' "$dir/$node.console")" = 1 ] || fail "$node has not crashed once"
+		grep -q "^guest${node#node} .* boots 1 " "$dir/judged" || fail "the real guest of $node has not started once"
+	done
+	is_as_before || fail "the cluster is not as it was"
+	remembers passed || fail "the status does not say that it has passed"
+	mend
+}
+
+scenario "$@"

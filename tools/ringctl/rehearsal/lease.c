@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A rehearsal begins with all cables up, no node drained and each volume at home, and its guests have names of their
+ * own. So the undo needs no list of deeds, and may be cut off and repeated.
+ */
+#include "lease.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "plan/ha/ha_names.h"
+#include "plan/rehearsal/rehearsal.h"
+#include "ringctl/guest/guest_make.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "ringctl/look/gather.h"
+#include "ringctl/node_run.h"
+#include "sys/clock.h"
+#include "sys/publish.h"
+
+#define UNDO REHEARSAL_FOLDER "/undo" /* the lease, renamed so that nobody can renew it */
+#define AWAY REHEARSAL_FOLDER "/away"
+#define RETURN_SECONDS 3600 /* after the lease; later, a move would surprise people */
+
+/* Valid until the next call but one. */
+static const char *path_of(const char *root, const char *name)
+{
+	static __thread char path[2][4096];
+	static __thread int turn;
+	snprintf(path[turn ^= 1], sizeof *path, "%s%s", root, name);
+	return path[turn];
+}
+
+/* Seconds, also if the clock has jumped back; -1: there is no such file. */
+static double age_of(const char *root, const char *name)
+{
+	struct stat st;
+	return stat(path_of(root, name), &st) == 0 ? fabs(difftime(time(NULL), st.st_mtime)) : -1;
+}
+
+bool lease_is_taken(const char *root)
+{
+	return age_of(root, REHEARSAL_LEASE) >= 0 || age_of(root, UNDO) >= 0;
+}
+
+/* A node that was reset gives the admin PC time to find it again. */
+bool lease_lasts(const char *root)
+{
+	double age = age_of(root, REHEARSAL_LEASE);
+	return age >= 0 &&
+	       (age <= REHEARSAL_LEASE_SECONDS || (!*root && clock_since_start() <= REHEARSAL_LEASE_SECONDS));
+}
+
+/* A descriptor; -1: somebody else has the lock. */
+static int lock(const char *root, int how)
+{
+	int fd = open(path_of(root, REHEARSAL_FOLDER), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0 || flock(fd, how | LOCK_NB) == 0)
+		return fd;
+	close(fd);
+	return -1;
+}
+
+int lease_note(const char *root, const char *outcome, const char *text, struct report *report)
+{
+	char *line = xasprintf("%lld %s %s\n", (long long)time(NULL), outcome, text);
+	int result = publish_with_folders(path_of(root, GATHER_REHEARSAL), line, strlen(line), 0644, report);
+	free(line);
+	return result;
+}
+
+int lease_take(const char *root, struct report *report)
+{
+	if (make_folders(path_of(root, REHEARSAL_FOLDER)) < 0)
+		return report_error(report, REHEARSAL_FOLDER, "%s", strerror(errno));
+	if (lock(root, LOCK_EX) < 0 || lease_is_taken(root))
+		return report_error(report, NULL, "another rehearsal is running, or is being undone");
+	if (publish(path_of(root, REHEARSAL_LEASE), "", 0, 0644, report) < 0)
+		return -1;
+	return lease_note(root, "running", "", report);
+}
+
+int lease_hold(const char *root, struct report *report)
+{
+	if (lock(root, LOCK_SH) < 0 || !lease_lasts(root))
+		return report_error(report, NULL, "no rehearsal is running here, or the admin PC was silent too long");
+	return 0;
+}
+
+int rehearsal_run(const struct self *self, int node, const char *const *words, struct report *report)
+{
+	struct run r = {.argv = words, .seconds = 4 * 3600};
+	size_t errors = report->errors;
+	int result = node_run(self, node, &r);
+	for (char *rest = r.errors, *line; result < 0 && (line = strsep(&rest, "\n"));)
+		if (*line)
+			report_error(report, NULL, "%s", line);
+	if (result < 0 && report->errors == errors)
+		report_error(report, NULL, "%s", r.reason);
+	run_free(&r);
+	return result;
+}
+
+/* --- coming back --------------------------------------------------------------------------- */
+
+/* Guests that have left by live migration come back in no worse way. */
+int lease_leave(const char *root, bool live, struct report *report)
+{
+	return publish(path_of(root, AWAY), "live\n", live ? 5 : 0, 0644, report);
+}
+
+/* The move is tried once, when nothing refuses it, so that a fault cannot move guests to and fro. */
+int lease_return(const struct guest_site *site, struct report *report)
+{
+	const struct self *self = &site->self;
+	const char *own = guest_site_volume_name(site, self->node);
+	struct stat away;
+	int result;
+	if (stat(path_of(site->root, AWAY), &away) < 0)
+		return 0;
+	const char *how = away.st_size ? "--live" : NULL;
+	if (rehearsal_run(self, self->node, RUN_ARGV("ringctl", "undrain"), report) < 0)
+		return 1;
+	if (age_of(site->root, UNDO) > RETURN_SECONDS)
+		result = report_error(report, own, "may still be away; to bring it back, run: ringctl home %s", own);
+	else if (rehearsal_run(self, self->node, RUN_ARGV("ringctl", "home", own, "--plan", how), report) < 0)
+		return 1;
+	else
+		result = rehearsal_run(self, self->node, RUN_ARGV("ringctl", "home", own, how), report);
+	unlink(path_of(site->root, AWAY));
+	return result;
+}
+
+/* --- the undo ------------------------------------------------------------------------------ */
+
+static void raise_cables(const struct self *self, struct report *report)
+{
+	for (const struct cluster_cable *c = self->cluster.cable; c < self->cluster.cable + self->cluster.cables; c++)
+		if (c->node[0] == self->node)
+			rehearsal_run(self, self->node, RUN_ARGV("ip", "link", "set", c->ifname[0], "up"), report);
+}
+
+/* The copy of a real guest would ignore its power button while it boots. If it does not, it may be off too soon. */
+int lease_remove_guest(const struct guest_site *site, const char *name, struct report *report)
+{
+	const struct self *self = &site->self;
+	struct report ignored = REPORT_NULL;
+	if (strcmp(name, REHEARSAL_COPY) == 0 && guest_site_runs(site, name))
+		rehearsal_run(self, self->node, RUN_ARGV("ringctl", "guest", "stop", name, "--force"), &ignored);
+	report_free(&ignored);
+	return rehearsal_run(self, self->node, RUN_ARGV("ringctl", "guest", "remove", name, "--yes"), report);
+}
+
+static void remove_guests(const struct guest_site *site, int volume, struct report *report)
+{
+	char **names;
+	int count = guest_site_names(site, volume, &names, report);
+	for (int i = 0; i < count; i++)
+		if (starts_with(names[i], GUEST_REHEARSAL))
+			lease_remove_guest(site, names[i], report);
+	if (count >= 0)
+		guest_names_free(names, count);
+	guest_make_sweep(site, volume);
+}
+
+/* On the node's two volumes, wherever they are in use: either may still come here. */
+static bool guests_are_left(const struct guest_site *site, struct report *report)
+{
+	const struct cluster_node *node = &site->self.cluster.node[site->self.node - 1];
+	struct guest_resource *known = NULL;
+	int count = guest_resources(&known, report);
+	bool left = count < 0;
+	for (int i = 0; i < count; i++) {
+		int volume = guest_site_volume(site, known[i].volume);
+		left |= starts_with(known[i].name, GUEST_REHEARSAL) && (volume == node->own || volume == node->copy);
+	}
+	free(known);
+	return left;
+}
+
+/* A step that still runs sees that the lease is gone, and ends. The volume comes home when its test guest is gone. */
+int lease_undo(const struct guest_site *site, struct report *report)
+{
+	const char *root = site->root;
+	if (rename(path_of(root, REHEARSAL_LEASE), path_of(root, UNDO)) == 0)
+		lease_note(root, "interrupted", "", report);
+	if (!lease_is_taken(root))
+		return 0;
+	int held = lock(root, LOCK_EX), result = 1;
+	if (held < 0)
+		return 1;
+	raise_cables(&site->self, report); /* a port that is missing will be up when it returns */
+	unlink(path_of(root, REHEARSAL_IMAGE));
+	for (int volume = 1; volume <= site->self.cluster.n; volume++)
+		if (site->here[volume])
+			remove_guests(site, volume, report);
+	if (!guests_are_left(site, report) && lease_return(site, report) <= 0)
+		result = unlink(path_of(root, UNDO)) < 0;
+	close(held);
+	return result;
+}
+
+void lease_care(const char *root)
+{
+	struct guest_site site;
+	struct report report = REPORT_NULL;
+	if (!lease_is_taken(root) || lease_lasts(root) || guest_site_load(&site, root) < 0)
+		return;
+	if (lease_undo(&site, &report) == 0)
+		printf("the rehearsal is undone on this node\n");
+	report_print(&report, stderr, false);
+	report_free(&report);
+	guest_site_free(&site);
+}

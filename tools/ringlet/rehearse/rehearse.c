@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "rehearse.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "ringlet/apply/node_health.h"
+#include "ringlet/commands.h"
+#include "sys/await.h"
+
+/* Seconds. A node limits its steps itself, by its own clock, and a restore may take hours. */
+#define STEP_SECONDS (72 * 3600)
+#define ASK_SECONDS 600
+#define UNDO_SECONDS 1800
+#define RENEW_SECONDS 20
+
+static const char *name_of(const struct rehearse *r, int node)
+{
+	return r->ssh->cluster->node[node - 1].name;
+}
+
+/* --- asking nodes -------------------------------------------------------------------------- */
+
+static char *why_failed(const struct run *run)
+{
+	struct text text = TEXT_NULL;
+	if (run->status < 0 || run->status == NODE_SSH_AWAY)
+		return node_ssh_why(run);
+	if (run->status == EXIT_USAGE)
+		return xstrdup("its release of Ringlet is too old; first run: ringlet apply");
+	for (char *rest = run->errors, *line; (line = strsep(&rest, "\n"));)
+		if (*line)
+			text_add(&text, "%s%s", text.length ? "; " : "", line);
+	return text.length ? text_take(&text) : xstrdup(run->reason ? run->reason : "its answer is not understood");
+}
+
+/* The object that the command prints, with "error" if it has failed. An unhealthy status is no failure. */
+static struct json_object *ask(const struct rehearse *r, int node, const char *line, struct run run)
+{
+	int result = node_ssh_run(r->ssh, node, line, &run);
+	struct json_object *answer = json_tokener_parse(run.output);
+	if (!json_object_is_type(answer, json_type_object)) {
+		json_object_put(answer);
+		answer = json_object_new_object();
+		result = -1;
+	}
+	if (result < 0 && !json_member(answer, "healthy", json_type_boolean)) {
+		char *why = why_failed(&run), *error = xasprintf("%s: %s", name_of(r, node), why);
+		json_put_string(answer, "error", error);
+		free(error);
+		free(why);
+	}
+	run_free(&run);
+	return answer;
+}
+
+/* answer: NULL, or where the caller gets it. 0; -1 with a report. */
+static int learn(struct json_object **answer, const struct rehearse *r, int node, const char *line,
+		 struct report *report)
+{
+	struct json_object *said = ask(r, node, line, (struct run){.seconds = ASK_SECONDS});
+	int result = *json_string(said, "error") ? report_error(report, NULL, "%s", json_string(said, "error")) : 0;
+	if (answer)
+		*answer = said;
+	else
+		json_object_put(said);
+	return result;
+}
+
+static int list_guests(struct json_object **guests, const struct rehearse *r, struct report *report)
+{
+	return learn(guests, r, 1, "ringctl guest list --json", report);
+}
+
+static bool has_backups(struct json_object *status)
+{
+	struct json_object *guest;
+	for (size_t i = 0; (guest = rehearsal_item(status, "guests", i)); i++)
+		if (rehearsal_figure(guest, "stored") > 0)
+			return true;
+	return false;
+}
+
+int rehearse_look(struct rehearse *r, struct report *report)
+{
+	struct rehearsal_facts *facts = &r->facts;
+	facts->cluster = r->ssh->cluster;
+	for (int i = 0; i < facts->cluster->n; i++)
+		if (learn(&facts->machine[i], r, i + 1, "ringctl rehearsal look", report) < 0 ||
+		    learn(&facts->status[i], r, i + 1, "ringctl status --json", report) < 0)
+			return -1;
+	if (facts->cluster->profile->backup_to && has_backups(facts->status[0]) &&
+	    learn(&facts->backups, r, 1, "ringctl backup list --json", report) < 0)
+		return -1;
+	return list_guests(&facts->guests, r, report);
+}
+
+void rehearse_free(struct rehearse *r)
+{
+	for (int i = 0; i < NODES_MAX; i++) {
+		json_object_put(r->facts.machine[i]);
+		json_object_put(r->facts.status[i]);
+	}
+	json_object_put(r->facts.guests);
+	json_object_put(r->facts.backups);
+	rehearsal_free(&r->plan);
+	text_free(&r->image);
+}
+
+/* --- the lease ----------------------------------------------------------------------------- */
+
+/* A process for each node, so that one that has crashed holds up no other. It dies with this one, however that ends. */
+static pid_t start_renewing(const struct rehearse *r, int node)
+{
+	pid_t parent = getpid(), pid = fork();
+	if (pid != 0)
+		return pid;
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	while (getppid() == parent && !sleep(RENEW_SECONDS) && !await_cancelled) {
+		struct run run = {.seconds = 3 * RENEW_SECONDS};
+		node_ssh_run(r->ssh, node, "touch -c " REHEARSAL_LEASE, &run);
+		run_free(&run);
+	}
+	_exit(0);
+}
+
+static void stop_renewing(pid_t pid)
+{
+	if (pid > 0 && kill(pid, SIGKILL) == 0)
+		waitpid(pid, NULL, 0);
+}
+
+/* Of the first so many nodes. One may have to wait for its neighbour. A node that does not answer does it by itself. */
+static int undo(const struct rehearse *r, int nodes, struct report *report)
+{
+	struct await wait = await_begin(UNDO_SECONDS, 5);
+	unsigned open = (1U << nodes) - 1;
+	do {
+		for (int node = 1; node <= nodes; node++) {
+			struct json_object *answer = NULL;
+			if (open & 1U << (node - 1) &&
+			    (learn(&answer, r, node, "ringctl rehearsal end", report) < 0 ||
+			     json_object_get_boolean(json_member(answer, "undone", json_type_boolean))))
+				open &= ~(1U << (node - 1));
+			json_object_put(answer);
+		}
+	} while (open && await_more(&wait));
+	if (open)
+		report_error(
+			report, name_of(r, __builtin_ffs((int)open)),
+			"has not undone everything yet, and goes on trying; see there: journalctl -u ringlet-care");
+	return report->errors ? -1 : 0;
+}
+
+/* --- steps --------------------------------------------------------------------------------- */
+
+static void fail(struct rehearsal_step *step, struct report *report)
+{
+	const struct message *first = report->messages;
+	rehearsal_conclude(step, OUTCOME_FAILED, "%s%s%s", first->where ? first->where : "", first->where ? ": " : "",
+			   first->text);
+}
+
+static int place_guests(const struct rehearse *r, struct report *report)
+{
+	const struct run run = {.input = r->image.s, .input_length = r->image.length, .seconds = STEP_SECONDS};
+	for (int node = 1; node <= r->ssh->cluster->n && !report->errors; node++) {
+		struct json_object *answer = ask(r, node, "ringctl rehearsal place", run);
+		if (*json_string(answer, "error"))
+			report_error(report, NULL, "%s", json_string(answer, "error"));
+		json_object_put(answer);
+	}
+	return report->errors ? -1 : 0;
+}
+
+/* Minutes have passed since the plan, in which somebody may have started a guest. */
+static int may_crash(const struct rehearse *r, int node, struct report *report)
+{
+	struct rehearsal_facts now = {.cluster = r->ssh->cluster};
+	char *why = NULL;
+	if (learn(&now.status[node - 1], r, node, "ringctl status --json", report) == 0 &&
+	    list_guests(&now.guests, r, report) == 0 && (why = rehearsal_crash_refused(&now, &r->wish, node)))
+		report_error(report, NULL, "%s", why);
+	free(why);
+	json_object_put(now.status[node - 1]);
+	json_object_put(now.guests);
+	return report->errors ? -1 : 0;
+}
+
+static void compare_guests(const struct rehearse *r, struct rehearsal_step *step, struct report *report)
+{
+	struct json_object *now;
+	if (list_guests(&now, r, report) == 0)
+		rehearsal_judge_guests(step, r->facts.guests, now);
+	json_object_put(now);
+}
+
+static void have_played(struct rehearse *r, struct rehearsal_step *step, struct report *report)
+{
+	struct text line = TEXT_NULL;
+	text_add(&line, "ringctl rehearsal %s", rehearsal_kind_word(step->kind));
+	if (step->number)
+		text_add(&line, " %d", step->number);
+	if (step->kind == STEP_RESTORE)
+		text_add(&line, " %s %llu", step->guest, (unsigned long long)step->bytes);
+	rehearsal_judge(&r->plan, step, ask(r, step->node, line.s, (struct run){.seconds = STEP_SECONDS}));
+	text_free(&line);
+	if (step->kind == STEP_CRASH)
+		node_ssh_leave(r->ssh, step->number);
+	if (step->outcome == OUTCOME_PASSED && (step->kind == STEP_CUT || step->kind >= STEP_MIGRATE))
+		nodes_await(r->ssh, NODES_ALL, report);
+}
+
+static void play(struct rehearse *r, struct rehearsal_step *step)
+{
+	struct report report = REPORT_NULL;
+	printf("%s ...\n", step->title);
+	fflush(stdout);
+	if (step->kind == STEP_END) {
+		if (undo(r, r->ssh->cluster->n, &report) == 0 && nodes_await(r->ssh, NODES_ALL, &report) == 0)
+			compare_guests(r, step, &report);
+	} else if (step->kind == STEP_UNNOTICED) {
+		compare_guests(r, step, &report);
+	} else if ((step->kind != STEP_GUESTS || place_guests(r, &report) == 0) &&
+		   (step->kind != STEP_CRASH || may_crash(r, step->number, &report) == 0)) {
+		have_played(r, step, &report);
+	}
+	if (report.errors)
+		fail(step, &report);
+	printf("  %s: %s\n", rehearsal_outcome_word(step->outcome), step->text);
+	fflush(stdout);
+	report_free(&report);
+}
+
+/* Titles have no character that would end the quotes. */
+static void tell_nodes(const struct rehearse *r, const char *outcome)
+{
+	struct report ignored = REPORT_NULL; /* such a node says "interrupted" */
+	char *summary = rehearsal_summary(&r->plan),
+	     *line = xasprintf("ringctl rehearsal note %s '%s'", outcome, summary);
+	for (int node = 1; node <= r->ssh->cluster->n; node++)
+		learn(NULL, r, node, line, &ignored);
+	report_free(&ignored);
+	free(line);
+	free(summary);
+}
+
+/* After ^C the cluster is tidied up from here. A second one leaves that to the nodes. */
+static void play_all(struct rehearse *r)
+{
+	struct rehearsal_step *step = r->plan.step, *last = step + r->plan.count - 1;
+	for (; step < last; step++) {
+		if (step->outcome == OUTCOME_NOT_REACHED)
+			play(r, step);
+		if (step->outcome == OUTCOME_FAILED)
+			break;
+	}
+	bool interrupted = await_cancelled;
+	await_cancelled = 0;
+	play(r, last);
+	if (!interrupted)
+		tell_nodes(r, rehearsal_failed(&r->plan) ? "failed" : "passed");
+}
+
+int rehearse_walk(struct rehearse *r, struct report *report)
+{
+	pid_t renewing[NODES_MAX];
+	struct report ignored = REPORT_NULL;
+	int begun = 0, n = r->ssh->cluster->n;
+	for (; begun < n && learn(NULL, r, begun + 1, "ringctl rehearsal begin", report) == 0; begun++)
+		renewing[begun] = start_renewing(r, begun + 1);
+	if (begun == n)
+		play_all(r);
+	else
+		undo(r, begun, &ignored);
+	for (int i = 0; i < begun; i++)
+		stop_renewing(renewing[i]);
+	report_free(&ignored);
+	return begun < n;
+}

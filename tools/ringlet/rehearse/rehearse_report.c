@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The report is a JSON object. Text and HTML are made of that alone, so all three say the same. */
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/program.h"
+#include "rehearse.h"
+
+/* --- the object ---------------------------------------------------------------------------- */
+
+static void copy(struct json_object *to, struct json_object *from, const char *key)
+{
+	json_object_object_add(to, key, json_object_get(json_object_object_get(from, key)));
+}
+
+static struct json_object *node_json(const struct rehearsal_facts *facts, int i)
+{
+	static const char *const keys[] = {"vendor", "model",  "serial", "processor",
+					   "cpus",   "memory", "kernel", "release"};
+	struct json_object *node = json_object_new_object(), *disks = json_object_new_array(), *disk;
+	json_put_string(node, "name", facts->cluster->node[i].name);
+	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++)
+		copy(node, facts->machine[i], keys[k]);
+	copy(node, facts->status[i], "fencing");
+	json_put_string(node, "level", json_string(rehearsal_item(facts->status[i], "arrays", 2), "level"));
+	for (size_t k = 0; (disk = rehearsal_item(facts->status[i], "disks", k)); k++)
+		if (rehearsal_figure(disk, "number") > 0)
+			json_object_array_add(disks, json_object_get(disk));
+	json_object_object_add(node, "disks", disks);
+	return node;
+}
+
+static struct json_object *step_json(const struct rehearsal_step *step)
+{
+	struct json_object *o = json_object_new_object();
+	json_put_string(o, "step", rehearsal_kind_word(step->kind));
+	json_object_object_add(o, "number", step->number ? json_object_new_int(step->number) : NULL);
+	json_put_string(o, "title", step->title);
+	json_put_string(o, "outcome", rehearsal_outcome_word(step->outcome));
+	json_put_string(o, "text", step->text);
+	json_object_object_add(o, "figures", json_object_get(step->figures));
+	return o;
+}
+
+struct json_object *rehearse_report(const struct rehearse *r)
+{
+	struct json_object *o = json_object_new_object(), *nodes = json_object_new_array(),
+			   *steps = json_object_new_array();
+	char *summary = rehearsal_summary(&r->plan);
+	json_put_string(o, "cluster", r->facts.cluster->profile->name);
+	copy(o, r->facts.machine[0], "time");
+	json_put_string(o, "release", program_build());
+	json_put_string(o, "outcome", rehearsal_failed(&r->plan) ? "failed" : "passed");
+	json_put_string(o, "summary", summary);
+	for (int i = 0; i < r->facts.cluster->n; i++)
+		json_object_array_add(nodes, node_json(&r->facts, i));
+	for (int i = 0; i < r->plan.count; i++)
+		json_object_array_add(steps, step_json(&r->plan.step[i]));
+	json_object_object_add(o, "nodes", nodes);
+	json_object_object_add(o, "steps", steps);
+	free(summary);
+	return o;
+}
+
+/* --- words --------------------------------------------------------------------------------- */
+
+static char *when(struct json_object *report)
+{
+	char date[64];
+	struct tm tm;
+	time_t time = (time_t)rehearsal_figure(report, "time");
+	strftime(date, sizeof date, "%Y-%m-%d %H:%M %Z", localtime_r(&time, &tm));
+	return xasprintf("%s, by Ringlet %s", date, json_string(report, "release"));
+}
+
+static bool are_alike(struct json_object *a, struct json_object *b)
+{
+	return b && rehearsal_figure(a, "size") == rehearsal_figure(b, "size") &&
+	       strcmp(json_string(a, "model"), json_string(b, "model")) == 0;
+}
+
+static void add_word(struct text *text, const char *before, const char *word)
+{
+	if (*word)
+		text_add(text, "%s%s", text->length ? before : "", word);
+}
+
+static char *hardware(struct json_object *node)
+{
+	struct text text = TEXT_NULL;
+	struct json_object *disk, *fencing = json_member(node, "fencing", json_type_object);
+	char size[SIZE_TEXT];
+	add_word(&text, "", json_string(node, "vendor"));
+	add_word(&text, " ", json_string(node, "model"));
+	add_word(&text, ", serial ", json_string(node, "serial"));
+	add_word(&text, "; ", json_string(node, "processor"));
+	text_add(&text, "%sCPUs: %.0f; memory: %s; %s of", text.length ? "; " : "", rehearsal_figure(node, "cpus"),
+		 size_format((uint64_t)rehearsal_figure(node, "memory"), size), json_string(node, "level"));
+	for (size_t i = 0, first = 0; (disk = rehearsal_item(node, "disks", i)); i++) {
+		if (are_alike(disk, rehearsal_item(node, "disks", i + 1)))
+			continue;
+		text_add(&text, "%s %zu x %s", first ? "," : "", i + 1 - first,
+			 size_format((uint64_t)rehearsal_figure(disk, "size"), size));
+		add_word(&text, " ", json_string(disk, "model"));
+		first = i + 1;
+	}
+	add_word(&text, "; fencing: ", json_string(fencing, "by"));
+	add_word(&text, ", ", strstr(json_string(fencing, "by"), "watchdog") ? json_string(fencing, "watchdog") : "");
+	add_word(&text, "; Linux ", json_string(node, "kernel"));
+	return text_take(&text);
+}
+
+/* --- text ---------------------------------------------------------------------------------- */
+
+#define MARGIN 13
+#define WIDTH 100
+
+/* A label in the margin, and words that are broken into lines beside it. */
+static void add_entry(struct text *text, const char *label, const char *words)
+{
+	for (; *words; label = "") {
+		size_t length = strlen(words);
+		const char *blank = length > WIDTH - MARGIN ? memrchr(words, ' ', WIDTH - MARGIN + 1) : NULL;
+		length = blank ? (size_t)(blank - words) : length;
+		text_add(text, "%-*s%.*s\n", MARGIN, label, (int)length, words);
+		words += length + (blank != NULL);
+	}
+}
+
+char *rehearse_text(struct json_object *report)
+{
+	struct text text = TEXT_NULL;
+	struct json_object *one;
+	char *words = when(report);
+	text_add(&text, "Rehearsal of the cluster %s\n%s\n\n", json_string(report, "cluster"), words);
+	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++)
+		add_entry(&text, json_string(one, "name"), words = hardware(one));
+	text_add(&text, "\n");
+	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++) {
+		const char *seen = json_string(one, "text");
+		words = xasprintf("%s%s%s", json_string(one, "title"), *seen ? ": " : "", seen);
+		add_entry(&text, json_string(one, "outcome"), words);
+		free(words);
+	}
+	text_add(&text, "\n%s: %s\n", json_string(report, "outcome"), json_string(report, "summary"));
+	return text_take(&text);
+}
+
+/* --- HTML ---------------------------------------------------------------------------------- */
+
+static const char style[] =
+	"<style>\n"
+	"@page { size: auto; margin: 14mm }\n"
+	"body { font: 10pt/1.25 Helvetica, Arial, sans-serif; color: #111; max-width: 185mm; margin: 2em auto }\n"
+	"@media print { body { margin: 0; max-width: none; font-size: 8pt } }\n"
+	"h1 { font-size: 1.9em; margin: 0 } h2 { font-size: 1.15em; margin: 1.2em 0 .3em } p { margin: .3em 0 }\n"
+	"table { border-collapse: collapse; width: 100% } tr { break-inside: avoid }\n"
+	"td, th { border-top: 1px solid #ccc; padding: .15em .8em .15em 0; text-align: left; vertical-align: top }\n"
+	"th { white-space: nowrap; color: #666 } td { overflow-wrap: anywhere } td:not(:last-child) { width: 32% }\n"
+	".passed { color: #17692d } .failed { color: #b3261e }\n"
+	".verdict { font-size: 1.25em; font-weight: bold; border: 2px solid; padding: .4em .7em; margin: .8em 0 }\n"
+	".sign { margin-top: 3.5em; border-top: 1px solid; width: 50%; color: #666 }\n"
+	"</style>\n";
+
+/* Each % of the pattern stands for the next word, which stays text. */
+static void add_html(struct text *text, const char *pattern, ...)
+{
+	va_list words;
+	va_start(words, pattern);
+	for (; *pattern; pattern++) {
+		if (*pattern != '%')
+			text_add(text, "%c", *pattern);
+		for (const char *c = *pattern == '%' ? va_arg(words, const char *) : ""; *c; c++)
+			text_add(text, strchr("<>&\"", *c) ? "&#%d;" : "%c", *c);
+	}
+	va_end(words);
+}
+
+char *rehearse_html(struct json_object *report)
+{
+	struct text text = TEXT_NULL;
+	struct json_object *one;
+	const char *cluster = json_string(report, "cluster"), *outcome = json_string(report, "outcome");
+	char *words = when(report);
+	add_html(&text,
+		 "<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>Rehearsal of %</title>\n",
+		 cluster);
+	text_add(&text, "%s", style);
+	add_html(&text, "<h1>Rehearsal of the cluster %</h1>\n<p>%</p>\n<p class=\"verdict %\">%: %</p>\n", cluster,
+		 words, outcome, outcome, json_string(report, "summary"));
+	text_add(&text, "<h2>Servers</h2>\n<table>\n");
+	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++)
+		add_html(&text, "<tr><th>%<td>%\n", json_string(one, "name"), words = hardware(one));
+	text_add(&text, "</table>\n<h2>Steps</h2>\n<table>\n");
+	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++)
+		add_html(&text, "<tr><th class=\"%\">%<td>%<td>%\n", json_string(one, "outcome"),
+			 json_string(one, "outcome"), json_string(one, "title"), json_string(one, "text"));
+	text_add(&text, "</table>\n<p class=\"sign\">Name and signature</p>\n</html>\n");
+	return text_take(&text);
+}
