@@ -153,8 +153,8 @@ static void say_one(const struct written *w)
 	fflush(stdout);
 }
 
-/* dnsmasq: its lines; NULL: the ISOs are for sticks. */
-static void say_next(const struct cluster *cluster, bool all_in_one, const char *dnsmasq)
+/* first: the first node that got an ISO; NULL: one is for all. dnsmasq: its lines; NULL: the ISOs are for sticks. */
+static void say_next(const struct cluster *cluster, const struct cluster_node *first, const char *dnsmasq)
 {
 	char address[IPV4_TEXT];
 	if (dnsmasq)
@@ -165,7 +165,7 @@ static void say_next(const struct cluster *cluster, bool all_in_one, const char 
 		       "afterwards.\n"
 		       "Start the machines from the network. Each finds out which node it is.\n",
 		       dnsmasq);
-	else if (all_in_one)
+	else if (!first)
 		printf("\nThis ISO is for all %d machines. Write it to USB sticks (cp %s.iso /dev/sdX; sync), or put\n"
 		       "it into the machines' (virtual) CD drives. Then switch the machines on. %s\n",
 		       cluster->n, cluster->profile->name,
@@ -177,7 +177,7 @@ static void say_next(const struct cluster *cluster, bool all_in_one, const char 
 		       "node.\n");
 	printf("The machines install themselves and find each other. They are finished when this says 'healthy':\n"
 	       "  ssh root@%s ringctl status\n",
-	       ipv4_format(cluster->node[0].address, address));
+	       ipv4_format((first ? first : cluster->node)->address, address));
 }
 
 static void say_json(const struct cluster *cluster, const struct written *written, int count, const char *dnsmasq)
@@ -243,7 +243,7 @@ static int stamp_all(const struct work *work, const struct cluster_node **nodes,
 	if (result == 0 && work->options->json)
 		say_json(work->cluster, written, done, dnsmasq);
 	else if (result == 0 && to_file)
-		say_next(work->cluster, work->options->all_in_one, dnsmasq), page_say(work->cluster),
+		say_next(work->cluster, nodes[0], dnsmasq), page_say(work->cluster),
 			known_hosts_say(work->cluster, work->secrets);
 	for (int i = 0; i < done; i++)
 		free(written[i].path);
