@@ -49,29 +49,42 @@ make_media() {
 
 is_on() { ! runs_not "$1"; } # NODE
 is_guarded() { on node3 'pgrep --older 30 -x sbd'; } # for three times as long as its watchdog waits
+boot_of_node3() { on node3 cat /proc/sys/kernel/random/boot_id; }
 
-# node3 is alone, and has started once. Its replicas are as the installer left them, and the two do not miss it.
+# node3 is alone and says why. Its replicas have met no other, and Pacemaker takes them down for lack of quorum.
 waits() {
 	until_true 900 "the watchdog of node3 runs" is_guarded
 	on node3 'ringctl status' | tee "$dir/status" && fail "node3 says that all is well"
+	grep -q '^not healthy: node3 waits to be added' "$dir/status" || fail "node3 does not say what it waits for"
 	on node3 'corosync-quorumtool -s' | tee "$dir/quorum" || true
 	grep -q '^Quorate: *No' "$dir/quorum" || fail "node3 has quorum"
-	[ "$(on node3 'journalctl -q --list-boots | wc -l')" = 1 ] || fail "node3 has restarted"
-	[ "$(on node3 "grep -c 'cs:WFConnection ro:Secondary/Unknown ds:Inconsistent/' /proc/drbd")" = 2 ] ||
-		fail "the replicas of node3 do not wait"
+	[ "$(boot_of_node3)" = "$(jq -r .boot "$dir/result.json")" ] || fail "node3 has restarted"
+	on node3 "test ! -e /var/lib/ringlet/births/r3 && ! journalctl -qk | grep 'drbd.*Handshake successful'" ||
+		fail "a replica of node3 did not wait"
 	nodes=$old until_true 900 "node1 and node2 are healthy" all_healthy
 }
 
-# All three machines are there from the start, because each takes its plugs when it is switched on. node3 stands still at first.
-waiting() {
-	local node importing
-	clock=$cluster_clock guest_addresses=("$debian_address" 192.168.2.152)
-	make_media
-	qemu_options=(-S)
+# All three machines are there from the start, because each takes its plugs when it is switched on. They stand still at first.
+set_up() {
+	local node
+	clock=$cluster_clock guest_addresses=("$debian_address" 192.168.2.152) qemu_options=(-S)
 	for node in $nodes; do machine "$node"; done
 	qemu_options=()
 	for node in $nodes; do until_true 60 "$node is there" is_on "$node"; done
 	cables
+}
+all_start() {
+	watch_guests
+	comes_up node3
+	jq -n '{boot: $boot, guests: [{name: "debian", address: $ARGS.positional[0]}, {name: "guest2", address: $ARGS.positional[1]}]}' \
+		--arg boot "$(boot_of_node3)" --args "${guest_addresses[@]}" >"$dir/result.json"
+	until_true 1800 "both guests answer" all_answer
+}
+
+waiting() {
+	local node importing
+	make_media
+	set_up
 	for node in $old; do thaw "$node"; done
 	for node in $old; do event "$node" healthy 'done' 1800; done
 	thaw node3
@@ -79,12 +92,8 @@ waiting() {
 	importing=$!
 	import_debian
 	wait $importing
-	watch_guests
 	event node3 system 'done' 1800
-	comes_up node3
-	until_true 1800 "both guests answer" all_answer
-	jq -n '{guests: [{name: "debian", address: $ARGS.positional[0]}, {name: "guest2", address: $ARGS.positional[1]}]}' \
-		--args "${guest_addresses[@]}" >"$dir/result.json"
+	all_start
 	waits
 }
 
