@@ -645,7 +645,7 @@ END
 sed -i 's/node2/other/' c.conf
 cp c.secrets kept.secrets
 run 1 <<'END'
-c.secrets: error: has no keys for other: a cluster that runs keeps the number and the names of its nodes. To change them, back up the guests, and install all nodes from scratch
+c.secrets: error: has no keys for other. If it is a new node, make its medium with 'ringlet iso', and install it first. Nodes cannot be renamed
 END
 cmp c.secrets kept.secrets || fail "new keys were made"
 cp good.conf c.conf

@@ -119,6 +119,7 @@ apply_until() { # PATTERN: ringlet apply is killed when it has printed such a li
 	applying=$!
 	pids+=($!)
 	until grep -qE "$1" "$dir/applied" || ! kill -0 $applying 2>/dev/null; do sleep 0.2; done
+	until_true 300 "the change has begun" on node2 test -e /var/lib/ringlet/ring
 	kill -KILL $applying 2>/dev/null || fail "ringlet apply has ended before it could be killed: $(cat "$dir/applied")"
 	wait $applying 2>/dev/null || true
 	cat "$dir/applied"
@@ -135,8 +136,9 @@ added() {
 	apply --plan | tee "$dir/plan"
 	grep -qi 'plug' "$dir/plan" || fail "the plan does not say which plug moves"
 	grep -q 'one replica' "$dir/plan" || fail "the plan does not say for how long r1 has one replica"
-	apply_until Corosync
-	apply
+	apply_until '^node1: gives all nodes the new ring'
+	apply | tee "$dir/applied"
+	if grep -q 'gives all nodes' "$dir/applied"; then fail "node1 has not ended the change by itself"; fi
 	until_true 900 "all three are healthy" all_healthy
 	echo "seen: $what: it took $(elapsed) s"
 	until_true 300 "r1 has grown" has_grown "$before"

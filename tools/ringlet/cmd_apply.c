@@ -11,6 +11,7 @@
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
 #include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/ring_look.h"
 #include "ringlet/apply/secrets_backup.h"
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
@@ -23,6 +24,8 @@ static const char help[] =
 	"Brings a changed profile and this release of Ringlet to the nodes of a running cluster, by ssh, one node\n"
 	"after the other. It shows first what will change and what follows from it, and begins only if all nodes\n"
 	"answer and are healthy. If a node has to restart, its guests leave it by live migration.\n"
+	"A node at the end of the profile that the cluster lacks is added, once it is installed. The last node is\n"
+	"removed if the profile lacks it, once its volume is empty. Guests run on.\n"
 	"It needs the secrets that made the media (demo.conf -> demo.secrets), and a key with which you can log in\n"
 	"without a question. If it is interrupted, run it again.\n"
 	"\n"
@@ -121,19 +124,27 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	struct apply_nodes nodes = {0};
 	struct apply_steps steps = {0};
 	int result = ask(&nodes, look, options, report);
+	if (result == 0 && nodes.ring.small && secrets->also) {
+		report_error(report, ssh->cluster->profile->path,
+			     "a node is added or removed in a run of its own; exchange the secrets before or after it");
+		result = 1;
+	}
 	if (result == 0) {
+		nodes.ring.force = options->force;
 		result = apply_steps(&steps, &nodes, report);
 		show(&nodes, &steps, options);
 	}
 	if (result == 0)
 		result = judge_guests(&nodes, options, report);
-	if (result == 0 && steps.count)
+	if (result == 0 && steps.count && !nodes.ring.small) /* apply_steps() has judged those */
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
 		result = apply_check(ssh, &steps, report);
 	if (result == 0 && steps.count && !options->plan) {
 		const struct node_walk walk = {ssh, options->keep_running, options->shut_down};
 		result = apply_walk(&walk, &nodes, &steps, report);
+		if (result == 0 && nodes.ring.small)
+			ring_say_rest(&nodes.ring);
 		if (result == 0)
 			puts(node_health_done());
 		if (result == 0 && apply_renumbers(&nodes))

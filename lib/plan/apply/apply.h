@@ -44,6 +44,11 @@ const struct apply_rule *apply_rule(const char *path);
 #define APPLY_PROFILE "/etc/ringlet/profile.conf"
 #define APPLY_KEYS "/root/.ssh/authorized_keys"
 #define APPLY_COROSYNC "/etc/corosync/corosync.conf"
+/*
+ * What Pacemaker was told. The node that tells it gets this file last, so that a change that was cut off before is
+ * still a difference.
+ */
+#define APPLY_CIB "/etc/ringlet/cib.xml"
 
 /* On a node, the paths that change, a line each, from the first file to the end of the change. */
 #define APPLY_UNFINISHED "/var/lib/ringlet/unfinished"
@@ -89,6 +94,7 @@ struct apply_change {
 	enum apply_deed deed;
 	bool edited; /* on the node, since it was written there */
 	bool wanted; /* the new profile gives another one than the old profile */
+	bool apart;  /* it has its own place among the steps */
 	const struct apply_rule *rule;
 	enum apply_follow follow; /* that of the rule, or less if only comments differ */
 	struct file file;	  /* what to write; its path only, if nothing is written */
@@ -114,6 +120,7 @@ enum apply_together {
 	TOGETHER_NOTHING,
 	TOGETHER_MTU,
 	TOGETHER_FENCING, /* Corosync, SBD and Pacemaker restart everywhere, while volumes and guests run on */
+	TOGETHER_RING,	  /* the same, with a node more or less (apply_ring.h) */
 };
 
 /* unfinished: as in struct apply_facts. Among its paths, apply_together_mark() is the line for such a change. */

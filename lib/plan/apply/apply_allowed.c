@@ -2,7 +2,10 @@
 /* Which lines of a profile cannot change while the cluster lives, why not, and what to do instead. */
 #include "plan/apply/apply.h"
 
+#include <stdlib.h>
 #include <string.h>
+
+#include "plan/cluster/cluster_check.h"
 
 /* The ways that there are. docs/operate.md describes them. */
 #define ANEW "back up the guests, and install all nodes from scratch"
@@ -39,20 +42,27 @@ static bool same_net(const struct ipv4_net *a, const struct ipv4_net *b)
 	return a->address == b->address && a->prefix == b->prefix;
 }
 
+static int nodes_of_both(const struct judge *judge)
+{
+	return judge->old->node_count < judge->next->node_count ? judge->old->node_count : judge->next->node_count;
+}
+
 /* The ring decides who mirrors whom, and all ids of disks and arrays derive from the names. */
-static bool same_ring(const struct judge *judge)
+static bool ring_may_change(const struct judge *judge)
 {
 	const struct profile *old = judge->old, *next = judge->next;
-	const char *way = "who mirrors whom, and the ids of all disks, follow from the nodes";
-	int line = next->nodes[next->node_count - 1].line;
-	bool differs = false;
-	refuse(judge, old->node_count != next->node_count, line, "the number of nodes", way, ANEW);
-	for (int i = 0; i < next->node_count && old->node_count == next->node_count; i++)
-		if (strcmp(old->nodes[i].name, next->nodes[i].name) != 0 && !differs) {
-			differs = true;
-			refuse(judge, true, next->nodes[i].line, "names and order of the nodes", way, ANEW);
+	for (int i = 0; i < nodes_of_both(judge); i++)
+		if (strcmp(old->nodes[i].name, next->nodes[i].name) != 0) {
+			refuse(judge, true, next->nodes[i].line, "names and order of the nodes",
+			       "who mirrors whom, and the ids of all disks, follow from them",
+			       old->node_count == next->node_count ? ANEW : "add or remove the last node");
+			return false;
 		}
-	return old->node_count == next->node_count && !differs;
+	if (abs(old->node_count - next->node_count) > 1)
+		profile_say(next, judge->report, SEVERITY_ERROR, next->nodes[next->node_count - 1].line,
+			    "the cluster has %d nodes, and the profile %d. Add or remove one node at a time",
+			    old->node_count, next->node_count);
+	return abs(old->node_count - next->node_count) <= 1;
 }
 
 /* Nodes have both addresses for a while, so the new one must not be another node's old one. */
@@ -70,7 +80,7 @@ static void judge_address(const struct judge *judge, int line, const char *what,
 static void judge_network(const struct judge *judge)
 {
 	const struct profile *old = judge->old, *next = judge->next;
-	for (int i = 0; i < next->node_count; i++)
+	for (int i = 0; i < nodes_of_both(judge); i++)
 		if (old->nodes[i].address != next->nodes[i].address)
 			judge_address(judge, next->nodes[i].address_line, next->nodes[i].name, next->nodes[i].address,
 				      i);
@@ -80,8 +90,8 @@ static void judge_network(const struct judge *judge)
 	       "the network of the cables", "the volumes are mirrored over it", ALL);
 	refuse(judge, old->vlan != next->vlan, next->vlan_line, "the LAN's vlan",
 	       "a node with another tag than its port of the switch is cut off", ALL);
-	refuse(judge, old->cable_count != next->cable_count, next->cable_count_line, "the number of cables",
-	       "the volumes are mirrored over them", ALL);
+	refuse(judge, old->node_count == next->node_count && cluster_cable_count(old) != cluster_cable_count(next),
+	       next->cable_count_line, "the number of cables", "the volumes are mirrored over them", ALL);
 }
 
 static void judge_disks(const struct judge *judge)
@@ -107,7 +117,7 @@ int apply_allowed(const struct cluster *old, const struct cluster *next, struct 
 	size_t before = report->errors;
 	refuse(&judge, !same_text(old->profile->name, next->profile->name), next->profile->name_line,
 	       "the cluster's name", "all nodes know each other by it", ANEW);
-	if (same_ring(&judge))
+	if (ring_may_change(&judge))
 		judge_network(&judge);
 	judge_disks(&judge);
 	return report->errors == before ? 0 : -1;

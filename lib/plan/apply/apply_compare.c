@@ -121,6 +121,14 @@ static bool has_key(const struct file *file, const char *line, size_t length)
 	return file && key && memmem(file->content, file->length, key, size);
 }
 
+/* The secrets have no key for a node that has left the profile, so its line is known by its names. */
+static bool has_host(const struct file *file, const char *line, size_t length)
+{
+	const char *blank = memchr(line, ' ', length);
+	return file && blank && ends_with(file->path, "known_hosts") &&
+	       has_line(file, line, (size_t)(blank + 1 - line));
+}
+
 static bool lists_keys(const char *path)
 {
 	return strcmp(path, "/root/.ssh/authorized_keys") == 0 || strcmp(path, "/etc/ssh/ssh_known_hosts") == 0;
@@ -137,7 +145,8 @@ static void keep_keys(struct file *file, const struct file *now, const struct fi
 	for (const char *at = now->content, *end = at + now->length; at < end;) {
 		const char *newline = memchr(at, '\n', (size_t)(end - at));
 		size_t length = (size_t)((newline ? newline + 1 : end) - at);
-		if (length > 1 && !has_line(old, at, length) && !has_key(old, at, length) && !has_key(file, at, length))
+		if (length > 1 && !has_line(old, at, length) && !has_key(old, at, length) &&
+		    !has_host(old, at, length) && !has_key(file, at, length))
 			text_add(&text, "%.*s%s", (int)length, at, newline ? "" : "\n");
 		at += length;
 	}
@@ -180,7 +189,7 @@ static void compare(struct apply_changes *changes, const struct apply_facts *fac
 				      .file = copy_of(next ? next : &(struct file){.path = (char *)path})};
 	bool again = is_listed(facts->unfinished, "", path);
 	/* Nobody else has edited what this command was changing. */
-	if (again && (same(now, next) || change.rule->follow == APPLY_CLUSTER))
+	if (again && (same(now, next) || same(now, old) || change.rule->follow == APPLY_CLUSTER))
 		change.edited = false;
 	if (next && now && !now->target && lists_keys(path) && !facts->take_back) {
 		keep_keys(&change.file, now, old);

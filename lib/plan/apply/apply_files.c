@@ -7,12 +7,6 @@
 
 #include "plan/apply/apply_parts.h"
 
-/*
- * What Pacemaker was told. The node that tells it gets this file last, so that a change that was cut off before is
- * still a difference.
- */
-#define CIB "/etc/ringlet/cib.xml"
-
 void apply_files_read_profile(struct json_object *manifest, const struct apply_node *node)
 {
 	json_put_string(manifest_act(manifest, "profile"), "text", file_find(&node->next, APPLY_PROFILE)->content);
@@ -25,7 +19,7 @@ void apply_files_begin(struct json_object *manifest, const struct apply_job *job
 		if (node->changes.change[i].deed != APPLY_KEEP)
 			text_add(&paths, "%s\n", node->changes.change[i].file.path);
 	text_add(&paths, "%s%s", job->renumbers ? APPLY_LAN_BOTH "\n" : "", apply_together_mark(job->nodes->together));
-	manifest_put_text(manifest, APPLY_UNFINISHED, 0600, paths.s);
+	manifest_put_text(manifest, APPLY_UNFINISHED, 0600, paths.s ? paths.s : "");
 	text_free(&paths);
 }
 
@@ -51,33 +45,47 @@ static void add_commands(struct json_object *manifest, const struct apply_change
 	}
 }
 
+/* The record and the profile come last: until then they tell the next run what the node had. */
+static int turn_of(const char *path)
+{
+	return strcmp(path, FILES_SUMS) == 0 ? 1 : strcmp(path, APPLY_PROFILE) == 0 ? 2 : 0;
+}
+
 void apply_files_put(struct json_object *manifest, const struct apply_node *node, bool tells)
 {
-	for (size_t i = 0; i < node->changes.count; i++) {
-		const struct apply_change *change = &node->changes.change[i];
-		if (strcmp(change->file.path, APPLY_PASSWORD) == 0 || (tells && strcmp(change->file.path, CIB) == 0))
-			continue;
-		if (change->deed == APPLY_WRITE)
-			manifest_put(manifest, &change->file);
-		else if (change->deed == APPLY_REMOVE)
-			manifest_remove(manifest, change->file.path);
-	}
+	for (int turn = 0; turn < 3; turn++)
+		for (size_t i = 0; i < node->changes.count; i++) {
+			const struct apply_change *change = &node->changes.change[i];
+			const char *path = change->file.path;
+			if (turn_of(path) != turn || change->apart || strcmp(path, APPLY_PASSWORD) == 0 ||
+			    (tells && strcmp(path, APPLY_CIB) == 0))
+				continue;
+			if (change->deed == APPLY_WRITE)
+				manifest_put(manifest, &change->file);
+			else if (change->deed == APPLY_REMOVE)
+				manifest_remove(manifest, path);
+		}
 	apply_vlan_begin(manifest, node);
 	add_commands(manifest, &node->changes);
 	apply_vlan_end(manifest, node);
 }
 
-void apply_files_tell(struct json_object *manifest, const struct apply_node *node)
+void apply_files_cib(struct json_object *manifest, const char *old, const char *next)
 {
-	const struct apply_change *change = apply_node_change(node, CIB);
-	const struct file *old = file_find(&node->now, CIB);
 	struct apply_cib cib;
-	if (!change)
-		return;
-	apply_cib(&cib, old && old->content ? old->content : "", change->file.content);
+	apply_cib(&cib, old, next);
 	struct json_object *act = manifest_act(manifest, "cib");
 	json_put_string(act, "merge", cib.merge);
 	json_put_string(act, "remove", cib.remove);
-	manifest_put(manifest, &change->file);
 	apply_cib_free(&cib);
+}
+
+void apply_files_tell(struct json_object *manifest, const struct apply_node *node)
+{
+	const struct apply_change *change = apply_node_change(node, APPLY_CIB);
+	const struct file *old = file_find(&node->now, APPLY_CIB);
+	if (!change)
+		return;
+	apply_files_cib(manifest, old && old->content ? old->content : "", change->file.content);
+	manifest_put(manifest, &change->file);
 }

@@ -76,7 +76,7 @@ static const struct apply_rule rules[] = {
 	{"/etc/systemd/system/pacemaker.service.d/*", APPLY_SERVICE, "systemctl daemon-reload", "systemd " ANEW},
 	{"/etc/systemd/system/system.slice.d/*", APPLY_SERVICE, "systemctl daemon-reload", "systemd " ANEW},
 	{APPLY_COROSYNC, APPLY_CLUSTER, NULL, "Corosync " ANEW ", on all nodes at once"},
-	{"/etc/ringlet/cib.xml", APPLY_CLUSTER, NULL, "Pacemaker's configuration changes"},
+	{APPLY_CIB, APPLY_CLUSTER, NULL, "Pacemaker's configuration changes"},
 
 	/* The kernel's options are in both. GRUB's menu is copied to each disk. */
 	{"/etc/ringlet/grub.cfg", APPLY_SERVICE, "ringctl boot sync",

@@ -5,68 +5,6 @@
 
 #include "plan/apply/apply_parts.h"
 
-/* --- a node ------------------------------------------------------------------------------------------ */
-
-bool apply_release_is_second(const char *version)
-{
-	return strcmp(version, "0.1.0") == 0 || starts_with(version, "0.1.0+");
-}
-
-const struct apply_change *apply_node_change(const struct apply_node *node, const char *path)
-{
-	for (size_t i = 0; i < node->changes.count; i++)
-		if (node->changes.change[i].deed != APPLY_KEEP && strcmp(node->changes.change[i].file.path, path) == 0)
-			return &node->changes.change[i];
-	return NULL;
-}
-
-bool apply_node_changes(const struct apply_node *node)
-{
-	return node->release.comes || node->release.begun || apply_any(&node->changes);
-}
-
-/* These files wait until the node is empty. */
-static bool files_are_late(const struct apply_node *node)
-{
-	return node->release.renews || apply_most(&node->changes) == APPLY_RESTART;
-}
-
-/* So does the release, if Pacemaker or QEMU may be renewed with it. Release 0.1.0 cannot migrate guests anyway. */
-static bool release_is_late(const struct apply_node *node)
-{
-	return node->release.renews || (!*node->release.has && files_are_late(node));
-}
-
-bool apply_node_restarts(const struct apply_node *node)
-{
-	return node->release.begun || node->release.initramfs || files_are_late(node);
-}
-
-bool apply_node_cannot_migrate(const struct apply_node *node)
-{
-	return node->release.comes && release_is_late(node) && apply_release_is_second(node->release.has);
-}
-
-const char *apply_node_program(const struct apply_node *node)
-{
-	return node->release.carried ? APPLY_CARRIED : "ringctl";
-}
-
-void apply_nodes_free(struct apply_nodes *nodes)
-{
-	for (int i = 0; i < NODES_MAX; i++) {
-		struct apply_node *node = &nodes->node[i];
-		profile_free(&node->profile);
-		file_list_free(&node->now);
-		file_list_free(&node->old);
-		file_list_free(&node->next);
-		apply_changes_free(&node->changes);
-		free(node->release.has);
-		free(node->release.also);
-		free(node->release.with);
-	}
-}
-
 /* --- the list ---------------------------------------------------------------------------------------- */
 
 struct apply_step *apply_step(struct apply_job *job, enum apply_kind kind, int node, const char *words)
@@ -97,8 +35,9 @@ void apply_steps_free(struct apply_steps *steps)
 
 const char *apply_kind_name(enum apply_kind kind)
 {
-	static const char *const names[] = {"check",	"send",	   "change",  "try",   "confirm", "reach",  "login",
-					    "download", "install", "take-up", "drain", "restart", "return", "await"};
+	static const char *const names[] = {"check", "send",	"change",   "try",     "confirm",
+					    "reach", "login",	"download", "install", "take-up",
+					    "drain", "restart", "return",   "await",   "mirror"};
 	return names[kind];
 }
 
@@ -112,7 +51,7 @@ static int find_teller(const struct apply_nodes *nodes)
 		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
 			const struct apply_change *change = &nodes->node[i].changes.change[k];
 			if (change->follow == APPLY_CLUSTER && change->deed != APPLY_KEEP)
-				last[files_are_late(&nodes->node[i])] = i + 1;
+				last[apply_files_are_late(&nodes->node[i])] = i + 1;
 		}
 	return last[true] ? last[true] : last[false];
 }
@@ -169,11 +108,11 @@ static void add_files(struct apply_job *job, const struct apply_node *node)
 static void turn_in_use(struct apply_job *job, const struct apply_node *node)
 {
 	size_t before = job->steps->count;
-	if (!files_are_late(node))
+	if (!apply_files_are_late(node))
 		apply_lan_try_gateway(job, node);
-	if (node->release.comes && !release_is_late(node))
+	if (node->release.comes && !apply_release_is_late(node))
 		add_release(job, node, node->release.initramfs);
-	if (!files_are_late(node))
+	if (!apply_files_are_late(node))
 		add_files(job, node);
 	if (job->steps->count > before)
 		apply_step(job, APPLY_STEP_AWAIT, node->node->number, NULL);
@@ -184,12 +123,12 @@ static void turn_drained(struct apply_job *job, const struct apply_node *node)
 	int number = node->node->number;
 	if (!apply_node_restarts(node))
 		return;
-	if (files_are_late(node))
+	if (apply_files_are_late(node))
 		apply_lan_try_gateway(job, node);
 	apply_step(job, APPLY_STEP_DRAIN, number, "its volumes move away");
-	if (node->release.comes && release_is_late(node))
+	if (node->release.comes && apply_release_is_late(node))
 		add_release(job, node, false);
-	if (files_are_late(node))
+	if (apply_files_are_late(node))
 		add_files(job, node);
 	apply_step(job, APPLY_STEP_RESTART, number, "restarts");
 	if (!job->renumbers)
@@ -255,7 +194,11 @@ int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, stru
 	*steps = (struct apply_steps){0};
 	add_profile_checks(&job);
 	apply_vlan_check(&job);
-	if (nodes->together) {
+	if (nodes->together == TOGETHER_RING) {
+		if (apply_ring_check(&job, report) != 0)
+			return 1;
+		apply_ring_steps(&job);
+	} else if (nodes->together) {
 		if (apply_together_check(&job, report) != 0)
 			return 1;
 		apply_together_steps(&job);

@@ -8,7 +8,7 @@
  * answers give a list that ends the change.
  */
 
-#include "plan/apply/apply.h"
+#include "plan/apply/apply_ring.h"
 #include "plan/apply/manifest.h"
 
 /* --- what the nodes have answered ---------------------------------------------------------------- */
@@ -53,9 +53,20 @@ struct apply_nodes {
 	enum apply_together together;
 	bool unmanaged; /* a change of the fencing was cut off, so the cluster cannot be healthy */
 	struct apply_node node[NODES_MAX];
+	struct apply_ring ring;
 };
 
 void apply_nodes_free(struct apply_nodes *nodes);
+
+/*
+ * Finds the changes of a node whose three lists of files are filled. hash: root's password by the new profile and the
+ * secrets, or NULL. 0; 1 with a report of those that cannot be made.
+ */
+int apply_node_compare(struct apply_nodes *nodes, struct apply_node *node, const char *hash, bool take_back,
+		       struct report *report);
+
+/* The content of a file that the node has; NULL: it has none. */
+const char *apply_node_has(const struct apply_node *node, const char *path);
 
 /* Is there anything to do on the node? And does it have to restart for it? */
 bool apply_node_changes(const struct apply_node *node);
@@ -90,6 +101,7 @@ enum apply_kind {
 	APPLY_STEP_RESTART,
 	APPLY_STEP_RETURN, /* ends the drain, and brings the node's volume home */
 	APPLY_STEP_AWAIT,  /* until the node is healthy */
+	APPLY_STEP_MIRROR, /* until both replicas of the node's volume are up to date */
 };
 
 struct apply_step {

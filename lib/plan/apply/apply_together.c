@@ -13,7 +13,7 @@
 
 const char *apply_together_mark(enum apply_together together)
 {
-	static const char *const marks[] = {"", "together: mtu\n", "together: fencing\n"};
+	static const char *const marks[] = {"", "together: mtu\n", "together: fencing\n", ""};
 	return marks[together];
 }
 
@@ -39,6 +39,17 @@ enum apply_together apply_together(const struct cluster *old, const struct clust
 	return TOGETHER_NOTHING;
 }
 
+static bool take_rule(struct apply_change *change, const struct apply_rule *rules, size_t count)
+{
+	for (size_t k = 0; k < count; k++)
+		if (fnmatch(rules[k].path, change->file.path, 0) == 0) {
+			change->rule = &rules[k];
+			change->follow = rules[k].follow;
+			return true;
+		}
+	return false;
+}
+
 void apply_together_rules(struct apply_changes *changes, enum apply_together together)
 {
 	static const struct apply_rule rules[] = {
@@ -48,19 +59,31 @@ void apply_together_rules(struct apply_changes *changes, enum apply_together tog
 		{"/etc/systemd/system/*/sbd.service", APPLY_CLUSTER, NULL, "starts the watchdog"},
 		{"/etc/systemd/system/*/corosync-qdevice.service", APPLY_CLUSTER, NULL, "asks the quorum device"},
 	};
-	size_t count = together == TOGETHER_FENCING ? sizeof rules / sizeof *rules : together == TOGETHER_MTU;
-	for (size_t i = 0; i < changes->count; i++)
-		for (size_t k = 0; k < count; k++)
-			if (fnmatch(rules[k].path, changes->change[i].file.path, 0) == 0) {
-				changes->change[i].rule = &rules[k];
-				changes->change[i].follow = rules[k].follow;
-			}
+	static const struct apply_rule ring[] = {
+		{"/etc/systemd/network/10-to*.network", APPLY_CLUSTER,
+		 "networkctl reload; systemctl restart ringlet-nics.service", "is for a cable"},
+		{APPLY_LAN, APPLY_SERVICE, "networkctl reload; systemctl restart ringlet-nics.service",
+		 "has the routes to the other nodes"},
+		{"/etc/drbd.d/global_common.conf", APPLY_CLUSTER, NULL, "DRBD reads it anew"},
+	};
+	static const struct apply_rule apart[] = {
+		{"/etc/drbd.d/*.res", APPLY_CLUSTER, NULL, "says where a volume has its replicas"},
+		{APPLY_COROSYNC, APPLY_CLUSTER, NULL, "has the list of nodes"},
+	};
+	size_t count = together >= TOGETHER_FENCING ? sizeof rules / sizeof *rules : together == TOGETHER_MTU;
+	for (size_t i = 0; i < changes->count; i++) {
+		struct apply_change *change = &changes->change[i];
+		take_rule(change, rules, count);
+		if (together != TOGETHER_RING)
+			continue;
+		take_rule(change, ring, sizeof ring / sizeof *ring);
+		change->apart = take_rule(change, apart, sizeof apart / sizeof *apart);
+	}
 }
 
 /* --- before ------------------------------------------------------------------------------------------ */
 
-/* What is tried on one node before the next one gets it. NULL: nothing of that. */
-static const char *needs_turns(const struct apply_job *job, const struct apply_node *node)
+const char *apply_needs_turns(const struct apply_job *job, const struct apply_node *node, bool other_keys)
 {
 	if (node->release.comes)
 		return "a new release";
@@ -68,11 +91,11 @@ static const char *needs_turns(const struct apply_job *job, const struct apply_n
 		return "a change of the LAN";
 	if (apply_node_restarts(node))
 		return "a restart";
-	return apply_node_change(node, APPLY_KEYS) ? "a change of the ssh keys" : NULL;
+	return other_keys ? "a change of the ssh keys" : NULL;
 }
 
 /* Without its vote, two nodes would be worse off than before: the loss of one would reset the other. */
-static void ask_device(struct apply_job *job)
+void apply_ask_device(struct apply_job *job)
 {
 	char address[IPV4_TEXT];
 	char *why = xasprintf("the quorum device %s does not answer it on port 5403; start corosync-qnetd there",
@@ -89,7 +112,8 @@ int apply_together_check(struct apply_job *job, struct report *report)
 	const struct profile *profile = job->nodes->cluster->profile;
 	bool fencing = job->nodes->together == TOGETHER_FENCING;
 	for (int i = 0; i < job->nodes->cluster->n; i++) {
-		const char *other = needs_turns(job, &job->nodes->node[i]);
+		const struct apply_node *node = &job->nodes->node[i];
+		const char *other = apply_needs_turns(job, node, apply_node_change(node, APPLY_KEYS));
 		if (!other)
 			continue;
 		report_error(report, profile->path,
@@ -100,97 +124,36 @@ int apply_together_check(struct apply_job *job, struct report *report)
 		return 1;
 	}
 	if (fencing && profile->quorum_device)
-		ask_device(job);
+		apply_ask_device(job);
 	return 0;
 }
 
-/* --- the first node leads all ---------------------------------------------------------------------------- */
-
-struct each {
-	int n;
-	struct json_object *manifest[NODES_MAX]; /* still empty; they belong to the leader's */
-};
-
-static struct each on_each(struct json_object *leader, const struct apply_nodes *nodes, bool at_once)
-{
-	struct json_object *act = manifest_act(leader, "on"), *list = json_object_new_array();
-	struct each each = {.n = nodes->cluster->n};
-	for (int i = 0; i < each.n; i++) {
-		struct json_object *node = json_object_new_object();
-		json_put_string(node, "name", nodes->node[i].node->name);
-		json_put_string(node, "program", apply_node_program(&nodes->node[i]));
-		json_object_object_add(node, "manifest", each.manifest[i] = manifest_new());
-		json_object_array_add(list, node);
-	}
-	json_object_object_add(act, "nodes", list);
-	json_put_bool(act, "at_once", at_once);
-	return each;
-}
-
-static void run_at_once(struct json_object *leader, const struct apply_nodes *nodes, const char *command)
-{
-	struct each each = on_each(leader, nodes, true);
-	for (int i = 0; i < each.n; i++)
-		manifest_rule(each.manifest[i], command);
-}
-
-static void join(struct json_object *leader, const struct apply_nodes *nodes)
-{
-	run_at_once(leader, nodes, "systemctl daemon-reload; systemctl start corosync.service pacemaker.service");
-	manifest_act(leader, "join");
-}
-
-/*
- * In maintenance mode Pacemaker leaves volumes and guests as they are, also when it stops. It stops on all nodes before
- * Corosync does on any, because a watchdog resets a node whose Pacemaker has lost the majority. It would not start with
- * a stonith-watchdog-timeout that does not fit the new watchdog. And it forgets which guests were started by hand.
- *
- * An earlier try may have been cut off anywhere, so this begins with a start.
- */
-static void let_go(struct json_object *leader, const struct apply_nodes *nodes)
-{
-	join(leader, nodes);
-	manifest_run(leader, "crm_attribute --name maintenance-mode --update true");
-	manifest_run(leader, "crm_attribute --name stonith-watchdog-timeout --delete");
-	manifest_act(leader, "rest");
-	for (int i = 0; i < nodes->cluster->n; i++)
-		json_put_string(manifest_act(leader, "remember"), "name", nodes->node[i].node->name);
-	run_at_once(leader, nodes, "systemctl stop --job-mode=ignore-dependencies pacemaker.service");
-	run_at_once(leader, nodes, "systemctl stop corosync.service");
-}
-
-/* Before Pacemaker acts again, it has found out what runs, and how good each replica is. */
-static void take_over(struct json_object *leader, const struct cluster *cluster)
-{
-	if (cluster_has_watchdog(cluster))
-		manifest_run(leader, "crm_attribute --name stonith-watchdog-timeout --update %us",
-			     fencing_watchdog_seconds(cluster));
-	manifest_act(leader, "recall");
-	manifest_act(leader, "rest");
-	manifest_run(leader, "crm_attribute --name maintenance-mode --delete");
-	manifest_remove(leader, APPLY_STARTED);
-}
+/* --- the steps --------------------------------------------------------------------------------------- */
 
 static void lead(struct json_object *leader, const struct apply_job *job)
 {
 	const struct apply_nodes *nodes = job->nodes;
 	bool fencing = nodes->together == TOGETHER_FENCING;
-	struct each each = on_each(leader, nodes, true);
+	int n = nodes->cluster->n;
+	struct apply_each each = apply_on(leader, nodes, 1, n, true);
 	for (int i = 0; i < each.n; i++)
 		apply_files_begin(each.manifest[i], job, &nodes->node[i]);
-	if (fencing)
-		let_go(leader, nodes);
-	each = on_each(leader, nodes, true);
+	if (fencing) {
+		apply_hold(leader, nodes, n);
+		apply_let_go(leader, nodes);
+		apply_stop(leader, nodes, 1, n);
+	}
+	each = apply_on(leader, nodes, 1, n, true);
 	for (int i = 0; i < each.n; i++)
 		apply_files_put(each.manifest[i], &nodes->node[i], i == 0);
 	if (fencing)
-		join(leader, nodes);
+		apply_join(leader, nodes, 1, n);
 	else
 		manifest_run(leader, "corosync-cfgtool -R");
 	apply_files_tell(leader, &nodes->node[0]);
 	if (fencing)
-		take_over(leader, nodes->cluster);
-	each = on_each(leader, nodes, true);
+		apply_take_over(leader, nodes->cluster);
+	each = apply_on(leader, nodes, 1, n, true);
 	for (int i = 0; i < each.n; i++)
 		manifest_remove(each.manifest[i], APPLY_UNFINISHED);
 }
@@ -235,10 +198,12 @@ void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *no
 	struct apply_job job = {.steps = steps, .nodes = nodes};
 	*steps = (struct apply_steps){0};
 	struct json_object *leader = apply_step(&job, APPLY_STEP_CHANGE, 1, NULL)->manifest;
-	on_each(leader, nodes, false);
-	struct each files = on_each(leader, nodes, false), corosync = on_each(leader, nodes, false), drbd[2];
+	int n = nodes->cluster->n;
+	apply_on(leader, nodes, 1, n, false);
+	struct apply_each files = apply_on(leader, nodes, 1, n, false), corosync = apply_on(leader, nodes, 1, n, false),
+			  drbd[2];
 	for (int round = 0; round < 2; round++)
-		drbd[round] = on_each(leader, nodes, false);
+		drbd[round] = apply_on(leader, nodes, 1, n, false);
 	for (int i = 0; i < files.n; i++) {
 		put_shared(files.manifest[i], &nodes->node[i].next);
 		manifest_run(corosync.manifest[i], "corosync-cfgtool -R");

@@ -180,7 +180,11 @@ static bool is_whole(struct json_object *act, const char *name, struct report *r
 		return has_nodes(act, report);
 	if (strcmp(name, "remember") == 0)
 		return has_text(act, "name");
-	return strcmp(name, "join") == 0 || strcmp(name, "rest") == 0 || strcmp(name, "recall") == 0;
+	if (strcmp(name, "vacant") == 0)
+		return has_text(act, "volume");
+	if (strcmp(name, "join") == 0)
+		return has_words(act, "names", false);
+	return strcmp(name, "rest") == 0 || strcmp(name, "recall") == 0;
 }
 
 int manifest_check(struct json_object *manifest, struct report *report) /* NOLINT(misc-no-recursion) */

@@ -14,9 +14,10 @@
  *             not; status: the good one, if not 0; may_fail; else: what to say in place of its own last line;
  *             has, lacks: it is run until its output has this text and lacks that one
  *   unused    vlan: no guest on the node may have a card in it
+ *   vacant    volume: if it is in use on the node, it has no files of people
  *   cib       merge, remove: struct apply_cib
  *   on        nodes, each with name, program and manifest; at_once, or else one after the other
- *   join      waits until all nodes are in Pacemaker
+ *   join      names: waits until these nodes are in Pacemaker
  *   rest      waits until Pacemaker has nothing to do
  *   remember  name: notes which guests were started by hand on this node
  *   recall    tells Pacemaker what was noted

@@ -115,18 +115,23 @@ static void defaults(struct text *xml)
 
 char *cib_text(const struct cluster *cluster)
 {
+	return cib_text_with(cluster, cluster->n);
+}
+
+char *cib_text_with(const struct cluster *cluster, int volumes)
+{
 	struct text xml = TEXT_NULL;
 	text_add(&xml, "<cib crm_feature_set=\"3.16.0\" validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"1\""
 		       " num_updates=\"0\">\n  <configuration>\n");
 	properties(&xml, cluster);
 	nodes(&xml, cluster);
 	text_add(&xml, "    <resources>\n");
-	for (int v = 0; v < cluster->n; v++)
+	for (int v = 0; v < volumes; v++)
 		cib_volume_resources(&xml, cluster, &cluster->volume[v]);
 	cib_fencing_resources(&xml, cluster);
 	cib_address_resource(&xml, cluster);
 	text_add(&xml, "    </resources>\n    <constraints>\n");
-	for (int v = 0; v < cluster->n; v++)
+	for (int v = 0; v < volumes; v++)
 		cib_volume_constraints(&xml, cluster, &cluster->volume[v]);
 	cib_fencing_constraints(&xml, cluster);
 	cib_address_constraint(&xml, cluster);

@@ -12,6 +12,8 @@
 
 /* The CIB, XML. For the caller to free. */
 char *cib_text(const struct cluster *cluster);
+/* The same with only so many of its volumes. */
+char *cib_text_with(const struct cluster *cluster, int volumes);
 
 /*
  * Seconds that Pacemaker has to hold back what a node says about its LAN (attrd_updater --delay), until all nodes have

@@ -508,6 +508,10 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	*health = (struct health)HEALTH_NULL;
 	if (newcomer)
 		health_complain(health, CABLING_NEWCOMER, node_name(facts, facts->node));
+	if (facts->ring_changes) {
+		health_complain(health, "a node is being added or removed; if 'ringlet apply' has ended, run it again");
+		health_mark(health, health->count - 1, COMPLAINT_SHARED);
+	}
 	if (!facts->drbd_loaded)
 		health_complain(health, "the drbd module is not loaded; to see why, run: modprobe drbd");
 	else if (!newcomer)

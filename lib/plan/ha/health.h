@@ -73,6 +73,7 @@ struct health_facts {
 	const char *older_said;	    /* `ringctl care`: volumes of which an older copy is in use */
 	const char *updates_said;   /* updates that are due */
 	const char *rehearsal_said; /* `ringctl rehearsal`: the last one */
+	bool ring_changes;	    /* `ringlet apply` has begun to add or remove a node */
 	struct kernel_facts kernel;
 	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
 
@@ -114,6 +115,8 @@ struct health {
 	}
 
 void health_judge(struct health *health, const struct health_facts *facts);
+/* A part of that: the LAN and the cables, how they are plugged, and which ways the traffic takes. */
+void health_judge_ring(struct health *health, const struct health_facts *facts);
 
 /* "healthy", or "not healthy: r1 is syncing (43 %); ...". For the caller to free. */
 char *health_line(const struct health *health);

@@ -26,9 +26,6 @@ void health_judge_ha(struct health *health, const struct health_facts *facts, co
 /* Judges the backups, and the volumes that wait for their guests. */
 void health_judge_backups(struct health *health, const struct health_facts *facts);
 
-/* Judges the LAN and the cables, how they are plugged, and which ways the traffic takes. */
-void health_judge_ring(struct health *health, const struct health_facts *facts);
-
 /* Judges the UPS, if the profile has one. */
 void health_judge_ups(struct health *health, const struct health_facts *facts);
 

@@ -34,6 +34,11 @@ struct file_list {
  */
 #define FILES_SUMS "/etc/ringlet/files.sha256"
 
+#define FILES_RESOURCE "/etc/drbd.d/%s.res" /* rK */
+
+/* There while a node is added or removed: the profile of the smaller ring, a NUL, and that of the larger one. */
+#define FILES_RING "/var/lib/ringlet/ring"
+
 /* The hash of root's password, on nodes whose profile gives none; it comes from the secrets. */
 #define FILES_PASSWORD "/etc/ringlet/root-password"
 

@@ -134,7 +134,7 @@ static void resource(const struct files_job *job, const struct cluster_volume *v
 	end_of(&text, job, volume, volume->home);
 	end_of(&text, job, volume, volume->standby);
 	text_add(&text, "}\n");
-	char *path = xasprintf("/etc/drbd.d/%s.res", volume->name);
+	char *path = xasprintf(FILES_RESOURCE, volume->name);
 	file_add(job, path, 0600, SECRET, &text);
 	free(path);
 }

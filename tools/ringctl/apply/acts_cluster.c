@@ -73,17 +73,26 @@ int act_cib(struct json_object *act, struct report *report)
 	return result;
 }
 
-static bool all_have_joined(void)
+/* A node that is on its way in holds up Pacemaker, also if nobody waits for it. */
+static bool have_joined(struct json_object *act)
 {
+	struct json_object *names = json_member(act, "names", json_type_array);
 	char *xml = output_of(RUN_ARGV("crm_mon", "--one-shot", "--output-as=xml", "--include=none,nodes"), NULL);
-	bool joined = xml && !strstr(xml, "online=\"false\"") && !strstr(xml, "pending=\"true\"");
+	bool joined = xml && !strstr(xml, "pending=\"true\"");
+	for (size_t i = 0; joined && i < json_object_array_length(names); i++) {
+		char *online = xasprintf("<node name=\"%s\" id=\"%zu\" online=\"true\"",
+					 json_object_get_string(json_object_array_get_idx(names, i)), i + 1);
+		joined = strstr(xml, online);
+		free(online);
+	}
 	free(xml);
 	return joined;
 }
 
 /* crm_resource --wait does not wait for probes. */
-static bool rests(void)
+static bool rests(struct json_object *act)
 {
+	(void)act;
 	char *dc = output_of(RUN_ARGV("crmadmin", "--quiet", "--dc_lookup"), NULL), *state = NULL;
 	if (dc) {
 		dc[strcspn(dc, "\n")] = '\0';
@@ -95,10 +104,11 @@ static bool rests(void)
 	return idle;
 }
 
-static int await_that(bool (*is_so)(void), const char *failure, struct report *report)
+static int await_that(bool (*is_so)(struct json_object *act), struct json_object *act, const char *failure,
+		      struct report *report)
 {
 	struct await wait = await_begin(PACEMAKER_SECONDS, 2);
-	while (!is_so())
+	while (!is_so(act))
 		if (!await_more(&wait))
 			return report_error(report, NULL, "%s", failure);
 	return 0;
@@ -106,14 +116,12 @@ static int await_that(bool (*is_so)(void), const char *failure, struct report *r
 
 int act_join(struct json_object *act, struct report *report)
 {
-	(void)act;
-	return await_that(all_have_joined, "not all nodes have joined Pacemaker again", report);
+	return await_that(have_joined, act, "not all nodes have joined Pacemaker again", report);
 }
 
 int act_rest(struct json_object *act, struct report *report)
 {
-	(void)act;
-	return await_that(rests, "Pacemaker does not come to rest", report);
+	return await_that(rests, act, "Pacemaker does not come to rest", report);
 }
 
 /* What an earlier try has noted stays: Pacemaker may have forgotten it since. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "acts.h"
@@ -174,6 +175,26 @@ static int act_unused(struct json_object *act, struct report *report)
 	return result;
 }
 
+/* --- a volume that ends ------------------------------------------------------------------------------ */
+
+/* Hidden files are Ringlet's own. */
+static int act_vacant(struct json_object *act, struct report *report)
+{
+	char *folder = xasprintf("srv/%s", json_string(act, "volume"));
+	struct run r = {
+		.argv = RUN_ARGV("find", folder, "-name", ".*", "-prune", "-o", "-type", "f", "-print", "-quit"),
+		.seconds = 300};
+	int result = 0;
+	if (access(folder, F_OK) == 0 && run(&r) < 0)
+		result = report_error(report, NULL, "%s", r.reason);
+	else if (r.output && *r.output)
+		result = report_error(report, NULL, "/%s is not empty: it has /%.*s. Move or delete its files first",
+				      folder, (int)strcspn(r.output, "\n"), r.output);
+	run_free(&r);
+	free(folder);
+	return result;
+}
+
 /* --- commands ---------------------------------------------------------------------------------------- */
 
 static int report_run(const struct run *r, const char *why, struct report *report)
@@ -254,9 +275,10 @@ static int carry_out(struct json_object *act, struct json_object *files, struct 
 	static const struct {
 		const char *name;
 		int (*call)(struct json_object *act, struct report *report);
-	} acts[] = {{"profile", act_profile}, {"put", act_put},		  {"remove", act_remove}, {"run", act_run},
-		    {"unused", act_unused},   {"cib", act_cib},		  {"on", act_on},	  {"join", act_join},
-		    {"rest", act_rest},	      {"remember", act_remember}, {"recall", act_recall}};
+	} acts[] = {
+		{"profile", act_profile}, {"put", act_put},	      {"remove", act_remove}, {"run", act_run},
+		{"unused", act_unused},	  {"cib", act_cib},	      {"on", act_on},	      {"join", act_join},
+		{"rest", act_rest},	  {"remember", act_remember}, {"recall", act_recall}, {"vacant", act_vacant}};
 	for (size_t i = 0; i < sizeof acts / sizeof *acts; i++)
 		if (strcmp(acts[i].name, json_string(act, "act")) == 0)
 			return acts[i].call(act, report);
@@ -295,6 +317,8 @@ int cmd_apply(int argc, char **argv)
 		char *error =
 			xasprintf("%s%s%s", first->where ? first->where : "", first->where ? ": " : "", first->text);
 		json_put_string(answer, "error", error);
+		if (!*root) /* whoever asked may be gone */
+			syslog(LOG_ERR, "apply: %s", error);
 		free(error);
 	}
 	json_print(answer);

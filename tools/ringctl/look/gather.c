@@ -226,7 +226,8 @@ static const char *said(char **kept, const char *root, const char *name)
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
-	static char *alarms, *boot, *older, *updates, *rehearsal;
+	static char *alarms, *boot, *older, *updates, *rehearsal, *ring;
+	facts->ring_changes = said(&ring, root, FILES_RING);
 	facts->alarms_said = said(&alarms, root, GATHER_ALARMS);
 	facts->boot_said = said(&boot, root, BOOT_SAID);
 	facts->older_said = said(&older, root, GATHER_OLDER);

@@ -227,6 +227,16 @@ static struct json_object *strings(char **list, size_t count)
 	return array;
 }
 
+/* Those that `ringlet apply` expects when a plug has been moved for a new node. */
+static struct json_object *ring_complaints(const struct health_facts *facts)
+{
+	struct health ring = HEALTH_NULL;
+	health_judge_ring(&ring, facts);
+	struct json_object *array = strings(ring.complaints, ring.count);
+	health_free(&ring);
+	return array;
+}
+
 char *status_json(const struct self *self, const struct health_facts *facts, const struct health *health)
 {
 	struct json_object *o = json_object_new_object();
@@ -249,6 +259,7 @@ char *status_json(const struct self *self, const struct health_facts *facts, con
 	json_object_object_add(o, "rehearsal", rehearsal_json(facts));
 	json_put_bool(o, "healthy", health->count == 0);
 	json_object_object_add(o, "complaints", strings(health->complaints, health->count));
+	json_object_object_add(o, "ring_complaints", ring_complaints(facts));
 	json_object_object_add(o, "remarks", strings(health->remarks, health->remark_count));
 	return json_text(o);
 }

@@ -149,6 +149,17 @@ static void list_addresses(struct text *text, const struct apply_nodes *nodes)
 		text_add(text, "\na change of the addresses on the LAN was cut off, and goes on\n");
 }
 
+static void list_ring(struct text *text, const struct apply_nodes *nodes)
+{
+	const struct apply_ring *ring = &nodes->ring;
+	text_add(text, "\n%s %s the ring%s\n", ring->last->name, ring->grows ? "joins" : "leaves",
+		 ring->begun ? "; a change of the ring was cut off, and goes on" : "");
+	text_add(text, "  nothing fails over for some minutes, while the cluster's services restart\n");
+	apply_ring_volumes(text, nodes);
+	text_add(text, "\nthe cables, now or afterwards; until then their traffic takes another way\n");
+	apply_ring_plugs(text, ring);
+}
+
 void apply_show(struct text *text, const struct apply_nodes *nodes)
 {
 	struct text changed = TEXT_NULL, kept = TEXT_NULL;
@@ -159,8 +170,10 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 				 ? "each node restarts once; its guests are moved to a neighbour before, and "
 				   "back after it"
 				 : "volumes and guests stay where they are");
-	else
+	else if (!nodes->ring.small)
 		text_add(text, "the nodes of %s are as the profile says\n", nodes->cluster->profile->name);
+	if (nodes->ring.small)
+		list_ring(text, nodes);
 	if (nodes->together == TOGETHER_FENCING)
 		text_add(text,
 			 "Corosync and Pacemaker restart on all nodes; for about a minute nothing would fail over\n");
@@ -213,6 +226,24 @@ static struct json_object *steps_json(const struct apply_steps *steps, const str
 	return all;
 }
 
+static struct json_object *ring_json(const struct apply_nodes *nodes)
+{
+	const struct apply_ring *ring = &nodes->ring;
+	struct json_object *o = json_object_new_object(), *plugs = json_object_new_array();
+	struct text text = TEXT_NULL;
+	char *save = NULL;
+	json_put_string(o, "node", ring->last->name);
+	json_put_bool(o, "joins", ring->grows);
+	json_put_string(o, "one_replica", ring->moved->name);
+	json_put_number(o, "seconds", (int64_t)apply_ring_seconds(nodes));
+	apply_ring_plugs(&text, ring);
+	for (char *line = strtok_r(text.s, "\n", &save); line; line = strtok_r(NULL, "\n", &save))
+		json_object_array_add(plugs, json_object_new_string(line + strspn(line, " ")));
+	json_object_object_add(o, "cables", plugs);
+	text_free(&text);
+	return o;
+}
+
 struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps)
 {
 	struct json_object *root = json_object_new_object(), *all = json_object_new_array();
@@ -237,6 +268,8 @@ struct json_object *apply_json(const struct apply_nodes *nodes, const struct app
 		json_object_array_add(all, o);
 	}
 	json_object_object_add(root, "nodes", all);
+	if (nodes->ring.small)
+		json_object_object_add(root, "ring", ring_json(nodes));
 	json_object_object_add(root, "steps", steps_json(steps, nodes->cluster));
 	return root;
 }

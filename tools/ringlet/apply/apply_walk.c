@@ -5,6 +5,7 @@
 
 #include "node_send.h"
 #include "release.h"
+#include "ring_look.h"
 #include "sys/await.h"
 
 #define TRY_SECONDS 150 /* for what may meet a broken connection */
@@ -137,7 +138,11 @@ static int do_step(const struct node_walk *walk, const struct apply_nodes *nodes
 	case APPLY_STEP_RETURN:
 		return node_return(walk, step->node, report);
 	case APPLY_STEP_AWAIT:
+		if (nodes->ring.small)
+			ring_say_plugs(&nodes->ring);
 		return nodes_await(ssh, step->node, report);
+	case APPLY_STEP_MIRROR:
+		return ring_await_mirror(nodes, ssh, report);
 	}
 	return -1;
 }

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-#define UNIT "systemd-run --quiet --collect --wait --pipe --unit=ringlet-apply "
+#define UNIT "systemd-run --quiet --collect --wait --pipe --unit=" NODE_SEND_UNIT " "
 #define LONGEST 14400
 
 static int take_files(struct file_list *list, struct json_object *answer)
@@ -48,4 +48,23 @@ int node_send(const struct node_ssh *ssh, const struct node_send *send, char **w
 	run_free(&r);
 	free(line);
 	return done ? 0 : away ? -1 : 1;
+}
+
+int node_read(const struct node_ssh *ssh, const struct apply_node *node, const char *const *paths,
+	      struct file_list *list, struct report *report)
+{
+	struct json_object *manifest = manifest_new(), *all = json_object_new_array();
+	char *why;
+	for (; *paths; paths++)
+		json_object_array_add(all, json_object_new_string(*paths));
+	json_object_object_add(manifest_act(manifest, "read"), "paths", all);
+	const struct node_send send = {.node = node->node->number,
+				       .program = apply_node_program(node),
+				       .manifest = manifest,
+				       .seconds = 300,
+				       .files = list};
+	int result = node_send(ssh, &send, &why) == 0 ? 0 : report_error(report, node->node->name, "%s", why);
+	json_object_put(manifest);
+	free(why);
+	return result;
 }

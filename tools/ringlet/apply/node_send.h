@@ -5,7 +5,10 @@
 /* Has `ringctl apply` on a node carry out a manifest. */
 
 #include "node_ssh.h"
-#include "plan/apply/manifest.h"
+#include "plan/apply/apply_steps.h"
+
+#define NODE_SEND_UNIT "ringlet-apply"
+#define NODE_SEND_UNIT_FILE "/run/systemd/transient/" NODE_SEND_UNIT ".service" /* there while it runs */
 
 struct node_send {
 	int node;
@@ -18,5 +21,9 @@ struct node_send {
 
 /* 0; 1: the node says why not; -1: it was not reached. Then *why is a clause, for the caller to free; else NULL. */
 int node_send(const struct node_ssh *ssh, const struct node_send *send, char **why);
+
+/* Adds to the list what the node has of these paths, which end with NULL. 0; -1 with a report. */
+int node_read(const struct node_ssh *ssh, const struct apply_node *node, const char *const *paths,
+	      struct file_list *list, struct report *report);
 
 #endif

@@ -14,8 +14,8 @@ static int find_keys(const struct nodes_reach *reach, const char *path, struct r
 	for (int i = 0; i < secrets->node_count; i++)
 		if (!secrets->node[i].ssh_host_private || !secrets->drbd_secret[i]) {
 			report_error(report, path,
-				     "has no keys for %s: a cluster that runs keeps the number and the names of its "
-				     "nodes. To change them, back up the guests, and install all nodes from scratch",
+				     "has no keys for %s. If it is a new node, make its medium with 'ringlet iso', and "
+				     "install it first. Nodes cannot be renamed",
 				     reach->loaded.profile.nodes[i].name);
 			return 1;
 		}

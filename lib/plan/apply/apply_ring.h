@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_APPLY_RING_H
+#define RINGLET_APPLY_RING_H
+
+/*
+ * A node is added at the end of the ring, or the last one is removed. Both go between the same two rings:
+ *
+ *                         small ring          large ring
+ *   array copy of keeper  the moved volume    the last volume
+ *   array copy of last    -                   the moved volume
+ *
+ * Nothing records how far a change has come: the nodes' files show it, so it can go on or back from anywhere.
+ */
+
+#include "base/text.h"
+#include "plan/apply/apply.h"
+#include "plan/ha/volume.h"
+
+struct apply_nodes;
+
+/* What a node says of itself. Sizes are in bytes; 0: unknown. */
+struct apply_ring_node {
+	struct drbd_state own;
+	uint64_t volume_size; /* of its own volume */
+	uint64_t own_size, copy_size;
+	char *complaint; /* its first that is about neither cables, backups nor alarms; NULL: none */
+};
+
+struct apply_ring {
+	struct profile profile; /* of the ring that the nodes leave */
+	struct cluster other;
+	const struct cluster *small, *large; /* NULL: the ring stays as it is */
+	bool grows;
+	bool begun;			     /* by an earlier run */
+	const struct cluster_volume *moved;  /* as the new profile has it */
+	const struct cluster_volume *newest; /* the last volume of the large ring */
+	const struct cluster_node *keeper, *last;
+
+	struct apply_ring_node node[NODES_MAX];
+	bool last_answers; /* the first node knows it, and reaches it */
+	char *guests;	   /* of the last volume, with commas; NULL: none */
+	unsigned mbit;	   /* of the slowest cable; 0: unknown */
+	bool force;	   /* complaints are no reason to refuse */
+};
+
+/* Finds out from the nodes' profiles and FILES_RING whether the ring changes. 0; 1 with a report. */
+int apply_ring_find(struct apply_nodes *nodes, struct report *report);
+void apply_ring_free(struct apply_ring *ring);
+
+/* The plan that a node's present files are compared with. */
+const struct cluster *apply_ring_old(const struct apply_nodes *nodes, int node);
+
+/* For a person: which plugs to move, and what happens to the volumes. */
+void apply_ring_plugs(struct text *text, const struct apply_ring *ring);
+void apply_ring_volumes(struct text *text, const struct apply_nodes *nodes);
+
+/* Seconds for which the moved volume will have one replica, if the cable is the limit; 0: no sync begins. */
+uint64_t apply_ring_seconds(const struct apply_nodes *nodes);
+
+/* What DRBD's metadata leave of an array. */
+uint64_t apply_ring_usable(uint64_t array);
+
+#endif
