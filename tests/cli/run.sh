@@ -34,6 +34,8 @@ LIMIT=1 tests ./long
 expect 'FAIL  ./long (not at its end after ' 1 "a test that takes too long"
 END=$(date +%s) tests ./good
 expect '0 passed, 1 failed, 0 skipped' 1 "a test for which no time is left"
+END=$(($(date +%s) + 100)) tests --if-left=10 ./good --if-left=200 ./bad
+expect '1 passed, 0 failed, 1 skipped' 0 "tests that need more time than is left"
 END=$(($(date +%s) + 2)) tests ./long
 expect 'FAIL  ./long (not at its end after ' 1 "a test that runs at the end of all"
 
