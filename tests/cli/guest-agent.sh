@@ -219,6 +219,16 @@ agent 0 monitor ''
 agent 0 start ''
 runs
 agent 0 stop ''
+# With both volumes on one node, a late stop on the old one leaves it running, and the move's lock does not keep it from starting.
+mkdir -p srv/r2/guests && mv "$web" srv/r2/guests/ && rm srv/r1/guests/.web.leaving
+agent 0 stop ''
+new
+mkdir -p srv/r2/guests && echo "r1 gone" >srv/r2/guests/.web.leaving
+exec 9>run/ringlet/moving-web
+flock 9
+agent 0 start create
+exec 9>&-
+runs
 # On the new node Pacemaker does not take the copy for a second instance.
 rm -r srv
 agent 0 monitor ''

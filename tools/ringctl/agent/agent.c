@@ -106,10 +106,32 @@ static bool is_being_moved(const struct job *job)
 	return lock < 0;
 }
 
+/* From another volume that is in use here, too, since a failover. The lock of that move is no reason to wait. */
+static bool has_come(const struct job *job)
+{
+	char to[4];
+	for (char v[] = "r1"; v[1] <= '0' + NODES_MAX; v[1]++)
+		if (guest_leaving(job->place.root, v, job->guest, to) == MOVE_GONE &&
+		    strcmp(to, job->place.volume) == 0)
+			return true;
+	return false;
+}
+
+/* With both volumes on one node, the old folder may be gone before Pacemaker's stop on the old volume arrives. */
+static bool runs_on_another_volume(const struct job *job)
+{
+	const struct place *place = &job->place;
+	for (char v[] = "r1"; v[1] <= '0' + NODES_MAX && !place_has(place, job->guest, GUEST_DOMAIN); v[1]++)
+		if (place_process_of(place, job->guest, v) &&
+		    access(place_path(place, GUESTS_FOLDER "/%s/" GUEST_DOMAIN, v, job->guest).s, F_OK) == 0)
+			return true;
+	return false;
+}
+
 /*
- * Before a start or a stop. backup_job_end() also ends a live move, so the mark no longer changes after it. If the volume
- * has come to the node that the guest was moving to, the process here is the copy, which must never run. 1: the guest has
- * gone, and Pacemaker will be told of that.
+ * Before a start or a stop. backup_job_end() also ends a live move, so the mark no longer changes after it. If the
+ * volume has come to the node that the guest was moving to, the process here is the copy, which must never run. 1: the
+ * guest has gone, and Pacemaker will be told of that.
  */
 static int end_move(const struct job *job)
 {
@@ -137,7 +159,7 @@ static int may_start(const struct job *job)
 	free(xml);
 	if (!own)
 		return report_error(place->report, NULL, "%s does not define a guest named %s", path.s, job->guest);
-	if (leaving(job) == MOVE_UNMARKED && is_being_moved(job))
+	if (leaving(job) == MOVE_UNMARKED && !has_come(job) && is_being_moved(job))
 		return report_error(place->report, NULL, "%s is being moved to another volume", job->guest);
 	return 0;
 }
@@ -234,7 +256,7 @@ static int stop(const struct job *job)
 	const struct place *place = &job->place;
 	struct away away;
 	const int moved = end_move(job);
-	if (moved)
+	if (moved || runs_on_another_volume(job))
 		return moved < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
 	if (place_away(place, job->guest, &away) && place_process(place, job->guest)) {
 		hypervisor_abort_job(job->guest, NULL); /* its migration must not delay the stop */

@@ -2,6 +2,7 @@
 #include "guest_marks.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,13 +23,26 @@ enum move_mark guest_leaving(const char *root, const char *volume, const char *g
 	return !marked ? MOVE_UNMARKED : strcmp(word, "going") == 0 ? MOVE_GOING : MOVE_GONE;
 }
 
+/* It needs no room, so a volume that has filled during the copy does not cost the guest its memory. */
+static int overwrite(const char *path, const char *text, struct report *report)
+{
+	int fd = open(path, O_WRONLY | O_DSYNC | O_CLOEXEC);
+	bool done = fd >= 0 && write(fd, text, strlen(text)) == (ssize_t)strlen(text);
+	int result = done ? 0 : report_error(report, path, "%s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return result;
+}
+
 int guest_leaving_store(const char *root, const char *volume, const char *guest, const char *to, enum move_mark mark,
 			struct report *report)
 {
 	char *path = xasprintf("%s" GUEST_LEAVING, root, volume, guest);
-	char *text = xasprintf("%s %s\n", to, mark == MOVE_GOING ? "going" : "gone");
+	char *text = xasprintf("%s %s\n", to, mark == MOVE_GOING ? "going" : "gone ");
 	int result = 0;
-	if (mark != MOVE_UNMARKED)
+	if (mark == MOVE_GONE)
+		result = overwrite(path, text, report);
+	else if (mark == MOVE_GOING)
 		result = publish(path, text, strlen(text), 0644, report);
 	else if (unlink(path) < 0 || sync_folder_of(path) < 0)
 		result = report_error(report, path, "%s", strerror(errno));
