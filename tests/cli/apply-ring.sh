@@ -53,7 +53,7 @@ rm node3/srv/r3/iso/w.iso
 # A plug that was moved is no reason to wait, and a constraint on the volume that ends goes with it.
 cp state/status.node2 healthy
 echo '{"healthy": false, "complaints": ["no carrier"], "ring_complaints": ["no carrier"]}' >state/status.node2
-run 0 '"pull the cable from node2 out of node3, and plug it into node1"' --plan --json
+run 0 '"unplug the port of node3 whose cable leads to node2, and put that plug into node1"' --plan --json
 cp healthy state/status.node2
 CIB_file=cib.xml /usr/sbin/cibadmin --create --scope constraints \
 	--xml-text '<rsc_location id="ringlet-fence-r3" rsc="r3-clone" node="node3" score="-INFINITY"/>'
@@ -62,7 +62,9 @@ as_new node1 node2
 if ls node3/etc/drbd.d/*.res node3/etc/corosync/corosync.conf 2>/dev/null; then fail "node3 could still join"; fi
 
 cp three.conf c.conf
-sed -i 's/ro:Primary.*ds:UpToDate/ro:Secondary\/Unknown ds:Inconsistent/' node3/proc/drbd
+touch node3/etc/drbd.d/r3.res
+run 1 'has an old r3 from an earlier time' --take-back
+rm node3/etc/drbd.d/r3.res
 sed -i 's/1048576 md125/1048572 md125/' node3/proc/partitions
 run 1 'Give it larger disks first'
 sed -i 's/1048572/1048576/' node3/proc/partitions

@@ -215,6 +215,10 @@ care cibadmin --delete,
 grep -q "r1: both replicas are up to date again" said || fail "care said: $(cat said)"
 put root/var/lib/ringlet/births/r1 </dev/null
 care ''
+# Also by two nodes without fencing, which have it from a third node that died and was removed.
+rm root/var/lib/ringlet/births/r1
+sed -i '/^\[node node3\]/,+1d' root/etc/ringlet/profile.conf
+care cibadmin --delete,
 # The other half has lost its disk, and the connection never broke: nobody was asked, so the volume is claimed now, once, and
 # until the resync is over.
 capture

@@ -492,14 +492,21 @@ static void what_would_risk_data_is_refused(void **state)
 	nodes.ring.node[0].own.disk = DISK_DISKLESS;
 	is_refused(&nodes, &report, "not known to be up to date");
 	look(&nodes, large, &report);
-	nodes.ring.node[2].own.disk = DISK_CONSISTENT;
-	is_refused(&nodes, &report, "has been in the cluster before");
-	look(&nodes, large, &report);
 	nodes.ring.node[1].complaint = xstrdup("a disk is missing");
 	is_refused(&nodes, &report, "is not healthy: a disk is missing");
 	look(&nodes, large, &report);
 	nodes.node[0].release.comes = true;
 	is_refused(&nodes, &report, "Apply the profile with its 2 nodes first");
+	struct apply_steps steps;
+	plan(&steps, large);
+	struct apply_steps before_the_copy = {.step = steps.step};
+	while (steps.step[before_the_copy.count].kind != APPLY_STEP_MIRROR)
+		before_the_copy.count++;
+	walk(&before_the_copy, large, -1);
+	apply_steps_free(&steps);
+	file_remove(&w.node[home].files, FILES_RING);
+	look(&nodes, large, &report);
+	is_refused(&nodes, &report, "n2 may have the only data of r1");
 	world_free();
 	world_make(large);
 	look(&nodes, small, &report);
@@ -539,8 +546,9 @@ static void the_plan_names_the_plug_and_the_time(void **state)
 	(void)state;
 	rings_make(2, "", "");
 	says(small, large,
-	     "  pull the cable from n2 out of port to2-n2 of n1, and plug it into n3\n"
+	     "  unplug port to2-n2 of n1, whose cable leads to n2, and put that plug into n3\n"
 	     "  add a cable between n3 and n1\n"
+	     "  nothing fails over for some minutes, while the cluster's services restart\n"
 	     "  r1 has one replica until it is copied to n3: 999.9 GiB, at least 2 h 42 min at 1000 Mbit/s\n"
 	     "  n2 keeps its old replica until then; afterwards the new volume r3 takes its place\n");
 	rings_free();
@@ -548,8 +556,9 @@ static void the_plan_names_the_plug_and_the_time(void **state)
 	says(large, small,
 	     "  remove the cable between n3 and n1\n"
 	     "  remove the cable between n2 and n3\n"
+	     "  nothing fails over for some minutes, while the cluster's services restart\n"
 	     "  r1 has one replica until it is copied to n2: 999.9 GiB, at least 2 h 42 min at 1000 Mbit/s\n"
-	     "  r3 ends. n3 is switched off, and keeps its old replica of r1\n"
+	     "  r3 is erased. n3 is switched off, and keeps its old replica of r1\n"
 	     "  two nodes without IPMI or a quorum device have no automatic failover\n");
 	rings_free();
 }

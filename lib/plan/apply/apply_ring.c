@@ -168,7 +168,7 @@ static void judge_company(const struct apply_job *job, struct report *report)
 	}
 }
 
-/* The new node cannot be healthy yet. A volume with data on it is from an earlier time in this cluster. */
+/* The new node cannot be healthy yet. */
 static void judge_start(const struct apply_nodes *nodes, struct report *report)
 {
 	const struct apply_ring *ring = &nodes->ring;
@@ -176,11 +176,21 @@ static void judge_start(const struct apply_nodes *nodes, struct report *report)
 		if (ring->node[i].complaint)
 			report_error(report, nodes->node[i].node->name,
 				     "is not healthy: %s. Mend that first, or add --force", ring->node[i].complaint);
-	if (ring->grows && ring->node[ring->small->n].own.disk > DISK_INCONSISTENT)
-		report_error(report, ring->last->name,
-			     "has been in the cluster before, and %s there is not empty. Install it again, with "
-			     "'existing = erase'",
-			     ring->newest->name);
+}
+
+/* With blank disks there, the volume was born again, and its two good replicas are empty. */
+static void judge_survivor(const struct apply_nodes *nodes, struct report *report)
+{
+	const struct apply_ring *ring = &nodes->ring;
+	const struct apply_node *home = &nodes->node[ring->moved->home - 1];
+	const struct file_list *keeper = &nodes->node[ring->keeper->number - 1].now;
+	if (!ring->force && !file_find(&home->now, FILES_RING) && !apply_ring_resource(keeper, ring->moved) &&
+	    !apply_ring_resource(keeper, ring->newest))
+		report_error(
+			report, home->node->name,
+			"was installed again meanwhile, so %s may have the only data of %s. To see them, run there: "
+			"mount -o ro /dev/md/copy /mnt. To erase them and go on, add --force",
+			ring->keeper->name, ring->moved->name);
 }
 
 /* Without failover a volume may run only at home, and a permission to be elsewhere would outlive the change. */
@@ -225,7 +235,9 @@ int apply_ring_check(const struct apply_job *job, struct report *report)
 	const struct apply_ring_stage stage = apply_ring_stage(nodes);
 	size_t before = report->errors;
 	judge_company(job, report);
-	if (!ring->begun)
+	if (ring->begun)
+		judge_survivor(nodes, report);
+	else
 		judge_start(nodes, report);
 	if (stage.switches && !stage.stopped)
 		judge_places(nodes, report);
@@ -248,8 +260,8 @@ void apply_ring_plugs(struct text *text, const struct apply_ring *ring)
 	if (ring->grows && ring->small->cables < n)
 		text_add(text, "  add a cable between %s and %s\n", before, last);
 	else if (ring->grows)
-		text_add(text, "  pull the cable from %s out of port %s of %s, and plug it into %s\n", before,
-			 ring->small->cable[n - 1].ifname[1], first, last);
+		text_add(text, "  unplug port %s of %s, whose cable leads to %s, and put that plug into %s\n",
+			 ring->small->cable[n - 1].ifname[1], first, before, last);
 	if (ring->grows)
 		text_add(text, "  add a cable between %s and %s\n", last, first);
 	else
@@ -257,7 +269,8 @@ void apply_ring_plugs(struct text *text, const struct apply_ring *ring)
 	if (!ring->grows && ring->small->cables < n)
 		text_add(text, "  remove the cable between %s and %s\n", before, last);
 	else if (!ring->grows)
-		text_add(text, "  pull the cable from %s out of %s, and plug it into %s\n", before, last, first);
+		text_add(text, "  unplug the port of %s whose cable leads to %s, and put that plug into %s\n", last,
+			 before, first);
 }
 
 static unsigned mbit_of(const struct apply_ring *ring)
@@ -285,6 +298,8 @@ void apply_ring_volumes(struct text *text, const struct apply_nodes *nodes)
 	const char *standby = nodes->cluster->node[ring->moved->standby - 1].name;
 	uint64_t seconds = apply_ring_seconds(nodes);
 	char size[SIZE_TEXT], time[AGE_TEXT];
+	if (switches(nodes))
+		text_add(text, "  nothing fails over for some minutes, while the cluster's services restart\n");
 	text_add(text, "  %s has one replica until it is copied to %s", ring->moved->name, standby);
 	if (seconds)
 		text_add(text, ": %s, at least %s at %u Mbit/s", size_format(bytes_to_sync(ring), size),
@@ -294,8 +309,8 @@ void apply_ring_volumes(struct text *text, const struct apply_nodes *nodes)
 			 "\n  %s keeps its old replica until then; afterwards the new volume %s takes its place\n",
 			 ring->keeper->name, ring->newest->name);
 	else
-		text_add(text, "\n  %s ends. %s is switched off, and keeps its old replica of %s\n", ring->newest->name,
-			 ring->last->name, ring->moved->name);
+		text_add(text, "\n  %s is erased. %s is switched off, and keeps its old replica of %s\n",
+			 ring->newest->name, ring->last->name, ring->moved->name);
 	if (!cluster_fails_over(nodes->cluster))
 		text_add(text, "  two nodes without IPMI or a quorum device have no automatic failover\n");
 }

@@ -274,6 +274,23 @@ static void finish(struct change *c)
 		manifest_remove(on_node(c, node), FILES_RING);
 }
 
+/* Guests of an earlier time would come back. DRBD's fresh metadata have this UUID. */
+static void expect_newborn(const struct change *c)
+{
+	const char *volume = c->ring->newest->name;
+	struct json_object *manifest = apply_step(c->job, APPLY_STEP_CHECK, c->ring->last->number, NULL)->manifest;
+	struct json_object *act = manifest_run(manifest, "drbdadm get-gi %s", volume);
+	char *path = xasprintf(FILES_RESOURCE, volume),
+	     *why = xasprintf("has an old %s from an earlier time in this cluster. Install it again, with 'existing = "
+			      "erase'",
+			      volume);
+	json_put_string(act, "if", path);
+	json_put_string(act, "has", "0000000000000004:");
+	json_put_string(act, "else", why);
+	free(why);
+	free(path);
+}
+
 static void add_checks(struct change *c)
 {
 	char address[IPV4_TEXT];
@@ -287,6 +304,8 @@ static void add_checks(struct change *c)
 	} else {
 		expect_vacant(c);
 	}
+	if (c->ring->grows && !c->ring->begun)
+		expect_newborn(c);
 	if (c->nodes->cluster->profile->quorum_device)
 		apply_ask_device(c->job);
 }

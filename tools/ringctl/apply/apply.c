@@ -214,8 +214,9 @@ int act_command(const char *const *argv, const char *input, const char *why, str
 	return result;
 }
 
-static int run_until(const char *const *argv, const char *has, const char *lacks, struct report *report)
+static int run_until(const char *const *argv, struct json_object *act, struct report *report)
 {
+	const char *has = json_string(act, "has"), *lacks = json_string(act, "lacks"), *why = json_string(act, "else");
 	struct await wait = await_begin(UNTIL_SECONDS, 0.1);
 	bool there, gone;
 	do {
@@ -227,6 +228,8 @@ static int run_until(const char *const *argv, const char *has, const char *lacks
 	} while (!(there && gone) && await_more(&wait));
 	if (there && gone)
 		return 0;
+	if (*why)
+		return report_error(report, NULL, "%s", why);
 	return report_error(report, NULL, "after %d s, %s %s '%s'", UNTIL_SECONDS, argv[0],
 			    there ? "still shows" : "does not show", there ? lacks : has);
 }
@@ -263,7 +266,7 @@ static int act_run(struct json_object *act, struct report *report)
 	const char *const *line = (const char *const *)argv.word;
 	if (!line)
 		return report_error(report, NULL, "a command in the manifest is empty");
-	int result = *has ? run_until(line, has, json_string(act, "lacks"), report) : run_once(line, act, report);
+	int result = *has ? run_until(line, act, report) : run_once(line, act, report);
 	argv_free(&argv);
 	return result;
 }

@@ -340,8 +340,12 @@ void fence_peer_tidy(const struct self *self, const char *root)
 			&health.array[(minor == MINOR_OWN ? PART_OWN : PART_COPY) - PART_BOOT];
 		if (volume_wants_disk(d, array))
 			drbdadm("attach", volume);
-		if (!cluster_fails_over(&self->cluster))
-			continue; /* nobody is asked there, and nobody claims */
+		if (!cluster_fails_over(&self->cluster)) {
+			/* Nobody is asked there, and nobody claims. But a third node may have been removed. */
+			if (fence_peer_is_over(d, minor == MINOR_OWN))
+				fence_peer_lift(root, volume);
+			continue;
+		}
 		if (fence_peer_is_over(d, minor == MINOR_OWN) && !volume_is_being_born(root, volume)) {
 			fence_peer_lift(root, volume);
 			/* Was the other half lost meanwhile, and a claim lifted that was made since? */

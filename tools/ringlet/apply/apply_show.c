@@ -154,7 +154,6 @@ static void list_ring(struct text *text, const struct apply_nodes *nodes)
 	const struct apply_ring *ring = &nodes->ring;
 	text_add(text, "\n%s %s the ring%s\n", ring->last->name, ring->grows ? "joins" : "leaves",
 		 ring->begun ? "; a change of the ring was cut off, and goes on" : "");
-	text_add(text, "  nothing fails over for some minutes, while the cluster's services restart\n");
 	apply_ring_volumes(text, nodes);
 	text_add(text, "\nthe cables, now or afterwards; until then their traffic takes another way\n");
 	apply_ring_plugs(text, ring);
