@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A live move to another volume, in a small world: each fault after each step, and a second one while that is settled. */
+/*
+ * A live move to another volume, in a small world: each fault after each step, and a second one while that is settled.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

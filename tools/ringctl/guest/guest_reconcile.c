@@ -143,7 +143,9 @@ static int put_all(const struct finds *finds, const struct guest_site *site, str
 		const char *volume = guest_site_volume_name(site, f->volume);
 		if (guest_is_arriving(site->root, volume, f->name))
 			continue; /* its move tells Pacemaker */
-		/* A move that was cut off leaves the same name on two volumes. Pacemaker keeps the one that it knows. */
+		/*
+		 * A move that was cut off leaves the same name on two volumes. Pacemaker keeps the one that it knows.
+		 */
 		if (r && strcmp(r->volume, volume) != 0)
 			report_warning(report, f->name,
 				       "exists on %s and on %s; only the one on %s is used. To delete the other: "

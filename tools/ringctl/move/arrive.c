@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * `ringctl guest arrive STEP NAME FROM TO`: the steps of a live move (plan/ha/move.h) on the node that has TO in use.
- * Called by the node that has FROM, not by people. This side decides nothing, and all steps but the first can be repeated.
+ * Called by the node that has FROM, not by people. This side decides nothing, and all steps but the first can be
+ * repeated.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -141,8 +142,8 @@ static int take(const struct arrival *a)
 }
 
 /*
- * Pacemaker then stops the resource on the old node, where nothing is left, and starts it here, where the agent finds it
- * running.
+ * Pacemaker then stops the resource on the old node, where nothing is left, and starts it here, where the agent finds
+ * it running.
  */
 static int tell(const struct arrival *a)
 {

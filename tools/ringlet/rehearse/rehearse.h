@@ -20,7 +20,7 @@ struct rehearse {
 int rehearse_look(struct rehearse *rehearse, struct report *report);
 void rehearse_free(struct rehearse *rehearse);
 
-/* Plays the plan until a step fails, and undoes it all. 0: the steps have their outcomes; 1 with a report: not begun. */
+/* Plays the plan until a step fails, and undoes it all. 0: each step has its outcome; 1 with a report: not begun. */
 int rehearse_walk(struct rehearse *rehearse, struct report *report);
 
 /* The report, as docs/reference/formats.md describes it. */
