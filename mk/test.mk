@@ -9,7 +9,7 @@ WAITING += $(filter-out $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
 WORKING := tests/iso/repro.sh $(filter-out tests/iso/repro.sh $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
 
 # The minutes that CI gives to scenarios of whole clusters, and to those of single machines. On a slow host a minute
-# of the table takes 100 s; if the other tests have left less, the scenarios are skipped.
+# of the table takes 120 s; if the other tests have left less, the scenarios are skipped.
 CI_MINUTES ?= 18 5
 # After so many seconds, the build included, all that is left has failed. It ends a hang on a slow host.
 TEST_TIME ?= 5200
@@ -25,7 +25,7 @@ machines: test-deps
 	@$(MAKE) --no-print-directory $(B)/observer
 
 ci: MORE = --jobs 2 $(WORKING) tests/fuzz/fence-model.sh tests/fuzz/run.sh --jobs 4 $(WAITING) \
-	--if-left=$$((($(subst $() ,+,$(CI_MINUTES))) * 100)) $$(tests/vm/table fit $(CI_MINUTES))
+	--if-left=$$((($(subst $() ,+,$(CI_MINUTES))) * 120)) $$(tests/vm/table fit $(CI_MINUTES))
 ci: test
 test: machines
 	@$(MAKE) --no-print-directory sanitized
