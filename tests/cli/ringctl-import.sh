@@ -182,6 +182,7 @@ qemu-img convert -f raw -O vmdk -o subformat=monolithicFlat old erp/erp.vmdk
 takes old erp/erp-flat.vmdk
 qemu-img create -q -f vmdk -o subformat=twoGbMaxExtentSparse -b erp.vmdk -F vmdk erp/erp-000001.vmdk
 qemu-img convert -n -f raw -O vmdk disk erp/erp-000001.vmdk
+printf '\0\n' >>erp/erp-000001.vmdk # as QEMU leaves it when its new CID has fewer digits
 printf 'memSize = "64"\nscsi0:0.present = "TRUE"\nscsi0:0.fileName = "erp-000001.vmdk"\n' >erp/erp.vmx
 tar -cf erp.tar erp
 takes disk erp.tar

@@ -48,6 +48,9 @@ char *kind_text(const void *bytes, size_t length)
 {
 	const char *s = bytes;
 	bool wide = length >= 2 && (HAS(s, 0, "\xff\xfe") || HAS(s, 0, "\xfe\xff"));
+	/* When QEMU shortens a descriptor, the end of the old one stays behind the NUL. */
+	if (length > 32 && HAS(s, 0, "# Disk DescriptorFile"))
+		length = strnlen(s, length);
 	while (!wide && length && !s[length - 1])
 		length--;
 	if (!length || (!wide && memchr(s, '\0', length)))
