@@ -81,6 +81,7 @@ by itself imports http://$near/disk
 by itself imports http://nas.example.com/disk
 by proxy "$ringctl" alarm test
 grep -q 'test of alarms' heard || fail "the hook has heard: $(cat heard)"
-by proxy "$ringctl" backup restic --no-cache init
-[ -e repository/config ] || fail "there is no repository"
-by itself "$ringctl" backup restic --no-cache --repo rest:http://$near:8000/ --no-lock cat config
+# tinyproxy closes each connection without a word. restic repeats a request that runs into this, except that of init.
+by itself "$ringctl" backup restic --no-cache --repo rest:http://$near:8000/ init
+by proxy "$ringctl" backup restic --no-cache backup "$tmp/cert"
+[ "$(ls repository/snapshots)" ] || fail "nothing is stored"
