@@ -30,7 +30,7 @@ ci: test
 test: machines
 	@$(MAKE) --no-print-directory sanitized
 	@more="$(MORE)" && \
-		END=$(END) tests/run build/test.log --jobs $$(($$(nproc) * 3)) $(CHECKS) --jobs 1 tests/vm/11-loses-a-node.sh $$more
+		END=$(END) tests/run build/test.log --jobs $$(($$(nproc) * 3)) $(CHECKS) --jobs 1 tests/vm/11-rehearses.sh $$more
 
 drill: machines
 	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(if $(PART),part $(PART),all))) && \
