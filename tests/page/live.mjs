@@ -24,7 +24,6 @@ const task = async (...labels) => console.log(await clicks.task(page, ...labels)
 const tasks = "[...document.querySelectorAll('.task')]";
 const pick = text => page.wait(`[...document.querySelectorAll('label')].some(l => l.innerText.includes('${text}') && !l.click())`);
 const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
-const openNode = async node => page.click(await page.wait(`document.querySelector('[aria-label^="${node}:"]')?.ariaLabel`));
 
 /** Its firmware has written something. */
 async function screen(guest, node) {
@@ -83,7 +82,7 @@ const deeds = {
 	},
 	async home() {
 		await shell('! is_off node1 || start_node node1; until_true 900 "all are healthy" all_healthy');
-		await openNode('node1');
+		await page.click('node1');
 		await task('Bring r1 home …', 'Bring home');
 		await runsOn('web', 'node1');
 	},
@@ -105,29 +104,29 @@ const deeds = {
 		await task('web', 'Move …', 'Move');
 		await task('Start web');
 		await runsOn('web', 'node2');
-		await shell('on node2 virsh dominfo web | grep -q "131072 KiB"');
+		await shell('on node2 virsh dominfo web | grep "131072 KiB"');
 		await page.click('web');
 		await page.click('Remove …');
 		await page.type('dialog:last-of-type input', 'web');
 		await task('Remove');
 	},
 	async node() {
-		await openNode('node3');
+		await page.click('node3');
 		await page.click('Warnings');
 		await page.wait(says('kernel:'));
 		await closeAll();
-		await openNode('node3');
+		await page.click('node3');
 		await task('Drain, restart, power off …', 'Drain');
 		await runsOn('guest3', 'node2');
 		await page.shoot(`${folder}/drained.png`);
-		await openNode('node3');
+		await page.click('node3');
 		await task('Undrain …', 'Undrain');
 	},
 	async disk() {
-		await openNode('node3');
+		await page.click('node3');
 		await task('Take out …', 'Take out');
 		await shell('another_disk node3 1');
-		await openNode('node3');
+		await page.click('node3');
 		await page.wait(says('blank'));
 		await page.shoot(`${folder}/disk.png`);
 		await task('Use it …', 'Replace');
