@@ -9,7 +9,8 @@ dir=build/vm-shuffled
 layers
 lan
 has() { [ "$(on node1 cat "/sys/class/net/$1/address")" = "52:54:08:2a:01:$2" ]; } # PORT, end of the MAC: as it was wired
-is_itself() { identity node1 >"$dir/identity" && diff "$installed/identity" "$dir/identity"; }
+# The number of an array depends on the order in which disks appear.
+is_itself() { identity node1 >"$dir/identity" && diff -I '^/dev/md' "$installed/identity" "$dir/identity"; }
 # A failure says how node1 sees itself, and its cables.
 explain() {
 	diff "$installed/identity" "$dir/identity" || true
@@ -18,13 +19,13 @@ explain() {
 all_complete() { [ "$(on node1 'cat /proc/mdstat' | tee "$dir/mdstat" | grep -c '\[4/4\] \[UUUU\]')" -eq 4 ]; }
 
 machine node1 --medium none --machine q35 --disks 'sata*4' --order 3,1,4,2 --nic e1000e --mac-seed 8
-until_true 900 "node1 answers in another chassis" on node1 true
+comes_up node1
 until_true 100 "all its arrays are complete" all_complete
 until_true 60 "it is itself" is_itself
 on node1 'cat /sys/class/net/lan0/address; ls /sys/block' >"$dir/hardware"
 before=$(cat "$installed/hardware")
 [ "$(cat "$dir/hardware")" != "$before" ] || fail "it is the same hardware"
-grep -aq 'node1 login:' "$dir/node1.console" || fail "no login prompt"
+until_true 300 "a login prompt" grep -aq 'node1 login:' "$dir/node1.console"
 has lan0 01 || fail "the LAN is not where it was plugged in"
 
 first=$machine

@@ -9,8 +9,8 @@ with_disks 'count = 2' 'min-size = 4G' 'sector-size = 4096'
 
 prepare --disk-size 4G
 machine node1 --disks 'nvme:4k,virtio:4k' --no-lan
-event node1 seal 'done' 900
-grep -q 'by kexec' "$dir/node1.events" || until_true 30 "it is started by kexec" grep -q 'by kexec' "$dir/node1.events"
+event node1 reboot 'done' 900
+grep -q 'by kexec' "$dir/node1.events" || fail "it is not started by kexec: $(grep '"reboot"' "$dir/node1.events")"
 until_true 900 "it runs" grep -aq 'node1 login:' "$dir/node1.console"
 switch_off
 machine node1 --disks 'nvme:4k,virtio:4k' --no-lan
@@ -22,7 +22,7 @@ switch_off
 for disk in "$dir"/node1-disk?.raw; do
 	[ "$(dd if="$disk" bs=1 skip=440 count=4 status=none)" = RL2s ] || fail "$disk is not sealed"
 	# UEFI wants a FAT32, and this one is open.
-	[ "$(blkid -p -O $((1 << 20)) -s VERSION -o value "$disk")" = FAT32 ] || fail "the ESP of $disk is no FAT32"
+	[ "$(/sbin/blkid -p -O $((1 << 20)) -s VERSION -o value "$disk")" = FAT32 ] || fail "the ESP of $disk is no FAT32"
 done
 rm -rf "$dir" "$profile"
 say "sectors of 4096 bytes: $SECONDS s"

@@ -24,10 +24,9 @@ event node1 seal "done" 900
 comes_up node1
 on node1 ringctl disk | tee "$dir/disks"
 [ "$(grep -c '  in sync$' "$dir/disks")" -eq 5 ] || fail "not five disks in sync"
-on node1 ringctl status | tee "$dir/status" || true
-tail -n 1 "$dir/status" | grep -qE '^(not )?healthy' || fail "ringctl status did not come to its end"
-grep -q missing "$dir/status" && fail "a disk is missed"
-on node1 "mdadm --detail /dev/md/own" | grep -q 'Raid Devices : 5' || fail "own is not of five"
+on node1 ringctl status | tee "$dir/status" || true # alone, it is not healthy
+grep -q '^not healthy: ' "$dir/status" || fail "ringctl status did not come to its end"
+grep -E 'disk [0-9][^;]* is missing|array [a-z]* is (missing|degraded)' "$dir/status" && fail "a disk is missed"
 [ "$(on node1 ringctl facts | grep -c 'linux_raid_member .* raid-disks=5$')" -eq 20 ] || fail "not each of twenty members tells five"
 switch_off
 array_ids >"$dir/arrays"
@@ -44,7 +43,7 @@ event node1 reboot "done" 900
 switch_off
 array_ids | cmp - "$dir/arrays" || fail "the data arrays were made anew"
 machine node1 "${five[@]}" --medium none
-until_true 900 "node1 answers again" on node1 true
+comes_up node1
 on node1 ringctl disk | tee "$dir/disks"
 [ "$(grep -c '  in sync$' "$dir/disks")" -eq 5 ] || fail "not five disks in sync after the renewal"
 switch_off

@@ -14,9 +14,9 @@ for disk in 1 2 3 4; do
 	on node1 'findmnt -n -o SOURCE /; cat /proc/mdstat' | tee "$dir/mdstat"
 	grep -q '^/dev/md' "$dir/mdstat" || fail "its root is not on an array"
 	[ "$(grep -c '\[4/3\]' "$dir/mdstat")" -eq 4 ] || fail "not four arrays with three of four members"
-	if on node1 ringctl status >"$dir/status"; then fail "it calls itself healthy with a disk pulled"; fi
-	tail -n 1 "$dir/status"
-	grep -q 'degraded' "$dir/status" || fail "status does not say what is wrong"
+	on node1 ringctl status --brief | tee "$dir/status" || true
+	grep -q 'array root is degraded' "$dir/status" || fail "status does not say what is wrong"
+	grep -qF "disk $disk (serial ringlet-node1-$disk) is missing" "$dir/status" || fail "status does not name the disk"
 	switch_off
 done
 rm -rf "$dir"

@@ -6,6 +6,7 @@
 dir=build/vm-cabling
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+needs socat
 
 with_cabling() { # RULE
 	profile=$dir.conf
@@ -27,7 +28,7 @@ hears_hello() { # at the other end of cable 1: frames of the type 88B5
 	{ timeout 60 socat -u "UNIX-RECV:$dir/cable1.1" - 2>/dev/null || true; } | LC_ALL=C grep -aqP '\x88\xb5'
 }
 
-shows() { tr -d '\r' <"$dir/node1.console" | grep -aq "$1"; }
+shows() { grep -aq "$1" "$dir/node1.console"; }
 looped='ports eth1 (0000:[0-9a-f:.]*) and eth2 (0000:[0-9a-f:.]*) of this machine are cabled to each other; connect them to node2 and node3 instead'
 
 with_cabling require

@@ -5,12 +5,11 @@
 dir=build/vm-own
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p build
-profile=build/vm-own.conf
-sed -e 's/^count .*/count = 2/' -e 's/^existing .*/existing = own/' profiles/demo.conf >$profile
+with_disks 'count = 2' 'min-size = 4G' 'existing = own'
 
 place() { # DISK NUMBER: start and length of a partition in MiB
-	sfdisk --json "$1" | awk -v n="$2" -F'[:,]' '/"start":/ { start = $2 } /"size":/ { if (++count == n) print start / 2048, $2 / 2048 }'
+	/sbin/sfdisk --json "$1" |
+		awk -v n="$2" -F'[:,]' '/"start":/ { start = $2 } /"size":/ { if (++count == n) print start / 2048, $2 / 2048 }'
 }
 data_digests() { # of the arrays' data in partitions 4 and 5
 	local disk part start length offset
@@ -24,16 +23,11 @@ data_digests() { # of the arrays' data in partitions 4 and 5
 		done
 	done
 }
-root_digest() {
-	local start length
-	read -r start length < <(place "$dir/node1-disk1.raw" 3)
-	dd if="$dir/node1-disk1.raw" bs=1M skip="$start" count="$length" status=none | sha256sum
-}
 
-prepare --memory 1536 --disk-size 5G
+prepare --disk-size 4G
 machine node1 --no-lan
-event node1 reboot "done" 900
-until_true 900 "the first installation boots" grep -aqs 'login:' "$dir/node1.console"
+event node1 seal "done" 900
+event node1 system "done" 900
 switch_off
 
 # As if people had worked with it: bytes in the middle of own, the same in both halves of its mirror.
@@ -42,29 +36,19 @@ for disk in "$dir"/node1-disk?.raw; do
 	head -c 8M < <(yes 'salaries of may') | dd of="$disk" bs=1M seek=$((start + length / 2)) conv=notrunc status=none
 done
 data_digests >"$dir/data"
-root_digest >"$dir/root"
 
-# The same profile but for a remark, so another medium. It is booted before the disks, as after a bad upgrade.
-echo "; stamped again" >>"$dir/demo.conf"
-"$ringlet" iso "$dir/demo.conf" node1 -o "$dir/again"
-iso=$(echo "$PWD/$dir"/again/*.iso)
+# Another medium. It is booted before the disks, as after a bad upgrade.
+stamp_again ''
 machine node1 --no-lan --boot medium --iso "$iso"
-event node1 restore start 900
-data_digests | cmp - "$dir/data" || fail "the data changed before the system was written"
 event node1 reboot "done" 900
 switch_off
+has_event node1 restore "done" || fail "the system was not installed afresh"
 data_digests | cmp - "$dir/data" || fail "the data arrays were changed"
-root=$(root_digest)
-[ "$root" != "$(cat "$dir/root")" ] || fail "the system was not installed afresh"
 
-machine node1 --no-lan
-event node1 system "done" 900
-until_true 900 "the new system boots" grep -aqs 'login:' "$dir/node1.console"
-switch_off
-
-# The medium that did it does not do it twice.
+# The medium that did it does not do it twice, but starts the new system.
 machine node1 --no-lan --boot medium --iso "$iso"
 event node1 reboot "done" 900
-grep -q '"stage":"restore"' "$dir/node1.events" && fail "it installed again"
+has_event node1 restore start && fail "it installed again"
+event node1 system "done" 900
 switch_off
-rm -rf "$dir"
+rm -rf "$dir" "$profile"

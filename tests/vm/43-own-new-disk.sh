@@ -22,18 +22,18 @@ bytes=$(stat -c %s "$second")
 rm "$second"
 truncate -s "$bytes" "$second"
 
-sed -i "s|^name .*|&\nssh-key = $(cat "$dir/id_ed25519.pub")|" "$dir/demo.conf" # another medium, which lets us in
-"$ringlet" iso "$dir/demo.conf" node1 -o "$dir/again" || fail "no medium for the renewal"
-machine node1 --boot medium --iso "$(echo "$PWD/$dir"/again/*.iso)"
-event node1 seal "done" 900
-grep -q '"stage":"restore"' "$dir/node1.events" || fail "the system was not installed afresh"
+stamp_again ''
+machine node1 --boot medium --iso "$iso"
+event node1 reboot "done" 900
+switch_off
+has_event node1 restore "done" || fail "the system was not installed afresh"
+machine node1 --medium none
 comes_up node1
 # shellcheck disable=SC2016 # it is the node that counts
 until_true 900 "redundancy is back" on node1 '[ "$(grep -c "\[UU\]" /proc/mdstat)" -eq 4 ]'
 on node1 ringctl disk list | tee "$dir/disks"
 [ "$(grep -c 'in sync$' "$dir/disks")" -eq 2 ] || fail "not two disks in sync"
-on node1 systemctl poweroff || true
-until_true 120 "node1 is off" bash -c "! kill -0 $machine"
+switch_off
 
 for disk in "$first" "$second"; do
 	dd if="$disk" bs=1M skip=$middle count=8 status=none | cmp - <(head -c 8M < <(yes 'salaries of may')) ||

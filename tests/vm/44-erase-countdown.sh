@@ -5,13 +5,11 @@
 dir=build/vm-erase
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
-mkdir -p build
-profile=build/vm-erase.conf
-sed -e 's/^count .*/count = 2/' -e 's/^existing .*/existing = erase\nerase-countdown = 20/' profiles/demo.conf >$profile
+needs socat
+with_disks 'count = 2' 'min-size = 4G' 'existing = erase' 'erase-countdown = 20'
 shows() { grep -qs -- "$1" "$dir/node1.console"; }
 
-prepare --memory 1536 --disk-size 5G
+prepare --disk-size 4G
 /sbin/mke2fs -q -F -t ext4 -L payroll "$dir/node1-disk2.raw"
 digests >"$dir/before"
 
@@ -19,23 +17,19 @@ machine node1 --no-lan
 event node1 erase progress 900
 until_true 60 "the countdown says what will be erased" shows 'will be erased: .*payroll'
 until_true 60 "the countdown shows how to stop it" shows 'ANY KEY STOPS IT'
-printf q | socat -u - "UNIX-CONNECT:$dir/node1.serial"
+# What the guest has not read yet is lost when the line is hung up.
+{ printf q && sleep 3; } | socat -u - "UNIX-CONNECT:$dir/node1.serial"
 until_true 60 "a key stops it" has_event node1 erase refused
 until_true 30 "it says so" shows 'stopped by a key; nothing was erased'
 switch_off
 grep -q '"stage":"partition"' "$dir/node1.events" && fail "it went on"
 digests | cmp - "$dir/before" || fail "a disk was changed"
 
-machine node1 --no-lan
-event node1 erase "done" 900
-event node1 reboot "done" 900
-until_true 900 "it boots from disk" shows 'login:'
-switch_off
-
 machine node1 --no-lan --boot medium
-event node1 reboot "done" 900
-grep -q '"stage":"\(erase\|partition\|seal\)"' "$dir/node1.events" && fail "it installed again"
-grep -q 'already installed' "$dir/node1.events" || fail "it does not know its own work: $(cat "$dir/node1.events")"
-until_true 900 "the medium starts the installed system" shows 'login:'
+event node1 erase "done" 900
+event node1 seal "done" 900
+event node1 system "done" 900
 switch_off
-rm -rf "$dir"
+[ "$(grep -c '"stage":"erase","state":"start"' "$dir/node1.events")" -eq 1 ] || fail "it erased more than once"
+grep -q 'already installed' "$dir/node1.events" || fail "it does not know its own work: $(cat "$dir/node1.events")"
+rm -rf "$dir" "$profile"

@@ -6,10 +6,8 @@
 dir=build/vm-replace
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p build
-profile=build/vm-replace.conf
-sed 's/^count .*/count = 2/' profiles/demo.conf >$profile
-prepare --memory 1536 --disk-size 5G
+with_disks 'count = 2' 'min-size = 4G'
+prepare --disk-size 4G
 options=(--disks "scsi*3" --serial "1=FIRST" --serial "2=SECOND")
 bays() { "$ringlet" vm "$profile" node1 --dir "$dir" "${options[@]}" "$@"; }
 disk() { on node1 ringctl disk list; }
@@ -33,7 +31,7 @@ until_true 60 "its members are gone" on node1 '[ "$(grep -c "\[2/1\]" /proc/mdst
 
 say "one that is not blank is put in"
 truncate -s "$(stat -c %s "$dir/node1-disk1.raw")" "$dir/new.raw"
-mke2fs -q -F -t ext4 -L backup "$dir/new.raw"
+/sbin/mke2fs -q -F -t ext4 -L backup "$dir/new.raw"
 sum=$(digest "$dir/new.raw")
 options=(--disks "scsi*3" --serial "1=FIRST" --serial "2=NEW")
 bays --insert 2 --file "$PWD/$dir/new.raw" || fail "the new disk cannot be put in"
@@ -56,10 +54,12 @@ machine node1 "${options[@]}" --medium none
 comes_up node1
 until_true 900 "redundancy is back" shows '^2 .* NEW .* in sync$'
 [ "$(on node1 'grep -c "\[UU\]" /proc/mdstat')" -eq 4 ] || fail "not four whole arrays: $(on node1 cat /proc/mdstat)"
+until_true 300 "each disk can start it" on node1 ringctl boot
 on node1 ringctl facts >"$dir/facts.txt"
-"$ringlet" plan "$dir/demo.conf" node1 --facts "$dir/facts.txt" | tee "$dir/plan" >/dev/null || fail "facts: $(cat "$dir/plan")"
+"$ringlet" plan "$dir/demo.conf" node1 --facts "$dir/facts.txt" >"$dir/plan" 2>&1 || fail "facts: $(cat "$dir/plan")"
 on node1 poweroff || true
 until_true 120 "node1 is off" bash -c "! kill -0 $machine"
+forget_logins
 [ "$(mark "$dir/node1-disk2.raw" 440)" = RL2s ] || fail "the new disk is not sealed"
 esp "$dir/node1-disk2.raw" || fail "UEFI does not start from the new disk"
 
@@ -68,4 +68,4 @@ machine node1 "${options[@]}" --medium none --without 1
 comes_up node1
 says "disk 1 (serial FIRST) is missing" || fail "status: $(tail -n 1 "$dir/status")"
 switch_off
-rm -rf "$dir" $profile
+rm -rf "$dir" "$profile"

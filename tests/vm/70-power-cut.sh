@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The power fails in the middle of an installation, many times: at the beginning of every stage and at random moments
 # within the long ones. No disk boots what is half there, the medium begins again by itself, and once everything was
-# verified it only finishes what is missing. It cuts at three of the ten middle moments, the same each time, with
-# the argument "all" at all; tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses other moments.
+# verified it only finishes what is missing. It cuts at three of the ten middle moments, with the argument "all" at all;
+# tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses the moments.
 dir=build/vm-power-cut${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -16,7 +16,7 @@ cut_power() { # STAGE [MILLISECONDS]: as soon as node1 is in it, or so long afte
 	event_soon node1 "$1" start 900
 	# A random moment is not let beyond the stages: from sealing on there is nothing to begin again.
 	for ((waited = 0; waited < ${2:-0}; waited += 50)); do
-		has_event node1 seal start && break
+		[ "$1" != seal ] && has_event node1 seal start && break
 		sleep 0.05
 	done
 	kill -KILL "$machine"
@@ -29,8 +29,9 @@ event_soon() { # as event(), but within a moment
 	local end=$((SECONDS + $4))
 	until has_event "$1" "$2" "$3"; do
 		kill -0 "$machine" 2>/dev/null || fail "$1: QEMU ended before $2 $3"
+		! has_event "$1" '[a-z]*' '\(failed\|refused\)' || fail "$1: wanted $2 $3, but: $(tail -n 1 "$dir/$1.events")"
 		[ $SECONDS -lt $end ] || fail "$1: no $2 $3 in $4 s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
-		sleep 0.02
+		sleep 0.05
 	done
 }
 
@@ -40,7 +41,6 @@ marks() { # what is written in the four disks' first sectors, at the byte given
 		echo
 	done | sort | uniq -c | tr -s ' ' | tr '\n' ';' | sed 's/;$//'
 }
-
 
 # How many ESPs are open: UEFI would start from them.
 opened() {

@@ -6,7 +6,7 @@
 dir=build/vm-firmware${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
+needs socat
 base=iso/out/ringlet-base.iso
 prepare --disk-size 4G --base $base
 /sbin/mke2fs -q -F -t ext4 -L payroll "$dir/node1-disk3.raw"
@@ -16,8 +16,8 @@ cp --reflink=auto "$dir/node1.iso" "$stick"
 truncate -s +1G "$stick"
 
 shows() { [ -e "$dir/node1.console" ] && grep -aq -- "$1" <(tr -d '\r' <"$dir/node1.console"); }
-# What the guest has not read yet is lost when the line is hung up.
-type_text() { { printf %b "$1" && sleep "${2:-0}"; } | socat -u - "UNIX-CONNECT:$dir/node1.serial"; }
+# What the guest has not read yet is lost when the line is hung up: TEXT, and for how many SECONDS to hold on.
+type_text() { { printf %b "$1" && sleep "$2"; } | socat -u - "UNIX-CONNECT:$dir/node1.serial"; }
 
 # A key of the menu, again and again until what it leads to is there: a node's menu stands for two seconds only, and what
 # comes before it should not be typed at.
@@ -29,16 +29,13 @@ press() { # KEY SECONDS TEXT
 	done
 	until shows "$3"; do
 		[ $SECONDS -lt $end ] || fail "'$1' did not lead to '$3' within $2 s"
-		type_text "$1" 2>/dev/null || true
-		sleep 0.3
+		type_text "$1" 0.3 2>/dev/null || true
 	done
 }
 
 # In the shell that opens after a refusal.
-asked() { # COMMAND TEXT
-	type_text "\n$1\n" 3
-	until_true 60 "$1: $2" shows "$2"
-}
+answers() { type_text "\n$1\n" 2 && shows "$2"; } # COMMAND TEXT
+asked() { until_true 60 "$1: $2" answers "$@"; }
 
 # Started by that firmware; the kernel says so itself. What is typed must not look like the answer.
 started_by() { # FIRMWARE
