@@ -22,7 +22,8 @@ switch_off
 for disk in "$dir"/node1-disk?.raw; do
 	[ "$(dd if="$disk" bs=1 skip=440 count=4 status=none)" = RL2s ] || fail "$disk is not sealed"
 	# UEFI wants a FAT32, and this one is open.
-	[ "$(/sbin/blkid -p -O $((1 << 20)) -s VERSION -o value "$disk")" = FAT32 ] || fail "the ESP of $disk is no FAT32"
+	[ "$(/sbin/blkid -p -O $((1 << 20)) -s VERSION -o value "$disk")" = FAT32 ] ||
+		fail "the ESP of $disk is no FAT32"
 done
 rm -rf "$dir" "$profile"
 say "sectors of 4096 bytes: $SECONDS s"

@@ -16,7 +16,8 @@ for disk in 1 2 3 4; do
 	[ "$(grep -c '\[4/3\]' "$dir/mdstat")" -eq 4 ] || fail "not four arrays with three of four members"
 	on node1 ringctl status --brief | tee "$dir/status" || true
 	grep -q 'array root is degraded' "$dir/status" || fail "status does not say what is wrong"
-	grep -qF "disk $disk (serial ringlet-node1-$disk) is missing" "$dir/status" || fail "status does not name the disk"
+	grep -qF "disk $disk (serial ringlet-node1-$disk) is missing" "$dir/status" ||
+		fail "status does not name the disk"
 	switch_off
 done
 rm -rf "$dir"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The levels that no other scenario has, each with the fewest disks that it is for: installed once, started from disk once.
+# The levels that no other scenario has, each with the fewest disks that it is for: installed once, and started.
 # 30-mixed.sh has raid5, and 82-uefi.sh has raid1.
 dir=build/vm-levels
 # shellcheck source=lib.sh

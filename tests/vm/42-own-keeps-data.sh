@@ -9,7 +9,8 @@ with_disks 'count = 2' 'min-size = 4G' 'existing = own'
 
 place() { # DISK NUMBER: start and length of a partition in MiB
 	/sbin/sfdisk --json "$1" |
-		awk -v n="$2" -F'[:,]' '/"start":/ { start = $2 } /"size":/ { if (++count == n) print start / 2048, $2 / 2048 }'
+		awk -v n="$2" -F'[:,]' '/"start":/ { start = $2 }
+			/"size":/ { if (++count == n) print start / 2048, $2 / 2048 }'
 }
 data_digests() { # of the arrays' data in partitions 4 and 5
 	local disk part start length offset

@@ -29,7 +29,8 @@ event_soon() { # as event(), but within a moment
 	local end=$((SECONDS + $4))
 	until has_event "$1" "$2" "$3"; do
 		kill -0 "$machine" 2>/dev/null || fail "$1: QEMU ended before $2 $3"
-		! has_event "$1" '[a-z]*' '\(failed\|refused\)' || fail "$1: wanted $2 $3, but: $(tail -n 1 "$dir/$1.events")"
+		! has_event "$1" '[a-z]*' '\(failed\|refused\)' ||
+			fail "$1: wanted $2 $3, but: $(tail -n 1 "$dir/$1.events")"
 		[ $SECONDS -lt $end ] || fail "$1: no $2 $3 in $4 s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
 		sleep 0.05
 	done
