@@ -36,7 +36,7 @@ look() {
 		corosync-quorumtool -s" >"$dir/look" || true
 	way=$(sed -n '1s/.* dev \([^ ]*\) .*/\1/p' "$dir/look")
 	copy=$(sed -n 's/^ *1: cs:\([A-Za-z]*\) ro:[^ ]* ds:\([^ ]*\) .*/\1 \2/p' "$dir/look")
-	lost=$(grep -x '[0-9]*' "$dir/look")
+	lost=$(grep -xE '[0-9]+' "$dir/look")
 	members=$(sed -n 's/^Nodes: *//p' "$dir/look")
 }
 is_well() { # WAY

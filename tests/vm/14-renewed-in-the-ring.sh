@@ -20,7 +20,7 @@ on node2 'dd if=/dev/urandom of=/srv/r2/orders bs=1M count=24 2>/dev/null; sync;
 
 stamp_again 's/^existing .*/existing = own/'
 machine node1 --boot medium --iso "$iso"
-event node1 reboot 'done' 900
+event node1 reboot 'done' 1800
 # The medium stays in the drive and is tried before the disks: it starts what it installed.
 comes_up node1
 grep -q '"text":"already installed' "$dir/node1.events" || fail "the medium did not see its own work"

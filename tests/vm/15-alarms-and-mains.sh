@@ -13,7 +13,8 @@ equip() {
 	section alarm 'mail = admin@example.com' "server = $desk_address:2525" "hook = http://$desk_address:8080/" \
 		"heartbeat = http://$desk_address:8080/ping"
 	section ups 'node = node1' 'driver = dummy-ups' 'minutes = 1'
-	section backup "to = sftp:nobody@$desk_address:/nothing"
+	# No guest may become overdue: a node that restarts brings today's date into a cluster that was saved days ago.
+	section backup "to = sftp:nobody@$desk_address:/nothing" 'except = '{guest1,guest2,guest3,debian}
 	apply
 	mark "alarms are set up"
 	arrives 'alarms arrive here'
@@ -121,6 +122,7 @@ mains_long() {
 	echo "seen: $what: all nodes were down after $(elapsed) s"
 	for node in $nodes; do cut_power "$node"; done
 	for node in $nodes; do start_node "$node"; done
+	until_true 900 "all are in Pacemaker" joined node1 "$nodes"
 	until_true 900 "the cluster waits for the mains" says node1 'no guest starts before the mains'
 	ups OL 20
 	until_true 300 "the cluster waits for the battery" says node2 'it has 20 % of 30'

@@ -62,7 +62,8 @@ was_started_by_controller() { # NODE
 	forget_logins "$1"
 }
 fenced_by() { # NODE WHO: as Pacemaker remembers it
-	on "$2" stonith_admin --history "$1" --verbose | tee "$dir/fenced" | grep -qE "(reboot|turn off).* $1 .*$2"
+	on "$2" stonith_admin --history "$1" --verbose --output-as xml >"$dir/fenced" &&
+		grep 'status="success"' "$dir/fenced" | grep "delegate=\"$2\""
 }
 controllers_watched() { # each by the other node
 	on node1 'crm_resource --locate --resource ipmi-node1; crm_resource --locate --resource ipmi-node2' >"$dir/where" 2>&1 &&

@@ -9,8 +9,8 @@ dir=build/two-alone
 node1_is_back() {
 	mark "node1 is back"
 	start_node node1
-	comes_up node1
-	on node1 ringctl undrain node1 || fail "ringctl undrain ended with $?"
+	until_true 900 "node1 is in Pacemaker" joined node2 node1
+	on node2 ringctl undrain node1 || fail "ringctl undrain ended with $?"
 	slack=100000 judge
 	mend
 }
