@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "plan/apply/apply_parts.h"
 #include "plan/cluster/cluster_check.h"
 
 /* The ways that there are. docs/operate.md describes them. */
@@ -29,7 +30,7 @@ static bool same_text(const char *a, const char *b)
 	return a == b || (a && b && strcmp(a, b) == 0);
 }
 
-static bool same_list(const struct profile_list *a, const struct profile_list *b)
+bool apply_same_list(const struct profile_list *a, const struct profile_list *b)
 {
 	bool same = a->count == b->count;
 	for (size_t i = 0; same && i < a->count; i++)
@@ -105,7 +106,8 @@ static void judge_disks(const struct judge *judge)
 	refuse(judge, old->root_size != next->root_size, next->root_size_line, "root-size", divided, ANEW);
 	refuse(judge, old->sector_size != next->sector_size, next->sector_size_line, "the size of sectors", divided,
 	       ANEW);
-	refuse(judge, old->mirror_across != next->mirror_across || !same_list(&old->mirror_group, &next->mirror_group),
+	refuse(judge,
+	       old->mirror_across != next->mirror_across || !apply_same_list(&old->mirror_group, &next->mirror_group),
 	       next->mirror_across_line, "mirror-across", divided, ANEW);
 	refuse(judge, old->standby != next->standby, next->standby_line, "standby",
 	       "the replicas cannot move to other nodes", ANEW);

@@ -19,6 +19,9 @@ struct apply_job {
 /* Adds a step, with an empty manifest if it sends one. The pointer is valid until the next one. */
 struct apply_step *apply_step(struct apply_job *job, enum apply_kind kind, int node, const char *words);
 
+/* apply_allowed.c: the same items in the same order. */
+bool apply_same_list(const struct profile_list *a, const struct profile_list *b);
+
 /* apply_node.c: what waits until the node is drained. */
 bool apply_files_are_late(const struct apply_node *node);
 bool apply_release_is_late(const struct apply_node *node);

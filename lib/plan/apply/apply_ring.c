@@ -137,21 +137,14 @@ uint64_t apply_ring_usable(uint64_t array)
 	return sectors > metadata ? (sectors - metadata) * 512 : 0;
 }
 
-static bool same_keys(const struct profile_list *a, const struct profile_list *b)
-{
-	bool same = a->count == b->count;
-	for (size_t i = 0; same && i < a->count; i++)
-		same = strcmp(a->items[i], b->items[i]) == 0;
-	return same;
-}
-
 static void judge_company(const struct apply_job *job, struct report *report)
 {
 	const struct apply_nodes *nodes = job->nodes;
 	const struct profile *next = nodes->cluster->profile;
 	for (int i = 0; i < nodes->cluster->n; i++) {
 		const struct apply_node *node = &nodes->node[i];
-		const char *other = apply_needs_turns(job, node, !same_keys(&node->profile.ssh_keys, &next->ssh_keys));
+		bool same_keys = apply_same_list(&node->profile.ssh_keys, &next->ssh_keys);
+		const char *other = apply_needs_turns(job, node, !same_keys);
 		if (!other)
 			continue;
 		if (i < nodes->ring.small->n)
