@@ -54,7 +54,7 @@ watchdog() {
 
 # A stick was lost. What it has logs in from node to node and reads the backups, and after the exchange it does neither.
 secrets() {
-	local logs_in="ssh -F none -i /run/lost -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=60 node2-ring true"
+	local logs_in="ssh -i /run/lost -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=60 node2-ring true"
 	section backup 'to = rest:http://192.168.2.251:8000/'
 	apply
 	sed -n 's/^ssh-key = //p' "$desk/demo.secrets" | feed node1 'umask 077; cat >/run/lost'
@@ -65,7 +65,7 @@ secrets() {
 	sed -n 's/^\[node \(.*\)\]$/\1/p; s/^ssh-host-public = //p' "$desk/demo.secrets" | paste -d ' ' - - >"$dir/known_hosts"
 	forget_logins
 	unnoticed
-	on node1 "! $logs_in" || fail "the nodes still accept the old key"
+	on node1 "$logs_in 2>&1 | grep 'Permission denied'" || fail "the nodes still accept the old key"
 	on node1 'ringctl backup list && set -a && . /run/lost.env && ! restic cat config' || fail "the backups have no new password"
 }
 

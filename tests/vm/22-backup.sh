@@ -21,9 +21,10 @@ said() { grep "name=$1 " "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cu
 nightly() {
 	to_server "at = $(on node1 "date -d '+2 min' +%H:%M")"
 	mark "the nightly backup"
-	until_true 1800 "the last guest is stored" on node1 'journalctl -u ringlet-backup | grep "guest3: stored"'
-	until_true 900 "it has ended" on node1 '! systemctl is-active ringlet-backup.service'
-	all_have '! systemctl is-failed ringlet-backup.service' || fail "it has failed"
+	until_true 600 "it has begun" on node1 systemctl is-active ringlet-backup
+	on node1 "timeout 900 sh -c 'while systemctl -q is-active ringlet-backup; do sleep 5; done'" || fail "it does not end"
+	all_have 'journalctl -q -o cat -u ringlet-backup; systemctl show -P Result ringlet-backup | grep -x success' ||
+		fail "it has failed"
 	[ "$(count)" = 4 ] || fail "there are $(count) backups of four guests"
 	judge
 	mend
@@ -86,9 +87,9 @@ process_killed() {
 # The disk is on node2, so the others reach it over the ring. At the end it is full.
 usb_disk() {
 	local qmp=("$ringlet" vm "$profile" node2 --dir "$dir" --qmp)
-	back_up usb:backup
+	back_up usb:backup 'except = debian'
 	on node1 ringctl backup nightly | grep 'no node has the disk' || fail "a night without the disk is a failure"
-	mkfs.ext4 -q -F -L backup "$dir/usb.raw" 256M
+	mkfs.ext4 -q -F -L backup "$dir/usb.raw" 32M
 	"${qmp[@]}" device_add --arguments '{"driver": "qemu-xhci"}'
 	"${qmp[@]}" blockdev-add --arguments '{"driver": "file", "node-name": "usb", "filename": "usb.raw"}'
 	"${qmp[@]}" device_add --arguments '{"driver": "usb-storage", "id": "usb", "drive": "usb"}'
@@ -110,7 +111,8 @@ single_file() {
 	local disk=/srv/r1/guests/old/disk1.raw
 	to_server
 	on node3 'ringctl backup list guest1 | grep guest1 || ringctl backup now guest1'
-	on node1 'ringctl guest create web --memory 64M --disk 1G --emulate && ringctl restore guest1 --as old' || fail "no guests"
+	on node1 'ringctl guest create web --memory 64M --disk 1M --emulate --bridge none && ringctl restore guest1 --as old' ||
+		fail "no guests"
 	on node1 "virsh attach-disk web $disk sdz --targetbus usb --subdriver raw --mode readonly" || fail "it is not attached"
 	on node1 "virsh qemu-monitor-command web --hmp info block | grep '$disk (.*read-only)'" || fail "QEMU does not have it"
 	on node1 'virsh detach-disk web sdz && ringctl guest remove old --yes' || fail "the copy is not removed"
@@ -133,6 +135,7 @@ fire() {
 	for k in 1 2 3; do rebuild node$k $k; done
 	for k in 1 2 3; do healthy_only_with_guests node$k & watching[k]=$! && pids+=($!); done
 	come_back
+	until_true 900 "all are healthy" all_healthy
 	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	(($(said debian found) <= last)) || fail "the Debian guest is younger than its backup"
 	[ "$(in_debian "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check;
@@ -156,7 +159,16 @@ come_back() { # the guests have what they had before the backup
 		(($(said "$guest" found) >= ${had[$guest]} && $(said "$guest" missing) == 0)) || fail "$guest lacks records"
 	done
 	echo "seen: $what: the last guest answered after $(elapsed) s"
-	until_true 900 "all are healthy" all_healthy
+}
+
+# What two_burn needs if no fire came before: backups of the small guests, and media that restore them.
+stored() {
+	local k
+	to_server 'restore = latest' 'except = debian'
+	note_records guest2
+	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
+	"$ringlet" iso "$desk/demo.conf" node1 node2 -o "$desk" --add-ssh-key "$dir/id_ed25519.pub" >/dev/null || fail "no media"
+	for k in 1 2; do mv -f "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
 }
 
 # r2 had both its halves on these two, and comes from the backup. The other volumes have a half on node3, and lose nothing.
@@ -165,9 +177,12 @@ two_burn() {
 	for k in 1 2; do cut_power node$k; done
 	note_records guest1 guest3 debian
 	mark "node1 and node2 burn"
-	blank_disks node1 4
 	for k in 1 2; do rebuild node$k 1$k; done
 	come_back
+	# Beside guests that write, a resync gets only 10 MB/s.
+	until_true 300 "the resyncs hurry" all_have 'drbdsetup disk-options 0 --c-min-rate=80M && drbdsetup disk-options 1 --c-min-rate=80M'
+	until_true 1800 "all are healthy" all_healthy
+	no_split
 }
 
 scenario "$@"

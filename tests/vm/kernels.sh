@@ -38,6 +38,7 @@ bad_kernel() {
 	on node1 ringctl kernel skip || fail "ringctl kernel skip ended with $?"
 	until_true 300 "all are healthy" all_healthy
 	ran_on guest1 guest2 guest3
+	if has_debian && starts_again debian; then fail "debian was started anew"; fi
 }
 
 # After that, a new initramfs that works passes its trial.
