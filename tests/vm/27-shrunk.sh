@@ -11,6 +11,15 @@ plugs_move() {
 	swap_plugs 2.1 3.1
 	for node in node1 node2; do plug $node to-node3; done
 }
+# Beside guests that write, a resync gets only 10 MB/s. That is raised when the copy has begun, as DRBD has its files by then.
+apply_in_a_hurry() { # STANDBY: the new one of r1
+	local line slow=yes
+	apply | while IFS= read -r line; do
+		echo "$line"
+		[[ $slow && $line = *" % of r1 are on $1"* ]] || continue
+		if on node1 drbdsetup disk-options 0 --c-min-rate=80M && on "$1" drbdsetup disk-options 1 --c-min-rate=80M; then slow=; fi
+	done
+}
 unnoticed() {
 	echo "seen: $what: it took $(elapsed) s"
 	slack=$others ran_on guest1 guest2 debian
@@ -34,11 +43,12 @@ removed() {
 	mark "node3 is removed"
 	{ until is_off node3; do sleep 1; done && plugs_move; } &
 	pids+=($!)
-	apply
+	apply_in_a_hurry node2
 	is_off node3 || fail "node3 is still on"
 	nodes="node1 node2" unnoticed
 	on node2 "drbdadm dstate r1 | grep -x UpToDate/UpToDate" || fail "node2 is not the standby of r1"
-	on node1 "! cibadmin --query | grep -E 'node3|r3-'" || fail "Pacemaker still knows node3 or r3"
+	on node1 'cibadmin --query --scope configuration && crm_mon -1 -r' >"$dir/pacemaker" || fail "Pacemaker does not answer"
+	if grep -E 'node3|r3-' "$dir/pacemaker"; then fail "Pacemaker still knows node3 or r3"; fi
 }
 
 added_again() {
@@ -47,7 +57,7 @@ added_again() {
 	plugs_move
 	start_node node3
 	comes_up node3
-	apply
+	apply_in_a_hurry node3
 	unnoticed
 	on node3 "drbdadm dstate r1 | grep -x UpToDate/UpToDate" || fail "node3 is not the standby of r1"
 	is_at r3 node3 || fail "r3 is not in use"
