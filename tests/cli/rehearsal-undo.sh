@@ -65,13 +65,34 @@ care
 # A volume that cannot come home is left alone after an hour.
 anew
 begin && on 1 rehearsal drain
-echo 'ringctl home r1 --plan --live' >ring/refuse
+echo 'ringctl home r1 --live' >ring/refuse
 age '50 minutes'
 care
 says '"busy": true' rehearsal look || fail "it gave up too soon"
 touch -d '-61 minutes' ring/node1/var/lib/ringlet/rehearsal/undo
 says 'run: ringctl home r1' care || fail "it does not say what to do: $(cat said)"
 says '"busy": false' rehearsal look || fail "it goes on trying"
+
+# A move that was begun and undone is not repeated, and its reason is passed on.
+anew
+begin && on 1 rehearsal drain
+echo '   9.0 s  guests go ahead: FAILED: no route' >ring/undone
+! on 1 rehearsal return || fail "a move that was undone counts as done"
+[ "$(grep -v '^[{}]' said)" = '9.0 s  guests go ahead: FAILED: no route' ] || fail "it says: $(cat said)"
+age '121 seconds'
+care
+[ "$(grep -c 'ringctl home' ring/log)" = 1 ] || fail "the move was repeated"
+
+# After a crash the volume waits until its node is healthy.
+anew
+begin && { NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || :; }
+echo '{"healthy": false, "complaints": ["only node3 may use r1"]}' >ring/status
+age '121 seconds'
+says 'not healthy again: only node3' care || fail "it does not say why it waits: $(cat said)"
+[ "$(<ring/at.r1)" = 3 ] || fail "r1 came home too soon"
+cp fresh/status ring/
+care
+[ "$(state)" = "$before" ] || fail "after a crash it leaves: $(state)"
 
 on 1 rehearsal note passed '17 steps as promised'
 "$REAL_RINGCTL" status --root ring/node1 | grep -qE '^REHEARSAL +20[0-9: -]*, passed: 17 steps as promised$' || fail "the status has no rehearsal"

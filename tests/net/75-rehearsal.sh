@@ -25,7 +25,7 @@ for k in 1 2 3; do
 		'cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----' >"$RING/node$k/proc/drbd"
 done
 cat >"$RING/status" <<'END'
-{"healthy": true, "volumes": [{"on": "NODE"}], "guests": [{"stored": 1}], "can_lose": {"nodes": ["NODE"]},
+{"healthy": true, "volumes": [{"on": "NODE"}], "guests": [{"stored": 1}], "can_lose": {"nodes": ["node1", "node2", "node3"]},
  "fencing": {"by": "watchdog", "watchdog": "played"}, "arrays": [{}, {}, {"level": "raid10"}],
  "disks": [{"number": 1, "size": 8589934592, "model": "A <b>"}, {"number": 2, "size": 8589934592, "model": "A <b>"}]}
 END
@@ -82,3 +82,7 @@ touch "$RING/stale"
 rehearse 3 --crash --only node1
 has '.outcome == "failed" and (.steps[] | select(.outcome == "failed").text | test("r1 has lost [0-9]+ acknowledged writes"))'
 has '.steps[-1].outcome == "passed"'
+
+rm "$RING/node1/proc/sysrq-trigger"
+rehearse 3 --crash --only node1
+has '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'

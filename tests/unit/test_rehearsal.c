@@ -40,9 +40,9 @@ static void make(int n, const char *more)
 		 "root-password-hash = $5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n%s\n",
 		 more);
 	for (int k = 1; k <= n; k++) {
-		char *status = xasprintf("{'healthy': true, 'volumes': [{'on': 'n%d'}], 'can_lose': {'nodes': ['n%d']},"
+		char *status = xasprintf("{'healthy': true, 'volumes': [{'on': 'n%d'}], 'can_lose': {'nodes': ['n2']},"
 					 "'fencing': {'watchdog': 'iTCO_wdt'}}",
-					 k, k);
+					 k);
 		text_add(&text, "[node n%d]\naddress = 192.168.2.%d\n", k, 10 + k);
 		set(&facts.status[k - 1], status);
 		set(&facts.machine[k - 1], "{}");
@@ -176,6 +176,22 @@ static void refusals(void **state)
 	crash_refused(2, "would stay off");
 	change(facts.status[1], "can_lose", "{'nodes': ['n1'], 'text': 'n1'}");
 	crash_refused(2, "cannot lose n2");
+
+	/* Only the survivor knows that it would lack the vote of the quorum device. */
+	make(2, "[ha]\nquorum-device = 192.168.2.9");
+	crash_refused(0, NULL);
+	change(facts.status[0], "can_lose", "{'nodes': [], 'text': 'no node'}");
+	crash_refused(0, "n1 says that it can lose no node");
+}
+
+static void reasons_to_wait(void **state)
+{
+	(void)state;
+	assert_non_null(rehearsal_complaint(NULL));
+	set(&facts.status[0], "{'healthy': false, 'complaints': ['the last backup of web has failed']}");
+	assert_null(rehearsal_complaint(facts.status[0]));
+	change(facts.status[0], "complaints", "['the last backup of web has failed', 'only n3 may use r1']");
+	assert_string_equal(rehearsal_complaint(facts.status[0]), "only n3 may use r1");
 }
 
 /* second: what the guest on r2 has said. */
@@ -190,19 +206,38 @@ static struct rehearsal_step *judged(enum rehearsal_kind kind, int number, const
 	return s;
 }
 
+/* MB/s of the mirror r2, and of its parts. */
+static void limit_is(int mirror, int home, int cable, int standby, const char *words)
+{
+	const int speed[] = {home, cable, standby, mirror}, number[] = {2, 1, 1, 2};
+	const enum rehearsal_kind kind[] = {STEP_ARRAY, STEP_CABLE, STEP_ARRAY, STEP_MIRROR};
+	for (int i = 0; i < 4; i++) {
+		char *figures = xasprintf("'write': %d,", speed[i]);
+		judged(kind[i], number[i], figures, "");
+		free(figures);
+	}
+	says(step(STEP_MIRROR, 2), OUTCOME_PASSED, words);
+}
+
+static void limits_of_a_mirror(void **state)
+{
+	(void)state;
+	make(3, "");
+	plan_for(&all);
+	limit_is(110, 300, 117, 200, "cable 1, with 117 MB/s; that is the limit");
+	limit_is(190, 300, 1170, 200, "the array of n1, with 200 MB/s; that is the limit");
+	limit_is(190, 200, 1170, 300, "the array of n2, with 200 MB/s; that is the limit");
+	limit_is(110, 300, 1170, 60, "the array of n1, with 60 MB/s; that must have been busy");
+	/* A cable that is half idle is not to blame, whichever way its measurement has swayed. */
+	for (int cable = 30; cable <= 50; cable++)
+		limit_is(20, 300, cable, 300, "latency or processors");
+}
+
 static void verdicts(void **state)
 {
 	(void)state;
 	make(3, "");
 	plan_for(&all);
-	judged(STEP_ARRAY, 1, "'write': 200,", "");
-	judged(STEP_ARRAY, 2, "'write': 300,", "");
-	judged(STEP_CABLE, 1, "'write': 117,", "");
-	says(judged(STEP_MIRROR, 2, "'write': 110,", ""), OUTCOME_PASSED, "limit: cable 1");
-	judged(STEP_CABLE, 1, "'write': 1170,", "");
-	says(judged(STEP_MIRROR, 2, "'write': 110,", ""), OUTCOME_PASSED, "limit: the disks of n1");
-	says(judged(STEP_MIRROR, 2, "'write': 90,", ""), OUTCOME_PASSED, "neither");
-
 	says(judged(STEP_CUT, 1, "'way': 'through n3',", "'waited': 0.8"), OUTCOME_PASSED,
 	     "through n3; longest pause 0.8 s");
 	says(judged(STEP_CUT, 1, "", "'waited': 5.1"), OUTCOME_FAILED, "r2 stood still for 5.1 s; the limit is 5 s");
@@ -255,6 +290,8 @@ int main(void)
 		cmocka_unit_test(what_cannot_be_shown),
 		cmocka_unit_test(smallest_of_last_night),
 		cmocka_unit_test(refusals),
+		cmocka_unit_test(reasons_to_wait),
+		cmocka_unit_test(limits_of_a_mirror),
 		cmocka_unit_test(verdicts),
 		cmocka_unit_test(real_guests),
 		cmocka_unit_test(answers),

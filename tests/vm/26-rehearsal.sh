@@ -20,7 +20,7 @@ traces() {
 	local node
 	on node1 'cibadmin --query --xpath /cib/configuration' | grep -oE '<(primitive|rsc_[a-z]*) [^>]*|[a-z-]*rehearsal[a-z0-9-]*' | sort
 	for node in $nodes; do
-		on "$node" 'ls -A /srv/r?/guests; ip -br link | grep ^to-; virsh list --all --name | sort; sysctl kernel.panic
+		on "$node" 'ls -A /srv/r?/guests; ip -br link | grep ^to- | sort; virsh list --all --name | sort; sysctl kernel.panic
 			ringctl rehearsal look | grep busy'
 	done
 }

@@ -10,6 +10,7 @@
 
 #define MIGRATION_SECONDS 30 /* after which guests' systems give a disk up */
 #define TAKEOVER_SECONDS 120 /* to promote, mount and start, once the node is fenced */
+#define CLOSE 0.8	     /* two speeds count as the same if one is at least this much of the other */
 
 const char *rehearsal_kind_word(enum rehearsal_kind kind)
 {
@@ -95,24 +96,30 @@ static double speed_of(const struct rehearsal *plan, enum rehearsal_kind kind, i
 	return 0;
 }
 
-/* A write passes the disks of both nodes, and the cable between them. */
+/*
+ * Protocol C acknowledges a write when the disks of both nodes have it, so a mirror is no faster than the slowest of
+ * its three parts. That part is the limit only if the mirror comes close to it. If not, the time goes into DRBD's
+ * activity log, round trips or the processors, which these figures cannot tell apart, and faster parts help little.
+ */
 static char *mirror_text(const struct rehearsal *plan, const struct rehearsal_step *step)
 {
 	const struct cluster_volume *v = &plan->cluster->volume[step->number - 1];
-	double write = rehearsal_figure(step->figures, "write"), cable = speed_of(plan, STEP_CABLE, v->cable);
-	int slower =
-		speed_of(plan, STEP_ARRAY, v->standby) < speed_of(plan, STEP_ARRAY, v->home) ? v->standby : v->home;
-	double disks = speed_of(plan, STEP_ARRAY, slower);
-	struct text text = TEXT_NULL;
-	text_add(&text, "writes %.0f MB/s; a flushed write takes %.1f ms; limit: ", write,
-		 rehearsal_figure(step->figures, "flush_ms"));
-	if (write < fmin(disks, cable) / 2)
-		text_add(&text, "neither disks nor cable");
-	else if (cable < disks)
-		text_add(&text, "cable %d", v->cable);
-	else
-		text_add(&text, "the disks of %s", plan->cluster->node[slower - 1].name);
-	return text_take(&text);
+	const int node[] = {v->home, v->standby};
+	double write = rehearsal_figure(step->figures, "write"), most = speed_of(plan, STEP_CABLE, v->cable);
+	char slowest[96];
+	snprintf(slowest, sizeof slowest, "cable %d", v->cable);
+	for (int i = 0; i < 2; i++) {
+		if (speed_of(plan, STEP_ARRAY, node[i]) >= most)
+			continue;
+		most = speed_of(plan, STEP_ARRAY, node[i]);
+		snprintf(slowest, sizeof slowest, "the array of %s", plan->cluster->node[node[i] - 1].name);
+	}
+	const char *verdict = write < CLOSE * most   ? "latency or processors limit it before that"
+			      : most < CLOSE * write ? "that must have been busy, so the limit is unknown"
+						     : "that is the limit";
+	return xasprintf(
+		"writes %.0f MB/s, and a flushed write takes %.1f ms. Its slowest part is %s, with %.0f MB/s; %s",
+		write, rehearsal_figure(step->figures, "flush_ms"), slowest, most, verdict);
 }
 
 static char *passed_text(const struct rehearsal *plan, const struct rehearsal_step *step)

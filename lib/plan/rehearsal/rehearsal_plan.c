@@ -8,6 +8,7 @@
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_facts.h"
 #include "plan/ha/ha_names.h"
+#include "plan/ha/health.h"
 #include "rehearsal.h"
 
 #define NIGHT (12 * 3600) /* seconds before the newest backup that count as the same night */
@@ -35,6 +36,17 @@ static const char *name_of(const struct cluster *cluster, int node)
 }
 
 /* --- refusals ------------------------------------------------------------------------------ */
+
+const char *rehearsal_complaint(struct json_object *status)
+{
+	struct json_object *one;
+	for (size_t i = 0; (one = rehearsal_item(status, "complaints", i)); i++) {
+		const char *text = json_object_get_string(one);
+		if (!health_allows_work(text) && !starts_with(text, HEALTH_CERTIFICATE))
+			return text;
+	}
+	return json_member(status, "healthy", json_type_boolean) ? NULL : "'ringctl status' does not answer";
+}
 
 /* Every volume has to be at home, so that a node can undo a rehearsal without knowing how far it came. */
 static void refuse_node(const struct rehearsal_facts *facts, int node, struct report *report)
@@ -88,15 +100,26 @@ char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node)
 	return text_take(&names);
 }
 
+static bool is_spare(struct json_object *can_lose, const char *node)
+{
+	struct json_object *name;
+	for (size_t i = 0; (name = rehearsal_item(can_lose, "nodes", i)); i++)
+		if (strcmp(json_object_get_string(name), node) == 0)
+			return true;
+	return false;
+}
+
+/* All nodes have to agree. Each knows only its own disks, and whether the quorum device would vote for it. */
 char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_wish *wish, int node)
 {
 	const char *name = name_of(facts->cluster, node);
-	struct json_object *item, *can_lose = json_member(facts->status[node - 1], "can_lose", json_type_object);
-	bool spare = false;
-	for (size_t i = 0; (item = rehearsal_item(can_lose, "nodes", i)); i++)
-		spare |= strcmp(json_object_get_string(item), name) == 0;
-	if (!spare)
-		return xasprintf("the cluster cannot lose %s now; it can lose %s", name, json_string(can_lose, "text"));
+	struct json_object *item;
+	for (int i = 0; i < facts->cluster->n; i++) {
+		struct json_object *can_lose = json_member(facts->status[i], "can_lose", json_type_object);
+		if (!is_spare(can_lose, name))
+			return xasprintf("the cluster cannot lose %s now; %s says that it can lose %s", name,
+					 name_of(facts->cluster, i + 1), json_string(can_lose, "text"));
+	}
 	for (size_t i = 0; (item = rehearsal_item(facts->guests, "guests", i)); i++) {
 		if (runs_on(item, name) && !is_true(item, "autostart"))
 			return xasprintf("guest %s has no autostart, and would stay off after a crash; stop it first",
@@ -175,7 +198,7 @@ static void add_harmless(struct rehearsal *plan, const struct rehearsal_facts *f
 	const struct cluster_volume *first = cluster->volume, *end = first + cluster->n;
 	add(plan, STEP_GUESTS, 0, 1, xstrdup("a test guest starts on each volume"));
 	for (int node = 1; node <= cluster->n; node++)
-		add(plan, STEP_ARRAY, node, node, xasprintf("speed of the disks of %s", name_of(cluster, node)));
+		add(plan, STEP_ARRAY, node, node, xasprintf("speed of the array of %s", name_of(cluster, node)));
 	add_cables(plan, STEP_CABLE, "speed of ", "");
 	for (const struct cluster_volume *v = first; v < end; v++)
 		add(plan, STEP_MIRROR, v->number, v->home, xasprintf("speed of the mirror %s", v->name));

@@ -15,8 +15,10 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "plan/cluster/ring_ssh.h"
 #include "plan/ha/ha_names.h"
 #include "plan/rehearsal/rehearsal.h"
+#include "ringctl/commands.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/look/gather.h"
@@ -27,6 +29,9 @@
 #define UNDO REHEARSAL_FOLDER "/undo" /* the lease, renamed so that nobody can renew it */
 #define AWAY REHEARSAL_FOLDER "/away"
 #define RETURN_SECONDS 3600 /* after the lease; later, a move would surprise people */
+#define BOOT_SECONDS 300    /* until a node that was reset has its LAN and its time, and the admin PC has found it */
+#define COMMAND_SECONDS (4 * 3600)
+#define SILENCE_SECONDS 60 /* of a node that starts, or is busy */
 
 /* Valid until the next call but one. */
 static const char *path_of(const char *root, const char *name)
@@ -49,12 +54,10 @@ bool lease_is_taken(const char *root)
 	return age_of(root, REHEARSAL_LEASE) >= 0 || age_of(root, UNDO) >= 0;
 }
 
-/* A node that was reset gives the admin PC time to find it again. */
 bool lease_lasts(const char *root)
 {
 	double age = age_of(root, REHEARSAL_LEASE);
-	return age >= 0 &&
-	       (age <= REHEARSAL_LEASE_SECONDS || (!*root && clock_since_start() <= REHEARSAL_LEASE_SECONDS));
+	return age >= 0 && (age <= REHEARSAL_LEASE_SECONDS || (!*root && clock_since_start() <= BOOT_SECONDS));
 }
 
 /* A descriptor; -1: somebody else has the lock. */
@@ -93,47 +96,96 @@ int lease_hold(const char *root, struct report *report)
 	return 0;
 }
 
+/* --- commands ------------------------------------------------------------------------------ */
+
+/* A drain that was undone gives its reason on standard output, and only notes on standard error. */
+static void report_failure(struct run *r, struct report *report)
+{
+	size_t errors = report->errors;
+	for (char *rest = r->output, *line; (line = strsep(&rest, "\n"));)
+		if (strstr(line, ": FAILED: "))
+			report_error(report, NULL, "%s", line + strspn(line, " "));
+	for (char *rest = r->errors, *line; (line = strsep(&rest, "\n"));)
+		if (*line && !strstr(line, "note: "))
+			report_error(report, NULL, "%s", line);
+	if (report->errors == errors)
+		report_error(report, NULL, "%s", r->reason);
+}
+
+/* It has its own connection. The shared one ends with the service that has opened it, such as ringlet-care. */
 int rehearsal_run(const struct self *self, int node, const char *const *words, struct report *report)
 {
-	struct run r = {.argv = words, .seconds = 4 * 3600};
-	size_t errors = report->errors;
-	int result = node_run(self, node, &r);
-	for (char *rest = r.errors, *line; result < 0 && (line = strsep(&rest, "\n"));)
-		if (*line)
-			report_error(report, NULL, "%s", line);
-	if (result < 0 && report->errors == errors)
-		report_error(report, NULL, "%s", r.reason);
+	struct argv ssh = ARGV_NULL;
+	char *line = node_run_line(words);
+	ring_ssh(&ssh, SILENCE_SECONDS, "none");
+	argv_add(&ssh, RING_SSH_HOST, self->cluster.node[node - 1].name);
+	argv_add(&ssh, "%s", line);
+	struct run r = {.argv = node == self->node ? words : (const char *const *)ssh.word, .seconds = COMMAND_SECONDS};
+	int result = run(&r);
+	if (result < 0)
+		report_failure(&r, report);
 	run_free(&r);
+	argv_free(&ssh);
+	free(line);
 	return result;
 }
 
 /* --- coming back --------------------------------------------------------------------------- */
 
-/* Guests that have left by live migration come back in no worse way. */
-int lease_leave(const char *root, bool live, struct report *report)
+int lease_leave(const char *root, bool drained, struct report *report)
 {
-	return publish(path_of(root, AWAY), "live\n", live ? 5 : 0, 0644, report);
+	return publish(path_of(root, AWAY), "live\n", drained ? 5 : 0, 0644, report);
 }
 
-/* The move is tried once, when nothing refuses it, so that a fault cannot move guests to and fro. */
+/*
+ * ringctl home asks only for a good replica. After a reset that may be there before libvirt is, and before the
+ * survivor's constraint is lifted. Guests would then reboot, or wait for a volume that cannot follow them.
+ */
+static bool has_recovered(struct report *report)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--json")};
+	run(&r);
+	struct json_object *status = json_tokener_parse(r.output);
+	const char *complaint = rehearsal_complaint(status);
+	bool recovered = !complaint;
+	if (complaint)
+		report_error(report, NULL, "it is not healthy again: %s", complaint);
+	json_object_put(status);
+	run_free(&r);
+	return recovered;
+}
+
+/* 1: it was refused, and so has printed no step. Guests that have left by live migration come back in no worse way. */
+static int bring_home(const char *volume, bool live, struct report *report)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "home", volume, live ? "--live" : NULL),
+			.seconds = COMMAND_SECONDS};
+	int result = run(&r) == 0 ? 0 : r.status == EXIT_UNWELL && !*r.output ? 1 : -1;
+	if (result != 0)
+		report_failure(&r, report);
+	run_free(&r);
+	return result;
+}
+
+/* The move is begun only once, so that a fault cannot move guests to and fro. */
 int lease_return(const struct guest_site *site, struct report *report)
 {
 	const struct self *self = &site->self;
 	const char *own = guest_site_volume_name(site, self->node);
 	struct stat away;
-	int result;
+	int result = 1;
 	if (stat(path_of(site->root, AWAY), &away) < 0)
 		return 0;
-	const char *how = away.st_size ? "--live" : NULL;
-	if (rehearsal_run(self, self->node, RUN_ARGV("ringctl", "undrain"), report) < 0)
+	bool drained = away.st_size > 0;
+	if (drained && rehearsal_run(self, self->node, RUN_ARGV("ringctl", "undrain"), report) < 0)
 		return 1;
 	if (age_of(site->root, UNDO) > RETURN_SECONDS)
-		result = report_error(report, own, "may still be away; to bring it back, run: ringctl home %s", own);
-	else if (rehearsal_run(self, self->node, RUN_ARGV("ringctl", "home", own, "--plan", how), report) < 0)
-		return 1;
-	else
-		result = rehearsal_run(self, self->node, RUN_ARGV("ringctl", "home", own, how), report);
-	unlink(path_of(site->root, AWAY));
+		result = report_error(report, NULL, "%s may still be away; to bring it back, run: ringctl home %s", own,
+				      own);
+	else if (drained || has_recovered(report))
+		result = bring_home(own, drained, report);
+	if (result <= 0)
+		unlink(path_of(site->root, AWAY));
 	return result;
 }
 

@@ -23,7 +23,7 @@ int lease_take(const char *root, struct report *report);
 int lease_hold(const char *root, struct report *report);
 
 /* Call this before the node is drained or crashes: the undo then undrains it, and brings its volume home. */
-int lease_leave(const char *root, bool live, struct report *report);
+int lease_leave(const char *root, bool drained, struct report *report);
 /* Does that now. 0; 1: not yet, so call it again; -1: the volume stays away. The report says why. */
 int lease_return(const struct guest_site *site, struct report *report);
 

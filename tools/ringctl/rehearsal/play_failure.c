@@ -165,17 +165,16 @@ static double start_of(struct play *play)
 	return start;
 }
 
+/* ssh fails in the same way whether the node has crashed or was not reached. Its test guest shows the difference. */
 int play_crash(struct play *play)
 {
 	const struct self *self = &play->site.self;
-	struct run r = {.argv = RUN_ARGV("ringctl", "rehearsal", "panic")};
 	double since = clock_now(), start;
-	node_run(self, play->number, &r);
-	if (r.status >= 0 && r.status != 255) /* ssh has not lost it */
-		report_error(&play->report, NULL, "it did not crash: %s", r.reason ? r.reason : "its kernel refuses");
-	run_free(&r);
-	if (play->report.errors)
-		return -1;
+	have_it(play, "panic");
+	struct heard guest = observer_heard(&play->observer, play->number);
+	if (!guest.boots && clock_now() - guest.last < 2)
+		return report_error(&play->report, NULL, "%s did not crash", self->cluster.node[play->number - 1].name);
+	report_free(&play->report);
 	struct await wait = await_begin(2 * rehearsal_limit(&self->cluster, STEP_CRASH), 0.5);
 	while (!observer_heard(&play->observer, play->number).boots)
 		if (!await_more(&wait))

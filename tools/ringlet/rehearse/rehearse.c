@@ -16,6 +16,7 @@
 #define STEP_SECONDS (72 * 3600)
 #define ASK_SECONDS 600
 #define UNDO_SECONDS 1800
+#define SPARE_SECONDS 600
 #define RENEW_SECONDS 20
 
 static const char *name_of(const struct rehearse *r, int node)
@@ -71,9 +72,28 @@ static int learn(struct json_object **answer, const struct rehearse *r, int node
 	return result;
 }
 
-static int list_guests(struct json_object **guests, const struct rehearse *r, struct report *report)
+/* A node lists its own guests for certain, and those of others only if they answer it. */
+static int list_guests(struct json_object **guests, const struct rehearse *r, int node, struct report *report)
 {
-	return learn(guests, r, 1, "ringctl guest list --json", report);
+	return learn(guests, r, node, "ringctl guest list --json", report);
+}
+
+static int learn_status(struct rehearsal_facts *facts, const struct rehearse *r, struct report *report)
+{
+	for (int i = 0; i < facts->cluster->n; i++)
+		if (learn(&facts->status[i], r, i + 1, "ringctl status --json", report) < 0)
+			return -1;
+	return 0;
+}
+
+static void facts_free(struct rehearsal_facts *facts)
+{
+	for (int i = 0; i < NODES_MAX; i++) {
+		json_object_put(facts->machine[i]);
+		json_object_put(facts->status[i]);
+	}
+	json_object_put(facts->guests);
+	json_object_put(facts->backups);
 }
 
 static bool has_backups(struct json_object *status)
@@ -90,23 +110,19 @@ int rehearse_look(struct rehearse *r, struct report *report)
 	struct rehearsal_facts *facts = &r->facts;
 	facts->cluster = r->ssh->cluster;
 	for (int i = 0; i < facts->cluster->n; i++)
-		if (learn(&facts->machine[i], r, i + 1, "ringctl rehearsal look", report) < 0 ||
-		    learn(&facts->status[i], r, i + 1, "ringctl status --json", report) < 0)
+		if (learn(&facts->machine[i], r, i + 1, "ringctl rehearsal look", report) < 0)
 			return -1;
+	if (learn_status(facts, r, report) < 0)
+		return -1;
 	if (facts->cluster->profile->backup_to && has_backups(facts->status[0]) &&
 	    learn(&facts->backups, r, 1, "ringctl backup list --json", report) < 0)
 		return -1;
-	return list_guests(&facts->guests, r, report);
+	return list_guests(&facts->guests, r, 1, report);
 }
 
 void rehearse_free(struct rehearse *r)
 {
-	for (int i = 0; i < NODES_MAX; i++) {
-		json_object_put(r->facts.machine[i]);
-		json_object_put(r->facts.status[i]);
-	}
-	json_object_put(r->facts.guests);
-	json_object_put(r->facts.backups);
+	facts_free(&r->facts);
 	rehearsal_free(&r->plan);
 	text_free(&r->image);
 }
@@ -177,24 +193,35 @@ static int place_guests(const struct rehearse *r, struct report *report)
 	return report->errors ? -1 : 0;
 }
 
-/* Minutes have passed since the plan, in which somebody may have started a guest. */
+/*
+ * Minutes have passed since the plan, in which somebody may have started a guest. And a node that has just come back
+ * is healthy before its quorum device votes, or its neighbour's IPMI is watched again.
+ */
 static int may_crash(const struct rehearse *r, int node, struct report *report)
 {
-	struct rehearsal_facts now = {.cluster = r->ssh->cluster};
+	struct await wait = await_begin(SPARE_SECONDS, 10);
 	char *why = NULL;
-	if (learn(&now.status[node - 1], r, node, "ringctl status --json", report) == 0 &&
-	    list_guests(&now.guests, r, report) == 0 && (why = rehearsal_crash_refused(&now, &r->wish, node)))
+	do {
+		struct rehearsal_facts now = {.cluster = r->ssh->cluster};
+		bool known = learn_status(&now, r, report) == 0 && list_guests(&now.guests, r, node, report) == 0;
+		char *was = why;
+		why = known ? rehearsal_crash_refused(&now, &r->wish, node) : NULL;
+		if (why && !was)
+			printf("waiting: %s\n", why);
+		fflush(stdout);
+		free(was);
+		facts_free(&now);
+	} while (why && await_more(&wait));
+	if (why)
 		report_error(report, NULL, "%s", why);
 	free(why);
-	json_object_put(now.status[node - 1]);
-	json_object_put(now.guests);
 	return report->errors ? -1 : 0;
 }
 
 static void compare_guests(const struct rehearse *r, struct rehearsal_step *step, struct report *report)
 {
 	struct json_object *now;
-	if (list_guests(&now, r, report) == 0)
+	if (list_guests(&now, r, 1, report) == 0)
 		rehearsal_judge_guests(step, r->facts.guests, now);
 	json_object_put(now);
 }
