@@ -107,16 +107,6 @@ static void refused(void **state)
 	report_free(&report);
 }
 
-static void room(void **state)
-{
-	(void)state;
-	struct guest guest = small();
-	guest.disks = 3;
-	guest.disk[1] = (struct guest_disk){.size = 1ULL << 30, .thin = true};
-	guest.disk[2] = (struct guest_disk){.size = 2ULL << 30, .thin = false};
-	assert_int_equal(guest_room(&guest), 22ULL << 30);
-}
-
 static const char plain[] = "<domain type='qemu'>\n"
 			    "  <name>web</name>\n"
 			    "  <uuid>@UUID@</uuid>\n"
@@ -420,10 +410,17 @@ static void seed(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(names),    cmocka_unit_test(addresses), cmocka_unit_test(refused),
-		cmocka_unit_test(room),	    cmocka_unit_test(domain),	 cmocka_unit_test(domain_of_what_was_wished),
-		cmocka_unit_test(firmware), cmocka_unit_test(moved),	 cmocka_unit_test(older_machines),
-		cmocka_unit_test(settings), cmocka_unit_test(key_alone), cmocka_unit_test(seed),
+		cmocka_unit_test(names),
+		cmocka_unit_test(addresses),
+		cmocka_unit_test(refused),
+		cmocka_unit_test(domain),
+		cmocka_unit_test(domain_of_what_was_wished),
+		cmocka_unit_test(firmware),
+		cmocka_unit_test(moved),
+		cmocka_unit_test(older_machines),
+		cmocka_unit_test(settings),
+		cmocka_unit_test(key_alone),
+		cmocka_unit_test(seed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

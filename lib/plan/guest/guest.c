@@ -218,14 +218,6 @@ int guest_check(const struct guest *guest, struct report *report)
 	return report->errors == before ? 0 : -1;
 }
 
-uint64_t guest_room(const struct guest *guest)
-{
-	uint64_t room = 0;
-	for (unsigned i = 0; i < guest->disks; i++)
-		room += guest->disk[i].thin ? 0 : guest->disk[i].size;
-	return room;
-}
-
 /* The version behind the last dash: "pc-q35-10.0". */
 static unsigned version_of(const char *machine)
 {

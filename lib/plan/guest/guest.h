@@ -136,9 +136,6 @@ int guest_check_sizes(const struct guest *guest, struct report *report);
 /* Checks all that can be checked without a machine. 0; -1: see the report. */
 int guest_check(const struct guest *guest, struct report *report);
 
-/* The room that its disks take at once, in bytes; thin disks take none. */
-uint64_t guest_room(const struct guest *guest);
-
 /* The libvirt definition. folder: where the guest's files will be. */
 void guest_domain(struct text *xml, const struct guest *guest, const char *folder);
 

@@ -37,7 +37,7 @@ static const char help[] = "usage: ringctl restore GUEST [--at TIME] [--as NAME]
 			   "  --volume rK  put it on this volume; default: the one that it was on\n"
 			   "  --partial    keep what can be read of a damaged backup, switched off\n"
 			   "  --replace    when all is read, shut the guest down, put the backup in its\n"
-			   "               place, and start it again; its present disks are deleted\n"
+			   "               place, and start it if it ran; its present disks are deleted\n"
 			   "  --all        bring back every guest that has a backup and does not exist,\n"
 			   "               unless a person has removed it; names all that it leaves out\n\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
