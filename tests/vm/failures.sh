@@ -36,9 +36,10 @@ killed() {
 
 hung() {
 	mark "node1 hangs"
+	off_at_a_reset node1
 	hang node1
 	taken_over
-	hang_ends node1
+	is_off node1 || fail "its watchdog has not reset node1"
 	node1_returns
 }
 
@@ -54,11 +55,16 @@ button() {
 	node1_returns
 }
 
+# It resets itself, and may be back before the others have finished waiting for that. Then r1 stays at home.
 corosync_killed() {
 	mark "node1's corosync is killed"
 	in_a_moment node1 'pkill -KILL -x corosync'
-	taken_over
-	node1_returns
+	r1_guests_restart
+	pause 2
+	where_time_goes node2 node3
+	judge guest1 "$failover"
+	forget_logins node1
+	mend
 }
 
 # Only the controller, on the node with r1's copy: Pacemaker starts it anew, and knows no promotion scores of that node. What it has
@@ -404,8 +410,11 @@ return_rule() { # manual|auto
 returned() {
 	return_rule auto
 	mark "node1's kernel panics, with return = auto"
+	off_at_a_reset node1
 	panic node1
 	taken_over
+	is_off node1 || fail "node1 was not reset"
+	start_node node1
 	until_true 900 "all three are healthy again" all_healthy
 	mark "r1 goes home by itself"
 	until_true 1500 "r1 is at home" is_at r1 node1

@@ -236,7 +236,8 @@ hang() {
 	pause 2
 	chrt --all-tasks --idle --pid 0 "${process[$1]}"
 }
-hang_ends() { chrt --all-tasks --other --pid 0 "${process[$1]}"; }
+# A server's firmware takes minutes. This machine would be back before its volumes are taken over.
+off_at_a_reset() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp set-action --arguments '{"reboot": "shutdown"}'; }
 freeze() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp stop; }
 thaw() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp cont; }
 press_button() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp system_powerdown; }
