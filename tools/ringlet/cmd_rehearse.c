@@ -33,8 +33,6 @@ static const char help[] =
 	"exit status: 0 passed; 1 refused, and nothing has changed; 2 wrong usage; 3 a step failed, or a node did\n"
 	"not answer.\n";
 
-#define IMAGE_BYTES (1U << 20)
-
 struct options {
 	const char *profile, *ssh_config, *only, *output;
 	bool plan, json;
@@ -60,8 +58,8 @@ static int read_image(struct text *image, struct report *report)
 	const char *path =
 		access(beside, F_OK) == 0 ? beside : own_file("build/guest.raw", "/usr/share/ringlet/guest.raw");
 	int result = 0;
-	image->s = load_file(path, &image->length, IMAGE_BYTES, &result, report);
-	if (!image->s || image->length != IMAGE_BYTES)
+	image->s = load_file(path, &image->length, REHEARSAL_IMAGE_BYTES, &result, report);
+	if (!image->s || image->length != REHEARSAL_IMAGE_BYTES)
 		result = report_error(report, path, "is to be the test guest; to build it, run: make guest");
 	free(beside);
 	free(folder);

@@ -17,6 +17,8 @@
  */
 #define REHEARSAL_NETWORK 0xc6336400U /* 198.51.100.0/24 */
 
+#define REHEARSAL_IMAGE_BYTES (1U << 20) /* of a test guest */
+
 /* The admin PC touches the lease on each node. A node whose lease is older than this undoes the rehearsal. */
 #define REHEARSAL_FOLDER "/var/lib/ringlet/rehearsal"
 #define REHEARSAL_LEASE REHEARSAL_FOLDER "/lease"

@@ -12,12 +12,12 @@
 #include "plan/rehearsal/rehearsal.h"
 #include "play.h"
 #include "ringctl/guest/guest_ask.h"
+#include "ringctl/guest/guest_read.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 
 #define SECTOR 512
-#define IMAGE_BYTES (1 << 20)
 #define BOOT_SECONDS 300
 
 #define GUEST(play, ...)                                                                                               \
@@ -26,7 +26,7 @@
 
 int play_place(struct play *play)
 {
-	static char image[IMAGE_BYTES];
+	static char image[REHEARSAL_IMAGE_BYTES];
 	const struct guest_site *site = &play->site;
 	const char *volume = guest_site_volume_name(site, site->self.node);
 	char name[32], address[IPV4_TEXT], mac[18];
@@ -91,14 +91,13 @@ static bool copy_has(const struct play *play, const char *element)
 /* The copy gets at most half of the memory that is free. */
 static int limit_memory(struct play *play)
 {
-	struct guest_needs needs;
+	struct guest_facts facts;
 	char *info = read_file("/proc/meminfo", NULL, 1 << 16), *at = info ? strstr(info, "MemAvailable:") : NULL;
-	char *xml = guest_site_domain(&play->site, play->number, REHEARSAL_COPY), size[24];
+	char size[24];
 	unsigned long long mib = at ? strtoull(strchr(at, ':') + 1, NULL, 10) / 2048 : 0;
-	guest_ask_read_needs(&needs, xml ? xml : "");
-	bool fits = needs.memory >> 20 <= mib;
-	guest_needs_free(&needs);
-	free(xml);
+	guest_site_facts(&facts, &play->site, play->number, REHEARSAL_COPY);
+	bool fits = facts.memory >> 20 <= mib;
+	guest_facts_free(&facts);
 	free(info);
 	snprintf(size, sizeof size, "%lluM", mib);
 	return fits ? 0 : GUEST(play, "set", REHEARSAL_COPY, "--memory", size);

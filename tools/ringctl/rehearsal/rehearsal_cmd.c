@@ -13,6 +13,7 @@
 #include "play.h"
 #include "ringctl/commands.h"
 #include "sys/await.h"
+#include "sys/probe_machine.h"
 
 #define START_SECONDS 600 /* for the test guests */
 #define WRITE_SECONDS 60
@@ -21,14 +22,12 @@ static const char help[] = "usage: ringctl rehearsal WORD... [--root FOLDER]\n\n
 			   "Carries out a part of 'ringlet rehearse', which you run on the admin PC.\n\n"
 			   "  --root FOLDER  use a captured tree instead of this machine\n";
 
-/* The rest of the first line that has the key. */
-static void put_line(struct play *play, const char *name, const char *file, const char *key)
+static void put_processor(struct play *play, const char *name, const char *key)
 {
-	char *text = read_file(file, NULL, 4 << 20), *at = text ? strstr(text, key) : NULL;
-	at = at ? at + strlen(key) : NULL;
+	char *text = read_file("/proc/cpuinfo", NULL, 4 << 20), *at = text ? strstr(text, key) : NULL;
 	if (at)
 		at[trimmed_length(at, strcspn(at, "\n"))] = '\0';
-	json_put_string(play->figures, name, at && *at ? at : NULL);
+	json_put_string(play->figures, name, at && strlen(at) > strlen(key) ? at + strlen(key) : NULL);
 	free(text);
 }
 
@@ -36,15 +35,18 @@ static int look(struct play *play)
 {
 	struct sysinfo info = {0};
 	struct utsname system = {0};
+	struct machine_facts machine;
 	sysinfo(&info);
 	uname(&system);
+	probe_machine(play->site.root, &machine);
 	json_put_bool(play->figures, "busy", lease_is_taken(play->site.root));
 	json_put_number(play->figures, "time", time(NULL));
-	put_line(play, "vendor", "/sys/class/dmi/id/sys_vendor", "");
-	put_line(play, "model", "/sys/class/dmi/id/product_name", "");
-	put_line(play, "serial", "/sys/class/dmi/id/product_serial", "");
-	put_line(play, "processor", "/proc/cpuinfo", "model name\t: ");
-	put_line(play, "processor_vendor", "/proc/cpuinfo", "vendor_id\t: ");
+	const char *const dmi[][2] = {
+		{"vendor", machine.vendor}, {"model", machine.product}, {"serial", machine.serial}};
+	for (int i = 0; i < 3; i++)
+		json_put_string(play->figures, dmi[i][0], serial_is_placeholder(dmi[i][1]) ? NULL : dmi[i][1]);
+	put_processor(play, "processor", "model name\t: ");
+	put_processor(play, "processor_vendor", "vendor_id\t: ");
 	json_put_number(play->figures, "cpus", get_nprocs());
 	json_put_number(play->figures, "memory", (int64_t)info.totalram * info.mem_unit);
 	json_put_string(play->figures, "kernel", system.release);
