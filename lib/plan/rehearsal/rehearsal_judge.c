@@ -144,8 +144,8 @@ static char *passed_text(const struct rehearsal *plan, const struct rehearsal_st
 		return xasprintf("longest pause %.1f s, slowest write %.1f s; no restart", longest(f, "away", 0),
 				 longest(f, "waited", 0));
 	case STEP_CRASH:
-		return xasprintf("its guest was back after %.1f s, and lost no write; others paused for up to %.1f s; "
-				 "the node was reset and booted after %.0f s",
+		return xasprintf("its test guest was back after %.1f s, and lost no write; the others paused for up to "
+				 "%.1f s; the node was reset, and its kernel started after %.0f s",
 				 rehearsal_figure(rehearsal_item(f, "guests", (size_t)step->number - 1), "away"),
 				 longest(f, NULL, step->number), rehearsal_figure(f, "reset"));
 	default:

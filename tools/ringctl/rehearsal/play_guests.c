@@ -167,8 +167,8 @@ static void judge_guests(struct play *play, const struct guest_host *host, char 
 		free(clause);
 		free(xml);
 	}
-	text_add(&said, "CPU and networks fit; guests would take %s of %s", size_format(host->carried + beside, sum),
-		 size_format(guest_host_room(host), room));
+	text_add(&said, "CPU and networks fit; guests would take %s of its %s of memory",
+		 size_format(host->carried + beside, sum), size_format(guest_host_room(host), room));
 	json_put_string(play->figures, "said", said.s);
 	text_free(&said);
 }

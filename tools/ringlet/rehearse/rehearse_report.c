@@ -86,29 +86,37 @@ static void add_word(struct text *text, const char *before, const char *word)
 		text_add(text, "%s%s", text->length ? before : "", word);
 }
 
-static char *hardware(struct json_object *node)
+enum { MACHINE, PROCESSOR, DISKS, FENCING, PARTS };
+
+static void hardware(struct text part[PARTS], struct json_object *node)
 {
-	struct text text = TEXT_NULL;
 	struct json_object *disk, *fencing = json_member(node, "fencing", json_type_object);
+	const char *by = json_string(fencing, "by");
 	char size[SIZE_TEXT];
-	add_word(&text, "", json_string(node, "vendor"));
-	add_word(&text, " ", json_string(node, "model"));
-	add_word(&text, ", serial ", json_string(node, "serial"));
-	add_word(&text, "; ", json_string(node, "processor"));
-	text_add(&text, "%sCPUs: %.0f; memory: %s; %s of", text.length ? "; " : "", rehearsal_figure(node, "cpus"),
-		 size_format((uint64_t)rehearsal_figure(node, "memory"), size), json_string(node, "level"));
+	add_word(&part[MACHINE], "", json_string(node, "vendor"));
+	add_word(&part[MACHINE], " ", json_string(node, "model"));
+	add_word(&part[MACHINE], ", serial ", json_string(node, "serial"));
+	text_add(&part[MACHINE], "%sLinux %s", part[MACHINE].length ? ", " : "", json_string(node, "kernel"));
+	text_add(&part[PROCESSOR], "%s of memory, %.0f threads",
+		 size_format((uint64_t)rehearsal_figure(node, "memory"), size), rehearsal_figure(node, "cpus"));
+	add_word(&part[PROCESSOR], " of ", json_string(node, "processor"));
+	text_add(&part[DISKS], "%s of", json_string(node, "level"));
 	for (size_t i = 0, first = 0; (disk = rehearsal_item(node, "disks", i)); i++) {
 		if (are_alike(disk, rehearsal_item(node, "disks", i + 1)))
 			continue;
-		text_add(&text, "%s %zu x %s", first ? "," : "", i + 1 - first,
+		text_add(&part[DISKS], "%s %zu x %s", first ? "," : "", i + 1 - first,
 			 size_format((uint64_t)rehearsal_figure(disk, "size"), size));
-		add_word(&text, " ", json_string(disk, "model"));
+		add_word(&part[DISKS], " ", json_string(disk, "model"));
 		first = i + 1;
 	}
-	add_word(&text, "; fencing: ", json_string(fencing, "by"));
-	add_word(&text, ", ", strstr(json_string(fencing, "by"), "watchdog") ? json_string(fencing, "watchdog") : "");
-	add_word(&text, "; Linux ", json_string(node, "kernel"));
-	return text_take(&text);
+	text_add(&part[FENCING], "%s", by);
+	add_word(&part[FENCING], ", ", strstr(by, "watchdog") ? json_string(fencing, "watchdog") : "");
+}
+
+static void hardware_free(struct text part[PARTS])
+{
+	for (int i = 0; i < PARTS; i++)
+		text_free(&part[i]);
 }
 
 /* --- text ---------------------------------------------------------------------------------- */
@@ -134,8 +142,14 @@ char *rehearse_text(struct json_object *report)
 	struct json_object *one;
 	char *words = when(report);
 	text_add(&text, "Rehearsal of the cluster %s\n%s\n\n", json_string(report, "cluster"), words);
-	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++)
-		add_entry(&text, json_string(one, "name"), words = hardware(one));
+	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++) {
+		struct text part[PARTS] = {TEXT_NULL};
+		hardware(part, one);
+		words = xasprintf("%s; %s; %s; fencing: %s", part[MACHINE].s, part[PROCESSOR].s, part[DISKS].s,
+				  part[FENCING].s);
+		add_entry(&text, json_string(one, "name"), words);
+		hardware_free(part);
+	}
 	text_add(&text, "\n");
 	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++) {
 		const char *seen = json_string(one, "text");
@@ -151,17 +165,28 @@ char *rehearse_text(struct json_object *report)
 
 static const char style[] =
 	"<style>\n"
-	"@page { size: auto; margin: 14mm }\n"
-	"body { font: 10pt/1.25 Helvetica, Arial, sans-serif; color: #111; max-width: 185mm; margin: 2em auto }\n"
-	"@media print { body { margin: 0; max-width: none; font-size: 8pt } }\n"
-	"h1 { font-size: 1.9em; margin: 0 } h2 { font-size: 1.15em; margin: 1.2em 0 .3em } p { margin: .3em 0 }\n"
-	"table { border-collapse: collapse; width: 100% } tr { break-inside: avoid }\n"
-	"td, th { border-top: 1px solid #ccc; padding: .15em .8em .15em 0; text-align: left; vertical-align: top }\n"
-	"th { white-space: nowrap; color: #666 } td { overflow-wrap: anywhere } td:not(:last-child) { width: 32% }\n"
-	".passed { color: #17692d } .failed { color: #b3261e }\n"
+	"@page { size: auto; margin: 12mm 14mm }\n"
+	"body { font: 10pt/1.25 Helvetica, Arial, sans-serif; color: #111; max-width: 76em; margin: 2em auto; "
+	"padding: 0 1em }\n"
+	"@media print { body { margin: 0; padding: 0; max-width: none; font-size: 7.5pt } }\n"
+	"h1 { font-size: 1.9em; margin: 0 } p { margin: .3em 0 }\n"
+	"table { border-collapse: collapse; width: 100%; margin: 1.2em 0 } tr { break-inside: avoid }\n"
+	"td, th { border-bottom: 1px solid #ccc; padding: .2em 1em .2em 0; text-align: left; vertical-align: top }\n"
+	"thead th { border-bottom: 2px solid } th { white-space: nowrap } td { overflow-wrap: anywhere }\n"
+	".steps td:first-child { width: 22em } .steps th, .note, .sign { color: #555 } .steps thead th { color: "
+	"inherit }\n"
+	".steps .passed, p.passed { color: #17692d } .steps .failed, .failed + td, p.failed { color: #b3261e }\n"
 	".verdict { font-size: 1.25em; font-weight: bold; border: 2px solid; padding: .4em .7em; margin: .8em 0 }\n"
-	".sign { margin-top: 3.5em; border-top: 1px solid; width: 50%; color: #666 }\n"
+	".verdict::first-letter { text-transform: uppercase }\n"
+	".sign { display: flex; gap: 3em; margin-top: 4em } .sign span { flex: 1; border-top: 1px solid }\n"
 	"</style>\n";
+
+static const char foot[] =
+	"<p class=\"note\">A mirror is a volume with its two replicas. Pauses and writes are those of a small test "
+	"guest on "
+	"each volume. It starts at once; after a crash, real guests also need their time to boot.</p>\n"
+	"<p class=\"sign\"><span>Carried out by: name and signature</span><span>Accepted by: name, date and "
+	"signature</span></p>\n</html>\n";
 
 /* Each % of the pattern stands for the next word, which stays text. */
 static void add_html(struct text *text, const char *pattern, ...)
@@ -189,13 +214,19 @@ char *rehearse_html(struct json_object *report)
 	text_add(&text, "%s", style);
 	add_html(&text, "<h1>Rehearsal of the cluster %</h1>\n<p>%</p>\n<p class=\"verdict %\">%: %</p>\n", cluster,
 		 words, outcome, outcome, json_string(report, "summary"));
-	text_add(&text, "<h2>Servers</h2>\n<table>\n");
-	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++)
-		add_html(&text, "<tr><th>%<td>%\n", json_string(one, "name"), words = hardware(one));
-	text_add(&text, "</table>\n<h2>Steps</h2>\n<table>\n");
+	text_add(&text, "<table>\n<thead><tr><th>Node<th>Machine<th>Memory and processor<th>Disks<th>Fencing<tbody>\n");
+	for (size_t i = 0; (one = rehearsal_item(report, "nodes", i)); i++) {
+		struct text part[PARTS] = {TEXT_NULL};
+		hardware(part, one);
+		add_html(&text, "<tr><th>%<td>%<td>%<td>%<td>%\n", json_string(one, "name"), part[MACHINE].s,
+			 part[PROCESSOR].s, part[DISKS].s, part[FENCING].s);
+		hardware_free(part);
+	}
+	text_add(&text, "</table>\n<table class=\"steps\">\n<thead><tr><th>Step<th>Outcome<th>What was seen<tbody>\n");
 	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++)
-		add_html(&text, "<tr><th class=\"%\">%<td>%<td>%\n", json_string(one, "outcome"),
-			 json_string(one, "outcome"), json_string(one, "title"), json_string(one, "text"));
-	text_add(&text, "</table>\n<p class=\"sign\">Name and signature</p>\n</html>\n");
+		add_html(&text, "<tr><td>%<th class=\"%\">%<td>%\n", json_string(one, "title"),
+			 json_string(one, "outcome"), json_string(one, "outcome"), json_string(one, "text"));
+	text_add(&text, "</table>\n%s", foot);
+	free(words);
 	return text_take(&text);
 }
