@@ -56,6 +56,17 @@ static void only_utf8(char *s)
 	}
 }
 
+bool json_true(struct json_object *object, const char *key)
+{
+	return json_object_get_boolean(json_member(object, key, json_type_boolean));
+}
+
+struct json_object *json_item(struct json_object *object, const char *list, size_t i)
+{
+	struct json_object *all = json_member(object, list, json_type_array);
+	return all ? json_object_array_get_idx(all, i) : NULL;
+}
+
 char *json_text(struct json_object *object)
 {
 	char *text = xasprintf("%s\n", json_object_to_json_string_ext(object, JSON_C_TO_STRING_PRETTY |

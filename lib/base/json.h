@@ -19,6 +19,10 @@ struct json_object *json_member(struct json_object *object, const char *key, enu
 
 /* The value of a string; "" if there is none. */
 const char *json_string(struct json_object *object, const char *key);
+/* false unless the member is true. */
+bool json_true(struct json_object *object, const char *key);
+/* Item i of the member that is a list; NULL: there is none. */
+struct json_object *json_item(struct json_object *object, const char *list, size_t i);
 
 /* The object as indented text with a newline at its end, to be freed. Frees the object. */
 char *json_text(struct json_object *object);

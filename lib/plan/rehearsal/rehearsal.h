@@ -80,8 +80,6 @@ struct rehearsal {
 	int count;
 };
 
-/* The elements of an object's list. NULL: there are no more. */
-struct json_object *rehearsal_item(struct json_object *object, const char *list, size_t i);
 /* A member that is a number. 0: there is none. */
 double rehearsal_figure(struct json_object *object, const char *key);
 

@@ -56,7 +56,7 @@ static double pause_of(struct json_object *guest)
 /* False: the step has failed. In a crash, guests on other nodes wait for the dead node's replica. */
 static bool judge_guest(const struct cluster *cluster, struct rehearsal_step *step, int volume)
 {
-	struct json_object *guest = rehearsal_item(step->figures, "guests", (size_t)volume - 1);
+	struct json_object *guest = json_item(step->figures, "guests", (size_t)volume - 1);
 	double limit = rehearsal_limit(cluster, step->kind), lost = rehearsal_figure(guest, "lost");
 	int boots = (int)rehearsal_figure(guest, "boots"), wanted = step->kind == STEP_CRASH && step->number == volume;
 	char *flaw = NULL;
@@ -80,7 +80,7 @@ static double longest(struct json_object *figures, const char *key, int except)
 {
 	struct json_object *guest;
 	double most = 0;
-	for (int i = 0; (guest = rehearsal_item(figures, "guests", (size_t)i)); i++)
+	for (int i = 0; (guest = json_item(figures, "guests", (size_t)i)); i++)
 		if (i + 1 != except)
 			most = fmax(most, key ? rehearsal_figure(guest, key) : pause_of(guest));
 	return most;
@@ -146,7 +146,7 @@ static char *passed_text(const struct rehearsal *plan, const struct rehearsal_st
 	case STEP_CRASH:
 		return xasprintf("its test guest was back after %.1f s, and lost no write; the others paused for up to "
 				 "%.1f s; the node was reset, and its kernel started after %.0f s",
-				 rehearsal_figure(rehearsal_item(f, "guests", (size_t)step->number - 1), "away"),
+				 rehearsal_figure(json_item(f, "guests", (size_t)step->number - 1), "away"),
 				 longest(f, NULL, step->number), rehearsal_figure(f, "reset"));
 	default:
 		return xstrdup(json_string(f, "said"));
@@ -181,7 +181,7 @@ void rehearsal_judge(struct rehearsal *plan, struct rehearsal_step *step, struct
 static struct json_object *guest_named(struct json_object *list, const char *name)
 {
 	struct json_object *guest;
-	for (size_t i = 0; (guest = rehearsal_item(list, "guests", i)); i++)
+	for (size_t i = 0; (guest = json_item(list, "guests", i)); i++)
 		if (strcmp(json_string(guest, "name"), name) == 0)
 			break;
 	return guest;
@@ -192,7 +192,7 @@ void rehearsal_judge_guests(struct rehearsal_step *step, struct json_object *bef
 {
 	struct json_object *was;
 	int running = 0;
-	for (size_t i = 0; (was = rehearsal_item(before, "guests", i)); i++) {
+	for (size_t i = 0; (was = json_item(before, "guests", i)); i++) {
 		const char *name = json_string(was, "name"), *node = json_string(was, "node");
 		struct json_object *is = guest_named(now, name);
 		if (strcmp(json_string(was, "state"), "running") != 0)

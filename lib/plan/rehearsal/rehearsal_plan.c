@@ -13,21 +13,10 @@
 
 #define NIGHT (12 * 3600) /* seconds before the newest backup that count as the same night */
 
-struct json_object *rehearsal_item(struct json_object *object, const char *list, size_t i)
-{
-	struct json_object *all = json_member(object, list, json_type_array);
-	return all ? json_object_array_get_idx(all, i) : NULL;
-}
-
 double rehearsal_figure(struct json_object *object, const char *key)
 {
 	struct json_object *whole = json_member(object, key, json_type_int);
 	return json_object_get_double(whole ? whole : json_member(object, key, json_type_double));
-}
-
-static bool is_true(struct json_object *object, const char *key)
-{
-	return json_object_get_boolean(json_member(object, key, json_type_boolean));
 }
 
 static const char *name_of(const struct cluster *cluster, int node)
@@ -40,7 +29,7 @@ static const char *name_of(const struct cluster *cluster, int node)
 const char *rehearsal_complaint(struct json_object *status)
 {
 	struct json_object *one;
-	for (size_t i = 0; (one = rehearsal_item(status, "complaints", i)); i++) {
+	for (size_t i = 0; (one = json_item(status, "complaints", i)); i++) {
 		const char *text = json_object_get_string(one);
 		if (!health_allows_work(text) && !starts_with(text, HEALTH_CERTIFICATE))
 			return text;
@@ -51,16 +40,16 @@ const char *rehearsal_complaint(struct json_object *status)
 /* Every volume has to be at home, so that a node can undo a rehearsal without knowing how far it came. */
 static void refuse_node(const struct rehearsal_facts *facts, int node, struct report *report)
 {
-	struct json_object *status = facts->status[node - 1], *complaint = rehearsal_item(status, "complaints", 0);
+	struct json_object *status = facts->status[node - 1], *complaint = json_item(status, "complaints", 0);
 	const char *name = name_of(facts->cluster, node), *own = facts->cluster->volume[node - 1].name;
-	if (is_true(facts->machine[node - 1], "busy"))
+	if (json_true(facts->machine[node - 1], "busy"))
 		report_error(report, name, "another rehearsal is running, or is being undone; try again in 5 minutes");
-	else if (!is_true(status, "healthy"))
+	else if (!json_true(status, "healthy"))
 		report_error(report, name, "is not healthy: %s",
 			     complaint ? json_object_get_string(complaint) : "'ringctl status' does not say why");
-	else if (is_true(rehearsal_item(status, "nodes", (size_t)node - 1), "drained"))
+	else if (json_true(json_item(status, "nodes", (size_t)node - 1), "drained"))
 		report_error(report, name, "is drained; first run: ringctl undrain %s", name);
-	else if (strcmp(json_string(rehearsal_item(status, "volumes", MINOR_OWN), "on"), name) != 0)
+	else if (strcmp(json_string(json_item(status, "volumes", MINOR_OWN), "on"), name) != 0)
 		report_error(report, name, "%s is not at home; first run: ringctl home %s", own, own);
 }
 
@@ -72,7 +61,7 @@ int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report)
 	struct json_object *guest;
 	for (int node = 1; node <= facts->cluster->n; node++)
 		refuse_node(facts, node, report);
-	for (size_t i = 0; report->errors == errors && (guest = rehearsal_item(facts->guests, "guests", i)); i++)
+	for (size_t i = 0; report->errors == errors && (guest = json_item(facts->guests, "guests", i)); i++)
 		if (starts_with(json_string(guest, "name"), GUEST_REHEARSAL))
 			report_error(report, json_string(guest, "name"),
 				     "a rehearsal deletes all guests whose names begin with " GUEST_REHEARSAL
@@ -94,7 +83,7 @@ char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node)
 {
 	struct text names = TEXT_NULL;
 	struct json_object *guest;
-	for (size_t i = 0; (guest = rehearsal_item(facts->guests, "guests", i)); i++)
+	for (size_t i = 0; (guest = json_item(facts->guests, "guests", i)); i++)
 		if (runs_on(guest, name_of(facts->cluster, node)))
 			text_add(&names, "%s%s", names.length ? ", " : "", json_string(guest, "name"));
 	return text_take(&names);
@@ -103,7 +92,7 @@ char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node)
 static bool is_spare(struct json_object *can_lose, const char *node)
 {
 	struct json_object *name;
-	for (size_t i = 0; (name = rehearsal_item(can_lose, "nodes", i)); i++)
+	for (size_t i = 0; (name = json_item(can_lose, "nodes", i)); i++)
 		if (strcmp(json_object_get_string(name), node) == 0)
 			return true;
 	return false;
@@ -120,8 +109,8 @@ char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct 
 			return xasprintf("the cluster cannot lose %s now; %s says that it can lose %s", name,
 					 name_of(facts->cluster, i + 1), json_string(can_lose, "text"));
 	}
-	for (size_t i = 0; (item = rehearsal_item(facts->guests, "guests", i)); i++) {
-		if (runs_on(item, name) && !is_true(item, "autostart"))
+	for (size_t i = 0; (item = json_item(facts->guests, "guests", i)); i++) {
+		if (runs_on(item, name) && !json_true(item, "autostart"))
 			return xasprintf("guest %s has no autostart, and would stay off after a crash; stop it first",
 					 json_string(item, "name"));
 		if (runs_on(item, name) && !(wish->typed & 1U << (node - 1)))
@@ -161,12 +150,12 @@ static struct json_object *pick_backup(struct json_object *backups)
 {
 	struct json_object *one, *best = NULL;
 	double newest = 0;
-	for (size_t i = 0; (one = rehearsal_item(backups, "backups", i)); i++)
+	for (size_t i = 0; (one = json_item(backups, "backups", i)); i++)
 		if (rehearsal_figure(one, "time") > newest)
 			newest = rehearsal_figure(one, "time");
-	for (size_t i = 0; (one = rehearsal_item(backups, "backups", i)); i++) {
+	for (size_t i = 0; (one = json_item(backups, "backups", i)); i++) {
 		const char *guest = json_string(one, "guest");
-		bool its_last = strcmp(guest, json_string(rehearsal_item(backups, "backups", i + 1), "guest")) != 0;
+		bool its_last = strcmp(guest, json_string(json_item(backups, "backups", i + 1), "guest")) != 0;
 		if (its_last && !guest_name_wrong(guest) && rehearsal_figure(one, "time") >= newest - NIGHT &&
 		    (!best || rehearsal_figure(one, "size") < rehearsal_figure(best, "size")))
 			best = one;

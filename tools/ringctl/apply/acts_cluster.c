@@ -209,7 +209,7 @@ static void send_at_once(struct json_object *nodes, struct outcome *outcomes)
 int act_on(struct json_object *act, struct report *report)
 {
 	struct json_object *nodes = json_member(act, "nodes", json_type_array);
-	bool at_once = json_object_get_boolean(json_member(act, "at_once", json_type_boolean));
+	bool at_once = json_true(act, "at_once");
 	size_t size = NODES_MAX * sizeof(struct outcome);
 	struct outcome *outcomes = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	int result = 0;

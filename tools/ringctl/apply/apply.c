@@ -243,7 +243,7 @@ static int run_once(const char *const *argv, struct json_object *act, struct rep
 			.seconds = COMMAND_SECONDS};
 	run(&r);
 	bool good = r.status == json_object_get_int(json_member(act, "status", json_type_int)) ||
-		    json_object_get_boolean(json_member(act, "may_fail", json_type_boolean));
+		    json_true(act, "may_fail");
 	if (!good && r.status == 0)
 		report_error(report, NULL, "%s", *why ? why : "a command has succeeded that should not");
 	else if (!good)

@@ -238,7 +238,7 @@ static int check_end(struct intake *intake, const struct piece *piece, const cha
 	for (char *line; result == 0 && (line = strsep(&rest, "\n"));) {
 		struct json_object *range = strchr(line, '{') ? json_tokener_parse(strchr(line, '{')) : NULL;
 		if (json_member(range, "offset", json_type_int) && !number_of(range, "depth") &&
-		    json_object_get_boolean(json_member(range, "data", json_type_boolean)) &&
+		    json_true(range, "data") &&
 		    (uint64_t)number_of(range, "offset") + (uint64_t)number_of(range, "length") > piece->size)
 			result = refuse(intake, piece, "is a %s image, but cut off" AGAIN, formats[piece->kind].name);
 		json_object_put(range);

@@ -17,11 +17,6 @@
 #define HEALTHY_SECONDS 3600
 #define LOOK_SECONDS 2
 
-static bool is_true(struct json_object *object, const char *key)
-{
-	return json_object_get_boolean(json_member(object, key, json_type_boolean));
-}
-
 /* What each node has said during this run of the program. */
 static struct heard {
 	bool begun;		       /* nodes_ready() has heard it */
@@ -62,7 +57,7 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 		else if (!first)
 			first = text;
 	}
-	state->healthy = is_true(status, "healthy") ||
+	state->healthy = json_true(status, "healthy") ||
 			 ((node->backups || node->alarms || node->certificate || node->lasting) && !first);
 	state->complaint = xstrdup(first ? first : "");
 }

@@ -17,7 +17,7 @@ struct node_kernel node_kernel_ask(const struct node_ssh *ssh, int node)
 	struct json_object *said = json_tokener_parse(r.output ? r.output : "");
 	struct node_kernel kernel = {
 		.older = r.status == EXIT_USAGE,
-		.by_trial = json_object_get_boolean(json_member(said, "by_trial", json_type_boolean)),
+		.by_trial = json_true(said, "by_trial"),
 	};
 	for (enum kernel_state state = KERNEL_UNKNOWN; state <= KERNEL_SKIPPED; state++)
 		if (strcmp(json_string(said, "state"), kernel_state_name(state)) == 0)

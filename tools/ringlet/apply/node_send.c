@@ -40,8 +40,8 @@ int node_send(const struct node_ssh *ssh, const struct node_send *send, char **w
 			.seconds = send->seconds ? send->seconds : LONGEST};
 	node_ssh_run(ssh, send->node, line, &r);
 	struct json_object *answer = json_tokener_parse(r.output);
-	bool done = r.status == 0 && json_object_get_boolean(json_member(answer, "done", json_type_boolean)) &&
-		    (!send->files || take_files(send->files, answer) == 0);
+	bool done =
+		r.status == 0 && json_true(answer, "done") && (!send->files || take_files(send->files, answer) == 0);
 	bool away = r.status < 0 || r.status == NODE_SSH_AWAY;
 	*why = done ? NULL : away ? node_ssh_why(&r) : why_not(&r, answer);
 	json_object_put(answer);

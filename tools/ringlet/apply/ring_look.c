@@ -56,16 +56,10 @@ static int ask_kernel(struct apply_ring_node *facts, const struct node_ssh *ssh,
 /* --- ringctl status ---------------------------------------------------------------------------------- */
 
 /* NULL: the list has no more. */
-static struct json_object *item(struct json_object *status, const char *list, size_t i)
-{
-	struct json_object *all = json_member(status, list, json_type_array);
-	return all ? json_object_array_get_idx(all, i) : NULL;
-}
-
 static bool is_expected(struct json_object *status, const char *complaint)
 {
 	struct json_object *other;
-	for (size_t i = 0; (other = item(status, "ring_complaints", i)); i++)
+	for (size_t i = 0; (other = json_item(status, "ring_complaints", i)); i++)
 		if (strcmp(json_object_get_string(other), complaint) == 0)
 			return true;
 	return health_allows_work(complaint) || starts_with(complaint, HEALTH_CERTIFICATE);
@@ -76,10 +70,10 @@ static void take_status(struct apply_ring *ring, struct apply_ring_node *node, s
 	struct json_object *o;
 	if (!json_member(status, "healthy", json_type_boolean))
 		node->complaint = xstrdup("'ringctl status' does not say how it is");
-	for (size_t i = 0; !node->complaint && (o = item(status, "complaints", i)); i++)
+	for (size_t i = 0; !node->complaint && (o = json_item(status, "complaints", i)); i++)
 		if (!is_expected(status, json_object_get_string(o)))
 			node->complaint = xstrdup(json_object_get_string(o));
-	for (size_t i = 0; (o = item(status, "cables", i)); i++) {
+	for (size_t i = 0; (o = json_item(status, "cables", i)); i++) {
 		int mbit = json_object_get_int(json_member(o, "mbit", json_type_int));
 		if (mbit > 0 && (!ring->mbit || (unsigned)mbit < ring->mbit))
 			ring->mbit = (unsigned)mbit;
@@ -89,10 +83,10 @@ static void take_status(struct apply_ring *ring, struct apply_ring_node *node, s
 /* What only a node of the large ring knows. */
 static void take_last(struct apply_ring *ring, struct json_object *status)
 {
-	struct json_object *o = item(status, "nodes", (size_t)ring->small->n);
+	struct json_object *o = json_item(status, "nodes", (size_t)ring->small->n);
 	struct text guests = TEXT_NULL;
-	ring->last_answers = json_object_get_boolean(json_member(o, "ring_reachable", json_type_boolean));
-	for (size_t i = 0; (o = item(status, "guests", i)); i++)
+	ring->last_answers = json_true(o, "ring_reachable");
+	for (size_t i = 0; (o = json_item(status, "guests", i)); i++)
 		if (strcmp(json_string(o, "volume"), ring->newest->name) == 0)
 			text_add(&guests, "%s%s", guests.s ? ", " : "", json_string(o, "name"));
 	ring->guests = guests.s;

@@ -123,9 +123,9 @@ int demo_saved_open(struct demo *demo, struct report *report)
 	if (!record)
 		return 1;
 	vm_firmware_named(json_string(record, "firmware"), &wish.firmware);
-	demo->kvm = json_object_get_boolean(json_member(record, "kvm", json_type_boolean));
-	demo->has_guests = json_object_get_boolean(json_member(record, "guests", json_type_boolean));
-	demo->has_debian = json_object_get_boolean(json_member(record, "debian", json_type_boolean));
+	demo->kvm = json_true(record, "kvm");
+	demo->has_guests = json_true(record, "guests");
+	demo->has_debian = json_true(record, "debian");
 	if (json_member(record, "emulator", json_type_string)) /* saved memory suits only the QEMU that wrote it */
 		demo->emulator = xstrdup(json_string(record, "emulator"));
 	int result = demo_slow_down(demo, (unsigned)number(record, "clock"), report);

@@ -99,7 +99,7 @@ static void facts_free(struct rehearsal_facts *facts)
 static bool has_backups(struct json_object *status)
 {
 	struct json_object *guest;
-	for (size_t i = 0; (guest = rehearsal_item(status, "guests", i)); i++)
+	for (size_t i = 0; (guest = json_item(status, "guests", i)); i++)
 		if (rehearsal_figure(guest, "stored") > 0)
 			return true;
 	return false;
@@ -158,9 +158,8 @@ static int undo(const struct rehearse *r, int nodes, struct report *report)
 	do {
 		for (int node = 1; node <= nodes; node++) {
 			struct json_object *answer = NULL;
-			if (open & 1U << (node - 1) &&
-			    (learn(&answer, r, node, "ringctl rehearsal end", report) < 0 ||
-			     json_object_get_boolean(json_member(answer, "undone", json_type_boolean))))
+			if (open & 1U << (node - 1) && (learn(&answer, r, node, "ringctl rehearsal end", report) < 0 ||
+							json_true(answer, "undone")))
 				open &= ~(1U << (node - 1));
 			json_object_put(answer);
 		}

@@ -23,8 +23,8 @@ static struct json_object *node_json(const struct rehearsal_facts *facts, int i)
 	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++)
 		copy(node, facts->machine[i], keys[k]);
 	copy(node, facts->status[i], "fencing");
-	json_put_string(node, "level", json_string(rehearsal_item(facts->status[i], "arrays", 2), "level"));
-	for (size_t k = 0; (disk = rehearsal_item(facts->status[i], "disks", k)); k++)
+	json_put_string(node, "level", json_string(json_item(facts->status[i], "arrays", 2), "level"));
+	for (size_t k = 0; (disk = json_item(facts->status[i], "disks", k)); k++)
 		if (rehearsal_figure(disk, "number") > 0)
 			json_object_array_add(disks, json_object_get(disk));
 	json_object_object_add(node, "disks", disks);
@@ -101,8 +101,8 @@ static void hardware(struct text part[PARTS], struct json_object *node)
 		 size_format((uint64_t)rehearsal_figure(node, "memory"), size), rehearsal_figure(node, "cpus"));
 	add_word(&part[PROCESSOR], " of ", json_string(node, "processor"));
 	text_add(&part[DISKS], "%s of", json_string(node, "level"));
-	for (size_t i = 0, first = 0; (disk = rehearsal_item(node, "disks", i)); i++) {
-		if (are_alike(disk, rehearsal_item(node, "disks", i + 1)))
+	for (size_t i = 0, first = 0; (disk = json_item(node, "disks", i)); i++) {
+		if (are_alike(disk, json_item(node, "disks", i + 1)))
 			continue;
 		text_add(&part[DISKS], "%s %zu x %s", first ? "," : "", i + 1 - first,
 			 size_format((uint64_t)rehearsal_figure(disk, "size"), size));
@@ -142,7 +142,7 @@ char *rehearse_text(struct json_object *report)
 	struct json_object *one;
 	char *words = when(report);
 	text_add(&text, "Rehearsal of the cluster %s\n%s\n\n", json_string(report, "cluster"), words);
-	for (size_t i = 0; free(words), (one = rehearsal_item(report, "nodes", i)); i++) {
+	for (size_t i = 0; free(words), (one = json_item(report, "nodes", i)); i++) {
 		struct text part[PARTS] = {TEXT_NULL};
 		hardware(part, one);
 		words = xasprintf("%s; %s; %s; fencing: %s", part[MACHINE].s, part[PROCESSOR].s, part[DISKS].s,
@@ -151,7 +151,7 @@ char *rehearse_text(struct json_object *report)
 		hardware_free(part);
 	}
 	text_add(&text, "\n");
-	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++) {
+	for (size_t i = 0; (one = json_item(report, "steps", i)); i++) {
 		const char *seen = json_string(one, "text");
 		words = xasprintf("%s%s%s", json_string(one, "title"), *seen ? ": " : "", seen);
 		add_entry(&text, json_string(one, "outcome"), words);
@@ -215,7 +215,7 @@ char *rehearse_html(struct json_object *report)
 	add_html(&text, "<h1>Rehearsal of the cluster %</h1>\n<p>%</p>\n<p class=\"verdict %\">%: %</p>\n", cluster,
 		 words, outcome, outcome, json_string(report, "summary"));
 	text_add(&text, "<table>\n<thead><tr><th>Node<th>Machine<th>Memory and processor<th>Disks<th>Fencing<tbody>\n");
-	for (size_t i = 0; (one = rehearsal_item(report, "nodes", i)); i++) {
+	for (size_t i = 0; (one = json_item(report, "nodes", i)); i++) {
 		struct text part[PARTS] = {TEXT_NULL};
 		hardware(part, one);
 		add_html(&text, "<tr><th>%<td>%<td>%<td>%<td>%\n", json_string(one, "name"), part[MACHINE].s,
@@ -223,7 +223,7 @@ char *rehearse_html(struct json_object *report)
 		hardware_free(part);
 	}
 	text_add(&text, "</table>\n<table class=\"steps\">\n<thead><tr><th>Step<th>Outcome<th>What was seen<tbody>\n");
-	for (size_t i = 0; (one = rehearsal_item(report, "steps", i)); i++)
+	for (size_t i = 0; (one = json_item(report, "steps", i)); i++)
 		add_html(&text, "<tr><td>%<th class=\"%\">%<td>%\n", json_string(one, "title"),
 			 json_string(one, "outcome"), json_string(one, "outcome"), json_string(one, "text"));
 	text_add(&text, "</table>\n%s", foot);
