@@ -17,8 +17,8 @@ machine node1 --no-lan
 event node1 erase progress 900
 until_true 60 "the countdown says what will be erased" shows 'will be erased: .*payroll'
 until_true 60 "the countdown shows how to stop it" shows 'ANY KEY STOPS IT'
-# What the guest has not read yet is lost when the line is hung up.
-{ printf q && sleep 3; } | socat -u - "UNIX-CONNECT:$dir/node1.serial"
+# What the guest has not read yet is lost when the line is hung up. On a line that nobody reads, QEMU logs letters twice.
+{ printf q && sleep 3; } | socat - "UNIX-CONNECT:$dir/node1.serial" >/dev/null
 until_true 60 "a key stops it" has_event node1 erase refused
 until_true 30 "it says so" shows 'stopped by a key; nothing was erased'
 switch_off
