@@ -17,6 +17,7 @@
 #include "disk/partition.h"
 #include "stage.h"
 #include "disk/wipe.h"
+#include "sys/tell_kernel.h"
 
 char *array_device(const char *name)
 {
@@ -93,11 +94,8 @@ static int load_personality(const char *level, struct report *report)
 /* A first resync must not slow down the installation. It continues at full speed after the restart. */
 static void slow_resync(void)
 {
-	int fd = open("/proc/sys/dev/raid/speed_limit_max", O_WRONLY | O_CLOEXEC);
-	if (fd >= 0 && write(fd, "1000", 4) < 0)
+	if (tell_kernel("", "/proc/sys/dev/raid/speed_limit_max", "1000") < 0 && errno != ENOENT)
 		stage_note("the speed of the resync cannot be limited");
-	if (fd >= 0)
-		close(fd);
 }
 
 static bool is_data(const struct array_plan *array)

@@ -2,7 +2,6 @@
 #include "modules.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glob.h>
 #include <libkmod.h>
 #include <linux/netlink.h>
@@ -18,6 +17,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "stage.h"
+#include "sys/tell_kernel.h"
 
 /* ---- devices as the kernel announces them ---- */
 
@@ -85,12 +85,8 @@ char *modules_folder(const char *root)
 
 void modules_firmware(const char *folder)
 {
-	/* firmware_class.path. No newline: the kernel would take it for part of the path. */
-	int fd = open("/sys/module/firmware_class/parameters/path", O_WRONLY | O_CLOEXEC);
-	if (fd < 0 || write(fd, folder, strlen(folder)) < 0)
+	if (tell_kernel("", "/sys/module/firmware_class/parameters/path", folder) < 0)
 		stage_note("drivers will not find the medium's firmware: %s", strerror(errno));
-	if (fd >= 0)
-		close(fd);
 }
 
 static bool is_wanted(struct kmod_module *module, enum drivers drivers)

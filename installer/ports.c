@@ -2,7 +2,6 @@
 #include "ports.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -19,6 +18,7 @@
 #include "sys/link.h"
 #include "sys/listen.h"
 #include "sys/publish.h"
+#include "sys/tell_kernel.h"
 
 #define KEY PLAN_ROOT "/etc/corosync/authkey"
 #define KEY_LIMIT 4096
@@ -51,13 +51,9 @@ static void silence(void)
 {
 	static const char *const switches[] = {"/proc/sys/net/ipv6/conf/all/disable_ipv6",
 					       "/proc/sys/net/ipv6/conf/default/disable_ipv6"};
-	for (size_t i = 0; i < 2; i++) {
-		int fd = open(switches[i], O_WRONLY | O_CLOEXEC);
-		if (fd >= 0 && write(fd, "1", 1) < 0)
+	for (size_t i = 0; i < 2; i++)
+		if (tell_kernel("", switches[i], "1") < 0 && errno != ENOENT)
 			stage_note("%s cannot be written", switches[i]);
-		if (fd >= 0)
-			close(fd);
-	}
 }
 
 static int read_key(uint8_t key[HELLO_KEY_SIZE], struct report *report)

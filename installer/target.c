@@ -24,6 +24,7 @@
 #include "stage.h"
 #include "sys/efi.h"
 #include "sys/publish.h"
+#include "sys/tell_kernel.h"
 
 /* ---- its file systems ---- */
 
@@ -118,13 +119,7 @@ static int mount_at(const char *device, const char *where, const char *type, str
 static void forget_cache(void)
 {
 	sync();
-	int fd = open("/proc/sys/vm/drop_caches", O_WRONLY | O_CLOEXEC);
-	if (fd < 0)
-		return;
-	if (write(fd, "3", 1) < 0) {
-		/* Then the comparison may read from memory, but still takes place. */
-	}
-	close(fd);
+	tell_kernel("", "/proc/sys/vm/drop_caches", "3"); /* or else the comparison may read from memory */
 }
 
 /* Kernel and initrd come with the image's own /boot. This copies them to where boot loaders can read them, and checks

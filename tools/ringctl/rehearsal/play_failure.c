@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The steps that break something, and mend it. */
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,6 +14,7 @@
 #include "sys/clock.h"
 #include "sys/probe_drbd.h"
 #include "sys/route.h"
+#include "sys/tell_kernel.h"
 
 #define RETURN_SECONDS 3600 /* for a server's firmware, or a resync */
 #define STRING(number) STRING_(number)
@@ -103,25 +103,16 @@ int play_drain(struct play *play)
 	return rehearsal_run(self, self->node, RUN_ARGV("ringctl", "drain", "--live"), &play->report);
 }
 
-static int tell_kernel(struct play *play, const char *name, const char *value)
-{
-	char *path = xasprintf("%s/proc/%s", play->site.root, name);
-	int fd = open(path, O_WRONLY | O_CLOEXEC), result = 0;
-	if (fd < 0 || write(fd, value, strlen(value)) < 0)
-		result = report_error(&play->report, NULL, "%s: %s", path, strerror(errno));
-	if (fd >= 0)
-		close(fd);
-	free(path);
-	return result;
-}
-
 /* The kernel would restart by itself within seconds, and nobody would learn whether the fencing works. */
 int play_panic(struct play *play)
 {
-	if (lease_leave(play->site.root, false, &play->report) < 0 ||
-	    tell_kernel(play, "sys/kernel/panic", STRING(REHEARSAL_PANIC_SECONDS)) < 0)
+	const char *root = play->site.root;
+	if (lease_leave(root, false, &play->report) < 0)
 		return -1;
-	return tell_kernel(play, "sysrq-trigger", "c");
+	if (tell_kernel(root, "/proc/sys/kernel/panic", STRING(REHEARSAL_PANIC_SECONDS)) < 0 ||
+	    tell_kernel(root, "/proc/sysrq-trigger", "c") < 0)
+		return report_error(&play->report, NULL, "the kernel cannot be made to crash: %s", strerror(errno));
+	return 0;
 }
 
 int play_return(struct play *play)
