@@ -33,6 +33,7 @@ cat >bin/crm_mon <<'END'
 echo crm_mon >>"$TREE/../asked"
 cat "$TREE/../crm_mon.xml"
 END
+printf '#!/bin/sh\necho journalctl >>"$TREE/../asked"\n' >bin/journalctl
 chmod +x bin/*
 
 drbd() { # STATE-OF-R1
@@ -107,6 +108,16 @@ fence 1 "${claim}cibadmin --query,"
 drbd "$apart ds:UpToDate/DUnknown"
 rm asked
 fence 6 "${claim}cibadmin --query,"
+# This node has stood still, and r1 was taken over meanwhile.
+capture
+claimed_by node3
+quorum Yes 1 2 3
+nodes true true false
+both=$(printf '<resource id="r1-drbd" role="Promoted" active="true"><node name="%s"/></resource>' node1 node3)
+sed -i "s|<resources/>|<resources><clone multi_state=\"true\">$both</clone></resources>|" crm_mon.xml
+: >root/proc/sysrq-trigger
+fence 1 "${claim}cibadmin --query,journalctl,"
+[ "$(cat root/proc/sysrq-trigger)" = b ] || fail "it does not reset itself"
 # Only DRBD's connection is gone: the standby knows of the claim, too.
 capture
 quorum Yes 1 2 3

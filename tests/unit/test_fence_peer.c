@@ -119,6 +119,8 @@ static void check(const struct fence_peer_facts *f, const struct fence_peer_verd
 		assert_true(f->quorate == YES && f->joined == YES && f->holder == HOLDER_NOBODY);
 	if (v->step == FENCE_PEER_END && v->status == FENCE_PEER_OLDER)
 		assert_true(!f->primary && f->quorate == YES && (f->holder == HOLDER_PEER || f->peer == PEER_PROMOTED));
+	assert_int_equal(v->reset, f->primary && !f->connected && f->quorate == YES && f->joined == YES &&
+					   f->holder == HOLDER_PEER && f->peer == PEER_PROMOTED);
 	/* Who is asked and has answered is not asked again. */
 	if (v->step == FENCE_PEER_ASK)
 		assert_true(f->joined == DUNNO || f->known == DUNNO || f->peer == PEER_UNKNOWN);

@@ -55,17 +55,20 @@ button() {
 	node1_returns
 }
 
-# It resets itself, and may be back before the others have finished waiting for that. Then r1 stays at home.
+# A race: systemd starts Corosync and Pacemaker anew, and the guests run on; or the watchdog is first.
 corosync_killed() {
+	local before
+	before=$(on node1 pidof corosync)
 	mark "node1's corosync is killed"
 	in_a_moment node1 'pkill -KILL -x corosync'
-	r1_guests_restart
-	pause 2
-	where_time_goes node2 node3
-	judge guest1 "$failover"
+	pause 15
 	forget_logins node1
+	until_true 900 "node1 has another corosync" has_new_corosync "$before"
+	until_true 900 "all guests answer" all_answer
+	judge guest1 "$failover"
 	mend
 }
+has_new_corosync() { starts_again guest1 || on node1 "pidof corosync | grep -vx $1"; } # PID
 
 # Only the controller, on the node with r1's copy: Pacemaker starts it anew, and knows no promotion scores of that node. What it has
 # in use may go to the other half for it, or the node be fenced. Afterwards r1 can go there: "killed" is to come next.
@@ -83,23 +86,24 @@ has_score() { # NODE: its half of r1 may be promoted, by the configuration
 }
 has_no_score() { on node1 true && ! has_score "$1"; }
 
-# As no real machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes for
-# a moment that it still has everything. What it says then is old; nothing may be acknowledged to it.
+# As a paused virtual machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes
+# for a moment that it still has everything. What it says then is old; nothing may be acknowledged to it. It has Pacemaker forget
+# the others' scores, so any guest may restart.
 frozen() {
 	local zombie=1
 	mark "node1 stands still"
 	freeze node1
-	r1_guests_restart
-	pause 2
-	where_time_goes node2 node3
-	judge guest1 "$failover"
+	taken_over
 	mark "node1 goes on"
+	off_at_a_reset node1
 	thaw node1
-	pause 30
-	judge guest1 "$failover"
-	forget_logins node1
-	node1_returns
+	until_true 120 "node1 has reset itself" is_off node1
+	pause 5
+	until_true 450 "all guests answer" all_answer
+	slack=$failover judge
 	begun=$(now)
+	node1_returns
+	on node1 "journalctl -q -b -1 -t ringctl | grep 'r1 was taken over by node3'" || fail "the journal does not say why"
 }
 
 # Guests go where the LAN is.

@@ -26,10 +26,18 @@ __attribute__((format(printf, 4, 5))) static void say(struct fence_peer_verdict 
 	va_end(args);
 }
 
-/* Somebody else holds the claim: our half is the older one. */
+/*
+ * Somebody else holds the claim: our half is the older one. If both are primary, this node was taken for dead and its
+ * watchdog stood still with it, as in a paused virtual machine. Its guests cannot stop on a frozen volume, and Pacemaker
+ * would keep all others waiting for that.
+ */
 static void judge_older(struct fence_peer_verdict *v, const struct fence_peer_facts *f)
 {
-	if (f->primary)
+	v->reset = f->primary && f->peer == PEER_PROMOTED;
+	if (v->reset)
+		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s was taken over by %s: this node resets itself", f->volume,
+		    f->peer_name);
+	else if (f->primary)
 		say(v, FENCE_PEER_END, FENCE_PEER_FAILED, "%s stays frozen here: the good replica is on %s", f->volume,
 		    f->peer_name);
 	else

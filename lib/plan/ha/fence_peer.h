@@ -75,6 +75,7 @@ enum fence_peer_step {
 struct fence_peer_verdict {
 	enum fence_peer_step step;
 	int status;	/* of FENCE_PEER_END */
+	bool reset;	/* likewise: this node is to reset itself */
 	char text[160]; /* "r1 waits until node1 is fenced" */
 };
 

@@ -134,7 +134,7 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 	struct report report = REPORT_NULL;
 	reconcile_fencer(self, &report);
 	reconcile_store(self, &report);
-	reconcile_attributes(self, &report);
+	reconcile_attributes(self);
 	reconcile_lan(self, &report);
 	end_birth(self, cib, &report);
 	tell_sectors(self, cib, &report);

@@ -46,8 +46,8 @@ bool reconcile_store_is_behind(const char *memory, const char *file);
 /* Has Pacemaker wait until all nodes have looked at their LAN before it believes one of them. */
 void reconcile_lan(const struct self *self, struct report *report);
 
-/* Has Pacemaker write this node's attributes again, if it lost them when its controller restarted. */
-void reconcile_attributes(const struct self *self, struct report *report);
+/* Has Pacemaker write this node's attributes again, if it has lost them. */
+void reconcile_attributes(const struct self *self);
 enum attributes_seen {
 	ATTRIBUTES_NOT_YET, /* the controller has not joined: what is there may still be deleted */
 	ATTRIBUTES_GONE,

@@ -5,7 +5,7 @@
  * Whose fault: Pacemaker 3.0.0. When a node's controller ends, the other nodes delete that node's transient attributes,
  * promotion scores among them. If only the controller ended (killed, or found hanging by pacemakerd), the attribute
  * manager lives on, believes that they are still written, and never writes them again. Then no volume can be promoted
- * on that node, whichever node dies.
+ * on that node, whichever node dies. A node that resumes after a pause deletes the others' attributes in the same way.
  *
  * When to delete this file: when the nodes have a Pacemaker whose attribute manager deletes the attributes itself
  * (github.com/ClusterLabs/pacemaker/pull/3801).
@@ -23,7 +23,6 @@
 #include "sys/run.h"
 #include "sys/xml.h"
 
-#define SEEN "controller"
 #define CANARY "#feature-set"
 
 static bool has_canary(const xmlNode *state)
@@ -65,8 +64,7 @@ static void write_again(void)
 {
 	struct run refresh = {.argv = RUN_ARGV("attrd_updater", "--refresh"), .seconds = RECONCILE_SECONDS};
 	if (run(&refresh) == 0)
-		printf("Pacemaker's controller has restarted and lost this node's attributes; they are written "
-		       "again\n");
+		printf("Pacemaker has lost this node's attributes; they are written again\n");
 	else
 		fprintf(stderr,
 			"Pacemaker has lost this node's attributes, and attrd_updater cannot write them again: %s\n",
@@ -74,17 +72,8 @@ static void write_again(void)
 	run_free(&refresh);
 }
 
-void reconcile_attributes(const struct self *self, struct report *report)
+void reconcile_attributes(const struct self *self)
 {
-	struct daemon_seen seen = daemon_seen_read(SEEN);
-	int pid = daemon_pid("pacemaker-controld", seen.pid);
-	if (pid <= 0 || pid == seen.pid)
-		return;
-	enum attributes_seen found = look(self->cluster.node[self->node - 1].name);
-	if (found == ATTRIBUTES_GONE)
-		write_again(); /* the next look shows whether it helped */
-	if (found != ATTRIBUTES_THERE)
-		return;
-	seen.pid = pid;
-	daemon_seen_write(SEEN, seen, report);
+	if (look(self->cluster.node[self->node - 1].name) == ATTRIBUTES_GONE)
+		write_again();
 }

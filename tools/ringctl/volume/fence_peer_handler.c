@@ -8,6 +8,7 @@
  */
 #include "fence_peer_handler.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,6 +26,7 @@
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
 #include "sys/run.h"
+#include "sys/tell_kernel.h"
 #include "volume_do.h"
 
 /* Seconds. */
@@ -120,7 +122,8 @@ static void ask_pacemaker(struct fence_work *work)
 
 	ha_state_read(&state);
 	const struct ha_node *peer = ha_node(&state, f->peer_name);
-	const char *promoted = ha_promoted(&state, work->volume->name);
+	char *drbd = xasprintf(HA_DRBD, work->volume->name);
+	const struct ha_resource *replica = ha_find(&state, drbd, f->peer_name);
 	for (int i = 0; i < cluster->n; i++)
 		work->joined[i] = ha_node_joined(ha_node(&state, cluster->node[i].name));
 	bool here = state.known && state.dc && work->joined[work->health.node - 1];
@@ -128,9 +131,10 @@ static void ask_pacemaker(struct fence_work *work)
 	if (!here || !peer)
 		f->peer = PEER_UNKNOWN;
 	else if (peer->online || peer->pending)
-		f->peer = promoted && strcmp(promoted, f->peer_name) == 0 ? PEER_PROMOTED : PEER_ALIVE;
+		f->peer = replica && replica->role == HA_PROMOTED ? PEER_PROMOTED : PEER_ALIVE;
 	else
 		f->peer = peer->unclean ? PEER_UNCLEAN : PEER_DEAD;
+	free(drbd);
 	ha_state_free(&state);
 }
 
@@ -188,6 +192,16 @@ static void claim(struct fence_work *work)
 	report_free(&report);
 }
 
+/* At once, as the watchdog would: no unmount can end. Only the journal is saved, which has the reason. */
+static void reset(const char *root)
+{
+	struct run save = {.argv = RUN_ARGV("journalctl", "--sync"), .seconds = 2};
+	run(&save);
+	run_free(&save);
+	if (tell_kernel(root, "/proc/sysrq-trigger", "b") < 0)
+		syslog(LOG_ERR, "this node cannot reset itself: %s", strerror(errno));
+}
+
 /* False: there is no such half on this node. */
 static bool begin(struct fence_work *work, const struct self *self, const char *root, const char *volume)
 {
@@ -224,6 +238,8 @@ static struct fence_peer_verdict find_answer(struct fence_work *work, double pri
 		if (!again)
 			syslog(LOG_NOTICE, "%s", verdict.text);
 		memcpy(said, verdict.text, sizeof said);
+		if (verdict.reset)
+			reset(work->root);
 		if (verdict.step == FENCE_PEER_END)
 			return verdict;
 		if (clock_now() - began > (work->facts.primary ? primary_patience : PROMOTION_PATIENCE)) {
