@@ -24,7 +24,7 @@ event node1 reboot 'done' 1800
 # The medium stays in the drive and is tried before the disks: it starts what it installed.
 comes_up node1
 grep -q '"text":"already installed' "$dir/node1.events" || fail "the medium did not see its own work"
-until_true 900 "all three are healthy again" all_healthy
+until_true 900 "all three are healthy again" recovered
 all_home
 system_of | cmp -s - "$dir/system" && fail "the system is the old one"
 on node1 'sha256sum </srv/r1/ledger' | cmp - "$dir/ledger" || fail "r1 is not what it was"

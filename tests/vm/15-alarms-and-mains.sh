@@ -104,7 +104,7 @@ mains_back() {
 	until_true 300 "the shutdown is called off" on node1 '! systemctl is-active ringlet-ups-off.service'
 	on node1 'pkill -CONT -f ^/usr/bin/qemu-system'
 	until_true 900 "guest2 was started again" starts_again guest2
-	until_true 900 "all are healthy again" all_healthy
+	until_true 900 "all are healthy again" recovered
 	until_true 900 "all guests answer" all_answer
 	[ "$(boots)" = "$before" ] || fail "a node has restarted"
 	nothing_moved

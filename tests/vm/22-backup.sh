@@ -179,9 +179,7 @@ two_burn() {
 	mark "node1 and node2 burn"
 	for k in 1 2; do rebuild node$k 1$k; done
 	come_back
-	# Beside guests that write, a resync gets only 10 MB/s.
-	until_true 300 "the resyncs hurry" all_have 'drbdsetup disk-options 0 --c-min-rate=80M && drbdsetup disk-options 1 --c-min-rate=80M'
-	until_true 1800 "all are healthy" all_healthy
+	until_true 1800 "all are healthy" recovered
 	no_split
 }
 

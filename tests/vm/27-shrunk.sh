@@ -11,13 +11,11 @@ plugs_move() {
 	swap_plugs 2.1 3.1
 	for node in node1 node2; do plug $node to-node3; done
 }
-# Beside guests that write, a resync gets only 10 MB/s. That is raised when the copy has begun, as DRBD has its files by then.
 apply_in_a_hurry() { # STANDBY: the new one of r1
-	local line slow=yes
+	local line
 	apply | while IFS= read -r line; do
 		echo "$line"
-		[[ $slow && $line = *" % of r1 are on $1"* ]] || continue
-		if on node1 drbdsetup disk-options 0 --c-min-rate=80M && on "$1" drbdsetup disk-options 1 --c-min-rate=80M; then slow=; fi
+		[[ $line != *" % of r1 are on $1"* ]] || nodes="node1 $1" hurry_resyncs || true
 	done
 }
 unnoticed() {

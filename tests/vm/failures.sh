@@ -419,7 +419,7 @@ returned() {
 	taken_over
 	is_off node1 || fail "node1 was not reset"
 	start_node node1
-	until_true 900 "all three are healthy again" all_healthy
+	until_true 900 "all three are healthy again" recovered
 	mark "r1 goes home by itself"
 	until_true 1500 "r1 is at home" is_at r1 node1
 	until_true 120 "guest1 answers" answers guest1
@@ -467,7 +467,7 @@ burnt() {
 	machine node1 --mac-seed 9 --disks 'virtio*6' --iso "$iso"
 	until_true 1500 "node1 answers" on node1 true
 	judge
-	until_true 1800 "node1 is healthy" on node1 ringctl status
+	until_true 1800 "all are healthy" recovered
 	on node1 ringctl disk | tee "$dir/six.disks"
 	[ "$(grep -c '  in sync$' "$dir/six.disks")" -eq 6 ] || fail "not six disks in sync"
 	mend

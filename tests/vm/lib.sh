@@ -157,6 +157,14 @@ all_home() {
 }
 
 all_healthy() { for node in $nodes; do on "$node" ringctl status || return 1; done; }
+# Beside guests that write, a resync gets only 10 MB/s, which slow clocks make minutes.
+hurry_resyncs() {
+	local node
+	for node in $nodes; do
+		on "$node" "sed -n 's/^ *\([01]\): cs:Sync.*/\1/p' /proc/drbd | xargs -I N drbdsetup disk-options N --c-min-rate=80M" || return
+	done
+}
+recovered() { hurry_resyncs && all_healthy; }
 
 is_at() { on "$2" "grep -qs ' /srv/$1 ' /proc/mounts"; } # VOLUME NODE
 

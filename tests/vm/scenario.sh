@@ -207,7 +207,7 @@ explain() {
 
 # Healthy again, volumes where they belong, nothing split: the next failure finds what this one found.
 mend() {
-	until_true 900 "all are healthy again" all_healthy
+	until_true 900 "all are healthy again" recovered
 	all_home
 	until_true 900 "all guests answer" all_answer
 	if has_debian; then check_database; fi
