@@ -29,6 +29,7 @@ on node1 "ss -Htulpn" >"$dir/ports"
 awk -f tests/vm/ports.awk docs/security.md "$dir/ports" || fail "node1 has ports open that docs/security.md does not know"
 on node1 "grep -c . /proc/mdstat; cat /proc/drbd"
 on node1 "man ringctl | grep -q 'ringctl drain' && man drbdadm >/dev/null" || fail "node1 has no manual pages"
+if grep -a cockpit.socket "$dir/node1.console"; then fail "the login asks to switch on what is on"; fi
 identity node1 >"$dir/identity"
 on node1 'cat /sys/class/net/lan0/address; ls /sys/block' >"$dir/hardware"
 on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "the Debian guest does not run with KVM"
