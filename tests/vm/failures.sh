@@ -478,7 +478,8 @@ all_at_once() {
 	for node in $nodes; do cut_power "$node"; done
 	sleep 3
 	for node in $nodes; do start_node "$node"; done
-	until_true 900 "all guests answer" all_answer
+	for k in 2 3; do until_true 900 "guest$k is back" starts_again guest$k; done
+	r1_guests_restart
 	slack=100000 judge
 	where_time_goes $nodes
 	mend
