@@ -33,7 +33,10 @@ cat >bin/crm_mon <<'END'
 echo crm_mon >>"$TREE/../asked"
 cat "$TREE/../crm_mon.xml"
 END
-printf '#!/bin/sh\necho journalctl >>"$TREE/../asked"\n' >bin/journalctl
+cat >bin/journalctl <<'END'
+#!/bin/sh
+echo journalctl >>"$TREE/../asked"
+END
 chmod +x bin/*
 
 drbd() { # STATE-OF-R1

@@ -28,8 +28,8 @@ __attribute__((format(printf, 4, 5))) static void say(struct fence_peer_verdict 
 
 /*
  * Somebody else holds the claim: our half is the older one. If both are primary, this node was taken for dead and its
- * watchdog stood still with it, as in a paused virtual machine. Its guests cannot stop on a frozen volume, and Pacemaker
- * would keep all others waiting for that.
+ * watchdog stood still with it, as in a paused virtual machine. Its guests cannot stop on a frozen volume, and
+ * Pacemaker would keep all others waiting for that.
  */
 static void judge_older(struct fence_peer_verdict *v, const struct fence_peer_facts *f)
 {
