@@ -103,16 +103,20 @@ int play_drain(struct play *play)
 	return rehearsal_run(self, self->node, RUN_ARGV("ringctl", "drain", "--live"), &play->report);
 }
 
+static int tell(struct play *play, const char *path, const char *value)
+{
+	if (tell_kernel(play->site.root, path, value) < 0)
+		return report_error(&play->report, NULL, "cannot write %s: %s", path, strerror(errno));
+	return 0;
+}
+
 /* The kernel would restart by itself within seconds, and nobody would learn whether the fencing works. */
 int play_panic(struct play *play)
 {
-	const char *root = play->site.root;
-	if (lease_leave(root, false, &play->report) < 0)
+	if (lease_leave(play->site.root, false, &play->report) < 0 ||
+	    tell(play, "/proc/sys/kernel/panic", STRING(REHEARSAL_PANIC_SECONDS)) < 0)
 		return -1;
-	if (tell_kernel(root, "/proc/sys/kernel/panic", STRING(REHEARSAL_PANIC_SECONDS)) < 0 ||
-	    tell_kernel(root, "/proc/sysrq-trigger", "c") < 0)
-		return report_error(&play->report, NULL, "the kernel cannot be made to crash: %s", strerror(errno));
-	return 0;
+	return tell(play, "/proc/sysrq-trigger", "c");
 }
 
 int play_return(struct play *play)
