@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * ringctl care, run by ringlet-care.timer. The cluster fails over without it; it makes the cluster whole again
- * afterwards. Most runs only look at a few files.
+ * afterwards.
  *
  * Some parts repair faults of other software. Each is a file of its own, which says when it can be deleted.
  */
