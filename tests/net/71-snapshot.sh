@@ -223,10 +223,14 @@ full() {
 	guest 1 'not enough room' snapshot web three
 	leave 2
 	ringctl status | grep -q 'r1 is full' || fail "no complaint: $(ringctl status)"
-	start web # it writes by itself
-	for k in {1..100}; do # XFS gives back what it had set aside, bit by bit
-		dd if=/dev/zero of=/srv/r1/fill bs=4k oflag=append conv=notrunc,fsync 2>/dev/null || :
-		[[ $(virsh domstate web) = running ]] || break
+	fill() { dd if=/dev/zero of=/srv/r1/fill bs=4k oflag=append conv=notrunc,fsync 2>/dev/null || :; }
+	virsh -q create --paused $guests/web/domain.xml
+	fill
+	virsh -q resume web # it writes by itself
+	# XFS gives back what it had set aside, bit by bit. A write that meets such room takes 128 KiB: enough for a minute.
+	local end=$((SECONDS + 300))
+	while [[ $(virsh domstate web) = running && $SECONDS -lt $end ]]; do
+		fill
 		sleep 0.1
 	done
 	[ "$(virsh domstate web --reason)" = 'paused (I/O error)' ] || fail "it is $(virsh domstate web --reason)"
