@@ -115,7 +115,7 @@ void update_show(struct text *text, const struct update_nodes *nodes, const stru
 			text_add(text, "; held back:%s", held.s);
 		if (nodes->kernel[i].older && strstr(nodes->packages[i], "+linux-image-"))
 			text_add(text, "; its release of Ringlet cannot go back if the kernel fails, so better run "
-				       "ringlet apply first");
+				       "ringlet apply --keep-running first");
 		text_add(text, "\n");
 		text_free(&held);
 		text_free(&come);
