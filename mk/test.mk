@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make test: make check, and a cluster from empty disks that loses a node and no write.
-# make ci: that, the linters, the tests of network and media, and as many scenarios of the drill as fit.
+# make test: make check, and a cluster from empty disks with as much of a rehearsal as fits into a quarter of an hour.
+# make ci: that with the crash of a node, the linters, the tests of network and media, and as many scenarios of the drill as fit.
 # make drill [PART=N | ONLY='NAME...']: the scenarios of tests/vm/scenarios, which it keeps up to date.
 
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
@@ -24,13 +24,15 @@ machines: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator $(if $(filter-out test,$(MAKECMDGOALS)),debian)
 	@$(MAKE) --no-print-directory $(B)/observer
 
+REHEARSAL = tests/vm/11-rehearses.sh:no_crash
+ci: REHEARSAL = tests/vm/11-rehearses.sh
 ci: MORE = --jobs 2 $(WORKING) tests/fuzz/fence-model.sh tests/fuzz/run.sh --jobs 4 $(WAITING) \
 	--if-left=$$((($(subst $() ,+,$(CI_MINUTES))) * 120)) $$(tests/vm/table fit $(CI_MINUTES))
 ci: test
 test: machines
 	@$(MAKE) --no-print-directory sanitized
 	@more="$(MORE)" && \
-		END=$(END) tests/run build/test.log --jobs $$(($$(nproc) * 3)) $(CHECKS) --jobs 1 tests/vm/11-rehearses.sh $$more
+		END=$(END) tests/run build/test.log --jobs $$(($$(nproc) * 3)) $(CHECKS) --jobs 1 $(REHEARSAL) $$more
 
 drill: machines
 	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(if $(PART),part $(PART),all))) && \
