@@ -233,6 +233,13 @@ care ''
 rm root/var/lib/ringlet/births/r1
 sed -i '/^\[node node3\]/,+1d' root/etc/ringlet/profile.conf
 care cibadmin --delete,
+# This node has stood still, and DRBD has not yet noticed that node3 has taken over: that claim stays.
+capture
+line root/var/lib/pacemaker/cib/cib.xml '<cib><rsc_location id="ringlet-fence-r1"><expression id="ringlet-fence-r1-node" value="node3"/></rsc_location></cib>'
+drbd "cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate"
+care ''
+drbd "cs:Connected ro:Secondary/Secondary ds:UpToDate/UpToDate"
+care cibadmin --delete,
 # The other half has lost its disk, and the connection never broke: nobody was asked, so the volume is claimed now, once, and
 # until the resync is over.
 capture

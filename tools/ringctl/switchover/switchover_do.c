@@ -370,13 +370,15 @@ static void lift_claims(struct switchover_world *world, const struct switchover_
 	for (int i = 0; i < facts->cluster->n; i++) {
 		int on = facts->volume[i].on;
 		bool moves = step->volume == i + 1 || (step->what == SWITCHOVER_DRAIN && on == step->node);
-		if (!moves || !on || !fence_peer_is_claimed(world->root, facts->cluster->volume[i].name, NULL))
+		const struct cluster_volume *v = &facts->cluster->volume[i];
+		if (!moves || !on || !fence_peer_is_claimed(world->root, v->name, NULL))
 			continue;
+		int peer = on == v->home ? v->standby : v->home;
 		switchover_look(world, on);
 		const struct node_state *state = &world->state[on - 1];
 		if (state->there &&
 		    fence_peer_is_over(&state->drbd[switchover_minor(facts->cluster, on, i + 1)], false))
-			fence_peer_lift(world->root, facts->cluster->volume[i].name);
+			fence_peer_lift(world->root, v->name, facts->cluster->node[peer - 1].name);
 	}
 }
 

@@ -291,9 +291,9 @@ int unfence_peer_handler(void)
 
 /* --- what is left behind -------------------------------------------------------------------- */
 
-void fence_peer_lift(const char *root, const char *volume)
+void fence_peer_lift(const char *root, const char *volume, const char *secondary)
 {
-	if (!fence_peer_is_claimed(root, volume, NULL))
+	if (!fence_peer_is_claimed(root, volume, NULL) || (secondary && fence_peer_is_claimed(root, volume, secondary)))
 		return;
 	struct report report = REPORT_NULL;
 	char *id = xasprintf(HA_FENCE, volume);
@@ -350,7 +350,8 @@ void fence_peer_tidy(const struct self *self, const char *root)
 		/* Each time: what was done for the first one may have taken long, and the other half be lost since. */
 		gather_volumes(&health, root);
 		gather_arrays(&health, root);
-		const char *volume = health_volume_plan(&health, minor)->name;
+		const struct cluster_volume *plan = health_volume_plan(&health, minor);
+		const char *volume = plan->name;
 		const struct drbd_state *d = &health.volume[minor];
 		const struct array_facts *array =
 			&health.array[(minor == MINOR_OWN ? PART_OWN : PART_COPY) - PART_BOOT];
@@ -359,11 +360,13 @@ void fence_peer_tidy(const struct self *self, const char *root)
 		if (!cluster_fails_over(&self->cluster)) {
 			/* Nobody is asked there, and nobody claims. But a third node may have been removed. */
 			if (fence_peer_is_over(d, minor == MINOR_OWN))
-				fence_peer_lift(root, volume);
+				fence_peer_lift(root, volume, NULL);
 			continue;
 		}
 		if (fence_peer_is_over(d, minor == MINOR_OWN) && !volume_is_being_born(root, volume)) {
-			fence_peer_lift(root, volume);
+			int peer = minor == MINOR_OWN ? plan->standby : plan->home;
+			fence_peer_lift(root, volume,
+					d->role == ROLE_PRIMARY ? self->cluster.node[peer - 1].name : NULL);
 			/* Was the other half lost meanwhile, and a claim lifted that was made since? */
 			gather_volumes(&health, root);
 			if (d->role == ROLE_PRIMARY && d->connection < DRBD_CONNECTED)

@@ -31,8 +31,9 @@ void fence_peer_tidy(const struct self *self, const char *root);
 bool fence_peer_is_claimed(const char *root, const char *volume, const char *node);
 /*
  * Removes the claim, if there is one. For callers that have just seen that both halves are up to date and cannot wait
- * for ringctl care.
+ * for ringctl care. A claim of the primary's peer stays (NULL: there is no primary): a primary that has stood still
+ * believes for some seconds that it is connected, though the peer has taken over.
  */
-void fence_peer_lift(const char *root, const char *volume);
+void fence_peer_lift(const char *root, const char *volume, const char *secondary);
 
 #endif
