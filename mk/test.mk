@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make test: make check, and a cluster from empty disks with as much of a rehearsal as fits into a quarter of an hour.
+# make test: make check, and a cluster from empty disks and its rehearsal.
 # make ci: that with the crash of a node, the linters, the tests of network and media, and as many scenarios of the drill as fit.
 # make drill [PART=N | ONLY='NAME...']: the scenarios of tests/vm/scenarios, which it keeps up to date.
 
