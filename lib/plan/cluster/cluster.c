@@ -107,6 +107,11 @@ int cluster_number(const struct cluster *cluster, const char *name)
 	return 0;
 }
 
+int cluster_peer(const struct cluster_volume *volume, int node)
+{
+	return volume->home == node ? volume->standby : volume->home;
+}
+
 int cable_end(const struct cluster_cable *cable, int node)
 {
 	return cable->node[0] == node ? 0 : cable->node[1] == node ? 1 : -1;

@@ -106,6 +106,9 @@ static inline unsigned profile_lan_vlan(const struct profile *profile)
 	return profile->vlan ? profile->vlan : 1;
 }
 
+/* Of the two nodes that mirror the volume, the one that is not this one. */
+int cluster_peer(const struct cluster_volume *volume, int node);
+
 /* The end of the cable (0 or 1) that is plugged into the node; -1: neither. */
 int cable_end(const struct cluster_cable *cable, int node);
 

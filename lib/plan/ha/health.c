@@ -110,7 +110,7 @@ void health_volume(struct volume_facts *volume, const struct health_facts *facts
 	bool home = plan->home == facts->node;
 	*volume = (struct volume_facts){
 		.name = plan->name,
-		.peer = node_name(facts, home ? plan->standby : plan->home),
+		.peer = node_name(facts, cluster_peer(plan, facts->node)),
 		.array = home ? "own" : "copy",
 		.home = home,
 		.drbd = facts->volume[minor],

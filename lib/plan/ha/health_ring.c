@@ -67,7 +67,7 @@ static char *strayed(const struct health_facts *facts, int cable, struct way *wa
 	struct text text = TEXT_NULL;
 	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
 		const struct cluster_volume *v = health_volume_plan(facts, minor);
-		struct way now = facts->way[(v->home == facts->node ? v->standby : v->home) - 1];
+		struct way now = facts->way[cluster_peer(v, facts->node) - 1];
 		bool goes = facts->volume[minor].connection >= DRBD_CONNECTED;
 		if (v->cable != cable || !goes || (now.kind != WAY_ROUND && now.kind != WAY_LAN))
 			continue;

@@ -43,13 +43,13 @@ static bool needs_permission(const struct switchover_job *job, const struct clus
 	const struct switchover_facts *f = job->facts;
 	const bool *allowed = f->volume[plan->number - 1].allowed;
 	int end = switchover_end(plan, to);
-	return !f->failover && (!allowed[end] || (allowed[!end] && f->node[switchover_other_end(plan, to) - 1].online));
+	return !f->failover && (!allowed[end] || (allowed[!end] && f->node[cluster_peer(plan, to) - 1].online));
 }
 
 static void add_permission(struct switchover_job *job, const struct cluster_volume *plan, int to)
 {
 	if (needs_permission(job, plan, to))
-		add(job, SWITCHOVER_ALLOW, plan->number, to, switchover_other_end(plan, to));
+		add(job, SWITCHOVER_ALLOW, plan->number, to, cluster_peer(plan, to));
 }
 
 static void before_move(struct switchover_job *job, const struct cluster_volume *plan, int to)
@@ -85,7 +85,7 @@ static void judge_moves(struct switchover_job *job, int node, bool moves[NODES_M
 		const struct cluster_volume *plan = &job->facts->cluster->volume[i];
 		if (job->facts->volume[i].on != node)
 			continue;
-		int to = switchover_other_end(plan, node);
+		int to = cluster_peer(plan, node);
 		char *why = switchover_obstacle(job, plan, to);
 		moves[i] = !why;
 		if (why)
@@ -104,18 +104,18 @@ static void plan_drain(struct switchover_job *job, int node, const bool moves[NO
 	bool leaves = false;
 	for (int i = 0; i < f->cluster->n; i++)
 		if (moves[i])
-			before_move(job, &f->cluster->volume[i], switchover_other_end(&f->cluster->volume[i], node));
+			before_move(job, &f->cluster->volume[i], cluster_peer(&f->cluster->volume[i], node));
 	if (!f->node[node - 1].drained)
 		add(job, SWITCHOVER_DRAIN, 0, node, 0);
 	for (int i = 0; i < f->cluster->n; i++)
 		if (moves[i])
-			add_permission(job, &f->cluster->volume[i], switchover_other_end(&f->cluster->volume[i], node));
+			add_permission(job, &f->cluster->volume[i], cluster_peer(&f->cluster->volume[i], node));
 	for (int i = 0; i < f->cluster->n; i++) {
 		if (f->volume[i].on != node)
 			continue;
 		leaves = true;
 		if (moves[i])
-			add(job, SWITCHOVER_AWAIT, i + 1, switchover_other_end(&f->cluster->volume[i], node), node);
+			add(job, SWITCHOVER_AWAIT, i + 1, cluster_peer(&f->cluster->volume[i], node), node);
 		else
 			add(job, SWITCHOVER_AWAIT_STOP, i + 1, 0, node);
 	}
@@ -138,7 +138,7 @@ static void note_left_alone(struct switchover_job *job, int node, const bool mov
 		int on = job->facts->volume[i].on;
 		if (switchover_end(plan, node) >= 0 && on && (on != node || moves[i]))
 			report_add(job->report, SEVERITY_NOTE, plan->name, "can run only on %s while %s is drained",
-				   switchover_node_name(job, switchover_other_end(plan, node)),
+				   switchover_node_name(job, cluster_peer(plan, node)),
 				   switchover_node_name(job, node));
 	}
 }
@@ -152,7 +152,7 @@ static void plan_gone(struct switchover_job *job, int node)
 	const struct switchover_facts *f = job->facts;
 	for (int i = 0; i < f->cluster->n; i++) {
 		const struct cluster_volume *plan = &f->cluster->volume[i];
-		int to = switchover_other_end(plan, node);
+		int to = cluster_peer(plan, node);
 		if (switchover_end(plan, node) < 0 || f->volume[i].on || !needs_permission(job, plan, to))
 			continue;
 		char *why = switchover_obstacle(job, plan, to);

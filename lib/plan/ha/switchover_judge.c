@@ -42,11 +42,6 @@ const char *switchover_node_name(const struct switchover_job *job, int node)
 	return job->facts->cluster->node[node - 1].name;
 }
 
-int switchover_other_end(const struct cluster_volume *volume, int node)
-{
-	return volume->home == node ? volume->standby : volume->home;
-}
-
 void switchover_judge_cluster(struct switchover_job *job)
 {
 	const struct switchover_facts *f = job->facts;
@@ -331,8 +326,7 @@ static void judge_copy(struct switchover_job *job, const struct cluster_volume *
 	int end = switchover_end(plan, node);
 	if (end < 0 || v->on == node || !v->seen || v->disk[end] != DISK_UP_TO_DATE || v->disk[!end] == DISK_UP_TO_DATE)
 		return;
-	const char *there = switchover_node_name(job, switchover_other_end(plan, node)),
-		   *half = drbd_disk_name(v->disk[!end]);
+	const char *there = switchover_node_name(job, cluster_peer(plan, node)), *half = drbd_disk_name(v->disk[!end]);
 	if (v->on)
 		switchover_refuse(job, plan->name,
 				  "is in use on %s, whose own replica is %s: it reads from %s, which must stay on",

@@ -23,7 +23,6 @@ void switchover_doubt(struct switchover_job *job, const char *where, const char 
 	__attribute__((format(printf, 3, 4)));
 
 const char *switchover_node_name(const struct switchover_job *job, int node);
-int switchover_other_end(const struct cluster_volume *volume, int node);
 
 /* Is Pacemaker able to move anything? */
 void switchover_judge_cluster(struct switchover_job *job);

@@ -53,7 +53,7 @@ static int ask(const struct self *self, int node, const char *const *words)
 static void ask_for_volume(const struct self *self, const struct cluster_volume *volume, int used,
 			   const struct wish *wish, struct report *report)
 {
-	int other = used == volume->home ? volume->standby : volume->home;
+	int other = cluster_peer(volume, used);
 	const char *name = self->cluster.node[used - 1].name;
 	printf("%s: on %s\n", volume->name, name);
 	int status = ask(self, used,
@@ -150,8 +150,7 @@ static void now(const struct self *self, bool nightly, const struct wish *wish, 
 /* This node is asked to detach its replica and read it. It asks the volume's other node instead. */
 static int for_older_asker(const struct self *self, const struct cluster_volume *volume)
 {
-	int status = ask(self, volume->home == self->node ? volume->standby : volume->home,
-			 RUN_ARGV("ringctl", "backup", "store", volume->name));
+	int status = ask(self, cluster_peer(volume, self->node), RUN_ARGV("ringctl", "backup", "store", volume->name));
 	return status == EXIT_FINE || status == EXIT_USAGE ? status : EXIT_UNWELL;
 }
 

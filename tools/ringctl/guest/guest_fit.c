@@ -121,7 +121,7 @@ static int judge_target(const struct guest_host *host, bool holder, const char *
 int guest_fit_move(const struct guest_site *site, int from, const char *name, int to, int node, struct report *report)
 {
 	const struct cluster_volume *v = &site->self.cluster.volume[to - 1];
-	const int nodes[] = {node, node == v->home ? v->standby : v->home};
+	const int nodes[] = {node, cluster_peer(v, node)};
 	struct guest_needs needs;
 	uint64_t beside = 0;
 	int result = 0;

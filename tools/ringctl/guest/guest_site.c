@@ -69,8 +69,7 @@ const char *guest_site_volume_name(const struct guest_site *site, int volume)
 
 int guest_site_other(const struct guest_site *site, int volume)
 {
-	const struct cluster_volume *v = &site->self.cluster.volume[volume - 1];
-	return v->home == site->self.node ? v->standby : v->home;
+	return cluster_peer(&site->self.cluster.volume[volume - 1], site->self.node);
 }
 
 /* DRBD answers at once, but knows only the volumes that have a copy on this node. */

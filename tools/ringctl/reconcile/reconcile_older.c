@@ -50,7 +50,7 @@ void reconcile_older(const struct self *self, const char *root, const struct nod
 	for (int minor = 0; minor < 2; minor++) {
 		const struct cluster_volume *v =
 			&self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1];
-		int peer = v->home == self->node ? v->standby : v->home;
+		int peer = cluster_peer(v, self->node);
 		if (is_filled(&state->drbd[minor]) && fence_peer_is_claimed(root, v->name, node->name))
 			note(root, v->name, self->cluster.node[peer - 1].name);
 	}

@@ -196,8 +196,7 @@ static struct json_object *volumes(const struct health_facts *facts)
 		json_put_string(o, "peer_disk", drbd_disk_name(d->peer_disk));
 		json_put_tenths(o, "percent", d->permille / 10.0);
 		put_known(o, "seconds_left", d->left, 0);
-		put_way(o, facts,
-			v.home ? health_volume_plan(facts, minor)->standby : health_volume_plan(facts, minor)->home);
+		put_way(o, facts, cluster_peer(health_volume_plan(facts, minor), facts->node));
 		json_object_object_add(o, "mounted", v.mounted ? json_object_new_string(mount) : NULL);
 		int on = facts->ha.volume[health_volume_plan(facts, minor)->number - 1].mounted;
 		json_put_string(o, "on", on ? facts->cluster->node[on - 1].name : NULL);

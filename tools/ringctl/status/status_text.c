@@ -220,8 +220,7 @@ static void volume_row(struct table *table, const struct health_facts *facts, in
 			   d->permille % 10);
 	else
 		table_cell(table, mood, "%s", drbd_connection_name(d->connection));
-	way_cell(table, facts,
-		 v.home ? health_volume_plan(facts, minor)->standby : health_volume_plan(facts, minor)->home);
+	way_cell(table, facts, cluster_peer(health_volume_plan(facts, minor), facts->node));
 	if (v.mounted)
 		table_cell(table, MOOD_PLAIN, VOLUME_FOLDER, v.name);
 	else

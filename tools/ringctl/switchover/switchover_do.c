@@ -312,8 +312,8 @@ static int drained_meanwhile(const struct switchover_world *world, const struct 
 {
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_volume *v = &facts->cluster->volume[i];
-		int end = switchover_end(v, node), other = end ? v->home : v->standby;
-		if (end < 0 || facts->node[other - 1].drained)
+		int other = cluster_peer(v, node);
+		if (switchover_end(v, node) < 0 || facts->node[other - 1].drained)
 			continue;
 		const char *mark = ha_attribute(&world->ha, facts->cluster->node[other - 1].name, HA_ATTR_DRAIN);
 		if (mark && (strcmp(mark, "1") == 0 || strcmp(mark, HA_DRAIN_SOON) == 0))
@@ -373,7 +373,7 @@ static void lift_claims(struct switchover_world *world, const struct switchover_
 		const struct cluster_volume *v = &facts->cluster->volume[i];
 		if (!moves || !on || !fence_peer_is_claimed(world->root, v->name, NULL))
 			continue;
-		int peer = on == v->home ? v->standby : v->home;
+		int peer = cluster_peer(v, on);
 		switchover_look(world, on);
 		const struct node_state *state = &world->state[on - 1];
 		if (state->there &&

@@ -213,7 +213,7 @@ static bool begin(struct fence_work *work, const struct self *self, const char *
 	if (work->minor < 0)
 		return false;
 	work->volume = health_volume_plan(&work->health, work->minor);
-	work->peer = work->minor == MINOR_OWN ? work->volume->standby : work->volume->home;
+	work->peer = cluster_peer(work->volume, self->node);
 	work->facts = (struct fence_peer_facts){
 		.volume = work->volume->name,
 		.peer_name = self->cluster.node[work->peer - 1].name,
@@ -364,7 +364,7 @@ void fence_peer_tidy(const struct self *self, const char *root)
 			continue;
 		}
 		if (fence_peer_is_over(d, minor == MINOR_OWN) && !volume_is_being_born(root, volume)) {
-			int peer = minor == MINOR_OWN ? plan->standby : plan->home;
+			int peer = cluster_peer(plan, self->node);
 			fence_peer_lift(root, volume,
 					d->role == ROLE_PRIMARY ? self->cluster.node[peer - 1].name : NULL);
 			/* Was the other half lost meanwhile, and a claim lifted that was made since? */
