@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "sys/await.h"
 
-#include <stddef.h>
+#include <stdio.h>
 
+#include "base/text.h"
 #include "sys/clock.h"
 
 volatile sig_atomic_t await_cancelled;
@@ -18,6 +19,20 @@ bool await_more(const struct await *wait)
 		return false;
 	clock_pause(wait->pause); /* a signal ends it early */
 	return !await_cancelled;
+}
+
+void await_pass_on(void *line, const char *bytes, size_t length)
+{
+	struct text *text = line;
+	for (size_t i = 0; i < length; i++) {
+		text_add_bytes(text, bytes + i, 1);
+		if (bytes[i] != '\n')
+			continue;
+		if (starts_with(text->s, AWAIT_LINE))
+			fputs(text->s, stdout);
+		text_free(text);
+	}
+	fflush(stdout);
 }
 
 static void count_signal(int number)

@@ -12,6 +12,7 @@
 
 #include <signal.h>
 #include <stdbool.h>
+#include <stddef.h>
 
 struct await {
 	double end;   /* by clock_now() */
@@ -22,6 +23,11 @@ struct await await_begin(double seconds, double pause);
 
 /* Pauses until the next look. False: the time is over, or the program was cancelled; then it does not pause. */
 bool await_more(const struct await *wait);
+
+/* The start of a line on standard output that says what a program waits for. */
+#define AWAIT_LINE "waiting: "
+/* For `heard` of a run(): prints such lines of that command at once. line: an empty struct text, to be freed. */
+void await_pass_on(void *line, const char *bytes, size_t length);
 
 /* How often the program was asked to end. It never goes back to 0. Give its address to run() as stop. */
 extern volatile sig_atomic_t await_cancelled;

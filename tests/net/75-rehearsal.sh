@@ -49,6 +49,7 @@ crashed() { # NODE'S-NUMBER. With the file "stale", its guest comes back without
 	[ ! -e stale ] || dd if=/dev/zero of="r$1/guests/$name/disk1.raw" bs=512 seek=256 count=1024 conv=notrunc status=none
 	sleep 3
 	echo "$EPOCHSECONDS" >"boot.$1"
+	[ "$1" != 3 ] || echo '{"healthy": false, "complaints": ["r3 is being copied"]}' >status.3
 	started "r$1" "$name" "$(cat "mac.r$1")"
 }
 END
@@ -69,6 +70,7 @@ grep -q 'guest web runs on node2' "$tmp/said" || fail "a crash is not refused: $
 [ ! -s "$RING/log" ] || fail "a refusal has changed something: $(cat "$RING/log")"
 
 echo node2 | rehearse 0 --migrate --crash --json
+grep -qx 'waiting: node3: it is not healthy again: r3 is being copied' "$tmp/said" || fail "it waits silently: $(cat "$tmp/said")"
 cmp "$tmp/out" "$report.json" || fail "standard output is not the report"
 has '.steps | length == 26 and all(.outcome == "passed")'
 has '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'

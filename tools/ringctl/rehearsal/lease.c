@@ -23,6 +23,7 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/node_run.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 
@@ -120,10 +121,15 @@ int rehearsal_run(const struct self *self, int node, const char *const *words, s
 	ring_ssh(&ssh, SILENCE_SECONDS, "none");
 	argv_add(&ssh, RING_SSH_HOST, self->cluster.node[node - 1].name);
 	argv_add(&ssh, "%s", line);
-	struct run r = {.argv = node == self->node ? words : (const char *const *)ssh.word, .seconds = COMMAND_SECONDS};
+	struct text heard = TEXT_NULL;
+	struct run r = {.argv = node == self->node ? words : (const char *const *)ssh.word,
+			.seconds = COMMAND_SECONDS,
+			.heard = await_pass_on,
+			.user = &heard};
 	int result = run(&r);
 	if (result < 0)
 		report_failure(&r, report);
+	text_free(&heard);
 	run_free(&r);
 	argv_free(&ssh);
 	free(line);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The steps that break something, and mend it. */
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -119,13 +120,29 @@ int play_panic(struct play *play)
 	return tell(play, "/proc/sysrq-trigger", "c");
 }
 
+/* The admin PC shows it. */
+static void say_waiting(const struct play *play, int node, const char *why)
+{
+	printf(AWAIT_LINE "%s: %.*s\n", play->site.self.cluster.node[node - 1].name, (int)strcspn(why, "\n"), why);
+	fflush(stdout);
+}
+
 int play_return(struct play *play)
 {
 	struct await wait = await_begin(RETURN_SECONDS, 5);
+	char *said = NULL;
 	int result;
-	while ((result = lease_return(&play->site, &play->report)) > 0 && lease_lasts(play->site.root) &&
-	       await_more(&wait))
+	while ((result = lease_return(&play->site, &play->report)) > 0 && lease_lasts(play->site.root)) {
+		const char *why = play->report.messages[0].text;
+		if (!said || strcmp(said, why) != 0)
+			say_waiting(play, play->site.self.node, why);
+		free(said);
+		said = xstrdup(why);
+		if (!await_more(&wait))
+			break;
 		report_free(&play->report);
+	}
+	free(said);
 	return result == 0 ? 0 : -1;
 }
 
@@ -175,6 +192,7 @@ int play_crash(struct play *play)
 		if (!await_more(&wait))
 			return report_error(&play->report, NULL, "the test guest on r%d is not back after %.0f s",
 					    play->number, clock_now() - since);
+	say_waiting(play, play->number, "its test guest is back; the node has an hour to restart");
 	for (wait = await_begin(RETURN_SECONDS, 5); (start = start_of(play)) < since;)
 		if (!await_more(&wait))
 			return report_error(&play->report, NULL, "its guests are back, but the node has not restarted");

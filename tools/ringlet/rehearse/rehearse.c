@@ -39,11 +39,21 @@ static char *why_failed(const struct run *run)
 	return text.length ? text_take(&text) : xstrdup(run->reason ? run->reason : "its answer is not understood");
 }
 
-/* The object that the command prints, with "error" if it has failed. An unhealthy status is no failure. */
+/*
+ * The object that the command prints, with "error" if it has failed. An unhealthy status is no failure. Before the
+ * object, the command may say what it waits for.
+ */
 static struct json_object *ask(const struct rehearse *r, int node, const char *line, struct run run)
 {
+	struct text heard = TEXT_NULL;
+	run.heard = await_pass_on;
+	run.user = &heard;
 	int result = node_ssh_run(r->ssh, node, line, &run);
-	struct json_object *answer = json_tokener_parse(run.output);
+	text_free(&heard);
+	const char *object = run.output;
+	while (starts_with(object, AWAIT_LINE) && strchr(object, '\n'))
+		object = strchr(object, '\n') + 1;
+	struct json_object *answer = json_tokener_parse(object);
 	if (!json_object_is_type(answer, json_type_object)) {
 		json_object_put(answer);
 		answer = json_object_new_object();
@@ -206,7 +216,7 @@ static int may_crash(const struct rehearse *r, int node, struct report *report)
 		char *was = why;
 		why = known ? rehearsal_crash_refused(&now, &r->wish, node) : NULL;
 		if (why && !was)
-			printf("waiting: %s\n", why);
+			printf(AWAIT_LINE "%s\n", why);
 		fflush(stdout);
 		free(was);
 		facts_free(&now);
