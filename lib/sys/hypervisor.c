@@ -10,12 +10,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/fd.h"
+#include "sys/run.h"
 
 #define LIBRARY "libvirt-qemu.so.0" /* it brings libvirt.so.0 */
 
@@ -45,12 +45,9 @@ static void keep_quiet(void *user, virErrorPtr error)
 	(void)error;
 }
 
-static void __attribute__((noreturn)) serve(const struct hypervisor_call *call, pid_t parent)
+static void __attribute__((noreturn)) serve(const struct hypervisor_call *call)
 {
 	struct hypervisor h = {.with = call->with};
-	/* It has the parent's locks, and must not keep them longer. */
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent)
-		_exit(CHILD_FAILED);
 	VIR(virSetErrorFunc)(NULL, keep_quiet);
 	h.connection = VIR(virConnectOpen)("qemu:///system");
 	if (h.connection && call->guest)
@@ -106,10 +103,10 @@ static int attempt(const struct hypervisor_call *call, struct text *heard)
 		text_add(heard, "no pipe: %s", strerror(errno));
 		return -1;
 	}
-	pid_t parent = getpid(), child = fork();
+	pid_t child = run_fork_bound(SIGKILL); /* it has the parent's locks, and must not keep them longer */
 	if (child == 0) {
 		to_parent = ends[1];
-		serve(call, parent);
+		serve(call);
 	}
 	close(ends[1]);
 	bool in_time = child < 0 || hear(call, ends[0], heard);

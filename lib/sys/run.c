@@ -69,10 +69,15 @@ static int64_t now_ms(void)
 	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-/*
- * In the child: runs the command, or reports by the EXEC pipe why it cannot. A command with a grace period has work
- * that must not go on unwatched, so it dies with its parent.
- */
+pid_t run_fork_bound(int signal_number)
+{
+	const pid_t parent = getpid(), child = fork();
+	if (child == 0 && (prctl(PR_SET_PDEATHSIG, signal_number) < 0 || getppid() != parent))
+		_exit(127);
+	return child;
+}
+
+/* In the child: runs the command, or reports by the EXEC pipe why it cannot. */
 static void __attribute__((noreturn)) become(const struct run *run, struct pipes *p)
 {
 	/* First moves them above 2, because a pipe may itself have one of these three numbers. */
@@ -82,8 +87,6 @@ static void __attribute__((noreturn)) become(const struct run *run, struct pipes
 	for (int i = IN; i <= ERR; i++)
 		dup2(moved[i], i);
 	setpgid(0, 0);
-	if (run->grace)
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
 
 	sigset_t none;
 	sigemptyset(&none);
@@ -241,7 +244,8 @@ int run(struct run *run)
 		run->reason = xasprintf("%s: no pipe: %s", run->argv[0], strerror(errno));
 		goto none;
 	}
-	pid_t pid = fork();
+	/* A command with a grace period has work that must not go on unwatched. */
+	pid_t pid = run->grace ? run_fork_bound(SIGKILL) : fork();
 	if (pid == 0)
 		become(run, &p);
 	if (pid < 0) {

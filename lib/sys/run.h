@@ -10,6 +10,7 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 struct run {
 	const char *const *argv;     /* NULL-terminated; argv[0] is looked up in PATH */
@@ -43,6 +44,9 @@ char *run_last_line(const struct run *run);
 
 /* True if PATH has this program. */
 bool run_finds(const char *program);
+
+/* Like fork(), but the child gets this signal when its parent ends. If that has happened already, it does not begin. */
+pid_t run_fork_bound(int signal_number);
 
 /* run() for a plain command: RUN_ARGV("mdadm", "--stop", device) */
 #define RUN_ARGV(...) ((const char *const[]){__VA_ARGS__, NULL})

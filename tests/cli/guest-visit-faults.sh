@@ -29,6 +29,7 @@ END
 
 # node1, node3: the guest's QEMU there. job: how far libvirt is. old: node3's memory is older than the disk. left: steps until
 # the fault. reach: what node1 gets from node3. disk: QEMU's driver on node3.
+# The state grows by a line each time and the last line counts, so that it is never empty and a failure shows who wrote what.
 cat >world <<'END'
 . ./state
 there=node3/run/ringlet/visitors/$folder/tpm
@@ -36,7 +37,7 @@ keep() {
 	[ "$node1 $node3" != 'running running' ] || echo "it runs twice" >>wrong
 	[ "$node3 $old" != 'running yes' ] || echo "it goes on with old memory" >>wrong
 	[ "$node1 $lent" != 'running true' ] || echo "its disk has two writers" >>wrong
-	echo "node1=$node1 node3=$node3 job=$job old=$old lent=$lent left=$left fault=$fault reach=$reach disk=$disk" >state
+	echo "node1=$node1 node3=$node3 job=$job old=$old lent=$lent left=$left fault=$fault reach=$reach disk=$disk # ${0##*/} $$" >>state
 	echo "${node1:+4194305}" >node1/run/libvirt/qemu/web.pid
 	echo "${node3:+4194305}" >node3/run/libvirt/qemu/web.pid
 }
@@ -144,7 +145,7 @@ on() { # NODE WORD...
 	NODE=$node setsid -w sh -c 'echo $$ >mover && exec "$@"' - "$RINGCTL" "$@" --root "$tmp/$node" >>said 2>&1 </dev/null
 }
 becomes() { sh -c ". ./world; $1; keep"; }
-is() { grep -qE "$1" state; }
+is() { tail -n 1 state | grep -qE "$1"; }
 begin() { # FAULT STEP
 	rm -rf $folder/away $folder/tpm.kept said told booted node?/run/ringlet/lend-r1 node?/run/ringlet/visitors
 	mkdir -p $folder/tpm

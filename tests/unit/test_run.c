@@ -5,9 +5,12 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <cmocka.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/text.h"
 #include "sys/run.h"
@@ -120,6 +123,49 @@ static void input_nobody_reads(void **state)
 	free(input);
 }
 
+static pid_t hasty_parent;
+
+static void outlive_parent(void)
+{
+	while (getppid() == hasty_parent)
+		usleep(1000);
+}
+
+/* Whether the child still says something, if its parent ends before the child's first step, or later. */
+static bool orphan_speaks(bool late)
+{
+	int words[2], begun[2];
+	char byte;
+	assert_int_equal(pipe(words) | pipe(begun), 0);
+	if (fork() == 0) {
+		hasty_parent = getpid();
+		if (late)
+			pthread_atfork(NULL, NULL, outlive_parent);
+		if (run_fork_bound(SIGKILL) == 0) {
+			close(begun[1]);
+			outlive_parent();
+			sleep(1);
+			_exit(write(words[1], "!", 1) < 0);
+		}
+		close(begun[1]);
+		_exit(!late && read(begun[0], &byte, 1) < 0);
+	}
+	close(words[1]);
+	close(begun[1]);
+	const bool speaks = read(words[0], &byte, 1) != 0;
+	close(words[0]);
+	close(begun[0]);
+	wait(NULL);
+	return speaks;
+}
+
+static void no_child_outlives_its_parent(void **state)
+{
+	(void)state;
+	assert_false(orphan_speaks(false));
+	assert_false(orphan_speaks(true));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -133,6 +179,7 @@ int main(void)
 		cmocka_unit_test(much_of_everything_at_once),
 		cmocka_unit_test(input_nobody_reads),
 		cmocka_unit_test(settings_of_its_own),
+		cmocka_unit_test(no_child_outlives_its_parent),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "base/num.h"
@@ -17,6 +16,7 @@
 #include "power.h"
 #include "ringctl/commands.h"
 #include "settle.h"
+#include "sys/run.h"
 #include "tpm.h"
 
 static const char help[] =
@@ -59,10 +59,8 @@ static int back(const struct place *place, char **words)
 static int lend(const struct place *place, char **words)
 {
 	(void)words;
-	if (fork() == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (run_fork_bound(SIGTERM) == 0)
 		tpm_mirror(place);
-	}
 	return lender_lend(place);
 }
 

@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -24,6 +23,7 @@
 #include "ringctl/commands.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
+#include "sys/run.h"
 #include "view.h"
 
 #define BUSY 300 /* seconds that a guest may take to stop or to move */
@@ -189,7 +189,6 @@ static void __attribute__((noreturn)) become_storer(const struct guest_site *sit
 	struct store store = {
 		.site = site, .volume = volume, .guest = guest, .view = xasprintf(BACKUP_GUESTS "%s", guest)};
 	struct report report = REPORT_NULL;
-	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	repository_installation(&site->self, store.installation);
 	if (store_guest(&store, &report) == 0)
 		printf("%s: stored\n", guest);
@@ -202,7 +201,7 @@ static int store_apart(const struct guest_site *site, int volume, const char *gu
 {
 	int status = 0;
 	fflush(stdout);
-	pid_t child = fork();
+	pid_t child = run_fork_bound(SIGTERM);
 	if (child == 0)
 		become_storer(site, volume, guest);
 	if (child < 0)

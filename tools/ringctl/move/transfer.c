@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -25,6 +24,7 @@
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
+#include "sys/run.h"
 
 #define LIBVIRT_THERE "/run/ringlet/libvirt-for-%s"
 #define DETECT_ZEROES "migrate_disks_detect_zeroes" /* headers before libvirt 10.9 lack its name */
@@ -83,9 +83,7 @@ static void tunnel_close(struct transfer *t)
 static int tunnel_open(struct transfer *t, const char *disks, const char *libvirt, struct report *report)
 {
 	const struct await wait = await_begin(60, 0.1);
-	const pid_t parent = getpid(), child = fork();
-	if (child == 0 && (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent))
-		_exit(127);
+	const pid_t child = run_fork_bound(SIGKILL);
 	if (child == 0)
 		become_tunnel(t, disks, libvirt);
 	t->tunnel = child < 0 ? 0 : child;

@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -29,6 +28,7 @@
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
+#include "sys/run.h"
 
 #define LEAST_FREE (64U << 20) /* bytes; twice as much as on a volume that counts as full */
 #define LONGEST_PAUSE 120      /* seconds */
@@ -186,11 +186,10 @@ static int take_running(struct take *take, struct report *report)
 		      *shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	int status = -1;
 	guest_say(report);
-	const pid_t child = shared == MAP_FAILED ? -1 : fork();
+	const pid_t child = shared == MAP_FAILED ? -1 : run_fork_bound(SIGTERM);
 	if (child < 0)
 		return report_error(report, take->source.facts.guest, "%s", strerror(errno));
 	if (child == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGTERM);
 		take->moment = shared;
 		const bool failed = take_locked(take, report) < 0;
 		guest_say(report);

@@ -4,13 +4,13 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "ringlet/apply/node_health.h"
 #include "ringlet/commands.h"
 #include "sys/await.h"
+#include "sys/run.h"
 
 /* Seconds. A node limits its steps itself, by its own clock, and a restore may take hours. */
 #define STEP_SECONDS (72 * 3600)
@@ -142,11 +142,10 @@ void rehearse_free(struct rehearse *r)
 /* A process for each node, so that one that has crashed holds up no other. It dies with this one, however that ends. */
 static pid_t start_renewing(const struct rehearse *r, int node)
 {
-	pid_t parent = getpid(), pid = fork();
+	pid_t pid = run_fork_bound(SIGKILL);
 	if (pid != 0)
 		return pid;
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
-	while (getppid() == parent && !sleep(RENEW_SECONDS) && !await_cancelled) {
+	while (!sleep(RENEW_SECONDS) && !await_cancelled) {
 		struct run run = {.seconds = 3 * RENEW_SECONDS};
 		node_ssh_run(r->ssh, node, "touch -c " REHEARSAL_LEASE, &run);
 		run_free(&run);

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -15,20 +14,17 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "sys/clock.h"
+#include "sys/run.h"
 
 #define LOG_LIMIT (16U << 20)
 
-static void __attribute__((noreturn)) become(char *const *argv, pid_t parent, int input, int log)
+static void __attribute__((noreturn)) become(char *const *argv, int input, int log)
 {
 	sigset_t none;
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	/* A ^C at the terminal reaches only us, so that we can end our children in good order. */
 	setpgid(0, 0);
-	/* If we are killed, our children end too. That may have happened just now, since the fork. */
-	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	if (getppid() != parent)
-		_exit(126);
 	dup2(input, 0);
 	dup2(log, 1);
 	dup2(log, 2);
@@ -43,11 +39,10 @@ int vm_process_start(struct vm_process *process, const char *name, char *const *
 	*process = (struct vm_process){.log = xstrdup(log)};
 	int out = open(log, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 	int in = out < 0 ? -1 : open("/dev/null", O_RDONLY | O_CLOEXEC);
-	pid_t parent = getpid();
-	pid_t pid = in < 0 ? -1 : fork();
+	pid_t pid = in < 0 ? -1 : run_fork_bound(SIGTERM);
 
 	if (pid == 0)
-		become(argv, parent, in, out);
+		become(argv, in, out);
 	int error = errno;
 	if (in >= 0)
 		close(in);
