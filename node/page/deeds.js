@@ -129,23 +129,17 @@ export const eject = name => ({
 	text: "Removes the installation medium from its drives, and deletes the medium if it is in the guest's folder.",
 });
 
-/** @param {string} node @param {StatusDisk} disk the new one @returns {Deed} */
+/** The status opens no disk, so none is known to be blank. @param {string} node @param {StatusDisk} disk the new one @returns {Deed} */
 export const replace = (node, disk) => {
-	const word = disk.serial ?? disk.name ?? '',
-		erase = disk.state !== 'blank';
+	const word = disk.serial ?? disk.name ?? '';
 	return {
 		title: `Use ${disk.name} on ${node} in place of the missing disk`,
 		go: 'Replace',
 		node,
-		words: ['disk', 'replace', disk.name ?? '', ...(erase ? ['--erase', '--yes'] : [])],
+		words: ['disk', 'replace', disk.name ?? '', '--erase', '--yes'],
 		text: 'It gets the same partitions as the other disks and goes into the arrays, boot and root first. Once begun, a replacement is always finished.',
-		typed: erase
-			? {
-					says: `${disk.name} will be erased. To confirm, type its ${disk.serial ? 'serial number' : 'name'} (${word}):`,
-					word,
-				}
-			: undefined,
-		grave: erase,
+		typed: { says: `${disk.name} will be erased. To confirm, type its ${disk.serial ? 'serial number' : 'name'} (${word}):`, word },
+		grave: true,
 	};
 };
 

@@ -25,6 +25,13 @@ const tasks = "[...document.querySelectorAll('.task')]";
 const pick = text => page.wait(`[...document.querySelectorAll('label')].some(l => l.innerText.includes('${text}') && !l.click())`);
 const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
 
+/** A guest without a system does not heed its power button. */
+async function switchOff(guest) {
+	await page.click(`Shut down ${guest}`);
+	await pick('Switch it off at once');
+	await task('Shut down');
+}
+
 /** Its firmware has written something. */
 async function screen(guest, node) {
 	await page.click(`Screen of ${guest}`);
@@ -94,9 +101,7 @@ const deeds = {
 		await task('Insert: CD');
 		await shell('on node1 virsh domblklist web | grep small.iso');
 		await task('web', 'Settings', 'Eject …', 'Eject');
-		await page.click('Shut down web');
-		await pick('Switch it off at once');
-		await task('Shut down');
+		await switchOff('web');
 		await page.click('web');
 		await page.click('Settings');
 		await page.type('[aria-label=Memory]', '0.125');
@@ -105,6 +110,7 @@ const deeds = {
 		await task('Start web');
 		await runsOn('web', 'node2');
 		await shell('on node2 virsh dominfo web | grep "131072 KiB"');
+		await switchOff('web');
 		await page.click('web');
 		await page.click('Remove …');
 		await page.type('dialog:last-of-type input', 'web');
@@ -127,9 +133,11 @@ const deeds = {
 		await task('Take out …', 'Take out');
 		await shell('another_disk node3 1');
 		await page.click('node3');
-		await page.wait(says('blank'));
+		await page.wait(says('Use it …'));
 		await page.shoot(`${folder}/disk.png`);
-		await task('Use it …', 'Replace');
+		await page.click('Use it …');
+		await page.type('dialog:last-of-type input', 'ringlet-node3-1');
+		await task('Replace');
 	},
 	async off() {
 		await page.click('Power off …');
