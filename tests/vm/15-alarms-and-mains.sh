@@ -42,7 +42,7 @@ broken() {
 	plug node3 to-node2
 	another_disk node2 3
 	until_true 60 "node2 sees a blank disk" on node2 'ringctl disk | grep blank'
-	on node2 ringctl disk replace "$(on node2 ringctl status --json | jq -r '.disks[] | select(.state == "blank").name')" ||
+	on node2 ringctl disk replace "$(on node2 ringctl disk --json | jq -r '.[] | select(.state == "blank").name')" ||
 		fail "the disk is not replaced"
 	judge
 	mend

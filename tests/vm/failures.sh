@@ -443,6 +443,7 @@ another_disk() { # NODE DISK
 	"${bay[@]}" --pull "$2" 2>/dev/null || true
 	qemu-img create -q -f qcow2 "$dir/$1-disk$2.qcow2" "$(stat -c %s "$installed/$1-disk$2.raw")"
 	"${bay[@]}" --insert "$2" || fail "$1 takes no other disk $2"
+	on "$1" 'echo 100000 >/proc/sys/dev/raid/speed_limit_min' # beside guests that never rest, md would take most of an hour
 }
 
 # Another machine, from the burnt one's medium.
