@@ -30,7 +30,9 @@ start_all() {
 save_all() {
 	local node qmp=("$ringlet" vm "$profile" --dir "$dir")
 	forget_logins
-	for node in $nodes; do freeze "$node"; done
+	for node in $nodes; do
+		until_true 300 "$node stops outside of its guests" stops_outside "$node"
+	done
 	for node in $nodes; do
 		"${qmp[@]}" "$node" --qmp migrate-set-parameters --arguments '{"max-bandwidth": 10000000000}'
 		"${qmp[@]}" "$node" --qmp migrate --arguments "{\"uri\": \"exec:cat >$node.memory\"}"
@@ -38,6 +40,11 @@ save_all() {
 		power_off "$node"
 	done
 	echo "{\"clock\": $clock}" >"$dir/saved.json"
+}
+stops_outside() { # NODE: see vm_saved_in_a_guest()
+	freeze "$1"
+	"$ringlet" vm "$profile" "$1" --dir "$dir" --qmp xen-save-devices-state --arguments '{"filename": "devices", "live": false}'
+	if grep -q cpu/svn_npt "$dir/devices"; then thaw "$1" && false; fi
 }
 is_saved() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-migrate | grep -q '"completed"'; }
 is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | grep -q '"paused"'; }

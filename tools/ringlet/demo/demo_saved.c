@@ -10,9 +10,11 @@
 #include "demo.h"
 #include "ringlet/vm/vm_firmware.h"
 #include "ringlet/vm/vm_saved.h"
+#include "sys/clock.h"
 #include "sys/publish.h"
 
 #define RECORD_LIMIT 65536
+#define STOP_TRIES 300
 
 /* --- saving --------------------------------------------------------------------------------- */
 
@@ -45,6 +47,24 @@ static int tell_all(struct demo *demo, const char *command, struct report *repor
 	return result;
 }
 
+/* Stops them at a moment from which they can go on. */
+static int stop_all(struct demo *demo, struct report *report)
+{
+	for (int tries = 0; tries < STOP_TRIES; tries++) {
+		int result = tell_all(demo, "stop", report);
+		for (int i = 0; i < demo->state.nodes && result == 0 && !demo->kvm; i++)
+			result = vm_saved_in_a_guest(&demo->site.hardware.machine[i], report);
+		if (result <= 0)
+			return result;
+		if (tell_all(demo, "cont", report) < 0)
+			return -1;
+		clock_pause(0.1);
+	}
+	report_error(report, "save",
+		     "the guests keep an emulated node too busy to be saved; try again when they are idle");
+	return -1;
+}
+
 static int write_record(const struct demo *demo, struct report *report)
 {
 	const struct hardware_machine *machine = &demo->site.hardware.machine[0];
@@ -73,7 +93,7 @@ int demo_save(struct demo *demo, struct report *report)
 		report_error(report, "save", "%s", why);
 		return 1;
 	}
-	int result = tell_all(demo, "stop", report);
+	int result = stop_all(demo, report);
 	for (int i = 0; i < demo->state.nodes && result == 0; i++)
 		result = vm_saved_write(&demo->site.hardware.machine[i], report);
 	if (result == 0)

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "vm_saved.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/json.h"
+#include "base/read_file.h"
 #include "base/text.h"
 #include "hardware_qemu.h"
 #include "sys/clock.h"
@@ -14,6 +16,7 @@
 
 #define PATIENCE 300 /* seconds: some hundred MiB, on a disk that others keep busy too */
 #define TICK 0.1
+#define DEVICES_LIMIT (64 << 20)
 
 /* The string "status" in QEMU's answer to this question. The caller frees it; NULL with a report. */
 static char *ask_status(const char *machine, const char *question, struct report *report)
@@ -46,6 +49,25 @@ static int await_status(const char *machine, const char *question, const char *w
 		if (there || !waits)
 			return there ? 0 : -1;
 	}
+}
+
+/* The state of the devices has this part only while an emulated processor has nested paging on. */
+#define IN_A_GUEST "cpu/svn_npt"
+
+int vm_saved_in_a_guest(const struct hardware_machine *machine, struct report *report)
+{
+	char *path = xasprintf("%s.devices", machine->name), *state = NULL;
+	char *to = xasprintf("{\"filename\":\"%s\",\"live\":false}", path);
+	size_t length = 0;
+	if (vm_qmp(machine->name, "xen-save-devices-state", to, report) == 0 &&
+	    !(state = read_file(path, &length, DEVICES_LIMIT)))
+		report_error(report, path, "cannot be read: %s", strerror(errno));
+	int result = state ? memmem(state, length, IN_A_GUEST, strlen(IN_A_GUEST)) != NULL : -1;
+	unlink(path);
+	free(state);
+	free(to);
+	free(path);
+	return result;
 }
 
 int vm_saved_write(const struct hardware_machine *machine, struct report *report)

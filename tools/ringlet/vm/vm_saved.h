@@ -14,6 +14,12 @@
 #define VM_MEMORY "%s.memory" /* NAME.memory */
 
 /*
+ * Whether an emulated machine was stopped while its processor ran one of its KVM guests. QEMU 10.0 saves such a
+ * machine, but refuses to load it. 1 or 0; -1 with a report.
+ */
+int vm_saved_in_a_guest(const struct hardware_machine *machine, struct report *report);
+
+/*
  * Writes the memory of a machine that was stopped (QEMU's command "stop"). Afterwards the machine may only be ended. 0;
  * -1 with a report.
  */
