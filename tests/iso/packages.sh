@@ -67,6 +67,9 @@ dpkg -V ringlet-node >said
 [ "$(cat $agent.distrib)" = LINBIT ] || fail "DRBD's agent is not diverted"
 [ -L /etc/systemd/system/cockpit-issue.service ] || fail "a setting is missing that such a node has not yet"
 [ ! -e /etc/systemd/system/tmp.mount ] || fail "settings that a node had already are made again"
+for link in /etc/motd.d/cockpit /etc/issue.d/cockpit.issue; do
+	[ ! -L $link ] || fail "$link is in the way of cockpit-ws, which may be configured later"
+done
 dpkg --force-depends --purge ringlet-node >said 2>&1 || fail "its removal: $(cat said)"
 [ "$(cat /usr/sbin/crm_master)" = Pacemaker ] || fail "Pacemaker's crm_master did not come back"
 [ "$(cat $agent)" = LINBIT ] || fail "DRBD's agent did not come back"
