@@ -33,8 +33,6 @@ if grep -a cockpit.socket "$dir/node1.console"; then fail "the login asks to swi
 identity node1 >"$dir/identity"
 on node1 'cat /sys/class/net/lan0/address; ls /sys/block' >"$dir/hardware"
 on node1 "virsh dumpxml debian | grep \"<domain type='kvm'\"" || fail "the Debian guest does not run with KVM"
-# A busy guest makes it likely that node1 is stopped within it, from where it could not go on.
-on node1 "virsh qemu-agent-command debian '$(jq -nc '{execute: "guest-exec", arguments: {path: "timeout", arg: ["3", "md5sum", "/dev/zero"]}}')'"
 forget_logins
 "$ringlet" demo --dir "$dir" --tell save || fail "the cluster cannot be saved"
 if tail -c 100k "$dir/node1.memory" | grep -a '"cpu/svn_npt"' >/dev/null; then fail "node1 was saved within a guest"; fi

@@ -14,7 +14,7 @@
 #include "sys/publish.h"
 
 #define RECORD_LIMIT 65536
-#define STOP_TRIES 300
+#define STOP_TRIES 20
 
 /* --- saving --------------------------------------------------------------------------------- */
 
@@ -58,7 +58,7 @@ static int stop_all(struct demo *demo, struct report *report)
 			return result;
 		if (tell_all(demo, "cont", report) < 0)
 			return -1;
-		clock_pause(0.1);
+		clock_pause(1);
 	}
 	report_error(report, "save",
 		     "the guests keep an emulated node too busy to be saved; try again when they are idle");
