@@ -83,6 +83,8 @@ LIBS_test_reconcile := $(LIBS_XML)
 $(SAN)/unit/test_visit: $(B)/tools/ringctl/agent/visitor.o
 LIBS_test_visit := $(LIBS_XML)
 $(SAN)/unit/test_caller: $(patsubst %,$(B)/tools/ringctl/%.o,caller node_run)
+$(SAN)/unit/test_passage: $(patsubst %,$(B)/tools/ringctl/%.o,switchover/switchover_passage switchover/switchover_look node_run)
+LIBS_test_passage := $(LIBS_XML)
 $(SAN)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,mtu names networkd words)
 
 # Before the compiler says it in its own words. It installs nothing, as that may take root's password.

@@ -44,6 +44,7 @@ void switchover_look(struct switchover_world *world, int node)
 {
 	struct node_state *state = &world->state[node - 1];
 	node_state_free(state);
+	world->looked[node - 1] = clock_now();
 	if (node == world->self->node) {
 		const char *names[2];
 		switchover_names(names, &world->self->cluster, node);

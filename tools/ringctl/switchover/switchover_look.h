@@ -16,6 +16,7 @@ struct switchover_world {
 	const struct self *self;
 	const char *root;		    /* or the folder below which this machine's files are */
 	struct node_state state[NODES_MAX]; /* index: number - 1 */
+	double looked[NODES_MAX];	    /* when each of these was asked for */
 	double silent_until[NODES_MAX];	    /* a node that did not answer is not asked again until then */
 	struct ha_state ha;
 	bool outage; /* nodes that go off shall start again when the UPS has power */

@@ -69,8 +69,6 @@ static bool is_away(const struct switchover_passage *p, const struct switchover_
 		    const struct switchover_volume *before)
 {
 	const struct node_state *from = &world->state[p->from - 1];
-	if (!from->there)
-		return false;
 	char *stopped = guests_that(before, from, false);
 	bool away = *stopped || !from->mounted[switchover_minor(&world->self->cluster, p->from, p->volume)];
 	free(stopped);
@@ -80,8 +78,13 @@ static bool is_away(const struct switchover_passage *p, const struct switchover_
 char *switchover_passage_look(struct switchover_passage *p, const struct switchover_world *world,
 			      const struct switchover_volume *before)
 {
-	if (p->from && !p->gone && is_away(p, world, before))
-		p->gone = clock_now();
+	/* A quick move fits between two looks, so the interruption counts from the earlier one. */
+	if (p->from && !p->gone && world->state[p->from - 1].there) {
+		if (is_away(p, world, before))
+			p->gone = p->whole ? p->whole : world->looked[p->from - 1];
+		else
+			p->whole = world->looked[p->from - 1];
+	}
 	char *what = p->from ? leaving(p, world, before) : NULL;
 	if (!what)
 		what = arriving(p, world, before);

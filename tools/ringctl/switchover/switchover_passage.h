@@ -12,7 +12,8 @@
 
 struct switchover_passage {
 	int volume, from, to; /* numbers; from 0: it was not in use; volume 0: it does not move */
-	double gone;	      /* when the first of its guests, or the volume itself, was seen to be gone; 0: not yet */
+	double whole;	      /* when it was last seen on the old node, with all of its guests */
+	double gone;	      /* the same, once it or one of them has left; 0: not yet */
 	double back;	      /* when all of them were seen on the new node; 0: not yet */
 	bool arrived;	      /* Pacemaker has confirmed it */
 };
