@@ -22,7 +22,10 @@ start_all() {
 		if [ -e "$dir/$node.memory" ]; then machine "$node" --resume; else start_node "$node"; fi
 	done
 	[ -e "$dir/node1.memory" ] || return 0
-	for node in $nodes; do until_true 300 "$node can go on" is_paused "$node"; done
+	for node in $nodes; do
+		until_true 300 "$node has read its memory" has_read "$node"
+		! is_off "$node" || fail "$node cannot go on from where it was saved"
+	done
 	if declare -F cables >/dev/null; then cables; fi # of a test that has moved plugs
 	for node in $nodes; do thaw "$node"; done
 }
@@ -47,7 +50,7 @@ stops_outside() { # NODE: see vm_saved_in_a_guest()
 	if grep -q cpu/svn_npt "$dir/devices"; then thaw "$1" && false; fi
 }
 is_saved() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-migrate | grep -q '"completed"'; }
-is_paused() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | grep -q '"paused"'; }
+has_read() { is_off "$1" || "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status | grep -q '"paused"'; }
 
 # The saved cluster may be older than the tree: its nodes get today's package. Nobody needs man's index, which takes long.
 renew_package() {
