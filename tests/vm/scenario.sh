@@ -124,8 +124,9 @@ import_guests() { # [OPTION]
 }
 
 has_debian() { grep -qs ' name=debian ' "$dir/observed"; }
-in_guest() { # ADDRESS COMMAND: by ssh, through node2
+in_guest() { # ADDRESS COMMAND: by ssh, through node2. A guest that goes off may not close the connection.
 	ssh -F none -i "$dir/id_ed25519" -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
+		-o ServerAliveInterval=5 -o ServerAliveCountMax=12 \
 		-o LogLevel=ERROR -o "ProxyCommand=ssh -F $dir/ssh_config -o ControlPath=$dir/node2.login node2 nc %h %p" \
 		"root@$1" "$2" </dev/null
 }
