@@ -50,6 +50,13 @@ heard 129.0 b 9.5 52 0 80
 is 'an older copy writes' 'web away 10.0 from 10.0 boots 1 lost 0 stale 1 twice 1 waited 0.0'
 
 heard 110.0 a 21.0 0 0 50
+heard 120.0 b 0.5 52 0 52
+heard 121.0 a 21.1 0 0 51
+heard 122.0 a 22.1 0 0 52
+heard 129.0 b 9.5 52 0 80
+is 'an older copy tells of writes that the new one has' 'web away 10.0 from 10.0 boots 1 lost 0 stale 2 twice 0 waited 0.0'
+
+heard 110.0 a 21.0 0 0 50
 heard 120.0 a 31.0 0 0 60
 heard 121.0 a 22.0 0 0 51
 heard 129.0 a 40.0 0 0 80

@@ -4,8 +4,8 @@
 #   NAME away SECONDS from SECONDS boots N lost N stale N twice N waited SECONDS
 # away: the longest time without an answer, from: when it began, after since; boots: starts that were seen; lost: acknowledged
 # numbers that were not there later; stale: how often an older copy answered once more; twice: how often it said then that
-# more was acknowledged to it; waited: the longest that a write was not acknowledged. With slower=N, the machines' clocks run
-# N times slower, and all results are in their seconds.
+# more was acknowledged to it than before, and than the next start found; waited: the longest that a write was not
+# acknowledged. With slower=N, the machines' clocks run N times slower, and all results are in their seconds.
 
 function value(key,    i, at) {
 	for (i = 3; i <= NF; i++)
@@ -37,13 +37,17 @@ $1 > until { next }
 		if (value("found") + 0 < highest[name])
 			lost[name] += highest[name] - value("found")
 		lost[name] += value("missing")
+		# The former start may have written after its last answer. What this one found, it was right to acknowledge.
+		if (value("found") + 0 > said[name, newest[name]])
+			said[name, newest[name]] = value("found") + 0
 		newest[name] = boot
 	} else if (boot != newest[name] || up + 0.2 < highest_up[name, boot]) {
 		stale[name] += $1 >= since
 		twice[name] += $1 >= since && value("acknowledged") + 0 > said[name, boot]
 	}
 	seen[name, boot] = 1
-	said[name, boot] = value("acknowledged") + 0
+	if (boot == newest[name] || value("acknowledged") + 0 > said[name, boot])
+		said[name, boot] = value("acknowledged") + 0
 	if (up > highest_up[name, boot])
 		highest_up[name, boot] = up
 	if (value("acknowledged") + 0 > highest[name])
