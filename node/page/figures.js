@@ -60,7 +60,7 @@ function joined(all, figure) {
 function graph({ title, figures, words, top }, all, now) {
 	const lines = figures.map(figure => joined(all, figure)),
 		known = lines.flat().filter(value => value !== null),
-		peak = Math.max(0, ...known);
+		peak = Math.max(0, ...known, ...figures.map(figure => now?.[figure] ?? 0));
 	const current = figures.map((figure, i) => {
 		const value = now?.[figure],
 			text = [typeof value === 'number' && words(value), figures.length > 1 && figure].filter(Boolean).join(' ');

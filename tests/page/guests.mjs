@@ -66,13 +66,13 @@ export function counters(root, guests, seconds) {
 	for (let k = 1; k <= 7; k++) put(root, `run/ringlet/hosts/node${k}.look`, `MemTotal: ${guests.length > 10 && k === 3 ? kib / 2 : kib} kB\n`);
 }
 
-/** A past that leads to the present figures. */
+/** A past that leads to the present figures. Memory has just reached its peak. */
 function history(now) {
 	const span = (step, points) => {
 		const past = figure =>
 			Array.from({ length: points }, (_, i) => {
 				const wave = Math.sin((points - 1 - i) / (3 + 6 * chance(now.name + figure))) + chance(`${i * 7919}${figure}${now.name}`) - 0.5;
-				return now[figure] * (1 + wave * (figure === 'memory' ? 0.01 : 0.5));
+				return now[figure] * (figure === 'memory' ? 0.9 + wave * 0.01 : 1 + wave * 0.5);
 			});
 		const figures = ['cpu', 'memory', 'read', 'written', 'received', 'sent'].filter(figure => figure in now);
 		return { from: 0, step, ...Object.fromEntries(figures.map(figure => [figure, past(figure)])) };

@@ -59,6 +59,8 @@ async function daily() {
 	const address = await page.ask("document.querySelector('[data-key=print-server] .state').innerText");
 	for (const key of ['/', ...address, 'Enter']) await page.press(key);
 	await page.wait("document.querySelector('dialog h2').innerText === 'print-server' && document.querySelectorAll('figure').length === 4");
+	const memory = part => page.ask(`document.querySelectorAll('figure')[1].querySelector('${part}').innerText`);
+	assert.equal(await memory('p'), `at most ${await memory('span')}`); // the history does not have the present figure yet
 	await shoot(page, 'guest');
 	await page.click('Settings');
 	await page.type(labelled('Memory'), '4');
