@@ -116,7 +116,8 @@ lan_cut() {
 	judge guest1 "$switchover"
 	plug node1 lan0
 	until_true 120 "node1 can be asked again" on node1 true
-	pause 40 # until Pacemaker takes it for plugged
+	until_true 300 "Pacemaker takes it for plugged" on node1 \
+		"cibadmin --query --xpath '//node_state[@uname=\"node1\"]//nvpair[@name=\"ethmonitor-lan0\"][@value=\"1\"]'"
 	mend
 }
 
