@@ -81,9 +81,10 @@ controller_killed() {
 	slack=$failover judge
 	mend
 }
-has_score() { # NODE: its half of r1 may be promoted, by the configuration
-	on node1 "cibadmin --query --xpath \"//node_state[@uname='$1']//nvpair[@name='master-r1-drbd']\""
+has_attribute() { # NODE NAME [VALUE]: by the CIB, from which Pacemaker decides
+	on node1 "cibadmin --query --xpath \"//node_state[@uname='$1']//nvpair[@name='$2']${3:+[@value='$3']}\""
 }
+has_score() { has_attribute "$1" master-r1-drbd; } # NODE: its half of r1 may be promoted
 has_no_score() { on node1 true && ! has_score "$1"; }
 
 # As a paused virtual machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes
@@ -116,8 +117,7 @@ lan_cut() {
 	judge guest1 "$switchover"
 	plug node1 lan0
 	until_true 120 "node1 can be asked again" on node1 true
-	until_true 300 "Pacemaker takes it for plugged" on node1 \
-		"cibadmin --query --xpath '//node_state[@uname=\"node1\"]//nvpair[@name=\"ethmonitor-lan0\"][@value=\"1\"]'"
+	until_true 300 "Pacemaker takes it for plugged" has_attribute node1 ethmonitor-lan0 1
 	mend
 }
 
