@@ -217,6 +217,8 @@ full() {
 	leave() { sync -f /srv/r1 && fallocate -l $(($(stat -f -c '%a * %S' /srv/r1) - ($1 << 20))) "/srv/r1/fill$1"; } # MiB
 	write 8 '0 64M'
 	virsh -q destroy web
+	# A snapshot shares only what was written. A write to a block that is just preallocated would need no room.
+	dd if=$guests/web/disk1.raw of=$guests/web/disk1.raw bs=1M conv=notrunc,fsync status=none
 	guest 0 '' snapshot web two
 	leave 50
 	ringctl status | grep -q 'r1 has less than a tenth free, and its snapshots' || fail "no warning: $(ringctl status)"
