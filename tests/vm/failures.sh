@@ -70,6 +70,28 @@ corosync_killed() {
 }
 has_new_corosync() { starts_again guest1 || on node1 "pidof corosync | grep -vx $1"; } # PID
 
+# systemd starts it anew, and it takes over the daemons that still run. No guest notices, and nobody is fenced.
+pacemaker_killed() {
+	mark "node1's pacemakerd is killed"
+	on node1 pkill -KILL -x pacemakerd || fail "no pacemakerd was killed"
+	pause 40 # longer than its fencing would take
+	on node1 systemctl is-active corosync sbd pacemaker | xargs | grep -qx 'active active active' ||
+		fail "node1 has not all of Corosync, SBD and Pacemaker"
+	judge
+	mend
+}
+
+# The others take a node for fenced that runs, and has a volume in use. It has to make that true.
+declared_fenced() {
+	mark "node1 is declared fenced"
+	off_at_a_reset node1
+	on node2 stonith_admin --confirm node1 || fail "Pacemaker does not take the word for it"
+	until_true 120 "node1 has reset itself" is_off node1
+	taken_over
+	node1_returns
+	on node1 "journalctl -q -b -1 -t pacemaker | grep 'given up with a volume in use'" || fail "the journal does not say why"
+}
+
 # Only the controller, on the node with r1's copy: Pacemaker starts it anew, and knows no promotion scores of that node. What it has
 # in use may go to the other half for it, or the node be fenced. Afterwards r1 can go there: "killed" is to come next.
 controller_killed() {
