@@ -82,6 +82,7 @@ pacemaker_killed() {
 }
 
 # The others take a node for fenced that runs, and has a volume in use. It has to make that true.
+# Not after pacemaker_killed: daemons that were taken over end so slowly that the watchdog comes first.
 declared_fenced() {
 	mark "node1 is declared fenced"
 	off_at_a_reset node1
