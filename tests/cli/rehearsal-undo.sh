@@ -85,7 +85,9 @@ care
 
 # After a crash the volume waits until its node is healthy.
 anew
-begin && { NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || :; }
+begin && on 1 rehearsal panic
+ssh root@node1 true || fail "the crash is played on another connection"
+! NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || fail "ssh outlives the crash"
 echo '{"healthy": false, "complaints": ["only node3 may use r1"]}' >ring/status
 age '121 seconds'
 says 'not healthy again: only node3' care || fail "it does not say why it waits: $(cat said)"
