@@ -19,7 +19,7 @@ deb: deps
 $(NODE_DEB): $(B)/target/ringctl docs/man/ringctl.8 node/packages node/services node/off $(SCREENS)/ready \
 		$(shell find node/tree node/before node/units node/page -type f) $(wildcard deb/* deb/ringlet-node/*)
 $(MEDIA_DEB): $(ISO) $(NODE_DEB) $(wildcard deb/* deb/ringlet-media/*)
-$(HOST_DEB): $(B)/ringlet $(GUEST) docs/man/ringlet.1 $(wildcard profiles/*.conf deb/* deb/ringlet/*)
+$(HOST_DEB): $(B)/ringlet $(B)/slow-clock.so $(GUEST) docs/man/ringlet.1 $(wildcard profiles/*.conf deb/* deb/ringlet/*)
 
 # The packages of earlier commits go.
 $(NODE_DEB) $(MEDIA_DEB) $(HOST_DEB):

@@ -17,6 +17,12 @@ guest: $(GUEST)
 debian: $(DEBIAN_GUEST)
 emulator: $(EMULATOR)
 
+# ringlet looks for it in its own folder. QEMU loads it, so it never gets the sanitizers' flags.
+$(B)/ringlet: | $(B)/slow-clock.so
+$(B)/slow-clock.so: tools/lab/slow_clock.c
+	@mkdir -p $(@D)
+	$(CC) -D_GNU_SOURCE -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -Wl,-z,now -o $@ $<
+
 # dpkg's list of the image comes with it: the saved cluster of the tests depends on that.
 $(EMULATOR): tools/lab/qemu tools/lab/cr8.c $(ROOT)/ready
 	rm -rf $(@D)

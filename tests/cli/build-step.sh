@@ -19,3 +19,7 @@ done
 ! grep -qx 50 said || fail "it shows the whole log"
 
 [ "$(V=1 "$step" counting seq 100)" = "$(seq 100)" ] || fail "V=1 does not show everything"
+
+# Without a terminal, too, a long step shows that it advances. This one ends only then.
+STEP_SECONDS=1 timeout 60 "$step" unpacking sh -c 'echo libc6; until grep -q "^unpacking, [0-9]* s: libc6$" said; do sleep 0.1; done' >said ||
+	fail "a long step is silent: $(cat said)"

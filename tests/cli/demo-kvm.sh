@@ -5,10 +5,10 @@
 set -eu
 if [ "${1-}" != inside ]; then
 	unshare -r -m true 2>/dev/null || { echo "no name spaces here"; exit 77; }
-	for tool in xorriso faketime; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
+	command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
 	exec unshare -r -m "$0" inside
 fi
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'umount -l /dev; umount -l "$tmp/dev"; rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; cat "$tmp/said"; exit 1; }
@@ -63,8 +63,18 @@ demo works
 # --clock auto slows only emulated machines down. They need no longer token then.
 demo works --clock auto
 ! grep -q 'slower' said || fail "KVM's clocks are to be slower"
+! grep -E 'norandmaps|mitigations' run/demo.conf || fail "machines with KVM get the kernel options of emulated ones"
 demo works --clock auto --accel tcg
-says '^--clock: note: .* their clocks run 4 times slower than yours'
+says '^--clock: note: .* their clocks run [2-8] times slower than yours'
 ! grep -q 'token = 10000' said || fail "a slower clock, and a longer token, too"
 demo works --accel tcg
 says 'token = 10000'
+
+# Only the run folder's copy of the profile is tuned for emulation, and only if its own options leave room.
+grep -q '^kernel-options = norandmaps .*mitigations=off' run/demo.conf || fail "emulated machines are not tuned"
+"$ringlet" iso demo.conf node1 -o real --base base.iso >said 2>&1 || fail "no medium"
+grep -aq ringlet.mode=install real/demo-node1.iso || fail "the medium's kernel options cannot be read"
+! grep -aqE 'norandmaps|mitigations' real/demo-node1.iso || fail "a real node is tuned for emulation"
+printf '[cluster]\nkernel-options = long=%0150d\n' 0 >>demo.conf
+demo works --accel tcg
+grep -q '^kernel-options = norandmaps no_timer_check long=0' run/demo.conf || fail "the profile's own options are lost"

@@ -3,7 +3,7 @@
 # The whole demo with pretended machines: a "QEMU" that writes the events of a guest (or what $guest asks for), and an
 # "ssh" that answers for it. Checks what the demo shows, which files it leaves and removes, and its commands.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; [ ! -e "$tmp/said" ] || cat "$tmp/said"; exit 1; }
@@ -52,7 +52,7 @@ cat >bin/ssh <<'SSH'
 case $4 in
 'ringctl drain') echo "r2 is not UpToDate on node1"; exit 1 ;;
 'cat /proc/uptime; ringctl status --json') ;;
-'ringctl guest import '*) echo "$4" >"$3.imported"; exit 0 ;;
+*'ringctl guest import '*) echo "$4" >"$3.imported"; exit 0 ;;
 *) echo "$3: $4"; exit 7 ;;
 esac
 [ ! -s "$3.json" ] || exec cat "$3.json"
@@ -64,6 +64,7 @@ cat >bin/scp <<'SCP'
 #!/bin/bash
 [ "$1 $2 $3" = "-q -F ssh_config" ] || { echo "scp: wrongly called: $*"; exit 255; }
 [ "$guest" != full ] || { echo "scp: No space left on device"; exit 1; }
+while [ -e "${5%:*}.slow" ]; do sleep 0.1; done
 cp "$4" "${5/:\/var\/tmp\//-}"
 SCP
 chmod +x bin/*
@@ -80,7 +81,8 @@ demo() { # EXIT-STATUS OPTION...
 	running=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$tmp/run" 2>/dev/null) || true
 	[ -z "$running" ] || fail "still running: $running"
 }
-keeps_running() { for _ in $(seq 1200); do ! grep -q 'keeps running' first || return 0; sleep 0.1; done; fail "$(cat first)"; }
+prints() { for _ in $(seq 1200); do ! grep -q "$1" first || return 0; sleep 0.1; done; fail "$(cat first)"; }
+keeps_running() { prints 'keeps running'; }
 says() { grep -q -- "$@" said || fail "it does not say: $*"; }
 
 demo 0 --exit
@@ -310,6 +312,24 @@ tell 0 quit
 wait $first || fail "ended by quit: exit status $?"
 left=$(find run -type s)
 [ -z "$left" ] || fail "left behind: $left"
+
+# Commands work while the guests are made. A guest whose node dies meanwhile is made where its volume goes.
+rm run/node?.json run/node?.imported
+touch run/node3.slow
+guest=told "$ringlet" demo demo.conf --base base.iso --dir run --accel tcg --guest guest.raw >first 2>&1 </dev/null &
+first=$!
+prints 'guest2 answers at'
+tell 1 save
+says 'the guests are still being made'
+tell 0 'kill node3'
+seen node2 '"volumes":[{"name":"r3","role":"Primary","peer":"node3"}]'
+shows '^node2 .* r2 r3 '
+[ ! -e run/result.json ] || fail "there is a result before the guests answer"
+tell 0 'start node3' # its QEMU answers for guest3
+keeps_running
+grep -q 'import guest3 .* --volume r3' run/node2.imported || fail "guest3 was not made on node2"
+tell 0 quit
+wait $first || fail "ended by quit: exit status $?"
 
 # A cluster is saved, and goes on from there as often as one likes; what happens to it then does not last.
 "$ringlet" demo --resume --dir run >said 2>&1 && fail "resumed what was not saved"

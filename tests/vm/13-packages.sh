@@ -22,7 +22,7 @@ END
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
 # shellcheck disable=SC2016 # the hook's shell expands it
 mmdebstrap --quiet --variant=apt --format=null --customize-hook="copy-in $(echo build/deb/ringlet{,-media}_*.deb) $dir/try /tmp" \
-	--customize-hook='chroot "$1" sh -ec "apt-get install -qq --no-install-recommends /tmp/*.deb qemu-system-x86 faketime >/dev/null
+	--customize-hook='chroot "$1" sh -ec "apt-get install -qq --no-install-recommends /tmp/*.deb qemu-system-x86 >/dev/null
 		useradd -m admin; su - admin -c \"sh /tmp/try\""' \
 	--customize-hook="copy-out /home/admin/demo/result.json /home/admin/status $dir" "$release" /dev/null ||
 	fail "the packages make no cluster"

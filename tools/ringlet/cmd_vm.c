@@ -12,6 +12,7 @@
 #include "ringlet/vm/demo_site.h"
 #include "ringlet/vm/vm_bays.h"
 #include "ringlet/vm/vm_firmware.h"
+#include "ringlet/vm/vm_host.h"
 #include "ringlet/vm/vm_hotplug.h"
 #include "ringlet/vm/vm_lan.h"
 #include "ringlet/vm/vm_options.h"
@@ -71,6 +72,11 @@ static int print(const struct vm_options *o, const struct hardware_machine *mach
 	int result = hardware_qemu(&argv, machine, &o->qemu, report) < 0;
 	if (result == 0)
 		result = vm_firmware_ready(machine, o->folder, o->qemu.ovmf, report);
+	if (result == 0 && o->qemu.clock > 1) {
+		char *library = vm_host_slow_clock();
+		result = vm_host_link_slow_clock(library, o->folder, report);
+		free(library);
+	}
 	if (result == 0)
 		argv_print(&argv, stdout);
 	argv_free(&argv);

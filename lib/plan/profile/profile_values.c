@@ -15,7 +15,6 @@
 #define UPPER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS "0123456789"
 #define IPMI_USER_MAX 16
-#define KERNEL_OPTIONS_MAX 200
 
 static bool only(const char *s, const char *allowed)
 {

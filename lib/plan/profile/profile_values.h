@@ -35,6 +35,7 @@ const char *keyboard_flaw(const char *s);
 /* "root" cannot be typed with this layout. */
 bool keyboard_lacks_latin(const char *s);
 const char *serial_flaw(const char *s);
+#define KERNEL_OPTIONS_MAX 200
 const char *kernel_options_flaw(const char *s);
 /* ADDRESS:PORT of a single machine. Fills address and port, in host byte order. */
 const char *report_to_flaw(const char *s, uint32_t *address, uint16_t *port);

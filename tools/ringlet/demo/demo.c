@@ -24,12 +24,6 @@
 #define CONSOLE_LIMIT (64U << 20)
 #define STOP_SECONDS 60
 
-/*
- * For --clock auto. With ordinary clocks the heartbeats and monitors of three emulated nodes can take all of two
- * processors, and Pacemaker kills those of its daemons that answer late. A larger number prolongs every wait.
- */
-#define EMULATED_CLOCK 4
-
 static int catch_signals(void)
 {
 	static const int wanted[] = {SIGINT, SIGTERM, SIGHUP, SIGCHLD, SIGWINCH};
@@ -82,24 +76,15 @@ static int find_emulator(struct demo *demo, struct report *report)
 	return 0;
 }
 
-int demo_slow_down(struct demo *demo, unsigned clock, struct report *report)
-{
-	demo->clock = clock;
-	if (clock > 1 && access(QEMU_SLOW_CLOCK, R_OK) < 0)
-		return report_error(report, "--clock", "needs %s; run: apt install faketime", QEMU_SLOW_CLOCK), 1;
-	clock_slow_down(clock);
-	return 0;
-}
-
 static int emulate(struct demo *demo, struct report *report)
 {
 	int result = demo_site_emulated(&demo->site, report);
 	if (result == 0 && demo->options->clock == DEMO_CLOCK_AUTO) {
+		demo->clock = vm_host_clock(demo->site.loaded.cluster.n);
 		report_add(report, SEVERITY_NOTE, "--clock",
 			   "emulated machines need more time, so their clocks run %u times slower than yours; all "
 			   "seconds shown are theirs",
-			   EMULATED_CLOCK);
-		result = demo_slow_down(demo, EMULATED_CLOCK, report);
+			   demo->clock);
 	}
 	return result == 0 && demo->clock == 1 ? demo_site_patient(&demo->site, report) : result;
 }
@@ -108,9 +93,8 @@ static int emulate(struct demo *demo, struct report *report)
 static int make_new(struct demo *demo, struct report *report)
 {
 	const struct demo_options *o = demo->options;
-	int result = demo_slow_down(demo, o->clock == DEMO_CLOCK_AUTO ? 1 : o->clock, report);
-	if (result == 0)
-		result = find_guest(demo, report);
+	demo->clock = o->clock == DEMO_CLOCK_AUTO ? 1 : o->clock;
+	int result = find_guest(demo, report);
 	if (result == 0)
 		result = find_emulator(demo, report);
 	if (result == 0)
@@ -132,7 +116,13 @@ static int make_new(struct demo *demo, struct report *report)
 static int prepare(struct demo *demo)
 {
 	struct report report = REPORT_NULL;
+	char *slow_clock = vm_host_slow_clock();
 	int result = demo->options->resume ? demo_saved_open(demo, &report) : make_new(demo, &report);
+	if (result == 0 && demo->clock > 1) {
+		clock_slow_down(demo->clock);
+		result = vm_host_link_slow_clock(slow_clock, ".", &report);
+	}
+	free(slow_clock);
 	if (result == 0)
 		result = demo_control_open(&demo->control, &report);
 	if (result == 0)
@@ -171,6 +161,9 @@ static void say_guests(const struct demo *demo)
 	double latest = -1;
 	for (int i = 0; i < demo->live.guests; i++)
 		latest = demo->live.guest[i].first > latest ? demo->live.guest[i].first : latest;
+	for (int i = 0; i < demo->live.guests; i++)
+		if (demo->live.guest[i].first < 0)
+			return;
 	if (latest >= 0)
 		printf("Each node runs a guest; the last one answered on the LAN after %.1f s:", latest);
 	for (int i = 0; i < demo->live.guests && latest >= 0; i++)
@@ -263,7 +256,6 @@ static bool install(struct demo *demo, struct report *report)
 static int follow(struct demo *demo, struct report *report)
 {
 	const char *last = demo->state.node[demo->state.nodes - 1].name;
-	demo->runs = true; /* whoever reads the next line may give a command at once */
 	printf("\nThe cluster keeps running. Break something and watch it recover: type 'kill %s', for example.\n"
 	       "'help' lists all commands; 'quit' or ^C ends the demo. From another terminal:\n"
 	       "  ringlet demo --dir %s --tell 'kill %s'\n"
@@ -288,6 +280,7 @@ static int go_on(struct demo *demo)
 	printf("The saved cluster goes on, %.1f s after the start of its machines (%s).\n", demo_since(demo),
 	       demo->kvm ? "KVM" : "emulation");
 	say_ways_in(demo);
+	demo_follow_begin(demo);
 	return follow(demo, &report);
 }
 
@@ -296,8 +289,16 @@ static int run_machines(struct demo *demo)
 	struct report report = REPORT_NULL;
 	bool finished = install(demo, &report), guests = true;
 	live_state_init(&demo->live, &demo->site.loaded.cluster, demo_since(demo));
-	if (finished && demo->guest)
+	if (finished)
+		demo_follow_begin(demo);
+	if (finished && demo->guest) {
+		puts("\nThe cluster is healthy, and takes commands while its guests are made.");
+		say_ways_in(demo);
+		putchar('\n');
+		fflush(stdout);
 		guests = demo_guests(demo, &report) == 0;
+		demo_terminal_put(&demo->terminal, "", 0); /* the summary takes the place of the board */
+	}
 	tell(demo, finished, &report);
 	say_and_end(&report, 0);
 	if (!finished)
@@ -324,6 +325,7 @@ int demo_run(const struct demo_options *options)
 	int status = prepare(&demo);
 	if (status == EXIT_FINE) {
 		status = options->resume ? go_on(&demo) : run_machines(&demo);
+		demo_follow_end(&demo);
 		/* A shutdown takes minutes under emulation, and only disks that are kept need one. */
 		bool shut_down = options->exit && options->keep && status == EXIT_FINE && !demo.interrupted;
 		if (shut_down)

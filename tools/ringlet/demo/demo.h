@@ -88,6 +88,7 @@ struct demo {
 
 	/* Used once the cluster is finished: */
 	bool runs; /* all commands are taken */
+	bool makes_guests;
 	struct live_state live;
 	struct demo_machine done[NODES_MAX];
 	struct vm_events events[NODES_MAX]; /* what QEMU reports about the machines */
@@ -118,19 +119,23 @@ int demo_start(struct demo *demo, struct report *report);
 void demo_watch(struct demo *demo);
 /* Asks every node until it is healthy or time runs out. -1: not all are. */
 int demo_ask(struct demo *demo, struct report *report);
-/* Starts a guest on each node, and waits until each answers on the LAN. -1: not all do. */
+/* From now on, takes commands from the terminal and by --tell. Those in a pipe wait for demo_follow(). */
+void demo_follow_begin(struct demo *demo);
+/* Watches the cluster and carries out commands for a moment. -1: the LAN or all machines ended by themselves. */
+int demo_tick(struct demo *demo, struct report *report);
+/* Starts a guest on each volume, and ticks until each answers on the LAN. -1: not all do. */
 int demo_guests(struct demo *demo, struct report *report);
 /* Opens the station on the LAN, and enters a guest for each node into the live state. */
 int demo_guests_expect(struct demo *demo, struct report *report);
-/* Carries out commands until somebody ends the demo. -1: the LAN or all machines ended by themselves. */
+/* Ticks until somebody ends the demo, or a tick fails. */
 int demo_follow(struct demo *demo, struct report *report);
+/* Ends the commands that still run, and restores the terminal. Safe without demo_follow_begin(). */
+void demo_follow_end(struct demo *demo);
 /*
  * Saves the running cluster and ends the demo. 0; 1: refused, because something is missing or was changed; -1: failed,
  * and the cluster goes on.
  */
 int demo_save(struct demo *demo, struct report *report);
-/* Lets the clocks of machines and demo run that much slower. 0; 1 with a report: a program is missing. */
-int demo_slow_down(struct demo *demo, unsigned clock, struct report *report);
 /* Opens the folder of a saved cluster instead of preparing one. Returns as demo_site_open(). */
 int demo_saved_open(struct demo *demo, struct report *report);
 /* After demo_start(): lets all machines go on together. */
@@ -152,9 +157,6 @@ void demo_take_events(struct demo *demo, int i);
 
 /* Prints what the live state has noted since the last call, unless the board shows it; updates commands.json. */
 void demo_tell_news(struct demo *demo);
-
-/* Pings every guest once. */
-void demo_ask_guests(struct demo *demo);
 
 /* --- commands while it runs ---------------------------------------------------------------- */
 

@@ -320,7 +320,7 @@ void demo_obey(struct demo *demo, const char *line, int caller)
 	} else if (!demo->runs) {
 		demo_answer_caller(
 			demo, caller, EXIT_REFUSED,
-			"the cluster is still being installed; until it is finished, only 'help' and 'quit' work\n");
+			"the cluster is still being installed; until it is healthy, only 'help' and 'quit' work\n");
 	} else if (command.verb == DEMO_STATUS) {
 		answer_status(demo, caller);
 	} else {

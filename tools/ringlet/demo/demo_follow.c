@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/read_file.h"
 #include "demo.h"
@@ -95,7 +96,7 @@ static void ask_nodes(struct demo *demo, double now)
 
 /* --- the guests are asked ------------------------------------------------------------------- */
 
-void demo_ask_guests(struct demo *demo)
+static void ask_guests(struct demo *demo)
 {
 	if (demo->station.fd < 0)
 		return;
@@ -166,37 +167,57 @@ static void look(struct demo *demo)
 	}
 	demo_jobs_take(demo);
 	ask_nodes(demo, now);
-	demo_ask_guests(demo);
+	ask_guests(demo);
 	demo_tell_news(demo);
 	draw(demo, now);
+}
+
+void demo_follow_begin(struct demo *demo)
+{
+	demo->runs = true;
+	demo->terminal.drawn = 0;
+	if (isatty(STDIN_FILENO))
+		demo_input_open(&demo->input, demo->terminal.live);
+	for (int i = 0; i < demo->state.nodes; i++)
+		demo_listen(demo, i);
+}
+
+int demo_tick(struct demo *demo, struct report *report)
+{
+	double next = clock_now() + TICK_MS / 1000.0;
+	look(demo);
+	/* Frames end the waiting early, but are no reason to look at everything else, or to ping again. */
+	for (double left; !demo->interrupted && (left = next - clock_now()) > 0;) {
+		size_t typed = demo->input.typed.length;
+		demo_wait(demo, (int)(left * 1000 * demo->clock) + 1);
+		if (demo->input.typed.length != typed)
+			draw(demo, demo_since(demo));
+	}
+	if (vm_process_ended(&demo->lan))
+		return report_error(report, "lan", "ended: %s", demo->lan.end);
+	/* A person who has switched all of them off wants to switch them on again. */
+	if (running_machines(demo) == 0 && demo->live.deeds == 1)
+		return report_error(report, "demo", "all machines have ended");
+	return 0;
 }
 
 int demo_follow(struct demo *demo, struct report *report)
 {
 	int result = 0;
-	demo_input_open(&demo->input, demo->terminal.live);
-	demo->terminal.drawn = 0;
-	for (int i = 0; i < demo->state.nodes; i++)
-		demo_listen(demo, i);
-	text_free(&demo->live.news); /* about guests; it was already shown as their stage */
-	while (!demo->interrupted && result == 0) {
-		double next = clock_now() + TICK_MS / 1000.0;
-		look(demo);
-		/* Frames end the waiting early, but are no reason to look at everything else. */
-		for (double left; !demo->interrupted && (left = next - clock_now()) > 0;)
-			demo_wait(demo, (int)(left * 1000) + 1);
-		if (vm_process_ended(&demo->lan))
-			result = report_error(report, "lan", "ended: %s", demo->lan.end);
-		/* A person who has switched all of them off wants to switch them on again. */
-		else if (running_machines(demo) == 0 && demo->live.deeds == 1)
-			result = report_error(report, "demo", "all machines have ended");
-	}
+	if (!isatty(STDIN_FILENO))
+		demo_input_open(&demo->input, demo->terminal.live);
+	while (!demo->interrupted && result == 0)
+		result = demo_tick(demo, report);
 	look(demo);
+	if (demo->terminal.live)
+		putchar('\n');
+	return result;
+}
+
+void demo_follow_end(struct demo *demo)
+{
 	demo_input_close(&demo->input);
 	vm_process_kill(&demo->asker);
 	vm_process_free(&demo->asker);
 	demo_jobs_stop(demo);
-	if (demo->terminal.live)
-		putchar('\n');
-	return result;
 }

@@ -2,6 +2,7 @@
 /*
  * The last stage: each node gets a small guest, and the first one the Debian guest, if that is wanted. They are made
  * with 'ringctl guest import', as a person would do it. A guest counts as running when it answers on the LAN.
+ * The demo takes commands meanwhile, so a volume may fail over. Its guest is then made on the other node.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -17,8 +18,7 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-#define TICK_MS 200
-/* For all guests together: on an emulated node, libvirt examines its QEMU for minutes. */
+/* Without any step of any guest: on an emulated node, libvirt examines its QEMU for minutes. */
 #define GUESTS_SECONDS 600
 
 /* --- image and command --------------------------------------------------------------------- */
@@ -98,13 +98,18 @@ static int make_image(const struct demo *demo, int i, const char *to, struct rep
 }
 
 /* The command that makes a guest of the copy in /var/tmp of a node. */
-static char *import_command(const struct demo *demo, int i)
+static char *import_command(const struct demo *demo, int i, bool again)
 {
-	const struct live_guest *guest = &demo->live.guest[i];
 	const struct kind *kind = kind_of(demo, i);
-	return xasprintf("ringctl guest import %s /var/tmp/%s.%s --volume %s %s --no-wait%s", guest->name, guest->name,
-			 kind->suffix, demo->site.loaded.cluster.volume[guest->volume - 1].name, kind->options,
-			 demo->kvm || demo->emulator ? "" : " --emulate");
+	const char *name = demo->live.guest[i].name;
+	const char *volume = demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].name;
+	struct text command = TEXT_NULL;
+	if (again)
+		text_add(&command, "until mountpoint -q /srv/%s; do sleep 1; done; test -d /srv/%s/guests/%s || ",
+			 volume, volume, name);
+	text_add(&command, "ringctl guest import %s /var/tmp/%s.%s --volume %s %s --no-wait%s", name, name,
+		 kind->suffix, volume, kind->options, demo->kvm || demo->emulator ? "" : " --emulate");
+	return text_take(&command);
 }
 
 /* --- steps --------------------------------------------------------------------------------- */
@@ -113,6 +118,8 @@ enum step { WAIT, COPY, MAKE, ANSWER, THERE, FAILED };
 
 struct making {
 	enum step step;
+	int node;   /* the number of the node that had its volume when the copy began */
+	bool again; /* the volume has moved, so it may not be mounted yet, or have the guest already */
 	struct vm_process process;
 	char *why; /* set if it failed */
 };
@@ -125,6 +132,14 @@ static void tell_stage(struct demo *demo, int i, enum event_state state, const c
 	demo_text_copy(event.text, sizeof event.text, text);
 	demo_state_after(node_of(demo, i), &event, now);
 	demo_terminal_line(&demo->terminal, node_of(demo, i), &event, now);
+	if (demo->terminal.live && state != EVENT_DONE) /* the board notes the first answer by itself */
+		live_state_note(&demo->live, now, "%s: %s", demo->live.guest[i].name, text);
+}
+
+/* The number of the node that has the volume of guest [i]; 0: none. */
+static int primary_of(const struct demo *demo, int i)
+{
+	return demo->live.place[demo->live.guest[i].volume - 1];
 }
 
 static void give_up(struct demo *demo, struct making *making, int i, char *why)
@@ -155,7 +170,10 @@ static void start(struct demo *demo, struct making *making, int i, char *const *
 static void copy(struct demo *demo, struct making *making, int i)
 {
 	struct report report = REPORT_NULL;
-	char *image = image_of(demo, i), *to = xasprintf("%s:/var/tmp/%s", node_of(demo, i)->name, image);
+	making->node = primary_of(demo, i);
+	making->again |= making->node != demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].home;
+	char *image = image_of(demo, i),
+	     *to = xasprintf("%s:/var/tmp/%s", demo->state.node[making->node - 1].name, image);
 	char *const argv[] = {"scp", "-q", "-F", VM_LOGIN_CONFIG, image, to, NULL};
 	making->step = COPY;
 	tell_stage(demo, i, EVENT_START, "copying its image to the node");
@@ -170,8 +188,9 @@ static void copy(struct demo *demo, struct making *making, int i)
 
 static void make(struct demo *demo, struct making *making, int i)
 {
-	char *command = import_command(demo, i);
-	char *const argv[] = {"ssh", "-F", VM_LOGIN_CONFIG, (char *)node_of(demo, i)->name, command, NULL};
+	char *command = import_command(demo, i, making->again);
+	char *const argv[] = {"ssh",   "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[making->node - 1].name,
+			      command, NULL};
 	tell_stage(demo, i, EVENT_PROGRESS, "ringctl imports it");
 	start(demo, making, i, argv);
 	free(command);
@@ -179,10 +198,8 @@ static void make(struct demo *demo, struct making *making, int i)
 
 static void await(struct demo *demo, struct making *making, int i)
 {
-	char *words = xasprintf("%s starts", demo->live.guest[i].name);
-	tell_stage(demo, i, EVENT_PROGRESS, words);
+	tell_stage(demo, i, EVENT_PROGRESS, "it starts");
 	making->step = ANSWER;
-	free(words);
 }
 
 static void welcome(struct demo *demo, struct making *making, int i)
@@ -200,6 +217,12 @@ static void go_on(struct demo *demo, struct making *making, int i)
 {
 	if (making->step == ANSWER && demo->live.guest[i].answers)
 		welcome(demo, making, i);
+	if ((making->step == COPY || making->step == MAKE) && making->node != primary_of(demo, i)) {
+		vm_process_kill(&making->process);
+		making->step = WAIT;
+		making->again = true;
+		tell_stage(demo, i, EVENT_PROGRESS, "waiting for its volume");
+	}
 	if (making->step == WAIT || making->step > MAKE || !vm_process_ended(&making->process))
 		return;
 	if (making->process.status != 0) {
@@ -221,20 +244,28 @@ static bool is_open(const struct making *making, int count)
 	return false;
 }
 
-static void make_all(struct demo *demo, struct making *making)
+/* A node shows one stage at a time, so the Debian guest waits for the small one. */
+static bool may_begin(const struct demo *demo, const struct making *making, int i)
 {
-	double end = clock_now() + GUESTS_SECONDS;
-	while (!demo->interrupted && is_open(making, demo->live.guests) && clock_now() < end) {
-		/* A node shows one stage at a time, so the Debian guest waits for the small one. */
-		for (int i = 0; i < demo->live.guests; i++)
-			if (making[i].step == WAIT && (kind_of(demo, i) == &small || making[0].step >= THERE))
+	return making[i].step == WAIT && primary_of(demo, i) && (kind_of(demo, i) == &small || making[0].step >= THERE);
+}
+
+static int make_all(struct demo *demo, struct making *making, struct report *report)
+{
+	double last_step = clock_now();
+	while (!demo->interrupted && is_open(making, demo->live.guests) && clock_now() < last_step + GUESTS_SECONDS) {
+		for (int i = 0; i < demo->live.guests; i++) {
+			enum step before = making[i].step;
+			if (may_begin(demo, making, i))
 				copy(demo, &making[i], i);
-		demo_ask_guests(demo);
-		demo_wait(demo, TICK_MS);
-		for (int i = 0; i < demo->live.guests; i++)
 			go_on(demo, &making[i], i);
-		demo_terminal_draw(&demo->terminal, &demo->state, demo_since(demo));
+			if (making[i].step != before)
+				last_step = clock_now();
+		}
+		if (demo_tick(demo, report) < 0)
+			return -1;
 	}
+	return 0;
 }
 
 int demo_guests_expect(struct demo *demo, struct report *report)
@@ -269,13 +300,16 @@ int demo_guests(struct demo *demo, struct report *report)
 	int result = demo_guests_expect(demo, report);
 	if (result < 0)
 		return -1;
-	make_all(demo, making);
+	demo->makes_guests = true;
+	result = make_all(demo, making, report);
+	demo->makes_guests = false;
+	bool cut_short = result < 0 || demo->interrupted;
 	for (int i = 0; i < demo->live.guests; i++) {
 		const char *name = demo->live.guest[i].name;
 		vm_process_stop(&making[i].process, 1);
 		if (making[i].step == FAILED)
 			result = report_error(report, name, "%s", making[i].why);
-		else if (making[i].step < THERE && !demo->interrupted)
+		else if (making[i].step < THERE && !cut_short)
 			result = report_error(report, name, "did not answer on the LAN within %d s", GUESTS_SECONDS);
 		vm_process_free(&making[i].process);
 		free(making[i].why);

@@ -23,6 +23,8 @@ static const char *in_the_way(struct demo *demo)
 {
 	if (demo->options->resume)
 		return "this cluster goes on from a saved one, which stays as it is";
+	if (demo->makes_guests)
+		return "the guests are still being made; wait until all of them answer";
 	for (int k = 0; k < DEMO_JOBS; k++)
 		if (demo->job[k].busy)
 			return "another command is still running";
@@ -148,10 +150,9 @@ int demo_saved_open(struct demo *demo, struct report *report)
 	demo->has_debian = json_true(record, "debian");
 	if (json_member(record, "emulator", json_type_string)) /* saved memory suits only the QEMU that wrote it */
 		demo->emulator = xstrdup(json_string(record, "emulator"));
-	int result = demo_slow_down(demo, (unsigned)number(record, "clock"), report);
-	if (result == 0)
-		result = demo_site_reopen(&demo->site, demo->options->folder, json_string(record, "profile"), &wish,
-					  report);
+	demo->clock = (unsigned)number(record, "clock");
+	int result =
+		demo_site_reopen(&demo->site, demo->options->folder, json_string(record, "profile"), &wish, report);
 	for (int i = 0; i < demo->site.hardware.machines && result == 0; i++)
 		result = vm_saved_layers(&demo->site.hardware.machine[i], report);
 	demo->saved = result == 0;

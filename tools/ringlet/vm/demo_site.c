@@ -12,6 +12,7 @@
 
 #include "base/text.h"
 #include "hardware_qemu.h"
+#include "plan/profile/profile_values.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/secrets_store.h"
 #include "ringlet/media/stamp.h"
@@ -169,11 +170,16 @@ int demo_site_patient(struct demo_site *site, struct report *report)
 
 int demo_site_emulated(struct demo_site *site, struct report *report)
 {
-	const char *options = site->loaded.profile.kernel_options;
+	static const char needed[] = "norandmaps no_timer_check";
+	static const char faster[] =
+		" mitigations=off init_on_alloc=0 audit=0 psi=0 nowatchdog "
+		"randomize_kstack_offset=off hardened_usercopy=off lsm=lockdown,capability,apparmor";
+	const char *own = site->loaded.profile.kernel_options;
+	bool fits = !own || strlen(needed) + strlen(faster) + 1 + strlen(own) <= KERNEL_OPTIONS_MAX;
 	struct text text = TEXT_NULL;
 	add_without(&text, &site->loaded.profile, (int[3]){site->loaded.profile.kernel_options_line});
-	text_add(&text, "\n[cluster]\nkernel-options = norandmaps no_timer_check%s%s\n", options ? " " : "",
-		 options ? options : "");
+	text_add(&text, "\n[cluster]\nkernel-options = %s%s%s%s\n", needed, fits ? faster : "", own ? " " : "",
+		 own ? own : "");
 	int result = put_profile(site, text.s, report);
 	text_free(&text);
 	return result;

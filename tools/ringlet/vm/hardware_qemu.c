@@ -60,8 +60,8 @@ static void add_frame(struct argv *argv, const struct hardware_machine *machine,
 {
 	if (options->clock > 1) {
 		argv_add(argv, "env");
-		argv_add(argv, "LD_PRELOAD=" QEMU_SLOW_CLOCK);
-		argv_add(argv, "FAKETIME=+0 x%.4f", 1.0 / options->clock);
+		argv_add(argv, "LD_PRELOAD=./" QEMU_SLOW_CLOCK);
+		argv_add(argv, "RINGLET_SLOWER=%u", options->clock);
 	}
 	argv_add(argv, "%s", options->emulator && !options->kvm ? options->emulator : "qemu-system-x86_64");
 	argv_pair(argv, "-name", "%s", machine->name);

@@ -18,6 +18,7 @@
  *   NAME.told        unix socket: a second monitor, for events
  *   cableK.0 .1      unix sockets: the two plugs of cable K
  *   lanP.plug        unix socket: port P of the LAN's switch (vm_wires.h)
+ *   slow-clock.so    a link to that library, if the clocks run slower (vm_host.h)
  */
 
 #include <stdbool.h>
@@ -39,8 +40,8 @@ struct disk_label {
 	uint64_t wwn;	    /* 0: derived from the serial number */
 };
 
-/* Lets a program's clocks run slower. */
-#define QEMU_SLOW_CLOCK "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"
+/* Lets a program's clocks run slower (tools/lab/slow_clock.c). */
+#define QEMU_SLOW_CLOCK "slow-clock.so"
 
 struct qemu_options {
 	bool kvm;

@@ -13,6 +13,8 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "hardware_qemu.h"
+#include "ringlet/load.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 #include "sys/run.h"
@@ -128,6 +130,56 @@ bool vm_host_kvm(const char *folder, const char *base_iso, struct report *report
 	}
 	free(kept), free(kernel), free(id), free(yes), free(no), free(before);
 	return verdict > 0;
+}
+
+/* --- slower clocks ----------------------------------------------------------------------------- */
+
+#define UNMEASURED_CLOCK 4
+
+extern const char vm_host_pace[];
+__asm__(".pushsection .rodata\nvm_host_pace: .incbin \"tools/lab/pace\"\n.byte 0\n.popsection");
+
+unsigned vm_host_clock(int machines)
+{
+	char *count = xasprintf("%d", machines);
+	struct run pace = {.argv = RUN_ARGV("sh", "-c", vm_host_pace, "pace", count)};
+	unsigned clock;
+	if (run(&pace) < 0 || sscanf(pace.output, "%*d %u", &clock) != 1)
+		clock = UNMEASURED_CLOCK;
+	run_free(&pace);
+	free(count);
+	return clock;
+}
+
+char *vm_host_slow_clock(void)
+{
+	static const char *const places[] = {".", "../lib/ringlet"};
+	char *own = own_folder(), *library = NULL;
+	for (size_t i = 0; i < sizeof places / sizeof *places && !library; i++) {
+		char *path = xasprintf("%s/%s/" QEMU_SLOW_CLOCK, own, places[i]);
+		library = realpath(path, NULL);
+		free(path);
+	}
+	free(own);
+	return library;
+}
+
+int vm_host_link_slow_clock(const char *library, const char *folder, struct report *report)
+{
+	if (!library)
+		return report_error(report, "--clock",
+				    "needs " QEMU_SLOW_CLOCK " in the folder of ringlet; 'make tool' builds both"),
+		       1;
+	char *link = xasprintf("%s/" QEMU_SLOW_CLOCK, folder), *target = realpath(link, NULL);
+	int result = 0;
+	if (!target || strcmp(target, library) != 0) { /* a machine may be starting with a link that is right */
+		unlink(link);
+		if (make_folders(folder) < 0 || (symlink(library, link) < 0 && errno != EEXIST))
+			result = report_error(report, link, "%s", strerror(errno));
+	}
+	free(target);
+	free(link);
+	return result;
 }
 
 /* --- room -------------------------------------------------------------------------------------- */

@@ -18,6 +18,18 @@
  */
 bool vm_host_kvm(const char *folder, const char *base_iso, struct report *report);
 
+/* Measures this machine for a second: how many times slower the clocks of so many emulated machines should run. */
+unsigned vm_host_clock(int machines);
+
+/*
+ * Finds the library that slows clocks down, beside this program or where its package has it. Call it before the
+ * current folder changes. Returns an absolute path, which the caller frees; NULL: it is missing.
+ */
+char *vm_host_slow_clock(void);
+
+/* Links that library into a run folder, because LD_PRELOAD takes no path with a blank. 0; 1 or -1 with a report. */
+int vm_host_link_slow_clock(const char *library, const char *folder, struct report *report);
+
 /*
  * Checks that these machines can run here: the programs, the memory, and the disk space in the current folder to
  * install them from this base ISO (NULL: they are installed). 0; 1: the report says what is missing and what would
