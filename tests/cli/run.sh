@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # tests/run itself: what passes, fails, skips, takes too long, and what gets a second try.
 set -eu
-unset END LIMIT PASSED
+unset END LIMIT STRICT
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-for t in good:'true' bad:'echo wrong; exit 3' none:'echo no machine; exit 77' long:'sleep 30'; do
+for t in good:'true' bad:'echo wrong; exit 3' none:'echo no machine; exit 77' long:'sleep 30' \
+	unable:'echo this host has no XFS; exit 77'; do
 	printf '#!/bin/sh\n%s\n' "${t#*:}" >"$work/${t%%:*}"
 	chmod +x "$work/${t%%:*}"
 done
@@ -26,6 +27,9 @@ tests() { # TEST...: into $work/out and $status, with the variables that are set
 tests ./good ./none
 expect '1 passed, 0 failed, 1 skipped' 0 "a pass and a skip"
 expect 'skip  ./none: no machine' 0 "the reason of a skip"
+STRICT=1 tests ./none ./unable
+expect 'FAIL  ./none' 1 "a missing tool in CI"
+expect '0 passed, 1 failed, 1 skipped' 1 "what the host cannot do, in CI"
 tests ./good --jobs 2 ./bad ./good
 expect 'FAIL  ./bad (exit status 3)' 1 "a failure"
 tests ./good --jobs 2 ./bad ./good --jobs 1 ./none
@@ -47,7 +51,7 @@ chmod +x "$work/once" "$work/vm/once"
 tests ./once
 expect '0 passed, 1 failed' 1 "a test without machines that fails once"
 rm "$work/tries"
-RINGLET_SEED=7 PASSED='echo told' tests ./vm/once:a,b
+RINGLET_SEED=7 tests ./vm/once:a,b
 expect 'passed only at the second try: ./vm/once:a,b' 0 "a test with machines that fails once"
-expect 'told ./vm/once:a,b ' 0 "the command for what has passed"
+grep -q '^=== ./vm/once:a,b: exit status 0 after [0-9]* s$' "$work/log" || { echo "the log: $(cat "$work/log")"; exit 1; }
 [ "$(cat "$work/tries")" = $'7 a b\n7 a b' ] || { echo "the tries had: $(cat "$work/tries")"; exit 1; }

@@ -8,7 +8,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 while read -r name _ _ test folders; do
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
-	for folder in ${folders#saved}; do [ -e "$folder" ] || fail "$name: there is no $folder"; done
+	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
 		[[ $part = [0-9].* ]] || grep -q "^$part() {" "$file" tests/vm/{failures,kernels}.sh || fail "$name: there is no function $part"
 	done
@@ -28,12 +28,14 @@ commit first
 c=$(git rev-parse --short=7 HEAD)
 cat >tests/vm/scenarios <<END
 # a comment
-installed 10 $c 10-a.sh ring
-killed 8 $c 16-b.sh:killed saved ha
-ring 8 $c 12-c.sh saved ring
-new - - 16-b.sh:new saved ha
-long 50 $c 21-d.sh ha
-usb 6 $c 30-e.sh ha
+installed 10 $c 10-a.sh +always ha
+killed 8 $c 16-b.sh:killed +saved ring
+ring 8 $c 12-c.sh +saved ring
+new ~12 - 16-b.sh:new +saved ha
+long 50 $c 20-d.sh ha
+oldest 90 $c 21-d.sh +upgrade +release ha
+usb 6 $c 30-e.sh ring
+part-of-usb 2 $c 30-e.sh:part +ci ha
 END
 echo changed >ha
 commit second
@@ -44,20 +46,36 @@ chooses() { # WANTED ARGUMENT...
 }
 chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2' only killed
 chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new --jobs 2' part 1
-chooses '--jobs 1 21-d.sh --jobs 2 30-e.sh' part 2
-chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2 30-e.sh' fit 18 6
-chooses '--jobs 1 10-a.sh --jobs 2' fit 17 5
+chooses '--jobs 1 20-d.sh --jobs 2 30-e.sh' part 2
+chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new 20-d.sh --jobs 2 30-e.sh' all
+chooses 91 minutes
+for turn in {1..8}; do # of the rows for ha only this one may be chosen, however long it is
+	chooses '--jobs 1 --if-left=9000 20-d.sh --jobs 2 --if-left=1080 30-e.sh:part 30-e.sh' ci
+	echo "$turn" >ha && commit "$turn"
+done
 touch saved/saved.json
-chooses '--jobs 1 16-b.sh:killed --jobs 2' fit 15 0
-[[ $("$table" fit 999 0) != *:new* ]] || fail "CI chooses what has never passed"
+chooses '--jobs 1 16-b.sh:killed 21-d.sh --jobs 2' only killed oldest
 for wrong in 'part 3' 'only killed nothing' nothing; do
 	# shellcheck disable=SC2086 # several words
 	"$table" $wrong >/dev/null 2>said && fail "table $wrong is accepted"
 	[ -s said ] || fail "table $wrong does not say why"
 done
 
-"$table" passed tests/vm/16-b.sh:new 61
-grep -qE "^new +2  $(git rev-parse --short=7 HEAD)  16-b.sh:new +saved ha$" tests/vm/scenarios || fail "$(cat tests/vm/scenarios)"
+has() { grep -qE "^$1" tests/vm/scenarios || fail "no '$1' in: $(cat tests/vm/scenarios)"; }
+echo 'commit abcdef0' >log
+printf '=== tests/vm/%s: exit status %s after %s s\n' 16-b.sh:new 0 1201 16-b.sh:killed 0 2400 20-d.sh 0 61 12-c.sh 1 9 >>log
+"$table" record log
+has 'new +21  abcdef0  16-b.sh:new +\+saved ha$'
+has 'killed +9  abcdef0 ' # on a slow host
+has 'long +2  abcdef0 '
+has "ring 8 $c "
+
+printf '#!/bin/sh\n' >tests/vm/30-e.sh
+chmod +x tests/vm/30-e.sh
 echo again >ha
-"$table" passed tests/vm/30-e.sh 61 | grep -q 'not written' || fail "a changed tree is not mentioned"
-grep -q "^usb 6 $c " tests/vm/scenarios || fail "a run of a changed tree was written down"
+drill() { env -u END "${table%/vm/*}/run" log tests/vm/30-e.sh && "$table" record log; }
+[[ $(drill) = *'nothing is written'* ]] || fail "a changed tree is not mentioned"
+has "usb 6 $c "
+git checkout -q ha
+drill
+has "usb +[01]  $(git rev-parse --short=7 HEAD) "

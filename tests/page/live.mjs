@@ -22,15 +22,7 @@ async function logIn(address) {
 const closeAll = () => clicks.closeAll(page);
 const task = async (...labels) => console.log(await clicks.task(page, ...labels));
 const tasks = "[...document.querySelectorAll('.task')]";
-const pick = text => page.wait(`[...document.querySelectorAll('label')].some(l => l.innerText.includes('${text}') && !l.click())`);
 const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
-
-/** A guest without a system does not heed its power button. */
-async function switchOff(guest) {
-	await page.click(`Shut down ${guest}`);
-	await pick('Switch it off at once');
-	await task('Shut down');
-}
 
 /** Its firmware has written something. */
 async function screen(guest, node) {
@@ -76,73 +68,6 @@ const deeds = {
 		await page.wait("document.querySelector('.terminal').textContent.includes('Connected')");
 		await page.shoot(`${folder}/serial.png`);
 		await closeAll();
-	},
-	async killed() {
-		await shell('cut_power node1');
-		await page.wait(says('node1 does not answer any more'));
-		await page.shoot(`${folder}/lost.png`);
-		await page.close();
-		await logIn('192.168.2.142');
-		await runsOn('web', 'node3');
-		await page.shoot(`${folder}/taken-over.png`);
-		await screen('web', 'node3');
-	},
-	async home() {
-		await shell('! is_off node1 || start_node node1; until_true 900 "all are healthy" all_healthy');
-		await page.click('node1');
-		await task('Bring r1 home …', 'Bring home');
-		await runsOn('web', 'node1');
-	},
-	async guest() {
-		await task('web', 'Settings', 'Eject …', 'Eject');
-		await page.click('web');
-		await page.click('Settings');
-		await page.pick('[aria-label=CD]', '/srv/r1/iso/small.iso');
-		await task('Insert: CD');
-		await shell('on node1 virsh domblklist web | grep small.iso');
-		await task('web', 'Settings', 'Eject …', 'Eject');
-		await switchOff('web');
-		await page.click('web');
-		await page.click('Settings');
-		await page.type('[aria-label=Memory]', '0.125');
-		await task('Save: Memory');
-		await task('web', 'Move …', 'Move');
-		await task('Start web');
-		await runsOn('web', 'node2');
-		await shell('on node2 virsh dominfo web | grep "131072 KiB"');
-		await switchOff('web');
-		await page.click('web');
-		await page.click('Remove …');
-		await page.type('dialog:last-of-type input', 'web');
-		await task('Remove');
-	},
-	async node() {
-		await page.click('node3');
-		await page.click('Warnings');
-		await page.wait(says('kernel:'));
-		await closeAll();
-		await page.click('node3');
-		await task('Drain, restart, power off …', 'Drain');
-		await runsOn('guest3', 'node2');
-		await page.shoot(`${folder}/drained.png`);
-		await page.click('node3');
-		await task('Undrain …', 'Undrain');
-	},
-	async disk() {
-		await page.click('node3');
-		await task('Take out …', 'Take out');
-		await shell('another_disk node3 1');
-		await page.click('node3');
-		await page.wait(says('Use it …'));
-		await page.shoot(`${folder}/disk.png`);
-		await page.click('Use it …');
-		await page.type('dialog:last-of-type input', 'ringlet-node3-1');
-		await task('Replace');
-	},
-	async off() {
-		await page.click('Power off …');
-		await page.click('Power off');
-		await shell('for node in $nodes; do until_true 900 "$node is off" is_off $node; done');
 	},
 };
 

@@ -109,7 +109,7 @@ killed_with_its_controller() {
 	say "a person says that it is off"
 	on node2 stonith_admin --confirm node1 || fail "stonith_admin ended with $?"
 	until_true 900 "guest1 answers from node2" starts_again guest1
-	judge guest1 1000
+	blocked=140 judge guest1 1000 # r2 stands still until the person has spoken
 	start_node node1
 	mend
 }

@@ -78,7 +78,7 @@ renumbered() {
 	forget_logins
 	sed -i 's/^Host node\(.\)$/&\n\tHostName 10.20.30.14\1\n\tPort 22/' "$dir/ssh_config"
 	unnoticed
-	all_have '! { ip address; corosync-cfgtool -n; } | grep -F 192.168.2.' || fail "an old address is left"
+	all_lack 'ip address && corosync-cfgtool -n' '192\.168\.2\.' || fail "an old address is left"
 }
 
 # What a machine on the LAN finds open on a node, at its address there and on the ring, and what the node itself says.

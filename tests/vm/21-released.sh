@@ -27,7 +27,7 @@ archive=$dir.archive
 # The old ringlet makes the media, and the old ringctl the guests. The machines are today's.
 install_old() (
 	trap finish EXIT
-	dir=$installed clock=$cluster_clock
+	dir=$installed clock=$(cluster_clock)
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
 	for node in $nodes; do machine "$node"; done

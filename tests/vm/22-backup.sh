@@ -40,7 +40,7 @@ in_the_middle() { # WHAT
 	on node1 "timeout 300 sh -c 'until pkill -STOP -f \"^restic .* backup .*/debian\"; do sleep 1; done'" || fail "no backup: $(cat "$dir/said")"
 	before=$(count)
 	on node1 'virsh domjobinfo debian | grep Backup && ringctl status' || fail "no job, or the cluster is not healthy"
-	on node3 "drbdadm cstate r1 | grep -x Connected && ! journalctl -k --since @$began | grep 'drbd.* conn('" || fail "the mirror was cut"
+	lacks node3 "drbdadm cstate r1 | grep -x Connected && journalctl -k --since @$began" 'drbd.* conn\(' || fail "the mirror was cut"
 	mark "during a backup, $1"
 }
 ends_without() { # NODE: r1 is there. The backup is not, and nobody was told that it is
@@ -79,7 +79,7 @@ process_killed() {
 	in_the_middle "its processes are killed"
 	on node1 "pkill -KILL -f '^ringctl backup'"
 	ends_without node1
-	on node1 '! virsh domjobinfo debian | grep Backup && ! pgrep restic' || fail "it goes on"
+	lacks node1 'virsh domjobinfo debian && ps -e -o comm=' 'Backup|restic' || fail "it goes on"
 	judge
 	mend
 }

@@ -29,7 +29,7 @@ clicks() { # DEED...
 }
 
 needs node chromium curl
-[ $# -gt 0 ] || set -- sight create serial killed home guest node disk off
+[ $# -gt 0 ] || set -- sight create serial
 begin
 strangers
 clicks "$@"

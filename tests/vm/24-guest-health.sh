@@ -22,7 +22,7 @@ stranded() {
 	import_guest guest4 node1 192.168.2.154 '' '--bridge br7'
 	until_true 600 "status names the guest" names "guest guest4 would not start on node3, which has no bridge br7"
 	status | grep "except node1: guest guest4 needs node1" || fail "node1 is said to be dispensable"
-	on node1 ringctl drain --plan && fail "node1 could be drained"
+	refuses node1 ringctl drain --plan || fail "node1 could be drained"
 	on node3 ip link add br7 up type bridge || fail "node3 has no br7"
 	until_true 300 "all are healthy" all_healthy
 }

@@ -59,7 +59,7 @@ waits() {
 	on node3 'corosync-quorumtool -s' | tee "$dir/quorum" || true
 	grep -q '^Quorate: *No' "$dir/quorum" || fail "node3 has quorum"
 	[ "$(boot_of_node3)" = "$(jq -r .boot "$dir/result.json")" ] || fail "node3 has restarted"
-	on node3 "test ! -e /var/lib/ringlet/births/r3 && ! journalctl -qk | grep 'drbd.*Handshake successful'" ||
+	lacks node3 'test ! -e /var/lib/ringlet/births/r3 && journalctl -qk' 'drbd.*Handshake successful' ||
 		fail "a replica of node3 did not wait"
 	nodes=$old until_true 900 "node1 and node2 are healthy" all_healthy
 }
@@ -67,7 +67,7 @@ waits() {
 # All three machines are there from the start, because each takes its plugs when it is switched on. They stand still at first.
 set_up() {
 	local node
-	clock=$cluster_clock guest_addresses=("$debian_address" 192.168.2.152) qemu_options=(-S)
+	clock=$(cluster_clock) guest_addresses=("$debian_address" 192.168.2.152) qemu_options=(-S)
 	for node in $nodes; do machine "$node"; done
 	qemu_options=()
 	for node in $nodes; do until_true 60 "$node is there" is_on "$node"; done

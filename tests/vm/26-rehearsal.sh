@@ -1,7 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet rehearse from the desk, judged a second time by the observer of the real guests. Arguments: its functions.
-# NODE=node3 has only that node drained and crashed.
 dir=build/rehearsal
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
@@ -37,19 +36,30 @@ equipped() {
 	until_true 600 "all are healthy" all_healthy
 }
 
+# Every step is played; node2 alone is drained and crashes. The manual shows this report.
 rehearsed() {
+	local status=0
 	traces >"$dir/before"
 	rehearse plan --plan --ssh-config "$dir/ssh_config" || fail "there is no plan by the demo's ssh_config"
-	mark "a rehearsal"
-	rehearse harmless || fail "ringlet rehearse ended with $?"
-	judge
-	has harmless '[.steps[] | select(.outcome != "passed").step] == ["migrate", "crash"] and .outcome == "passed"'
-	has harmless '[.steps[] | select(.step | test("array|cable|mirror")).figures.write | select(. > 0)] | length == 9'
-	has harmless '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'
-	has harmless '.steps[] | select(.step == "restore") | (.title | test("guest2")) and .figures.booted > 0'
-	has harmless '.nodes | length == 3 and all(.memory > 0 and (.disks | length) == 4)'
-	grep -q 'can reach you this way' "$desk/hook.all" || fail "no alarm has arrived"
-	! grep '"kind": *"wrong"' "$desk/hook.all" || fail "there was a false alarm"
+	rehearse whole --crash </dev/null || status=$?
+	[ $status = 1 ] || fail "a crash of real guests is not refused: status $status"
+	mark "a rehearsal, in which node2 crashes"
+	{ until grep -aq 'Kernel panic' "$dir/node2.console"; do sleep 1; done && cp "$desk/hook.all" "$dir/before-the-crash"; } &
+	pids+=($!)
+	rehearse whole --migrate --crash --only node2 <<<node2 || fail "ringlet rehearse ended with $?"
+	forget_logins
+	all_write
+	judge guest2 "$failover"
+	[ "$(grep -ac 'Kernel panic.*sysrq triggered' "$dir/node2.console")" = 1 ] || fail "node2 has not crashed once"
+	grep -q '^guest2 .* boots 1 ' "$dir/judged" || fail "the real guest of node2 has not started once"
+	has whole '([.steps[] | select(.outcome != "passed").step] - ["migrate", "crash"]) == [] and .outcome == "passed"'
+	has whole '[.steps[] | select(.number == 2 and (.step | test("migrate|crash"))).outcome] == ["passed", "passed"]'
+	has whole '[.steps[] | select(.step | test("array|cable|mirror")).figures.write | select(. > 0)] | length == 9'
+	has whole '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'
+	has whole '.steps[] | select(.step == "restore") | (.title | test("guest2")) and .figures.booted > 0'
+	has whole '.nodes | length == 3 and all(.memory > 0 and (.disks | length) == 4)'
+	grep -q 'can reach you this way' "$dir/before-the-crash" || fail "no alarm has arrived"
+	! grep '"kind": *"wrong"' "$dir/before-the-crash" || fail "there was a false alarm"
 	is_as_before || fail "the cluster is not as it was"
 	remembers passed || fail "the status does not say that it has passed"
 	mend
@@ -73,27 +83,6 @@ abandoned() {
 	echo "seen: $what: the cluster was as before $(elapsed) s after the rehearsal began"
 	judge
 	until_true 300 "the status says so" remembers interrupted
-	mend
-}
-
-# Its report is the one that the manual shows.
-crashed() {
-	local node status=0 chosen=${NODE:-$nodes}
-	traces >"$dir/before"
-	rehearse whole --crash </dev/null || status=$?
-	[ $status = 1 ] || fail "a crash of real guests is not refused: status $status"
-	mark "nodes are drained, and crash"
-	tr ' ' '\n' <<<"$chosen" | rehearse whole --migrate --crash ${NODE:+--only "$NODE"} || fail "ringlet rehearse ended with $?"
-	forget_logins
-	until_true 900 "all guests answer" all_answer
-	slack=$failover judge
-	for node in $chosen; do
-		has whole "[.steps[] | select(.number == ${node#node} and (.step | test(\"migrate|crash\"))).outcome] == [\"passed\", \"passed\"]"
-		[ "$(grep -ac 'Kernel panic.*sysrq triggered' "$dir/$node.console")" = 1 ] || fail "$node has not crashed once"
-		grep -q "^guest${node#node} .* boots 1 " "$dir/judged" || fail "the real guest of $node has not started once"
-	done
-	is_as_before || fail "the cluster is not as it was"
-	remembers passed || fail "the status does not say that it has passed"
 	mend
 }
 

@@ -50,4 +50,8 @@ all_have() { # COMMAND: true on every node
 	local node
 	for node in $nodes; do on "$node" "$@" || return 1; done
 }
+all_lack() { # COMMAND PATTERN
+	local node
+	for node in $nodes; do lacks "$node" "$@" || return 1; done
+}
 says() { on "$1" "ringctl status | grep -E '$2'"; } # NODE PATTERN

@@ -108,7 +108,7 @@ has_attribute() { # NODE NAME [VALUE]: by the CIB, from which Pacemaker decides
 	on node1 "cibadmin --query --xpath \"//node_state[@uname='$1']//nvpair[@name='$2']${3:+[@value='$3']}\""
 }
 has_score() { has_attribute "$1" master-r1-drbd; } # NODE: its half of r1 may be promoted
-has_no_score() { on node1 true && ! has_score "$1"; }
+has_no_score() { lacks node1 "cibadmin --query --xpath \"//node_state[@uname='$1']\"" 'name="master-r1-drbd"'; }
 
 # As a paused virtual machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes
 # for a moment that it still has everything. What it says then is old; nothing may be acknowledged to it. It has Pacemaker forget
@@ -247,10 +247,10 @@ dies_at_a_start() {
 	if is_at r1 node3; then say "node3 serves r1"; else say "r1 waits for node1"; fi
 	start_node node1
 	until_true 900 "all guests answer" all_answer
-	slack=100000 judge
+	slack=100000 blocked=140 judge # two nodes are lost one after the other, and node1 has no quorum for 45 s
 	mend
 }
-votes_early() { on node1 "corosync-quorumtool -l | grep -w $1" && ! joined node1 "$1"; } # NODE
+votes_early() { on node1 "corosync-quorumtool -l | grep -w $1" && lacks node1 'crm_mon -1' "Online:.* $1 "; } # NODE
 joined() { on "$1" "crm_mon -1 | grep 'Online:.* $2 '"; } # NODE NODE: it is in Pacemaker, as the first one sees it
 
 # --- switch-over by a person -----------------------------------------------------------------
@@ -328,7 +328,7 @@ debian_stays_off() {
 	on node1 ringctl guest set debian --on-shutdown stay-off || fail "ringctl guest set ended with $?"
 	in_debian 'systemctl --no-block poweroff' || true
 	until_true 300 "Pacemaker has stopped it" on node1 'crm_mon -1 -r | grep "vm-debian.*Stopped (disabled)"'
-	if on node1 'crm_mon -1 -f | grep vm-debian_'; then fail "that counts as a failure"; fi
+	lacks node1 'crm_mon -1 -f' vm-debian_ || fail "that counts as a failure"
 }
 debian_gets_a_tpm() {
 	mark "debian is made anew, with a TPM"
@@ -461,13 +461,21 @@ blank_disks() { # NODE [COUNT]: as many as there were, or so many of the same si
 	for ((k = 1; k <= count; k++)); do qemu-img create -q -f qcow2 "$dir/$1-disk$k.qcow2" "$size"; done
 }
 
-# The place of a disk is emptied, unless it is, and gets a blank one.
-another_disk() { # NODE DISK
-	local bay=("$ringlet" vm "$profile" "$1" --dir "$dir" --medium none)
-	"${bay[@]}" --pull "$2" 2>/dev/null || true
-	qemu-img create -q -f qcow2 "$dir/$1-disk$2.qcow2" "$(stat -c %s "$installed/$1-disk$2.raw")"
-	"${bay[@]}" --insert "$2" || fail "$1 takes no other disk $2"
-	on "$1" 'echo 100000 >/proc/sys/dev/raid/speed_limit_min' # beside guests that never rest, md would take most of an hour
+# One disk dies and gets a successor. No guest notices.
+disk_replaced() {
+	local bay=("$ringlet" vm "$profile" node2 --dir "$dir" --medium none)
+	mark "a disk of node2 is pulled, and replaced"
+	"${bay[@]}" --pull 3
+	until_true 60 "node2 misses it" on node2 "ringctl status | grep 'disk 3 .*is missing'"
+	all_write
+	qemu-img create -q -f qcow2 "$dir/node2-disk3.qcow2" "$(stat -c %s "$installed/node2-disk3.raw")"
+	"${bay[@]}" --insert 3 || fail "node2 takes no other disk"
+	on node2 'echo 100000 >/proc/sys/dev/raid/speed_limit_min' # beside guests that never rest, md would take most of an hour
+	until_true 60 "node2 sees a blank disk" on node2 'ringctl disk | grep blank'
+	on node2 ringctl disk replace "$(on node2 ringctl disk --json | jq -r '.[] | select(.state == "blank").name')" ||
+		fail "the disk is not replaced"
+	mend
+	judge
 }
 
 # Another machine, from the burnt one's medium.

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # judge.awk: what somebody outside saw of the guests, from the lines of observer.c. Set since=SECONDS (what happened then is
 # judged; what was before only counts as acknowledged) and until=SECONDS. A line for each guest:
-#   NAME away SECONDS from SECONDS boots N lost N stale N twice N waited SECONDS
+#   NAME away SECONDS from SECONDS boots N lost N stale N twice N waited SECONDS wrote N
 # away: the longest time without an answer, from: when it began, after since; boots: starts that were seen; lost: acknowledged
 # numbers that were not there later; stale: how often an older copy answered once more; twice: how often it said then that
-# more was acknowledged to it than before, and than the next start found; waited: the longest that a write was not
-# acknowledged. With slower=N, the machines' clocks run N times slower, and all results are in their seconds.
+# more was acknowledged to it than before, and than the next start found; waited: the longest that it ran without
+# completing a write; wrote: writes that were acknowledged between two of its answers.
+# With slower=N, the machines' clocks run N times slower, and all results are in their seconds.
 
 function value(key,    i, at) {
 	for (i = 3; i <= NF; i++)
@@ -23,7 +24,34 @@ function gap(name, end,    begin) {
 	}
 }
 
-$1 > until { next }
+# So does a wait.
+function wait_of(name, seconds) {
+	if (seconds > ($1 - since) / slower)
+		seconds = ($1 - since) / slower
+	if (seconds > waited[name])
+		waited[name] = seconds
+}
+
+# A guest tells how long its open write has waited, and how long its slowest one took, which may have been between two answers.
+# Writes that fail at once show in neither: then only its count stands still.
+function follow_writes(name, boot, up,    start, count, known) {
+	start = name SUBSEP boot; count = value("acknowledged") + 0; known = start in counted
+	if (known && count > counted[start] && heard[start] >= since)
+		wrote[name] += count - counted[start]
+	if (!known || count > counted[start]) {
+		counted[start] = count
+		progress[start] = up
+	}
+	wait_of(name, up - progress[start])
+	wait_of(name, value("waits") + 0)
+	if (known && value("longest") + 0 > longest[start])
+		wait_of(name, value("longest") + 0)
+	longest[start] = value("longest") + 0
+	heard[start] = $1
+}
+
+BEGIN { slower = slower ? slower : 1 }
+$1 > until || $NF !~ /^longest=[0-9]/ { next } # the observer may be in the middle of a line
 {
 	name = value("name"); boot = value("boot"); up = value("up") + 0
 	if (!(name in last))
@@ -52,16 +80,14 @@ $1 > until { next }
 		highest_up[name, boot] = up
 	if (value("acknowledged") + 0 > highest[name])
 		highest[name] = value("acknowledged") + 0
-	if ($1 >= since && value("waits") + 0 > waited[name])
-		waited[name] = value("waits") + 0
+	follow_writes(name, boot, up)
 }
 
 END {
-	slower = slower ? slower : 1
 	for (i = 1; i <= guests; i++) {
 		name = order[i]
 		gap(name, until)
-		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f\n", name, away[name] / slower,
-			from[name] / slower, boots[name], lost[name], stale[name], twice[name], waited[name]
+		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f wrote %d\n", name, away[name] / slower,
+			from[name] / slower, boots[name], lost[name], stale[name], twice[name], waited[name], wrote[name]
 	}
 }

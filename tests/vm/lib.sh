@@ -12,8 +12,6 @@ lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
 clock=1 # so much slower the machines' clocks run
-# shellcheck disable=SC2034 # for tests that install a cluster
-cluster_clock=${CLOCK:-4} # that of a new cluster, whose heartbeats would take all of two processors
 declare -A hardware_of # options of "ringlet vm" that a node has at each start
 dir=${dir:?the test names its run folder first}
 pids=()
@@ -23,6 +21,9 @@ installed=${INSTALLED:-$(tests/vm/saved)} # the folder of 10-cluster.sh
 demo_is_ours= # a demo in $dir ends with the test
 
 say() { echo "[$SECONDS s] $*"; }
+
+# The clock for a new cluster, as "ringlet demo --clock auto" would choose it.
+cluster_clock() { echo "${CLOCK:-$(tools/lab/pace 3 | cut -d ' ' -f 2)}"; }
 
 # To see that nothing happens takes time: SECONDS by the machines' clocks.
 pause() { sleep $(($1 * clock)); }
@@ -38,10 +39,7 @@ fail() {
 	exit 1
 }
 
-needs() { # PROGRAM...
-	local tool
-	for tool; do command -v "$tool" >/dev/null || { echo "$tool is not installed"; exit 77; }; done
-}
+needs() { tests/needs "$@" || exit; } # PROGRAM...
 
 # A QEMU that was about to write to an SD card may hang instead of ending: it has five seconds.
 end_process() { # PID
@@ -62,6 +60,7 @@ identity() { # NODE
 # Ends what this test started, and nothing else.
 finish() {
 	local status=$?
+	if [[ $status = 0 && ${observing-} ]]; then (last_judgement) || status=1; fi
 	forget_logins
 	for pid in "${pids[@]}"; do end_process "$pid"; done
 	for pid in "${pids[@]}"; do wait "$pid" 2>/dev/null || true; done
@@ -250,6 +249,17 @@ feed() { # NODE COMMAND: it reads our standard input
 		-o ControlPersist=600 -o ServerAliveInterval=5 -o ServerAliveCountMax=12 "$@"
 }
 on() { feed "$@" </dev/null; } # NODE COMMAND
+
+# Use these two where something must not be so. With "!", a node that does not answer would pass, and so would a mistyped command.
+refuses() { # NODE COMMAND: it ends with status 1
+	local status=0
+	on "$@" || status=$?
+	[ $status = 1 ]
+}
+lacks() { # NODE COMMAND PATTERN: the command works, and no line of its output matches
+	local said
+	said=$(on "$1" "$2") && ! grep -E -- "$3" <<<"$said"
+}
 
 # Waits until a node that starts lets people log in. A connection that began before the node had a network is tried again
 # only after many seconds, so this begins new ones; each has a second more, for a slow node.

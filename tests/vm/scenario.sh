@@ -5,8 +5,8 @@
 # Expected outcomes: docs/repair.md.
 observer=build/observer
 guest_addresses=()
-begun=0 # since when nothing old may have been answered
-others=${OTHERS_LIMIT:-10} # seconds that a guest may be away which has nothing to do with a failure
+# shellcheck source=judge.sh
+. tests/vm/judge.sh
 
 # --- the cluster ---------------------------------------------------------------------------
 
@@ -32,6 +32,7 @@ start_all() {
 # Saves them for that, and switches them off.
 save_all() {
 	local node qmp=("$ringlet" vm "$profile" --dir "$dir")
+	stop_watching
 	forget_logins
 	for node in $nodes; do
 		until_true 300 "$node stops outside of its guests" stops_outside "$node"
@@ -96,13 +97,18 @@ scenario() { # FUNCTION...: one after the other, on one cluster
 
 # --- the guests, from outside -----------------------------------------------------------------
 
-now() { date +%s.%3N; }
-
 watch_guests() {
 	[ -z "${observing:-}" ] || end_process "$observing"
 	SLOWER=$clock $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${guest_addresses[@]}" >>"$dir/observed" &
 	observing=$!
 	pids+=($!)
+}
+
+# For a scenario that goes on to switch its guests off.
+stop_watching() {
+	last_judgement
+	end_process "$observing"
+	observing=
 }
 
 # A small guest on the volume of a node.
@@ -146,42 +152,6 @@ answering() { tail -n 400 "$dir/observed" | awk -v since="$(now)" -v clock="$clo
 all_answer() { [ "$(answering | wc -l)" = ${#guest_addresses[@]} ]; }
 answers() { grep -qx "name=$1" <<<"$(answering)"; } # GUEST
 
-# What happens now is judged by itself.
-mark() { # WHAT
-	what=$1
-	since=$(now)
-	say "$what"
-}
-
-elapsed() { awk "BEGIN { printf \"%.1f\", ($(now) - $since) / $clock }"; } # since then, by the machines' clocks
-
-# GUEST: another start of it answers than the one before the mark.
-starts_again() {
-	awk -v since="$since" -v name="name=$1" '$3 == name && $1 < since { before = $4 }
-		$3 == name && $1 >= since { after = $4 } END { exit !(before && after && before != after) }' "$dir/observed"
-}
-
-# GUEST SECONDS...: the longest that each may be away, by the machines' clocks; one that is not named: $slack, or what a busy
-# emulation takes. The Debian guest shares the fate and the limit of guest1. Lost numbers, splits, and a guest that writes at two
-# places are never allowed; one that answers at two only to those with $zombie.
-judge() {
-	local limit until
-	until=$(now)
-	awk -v since="$since" -v until="$until" -v slower="$clock" -f tests/vm/judge.awk "$dir/observed" >"$dir/judged"
-	[ "$(wc -l <"$dir/judged")" = ${#guest_addresses[@]} ] || fail "$what: not every guest was ever heard: $(cat "$dir/judged")"
-	sed "s/^/${quiet:-seen}: $what: /" "$dir/judged"
-	while read -r guest _ away _ _ _ _ _ lost _ stale _ twice _; do
-		limit=${slack:-$others}
-		for ((i = 1; i < $#; i += 2)); do
-			[ "${!i}" != "${guest/#debian/guest1}" ] || { i=$((i + 1)) && limit=${!i}; }
-		done
-		[ "$lost" = 0 ] || fail "$what: $guest lost $lost acknowledged writes"
-		[ "$twice" = 0 ] || fail "$what: $guest was written by two"
-		[ -n "${zombie:-}" ] || [ "$stale" = 0 ] || fail "$what: $guest ran twice"
-		awk "BEGIN { exit !($away <= $limit) }" || fail "$what: $guest was away for $away s, not $limit"
-	done <"$dir/judged"
-}
-
 # By the kernels' messages of all boots.
 no_split() {
 	local node
@@ -220,14 +190,11 @@ explain() {
 mend() {
 	until_true 900 "all are healthy again" recovered
 	all_home
-	until_true 900 "all guests answer" all_answer
+	all_write
 	if has_debian; then check_database; fi
 	no_split
 	own_panics
 	judge_all_time
-}
-judge_all_time() { # lost numbers show when a guest starts again
-	since=$begun slack=100000 quiet=all what="since the start" judge
 }
 
 # --- deeds ---------------------------------------------------------------------------------------
