@@ -77,6 +77,7 @@ $(PROGRAM:%.c=$(B)/%.o): override CPPFLAGS += -DRINGLET_BUILD='"$(RINGLET_BUILD)
 
 # It has the scripts built in.
 $(B)/tools/ringlet/apply/node_script.o: $(wildcard tools/ringlet/apply/*.sh)
+$(B)/tools/ringlet/vm/vm_host.o: tools/lab/pace
 
 $(B)/libringlet.a: $(LIB:%.c=$(B)/%.o)
 	@rm -f $@
@@ -104,4 +105,4 @@ clean:
 distclean: clean
 	$(SUDO) rm -rf $(CACHE)
 
--include $(shell find /dev/null $(wildcard $(foreach d,lib tools installer unit san target,$(B)/$d)) -name '*.d' -type f 2>/dev/null)
+-include $(shell find /dev/null $(wildcard $(foreach d,lib tools installer unit target,$(B)/$d)) -name '*.d' -type f 2>/dev/null)

@@ -1,47 +1,75 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# make test: make check, and a cluster from empty disks and its rehearsal.
-# make ci: that with the crash of a node, the linters, the tests of network and media, and as many scenarios of the drill as fit.
+# make test: the tests that need neither node image nor emulator.
+# make check: all tests without machines, under the sanitizers. It needs no root and installs nothing.
+# make test-vm: real boots. Three nodes install themselves, and one crashes.
+# make ci: all three, the linters, the tests of network and media, and a few more scenarios.
 # make drill [PART=N | ONLY='NAME...']: the scenarios of tests/vm/scenarios, which it keeps up to date.
+
+# First what takes longest, for at the end nobody works alone.
+CLI := $(patsubst %,tests/cli/%.sh,demo page backup apply apply-secrets pacemaker ringctl-guest guest-visit-faults apply-ring)
+CLI += $(filter-out $(CLI),$(wildcard tests/cli/*.sh))
+PLANS := $(wildcard tests/plans/*.test)
+CHECKS := $(CLI) $(UNIT_NAMES:%=build/san/%) $(PLANS)
+
+# Not for make test: suites that need the node image, QEMU, a browser, restic or root. Nor the special cases of ringlet apply and
+# of migration, which start thousands of programs each.
+HEAVY := backup backup-place demo demo-store node-daemons page released report-udp unsealed-boot vm-hardware \
+	apply-lan apply-ring apply-secrets apply-together guest-visit-faults
+QUICK := $(filter-out $(HEAVY:%=tests/cli/%.sh),$(CLI)) tests/cli/released.sh:no_backup $(UNIT_NAMES:%=build/quick/%) $(PLANS)
+# More at a time than there are processors, for some wait.
+TOGETHER = --jobs $$(($$(nproc) * 2))
+
+BOOTS := tests/vm/10-cluster.sh tests/vm/16-failover.sh:killed
 
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
 WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
 WAITING += $(filter-out $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
-WORKING := tests/iso/repro.sh $(filter-out tests/iso/repro.sh $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
+WORKING := tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
+WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
 
-# The minutes that CI gives to scenarios of whole clusters, and to those of single machines. On a slow host a minute
-# of the table takes 120 s; if the other tests have left less, the scenarios are skipped.
-CI_MINUTES ?= 18 5
-# After so many seconds, the build included, all that is left has failed. It ends a hang on a slow host.
+# After so many seconds of CI, the build included, all that is left has failed. It ends a hang on a slow host.
 TEST_TIME ?= 5200
-END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
+CI_END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
 
-.PHONY: test-deps ci drill try bench-cluster machines
+.PHONY: test-deps test-vm ci drill try bench-cluster machines
 test-deps: deps
 	@iso/deps tests/deps.list
 
+test:
+	@iso/deps --section 'to compile|make test$$' iso/deps.list tests/deps.list
+	@$(MAKE) --no-print-directory quick
+	@BIN=build/quick tests/run build/test.log $(TOGETHER) $(QUICK)
+
+check: check-needs
+	@$(MAKE) --no-print-directory sanitized
+	@tests/run build/check.log $(TOGETHER) $(CHECKS)
+
 # All that tests with machines need.
 machines: test-deps
-	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator $(if $(filter-out test,$(MAKECMDGOALS)),debian)
+	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator debian
 	@$(MAKE) --no-print-directory $(B)/observer
 
-REHEARSAL = tests/vm/11-rehearses.sh:no_crash
-ci: REHEARSAL = tests/vm/11-rehearses.sh
-ci: MORE = --jobs 2 $(WORKING) tests/fuzz/fence-model.sh tests/fuzz/run.sh --jobs 4 $(WAITING) \
-	--if-left=$$((($(subst $() ,+,$(CI_MINUTES))) * 120)) $$(tests/vm/table fit $(CI_MINUTES))
-ci: test
-test: machines
-	@$(MAKE) --no-print-directory sanitized
-	@more="$(MORE)" && \
-		END=$(END) tests/run build/test.log --jobs $$(($$(nproc) * 3)) $(CHECKS) --jobs 1 $(REHEARSAL) $$more
+test-vm: machines
+	@tests/run build/test-vm.log $(BOOTS)
 
+ci: export STRICT = 1
+ci: export END = $(CI_END)
+ci:
+	@$(MAKE) --no-print-directory test
+	@$(MAKE) --no-print-directory test-vm
+	@$(MAKE) --no-print-directory sanitized
+	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(CHECKS) --jobs 2 $(WORKING) --jobs 4 $(WAITING) $$chosen
+
+# What has passed is recorded once, at the end, also after a failure or Ctrl-C.
 drill: machines
 	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(if $(PART),part $(PART),all))) && \
-		LIMIT=14400 PASSED='tests/vm/table passed' tests/run build/drill.log $$chosen
+		trap 'tests/vm/table record build/drill.log' EXIT && trap 'exit 130' INT TERM && \
+		LIMIT=14400 tests/run build/drill.log $$chosen
 
 # The last section of docs/rehearsal.md, from the scenario that plays every step.
 .PHONY: rehearsal-report
 $(B)/rehearsal/whole.txt:
-	@$(MAKE) --no-print-directory drill ONLY=rehearsed-crash
+	@$(MAKE) --no-print-directory drill ONLY=rehearsed
 rehearsal-report: $(B)/rehearsal/whole.txt
 	tail -n 1 $< | grep '^passed'
 	printf '%s\n\n' "$$(sed '/^## The report of the demo/,$$d' docs/rehearsal.md)" '## The report of the demo' \

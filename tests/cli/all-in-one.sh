@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One medium for all nodes: checks its plans with cpio and sha256sum, its menu, inspect and reset.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
@@ -17,7 +17,7 @@ refused() {
 }
 extract() { xorriso -osirrox on -indev "$1" -extract "$2" "$3" >/dev/null 2>&1 && chmod u+rw "$3"; } # ISO PATH FILE
 unpack() { (mkdir "$2" && cd "$2" && cpio -id --quiet <"../$1" 2>/dev/null); } # ARCHIVE FOLDER
-for tool in xorriso cpio xxhsum; do
+for tool in xorriso cpio xxhsum grub-script-check; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 tests/cli/mini-iso "$tmp/base.iso"
@@ -42,7 +42,7 @@ extract out/demo.iso /boot/grub/stamp.cfg grub
 grep -qx 'set timeout=-1' grub || fail "GRUB counts down: $(cat grub)"
 grep -qx "menuentry '2 Install node2, 192.168.2.142, on this machine' --hotkey=2 --id node-node2 { start .* quiet \
 ringlet.mode=install ringlet.node=node2; }" grub || fail "GRUB: $(cat grub)"
-! command -v grub-script-check >/dev/null || grub-script-check grub || fail "GRUB does not understand it"
+grub-script-check grub || fail "GRUB does not understand it"
 
 # With a match for each node the first entry finds the node by itself, and starts after a countdown.
 sed -e '/^address.*141/a match = serial:B5R4VB1' -e '/^address.*142/a match = uuid:4c4c4544-0035-5210-8034-c2c04f564231' \

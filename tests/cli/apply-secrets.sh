@@ -4,8 +4,8 @@
 # each command on a node, all of them can log in on each other; Corosync hears of its key when all have it; and if the desk
 # dies at any command, running it again ends the exchange. Afterwards no node has anything left of the old secrets.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
-REAL_RINGCTL=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
+REAL_RINGCTL=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 FAKE=$(mktemp -d)
 export FAKE REAL_RINGCTL
 trap 'rm -rf "$FAKE"' EXIT

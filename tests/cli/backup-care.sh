@@ -8,7 +8,7 @@ if [ $$ != 1 ]; then
 	"${apart[@]}" true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
 	exec "${apart[@]}" bash "$0"
 fi
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 for tool in cibadmin xmllint perl; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # 'ringlet check --test-backup' with the real restic. The share is a folder, which a pretended mount.cifs really mounts.
 set -eu
-RINGLET=$(realpath "${RINGLET:-build/san/ringlet}")
+RINGLET=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 export RINGLET
 command -v restic >/dev/null || { echo "restic is not installed"; exit 77; }
 if [ -z "${1-}" ]; then

@@ -10,7 +10,7 @@ if [ -z "${OWN_RUN-}" ]; then
 	OWN_RUN=yes exec unshare --map-root-user --mount --net "$0"
 fi
 mount -t tmpfs tmpfs /run
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 for tool in cibadmin rclone ip qemu-img mkfs.ext4 xmllint; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done

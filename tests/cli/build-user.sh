@@ -3,6 +3,7 @@
 # An ordinary user builds: what crosses sudo, what comes back, and what a new VERSION or commit builds anew. Neither sudo nor
 # a build root takes part; what stands for them is in bin/.
 set -eu
+tests/needs git || exit
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
@@ -45,27 +46,25 @@ for file in build/target/ringctl build/lib/base/program.o; do
 done
 
 # A clone also says its commit: the same from a copy without history or a source archive, and not as if nothing had been changed since.
-if command -v git >/dev/null; then
-	export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-	commit() { git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m "$1"; }
-	git init -q && git add VERSION .gitattributes mk/commit && commit one && commit two
-	hash=$(git rev-parse --short=10 HEAD)
-	build build/lib/base/program.o
-	grep -qE "47\.11\+[0-9]{8}\.[0-9]{6}\.$hash" build/lib/base/program.o || fail "the commit $hash is not named"
-	said=$(cat build/version)
-	git clone -q --depth 1 "file://$PWD" "$tmp/shallow"
-	cp -r Makefile mk iso node lib tools installer "$tmp/shallow"
-	env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/shallow" CACHE="$tmp/cache" build/lib/base/program.o
-	[ "$(cat "$tmp/shallow/build/version")" = "$said" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $said"
-	mkdir "$tmp/archive"
-	cp -r Makefile mk iso node lib tools installer "$tmp/archive"
-	TZ=Pacific/Auckland git archive HEAD | tar -x -C "$tmp/archive"
-	TZ=America/Lima env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/archive" CACHE="$tmp/cache" build/lib/base/program.o
-	[ "$(cat "$tmp/archive/build/version")" = "$said" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $said"
-	echo 47.12 >VERSION
-	build build/lib/base/program.o
-	grep -q "$hash\.changed" build/lib/base/program.o || fail "a change is not told: $(cat build/version)"
-fi
+export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+commit() { git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m "$1"; }
+git init -q && git add VERSION .gitattributes mk/commit && commit one && commit two
+hash=$(git rev-parse --short=10 HEAD)
+build build/lib/base/program.o
+grep -qE "47\.11\+[0-9]{8}\.[0-9]{6}\.$hash" build/lib/base/program.o || fail "the commit $hash is not named"
+said=$(cat build/version)
+git clone -q --depth 1 "file://$PWD" "$tmp/shallow"
+cp -r Makefile mk iso node lib tools installer "$tmp/shallow"
+env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/shallow" CACHE="$tmp/cache" build/lib/base/program.o
+[ "$(cat "$tmp/shallow/build/version")" = "$said" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $said"
+mkdir "$tmp/archive"
+cp -r Makefile mk iso node lib tools installer "$tmp/archive"
+TZ=Pacific/Auckland git archive HEAD | tar -x -C "$tmp/archive"
+TZ=America/Lima env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/archive" CACHE="$tmp/cache" build/lib/base/program.o
+[ "$(cat "$tmp/archive/build/version")" = "$said" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $said"
+echo 47.12 >VERSION
+build build/lib/base/program.o
+grep -q "$hash\.changed" build/lib/base/program.o || fail "a change is not told: $(cat build/version)"
 
 build distclean
 [ ! -e "$tmp/cache" ] || fail "the cache is still there"

@@ -3,7 +3,7 @@
 # The address of the cluster, in Pacemaker's own judgement: it moves away from a node that is lost, drained or without LAN, and
 # stays where it is when that node is back.
 set -eu
-cib=$(realpath "${CIB:-build/san/cib}")
+cib=$(realpath "${CIB:-${BIN:-build/san}/cib}")
 PATH=$PATH:/usr/sbin:/sbin
 for tool in crm_verify crm_simulate cibadmin; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }

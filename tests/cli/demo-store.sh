@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The demo's server for backups, by restic itself: what it stores comes back, and no request leads out of its folder.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
 [ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed"; exit 77; }

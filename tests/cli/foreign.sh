@@ -3,19 +3,19 @@
 # Disks full of other people's data: each kind is seen, refused by name, size and label, and not one byte changes.
 # What a tool is there for is made by the tool; the rest is written byte by byte, as its own code would.
 set -eu
-probe=$(realpath "${PROBE_FILES:-build/san/probe_files}")
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+probe=$(realpath "${PROBE_FILES:-${BIN:-build/san}/probe_files}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 cd "$tmp"
 PATH=$PATH:/sbin:/usr/sbin
 SIZE=8589934592
-for tool in sfdisk mke2fs wipefs; do
+for tool in sfdisk mke2fs wipefs drbdmeta mdadm mkfs.xfs mkfs.btrfs mkfs.vfat mkntfs cryptsetup; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 fail() { echo "FAIL: $*"; exit 1; }
 
-names='' wanted='' skipped=''
+names='' wanted=''
 disk() { # an empty disk, called $1 from now on
 	current=$1
 	truncate -s $SIZE "$1"
@@ -25,12 +25,7 @@ holds() { # PATTERN: what the refusal has to say of the current disk
 	wanted="$wanted$current (8.0 GiB): error: not blank: $1
 "
 }
-made_by() { # TOOL COMMAND...: false, and remembered, if the tool is missing
-	if ! command -v "$1" >/dev/null; then
-		skipped="$skipped $1"
-		rm -f "$current"
-		return 1
-	fi
+made_by() { # COMMAND...
 	"$@" >said 2>&1 || fail "$*: $(cat said)"
 }
 
@@ -142,10 +137,8 @@ disk lvmsum
 holds 'whole disk LVM2_member'
 disk drbd
 printf 'yes\nyes\n' >yes
-if command -v drbdmeta >/dev/null; then
-	drbdmeta --force 0 v08 drbd internal create-md <yes >said 2>&1 || fail "drbdmeta: $(cat said)"
-	holds 'whole disk drbd'
-fi
+drbdmeta --force 0 v08 drbd internal create-md <yes >said 2>&1 || fail "drbdmeta: $(cat said)"
+holds 'whole disk drbd'
 # BitLocker: the boot sector, and the metadata it points to.
 disk bitlocker
 { printf '\353\130\220-FVE-FS-'; } | put 0
@@ -163,12 +156,10 @@ printf '\125\252' | put 510
 holds 'whole disk unknown boot sector'
 
 # What was written byte by byte is what mdadm takes it for.
-if command -v mdadm >/dev/null; then
-	for member in md00 md10 md11 md12; do
-		mdadm --examine $member >said 2>&1 || fail "mdadm does not know $member: $(cat said)"
-		grep -q 'Checksum : .*correct' said || fail "the checksum of $member is wrong: $(cat said)"
-	done
-fi
+for member in md00 md10 md11 md12; do
+	mdadm --examine $member >said 2>&1 || fail "mdadm does not know $member: $(cat said)"
+	grep -q 'Checksum : .*correct' said || fail "the checksum of $member is wrong: $(cat said)"
+done
 
 # One machine with all of them. sda is refused for a reason of its own kind, sdb is not taken instead.
 # Of a copy in which every block of zeros is a hole: then holes take no time.
@@ -216,4 +207,3 @@ for name in gpt mbr ext md00 md12 extsum mdsum lvmsum; do
 	"$probe" "$name=$name" >said
 	[ "$(wc -l <said)" -eq 1 ] || fail "wipefs -a leaves this: $(cat said)"
 done
-[ -z "$skipped" ] || echo "not tried, for lack of a tool:$skipped"

@@ -5,12 +5,12 @@
 # shellcheck disable=SC2016,SC2015 # the tools expand it; whichever part is false, the test fails
 set -eu
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/guest)
-export LD_LIBRARY_PATH="$PWD/build/san/libvirt"
+export LD_LIBRARY_PATH="$PWD/${BIN:-build/san}/libvirt"
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
 mkdir "$tmp/bin"
-ln -s "$PWD/build/san/ringctl-hasty" "$tmp/bin/ringctl"
+ln -s "$PWD/${BIN:-build/san}/ringctl-hasty" "$tmp/bin/ringctl"
 cd "$tmp"
 
 export RINGLET_ROOT="$tmp" OCF_RESKEY_name=web OCF_RESKEY_volume=r1 OCF_RESKEY_CRM_meta_interval=30000 PATH="$tmp/bin:$PATH"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A guest's CD and boot order, and what `ringctl guest show --json` tells the web interface.
 set -eu
-for tool in jq qemu-img; do
+for tool in jq qemu-img virt-xml-validate; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 . tests/cli/played-node
@@ -35,7 +35,7 @@ refused 'has to be off to get one' --iso "$iso"
 rm root/run/libvirt/qemu/web.pid
 guest set web --iso "$iso" --boot cd,card1,disk1 || fail "$(cat said)"
 is '[.boot, .drives[].file]' "[[\"cd1\",\"card1\",\"disk1\"],\"$iso\"]"
-! command -v virt-xml-validate >/dev/null || virt-xml-validate $guests/web/domain.xml domain
+virt-xml-validate $guests/web/domain.xml domain
 
 # While it runs, the definition changes only if libvirt has taken the CD.
 line root/run/libvirt/qemu/web.pid $$

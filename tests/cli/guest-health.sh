@@ -4,7 +4,7 @@
 # libvirt, Pacemaker and the standby are played.
 # shellcheck disable=SC2016 # the played parts expand their own words
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . "$(dirname "$(realpath "$0")")/../captured.sh"

@@ -7,7 +7,7 @@
 # shellcheck disable=SC3013 # dash has -ef
 set -eu
 command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
-export RINGCTL="$PWD/build/san/ringctl-hasty" LD_LIBRARY_PATH="$PWD/build/san/libvirt"
+export RINGCTL="$PWD/${BIN:-build/san}/ringctl-hasty" LD_LIBRARY_PATH="$PWD/${BIN:-build/san}/libvirt"
 tmp=$(mktemp -d)
 trap 'kill $lender; rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*" && cat state said && exit 1; }

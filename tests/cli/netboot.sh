@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet iso --netboot, from a small ISO; cpio and dnsmasq judge the folder. tests/vm/86-netboot.sh starts machines from one.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 PATH=$PATH:/usr/sbin
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT

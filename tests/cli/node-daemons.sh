@@ -3,7 +3,7 @@
 # corosync.conf, chrony.conf, bird.conf and Pacemaker's configuration, read by the very programs of the node image (as make iso unpacks it), on a
 # "node2" of its own: no network but a loopback with the node's addresses.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 root=$PWD/build/root
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT

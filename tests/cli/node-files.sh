@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The texts of node_files(), as stamped, judged by the programs that will read them: for 2 to 7 nodes, both ways round.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 PATH=$PATH:/usr/sbin:/sbin
 export DRBD_DRIVER_VERSION_OVERRIDE=8.4.11 # else drbdadm takes itself for version 9 where no module is loaded
 fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio drbdadm mdadm ssh-keygen bird; do
+for tool in xorriso cpio drbdadm mdadm ssh-keygen bird findmnt grub-script-check; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 # Only the first .link file that fits a port counts, and this one of Debian would rename USB cards.
@@ -127,7 +127,7 @@ done
 
 # GRUB's menu leads where the file systems are, and by the serial line as extlinux.conf does.
 grub=node1/etc/ringlet/grub.cfg
-! command -v grub-script-check >/dev/null || grub-script-check $grub || fail "GRUB does not understand $grub"
+grub-script-check $grub || fail "GRUB does not understand $grub"
 grep -q "\"\$id\" = $(sed -n 's,^UUID=\([^ ]*\) /boot .*,\1,p' node1/etc/fstab) " $grub || fail "$grub: /boot"
 grep -qF ',gpt2) (hd*,gpt2); do' $grub || fail "$grub asks one disk alone for the kernel"
 [ "$(sed -n 's/^.*if linux [^ ]* \(.*\); then$/\1/p' $grub)" = "$(sed -n 's/^\tAPPEND //p' node1/boot/extlinux/extlinux.conf | uniq)" ] ||
@@ -162,10 +162,8 @@ if $root true 2>/dev/null; then
 	done
 	if grep -iE 'unknown|unrecogni|bad|ignor' said; then fail "mdadm.conf: $(cat said)"; fi
 fi
-if command -v findmnt >/dev/null; then
-	findmnt --verify --tab-file node1/etc/fstab >said 2>&1 || true
-	grep -q '^0 parse errors' said || fail "fstab: $(cat said)"
-fi
+findmnt --verify --tab-file node1/etc/fstab >said 2>&1 || true
+grep -q '^0 parse errors' said || fail "fstab: $(cat said)"
 
 # Before Pacemaker starts, a machine has run for 15 s. What its installation took counts as well, but only once.
 sed -n '/^ExecStartPre=/,/^Timeout/{/^Timeout/d; s/^ExecStartPre=[^'\'']*'\''//; s/'\''$//; s/\$\$/$/g; s/%%/%/g; p}' \

@@ -6,7 +6,7 @@
 # A line: what happened, who is fenced, then of each volume the number of the node that it is on, and after a '+' that of
 # its copy's ('-': nowhere). The file system and the guest are with it, unless it says where else.
 set -u
-cib=$PWD/build/san/cib expected=$PWD/tests/cli/pacemaker.expected
+cib=$PWD/${BIN:-build/san}/cib expected=$PWD/tests/cli/pacemaker.expected
 PATH=$PATH:/usr/sbin:/sbin
 for tool in crm_verify crm_simulate cibadmin; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Names in the page's certificate: the nodes' full ones, and a certificate of the firm's own. openssl judges what a node serves.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}") project=$PWD
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }

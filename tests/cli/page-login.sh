@@ -3,7 +3,7 @@
 # Who gets onto the page: root with a password, which the secrets have if the profile gives none. Browsers know the nodes by an
 # authority that can vouch for nothing but their network. openssl judges both.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 certificate=$PWD/node/tree/usr/lib/ringlet/page-certificate
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT

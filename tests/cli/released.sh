@@ -3,9 +3,9 @@
 # What earlier releases wrote is still understood, and `ringlet apply` makes of their nodes what a new medium would install.
 # tests/released/README.md says what is kept of each.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 project=$PWD
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 FAKE=$(mktemp -d)
 export FAKE
 trap 'rm -rf "$FAKE"' EXIT
@@ -151,6 +151,8 @@ web_is $((256 << 20))
 ctl guest set web --memory 512M
 web_is $((512 << 20))
 ctl guest remove web --yes
+
+[ "${1-}" != no_backup ] || exit 0 # make test has no node image, and so no restic that is new enough
 
 # Its backup comes back, by the password that the node has. Only the repository's place is another one.
 restic=$project/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it

@@ -9,7 +9,7 @@ if [ -z "${INSIDE-}" ]; then
 	unshare -nm true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -nm "$0"
 fi
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 ringctl=$(dirname "$ringlet")/ringctl
 tmp=$(mktemp -d)
 pids=()

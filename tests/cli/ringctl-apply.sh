@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl apply does nothing of a manifest that has a flaw, and finds with Pacemaker's cibadmin which guests were started by hand.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 PATH=$PATH:/usr/sbin
 command -v cibadmin >/dev/null || { echo "cibadmin is not installed"; exit 77; }
 root=$(mktemp -d)

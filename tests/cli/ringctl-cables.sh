@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl cables on captured trees of node1 of three: what is shown, the exit status, and the same as JSON.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+tests/needs jq || exit
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . "$(dirname "$(realpath "$0")")/../captured.sh"
@@ -90,25 +91,23 @@ END
 
 # The same as JSON, as somebody else's tool reads it.
 expect 0 --json
-if command -v jq >/dev/null; then
-	jq -c '[.cluster, .node, .listening, .right, .complaints],
-		(.ports[] | [.port, .role, .driver, .carrier, .carrier_seconds, .mbit, .duplex, .mtu, .mtu_max, .gateway, .counts.rx_crc]),
-		(.ports[].neighbours[] | [.kind, .number, .node, .cluster, .port, .mac, .direct, .two_way, .mbit, .mtu, .seconds]),
-		(.ports[].switch)' shown >objects
-	diff - objects <<-'END' || fail "JSON says otherwise"
-		["demo","node1",true,true,[]]
-		["lan0","lan0","igb",true,184492.3,1000,"full",1500,9216,true,0]
-		["to-node2","to-node2","ixgbe",true,3700.3,10000,"full",9000,9216,false,0]
-		["to-node3","to-node3","ixgbe",true,310.3,10000,"full",9000,9216,false,0]
-		["member",2,"node2","demo","lan0","52:54:00:00:02:01",false,true,1000,1500,184412.3]
-		["member",3,"node3","demo","lan0","52:54:00:00:03:01",false,true,1000,1500,184400.3]
-		["member",2,"node2","demo","to-node1","52:54:00:00:02:02",true,true,10000,9000,3698.8]
-		["member",3,"node3","demo","to-node1","52:54:00:00:03:03",true,true,10000,9000,309.3]
-		{"system":"sw1","port":"Gi0/12","description":"rack 3","chassis":"00:1b:21:aa:bb:cc","seconds_ago":12.3}
-		null
-		null
-	END
-fi
+jq -c '[.cluster, .node, .listening, .right, .complaints],
+	(.ports[] | [.port, .role, .driver, .carrier, .carrier_seconds, .mbit, .duplex, .mtu, .mtu_max, .gateway, .counts.rx_crc]),
+	(.ports[].neighbours[] | [.kind, .number, .node, .cluster, .port, .mac, .direct, .two_way, .mbit, .mtu, .seconds]),
+	(.ports[].switch)' shown >objects
+diff - objects <<-'END' || fail "JSON says otherwise"
+	["demo","node1",true,true,[]]
+	["lan0","lan0","igb",true,184492.3,1000,"full",1500,9216,true,0]
+	["to-node2","to-node2","ixgbe",true,3700.3,10000,"full",9000,9216,false,0]
+	["to-node3","to-node3","ixgbe",true,310.3,10000,"full",9000,9216,false,0]
+	["member",2,"node2","demo","lan0","52:54:00:00:02:01",false,true,1000,1500,184412.3]
+	["member",3,"node3","demo","lan0","52:54:00:00:03:01",false,true,1000,1500,184400.3]
+	["member",2,"node2","demo","to-node1","52:54:00:00:02:02",true,true,10000,9000,3698.8]
+	["member",3,"node3","demo","to-node1","52:54:00:00:03:03",true,true,10000,9000,309.3]
+	{"system":"sw1","port":"Gi0/12","description":"rack 3","chassis":"00:1b:21:aa:bb:cc","seconds_ago":12.3}
+	null
+	null
+END
 grep -q '"right": *true' shown || fail "JSON: $(cat shown)"
 
 # What the kernel counted, and a port at half duplex.
@@ -127,9 +126,7 @@ expect 1
 shows "wrong: port to-node2 (0000:00:04.0) is cabled to node3, like to-node3 (0000:00:05.0); connect this port to node2 instead"
 last "not cabled as the ring wants it"
 expect 1 --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '[.right, .complaints[0].wrong, .complaints[0].port]' shown)" = '[false,true,"to-node2"]' ] || fail "JSON: $(cat shown)"
-fi
+[ "$(jq -c '[.right, .complaints[0].wrong, .complaints[0].port]' shown)" = '[false,true,"to-node2"]' ] || fail "JSON: $(cat shown)"
 
 # Another cluster's node; nothing of it is proven.
 sed -i 's/^heard to-node2 .*/heard to-node2 foreign node=4 cluster=shop mac=52:54:00:00:09:04 port=to-node1 direct group since=184500.0 last=184512.0/' root/run/ringlet/ports
@@ -169,10 +166,8 @@ expect 1
 shows "to-node3  to-node3  no carrier  -      10 Gbit/s  9000  unknown    -"
 last "not known: ringlet-nics.service is not running; start it to see what the cables lead to"
 expect 1 --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '[.listening, .right, .ports[0].carrier_seconds, .ports[0].neighbours]' shown)" = '[false,false,null,[]]' ] ||
-		fail "JSON: $(cat shown)"
-fi
+[ "$(jq -c '[.listening, .right, .ports[0].carrier_seconds, .ports[0].neighbours]' shown)" = '[false,false,null,[]]' ] ||
+	fail "JSON: $(cat shown)"
 
 # Its file is not understood: that is said, with the line.
 line root/run/ringlet/ports "port lan0 colour=red"

@@ -3,7 +3,7 @@
 # ringctl volumes fence, DRBD's handler, on captured trees of node1 of three (home of r1, whose standby is node3), with
 # tools of Pacemaker that only pretend: its exit status, which DRBD goes by, and whom it asked.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . "$(dirname "$(realpath "$0")")/../captured.sh"

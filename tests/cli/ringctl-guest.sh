@@ -4,8 +4,8 @@
 # removed, with real images, and Pacemaker's own tools on a file instead of a cluster; libvirt and the other nodes are
 # played. What is made is judged by libvirt's schema, qemu-img, xorriso and crm_verify.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
-for tool in qemu-img cibadmin xorriso xmllint jq; do
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
+for tool in qemu-img cibadmin xorriso xmllint jq virsh; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 tmp=$(mktemp -d)
@@ -119,14 +119,10 @@ nothing_left() {
 valid() { # NAME
 	xmllint --noout --nonet "$folder/$1/domain.xml" || fail "$1: no XML"
 	schema=${LIBVIRT_SCHEMAS:-/usr/share/libvirt/schemas}/domain.rng
-	if [ -e "$schema" ]; then
-		xmllint --noout --nonet --relaxng "$schema" "$folder/$1/domain.xml" 2>judged || fail "$1: $(cat judged)"
-	fi
+	xmllint --noout --nonet --relaxng "$schema" "$folder/$1/domain.xml" 2>judged || fail "$1: $(cat judged)"
 	# libvirt itself reads it, as the only kind of guest that its test driver knows.
-	if [ -x /usr/bin/virsh ]; then
-		sed -E "s/^<domain type=.(qemu|kvm)./<domain type='test'/; s/x86_64/i686/; s/ machine=.pc-q35-[0-9.]*.//" "$folder/$1/domain.xml" >played.xml
-		/usr/bin/virsh -q -c test:///default define played.xml >judged 2>&1 || fail "$1: $(cat judged)"
-	fi
+	sed -E "s/^<domain type=.(qemu|kvm)./<domain type='test'/; s/x86_64/i686/; s/ machine=.pc-q35-[0-9.]*.//" "$folder/$1/domain.xml" >played.xml
+	/usr/bin/virsh -q -c test:///default define played.xml >judged 2>&1 || fail "$1: $(cat judged)"
 }
 crm() { # what Pacemaker has of the guests
 	cat unsound

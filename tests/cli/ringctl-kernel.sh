@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl kernel on a tree of files: which kernel the boot loaders find, as packages come and go and trials pass or fail.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl-hasty}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl-hasty}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . tests/captured.sh

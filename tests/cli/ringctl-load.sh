@@ -3,7 +3,7 @@
 # ringctl load on a captured tree whose counters and clock move on: rates, history, addresses, and Prometheus's file.
 set -eu
 command -v jq >/dev/null || { echo "jq is not installed"; exit 77; }
-export LD_LIBRARY_PATH=$PWD/build/san/libvirt
+export LD_LIBRARY_PATH=$PWD/${BIN:-build/san}/libvirt
 . tests/cli/played-node
 prom=root/var/lib/prometheus/node-exporter
 mkdir -p $prom
@@ -60,7 +60,8 @@ grep -q '^web  *25 % .* 192.0.2.7$' said || fail "$(cat said)"
 load history web >said
 is '[.hour.from, .hour.sent[-4:], .day.from, .day.read[-2:]]' '[1799997540,[null,30,30,30],1799915400,[null,1024]]'
 grep -qx 'ringlet_guest_cpu_seconds_total{guest="web"} 592.5' $prom/ringlet-load.prom || fail "$(cat $prom/*)"
-! command -v promtool >/dev/null || promtool check metrics <$prom/ringlet-load.prom
+! grep -vE '^(# (HELP [a-z_]+ .+|TYPE [a-z_]+ (gauge|counter))|[a-z_]+(\{([a-z]+="[^"\\]+",?)+\})? [0-9.e+]+)$' $prom/ringlet-load.prom ||
+	fail "not Prometheus's format"
 
 # After a new start its counters begin anew, and its addresses may be others. A libvirt that has hung is left alone.
 touch root/run/ringlet/load/libvirt-silent

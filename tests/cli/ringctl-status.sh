@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl status on captured trees of node1 of three: what it shows, the last line, the exit status.
 set -eu
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}") cib=$PWD/build/san/cib
+tests/needs jq crm_simulate || exit
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") make_cib=$PWD/${BIN:-build/san}/cib
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 . "$(dirname "$(realpath "$0")")/../captured.sh"
@@ -238,9 +239,7 @@ sed -i '/id="vm-g1300"/{s/Started/Stopped/; s/<node[^>]*>//}' root/captured/crm_
 sed -i '/<constraints>/r more' root/var/lib/pacemaker/cib/cib.xml
 expect 1 "not healthy: guest g1300 should run on node1 but does not"
 expect 1 "}" --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '.guests | length' shown)" = 304 ] || fail "guests in JSON: $(jq -c '.guests | length' shown)"
-fi
+[ "$(jq -c '.guests | length' shown)" = 304 ] || fail "guests in JSON: $(jq -c '.guests | length' shown)"
 
 # What Pacemaker wants is not known.
 for broken in 's/<cib>/<cib/' d; do
@@ -290,12 +289,10 @@ sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConn
 echo 0 >root/sys/class/net/to-node3/carrier
 expect 1 "not healthy: r1 runs without its copy on node3 (WFConnection); cable to-node3 has no carrier; node3 is not in the cluster"
 expect 1 "}" --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,false]' ] || fail "fenced: $(cat shown)"
-	sed -i '/node name="node3"/s/unclean="false"/unclean="true"/' root/captured/crm_mon
-	expect 1 "}" --json
-	[ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,true]' ] || fail "to be fenced: $(cat shown)"
-fi
+[ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,false]' ] || fail "fenced: $(cat shown)"
+sed -i '/node name="node3"/s/unclean="false"/unclean="true"/' root/captured/crm_mon
+expect 1 "}" --json
+[ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,true]' ] || fail "to be fenced: $(cat shown)"
 
 # A cable is pulled; the mirror goes on round the ring, and that is said once, with its reason.
 pull() { # NAME
@@ -310,10 +307,8 @@ grep -q '^node3  192.0.2.3  unknown    unknown  through node2  member    online$
 grep -q '^r1  .* Connected   through node2  /srv/r1$' shown || fail "r1: $(grep ^r1 shown)"
 expect 1 "demo node1: not healthy: r1's mirror traffic goes through node2: cable to-node3 has no carrier" --brief
 expect 1 "}" --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '[.volumes[].way, .volumes[0].way_by, .nodes[2].way_by, .nodes[0].way, .nodes[1].ring_address]' shown)" = \
-		'["ring","direct","node2","node2",null,"10.254.254.18"]' ] || fail "JSON: $(cat shown)"
-fi
+[ "$(jq -c '[.volumes[].way, .volumes[0].way_by, .nodes[2].way_by, .nodes[0].way, .nodes[1].ring_address]' shown)" = \
+	'["ring","direct","node2","node2",null,"10.254.254.18"]' ] || fail "JSON: $(cat shown)"
 
 # Both are: only the LAN is left.
 pull to-node2
@@ -374,15 +369,13 @@ grep -q "^note: the watchdog (i6300ESB timer) resets this node only after 30 s, 
 # JSON says the same, as JSON.
 capture
 expect 0 "}" --json
-if command -v jq >/dev/null; then
-	[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, .remarks, .guests[1], .volumes[1].on]' shown)" = \
-		'[["node1","node2","node3"],true,true,[],{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null},"node2"]' ] ||
-		fail "JSON: $(cat shown)"
-	[ "$(jq -c '.fencing' shown)" = '{"by":"watchdog","on":true,"watchdog":"i6300ESB timer","watchdog_active":true,"watchdog_seconds":5}' ] ||
-		fail "JSON: $(cat shown)"
-	[ "$(jq -c '[.healthy, (.complaints | length), .volumes[0].mounted, .cables[1].here, .nodes[2].member, .nodes[2].reachable]' shown)" = \
-		'[true,0,"/srv/r1",false,true,null]' ] || fail "JSON: $(cat shown)"
-fi
+[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, .remarks, .guests[1], .volumes[1].on]' shown)" = \
+	'[["node1","node2","node3"],true,true,[],{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null},"node2"]' ] ||
+	fail "JSON: $(cat shown)"
+[ "$(jq -c '.fencing' shown)" = '{"by":"watchdog","on":true,"watchdog":"i6300ESB timer","watchdog_active":true,"watchdog_seconds":5}' ] ||
+	fail "JSON: $(cat shown)"
+[ "$(jq -c '[.healthy, (.complaints | length), .volumes[0].mounted, .cables[1].here, .nodes[2].member, .nodes[2].reachable]' shown)" = \
+	'[true,0,"/srv/r1",false,true,null]' ] || fail "JSON: $(cat shown)"
 grep -q '"healthy": *true' shown || fail "JSON: $(cat shown)"
 
 # Pacemaker's own words for the configuration that this cluster has, as its simulation starts the volumes, and loses node3.
@@ -398,25 +391,23 @@ score() { # VOLUME NODE
 		</instance_attributes></transient_attributes></node_state>"
 }
 PATH=$PATH:/usr/sbin
-if command -v crm_simulate >/dev/null && [ -x "$cib" ]; then
-	capture
-	"$cib" root/etc/ringlet/profile.conf >now.xml
-	simulate --quorum=true --node-up=node1 --node-up=node2 --node-up=node3
-	expect 1 "not healthy: r1 is primary here, but Pacemaker does not know about it; r2 is not in use on node2 or node1; r3 is not in use on node3 or node2"
-	for k in 1 2 3; do score $k $k; score $((k % 3 + 1)) $k; done
-	simulate
-	expect 0 healthy
-	grep -qx 'CAN LOSE   any one node; any one cable of this node; any one disk of this node' shown || fail "what can be lost: $(cat shown)"
-	grep -qx 'g3     r3      node3  runs' shown || fail "the guests: $(cat shown)"
-	simulate --node-fail=node3
-	sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captured/corosync-quorumtool
-	sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
-	expect 1 "not healthy: r1 runs without its copy on node3 (WFConnection); node3 is not in the cluster"
-	grep -qx 'note: r3 is on node2, its standby; to bring it home, run: ringctl home r3' shown || fail "r3: $(cat shown)"
-	grep -qx 'g3     r3      node2  runs' shown || fail "the guests: $(cat shown)"
-	grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only on node2; ' shown ||
-		fail "what can be lost: $(cat shown)"
-fi
+capture
+"$make_cib" root/etc/ringlet/profile.conf >now.xml
+simulate --quorum=true --node-up=node1 --node-up=node2 --node-up=node3
+expect 1 "not healthy: r1 is primary here, but Pacemaker does not know about it; r2 is not in use on node2 or node1; r3 is not in use on node3 or node2"
+for k in 1 2 3; do score $k $k; score $((k % 3 + 1)) $k; done
+simulate
+expect 0 healthy
+grep -qx 'CAN LOSE   any one node; any one cable of this node; any one disk of this node' shown || fail "what can be lost: $(cat shown)"
+grep -qx 'g3     r3      node3  runs' shown || fail "the guests: $(cat shown)"
+simulate --node-fail=node3
+sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captured/corosync-quorumtool
+sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
+expect 1 "not healthy: r1 runs without its copy on node3 (WFConnection); node3 is not in the cluster"
+grep -qx 'note: r3 is on node2, its standby; to bring it home, run: ringctl home r3' shown || fail "r3: $(cat shown)"
+grep -qx 'g3     r3      node2  runs' shown || fail "the guests: $(cat shown)"
+grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only on node2; ' shown ||
+	fail "what can be lost: $(cat shown)"
 
 # It does not know itself; it does not know the word.
 status=0

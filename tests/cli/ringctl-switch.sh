@@ -3,6 +3,7 @@
 # ringctl drain, undrain, home and care, walked in a pretended cluster of three (tests/cli/cluster-fake): which change
 # comes after which, what is refused, and that everything is taken back when a step fails.
 set -eu
+tests/needs jq || exit
 . "$(dirname "$(realpath "$0")")/cluster-fake/begin"
 
 # A node is emptied; its copies stay in step. The list is the same, shown or walked.
@@ -351,9 +352,7 @@ r1 sent nowhere
 systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/visit back r1 node3 db web
 END
 tail -n 1 shown | grep -qF '{"event":"end","text":"drain node1: undone, everything is back where it was"}' || fail "events: $(cat shown)"
-if command -v jq >/dev/null; then
-	jq -es 'all(.event) and any(.why == "cancelled")' shown >/dev/null || fail "events are not JSON: $(cat shown)"
-fi
+jq -es 'all(.event) and any(.why == "cancelled")' shown >/dev/null || fail "events are not JSON: $(cat shown)"
 
 # The whole cluster goes off: nothing does before all has stopped.
 cluster ""

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Stamps, inspects and resets a small ISO; xorriso, cpio, cmp and sha256sum judge the result.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 fail() { echo "FAIL: $*"; exit 1; }
@@ -15,7 +15,7 @@ refused() {
 	grep -q -- "$pattern" "$tmp/said" || fail "$* did not say '$pattern' but: $(cat "$tmp/said")"
 }
 says() { grep -q -- "$1" said || fail "no '$1' in: $(cat said)"; }
-for tool in xorriso cpio xxhsum flock /sbin/sfdisk; do
+for tool in xorriso cpio xxhsum flock /sbin/sfdisk grub-script-check; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 
@@ -73,7 +73,7 @@ for line in "set serial='--unit=0 --speed=115200'" 'set timeout=2' 'set default=
 done
 [ "$(grep '^# plan.img' $grub)" = "$(grep '^# plan.img' tree/isolinux/stamp.cfg)" ] || fail "two digests of one plan"
 for menu in $grub tree/boot/grub/grub.cfg "$OLDPWD/iso/grub/medium.cfg"; do
-	! command -v grub-script-check >/dev/null || grub-script-check "$menu" || fail "GRUB does not understand $menu"
+	grub-script-check "$menu" || fail "GRUB does not understand $menu"
 done
 xorriso -osirrox on -indev base.iso -extract /boot/vmlinuz kernel >/dev/null 2>&1
 cmp kernel tree/boot/vmlinuz || fail "another file was touched"

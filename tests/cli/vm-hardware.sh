@@ -3,7 +3,7 @@
 # A real QEMU accepts the command lines of 'ringlet vm' with every kind of disk, and disks can be pulled and put in.
 # No guest runs: the machines are stopped before their first instruction.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 command -v qemu-system-x86_64 >/dev/null || { echo "qemu-system-x86_64 is not installed"; exit 77; }
 [ -e /usr/share/OVMF/OVMF_CODE_4M.ms.fd ] || { echo "ovmf is not installed"; exit 77; }
 tmp=$(mktemp -d)

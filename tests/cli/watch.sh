@@ -3,7 +3,8 @@
 # ringlet watch on 127.0.0.1: events of nodes, of strangers, twice, late, and what is none; plain, as JSON, by
 # profile, and how it ends.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+tests/needs script || exit
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 cp profiles/demo.conf "$tmp/t.conf"
@@ -107,15 +108,13 @@ sed -i /^report-to/d t.conf
 complains "\[cluster\] has no 'report-to = ...', so its nodes send no events"
 
 # A drawing where there is a terminal; the refusal below it, with all it says.
-if command -v script >/dev/null; then
-	sed -i "/^gateway/a report-to = 192.168.2.10:$port" t.conf
-	TERM=xterm timeout 60 script -qec "stty cols 80 rows 24; $ringlet watch t.conf --once" out >/dev/null 2>err </dev/null &
-	watcher=$!
-	for _ in $(seq 100); do ! in_use || break; sleep 0.1; done
-	event demo node2 0000aaaa 1 plan refused ',"text":"vda holds ext4","report":"vda: holds ext4\nvdb: holds ntfs"'
-	ends 1
-	says 'cluster demo, UDP port'
-	says 'no events yet'
-	says 'plan refused'
-	says '^           vdb: holds ntfs'
-fi
+sed -i "/^gateway/a report-to = 192.168.2.10:$port" t.conf
+TERM=xterm timeout 60 script -qec "stty cols 80 rows 24; $ringlet watch t.conf --once" out >/dev/null 2>err </dev/null &
+watcher=$!
+for _ in $(seq 100); do ! in_use || break; sleep 0.1; done
+event demo node2 0000aaaa 1 plan refused ',"text":"vda holds ext4","report":"vda: holds ext4\nvdb: holds ntfs"'
+ends 1
+says 'cluster demo, UDP port'
+says 'no events yet'
+says 'plan refused'
+says '^           vdb: holds ntfs'

@@ -4,7 +4,7 @@
 # controllers that are simulated (ipmi_sim): switched off and on are processes, so it is seen whether they are. In a network
 # of its own, where the controllers have the addresses of the profile. What is refused, and what must not take too long.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 base=$PWD/build/node-base.tar root=$PWD/build/root
 PATH=$PATH:/usr/sbin:/sbin
 for tool in ipmi_sim xmllint xorriso cpio ip unshare; do

@@ -3,6 +3,7 @@
 # What a BIOS and UEFI look for on the base ISO, as xorriso, sfdisk, mtools and fsck.fat see it: on a CD by the boot
 # catalog, on a stick by a table of partitions. Whose signatures the boot chain has.
 set -eu
+tests/needs sbverify grub-script-check || exit
 iso=iso/out/ringlet-base.iso
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
@@ -38,11 +39,7 @@ mdir -b -/ -i "$tmp/efi.img" | grep -v '/$' | sort >"$tmp/files"
 
 # Signed by Microsoft, and by Debian whom shim trusts: names of the certificates stand in the files.
 signed() { # FILE BY
-	if command -v sbverify >/dev/null; then
-		sbverify --list "$1" 2>/dev/null | grep -q "$2" || fail "${1##*/} is not signed by $2"
-	else
-		grep -aq "$2" "$1" || fail "${1##*/} is not signed by $2"
-	fi
+	sbverify --list "$1" 2>/dev/null | grep -q "$2" || fail "${1##*/} is not signed by $2"
 }
 for file in BOOTX64.EFI grubx64.efi mmx64.efi; do mcopy -i "$tmp/efi.img" "::EFI/BOOT/$file" "$tmp/$file"; done
 xorriso -osirrox on -indev $iso -extract /boot/vmlinuz "$tmp/vmlinuz" >/dev/null 2>&1
@@ -51,9 +48,7 @@ signed "$tmp/grubx64.efi" 'Debian Secure Boot'
 signed "$tmp/mmx64.efi" 'Debian Secure Boot'
 signed "$tmp/vmlinuz" 'Debian Secure Boot'
 
-if command -v grub-script-check >/dev/null; then
-	for cfg in iso/grub/*.cfg; do grub-script-check "$cfg" || fail "GRUB does not understand $cfg"; done
-fi
+for cfg in iso/grub/*.cfg; do grub-script-check "$cfg" || fail "GRUB does not understand $cfg"; done
 
 # What the medium was made of keeps its times: make would build the node image again each time.
 [ "$(find build/image/node.tar.zst -newer build/node-base.tar)" ] || fail "the node image is older than what it was made of"

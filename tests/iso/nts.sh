@@ -3,7 +3,7 @@
 # With nts = on, the image's chrony takes the time from a server that proves who it is, and neither from one that does not
 # nor from a machine at another node's address. All of them are on the loopback of a network of its own.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}") project=$PWD
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 if [ "${1-}" != inside ]; then

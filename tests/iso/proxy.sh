@@ -3,7 +3,7 @@
 # A node without a route reaches the world through a real proxy that wants a password: apt, a web hook, restic and an import.
 # What is on its LAN, or in its domain, it reaches directly. curl and restic are the image's. All are in networks of their own.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}") project=$PWD
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 for tool in tinyproxy rclone qemu-img ip /usr/lib/apt/apt-helper; do

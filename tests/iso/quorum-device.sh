@@ -6,7 +6,7 @@
 # All of that with TLS, by which the nodes also refuse the vote of another machine at the device's address. At the end
 # they go without it, as by default.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 root=$PWD/build/root project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 for tool in corosync-qnetd xorriso cpio ip bridge unshare nsenter; do

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The manual agrees with the source: README's profile is accepted, every profile key, stage and JSON key is described,
 # links lead to pages, headings and pictures that exist, and so do the paths that pages name.
-PATH=build/san:$PATH
-[ -x build/san/ringlet ] || { echo "build/san/ringlet is missing: make sanitized"; exit 1; } # an installed one must not answer
+PATH=${BIN:-build/san}:$PATH
+[ -x "${BIN:-build/san}/ringlet" ] || { echo "ringlet is not built: make sanitized"; exit 1; } # an installed one must not answer
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 status=0

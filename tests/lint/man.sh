@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The manual pages are well formed for mandoc and groff, whichever is there. For each command a page has the options that
 # its --help has, and no other; ringlet(1) describes them in the same words. It asks the programs of make check.
-PATH=build/san:$PATH
-[ -x build/san/ringlet ] || { echo "build/san/ringlet is missing: make sanitized"; exit 1; } # an installed one must not answer
+PATH=${BIN:-build/san}:$PATH
+[ -x "${BIN:-build/san}/ringlet" ] || { echo "ringlet is not built: make sanitized"; exit 1; } # an installed one must not answer
 has_mandoc=$(command -v mandoc) has_man=$(command -v man && command -v groff)
 [ -n "$has_mandoc$has_man" ] || { echo "neither mandoc nor man and groff are installed"; exit 77; }
 work=$(mktemp -d)
@@ -48,7 +48,7 @@ for page in ringlet.1 ringctl.8; do
 		MANWIDTH=80 man --warnings -E UTF-8 -l "$file" 2>"$work/said" >/dev/null
 		[ ! -s "$work/said" ] || complain "$(cat "$work/said")"
 	fi
-	commands=$("$tool" --help | sed -n 's/^  \([a-z]*\)  .*/\1/p')
+	commands=$("$tool" --help | sed -n 's/^  \([a-z][a-z-]*\)  *[^ ].*/\1/p')
 	[ -n "$commands" ] || complain "$tool --help names no command"
 	render "$file" >"$work/page"
 	# An option that most commands share is described once.

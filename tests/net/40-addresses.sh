@@ -3,7 +3,7 @@
 # Checks that addresses follow when cables move, and that no port keeps an address that now belongs to another. The
 # daemon and a real systemd-networkd share a network namespace; ip address judges.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 . tests/net/wall.sh
 needs_root
 for tool in dbus-daemon networkctl /lib/systemd/systemd-networkd unshare; do

@@ -3,7 +3,7 @@
 # The gateway of the virtual machines' LAN: who asks it by UDP gets an answer of this machine's 127.0.0.1 if it is open,
 # and none if it is shut. In a network of its own, so that an open one leads nowhere else.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 for tool in qemu-system-x86_64 socat ip unshare; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done

@@ -4,7 +4,7 @@
 # systemd-networkd and Corosync; ssh leads into a node's namespaces if the desk can reach its address. One bridge stands for
 # the cables.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 project=$PWD
 net=rn$$
 PATH=$PATH:/usr/sbin:/sbin
@@ -32,7 +32,7 @@ fail() {
 tests/cli/mini-iso "$FAKE/base.iso"
 cd "$FAKE"
 
-RINGCTL=${RINGCTL:-build/san/ringctl} # which waits in real time
+RINGCTL=${RINGCTL:-${BIN:-build/san}/ringctl} # which waits in real time
 # shellcheck source=tests/cli/pretended-nodes
 . "$project/tests/cli/pretended-nodes"
 rm bin/corosync-cfgtool bin/corosync-quorumtool

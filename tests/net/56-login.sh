@@ -11,7 +11,7 @@ if [ -z "${APART:-}" ]; then
 	{ [ "$(id -u)" = 0 ] && unshare -mn true; } || { echo "wants root, to make namespaces"; exit 77; }
 	APART=1 exec unshare -mnpf --mount-proc --kill-child "$0"
 fi
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 project=$PWD
 FAKE=$(mktemp -d)
 export FAKE

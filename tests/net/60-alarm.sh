@@ -11,7 +11,7 @@ if [ -z "${INSIDE-}" ]; then
 	INSIDE=yes exec unshare -n "$0"
 fi
 command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}") ringlet=$(realpath "${RINGLET:-build/san/ringlet}") servers=$PWD/tests/net/alarm-servers
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") servers=$PWD/tests/net/alarm-servers
 tmp=$(mktemp -d)
 pid=
 finish() {
@@ -174,7 +174,6 @@ numbers=node1/var/lib/prometheus/node-exporter/ringlet.prom
 grep -qxE 'ringlet_complaints [1-9][0-9]*' $numbers || fail "complaints: $(cat $numbers)"
 grep -qxF 'ringlet_volume_copies{volume="r3"} 0' $numbers || fail "volumes: $(cat $numbers)"
 ! grep -vE '^(# (HELP [a-z_]+ .+\.|TYPE [a-z_]+ gauge)|[a-z_]+(\{[a-z]+="[^"\\]+"\})? [0-9]+)$' $numbers || fail "not Prometheus's format"
-! command -v promtool >/dev/null || promtool check metrics <$numbers || fail "promtool"
 
 alarm 0 look --root node1
 alarm 0 --root node1

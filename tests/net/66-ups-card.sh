@@ -12,7 +12,7 @@ if [ -z "${INSIDE-}" ]; then
 	unshare -n true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -n "$0"
 fi
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}") tree=$PWD
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") tree=$PWD
 . tests/cli/cluster-fake/begin
 rm bin/snmpset # for the real one
 agent='' driver='' server=''

@@ -205,7 +205,7 @@ no_lock_stays() {
 
 # Nothing can be forgotten there.
 append_only() {
-	[ -e bin/rclone ] || { echo "skipped: rclone is not installed"; return; }
+	[ -e bin/rclone ] || { echo "rclone is not installed"; exit 77; }
 	ip link set lo up
 	rclone -q serve restic --append-only --addr 127.0.0.1:8000 /srv/nas 2>/dev/null &
 	local server=$! good

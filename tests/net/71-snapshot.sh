@@ -5,7 +5,7 @@
 # Arguments: its functions. database and figures take minutes, and run only when they are named.
 # shellcheck disable=SC2015,SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
-grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "needs a kernel with XFS"; exit 77; }
+grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "this host has no XFS"; exit 77; }
 profile=$'[backup]\nto = /srv/nas\nrestore = latest'
 [ "$*" = "${*/database/}" ] || debian=yes size=4G
 [ "$*" = "${*/figures/}" ] || size=1200G

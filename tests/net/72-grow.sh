@@ -8,16 +8,16 @@ PATH=$PATH:/usr/sbin:/sbin
 if [ $# = 0 ]; then
 	[[ $(id -u) = 0 && -e /dev/loop-control ]] || { echo "needs root and loop devices"; exit 77; }
 	command -v mkfs.xfs >/dev/null || { echo "mkfs.xfs is not installed"; exit 77; }
-	grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "needs a kernel with XFS"; exit 77; }
+	grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "this host has no XFS"; exit 77; }
 	tmp=$(mktemp -d)
 	trap 'rm -rf "$tmp"' EXIT # nothing is mounted below it here
 	unshare --mount --net --propagation private bash "$0" "$tmp/xfs" xfs
-	(($(sed -n 's/^CapEff:\s*/0x/p' /proc/self/status) >> 24 & 1)) || { echo "XFS grows, but ext4 needs CAP_SYS_RESOURCE"; exit 77; }
+	(($(sed -n 's/^CapEff:\s*/0x/p' /proc/self/status) >> 24 & 1)) || { echo "this host has no CAP_SYS_RESOURCE, so only XFS was grown, not ext4"; exit 77; }
 	unshare --mount --net --propagation private bash "$0" "$tmp/ext4" ext4
 	exit
 fi
 
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}") root=$1 type=$2
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") root=$1 type=$2
 captured_plan "$root" 1 11111111-2222-4333-8444-555555555555
 cd "$root"
 mkdir -p srv/r1 dev sys/block

@@ -4,8 +4,8 @@
 # network namespace. Each cable is a bridge of two ports in another namespace, "wires". So a cable can be pulled at
 # either end, or fall silent while both ends keep their carrier. Needs root, and leaves nothing behind.
 set -eu
-ringlet=$(realpath "${RINGLET:-build/san/ringlet}")
-stall=$(realpath "${STALL:-build/san/stall}")
+ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
+stall=$(realpath "${STALL:-${BIN:-build/san}/stall}")
 image=$PWD/build/root
 tmp=$(mktemp -d)
 net=ringlet$$

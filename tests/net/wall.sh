@@ -3,7 +3,7 @@
 # For tests to include: machines as network namespaces, and a wall with a socket for each of their ports. A cable is a
 # bridge between two sockets that passes everything; the LAN is a normal bridge. The names of all namespaces begin with
 # PREFIX, and all are gone at the end.
-ringctl=$(realpath "${RINGCTL:-build/san/ringctl}")
+ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 PATH=$PATH:/usr/sbin:/sbin
 prefix=rl$$
 wall=$prefix-wall
