@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The judge of tests/vm, on what guests might have said: none of what it is there to find may pass unseen.
 set -eu
+export LC_ALL=C
 cd "$(dirname "$0")/../.."
 dir=$(mktemp -d)
 lines=$dir/observed
@@ -108,6 +109,8 @@ ends 1 'the limit is 30' judge
 ends 0 'all guests write at the end' 'judge web 360'
 frozen 285 300
 ends 1 'never: all guests complete new writes' judge
+# shellcheck disable=SC2016 # likewise
+ends 130 '' 'kill -TERM $$'
 
 # A node that does not answer proves nothing.
 frozen 0 0

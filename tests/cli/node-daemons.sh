@@ -48,17 +48,15 @@ echo 'iburst server' >>"$etc/chrony/chrony.conf"
 if timeout 60 $(of_node /usr/sbin/chronyd) -p -f "$etc/chrony/chrony.conf" >said 2>&1; then fail "chronyd accepts anything"; fi
 
 # Pacemaker's own judgement of its first configuration. That sbd runs it adds itself.
-if [ -d "$root/usr/share/pacemaker" ]; then
-	sed 's|</cluster_property_set>|<nvpair id="has" name="have-watchdog" value="true"/>&|' "$etc/ringlet/cib.xml" >cib.xml
-	crm_verify() { # FILE
-		# shellcheck disable=SC2046
-		PCMK_schema_directory=$root/usr/share/pacemaker timeout 60 $(of_node /usr/sbin/crm_verify) -V --xml-file "$1" >said 2>&1
-	}
-	crm_verify cib.xml || fail "crm_verify: $(cat said)"
-	[ ! -s said ] || fail "crm_verify: $(cat said)"
-	sed 's/with-rsc="r2-clone"/with-rsc="r9-clone"/' cib.xml >wrong.xml
-	if crm_verify wrong.xml; then fail "crm_verify accepts anything"; fi
-fi
+sed 's|</cluster_property_set>|<nvpair id="has" name="have-watchdog" value="true"/>&|' "$etc/ringlet/cib.xml" >cib.xml
+crm_verify() { # FILE
+	# shellcheck disable=SC2046
+	PCMK_schema_directory=$root/usr/share/pacemaker timeout 60 $(of_node /usr/sbin/crm_verify) -V --xml-file "$1" >said 2>&1
+}
+crm_verify cib.xml || fail "crm_verify: $(cat said)"
+[ ! -s said ] || fail "crm_verify: $(cat said)"
+sed 's/with-rsc="r2-clone"/with-rsc="r9-clone"/' cib.xml >wrong.xml
+if crm_verify wrong.xml; then fail "crm_verify accepts anything"; fi
 
 # Bird comes with the image; one unpacked before it did has none.
 [ -x "$root/usr/sbin/bird" ] || skip "the node image is unpacked without bird (make iso)"

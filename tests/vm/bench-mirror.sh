@@ -18,7 +18,7 @@ throttle() { # BYTES OPERATIONS: of each disk in a second; 0: no limit
 		done
 	done
 }
-without_debian() { on node1 ringctl guest stop debian; } # its commits would take the time of the slowed disks
+without_debian() { stop_watching; on node1 ringctl guest stop debian; } # its commits would take the time of the slowed disks
 both() { on node1 "$1" && on node3 "$1"; }
 
 files=(/var/tmp/bench /srv/r1/bench)

@@ -8,7 +8,7 @@ calm_write=30              # the slowest write while no guest may be away for lo
 disturbed_write=90         # and otherwise: DRBD holds writes until a lost node is fenced, which takes half a minute here
 slowest_allowed=$disturbed_write # at any time of this scenario
 
-now() { date +%s.%3N; }
+now() { date +%s.%N; }
 
 # What happens now is judged by itself.
 mark() { # WHAT

@@ -5,6 +5,7 @@
 # or more, and nothing has less than $shortest.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+export LC_ALL=C.UTF-8 # awk may write decimal commas otherwise
 ringlet=build/ringlet
 profile=profiles/demo.conf
 nodes="node1 node2 node3"
@@ -68,6 +69,7 @@ finish() {
 	exit $status
 }
 trap finish EXIT
+trap 'exit 130' INT TERM HUP # or finish would see status 0, and wait for the guests
 
 prepare() { # fills a fresh run folder: ISOs, key, empty disks
 	rm -rf "$dir"

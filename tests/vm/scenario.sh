@@ -106,6 +106,7 @@ watch_guests() {
 
 # For a scenario that goes on to switch its guests off.
 stop_watching() {
+	[ "${observing-}" ] || return 0
 	last_judgement
 	end_process "$observing"
 	observing=

@@ -176,7 +176,7 @@ void demo_follow_begin(struct demo *demo)
 {
 	demo->runs = true;
 	demo->terminal.drawn = 0;
-	if (isatty(STDIN_FILENO))
+	if (isatty(STDIN_FILENO) && !demo->options->exit)
 		demo_input_open(&demo->input, demo->terminal.live);
 	for (int i = 0; i < demo->state.nodes; i++)
 		demo_listen(demo, i);
