@@ -34,6 +34,8 @@ CI_END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
 .PHONY: test-deps test-vm ci drill try bench-cluster machines
 test-deps: deps
 	@iso/deps tests/deps.list
+	@# Not in the list, because Debian's package conflicts with a Node.js that brings its own.
+	@command -v npm >/dev/null || { echo 'npm  fetches the linters of the web interface' | iso/deps /dev/fd/3 3<&0; }
 
 test:
 	@iso/deps --section 'to compile|make test$$' iso/deps.list tests/deps.list

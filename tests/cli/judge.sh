@@ -62,7 +62,7 @@ heard 110.0 a 21.0 0 0 50
 heard 120.0 a 31.0 0 0 60
 heard 121.0 a 22.0 0 0 51
 heard 129.0 a 40.0 0 0 80
-is 'its memory was restored, and the first one goes on' 'web away 10.0 from 10.0 boots 0 lost 0 stale 1 twice 0 waited 0.0 wrote 30'
+is 'its memory was restored, and the first one goes on' 'web away 10.0 from 10.0 boots 0 lost 0 stale 1 twice 0 waited 1.0 wrote 30'
 
 heard 110.0 a 21.0 0 0 50
 heard 140.0 b 0.5 0 0 0
@@ -73,8 +73,12 @@ heard 129.0 a 40.0 0 0 50
 is 'each write fails at once' 'web away 19.0 from 10.0 boots 0 lost 0 stale 0 twice 0 waited 19.0 wrote 0'
 
 heard 110.0 a 21.0 0 0 50
-heard 129.0 a 40.0 0 0 51 0.00 17.00
-is 'a slow write between two answers' 'web away 19.0 from 10.0 boots 0 lost 0 stale 0 twice 0 waited 17.0 wrote 1'
+heard 129.0 a 40.0 0 0 61 0.00 17.00
+is 'a slow write between two answers' 'web away 19.0 from 10.0 boots 0 lost 0 stale 0 twice 0 waited 17.0 wrote 11'
+
+heard 110.0 a 21.0 0 0 50
+heard 129.0 a 21.2 0 0 52
+is 'it was paused, with its clock' 'web away 19.0 from 10.0 boots 0 lost 0 stale 0 twice 0 waited 19.0 wrote 2'
 
 heard 99.0 a 80.0 0 0 50 60.00
 heard 102.0 a 83.0 0 0 51 0.00 62.50

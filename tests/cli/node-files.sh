@@ -161,6 +161,8 @@ if $root true 2>/dev/null; then
 		grep -qx "mdadm: looking for devices for /dev/md/$array" said || fail "mdadm.conf: no $array: $(cat said)"
 	done
 	if grep -iE 'unknown|unrecogni|bad|ignor' said; then fail "mdadm.conf: $(cat said)"; fi
+elif [ "${STRICT-}" ]; then
+	fail "mdadm.conf cannot be judged without root or a user namespace"
 fi
 findmnt --verify --tab-file node1/etc/fstab >said 2>&1 || true
 grep -q '^0 parse errors' said || fail "fstab: $(cat said)"

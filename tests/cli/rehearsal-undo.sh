@@ -15,6 +15,7 @@ lease=var/lib/ringlet/rehearsal/lease
 
 anew() { rm -rf ring && cp -a fresh ring; }
 on() { NODE=$1 ringctl "${@:2}" >said 2>&1; } # NODE'S-NUMBER WORD...
+refused() { ! on "$@" && grep -q rehearsal said && ! grep -qi 'usage\|Sanitizer' said; }
 state() { (cd ring && find r? node?/run node?/var/lib drained.* down.* -type f ! -name last 2>/dev/null | grep -v '\.lock$' | sort; cat at.r?); }
 age() { touch -c -d "-$1" ring/node{1,2,3}/$lease; }
 care() { for k in 1 2 3; do [[ ! -e ring/node$k/$lease && ! -e ring/node$k/${lease%/*}/undo ]] || on $k care || fail "$(cat said)"; done; }
@@ -52,10 +53,10 @@ begin && on 1 rehearsal place <image
 age '100 seconds'
 care
 [ -e ring/r1/guests/ringlet-rehearsal-r1 ] || fail "care did not wait for the lease"
-! on 1 rehearsal begin || fail "a second rehearsal begins"
+refused 1 rehearsal begin || fail "a second rehearsal begins"
 age '121 seconds'
-! on 1 rehearsal drain || fail "a node is drained without a lease"
-! on 1 rehearsal panic || fail "a node crashes without a lease"
+refused 1 rehearsal drain || fail "a node is drained without a lease"
+refused 1 rehearsal panic || fail "a node crashes without a lease"
 
 # A drain that is a person's stays.
 touch ring/drained.2

@@ -170,7 +170,8 @@ clone() {
 	[ "$(virsh domuuid old)" != "$(virsh domuuid new)" ] || fail "one UUID"
 	local mac
 	mac=$(virsh -q domiflist new | awk 'NF { print $NF }')
-	! virsh dumpxml new | grep guests/old && ! virsh domiflist old | grep "$mac" || fail "it has something of the original"
+	virsh dumpxml new >new.xml && virsh domiflist old >old.cards && ! grep guests/old new.xml && ! grep "$mac" old.cards ||
+		fail "it has something of the original"
 	[ "$(grep -acE "^(local-)?hostname: new$|macaddress: '$mac'|instance-id: $(virsh domuuid new)|hashed_passwd" \
 		$guests/new/seed.iso)" = 5 ] || fail "its seed: $(strings $guests/new/seed.iso)"
 	grep -q 'autostart *= no' $guests/new/guest.conf || fail "it would start by itself"

@@ -16,7 +16,7 @@ settled=${RING_SETTLED:-5}
 writer=build/fsync-writer
 cc -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -static -o $writer tests/vm/fsync-writer.c
 
-begin
+debian=off begin
 mark "cables are pulled"
 home=10.254.254.17 # node1's address on the ring; it is joined by cable 3 with node3, where r1 has its copy
 feed node1 'cat >/root/fsync-writer; chmod +x /root/fsync-writer' <$writer

@@ -76,4 +76,4 @@ mains_long() {
 has_ended() { grep -aq 'Reached target.*\(poweroff\|Power Off\)' "$dir/$1.console"; }
 
 needs python3
-scenario "$@"
+debian=off scenario "$@"

@@ -9,4 +9,5 @@ dir=build/fo
 # shellcheck source=failures.sh
 . "$(dirname "$0")/failures.sh"
 
+[[ $* =~ ^(killed|moved|drained|all_at_once) ]] || debian=off
 scenario "$@"

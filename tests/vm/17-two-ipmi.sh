@@ -117,5 +117,5 @@ killed_with_its_controller() {
 install_two 's/^\[node node\([12]\)\]/&\nipmi = 192.168.2.2:623\1\nipmi-user = fencer\nipmi-cipher = 3/'
 until_true 900 "each watches the controller of the other" controllers_watched
 [ $# -gt 0 ] || set -- killed both_alone killed_with_its_controller
-for failure; do "$failure"; done
+play "$@"
 clean_up

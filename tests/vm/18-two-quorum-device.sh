@@ -69,5 +69,5 @@ one_has_all() {
 
 install_with_device
 [ $# -gt 0 ] || set -- controller_killed killed device_away upgraded both_alone
-for failure; do "$failure"; done
+play "$@"
 clean_up

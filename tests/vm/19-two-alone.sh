@@ -47,6 +47,5 @@ power_cut() {
 }
 
 install_two ''
-killed
-power_cut
+play killed power_cut
 clean_up

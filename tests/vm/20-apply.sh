@@ -10,7 +10,7 @@ edit() { sed -i "$@" "$desk/demo.conf"; }
 # No guest was away, and there is nothing left to apply.
 unnoticed() {
 	echo "seen: $what: it took $(elapsed) s"
-	slack=$others ran_on guest1 guest2 guest3 debian
+	slack=$others ran_on guest1 guest2 guest3
 	all_healthy >/dev/null || fail "the cluster is not healthy"
 	apply | grep 'as the profile says' || fail "there is still something to apply"
 	no_split
@@ -100,4 +100,4 @@ ports() {
 	on node1 'grep "^libvirt-.*(enforce)" /proc/$(cat /run/libvirt/qemu/guest1.pid)/attr/current' || fail "guest1 is not confined"
 }
 
-scenario "$@"
+debian=off scenario "$@"

@@ -27,6 +27,7 @@ archive=$dir.archive
 # The old ringlet makes the media, and the old ringctl the guests. The machines are today's.
 install_old() (
 	trap finish EXIT
+	trap 'exit 130' INT TERM HUP
 	dir=$installed clock=$(cluster_clock)
 	ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan

@@ -98,7 +98,7 @@ usb_disk() {
 	on node1 ringctl backup now || fail "ringctl backup now ended with $?"
 	on node1 'ringctl restore guest1 --as old && ringctl guest remove old --yes' || fail "guest1 does not come back"
 	on node2 '! cat /dev/zero >/media/backup/fill'
-	on node3 '! ringctl backup now guest1' || fail "a full disk takes a backup"
+	on node3 '! ringctl backup now guest1 >/run/said 2>&1 && grep guest1 /run/said' || fail "a full disk takes a backup"
 	until_true 120 "the disk is unmounted" on node2 '! grep "/media/backup ext4" /proc/mounts' # findmnt would use it
 	"${qmp[@]}" device_del --arguments '{"id": "usb"}'
 	e2fsck -fn "$dir/usb.raw" || fail "the disk was not left in order"

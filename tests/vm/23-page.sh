@@ -30,7 +30,7 @@ clicks() { # DEED...
 
 needs node chromium curl
 [ $# -gt 0 ] || set -- sight create serial
-begin
+debian=off begin
 strangers
 clicks "$@"
 judge_all_time

@@ -6,4 +6,4 @@ dir=build/kernels
 . "$(dirname "$0")/desk.sh"
 # shellcheck source=kernels.sh
 . tests/vm/kernels.sh
-scenario "$@"
+debian=off scenario "$@"

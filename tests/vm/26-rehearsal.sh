@@ -86,4 +86,4 @@ abandoned() {
 	mend
 }
 
-scenario "$@"
+debian=off scenario "$@"

@@ -383,7 +383,7 @@ stays_behind() {
 	wait $!
 	is_at r1 node3 || fail "r1 is not on node3"
 	until_true 300 "guest4 was started anew" starts_again guest4
-	ran_on guest1 debian
+	ran_on guest1
 	home r1 node1
 	mend
 }
@@ -417,9 +417,9 @@ drain_killed() { # WHEN CONDITION
 		kill -KILL \$! || exit; pkill -KILL -f '^/usr/sbin/ringctl visit (go|try)'; true" || came=no
 	on node1 cat /var/tmp/drain
 	[ "${came:-}" != no ] || fail "that moment did not come"
-	ran_on guest1 debian
+	ran_on guest1
 	home r1 node1
-	ran_on guest1 debian
+	ran_on guest1
 }
 
 # --- return and rebuild ---------------------------------------------------------------------------

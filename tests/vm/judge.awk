@@ -33,11 +33,14 @@ function wait_of(name, seconds) {
 }
 
 # A guest tells how long its open write has waited, and how long its slowest one took, which may have been between two answers.
-# Writes that fail at once show in neither: then only its count stands still.
+# Writes that fail at once show in neither: then only its count stands still. A guest that was paused says nothing of all
+# this: it is silent, and has hardly written by its next answer.
 function follow_writes(name, boot, up,    start, count, known) {
 	start = name SUBSEP boot; count = value("acknowledged") + 0; known = start in counted
 	if (known && count > counted[start] && heard[start] >= since)
 		wrote[name] += count - counted[start]
+	if (known && boot == newest[name] && count <= counted[start] + 3)
+		wait_of(name, ($1 - heard[start]) / slower)
 	if (!known || count > counted[start]) {
 		counted[start] = count
 		progress[start] = up

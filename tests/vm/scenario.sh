@@ -5,6 +5,8 @@
 # Expected outcomes: docs/repair.md.
 observer=build/observer
 guest_addresses=()
+debian=on  # a scenario that asks the Debian guest nothing sets "off", because each of its boots takes minutes
+last_part= # of the scenario: no other one follows
 # shellcheck source=judge.sh
 . tests/vm/judge.sh
 
@@ -80,7 +82,9 @@ resume() {
 begin() {
 	resume
 	until_true 900 "all are healthy" all_healthy
-	mapfile -t guest_addresses < <(jq -r '.guests[].address' "$dir/result.json")
+	[ $debian = on ] || on node1 ringctl guest stop debian --force || fail "the Debian guest does not stop"
+	mapfile -t guest_addresses < <(jq -r --arg debian $debian '.guests[] | select(.name != "debian" or $debian == "on").address' \
+		"$dir/result.json")
 	watch_guests
 	all_home
 	until_true 900 "all guests answer" all_answer
@@ -91,8 +95,15 @@ scenario() { # FUNCTION...: one after the other, on one cluster
 	for part; do declare -F "$part" >/dev/null || fail "there is no scenario $part"; done
 	[ $# -gt 0 ] || fail "name a scenario; tests/vm/scenarios lists them"
 	begin
-	for part; do "$part"; done
+	play "$@"
 	rm -f "$dir"/*.qcow2
+}
+play() { # FUNCTION...
+	while [ $# -gt 0 ]; do
+		[ $# -gt 1 ] || last_part=1
+		"$1"
+		shift
+	done
 }
 
 # --- the guests, from outside -----------------------------------------------------------------
@@ -187,10 +198,10 @@ explain() {
 	done
 }
 
-# Healthy again, volumes where they belong, nothing split: the next failure finds what this one found.
+# Healthy again, and nothing split. If another failure follows, the volumes go home for it.
 mend() {
 	until_true 900 "all are healthy again" recovered
-	all_home
+	[ "$last_part" ] || all_home
 	all_write
 	if has_debian; then check_database; fi
 	no_split
