@@ -20,6 +20,7 @@
 
 /* Without any step of any guest: on an emulated node, libvirt examines its QEMU for minutes. */
 #define GUESTS_SECONDS 600
+#define TRIES 20
 
 /* --- image and command --------------------------------------------------------------------- */
 
@@ -120,6 +121,7 @@ struct making {
 	enum step step;
 	int node;   /* the number of the node that had its volume when the copy began */
 	bool again; /* the volume has moved, so it may not be mounted yet, or have the guest already */
+	int failures;
 	struct vm_process process;
 	char *why; /* set if it failed */
 };
@@ -225,7 +227,11 @@ static void go_on(struct demo *demo, struct making *making, int i)
 	}
 	if (making->step == WAIT || making->step > MAKE || !vm_process_ended(&making->process))
 		return;
-	if (making->process.status != 0) {
+	/* A command may have taken its node away, which the board has not seen yet. */
+	if (making->process.status != 0 && demo->live.deeds > 1 && ++making->failures < TRIES) {
+		making->step = WAIT;
+		making->again = true;
+	} else if (making->process.status != 0) {
 		fail(demo, making, i,
 		     making->step == COPY ? "its image could not be copied" : "ringctl could not import it");
 	} else if (making->step == COPY) {
