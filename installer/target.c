@@ -2,6 +2,7 @@
 #include "target.h"
 
 #include <blkid/blkid.h>
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -20,6 +21,7 @@
 #include "disk/esp.h"
 #include "modules.h"
 #include "plan/backup/backup_names.h"
+#include "plan/ha/volume.h"
 #include "plan/node/files.h"
 #include "stage.h"
 #include "sys/efi.h"
@@ -197,6 +199,26 @@ int target_files(struct installation *it)
 }
 
 /*
+ * New metadata name no size, so DRBD would write its whole bitmap when it first learns it. The size is the first field
+ * of the super block, in the array's last 4 KiB: sectors, big endian. drbdmeta 9.22 has no option for it.
+ */
+static int record_size(const struct array_plan *array, struct report *report)
+{
+	char *device = array_device(array->name);
+	const int fd = open(device, O_RDWR | O_DSYNC | O_CLOEXEC);
+	const off_t size = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
+	const uint64_t sectors = htobe64(drbd_data_size((uint64_t)size) / 512);
+	int result = 0;
+	if (size < 0 || posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED) != 0 ||
+	    pwrite(fd, &sectors, sizeof sectors, (size / 4096 - 1) * 4096) != sizeof sectors)
+		result = report_error(report, device, "its size cannot be recorded: %s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	free(device);
+	return result;
+}
+
+/*
  * Without a loaded module drbdadm assumes DRBD 9 and would write metadata that 8.4 cannot read. It also asks uname for
  * the node's name, which is not set here.
  */
@@ -206,8 +228,10 @@ int target_metadata(struct installation *it, const struct array_plan *array)
 	int number = array->part == PART_OWN ? node->own : node->copy;
 	setenv("DRBD_DRIVER_VERSION_OVERRIDE", "8.4.11", 1);
 	setenv("__DRBD_NODE__", node->name, 1);
-	return command_below(&it->report, it->area.cluster.volume[number - 1].name, TARGET,
-			     RUN_ARGV("drbdadm", "create-md", "--force", it->area.cluster.volume[number - 1].name));
+	const char *volume = it->area.cluster.volume[number - 1].name;
+	if (command_below(&it->report, volume, TARGET, RUN_ARGV("drbdadm", "create-md", "--force", volume)) < 0)
+		return -1;
+	return record_size(array, &it->report);
 }
 
 int target_bootloader(struct installation *it)

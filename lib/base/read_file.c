@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "base/text.h"
@@ -36,4 +37,18 @@ char *read_file(const char *path, size_t *length, size_t limit)
 	if (length)
 		*length = text.length;
 	return text_take(&text);
+}
+
+unsigned long long read_number(const char *format, ...)
+{
+	struct text path = TEXT_NULL;
+	va_list args;
+	va_start(args, format);
+	text_vadd(&path, format, args);
+	va_end(args);
+	char *text = read_file(path.s, NULL, 4096);
+	const unsigned long long number = text ? strtoull(text, NULL, 10) : 0;
+	free(text);
+	text_free(&path);
+	return number;
 }

@@ -78,8 +78,8 @@ static bool hear(const struct hypervisor_call *call, int fd, struct text *heard)
 	for (double end = now() + call->seconds; now() < end;) {
 		char bytes[16384];
 		int ready = poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1000);
-		if (ready == 0 && call->meanwhile)
-			call->meanwhile(call->user);
+		if (ready == 0 && call->meanwhile && call->meanwhile(call->user))
+			end = now() + call->seconds;
 		if (ready <= 0)
 			continue;
 		ssize_t n = read(fd, bytes, sizeof bytes);

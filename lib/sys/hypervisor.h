@@ -46,7 +46,8 @@ struct hypervisor_call {
 	unsigned seconds;
 	hypervisor_work *work;
 	const void *with;
-	void (*meanwhile)(void *user); /* NULL, or called in this process once a second while the work goes on */
+	/* NULL, or called in this process once a second. True: the work gets on, so its seconds begin anew. */
+	bool (*meanwhile)(void *user);
 	void *user;
 };
 

@@ -2,10 +2,12 @@
 #include "sys/node_state.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
@@ -171,6 +173,17 @@ static bool runs(const char *root, const char *name)
 	return running;
 }
 
+bool node_state_is_busy(const char *root, const char *volume, const char *guest)
+{
+	char *path = xasprintf("%s" GUEST_WORK "/%s", root, volume, guest);
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	const bool busy = fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) < 0;
+	if (fd >= 0)
+		close(fd);
+	free(path);
+	return busy;
+}
+
 /* What follows the key in a file of /proc, to free; "" if it is not there. */
 static char *proc_value(const char *root, const char *file, const char *key)
 {
@@ -244,6 +257,7 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 		text_add(text, "guest %d %s%s%s%s memory=%llu%s%s", minor, name, running ? " running" : "",
 			 away ? " away" : "", exists(folder, GUEST_KEEP) ? " keep" : "", (unsigned long long)memory,
 			 *why ? " stays=" : "", why);
+		text_add(text, "%s", node_state_is_busy(root, volume, name) ? " busy" : "");
 		tell_used(text, root, name);
 		tell_stop(text, folder);
 		text_add(text, "\n");
@@ -326,6 +340,7 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 		const char *value = value_of(word, "memory");
 		g->running = g->running || strcmp(word, "running") == 0;
 		g->away = g->away || strcmp(word, "away") == 0;
+		g->busy = g->busy || strcmp(word, "busy") == 0;
 		g->keep = g->keep || strcmp(word, "keep") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &g->memory))
 			g->memory = 0;

@@ -28,6 +28,7 @@ struct node_state_guest {
 	bool running;	   /* its process exists, here or on the node to which it has gone ahead */
 	bool away;	   /* on that other node */
 	bool keep;	   /* stopping it saves its memory */
+	bool busy;	   /* node_state_is_busy() */
 	uint64_t memory;   /* bytes; 0: unknown */
 	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
@@ -62,5 +63,8 @@ char *node_state_text(const char *root, const char *const volume[2]); /* the sam
 int node_state_parse(struct node_state *state, const char *text);
 
 void node_state_free(struct node_state *state);
+
+/* Whatever Pacemaker says, the guest is still shutting down, or its memory is being saved or restored. */
+bool node_state_is_busy(const char *root, const char *volume, const char *guest);
 
 #endif

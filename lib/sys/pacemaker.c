@@ -277,6 +277,16 @@ const char *ha_promoted(const struct ha_state *state, const char *volume)
 }
 
 /* attrd_updater --delete may leave an empty value behind. */
+bool ha_failover_waits(const struct ha_state *state)
+{
+	for (size_t i = 0; state->quorum && state->fencing && i < state->resources; i++) {
+		const struct ha_node *node = ha_node(state, state->resource[i].node);
+		if (node && node->unclean && starts_with(state->resource[i].id, "vm-"))
+			return true;
+	}
+	return false;
+}
+
 const char *ha_attribute(const struct ha_state *state, const char *node, const char *name)
 {
 	for (size_t i = 0; i < state->attributes; i++) {

@@ -68,6 +68,8 @@ const struct ha_node *ha_node(const struct ha_state *state, const char *name);
 const struct ha_resource *ha_find(const struct ha_state *state, const char *id, const char *node);
 /* The node where the volume rK is promoted; NULL: nowhere. */
 const char *ha_promoted(const struct ha_state *state, const char *volume);
+/* A node is lost with guests, and Pacemaker is able to fence it. */
+bool ha_failover_waits(const struct ha_state *state);
 /* The attribute's value; NULL: it is not set. */
 const char *ha_attribute(const struct ha_state *state, const char *node, const char *name);
 /* May home and standby use the volume rK? For clusters where only a person decides that (HA_ATTR_ALLOW). */

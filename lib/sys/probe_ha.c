@@ -9,6 +9,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/cluster/fencing.h"
 #include "plan/ha/ha_names.h"
 #include "sys/backup_notes.h"
 #include "sys/xml.h"
@@ -173,9 +174,15 @@ static void take_clause(char clause[240], const struct ha_state *state, const ch
 	free(name);
 }
 
-/* Only the node that has a guest now is believed. */
+/* Only the node that has a volume or a guest now is believed. */
 static void take_clauses(struct health_facts *facts, const struct ha_state *state)
 {
+	for (int i = 0; i < facts->cluster->n; i++) {
+		struct ha_volume *v = &facts->ha.volume[i];
+		if (v->promoted)
+			take_clause(v->stalled, state, facts->cluster->node[v->promoted - 1].name, HA_ATTR_STALLED,
+				    facts->cluster->volume[i].name);
+	}
 	for (size_t i = 0; i < facts->ha.guests; i++) {
 		struct ha_guest *guest = &facts->ha.guest[i];
 		if (!guest->node)
@@ -255,6 +262,21 @@ static void read_fence(struct health_facts *facts, const xmlNode *element)
 	volume->only = cluster_number(facts->cluster, node);
 }
 
+static void read_properties(struct health_facts *facts, const xmlNode *set)
+{
+	char name[32], value[16];
+	bool has = false;
+	xml_attribute(name, sizeof name, set, "id");
+	if (strcmp(name, HA_OPTIONS) != 0)
+		return;
+	for (const xmlNode *c = set->children; c; c = c->next) {
+		xml_attribute(name, sizeof name, c, "name");
+		xml_attribute(value, sizeof value, c, "value");
+		has |= strcmp(name, "stonith-watchdog-timeout") == 0 && strtol(value, NULL, 10) != 0;
+	}
+	facts->ha.no_watchdog_timeout = !has && cluster_has_watchdog(facts->cluster);
+}
+
 static void each(const xmlNode *list, const char *name, struct health_facts *facts,
 		 void (*read)(struct health_facts *facts, const xmlNode *element))
 {
@@ -269,6 +291,7 @@ static void take_config(struct health_facts *facts, const struct ha_state *state
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL, *config = xml_child(root, "configuration"),
 		      *constraints = xml_child(config, "constraints");
 	facts->ha.config = constraints != NULL;
+	each(xml_child(config, "crm_config"), "cluster_property_set", facts, read_properties);
 	each(xml_child(config, "resources"), "primitive", facts, read_primitive);
 	each(constraints, "rsc_colocation", facts, read_colocation);
 	each(constraints, "rsc_location", facts, read_fence);
@@ -400,4 +423,10 @@ void probe_watchdog(const char *root, struct ha_facts *ha)
 	read_word(root, "timeout", timeout, sizeof timeout);
 	ha->watchdog_active = strcmp(state, "active") == 0;
 	ha->watchdog_seconds = num_parse(timeout, 0, UINT32_MAX, &seconds) ? (unsigned)seconds : 0;
+	/* IPMI's driver has no such folder. Its module is in use while SBD has the device open. */
+	if (!*ha->watchdog && (seconds = read_number("%s/sys/module/ipmi_watchdog/parameters/timeout", root))) {
+		strcpy(ha->watchdog, "IPMI");
+		ha->watchdog_active = read_number("%s/sys/module/ipmi_watchdog/refcnt", root);
+		ha->watchdog_seconds = (unsigned)seconds;
+	}
 }

@@ -45,18 +45,22 @@ static bool has_word(const char *words, const char *word)
 
 static void read_member(const char *md, const char *entry, struct array_facts *array)
 {
-	char state[128], slot[16];
+	char state[128], slot[16], bad[8];
 	uint64_t number_of_slot;
 	char *folder = xasprintf("%s/%s", md, entry);
 	struct member_facts *m = &array->member[array->members++];
 
 	attribute(folder, "state", state, sizeof state);
 	attribute(folder, "slot", slot, sizeof slot);
+	attribute(folder, "bad_blocks", bad, sizeof bad);
 	free(folder);
 	snprintf(m->name, sizeof m->name, "%s", entry + strlen("dev-"));
 	m->slot = num_parse(slot, 0, DISKS_MAX, &number_of_slot) ? (int)number_of_slot : -1;
 	m->in_sync = has_word(state, "in_sync");
 	m->faulty = has_word(state, "faulty");
+	m->bad_blocks = *bad;
+	m->write_error = has_word(state, "write_error");
+	m->wants_replacement = has_word(state, "want_replacement");
 }
 
 static int by_name(const void *a, const void *b)
@@ -70,7 +74,7 @@ static void read_members(const char *md, struct array_facts *array)
 	DIR *dir = opendir(md);
 	struct dirent *entry;
 	while (dir && (entry = readdir(dir)))
-		if (starts_with(entry->d_name, "dev-") && array->members < DISKS_MAX)
+		if (starts_with(entry->d_name, "dev-") && array->members <= DISKS_MAX)
 			read_member(md, entry->d_name, array);
 	if (dir)
 		closedir(dir);

@@ -43,7 +43,7 @@ static int64_t read_count(const char *folder, const char *name)
 	return num_parse(line, 0, INT64_MAX, &value) ? (int64_t)value : -1;
 }
 
-static int read_number(const char *folder, const char *name)
+static int read_int(const char *folder, const char *name)
 {
 	int64_t count = read_count(folder, name);
 	return count <= INT_MAX ? (int)count : -1;
@@ -85,7 +85,7 @@ static void read_driver(const char *folder, char *driver, size_t room)
 
 static bool is_port(const char *folder)
 {
-	return read_number(folder, "type") == ARPHRD_ETHER && exists(folder, "device") && !exists(folder, "phy80211") &&
+	return read_int(folder, "type") == ARPHRD_ETHER && exists(folder, "device") && !exists(folder, "phy80211") &&
 	       !exists(folder, "wireless");
 }
 
@@ -95,8 +95,8 @@ static void read_port(const char *root, const char *folder, const char *ifname, 
 	snprintf(nic->ifname, sizeof nic->ifname, "%.*s", IFNAME_TEXT - 1, ifname);
 	read_place(root, folder, nic->path, sizeof nic->path);
 	read_line(folder, "address", nic->mac, sizeof nic->mac);
-	nic->carrier = read_number(folder, "carrier");
-	nic->speed = read_number(folder, "speed");
+	nic->carrier = read_int(folder, "carrier");
+	nic->speed = read_int(folder, "speed");
 	read_driver(folder, nic->driver, sizeof nic->driver);
 	if (!*nic->path)
 		read_line(folder, "ifalias", nic->path, sizeof nic->path);
@@ -104,7 +104,7 @@ static void read_port(const char *root, const char *folder, const char *ifname, 
 
 static bool is_meant(const char *folder, const char *ifname, const char *only)
 {
-	return only ? fnmatch(only, ifname, FNM_EXTMATCH) == 0 && read_number(folder, "type") == ARPHRD_ETHER
+	return only ? fnmatch(only, ifname, FNM_EXTMATCH) == 0 && read_int(folder, "type") == ARPHRD_ETHER
 		    : is_port(folder);
 }
 
@@ -185,9 +185,9 @@ void probe_link(const char *root, const char *ifname, struct link_facts *link)
 	char *folder = xasprintf("%s/sys/class/net/%s", root, ifname);
 	*link = (struct link_facts){
 		.there = exists(folder, "type"),
-		.carrier = read_number(folder, "carrier"),
-		.speed = read_number(folder, "speed"),
-		.mtu = read_number(folder, "mtu"),
+		.carrier = read_int(folder, "carrier"),
+		.speed = read_int(folder, "speed"),
+		.mtu = read_int(folder, "mtu"),
 	};
 	free(folder);
 }

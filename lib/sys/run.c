@@ -137,7 +137,8 @@ static void drain(int *fd, struct text *into, const struct run *heard_by)
 /* Serves the pipes until the command has closed them. False: time is up, or it is to stop. */
 static bool serve(struct run *run, struct pipes *p, struct text *out, struct text *err, int *exec_error)
 {
-	int64_t end = now_ms() + 1000 * (int64_t)(run->seconds ? run->seconds : 60);
+	const int64_t limit = 1000 * (int64_t)(run->seconds ? run->seconds : 60);
+	int64_t end = now_ms() + limit;
 	struct text exec = TEXT_NULL;
 	size_t fed = 0;
 	bool in_time = true;
@@ -161,6 +162,8 @@ static bool serve(struct run *run, struct pipes *p, struct text *out, struct tex
 		}
 		if (polls[IN].revents && p->parent[IN] >= 0)
 			feed(run, &p->parent[IN], &fed);
+		if (run->from_output && (polls[OUT].revents | polls[ERR].revents) & POLLIN)
+			end = now_ms() + limit;
 		if (polls[OUT].revents)
 			drain(&p->parent[OUT], out, run);
 		if (polls[ERR].revents)

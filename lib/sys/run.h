@@ -19,6 +19,7 @@ struct run {
 	const char *input;	     /* NULL: /dev/null */
 	size_t input_length;
 	unsigned seconds; /* time limit; 0: 60 */
+	bool from_output; /* the limit counts from its last output, not from its start */
 	void (*heard)(void *user, const char *bytes,
 		      size_t length); /* NULL, or a function that also gets standard output as it comes */
 	void *user;

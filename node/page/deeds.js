@@ -129,14 +129,14 @@ export const eject = name => ({
 	text: "Removes the installation medium from its drives, and deletes the medium if it is in the guest's folder.",
 });
 
-/** The status opens no disk, so none is known to be blank. @param {string} node @param {StatusDisk} disk the new one @returns {Deed} */
-export const replace = (node, disk) => {
+/** The status opens no disk, so none is known to be blank. @param {string} node @param {StatusDisk} disk the new one @param {string} [number] of an old one that still works @returns {Deed} */
+export const replace = (node, disk, number) => {
 	const word = disk.serial ?? disk.name ?? '';
 	return {
-		title: `Use ${disk.name} on ${node} in place of the missing disk`,
+		title: `Use ${disk.name} on ${node} in place of ${number ? `disk ${number}` : 'the missing disk'}`,
 		go: 'Replace',
 		node,
-		words: ['disk', 'replace', disk.name ?? '', '--erase', '--yes'],
+		words: ['disk', 'replace', disk.name ?? '', '--erase', '--yes', ...(number ? ['--number', number] : [])],
 		text: 'It gets the same partitions as the other disks and goes into the arrays, boot and root first. Once begun, a replacement is always finished.',
 		typed: { says: `${disk.name} will be erased. To confirm, type its ${disk.serial ? 'serial number' : 'name'} (${word}):`, word },
 		grave: true,
@@ -181,5 +181,5 @@ export function recommended(words, node, text, status) {
 	if (one === 'backup' && two === 'now') return backUp();
 	if (one === 'boot') return bootSync(node);
 	const disk = one === 'disk' && two === 'replace' ? status?.disks.find(d => d.name === three) : null;
-	return disk ? replace(node, disk) : null;
+	return disk ? replace(node, disk, words[3] === '--number' ? words[4] : undefined) : null;
 }

@@ -33,7 +33,7 @@ function sentence({ text, node }, cluster) {
 		whole = /^(r\d|node)/.test(text) || node === cluster.self;
 	return h(
 		'li',
-		{ 'data-key': `${node} ${text.replace(/\d+ %/, '')}` },
+		{ 'data-key': `${node} ${text.replace(/\d+ %[^)]*/, '')}` },
 		!whole && h('b', {}, `${node}: `),
 		deed ? `${before}:` : vain ? before.replace(/; to bring it home$/, '') : text,
 		deed && button(deed.title, () => perform(deed), { class: 'small' }),

@@ -94,6 +94,10 @@ for state in 'WFConnection Secondary/Unknown UpToDate/DUnknown' 'Connected Secon
 	is $state
 	for action in monitor promote demote notify; do asked $action 0 "drbd.distrib $action"; done
 done
+is Connected Primary/Secondary Diskless/Inconsistent
+asked monitor 0 'drbd.distrib monitor'
+sed -i 's/ r-/ s-/' proc/drbd # its block is being mended
+asked monitor 8 ''
 is Connected Primary/Secondary UpToDate/UpToDate
 asked notify 0 "$scored" # LINBIT's may have set a lower one
 touch fails.drbdadm fails.attrd_updater

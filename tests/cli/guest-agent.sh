@@ -25,7 +25,8 @@ domstate) exec cat state ;;
 domjobinfo) exit ;;
 dumpxml) exec cat "$web/domain.xml" ;;
 save-image-dumpxml) exec cat "$2" ;;
-create) echo create >>called ;;
+create) echo create >>called && echo "$*" >created ;;
+shutdown) echo "$*" >>called && while [ -e slow ] && [ -e "$process" ]; do sleep 0.1; done ;;
 *) echo "$*" | sed "s|$RINGLET_ROOT/$web/||g; /^$/d" >>called ;;
 esac
 ! grep -qx "$1" refused || exit 1
@@ -63,6 +64,7 @@ agent() { # STATUS ACTION CALL...
 	shift 2
 	: >called
 	"$agent" "$action" >said 2>&1 || status=$?
+	[ "${HASTY-}" ] || [ ! -e run/ringlet/work-r1/web ] || flock run/ringlet/work-r1/web true
 	[ $status -eq "$wanted" ] || fail "$action: exit status $status, not $wanted: $(cat said called)"
 	[ "$1" = ... ] || [ "$(cat called)" = "$(printf '%s\n' "$@")" ] || fail "$action has called $(cat called), not $*"
 }
@@ -265,3 +267,43 @@ has domain.xml
 runs && echo node3 going >$web/away
 agent 0 stop 'domjobabort web' 'shutdown web'
 has domain.xml
+
+# A slow shutdown goes on after its action, and the next start waits for it.
+new && runs && : >slow
+HASTY=1
+agent 0 stop ...
+until [ -s called ]; do sleep 0.1; done
+agent 0 start ''
+agent 0 monitor ''
+rm $process
+flock run/ringlet/work-r1/web true
+[ "$(cat called)" = create ] || fail "called: $(cat called)"
+# The unmount waits for it too, but not when a node with guests is lost.
+cat >bin/crm_mon <<'END'
+#!/bin/sh
+echo >>asked
+[ "$(wc -l <asked)" -lt 5 ] && unclean=false || unclean=true
+echo "<pacemaker-result><summary><current_dc present='true' with_quorum='true'/><cluster_options stonith-enabled='true'/></summary>
+	<nodes><node name='node2' unclean='$unclean'/></nodes><resources><resource id='vm-db' role='Started' active='true'>
+	<node name='node2'/></resource></resources><status code='0'/></pacemaker-result>"
+END
+chmod +x bin/crm_mon
+runs && echo 999 >presses && agent 0 stop ...
+until [ -s called ]; do sleep 0.1; done
+! ringctl agent finish r1 3000 --root "$tmp" 2>said && grep -q 'exit-reason:web does not end' said || fail "$(cat said)"
+[ "$(wc -l <asked)" = 5 ] && noted cut-short || fail "it was not cut short for the failover"
+# Its process survives everything. No stop fails for that, so the node is not fenced, but the status says it.
+echo destroy >refused && rm slow
+until grep -qs 'web cannot be stopped' run/ringlet/faults/guest-web; do sleep 0.1; done
+rm $process
+slow agent finish r1 60 --root "$tmp" && [ ! -e run/ringlet/faults/guest-web ] || fail "the complaint stays"
+# During an upgrade the unmount has no time for that, so the action waits.
+mkdir -p var/lib/pacemaker/cib
+echo '<op id="r1-fs-stop" name="stop" interval="0s" timeout="120s"/>' >var/lib/pacemaker/cib/cib.xml
+new && runs && echo 999 >presses && agent 0 stop ... && noted unplugged
+HASTY=
+
+# The image in its CD drive was deleted.
+new && sed -i "s|<target dev='sda'/>|<source file='/gone.iso'/>&|" $web/domain.xml
+agent 0 start create
+grep -q sda created && ! grep gone.iso created || fail "it starts with: $(cat created)"

@@ -84,7 +84,22 @@ restarts '!would not start'
 standby 3 br7 avx2 1
 tells '!would not start on node3, which lacks features of its CPU (avx2)'
 standby 4 br7 '' 6
-tells '?may not fit into the memory of node3 (guests would have 8.0 GiB of 7.0 GiB)'
+tells '?may not fit into the memory of node3 (guests would have 8.1 GiB of 6.0 GiB)'
+restarts '?may not'
+standby 5 br7 '' 3
+printf '/sys/block/drbd%s/size:31250000000\n' 0 1 >>look
+tells '?may not fit into the memory of node3 (guests would have 5.1 GiB of 5.0 GiB)'
+
+cp $web/domain.xml good
+flawed() { sed "$1" good >$web/domain.xml && tells "$2"; } # SED-SCRIPT BEGINNING
+disk() { echo "<disk device='$1'><source file='/srv/r1/gone'/></disk>"; }
+flawed 's|</devices>|</device>|' '!would not start again, because its domain.xml is not valid XML'
+flawed 's|>web<|>wbe<|' '!would not start again, because its domain.xml has another name'
+flawed "s|</devices>|$(disk disk)&|" '!would not start again, because its disk /srv/r1/gone is missing'
+flawed "s|</devices>|$(disk cdrom)&|" '?may not fit'
+state running booted "<domain><devices>$(disk disk)</devices></domain>"
+flawed '' '!writes to a disk that its domain.xml lacks'
+state running booted
 echo 'autostart = no' >$web/guest.conf
 tells 'may not fit'
 rm root/run/libvirt/qemu/web.pid

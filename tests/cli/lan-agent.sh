@@ -13,6 +13,7 @@ export RINGLET_SYS="$tmp/sys" RINGLET_RUN="$tmp/run" PATH="$tmp/bin:$PATH"
 {
 	printf '#!/bin/sh\necho "$*" >"%s/told"\n' "$tmp" >bin/attrd_updater
 	printf '#!/bin/sh\n[ ! -e "%s/slips" ] || echo 1 >"%s/sys/class/net/lan0/carrier"\n' "$tmp" "$tmp" >bin/sleep
+	printf '#!/bin/sh\nexit ${DEAF-0}\n' >bin/ringctl
 }
 chmod +x bin/*
 does() { # ACTION STATUS TOLD
@@ -28,6 +29,8 @@ echo 1 >sys/class/net/lan0/carrier
 does monitor 7 ''
 does start 0 "$up"
 does monitor 0 "$up"
+(export DEAF=1 && does monitor 0 "$down")
+(export DEAF=3 && does monitor 0 "$up") # ringctl could not look
 echo 0 >sys/class/net/lan0/carrier
 does monitor 0 "$down"
 : >slips

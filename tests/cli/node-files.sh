@@ -13,8 +13,9 @@ for tool in xorriso cpio drbdadm mdadm ssh-keygen bird findmnt grub-script-check
 done
 # Only the first .link file that fits a port counts, and this one of Debian would rename USB cards.
 links=node/tree/etc/systemd/network
-[ "$( (ls $links && echo 73-usb-net-by-mac.link) | grep 'link$' | LC_ALL=C sort | head -n 1)" = 70-ringlet-keep.link ] ||
+[ "$( (ls $links && echo 73-usb-net-by-mac.link) | grep 'link$' | LC_ALL=C sort | tail -n 1)" = 73-usb-net-by-mac.link ] ||
 	fail "udev would rename the ports: $(ls $links)"
+for link in "$links"/*.link; do grep -qx NamePolicy= "$link" || fail "$link would rename ports"; done
 tests/cli/mini-iso "$tmp/base.iso"
 cd "$tmp"
 

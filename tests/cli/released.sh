@@ -20,11 +20,11 @@ cd "$FAKE"
 # shellcheck source=tests/cli/pretended-nodes
 . "$project/tests/cli/pretended-nodes"
 
-upgrade() { # RELEASE: the three nodes get this one, without a restart
+upgrade() { # RELEASE: the three nodes get this one, with one restart each for the settings of SBD
 	: >state/with
 	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
 	grep -qF "$release instead of $1" said || fail "the nodes' release is not called $1: $(cat said)"
-	! grep 'node restarts' said || fail "the nodes restart"
+	[ "$(grep -c ': restarts$' said)" = 3 ] || fail "not one restart each: $(cat said)"
 	for node in node1 node2 node3; do cmp state/release.new state/release.$node || fail "$node keeps its release"; done
 	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "a second apply: $(cat said)"
 	grep -q 'are as the profile says' said || fail "there is still something to apply: $(cat said)"

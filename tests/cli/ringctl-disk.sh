@@ -100,7 +100,7 @@ DISK  NAME  MODEL  SERIAL  SIZE      PLACE                   STATE
 END
 new_disk
 expect 1 disk replace sde <<'END'
-error: nothing is missing: all 4 disks are there
+error: nothing is missing: all 4 disks are there; to replace one, add: --number K
 refused; nothing was written
 END
 expect 0 disk fail 2 <<'END'
@@ -113,7 +113,8 @@ END
 # A disk that expects to fail soon, in the words of smartd for SATA, SAS and NVMe; a disk that is only hot or has been
 # replaced does not count.
 mkdir -p bin
-printf '#!/bin/sh\necho "$*" >>alarms\n' >bin/ringctl
+# shellcheck disable=SC2016 # it expands that
+printf '#!/bin/sh\n[ "$1" = alarm ] || exec "%s" "$@"\necho "$*" >>alarms\n' "$ringctl" >bin/ringctl
 chmod +x bin/ringctl
 smartd() { # TYPE MESSAGE INFORMATION
 	PATH=$PWD/bin:$PATH SMARTD_FAILTYPE=$1 SMARTD_MESSAGE="Device: /dev/sdb, $2" SMARTD_DEVICEINFO=$3 RINGLET_ROOT=root "$smartd_hook"
@@ -123,11 +124,11 @@ for info in "WDC WD40, S/N:S-2, WWN:5-0014ee-2b1c2d3e4, FW:82.00A82, 4.00 TB" \
 	capture sda=0 sdb=1 sdc=2 sdd=3
 	smartd CurrentPendingSector "8 Currently unreadable (pending) sectors" "$info"
 	smartd Health "Critical Warning (0x02): Temperature" "$info"
-	smartd Health "FAILED SMART self-check. BACK UP DATA NOW!" "WDC WD40, S/N:S-22, FW:82.00A82, 4.00 TB"
+	smartd Health "FAILED SMART self-check. Behind a controller" "WDC WD40, S/N:S-22, FW:82.00A82, 4.00 TB"
 	status_says "not healthy: "
 	! grep SMART shown || fail "no disk of this node expects to fail"
 	smartd Health "FAILED SMART self-check. BACK UP DATA NOW!" "$info"
-	status_says "disk 2 (sdb, serial S-2) expects to fail soon (SMART); when you have a new disk, run: ringctl disk fail sdb"
+	status_says "disk 2 (sdb, serial S-2) expects to fail soon (SMART); put a new disk into a free bay; or, if there is none, and you have a new disk, run: ringctl disk fail sdb"
 done
 
 # Other warnings that matter are told by an alarm.
@@ -135,6 +136,7 @@ smartd ErrorCount "number of Error Log entries increased from 1 to 2" "$info"
 sort -u alarms | diff - /dev/fd/3 3<<'END' || fail "other alarms"
 alarm note SMART: Device: /dev/sdb, 8 Currently unreadable (pending) sectors
 alarm note SMART: Device: /dev/sdb, Critical Warning (0x02): Temperature
+alarm note SMART: Device: /dev/sdb, FAILED SMART self-check. Behind a controller
 END
 
 # The facts are what the installer would find: it has no objection that our own arrays hold the disks.

@@ -203,7 +203,7 @@ b rest
 }" root/proc/drbd
 rm -r root/sys/block/md126/md/dev-vdb3
 echo 1 >root/sys/block/md126/md/degraded
-expect 1 "not healthy: r1 is syncing to node3 (43 %); array root is degraded: member vdb3 missing"
+expect 1 "not healthy: r1 is syncing to node3 (43 %, 4 min 12 s left); array root is degraded: member vdb3 missing"
 grep -q '^root   md126   raid10  3 of 4   vdb3 missing$' shown || fail "the degraded array: $(grep md126 shown)"
 grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node; not every disk of this node' shown ||
 	fail "what can be lost: $(grep '^CAN LOSE' shown)"

@@ -300,9 +300,12 @@ static void refusals(void **state)
 {
 	(void)state;
 	struct disk_facts *new = add_disk("sde", "E");
-	refused("sde", 0, false, "nothing is missing: all 4 disks are there");
+	refused("sde", 0, false, "nothing is missing: all 4 disks are there; to replace one, add: --number K");
+	array[3].degraded = 1;
 	refused("sde", 2, false,
-		"disk 2 (sdb, serial B) is not missing: in sync; to take it out, run: ringctl disk fail 2");
+		"disk 2 (sdb, serial B) is not missing: in sync; it can be replaced in service only while all arrays "
+		"are complete, and not in a RAID0");
+	array[3].degraded = 0;
 	refused("sde", 5, false, "there is no disk 5: this node has 4");
 	refused("sdb", 0, false, "is already disk 2 of this node: in sync");
 	refused("sdb3", 0, false, "is a partition; name the whole disk: sdb");
@@ -455,10 +458,20 @@ static void deed(const struct replace_next *next, int number)
 	case REPLACE_ADD:
 		add_md(disk, next->array);
 		add_member(next->array, disk->name, -1, false);
+		strcpy(a->action, next->check ? "check" : "idle");
+		break;
+	case REPLACE_FAIL:
+		for (unsigned i = 0; i < a->members; i++)
+			a->member[i].faulty |= strcmp(a->member[i].name, next->member) == 0;
 		break;
 	case REPLACE_WAIT:
+		strcpy(a->action, "idle");
+		for (unsigned i = 0; i < a->members && !next->check; i++)
+			*(a->member[i].wants_replacement ? &a->member[i].faulty : &a->member[i].in_sync) = true;
+		break;
+	case REPLACE_HAND_OVER:
 		for (unsigned i = 0; i < a->members; i++)
-			a->member[i].in_sync = true;
+			a->member[i].wants_replacement |= strcmp(a->member[i].name, next->member) == 0;
 		break;
 	case REPLACE_CLEAN:
 		for (unsigned i = 0; i < a->members; i++)
@@ -505,6 +518,37 @@ static void the_order(void **state)
 	}
 	assert_int_equal(disk_replace_pending(&record, 0), 0);
 	disk_is(1, 2, "sde", "rebuilding"); /* own and copy go on by themselves */
+}
+
+static void a_disk_in_service_stays_while_it_is_needed(void **state)
+{
+	(void)state;
+	disk_record_set(&record, 2, add_disk("sde", "E"), MARK_NONE);
+	for (int steps = 0; disk_replace_pending(&record, 0); steps++) {
+		struct replace_next next = next_of(2);
+		assert_in_range(steps, 0, 25);
+		if (next.step == REPLACE_HAND_OVER)
+			assert_string_equal(array[next.array].level, "raid1");
+		if (next.step == REPLACE_FAIL) {
+			assert_string_equal(array[next.array].action, "idle");
+			array[next.array].member[0].bad_blocks = true;
+			assert_int_equal(next_of(2).step, REPLACE_STUCK);
+			array[next.array].member[0].bad_blocks = false;
+		}
+		deed(&next, 2);
+	}
+	look();
+	disk_is(1, 2, "sde", "rebuilding");
+	disk_is(4, 0, "sdb", "old disk of this node, in no array");
+}
+
+static void a_mirror_with_bad_blocks_is_none(void **state)
+{
+	(void)state;
+	array[2].member[0].bad_blocks = true;
+	assert_false(array_survives(&array[2], LAYOUT_NEAR, "sdb"));
+	assert_true(array_survives(&array[2], LAYOUT_NEAR, "sda"));
+	assert_true(array_survives(&array[2], LAYOUT_NEAR, "sdc"));
 }
 
 static void cut_within_partitioning(void **state)
@@ -741,6 +785,8 @@ int main(void)
 		TEST(target_is_as_the_siblings),
 		TEST(the_esp_is_as_large_as_theirs),
 		TEST(the_order),
+		TEST(a_disk_in_service_stays_while_it_is_needed),
+		TEST(a_mirror_with_bad_blocks_is_none),
 		TEST(cut_within_partitioning),
 		TEST(never_without_a_grant_for_what_is_on_it),
 		TEST(stuck),

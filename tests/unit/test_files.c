@@ -371,7 +371,8 @@ static void resync_rate(void **state)
 {
 	(void)state;
 	static const char *const cases[][2] = {
-		{"", "\t\tc-min-rate 10M;\n\t\tc-max-rate 700M;\n\t}\n"},
+		{"", "max-buffers 35840;"},
+		{"", "\t\tc-min-rate 40M;\n\t\tc-max-rate 700M;\n\t}\n"},
 		{"[ha]\nresync-rate = 5M\n", "\t\tc-min-rate 5M;\n\t\tc-max-rate 5M;\n\t}\n"}};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct world w;

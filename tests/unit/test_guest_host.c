@@ -94,11 +94,11 @@ static void the_rest(void **state)
 	struct guest_needs all =
 		KVM(.model = "X", .machine = "pc-q35-10.0", .bridges = "br0 br7", .memory = 8ULL << 30);
 	judged(host, all, LACK_NOTHING, ""); /* nothing is known */
-	host.memory = 16ULL << 30, host.carried = 7ULL << 30;
+	host.memory = 16ULL << 30, host.carried = 5ULL << 30;
 	judged(host, all, LACK_NOTHING, "");
 	host.carried = 8ULL << 30;
 	judged(host, all, LACK_MEMORY,
-	       "may not fit into the memory of node3 (guests would have 16.0 GiB of 15.0 GiB);");
+	       "may not fit into the memory of node3 (guests would have 16.0 GiB of 14.0 GiB);");
 	strcpy(host.machine, "pc-q35-9.2");
 	judged(host, all, LACK_PLATFORM, "would not start on node3, which does not know the machine type pc-q35-10.0;");
 	host.no_kvm = true;

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "plan/ha/ha_names.h"
 #include "plan/ha/health.h"
+#include "plan/ha/reset.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
 
@@ -181,6 +182,79 @@ static void can_lose(const char *expected)
 #define LINKS_AND_DISKS "; any one cable of this node; any one disk of this node"
 
 /* --- volumes ---------------------------------------------------------------------------------- */
+
+static void a_volume_hangs(void **state)
+{
+	(void)state;
+	put(&xml, "<node name=\"node3\">", "<node name=\"node3\"><attribute name='ringlet-stalled-r3' value='wait'/>");
+	says("not healthy: r3 hangs on node3, so its guests cannot write; wait", "");
+}
+
+/* Each of this node's replicas in every state, while r1 hangs. */
+static void a_reset_never_costs_a_good_replica(void **state)
+{
+	(void)state;
+	pacemaker_parse(xml, cib, &facts);
+	assert_null(reset_obstacle(&facts, 0));
+	facts.ha.volume[1].good[0] = false; /* Pacemaker does not vouch for node2, so only DRBD can */
+	for (struct drbd_state *d = facts.volume; d < facts.volume + 2; d++) {
+		const struct drbd_state before = *d;
+		for (d->connection = 0; d->connection < DRBD_CONNECTIONS; d->connection++)
+			for (d->disk = 0; d->disk < DRBD_DISKS; d->disk++)
+				for (d->peer_disk = 0; d->peer_disk < DRBD_DISKS; d->peer_disk++)
+					assert_int_equal(!reset_obstacle(&facts, 0),
+							 d->connection >= DRBD_CONNECTED &&
+								 d->peer_disk == DISK_UP_TO_DATE);
+		*d = before;
+	}
+}
+
+static void a_reset_needs_a_failover_that_works(void **state)
+{
+	(void)state;
+	pacemaker_parse(xml, cib, &facts);
+	for (unsigned b = 0; b < 1024; b++) {
+		facts.pacemaker = !(b & 1);
+		facts.quorate = !(b & 2);
+		facts.votes = b & 4 ? 2 : 3;
+		facts.online[2] = !(b & 8);
+		facts.ha.drained[2] = b & 16;
+		facts.ha.standby[2] = b & 32;
+		facts.ha.fencing = !(b & 64);
+		facts.ha.no_watchdog_timeout = b & 128;
+		facts.ha.maintenance = b & 256;
+		facts.ha.halted = b & 512;
+		assert_int_equal(!reset_obstacle(&facts, 0), b == 0);
+	}
+}
+
+static void the_watchdog_does_not_count(void **state)
+{
+	(void)state;
+	put(&cib, "<configuration>",
+	    "<configuration><crm_config><cluster_property_set id='" HA_OPTIONS
+	    "'> <nvpair name='stonith-watchdog-timeout' value='10s'/></cluster_property_set></crm_config>");
+	says("healthy", "");
+	put(&cib, "stonith-watchdog-timeout", "other");
+	facts.unfinished = true;
+	says("not healthy: fencing by watchdog is switched off in Pacemaker; to switch it on, run: ringlet apply", "");
+	can_lose("no node: nothing could fence node1, node2 or node3" LINKS_AND_DISKS);
+}
+
+static void a_deaf_lan(void **state)
+{
+	(void)state;
+	facts.reachable[1] = FACT_NO;
+	assert_false(health_lan_is_deaf(&facts, FACT_NO));
+	facts.reachable[2] = FACT_NO;
+	assert_false(health_lan_is_deaf(&facts, FACT_YES));
+	assert_true(health_lan_is_deaf(&facts, FACT_UNKNOWN));
+	facts.ring_reachable[2] = FACT_NO; /* it is dead, and the fault may be node2's */
+	assert_false(health_lan_is_deaf(&facts, FACT_UNKNOWN));
+	assert_true(health_lan_is_deaf(&facts, FACT_NO));
+	facts.lan.address = false;
+	assert_false(health_lan_is_deaf(&facts, FACT_NO));
+}
 
 static void the_certificate_ends(void **state)
 {
@@ -364,7 +438,7 @@ static void syncing(void **state)
 	(void)state;
 	facts.volume[1] = (struct drbd_state){
 		DRBD_SYNC_TARGET, ROLE_SECONDARY, ROLE_PRIMARY, DISK_INCONSISTENT, DISK_UP_TO_DATE, 312, false, 251, 0};
-	says("not healthy: r2 is syncing from node2 (31 %)", "");
+	says("not healthy: r2 is syncing from node2 (31 %, 4 min 11 s left)", "");
 	can_lose("any one node except node2: r2 is syncing, 4 min left" LINKS_AND_DISKS);
 	facts.array[2].degraded = 1;
 	facts.cable[0].carrier = facts.cable[2].carrier = FACT_NO;
@@ -774,6 +848,11 @@ int main(void)
 		TEST(noted_by_a_node_that_is_off),
 		TEST(a_newborn_volume),
 		TEST(one_for_all),
+		TEST(a_volume_hangs),
+		TEST(a_reset_never_costs_a_good_replica),
+		TEST(a_reset_needs_a_failover_that_works),
+		TEST(the_watchdog_does_not_count),
+		TEST(a_deaf_lan),
 		TEST(the_certificate_ends),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

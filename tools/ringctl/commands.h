@@ -32,6 +32,8 @@ int cmd_apply(int argc, char **argv);
 int cmd_agent(int argc, char **argv);
 int cmd_visit(int argc, char **argv);
 int cmd_rehearsal(int argc, char **argv);
+int cmd_monitor(int argc, char **argv);
+int cmd_scrub(int argc, char **argv);
 int cmd_ups(int argc, char **argv);
 
 #endif

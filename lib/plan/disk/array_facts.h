@@ -12,20 +12,31 @@ struct member_facts {
 	char name[32]; /* kernel name of the block device: "vda3" */
 	int slot;      /* -1: none (a spare, or thrown out) */
 	bool in_sync, faulty;
+	bool bad_blocks;	/* md lists blocks that it cannot read there */
+	bool write_error;	/* md keeps it all the same */
+	bool wants_replacement; /* md copies it to the next spare */
 };
 
 struct array_facts {
 	char name[16]; /* "boot", "root", "own", "copy" */
 	bool there;
-	char device[16];     /* "md127" */
-	char level[16];	     /* "raid10" */
-	unsigned raid_disks; /* how many members it should have */
-	unsigned sector;     /* bytes; the largest of its members. 0: unknown */
-	unsigned degraded;   /* how many are missing or not yet in sync */
-	char action[16];     /* sync_action: "idle", "resync", "recover", "check", ... */
-	int permille;	     /* of that action; -1: none */
-	struct member_facts member[DISKS_MAX];
+	char device[16];			   /* "md127" */
+	char level[16];				   /* "raid10" */
+	unsigned raid_disks;			   /* how many members it should have */
+	unsigned sector;			   /* bytes; the largest of its members. 0: unknown */
+	unsigned degraded;			   /* how many are missing or not yet in sync */
+	char action[16];			   /* sync_action: "idle", "resync", "recover", "check", ... */
+	int permille;				   /* of that action; -1: none */
+	struct member_facts member[DISKS_MAX + 1]; /* one may have its successor beside it */
 	unsigned members;
 };
+
+static inline bool array_has_bad_blocks(const struct array_facts *array)
+{
+	for (unsigned i = 0; i < array->members; i++)
+		if (array->member[i].bad_blocks && !array->member[i].faulty)
+			return true;
+	return false;
+}
 
 #endif

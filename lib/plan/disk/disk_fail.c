@@ -15,7 +15,7 @@ static unsigned good_slots(const struct array_facts *array, const char *disk, bo
 	unsigned n = 0;
 	for (unsigned i = 0; i < array->members; i++) {
 		const struct member_facts *m = &array->member[i];
-		if (m->slot < 0 || m->slot >= DISKS_MAX || !m->in_sync || m->faulty ||
+		if (m->slot < 0 || m->slot >= DISKS_MAX || !m->in_sync || m->faulty || m->bad_blocks ||
 		    disk_has_partition(disk, m->name))
 			continue;
 		n += !good[m->slot];
@@ -86,6 +86,14 @@ static unsigned lost_without(const struct array_facts array[ARRAYS], enum layout
 	return lost;
 }
 
+static void note_bad_blocks(const struct disk_set *set, const struct set_disk *gone, struct report *report)
+{
+	for (const struct set_disk *d = set->disk; d < set->disk + set->count; d++)
+		if (d != gone && d->unreadable)
+			report_add(report, SEVERITY_NOTE, NULL,
+				   "disk %d has unreadable blocks; if that lasts, replace it first", d->number);
+}
+
 int disk_fail(struct fail_plan *plan, const struct disk_set *set, const struct array_facts array[ARRAYS],
 	      enum layout layout, const char *which, struct report *report)
 {
@@ -103,6 +111,7 @@ int disk_fail(struct fail_plan *plan, const struct disk_set *set, const struct a
 	} else if (lost) {
 		char *names = arrays_named(lost);
 		report_error(report, name, "cannot be removed: without it %s would be lost", names);
+		note_bad_blocks(set, d, report);
 		free(names);
 	} else {
 		for (int a = 0; a < ARRAYS; a++)

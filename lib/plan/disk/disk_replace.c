@@ -54,7 +54,7 @@ int disk_replace_target(struct disk_target *target, const struct replace_facts *
 	bool found = false;
 	for (unsigned i = 0; !found && i < facts->set->count; i++) {
 		const struct set_disk *d = &facts->set->disk[i];
-		if (d->here && d->members && d->number != number)
+		if (d->here && d->members)
 			found = read_layout(target, facts, &d->disk);
 	}
 	disk_id(target->disk_guid, facts->cluster, facts->node, number);
@@ -146,17 +146,28 @@ static unsigned lost_numbers(const struct disk_set *set, struct text *names, int
 	return n;
 }
 
+/* Otherwise md would use the new disk to fill a gap, or two replacements would get mixed up. */
+static bool can_hand_over(const struct replace_facts *facts)
+{
+	for (const struct array_facts *a = facts->array; a < facts->array + ARRAYS; a++)
+		if (!a->there || a->degraded || a->members != a->raid_disks || strcmp(a->level, "raid0") == 0)
+			return false;
+	return !disk_replace_pending(facts->record, 0);
+}
+
 static int refuse_number(int number, const struct replace_facts *facts, struct report *report)
 {
 	for (unsigned i = 0; i < facts->set->count; i++) {
 		const struct set_disk *d = &facts->set->disk[i];
 		if (d->number != number || !set_state_ours(d->state))
 			continue;
-		if (replaceable(d))
+		if (replaceable(d) || can_hand_over(facts))
 			return 0;
 		char *name = disk_set_name_of(d), *state = disk_set_state_of(d);
-		report_error(report, NULL, "%s is not missing: %s; to take it out, run: ringctl disk fail %d", name,
-			     state, number);
+		report_error(report, NULL,
+			     "%s is not missing: %s; it can be replaced in service only while all arrays are complete, "
+			     "and not in a RAID0",
+			     name, state);
 		free(name);
 		free(state);
 		return 1;
@@ -174,10 +185,11 @@ static int choose_number(struct replace_grant *grant, const struct replace_facts
 	if (wished)
 		result = refuse_number(wished, facts, report);
 	else if (lost == 0)
-		result = -report_error(report, NULL,
-				       count == 1 ? "nothing is missing: the disk is there"
-						  : "nothing is missing: all %u disks are there",
-				       count);
+		result = -report_error(
+			report, NULL,
+			count == 1 ? "nothing is missing: the disk is there; to replace it, add: --number 1"
+				   : "nothing is missing: all %u disks are there; to replace one, add: --number K",
+			count);
 	else if (lost > 1)
 		result = -report_error(report, NULL, "%u disks are missing: %s; say which one to replace: --number K",
 				       lost, names.s);

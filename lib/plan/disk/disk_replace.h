@@ -3,7 +3,7 @@
 #define RINGLET_DISK_REPLACE_H
 
 /*
- * Replacing a disk that died: which number the new one takes, whether it may, and what to do next. This only decides.
+ * Replacing a disk: which number the new one takes, whether it may, and what to do next. This only decides.
  *
  * disk_replace() allows a replacement once, and the node's record keeps it. From then on disk_replace_next() finds the
  * next step by looking at the record, the disk and the arrays. So a replacement can be interrupted at any point, and
@@ -11,6 +11,10 @@
  *
  * The order: the mark "newborn" and the table; then its partitions join boot, root, own and copy; and when boot and
  * root are complete on it, the boot code. So a disk that is not filled never boots.
+ *
+ * An old disk that still works stays in each array until md has copied it. But Linux 6.12 must not be asked for that in a
+ * RAID10: after a read error it leaves a hole in the new member, unlisted (raid10.c, fix_recovery_read_error). There md
+ * first checks the array, which mends the mirror's bad sectors from the old disk, and then rebuilds from the mirror.
  */
 
 #include "plan/disk/disk_set.h"
@@ -51,6 +55,8 @@ enum replace_step {
 	REPLACE_PARTITION, /* target */
 	REPLACE_CLEAN,	   /* array: remove members that failed or are gone */
 	REPLACE_ADD,	   /* array, target: add the disk's partition to the array */
+	REPLACE_HAND_OVER, /* array, member: md is to copy this member to the new one */
+	REPLACE_FAIL,	   /* array, member: it has done its part in the check */
 	REPLACE_SEAL,
 };
 
@@ -58,7 +64,9 @@ struct replace_next {
 	enum replace_step step;
 	int array;
 	struct disk_target target;
-	char text[160]; /* one line */
+	char member[32]; /* of the old disk */
+	bool check;	 /* with REPLACE_ADD: begin a check of the array first */
+	char text[160];	 /* one line */
 };
 
 /* For a number whose entry in the record is not sealed. erase: true only for the caller that has just been allowed to

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "plan/disk/disk_fail.h"
 #include "plan/disk/disk_kin.h"
 #include "plan/disk/disk_replace.h"
 
@@ -70,10 +71,35 @@ static bool has_dead(const struct array_facts *array, const struct replace_facts
 	return false;
 }
 
-static void enter(struct replace_next *next, const struct replace_facts *facts, const struct set_disk *d, int a)
+/* The member of the disk that had this number before; NULL: it is not in that array. */
+static const struct member_facts *old_member(const struct replace_facts *facts, int number, int a)
 {
 	const struct array_facts *array = &facts->array[a];
+	for (const struct set_disk *d = facts->set->disk; d < facts->set->disk + facts->set->count; d++)
+		for (unsigned i = 0; d->leaves == number && i < array->members; i++)
+			if (disk_has_partition(d->disk.name, array->member[i].name))
+				return &array->member[i];
+	return NULL;
+}
+
+static void after_check(struct replace_next *next, const struct replace_facts *facts, const struct array_facts *array)
+{
+	if (strcmp(array->action, "idle") != 0)
+		set(next, REPLACE_WAIT, "%s is being checked", array->name);
+	else if (array_survives(array, facts->cluster->profile->layout, next->member))
+		set(next, REPLACE_FAIL, "%s is checked, so %s leaves it", array->name, next->member);
+	else
+		set(next, REPLACE_STUCK, "%s cannot do without %s; see ringctl status, then run: ringctl disk finish",
+		    array->name, next->member);
+}
+
+static void enter(struct replace_next *next, const struct replace_facts *facts, const struct set_disk *d, int a)
+{
+	const struct member_facts *old = old_member(facts, next->target.number, a);
+	snprintf(next->member, sizeof next->member, "%s", old ? old->name : "");
+	const struct array_facts *array = &facts->array[a];
 	next->array = a;
+	next->check = old && strcmp(array->level, "raid10") == 0;
 	if (!array->there)
 		set(next, REPLACE_STUCK, "array %s is not there", array->name);
 	else if (d->failed & 1U << a)
@@ -82,6 +108,10 @@ static void enter(struct replace_next *next, const struct replace_facts *facts, 
 		set(next, REPLACE_CLEAN, "%s: members that failed or are gone have been removed", array->name);
 	else if (!has_member(array, d->disk.name))
 		set(next, REPLACE_ADD, "%s has been added to %s", d->disk.name, array->name);
+	else if (next->check)
+		after_check(next, facts, array);
+	else if (old && !old->wants_replacement)
+		set(next, REPLACE_HAND_OVER, "%s: %s is being copied to %s", array->name, old->name, d->disk.name);
 	else if (d->permille >= 0)
 		set(next, REPLACE_WAIT, "%s is being rebuilt: %d %%", array->name, d->permille / 10);
 	else
@@ -98,6 +128,15 @@ static int next_array(const struct set_disk *d)
 		if (!(bits & 1U << a))
 			return a;
 	}
+	return -1;
+}
+
+/* The first array that the old disk has not left; -1: none. */
+static int array_of_old(const struct replace_facts *facts, int number)
+{
+	for (int a = 0; a < ARRAYS; a++)
+		if (old_member(facts, number, a))
+			return a;
 	return -1;
 }
 
@@ -127,6 +166,8 @@ void disk_replace_next(struct replace_next *next, const struct replace_facts *fa
 		enter(next, facts, d, next_array(d));
 	else if (d->disk.mark != MARK_SEALED)
 		set(next, REPLACE_SEAL, "%s has its boot code and its ESP", d->disk.name);
+	else if (array_of_old(facts, number) >= 0)
+		enter(next, facts, d, array_of_old(facts, number));
 	else
 		set(next, REPLACE_DONE, "%s is disk %d", d->disk.name, number);
 }

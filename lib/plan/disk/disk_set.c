@@ -32,6 +32,8 @@ static void take_part(struct set_disk *d, const struct array_facts *array, int a
 			d->failed |= 1U << a;
 		else
 			d->members |= 1U << a;
+		d->unreadable |= (unsigned)(m->bad_blocks && !m->faulty) << a;
+		d->write_error |= m->write_error;
 		if (m->in_sync && !m->faulty)
 			d->synced |= 1U << a;
 		else if (!m->faulty && array->permille >= 0)
@@ -65,6 +67,17 @@ static enum set_state state_alone(const struct disk_facts *disk, const struct ki
 	return SET_FOREIGN;
 }
 
+/* The record has given this member's number to a new disk. Unless the member was opened, only that tells its number. */
+static void note_successor(struct set_disk *d, const struct disk_record *record)
+{
+	for (int k = 1; k <= DISKS_MAX && !disk_record_number(record, &d->disk); k++)
+		if (record->disk[k].size && record->disk[k].mark != MARK_SEALED && (d->number == k || !d->number)) {
+			d->leaves = k;
+			d->number = 0;
+			return;
+		}
+}
+
 /* opened: the contents were read, so a disk without any is blank. */
 static void judge(struct set_disk *d, const struct cluster *cluster, int node, const struct array_facts *array,
 		  const struct disk_record *record, bool opened)
@@ -80,6 +93,7 @@ static void judge(struct set_disk *d, const struct cluster *cluster, int node, c
 		d->state = state_in_arrays(d, all);
 		if (!d->number)
 			d->number = disk_record_number(record, &d->disk);
+		note_successor(d, record);
 	} else {
 		/* A replacement that is not finished does not count as the disk of that number yet. */
 		int number = disk_record_number(record, &d->disk);
@@ -206,6 +220,8 @@ static char *with_arrays(const char *format, unsigned bits)
 
 char *disk_set_state_of(const struct set_disk *d)
 {
+	if (d->leaves)
+		return xasprintf("hands over to the new disk %d", d->leaves);
 	switch (d->state) {
 	case SET_IN_SYNC:
 		return xstrdup("in sync");

@@ -35,6 +35,9 @@ struct set_disk {
 	bool here;
 	struct disk_facts disk; /* of a missing disk: what the record knows; contents are borrowed */
 	bool failing;		/* it expects to fail soon (SMART) */
+	bool write_error;	/* a write has failed, and md has kept it */
+	int leaves;		/* the number that it is handing over to a new disk; 0: none */
+	unsigned unreadable;	/* bit a: it has bad blocks there */
 	int permille;		/* how far it is rebuilt; -1: it is not being rebuilt */
 	unsigned members;	/* bit a: it is a working member of array a */
 	unsigned synced;	/* bit a */

@@ -8,10 +8,11 @@
 
 #define GUEST_LAST_STOP "last-stop"	      /* in its folder; see below */
 #define GUEST_MOVING "/run/ringlet/moving-%s" /* locked while it is copied; not on the volume, which would be busy */
+#define GUEST_WORK "/run/ringlet/work-%s"     /* rK: a folder; see tools/ringctl/agent/detach.c */
 #define GUEST_WANTED "/run/ringlet/wanted-%s" /* somebody has asked to start it since it last ran on this node */
 
 /* What went wrong at its last stop and the start after it. GUEST_LAST_STOP has a line with the word of each. */
-enum guest_mishap { GUEST_UNSAVED, GUEST_UNPLUGGED, GUEST_UNRESTORED, GUEST_MISHAPS };
+enum guest_mishap { GUEST_UNSAVED, GUEST_UNPLUGGED, GUEST_UNRESTORED, GUEST_PAUSED, GUEST_CUT_SHORT, GUEST_MISHAPS };
 
 const char *guest_mishap_word(enum guest_mishap mishap);
 const char *guest_mishap_text(enum guest_mishap mishap); /* to stand behind the guest's name */

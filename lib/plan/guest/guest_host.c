@@ -181,10 +181,17 @@ static enum guest_lack judge_platform(const struct guest_host *host, const struc
 	return LACK_PLATFORM;
 }
 
-/* A node needs some memory itself, and has no swap. */
+/* A node has no swap. It needs 1 GiB itself, another for restic, and a bit for each 4 KiB of its volumes. */
 uint64_t guest_host_room(const struct guest_host *host)
 {
-	return host->memory - (host->memory / 4 < 1 << 30 ? host->memory / 4 : 1 << 30);
+	const uint64_t own = (host->memory / 4 < 2U << 30 ? host->memory / 4 : 2U << 30) + host->volumes / 4096 / 8;
+	return host->memory > own ? host->memory - own : 0;
+}
+
+/* Two sets of page tables, and an allowance for QEMU. */
+uint64_t guest_host_cost(uint64_t memory)
+{
+	return memory + memory / 256 + (64 << 20);
 }
 
 static char *judge_memory(const struct guest_host *host, uint64_t wanted)
@@ -218,7 +225,8 @@ enum guest_lack guest_host_judge(const struct guest_host *host, const char *gues
 	if ((*clause = judge_bridges(host, needs)))
 		return LACK_BRIDGE;
 	enum guest_lack lack = judge_platform(host, needs, &what);
-	if (lack != LACK_PLATFORM && (*clause = judge_memory(host, host->carried + beside + needs->memory)))
+	if (lack != LACK_PLATFORM &&
+	    (*clause = judge_memory(host, host->carried + beside + guest_host_cost(needs->memory))))
 		lack = LACK_MEMORY;
 	else if (lack != LACK_NOTHING)
 		*clause = xasprintf("%s %s, which %s; %s, run: ringctl guest pin %s",

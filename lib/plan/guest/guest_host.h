@@ -19,7 +19,8 @@ struct guest_host_model {
 struct guest_host {
 	const char *name; /* not owned */
 	uint64_t memory;  /* bytes; 0: unknown */
-	uint64_t carried; /* bytes of the guests that run there on its other volume */
+	uint64_t volumes; /* bytes of its two volumes */
+	uint64_t carried; /* the cost of the guests that run there on its other volume */
 	uint64_t running; /* and on the volume in question, if that is in use there */
 	char *ports;	  /* its network interfaces, bridges among them */
 	bool no_kvm;	  /* it is known to have none */
@@ -35,6 +36,8 @@ void guest_host_free(struct guest_host *host);
 
 /* The bytes of memory that all its guests together can have. */
 uint64_t guest_host_room(const struct guest_host *host);
+/* The bytes that a guest with this much memory takes of that. */
+uint64_t guest_host_cost(uint64_t memory);
 
 /* What a guest's definition asks of a node. */
 struct guest_needs {
@@ -62,7 +65,7 @@ enum guest_lack {
 };
 
 /*
- * beside: bytes of the guests that would come to the node with this one. *clause, to free, is NULL if nothing lacks;
+ * beside: the cost of the guests that would come to the node with this one. *clause, to free, is NULL if nothing lacks;
  * else it says what does, and what to do: "would not start on node3, which has no bridge br7; ...".
  */
 enum guest_lack guest_host_judge(const struct guest_host *host, const char *guest, const struct guest_needs *needs,

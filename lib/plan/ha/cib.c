@@ -71,6 +71,8 @@ unsigned cib_answer_seconds(unsigned look)
  *
  * load-threshold: by default Pacemaker slows itself down on a busy node, and during a fail-over a node is busy. 0 means
  * never.
+ *
+ * pe-*-series-max: the scheduler keeps no inputs, because it would wait for a disk that stalls, and a failover with it.
  */
 static void properties(struct text *xml, const struct cluster *cluster)
 {
@@ -89,6 +91,9 @@ static void properties(struct text *xml, const struct cluster *cluster)
 	cib_nvpair(xml, 8, id, HA_DEADTIME, "2s");
 	cib_nvpair(xml, 8, id, "start-failure-is-fatal", "false");
 	cib_nvpair(xml, 8, id, "load-threshold", "0%%");
+	cib_nvpair(xml, 8, id, "pe-input-series-max", "0");
+	cib_nvpair(xml, 8, id, "pe-warn-series-max", "0");
+	cib_nvpair(xml, 8, id, "pe-error-series-max", "0");
 	text_add(xml, "      </cluster_property_set>\n    </crm_config>\n");
 }
 

@@ -6,10 +6,7 @@
 #include "plan/ha/cib_parts.h"
 #include "plan/ha/ha_names.h"
 
-/*
- * Long enough to save or read back much memory. If a stop takes longer than this, the whole node is fenced. Where no
- * memory is saved or restored, the agent itself allows only minutes.
- */
+/* Agents of release 0.3.0 and before save and restore memory within the action. Newer ones need only moments. */
 #define MEMORY_SECONDS 3600
 /* A dead guest is noticed after half of this, on average. Each look costs an emulated node a quarter of a second. */
 #define LOOK_SECONDS 30

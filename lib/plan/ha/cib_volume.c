@@ -98,8 +98,9 @@ static void add_fs(struct text *xml, const struct names *n, const struct cluster
 	if (cib_fencing_delay(cluster))
 		cib_nvpair(xml, 10, n->fs, "priority", "1");
 	text_add(xml, "        </meta_attributes>\n        <operations>\n");
+	/* Its stop first waits for guests that shut down or save their memory. The agent limits the unmount itself. */
 	const struct cib_op ops[] = {
-		{"start", NULL, 0, 120}, {"stop", NULL, 0, 120}, {"monitor", NULL, look, cib_answer_seconds(look)}};
+		{"start", NULL, 0, 120}, {"stop", NULL, 0, 3600}, {"monitor", NULL, look, cib_answer_seconds(look)}};
 	for (size_t i = 0; i < sizeof ops / sizeof *ops; i++)
 		cib_op(xml, 10, n->fs, &ops[i]);
 	text_add(xml, "        </operations>\n      </primitive>\n");

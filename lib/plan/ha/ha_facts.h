@@ -27,6 +27,7 @@ struct ha_volume {
 	char pending[24]; /* what is being done: "Promoting", "Starting"; "" */
 
 	/* Clauses for people, or "". */
+	char stalled[240];  /* HA_ATTR_STALLED */
 	char newborn[240];  /* it waits for its guests; perhaps after HA_RESTORE_STUCK or HA_RESTORE_NOTHING */
 	char restored[240]; /* guests that did not come back as they were */
 };
@@ -45,14 +46,15 @@ struct ha_guest {
 };
 
 struct ha_facts {
-	bool fencing, maintenance;    /* as set in Pacemaker now */
-	size_t failed_actions;	      /* that Pacemaker remembers, even if all is well again */
-	bool config;		      /* its configuration could be read, so guest.wanted and volume.only are known */
-	bool halted;		      /* nothing may run: the whole cluster is going off, or has been off */
-	bool drained[NODES_MAX];      /* by ringctl drain: no volume may be promoted there */
-	bool standby[NODES_MAX];      /* in Pacemaker's standby mode: nothing may run there */
-	bool unclean[NODES_MAX];      /* it may still be using what it had, and must be fenced */
-	bool fencer_down[NODES_MAX];  /* no node runs the resource that reaches its management controller */
+	bool fencing, maintenance;   /* as set in Pacemaker now */
+	bool no_watchdog_timeout;    /* the profile counts on watchdogs, but stonith-watchdog-timeout is missing or 0 */
+	size_t failed_actions;	     /* that Pacemaker remembers, even if all is well again */
+	bool config;		     /* its configuration could be read, so guest.wanted and volume.only are known */
+	bool halted;		     /* nothing may run: the whole cluster is going off, or has been off */
+	bool drained[NODES_MAX];     /* by ringctl drain: no volume may be promoted there */
+	bool standby[NODES_MAX];     /* in Pacemaker's standby mode: nothing may run there */
+	bool unclean[NODES_MAX];     /* it may still be using what it had, and must be fenced */
+	bool fencer_down[NODES_MAX]; /* no node runs the resource that reaches its management controller */
 	char restore[NODES_MAX][240]; /* how far each node of 0.2.0 is with bringing guests back (HA_ATTR_RESTORE) */
 	unsigned sector[NODES_MAX];   /* of the arrays below its volumes, in bytes; 0: unknown */
 	struct ha_volume volume[NODES_MAX];

@@ -61,10 +61,12 @@
 	"backup take-over"
 /* Transient: clauses for people about a guest on this node, by ringctl care. */
 #define HA_ATTR_PAUSED "ringlet-paused-%s" /* why it stands still */
-#define HA_ATTR_UNFIT "ringlet-unfit-%s"   /* what the other node of its volume lacks for it */
+#define HA_ATTR_UNFIT "ringlet-unfit-%s"   /* why it would not start on the other node of its volume */
 #define HA_UNFIT_SURELY "!"		   /* before that clause: it would not survive the loss of this node */
 #define HA_UNFIT_PERHAPS "?"		   /* it might not */
-/* Transient, set by ocf:ringlet:lan. 1: lan0 has a carrier. Older releases had ethmonitor set it, hence the name. */
+/* Transient: rK hangs on this node. The value says what will follow. */
+#define HA_ATTR_STALLED "ringlet-stalled-%s"
+/* Transient, set by ocf:ringlet:lan. 1: lan0 works. Older releases had ethmonitor set it, hence the name. */
 #define HA_ATTR_LAN "ethmonitor-lan0"
 
 /*

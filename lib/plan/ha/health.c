@@ -153,6 +153,15 @@ static void judge_use(struct health *health, const struct health_facts *facts, c
 				v->name);
 }
 
+static void judge_sync(struct health *health, const struct volume_facts *v)
+{
+	char age[AGE_TEXT], left[AGE_TEXT + 16] = "";
+	if (v->drbd.left >= 60)
+		snprintf(left, sizeof left, ", %s left", age_format(v->drbd.left, age));
+	health_complain(health, "%s is syncing %s %s (%d %%%s)", v->name,
+			v->drbd.disk == DISK_UP_TO_DATE ? "to" : "from", v->peer, v->drbd.permille / 10, left);
+}
+
 static void judge_volume(struct health *health, const struct health_facts *facts, int minor)
 {
 	struct volume_facts v;
@@ -161,8 +170,7 @@ static void judge_volume(struct health *health, const struct health_facts *facts
 	size_t first = health->count;
 
 	if (drbd_syncs(d) && d->permille >= 0)
-		health_complain(health, "%s is syncing %s %s (%d %%)", v.name,
-				d->disk == DISK_UP_TO_DATE ? "to" : "from", v.peer, d->permille / 10);
+		judge_sync(health, &v);
 	else if (drbd_syncs(d))
 		health_complain(health, "%s is syncing (%s)", v.name, drbd_connection_name(d->connection));
 	else if (d->connection >= DRBD_CONNECTED && d->disk == DISK_UP_TO_DATE && d->peer_disk == DISK_UP_TO_DATE)
@@ -338,12 +346,29 @@ static void judge_disk(struct health *health, const struct disk_set *disks, cons
 }
 
 /* It still works, so it is not taken out before there is another one. */
-static void judge_failing(struct health *health, const struct set_disk *d)
+static void judge_failing(struct health *health, const struct disk_set *disks, const struct set_disk *d)
 {
+	const char *name = newcomer(disks);
+	const char *what = d->failing ? "expects to fail soon (SMART);"
+			   : d->write_error
+				   ? "has write errors;"
+				   : "has unreadable blocks; if that lasts while both replicas are up to date:";
 	char *who = disk_set_name_of(d);
-	health_complain(health, "%s expects to fail soon (SMART); when you have a new disk, run: ringctl disk fail %s",
-			who, d->disk.name);
+	if (name)
+		health_complain(health, "%s %s to use %s in its place, run: ringctl disk replace %s --number %d", who,
+				what, name, name, d->number);
+	else
+		health_complain(health,
+				"%s %s put a new disk into a free bay; or, if there is none, and you have a new disk, "
+				"run: ringctl disk fail %s",
+				who, what, d->disk.name);
 	free(who);
+}
+
+static void judge_leaving(struct health *health, const struct set_disk *d)
+{
+	health_complain(health, "disk %d is being replaced; leave %s in until that is done", d->leaves, d->disk.name);
+	health_mark(health, health->count - 1, COMPLAINT_PASSING);
 }
 
 static void judge_disks(struct health *health, const struct disk_set *disks)
@@ -351,12 +376,15 @@ static void judge_disks(struct health *health, const struct disk_set *disks)
 	for (unsigned i = 0; i < disks->count; i++) {
 		enum set_state state = disks->disk[i].state;
 		const struct set_disk *back = state == SET_MISSING ? back_again(disks, disks->disk[i].number) : NULL;
-		if (back)
+		if (disks->disk[i].leaves)
+			judge_leaving(health, &disks->disk[i]);
+		else if (back)
 			judge_stale(health, back);
 		else if (state == SET_MISSING || state == SET_FAULTY || state == SET_PARTLY)
 			judge_disk(health, disks, &disks->disk[i]);
-		else if (set_state_ours(state) && disks->disk[i].failing)
-			judge_failing(health, &disks->disk[i]);
+		else if (set_state_ours(state) &&
+			 (disks->disk[i].failing || disks->disk[i].write_error || disks->disk[i].unreadable))
+			judge_failing(health, disks, &disks->disk[i]);
 	}
 }
 
@@ -512,6 +540,7 @@ void health_judge(struct health *health, const struct health_facts *facts)
 		health_complain(health, "a node is being added or removed; if 'ringlet apply' has ended, run it again");
 		health_mark(health, health->count - 1, COMPLAINT_SHARED);
 	}
+	repeat(health, facts->faults, health_complain);
 	if (!facts->drbd_loaded)
 		health_complain(health, "the drbd module is not loaded; to see why, run: modprobe drbd");
 	else if (!newcomer)
@@ -532,6 +561,7 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	judge_kernel(health, &facts->kernel);
 	repeat(health, facts->older_said, health_remark);
 	repeat(health, facts->updates_said, health_remark);
+	repeat(health, facts->clock_said, health_remark);
 	if (facts->root_read_only)
 		health_complain(health, "the root file system is read-only after an error; to see it, run: dmesg");
 	for (int minor = 0; minor < 2; minor++)

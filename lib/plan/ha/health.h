@@ -73,6 +73,9 @@ struct health_facts {
 	const char *older_said;	    /* `ringctl care`: volumes of which an older copy is in use */
 	const char *updates_said;   /* updates that are due */
 	const char *rehearsal_said; /* `ringctl rehearsal`: the last one */
+	const char *clock_said;	    /* it follows no server */
+	const char *faults;	    /* sys/fault.h */
+	bool unfinished;	    /* `ringlet apply` has begun a change here */
 	bool ring_changes;	    /* `ringlet apply` has begun to add or remove a node */
 	struct kernel_facts kernel;
 	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
@@ -117,6 +120,8 @@ struct health {
 void health_judge(struct health *health, const struct health_facts *facts);
 /* A part of that: the LAN and the cables, how they are plugged, and which ways the traffic takes. */
 void health_judge_ring(struct health *health, const struct health_facts *facts);
+/* The LAN has a carrier but passes nothing. gateway: it answers, as FACT_*. */
+bool health_lan_is_deaf(const struct health_facts *facts, int gateway);
 
 /* "healthy", or "not healthy: r1 is syncing (43 %); ...". For the caller to free. */
 char *health_line(const struct health *health);
@@ -140,7 +145,8 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
 #define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
-/* A complaint about backups or alarms is no reason to put off work. Judged by its words, which 0.2.0 uses too. */
+#define HEALTH_HARDWARE "hardware: "		      /* before a warning about a part that still works */
+/* Those, and complaints about backups, are no reason to put off work. Judged by words that 0.2.0 uses too. */
 bool health_allows_work(const char *complaint);
 #define HEALTH_CERTIFICATE "the web interface's certificate " /* nor is a complaint that begins so */
 

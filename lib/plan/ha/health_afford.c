@@ -35,6 +35,13 @@ static void take_volume(struct afford_volume *v, const struct health_facts *fact
 		memcpy(v->good, facts->ha.volume[plan->number - 1].good, sizeof v->good);
 }
 
+static bool can_be_fenced(const struct health_facts *facts, int node)
+{
+	const enum fencing fencing = cluster_fencing(facts->cluster, node);
+	return facts->ha.fencing && ((fencing & FENCING_IPMI && !facts->ha.fencer_down[node - 1]) ||
+				     (fencing & FENCING_WATCHDOG && !facts->ha.no_watchdog_timeout));
+}
+
 void health_afford(struct afford_facts *afford, const struct health_facts *facts)
 {
 	*afford = (struct afford_facts){
@@ -50,8 +57,7 @@ void health_afford(struct afford_facts *afford, const struct health_facts *facts
 		afford->name[i] = facts->cluster->node[i].name;
 		afford->member[i] = health_joined(facts, i + 1);
 		afford->closed[i] = facts->ha.drained[i] || facts->ha.standby[i];
-		afford->unfenced[i] =
-			facts->ha.fencer_down[i] && cluster_fencing(facts->cluster, i + 1) == FENCING_IPMI;
+		afford->unfenced[i] = afford->fails_over && !can_be_fenced(facts, i + 1);
 		take_volume(&afford->volume[i], facts, &facts->cluster->volume[i]);
 	}
 	for (size_t i = 0; i < facts->ha.guests; i++) {
@@ -77,7 +83,7 @@ static bool spares_a_disk(const struct array_facts *a)
 			: strcmp(a->level, "raid6") == 0				    ? 2
 			: strcmp(a->level, "raid10") == 0 || strcmp(a->level, "raid5") == 0 ? 1
 											    : 0;
-	return a->there && a->degraded < most;
+	return a->there && a->degraded + array_has_bad_blocks(a) < most;
 }
 
 bool health_afford_disk(const struct health_facts *facts)

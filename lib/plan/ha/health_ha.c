@@ -144,6 +144,11 @@ static void judge_volume(struct health *health, const struct health_facts *facts
 			 bool spoken)
 {
 	const struct ha_volume *v = &facts->ha.volume[plan->number - 1];
+	if (*v->stalled) {
+		health_complain(health, "%s hangs on %s, so its guests cannot write; %s", plan->name,
+				node_name(facts, v->promoted), v->stalled);
+		health_mark(health, health->count - 1, COMPLAINT_STOPPED);
+	}
 	size_t first = health->count;
 	if (v->twice)
 		health_complain(health, "%s is primary on %s and %s at the same time", plan->name,
@@ -155,8 +160,9 @@ static void judge_volume(struct health *health, const struct health_facts *facts
 	else if (!v->promoted && (!spoken || gone_with_it(facts, plan)))
 		judge_unused(health, facts, plan);
 	else if (v->promoted && v->mounted != v->promoted)
-		health_complain(health, "%s is primary on %s but not mounted there", plan->name,
-				node_name(facts, v->promoted));
+		health_complain(health, "%s is primary on %s but not mounted there%s", plan->name,
+				node_name(facts, v->promoted),
+				facts->ha.failed_actions ? "; to see why, run: crm_mon -1" : "");
 	else if (v->promoted && !spoken)
 		judge_place(health, facts, plan);
 	health_mark(health, first, *v->pending && !*v->failed && !v->twice ? COMPLAINT_PASSING : 0);
@@ -317,14 +323,25 @@ static void judge_fencing(struct health *health, const struct health_facts *fact
 					"switch it on, run: crm_attribute -n stonith-enabled -v true");
 		health_mark(health, health->count - 1, COMPLAINT_SHARED);
 	}
+	if (facts->pacemaker && facts->ha.no_watchdog_timeout && !facts->ring_changes) {
+		char *repair = xasprintf("crm_attribute -n stonith-watchdog-timeout -v %us",
+					 fencing_watchdog_seconds(facts->cluster));
+		health_complain(health, "fencing by watchdog is switched off in Pacemaker; to switch it on, run: %s",
+				facts->unfinished ? "ringlet apply" : repair);
+		health_mark(health, health->count - 1, COMPLAINT_SHARED);
+		free(repair);
+	}
 	if (facts->pacemaker && cluster_has_watchdog(facts->cluster))
 		judge_watchdog(health, &facts->ha, facts->cluster->profile->watchdog);
 	if (facts->pacemaker)
 		judge_controllers(health, facts);
 	judge_quorum_device(health, facts);
 	if (facts->pacemaker && facts->ha.maintenance) {
-		health_complain(health, "Pacemaker is in maintenance mode and does nothing by itself; to end that, "
-					"run: crm_attribute -n maintenance-mode -D");
+		health_complain(health,
+				"Pacemaker is in maintenance mode and does nothing by itself; to end that, "
+				"run: %s",
+				facts->unfinished || facts->ring_changes ? "ringlet apply"
+									 : "crm_attribute -n maintenance-mode -D");
 		health_mark(health, health->count - 1, COMPLAINT_SHARED);
 	}
 	if (facts->pacemaker && facts->ha.failed_actions)

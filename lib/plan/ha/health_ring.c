@@ -170,3 +170,18 @@ void health_judge_ring(struct health *health, const struct health_facts *facts)
 	free(ring.said);
 	cabling_free(&ring.cabling);
 }
+
+/*
+ * It takes two that should answer: other nodes that live, or one and the gateway. With only one, the fault may be at
+ * its end. While `ringlet apply` changes the addresses, the profile may have the wrong ones.
+ */
+bool health_lan_is_deaf(const struct health_facts *facts, int gateway)
+{
+	int silent = gateway == FACT_NO;
+	for (int i = 0; i < facts->cluster->n; i++) {
+		if (i + 1 != facts->node && facts->reachable[i] != FACT_NO)
+			return false;
+		silent += i + 1 != facts->node && facts->ring_reachable[i] == FACT_YES;
+	}
+	return facts->lan.carrier == FACT_YES && facts->lan.address && gateway != FACT_YES && silent >= 2;
+}

@@ -91,7 +91,9 @@ void switchover_judge_resources(struct switchover_job *job, const struct cluster
 				 v->failed, v->failed);
 	for (size_t i = 0; i < v->guests; i++)
 		if (v->guest[i].outside)
-			switchover_doubt(job, plan->name, "guest %s was not started by Pacemaker and would be killed",
+			switchover_doubt(job, plan->name,
+					 "guest %s was not started by Pacemaker and would be killed; if it is only "
+					 "shutting down, wait for that",
 					 v->guest[i].name);
 	if (there->no_carrier && !from->no_carrier)
 		switchover_doubt(job, plan->name,

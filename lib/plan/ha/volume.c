@@ -22,6 +22,27 @@ bool drbd_syncs(const struct drbd_state *state)
 	       state->connection != DRBD_VERIFY_T;
 }
 
+bool drbd_peer_is_good(const struct drbd_state *state)
+{
+	return state->connection >= DRBD_CONNECTED && state->peer_disk == DISK_UP_TO_DATE;
+}
+
+/* In blocks of 4 KiB, from the end: the super block, eight of the activity log, and one of bitmap for each 128 MiB. */
+uint64_t drbd_data_size(uint64_t array)
+{
+	const uint64_t blocks = array >> 12, metadata = 1 + 8 + ((array + (128U << 20) - 1) >> 27);
+	return blocks > metadata ? (blocks - metadata) << 12 : 0;
+}
+
+/* Disks are not measured. They count as mirrors of ordinary SATA disks, which write 150 or 450 MiB a second. */
+unsigned drbd_resync_floor(const struct resync_facts *f)
+{
+	const unsigned disks = (f->disks + 1) / 2 * (f->rotational ? 150 : 450) / (f->both ? 2 : 1),
+		       cable = f->cable * 3 / 25;
+	const unsigned third = (disks && disks < cable ? disks : cable) / 3, rate = (unsigned)(f->rate >> 20);
+	return third > rate ? rate : third ? third : 1; /* 0 would mean that guests never come first */
+}
+
 const char *drbd_disk_name(enum drbd_disk disk)
 {
 	static const char *const names[DRBD_DISKS] = {
@@ -147,7 +168,13 @@ void volume_judge(struct volume_verdict *v, const struct volume_facts *f)
 	*v = (struct volume_verdict){0};
 	if (d->connection == DRBD_UNCONFIGURED)
 		say(v, VOLUME_WAIT, "%s is not up yet", f->name);
-	else if (d->disk == DISK_DISKLESS || d->disk == DISK_FAILED) {
+	else if ((d->disk == DISK_DISKLESS || d->disk == DISK_FAILED) && !drbd_peer_is_good(d)) {
+		say(v, VOLUME_REFUSE,
+		    "%s has no disk here: array %s is missing or has failed; it may hold the only good replica, so do "
+		    "not reinstall this node, and keep its disks",
+		    f->name, f->array);
+		hint(v, "see ringctl disk and dmesg, and ringctl(8), UNREADABLE BLOCKS");
+	} else if (d->disk == DISK_DISKLESS || d->disk == DISK_FAILED) {
 		say(v, VOLUME_REFUSE, "%s has no disk here: array %s is missing or has failed", f->name, f->array);
 		hint(v,
 		     "see ringctl disk and /proc/mdstat; the volume gets its disk back as soon as /dev/md/%s is "
@@ -176,11 +203,11 @@ bool volume_is_settled(const struct volume_facts *f)
 	return d->connection > DRBD_STANDALONE && (data || syncs);
 }
 
-/* Not while a member is missing: the volume would meet the same error again, each time it is attached. */
+/* Not while a member is missing: the volume would meet the same error again, each time it is attached. Nor while it is frozen, for then a block is being mended. */
 bool volume_wants_disk(const struct drbd_state *d, const struct array_facts *array)
 {
-	return d->connection > DRBD_UNCONFIGURED && d->disk == DISK_DISKLESS && array->there && array->raid_disks > 0 &&
-	       array->degraded == 0;
+	return d->connection > DRBD_UNCONFIGURED && d->disk == DISK_DISKLESS && !d->suspended && array->there &&
+	       array->raid_disks > 0 && array->degraded == 0;
 }
 
 bool volume_may_grow(const struct drbd_state *d, bool mounted, uint64_t size, uint64_t filled)

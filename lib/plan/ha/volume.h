@@ -77,6 +77,23 @@ struct drbd_state {
 /* The halves are being made equal. Comparing them (drbdadm verify) is no sync: both stay good. */
 bool drbd_syncs(const struct drbd_state *state);
 
+/* The other replica is connected and up to date. */
+bool drbd_peer_is_good(const struct drbd_state *state);
+
+/* The bytes of an array of that size that DRBD's metadata leave for the volume. */
+uint64_t drbd_data_size(uint64_t array);
+
+struct resync_facts {
+	uint64_t rate;	/* bytes a second: resync-rate of the profile */
+	unsigned cable; /* Mbit/s */
+	unsigned disks; /* 0: unknown */
+	bool rotational;
+	bool both; /* the node's other volume is syncing too, on the same disks */
+};
+
+/* MiB a second that a resync keeps beside busy guests: a third of the cable or of the disks, whichever is slower. */
+unsigned drbd_resync_floor(const struct resync_facts *facts);
+
 #define DRBD_STATE_NULL                                                                                                \
 	{                                                                                                              \
 		.peer_disk = DISK_UNKNOWN, .permille = -1, .left = -1                                                  \

@@ -10,6 +10,7 @@
 
 #include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
+#include "plan/ha/volume.h"
 
 static const char global[] = "global {\n"
 			     "	usage-count no;\n"
@@ -20,11 +21,14 @@ static const char global[] = "global {\n"
 			     "}\n"
 			     "\n"
 			     "common {\n"
+			     "	options {\n"
+			     "		# If the only good replica is detached, guests wait until it is mended.\n"
+			     "		on-no-data-accessible suspend-io;\n"
+			     "	}\n"
 			     "	net {\n"
 			     "		protocol C;\n"
 			     "		cram-hmac-alg sha256;\n"
 			     "		verify-alg crc32c;\n"
-			     "		max-buffers 8000;\n"
 			     "		max-epoch-size 8000;\n"
 			     "		# After a split brain a person decides which half to give up.\n"
 			     "		after-sb-0pri disconnect;\n"
@@ -61,6 +65,13 @@ static void patience(struct text *text, unsigned token)
 	text_add(text, "	}\n");
 }
 
+/* Ten times a second, a resync asks for at most half as many blocks of 4 KiB as there are buffers. */
+static void buffers(struct text *text, uint64_t rate)
+{
+	const unsigned needed = (unsigned)(rate / 4096 / 10 * 2);
+	text_add(text, "		max-buffers %u;\n", needed < 8000 ? 8000 : at_most(needed, 131072));
+}
+
 static void fencing(struct text *text, bool fails_over)
 {
 	if (!fails_over)
@@ -85,7 +96,7 @@ static void resync(struct text *text, uint64_t rate)
 		 "		c-fill-target 1M;\n"
 		 "		c-min-rate %uM;\n"
 		 "		c-max-rate %uM;\n",
-		 at_most(mib, 10), mib);
+		 drbd_resync_floor(&(struct resync_facts){.rate = rate, .cable = 1000}), mib);
 }
 
 static void common_disk(struct text *text, const struct cluster *cluster)
@@ -143,6 +154,7 @@ void files_drbd(const struct files_job *job)
 {
 	struct text text = TEXT_NULL;
 	text_add(&text, "%s", global);
+	buffers(&text, job->cluster->profile->resync_rate);
 	patience(&text, job->cluster->profile->token);
 	common_disk(&text, job->cluster);
 	file_add(job, "/etc/drbd.d/global_common.conf", 0644, SHOWN, &text);

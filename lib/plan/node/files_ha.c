@@ -51,7 +51,10 @@ static void watchdog(const struct files_job *job)
 		 "SBD_MOVE_TO_ROOT_CGROUP=auto\n"
 		 "SBD_SYNC_RESOURCE_STARTUP=yes\n"
 		 "# -I: there are no disks to wait for, and the default of 3 s would be added to the watchdog's time.\n"
-		 "SBD_OPTS=\"-I 1\"\n",
+		 "SBD_OPTS=\"-I 1\"\n"
+		 "# Pacemaker reads this file, too. If it wrote a log file, it would hang with a disk that stalls,\n"
+		 "# and SBD would reset the node. Its messages are in the journal.\n"
+		 "PCMK_logfile=none\n",
 		 job->cluster->profile->watchdog);
 	file_add(job, "/etc/default/sbd", 0644, SHOWN, &text);
 	wants(job, "corosync.service.requires", "sbd.service");

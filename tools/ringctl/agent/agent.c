@@ -8,8 +8,10 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/num.h"
 #include "base/option.h"
 #include "base/read_file.h"
+#include "detach.h"
 #include "lender.h"
 #include "memory.h"
 #include "plan/guest/guest_end.h"
@@ -24,11 +26,12 @@
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
 #include "sys/pacemaker.h"
-#include "sys/publish.h"
 #include "tpm.h"
 
-static const char help[] = "usage: ringctl agent start | stop | monitor VOLUME GUEST [--probe]\n\n"
-			   "Pacemaker's resource agent ocf:ringlet:guest calls this. People use 'ringctl guest'.\n\n"
+static const char help[] = "usage: ringctl agent start | stop | monitor VOLUME GUEST [--probe]\n"
+			   "       ringctl agent finish VOLUME SECONDS\n\n"
+			   "Pacemaker's resource agent ocf:ringlet:guest calls this. People use 'ringctl guest'.\n"
+			   "A shutdown, save or restore goes on after the command; finish waits for them.\n\n"
 			   "  --probe        monitor: Pacemaker does not know yet whether the guest runs\n"
 			   "  --root FOLDER  read a captured tree\n\n"
 			   "Exit status: 0 done or running, 1 failed, 2 usage, 7 not running.\n";
@@ -39,15 +42,16 @@ enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
  * Seconds for saving and shutting down together. If a stop takes an hour, its node is fenced. When Pacemaker itself
  * stops, as its node does, it gives up after 20 minutes.
  */
-#define STOP_SECONDS 3420
+#define STOP_SECONDS 3360
 #define STOP_SECONDS_LEAVING 1020
-/* A volume follows within minutes. After this time, ringctl was interrupted. */
+/* A volume follows its last guest within minutes. After this time, ringctl was interrupted. */
 #define VISIT_SECONDS 7200
 #define LOCK_SECONDS 120
 
 struct job {
 	struct place place;
 	const char *guest;
+	unsigned seconds; /* for finish */
 	bool probe;
 };
 
@@ -68,19 +72,6 @@ static unsigned shutdown_seconds(const struct job *job)
 {
 	const struct guest_settings settings = settings_of(job);
 	return guest_shutdown_seconds(&settings);
-}
-
-/* For whoever waits for the guest, on whichever node, and for the journal. */
-static void note_mishap(const struct job *job, enum guest_mishap mishap)
-{
-	const struct path path = place_file(&job->place, job->guest, GUEST_LAST_STOP);
-	char *old = read_file(path.s, NULL, 256), *new = xasprintf("%s%s\n", old ? old : "", guest_mishap_word(mishap));
-	report_warning(job->place.report, job->guest, "%s", guest_mishap_text(mishap));
-	if (!*job->place.root)
-		syslog(LOG_WARNING, "%s %s", job->guest, guest_mishap_text(mishap));
-	publish(path.s, new, strlen(new), 0644, job->place.report);
-	free(new);
-	free(old);
 }
 
 static bool is_elsewhere(const struct job *job, struct away *away)
@@ -178,17 +169,15 @@ static int start(const struct job *job)
 			return settled == SETTLED_RUNS ? OCF_SUCCESS : OCF_ERR_GENERIC;
 	}
 	unlink(place_path(place, GUEST_WANTED, job->guest).s);
+	unlink(place_file(place, job->guest, GUEST_KEEP).s); /* now, for the next move may set it during a restore */
 	int restored = tpm_release(place, job->guest) < 0 ? -1 : memory_restore(place, job->guest);
 	if (restored == MEMORY_SET_ASIDE)
-		note_mishap(job, GUEST_UNRESTORED);
+		power_note(&job->place, job->guest, GUEST_UNRESTORED);
 	if (restored > 0 && !place_process(place, job->guest)) {
 		guest_mend(place_file(place, job->guest, NULL).s, place->report);
 		restored = power_boot(place, job->guest);
 	}
-	if (restored < 0)
-		return OCF_ERR_GENERIC;
-	unlink(place_file(place, job->guest, GUEST_KEEP).s);
-	return OCF_SUCCESS;
+	return restored < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
 }
 
 /* --- stop --------------------------------------------------------------------------------------- */
@@ -226,7 +215,7 @@ static void stop_there(const struct job *job, const char *node)
 	if (place_run(node, &halt) < 0)
 		report_error(job->place.report, node, "%s", halt.reason);
 	else if (strstr(halt.output, guest_mishap_word(GUEST_UNPLUGGED)))
-		note_mishap(job, GUEST_UNPLUGGED);
+		power_note(&job->place, job->guest, GUEST_UNPLUGGED);
 	run_free(&halt);
 	settle_soon(&job->place, job->guest, LOCK_SECONDS);
 	lender_close(&job->place, node);
@@ -244,10 +233,10 @@ static int stop_here(const struct job *job)
 		return 0;
 	memory_forget(place, job->guest);
 	if (keep)
-		note_mishap(job, GUEST_UNSAVED);
+		power_note(&job->place, job->guest, GUEST_UNSAVED);
 	if (power_shut_down(place, job->guest, clock_sooner(own, end - clock_now())))
 		return 0;
-	note_mishap(job, GUEST_UNPLUGGED); /* first, for whoever waits for the process to end */
+	power_note(&job->place, job->guest, GUEST_UNPLUGGED); /* first, for whoever waits for the process to end */
 	return power_cut(place, job->guest);
 }
 
@@ -294,12 +283,17 @@ static bool stays_off(const struct job *job)
 	return true; /* if Pacemaker was not reached, the next look tells it again */
 }
 
+static bool is_recent(const char *path)
+{
+	struct stat st;
+	return stat(path, &st) == 0 && time(NULL) - st.st_mtime <= VISIT_SECONDS;
+}
+
 static void fetch_if_late(const struct job *job)
 {
 	struct away away;
-	struct stat st;
-	if (is_elsewhere(job, &away) && stat(place_file(&job->place, job->guest, GUEST_AWAY).s, &st) == 0 &&
-	    time(NULL) - st.st_mtime > VISIT_SECONDS) {
+	if (is_elsewhere(job, &away) && !is_recent(place_file(&job->place, job->guest, GUEST_AWAY).s) &&
+	    !is_recent(place_path(&job->place, PLACE_PROGRESS, job->place.volume).s)) {
 		char *unit = xasprintf("--unit=ringlet-back-%s", job->guest); /* one at a time */
 		place_do(&job->place, NULL,
 			 RUN_ARGV("systemd-run", "--quiet", "--collect", unit, PLACE_VISIT, "back", job->place.volume,
@@ -325,6 +319,8 @@ static int monitor(const struct job *job)
 {
 	const struct place *place = &job->place;
 	int state, reason;
+	if (detach_is_busy(place, job->guest))
+		return OCF_SUCCESS;
 	/* It is looked for before its mark is: a guest that is leaving has its mark before its process ends. */
 	const bool runs = place_process(place, job->guest);
 	if (place_has(place, job->guest, GUEST_AWAY)) {
@@ -348,9 +344,54 @@ static int monitor(const struct job *job)
 
 /* --- the command ---------------------------------------------------------------------------------- */
 
+/* Pacemaker shows the last line beside the failure. If it has stopped listening, the journal has that. */
+static int conclude(const struct job *job, int status)
+{
+	struct report *report = job->place.report;
+	report_print(report, stderr, false);
+	if (status == OCF_ERR_GENERIC && report->count &&
+	    fprintf(stderr, "ocf-exit-reason:%s\n", report->messages[report->count - 1].text) < 0)
+		syslog(LOG_ERR, "%s: %s", job->guest, report->messages[report->count - 1].text);
+	report_free(report);
+	return status;
+}
+
+static int start_detached(const void *with)
+{
+	return conclude(with, start(with));
+}
+
+/* A stop that fails would have the node fenced. That is left to the unmount, if the volume ever has to go. */
+static int stop_detached(const void *with)
+{
+	const struct job *job = with;
+	if (conclude(job, stop(job)) != OCF_SUCCESS)
+		detach_outwait(&job->place, job->guest);
+	return OCF_SUCCESS;
+}
+
+static int begin_start(const struct job *job)
+{
+	const bool slow = detach_is_busy(&job->place, job->guest) || memory_is_saved(&job->place, job->guest);
+	return slow ? detach(&job->place, job->guest, "start", start_detached, job) : start(job);
+}
+
+/* Only the volume keeps a guest from running twice. Where the guest has none here, Pacemaker has to wait for its end. */
+static int begin_stop(const struct job *job)
+{
+	const bool held = place_has(&job->place, job->guest, GUEST_DOMAIN) && leaving(job) != MOVE_GONE;
+	return held ? detach(&job->place, job->guest, "stop", stop_detached, job) : stop(job);
+}
+
+static int finish(const struct job *job)
+{
+	return detach_finish(&job->place, job->seconds) < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
+}
+
 struct wish {
 	int (*action)(const struct job *job);
 	const char *volume, *guest;
+	uint64_t seconds;
 };
 
 static const char *take_words(void *to, int count, char **words)
@@ -359,7 +400,11 @@ static const char *take_words(void *to, int count, char **words)
 	if (count != 3)
 		return "give the action, the volume and the guest";
 	*wish = (struct wish){.volume = words[1], .guest = words[2]};
-	wish->action = strcmp(words[0], "start") == 0 ? start : strcmp(words[0], "stop") == 0 ? stop : NULL;
+	if (strcmp(words[0], "finish") == 0) {
+		wish->action = finish;
+		return num_parse(words[2], 0, UINT_MAX, &wish->seconds) ? NULL : "finish needs a number of seconds";
+	}
+	wish->action = strcmp(words[0], "start") == 0 ? begin_start : strcmp(words[0], "stop") == 0 ? begin_stop : NULL;
 	if (strcmp(words[0], "monitor") == 0)
 		wish->action = monitor;
 	return wish->action ? guest_name_wrong(wish->guest) : option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
@@ -376,10 +421,7 @@ int cmd_agent(int argc, char **argv)
 	if (status >= 0)
 		return status;
 	job.guest = wish.guest;
+	job.seconds = (unsigned)wish.seconds;
 	status = place_init(&job.place, root, wish.volume, &report) < 0 ? OCF_ERR_GENERIC : wish.action(&job);
-	report_print(&report, stderr, false);
-	if (status == OCF_ERR_GENERIC && report.count) /* Pacemaker shows this line beside the failure */
-		fprintf(stderr, "ocf-exit-reason:%s\n", report.messages[report.count - 1].text);
-	report_free(&report);
-	return status;
+	return conclude(&job, status);
 }

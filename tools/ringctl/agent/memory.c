@@ -74,13 +74,14 @@ static int snapshot(struct hypervisor *h)
 }
 
 /* Each pass over the memory makes the file longer. */
-static void hurry(void *user)
+static bool hurry(void *user)
 {
 	struct saving *s = user;
 	struct stat st;
 	bool due = clock_now() > s->hurry || (stat(s->file.s, &st) == 0 && st.st_size >= s->size);
 	if (s->hurry > 0 && due && hypervisor_suspend(s->guest, NULL) == 0)
 		s->hurry = 0;
+	return false; /* the unmount cannot wait longer than Pacemaker allows */
 }
 
 static bool is_saving(int lock)
@@ -188,6 +189,11 @@ static int restore(struct hypervisor *h)
 static int set_aside(const struct place *place, const char *guest, const char *file)
 {
 	return move(place, file, state_file(place, guest, "", ".state.failed").s) < 0 ? -1 : MEMORY_SET_ASIDE;
+}
+
+bool memory_is_saved(const struct place *place, const char *guest)
+{
+	return access(state_file(place, guest, "", ".state").s, F_OK) == 0;
 }
 
 /* The file first moves to another folder, durably. If it is still there at the next start, the guest may have run. */

@@ -25,4 +25,7 @@ enum {
 /* 0: the guest runs; -1: it must not boot, because the memory might be restored later. */
 int memory_restore(const struct place *place, const char *guest);
 
+/* Its next start will restore its memory. */
+bool memory_is_saved(const struct place *place, const char *guest);
+
 #endif

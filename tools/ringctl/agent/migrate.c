@@ -7,26 +7,34 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "converge.h"
+#include "detach.h"
 #include "lender.h"
 #include "plan/cluster/ring_ssh.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
+#include "power.h"
 #include "settle.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
+#include "sys/publish.h"
 #include "tpm.h"
 
-#define HURRY_SECONDS 1800 /* then the guest pauses for the rest of its migration */
-#define MIGRATE_SECONDS 7200
+#define NEWS_SECONDS 60	     /* between two lines of progress */
+#define MIGRATE_SECONDS 7200 /* without one, which nodes of release 0.3.0 and before never print */
 
 /* --- one migration ---------------------------------------------------------------------------- */
 
 struct migration {
+	const struct place *place;
 	const char *guest, *to;
 	char *xml;
-	double hurry; /* by clock_now(); 0: done */
+	struct converge converge;
+	bool insist; /* the guest must not pause for long */
+	bool ended;  /* it was stuck, and has been paused or given up */
+	double told; /* by clock_now() */
 };
 
 /* The guest stays paused at the end, so that only one of its two copies can go on. */
@@ -47,19 +55,42 @@ static int send_memory(struct hypervisor *h)
 	return result;
 }
 
-static void hurry(void *user)
+/* Whoever waits for this, however long it takes, learns that it gets on. */
+static void tell_progress(struct migration *m)
+{
+	struct report ignored = REPORT_NULL;
+	m->told = clock_now();
+	printf(AWAIT_LINE "%s has sent %llu MiB, and has %llu MiB left\n", m->guest, m->converge.sent >> 20,
+	       m->converge.left >> 20);
+	fflush(stdout);
+	publish(place_path(m->place, PLACE_PROGRESS, m->place->volume).s, "", 0, 0644, &ignored);
+	report_free(&ignored);
+}
+
+static bool follow(void *user)
 {
 	struct migration *m = user;
-	if (m->hurry > 0 && clock_now() > m->hurry && hypervisor_suspend(m->guest, NULL) == 0)
-		m->hurry = 0;
+	const bool more = converge_look(&m->converge, m->guest);
+	if (more && clock_now() - m->told > NEWS_SECONDS)
+		tell_progress(m);
+	if (m->ended || !converge_is_stuck(&m->converge))
+		return more;
+	m->ended = (m->insist ? hypervisor_abort_job : hypervisor_suspend)(m->guest, NULL) == 0;
+	if (m->ended && m->insist)
+		report_error(m->place->report, m->guest,
+			     "it changes its memory faster than that can be sent; without --live it would pause");
+	else if (m->ended && place_has(m->place, m->guest, GUEST_DOMAIN))
+		power_note(m->place, m->guest, GUEST_PAUSED);
+	return more;
 }
 
 static int migrate(const struct place *place, const char *guest, const char *to, const char *xml,
-		   enum visitor_form form)
+		   enum visitor_form form, bool insist)
 {
 	char *socket = xasprintf(PLACE_SOCKET, place->volume);
-	struct migration m = {guest, to, visitor_definition(xml, form, socket), clock_now() + HURRY_SECONDS};
-	const struct hypervisor_call call = {guest, MIGRATE_SECONDS, send_memory, &m, hurry, &m};
+	struct migration m = {
+		place, guest, to, visitor_definition(xml, form, socket), .insist = insist, .told = clock_now()};
+	const struct hypervisor_call call = {guest, CONVERGE_SILENT, send_memory, &m, follow, &m};
 	int result = m.xml ? hypervisor_call(&call, NULL, place->report)
 			   : report_error(place->report, guest, "its definition is not understood");
 	free(m.xml);
@@ -106,7 +137,7 @@ static int give_luggage(const struct place *place, const char *guest, const char
 	return result;
 }
 
-static void set_out(const struct place *place, const char *guest, const char *to, const char *xml)
+static void set_out(const struct place *place, const char *guest, const char *to, const char *xml, bool insist)
 {
 	struct visitor visitor;
 	int result = 0;
@@ -121,7 +152,7 @@ static void set_out(const struct place *place, const char *guest, const char *to
 		return;
 	}
 	unlink(place_file(place, guest, GUEST_LAST_STOP).s);
-	if (migrate(place, guest, to, xml, VISITOR_AWAY) < 0)
+	if (migrate(place, guest, to, xml, VISITOR_AWAY, insist) < 0)
 		leave_off(place, guest);
 	settle_after(place, guest, VISIT_GOING);
 }
@@ -134,7 +165,7 @@ static bool has_arrived(const struct place *place, const char *guest, const char
 }
 
 /* NULL: it runs there, or had been stopped before. Else the reason, which is valid until the report grows. */
-static const char *send_guest(const struct place *place, const char *guest, const char *to)
+static const char *send_guest(const struct place *place, const char *guest, const char *to, bool insist)
 {
 	const struct report *report = place->report;
 	char *xml = NULL;
@@ -146,9 +177,11 @@ static const char *send_guest(const struct place *place, const char *guest, cons
 	}
 	if (!place_process(place, guest))
 		return NULL;
+	if (detach_is_busy(place, guest))
+		return "it is still starting or shutting down";
 	if (!place_has(place, guest, GUEST_AWAY) &&
 	    hypervisor_xml(guest, VIR_DOMAIN_XML_MIGRATABLE, &xml, place->report) == 0)
-		set_out(place, guest, to, xml);
+		set_out(place, guest, to, xml, insist);
 	free(xml);
 	for (size_t i = first; i < report->count; i++)
 		if (report->messages[i].severity == SEVERITY_ERROR)
@@ -159,7 +192,7 @@ static const char *send_guest(const struct place *place, const char *guest, cons
 static int send_all(const struct place *place, const char *to, char *const *guests, bool insist)
 {
 	for (; *guests; guests++) {
-		const char *why = send_guest(place, *guests, to);
+		const char *why = send_guest(place, *guests, to, insist);
 		if (why && insist)
 			return report_error(place->report, NULL, "%s could not go to %s: %s", *guests, to, why);
 		/* If it has left, it goes on there when Pacemaker asks for it, or when the volume has arrived. */
@@ -189,15 +222,19 @@ int migrate_leave(const struct place *place, const char *to, const char *guest)
 	char *xml;
 	if (hypervisor_xml(guest, VIR_DOMAIN_XML_MIGRATABLE, &xml, place->report) != 0)
 		return -1;
-	int result = migrate(place, guest, to, xml, VISITOR_COMING);
+	int result = migrate(place, guest, to, xml, VISITOR_COMING, false);
 	free(xml);
 	return result;
 }
 
 static int fetch_guest(const struct place *place, const char *guest, const char *from)
 {
+	struct text line = TEXT_NULL;
 	struct run leave = {.argv = RUN_ARGV(PLACE_VISIT, "leave", place->volume, place->node, guest),
-			    .seconds = MIGRATE_SECONDS};
+			    .seconds = MIGRATE_SECONDS,
+			    .from_output = true,
+			    .heard = await_pass_on,
+			    .user = &line};
 	leave_off(place, guest);
 	settle(place, guest);
 	if (has_arrived(place, guest, from) && tpm_expect_back(place, guest) == 0) {
@@ -206,6 +243,7 @@ static int fetch_guest(const struct place *place, const char *guest, const char 
 		settle_after(place, guest, VISIT_ARRIVED);
 	}
 	run_free(&leave);
+	text_free(&line);
 	if (place_has(place, guest, GUEST_AWAY))
 		return report_error(place->report, NULL, "%s could not come back from %s", guest, from);
 	return 0;

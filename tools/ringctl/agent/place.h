@@ -17,15 +17,16 @@
 #include "sys/run.h"
 
 /* Their files below /run/ringlet. Units, agents and nodes of release 0.2.0 know these names, too. */
-#define PLACE_SOCKET "/run/ringlet/disks-%s"	  /* rK: visitors reach their disks here */
-#define PLACE_LIST "/run/ringlet/disks-%s.list"	  /* rK: the lent files, "GUEST disk|cdrom|flash TARGET FILE" */
-#define PLACE_FROM "/run/ringlet/disks-%s.from"	  /* rK: "HOST:PORT" of their export */
-#define PLACE_LENDER "/run/ringlet/lend-%s"	  /* rK: the monitor of that export */
-#define PLACE_PARTING "/run/ringlet/parting-%s"	  /* rK: the volume is about to be unmounted */
-#define PLACE_LOCK "/run/ringlet/visit-%s.lock"	  /* rK: held while guests are on their way */
-#define PLACE_TPM_LOCK "/run/ringlet/tpm-%s.lock" /* rK: held while a TPM's state is written to the volume */
-#define PLACE_SAVING "/run/ringlet/saving-%s"	  /* guest: locked and not empty while its memory is saved */
-#define PLACE_LUGGAGE "/run/ringlet/visitors"	  /* before the path of what a visitor has on this node itself */
+#define PLACE_SOCKET "/run/ringlet/disks-%s"		/* rK: visitors reach their disks here */
+#define PLACE_LIST "/run/ringlet/disks-%s.list"		/* rK: the lent files, "GUEST disk|cdrom|flash TARGET FILE" */
+#define PLACE_FROM "/run/ringlet/disks-%s.from"		/* rK: "HOST:PORT" of their export */
+#define PLACE_LENDER "/run/ringlet/lend-%s"		/* rK: the monitor of that export */
+#define PLACE_PARTING "/run/ringlet/parting-%s"		/* rK: the volume is about to be unmounted */
+#define PLACE_LOCK "/run/ringlet/visit-%s.lock"		/* rK: held while guests are on their way */
+#define PLACE_PROGRESS "/run/ringlet/visit-%s.progress" /* rK: written while a migration gets on */
+#define PLACE_TPM_LOCK "/run/ringlet/tpm-%s.lock"	/* rK: held while a TPM's state is written to the volume */
+#define PLACE_SAVING "/run/ringlet/saving-%s"		/* guest: locked and not empty while its memory is saved */
+#define PLACE_LUGGAGE "/run/ringlet/visitors"		/* before the path of what a visitor has on this node itself */
 
 #define PLACE_VISIT "/usr/lib/ringlet/visit" /* `ringctl visit`, by the name that every release has */
 #define PLACE_NODE_TEXT 65

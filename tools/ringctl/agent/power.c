@@ -6,14 +6,17 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "base/read_file.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
+#include "ringctl/guest/guest_flaw.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
+#include "sys/publish.h"
 
 #define BOOT_SECONDS 240
 #define BUTTON_SECONDS 10 /* Windows with a sleeping display only wakes up at the first press */
@@ -36,7 +39,9 @@ int power_boot(const struct place *place, const char *guest)
 	char *xml = read_file(path.s, NULL, 1U << 20);
 	if (!xml)
 		return report_error(place->report, path.s, "%s", strerror(errno));
-	int result = hypervisor_do(NULL, BOOT_SECONDS, create, (const char *[]){guest, xml}, NULL, place->report);
+	char *usable = guest_without_lost_media(place->root, xml);
+	int result = hypervisor_do(NULL, BOOT_SECONDS, create, (const char *[]){guest, usable}, NULL, place->report);
+	free(usable);
 	free(xml);
 	return result == 0 ? 0 : -1;
 }
@@ -119,6 +124,18 @@ bool power_shut_down(const struct place *place, const char *guest, double second
 		}
 	}
 	return false;
+}
+
+void power_note(const struct place *place, const char *guest, enum guest_mishap mishap)
+{
+	const struct path path = place_file(place, guest, GUEST_LAST_STOP);
+	char *old = read_file(path.s, NULL, 256), *new = xasprintf("%s%s\n", old ? old : "", guest_mishap_word(mishap));
+	report_warning(place->report, guest, "%s", guest_mishap_text(mishap));
+	if (!*place->root)
+		syslog(LOG_WARNING, "%s %s", guest, guest_mishap_text(mishap));
+	publish(path.s, new, strlen(new), 0644, place->report);
+	free(new);
+	free(old);
 }
 
 /* libvirt forgets a guest when it ends, but for its log. */

@@ -5,6 +5,7 @@
 /* A guest on this node is switched on and off. No wait for libvirt is without a limit. 0; -1: see the report. */
 
 #include "place.h"
+#include "plan/guest/guest_end.h"
 
 int power_boot(const struct place *place, const char *guest);
 
@@ -16,6 +17,9 @@ bool power_shut_down(const struct place *place, const char *guest, double second
 
 /* Ends its QEMU at once; without libvirt, if that hangs or is down. */
 int power_cut(const struct place *place, const char *guest);
+
+/* For whoever waits for the guest, on whichever node, and for the journal. */
+void power_note(const struct place *place, const char *guest, enum guest_mishap mishap);
 
 /* For a guest that has just ended: did its own system switch it off? False if it has crashed, or was killed. */
 bool power_went_off(const struct place *place, const char *guest);

@@ -9,18 +9,10 @@
 #include <unistd.h>
 
 #include "plan/ha/ha_names.h"
+#include "ringctl/guest/guest_flaw.h"
 #include "ringctl/guest/guest_read.h"
 #include "sys/hypervisor.h"
 #include "sys/xml.h"
-
-/* NULL: the element or its attribute is not there. To be freed. */
-static char *attribute(const xmlNode *element, const char *name)
-{
-	xmlChar *value = element ? xmlGetProp(element, (const xmlChar *)name) : NULL;
-	char *copy = value ? xstrdup((const char *)value) : NULL;
-	xmlFree(value);
-	return copy;
-}
 
 static bool says(const xmlNode *element, const char *name, const char *value)
 {
@@ -33,16 +25,6 @@ static xmlNode *first_device(xmlDoc *doc)
 {
 	xmlNode *devices = xml_child(xmlDocGetRootElement(doc), "devices");
 	return devices ? devices->children : NULL;
-}
-
-/* After a live migration, libvirt takes a disk for an NBD export that has the name of its file. NULL: no medium. */
-static char *path_of(const xmlNode *disk)
-{
-	static const char *const keys[] = {"file", "dev", "name", "dir", "volume"};
-	char *path = NULL;
-	for (size_t i = 0; i < sizeof keys / sizeof *keys && !path; i++)
-		path = attribute(xml_child(disk, "source"), keys[i]);
-	return path;
 }
 
 /* --- by its definition ---------------------------------------------------------------------- */
@@ -85,7 +67,7 @@ static void make_raw(xmlNode *disk)
 /* True: its element was changed. */
 static bool add_disk(struct source *source, xmlNode *disk)
 {
-	char *path = path_of(disk);
+	char *path = guest_disk_path(disk);
 	if (!path)
 		return false;
 	struct backup_file *file = add_file(source, path);
@@ -128,7 +110,7 @@ static int read_definition(struct source *source)
 static void note_open(struct source *source, const xmlNode *disk)
 {
 	struct stat st;
-	char *path = path_of(disk);
+	char *path = guest_disk_path(disk);
 	bool found = path && !xml_child(disk, "readonly") && stat(path, &st) == 0;
 	for (size_t i = 0; found && i < source->facts.files; i++) {
 		struct backup_file *file = &source->facts.file[i];
@@ -155,8 +137,11 @@ static int ask_libvirt(struct source *source, struct report *report)
 		else if (xml_is(c, "channel") && says(target, "name", "org.qemu.guest_agent.0"))
 			source->facts.agent = says(target, "state", "connected");
 	}
+	char *flaw = guest_flaw_disks(xmlDocGetRootElement(doc), source->definition);
+	const int result = flaw ? report_error(report, source->facts.guest, "%s", flaw) : 0;
+	free(flaw);
 	xmlFreeDoc(doc);
-	return 0;
+	return result;
 }
 
 int source_look(struct source *source, const struct guest_site *site, int volume, const char *guest,

@@ -15,6 +15,7 @@
 #include "plan/disk/node_ids.h"
 #include "sys/publish.h"
 #include "sys/run.h"
+#include "sys/tell_kernel.h"
 
 #define LOCK "/run/ringlet/disks.lock"
 
@@ -101,6 +102,27 @@ static int add(const char *array, const struct disk_target *target, enum partiti
 	return result;
 }
 
+/* From the start, wherever the monthly check has got to. */
+static int begin_check(const struct array_facts *array, struct report *report)
+{
+	char *md = xasprintf("/sys/block/%s/md/", array->device);
+	int result = 0;
+	if (strcmp(array->action, "check") == 0)
+		tell_kernel(md, "sync_action", "idle");
+	if (tell_kernel(md, "sync_min", "0") < 0 || tell_kernel(md, "sync_action", "check") < 0)
+		result = report_error(report, array->name, "cannot be checked: %s", strerror(errno));
+	free(md);
+	return result;
+}
+
+static int tell_member(const char *array, const char *option, const char *member, struct report *report)
+{
+	char *path = xasprintf("/dev/%s", member);
+	int result = command(array, report, RUN_ARGV("mdadm", array, option, path));
+	free(path);
+	return result;
+}
+
 int disk_do_fail(const struct array_facts array[ARRAYS], const char (*member)[32], struct report *report)
 {
 	int result = 0;
@@ -164,7 +186,14 @@ static int do_it(struct disk_look *look, const struct replace_next *next, struct
 		result = clean(array, report);
 		break;
 	case REPLACE_ADD:
-		result = add(array, &next->target, PART_BOOT + next->array, report);
+		if (next->check)
+			result = begin_check(&look->array[next->array], report);
+		if (result == 0)
+			result = add(array, &next->target, PART_BOOT + next->array, report);
+		break;
+	case REPLACE_HAND_OVER:
+	case REPLACE_FAIL:
+		result = tell_member(array, next->step == REPLACE_FAIL ? "--fail" : "--replace", next->member, report);
 		break;
 	case REPLACE_SEAL:
 		result = seal(next, report);

@@ -68,7 +68,7 @@ static void progress_show(struct progress *p, const struct array_facts array[ARR
 	if (a < 0)
 		return;
 	int permille = array[a].permille;
-	if (a != p->array)
+	if (a != p->array || permille / 100 < p->said)
 		*p = (struct progress){
 			.array = a, .first = permille, .since = clock_now(), .said = -1, .line = p->line};
 	if (!terminal && permille / 100 == p->said)
@@ -77,8 +77,8 @@ static void progress_show(struct progress *p, const struct array_facts array[ARR
 	left(rest, p, permille);
 	p->said = permille / 100;
 	p->line = terminal;
-	printf("%s%s: %d.%d %% rebuilt%s%s", terminal ? "\r\033[K" : "", array[a].name, permille / 10, permille % 10,
-	       rest, terminal ? "" : "\n");
+	printf("%s%s: %d.%d %% %s%s%s", terminal ? "\r\033[K" : "", array[a].name, permille / 10, permille % 10,
+	       strcmp(array[a].action, "check") == 0 ? "checked" : "rebuilt", rest, terminal ? "" : "\n");
 	fflush(stdout);
 }
 

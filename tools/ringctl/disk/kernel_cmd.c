@@ -35,8 +35,7 @@ static const char help[] =
 /* On trial a kernel that is stuck panics, and a panic restarts the machine; so does an initramfs that gives up. */
 #define TRIAL_WORDS                                                                                                    \
 	KERNEL_TRIAL_WORD " panic=10 oops=panic softlockup_panic=1 nmi_watchdog=panic sysctl.kernel.hung_task_panic=1"
-#define TRIAL_OVER                                                                                                     \
-	"kernel.panic_on_oops=0", "kernel.softlockup_panic=0", "kernel.hardlockup_panic=0", "kernel.hung_task_panic=0"
+#define TRIAL_OVER "kernel.softlockup_panic=0", "kernel.hardlockup_panic=0", "kernel.hung_task_panic=0"
 
 struct job {
 	const char *root;

@@ -154,7 +154,7 @@ int guest_ask_platform(struct guest_host *host, const struct guest_site *site, i
 /* Its first line is new after each start of the node. $1 is the root of a captured tree. */
 static const char look[] =
 	"cat \"$1\"/proc/sys/kernel/random/boot_id \"$1\"/proc/meminfo; echo \"$1\"/sys/class/net/*; "
-	"[ -e " XFS_GUARD " ] || echo " NO_XFS "; ringctl drain --look; true";
+	"grep -sH . \"$1\"/sys/block/drbd?/size; [ -e " XFS_GUARD " ] || echo " NO_XFS "; ringctl drain --look; true";
 
 static char *ports(const char *answer)
 {
@@ -174,10 +174,13 @@ static void take_look(struct guest_host *host, const char *answer, int minor)
 	const char *total = strstr(answer, "MemTotal:");
 	host->memory = total ? strtoull(total + strlen("MemTotal:"), NULL, 10) << 10 : 0;
 	host->ports = ports(answer);
+	for (const char *at = answer; (at = strstr(at, "/size:")); at++)
+		host->volumes += 512 * strtoull(at + strlen("/size:"), NULL, 10);
 	node_state_parse(&state, answer);
 	for (size_t i = 0; i < state.guests; i++)
 		if (state.guest[i].running)
-			*(state.guest[i].minor == minor ? &host->running : &host->carried) += state.guest[i].memory;
+			*(state.guest[i].minor == minor ? &host->running : &host->carried) +=
+				guest_host_cost(state.guest[i].memory);
 	node_state_free(&state);
 }
 

@@ -130,8 +130,9 @@ int guest_fit_move(const struct guest_site *site, int from, const char *name, in
 		struct guest_host host;
 		guest_ask_host(&host, site, nodes[i], to, needs.kvm, ASK_NOW);
 		beside += host.running;
-		if (nodes[i] == site->self.node && guest_site_runs(site, name) && host.carried >= needs.memory)
-			host.carried -= needs.memory; /* it is among those */
+		if (nodes[i] == site->self.node && guest_site_runs(site, name) &&
+		    host.carried >= guest_host_cost(needs.memory))
+			host.carried -= guest_host_cost(needs.memory); /* it is among those */
 		result = judge_target(&host, i == 0, name, &needs, beside, report);
 		guest_host_free(&host);
 	}

@@ -10,6 +10,7 @@
 
 #include "base/read_file.h"
 #include "guest_ask.h"
+#include "guest_flaw.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "sys/hypervisor.h"
@@ -168,7 +169,7 @@ static bool judge_all(struct telling *telling, const struct guest_host *host, co
 	for (int i = 0; i < count; i++) {
 		char *clause;
 		enum guest_lack lack = guest_host_judge(host, runner[i].name, &runner[i].needs, beside, &clause);
-		beside += runner[i].follows ? runner[i].needs.memory : 0;
+		beside += runner[i].follows ? guest_host_cost(runner[i].needs.memory) : 0;
 		bad |= lack <= LACK_PLATFORM && runner[i].follows;
 		const char *mark = !runner[i].follows	   ? ""
 				   : lack <= LACK_PLATFORM ? HA_UNFIT_SURELY
@@ -214,6 +215,12 @@ static void look_at_volume(struct telling *telling, const struct guest_site *sit
 		if (!guest_site_runs(site, names[i]))
 			continue;
 		look_at_pause(telling, &(struct guest_at){site, volume, names[i]}, report);
+		char *flaw = guest_flaw_of(site, volume, names[i]);
+		if (flaw) {
+			tell(telling, HA_ATTR_UNFIT, names[i], HA_UNFIT_SURELY, flaw);
+			free(flaw);
+			continue;
+		}
 		char *xml = guest_site_domain(site, volume, names[i]);
 		runner[running].name = names[i];
 		runner[running].follows =

@@ -16,11 +16,13 @@
 #include "disk/disk_busy.h"
 #include "disk/probe_disk.h"
 #include "disk_look.h"
+#include "plan/apply/apply.h"
 #include "plan/disk/node_ids.h"
 #include "plan/node/files.h"
 #include "plan/ring/port_text.h"
 #include "sys/blocks.h"
 #include "sys/clock.h"
+#include "sys/fault.h"
 #include "sys/kernel_files.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_drbd.h"
@@ -226,7 +228,11 @@ static const char *said(char **kept, const char *root, const char *name)
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
-	static char *alarms, *boot, *older, *updates, *rehearsal, *ring;
+	static char *alarms, *boot, *older, *updates, *rehearsal, *ring, *unfinished, *clock, *faults;
+	free(faults);
+	facts->faults = faults = faults_read(root);
+	facts->clock_said = said(&clock, root, GATHER_CLOCK);
+	facts->unfinished = said(&unfinished, root, APPLY_UNFINISHED);
 	facts->ring_changes = said(&ring, root, FILES_RING);
 	facts->alarms_said = said(&alarms, root, GATHER_ALARMS);
 	facts->boot_said = said(&boot, root, BOOT_SAID);

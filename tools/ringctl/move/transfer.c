@@ -16,6 +16,8 @@
 #include "move.h"
 #include "plan/cluster/ring_ssh.h"
 #include "plan/guest/guest.h"
+#include "plan/guest/guest_end.h"
+#include "ringctl/agent/converge.h"
 #include "ringctl/caller.h"
 #include "ringctl/guest/guest_read.h"
 #include "ringctl/import/progress.h"
@@ -28,15 +30,16 @@
 
 #define LIBVIRT_THERE "/run/ringlet/libvirt-for-%s"
 #define DETECT_ZEROES "migrate_disks_detect_zeroes" /* headers before libvirt 10.9 lack its name */
-#define HURRY_SECONDS 1800			    /* for its memory; then the guest pauses for the rest */
-#define STEP 20					    /* per mille between two lines of progress */
+#define SILENT_SECONDS (24 * 3600) /* QEMU may first zero a whole new disk, and counts nothing meanwhile */
+#define STEP 20			   /* per mille between two lines of progress */
 
 struct transfer {
 	const struct move *move;
 	const char *node;
 	pid_t tunnel; /* 0: it has ended */
 	uint64_t memory;
-	double hurry; /* by clock_now(); 0: the disks are still being copied */
+	struct converge converge;
+	bool paused;
 	struct progress progress;
 	int permille;
 };
@@ -131,19 +134,6 @@ static int migrate(struct hypervisor *h)
 					   (unsigned)count, flags);
 }
 
-/* Answers per mille, and whether memory is being sent. */
-static int measure(struct hypervisor *h)
-{
-	const struct transfer *t = h->with;
-	virDomainJobInfo job;
-	if (VIR(virDomainGetJobInfo)(h->domain, &job) < 0 || job.dataTotal == 0)
-		return -1;
-	const double done = (double)(job.fileProcessed + job.memTotal - job.memRemaining);
-	const double all = (double)(job.fileTotal + (job.memTotal ? job.memTotal : t->memory));
-	text_add(&h->answer, "%d %d", (int)(999 * done / all), job.memTotal > 0);
-	return 0;
-}
-
 static void show(struct transfer *t, int permille)
 {
 	if (permille / STEP > t->permille / STEP)
@@ -153,32 +143,32 @@ static void show(struct transfer *t, int permille)
 	progress_show(&t->progress, t->permille);
 }
 
-static void meanwhile(void *user)
+static bool meanwhile(void *user)
 {
 	struct transfer *t = user;
-	char *answer, *rest;
+	struct converge *c = &t->converge;
 	if (await_cancelled || !tunnel_lives(t)) {
 		tunnel_close(t);
 		hypervisor_abort_job(t->move->name, NULL); /* the memory has a connection of its own */
-		return;
+		return false;
 	}
-	if (hypervisor_do(t->move->name, HYPERVISOR_SECONDS, measure, t, &answer, NULL) != 0)
-		return;
-	show(t, (int)strtol(answer, &rest, 10));
-	if (strtol(rest, NULL, 10) && t->hurry == 0)
-		t->hurry = clock_now() + HURRY_SECONDS;
-	if (t->hurry > 0 && clock_now() > t->hurry)
-		hypervisor_suspend(t->move->name, NULL);
-	free(answer);
+	if (!converge_look(c, t->move->name))
+		return false;
+	show(t, (int)(999 * c->done / (c->all + (c->memory ? 0 : t->memory + 1))));
+	if (!t->paused && converge_is_stuck(c))
+		t->paused = hypervisor_suspend(t->move->name, NULL) == 0;
+	return true;
 }
 
 /* libvirt would tell only of the connection that it has lost. */
 static int transfer(struct transfer *t, struct report *report)
 {
-	const struct hypervisor_call call = {t->move->name, PROGRESS_PATIENCE, migrate, t, meanwhile, t};
+	const struct hypervisor_call call = {t->move->name, SILENT_SECONDS, migrate, t, meanwhile, t};
 	struct report said = REPORT_NULL;
 	int result = hypervisor_call(&call, NULL, &said) == 0 ? 0 : -1;
 	progress_end(&t->progress);
+	if (t->paused)
+		report_warning(report, call.guest, "%s", guest_mishap_text(GUEST_PAUSED));
 	if (result < 0 && await_cancelled)
 		report_error(report, call.guest, "its move was interrupted, or gave way to a stop or a drain");
 	else if (result < 0 && !tunnel_lives(t))

@@ -19,6 +19,7 @@
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/monitor/monitor.h"
 #include "ringctl/move/move.h"
 #include "ringctl/rehearsal/lease.h"
 #include "ringctl/switchover/switchover_cmd.h"
@@ -170,7 +171,9 @@ static int reconcile(const struct self *self, const char *root)
 	switchover_names(names, &self->cluster, self->node);
 	node_state_look(&state, root, names);
 	reconcile_older(self, root, &state);
+	monitor_resets_care(self, root);
 	fence_peer_tidy(self, root);
+	reconcile_resync(self, root);
 	if (!*root) { /* these can look only at this machine */
 		sweep_backups(names, &state);
 		look_after_pacemaker(self, cib);

@@ -56,4 +56,6 @@ enum attributes_seen {
 /* node_state: what `cibadmin --query` printed about the node, or "". Pure. */
 enum attributes_seen reconcile_attributes_seen(const char *node_state);
 
+void reconcile_resync(const struct self *self, const char *root);
+
 #endif

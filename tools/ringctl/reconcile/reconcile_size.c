@@ -23,15 +23,6 @@
 #define FILLED "/run/ringlet/filled/%s" /* sectors of the device for which the tool has run */
 #define PATIENCE 1800			/* seconds */
 
-/* 0: there is no such file. */
-static uint64_t number_in(const char *path)
-{
-	char *text = read_file(path, NULL, 64);
-	uint64_t number = text ? strtoull(text, NULL, 10) : 0;
-	free(text);
-	return number;
-}
-
 static uint64_t size_of(const char *folder)
 {
 	struct statvfs fs;
@@ -63,12 +54,11 @@ static int grow(const char *root, const char *volume, int minor, struct report *
 /* Not during a switch-over, because the tool would keep the volume busy. */
 static void fill(const char *root, const char *volume, int minor, const struct node_state *state, struct report *report)
 {
-	char *sectors = xasprintf("%s/sys/block/drbd%d/size", root, minor),
-	     *note = xasprintf("%s" FILLED, root, volume);
-	uint64_t size = number_in(sectors);
+	char *note = xasprintf("%s" FILLED, root, volume);
+	uint64_t size = read_number("%s/sys/block/drbd%d/size", root, minor);
 	char *text = xasprintf("%" PRIu64 "\n", size);
 	struct report ignored = REPORT_NULL;
-	bool due = volume_may_grow(&state->drbd[minor], state->mounted[minor], size, number_in(note));
+	bool due = volume_may_grow(&state->drbd[minor], state->mounted[minor], size, read_number("%s", note));
 	int lock = due ? switchover_lock(root, &ignored) : -1;
 	if (lock >= 0 && grow(root, volume, minor, report) == 0)
 		publish_with_folders(note, text, strlen(text), 0644, report);
@@ -77,7 +67,6 @@ static void fill(const char *root, const char *volume, int minor, const struct n
 	report_free(&ignored);
 	free(text);
 	free(note);
-	free(sectors);
 }
 
 void reconcile_size(const char *root, const char *const volume[2], const struct node_state *state)

@@ -162,7 +162,7 @@ static void judge_guests(struct play *play, const struct guest_host *host, char 
 			report_error(&play->report, NULL, "guest %s %s", names[i], clause);
 		else if (clause)
 			text_add(&said, "guest %s %s; ", names[i], clause);
-		beside += needs.memory;
+		beside += guest_host_cost(needs.memory);
 		guest_needs_free(&needs);
 		free(clause);
 		free(xml);

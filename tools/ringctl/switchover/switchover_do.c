@@ -16,6 +16,7 @@
 #include "ringctl/node_run.h"
 #include "ringctl/volume/fence_peer_handler.h"
 #include "switchover_last.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/publish.h"
 #include "sys/ups_cut.h"
@@ -85,15 +86,22 @@ static int mark(const struct switchover_world *world, int node, const char *path
 	return result;
 }
 
-/* For all guests of a volume. */
-#define MIGRATE_SECONDS 7200
+#define MIGRATE_SECONDS 7200 /* without a line of progress */
+
+/* Standard output may be JSON. */
+static void show_progress(void *user, const char *bytes, size_t length)
+{
+	(void)user;
+	if (length > strlen(AWAIT_LINE) && memcmp(bytes, AWAIT_LINE, strlen(AWAIT_LINE)) == 0)
+		fwrite(bytes, 1, length, stderr);
+}
 
 /* A line for each guest that could not go: its name, and why. */
 static void note_stayed(char *said, const char *volume, struct report *report)
 {
 	char *save = NULL;
 	for (char *line = strtok_r(said, "\n", &save); line; line = strtok_r(NULL, "\n", &save))
-		if (strchr(line, ' '))
+		if (strchr(line, ' ') && !starts_with(line, AWAIT_LINE))
 			report_add(report, SEVERITY_NOTE, NULL,
 				   "%.*s " SWITCHOVER_CANNOT ": it %s; it shuts down and boots with %s",
 				   (int)strcspn(line, " "), line, strchr(line, ' ') + 1, volume);
@@ -103,7 +111,7 @@ static void note_stayed(char *said, const char *volume, struct report *report)
  * Each guest goes, or comes back, one after the other. systemd runs that, so that it is not cut off with this command:
  * it ends with each guest on one of the two nodes.
  */
-static int migrate(const struct switchover_world *world, const struct switchover_volume *v,
+static int migrate(struct switchover_world *world, const struct switchover_volume *v,
 		   const struct switchover_step *step, struct report *report)
 {
 	const struct cluster *cluster = &world->self->cluster;
@@ -122,8 +130,12 @@ static int migrate(const struct switchover_world *world, const struct switchover
 	for (size_t i = 0; i < v->guests; i++)
 		if (!*v->guest[i].stays)
 			argv_add(&argv, "%s", v->guest[i].name);
-	struct run r = {.argv = (const char *const *)argv.word, .seconds = MIGRATE_SECONDS};
+	struct run r = {.argv = (const char *const *)argv.word,
+			.seconds = MIGRATE_SECONDS,
+			.from_output = true,
+			.heard = show_progress};
 	int result = tell_run(world, here, &r, report);
+	world->migration_hung = r.status < 0;
 	if (result == 0 && step->some)
 		note_stayed(r.output, volume, report);
 	run_free(&r);

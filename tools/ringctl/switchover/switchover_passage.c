@@ -61,6 +61,9 @@ static char *arriving(const struct switchover_passage *p, const struct switchove
 	char *names = guests_that(before, state, false);
 	char *what = *names ? xasprintf("mounted on %s, guests still to start: %s", node, names) : NULL;
 	free(names);
+	for (const struct node_state_guest *g = state->guest; !what && g && g < state->guest + state->guests; g++)
+		if (g->minor == minor && g->busy)
+			what = xasprintf("%s is still starting on %s", g->name, node);
 	return what;
 }
 

@@ -367,7 +367,8 @@ static int walk_step(struct switchover_walk *walk, const struct switchover_step 
 static bool can_do_without(struct switchover_walk *walk, const struct switchover_step *step)
 {
 	const struct switchover_step back = {SWITCHOVER_COME_BACK, step->volume, step->from, step->node, false};
-	return step->what == SWITCHOVER_GO && step->some && !await_cancelled && walk_step(walk, &back) == 0;
+	return step->what == SWITCHOVER_GO && step->some && !await_cancelled && !walk->world->migration_hung &&
+	       walk_step(walk, &back) == 0;
 }
 
 /*

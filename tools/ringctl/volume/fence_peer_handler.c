@@ -8,7 +8,6 @@
  */
 #include "fence_peer_handler.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,11 +21,11 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/clock.h"
+#include "sys/fault.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
 #include "sys/run.h"
-#include "sys/tell_kernel.h"
 #include "volume_do.h"
 
 /* Seconds. */
@@ -192,16 +191,6 @@ static void claim(struct fence_work *work)
 	report_free(&report);
 }
 
-/* At once, as the watchdog would: no unmount can end. Only the journal is saved, which has the reason. */
-static void reset(const char *root)
-{
-	struct run save = {.argv = RUN_ARGV("journalctl", "--sync"), .seconds = 2};
-	run(&save);
-	run_free(&save);
-	if (tell_kernel(root, "/proc/sysrq-trigger", "b") < 0)
-		syslog(LOG_ERR, "this node cannot reset itself: %s", strerror(errno));
-}
-
 /* False: there is no such half on this node. */
 static bool begin(struct fence_work *work, const struct self *self, const char *root, const char *volume)
 {
@@ -239,7 +228,7 @@ static struct fence_peer_verdict find_answer(struct fence_work *work, double pri
 			syslog(LOG_NOTICE, "%s", verdict.text);
 		memcpy(said, verdict.text, sizeof said);
 		if (verdict.reset)
-			reset(work->root);
+			fault_reset(work->root);
 		if (verdict.step == FENCE_PEER_END)
 			return verdict;
 		if (clock_now() - began > (work->facts.primary ? primary_patience : PROMOTION_PATIENCE)) {

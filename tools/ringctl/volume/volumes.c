@@ -6,6 +6,7 @@
  */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -67,24 +68,29 @@ static bool advance(struct volume_work *work, struct health_facts *facts)
 	return true;
 }
 
+static void bring_up(const struct self *self, int minor)
+{
+	struct health_facts facts;
+	struct volume_work work;
+	health_facts_init(&facts, &self->cluster, self->node);
+	volume_work_init(&work, &facts, minor);
+	for (unsigned round = 0; !advance(&work, &facts); round++)
+		clock_pause(patience(round));
+}
+
+/* Both at once, because DRBD reads and writes their bitmaps page by page: 465 MiB for 16 TB. */
 static int start(const struct self *self, const char *unused)
 {
 	(void)unused;
-	struct health_facts facts;
-	struct volume_work work[2];
-	bool rest[2] = {false, false};
-
+	int ended = -1;
 	if (access("/proc/drbd", F_OK) < 0 && volume_load_module("drbd") < 0)
 		return EXIT_TROUBLE;
-	health_facts_init(&facts, &self->cluster, self->node);
-	for (int minor = 0; minor < 2; minor++)
-		volume_work_init(&work[minor], &facts, minor);
-	for (unsigned round = 0; !rest[0] || !rest[1]; round++) {
-		for (int minor = 0; minor < 2; minor++)
-			rest[minor] = rest[minor] || advance(&work[minor], &facts);
-		if (!rest[0] || !rest[1])
-			clock_pause(patience(round));
-	}
+	const pid_t child = run_fork_bound(SIGTERM);
+	bring_up(self, child == 0 ? MINOR_COPY : MINOR_OWN);
+	if (child == 0)
+		_exit(0);
+	if (child < 0 || waitpid(child, &ended, 0) < 0 || ended != 0)
+		return EXIT_TROUBLE;
 	volume_load_module("xfs"); /* is large, and a failover should not wait for it */
 	return EXIT_FINE;
 }

@@ -22,7 +22,7 @@ static struct heard {
 	bool begun;		       /* nodes_ready() has heard it */
 	struct argv accepted;	       /* its complaints then, if the work was forced */
 	bool lasting, backups, alarms; /* its last answer had one of those, or one about backups or alarms */
-	bool certificate;
+	bool certificate, hardware;
 } heard[NODES_MAX];
 
 static bool is_accepted(const struct heard *node, const char *complaint)
@@ -39,7 +39,7 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
 	const char *first = NULL;
-	node->lasting = node->backups = node->alarms = node->certificate = false;
+	node->lasting = node->backups = node->alarms = node->certificate = node->hardware = false;
 	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
 		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
 		if (!text)
@@ -50,6 +50,8 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 			node->alarms = true;
 		else if (starts_with(text, HEALTH_CERTIFICATE))
 			node->certificate = true;
+		else if (starts_with(text, HEALTH_HARDWARE))
+			node->hardware = true;
 		else if (health_allows_work(text))
 			node->backups = true;
 		else if (is_accepted(node, text))
@@ -57,8 +59,9 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 		else if (!first)
 			first = text;
 	}
-	state->healthy = json_true(status, "healthy") ||
-			 ((node->backups || node->alarms || node->certificate || node->lasting) && !first);
+	state->healthy =
+		json_true(status, "healthy") ||
+		((node->backups || node->alarms || node->certificate || node->hardware || node->lasting) && !first);
 	state->complaint = xstrdup(first ? first : "");
 }
 
@@ -68,6 +71,8 @@ const char *node_health_done(void)
 	for (int i = 0; i < NODES_MAX; i++) {
 		if (heard[i].lasting)
 			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
+		if (heard[i].hardware)
+			return "done; but hardware of the cluster needs a repair; for details: ringctl status";
 		backups = backups || heard[i].backups;
 		alarms = alarms || heard[i].alarms;
 		certificate = certificate || heard[i].certificate;
@@ -158,16 +163,25 @@ static int find_ill(const struct node_ssh *ssh, int first, int last, char **comp
 	return 0;
 }
 
+/* Of "r1 is syncing to node3 (43 %, 2 h 5 min left)"; -1: it has none. */
+static int percent_of(const char *complaint)
+{
+	const char *at = complaint && strstr(complaint, " %") ? strrchr(complaint, '(') : NULL;
+	return at ? atoi(at + 1) : -1;
+}
+
 int nodes_await(const struct node_ssh *ssh, int node, struct report *report)
 {
 	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
 	char *last = NULL, *complaint;
 	int ill;
 	while ((ill = find_ill(ssh, node ? node : 1, node ? node : ssh->cluster->n, &complaint))) {
-		if (!await_cancelled && (!last || strcmp(last, complaint) != 0)) {
+		if (!await_cancelled && (!last || strncmp(last, complaint, strcspn(complaint, "%")) != 0)) {
 			printf("%s: waiting: %s\n", ssh->cluster->node[ill - 1].name, complaint);
 			fflush(stdout);
 		}
+		if (percent_of(complaint) > percent_of(last)) /* a resync of terabytes takes longer than any limit */
+			wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
 		free(last);
 		last = complaint;
 		if (!await_more(&wait))

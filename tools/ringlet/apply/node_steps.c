@@ -100,7 +100,7 @@ static int move(const struct node_walk *walk, int node, const char *command, str
 			       walk->keep_running ? " --keep-running"
 			       : walk->shut_down  ? " --shut-down"
 						  : "");
-	struct run r = {.seconds = STEP_SECONDS};
+	struct run r = {.seconds = STEP_SECONDS, .from_output = true};
 	char *save = NULL;
 	/* Release 0.1.0 does not know --shut-down, and does that anyway. */
 	if (node_ssh_run(walk->ssh, node, line, &r) < 0 && r.status == EXIT_USAGE && walk->shut_down) {

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_BAD_BLOCK_H
+#define RINGLET_BAD_BLOCK_H
+
+/* A block that an array cannot read from any of its disks: where to look for one, and what becomes of it. Pure. */
+
+#include "plan/ha/volume.h"
+
+#define BAD_BLOCK 4096U	      /* bytes; the unit of md's repairs and of DRBD's bitmap */
+#define BAD_WINDOW (1U << 20) /* bytes that are read at once; no request of DRBD is larger */
+#define BAD_MOST 64	      /* blocks of a window; with more, a whole disk or its cable has failed */
+
+enum peer_block {
+	PEER_BLOCK_UNKNOWN, /* not asked, or no answer */
+	PEER_BLOCK_READ,
+	PEER_BLOCK_UNREADABLE,
+};
+
+struct bad_block {
+	struct drbd_state drbd; /* after the other node has answered */
+	enum peer_block peer;
+	bool detached;	/* DRBD has just met an error here */
+	unsigned count; /* of unreadable blocks in its window */
+};
+
+enum bad_block_step {
+	BAD_BLOCK_WAIT,
+	BAD_BLOCK_COPY, /* from the other node */
+	BAD_BLOCK_ZERO, /* its content is lost */
+};
+
+enum bad_block_step bad_block_judge(const struct bad_block *block);
+
+struct byte_range {
+	uint64_t begin, end;
+};
+
+/*
+ * A part of the array that includes whatever lies in this part of a member's data. It is some chunks wider, which saves
+ * knowing on which disk each level puts each chunk. member_size and chunk: bytes.
+ */
+struct byte_range bad_block_range(const struct array_facts *array, enum layout layout, uint64_t member_size,
+				  uint64_t chunk, struct byte_range on_member);
+
+/* If this line of the kernel's log is a read error of DRBD, returns the minor and sets the request's range. Else -1. */
+int bad_block_logged(const char *line, struct byte_range *request);
+
+#endif

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/ha/reset.h"
+
+#include <string.h>
+
+#include "plan/cluster/fencing.h"
+
+#define LONGEST_LOOK 10 /* seconds; after a longer gap, the whole machine may have stood still */
+#define SHORT_RUNS 3
+#define FIRMWARE 600 /* seconds by which servers that get their power together may differ */
+
+/* While DRBD holds requests on purpose, the volume does not hang. */
+void stall_follow(struct stall *stall, const struct drbd_state *drbd, const struct stall_sample *sample, double passed)
+{
+	const bool primary = drbd->role == ROLE_PRIMARY, serves = primary && !drbd->suspended;
+	passed = passed < LONGEST_LOOK ? passed : LONGEST_LOOK;
+	stall->no_data = primary && drbd->suspended && drbd->disk == DISK_DISKLESS ? stall->no_data + passed : 0;
+	stall->idle = serves && sample->completed[1] == stall->completed[1] ? stall->idle + passed : 0;
+	for (int i = 0; i < 2; i++) {
+		const bool stuck =
+			stall->waiting[i] && sample->waiting[i] && sample->completed[i] == stall->completed[i];
+		stall->stuck[i] = serves && stuck ? stall->stuck[i] + passed : 0;
+		stall->completed[i] = sample->completed[i];
+		stall->waiting[i] = sample->waiting[i];
+	}
+}
+
+double stall_seconds(const struct stall *stall)
+{
+	return stall->stuck[0] > stall->stuck[1] ? stall->stuck[0] : stall->stuck[1];
+}
+
+const char *reset_obstacle(const struct health_facts *facts, int minor)
+{
+	struct afford_facts afford;
+	if (!cluster_fails_over(facts->cluster))
+		return "this cluster has no automatic failover";
+	if (!drbd_peer_is_good(&facts->volume[minor]))
+		return "its other replica is not up to date";
+	if (!facts->pacemaker || !facts->ha.config || facts->ha.maintenance || facts->ha.halted)
+		return "Pacemaker would not take it over now";
+	health_afford(&afford, facts);
+	memset(afford.stranded, 0, sizeof afford.stranded); /* one guest that cannot follow does not keep the others */
+	return afford_nodes(&afford) & 1U << (facts->node - 1) ? NULL : "the cluster cannot lose that node now";
+}
+
+bool reset_at_end(const struct pacemaker_end *end)
+{
+	return end->watchdog && end->primary && (end->gave_up || (end->crashed && end->stopping && !end->maintenance));
+}
+
+bool reset_holds(const struct cluster *cluster, unsigned short_runs)
+{
+	return cluster_fails_over(cluster) && short_runs >= SHORT_RUNS;
+}
+
+bool reset_is_witness(bool quorate, double its_uptime, double uptime)
+{
+	return quorate && its_uptime > uptime + FIRMWARE;
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "sys/fault.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <syslog.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+#include "sys/tell_kernel.h"
+
+void fault_set(const char *root, const char *name, const char *clauses)
+{
+	struct report report = REPORT_NULL;
+	char *path = xasprintf("%s" FAULTS "/%s", root, name);
+	if (clauses && *clauses)
+		publish_with_folders(path, clauses, strlen(clauses), 0644, &report);
+	else
+		unlink(path);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	free(path);
+}
+
+char *faults_read(const char *root)
+{
+	struct text all = TEXT_NULL;
+	char *pattern = xasprintf("%s{" FAULTS_LOST "," FAULTS "}/*", root);
+	glob_t files = {0};
+	glob(pattern, GLOB_BRACE, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		char *text = read_file(files.gl_pathv[i], NULL, 1 << 20), *rest = text;
+		for (const char *line; (line = strsep(&rest, "\n"));)
+			if (*line && !(all.s && strstr(all.s, line)))
+				text_add(&all, "%s\n", line);
+		free(text);
+	}
+	globfree(&files);
+	free(pattern);
+	return text_take(&all);
+}
+
+/* Not by run(), which would wait for a child that hangs on the disks. */
+void fault_reset(const char *root)
+{
+	const struct await wait = await_begin(2, 0.05);
+	const pid_t child = fork();
+	if (child == 0) {
+		execlp("journalctl", "journalctl", "--sync", NULL);
+		_exit(127);
+	}
+	while (child > 0 && waitpid(child, NULL, WNOHANG) == 0 && await_more(&wait))
+		;
+	if (tell_kernel(root, "/proc/sysrq-trigger", "b") < 0)
+		syslog(LOG_ERR, "this node cannot reset itself: %s", strerror(errno));
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_FAULT_H
+#define RINGLET_FAULT_H
+
+/*
+ * What services have found wrong with this node, for `ringctl status` to repeat. Each finder has its own file, with a
+ * complaint on each line.
+ */
+
+#define FAULTS "/run/ringlet/faults"
+#define FAULTS_LOST "/var/lib/ringlet/lost" /* blocks; these files stay until a person removes them */
+
+/* clauses NULL or "": the fault is over. A failure is printed. */
+void fault_set(const char *root, const char *name, const char *clauses);
+
+/* All lines of both folders, each once. To be freed. */
+char *faults_read(const char *root);
+
+/* Resets this machine at once, as the watchdog would. Only the journal is saved first. Returns if that fails. */
+void fault_reset(const char *root);
+
+#endif

@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* When a node resets itself, and what becomes of an unreadable block: every state against what must never happen. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+#include <string.h>
+
+#include "plan/ha/bad_block.h"
+#include "plan/ha/reset.h"
+
+static const struct drbd_state whole = {
+	DRBD_CONNECTED, ROLE_PRIMARY, ROLE_SECONDARY, DISK_UP_TO_DATE, DISK_UP_TO_DATE, -1, false, -1, 0};
+
+/* Returns the longest stall of an hour in which writes always wait, and one ends in each period. Reads go on. */
+static double longest(const struct drbd_state *drbd, unsigned period)
+{
+	struct stall stall = {0};
+	double most = 0;
+	for (unsigned t = 0; t < 3600; t += 3) {
+		stall_follow(&stall, drbd, &(struct stall_sample){{t, t / period}, {true, true}}, 3);
+		most = stall_seconds(&stall) > most ? stall_seconds(&stall) : most;
+	}
+	return most;
+}
+
+static void load_is_no_stall(void **state)
+{
+	(void)state;
+	struct drbd_state frozen = whole, standby = whole;
+	frozen.suspended = true;
+	standby.role = ROLE_SECONDARY;
+	assert_true(longest(&whole, 30) < STALL_NAMED);
+	assert_true(longest(&whole, 190) < STALL_RESET);
+	assert_true(longest(&whole, 230) >= STALL_RESET);
+	assert_true(longest(&frozen, 4000) == 0);
+	assert_true(longest(&standby, 4000) == 0);
+}
+
+static void neither_is_rest_nor_a_paused_machine(void **state)
+{
+	(void)state;
+	struct stall stall = {0};
+	for (int i = 0; i < 100; i++)
+		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {false, false}}, 3);
+	assert_true(stall_seconds(&stall) == 0 && stall.idle >= STALL_PROBE);
+	for (int i = 0; i < 2; i++)
+		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {true, true}}, 3600);
+	assert_true(stall_seconds(&stall) < STALL_NAMED);
+}
+
+static void every_end_of_pacemaker(void **state)
+{
+	(void)state;
+	int resets = 0;
+	for (unsigned b = 0; b < 64; b++) {
+		const struct pacemaker_end end = {b & 1, b & 2, b & 4, b & 8, b & 16, b & 32};
+		if (!reset_at_end(&end))
+			continue;
+		assert_true(end.watchdog && end.primary);
+		assert_true(end.gave_up || b == 2 + 4 + 16 + 32);
+		resets++;
+	}
+	assert_int_equal(resets, 8 + 1);
+}
+
+static unsigned take(unsigned *number, unsigned kinds)
+{
+	const unsigned digit = *number % kinds;
+	*number /= kinds;
+	return digit;
+}
+
+static void every_state_of_a_bad_block(void **state)
+{
+	(void)state;
+	unsigned seen[3] = {0};
+	for (unsigned all = 0; all < DRBD_CONNECTIONS * DRBD_ROLES * DRBD_DISKS * DRBD_DISKS * 12; all++) {
+		struct bad_block b = {0};
+		unsigned n = all;
+		b.drbd.connection = take(&n, DRBD_CONNECTIONS);
+		b.drbd.role = take(&n, DRBD_ROLES);
+		b.drbd.disk = take(&n, DRBD_DISKS);
+		b.drbd.peer_disk = take(&n, DRBD_DISKS);
+		b.peer = take(&n, 3);
+		b.detached = take(&n, 2);
+		b.count = take(&n, 2) ? 1 : 128;
+		const enum bad_block_step step = bad_block_judge(&b);
+		const bool good = b.drbd.connection >= DRBD_CONNECTED && b.drbd.peer_disk == DISK_UP_TO_DATE;
+		assert_int_equal(step == BAD_BLOCK_COPY, good && b.peer == PEER_BLOCK_READ);
+		if (step == BAD_BLOCK_ZERO) {
+			assert_int_equal(b.count, 1);
+			assert_true(good ? b.peer == PEER_BLOCK_UNREADABLE
+					 : b.detached && b.drbd.disk == DISK_DISKLESS);
+		}
+		seen[step]++;
+	}
+	assert_true(seen[BAD_BLOCK_WAIT] && seen[BAD_BLOCK_COPY] && seen[BAD_BLOCK_ZERO]);
+}
+
+static void is_found(const char *level, enum layout layout, unsigned n, uint64_t chunk_of_array, uint64_t row)
+{
+	const uint64_t chunk = 512 << 10, at = row * chunk + 8192;
+	struct array_facts array = {.raid_disks = n};
+	strcpy(array.level, level);
+	const struct byte_range range =
+		bad_block_range(&array, layout, 30000001 * chunk, chunk, (struct byte_range){at, at + 4096});
+	assert_in_range(chunk_of_array * chunk + 8192, range.begin, range.end - 4096);
+	assert_true(range.end - range.begin < 5 * n * chunk);
+}
+
+/* By the layouts in md(4), on members of 16 TB. */
+static void a_members_block_is_found_in_its_array(void **state)
+{
+	(void)state;
+	for (unsigned n = 4; n < 28; n++)
+		for (uint64_t c = 0; c < 29000000; c += c < 99 ? 1 : 999983)
+			for (uint64_t copy = 0; copy < 2; copy++) {
+				is_found("raid10", LAYOUT_NEAR, n, c, (2 * c + copy) / n);
+				is_found("raid10", LAYOUT_OFFSET, n, c, c / n * 2 + copy);
+				is_found("raid10", LAYOUT_FAR, n, c, c / n + copy * 15000000);
+				is_found("raid5", LAYOUT_NEAR, n, c, c / (n - 1));
+				is_found("raid6", LAYOUT_NEAR, n, c, c / (n - 2));
+				is_found("raid1", LAYOUT_FAR, n, c, c);
+			}
+}
+
+static void the_kernels_words(void **state)
+{
+	(void)state;
+	struct byte_range at;
+	assert_int_equal(bad_block_logged("4,9,7,-;drbd r2/0 drbd1: read: error=10 s=31250000000s\n", &at), 1);
+	assert_int_equal(at.begin, 16000000000000);
+	assert_int_equal(bad_block_logged("4,9,7,-;block drbd0: local READ IO error sector 8+8 on md125\n", &at), 0);
+	assert_true(at.begin == 4096 && at.end == 8192);
+	assert_int_equal(bad_block_logged("4,9,7,-;drbd r2/0 drbd1: write: error=10 s=8s\n", &at), -1);
+	assert_int_equal(bad_block_logged("4,9,7,-;drbd x/0 drbd7: read: error=10 s=8s\n", &at), -1);
+}
+
+static void a_resync_keeps_a_third(void **state)
+{
+	(void)state;
+	assert_int_equal(drbd_resync_floor(&(struct resync_facts){700 << 20, 1000, 4, true, false}), 40);
+	assert_int_equal(drbd_resync_floor(&(struct resync_facts){700 << 20, 10000, 4, true, true}), 50);
+	assert_int_equal(drbd_resync_floor(&(struct resync_facts){700 << 20, 10000, 8, false, false}), 400);
+	assert_int_equal(drbd_resync_floor(&(struct resync_facts){5 << 20, 10000, 8, false, false}), 5);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(load_is_no_stall),
+		cmocka_unit_test(neither_is_rest_nor_a_paused_machine),
+		cmocka_unit_test(every_end_of_pacemaker),
+		cmocka_unit_test(every_state_of_a_bad_block),
+		cmocka_unit_test(a_members_block_is_found_in_its_array),
+		cmocka_unit_test(the_kernels_words),
+		cmocka_unit_test(a_resync_keeps_a_third),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * In GUEST_WORK a guest has two files. GUEST has the last action that was asked for, and each process holds a shared
+ * lock on it. The one whose turn it is also holds .GUEST, and has its process id in it.
+ */
+#include "detach.h"
+
+#include <fcntl.h>
+#include <glob.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/ha/ha_names.h"
+#include "power.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/fault.h"
+#include "sys/node_state.h"
+#include "sys/pacemaker.h"
+#include "sys/probe_ha.h"
+#include "sys/publish.h"
+
+/* Seconds. */
+#define MOMENT 1	 /* Pacemaker runs only a few actions at once, so forty guests stop in rounds of this length */
+#define ASK 3		 /* between two questions whether a failover waits */
+#define TERMINATE 2	 /* for QEMU to write what it still has */
+#define UNKILLED 45	 /* after that; longer than a disk may stall */
+#define STUCK "guest-%s" /* the fault of a process that does not end */
+
+bool detach_is_busy(const struct place *place, const char *guest)
+{
+	return node_state_is_busy(place->root, place->volume, guest);
+}
+
+/* Returns the file with its shared lock; -1 with errno. */
+static int announce(const struct place *place, const char *path, const char *action)
+{
+	make_folders(place_path(place, GUEST_WORK, place->volume).s);
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd < 0 || (flock(fd, LOCK_SH) == 0 && write(fd, action, strlen(action) + 1) > 0))
+		return fd;
+	close(fd);
+	return -1;
+}
+
+/* During an upgrade from 0.3.0 or before, Pacemaker still gives the unmount only two minutes. */
+static bool unmount_can_wait(const struct place *place)
+{
+	char *cib = ha_config_read(place->root), *id = xasprintf("id=\"" HA_FS "-stop\"", place->volume);
+	const char *op = cib ? strstr(cib, id) : NULL;
+	const bool can = !op || !memmem(op, strcspn(op, ">"), "\"120s\"", strlen("\"120s\""));
+	free(id);
+	free(cib);
+	return can;
+}
+
+static struct path turn_of(const struct place *place, const char *guest)
+{
+	return place_path(place, GUEST_WORK "/.%s", place->volume, guest);
+}
+
+int detach(const struct place *place, const char *guest, const char *action, int (*work)(const void *with),
+	   const void *with)
+{
+	const struct path path = place_path(place, GUEST_WORK "/%s", place->volume, guest);
+	const struct await wait = await_begin(MOMENT, 0.02);
+	const int fd = unmount_can_wait(place) ? announce(place, path.s, action) : -1;
+	const pid_t child = fd < 0 ? -1 : fork();
+	int status = 0;
+	if (child == 0) {
+		setsid();
+		signal(SIGPIPE, SIG_IGN); /* Pacemaker stops reading when the action ends */
+		dprintf(place_lock(turn_of(place, guest).s, INFINITY), "%d\n", getpid());
+		const char *last = read_file(path.s, NULL, 64);
+		_exit(last && strcmp(last, action) != 0 ? 0 : work(with));
+	}
+	if (fd >= 0)
+		close(fd);
+	if (child < 0)
+		return work(with);
+	while (waitpid(child, &status, WNOHANG) == 0 && await_more(&wait))
+		;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
+}
+
+void detach_outwait(const struct place *place, const char *guest)
+{
+	char *name = xasprintf(STUCK, guest);
+	char *clause =
+		xasprintf("guest %s cannot be stopped, because its process does not end; see dmesg; if %s has to "
+			  "move meanwhile, this node is fenced",
+			  guest, place->volume);
+	fault_set(place->root, name, clause);
+	while (place_process(place, guest))
+		clock_pause(1);
+	fault_set(place->root, name, NULL);
+	free(clause);
+	free(name);
+}
+
+static struct argv unfinished(const struct place *place)
+{
+	struct argv guests = ARGV_NULL;
+	glob_t files = {0};
+	glob(place_path(place, GUEST_WORK "/*", place->volume).s, 0, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		const char *guest = strrchr(files.gl_pathv[i], '/') + 1;
+		if (detach_is_busy(place, guest))
+			argv_add(&guests, "%s", guest);
+	}
+	globfree(&files);
+	return guests;
+}
+
+/* While the whole cluster is going off, nothing would start anywhere. */
+static bool failover_waits(const struct place *place)
+{
+	struct ha_state state;
+	ha_state_read(&state);
+	char *cib = ha_config_read(place->root);
+	const bool waits = ha_failover_waits(&state) && !ha_config_halted(cib);
+	free(cib);
+	ha_state_free(&state);
+	return waits;
+}
+
+/* Its guest has ended, or is elsewhere. It may be waiting for the node that is lost. */
+static void end_work(const struct place *place, const char *guest)
+{
+	const struct path turn = turn_of(place, guest);
+	const pid_t pid = (pid_t)read_number("%s", turn.s);
+	const int lock = place_lock(turn.s, 0);
+	char *fault = xasprintf(STUCK, guest);
+	if (lock >= 0)
+		close(lock);
+	else if (pid > 1)
+		kill(-pid, SIGKILL);
+	fault_set(place->root, fault, NULL);
+	free(fault);
+}
+
+/* By signals, since libvirt would take one guest after the other. since: seconds since the first time. */
+static void cut_short(const struct place *place, const struct argv *guests, double since)
+{
+	for (size_t i = 0; i < guests->count; i++) {
+		const pid_t pid = place_process(place, guests->word[i]);
+		if (pid)
+			kill(pid, since < TERMINATE ? SIGTERM : SIGKILL);
+		if (pid && since == 0)
+			power_note(place, guests->word[i], GUEST_CUT_SHORT);
+		if (!pid && since > 2 * TERMINATE)
+			end_work(place, guests->word[i]);
+	}
+}
+
+int detach_finish(const struct place *place, unsigned seconds)
+{
+	const double end = clock_now() + seconds;
+	double asked = clock_now(), cut = INFINITY;
+	for (int result = 1;; clock_pause(0.1)) {
+		struct argv guests = unfinished(place);
+		const double now = clock_now();
+		if (guests.count && isinf(cut) && now - asked >= ASK) {
+			cut = now > end || failover_waits(place) ? now : cut;
+			asked = now;
+		}
+		if (!guests.count)
+			result = 0;
+		else if (now - cut > TERMINATE + UNKILLED)
+			result = report_error(place->report, NULL, "%s does not end", guests.word[0]);
+		else if (now >= cut)
+			cut_short(place, &guests, now - cut);
+		argv_free(&guests);
+		if (result <= 0)
+			return result;
+	}
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_MONITOR_H
+#define RINGCTL_MONITOR_H
+
+/* The parts of `ringctl monitor`, which finds what is sick but not dead. Each returns an exit status. */
+
+#include "ringctl/self.h"
+
+/* These two never end. */
+int monitor_stalls(const struct self *self, const char *root);
+int monitor_blocks(const struct self *self, const char *root);
+
+int monitor_hardware(const struct self *self, const char *root);
+int monitor_boot(const struct self *self, const char *root);
+int monitor_pacemaker(const char *root);
+
+/* For ringctl care: forgets resets after a long run, and lets a node that stays out join when it is needed. */
+void monitor_resets_care(const struct self *self, const char *root);
+
+#endif

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a node does about its own resets. plan/ha/reset.h decides. */
+#include <stdlib.h>
+#include <string.h>
+#include <syslog.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "monitor.h"
+#include "plan/ha/reset.h"
+#include "ringctl/alarm/alarm_do.h"
+#include "ringctl/commands.h"
+#include "ringctl/look/gather.h"
+#include "ringctl/node_run.h"
+#include "sys/fault.h"
+#include "sys/probe_drbd.h"
+#include "sys/probe_ha.h"
+#include "sys/publish.h"
+
+/* A shutdown removes it. It has the number of short runs in a row, this one included; nothing, once this one is long. */
+#define UP "/var/lib/ringlet/up"
+#define HELD "held" /* the units of Corosync, SBD and Pacemaker do not start while there is this fault */
+
+/* Standard output, to be freed. */
+static char *output_of(const char *const *argv)
+{
+	struct run r = {.argv = argv, .seconds = 10};
+	run(&r);
+	char *output = xstrdup(r.output);
+	run_free(&r);
+	return output;
+}
+
+/* A panic never reaches the journal of its own boot. The firmware keeps it, and systemd-pstore has just fetched it. */
+static void report_reset(const char *root, struct report *report)
+{
+	char *kept =
+		output_of(RUN_ARGV("journalctl", "-b", "-u", "systemd-pstore", "-o", "cat", "--output-fields=FILE"));
+	const char *panic = strstr(kept, "Kernel panic");
+	char *text = panic ? xasprintf("restarted without a shutdown: %.*s; the trace is in /var/lib/systemd/pstore",
+				       (int)strcspn(panic, "\n"), panic)
+			   : xstrdup("restarted without a shutdown: it hung, was fenced or lost power; to see its last "
+				     "words, run: journalctl -b -1 -e");
+	alarm_note(root, text, report);
+	free(text);
+	free(kept);
+}
+
+int monitor_boot(const struct self *self, const char *root)
+{
+	struct report report = REPORT_NULL;
+	char *path = xasprintf("%s" UP, root), *before = read_file(path, NULL, 64);
+	const unsigned short_runs = before ? (unsigned)strtoul(before, NULL, 10) : 0;
+	char *now = xasprintf("%u\n", short_runs + 1);
+	if (reset_holds(&self->cluster, short_runs))
+		fault_set(root, HELD,
+			  "this node stays out of the cluster, because it was reset three times in a row, each time "
+			  "within "
+			  "half an hour; see journalctl -b -1 -e; to let it join, run: reboot");
+	publish(path, now, strlen(now), 0644, &report);
+	if (before && profile_has_alarm(&self->profile))
+		report_reset(root, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	free(now);
+	free(before);
+	free(path);
+	return EXIT_FINE; /* or systemd would not remove the file at a shutdown */
+}
+
+static bool has_witness(const struct self *self, double uptime)
+{
+	bool found = false;
+	for (int node = 1; node <= self->cluster.n && !found; node++) {
+		struct run r = {.argv = RUN_ARGV("sh", "-c", "cat /proc/uptime; corosync-quorumtool -s")};
+		if (node == self->node)
+			continue;
+		const bool quorate = node_run(self, node, &r) == 0;
+		found = reset_is_witness(quorate, strtod(r.output, NULL), uptime);
+		run_free(&r);
+	}
+	return found;
+}
+
+void monitor_resets_care(const struct self *self, const char *root)
+{
+	char *path = xasprintf("%s" UP, root), *held = xasprintf("%s" FAULTS "/" HELD, root);
+	char *count = read_file(path, NULL, 64);
+	const double uptime = port_state_now(root);
+	if (access(held, F_OK) < 0) {
+		if (count && *count && uptime > RESET_SHORT_RUN && truncate(path, 0) < 0)
+			perror(path);
+	} else if (!has_witness(self, uptime)) {
+		printf("this node joins despite its resets, because the others need it or have restarted too\n");
+		fault_set(root, HELD, NULL);
+		free(output_of(RUN_ARGV("systemctl", "start", "--no-block", "pacemaker.service")));
+	}
+	free(count);
+	free(held);
+	free(path);
+}
+
+static bool is_set_to(const char *variable, const char *value)
+{
+	const char *has = getenv(variable);
+	return has && strcmp(has, value) == 0;
+}
+
+/* As ExecStopPost of pacemaker.service. */
+int monitor_pacemaker(const char *root)
+{
+	struct drbd_state drbd[2];
+	char *sbd = output_of(RUN_ARGV("pgrep", "-x", "sbd")), *cib = ha_config_read(root);
+	char *job = output_of(RUN_ARGV("systemctl", "list-jobs", "--no-legend", "pacemaker.service"));
+	probe_drbd(root, drbd, 2);
+	const struct pacemaker_end end = {
+		.gave_up = is_set_to("EXIT_STATUS", "100"),
+		.crashed = getenv("SERVICE_RESULT") && !is_set_to("SERVICE_RESULT", "success"),
+		.stopping = strstr(job, " stop ") || strstr(job, " restart "),
+		.maintenance = cib && strstr(cib, "name=\"maintenance-mode\" value=\"true\""),
+		.watchdog = *sbd,
+		.primary = drbd[0].role == ROLE_PRIMARY || drbd[1].role == ROLE_PRIMARY,
+	};
+	if (reset_at_end(&end)) {
+		openlog("pacemaker", 0, LOG_DAEMON);
+		if (!*root)
+			syslog(LOG_CRIT, "Pacemaker has given up with a volume in use: resetting this node");
+		fault_reset(root);
+	}
+	free(job);
+	free(cib);
+	free(sbd);
+	return EXIT_FINE;
+}

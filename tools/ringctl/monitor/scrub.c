@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `ringctl scrub` reads all of this node's two replicas. md's own monthly check mends what one disk cannot read. But it
+ * passes in silence over a block that no disk can read, and it reads nothing of an array without redundancy.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/num.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "replica.h"
+#include "ringctl/commands.h"
+#include "ringctl/import/progress.h"
+#include "sys/clock.h"
+#include "sys/fault.h"
+#include "sys/publish.h"
+
+#define RECORD "/var/lib/ringlet/scrub-%s" /* an array: when its last pass began, and how many bytes are left */
+#define MONTH (30 * 24 * 3600)
+#define STEP (64U << 20)
+#define SAVE_SECONDS 300
+#define RESTING 3      /* times as long as a step took, with --due */
+#define HOPELESS 10000 /* blocks; the array is dead */
+
+static const char help[] = "usage: ringctl scrub [--due] [--root FOLDER]\n\n"
+			   "Reads all of this node's two replicas, and rewrites each unreadable block from the\n"
+			   "other node. Guests keep running. Every node does this by itself once a month.\n\n"
+			   "  --due          only begin or continue the monthly pass, at a quarter of the speed\n"
+			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
+			   "Exit status: 0 all can be read, 1 blocks are lost or not read, 2 usage, 3 trouble.\n";
+
+struct pass {
+	long long begun; /* seconds since 1970 */
+	unsigned long long left;
+};
+
+static void save(const char *path, const struct pass *pass)
+{
+	struct report report = REPORT_NULL;
+	char *text = xasprintf("%lld %llu\n", pass->begun, pass->left);
+	publish_with_folders(path, text, strlen(text), 0644, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	free(text);
+}
+
+/* A node without a record has its first pass in a month. */
+static struct pass due_pass(const char *path, uint64_t size)
+{
+	struct pass pass = {time(NULL), 0}, last;
+	char *text = read_file(path, NULL, 256);
+	if (text && sscanf(text, "%lld %llu", &last.begun, &last.left) == 2) {
+		if (last.left > size || (!last.left && llabs(pass.begun - last.begun) >= MONTH))
+			pass.left = size;
+		else
+			pass = last;
+	}
+	free(text);
+	return pass;
+}
+
+/* Otherwise nothing could be mended, and a resync needs the disks more. */
+static bool is_mirrored(const struct replica *r)
+{
+	const struct drbd_state drbd = replica_state(r);
+	return drbd_peer_is_good(&drbd) && drbd.disk == DISK_UP_TO_DATE;
+}
+
+/* The record never passes a block that is still unreadable, so the next day's run begins with that. */
+static bool read_on(struct replica *r, struct pass *pass, const char *path, bool gently)
+{
+	struct progress progress = {.verb = "reading ", .what = r->volume->name};
+	uint64_t at = r->size - pass->left;
+	for (double saved = clock_now(); at < r->size && r->left < HOPELESS && is_mirrored(r);) {
+		const double begun = clock_now();
+		replica_check(r, (struct byte_range){at, at + STEP}, false);
+		at = r->size - at > STEP ? at + STEP : r->size;
+		pass->left = r->left ? pass->left : r->size - at;
+		progress_show(&progress, (int)(1000 * at / r->size));
+		if (begun - saved > SAVE_SECONDS) {
+			save(path, pass);
+			saved = begun;
+		}
+		if (gently)
+			clock_pause(RESTING * (clock_now() - begun));
+	}
+	progress_end(&progress);
+	return at == r->size;
+}
+
+static void conclude(const struct replica *r, bool whole)
+{
+	char size[SIZE_TEXT],
+		*clause = xasprintf("array %s has unreadable blocks that could not be rewritten (%u); see "
+				    "ringctl disk and dmesg, then run: ringctl scrub",
+				    r->array, r->left);
+	if (whole || r->left)
+		fault_set(r->root, r->array, r->left ? clause : NULL);
+	if (whole)
+		printf("%s: all %s were read; blocks rewritten: %u, lost: %u, still unreadable: %u\n", r->volume->name,
+		       size_format(r->size, size), r->copied, r->zeroed, r->left);
+	else
+		printf("%s was not read to its end: %s\n", r->volume->name,
+		       r->left < HOPELESS ? "that needs both replicas up to date" : clause);
+	free(clause);
+}
+
+static int scrub(const struct self *self, const char *root, int minor, bool due)
+{
+	struct replica r;
+	if (replica_open(&r, self, root, minor) < 0)
+		return EXIT_TROUBLE;
+	char *path = xasprintf("%s" RECORD, root, r.array);
+	struct pass pass = due ? due_pass(path, r.size) : (struct pass){time(NULL), r.size};
+	if (pass.left)
+		conclude(&r, read_on(&r, &pass, path, due));
+	save(path, &pass);
+	lost_name(&r);
+	replica_close(&r);
+	free(path);
+	return pass.left || r.zeroed ? EXIT_UNWELL : EXIT_FINE;
+}
+
+int cmd_scrub(int argc, char **argv)
+{
+	const char *root = "";
+	bool due = false;
+	struct self self;
+	const struct option_row rows[] = {{"due", .flag = &due}, {"root", .text = &root}, {0}};
+	const int status = option_read_words(help, rows, NULL, argc, argv);
+	if (status >= 0)
+		return status;
+	if (self_load_or_say(&self, root) < 0)
+		return EXIT_TROUBLE;
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	const int own = scrub(&self, root, MINOR_OWN, due), copy = scrub(&self, root, MINOR_COPY, due);
+	self_free(&self);
+	return own > copy ? own : copy;
+}

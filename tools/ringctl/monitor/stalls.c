@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Watches whether the volumes that are in use here complete their requests. plan/ha/reset.h decides what follows. This
+ * process never touches a volume itself, and its code stays in memory, because the disks may be what hangs.
+ */
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "base/text.h"
+#include "monitor.h"
+#include "plan/disk/node_ids.h"
+#include "plan/ha/ha_names.h"
+#include "plan/ha/reset.h"
+#include "ringctl/commands.h"
+#include "ringctl/look/gather.h"
+#include "sys/clock.h"
+#include "sys/fault.h"
+#include "sys/pacemaker.h"
+#include "sys/probe_cluster.h"
+#include "sys/probe_drbd.h"
+#include "sys/probe_ha.h"
+#include "sys/publish.h"
+#include "sys/run.h"
+
+#define LOOK 3			       /* seconds between two looks */
+#define ASK 10			       /* and between two questions to Pacemaker, while a volume hangs */
+#define TOLD "/run/ringlet/stalled-%d" /* minor: exists while Pacemaker may have HA_ATTR_STALLED */
+
+struct watch {
+	const char *root;
+	int minor;
+	struct stall stall;
+	pid_t probe;	      /* 0: none is under way */
+	double looked, asked; /* by clock_now() */
+};
+
+static void read_pair(const struct watch *w, const char *name, const char *format, uint64_t pair[2])
+{
+	char *path = xasprintf("%s/sys/block/drbd%d/%s", w->root, w->minor, name), *text = read_file(path, NULL, 4096);
+	if (!text || sscanf(text, format, &pair[0], &pair[1]) != 2)
+		pair[0] = pair[1] = 0;
+	free(text);
+	free(path);
+}
+
+static void look(struct watch *w)
+{
+	struct drbd_state drbd[2];
+	struct stall_sample sample;
+	uint64_t open[2];
+	const double now = clock_now();
+	if (w->probe && waitpid(w->probe, NULL, WNOHANG) != 0)
+		w->probe = 0;
+	probe_drbd(w->root, drbd, 2);
+	read_pair(w, "inflight", "%" SCNu64 " %" SCNu64, open);
+	read_pair(w, "stat", "%" SCNu64 " %*s %*s %*s %" SCNu64, sample.completed);
+	sample.waiting[0] = open[0];
+	sample.waiting[1] = open[1] || w->probe;
+	stall_follow(&w->stall, &drbd[w->minor], &sample, now - w->looked);
+	w->looked = now;
+}
+
+/* A file system that hangs sends nothing to its device. A new time stamp goes through its log, and needs no room. */
+static void probe(struct watch *w, const char *volume)
+{
+	const pid_t child = fork();
+	if (child == 0) {
+		const int fd = open(xasprintf("%s" VOLUME_FOLDER "/.ringlet", w->root, volume), O_WRONLY | O_CLOEXEC);
+		_exit(fd < 0 || futimens(fd, NULL) < 0 || fsync(fd) < 0);
+	}
+	w->probe = child > 0 ? child : 0;
+	w->stall.idle = 0;
+}
+
+/* For the status of all nodes. outlook NULL: it works again. */
+static void tell(const struct watch *w, const struct health_facts *facts, const char *told, const char *outlook)
+{
+	struct report ignored = REPORT_NULL; /* it is tried again */
+	char *name = xasprintf(HA_ATTR_STALLED, health_volume_plan(facts, w->minor)->name);
+	if (outlook)
+		publish(told, "", 0, 0644, &ignored);
+	if (ha_transient_attribute(facts->cluster->node[facts->node - 1].name, name, outlook, &ignored) == 0 &&
+	    !outlook)
+		unlink(told);
+	report_free(&ignored);
+	free(name);
+}
+
+/* The questions take time, so the volume gets a last look after them. */
+static void judge(struct watch *w, struct health_facts *facts, const char *told)
+{
+	probe_corosync(w->root, facts);
+	probe_pacemaker(w->root, facts);
+	probe_drbd(w->root, facts->volume, 2);
+	const char *obstacle = reset_obstacle(facts, w->minor);
+	ha_facts_free(&facts->ha);
+	look(w);
+	if (!obstacle && stall_seconds(&w->stall) >= STALL_RESET) {
+		printf("<2>%s has hung for %.0f s, and its other replica is good: resetting this node\n",
+		       health_volume_plan(facts, w->minor)->name, stall_seconds(&w->stall));
+		fault_reset(w->root);
+	}
+	char *outlook = obstacle ? xasprintf("it stays there, because %s; see dmesg on that node", obstacle)
+				 : xstrdup("if that lasts three more minutes, the node resets itself for a failover");
+	tell(w, facts, told, outlook);
+	free(outlook);
+}
+
+/* `monitor blocks` had its time. With errors in place of silence, guests can be stopped, and no node is fenced. */
+static void fail_requests(struct watch *w, const char *volume)
+{
+	struct run r = {.argv = RUN_ARGV("drbdadm", "resume-io", volume)};
+	printf("<2>%s has no usable replica: %s\n", volume, run(&r) == 0 ? "its requests fail now" : r.reason);
+	run_free(&r);
+	w->stall.no_data = 0;
+}
+
+/* The profile is read anew, because `ringlet apply` may have changed ring or fencing. */
+static void act(struct watch *w, const char *told)
+{
+	struct self self;
+	struct health_facts facts;
+	if (self_load_or_say(&self, w->root) < 0)
+		return;
+	health_facts_init(&facts, &self.cluster, self.node);
+	const char *volume = health_volume_plan(&facts, w->minor)->name;
+	if (w->stall.no_data >= STALL_NO_DATA)
+		fail_requests(w, volume);
+	else if (stall_seconds(&w->stall) >= STALL_NAMED)
+		judge(w, &facts, told);
+	else if (access(told, F_OK) == 0)
+		tell(w, &facts, told, NULL);
+	else if (!w->probe)
+		probe(w, volume);
+	self_free(&self);
+}
+
+static void follow(struct watch *w)
+{
+	char *told = xasprintf("%s" TOLD, w->root, w->minor);
+	look(w);
+	const bool due = stall_seconds(&w->stall) >= STALL_NAMED || w->stall.no_data >= STALL_NO_DATA ||
+			 (w->stall.idle >= STALL_PROBE && !w->probe) || access(told, F_OK) == 0;
+	if (due && clock_now() - w->asked >= ASK) {
+		w->asked = clock_now();
+		act(w, told);
+	}
+	free(told);
+}
+
+int monitor_stalls(const struct self *self, const char *root)
+{
+	struct watch watch[2] = {{.root = root, .minor = MINOR_OWN}, {.root = root, .minor = MINOR_COPY}};
+	(void)self;
+	if (!*root)
+		mlockall(MCL_CURRENT);
+	for (;; clock_pause(LOOK))
+		for (int minor = 0; minor < 2; minor++)
+			follow(&watch[minor]);
+	return EXIT_TROUBLE;
+}
