@@ -18,7 +18,6 @@ throttle() { # BYTES OPERATIONS: of each disk in a second; 0: no limit
 		done
 	done
 }
-without_debian() { stop_watching; on node1 ringctl guest stop debian; } # its commits would take the time of the slowed disks
 both() { on node1 "$1" && on node3 "$1"; }
 
 files=(/var/tmp/bench /srv/r1/bench)
@@ -85,23 +84,36 @@ activity_log() {
 	throttle 0 0
 }
 
-# Another file is copied anew, first alone, then beside writes. A resync takes 10 MiB/s in any case, a tenth of a cable of 1 Gbit/s;
-# here it gets a tenth of these disks.
-# shellcheck disable=SC2086 # words
-resync() {
-	local beside
-	for beside in false true; do
-		throttle 0 0
-		on node3 drbdadm disconnect r1
-		on node1 'dd if=/dev/zero of=/srv/r1/bench.apart bs=1M count=96 conv=notrunc,fsync status=none'
-		slow_disks
-		on node3 'drbdsetup disk-options 1 --c-min-rate=800K && drbdadm connect r1 && drbdadm wait-connect r1'
-		! $beside || echo "writes of 1 MiB beside a resync: $(bench "${files[1]}" $large -w)"
-		on node3 'drbdsetup wait-sync 1 && dmesg | grep "Resync done" | tail -n 1'
+# MIB: so much is written while the standby is away
+fall_behind() {
+	throttle 0 0
+	on node3 drbdadm disconnect r1
+	on node1 "dd if=/dev/zero of=/srv/r1/bench.apart bs=1M count=$1 conv=notrunc,fsync status=none"
+}
+resync_speed() { on node3 'drbdsetup wait-sync 1 && dmesg | grep "Resync done" | tail -n 1' | grep -o '[0-9]* K/sec'; }
+
+# An emulated node cannot copy 700M, so this is to scale: resync-rate = 20M, with too few buffers and with those of files_drbd.c.
+resync_ceiling() {
+	local buffers
+	for buffers in 228 1024; do
+		fall_behind $((buffers / 4))
+		both 'drbdadm disk-options --c-min-rate=20M --c-max-rate=20M r1'
+		on node3 "drbdadm connect --max-buffers=$buffers r1 && drbdadm wait-connect r1"
+		echo "| max-buffers $buffers | $(resync_speed) |"
 	done
-	on node3 drbdadm adjust r1
+	both 'drbdadm adjust r1'
+}
+
+# Beside a writer that never rests, with a third of the slowed disks as its floor.
+resync_floor() {
+	fall_behind 48
+	slow_disks
+	both 'drbdadm disk-options --c-min-rate=2730K r1'
+	on node3 'drbdadm connect r1 && drbdadm wait-connect r1'
+	echo "| writes of 1 MiB beside a resync | $(bench "${files[1]}" 128 -s 1M -d 4 -w) | $(resync_speed) |"
+	both 'drbdadm adjust r1'
 	throttle 0 0
 }
 
-[ $# -gt 0 ] || set -- beside_the_array cable schedulers activity_log resync
-scenario without_debian "$@"
+[ $# -gt 0 ] || set -- beside_the_array cable schedulers activity_log resync_ceiling resync_floor
+debian=off scenario stop_watching "$@"

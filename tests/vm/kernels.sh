@@ -48,6 +48,6 @@ good_initramfs() {
 		fail "ringctl drain --reboot ended with $?"
 	until_true 900 "the new initramfs is the default" on node1 \
 		'grep -q ringlet.trial /proc/cmdline && [ /boot/initrd.img -ef "/boot/initrd.img-$(uname -r)" ]'
-	until_true 60 "an oops is no panic any more" on node1 grep -qx 0 /proc/sys/kernel/panic_on_oops
+	until_true 60 "a slow task is no panic any more" on node1 grep -qx 0 /proc/sys/kernel/hung_task_panic
 	until_true 300 "all are healthy" all_healthy
 }

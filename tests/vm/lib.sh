@@ -158,7 +158,7 @@ all_home() {
 }
 
 all_healthy() { for node in $nodes; do on "$node" ringctl status || return 1; done; }
-# Beside guests that write, a resync gets only 10 MB/s, which slow clocks make minutes.
+# Beside guests that write, a resync gets only 40 MB/s, which slow clocks make minutes.
 hurry_resyncs() {
 	local node
 	for node in $nodes; do

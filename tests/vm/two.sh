@@ -17,6 +17,7 @@ ip link set lo up
 . "$(dirname "$0")/failures.sh"
 nodes="node1 node2"
 lan_options=(--open)
+disk_options=()
 
 # The demo's profile with two nodes, and what SED-SCRIPT makes of it: from empty disks to healthy, each with a guest.
 install_two() { # SED-SCRIPT
@@ -24,11 +25,13 @@ install_two() { # SED-SCRIPT
 	profile=$dir.conf clock=$(cluster_clock)
 	mkdir -p build
 	sed -e '/^\[node node3\]/,$d' -e "$1" profiles/demo.conf >"$profile"
-	prepare
+	prepare "${disk_options[@]}"
 	lan
 	if declare -F beside >/dev/null; then beside; fi
+	mark "power-on"
 	for node in $nodes; do machine "$node"; done
 	for node in $nodes; do event "$node" healthy 'done' 1800; done
+	echo "seen: both were healthy $(elapsed) s after power-on"
 	import_guests
 }
 clean_up() { rm -f "$profile" "$dir"/*.raw "$dir"/*.iso; }
@@ -60,11 +63,12 @@ start_device() {
 	pids+=($!)
 	until_true 30 "the device answers" corosync-qnetd-tool -s -p "$dir/device.socket"
 }
-install_with_device() {
+# shellcheck disable=SC2120
+install_with_device() { # [SED-SCRIPT]
 	needs corosync-qnetd corosync-qnetd-tool
 	# shellcheck disable=SC2317 # install_two calls it
 	beside() { start_device; }
-	install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2\nquorum-tls = off/'
+	install_two 's/^\[ha\].*/&\nquorum-device = 192.168.2.2\nquorum-tls = off/;'"${1-}"
 	until_true 120 "all vote" all_vote
 }
 votes() { on "$1" "corosync-quorumtool -s | grep '^Total votes: *$2\$'"; } # NODE NUMBER: as many are counted there

@@ -1,0 +1,162 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Nodes and guests that are sick, not dead. Arguments: the functions below.
+# shellcheck disable=SC2016 # it is the nodes that expand it
+dir=build/sick
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+# shellcheck source=scenario.sh
+. tests/vm/scenario.sh
+# shellcheck source=failures.sh
+. tests/vm/failures.sh
+
+names() { on "$1" ringctl status --brief | grep -E "$2" || [ "${PIPESTATUS[1]}" = 0 ]; } # NODE PATTERN
+with_array() { on "$1" "cd /sys/block/\$(basename \$(readlink /dev/md/$2))/md && $3"; }  # NODE ARRAY COMMAND
+logged_at() { on "$1" "journalctl -q -o short-unix -g '$2' -n 1" | grep -o '^[0-9]*'; }  # NODE PATTERN: the last time
+
+volume_hangs() {
+	local hung named
+	off_at_a_reset node1
+	mark "r1 hangs on node1"
+	hung=$(with_array node1 own 'cat ../size >suspend_hi && date +%s')
+	until_true 300 "node2 says that r1 hangs" names node2 'r1 hangs on node1'
+	named=$(($(logged_at node1 'Setting ringlet-stalled-r1') - hung))
+	echo "seen: $what: it was named after $named s"
+	((named <= 60)) || fail "that is more than a minute"
+	r1_guests_restart
+	echo "seen: $what: guest1 ran again after $(elapsed) s"
+	at_most "$(elapsed)" 300 || fail "that is more than five minutes"
+	is_off node1 || fail "node1 was not reset"
+	is_at r1 node3 || fail "r1 is not on node3"
+	all_write
+	blocked=240 judge guest1 "$failover"
+}
+
+# The port keeps its carrier.
+lan_deaf() {
+	mark "node1's LAN passes nothing"
+	mv "$dir/lan1.switch" "$dir/deaf"
+	r1_guests_restart
+	is_at r1 node3 || fail "r1 is not on node3"
+	on node3 "ssh node1-ring ringctl status --brief | grep 'lan0 has a link, but nobody answers'" || fail "node1 does not say why"
+	judge guest1 "$switchover"
+	mv "$dir/deaf" "$dir/lan1.switch"
+	until_true 300 "node1 has its LAN again" has_attribute node1 ethmonitor-lan0 1
+	mend
+}
+
+# A guest with a blank disk ignores its power button. The coordinator's death would end any wait, so another node dies.
+slow_guest() {
+	local coordinator victim=node1 waited
+	coordinator=$(on node2 crmadmin -q -D)
+	[ "$coordinator" != node1 ] || victim=node3
+	on node2 'ringctl guest create slow --memory 32M --disk 1M --firmware bios --headless --shutdown-timeout 900 &&
+		ringctl guest stop slow --no-wait' || fail "there is no slow guest"
+	until_true 120 "its stop has begun" logged_at node2 'stop operation for vm-slow'
+	mark "$victim is killed while a guest shuts down"
+	cut_power $victim
+	until_true 600 "its guest answers from elsewhere" starts_again "guest${victim#node}"
+	waited=$(($(logged_at "$coordinator" 'Requesting fencing') - $(logged_at "$coordinator" 'A new membership.*left')))
+	echo "seen: $what: fencing began $waited s after the node was missed"
+	((waited <= 10)) || fail "the failover has waited"
+	on node2 virsh domstate slow | grep -x running || fail "the slow guest did not get its time"
+	on node2 ringctl guest stop slow --force || fail "it cannot be powered off"
+	judge "guest${victim#node}" "$failover"
+}
+
+# --- unreadable blocks ------------------------------------------------------------------------------
+
+file=/srv/r1/guests/guest1/data
+# Both disks of a mirror list the file's block as bad. Chunks of 1024 sectors go to the two mirrors in turn.
+spoil() { # NODE ARRAY BLOCK
+	local sector chunk
+	sector=$(($(on node1 xfs_bmap $file | sed -n '2s/.*: \([0-9]*\)\.\..*/\1/p') + 8 * $3))
+	chunk=$((sector / 1024))
+	with_array "$1" "$2" "for disk in rd$((chunk % 2 * 2)) rd$((chunk % 2 * 2 + 1)); do
+			echo \$((\$(cat \$disk/offset) + $(((chunk >> 1) * 1024 + sector % 1024)))) 8 >\$disk/bad_blocks
+		done && ! dd if=/dev/md/$2 of=/dev/null iflag=direct bs=4k skip=$((sector / 8)) count=1" || fail "$1 can read the block"
+}
+is_mended() { with_array "$1" "$2" '! grep . rd?/bad_blocks'; } # NODE ARRAY
+is_as_expected() { on node1 "dd if=$file iflag=direct bs=1M status=none | cmp - /run/data"; }
+loses() { # BLOCK: it has zeros, and nothing else has changed
+	until_true 300 "the guest is named" names node1 'guest guest1 has lost data in data that no disk could read'
+	on node1 "dd if=/dev/zero of=/run/data bs=4k seek=$1 count=1 conv=notrunc status=none && rm /var/lib/ringlet/lost/*"
+	is_as_expected || fail "more than that block is lost"
+}
+
+bad_blocks() {
+	on node1 "head -c 1M /dev/urandom | tee /run/data >$file && sync $file && systemctl stop ringlet-blocks"
+	mark "node1 cannot read a block"
+	spoil node1 own 1
+	names node1 'has unreadable blocks' || fail "the status does not say so"
+	on node1 systemctl start ringlet-blocks
+	until_true 300 "it is rewritten" is_mended node1 own
+	is_as_expected || fail "it has another content"
+	judge
+
+	mark "neither node can read a block"
+	for node in node1 node3; do on $node systemctl stop ringlet-blocks; done
+	spoil node1 own 2
+	spoil node3 copy 2
+	refuses node1 ringctl scrub || fail "ringctl scrub has not found it"
+	loses 2
+	on node3 systemctl start ringlet-blocks
+	until_true 300 "node3 has the zeros, too" is_mended node3 copy
+	judge
+
+	mark "a block is needed while the other replica is away"
+	on node3 drbdadm disconnect r1
+	on node1 systemctl start ringlet-blocks
+	spoil node1 own 4
+	on node1 "dd if=$file of=/dev/null iflag=direct bs=64k" || fail "the reader gets an error"
+	loses 4
+	on node3 'drbdadm connect r1 && drbdadm wait-connect r1 && drbdadm wait-sync r1'
+
+	mark "a full resync meets a block that node1 cannot read"
+	on node3 'drbdadm pause-sync r1 && drbdadm invalidate r1' || fail "there is no resync"
+	spoil node1 own 3
+	on node3 drbdadm resume-sync r1
+	hurry_resyncs
+	loses 3
+	mend
+	ran_on guest1
+	lacks node1 'crm_mon -1 -f' fail-count || fail "Pacemaker has seen a failure"
+}
+
+# By the commands of ringctl(8), A DAMAGED FILE SYSTEM.
+xfs_damaged() {
+	local device=/dev/drbd/by-res/r1/0 primary standby
+	mark "the file system of r1 is damaged"
+	on node1 "xfs_io -x -c 'shutdown -f' /srv/r1 && dd if=/dev/urandom of=$device bs=4k seek=1 count=1 oflag=direct" ||
+		fail "it is not damaged"
+	until_true 600 "Pacemaker points to the manual" on node2 'crm_mon -1 | grep "A DAMAGED FILE SYSTEM"'
+	on node2 'crm_resource -r r1-fs -m -p target-role -v Stopped && crm_resource --cleanup && crm_resource --wait'
+	if on node1 'drbdadm role r1 | grep ^Primary'; then primary=node1 standby=node3; else primary=node3 standby=node1; fi
+	on $standby drbdadm disconnect r1
+	on $primary "xfs_repair $device || xfs_repair -L $device" || fail "xfs_repair ended with $?"
+	on $primary crm_resource -r r1-fs -m -d target-role
+	r1_guests_restart
+	on $standby "drbdadm cstate r1 | grep -x StandAlone && drbdadm connect r1" || fail "the other replica was no way back"
+	mend
+}
+
+# --- guests that would not survive a failover -------------------------------------------------------
+
+definitions() {
+	on node1 "cp /srv/r1/guests/guest1/domain.xml /run && sed -i 's|</devices>|</device>|' /srv/r1/guests/guest1/domain.xml"
+	on node2 "cp /srv/r2/guests/guest2/domain.xml /run && sed -i \"s/bus='virtio'/bus='vitrio'/\" /srv/r2/guests/guest2/domain.xml"
+	on node3 virsh snapshot-create-as guest3 before --disk-only --no-metadata
+	until_true 300 "all three are named" names node1 \
+		'guest1 would not start again.*guest2 would not start again, because libvirt.*vitrio.*guest3 writes to a disk'
+	on node3 "ringctl guest snapshot guest3 now 2>&1 | grep 'writes to a disk'" || fail "a snapshot takes the old disk"
+	on node3 virsh blockcommit guest3 vda --active --pivot
+	on node1 cp /run/domain.xml /srv/r1/guests/guest1/
+	on node2 cp /run/domain.xml /srv/r2/guests/guest2/
+	on node3 'ringctl guest create w11 --memory 128M --disk 1M --windows --firmware secure --tpm --emulate && virsh suspend w11 &&
+		sleep 1 && touch /srv/r3/guests/w11/domain.xml && ringctl care' || fail "there is no guest with UEFI and a TPM"
+	lacks node3 'crm_mon -1 -A' unfit-w11 || fail "its good definition is taken for a bad one"
+	on node3 ringctl guest stop w11 --force
+	until_true 300 "all are healthy" all_healthy
+}
+
+debian=off scenario "$@"
