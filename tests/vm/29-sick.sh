@@ -110,7 +110,7 @@ bad_blocks() {
 	spoil node1 own 4
 	on node1 "dd if=$file of=/dev/null iflag=direct bs=64k" || fail "the reader gets an error"
 	loses 4
-	on node3 'drbdadm connect r1 && drbdadm wait-connect r1 && drbdadm wait-sync r1'
+	on node3 'drbdadm connect r1 && drbdadm wait-connect r1 && drbdsetup wait-sync 1'
 
 	mark "a full resync meets a block that node1 cannot read"
 	on node3 'drbdadm pause-sync r1 && drbdadm invalidate r1' || fail "there is no resync"
