@@ -45,23 +45,42 @@ lan_deaf() {
 	mend
 }
 
-# A guest with a blank disk ignores its power button. The coordinator's death would end any wait, so another node dies.
-slow_guest() {
-	local coordinator victim=node1 waited
-	coordinator=$(on node2 crmadmin -q -D)
-	[ "$coordinator" != node1 ] || victim=node3
-	on node2 'ringctl guest create slow --memory 32M --disk 1M --firmware bios --headless --shutdown-timeout 900 &&
-		ringctl guest stop slow --no-wait' || fail "there is no slow guest"
-	until_true 120 "its stop has begun" logged_at node2 'stop operation for vm-slow'
-	mark "$victim is killed while a guest shuts down"
+# A guest with a blank disk ignores its power button. The coordinator's death would end any wait, so another node is to die. The
+# guest is on the node that has no part in that failover.
+create_slow_guest() {
+	coordinator=$(on node2 crmadmin -q -D) victim=node1 holder=node2
+	[ "$coordinator" != node1 ] || victim=node3 holder=node1
+	on $holder 'ringctl guest create slow --memory 32M --disk 1M --firmware bios --headless &&
+		ringctl guest set slow --shutdown-timeout 900' || fail "there is no slow guest"
+}
+fails_over_at_once() {
+	local waited
 	cut_power $victim
 	until_true 600 "its guest answers from elsewhere" starts_again "guest${victim#node}"
 	waited=$(($(logged_at "$coordinator" 'Requesting fencing') - $(logged_at "$coordinator" 'A new membership.*left')))
 	echo "seen: $what: fencing began $waited s after the node was missed"
 	((waited <= 10)) || fail "the failover has waited"
-	on node2 virsh domstate slow | grep -x running || fail "the slow guest did not get its time"
-	on node2 ringctl guest stop slow --force || fail "it cannot be powered off"
+}
+slow_guest() {
+	create_slow_guest
+	on $holder ringctl guest stop slow --no-wait
+	until_true 120 "its stop has begun" logged_at $holder 'stop operation for vm-slow'
+	mark "$victim is killed while a guest shuts down"
+	fails_over_at_once
+	on $holder virsh domstate slow | grep -x running || fail "the slow guest did not get its time"
+	on $holder ringctl guest stop slow --force || fail "it cannot be powered off"
 	judge "guest${victim#node}" "$failover"
+}
+slow_drain() {
+	create_slow_guest
+	mark "$victim is killed while a volume waits for a guest"
+	on $holder systemd-run --unit drain ringctl drain --shut-down
+	until_true 120 "the unmount waits" on $holder 'pgrep -f "^ringctl agent finish"'
+	fails_over_at_once
+	logged_at $holder 'slow was powered off, because' || fail "the journal does not say why"
+	on $holder 'systemctl kill -s KILL drain; ringctl undrain'
+	all_write
+	slack=$failover judge
 }
 
 # --- unreadable blocks ------------------------------------------------------------------------------
