@@ -184,6 +184,8 @@ static int reconcile(const struct self *self, const char *root)
 	look_after_guests(self, root);
 	reconcile_size(root, names, &state);
 	lease_care(root);
+	if (!*root) /* systemd drops a call for care that comes during a run, as at the end of a resync */
+		fence_peer_tidy(self, root);
 	reconcile_return(self, root, &state);
 	node_state_free(&state);
 	free(cib);
