@@ -29,8 +29,10 @@ echo 1 >sys/class/net/lan0/carrier
 does monitor 7 ''
 does start 0 "$up"
 does monitor 0 "$up"
-(export DEAF=1 && does monitor 0 "$down")
-(export DEAF=3 && does monitor 0 "$up") # ringctl could not look
+export DEAF=1
+does monitor 0 "$down"
+DEAF=3
+does monitor 0 "$up" # ringctl could not look
 echo 0 >sys/class/net/lan0/carrier
 does monitor 0 "$down"
 : >slips

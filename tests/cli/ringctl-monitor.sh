@@ -88,7 +88,8 @@ done
 drbd() { { echo 'version: 8.4.11' && printf " %s: cs:$1 ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" 0 1; } >root/proc/drbd; }
 truncate -s 100M root/dev/md/{own,copy}
 drbd Connected
-for _ in 1 2; do ctl scrub --due >said && [ ! -s said ] || fail "it is not due: $(<said)"; done
+for _ in 1 2; do ctl scrub --due; done >said
+[ ! -s said ] || fail "it is not due: $(<said)"
 echo "$(date -d '31 days ago' +%s) 0" >root/var/lib/ringlet/scrub-own
 drbd WFConnection
 if ctl scrub --due >said; then fail "that counts as done"; fi

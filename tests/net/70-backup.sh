@@ -102,8 +102,8 @@ stopped() {
 	store keep 0 '^keep: stored$'
 	stored keep disk1.raw | cmp - guest.raw || fail "keep lacks its disk"
 	stored keep disk2.qcow2 | cmp - /srv/r1/base || fail "the image is not complete"
-	stored keep domain.xml >keep.xml && grep -q disk2 keep.xml && ! grep 'type=.qcow2' keep.xml ||
-		fail "the definition does not match the disk"
+	stored keep domain.xml >keep.xml
+	[[ $(<keep.xml) = *disk2* && $(<keep.xml) != *type=?qcow2* ]] || fail "the definition does not match the disk"
 	begin keep
 	start keep
 	go_on

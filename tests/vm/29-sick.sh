@@ -55,7 +55,7 @@ create_slow_guest() {
 }
 fails_over_at_once() {
 	local waited
-	cut_power $victim
+	cut_power "$victim"
 	until_true 600 "its guest answers from elsewhere" starts_again "guest${victim#node}"
 	waited=$(($(logged_at "$coordinator" 'Requesting fencing') - $(logged_at "$coordinator" 'A new membership.*left')))
 	echo "seen: $what: fencing began $waited s after the node was missed"

@@ -12,9 +12,9 @@
  * The order: the mark "newborn" and the table; then its partitions join boot, root, own and copy; and when boot and
  * root are complete on it, the boot code. So a disk that is not filled never boots.
  *
- * An old disk that still works stays in each array until md has copied it. But Linux 6.12 must not be asked for that in a
- * RAID10: after a read error it leaves a hole in the new member, unlisted (raid10.c, fix_recovery_read_error). There md
- * first checks the array, which mends the mirror's bad sectors from the old disk, and then rebuilds from the mirror.
+ * An old disk that still works stays in each array until md has copied it. But Linux 6.12 must not be asked for that in
+ * a RAID10: after a read error it leaves a hole in the new member, unlisted (raid10.c, fix_recovery_read_error). There
+ * md first checks the array, which mends the mirror's bad sectors from the old disk, and then rebuilds from the mirror.
  */
 
 #include "plan/disk/disk_set.h"

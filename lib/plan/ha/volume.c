@@ -203,7 +203,10 @@ bool volume_is_settled(const struct volume_facts *f)
 	return d->connection > DRBD_STANDALONE && (data || syncs);
 }
 
-/* Not while a member is missing: the volume would meet the same error again, each time it is attached. Nor while it is frozen, for then a block is being mended. */
+/*
+ * Not while a member is missing: the volume would meet the same error again, each time it is attached. Nor while it is
+ * frozen, for then a block is being mended.
+ */
 bool volume_wants_disk(const struct drbd_state *d, const struct array_facts *array)
 {
 	return d->connection > DRBD_UNCONFIGURED && d->disk == DISK_DISKLESS && !d->suspended && array->there &&

@@ -376,7 +376,9 @@ static int begin_start(const struct job *job)
 	return slow ? detach(&job->place, job->guest, "start", start_detached, job) : start(job);
 }
 
-/* Only the volume keeps a guest from running twice. Where the guest has none here, Pacemaker has to wait for its end. */
+/*
+ * Only the volume keeps a guest from running twice. Where the guest has none here, Pacemaker has to wait for its end.
+ */
 static int begin_stop(const struct job *job)
 {
 	const bool held = place_has(&job->place, job->guest, GUEST_DOMAIN) && leaving(job) != MOVE_GONE;

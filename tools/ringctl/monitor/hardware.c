@@ -49,7 +49,9 @@ static int wear_of(struct json_object *disk)
 	       json_object_get_int(at(disk, "/ata_device_statistics/pages/0/table/0/value"));
 }
 
-/* smartd watches the health of the disks that the kernel sees. Those behind a controller have a type like megaraid,3. */
+/*
+ * smartd watches the health of the disks that the kernel sees. Those behind a controller have a type like megaraid,3.
+ */
 static void ask_disk(struct text *found, const char *name, const char *type)
 {
 	struct json_object *disk = smartctl(

@@ -133,7 +133,10 @@ static void repair(struct replica *r, uint64_t offset, struct bad_block block)
 	       lost ? "no good copy is in reach, so it has zeros now" : "it is rewritten from the other node");
 }
 
-/* failed: the request at which DRBD has detached, if any. After a block that cannot be mended, the others of its window are not tried: the array may be dead. */
+/*
+ * failed: the request at which DRBD has detached, if any. After a block that cannot be mended, the others of its window
+ * are not tried: the array may be dead.
+ */
 static void check_window(struct replica *r, uint64_t begin, size_t length, struct byte_range failed)
 {
 	uint64_t bad[BAD_WINDOW / BAD_BLOCK];

@@ -18,7 +18,9 @@
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
 
-/* A shutdown removes it. It has the number of short runs in a row, this one included; nothing, once this one is long. */
+/*
+ * A shutdown removes it. It has the number of short runs in a row, this one included; nothing, once this one is long.
+ */
 #define UP "/var/lib/ringlet/up"
 #define HELD "held" /* the units of Corosync, SBD and Pacemaker do not start while there is this fault */
 
