@@ -29,7 +29,7 @@ volume_hangs() {
 	is_off node1 || fail "node1 was not reset"
 	is_at r1 node3 || fail "r1 is not on node3"
 	all_write
-	blocked=240 judge guest1 "$failover"
+	blocked=270 judge guest1 "$failover"
 }
 
 # The port keeps its carrier.

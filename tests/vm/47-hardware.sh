@@ -21,7 +21,7 @@ comes_up node1
 until_true 600 "the controller's watchdog runs" on node1 'ipmitool mc watchdog get | xargs | grep "Started/Running.*Hard Reset"'
 on node1 'ringctl status --json; true' | jq -e '.fencing | .watchdog == "IPMI" and .watchdog_active' || fail "the status does not know that"
 on node1 'ringctl monitor hardware && ringctl status | grep "follows no time server"' || fail "the clock is taken for good"
-on node1 'cat /run/ringlet/faults/hardware' || true
+on node1 'test ! -e /run/ringlet/faults/hardware' || fail "good hardware is taken for bad"
 
 until_true 900 "it knows its disks" on node1 test -s /var/lib/ringlet/disks
 truncate -s "$(stat -c %s "$dir/node1-disk1.raw")" "$dir/new.raw"
@@ -41,6 +41,6 @@ mv "$dir/new.raw" "$dir/node1-disk2.raw"
 machine node1 --medium none --without 1
 comes_up node1
 on node1 'grep -r sysrq_handle_crash /var/lib/systemd/pstore' || fail "there is no trace"
-on node1 "journalctl -b -u systemd-pstore -o cat --output-fields=FILE | grep 'Kernel panic'" || fail "an alarm could not quote it"
+on node1 "journalctl -b -at systemd-pstore -o cat --output-fields=FILE | grep 'Kernel panic'" || fail "an alarm could not quote it"
 switch_off
 rm -rf "$dir" "$profile"

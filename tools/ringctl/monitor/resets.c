@@ -38,7 +38,7 @@ static char *output_of(const char *const *argv)
 static void report_reset(const char *root, struct report *report)
 {
 	char *kept =
-		output_of(RUN_ARGV("journalctl", "-b", "-u", "systemd-pstore", "-o", "cat", "--output-fields=FILE"));
+		output_of(RUN_ARGV("journalctl", "-b", "-at", "systemd-pstore", "-o", "cat", "--output-fields=FILE"));
 	const char *panic = strstr(kept, "Kernel panic");
 	char *text = panic ? xasprintf("restarted without a shutdown: %.*s; the trace is in /var/lib/systemd/pstore",
 				       (int)strcspn(panic, "\n"), panic)
