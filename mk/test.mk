@@ -12,7 +12,7 @@ PLANS := $(wildcard tests/plans/*.test)
 CHECKS := $(CLI) $(UNIT_NAMES:%=build/san/%) $(PLANS)
 
 # Not for make test: suites that need the node image, QEMU, a browser, restic or root. Nor the special cases of ringlet apply and
-# of migration, which start thousands of programs each.
+# of migration, which take long because their nodes are played by shell scripts.
 HEAVY := backup backup-place demo demo-store node-daemons page released report-udp unsealed-boot vm-hardware \
 	apply-lan apply-ring apply-secrets apply-together guest-visit-faults
 QUICK := $(filter-out $(HEAVY:%=tests/cli/%.sh),$(CLI)) tests/cli/released.sh:no_backup $(UNIT_NAMES:%=build/quick/%) $(PLANS)
@@ -23,8 +23,9 @@ BOOTS := tests/vm/10-cluster.sh tests/vm/16-failover.sh:killed
 
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
 WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
-WAITING += $(filter-out $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
-WORKING := tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
+# The rehearsal waits for minutes too, but does not mind load.
+WORKING := tests/net/75-rehearsal.sh tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
+WAITING += $(filter-out $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
 WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
 
 # After so many seconds of CI, the build included, all that is left has failed. It ends a hang on a slow host.
@@ -60,7 +61,7 @@ ci:
 	@$(MAKE) --no-print-directory test
 	@$(MAKE) --no-print-directory test-vm
 	@$(MAKE) --no-print-directory sanitized
-	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(CHECKS) --jobs 2 $(WORKING) --jobs 4 $(WAITING) $$chosen
+	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(CHECKS) --jobs 3 $(WORKING) --jobs 4 $(WAITING) $$chosen
 
 # What has passed is recorded once, at the end, also after a failure or Ctrl-C.
 drill: machines

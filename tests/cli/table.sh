@@ -5,7 +5,8 @@ set -eu
 command -v git >/dev/null || { echo "git is not installed"; exit 77; }
 fail() { echo "FAIL: $*"; exit 1; }
 
-while read -r name _ _ test folders; do
+while read -r name minutes _ test folders; do
+	[[ ${minutes#"~"} -le 20 || $folders = *+upgrade* ]] || fail "$name is too long for CI to choose; split it"
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
 	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|release)$ ]] || fail "$name: there is no $folder"; done
@@ -50,7 +51,7 @@ chooses '--jobs 1 20-d.sh --jobs 2 30-e.sh' part 2
 chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new 20-d.sh --jobs 2 30-e.sh' all
 chooses 91 minutes
 for turn in {1..8}; do # of the rows for ha only this one may be chosen, however long it is
-	chooses '--jobs 1 --if-left=9000 20-d.sh --jobs 2 --if-left=1080 30-e.sh:part 30-e.sh' ci
+	chooses '--jobs 1 --if-left=6300 20-d.sh --jobs 2 --if-left=1020 30-e.sh:part 30-e.sh' ci
 	echo "$turn" >ha && commit "$turn"
 done
 touch saved/saved.json
