@@ -98,8 +98,10 @@ static void test_who_takes_nothing_holds_up_nobody(void **state)
 	(void)state;
 	for (int i = 1; i <= 2000; i++)
 		send_number(one, "cable1.0.wire", i);
-	for (int expected = 1; recv(still, &number, sizeof number, MSG_DONTWAIT) > 0; expected++)
-		assert_int_equal(number, expected);
+	/* The first ones were kept. The last ones may still be in the wire, and follow after a gap. */
+	assert_int_equal(heard(still), 1);
+	for (int last = 1; recv(still, &number, sizeof number, MSG_DONTWAIT) > 0; last = number)
+		assert_in_range(number, last + 1, 2000);
 	/* It takes frames again, and some later one gets through. */
 	do {
 		send_number(one, "cable1.0.wire", 3000);
