@@ -4,7 +4,7 @@
 set -eu
 samples=$PWD/tests/fuzz/import
 PATH=$PATH:/usr/sbin
-for tool in qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq; do
+for tool in qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq xorriso; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 # shellcheck source=played-node
@@ -73,6 +73,29 @@ has OVMF_CODE
 truncate -s 2M efi
 refuses "of its partitions are missing" efi
 
+# Or its name says so, unless it is something else.
+{ printf 'LUKS\272\276'; cat late; } | head -c 1M >locked
+xz <locked >locked.img.xz
+takes locked locked.img.xz
+said "warning: is encrypted by LUKS"
+refuses "add --format raw" locked
+for file in DATA.RAW vm-104-disk-1; do cp late $file && takes late $file && said "warning: has no partition table"; done
+cp late late.raw.qcow2 && refuses "add --format raw" late.raw.qcow2
+head -c -1 late >odd.raw && refuses "add --format raw" odd.raw
+yes | head -c 1M >text.raw && refuses "is text" text.raw
+{ printf 070701; cat late; } | head -c 1M >initrd.img && refuses "is a cpio archive" initrd.img
+
+# A thin disk needs room for its data, however small its file is. The volume has 16 MiB here.
+play stat 'echo 4096 4096'
+yes | head -c 20M >much && truncate -s 1G much
+qemu-img convert -c -f raw -O qcow2 much much.qcow2
+qemu-img convert -f raw -O vmdk -o subformat=streamOptimized much much.vmdk
+for file in much.qcow2 much.vmdk; do refuses "not enough room: 31 MiB needed" $file --thin --plan; done
+qemu-img create -q -f qcow2 wide 15T
+guest import wide wide --thin --plan || fail "$(cat said)"
+rm bin/stat
+takes disk stream --thin
+
 # Packings.
 xz <qcow2,1 >a
 bzip2 <disk >b
@@ -94,6 +117,12 @@ refuses "holds both vdi and vhd" two
 truncate -s 15T huge
 tar -Scf bomb huge
 refuses "unpacks to more than" bomb
+for outer in zstd gzip; do
+	head -c 300M huge | zstd | $outer >bomb
+	refuses "is packed more than once" bomb
+done
+{ cat "$samples/erp.vmdk"; yes '' | head -n 1000000; } >bomb
+refuses "far more lines" bomb
 
 # An OVA: the plan, the guest, its twin, and a manifest that does not fit.
 cp "$samples/shop.ovf" .
@@ -175,6 +204,20 @@ refuses "only URLs with http" "file://$tmp/disk"
 cp sparse "shop disk.vmdk"
 refuses "does not match its manifest" shop.ovf
 
+# An appliance brings its CD.
+xorriso -as mkisofs -quiet -o setup.iso README 2>/dev/null
+sed 's|</References>|<File ovf:id="cd" ovf:href="setup.iso"/>&|; s|>15</[a-z:]*ResourceType>|&<HostResource>ovf:/file/cd</HostResource>|' shop.ovf >cd.ovf
+tar -cf cd.ova cd.ovf "shop disk.vmdk" setup.iso
+takes disk cd.ova
+cmp setup.iso $guests/g/install.iso
+has /g/install.iso && has "<boot order='2'/>"
+takes disk cd.ova --iso README
+said "its own CD (setup.iso) stays behind"
+sha256sum --tag setup.iso >cd.mf && spoil setup.iso 0
+refuses "setup.iso: error: is damaged" cd.ovf
+cp README setup.iso && takes disk cd.ovf && said "its CD setup.iso is no CD image"
+rm setup.iso && takes disk cd.ovf && said "its CD setup.iso did not come with it; if the guest needs it, add --iso"
+
 # VMware's folder, with a snapshot; also from a tar.
 mkdir erp
 system old january
@@ -204,6 +247,15 @@ has "<target dev='sdb' bus='scsi'/>"
 echo 'scsi0: local:104/vm-104-disk-2.raw' >pve/105.conf
 as qcow2 pve/vm-104-disk-2.qcow2
 takes disk pve/105.conf
+echo 'virtio0: tank:104/vm-104-disk-2.raw' >>pve/105.conf
+refuses "local:104/vm-104-disk-2.raw and tank:104/vm-104-disk-2.raw are two disks" pve/105.conf
+cp old vm-104-disk-2.raw
+takes disk disk vm-104-disk-2.raw --definition pve/105.conf
+has "<target dev='vdb' bus='virtio'/>"
+printf '%s\n' 'scsi0: a:vm-9-disk-0,backup=0' 'virtio1: a:vm-9-disk-1,backup=no' | tee pve/9.conf >pve/qemu-server.conf
+takes disk pve/qemu-server.conf
+said "scsi0 (a:vm-9-disk-0) has backup=0 and is not in the backup"
+refuses "needs vm-9-disk-0" pve/9.conf
 
 # A stranger's files lead to no other file, not even to a disk.
 mkdir bad

@@ -28,7 +28,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 	if (length >= SECTOR)
 		memcpy(sample->tail, bytes + length - SECTOR, SECTOR);
 	enum kind kind = kind_of(sample, &flaw);
-	must(flaw || (kind != KIND_UNKNOWN && kind != KIND_FOREIGN));
+	must(flaw || kind > KIND_FOREIGN);
 	kind_partitions(sample->head);
 	progress_read((const char *)bytes, length);
 	char *text = kind_text(bytes, length), digest[129];

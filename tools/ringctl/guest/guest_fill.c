@@ -94,6 +94,11 @@ uint64_t guest_fill_room(const struct guest_wish *wish, const struct image *imag
 		uint64_t has = image_is_ready(&images[k]) ? images[k].used : 0;
 		room += needs > has ? needs - has : 0;
 	}
+	for (unsigned k = 0; k < ORIGIN_CDS; k++)
+		room += images[MACHINE_CD + k].size;
+	/* A thin copy stops at what guest_make_spare() holds back: a tenth of the free room, at most 1 GiB. */
+	if (wish->images && wish->guest.disk[0].thin)
+		room += room / 9 < 1 << 30 ? room / 9 : 1 << 30;
 	return room;
 }
 
@@ -104,7 +109,7 @@ static int make_disks(const struct guest_wish *wish, const struct guest_make *ma
 	for (unsigned k = 0; k < wish->guest.disks && result == 0; k++) {
 		char *name = xasprintf(GUEST_DISK, k + 1), *path = guest_make_file(make, name);
 		const struct guest_disk *disk = &wish->guest.disk[k];
-		result = images[k].piece ? image_write(&images[k], path, disk->thin, report)
+		result = images[k].piece ? image_write(&images[k], path, disk->thin, guest_make_spare(make), report)
 					 : guest_image_new(path, disk, report);
 		if (result == 0 && images[k].piece && disk->size > images[k].size)
 			result = guest_image_enlarge(path, disk, report);
@@ -185,6 +190,23 @@ static int make_medium(struct guest_wish *wish, const struct guest_make *make, c
 	*drive = xasprintf("%s/%s", folder, name);
 	free(folder);
 	return copy_into(make, name, iso, 0644, report);
+}
+
+/* The media that an appliance brings. The options have left their drives empty. */
+static int make_own_media(struct guest *guest, const struct guest_make *make, const struct image *cds,
+			  const char *folder, struct report *report)
+{
+	int result = 0;
+	for (unsigned k = 0; k < ORIGIN_CDS && result == 0; k++) {
+		if (!cds[k].piece)
+			continue;
+		const char *name = k ? GUEST_DRIVERS : GUEST_CDROM;
+		char *path = guest_make_file(make, name);
+		*(k ? &guest->drivers : &guest->cdrom) = xasprintf("%s/%s", folder, name);
+		result = image_write(&cds[k], path, false, 0, report);
+		free(path);
+	}
+	return result;
 }
 
 /* Only Windows 11 needs a TPM, so a guest that installs Windows and has one is taken for that. */
@@ -399,6 +421,8 @@ int guest_fill(struct guest_wish *wish, const struct image *images, const struct
 		result = make_medium(wish, make, wish->iso, GUEST_CDROM, &wish->guest.cdrom, report);
 	if (result == 0)
 		result = make_medium(wish, make, wish->drivers, GUEST_DRIVERS, &wish->guest.drivers, report);
+	if (result == 0)
+		result = make_own_media(&wish->guest, make, images + MACHINE_CD, folder, report);
 	if (result == 0)
 		result = copy_into(make, GUEST_KERNEL, wish->kernel, 0644, report);
 	if (result == 0)

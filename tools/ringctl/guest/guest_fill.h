@@ -6,12 +6,12 @@
 
 #include "guest_make.h"
 #include "guest_wish.h"
-#include "ringctl/import/image.h"
+#include "ringctl/import/machine.h"
 
 /* A guest on a volume that is in use here has this address. */
 bool guest_mac_taken(const struct guest_site *site, const char *mac);
 
-/* The room that the guest will take on its volume, in bytes. images: by disk. */
+/* The room that the guest will take on its volume, in bytes. images: those of a struct machine. */
 uint64_t guest_fill_room(const struct guest_wish *wish, const struct image *images);
 /* The room that its media and kernel take, in bytes. */
 uint64_t guest_fill_media(const struct guest_wish *wish);

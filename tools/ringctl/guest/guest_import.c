@@ -284,6 +284,22 @@ static int take_disks(struct guest_wish *wish, const struct machine *machine, st
 	return 0;
 }
 
+/* Only the device's number would be copied, and the other node would read its own disk with that number. */
+static int refuse_far_device(const struct guest *guest, const struct machine *machine, const struct guest_site *site,
+			     struct report *report)
+{
+	for (int v = 1; v <= site->self.cluster.n; v++)
+		if (site->here[v] && strcmp(guest_site_volume_name(site, v), guest->volume) == 0)
+			return 0;
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
+		if (p->device)
+			return report_error(report, p->label,
+					    "is a block device of this node, but %s is in use on another; import it "
+					    "onto a volume here, then run ringctl guest move",
+					    guest->volume);
+	return 0;
+}
+
 /* Windows from another hypervisor has no virtio drivers. One from KVM may have no others. */
 static void guess_windows(struct guest_wish *wish, const struct image *image, struct report *report)
 {
@@ -322,8 +338,10 @@ static void ask_first_disk(struct guest_wish *wish, const struct machine *machin
 
 int guest_import(struct guest_wish *wish, struct machine *machine, const struct guest_site *site, struct report *report)
 {
-	const struct machine_order order = {wish->image, wish->sha256, wish->images, wish->definition};
+	const struct machine_order order = {
+		wish->image, wish->sha256, wish->images, wish->definition, {wish->iso != NULL, wish->drivers != NULL}};
 	machine->intake.raw = wish->raw;
+	machine->intake.thin = wish->guest.disk[0].thin;
 	machine->intake.report = report;
 	if (!wish->images)
 		return 0;
@@ -332,7 +350,8 @@ int guest_import(struct guest_wish *wish, struct machine *machine, const struct 
 			report, wish->nvram,
 			"does not hold the settings of a UEFI firmware; such a file has %d bytes, like OVMF_VARS_4M.fd",
 			GUEST_NVRAM_SIZE);
-	if (machine_open(machine, &order) < 0 || take_disks(wish, machine, report) < 0)
+	if (machine_open(machine, &order) < 0 || refuse_far_device(&wish->guest, machine, site, report) < 0 ||
+	    take_disks(wish, machine, report) < 0)
 		return -1;
 	if (machine->description) {
 		take_settings(wish, machine, report);

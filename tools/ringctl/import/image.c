@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 #include <sys/mman.h>
+#include <sys/statvfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -31,7 +32,7 @@ static const struct {
 } formats[] = {
 	[KIND_RAW] = {"raw", "raw"},	     [KIND_QCOW2] = {"qcow2", "qcow2"}, [KIND_VMDK] = {"vmdk", "VMDK"},
 	[KIND_VMDK_TEXT] = {"vmdk", "VMDK"}, [KIND_VHDX] = {"vhdx", "VHDX"},	[KIND_VHD] = {"vpc", "VHD"},
-	[KIND_VHD_FIXED] = {"raw", "VHD"},   [KIND_VDI] = {"vdi", "VDI"},
+	[KIND_VHD_FIXED] = {"raw", "VHD"},   [KIND_VDI] = {"vdi", "VDI"},	[KIND_CD] = {"raw", "CD"},
 };
 
 void image_free(struct image *image)
@@ -153,6 +154,8 @@ static int take_extents(struct image *image, struct intake *intake, const struct
 	char *bytes = piece_bytes(intake, piece);
 	const char *text = bytes;
 	int result = bytes ? 0 : -1, found;
+	if (bytes && kind_is_bloated(bytes))
+		result = refuse(intake, piece, "has far more lines or blanks than the descriptor of a VMDK");
 	for (int n = 0; result == 0 && (found = kind_extent(&extent, &text)); n++)
 		result = found < 0 || n == PIECE_MEMBERS ? refuse(intake, piece,
 								  "has extents that cannot be read here, such as a raw "
@@ -278,11 +281,45 @@ static int read_partitions(struct image *image, struct intake *intake)
 	return result;
 }
 
+/*
+ * These formats may be compressed, so the size of their files says little. qemu-img measures the data only for a new
+ * qcow2, and both its figures include the same tables.
+ */
+static int count_data(struct image *image, struct intake *intake)
+{
+	enum kind kind = image->piece->kind;
+	if (!intake->thin || (kind != KIND_QCOW2 && kind != KIND_VMDK && kind != KIND_VMDK_TEXT))
+		return 0;
+	char *output =
+		ask(intake, image->piece,
+		    RUN_ARGV("qemu-img", "measure", "--output=json", "-O", "qcow2", "--image-opts", image->options));
+	if (!output)
+		return -1;
+	struct json_object *sizes = json_tokener_parse(output);
+	uint64_t holes = (uint64_t)(number_of(sizes, "fully-allocated") - number_of(sizes, "required"));
+	image->used = holes < image->size ? image->size - holes : 0;
+	json_object_put(sizes);
+	free(output);
+	return 0;
+}
+
 /* ---- opening ---- */
+
+static void presume_raw(struct intake *intake, struct piece *piece)
+{
+	if (intake->raw || !piece_seems_raw(piece))
+		return;
+	report_warning(intake->report, piece->label, "%s",
+		       piece->kind == KIND_LUKS
+			       ? "is encrypted by LUKS, and is taken as a raw disk that the guest has to unlock"
+			       : "has no partition table, boot code or file system, and is taken as a blank or "
+				 "encrypted raw disk; if it is neither, copy it again");
+	piece->kind = KIND_RAW, piece->flaw = NULL;
+}
 
 static int judge_kind(struct intake *intake, struct piece *piece)
 {
-	if (intake->raw && piece->size && (piece->kind == KIND_UNKNOWN || piece->kind == KIND_FOREIGN))
+	if (intake->raw && piece->size && piece->kind <= KIND_FOREIGN)
 		piece->kind = KIND_RAW, piece->flaw = NULL;
 	if (piece->flaw)
 		return refuse(intake, piece, "%s", piece->flaw);
@@ -367,6 +404,7 @@ int image_open(struct image *image, struct intake *intake, struct piece *piece)
 	image->piece = piece = piece_unpack(intake, piece);
 	if (!piece || piece->sealed)
 		return piece ? 0 : -1;
+	presume_raw(intake, piece);
 	int count = find_layers(image, intake, piece, layers);
 	for (int top = count - 1; top >= 0; top--) {
 		struct text options = TEXT_NULL;
@@ -381,7 +419,22 @@ int image_open(struct image *image, struct intake *intake, struct piece *piece)
 		return -1;
 	image->format = formats[piece->kind].name;
 	image->snapshots = (unsigned)count - 1;
-	return judge_size(image, intake);
+	return judge_size(image, intake) < 0 ? -1 : count_data(image, intake);
+}
+
+int image_open_cd(struct image *image, struct intake *intake, struct piece *piece)
+{
+	struct text options = TEXT_NULL;
+	piece = piece_unpack(intake, piece);
+	if (!piece || (!piece->sealed && piece->kind != KIND_CD))
+		return piece ? 1 : -1;
+	image->piece = piece;
+	if (piece->sealed)
+		return 0;
+	add_options(&options, piece, 0);
+	image->options = text_take(&options);
+	image->size = piece->size;
+	return 0;
 }
 
 int image_open_named(struct image *image, struct intake *intake, struct piece *piece)
@@ -415,20 +468,49 @@ static int take_as_it_is(const struct image *image, const char *path, bool thin,
 	return error ? report_error(report, path, "cannot be written: %s", strerror(error)) : 0;
 }
 
-static int convert(const struct image *image, const char *path, bool thin, struct report *report)
+/* A full volume would pause every guest that has a thin disk or a snapshot, and those write meanwhile too. */
+struct copy {
+	struct progress progress; /* first, for progress_heard() */
+	char *folder;
+	uint64_t reserve; /* bytes that have to stay free */
+	volatile sig_atomic_t stop;
+};
+
+static uint64_t free_room(const char *folder)
 {
-	struct progress progress = {.what = last_part(image->piece->name)};
+	struct statvfs fs;
+	return statvfs(folder, &fs) == 0 ? (uint64_t)fs.f_bavail * fs.f_frsize : 0;
+}
+
+static void watch_room(void *user)
+{
+	struct copy *copy = user;
+	if (await_cancelled || free_room(copy->folder) < copy->reserve)
+		copy->stop = 1;
+}
+
+static int convert(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
+{
+	struct copy copy = {.progress = {.what = last_part(image->piece->name)}, .folder = folder_of(path)};
+	uint64_t room = free_room(copy.folder);
+	copy.reserve = thin && room > spare ? room - spare : 0;
 	struct run r = {.argv = RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw",
 					 "-o", thin ? "preallocation=off" : "preallocation=falloc", image->options,
 					 path),
 			.seconds = PROGRESS_PATIENCE,
-			.stop = &await_cancelled,
+			.stop = &copy.stop,
+			.tick = watch_room,
 			.heard = progress_heard,
-			.user = &progress};
+			.user = &copy};
 	int result = run(&r);
-	progress_end(&progress);
+	progress_end(&copy.progress);
+	free(copy.folder);
 	char *why = result < 0 ? complaint(&r) : NULL;
-	if (why)
+	if (why && copy.stop && !await_cancelled)
+		report_error(report, image->piece->label,
+			     "was not imported, because the volume was about to fill up; make room, or give another "
+			     "--volume");
+	else if (why)
 		report_error(report, image->piece->label,
 			     strstr(why, "while reading") ? "is cut off or damaged (%s)" AGAIN : "%s", why);
 	free(why);
@@ -437,7 +519,7 @@ static int convert(const struct image *image, const char *path, bool thin, struc
 }
 
 /* The digest is computed by a second process, while qemu-img reads the same bytes. */
-int image_write(const struct image *image, const char *path, bool thin, struct report *report)
+int image_write(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
 {
 	if (image_is_ready(image) && !image->summed)
 		return take_as_it_is(image, path, thin, report);
@@ -445,7 +527,7 @@ int image_write(const struct image *image, const char *path, bool thin, struct r
 	pid_t checker = image->summed ? fork() : -1;
 	if (checker == 0)
 		_exit(piece_verify(image->summed, image->digest, false) != 0);
-	int result = convert(image, path, thin, report), status = -1;
+	int result = convert(image, path, thin, spare, report), status = -1;
 	if (checker > 0 && result < 0)
 		kill(checker, SIGKILL);
 	while (checker > 0 && waitpid(checker, &status, 0) < 0 && errno == EINTR)

@@ -16,7 +16,7 @@ struct image {
 	const char *format;	   /* for people */
 	char *options;		   /* for qemu-img --image-opts; it names the bases of a snapshot too */
 	uint64_t size;		   /* as the guest sees it */
-	uint64_t used;		   /* the room that its files take */
+	uint64_t used; /* the room that it takes as a thin disk, if the intake is thin; else that of its files */
 	unsigned snapshots;
 	struct partitions table;
 	const struct piece *summed; /* NULL, or its file as a manifest lists it, with this digest */
@@ -30,13 +30,19 @@ void image_free(struct image *image);
 /* The same for a file that a person has named, who may have picked the wrong one of a machine's files. */
 int image_open_named(struct image *image, struct intake *intake, struct piece *piece);
 
+/* The same for the medium of a CD drive. 1: the piece is no CD image, and nothing is reported. */
+int image_open_cd(struct image *image, struct intake *intake, struct piece *piece);
+
 /* For "erp-flat.vmdk" or "erp-s001.vmdk": "erp.vmdk". Free it. NULL: the name is not that of such a part. */
 char *image_descriptor_name(const char *name);
 
 /* It is a raw file in the scratch folder, which becomes the disk without a copy. */
 bool image_is_ready(const struct image *image);
 
-/* Makes a raw disk of it, with progress. thin: else it takes all its room. 0 or -1. */
-int image_write(const struct image *image, const char *path, bool thin, struct report *report);
+/*
+ * Makes a raw disk of it, with progress. thin: else it takes all its room. spare: a thin disk is given up when its
+ * volume has lost more than this many free bytes. 0 or -1.
+ */
+int image_write(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report);
 
 #endif

@@ -11,6 +11,9 @@
 #include "base/text.h"
 
 #define HAS(bytes, at, magic) (memcmp((bytes) + (at), magic, sizeof(magic) - 1) == 0)
+#define WHITE " \t\n\v\f\r"
+#define DESCRIPTOR_LINES 8192
+#define DESCRIPTOR_BLANKS 16384 /* in a row */
 #define CUT_OFF "is cut off or damaged; copy or download it again"
 
 static uint64_t little(const uint8_t *bytes, int length)
@@ -120,16 +123,25 @@ static enum kind kind_of_text(const char *text, const char **flaw)
 	return KIND_FOREIGN;
 }
 
+bool kind_is_bloated(const char *text)
+{
+	size_t lines = 0, blanks = 0;
+	for (; *text && lines < DESCRIPTOR_LINES && blanks < DESCRIPTOR_BLANKS; text++) {
+		lines += *text == '\n';
+		blanks = strchr(WHITE, *text) ? blanks + 1 : 0;
+	}
+	return *text;
+}
+
 /* QEMU reads a line in the same way, so that both find the same files. */
 int kind_extent(struct extent *extent, const char **text)
 {
-	while (**text) {
+	while (*(*text += strspn(*text, WHITE))) {
 		char access[11], type[11];
 		int64_t sectors = 0, offset = 0;
 		int got = sscanf(*text, "%10s %" SCNd64 " %10s \"%511[^\n\r\"]\" %" SCNd64, access, &sectors, type,
 				 extent->file, &offset);
 		*text += strcspn(*text, "\n");
-		*text += **text == '\n';
 		if (got < 3 ||
 		    (strcmp(access, "RW") != 0 && strcmp(access, "RDONLY") != 0 && strcmp(access, "NOACCESS") != 0))
 			continue;
@@ -218,11 +230,13 @@ static const struct {
 	{MAGIC(0, "\x04\x22\x4d\x18"), KIND_FOREIGN, "is packed by lz4; unpack it first: lz4 -d FILE"},
 	{MAGIC(0, "7z\xbc\xaf"), KIND_FOREIGN, "is a 7z archive; unpack it first: 7z x FILE"},
 	{MAGIC(0, "Rar!\x1a"), KIND_FOREIGN, "is a RAR archive; unpack it first: unrar x FILE"},
+	{MAGIC(0, "07070"), KIND_FOREIGN, "is a cpio archive, such as an initrd, not a disk image"},
+	{MAGIC(0, "MSWIM\0"), KIND_FOREIGN, "is a WIM archive of Windows, not a disk image"},
 	{MAGIC(0, "QED\0"), KIND_FOREIGN, "has the format QED; convert it first: qemu-img convert -O qcow2 FILE NEW"},
 	{MAGIC(0, "Withou"), KIND_FOREIGN,
 	 "is a disk of Parallels; convert it first: qemu-img convert -O qcow2 FILE NEW"},
-	{MAGIC(0, "LUKS\xba\xbe"), KIND_FOREIGN, "is encrypted by LUKS; if the guest unlocks it, add --format raw"},
-	{MAGIC(32769, "CD001"), KIND_FOREIGN,
+	{MAGIC(0, "LUKS\xba\xbe"), KIND_LUKS, "is encrypted by LUKS; if the guest unlocks it, add --format raw"},
+	{MAGIC(32769, "CD001"), KIND_CD,
 	 "is a CD image, not a disk; to install from it: ringctl guest create NAME --iso FILE"},
 };
 

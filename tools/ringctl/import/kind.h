@@ -13,7 +13,9 @@
 
 enum kind {
 	KIND_UNKNOWN,
-	KIND_FOREIGN, /* known, but nothing that can be imported */
+	KIND_LUKS,
+	KIND_CD,
+	KIND_FOREIGN, /* known, but nothing that can be imported. Up to here, each kind comes with a flaw */
 	KIND_GZIP,
 	KIND_PACKED, /* xz, zstd, bzip2 */
 	KIND_TAR,
@@ -70,6 +72,9 @@ struct partitions kind_partitions(const uint8_t head[KIND_HEAD]);
 
 /* A text in UTF-8, UTF-16 or Windows-1252 as UTF-8, without control characters. Free it. NULL: it is no text. */
 char *kind_text(const void *bytes, size_t length);
+
+/* A VMDK descriptor has so many lines or blanks that QEMU, which scans the rest anew for each line, takes minutes. */
+bool kind_is_bloated(const char *text);
 
 /* A line of a VMDK descriptor that names a file. */
 struct extent {

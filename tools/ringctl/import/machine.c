@@ -8,7 +8,7 @@
 
 void machine_free(struct machine *machine)
 {
-	for (unsigned k = 0; k < GUEST_DISKS_MAX; k++)
+	for (unsigned k = 0; k < MACHINE_CD + ORIGIN_CDS; k++)
 		image_free(&machine->image[k]);
 	free(machine->text);
 	intake_free(&machine->intake);
@@ -30,10 +30,11 @@ static char *text_of(struct machine *machine, const struct piece *piece)
 	return text;
 }
 
-/* A data disk may never have been used. As the first disk, zeros are rather a copy that has failed. */
+/* A data disk of any name may never have been used. As the first disk, zeros are rather a copy that has failed. */
 static struct piece *allow_blank(struct machine *machine, struct piece *piece, unsigned k)
 {
-	if (k && piece->kind == KIND_UNKNOWN && !piece->sealed && piece->size && piece_is_blank(piece)) {
+	if (k && piece->kind == KIND_UNKNOWN && !piece->sealed && piece->size && !piece_seems_raw(piece) &&
+	    piece_is_blank(piece)) {
 		piece->kind = KIND_RAW, piece->flaw = NULL;
 		report_warning(machine->intake.report, piece->label, "holds only zeros, so disk %u is blank", k + 1);
 	}
@@ -49,7 +50,7 @@ static bool may_be_disk(const struct machine *machine, const struct piece *membe
 	free(whole);
 	if (member->kind == KIND_UNKNOWN)
 		return machine->intake.raw && member->size >= 1 << 20 && !part;
-	return member->kind != KIND_FOREIGN && !part;
+	return member->kind > KIND_FOREIGN && !part;
 }
 
 /* Its description, or else its only disk or inner archive. */
@@ -115,7 +116,7 @@ static int find_digest(struct machine *machine, struct image *image, const struc
 }
 
 /* The copy of a volume of Proxmox VE has the ending of its new format, and `vma extract` names it by its drive. */
-static struct piece *file_of(struct machine *machine, const struct origin_disk *disk)
+static char *file_of(const struct machine *machine, const struct origin_disk *disk)
 {
 	int stem = (int)strcspn(disk->file, ".");
 	char *names[] = {xasprintf("%.*s.raw", stem, disk->file), xasprintf("%.*s.qcow2", stem, disk->file),
@@ -125,29 +126,92 @@ static struct piece *file_of(struct machine *machine, const struct origin_disk *
 		if (!piece_has_beside(&machine->intake, machine->description, name) &&
 		    piece_has_beside(&machine->intake, machine->description, names[i]))
 			name = names[i];
-	struct piece *piece = piece_beside(&machine->intake, machine->description, name);
-	if (!piece)
-		report_add(machine->intake.report, SEVERITY_NOTE, NULL,
-			   "to name the disks yourself: ringctl guest import NAME DISK... --definition FILE");
+	char *found = xstrdup(name);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
 		free(names[i]);
-	return piece;
+	return found;
+}
+
+/* Beside a plain copy of the settings, a missing disk has rather been forgotten. */
+static void drop_disks_without_backup(struct machine *machine)
+{
+	struct origin *origin = &machine->origin;
+	bool backup =
+		strcmp(base_name(machine->description), "qemu-server.conf") == 0 || strstr(machine->text, "#qmdump#");
+	unsigned kept = 0;
+	for (const struct origin_disk *disk = origin->disk; disk < origin->disk + origin->disks; disk++) {
+		char *name = file_of(machine, disk);
+		if (backup && disk->no_backup && !piece_has_beside(&machine->intake, machine->description, name))
+			report_warning(origin->report, origin->where,
+				       "%s (%s) has backup=0 and is not in the backup, so the guest lacks this disk",
+				       disk->key, disk->source);
+		else
+			origin->disk[kept++] = *disk;
+		free(name);
+	}
+	origin->disks = kept;
+}
+
+/* Disks in two storages or folders can have the same name, and then one copy has replaced the other. */
+static int refuse_namesake(struct machine *machine, const struct origin_disk *disk, const char *name)
+{
+	int result = 0;
+	for (const struct origin_disk *other = machine->origin.disk; other < disk && result == 0; other++) {
+		char *its = file_of(machine, other);
+		if (strcmp(its, name) == 0 && strcmp(other->source, disk->source) != 0)
+			result = refuse(machine, machine->description,
+					"%s and %s are two disks, but both would be read from %s; copy them to two "
+					"files, and name these in this order",
+					other->source, disk->source, name);
+		free(its);
+	}
+	return result;
 }
 
 static int take_described_disks(struct machine *machine)
 {
+	drop_disks_without_backup(machine);
 	if (!machine->origin.disks)
 		return refuse(machine, machine->description, "describes a machine without disks");
 	for (unsigned k = 0; k < machine->origin.disks; k++) {
 		const struct origin_disk *disk = machine->disk[machine->disks++] = &machine->origin.disk[k];
 		if (!*disk->file && disk->size)
 			continue;
-		struct piece *file = file_of(machine, disk);
+		char *name = file_of(machine, disk);
+		struct piece *file = refuse_namesake(machine, disk, name) < 0
+					     ? NULL
+					     : piece_beside(&machine->intake, machine->description, name);
+		free(name);
+		if (!file)
+			report_add(machine->intake.report, SEVERITY_NOTE, NULL,
+				   "to name the disks yourself: ringctl guest import NAME DISK... --definition FILE");
 		if (!file || image_open(&machine->image[k], &machine->intake, allow_blank(machine, file, k)) < 0 ||
 		    find_digest(machine, &machine->image[k], file) < 0)
 			return -1;
 	}
 	return 0;
+}
+
+/* An appliance may install itself from its CD. Many exports only name one that was left in the drive. */
+static int take_cd(struct machine *machine, unsigned k, bool drive_taken)
+{
+	struct intake *intake = &machine->intake;
+	struct image *image = &machine->image[MACHINE_CD + k];
+	const char *name = machine->origin.cd[k] + (starts_with(machine->origin.cd[k], "./") ? 2 : 0);
+	if (drive_taken) {
+		origin_drop(&machine->origin, "its own CD", name);
+		return 0;
+	}
+	bool there = piece_has_beside(intake, machine->description, name);
+	struct piece *file = there ? piece_beside(intake, machine->description, name) : NULL;
+	int result = there ? image_open_cd(image, intake, file) : 1;
+	if (result > 0)
+		report_warning(intake->report, machine->origin.where,
+			       "its CD %s %s; if the guest needs it, add %s FILE", name,
+			       there ? "is no CD image" : "did not come with it", k ? "--drivers" : "--iso");
+	else if (result == 0)
+		report_add(intake->report, SEVERITY_NOTE, machine->origin.where, "%s is put into a CD drive", name);
+	return result < 0 ? -1 : result == 0 ? find_digest(machine, image, file) : 0;
 }
 
 static int describe(struct machine *machine, const struct piece *piece)
@@ -175,13 +239,15 @@ static int take_definition(struct machine *machine, const char *path)
 
 /* ---- what a person names ---- */
 
-/* The disk of the definition with this file's name, or else the one in its place. */
+/* The definition's only disk with this file's name, or else the one in its place. */
 static const struct origin_disk *described_as(const struct machine *machine, const struct piece *piece, unsigned k)
 {
 	const struct origin *origin = &machine->origin;
+	unsigned found = 0, last = 0;
 	for (unsigned i = 0; i < origin->disks; i++)
 		if (strcmp(origin->disk[i].file, base_name(piece)) == 0)
-			return &origin->disk[i];
+			found++, last = i;
+	k = found == 1 ? last : k;
 	return k < origin->disks ? &origin->disk[k] : NULL;
 }
 
@@ -219,6 +285,9 @@ int machine_open(struct machine *machine, const struct machine_order *order)
 		return -1;
 	for (unsigned i = 0; i < order->count; i++)
 		if (take_word(machine, order->words[i], order->sha256[i]) < 0)
+			return -1;
+	for (unsigned k = 0; k < machine->origin.cds; k++)
+		if (take_cd(machine, k, order->drive_taken[k]) < 0)
 			return -1;
 	if (machine->origin.disks > machine->disks)
 		report_warning(machine->intake.report, machine->description->label,

@@ -7,11 +7,14 @@
 #include "image.h"
 #include "origin.h"
 
+#define MACHINE_CD GUEST_DISKS_MAX
+
 struct machine_order {
 	const char *const *words;  /* files or URLs; only the first may be a description or hold one */
 	const char *const *sha256; /* for each of them, or NULL */
 	unsigned count;
-	const char *definition; /* NULL, or a description whose disks are replaced by the words */
+	const char *definition;	      /* NULL, or a description whose disks are replaced by the words */
+	bool drive_taken[ORIGIN_CDS]; /* the person has another medium for it */
 };
 
 struct machine {
@@ -19,7 +22,7 @@ struct machine {
 	const struct piece *description; /* NULL: there is none */
 	char *text;			 /* of the description */
 	struct origin origin;
-	struct image image[GUEST_DISKS_MAX];
+	struct image image[MACHINE_CD + ORIGIN_CDS];	 /* its disks; from MACHINE_CD on, its CDs */
 	const struct origin_disk *disk[GUEST_DISKS_MAX]; /* NULL: the description does not know it */
 	unsigned disks;
 	bool sealed; /* the first word could not be looked into, and may hold a description and more disks */

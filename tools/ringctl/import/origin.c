@@ -94,6 +94,15 @@ void origin_drop(struct origin *origin, const char *what, const char *name)
 		   name, *name ? ")" : "");
 }
 
+void origin_drop_cd(struct origin *origin, const char *drive, const char *medium)
+{
+	if (strcasestr(medium, ".iso"))
+		report_add(origin->report, SEVERITY_NOTE, origin->where,
+			   "the CD %.200s stays behind; if the guest needs it, add --iso FILE", medium);
+	else
+		origin_drop(origin, "the CD drive", drive);
+}
+
 /* ---- lines ---- */
 
 static char *trim(char *s)

@@ -8,9 +8,12 @@
 #include "plan/guest/guest.h"
 
 #define ORIGIN_WORD 32
+#define ORIGIN_CDS 2
 
 struct origin_disk {
 	char file[256];	       /* as the description has it; "": an empty disk */
+	char source[256];      /* with its storage or folder, where file is only the last part; else "" */
+	bool no_backup;	       /* backups of Proxmox VE leave it out */
 	char key[ORIGIN_WORD]; /* "scsi0" in Proxmox VE */
 	uint64_t size;	       /* of an empty disk */
 	enum guest_bus bus;
@@ -36,6 +39,8 @@ struct origin {
 	unsigned disks;
 	struct origin_card card[GUEST_NICS_MAX];
 	unsigned cards;
+	char cd[ORIGIN_CDS][256]; /* the media that an appliance brings for its drives */
+	unsigned cds;
 	const char *where;
 	struct report *report;
 };
@@ -68,6 +73,8 @@ void origin_set_firmware(struct origin *origin, const char *word, bool secure);
 /* A number times a unit; 0 for "". Anything else is an error, with this name. */
 uint64_t origin_number(struct origin *origin, const char *name, const char *value, uint64_t unit);
 void origin_drop(struct origin *origin, const char *what, const char *name);
+/* medium: what is in the drive; it is named if it is an ISO file. */
+void origin_drop_cd(struct origin *origin, const char *drive, const char *medium);
 
 #define origin_refuse(origin, ...) report_error((origin)->report, (origin)->where, __VA_ARGS__)
 

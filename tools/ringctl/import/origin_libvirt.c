@@ -27,20 +27,25 @@ static void take_disk(struct origin *origin, const xmlNode *disk)
 	static const char *const places[] = {"file", "dev", "volume", "name"};
 	char device[VALUE], bus[VALUE], file[VALUE] = "", order[VALUE];
 	attribute(device, disk, NULL, "device");
-	if (strcmp(device, "cdrom") == 0 || strcmp(device, "floppy") == 0) {
-		origin_drop(origin, *device == 'c' ? "the CD drive" : "the floppy drive",
-			    attribute(bus, disk, "target", "dev"));
-		return;
-	}
 	for (size_t i = 0; !*file && i < sizeof places / sizeof *places; i++)
 		attribute(file, disk, "source", places[i]);
+	if (strcmp(device, "cdrom") == 0) {
+		origin_drop_cd(origin, attribute(bus, disk, "target", "dev"), file);
+		return;
+	}
+	if (strcmp(device, "floppy") == 0) {
+		origin_drop(origin, "the floppy drive", attribute(bus, disk, "target", "dev"));
+		return;
+	}
 	if (!*attribute(bus, disk, "target", "bus"))
 		strcpy(bus, "virtio");
 	if (strcmp(bus, "scsi") == 0 && !has_virtio_scsi(disk->parent))
 		strcpy(bus, "emulated SCSI");
 	attribute(order, disk, "boot", "order");
-	origin_add_disk(origin, strrchr(file, '/') ? strrchr(file, '/') + 1 : file, bus,
-			*order && !order[1] ? (unsigned char)*order : VALUE);
+	struct origin_disk *added = origin_add_disk(origin, strrchr(file, '/') ? strrchr(file, '/') + 1 : file, bus,
+						    *order && !order[1] ? (unsigned char)*order : VALUE);
+	if (added)
+		snprintf(added->source, sizeof added->source, "%s", file);
 }
 
 static void take_card(struct origin *origin, const xmlNode *card)

@@ -9,6 +9,7 @@
 #include "sys/xml.h"
 
 #define VALUE 256
+#define ITEMS 512 /* each may cost a search through the whole description */
 
 /* An item's ResourceType, from CIM. */
 enum {
@@ -122,17 +123,34 @@ static void decode(char *href)
 	*to = '\0';
 }
 
+/* An item names a File, or a Disk that may have one. */
+static const xmlNode *file_of(const xmlNode *envelope, const xmlNode *item, const xmlNode **disk)
+{
+	char resource[VALUE], value[VALUE];
+	const char *slash = strrchr(field(resource, item, "HostResource"), '/'), *id = slash ? slash + 1 : resource;
+	*disk = *id ? child_with(xml_child(envelope, "DiskSection"), "diskId", id) : NULL;
+	const char *reference = *disk ? attribute(value, *disk, "fileRef") : id;
+	return *reference ? child_with(xml_child(envelope, "References"), "id", reference) : NULL;
+}
+
+static void take_cd(struct origin *origin, const xmlNode *envelope, const xmlNode *item)
+{
+	char href[VALUE], connected[VALUE];
+	const xmlNode *disk;
+	decode(attribute(href, file_of(envelope, item, &disk), "href"));
+	if (*href && origin->cds < ORIGIN_CDS && strcmp(field(connected, item, "AutomaticAllocation"), "false") != 0)
+		snprintf(origin->cd[origin->cds++], sizeof *origin->cd, "%s", href);
+	else
+		origin_drop_cd(origin, "", href);
+}
+
 static void take_disk(struct origin *origin, const xmlNode *envelope, const xmlNode *item)
 {
-	char resource[VALUE], value[VALUE], href[VALUE], unit[VALUE];
-	const char *slash = strrchr(field(resource, item, "HostResource"), '/'), *id = slash ? slash + 1 : resource;
-	const xmlNode *disk = *id ? child_with(xml_child(envelope, "DiskSection"), "diskId", id) : NULL,
-		      *controller = NULL;
-	const char *reference = disk ? attribute(value, disk, "fileRef") : id;
-	const xmlNode *file = *reference ? child_with(xml_child(envelope, "References"), "id", reference) : NULL;
+	char value[VALUE], href[VALUE], unit[VALUE];
+	const xmlNode *disk, *file = file_of(envelope, item, &disk), *controller = NULL;
 	decode(attribute(href, file, "href"));
-	if (!*href && (!disk || *reference)) {
-		origin_refuse(origin, "has a disk '%.80s' without a file", resource);
+	if (!*href && (!disk || *attribute(value, disk, "fileRef"))) {
+		origin_refuse(origin, "has a disk '%.80s' without a file", field(value, item, "HostResource"));
 	} else if (*attribute(value, file, "chunkSize") || *attribute(value, disk, "parentRef")) {
 		origin_refuse(origin, "has %.80s in chunks or as a snapshot; export the machine again without these",
 			      href);
@@ -169,8 +187,10 @@ static void take_item(struct origin *origin, const xmlNode *envelope, const xmlN
 		take_disk(origin, envelope, item);
 	else if (type == CARD)
 		take_card(origin, item);
-	else if (type == CD || type == DVD || type == FLOPPY)
-		origin_drop(origin, type == FLOPPY ? "the floppy drive" : "the CD drive", "");
+	else if (type == CD || type == DVD)
+		take_cd(origin, envelope, item);
+	else if (type == FLOPPY)
+		origin_drop(origin, "the floppy drive", "");
 	else if (strcmp(field(value, item, "ResourceSubType"), "vmware.vtpm") == 0)
 		origin->tpm = true;
 	else if (type == SOUND || strstr(value, "soundcard"))
@@ -252,9 +272,11 @@ void origin_from_ovf(struct origin *origin, const xmlNode *envelope)
 					      : "describes no machine");
 		return;
 	}
-	size_t errors = origin->report->errors;
+	size_t errors = origin->report->errors, items = 0;
 	for (const xmlNode *c = hardware->children; c && origin->report->errors == errors; c = c->next)
-		if (xml_child(c, "ResourceType") && is_chosen(envelope, c))
+		if (xml_child(c, "ResourceType") && ++items > ITEMS)
+			origin_refuse(origin, "describes more than %d devices", ITEMS);
+		else if (xml_child(c, "ResourceType") && is_chosen(envelope, c))
 			take_item(origin, envelope, c);
 	origin->windows = starts_with(attribute(value, os, "osType"), "win") ||
 			  strstr(field(value, os, "Description"), "Windows");

@@ -2,6 +2,7 @@
 /* The settings of a virtual machine of Proxmox VE, /etc/pve/qemu-server/ID.conf. Its snapshots follow in sections. */
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "origin.h"
 
@@ -24,6 +25,12 @@ static char *property(char value[VALUE], const char *list, const char *name, boo
 	return value;
 }
 
+static bool is_no(const char *value)
+{
+	return strcmp(value, "0") == 0 || strcasecmp(value, "no") == 0 || strcasecmp(value, "off") == 0 ||
+	       strcasecmp(value, "false") == 0;
+}
+
 /* Its place in "order=scsi0;ide2;net0", or 0 for the boot disk of older releases; else later. */
 static unsigned boot_rank(const struct pairs *conf, const char *key, unsigned later)
 {
@@ -39,17 +46,24 @@ static void take_drive(struct origin *origin, const struct pairs *conf, const ch
 		       unsigned later)
 {
 	const char *list = pairs_get(conf, "%s", key);
-	char file[VALUE], media[VALUE];
+	char file[VALUE], value[VALUE];
 	if (!*property(file, list, "file", true) && !*property(file, list, "volume", false))
 		return;
-	if (strstr(file, "cloudinit") || strcmp(property(media, list, "media", false), "cdrom") == 0) {
-		origin_drop(origin, strstr(file, "cloudinit") ? "the drive for cloud-init" : "the CD drive", key);
+	if (strstr(file, "cloudinit")) {
+		origin_drop(origin, "the drive for cloud-init", key);
+		return;
+	}
+	if (strcmp(property(value, list, "media", false), "cdrom") == 0) {
+		origin_drop_cd(origin, key, file);
 		return;
 	}
 	const char *name = strrchr(file, '/') ?: strrchr(file, ':');
 	struct origin_disk *disk = origin_add_disk(origin, name ? name + 1 : file, bus, boot_rank(conf, key, later));
-	if (disk)
-		snprintf(disk->key, sizeof disk->key, "%s", key);
+	if (!disk)
+		return;
+	snprintf(disk->key, sizeof disk->key, "%s", key);
+	snprintf(disk->source, sizeof disk->source, "%s", file);
+	disk->no_backup = is_no(property(value, list, "backup", false));
 }
 
 static void take_drives(struct origin *origin, const struct pairs *conf)

@@ -32,7 +32,7 @@ static void take_drive(struct origin *origin, const struct pairs *vmx, const cha
 	const char *type = pairs_get(vmx, "%s.devicetype", place);
 	char *file = unescaped(pairs_get(vmx, "%s.filename", place));
 	if (strcasestr(type, "cdrom") || strcasestr(type, "atapi") || strcasestr(file, ".iso"))
-		origin_drop(origin, "the CD drive", place);
+		origin_drop_cd(origin, place, file);
 	else if (strcasestr(type, "passthru") || !*file)
 		origin_drop(origin, "a device of the host", place);
 	else

@@ -4,6 +4,8 @@
 #include <blkid/blkid.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
 #include <nettle/nettle-meta.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,6 +34,7 @@ struct piece *piece_add(struct intake *intake, const struct piece *from, char *l
 	piece->path = path;
 	piece->named = from ? from->named : piece;
 	piece->layers = from ? from->layers : 0;
+	piece->packed = from ? from->packed : 0;
 	piece->own = from && from->own;
 	piece->next = intake->pieces;
 	return intake->pieces = piece;
@@ -131,6 +134,16 @@ char *piece_bytes(const struct intake *intake, const struct piece *piece)
 	if (fd >= 0)
 		close(fd);
 	return bytes;
+}
+
+/* An unpacked piece still has the name of its packing. The volumes of Proxmox VE have no ending. */
+bool piece_seems_raw(const struct piece *piece)
+{
+	static const char names[] =
+		"@(*.raw|*.img|*.dd|*.luks|*-flat.vmdk|*vm-+([0-9])-disk-+([0-9]))?(.gz|.xz|.zst|.bz2)";
+	return (piece->kind == KIND_UNKNOWN || piece->kind == KIND_LUKS) && piece->size && piece->size % SECTOR == 0 &&
+	       (piece->device ||
+		(strlen(piece->name) <= NAME_MAX && fnmatch(names, piece->name, FNM_EXTMATCH | FNM_CASEFOLD) == 0));
 }
 
 bool piece_is_blank(const struct piece *piece)

@@ -28,6 +28,7 @@ struct piece {
 	const struct piece *archive; /* NULL: it is in none */
 	const struct piece *named;   /* the piece that a person named, and that led to this one */
 	unsigned layers;
+	uint64_t packed; /* the size of the outermost packing or zip that it came out of; 0: none */
 	enum kind kind;
 	const char *flaw; /* see kind_of() */
 	struct piece *next;
@@ -37,6 +38,7 @@ struct intake {
 	const char *scratch; /* a folder on the volume, made when needed; NULL: only look, and write nothing */
 	uint64_t room;	     /* how many bytes may still be downloaded and unpacked */
 	bool raw;	     /* --format raw */
+	bool thin;	     /* --thin */
 	struct report *report;
 	struct piece *pieces; /* all of them, the newest first */
 	unsigned folders;
@@ -62,6 +64,9 @@ int piece_list(struct intake *intake, struct piece *archive);
 
 /* Its content, with a NUL behind it. Free it. NULL: too large or not readable, see the report. */
 char *piece_bytes(const struct intake *intake, const struct piece *piece);
+
+/* Its content tells nothing or is encrypted, but it has whole sectors, and is a device or is named like a raw disk. */
+bool piece_seems_raw(const struct piece *piece);
 
 /* It holds nothing but zeros. */
 bool piece_is_blank(const struct piece *piece);

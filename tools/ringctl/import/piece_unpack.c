@@ -23,13 +23,16 @@
 #include "sys/publish.h"
 
 #define CHUNK (1 << 16)
+#define NESTED_RATIO 50000	/* a little more than zstd alone reaches with zeros */
+#define NESTED_FREE (256 << 20) /* bytes that may have any ratio */
 
 /* A piece that is being read. gzip is left to zlib, because libarchive ignores its checksum. */
 struct reader {
 	struct intake *intake;
 	const struct piece *piece;
 	int fd;
-	uint64_t at; /* in the piece */
+	uint64_t at;	 /* in the piece */
+	uint64_t pulled; /* bytes that have come out of it */
 	struct archive *archive;
 	gzFile gzip;
 	struct progress progress;
@@ -135,6 +138,15 @@ static struct reader *reader_open(struct intake *intake, const struct piece *pie
 
 /* ---- writing ---- */
 
+/* The ratios of packings within each other multiply, so that a few kilobytes would unpack for hours. */
+static bool swells(const struct reader *r)
+{
+	const struct piece *piece = r->piece;
+	bool nested =
+		piece->kind != KIND_TAR && (piece->packed || (r->archive && archive_filter_count(r->archive) > 2));
+	return nested && r->pulled > NESTED_FREE && r->pulled / NESTED_RATIO > (piece->packed ?: piece->size);
+}
+
 /* The number of bytes now in r->out; 0: the end; -1: see the report. */
 static ssize_t pull(struct reader *r)
 {
@@ -146,6 +158,12 @@ static ssize_t pull(struct reader *r)
 	}
 	if (got < 0 || code != Z_OK)
 		return damaged(r);
+	r->pulled += (uint64_t)got;
+	if (swells(r))
+		return refuse(r,
+			      "is packed more than once, and unpacks to over %d times its size; if you trust it, "
+			      "unpack it first",
+			      NESTED_RATIO);
 	progress_show(&r->progress, r->at < r->piece->size ? (int)(r->at * 1000 / r->piece->size) : 1000);
 	return await_cancelled ? refuse(r, "interrupted") : got;
 }
@@ -198,6 +216,8 @@ static int write_piece(struct reader *r, struct piece *piece)
 		result = refuse(r, "cannot be unpacked: %s", strerror(errno));
 	free(folder);
 	piece->own = true;
+	if (!piece->packed && r->piece->kind != KIND_TAR)
+		piece->packed = r->piece->size;
 	return result == 0 && piece_look(r->intake, piece) ? 0 : -1;
 }
 
