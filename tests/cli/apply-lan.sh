@@ -3,17 +3,16 @@
 # ringlet apply gives the nodes other addresses on the LAN: in which order, what is refused, and how it goes on after it was
 # cut off. The nodes are trees of files; tests/net/55-renumber.sh tries the same with real addresses.
 set -eu
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
-cp bin/told bin/networkctl
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems networkctl
+export TIMERS=yes
 # Nobody has the new addresses, and the gateway answers: for arping -D, that is a 1.
-cat >bin/arping <<'END'
-#!/bin/sh
+play arping <<'END'
 case $* in *.1) exit 1 ;; *"$(cat "$FAKE/state/taken" 2>/dev/null || echo nobody)") exit 1 ;; esac
 END
 # Which addresses a node has, by the files that systemd-networkd would read. It is asked a thousand times, so it starts no program.
-cat >bin/ip <<'END'
-#!/bin/sh
+play ip <<'END'
 cd "$FAKE/$NODE"
 had=
 for file in run/systemd/network/10-br0.network.d/*.conf etc/systemd/network/10-br0.network; do
@@ -23,8 +22,7 @@ for file in run/systemd/network/10-br0.network.d/*.conf etc/systemd/network/10-b
 	done <"$file"
 done
 END
-cat >bin/corosync-cfgtool <<'END'
-#!/bin/sh
+play corosync-cfgtool <<'END'
 # It takes a changed address only for a link that it does not have at the moment.
 running=$FAKE/state/corosync
 new=$(sed -n 's/.*ring1_addr: //p' "$FAKE/$NODE/etc/corosync/corosync.conf" | xargs)
@@ -35,28 +33,19 @@ case $1 in
 	printf %s "$new" >"$running" ;;
 esac
 END
-# The way back would come minutes later: state/later.NODE has it.
-# shellcheck disable=SC2016 # for that script
-sed -i 's/--\*) ;;/--on-active=*) later=1 ;; &/; s/^exec/[ -z "$later" ] || { echo "$*" >"$FAKE\/state\/later.$NODE"; exit; }\n&/' bin/systemd-run
 # A node is reached at an address that it has, if this machine has a way there. state/ways: the beginnings of such addresses;
 # state/return: what the node needs for its answer.
-mv bin/ssh bin/ssh-name
-cat >bin/ssh <<'END'
-#!/bin/sh
-for line; do to=${there-} there=$line; done
-case $to in root@*) to=${to#root@} ;; *) exit ;; esac # -O exit
+on_ssh <<'END'
+to=$NODE
 read -r ways <"$FAKE/state/ways"
 read -r return <"$FAKE/state/return"
 for NODE in node1 node2 node3; do
-	export NODE
 	has=$(. "$FAKE/bin/ip")
 	case $to$has in "$ways"*" $to/"*) ;; *) continue ;; esac
-	case $has in *" $return"*) exec ssh-name "root@$NODE" "$line" ;; esac
+	case $has in *" $return"*) there ;; esac
 done
-echo "ssh: connect to host $to port 22: No route to host" >&2
-exit 255
+no_route "$to"
 END
-chmod +x bin/*
 echo 192.0.2 >state/ways
 echo >state/return
 printf '192.0.2.11 192.0.2.12 192.0.2.13' >state/corosync

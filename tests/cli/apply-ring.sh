@@ -3,10 +3,10 @@
 # Three pretended nodes become two, and three again. Each time they have the files of new ones, and Pacemaker's own tools have made
 # the configuration of a new cluster of the old one. tests/unit/test_apply_ring.c has the other sizes, and the cuts.
 set -eu
-needs='cibadmin crm_attribute'
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
-for tool in crm_mon crmadmin crm_attribute nc ip networkctl drbdsetup drbdmeta wipefs umount; do cp bin/told bin/$tool; done
+tests/needs cibadmin crm_attribute || exit
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems crm_mon crmadmin crm_attribute nc ip networkctl drbdsetup drbdmeta wipefs umount
 three_nodes me
 cp c.conf three.conf
 for node in node1 node2 node3; do
@@ -70,7 +70,7 @@ run 1 'Give it larger disks first'
 sed -i 's/1048572/1048576/' node3/proc/partitions
 echo 'wipefs --all /dev/md/own' >state/refuse
 run 3 'none fails over until this change has ended'
-"$REAL_RINGCTL" status --root node2 | grep -q 'a node is being added or removed' || fail "the status does not say so"
+"$RINGCTL" status --root node2 | grep -q 'a node is being added or removed' || fail "the status does not say so"
 rm state/refuse
 run 0 'done; the cluster is healthy'
 as_new node1 node2 node3

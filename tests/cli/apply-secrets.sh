@@ -4,27 +4,12 @@
 # each command on a node, all of them can log in on each other; Corosync hears of its key when all have it; and if the desk
 # dies at any command, running it again ends the exchange. Afterwards no node has anything left of the old secrets.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-REAL_RINGCTL=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-FAKE=$(mktemp -d)
-export FAKE REAL_RINGCTL
-trap 'rm -rf "$FAKE"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio flock ssh-keygen; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-mkdir bin state
+tests/needs flock ssh-keygen || exit
+. tests/fake/cluster.sh
+fake_systems
 
-# --- the pretended nodes ----------------------------------------------------------------------------------------------
-
-cat >bin/ssh <<'EOF'
-#!/bin/sh
-# The last two words: root@NAME LINE. state/kill: before which command the desk dies; the command goes on.
-set -eu
-while [ $# -gt 2 ]; do shift; done
-case $1 in root@node?*) node=${1#root@} node=${node%-ring} ;; *) exit 0 ;; esac # -O exit
+# state/kill: before which command the desk dies; the command goes on.
+on_ssh <<'EOF'
 exec 9>>"$FAKE/state/running"
 flock -s 9
 cd "$FAKE"
@@ -41,24 +26,19 @@ awk '
 left=$(cat state/kill)
 echo $((left - 1)) >state/kill
 [ "$left" -ne 0 ] || kill -KILL "$(cat state/desk)"
-export NODE="$node"
-cd "$node"
-exec sh -c "$(printf '%s\n' "$2" | sed -E "s#cd / #cd $FAKE/$node #; s#([ =])/var/#\1$FAKE/$node/var/#g")"
 EOF
-cat >bin/systemd-run <<'END'
-#!/bin/sh
+play systemd-run <<'END'
 while :; do case $1 in --*) ;; *) break ;; esac; shift; done
 exec flock -n -E 1 "$FAKE/state/unit.$NODE" "$@"
 END
-cat >bin/told <<'END'
-#!/bin/sh
+play told <<'END'
 # Every other program. Services keep their keys until they are told.
 set -eu
 cd "$FAKE"
 case "${0##*/} $*" in
 'ringctl status --json') echo '{"healthy": true, "complaints": [], "nodes": [{"self": true, "drained": false}], "volumes": []}' ;;
-'ringctl apply') exec "$REAL_RINGCTL" apply --root "$NODE" ;;
-'ringctl status --brief --root '*) cd "$NODE" && exec "$REAL_RINGCTL" "$@" ;;
+'ringctl apply') exec "$RINGCTL" apply --root "$NODE" ;;
+'ringctl status --brief --root '*) cd "$NODE" && exec "$RINGCTL" "$@" ;;
 'dpkg --audit' | 'systemctl is-active ringlet-update') ;;
 dpkg-query*ringlet-node) echo 'installed 1.0' ;;
 'systemctl reload ssh.service') cut -d ' ' -f 2 "$NODE/etc/ssh/ssh_host_ed25519_key.pub" >"state/shows.$NODE" ;;
@@ -78,9 +58,7 @@ chpasswd*) cat >"state/password.$NODE" ;;
 *) echo "$NODE was told: ${0##*/} $*" >>trouble ;;
 esac
 END
-for tool in ringctl dpkg systemctl corosync-cfgtool drbdadm chpasswd dpkg-query; do cp bin/told bin/$tool; done
-chmod +x bin/*
-PATH=$FAKE/bin:$PATH
+for tool in ringctl dpkg systemctl corosync-cfgtool drbdadm chpasswd dpkg-query cibadmin apt-get; do cp bin/told bin/$tool; done
 
 cat >c.conf <<END
 [cluster]
@@ -106,11 +84,8 @@ printf '[alarm]\npassword = of the mail server\n[backup]\nAWS_ACCESS_KEY_ID = of
 sed -i 's/^format = 2/format = 1/' c.secrets # format 2 would warn of that quote
 "$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
 for node in node1 node2 node3; do
-	xorriso -osirrox on -indev "out/c-$node.iso" -extract /ringlet/plan.img plan.img >/dev/null 2>&1
-	mkdir $node plan
-	(cd plan && cpio -id --quiet <../plan.img 2>/dev/null)
-	mv plan/plan/root/* $node
-	rm -rf plan plan.img
+	plan_of out/c-$node.iso
+	mv plan/root $node
 	mkdir -p $node/var/lib/ringlet
 	cut -d ' ' -f 2 $node/etc/ssh/ssh_host_ed25519_key.pub >state/shows.$node
 done

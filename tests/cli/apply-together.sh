@@ -3,10 +3,10 @@
 # Two pretended nodes without fencing get a quorum device, TLS with it, IPMI in its place, then neither. Each time they have the
 # files of new ones, and Pacemaker's own tools have made the configuration of a new cluster of the old one.
 set -eu
-needs='cibadmin crm_attribute'
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
-for tool in crm_mon crmadmin crm_attribute nc; do cp bin/told bin/$tool; done
+tests/needs cibadmin crm_attribute || exit
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems crm_mon crmadmin crm_attribute nc
 
 printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" \
 	'[node node1]' 'address = 192.0.2.11' '[node node2]' 'address = 192.0.2.12' | tee first.conf >c.conf

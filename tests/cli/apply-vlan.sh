@@ -2,15 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet apply adds and removes VLANs on three pretended nodes. No node restarts, and no guest loses its VLAN.
 set -eu
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
-cp bin/told bin/networkctl
-cat >bin/ip <<'END'
-#!/bin/sh
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems networkctl
+play ip <<'END'
 echo "$NODE: ip $*" >>"$FAKE/log"
 [ "$1" != -o ] || echo "9: $4@br0: <UP> master br${4#*.} state UP"
 END
-chmod +x bin/ip
 three_nodes old
 cp node2/etc/ringlet/files.sha256 plain
 

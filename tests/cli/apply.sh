@@ -4,9 +4,10 @@
 # changes, what is told to whom, what is refused, and that a change that was cut off is taken up again. Pacemaker's own
 # cibadmin judges what it is told.
 set -eu
-needs='cibadmin crm_verify'
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
+tests/needs cibadmin crm_verify || exit
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems
 
 three_nodes old '[ha]' 'token = 1000'
 cp c.conf first.conf
@@ -269,7 +270,7 @@ END
 grep -q '^root:.6.salt.hZvY' node3/password || fail "password: $(cat node3/password)"
 cp c.conf without.conf
 sed -i 's/ new$/ other/' c.conf
-: >state/locked
+on_ssh "[ \"\$line\" != true ] || { echo 'Too many authentication failures' >&2; exit 255; }"
 run 3 <<'END'
 changes on the nodes of c, one after the other
   /etc/ringlet/files.sha256   node1 node2 node3: is the record of these files
@@ -281,7 +282,7 @@ node1: gets its files
 node1: error: with the new profile you could no longer log in, so the old keys are back there; add yours as ssh-key
 note: stopped at node1; nothing has changed yet on node2 node3. To go on, run the same command again; to go back, apply the old profile
 END
-rm state/locked
+rm on-ssh
 grep -q ' new$' node1/root/.ssh/authorized_keys || fail "locked out"
 cp without.conf c.conf
 run 0 <<'END'
@@ -518,7 +519,7 @@ END
 rm state/initramfs
 
 # Another gateway: each node tries it before its files change, and forgets the way back when it is reached again.
-for tool in arping ip networkctl; do cp bin/told bin/$tool; done
+play_by system arping ip networkctl
 sed -i 's/^gateway.*/gateway = 192.0.2.3/' c.conf
 echo 'arping -q -f -w 10 -I br0 192.0.2.3' >state/refuse
 run 1 --plan <<'END'

@@ -8,17 +8,14 @@ if [ $$ != 1 ]; then
 	"${apart[@]}" true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
 	exec "${apart[@]}" bash "$0"
 fi
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-for tool in cibadmin xmllint perl; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-. "$(dirname "$0")/../captured.sh"
+tests/needs cibadmin xmllint perl || exit
 mount -t tmpfs tmpfs /run
+tmp=/run
+. tests/fake/cluster.sh
 cp "$ringctl" /run/ringctl # it may lie below /srv
-cd /run
-export PATH=/run/bin:$PATH CIB_file=/run/cib.xml LC_ALL=C TZ=UTC
+export TZ=UTC
 now=$(date +%s)
-captured_plan root 1 00000000-0000-4000-8000-000000000001 "[backup]
+fake_node "[backup]
 to = rest:http://192.0.2.9/
 at = $(date -d "@$((now - 7200))" +%H:%M)"
 line root/etc/ringlet/backup.env "RESTIC_PASSWORD='none'"
@@ -30,21 +27,14 @@ mount -t tmpfs /dev/drbd0 /srv/r1
 r2_comes() { mount -t tmpfs /dev/drbd1 /srv/r2 && touch /srv/r2/.restore; }
 perl -MIO::Socket::UNIX -e '@s = map IO::Socket::UNIX->new(Local => "\0$_", Listen => 1), qw(quorum crmd); sleep' &
 
-put cib.xml <<END
-<cib crm_feature_set="3.16.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-  <crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-  <nodes><node id="1" uname="node1"/></nodes>
-  <resources>$(printf '<primitive id="vm-%s" class="ocf" provider="heartbeat" type="Dummy"/>' web db)</resources>
-  <constraints/></configuration><status/></cib>
-END
-play() { { echo '#!/bin/sh'; cat; } | put "bin/$1" && chmod +x "bin/$1"; }
+real_cibadmin pacemaker-3.9 vm-web vm-db
 play systemctl <<<'echo "$*" >>/run/started'
 play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
 play crm_mon <<END
 echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
 $(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)</resources><status code="0"/></pacemaker-result>'
 END
-for tool in ssh virsh drbdsetup; do play $tool <<<'exit 255'; done
+for tool in virsh drbdsetup; do play $tool <<<'exit 255'; done
 noted() { xmllint --xpath "string(//nvpair[@name='ringlet-$1']/@value)" cib.xml; }
 await() { for _ in {1..250}; do "$@" && return; sleep 0.1; done; fail "never: $*: $(cat said cib.xml)"; }
 care() { # UNIT...: it starts these

@@ -10,52 +10,29 @@ if [ -z "${OWN_RUN-}" ]; then
 	OWN_RUN=yes exec unshare --map-root-user --mount --net "$0"
 fi
 mount -t tmpfs tmpfs /run
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-for tool in cibadmin rclone ip qemu-img mkfs.ext4 xmllint; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs cibadmin rclone ip qemu-img mkfs.ext4 xmllint || exit
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
 [ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed"; exit 77; }
 case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is older than that of the nodes"; exit 77 ;; esac
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-. "$(dirname "$(realpath "$0")")/../repository.sh"
-cd "$tmp"
-mkdir bin
+. tests/repository.sh
+. tests/fake/cluster.sh
 ln -s "$restic" bin/
-export PATH="$tmp/bin:$PATH" CIB_file="$tmp/cib.xml" LC_ALL=C TZ=UTC XDG_CACHE_HOME="$tmp/cache"
+export TZ=UTC XDG_CACHE_HOME="$tmp/cache"
 
-captured_plan root 1 00000000-0000-4000-8000-000000000001 "[backup]
+fake_node "[backup]
 to = /elsewhere
 first = web"
-put root/proc/self/mounts <<<'/dev/drbd0 /srv/r1 ext4 rw 0 0'
 put root/etc/ringlet/backup.env <<END
 # a comment
 RESTIC_REPOSITORY='$tmp/repository'
 RESTIC_PASSWORD='pass word;#'
 RESTIC_CACHE_DIR='$tmp/cache'
 END
-put cib.xml <<END
-<cib crm_feature_set="3.16.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
-  <configuration>
-    <crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-    <nodes><node id="1" uname="node1"/></nodes>
-    <resources><primitive id="r1-fs" class="ocf" provider="heartbeat" type="Dummy"/>
-      <primitive id="r2-fs" class="ocf" provider="heartbeat" type="Dummy"/></resources>
-    <constraints/>
-  </configuration>
-  <status/>
-</cib>
-END
-play() { cat >"bin/$1" && chmod +x "bin/$1"; }
-play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
+real_cibadmin pacemaker-3.9
 play attrd_updater <<<"echo \"\$*\" >>'$tmp/told'"
 play crm_attribute <<<"echo \"\$*\" >>'$tmp/told'; exec $(command -v crm_attribute) \"\$@\""
-play crm_mon <<<'echo "<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>"'
-play ssh <<<'exit 255'
+on_ssh 'exit 255'
 play virsh <<'END'
-#!/bin/sh
 case $* in
 *hypervisor-cpu-compare*) echo "CPU described in that file is incompatible with the CPU provided by hypervisor on the host"; exit 1 ;;
 *domcapabilities*) echo "<domainCapabilities><domain>kvm</domain><machine>pc-q35-10.0</machine></domainCapabilities>" ;;
@@ -165,7 +142,6 @@ cmp "$guests/web/domain.xml" "$back/web/domain.xml" || fail "web was changed"
 sleep 600 &
 echo $! | put root/run/libvirt/qemu/web.pid
 play crm_resource <<END
-#!/bin/sh
 case \$* in *Stopped*) cmp '$tmp/old.raw' '$tmp/$back/.web.new/disk1.raw' && kill $! && rm '$tmp/root/run/libvirt/qemu/web.pid' || exit 1 ;; esac
 exec $(command -v crm_resource) "\$@"
 END

@@ -6,20 +6,16 @@
 set -eu
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/guest)
 export LD_LIBRARY_PATH="$PWD/${BIN:-build/san}/libvirt"
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-mkdir "$tmp/bin"
-ln -s "$PWD/${BIN:-build/san}/ringctl-hasty" "$tmp/bin/ringctl"
-cd "$tmp"
+hasty=yes
+. tests/fake/cluster.sh
+ln -s "$ringctl" bin/ringctl
 
-export RINGLET_ROOT="$tmp" OCF_RESKEY_name=web OCF_RESKEY_volume=r1 OCF_RESKEY_CRM_meta_interval=30000 PATH="$tmp/bin:$PATH"
+export RINGLET_ROOT="$tmp" OCF_RESKEY_name=web OCF_RESKEY_volume=r1 OCF_RESKEY_CRM_meta_interval=30000
 export web=srv/r1/guests/web process=run/libvirt/qemu/web.pid
 mkdir -p run/libvirt/qemu run/ringlet proc/sys/kernel proc/4194305 var/log/libvirt/qemu
 echo node1 >proc/sys/kernel/hostname
 printf 'qemu\0guest=web,debug-threads=on\0' >proc/4194305/cmdline # no process has this number
-cat >bin/virsh <<'END'
-#!/bin/sh
+play virsh <<'END'
 case $1 in
 domstate) exec cat state ;;
 domjobinfo) exit ;;
@@ -39,17 +35,14 @@ shutdown) [ "$(grep -c shutdown called)" -lt "$(cat presses)" ] || rm "$process"
 save | destroy) rm "$process" ;;
 esac
 END
-cat >bin/ssh <<'END'
-#!/bin/sh
-while [ "${1#root@}" = "$1" ]; do shift; done
+on_ssh <<'END'
 case $2 in *" there "*) exit "$(cat there)" ;; *" halt "*) echo 1 >there ;; esac
-echo "$*" >>called
+exec echo "$*" >>called
 END
-printf '#!/bin/sh\n[ "$1" != is-active ] || cat pacemaker\n' >bin/systemctl
-printf '#!/bin/sh\n[ -e unwanted ]\n' >bin/cibadmin
-printf '#!/bin/sh\necho; echo "Quorate: Yes"\n' >bin/corosync-quorumtool
-printf '#!/bin/sh\necho "${0##*/} $*" >>called\n' | tee bin/crm_resource bin/crm_attribute >bin/attrd_updater
-find bin -type f -exec chmod +x {} +
+play systemctl '[ "$1" != is-active ] || cat pacemaker'
+play cibadmin '[ -e unwanted ]'
+play corosync-quorumtool 'echo; echo "Quorate: Yes"'
+for tool in crm_resource crm_attribute attrd_updater; do play $tool 'echo "${0##*/} $*" >>called'; done
 
 new() {
 	rm -rf srv $process
@@ -279,15 +272,13 @@ rm $process
 flock run/ringlet/work-r1/web true
 [ "$(cat called)" = create ] || fail "called: $(cat called)"
 # The unmount waits for it too, but not when a node with guests is lost.
-cat >bin/crm_mon <<'END'
-#!/bin/sh
+play crm_mon <<'END'
 echo >>asked
 [ "$(wc -l <asked)" -lt 5 ] && unclean=false || unclean=true
 echo "<pacemaker-result><summary><current_dc present='true' with_quorum='true'/><cluster_options stonith-enabled='true'/></summary>
 	<nodes><node name='node2' unclean='$unclean'/></nodes><resources><resource id='vm-db' role='Started' active='true'>
 	<node name='node2'/></resource></resources><status code='0'/></pacemaker-result>"
 END
-chmod +x bin/crm_mon
 runs && echo 999 >presses && agent 0 stop ...
 until [ -s called ]; do sleep 0.1; done
 ! ringctl agent finish r1 3000 --root "$tmp" 2>said && grep -q 'exit-reason:web does not end' said || fail "$(cat said)"

@@ -2,10 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A guest's CD and boot order, and what `ringctl guest show --json` tells the web interface.
 set -eu
-for tool in jq qemu-img virt-xml-validate; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-. tests/cli/played-node
+tests/needs jq qemu-img virt-xml-validate || exit
+. tests/fake/cluster.sh
+fake_node
 guest() { "$ringctl" guest "$@" --root root >said 2>&1; }
 is() { # FILTER VALUE
 	guest show web --json || fail "$(cat said)"

@@ -4,16 +4,11 @@
 # libvirt, Pacemaker and the standby are played.
 # shellcheck disable=SC2016 # the played parts expand their own words
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
-mkdir bin told
-export PATH="$tmp/bin:$PATH" LD_LIBRARY_PATH=${ringctl%/*}/libvirt LC_ALL=C
+. tests/fake/cluster.sh
+fake_node
+mkdir told
+export LD_LIBRARY_PATH=${ringctl%/*}/libvirt
 
-captured_plan root 1 00000000-0000-4000-8000-000000000001
-put root/proc/self/mounts <<<'/dev/drbd0 /srv/r1 ext4 rw 0 0'
 drbd() { printf 'version: 8.4.11\n 0: cs:%s ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n' "$1" | put root/proc/drbd; }
 drbd Connected
 web=root/srv/r1/guests/web
@@ -24,10 +19,8 @@ END
 put root/run/libvirt/qemu/web.pid <<<$$
 state() { echo "<domstatus state='$1' reason='$2'>${3-}</domstatus>" >root/run/libvirt/qemu/web.xml; }
 
-play() { { echo '#!/bin/bash' && cat; } >"bin/$1" && chmod +x "bin/$1"; }
 play virsh <<<'echo "virsh $1" >>calls; [ "$1" != domstate ] || echo "paused (I/O error)"'
-play ssh <<<'echo ssh >>calls; case $* in *domcapabilities*) cat cpu ;; *) cat look ;; esac'
-play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
+on_ssh 'echo ssh >>calls; case $* in *domcapabilities*) cat cpu ;; *) cat look ;; esac; exit'
 play attrd_updater <<<'if [ "$5" = --delete ]; then rm "told/$4"; else echo "$6" >"told/$4"; fi'
 play crm_mon <<'END'
 echo crm_mon >>calls

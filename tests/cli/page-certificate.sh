@@ -2,15 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Names in the page's certificate: the nodes' full ones, and a certificate of the firm's own. openssl judges what a node serves.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in openssl xorriso cpio; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$tmp/base.iso"
-cd "$tmp"
+tests/needs openssl || exit
+. tests/fake/cluster.sh
+fake_systems
 cert=etc/cockpit/ws-certs.d/ringlet.cert
 profile() { { sed '/^gateway/q' "$project/profiles/demo.conf"; printf '%s\n' "$@"; sed '1,/^gateway/d' "$project/profiles/demo.conf"; } >demo.conf; }
 serves() { # node1 is installed, and its page starts
@@ -100,10 +94,8 @@ openssl req -new -key web.key -subj /CN=web -out web.pem
 says 1 'is only the request'
 
 # Updates need no certificate: they get as far as ssh.
-mkdir bin
-printf '#!/bin/sh\n: >%s/asked\nexit 255\n' "$tmp" >bin/ssh
-chmod +x bin/ssh
-PATH=$tmp/bin:$PATH "$ringlet" update demo.conf --plan >said 2>&1 || true
+on_ssh ": >$tmp/asked; exit 255"
+"$ringlet" update demo.conf --plan >said 2>&1 || true
 [ -e asked ] || fail "$(cat said)"
 
 web -addext 'subjectAltName=DNS:*.example.org,DNS:node1.example.com.example.org'

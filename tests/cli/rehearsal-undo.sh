@@ -3,18 +3,14 @@
 # A rehearsal and its undo are cut off behind each of their deeds. Each time ringctl care alone puts the played nodes
 # back as they were, but not while the lease lasts.
 set -eu
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-RING=$tmp/ring
-. tests/cli/played-ring-make
-ln -s "$PWD/tests/cli/played-ring" "$RING/bin/ip"
-cp -a "$RING" "$tmp/fresh"
-truncate -s 1M "$tmp/image"
-cd "$tmp"
+. tests/fake/cluster.sh
+fake_rehearsal ip
+cp -a ring fresh
+truncate -s 1M image
 lease=var/lib/ringlet/rehearsal/lease
 
 anew() { rm -rf ring && cp -a fresh ring; }
-on() { NODE=$1 ringctl "${@:2}" >said 2>&1; } # NODE'S-NUMBER WORD...
+on() { NODE=node$1 ringctl "${@:2}" >said 2>&1; } # NODE'S-NUMBER WORD...
 refused() { ! on "$@" && grep -q rehearsal said && ! grep -qi 'usage\|Sanitizer' said; }
 state() { (cd ring && find r? node?/run node?/var/lib drained.* down.* -type f ! -name last 2>/dev/null | grep -v '\.lock$' | sort; cat at.r?); }
 age() { touch -c -d "-$1" ring/node{1,2,3}/$lease; }
@@ -26,9 +22,9 @@ before=$(state)
 begin() { on 1 rehearsal begin && on 2 rehearsal begin && on 3 rehearsal begin; }
 rehearse() {
 	begin && on 1 rehearsal place <image && on 3 rehearsal place <image &&
-		NODE=1 sh -ec 'ip link set to-node2 down; ringctl restore web --as ringlet-rehearsal-copy --volume r2; :' &&
+		NODE=node1 sh -ec 'ip link set to-node2 down; ringctl restore web --as ringlet-rehearsal-copy --volume r2; :' &&
 		on 1 rehearsal drain && on 1 rehearsal return && on 3 rehearsal drain &&
-		{ NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || :; } &&
+		{ NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || :; } &&
 		on 1 rehearsal end && on 2 rehearsal end && on 3 rehearsal end && on 1 rehearsal end
 }
 mkdir cuts
@@ -88,7 +84,7 @@ care
 anew
 begin && on 1 rehearsal panic
 ssh root@node1 true || fail "the crash is played on another connection"
-! NODE=3 ssh root@node1 'ringctl rehearsal panic' >said || fail "ssh outlives the crash"
+! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "ssh outlives the crash"
 echo '{"healthy": false, "complaints": ["only node3 may use r1"]}' >ring/status
 age '121 seconds'
 says 'not healthy again: only node3' care || fail "it does not say why it waits: $(cat said)"
@@ -98,4 +94,4 @@ care
 [ "$(state)" = "$before" ] || fail "after a crash it leaves: $(state)"
 
 on 1 rehearsal note passed '17 steps as promised'
-"$REAL_RINGCTL" status --root ring/node1 | grep -qE '^REHEARSAL +20[0-9: -]*, passed: 17 steps as promised$' || fail "the status has no rehearsal"
+"$RINGCTL" status --root ring/node1 | grep -qE '^REHEARSAL +20[0-9: -]*, passed: 17 steps as promised$' || fail "the status has no rehearsal"

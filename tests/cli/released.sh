@@ -3,22 +3,11 @@
 # What earlier releases wrote is still understood, and `ringlet apply` makes of their nodes what a new medium would install.
 # tests/released/README.md says what is kept of each.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-project=$PWD
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-PATH=$PATH:/usr/sbin
-. tests/captured.sh
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-for tool in xorriso cpio cibadmin git ssh-keygen xz qemu-img xmllint jq; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+tests/needs xorriso cpio cibadmin git ssh-keygen xz qemu-img xmllint jq || exit
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems
 
 upgrade() { # RELEASE: the three nodes get this one, with one restart each for the settings of SBD
 	: >state/with
@@ -128,14 +117,10 @@ done
 # Today's ringctl among the files of such a node, as before `ringlet apply` has renewed them. Its guest is read and changed.
 export CIB_file="$FAKE/cib.xml" TZ=UTC LC_ALL=C
 sed '/<cib /s/validate-with="[^"]*"/validate-with="none"/' root/etc/ringlet/cib.xml >cib.xml
+fake_node
 rm bin/cibadmin
-play() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
-play ssh 'exit 255'
-play corosync-quorumtool 'printf "Nodes: 3\nQuorate:          Yes\n"'
-play crm_mon "echo '<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>'"
-for tool in virsh attrd_updater crm_attribute; do play $tool :; done
-line root/proc/self/mounts '/dev/drbd0 /srv/r1 ext4 rw 0 0'
-guests=root/srv/r1/guests
+on_ssh 'exit 255'
+for tool in virsh crm_attribute; do play $tool :; done
 mkdir -p $guests
 cp -r "$old/web" $guests/
 echo 'The data of web.' >data.raw

@@ -3,11 +3,7 @@
 # ringctl cables on captured trees of node1 of three: what is shown, the exit status, and the same as JSON.
 set -eu
 tests/needs jq || exit
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
+. tests/fake/cluster.sh
 
 port() { # NAME SLOT MAC CARRIER SPEED MTU
 	net=root/sys/devices/pci0000:00/0000:00:0$2.0/net/$1

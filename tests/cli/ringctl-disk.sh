@@ -3,13 +3,8 @@
 # ringctl disk, facts, and what status says of disks, on captured trees of node1 of three: a disk pulled, a new one
 # put in, what is refused. Nothing is written there; what is done to real disks: tests/vm/46-disk-replace.sh.
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 smartd_hook=$(realpath node/tree/etc/smartmontools/run.d/ringlet)
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
+. tests/fake/cluster.sh
 
 cluster=00000000-0000-4000-8000-000000000001
 uuid() { # NAME: docs/reference/formats.md, Ids

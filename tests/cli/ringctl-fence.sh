@@ -3,14 +3,9 @@
 # ringctl volumes fence, DRBD's handler, on captured trees of node1 of three (home of r1, whose standby is node3), with
 # tools of Pacemaker that only pretend: its exit status, which DRBD goes by, and whom it asked.
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
+. tests/fake/cluster.sh
 
-mkdir bin
-export PATH="$tmp/bin:$PATH" TREE="$tmp/root"
+export TREE="$tmp/root"
 # The configuration has at most one claim: the file "holder".
 cat >bin/cibadmin <<'END'
 #!/bin/sh

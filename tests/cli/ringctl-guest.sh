@@ -4,37 +4,14 @@
 # removed, with real images, and Pacemaker's own tools on a file instead of a cluster; libvirt and the other nodes are
 # played. What is made is judged by libvirt's schema, qemu-img, xorriso and crm_verify.
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-for tool in qemu-img cibadmin xorriso xmllint jq virsh; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
-mkdir bin log root root/dev
-export PATH="$tmp/bin:$PATH" CIB_file="$tmp/cib.xml" LC_ALL=C
-
-captured_plan root 1 00000000-0000-4000-8000-000000000001
-put root/proc/self/mounts <<<'/dev/drbd0 /srv/r1 ext4 rw 0 0'
-mkdir -p root/srv/r1
-put cib.xml <<END
-<cib crm_feature_set="3.16.0" validate-with="none" admin_epoch="0" epoch="1" num_updates="0">
-  <configuration>
-    <crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-    <nodes/>
-    <resources><primitive id="r1-fs" class="ocf" provider="heartbeat" type="Dummy"/>
-      <primitive id="r2-fs" class="ocf" provider="heartbeat" type="Dummy"/></resources>
-    <constraints/>
-  </configuration>
-  <status/>
-</cib>
-END
+tests/needs qemu-img cibadmin xorriso xmllint jq virsh || exit
+. tests/fake/cluster.sh
+fake_node
+real_cibadmin none
+mkdir log
 
 # The parts that are played. capabilities-NODE is what libvirt there would answer.
-play() { cat >"bin/$1" && chmod +x "bin/$1"; }
 play virsh <<'END'
-#!/bin/bash
 echo "virsh $*" >>log/calls
 case $* in
 *domcapabilities*kvm) grep '>kvm<' capabilities-node1 >/dev/null && exec cat capabilities-node1
@@ -44,25 +21,22 @@ case $* in
 *) ;;
 esac
 END
-play ssh <<'END'
-#!/bin/bash
-echo "ssh ${*: -2}" >>log/calls
-host=${*: -2:1} node=${host#root@} node=${node%-ring}
+on_ssh <<'END'
+echo "ssh $*" >>log/calls
 case $* in
-*domcapabilities*) [ -e "capabilities-$node" ] || { echo "ssh: connect to host $node-ring port 22: No route to host" >&2; exit 255; }
-	[[ $* != *" kvm" ]] || grep -q '>kvm<' "capabilities-$node" ||
+*domcapabilities*) [ -e "capabilities-$NODE" ] || no_route "$NODE-ring"
+	[ "${line##* }" != kvm ] || grep -q '>kvm<' "capabilities-$NODE" ||
 		{ echo "error: invalid argument: the accel 'kvm' is not supported by '/usr/bin/qemu-system-x86_64' on this host" >&2; exit 1; }
-	cat "capabilities-$node" ;;
-*/proc/meminfo*) cat "look-$node" ;;
+	cat "capabilities-$NODE" ;;
+*/proc/meminfo*) cat "look-$NODE" ;;
 *" stat "*) cat room ;;
 "mkdir "* | *" mkdir "* | *" rm -rf "* | *guest\ create* | *guest\ import*) ;;
-*'guest list '*) cat "list-$node" 2>/dev/null || exit 255 ;;
+*'guest list '*) cat "list-$NODE" 2>/dev/null || exit 255 ;;
 *) exit 255 ;;
 esac
+exit
 END
-play corosync-quorumtool <<<'printf "Nodes: 3\nQuorate:          Yes\n"'
 play rsync <<'END'
-#!/bin/bash
 cp -a --sparse=always "${*: -2:1}." "${*: -1}"
 [[ $* != *" --omit-dir-times "* ]] || touch "${*: -1}"
 if [ -e lossy ]; then # a colleague sees that it is off; then the terminal is closed
@@ -73,12 +47,10 @@ fi
 ringctl guest autostart lone on >/dev/null # this sweeps, as ringctl care does at any time
 END
 play virt-fw-vars <<'END'
-#!/bin/bash
 { echo "Microsoft Corporation KEK 2K CA 2023, Windows UEFI CA 2023, Microsoft UEFI CA 2023"; cat "$2" /dev/zero; } 2>/dev/null |
 	head -c 540672 >"$4"
 END
 play attrd_updater <<<'echo "attrd_updater $*" >>log/calls'
-play crm_mon <<<'echo "<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>"'
 capabilities() { # NODE MACHINE TYPE [FIRMWARE]
 	put "capabilities-$1" <<-END
 		<domainCapabilities><path>/usr/bin/qemu-system-x86_64</path><domain>$3</domain><machine>$2</machine>
@@ -387,7 +359,6 @@ for name in flat small huge db2; do [ ! -e "$folder/$name" ] || fail "half made:
 # An interruption leaves nothing: not of the guest, and not the program that was just at work.
 real_qemu=$(command -v qemu-img)
 play qemu-img <<END
-#!/bin/sh
 [ \$1 != convert ] || { echo \$\$ >"$tmp/converter"; echo "    (30.00/100%)"; exec sleep 987; }
 exec $real_qemu "\$@"
 END
@@ -459,7 +430,6 @@ rm -r root/srv/r1/iso seed
 # Ten minutes later Pacemaker is asked once, and told only what it lacks, however many guests there are.
 real=$(PATH=${PATH#*:} command -v cibadmin)
 play cibadmin <<END
-#!/bin/sh
 echo "cibadmin \$1" >>log/calls
 exec $real "\$@"
 END
@@ -588,12 +558,10 @@ sha256sum <$folder/web/disk2.raw >digest
 mkdir -p root/srv/r2
 put root/proc/self/mounts <<<'/dev/drbd0 /srv/r1 ext4 rw 0 0
 /dev/drbd1 /srv/r2 ext4 rw 0 0'
-cat >bin/ringctl <<-END
-	#!/bin/sh
+play ringctl <<-END
 	"$ringctl" "\$@" --root "$tmp/root" || exit
 	[ "\$2" != land ] || [ ! -e deaf ] || exit 255
 END
-chmod +x bin/ringctl
 mkdir -p root/sys/class/net/br1
 expect 1 move db r2 <<<"db: error: would not start on node1, which has no bridge br0; add that bridge there"
 rm -r root/sys
@@ -846,7 +814,6 @@ grep -qx "ssh root@node3-ring ringctl guest stop --root $tmp/root made --here" l
 
 : >log/calls
 play rsync <<'END'
-#!/bin/bash
 [[ $* = *" --copy-links "* ]] && echo "rsync ${*: -2}" >>log/calls
 END
 echo "20000 4096" >room

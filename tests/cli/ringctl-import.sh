@@ -2,13 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl guest import with real images, archives and downloads, on a captured tree.
 set -eu
+export no_proxy=127.0.0.1
 samples=$PWD/tests/fuzz/import
-PATH=$PATH:/usr/sbin
-for tool in qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq xorriso; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-# shellcheck source=played-node
-. tests/cli/played-node
+tests/needs qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq xorriso || exit
+. tests/fake/cluster.sh
+fake_node
 
 guest() { "$ringctl" guest "$@" --root "$tmp/root" >said 2>&1; }
 said() { grep -qF -- "$1" said || fail "'$1' was not said: $(cat said)"; }

@@ -2,16 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl kernel on a tree of files: which kernel the boot loaders find, as packages come and go and trials pass or fail.
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl-hasty}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. tests/captured.sh
-cd "$tmp"
-mkdir -p bin boot etc proc/sys/kernel
+hasty=yes
+. tests/fake/cluster.sh
+mkdir -p boot etc proc/sys/kernel
 # shellcheck disable=SC2016 # for the stand-in
-printf '#!/bin/sh\necho "7 $GOAL.target start waiting"\n' >bin/systemctl
-chmod +x bin/systemctl
-PATH=$tmp/bin:$PATH
+play systemctl 'echo "7 $GOAL.target start waiting"'
 
 kernel() { "$ringctl" kernel --root "$tmp" "$@"; }
 comes() { for name in vmlinuz initrd.img; do echo "$1" >"boot/$name-$1"; done; }

@@ -4,7 +4,8 @@
 set -eu
 command -v jq >/dev/null || { echo "jq is not installed"; exit 77; }
 export LD_LIBRARY_PATH=$PWD/${BIN:-build/san}/libvirt
-. tests/cli/played-node
+. tests/fake/cluster.sh
+fake_node
 prom=root/var/lib/prometheus/node-exporter
 mkdir -p $prom
 load() { "$ringctl" load "$@" --root root; }
@@ -34,7 +35,7 @@ IP address       HW type     Flags       HW address            Mask     Device
 192.0.2.9        0x1         0x2         52:54:00:00:00:0a     *        br0
 END
 play virsh 'echo "$*" >>asked; cat answer'
-play ssh 'echo ssh >>asked; exit 255'
+on_ssh 'echo ssh >>asked; exit 255'
 jq -c . >answer <<'END'
 {"return": [7, {"hardware-address": "02:42:00:00:00:01", "ip-addresses": [{"ip-address": "172.17.0.1"}]},
  {"hardware-address": "52:54:00:00:00:0A", "ip-addresses": [{"ip-address": "fe80::1"}, {"ip-address": "2001:DB8::7"},

@@ -4,16 +4,10 @@
 # shellcheck disable=SC2016 # the played parts expand their own words
 set -eu
 tests/needs jq || exit
-ringctl=$(realpath "${BIN:-build/san}/ringctl-hasty") added=$PWD/node/tree/usr/lib/ringlet/disk-added
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
-mkdir bin
-export PATH="$tmp/bin:$PATH"
+added=$PWD/node/tree/usr/lib/ringlet/disk-added hasty=yes
+. tests/fake/cluster.sh
 captured_plan root 1 00000000-0000-4000-8000-000000000001
 mkdir -p root/{run/ringlet,var/lib/ringlet,dev/md}
-play() { printf '#!/bin/bash\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
 ctl() { "$ringctl" "$@" --root "$tmp/root"; }
 says() { # PATTERN LINE...: all that the status has with that pattern, up to its advice
 	ctl status --json | jq -r '.complaints[], .remarks[]' | grep -E "$1" | sed 's/;.*//' >said || :
@@ -67,7 +61,7 @@ grep -qx 180 sys/block/sda/device/timeout || fail "Linux does not wait for a des
 
 # Resets count only after short runs. The node stays out only while others run that did not restart with it.
 play systemctl 'echo "$*" >>called'
-play ssh 'echo "$THEIRS"; exit "$QUORUM"'
+on_ssh 'echo "$THEIRS"; exit "$QUORUM"'
 held='this node stays out of the cluster, because it was reset three times in a row, each time within half an hour'
 for _ in 1 2 3; do ctl monitor boot; done
 line root/proc/uptime 2000

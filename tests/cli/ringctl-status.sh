@@ -3,11 +3,8 @@
 # ringctl status on captured trees of node1 of three: what it shows, the last line, the exit status.
 set -eu
 tests/needs jq crm_simulate || exit
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") make_cib=$PWD/${BIN:-build/san}/cib
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-. "$(dirname "$(realpath "$0")")/../captured.sh"
-cd "$tmp"
+make_cib=$PWD/${BIN:-build/san}/cib
+. tests/fake/cluster.sh
 
 port() { # NAME CARRIER SPEED MTU
 	line "root/sys/class/net/$1/type" 1

@@ -3,7 +3,9 @@
 # A switch-over whose volume does not come into use on the other node, in the pretended cluster: everything is taken back,
 # and what cannot be is said.
 set -eu
-. "$(dirname "$(realpath "$0")")/cluster-fake/begin"
+hasty=yes
+. tests/fake/cluster.sh
+fake_pacemaker
 
 # Its file system does not start on the other node: undoing everything. Guests that have gone ahead come back.
 cluster ""

@@ -4,7 +4,9 @@
 # person takes it from one that is gone.
 set -eu
 export VOLUMES="r1 r2" STANDBY=node2
-. "$(dirname "$(realpath "$0")")/cluster-fake/begin"
+hasty=yes
+. tests/fake/cluster.sh
+fake_pacemaker
 two() {
 	cluster ""
 	sed -i '/^\[node node3\]/,$d' node?/etc/ringlet/profile.conf

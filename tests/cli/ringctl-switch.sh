@@ -1,10 +1,12 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# ringctl drain, undrain, home and care, walked in a pretended cluster of three (tests/cli/cluster-fake): which change
+# ringctl drain, undrain, home and care, walked in a pretended cluster of three (tests/fake): which change
 # comes after which, what is refused, and that everything is taken back when a step fails.
 set -eu
 tests/needs jq || exit
-. "$(dirname "$(realpath "$0")")/cluster-fake/begin"
+hasty=yes
+. tests/fake/cluster.sh
+fake_pacemaker
 
 # A node is emptied; its copies stay in step. The list is the same, shown or walked.
 cluster ""
@@ -316,7 +318,7 @@ uses r3 node2
 
 # A node that Pacemaker knows and ssh does not reach.
 cluster ""
-: >state/mute/node3
+: >state/mute.node3
 run 0 drain <<'END'
 r1: note: its guests cannot run on meanwhile, because node3 does not answer or has an older release: they shut down and boot
 r1: note: can run only on node3 while node1 is drained
@@ -533,13 +535,13 @@ END
 # If it takes none, they go off all the same.
 cluster "[ups]
 	card = 192.0.2.9"
-printf '#!/bin/sh\nexit 1\n' >bin/snmpset
+play snmpset 'exit 1'
 run 3 drain --all --poweroff --force UPS <<'END'
 S  all guests and volumes stop
 S  all nodes are powered off: FAILED: the UPS does not take the order to cut the power, so the nodes start again
 drain --all --poweroff: not completed; see above and ringctl status
 END
-cp "$fake/change" bin/snmpset
+play_by pacemaker snmpset
 [ "$(grep -c 'systemd-run .* systemctl --no-block poweroff' log)" = 3 ] || fail "nodes stay on: $(cat log)"
 
 # Where each node has a UPS, one that goes off because of its own comes back, and may have volumes again.
@@ -551,15 +553,13 @@ cluster "[ups]
 { [ -e node1/run/ringlet/ups-off ] && [ -e node1/var/lib/ringlet/ups-drained ]; } || fail "not marked: $(cat log)"
 
 # On a battery nothing is refused, and nothing is undone. db shuts down when it is asked; web does not.
-cat >bin/virsh <<'END'
-#!/bin/sh
+play virsh <<'END'
 case $1 in
 list) ls "$FAKE/state/running" ;;
 shutdown) rm -f "$FAKE/state/running/db" ;;
 destroy) rm "$FAKE/state/running/$3" ;;
 esac
 END
-chmod +x bin/virsh
 on_battery() { # SECONDS-LEFT
 	cluster "[ups]
 	node = node1"

@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet update on pretended nodes: kernels that pass their trial or fail it, held packages, and an apt that breaks off.
 set -eu
-# shellcheck source=tests/cli/pretended-desk
-. tests/cli/pretended-desk
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems
 three_nodes admin
 
 run() { # STATUS OPTION...: what it says has to be standard input
@@ -62,13 +63,11 @@ END
 # What apt said last tells why it broke off.
 echo '{"state": "waiting"}' >state/kernel.node2
 mv bin/apt-get bin/apt-get.good
-cat >bin/apt-get <<'END'
-#!/bin/sh
+play apt-get <<'END'
 case $* in *force-confold*) ;; *) exit 0 ;; esac
 printf '%s\n' 'No valid UEFI Secure Boot signatures found' 'dpkg: error processing archive shim-signed.deb (--unpack):'
 exit 100
 END
-chmod +x bin/apt-get
 run 3 <<'END'
 node1: is up to date
 node2: a new kernel or initramfs waits for a restart

@@ -3,18 +3,15 @@
 # A node without a route reaches the world through a real proxy that wants a password: apt, a web hook, restic and an import.
 # What is on its LAN, or in its domain, it reaches directly. curl and restic are the image's. All are in networks of their own.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
-for tool in tinyproxy rclone qemu-img ip /usr/lib/apt/apt-helper; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs tinyproxy rclone qemu-img ip /usr/lib/apt/apt-helper || exit
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc ip link add type veth 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
 	exec unshare -rmnpf --mount-proc --kill-child "$0" inside
 fi
-# shellcheck source=../cli/played-node
-. tests/cli/played-node
+. tests/fake/cluster.sh
+fake_node
 unset http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY ALL_PROXY all_proxy
 (cd "$project" && tests/cli/mini-iso "$tmp/base.iso")
 for tool in curl restic; do play $tool "exec $project/iso/foreign $project/build/root usr/bin/$tool \"\$@\""; done

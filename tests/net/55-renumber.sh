@@ -4,17 +4,13 @@
 # systemd-networkd and Corosync; ssh leads into a node's namespaces if the desk can reach its address. One bridge stands for
 # the cables.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-project=$PWD
 net=rn$$
 PATH=$PATH:/usr/sbin:/sbin
-for tool in xorriso cpio dbus-daemon networkctl /lib/systemd/systemd-networkd unshare nsenter corosync arping ping; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs xorriso cpio dbus-daemon networkctl /lib/systemd/systemd-networkd unshare nsenter corosync arping ping || exit
 if [ "$(id -u)" != 0 ] || ! ip netns add "$net-lan" 2>/dev/null; then echo "wants root, to make network namespaces"; exit 77; fi
 
-FAKE=$(mktemp -d)
-export FAKE net
+. tests/fake/cluster.sh
+export net
 tidy() {
 	for name in node1 node2 node3 desk router lan; do
 		ip netns pids "$net-$name" 2>/dev/null | xargs -r kill -9 2>/dev/null || : # some end with others
@@ -29,33 +25,18 @@ fail() {
 	tail -n 5 "$FAKE"/*.log
 	exit 1
 }
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-
-RINGCTL=${RINGCTL:-${BIN:-build/san}/ringctl} # which waits in real time
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
+fake_systems
+export TIMERS=yes
 rm bin/corosync-cfgtool bin/corosync-quorumtool
-cat >bin/systemd-run <<'END'
-#!/bin/sh
-while :; do case $1 in --on-active=*) exit ;; --*) ;; *) break ;; esac; shift; done
-exec "$@"
+on_ssh <<'END'
+to=$NODE
+ip netns exec "$net-desk" ping -qc 1 -W 2 "$to" >/dev/null || no_route "$to"
+for NODE in node1 node2 node3; do
+	enter="nsenter -m -n -w. -t $(cat "$FAKE/$NODE.pid")"
+	! ip -n "$net-$NODE" -o address | grep -qF " $to/" || there
+done
+no_route "$to"
 END
-mv bin/ssh bin/ssh-name
-cat >bin/ssh <<'END'
-#!/bin/sh
-for line; do to=${there-} there=$line; done
-case $to in root@*) to=${to#root@} ;; *) exit ;; esac # -O exit
-if ip netns exec "$net-desk" ping -qc 1 -W 2 "$to" >/dev/null; then
-	for node in node1 node2 node3; do
-		! ip -n "$net-$node" -o address | grep -qF " $to/" ||
-			exec nsenter -m -n -t "$(cat "$FAKE/$node.pid")" "$FAKE/bin/ssh-name" "root@$node" "$line"
-	done
-fi
-echo "ssh: connect to host $to port 22: No route to host" >&2
-exit 255
-END
-chmod +x bin/*
 
 three_nodes me '[ha]' 'token = 10000' 'watchdog = 20'
 

@@ -3,28 +3,17 @@
 # ringlet apply with the real ssh, ssh-agent and sshd, on the loopback of a network of its own; the nodes are trees of files.
 # It works with a terminal and a command in the person's configuration, says why a login fails, and locks nobody out.
 set -eu
-PATH=$PATH:/usr/sbin:/sbin
-for tool in xorriso cpio sshd ssh-agent; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs xorriso cpio sshd ssh-agent || exit
 if [ -z "${APART:-}" ]; then
 	{ [ "$(id -u)" = 0 ] && unshare -mn true; } || { echo "wants root, to make namespaces"; exit 77; }
 	APART=1 exec unshare -mnpf --mount-proc --kill-child "$0"
 fi
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-project=$PWD
-FAKE=$(mktemp -d)
-export FAKE
-trap 'rm -rf "$FAKE"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
+. tests/fake/cluster.sh
+fake_systems
 ip link set lo up
 mount -t tmpfs tmpfs /run
 mkdir /run/sshd
-tests/cli/mini-iso "$FAKE/base.iso"
-cd "$FAKE"
-# shellcheck source=tests/cli/pretended-nodes
-. "$project/tests/cli/pretended-nodes"
-mv bin/ssh pretended-ssh
+rm bin/ssh
 
 for key in 1 2 3 4 5 6; do ssh-keygen -q -t ed25519 -N '' -f key$key; done
 ssh-keygen -q -t ed25519 -N passphrase -f locked
@@ -36,8 +25,8 @@ for k in 1 2 3; do
 		AuthorizedKeysFile $FAKE/node$k/root/.ssh/authorized_keys
 		StrictModes no
 		PidFile none
-		SetEnv FAKE=$FAKE REAL_RINGCTL=$REAL_RINGCTL
-		ForceCommand PATH=$PATH $FAKE/pretended-ssh root@node$k "\$SSH_ORIGINAL_COMMAND"
+		SetEnv FAKE=$FAKE RINGCTL=$RINGCTL
+		ForceCommand PATH=$PATH $fake/ssh root@node$k "\$SSH_ORIGINAL_COMMAND"
 	END
 	chmod 600 node$k/etc/ssh/ssh_host_ed25519_key
 	"$(command -v sshd)" -f sshd$k -E "$FAKE/sshd.log"

@@ -3,17 +3,16 @@
 # A UPS with a network card: net-snmp's agent plays the card, in a network namespace of the test's own. NUT reads it with
 # the files of a node, and the order to cut the power arrives there when the cluster goes off.
 set -eu
-for tool in snmpd snmpset upsc xorriso cpio; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs snmpd snmpset upsc xorriso cpio || exit
 [ -x /lib/nut/snmp-ups ] || { echo "nut-snmp is not installed"; exit 77; }
 if [ -z "${INSIDE-}" ]; then
 	[ "$(id -u)" = 0 ] || { echo "network namespaces want root"; exit 77; }
 	unshare -n true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -n "$0"
 fi
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") tree=$PWD
-. tests/cli/cluster-fake/begin
+hasty=yes
+. tests/fake/cluster.sh
+fake_pacemaker
 rm bin/snmpset # for the real one
 agent='' driver='' server=''
 finish() {
@@ -52,7 +51,7 @@ ups="[ups]
 	card = 192.0.2.9
 	community = sesame"
 cluster "$ups"
-(cd "$tree" && tests/cli/mini-iso "$FAKE/base.iso" >/dev/null 2>&1)
+(cd "$project" && tests/cli/mini-iso "$FAKE/base.iso" >/dev/null 2>&1)
 "$ringlet" iso node1/etc/ringlet/profile.conf node1 -o . --base base.iso >said 2>&1 || fail "$(cat said)"
 xorriso -osirrox on -indev demo-node1.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 cpio -id --quiet <plan.img

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet rehearse on a ring of network namespaces. Cables, routes, packet filter and test guests are real, and so are both of
-# Ringlet's programs. Pacemaker, DRBD, libvirt and ssh are played (tests/cli/played-ring).
+# Ringlet's programs. Pacemaker, DRBD, libvirt and ssh are played (tests/fake/rehearsal).
 set -eu
 . tests/net/lib.sh
 for tool in qemu-system-x86_64 nft jq xorriso; do command -v $tool >/dev/null || skip "$tool is not installed"; done
@@ -15,9 +15,10 @@ mail = admin@example.com
 server = 192.0.2.25'
 tests/cli/mini-iso "$tmp/base.iso"
 "$ringlet" iso "$tmp/c.conf" -o "$tmp/media" --base "$tmp/base.iso" >"$tmp/said" 2>&1 || fail "no secrets: $(cat "$tmp/said")"
-RING=$tmp/ring
-. tests/cli/played-ring-make
-export ENTER="ip netns exec $net-node" net
+. tests/fake/cluster.sh
+fake_rehearsal
+cd "$project" # ringlet looks for the test guest in build
+export ENTER="ip netns exec $net-" net
 for k in 1 2 3; do
 	at $k nft -f "$tmp/node$k/etc/ringlet/filter.nft"
 	cp "$tmp/c.conf" "$RING/node$k/etc/ringlet/profile.conf"

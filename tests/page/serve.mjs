@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Serves the page on 127.0.0.1 as Cockpit would, over pretended clusters: serve.mjs [PORT], then /?world=dead. What ringctl
 // says is what it really said of captured trees (record.mjs); a switch-over is walked by the real ringctl, in the pretended
-// cluster of tests/cli/cluster-fake.
+// cluster of tests/fake.
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -41,7 +41,7 @@ export function tell(unit, text, more = {}) {
 
 /** The real ringctl in the pretended cluster; says each line. Resolves to its exit status. */
 function walk(name, words, say) {
-	const script = `. tests/cli/cluster-fake/begin; cluster ""; ${LIKE[name] ?? ':'}; "$RINGCTL" "$@" --root node1 2>&1`;
+	const script = `. tests/fake/cluster.sh; fake_pacemaker; cluster ""; ${LIKE[name] ?? ':'}; "$RINGCTL" "$@" --root node1 2>&1`;
 	const child = spawn('sh', ['-c', script, 'tests/cli/page', ...words], {
 		cwd: top,
 		env: { ...process.env, RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
@@ -54,7 +54,7 @@ function walk(name, words, say) {
 
 /** The real ringctl looks at an OVA that it has in place of any file. */
 function importPlan(words, say) {
-	const script = `samples=$PWD/tests/fuzz/import; . tests/cli/played-node; cp "$samples/shop.ovf" .
+	const script = `samples=$PWD/tests/fuzz/import; . tests/fake/cluster.sh; fake_node; cp "$samples/shop.ovf" .
 		sed -i '1a guest-vlan = 20 dmz' root/etc/ringlet/profile.conf
 		qemu-img create -q -f vmdk "shop disk.vmdk" 20M; tar -cf shop.ova shop*; "$ringctl" "$@" --root "$tmp/root" 2>&1`;
 	const child = spawn('bash', ['-c', script, 'tests/cli/page', ...words.map(word => (word.startsWith('/') ? 'shop.ova' : word))], {
