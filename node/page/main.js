@@ -95,6 +95,17 @@ function draw() {
 	drawDialogs();
 }
 
+let due = false;
+/** News come in bursts, such as the last lines of each node's journal. They share one drawing. */
+function drawSoon() {
+	if (due) return;
+	due = true;
+	requestAnimationFrame(() => {
+		due = false;
+		draw();
+	});
+}
+
 /** @param {import('./look.js').Seen} seen */
 function changed(seen) {
 	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests, seen.load) ?? cluster) : null;
@@ -102,9 +113,9 @@ function changed(seen) {
 	for (const n of cluster?.nodes ?? []) {
 		if (followed.has(n.name) || !n.status) continue;
 		followed.add(n.name);
-		follow(n.name, draw, watch.again);
+		follow(n.name, drawSoon, watch.again);
 	}
-	draw();
+	drawSoon();
 }
 
 const watch = look(changed);

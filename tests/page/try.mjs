@@ -195,6 +195,20 @@ async function sights() {
 	}
 }
 
+/** A full journal arrives at once, and is not drawn line by line. */
+async function journal() {
+	const page = await see('healthy');
+	await page.wait(says('5 of 6 run'));
+	await page.ask(`window.drawn = 0;
+		document.createElement = tag => (drawn += tag === 'h1', Document.prototype.createElement.call(document, tag))`);
+	for (let i = 1; i <= 66; i++) for (const text of ['begin ringctl guest start web', `start ${i} is done`, 'end 0']) tell(`old-${i}`, text);
+	tell('last', 'begin ringctl scrub');
+	await page.wait(says('scrub'));
+	const drawn = await page.ask('drawn');
+	assert.ok(drawn > 0 && drawn < 50, `199 lines were drawn ${drawn} times`);
+	await page.close();
+}
+
 /** The node that serves the page fails. */
 async function lost() {
 	const page = await see('healthy');
@@ -219,6 +233,7 @@ try {
 	await imported();
 	await dead();
 	await sights();
+	await journal();
 	await lost();
 } catch (error) {
 	console.log(error.stack);
