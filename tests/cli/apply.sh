@@ -634,7 +634,7 @@ changes on the nodes of c, one after the other
 volumes and guests stay where they are
 node1: error: the installation of a package was cut off there; run: dpkg --configure -a
 node2: error: the installation of a package was cut off there; run: dpkg --configure -a
-node3: error: is not healthy: cable 2 is dead. Mend that first, or add --force
+node3: error: is not healthy: cable 2 is dead. Repair that first, or add --force
 node3: error: the installation of a package was cut off there; run: dpkg --configure -a
 END
 : >state/audit

@@ -278,13 +278,20 @@ expect 1 "not healthy: the processor is too hot (101 degrees Celsius); $cool; th
 line root/proc/cpuinfo "flags		: fpu vme lm hypervisor lahf_lm"
 expect 0 healthy
 
+# Between attach and connect a volume is StandAlone. That is a fault only when nobody is bringing it up.
+capture
+sed -i 's,1: cs:Connected ro:[^ ]* ds:[^ ]*,1: cs:StandAlone ro:Secondary/Unknown ds:Inconsistent/DUnknown,' root/proc/drbd
+mkdir -p root/run/ringlet
+flock root/run/ringlet/starting-1 "$ringctl" status --root root | grep -q '^not healthy: r2 is not up yet' || fail "a start is a fault"
+"$ringctl" status --root root | grep -q '^not healthy: r2 .* refuses to connect' || fail "a fault is a start"
+
 # A whole node gone.
 capture
 sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captured/corosync-quorumtool
 sed -i '/node3/s/online="true"/online="false"/' root/captured/crm_mon
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
 echo 0 >root/sys/class/net/to-node3/carrier
-expect 1 "not healthy: r1 runs without its copy on node3 (WFConnection); cable to-node3 has no carrier; node3 is not in the cluster"
+expect 1 "not healthy: r1 runs without its replica on node3 (WFConnection); cable to-node3 has no carrier; node3 is not in the cluster"
 expect 1 "}" --json
 [ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,false]' ] || fail "fenced: $(cat shown)"
 sed -i '/node name="node3"/s/unclean="false"/unclean="true"/' root/captured/crm_mon
@@ -400,7 +407,7 @@ grep -qx 'g3     r3      node3  runs' shown || fail "the guests: $(cat shown)"
 simulate --node-fail=node3
 sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captured/corosync-quorumtool
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
-expect 1 "not healthy: r1 runs without its copy on node3 (WFConnection); node3 is not in the cluster"
+expect 1 "not healthy: r1 runs without its replica on node3 (WFConnection); node3 is not in the cluster"
 grep -qx 'note: r3 is on node2, its standby; to bring it home, run: ringctl home r3' shown || fail "r3: $(cat shown)"
 grep -qx 'g3     r3      node2  runs' shown || fail "the guests: $(cat shown)"
 grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only on node2; ' shown ||

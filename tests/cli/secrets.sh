@@ -61,7 +61,7 @@ sha256sum --quiet -c sums || fail "the second stamping made other ISOs"
 # A new node gets keys, and every old byte stays.
 printf '[node node4]\naddress = 192.168.2.144\n' >>demo.conf
 cp -p first demo.secrets.new
-refused 'gets no keys for node4 while its secrets are half exchanged'
+refused 'gets no keys for node4 while its secrets are only partly exchanged'
 rm demo.secrets.new
 stamp demo.conf || fail "with a fourth node: $(cat said)"
 grep -q 'note: gets keys for node4.*ringlet apply demo.conf --plan' said || fail "it does not say how the node joins: $(cat said)"

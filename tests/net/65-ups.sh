@@ -170,7 +170,7 @@ END
 rm active root/run/ringlet/ups
 look </dev/null
 "$ringctl" status --root root >said || true
-grep -q "no guest starts before the UPS could bear another failure (it has 9 % of 30 %)" said || fail "status: $(cat said)"
+grep -q "no guest starts before the UPS could bridge another outage (it has 9 % of 30 %)" said || fail "status: $(cat said)"
 grep -qE "^UPS +on the mains, 9 %, lasts 15 min" said || fail "status: $(cat said)"
 "$ringctl" status --root root --json >said || true
 grep -A 9 '"ups"' said | grep -q '"charge": *9' || fail "json: $(cat said)"

@@ -185,7 +185,7 @@ static void of_others(void **unused)
 	(void)unused;
 	make(&f, 2);
 	f.fails_over = false;
-	says(&f, "any one node; a person must then start its volume on the other node");
+	says(&f, "any one node; you must then start its volume on the other node");
 	make(&f, 2);
 	f.unfenced[0] = true;
 	says(&f, "node2: nothing could fence node1");

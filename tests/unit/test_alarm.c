@@ -125,12 +125,13 @@ static void a_disk(void **unused)
 static void a_node(void **unused)
 {
 	(void)unused;
-	PLAY({0, "3!|0 r3 runs without its copy on node3 (WFConnection)|0a node3 is not in the cluster", ""},
+	PLAY({0, "3!|0 r3 runs without its replica on node3 (WFConnection)|0a node3 is not in the cluster", ""},
 	     {MIN,
-	      "3!|0 r3 runs without its copy on node3 (StandAlone)|0a node3 is not in the cluster and does not answer "
+	      "3!|0 r3 runs without its replica on node3 (StandAlone)|0a node3 is not in the cluster and does not "
+	      "answer "
 	      "on the LAN|0a node3 is not in the cluster|2 cable to-node3 has no carrier",
 	      "demo: node3 is not in the cluster and does not answer on the LAN (and 2 more)|"},
-	     {10 * MIN, "0p r3 is syncing to node3 (1 %)|0h r1 has no good copy on node3", ""},
+	     {10 * MIN, "0p r3 is syncing to node3 (1 %)|0h r1 has no good replica on node3", ""},
 	     {20 * MIN, "",
 	      "demo: well again: node3 is not in the cluster and does not answer on the LAN (and 2 more)|"});
 }

@@ -177,13 +177,13 @@ static void other_half_is_lost(void **state)
 	facts.volume[0].connection = DRBD_WF_CONNECTION;
 	facts.volume[0].peer_disk = DISK_UNKNOWN;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
-	says("not healthy: r1 runs without its copy on node3 (WFConnection)");
+	says("not healthy: r1 runs without its replica on node3 (WFConnection)");
 	facts.volume[0].role = ROLE_SECONDARY;
 	facts.mounted[0] = false;
-	says("not healthy: r1 waits for its other half on node3");
+	says("not healthy: r1 waits for its replica on node3");
 	well(NULL);
 	facts.volume[0].peer_disk = DISK_DISKLESS;
-	says("not healthy: r1 has no good copy on node3 (Diskless)");
+	says("not healthy: r1 has no good replica on node3 (Diskless)");
 	facts.drbd_loaded = false;
 	says("not healthy: the drbd module is not loaded; to see why, run: modprobe drbd");
 }
@@ -291,12 +291,13 @@ static void ways(void **state)
 	facts.volume[0].peer_disk = DISK_UNKNOWN;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.way[2] = (struct way){WAY_LAN, 0};
-	says("not healthy: r1 runs without its copy on node3 (WFConnection)");
+	says("not healthy: r1 runs without its replica on node3 (WFConnection)");
 	facts.way[2] = (struct way){WAY_NONE, 0};
-	says("not healthy: r1 runs without its copy on node3 (WFConnection); no route leads to node3's address on the "
+	says("not healthy: r1 runs without its replica on node3 (WFConnection); no route leads to node3's address on "
+	     "the "
 	     "ring");
 	facts.ring_reachable[2] = FACT_NO;
-	says("not healthy: r1 runs without its copy on node3 (WFConnection); node3 does not answer on the ring");
+	says("not healthy: r1 runs without its replica on node3 (WFConnection); node3 does not answer on the ring");
 }
 
 /* One cable carries both volumes. */

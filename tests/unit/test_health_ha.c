@@ -370,7 +370,7 @@ static void a_node_is_lost(void **state)
 	put(&cib, "</constraints>",
 	    "<rsc_location id=\"ringlet-fence-r1\" rsc=\"r1-clone\"><rule role=\"Promoted\" score=\"-INFINITY\">"
 	    "<expression attribute=\"#uname\" operation=\"ne\" value=\"node1\"/></rule></rsc_location></constraints>");
-	says("not healthy: r1 runs without its copy on node3 (WFConnection); r3 is not in use: node3 is offline; "
+	says("not healthy: r1 runs without its replica on node3 (WFConnection); r3 is not in use: node3 is offline; "
 	     "node3 is not in the cluster",
 	     "");
 	can_lose("no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only "
@@ -380,7 +380,7 @@ static void a_node_is_lost(void **state)
 	put(&xml, "</clone><resource id=\"vm-a\"",
 	    "</clone><resource id=\"r3-fs\" role=\"Started\" active=\"true\" managed=\"true\">"
 	    "<node name=\"node2\"/></resource><resource id=\"vm-a\"");
-	says("not healthy: r1 runs without its copy on node3 (WFConnection); node3 is not in the cluster",
+	says("not healthy: r1 runs without its replica on node3 (WFConnection); node3 is not in the cluster",
 	     "r3 is on node2, its standby; to bring it home, run: ringctl home r3");
 }
 
@@ -392,8 +392,8 @@ static void only_one_may(void **state)
 	    "<rsc_location id=\"ringlet-fence-r1\"><rule><expression value=\"node1\"/></rule></rsc_location>"
 	    "<rsc_location id=\"ringlet-fence-r3\"><rule><expression "
 	    "value=\"node3\"/></rule></rsc_location></constraints>");
-	says("not healthy: only node1 may use r1 (ringlet-fence-r1), though both replicas are up to date; ringctl care "
-	     "lifts that; only node3 has "
+	says("not healthy: only node1 may use r1 (ringlet-fence-r1), though both replicas are up to date; that ends "
+	     "by itself; only node3 has "
 	     "a good replica of r3",
 	     "");
 	can_lose("any one node except node3: r3 is up to date only on node3" LINKS_AND_DISKS);
@@ -406,7 +406,7 @@ static void scores(void **state)
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"10000\"/></node><node name=\"node3\">",
 	    "<attribute name=\"master-r3-drbd\" value=\"3000\"/></node><node name=\"node3\">");
 	can_lose("any one node except node3: r3 is up to date only on node3" LINKS_AND_DISKS);
-	says("not healthy: r3 has no good copy on node2", "");
+	says("not healthy: r3 has no good replica on node2", "");
 	put(&xml, "id=\"r3-drbd\" role=\"Promoted\"", "id=\"r3-drbd\" role=\"Unpromoted\"");
 	can_lose("any one node" LINKS_AND_DISKS);
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"3000\"/>",
@@ -576,8 +576,8 @@ static void two(void **state)
 	free(xml);
 	xml = text_take(&text);
 	put(&xml, "online=\"true\"", "online=\"true\" pending=\"false\" unclean=\"false\"");
-	says("healthy", "no automatic fail-over: this cluster of two nodes has neither IPMI nor a quorum device");
-	can_lose("any one node; a person must then start its volume on the other node" LINKS_AND_DISKS);
+	says("healthy", "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
+	can_lose("any one node; you must then start its volume on the other node" LINKS_AND_DISKS);
 	put(&xml, "name=\"node2\" online=\"true\"", "name=\"node2\" online=\"false\"");
 	put(&xml,
 	    "<resource id=\"r2-drbd\" role=\"Promoted\" active=\"true\" managed=\"true\"><node "
@@ -586,10 +586,10 @@ static void two(void **state)
 	facts.member[1] = FACT_NO;
 	facts.volume[1].connection = DRBD_WF_CONNECTION;
 	facts.volume[1].peer_role = ROLE_UNKNOWN;
-	says("not healthy: r2 waits for its other half on node2; r2 is not in use: node2 has left the cluster and may "
+	says("not healthy: r2 waits for its replica on node2; r2 is not in use: node2 has left the cluster and may "
 	     "still be using it; if you are sure that node2 is off, run: ringctl drain node2 --force REASON; node2 is "
 	     "not in the cluster",
-	     "no automatic fail-over: this cluster of two nodes has neither IPMI nor a quorum device");
+	     "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
 	/* Its own volume was on node2 when that was lost: node1 does not take it either. */
 	put(&xml, "id=\"r1-drbd\" role=\"Promoted\"", "id=\"r1-drbd\" role=\"Unpromoted\"");
 	put(&xml, "id=\"r1-fs\" role=\"Started\"", "id=\"r1-fs\" role=\"Stopped\"");
@@ -598,13 +598,13 @@ static void two(void **state)
 	    "</node></node_attributes>");
 	facts.volume[0] = facts.volume[1];
 	facts.mounted[0] = false;
-	says("not healthy: r1 waits for its other half on node2; r2 waits for its other half on node2; "
+	says("not healthy: r1 waits for its replica on node2; r2 waits for its replica on node2; "
 	     "r1 is not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is "
 	     "off, run: ringctl drain node2 --force REASON; "
 	     "r2 is not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is "
 	     "off, run: ringctl drain node2 --force REASON; "
 	     "node2 is not in the cluster",
-	     "no automatic fail-over: this cluster of two nodes has neither IPMI nor a quorum device");
+	     "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
 }
 
 /* Two nodes with IPMI, a quorum device or both; the controller of node1 answers nobody. */
@@ -689,7 +689,7 @@ static void a_half_is_read(void **state)
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.volume[0].peer_disk = DISK_OUTDATED;
 	reads("node3", "r1");
-	says("not healthy: r1 runs without its copy on node3 (WFConnection)", "");
+	says("not healthy: r1 runs without its replica on node3 (WFConnection)", "");
 }
 
 static void a_half_is_read_far_away(void **state)

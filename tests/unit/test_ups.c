@@ -307,7 +307,7 @@ static void is_judged(void **state)
 		  "the mains have failed and the UPS is on battery (80 %); after 5 min, or when that is low, the whole "
 		  "cluster goes off");
 	complains(FLAT, true, 2,
-		  "no guest starts before the UPS could bear another failure (it has 5 % of 30 %); to start them now, "
+		  "no guest starts before the UPS could bridge another outage (it has 5 % of 30 %); to start them now, "
 		  "run: ringctl ups start");
 	complains(LOW, true, 2, "no guest starts before the mains are back");
 	use("[ups]\nnode = a\nnode = b\nnode = c\n");

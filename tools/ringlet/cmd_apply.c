@@ -263,9 +263,10 @@ static int exchange(struct nodes_reach *reach, const struct options *wanted)
 static int plan(struct nodes_reach *reach, const struct options *options)
 {
 	if (reach->exchange != SECRETS_SETTLED)
-		return report_error(&reach->report, reach->loaded.profile.path,
-				    "the secrets of this cluster are half exchanged; run 'ringlet apply' without "
-				    "--plan, which ends that first"),
+		return report_error(
+			       &reach->report, reach->loaded.profile.path,
+			       "the secrets of this cluster are only partly exchanged; run 'ringlet apply' without "
+			       "--plan, which ends that first"),
 		       1;
 	int result = apply(&reach->ssh, &reach->secrets, NULL, options, &reach->report);
 	if (result == 0 && options->new_secrets && !options->json)

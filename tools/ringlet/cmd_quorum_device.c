@@ -109,7 +109,7 @@ static int check(const struct profile *profile, struct report *report)
 	secrets_free(&secrets);
 	if (result == 0 && exchange != SECRETS_SETTLED)
 		return report_error(report, profile->path,
-				    "the secrets of this cluster are half exchanged; run 'ringlet apply' first"),
+				    "the secrets of this cluster are only partly exchanged; run 'ringlet apply' first"),
 		       1;
 	without.quorum_tls = TOGGLE_OFF;
 	if (result == 0)

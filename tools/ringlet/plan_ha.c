@@ -28,7 +28,7 @@ static void print_fencing(struct text *text, const struct cluster *cluster)
 			 before, cluster->profile->watchdog, fencing_watchdog_seconds(cluster));
 	else if (!ipmi.length)
 		text_add(text,
-			 "  %s  none, so there is no automatic fail-over: a person must confirm that a failed node is "
+			 "  %s  none, so there is no automatic failover: you must confirm that a failed node is "
 			 "off\n",
 			 before);
 	text_free(&ipmi);
@@ -59,8 +59,7 @@ static void print_volume(struct text *text, const struct cluster *cluster, const
 	if (cluster_fails_over(cluster))
 		text_add(text, "      if %s fails, it is fenced and %s takes over %s\n", home, standby, name);
 	else
-		text_add(text, "      if %s fails, %s stays down until a person allows it on %s\n", home, name,
-			 standby);
+		text_add(text, "      if %s fails, %s stays down until you allow it on %s\n", home, name, standby);
 	text_add(text, "      if %s fails, %s stays in use, without a second replica\n", standby, name);
 }
 

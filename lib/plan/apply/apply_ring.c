@@ -168,7 +168,7 @@ static void judge_start(const struct apply_nodes *nodes, struct report *report)
 	for (int i = 0; i < ring->small->n && !ring->force; i++)
 		if (ring->node[i].complaint)
 			report_error(report, nodes->node[i].node->name,
-				     "is not healthy: %s. Mend that first, or add --force", ring->node[i].complaint);
+				     "is not healthy: %s. Repair that first, or add --force", ring->node[i].complaint);
 }
 
 /* With blank disks there, the volume was born again, and its two good replicas are empty. */

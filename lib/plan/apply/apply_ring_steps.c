@@ -337,7 +337,7 @@ void apply_ring_steps(struct apply_job *job)
 		add_checks(&c);
 		switch_rings(&c);
 	}
-	job->outlook = "the cluster works, and the copy goes on by itself. " APPLY_AGAIN;
+	job->outlook = "the cluster works, and the sync goes on by itself. " APPLY_AGAIN;
 	apply_step(job, APPLY_STEP_MIRROR, ring->moved->home, "copies its volume to the new standby");
 	finish(&c);
 	job->outlook = NULL;

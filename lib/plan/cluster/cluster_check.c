@@ -349,12 +349,12 @@ static void check_two(struct check *c)
 		return;
 	if (first->ipmi || second->ipmi)
 		warn(c, second->line,
-		     "there will be no automatic fail-over, because only '%s' can be fenced; add 'ipmi = ADDRESS' for "
+		     "there will be no automatic failover, because only '%s' can be fenced; add 'ipmi = ADDRESS' for "
 		     "'%s', or a quorum-device",
 		     first->ipmi ? first->name : second->name, first->ipmi ? second->name : first->name);
 	else
 		warn(c, second->line,
-		     "there will be no automatic fail-over, because two nodes cannot tell a dead neighbour from a cut "
+		     "there will be no automatic failover, because two nodes cannot tell a dead neighbour from a cut "
 		     "cable; add IPMI for both, a quorum-device or a third node");
 }
 

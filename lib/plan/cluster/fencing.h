@@ -8,7 +8,7 @@
  *
  * The watchdog (diskless SBD) resets a node that hangs, has no quorum or has lost Pacemaker. That needs a majority that
  * goes on: three nodes, or two and a quorum device. Two nodes alone would both reset themselves when they lose each
- * other, so they need IPMI on both, or have no automatic fail-over.
+ * other, so they need IPMI on both, or have no automatic failover.
  */
 
 #include "plan/cluster/cluster.h"
@@ -23,7 +23,7 @@ bool cluster_fails_over(const struct cluster *cluster);
 /* Diskless SBD runs on all nodes. */
 bool cluster_has_watchdog(const struct cluster *cluster);
 
-/* How this node is fenced. All have NONE if there is no automatic fail-over. */
+/* How this node is fenced. All have NONE if there is no automatic failover. */
 enum fencing cluster_fencing(const struct cluster *cluster, int node);
 
 /* There are two votes and nobody to break a tie: corosync's two_node, in which each side of a split has quorum. */

@@ -173,7 +173,7 @@ char *afford_text(const struct afford_facts *f)
 	if (cannot && *why)
 		text_add(&text, ": %s", why);
 	if (can && !f->fails_over)
-		text_add(&text, "; a person must then start its volume on the other node");
+		text_add(&text, "; you must then start its volume on the other node");
 	free(why);
 	return text_take(&text);
 }

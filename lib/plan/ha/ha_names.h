@@ -36,7 +36,7 @@
 #define HA_ATTR_DRAIN "ringlet-drain"
 #define HA_DRAIN_SOON "soon" /* instead of "1": about to be drained, unless a neighbour is being drained, too */
 /*
- * Permanent, for clusters without automatic fail-over (two nodes, no fencing): which node may use rK. Without it, home
+ * Permanent, for clusters without automatic failover (two nodes, no fencing): which node may use rK. Without it, home
  * may. Once a person has moved the volume, it is "1" on its standby and "0" at home.
  */
 #define HA_ATTR_ALLOW "ringlet-allow-%s"

@@ -116,6 +116,7 @@ void health_volume(struct volume_facts *volume, const struct health_facts *facts
 		.drbd = facts->volume[minor],
 		.newborn = FACT_UNKNOWN,
 		.mounted = facts->mounted[minor],
+		.starting = facts->starting[minor],
 	};
 }
 
@@ -176,9 +177,10 @@ static void judge_volume(struct health *health, const struct health_facts *facts
 	else if (d->connection >= DRBD_CONNECTED && d->disk == DISK_UP_TO_DATE && d->peer_disk == DISK_UP_TO_DATE)
 		judge_use(health, facts, &v, minor);
 	else if (d->connection >= DRBD_CONNECTED && d->disk == DISK_UP_TO_DATE)
-		health_complain(health, "%s has no good copy on %s (%s)", v.name, v.peer, drbd_disk_name(d->peer_disk));
+		health_complain(health, "%s has no good replica on %s (%s)", v.name, v.peer,
+				drbd_disk_name(d->peer_disk));
 	else if (d->role == ROLE_PRIMARY && v.mounted && d->disk == DISK_UP_TO_DATE)
-		health_complain(health, "%s runs without its copy on %s (%s)", v.name, v.peer,
+		health_complain(health, "%s runs without its replica on %s (%s)", v.name, v.peer,
 				drbd_connection_name(d->connection));
 	else {
 		struct volume_verdict verdict;

@@ -61,6 +61,7 @@ struct health_facts {
 	bool drbd_loaded;
 	struct drbd_state volume[2]; /* index: minor */
 	bool mounted[2];	     /* at /srv/rK */
+	bool starting[2];	     /* it is being brought up */
 	bool root_read_only;	     /* as ext4 makes it after an error */
 	bool root_full, boot_full;   /* less than a twentieth is free; in /boot that is one kernel */
 	bool volume_full[2];	     /* by minor */

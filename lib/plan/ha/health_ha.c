@@ -31,9 +31,9 @@ static const char *hindrance(const struct health_facts *facts, const struct clus
 	if (facts->ha.standby[node - 1])
 		return "is in Pacemaker's standby mode";
 	if (v->only && v->only != node)
-		return "has an older copy";
+		return "has an older replica";
 	if (!cluster_fails_over(facts->cluster) && !v->allowed[half])
-		return "needs a person's permission (there is no automatic fail-over)";
+		return "needs your permission (there is no automatic failover)";
 	return NULL;
 }
 
@@ -104,7 +104,8 @@ static void judge_far_copies(struct health *health, const struct health_facts *f
 		if (v->good[half] || facts->online[node[half] - 1] != FACT_YES || facts->ha.standby[node[half] - 1])
 			continue;
 		if (v->scored[half])
-			health_complain(health, "%s has no good copy on %s", plan->name, node_name(facts, node[half]));
+			health_complain(health, "%s has no good replica on %s", plan->name,
+					node_name(facts, node[half]));
 		else if (v->promoted != node[half])
 			health_complain(
 				health,
@@ -120,8 +121,8 @@ static void judge_place(struct health *health, const struct health_facts *facts,
 	size_t first = health->count;
 	if (v->only && has_half_here(facts, plan))
 		health_complain(health,
-				"only %s may use %s (ringlet-fence-%s), though both replicas are up to date; ringctl "
-				"care lifts that",
+				"only %s may use %s (ringlet-fence-%s), though both replicas are up to date; that ends "
+				"by itself",
 				node_name(facts, v->only), plan->name, plan->name);
 	else if (v->only)
 		health_complain(health, "only %s has a good replica of %s", node_name(facts, v->only), plan->name);
@@ -317,7 +318,7 @@ static void judge_fencing(struct health *health, const struct health_facts *fact
 	bool fails_over = cluster_fails_over(facts->cluster);
 	if (!fails_over)
 		health_remark(health,
-			      "no automatic fail-over: this cluster of two nodes has neither IPMI nor a quorum device");
+			      "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
 	if (facts->pacemaker && fails_over && !facts->ha.fencing) {
 		health_complain(health, "fencing is switched off in Pacemaker, so a node that hangs is not fenced; to "
 					"switch it on, run: crm_attribute -n stonith-enabled -v true");

@@ -32,10 +32,11 @@ static void judge_wait(struct health *health, const struct ups_facts *ups, const
 				"start them now, run: ringctl ups start",
 				UPS_PATIENCE / 60);
 	else if (ups->charge >= 0 && ups->charge < (int)profile->ups_charge)
-		health_complain(health,
-				"no guest starts before the UPS could bear another failure (it has %d %% of %u %%); to "
-				"start them now, run: ringctl ups start",
-				ups->charge, profile->ups_charge);
+		health_complain(
+			health,
+			"no guest starts before the UPS could bridge another outage (it has %d %% of %u %%); to "
+			"start them now, run: ringctl ups start",
+			ups->charge, profile->ups_charge);
 	else
 		return;
 	health_mark(health, health->count - 1, COMPLAINT_SHARED | COMPLAINT_STOPPED);

@@ -144,7 +144,7 @@ static void note_left_alone(struct switchover_job *job, int node, const bool mov
 }
 
 /*
- * The node is gone. In a cluster without automatic fail-over, a person says so by draining it. Nobody else can know
+ * The node is gone. In a cluster without automatic failover, a person says so by draining it. Nobody else can know
  * that the node really is off, and that its half is not the newer one.
  */
 static void plan_gone(struct switchover_job *job, int node)

@@ -52,7 +52,7 @@ struct switchover_volume {
 	enum drbd_connection connection;
 	enum drbd_disk disk[2]; /* at home, at the standby */
 	bool suspended;
-	bool allowed[2]; /* home and standby may use it; matters only without automatic fail-over */
+	bool allowed[2]; /* home and standby may use it; matters only without automatic failover */
 	char failed[64]; /* a resource of it that has failed; "" */
 	char stuck[64];	 /* a resource of it that Pacemaker will not touch: blocked, or not managed; "" */
 	bool looked;	 /* the next three are known; they come from the node where it is in use */
@@ -63,7 +63,7 @@ struct switchover_volume {
 
 struct switchover_facts {
 	const struct cluster *cluster;
-	bool failover; /* automatic fail-over: volumes need no permission on their standby */
+	bool failover; /* automatic failover: volumes need no permission on their standby */
 	bool device;   /* a quorum device has a vote, too */
 	bool returns;  /* return = auto */
 	bool known;    /* Pacemaker answers here */

@@ -85,12 +85,12 @@ __attribute__((format(printf, 2, 3))) static void hint(struct volume_verdict *v,
 static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 {
 	if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk == DISK_OUTDATED) {
-		say(v, VOLUME_REFUSE, "%s is cut off from its other half on %s, which is newer", f->name, f->peer);
+		say(v, VOLUME_REFUSE, "%s is cut off from its replica on %s, which is newer", f->name, f->peer);
 		hint(v, "a backup by 0.2.0 connects them at its end; if none is running, run: drbdadm connect %s",
 		     f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk > DISK_INCONSISTENT) {
 		say(v, VOLUME_REFUSE,
-		    "%s and its other half on %s hold different changes (split brain), or that half is too small",
+		    "%s and its replica on %s hold different changes (split brain), or that replica is too small",
 		    f->name, f->peer);
 		hint(v,
 		     "to see which, run: journalctl -k -g drbd; to end a split brain, choose the replica to give up, "
@@ -102,13 +102,13 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 		hint(v, "to see why, run on both nodes: journalctl -k -g drbd");
 	} else if (f->drbd.connection == DRBD_STANDALONE) {
 		say(v, VOLUME_REFUSE,
-		    "%s is incomplete here, and its other half on %s refuses to connect: that half is incomplete, too, "
+		    "%s is incomplete here, and its replica on %s refuses to connect: that replica is incomplete, too, "
 		    "or larger than array %s",
 		    f->name, f->peer, f->array);
 		hint(v, "to see which, run on both nodes: journalctl -k -g drbd; then see ringctl(8), INCOMPLETE "
 			"VOLUMES or A REPLICA THAT IS TOO SMALL");
 	} else {
-		say(v, VOLUME_WAIT, "%s waits for its other half on %s", f->name, f->peer);
+		say(v, VOLUME_WAIT, "%s waits for its replica on %s", f->name, f->peer);
 		if (f->drbd.disk > DISK_INCONSISTENT)
 			hint(v,
 			     "%s may have newer data; if it is gone for good, see ringctl(8), A REPLICA WITHOUT ITS "
@@ -125,14 +125,14 @@ static void judge_incomplete(struct volume_verdict *v, const struct volume_facts
 	else if (f->drbd.connection != DRBD_CONNECTED)
 		say(v, VOLUME_WAIT, "%s is being synced from %s", f->name, f->peer);
 	else if (f->drbd.peer_disk != DISK_INCONSISTENT)
-		say(v, VOLUME_WAIT, "%s is incomplete here and waits for %s, whose half is %s", f->name, f->peer,
+		say(v, VOLUME_WAIT, "%s is incomplete here and waits for %s, whose replica is %s", f->name, f->peer,
 		    drbd_disk_name(f->drbd.peer_disk));
 	else if (!f->home)
-		say(v, VOLUME_WAIT, "%s waits for %s, its home, to begin", f->name, f->peer);
+		say(v, VOLUME_WAIT, "%s waits for %s, its home, to initialise it", f->name, f->peer);
 	else if (f->waits_for)
 		say(v, VOLUME_WAIT, "%s is incomplete on both nodes and waits for %s", f->name, f->waits_for);
 	else if (f->newborn < 0)
-		say(v, VOLUME_LOOK, "%s may be newborn", f->name);
+		say(v, VOLUME_LOOK, "%s is incomplete on both nodes, as a new volume is", f->name);
 	else if (f->newborn)
 		say(v, VOLUME_DECLARE, "%s is uninitialised on both nodes: its replicas are declared equal", f->name);
 	else {
@@ -151,7 +151,7 @@ static void judge_together(struct volume_verdict *v, const struct volume_facts *
 			      f->drbd.peer_disk == DISK_CONSISTENT || f->drbd.peer_disk == DISK_UP_TO_DATE;
 
 	if (!peer_was_asked)
-		say(v, VOLUME_WAIT, "%s waits for the disk of its other half on %s (%s)", f->name, f->peer,
+		say(v, VOLUME_WAIT, "%s waits for the disk of its replica on %s (%s)", f->name, f->peer,
 		    drbd_disk_name(f->drbd.peer_disk));
 	else if (f->drbd.disk == DISK_INCONSISTENT)
 		judge_incomplete(v, f);
@@ -166,7 +166,7 @@ void volume_judge(struct volume_verdict *v, const struct volume_facts *f)
 	const struct drbd_state *d = &f->drbd;
 
 	*v = (struct volume_verdict){0};
-	if (d->connection == DRBD_UNCONFIGURED)
+	if (d->connection == DRBD_UNCONFIGURED || (f->starting && d->connection == DRBD_STANDALONE))
 		say(v, VOLUME_WAIT, "%s is not up yet", f->name);
 	else if ((d->disk == DISK_DISKLESS || d->disk == DISK_FAILED) && !drbd_peer_is_good(d)) {
 		say(v, VOLUME_REFUSE,

@@ -121,7 +121,8 @@ struct volume_facts {
 	const char *waits_for; /* what must be there before a birth may begin: "Pacemaker"; NULL: nothing is missing */
 	bool birth;	       /* a birth was begun on this node and is not finished (its mark is there) */
 	enum volume_content content;
-	bool mounted; /* at /srv/rK on this node */
+	bool mounted;  /* at /srv/rK on this node */
+	bool starting; /* `drbdadm up` is at work, which passes through Diskless and StandAlone */
 };
 
 enum volume_step {
@@ -135,7 +136,7 @@ enum volume_step {
 
 struct volume_verdict {
 	enum volume_step step;
-	char text[200]; /* "r1 waits for its other half on node3" */
+	char text[200]; /* "r1 waits for its replica on node3" */
 	char hint[200]; /* what a person can do about it; "" */
 };
 

@@ -120,7 +120,7 @@ static void say_known_by(const struct cluster *cluster, int i, struct report *re
 			    node->name, text);
 	else
 		profile_say(cluster->profile, report, SEVERITY_NOTE, node->line,
-			    "%s has no match, so a person has to choose it", node->name);
+			    "%s has no match, so you have to choose it", node->name);
 	free(text);
 }
 

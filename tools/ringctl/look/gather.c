@@ -2,7 +2,10 @@
 /* The probes of sys/, called in turn to fill the facts about this node. */
 #include "gather.h"
 
+#include <fcntl.h>
 #include <mntent.h>
+#include <sys/file.h>
+#include <unistd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -248,9 +251,23 @@ static void gather_certificate(struct health_facts *facts, const char *root)
 	free(text);
 }
 
+static bool is_starting(const char *root, int minor)
+{
+	char *path = xasprintf("%s" GATHER_STARTING, root, minor);
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	bool locked = fd >= 0 && flock(fd, LOCK_SH | LOCK_NB) < 0;
+	if (fd >= 0)
+		close(fd);
+	free(path);
+	return locked;
+}
+
 void gather_volumes(struct health_facts *facts, const char *root)
 {
+	const bool before[] = {is_starting(root, 0), is_starting(root, 1)}; /* a start may end while DRBD is read */
 	facts->drbd_loaded = probe_drbd(root, facts->volume, 2) != 1;
+	for (int minor = 0; minor < 2; minor++)
+		facts->starting[minor] = before[minor] || is_starting(root, minor);
 	gather_mounts(facts, root);
 }
 

@@ -64,7 +64,7 @@ static char *fencing_text(const struct health_facts *facts)
 	enum fencing by = cluster_fencing(facts->cluster, facts->node);
 	struct text text = TEXT_NULL;
 	if (by == FENCING_NONE)
-		return xstrdup("none, and no automatic fail-over");
+		return xstrdup("none, and no automatic failover");
 	if (by == FENCING_IPMI || by == FENCING_BOTH)
 		text_add(&text, "IPMI%s", by == FENCING_BOTH ? ", then " : "");
 	if (by == FENCING_WATCHDOG || by == FENCING_BOTH)

@@ -6,11 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/text.h"
+#include "ringctl/look/gather.h"
 #include "plan/backup/backup_names.h"
 #include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
@@ -186,6 +188,20 @@ static void wait_for(struct volume_work *work, const char *what, const char *nam
 	memcpy(work->said, text, sizeof work->said);
 }
 
+/* The lock only tells the status that the states on the way are no faults, so the volume comes up without it, too. */
+static int first_up(struct volume_work *work)
+{
+	char *path = xasprintf(GATHER_STARTING, work->minor);
+	int lock = make_folders("/run/ringlet") < 0 ? -1 : open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (lock >= 0)
+		flock(lock, LOCK_EX);
+	int result = command(work, RUN_ARGV("drbdadm", "up", work->name));
+	if (lock >= 0)
+		close(lock);
+	free(path);
+	return result;
+}
+
 void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 {
 	char address[IPV4_TEXT];
@@ -199,7 +215,7 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 	else if (!probe_address("lo", work->address))
 		wait_for(work, "the node's address on the ring,", ipv4_format(work->address, address));
 	else if (nothing_is_up && work->failures % 2 == 0)
-		work->up = command(work, RUN_ARGV("drbdadm", "up", work->name)) == 0;
+		work->up = first_up(work) == 0;
 	else
 		work->up = command(work, RUN_ARGV("drbdadm", "adjust", work->name)) == 0;
 	free(array);

@@ -119,10 +119,11 @@ static int welcome(const struct secrets *secrets, const struct profile *profile,
 		if (node->ssh_host_private)
 			continue;
 		if (is_exchanged(path))
-			return report_error(report, path,
-					    "gets no keys for %s while its secrets are half exchanged; first run "
-					    "'ringlet apply' without that node in the profile",
-					    node->name),
+			return report_error(
+				       report, path,
+				       "gets no keys for %s while its secrets are only partly exchanged; first run "
+				       "'ringlet apply' without that node in the profile",
+				       node->name),
 			       1;
 		report_add(report, SEVERITY_NOTE, path,
 			   "gets keys for %s. If the cluster runs already, install that node. It then waits until you "
