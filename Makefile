@@ -62,7 +62,11 @@ tool:
 	+$(call submake,compiling ringlet,$(B)/ringlet)
 
 # The programs of medium and node; iso/ runs this inside the node image's own release.
-target: $(B)/ringlet-installer $(B)/ringctl
+target: $(B)/ringlet-installer $(B)/ringctl $(B)/ringctl.8
+
+$(B)/ringctl.8: docs/man/ringctl.8 $(B)/ringctl
+	$(B)/ringctl manual >$@.commands
+	sed '/^\.SH COMMANDS/r $@.commands' $< >$@
 
 # VERSION is on the command line, and so in some of them.
 $(B)/%.o: %.c VERSION

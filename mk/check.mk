@@ -13,7 +13,7 @@ $(addprefix build/san/,ringlet ringlet-hasty ringctl ringctl-hasty): override LD
 	$(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
 
 check-programs: $(B)/ringlet $(B)/ringlet-hasty $(B)/ringctl $(B)/ringctl-hasty $(B)/probe_files $(B)/cib $(B)/stall $(UNITS)
-check-programs: $(B)/libvirt/libvirt-qemu.so.0
+check-programs: $(B)/ringctl.8 $(B)/libvirt/libvirt-qemu.so.0
 
 # Not optimized: that takes half of the time, and what they test is. gcc then guesses wrong how long a number can get.
 $(UNITS:%=%.o): $(B)/unit/%.o: tests/unit/%.c VERSION
@@ -70,13 +70,14 @@ $(foreach unit,pacemaker health health_ha,$(eval LIBS_test_$(unit) := $(LIBS_XML
 
 $(B)/unit/test_guest_read: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,read rewrite)
 LIBS_test_guest_read := $(LIBS_XML)
-$(B)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ringctl/import/,kind.c origin*.c progress.c)))
+$(B)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ringctl/import/,kind.c origin*.c)))
 LIBS_test_import := $(LIBS_XML)
 $(B)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
 LIBS_test_reconcile := $(LIBS_XML)
 $(B)/unit/test_visit: $(B)/tools/ringctl/agent/visitor.o
 LIBS_test_visit := $(LIBS_XML)
-$(B)/unit/test_caller: $(patsubst %,$(B)/tools/ringctl/%.o,caller node_run)
+$(B)/unit/test_commands: $(filter-out %/main.o,$(SRC_ringctl:%.c=$(B)/%.o)) $(B)/libdisk.a
+LIBS_test_commands := $(LIBS_ringctl)
 $(B)/unit/test_passage: $(patsubst %,$(B)/tools/ringctl/%.o,switchover/switchover_passage switchover/switchover_look node_run)
 LIBS_test_passage := $(LIBS_XML)
 $(B)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,mtu names networkd words)

@@ -68,7 +68,7 @@ $(ROOT)/$(PXELINUX): $(CACHE)/pxelinux/$(PXELINUX) $(ROOT)/ready
 	install -D -m 644 $< $@
 
 # Both programs come out of one run; each file changes only when its bytes do.
-$(B)/target/stamp: Makefile VERSION $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) \
+$(B)/target/stamp: Makefile VERSION docs/man/ringctl.8 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) \
 		$(shell find lib installer tools/ringctl -name '*.h') $(B)/version iso/sdk $(SDK)/ready
 	@mkdir -p $(@D)
 	$(call step,compiling installer and ringctl) $(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)

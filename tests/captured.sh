@@ -8,6 +8,11 @@ folder_for() { [ -d "${1%/*}" ] || case $1 in */*) mkdir -p "${1%/*}" ;; esac; }
 put() { folder_for "$1" && cat >"$1"; } # FILE; what it holds comes on standard input
 line() { folder_for "$1" && echo "$2" >"$1"; } # FILE TEXT
 
+qemu_runs() { # TREE GUEST [PID]; by default a number that no process has
+	line "$1/run/libvirt/qemu/$2.pid" "${3-4194305}"
+	folder_for "$1/proc/${3-4194305}/cmdline" && printf 'qemu\0guest=%s,debug-threads=on\0' "$2" >>"$1/proc/${3-4194305}/cmdline"
+}
+
 captured_plan() { # TREE NODE'S-NUMBER CLUSTER-ID [LINES-OF-THE-PROFILE]
 	put "$1/etc/ringlet/profile.conf" <<-END
 		[cluster]

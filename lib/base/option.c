@@ -11,7 +11,6 @@
 #include "base/program.h"
 #include "base/text.h"
 
-#define ROWS_MAX 50
 #define FIRST 256 /* what getopt_long() returns for the first row */
 
 /* --- what is wrong ------------------------------------------------------------------------- */
@@ -56,14 +55,11 @@ static const char *set_option(const struct option_line *line, const struct optio
 {
 	if (row->flag)
 		*row->flag = true;
-	else if (row->choice)
-		*row->choice = row->id;
 	else if (row->text)
 		*row->text = value;
 	else if (row->number)
 		return option_number(value, row->min, row->max, row->number,
-				     option_flaw("--%s takes a number from %u to %u, not '%s'", row->name, row->min,
-						 row->max, value));
+				     option_flaw(OPTION_NO_NUMBER, row->name, row->min, row->max, value));
 	else
 		return line->take ? line->take(to, row->id, value) : OPTION_UNKNOWN;
 	return NULL;
@@ -95,14 +91,13 @@ static int help_or_refuse(const struct option_line *line, const struct option *l
 
 int option_read(const struct option_line *line, void *to, int argc, char **argv)
 {
-	struct option longs[ROWS_MAX + 1] = {0}, *next = longs;
+	struct option longs[OPTION_ROWS_MAX + 1] = {0}, *next = longs;
 	const char *wrong = NULL;
 	int output = -1;
-	for (int i = 0; i < ROWS_MAX && line->rows && line->rows[i].name; i++) {
+	for (int i = 0; i < OPTION_ROWS_MAX && line->rows && line->rows[i].name; i++) {
 		const struct option_row *row = &line->rows[i];
-		if (!row->absent)
-			*next++ = (struct option){row->name, row->flag || row->choice ? no_argument : required_argument,
-						  NULL, FIRST + i};
+		*next++ = (struct option){row->name, row->flag || row->bare ? no_argument : required_argument, NULL,
+					  FIRST + i};
 		if (strcmp(row->name, "output") == 0)
 			output = i;
 	}
@@ -137,21 +132,6 @@ int option_read_words(const char *help, const struct option_row *rows, struct op
 	const struct option_line line = {help, rows, NULL, keep_words};
 	struct option_words none = {0};
 	return option_read(&line, words ? words : &none, argc, argv);
-}
-
-int option_subcommand(const char *help, const struct option_subcommand *list, int argc, char **argv)
-{
-	for (int i = 1; i < argc; i++)
-		if (strcmp(argv[i], "--help") == 0) {
-			fputs(help, stdout);
-			return 0;
-		}
-	if (argc < 2 || argv[1][0] == '-')
-		return list->call(argc, argv);
-	for (; list->name; list++)
-		if (strcmp(argv[1], list->name) == 0)
-			return list->call(argc - 1, argv + 1);
-	return option_wrong(OPTION_NO_SUBCOMMAND, argv[1]);
 }
 
 /* --- a path and --json --------------------------------------------------------------------- */

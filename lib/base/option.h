@@ -11,24 +11,25 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define OPTION_ROWS_MAX 50
+#define OPTION_NO_NUMBER "--%s takes a number from %u to %u, not '%s'"
 #define OPTION_UNKNOWN "unknown option"
 #define OPTION_UNEXPECTED "unexpected word '%s'"
 #define OPTION_NO_SUBCOMMAND "there is no subcommand '%s'"
 
-/* An option has one of the four pointers; with none, its value is given to take(). --output can also be called -o. */
+/* An option has one of the three pointers; with none, its value is given to take(). --output can also be called -o. */
 struct option_row {
 	const char *name;
 	bool *flag;
-	int *choice; /* is set to id; the last of such options counts */
 	const char **text;
 	unsigned *number, min, max;
-	int id;	     /* for take() or choice */
-	bool absent; /* this command does not have it, though others with the same rows do */
+	int id;	   /* for take() */
+	bool bare; /* for take(): it has no value */
 };
 
 /* What a command accepts, besides --help. The functions fill *to. They return NULL, or say what is wrong. */
 struct option_line {
-	const char *help;	       /* text of --help; NULL: option_subcommand() has it */
+	const char *help;	       /* text of --help */
 	const struct option_row *rows; /* ends with {0} */
 	const char *(*take)(void *to, int id, const char *value);
 	const char *(*take_words)(void *to, int count, char **words); /* the words after the options */
@@ -45,13 +46,6 @@ struct option_words {
 };
 int option_read_words(const char *help, const struct option_row *rows, struct option_words *words, int argc,
 		      char **argv);
-
-/* Answers --help, or calls the subcommand that argv[1] names, by default the first. Returns the exit status. */
-struct option_subcommand {
-	const char *name; /* NULL ends the list */
-	int (*call)(int argc, char **argv);
-};
-int option_subcommand(const char *help, const struct option_subcommand *list, int argc, char **argv);
 
 /* Names the running command for the messages below. */
 void option_begin(const char *program, const char *command);

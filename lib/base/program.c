@@ -31,12 +31,17 @@ static bool reader_has_left(void)
  * On a full disk the output is cut off, and perhaps only the last flush fails. If standard output was closed from the
  * start, as for programs that the kernel calls, nobody expects any.
  */
-static int with_output(const struct program *program, int status)
+int program_finish(const char *name, int status)
 {
 	if (fcntl(STDOUT_FILENO, F_GETFD) < 0 || (fflush(stdout) == 0 && !ferror(stdout)) || reader_has_left())
 		return status;
-	fprintf(stderr, "%s: not all of the output could be written; is the disk full?\n", program->name);
+	fprintf(stderr, "%s: not all of the output could be written; is the disk full?\n", name);
 	return status ? status : PROGRAM_TROUBLE;
+}
+
+bool program_asks_help(const char *word)
+{
+	return strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0;
 }
 
 static int run(const struct program *program, int argc, char **argv)
@@ -45,7 +50,7 @@ static int run(const struct program *program, int argc, char **argv)
 		usage(program, stderr);
 		return PROGRAM_USAGE;
 	}
-	if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 || strcmp(argv[1], "help") == 0) {
+	if (program_asks_help(argv[1])) {
 		usage(program, stdout);
 		return 0;
 	}
@@ -70,7 +75,7 @@ const char *program_build(void)
 
 int program_run(const struct program *program, int argc, char **argv)
 {
-	return with_output(program, run(program, argc, argv));
+	return program_finish(program->name, run(program, argc, argv));
 }
 
 void program_outlive_reader(void)

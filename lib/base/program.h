@@ -4,6 +4,7 @@
 
 /* A program with several commands, such as `ringlet check`: the first word selects one. */
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct command {
@@ -25,6 +26,10 @@ struct program {
 
 /* Calls the command that argv names, or answers --help and --version. Returns the exit status. */
 int program_run(const struct program *program, int argc, char **argv);
+
+/* Its parts, for a program with a table of its own. The second checks the output, and returns the exit status. */
+bool program_asks_help(const char *word);
+int program_finish(const char *name, int status);
 
 /* What --version says: the release, and which commit it was built from. */
 const char *program_build(void);

@@ -19,6 +19,7 @@
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "sys/clock.h"
+#include "sys/guest_process.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
 #include "sys/run.h"
@@ -77,15 +78,6 @@ int backup_job_lock(const char *volume, const char *guest)
 
 /* --- in libvirt ----------------------------------------------------------------------------- */
 
-static bool runs(const char *root, const char *guest)
-{
-	char *path = xasprintf("%s/run/libvirt/qemu/%s.pid", root, guest), *text = read_file(path, NULL, 64);
-	pid_t pid = text ? (pid_t)strtol(text, NULL, 10) : 0;
-	free(text);
-	free(path);
-	return pid > 0 && kill(pid, 0) == 0;
-}
-
 /*
  * Windows thaws itself after ten seconds, and then refuses the request. An agent does not tell the time while it has
  * anything frozen.
@@ -106,7 +98,7 @@ int backup_job_thaw(const char *root, const char *volume, const char *guest, str
 {
 	char *mark = xasprintf("%s" BACKUP_SCRATCH "/%s/" BACKUP_FROZEN, root, volume, guest), *was = NULL;
 	int result = HYPERVISOR_ABSENT;
-	if (access(mark, F_OK) == 0 && runs(root, guest))
+	if (access(mark, F_OK) == 0 && guest_process(root, guest, NULL))
 		result = hypervisor_do(guest, HYPERVISOR_SECONDS, thaw, NULL, &was, NULL);
 	bool later = result == HYPERVISOR_ABSENT &&
 		     (exists(xasprintf("%s" GUESTS_FOLDER "/%s/" GUEST_AWAY, root, volume, guest)) ||
@@ -207,7 +199,7 @@ static int undo_pause(const char *root, const char *scratch, const char *guest, 
 {
 	char *mark = xasprintf("%s/" BACKUP_PAUSED, scratch);
 	int result = 0;
-	if (access(mark, F_OK) == 0 && runs(root, guest))
+	if (access(mark, F_OK) == 0 && guest_process(root, guest, NULL))
 		result = hypervisor_do(guest, HYPERVISOR_SECONDS, resume, NULL, NULL, report);
 	if (result == 0)
 		unlink(mark);
@@ -221,11 +213,11 @@ static int undo_job(const char *root, const char *volume, const char *guest, str
 	int result = undo_pause(root, scratch, guest, report);
 	if (result == 0 && access(scratch, F_OK) == 0) {
 		int thawed = backup_job_thaw(root, volume, guest, report);
-		if (runs(root, guest))
+		if (guest_process(root, guest, NULL))
 			result = hypervisor_do(guest, HYPERVISOR_SECONDS, end_job, NULL, NULL, NULL);
-		if (result == 0 && runs(root, guest))
+		if (result == 0 && guest_process(root, guest, NULL))
 			permit_disks(root, volume, guest, report);
-		if (result == 0 || result == HYPERVISOR_ABSENT || !runs(root, guest)) {
+		if (result == 0 || result == HYPERVISOR_ABSENT || !guest_process(root, guest, NULL)) {
 			remove_scratch(scratch);
 			result = thawed < 0 ? -1 : 0;
 		} else {

@@ -18,6 +18,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
+#include "sys/guest_process.h"
 #include "sys/probe_drbd.h"
 #include "sys/xml.h"
 
@@ -159,20 +160,6 @@ static bool exists(const char *folder, const char *name)
 	return there;
 }
 
-/* libvirt deletes this file when the process ends. After a crash of libvirt the number may be free or belong to another
- * process.
- */
-static bool runs(const char *root, const char *name)
-{
-	char *path = xasprintf("%s/run/libvirt/qemu/%s.pid", root, name), *text = read_file(path, NULL, 64);
-	char *process = text ? xasprintf("%s/proc/%.*s", root, (int)strspn(text, "0123456789"), text) : NULL;
-	bool running = process && *text >= '1' && *text <= '9' && access(process, F_OK) == 0;
-	free(process);
-	free(text);
-	free(path);
-	return running;
-}
-
 bool node_state_is_busy(const char *root, const char *volume, const char *guest)
 {
 	char *path = xasprintf("%s" GUEST_WORK "/%s", root, volume, guest);
@@ -206,12 +193,9 @@ static void tell_bytes(struct text *text, const char *word, const char *root, co
 
 static void tell_used(struct text *text, const char *root, const char *name)
 {
-	char *path = xasprintf("%s/run/libvirt/qemu/%s.pid", root, name), *pid = read_file(path, NULL, 64);
-	char *status = xasprintf("%ld/status", pid ? atol(pid) : 0);
+	char *status = xasprintf("%d/status", guest_process(root, name, NULL));
 	tell_bytes(text, "used", root, status, "RssAnon");
 	free(status);
-	free(pid);
-	free(path);
 }
 
 static void tell_machine(struct text *text, const char *root)
@@ -252,7 +236,7 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 	char *guests = xasprintf(GUESTS_FOLDER, volume), *folder = xasprintf("%s%s/%s", root, guests, name);
 	const char *why;
 	if (exists(folder, GUEST_DOMAIN)) {
-		bool away = exists(folder, GUEST_AWAY), running = away || runs(root, name);
+		bool away = exists(folder, GUEST_AWAY), running = away || guest_process(root, name, NULL);
 		uint64_t memory = read_domain(root, volume, folder, &why);
 		text_add(text, "guest %d %s%s%s%s memory=%llu%s%s", minor, name, running ? " running" : "",
 			 away ? " away" : "", exists(folder, GUEST_KEEP) ? " keep" : "", (unsigned long long)memory,

@@ -140,7 +140,7 @@ cmp "$guests/web/domain.xml" "$back/web/domain.xml" || fail "web was changed"
 
 # In place of the running one, which is stopped only when the backup is there.
 sleep 600 &
-echo $! | put root/run/libvirt/qemu/web.pid
+qemu_runs root web
 play crm_resource <<END
 case \$* in *Stopped*) cmp '$tmp/old.raw' '$tmp/$back/.web.new/disk1.raw' && kill $! && rm '$tmp/root/run/libvirt/qemu/web.pid' || exit 1 ;; esac
 exec $(command -v crm_resource) "\$@"

@@ -28,7 +28,7 @@ refused 'disk1 is named twice' --boot disk,disk1
 refused "is not on the guest's volume" --iso /elsewhere.iso
 refused "is not on the guest's volume" --iso /srv/r1/iso/link.iso
 refused 'is missing on node1' --iso /srv/r1/iso/none.iso
-line root/run/libvirt/qemu/web.pid $$
+qemu_runs root web
 refused 'has to be off to get one' --iso "$iso"
 
 rm root/run/libvirt/qemu/web.pid
@@ -37,7 +37,7 @@ is '[.boot, .drives[].file]' "[[\"cd1\",\"card1\",\"disk1\"],\"$iso\"]"
 virt-xml-validate $guests/web/domain.xml domain
 
 # While it runs, the definition changes only if libvirt has taken the CD.
-line root/run/libvirt/qemu/web.pid $$
+qemu_runs root web
 refused 'has no empty CD drive' --iso "$iso"
 guest eject web
 play virsh 'echo "error: the tray is stuck" >&2; exit 1'

@@ -16,7 +16,7 @@ put $web/domain.xml <<'END'
 <domain type='kvm'><name>web</name><memory unit='GiB'>2</memory><cpu mode='custom' check='none'><model>M</model></cpu>
 <devices><interface type='bridge'><source bridge='br7'/></interface></devices></domain>
 END
-put root/run/libvirt/qemu/web.pid <<<$$
+qemu_runs root web
 state() { echo "<domstatus state='$1' reason='$2'>${3-}</domstatus>" >root/run/libvirt/qemu/web.xml; }
 
 play virsh <<<'echo "virsh $1" >>calls; [ "$1" != domstate ] || echo "paused (I/O error)"'

@@ -235,5 +235,5 @@ for words in "replace" "replace sde sdf" "replace sde --number 0" "replace sde -
 	status=0
 	# shellcheck disable=SC2086 # several words
 	"$ringctl" disk $words --root root >shown 2>&1 || status=$?
-	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl disk --help'." shown; } || fail "ringctl disk $words: $status $(cat shown)"
+	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl disk[a-z ]* --help'." shown; } || fail "ringctl disk $words: $status $(cat shown)"
 done

@@ -170,7 +170,7 @@ END
 echo unplugged >$folder/grown/last-stop
 [ "$(guest show grown | grep -E '^(shutdown|last stop)')" = "shutdown   may take 600 s; from inside: it is started again
 last stop  it did not shut down in time, and was powered off" ] || fail "show: $(guest show grown)"
-mkdir -p root/run/libvirt/qemu && echo $$ >root/run/libvirt/qemu/grown.pid
+qemu_runs root grown
 expect 1 set grown --disk 1=32M <<'END'
 grown: error: has to be off while its disks change; shut it down first
 END
@@ -480,7 +480,7 @@ expect 0 stop db --no-wait </dev/null
 grep -qx "attrd_updater --node node1 --name ringlet-run-db --delete" log/calls || fail "$(cat log/calls)"
 
 # What runs is known by libvirt's pid file; what is elsewhere, by the other nodes.
-put root/run/libvirt/qemu/web.pid <<<$$
+qemu_runs root web
 touch $folder/lone/lone.state
 put list-node2 <<'END'
 {"guests": [{"name": "mail", "volume": "r2", "node": "node2", "state": "running", "autostart": true, "protected": true, "memory": 1073741824, "cpus": 2}]}
@@ -572,7 +572,7 @@ expect 1 move db r2 <<-END
 	node1: error: ringctl: exit status 1: TMP/root/srv/r2/guests/.db.moving/disk1.raw: error: No such file or directory
 	db stays on r1
 END
-grep -qx "db: error: is being moved to another volume" colleague || fail "started while it is copied: $(cat colleague)"
+grep -qx "db: error: is busy: move since .*" colleague || fail "started while it is copied: $(cat colleague)"
 rm lossy
 touch deaf # all is done, and the answer is lost
 [ -e $folder/db/disk1.raw ] || fail "db has lost its disk"
@@ -695,7 +695,7 @@ sed -i "s|</devices>|<tpm><backend type='emulator'/></tpm>&|" $folder/efi/domain
 expect 1 certificates efi <<'END'
 efi: error: has a TPM, so BitLocker would ask for its recovery key; suspend BitLocker, shut the guest down, and repeat this with --yes
 END
-put root/run/libvirt/qemu/efi.pid <<<$$
+qemu_runs root efi
 expect 1 certificates efi --yes <<<"efi: error: has to be off while its firmware settings change; shut it down first"
 rm root/run/libvirt/qemu/efi.pid
 expect 0 certificates efi --yes <<'END'
@@ -783,7 +783,7 @@ put dumped <<'END'
 END
 put root/var/lib/libvirt/qemu/nvram/bare_VARS.fd <was.fd
 put root/var/lib/libvirt/swtpm/0-1/tpm2/tpm2-00.permall <<<kept
-put root/run/libvirt/qemu/bare.pid <<<$$
+qemu_runs root bare
 : >log/calls
 put root/srv/r1/images/bare.raw <<<precious
 expect 0 adopt bare <<'END'
@@ -871,5 +871,5 @@ for words in "throw web" "create" "create web" "create web --memory" "import web
 	status=0
 	# shellcheck disable=SC2086 # several words
 	"$ringctl" guest $words --root "$tmp/root" >said 2>&1 || status=$?
-	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl guest --help'." said; } || fail "ringctl guest $words: $status $(cat said)"
+	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl guest[a-z ]* --help'." said; } || fail "ringctl guest $words: $status $(cat said)"
 done

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The manual pages are well formed for mandoc and groff, whichever is there. For each command a page has the options that
-# its --help has, and no other; ringlet(1) describes them in the same words. It asks the programs of make check.
+# The manual pages are well formed for mandoc and groff, whichever is there. For each command ringlet(1) has the options that
+# its --help has, and no other, in the same words. It asks the programs of make check.
 PATH=${BIN:-build/san}:$PATH
 [ -x "${BIN:-build/san}/ringlet" ] || { echo "ringlet is not built: make sanitized"; exit 1; } # an installed one must not answer
 has_mandoc=$(command -v mandoc) has_man=$(command -v man && command -v groff)
@@ -39,8 +39,8 @@ words() {
 	tr -d "'" | sed 's/["‘’“”]//g' | tr -s '[:blank:]' ' ' | tr '[:upper:]' '[:lower:]' | sed 's/^ //; s/ $//'
 }
 
-for page in ringlet.1 ringctl.8; do
-	file=docs/man/$page tool=${page%.*}
+for file in docs/man/ringlet.1 "${BIN:-build/san}/ringctl.8"; do
+	tool=$(basename "${file%.*}")
 	if [ -n "$has_mandoc" ]; then
 		mandoc -T lint -W warning "$file" || status=1
 	fi
@@ -48,18 +48,17 @@ for page in ringlet.1 ringctl.8; do
 		MANWIDTH=80 man --warnings -E UTF-8 -l "$file" 2>"$work/said" >/dev/null
 		[ ! -s "$work/said" ] || complain "$(cat "$work/said")"
 	fi
+	[ "$tool" = ringlet ] || continue # the commands of the other page are generated
 	commands=$("$tool" --help | sed -n 's/^  \([a-z][a-z-]*\)  *[^ ].*/\1/p')
 	[ -n "$commands" ] || complain "$tool --help names no command"
 	render "$file" >"$work/page"
-	# An option that most commands share is described once.
-	sed -n '/^DESCRIPTION/,/^COMMANDS/p' "$work/page" | grep -o -e --root >"$work/common"
 	for command in $commands; do
 		"$tool" "$command" --help | options >"$work/known"
 		# What the page has of a command: its lines of the synopsis, and its section.
 		grep -E "^ +$tool $command( |$)" "$work/page" >"$work/synopsis" || complain "$file: there is no '$tool $command'"
 		awk -v head="   $tool $command" '/^( {3})?[^ ]/ {in_it = $0 == head; next} in_it' "$work/page" >"$work/section"
 		[ -s "$work/section" ] || complain "$file: there is no section '$tool $command'"
-		cat "$work/common" "$work/synopsis" "$work/section" | options >"$work/told"
+		cat "$work/synopsis" "$work/section" | options >"$work/told"
 		for option in $(comm -23 "$work/known" "$work/told"); do
 			complain "$file: $tool $command has $option, and the page does not say so"
 		done
@@ -71,7 +70,6 @@ for page in ringlet.1 ringctl.8; do
 		for option in $(comm -13 "$work/known" "$work/own"); do
 			complain "$file: $tool $command has no $option"
 		done
-		[ "$tool" = ringlet ] || continue
 		tr '\n' ' ' <"$work/section" | words >"$work/text"
 		"$tool" "$command" --help | entries | words >"$work/entries"
 		while read -r entry; do

@@ -18,17 +18,15 @@
 /* expected: what the line has set if it is accepted; else the exit status and what was printed. */
 static void check(const char *line, const char *expected)
 {
-	bool here = false, yes = false;
+	bool here = false, list = false;
 	const char *output = "";
 	unsigned limit = 0;
-	int form = 0, argc = 0;
+	int argc = 0;
 	const struct option_row rows[] = {
 		{"here", .flag = &here},
-		{"yes", .flag = &yes, .absent = true},
 		{"output", .text = &output},
 		{"limit", .number = &limit, .min = 10, .max = 99},
-		{"list", .choice = &form, .id = 1},
-		{"json", .choice = &form, .id = 2},
+		{"list", .flag = &list},
 		{0},
 	};
 	struct option_words words = {.most = 2, .needs = {"the name"}, .word = {"", ""}};
@@ -44,8 +42,8 @@ static void check(const char *line, const char *expected)
 	stderr = err;
 	fclose(both);
 	char *got = status >= 0 ? xasprintf("%d %s", status, said)
-				: xasprintf("%s%s,%s here=%d output=%s limit=%u form=%d", said, words.word[0],
-					    words.word[1], here, output, limit, form);
+				: xasprintf("%s%s,%s here=%d output=%s limit=%u list=%d", said, words.word[0],
+					    words.word[1], here, output, limit, list);
 	assert_string_equal(got, expected);
 	free(got);
 	free(said);
@@ -55,12 +53,12 @@ static void check(const char *line, const char *expected)
 static void accepted(void **state)
 {
 	(void)state;
-	check("a", "a, here=0 output= limit=0 form=0");
-	check("a --limit 10 b --output=x", "a,b here=0 output=x limit=10 form=0");
-	check("--lim=99 -ox a", "a, here=0 output=x limit=99 form=0");
-	check("-o --help a", "a, here=0 output=--help limit=0 form=0");
-	check("--json --list a", "a, here=0 output= limit=0 form=1");
-	check("--here -- --json -h", "--json,-h here=1 output= limit=0 form=0");
+	check("a", "a, here=0 output= limit=0 list=0");
+	check("a --limit 10 b --output=x", "a,b here=0 output=x limit=10 list=0");
+	check("--lim=99 -ox a", "a, here=0 output=x limit=99 list=0");
+	check("-o --help a", "a, here=0 output=--help limit=0 list=0");
+	check("--list a", "a, here=0 output= limit=0 list=1");
+	check("--here -- --json -h", "--json,-h here=1 output= limit=0 list=0");
 }
 
 static void help_gives_way_to_an_own_option(void **state)
@@ -69,7 +67,7 @@ static void help_gives_way_to_an_own_option(void **state)
 	check("--help", "0 the help\n");
 	check("a -h", "0 the help\n");
 	check("a --hel", "0 the help\n");
-	check("a --he", "a, here=1 output= limit=0 form=0");
+	check("a --he", "a, here=1 output= limit=0 list=0");
 }
 
 static void refused(void **state)

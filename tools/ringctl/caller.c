@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "caller.h"
 
-#include <fnmatch.h>
 #include <pwd.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -12,51 +11,32 @@
 #include "base/text.h"
 #include "node_run.h"
 
-static bool fits(const char *line, const char *const *patterns)
-{
-	while (*patterns && fnmatch(*patterns, line, 0) != 0)
-		patterns++;
-	return *patterns;
-}
-
-static bool changes(const char *line)
-{
-	static const char *const changing[] = {"drain*",       "undrain*",    "home *",	    "restore *",
-					       "guest [a-z]*", "disk [a-z]*", "backup now", "backup take-over",
-					       "ups start",    NULL};
-	static const char *const looking[] = {"guest list*",	     "guest show*", "guest snapshots *",
-					      "guest arrive look *", "disk list*",  "* --help*",
-					      "* --plan*",	     "* --root*",   NULL};
-	return fits(line, changing) && !fits(line, looking);
-}
-
 /* The words as a shell takes them, but for the hash of a password, which has a $. */
 static char *command_of(const char *const *words)
 {
-	const char *shown[64];
-	size_t n = 0;
-	for (; words[n] && n < sizeof shown / sizeof *shown - 1; n++)
-		shown[n] = strchr(words[n], '$') ? "..." : words[n];
-	shown[n] = NULL;
-	return node_run_line(shown);
+	struct argv shown = ARGV_NULL;
+	for (; *words; words++)
+		argv_add(&shown, "%s", strchr(*words, '$') ? "..." : *words);
+	char *line = node_run_line((const char *const *)shown.word);
+	argv_free(&shown);
+	return line;
 }
 
-char *caller_line(const char *const *words, const char *user, const char *connection, const char *session)
+char *caller_line(const char *const *words, bool internal, const char *user, const char *connection,
+		  const char *session)
 {
 	char *command = command_of(words), address[64];
 	struct text line = TEXT_NULL;
 	unsigned port;
-	if (changes(command)) {
-		text_add(&line, "%s", user);
-		/* As sshd writes them when it names the key of a login. */
-		if (connection && sscanf(connection, "%63s %u", address, &port) == 2)
-			text_add(&line, " from %s port %u", address, port);
-		else if (session)
-			text_add(&line, " in session %s", session);
-		text_add(&line, ": ringctl %s", command);
-	}
+	text_add(&line, "%s", user);
+	/* As sshd writes them when it names the key of a login. */
+	if (connection && sscanf(connection, "%63s %u", address, &port) == 2)
+		text_add(&line, " from %s port %u", address, port);
+	else if (session)
+		text_add(&line, " in session %s", session);
+	text_add(&line, "%s: ringctl %s", internal ? " (internal)" : "", command);
 	free(command);
-	return line.length ? text_take(&line) : NULL;
+	return text_take(&line);
 }
 
 /* The user who has logged in, whoever that became by sudo. False: nobody has, so this is a service. */
@@ -83,16 +63,23 @@ void caller_tell(const char *format, ...)
 	va_end(args);
 }
 
-void caller_log(char **argv)
+static void log_end(int status, void *unused)
+{
+	(void)unused;
+	caller_tell("end %d", status);
+}
+
+void caller_log(char **typed, bool internal)
 {
 	unsigned id;
-	if (!argv[0] || !argv[1] || !find_user(&id))
+	logged = find_user(&id);
+	if (!logged)
 		return;
 	const struct passwd *user = getpwuid(id);
-	char *line = caller_line((const char *const *)argv + 1, user ? user->pw_name : "somebody",
+	char *line = caller_line((const char *const *)typed, internal, user ? user->pw_name : "somebody",
 				 getenv("SSH_CONNECTION"), getenv("XDG_SESSION_ID"));
-	logged = line;
-	if (line)
-		caller_tell("%s", line);
+	caller_tell("%s", line);
+	logged = !internal;
+	on_exit(log_end, NULL);
 	free(line);
 }

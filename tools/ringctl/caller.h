@@ -7,14 +7,17 @@
  * services do by themselves is in their own messages.
  */
 
+#include <stdbool.h>
+
 /*
  * The line for a command of a user with this SSH_CONNECTION, or else with this number of a session; both may be NULL.
- * NULL: the command changes nothing. Passwords are left out. For the caller to free.
+ * Passwords are left out. For the caller to free.
  */
-char *caller_line(const char *const *words, const char *user, const char *connection, const char *session);
+char *caller_line(const char *const *words, bool internal, const char *user, const char *connection,
+		  const char *session);
 
-/* Writes the line for this process to the journal, if it needs one. */
-void caller_log(char **argv);
+/* Writes the line for this process to the journal, and later its end. The page shows no internal command. */
+void caller_log(char **typed, bool internal);
 
 /* Adds a line about that command, if it was logged. The page shows its steps and its "end STATUS". */
 void caller_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));

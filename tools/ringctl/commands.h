@@ -2,7 +2,10 @@
 #ifndef RINGCTL_COMMANDS_H
 #define RINGCTL_COMMANDS_H
 
-/* The commands of ringctl. argv[0] is the name of the command. Each handles --help itself. */
+/* What the handler of a subcommand gets and returns. The rows that name the handlers are in command/. */
+
+#include "self.h"
+
 enum {
 	EXIT_FINE = 0,
 	EXIT_UNWELL = 1,  /* status: not healthy; others: refused, undone or not completed */
@@ -10,30 +13,32 @@ enum {
 	EXIT_TROUBLE = 3, /* this machine does not know which node it is, or something on it failed */
 };
 
-int cmd_status(int argc, char **argv);
-int cmd_cables(int argc, char **argv);
-int cmd_boot(int argc, char **argv);
-int cmd_kernel(int argc, char **argv);
-int cmd_disk(int argc, char **argv);
-int cmd_guest(int argc, char **argv);
-int cmd_load(int argc, char **argv);
-int cmd_facts(int argc, char **argv);
-int cmd_nics(int argc, char **argv);
-int cmd_volumes(int argc, char **argv);
-int cmd_report(int argc, char **argv);
-int cmd_drain(int argc, char **argv);
-int cmd_undrain(int argc, char **argv);
-int cmd_home(int argc, char **argv);
-int cmd_backup(int argc, char **argv);
-int cmd_restore(int argc, char **argv);
-int cmd_care(int argc, char **argv);
-int cmd_alarm(int argc, char **argv);
-int cmd_apply(int argc, char **argv);
-int cmd_agent(int argc, char **argv);
-int cmd_visit(int argc, char **argv);
-int cmd_rehearsal(int argc, char **argv);
-int cmd_monitor(int argc, char **argv);
-int cmd_scrub(int argc, char **argv);
-int cmd_ups(int argc, char **argv);
+/* A command line that fits its row. */
+struct call {
+	char **typed;	  /* all that follows "ringctl", ending with NULL */
+	const char *name; /* of the subcommand: "start" */
+	char **word;	  /* its arguments; one that was not given is NULL */
+	struct call_option {
+		const char *name, *value; /* the full name, without dashes; "" for an option without a value */
+	} * option;			  /* in the order given, ending with {0} */
+	const char *root;		  /* --root; "": this machine */
+	struct report report;		  /* is printed when the handler has returned */
+};
+
+/* The last value of an option; NULL or 0: it was not given. */
+const char *call_option(const struct call *call, const char *name);
+unsigned call_number(const struct call *call, const char *name);
+/* For a handler of several subcommands. */
+bool call_is(const struct call *call, const char *name);
+/* This node. If the machine does not know which one it is, this says so and ends the program. */
+const struct self *call_self(const struct call *call);
+
+/* Returns the exit status; -1 stands for EXIT_UNWELL. */
+typedef int call_handler(struct call *call);
+call_handler cmd_agent, cmd_alarm, cmd_apply, cmd_backup, cmd_backup_restic, cmd_backup_volume, cmd_boot, cmd_cables,
+	cmd_care, cmd_disk_fail, cmd_disk_finish, cmd_disk_list, cmd_disk_replace, cmd_drain, cmd_facts,
+	cmd_guest_adopt, cmd_guest_arrive, cmd_guest_console, cmd_guest_create, cmd_guest_land, cmd_guest_list,
+	cmd_home, cmd_kernel, cmd_load, cmd_monitor, cmd_nics, cmd_rehearsal, cmd_report, cmd_restore, cmd_scrub,
+	cmd_status, cmd_ups, cmd_visit, cmd_volumes;
 
 #endif

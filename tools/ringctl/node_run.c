@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "node_run.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/text.h"
+#include "commands.h"
 #include "plan/cluster/ring_ssh.h"
 
+#define SSH_FAILED 255
 #define SHORTEST 5 /* seconds */
 
 /* Characters that have no special meaning for any shell. */
@@ -43,29 +47,104 @@ unsigned node_run_patience(const struct self *self)
 	return seconds > SHORTEST ? seconds : SHORTEST;
 }
 
-/* Connecting is what takes time, so commands without a terminal share one connection. */
-struct argv node_run_argv(const struct self *self, int node, const char *const *words, bool terminal)
+static void add_target(struct argv *ssh, const char *node, const char *const *words)
 {
-	struct argv argv = ARGV_NULL;
 	char *line = node_run_line(words);
-	ring_ssh(&argv, node_run_patience(self), terminal ? NULL : NODE_RUN_SHARED);
-	if (terminal) /* with one there as well, ^C and the window's width get through */
-		argv_pair(&argv, "-q", isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? "-t" : "-T");
-	argv_add(&argv, RING_SSH_HOST, self->cluster.node[node - 1].name);
-	argv_add(&argv, "%s", line);
+	argv_add(ssh, RING_SSH_HOST, node);
+	argv_add(ssh, "%s", line);
 	free(line);
-	return argv;
 }
 
-int node_run(const struct self *self, int node, struct run *run_)
+int node_run_by(const char *node, unsigned silence, const char *shared, struct run *r)
 {
-	if (node == self->node)
-		return run(run_);
-	const char *const *own = run_->argv;
-	struct argv argv = node_run_argv(self, node, own, false);
-	run_->argv = (const char *const *)argv.word;
-	int result = run(run_);
-	run_->argv = own;
-	argv_free(&argv);
+	if (!node)
+		return run(r);
+	const char *const *words = r->argv;
+	struct argv ssh = ARGV_NULL;
+	ring_ssh(&ssh, silence, shared);
+	add_target(&ssh, node, words);
+	r->argv = (const char *const *)ssh.word;
+	const int result = run(r);
+	r->argv = words;
+	argv_free(&ssh);
 	return result;
+}
+
+int node_run(const struct self *self, int node, struct run *r)
+{
+	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, node_run_patience(self),
+			   NODE_RUN_SHARED, r);
+}
+
+int node_ask(const struct self *self, int node, const char *const *words, unsigned seconds, char **output,
+	     const char *where, struct report *report)
+{
+	struct run r = {.argv = words, .seconds = seconds};
+	const int result = node_run(self, node, &r);
+	if (result == 0 && output)
+		*output = xstrdup(r.output);
+	if (result < 0 && report)
+		report_error(report, where, "%s", r.reason);
+	run_free(&r);
+	return result;
+}
+
+void node_exec(const struct self *self, int node, const char *const *words)
+{
+	struct argv ssh = ARGV_NULL;
+	if (node != self->node) { /* with a terminal there as well, ^C and the window's width get through */
+		ring_ssh(&ssh, node_run_patience(self), NULL);
+		argv_pair(&ssh, "-q", isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? "-t" : "-T");
+		add_target(&ssh, self->cluster.node[node - 1].name, words);
+		words = (const char *const *)ssh.word;
+	}
+	execvp(words[0], (char *const *)words);
+	fprintf(stderr, "%s cannot be started: %s\n", words[0], strerror(errno));
+	_exit(EXIT_TROUBLE);
+}
+
+int node_run_attached(const struct self *self, int node, const char *const *words)
+{
+	int status = -1;
+	fflush(stdout);
+	const pid_t child = fork();
+	if (child == 0)
+		node_exec(self, node, words);
+	void (*old)(int) = signal(SIGINT, SIG_IGN); /* ^C is left to the child */
+	while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR)
+		;
+	signal(SIGINT, old);
+	if (!WIFEXITED(status) || node == self->node || WEXITSTATUS(status) != SSH_FAILED)
+		return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_TROUBLE;
+	fprintf(stderr, "%s cannot be reached by ssh over the ring\n", self->cluster.node[node - 1].name);
+	return EXIT_TROUBLE;
+}
+
+int node_copy(const struct self *self, const char *from, int node, const char *to, char *const *without,
+	      struct report *report)
+{
+	const char *host = self->cluster.node[node - 1].name;
+	char *there = node == self->node ? xstrdup(to) : xasprintf(RING_SSH_HOST ":%s", host, to);
+	/* Links to files are followed. A name with a colon is taken for a host, unless a slash comes first. */
+	const char *links = ends_with(from, "/") ? "--links" : "--copy-links";
+	char *name = *from == '/' ? xstrdup(from) : xasprintf("./%s", from);
+	const char *progress = isatty(STDOUT_FILENO) ? "--info=progress2" : "--info=NAME0";
+	/* The folder's time is that of its arrival; the other node deletes it if it is left alone for a day. */
+	char *ssh = ring_ssh_line(node_run_patience(self), NULL);
+	struct argv argv = ARGV_NULL;
+	for (const char *const *word = RUN_ARGV("rsync", "-a", links, "--omit-dir-times", "--sparse", "--protect-args",
+						progress, "-e", ssh);
+	     *word; word++)
+		argv_add(&argv, "%s", *word);
+	for (; without && *without; without++)
+		argv_add(&argv, "--exclude=%s", *without);
+	argv_pair(&argv, name, "%s", there);
+	int status = node_run_attached(self, self->node, (const char *const *)argv.word);
+	argv_free(&argv);
+	if (status != 0)
+		report_error(report, from, "cannot be copied to %s: rsync ended with exit status %d", there, status);
+	free(ssh);
+	free(name);
+	free(there);
+	return status == 0 ? 0 : -1;
 }

@@ -13,8 +13,23 @@
 /* Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. */
 int node_run(const struct self *self, int node, struct run *run);
 
-/* The ssh command that runs the words on another node. terminal: a person uses it, in this process's terminal. */
-struct argv node_run_argv(const struct self *self, int node, const char *const *words, bool terminal);
+/* The same by the node's name (NULL: this one), with the connection's settings of ring_ssh(). */
+int node_run_by(const char *node, unsigned silence, const char *shared, struct run *run);
+/* The same for a plain command. output, to free, and report may be NULL. where: what a failure is about. */
+int node_ask(const struct self *self, int node, const char *const *words, unsigned seconds, char **output,
+	     const char *where, struct report *report);
+#define VIRSH(...) RUN_ARGV("virsh", "--connect", "qemu:///system", "--quiet", __VA_ARGS__)
+
+/* With this process's terminal. The first returns the exit status; the second replaces this process. */
+int node_run_attached(const struct self *self, int node, const char *const *words);
+void node_exec(const struct self *self, int node, const char *const *words) __attribute__((noreturn));
+
+/*
+ * Copies a file or folder to a node and shows the progress on a terminal. Sparse files stay sparse. without: NULL, or
+ * files of the folder to leave out, as "/disk1.raw", ending with NULL. 0 or -1.
+ */
+int node_copy(const struct self *self, const char *from, int node, const char *to, char *const *without,
+	      struct report *report);
 
 /* Seconds after which ssh gives up a node that does not answer. */
 unsigned node_run_patience(const struct self *self);

@@ -62,9 +62,3 @@ int self_load_or_say(struct self *self, const char *root)
 	report_free(&report);
 	return result;
 }
-
-int self_root_option(const char **root, struct option_words *words, const char *help, int argc, char **argv)
-{
-	const struct option_row rows[] = {{"root", .text = root}, {0}};
-	return option_read_words(help, rows, words, argc, argv);
-}

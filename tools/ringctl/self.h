@@ -28,7 +28,4 @@ void self_free(struct self *self);
 /* The same, but prints on standard error what is wrong. */
 int self_load_or_say(struct self *self, const char *root);
 
-/* option_read_words() for a command whose only option is --root. */
-int self_root_option(const char **root, struct option_words *words, const char *help, int argc, char **argv);
-
 #endif

@@ -28,14 +28,6 @@
 #include "sys/pacemaker.h"
 #include "tpm.h"
 
-static const char help[] = "usage: ringctl agent start | stop | monitor VOLUME GUEST [--probe]\n"
-			   "       ringctl agent finish VOLUME SECONDS\n\n"
-			   "Pacemaker's resource agent ocf:ringlet:guest calls this. People use 'ringctl guest'.\n"
-			   "A shutdown, save or restore goes on after the command; finish waits for them.\n\n"
-			   "  --probe        monitor: Pacemaker does not know yet whether the guest runs\n"
-			   "  --root FOLDER  read a captured tree\n\n"
-			   "Exit status: 0 done or running, 1 failed, 2 usage, 7 not running.\n";
-
 enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
 
 /*
@@ -51,7 +43,6 @@ enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
 struct job {
 	struct place place;
 	const char *guest;
-	unsigned seconds; /* for finish */
 	bool probe;
 };
 
@@ -113,7 +104,7 @@ static bool runs_on_another_volume(const struct job *job)
 {
 	const struct place *place = &job->place;
 	for (char v[] = "r1"; v[1] <= '0' + NODES_MAX && !place_has(place, job->guest, GUEST_DOMAIN); v[1]++)
-		if (place_process_of(place, job->guest, v) &&
+		if (guest_process(place->root, job->guest, v) &&
 		    access(place_path(place, GUESTS_FOLDER "/%s/" GUEST_DOMAIN, v, job->guest).s, F_OK) == 0)
 			return true;
 	return false;
@@ -131,7 +122,7 @@ static int end_move(const struct job *job)
 	if (place_has(place, job->guest, GUEST_DOMAIN))
 		backup_job_end(place->root, place->volume, job->guest, place->report);
 	const enum move_mark mark = guest_leaving(place->root, place->volume, job->guest, to);
-	if (mark == MOVE_GOING && place_process_of(place, job->guest, to))
+	if (mark == MOVE_GOING && guest_process(place->root, job->guest, to))
 		return power_cut(place, job->guest);
 	return mark == MOVE_GONE;
 }
@@ -385,45 +376,20 @@ static int begin_stop(const struct job *job)
 	return held ? detach(&job->place, job->guest, "stop", stop_detached, job) : stop(job);
 }
 
-static int finish(const struct job *job)
+int cmd_agent(struct call *call)
 {
-	return detach_finish(&job->place, job->seconds) < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
-}
-
-struct wish {
-	int (*action)(const struct job *job);
-	const char *volume, *guest;
-	uint64_t seconds;
-};
-
-static const char *take_words(void *to, int count, char **words)
-{
-	struct wish *wish = to;
-	if (count != 3)
-		return "give the action, the volume and the guest";
-	*wish = (struct wish){.volume = words[1], .guest = words[2]};
-	if (strcmp(words[0], "finish") == 0) {
-		wish->action = finish;
-		return num_parse(words[2], 0, UINT_MAX, &wish->seconds) ? NULL : "finish needs a number of seconds";
-	}
-	wish->action = strcmp(words[0], "start") == 0 ? begin_start : strcmp(words[0], "stop") == 0 ? begin_stop : NULL;
-	if (strcmp(words[0], "monitor") == 0)
-		wish->action = monitor;
-	return wish->action ? guest_name_wrong(wish->guest) : option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
-}
-
-int cmd_agent(int argc, char **argv)
-{
-	struct report report = REPORT_NULL;
-	struct wish wish;
-	struct job job = {0};
-	const char *root = "";
-	const struct option_row rows[] = {{"probe", .flag = &job.probe}, {"root", .text = &root}, {0}};
-	int status = option_read(&(struct option_line){help, rows, NULL, take_words}, &wish, argc, argv);
-	if (status >= 0)
-		return status;
-	job.guest = wish.guest;
-	job.seconds = (unsigned)wish.seconds;
-	status = place_init(&job.place, root, wish.volume, &report) < 0 ? OCF_ERR_GENERIC : wish.action(&job);
-	return conclude(&job, status);
+	const bool finishes = call_is(call, "finish");
+	struct job job = {.guest = call->word[1], .probe = call_option(call, "probe")};
+	uint64_t seconds = 0;
+	if (finishes && !num_parse(call->word[1], 0, UINT_MAX, &seconds))
+		return option_wrong("'%s' is not a number of seconds", call->word[1]);
+	if (!finishes && guest_name_wrong(job.guest))
+		return option_wrong("%s", guest_name_wrong(job.guest));
+	if (place_init(&job.place, call->root, call->word[0], &call->report) < 0)
+		return conclude(&job, OCF_ERR_GENERIC);
+	if (finishes)
+		return conclude(&job, detach_finish(&job.place, (unsigned)seconds) < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS);
+	return conclude(&job, (call_is(call, "start")  ? begin_start
+			       : call_is(call, "stop") ? begin_stop
+						       : monitor)(&job));
 }

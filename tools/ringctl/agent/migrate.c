@@ -130,7 +130,7 @@ static int give_luggage(const struct place *place, const char *guest, const char
 	for (int i = 0; i < 2 && result == 0; i++) {
 		if (!visitor->boot[i])
 			continue;
-		char *as = xasprintf(PLACE_LUGGAGE "%s", visitor->boot[i]);
+		char *as = xasprintf(MIGRATION_STAGING_DIR "%s", visitor->boot[i]);
 		result = place_give(place, to, place_path(place, "%s", visitor->boot[i]).s, as);
 		free(as);
 	}

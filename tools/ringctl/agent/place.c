@@ -14,7 +14,6 @@
 #include "base/argv.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "plan/cluster/ring_ssh.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/node_run.h"
 #include "sys/await.h"
@@ -72,33 +71,9 @@ int place_lock(const char *path, double seconds)
 	return fd;
 }
 
-/* A number that libvirt has left behind may be another process's by now. */
 pid_t place_process(const struct place *place, const char *guest)
 {
-	size_t length = 0;
-	char *number = read_file(place_path(place, "/run/libvirt/qemu/%s.pid", guest).s, NULL, 64);
-	pid_t pid = number ? (pid_t)strtol(number, NULL, 10) : 0, found = 0;
-	char *line = pid > 0 ? read_file(place_path(place, "/proc/%d/cmdline", pid).s, &length, 1U << 20) : NULL;
-	char *name = xasprintf("guest=%s", guest);
-	for (const char *word = line; word && word < line + length; word += strlen(word) + 1)
-		if (starts_with(word, name) && strchr(",", word[strlen(name)]))
-			found = pid;
-	free(name);
-	free(line);
-	free(number);
-	return found;
-}
-
-pid_t place_process_of(const struct place *place, const char *guest, const char *volume)
-{
-	size_t length = 0;
-	const pid_t pid = place_process(place, guest);
-	char *line = pid ? read_file(place_path(place, "/proc/%d/cmdline", pid).s, &length, 1U << 20) : NULL;
-	char *folder = xasprintf(GUESTS_FOLDER "/%s/", volume, guest);
-	const bool has = line && memmem(line, length, folder, strlen(folder));
-	free(folder);
-	free(line);
-	return has ? pid : 0;
+	return guest_process(place->root, guest, NULL);
 }
 
 /* --- the mark ----------------------------------------------------------------------------- */
@@ -137,20 +112,7 @@ struct argv place_gone(const struct place *place)
 
 int place_run(const char *node, struct run *r)
 {
-	if (!node)
-		return run(r);
-	struct argv ssh = ARGV_NULL;
-	const char *const *words = r->argv;
-	char *line = node_run_line(words);
-	ring_ssh(&ssh, SSH_SECONDS, NODE_RUN_SHARED);
-	argv_add(&ssh, RING_SSH_HOST, node);
-	argv_add(&ssh, "%s", line);
-	r->argv = (const char *const *)ssh.word;
-	int result = run(r);
-	r->argv = words;
-	argv_free(&ssh);
-	free(line);
-	return result;
+	return node_run_by(node, SSH_SECONDS, NODE_RUN_SHARED, r);
 }
 
 static int tell(const struct place *place, const char *node, struct run *r)

@@ -14,6 +14,7 @@
 #include "base/argv.h"
 #include "base/report.h"
 #include "plan/ha/visit.h"
+#include "sys/guest_process.h"
 #include "sys/run.h"
 
 /* Their files below /run/ringlet. Units, agents and nodes of release 0.2.0 know these names, too. */
@@ -26,7 +27,7 @@
 #define PLACE_PROGRESS "/run/ringlet/visit-%s.progress" /* rK: written while a migration gets on */
 #define PLACE_TPM_LOCK "/run/ringlet/tpm-%s.lock"	/* rK: held while a TPM's state is written to the volume */
 #define PLACE_SAVING "/run/ringlet/saving-%s"		/* guest: locked and not empty while its memory is saved */
-#define PLACE_LUGGAGE "/run/ringlet/visitors"		/* before the path of what a visitor has on this node itself */
+#define MIGRATION_STAGING_DIR "/run/ringlet/visitors"	/* before the path of what a visitor has on this node itself */
 
 #define PLACE_VISIT "/usr/lib/ringlet/visit" /* `ringctl visit`, by the name that every release has */
 #define PLACE_NODE_TEXT 65
@@ -53,10 +54,7 @@ bool place_has(const struct place *place, const char *guest, const char *file);
 /* Returns a descriptor to close; -1: somebody else still has the lock after that many seconds. */
 int place_lock(const char *path, double seconds);
 
-/* The guest's QEMU on this node, by libvirt's file and the process's own command line; 0: there is none. */
 pid_t place_process(const struct place *place, const char *guest);
-/* The same, if it was started with files of that volume. While a guest moves, this tells its copy from it. */
-pid_t place_process_of(const struct place *place, const char *guest, const char *volume);
 
 /* A guest's file "away". It lies on the volume, so whoever has that knows where the guest may be. */
 struct away {
@@ -68,8 +66,7 @@ int place_mark(const struct place *place, const char *guest, const char *node, e
 /* The guests that have that file; the list ends with NULL. Free it with argv_free(). */
 struct argv place_gone(const struct place *place);
 
-/* Like run(), on another node (NULL: on this one). The status is PLACE_NO_SSH if that was not reached. */
-#define PLACE_NO_SSH 255
+/* Like run(), on another node (NULL: on this one). */
 int place_run(const char *node, struct run *run);
 /* The same for a command whose output does not matter. 0; -1: see the report. */
 int place_do(const struct place *place, const char *node, const char *const *words);

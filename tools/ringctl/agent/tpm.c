@@ -36,7 +36,7 @@ struct state {
 
 static struct path luggage(const struct place *place, const char *guest, const char *file)
 {
-	return place_path(place, PLACE_LUGGAGE GUESTS_FOLDER "/%s/%s", place->volume, guest, file);
+	return place_path(place, MIGRATION_STAGING_DIR GUESTS_FOLDER "/%s/%s", place->volume, guest, file);
 }
 
 static struct state state_read(const char *path)

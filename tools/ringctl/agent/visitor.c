@@ -39,7 +39,8 @@ static char *path_in(const xmlNode *element, const char *attribute)
 			 : attribute ? xmlGetProp(element, BAD_CAST attribute)
 				     : xmlNodeGetContent(element);
 	const char *s = value ? (const char *)value : "";
-	char *path = *s ? xstrdup(starts_with(s, PLACE_LUGGAGE "/") ? s + strlen(PLACE_LUGGAGE) : s) : NULL;
+	char *path =
+		*s ? xstrdup(starts_with(s, MIGRATION_STAGING_DIR "/") ? s + strlen(MIGRATION_STAGING_DIR) : s) : NULL;
 	xmlFree(value);
 	return path;
 }
@@ -143,7 +144,7 @@ static void pack(xmlNode *element, const char *attribute, bool packed)
 	char *path = on_a_volume(element, attribute);
 	if (!path)
 		return;
-	char *new = xasprintf("%s%s", packed ? PLACE_LUGGAGE : "", path);
+	char *new = xasprintf("%s%s", packed ? MIGRATION_STAGING_DIR : "", path);
 	if (attribute)
 		set(element, attribute, new);
 	else

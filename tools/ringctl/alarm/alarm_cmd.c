@@ -12,18 +12,6 @@
 #include "ringctl/commands.h"
 #include "sys/alarm_send.h"
 
-static const char help[] = "usage: ringctl alarm [--root FOLDER]\n"
-			   "       ringctl alarm test [--root FOLDER]\n"
-			   "       ringctl alarm note TEXT [--root FOLDER]\n\n"
-			   "Shows what people were told by mail or web hook, and what waits for delivery.\n"
-			   "[alarm] in the profile says whom to tell. ringlet-alarm.timer looks each minute\n"
-			   "(ringctl alarm look).\n\n"
-			   "  test           send a message now, and print what the server said\n"
-			   "  note TEXT      tell people of an event, such as a backup that failed\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-			   "Exit status: 0 done, 1 the test did not arrive or there is no [alarm], 2 wrong\n"
-			   "usage, 3 something failed.\n";
-
 /* --- test --------------------------------------------------------------------------------- */
 
 static int test(const struct self *self, const char *root)
@@ -105,53 +93,18 @@ static int show(const struct self *self, const char *root)
 	return EXIT_FINE;
 }
 
-/* --- arguments ---------------------------------------------------------------------------- */
-
-static int note(const char *root, const char *text)
+int cmd_alarm(struct call *call)
 {
-	struct report report = REPORT_NULL;
-	int result = alarm_note(root, text, &report);
-	report_print(&report, stderr, isatty(STDERR_FILENO));
-	report_free(&report);
-	return result == 0 ? EXIT_FINE : EXIT_TROUBLE;
-}
-
-static int alarm_do(const struct self *self, const char *root, const char *word, const char *text)
-{
+	if (call_is(call, "note") && !*call->word[0])
+		return option_wrong("the text of the note is missing");
+	const struct self *self = call_self(call);
 	if (!profile_has_alarm(&self->profile)) {
 		fputs("ringctl alarm: the profile has no [alarm], so nobody is told anything\n", stderr);
 		return EXIT_UNWELL;
 	}
-	if (!word)
-		return show(self, root);
-	if (strcmp(word, "test") == 0)
-		return test(self, root);
-	if (strcmp(word, "send") == 0)
-		return alarm_send_for_other(self, root, text);
-	return text ? note(root, text) : alarm_look(self, root);
-}
-
-int cmd_alarm(int argc, char **argv)
-{
-	const char *root = "";
-	struct self self;
-	struct option_words words = {.most = 2};
-	int status = self_root_option(&root, &words, help, argc, argv);
-	if (status >= 0)
-		return status;
-	const char *word = words.word[0], *text = words.word[1];
-	bool notes = word && strcmp(word, "note") == 0, sends = word && strcmp(word, "send") == 0;
-	if (word && !notes && !sends && strcmp(word, "test") != 0 && strcmp(word, "look") != 0)
-		return option_wrong(OPTION_NO_SUBCOMMAND, word);
-	if (notes && (!text || !*text))
-		return option_wrong("the text of the note is missing");
-	if (sends && !text)
-		return option_wrong("the number of the channel is missing");
-	if (!notes && !sends && text)
-		return option_wrong(OPTION_UNEXPECTED, text);
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	int result = alarm_do(&self, root, word, text);
-	self_free(&self);
-	return result;
+	if (call_is(call, "send"))
+		return alarm_send_for_other(self, call->root, call->word[0]);
+	if (call_is(call, "note"))
+		return alarm_note(call->root, call->word[0], &call->report) == 0 ? EXIT_FINE : EXIT_TROUBLE;
+	return (call_is(call, "test") ? test : call_is(call, "look") ? alarm_look : show)(self, call->root);
 }

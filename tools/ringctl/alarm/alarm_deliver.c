@@ -15,7 +15,6 @@
 #include "base/json.h"
 #include "base/num.h"
 #include "base/option.h"
-#include "plan/cluster/ring_ssh.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "sys/alarm_send.h"
@@ -62,18 +61,14 @@ int alarm_send_for_other(const struct self *self, const char *root, const char *
 /* On a connection of its own: a shared one would end with this service, under its other users. */
 static bool send_there(const struct self *self, int node, int channel, const struct alarm_message *message)
 {
-	struct argv argv = ARGV_NULL;
-	char *json = json_text(alarm_message_json(message));
-	ring_ssh(&argv, node_run_patience(self), NULL);
-	argv_add(&argv, RING_SSH_HOST, self->cluster.node[node - 1].name);
-	argv_add(&argv, "ringctl alarm send %d", channel);
-	struct run ssh = {.argv = (const char *const *)argv.word,
+	char *json = json_text(alarm_message_json(message)), *number = xasprintf("%d", channel);
+	struct run ssh = {.argv = RUN_ARGV("ringctl", "alarm", "send", number),
 			  .input = json,
 			  .input_length = strlen(json),
 			  .seconds = PATIENCE};
-	bool arrived = run(&ssh) == 0;
+	bool arrived = node_run_by(self->cluster.node[node - 1].name, node_run_patience(self), NULL, &ssh) == 0;
 	run_free(&ssh);
-	argv_free(&argv);
+	free(number);
 	free(json);
 	return arrived;
 }

@@ -11,7 +11,7 @@
 #include "acts.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "plan/cluster/ring_ssh.h"
+#include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/publish.h"
 
@@ -171,22 +171,17 @@ struct outcome {
 static void send_to(struct json_object *node, struct outcome *outcome)
 {
 	const char *manifest = json_object_to_json_string(json_member(node, "manifest", json_type_object));
-	struct argv argv = ARGV_NULL;
-	ring_ssh(&argv, 60, "/run/ringlet/turn-%h");
-	argv_add(&argv, RING_SSH_HOST, json_string(node, "name"));
-	argv_add(&argv, "%s apply", json_string(node, "program"));
-	struct run r = {.argv = (const char *const *)argv.word,
+	struct run r = {.argv = RUN_ARGV(json_string(node, "program"), "apply"),
 			.input = manifest,
 			.input_length = strlen(manifest),
 			.seconds = 3600};
-	outcome->done = run(&r) == 0;
+	outcome->done = node_run_by(json_string(node, "name"), 60, "/run/ringlet/turn-%h", &r) == 0;
 	struct json_object *answer = json_tokener_parse(r.output);
 	const char *error = json_string(answer, "error");
 	if (!outcome->done)
 		snprintf(outcome->why, sizeof outcome->why, "%s", *error ? error : r.reason);
 	json_object_put(answer);
 	run_free(&r);
-	argv_free(&argv);
 }
 
 /* A process for each node. All are awaited, also if one fails. */

@@ -20,16 +20,6 @@
 #include "sys/await.h"
 #include "sys/publish.h"
 
-static const char help[] =
-	"usage: ringctl apply [FILE] [--root DIR]\n"
-	"\n"
-	"For 'ringlet apply': checks the manifest in FILE or on standard input, carries it out, and\n"
-	"answers in JSON.\n"
-	"\n"
-	"  --root DIR  change the files below DIR; commands run there, but as they are\n"
-	"\n"
-	"exit status: 0 done; 1 refused, or an act failed; 2 wrong usage.\n";
-
 #define FILE_SIZE_MAX (16 << 20)
 #define COMMAND_SECONDS 3600
 #define UNTIL_SECONDS 20
@@ -301,18 +291,14 @@ static int walk(const char *root, const char *path, struct json_object *files, s
 	return result;
 }
 
-int cmd_apply(int argc, char **argv)
+int cmd_apply(struct call *call)
 {
-	struct option_words words = {.most = 1};
 	struct report report = REPORT_NULL;
-	const char *root = "";
-	int status = self_root_option(&root, &words, help, argc, argv);
-	if (status >= 0)
-		return status;
+	const char *root = call->root;
 	program_outlive_reader();
 	umask(022);
 	struct json_object *answer = json_object_new_object(), *files = json_object_new_array();
-	int result = walk(root, words.word[0], files, &report);
+	int result = walk(root, call->word[0], files, &report);
 	json_put_bool(answer, "done", result == 0);
 	json_object_object_add(answer, "files", files);
 	if (result < 0) {

@@ -168,23 +168,6 @@ static void for_older_reader(const char *volume, struct report *report)
 
 /* --- the command ---------------------------------------------------------------------------- */
 
-static const char help[] = "usage: ringctl backup now [GUEST] | verify | status | list [GUEST] | take-over\n\n"
-			   "Guests are stored every night as [backup] in the profile says. ringctl status\n"
-			   "shows when each was stored last; ringctl restore brings one back.\n\n"
-			   "  now     store all guests now, or one; Ctrl-C ends that\n"
-			   "  list    show all backups, or those of one guest\n"
-			   "  status  show where backups go, when the last ones were made, and whether\n"
-			   "          they were whole\n"
-			   "  restic  run restic on the repository, with the words that follow\n"
-			   "  verify  read a part of the backups and one whole guest back, and compare\n"
-			   "          them; this also happens once a week\n"
-			   "  take-over  back up to a repository that another installation has owned, as\n"
-			   "          after a total loss; that one can only read from then on\n\n"
-			   "  --plan         for now: only say how each guest would be stored\n"
-			   "  --json         for list and status: print JSON\n"
-			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
-			   "Exit status: 0 done, 1 not everything was done, 2 wrong usage, 3 trouble.\n";
-
 static void verify(const struct self *self, struct report *report)
 {
 	restic_catch_signals();
@@ -200,123 +183,45 @@ static void show(const struct self *self, const char *root, bool json, struct re
 		restic_begin(self, root, report); /* says that there is none */
 }
 
-/* The words with their number of arguments. Services and other nodes use those that the help does not name. */
-enum word { NOW, NIGHTLY, VERIFY, STATUS, LIST, STORE, END, HALF, FREEZE, PASSWORD, TAKE_OVER, TEND, WORDS };
-static const struct {
-	const char *name;
-	int least, most;
-	bool root, json, plan; /* takes that option */
-} words[WORDS] = {
-	[NOW] = {"now", 0, 1, .plan = true},
-	[NIGHTLY] = {.name = "nightly"},
-	[VERIFY] = {.name = "verify"},
-	[STATUS] = {"status", .root = true, .json = true},
-	[LIST] = {"list", 0, 1, .root = true, .json = true},
-	[STORE] = {"store", 1, 2, .plan = true},
-	[END] = {"end", 1, 1, .root = true},
-	[HALF] = {.name = "half", .least = 1, .most = 1},
-	[FREEZE] = {.name = "freeze", .least = 1, .most = 1},
-	[PASSWORD] = {.name = "password"},
-	[TAKE_OVER] = {.name = "take-over"},
-	[TEND] = {.name = "tend"},
-};
-
-struct command {
-	enum word word;
-	const char *argument[2]; /* NULL: not given */
-	const char *root;
-	bool json, plan;
-};
-
-static const char *take_words(void *to, int count, char **given)
+int cmd_backup_volume(struct call *call)
 {
-	struct command *c = to;
-	if (!count)
-		return "the subcommand is missing";
-	while (c->word < WORDS && strcmp(given[0], words[c->word].name) != 0)
-		c->word++;
-	if (c->word == WORDS)
-		return option_flaw(OPTION_NO_SUBCOMMAND, given[0]);
-	if (count - 1 > words[c->word].most)
-		return option_flaw(OPTION_UNEXPECTED, given[words[c->word].most + 1]);
-	if (count - 1 < words[c->word].least)
-		return "the volume is missing";
-	for (int i = 1; i < count; i++)
-		c->argument[i - 1] = given[i];
-	if (c->json && !words[c->word].json)
-		return "--json is only for status and list";
-	if (c->plan && !words[c->word].plan)
-		return "--plan is only for now";
-	return *c->root && !words[c->word].root ? "--root is only for status and list" : NULL;
-}
-
-/* The subcommands that need an argument begin with a volume. */
-static int act(const struct self *self, const struct command *c, struct report *report)
-{
-	const struct wish wish = {c->argument[0], c->plan};
+	const struct self *self = call_self(call);
 	const struct cluster_volume *volume = self->cluster.volume, *end = volume + self->cluster.n;
-	while (words[c->word].least && strcmp(volume->name, c->argument[0]) != 0)
+	int status = EXIT_FINE;
+	while (strcmp(volume->name, call->word[0]) != 0)
 		if (++volume == end)
-			return report_error(report, c->argument[0], "the cluster has no such volume");
-	switch (c->word) {
-	case STORE:
-		return store_volume(volume->number, c->argument[1], c->plan, report);
-	case END:
-		backup_job_end_volume(c->root, volume->name, report);
-		break;
-	case HALF:
-		return for_older_asker(self, volume);
-	case FREEZE:
-		for_older_reader(volume->name, report);
-		break;
-	case LIST:
-		if (restic_begin(self, c->root, report) == 0)
-			repository_list(self, c->argument[0], c->json, report);
-		break;
-	case STATUS:
-		show(self, c->root, c->json, report);
-		break;
-	case TEND: /* all that a night does, but store */
-		if (restic_begin(self, "", report) == 0 && repository_claim(self, report) == 0)
-			repository_tend(self, report);
-		break;
-	case TAKE_OVER:
-		repository_take_over(self, report);
-		break;
-	case PASSWORD:
-		repository_password(self, report);
-		break;
-	case VERIFY:
-		verify(self, report);
-		break;
-	default:
-		if (c->plan)
-			store_all(self, &wish, report);
-		else
-			now(self, c->word == NIGHTLY, &wish, report);
-	}
-	return EXIT_FINE;
+			return report_error(&call->report, call->word[0], "the cluster has no such volume");
+	if (call_is(call, "store"))
+		status = store_volume(volume->number, call->word[1], call_option(call, "plan"), &call->report);
+	else if (call_is(call, "end"))
+		backup_job_end_volume(call->root, volume->name, &call->report);
+	else if (call_is(call, "half"))
+		status = for_older_asker(self, volume);
+	else
+		for_older_reader(volume->name, &call->report);
+	return call->report.errors || await_cancelled ? EXIT_UNWELL : status;
 }
 
-int cmd_backup(int argc, char **argv)
+int cmd_backup(struct call *call)
 {
-	if (argc > 1 && strcmp(argv[1], "restic") == 0)
-		return restic_by_hand(argc - 2, argv + 2);
-	struct self self;
-	struct report report = REPORT_NULL;
-	struct command command = {.root = ""};
-	const struct option_row rows[] = {
-		{"root", .text = &command.root}, {"json", .flag = &command.json}, {"plan", .flag = &command.plan}, {0}};
-	const struct option_line line = {.help = help, .rows = rows, .take_words = take_words};
-	int status = option_read(&line, &command, argc, argv);
-	if (status >= 0)
-		return status;
-	if (self_load_or_say(&self, command.root) < 0)
-		return EXIT_TROUBLE;
-	int result = act(&self, &command, &report);
-	report_print(&report, stderr, false);
-	result = report.errors || await_cancelled ? EXIT_UNWELL : result;
-	report_free(&report);
-	self_free(&self);
-	return result;
+	const struct self *self = call_self(call);
+	const struct wish wish = {call->word[0], call_option(call, "plan")};
+	struct report *report = &call->report;
+	if (wish.plan)
+		store_all(self, &wish, report);
+	else if (call_is(call, "now") || call_is(call, "nightly"))
+		now(self, call_is(call, "nightly"), &wish, report);
+	else if (call_is(call, "status"))
+		show(self, call->root, call_option(call, "json"), report);
+	else if (call_is(call, "verify"))
+		verify(self, report);
+	else if (call_is(call, "take-over"))
+		repository_take_over(self, report);
+	else if (call_is(call, "password"))
+		repository_password(self, report);
+	else if (call_is(call, "list") && restic_begin(self, call->root, report) == 0)
+		repository_list(self, wish.guest, call_option(call, "json"), report);
+	else if (call_is(call, "tend") && restic_begin(self, "", report) == 0 && repository_claim(self, report) == 0)
+		repository_tend(self, report);
+	return report->errors || await_cancelled ? EXIT_UNWELL : EXIT_FINE;
 }

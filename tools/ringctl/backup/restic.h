@@ -18,9 +18,6 @@
  */
 int restic_begin(const struct self *self, const char *root, struct report *report);
 
-/* `ringctl backup restic WORD...`: becomes restic, with these words. Returns an exit status if it cannot. */
-int restic_by_hand(int argc, char **argv);
-
 /* The node that has the USB disk with this label, which is then ready; 0: it is plugged in nowhere. */
 int restic_find_disk(const struct self *self, const char *label);
 

@@ -86,23 +86,15 @@ int restic_begin(const struct self *self, const char *root, struct report *repor
 	return result;
 }
 
-int restic_by_hand(int argc, char **argv)
+int cmd_backup_restic(struct call *call)
 {
-	struct self self;
-	struct report report = REPORT_NULL;
-	if (self_load_or_say(&self, "") < 0)
+	struct argv words = ARGV_NULL;
+	if (restic_begin(call_self(call), "", &call->report) < 0)
 		return EXIT_TROUBLE;
-	if (restic_begin(&self, "", &report) == 0) {
-		const char **words = xcalloc((size_t)argc + 4, sizeof *words);
-		memcpy(words, RUN_ARGV("restic", "-o", "sftp.args=" PLACE_SSH), 3 * sizeof *words);
-		memcpy(words + 3, argv, (size_t)argc * sizeof *words);
-		unsetenv("RESTIC_PROGRESS_FPS");
-		execvp(words[0], (char *const *)words);
-		report_error(&report, "restic", "cannot be started: %s", strerror(errno));
-		free(words);
-	}
-	report_print(&report, stderr, false);
-	report_free(&report);
-	self_free(&self);
-	return EXIT_TROUBLE;
+	argv_add(&words, "restic");
+	argv_pair(&words, "-o", "%s", "sftp.args=" PLACE_SSH);
+	for (char **word = call->word; *word; word++)
+		argv_add(&words, "%s", *word);
+	unsetenv("RESTIC_PROGRESS_FPS");
+	node_exec(call_self(call), call_self(call)->node, (const char *const *)words.word);
 }

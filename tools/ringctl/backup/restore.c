@@ -13,8 +13,8 @@
 #include "restic.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_args.h"
-#include "ringctl/guest/guest_away.h"
 #include "ringctl/guest/guest_pacemaker.h"
+#include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/backup_notes.h"
 
@@ -22,27 +22,8 @@ struct wish {
 	const char *guest, *at, *as, *volume;
 	const char *root; /* "": this machine; else a captured tree */
 	bool here, all, partial, replace;
-	bool off;     /* for another node: the guest starts only by hand */
-	bool newborn; /* for ringlet-restore.service, see restore.h */
+	bool off; /* for another node: the guest starts only by hand */
 };
-
-static const char help[] = "usage: ringctl restore GUEST [--at TIME] [--as NAME] [--volume rK] [--partial]\n"
-			   "       ringctl restore GUEST [--at TIME] --replace\n"
-			   "       ringctl restore --all [--at TIME]\n\n"
-			   "Brings a guest back from its last backup. If the guest still exists, give the\n"
-			   "copy another name: it lies beside the running one, has its own network\n"
-			   "addresses, and starts only by hand. All backups: ringctl backup list.\n\n"
-			   "  --at TIME    the last backup up to then: '2026-12-23' or '2026-12-23 01:00'\n"
-			   "  --as NAME    restore it under this name\n"
-			   "  --volume rK  put it on this volume; default: the one that it was on\n"
-			   "  --partial    keep what can be read of a damaged backup, switched off\n"
-			   "  --replace    when all is read, shut the guest down, put the backup in its\n"
-			   "               place, and start it if it ran; its present disks are deleted\n"
-			   "  --all        bring back every guest that has a backup and does not exist,\n"
-			   "               unless a person has removed it; names all that it leaves out\n\n"
-			   "  --root FOLDER  use a captured tree instead of this machine\n\n"
-			   "Exit status: 0 done, 1 failed, and nothing is left behind without --partial,\n"
-			   "2 wrong usage, 3 trouble.\n";
 
 /* On the node that has the volume in use. */
 static int elsewhere(const struct guest_site *site, int node, const struct wish *wish, const char *guest)
@@ -64,7 +45,7 @@ static int elsewhere(const struct guest_site *site, int node, const struct wish 
 	if (wish->off)
 		argv_add(&words, "--off");
 	argv_add(&words, "--here");
-	int result = guest_away_do(site, node, (const char *const *)words.word);
+	int result = node_run_attached(&site->self, node, (const char *const *)words.word);
 	argv_free(&words);
 	return result == EXIT_FINE ? 0 : -1;
 }
@@ -199,50 +180,25 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 	return result;
 }
 
-/* -1: go on; else the exit status. */
-static int parse(struct wish *wish, int argc, char **argv)
+int cmd_restore(struct call *call)
 {
-	const struct option_row rows[] = {
-		{"at", .text = &wish->at},
-		{"as", .text = &wish->as},
-		{"volume", .text = &wish->volume},
-		{"here", .flag = &wish->here},
-		{"all", .flag = &wish->all},
-		{"newborn", .flag = &wish->newborn},
-		{"root", .text = &wish->root},
-		{"partial", .flag = &wish->partial},
-		{"off", .flag = &wish->off},
-		{"replace", .flag = &wish->replace},
-		{0},
-	};
-	struct option_words words = {.most = 1};
-	*wish = (struct wish){.root = ""};
-	int status = option_read_words(help, rows, &words, argc, argv);
-	if (status >= 0)
-		return status;
-	wish->guest = words.word[0];
-	wish->all |= wish->newborn;
-	if (wish->replace && (wish->all || wish->as || wish->volume || wish->partial))
+	const struct wish wish = {call->word[0],
+				  call_option(call, "at"),
+				  call_option(call, "as"),
+				  call_option(call, "volume"),
+				  call->root,
+				  call_option(call, "here"),
+				  call_option(call, "all") || call_option(call, "newborn"),
+				  call_option(call, "partial"),
+				  call_option(call, "replace"),
+				  call_option(call, "off")};
+	if (wish.replace && (wish.all || wish.as || wish.volume || wish.partial))
 		return option_wrong("--replace cannot be used with --all, --as, --volume or --partial");
-	if (wish->all && (wish->guest || wish->as || wish->volume || wish->partial))
+	if (wish.all && (wish.guest || wish.as || wish.volume || wish.partial))
 		return option_wrong("--all cannot be used with a guest's name, --as, --volume or --partial");
-	return wish->all || wish->guest ? -1 : option_wrong("give the name of a guest, or --all");
-}
-
-int cmd_restore(int argc, char **argv)
-{
-	struct wish wish;
-	struct guest_site site;
-	struct report report = REPORT_NULL;
-	int status = parse(&wish, argc, argv);
-	if (status >= 0)
-		return status;
-	if (wish.newborn)
-		return restore_newborn(wish.root);
-	if (guest_site_load(&site, wish.root) < 0)
-		return EXIT_TROUBLE;
-	int result = restore(&site, &wish, &report);
-	guest_say(&report);
-	guest_site_free(&site);
-	return result == 0 ? EXIT_FINE : EXIT_UNWELL;
+	if (!wish.all && !wish.guest)
+		return option_wrong("give the name of a guest, or --all");
+	if (call_option(call, "newborn")) /* ringlet-restore.service; see restore.h */
+		return restore_newborn(call->root);
+	return restore(guest_site_of(call), &wish, &call->report) == 0 ? EXIT_FINE : EXIT_UNWELL;
 }

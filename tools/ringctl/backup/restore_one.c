@@ -318,6 +318,8 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 
 int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
 {
+	if (order->replace && guest_claim(site, order->volume, order->name, OPERATION_RESTORE, report) < 0)
+		return -1;
 	const struct snapshot *s = order->snapshot;
 	struct job job = {.order = order,
 			  .make = GUEST_MAKE_NULL,

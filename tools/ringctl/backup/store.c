@@ -21,6 +21,7 @@
 #include "plan/ha/health.h"
 #include "restic.h"
 #include "ringctl/commands.h"
+#include "ringctl/guest/guest_lock.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
 #include "sys/run.h"
@@ -162,12 +163,13 @@ static int await_lock(const char *volume, const char *guest, struct report *repo
 	return lock;
 }
 
-/* The guest is left in peace again before its snapshot is confirmed. */
+/* The backup job ends, and the guest is unlocked, before its snapshot is confirmed. */
 static int store_guest(struct store *store, struct report *report)
 {
 	const char *volume = guest_site_volume_name(store->site, store->volume);
 	struct source source;
-	int lock = await_lock(volume, store->guest, report);
+	const int claim = guest_lock("", store->guest, OPERATION_BACKUP, BUSY, report);
+	int lock = claim < 0 ? -1 : await_lock(volume, store->guest, report);
 	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
 		return -1;
 	int result = source_look(&source, store->site, store->volume, store->guest, report);
@@ -178,6 +180,7 @@ static int store_guest(struct store *store, struct report *report)
 	source_free(&source);
 	backup_job_undo("", volume, store->guest, report);
 	close(lock);
+	close(claim);
 	if (result < 0 || confirm(store, report) < 0)
 		return -1;
 	repository_note(guest_site_node(store->site), store->guest, store->time, report);

@@ -102,15 +102,6 @@ int boot_sync(const struct cluster *cluster, int node, struct report *report)
 
 /* ---- ringctl boot ---- */
 
-static const char help[] =
-	"usage: ringctl boot [status]\n"
-	"       ringctl boot sync\n\n"
-	"Shows which disks can start this node.\n\n"
-	"sync updates the ESP (EFI system partition) of each disk from the packages' shim and GRUB and from\n"
-	"/etc/ringlet/grub.cfg, and UEFI's boot entries. This also happens at boot and after each change of\n"
-	"packages.\n\n"
-	"Exit status: 0 every disk can start the node, 1 not every disk can, 2 usage, 3 trouble.\n";
-
 static void show_disks(const struct boot_look *look)
 {
 	for (unsigned i = 0; i < look->count; i++) {
@@ -162,30 +153,11 @@ static int show(const struct self *self, struct report *report)
 	return status;
 }
 
-static int boot(bool sync)
+int cmd_boot(struct call *call)
 {
-	struct self self;
-	struct report report = REPORT_NULL;
-	if (self_load_or_say(&self, "") < 0)
-		return EXIT_TROUBLE;
-	if (sync)
-		program_outlive_reader();
-	int status = !sync						? show(&self, &report)
-		     : boot_sync(&self.cluster, self.node, &report) < 0 ? EXIT_UNWELL
-									: EXIT_FINE;
-	report_print(&report, stderr, isatty(STDERR_FILENO));
-	report_free(&report);
-	self_free(&self);
-	return fflush(stdout) == 0 ? status : EXIT_TROUBLE;
-}
-
-int cmd_boot(int argc, char **argv)
-{
-	struct option_words words = {.most = 1, .word = {"status"}};
-	int result = option_read_words(help, NULL, &words, argc, argv);
-	if (result >= 0)
-		return result;
-	bool sync = strcmp(words.word[0], "sync") == 0;
-	return sync || strcmp(words.word[0], "status") == 0 ? boot(sync)
-							    : option_wrong(OPTION_NO_SUBCOMMAND, words.word[0]);
+	const struct self *self = call_self(call);
+	if (call_is(call, "status"))
+		return show(self, &call->report);
+	program_outlive_reader();
+	return boot_sync(&self->cluster, self->node, &call->report) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }

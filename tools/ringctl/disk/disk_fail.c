@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "base/option.h"
-#include "disk.h"
 #include "disk_do.h"
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
@@ -41,29 +40,15 @@ static int take_out(struct disk_look *look, enum layout layout, const char *whic
 	return result;
 }
 
-static int fail(const char *root, const char *which)
+int cmd_disk_fail(struct call *call)
 {
-	struct self self;
+	const struct self *self = call_self(call);
 	struct disk_look look = {0};
-	struct report report = REPORT_NULL;
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	int lock = *root ? -1 : disk_do_lock(&report), result = EXIT_TROUBLE;
-	if ((lock >= 0 || *root) && disk_look(&look, &self.cluster, self.node, root, &report) == 0)
-		result = take_out(&look, self.profile.layout, which, &report);
+	int lock = *call->root ? -1 : disk_do_lock(&call->report), result = EXIT_TROUBLE;
+	if ((lock >= 0 || *call->root) && disk_look(&look, &self->cluster, self->node, call->root, &call->report) == 0)
+		result = take_out(&look, self->profile.layout, call->word[0], &call->report);
 	if (lock >= 0)
 		close(lock);
-	report_print(&report, stderr, isatty(STDERR_FILENO));
-	report_free(&report);
 	disk_look_free(&look);
-	self_free(&self);
 	return result;
-}
-
-int disk_cmd_fail(int argc, char **argv)
-{
-	const char *root = "";
-	struct option_words words = {.most = 1, .needs = {"the disk's number or name"}};
-	int status = self_root_option(&root, &words, NULL, argc, argv);
-	return status >= 0 ? status : fail(root, words.word[0]);
 }

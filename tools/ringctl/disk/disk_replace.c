@@ -12,81 +12,22 @@
 #include "base/option.h"
 #include "base/program.h"
 #include "boot.h"
-#include "disk.h"
 #include "disk_do.h"
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
 #include "sys/clock.h"
+#include "sys/progress.h"
 #include "sys/run.h"
 
-/* ---- how far the arrays are: one line that changes on a terminal, else one each ten per cent ---- */
-
-struct progress {
-	int array; /* the one that was being rebuilt last time; -1: none */
-	int first; /* its permille when we saw it first */
-	double since;
-	int said;  /* the last tenth that was shown */
-	bool line; /* a changing line is on the terminal */
-};
-
-#define PROGRESS_NULL                                                                                                  \
-	{                                                                                                              \
-		.array = -1                                                                                            \
-	}
-
-static int busy_array(const struct array_facts array[ARRAYS])
+static void show_rebuild(struct progress *progress, const struct array_facts array[ARRAYS])
 {
-	for (int a = 0; a < ARRAYS; a++)
-		if (array[a].there && array[a].permille >= 0)
-			return a;
-	return -1;
-}
-
-#define LEFT 64
-
-/* ", 3 min left" from the progress so far; "" while that is too little. */
-static void left(char text[LEFT], const struct progress *p, int permille)
-{
-	double took = clock_now() - p->since;
-	int done = permille - p->first;
-	text[0] = '\0';
-	if (done <= 0 || took < 4)
-		return;
-	long seconds = (long)(took * (1000 - permille) / done);
-	if (seconds < 100)
-		snprintf(text, LEFT, ", %ld s left", seconds);
-	else if (seconds < 6000)
-		snprintf(text, LEFT, ", %ld min left", (seconds + 30) / 60);
-	else
-		snprintf(text, LEFT, ", %ld h %02ld min left", seconds / 3600, seconds % 3600 / 60);
-}
-
-static void progress_show(struct progress *p, const struct array_facts array[ARRAYS])
-{
-	int a = busy_array(array);
-	bool terminal = isatty(STDOUT_FILENO);
-	if (a < 0)
-		return;
-	int permille = array[a].permille;
-	if (a != p->array || permille / 100 < p->said)
-		*p = (struct progress){
-			.array = a, .first = permille, .since = clock_now(), .said = -1, .line = p->line};
-	if (!terminal && permille / 100 == p->said)
-		return;
-	char rest[LEFT];
-	left(rest, p, permille);
-	p->said = permille / 100;
-	p->line = terminal;
-	printf("%s%s: %d.%d %% %s%s%s", terminal ? "\r\033[K" : "", array[a].name, permille / 10, permille % 10,
-	       strcmp(array[a].action, "check") == 0 ? "checked" : "rebuilt", rest, terminal ? "" : "\n");
-	fflush(stdout);
-}
-
-static void progress_end(struct progress *p)
-{
-	if (p->line)
-		printf("\r\033[K");
-	p->line = false;
+	for (const struct array_facts *a = array; a < array + ARRAYS; a++)
+		if (a->there && a->permille >= 0) {
+			progress->verb = strcmp(a->action, "check") == 0 ? "checking " : "rebuilding ";
+			progress->what = a->name;
+			progress_show(progress, a->permille);
+			return;
+		}
 }
 
 #define PATIENCE 2 /* s between two looks */
@@ -138,7 +79,7 @@ static bool in_sync(const struct disk_look *look, int number)
 static int follow(struct disk_look *look, int number, bool erase, bool wait)
 {
 	char said[160] = "";
-	struct progress progress = PROGRESS_NULL;
+	struct progress progress = {.every = 100, .said = -1};
 	for (;;) {
 		enum outcome outcome = advance(look, number, erase, said);
 		erase = false;
@@ -153,7 +94,7 @@ static int follow(struct disk_look *look, int number, bool erase, bool wait)
 			printf("the arrays are being rebuilt; to see how far they are, run: ringctl disk list\n");
 			return EXIT_FINE;
 		}
-		progress_show(&progress, look->array);
+		show_rebuild(&progress, look->array);
 		clock_pause(PATIENCE);
 	}
 }
@@ -223,15 +164,17 @@ static int granted(struct disk_look *look, const struct replace_grant *grant, co
 	return follow(look, number, false, !wish->no_wait);
 }
 
-static int replace(const struct wish *wish)
+int cmd_disk_replace(struct call *call)
 {
-	struct self self;
+	const struct replace_wish disk = {
+		.name = call->word[0], .number = (int)call_number(call, "number"), .erase = call_option(call, "erase")};
+	const struct wish *wish =
+		&(struct wish){disk, call_option(call, "yes"), call_option(call, "no-wait"), call->root};
+	const struct self *self = call_self(call);
 	struct disk_look look = {0};
 	struct replace_grant grant;
 	struct report report = REPORT_NULL;
-	if (self_load_or_say(&self, wish->root) < 0)
-		return EXIT_TROUBLE;
-	int result = disk_look(&look, &self.cluster, self.node, wish->root, &report);
+	int result = disk_look(&look, &self->cluster, self->node, wish->root, &report);
 	struct replace_facts facts = disk_look_facts(&look);
 	if (result == 0)
 		result = disk_replace(&grant, &facts, &wish->disk, &report);
@@ -240,27 +183,7 @@ static int replace(const struct wish *wish)
 		fputs("refused; nothing was written\n", stderr);
 	int status = result < 0 ? EXIT_TROUBLE : result > 0 ? EXIT_UNWELL : granted(&look, &grant, wish);
 	disk_look_free(&look);
-	self_free(&self);
 	return status;
-}
-
-int disk_cmd_replace(int argc, char **argv)
-{
-	struct wish wish = {.root = ""};
-	unsigned number = 0;
-	const struct option_row rows[] = {
-		{"number", .number = &number, .min = 1, .max = DISKS_MAX},
-		{"erase", .flag = &wish.disk.erase},
-		{"yes", .flag = &wish.yes},
-		{"no-wait", .flag = &wish.no_wait},
-		{"root", .text = &wish.root},
-		{0},
-	};
-	struct option_words words = {.most = 1, .needs = {"the new disk's name"}};
-	int status = option_read_words(NULL, rows, &words, argc, argv);
-	wish.disk.name = words.word[0];
-	wish.disk.number = (int)number;
-	return status >= 0 ? status : replace(&wish);
 }
 
 /* ---- finish ---- */
@@ -288,33 +211,24 @@ static bool round_of(struct disk_look *look, char said[][160], bool *failed)
 	return waits;
 }
 
-static int finish(void)
+int cmd_disk_finish(struct call *call)
 {
-	struct self self;
+	const struct self *self = call_self(call);
 	struct disk_look look = {0};
 	struct report report = REPORT_NULL;
 	static char said[DISKS_MAX + 1][160];
 	bool failed = false;
-	if (self_load_or_say(&self, "") < 0)
-		return EXIT_TROUBLE;
 	int lock = disk_do_lock(&report);
 	if (lock >= 0) {
-		disk_look(&look, &self.cluster, self.node, "", &report);
+		disk_look(&look, &self->cluster, self->node, "", &report);
 		disk_do_remember(&look, &report);
 		close(lock);
 	}
 	failed = report.errors;
 	say(&report, 0);
-	start_from_all(&self);
+	start_from_all(self);
 	while (round_of(&look, said, &failed) && !failed)
 		clock_pause(PATIENCE);
 	disk_look_free(&look);
-	self_free(&self);
 	return failed ? EXIT_UNWELL : EXIT_FINE;
-}
-
-int disk_cmd_finish(int argc, char **argv)
-{
-	int status = option_read_words(NULL, NULL, NULL, argc, argv);
-	return status >= 0 ? status : finish();
 }

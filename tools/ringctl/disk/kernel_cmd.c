@@ -18,18 +18,6 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-static const char help[] =
-	"usage: ringctl kernel [status] [--json]\n"
-	"       ringctl kernel retry | skip | accept\n\n"
-	"Shows which kernel this node starts. A new kernel or initramfs gets a trial, by kexec, at the next\n"
-	"restart. Unless the node joins its cluster within ten minutes, it goes back to the previous one.\n"
-	"If the trial got as far as the journal, its messages are in: journalctl -b -1\n\n"
-	"  retry   try it again at the next restart\n"
-	"  skip    stay with the previous one until Debian has another\n"
-	"  accept  start it without a trial from now on, for machines on which kexec does not work.\n"
-	"          If it fails then, someone must choose the previous kernel at the console\n\n"
-	"Exit status: 0 fine, 1 a trial has failed or the command is refused, 2 usage, 3 trouble.\n";
-
 #define TRIAL_SECONDS 600 /* ringlet-trial.service has a longer limit */
 
 /* On trial a kernel that is stuck panics, and a panic restarts the machine; so does an initramfs that gives up. */
@@ -210,25 +198,20 @@ static int watch(struct job *job)
 	return shown_again(job, 0);
 }
 
-int cmd_kernel(int argc, char **argv)
+int cmd_kernel(struct call *call)
 {
 	static const struct {
 		const char *name;
 		int (*call)(struct job *job);
 	} calls[] = {{"status", show},	   {"retry", retry}, {"skip", skip}, {"accept", accept_newest},
 		     {"sync", sync_links}, {"load", load},   {"jump", jump}, {"watch", watch}};
-	struct job job = {.root = ""};
-	const struct option_row rows[] = {{"json", .flag = &job.json}, {"root", .text = &job.root}, {0}};
-	struct option_words words = {.most = 1, .word = {"status"}};
-	int status = option_read_words(help, rows, &words, argc, argv);
-	if (status >= 0)
-		return status;
+	struct job job = {.root = call->root, .json = call_option(call, "json")};
+	int status = EXIT_USAGE;
 	kernel_look(&job.facts, job.root);
 	job.state = kernel_state(&job.facts);
 	for (size_t i = 0; i < sizeof calls / sizeof *calls; i++)
-		if (strcmp(words.word[0], calls[i].name) == 0)
+		if (call_is(call, calls[i].name))
 			status = calls[i].call(&job);
-	report_print(&job.report, stderr, isatty(STDERR_FILENO));
-	report_free(&job.report);
-	return status < 0 ? option_wrong(OPTION_NO_SUBCOMMAND, words.word[0]) : status;
+	call->report = job.report;
+	return status;
 }

@@ -2,7 +2,7 @@
 #ifndef RINGCTL_GUEST_H
 #define RINGCTL_GUEST_H
 
-#include "ringctl/self.h"
+#include "guest_args.h"
 
 /*
  * Makes Pacemaker's guests match the folders on the volumes that are in use here: adds missing resources, and removes
@@ -21,33 +21,11 @@ void guests_watch(const struct self *self, const char *root, struct report *repo
 int guest_land_definition(const char *folder, const char *from, const char *to, struct report *report);
 
 /* What `ringctl guest list --json` says of a guest on a volume that is in use here. */
-struct guest_site;
 struct json_object *guest_json(const struct guest_site *site, int volume, const char *name);
 
-/* The subcommands of `ringctl guest`; argv[0] is the subcommand's own name. */
-int guest_cmd_list(int argc, char **argv);
-int guest_cmd_show(int argc, char **argv);
-int guest_cmd_create(int argc, char **argv);
-int guest_cmd_import(int argc, char **argv);
-int guest_cmd_adopt(int argc, char **argv);
-int guest_cmd_start(int argc, char **argv);
-int guest_cmd_stop(int argc, char **argv);
-int guest_cmd_console(int argc, char **argv);
-int guest_cmd_autostart(int argc, char **argv);
-int guest_cmd_eject(int argc, char **argv);
-int guest_cmd_set(int argc, char **argv);
-int guest_cmd_windows(int argc, char **argv);
-int guest_cmd_pin(int argc, char **argv);
-int guest_cmd_certificates(int argc, char **argv);
-int guest_cmd_land(int argc, char **argv);
-int guest_cmd_remove(int argc, char **argv);
-/* In tools/ringctl/move. */
-int guest_cmd_move(int argc, char **argv);
-int guest_cmd_arrive(int argc, char **argv);
-/* In tools/ringctl/snapshot. */
-int guest_cmd_snapshot(int argc, char **argv);
-int guest_cmd_snapshots(int argc, char **argv);
-int guest_cmd_rollback(int argc, char **argv);
-int guest_cmd_clone(int argc, char **argv);
+guest_handler guest_cmd_autostart, guest_cmd_certificates, guest_cmd_eject, guest_cmd_pin, guest_cmd_remove,
+	guest_cmd_set, guest_cmd_show, guest_cmd_start, guest_cmd_stop, guest_cmd_windows;
+/* In tools/ringctl/move and tools/ringctl/snapshot. */
+guest_handler guest_cmd_move, guest_cmd_clone, guest_cmd_rollback, guest_cmd_snapshot, guest_cmd_snapshots;
 
 #endif

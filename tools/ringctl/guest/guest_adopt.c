@@ -15,7 +15,6 @@
 #include "base/option.h"
 #include "guest.h"
 #include "guest_args.h"
-#include "guest_away.h"
 #include "guest_fit.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
@@ -25,12 +24,13 @@
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "ringctl/node_run.h"
 
 /* A command on this node; if it fails, the report says why. */
 static int here(const struct guest_site *site, const char *const *words, char **output, const char *name,
 		struct report *report)
 {
-	return guest_away_run(site, site->self.node, words, 60, output, name, report);
+	return node_ask(&site->self, site->self.node, words, 60, output, name, report);
 }
 
 /* The volume in use here that holds this path; 0: none. */
@@ -89,15 +89,12 @@ static int judge(const struct guest_site *site, const char *name, const struct g
 /* libvirt may have no record of a guest that runs, and that is fine. */
 static int undefine(const struct guest_site *site, const char *name, struct report *report)
 {
-	char *reason = NULL;
-	int result = guest_away_ask(site, site->self.node, VIRSH("undefine", name, "--keep-nvram", "--keep-tpm"), 60,
-				    NULL, &reason);
-	if (result < 0 && guest_site_runs(site, name))
-		result = 0;
-	else if (result < 0)
-		report_error(report, name, "%s", reason);
-	free(reason);
-	return result;
+	const bool runs = guest_site_runs(site, name);
+	return here(site, VIRSH("undefine", name, "--keep-nvram", "--keep-tpm"), NULL, name, runs ? NULL : report) <
+				       0 &&
+			       !runs
+		       ? -1
+		       : 0;
 }
 
 /* A file that libvirt keeps on this node only. */
@@ -275,21 +272,10 @@ static int adopt(const struct guest_site *site, const char *name, struct report 
 	return result;
 }
 
-int guest_cmd_adopt(int argc, char **argv)
+int cmd_guest_adopt(struct call *call)
 {
-	struct guest_args args;
-	struct guest_site site;
-	struct report report = REPORT_NULL;
-	if (!guest_args_parse(&args, argc, argv, "", 1))
-		return EXIT_USAGE;
-	if (args.volume)
-		return option_wrong("adopt takes no --volume");
-	if (guest_site_load(&site, args.root) < 0)
-		return EXIT_TROUBLE;
-	const char *wrong = guest_new_name_wrong(args.name);
-	int result = wrong ? report_error(&report, args.name, "%s; rename it first, with virsh domrename", wrong)
-			   : adopt(&site, args.name, &report);
-	guest_say(&report);
-	guest_site_free(&site);
-	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+	const char *name = call->word[0], *wrong = guest_new_name_wrong(name);
+	if (wrong)
+		return report_error(&call->report, name, "%s; rename it first, with virsh domrename", wrong);
+	return adopt(guest_site_of(call), name, &call->report) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }

@@ -7,55 +7,11 @@
 
 #include "base/argv.h"
 #include "base/option.h"
-#include "guest_away.h"
+#include "guest_lock.h"
 #include "guest_pacemaker.h"
 #include "plan/guest/guest.h"
 #include "ringctl/commands.h"
-
-bool guest_args_parse(struct guest_args *args, int argc, char **argv, const char *takes, int words)
-{
-	const struct option_row rows[] = {
-		{"volume", .text = &args->volume},
-		{"root", .text = &args->root},
-		{"here", .flag = &args->here},
-		{"memory", .text = &args->memory, .absent = !strchr(takes, 'm')},
-		{"cpus", .text = &args->cpus, .absent = !strchr(takes, 'c')},
-		{"disk", .text = &args->disk, .absent = !strchr(takes, 'd')},
-		{"firmware", .text = &args->firmware, .absent = !strchr(takes, 'h')},
-		{"bus", .text = &args->bus, .absent = !strchr(takes, 'h')},
-		{"nic", .text = &args->nic, .absent = !strchr(takes, 'h')},
-		{"bridge", .text = &args->bridge, .absent = !strchr(takes, 'h')},
-		{"network", .text = &args->network, .absent = !strchr(takes, 'h')},
-		{"mac", .text = &args->mac, .absent = !strchr(takes, 'h')},
-		{"iso", .text = &args->iso, .absent = !strchr(takes, 'h')},
-		{"boot", .text = &args->boot, .absent = !strchr(takes, 'h')},
-		{"on-shutdown", .text = &args->on_shutdown, .absent = !strchr(takes, 's')},
-		{"shutdown-timeout", .text = &args->shutdown_timeout, .absent = !strchr(takes, 's')},
-		{"snapshot", .text = &args->snapshot, .absent = !strchr(takes, 'S')},
-		{"delete", .flag = &args->delete, .absent = !strchr(takes, 'D')},
-		{"yes", .flag = &args->yes, .absent = !strchr(takes, 'y')},
-		{"force", .flag = &args->force, .absent = !strchr(takes, 'f')},
-		{"json", .flag = &args->json, .absent = !strchr(takes, 'j')},
-		{"no-wait", .flag = &args->no_wait, .absent = !strchr(takes, 'n')},
-		{"emulate", .flag = &args->emulate, .absent = !strchr(takes, 'e')},
-		{0},
-	};
-	bool on_off = strchr(takes, 'o');
-	const char *second = on_off		  ? "'on' or 'off'"
-			     : strchr(takes, 'R') ? "the snapshot's name"
-			     : strchr(takes, 'S') ? "the clone's name"
-						  : "the target";
-	struct option_words given = {.most = words, .needs = {"the guest's name", strchr(takes, '?') ? NULL : second}};
-	*args = (struct guest_args){.argc = argc, .argv = argv, .root = ""};
-	if (option_read_words(NULL, rows, &given, argc, argv) >= 0)
-		return false;
-	args->name = given.word[0];
-	args->more = given.word[1];
-	if (!on_off || strcmp(args->more, "on") == 0 || strcmp(args->more, "off") == 0)
-		return true;
-	option_wrong("give 'on' or 'off', not '%s'", args->more);
-	return false;
-}
+#include "ringctl/node_run.h"
 
 static int volume_here(const struct guest_site *site, const char *name)
 {
@@ -69,15 +25,15 @@ static int volume_here(const struct guest_site *site, const char *name)
  * A move that was cut off leaves two folders of one name. The one that Pacemaker knows counts, so Pacemaker is asked
  * first.
  */
-static int volume_of(const struct guest_args *args, const struct guest_site *site)
+static int volume_of(const struct call *call, const struct guest_site *site)
 {
 	struct report ignored = REPORT_NULL;
 	char name[4];
-	int volume = guest_resource_volume(args->name, name, &ignored) == 0 ? guest_site_volume(site, name) : 0;
+	int volume = guest_resource_volume(call->word[0], name, &ignored) == 0 ? guest_site_volume(site, name) : 0;
 	report_free(&ignored);
-	if (volume && (site->here[volume] ? guest_site_has(site, volume, args->name) : !args->here))
+	if (volume && (site->here[volume] ? guest_site_has(site, volume, call->word[0]) : !call_option(call, "here")))
 		return volume;
-	return volume_here(site, args->name);
+	return volume_here(site, call->word[0]);
 }
 
 int guest_volume(const struct guest_site *site, const char *name)
@@ -98,61 +54,57 @@ int guest_holder(const struct guest_site *site, int volume, bool here)
 	return node;
 }
 
-static int find_volume(const struct guest_args *args, const struct guest_site *site)
+static int find_volume(const struct call *call, const struct guest_site *site)
 {
-	const char *wrong = guest_name_wrong(args->name);
+	const char *wrong = guest_name_wrong(call->word[0]);
 	int volume = 0;
 	if (wrong) {
-		fprintf(stderr, "'%s': %s\n", args->name, wrong);
-	} else if (args->volume) {
-		volume = guest_volume(site, args->volume);
+		fprintf(stderr, "'%s': %s\n", call->word[0], wrong);
+	} else if (call_option(call, "volume")) {
+		volume = guest_volume(site, call_option(call, "volume"));
 	} else {
-		volume = volume_of(args, site);
+		volume = volume_of(call, site);
 		if (!volume)
 			fprintf(stderr, "%s: there is no guest of this name; all guests: ringctl guest list\n",
-				args->name);
+				call->word[0]);
 	}
 	return volume;
 }
 
-int guest_find(const struct guest_args *args, const struct guest_site *site, int *volume, int *node)
+int guest_find(const struct call *call, const struct guest_site *site, int *volume, int *node)
 {
-	*volume = find_volume(args, site);
+	*volume = find_volume(call, site);
 	if (!*volume)
 		return EXIT_UNWELL;
-	*node = guest_holder(site, *volume, args->here);
+	*node = guest_holder(site, *volume, call_option(call, "here"));
 	if (!*node)
 		return EXIT_UNWELL;
-	if (*node == site->self.node && !guest_site_has(site, *volume, args->name)) {
+	if (*node == site->self.node && !guest_site_has(site, *volume, call->word[0])) {
 		fprintf(stderr, "%s: there is no guest of this name on %s; all guests: ringctl guest list\n",
-			args->name, guest_site_volume_name(site, *volume));
+			call->word[0], guest_site_volume_name(site, *volume));
 		return EXIT_UNWELL;
 	}
 	return -1;
 }
 
-/* -1: the volume is in use here; else the exit status of the command, which ran on the node that has it. */
-static int turn(const struct guest_args *args, const struct guest_site *site, int *volume)
+/* --here tells that node to ask no other. */
+static int forward_to_primary(const struct call *call, int node)
 {
 	struct argv words = ARGV_NULL;
-	int node, result = guest_find(args, site, volume, &node);
-	if (result >= 0 || node == site->self.node)
-		return result;
 	argv_add(&words, "ringctl");
-	argv_add(&words, "guest");
-	for (int i = 0; i < args->argc; i++)
-		argv_add(&words, "%s", args->argv[i]);
+	for (char **word = call->typed; *word; word++)
+		argv_add(&words, "%s", *word);
 	argv_add(&words, "--here");
-	result = guest_away_do(site, node, (const char *const *)words.word);
+	const int status = node_run_attached(call_self(call), node, (const char *const *)words.word);
 	argv_free(&words);
-	return result;
+	return status;
 }
 
 /* It asks for the name, because "yes" is typed too fast. */
-bool guest_confirmed(const char *name, const char *deed)
+bool guest_confirmed(const char *name, const char *action)
 {
 	char line[64];
-	printf("This %s. To confirm, type its name: ", deed);
+	printf("This %s. To confirm, type its name: ", action);
 	fflush(stdout);
 	if (!fgets(line, sizeof line, stdin))
 		line[0] = '\0';
@@ -170,23 +122,37 @@ void guest_say(struct report *report)
 	*report = (struct report)REPORT_NULL;
 }
 
-int guest_on_its_node(int argc, char **argv, const char *takes, int words, guest_command *here)
+int guest_claim(const struct guest_site *site, int volume, const char *name, enum guest_operation operation,
+		struct report *report)
 {
-	struct guest_args args;
-	struct guest_site site;
-	struct report report = REPORT_NULL;
-	int volume;
-	if (!guest_args_parse(&args, argc, argv, takes, words))
-		return EXIT_USAGE;
-	if (guest_site_load(&site, args.root) < 0)
-		return EXIT_TROUBLE;
-	int result = turn(&args, &site, &volume);
-	if (result < 0) {
-		const bool may = !strchr(takes, '!') || guest_is_settled(&site, volume, args.name, &report) == 0;
-		result = may ? here(&args, &site, volume, &report) : -1;
-		result = result < 0 ? EXIT_UNWELL : result;
-	}
-	guest_say(&report);
-	guest_site_free(&site);
-	return result;
+	const int lock = guest_lock(site->root, name, operation, GUEST_LOCK_SECONDS, report);
+	if (lock < 0)
+		return -1;
+	if (!guest_site_has(site, volume, name))
+		report_error(report, name, "is no longer here; all guests: ringctl guest list");
+	else if ((operation == OPERATION_STOP ? guest_is_whole_here : guest_is_settled)(site, volume, name, report) ==
+		 0)
+		return lock;
+	close(lock);
+	return -1;
+}
+
+int guest_run(struct call *call, guest_handler *handler, enum guest_operation operation)
+{
+	const struct guest_site *site = guest_site_of(call);
+	const struct guest_args args = {call,
+					call->word[0],
+					call->word[1],
+					call_option(call, "yes"),
+					call_option(call, "force"),
+					call_option(call, "json"),
+					call_option(call, "no-wait")};
+	int volume, node;
+	if (guest_find(call, site, &volume, &node) >= 0)
+		return EXIT_UNWELL;
+	if (node != site->self.node)
+		return forward_to_primary(call, node);
+	if (operation && guest_claim(site, volume, args.name, operation, &call->report) < 0)
+		return EXIT_UNWELL;
+	return handler(&args, site, volume, &call->report);
 }

@@ -8,10 +8,10 @@
 #include <utime.h>
 
 #include "base/read_file.h"
-#include "guest_away.h"
 #include "guest_read.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
+#include "ringctl/node_run.h"
 #include "sys/blocks.h"
 #include "sys/node_state.h"
 #include "sys/publish.h"
@@ -124,11 +124,11 @@ bool guest_ask_read_needs(struct guest_needs *needs, const char *xml)
 /* The answer, or NO_KVM; to free. NULL: *reason says why. */
 static char *capabilities(const struct guest_site *site, int node, bool kvm, char **reason)
 {
-	char *answer = NULL;
 	const char *const *words = VIRSH("domcapabilities", "--machine", "q35", "--virttype", kvm ? "kvm" : "qemu");
-	*reason = NULL;
-	if (guest_away_ask(site, node, words, PATIENCE, &answer, reason) < 0 && strstr(*reason, NO_KVM))
-		answer = xstrdup(NO_KVM);
+	struct run r = {.argv = words, .seconds = PATIENCE};
+	*reason = node_run(&site->self, node, &r) < 0 ? xstrdup(r.reason) : NULL;
+	char *answer = !*reason ? xstrdup(r.output) : strstr(*reason, NO_KVM) ? xstrdup(NO_KVM) : NULL;
+	run_free(&r);
 	return answer;
 }
 
@@ -237,7 +237,7 @@ void guest_ask_host(struct guest_host *host, const struct guest_site *site, int 
 	if (asking == ASK_LATER)
 		utime(path, &(struct utimbuf){0});
 	else if (asking == ASK_NOW || (asking == ASK_IF_OLD && is_old(path)))
-		asking = guest_away_ask(site, node, words, 30, &answer, NULL) == 0 ? asking : ASK_LATER;
+		asking = node_ask(&site->self, node, words, 30, &answer, NULL, NULL) == 0 ? asking : ASK_LATER;
 	if (answer)
 		keep(path, answer);
 	else

@@ -115,7 +115,8 @@ static int add(const struct guest_site *site, int volume, const char *name, cons
 	return result;
 }
 
-static int certificates(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_certificates(const struct guest_args *args, const struct guest_site *site, int volume,
+			   struct report *report)
 {
 	struct guest_facts facts;
 	bool secure = guest_site_facts(&facts, site, volume, args->name) == 0 && facts.firmware == GUEST_SECURE;
@@ -134,9 +135,4 @@ static int certificates(const struct guest_args *args, const struct guest_site *
 	free(path);
 	guest_facts_free(&facts);
 	return result;
-}
-
-int guest_cmd_certificates(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "y!", 1, certificates);
 }

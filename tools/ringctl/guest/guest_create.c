@@ -14,7 +14,6 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
-#include "guest_away.h"
 #include "guest_fill.h"
 #include "guest_fit.h"
 #include "guest_import.h"
@@ -22,6 +21,7 @@
 #include "guest_read.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "ringctl/node_run.h"
 
 /* ---- on this node ---- */
 
@@ -90,7 +90,7 @@ static int bring_parts(const struct machine *machine, const char *file, const st
 {
 	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
 		if (is_local_file(p) && p != p->named && strcmp(p->named->label, file) == 0 &&
-		    guest_away_copy(site, p->path, node, to, NULL, report) < 0)
+		    node_copy(&site->self, p->path, node, to, NULL, report) < 0)
 			return -1;
 	return 0;
 }
@@ -104,7 +104,7 @@ static int bring_files(const struct guest_wish *wish, const struct machine *mach
 		const char *file = *wish->files[i], *slash = strrchr(file, '/');
 		char *to = xasprintf("%s/%u/", folder, i);
 		there[i] = xasprintf("%s%s", to, slash ? slash + 1 : file);
-		result = guest_away_copy(site, file, node, to, NULL, report);
+		result = node_copy(&site->self, file, node, to, NULL, report);
 		if (result == 0)
 			result = bring_parts(machine, file, site, node, to, report);
 		free(to);
@@ -131,15 +131,14 @@ static int create_away(const struct guest_wish *wish, const struct guest_site *s
 {
 	struct argv words = ARGV_NULL;
 	argv_add(&words, "ringctl");
-	argv_add(&words, "guest");
-	for (int i = 0; i < wish->argc; i++)
-		add_renamed(&words, wish, wish->argv[i], there);
+	for (char **word = wish->typed; *word; word++)
+		add_renamed(&words, wish, *word, there);
 	if (!wish->volume)
 		argv_add(&words, "--volume=%s", guest_site_volume_name(site, volume));
 	if (wish->nvram_found) /* the last of the files, which no word names */
 		argv_add(&words, "--nvram=%s", there[wish->file_count - 1]);
 	argv_add(&words, "--here");
-	int result = guest_away_do(site, node, (const char *const *)words.word);
+	int result = node_run_attached(&site->self, node, (const char *const *)words.word);
 	argv_free(&words);
 	return result;
 }
@@ -152,20 +151,21 @@ static int create_there(const struct guest_wish *wish, const struct machine *mac
 	char *there[GUEST_FILES_MAX] = {0};
 	char *folder = xasprintf(GUESTS_FOLDER "/.%s.incoming", guest_site_volume_name(site, volume), wish->guest.name);
 	const char *const *make = RUN_ARGV("mkdir", "-p", folder), *const *clear = RUN_ARGV("rm", "-rf", folder);
-	guest_away_ask(site, node, clear, 60, NULL, NULL); /* an earlier attempt that was cut off would take room */
+	node_ask(&site->self, node, clear, 60, NULL, NULL,
+		 NULL); /* an earlier attempt that was cut off would take room */
 	/* The copied files lie on the volume beside the guest that is made from them. */
 	uint64_t room = guest_fill_room(wish, machine->image) + guest_fill_media(wish);
 	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
 		room += is_local_file(p) ? p->used : 0;
 	int result = guest_make_room_there(site, volume, node, room, report);
 	if (result == 0)
-		result = guest_away_run(site, node, make, 20, NULL, site->self.cluster.node[node - 1].name, report);
+		result = node_ask(&site->self, node, make, 20, NULL, site->self.cluster.node[node - 1].name, report);
 	if (result == 0)
 		result = bring_files(wish, machine, site, node, folder, there, report);
 	guest_say(report);
 	if (result == 0)
 		result = create_away(wish, site, volume, node, there);
-	guest_away_ask(site, node, clear, 60, NULL, NULL);
+	node_ask(&site->self, node, clear, 60, NULL, NULL, NULL);
 	for (unsigned i = 0; i < wish->file_count; i++)
 		free(there[i]);
 	free(folder);
@@ -220,28 +220,12 @@ static int create_on(struct guest_wish *wish, const struct guest_site *site)
 	return result < 0 ? EXIT_UNWELL : result;
 }
 
-static int create(int argc, char **argv, bool import)
+int cmd_guest_create(struct call *call)
 {
 	struct guest_wish wish;
-	struct guest_site site;
-	int result = guest_wish_parse(&wish, argc, argv, import);
-	if (result == 0 && guest_site_load(&site, wish.root) < 0) {
-		result = EXIT_TROUBLE;
-	} else if (result == 0) {
-		result = guest_wish_networks(&wish, &site.self.cluster);
-		result = result ? result : create_on(&wish, &site);
-		guest_site_free(&site);
-	}
+	int status = guest_wish_parse(&wish, call);
+	status = status ? status : guest_wish_networks(&wish, &call_self(call)->cluster);
+	status = status ? status : create_on(&wish, guest_site_of(call));
 	guest_wish_free(&wish);
-	return result;
-}
-
-int guest_cmd_create(int argc, char **argv)
-{
-	return create(argc, argv, false);
-}
-
-int guest_cmd_import(int argc, char **argv)
-{
-	return create(argc, argv, true);
+	return status;
 }

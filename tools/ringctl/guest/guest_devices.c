@@ -6,10 +6,10 @@
 #include <sys/stat.h>
 
 #include "base/num.h"
-#include "guest_away.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
 #include "plan/profile/profile_values.h"
+#include "ringctl/node_run.h"
 #include "sys/xml.h"
 
 #define DEVICES_MAX 64
@@ -247,7 +247,7 @@ static int insert(struct machine *m, char **drive, const struct guest_args *args
 	const struct word target = said_by(found->node, "target", "dev");
 	drop_all(found->node, "source");
 	set(found->node, "type", "file");
-	set(add(found->node, "source"), "file", args->iso);
+	set(add(found->node, "source"), "file", call_option(args->call, "iso"));
 	*drive = xstrdup(target.s);
 	return 0;
 }
@@ -255,9 +255,10 @@ static int insert(struct machine *m, char **drive, const struct guest_args *args
 int guest_devices_insert(const char *drive, const struct guest_args *args, const struct guest_site *site,
 			 struct report *report)
 {
-	return guest_away_run(site, site->self.node,
-			      VIRSH("change-media", args->name, drive, args->iso, "--update", "--live", "--force"), 60,
-			      NULL, args->name, report);
+	return node_ask(&site->self, site->self.node,
+			VIRSH("change-media", args->name, drive, call_option(args->call, "iso"), "--update", "--live",
+			      "--force"),
+			60, NULL, args->name, report);
 }
 
 /* ---- the boot order ---- */
@@ -281,7 +282,7 @@ static int set_boot(struct machine *m, const struct guest_args *args, struct rep
 	for (const xmlNode *c = m->devices->children; c; c = c->next)
 		if (c->type == XML_ELEMENT_NODE)
 			drop_all(c, "boot");
-	char *words = xstrdup(args->boot), *rest = words, order[16];
+	char *words = xstrdup(call_option(args->call, "boot")), *rest = words, order[16];
 	int result = 0;
 	for (unsigned place = 1; rest && result == 0; place++) {
 		const char *word = strsep(&rest, ",");
@@ -301,24 +302,24 @@ static int set_boot(struct machine *m, const struct guest_args *args, struct rep
 int guest_devices_set(char **xml, struct text *said, char **drive, const struct guest_args *args,
 		      const struct guest_site *site, int volume, struct report *report)
 {
+	const char *iso = call_option(args->call, "iso"), *boot = call_option(args->call, "boot");
 	struct machine m;
 	const bool runs = guest_site_runs(site, args->name);
-	if (args->iso && !runs && guest_site_saved(site, volume, args->name))
+	if (iso && !runs && guest_site_saved(site, volume, args->name))
 		return report_error(report, args->name, "has its memory saved; start it first");
-	if (args->iso && check_medium(args->iso, site, volume, report) < 0)
+	if (iso && check_medium(iso, site, volume, report) < 0)
 		return -1;
 	machine_read(&m, *xml);
-	bool failed = (args->iso && insert(&m, drive, args, !runs, report) < 0) ||
-		      (args->boot && set_boot(&m, args, report) < 0);
+	bool failed = (iso && insert(&m, drive, args, !runs, report) < 0) || (boot && set_boot(&m, args, report) < 0);
 	char *new = failed ? NULL : xml_text(m.doc, xmlDocGetRootElement(m.doc));
 	xmlFreeDoc(m.doc);
 	if (!new)
 		return failed ? -1 : report_error(report, args->name, "has no libvirt domain definition");
 	free(*xml);
 	*xml = new;
-	if (args->iso)
-		text_add(said, "%s has the CD %s\n", args->name, args->iso);
-	if (args->boot)
-		text_add(said, "%s boots from %s%s\n", args->name, args->boot, runs ? ", from its next start on" : "");
+	if (iso)
+		text_add(said, "%s has the CD %s\n", args->name, iso);
+	if (boot)
+		text_add(said, "%s boots from %s%s\n", args->name, boot, runs ? ", from its next start on" : "");
 	return 0;
 }

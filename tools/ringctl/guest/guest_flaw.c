@@ -125,14 +125,12 @@ static int rehearse_start(struct hypervisor *h)
 static char *refusal(const struct guest_site *site, int volume, const char *name, const char *definition)
 {
 	char *file = guest_site_file(site, volume, name, GUEST_DOMAIN), *answer = NULL;
-	char *process = xasprintf("%s/run/libvirt/qemu/%s.pid", site->root, name);
-	struct stat changed, started;
-	if (!*site->root && stat(file, &changed) == 0 && stat(process, &started) == 0 &&
-	    changed.st_ctime > started.st_mtime)
+	const time_t started = guest_site_started(site, name);
+	struct stat changed;
+	if (!*site->root && stat(file, &changed) == 0 && started && changed.st_ctime > started)
 		hypervisor_do(NULL, HYPERVISOR_SECONDS, rehearse_start, definition, &answer, NULL);
 	char *clause = answer && *answer ? xstrdup(answer) : NULL;
 	free(answer);
-	free(process);
 	free(file);
 	return clause;
 }

@@ -20,7 +20,9 @@ struct change {
 
 bool guest_hardware_asked(const struct guest_args *args)
 {
-	return args->firmware || args->bus || args->nic || args->bridge || args->network || args->mac;
+	return call_option(args->call, "firmware") || call_option(args->call, "bus") ||
+	       call_option(args->call, "nic") || call_option(args->call, "bridge") ||
+	       call_option(args->call, "network") || call_option(args->call, "mac");
 }
 
 /* "2=sata" is for number 2. Without a number, *k stays. Returns the rest. */
@@ -147,13 +149,15 @@ static int set_network(const struct change *c, const char *word)
 int guest_hardware_set(char **xml, struct text *said, const struct guest_args *args, const struct guest_site *site,
 		       int volume, struct report *report)
 {
+	const char *firmware = call_option(args->call, "firmware"), *bus = call_option(args->call, "bus");
+	const char *bridge = call_option(args->call, "bridge"), *network = call_option(args->call, "network");
+	const char *nic = call_option(args->call, "nic"), *mac = call_option(args->call, "mac");
 	const struct change c = {xml, said, args->name, site, report};
 	if (guest_site_runs(site, args->name) || guest_site_saved(site, volume, args->name))
 		return report_error(report, args->name, "has to be off while its hardware changes; shut it down first");
-	bool failed = (args->firmware && set_firmware(&c, args->firmware, volume) < 0) ||
-		      (args->bus && set_bus(&c, args->bus) < 0) || (args->bridge && set_bridge(&c, args->bridge) < 0) ||
-		      (args->network && set_network(&c, args->network) < 0) ||
-		      (args->nic && set_model(&c, args->nic) < 0) || (args->mac && set_mac(&c, args->mac) < 0);
+	bool failed = (firmware && set_firmware(&c, firmware, volume) < 0) || (bus && set_bus(&c, bus) < 0) ||
+		      (bridge && set_bridge(&c, bridge) < 0) || (network && set_network(&c, network) < 0) ||
+		      (nic && set_model(&c, nic) < 0) || (mac && set_mac(&c, mac) < 0);
 	return failed ? -1 : 0;
 }
 

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "ringctl/import/progress.h"
+#include "sys/progress.h"
 #include "sys/run.h"
 
 static int command(const char *where, const char *const *argv, const volatile sig_atomic_t *stop, struct report *report)

@@ -101,23 +101,15 @@ static int land(const struct guest_args *args, const struct guest_site *site, in
 	return result;
 }
 
-int guest_cmd_land(int argc, char **argv)
+int cmd_guest_land(struct call *call)
 {
-	struct guest_args args;
-	struct guest_site site;
-	struct report report = REPORT_NULL;
-	if (!guest_args_parse(&args, argc, argv, "", 2))
-		return EXIT_USAGE;
-	if (!args.volume || guest_name_wrong(args.name))
+	const struct guest_args args = {.name = call->word[0], .more = call->word[1]};
+	const char *to = call_option(call, "volume");
+	if (!to || guest_name_wrong(args.name))
 		return option_wrong("land needs --volume and a valid name");
-	if (guest_site_load(&site, args.root) < 0)
-		return EXIT_TROUBLE;
-	int volume = guest_site_volume(&site, args.volume), result = -1;
-	if (!volume || !site.here[volume])
-		report_error(&report, args.volume, "is not in use on this node");
-	else
-		result = land(&args, &site, volume, &report);
-	guest_say(&report);
-	guest_site_free(&site);
-	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+	const struct guest_site *site = guest_site_of(call);
+	const int volume = guest_site_volume(site, to);
+	if (!volume || !site->here[volume])
+		return report_error(&call->report, to, "is not in use on this node");
+	return land(&args, site, volume, &call->report) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }

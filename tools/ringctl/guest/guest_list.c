@@ -12,11 +12,11 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
-#include "guest_away.h"
 #include "guest_health.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "ringctl/commands.h"
+#include "ringctl/node_run.h"
 #include "ringctl/table.h"
 
 #define PATIENCE 20 /* s, for another node to answer */
@@ -75,16 +75,15 @@ static void add_others(struct json_object *list, const struct guest_site *site, 
 {
 	static const char *const words[] = {"ringctl", "guest", "list", "--here", "--json", NULL};
 	for (int node = 1; node <= site->self.cluster.n; node++) {
-		char *text = NULL, *reason = NULL;
+		struct run r = {.argv = words, .seconds = PATIENCE};
 		if (node == site->self.node)
 			continue;
-		if (guest_away_ask(site, node, words, PATIENCE, &text, &reason) == 0)
-			add_answer(list, text);
+		if (node_run(&site->self, node, &r) == 0)
+			add_answer(list, r.output);
 		else
 			report_warning(report, site->self.cluster.node[node - 1].name, "did not list its guests: %s",
-				       reason);
-		free(text);
-		free(reason);
+				       r.reason);
+		run_free(&r);
 	}
 }
 
@@ -172,37 +171,25 @@ static void print_table(struct json_object *list)
 	table_free(&table);
 }
 
-static int list(const struct guest_args *args, const struct guest_site *site)
+int cmd_guest_list(struct call *call)
 {
+	const struct guest_site *site = guest_site_of(call);
 	struct report report = REPORT_NULL;
 	struct json_object *guests = json_object_new_array(), *all = json_object_new_object();
 	add_here(guests, site, &report);
-	if (!args->here) {
+	if (!call_option(call, "here")) {
 		add_others(guests, site, &report);
 		add_nowhere(guests, &report);
 	}
 	json_object_array_sort(guests, by_name);
 	json_object_object_add(all, "guests", guests);
-	if (!args->json)
+	if (!call_option(call, "json"))
 		print_table(guests);
 	int result = report.errors ? EXIT_UNWELL : EXIT_FINE;
 	guest_say(&report);
-	if (args->json)
+	if (call_option(call, "json"))
 		json_print(all); /* this frees it */
 	else
 		json_object_put(all);
 	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
-}
-
-int guest_cmd_list(int argc, char **argv)
-{
-	struct guest_args args;
-	struct guest_site site;
-	if (!guest_args_parse(&args, argc, argv, "j", 0))
-		return EXIT_USAGE;
-	if (guest_site_load(&site, args.root) < 0)
-		return EXIT_TROUBLE;
-	int result = list(&args, &site);
-	guest_site_free(&site);
-	return result;
 }

@@ -15,8 +15,8 @@
 #include <unistd.h>
 
 #include "base/num.h"
-#include "guest_away.h"
 #include "plan/disk/node_ids.h"
+#include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/publish.h"
 
@@ -187,7 +187,7 @@ int guest_make_room_there(const struct guest_site *site, int volume, int node, u
 	char *point = xasprintf("%s" VOLUME_FOLDER, node == site->self.node ? site->root : "", name), *output = NULL;
 	const char *const words[] = {"stat", "--file-system", "--format=%a %S", point, NULL};
 	unsigned long long blocks, size;
-	int result = guest_away_run(site, node, words, 60, &output, site->self.cluster.node[node - 1].name, report);
+	int result = node_ask(&site->self, node, words, 60, &output, site->self.cluster.node[node - 1].name, report);
 	if (result == 0 && sscanf(output, "%llu %llu", &blocks, &size) != 2)
 		result = report_error(report, name, "its free room is unknown; stat answered '%s'", output);
 	else if (result == 0)

@@ -9,14 +9,15 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "guest_away.h"
 #include "guest_marks.h"
 #include "plan/ha/cib_guest.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/pacemaker.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 #include "sys/run.h"
 
@@ -199,7 +200,7 @@ int guest_moving_hold(const struct guest_site *site, const char *name, struct re
 		report_error(report, path, "%s", strerror(errno));
 	} else if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
 		close(fd);
-		fd = report_error(report, name, "is being moved to another volume");
+		fd = report_error(report, name, "its disks are being moved or replaced; try again afterwards");
 	}
 	free(folder);
 	free(path);
@@ -209,7 +210,7 @@ int guest_moving_hold(const struct guest_site *site, const char *name, struct re
 /* ---- waiting for it ---- */
 
 /* Why the guest will not get there; NULL: it still may. */
-static const char *hopeless(const char *name, bool running)
+static const char *failure_reason(const char *name, bool running)
 {
 	struct ha_state state;
 	char id[64];
@@ -229,21 +230,6 @@ static const char *hopeless(const char *name, bool running)
 		why = "this node has no contact with the majority of the cluster";
 	ha_state_free(&state);
 	return why;
-}
-
-static void say(const char *name, bool running, double since)
-{
-	if (isatty(STDOUT_FILENO)) {
-		printf("\r\033[K%s %s, %.0f s", name, running ? "is starting" : "is shutting down",
-		       clock_now() - since);
-		fflush(stdout);
-	}
-}
-
-static void say_end(void)
-{
-	if (isatty(STDOUT_FILENO))
-		printf("\r\033[K");
 }
 
 static int volume_of(const struct guest_site *site, const char *name)
@@ -275,13 +261,13 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 		if (clock_now() - since > patience)
 			why = "it takes longer than expected";
 		else if (clock_now() - asked > ASK) {
-			why = hopeless(name, running);
+			why = failure_reason(name, running);
 			asked = clock_now();
 		}
-		say(name, running, since);
+		progress_line("%s is %s, %.0f s", name, running ? "starting" : "shutting down", clock_now() - since);
 		clock_pause(0.5);
 	}
-	say_end();
+	progress_line(NULL);
 	if (why) {
 		fprintf(stderr, "%s %s: %s; for details: journalctl -u pacemaker\n", name,
 			running ? "does not run" : "still runs", why);
@@ -314,13 +300,11 @@ int guest_is_settled(const struct guest_site *site, int volume, const char *name
 /* Pacemaker may not have noticed yet. If it were told to start the guest now, it would find it dead, as a failure. */
 int guest_power_off(const struct guest_site *site, const char *name, struct report *report)
 {
-	struct report ignored = REPORT_NULL; /* it may have stopped by itself; guest_wait() tells */
 	struct await wait = await_begin(STOP_PATIENCE, 0.5);
 	char id[64];
 	bool active;
 	snprintf(id, sizeof id, HA_GUEST, name);
-	guest_away_run(site, site->self.node, VIRSH("destroy", name), 60, NULL, name, &ignored);
-	report_free(&ignored);
+	node_ask(&site->self, site->self.node, VIRSH("destroy", name), 60, NULL, NULL, NULL); /* it may be off */
 	do {
 		struct ha_state state;
 		ha_state_read(&state);

@@ -43,11 +43,11 @@ int guest_mark(const struct guest_site *site, const char *name, bool marked, str
 int guest_wait(const struct guest_site *site, const char *name, bool running);
 
 /*
- * Keeps a guest from being started while it is copied to another volume. Returns a descriptor to close; -1: it is being
- * moved already, see the report. The agent ocf:ringlet:guest checks the same lock.
+ * Keeps Pacemaker's agent from starting a guest while its disks are moved or replaced. Returns a descriptor to close;
+ * -1: see the report.
  */
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report);
-/* Refuses while the guest is copied to another volume: a start would damage the copy, and a change would be lost. */
+/* Refuses while somebody does that. The repair of a move, and a command of 0.3.0, have no other lock. */
 int guest_is_settled(const struct guest_site *site, int volume, const char *name, struct report *report);
 /* Refuses only in the last moments of a live move, when Pacemaker may still have the guest on the wrong volume. */
 int guest_is_whole_here(const struct guest_site *site, int volume, const char *name, struct report *report);

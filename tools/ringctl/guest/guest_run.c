@@ -7,15 +7,15 @@
 
 #include "guest.h"
 #include "guest_args.h"
-#include "guest_away.h"
 #include "guest_make.h"
 #include "guest_pacemaker.h"
 #include "guest_snapshots.h"
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
+#include "ringctl/node_run.h"
 #include "sys/backup_notes.h"
 
-static int start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	if (guest_site_reconcile(site, report) < 0 || guest_want(site, volume, args->name, true, report) < 0)
 		return -1;
@@ -23,19 +23,18 @@ static int start(const struct guest_args *args, const struct guest_site *site, i
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, true);
 }
 
-static int stop(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_stop(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	if (guest_is_whole_here(site, volume, args->name, report) < 0 ||
-	    guest_want(site, volume, args->name, false, report) < 0)
+	if (guest_want(site, volume, args->name, false, report) < 0)
 		return -1;
 	if (args->force && guest_site_runs(site, args->name) &&
-	    guest_away_run(site, site->self.node, VIRSH("destroy", args->name), 60, NULL, args->name, report) < 0)
+	    node_ask(&site->self, site->self.node, VIRSH("destroy", args->name), 60, NULL, args->name, report) < 0)
 		return -1;
 	guest_say(report);
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, false);
 }
 
-static int autostart(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_autostart(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_settings settings;
 	bool on = strcmp(args->more, "on") == 0, runs = guest_site_runs(site, args->name);
@@ -61,7 +60,7 @@ static int autostart(const struct guest_args *args, const struct guest_site *sit
  * another order ringctl care would find a guest that Pacemaker does not know, and add it again. A second folder of the
  * same name, left over from a move, is no business of Pacemaker.
  */
-static int remove_guest(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_remove(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	char known[4];
 	const char *volume_name = guest_site_volume_name(site, volume);
@@ -92,41 +91,10 @@ static int remove_guest(const struct guest_args *args, const struct guest_site *
 	return result;
 }
 
-/* ---- the commands ---- */
-
-int guest_cmd_start(int argc, char **argv)
+int cmd_guest_console(struct call *call)
 {
-	return guest_on_its_node(argc, argv, "n!", 1, start);
-}
-
-int guest_cmd_stop(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "nf", 1, stop);
-}
-
-int guest_cmd_autostart(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "o!", 2, autostart);
-}
-
-int guest_cmd_remove(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "y!", 1, remove_guest);
-}
-
-int guest_cmd_console(int argc, char **argv)
-{
-	struct guest_args args;
-	struct guest_site site;
 	int volume, node;
-	if (!guest_args_parse(&args, argc, argv, "", 1))
-		return EXIT_USAGE;
-	if (guest_site_load(&site, args.root) < 0)
-		return EXIT_TROUBLE;
-	int result = guest_find(&args, &site, &volume, &node);
-	const char *const words[] = {"virsh", "--connect", "qemu:///system", "console", args.name, NULL};
-	if (result < 0)
-		result = guest_away_become(&site, node, words);
-	guest_site_free(&site);
-	return result;
+	if (guest_find(call, guest_site_of(call), &volume, &node) >= 0)
+		return EXIT_UNWELL;
+	node_exec(call_self(call), node, RUN_ARGV("virsh", "--connect", "qemu:///system", "console", call->word[0]));
 }

@@ -30,24 +30,27 @@ static bool take_disk(struct guest_disk *disk, unsigned *number, const char *wor
 
 static bool changes_definition(const struct guest_args *args)
 {
-	return args->memory || args->cpus || args->disk || args->iso || args->boot || guest_hardware_asked(args);
+	return call_option(args->call, "memory") || call_option(args->call, "cpus") ||
+	       call_option(args->call, "disk") || call_option(args->call, "iso") || call_option(args->call, "boot") ||
+	       guest_hardware_asked(args);
 }
 
 /* What was asked for; its only disk is number K. 0; -1: see the report. */
 static int parse_wish(struct guest *wish, unsigned *number, const struct guest_args *args, struct report *report)
 {
+	const char *disk = call_option(args->call, "disk"), *memory = call_option(args->call, "memory");
+	const char *cpus_given = call_option(args->call, "cpus");
 	uint64_t cpus = 1;
-	*wish = (struct guest){.memory = 1 << 30, .disks = args->disk ? 1 : 0};
+	*wish = (struct guest){.memory = 1 << 30, .disks = disk ? 1 : 0};
 	if (!changes_definition(args))
 		report_error(report, NULL, "say what to change, such as --memory SIZE, --cpus N or --disk K=SIZE");
-	if (args->memory && guest_size_wrong(&wish->memory, args->memory))
-		report_error(report, "--memory", "'%s' %s", args->memory,
-			     guest_size_wrong(&wish->memory, args->memory));
-	if (args->cpus && !num_parse(args->cpus, 0, 1000000, &cpus))
-		report_error(report, "--cpus", "'%s' is not a number, such as 2", args->cpus);
-	if (args->disk && !take_disk(&wish->disk[0], number, args->disk))
-		report_error(report, "--disk", "'%s' is not a disk from 1 to %d with its size, such as 1=40G",
-			     args->disk, GUEST_DISKS_MAX);
+	if (memory && guest_size_wrong(&wish->memory, memory))
+		report_error(report, "--memory", "'%s' %s", memory, guest_size_wrong(&wish->memory, memory));
+	if (cpus_given && !num_parse(cpus_given, 0, 1000000, &cpus))
+		report_error(report, "--cpus", "'%s' is not a number, such as 2", cpus_given);
+	if (disk && !take_disk(&wish->disk[0], number, disk))
+		report_error(report, "--disk", "'%s' is not a disk from 1 to %d with its size, such as 1=40G", disk,
+			     GUEST_DISKS_MAX);
 	wish->cpus = (unsigned)cpus;
 	return report->errors ? -1 : guest_check_sizes(wish, report);
 }
@@ -125,33 +128,35 @@ static void say(const struct guest_args *args, const struct guest *wish, unsigne
 {
 	char size[SIZE_TEXT];
 	const char *from = runs ? ", from its next start on" : "";
-	if (args->memory)
+	if (call_option(args->call, "memory"))
 		printf("%s has %s of memory%s\n", args->name, size_format(wish->memory, size), from);
-	if (args->cpus)
+	if (call_option(args->call, "cpus"))
 		printf("%s has %u CPU%s%s\n", args->name, wish->cpus, wish->cpus == 1 ? "" : "s", from);
-	if (args->disk)
+	if (call_option(args->call, "disk"))
 		printf("disk %u of %s has %s\n", number, args->name, size_format(wish->disk[0].size, size));
 }
 
 static int set_hardware(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
+	const char *memory = call_option(args->call, "memory");
 	struct guest wish;
 	unsigned number = 0;
-	if (parse_wish(&wish, &number, args, report) < 0 ||
-	    (args->memory && guest_fit_size(site, wish.memory, report) < 0))
+	if (parse_wish(&wish, &number, args, report) < 0 || (memory && guest_fit_size(site, wish.memory, report) < 0))
 		return -1;
 	char *xml = guest_site_domain(site, volume, args->name);
-	char *new = xml ? guest_rewrite_sizes(xml, args->memory ? wish.memory : 0, args->cpus ? wish.cpus : 0) : NULL;
+	char *new = xml ? guest_rewrite_sizes(xml, memory ? wish.memory : 0,
+					      call_option(args->call, "cpus") ? wish.cpus : 0)
+			: NULL;
 	int result = new ? 0 : report_error(report, args->name, "has no libvirt domain definition");
 	struct text said = TEXT_NULL;
 	char *drive = NULL;
 	if (result == 0 && guest_hardware_asked(args))
 		result = guest_hardware_set(&new, &said, args, site, volume, report);
-	if (result == 0 && (args->iso || args->boot))
+	if (result == 0 && (call_option(args->call, "iso") || call_option(args->call, "boot")))
 		result = guest_devices_set(&new, &said, &drive, args, site, volume, report);
-	if (result == 0 && args->disk)
+	if (result == 0 && call_option(args->call, "disk"))
 		result = set_disk(&new, args, site, volume, &wish.disk[0], number, report);
-	if (result == 0 && args->firmware)
+	if (result == 0 && call_option(args->call, "firmware"))
 		result = guest_hardware_reset(new, &said, args, site, volume, report);
 	if (result == 0 && drive && guest_site_runs(site, args->name))
 		result = guest_devices_insert(drive, args, site, report);
@@ -162,7 +167,7 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	if (result == 0 && said.s)
 		fputs(said.s, stdout);
 	text_free(&said);
-	if (result == 0 && (args->memory || args->bridge || args->network))
+	if (result == 0 && (memory || call_option(args->call, "bridge") || call_option(args->call, "network")))
 		guest_fit_warn(site, volume, args->name, report);
 	free(drive);
 	free(new);
@@ -172,33 +177,32 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 
 static int parse_shutdown(struct guest_settings *settings, const struct guest_args *args, struct report *report)
 {
-	if (args->on_shutdown && !guest_on_shutdown_parse(settings, args->on_shutdown))
-		report_error(report, "--on-shutdown", "'%s' is neither stay-off nor restart", args->on_shutdown);
-	if (args->shutdown_timeout && !guest_shutdown_timeout_parse(settings, args->shutdown_timeout))
+	const char *on_shutdown = call_option(args->call, "on-shutdown"),
+		   *shutdown_timeout = call_option(args->call, "shutdown-timeout");
+	if (on_shutdown && !guest_on_shutdown_parse(settings, on_shutdown))
+		report_error(report, "--on-shutdown", "'%s' is neither stay-off nor restart", on_shutdown);
+	if (shutdown_timeout && !guest_shutdown_timeout_parse(settings, shutdown_timeout))
 		report_error(report, "--shutdown-timeout", "'%s' is not a number of seconds from %d to %d",
-			     args->shutdown_timeout, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
+			     shutdown_timeout, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
 	return report->errors ? -1 : 0;
 }
 
-static int set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
+	const char *on_shutdown = call_option(args->call, "on-shutdown"),
+		   *shutdown_timeout = call_option(args->call, "shutdown-timeout");
 	const bool hardware = changes_definition(args);
 	struct guest_settings settings;
-	if (!args->on_shutdown && !args->shutdown_timeout)
+	if (!on_shutdown && !shutdown_timeout)
 		return set_hardware(args, site, volume, report);
 	if (guest_site_settings(&settings, site, volume, args->name, report) < 0 ||
 	    parse_shutdown(&settings, args, report) < 0 || (hardware && set_hardware(args, site, volume, report) < 0) ||
 	    guest_site_settings_store(&settings, site, volume, args->name, report) < 0)
 		return -1;
-	if (args->on_shutdown)
+	if (on_shutdown)
 		printf("%s %s when it shuts itself down\n", args->name,
 		       settings.stays_off ? "stays off" : "is started again");
-	if (args->shutdown_timeout)
+	if (shutdown_timeout)
 		printf("%s has %u s to shut down\n", args->name, settings.shutdown_seconds);
 	return 0;
-}
-
-int guest_cmd_set(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "hmcds!", 1, set);
 }

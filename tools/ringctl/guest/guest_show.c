@@ -9,13 +9,14 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
-#include "guest_away.h"
 #include "guest_devices.h"
 #include "guest_health.h"
+#include "guest_lock.h"
 #include "guest_platform.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
 #include "plan/ha/ha_names.h"
+#include "ringctl/node_run.h"
 
 static int no_domain(const char *name, struct report *report)
 {
@@ -90,6 +91,10 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 	       guest_health_paused(site, volume, args->name) ? "paused"
 	       : guest_site_runs(site, args->name)	     ? "running"
 							     : "stopped");
+	char *holder = guest_lock_holder(site->root, args->name);
+	if (holder)
+		printf("%-10s %s\n", "busy", holder);
+	free(holder);
 	printf("%-10s %s%s\n", "autostart", settings.autostart ? "yes" : "no",
 	       settings.protect ? "" : ", not protected: not started again after a failure");
 	printf("%-10s may take %u s; from inside: it %s\n", "shutdown", guest_shutdown_seconds(&settings),
@@ -126,6 +131,9 @@ static int show_json(const struct guest_args *args, const struct guest_site *sit
 		json_put_string(guest, "on_shutdown", settings.stays_off ? "stay-off" : "restart");
 		json_put_number(guest, "shutdown_timeout", guest_shutdown_seconds(&settings));
 		json_put_string(guest, "firmware", guest_firmware_name(facts.firmware));
+		char *holder = guest_lock_holder(site->root, args->name);
+		json_put_string(guest, "busy", holder);
+		free(holder);
 		json_put_bool(guest, "tpm", facts.tpm);
 		json_put_bool(guest, "windows", facts.windows);
 		guest_devices_json(guest, xml, site->root);
@@ -136,7 +144,7 @@ static int show_json(const struct guest_args *args, const struct guest_site *sit
 	return result;
 }
 
-static int show(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_show(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	return (args->json ? show_json : show_text)(args, site, volume, report);
 }
@@ -172,14 +180,14 @@ int guest_pin(const struct guest_site *site, int volume, const char *name, bool 
 	return result;
 }
 
-static int pin(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_pin(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	return guest_pin(site, volume, args->name, args->emulate, report);
+	return guest_pin(site, volume, args->name, call_option(args->call, "emulate"), report);
 }
 
 /* ---- windows ---- */
 
-static int windows(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_windows(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	bool on = strcmp(args->more, "on") == 0;
 	char *xml = guest_site_domain(site, volume, args->name), *new = xml ? guest_rewrite_windows(xml, on) : NULL;
@@ -198,9 +206,8 @@ static int windows(const struct guest_args *args, const struct guest_site *site,
 /* The guest's system may have locked the drive; --force takes the medium out all the same. */
 static int open_drive(const struct guest_site *site, const char *name, const char *target, struct report *report)
 {
-	return guest_away_run(site, site->self.node,
-			      VIRSH("change-media", name, target, "--eject", "--live", "--force"), 60, NULL, name,
-			      report);
+	return node_ask(&site->self, site->self.node,
+			VIRSH("change-media", name, target, "--eject", "--live", "--force"), 60, NULL, name, report);
 }
 
 /*
@@ -220,7 +227,7 @@ static void drop(const struct guest_site *site, int volume, const char *name, co
 	free(place);
 }
 
-static int eject(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_eject(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	char *xml = guest_site_domain(site, volume, args->name), *new = NULL;
 	char **targets = NULL, **media = NULL;
@@ -245,26 +252,4 @@ static int eject(const struct guest_args *args, const struct guest_site *site, i
 	free(new);
 	free(xml);
 	return result;
-}
-
-/* ---- the commands ---- */
-
-int guest_cmd_show(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "j", 1, show);
-}
-
-int guest_cmd_pin(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "e!", 1, pin);
-}
-
-int guest_cmd_windows(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "o!", 2, windows);
-}
-
-int guest_cmd_eject(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "!", 1, eject);
 }

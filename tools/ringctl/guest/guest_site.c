@@ -18,6 +18,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_names.h"
+#include "sys/guest_process.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
@@ -41,6 +42,14 @@ int guest_site_load(struct guest_site *site, const char *root)
 		return -1;
 	guest_site_look(site);
 	return 0;
+}
+
+struct guest_site *guest_site_of(const struct call *call)
+{
+	static struct guest_site site;
+	site = (struct guest_site){.self = *call_self(call), .root = call->root};
+	guest_site_look(&site);
+	return &site;
 }
 
 void guest_site_free(struct guest_site *site)
@@ -275,12 +284,7 @@ void guest_names_free(char **names, int count)
 	free(names);
 }
 
-static char *pid_file(const struct guest_site *site, const char *name)
-{
-	return xasprintf("%s/run/libvirt/qemu/%s.pid", site->root, name);
-}
-
-/* It has gone ahead of its volume, and writes to its disks through this node's lender (agent/lender.h). */
+/* It has migrated, but still uses this node's NBD export (agent/lender.h). */
 static bool is_ahead(const struct guest_site *site, const char *name)
 {
 	bool ahead = false;
@@ -296,14 +300,7 @@ static bool is_ahead(const struct guest_site *site, const char *name)
 
 bool guest_site_runs(const struct guest_site *site, const char *name)
 {
-	char *path = pid_file(site, name), *text = read_file(path, NULL, 64);
-	uint64_t pid = 0;
-	if (text)
-		text[strcspn(text, " \n")] = '\0';
-	bool runs = text && num_parse(text, 1, 1 << 30, &pid) && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
-	free(text);
-	free(path);
-	return runs || is_ahead(site, name);
+	return guest_process(site->root, name, NULL) || is_ahead(site, name);
 }
 
 unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name)
@@ -318,7 +315,7 @@ unsigned guest_site_mishaps(const struct guest_site *site, int volume, const cha
 time_t guest_site_started(const struct guest_site *site, const char *name)
 {
 	struct stat st;
-	char *path = pid_file(site, name);
+	char *path = xasprintf("%s" GUEST_PID_FILE, site->root, name);
 	bool known = guest_site_runs(site, name) && stat(path, &st) == 0;
 	free(path);
 	return known ? st.st_mtime : 0;

@@ -10,7 +10,7 @@
 #include <time.h>
 
 #include "plan/guest/guest_end.h"
-#include "ringctl/self.h"
+#include "ringctl/commands.h"
 
 struct guest_site {
 	struct self self;
@@ -20,6 +20,8 @@ struct guest_site {
 
 /* 0; -1: the reason was printed. */
 int guest_site_load(struct guest_site *site, const char *root);
+/* The same for a command; see call_self(). */
+struct guest_site *guest_site_of(const struct call *call);
 /* Looks again which volumes are mounted here. */
 void guest_site_look(struct guest_site *site);
 void guest_site_free(struct guest_site *site);
@@ -47,7 +49,7 @@ char *guest_place(const char *volume, const char *name);
 
 /* There is such a guest. */
 bool guest_site_has(const struct guest_site *site, int volume, const char *name);
-/* Its process runs on this node. Read from libvirt's pid file, so libvirt is not needed. */
+/* It runs on this node, or has migrated ahead of its volume. */
 bool guest_site_runs(const struct guest_site *site, const char *name);
 /* When that process was started. 0: it does not run. */
 time_t guest_site_started(const struct guest_site *site, const char *name);

@@ -58,13 +58,9 @@ static const char *take_digest(struct guest_wish *wish, const char *value)
 		       : wrong("--sha256", value, "the 64 hexadecimal digits that sha256sum prints");
 }
 
-static const char *take_size(const struct guest_wish *wish, uint64_t *size, const char *option, const char *value)
+static const char *take_size(uint64_t *size, const char *option, const char *value)
 {
-	const char *flaw = guest_size_wrong(size, value), *next = optind < wish->argc ? wish->argv[optind] : "";
-	char joined[32];
-	snprintf(joined, sizeof joined, "%s %s", value, next);
-	if (flaw && size_parse(joined, size))
-		return option_flaw("%s: '%s' is a word of its own here; write %s%s", option, next, value, next);
+	const char *flaw = guest_size_wrong(size, value);
 	return flaw ? option_flaw("%s: '%s' %s", option, value, flaw) : NULL;
 }
 
@@ -121,180 +117,113 @@ static const char *take_model(struct guest_wish *wish, const char *value)
 	return NULL;
 }
 
-enum option_id {
-	MEMORY,
-	DISK,
-	PASSWORD_HASH,
-	APPEND,
-	BRIDGE,
-	NETWORK,
-	MAC,
-	NIC,
-	BUS,
-	CACHE,
-	FIRMWARE,
-	FORMAT,
-	SHA256,
-	CLOUD,
-	SSH_KEY,
-	ISO,
-	DRIVERS,
-	USER_DATA,
-	KERNEL,
-	INITRD,
-	NVRAM,
-	DEFINITION /* these name files */
-};
-
-static const char *set_file(struct guest_wish *wish, int id, const char *value)
+static const char *take_memory(struct guest_wish *wish, const char *value)
 {
-	const unsigned keys_max = sizeof wish->ssh_key / sizeof *wish->ssh_key;
-	const char **single[] = {
-		[ISO] = &wish->iso,	    [USER_DATA] = &wish->user_data, [KERNEL] = &wish->kernel,
-		[INITRD] = &wish->initrd,   [NVRAM] = &wish->nvram,	    [DEFINITION] = &wish->definition,
-		[DRIVERS] = &wish->drivers,
+	return take_size(&wish->guest.memory, "--memory", value);
+}
+
+static const char *take_disk(struct guest_wish *wish, const char *value)
+{
+	if (wish->guest.disks == GUEST_DISKS_MAX)
+		return too_many("--disk", GUEST_DISKS_MAX);
+	return take_size(&wish->guest.disk[wish->guest.disks++].size, "--disk", value);
+}
+
+static const char *take_cloud(struct guest_wish *wish, const char *value)
+{
+	wish->cloud = true;
+	return wish->images ? too_many("--cloud", 1) : take_image(wish, value);
+}
+
+static const char *take_key(struct guest_wish *wish, const char *value)
+{
+	const unsigned most = sizeof wish->ssh_key / sizeof *wish->ssh_key;
+	return wish->ssh_keys == most ? too_many("--ssh-key", (int)most)
+				      : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
+}
+
+/* Options that name a file, or whose order counts. */
+static const char *take_option(struct guest_wish *wish, const struct call_option *option)
+{
+	const struct {
+		const char *name, *(*take)(struct guest_wish *wish, const char *value), **file;
+	} takers[] = {
+		{"memory", .take = take_memory},
+		{"disk", .take = take_disk},
+		{"cloud", .take = take_cloud},
+		{"ssh-key", .take = take_key},
+		{"bridge", .take = take_bridge},
+		{"network", .take = take_network},
+		{"mac", .take = take_mac},
+		{"nic", .take = take_model},
+		{"bus", .take = take_bus},
+		{"sha256", .take = take_digest},
+		{"iso", .file = &wish->iso},
+		{"drivers", .file = &wish->drivers},
+		{"kernel", .file = &wish->kernel},
+		{"initrd", .file = &wish->initrd},
+		{"nvram", .file = &wish->nvram},
+		{"user-data", .file = &wish->user_data},
+		{"definition", .file = &wish->definition},
 	};
-	switch (id) {
-	case CLOUD:
-		wish->cloud = true;
-		return wish->images ? too_many("--cloud", 1) : take_image(wish, value);
-	case SSH_KEY:
-		return wish->ssh_keys == keys_max ? too_many("--ssh-key", (int)keys_max)
-						  : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
-	default:
-		return piece_is_url(value) ? "only disk images can come from a URL; download the other files first"
-					   : take_file(wish, single[id], value);
+	for (size_t i = 0; i < sizeof takers / sizeof *takers; i++) {
+		if (strcmp(takers[i].name, option->name) != 0)
+			continue;
+		if (takers[i].take)
+			return takers[i].take(wish, option->value);
+		return piece_is_url(option->value)
+			       ? "only disk images can come from a URL; download the other files first"
+			       : take_file(wish, takers[i].file, option->value);
 	}
-}
-
-static const char *set_option(void *to, int id, const char *value)
-{
-	struct guest_wish *wish = to;
-	struct guest *guest = &wish->guest;
-	switch (id) {
-	case MEMORY:
-		return take_size(wish, &guest->memory, "--memory", value);
-	case DISK:
-		return guest->disks == GUEST_DISKS_MAX
-			       ? too_many("--disk", GUEST_DISKS_MAX)
-			       : take_size(wish, &guest->disk[guest->disks++].size, "--disk", value);
-	case PASSWORD_HASH:
-		wish->password_hash = value;
-		return password_hash_flaw(value) ? option_flaw("--password-hash: %s", password_hash_flaw(value)) : NULL;
-	case APPEND:
-		free(guest->append);
-		guest->append = xstrdup(value);
-		return NULL;
-	case BRIDGE:
-		return take_bridge(wish, value);
-	case NETWORK:
-		return take_network(wish, value);
-	case MAC:
-		return take_mac(wish, value);
-	case NIC:
-		return take_model(wish, value);
-	case BUS:
-		return take_bus(wish, value);
-	case FORMAT:
-		wish->raw = strcasecmp(value, "raw") == 0;
-		return wish->raw ? NULL
-				 : wrong("--format", value, "raw, or leave it out: other formats are recognised");
-	case SHA256:
-		return take_digest(wish, value);
-	case CACHE:
-		return guest_cache_parse(&guest->cache, value)
-			       ? NULL
-			       : wrong("--cache", value, "none, writeback, directsync or unsafe");
-	case FIRMWARE:
-		wish->firmware = true;
-		return guest_firmware_parse(&guest->firmware, value) ? NULL
-								     : wrong("--firmware", value, GUEST_FIRMWARE_WORDS);
-	default:
-		return set_file(wish, id, value);
-	}
-}
-
-static const char *take_name(struct guest_wish *wish, int count, char **words)
-{
-	if (!count)
-		return "the guest's name is missing";
-	if (guest_new_name_wrong(words[0]))
-		return option_flaw("'%s': %s", words[0], guest_new_name_wrong(words[0]));
-	snprintf(wish->guest.name, sizeof wish->guest.name, "%s", words[0]);
 	return NULL;
 }
 
-static const char *create_words(void *to, int count, char **words)
+static const char *take_values(struct guest_wish *wish, const struct call *call)
 {
-	struct guest_wish *wish = to;
-	if (wish->definition || wish->nvram || wish->plan)
-		return "--definition, --nvram and --plan are only for import";
-	return count > 1 ? option_flaw(OPTION_UNEXPECTED, words[1]) : take_name(wish, count, words);
-}
-
-static const char *import_words(void *to, int count, char **words)
-{
-	struct guest_wish *wish = to;
-	if (wish->cloud)
-		return "--cloud is only for create";
-	const char *flaw = count == 1 ? "the disk images are missing" : take_name(wish, count, words);
-	for (int i = 1; i < count && !flaw; i++)
-		flaw = take_image(wish, words[i]);
+	const char *format = call_option(call, "format"), *cache = call_option(call, "cache");
+	const char *firmware = call_option(call, "firmware"), *flaw = guest_new_name_wrong(call->word[0]);
+	if (flaw)
+		return option_flaw("'%s': %s", call->word[0], flaw);
+	if (wish->password_hash && password_hash_flaw(wish->password_hash))
+		return option_flaw("--password-hash: %s", password_hash_flaw(wish->password_hash));
+	if (format && strcasecmp(format, "raw") != 0)
+		return wrong("--format", format, "raw, or leave it out: other formats are recognised");
+	if (cache && !guest_cache_parse(&wish->guest.cache, cache))
+		return wrong("--cache", cache, "none, writeback, directsync or unsafe");
+	if (firmware && !guest_firmware_parse(&wish->guest.firmware, firmware))
+		return wrong("--firmware", firmware, GUEST_FIRMWARE_WORDS);
+	for (const struct call_option *option = call->option; option->name && !flaw; option++)
+		flaw = take_option(wish, option);
+	for (char **word = call->word + 1; *word && !flaw; word++)
+		flaw = take_image(wish, *word);
 	return flaw;
 }
 
 /* 0, or the exit status. */
-static int read_line(struct guest_wish *wish, bool import)
+static int read_line(struct guest_wish *wish, const struct call *call)
 {
 	struct guest *guest = &wish->guest;
-	bool thin = false, by_hand = false;
-	const struct option_row rows[] = {
-		{"memory", .id = MEMORY},
-		{"cpus", .number = &guest->cpus, .min = 1, .max = 1000},
-		{"disk", .id = DISK},
-		{"thin", .flag = &thin},
-		{"iso", .id = ISO},
-		{"drivers", .id = DRIVERS},
-		{"cloud", .id = CLOUD},
-		{"ssh-key", .id = SSH_KEY},
-		{"password-hash", .id = PASSWORD_HASH},
-		{"user-data", .id = USER_DATA},
-		{"kernel", .id = KERNEL},
-		{"initrd", .id = INITRD},
-		{"append", .id = APPEND},
-		{"bridge", .id = BRIDGE},
-		{"network", .id = NETWORK},
-		{"mac", .id = MAC},
-		{"nic", .id = NIC},
-		{"bus", .id = BUS},
-		{"cache", .id = CACHE},
-		{"firmware", .id = FIRMWARE},
-		{"nvram", .id = NVRAM},
-		{"tpm", .flag = &guest->tpm},
-		{"no-autostart", .flag = &by_hand},
-		{"windows", .flag = &guest->windows},
-		{"unprotected", .flag = &guest->unprotected},
-		{"emulate", .flag = &wish->emulate},
-		{"headless", .flag = &guest->headless},
-		{"definition", .id = DEFINITION},
-		{"format", .id = FORMAT},
-		{"sha256", .id = SHA256},
-		{"plan", .flag = &wish->plan},
-		{"json", .flag = &wish->json},
-		{"volume", .text = &wish->volume},
-		{"here", .flag = &wish->here},
-		{"no-wait", .flag = &wish->no_wait},
-		{"root", .text = &wish->root},
-		{0},
-	};
-	const struct option_line line = {NULL, rows, set_option, import ? import_words : create_words};
-	if (option_read(&line, wish, wish->argc, wish->argv) >= 0)
-		return EXIT_USAGE;
+	*wish = (struct guest_wish){.guest = GUEST_NULL, .volume = call_option(call, "volume"), .typed = call->typed};
+	wish->here = call_option(call, "here");
+	wish->emulate = call_option(call, "emulate");
+	wish->no_wait = call_option(call, "no-wait");
+	wish->plan = call_option(call, "plan");
+	wish->json = call_option(call, "json");
+	wish->raw = call_option(call, "format");
+	wish->firmware = call_option(call, "firmware");
+	wish->password_hash = call_option(call, "password-hash");
+	snprintf(guest->name, sizeof guest->name, "%s", call->word[0]);
+	guest->cpus = call_number(call, "cpus");
+	guest->append = call_option(call, "append") ? xstrdup(call_option(call, "append")) : NULL;
+	guest->tpm = call_option(call, "tpm");
+	guest->windows = call_option(call, "windows");
+	guest->headless = call_option(call, "headless");
+	guest->unprotected = call_option(call, "unprotected");
+	guest->autostart = !call_option(call, "no-autostart") && !guest->unprotected;
 	for (int i = 0; i < GUEST_DISKS_MAX; i++)
-		guest->disk[i].thin = thin;
-	if (by_hand || guest->unprotected)
-		guest->autostart = false;
-	return 0;
+		guest->disk[i].thin = call_option(call, "thin");
+	const char *flaw = take_values(wish, call);
+	return flaw ? option_wrong("%s", flaw) : 0;
 }
 
 /* ---- the whole ---- */
@@ -342,16 +271,15 @@ static int judge(struct guest_wish *wish, bool early)
 	return good ? 0 : option_point_to_help();
 }
 
-int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import)
+int guest_wish_parse(struct guest_wish *wish, const struct call *call)
 {
-	*wish = (struct guest_wish){.guest = GUEST_NULL, .root = "", .argc = argc, .argv = argv};
-	int result = read_line(wish, import);
+	int result = read_line(wish, call);
 	wish->guest.kernel = wish->kernel;
 	wish->guest.initrd = wish->initrd;
 	if (result || !wish->images)
 		return result ? result : guest_wish_settle(wish);
 	struct guest_wish so_far = *wish; /* a typing error must not cost a download */
-	if (import && !so_far.guest.memory)
+	if (call_is(call, "import") && !so_far.guest.memory)
 		so_far.guest.memory = 1 << 30;
 	settle_nics(&so_far);
 	return judge(&so_far, true);

@@ -10,7 +10,7 @@
 
 struct guest_wish {
 	struct guest guest;
-	const char *root, *volume; /* volume NULL: this node's own */
+	const char *volume; /* NULL: this node's own */
 	bool here, emulate, no_wait, cloud;
 	bool plan, json, raw;
 	const char *image[GUEST_DISKS_MAX]; /* the files and URLs that its disks come from */
@@ -28,15 +28,11 @@ struct guest_wish {
 	 */
 	const char **files[GUEST_FILES_MAX];
 	unsigned file_count;
-	int argc;
-	char **argv;
+	char **typed;
 };
 
-/*
- * import: disk images follow the name. 0; else the exit status to end with: the command line is not understood, or asks
- * for something impossible, and the reason was printed.
- */
-int guest_wish_parse(struct guest_wish *wish, int argc, char **argv, bool import);
+/* 0; else the exit status to end with, and the reason was printed. */
+int guest_wish_parse(struct guest_wish *wish, const struct call *call);
 /* Gives each card with --network the bridge of that network. Returns as above. */
 int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster);
 /* The bridge for a word of --network; "none" stays as it is. NULL: see the report. */

@@ -17,9 +17,9 @@
 #include "base/json.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "progress.h"
 #include "sys/await.h"
 #include "sys/blocks.h"
+#include "sys/progress.h"
 #include "sys/run.h"
 
 #define CHECK_LEAKS 3 /* the exit status of qemu-img check for wasted room, which does no harm */

@@ -16,8 +16,8 @@
 #include "base/fd.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "progress.h"
 #include "sys/await.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 #include "sys/run.h"
 

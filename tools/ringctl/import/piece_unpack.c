@@ -18,8 +18,8 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "piece.h"
-#include "progress.h"
 #include "sys/await.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 
 #define CHUNK (1 << 16)

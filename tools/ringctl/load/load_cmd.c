@@ -15,16 +15,6 @@
 #define FORMAT "1"	/* of a history's file, which is the struct as it is. Raise it when that changes */
 #define FORGOTTEN 86400 /* s after which the history of a guest that has left shows nothing any more */
 
-static const char help[] =
-	"usage: ringctl load [show] [--json]\n"
-	"       ringctl load history [GUEST]\n"
-	"       ringctl load collect\n\n"
-	"  show     shows how busy this node and its guests are, and how full its volumes\n"
-	"  history  prints the last hour and day of this node, or of a guest while it ran here, as JSON\n"
-	"  collect  records the figures, also for Prometheus (runs every minute)\n"
-	"  --root FOLDER  read a captured tree\n\n"
-	"Exit status: 0 done, 2 usage, 3 trouble.\n";
-
 /* guest NULL: the node's own. */
 static char *path_of(const char *root, const char *guest)
 {
@@ -111,56 +101,20 @@ static int collect(struct load *load, const char *root)
 	return result;
 }
 
-enum task { SHOW, HISTORY, COLLECT };
-
-static int work(enum task task, int argc, char **argv)
+int cmd_load(struct call *call)
 {
-	const char *root = "";
-	bool json = false;
-	const struct option_row rows[] = {
-		{"root", .text = &root}, {"json", .flag = &json, .absent = task == COLLECT}, {0}};
-	struct option_words words = {.most = task == HISTORY};
-	struct guest_site site;
+	const char *guest = call->word[0];
 	struct load load;
-	int result = option_read_words(NULL, rows, &words, argc, argv);
-	const char *guest = words.word[0];
-	if (result >= 0)
-		return result;
 	if (guest && guest_name_wrong(guest))
 		return option_wrong("'%s': %s", guest, guest_name_wrong(guest));
-	if (guest_site_load(&site, root) < 0)
-		return EXIT_TROUBLE;
-	look(&load, &site);
-	result = task == COLLECT ? collect(&load, root) : EXIT_FINE;
+	look(&load, guest_site_of(call));
+	const int status = call_is(call, "collect") ? collect(&load, call->root) : EXIT_FINE;
 	if (guest)
-		recall(&load.history, root, guest);
-	if (task == HISTORY)
+		recall(&load.history, call->root, guest);
+	if (call_is(call, "history"))
 		load_print_history(&load.history, guest ? LOAD_FIGURES : LOAD_NODE_FIGURES, load.now.time);
-	else if (task == SHOW)
-		(json ? load_print_json : load_print)(&load);
+	else if (call_is(call, "show"))
+		(call_option(call, "json") ? load_print_json : load_print)(&load);
 	free(load.guest);
-	guest_site_free(&site);
-	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
-}
-
-static int cmd_show(int argc, char **argv)
-{
-	return work(SHOW, argc, argv);
-}
-
-static int cmd_history(int argc, char **argv)
-{
-	return work(HISTORY, argc, argv);
-}
-
-static int cmd_collect(int argc, char **argv)
-{
-	return work(COLLECT, argc, argv);
-}
-
-int cmd_load(int argc, char **argv)
-{
-	static const struct option_subcommand subcommands[] = {
-		{"show", cmd_show}, {"history", cmd_history}, {"collect", cmd_collect}, {0}};
-	return option_subcommand(help, subcommands, argc, argv);
+	return status;
 }

@@ -12,9 +12,9 @@
 #include "base/text.h"
 #include "replica.h"
 #include "ringctl/commands.h"
-#include "ringctl/import/progress.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 
 #define RECORD "/var/lib/ringlet/scrub-%s" /* an array: when its last pass began, and how many bytes are left */
@@ -23,13 +23,6 @@
 #define SAVE_SECONDS 300
 #define RESTING 3      /* times as long as a step took, with --due */
 #define HOPELESS 10000 /* blocks; the array is dead */
-
-static const char help[] = "usage: ringctl scrub [--due] [--root FOLDER]\n\n"
-			   "Reads all of this node's two replicas, and rewrites each unreadable block from the\n"
-			   "other node. Guests keep running. Every node does this by itself once a month.\n\n"
-			   "  --due          only begin or continue the monthly pass, at a quarter of the speed\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-			   "Exit status: 0 all can be read, 1 blocks are lost or not read, 2 usage, 3 trouble.\n";
 
 struct pass {
 	long long begun; /* seconds since 1970 */
@@ -123,19 +116,10 @@ static int scrub(const struct self *self, const char *root, int minor, bool due)
 	return pass.left || r.zeroed ? EXIT_UNWELL : EXIT_FINE;
 }
 
-int cmd_scrub(int argc, char **argv)
+int cmd_scrub(struct call *call)
 {
-	const char *root = "";
-	bool due = false;
-	struct self self;
-	const struct option_row rows[] = {{"due", .flag = &due}, {"root", .text = &root}, {0}};
-	const int status = option_read_words(help, rows, NULL, argc, argv);
-	if (status >= 0)
-		return status;
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	const int own = scrub(&self, root, MINOR_OWN, due), copy = scrub(&self, root, MINOR_COPY, due);
-	self_free(&self);
+	const int own = scrub(call_self(call), call->root, MINOR_OWN, call_option(call, "due"));
+	const int copy = scrub(call_self(call), call->root, MINOR_COPY, call_option(call, "due"));
 	return own > copy ? own : copy;
 }

@@ -49,7 +49,7 @@ static int fail(const struct arrival *a, const char *path)
 
 static pid_t process(const struct arrival *a)
 {
-	return place_process_of(&a->place, a->name, a->place.volume);
+	return guest_process(a->place.root, a->name, a->place.volume);
 }
 
 /* Prints an enum move_there. A volume that cannot be read must not look as if it had lost the guest. */
@@ -192,53 +192,24 @@ static const struct step {
 } steps[] = {{"look", look}, {"prepare", prepare}, {"secure", secure},
 	     {"take", take}, {"tell", tell},	   {"discard", discard}};
 
-struct wish {
-	const struct step *step;
-	const char *name, *from, *to;
-};
-
-static const char *take_words(void *to, int count, char **words)
+int cmd_guest_arrive(struct call *call)
 {
-	if (count != 4)
-		return "give the step, the guest and both volumes";
-	for (const struct step *step = steps; step < steps + sizeof steps / sizeof *steps; step++)
-		if (strcmp(step->name, words[0]) == 0) {
-			*(struct wish *)to = (struct wish){step, words[1], words[2], words[3]};
-			return guest_name_wrong(words[1]);
-		}
-	return option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
-}
-
-static int arrive(struct arrival *a, const struct wish *wish, struct report *report)
-{
-	a->name = wish->name;
-	a->from = wish->from;
-	a->volume = guest_site_volume(&a->site, wish->to);
-	if (!guest_site_volume(&a->site, a->from))
-		return report_error(report, a->from, "is not a volume of this cluster");
-	if (!a->volume || !a->site.here[a->volume])
-		return report_error(report, wish->to, "is not in use on this node");
-	if (place_init(&a->place, a->site.root, wish->to, report) < 0)
+	const char *to = call->word[3];
+	const struct step *step = steps;
+	if (guest_name_wrong(call->word[1]))
+		return option_wrong("%s", guest_name_wrong(call->word[1]));
+	struct arrival a = {.site = *guest_site_of(call), .name = call->word[1], .from = call->word[2]};
+	a.volume = guest_site_volume(&a.site, to);
+	if (!guest_site_volume(&a.site, a.from))
+		return report_error(&call->report, a.from, "is not a volume of this cluster");
+	if (!a.volume || !a.site.here[a.volume])
+		return report_error(&call->report, to, "is not in use on this node");
+	if (place_init(&a.place, call->root, to, &call->report) < 0)
 		return -1;
-	a->copy = place_path(&a->place, MOVE_COPY, wish->to, a->name);
-	a->folder = place_file(&a->place, a->name, NULL);
-	a->mark = place_path(&a->place, GUEST_ARRIVING, wish->to, a->name, a->from);
-	return wish->step->call(a);
-}
-
-int guest_cmd_arrive(int argc, char **argv)
-{
-	struct report report = REPORT_NULL;
-	struct arrival a;
-	struct wish wish;
-	const char *root = "";
-	const struct option_row rows[] = {{"root", .text = &root}, {0}};
-	if (option_read(&(struct option_line){NULL, rows, NULL, take_words}, &wish, argc, argv) >= 0)
-		return EXIT_USAGE;
-	if (guest_site_load(&a.site, root) < 0)
-		return EXIT_TROUBLE;
-	int result = arrive(&a, &wish, &report);
-	guest_say(&report);
-	guest_site_free(&a.site);
-	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+	a.copy = place_path(&a.place, MOVE_COPY, to, a.name);
+	a.folder = place_file(&a.place, a.name, NULL);
+	a.mark = place_path(&a.place, GUEST_ARRIVING, to, a.name, a.from);
+	while (strcmp(step->name, call->word[0]) != 0)
+		step++;
+	return step->call(&a) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }

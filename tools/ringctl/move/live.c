@@ -14,7 +14,6 @@
 #include "ringctl/agent/settle.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_ask.h"
-#include "ringctl/guest/guest_away.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_marks.h"
 #include "ringctl/guest/guest_pacemaker.h"
@@ -152,7 +151,7 @@ static enum move_there look_there(const struct move *move)
 {
 	char *said = NULL;
 	long there = MOVE_THERE_SILENT;
-	if (move->node && guest_away_ask(move->site, move->node, ARRIVE(move, "look"), 60, &said, NULL) == 0)
+	if (move->node && node_ask(&move->site->self, move->node, ARRIVE(move, "look"), 60, &said, NULL, NULL) == 0)
 		there = strtol(said, NULL, 10);
 	free(said);
 	return there > 0 && there < MOVE_THERES ? (enum move_there)there : MOVE_THERE_SILENT;
@@ -184,7 +183,7 @@ static enum move_ha look_at_pacemaker(const struct move *move)
 static bool is_held(const struct place *place, const char *name)
 {
 	int state, reason;
-	return !place_has(place, name, GUEST_AWAY) && place_process_of(place, name, place->volume) &&
+	return !place_has(place, name, GUEST_AWAY) && guest_process(place->root, name, place->volume) &&
 	       settle_copy(place, name) == VISIT_PAUSED && hypervisor_state(name, &state, &reason, NULL) == 0 &&
 	       state == VIR_DOMAIN_PAUSED && reason == VIR_DOMAIN_PAUSED_MIGRATION;
 }
@@ -210,7 +209,7 @@ static int prepare(const struct move *move, const struct place *place)
 	}
 	struct run r = {.argv = ARRIVE(move, "prepare"), .input = disks.s, .input_length = disks.length};
 	if (result < 0 || there(move, &(struct run){.argv = RUN_ARGV("mkdir", "-p", to)}, place->report) < 0 ||
-	    guest_away_copy(move->site, from, move->node, to, without.word, place->report) < 0 ||
+	    node_copy(&move->site->self, from, move->node, to, without.word, place->report) < 0 ||
 	    there(move, &r, place->report) < 0)
 		result = -1;
 	free(to);

@@ -13,7 +13,6 @@
 
 #include "ringctl/guest/guest.h"
 #include "ringctl/guest/guest_args.h"
-#include "ringctl/guest/guest_away.h"
 #include "ringctl/guest/guest_fit.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
@@ -23,6 +22,8 @@
 #include "ringctl/caller.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_marks.h"
+#include "ringctl/node_run.h"
+#include "sys/node_state.h"
 
 #define LAND_PATIENCE 3600 /* s; the whole copy has to reach the disks of two nodes */
 
@@ -30,8 +31,8 @@
 
 static int there(const struct move *move, const char *const *words, unsigned seconds, struct report *report)
 {
-	return guest_away_run(move->site, move->node, words, seconds, NULL,
-			      move->site->self.cluster.node[move->node - 1].name, report);
+	return node_ask(&move->site->self, move->node, words, seconds, NULL,
+			move->site->self.cluster.node[move->node - 1].name, report);
 }
 
 /* The beginning of paths on that node: a captured tree has one, if the node is this one. */
@@ -57,14 +58,12 @@ static int clear(const struct move *move, struct report *report)
 /* True if no guest of this name is on the other volume: neither an older copy nor this one after its move. */
 static bool is_free(const struct move *move)
 {
-	struct report ignored = REPORT_NULL;
 	char *place = guest_place(guest_site_volume_name(move->site, move->to), move->name);
 	char *folder = xasprintf("%s%s", root_of(move), place);
 	char *mark =
 		xasprintf("%s" GUEST_LEAVING, root_of(move), guest_site_volume_name(move->site, move->to), move->name);
 	const char *const words[] = {"test", "!", "-e", folder, "-a", "!", "-e", mark, NULL};
-	int result = there(move, words, 120, &ignored);
-	report_free(&ignored);
+	int result = there(move, words, 120, NULL);
 	free(mark);
 	free(folder);
 	free(place);
@@ -168,7 +167,7 @@ static int copy(const struct move *move, const char *place, struct report *repor
 	const char *const make[] = {"mkdir", "-p", place, NULL};
 	int result = there(move, make, 120, report);
 	if (result == 0)
-		result = guest_away_copy(move->site, from, move->node, to, NULL, report);
+		result = node_copy(&move->site->self, from, move->node, to, NULL, report);
 	free(to);
 	free(from);
 	free(folder);
@@ -221,9 +220,7 @@ static int bring_over(struct move *move, struct report *report)
 	if (copied)
 		result = land(move, report);
 	if (result < 0) {
-		struct report ignored = REPORT_NULL;
-		bool cleared = clear(move, &ignored) == 0 && is_free(move);
-		report_free(&ignored);
+		bool cleared = clear(move, NULL) == 0 && is_free(move);
 		result = copied ? after_failure(move, cleared, report) : -1;
 	}
 	free(place);
@@ -236,7 +233,7 @@ static int start_there(const struct move *move, struct report *report)
 {
 	const char *const words[] = {"ringctl", "guest", "start", move->name, "--here", NULL};
 	if (move->node != move->site->self.node)
-		return guest_away_do(move->site, move->node, words);
+		return node_run_attached(&move->site->self, move->node, words);
 	if (guest_want(move->site, move->to, move->name, true, report) < 0)
 		return -1;
 	return guest_wait(move->site, move->name, true);
@@ -261,8 +258,9 @@ static int is_settled(const struct move *move, struct report *report)
 {
 	const char *root = move->site->root, *from = guest_site_volume_name(move->site, move->from);
 	char to[4];
-	if (guest_is_whole_here(move->site, move->from, move->name, report) < 0 ||
-	    move_tidy(move->site, move->from, move->name, report) < 0)
+	if (node_state_is_busy(root, from, move->name))
+		return report_error(report, move->name, "is still shutting down or starting; try again afterwards");
+	if (move_tidy(move->site, move->from, move->name, report) < 0)
 		return -1;
 	if (guest_leaving(root, from, move->name, to) == MOVE_UNMARKED)
 		return 0;
@@ -321,11 +319,10 @@ static int move_while_off(struct move *move, int hold, struct report *report)
 /* Somebody may have stopped it in the last moment, or it may have crashed. */
 static int say_running(const struct move *move, struct report *report)
 {
-	char *process = xasprintf("/run/libvirt/qemu/%s.pid", move->name);
+	const char *const *words =
+		RUN_ARGV("ringctl", "visit", "there", guest_site_volume_name(move->site, move->to), move->name);
 	const char *node = move->site->self.cluster.node[move->node - 1].name;
-	const bool runs = guest_away_ask(move->site, move->node, RUN_ARGV("test", "-e", process), 120, NULL, NULL) == 0;
-	free(process);
-	if (!runs)
+	if (node_ask(&move->site->self, move->node, words, 120, NULL, NULL, NULL) < 0)
 		return report_error(report, move->name, "does not run on %s; see ringctl guest list", node);
 	printf("%s runs on %s\n", move->name, node);
 	return EXIT_FINE;
@@ -344,7 +341,7 @@ static int move_while_on(struct move *move, int hold, struct report *report)
 	return result == 0 ? say_running(move, report) : -1;
 }
 
-static int move_guest(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_move(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct move move = {.site = site, .name = args->name, .from = volume, .others = -1};
 	int hold = guest_moving_hold(site, move.name, report);
@@ -361,9 +358,4 @@ static int move_guest(const struct guest_args *args, const struct guest_site *si
 	visitor_free(&move.visitor);
 	free(move.xml);
 	return result;
-}
-
-int guest_cmd_move(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "", 2, move_guest);
 }

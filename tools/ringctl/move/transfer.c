@@ -20,11 +20,11 @@
 #include "ringctl/agent/converge.h"
 #include "ringctl/caller.h"
 #include "ringctl/guest/guest_read.h"
-#include "ringctl/import/progress.h"
 #include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 #include "sys/run.h"
 

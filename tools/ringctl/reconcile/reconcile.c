@@ -192,23 +192,7 @@ static int reconcile(const struct self *self, const char *root)
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
 }
 
-static const char help[] = "usage: ringctl care [--root FOLDER]\n\n"
-			   "Tidies up after failures: removes what Pacemaker's configuration no longer\n"
-			   "needs, matches it to the guests on the volumes, lets volumes fill larger disks,\n"
-			   "and, with return = auto in the profile, brings this node's volume home.\n"
-			   "ringlet-care.timer runs it every half minute.\n\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n";
-
-int cmd_care(int argc, char **argv)
+int cmd_care(struct call *call)
 {
-	const char *root = "";
-	struct self self;
-	int status = self_root_option(&root, NULL, help, argc, argv);
-	if (status >= 0)
-		return status;
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	int result = reconcile(&self, root);
-	self_free(&self);
-	return result;
+	return reconcile(call_self(call), call->root);
 }

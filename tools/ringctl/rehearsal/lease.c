@@ -15,7 +15,6 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "plan/cluster/ring_ssh.h"
 #include "plan/ha/ha_names.h"
 #include "plan/rehearsal/rehearsal.h"
 #include "ringctl/commands.h"
@@ -116,23 +115,14 @@ static void report_failure(struct run *r, struct report *report)
 /* It has its own connection. The shared one ends with the service that has opened it, such as ringlet-care. */
 int rehearsal_run(const struct self *self, int node, const char *const *words, struct report *report)
 {
-	struct argv ssh = ARGV_NULL;
-	char *line = node_run_line(words);
-	ring_ssh(&ssh, SILENCE_SECONDS, "none");
-	argv_add(&ssh, RING_SSH_HOST, self->cluster.node[node - 1].name);
-	argv_add(&ssh, "%s", line);
 	struct text heard = TEXT_NULL;
-	struct run r = {.argv = node == self->node ? words : (const char *const *)ssh.word,
-			.seconds = COMMAND_SECONDS,
-			.heard = await_pass_on,
-			.user = &heard};
-	int result = run(&r);
+	struct run r = {.argv = words, .seconds = COMMAND_SECONDS, .heard = await_pass_on, .user = &heard};
+	int result =
+		node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, SILENCE_SECONDS, "none", &r);
 	if (result < 0)
 		report_failure(&r, report);
 	text_free(&heard);
 	run_free(&r);
-	argv_free(&ssh);
-	free(line);
 	return result;
 }
 

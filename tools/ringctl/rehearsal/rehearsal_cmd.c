@@ -18,10 +18,6 @@
 #define START_SECONDS 600 /* for the test guests */
 #define WRITE_SECONDS 60
 
-static const char help[] = "usage: ringctl rehearsal WORD... [--root FOLDER]\n\n"
-			   "Carries out a part of 'ringlet rehearse', which you run on the admin PC.\n\n"
-			   "  --root FOLDER  use a captured tree instead of this machine\n";
-
 static void put_processor(struct play *play, const char *name, const char *key)
 {
 	char *text = read_file("/proc/cpuinfo", NULL, 4 << 20), *at = text ? strstr(text, key) : NULL;
@@ -106,25 +102,6 @@ static const struct word {
 	{0},
 };
 
-struct order {
-	const struct word *word;
-	char **given;
-};
-
-static const char *take_words(void *to, int count, char **given)
-{
-	struct order *order = to;
-	if (!count)
-		return "the subcommand is missing";
-	*order = (struct order){words, given + 1};
-	while (order->word->name && strcmp(order->word->name, given[0]) != 0)
-		order->word++;
-	if (!order->word->name)
-		return option_flaw(OPTION_NO_SUBCOMMAND, given[0]);
-	int wanted = (order->word->number != NO_NUMBER) + order->word->more;
-	return count - 1 == wanted ? NULL : option_flaw("%s takes %d more words", given[0], wanted);
-}
-
 /* The guests write before the deed and after it, so the whole of a pause lies in between. */
 static int watched(struct play *play, const struct word *word)
 {
@@ -143,36 +120,37 @@ static int watched(struct play *play, const struct word *word)
 	return report_error(&play->report, NULL, "interrupted, or the admin PC was silent too long");
 }
 
-static int carry_out(struct play *play, const struct order *order)
+static int carry_out(struct play *play, const struct word *word, char **given)
 {
-	const struct word *word = order->word;
 	const struct cluster *cluster = &play->site.self.cluster;
 	uint64_t number = 0;
-	if (word->number && !num_parse(order->given[0], 1,
-				       (uint64_t)(word->number == OF_CABLE ? cluster->cables : cluster->n), &number))
-		return report_error(&play->report, NULL, "this cluster has no number '%s'", order->given[0]);
+	if (word->number &&
+	    !num_parse(given[0], 1, (uint64_t)(word->number == OF_CABLE ? cluster->cables : cluster->n), &number))
+		return report_error(&play->report, NULL, "this cluster has no number '%s'", given[0]);
 	play->number = (int)number;
-	play->words = order->given + (word->number != NO_NUMBER);
+	play->words = given + (word->number != NO_NUMBER);
 	if (word->kind != FREE && lease_hold(play->site.root, &play->report) < 0)
 		return -1;
 	return word->kind == STEP ? watched(play, word) : word->call(play);
 }
 
-int cmd_rehearsal(int argc, char **argv)
+int cmd_rehearsal(struct call *call)
 {
-	struct order order = {0};
+	const struct word *word = words;
 	struct play play = {0};
-	const char *root = "";
-	const struct option_row rows[] = {{"root", .text = &root}, {0}};
-	int status = option_read(&(struct option_line){help, rows, NULL, take_words}, &order, argc, argv);
-	if (status >= 0)
-		return status;
-	if (guest_site_load(&play.site, root) < 0)
+	while (word->name && strcmp(word->name, call->word[0]) != 0)
+		word++;
+	if (!word->name)
+		return option_wrong(OPTION_NO_SUBCOMMAND, call->word[0]);
+	const int wanted = (word->number != NO_NUMBER) + word->more;
+	if (!call->word[wanted] || call->word[wanted + 1])
+		return option_wrong("%s takes %d more words", word->name, wanted);
+	if (guest_site_load(&play.site, call->root) < 0)
 		return EXIT_TROUBLE;
 	await_catch_signals();
 	program_outlive_reader();
 	play.figures = json_object_new_object();
-	int result = carry_out(&play, &order);
+	int result = carry_out(&play, word, call->word + 1);
 	for (size_t i = 0; i < play.report.count; i++)
 		fprintf(stderr, "%s\n", play.report.messages[i].text);
 	json_print(play.figures);

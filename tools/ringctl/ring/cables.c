@@ -118,18 +118,6 @@ static int cables_blink(const struct cables *cables, const char *name, unsigned 
 }
 
 #define BLINK_SECONDS 30
-#define BLINK_MAX 3600
-
-static const char help[] =
-	"usage: ringctl cables [--json] [--root FOLDER]\n"
-	"       ringctl cables --blink ROLE|PORT [--seconds N]\n\n"
-	"Shows how this node is cabled and what is wrong: a drawing, then each port with its carrier,\n"
-	"speed, MTU, neighbour and errors.\n\n"
-	"  --json     prints the same as JSON\n"
-	"  --blink    helps to find a socket: the LED of this port blinks (lan0, to-NODE or any port's name)\n"
-	"  --seconds  how long it blinks: 1 to 3600, default 30\n"
-	"  --root     reads a captured tree instead of this machine\n\n"
-	"Exit status: 0 cabled as the ring wants it, 1 wrongly cabled or not known, 2 usage, 3 trouble.\n";
 
 struct wish {
 	const char *root, *blink;
@@ -148,38 +136,21 @@ static int cables_show(const struct cables *cables, const struct wish *wish)
 	return cables_right(cables) ? EXIT_FINE : EXIT_UNWELL;
 }
 
-static int cables_run(const struct wish *wish)
+int cmd_cables(struct call *call)
 {
-	struct self self;
+	const unsigned seconds = call_number(call, "seconds");
+	const struct wish *wish = &(struct wish){call->root, call_option(call, "blink"),
+						 seconds ? seconds : BLINK_SECONDS, call_option(call, "json")};
+	if (wish->blink ? wish->json : seconds)
+		return option_wrong(wish->blink ? "use either --blink or --json, not both" : "--seconds needs --blink");
+	const struct self *self = call_self(call);
 	struct report report = REPORT_NULL;
-	if (self_load_or_say(&self, wish->root) < 0)
-		return EXIT_TROUBLE;
 	struct cables *cables = xcalloc(1, sizeof *cables);
-	cables_look(cables, &self, wish->root, &report);
+	cables_look(cables, self, wish->root, &report);
 	report_print(&report, stderr, isatty(STDERR_FILENO));
 	int result = cables_show(cables, wish);
 	report_free(&report);
 	cabling_free(&cables->cabling);
 	free(cables);
-	self_free(&self);
 	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
-}
-
-int cmd_cables(int argc, char **argv)
-{
-	struct wish wish = {.root = ""};
-	const struct option_row rows[] = {
-		{"json", .flag = &wish.json},
-		{"blink", .text = &wish.blink},
-		{"seconds", .number = &wish.seconds, .min = 1, .max = BLINK_MAX},
-		{"root", .text = &wish.root},
-		{0},
-	};
-	int status = option_read_words(help, rows, NULL, argc, argv);
-	if (status >= 0)
-		return status;
-	if (wish.blink ? wish.json : wish.seconds)
-		return option_wrong(wish.blink ? "use either --blink or --json, not both" : "--seconds needs --blink");
-	wish.seconds = wish.seconds ? wish.seconds : BLINK_SECONDS;
-	return cables_run(&wish);
 }

@@ -255,32 +255,11 @@ static int wait_for_addresses(const struct self *self)
 	return lan && ring ? EXIT_FINE : EXIT_UNWELL;
 }
 
-static const char help[] =
-	"usage: ringctl nics run [--root FOLDER] [--only PATTERN]\n"
-	"       ringctl nics --wait\n\n"
-	"Names the Ethernet ports after what they are cabled to, lan0 or to-NODE, and keeps the names right\n"
-	"when cables move. ringlet-nics.service runs it. To see the cabling: ringctl cables\n\n"
-	"  --wait          only waits until br0 and lo have their addresses, at most 20 s\n\n"
-	"For tests:\n"
-	"  --root FOLDER   reads and writes /etc, /var and /run below FOLDER\n"
-	"  --only PATTERN  uses only ports whose names match, even virtual ones (fnmatch, with @(a|b))\n";
-
-int cmd_nics(int argc, char **argv)
+int cmd_nics(struct call *call)
 {
-	struct self self;
-	struct options options = {.root = ""};
-	bool wait = false;
-	const struct option_row rows[] = {
-		{"root", .text = &options.root}, {"only", .text = &options.only}, {"wait", .flag = &wait}, {0}};
-	struct option_words words = {.most = 1, .word = {""}};
-	int status = option_read_words(help, rows, &words, argc, argv);
-	if (status >= 0)
-		return status;
-	if (wait ? argc != 2 : strcmp(words.word[0], "run") != 0)
+	const struct options options = {call->root, call_option(call, "only")};
+	const bool wait = call_option(call, "wait");
+	if (wait ? call->typed[2] != NULL : !call->word[0] || strcmp(call->word[0], "run") != 0)
 		return option_wrong("give either 'run' or --wait alone");
-	if (self_load_or_say(&self, options.root) < 0)
-		return EXIT_TROUBLE;
-	int result = wait ? wait_for_addresses(&self) : run_daemon(&self, &options);
-	self_free(&self);
-	return result;
+	return wait ? wait_for_addresses(call_self(call)) : run_daemon(call_self(call), &options);
 }

@@ -40,19 +40,21 @@ static int give_identity(const char *original, const struct guest_make *make, st
 static int fill(const struct guest_args *args, const struct guest_make *make, struct moment *moment,
 		struct report *report)
 {
-	if (!args->snapshot)
+	const char *snapshot = call_option(args->call, "snapshot");
+	if (!snapshot)
 		return moment_take(moment, args->name, "clone", make, report);
-	char *folder = snapshot_find(args, make->site, make->volume, args->snapshot, report);
+	char *folder = snapshot_find(args, make->site, make->volume, snapshot, report);
 	const int result = folder ? snapshot_copy(folder, make, report) : -1;
 	free(folder);
 	return result;
 }
 
-static int clone_guest(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_clone(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
+	const char *snapshot = call_option(args->call, "snapshot");
 	const char *name = args->more, *wrong = guest_new_name_wrong(name), *on = guest_site_volume_name(site, volume);
 	struct guest_make make = GUEST_MAKE_NULL;
-	struct moment moment, *taken = args->snapshot ? NULL : &moment;
+	struct moment moment, *taken = snapshot ? NULL : &moment;
 	if (wrong)
 		return report_error(report, name, "%s", wrong);
 	const bool made = guest_resource_free(name, report) == 0 &&
@@ -67,16 +69,11 @@ static int clone_guest(const struct guest_args *args, const struct guest_site *s
 		return -1;
 	guest_say(report);
 	if (args->json) {
-		json_print(snapshot_answer(name, on, args->snapshot, taken));
+		json_print(snapshot_answer(name, on, snapshot, taken));
 		return EXIT_FINE;
 	}
 	printf("%s is a clone of %s", name, args->name);
 	snapshot_say(taken);
 	printf("It is off. To run it, also after a failover: ringctl guest autostart %s on\n", name);
 	return EXIT_FINE;
-}
-
-int guest_cmd_clone(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "jS", 2, clone_guest);
 }

@@ -21,7 +21,6 @@
 #include "ringctl/backup/cut.h"
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_health.h"
-#include "ringctl/guest/guest_pacemaker.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
 #include "sys/blocks.h"
@@ -168,8 +167,7 @@ static int take_locked(const struct take *take, struct report *report)
 {
 	const char *volume = take->source.volume, *guest = take->source.facts.guest;
 	if (backup_job_lock(volume, guest) < 0)
-		return report_error(report, guest,
-				    "is being backed up, copied, stopped or moved; try again afterwards");
+		return report_error(report, guest, "is being stopped or migrated; try again afterwards");
 	if (backup_job_undo("", volume, guest, report) < 0)
 		return -1;
 	char *scratch = xasprintf(BACKUP_SCRATCH "/%s", volume, guest);
@@ -211,13 +209,11 @@ int moment_take(struct moment *moment, const char *guest, const char *what, cons
 		struct report *report)
 {
 	struct take take = {.make = make, .what = what, .moment = moment};
-	if (guest_is_settled(make->site, make->volume, guest, report) < 0)
-		return -1;
 	int result = source_look(&take.source, make->site, make->volume, guest, report);
 	if (result == 0)
 		result = judge(&take, report);
 	if (result == 0)
 		result = take.source.facts.running ? take_running(&take, report) : take_stopped(&take, report);
 	source_free(&take.source);
-	return result < 0 ? -1 : guest_is_settled(make->site, make->volume, guest, report);
+	return result;
 }

@@ -59,7 +59,7 @@ static int start_again(const struct guest_args *args, const struct guest_site *s
 	return args->no_wait || guest_wait(site, args->name, true) == EXIT_FINE ? 0 : -1;
 }
 
-static int rollback(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_rollback(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	char *folder = snapshot_find(args, site, volume, args->more, report);
 	bool ran = false;
@@ -85,9 +85,4 @@ static int rollback(const struct guest_args *args, const struct guest_site *site
 	}
 	free(folder);
 	return done && started ? EXIT_FINE : -1;
-}
-
-int guest_cmd_rollback(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "jyfnR!", 2, rollback);
 }

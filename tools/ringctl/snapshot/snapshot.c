@@ -223,11 +223,11 @@ static int delete_one(const struct guest_args *args, const struct guest_site *si
 	return result;
 }
 
-static int snapshot(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_snapshot(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	char date[NAME_MOST];
 	const time_t now = time(NULL);
-	if (args->delete)
+	if (call_option(args->call, "delete"))
 		return args->more ? delete_one(args, site, volume, report)
 				  : option_wrong("--delete needs the snapshot's name");
 	strftime(date, sizeof date, "%Y-%m-%d-%H%M%S", localtime(&now));
@@ -282,7 +282,7 @@ static void print_table(struct json_object *list)
 	table_free(&table);
 }
 
-static int list_all(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+int guest_cmd_snapshots(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct json_object *all = json_object_new_object(), *list = json_object_new_array();
 	char *folder = guest_site_folder(site, volume, args->name);
@@ -305,14 +305,4 @@ static int list_all(const struct guest_args *args, const struct guest_site *site
 	globfree(&found);
 	free(folder);
 	return EXIT_FINE;
-}
-
-int guest_cmd_snapshot(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "jD?", 2, snapshot);
-}
-
-int guest_cmd_snapshots(int argc, char **argv)
-{
-	return guest_on_its_node(argc, argv, "j", 1, list_all);
 }

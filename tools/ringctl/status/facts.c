@@ -18,12 +18,6 @@
 #include "sys/probe_machine.h"
 #include "sys/probe_net.h"
 
-static const char help[] = "usage: ringctl facts [--root FOLDER]\n\n"
-			   "Prints the Ethernet ports of this machine, the neighbours heard on them, and its\n"
-			   "disks. Save this in a file, and 'ringlet plan PROFILE NODE --facts FILE' shows\n"
-			   "what an installation medium would do here.\n\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n";
-
 /* Notes on each disk that boots which medium installed this node, as the installer would read it there. */
 static void put_installed(struct disk_look *look)
 {
@@ -96,9 +90,7 @@ static int facts(const char *root)
 	return result < 0 || fflush(stdout) != 0 ? EXIT_TROUBLE : EXIT_FINE;
 }
 
-int cmd_facts(int argc, char **argv)
+int cmd_facts(struct call *call)
 {
-	const char *root = "";
-	int status = self_root_option(&root, NULL, help, argc, argv);
-	return status >= 0 ? status : facts(root);
+	return facts(call->root);
 }

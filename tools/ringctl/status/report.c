@@ -345,21 +345,7 @@ static int report(const struct self *self, const char *root)
 	return EXIT_FINE;
 }
 
-static const char help[] = "usage: ringctl report [--root FOLDER]\n\n"
-			   "Reports the stages from the start of the system to a healthy cluster as events,\n"
-			   "and ends when this node is healthy. ringlet-report.service runs it at boot.\n\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n";
-
-int cmd_report(int argc, char **argv)
+int cmd_report(struct call *call)
 {
-	struct self self;
-	const char *root = "";
-	int result = self_root_option(&root, NULL, help, argc, argv);
-	if (result >= 0)
-		return result;
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	result = report(&self, root);
-	self_free(&self);
-	return result;
+	return report(call_self(call), call->root);
 }

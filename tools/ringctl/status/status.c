@@ -18,18 +18,6 @@
 
 enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF, FORM_MOTD };
 
-static const char help[] = "usage: ringctl status [--ring | --json | --brief | --motd] [--root FOLDER]\n\n"
-			   "Shows whether this node and its cluster are healthy. If not, it begins with what\n"
-			   "is wrong and what you can do. Tables of nodes, links, disks, volumes and guests\n"
-			   "follow. The last line sums up.\n\n"
-			   "  --ring         also draw the ring\n"
-			   "  --json         print the same as JSON\n"
-			   "  --brief        print one line only\n"
-			   "  --motd         write that line to " MOTD "\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-			   "Exit status: 0 healthy, 1 not healthy, 2 wrong usage, 3 this machine does not\n"
-			   "know which node it is.\n";
-
 static char *status_brief(const struct self *self, const struct health *health)
 {
 	char *line = health_line(health);
@@ -84,39 +72,31 @@ static void show(enum form form, const struct self *self, const char *root, cons
 	free(text);
 }
 
-static int status(enum form form, const char *root)
+/* The last of these options counts. */
+static enum form form_of(const struct call *call)
 {
-	struct self self;
+	static const char *const names[] = {"", "ring", "json", "brief", "motd"};
+	enum form form = FORM_TEXT;
+	for (const struct call_option *option = call->option; option->name; option++)
+		for (enum form f = FORM_RING; f <= FORM_MOTD; f++)
+			form = strcmp(option->name, names[f]) == 0 ? f : form;
+	return form;
+}
+
+int cmd_status(struct call *call)
+{
+	const struct self *self = call_self(call);
 	struct health_facts facts;
 	struct health health;
 
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	health_facts_init(&facts, &self.cluster, self.node);
-	gather_local(&facts, root);
-	gather_echo(&facts, root, ECHO_PATIENCE);
-	gather_cluster(&facts, root);
+	health_facts_init(&facts, &self->cluster, self->node);
+	gather_local(&facts, call->root);
+	gather_echo(&facts, call->root, ECHO_PATIENCE);
+	gather_cluster(&facts, call->root);
 	health_judge(&health, &facts);
-	show(form, &self, root, &facts, &health);
+	show(form_of(call), self, call->root, &facts, &health);
 	int result = health.count ? EXIT_UNWELL : EXIT_FINE;
 	health_free(&health);
 	ha_facts_free(&facts.ha);
-	self_free(&self);
 	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
-}
-
-int cmd_status(int argc, char **argv)
-{
-	int form = FORM_TEXT;
-	const char *root = "";
-	const struct option_row rows[] = {
-		{"ring", .choice = &form, .id = FORM_RING},
-		{"json", .choice = &form, .id = FORM_JSON},
-		{"brief", .choice = &form, .id = FORM_BRIEF},
-		{"motd", .choice = &form, .id = FORM_MOTD},
-		{"root", .text = &root},
-		{0},
-	};
-	int result = option_read_words(help, rows, NULL, argc, argv);
-	return result >= 0 ? result : status(form, root);
 }

@@ -8,34 +8,6 @@
 #include "ringctl/commands.h"
 #include "switchover_cmd.h"
 
-static const char drain_help[] = "usage: ringctl drain [NODE] [--poweroff | --reboot]\n"
-				 "                     [--live | --keep-running | --shut-down] [--force REASON]\n"
-				 "                     [--limit SECONDS] [--plan] [--json]\n"
-				 "       ringctl drain --all --poweroff [--keep-running] [--force REASON]\n"
-				 "                     [--limit SECONDS] [--plan] [--json]\n\n"
-				 "Empties a node, this one unless you name another: moves the volumes in use there\n"
-				 "to their other node, with their guests. Guests move by live migration if they\n"
-				 "can, and their disk I/O blocks while the volume follows; --plan names those that\n"
-				 "pause or boot. The replicas on the drained node stay up to date. It takes no\n"
-				 "volumes until 'ringctl undrain'.\n\n"
-				 "  --poweroff        switch the node off once it is empty\n"
-				 "  --reboot          restart it once it is empty; it stays drained\n"
-				 "  --all             with --poweroff: stop all guests, then switch off all nodes\n"
-				 "                    at once. When you start them again, so do the guests.\n"
-				 "                    With --force UPS, and [ups] in the profile, the UPS cuts\n"
-				 "                    the power, and the nodes start again when it is back.\n"
-				 "                    With that reason nothing is refused\n"
-				 "  --force REASON    go on even if a volume has to stay down, or the other nodes\n"
-				 "                    lose quorum. An outdated replica is never put into use.\n"
-				 "                    Guests shut down and boot\n" SWITCHOVER_HELP;
-
-static const char undrain_help[] = "usage: ringctl undrain [NODE] [--plan] [--json]\n\n"
-				   "Lets a drained node, this one unless you name another, have volumes again. It\n"
-				   "moves nothing; to bring a volume back, use 'ringctl home'.\n\n"
-				   "  --plan  show the steps, but do nothing\n"
-				   "  --json  print events, one JSON object a line\n\n"
-				   "Exit status: 0 done, 1 refused or undone, 2 wrong usage, 3 not completed.\n";
-
 /* What this node sees of its volumes. Other nodes ask for it over ssh. */
 static int look(const struct self *self, const char *root)
 {
@@ -120,43 +92,21 @@ static int undrain(const struct self *self, const struct switchover_options *o, 
 	return result;
 }
 
-static int command(int argc, char **argv, enum switchover_command which, const char *help,
-		   int (*call)(const struct self *, const struct switchover_options *, int, struct report *))
+int cmd_drain(struct call *call)
 {
 	struct switchover_options o;
-	struct self self;
-	struct report report = REPORT_NULL;
-	int result = EXIT_UNWELL;
-	int status = switchover_options_read(&o, which, help, argc, argv);
+	int status = switchover_options_read(&o, call);
 	if (status >= 0)
 		return status;
-	if (self_load_or_say(&self, o.root) < 0)
-		return EXIT_TROUBLE;
-	int node = o.look ? 0 : switchover_node(&self, o.name);
-	int lock = node && !o.plan ? switchover_lock(o.root, &report) : -1;
+	const struct self *self = call_self(call);
+	if (call_option(call, "look"))
+		return look(self, o.root);
+	const int node = switchover_node(self, o.name);
 	/* A battery does not wait for another switch-over, whose guests may migrate for hours. */
-	bool urgent = o.all && for_ups(&o);
-	if (node && urgent)
-		report_free(&report);
-	if (o.look)
-		result = look(&self, o.root);
-	else if (node && (o.plan || urgent || lock >= 0))
-		result = call(&self, &o, node, &report);
-	else
-		report_print(&report, stderr, isatty(STDERR_FILENO));
-	if (lock >= 0)
-		close(lock);
-	report_free(&report);
-	self_free(&self);
-	return result;
-}
-
-int cmd_drain(int argc, char **argv)
-{
-	return command(argc, argv, COMMAND_DRAIN, drain_help, drain);
-}
-
-int cmd_undrain(int argc, char **argv)
-{
-	return command(argc, argv, COMMAND_UNDRAIN, undrain_help, undrain);
+	if (!node || (!o.plan && switchover_lock(o.root, &call->report) < 0 && !(o.all && for_ups(&o))))
+		return EXIT_UNWELL;
+	report_free(&call->report);
+	status = (call_is(call, "drain") ? drain : undrain)(self, &o, node, &call->report);
+	report_free(&call->report); /* it was printed before the steps */
+	return status;
 }

@@ -8,15 +8,6 @@
 #include "base/text.h"
 #include "ringctl/commands.h"
 
-static const char help[] = "usage: ringctl home rK [--live | --keep-running | --shut-down] [--force REASON]\n"
-			   "                    [--limit SECONDS] [--plan] [--json]\n\n"
-			   "Moves a volume and its guests from its standby node back to its home. Guests\n"
-			   "move by live migration if they can, and their disk I/O blocks while the volume\n"
-			   "follows.\n\n"
-			   "  --force REASON    move it even if one of its resources has failed, or its home\n"
-			   "                    has no LAN. An outdated replica is never put into use.\n"
-			   "                    Guests shut down and boot\n" SWITCHOVER_HELP;
-
 int home_bring(const struct self *self, const struct switchover_options *o, int number, bool *refused)
 {
 	struct switchover_world world;
@@ -45,26 +36,15 @@ static int volume_named(const struct self *self, const char *name)
 	return 0;
 }
 
-int cmd_home(int argc, char **argv)
+int cmd_home(struct call *call)
 {
 	struct switchover_options o;
-	struct self self;
-	struct report report = REPORT_NULL;
-	int result = EXIT_UNWELL;
 	bool refused;
-	int status = switchover_options_read(&o, COMMAND_HOME, help, argc, argv);
+	const int status = switchover_options_read(&o, call);
 	if (status >= 0)
 		return status;
-	if (self_load_or_say(&self, o.root) < 0)
-		return EXIT_TROUBLE;
-	int number = volume_named(&self, o.name);
-	int lock = number && !o.plan ? switchover_lock(o.root, &report) : -1;
-	if (number && (o.plan || lock >= 0))
-		result = home_bring(&self, &o, number, &refused);
-	if (lock >= 0)
-		close(lock);
-	report_print(&report, stderr, isatty(STDERR_FILENO));
-	report_free(&report);
-	self_free(&self);
-	return result;
+	const int number = volume_named(call_self(call), o.name);
+	if (!number || (!o.plan && switchover_lock(o.root, &call->report) < 0))
+		return EXIT_UNWELL;
+	return home_bring(call_self(call), &o, number, &refused);
 }

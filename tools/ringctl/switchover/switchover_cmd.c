@@ -30,34 +30,19 @@ static const char *options_flaw(const struct switchover_options *o, bool powerof
 	return NULL;
 }
 
-int switchover_options_read(struct switchover_options *o, enum switchover_command command, const char *help, int argc,
-			    char **argv)
+int switchover_options_read(struct switchover_options *o, const struct call *call)
 {
-	bool drains = command == COMMAND_DRAIN, moves = command != COMMAND_UNDRAIN, poweroff = false, reboot = false;
-	unsigned limit = 0;
-	const struct option_row rows[] = {
-		{"poweroff", .flag = &poweroff, .absent = !drains},
-		{"reboot", .flag = &reboot, .absent = !drains},
-		{"all", .flag = &o->all, .absent = !drains},
-		{"look", .flag = &o->look, .absent = !drains},
-		{"keep-running", .flag = &o->wish.keep, .absent = !moves},
-		{"live", .flag = &o->wish.live, .absent = !moves},
-		{"shut-down", .flag = &o->wish.shut_down, .absent = !moves},
-		{"force", .text = &o->reason, .absent = !moves},
-		{"limit", .number = &limit, .min = 10, .max = 86400},
-		{"plan", .flag = &o->plan},
-		{"json", .flag = &o->json},
-		{"root", .text = &o->root},
-		{0},
-	};
-	struct option_words words = {.most = 1, .needs = {command == COMMAND_HOME ? "the volume" : NULL}};
-	*o = (struct switchover_options){.root = ""};
-	int status = option_read_words(help, rows, &words, argc, argv);
-	if (status >= 0)
-		return status;
-	o->name = words.word[0];
+	const bool poweroff = call_option(call, "poweroff"), reboot = call_option(call, "reboot");
+	*o = (struct switchover_options){
+		.reason = call_option(call, "force"), .root = call->root, .name = call->word[0]};
+	o->plan = call_option(call, "plan");
+	o->json = call_option(call, "json");
+	o->all = call_option(call, "all");
+	o->wish.keep = call_option(call, "keep-running");
+	o->wish.live = call_option(call, "live");
+	o->wish.shut_down = call_option(call, "shut-down");
 	o->wish.force = o->reason != NULL;
-	o->wish.limit = limit;
+	o->wish.limit = call_number(call, "limit");
 	if (poweroff || reboot)
 		o->wish.then = poweroff ? SWITCHOVER_THEN_POWEROFF : SWITCHOVER_THEN_REBOOT;
 	const char *flaw = options_flaw(o, poweroff, reboot);

@@ -6,21 +6,19 @@
 
 #include <stdio.h>
 
+#include "ringctl/commands.h"
 #include "switchover_walk.h"
 
 struct switchover_options {
 	struct switchover_wish wish;
 	const char *reason; /* of --force */
 	const char *root;   /* where this machine's files are; "": / */
-	bool plan, json, look, all;
+	bool plan, json, all;
 	const char *name; /* the node or the volume on the command line; NULL: none */
 };
 
-enum switchover_command { COMMAND_DRAIN, COMMAND_UNDRAIN, COMMAND_HOME };
-
 /* -1: go on; else the exit status. */
-int switchover_options_read(struct switchover_options *options, enum switchover_command command, const char *help,
-			    int argc, char **argv);
+int switchover_options_read(struct switchover_options *options, const struct call *call);
 
 /*
  * Asks Pacemaker and all nodes that matter. Each use of world and facts begins with this and ends with
@@ -42,20 +40,6 @@ int switchover_lock(const char *root, struct report *report);
 int switchover_carry_out(struct switchover_world *world, const struct switchover_facts *facts,
 			 const struct switchover_options *options, int refused, const struct switchover_plan *plan,
 			 const struct report *report, const char *what, const char *done);
-
-/* The end of the help text: options that these commands share, and exit statuses. */
-#define SWITCHOVER_HELP                                                                                                \
-	"  --live            refuse, or undo everything, if guests cannot migrate live\n"                              \
-	"  --keep-running    save the guests' memory on the volume and move it along: they\n"                          \
-	"                    pause, but do not reboot\n"                                                               \
-	"  --shut-down       shut the guests down, and boot them\n"                                                    \
-	"  --limit SECONDS   undo everything if it takes longer: 10 to 86400; by default\n"                            \
-	"                    600, and more where memory is saved. The time that live\n"                                \
-	"                    migration takes does not count\n"                                                         \
-	"  --plan            show the steps, but do nothing\n"                                                         \
-	"  --json            print events, one JSON object a line\n\n"                                                 \
-	"To cancel, press ^C: everything is undone.\n"                                                                 \
-	"Exit status: 0 done, 1 refused or undone, 2 wrong usage, 3 not completed.\n"
 
 /* The number of the node of that name; NULL: this node. 0: there is none, and that was printed. */
 int switchover_node(const struct self *self, const char *name);

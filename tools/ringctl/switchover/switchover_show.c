@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "ringctl/caller.h"
 #include "sys/clock.h"
+#include "sys/progress.h"
 
 void switchover_show_init(struct switchover_show *show, const struct cluster *cluster, bool json)
 {
@@ -77,7 +78,7 @@ void switchover_show_await(struct switchover_show *show, const char *what)
 {
 	bool new = !show->said || strcmp(show->said, what) != 0;
 	if (show->form == SHOW_TERMINAL) {
-		printf("\r\033[K%6.0f s  %s: %s", clock_now() - show->since, show->step, what);
+		progress_line("%6.0f s  %s: %s", clock_now() - show->since, show->step, what);
 	} else if (new && show->form == SHOW_JSON) {
 		struct json_object *object = step_event(show, "waiting");
 		json_put_string(object, "for", what);
@@ -102,8 +103,8 @@ void switchover_show_end(struct switchover_show *show, const char *why)
 			json_put_string(object, "why", why);
 		event(object);
 	} else {
-		printf("%s%6.1f s  %s%s%s\n", show->form == SHOW_TERMINAL ? "\r\033[K" : "", took, show->step,
-		       why ? ": FAILED: " : "", why ? why : "");
+		progress_line(NULL);
+		printf("%6.1f s  %s%s%s\n", took, show->step, why ? ": FAILED: " : "", why ? why : "");
 	}
 	fflush(stdout);
 	switchover_show_free(show);
@@ -123,7 +124,8 @@ void switchover_show_say(struct switchover_show *show, const char *kind, const c
 		json_put_string(object, "text", text.s);
 		event(object);
 	} else { /* a step that is running continues on the next line */
-		printf("%s%s\n", show->form == SHOW_TERMINAL && show->step ? "\r\033[K" : "", text.s);
+		progress_line(NULL);
+		puts(text.s);
 	}
 	fflush(stdout);
 	text_free(&text);

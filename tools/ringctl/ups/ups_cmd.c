@@ -20,16 +20,6 @@
 
 #define MEMORY "/run/ringlet/ups" /* "SINCE LOW", as struct ups_memory */
 
-static const char help[] = "usage: ringctl ups [start] [--root FOLDER]\n\n"
-			   "Shows the UPS of the cluster, which [ups] in the profile names. If the mains\n"
-			   "fail for too long, ringlet-ups.timer switches the whole cluster off\n"
-			   "(ringctl ups look).\n\n"
-			   "  start          after the cluster was off: start everything now, and do not\n"
-			   "                 wait until the battery is charged\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n\n"
-			   "Exit status: 0 done, 1 the profile has no UPS, it does not answer, or the start\n"
-			   "was refused, 2 wrong usage, 3 something failed.\n";
-
 static bool is_halted(const char *root)
 {
 	char *cib = ha_config_read(root);
@@ -185,33 +175,17 @@ static int start(const char *root, const struct ups_facts *ups)
 	return result;
 }
 
-static int ups_do(const struct self *self, const char *root, const char *word)
+int cmd_ups(struct call *call)
 {
+	const struct self *self = call_self(call);
+	const char *root = call->root;
 	struct ups_facts ups;
 	if (!profile_has_ups(&self->profile)) {
 		fputs("ringctl ups: the profile has no [ups], so no UPS is watched\n", stderr);
 		return EXIT_UNWELL;
 	}
 	probe_ups(&ups, root, &self->cluster, self->node, self->node);
-	if (!word)
+	if (call_is(call, "status"))
 		return show(&ups);
-	return strcmp(word, "start") == 0 ? start(root, &ups) : look(self, root, &ups);
-}
-
-int cmd_ups(int argc, char **argv)
-{
-	const char *root = "";
-	struct self self;
-	struct option_words words = {.most = 1};
-	int status = self_root_option(&root, &words, help, argc, argv);
-	if (status >= 0)
-		return status;
-	const char *word = words.word[0];
-	if (word && strcmp(word, "start") != 0 && strcmp(word, "look") != 0)
-		return option_wrong(OPTION_NO_SUBCOMMAND, word);
-	if (self_load_or_say(&self, root) < 0)
-		return EXIT_TROUBLE;
-	int result = ups_do(&self, root, word);
-	self_free(&self);
-	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
+	return call_is(call, "start") ? start(root, &ups) : look(self, root, &ups);
 }

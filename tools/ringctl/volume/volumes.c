@@ -79,9 +79,8 @@ static void bring_up(const struct self *self, int minor)
 }
 
 /* Both at once, because DRBD reads and writes their bitmaps page by page: 465 MiB for 16 TB. */
-static int start(const struct self *self, const char *unused)
+static int start(const struct self *self)
 {
-	(void)unused;
 	int ended = -1;
 	if (access("/proc/drbd", F_OK) < 0 && volume_load_module("drbd") < 0)
 		return EXIT_TROUBLE;
@@ -95,11 +94,10 @@ static int start(const struct self *self, const char *unused)
 	return EXIT_FINE;
 }
 
-static int stop(const struct self *self, const char *unused)
+static int stop(const struct self *self)
 {
 	struct health_facts facts;
 	int result = EXIT_FINE;
-	(void)unused;
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_volumes(&facts, "");
 	for (int minor = 0; minor < 2; minor++) {
@@ -119,9 +117,8 @@ static int stop(const struct self *self, const char *unused)
 	return result;
 }
 
-static int status(const struct self *self, const char *unused)
+static int status(const struct self *self)
 {
-	(void)unused;
 	struct health_facts facts;
 	int result = EXIT_FINE;
 	health_facts_init(&facts, &self->cluster, self->node);
@@ -219,67 +216,14 @@ static int prepare(const struct self *self, const char *name)
 	return EXIT_FINE;
 }
 
-static const char help[] = "usage: ringctl volumes start | stop | status | prepare rK\n"
-			   "       ringctl volumes fence [rK] [--root FOLDER]\n"
-			   "       ringctl volumes unfence\n\n"
-			   "'status' is for you; the services of a node run the others.\n\n"
-			   "  status         show what each volume waits for. Exit status: 0 nothing is left\n"
-			   "                 to do, 1 something is\n"
-			   "  start          bring up the two volumes that have a replica on this node;\n"
-			   "                 Pacemaker then puts them into use\n"
-			   "  stop           take them down, after Pacemaker has stopped\n"
-			   "  prepare        make the file system of an uninitialised volume, on the node\n"
-			   "                 where it is primary, and print its type. Exit status 1: it\n"
-			   "                 holds something else, and is left as it is\n"
-			   "  fence          DRBD asks: may this replica go on without the other? Exit\n"
-			   "                 status 4 or 7: it may\n"
-			   "  unfence        DRBD reports that both replicas are up to date again\n"
-			   "  --root FOLDER  look at a captured tree instead of this machine\n";
-
-/* fence [rK] [--root FOLDER] */
-static int fence(int argc, char **argv)
+int cmd_volumes(struct call *call)
 {
-	const char *root = "", *volume = NULL;
-	for (int i = 2; i < argc; i++) {
-		if (strcmp(argv[i], "--root") == 0 && i + 1 < argc)
-			root = argv[++i];
-		else
-			volume = argv[i];
-	}
-	return fence_peer_handler(root, volume);
-}
-
-int cmd_volumes(int argc, char **argv)
-{
-	static const struct {
-		const char *name;
-		bool volume; /* follows the name */
-		int (*call)(const struct self *self, const char *volume);
-	} commands[] = {
-		{"start", false, start}, {"stop", false, stop}, {"status", false, status}, {"prepare", true, prepare}};
-	const char *name = argc >= 2 ? argv[1] : "";
-	struct option_words words = {.most = 2, .needs = {"the subcommand"}};
-	struct self self;
-
 	/* The kernel runs these two, and expects exit statuses of its own. */
-	if (strcmp(name, "fence") == 0)
-		return fence(argc, argv);
-	if (strcmp(name, "unfence") == 0)
+	if (call_is(call, "fence"))
+		return fence_peer_handler(call->root, call->word[0]);
+	if (call_is(call, "unfence"))
 		return unfence_peer_handler();
-	int result = option_read_words(help, NULL, &words, argc, argv);
-	if (result >= 0)
-		return result;
-	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-		const char *volume = words.word[1];
-		if (strcmp(words.word[0], commands[i].name) != 0)
-			continue;
-		if (commands[i].volume != (volume != NULL))
-			return volume ? option_wrong(OPTION_UNEXPECTED, volume) : option_wrong("the volume is missing");
-		if (self_load_or_say(&self, "") < 0)
-			return EXIT_TROUBLE;
-		result = commands[i].call(&self, volume);
-		self_free(&self);
-		return result;
-	}
-	return option_wrong(OPTION_NO_SUBCOMMAND, words.word[0]);
+	if (call_is(call, "prepare"))
+		return prepare(call_self(call), call->word[0]);
+	return (call_is(call, "start") ? start : call_is(call, "stop") ? stop : status)(call_self(call));
 }

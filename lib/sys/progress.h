@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGCTL_IMPORT_PROGRESS_H
-#define RINGCTL_IMPORT_PROGRESS_H
+#ifndef RINGLET_PROGRESS_H
+#define RINGLET_PROGRESS_H
 
 /* How far long work is: on a terminal one line that changes; else a line for each quarter. */
 
@@ -14,9 +14,13 @@ struct progress {
 	const char *what; /* "debian.qcow2" */
 	int every;	  /* per mille between two lines, in place of a quarter; 0: none */
 	double since;
-	int said; /* the last per cent or quarter that was printed */
+	int first; /* per mille at that time */
+	int said;  /* the last step that was printed */
 	bool line;
 };
+
+/* Replaces the changing line, on a terminal only. NULL clears it. */
+void progress_line(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 void progress_show(struct progress *progress, int permille);
 /* For run(): shows what qemu-img -p or curl --progress-bar print. user: a struct progress. */

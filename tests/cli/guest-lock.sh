@@ -1,0 +1,64 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Commands for one guest at the same time; a process number that was used again; completion.
+set -eu
+tests/needs jq qemu-img || exit
+. tests/fake/cluster.sh
+fake_node
+guest() { "$ringctl" guest "$@" --root root; }
+is() { [ "$(guest show web --json | jq -c "$1")" = "$2" ] || fail "$1 is not $2: $(guest show web --json)"; }
+guest create web --memory 64M --disk 1M --no-autostart
+
+# The question of remove holds the lock, until its process is killed.
+mkfifo keys
+"$ringctl" guest remove web --root root <>keys >question &
+server=$!
+until [ -s question ]; do sleep 0.05; done
+for words in 'move web r2' 'set web --cpus 2' 'start web' 'snapshot web'; do
+	# shellcheck disable=SC2086 # words
+	! guest $words 2>said || fail "$words was done"
+	grep -q "^web: error: is busy: removal since ..:.., pid $server;" said || fail "$words: $(cat said)"
+done
+is '.busy | startswith("removal since")' true
+guest stop web
+kill -KILL $server
+wait $server || server=
+is .busy null
+
+# No edit is lost.
+for k in 2 3 4; do
+	pids=()
+	for option in --cpus=$k --memory=${k}00M --disk=$k=1M --mac=52:54:00:00:00:0$k --shutdown-timeout=${k}0; do
+		guest set web "$option" &
+		pids+=($!)
+	done
+	for pid in "${pids[@]}"; do wait "$pid"; done
+	is '[.cpus, .memory / 1048576, (.disks | length), .cards[0].mac[-1:], .shutdown_timeout]' "[$k,${k}00,$k,\"$k\",${k}0]"
+done
+
+# Another guest has the number that libvirt has left behind.
+line root/proc/drbd 'version: 8.4.11'
+qemu_runs root web2 $$
+line root/run/libvirt/qemu/web.pid $$
+is .state '"stopped"'
+"$ringctl" drain --look --root root | grep '^guest 0 web ' | grep -v running || fail "a drain takes it for running"
+qemu_runs root web
+is .state '"running"'
+
+ln -s "$ringctl" bin/ringctl
+play cibadmin "echo '<resources><primitive id=\"vm-web\" provider=\"ringlet\" type=\"guest\"><instance_attributes>
+	<nvpair name=\"name\" value=\"web\"/><nvpair name=\"volume\" value=\"r1\"/></instance_attributes></primitive></resources>'"
+# shellcheck disable=SC1091
+. "$project/deb/completion"
+offers() { # WANTED WORD...
+	COMP_WORDS=(ringctl "${@:2}") COMP_CWORD=$(($# - 1))
+	_ringlet ringctl "${!#}"
+	[ "$(printf '%s\n' "${COMPREPLY[@]}" | sort -u | xargs)" = "$1" ] || fail "${*:2}: ${COMPREPLY[*]}"
+}
+offers alarm a
+offers 'start stop' guest st
+offers web guest stop ''
+offers '--force --no-wait' guest stop web -
+offers 'off on' guest autostart web ''
+offers 'restart stay-off' guest set web --on-shutdown ''
+offers '' guest set web --iso ''

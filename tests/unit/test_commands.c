@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rows of ringctl: what they accept, what they say, and what goes to the journal. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <stdlib.h>
+#include <string.h>
+#include <wordexp.h>
+
+#include "ringctl/caller.h"
+#include "ringctl/command/row.h"
+#include "sys/run.h"
+
+static struct parsed p;
+
+/* The exit status; -1: accepted. */
+static int parse(const char *line)
+{
+	static wordexp_t words;
+	char *plain = xstrndup(line, strcspn(line, ">"));
+	parsed_free(&p);
+	wordfree(&words);
+	assert_int_equal(wordexp(plain, &words, WRDE_NOCMD), 0);
+	free(plain);
+	return row_parse(&p, words.we_wordv);
+}
+
+static void test_examples_and_help(void **unused)
+{
+	(void)unused;
+	FOR_EACH_ROW (row) {
+		char *help = help_row(row), *example = strstr(help, "Example:\n  ringctl ");
+		int options = 0, lines = 0;
+		FOR_EACH_OPTION (option, row)
+			options++;
+		assert_in_range(options, 0, OPTION_ROWS_MAX);
+		assert_true(!row->run != !row->guest);
+		assert_true(!row->guest || row->read_only == !row->lock);
+		for (const char *line = help; *line; line = strchr(line, '\n') + 1, lines++)
+			assert_in_range(strcspn(line, "\n"), 0, row->group ? 80 : 100);
+		assert_in_range(lines, 3, 18 + 2 * options);
+		if (row->group) {
+			help[strlen(help) - 1] = '\0';
+			assert_int_equal(parse(example + strlen("Example:\n  ringctl ")), -1);
+			assert_ptr_equal(p.row, row);
+		}
+		free(help);
+	}
+}
+
+static void expect(const char *line, const char *option, const char *value)
+{
+	assert_int_equal(parse(line), -1);
+	assert_string_equal(call_option(&p.call, option), value);
+}
+
+static void test_released_lines(void **unused)
+{
+	(void)unused;
+	expect("guest set web --m 2G", "memory", "2G");
+	expect("guest set web --m 2G --he", "here", "");
+	expect("guest set web --ma 1=x", "mac", "1=x");
+	expect("guest set web --f uefi", "firmware", "uefi");
+	expect("guest set web --s=60", "shutdown-timeout", "60");
+	expect("guest create web --f uefi --s key", "ssh-key", "key");
+	expect("drain --li 60", "limit", "60");
+	expect("restore web --r /tree", "root", "/tree");
+	expect("guest --json", "json", "");
+	expect("backup --root list status", "root", "list");
+	assert_string_equal(p.call.name, "status");
+	assert_int_equal(parse("backup restic --json ls --help"), -1);
+	assert_string_equal(p.call.word[0], "--json");
+	assert_null(p.call.word[3]);
+	assert_int_equal(parse("guest set web --b x"), EXIT_USAGE);
+}
+
+static void test_audit(void **unused)
+{
+	(void)unused;
+	for (const char *const *line =
+		     RUN_ARGV("backup now web", "backup restic forget", "kernel accept", "volumes stop", "scrub",
+			      "guest stop web --root /tree", "drain --force 'no --plan'", "boot sync");
+	     *line; line++)
+		assert_true(parse(*line) < 0 && p.audited);
+	for (const char *const *line = RUN_ARGV("status --json", "guest", "drain --look", "drain node1 --pl", "disk");
+	     *line; line++)
+		assert_true(parse(*line) < 0 && !p.audited);
+}
+
+static void check(const char *const *words, const char *connection, const char *session, const char *expected)
+{
+	char *line = caller_line(words, false, "root", connection, session);
+	assert_string_equal(line, expected);
+	free(line);
+}
+
+static void test_journal_line(void **unused)
+{
+	(void)unused;
+	check(RUN_ARGV("guest", "remove", "web"), "192.168.2.5 51234 192.168.2.141 22", "12",
+	      "root from 192.168.2.5 port 51234: ringctl guest remove web");
+	check(RUN_ARGV("drain"), NULL, "12", "root in session 12: ringctl drain");
+	check(RUN_ARGV("drain", "--force", "the mains fail"), "?", NULL,
+	      "root: ringctl drain --force 'the mains fail'");
+	check(RUN_ARGV("guest", "--password-hash", "$6$salt$hash"), NULL, NULL,
+	      "root: ringctl guest --password-hash ...");
+	check(RUN_ARGV("guest", "--password-hash=$6$salt$hash"), NULL, NULL, "root: ringctl guest ...");
+}
+
+/* A row for each wanted operation, a column for each holder: proceed, interrupt, wait or refuse. */
+static void test_every_pair_of_operations(void **unused)
+{
+	static const char *const verdicts[GUEST_OPERATIONS] = {
+		[OPERATION_START] = "pwwwwwpirprwr",	   [OPERATION_STOP] = "ippwiipippiwp",
+		[OPERATION_EDIT] = "wpwwwwpprrrwr",	   [OPERATION_DISK] = "wwwwwwprrrrwr",
+		[OPERATION_SNAPSHOT] = "wwwwwwprrrrwr",	   [OPERATION_CLONE] = "wwwwwwprrrrwr",
+		[OPERATION_ON_SNAPSHOT] = "pppppppprprwr", [OPERATION_BACKUP] = "wwpwwwpwwpwww",
+		[OPERATION_ROLLBACK] = "wpwwwwwirrrwr",	   [OPERATION_RESTORE] = "wpwwwwpirrrwr",
+		[OPERATION_MOVE] = "wwwwwwwirrrwr",	   [OPERATION_RENAME] = "wwwwwwwrrrrwr",
+		[OPERATION_REMOVE] = "wpwwwwwirrrwr",
+	};
+	(void)unused;
+	for (int wanted = 1; wanted < GUEST_OPERATIONS; wanted++)
+		for (int held = 1; held < GUEST_OPERATIONS; held++)
+			if ("piwr"[operation_judge(wanted, held)] != verdicts[wanted][held - 1])
+				fail_msg("%s during %s", operation_name(wanted), operation_name(held));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_examples_and_help),
+		cmocka_unit_test(test_released_lines),
+		cmocka_unit_test(test_audit),
+		cmocka_unit_test(test_journal_line),
+		cmocka_unit_test(test_every_pair_of_operations),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

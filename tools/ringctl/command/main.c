@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/program.h"
+#include "base/read_file.h"
+#include "plan/node/files_proxy.h"
+#include "ringctl/caller.h"
+#include "row.h"
+#include "sys/place_reach.h"
+
+/* Units, the web interface and ssh start with no such variables, and curl and restic look for nothing else. */
+static void export_proxy(void)
+{
+	char *text = read_file(PROXY_ENVIRONMENT, NULL, 64 << 10);
+	if (text)
+		place_export(text);
+	secret_forget(text);
+}
+
+static int run_command(char **typed)
+{
+	static struct parsed p;
+	int status = row_parse(&p, typed);
+	if (status < 0) {
+		if (p.audited)
+			caller_log(typed, p.row->group == GROUP_INTERNAL);
+		export_proxy();
+		status = p.row->guest ? guest_run(&p.call, p.row->guest, p.lock) : p.row->run(&p.call);
+		guest_say(&p.call.report);
+	}
+	parsed_free(&p);
+	return status < 0 ? EXIT_UNWELL : status;
+}
+
+int main(int argc, char **argv)
+{
+	int status = argc < 2 ? EXIT_USAGE : EXIT_FINE;
+	if (argc < 2 || program_asks_help(argv[1])) {
+		char *help = help_overview(argc > 2 && strcmp(argv[2], "--internal") == 0 ? argv[2] : NULL);
+		fputs(help, status ? stderr : stdout);
+		free(help);
+	} else if (strcmp(argv[1], "--version") == 0) {
+		printf("ringctl %s\n", program_build());
+	} else {
+		status = run_command(argv + 1);
+	}
+	return program_finish("ringctl", status);
+}

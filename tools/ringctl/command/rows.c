@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The commands of ringctl, but for those about guests. */
+
+#include "row.h"
+
+/* clang-format off */
+#define STEPS \
+	{"plan", .read_only = true, .help = "only show the steps"}, \
+	{"json", .help = "print events, one JSON object a line"}, ROOT
+#define MOVING \
+	{"live", .since = 2, .help = "undo everything if a guest fails to migrate, and refuse where all would " \
+	 "reboot. Guests that are known to be unable are still saved and restored"}, \
+	{"keep-running", .help = "save the guests' memory on the volume, and restore it on the other node. A guest " \
+	 "that is not saved within 55 minutes is shut down"}, \
+	{"shut-down", .help = "shut the guests down, and boot them on the other node"}, \
+	{"limit", "SECONDS", .min = 10, .max = 86400, .help = "undo everything if it takes longer; default: 600, " \
+	 "plus 40 for each GiB of saved memory. Live migration does not count"}, STEPS
+
+static const struct row rows[] = {
+{"status", NULL, "", GROUP_STATE, cmd_status, .read_only = true, .example = "--ring",
+	.purpose = "show whether this node and its cluster are healthy",
+	.more = "It begins with what is wrong, the worst first, and what to do. Notes are no faults. The last line is "
+	"'healthy' or, with exit status 1, 'not healthy'. A node sees only its own disks and cables.\n"
+	"CAN LOSE names the nodes of which any one may fail now: the rest would keep quorum, could fence it, have an "
+	"up-to-date replica of each volume, and could run its guests. It says the same of cables and disks.",
+	OPTIONS({"ring", .help = "also draw the ring"}, JSON, {"brief", .help = "print one line, as at each login"},
+	{"motd", .help = "write that line to /run/ringlet/motd"}, ROOT)},
+{"load", "show", "", GROUP_STATE, cmd_load, .read_only = true, .is_default = true, OPTIONS(JSON, ROOT),
+	.purpose = "show the load of this node, its volumes and its guests"},
+{"load", "history", "[GUEST]", GROUP_STATE, cmd_load, .read_only = true, OPTIONS({.name = "json"}, ROOT),
+	.purpose = "print the last hour and day of that, as JSON", .example = "web"},
+{"cables", NULL, "", GROUP_STATE, cmd_cables, .read_only = true, .example = "--blink to-node2",
+	.purpose = "show how this node is cabled, and what is wrong",
+	.more = "Exit status 1: it is wrongly cabled, or that is not known.",
+	OPTIONS(JSON, {"blink", "PORT", .help = "make the LED of this port blink, if its driver can"},
+	{"seconds", "N", .min = 1, .max = 3600, .help = "how long it blinks; default: 30"}, ROOT)},
+{"disk", "list", "", GROUP_STATE, cmd_disk_list, .read_only = true, .is_default = true, OPTIONS(JSON, ROOT),
+	.purpose = "show this node's disks, with their bays and states"},
+{"volumes", "status", "", GROUP_STATE, cmd_volumes, .read_only = true,
+	.purpose = "show what this node's two volumes wait for", .more = "Exit status 1: one of them waits."},
+{"boot", "status", "", GROUP_STATE, cmd_boot, .read_only = true, .is_default = true,
+	.purpose = "show which disks can boot this node", .more = "Exit status 1: not every disk can."},
+{"kernel", "status", "", GROUP_STATE, cmd_kernel, .read_only = true, .is_default = true, OPTIONS(JSON, ROOT),
+	.purpose = "show which kernel this node starts",
+	.more = "A new kernel or initramfs gets a trial at the next restart. Unless the node joins its cluster within "
+	"ten minutes, it goes back to the previous one. The exit status is then 1; see journalctl -b -1."},
+{"ups", "status", "", GROUP_STATE, cmd_ups, .read_only = true, .is_default = true, OPTIONS(ROOT),
+	.purpose = "show the UPS", .more = "Exit status 1: the profile has no [ups], or the UPS does not answer."},
+{"facts", NULL, "", GROUP_STATE, cmd_facts, .read_only = true, OPTIONS(ROOT), .example = ">node1.facts",
+	.purpose = "print ports and disks, for 'ringlet plan --facts'"},
+
+{"backup", "now", "[GUEST]", GROUP_BACKUPS, cmd_backup, .example = "web",
+	.purpose = "back up all guests, or one", .more = "This needs [backup] in the profile. ^C ends it.",
+	OPTIONS({"plan", .read_only = true, .help = "only say how each guest would be stored, or why not"})},
+{"backup", "list", "[GUEST]", GROUP_BACKUPS, cmd_backup, .read_only = true, OPTIONS(JSON, ROOT), .example = "web",
+	.purpose = "list the backups"},
+{"backup", "status", "", GROUP_BACKUPS, cmd_backup, .read_only = true, OPTIONS(JSON, ROOT),
+	.purpose = "show the destination, last backups and last check"},
+{"backup", "verify", "", GROUP_BACKUPS, cmd_backup, .purpose = "check the repository, as happens once a week",
+	.more = "It reads back a thirteenth of the data and one whole guest; after errors, the same data again."},
+{"backup", "take-over", "", GROUP_BACKUPS, cmd_backup, .purpose = "make this installation the repository's owner",
+	.more = "Do this after a total loss. The former owner can then only read."},
+{"backup", "restic", "[WORD...]", GROUP_BACKUPS, cmd_backup_restic, .verbatim = true, .example = "snapshots",
+	.purpose = "run restic on the repository", .more = "Its share or disk is mounted first."},
+{"restore", NULL, "[GUEST]", GROUP_BACKUPS, cmd_restore, .example = "web --at 2026-12-23 --as web-old",
+	.purpose = "bring a guest back from its last backup",
+	.more = "It comes back whole or not at all. Without --replace, a guest that exists is never touched.",
+	OPTIONS({"at", "TIME", .help = "take the last backup up to then: 2026-12-23 or '2026-12-23 01:00'"},
+	{"as", "NAME", .help = "under this name, with new MAC addresses and without autostart"},
+	{"volume", "rK", .help = "on this volume instead of its old one"},
+	{"replace", .since = 3, .help = "in place of the guest that exists. That runs until all is read; then it is "
+	 "shut down, replaced, and started if it ran. The volume needs room for both"},
+	{"all", .help = "every guest that has a backup, does not exist, and was not removed by a person"},
+	{"partial", .help = "keep what can be read of a damaged backup, switched off; the exit status is then 1"},
+	{.name = "here"}, {.name = "newborn"}, {.name = "off"}, ROOT)},
+{"alarm", "status", "", GROUP_BACKUPS, cmd_alarm, .read_only = true, .is_default = true, OPTIONS(ROOT),
+	.purpose = "show which alarms were sent, and which wait", .more = "This needs [alarm] in the profile."},
+{"alarm", "test", "", GROUP_BACKUPS, cmd_alarm, OPTIONS(ROOT), .purpose = "send a message, and print the answer"},
+{"alarm", "note", "TEXT", GROUP_BACKUPS, cmd_alarm, OPTIONS(ROOT), .example = "'the export has failed'",
+	.purpose = "send an event of your own",
+	.more = "It leaves within two minutes; the same text once an hour at most."},
+
+{"drain", NULL, "[NODE]", GROUP_NODES, cmd_drain, .example = "node2 --reboot",
+	.purpose = "move all volumes off a node, by default this one",
+	.more = "The node keeps its replicas up to date, and takes no volume until 'ringctl undrain'. Guests migrate "
+	"live, and their disk I/O blocks while the volume follows. --plan names those that pause or reboot.\n"
+	"^C or a failure undoes the drain; a second ^C leaves things as they are. Closing the terminal does not stop "
+	"it. Exit status 3: it could be neither finished nor undone.",
+	OPTIONS({"poweroff", .help = "then power the node off"}, {"reboot", .help = "or restart it"},
+	{"all", .help = "with --poweroff: shut down all guests, then power off all nodes at once"},
+	{"force", "REASON", .help = "go on where that is safe for the data; a volume that cannot move stays down, and "
+	 "guests reboot. With two nodes without fencing, this takes over from a dead node: FIRST MAKE SURE THAT IT IS "
+	 "OFF. With --all, the reason UPS has the UPS cut the power, and nothing is refused"},
+	{"look", .read_only = true}, MOVING)},
+{"undrain", NULL, "[NODE]", GROUP_NODES, cmd_drain, OPTIONS({"limit", "SECONDS", .min = 10, .max = 86400}, STEPS),
+	.purpose = "let a drained node take volumes again", .example = "node2",
+	.more = "It moves nothing, but a volume that was down may start. To bring one back, use 'ringctl home'."},
+{"home", NULL, "VOLUME", GROUP_NODES, cmd_home, .example = "r2",
+	.purpose = "move a volume and its guests back to its home", .more = "It works, and refuses, like a drain.",
+	OPTIONS({"force", "REASON", .help = "even if a resource has failed, or its home has no LAN; guests reboot"},
+	MOVING)},
+{"disk", "replace", "NEW", GROUP_NODES, cmd_disk_replace, .example = "sde",
+	.purpose = "put a disk in the place of a missing or failed one",
+	.more = "It refuses a disk that is in use, on USB, removable, too small or not blank. Once begun, a "
+	"replacement finishes even after a restart.",
+	OPTIONS({"number", "K", .min = 1, .max = DISKS_MAX, .help = "the disk to replace, if several are missing, or "
+	 "none. One that still works stays in service until its data are known to be readable without it"},
+	{"erase", .help = "take a disk that is not blank; you confirm by its serial number"},
+	{"yes", .help = "ask nothing"}, {"no-wait", .help = "do not wait for the rebuild"}, ROOT)},
+{"disk", "fail", "K|NAME", GROUP_NODES, cmd_disk_fail, OPTIONS(ROOT), .example = "3",
+	.purpose = "take a disk out of its arrays, to pull it", .more = "It refuses if an array would not survive."},
+{"scrub", NULL, "", GROUP_NODES, cmd_scrub, .purpose = "read this node's replicas, as happens once a month",
+	.more = "Each unreadable block is rewritten from the other node. Both must be up to date. Guests keep running.",
+	OPTIONS({"due", .help = "only begin or continue the monthly pass, at a quarter of the speed"}, ROOT)},
+{"boot", "sync", "", GROUP_NODES, cmd_boot, .purpose = "update each disk's boot files, and UEFI's entries",
+	.more = "This runs at boot and after upgrades. Run it after editing /etc/ringlet/grub.cfg. An EFI system "
+	"partition that is mounted is left out."},
+{"kernel", "retry", "", GROUP_NODES, cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "repeat a kernel's failed trial"},
+{"kernel", "skip", "", GROUP_NODES, cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "wait for the next kernel instead"},
+{"kernel", "accept", "", GROUP_NODES, cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "start the new one without a trial",
+	.more = "This is for machines on which kexec does not work. If the kernel fails, someone must choose the "
+	"previous one at the console."},
+{"ups", "start", "", GROUP_NODES, cmd_ups, OPTIONS(ROOT), .purpose = "start the guests before the battery is charged",
+	.more = "It refuses while the UPS is on battery."},
+
+{"agent", "start|stop|monitor", "VOLUME GUEST", .run = cmd_agent, OPTIONS({.name = "probe"}, ROOT),
+	.purpose = "act as the resource agent ocf:ringlet:guest, with its exit statuses"},
+{"agent", "finish", "VOLUME SECONDS", .run = cmd_agent, OPTIONS(ROOT), .purpose = "wait for shutdowns and saves"},
+{"alarm", "look", "", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "send what is due, each minute"},
+{"alarm", "send", "CHANNEL", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "deliver a message for another node"},
+{"apply", NULL, "[FILE]", .run = cmd_apply, OPTIONS(ROOT), .purpose = "carry out what 'ringlet apply' sends"},
+{"backup", "nightly|tend|password", "", .run = cmd_backup,
+	.purpose = "do a night's work; only expire and check; change the repository's password"},
+{"backup", "store", "VOLUME [GUEST]", .run = cmd_backup_volume, OPTIONS({"plan", .read_only = true}),
+	.purpose = "back up the guests of a volume that is in use here"},
+{"backup", "end", "VOLUME", .run = cmd_backup_volume, OPTIONS(ROOT), .purpose = "end its backups before an unmount"},
+{"backup", "half|freeze", "VOLUME", .run = cmd_backup_volume, .purpose = "answer a node that has 0.2.0"},
+{"care", NULL, "", .run = cmd_care, OPTIONS(ROOT), .purpose = "repair what failures have left, each half minute",
+	.more = "It also matches Pacemaker to the guests' folders, enlarges a volume whose replicas have both grown, "
+	"and brings a volume home if the profile has return = auto."},
+{"complete", NULL, "WORD...", .run = cmd_complete, .read_only = true, .verbatim = true,
+	.purpose = "list what may come next, for the shell"},
+{"disk", "finish", "", .run = cmd_disk_finish, .purpose = "record the disks and continue a replacement, at boot"},
+{"kernel", "sync|load|jump|watch", "", .run = cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "do a step of a trial"},
+{"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
+{"manual", NULL, "", .run = cmd_manual, .read_only = true, .purpose = "print the commands for ringctl(8)"},
+{"monitor", "stalls|blocks|lan|hardware|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
+	.purpose = "find what is sick but not dead, for 'ringctl status'"},
+{"nics", NULL, "[run]", .run = cmd_nics, .purpose = "name the Ethernet ports by their roles, and set their MTU",
+	OPTIONS({"wait", .read_only = true, .help = "only wait up to 20 s until br0 and lo have their addresses"},
+	{"only", "PATTERN", .help = "use only ports whose names match, virtual ones too"}, ROOT)},
+{"rehearsal", NULL, "STEP [WORD...]", .run = cmd_rehearsal, OPTIONS(ROOT), .purpose = "do a step of a rehearsal"},
+{"report", NULL, "", .run = cmd_report, OPTIONS(ROOT), .purpose = "send boot progress events until it is healthy"},
+{"ups", "look", "", .run = cmd_ups, OPTIONS(ROOT), .purpose = "begin or cancel the shutdown, every ten seconds"},
+{"visit", "go|try|back", "VOLUME NODE [GUEST...]", .run = cmd_visit, OPTIONS(ROOT),
+	.purpose = "migrate guests ahead of their volume; only those that can; or back"},
+{"visit", "leave", "VOLUME NODE GUEST", .run = cmd_visit, OPTIONS(ROOT), .purpose = "send such a guest back"},
+{"visit", "halt", "VOLUME GUEST [SECONDS]", .run = cmd_visit, OPTIONS(ROOT), .purpose = "shut such a guest down"},
+{"visit", "lend|serve|turn", "VOLUME", .run = cmd_visit, OPTIONS(ROOT),
+	.purpose = "export their disks; relay their requests; switch these to the volume"},
+{"visit", "there|tpm-out", "VOLUME GUEST", .run = cmd_visit, .read_only = true, OPTIONS(ROOT),
+	.purpose = "tell whether it runs (0), is absent (1), migrates (2) or is paused (3); print its TPM"},
+{"visit", "permit|tpm-in", "VOLUME GUEST", .run = cmd_visit, OPTIONS(ROOT),
+	.purpose = "put its files back into its AppArmor profile; receive its TPM"},
+{"volumes", "start|stop", "", .run = cmd_volumes, .purpose = "bring both replicas up, or down after Pacemaker"},
+{"volumes", "prepare", "VOLUME", .run = cmd_volumes, .purpose = "make the file system of an uninitialised volume",
+	.more = "Exit status 1: the volume holds something else; 3: not on this node, or not now."},
+{"volumes", "fence|unfence", "[VOLUME]", .run = cmd_volumes, OPTIONS(ROOT), .purpose = "act as DRBD's handlers",
+	.more = "They set and remove the constraint ringlet-fence-rK. Exit status 4 or 7: this replica may go on."},
+{0},
+};
+/* clang-format on */
+
+const struct row *row_next(const struct row *row)
+{
+	row = row ? row + 1 : rows;
+	return row->command ? row : row == &rows[sizeof rows / sizeof *rows - 1] ? rows_guest : NULL;
+}

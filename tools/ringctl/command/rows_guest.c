@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The subcommands of `ringctl guest`. */
+
+#include "ringctl/guest/guest.h"
+#include "row.h"
+
+/* clang-format off */
+#define WHERE {"volume", .value = "rK"}, {.name = "here"}, ROOT
+#define NO_WAIT {"no-wait", .help = "do not wait until Pacemaker has done it"}
+#define YES {"yes", .help = "do not ask for its name as confirmation"}
+#define EMULATE {"emulate", .help = "do not use KVM"}
+#define NEW_GUEST \
+	{"volume", "rK", .help = "on this volume, or that of this node; default: this node's own"}, \
+	{"memory", "SIZE", .help = "such as 512M or 2G, in powers of 1024"}, \
+	{"cpus", "N", .min = 1, .max = 1000, .help = "default: 1"}, \
+	{"disk", "SIZE", .help = "add an empty disk, or enlarge an image; repeatable"}, \
+	{"thin", .help = "disks take room only as they are written"}, \
+	{"bus", "virtio|scsi|sata", .help = "the first two need drivers in the guest"}, \
+	{"cache", "MODE", .help = "none, writeback, directsync, or unsafe, which needs --unprotected; default: none"}, \
+	{"iso", "FILE", .help = "a CD image; it is copied, unless it is on the volume"}, \
+	{"drivers", "FILE", .since = 2, .help = "a second one, such as the virtio drivers for Windows"}, \
+	{"network", "[K=]NAME", .since = 3, .help = "add a card in lan or a VLAN of the profile; repeatable; " \
+	 "default: one in lan; none: no card"}, \
+	{"bridge", "NAME", .help = "likewise, on a bridge of your own"}, \
+	{"mac", "ADDRESS", .help = "of a card; repeatable"}, \
+	{"nic", "MODEL", .help = "virtio; or e1000e, e1000, vmxnet3, rtl8139"}, \
+	{"firmware", "bios|uefi|secure", .help = "secure is UEFI with Secure Boot and Microsoft's keys"}, \
+	{"tpm", .help = "add a TPM 2.0, which Windows 11 needs"}, \
+	{"windows", .help = "as 'guest windows'; implied by a CD of Windows"}, \
+	{"kernel", "FILE", .help = "boot this kernel directly"}, \
+	{"initrd", "FILE", .help = "with this initramfs"}, {"append", "TEXT", .help = "and this command line"}, \
+	{"sha256", "DIGEST", .since = 3, .help = "refuse an image with another digest; once for each"}, \
+	{"format", "raw", .since = 3, .help = "take a file of unknown content for a raw disk"}, \
+	{"headless", .help = "no screen and no USB, only a serial console"}, EMULATE, \
+	{"no-autostart", .help = "start it only by hand"}, \
+	{"unprotected", .help = "never restart it after a failure"}, \
+	{"no-wait", .help = "do not wait until it runs"}, {.name = "here"}, ROOT
+
+const struct row rows_guest[] = {
+{"guest", "list", "", GROUP_GUESTS, cmd_guest_list, .read_only = true, .is_default = true, OPTIONS(JSON, WHERE),
+	.purpose = "list all guests, with their volumes and states"},
+{"guest", "show", "GUEST", GROUP_GUESTS, .guest = guest_cmd_show, .read_only = true, OPTIONS(JSON, WHERE),
+	.purpose = "show a guest's settings, disks and addresses", .example = "web"},
+{"guest", "create", "NAME", GROUP_GUESTS, cmd_guest_create, .example = "web --memory 2G --disk 40G --iso debian.iso",
+	.purpose = "create a guest from a CD or cloud image, and start it",
+	OPTIONS(NEW_GUEST, {"cloud", "FILE", .help = "a cloud image for the first disk; cloud-init gets:"},
+	{"ssh-key", "FILE", .help = "keys that may log in; default: those of the nodes"},
+	{"password-hash", "HASH", .help = "root's password, from mkpasswd"},
+	{"user-data", "FILE", .help = "your own data, in place of these two"})},
+{"guest", "import", "NAME FILE|URL...", GROUP_GUESTS, cmd_guest_create, .example = "erp erp.ova --plan",
+	.purpose = "create a guest from another hypervisor's files",
+	.more = "It takes an OVA, OVF, .vmx or configuration of Proxmox VE, or disk images: qcow2, raw, VMDK, VHDX, "
+	"VHD, VDI. Each may be packed by xz, gzip, zstd, bzip2, zip or tar.",
+	OPTIONS({"plan", .since = 3, .read_only = true, .help = "show the guest and what would change; copy nothing"},
+	{"json", .help = "with --plan: print JSON"},
+	{"definition", "FILE", .help = "take only the settings from such a file, or from libvirt's. Its UEFI settings "
+	 "may lie beside it or in /var/lib/libvirt/qemu/nvram"},
+	{"nvram", "FILE", .help = "UEFI settings, in the format of OVMF_VARS_4M.fd"}, NEW_GUEST,
+	{"ssh-key", .value = "FILE"}, {"password-hash", .value = "HASH"}, {"user-data", .value = "FILE"})},
+{"guest", "adopt", "NAME", GROUP_GUESTS, cmd_guest_adopt, OPTIONS({.name = "here"}, ROOT), .example = "web",
+	.purpose = "take over a libvirt domain of this node",
+	.more = "It may be running. Its disks must be on one volume, and move into its folder. Network disks and "
+	"devices of the host are refused. It can no longer suspend itself."},
+{"guest", "start", "GUEST", GROUP_GUESTS, .guest = guest_cmd_start, .lock = OPERATION_START, .example = "web",
+	.purpose = "start a guest", OPTIONS(NO_WAIT, WHERE)},
+{"guest", "stop", "GUEST", GROUP_GUESTS, .guest = guest_cmd_stop, .lock = OPERATION_STOP, .example = "web",
+	.purpose = "shut a guest down", .more = "It is powered off when its time is up, and stays off until started.",
+	OPTIONS(NO_WAIT, {"force", .help = "power it off at once"}, WHERE)},
+{"guest", "console", "GUEST", GROUP_GUESTS, cmd_guest_console, OPTIONS(WHERE), .example = "web",
+	.purpose = "open a guest's serial console; ^] leaves it"},
+{"guest", "set", "GUEST", GROUP_GUESTS, .guest = guest_cmd_set, .lock = OPERATION_EDIT,
+	.purpose = "change a guest's hardware or settings", .example = "web --memory 4G --disk 1=80G",
+	OPTIONS({"memory", "SIZE", .help = "from its next start on"}, {"cpus", "N", .help = "likewise"},
+	{"disk", "K=SIZE", .lock = OPERATION_DISK, .help = "while it is off: enlarge disk K, or add it"},
+	{"iso", "FILE", .help = "insert a CD from its volume; it must be off to get a drive"},
+	{"boot", "ORDER", .help = "such as cd1,disk1,card1"},
+	{"firmware", "bios|uefi|secure", .help = "while it is off, as for the next five"},
+	{"bus", "[K=]BUS", .help = "of all disks, or of disk K: virtio, scsi or sata"},
+	{"nic", "[K=]MODEL", .help = "of all cards, or of card K"},
+	{"network", "K=NAME", .help = "plug in or add card K; none removes it"},
+	{"bridge", "K=NAME", .help = "likewise, on a bridge of your own"},
+	{"mac", "K=ADDRESS", .since = 3, .help = "the address of card K"},
+	{"on-shutdown", "stay-off|restart", .help = "what happens when it shuts itself down"},
+	{"shutdown-timeout", "SECONDS", .help = "how long a stop waits: 10 to 3000; default: 180"}, WHERE)},
+{"guest", "autostart", "GUEST on|off", GROUP_GUESTS, .guest = guest_cmd_autostart, .lock = OPERATION_EDIT,
+	.purpose = "say whether a guest starts by itself", OPTIONS(WHERE), .example = "test off",
+	.more = "With off, it runs only from 'guest start' until it is stopped or its node fails."},
+{"guest", "eject", "GUEST", GROUP_GUESTS, .guest = guest_cmd_eject, .lock = OPERATION_EDIT, OPTIONS(WHERE),
+	.purpose = "empty a guest's CD drives", .more = "A medium in its own folder is deleted.", .example = "web"},
+{"guest", "pin", "GUEST", GROUP_GUESTS, .guest = guest_cmd_pin, .lock = OPERATION_EDIT, OPTIONS(EMULATE, WHERE),
+	.purpose = "choose a CPU and machine type that both its nodes have", .example = "web"},
+{"guest", "windows", "GUEST on|off", GROUP_GUESTS, .guest = guest_cmd_windows, .lock = OPERATION_EDIT,
+	.purpose = "say whether a guest has Windows", OPTIONS(WHERE), .example = "dc on",
+	.more = "From its next start on, it has local time and Hyper-V enlightenments, or UTC and none."},
+{"guest", "certificates", "GUEST", GROUP_GUESTS, .guest = guest_cmd_certificates, .lock = OPERATION_EDIT,
+	.purpose = "add Microsoft's Secure Boot certificates of 2023", .more = "The guest has to be off.",
+	OPTIONS({"yes", .help = "it has a TPM, and BitLocker is suspended"}, WHERE), .example = "dc --yes"},
+{"guest", "snapshot", "GUEST [SNAPSHOT]", GROUP_GUESTS, .guest = guest_cmd_snapshot, .lock = OPERATION_SNAPSHOT,
+	.purpose = "keep a guest as it is now, without its memory", .example = "web before-update",
+	.more = "SNAPSHOT has up to 40 letters, digits, '-', '_' and '.'; default: date and time.",
+	OPTIONS({"delete", .lock = OPERATION_ON_SNAPSHOT, .help = "delete that snapshot"}, JSON, WHERE)},
+{"guest", "snapshots", "GUEST", GROUP_GUESTS, .guest = guest_cmd_snapshots, .read_only = true,
+	.purpose = "list a guest's snapshots", OPTIONS(JSON, WHERE), .example = "web"},
+{"guest", "rollback", "GUEST SNAPSHOT", GROUP_GUESTS, .guest = guest_cmd_rollback, .lock = OPERATION_ROLLBACK,
+	.purpose = "discard all changes since a snapshot", .example = "web before-update",
+	.more = "The guest is powered off, and started again if it ran.",
+	OPTIONS(NO_WAIT, YES, {"force", .help = "also delete disks that were added since"}, JSON, WHERE)},
+{"guest", "clone", "GUEST NEW", GROUP_GUESTS, .guest = guest_cmd_clone, .lock = OPERATION_CLONE,
+	.purpose = "copy a guest on its volume; the copy stays off", .example = "web web-test",
+	OPTIONS({"snapshot", "SNAPSHOT", .lock = OPERATION_ON_SNAPSHOT, .help = "copy this snapshot"}, JSON, WHERE)},
+{"guest", "move", "GUEST VOLUME|NODE", GROUP_GUESTS, .guest = guest_cmd_move, .lock = OPERATION_MOVE,
+	.purpose = "move a guest and its disks to another volume", OPTIONS(WHERE), .example = "web r2",
+	.more = "It runs meanwhile, or a note says why it is shut down. The move is refused if room, memory or a "
+	"bridge is missing, or if the guest has snapshots or files outside its folder."},
+{"guest", "remove", "GUEST", GROUP_GUESTS, .guest = guest_cmd_remove, .lock = OPERATION_REMOVE, .example = "test",
+	.purpose = "delete a guest with all its disks and snapshots", OPTIONS(YES, WHERE)},
+
+{"guest", "land", "GUEST FROM", .run = cmd_guest_land, OPTIONS(WHERE), .purpose = "take over a guest that was copied"},
+{"guest", "arrive", "look|prepare|secure|take|tell|discard GUEST FROM TO", .run = cmd_guest_arrive, OPTIONS(ROOT),
+	.purpose = "do a step of a live move on the new volume's node"},
+{0},
+};
+/* clang-format on */

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_GUEST_LOCK_H
+#define RINGCTL_GUEST_LOCK_H
+
+/*
+ * A guest's lock, on the node that has its volume. A command holds it for its whole operation. Pacemaker's agent never
+ * takes it, so a failover or a drain never waits for a command.
+ */
+
+#include "base/report.h"
+#include "plan/ha/operation.h"
+
+#define GUEST_LOCK_SECONDS 60 /* that a person's command waits for a brief operation */
+
+/*
+ * Returns a descriptor. The lock ends when that is closed or the process ends, and no child has it. -1: the report says
+ * who holds it, and since when.
+ */
+int guest_lock(const char *root, const char *guest, enum guest_operation operation, unsigned seconds,
+	       struct report *report);
+
+/* "backup since 01:00, pid 812", to free; NULL: nobody holds it. A holder that asked would lose its lock. */
+char *guest_lock_holder(const char *root, const char *guest);
+
+#endif
