@@ -100,7 +100,7 @@ let due = false;
 function drawSoon() {
 	if (due) return;
 	due = true;
-	requestAnimationFrame(() => {
+	window.requestAnimationFrame(() => {
 		due = false;
 		draw();
 	});
