@@ -203,7 +203,9 @@ function volumes(w, root, k) {
 		const pid = join(root, 'run/libvirt/qemu', `${guest.name}.pid`),
 			since = Date.now() / 1000 - 86400 * (9 + guest.volume);
 		if (guest.off || guest.failed) continue;
-		put(pid, '1');
+		const number = 1000 + w.guests.indexOf(guest);
+		put(pid, `${number}`);
+		put(join(root, `proc/${number}/cmdline`), `guest=${guest.name},/srv/r${guest.volume}/guests/${guest.name}/`);
 		utimesSync(pid, since, since);
 	}
 }
