@@ -18,6 +18,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
+#include "sys/fault.h"
 #include "sys/guest_process.h"
 #include "sys/probe_drbd.h"
 #include "sys/xml.h"
@@ -171,6 +172,15 @@ bool node_state_is_busy(const char *root, const char *volume, const char *guest)
 	return busy;
 }
 
+bool node_state_waits(const char *root, const char *volume, const char *guest)
+{
+	char *path = xasprintf("%s" FAULTS "/" FAULT_GUEST, root, guest);
+	const bool waits =
+		access(path, F_OK) == 0 && node_state_is_busy(root, volume, guest) && !guest_process(root, guest, NULL);
+	free(path);
+	return waits;
+}
+
 /* What follows the key in a file of /proc, to free; "" if it is not there. */
 static char *proc_value(const char *root, const char *file, const char *key)
 {
@@ -241,7 +251,10 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 		text_add(text, "guest %d %s%s%s%s memory=%llu%s%s", minor, name, running ? " running" : "",
 			 away ? " away" : "", exists(folder, GUEST_KEEP) ? " keep" : "", (unsigned long long)memory,
 			 *why ? " stays=" : "", why);
-		text_add(text, "%s", node_state_is_busy(root, volume, name) ? " busy" : "");
+		text_add(text, "%s",
+			 node_state_waits(root, volume, name)	  ? " waits"
+			 : node_state_is_busy(root, volume, name) ? " busy"
+								  : "");
 		tell_used(text, root, name);
 		tell_stop(text, folder);
 		text_add(text, "\n");
@@ -324,6 +337,7 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 		const char *value = value_of(word, "memory");
 		g->running = g->running || strcmp(word, "running") == 0;
 		g->away = g->away || strcmp(word, "away") == 0;
+		g->waits = g->waits || strcmp(word, "waits") == 0;
 		g->busy = g->busy || strcmp(word, "busy") == 0;
 		g->keep = g->keep || strcmp(word, "keep") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &g->memory))

@@ -28,7 +28,7 @@ struct node_state_guest {
 	bool running;	   /* its process exists, here or on the node to which it has gone ahead */
 	bool away;	   /* on that other node */
 	bool keep;	   /* stopping it saves its memory */
-	bool busy;	   /* node_state_is_busy() */
+	bool busy, waits;  /* see the functions below; only one is set */
 	uint64_t memory;   /* bytes; 0: unknown */
 	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
@@ -66,5 +66,7 @@ void node_state_free(struct node_state *state);
 
 /* Whatever Pacemaker says, the guest is still shutting down, or its memory is being saved or restored. */
 bool node_state_is_busy(const char *root, const char *volume, const char *guest);
+/* That work is a start which waits for another guest (plan/ha/start_order.h). */
+bool node_state_waits(const char *root, const char *volume, const char *guest);
 
 #endif

@@ -292,7 +292,28 @@ slow agent finish r1 60 --root "$tmp" && [ ! -e run/ringlet/faults/guest-web ] |
 mkdir -p var/lib/pacemaker/cib
 echo '<op id="r1-fs-stop" name="stop" interval="0s" timeout="120s"/>' >var/lib/pacemaker/cib/cib.xml
 new && runs && echo 999 >presses && agent 0 stop ... && noted unplugged
+runs && echo destroy >refused && agent 1 stop ... # then a process that does not end is a failure
+rm var/lib/pacemaker/cib/cib.xml
+
+# It waits for another guest, outside its action. A stop ends that, and so does a person's start.
+rm bin/ringctl unwanted
+play ringctl '[ "$1" != guest ] || { cat dc; exit; }; exec slow "$@"'
+dc() { echo "{\"state\": \"$1\", \"autostart\": true, \"started\": $(date +%s)}" >dc; }
+waits() {
+	new && printf 'after = dc\nstart-delay = 0\non-shutdown = stay-off\n' >$web/guest.conf && dc stopped
+	agent 0 start '' && agent 0 monitor ''
+	until grep -qs 'web waits for dc' run/ringlet/faults/guest-web; do sleep 0.1; done
+}
+ends_with() { flock run/ringlet/work-r1/web true && [ "$(cat called)$(ls run/ringlet/faults)" = "$1" ] || fail "called: $(cat called)"; }
+waits && agent 0 stop '' && ends_with ''
+waits && : >run/ringlet/wanted-web && ends_with create
+# Its boot then fails. Pacemaker has to learn of that, although the guest was last shut down from inside.
+waits && echo create >refused && ended shutdown && dc running && ends_with create
+agent 7 monitor ''
+agent 1 start create
 HASTY=
+: >refused && dc stopped && : >unwanted
+agent 0 start create
 
 # The image in its CD drive was deleted.
 new && sed -i "s|<target dev='sda'/>|<source file='/gone.iso'/>&|" $web/domain.xml

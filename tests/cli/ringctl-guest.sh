@@ -171,8 +171,8 @@ echo unplugged >$folder/grown/last-stop
 [ "$(guest show grown | grep -E '^(shutdown|last stop)')" = "shutdown   may take 600 s; from inside: it is started again
 last stop  it did not shut down in time, and was powered off" ] || fail "show: $(guest show grown)"
 qemu_runs root grown
-expect 1 set grown --disk 1=32M <<'END'
-grown: error: has to be off while its disks change; shut it down first
+expect 1 set grown --disk 1=none <<'END'
+grown: error: has to be off while a disk is added or deleted; shut it down first
 END
 cmp before.xml $folder/grown/domain.xml || fail "what was refused has changed the guest"
 expect 0 set grown --memory 512M <<'END'
@@ -504,7 +504,7 @@ web     r1      node1  running  yes        512 MiB  1
 END
 guest list --json --here >said || fail "$(cat said)"
 [ "$(jq '.guests[] | select(.name == "web") | .started' said)" = "$(stat -c %Y root/run/libvirt/qemu/web.pid)" ] || fail "$(cat said)"
-[ "$(jq -c '.guests[0]' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null}' ] || fail "$(cat said)"
+[ "$(jq -c '.guests[0] | del(.uuid)' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null,"after":null}' ] || fail "$(cat said)"
 
 # One that has gone ahead of its volume runs, so nobody copies or resizes its disks.
 put root/run/ringlet/lend-r1 </dev/null
@@ -515,7 +515,7 @@ rm root/run/ringlet/lend-r1 $folder/db/away
 # A folder that was copied would start the original, so Pacemaker is not told of it.
 cp -a $folder/web $folder/web.bak
 expect 0 autostart web on <<'END'
-web.bak: warning: is ignored, because its domain.xml is not valid or does not have this name; keep copies outside of /srv/r1/guests
+web.bak: warning: is ignored, because its domain.xml is not valid or does not have this name; keep copies outside of /srv/r1/guests. If a rename was cut off: ringctl guest rename web.bak web.bak
 web runs wherever its volume is in use
 END
 has '//primitive[@id="vm-web.bak"]' && fail "the copy is a guest: $(cat cib.xml)"
@@ -810,7 +810,7 @@ srcversion: 0
 END
 : >log/calls
 guest stop made >said 2>&1 && fail "stop of a guest elsewhere"
-grep -qx "ssh root@node3-ring ringctl guest stop --root $tmp/root made --here" log/calls || fail "$(cat log/calls)"
+grep -qx "ssh root@node3-ring ringctl guest stop made --root $tmp/root --here" log/calls || fail "$(cat log/calls)"
 
 : >log/calls
 play rsync <<'END'
@@ -830,7 +830,7 @@ ssh root@node3-ring stat --file-system '--format=%a %S' /srv/r1
 ssh root@node3-ring mkdir -p /srv/r1/guests/.far.incoming
 rsync ./cloud.qcow2 root@node3-ring:/srv/r1/guests/.far.incoming/0/
 rsync ./data.raw root@node3-ring:/srv/r1/guests/.far.incoming/1/
-ssh root@node3-ring ringctl guest create --volume r1 --cloud=/srv/r1/guests/.far.incoming/0/cloud.qcow2 --memory 64M --append 'a b'\\''c' --kernel /srv/r1/guests/.far.incoming/1/data.raw --root $tmp/root far --here
+ssh root@node3-ring ringctl guest create far --volume r1 --cloud=/srv/r1/guests/.far.incoming/0/cloud.qcow2 --memory 64M --append 'a b'\\''c' --kernel /srv/r1/guests/.far.incoming/1/data.raw --root $tmp/root --here
 ssh root@node3-ring rm -rf /srv/r1/guests/.far.incoming
 END
 : >log/calls
@@ -843,7 +843,7 @@ ssh root@node3-ring mkdir -p $there
 rsync ./was.xml root@node3-ring:$there/0/
 rsync ./data.raw root@node3-ring:$there/1/
 rsync $tmp/was.fd root@node3-ring:$there/2/
-ssh root@node3-ring ringctl guest import --volume r1 --definition $there/0/was.xml --root $tmp/root old5 $there/1/data.raw --nvram=$there/2/was.fd --here
+ssh root@node3-ring ringctl guest import old5 $there/1/data.raw --volume r1 --definition $there/0/was.xml --root $tmp/root --nvram=$there/2/was.fd --here
 ssh root@node3-ring rm -rf $there
 END
 
@@ -853,11 +853,11 @@ grep "^rsync" log/calls | tail -n 2 | diff - /dev/fd/3 3<<'END' || fail "import 
 rsync ./parts/flat.vmdk root@node3-ring:/srv/r1/guests/.parts.incoming/0/
 rsync ././parts/flat-flat.vmdk root@node3-ring:/srv/r1/guests/.parts.incoming/0/
 END
-grep -q "ringctl guest import .* parts /srv/r1/guests/.parts.incoming/0/flat.vmdk --here$" log/calls || fail "$(cat log/calls)"
+grep -q "ringctl guest import parts /srv/r1/guests/.parts.incoming/0/flat.vmdk .* --here$" log/calls || fail "$(cat log/calls)"
 
 # This node's own volume is not that of the node which has it in use.
 guest create own --memory 64M --disk 1M >said 2>&1 || fail "create elsewhere: $(cat said)"
-grep -q "ringctl guest create .* own --volume=r1 --here$" log/calls || fail "$(cat log/calls)"
+grep -q "ringctl guest create own .* --volume=r1 --here$" log/calls || fail "$(cat log/calls)"
 
 [ ! -s unsound ] || fail "Pacemaker: $(cat unsound)"
 

@@ -186,6 +186,30 @@ clone() {
 	rm -r $guests/{old,new,third} $snapshots/old
 }
 
+# QEMU itself is asked for the disk's size and the generation ID.
+changed() {
+	generation() { virsh -q qemu-monitor-command "$1" --hmp 'info vm-generation-id' | grep -o '[0-9a-f-]\{36\}'; }
+	guest 0 '' create dc --memory 64M --disk 4M --disk 4M --disk 4M --windows --headless --network none --emulate --no-wait
+	start dc
+	local first
+	first=$(generation dc)
+	guest 0 '' snapshot dc one
+	guest 0 'disk 3 of dc has 32' set dc --disk 3=32M
+	virsh domblkinfo dc vdc | grep -q 'Capacity: *33554432' && is_full $guests/dc/disk3.raw || fail "it has not grown"
+	guest 1 'not enough room' set dc --disk 3=1T
+	virsh -q destroy dc
+	guest 0 'is deleted' set dc --disk 1=none --yes --tpm
+	guest 0 'dc is now called ad' rename dc ad
+	start ad
+	[ "$(generation ad)" = "$first" ] && [ -s $guests/ad/tpm/tpm2-00.permall ] || fail "another generation, or no TPM"
+	guest 0 '' rollback ad one --yes
+	guest 0 '' clone ad dc
+	start dc
+	[ "$({ echo "$first"; generation ad; generation dc; } | sort -u | wc -l)" = 3 ] || fail "Windows would not notice"
+	virsh -q destroy ad && virsh -q destroy dc
+	rm -r $guests/{ad,dc} $snapshots/ad
+}
+
 # The process that has paused the guest, and then all of them.
 killed() {
 	paused_snapshot() {
@@ -338,7 +362,7 @@ figures() {
 	done
 }
 
-[ $# -gt 0 ] || set -- ext4 birth downgrade running clone killed full power_cut
+[ $# -gt 0 ] || set -- ext4 birth downgrade running clone changed killed full power_cut
 [ "$*" != "${*/birth/}" ] || { born 0 xfs && new_web; }
 for step; do
 	echo "$step"

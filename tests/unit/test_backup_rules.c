@@ -40,7 +40,7 @@ static void each_disk_has_its_way(void **state)
 	(void)state;
 	judged(&facts, 0, "");
 	backup_describe(&text, &facts);
-	assert_string_equal(text.s, "web: runs on; it has no guest agent, so its backup is crash-consistent\n"
+	assert_string_equal(text.s, "web: runs on; no guest agent freezes it, so its backup is crash-consistent\n"
 				    "  a.raw is read by libvirt's backup job\n"
 				    "  b.raw is read directly\n"
 				    "  c.qcow2 is read by QEMU, and stored as a raw disk\n");

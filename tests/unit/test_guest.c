@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "plan/guest/guest.h"
+#include "plan/ha/start_order.h"
 #include "plan/profile/profile.h"
 
 #define ID "6f1d7a3e-5c52-4c0a-9d3b-0e8f8d1c2b4a"
@@ -351,8 +352,7 @@ static void settings(void **state)
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "autostart = no\nlater = 1\n", &report), 0);
 	assert_int_equal(report.errors, 0);
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "protected = yes\nautostart = maybe\n", &report), -1);
-	assert_string_equal(report.messages[0].text,
-			    "line 2 is not understood; autostart and protected must be yes or no");
+	assert_string_equal(report.messages[0].text, "line 2 is not understood; its value is neither yes nor no");
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "protected = no\n", &report), -1);
 	assert_string_equal(report.messages[1].text, "a guest that is not protected cannot have autostart = yes");
 	report_free(&report);
@@ -370,8 +370,7 @@ static void key_alone(void **state)
 	report_free(&report);
 	report = (struct report)REPORT_NULL;
 	assert_int_equal(guest_settings_read(&s, "guest.conf", "autostart\n", &report), -1);
-	assert_string_equal(report.messages[0].text,
-			    "line 1 is not understood; autostart and protected must be yes or no");
+	assert_string_equal(report.messages[0].text, "line 1 is not understood; its value is missing");
 	report_free(&report);
 }
 
@@ -407,20 +406,38 @@ static void seed(void **state)
 	free(network);
 }
 
+/* The second at which it boots, if the other guest waits until one second and runs from another. */
+static int boots_at(int waits_until, int runs_from, int clock_error)
+{
+	struct start_order order = {.delay = 30};
+	for (int t = 0;; t++)
+		if (start_order_is_due(&order,
+				       t >= runs_from	 ? PREDECESSOR_RUNS
+				       : t < waits_until ? PREDECESSOR_WAITS
+							 : PREDECESSOR_ABSENT,
+				       t - runs_from + clock_error, t))
+			return t;
+}
+
+static void start_order(void **unused)
+{
+	(void)unused;
+	assert_int_equal(boots_at(0, -9999, 0), 0);
+	assert_int_equal(boots_at(0, -10, 0), 20);
+	assert_int_equal(boots_at(0, 290, 0), 320);
+	assert_int_equal(boots_at(0, 10, -3600), 40);
+	assert_int_equal(boots_at(0, 9999, 0), 300);
+	assert_int_equal(boots_at(600, 610, 0), 640);
+	assert_int_equal(boots_at(9999, 9999, 0), 1800);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(names),
-		cmocka_unit_test(addresses),
-		cmocka_unit_test(refused),
-		cmocka_unit_test(domain),
-		cmocka_unit_test(domain_of_what_was_wished),
-		cmocka_unit_test(firmware),
-		cmocka_unit_test(moved),
-		cmocka_unit_test(older_machines),
-		cmocka_unit_test(settings),
-		cmocka_unit_test(key_alone),
-		cmocka_unit_test(seed),
+		cmocka_unit_test(start_order), cmocka_unit_test(names),	    cmocka_unit_test(addresses),
+		cmocka_unit_test(refused),     cmocka_unit_test(domain),    cmocka_unit_test(domain_of_what_was_wished),
+		cmocka_unit_test(firmware),    cmocka_unit_test(moved),	    cmocka_unit_test(older_machines),
+		cmocka_unit_test(settings),    cmocka_unit_test(key_alone), cmocka_unit_test(seed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -28,6 +28,9 @@ taken() {
 	((before > 0)) || fail "debian does not commit"
 	click "snapshot debian good" snapshot debian good
 	guest snapshots debian --json | jq -e '.snapshots[0].state == "frozen"' || fail "it was not frozen"
+	guest set debian --freeze off
+	guest snapshot debian raw --json | jq -e '.state == "running"' || fail "it was frozen"
+	guest snapshot debian raw --delete
 	until_true 300 "all guests answer" all_answer
 	slack=60 judge
 }

@@ -292,6 +292,10 @@ there_and_back() {
 	firmware_runs_on node3
 	ran_on guest1 debian
 	remembers drained
+	local size # libvirt still takes this disk for an export
+	size=$(($(in_debian 'cat /sys/block/vda/size') * 512 + (64 << 20)))
+	on node2 ringctl guest set debian --disk 1=$size || fail "its disk is not enlarged"
+	until_true 60 "debian sees its larger disk" in_debian "grep -x $((size / 512)) /sys/block/vda/size"
 	mark "r1 goes home, and its guests run on"
 	home r1 node1
 	firmware_runs_on node1

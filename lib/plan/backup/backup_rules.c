@@ -76,7 +76,7 @@ void backup_describe(struct text *text, const struct backup_facts *facts)
 	text_add(text, "%s: %s\n", facts->guest,
 		 !facts->running ? "is off"
 		 : facts->agent	 ? "is frozen for a moment by its guest agent, and runs on"
-				 : "runs on; it has no guest agent, so its backup is crash-consistent");
+				 : "runs on; no guest agent freezes it, so its backup is crash-consistent");
 	for (size_t i = 0; i < facts->files; i++) {
 		const struct backup_file *file = &facts->file[i];
 		if (file->disk)

@@ -246,6 +246,10 @@ char *guest_settings_text(const struct guest_settings *settings)
 		text_add(&text, "on-shutdown = stay-off\n");
 	if (settings->shutdown_seconds)
 		text_add(&text, "shutdown-timeout = %u\n", settings->shutdown_seconds);
+	if (*settings->after)
+		text_add(&text, "after = %s\nstart-delay = %u\n", settings->after, settings->start_delay);
+	if (settings->never_frozen)
+		text_add(&text, "freeze = off\n");
 	return text_take(&text);
 }
 
@@ -254,41 +258,43 @@ unsigned guest_shutdown_seconds(const struct guest_settings *settings)
 	return settings->shutdown_seconds ? settings->shutdown_seconds : GUEST_SHUTDOWN_SECONDS;
 }
 
-bool guest_on_shutdown_parse(struct guest_settings *settings, const char *value)
+static bool take_seconds(unsigned *seconds, const char *value, unsigned least, unsigned most)
 {
-	settings->stays_off = strcasecmp(value, "stay-off") == 0;
-	return settings->stays_off || strcasecmp(value, "restart") == 0;
+	uint64_t number;
+	const bool fine = num_parse(value, least, most, &number);
+	*seconds = fine ? (unsigned)number : *seconds;
+	return fine;
 }
 
-bool guest_shutdown_timeout_parse(struct guest_settings *settings, const char *value)
+static bool take_either(bool *first, const char *value, const char *one, const char *other)
 {
-	uint64_t seconds;
-	if (!num_parse(value, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX, &seconds))
-		return false;
-	settings->shutdown_seconds = (unsigned)seconds;
-	return true;
-}
-
-static bool take_yes(bool *yes, const char *value)
-{
-	*yes = strcasecmp(value, "yes") == 0;
-	return *yes || strcasecmp(value, "no") == 0;
+	*first = strcasecmp(value, one) == 0;
+	return *first || strcasecmp(value, other) == 0;
 }
 
 /* Unknown keys are accepted, because a later version may have written them. */
-static bool take_key(struct guest_settings *settings, const char *key, const char *value)
+const char *guest_settings_set(struct guest_settings *s, const char *key, const char *value)
 {
-	if (strcasecmp(key, "autostart") == 0)
-		return take_yes(&settings->autostart, value);
-	if (strcasecmp(key, "protected") == 0)
-		return take_yes(&settings->protect, value);
-	if (strcasecmp(key, "on-shutdown") == 0)
-		return guest_on_shutdown_parse(settings, value);
-	if (strcasecmp(key, "shutdown-timeout") == 0)
-		return guest_shutdown_timeout_parse(settings, value);
+	if ((strcasecmp(key, "autostart") == 0 && !take_either(&s->autostart, value, "yes", "no")) ||
+	    (strcasecmp(key, "protected") == 0 && !take_either(&s->protect, value, "yes", "no")))
+		return "is neither yes nor no";
+	if (strcasecmp(key, "on-shutdown") == 0 && !take_either(&s->stays_off, value, "stay-off", "restart"))
+		return "is neither stay-off nor restart";
+	if (strcasecmp(key, "freeze") == 0 && !take_either(&s->never_frozen, value, "off", "on") &&
+	    !take_either(&s->never_frozen, value, "no", "yes"))
+		return "is neither on nor off";
+	if (strcasecmp(key, "shutdown-timeout") == 0 &&
+	    !take_seconds(&s->shutdown_seconds, value, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX))
+		return "is not a number of seconds from 10 to 3000";
+	if (strcasecmp(key, "start-delay") == 0 && !take_seconds(&s->start_delay, value, 0, 600))
+		return "is not a number of seconds from 0 to 600";
+	if (strcasecmp(key, "after") == 0 && guest_name_wrong(value))
+		return "is neither the name of one guest nor none";
+	if (strcasecmp(key, "after") == 0)
+		snprintf(s->after, sizeof s->after, "%s", strcmp(value, "none") == 0 ? "" : value);
 	if (strcasecmp(key, "pinned") == 0)
-		snprintf(settings->pinned, sizeof settings->pinned, "%s", value);
-	return true;
+		snprintf(s->pinned, sizeof s->pinned, "%s", value);
+	return NULL;
 }
 
 int guest_settings_read(struct guest_settings *settings, const char *where, const char *text, struct report *report)
@@ -298,21 +304,15 @@ int guest_settings_read(struct guest_settings *settings, const char *where, cons
 	if (wrong)
 		return report_error(report, where, "%s", wrong);
 	struct conf conf = conf_begin(text);
-	bool fine = true, of_shutdown = false;
-	while (fine && conf_next(&conf) && !conf.section) { /* sections are for later versions, too */
-		fine = conf.value && take_key(settings, conf.key, conf.value);
-		of_shutdown = !fine && conf.value && strcasestr(conf.key, "shutdown");
-	}
-	fine = fine && !conf.flaw;
-	conf_free(&conf);
-	if (of_shutdown)
-		return report_error(report, where,
-				    "line %d is not understood; on-shutdown must be stay-off or restart, and "
-				    "shutdown-timeout from %d to %d seconds",
-				    conf.line, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
+	while (!wrong && conf_next(&conf) && !conf.section) /* sections are for later versions, too */
+		wrong = conf.value ? guest_settings_set(settings, conf.key, conf.value) : "is missing";
+	const bool fine = !wrong && !conf.flaw;
 	if (!fine)
-		return report_error(report, where,
-				    "line %d is not understood; autostart and protected must be yes or no", conf.line);
+		report_error(report, where, "line %d is not understood; %s%s", conf.line,
+			     wrong ? "its value " : "write KEY = VALUE", wrong ? wrong : "");
+	conf_free(&conf);
+	if (!fine)
+		return -1;
 	if (!settings->protect && settings->autostart)
 		return report_error(report, where, "a guest that is not protected cannot have autostart = yes");
 	return 0;

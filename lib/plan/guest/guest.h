@@ -139,6 +139,9 @@ int guest_check(const struct guest *guest, struct report *report);
 /* The libvirt definition. folder: where the guest's files will be. */
 void guest_domain(struct text *xml, const struct guest *guest, const char *folder);
 
+/* The element <tpm>. */
+void guest_domain_tpm(struct text *xml, const char *folder);
+
 /* The elements of <os> that choose this firmware; none for a BIOS. */
 void guest_domain_firmware(struct text *xml, enum guest_firmware firmware, const char *folder);
 
@@ -160,24 +163,27 @@ const char *guest_machine_older(const char *a, const char *b);
 /* guest.conf: what the cluster needs to know about a guest and libvirt does not (docs/reference/formats.md). */
 
 struct guest_settings {
-	bool autostart;		   /* runs wherever its volume is in use; false: only where it is started by hand */
-	bool protect;		   /* false: it is not started again after a failure, and so not by itself either */
-	char pinned[32];	   /* nodes that are known to be able to run it: "node1 node2"; "": unknown */
-	bool stays_off;		   /* when it shuts itself down; false: it is started again, as after a crash */
-	unsigned shutdown_seconds; /* then it is powered off; 0: GUEST_SHUTDOWN_SECONDS */
+	bool autostart;		     /* runs wherever its volume is in use; false: only where it is started by hand */
+	bool protect;		     /* false: it is not started again after a failure, and so not by itself either */
+	char pinned[32];	     /* nodes that are known to be able to run it: "node1 node2"; "": unknown */
+	bool stays_off;		     /* when it shuts itself down; false: it is started again, as after a crash */
+	unsigned shutdown_seconds;   /* then it is powered off; 0: GUEST_SHUTDOWN_SECONDS */
+	char after[GUEST_NAME_TEXT]; /* it boots when this guest runs; "": at once */
+	unsigned start_delay;	     /* and has run for this many seconds */
+	bool never_frozen;	     /* by its guest agent, for a backup, snapshot or clone */
 };
 
+#define GUEST_START_DELAY 30
 #define GUEST_SHUTDOWN_SECONDS 180
 #define GUEST_SHUTDOWN_SECONDS_MIN 10
 #define GUEST_SHUTDOWN_SECONDS_MAX 3000 /* Pacemaker fences a node whose guest takes an hour to stop */
 unsigned guest_shutdown_seconds(const struct guest_settings *settings);
-/* The values of the keys on-shutdown and shutdown-timeout. False: wrong. */
-bool guest_on_shutdown_parse(struct guest_settings *settings, const char *value);
-bool guest_shutdown_timeout_parse(struct guest_settings *settings, const char *value);
+/* Sets a key of guest.conf, or the option of that name. NULL, or what is wrong, to be printed behind "'VALUE' ". */
+const char *guest_settings_set(struct guest_settings *settings, const char *key, const char *value);
 
 #define GUEST_SETTINGS_NULL                                                                                            \
 	{                                                                                                              \
-		.autostart = true, .protect = true                                                                     \
+		.autostart = true, .protect = true, .start_delay = GUEST_START_DELAY                                   \
 	}
 
 /* Free it. */

@@ -210,16 +210,15 @@ static void add_screen(struct text *xml, const struct guest *guest)
 }
 
 /* libvirt creates this folder at the first start. Without persistent_state it would delete it when the guest ends. */
-static void add_tpm(struct text *xml, const struct guest *guest, const char *folder)
+void guest_domain_tpm(struct text *xml, const char *folder)
 {
-	if (guest->tpm)
-		text_add(xml,
-			 "    <tpm model='tpm-crb'>\n"
-			 "      <backend type='emulator' version='2.0' persistent_state='yes'>\n"
-			 "        <source type='dir' path='%s/" GUEST_TPM "'/>\n"
-			 "      </backend>\n"
-			 "    </tpm>\n",
-			 folder);
+	text_add(xml,
+		 "    <tpm model='tpm-crb'>\n"
+		 "      <backend type='emulator' version='2.0' persistent_state='yes'>\n"
+		 "        <source type='dir' path='%s/" GUEST_TPM "'/>\n"
+		 "      </backend>\n"
+		 "    </tpm>\n",
+		 folder);
 }
 
 /* pvpanic ends a guest whose kernel has panicked; otherwise it would hang. */
@@ -238,6 +237,11 @@ void guest_domain(struct text *xml, const struct guest *guest, const char *folde
 {
 	text_add(xml, "<domain type='%s'>\n  <name>%s</name>\n  <uuid>%s</uuid>\n",
 		 guest->platform.kvm ? "kvm" : "qemu", guest->name, guest->uuid);
+	if (guest->windows) {
+		char generation[ID_TEXT];
+		id_derive(generation, guest->uuid, "generation");
+		text_add(xml, "  <genid>%s</genid>\n", generation);
+	}
 	text_add(xml, "  <memory unit='KiB'>%llu</memory>\n  <vcpu>%u</vcpu>\n",
 		 (unsigned long long)guest->memory / 1024, guest->cpus);
 	add_os(xml, guest, folder);
@@ -245,7 +249,8 @@ void guest_domain(struct text *xml, const struct guest *guest, const char *folde
 	text_add(xml, "  <devices>\n    <emulator>/usr/bin/qemu-system-x86_64</emulator>\n");
 	add_media(xml, guest, folder);
 	add_nics(xml, guest);
-	add_tpm(xml, guest, folder);
+	if (guest->tpm)
+		guest_domain_tpm(xml, folder);
 	add_rest(xml, guest);
 	text_add(xml, "  </devices>\n</domain>\n");
 }

@@ -14,6 +14,7 @@
 #include "detach.h"
 #include "lender.h"
 #include "memory.h"
+#include "order.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
 #include "power.h"
@@ -26,6 +27,7 @@
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
 #include "sys/pacemaker.h"
+#include "sys/publish.h"
 #include "tpm.h"
 
 enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
@@ -173,19 +175,6 @@ static int start(const struct job *job)
 
 /* --- stop --------------------------------------------------------------------------------------- */
 
-/* Otherwise a guest that has gone ahead is only stopped because its volume moves to where it is. */
-static bool is_wanted_off(const struct job *job)
-{
-	char *path = xasprintf("//nvpair[@name='stop-all-resources' and @value='true'] | //primitive[@id='" HA_GUEST
-			       "']/meta_attributes/nvpair[@name='target-role' and @value='Stopped']",
-			       job->guest);
-	struct run r = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path)};
-	bool found = run(&r) == 0;
-	run_free(&r);
-	free(path);
-	return found;
-}
-
 static unsigned stop_seconds(void)
 {
 	struct run r = {.argv = RUN_ARGV("systemctl", "is-active", "pacemaker.service")};
@@ -242,7 +231,8 @@ static int stop(const struct job *job)
 		hypervisor_abort_job(job->guest, NULL); /* its migration must not delay the stop */
 		settle_soon(place, job->guest, LOCK_SECONDS);
 	}
-	if (!place_process(place, job->guest) && is_elsewhere(job, &away) && is_wanted_off(job))
+	/* Otherwise a guest that has gone ahead is only stopped because its volume moves to where it is. */
+	if (!place_process(place, job->guest) && is_elsewhere(job, &away) && order_is_stopped(job->guest))
 		stop_there(job, away.node);
 	if (place_process(place, job->guest) &&
 	    (place_has(place, job->guest, GUEST_DOMAIN) ? stop_here(job) : power_cut(place, job->guest)) < 0)
@@ -347,15 +337,34 @@ static int conclude(const struct job *job, int status)
 	return status;
 }
 
-static int start_detached(const void *with)
+/* Not if it has migrated or has its memory saved, nor if a person starts it. */
+static bool boots_in_order(const struct job *job)
 {
-	return conclude(with, start(with));
+	const struct place *place = &job->place;
+	return settings_of(job).after[0] && !place_process(place, job->guest) && !memory_is_saved(place, job->guest) &&
+	       !place_has(place, job->guest, GUEST_AWAY) && leaving(job) != MOVE_GONE &&
+	       access(place_path(place, GUEST_WANTED, job->guest).s, F_OK) < 0;
+}
+
+/* After a failure the monitor must not take the guest for shut down, and Pacemaker's next try must not wait. */
+static int start_detached(const void *with, bool detached)
+{
+	const struct job *job = with;
+	const struct guest_settings settings = settings_of(job);
+	if (detached && boots_in_order(job) && !order_await(&job->place, job->guest, &settings))
+		return OCF_SUCCESS;
+	const int status = conclude(job, start(job));
+	if (status != OCF_SUCCESS)
+		publish(place_path(&job->place, GUEST_WANTED, job->guest).s, "", 0, 0644, job->place.report);
+	return status;
 }
 
 /* A stop that fails would have the node fenced. That is left to the unmount, if the volume ever has to go. */
-static int stop_detached(const void *with)
+static int stop_detached(const void *with, bool detached)
 {
 	const struct job *job = with;
+	if (!detached)
+		return stop(job);
 	if (conclude(job, stop(job)) != OCF_SUCCESS)
 		detach_outwait(&job->place, job->guest);
 	return OCF_SUCCESS;
@@ -363,7 +372,8 @@ static int stop_detached(const void *with)
 
 static int begin_start(const struct job *job)
 {
-	const bool slow = detach_is_busy(&job->place, job->guest) || memory_is_saved(&job->place, job->guest);
+	const bool slow = detach_is_busy(&job->place, job->guest) || memory_is_saved(&job->place, job->guest) ||
+			  boots_in_order(job);
 	return slow ? detach(&job->place, job->guest, "start", start_detached, job) : start(job);
 }
 

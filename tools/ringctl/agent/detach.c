@@ -28,15 +28,22 @@
 #include "sys/publish.h"
 
 /* Seconds. */
-#define MOMENT 1	 /* Pacemaker runs only a few actions at once, so forty guests stop in rounds of this length */
-#define ASK 3		 /* between two questions whether a failover waits */
-#define TERMINATE 2	 /* for QEMU to write what it still has */
-#define UNKILLED 45	 /* after that; longer than a disk may stall */
-#define STUCK "guest-%s" /* the fault of a process that does not end */
+#define MOMENT 1    /* Pacemaker runs only a few actions at once, so forty guests stop in rounds of this length */
+#define ASK 3	    /* between two questions whether a failover waits */
+#define TERMINATE 2 /* for QEMU to write what it still has */
+#define UNKILLED 45 /* after that; longer than a disk may stall */
 
 bool detach_is_busy(const struct place *place, const char *guest)
 {
 	return node_state_is_busy(place->root, place->volume, guest);
+}
+
+bool detach_is_wanted(const struct place *place, const char *guest, const char *action)
+{
+	char *last = read_file(place_path(place, GUEST_WORK "/%s", place->volume, guest).s, NULL, 64);
+	const bool wanted = !last || strcmp(last, action) == 0;
+	free(last);
+	return wanted;
 }
 
 /* Returns the file with its shared lock; -1 with errno. */
@@ -66,8 +73,7 @@ static struct path turn_of(const struct place *place, const char *guest)
 	return place_path(place, GUEST_WORK "/.%s", place->volume, guest);
 }
 
-int detach(const struct place *place, const char *guest, const char *action, int (*work)(const void *with),
-	   const void *with)
+int detach(const struct place *place, const char *guest, const char *action, detach_work *work, const void *with)
 {
 	const struct path path = place_path(place, GUEST_WORK "/%s", place->volume, guest);
 	const struct await wait = await_begin(MOMENT, 0.02);
@@ -78,13 +84,12 @@ int detach(const struct place *place, const char *guest, const char *action, int
 		setsid();
 		signal(SIGPIPE, SIG_IGN); /* Pacemaker stops reading when the action ends */
 		dprintf(place_lock(turn_of(place, guest).s, INFINITY), "%d\n", getpid());
-		const char *last = read_file(path.s, NULL, 64);
-		_exit(last && strcmp(last, action) != 0 ? 0 : work(with));
+		_exit(detach_is_wanted(place, guest, action) ? work(with, true) : 0);
 	}
 	if (fd >= 0)
 		close(fd);
 	if (child < 0)
-		return work(with);
+		return work(with, false);
 	while (waitpid(child, &status, WNOHANG) == 0 && await_more(&wait))
 		;
 	return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
@@ -92,7 +97,7 @@ int detach(const struct place *place, const char *guest, const char *action, int
 
 void detach_outwait(const struct place *place, const char *guest)
 {
-	char *name = xasprintf(STUCK, guest);
+	char *name = xasprintf(FAULT_GUEST, guest);
 	char *clause =
 		xasprintf("guest %s cannot be stopped, because its process does not end; see dmesg; if %s has to "
 			  "move meanwhile, this node is fenced",
@@ -137,7 +142,7 @@ static void end_work(const struct place *place, const char *guest)
 	const struct path turn = turn_of(place, guest);
 	const pid_t pid = (pid_t)read_number("%s", turn.s);
 	const int lock = place_lock(turn.s, 0);
-	char *fault = xasprintf(STUCK, guest);
+	char *fault = xasprintf(FAULT_GUEST, guest);
 	if (lock >= 0)
 		close(lock);
 	else if (pid > 1)

@@ -183,7 +183,8 @@ static int become_copy(const struct job *job, struct report *report)
 {
 	const struct guest_make *make = &job->make;
 	char *path = guest_make_file(make, GUEST_DOMAIN), *xml = read_file(path, NULL, 1 << 20);
-	char *renamed = xml ? restore_rename(xml, make->name, make->site->self.cluster.id, job->from) : NULL;
+	char *renamed =
+		xml ? restore_rename(xml, make->name, guest_id_base(make->site, make->name).id, job->from) : NULL;
 	struct guest_settings settings = {.autostart = false, .protect = true};
 	int result = renamed ? guest_make_texts(make, renamed, &settings, report)
 			     : report_error(report, path, "is not a definition that can be renamed");
@@ -225,12 +226,30 @@ static int refuse_part(const struct job *job, struct report *report)
 			    job->order->replace ? "--as NAME " : "");
 }
 
+/* The guest of this backup may have another name by now. Two with one identity would disturb each other. */
+static int check_identity(const struct job *job, struct report *report)
+{
+	struct report ignored = REPORT_NULL;
+	if (strcmp(job->order->snapshot->guest, job->order->name) != 0)
+		return 0;
+	struct json_object *guests = guest_list(job->make.site, false, &ignored);
+	const char *owner = guest_list_owner(guests, job->facts.uuid, job->order->name);
+	const int result =
+		owner ? report_error(report, job->order->name,
+				     "this backup is of the guest that is now called %s; restore it with --as NAME",
+				     owner)
+		      : 0;
+	json_object_put(guests);
+	report_free(&ignored);
+	return result;
+}
+
 static int fill(struct job *job, struct report *report)
 {
 	const struct restore_order *order = job->order;
 	/* The guest that is replaced may have the only TPM that opens these disks. */
 	int result = examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
-	if (result < 0)
+	if (result < 0 || check_identity(job, report) < 0)
 		return -1;
 	job->lacks = result;
 	if (job->lacks && !order->partial)
@@ -331,6 +350,8 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 	restic_catch_signals();
 	if (result == 0)
 		result = fill(&job, report);
+	if (result == 0)
+		result = guest_make_new_generation(&job.make, report);
 	if (result == 0)
 		result = order->replace ? restore_take_place(&job.make, false, &ran, report)
 					: guest_make_finish(&job.make, report);

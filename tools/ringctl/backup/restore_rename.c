@@ -64,12 +64,10 @@ static void drop_outside(xmlNode *domain, xmlNode *devices, const char *place)
 	}
 }
 
-/* libvirt refuses a second UUID that differs. It fills in an empty generation id, by which Windows notices a copy. */
+/* libvirt refuses a second UUID that differs. */
 static void forget_ids(xmlNode *domain)
 {
-	xmlNode *genid = xml_child(domain, "genid"), *system = xml_child(xml_child(domain, "sysinfo"), "system");
-	if (genid)
-		xmlNodeSetContent(genid, NULL);
+	xmlNode *system = xml_child(xml_child(domain, "sysinfo"), "system");
 	for (xmlNode *c = system ? system->children : NULL, *next; c; c = next) {
 		char name[8];
 		next = c->next;

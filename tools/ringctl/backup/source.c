@@ -159,7 +159,13 @@ int source_look(struct source *source, const struct guest_site *site, int volume
 		return report_error(report, guest, "%s/" GUEST_DOMAIN " is not a libvirt definition",
 				    source->facts.folder);
 	source->facts.running = guest_site_runs(site, guest);
-	return source->facts.running && !source->facts.away ? ask_libvirt(source, report) : 0;
+	const int result = source->facts.running && !source->facts.away ? ask_libvirt(source, report) : 0;
+	struct guest_settings settings;
+	struct report ignored = REPORT_NULL; /* a typing error there must not cost the backup */
+	guest_site_settings(&settings, site, volume, guest, &ignored);
+	report_free(&ignored);
+	source->facts.agent &= !settings.never_frozen;
+	return result;
 }
 
 void source_free(struct source *source)

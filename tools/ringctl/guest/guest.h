@@ -22,9 +22,23 @@ int guest_land_definition(const char *folder, const char *from, const char *to, 
 
 /* What `ringctl guest list --json` says of a guest on a volume that is in use here. */
 struct json_object *guest_json(const struct guest_site *site, int volume, const char *name);
+const char *guest_state(const struct guest_site *site, int volume, const char *name);
+/* An array of that for all guests, or for those of this node. */
+struct json_object *guest_list(const struct guest_site *site, bool here, struct report *report);
+/* The name of the guest in there that has this UUID; NULL: none, or only that one. */
+const char *guest_list_owner(struct json_object *guests, const char *uuid, const char *except);
+
+/*
+ * What the UUID and MAC addresses of a guest with this name are derived from. That is the cluster's id, unless a guest
+ * that was renamed still has the result.
+ */
+struct guest_id_base {
+	char id[ID_TEXT];
+};
+struct guest_id_base guest_id_base(const struct guest_site *site, const char *name);
 
 guest_handler guest_cmd_autostart, guest_cmd_certificates, guest_cmd_eject, guest_cmd_pin, guest_cmd_remove,
-	guest_cmd_set, guest_cmd_show, guest_cmd_start, guest_cmd_stop, guest_cmd_windows;
+	guest_cmd_rename, guest_cmd_set, guest_cmd_show, guest_cmd_start, guest_cmd_stop, guest_cmd_windows;
 /* In tools/ringctl/move and tools/ringctl/snapshot. */
 guest_handler guest_cmd_move, guest_cmd_clone, guest_cmd_rollback, guest_cmd_snapshot, guest_cmd_snapshots;
 

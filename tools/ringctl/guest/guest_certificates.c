@@ -82,14 +82,6 @@ int guest_certificates_new(const char *path, const char *name, struct report *re
 
 /* ---- ringctl guest certificates ---- */
 
-static int is_off(const struct guest_site *site, int volume, const char *name, struct report *report)
-{
-	if (guest_site_runs(site, name) || guest_site_saved(site, volume, name))
-		return report_error(report, name,
-				    "has to be off while its firmware settings change; shut it down first");
-	return 0;
-}
-
 /* The old settings stay beside the new ones: a TPM unseals again what it sealed under them. */
 static int add(const struct guest_site *site, int volume, const char *name, const char *path, struct report *report)
 {
@@ -102,7 +94,7 @@ static int add(const struct guest_site *site, int volume, const char *name, cons
 	if (result == 0 && old)
 		result = publish(aside, old, length, 0600, report);
 	if (result == 0) /* again, because that took a while */
-		result = is_off(site, volume, name, report);
+		result = guest_site_require_off(site, volume, name, "while its firmware settings change", report);
 	if (result == 0)
 		result = publish(path, new, GUEST_NVRAM_SIZE, 0600, report);
 	if (result == 0)
@@ -130,7 +122,8 @@ int guest_cmd_certificates(const struct guest_args *args, const struct guest_sit
 		result = report_error(report, args->name,
 				      "has a TPM, so BitLocker would ask for its recovery key; suspend BitLocker, shut "
 				      "the guest down, and repeat this with --yes");
-	else if ((result = is_off(site, volume, args->name, report)) == 0)
+	else if ((result = guest_site_require_off(site, volume, args->name, "while its firmware settings change",
+						  report)) == 0)
 		result = add(site, volume, args->name, path, report);
 	free(path);
 	guest_facts_free(&facts);

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/num.h"
+#include "guest_rewrite.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
 #include "plan/profile/profile_values.h"
@@ -78,6 +79,7 @@ static struct device *take(struct machine *m, xmlNode *node)
 		return NULL;
 	struct device *d = &m->device[m->count++];
 	*d = (struct device){.node = node, .kind = kind, .number = ++m->of_kind[kind]};
+	d->number = kind == DISK ? guest_disk_number(node) : d->number;
 	snprintf(d->name, sizeof d->name, "%s%u", kind_name[kind], d->number);
 	return d;
 }
@@ -93,11 +95,11 @@ static void machine_read(struct machine *m, const char *xml)
 		take(m, c);
 }
 
-/* "cd" is "cd1". NULL: it has none. */
+/* "cd" is its first CD drive. NULL: it has none. */
 static const struct device *named(const struct machine *m, const char *name)
 {
 	for (const struct device *d = m->device; d < m->device + m->count; d++)
-		if (strcmp(d->name, name) == 0 || (d->number == 1 && strcmp(kind_name[d->kind], name) == 0))
+		if (strcmp(d->name, name) == 0 || strcmp(kind_name[d->kind], name) == 0)
 			return d;
 	return NULL;
 }

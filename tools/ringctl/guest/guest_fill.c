@@ -15,6 +15,7 @@
 
 #include "base/num.h"
 #include "base/read_file.h"
+#include "guest.h"
 #include "guest_fit.h"
 #include "guest_image.h"
 #include "guest_platform.h"
@@ -63,10 +64,11 @@ static int settle_macs(struct guest_wish *wish, const struct guest_site *site, s
 	bool given[GUEST_NICS_MAX];
 	for (unsigned k = 0; k < GUEST_NICS_MAX; k++)
 		given[k] = *guest->nic[k].mac;
-	guest_identify(guest, site->self.cluster.id);
+	const struct guest_id_base base = guest_id_base(site, guest->name);
+	guest_identify(guest, base.id);
 	for (unsigned k = 0, try = 1; k < guest->nics; k++) {
 		while (!given[k] && guest_mac_taken(site, guest->nic[k].mac))
-			guest_mac_next(guest, site->self.cluster.id, k, try++);
+			guest_mac_next(guest, base.id, k, try++);
 		if (given[k] && guest_mac_taken(site, guest->nic[k].mac))
 			return report_error(report, guest->nic[k].mac, "another guest already has this address");
 	}

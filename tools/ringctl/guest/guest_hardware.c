@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "guest.h"
 #include "guest_fill.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
@@ -20,8 +21,8 @@ struct change {
 
 bool guest_hardware_asked(const struct guest_args *args)
 {
-	return call_option(args->call, "firmware") || call_option(args->call, "bus") ||
-	       call_option(args->call, "nic") || call_option(args->call, "bridge") ||
+	return call_option(args->call, "firmware") || call_option(args->call, "tpm") ||
+	       call_option(args->call, "bus") || call_option(args->call, "nic") || call_option(args->call, "bridge") ||
 	       call_option(args->call, "network") || call_option(args->call, "mac");
 }
 
@@ -82,6 +83,18 @@ static int set_firmware(const struct change *c, const char *word, int volume)
 	return 0;
 }
 
+static void add_tpm(const struct change *c, int volume)
+{
+	char *folder = guest_place(guest_site_volume_name(c->site, volume), c->name);
+	char *new = guest_rewrite_add_tpm(*c->xml, folder);
+	text_add(c->said, "%s has a TPM %s\n", c->name, new ? "2.0" : "already");
+	if (new) {
+		free(*c->xml);
+		*c->xml = new;
+	}
+	free(folder);
+}
+
 static int set_bus(const struct change *c, const char *word)
 {
 	enum guest_bus bus = BUS_VIRTIO;
@@ -120,7 +133,7 @@ static int plug(const struct change *c, unsigned k, const char *bridge, const ch
 	bool none = strcmp(bridge, "none") == 0;
 	snprintf(guest.name, sizeof guest.name, "%s", c->name);
 	do
-		guest_mac_next(&guest, c->site->self.cluster.id, k - 1, try++);
+		guest_mac_next(&guest, guest_id_base(c->site, c->name).id, k - 1, try++);
 	while (guest_mac_taken(c->site, guest.nic[k - 1].mac));
 	return take(c, guest_rewrite_bridge(*c->xml, k, none ? NULL : bridge, guest.nic[k - 1].mac), "card", k,
 		    none ? "is removed" : "is on ", none ? "" : said);
@@ -153,8 +166,10 @@ int guest_hardware_set(char **xml, struct text *said, const struct guest_args *a
 	const char *bridge = call_option(args->call, "bridge"), *network = call_option(args->call, "network");
 	const char *nic = call_option(args->call, "nic"), *mac = call_option(args->call, "mac");
 	const struct change c = {xml, said, args->name, site, report};
-	if (guest_site_runs(site, args->name) || guest_site_saved(site, volume, args->name))
-		return report_error(report, args->name, "has to be off while its hardware changes; shut it down first");
+	if (guest_site_require_off(site, volume, args->name, "while its hardware changes", report) < 0)
+		return -1;
+	if (call_option(args->call, "tpm"))
+		add_tpm(&c, volume);
 	bool failed = (firmware && set_firmware(&c, firmware, volume) < 0) || (bus && set_bus(&c, bus) < 0) ||
 		      (bridge && set_bridge(&c, bridge) < 0) || (network && set_network(&c, network) < 0) ||
 		      (nic && set_model(&c, nic) < 0) || (mac && set_mac(&c, mac) < 0);

@@ -18,8 +18,18 @@
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "ringctl/table.h"
+#include "sys/node_state.h"
 
 #define PATIENCE 20 /* s, for another node to answer */
+
+const char *guest_state(const struct guest_site *site, int volume, const char *name)
+{
+	if (guest_health_paused(site, volume, name))
+		return "paused";
+	if (node_state_waits(site->root, guest_site_volume_name(site, volume), name))
+		return "waiting";
+	return guest_site_runs(site, name) ? "running" : guest_site_saved(site, volume, name) ? "saved" : "stopped";
+}
 
 struct json_object *guest_json(const struct guest_site *site, int volume, const char *name)
 {
@@ -32,11 +42,7 @@ struct json_object *guest_json(const struct guest_site *site, int volume, const 
 	json_put_string(guest, "name", name);
 	json_put_string(guest, "volume", guest_site_volume_name(site, volume));
 	json_put_string(guest, "node", guest_site_node(site));
-	json_put_string(guest, "state",
-			guest_health_paused(site, volume, name) ? "paused"
-			: guest_site_runs(site, name)		? "running"
-			: guest_site_saved(site, volume, name)	? "saved"
-								: "stopped");
+	json_put_string(guest, "state", guest_state(site, volume, name));
 	json_put_bool(guest, "autostart", set && settings.autostart);
 	json_put_bool(guest, "protected", set && settings.protect);
 	json_put_number(guest, "memory", readable ? (int64_t)facts.memory : 0);
@@ -44,6 +50,8 @@ struct json_object *guest_json(const struct guest_site *site, int volume, const 
 	json_put_bool(guest, "screen", readable && facts.screen);
 	time_t started = guest_site_started(site, name);
 	json_object_object_add(guest, "started", started ? json_object_new_int64(started) : NULL);
+	json_put_string(guest, "after", set && *settings.after ? settings.after : NULL);
+	json_put_string(guest, "uuid", *facts.uuid ? facts.uuid : NULL);
 	guest_facts_free(&facts);
 	report_free(&ignored);
 	return guest;
@@ -113,12 +121,10 @@ static void add_nowhere(struct json_object *list, struct report *report)
 		json_put_string(guest, "volume", known[i].volume);
 		json_put_string(guest, "node", NULL);
 		json_put_string(guest, "state", "unknown");
-		json_put_string(guest, "autostart", NULL);
-		json_put_string(guest, "protected", NULL);
-		json_put_string(guest, "memory", NULL);
-		json_put_string(guest, "cpus", NULL);
-		json_put_string(guest, "screen", NULL);
-		json_put_string(guest, "started", NULL);
+		for (const char *const *key =
+			     RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started", "after", "uuid");
+		     *key; key++)
+			json_put_string(guest, *key, NULL);
 		json_object_array_add(list, guest);
 	}
 	free(known);
@@ -171,17 +177,53 @@ static void print_table(struct json_object *list)
 	table_free(&table);
 }
 
+struct json_object *guest_list(const struct guest_site *site, bool here, struct report *report)
+{
+	struct json_object *guests = json_object_new_array();
+	add_here(guests, site, report);
+	if (!here) {
+		add_others(guests, site, report);
+		add_nowhere(guests, report);
+	}
+	json_object_array_sort(guests, by_name);
+	return guests;
+}
+
+const char *guest_list_owner(struct json_object *guests, const char *uuid, const char *except)
+{
+	for (size_t i = 0; *uuid && i < json_object_array_length(guests); i++) {
+		struct json_object *guest = json_object_array_get_idx(guests, i);
+		if (strcasecmp(string_of(guest, "uuid"), uuid) == 0 && strcmp(string_of(guest, "name"), except) != 0)
+			return string_of(guest, "name");
+	}
+	return NULL;
+}
+
+struct guest_id_base guest_id_base(const struct guest_site *site, const char *name)
+{
+	struct report ignored = REPORT_NULL; /* a node may be down */
+	struct json_object *guests = guest_list(site, false, &ignored);
+	struct guest_id_base base;
+	memcpy(base.id, site->self.cluster.id, sizeof base.id);
+	for (unsigned try = 1;; try++) {
+		struct guest guest = GUEST_NULL;
+		snprintf(guest.name, sizeof guest.name, "%s", name);
+		guest_identify(&guest, base.id);
+		if (!guest_list_owner(guests, guest.uuid, name))
+			break;
+		id_derive(base.id, site->self.cluster.id, "again/%u", try);
+	}
+	json_object_put(guests);
+	report_free(&ignored);
+	return base;
+}
+
 int cmd_guest_list(struct call *call)
 {
 	const struct guest_site *site = guest_site_of(call);
 	struct report report = REPORT_NULL;
-	struct json_object *guests = json_object_new_array(), *all = json_object_new_object();
-	add_here(guests, site, &report);
-	if (!call_option(call, "here")) {
-		add_others(guests, site, &report);
-		add_nowhere(guests, &report);
-	}
-	json_object_array_sort(guests, by_name);
+	struct json_object *guests = guest_list(site, call_option(call, "here"), &report),
+			   *all = json_object_new_object();
 	json_object_object_add(all, "guests", guests);
 	if (!call_option(call, "json"))
 		print_table(guests);

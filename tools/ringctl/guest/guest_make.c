@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/num.h"
+#include "guest_rewrite.h"
 #include "plan/disk/node_ids.h"
 #include "ringctl/node_run.h"
 #include "sys/await.h"
@@ -205,6 +206,17 @@ int guest_make_texts(const struct guest_make *make, const char *domain, const st
 	if (result == 0)
 		result = guest_site_domain_store(make->site, make->volume, half, domain, report);
 	free(half);
+	return result;
+}
+
+int guest_make_new_generation(const struct guest_make *make, struct report *report)
+{
+	const char *hidden = strrchr(make->folder, '/') + 1;
+	char *xml = guest_site_domain(make->site, make->volume, hidden),
+	     *new = xml ? guest_rewrite_generation(xml) : NULL;
+	const int result = new ? guest_site_domain_store(make->site, make->volume, hidden, new, report) : 0;
+	free(new);
+	free(xml);
 	return result;
 }
 

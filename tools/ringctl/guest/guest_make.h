@@ -38,6 +38,8 @@ int guest_make_room_there(const struct guest_site *site, int volume, int node, u
 /* Writes the definition and the settings. 0 or -1. */
 int guest_make_texts(const struct guest_make *make, const char *domain, const struct guest_settings *settings,
 		     struct report *report);
+/* For disks of an earlier moment: a new generation ID tells Windows of that. 0 or -1. */
+int guest_make_new_generation(const struct guest_make *make, struct report *report);
 /* Syncs everything and gives the folder its final name. 0 or -1. */
 int guest_make_finish(struct guest_make *make, struct report *report);
 /* The same with another path on the volume. */

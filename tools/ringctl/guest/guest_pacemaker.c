@@ -16,6 +16,7 @@
 #include "ringctl/node_run.h"
 #include "sys/await.h"
 #include "sys/clock.h"
+#include "sys/node_state.h"
 #include "sys/pacemaker.h"
 #include "sys/progress.h"
 #include "sys/publish.h"
@@ -23,6 +24,7 @@
 
 #define START_PATIENCE 180 /* s */
 #define STOP_PATIENCE 120  /* s, beside those that the guest has to shut down */
+#define WORK_PATIENCE 3600 /* s that the agent may take for a shutdown or a restore */
 #define ASK 15		   /* s between questions to Pacemaker */
 
 /* ---- what Pacemaker has ---- */
@@ -257,8 +259,12 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 	const bool stops = !running && volume && guest_site_runs(site, name);
 	double since = clock_now(), asked = since;
 	const char *why = NULL;
-	while (guest_site_runs(site, name) != running && !why) {
-		if (clock_now() - since > patience)
+	for (double idle = since; !why;) { /* a guest that is still shutting down does not count as started */
+		const bool busy = volume && node_state_is_busy(site->root, guest_site_volume_name(site, volume), name);
+		if (!busy && guest_site_runs(site, name) == running)
+			break;
+		idle = busy && running && clock_now() - since < WORK_PATIENCE ? clock_now() : idle;
+		if (clock_now() - idle > patience)
 			why = "it takes longer than expected";
 		else if (clock_now() - asked > ASK) {
 			why = failure_reason(name, running);

@@ -206,6 +206,8 @@ int guest_read(struct guest_facts *facts, const char *xml)
 	xml_attribute(type, sizeof type, domain, "type");
 	facts->kvm = strcmp(type, "kvm") == 0;
 	content(facts->name, sizeof facts->name, xml_child(domain, "name"));
+	content(facts->uuid, sizeof facts->uuid, xml_child(domain, "uuid"));
+	facts->generation = xml_child(domain, "genid");
 	facts->memory = memory_of(xml_child(domain, "memory"));
 	facts->cpus = (unsigned)number(xml_child(domain, "vcpu"));
 	xml_attribute(facts->machine, sizeof facts->machine, xml_child(os, "type"), "machine");

@@ -7,7 +7,8 @@
 #include "plan/guest/guest.h"
 
 struct guest_facts {
-	char name[64];
+	char name[64], uuid[64];
+	bool generation; /* it has a generation ID */
 	uint64_t memory; /* bytes; 0: not given */
 	unsigned cpus;
 	bool kvm;

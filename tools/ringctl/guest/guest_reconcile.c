@@ -152,11 +152,11 @@ static int put_all(const struct finds *finds, const struct guest_site *site, str
 				       "ringctl guest remove %s --volume %s",
 				       r->volume, volume, r->volume, f->name, volume);
 		else if (f->copied)
-			report_warning(
-				report, f->name,
-				"is ignored, because its " GUEST_DOMAIN
-				" is not valid or does not have this name; keep copies outside of " GUESTS_FOLDER,
-				volume);
+			report_warning(report, f->name,
+				       "is ignored, because its " GUEST_DOMAIN
+				       " is not valid or does not have this name; keep copies outside of " GUESTS_FOLDER
+				       ". If a rename was cut off: ringctl guest rename %s %s",
+				       volume, f->name, f->name);
 		else if (!r && guest_new_name_wrong(f->name))
 			report_warning(report, f->name, "is ignored: %s", guest_new_name_wrong(f->name));
 		else if (r && f->unclear)

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_rewrite.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/random.h>
 
 #include "sys/xml.h"
 
@@ -98,6 +100,16 @@ static void drop_hyperv(const xmlNode *domain)
 	}
 }
 
+/* An empty one would make libvirt choose another at each boot. That remains if there are no random bytes. */
+static void new_generation(xmlNode *domain)
+{
+	char id[ID_TEXT] = "";
+	unsigned long long random[2];
+	if (getrandom(random, sizeof random, 0) == sizeof random)
+		id_derive(id, "generation", "%llx/%llx", random[0], random[1]);
+	xmlNodeSetContent(need(domain, "genid", xml_child(domain, "devices")), (const xmlChar *)id);
+}
+
 char *guest_rewrite_windows(const char *xml, bool windows)
 {
 	static const char *const others[] = {"adjustment", "basis", "start", "timezone"};
@@ -110,6 +122,8 @@ char *guest_rewrite_windows(const char *xml, bool windows)
 			xmlUnsetProp(clock, (const xmlChar *)others[i]);
 		xmlSetProp(clock, (const xmlChar *)"offset", (const xmlChar *)(windows ? "localtime" : "utc"));
 		drop_hyperv(domain);
+		if (windows && !xml_child(domain, "genid"))
+			new_generation(domain);
 		xml_attribute(type, sizeof type, domain, "type");
 		if (windows && strcmp(type, "kvm") == 0) {
 			add_text(need(domain, "features", clock), guest_hyperv);
@@ -194,14 +208,17 @@ char *guest_rewrite_source(const char *xml, const char *from, const char *to)
 	xmlDoc *doc = xml_parse(xml);
 	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *devices = xml_child(domain, "devices");
 	bool found = false;
+	xmlNode *gone = NULL;
 	for (xmlNode *c = devices ? devices->children : NULL; c && !found; c = c->next) {
 		xmlNode *source = xml_is(c, "disk") ? xml_child(c, "source") : NULL;
 		xmlChar *file = source ? xmlGetProp(source, (const xmlChar *)"file") : NULL;
 		found = xmlStrEqual(file, (const xmlChar *)from);
-		if (found)
+		if (found && to)
 			xmlSetProp(source, (const xmlChar *)"file", (const xmlChar *)to);
+		gone = found && !to ? c : NULL;
 		xmlFree(file);
 	}
+	drop(gone);
 	char *result = found ? xml_text(doc, domain) : NULL;
 	xmlFreeDoc(doc);
 	return result;
@@ -330,6 +347,20 @@ static bool is_disk(xmlNode *node)
 	return xml_is(node, "disk") && (!*device || strcmp(device, "disk") == 0);
 }
 
+unsigned guest_disk_number(xmlNode *node)
+{
+	unsigned position = 0;
+	if (!is_disk(node))
+		return 0;
+	for (xmlNode *c = node; c; c = c->prev)
+		position += is_disk(c);
+	char *file = attribute(xml_child(node, "source"), "file");
+	if (fnmatch("/srv/r?/guests/*/disk[1-9].*", file, FNM_PATHNAME) == 0)
+		position = (unsigned)(strrchr(file, '/')[strlen("/disk")] - '0');
+	free(file);
+	return position;
+}
+
 /* The next name on the same bus: "vdb" for a guest with "vda". */
 static void name_target(xmlNode *devices, xmlNode *disk)
 {
@@ -347,7 +378,7 @@ static void name_target(xmlNode *devices, xmlNode *disk)
 
 char *guest_rewrite_disk(const char *xml, const char *path)
 {
-	static const char *const own[] = {"boot", "address", "alias", "serial", "wwn"};
+	static const char *const own[] = {"boot", "address", "alias", "serial", "wwn", "backingStore"};
 	xmlDoc *doc = xml_parse(xml);
 	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *devices = xml_child(domain, "devices");
 	xmlNode *first = devices ? devices->children : NULL, *last = NULL, *disk = NULL;
@@ -362,6 +393,7 @@ char *guest_rewrite_disk(const char *xml, const char *path)
 	if (disk) {
 		name_target(devices, disk);
 		xmlSetProp(xml_child(disk, "source"), (const xmlChar *)"file", (const xmlChar *)path);
+		xmlSetProp(need(disk, "driver", NULL), (const xmlChar *)"type", (const xmlChar *)"raw");
 		xmlAddNextSibling(last, disk);
 	}
 	char *result = disk ? xml_text(doc, domain) : NULL;
@@ -382,6 +414,39 @@ static char *text_if(bool changed, xmlDoc *doc)
 	char *result = changed ? xml_text(doc, xmlDocGetRootElement(doc)) : NULL;
 	xmlFreeDoc(doc);
 	return result;
+}
+
+char *guest_rewrite_name(const char *xml, const char *name)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *element = xml_child(xmlDocGetRootElement(doc), "name");
+	xmlNodeSetContent(element, (const xmlChar *)name);
+	return text_if(element, doc);
+}
+
+char *guest_rewrite_generation(const char *xml)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = xmlDocGetRootElement(doc);
+	char clock[16];
+	xml_attribute(clock, sizeof clock, xml_child(domain, "clock"), "offset");
+	const bool needed = xml_child(domain, "genid") || strcmp(clock, "localtime") == 0;
+	if (needed)
+		new_generation(domain);
+	return text_if(needed, doc);
+}
+
+char *guest_rewrite_add_tpm(const char *xml, const char *folder)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *devices = xml_child(xmlDocGetRootElement(doc), "devices");
+	struct text tpm = TEXT_NULL;
+	guest_domain_tpm(&tpm, folder);
+	const bool adds = devices && !xml_child(devices, "tpm");
+	if (adds)
+		add_text(devices, tpm.s);
+	text_free(&tpm);
+	return text_if(adds, doc);
 }
 
 char *guest_rewrite_firmware(const char *xml, enum guest_firmware firmware, const char *folder)
@@ -447,9 +512,9 @@ char *guest_rewrite_bus(const char *xml, unsigned k, enum guest_bus bus)
 {
 	xmlDoc *doc = xml_parse(xml);
 	xmlNode *devices = xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "devices"), *chosen[26];
-	unsigned n = 0, count = 0;
+	unsigned count = 0;
 	for (xmlNode *c = devices ? devices->children : NULL; c && count < 26; c = c->next)
-		if (is_disk(c) && (++n == k || !k))
+		if (is_disk(c) && (guest_disk_number(c) == k || !k))
 			set(need(chosen[count++] = c, "target", NULL), "dev", "");
 	for (unsigned i = 0; i < count; i++)
 		put_on_bus(devices, chosen[i], bus);

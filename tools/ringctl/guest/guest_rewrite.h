@@ -3,6 +3,7 @@
 #define RINGCTL_GUEST_REWRITE_H
 
 #include "plan/guest/guest.h"
+#include "sys/xml.h"
 
 /*
  * Each returns a changed copy of a libvirt definition, to free; NULL: the definition is not understood. This one sets
@@ -19,8 +20,19 @@ char *guest_rewrite_sizes(const char *xml, uint64_t memory, unsigned cpus);
 /* Adds a disk like its first one, with this file; NULL also if it has none to go by. */
 char *guest_rewrite_disk(const char *xml, const char *path);
 
-/* Gives the disk with the file `from` another one. */
+/* Gives the disk with the file `from` another one; NULL: takes that disk away. */
 char *guest_rewrite_source(const char *xml, const char *from, const char *to);
+
+char *guest_rewrite_name(const char *xml, const char *name);
+
+/* Gives it a new generation ID; NULL also if it has neither one nor Windows. */
+char *guest_rewrite_generation(const char *xml);
+
+/* Adds a TPM, whose state is in this folder; NULL also if it has one. */
+char *guest_rewrite_add_tpm(const char *xml, const char *folder);
+
+/* K for its file diskK.raw, so that a disk keeps its number when another is deleted; else its place. 0: no disk. */
+unsigned guest_disk_number(xmlNode *node);
 
 /* Gives it another firmware, whose settings are in this folder. */
 char *guest_rewrite_firmware(const char *xml, enum guest_firmware firmware, const char *folder);

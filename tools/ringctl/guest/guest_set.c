@@ -1,32 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `ringctl guest set`: other memory, CPUs and disks for a guest that is there. */
+/* `ringctl guest set`: changes a guest's definition and settings. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/json.h"
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_devices.h"
+#include "guest_disk.h"
 #include "guest_fit.h"
 #include "guest_hardware.h"
-#include "guest_image.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
-
-/* "2=40G": disk number 2 shall have 40 GiB. */
-static bool take_disk(struct guest_disk *disk, unsigned *number, const char *word)
-{
-	uint64_t k;
-	char *digits = xstrndup(word, strcspn(word, "="));
-	bool fine = word[strlen(digits)] && num_parse(digits, 1, GUEST_DISKS_MAX, &k) &&
-		    !guest_size_wrong(&disk->size, word + strlen(digits) + 1);
-	*number = fine ? (unsigned)k : 0;
-	free(digits);
-	return fine;
-}
 
 static bool changes_definition(const struct guest_args *args)
 {
@@ -36,7 +25,8 @@ static bool changes_definition(const struct guest_args *args)
 }
 
 /* What was asked for; its only disk is number K. 0; -1: see the report. */
-static int parse_wish(struct guest *wish, unsigned *number, const struct guest_args *args, struct report *report)
+static int parse_wish(struct guest *wish, struct disk_change *change, const struct guest_args *args,
+		      struct report *report)
 {
 	const char *disk = call_option(args->call, "disk"), *memory = call_option(args->call, "memory");
 	const char *cpus_given = call_option(args->call, "cpus");
@@ -48,83 +38,13 @@ static int parse_wish(struct guest *wish, unsigned *number, const struct guest_a
 		report_error(report, "--memory", "'%s' %s", memory, guest_size_wrong(&wish->memory, memory));
 	if (cpus_given && !num_parse(cpus_given, 0, 1000000, &cpus))
 		report_error(report, "--cpus", "'%s' is not a number, such as 2", cpus_given);
-	if (disk && !take_disk(&wish->disk[0], number, disk))
-		report_error(report, "--disk", "'%s' is not a disk from 1 to %d with its size, such as 1=40G", disk,
-			     GUEST_DISKS_MAX);
+	if (disk && guest_disk_parse(change, disk, report) == 0)
+		wish->disk[0] = change->disk;
 	wish->cpus = (unsigned)cpus;
 	return report->errors ? -1 : guest_check_sizes(wish, report);
 }
 
-/* Does the definition have this disk, and is it thin? */
-static bool has_disk(const char *xml, const char *path, bool *thin)
-{
-	struct guest_facts facts;
-	bool found = false;
-	if (guest_read(&facts, xml) == 0)
-		for (size_t i = 0; i < facts.sources; i++)
-			if (strcmp(facts.source[i], path) == 0)
-				found = true, *thin = facts.thin[i];
-	guest_facts_free(&facts);
-	return found;
-}
-
-static int enlarge(const char *file, const struct guest_disk *disk, unsigned number, struct report *report)
-{
-	struct stat st;
-	char now[SIZE_TEXT];
-	if (stat(file, &st) < 0)
-		return report_error(report, file, "is missing");
-	if ((uint64_t)st.st_size > disk->size)
-		return report_error(report, "--disk", "disk %u has %s already, and a disk can only grow", number,
-				    size_format((uint64_t)st.st_size, now));
-	return guest_image_enlarge(file, disk, report);
-}
-
-/* A new disk is like the first one. */
-static int add_disk(char **xml, const char *path, const char *file, const struct guest_disk *disk,
-		    struct report *report)
-{
-	char *new = guest_rewrite_disk(*xml, path);
-	int result = new ? 0 : report_error(report, "--disk", "the guest has no disk that a new one could be like");
-	if (result == 0 && access(file, F_OK) == 0)
-		result = report_error(report, file, "is there already, but is no disk of the guest");
-	mode_t mask = umask(077);
-	if (result == 0)
-		result = guest_image_new(file, disk, report);
-	umask(mask);
-	if (result == 0) {
-		free(*xml);
-		*xml = new;
-	} else {
-		free(new);
-	}
-	return result;
-}
-
-static int set_disk(char **xml, const struct guest_args *args, const struct guest_site *site, int volume,
-		    struct guest_disk *disk, unsigned number, struct report *report)
-{
-	char *place = guest_place(guest_site_volume_name(site, volume), args->name);
-	char *path = xasprintf("%s/" GUEST_DISK, place, number), *file = xasprintf("%s%s", site->root, path);
-	char *before = xasprintf("%s/" GUEST_DISK, place, number - 1);
-	int result;
-	if (guest_site_runs(site, args->name) || guest_site_saved(site, volume, args->name))
-		result = report_error(report, args->name, "has to be off while its disks change; shut it down first");
-	else if (has_disk(*xml, path, &disk->thin))
-		result = enlarge(file, disk, number, report);
-	else if (has_disk(*xml, before, &disk->thin))
-		result = add_disk(xml, path, file, disk, report);
-	else
-		result = report_error(report, "--disk", "there is no disk %u; see: ringctl guest show %s", number,
-				      args->name);
-	free(before);
-	free(file);
-	free(path);
-	free(place);
-	return result;
-}
-
-static void say(const struct guest_args *args, const struct guest *wish, unsigned number, bool runs)
+static void say(const struct guest_args *args, const struct guest *wish, bool runs)
 {
 	char size[SIZE_TEXT];
 	const char *from = runs ? ", from its next start on" : "";
@@ -132,16 +52,14 @@ static void say(const struct guest_args *args, const struct guest *wish, unsigne
 		printf("%s has %s of memory%s\n", args->name, size_format(wish->memory, size), from);
 	if (call_option(args->call, "cpus"))
 		printf("%s has %u CPU%s%s\n", args->name, wish->cpus, wish->cpus == 1 ? "" : "s", from);
-	if (call_option(args->call, "disk"))
-		printf("disk %u of %s has %s\n", number, args->name, size_format(wish->disk[0].size, size));
 }
 
 static int set_hardware(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	const char *memory = call_option(args->call, "memory");
 	struct guest wish;
-	unsigned number = 0;
-	if (parse_wish(&wish, &number, args, report) < 0 || (memory && guest_fit_size(site, wish.memory, report) < 0))
+	struct disk_change change = {0};
+	if (parse_wish(&wish, &change, args, report) < 0 || (memory && guest_fit_size(site, wish.memory, report) < 0))
 		return -1;
 	char *xml = guest_site_domain(site, volume, args->name);
 	char *new = xml ? guest_rewrite_sizes(xml, memory ? wish.memory : 0,
@@ -155,7 +73,7 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	if (result == 0 && (call_option(args->call, "iso") || call_option(args->call, "boot")))
 		result = guest_devices_set(&new, &said, &drive, args, site, volume, report);
 	if (result == 0 && call_option(args->call, "disk"))
-		result = set_disk(&new, args, site, volume, &wish.disk[0], number, report);
+		result = guest_disk_change(&change, &new, args, site, volume, report);
 	if (result == 0 && call_option(args->call, "firmware"))
 		result = guest_hardware_reset(new, &said, args, site, volume, report);
 	if (result == 0 && drive && guest_site_runs(site, args->name))
@@ -163,7 +81,9 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	if (result == 0)
 		result = guest_site_domain_store(site, volume, args->name, new, report);
 	if (result == 0)
-		say(args, &wish, number, guest_site_runs(site, args->name));
+		say(args, &wish, guest_site_runs(site, args->name));
+	if (result == 0 && change.number)
+		result = guest_disk_finish(&change, args->name, report);
 	if (result == 0 && said.s)
 		fputs(said.s, stdout);
 	text_free(&said);
@@ -175,34 +95,66 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	return result;
 }
 
-static int parse_shutdown(struct guest_settings *settings, const struct guest_args *args, struct report *report)
+/* NULL: there is no such guest. */
+static const char *predecessor_of(struct json_object *guests, const char *name)
 {
-	const char *on_shutdown = call_option(args->call, "on-shutdown"),
-		   *shutdown_timeout = call_option(args->call, "shutdown-timeout");
-	if (on_shutdown && !guest_on_shutdown_parse(settings, on_shutdown))
-		report_error(report, "--on-shutdown", "'%s' is neither stay-off nor restart", on_shutdown);
-	if (shutdown_timeout && !guest_shutdown_timeout_parse(settings, shutdown_timeout))
-		report_error(report, "--shutdown-timeout", "'%s' is not a number of seconds from %d to %d",
-			     shutdown_timeout, GUEST_SHUTDOWN_SECONDS_MIN, GUEST_SHUTDOWN_SECONDS_MAX);
+	for (size_t i = 0; i < json_object_array_length(guests); i++)
+		if (strcmp(json_string(json_object_array_get_idx(guests, i), "name"), name) == 0)
+			return json_string(json_object_array_get_idx(guests, i), "after");
+	return NULL;
+}
+
+static void check_order(const char *name, const char *after, const struct guest_site *site, struct report *report)
+{
+	struct json_object *guests = guest_list(site, false, report);
+	const char *next = after;
+	for (size_t i = 0; next && strcmp(next, name) != 0 && i < json_object_array_length(guests); i++)
+		next = predecessor_of(guests, next);
+	if (!predecessor_of(guests, after))
+		report_error(report, "--after", "there is no guest '%s'; all guests: ringctl guest list", after);
+	else if (next && strcmp(next, name) == 0)
+		report_error(report, "--after", "%s would then wait for itself", name);
+	json_object_put(guests);
+}
+
+static int parse_settings(struct guest_settings *settings, const struct guest_args *args, const struct guest_site *site,
+			  struct report *report)
+{
+	for (const struct call_option *option = args->call->option; option->name; option++) {
+		const char *flaw = guest_settings_set(settings, option->name, option->value);
+		char *where = xasprintf("--%s", option->name);
+		if (flaw)
+			report_error(report, where, "'%s' %s", option->value, flaw);
+		free(where);
+	}
+	if (!report->errors && call_option(args->call, "after") && *settings->after)
+		check_order(args->name, settings->after, site, report);
+	if (call_option(args->call, "start-delay") && !call_option(args->call, "after") && !*settings->after)
+		report_error(report, "--start-delay", "counts from another guest's start; name that by --after");
 	return report->errors ? -1 : 0;
 }
 
 int guest_cmd_set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	const char *on_shutdown = call_option(args->call, "on-shutdown"),
-		   *shutdown_timeout = call_option(args->call, "shutdown-timeout");
-	const bool hardware = changes_definition(args);
-	struct guest_settings settings;
-	if (!on_shutdown && !shutdown_timeout)
+	const struct call *call = args->call;
+	const bool order = call_option(call, "after") || call_option(call, "start-delay");
+	struct guest_settings s;
+	if (!order && !call_option(call, "on-shutdown") && !call_option(call, "shutdown-timeout") &&
+	    !call_option(call, "freeze"))
 		return set_hardware(args, site, volume, report);
-	if (guest_site_settings(&settings, site, volume, args->name, report) < 0 ||
-	    parse_shutdown(&settings, args, report) < 0 || (hardware && set_hardware(args, site, volume, report) < 0) ||
-	    guest_site_settings_store(&settings, site, volume, args->name, report) < 0)
+	if (guest_site_settings(&s, site, volume, args->name, report) < 0 ||
+	    parse_settings(&s, args, site, report) < 0 ||
+	    (changes_definition(args) && set_hardware(args, site, volume, report) < 0) ||
+	    guest_site_settings_store(&s, site, volume, args->name, report) < 0)
 		return -1;
-	if (on_shutdown)
-		printf("%s %s when it shuts itself down\n", args->name,
-		       settings.stays_off ? "stays off" : "is started again");
-	if (shutdown_timeout)
-		printf("%s has %u s to shut down\n", args->name, settings.shutdown_seconds);
+	if (call_option(call, "on-shutdown"))
+		printf("%s %s when it shuts itself down\n", args->name, s.stays_off ? "stays off" : "is started again");
+	if (call_option(call, "shutdown-timeout"))
+		printf("%s has %u s to shut down\n", args->name, s.shutdown_seconds);
+	if (call_option(call, "freeze"))
+		printf("%s is %sfrozen for backups, snapshots and clones\n", args->name, s.never_frozen ? "not " : "");
+	if (order)
+		printf(*s.after ? "%s starts %u s after %s\n" : "%s waits for no other guest\n", args->name,
+		       s.start_delay, s.after);
 	return 0;
 }

@@ -87,16 +87,17 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 	guest_site_settings(&settings, site, volume, args->name, report);
 	printf("%-10s %s\n", "guest", args->name);
 	printf("%-10s %s, in use on %s\n", "volume", guest_site_volume_name(site, volume), guest_site_node(site));
-	printf("%-10s %s\n", "state",
-	       guest_health_paused(site, volume, args->name) ? "paused"
-	       : guest_site_runs(site, args->name)	     ? "running"
-							     : "stopped");
+	printf("%-10s %s\n", "state", guest_state(site, volume, args->name));
 	char *holder = guest_lock_holder(site->root, args->name);
 	if (holder)
 		printf("%-10s %s\n", "busy", holder);
 	free(holder);
 	printf("%-10s %s%s\n", "autostart", settings.autostart ? "yes" : "no",
 	       settings.protect ? "" : ", not protected: not started again after a failure");
+	if (*settings.after)
+		printf("%-10s %u s after %s\n", "starts", settings.start_delay, settings.after);
+	if (settings.never_frozen)
+		printf("%-10s off; backups and snapshots are crash-consistent\n", "freeze");
 	printf("%-10s may take %u s; from inside: it %s\n", "shutdown", guest_shutdown_seconds(&settings),
 	       settings.stays_off ? "stays off" : "is started again");
 	for (unsigned i = 0, mishaps = guest_site_mishaps(site, volume, args->name); i < GUEST_MISHAPS; i++)
@@ -108,6 +109,8 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 		show_firmware(site, args->name, &facts);
 		if (facts.windows)
 			printf("%-10s local time, for Windows\n", "clock");
+		if (facts.windows && !facts.generation)
+			printf("%-10s has no generation ID; to add one: ringctl guest windows %s on\n", "", args->name);
 		for (size_t i = 0; i < facts.sources; i++)
 			show_disk(site, facts.source[i], facts.written[i]);
 		for (size_t i = 0; i < facts.macs; i++)
@@ -134,6 +137,8 @@ static int show_json(const struct guest_args *args, const struct guest_site *sit
 		char *holder = guest_lock_holder(site->root, args->name);
 		json_put_string(guest, "busy", holder);
 		free(holder);
+		json_put_number(guest, "start_delay", settings.start_delay);
+		json_put_bool(guest, "freeze", !settings.never_frozen);
 		json_put_bool(guest, "tpm", facts.tpm);
 		json_put_bool(guest, "windows", facts.windows);
 		guest_devices_json(guest, xml, site->root);

@@ -19,6 +19,7 @@
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_names.h"
 #include "sys/guest_process.h"
+#include "sys/node_state.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
@@ -131,7 +132,7 @@ char *guest_site_file(const struct guest_site *site, int volume, const char *nam
 	return xasprintf("%s" GUESTS_FOLDER "/%s/%s", site->root, guest_site_volume_name(site, volume), name, file);
 }
 
-static bool has_file(const struct guest_site *site, int volume, const char *name, const char *file)
+bool guest_site_has_file(const struct guest_site *site, int volume, const char *name, const char *file)
 {
 	char *path = guest_site_file(site, volume, name, file);
 	bool has = access(path, F_OK) == 0;
@@ -141,13 +142,13 @@ static bool has_file(const struct guest_site *site, int volume, const char *name
 
 bool guest_site_has(const struct guest_site *site, int volume, const char *name)
 {
-	return has_file(site, volume, name, GUEST_DOMAIN);
+	return guest_site_has_file(site, volume, name, GUEST_DOMAIN);
 }
 
 bool guest_site_saved(const struct guest_site *site, int volume, const char *name)
 {
 	char *file = xasprintf("%s.state", name);
-	bool saved = has_file(site, volume, name, file);
+	bool saved = guest_site_has_file(site, volume, name, file);
 	free(file);
 	return saved;
 }
@@ -301,6 +302,16 @@ static bool is_ahead(const struct guest_site *site, const char *name)
 bool guest_site_runs(const struct guest_site *site, const char *name)
 {
 	return guest_process(site->root, name, NULL) || is_ahead(site, name);
+}
+
+int guest_site_require_off(const struct guest_site *site, int volume, const char *name, const char *when,
+			   struct report *report)
+{
+	if (guest_site_saved(site, volume, name))
+		return report_error(report, name, "has to be off %s, but has its memory saved; start it first", when);
+	if (node_state_is_busy(site->root, guest_site_volume_name(site, volume), name) || guest_site_runs(site, name))
+		return report_error(report, name, "has to be off %s; shut it down first", when);
+	return 0;
 }
 
 unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name)

@@ -49,12 +49,16 @@ char *guest_place(const char *volume, const char *name);
 
 /* There is such a guest. */
 bool guest_site_has(const struct guest_site *site, int volume, const char *name);
+bool guest_site_has_file(const struct guest_site *site, int volume, const char *name, const char *file);
 /* It runs on this node, or has migrated ahead of its volume. */
 bool guest_site_runs(const struct guest_site *site, const char *name);
 /* When that process was started. 0: it does not run. */
 time_t guest_site_started(const struct guest_site *site, const char *name);
 /* Its memory is saved. */
 bool guest_site_saved(const struct guest_site *site, int volume, const char *name);
+/* 0: it neither runs, nor is saved, nor about to boot; -1: see the report. when: "while it is renamed". */
+int guest_site_require_off(const struct guest_site *site, int volume, const char *name, const char *when,
+			   struct report *report);
 
 /* What went wrong at its last stop, as guest_mishaps() has it. */
 unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name);

@@ -5,6 +5,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -49,9 +50,11 @@ static void check_listed(const char *root, int minor)
 	struct array_facts array;
 	struct replica r;
 	struct self self;
-	char *lost = xasprintf("%s" FAULTS_LOST, root);
+	glob_t found = {0};
+	char *lost = xasprintf("%s" FAULTS_LOST "/*" UNNAMED, root);
 	probe_array(root, minor == MINOR_OWN ? "own" : "copy", &array);
-	const bool due = array.there && (array_has_bad_blocks(&array) || (rmdir(lost) < 0 && errno != ENOENT));
+	const bool due = array.there && (array_has_bad_blocks(&array) || glob(lost, 0, NULL, &found) == 0);
+	globfree(&found);
 	free(lost);
 	if (!due || self_load_or_say(&self, root) < 0)
 		return;

@@ -23,7 +23,6 @@
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
 
-#define UNNAMED ".unnamed"
 #define FORGET "; then run on this node: rm " FAULTS_LOST "/*\n"
 #define EXTENTS 1024
 

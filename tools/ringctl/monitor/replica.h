@@ -33,5 +33,6 @@ void replica_check(struct replica *replica, struct byte_range range, bool detach
 int lost_note(const struct replica *replica, uint64_t offset);
 /* Finds out whose the recorded blocks were. It does nothing unless the volume is mounted here, and works. */
 void lost_name(const struct replica *replica);
+#define UNNAMED ".unnamed" /* ends the name of a record whose guest is not known yet */
 
 #endif

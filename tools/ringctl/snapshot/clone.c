@@ -19,7 +19,7 @@ static int give_identity(const char *original, const struct guest_make *make, st
 	const char *hidden = strrchr(make->folder, '/') + 1, *volume = guest_site_volume_name(site, make->volume);
 	char *from = guest_place(volume, original), *to = guest_place(volume, make->name);
 	char *xml = guest_site_domain(site, make->volume, hidden);
-	char *renamed = xml ? restore_rename(xml, make->name, site->self.cluster.id, from) : NULL;
+	char *renamed = xml ? restore_rename(xml, make->name, guest_id_base(site, make->name).id, from) : NULL;
 	char *moved = renamed ? guest_domain_moved(renamed, from, to) : NULL;
 	struct guest_settings settings;
 	int result = moved ? guest_site_settings(&settings, site, make->volume, hidden, report)
@@ -60,7 +60,7 @@ int guest_cmd_clone(const struct guest_args *args, const struct guest_site *site
 	const bool made = guest_resource_free(name, report) == 0 &&
 			  guest_make_begin(&make, site, volume, name, report) == 0 &&
 			  fill(args, &make, taken, report) == 0 && give_identity(args->name, &make, report) == 0 &&
-			  guest_make_finish(&make, report) == 0;
+			  guest_make_new_generation(&make, report) == 0 && guest_make_finish(&make, report) == 0;
 	guest_make_end(&make, report);
 	if (!made)
 		return -1;

@@ -42,8 +42,8 @@ static int exchange(const struct guest_args *args, const struct guest_site *site
 {
 	struct guest_make make = GUEST_MAKE_NULL;
 	int result = guest_make_begin_again(&make, site, volume, args->name, report);
-	if (result == 0 &&
-	    (snapshot_copy(folder, &make, report) < 0 || restore_take_place(&make, true, ran, report) < 0))
+	if (result == 0 && (snapshot_copy(folder, &make, report) < 0 || guest_make_new_generation(&make, report) < 0 ||
+			    restore_take_place(&make, true, ran, report) < 0))
 		result = -1;
 	guest_make_end(&make, report);
 	if (result == 0)

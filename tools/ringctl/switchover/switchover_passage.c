@@ -12,7 +12,7 @@ static bool runs_on(const struct node_state *state, const char *name)
 {
 	for (size_t i = 0; i < state->guests; i++)
 		if (strcmp(state->guest[i].name, name) == 0)
-			return state->guest[i].running;
+			return state->guest[i].running || state->guest[i].waits; /* its delay must not undo a drain */
 	return false;
 }
 

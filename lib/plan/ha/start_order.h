@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_START_ORDER_H
+#define RINGLET_START_ORDER_H
+
+/*
+ * When a guest with "after = OTHER" boots. Pacemaker knows nothing of this. Its own ordering would have to wait within
+ * an action, and while any action runs it fences nobody and moves nothing.
+ */
+
+#include <stdbool.h>
+
+#define START_ORDER_ABSENT 300 /* seconds that the other guest may take to get a process */
+#define START_ORDER_MOST 1800  /* seconds in all, for long chains, and for circles that were made by hand */
+
+enum predecessor {
+	PREDECESSOR_ABSENT, /* it should run and does not, or nobody can tell */
+	PREDECESSOR_WAITS,  /* for its own predecessor */
+	PREDECESSOR_RUNS,
+	PREDECESSOR_UNWANTED, /* it is stopped on purpose, or does not exist */
+};
+
+/* All times are seconds. Begin with only the delay. */
+struct start_order {
+	unsigned delay;
+	double hoped; /* when the other last waited itself */
+	double due;   /* 0: it has not been seen running */
+};
+
+/* waited: since this guest was to start. uptime: of the other, if it runs, by a clock that may be wrong. */
+bool start_order_is_due(struct start_order *order, enum predecessor other, double uptime, double waited);
+
+#endif

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "order.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <syslog.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "detach.h"
+#include "plan/ha/ha_names.h"
+#include "plan/ha/start_order.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "sys/clock.h"
+#include "sys/fault.h"
+
+#define ASK 5	  /* seconds between two questions */
+#define ANSWER 30 /* seconds for each */
+
+bool order_is_stopped(const char *guest)
+{
+	char *path = xasprintf("//nvpair[@name='stop-all-resources' and @value='true'] | //primitive[@id='" HA_GUEST
+			       "']/meta_attributes/nvpair[@name='target-role' and @value='Stopped']",
+			       guest);
+	struct run r = {.argv = RUN_ARGV("cibadmin", "--query", "--xpath", path)};
+	bool found = run(&r) == 0;
+	run_free(&r);
+	free(path);
+	return found;
+}
+
+static bool exists(const char *guest)
+{
+	struct report ignored = REPORT_NULL;
+	char volume[4];
+	const bool may_exist = guest_resource_volume(guest, volume, &ignored) < 0 || *volume;
+	report_free(&ignored);
+	return may_exist;
+}
+
+/* By a command, which finds the guest's node. The agent itself does not read the profile. */
+static enum predecessor ask(const struct place *place, const char *other, double *uptime)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "guest", "show", other, "--json", "--root", place->root),
+			.seconds = ANSWER};
+	struct json_object *guest = run(&r) == 0 ? json_tokener_parse(r.output) : NULL;
+	const char *state = json_string(guest, "state");
+	enum predecessor found = PREDECESSOR_ABSENT;
+	*uptime = (double)(time(NULL) - json_object_get_int64(json_member(guest, "started", json_type_int)));
+	if (strcmp(state, "running") == 0)
+		found = PREDECESSOR_RUNS;
+	else if (strcmp(state, "waiting") == 0)
+		found = PREDECESSOR_WAITS;
+	else if (order_is_stopped(other) ||
+		 (guest ? !json_object_get_boolean(json_member(guest, "autostart", json_type_boolean))
+			: !exists(other)))
+		found = PREDECESSOR_UNWANTED;
+	json_object_put(guest);
+	run_free(&r);
+	return found;
+}
+
+bool order_await(const struct place *place, const char *guest, const struct guest_settings *settings)
+{
+	struct start_order order = {.delay = settings->start_delay};
+	enum predecessor other = PREDECESSOR_ABSENT;
+	char *fault = xasprintf(FAULT_GUEST, guest);
+	char *clause = xasprintf("guest %s waits for %s; to start it now: ringctl guest start %s", guest,
+				 settings->after, guest);
+	const double began = clock_now();
+	double next = began, uptime = 0;
+	bool due = false;
+	fault_set(place->root, fault, clause);
+	while (!due && detach_is_wanted(place, guest, "start") &&
+	       access(place_path(place, GUEST_WANTED, guest).s, F_OK) < 0) {
+		if (order.due == 0 && clock_now() >= next) {
+			other = ask(place, settings->after, &uptime);
+			next = clock_now() + ASK;
+		}
+		due = start_order_is_due(&order, other, uptime, clock_now() - began);
+		clock_pause(due ? 0 : 0.25);
+	}
+	fault_set(place->root, fault, NULL);
+	if (due && other != PREDECESSOR_RUNS)
+		syslog(LOG_WARNING, "%s starts although %s does not run", guest, settings->after);
+	free(clause);
+	free(fault);
+	return detach_is_wanted(place, guest, "start");
+}

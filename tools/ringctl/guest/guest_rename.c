@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `ringctl guest rename`. The folder gets the new name first, and the definition last. In between the two differ, so
+ * nothing starts the guest, and the command can be repeated.
+ */
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "base/read_file.h"
+#include "guest.h"
+#include "guest_lock.h"
+#include "guest_pacemaker.h"
+#include "guest_rewrite.h"
+#include "guest_snapshots.h"
+#include "plan/ha/ha_names.h"
+#include "ringctl/node_run.h"
+#include "sys/backup_notes.h"
+#include "sys/publish.h"
+
+struct rename {
+	const struct guest_site *site;
+	int volume;
+	const char *folder;    /* the name of its folder now */
+	const char *from, *to; /* its name in the definition, and the new one */
+	struct guest_settings settings;
+	struct report *report;
+};
+
+static int check(struct rename *r)
+{
+	const bool unfinished = strcmp(r->folder, r->from) != 0;
+	if (guest_new_name_wrong(r->to))
+		return report_error(r->report, r->to, "%s", guest_new_name_wrong(r->to));
+	if (unfinished && (guest_name_wrong(r->from) || guest_site_has(r->site, r->volume, r->from)))
+		return report_error(r->report, r->folder, "is a copy of the folder of %s; use ringctl guest clone",
+				    r->from);
+	if (unfinished && strcmp(r->folder, r->to) != 0)
+		return report_error(r->report, r->folder, "finish its last rename first: ringctl guest rename %s %s",
+				    r->folder, r->folder);
+	if (guest_site_require_off(r->site, r->volume, r->folder, "while it is renamed", r->report) < 0 ||
+	    guest_site_settings(&r->settings, r->site, r->volume, r->folder, r->report) < 0)
+		return -1;
+	if (unfinished)
+		return 0;
+	if (guest_site_has(r->site, r->volume, r->to) || guest_has_snapshots(r->site, r->volume, r->to))
+		return report_error(r->report, r->to, "a guest of this name, or its snapshots, already exist");
+	return guest_resource_free(r->to, r->report);
+}
+
+/* Frees both paths. A folder that is missing has nothing to move. */
+static int move_folder(char *from, char *to, struct report *report)
+{
+	const bool moved = rename(from, to) == 0 ? sync_folder_of(to) == 0 : errno == ENOENT;
+	const int result = moved ? 0 : report_error(report, to, "%s", strerror(errno));
+	free(from);
+	free(to);
+	return result;
+}
+
+static int rewrite(const struct rename *r, const char *folder)
+{
+	const char *volume = guest_site_volume_name(r->site, r->volume);
+	char *from = guest_place(volume, r->from), *to = guest_place(volume, r->to);
+	char *path = xasprintf("%s/" GUEST_DOMAIN, folder), *xml = read_file(path, NULL, 1 << 20);
+	char *named = xml ? guest_rewrite_name(xml, r->to) : NULL,
+	     *moved = named ? guest_domain_moved(named, from, to) : NULL;
+	const int result = moved ? publish(path, moved, strlen(moved), 0600, r->report)
+				 : report_error(r->report, path, "is not a libvirt domain definition");
+	free(moved);
+	free(named);
+	free(xml);
+	free(path);
+	free(to);
+	free(from);
+	return result;
+}
+
+static int rename_snapshots(const struct rename *r)
+{
+	int result = move_folder(guest_snapshot_folder(r->site, r->volume, r->from, NULL),
+				 guest_snapshot_folder(r->site, r->volume, r->to, NULL), r->report);
+	glob_t found = guest_snapshots(r->site, r->volume, r->to);
+	for (size_t i = 0; i < found.gl_pathc && result == 0; i++)
+		result = rewrite(r, found.gl_pathv[i]);
+	globfree(&found);
+	return result;
+}
+
+/* The new resource begins without autostart, so that it is never allowed to run. */
+static int rename_resource(const struct rename *r)
+{
+	const char *volume = guest_site_volume_name(r->site, r->volume);
+	char old[4];
+	if (guest_resource_put(r->to, volume, false, r->report) < 0 ||
+	    guest_want(r->site, r->volume, r->to, false, r->report) < 0 ||
+	    guest_resource_put(r->to, volume, r->settings.autostart, r->report) < 0 ||
+	    guest_resource_volume(r->from, old, r->report) < 0)
+		return -1;
+	return strcmp(old, volume) == 0 ? guest_resource_remove(r->from, r->report) : 0;
+}
+
+static void tell_dependants(const struct rename *r)
+{
+	struct json_object *guests = guest_list(r->site, false, r->report);
+	for (size_t i = 0; i < json_object_array_length(guests); i++) {
+		struct json_object *guest = json_object_array_get_idx(guests, i);
+		const char *name = json_string(guest, "name");
+		if (strcmp(json_string(guest, "after"), r->from) == 0 &&
+		    node_run_attached(
+			    &r->site->self, r->site->self.node,
+			    RUN_ARGV("ringctl", "guest", "set", name, "--after", r->to, "--root", r->site->root)) != 0)
+			report_error(r->report, name, "still has the old name; run: ringctl guest set %s --after %s",
+				     name, r->to);
+	}
+	json_object_put(guests);
+}
+
+static int carry_out(const struct rename *r)
+{
+	const struct guest_site *site = r->site;
+	if (strcmp(r->folder, r->to) != 0 &&
+	    (guest_moving_hold(site, r->from, r->report) < 0 ||
+	     guest_want(site, r->volume, r->from, false, r->report) < 0 ||
+	     guest_site_require_off(site, r->volume, r->from, "while it is renamed", r->report) < 0 ||
+	     move_folder(guest_site_folder(site, r->volume, r->from), guest_site_folder(site, r->volume, r->to),
+			 r->report) < 0))
+		return -1;
+	char *folder = guest_site_folder(site, r->volume, r->to);
+	const bool done = rename_snapshots(r) == 0 && rename_resource(r) == 0 && rewrite(r, folder) == 0;
+	free(folder);
+	if (!done)
+		return report_error(r->report, r->to, "cannot start until you repeat: ringctl guest rename %s %s",
+				    r->to, r->to);
+	tell_dependants(r);
+	if (site->self.profile.backup_to) { /* or a restore of everything would bring back its double */
+		backup_note_time(guest_site_node(site), NOTE_GONE, r->from, time(NULL), r->report);
+		report_warning(r->report, r->to, "its backups keep the old name; make a new one: ringctl backup now %s",
+			       r->to);
+	}
+	printf("%s is now called %s; it is off\n", r->from, r->to);
+	return r->report->errors ? -1 : 0;
+}
+
+int guest_cmd_rename(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	struct guest_facts facts;
+	struct rename r = {site, volume, args->name, facts.name, args->more, .report = report};
+	int result = guest_site_facts(&facts, site, volume, args->name) < 0
+			     ? report_error(report, args->name, "has no libvirt domain definition")
+			     : check(&r);
+	if (result == 0)
+		result = guest_lock(site->root, r.to, OPERATION_RENAME, 0, report) < 0 ? -1 : carry_out(&r);
+	guest_facts_free(&facts);
+	return result;
+}
