@@ -10,7 +10,7 @@ if [ -z "${OWN_RUN-}" ]; then
 	OWN_RUN=yes exec unshare --map-root-user --mount --net "$0"
 fi
 mount -t tmpfs tmpfs /run
-tests/needs cibadmin rclone ip qemu-img mkfs.ext4 xmllint || exit
+tests/needs cibadmin rclone ip qemu-img mkfs.ext4 xmllint xorriso || exit
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
 [ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed"; exit 77; }
 case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is older than that of the nodes"; exit 77 ;; esac
@@ -79,8 +79,12 @@ store() { # VOLUME NAME TIME
 guest r1 web 8M
 guest r1 db 4M
 guest r2 mail 4M
+put seed/user-data <<<'#cloud-config'
+put seed/network-config <<<$'version: 2\nethernets:\n  nic1:\n    addresses:\n      - 192.0.2.50/24'
+xorriso -as mkisofs -R -no-pad -o $guests/web/seed.iso seed 2>/dev/null
 quick_repository repository
 store r1 web '2026-12-22 01:00:00'
+rm $guests/web/seed.iso
 cp "$guests/web/disk1.raw" old.raw
 echo changed | dd of="$guests/web/disk1.raw" conv=notrunc status=none
 store r1 web '2026-12-23 01:00:00'
@@ -130,7 +134,9 @@ web: error: exists on r1 and is left as it is; to have the backup beside it, run
 END
 expect 0 restore web --at 2026-12-22 --as web-old <<'END'
 web-old is back as of 2026-12-22 01:00, on r1; to start it, run: ringctl guest start web-old
+web-old: warning: uses DHCP, because 192.0.2.50 belongs to its original; for a fixed address: ringctl guest clone --ip
 END
+grep -qa "macaddress: '$(grep -o '52:54[0-9a-f:]*' "$back/web-old/domain.xml")'" "$back/web-old/seed.iso" || fail "its seed lacks its card"
 cmp old.raw "$back/web-old/disk1.raw" || fail "web-old has another disk"
 grep -q '^autostart = no' "$back/web-old/guest.conf" || fail "web-old starts by itself"
 grep -q "<name>web-old</name>" "$back/web-old/domain.xml" || fail "the name: $(cat "$back/web-old/domain.xml")"

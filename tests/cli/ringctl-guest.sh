@@ -250,7 +250,7 @@ xorriso -indev $folder/cloud/seed.iso -osirrox on -extract / seed 2>/dev/null
 network-config
 user-data" ] || fail "seed: $(ls seed)"
 grep -q "^  - 'ssh-ed25519 AAAA.* admin'$" seed/user-data || fail "seed: $(cat seed/user-data)"
-grep -qx "local-hostname: cloud" seed/meta-data || fail "seed: $(cat seed/meta-data)"
+grep -qx "local-hostname: 'cloud'" seed/meta-data || fail "seed: $(cat seed/meta-data)"
 xorriso -indev $folder/cloud/seed.iso -toc 2>/dev/null | grep -q '^ISO offers.*Joliet' || fail "the seed has no names for Windows (Joliet)"
 
 # From an installation medium; one that lies on the volume is used where it lies.

@@ -4,8 +4,8 @@
 set -eu
 { unshare --mount true 2>/dev/null && [ -w /dev/loop-control ]; } || { echo "this host has no loop devices for us"; exit 77; }
 [ "${APART-}" ] || APART=1 exec unshare --mount "$0"
-# shellcheck source=../cli/played-node
-. tests/cli/played-node
+. tests/fake/cluster.sh
+fake_node
 truncate -s 2M blank
 device=$(losetup --find --show blank)
 trap 'losetup -d "$device"; umount "$tmp/root/srv/r1"; rm -rf "$tmp"' EXIT

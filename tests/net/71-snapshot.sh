@@ -172,8 +172,8 @@ clone() {
 	mac=$(virsh -q domiflist new | awk 'NF { print $NF }')
 	virsh dumpxml new >new.xml && virsh domiflist old >old.cards && ! grep guests/old new.xml && ! grep "$mac" old.cards ||
 		fail "it has something of the original"
-	[ "$(grep -acE "^(local-)?hostname: new$|macaddress: '$mac'|instance-id: $(virsh domuuid new)|hashed_passwd" \
-		$guests/new/seed.iso)" = 5 ] || fail "its seed: $(strings $guests/new/seed.iso)"
+	[ "$(grep -acE "^(local-)?hostname: 'new'$|macaddress: '$mac'|hashed_passwd" \
+		$guests/new/seed.iso)" = 4 ] || fail "its seed: $(strings $guests/new/seed.iso)"
 	grep -q 'autostart *= no' $guests/new/guest.conf || fail "it would start by itself"
 	guest 0 '' snapshot old one
 	virsh -q destroy old

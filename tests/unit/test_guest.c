@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Guests, as far as they are thought: names, addresses, what is refused, the domain and the seed word for word. */
+/* Guests, as far as they are thought: names, addresses, what is refused, the domain word for word. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -374,38 +374,6 @@ static void key_alone(void **state)
 	report_free(&report);
 }
 
-static void seed(void **state)
-{
-	(void)state;
-	struct guest guest = small();
-	char *keys[] = {"ssh-ed25519 AAAA it's me"};
-	struct guest_seed wish = {.ssh_key = keys, .ssh_keys = 1, .password_hash = "$6$a$b"};
-	char *user = guest_seed_user(&guest, &wish);
-	assert_string_equal(
-		user, "#cloud-config\nhostname: web\ndisable_root: false\nssh_authorized_keys:\n"
-		      "  - 'ssh-ed25519 AAAA it''s me'\n"
-		      "users:\n  - default\n  - name: root\n    lock_passwd: false\n    hashed_passwd: '$6$a$b'\n");
-	free(user);
-	wish.user_data = "#!/bin/sh\necho hello\n";
-	user = guest_seed_user(&guest, &wish);
-	assert_string_equal(user, wish.user_data);
-	free(user);
-	char *meta = guest_seed_meta(&guest), *wanted = xasprintf("instance-id: %s\nlocal-hostname: web\n", guest.uuid);
-	assert_string_equal(meta, wanted);
-	free(meta);
-	free(wanted);
-	char *network = guest_seed_network(&guest);
-	wanted = xasprintf("version: 2\nethernets:\n  nic1:\n    match:\n      macaddress: '%s'\n    dhcp4: true\n",
-			   guest.nic[0].mac);
-	assert_string_equal(network, wanted);
-	free(network);
-	free(wanted);
-	guest.nics = 0;
-	network = guest_seed_network(&guest);
-	assert_string_equal(network, "version: 2\nethernets: {}\n");
-	free(network);
-}
-
 /* The second at which it boots, if the other guest waits until one second and runs from another. */
 static int boots_at(int waits_until, int runs_from, int clock_error)
 {
@@ -437,7 +405,7 @@ int main(void)
 		cmocka_unit_test(start_order), cmocka_unit_test(names),	    cmocka_unit_test(addresses),
 		cmocka_unit_test(refused),     cmocka_unit_test(domain),    cmocka_unit_test(domain_of_what_was_wished),
 		cmocka_unit_test(firmware),    cmocka_unit_test(moved),	    cmocka_unit_test(older_machines),
-		cmocka_unit_test(settings),    cmocka_unit_test(key_alone), cmocka_unit_test(seed),
+		cmocka_unit_test(settings),    cmocka_unit_test(key_alone),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

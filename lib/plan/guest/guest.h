@@ -192,22 +192,4 @@ char *guest_settings_text(const struct guest_settings *settings);
 /* where: the path, for the report. 0; -1: the report names the line. Missing keys have their defaults. */
 int guest_settings_read(struct guest_settings *settings, const char *where, const char *text, struct report *report);
 
-/*
- * What cloud-init finds at a guest's first boot (data source NoCloud): three texts on a small ISO 9660 image with the
- * label CIDATA.
- */
-
-struct guest_seed {
-	char **ssh_key; /* lines as in .pub files */
-	size_t ssh_keys;
-	const char *password_hash; /* as in /etc/shadow; NULL: no password */
-	const char *user_data;	   /* complete user-data, used in place of keys and password; NULL: none */
-};
-
-/* Free each of them. */
-char *guest_seed_user(const struct guest *guest, const struct guest_seed *seed);
-char *guest_seed_meta(const struct guest *guest);
-/* DHCP on every network port, which is recognised by its address. */
-char *guest_seed_network(const struct guest *guest);
-
 #endif

@@ -15,7 +15,7 @@
 #include "restore.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
-#include "ringctl/guest/guest_fill.h"
+#include "ringctl/guest/guest_seed.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
@@ -189,7 +189,7 @@ static int become_copy(const struct job *job, struct report *report)
 	int result = renamed ? guest_make_texts(make, renamed, &settings, report)
 			     : report_error(report, path, "is not a definition that can be renamed");
 	if (result == 0)
-		result = guest_fill_reseed(make, job->order->snapshot->guest, report);
+		result = guest_seed_copy(make, &(struct seed_address){0}, report);
 	free(renamed);
 	free(xml);
 	free(path);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_fill.h"
 
-#include <archive.h>
-#include <archive_entry.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -14,17 +12,15 @@
 #include <unistd.h>
 
 #include "base/num.h"
-#include "base/read_file.h"
 #include "guest.h"
 #include "guest_fit.h"
 #include "guest_image.h"
 #include "guest_platform.h"
 #include "guest_read.h"
+#include "guest_seed.h"
 #include "plan/disk/node_ids.h"
 #include "plan/profile/profile_values.h"
 #include "sys/await.h"
-
-#define TEXT_LIMIT (1 << 20)
 
 /* ---- addresses ---- */
 
@@ -221,170 +217,6 @@ static void judge_windows(const struct guest *guest, struct report *report)
 			       "to enlarge it: ringctl guest set");
 }
 
-/* ---- the seed for cloud-init ---- */
-
-/* Old programs write comments in ISO 8859-1, and cloud-init would read nothing at all. The key does without it. */
-static void drop_comment(char *key)
-{
-	long flaw = plain_text_flaw(key, strlen(key));
-	while (flaw > 0 && key[flaw] != ' ')
-		flaw--;
-	if (flaw > 0)
-		key[flaw] = '\0';
-}
-
-static int add_keys(struct guest_seed *seed, const char *path, struct report *report)
-{
-	char *text = read_file(path, NULL, TEXT_LIMIT);
-	if (!text)
-		return report_error(report, path, "cannot be read: %s", strerror(errno));
-	size_t before = report->errors;
-	char *save = NULL;
-	for (char *line = strtok_r(text, "\r\n", &save); line; line = strtok_r(NULL, "\r\n", &save)) {
-		if (*line == '#')
-			continue;
-		drop_comment(line);
-		if (ssh_key_flaw(line))
-			report_error(report, path, "%s", ssh_key_flaw(line));
-		seed->ssh_key = xrealloc(seed->ssh_key, (seed->ssh_keys + 1) * sizeof *seed->ssh_key);
-		seed->ssh_key[seed->ssh_keys++] = xstrdup(line);
-	}
-	free(text);
-	return report->errors == before ? 0 : -1;
-}
-
-/* By default the keys that open the nodes open the guest, too. */
-static void add_own_keys(struct guest_seed *seed, const struct profile_list *keys)
-{
-	seed->ssh_key = xcalloc(keys->count, sizeof *seed->ssh_key);
-	for (size_t i = 0; i < keys->count; i++)
-		seed->ssh_key[seed->ssh_keys++] = xstrdup(keys->items[i]);
-}
-
-static int take_seed(struct guest_seed *seed, const struct guest_wish *wish, const struct guest_site *site,
-		     struct report *report)
-{
-	int result = 0;
-	for (unsigned i = 0; i < wish->ssh_keys && result == 0; i++)
-		result = add_keys(seed, wish->ssh_key[i], report);
-	seed->password_hash = wish->password_hash;
-	if (wish->user_data && result == 0 && !(seed->user_data = read_file(wish->user_data, NULL, TEXT_LIMIT)))
-		result = report_error(report, wish->user_data, "cannot be read: %s", strerror(errno));
-	else if (wish->user_data && result == 0 && plain_text_flaw(seed->user_data, strlen(seed->user_data)) >= 0)
-		result = report_error(report, wish->user_data,
-				      "is not plain text in UTF-8, so cloud-init cannot read it");
-	if (!seed->ssh_keys && !seed->password_hash && !seed->user_data)
-		add_own_keys(seed, &site->self.profile.ssh_keys);
-	return result;
-}
-
-static void seed_free(struct guest_seed *seed)
-{
-	for (size_t i = 0; i < seed->ssh_keys; i++)
-		free(seed->ssh_key[i]);
-	free(seed->ssh_key);
-	free((char *)seed->user_data);
-	*seed = (struct guest_seed){0};
-}
-
-/* libarchive adds the extensions by which Linux and Windows can read a name like "user-data". */
-static bool put(struct archive *archive, const char *name, char *text)
-{
-	struct archive_entry *entry = archive_entry_new();
-	size_t length = strlen(text);
-	archive_entry_set_pathname(entry, name);
-	archive_entry_set_mode(entry, S_IFREG | 0444);
-	archive_entry_set_size(entry, (la_int64_t)length);
-	archive_entry_set_mtime(entry, 0, 0);
-	bool fine = archive_write_header(archive, entry) == ARCHIVE_OK &&
-		    archive_write_data(archive, text, length) == (la_ssize_t)length;
-	archive_entry_free(entry);
-	free(text);
-	return fine;
-}
-
-static int write_seed(const char *path, const struct guest *guest, const struct guest_seed *seed, struct report *report)
-{
-	struct archive *archive = archive_write_new();
-	bool fine = archive_write_set_format_iso9660(archive) == ARCHIVE_OK &&
-		    archive_write_set_format_option(archive, "iso9660", "volume-id", "CIDATA") == ARCHIVE_OK &&
-		    archive_write_open_filename(archive, path) == ARCHIVE_OK &&
-		    put(archive, "user-data", guest_seed_user(guest, seed)) &&
-		    put(archive, "meta-data", guest_seed_meta(guest)) &&
-		    put(archive, "network-config", guest_seed_network(guest));
-	if (archive_write_close(archive) != ARCHIVE_OK || !fine) {
-		const char *why = archive_error_string(archive);
-		report_error(report, path, "cannot be written: %s", why ? why : "unknown");
-		fine = false;
-	}
-	archive_write_free(archive);
-	return fine ? 0 : -1;
-}
-
-static int make_seed(struct guest_wish *wish, const struct guest_make *make, struct report *report)
-{
-	struct guest_seed seed = {0};
-	wish->guest.seed = wish->cloud || wish->ssh_keys || wish->password_hash || wish->user_data;
-	if (!wish->guest.seed)
-		return 0;
-	int result = take_seed(&seed, wish, make->site, report);
-	char *path = guest_make_file(make, GUEST_SEED);
-	if (result == 0)
-		result = write_seed(path, &wish->guest, &seed, report);
-	free(path);
-	seed_free(&seed);
-	return result;
-}
-
-/* NULL: it has none. */
-static char *read_user_data(const char *path)
-{
-	struct archive *archive = archive_read_new();
-	struct archive_entry *entry;
-	char *text = NULL;
-	archive_read_support_format_iso9660(archive);
-	bool more = archive_read_open_filename(archive, path, 1 << 16) == ARCHIVE_OK;
-	while (more && archive_read_next_header(archive, &entry) == ARCHIVE_OK) {
-		const la_int64_t size = archive_entry_size(entry);
-		if (strcmp(archive_entry_pathname(entry), "user-data") != 0 || size > TEXT_LIMIT)
-			continue;
-		text = xcalloc(1, (size_t)size + 1);
-		if (archive_read_data(archive, text, (size_t)size) != size) {
-			free(text);
-			text = NULL;
-		}
-		more = false;
-	}
-	archive_read_free(archive);
-	return text;
-}
-
-/* The old seed would give the copy the old host name, and no network, for that is found by its MAC addresses. */
-int guest_fill_reseed(const struct guest_make *make, const char *original, struct report *report)
-{
-	struct guest guest = GUEST_NULL;
-	struct guest_facts facts;
-	char *path = guest_make_file(make, GUEST_SEED), *old = read_user_data(path);
-	int result = 0;
-	guest_site_facts(&facts, make->site, make->volume, strrchr(make->folder, '/') + 1);
-	snprintf(guest.name, sizeof guest.name, "%s", make->name);
-	guest.nics = facts.macs < GUEST_NICS_MAX ? (unsigned)facts.macs : GUEST_NICS_MAX;
-	guest_identify(&guest, make->site->self.cluster.id);
-	if (old) {
-		char *line = xasprintf("\nhostname: %s\n", original), *at = strstr(old, line);
-		char *new =
-			at ? xasprintf("%.*s\nhostname: %s\n%s", (int)(at - old), old, make->name, at + strlen(line))
-			   : xstrdup(old);
-		result = write_seed(path, &guest, &(struct guest_seed){.user_data = new}, report);
-		free(new);
-		free(line);
-	}
-	guest_facts_free(&facts);
-	free(old);
-	free(path);
-	return result;
-}
-
 /* ---- all of it ---- */
 
 static int make_texts(struct guest_wish *wish, const struct guest_make *make, const char *pinned, const char *folder,
@@ -418,6 +250,8 @@ int guest_fill(struct guest_wish *wish, const struct image *images, const struct
 				      "there: apt install ovmf",
 				      pinned);
 	if (result == 0)
+		result = guest_seed_make(wish, make, report);
+	if (result == 0)
 		result = make_disks(wish, make, images, report);
 	if (result == 0)
 		result = make_medium(wish, make, wish->iso, GUEST_CDROM, &wish->guest.cdrom, report);
@@ -431,8 +265,6 @@ int guest_fill(struct guest_wish *wish, const struct image *images, const struct
 		result = copy_into(make, GUEST_INITRD, wish->initrd, 0644, report);
 	if (result == 0)
 		result = make_nvram(wish, make, report);
-	if (result == 0)
-		result = make_seed(wish, make, report);
 	if (result == 0)
 		result = make_texts(wish, make, pinned, folder, report);
 	if (result == 0)

@@ -20,7 +20,4 @@ uint64_t guest_fill_media(const struct guest_wish *wish);
 int guest_fill(struct guest_wish *wish, const struct image *images, const struct guest_make *make,
 	       struct report *report);
 
-/* For a copy of the guest "original" that has its new definition: if it has a seed, makes that its own. 0 or -1. */
-int guest_fill_reseed(const struct guest_make *make, const char *original, struct report *report);
-
 #endif

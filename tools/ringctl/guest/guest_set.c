@@ -16,6 +16,7 @@
 #include "guest_hardware.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
+#include "guest_seed.h"
 
 static bool changes_definition(const struct guest_args *args)
 {
@@ -87,6 +88,9 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	if (result == 0 && said.s)
 		fputs(said.s, stdout);
 	text_free(&said);
+	if (result == 0 &&
+	    (call_option(args->call, "mac") || call_option(args->call, "bridge") || call_option(args->call, "network")))
+		result = guest_seed_follow(site, volume, args->name, report);
 	if (result == 0 && (memory || call_option(args->call, "bridge") || call_option(args->call, "network")))
 		guest_fit_warn(site, volume, args->name, report);
 	free(drive);

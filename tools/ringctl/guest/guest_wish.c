@@ -6,10 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
 
 #include "base/num.h"
 #include "base/option.h"
 #include "guest_args.h"
+#include "guest_seed.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/commands.h"
 #include "ringctl/import/piece.h"
@@ -142,6 +144,45 @@ static const char *take_key(struct guest_wish *wish, const char *value)
 				      : take_file(wish, &wish->ssh_key[wish->ssh_keys++], value);
 }
 
+/*
+ * Up to 0.3.0, --user was short for --user-data. Another node sends a file with its whole path, so a name from there
+ * stays a name, whatever lies in the folder here.
+ */
+static const char *take_user(struct guest_wish *wish, const char *value)
+{
+	struct stat st;
+	const bool name = seed_user_valid(value);
+	if (!(name && wish->here) && stat(value, &st) == 0 && !S_ISDIR(st.st_mode))
+		return take_file(wish, &wish->user_data, value);
+	wish->user = value;
+	return name ? NULL : wrong("--user", value, "a name such as anna, or --user-data with an existing file");
+}
+
+static const char *take_ip(struct guest_wish *wish, const char *value)
+{
+	if (wish->address.ip.address)
+		return too_many("--ip", 1);
+	return seed_ip_parse(&wish->address.ip, value) ? NULL : wrong("--ip", value, GUEST_IP_WORDS);
+}
+
+static const char *take_address(uint32_t *address, const char *option, const char *value)
+{
+	return ipv4_parse(value, address) && *address ? NULL : wrong(option, value, "one address, such as 192.168.2.1");
+}
+
+static const char *take_gateway(struct guest_wish *wish, const char *value)
+{
+	return take_address(&wish->address.gateway, "--gateway", value);
+}
+
+static const char *take_dns(struct guest_wish *wish, const char *value)
+{
+	for (int i = 0; i < SEED_DNS_MAX; i++)
+		if (!wish->address.dns[i])
+			return take_address(&wish->address.dns[i], "--dns", value);
+	return too_many("--dns", SEED_DNS_MAX);
+}
+
 /* Options that name a file, or whose order counts. */
 static const char *take_option(struct guest_wish *wish, const struct call_option *option)
 {
@@ -152,6 +193,10 @@ static const char *take_option(struct guest_wish *wish, const struct call_option
 		{"disk", .take = take_disk},
 		{"cloud", .take = take_cloud},
 		{"ssh-key", .take = take_key},
+		{"user", .take = take_user},
+		{"ip", .take = take_ip},
+		{"gateway", .take = take_gateway},
+		{"dns", .take = take_dns},
 		{"bridge", .take = take_bridge},
 		{"network", .take = take_network},
 		{"mac", .take = take_mac},
@@ -259,6 +304,8 @@ static int judge(struct guest_wish *wish, bool early)
 		report_error(&report, "--append", "is not plain text in UTF-8");
 	if (wish->digests && wish->digests != wish->images)
 		report_error(&report, "--sha256", "give it once for each image, in their order");
+	if (wish->address.ip.address && !guest->nics)
+		report_error(&report, "--ip", "needs a network card");
 	if (wish->json && !wish->plan)
 		report_error(&report, "--json", "needs --plan");
 	if (wish->nvram && !guest->firmware && !early)
@@ -307,6 +354,7 @@ int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster)
 		else if (bridge)
 			snprintf(wish->guest.nic[k].bridge, sizeof wish->guest.nic[k].bridge, "%s", bridge);
 	}
+	guest_seed_settle(&wish->address, cluster->profile, &report);
 	bool good = !report.errors;
 	guest_say(&report);
 	return good ? 0 : option_point_to_help();

@@ -5,6 +5,7 @@
 /* The command line of `ringctl guest create` and `import`, understood and checked. */
 
 #include "guest_site.h"
+#include "plan/guest/seed.h"
 
 #define GUEST_FILES_MAX 24
 
@@ -21,7 +22,8 @@ struct guest_wish {
 	bool firmware, bus, model; /* --firmware, --bus or --nic was given */
 	const char *ssh_key[8];
 	unsigned ssh_keys;
-	const char *password_hash;
+	const char *password_hash, *user;
+	struct seed_address address;
 	unsigned macs, bridges;
 	const char *network[GUEST_NICS_MAX]; /* --network in place of --bridge; NULL: not for this card */
 	/* If another node has the volume, these members name the files to copy there, and these words are said again.
@@ -33,7 +35,7 @@ struct guest_wish {
 
 /* 0; else the exit status to end with, and the reason was printed. */
 int guest_wish_parse(struct guest_wish *wish, const struct call *call);
-/* Gives each card with --network the bridge of that network. Returns as above. */
+/* Gives each card with --network the bridge of that network, and completes a fixed address. Returns as above. */
 int guest_wish_networks(struct guest_wish *wish, const struct cluster *cluster);
 /* The bridge for a word of --network; "none" stays as it is. NULL: see the report. */
 const char *guest_network_bridge(const struct cluster *cluster, const char *word, struct report *report);

@@ -9,8 +9,8 @@
 #include "ringctl/backup/restore.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
-#include "ringctl/guest/guest_fill.h"
 #include "ringctl/guest/guest_pacemaker.h"
+#include "ringctl/guest/guest_seed.h"
 #include "snapshot.h"
 
 static int give_identity(const char *original, const struct guest_make *make, struct report *report)
@@ -27,8 +27,6 @@ static int give_identity(const char *original, const struct guest_make *make, st
 	settings.autostart = false;
 	if (result == 0)
 		result = guest_make_texts(make, moved, &settings, report);
-	if (result == 0)
-		result = guest_fill_reseed(make, original, report);
 	free(moved);
 	free(renamed);
 	free(xml);
@@ -55,12 +53,17 @@ int guest_cmd_clone(const struct guest_args *args, const struct guest_site *site
 	const char *name = args->more, *wrong = guest_new_name_wrong(name), *on = guest_site_volume_name(site, volume);
 	struct guest_make make = GUEST_MAKE_NULL;
 	struct moment moment, *taken = snapshot ? NULL : &moment;
+	const char *ip = call_option(args->call, "ip");
+	struct seed_address address = {0};
 	if (wrong)
 		return report_error(report, name, "%s", wrong);
+	if (ip && guest_seed_address(&address, ip, site, volume, args->name, report) < 0)
+		return -1;
 	const bool made = guest_resource_free(name, report) == 0 &&
 			  guest_make_begin(&make, site, volume, name, report) == 0 &&
 			  fill(args, &make, taken, report) == 0 && give_identity(args->name, &make, report) == 0 &&
-			  guest_make_new_generation(&make, report) == 0 && guest_make_finish(&make, report) == 0;
+			  guest_make_new_generation(&make, report) == 0 &&
+			  guest_seed_copy(&make, &address, report) == 0 && guest_make_finish(&make, report) == 0;
 	guest_make_end(&make, report);
 	if (!made)
 		return -1;
