@@ -89,7 +89,12 @@ export function lastTask(name, ended = false) {
 export function taskLine(task) {
 	const { status, ended, words, said } = task;
 	if (status !== null && Date.now() - (ended ?? 0) > NEWS) return null;
-	const text = status === null ? `${words.slice(0, 3).join(' ')} … ${said.at(-1) ?? ''}` : said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning|note): /.test(line)).join('\n');
+	const what = words.slice(0, 3).join(' '),
+		last = said.at(-1) ?? '';
+	const result = last.startsWith('typed on ')
+		? `${what}: ${status ? 'not done' : 'done'} (${last})`
+		: said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning|note): /.test(line)).join('\n');
+	const text = status === null ? `${what} … ${last}` : result;
 	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text, taskBar(task));
 }
 

@@ -9,7 +9,7 @@
  * @typedef {{name: string, home: string, standby: string, on: string | null, halves: [Half, Half], sync: Sync | null, over: string | null}} Volume
  *     over: the way of its mirror traffic, if that is not its own cable
  * @typedef {{number: number, nodes: [string, string], carrier: boolean | null, mbit: number | null, volume: Volume | null}} Cable
- * @typedef {{name: string, volume: string | null, on: string | null, state: 'running' | 'paused' | 'stopped' | 'saved' | 'failed' | 'changing' | 'unknown',
+ * @typedef {{name: string, volume: string | null, on: string | null, state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'failed' | 'changing' | 'unknown',
  *     pending: string | null, memory: number | null, cpus: number | null,
  *     stored: number | null, started: number | null, screen: boolean | null, load: LoadGuest | null}} Guest
  *     stored: when it was last backed up, seconds since 1970

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Asks before something is done, in ringctl's words. What is known to be refused cannot be clicked.
+import { cloudField, cloudWords } from './cloud.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { plan, planView } from './plan.js';
@@ -39,7 +40,8 @@ function choices(deed, chosen, changed) {
 /** @param {Deed} deed */
 function confirm(deed) {
 	const chosen = (deed.choices ?? []).map(() => 0),
-		node = deed.node ?? null;
+		node = deed.node ?? null,
+		cloud = {};
 	let word = deed.named?.preset ?? '',
 		reason = '',
 		busy = false,
@@ -53,6 +55,7 @@ function confirm(deed) {
 		...deed.words,
 		...(deed.named && word ? [word] : []),
 		...(deed.behind ?? []),
+		...cloudWords(cloud),
 		...chosen.flatMap((c, group) => deed.choices?.[group][c].words ?? []),
 	];
 	const wrong = () => !busy && deed.named?.wrong(word);
@@ -110,7 +113,8 @@ function confirm(deed) {
 					deed.named.says,
 					h('input', { type: 'text', value: deed.named.preset, autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: typing }),
 				),
-			wrong() && h('p', { class: 'error', role: 'alert' }, wrong()),
+			deed.address && cloudField(cloud, 'ip', frame.draw),
+			word !== '' && wrong() && h('p', { class: 'error', role: 'alert' }, wrong()),
 			why && h('p', { class: 'error', role: 'alert' }, why),
 			h(
 				'footer',

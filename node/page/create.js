@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A new guest. What fits a system is chosen here, as docs/guests.md recommends it; what is wrong ringctl says.
+import { cloudFields, cloudWords } from './cloud.js';
+import { wrongName } from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { images, upload } from './images.js';
@@ -8,15 +10,16 @@ import { begin } from './tasks.js';
 /**
  * @typedef {import('./cluster.js').Cluster} Cluster
  * @typedef {{name: string, volume: string, image: string, drivers: string, windows: boolean, memory: number, cpus: number, disk: number,
- *     network: string}} Wish network: its bridge; '': the LAN
+ *     network: string, cloud: import('./cloud.js').Cloud}} Wish network: its bridge; '': the LAN
  * @typedef {{part: number, cancel: () => void, name: string}} Sending
  */
-const NAME = /^[a-z0-9][a-z0-9.-]*$/i,
-	CD = /\.iso$/i,
+const CD = /\.iso$/i,
 	DRIVERS = /virtio[^/]*\.iso$/i;
 const DISK = 20; /* GiB */
 const WINDOWS = ['--windows', '--firmware', 'secure', '--tpm'],
 	WITHOUT_DRIVERS = ['--bus', 'sata', '--nic', 'e1000e'];
+
+const isCloud = (/** @type {string} */ image) => image !== '' && !CD.test(image);
 
 /** Windows gets at least what the setup of Windows 11 accepts. @param {Wish} wish @param {boolean} windows */
 function setSystem(wish, windows) {
@@ -37,7 +40,7 @@ function setImage(wish, image) {
 export function wordsOf(wish) {
 	const { name, volume, image, memory, cpus, disk } = wish;
 	const room = ['--memory', `${Math.round(memory * 1024)}M`, '--cpus', String(cpus), '--disk', `${disk}G`];
-	const medium = image ? [CD.test(image) ? '--iso' : '--cloud', image] : [];
+	const medium = isCloud(image) ? ['--cloud', image, ...cloudWords(wish.cloud)] : image ? ['--iso', image] : [];
 	const windows = wish.windows ? [...WINDOWS, ...(wish.drivers ? ['--drivers', wish.drivers] : WITHOUT_DRIVERS)] : [];
 	const network = wish.network ? ['--network', wish.network] : [];
 	return ['guest', 'create', name, '--volume', volume, ...room, ...medium, ...network, ...windows];
@@ -166,7 +169,7 @@ function sizes(wish) {
 export function create(now) {
 	const first = now()?.volumes.find(v => v.on)?.name ?? '';
 	/** @type {Wish} */
-	const wish = { name: '', volume: first, image: '', drivers: '', windows: false, memory: 2, cpus: 2, disk: 20, network: '' };
+	const wish = { name: '', volume: first, image: '', drivers: '', windows: false, memory: 2, cpus: 2, disk: 20, network: '', cloud: {} };
 	/** @type {string[] | null} */
 	let known = null;
 	/** @type {Sending | null} */
@@ -176,10 +179,7 @@ export function create(now) {
 
 	/** Files are looked for where the volume is in use. */
 	const node = () => now()?.volumes.find(v => v.name === wish.volume)?.on ?? null;
-	function fault() {
-		if (wish.name && !NAME.test(wish.name)) return 'A name has letters, digits, dots and hyphens.';
-		return now()?.guests.some(g => g.name === wish.name) ? 'A guest of this name already exists.' : null;
-	}
+	const fault = () => wish.name !== '' && wrongName(wish.name, now()?.guests ?? []);
 	const ready = () => Boolean(wish.name && !fault() && !sending && wish.volume);
 
 	/** At most half of the volume's free room is proposed. What a person has typed stays. */
@@ -239,6 +239,7 @@ export function create(now) {
 			drivers(known, wish),
 			sizes(wish),
 			card(now()?.networks ?? [], wish),
+			isCloud(wish.image) && cloudFields(wish.cloud, frame.draw),
 			why && h('p', { class: 'error', role: 'alert' }, why),
 			h(
 				'footer',

@@ -14,6 +14,7 @@
  * @property {{says: string, word: string}} [typed] what has to be typed, and ringctl's words for it
  * @property {{says: string, preset: string, wrong: (word: string) => string | false}} [named] asks for a name, which follows the words
  * @property {string[]} [behind] words that follow the name
+ * @property {boolean} [address] offers a fixed address for a cloud guest
  * @property {boolean} [grave]
  * @property {boolean} [reason] it is done only with --force and a reason
  * @property {boolean} [at_once] needs no confirmation
@@ -119,6 +120,38 @@ export const remove = (name, volume) => ({
 	words: ['guest', 'remove', name, '--yes'],
 	grave: true,
 	typed: { says: `This deletes ${name} and all its disks on ${volume}. To confirm, type its name:`, word: name },
+});
+
+/** Why a guest cannot get this name. @param {string} word @param {{name: string}[]} guests */
+export const wrongName = (word, guests) =>
+	!/^[a-z0-9][a-z0-9.-]{0,31}$/i.test(word)
+		? 'A name has up to 32 letters, digits, dots and hyphens.'
+		: guests.some(g => g.name === word) && 'A guest of this name already exists.';
+
+/** @param {string} name @param {{name: string}[]} guests @returns {Deed} */
+export const rename = (name, guests) => ({
+	title: `Rename ${name}`,
+	go: 'Rename',
+	words: ['guest', 'rename', name],
+	text: 'Its host name stays. Its backups keep the old name, so make a new one afterwards.',
+	named: { says: 'New name', preset: '', wrong: word => wrongName(word, guests) },
+});
+
+/** @param {string} name @param {string} number for ringctl @param {string} what the disk in words @returns {Deed} */
+export const removeDisk = (name, number, what) => ({
+	title: `Remove a disk of ${name}`,
+	go: 'Remove disk',
+	words: ['guest', 'set', name, '--disk', `${number}=none`, '--yes'],
+	grave: true,
+	typed: { says: `This deletes ${what} with all its data. To confirm, type the guest's name:`, word: name },
+});
+
+/** @param {string} name @returns {Deed} */
+export const addTpm = name => ({
+	title: `Add a TPM to ${name}`,
+	go: 'Add TPM',
+	words: ['guest', 'set', name, '--tpm'],
+	text: 'Windows 11 needs a TPM. If BitLocker will use it, keep the recovery key outside the cluster.',
 });
 
 /** @param {string} name @returns {Deed} */

@@ -10,7 +10,7 @@ import { graphs } from './figures.js';
 import { stateWords } from './guests.js';
 import { pause } from './look.js';
 import { ask, run } from './ringctl.js';
-import { settings } from './settings.js';
+import { isCurrent, settings } from './settings.js';
 import { clone, snapshots } from './snapshots.js';
 import { ago, count, size, span } from './words.js';
 
@@ -18,7 +18,7 @@ import { ago, count, size, span } from './words.js';
 /** @typedef {{screen: (guest: string) => void, terminal: (guest: string) => void}} Hands */
 /** @typedef {{shown: ShownGuest | null, snapshots: Snapshots | null, text: string}} Known text: if its node gives no JSON */
 const TABS = ['Overview', 'Settings', 'Snapshots', 'Backups'];
-const AGAIN = 3000; /* ms until a node that gave no answer is asked again; twice as long each time */
+const AGAIN = 3000; /* ms until a silent node or a busy guest is asked again; twice as long each time */
 
 /** @param {Guest} g */
 function addresses({ load }) {
@@ -43,6 +43,7 @@ function facts(g, shown) {
 function actions(g, cluster, hands, known) {
 	const { name, volume } = g,
 		runs = ['running', 'paused'].includes(g.state),
+		waits = g.state === 'waiting',
 		off = ['stopped', 'saved', 'failed'].includes(g.state),
 		there = (runs || off) && cluster.volumes.some(v => v.name === volume && v.on);
 	const others = cluster.volumes.filter(v => v.on && v.name !== volume).map(v => v.name);
@@ -53,9 +54,10 @@ function actions(g, cluster, hands, known) {
 		{ class: 'deeds' },
 		runs && g.screen !== false && button('Screen', () => hands.screen(name), { class: 'main' }),
 		runs && known.shown?.serial !== false && button('Serial console', () => hands.terminal(name)),
-		runs && act('Shut down …', deeds.stop(name)),
-		off && act('Start', deeds.start(name), { class: 'main', disabled: cluster.quorate === false }),
-		there && known.snapshots && (known.snapshots.live || !runs) && act('Clone …', clone(name, null, cluster)),
+		(runs || waits) && act('Shut down …', deeds.stop(name)),
+		(off || waits) && act('Start', deeds.start(name), { class: 'main', disabled: cluster.quorate === false }),
+		there && known.snapshots && (known.snapshots.live || !runs) && act('Clone …', clone(name, null, cluster, known.shown)),
+		there && g.state === 'stopped' && isCurrent(known.shown) && act('Rename …', deeds.rename(name, cluster.guests)),
 		there && volume && others.length > 0 && act('Move …', deeds.move(name, volume, others)),
 		there && volume && act('Remove …', deeds.remove(name, volume), { class: 'grave' }),
 	);
@@ -86,9 +88,9 @@ export function guest(name, now, hands) {
 		if (news !== asked) return;
 		known = answer;
 		self.draw();
-		if (answer.shown && answer.snapshots) return;
+		if (answer.shown && answer.snapshots && !answer.shown.busy) return;
 		await pause(rest);
-		rest *= 2;
+		rest = Math.min(2 * rest, 10 * AGAIN);
 		if (news !== asked || !self.element.open) return;
 		asked = '';
 		self.draw();
@@ -108,19 +110,25 @@ export function guest(name, now, hands) {
 		if (tab === 'Overview') return [facts(g, known.shown), history(nodes, g.load, g.memory)];
 		if (tab === 'Backups') return [backups(name, cluster)];
 		if (!known.shown && !known.text) return [h('p', { class: 'quiet', role: 'status' }, 'Asking its node …')];
-		if (tab === 'Snapshots') return [snapshots(g, known.snapshots, cluster)];
+		if (tab === 'Snapshots') return [snapshots(g, known.snapshots, cluster, known.shown)];
 		return known.shown ? [change(known.shown, cluster)] : [h('pre', { class: 'words' }, known.text)];
 	}
 	function view() {
 		const cluster = now(),
 			g = cluster?.guests.find(one => one.name === name),
 			task = lastTask(name);
+		const renamed = task?.words[1] === 'rename' && cluster?.guests.find(one => one.name === task.words[3]);
+		if (!g && renamed && self.element.open) {
+			self.close();
+			guest(renamed.name, now, hands);
+		}
 		if (!cluster || !g) return [h('p', {}, `${name} is not there any more.`)];
 		follow(`${g.state} ${g.on} ${lastTask(name, true)?.id}`);
 		const runs = g.state === 'running' && g.on,
 			state = runs ? `running on ${g.on}${g.started ? ` for ${span(g.started)}` : ''}` : stateWords(g);
 		return [
 			h('p', { class: `guest ${g.state} lead` }, h('span', { class: 'lamp', 'aria-hidden': 'true' }), state),
+			known.shown?.busy && h('p', { class: 'quiet', role: 'status', 'data-key': 'busy' }, `Busy: ${known.shown.busy}`),
 			actions(g, cluster, hands, known),
 			h('nav', { class: 'tabs', 'aria-label': `About ${name}` }, TABS.map(choice)),
 			h('div', { class: 'tab', 'data-key': tab }, content(g, cluster)),

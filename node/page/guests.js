@@ -10,9 +10,11 @@ import { count, percent, rate, size, span } from './words.js';
 /** @typedef {(guest: string) => void} Open */
 /** @typedef {{find: string, order: string, open: Open, screen: Open, terminal: Open, create: () => void, restore: () => void, bring: () => void, draw: () => void}} Hands */
 const NONE = 'There are no guests yet. A guest is a virtual machine. If its node fails, it starts on another one by itself.';
+/** @type {Record<string, string>} */
+const STATES = { failed: 'should run but does not', waiting: 'waits for another guest' };
 
 /** @param {Guest} g */
-export const stateWords = g => (g.pending ? g.pending.toLowerCase() : g.state === 'failed' ? 'should run but does not' : g.state);
+export const stateWords = g => (g.pending ? g.pending.toLowerCase() : (STATES[g.state] ?? g.state));
 
 /** @param {number | null | undefined} one @param {number | null | undefined} two */
 const sum = (one, two) => (typeof one === 'number' && typeof two === 'number' ? one + two : null);
@@ -39,7 +41,7 @@ function shortcuts({ name, state, screen }, hands, able) {
 				: button('Screen', () => hands.screen(name), small('Screen of')),
 			button('Shut down', () => perform(deeds.stop(name)), small('Shut down')),
 		];
-	if (['stopped', 'saved', 'failed'].includes(state))
+	if (['stopped', 'saved', 'failed', 'waiting'].includes(state))
 		return [button('Start', () => perform(deeds.start(name)), { ...small('Start'), disabled: !able })];
 	return [];
 }

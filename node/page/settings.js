@@ -33,6 +33,9 @@ const mebibytes = (/** @type {string} */ gib) => `${Math.round(Number(gib) * 102
 /** Rounded up, so that a disk that is saved as it is shown does not shrink. @param {number | null} bytes */
 const gibibytes = bytes => String(Math.ceil(((bytes ?? 0) / GIB) * 10000) / 10000);
 
+/** Its node's release can rename it, remove its disks, and so on. @param {ShownGuest | null} g */
+export const isCurrent = g => g?.freeze !== undefined;
+
 /** @param {string} label @param {...(Child | Child[])} parts */
 const line = (label, ...parts) => h('div', { class: 'setting', 'data-key': label }, h('span', {}, label), h('div', {}, ...parts));
 
@@ -105,31 +108,38 @@ function machine(g, form, fixed) {
 			'Firmware',
 			form({ label: 'Firmware', value: g.firmware, options: FIRMWARES, fixed, warns, words: set('--firmware') }),
 			g.tpm && h('span', { class: 'quiet' }, 'with a TPM'),
+			!g.tpm && !fixed && isCurrent(g) && button('Add a TPM …', () => perform(deeds.addTpm(g.name)), { class: 'small' }),
 		),
 	];
 }
 
 /** @param {ShownGuest} g @param {Form} form @param {boolean} fixed */
 function disks(g, form, fixed) {
+	const grows = !fixed || (g.state === 'running' && isCurrent(g)),
+		removes = !fixed && isCurrent(g) && g.disks.length > 1;
 	const one = (/** @type {ShownDisk} */ d) => {
 		const label = `Disk ${d.number}`,
 			file = /\/disk(\d)\.raw$/.exec(d.file ?? '')?.[1],
 			value = gibibytes(d.size);
 		const grow = (/** @type {string} */ to) => ['set', '--disk', `${file}=${mebibytes(to)}`];
+		const remove = () => perform(deeds.removeDisk(g.name, file ?? '', `disk ${d.number} (${size(d.size) || 'missing'})`));
 		return line(
 			label,
-			fixed || !file || !d.size
+			!grows || !file || !d.size
 				? h('span', {}, size(d.size) || 'missing')
 				: form({ label: `Size of disk ${d.number}`, value, unit: 'GiB', range: { min: Number(value), step: 'any' }, words: grow }),
 			form({ label: `Bus of disk ${d.number}`, value: d.bus ?? '', options: BUSES, fixed, words: set('--bus', `${d.number}=`) }),
+			removes && file && button('Remove …', remove, { class: 'small', 'aria-label': `Remove disk ${d.number}` }),
 		);
 	};
-	const next = g.disks.length + 1,
-		add = (/** @type {string} */ to) => ['set', '--disk', `${next}=${mebibytes(to)}`];
+	let next = 1; /* a removed disk leaves a gap */
+	const taken = g.disks.map(d => d.number);
+	while (taken.includes(next)) next++;
+	const add = (/** @type {string} */ to) => ['set', '--disk', `${next}=${mebibytes(to)}`];
 	const range = { min: 0.01, step: 'any' };
 	return [
 		...g.disks.map(one),
-		!fixed && next > 1 && next <= MOST && line('New disk', form({ label: `Disk ${next}`, value: '', unit: 'GiB', range, go: 'Add', words: add })),
+		!fixed && taken.length > 0 && next <= MOST && line('New disk', form({ label: `Disk ${next}`, value: '', unit: 'GiB', range, go: 'Add', words: add })),
 	];
 }
 
@@ -175,13 +185,26 @@ function boot(g, form) {
 	return !g.kernel && devices.length > 1 && line(control.label, form(control, places));
 }
 
-/** @param {ShownGuest} g @param {Form} form */
-function behaviour(g, form) {
+/** @param {ShownGuest} g @param {Form} form @param {Cluster} cluster */
+function startOrder(g, form, cluster) {
+	const options = [['none', 'no other guest'], ...plain(cluster.guests.map(other => other.name).filter(name => name !== g.name))];
+	const delay = { label: 'Start delay', value: String(g.start_delay), unit: "s after that guest's start", range: { min: 0, max: 600 } };
+	return line(
+		'Starts after',
+		form({ label: 'Starts after', value: g.after ?? 'none', options, words: set('--after') }),
+		g.after && form({ ...delay, words: set('--start-delay') }),
+	);
+}
+
+/** @param {ShownGuest} g @param {Form} form @param {Cluster} cluster */
+function behaviour(g, form, cluster) {
 	const own = (/** @type {Control} */ c) => line(c.label, form(c));
 	const starts = Object.entries({ on: 'wherever its volume is in use', off: 'only by hand' }),
-		ends = Object.entries({ 'stay-off': 'it stays off', restart: 'it is started again' });
+		ends = Object.entries({ 'stay-off': 'it stays off', restart: 'it is started again' }),
+		freezes = Object.entries({ on: 'freeze its file systems', off: 'do not freeze its file systems' });
 	return [
 		own({ label: 'Starts', value: g.autostart ? 'on' : 'off', options: starts, fixed: !g.protected, words: to => ['autostart', to] }),
+		isCurrent(g) && startOrder(g, form, cluster),
 		own({ label: 'If it shuts itself down', value: g.on_shutdown, options: ends, words: set('--on-shutdown') }),
 		own({
 			label: 'Time to shut down',
@@ -190,6 +213,7 @@ function behaviour(g, form) {
 			range: { min: 10, max: 3000 },
 			words: set('--shutdown-timeout'),
 		}),
+		isCurrent(g) && own({ label: 'Backups, snapshots', value: g.freeze ? 'on' : 'off', options: freezes, words: set('--freeze') }),
 	];
 }
 
@@ -252,13 +276,13 @@ export function settings(name) {
 		return h(
 			'section',
 			{ class: 'settings', 'aria-label': 'Settings' },
-			fixed && h('p', { class: 'quiet' }, 'Memory, CPUs and boot order count from its next start. To change firmware, disks or cards, shut it down.'),
+			fixed && h('p', { class: 'quiet' }, 'Memory, CPUs and boot order count from its next start. To change firmware or cards, or to add or remove a disk, shut it down.'),
 			machine(g, form, fixed),
 			disks(g, form, fixed),
 			cd(g, form),
 			cards(g, form, fixed, cluster.networks),
 			boot(g, form),
-			behaviour(g, form),
+			behaviour(g, form, cluster),
 		);
 	};
 }

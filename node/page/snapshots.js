@@ -2,6 +2,7 @@
 // A guest's snapshots, and its clones.
 import { STATES } from './backups.js';
 import { perform } from './confirm.js';
+import { wrongName } from './deeds.js';
 import { button, h } from './dom.js';
 import { ago } from './words.js';
 
@@ -44,8 +45,8 @@ const drop = (name, snapshot) => ({
 	text: `${name} stays as it is, but can no longer be rolled back to this snapshot.`,
 });
 
-/** @param {string} name @param {string | null} snapshot null: as it is now @param {Cluster} cluster @returns {Deed} */
-export function clone(name, snapshot, cluster) {
+/** @param {string} name @param {string | null} snapshot null: as it is now @param {Cluster} cluster @param {ShownGuest | null} shown @returns {Deed} */
+export function clone(name, snapshot, cluster, shown) {
 	const taken = (/** @type {string} */ word) => cluster.guests.some(g => g.name === word),
 		called = (/** @type {string} */ end) => name.slice(0, NAME_MAX - end.length) + end;
 	let preset = called('-clone');
@@ -56,19 +57,13 @@ export function clone(name, snapshot, cluster) {
 		words: ['guest', 'clone', name],
 		behind: snapshot ? ['--snapshot', snapshot] : [],
 		text: 'The clone lies on the same volume, gets its own MAC addresses, and stays off until you start it.',
-		named: {
-			says: 'Name of the clone',
-			preset,
-			wrong: word =>
-				!/^[a-z0-9][a-z0-9.-]{0,31}$/i.test(word)
-					? 'A name has up to 32 letters, digits, dots and hyphens.'
-					: taken(word) && 'A guest of this name already exists.',
-		},
+		named: { says: 'Name of the clone', preset, wrong: word => wrongName(word, cluster.guests) },
+		address: shown?.cloud,
 	};
 }
 
-/** @param {Guest} g @param {Snapshots | null} known @param {Cluster} cluster */
-export function snapshots({ name, state }, known, cluster) {
+/** @param {Guest} g @param {Snapshots | null} known @param {Cluster} cluster @param {ShownGuest | null} shown */
+export function snapshots({ name, state }, known, cluster, shown) {
 	if (!known) return h('p', { class: 'quiet' }, 'Its node does not answer, or has a release without snapshots.');
 	const all = [...known.snapshots].reverse(),
 		able = known.live || !['running', 'paused'].includes(state);
@@ -81,7 +76,7 @@ export function snapshots({ name, state }, known, cluster) {
 			{ 'data-key': one.name },
 			h('span', {}, one.name, h('small', { class: 'quiet' }, [when, STATES[one.state]].filter(Boolean).join(', '))),
 			act('Roll back', rollBack(name, one)),
-			act('Clone', clone(name, one.name, cluster)),
+			act('Clone', clone(name, one.name, cluster, shown)),
 			act('Delete', drop(name, one)),
 		);
 	};

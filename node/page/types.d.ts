@@ -56,7 +56,7 @@ interface Status {
 	healthy: boolean; complaints: string[]; remarks: string[];
 }
 interface ListedGuest {
-	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'unknown';
+	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'unknown';
 	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null; screen?: boolean | null;
 }
 interface ShownDisk { number: number; file: string | null; bus: string | null; size: number | null; used: number | null }
@@ -64,6 +64,7 @@ interface ShownCard { number: number; mac: string | null; model: string | null; 
 interface ShownGuest extends ListedGuest {
 	volume: string; on_shutdown: string; shutdown_timeout: number; firmware: string; tpm: boolean; kernel: boolean; serial: boolean;
 	disks: ShownDisk[]; drives: ShownDisk[]; cards: ShownCard[]; boot: string[];
+	after?: string | null; start_delay?: number; freeze?: boolean; cloud?: boolean; busy?: string | null; /* older releases lack these */
 }
 interface Snapshot { name: string; time: number; state: string; added: string[] }
 interface Snapshots { volume: string; live: boolean; snapshots: Snapshot[] }

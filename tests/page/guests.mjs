@@ -16,17 +16,21 @@ const chance = words => Math.abs(Math.sin([...words].reduce((sum, c) => (sum * 3
 const host = name => 20 + Math.floor(chance(name) * 200);
 const mac = name => `52:54:00:5e:${(16 + Math.floor(chance(`${name} mac`) * 200)).toString(16)}:${host(name).toString(16)}`;
 
-/** One that is off is being installed from a CD. */
+/** One that is off is being installed from a CD, and has the disks 1 and 3. The others were cloud images. */
 export function define(root, { name, volume, memory, cpus, off, headless }) {
 	const disk = `/srv/r${volume}/guests/${name}/disk1.raw`;
 	const cd = `<disk device='cdrom'><source file='/srv/r${volume}/iso/debian-13.2.0-amd64-netinst.iso'/><boot order='2'/></disk>`;
+	const second = disk.replace('1.raw', '3.raw'),
+		seed = `<disk device='cdrom'><source file='${dirname(disk)}/seed.iso'/></disk>`;
+	if (off) put(root, second, new Uint8Array(2 ** 20));
 	put(root, disk, '');
 	truncateSync(join(root, disk), 20 * cpus * GIB);
 	put(
 		root,
 		join(dirname(disk), 'domain.xml'),
 		`<domain type='kvm'><name>${name}</name><memory unit='MiB'>${memory}</memory><vcpu>${cpus}</vcpu><devices>
-		<disk><source file='${disk}'/><target bus='virtio'/><boot order='1'/></disk>${off ? cd : ''}
+		<disk><source file='${disk}'/><target bus='virtio'/><boot order='1'/></disk>
+		${off ? `<disk><source file='${second}'/><target bus='virtio'/></disk>${cd}` : seed}
 		<interface type='bridge'><mac address='${mac(name)}'/><source bridge='br0'/><model type='virtio'/></interface>
 		<serial/>${headless ? '' : '<graphics/>'}</devices></domain>`,
 	);

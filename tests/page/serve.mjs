@@ -30,6 +30,12 @@ const load = name =>
 	process.env.RECORDED ? readFile(join(process.env.RECORDED, `${name}.json`), 'utf8').then(JSON.parse) : record(name);
 const world = name => recorded.get(name) ?? recorded.set(name, load(name)).get(name);
 
+/** Changes what ringctl has said on node1 of that world. */
+export async function rewrite(name, command, from, to) {
+	const said = (await world(name)).node1[command];
+	said.out = said.out.replace(from, to);
+}
+
 /** Commands that get no answer, once. */
 export const silent = new Set();
 
@@ -99,6 +105,8 @@ async function task(name, unit, words) {
 			setTimeout(go, 700);
 		});
 		if (words[2] === 'snapshot') snapshots.push({ name: words[4], time: Date.now() / 1000, state: 'frozen', added: [] });
+		for (const asked of words[2] === 'rename' ? ['guest list --json', 'status --json'] : [])
+			await rewrite(name, asked, `"${words[3]}"`, `"${words[4]}"`);
 		if (words[1] === 'backup') backups.push(backup(words[3], 23));
 		tell(unit, words[1] === 'guest' && SAID[words[2]] ? `${words[3]} ${SAID[words[2]]}` : `done: ${words.slice(1).join('|')}`);
 	}

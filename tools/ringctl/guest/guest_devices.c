@@ -174,6 +174,7 @@ void guest_devices_json(struct json_object *to, const char *xml, const char *roo
 	}
 	json_object_object_add(to, "boot", boot_json(&m));
 	json_put_bool(to, "kernel", xml_child(m.os, "kernel"));
+	json_put_bool(to, "cloud", strstr(xml, "/" GUEST_SEED));
 	json_put_bool(to, "serial", xml_child(m.devices, "serial") || xml_child(m.devices, "console"));
 	xmlFreeDoc(m.doc);
 }
