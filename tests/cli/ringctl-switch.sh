@@ -457,8 +457,8 @@ mkdir -p node1/run/ringlet
 care </dev/null # it may be under way elsewhere
 touch -d '2 hours ago' node1/srv/r1/guests/web/keep node1/run/ringlet/sent-r2
 care <<'END'
-web: removed the mark --keep-running that an interrupted switch-over left behind
-r2: removed the constraint that an interrupted switch-over left behind
+web: removed the mark --keep-running that an interrupted switchover left behind
+r2: removed the constraint that an interrupted switchover left behind
 END
 [ ! -e node1/run/ringlet/sent-r2 ] || fail "the note that r2 was sent is left"
 did <<'END'
@@ -570,7 +570,7 @@ on_battery() { # SECONDS-LEFT
 all_went_off() { [ "$(grep -c 'ups-off; systemctl --no-block poweroff' log)" = 3 ] || fail "nodes stay on: $(cat log)"; }
 on_battery 50
 mkdir -p node1/run/ringlet
-exec 9>node1/run/ringlet/switch.lock && flock 9 # another switch-over is under way
+exec 9>node1/run/ringlet/switch.lock && flock 9 # another switchover is under way
 run 0 drain --all --poweroff --force UPS <<'END'
           r1-drbd
 S  all guests and volumes stop: FAILED: the battery is nearly empty, still waiting for r1-drbd

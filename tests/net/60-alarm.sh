@@ -259,7 +259,7 @@ line node2/captured/ip "10.254.254.19 via 10.254.254.3 dev to-node3 src 10.254.2
 touch node2/etc/ringlet/profile.conf
 later node2 1
 PATH=$tmp/cut:$PATH alarm 0 look --root node2
-says "told people by mail through node3: demo: node2: two"
+says "sent by mail through node3: demo: node2: two"
 has hook.all "demo: node2: four"
 has beat /ping
 "$ringctl" status --root node2 >said || true

@@ -158,7 +158,7 @@ int lender_start(const struct place *place, const char *visited, char *const *gu
 	while (!answers(place)) /* libvirt would wait for it without end */
 		if (!await_more(&wait))
 			return report_error(place->report, NULL,
-					    "the disks of %s cannot be lent; see journalctl -u ringlet-lend@%s",
+					    "the disks of %s cannot be exported; see journalctl -u ringlet-lend@%s",
 					    place->volume, place->volume);
 	return 0;
 }

@@ -78,7 +78,7 @@ static int show(const struct self *self, const char *root)
 		if (!t->told)
 			continue;
 		if (!known++)
-			puts("People were told:");
+			puts("Alarms that were sent:");
 		put_time(t->told);
 		printf("%s%s%s\n", t->clause.node ? self->cluster.node[t->clause.node - 1].name : "",
 		       t->clause.node ? ": " : "", t->clause.text);
@@ -86,7 +86,7 @@ static int show(const struct self *self, const char *root)
 	show_waiting(memory);
 	if (!known && !memory->messages)
 		puts(memory->begun
-			     ? "People know of nothing that is wrong, and nothing waits for delivery."
+			     ? "No alarm is open, and nothing waits for delivery."
 			     : "No message was sent yet: the first one comes when the cluster is healthy, or after "
 			       "an hour.");
 	alarm_kept_free(&kept);

@@ -96,11 +96,11 @@ static void attempt(const struct alarm_job *job, struct alarm_memory *memory, in
 	if (!arrived)
 		fprintf(stderr, "%s: '%s' was not delivered: %s\n", name, message->subject, said);
 	else if (channel != ALARM_HEARTBEAT)
-		printf("told people by %s%s%s: %s\n", name, other ? " through " : "",
+		printf("sent by %s%s%s: %s\n", name, other ? " through " : "",
 		       other ? job->self->cluster.node[other - 1].name : "", message->subject);
 	if (!arrived && result == ALARM_REFUSED && channel != ALARM_HEARTBEAT && memory->channel[channel].tries &&
 	    (arrived = send_substitute(job, channel, message)))
-		printf("told people by %s that a message was refused\n", name);
+		printf("reported by %s that a message was refused\n", name);
 	alarm_tried(memory, channel, time(NULL), arrived ? NULL : said);
 	free(name);
 	free(said);

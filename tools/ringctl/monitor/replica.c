@@ -130,7 +130,7 @@ static void repair(struct replica *r, uint64_t offset, struct bad_block block)
 	}
 	*(lost ? &r->zeroed : &r->copied) += 1;
 	printf("%s: the block at byte %" PRIu64 " was unreadable; %s\n", r->volume->name, offset,
-	       lost ? "no good copy is in reach, so it has zeros now" : "it is rewritten from the other node");
+	       lost ? "no good replica can be reached, so it has zeros now" : "it is rewritten from the other node");
 }
 
 /*

@@ -43,7 +43,7 @@ static void unmark(const char *root, const char *volume, const char *guest)
 {
 	char *guests = xasprintf(GUESTS_FOLDER, volume), *path = xasprintf("%s%s/%s/" GUEST_KEEP, root, guests, guest);
 	if (is_old(path) && unlink(path) == 0)
-		printf("%s: removed the mark --keep-running that an interrupted switch-over left behind\n", guest);
+		printf("%s: removed the mark --keep-running that an interrupted switchover left behind\n", guest);
 	free(path);
 	free(guests);
 }
@@ -53,7 +53,7 @@ static void release(const char *root, const char *volume)
 	char *path = switchover_sent_path(root, volume);
 	struct report report = REPORT_NULL;
 	if (is_old(path) && switchover_release(root, volume, &report) == 0)
-		printf("%s: removed the constraint that an interrupted switch-over left behind\n", volume);
+		printf("%s: removed the constraint that an interrupted switchover left behind\n", volume);
 	report_print(&report, stderr, false);
 	report_free(&report);
 	free(path);

@@ -64,7 +64,7 @@ int switchover_lock(const char *root, struct report *report)
 	int fd = make_folders(folder) == 0 ? open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) < 0) {
 		if (fd >= 0 && errno == EWOULDBLOCK)
-			report_error(report, NULL, "another switch-over is under way on this node");
+			report_error(report, NULL, "another switchover is under way on this node");
 		else
 			report_error(report, path, "%s", strerror(errno));
 		if (fd >= 0)
