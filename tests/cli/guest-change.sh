@@ -27,6 +27,8 @@ refused 'has to be off' rename pc desk
 rm root/run/libvirt/qemu/pc.pid
 refused 'not confirmed' set pc --disk 2=none
 refused 'is not a disk' set pc --disk 2=0 --yes
+refused 'counts only once' set pc --disk 4=1M --disk 2=none --yes
+refused 'write 2G' create x --memory 2 G
 refused 'has no other disk' set db --disk 1=none --yes
 guest set pc --disk 2=none --yes --tpm
 refused 'there is no disk 2' set pc --disk 2=none --yes
@@ -54,7 +56,16 @@ is db '[.after, .start_delay, .freeze]' '["desk",0,false]'
 ! grep -r -e vm-pc -e guests/pc/ -e vm-desk-run cib.xml $guests || fail "something is left of the old name"
 [ "$(crm_resource -r vm-desk --meta -g target-role)" = Stopped ] || fail "it would start"
 cp -r $guests/desk $guests/copy
+guest rename desk desk2
 refused 'is a copy' rename copy copy
+rm -r $guests/copy
 
 guest create pc --memory 64M --disk 1M
 is pc "[.uuid, .cards[0].mac] - $identity | length" 2
+guest remove pc --yes
+mv $guests/desk2 . # as if its volume were down
+guest create pc --memory 64M --disk 1M
+is pc "[.uuid, .cards[0].mac] - $identity | length" 2
+
+line root/run/ringlet/faults/guest-db 'note: guest db waits'
+ringctl status --json --root root | jq -e '(.remarks | index("guest db waits")) and (.complaints | tostring | test("db waits") | not)'

@@ -57,7 +57,7 @@ offers() { # WANTED WORD...
 }
 offers alarm a
 offers 'start stop' guest st
-offers web guest stop ''
+offers web guest set --cpus 2 ''
 offers '--force --no-wait' guest stop web -
 offers 'off on' guest autostart web ''
 offers 'restart stay-off' guest set web --on-shutdown ''

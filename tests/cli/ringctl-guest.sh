@@ -515,7 +515,7 @@ rm root/run/ringlet/lend-r1 $folder/db/away
 # A folder that was copied would start the original, so Pacemaker is not told of it.
 cp -a $folder/web $folder/web.bak
 expect 0 autostart web on <<'END'
-web.bak: warning: is ignored, because its domain.xml is not valid or does not have this name; keep copies outside of /srv/r1/guests. If a rename was cut off: ringctl guest rename web.bak web.bak
+web.bak: warning: is ignored, because its domain.xml is not valid or does not have this name; keep copies outside of /srv/r1/guests
 web runs wherever its volume is in use
 END
 has '//primitive[@id="vm-web.bak"]' && fail "the copy is a guest: $(cat cib.xml)"

@@ -199,10 +199,13 @@ changed() {
 	guest 1 'not enough room' set dc --disk 3=1T
 	virsh -q destroy dc
 	guest 0 'is deleted' set dc --disk 1=none --yes --tpm
+	guest 0 '' set dc --disk 1=1M
+	guest 1 'got disk1.raw after this snapshot' rollback dc one --yes
 	guest 0 'dc is now called ad' rename dc ad
 	start ad
 	[ "$(generation ad)" = "$first" ] && [ -s $guests/ad/tpm/tpm2-00.permall ] || fail "another generation, or no TPM"
-	guest 0 '' rollback ad one --yes
+	guest 0 '' rollback ad one --yes --force
+	grep -qx 'renamed-from = dc' $guests/ad/guest.conf || fail "its backups would be left out"
 	guest 0 '' clone ad dc
 	start dc
 	[ "$({ echo "$first"; generation ad; generation dc; } | sort -u | wc -l)" = 3 ] || fail "Windows would not notice"

@@ -248,6 +248,8 @@ char *guest_settings_text(const struct guest_settings *settings)
 		text_add(&text, "shutdown-timeout = %u\n", settings->shutdown_seconds);
 	if (*settings->after)
 		text_add(&text, "after = %s\nstart-delay = %u\n", settings->after, settings->start_delay);
+	if (*settings->old_names)
+		text_add(&text, "renamed-from = %s\n", settings->old_names);
 	if (settings->never_frozen)
 		text_add(&text, "freeze = off\n");
 	return text_take(&text);
@@ -292,6 +294,8 @@ const char *guest_settings_set(struct guest_settings *s, const char *key, const 
 		return "is neither the name of one guest nor none";
 	if (strcasecmp(key, "after") == 0)
 		snprintf(s->after, sizeof s->after, "%s", strcmp(value, "none") == 0 ? "" : value);
+	if (strcasecmp(key, "renamed-from") == 0)
+		snprintf(s->old_names, sizeof s->old_names, "%s", value);
 	if (strcasecmp(key, "pinned") == 0)
 		snprintf(s->pinned, sizeof s->pinned, "%s", value);
 	return NULL;

@@ -87,7 +87,9 @@ struct guest {
 	}
 
 /* Files in a guest's folder; plan/ha/ha_names.h has the others. */
-#define GUEST_DISK "disk%u.raw" /* from 1 */
+#define GUEST_DISK "disk%u.raw"	  /* from 1 */
+#define GUEST_DISK_ADDED ".added" /* behind that: a file that tells it from an earlier disk with its number */
+#define GUEST_RENAMING "renaming" /* has its new name, until the rename is finished */
 #define GUEST_SEED "seed.iso"
 #define GUEST_CDROM "install.iso"
 #define GUEST_DRIVERS "drivers.iso"
@@ -170,6 +172,7 @@ struct guest_settings {
 	unsigned shutdown_seconds;   /* then it is powered off; 0: GUEST_SHUTDOWN_SECONDS */
 	char after[GUEST_NAME_TEXT]; /* it boots when this guest runs; "": at once */
 	unsigned start_delay;	     /* and has run for this many seconds */
+	char old_names[256];	     /* "web web2": its backups have only these so far */
 	bool never_frozen;	     /* by its guest agent, for a backup, snapshot or clone */
 };
 

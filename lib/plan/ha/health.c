@@ -407,7 +407,9 @@ static void repeat(struct health *health, const char *said, void (*say)(struct h
 {
 	while (said && *said) {
 		int length = (int)strcspn(said, "\n");
-		if (length)
+		if (starts_with(said, HEALTH_NOTE))
+			health_remark(health, "%.*s", length - (int)strlen(HEALTH_NOTE), said + strlen(HEALTH_NOTE));
+		else if (length)
 			say(health, "%.*s", length, said);
 		said += length + (said[length] != '\0');
 	}

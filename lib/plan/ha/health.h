@@ -179,4 +179,6 @@ const struct cluster_volume *health_volume_plan(const struct health_facts *facts
  */
 char *health_missing(const struct health_facts *facts, const struct array_facts *array);
 
+#define HEALTH_NOTE "note: " /* begins a line of the faults that is no complaint */
+
 #endif

@@ -10,6 +10,7 @@
 #include "base/json.h"
 #include "detach.h"
 #include "plan/ha/ha_names.h"
+#include "plan/ha/health.h"
 #include "plan/ha/start_order.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "sys/clock.h"
@@ -61,12 +62,22 @@ static enum predecessor ask(const struct place *place, const char *other, double
 	return found;
 }
 
+static void tell_people(const struct place *place, const char *guest, const char *other)
+{
+	char *text = xasprintf("guest %s starts although %s does not run", guest, other);
+	struct run r = {.argv = RUN_ARGV("ringctl", "alarm", "note", text, "--root", place->root), .seconds = ANSWER};
+	syslog(LOG_WARNING, "%s", text);
+	run(&r); /* fails where the profile has no alarms */
+	run_free(&r);
+	free(text);
+}
+
 bool order_await(const struct place *place, const char *guest, const struct guest_settings *settings)
 {
 	struct start_order order = {.delay = settings->start_delay};
 	enum predecessor other = PREDECESSOR_ABSENT;
 	char *fault = xasprintf(FAULT_GUEST, guest);
-	char *clause = xasprintf("guest %s waits for %s; to start it now: ringctl guest start %s", guest,
+	char *clause = xasprintf(HEALTH_NOTE "guest %s waits for %s; to start it now: ringctl guest start %s", guest,
 				 settings->after, guest);
 	const double began = clock_now();
 	double next = began, uptime = 0;
@@ -82,8 +93,8 @@ bool order_await(const struct place *place, const char *guest, const struct gues
 		clock_pause(due ? 0 : 0.25);
 	}
 	fault_set(place->root, fault, NULL);
-	if (due && other != PREDECESSOR_RUNS)
-		syslog(LOG_WARNING, "%s starts although %s does not run", guest, settings->after);
+	if (due && other != PREDECESSOR_RUNS && other != PREDECESSOR_UNWANTED)
+		tell_people(place, guest, settings->after);
 	free(clause);
 	free(fault);
 	return detach_is_wanted(place, guest, "start");

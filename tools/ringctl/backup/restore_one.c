@@ -185,7 +185,13 @@ static int become_copy(const struct job *job, struct report *report)
 	char *path = guest_make_file(make, GUEST_DOMAIN), *xml = read_file(path, NULL, 1 << 20);
 	char *renamed =
 		xml ? restore_rename(xml, make->name, guest_id_base(make->site, make->name).id, job->from) : NULL;
-	struct guest_settings settings = {.autostart = false, .protect = true};
+	struct guest_settings settings;
+	struct report ignored = REPORT_NULL;
+	guest_site_settings(&settings, make->site, make->volume, strrchr(make->folder, '/') + 1, &ignored);
+	report_free(&ignored);
+	settings.autostart = false;
+	settings.protect = true;
+	*settings.old_names = *settings.pinned = '\0';
 	int result = renamed ? guest_make_texts(make, renamed, &settings, report)
 			     : report_error(report, path, "is not a definition that can be renamed");
 	if (result == 0)
@@ -323,7 +329,7 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 	int hold = guest_moving_hold(site, make->name, report);
 	if (hold < 0)
 		return -1;
-	*ran = guest_site_runs(site, make->name);
+	*ran = guest_site_is_on(site, make->volume, make->name);
 	int result = guest_want(site, make->volume, make->name, false, report);
 	if (result == 0 && *ran && at_once)
 		result = guest_power_off(site, make->name, report);

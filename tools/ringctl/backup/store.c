@@ -21,6 +21,7 @@
 #include "plan/ha/health.h"
 #include "restic.h"
 #include "ringctl/commands.h"
+#include "ringctl/guest/guest.h"
 #include "ringctl/guest/guest_lock.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
@@ -184,6 +185,7 @@ static int store_guest(struct store *store, struct report *report)
 	if (result < 0 || confirm(store, report) < 0)
 		return -1;
 	repository_note(guest_site_node(store->site), store->guest, store->time, report);
+	guest_retire_old_names(store->site, store->volume, store->guest);
 	return 0;
 }
 

@@ -158,7 +158,9 @@ int cmd_complete(struct call *call)
 		return EXIT_FINE;
 	const char *form = found->words, *before = call->word[last - 1];
 	for (int i = at + 1; i < last && *form; i++)
-		form += *call->word[i] == '-' ? 0 : strcspn(form, " ") + (strchr(form, ' ') != NULL);
+		form += *call->word[i] == '-' || row_value_follows(found->command, call->word[i - 1])
+				? 0
+				: strcspn(form, " ") + (strchr(form, ' ') != NULL);
 	FOR_EACH_OPTION (option, found) {
 		if (dash && option->help)
 			printf("--%s\n", option->name);

@@ -25,7 +25,7 @@ static bool abbreviates(const char *word, const struct row_option *option)
 	return starts_with(word, "--") && word[2] && strncmp(word + 2, option->name, strcspn(word + 2, "=")) == 0;
 }
 
-static bool value_follows(const char *command, const char *word)
+bool row_value_follows(const char *command, const char *word)
 {
 	FOR_EACH_ROW (row)
 		FOR_EACH_OPTION (option, row)
@@ -38,7 +38,7 @@ const struct row *row_find(char *const *typed, int *at)
 {
 	int i = 1;
 	while (typed[i] && *typed[i] == '-')
-		i += typed[i + 1] && value_follows(typed[0], typed[i]) ? 2 : 1;
+		i += typed[i + 1] && row_value_follows(typed[0], typed[i]) ? 2 : 1;
 	*at = 0;
 	FOR_EACH_ROW (row) {
 		if (strcmp(row->command, typed[0]) != 0)
@@ -81,7 +81,8 @@ static const char *take_option(void *to, int index, const char *value)
 	p->audited &= !option->read_only;
 	p->lock = option->lock ? option->lock : p->lock;
 	snprintf(joined, sizeof joined, "%s %s", end->value, next);
-	if (value && strcmp(option->value, "SIZE") == 0 && !size_parse(value, &number) && size_parse(joined, &number))
+	if (value && strcmp(option->value, "SIZE") == 0 && guest_size_wrong(&number, value) &&
+	    size_parse(joined, &number))
 		return option_flaw("--%s: '%s' is a word of its own here; write %s%s", option->name, next, value, next);
 	if (option->max && !num_parse(end->value, option->min, option->max, &number))
 		return option_flaw(OPTION_NO_NUMBER, option->name, option->min, option->max, end->value);

@@ -64,6 +64,8 @@ struct parsed {
 
 /* typed: what follows "ringctl". NULL: there is no such row. *at: the subcommand's index; 0: none was typed. */
 const struct row *row_find(char *const *typed, int *at);
+/* The word is an option of that command, and the next one is its value. */
+bool row_value_follows(const char *command, const char *word);
 /* -1: go on; else help or an error was printed, and this is the exit status. */
 int row_parse(struct parsed *parsed, char **typed);
 void parsed_free(struct parsed *parsed);

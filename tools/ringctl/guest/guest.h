@@ -30,12 +30,18 @@ const char *guest_list_owner(struct json_object *guests, const char *uuid, const
 
 /*
  * What the UUID and MAC addresses of a guest with this name are derived from. That is the cluster's id, unless a guest
- * that was renamed still has the result.
+ * that was renamed has the result, or may have it.
  */
 struct guest_id_base {
 	char id[ID_TEXT];
 };
 struct guest_id_base guest_id_base(const struct guest_site *site, const char *name);
+
+/*
+ * A renamed guest has a backup under its new name, or is removed. Only from then on may a restore of everything leave
+ * out its old names. The guest stays locked until this process ends.
+ */
+void guest_retire_old_names(const struct guest_site *site, int volume, const char *name);
 
 guest_handler guest_cmd_autostart, guest_cmd_certificates, guest_cmd_eject, guest_cmd_pin, guest_cmd_remove,
 	guest_cmd_rename, guest_cmd_set, guest_cmd_show, guest_cmd_start, guest_cmd_stop, guest_cmd_windows;

@@ -6,12 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/num.h"
 #include "guest_image.h"
 #include "guest_make.h"
 #include "guest_rewrite.h"
+#include "guest_snapshots.h"
 #include "plan/ha/ha_names.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
@@ -21,7 +23,7 @@
 
 /* What the definition says of one disk. */
 struct defined {
-	bool found, thin, raw;
+	bool found, thin, raw, boots;
 	char path[PATH_MAX / 2], target[16];
 	unsigned others;
 };
@@ -54,6 +56,7 @@ static struct defined look(const char *xml, const char *place, unsigned number)
 			continue;
 		}
 		d.found = true;
+		d.boots = xml_child(c, "boot");
 		memcpy(d.path, path, sizeof path);
 		xml_attribute(d.target, sizeof d.target, xml_child(c, "target"), "dev");
 		xml_attribute(word, sizeof word, xml_child(c, "driver"), "discard");
@@ -96,7 +99,7 @@ static int enlarge_running(const struct disk_change *change, const struct define
 	int result = 0;
 	if (fd < 0)
 		return report_error(report, change->file, "%s", strerror(errno));
-	if (!d->thin && wanted > size && fallocate(fd, FALLOC_FL_KEEP_SIZE, size, wanted - size) < 0) {
+	if (!d->thin && fallocate(fd, FALLOC_FL_KEEP_SIZE, size, wanted - size) < 0) {
 		result = report_error(report, change->file, "%s", strerror(errno));
 		if (ftruncate(fd, size) < 0)
 			report_warning(report, change->file, "keeps the room that it has got");
@@ -122,6 +125,8 @@ static int enlarge(const struct disk_change *change, const struct defined *d, co
 	if ((uint64_t)st.st_size > change->disk.size)
 		return report_error(report, "--disk", "disk %u has %s already, and a disk can only grow",
 				    change->number, size_format((uint64_t)st.st_size, now));
+	if ((uint64_t)st.st_size == change->disk.size)
+		return 0;
 	if (!d->thin &&
 	    guest_make_room_there(site, volume, site->self.node, change->disk.size - (uint64_t)st.st_size, report) < 0)
 		return -1;
@@ -158,6 +163,16 @@ static int add(struct disk_change *change, char **xml, const char *place, const 
 	return result;
 }
 
+/* So a rollback asks before it puts a deleted disk of this number in its place. */
+static int note_added(const struct disk_change *change, struct report *report)
+{
+	char *path = xasprintf("%s" GUEST_DISK_ADDED, change->file), *now = xasprintf("%lld\n", (long long)time(NULL));
+	const int result = publish(path, now, strlen(now), 0644, report);
+	free(now);
+	free(path);
+	return result;
+}
+
 static int detach(const struct defined *d, char **xml, const struct guest_args *args, const struct guest_site *site,
 		  int volume, struct report *report)
 {
@@ -168,6 +183,8 @@ static int detach(const struct defined *d, char **xml, const struct guest_args *
 	free(action);
 	if (!confirmed || guest_site_require_off(site, volume, args->name, OFF, report) < 0)
 		return -1;
+	if (d->boots)
+		report_warning(report, args->name, "booted from this disk; choose another by --boot");
 	return replace(xml, guest_rewrite_source(*xml, d->path, NULL), report);
 }
 
@@ -188,6 +205,8 @@ int guest_disk_change(struct disk_change *change, char **xml, const struct guest
 	else if ((result = guest_site_require_off(site, volume, args->name, OFF, report)) == 0)
 		result = d.found ? detach(&d, xml, args, site, volume, report)
 				 : add(change, xml, place, site->root, report);
+	if (result == 0 && !d.found && guest_has_snapshots(site, volume, args->name))
+		result = note_added(change, report);
 	free(place);
 	return result;
 }

@@ -205,6 +205,9 @@ struct guest_id_base guest_id_base(const struct guest_site *site, const char *na
 	struct json_object *guests = guest_list(site, false, &ignored);
 	struct guest_id_base base;
 	memcpy(base.id, site->self.cluster.id, sizeof base.id);
+	for (size_t i = 0; i < json_object_array_length(guests); i++) /* its volume is down, and it may have any UUID */
+		if (strcmp(string_of(json_object_array_get_idx(guests, i), "state"), "unknown") == 0)
+			id_derive(base.id, site->self.cluster.id, "again/%lld", (long long)time(NULL));
 	for (unsigned try = 1;; try++) {
 		struct guest guest = GUEST_NULL;
 		snprintf(guest.name, sizeof guest.name, "%s", name);

@@ -163,11 +163,16 @@ static int is_pacemakers(const struct guest_site *site, int volume, const char *
 		has, meant, name, meant);
 }
 
-/* It may have shut itself down a moment ago. When the resource agent finds that, it must not keep the guest off. */
-static int note_wanted(const struct guest_site *site, const char *name, struct report *report)
+/*
+ * For the resource agent: the guest is to boot at once, whatever its start order, and even if it has shut itself down
+ * a moment ago.
+ */
+static int note_wanted(const struct guest_site *site, const char *name, bool wanted, struct report *report)
 {
 	char *path = xasprintf("%s" GUEST_WANTED, site->root, name);
-	int result = publish_with_folders(path, "", 0, 0644, report);
+	int result = wanted ? publish_with_folders(path, "", 0, 0644, report) : 0;
+	if (!wanted)
+		unlink(path);
 	free(path);
 	return result;
 }
@@ -181,12 +186,15 @@ int guest_want(const struct guest_site *site, int volume, const char *name, bool
 	snprintf(id, sizeof id, HA_GUEST, name);
 	if (guest_site_settings(&settings, site, volume, name, report) < 0)
 		return -1;
+	const bool boots = !guest_site_runs(site, name) ||
+			   node_state_is_busy(site->root, guest_site_volume_name(site, volume), name);
+	if (note_wanted(site, name, running && boots, report) < 0)
+		return -1;
 	if (!running && settings.autostart)
 		return ha_meta(id, "target-role", "Stopped", report);
 	if (!running)
 		return guest_mark(site, name, false, report);
-	if ((!guest_site_runs(site, name) && note_wanted(site, name, report) < 0) ||
-	    (has_failed(id) && ha_cleanup(id, report) < 0))
+	if (has_failed(id) && ha_cleanup(id, report) < 0)
 		return -1;
 	if (!settings.autostart && guest_mark(site, name, true, report) < 0)
 		return -1;

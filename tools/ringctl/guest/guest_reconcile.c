@@ -151,12 +151,15 @@ static int put_all(const struct finds *finds, const struct guest_site *site, str
 				       "exists on %s and on %s; only the one on %s is used. To delete the other: "
 				       "ringctl guest remove %s --volume %s",
 				       r->volume, volume, r->volume, f->name, volume);
+		else if (f->copied && guest_site_has_file(site, f->volume, f->name, GUEST_RENAMING))
+			report_warning(report, f->name, "its rename is not finished; run: ringctl guest rename %s %s",
+				       f->name, f->name);
 		else if (f->copied)
-			report_warning(report, f->name,
-				       "is ignored, because its " GUEST_DOMAIN
-				       " is not valid or does not have this name; keep copies outside of " GUESTS_FOLDER
-				       ". If a rename was cut off: ringctl guest rename %s %s",
-				       volume, f->name, f->name);
+			report_warning(
+				report, f->name,
+				"is ignored, because its " GUEST_DOMAIN
+				" is not valid or does not have this name; keep copies outside of " GUESTS_FOLDER,
+				volume);
 		else if (!r && guest_new_name_wrong(f->name))
 			report_warning(report, f->name, "is ignored: %s", guest_new_name_wrong(f->name));
 		else if (r && f->unclear)

@@ -31,12 +31,23 @@ struct rename {
 	struct report *report;
 };
 
+static bool was_cut_off(const struct rename *r)
+{
+	char *path = guest_site_file(r->site, r->volume, r->folder, GUEST_RENAMING), *name = read_file(path, NULL, 64);
+	const bool was = name && strcmp(name, r->folder) == 0 && !guest_name_wrong(r->from);
+	free(name);
+	free(path);
+	return was;
+}
+
 static int check(struct rename *r)
 {
 	const bool unfinished = strcmp(r->folder, r->from) != 0;
 	if (guest_new_name_wrong(r->to))
 		return report_error(r->report, r->to, "%s", guest_new_name_wrong(r->to));
-	if (unfinished && (guest_name_wrong(r->from) || guest_site_has(r->site, r->volume, r->from)))
+	if (strcmp(r->to, "none") == 0)
+		return report_error(r->report, r->to, "means no guest in a start order; choose another name");
+	if (unfinished && !was_cut_off(r))
 		return report_error(r->report, r->folder, "is a copy of the folder of %s; use ringctl guest clone",
 				    r->from);
 	if (unfinished && strcmp(r->folder, r->to) != 0)
@@ -80,10 +91,13 @@ static int rewrite(const struct rename *r, const char *folder)
 	return result;
 }
 
+/* After a try that was cut off, a new guest may have the old name. */
 static int rename_snapshots(const struct rename *r)
 {
-	int result = move_folder(guest_snapshot_folder(r->site, r->volume, r->from, NULL),
-				 guest_snapshot_folder(r->site, r->volume, r->to, NULL), r->report);
+	int result = guest_site_has(r->site, r->volume, r->from)
+			     ? 0
+			     : move_folder(guest_snapshot_folder(r->site, r->volume, r->from, NULL),
+					   guest_snapshot_folder(r->site, r->volume, r->to, NULL), r->report);
 	glob_t found = guest_snapshots(r->site, r->volume, r->to);
 	for (size_t i = 0; i < found.gl_pathc && result == 0; i++)
 		result = rewrite(r, found.gl_pathv[i]);
@@ -101,7 +115,9 @@ static int rename_resource(const struct rename *r)
 	    guest_resource_put(r->to, volume, r->settings.autostart, r->report) < 0 ||
 	    guest_resource_volume(r->from, old, r->report) < 0)
 		return -1;
-	return strcmp(old, volume) == 0 ? guest_resource_remove(r->from, r->report) : 0;
+	return strcmp(old, volume) == 0 && !guest_site_has(r->site, r->volume, r->from)
+		       ? guest_resource_remove(r->from, r->report)
+		       : 0;
 }
 
 static void tell_dependants(const struct rename *r)
@@ -120,30 +136,62 @@ static void tell_dependants(const struct rename *r)
 	json_object_put(guests);
 }
 
-static int carry_out(const struct rename *r)
+static int begin(struct rename *r)
 {
 	const struct guest_site *site = r->site;
-	if (strcmp(r->folder, r->to) != 0 &&
-	    (guest_moving_hold(site, r->from, r->report) < 0 ||
-	     guest_want(site, r->volume, r->from, false, r->report) < 0 ||
-	     guest_site_require_off(site, r->volume, r->from, "while it is renamed", r->report) < 0 ||
-	     move_folder(guest_site_folder(site, r->volume, r->from), guest_site_folder(site, r->volume, r->to),
-			 r->report) < 0))
+	char *names = r->settings.old_names, *end = names + strlen(names);
+	const size_t room = sizeof r->settings.old_names - strlen(names);
+	if (site->self.profile.backup_to && (size_t)snprintf(end, room, "%s%s", *names ? " " : "", r->from) >= room)
+		return report_error(r->report, r->from, "was renamed too often since its last backup; make one first");
+	char *mark = guest_site_file(site, r->volume, r->from, GUEST_RENAMING);
+	const bool ready = guest_moving_hold(site, r->from, r->report) >= 0 &&
+			   guest_want(site, r->volume, r->from, false, r->report) == 0 &&
+			   guest_site_require_off(site, r->volume, r->from, "while it is renamed", r->report) == 0 &&
+			   guest_site_settings_store(&r->settings, site, r->volume, r->from, r->report) == 0 &&
+			   publish(mark, r->to, strlen(r->to), 0644, r->report) == 0;
+	free(mark);
+	return ready ? move_folder(guest_site_folder(site, r->volume, r->from),
+				   guest_site_folder(site, r->volume, r->to), r->report)
+		     : -1;
+}
+
+static int carry_out(struct rename *r)
+{
+	if (strcmp(r->folder, r->to) != 0 && begin(r) < 0)
 		return -1;
-	char *folder = guest_site_folder(site, r->volume, r->to);
+	char *folder = guest_site_folder(r->site, r->volume, r->to), *mark = xasprintf("%s/" GUEST_RENAMING, folder);
 	const bool done = rename_snapshots(r) == 0 && rename_resource(r) == 0 && rewrite(r, folder) == 0;
+	if (done)
+		unlink(mark);
+	free(mark);
 	free(folder);
 	if (!done)
 		return report_error(r->report, r->to, "cannot start until you repeat: ringctl guest rename %s %s",
 				    r->to, r->to);
 	tell_dependants(r);
-	if (site->self.profile.backup_to) { /* or a restore of everything would bring back its double */
-		backup_note_time(guest_site_node(site), NOTE_GONE, r->from, time(NULL), r->report);
+	if (r->site->self.profile.backup_to)
 		report_warning(r->report, r->to, "its backups keep the old name; make a new one: ringctl backup now %s",
 			       r->to);
-	}
 	printf("%s is now called %s; it is off\n", r->from, r->to);
 	return r->report->errors ? -1 : 0;
+}
+
+/* If anything fails, the next backup tries again. */
+void guest_retire_old_names(const struct guest_site *site, int volume, const char *name)
+{
+	struct report ignored = REPORT_NULL;
+	struct guest_settings settings;
+	char *save, used[4];
+	if (guest_lock(site->root, name, OPERATION_EDIT, 0, &ignored) >= 0 &&
+	    guest_site_settings(&settings, site, volume, name, &ignored) == 0 && *settings.old_names) {
+		for (char *old = strtok_r(settings.old_names, " ", &save); old; old = strtok_r(NULL, " ", &save))
+			if (guest_resource_volume(old, used, &ignored) == 0 && !*used)
+				backup_note_time(guest_site_node(site), NOTE_GONE, old, time(NULL), &ignored);
+		*settings.old_names = '\0';
+		if (!ignored.errors)
+			guest_site_settings_store(&settings, site, volume, name, &ignored);
+	}
+	report_free(&ignored);
 }
 
 int guest_cmd_rename(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)

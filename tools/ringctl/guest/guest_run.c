@@ -37,7 +37,7 @@ int guest_cmd_stop(const struct guest_args *args, const struct guest_site *site,
 int guest_cmd_autostart(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_settings settings;
-	bool on = strcmp(args->more, "on") == 0, runs = guest_site_runs(site, args->name);
+	bool on = strcmp(args->more, "on") == 0, runs = guest_site_is_on(site, volume, args->name);
 	if (guest_site_settings(&settings, site, volume, args->name, report) < 0)
 		return -1;
 	if (on && !settings.protect)
@@ -76,6 +76,8 @@ int guest_cmd_remove(const struct guest_args *args, const struct guest_site *sit
 		result = guest_want(site, volume, args->name, false, report);
 	if (is_known && result == 0)
 		result = guest_wait(site, args->name, false) == EXIT_FINE ? 0 : -1;
+	if (is_known && result == 0)
+		guest_retire_old_names(site, volume, args->name);
 	if (result == 0) /* first, or a new guest of this name would inherit them */
 		result = guest_snapshots_delete(site, volume, args->name, NULL, report);
 	if (result == 0)

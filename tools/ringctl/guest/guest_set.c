@@ -138,11 +138,27 @@ static int parse_settings(struct guest_settings *settings, const struct guest_ar
 	return report->errors ? -1 : 0;
 }
 
+/* Of a repeated option the last one counts, as scripts may know. That must not go unnoticed, nor delete a disk. */
+static int check_repeats(const struct call *call, struct report *report)
+{
+	for (const struct call_option *option = call->option; option->name; option++) {
+		const char *last = call_option(call, option->name);
+		const bool refused = strcmp(option->name, "after") == 0 ||
+				     (strcmp(option->name, "disk") == 0 && ends_with(last, "=none"));
+		if (strcmp(option->value, last) != 0)
+			report_add(report, refused ? SEVERITY_ERROR : SEVERITY_WARNING, NULL,
+				   "--%s counts only once, so '%s' is not done", option->name, option->value);
+	}
+	return report->errors ? -1 : 0;
+}
+
 int guest_cmd_set(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	const struct call *call = args->call;
 	const bool order = call_option(call, "after") || call_option(call, "start-delay");
 	struct guest_settings s;
+	if (check_repeats(call, report) < 0)
+		return -1;
 	if (!order && !call_option(call, "on-shutdown") && !call_option(call, "shutdown-timeout") &&
 	    !call_option(call, "freeze"))
 		return set_hardware(args, site, volume, report);

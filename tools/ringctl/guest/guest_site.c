@@ -304,6 +304,11 @@ bool guest_site_runs(const struct guest_site *site, const char *name)
 	return guest_process(site->root, name, NULL) || is_ahead(site, name);
 }
 
+bool guest_site_is_on(const struct guest_site *site, int volume, const char *name)
+{
+	return node_state_waits(site->root, guest_site_volume_name(site, volume), name) || guest_site_runs(site, name);
+}
+
 int guest_site_require_off(const struct guest_site *site, int volume, const char *name, const char *when,
 			   struct report *report)
 {

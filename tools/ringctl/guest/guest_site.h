@@ -52,6 +52,8 @@ bool guest_site_has(const struct guest_site *site, int volume, const char *name)
 bool guest_site_has_file(const struct guest_site *site, int volume, const char *name, const char *file);
 /* It runs on this node, or has migrated ahead of its volume. */
 bool guest_site_runs(const struct guest_site *site, const char *name);
+/* The same, or it waits for another guest to boot. */
+bool guest_site_is_on(const struct guest_site *site, int volume, const char *name);
 /* When that process was started. 0: it does not run. */
 time_t guest_site_started(const struct guest_site *site, const char *name);
 /* Its memory is saved. */

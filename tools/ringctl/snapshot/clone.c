@@ -25,6 +25,7 @@ static int give_identity(const char *original, const struct guest_make *make, st
 	int result = moved ? guest_site_settings(&settings, site, make->volume, hidden, report)
 			   : report_error(report, original, "its definition cannot be renamed");
 	settings.autostart = false;
+	*settings.old_names = '\0';
 	if (result == 0)
 		result = guest_make_texts(make, moved, &settings, report);
 	free(moved);

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/option.h"
+#include "base/read_file.h"
 #include "copy.h"
 #include "plan/disk/node_ids.h"
 #include "ringctl/commands.h"
@@ -82,7 +83,9 @@ struct json_object *snapshot_lacks(const struct guest_site *site, int volume, co
 	for (size_t i = 0; i < facts.sources; i++) {
 		const char *name = facts.written[i] ? within(site, volume, guest, facts.source[i]) : NULL;
 		char *path = name ? xasprintf("%s/%s", folder, name) : NULL;
-		if (path && access(path, F_OK) < 0)
+		if (path && (access(path, F_OK) < 0 ||
+			     read_number("%s" GUEST_DISK_ADDED, path) !=
+				     read_number("%s%s" GUEST_DISK_ADDED, site->root, facts.source[i])))
 			json_object_array_add(names, json_object_new_string(name));
 		free(path);
 	}
