@@ -13,7 +13,6 @@ is() { on node2 ringctl guest show "$1" --json | jq -e ".state == \"$2\""; }
 started() { guest show "$1" --json | jq -e .started; }
 
 ordered() {
-	stop_watching
 	guest create first --volume r1 --memory 64M --disk 1M --headless --emulate
 	guest set guest1 --after first --start-delay 20
 	guest set guest2 --after guest1 --start-delay 10
@@ -31,8 +30,6 @@ ordered() {
 	dc=$(started dc) second=$(started guest1) third=$(started guest2)
 	echo "seen: guest1 started $((second - dc)) s after dc, and guest2 $((third - second)) s after guest1"
 	((second - dc >= 19 && third - second >= 9)) || fail "they did not keep their order"
-	guest_addresses=(192.168.2.15{1,2,3})
-	watch_guests
 	until_true 300 "all guests answer" all_answer
 }
 
