@@ -66,10 +66,12 @@ static bool evict(int fd, int first_signal)
 	return true;
 }
 
+/* Several guests of a volume may be stored at once, so each process locks a byte of its own there. */
 int backup_job_lock(const char *volume, const char *guest)
 {
 	int fd = open_lock("", volume, guest);
-	if (fd < 0 || take(fd, F_WRLCK))
+	struct flock range = {.l_type = F_WRLCK, .l_start = guest ? 0 : getpid(), .l_len = !guest};
+	if (fd < 0 || fcntl(fd, F_SETLK, &range) == 0)
 		return fd;
 	close(fd);
 	errno = EAGAIN;
@@ -112,6 +114,28 @@ int backup_job_thaw(const char *root, const char *volume, const char *guest, str
 	}
 	free(was);
 	free(mark);
+	return result;
+}
+
+void backup_job_before_boot(const char *root, const char *volume, const char *guest)
+{
+	char *mark = xasprintf("%s" BACKUP_SCRATCH "/%s/" BACKUP_FROZEN, root, volume, guest);
+	unlink(mark);
+	free(mark);
+}
+
+/* With no agent to ask, the mark stays for the day on which one connects. It must not end all backups until then. */
+static int undo_freeze(const char *root, const char *volume, const char *guest, struct report *report)
+{
+	struct report why = REPORT_NULL;
+	char *xml = NULL;
+	int result = backup_job_thaw(root, volume, guest, &why);
+	if (result < 0 && hypervisor_xml(guest, 0, &xml, NULL) == 0 && !strstr(xml, "guest_agent.0' state='connected'"))
+		result = 1;
+	if (why.count)
+		report_add(report, result < 0 ? SEVERITY_ERROR : SEVERITY_WARNING, guest, "%s", why.messages[0].text);
+	report_free(&why);
+	free(xml);
 	return result;
 }
 
@@ -212,7 +236,7 @@ static int undo_job(const char *root, const char *volume, const char *guest, str
 	char *scratch = xasprintf("%s" BACKUP_SCRATCH "/%s", root, volume, guest);
 	int result = undo_pause(root, scratch, guest, report);
 	if (result == 0 && access(scratch, F_OK) == 0) {
-		int thawed = backup_job_thaw(root, volume, guest, report);
+		int thawed = undo_freeze(root, volume, guest, report);
 		if (guest_process(root, guest, NULL))
 			result = hypervisor_do(guest, HYPERVISOR_SECONDS, end_job, NULL, NULL, NULL);
 		if (result == 0 && guest_process(root, guest, NULL))

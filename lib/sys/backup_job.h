@@ -26,9 +26,12 @@ int backup_job_end_volume(const char *root, const char *volume, struct report *r
 /* Undoes what backups that were killed have left, here or on the volume's last node. Running ones stay. */
 int backup_job_sweep(const char *root, const char *volume, struct report *report);
 
+/* A guest that boots is no longer frozen. */
+void backup_job_before_boot(const char *root, const char *volume, const char *guest);
+
 /* --- for the backup itself --- */
 
-/* Takes the lock of a guest, or of the volume (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held. */
+/* Takes the lock of a guest, or a share in the volume's (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held. */
 int backup_job_lock(const char *volume, const char *guest);
 
 /* Thaws the guest if it has the mark BACKUP_FROZEN. 0: it was frozen; 1: it was not; -1: it may still be. */

@@ -106,7 +106,7 @@ void backup_notes_take(struct health_facts *facts, const struct ha_state *state,
 	}
 	for (size_t i = 0; i < ha->guests; i++) {
 		ha->guest[i].stored = notes_guest_time(&notes, NOTE_STORED, ha->guest[i].name);
-		ha->guest[i].since = notes_guest_time(&notes, NOTE_SINCE, ha->guest[i].name);
+		ha->guest[i].since = notes_waits_since(&notes, ha->guest[i].name);
 	}
 	notes_free(&notes);
 }
@@ -137,4 +137,11 @@ int backup_notes_drop(const struct notes *notes, const char *kind, const char *o
 			result = ha_node_attribute(notes->list[i].node, name, NULL, report);
 	free(name);
 	return result;
+}
+
+void backup_alarm(const char *text)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "alarm", "note", text)};
+	run(&r);
+	run_free(&r);
 }

@@ -22,4 +22,7 @@ int backup_note_time(const char *node, const char *kind, const char *of, int64_t
 /* Removes the note on all nodes that have it. */
 int backup_notes_drop(const struct notes *notes, const char *kind, const char *of, struct report *report);
 
+/* Tells people by mail or hook, if the profile has [alarm]. */
+void backup_alarm(const char *text);
+
 #endif

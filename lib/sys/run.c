@@ -21,7 +21,7 @@
 
 #include "base/text.h"
 
-/* How much output of a command is kept; the rest is read and dropped. */
+/* How much output of a command is kept; more is read, dropped, and counts as a failure. */
 #define KEEP_LIMIT (16U << 20)
 
 enum { IN, OUT, ERR, EXEC, PIPES };
@@ -121,14 +121,14 @@ static void feed(struct run *run, int *fd, size_t *done)
 		close_fd(fd);
 }
 
-/* heard_by: NULL, or the run whose function gets the output at once. */
-static void drain(int *fd, struct text *into, const struct run *heard_by)
+/* into and heard may be NULL. */
+static void drain(int *fd, struct text *into, void (*heard)(void *, const char *, size_t), void *user)
 {
 	char buffer[16384];
 	ssize_t n = read(*fd, buffer, sizeof buffer);
-	if (n > 0 && heard_by && heard_by->heard)
-		heard_by->heard(heard_by->user, buffer, (size_t)n);
-	if (n > 0 && into->length < KEEP_LIMIT)
+	if (n > 0 && heard)
+		heard(user, buffer, (size_t)n);
+	if (n > 0 && into && into->length <= KEEP_LIMIT)
 		text_add_bytes(into, buffer, (size_t)n);
 	else if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
 		close_fd(fd);
@@ -154,9 +154,9 @@ static bool serve(struct run *run, struct pipes *p, struct text *out, struct tex
 		int ready = left > 0 ? poll(polls, PIPES, (int)(left < most ? left : most)) : 0;
 		if (run->tick)
 			run->tick(run->user);
-		if (ready < 0 || (ready == 0 && now_ms() < end && !stopped(run)))
+		if (ready <= 0 && now_ms() < end && !stopped(run))
 			continue;
-		if (ready == 0 || stopped(run)) {
+		if (ready <= 0 || stopped(run)) {
 			in_time = false;
 			break;
 		}
@@ -165,11 +165,11 @@ static bool serve(struct run *run, struct pipes *p, struct text *out, struct tex
 		if (run->from_output && (polls[OUT].revents | polls[ERR].revents) & POLLIN)
 			end = now_ms() + limit;
 		if (polls[OUT].revents)
-			drain(&p->parent[OUT], out, run);
+			drain(&p->parent[OUT], run->unkept ? NULL : out, run->heard, run->user);
 		if (polls[ERR].revents)
-			drain(&p->parent[ERR], err, NULL);
+			drain(&p->parent[ERR], err, run->heard_errors, run->user);
 		if (polls[EXEC].revents)
-			drain(&p->parent[EXEC], &exec, NULL);
+			drain(&p->parent[EXEC], &exec, NULL, NULL);
 	}
 	if (exec.length == sizeof *exec_error)
 		memcpy(exec_error, exec.s, sizeof *exec_error);
@@ -214,7 +214,7 @@ char *run_last_line(const struct run *run)
 	return xstrndup(begin, (size_t)(end - begin));
 }
 
-static int judge(struct run *run, int status, bool in_time, int exec_error)
+static int judge(struct run *run, int status, bool in_time, int exec_error, bool cut)
 {
 	const char *name = run->argv[0];
 	run->status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -230,6 +230,9 @@ static int judge(struct run *run, int status, bool in_time, int exec_error)
 		char *line = run_last_line(run);
 		run->reason = xasprintf("%s: exit status %d%s%s", name, run->status, *line ? ": " : "", line);
 		free(line);
+	} else if (cut) {
+		run->status = -1;
+		run->reason = xasprintf("%s: printed more than %u MiB", name, KEEP_LIMIT >> 20);
 	}
 	return run->reason ? -1 : 0;
 }
@@ -257,6 +260,7 @@ int run(struct run *run)
 		goto none;
 	}
 	setpgid(pid, pid);
+	run->pid = pid;
 	for (int i = 0; i < PIPES; i++)
 		close_fd(&p.child[i]);
 
@@ -268,10 +272,11 @@ int run(struct run *run)
 	close_pipes(&p);
 	int status = await(pid, 1000 * (int64_t)(run->seconds ? run->seconds : 60), &in_time);
 
+	const bool cut = out.length > KEEP_LIMIT || err.length > KEEP_LIMIT;
 	run->output_length = out.length;
 	run->output = text_take(&out);
 	run->errors = text_take(&err);
-	return judge(run, status, in_time, exec_error);
+	return judge(run, status, in_time, exec_error, cut);
 none:
 	run->output = xstrdup("");
 	run->errors = xstrdup("");

@@ -22,12 +22,15 @@ struct run {
 	bool from_output; /* the limit counts from its last output, not from its start */
 	void (*heard)(void *user, const char *bytes,
 		      size_t length); /* NULL, or a function that also gets standard output as it comes */
+	bool unkept;		      /* only that function gets the output, which may then be of any length */
+	void (*heard_errors)(void *user, const char *bytes, size_t length); /* like heard, for standard error */
 	void *user;
 	const volatile sig_atomic_t *stop; /* NULL, or a flag: when it is not 0, the command is killed */
 	void (*tick)(void *user);	   /* NULL, or a function that is called at least twice a second meanwhile */
 	unsigned grace;			   /* seconds that it gets after SIGINT, before it is killed; 0: no SIGINT */
 
 	/* results */
+	pid_t pid;    /* for tick */
 	char *output; /* standard output, NUL-terminated; free with run_free */
 	size_t output_length;
 	char *errors; /* standard error, likewise */
@@ -36,7 +39,9 @@ struct run {
 	int status;   /* exit status; -1: it did not exit by itself */
 };
 
-/* 0: it exited with 0; -1: anything else happened, and reason says what. */
+#define RUN_ENDLESS (~0U) /* as seconds, where somebody else watches the progress */
+
+/* 0: it exited with 0; -1: anything else happened, such as more than 16 MiB of output, and reason says what. */
 int run(struct run *run);
 void run_free(struct run *run);
 

@@ -53,7 +53,11 @@ done
 stored() { crm_attribute --lifetime forever --node node1 --name "ringlet-stored-$1" --update "$2"; }
 stored db $((now - 600))
 stored former 1
+cibadmin --modify --allow-create --scope nodes --xml-text '<node id="2" uname="node2"/>'
+crm_attribute --lifetime forever --node node2 --name ringlet-installation --update abc
 care
+cibadmin --delete --xml-text '<node id="2"/>'
+[ "$(noted installation)" = abc ] || fail "the repository's owner has gone with node2"
 [ "$(noted since-web)" -ge "$now" ] || fail "nothing says when web's first backup is overdue: $(cat said)"
 [ -z "$(noted since-db)$(noted stored-former)" ] || fail "notes without use: $(cat cib.xml)"
 
@@ -61,6 +65,13 @@ care
 stored db $((now - 86400))
 care backup
 care
+
+# An upload of days keeps the timer from starting its service.
+crm_attribute --lifetime forever --node node1 --name ringlet-tried --update 1
+echo 'echo active' >>bin/systemctl
+play systemd-run <<<'echo "$*" >>/run/started'
+care
+grep -q 'ringctl backup nightly' started || fail "the other guests have no night: $(cat started)"
 
 touch /srv/r1/.restore
 care restore

@@ -21,7 +21,8 @@ export TZ=UTC XDG_CACHE_HOME="$tmp/cache"
 
 fake_node "[backup]
 to = /elsewhere
-first = web"
+first = web
+keep-monthly = 600"
 put root/etc/ringlet/backup.env <<END
 # a comment
 RESTIC_REPOSITORY='$tmp/repository'
@@ -62,7 +63,7 @@ guest() { # VOLUME NAME SIZE
 	qemu-img create -q -f raw "$folder/disk1.raw" "$3"
 	mkfs.ext4 -q -F -L "$2" "$folder/disk1.raw"
 	put "$folder/domain.xml" <<-END
-		<domain type='qemu'><name>$2</name><uuid>11111111-1111-4111-8111-111111111111</uuid><memory unit='MiB'>64</memory>
+		<domain type='qemu'><name>$2</name><uuid>11111111-1111-4111-8111-$(md5sum <<<"$2" | cut -c 1-12)</uuid><memory unit='MiB'>64</memory>
 		<os><type machine='pc'>hvm</type></os><devices>
 		<disk type='file' device='disk'><driver name='qemu' type='raw' discard='unmap'/><source file='/srv/$1/guests/$2/disk1.raw'/><target dev='vda'/></disk>
 		<interface type='bridge'><mac address='52:54:00:11:11:11'/><source bridge='br0'/></interface></devices></domain>
@@ -274,6 +275,18 @@ says 0 'db is left out, as it had been removed' restore --all "${root[@]}"
 touch root/srv/r1/.restore
 says 0 'far is left out: the cluster had it, but it has no backup' restore --newborn "${root[@]}"
 
+# Its backups expire, though no newer ones displace them.
+store r1 db '1971-01-01 01:00:00'
+"$ringctl" backup tend
+[ "$("$ringctl" backup list db | grep -c 1971-)" = 0 ] || fail "a removed guest's backups stay for ever"
+
+# A guest that was off comes back off.
+guest r1 retired 4M
+by_hand backup --host demo --tag r1 --exclude /ringlet/state=stopped "$guests/retired"
+says 0 'retired is back .* switched off as it was' restore --all "${root[@]}"
+grep -q '^autostart = no' "$back/retired/guest.conf" || fail "a retired guest starts"
+by_hand forget --path "$guests/retired" --unsafe-allow-remove-all
+
 # Damage is remembered until it is mended.
 pack=$(find /run/nas/data -type f -size +1M | head -n 1)
 chmod u+w "$pack"
@@ -313,6 +326,65 @@ says 1 'does not fit on r1' restore web --as big "${root[@]}"
 says 0 'small is back' restore db --as small "${root[@]}"
 umount root/srv/r1
 
+# A line that breaks after 50 MB, each time. restic does not connect again by itself.
+rm -r /run/nas
+quick_repository /run/nas
+says 0 'now belongs' backup take-over
+says 0 'all data' backup verify
+guest r1 large 4M
+head -c 60M /dev/urandom >"$guests/large/disk1.raw"
+RESTIC_PACK_SIZE=4 store r1 large '2026-12-24 01:00:00'
+play ssh <<END
+[ ! -e /run/down ] || exit 255
+exec 3< <(exec rclone -q serve sftp --stdio --config /dev/null /run/nas)
+stdbuf -o0 head -c 50000000 <&3
+ls /run/nas/locks >>/run/locks
+! compgen -G '$tmp/$back/.*.fetched/disk1.raw' >/dev/null || [ ! -e /run/goes-down ] || mv /run/goes-down /run/down
+kill \$! 2>/dev/null
+exit 255
+END
+to sftp:nas:/
+says 1 'could not be checked to the end' backup verify
+[[ $(noted verified) = [1-9]* ]] || fail "a lost connection counts as damage"
+says 0 'connection was lost; trying again' restore large "${root[@]}"
+cmp {"$guests","$back"}/large/disk1.raw || fail "large has another disk"
+[ -s /run/locks ] || fail "nothing keeps a prune from breaking a restore"
+touch /run/goes-down
+ringctl=$ringctl-hasty says 1 'another restore goes on from there' restore large --as later "${root[@]}"
+! grep older said || fail "an older backup would not help"
+rm /run/down
+sed -i s/50000000/60000000/ bin/ssh
+says 0 'later is back' restore large --as later "${root[@]}"
+! grep 'was lost' said || fail "it has begun anew"
+cmp "$guests/large/disk1.raw" "$back/later/disk1.raw" || fail "later has another disk"
+to /run/nas
+
+# What an unfinished upload has sent is in no snapshot. It is pruned only if room is short.
+note() { crm_attribute --lifetime forever --node node1 --name "ringlet-$1" --update "$(date +%s)"; }
+by_hand unlock --remove-all
+by_hand forget --host demo --unsafe-allow-remove-all
+note upload-large
+says 0 'so that the upload of large can go on' backup tend
+(($(du -sm /run/nas | cut -f 1) > 59)) || fail "the upload is lost"
+note full
+"$ringctl" backup tend
+(($(du -sm /run/nas | cut -f 1) < 3)) || fail "a full repository is not pruned"
+
+# The cache keeps to an eighth of its file system.
+mount -t tmpfs -o size=8M tmpfs cache
+for day in 1 2 3; do head -c 400k /dev/zero | put cache/a/data/00/0$day && touch -d 2020-01-0$day cache/a/data/00/0$day; done
+"$ringctl" backup list
+[ "$(echo cache/a/data/00/*)" = 'cache/a/data/00/02 cache/a/data/00/03' ] || fail "the cache has $(ls cache/a/data/00)"
+umount cache
+
+# Forty guests for seven years.
+store r1 db '2026-12-23 01:00:00'
+entry=$(by_hand snapshots --json --path "$guests/db")
+mv bin/restic real
+play restic <<<"echo [; yes '${entry:1:-1},' | head -n 99999; echo '${entry:1}'"
+[ "$("$ringctl" backup list | wc -l)" = 100001 ] || fail "100,000 backups are not listed"
+mv real bin/restic
+
 # A server that refuses to delete.
 rm -r /run/nas
 quick_repository /run/nas
@@ -323,7 +395,7 @@ trap 'kill $server; rm -rf "$tmp"' EXIT
 until (: </dev/tcp/127.0.0.1/8000) 2>/dev/null; do kill -0 $server; sleep 0.1; done
 to rest:http://127.0.0.1:8000/ # with "rclone:", restic would repeat what is refused for a quarter of a minute
 says 0 'now belongs' backup take-over
-says 0 'all data' backup verify
+says 0 'are whole' backup verify
 for hour in 01 02 03; do store r1 db "2026-12-23 $hour:00:00"; done
 by_hand backup --host demo.unconfirmed --tag r1 --time '2026-12-23 04:00:00' "$guests/db"
 says 1 "write 'append-only = on'" backup tend

@@ -124,7 +124,12 @@ job_ends() {
 
 gives_way() {
 	begin
-	ringctl backup store r1 2>&1 | grep -q 'another backup of this volume is running' || fail "two backups at once"
+	ringctl backup store r1 2>&1 | grep -q 'is busy: backup since' || fail "two backups at once"
+	define other disk1.raw
+	cp guest.raw $guests/other/disk1.raw
+	ringctl backup store r1 other || fail "a long backup holds up other guests"
+	rm -r $guests/other
+	before=$(count)
 	ringctl backup end r1 || fail "it does not end"
 	nothing_is_left
 	go_on
@@ -172,6 +177,25 @@ volume_full() {
 	fails 'web: error: is not stored: its volume is running out of room'
 	go_on
 	rm /srv/r1/fill
+}
+
+# restic may hang then, as its player does.
+destination_full() {
+	cp bin/restic restic.was
+	sed -i '1a case " $* " in *" backup "*) echo "write: no space left on device" >\&2; exec sleep 600 ;; esac' bin/restic
+	store web 1 'web: error: is not stored: restic: no space left'
+	mv restic.was bin/restic
+	grep -q ringlet-full told || fail "no prune follows"
+}
+
+# Its agent hung in a freeze, and was disabled.
+agent_gone() {
+	put /srv/r1/.backup/web/frozen </dev/null
+	ringctl backup store r1 web >out 2>&1 || fail "it gets no backups: $(cat out)"
+	grep -q 'warning: may still be frozen' out || fail "no warning: $(cat out)"
+	virsh -q destroy web
+	ringctl agent start r1 web
+	[ ! -e /srv/r1/.backup/web/frozen ] || fail "a guest that has booted counts as frozen"
 }
 
 # Another restic holds a lock that is not stale.
@@ -311,7 +335,8 @@ figures() {
 	writes "without a backup" 200
 }
 
-[ $# -gt 0 ] || set -- moment stopped job_ends gives_way asker_gone killed volume_full locked no_lock_stays append_only password
+[ $# -gt 0 ] || set -- moment stopped job_ends gives_way asker_gone killed volume_full destination_full agent_gone \
+	locked no_lock_stays append_only password
 for step; do
 	echo "$step"
 	"$step"

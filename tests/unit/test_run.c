@@ -112,6 +112,26 @@ static void much_of_everything_at_once(void **state)
 	free(input);
 }
 
+static void count(void *sum, const char *bytes, size_t length)
+{
+	(void)bytes;
+	*(size_t *)sum += length;
+}
+
+static void output_is_never_cut_in_silence(void **state)
+{
+	(void)state;
+	size_t sum = 0;
+	struct run r = {.argv = RUN_ARGV("head", "-c", "16777217", "/dev/zero"), .heard = count, .user = &sum};
+	assert_int_equal(run(&r), -1);
+	assert_string_equal(r.reason, "head: printed more than 16 MiB");
+	run_free(&r);
+	r.unkept = true;
+	assert_int_equal(run(&r), 0);
+	assert_int_equal(sum, 2 * 16777217);
+	run_free(&r);
+}
+
 static void input_nobody_reads(void **state)
 {
 	(void)state;
@@ -177,6 +197,7 @@ int main(void)
 		cmocka_unit_test(time_limit),
 		cmocka_unit_test(time_limit_with_closed_output),
 		cmocka_unit_test(much_of_everything_at_once),
+		cmocka_unit_test(output_is_never_cut_in_silence),
 		cmocka_unit_test(input_nobody_reads),
 		cmocka_unit_test(settings_of_its_own),
 		cmocka_unit_test(no_child_outlives_its_parent),

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "plan/backup/notes.h"
 #include "plan/backup/snapshots.h"
+#include "plan/backup/trouble.h"
 
 #define ID(digit) #digit "111111111111111111111111111111111111111111111111111111111111111"
 #define SNAPSHOT(time, path, id)                                                                                       \
@@ -26,6 +27,15 @@ static const char list[] = "[" SNAPSHOT("2026-12-24T01:00:00+01:00", GUESTS "web
 	SNAPSHOT("2026-12-23T00:00:00Z", GUESTS "db", ID(3)) ","			      //
 	SNAPSHOT("2026-12-23T01:00:00Z", "/etc", ID(4)) ","				      //
 	SNAPSHOT("2026-12-23T01:00:00Z", GUESTS "web/part", ID(5)) "]";
+
+/* Byte by byte, as a pipe may cut it anywhere. */
+static int snapshots_parse(struct snapshots *all, const char *json)
+{
+	struct snapshots_reader reader = {0};
+	for (; *json; json++)
+		snapshots_read(&reader, json, 1);
+	return snapshots_take(all, &reader);
+}
 
 static void snapshots(void **state)
 {
@@ -49,7 +59,7 @@ static void snapshots(void **state)
 
 	assert_int_equal(snapshots_parse(&s, "[]"), 0);
 	snapshots_free(&s);
-	static const char *const others[] = {"", "{}", "[", "Fatal: no"};
+	static const char *const others[] = {"", "{}", "[", "[{}", "[{]", "[]x", "Fatal: no"};
 	for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
 		assert_int_equal(snapshots_parse(&s, others[i]), -1);
 		snapshots_free(&s);
@@ -61,7 +71,7 @@ static void snapshots(void **state)
 
 static void returns(const struct snapshots *all, int64_t at, const char *expected)
 {
-	static const char *const fates[] = {"", " old", " removed", " lost"};
+	static const char *const fates[] = {"", " stopped", " old", " removed", " lost"};
 	char *first[] = {"none", "d", "c"};
 	struct returning *guest;
 	struct text text = TEXT_NULL;
@@ -90,6 +100,11 @@ static void after_a_loss(void **state)
 	all.record = (struct record){.number = 1, .time = T - 5, .has = has, .removed = removed};
 	returns(&all, 0, "d r1, c r1, a r2, x r1, behind r1 old, b r1 removed, new r3 lost, "); /* d is a new guest */
 	returns(&all, T - 10, "a r1, b r1, behind r1 old, new r3 lost, ");
+	strcpy(known[5].state, "stopped");
+	returns(&all, 0, "c r1, a r2, x r1, d r1 stopped, behind r1 old, b r1 removed, new r3 lost, ");
+	for (size_t i = 0; i < all.count; i++)
+		assert_int_equal(snapshot_has_expired(&all.record, &known[i], 7, T + 9 * DAY), i == 2);
+	assert_false(snapshot_has_expired(&all.record, &known[2], 7, T + 6 * DAY));
 	returns(&(struct snapshots){0}, 0, "");
 }
 
@@ -174,6 +189,37 @@ static void the_notes(void **state)
 	free(notes.list);
 }
 
+static void a_long_upload(void **state)
+{
+	struct notes_guest guest = {"db", false};
+	struct notes notes = {.guest = &guest, .guests = 1};
+	(void)state;
+	note(&notes, NOTE_UPLOAD "db", T + 300);
+	assert_true(notes_takes_long(&notes, "db"));
+	assert_string_equal(notes_unfinished(&notes, T + 7 * DAY), "db");
+	assert_null(notes_unfinished(&notes, T + 8 * DAY));
+	note(&notes, NOTE_STORED "db", T);
+	note(&notes, NOTE_DONE "db", T + 9 * 3600);
+	assert_false(notes_takes_long(&notes, "db"));
+	assert_null(notes_unfinished(&notes, T + DAY));
+	assert_int_equal(notes_waits_since(&notes, "db"), T + 9 * 3600);
+	free(notes.list);
+}
+
+/* A month at 16 kbit/s, and then only status lines and locks. */
+static void only_a_standstill_counts(void **state)
+{
+	struct pace pace = {0};
+	uint64_t bytes = 0;
+	int now = 0;
+	(void)state;
+	for (; now < 30 * DAY; now += 10)
+		assert_true(pace_idle(&pace, now, bytes += 20000) < 60);
+	for (; now < 31 * DAY; now += 10)
+		pace_idle(&pace, now, bytes += 2000);
+	assert_true(pace_idle(&pace, now, bytes) > DAY - 60);
+}
+
 /* In London, 28 March 2027 has no 01:00. */
 static void a_missed_night(void **state)
 {
@@ -210,9 +256,10 @@ static void times(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	 cmocka_unit_test(after_a_loss),
-					   cmocka_unit_test(the_record), cmocka_unit_test(checks),
-					   cmocka_unit_test(the_notes),	 cmocka_unit_test(a_missed_night),
+	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	    cmocka_unit_test(after_a_loss),
+					   cmocka_unit_test(the_record),    cmocka_unit_test(checks),
+					   cmocka_unit_test(the_notes),	    cmocka_unit_test(a_missed_night),
+					   cmocka_unit_test(a_long_upload), cmocka_unit_test(only_a_standstill_counts),
 					   cmocka_unit_test(times)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

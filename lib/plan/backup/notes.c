@@ -12,6 +12,7 @@
 #define DAY (24 * HOUR)
 #define GONE_DAYS 35 /* so that each of several USB disks learns of a removal */
 #define RESTORED_DAYS 7
+#define UNFINISHED_DAYS 7
 
 void notes_add(struct notes *notes, const char *node, const char *name, const char *value)
 {
@@ -77,12 +78,35 @@ static bool needs_backups(const struct notes *notes, const char *name)
 	return guest && !guest->excepted;
 }
 
-/* From when the guest waits for its next backup; 0: unknown. */
 static int64_t waits_since(const struct notes *notes, const char *guest)
 {
 	int64_t stored = notes_guest_time(notes, NOTE_STORED, guest),
 		since = notes_guest_time(notes, NOTE_SINCE, guest);
 	return stored > since ? stored : since;
+}
+
+/* A backup shows the moment at which it began, but the next one cannot be expected to take less time. */
+int64_t notes_waits_since(const struct notes *notes, const char *guest)
+{
+	int64_t since = waits_since(notes, guest), done = notes_guest_time(notes, NOTE_DONE, guest);
+	return since && done > since ? done : since;
+}
+
+bool notes_takes_long(const struct notes *notes, const char *guest)
+{
+	return !notes_guest_time(notes, NOTE_STORED, guest) ||
+	       notes_time(notes, NOTE_UPLOAD, guest) > notes_time(notes, NOTE_DONE, guest);
+}
+
+const char *notes_unfinished(const struct notes *notes, int64_t now)
+{
+	for (size_t i = 0; i < notes->guests; i++) {
+		const char *name = notes->guest[i].name;
+		int64_t upload = notes_guest_time(notes, NOTE_UPLOAD, name);
+		if (upload > notes_time(notes, NOTE_DONE, name) && now - upload < UNFINISHED_DAYS * DAY)
+			return name;
+	}
+	return NULL;
 }
 
 bool notes_is_new(const struct notes *notes, const char *guest)
@@ -93,6 +117,8 @@ bool notes_is_new(const struct notes *notes, const char *guest)
 bool notes_is_spent(const struct notes *notes, const struct note *note, int64_t now)
 {
 	const char *stored = subject(note, NOTE_STORED), *since = subject(note, NOTE_SINCE);
+	stored = stored ? stored : subject(note, NOTE_DONE);
+	stored = stored ? stored : subject(note, NOTE_UPLOAD);
 	int64_t days = (now - time_of(note)) / DAY;
 	return (stored && !notes_guest(notes, stored)) || (since && !needs_backups(notes, since)) ||
 	       (subject(note, NOTE_GONE) && days >= GONE_DAYS) ||

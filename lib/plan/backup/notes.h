@@ -14,6 +14,8 @@
 
 /* For each guest, with its name appended: a time. */
 #define NOTE_STORED "ringlet-stored-" /* of its last backup */
+#define NOTE_DONE "ringlet-done-"     /* that backup was complete */
+#define NOTE_UPLOAD "ringlet-upload-" /* restic was at work on it; noted only if that takes long, or fails */
 #define NOTE_SINCE "ringlet-since-"   /* it appeared, and needs backups from then on */
 #define NOTE_GONE "ringlet-gone-"     /* a person removed it */
 
@@ -22,6 +24,7 @@
 #define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and which guests did not come back as they were */
 
 #define NOTE_VERIFIED "ringlet-verified"	 /* time of the last check; negative if errors were found */
+#define NOTE_FULL "ringlet-full"		 /* time at which the repository had no room; until the next prune */
 #define NOTE_TRIED "ringlet-tried"		 /* time at which the last backup began */
 #define NOTE_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
 #define NOTE_INSTALLATION "ringlet-installation" /* random; tells this cluster from others of the same media */
@@ -49,6 +52,13 @@ const struct note *notes_find(const struct notes *notes, const char *kind, const
 int64_t notes_time(const struct notes *notes, const char *kind, const char *of);
 /* The same for NOTE_STORED and NOTE_SINCE, without what is known of a removed guest of the same name. */
 int64_t notes_guest_time(const struct notes *notes, const char *kind, const char *guest);
+
+/* From when the guest waits for its next backup; 0: unknown. */
+int64_t notes_waits_since(const struct notes *notes, const char *guest);
+/* It has no backup yet, or its last upload was cut off. */
+bool notes_takes_long(const struct notes *notes, const char *guest);
+/* A guest whose upload was cut off within the last week, and would have to begin anew after a prune; NULL: none. */
+const char *notes_unfinished(const struct notes *notes, int64_t now);
 
 /* NULL: the cluster has no such guest. */
 const struct notes_guest *notes_guest(const struct notes *notes, const char *name);

@@ -87,6 +87,7 @@ static bool read_one(struct snapshot *s, struct json_object *o)
 			       .bytes = summed(o, "total_bytes_processed"),
 			       .files = summed(o, "total_files_processed"),
 			       .allocated = number(labelled(o, "excludes", BACKUP_LABEL_ALLOCATED), INT64_MAX)};
+	copy_whole(s->origin, sizeof s->origin, json_string(o, *json_string(o, "original") ? "original" : "id"));
 	copy_whole(s->state, sizeof s->state, labelled(o, "excludes", BACKUP_LABEL_STATE));
 	return starts_with(path, BACKUP_GUESTS) && copy_name(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) &&
 	       s->time > 0 && copy_whole(s->volume, sizeof s->volume, item(o, "tags", 0)) &&
@@ -111,6 +112,7 @@ static void read_record(struct record *known, struct json_object *o)
 	struct record r = {.number = number(labelled(o, "tags", "number="), INT64_MAX),
 			   .time = time_of(json_string(o, "time")),
 			   .checked = (int64_t)number(labelled(o, "tags", "checked="), INT64_MAX),
+			   .cleared = (unsigned)number(labelled(o, "tags", "cleared="), (1U << CHECK_PARTS) - 1),
 			   .part = (unsigned)number(labelled(o, "tags", "part="), CHECK_PARTS)};
 	if (strcmp(item(o, "paths", 0), BACKUP_RECORD) != 0 || !r.number || r.number < known->number ||
 	    (r.number == known->number && r.time < known->time))
@@ -145,6 +147,8 @@ char *record_tags(const struct record *r)
 	struct text tags = TEXT_NULL;
 	text_add(&tags, "number=%llu,owner=%s,checked=%lld,part=%u,damage=%s,read=%s", (unsigned long long)r->number,
 		 r->owner, (long long)r->checked, r->part, damages[r->damage], r->read);
+	if (r->cleared)
+		text_add(&tags, ",cleared=%u", r->cleared);
 	add_list(&tags, "has", r->has);
 	add_list(&tags, "removed", r->removed);
 	return text_take(&tags);
@@ -167,23 +171,50 @@ static int by_guest_and_time(const void *a, const void *b)
 	return names ? names : (x->time > y->time) - (x->time < y->time);
 }
 
-int snapshots_parse(struct snapshots *snapshots, const char *json)
+/* Returns how many of the bytes belong to this entry. */
+static size_t read_entry(struct snapshots_reader *reader, const char *bytes, size_t length)
 {
-	struct json_object *all = json_tokener_parse(json);
-	*snapshots = (struct snapshots){0};
-	if (!json_object_is_type(all, json_type_array)) {
-		json_object_put(all);
-		return -1;
+	struct snapshots *all = &reader->snapshots;
+	reader->tokener = reader->tokener ? reader->tokener : json_tokener_new();
+	struct json_object *o = json_tokener_parse_ex(reader->tokener, bytes, (int)length);
+	if (!o) {
+		reader->at =
+			json_tokener_get_error(reader->tokener) == json_tokener_continue ? READER_WITHIN : READER_LOST;
+		return length;
 	}
-	size_t length = json_object_array_length(all);
-	snapshots->list = xcalloc(length + 1, sizeof *snapshots->list);
-	for (size_t i = 0; i < length; i++) {
-		snapshots->count += read_one(&snapshots->list[snapshots->count], json_object_array_get_idx(all, i));
-		read_record(&snapshots->record, json_object_array_get_idx(all, i));
+	if (!(all->count & (all->count + 1))) /* the room doubles */
+		all->list = xrealloc(all->list, 2 * (all->count + 1) * sizeof *all->list);
+	all->count += read_one(&all->list[all->count], o);
+	read_record(&all->record, o);
+	json_object_put(o);
+	reader->at = READER_BETWEEN;
+	return json_tokener_get_parse_end(reader->tokener);
+}
+
+void snapshots_read(void *user, const char *bytes, size_t length)
+{
+	struct snapshots_reader *reader = user;
+	for (size_t taken; length && reader->at != READER_LOST; bytes += taken, length -= taken) {
+		taken = 1;
+		if (reader->at == READER_WITHIN || (reader->at == READER_BETWEEN && *bytes == '{'))
+			taken = read_entry(reader, bytes, length);
+		else if (reader->at == READER_BEFORE && *bytes == '[')
+			reader->at = READER_BETWEEN;
+		else if (reader->at == READER_BETWEEN && *bytes == ']')
+			reader->at = READER_AFTER;
+		else if (!strchr(", \n", *bytes))
+			reader->at = READER_LOST;
 	}
-	json_object_put(all);
-	qsort(snapshots->list, snapshots->count, sizeof *snapshots->list, by_guest_and_time);
-	return 0;
+}
+
+int snapshots_take(struct snapshots *snapshots, struct snapshots_reader *reader)
+{
+	*snapshots = reader->snapshots;
+	if (reader->tokener)
+		json_tokener_free(reader->tokener);
+	if (snapshots->count)
+		qsort(snapshots->list, snapshots->count, sizeof *snapshots->list, by_guest_and_time);
+	return reader->at == READER_AFTER ? 0 : -1;
 }
 
 void snapshots_free(struct snapshots *snapshots)
@@ -229,7 +260,15 @@ static enum fate fate_of(const struct snapshots *snapshots, const struct snapsho
 	const struct record *record = &snapshots->record;
 	if (record_lists(record->removed, s->guest) && s->time <= record->time && (!at || at >= record->time))
 		return FATE_REMOVED;
-	return s->time > newest(snapshots, at) - WEEK ? FATE_BACK : FATE_OLD;
+	if (s->time <= newest(snapshots, at) - WEEK)
+		return FATE_OLD;
+	return strcmp(s->state, "stopped") == 0 ? FATE_STOPPED : FATE_BACK;
+}
+
+bool snapshot_has_expired(const struct record *record, const struct snapshot *s, unsigned days, int64_t now)
+{
+	return record_lists(record->removed, s->guest) && s->time <= record->time &&
+	       now - s->time > (int64_t)days * DAY;
 }
 
 static void append(struct returning **list, size_t *count, struct returning one)
@@ -291,7 +330,7 @@ bool record_check_is_due(const struct record *record, int64_t now)
 	time_t t = now;
 	int64_t age = now - record->checked;
 	localtime_r(&t, &tm);
-	return age < 0 || age >= (tm.tm_wday == 0 ? DAY : WEEK) - DAY / 2;
+	return age < 0 || age >= (tm.tm_wday == 0 || record->damage == DAMAGE_ANYWHERE ? DAY : WEEK) - DAY / 2;
 }
 
 unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now)
@@ -306,12 +345,17 @@ unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t 
 const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
 {
 	struct returning *list;
-	const struct snapshot *next = NULL;
-	for (size_t i = snapshots_return(snapshots, 0, 1, NULL, 0, &list); i-- > 0;)
-		if (list[i].fate == FATE_BACK && (strcmp(list[i].guest, snapshots->record.read) > 0 || (!next && !i)))
-			next = list[i].snapshot;
+	const struct snapshot *next = NULL, *first = NULL; /* the list of snapshots is sorted by name */
+	for (size_t i = snapshots_return(snapshots, 0, 1, NULL, 0, &list); i-- > 0;) {
+		const struct snapshot *s = list[i].snapshot;
+		if (list[i].fate > FATE_STOPPED)
+			continue;
+		first = !first || s < first ? s : first;
+		if (strcmp(s->guest, snapshots->record.read) > 0 && (!next || s < next))
+			next = s;
+	}
 	free(list);
-	return next;
+	return next ? next : first;
 }
 
 /* --- times ---------------------------------------------------------------------------------- */

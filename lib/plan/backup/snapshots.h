@@ -10,11 +10,12 @@
 
 /* One backup of one guest. */
 struct snapshot {
-	char id[65];	/* hexadecimal digits */
-	char guest[33]; /* its name */
-	char volume[4]; /* "r1", where it was */
-	int64_t time;	/* seconds since 1970 */
-	uint64_t bytes; /* size of its files; 0: unknown */
+	char id[65];	 /* hexadecimal digits */
+	char origin[17]; /* the start of the id under which it was first made */
+	char guest[33];	 /* its name */
+	char volume[4];	 /* "r1", where it was */
+	int64_t time;	 /* seconds since 1970 */
+	uint64_t bytes;	 /* size of its files; 0: unknown */
 
 	uint64_t files;	    /* their number; 0: unknown */
 	uint64_t allocated; /* bytes that they took on the volume; 0: unknown */
@@ -34,7 +35,8 @@ struct record {
 	int64_t checked; /* time of the last check; 0: never */
 	unsigned part;	 /* of the data that was read then, from 1 */
 	enum record_damage { DAMAGE_NONE, DAMAGE_PART, DAMAGE_ANYWHERE } damage;
-	char read[33]; /* the last guest that was read back without errors */
+	unsigned cleared; /* a bit for each part that was read without errors since DAMAGE_ANYWHERE */
+	char read[33];	  /* the last guest whose reading back found no damage */
 };
 
 struct snapshots {
@@ -43,8 +45,16 @@ struct snapshots {
 	struct record record;
 };
 
-/* Leaves out snapshots that are none of ours. 0; -1: the text is something else. Free them in either case. */
-int snapshots_parse(struct snapshots *snapshots, const char *json);
+/* Takes restic's list as it comes, for that can have hundreds of megabytes. Begin with all zeros. */
+struct snapshots_reader {
+	struct snapshots snapshots;
+	struct json_tokener *tokener;
+	enum { READER_BEFORE, READER_BETWEEN, READER_WITHIN, READER_AFTER, READER_LOST } at;
+};
+/* Leaves out snapshots that are none of ours. */
+void snapshots_read(void *reader, const char *bytes, size_t length);
+/* Ends the reader. 0; -1: the text was something else, or cut off. Free the snapshots in either case. */
+int snapshots_take(struct snapshots *snapshots, struct snapshots_reader *reader);
 void snapshots_free(struct snapshots *snapshots);
 
 /* The newest one of this guest that is not younger than `at` (0: any); NULL: there is none. */
@@ -58,6 +68,7 @@ bool record_lists(const char *list, const char *word);
 /* What becomes of a guest when everything is restored. Each outcome but the first has to be named. */
 enum fate {
 	FATE_BACK,    /* it comes back as it was */
+	FATE_STOPPED, /* it comes back switched off, as it was at its last backup */
 	FATE_OLD,     /* it comes back switched off: its last backup is a week older than those of the others */
 	FATE_REMOVED, /* it stays away, as a person has removed it */
 	FATE_LOST,    /* the cluster had it, but there is no backup */
@@ -76,12 +87,15 @@ struct returning {
 size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
 			struct returning **list);
 
+/* It is of a guest that a person has removed, and older than this many days. restic would keep it for ever. */
+bool snapshot_has_expired(const struct record *record, const struct snapshot *s, unsigned days, int64_t now);
+
 #define CHECK_PARTS 13 /* one a week, so everything is read within a quarter of a year */
 
-/* The check is due on Sundays, and on any day if it was left out for a week. */
+/* The check is due on Sundays, and on any day if it was left out for a week or damage may be anywhere. */
 bool record_check_is_due(const struct record *record, int64_t now);
 /*
- * The part that the next check reads; 0: all of them. A part with errors is read again until it has none. spoiled: when
+ * The part that the next check reads; 0: all that are not cleared. A part with errors is read again until it has none. spoiled: when
  * the cluster last saw errors that it has not seen mended; 0: never.
  */
 unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now);

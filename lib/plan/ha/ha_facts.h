@@ -40,7 +40,7 @@ struct ha_guest {
 	bool failed, blocked, unmanaged;
 	char pending[24];
 	int64_t stored; /* when its last backup was made, in seconds since 1970; 0: unknown */
-	int64_t since;	/* when it appeared, likewise; 0: before that backup, or unknown */
+	int64_t since;	/* when it appeared or that backup was complete, likewise; 0: unknown */
 
 	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
 };

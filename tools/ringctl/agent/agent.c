@@ -168,6 +168,7 @@ static int start(const struct job *job)
 		power_note(&job->place, job->guest, GUEST_UNRESTORED);
 	if (restored > 0 && !place_process(place, job->guest)) {
 		guest_mend(place_file(place, job->guest, NULL).s, place->report);
+		backup_job_before_boot(place->root, place->volume, job->guest);
 		restored = power_boot(place, job->guest);
 	}
 	return restored < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;

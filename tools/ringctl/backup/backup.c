@@ -18,6 +18,7 @@
 #include "store.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
+#include "sys/backup_notes.h"
 #include "sys/probe_ha.h"
 
 #define BUSY 600 /* seconds that Pacemaker may take to answer at night */
@@ -40,7 +41,12 @@ struct wish {
 /* Returns its exit status, or -1. EXIT_USAGE is the answer of a node that has 0.2.0; errors are printed otherwise. */
 static int ask(const struct self *self, int node, const char *const *words)
 {
-	struct run r = {.argv = words, .seconds = 48 * 3600, .heard = pass_on, .stop = &await_cancelled, .grace = 60};
+	struct run r = {.argv = words,
+			.seconds = RUN_ENDLESS,
+			.heard = pass_on,
+			.unkept = true,
+			.stop = &await_cancelled,
+			.grace = 60};
 	fflush(stdout);
 	node_run(self, node, &r);
 	if (r.status != EXIT_USAGE)
@@ -104,6 +110,26 @@ static void store_all(const struct self *self, const struct wish *wish, struct r
 			break;
 }
 
+/* A first backup can take days, so guests that have had one come before all others, whatever their volume. */
+static void store_in_turn(const struct self *self, const struct wish *wish, struct report *report)
+{
+	struct notes notes;
+	struct report ignored = REPORT_NULL;
+	size_t count[2] = {0};
+	backup_notes_ask(&notes, &self->profile, &ignored);
+	for (size_t i = 0; i < notes.guests; i++)
+		count[notes_takes_long(&notes, notes.guest[i].name)] += !notes.guest[i].excepted;
+	const bool mixed = !wish->guest && count[0] && count[1];
+	if (!mixed)
+		store_all(self, wish, report);
+	for (int late = 0; mixed && late < 2; late++)
+		for (size_t i = 0; i < notes.guests; i++)
+			if (!notes.guest[i].excepted && notes_takes_long(&notes, notes.guest[i].name) == late)
+				store_all(self, &(struct wish){.guest = notes.guest[i].name}, report);
+	notes_free(&notes);
+	report_free(&ignored);
+}
+
 /* One does it for all. Pacemaker may be too busy to answer, just when a node joins. */
 static bool is_first(const struct self *self)
 {
@@ -138,7 +164,7 @@ static void now(const struct self *self, bool nightly, const struct wish *wish, 
 	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0 ||
 	    repository_claim(self, report) < 0)
 		return;
-	store_all(self, wish, report);
+	store_in_turn(self, wish, report);
 	if (!report->errors && !await_cancelled && !wish->guest)
 		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)

@@ -12,6 +12,7 @@
 #include "plan/ha/ha_names.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
+#include "sys/backup_notes.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
 #include "sys/run.h"
@@ -52,9 +53,7 @@ int cut_thaw(const struct source *source, const char *what, struct report *repor
 	char *note = xasprintf("%s may be frozen since its %s: its guest agent does not answer. If the guest "
 			       "hangs, restart it",
 			       guest, what);
-	struct run alarm = {.argv = RUN_ARGV("ringctl", "alarm", "note", note)};
-	run(&alarm);
-	run_free(&alarm);
+	backup_alarm(note);
 	free(note);
 	return report_error(report, guest, "gets no %s: its guest agent does not confirm the thaw", what);
 }

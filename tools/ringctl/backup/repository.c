@@ -32,14 +32,15 @@ void repository_free(struct repository *repository)
 	notes_free(&repository->notes);
 }
 
-void repository_note(const char *node, const char *guest, int64_t time, struct report *report)
+void repository_note(const char *node, const char *guest, int64_t moment, struct report *report)
 {
-	backup_note_time(node, NOTE_STORED, guest, time, report);
+	if (backup_note_time(node, NOTE_STORED, guest, moment, report) == 0)
+		backup_note_time(node, NOTE_DONE, guest, time(NULL), report);
 }
 
 /* --- its owner ------------------------------------------------------------------------------ */
 
-/* Pacemaker's configuration keeps it. That outlives any one node, and is new when all are installed anew. */
+/* Pacemaker's configuration keeps it. ringctl care gives it to each node, so it lasts until all are installed anew. */
 static void installation(const struct notes *notes, char id[INSTALLATION_TEXT])
 {
 	const struct note *note = notes_find(notes, NOTE_INSTALLATION, "");

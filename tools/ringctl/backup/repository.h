@@ -41,7 +41,7 @@ int repository_verify(const struct self *self, struct report *report);
 void repository_password(const struct self *self, struct report *report);
 
 /* The cluster remembers when this guest was stored last, in seconds since 1970. */
-void repository_note(const char *node, const char *guest, int64_t time, struct report *report);
+void repository_note(const char *node, const char *guest, int64_t moment, struct report *report);
 
 /* What the cluster knows of its backups, without asking the repository. */
 void repository_show(const struct self *self, const char *root, bool json);

@@ -3,8 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
+#include "base/argv.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
@@ -16,6 +18,10 @@
 #include "sys/backup_notes.h"
 
 #define REPAIR "to mend that, see \"Repair damaged backups\" in docs/backup.md"
+#define ALL_PARTS ((1U << CHECK_PARTS) - 1)
+#define REMEMBER 600	 /* seconds of checking that may have to be repeated */
+#define FORGET_MOST 5000 /* snapshots on one command line */
+#define UNPRUNED 100	 /* backups of a guest beyond the profile's numbers, after which people are reminded */
 
 /* When the cluster last saw errors; 0: a check has found none since. */
 static int64_t spoiled(const struct repository *r)
@@ -26,42 +32,44 @@ static int64_t spoiled(const struct repository *r)
 
 /* --- verifying ------------------------------------------------------------------------------ */
 
-/* 0; 1: there is damage; -1: it could not be done, as with a locked repository. Only the owner locks it. */
-static int check(unsigned part, bool ours, struct report *report)
+enum found { FOUND_UNKNOWN = -1, FOUND_WHOLE, FOUND_DAMAGE, FOUND_PACKS /* that are damaged */ };
+
+static enum found judge(const struct run *r)
 {
-	char data[40] = "--read-data";
+	return !r->reason ? FOUND_WHOLE : restic_trouble(r) >= TROUBLE_MISSING ? FOUND_DAMAGE : FOUND_UNKNOWN;
+}
+
+/* Only the owner locks the repository. restic also lists a pack as broken if the connection ended within it. */
+static enum found check(unsigned part, bool ours, struct report *report)
+{
+	char data[40];
 	struct run r;
-	if (part)
-		snprintf(data, sizeof data, "--read-data-subset=%u/%d", part, CHECK_PARTS);
-	if (ours)
-		restic_unlock();
-	int result = restic_run(&r, RUN_ARGV("check", "--json", data, ours ? NULL : "--no-lock"), "repository", report);
-	struct json_object *summary = restic_message(&r, "summary"),
-			   *packs = json_member(summary, "broken_packs", json_type_array);
-	if (json_object_get_int(json_member(summary, "num_errors", json_type_int)) > 0 ||
-	    strstr(r.errors, "repository contains errors"))
-		result = 1;
-	for (size_t i = 0; packs && i < json_object_array_length(packs); i++)
-		report_error(report, "repository", "this pack is damaged: %s",
-			     json_object_get_string(json_object_array_get_idx(packs, i)));
+	snprintf(data, sizeof data, "--read-data-subset=%u/%d", part, CHECK_PARTS);
+	restic_run(&r, RUN_ARGV("check", "--json", data, ours ? NULL : "--no-lock"), "repository", report);
+	struct json_object *summary = restic_message(&r, "summary"), *pack;
+	enum found found = judge(&r);
+	for (size_t i = 0; found > FOUND_WHOLE && (pack = json_item(summary, "broken_packs", i)); i++) {
+		report_error(report, "repository", "this pack is damaged: %s", json_object_get_string(pack));
+		found = FOUND_PACKS;
+	}
 	json_object_put(summary);
 	run_free(&r);
-	return result;
+	return found;
 }
 
 /* Needs no room. restic compares each block with its SHA-256, and a tar archive takes only files of the listed size. */
-static int read_back(const struct snapshot *s, struct report *report)
+static enum found read_back(const struct snapshot *s, struct report *report)
 {
 	char *folder = xasprintf(BACKUP_GUESTS "%s", s->guest), size[SIZE_TEXT];
 	struct run r;
 	printf("%s: reading %s back\n", s->guest, size_format(s->bytes, size));
 	fflush(stdout);
-	int result = restic_run(
-		&r, RUN_ARGV("dump", "--json", "--no-lock", "--no-cache", "--target", "/dev/null", s->id, folder),
-		s->guest, report);
+	restic_run(&r, RUN_ARGV("dump", "--json", "--no-lock", "--no-cache", "--target", "/dev/null", s->id, folder),
+		   s->guest, report);
+	enum found found = judge(&r);
 	run_free(&r);
 	free(folder);
-	return result == 0 ? restore_is_complete(s, report) : -1;
+	return found == FOUND_WHOLE ? (enum found)restore_is_complete(s, report) : found;
 }
 
 /* Hours may have passed, so the record is read anew. The cluster's note comes first: a full repository takes none. */
@@ -78,6 +86,7 @@ static int remember(const struct self *self, const struct record *result, struct
 		record->checked = result->checked;
 		record->part = result->part;
 		record->damage = result->damage;
+		record->cleared = result->cleared;
 		memcpy(record->read, result->read, sizeof record->read);
 		status = repository_record(&r, report);
 	}
@@ -96,26 +105,58 @@ static void say_whole(unsigned part, const struct snapshot *s)
 	printf("%s\n", part ? "; each check takes the next in turn" : "");
 }
 
+/* Damage may be anywhere. It is ruled out part by part, so a check that is cut off goes on where it was. */
+static enum found check_all(const struct repository *r, struct record *result, struct report *report)
+{
+	enum found found = FOUND_WHOLE;
+	if (result->damage != DAMAGE_ANYWHERE || spoiled(r) > result->checked)
+		result->cleared = 0;
+	result->damage = DAMAGE_ANYWHERE;
+	result->checked = time(NULL);
+	for (unsigned i = 0; i < CHECK_PARTS && (found == FOUND_WHOLE || found == FOUND_PACKS); i++) {
+		if (result->cleared & 1U << i)
+			continue;
+		found = check(i + 1, repository_is_ours(r), report);
+		result->cleared |= (unsigned)(found == FOUND_WHOLE) << i;
+		if (found == FOUND_WHOLE && time(NULL) - result->checked > REMEMBER) {
+			result->checked = time(NULL);
+			remember(r->self, result, report);
+		}
+	}
+	if (result->cleared != ALL_PARTS)
+		return found == FOUND_UNKNOWN ? found : FOUND_DAMAGE;
+	result->damage = DAMAGE_NONE;
+	result->cleared = 0;
+	return FOUND_WHOLE;
+}
+
 static int verify(const struct repository *r, struct report *report)
 {
 	struct record result = r->snapshots.record; /* its lists are not used */
 	const struct snapshot *s = snapshots_next_to_read(&r->snapshots);
 	unsigned part = record_next_part(&result, spoiled(r), time(NULL));
-	int found = check(part, repository_is_ours(r), report);
-	if (found < 0 || await_cancelled)
-		return -1;
-	result.part = part ? part : result.part;
-	result.damage = !found ? DAMAGE_NONE : part ? DAMAGE_PART : DAMAGE_ANYWHERE;
-	if (!found && s && read_back(s, report) < 0)
-		result.damage = DAMAGE_ANYWHERE;
-	else if (!found && s)
-		memcpy(result.read, s->guest, sizeof result.read);
+	if (repository_is_ours(r))
+		restic_unlock();
+	enum found found = part ? check(part, repository_is_ours(r), report) : check_all(r, &result, report);
+	const bool learned = found != FOUND_UNKNOWN || !part;
+	if (part) {
+		result.part = part;
+		result.damage = found == FOUND_WHOLE ? DAMAGE_NONE : DAMAGE_PART;
+	}
+	if (found == FOUND_WHOLE && s) {
+		found = read_back(s, report);
+		if (found == FOUND_DAMAGE)
+			result.damage = DAMAGE_ANYWHERE;
+		else
+			memcpy(result.read, s->guest, sizeof result.read);
+	}
 	if (await_cancelled)
 		return -1;
 	result.checked = time(NULL);
-	if (result.damage != DAMAGE_NONE)
-		report_error(report, "repository", "has errors; " REPAIR);
-	if (remember(r->self, &result, report) < 0 || result.damage != DAMAGE_NONE)
+	if (found != FOUND_WHOLE)
+		report_error(report, "repository", "%s",
+			     found == FOUND_UNKNOWN ? "could not be checked to the end" : "has errors; " REPAIR);
+	if (!learned || remember(r->self, &result, report) < 0 || found != FOUND_WHOLE)
 		return -1;
 	say_whole(part, s);
 	return 0;
@@ -132,11 +173,17 @@ int repository_verify(const struct self *self, struct report *report)
 
 /* --- letting go ----------------------------------------------------------------------------- */
 
-/* restic 0.18 ends with 0 although the server has refused. */
+/* restic 0.18 ends with 0 although the server has refused. 1: a backup or a restore is using the repository. */
 static int forget(const char *const *words, struct report *report)
 {
 	struct run r;
-	int result = restic_run(&r, words, "repository", report);
+	struct report why = REPORT_NULL;
+	int result = restic_run(&r, words, "repository", &why);
+	if (r.status == RESTIC_LOCKED)
+		result = 1;
+	else if (why.count)
+		report_error(report, "repository", "%s", why.messages[0].text);
+	report_free(&why);
 	if (result == 0 && strstr(r.errors, "unable to remove"))
 		result = report_error(report, "repository",
 				      "refuses to delete old backups; if it is meant to, write 'append-only = on' in "
@@ -162,14 +209,59 @@ static int forget_old(const struct profile *p, struct report *report)
 	return result;
 }
 
+static int forget_removed(const struct repository *r, struct report *report)
+{
+	const struct profile *p = &r->self->profile;
+	const unsigned days = MAX(p->keep_daily, MAX(7 * p->keep_weekly, 31 * p->keep_monthly));
+	struct argv words = ARGV_NULL;
+	argv_pair(&words, "forget", "--quiet");
+	for (size_t i = 0; i < r->snapshots.count && words.count < FORGET_MOST; i++)
+		if (snapshot_has_expired(&r->snapshots.record, &r->snapshots.list[i], days, time(NULL)))
+			argv_add(&words, "%s", r->snapshots.list[i].id);
+	int result = words.count > 2 ? forget((const char *const *)words.word, report) : 0;
+	argv_free(&words);
+	return result;
+}
+
+/* No snapshot names the data of an unfinished upload yet, so a prune would delete it. */
+static void prune(const struct repository *r, bool due, struct report *report)
+{
+	const bool full = notes_find(&r->notes, NOTE_FULL, "");
+	const char *unfinished = notes_unfinished(&r->notes, time(NULL));
+	if (due && unfinished && !full)
+		printf("the repository is not pruned, so that the upload of %s can go on\n", unfinished);
+	else if ((due || full) && forget(RUN_ARGV("prune", "--quiet"), report) == 0)
+		backup_notes_drop(&r->notes, NOTE_FULL, "", report);
+}
+
+static void remind(const struct repository *r)
+{
+	const struct profile *p = &r->self->profile;
+	const struct snapshot *list = r->snapshots.list;
+	const size_t many = p->keep_daily + p->keep_weekly + p->keep_monthly + UNPRUNED;
+	size_t i = many;
+	while (i < r->snapshots.count && strcmp(list[i].guest, list[i - many].guest) != 0)
+		i++;
+	if (i < r->snapshots.count)
+		backup_alarm("old backups pile up on the append-only server; to prune them, see \"Append-only "
+			     "servers\" in docs/backup.md");
+}
+
 /* Nothing is deleted from a damaged repository: its older backups may be the only good ones. */
 static void tend(const struct repository *r, struct report *report)
 {
 	const struct profile *profile = &r->self->profile;
 	bool due = record_check_is_due(&r->snapshots.record, time(NULL)),
 	     deletes = !profile->backup_append_only && r->snapshots.record.damage == DAMAGE_NONE && !spoiled(r);
-	if (deletes && forget_old(profile, report) == 0 && due && !await_cancelled)
-		restic_tidy(RUN_ARGV("prune", "--quiet"), report);
+	const int forgotten = deletes ? forget_old(profile, report) : -1;
+	if (forgotten > 0) {
+		printf("the repository is in use, so it is tidied up on another night\n");
+		return;
+	}
+	if (forgotten == 0 && forget_removed(r, report) == 0 && !await_cancelled)
+		prune(r, due, report);
+	if (due && profile->backup_append_only)
+		remind(r);
 	if (due && !await_cancelled)
 		repository_verify(r->self, report);
 }

@@ -7,15 +7,22 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/argv.h"
 #include "base/num.h"
+#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "plan/profile/profile_values.h"
 #include "sys/await.h"
+#include "sys/clock.h"
 #include "sys/place_reach.h"
 
-#define LONGEST (20 * 3600) /* seconds for one guest */
-#define GRACE 20	    /* seconds in which an interrupted restic can remove its lock */
+/* Seconds. */
+#define PATIENCE 1800	  /* without progress; restic itself repeats a request for 15 minutes */
+#define PATIENCE_SHORT 10 /* restic 0.18 may hang after it has found no room, or lost its sftp server */
+#define OUTAGE 600	  /* for which a lost connection is tried again */
+#define GRACE 20	  /* in which an interrupted restic can remove its lock */
+#define TRIM 10		  /* between two looks at the cache */
 
 void restic_catch_signals(void)
 {
@@ -57,35 +64,62 @@ struct json_object *restic_message(const struct run *r, const char *type)
 
 struct watch {
 	const char *what;
-	bool (*go_on)(void *user);
-	void *user;
-	struct text line; /* as far as it has come */
+	const struct restic_care *care;
+	const struct run *run;
+	struct text line;   /* as far as it has come */
+	struct text output; /* without the progress */
+	uint64_t done;	    /* bytes, by its own count */
+	struct pace pace;
+	double trimmed;
+	unsigned patience;
+	bool stuck;
 	volatile sig_atomic_t stop;
 };
 
+static uint64_t counted(struct json_object *status, const char *key)
+{
+	return json_object_get_uint64(json_member(status, key, json_type_int));
+}
+
 /* Commands without progress in JSON, such as prune, print lines like "[1:30] 43.00%  12 / 28 packs". */
-static void show_progress(const char *what, const char *line)
+static void take_line(struct watch *watch, const char *line)
 {
 	char size[SIZE_TEXT];
 	struct json_object *status = find_message(line, "status", true);
-	int64_t bytes = json_object_get_int64(json_member(status, "total_bytes", json_type_int));
-	double done = json_object_get_double(json_object_object_get(status, "percent_done"));
-	if (bytes > 0 && done > 0 && done < 1)
-		printf("%s: %d%% of %s\n", what, (int)(100 * done), size_format((uint64_t)bytes, size));
+	uint64_t bytes = counted(status, "total_bytes");
+	if (status)
+		watch->done = counted(status, "bytes_done") + counted(status, "bytes_restored") +
+			      counted(status, "bytes_skipped");
 	else if (line[0] == '[' && line[1] >= '0' && line[1] <= '9')
-		printf("%s: %s\n", what, line);
+		printf("%s: %s\n", watch->what, line);
+	else
+		text_add(&watch->output, "%s\n", line);
+	if (watch->done && watch->done < bytes)
+		printf("%s: %d%% of %s\n", watch->what, (int)(100 * watch->done / bytes), size_format(bytes, size));
 	json_object_put(status);
+}
+
+static void end_line(struct watch *watch)
+{
+	char *line = text_take(&watch->line);
+	if (watch->care->line)
+		watch->care->line(watch->care->user, line);
+	else
+		take_line(watch, line);
+	free(line);
 }
 
 static void hear(void *user, const char *bytes, size_t length)
 {
 	struct watch *watch = user;
+	if (watch->care->bytes) {
+		watch->care->bytes(watch->care->user, bytes, length);
+		return;
+	}
 	for (const char *newline; (newline = memchr(bytes, '\n', length));) {
 		size_t taken = (size_t)(newline + 1 - bytes);
 		text_add_bytes(&watch->line, bytes, taken - 1);
-		char *line = text_take(&watch->line);
-		show_progress(watch->what, line);
-		free(line);
+		end_line(watch);
 		bytes += taken;
 		length -= taken;
 	}
@@ -93,11 +127,42 @@ static void hear(void *user, const char *bytes, size_t length)
 	fflush(stdout);
 }
 
+static void hear_errors(void *user, const char *bytes, size_t length)
+{
+	char *text = xstrndup(bytes, length);
+	if (trouble_of(text) == TROUBLE_FULL || (strstr(text, ": connection lost") && !strstr(text, "http")))
+		((struct watch *)user)->patience = PATIENCE_SHORT;
+	free(text);
+}
+
+/* The kernel counts files, pipes and sockets alike, so this works for every command and destination. */
+static bool is_stuck(struct watch *watch)
+{
+	unsigned long long in, out;
+	char *path = xasprintf("/proc/%d/io", (int)watch->run->pid), *text = read_file(path, NULL, 4096);
+	bool stuck = text && sscanf(text, "rchar: %llu wchar: %llu", &in, &out) == 2 &&
+		     pace_idle(&watch->pace, clock_now(), in + out) > watch->patience;
+	free(text);
+	free(path);
+	return stuck;
+}
+
+static bool is_wanted(const struct restic_care *care)
+{
+	return !restic_is_cancelled() && (!care->go_on || care->go_on(care->user));
+}
+
 static void tick(void *user)
 {
 	struct watch *watch = user;
-	if (!watch->stop)
-		watch->stop = restic_is_cancelled() || (watch->go_on && !watch->go_on(watch->user));
+	if (watch->stop)
+		return;
+	watch->stuck = is_stuck(watch);
+	watch->stop = watch->stuck || !is_wanted(watch->care);
+	if (clock_now() - watch->trimmed > TRIM) {
+		restic_trim_cache();
+		watch->trimmed = clock_now();
+	}
 }
 
 /* With --json, its standard error names the first file that failed, and why it gave up. */
@@ -119,44 +184,112 @@ static void explain(const struct run *r, const char *what, struct report *report
 	json_object_put(last);
 }
 
-int restic_run_while(struct run *r, const char *const *words, const char *what, bool (*go_on)(void *user), void *user,
-		     struct report *report)
+/* Returns how many bytes restic has counted as done. */
+static uint64_t attempt(struct run *r, const struct argv *argv, const char *what, const struct restic_care *care)
 {
-	const char *argv[40] = {"restic", "-o", ("sftp.args=" PLACE_SSH), "--retry-lock", "10m"};
-	struct watch watch = {.what = what, .go_on = go_on, .user = user};
-	size_t count = 5;
-	for (; *words && count < sizeof argv / sizeof *argv - 1; words++)
-		argv[count++] = *words;
-	*r = (struct run){.argv = argv,
-			  .seconds = LONGEST,
+	char time[AGE_TEXT];
+	struct watch watch = {what, care, r, .pace = {.looked = clock_now(), .moved = clock_now()},
+			      .patience = care->patience ? care->patience : PATIENCE};
+	*r = (struct run){.argv = (const char *const *)argv->word,
+			  .seconds = RUN_ENDLESS,
 			  .heard = hear,
+			  .unkept = true,
+			  .heard_errors = hear_errors,
 			  .tick = tick,
 			  .user = &watch,
 			  .stop = &watch.stop,
 			  .grace = GRACE};
-	int result = run(r);
-	r->argv = NULL;
-	r->user = NULL;
-	r->stop = NULL;
+	run(r);
+	if (watch.line.length)
+		end_line(&watch);
 	text_free(&watch.line);
-	if (result < 0 && r->status != RESTIC_NO_REPOSITORY)
+	free(r->output);
+	*r = (struct run){.output = text_take(&watch.output),
+			  .errors = r->errors,
+			  .reason = r->reason,
+			  .status = watch.stop && r->reason ? -1 : r->status};
+	if (watch.stuck && r->reason) {
+		free(r->reason);
+		r->reason = trouble_of(r->errors) == TROUBLE_FULL
+				    ? xstrdup("restic: no space left on device")
+				    : xasprintf("restic: no progress for %s", age_format(watch.patience, time));
+	}
+	return watch.done;
+}
+
+static bool waits(double seconds, const struct restic_care *care)
+{
+	for (struct await wait = await_begin(seconds, 0.5); is_wanted(care);)
+		if (!await_more(&wait))
+			return !await_cancelled;
+	return false;
+}
+
+/* restic does not connect to an sftp server a second time. */
+static void persist(struct run *r, const struct argv *argv, const char *what, const struct restic_care *care)
+{
+	uint64_t furthest = 0;
+	for (double lost = 0;; run_free(r)) {
+		uint64_t done = attempt(r, argv, what, care);
+		if (!r->reason || !care->persists || trouble_of(r->errors) != TROUBLE_LINE)
+			return;
+		if (!lost || done > furthest) {
+			furthest = done;
+			lost = clock_now();
+			printf("%s: the connection was lost; trying again\n", what);
+		}
+		if (clock_now() - lost > OUTAGE || !waits(clock_sooner(1 + clock_now() - lost, 60), care))
+			return;
+	}
+}
+
+int restic_run_with(struct run *r, const char *const *words, const char *what, const struct restic_care *care,
+		    struct report *report)
+{
+	struct argv argv = ARGV_NULL;
+	argv_pair(&argv, "restic", "--retry-lock=10m");
+	argv_pair(&argv, "-o", "sftp.args=" PLACE_SSH);
+	for (; *words; words++)
+		argv_add(&argv, "%s", *words);
+	persist(r, &argv, what, care);
+	argv_free(&argv);
+	if (r->reason && r->status != RESTIC_NO_REPOSITORY)
 		explain(r, what, report);
-	return result;
+	return r->reason ? -1 : 0;
 }
 
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report)
 {
-	return restic_run_while(r, words, what, NULL, NULL, report);
+	return restic_run_with(r, words, what, &(struct restic_care){0}, report);
+}
+
+static bool works(const char *const *words, unsigned patience)
+{
+	struct run r;
+	struct report ignored = REPORT_NULL;
+	int result = restic_run_with(&r, words, "repository", &(struct restic_care){.patience = patience}, &ignored);
+	run_free(&r);
+	report_free(&ignored);
+	return result == 0;
+}
+
+enum trouble restic_trouble(const struct run *r)
+{
+	enum trouble trouble = trouble_of(r->errors);
+	if (trouble == TROUBLE_DAMAGE || trouble == TROUBLE_FULL || trouble == TROUBLE_LINE)
+		return trouble;
+	return r->status < 0 || !works(RUN_ARGV("cat", "config", "--no-lock"), 60) ? TROUBLE_LINE : trouble;
+}
+
+bool restic_can_lock(void)
+{
+	return works(RUN_ARGV("cat", "config", "--retry-lock=0"), 60);
 }
 
 /* If it fails, the command that follows says why. */
 void restic_unlock(void)
 {
-	struct run r;
-	struct report ignored = REPORT_NULL;
-	restic_run(&r, RUN_ARGV("unlock"), "repository", &ignored);
-	run_free(&r);
-	report_free(&ignored);
+	works(RUN_ARGV("unlock"), 0);
 }
 
 void restic_tidy(const char *const *words, struct report *report)
@@ -183,13 +316,14 @@ int restic_need_repository(struct report *report)
 int restic_snapshots(struct snapshots *snapshots, const char *cluster, struct report *report)
 {
 	struct run r;
-	*snapshots = (struct snapshots){0};
-	int result =
-		restic_run(&r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository", report);
+	struct snapshots_reader reader = {0};
+	int result = restic_run_with(&r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
+				     &(struct restic_care){.bytes = snapshots_read, .user = &reader}, report);
+	bool whole = snapshots_take(snapshots, &reader) == 0;
 	if (r.status == RESTIC_NO_REPOSITORY) {
 		report_error(report, "repository", "does not exist; the first backup makes it");
 		result = 1;
-	} else if (result == 0 && snapshots_parse(snapshots, r.output) < 0) {
+	} else if (result == 0 && !whole) {
 		result = report_error(report, "repository", "restic's list of snapshots is not understood");
 	}
 	run_free(&r);

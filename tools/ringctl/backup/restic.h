@@ -9,6 +9,7 @@
 #include "base/json.h"
 #include "base/report.h"
 #include "plan/backup/snapshots.h"
+#include "plan/backup/trouble.h"
 #include "ringctl/self.h"
 #include "sys/run.h"
 
@@ -27,13 +28,30 @@ enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_LOCKED = 11, RES
 /*
  * words: what follows "restic", ending with NULL; give "--json" wherever its answer is read. what: the guest or thing
  * that it is about; its progress is printed twice a minute. 0; -1: the report says why, except if the status is
- * RESTIC_NO_REPOSITORY. r: results, for run_free() in any case. When it is interrupted, restic removes its lock.
+ * RESTIC_NO_REPOSITORY. r: results, for run_free() in any case. When it is interrupted, restic removes its lock. It may take any time, but is ended when it gets nowhere.
  */
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report);
 
-/* The same, but asks go_on() twice a second, and interrupts restic once that is false. */
-int restic_run_while(struct run *r, const char *const *words, const char *what, bool (*go_on)(void *user), void *user,
-		     struct report *report);
+/* All of it is optional. */
+struct restic_care {
+	bool (*go_on)(void *user);				     /* asked twice a second; false interrupts restic */
+	void (*line)(void *user, const char *line);		     /* gets the output by lines, in place of r */
+	void (*bytes)(void *user, const char *bytes, size_t length); /* or as it comes */
+	void *user;
+	unsigned patience; /* seconds without progress; 0: half an hour */
+	bool persists;	   /* it is run again after a lost connection, and goes on where it was */
+};
+int restic_run_with(struct run *r, const char *const *words, const char *what, const struct restic_care *care,
+		    struct report *report);
+
+/* Why that has failed. If data seems to be missing, it looks whether the repository is still there. */
+enum trouble restic_trouble(const struct run *r);
+
+/* No prune or check has the repository for itself, and it can be written to. */
+bool restic_can_lock(void);
+
+/* Deletes the oldest folder listings in restic's cache if they take over an eighth of its file system. */
+void restic_trim_cache(void);
 
 /* The last message of this type ("summary") that it printed with --json, for json_object_put(); NULL: none. */
 struct json_object *restic_message(const struct run *r, const char *type);

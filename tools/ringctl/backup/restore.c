@@ -51,8 +51,8 @@ static int elsewhere(const struct guest_site *site, int node, const struct wish 
 }
 
 /* 0; -1: that was said, or is in the report. */
-static int bring(const struct guest_site *site, const struct wish *wish, const struct snapshot *snapshot,
-		 struct report *report)
+static int bring(const struct guest_site *site, const struct wish *wish, const struct repository *from,
+		 const struct snapshot *snapshot, struct report *report)
 {
 	const char *name = wish->as ? wish->as : snapshot->guest;
 	char when[SNAPSHOT_TIME_TEXT];
@@ -62,7 +62,8 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 		return -1;
 	if (node != site->self.node)
 		return elsewhere(site, node, wish, snapshot->guest);
-	const struct restore_order order = {snapshot, name, volume, wish->off, wish->partial, wish->replace};
+	const struct restore_order order = {
+		snapshot, name, volume, wish->off, wish->partial, wish->replace, repository_is_ours(from)};
 	int result = restore_one(site, &order, report);
 	if (result < 0)
 		return -1;
@@ -71,7 +72,10 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 	if (result)
 		printf("; it is switched off, and lacks what is named below");
 	else if (wish->as || wish->off)
-		printf("%s; to start it, run: ringctl guest start %s", wish->off ? ", switched off as that is old" : "",
+		printf("%s; to start it, run: ringctl guest start %s",
+		       !wish->off				 ? ""
+		       : strcmp(snapshot->state, "stopped") == 0 ? ", switched off as it was"
+								 : ", switched off as that is old",
 		       name);
 	printf("\n");
 	fflush(stdout);
@@ -94,10 +98,10 @@ static int check_name(const char *name, const struct wish *wish, struct report *
 			    volume, wish->guest, wish->guest);
 }
 
-static int bring_one(const struct guest_site *site, const struct wish *wish, const struct snapshots *snapshots,
-		     int64_t at, struct report *report)
+static int bring_one(const struct guest_site *site, const struct wish *wish, const struct repository *from, int64_t at,
+		     struct report *report)
 {
-	const struct snapshot *s = snapshots_pick(snapshots, wish->guest, at);
+	const struct snapshot *s = snapshots_pick(&from->snapshots, wish->guest, at);
 	if (!s)
 		return report_error(report, wish->guest, "has no backup%s%s; to see all, run: ringctl backup list",
 				    wish->at ? " of that time or before: " : "", wish->at ? wish->at : "");
@@ -109,10 +113,10 @@ static int bring_one(const struct guest_site *site, const struct wish *wish, con
 	if (wish->replace && !*volume)
 		return report_error(report, wish->guest, "does not exist; leave out --replace");
 	if (wish->replace)
-		return bring(site, &there, s, report);
+		return bring(site, &there, from, s, report);
 	if (check_name(wish->as ? wish->as : wish->guest, wish, report) < 0)
 		return -1;
-	return bring(site, wish, s, report);
+	return bring(site, wish, from, s, report);
 }
 
 void restore_say(const struct guest_site *site, const struct returning *r)
@@ -121,6 +125,8 @@ void restore_say(const struct guest_site *site, const struct returning *r)
 	char when[SNAPSHOT_TIME_TEXT];
 	if (r->fate == FATE_BACK)
 		printf("%s is back on %s\n", r->guest, volume);
+	else if (r->fate == FATE_STOPPED)
+		printf("%s is back on %s, switched off as it was\n", r->guest, volume);
 	else if (r->fate == FATE_OLD)
 		printf("%s is back on %s, switched off: its last backup is of %s\n", r->guest, volume,
 		       snapshot_time_format(r->snapshot->time, when));
@@ -139,24 +145,24 @@ bool restore_note_foreign(const struct repository *r, struct report *report)
 }
 
 /* Each guest that Pacemaker does not know. */
-static int bring_all(const struct guest_site *site, const struct wish *wish, const struct snapshots *snapshots,
-		     int64_t at, struct report *report)
+static int bring_all(const struct guest_site *site, const struct wish *wish, const struct repository *from, int64_t at,
+		     struct report *report)
 {
 	const struct profile_list *first = &site->self.profile.restore_first;
 	struct returning *list;
-	size_t count = snapshots_return(snapshots, at, site->self.cluster.n, first->items, first->count, &list);
+	size_t count = snapshots_return(&from->snapshots, at, site->self.cluster.n, first->items, first->count, &list);
 	int result = 0;
 	for (size_t i = 0; i < count && !await_cancelled; i++) {
 		struct wish one = {.at = wish->at,
 				   .volume = guest_site_volume_name(site, list[i].volume),
 				   .here = wish->here,
-				   .off = list[i].fate == FATE_OLD};
+				   .off = list[i].fate != FATE_BACK};
 		char known[4] = "";
 		if (guest_resource_volume(list[i].guest, known, report) < 0)
 			result = -1;
 		else if (!*known && list[i].fate >= FATE_REMOVED)
 			restore_say(site, &list[i]);
-		else if (!*known && bring(site, &one, list[i].snapshot, report) < 0)
+		else if (!*known && bring(site, &one, from, list[i].snapshot, report) < 0)
 			result = report_error(report, list[i].guest, "is still missing");
 	}
 	free(list);
@@ -175,7 +181,7 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 	if (result == 0 && restore_note_foreign(&repository, report))
 		report_warning(report, NULL, "no backups are made: " HA_FOREIGN_BACKUPS);
 	if (result == 0)
-		result = (wish->all ? bring_all : bring_one)(site, wish, &repository.snapshots, at, report);
+		result = (wish->all ? bring_all : bring_one)(site, wish, &repository, at, report);
 	repository_free(&repository);
 	return result;
 }

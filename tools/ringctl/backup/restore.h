@@ -13,10 +13,17 @@ struct restore_order {
 	bool off;      /* it starts only by hand */
 	bool partial;  /* it is kept, switched off, even if something is missing */
 	bool replace;  /* it takes the place of the guest of this name, which is on that volume */
+	bool ours;     /* this installation owns the repository, and may lock it */
 };
 
 /* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */
 int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report);
+
+/*
+ * Fills the new folder with the files of the backup, which need at least this much room. What has arrived stays on the
+ * volume after a failure, for the next try. 0; 1: some data is damaged; -1: see the report.
+ */
+int restore_fetch(struct guest_make *make, const struct restore_order *order, uint64_t least, struct report *report);
 
 /*
  * Stops the guest, and puts the finished folder in the place of its present one. at_once: without a shutdown. *ran: the
@@ -24,7 +31,7 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
  */
 int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct report *report);
 
-/* 0: the backup has the files that were stored, and its guest needs no disk beside them; -1: see the report. */
+/* 0: the backup has the files that were stored, and its guest needs no disk beside them; 1: it lacks something; -1: that is not known. See the report. */
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 
 /* Prints what has become of a guest when all were restored. */

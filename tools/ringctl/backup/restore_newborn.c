@@ -51,10 +51,8 @@ static int tell(struct newborn *n, const char *kind, int volume, const char *cla
 /* By mail or hook, if the profile has [alarm]. */
 static void alert(const struct newborn *n, const char *text)
 {
-	struct run r = {.argv = RUN_ARGV("ringctl", "alarm", "note", text)};
 	if (!*n->site.root)
-		run(&r);
-	run_free(&r);
+		backup_alarm(text);
 }
 
 static char *mark_of(const struct newborn *n, int volume)
@@ -94,7 +92,8 @@ static int is_there(struct newborn *n, const struct returning *r)
 /* 0: it is there now, or cannot come; -1: see the report. */
 static int bring(struct newborn *n, const struct returning *r, struct text *news)
 {
-	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate == FATE_OLD};
+	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate != FATE_BACK,
+					    .ours = repository_is_ours(&n->repository)};
 	int there = is_there(n, r);
 	if (there < 0 || (!there && r->fate < FATE_REMOVED && restore_one(&n->site, &order, &n->report) < 0))
 		return -1;
@@ -102,6 +101,8 @@ static int bring(struct newborn *n, const struct returning *r, struct text *news
 		restore_say(&n->site, r);
 	if (r->fate == FATE_OLD && guest_site_has(&n->site, r->volume, r->guest))
 		text_add(news, ", %s is switched off as its backup is old", r->guest);
+	if (r->fate == FATE_STOPPED && guest_site_has(&n->site, r->volume, r->guest))
+		text_add(news, ", %s is switched off as it was", r->guest);
 	if (r->fate == FATE_LOST && !there)
 		text_add(news, ", %s has no backup", r->guest);
 	return 0;

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -20,7 +19,6 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
-#include "sys/await.h"
 #include "sys/backup_notes.h"
 
 /* --- what the backup holds ------------------------------------------------------------------ */
@@ -66,6 +64,17 @@ static bool name_outside(const struct guest_facts *facts, const struct snapshot 
 	return report->errors > errors;
 }
 
+static void count_file(void *user, const char *line)
+{
+	struct snapshot *sum = user;
+	struct json_object *node = json_tokener_parse(line);
+	if (strcmp(json_string(node, "type"), "file") == 0) {
+		sum->files++;
+		sum->bytes += json_object_get_uint64(json_member(node, "size", json_type_int));
+	}
+	json_object_put(node);
+}
+
 /*
  * The files have to be those that were counted when the backup was made. `restic repair snapshots`, for one, closes
  * the gaps in a damaged disk, which shifts all data behind them. 0; 1: they differ; -1: failed.
@@ -73,16 +82,10 @@ static bool name_outside(const struct guest_facts *facts, const struct snapshot 
 static int compare_files(const struct snapshot *s, struct report *report)
 {
 	struct run r;
-	uint64_t files = 0, bytes = 0;
-	int result = restic_run(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest, report);
-	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));) {
-		struct json_object *node = json_tokener_parse(line);
-		if (strcmp(json_string(node, "type"), "file") == 0) {
-			files++;
-			bytes += json_object_get_uint64(json_member(node, "size", json_type_int));
-		}
-		json_object_put(node);
-	}
+	struct snapshot listed = {0};
+	int result = restic_run_with(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest,
+				     &(struct restic_care){.line = count_file, .user = &listed}, report);
+	const uint64_t files = listed.files, bytes = listed.bytes;
 	run_free(&r);
 	if (result < 0 || !s->files || (files == s->files && bytes == s->bytes))
 		return result;
@@ -102,7 +105,7 @@ static int examine(struct guest_facts *facts, const struct snapshot *s, enum sev
 int restore_is_complete(const struct snapshot *snapshot, struct report *report)
 {
 	struct guest_facts facts;
-	int result = examine(&facts, snapshot, SEVERITY_WARNING, report) == 0 ? 0 : -1;
+	int result = examine(&facts, snapshot, SEVERITY_WARNING, report);
 	guest_facts_free(&facts);
 	return result;
 }
@@ -115,25 +118,7 @@ struct job {
 	struct guest_facts facts; /* of the definition in the backup */
 	char *from, *to;	  /* the guest's folder then and now */
 	bool lacks;		  /* something could not be restored */
-	bool full;		  /* the restore was stopped for lack of room */
 };
-
-static uint64_t room(const struct job *job, uint64_t *size)
-{
-	struct statvfs fs = {0};
-	statvfs(job->make.folder, &fs);
-	*size = (uint64_t)fs.f_blocks * fs.f_frsize;
-	return (uint64_t)fs.f_bavail * fs.f_frsize;
-}
-
-/* Running guests with thin disks would pause on a full volume, so a hundredth of it is left to them. */
-static bool has_room(void *user)
-{
-	struct job *job = user;
-	uint64_t size, free = room(job, &size);
-	job->full |= free < size / 100;
-	return !job->full;
-}
 
 static bool has_thin_disk(const struct guest_facts *facts)
 {
@@ -143,37 +128,12 @@ static bool has_thin_disk(const struct guest_facts *facts)
 	return false;
 }
 
-/* The cluster is not healthy until a check has read all data. */
-static void note_damage(const struct job *job, struct report *report)
-{
-	backup_note_time(guest_site_node(job->make.site), NOTE_VERIFIED, "", -time(NULL), report);
-}
-
-/*
- * Thin disks need less than their size, but how much is not known exactly, and not at all for a backup of 0.2.0. So the
- * room is watched if their whole size would not fit. 0; 1: not everything could be read; -1: failed.
- */
+/* Thin disks need less than their size, but how much is not known exactly, and not at all for a backup of 0.2.0. */
 static int fetch(struct job *job, struct report *report)
 {
 	const struct snapshot *s = job->order->snapshot;
-	uint64_t size, least = has_thin_disk(&job->facts) && s->allocated < s->bytes ? s->allocated : s->bytes;
-	if (guest_make_room(&job->make, least, report) < 0)
-		return -1;
-	char *what = xasprintf("%s:" BACKUP_GUESTS "%s", s->id, s->guest);
-	struct run r;
-	int result = restic_run_while(
-		&r, RUN_ARGV("restore", what, "--json", "--sparse", "--no-lock", "--target", job->make.folder),
-		job->make.name, s->bytes > room(job, &size) ? has_room : NULL, job, report);
-	if (result < 0 && (job->full || strstr(r.errors, "no space left")))
-		report_error(report, job->make.name, "does not fit on %s; make room, or give another --volume",
-			     guest_site_volume_name(job->make.site, job->make.volume));
-	else if (result < 0 && !await_cancelled && strstr(r.errors, "There were "))
-		result = 1;
-	if (strstr(r.errors, "ciphertext verification failed") || strstr(r.errors, "Unknown blob"))
-		note_damage(job, report);
-	run_free(&r);
-	free(what);
-	return result;
+	uint64_t least = has_thin_disk(&job->facts) && s->allocated < s->bytes ? s->allocated : s->bytes;
+	return restore_fetch(&job->make, job->order, least, report);
 }
 
 /* --- making it a guest ---------------------------------------------------------------------- */

@@ -25,10 +25,13 @@
 #include "ringctl/guest/guest_lock.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
+#include "sys/backup_notes.h"
+#include "sys/clock.h"
 #include "sys/run.h"
 #include "view.h"
 
 #define BUSY 300 /* seconds that a guest may take to stop or to move */
+#define LONG 300 /* seconds of an upload that are worth keeping */
 
 struct store {
 	const struct guest_site *site;
@@ -38,6 +41,7 @@ struct store {
 	char *view;	   /* the path that restic stores */
 	char snapshot[65]; /* its id, while it is unconfirmed */
 	int64_t time;
+	bool cut_off, no_room; /* of its upload */
 };
 
 /* --- restic's part -------------------------------------------------------------------------- */
@@ -72,7 +76,10 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 	struct run r;
 	struct argv words = backup_words(store, cut);
 	setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
-	int result = restic_run_while(&r, (const char *const *)words.word, store->guest, cut_keep_room, cut, report);
+	const struct restic_care care = {.go_on = cut_keep_room, .user = cut, .persists = true};
+	int result = restic_run_with(&r, (const char *const *)words.word, store->guest, &care, report);
+	store->cut_off = result < 0 && !await_cancelled; /* a move does not wait for a note */
+	store->no_room = result < 0 && trouble_of(r.errors) == TROUBLE_FULL;
 	struct json_object *summary = restic_message(&r, "summary");
 	if (r.status == RESTIC_NO_REPOSITORY)
 		report_error(report, store->guest, "is not stored: the repository does not exist");
@@ -88,17 +95,12 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 
 static bool is_confirmed(const struct store *store, struct report *report)
 {
-	struct run r;
+	struct snapshots all;
 	bool found = false;
-	restic_run(&r,
-		   RUN_ARGV("snapshots", "--json", "--no-lock", "--host", store->site->self.profile.name, "--path",
-			    store->view),
-		   store->guest, report);
-	struct json_object *all = json_tokener_parse(r.output);
-	for (size_t i = 0; json_object_is_type(all, json_type_array) && i < json_object_array_length(all); i++)
-		found |= strcmp(json_string(json_object_array_get_idx(all, i), "original"), store->snapshot) == 0;
-	json_object_put(all);
-	run_free(&r);
+	restic_snapshots(&all, store->site->self.profile.name, report);
+	for (size_t i = 0; i < all.count; i++)
+		found |= starts_with(store->snapshot, all.list[i].origin);
+	snapshots_free(&all);
 	return found;
 }
 
@@ -155,6 +157,15 @@ static int take_snapshot(struct store *store, const struct source *source, struc
 	return result;
 }
 
+/* Another backup may go on for days, so it is not waited for. */
+static int claim_guest(const char *guest, struct report *report)
+{
+	char *holder = guest_lock_holder("", guest);
+	const bool stored = holder && starts_with(holder, operation_name(OPERATION_BACKUP));
+	free(holder);
+	return guest_lock("", guest, OPERATION_BACKUP, stored ? 1 : BUSY, report);
+}
+
 static int await_lock(const char *volume, const char *guest, struct report *report)
 {
 	int lock;
@@ -164,12 +175,19 @@ static int await_lock(const char *volume, const char *guest, struct report *repo
 	return lock;
 }
 
+static void note_upload(const struct guest_site *site, const char *guest)
+{
+	struct report ignored = REPORT_NULL;
+	backup_note_time(guest_site_node(site), NOTE_UPLOAD, guest, time(NULL), &ignored);
+	report_free(&ignored);
+}
+
 /* The backup job ends, and the guest is unlocked, before its snapshot is confirmed. */
 static int store_guest(struct store *store, struct report *report)
 {
 	const char *volume = guest_site_volume_name(store->site, store->volume);
 	struct source source;
-	const int claim = guest_lock("", store->guest, OPERATION_BACKUP, BUSY, report);
+	const int claim = claim_guest(store->guest, report);
 	int lock = claim < 0 ? -1 : await_lock(volume, store->guest, report);
 	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
 		return -1;
@@ -182,6 +200,10 @@ static int store_guest(struct store *store, struct report *report)
 	backup_job_undo("", volume, store->guest, report);
 	close(lock);
 	close(claim);
+	if (store->cut_off)
+		note_upload(store->site, store->guest);
+	if (store->no_room && backup_note_time(guest_site_node(store->site), NOTE_FULL, "", time(NULL), report) == 0)
+		report_error(report, "repository", "is full; the next night prunes it, or run: ringctl backup tend");
 	if (result < 0 || confirm(store, report) < 0)
 		return -1;
 	repository_note(guest_site_node(store->site), store->guest, store->time, report);
@@ -204,17 +226,22 @@ static void __attribute__((noreturn)) become_storer(const struct guest_site *sit
 
 static int store_apart(const struct guest_site *site, int volume, const char *guest, struct report *report)
 {
-	int status = 0;
+	int status = -1;
+	bool told = false;
 	fflush(stdout);
 	pid_t child = run_fork_bound(SIGTERM);
 	if (child == 0)
 		become_storer(site, volume, guest);
 	if (child < 0)
 		return report_error(report, guest, "is not stored: %s", strerror(errno));
-	do
-		if (await_cancelled)
-			kill(child, SIGTERM);
-	while (waitpid(child, &status, 0) < 0 && errno == EINTR);
+	for (double note = clock_now() + LONG; waitpid(child, &status, WNOHANG) == 0; clock_pause(0.1)) {
+		if (await_cancelled && !told) {
+			told = kill(child, SIGTERM) == 0;
+		} else if (!told && clock_now() > note) { /* for the case that this node dies */
+			note_upload(site, guest);
+			note += 24 * 3600;
+		}
+	}
 	if (WIFEXITED(status))
 		return WEXITSTATUS(status) == EXIT_FINE ? 0 : -1;
 	report_error(report, guest, "is not stored: its backup was killed");
@@ -266,8 +293,7 @@ static int store_here(struct guest_site *site, int volume, const char *only, boo
 	const char *name = guest_site_volume_name(site, volume);
 	int lock = -1, result = -1;
 	if (!plan && (lock = backup_job_lock(name, NULL)) < 0)
-		return report_error(report, name, "%s",
-				    errno == EAGAIN ? "another backup of this volume is running" : strerror(errno));
+		return report_error(report, name, "%s", errno == EAGAIN ? "is about to be unmounted" : strerror(errno));
 	guest_site_look(site);
 	if (!site->here[volume])
 		report_error(report, name, "is not in use on %s", guest_site_node(site));

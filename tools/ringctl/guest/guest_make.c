@@ -44,8 +44,9 @@ int guest_folder_remove(const char *path, struct report *report)
 static bool is_abandoned(const char *path)
 {
 	struct stat st;
-	return ends_with(path, HALF) || ((ends_with(path, ".incoming") || ends_with(path, ".moving")) &&
-					 stat(path, &st) == 0 && time(NULL) - st.st_mtime > 24 * 3600);
+	const time_t days = ends_with(path, GUEST_FETCHED) ? GUEST_FETCHED_DAYS
+							   : ends_with(path, ".incoming") || ends_with(path, ".moving");
+	return ends_with(path, HALF) || (days && stat(path, &st) == 0 && time(NULL) - st.st_mtime > days * 24 * 3600);
 }
 
 int guest_folder_lock(const char *path)

@@ -51,6 +51,10 @@ int guest_make_exchange(struct guest_make *make, struct report *report);
 /* Call this in any case: deletes what is not finished. */
 void guest_make_end(struct guest_make *make, struct report *report);
 
+/* ".NAME.fetched" is the part of a backup that has arrived. It stays for some days after its last change. */
+#define GUEST_FETCHED ".fetched"
+#define GUEST_FETCHED_DAYS 3
+
 /* Deletes what unfinished work has left on a volume that is in use here. */
 void guest_make_sweep(const struct guest_site *site, int volume);
 

@@ -76,6 +76,32 @@ static void look_at_guests(struct care *care, const struct node_state *state, in
 			note(care, n->name, "", NULL);
 }
 
+/* A node's notes go when it is removed from the cluster. Without this one, the repository would be a stranger's. */
+static void share_installation(struct care *care)
+{
+	const struct note *id = notes_find(&care->notes, NOTE_INSTALLATION, "");
+	if (id && !has_noted(care, NOTE_INSTALLATION, ""))
+		note(care, NOTE_INSTALLATION, "", id->value);
+}
+
+/* A large upload can take days, and must not cost the other guests their nights. */
+static void start_night(int64_t now)
+{
+	char *unit = xasprintf("--unit=ringlet-backup-%lld", (long long)now);
+	struct run state = {.argv = RUN_ARGV("systemctl", "is-active", "ringlet-backup.service"), .seconds = 10},
+		   beside = {.argv = RUN_ARGV("systemd-run", "--collect", "--nice=10", unit, "ringctl", "backup",
+					      "nightly"),
+			     .seconds = 10};
+	run(&state);
+	if (starts_with(state.output, "active"))
+		run(&beside);
+	else
+		start("ringlet-backup.service");
+	run_free(&beside);
+	run_free(&state);
+	free(unit);
+}
+
 /* One node does it for all, and not while the cluster is still starting. */
 static bool may_catch_up(const struct self *self)
 {
@@ -97,7 +123,7 @@ static void catch_up(struct care *care, int64_t now)
 	    backup_note_time(care->node, NOTE_TRIED, "", now, &care->report) < 0)
 		return;
 	printf("the last night's backup did not take place; it begins now\n");
-	start("ringlet-backup.service");
+	start_night(now);
 }
 
 void reconcile_backup(const struct self *self, const char *cib, const struct node_state *state)
@@ -107,6 +133,7 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
 		look_at_volume(&care, state, MINOR_OWN);
 		look_at_volume(&care, state, MINOR_COPY);
 		look_at_guests(&care, state, time(NULL));
+		share_installation(&care);
 		catch_up(&care, time(NULL));
 	}
 	report_print(&care.report, stderr, false);

@@ -70,7 +70,7 @@ static int fetch(struct play *play)
 {
 	struct run r = {.argv = RUN_ARGV("ringctl", "restore", play->words[0], "--as", REHEARSAL_COPY, "--volume",
 					 guest_site_volume_name(&play->site, play->number)),
-			.seconds = 48 * 3600,
+			.seconds = RUN_ENDLESS,
 			.stop = &await_cancelled,
 			.grace = 60};
 	double since = clock_now();

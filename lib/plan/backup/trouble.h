@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_TROUBLE_H
+#define RINGLET_TROUBLE_H
+
+/* Whether restic gets on, and why it has failed. It calls a lost connection an error of the repository. Pure. */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum trouble {
+	TROUBLE_OTHER,
+	TROUBLE_FULL,	 /* where it writes */
+	TROUBLE_LINE,	 /* the destination was out of reach, which says nothing about its data */
+	TROUBLE_MISSING, /* damage, unless a prune has moved the data or the disk was pulled */
+	TROUBLE_DAMAGE,	 /* wrong bytes have arrived */
+};
+
+/* errors: its standard error. */
+enum trouble trouble_of(const char *errors);
+
+/* Times are seconds. Begin with both at the present. */
+struct pace {
+	double looked, moved;
+	uint64_t bytes; /* at that look */
+};
+
+/*
+ * For how long it has got nowhere. bytes: all that it has read and written. A restic that hangs still prints its status
+ * and renews its lock, so a trickle does not count.
+ */
+double pace_idle(struct pace *pace, double now, uint64_t bytes);
+
+#endif
