@@ -198,14 +198,14 @@ static void undo_view(const char *root, const char *volume, const char *guest)
 	free(copies);
 }
 
-static void remove_scratch(const char *scratch)
+static void remove_folder(const char *folder, const char *names)
 {
 	glob_t files = {0};
-	char *pattern = xasprintf("%s/*.qcow2", scratch);
+	char *pattern = xasprintf("%s/%s", folder, names);
 	glob(pattern, 0, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++)
 		unlink(files.gl_pathv[i]);
-	rmdir(scratch); /* stays if it has the mark */
+	rmdir(folder);
 	globfree(&files);
 	free(pattern);
 }
@@ -242,7 +242,7 @@ static int undo_job(const char *root, const char *volume, const char *guest, str
 		if (result == 0 && guest_process(root, guest, NULL))
 			permit_disks(root, volume, guest, report);
 		if (result == 0 || result == HYPERVISOR_ABSENT || !guest_process(root, guest, NULL)) {
-			remove_scratch(scratch);
+			remove_folder(scratch, "*.qcow2"); /* stays if it has the mark */
 			result = thawed < 0 ? -1 : 0;
 		} else {
 			result = report_error(report, guest, "libvirt does not end its backup job");
@@ -303,6 +303,9 @@ int backup_job_end_volume(const char *root, const char *volume, struct report *r
 	int lock = open_lock(root, volume, NULL);
 	if (lock >= 0 && !evict(lock, SIGTERM))
 		report_warning(report, volume, "its backup does not end");
+	char *tables = xasprintf("%s" BACKUP_TABLES, root, volume);
+	remove_folder(tables, "*"); /* a crash elsewhere may leave a disk with new data and its old ctime */
+	free(tables);
 	return each(root, volume, backup_job_end, report);
 }
 

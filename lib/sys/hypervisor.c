@@ -4,6 +4,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <libvirt/libvirt-qemu.h>
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <signal.h>
@@ -37,6 +38,21 @@ void (*hypervisor_function(const char *name))(void)
 	if (!function)
 		leave(CHILD_FAILED, xasprintf("libvirt has no function %s", name));
 	return function;
+}
+
+struct json_object *hypervisor_monitor(struct hypervisor *h, const char *command, struct json_object *arguments)
+{
+	struct json_object *request = json_object_new_object(), *done;
+	char *line;
+	json_put_string(request, "execute", command);
+	json_object_object_add(request, "arguments", arguments);
+	if (VIR(virDomainQemuMonitorCommand)(h->domain, json_object_to_json_string(request), &line, 0) < 0)
+		return NULL;
+	struct json_object *answer = json_tokener_parse(line);
+	if (json_object_object_get_ex(answer, "return", &done))
+		return done;
+	text_add(&h->answer, "%s: %s", command, json_string(json_member(answer, "error", json_type_object), "desc"));
+	return NULL;
 }
 
 static void keep_quiet(void *user, virErrorPtr error)

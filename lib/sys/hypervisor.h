@@ -19,6 +19,7 @@
 
 #include <libvirt/libvirt.h>
 
+#include "base/json.h"
 #include "base/report.h"
 #include "base/text.h"
 
@@ -35,6 +36,9 @@ typedef int hypervisor_work(struct hypervisor *h);
 /* Any function of libvirt or libvirt-qemu, with its own type. Only within a hypervisor_work. */
 #define VIR(function) ((__typeof__(&function))hypervisor_function(#function))
 void (*hypervisor_function(const char *name))(void);
+
+/* Likewise, a command for QEMU itself. Returns its answer; NULL: it refuses, and the reason is the work's answer. */
+struct json_object *hypervisor_monitor(struct hypervisor *h, const char *command, struct json_object *arguments);
 
 enum {
 	HYPERVISOR_ABSENT = 1, /* libvirt knows no guest of this name */

@@ -3,76 +3,15 @@
 # ringctl backup store, with the libvirt, QEMU and restic of the nodes: what is stored is the moment of the cut, and
 # whatever happens meanwhile, the guest runs on, nothing is left over, and a backup is whole or not there. Only Pacemaker
 # is played, and a loop device stands for DRBD. All of it happens in namespaces, on an overlay of the nodes' root.
-# Arguments: its functions. slow_agent and figures take minutes, and run only when they are named.
-# The volume has XFS; with FS=ext4, or if the kernel lacks XFS, ext4.
+# Arguments: its functions. slow_agent takes minutes, and runs only when it is named.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players; the keys are written here
 set -eu
-profile=$'[backup]\nto = /srv/nas'
 [ "$*" = "${*/slow_agent/}" ] || debian=yes
-. "$(dirname "$0")/libvirt-node"
-if [ "${FS-}" != ext4 ] && grep -qw xfs /proc/filesystems; then mkfs.xfs -q /dev/drbd0; else mkfs.ext4 -q -m 1 /dev/drbd0; fi
-mount /dev/drbd0 /srv/r1
-mkdir /srv/nas
-mount -t tmpfs tmpfs /srv/nas
-printf "RESTIC_%s='%s'\n" REPOSITORY /srv/nas PASSWORD 'pass word' CACHE_DIR /run/cache >/etc/ringlet/backup.env
-for tool in attrd_updater crm_attribute; do play $tool <<<'echo "$*" >>/t/told'; done
-play cibadmin <<'END'
-echo '<cib><configuration><nodes><node uname="node1"><instance_attributes><nvpair name="ringlet-stored-web" value="1"/>
-	<nvpair name="ringlet-installation" value="1"/>
-	</instance_attributes></node></nodes><resources><primitive id="vm-web"/></resources></configuration></cib>'
-END
-play restic <<'END'
-case " $* " in *' backup '*) [ ! -p /t/gate ] || read -r _ </t/gate ;; esac
-exec /usr/bin/restic "$@"
-END
-by_hand() { (set -a && . /etc/ringlet/backup.env && /usr/bin/restic -q "$@"); }
-libvirtd --daemon
-by_hand init
+. "$(dirname "$0")/backup-node"
 
-view=/run/ringlet/backup/guests
-count() { by_hand snapshots --no-lock --json --host demo | grep -o short_id | wc -l; }
-stored() { by_hand dump --no-lock --host demo --path "$view/$1" latest "$view/$1/$2"; } # GUEST FILE
-begin() { # [GUEST]: the cut is made, and restic waits until go_on
-	before=$(count)
-	mkfifo gate
-	ringctl backup store r1 "${1-web}" >out 2>&1 &
-	backup=$!
-	exec 8>gate
-	rm gate
-}
-go_on() { exec 8>&-; }
-nothing_is_left() {
-	local left
-	left=$(find /srv/r1/.backup $view /run/ringlet/backup/r1 -mindepth 1 ! -name '*.lock' 2>/dev/null || :)
-	[ -z "$left" ] || fail "left over: $left"
-	! pgrep -r DRS qemu-storage || fail "the daemon is left over"
-	virsh domjobinfo web | grep -q 'Job type: *None' || fail "libvirt's job is left over"
-	[ "$(virsh domstate web)" = running ] || fail "web is $(virsh domstate web --reason)"
-}
-ends() { # STATUS PATTERN
-	local status=0
-	wait "$backup" || status=$?
-	[ "$status" = "$1" ] || fail "exit status $status, not $1: $(cat out)"
-	grep -q "$2" out || fail "did not say '$2' but: $(cat out)"
-	nothing_is_left
-}
-fails() { # PATTERN
-	ends 1 "$1"
-	[ "$(count)" = "$before" ] || fail "a bad backup counts"
-}
-store() { # GUEST STATUS PATTERN
-	ringctl backup store r1 "$1" >out 2>&1 &
-	backup=$!
-	ends "$2" "$3"
-}
-define web disk1.raw disk2.raw
-cp guest.raw $guests/web/disk1.raw
-head -c 8M /dev/urandom >$guests/web/disk2.raw
-fallocate -l 64M $guests/web/disk2.raw
-start web
-
-# It shares its blocks with a backup of the plain file, as 0.2.0 made it.
+# While a node has an older release, a disk is one file. It shares its blocks with a backup as 0.2.0 made it.
 moment() {
+	echo 1 >reads
 	cp $guests/web/disk2.raw was
 	by_hand backup --host plain was
 	local size
@@ -85,12 +24,13 @@ moment() {
 	ends 0 '^web: stored$'
 	rm $guests/web/{keep,web.state}
 	! cmp -s was $guests/web/disk2.raw || fail "the guest has not written"
-	stored web disk2.raw | cmp - was || fail "the backup is of another moment"
+	by_hand dump --host demo latest $view/web/disk2.raw | cmp - was || fail "the backup is of another moment"
 	(($(du -sk /srv/nas | cut -f 1) - size < 1024)) || fail "the blocks are not shared"
 	by_hand ls -l --host demo latest | awk '/^-/ && /web/ { sub(".*/", "", $NF); print $NF, /disk/ ? $1 : $NF }' >listed
 	diff - listed <<<$'disk1.raw -rw-------\ndisk2.raw -rw-------\ndomain.xml domain.xml' || fail "other files"
 	by_hand snapshots --json --host demo | grep -q '"tags":\["r1"\]' || fail "0.2.0 would not see it"
 	grep -q ringlet-stored-web told || fail "the cluster was not told"
+	echo 2 >reads
 }
 
 # Its name is that of a file which backups leave out. Its image leans on a file elsewhere.
@@ -102,7 +42,7 @@ stopped() {
 	store keep 0 '^keep: stored$'
 	stored keep disk1.raw | cmp - guest.raw || fail "keep lacks its disk"
 	stored keep disk2.qcow2 | cmp - /srv/r1/base || fail "the image is not complete"
-	stored keep domain.xml >keep.xml
+	by_hand dump --host demo latest $view/keep/domain.xml >keep.xml
 	[[ $(<keep.xml) = *disk2* && $(<keep.xml) != *type=?qcow2* ]] || fail "the definition does not match the disk"
 	begin keep
 	start keep
@@ -249,7 +189,7 @@ password() {
 	ringctl backup password </dev/null || fail "the password could not be changed"
 	for _ in 1 2; do printf another | ringctl backup password || fail "the password is not changed"; done
 	by_hand cat config 2>&1 | grep -q 'wrong password' || fail "the old password opens the backups"
-	sed -i "s/'pass word'/'another'/" /etc/ringlet/backup.env
+	sed -i "s/'pass word;#'/'another'/" /etc/ringlet/backup.env
 	by_hand cat config >/dev/null || fail "the new password does not open the backups"
 }
 
@@ -289,50 +229,6 @@ slow_agent() {
 	! wait $backup || fail "it is said to be stored"
 	nothing_is_left
 	virsh -q destroy db
-}
-
-# ringctl beside restic alone, each with bytes of its own, then again with the same; and what is left without any data.
-figures() {
-	local disk=$guests/web/disk2.raw
-	took() { local began=$EPOCHREALTIME; "${@:2}" >/dev/null; awk -v w="$1" "BEGIN { printf \"seen: %s: %.2f s\n\", w, $EPOCHREALTIME - $began }"; }
-	both() { # WHAT
-		dd if=/srv/r1/plain iflag=nocache count=0 status=none
-		took "$1, restic alone" by_hand backup --force --host alone /srv/r1/plain
-		took "$1, ringctl" ringctl backup store r1 web
-	}
-	disks() { # COMMAND FILE makes one
-		virsh -q destroy web
-		for file in $disk /srv/r1/plain; do rm -f "$file" && "$@" "$file"; done
-		sync
-		virsh -q create --paused $guests/web/domain.xml
-	}
-	random() { head -c 500M /dev/urandom >"$1"; }
-	writes() { # WHEN FIRST-MiB [SIZE]: each in another 64 KiB, and each waits for the disk
-		local k
-		for ((k = 0; k < 1000; k++)); do
-			echo "qemu-monitor-command web --hmp 'qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"write -q -f $(($2 * 1024 + k * 64))k ${3-4k}\"'"
-		done >commands
-		took "1000 writes of ${3-4k}, $1" virsh -q <commands
-	}
-	disks truncate -s 1M
-	both "no data"
-	disks truncate -s 4G
-	both "4 GiB of holes"
-	disks random
-	both "500 MiB, new"
-	both "500 MiB, known"
-	virsh -q resume web
-	writes "which is only the way to QEMU" 0 0
-	writes "without a backup" 0
-	writes "without a backup" 100 64k
-	begin
-	writes "while restic waits" 0
-	writes "while restic waits" 100 64k
-	writes "the same places again" 0
-	go_on
-	writes "while restic reads" 200
-	ends 0 '^web: stored$'
-	writes "without a backup" 200
 }
 
 [ $# -gt 0 ] || set -- moment stopped job_ends gives_way asker_gone killed volume_full destination_full agent_gone \

@@ -27,6 +27,9 @@
 #define BACKUP_LABEL_ALLOCATED "/ringlet/allocated="	   /* bytes that its files took on the volume */
 #define BACKUP_LABEL_INSTALLATION "/ringlet/installation=" /* which installation of the cluster made it */
 #define BACKUP_LABEL_STATE "/ringlet/state="		   /* of the guest: "frozen", "running" or "stopped" */
+#define BACKUP_LABEL_FORMAT "/ringlet/format="		   /* without it, 1: each disk is one file */
+#define BACKUP_LABEL_HOLES "/ringlet/holes="		   /* bytes of its disks that no piece stands for */
+#define BACKUP_FORMAT 2					   /* each disk is a folder of pieces, see pieces.h */
 
 /* The path of the snapshot in which a cluster tells of itself (struct record). */
 #define BACKUP_RECORD "/ringlet-record"
@@ -41,9 +44,10 @@
  */
 #define BACKUP_SCRATCH "/srv/%s/.backup" /* rK */
 #define BACKUP_FROZEN "frozen"
-#define BACKUP_PAUSED "paused"		/* another mark, while a snapshot or clone is taken */
-#define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
-#define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the qemu-storage-daemon that shows its disks */
+#define BACKUP_PAUSED "paused"		     /* another mark, while a snapshot or clone is taken */
+#define BACKUP_WORK BACKUP_FOLDER "/%s"	     /* rK */
+#define BACKUP_DAEMON "daemon.pid"	     /* among the copies: locked by the processes that show its disks */
+#define BACKUP_TABLES BACKUP_WORK "/.tables" /* the fingerprints of each disk, for as long as the volume is mounted */
 
 /*
  * On a volume: its guests are to come back from the backup. The mark is made with the file system, so only a newborn

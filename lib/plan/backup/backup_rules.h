@@ -20,6 +20,7 @@ struct backup_file {
 	bool state;	 /* of its firmware or TPM */
 	char format[16]; /* of a disk: "raw", "qcow2" */
 	char target[16]; /* "vda" if the running guest has this disk open, else "" */
+	char alias[64];	 /* QEMU's name for that device */
 };
 
 struct backup_facts {
@@ -67,7 +68,7 @@ struct backup_outcome {
 	const char *changed; /* NULL, or the name of a disk that was changed while it was read */
 	bool saved;	     /* restic has read every file, and made a snapshot */
 	uint64_t bytes;	     /* in that snapshot */
-	uint64_t disk_bytes; /* of all disks */
+	uint64_t disk_bytes; /* that restic was shown of all disks */
 };
 
 /* NULL: the snapshot is a backup. Otherwise why not, to be freed; "" if restic's own error says it. */

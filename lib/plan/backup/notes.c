@@ -64,6 +64,14 @@ int64_t notes_guest_time(const struct notes *notes, const char *kind, const char
 	return time > notes_time(notes, NOTE_GONE, guest) ? time : 0;
 }
 
+bool notes_node_reads(const struct notes *notes, const char *node, int format)
+{
+	for (size_t i = 0; i < notes->count; i++)
+		if (strcmp(notes->list[i].node, node) == 0 && strcmp(notes->list[i].name, NOTE_READS) == 0)
+			return time_of(&notes->list[i]) >= format;
+	return false;
+}
+
 const struct notes_guest *notes_guest(const struct notes *notes, const char *name)
 {
 	for (size_t i = 0; i < notes->guests; i++)

@@ -24,6 +24,7 @@
 #define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and which guests did not come back as they were */
 
 #define NOTE_VERIFIED "ringlet-verified"	 /* time of the last check; negative if errors were found */
+#define NOTE_READS "ringlet-reads"		 /* the highest BACKUP_FORMAT that this node can restore */
 #define NOTE_FULL "ringlet-full"		 /* time at which the repository had no room; until the next prune */
 #define NOTE_TRIED "ringlet-tried"		 /* time at which the last backup began */
 #define NOTE_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
@@ -52,6 +53,9 @@ const struct note *notes_find(const struct notes *notes, const char *kind, const
 int64_t notes_time(const struct notes *notes, const char *kind, const char *of);
 /* The same for NOTE_STORED and NOTE_SINCE, without what is known of a removed guest of the same name. */
 int64_t notes_guest_time(const struct notes *notes, const char *kind, const char *guest);
+
+/* This node can restore that format. */
+bool notes_node_reads(const struct notes *notes, const char *node, int format);
 
 /* From when the guest waits for its next backup; 0: unknown. */
 int64_t notes_waits_since(const struct notes *notes, const char *guest);

@@ -87,6 +87,9 @@ static bool read_one(struct snapshot *s, struct json_object *o)
 			       .bytes = summed(o, "total_bytes_processed"),
 			       .files = summed(o, "total_files_processed"),
 			       .allocated = number(labelled(o, "excludes", BACKUP_LABEL_ALLOCATED), INT64_MAX)};
+	s->format = (unsigned)number(labelled(o, "excludes", BACKUP_LABEL_FORMAT), INT32_MAX);
+	s->holes = number(labelled(o, "excludes", BACKUP_LABEL_HOLES), INT64_MAX);
+	s->bytes += s->holes;
 	copy_whole(s->origin, sizeof s->origin, json_string(o, *json_string(o, "original") ? "original" : "id"));
 	copy_whole(s->state, sizeof s->state, labelled(o, "excludes", BACKUP_LABEL_STATE));
 	return starts_with(path, BACKUP_GUESTS) && copy_name(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) &&

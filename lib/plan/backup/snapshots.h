@@ -17,6 +17,8 @@ struct snapshot {
 	int64_t time;	 /* seconds since 1970 */
 	uint64_t bytes;	 /* size of its files; 0: unknown */
 
+	unsigned format;    /* see BACKUP_FORMAT */
+	uint64_t holes;	    /* those of the bytes that restic has not counted */
 	uint64_t files;	    /* their number; 0: unknown */
 	uint64_t allocated; /* bytes that they took on the volume; 0: unknown */
 	char state[8];	    /* of the guest then: "frozen", "running", "stopped"; "": unknown */

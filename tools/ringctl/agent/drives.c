@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <json-c/json.h>
-#include <libvirt/libvirt-qemu.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,22 +16,6 @@
 #define PROFILE "libvirt-%s"
 
 /* --- in the process that talks to libvirt ------------------------------------------------------ */
-
-/* Returns what QEMU answers; NULL: it refuses, and the reason is the work's answer. */
-static struct json_object *ask(struct hypervisor *h, const char *command, struct json_object *arguments)
-{
-	struct json_object *request = json_object_new_object(), *done;
-	char *line;
-	json_put_string(request, "execute", command);
-	json_object_object_add(request, "arguments", arguments);
-	if (VIR(virDomainQemuMonitorCommand)(h->domain, json_object_to_json_string(request), &line, 0) < 0)
-		return NULL;
-	struct json_object *answer = json_tokener_parse(line);
-	if (json_object_object_get_ex(answer, "return", &done))
-		return done;
-	text_add(&h->answer, "%s: %s", command, json_string(json_member(answer, "error", json_type_object), "desc"));
-	return NULL;
-}
 
 /* The driver of a block node; "": there is no such node. */
 static const char *driver_of(struct json_object *nodes, const char *name)
@@ -62,7 +45,7 @@ static bool add_node(struct hypervisor *h, const struct visitor_drive *drive, co
 	json_put_string(node, "discard", drive->unmap ? "unmap" : "ignore");
 	json_put_bool(cache, "direct", drive->direct);
 	json_object_object_add(node, "cache", cache);
-	return ask(h, "blockdev-add", node);
+	return hypervisor_monitor(h, "blockdev-add", node);
 }
 
 static bool attach(struct hypervisor *h, const struct visitor_drive *drive, const char *node)
@@ -71,7 +54,7 @@ static bool attach(struct hypervisor *h, const struct visitor_drive *drive, cons
 	json_put_string(arguments, "path", drive->device);
 	json_put_string(arguments, "property", "drive");
 	json_put_string(arguments, "value", node);
-	return ask(h, "qom-set", arguments);
+	return hypervisor_monitor(h, "qom-set", arguments);
 }
 
 /*
@@ -83,14 +66,15 @@ static bool use_file(struct hypervisor *h, struct json_object *nodes, const stru
 	const char *file = xasprintf("ringlet-%s", drive->target), *driver = driver_of(nodes, drive->node);
 	if (!*driver_of(nodes, file) && !add_node(h, drive, file, NULL))
 		return false;
-	if (strcmp(driver, "nbd") == 0 && !(attach(h, drive, file) && ask(h, "blockdev-del", named(drive->node))))
+	if (strcmp(driver, "nbd") == 0 &&
+	    !(attach(h, drive, file) && hypervisor_monitor(h, "blockdev-del", named(drive->node))))
 		return false;
 	return (strcmp(driver, "raw") == 0 || add_node(h, drive, drive->node, file)) && attach(h, drive, drive->node);
 }
 
 static struct json_object *all_nodes(struct hypervisor *h)
 {
-	return ask(h, "query-named-block-nodes", json_tokener_parse("{\"flat\":true}"));
+	return hypervisor_monitor(h, "query-named-block-nodes", json_tokener_parse("{\"flat\":true}"));
 }
 
 static int use_files(struct hypervisor *h)

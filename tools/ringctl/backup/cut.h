@@ -8,16 +8,17 @@
  * go to its disks and their mirror as always. backup_job_undo() ends all of it.
  */
 
-#include "source.h"
+#include "witness.h"
 
 struct cut {
 	const struct source *source;
-	char *scratch; /* folder on the volume */
-	char *copies;  /* folder on this node, with the small files of that moment */
-	char *socket;  /* of the NBD server; each export has the name of its disk's target */
-	int64_t time;  /* seconds since 1970 */
-	bool frozen;   /* the guest's file systems were */
-	bool full;     /* the job was ended for lack of room */
+	char *scratch;		 /* folder on the volume */
+	char *copies;		 /* folder on this node, with the small files of that moment */
+	char *socket;		 /* of the NBD server; each export has the name of its disk's target */
+	struct witness *witness; /* for each file of the facts */
+	int64_t time;		 /* seconds since 1970 */
+	bool frozen;		 /* the guest's file systems were */
+	bool full;		 /* the job was ended for lack of room */
 };
 
 #define CUT_COPY "%s/%zu" /* what stands for a file: the folder of the copies, its index in the facts */

@@ -47,14 +47,16 @@ static void installation(const struct notes *notes, char id[INSTALLATION_TEXT])
 	snprintf(id, INSTALLATION_TEXT, "%.*s", INSTALLATION_TEXT - 1, note ? note->value : "");
 }
 
-void repository_installation(const struct self *self, char id[INSTALLATION_TEXT])
+int repository_terms(const struct self *self, char id[INSTALLATION_TEXT], bool *pieces, struct report *report)
 {
 	struct notes notes;
-	struct report ignored = REPORT_NULL;
-	backup_notes_ask(&notes, &self->profile, &ignored);
+	int result = backup_notes_ask(&notes, &self->profile, report);
 	installation(&notes, id);
+	*pieces = true;
+	for (int i = 0; i < self->cluster.n; i++)
+		*pieces &= i + 1 == self->node || notes_node_reads(&notes, self->cluster.node[i].name, BACKUP_FORMAT);
 	notes_free(&notes);
-	report_free(&ignored);
+	return result;
 }
 
 static int need_installation(struct repository *r, char id[INSTALLATION_TEXT], struct report *report)

@@ -24,9 +24,9 @@ bool repository_may_write(const struct self *self, struct report *report);
 /* `ringctl backup take-over`: the same, whoever owned the repository. */
 void repository_take_over(const struct self *self, struct report *report);
 
-/* The id of this installation, which a cluster has once repository_claim() has succeeded; else "". */
+/* The id of this installation, which a cluster has once repository_claim() has succeeded; else "". pieces: all nodes can restore BACKUP_FORMAT. 0 or -1. */
 #define INSTALLATION_TEXT 33
-void repository_installation(const struct self *self, char id[INSTALLATION_TEXT]);
+int repository_terms(const struct self *self, char id[INSTALLATION_TEXT], bool *pieces, struct report *report);
 
 /* After each night's backup: lets old ones go. Once a week also deletes what no backup needs any more, and verifies. */
 void repository_tend(const struct self *self, struct report *report);

@@ -86,7 +86,7 @@ static void take_line(struct watch *watch, const char *line)
 {
 	char size[SIZE_TEXT];
 	struct json_object *status = find_message(line, "status", true);
-	uint64_t bytes = counted(status, "total_bytes");
+	uint64_t bytes = status && watch->care->total ? watch->care->total : counted(status, "total_bytes");
 	if (status)
 		watch->done = counted(status, "bytes_done") + counted(status, "bytes_restored") +
 			      counted(status, "bytes_skipped");

@@ -38,6 +38,7 @@ struct restic_care {
 	void (*line)(void *user, const char *line);		     /* gets the output by lines, in place of r */
 	void (*bytes)(void *user, const char *bytes, size_t length); /* or as it comes */
 	void *user;
+	uint64_t total;	   /* bytes, where restic does not count them first */
 	unsigned patience; /* seconds without progress; 0: half an hour */
 	bool persists;	   /* it is run again after a lost connection, and goes on where it was */
 };

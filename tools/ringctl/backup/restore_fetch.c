@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "join.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "restic.h"
@@ -114,12 +115,21 @@ static void leave(const struct fetch *f, struct report *report)
 			   GUEST_FETCHED_DAYS);
 }
 
+static bool is_enough(const struct fetch *f, int result)
+{
+	return result == 0 || (result > 0 && f->order->partial);
+}
+
 static int fill(struct fetch *f, uint64_t least, struct report *report)
 {
 	uint64_t size, there = source_allocated(f->folder);
 	f->tight = f->order->snapshot->bytes > there + room(f, &size);
 	int result = guest_make_room(f->make, least > there ? least - there : 0, report) < 0 ? -1 : transfer(f, report);
-	if (result == 0 || (result > 0 && f->order->partial))
+	if (is_enough(f, result) && f->order->snapshot->format >= 2) {
+		const int joined = join_all(f->folder, report);
+		result = joined ? joined : result;
+	}
+	if (is_enough(f, result))
 		return hand_over(f, report) < 0 ? -1 : result;
 	leave(f, report);
 	return result;

@@ -35,7 +35,6 @@ static int read_definition(struct guest_facts *facts, const struct snapshot *s, 
 {
 	char *path = xasprintf(BACKUP_GUESTS "%s/" GUEST_DOMAIN, s->guest);
 	struct run r;
-	*facts = (struct guest_facts){0};
 	int result = restic_run(&r, RUN_ARGV("dump", "--json", "--no-lock", s->id, path), s->guest, report);
 	if (result < 0 || guest_read(facts, r.output) < 0)
 		result = report_error(report, s->guest, "no definition can be read from its backup");
@@ -85,7 +84,7 @@ static int compare_files(const struct snapshot *s, struct report *report)
 	struct snapshot listed = {0};
 	int result = restic_run_with(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest,
 				     &(struct restic_care){.line = count_file, .user = &listed}, report);
-	const uint64_t files = listed.files, bytes = listed.bytes;
+	const uint64_t files = listed.files, bytes = listed.bytes + s->holes;
 	run_free(&r);
 	if (result < 0 || !s->files || (files == s->files && bytes == s->bytes))
 		return result;
@@ -98,6 +97,10 @@ static int compare_files(const struct snapshot *s, struct report *report)
 /* 0: it is complete; 1: it lacks something; -1: failed. See the report, and free the facts in any case. */
 static int examine(struct guest_facts *facts, const struct snapshot *s, enum severity state, struct report *report)
 {
+	*facts = (struct guest_facts){0};
+	if (s->format > BACKUP_FORMAT)
+		return report_error(report, s->guest,
+				    "its backup was made by a newer release; upgrade with ringlet apply");
 	int result = read_definition(facts, s, report) < 0 ? -1 : compare_files(s, report);
 	return result < 0 ? -1 : name_outside(facts, s, state, report) || result;
 }

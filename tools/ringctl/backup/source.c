@@ -114,8 +114,10 @@ static void note_open(struct source *source, const xmlNode *disk)
 	bool found = path && !xml_child(disk, "readonly") && stat(path, &st) == 0;
 	for (size_t i = 0; found && i < source->facts.files; i++) {
 		struct backup_file *file = &source->facts.file[i];
-		if (file->disk && st.st_dev == source->was[i].st_dev && st.st_ino == source->was[i].st_ino)
+		if (file->disk && st.st_dev == source->was[i].st_dev && st.st_ino == source->was[i].st_ino) {
 			xml_attribute(file->target, sizeof file->target, xml_child(disk, "target"), "dev");
+			xml_attribute(file->alias, sizeof file->alias, xml_child(disk, "alias"), "name");
+		}
 	}
 	free(path);
 }

@@ -38,7 +38,7 @@ struct store {
 	int volume;
 	const char *guest;
 	char installation[INSTALLATION_TEXT];
-	char *view;	   /* the path that restic stores */
+	struct view view;
 	char snapshot[65]; /* its id, while it is unconfirmed */
 	int64_t time;
 	bool cut_off, no_room; /* of its upload */
@@ -46,7 +46,7 @@ struct store {
 
 /* --- restic's part -------------------------------------------------------------------------- */
 
-/* A served disk has no times of its own by which restic could tell that it is unchanged. */
+/* A disk that is served as one file has no times of its own by which restic could tell that it is unchanged. */
 static struct argv backup_words(const struct store *store, const struct cut *cut)
 {
 	const struct backup_facts *facts = &cut->source->facts;
@@ -57,9 +57,13 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 	argv_add(&words, "--host=" BACKUP_UNCONFIRMED, store->site->self.profile.name);
 	argv_add(&words, "--tag=%s", cut->source->volume);
 	argv_add(&words, "--time=%s", when);
-	argv_add(&words, backup_count(facts, BACKUP_FILE) < facts->files ? "--force" : "--group-by=paths");
-	for (size_t i = 0; backup_left_out[i]; i++)
-		argv_add(&words, "--exclude=%s/%s", store->view, backup_left_out[i]);
+	argv_add(&words, !store->view.pieces && backup_count(facts, BACKUP_FILE) < facts->files ? "--force"
+												: "--group-by=paths");
+	argv_add(&words, "--no-scan");
+	if (store->view.pieces) {
+		argv_add(&words, "--exclude=" BACKUP_LABEL_FORMAT "%d", BACKUP_FORMAT);
+		argv_add(&words, "--exclude=" BACKUP_LABEL_HOLES "%llu", (unsigned long long)store->view.holes);
+	}
 	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu",
 		 (unsigned long long)source_allocated(cut->source->facts.folder));
 	argv_add(&words, "--exclude=" BACKUP_LABEL_INSTALLATION "%s", store->installation);
@@ -67,7 +71,7 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 		 cut->frozen	  ? "frozen"
 		 : facts->running ? "running"
 				  : "stopped");
-	argv_add(&words, "%s", store->view);
+	argv_add(&words, "%s", store->view.path);
 	return words;
 }
 
@@ -75,8 +79,9 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 {
 	struct run r;
 	struct argv words = backup_words(store, cut);
-	setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
-	const struct restic_care care = {.go_on = cut_keep_room, .user = cut, .persists = true};
+	setenv("RESTIC_FEATURES", "device-id-for-hardlinks", 0); /* or each mount's number makes all listings new */
+	const struct restic_care care = {
+		.go_on = cut_keep_room, .user = cut, .persists = true, .total = store->view.data};
 	int result = restic_run_with(&r, (const char *const *)words.word, store->guest, &care, report);
 	store->cut_off = result < 0 && !await_cancelled; /* a move does not wait for a note */
 	store->no_room = result < 0 && trouble_of(r.errors) == TROUBLE_FULL;
@@ -139,8 +144,14 @@ static int take_snapshot(struct store *store, const struct source *source, struc
 	struct cut cut;
 	struct backup_outcome outcome = {0};
 	struct report echo = REPORT_NULL;
-	if (cut_make(&cut, source, report) == 0 && view_make(store->view, &cut, &outcome.disk_bytes, report) == 0)
-		read_view(store, &cut, &outcome, &echo);
+	store->view.cut = &cut;
+	if (cut_make(&cut, source, report) == 0) {
+		setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
+		if (view_make(&store->view, report) == 0)
+			read_view(store, &cut, &outcome, &echo);
+	}
+	store->view.cut = NULL;
+	outcome.disk_bytes = store->view.data;
 	outcome.full = cut.full;
 	outcome.cancelled = await_cancelled;
 	store->time = cut.time;
@@ -214,10 +225,10 @@ static int store_guest(struct store *store, struct report *report)
 static void __attribute__((noreturn)) become_storer(const struct guest_site *site, int volume, const char *guest)
 {
 	struct store store = {
-		.site = site, .volume = volume, .guest = guest, .view = xasprintf(BACKUP_GUESTS "%s", guest)};
+		.site = site, .volume = volume, .guest = guest, .view.path = xasprintf(BACKUP_GUESTS "%s", guest)};
 	struct report report = REPORT_NULL;
-	repository_installation(&site->self, store.installation);
-	if (store_guest(&store, &report) == 0)
+	if (repository_terms(&site->self, store.installation, &store.view.pieces, &report) == 0 &&
+	    store_guest(&store, &report) == 0)
 		printf("%s: stored\n", guest);
 	fflush(stdout);
 	report_print(&report, stderr, false);

@@ -2,160 +2,133 @@
 #include "view.h"
 
 #include <errno.h>
+#include <fts.h>
+#include <limits.h>
 #include <sched.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
-#include <sys/sysmacros.h>
+#include <unistd.h>
 
-#include "base/argv.h"
-#include "base/json.h"
-#include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "sys/publish.h"
-#include "sys/run.h"
 
-#define READ_AHEAD "4096" /* KiB; the daemon reads past every cache, and answers one request at a time */
-
-static int command(const char *const *argv, const struct cut *cut, struct report *report)
+/* Its index in the facts, if it is a disk or has a copy; else their number. */
+static size_t special(const struct backup_facts *facts, const char *name)
 {
-	struct run r = {.argv = argv};
-	int result = run(&r) < 0 ? report_error(report, cut->source->facts.guest, "%s", r.reason) : 0;
-	run_free(&r);
-	return result;
+	size_t i = 0;
+	while (i < facts->files && !(facts->file[i].name && (facts->file[i].disk || facts->file[i].state) &&
+				     strcmp(facts->file[i].name, name) == 0))
+		i++;
+	return i;
 }
 
-static int lay_over(const char *from, const char *to, struct report *report)
+static bool holds_special(const struct backup_facts *facts, const char *folder)
 {
-	return mount(from, to, NULL, MS_BIND, NULL) < 0
-		       ? report_error(report, to, "cannot be mounted: %s", strerror(errno))
-		       : 0;
+	for (size_t i = 0; i < facts->files; i++)
+		if (facts->file[i].name && starts_with(facts->file[i].name, folder) &&
+		    facts->file[i].name[strlen(folder)] == '/')
+			return true;
+	return false;
 }
 
-/* --- disks ---------------------------------------------------------------------------------- */
-
-/* A string as JSON writes it, to be freed. */
-static char *quoted(const char *text)
+/* These three return 0, or -1 with errno. */
+static int make_like(const char *at, const struct stat *st)
 {
-	struct json_object *string = json_object_new_string(text);
-	char *json = xstrdup(json_object_to_json_string_ext(string, JSON_C_TO_STRING_NOSLASHESCAPE));
-	json_object_put(string);
-	return json;
+	if ((S_ISDIR(st->st_mode) ? mkdir(at, 0) : mknod(at, S_IFREG, 0)) < 0 || chown(at, st->st_uid, st->st_gid) < 0)
+		return -1;
+	return chmod(at, st->st_mode & ALLPERMS);
 }
 
-/* QEMU's options for reading a disk. An image is not locked, because its guest may start at any time. */
-static char *origin(const struct cut *cut, const struct backup_file *file)
+static int lay_over(const char *from, const char *at, const struct stat *st)
 {
-	char *path = quoted(file->path), *format = quoted(file->format);
-	char *json = backup_way(file) == BACKUP_JOB
-			     ? xasprintf("{\"driver\":\"nbd\",\"read-only\":true,\"export\":\"%s\","
-					 "\"server\":{\"type\":\"unix\",\"path\":\"%s\"}}",
-					 file->target, cut->socket)
-			     : xasprintf("{\"driver\":%s,\"read-only\":true,\"force-share\":true,"
-					 "\"file\":{\"driver\":\"file\",\"filename\":%s}}",
-					 format, path);
-	free(format);
-	free(path);
-	return json;
+	return make_like(at, st) < 0 ? -1 : mount(from, at, NULL, MS_BIND, NULL);
 }
 
-/*
- * A read-only export has mode 0400, which a restore would keep. So what is exported is an empty, writable overlay of
- * the disk.
- */
-static int add_export(struct argv *daemon, const struct cut *cut, size_t i, const char *at, struct report *report)
+static int copy_link(const char *from, const char *at)
 {
-	const struct backup_file *file = &cut->source->facts.file[i];
-	char *overlay = xasprintf(CUT_COPY, cut->copies, i), *from = origin(cut, file),
-	     *backing = xasprintf("json:%s", from), *point = quoted(at);
-	int result = command(RUN_ARGV("qemu-img", "create", "-q", "-f", "qcow2", "-b", backing, "-F",
-				      backup_way(file) == BACKUP_JOB ? "nbd" : file->format, overlay),
-			     cut, report);
-	argv_pair(daemon, "--blockdev",
-		  "{\"driver\":\"qcow2\",\"node-name\":\"d%zu\",\"file\":{\"driver\":\"file\",\"filename\":\"%s\"},"
-		  "\"backing\":%s}",
-		  i, overlay, from);
-	argv_pair(daemon, "--export",
-		  "{\"type\":\"fuse\",\"id\":\"d%zu\",\"node-name\":\"d%zu\",\"mountpoint\":%s,\"writable\":true,"
-		  "\"allow-other\":\"off\"}",
-		  i, i, point);
-	free(point);
-	free(backing);
-	free(from);
-	free(overlay);
-	return result;
+	char target[PATH_MAX] = "";
+	return readlink(from, target, sizeof target - 1) < 0 ? -1 : symlink(target, at);
 }
 
-/* It only makes reading faster. */
-static void read_ahead(dev_t device)
+/* 0; 1: it is a folder whose entries have to follow; -1: errno. */
+static int lay_entry(const struct view *view, const FTSENT *entry, const char *name, const char *at)
 {
-	char *path = xasprintf("/sys/class/bdi/%u:%u/read_ahead_kb", major(device), minor(device));
-	FILE *setting = fopen(path, "we");
-	if (setting) {
-		fputs(READ_AHEAD, setting);
-		fclose(setting);
+	const struct backup_facts *facts = &view->cut->source->facts;
+	const size_t i = special(facts, name);
+	const bool definition = strcmp(name, GUEST_DOMAIN) == 0;
+	if (entry->fts_info == FTS_NS || entry->fts_info == FTS_DNR || entry->fts_info == FTS_ERR) {
+		errno = entry->fts_errno;
+		return -1;
 	}
-	free(path);
+	if (backup_leaves_out(name) || (i < facts->files && facts->file[i].disk))
+		return 0;
+	if (definition || i < facts->files) {
+		char *copy = definition ? xasprintf("%s/" GUEST_DOMAIN, view->cut->copies)
+					: xasprintf(CUT_COPY, view->cut->copies, i);
+		int result = lay_over(copy, at, entry->fts_statp);
+		free(copy);
+		return result;
+	}
+	if (entry->fts_info == FTS_SL)
+		return copy_link(entry->fts_path, at);
+	if (holds_special(facts, name))
+		return make_like(at, entry->fts_statp) < 0 ? -1 : 1;
+	return lay_over(entry->fts_path, at, entry->fts_statp);
 }
 
-static int measure(const char *path, const struct backup_facts *facts, uint64_t *bytes, struct report *report)
+static int lay_files(const struct view *view, struct report *report)
 {
-	int result = 0;
-	for (size_t i = 0; i < facts->files && result == 0; i++) {
-		struct stat st = {0};
-		if (!facts->file[i].disk)
+	char *folder = view->cut->source->facts.folder;
+	FTS *walk = fts_open((char *[]){folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	int result = walk && fts_read(walk) ? 0 : report_error(report, folder, "%s", strerror(errno));
+	for (FTSENT *entry; result >= 0 && (entry = fts_read(walk));) {
+		if (entry->fts_info == FTS_DP)
 			continue;
-		char *at = xasprintf("%s/%s", path, facts->file[i].name);
-		if (stat(at, &st) < 0)
-			result = report_error(report, at, "%s", strerror(errno));
-		else if (backup_way(&facts->file[i]) != BACKUP_FILE)
-			read_ahead(st.st_dev);
-		*bytes += (uint64_t)st.st_size;
+		const char *name = entry->fts_path + strlen(folder) + (entry->fts_level > 0);
+		char *at = xasprintf("%s/%s", view->path, name);
+		result = lay_entry(view, entry, name, at);
+		if (result < 0)
+			report_error(report, entry->fts_path, "cannot be shown to restic: %s", strerror(errno));
+		else if (result == 0)
+			fts_set(walk, entry, FTS_SKIP);
 		free(at);
 	}
-	return result;
+	if (walk)
+		fts_close(walk);
+	return result < 0 ? -1 : 0;
 }
 
-/* --- all of it ------------------------------------------------------------------------------ */
-
-static int lay_files(const char *path, const struct cut *cut, struct argv *daemon, struct report *report)
+static int lay_disk(struct view *view, size_t i, struct report *report)
 {
-	const struct backup_facts *facts = &cut->source->facts;
-	char *from = xasprintf("%s/" GUEST_DOMAIN, cut->copies), *at = xasprintf("%s/" GUEST_DOMAIN, path);
-	int result = lay_over(from, at, report);
-	for (size_t i = 0; i < facts->files && result == 0; i++) {
-		const struct backup_file *file = &facts->file[i];
-		if (!file->name)
-			continue;
-		free(from);
-		free(at);
-		from = xasprintf(CUT_COPY, cut->copies, i);
-		at = xasprintf("%s/%s", path, file->name);
-		if (file->state)
-			result = lay_over(from, at, report);
-		else if (backup_way(file) != BACKUP_FILE)
-			result = add_export(daemon, cut, i, at, report);
-	}
-	free(from);
+	const struct source *source = view->cut->source;
+	const struct backup_file *file = &source->facts.file[i];
+	const bool as_it_is = !view->pieces && backup_way(file) == BACKUP_FILE;
+	char *at = xasprintf("%s/%s%s", view->path, file->name, view->pieces ? PIECES_SUFFIX : "");
+	int result = as_it_is	    ? lay_over(file->path, at, &source->was[i])
+		     : view->pieces ? mkdir(at, 0700)
+				    : make_like(at, &source->was[i]);
+	if (result < 0)
+		report_error(report, at, "%s", strerror(errno));
+	else if (as_it_is)
+		view->data += (uint64_t)source->was[i].st_size;
+	else
+		result = view_disk(view, i, at, report);
 	free(at);
 	return result;
 }
 
 /* In a slave namespace, the volume goes when the node unmounts it. */
-int view_make(const char *path, const struct cut *cut, uint64_t *disk_bytes, struct report *report)
+int view_make(struct view *view, struct report *report)
 {
-	const struct backup_facts *facts = &cut->source->facts;
-	struct argv daemon = ARGV_NULL;
-	if (make_folders(path) < 0 || unshare(CLONE_NEWNS) < 0 || mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0)
-		return report_error(report, path, "%s", strerror(errno));
-	argv_pair(&daemon, "qemu-storage-daemon", "--daemonize");
-	argv_pair(&daemon, "--pidfile", "%s/" BACKUP_DAEMON, cut->copies);
-	int result = lay_over(facts->folder, path, report);
-	if (result == 0)
-		result = lay_files(path, cut, &daemon, report);
-	if (result == 0 && backup_count(facts, BACKUP_FILE) < facts->files)
-		result = command((const char *const *)daemon.word, cut, report);
-	argv_free(&daemon);
-	return result == 0 ? measure(path, facts, disk_bytes, report) : -1;
+	const struct backup_facts *facts = &view->cut->source->facts;
+	if (make_folders(view->path) < 0 || unshare(CLONE_NEWNS) < 0 ||
+	    mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0 ||
+	    mount("none", view->path, "tmpfs", 0, "mode=755") < 0)
+		return report_error(report, view->path, "%s", strerror(errno));
+	int result = lay_files(view, report);
+	for (size_t i = 0; i < facts->files && result == 0; i++)
+		if (facts->file[i].disk && special(facts, facts->file[i].name) == i)
+			result = lay_disk(view, i, report);
+	return result;
 }

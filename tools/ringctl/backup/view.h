@@ -3,14 +3,25 @@
 #define RINGCTL_VIEW_H
 
 /*
- * Shows a guest's folder as it was at a cut, at BACKUP_GUESTS NAME, to this process and its children. It is the real
- * folder, with the copies of the small files mounted over theirs, and over each disk a file that qemu-storage-daemon
- * serves by FUSE. backup_job_undo() removes it.
+ * Shows a guest's folder as it was at a cut, at BACKUP_GUESTS NAME, to this process and its children. It is put together
+ * from mounts: the real files, the copies of the small ones, and the disks. backup_job_undo() removes it.
  */
 
 #include "cut.h"
 
-/* path: the view. disk_bytes: the size of all disks in it. 0; -1: see the report. */
-int view_make(const char *path, const struct cut *cut, uint64_t *disk_bytes, struct report *report);
+struct view {
+	const char *path;
+	struct cut *cut;
+	bool pieces; /* false: each disk is one file, for nodes that know no other format */
+	/* results, for all disks together */
+	uint64_t data;	/* bytes that are shown */
+	uint64_t holes; /* bytes that are left out */
+};
+
+/* Reads what may have changed of the disks, which can take hours. 0; -1: see the report. */
+int view_make(struct view *view, struct report *report);
+
+/* view_disk.c: starts the process that shows this file of the facts there, and waits until it does. 0 or -1. */
+int view_disk(struct view *view, size_t file, const char *at, struct report *report);
 
 #endif

@@ -84,6 +84,12 @@ static void share_installation(struct care *care)
 		note(care, NOTE_INSTALLATION, "", id->value);
 }
 
+static void tell_format(struct care *care)
+{
+	if (!notes_node_reads(&care->notes, care->node, BACKUP_FORMAT))
+		note(care, NOTE_READS, "", (char[]){'0' + BACKUP_FORMAT, '\0'});
+}
+
 /* A large upload can take days, and must not cost the other guests their nights. */
 static void start_night(int64_t now)
 {
@@ -134,6 +140,7 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
 		look_at_volume(&care, state, MINOR_COPY);
 		look_at_guests(&care, state, time(NULL));
 		share_installation(&care);
+		tell_format(&care);
 		catch_up(&care, time(NULL));
 	}
 	report_print(&care.report, stderr, false);

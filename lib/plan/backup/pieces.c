@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/backup/pieces.h"
+
+#include <nettle/base16.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/hmac.h"
+
+#define ROUND (30LL * 24 * 3600)
+
+size_t pieces_in(uint64_t bytes)
+{
+	return (bytes + PIECE - 1) / PIECE;
+}
+
+size_t piece_length(uint64_t bytes, size_t index)
+{
+	return index < bytes / PIECE ? PIECE : index == bytes / PIECE ? bytes % PIECE : 0;
+}
+
+void fingerprint_key(struct umac128_ctx *key, const char *secret)
+{
+	uint8_t derived[HMAC_SIZE];
+	hmac_of(derived, secret, strlen(secret), "pieces", 6);
+	umac128_set_key(key, derived);
+}
+
+static bool is_zero(const uint8_t *bytes, size_t length)
+{
+	return !length || (!*bytes && memcmp(bytes, bytes + 1, length - 1) == 0);
+}
+
+/* One nonce will do, because only the holder of the key ever sees a fingerprint. */
+struct fingerprint fingerprint_of(struct umac128_ctx *key, const void *bytes, size_t length)
+{
+	struct fingerprint print = {{0}};
+	if (is_zero(bytes, length))
+		return print;
+	umac128_set_nonce(key, sizeof print.byte, print.byte);
+	umac128_update(key, length, bytes);
+	umac128_digest(key, sizeof print.byte, print.byte);
+	print.byte[0] |= 1;
+	return print;
+}
+
+bool fingerprint_equal(struct fingerprint a, struct fingerprint b)
+{
+	return memcmp(a.byte, b.byte, sizeof a.byte) == 0;
+}
+
+bool fingerprint_is_hole(struct fingerprint print)
+{
+	return !print.byte[0];
+}
+
+const char *piece_name(size_t index, struct fingerprint print, char name[PIECE_NAME_TEXT])
+{
+	char digits[2 * sizeof print.byte + 1] = "";
+	base16_encode_update(digits, sizeof print.byte, print.byte);
+	snprintf(name, PIECE_NAME_TEXT, "%08zu.%s", index, digits);
+	return name;
+}
+
+size_t pieces_size(uint64_t bytes)
+{
+	return sizeof(struct pieces) + pieces_in(bytes) * sizeof(struct fingerprint);
+}
+
+bool pieces_still_hold(const struct pieces *old, size_t length, const struct pieces *now, const char *witness)
+{
+	return old && length == pieces_size(now->bytes) && old->bytes == now->bytes &&
+	       fingerprint_equal(old->key, now->key) && *witness &&
+	       strncmp(old->witness, witness, sizeof old->witness) == 0;
+}
+
+size_t pieces_to_check(size_t count, int64_t seconds)
+{
+	return seconds < 0 || seconds >= ROUND || !count ? count : count * (uint64_t)seconds / ROUND + 1;
+}

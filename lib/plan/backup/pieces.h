@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PIECES_H
+#define RINGLET_PIECES_H
+
+/*
+ * A backup has each disk as a folder of pieces. A piece's name has a fingerprint of its content, and nothing else about
+ * it ever changes. So restic reads only names that its last snapshot lacks, and any snapshot is safe to compare with.
+ * Pieces of zeros are left out. Pure.
+ *
+ *	disk1.raw.pieces/bytes=21474836480	empty; the disk's size
+ *	disk1.raw.pieces/count=1207		empty; how many pieces there are
+ *	disk1.raw.pieces/00003/00000770.FINGERPRINT
+ */
+
+#include <nettle/umac.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#define PIECE ((uint64_t)4 << 20)
+#define PIECES_IN_FOLDER 256
+#define PIECES_SUFFIX ".pieces"
+#define PIECES_BYTES "bytes="
+#define PIECES_COUNT "count="
+#define PIECES_FOLDER "%05zu"
+
+size_t pieces_in(uint64_t bytes);
+size_t piece_length(uint64_t bytes, size_t index); /* the last one may be short */
+
+/* All zeros for a piece of zeros, and for no other. */
+struct fingerprint {
+	uint8_t byte[UMAC128_DIGEST_SIZE];
+};
+/* Whoever knows the secret can make two pieces with one fingerprint, so guests must not. */
+void fingerprint_key(struct umac128_ctx *key, const char *secret);
+struct fingerprint fingerprint_of(struct umac128_ctx *key, const void *bytes, size_t length);
+bool fingerprint_equal(struct fingerprint a, struct fingerprint b);
+bool fingerprint_is_hole(struct fingerprint print);
+
+#define PIECE_NAME_TEXT 56
+const char *piece_name(size_t index, struct fingerprint print, char name[PIECE_NAME_TEXT]);
+
+/* The fingerprints of a disk at one moment. */
+#define PIECES_WITNESS_TEXT 64
+struct pieces {
+	char witness[PIECES_WITNESS_TEXT]; /* can tell of changes since: a bitmap's name, a file's ctime; "": none */
+	struct fingerprint key;		   /* of a fixed text */
+	uint64_t bytes;			   /* of the disk */
+	uint64_t turn;			   /* the piece at which the next spot check begins */
+	struct fingerprint print[];
+};
+size_t pieces_size(uint64_t bytes); /* of that struct */
+
+/* The old table, a file of this length, holds for all pieces of which this witness knows no change. */
+bool pieces_still_hold(const struct pieces *old, size_t length, const struct pieces *now, const char *witness);
+
+/* No bitmap knows of a write behind QEMU's back. So this many pieces are read all the same, and all within 30 days. */
+size_t pieces_to_check(size_t count, int64_t seconds_since_last);
+
+#endif

@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "join.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fts.h>
+#include <limits.h>
+#include <linux/fs.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/argv.h"
+#include "base/fd.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "plan/backup/pieces.h"
+#include "ringctl/guest/guest_make.h"
+#include "sys/await.h"
+
+/* The number in the name of one of the empty files. */
+static bool read_fact(const char *folder, const char *prefix, uint64_t *value)
+{
+	DIR *dir = opendir(folder);
+	bool found = false;
+	for (const struct dirent *entry; dir && !found && (entry = readdir(dir));)
+		found = starts_with(entry->d_name, prefix) &&
+			num_parse(entry->d_name + strlen(prefix), 0, INT64_MAX, value);
+	if (dir)
+		closedir(dir);
+	return found;
+}
+
+/* The pieces of one folder. */
+struct group {
+	char path[PATH_MAX];
+	char name[PIECES_IN_FOLDER][PIECE_NAME_TEXT]; /* "": zeros */
+};
+
+/* 0; -1: errno. */
+static int list_group(struct group *group, const char *folder, size_t number)
+{
+	memset(group, 0, sizeof *group);
+	snprintf(group->path, sizeof group->path, "%s/" PIECES_FOLDER, folder, number);
+	DIR *dir = opendir(group->path);
+	if (!dir)
+		return errno == ENOENT ? access(folder, F_OK) : -1;
+	for (const struct dirent *entry; errno = 0, (entry = readdir(dir));) {
+		const size_t index = strtoull(entry->d_name, NULL, 10), length = strlen(entry->d_name);
+		if (*entry->d_name != '.' && index / PIECES_IN_FOLDER == number && length < PIECE_NAME_TEXT)
+			memcpy(group->name[index % PIECES_IN_FOLDER], entry->d_name, length + 1);
+	}
+	const int error = errno;
+	closedir(dir);
+	errno = error;
+	return error ? -1 : 0;
+}
+
+/* -1: errno; EBADMSG if it has another length, as after `restic repair snapshots`. */
+static int open_piece(const char *path, size_t length)
+{
+	const int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0 || lseek(fd, 0, SEEK_END) == (off_t)length)
+		return fd;
+	close(fd);
+	errno = EBADMSG;
+	return -1;
+}
+
+/* Its holes stay holes. */
+static int copy_piece(int piece, int disk, off_t base)
+{
+	off_t at = 0;
+	while ((at = lseek(piece, at, SEEK_DATA)) >= 0) {
+		off_t end = lseek(piece, at, SEEK_HOLE), to = base + at;
+		if (end < 0 || copy_file_range(piece, &at, disk, &to, (size_t)(end - at), 0) <= 0)
+			return -1;
+	}
+	return errno == ENXIO ? 0 : -1;
+}
+
+/* XFS shares the blocks, so the piece can stay for a second try. 0; 1: it is damaged; -1: errno. */
+static int join_piece(const struct group *group, size_t index, int disk, uint64_t bytes)
+{
+	char *path = xasprintf("%s/%s", group->path, group->name[index % PIECES_IN_FOLDER]);
+	const int piece = open_piece(path, piece_length(bytes, index));
+	int result = piece >= 0 ? 0 : errno == EBADMSG ? 1 : -1;
+	if (piece >= 0) {
+		if (ioctl(disk, FICLONERANGE,
+			  &(struct file_clone_range){.src_fd = piece, .dest_offset = index * PIECE}) < 0)
+			result = copy_piece(piece, disk, (off_t)(index * PIECE)) < 0 ? -1 : unlink(path);
+		close(piece);
+	}
+	free(path);
+	return result;
+}
+
+/* Returns how many pieces were whole; -1: errno. */
+static int64_t join_pieces(const char *folder, int disk, uint64_t bytes)
+{
+	struct group group;
+	int64_t whole = 0;
+	if (ftruncate(disk, (off_t)bytes) < 0)
+		return -1;
+	for (size_t i = 0; i < pieces_in(bytes); i++) {
+		errno = EINTR;
+		if (await_cancelled ||
+		    (i % PIECES_IN_FOLDER == 0 && list_group(&group, folder, i / PIECES_IN_FOLDER) < 0))
+			return -1;
+		const int result = *group.name[i % PIECES_IN_FOLDER] ? join_piece(&group, i, disk, bytes) : 1;
+		if (result < 0)
+			return -1;
+		whole += result == 0;
+	}
+	return whole;
+}
+
+/* A missing piece would look like zeros, hence the count. */
+static int join_disk(const char *folder, uint64_t bytes, struct report *report)
+{
+	char *path = xstrndup(folder, strlen(folder) - strlen(PIECES_SUFFIX));
+	const int disk = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	const int64_t whole = disk < 0 ? -1 : join_pieces(folder, disk, bytes);
+	uint64_t count = 0;
+	int result = whole < 0 || fsync(disk) < 0
+			     ? report_error(report, path, "%s", strerror(errno))
+			     : !read_fact(folder, PIECES_COUNT, &count) || count != (uint64_t)whole;
+	if (result > 0)
+		report_error(report, strrchr(path, '/') + 1, "has %lld of its %llu pieces", (long long)whole,
+			     (unsigned long long)count);
+	if (disk >= 0)
+		close(disk);
+	free(path);
+	return result;
+}
+
+int join_all(const char *folder, struct report *report)
+{
+	FTS *walk = fts_open((char *[]){(char *)folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	struct argv joined = ARGV_NULL;
+	int result = walk ? 0 : report_error(report, folder, "%s", strerror(errno));
+	uint64_t bytes;
+	for (FTSENT *entry; result >= 0 && (entry = fts_read(walk));) {
+		if (entry->fts_info != FTS_D || !ends_with(entry->fts_path, PIECES_SUFFIX) ||
+		    !read_fact(entry->fts_path, PIECES_BYTES, &bytes))
+			continue;
+		const int one = join_disk(entry->fts_path, bytes, report);
+		result = one ? one : result;
+		argv_add(&joined, "%s", entry->fts_path);
+		fts_set(walk, entry, FTS_SKIP);
+	}
+	if (walk)
+		fts_close(walk);
+	for (size_t i = 0; i < joined.count && result >= 0; i++)
+		if (guest_folder_remove(joined.word[i], report) < 0)
+			result = -1;
+	argv_free(&joined);
+	return result;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_SERVE_H
+#define RINGCTL_SERVE_H
+
+/* Shows a disk by FUSE, read-only: as one file, or as a folder of pieces. libfuse is loaded only when it is needed. */
+
+#include "base/report.h"
+#include "plan/backup/pieces.h"
+
+struct served {
+	uint64_t bytes;
+	const struct pieces *table;				       /* NULL: it is one file */
+	int (*read)(void *user, void *to, size_t length, uint64_t at); /* 0 or -1; with a table, always a whole piece */
+	void *user;
+	volatile bool *ready; /* NULL, or set once it is mounted */
+};
+
+/* at: an existing file or folder. Returns when that is unmounted, or could not be mounted. */
+void serve(const struct served *disk, const char *at, struct report *report);
+
+#endif

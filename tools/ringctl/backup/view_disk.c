@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Each disk has a process that scans it, and then shows it to restic. It ends with the backup, or is killed. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "plan/backup/backup_names.h"
+#include "restic.h"
+#include "scan.h"
+#include "serve.h"
+#include "sys/backup_notes.h"
+#include "sys/clock.h"
+#include "view.h"
+
+/* Seconds. */
+#define PATIENCE 1800 /* for one piece */
+#define NEWS 30
+
+/* In memory that both processes have. */
+struct shared {
+	volatile struct scan_figures figures;
+	volatile bool ready;
+	char why[200];
+};
+
+/* --- in that process ------------------------------------------------------------------------ */
+
+/* restic can only say "input/output error", so the first reason is printed here. */
+static int read_disk(void *user, void *to, size_t length, uint64_t at)
+{
+	static struct report report;
+	struct scan *scan = user;
+	if (report.errors)
+		return -1;
+	int result = scan->table ? scan_piece(scan, at / PIECE, to, &report)
+				 : export_read(scan->disk, to, length, at, &report);
+	report_print(&report, stderr, false);
+	return result;
+}
+
+static struct exported *open_disk(const struct cut *cut, size_t i, struct report *report)
+{
+	const struct backup_file *file = &cut->source->facts.file[i];
+	if (backup_way(file) == BACKUP_JOB)
+		return export_open(cut->socket, file->target, NULL, report);
+	const char *socket = xasprintf(CUT_COPY, cut->copies, i);
+	return export_image(file->path, file->format, true, socket, report) < 0 ? NULL
+										: export_open(socket, "", NULL, report);
+}
+
+static void __attribute__((noreturn))
+become_server(const struct view *view, size_t i, const char *at, struct shared *shared)
+{
+	const struct cut *cut = view->cut;
+	struct report report = REPORT_NULL;
+	struct scan scan = {.witness = &cut->witness[i], .socket = cut->socket, .figures = &shared->figures};
+	const int lock = open(xasprintf("%s/" BACKUP_DAEMON, cut->copies), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	if (lock >= 0 && fcntl(lock, F_SETLK, &(struct flock){.l_type = F_WRLCK, .l_start = (off_t)i, .l_len = 1}) == 0)
+		scan.disk = open_disk(cut, i, &report);
+	if (scan.disk && !view->pieces)
+		shared->figures.bytes = shared->figures.data = export_bytes(scan.disk);
+	if (scan.disk && (!view->pieces || scan_disk(&scan, &report) == 0))
+		serve(&(struct served){export_bytes(scan.disk), scan.table, read_disk, &scan, &shared->ready}, at,
+		      &report);
+	snprintf(shared->why, sizeof shared->why, "%s", report.count ? report.messages[0].text : "");
+	_exit(1);
+}
+
+/* --- in the backup's ------------------------------------------------------------------------ */
+
+/* NULL: it shows the disk. Else the reason. */
+static const char *await_server(struct cut *cut, const char *name, pid_t server, const struct shared *shared)
+{
+	uint64_t at = 0;
+	for (double moved = clock_now(), said = moved; !shared->ready; clock_pause(0.1)) {
+		if (waitpid(server, NULL, WNOHANG) != 0)
+			return *shared->why ? shared->why : "its reader has ended";
+		if (restic_is_cancelled() || !cut_keep_room(cut))
+			return "interrupted";
+		if (at != shared->figures.at)
+			moved = clock_now();
+		else if (clock_now() - moved > PATIENCE)
+			return "QEMU does not answer";
+		at = shared->figures.at;
+		if (at && clock_now() - said > NEWS) {
+			printf("%s: looking for changes in %s, %d%%\n", cut->source->facts.guest, name,
+			       (int)(100 * at / pieces_in(shared->figures.bytes)));
+			fflush(stdout);
+			said = clock_now();
+		}
+	}
+	return NULL;
+}
+
+/* A job that has ended shows newer data, too, and so does the file of a guest that was started. */
+static void tell(const struct cut *cut, const char *name, const struct shared *shared)
+{
+	const char *guest = cut->source->facts.guest;
+	char size[SIZE_TEXT], all[SIZE_TEXT];
+	printf("%s: %s: looked for changes in %s of %s\n", guest, name, size_format(shared->figures.read, size),
+	       size_format(shared->figures.bytes, all));
+	if (!shared->figures.missed || !cut_holds(cut) || source_changed(cut->source))
+		return;
+	char *text = xasprintf(
+		"%s of %s has changed without the guest writing to it, so its last backups may differ from it; "
+		"this one has read the whole disk. Check the node's disks, and what else writes to that file",
+		name, guest);
+	printf("%s\n", text);
+	backup_alarm(text);
+	free(text);
+}
+
+int view_disk(struct view *view, size_t file, const char *at, struct report *report)
+{
+	const struct source *source = view->cut->source;
+	const char *name = source->facts.file[file].name;
+	struct shared *shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (shared == MAP_FAILED)
+		return report_error(report, name, "%s", strerror(errno));
+	witness_export(&view->cut->witness[file], source);
+	fflush(stdout);
+	const pid_t server = run_fork_bound(SIGKILL);
+	if (server == 0)
+		become_server(view, file, at, shared);
+	const char *why = server < 0 ? strerror(errno) : await_server(view->cut, name, server, shared);
+	if (why)
+		report_error(report, source->facts.guest, "%s cannot be read: %s", name, why);
+	else if (view->pieces)
+		tell(view->cut, name, shared);
+	view->data += shared->figures.data;
+	view->holes += shared->figures.bytes - shared->figures.data;
+	munmap(shared, sizeof *shared);
+	return why ? -1 : 0;
+}
