@@ -99,6 +99,11 @@ void backup_notes_take(struct health_facts *facts, const struct ha_state *state,
 	ha->verified = notes_time(&notes, NOTE_VERIFIED, "");
 	ha->spoiled = verified && *verified->value == '-';
 	ha->foreign = notes_find(&notes, NOTE_FOREIGN, "");
+	verified = notes_find(&notes, NOTE_VERIFIED, NOTE_OF_COPY);
+	ha->copy =
+		(struct ha_copy){notes_time(&notes, NOTE_COPYING, ""), notes_time(&notes, NOTE_COPIED, ""),
+				 notes_time(&notes, NOTE_VERIFIED, NOTE_OF_COPY), verified && *verified->value == '-',
+				 notes_find(&notes, NOTE_FOREIGN, NOTE_OF_COPY)};
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const char *restore = ha_attribute(state, facts->cluster->node[i].name, HA_ATTR_RESTORE);
 		snprintf(ha->restore[i], sizeof ha->restore[i], "%s", restore ? restore : "");

@@ -42,16 +42,16 @@ void place_export(const char *text)
 }
 
 /* As a slave it still follows the node's own mounts, so it keeps no volume from moving. */
-static int own_namespace(struct report *report)
+static int own_namespace(const char *point, struct report *report)
 {
 	static bool entered;
 	if (!entered && (unshare(CLONE_NEWNS) < 0 || mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0))
 		return report_error(report, "backup", "cannot prepare the mount of a share: %s", strerror(errno));
 	if (entered)
-		umount2(MOUNT, MNT_DETACH);
+		umount2(point, MNT_DETACH);
 	entered = true;
-	if (mkdir(MOUNT, 0700) < 0 && errno != EEXIST)
-		return report_error(report, MOUNT, "cannot be made: %s", strerror(errno));
+	if (mkdir(point, 0700) < 0 && errno != EEXIST)
+		return report_error(report, point, "cannot be made: %s", strerror(errno));
 	return 0;
 }
 
@@ -82,10 +82,11 @@ static void explain(const struct place *place, const struct run *r, struct repor
 	report_error(report, place->name, "cannot be mounted: %.*s%s", (int)strcspn(said, "\n"), said, hint);
 }
 
-int place_mount(const struct place *place, struct report *report)
+int place_mount(const struct place *place, bool second, struct report *report)
 {
+	const char *point = second ? MOUNT "2" : MOUNT;
 	bool smb = place->kind == PLACE_SMB;
-	if (own_namespace(report) < 0)
+	if (own_namespace(point, report) < 0)
 		return -1;
 	/* restic makes a folder below an SMB share. Of an NFS path only the server knows which part is exported. */
 	int share = smb ? 1 + (int)strcspn(place->path + 1, "/") : (int)strlen(place->path);
@@ -98,13 +99,13 @@ int place_mount(const struct place *place, struct report *report)
 		add_login(&options, place);
 	if (place->port)
 		text_add(&options, ",port=%u", place->port);
-	struct run r = {.argv = RUN_ARGV(smb ? "mount.cifs" : "mount.nfs", source, MOUNT, "-o", options.s),
+	struct run r = {.argv = RUN_ARGV(smb ? "mount.cifs" : "mount.nfs", source, point, "-o", options.s),
 			.settings = RUN_ARGV(password, "LC_ALL=C"),
 			.seconds = MOUNT_SECONDS,
 			.stop = &await_cancelled};
 	int result = run(&r);
 	if (result == 0) {
-		char *folder = xasprintf(MOUNT "%s", place->path + share);
+		char *folder = xasprintf("%s%s", point, place->path + share);
 		setenv("RESTIC_REPOSITORY", folder, 1);
 		setenv("GODEBUG", "asyncpreemptoff=1", 1); /* Go's signals interrupt calls on a share */
 		free(folder);

@@ -73,6 +73,15 @@ play systemd-run <<<'echo "$*" >>/run/started'
 care
 grep -q 'ringctl backup nightly' started || fail "the other guests have no night: $(cat started)"
 
+# Chosen guests are stored once in each interval.
+sed -i '/^to =/a often = db\nevery = 2\ncopy-to = usb:far' /etc/ringlet/profile.conf
+for times in 1 0; do
+	care
+	[ "$(grep -c 'ringctl backup often' started)" = $times ] || fail "started: $(cat started)"
+done
+[[ $(noted copying) && $(noted reads) = 2 ]] || fail "a note is missing: $(cat cib.xml)"
+sed -i '/^copy-to/d' /etc/ringlet/profile.conf
+
 touch /srv/r1/.restore
 care restore
 [ "$(noted newborn-r1)" = 'r1 waits for its guests from the backup' ] || fail "a newborn volume is healthy: $(cat cib.xml)"

@@ -385,6 +385,40 @@ play restic <<<"echo [; yes '${entry:1:-1},' | head -n 99999; echo '${entry:1}'"
 [ "$("$ringctl" backup list | wc -l)" = 100001 ] || fail "100,000 backups are not listed"
 mv real bin/restic
 
+# A second destination gets the newest backup of each guest, once.
+sed -i '/^to =/a copy-to = /run/far' /etc/ringlet/profile.conf
+quick_repository /run/far
+for day in 24 25; do store r1 db "2026-12-$day 01:00:00"; done
+cibadmin --create --scope resources --xml-text '<primitive id="vm-db" class="ocf" provider="heartbeat" type="Dummy"/>'
+for _ in 1 2; do says 0 '/run/far has the last backup of each guest' backup copy; done
+[ "$("$ringctl" backup list --copy | grep -o '2026-12-..')" = 2026-12-25 ] || fail "it has other backups"
+[[ $(noted copied) && $(noted verified-copy) = [1-9]* ]] || fail "the cluster does not know of the copy and its check"
+CIB_file=$tmp/second.xml says 1 'second destination: error: .* another installation' backup copy
+
+# After a loss the newest backup counts, wherever it is. An empty first destination is not taken for all there is.
+newborn() { rm -rf "$back/db" && touch root/srv/r1/.restore && says "$@" restore --newborn "${root[@]}"; }
+cp "$guests/db/disk1.raw" copied.raw
+echo later | dd of="$guests/db/disk1.raw" conv=notrunc status=none
+store r1 db '2026-12-26 01:00:00'
+newborn 0 'db is back'
+cmp {"$guests","$back"}/db/disk1.raw || fail "db is older than it need be"
+rm -r /run/nas
+says 1 'add --copy' restore db --as other "${root[@]}"
+says 0 'other is back as of 2026-12-25' restore db --as other --copy "${root[@]}"
+newborn 0 'db is back'
+cmp copied.raw "$back/db/disk1.raw" || fail "db is not that of the second destination"
+mkdir /run/nas
+says 0 'second destination now belongs' backup take-over
+cuts() { "$ringctl" backup restic "$@" cat config | grep chunker; }
+[ "$(cuts)" = "$(cuts --copy)" ] || fail "the next copy would send everything again"
+mv /run/far/keys keys
+newborn 1 'second destination: error'
+mv keys /run/far/keys
+newborn 0 'db is back'
+printf another | "$ringctl" backup password
+for place in nas far; do RESTIC_PASSWORD=another restic -r /run/$place cat config >/dev/null || fail "$place has the old password"; done
+sed -i '/^copy-to/d' /etc/ringlet/profile.conf
+
 # A server that refuses to delete.
 rm -r /run/nas
 quick_repository /run/nas

@@ -123,7 +123,7 @@ volume_full() {
 destination_full() {
 	cp bin/restic restic.was
 	sed -i '1a case " $* " in *" backup "*) echo "write: no space left on device" >\&2; exec sleep 600 ;; esac' bin/restic
-	store web 1 'web: error: is not stored: restic: no space left'
+	store web 1 'web: error: is not stored: restic: .*no space left'
 	mv restic.was bin/restic
 	grep -q ringlet-full told || fail "no prune follows"
 }

@@ -724,6 +724,19 @@ static void old_backups(void **state)
 	profile.backup_to = folder;
 	facts.date = 1003600 + 30 * 3600 - 1;
 	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now");
+	profile.backup_often = (struct profile_list){.items = (char *[]){"a"}, .count = 1};
+	profile.backup_every = 4;
+	says("not healthy: the last backup of guest a is more than 14 hours old; to see what is wrong, run: ringctl "
+	     "backup now",
+	     "2 guests have no backup yet; to make one, run: ringctl backup now");
+	profile.backup_often = (struct profile_list){0};
+	profile.backup_copy_to = (char *)"/far";
+	put(&xml, "<node name=\"node2\"><attribute",
+	    "<node name=\"node2\"><attribute name=\"ringlet-copied\" value=\"900000\"/><attribute");
+	says("not healthy: the backups have not reached the second destination for 2 days; to see what is wrong, run: "
+	     "ringctl backup copy",
+	     "2 guests have no backup yet; to make one, run: ringctl backup now");
+	profile.backup_copy_to = NULL;
 	facts.date = 1000; /* the clock of this node is behind */
 	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now; the last backup of 1 guest "
 			"lies in the future, so the clock of a node is or was wrong; to check it, run: timedatectl");

@@ -203,7 +203,7 @@ void check_backup_try(struct backup_answer *answer, const struct profile *profil
 		trial.key = keep(secrets->cluster_ssh_private);
 		trial.ssh = ssh_option(&trial.place, trial.key);
 	}
-	if (place_is_share(&trial.place) && place_mount(&trial.place, &why) < 0)
+	if (place_is_share(&trial.place) && place_mount(&trial.place, false, &why) < 0)
 		*answer = (struct backup_answer){.said = xstrdup(why.messages[0].text)};
 	else
 		try_repository(answer, &trial);

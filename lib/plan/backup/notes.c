@@ -172,3 +172,10 @@ bool notes_night_is_missed(const struct notes *notes, const char *at, int64_t no
 	}
 	return false;
 }
+
+bool notes_often_is_due(const struct notes *notes, const char *at, unsigned hours, int64_t now)
+{
+	int64_t night = last_due(at, now), due = now - (now - night) % ((int64_t)hours * HOUR),
+		tried = notes_time(notes, NOTE_OFTEN, "");
+	return due > night && (tried < due || tried > now + HOUR);
+}

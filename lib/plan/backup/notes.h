@@ -30,6 +30,13 @@
 #define NOTE_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
 #define NOTE_INSTALLATION "ringlet-installation" /* random; tells this cluster from others of the same media */
 
+#define NOTE_OFTEN "ringlet-often" /* time at which the last backup of the profile's `often` guests began */
+
+/* The second destination. */
+#define NOTE_OF_COPY "-copy"	       /* appended to NOTE_VERIFIED, NOTE_FULL and NOTE_FOREIGN */
+#define NOTE_COPIED "ringlet-copied"   /* time at which it had all newest backups */
+#define NOTE_COPYING "ringlet-copying" /* time since which the profile has it */
+
 struct note {
 	char node[16], name[64], value[240];
 };
@@ -79,5 +86,8 @@ bool notes_have_stored(const struct notes *notes);
  * hour was skipped for summer time.
  */
 bool notes_night_is_missed(const struct notes *notes, const char *at, int64_t now);
+
+/* A backup by day is due: they follow that time of day at intervals of so many hours. */
+bool notes_often_is_due(const struct notes *notes, const char *at, unsigned hours, int64_t now);
 
 #endif

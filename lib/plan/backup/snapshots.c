@@ -239,6 +239,49 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 	return found;
 }
 
+/* --- two destinations ------------------------------------------------------------------------- */
+
+bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second)
+{
+	const struct snapshot *s = &first->list[index];
+	if ((index + 1 < first->count && strcmp(s[1].guest, s->guest) == 0) ||
+	    record_lists(first->record.removed, s->guest))
+		return false;
+	for (size_t i = 0; i < second->count; i++)
+		if (strcmp(second->list[i].origin, s->origin) == 0)
+			return false;
+	return true;
+}
+
+void snapshots_merge(struct snapshots *first, struct snapshots *second)
+{
+	const size_t own = first->count;
+	first->list = xrealloc(first->list, (own + second->count + 1) * sizeof *first->list);
+	for (size_t i = 0; i < second->count; i++)
+		if (!bsearch(&second->list[i], first->list, own, sizeof *first->list, by_guest_and_time)) {
+			first->list[first->count] = second->list[i];
+			first->list[first->count++].copy = true;
+		}
+	qsort(first->list, first->count, sizeof *first->list, by_guest_and_time);
+	struct record *record = &first->record, other = second->record;
+	if (other.number && strcmp(other.owner, record->owner) != 0) {
+		second->record = *record;
+		*record = other;
+	}
+	struct text removed = TEXT_NULL; /* the first forgets a removal with the guest's last backup */
+	text_add(&removed, "%s", record->removed ? record->removed : "");
+	for (const char *word = second->record.removed ? second->record.removed : ""; *word; word = next_word(word)) {
+		char *guest = xstrndup(word, strcspn(word, " "));
+		const struct snapshot *last = snapshots_pick(first, guest, 0);
+		if (last && last->copy)
+			text_add(&removed, "%s ", guest);
+		free(guest);
+	}
+	free(record->removed);
+	record->removed = removed.s;
+	snapshots_free(second);
+}
+
 /* --- who comes back ------------------------------------------------------------------------- */
 
 static int64_t newest(const struct snapshots *snapshots, int64_t at)

@@ -17,6 +17,7 @@ struct snapshot {
 	int64_t time;	 /* seconds since 1970 */
 	uint64_t bytes;	 /* size of its files; 0: unknown */
 
+	bool copy;	    /* it is to be read from the second destination */
 	unsigned format;    /* see BACKUP_FORMAT */
 	uint64_t holes;	    /* those of the bytes that restic has not counted */
 	uint64_t files;	    /* their number; 0: unknown */
@@ -61,6 +62,15 @@ void snapshots_free(struct snapshots *snapshots);
 
 /* The newest one of this guest that is not younger than `at` (0: any); NULL: there is none. */
 const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const char *guest, int64_t at);
+
+/* This one is the newest of a guest that was not removed, and the second destination lacks it. */
+bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second);
+
+/*
+ * Adds the backups that only the second destination has, and frees its list. If the first is new since a total loss,
+ * only the second knows which guests there were, so its record is taken, too.
+ */
+void snapshots_merge(struct snapshots *first, struct snapshots *second);
 
 /* The fields of a record as restic's tags, with commas between them. Free it. */
 char *record_tags(const struct record *record);

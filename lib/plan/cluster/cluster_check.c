@@ -374,32 +374,67 @@ static void check_ha(struct check *c)
 
 /* --- backup ------------------------------------------------------------------------------ */
 
+static void check_place(struct check *c, const struct place *place, int line)
+{
+	uint32_t address;
+	if (place->kind == PLACE_FOLDER)
+		warn(c, line,
+		     "each node stores its backups in its own %s; they are lost with the cluster, unless a disk or "
+		     "share from elsewhere is mounted there on every node",
+		     place->name);
+	else if (place->host && ipv4_parse(place->host, &address))
+		check_other_machine(c, line, "the backup's machine", address,
+				    "backups there would be lost with the cluster");
+	else if (!c->profile->gateway_line && (place->kind == PLACE_B2 || place->kind == PLACE_AZURE))
+		flaw(c, line, "%s is outside the network, and there is no gateway to reach it", place->name);
+}
+
+static void check_copy(struct check *c, const struct place *first, const struct place *copy)
+{
+	const int line = c->profile->backup_copy_to_line;
+	char *doubt = place_doubt(copy->name);
+	if (doubt)
+		flaw(c, line, "copy-to '%.60s' %s", copy->name, doubt);
+	else if (first->kind == PLACE_USB && copy->kind == PLACE_USB)
+		flaw(c, line, "only one destination can be a USB disk; disks with the same label can take turns");
+	else if (strcmp(first->name, copy->name) == 0)
+		flaw(c, line, "copy-to is the same place as 'to'");
+	else
+		check_place(c, copy, line);
+	free(doubt);
+}
+
+static void check_often(struct check *c)
+{
+	const struct profile *p = c->profile;
+	if (p->backup_every_line && !p->backup_often.count && !p->backup_often.refused)
+		flaw(c, p->backup_every_line, "every is for chosen guests; add 'often = GUEST'");
+	for (size_t i = 0; i < p->backup_often.count; i++)
+		for (size_t k = 0; k < p->backup_except.count; k++)
+			if (strcmp(p->backup_often.items[i], p->backup_except.items[k]) == 0)
+				flaw(c, p->backup_often.lines[i], "%s is excepted from all backups",
+				     p->backup_often.items[i]);
+}
+
 static void check_backup(struct check *c)
 {
 	const struct profile *p = c->profile;
-	struct place place;
-	uint32_t address;
+	struct place place, copy = {0};
 	if (p->backup_line && !p->backup_to_line)
 		flaw(c, p->backup_line,
 		     "[backup] does not say where to; add 'to = ...', such as sftp:backup@192.168.2.9:/srv/backup");
 	if (!p->backup_to)
 		return;
 	place_parse(&place, p->backup_to);
-	if (p->backup_cacert && !place.tls)
+	if (p->backup_copy_to && !place_parse(&copy, p->backup_copy_to))
+		check_copy(c, &place, &copy);
+	if (p->backup_cacert && !place.tls && !copy.tls)
 		flaw(c, p->backup_cacert_line, "cacert is for a server that is reached by https; remove this line");
-	if (p->backup_region && place.kind != PLACE_S3)
+	if (p->backup_region && place.kind != PLACE_S3 && copy.kind != PLACE_S3)
 		flaw(c, p->backup_region_line, "only an s3: server has a region; remove this line");
-	if (place.kind == PLACE_FOLDER)
-		warn(c, p->backup_to_line,
-		     "each node stores its backups in its own %s; they are lost with the cluster, unless a disk or "
-		     "share from elsewhere is mounted there on every node",
-		     p->backup_to);
-	else if (place.host && ipv4_parse(place.host, &address))
-		check_other_machine(c, p->backup_to_line, "the backup's machine", address,
-				    "backups there would be lost with the cluster");
-	else if (!p->gateway_line && (place.kind == PLACE_B2 || place.kind == PLACE_AZURE))
-		flaw(c, p->backup_to_line, "%s is outside the network, and there is no gateway to reach it",
-		     p->backup_to);
+	check_place(c, &place, p->backup_to_line);
+	check_often(c);
+	place_free(&copy);
 	place_free(&place);
 }
 

@@ -45,6 +45,12 @@ struct ha_guest {
 	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
 };
 
+/* The second destination of backups. Times are seconds since 1970; 0: never. */
+struct ha_copy {
+	int64_t since, done, verified;
+	bool spoiled, foreign;
+};
+
 struct ha_facts {
 	bool fencing, maintenance;   /* as set in Pacemaker now */
 	bool no_watchdog_timeout;    /* the profile counts on watchdogs, but stonith-watchdog-timeout is missing or 0 */
@@ -58,9 +64,10 @@ struct ha_facts {
 	char restore[NODES_MAX][240]; /* how far each node of 0.2.0 is with bringing guests back (HA_ATTR_RESTORE) */
 	unsigned sector[NODES_MAX];   /* of the arrays below its volumes, in bytes; 0: unknown */
 	struct ha_volume volume[NODES_MAX];
-	int64_t verified;	/* when the backups were last checked, in seconds since 1970; 0: unknown */
-	bool spoiled;		/* with errors */
-	bool foreign;		/* they belong to another installation, so none are made */
+	int64_t verified; /* when the backups were last checked, in seconds since 1970; 0: unknown */
+	bool spoiled;	  /* with errors */
+	bool foreign;	  /* they belong to another installation, so none are made */
+	struct ha_copy copy;
 	struct ha_guest *guest; /* owned; sys/probe_ha.h makes and frees it */
 	size_t guests;
 

@@ -11,8 +11,10 @@
 #include "plan/ha/health_parts.h"
 #include "plan/profile/profile_values.h"
 
-#define HOURS 30	/* backups are made every night, one guest after the other, and may take hours */
-#define DISK_DAYS 8	/* a USB disk may be there for only one night in a week */
+#define HOURS 30    /* backups are made every night, one guest after the other, and may take hours */
+#define DISK_DAYS 8 /* a USB disk may be there for only one night in a week */
+#define COPY_DAYS 2
+#define SLACK_HOURS 6	/* beyond two intervals; the weekly check keeps backups away */
 #define VERIFY_DAYS 22	/* three checks have not taken place */
 #define DAY (24 * 3600) /* seconds */
 
@@ -31,11 +33,20 @@ bool health_allows_work(const char *complaint)
 	       starts_with(complaint, HEALTH_HARDWARE);
 }
 
+static int hours_allowed(const struct profile *profile, const struct ha_guest *guest)
+{
+	for (size_t i = 0; guest->stored && i < profile->backup_often.count; i++)
+		if (strcmp(profile->backup_often.items[i], guest->name) == 0)
+			return 2 * (int)profile->backup_every + SLACK_HOURS;
+	return HOURS;
+}
+
 static bool is_overdue(const struct health_facts *facts, const struct ha_guest *guest)
 {
 	int64_t since = guest->stored > guest->since ? guest->stored : guest->since;
 	bool disk = backup_label(facts->cluster->profile->backup_to);
-	return since && facts->date - since >= (disk ? DISK_DAYS * DAY : HOURS * 3600);
+	return since &&
+	       facts->date - since >= (disk ? DISK_DAYS * DAY : hours_allowed(facts->cluster->profile, guest) * 3600);
 }
 
 static void complain_overdue(struct health *health, const struct health_facts *facts, const struct ha_guest *guest)
@@ -44,7 +55,7 @@ static void complain_overdue(struct health *health, const struct health_facts *f
 	struct text text = TEXT_NULL;
 	if (guest->stored)
 		text_add(&text, "the last backup of guest %s is more than %d %s old; ", guest->name,
-			 label ? DISK_DAYS : HOURS, label ? "days" : "hours");
+			 label ? DISK_DAYS : hours_allowed(facts->cluster->profile, guest), label ? "days" : "hours");
 	else
 		text_add(&text, "the first backup of guest %s is overdue; ", guest->name);
 	if (label)
@@ -83,6 +94,25 @@ static void judge_guests(struct health *health, const struct health_facts *facts
 			      early, early == 1 ? "" : "s");
 }
 
+static void judge_copy(struct health *health, const struct health_facts *facts)
+{
+	const struct ha_copy *copy = &facts->ha.copy;
+	const int days = backup_label(facts->cluster->profile->backup_copy_to) ? DISK_DAYS : COPY_DAYS;
+	const int64_t since = copy->done > copy->since ? copy->done : copy->since;
+	if (since && facts->date - since >= (int64_t)days * DAY)
+		health_complain(health,
+				"the backups have not reached the second destination for %d days; to see what is "
+				"wrong, run: ringctl backup copy",
+				days);
+	else if (!copy->done)
+		health_remark(health,
+			      "the second destination has got no backups yet; to fill it, run: ringctl backup %s",
+			      copy->foreign ? "take-over" : "copy");
+	if (copy->spoiled || (copy->verified && facts->date - copy->verified >= VERIFY_DAYS * DAY))
+		health_complain(health, "the backups at the second destination %s; run: ringctl backup verify --copy",
+				copy->spoiled ? "have errors" : "have not been verified for three weeks");
+}
+
 static void judge_newborn(struct health *health, const char *clause)
 {
 	if (*clause == HA_RESTORE_STUCK) {
@@ -116,6 +146,8 @@ void health_judge_backups(struct health *health, const struct health_facts *fact
 		return;
 	if (facts->date)
 		judge_guests(health, facts);
+	if (facts->cluster->profile->backup_copy_to)
+		judge_copy(health, facts);
 	if (facts->ha.spoiled)
 		health_complain(health, "the backups have errors; to see them, run: ringctl backup verify");
 	if (facts->ha.foreign)

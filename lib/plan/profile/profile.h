@@ -218,6 +218,13 @@ struct profile {
 	int backup_region_line;
 	enum toggle backup_append_only; /* the server refuses to delete anything but locks */
 	int backup_append_only_line;
+	char *backup_copy_to; /* the second destination; NULL: none */
+	int backup_copy_to_line;
+	enum toggle backup_copy_append_only;
+	int backup_copy_append_only_line;
+	struct profile_list backup_often;   /* names of guests that are also stored by day */
+	unsigned backup_every, keep_hourly; /* hours between those backups, and for which they stay */
+	int backup_every_line, keep_hourly_line;
 	char *backup_at; /* "01:00", by the cluster's clock */
 	int backup_at_line;
 	unsigned keep_daily, keep_weekly, keep_monthly; /* how many backups of each guest stay */

@@ -218,12 +218,14 @@ void take_place(struct profile_input *in, const char *value)
 {
 	struct place place;
 	const char *wrong = place_parse(&place, value);
-	in->profile->backup_to_line = in->line;
+	struct profile *p = in->profile;
+	const bool first = strcmp(in->key->name, "to") == 0;
+	*(first ? &p->backup_to_line : &p->backup_copy_to_line) = in->line;
 	if (wrong && place.has_password)
 		flaw(in, "this place %s", wrong);
 	else if (wrong)
-		flaw(in, "to '%.60s' %s", value, wrong);
+		flaw(in, "%s '%.60s' %s", in->key->name, value, wrong);
 	else
-		in->profile->backup_to = xstrdup(place.name);
+		*(first ? &p->backup_to : &p->backup_copy_to) = xstrdup(place.name);
 	place_free(&place);
 }

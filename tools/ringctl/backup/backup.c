@@ -147,28 +147,59 @@ static bool is_first(const struct self *self)
 }
 
 /* A night without its USB disk is no failure. `ringctl status` complains if there are too many. */
-static bool is_due(const struct self *self)
+static bool is_there(const struct self *self, const char *place, const char *what)
 {
-	const char *label = backup_label(self->profile.backup_to);
-	if (!is_first(self))
-		return false;
+	const char *label = backup_label(place);
 	if (!label || restic_find_disk(self, label))
 		return true;
-	printf("no backup this night: no node has the disk %s\n", label);
+	printf("no %s: no node has the disk %s\n", what, label);
 	return false;
+}
+
+/* The second destination has an alarm of its own, so its errors do not fail the night. */
+static void copy_at_night(const struct self *self)
+{
+	struct report report = REPORT_NULL;
+	const char *to = self->profile.backup_copy_to;
+	if (to && is_there(self, to, "copy this night") && repository_copy(self, &report) < 0 && !await_cancelled)
+		backup_alarm("the second destination of the backups has failed this night; to see why, run: ringctl "
+			     "backup copy");
+	report_print(&report, stderr, false);
+	report_free(&report);
 }
 
 static void now(const struct self *self, bool nightly, const struct wish *wish, struct report *report)
 {
 	restic_catch_signals();
-	if ((nightly && !is_due(self)) || restic_begin(self, "", report) < 0 || restic_need_repository(report) < 0 ||
-	    repository_claim(self, report) < 0)
+	if ((nightly && !(is_first(self) && is_there(self, self->profile.backup_to, "backup this night"))) ||
+	    restic_begin(self, "", report) < 0 || restic_need_repository(self, report) < 0)
+		return;
+	if (!wish->guest)
+		backup_note_time(self->cluster.node[self->node - 1].name, NOTE_TRIED, "", time(NULL), report);
+	if (repository_claim(self, report) < 0)
 		return;
 	store_in_turn(self, wish, report);
 	if (!report->errors && !await_cancelled && !wish->guest)
 		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)
 		repository_tend(self, report);
+	if (nightly && !await_cancelled)
+		copy_at_night(self);
+}
+
+/* No guest is frozen only to wait for the end of the weekly check. */
+static void often(const struct self *self, struct report *report)
+{
+	const struct profile_list *guests = &self->profile.backup_often;
+	restic_catch_signals();
+	if (!is_there(self, self->profile.backup_to, "backup") || restic_begin(self, "", report) < 0 ||
+	    restic_need_repository(self, report) < 0)
+		return;
+	if (!restic_can_lock())
+		printf("no backup: the repository cannot be locked now\n");
+	else if (repository_claim(self, report) == 0)
+		for (size_t i = 0; i < guests->count; i++)
+			store_all(self, &(struct wish){.guest = guests->items[i]}, report);
 }
 
 /* --- for nodes that have 0.2.0 --------------------------------------------------------------- */
@@ -194,10 +225,10 @@ static void for_older_reader(const char *volume, struct report *report)
 
 /* --- the command ---------------------------------------------------------------------------- */
 
-static void verify(const struct self *self, struct report *report)
+static void verify(const struct self *self, bool copy, struct report *report)
 {
 	restic_catch_signals();
-	if (restic_begin(self, "", report) == 0)
+	if (restic_begin_at(self, "", copy, report) == 0)
 		repository_verify(self, report);
 }
 
@@ -240,12 +271,16 @@ int cmd_backup(struct call *call)
 	else if (call_is(call, "status"))
 		show(self, call->root, call_option(call, "json"), report);
 	else if (call_is(call, "verify"))
-		verify(self, report);
+		verify(self, call_option(call, "copy"), report);
+	else if (call_is(call, "often"))
+		often(self, report);
+	else if (call_is(call, "copy"))
+		repository_copy(self, report);
 	else if (call_is(call, "take-over"))
 		repository_take_over(self, report);
 	else if (call_is(call, "password"))
 		repository_password(self, report);
-	else if (call_is(call, "list") && restic_begin(self, call->root, report) == 0)
+	else if (call_is(call, "list") && restic_begin_at(self, call->root, call_option(call, "copy"), report) == 0)
 		repository_list(self, wish.guest, call_option(call, "json"), report);
 	else if (call_is(call, "tend") && restic_begin(self, "", report) == 0 && repository_claim(self, report) == 0)
 		repository_tend(self, report);

@@ -21,8 +21,14 @@
 
 int repository_look(struct repository *repository, const struct self *self, struct report *report)
 {
+	return repository_look_within(repository, self, 0, report);
+}
+
+int repository_look_within(struct repository *repository, const struct self *self, unsigned patience,
+			   struct report *report)
+{
 	*repository = (struct repository){.self = self, .node = self->cluster.node[self->node - 1].name};
-	int result = restic_snapshots(&repository->snapshots, self->profile.name, report);
+	int result = restic_snapshots(&repository->snapshots, self->profile.name, patience, report);
 	return result == 0 ? backup_notes_ask(&repository->notes, &self->profile, report) : result;
 }
 
@@ -156,27 +162,25 @@ static int own(struct repository *r, bool by_force, struct report *report)
 		result = -1;
 	free(before);
 	free(after);
-	return result == 0 ? backup_notes_drop(&r->notes, NOTE_FOREIGN, "", report) : -1;
+	return result == 0 ? backup_notes_drop(&r->notes, NOTE_FOREIGN, restic_place(), report) : -1;
 }
 
 /* Damage that was found on a USB disk counts again when that disk is back, and so does that of a burnt cluster. */
 static void recall_damage(const struct repository *r, struct report *report)
 {
-	const struct note *verified = notes_find(&r->notes, NOTE_VERIFIED, "");
+	const struct note *verified = notes_find(&r->notes, NOTE_VERIFIED, restic_place());
 	if (r->snapshots.record.damage != DAMAGE_NONE && !(verified && *verified->value == '-') &&
-	    backup_notes_drop(&r->notes, NOTE_VERIFIED, "", report) == 0)
-		backup_note_time(r->node, NOTE_VERIFIED, "", -r->snapshots.record.checked, report);
+	    backup_notes_drop(&r->notes, NOTE_VERIFIED, restic_place(), report) == 0)
+		backup_note_time(r->node, NOTE_VERIFIED, restic_place(), -r->snapshots.record.checked, report);
 }
 
 static int claim(const struct self *self, bool by_force, struct report *report)
 {
 	struct repository r;
 	int result = repository_look(&r, self, report) == 0 ? 0 : -1;
-	if (result == 0 && !by_force)
-		backup_note_time(r.node, NOTE_TRIED, "", time(NULL), report);
 	if (result == 0 && !by_force && !repository_is_ours(&r)) {
 		result = report_error(report, "backup", HA_FOREIGN_BACKUPS);
-		backup_note_time(r.node, NOTE_FOREIGN, "", time(NULL), report);
+		backup_note_time(r.node, NOTE_FOREIGN, restic_place(), time(NULL), report);
 	} else if (result == 0) {
 		recall_damage(&r, report);
 		result = own(&r, by_force, report);
@@ -193,10 +197,15 @@ int repository_claim(const struct self *self, struct report *report)
 void repository_take_over(const struct self *self, struct report *report)
 {
 	restic_catch_signals();
-	if (restic_begin(self, "", report) < 0)
-		return;
-	restic_unlock();
-	if (claim(self, true, report) == 0)
+	const bool two = self->profile.backup_copy_to; /* then one of them may have burnt, and be empty now */
+	for (int copy = two; copy >= 0; copy--) {
+		if (restic_begin_at(self, "", copy, report) < 0 || (two && restic_need_repository(self, report) < 0))
+			continue;
+		restic_unlock();
+		if (claim(self, true, report) == 0 && copy)
+			printf("the second destination now belongs to this installation\n");
+	}
+	if (!report->errors)
 		printf("the repository now belongs to this installation; to make a backup, run: ringctl backup now\n");
 }
 
@@ -215,28 +224,35 @@ static int opens(const char *password, struct report *report)
 	return status;
 }
 
-void repository_password(const struct self *self, struct report *report)
+/* next NULL: only looks whether it could be done. */
+static void change_password(const struct self *self, const char *next, struct report *report)
 {
-	char next[200];
 	struct report ignored = REPORT_NULL;
-	if (backup_label(self->profile.backup_to)) {
-		report_error(report, NULL, "USB disks that are not plugged in could no longer be read");
-		return;
-	}
-	if (self->profile.backup_append_only) {
-		report_error(report, NULL, "an append-only server would keep the old password valid");
-		return;
-	}
-	if (restic_begin(self, "", report) < 0)
-		return;
 	const char *known = getenv("RESTIC_PASSWORD");
 	char *old = xstrdup(known ? known : "");
-	bool given = scanf("%199s", next) == 1;
-	bool has_it = given && (strcmp(old, next) == 0 || opens(next, &ignored) == 0);
-	if (!has_it && opens(old, report) == 0 && repository_may_write(self, report) && given &&
+	bool has_it = next && (strcmp(old, next) == 0 || opens(next, &ignored) == 0);
+	if (!has_it && opens(old, report) == 0 && repository_may_write(self, report) && next &&
 	    publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0)
 		restic_tidy(RUN_ARGV("key", "passwd", "--new-password-file", NEW_PASSWORD), report);
 	unlink(NEW_PASSWORD);
 	report_free(&ignored);
 	free(old);
+}
+
+void repository_password(const struct self *self, struct report *report)
+{
+	const struct profile *p = &self->profile;
+	char next[200];
+	if (backup_label(p->backup_to) || backup_label(p->backup_copy_to)) {
+		report_error(report, NULL, "USB disks that are not plugged in could no longer be read");
+		return;
+	}
+	if (p->backup_append_only || p->backup_copy_append_only) {
+		report_error(report, NULL, "an append-only server would keep the old password valid");
+		return;
+	}
+	const bool given = scanf("%199s", next) == 1;
+	for (int copy = p->backup_copy_to != NULL; copy >= 0 && !report->errors; copy--)
+		if (restic_begin_at(self, "", copy, report) == 0)
+			change_password(self, given ? next : NULL, report);
 }

@@ -37,6 +37,9 @@ void repository_tend(const struct self *self, struct report *report);
  */
 int repository_verify(const struct self *self, struct report *report);
 
+/* Copies each guest's newest backup to the second destination, and tends that. Needs no restic_begin(). 0 or -1. */
+int repository_copy(const struct self *self, struct report *report);
+
 /* Gives the repository the password on standard input, unless it has that. Without one, only says if it could not. */
 void repository_password(const struct self *self, struct report *report);
 
@@ -57,10 +60,14 @@ struct repository {
 	const char *node; /* this one's name */
 	struct snapshots snapshots;
 	struct notes notes;
+	bool ours[2]; /* of both destinations, after restore_look() */
 };
 
 /* 0; 1: there is no repository yet; -1: failed. See the report. Free it in any case. */
 int repository_look(struct repository *repository, const struct self *self, struct report *report);
+/* The same, but gives up after so many seconds without progress. */
+int repository_look_within(struct repository *repository, const struct self *self, unsigned patience,
+			   struct report *report);
 void repository_free(struct repository *repository);
 
 /* This installation owns the repository, or may become its owner without asking. */

@@ -41,6 +41,10 @@ static void show(const struct health_facts *facts)
 		       ha->spoiled ? "errors were found; to see them, run: ringctl backup verify" : "no errors");
 	else
 		printf("not verified yet; this happens once a week\n");
+	if (facts->cluster->profile->backup_copy_to)
+		printf("last copied to %s: %s%s\n", facts->cluster->profile->backup_copy_to,
+		       ha->copy.done ? snapshot_time_format(ha->copy.done, when) : "never",
+		       ha->copy.spoiled ? "; errors were found there" : "");
 	if (ha->guests)
 		show_guests(facts);
 }
@@ -48,6 +52,17 @@ static void show(const struct health_facts *facts)
 static void put_known(struct json_object *o, const char *key, int64_t value)
 {
 	json_object_object_add(o, key, value ? json_object_new_int64(value) : NULL);
+}
+
+static struct json_object *copy_json(const char *to, const struct ha_copy *copy)
+{
+	struct json_object *o = json_object_new_object();
+	json_put_string(o, "to", to);
+	put_known(o, "copied", copy->done);
+	put_known(o, "verified", copy->verified);
+	json_put_bool(o, "errors", copy->spoiled);
+	json_put_bool(o, "foreign", copy->foreign);
+	return o;
 }
 
 static void show_json(const struct health_facts *facts)
@@ -59,6 +74,8 @@ static void show_json(const struct health_facts *facts)
 	put_known(o, "verified", facts->ha.verified);
 	json_put_bool(o, "errors", facts->ha.spoiled);
 	json_put_bool(o, "foreign", facts->ha.foreign);
+	json_object_object_add(o, "copy",
+			       profile->backup_copy_to ? copy_json(profile->backup_copy_to, &facts->ha.copy) : NULL);
 	for (size_t i = 0; i < facts->ha.guests; i++) {
 		struct json_object *guest = json_object_new_object();
 		json_put_string(guest, "name", facts->ha.guest[i].name);
@@ -79,6 +96,8 @@ void repository_show(const struct self *self, const char *root, bool json)
 		show_json(&facts);
 	else
 		printf("every night at %s to %s\n", self->profile.backup_at, self->profile.backup_to);
+	for (size_t i = 0; !json && i < self->profile.backup_often.count; i++)
+		printf("%s also every %u h\n", self->profile.backup_often.items[i], self->profile.backup_every);
 	if (!json && facts.pacemaker)
 		show(&facts);
 	ha_facts_free(&facts.ha);
@@ -133,7 +152,7 @@ static void list_json(const struct snapshots *snapshots, const char *guest)
 void repository_list(const struct self *self, const char *guest, bool json, struct report *report)
 {
 	struct snapshots snapshots;
-	if (restic_snapshots(&snapshots, self->profile.name, report) >= 0)
+	if (restic_snapshots(&snapshots, self->profile.name, 0, report) >= 0)
 		(json ? list_json : list_table)(&snapshots, guest);
 	snapshots_free(&snapshots);
 }

@@ -26,8 +26,8 @@
 /* When the cluster last saw errors; 0: a check has found none since. */
 static int64_t spoiled(const struct repository *r)
 {
-	const struct note *note = notes_find(&r->notes, NOTE_VERIFIED, "");
-	return note && *note->value == '-' ? notes_time(&r->notes, NOTE_VERIFIED, "") : 0;
+	const struct note *note = notes_find(&r->notes, NOTE_VERIFIED, restic_place());
+	return note && *note->value == '-' ? notes_time(&r->notes, NOTE_VERIFIED, restic_place()) : 0;
 }
 
 /* --- verifying ------------------------------------------------------------------------------ */
@@ -78,8 +78,8 @@ static int remember(const struct self *self, const struct record *result, struct
 	struct repository r;
 	int64_t note = result->damage == DAMAGE_NONE ? result->checked : -result->checked;
 	int status = repository_look(&r, self, report);
-	backup_notes_drop(&r.notes, NOTE_VERIFIED, "", report);
-	if (backup_note_time(r.node, NOTE_VERIFIED, "", note, report) < 0)
+	backup_notes_drop(&r.notes, NOTE_VERIFIED, restic_place(), report);
+	if (backup_note_time(r.node, NOTE_VERIFIED, restic_place(), note, report) < 0)
 		status = -1;
 	if (status == 0 && repository_is_ours(&r)) {
 		struct record *record = &r.snapshots.record;
@@ -133,7 +133,7 @@ static enum found check_all(const struct repository *r, struct record *result, s
 static int verify(const struct repository *r, struct report *report)
 {
 	struct record result = r->snapshots.record; /* its lists are not used */
-	const struct snapshot *s = snapshots_next_to_read(&r->snapshots);
+	const struct snapshot *s = *restic_place() ? NULL : snapshots_next_to_read(&r->snapshots); /* a slow line */
 	unsigned part = record_next_part(&result, spoiled(r), time(NULL));
 	if (repository_is_ours(r))
 		restic_unlock();
@@ -186,21 +186,24 @@ static int forget(const char *const *words, struct report *report)
 	report_free(&why);
 	if (result == 0 && strstr(r.errors, "unable to remove"))
 		result = report_error(report, "repository",
-				      "refuses to delete old backups; if it is meant to, write 'append-only = on' in "
-				      "[backup]");
+				      "refuses to delete old backups; if it is meant to, write '%sappend-only = on' in "
+				      "[backup]",
+				      *restic_place() ? "copy-" : "");
 	run_free(&r);
 	return result;
 }
 
 static int forget_old(const struct profile *p, struct report *report)
 {
-	char daily[12], weekly[12], monthly[12], *unconfirmed = xasprintf(BACKUP_UNCONFIRMED, p->name);
+	char hourly[40], daily[12], weekly[12], monthly[12], *unconfirmed = xasprintf(BACKUP_UNCONFIRMED, p->name);
+	snprintf(hourly, sizeof hourly, "--keep-within-hourly=%uh", p->keep_hourly);
 	snprintf(daily, sizeof daily, "%u", p->keep_daily);
 	snprintf(weekly, sizeof weekly, "%u", p->keep_weekly);
 	snprintf(monthly, sizeof monthly, "%u", p->keep_monthly);
 	restic_unlock();
 	int result = forget(RUN_ARGV("forget", "--quiet", "--host", p->name, "--group-by", "host,paths", "--keep-daily",
-				     daily, "--keep-weekly", weekly, "--keep-monthly", monthly),
+				     daily, "--keep-weekly", weekly, "--keep-monthly", monthly,
+				     p->backup_often.count ? hourly : NULL),
 			    report);
 	if (result == 0)
 		result = forget(RUN_ARGV("forget", "--quiet", "--host", unconfirmed, "--unsafe-allow-remove-all"),
@@ -226,19 +229,20 @@ static int forget_removed(const struct repository *r, struct report *report)
 /* No snapshot names the data of an unfinished upload yet, so a prune would delete it. */
 static void prune(const struct repository *r, bool due, struct report *report)
 {
-	const bool full = notes_find(&r->notes, NOTE_FULL, "");
-	const char *unfinished = notes_unfinished(&r->notes, time(NULL));
+	const bool full = notes_find(&r->notes, NOTE_FULL, restic_place());
+	const char *unfinished = *restic_place() ? NULL : notes_unfinished(&r->notes, time(NULL));
 	if (due && unfinished && !full)
 		printf("the repository is not pruned, so that the upload of %s can go on\n", unfinished);
 	else if ((due || full) && forget(RUN_ARGV("prune", "--quiet"), report) == 0)
-		backup_notes_drop(&r->notes, NOTE_FULL, "", report);
+		backup_notes_drop(&r->notes, NOTE_FULL, restic_place(), report);
 }
 
 static void remind(const struct repository *r)
 {
 	const struct profile *p = &r->self->profile;
 	const struct snapshot *list = r->snapshots.list;
-	const size_t many = p->keep_daily + p->keep_weekly + p->keep_monthly + UNPRUNED;
+	const size_t many = p->keep_daily + p->keep_weekly + p->keep_monthly +
+			    UNPRUNED * (p->backup_often.count ? 24 / p->backup_every : 1);
 	size_t i = many;
 	while (i < r->snapshots.count && strcmp(list[i].guest, list[i - many].guest) != 0)
 		i++;
@@ -251,8 +255,9 @@ static void remind(const struct repository *r)
 static void tend(const struct repository *r, struct report *report)
 {
 	const struct profile *profile = &r->self->profile;
+	const bool append_only = *restic_place() ? profile->backup_copy_append_only : profile->backup_append_only;
 	bool due = record_check_is_due(&r->snapshots.record, time(NULL)),
-	     deletes = !profile->backup_append_only && r->snapshots.record.damage == DAMAGE_NONE && !spoiled(r);
+	     deletes = !append_only && r->snapshots.record.damage == DAMAGE_NONE && !spoiled(r);
 	const int forgotten = deletes ? forget_old(profile, report) : -1;
 	if (forgotten > 0) {
 		printf("the repository is in use, so it is tidied up on another night\n");
@@ -260,7 +265,7 @@ static void tend(const struct repository *r, struct report *report)
 	}
 	if (forgotten == 0 && forget_removed(r, report) == 0 && !await_cancelled)
 		prune(r, due, report);
-	if (due && profile->backup_append_only)
+	if (due && append_only)
 		remind(r);
 	if (due && !await_cancelled)
 		repository_verify(r->self, report);

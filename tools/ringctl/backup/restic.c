@@ -127,11 +127,15 @@ static void hear(void *user, const char *bytes, size_t length)
 	fflush(stdout);
 }
 
+/* Whoever has little patience anyway does not wait while restic dials again and again. */
 static void hear_errors(void *user, const char *bytes, size_t length)
 {
+	struct watch *watch = user;
 	char *text = xstrndup(bytes, length);
-	if (trouble_of(text) == TROUBLE_FULL || (strstr(text, ": connection lost") && !strstr(text, "http")))
-		((struct watch *)user)->patience = PATIENCE_SHORT;
+	const enum trouble trouble = trouble_of(text);
+	if (trouble == TROUBLE_FULL || (trouble == TROUBLE_LINE && watch->patience < PATIENCE) ||
+	    (strstr(text, ": connection lost") && !strstr(text, "http")))
+		watch->patience = PATIENCE_SHORT;
 	free(text);
 }
 
@@ -209,10 +213,11 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 			  .reason = r->reason,
 			  .status = watch.stop && r->reason ? -1 : r->status};
 	if (watch.stuck && r->reason) {
+		char *last = run_last_line(&(struct run){.errors = r->errors, .output = ""});
 		free(r->reason);
-		r->reason = trouble_of(r->errors) == TROUBLE_FULL
-				    ? xstrdup("restic: no space left on device")
-				    : xasprintf("restic: no progress for %s", age_format(watch.patience, time));
+		r->reason = xasprintf("restic: no progress for %s%s%s", age_format(watch.patience, time),
+				      *last ? ": " : "", last);
+		free(last);
 	}
 	return watch.done;
 }
@@ -230,10 +235,12 @@ static void persist(struct run *r, const struct argv *argv, const char *what, co
 {
 	uint64_t furthest = 0;
 	for (double lost = 0;; run_free(r)) {
+		const double began = clock_now();
 		uint64_t done = attempt(r, argv, what, care);
 		if (!r->reason || !care->persists || trouble_of(r->errors) != TROUBLE_LINE)
 			return;
-		if (!lost || done > furthest) {
+		if (!lost || done > furthest ||
+		    (!done && clock_now() - began > 2 * PATIENCE)) { /* copy counts no bytes */
 			furthest = done;
 			lost = clock_now();
 			printf("%s: the connection was lost; trying again\n", what);
@@ -300,25 +307,39 @@ void restic_tidy(const char *const *words, struct report *report)
 	run_free(&r);
 }
 
+/* Two repositories share blocks only if both cut files at the same places. */
+static bool init_like_other(const struct self *self, bool copy)
+{
+	struct report ignored = REPORT_NULL;
+	bool made = self->profile.backup_copy_to && restic_begin_both(self, copy, &ignored) == 0 &&
+		    works(RUN_ARGV("init", "--copy-chunker-params"), 120);
+	report_free(&ignored);
+	return made;
+}
+
 /* restic never passes a stale lock by itself, so one interrupted prune would stop all later backups. */
-int restic_need_repository(struct report *report)
+int restic_need_repository(const struct self *self, struct report *report)
 {
 	struct run r;
 	int result = restic_run(&r, RUN_ARGV("unlock", "--json"), "repository", report);
 	if (r.status == RESTIC_NO_REPOSITORY) {
+		const bool copy = *restic_place(), made = init_like_other(self, copy);
 		run_free(&r);
-		result = restic_run(&r, RUN_ARGV("init", "--json"), "repository", report);
+		result = restic_begin_at(self, "", copy, report);
+		if (result == 0 && !made)
+			result = restic_run(&r, RUN_ARGV("init", "--json"), "repository", report);
 	}
 	run_free(&r);
 	return result;
 }
 
-int restic_snapshots(struct snapshots *snapshots, const char *cluster, struct report *report)
+int restic_snapshots(struct snapshots *snapshots, const char *cluster, unsigned patience, struct report *report)
 {
 	struct run r;
 	struct snapshots_reader reader = {0};
-	int result = restic_run_with(&r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
-				     &(struct restic_care){.bytes = snapshots_read, .user = &reader}, report);
+	int result = restic_run_with(
+		&r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
+		&(struct restic_care){.bytes = snapshots_read, .user = &reader, .patience = patience}, report);
 	bool whole = snapshots_take(snapshots, &reader) == 0;
 	if (r.status == RESTIC_NO_REPOSITORY) {
 		report_error(report, "repository", "does not exist; the first backup makes it");

@@ -19,6 +19,13 @@
  */
 int restic_begin(const struct self *self, const char *root, struct report *report);
 
+/* The same for the first destination or the second (copy). All that follows is about that one, until the next call. */
+int restic_begin_at(const struct self *self, const char *root, bool copy, struct report *report);
+/* Likewise, and the other one is where `restic copy` and `init` take things from. */
+int restic_begin_both(const struct self *self, bool copy, struct report *report);
+/* What follows the name of a note about the present destination: "" or NOTE_OF_COPY. */
+const char *restic_place(void);
+
 /* The node that has the USB disk with this label, which is then ready; 0: it is plugged in nowhere. */
 int restic_find_disk(const struct self *self, const char *label);
 
@@ -64,10 +71,10 @@ void restic_unlock(void);
 void restic_tidy(const char *const *words, struct report *report);
 
 /* Makes the repository if there is none, and removes stale locks. 0 or -1. */
-int restic_need_repository(struct report *report);
+int restic_need_repository(const struct self *self, struct report *report);
 
 /* All backups of this cluster. 0; 1: there is no repository yet; -1: failed. See the report. */
-int restic_snapshots(struct snapshots *snapshots, const char *cluster, struct report *report);
+int restic_snapshots(struct snapshots *snapshots, const char *cluster, unsigned patience, struct report *report);
 
 /* From now on a signal to end, or an output that nobody reads any more, sets await_cancelled and ends restic. */
 void restic_catch_signals(void);

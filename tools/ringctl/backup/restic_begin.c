@@ -11,11 +11,14 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
+#include "plan/backup/notes.h"
 #include "plan/cluster/secrets.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "sys/place_reach.h"
+
+static bool at_copy;
 
 /* A folder where nothing is mounted would fill the node's own disks, and be lost with them. */
 static int check_folder(const char *to, struct report *report)
@@ -62,11 +65,11 @@ static int reach(const struct self *self, const struct place *place, struct repo
 	if (place->kind == PLACE_USB)
 		return use_disk(self, place->path, report);
 	if (place_is_share(place))
-		return place_mount(place, report);
+		return place_mount(place, at_copy, report);
 	return *place->name == '/' ? check_folder(place->name, report) : 0;
 }
 
-int restic_begin(const struct self *self, const char *root, struct report *report)
+int restic_begin_at(const struct self *self, const char *root, bool copy, struct report *report)
 {
 	char *path = xasprintf("%s" BACKUP_ENVIRONMENT, root), *text = read_file(path, NULL, 64 << 10);
 	free(path);
@@ -76,6 +79,16 @@ int restic_begin(const struct self *self, const char *root, struct report *repor
 	place_export(text);
 	secret_forget(text);
 	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
+	if (copy && !self->profile.backup_copy_to)
+		return report_error(report, "backup",
+				    "there is no second destination; add 'copy-to = ...' to [backup]");
+	at_copy = copy;
+	if (copy)
+		setenv("RESTIC_REPOSITORY", self->profile.backup_copy_to, 1);
+	if (self->profile.backup_copy_to && self->profile.backup_cacert) /* one of the two may be a public server */
+		setenv("RESTIC_CACERT", BACKUP_CACERT ",/etc/ssl/certs/ca-certificates.crt", 1);
+	unsetenv("RESTIC_FROM_REPOSITORY");
+	unsetenv("RESTIC_FROM_PASSWORD");
 	const char *to = getenv("RESTIC_REPOSITORY");
 	if (*root || !to)
 		return 0;
@@ -86,14 +99,43 @@ int restic_begin(const struct self *self, const char *root, struct report *repor
 	return result;
 }
 
+int restic_begin(const struct self *self, const char *root, struct report *report)
+{
+	return restic_begin_at(self, root, false, report);
+}
+
+static const char *variable(const char *name)
+{
+	const char *value = getenv(name);
+	return value ? value : "";
+}
+
+int restic_begin_both(const struct self *self, bool copy, struct report *report)
+{
+	if (restic_begin_at(self, "", !copy, report) < 0)
+		return -1;
+	char *other = xstrdup(variable("RESTIC_REPOSITORY"));
+	const int result = restic_begin_at(self, "", copy, report);
+	setenv("RESTIC_FROM_REPOSITORY", other, 1);
+	setenv("RESTIC_FROM_PASSWORD", variable("RESTIC_PASSWORD"), 1);
+	free(other);
+	return result;
+}
+
+const char *restic_place(void)
+{
+	return at_copy ? NOTE_OF_COPY : "";
+}
+
 int cmd_backup_restic(struct call *call)
 {
 	struct argv words = ARGV_NULL;
-	if (restic_begin(call_self(call), "", &call->report) < 0)
+	const bool copy = call->word[0] && strcmp(call->word[0], "--copy") == 0;
+	if (restic_begin_at(call_self(call), "", copy, &call->report) < 0)
 		return EXIT_TROUBLE;
 	argv_add(&words, "restic");
 	argv_pair(&words, "-o", "%s", "sftp.args=" PLACE_SSH);
-	for (char **word = call->word; *word; word++)
+	for (char **word = call->word + copy; *word; word++)
 		argv_add(&words, "%s", *word);
 	unsetenv("RESTIC_PROGRESS_FPS");
 	node_exec(call_self(call), call_self(call)->node, (const char *const *)words.word);

@@ -16,13 +16,12 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/node_run.h"
 #include "sys/await.h"
-#include "sys/backup_notes.h"
 
 struct wish {
 	const char *guest, *at, *as, *volume;
-	const char *root; /* "": this machine; else a captured tree */
 	bool here, all, partial, replace;
-	bool off; /* for another node: the guest starts only by hand */
+	bool off;  /* for another node: the guest starts only by hand */
+	bool copy; /* from the second destination */
 };
 
 /* On the node that has the volume in use. */
@@ -42,6 +41,8 @@ static int elsewhere(const struct guest_site *site, int node, const struct wish 
 		argv_add(&words, "--partial");
 	if (wish->replace)
 		argv_add(&words, "--replace");
+	if (wish->copy)
+		argv_add(&words, "--copy");
 	if (wish->off)
 		argv_add(&words, "--off");
 	argv_add(&words, "--here");
@@ -63,7 +64,7 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 	if (node != site->self.node)
 		return elsewhere(site, node, wish, snapshot->guest);
 	const struct restore_order order = {
-		snapshot, name, volume, wish->off, wish->partial, wish->replace, repository_is_ours(from)};
+		snapshot, name, volume, wish->off, wish->partial, wish->replace, from->ours[snapshot->copy]};
 	int result = restore_one(site, &order, report);
 	if (result < 0)
 		return -1;
@@ -138,12 +139,6 @@ void restore_say(const struct guest_site *site, const struct returning *r)
 	fflush(stdout);
 }
 
-bool restore_note_foreign(const struct repository *r, struct report *report)
-{
-	return !repository_is_ours(r) && !notes_find(&r->notes, NOTE_FOREIGN, "") &&
-	       backup_note_time(r->node, NOTE_FOREIGN, "", time(NULL), report) == 0;
-}
-
 /* Each guest that Pacemaker does not know. */
 static int bring_all(const struct guest_site *site, const struct wish *wish, const struct repository *from, int64_t at,
 		     struct report *report)
@@ -156,6 +151,7 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 		struct wish one = {.at = wish->at,
 				   .volume = guest_site_volume_name(site, list[i].volume),
 				   .here = wish->here,
+				   .copy = list[i].snapshot && list[i].snapshot->copy,
 				   .off = list[i].fate != FATE_BACK};
 		char known[4] = "";
 		if (guest_resource_volume(list[i].guest, known, report) < 0)
@@ -175,13 +171,19 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 	int64_t at = wish->at ? snapshot_time(wish->at) : 0;
 	if (at < 0)
 		return report_error(report, wish->at, "is not a time; write '2026-12-23' or '2026-12-23 01:00'");
-	if (restic_begin(&site->self, wish->root, report) < 0)
-		return -1;
-	int result = repository_look(&repository, &site->self, report);
-	if (result == 0 && restore_note_foreign(&repository, report))
+	bool foreign;
+	int result = restore_look(&repository, site,
+				  wish->copy  ? FROM_COPY
+				  : wish->all ? FROM_EITHER
+					      : FROM_FIRST,
+				  &foreign, report);
+	if (foreign)
 		report_warning(report, NULL, "no backups are made: " HA_FOREIGN_BACKUPS);
 	if (result == 0)
 		result = (wish->all ? bring_all : bring_one)(site, wish, &repository, at, report);
+	if (result != 0 && !wish->all && !wish->copy && site->self.profile.backup_copy_to &&
+	    !snapshots_pick(&repository.snapshots, wish->guest, at))
+		report_add(report, SEVERITY_NOTE, NULL, "to try the second destination, add --copy");
 	repository_free(&repository);
 	return result;
 }
@@ -192,12 +194,12 @@ int cmd_restore(struct call *call)
 				  call_option(call, "at"),
 				  call_option(call, "as"),
 				  call_option(call, "volume"),
-				  call->root,
 				  call_option(call, "here"),
 				  call_option(call, "all") || call_option(call, "newborn"),
 				  call_option(call, "partial"),
 				  call_option(call, "replace"),
-				  call_option(call, "off")};
+				  call_option(call, "off"),
+				  call_option(call, "copy")};
 	if (wish.replace && (wish.all || wish.as || wish.volume || wish.partial))
 		return option_wrong("--replace cannot be used with --all, --as, --volume or --partial");
 	if (wish.all && (wish.guest || wish.as || wish.volume || wish.partial))

@@ -37,8 +37,20 @@ int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 /* Prints what has become of a guest when all were restored. */
 void restore_say(const struct guest_site *site, const struct returning *r);
 
-/* True if the repository belongs to another installation, and the cluster has only now noted that. */
-bool restore_note_foreign(const struct repository *repository, struct report *report);
+/* Where backups are looked for. Without a second destination, the last two are the first. */
+enum restore_from {
+	FROM_FIRST,
+	FROM_COPY,
+	FROM_BOTH,   /* the first has to answer */
+	FROM_EITHER, /* it may have burnt */
+};
+
+/*
+ * restic_begin() and repository_look() for a restore. foreign: a repository belongs to another installation, and the
+ * cluster has only now noted that.
+ */
+int restore_look(struct repository *repository, const struct guest_site *site, enum restore_from from, bool *foreign,
+		 struct report *report);
 
 /*
  * `ringctl restore --newborn`: brings the guests of newborn volumes back that are in use here, and ends when all are

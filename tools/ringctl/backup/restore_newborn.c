@@ -93,7 +93,7 @@ static int is_there(struct newborn *n, const struct returning *r)
 static int bring(struct newborn *n, const struct returning *r, struct text *news)
 {
 	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate != FATE_BACK,
-					    .ours = repository_is_ours(&n->repository)};
+					    .ours = r->snapshot && n->repository.ours[r->snapshot->copy]};
 	int there = is_there(n, r);
 	if (there < 0 || (!there && r->fate < FATE_REMOVED && restore_one(&n->site, &order, &n->report) < 0))
 		return -1;
@@ -214,10 +214,10 @@ static void complain(struct newborn *n, int volume, bool no_repository)
 /* True: the volume has its guests. */
 static bool attempt(struct newborn *n, int volume)
 {
-	int result = restic_begin(&n->site.self, n->site.root, &n->report);
-	if (result == 0)
-		result = repository_look(&n->repository, &n->site.self, &n->report);
-	if (result == 0 && restore_note_foreign(&n->repository, &n->report))
+	bool foreign; /* the first destination has the newer backups, so it gets a second chance */
+	int result =
+		restore_look(&n->repository, &n->site, n->failures ? FROM_EITHER : FROM_BOTH, &foreign, &n->report);
+	if (foreign)
 		alert(n, "no backups are made: " HA_FOREIGN_BACKUPS);
 	bool read = result == 0;
 	if (read)

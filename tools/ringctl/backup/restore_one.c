@@ -317,6 +317,8 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 	int result = (order->replace ? guest_make_begin_again : guest_make_begin)(&job.make, site, order->volume,
 										  order->name, report);
 	restic_catch_signals();
+	if (result == 0 && site->self.profile.backup_copy_to)
+		result = restic_begin_at(&site->self, site->root, s->copy, report);
 	if (result == 0)
 		result = fill(&job, report);
 	if (result == 0)

@@ -102,7 +102,7 @@ static bool is_confirmed(const struct store *store, struct report *report)
 {
 	struct snapshots all;
 	bool found = false;
-	restic_snapshots(&all, store->site->self.profile.name, report);
+	restic_snapshots(&all, store->site->self.profile.name, 0, report);
 	for (size_t i = 0; i < all.count; i++)
 		found |= starts_with(store->snapshot, all.list[i].origin);
 	snapshots_free(&all);

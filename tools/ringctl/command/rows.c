@@ -4,6 +4,7 @@
 #include "row.h"
 
 /* clang-format off */
+#define COPY {"copy", .since = 4, .help = "use the second destination"}
 #define STEPS \
 	{"plan", .read_only = true, .help = "only show the steps"}, \
 	{"json", .help = "print events, one JSON object a line"}, ROOT
@@ -52,16 +53,18 @@ static const struct row rows[] = {
 {"backup", "now", "[GUEST]", GROUP_BACKUPS, cmd_backup, .example = "web",
 	.purpose = "back up all guests, or one", .more = "This needs [backup] in the profile. ^C ends it.",
 	OPTIONS({"plan", .read_only = true, .help = "only say how each guest would be stored, or why not"})},
-{"backup", "list", "[GUEST]", GROUP_BACKUPS, cmd_backup, .read_only = true, OPTIONS(JSON, ROOT), .example = "web",
+{"backup", "list", "[GUEST]", GROUP_BACKUPS, cmd_backup, .read_only = true, OPTIONS(COPY, JSON, ROOT), .example = "web",
 	.purpose = "list the backups"},
 {"backup", "status", "", GROUP_BACKUPS, cmd_backup, .read_only = true, OPTIONS(JSON, ROOT),
 	.purpose = "show the destination, last backups and last check"},
 {"backup", "verify", "", GROUP_BACKUPS, cmd_backup, .purpose = "check the repository, as happens once a week",
-	.more = "It reads back a thirteenth of the data and one whole guest; after errors, the same data again."},
+	.more = "It reads back a thirteenth of the data and one whole guest; after errors, the same data again.",
+	OPTIONS(COPY)},
+{"backup", "copy", "", GROUP_BACKUPS, cmd_backup, .purpose = "copy the newest backups to the second destination"},
 {"backup", "take-over", "", GROUP_BACKUPS, cmd_backup, .purpose = "make this installation the repository's owner",
 	.more = "Do this after a total loss. The former owner can then only read."},
 {"backup", "restic", "[WORD...]", GROUP_BACKUPS, cmd_backup_restic, .verbatim = true, .example = "snapshots",
-	.purpose = "run restic on the repository", .more = "Its share or disk is mounted first."},
+	.purpose = "run restic on the repository", .more = "With --copy as the first word, on the second destination."},
 {"restore", NULL, "[GUEST]", GROUP_BACKUPS, cmd_restore, .example = "web --at 2026-12-23 --as web-old",
 	.purpose = "bring a guest back from its last backup",
 	.more = "It comes back whole or not at all. Without --replace, a guest that exists is never touched.",
@@ -72,7 +75,7 @@ static const struct row rows[] = {
 	 "shut down, replaced, and started if it ran. The volume needs room for both"},
 	{"all", .help = "every guest that has a backup, does not exist, and was not removed by a person"},
 	{"partial", .help = "keep what can be read of a damaged backup, switched off; the exit status is then 1"},
-	{.name = "here"}, {.name = "newborn"}, {.name = "off"}, ROOT)},
+	COPY, {.name = "here"}, {.name = "newborn"}, {.name = "off"}, ROOT)},
 {"alarm", "status", "", GROUP_BACKUPS, cmd_alarm, .read_only = true, .is_default = true, OPTIONS(ROOT),
 	.purpose = "show which alarms were sent, and which wait", .more = "This needs [alarm] in the profile."},
 {"alarm", "test", "", GROUP_BACKUPS, cmd_alarm, OPTIONS(ROOT), .purpose = "send a message, and print the answer"},
@@ -129,8 +132,8 @@ static const struct row rows[] = {
 {"alarm", "look", "", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "send what is due, each minute"},
 {"alarm", "send", "CHANNEL", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "deliver a message for another node"},
 {"apply", NULL, "[FILE]", .run = cmd_apply, OPTIONS(ROOT), .purpose = "carry out what 'ringlet apply' sends"},
-{"backup", "nightly|tend|password", "", .run = cmd_backup,
-	.purpose = "do a night's work; only expire and check; change the repository's password"},
+{"backup", "nightly|often|tend|password", "", .run = cmd_backup,
+	.purpose = "do a night's or an interval's work; only expire and check; change the password"},
 {"backup", "store", "VOLUME [GUEST]", .run = cmd_backup_volume, OPTIONS({"plan", .read_only = true}),
 	.purpose = "back up the guests of a volume that is in use here"},
 {"backup", "end", "VOLUME", .run = cmd_backup_volume, OPTIONS(ROOT), .purpose = "end its backups before an unmount"},

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Keeps the cluster's notes about backups true (plan/backup/notes.h), has the guests of newborn volumes brought back,
- * and catches up on a night that was missed.
+ * catches up on a night that was missed, and starts the backups by day.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -90,22 +90,40 @@ static void tell_format(struct care *care)
 		note(care, NOTE_READS, "", (char[]){'0' + BACKUP_FORMAT, '\0'});
 }
 
-/* A large upload can take days, and must not cost the other guests their nights. */
+/* What was noted of a second destination says nothing about a later one. */
+static void look_at_copy(struct care *care, int64_t now)
+{
+	static const char *const kinds[] = {NOTE_COPYING, NOTE_COPIED, (NOTE_VERIFIED NOTE_OF_COPY),
+					    (NOTE_FOREIGN NOTE_OF_COPY)};
+	const bool wanted = care->self->profile.backup_copy_to;
+	if (wanted && !notes_find(&care->notes, NOTE_COPYING, "") && ha_quorate())
+		backup_note_time(care->node, NOTE_COPYING, "", now, &care->report);
+	for (size_t i = 0; !wanted && i < sizeof kinds / sizeof *kinds; i++)
+		if (has_noted(care, kinds[i], ""))
+			note(care, kinds[i], "", NULL);
+}
+
+/* Each run has a unit of its own. A large upload can take days, and must not hold up the other guests. */
+static void start_beside(const char *subcommand, int64_t now)
+{
+	char *unit = xasprintf("--unit=ringlet-backup-%s-%lld", subcommand, (long long)now);
+	struct run r = {
+		.argv = RUN_ARGV("systemd-run", "--collect", "--nice=10", unit, "ringctl", "backup", subcommand),
+		.seconds = 10};
+	run(&r);
+	run_free(&r);
+	free(unit);
+}
+
 static void start_night(int64_t now)
 {
-	char *unit = xasprintf("--unit=ringlet-backup-%lld", (long long)now);
-	struct run state = {.argv = RUN_ARGV("systemctl", "is-active", "ringlet-backup.service"), .seconds = 10},
-		   beside = {.argv = RUN_ARGV("systemd-run", "--collect", "--nice=10", unit, "ringctl", "backup",
-					      "nightly"),
-			     .seconds = 10};
+	struct run state = {.argv = RUN_ARGV("systemctl", "is-active", "ringlet-backup.service"), .seconds = 10};
 	run(&state);
 	if (starts_with(state.output, "active"))
-		run(&beside);
+		start_beside("nightly", now);
 	else
 		start("ringlet-backup.service");
-	run_free(&beside);
 	run_free(&state);
-	free(unit);
 }
 
 /* One node does it for all, and not while the cluster is still starting. */
@@ -132,6 +150,14 @@ static void catch_up(struct care *care, int64_t now)
 	start_night(now);
 }
 
+static void store_often(struct care *care, int64_t now)
+{
+	const struct profile *p = &care->self->profile;
+	if (p->backup_often.count && notes_often_is_due(&care->notes, p->backup_at, p->backup_every, now) &&
+	    may_catch_up(care->self) && backup_note_time(care->node, NOTE_OFTEN, "", now, &care->report) == 0)
+		start_beside("often", now);
+}
+
 void reconcile_backup(const struct self *self, const char *cib, const struct node_state *state)
 {
 	struct care care = {self, self->cluster.node[self->node - 1].name, .report = REPORT_NULL};
@@ -141,7 +167,9 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
 		look_at_guests(&care, state, time(NULL));
 		share_installation(&care);
 		tell_format(&care);
+		look_at_copy(&care, time(NULL));
 		catch_up(&care, time(NULL));
+		store_often(&care, time(NULL));
 	}
 	report_print(&care.report, stderr, false);
 	report_free(&care.report);

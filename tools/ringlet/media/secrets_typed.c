@@ -247,6 +247,10 @@ int secrets_typed_check_backup(const struct secrets *secrets, const struct profi
 			report_add(report, lack, where, "%s %s", doubts[i].name, doubts[i].why);
 	place_parse(&place, profile->backup_to);
 	check_login(secrets, &place, lack, where, report);
+	struct place copy = {0};
+	if (profile->backup_copy_to && !place_parse(&copy, profile->backup_copy_to) && copy.kind != place.kind)
+		check_login(secrets, &copy, lack, where, report);
+	place_free(&copy);
 	place_free(&place);
 	return report->errors > errors;
 }

@@ -134,12 +134,12 @@ int demo_site_open(struct demo_site *site, const char *folder, const char *profi
 }
 
 /* Adds the text of the profile, with these three lines as comments. */
-static void add_without(struct text *text, const struct profile *p, const int lines[3])
+static void add_without(struct text *text, const struct profile *p, const int lines[4])
 {
 	const char *content = p->text;
 	for (int line = 1; *content; line++) {
 		bool changes = false;
-		for (int i = 0; i < 3; i++)
+		for (int i = 0; i < 4; i++)
 			changes = changes || line == lines[i];
 		size_t length = strcspn(content, "\n");
 		text_add(text, "%s%.*s\n", changes ? "; " : "", (int)length, content);
@@ -160,7 +160,7 @@ int demo_site_patient(struct demo_site *site, struct report *report)
 		   "resync-rate = %uM instead of %u, %u and %uM",
 		   token, watchdog, (unsigned)(rate >> 20), p->token, p->watchdog, (unsigned)(p->resync_rate >> 20));
 	struct text text = TEXT_NULL;
-	add_without(&text, p, (int[3]){p->token_line, p->watchdog_line, p->resync_rate_line});
+	add_without(&text, p, (int[4]){p->token_line, p->watchdog_line, p->resync_rate_line});
 	text_add(&text, "\n[ha]\ntoken = %u\nwatchdog = %u\nresync-rate = %uM\n", token, watchdog,
 		 (unsigned)(rate >> 20));
 	int result = put_profile(site, text.s, report);
@@ -177,7 +177,7 @@ int demo_site_emulated(struct demo_site *site, struct report *report)
 	const char *own = site->loaded.profile.kernel_options;
 	bool fits = !own || strlen(needed) + strlen(faster) + 1 + strlen(own) <= KERNEL_OPTIONS_MAX;
 	struct text text = TEXT_NULL;
-	add_without(&text, &site->loaded.profile, (int[3]){site->loaded.profile.kernel_options_line});
+	add_without(&text, &site->loaded.profile, (int[4]){site->loaded.profile.kernel_options_line});
 	text_add(&text, "\n[cluster]\nkernel-options = %s%s%s%s\n", needed, fits ? faster : "", own ? " " : "",
 		 own ? own : "");
 	int result = put_profile(site, text.s, report);
@@ -198,7 +198,8 @@ int demo_site_store(struct demo_site *site, struct report *report)
 	if (!plan.store)
 		return report_error(report, p->path, "the network has no free address for backups; remove [backup]"), 1;
 	report_add(report, SEVERITY_NOTE, "[backup]", "this demo stores backups in %s/" VM_STORE, site->folder);
-	add_without(&text, p, (int[3]){p->backup_to_line, p->backup_cacert_line, p->backup_region_line});
+	add_without(&text, p,
+		    (int[4]){p->backup_to_line, p->backup_cacert_line, p->backup_region_line, p->backup_copy_to_line});
 	text_add(&text, "\n[backup]\nto = rest:http://%s:%d/\n", ipv4_format(plan.store, address), VM_STORE_PORT);
 	int result = put_profile(site, text.s, report);
 	text_free(&text);
