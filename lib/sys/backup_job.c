@@ -24,7 +24,8 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-#define PATIENCE 3 /* seconds for a backup to end by itself; other guests may be waiting for the volume */
+#define ATTACHED "%s@attached" /* a lock beside the guest's own */
+#define PATIENCE 3	       /* seconds for a backup to end by itself; other guests may be waiting for the volume */
 
 /* Frees the path. */
 static bool exists(char *path)
@@ -260,13 +261,50 @@ int backup_job_undo(const char *root, const char *volume, const char *guest, str
 	return result;
 }
 
+/* QEMU takes a USB or SCSI disk away at once. */
+static int unplug(struct hypervisor *h)
+{
+	for (const char *xml; (xml = VIR(virDomainGetXMLDesc)(h->domain, 0)); clock_pause(0.1)) {
+		const char *found = strstr(xml, "<alias name='" BACKUP_ALIAS);
+		char alias[64];
+		if (!found || sscanf(found, "<alias name='%63[^']", alias) != 1)
+			return 0;
+		VIR(virDomainDetachDeviceAlias)(h->domain, alias, VIR_DOMAIN_AFFECT_LIVE);
+	}
+	return -1;
+}
+
+int backup_job_lock_attached(const char *volume, const char *guest)
+{
+	char *name = xasprintf(ATTACHED, guest);
+	const int lock = backup_job_lock(volume, name);
+	free(name);
+	return lock;
+}
+
+/* Their server ends first, or QEMU would wait for a read from a repository that hangs. */
+int backup_job_detach(const char *root, const char *volume, const char *guest, struct report *report)
+{
+	char *name = xasprintf(ATTACHED, guest), *mark = xasprintf("%s" BACKUP_ATTACHED, root, volume, guest);
+	int lock = open_lock(root, volume, name), result = 0;
+	if (lock >= 0)
+		evict(lock, SIGTERM);
+	if (access(mark, F_OK) == 0 && guest_process(root, guest, NULL))
+		result = hypervisor_do(guest, HYPERVISOR_SECONDS, unplug, NULL, NULL, report) == 0 ? 0 : -1;
+	if (result == 0)
+		unlink(mark);
+	free(mark);
+	free(name);
+	return result;
+}
+
 /* The lock stays until this process ends. */
 int backup_job_end(const char *root, const char *volume, const char *guest, struct report *report)
 {
-	int lock = open_lock(root, volume, guest);
+	const int detached = backup_job_detach(root, volume, guest, report), lock = open_lock(root, volume, guest);
 	if (lock >= 0 && !evict(lock, SIGTERM))
 		return report_error(report, guest, "its backup does not end");
-	return backup_job_undo(root, volume, guest, report);
+	return backup_job_undo(root, volume, guest, report) < 0 ? -1 : detached;
 }
 
 static int sweep_one(const char *root, const char *volume, const char *guest, struct report *report)

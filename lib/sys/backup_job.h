@@ -15,12 +15,15 @@
 
 /*
  * Call this before a guest is stopped, saved or migrated, and go on whatever it returns. The guest is thawed, libvirt's
- * job is gone, and no new backup of the guest begins while this process lives. Without a backup it starts no process
+ * job is gone, so are the attached disks of a backup, and no new backup of the guest begins while this process lives. Without a backup it starts no process
  * and does not ask libvirt.
  */
 int backup_job_end(const char *root, const char *volume, const char *guest, struct report *report);
 
-/* The same for all of a volume, before it is unmounted. */
+/* Only takes those disks away, and keeps new ones away likewise. The guest is not asked. */
+int backup_job_detach(const char *root, const char *volume, const char *guest, struct report *report);
+
+/* backup_job_end() for all of a volume, before it is unmounted. */
 int backup_job_end_volume(const char *root, const char *volume, struct report *report);
 
 /* Undoes what backups that were killed have left, here or on the volume's last node. Running ones stay. */
@@ -33,6 +36,9 @@ void backup_job_before_boot(const char *root, const char *volume, const char *gu
 
 /* Takes the lock of a guest, or a share in the volume's (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held. */
 int backup_job_lock(const char *volume, const char *guest);
+
+/* The same for the process that serves attached disks. */
+int backup_job_lock_attached(const char *volume, const char *guest);
 
 /* Thaws the guest if it has the mark BACKUP_FROZEN. 0: it was frozen; 1: it was not; -1: it may still be. */
 int backup_job_thaw(const char *root, const char *volume, const char *guest, struct report *report);

@@ -80,7 +80,7 @@ function taskView(task) {
 /** @param {string} name of a guest @param {boolean} [ended] only one that has ended @returns {Task | undefined} */
 export function lastTask(name, ended = false) {
 	const about = (/** @type {string[]} */ [one, two, three]) =>
-		one === 'restore' ? two === name : one === 'guest' ? three === name : one === 'backup' && two === 'now' && (three ?? name) === name;
+		one === 'restore' ? two === name : ['guest', 'backup'].includes(one) && (three ?? (two === 'now' && name)) === name;
 	const all = [...tasks.values()].filter(t => about(t.words) && (!ended || t.status !== null));
 	return all.sort((a, b) => b.begun - a.begun)[0];
 }

@@ -37,6 +37,44 @@ export async function askBackups() {
 	if (known.again) askBackups();
 }
 
+/** By guest: the time of the backup whose disks it has. @type {Map<string, string | null>} */
+const attached = new Map();
+
+/** @param {string} name */
+export async function askAttached(name) {
+	const { out } = await run(null, ['ringctl', 'backup', 'attached', name, '--json']);
+	try {
+		attached.set(name, JSON.parse(out).attached);
+	} catch {
+		attached.delete(name);
+	}
+	drawDialogs();
+}
+
+/** @param {Backup} b @returns {Deed} */
+const attach = b => ({
+	title: `Get files of ${b.guest} back`,
+	go: 'Attach',
+	words: ['backup', 'attach', b.guest, '--at', b.at],
+	text:
+		`${b.guest} runs on, and also gets its disks of ${b.at}, read-only. Open them in the guest, and copy what you ` +
+		'need. Detach them before you reboot it; a shutdown or a move does that by itself.',
+	choices: [
+		[
+			{ label: 'As USB disks, or as SCSI disks if the guest has those', words: [] },
+			{ label: 'As SCSI disks, for a cloud image without USB drivers', words: ['--bus', 'scsi'] },
+		],
+	],
+});
+
+/** @param {string} name @returns {Deed} */
+const detach = name => ({
+	title: `Detach the backup from ${name}`,
+	go: 'Detach',
+	words: ['backup', 'detach', name],
+	text: 'Unmount its disks in the guest first. The backup itself stays.',
+});
+
 /** @param {Backup} b @returns {Deed} */
 const bringBack = b => ({
 	title: `Restore ${b.guest}`,
@@ -75,6 +113,7 @@ const lasting = () => [...tasks.values()].filter(t => t.status === null);
 /** @param {Backup} b @param {Cluster} cluster */
 function row(b, cluster) {
 	const exists = cluster.guests.some(g => g.name === b.guest);
+	const runs = cluster.guests.some(g => g.name === b.guest && g.state === 'running');
 	const act = (/** @type {string} */ label, /** @type {() => Deed} */ deed) =>
 		button(`${label} …`, () => perform(deed()), {
 			class: 'small',
@@ -85,6 +124,7 @@ function row(b, cluster) {
 		'li',
 		{ 'data-key': b.at },
 		h('span', {}, b.at, h('small', { class: 'quiet' }, [size(b.size), STATES[b.state ?? '']].filter(Boolean).join(', '))),
+		runs && !attached.get(b.guest) && act('Get files', () => attach(b)),
 		exists && act('Restore a copy', () => beside(b, cluster)),
 		act('Restore', () => (exists ? replace(b) : bringBack(b))),
 	);
@@ -110,9 +150,10 @@ const counted = new Set();
 /** @param {string} name */
 function askAfterTask(name) {
 	const task = lastTask(name, true);
-	if (!task || task.words[0] === 'guest' || counted.has(task.id)) return;
+	if (!task || counted.has(task.id)) return;
 	counted.add(task.id);
-	askBackups();
+	askAttached(name);
+	if (task.words[0] !== 'guest') askBackups();
 }
 
 /** @param {string} name @param {Cluster} cluster */
@@ -124,6 +165,8 @@ export function backups(name, cluster) {
 		'section',
 		{ class: 'kept', 'aria-label': 'Backups' },
 		h('p', {}, button('Back up now …', () => perform(backUp(name)))),
+		attached.get(name) &&
+			h('p', {}, `The disks of ${attached.get(name)} are attached. `, button('Detach …', () => perform(detach(name)), { class: 'small' })),
 		known.list ? rows(name, cluster) : unknown(),
 	);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One guest: what is known of it, and all that can be done with it now.
 import { lastTask, taskLine } from './activity.js';
-import { askBackups, backups } from './backups.js';
+import { askAttached, askBackups, backups } from './backups.js';
 import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
@@ -98,7 +98,10 @@ export function guest(name, now, hands) {
 	const choice = (/** @type {string} */ which) => {
 		const choose = () => {
 			tab = which;
-			if (which === 'Backups') askBackups();
+			if (which === 'Backups') {
+				askBackups();
+				askAttached(name);
+			}
 			self.draw();
 		};
 		return button(which, choose, { class: 'plain', 'aria-pressed': String(tab === which) });

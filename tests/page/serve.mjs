@@ -87,6 +87,7 @@ const SAID = {
 const backup = (guest, day) => ({ guest, volume: 'r1', at: `2026-12-${day} 01:00`, size: 20 * 2 ** 30, state: day === 21 ? 'running' : 'frozen' });
 const backups = [backup('shop', 12), ...[17, 18, 19, 20, 21, 22].map(day => backup('web', day))];
 
+let attached = null;
 const snapshots = [{ name: 'installed', time: 1797000000, state: 'stopped', added: ['disk2.raw'] }];
 
 async function task(name, unit, words) {
@@ -107,7 +108,8 @@ async function task(name, unit, words) {
 		if (words[2] === 'snapshot') snapshots.push({ name: words[4], time: Date.now() / 1000, state: 'frozen', added: [] });
 		for (const asked of words[2] === 'rename' ? ['guest list --json', 'status --json'] : [])
 			await rewrite(name, asked, `"${words[3]}"`, `"${words[4]}"`);
-		if (words[1] === 'backup') backups.push(backup(words[3], 23));
+		if (words[2] === 'now') backups.push(backup(words[3], 23));
+		if (['attach', 'detach'].includes(words[2])) attached = words[5] ?? null;
 		tell(unit, words[1] === 'guest' && SAID[words[2]] ? `${words[3]} ${SAID[words[2]]}` : `done: ${words.slice(1).join('|')}`);
 	}
 	tell(unit, `end ${status}`);
@@ -150,6 +152,7 @@ async function answer(name, argv, say, gone) {
 	if (all === 'ringctl backup list --json' && name !== 'stored')
 		return { exit: 1, message: 'backup: error: this cluster has none: its profile says nothing about it in [backup]' };
 	if (all === 'ringctl backup list --json') say(JSON.stringify({ backups }));
+	else if (all.startsWith('ringctl backup attached')) say(JSON.stringify({ attached }));
 	else if (all.startsWith('ringctl guest snapshots') && name === 'healthy') say(JSON.stringify({ volume: 'r1', live: true, snapshots }));
 	else if (all.startsWith('ringctl guest show'))
 		say(

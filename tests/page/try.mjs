@@ -210,10 +210,13 @@ async function stored() {
 	await page.wait(says('2 older backups'));
 	for (const [first, second, words] of [
 		['Back up now …', 'Back up', 'backup|now|web'],
+		['Get files: web of 2026-12-22 01:00', 'Attach', 'backup|attach|web|--at|2026-12-22 01:00'],
+		['Detach …', 'Detach', 'backup|detach|web'],
 		['Restore a copy: web of 2026-12-23 01:00', 'Restore', 'restore|web|--at|2026-12-23 01:00|--as|web-old'],
 		['Restore: web of 2026-12-21 01:00', 'Replace web', 'restore|web|--at|2026-12-21 01:00|--replace'],
 	]) {
 		await page.click(first);
+		await shoot(page, `backups-${second}`);
 		await page.click(second);
 		await page.wait(`${alone} && document.querySelector('.told').innerText.includes('done: ${words}')`);
 	}

@@ -197,9 +197,20 @@ static void only_its_own_system_shuts_a_guest_down(void **state)
 	assert_false(guest_end_is_shutdown(""));
 }
 
+static void a_backup_stays_behind(void **state)
+{
+	(void)state;
+	char *xml = visitor_definition(
+		"<domain><devices><disk><alias name='ua-backup-1'/></disk><disk/></devices></domain>", VISITOR_AT_HOME,
+		NULL);
+	assert_string_equal(xml, "<domain><devices><disk/></devices></domain>\n");
+	free(xml);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_backup_stays_behind),
 		cmocka_unit_test(every_state_is_settled_safely),
 		cmocka_unit_test(only_a_guest_that_has_arrived_is_taken),
 		cmocka_unit_test(each_form_becomes_each_other),

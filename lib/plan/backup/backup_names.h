@@ -44,10 +44,15 @@
  */
 #define BACKUP_SCRATCH "/srv/%s/.backup" /* rK */
 #define BACKUP_FROZEN "frozen"
-#define BACKUP_PAUSED "paused"		     /* another mark, while a snapshot or clone is taken */
-#define BACKUP_WORK BACKUP_FOLDER "/%s"	     /* rK */
-#define BACKUP_DAEMON "daemon.pid"	     /* among the copies: locked by the processes that show its disks */
+#define BACKUP_PAUSED "paused"		/* another mark, while a snapshot or clone is taken */
+#define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
+#define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the processes that show its disks */
+#define BACKUP_SOCKET "/var/lib/libvirt/qemu/domain-%s-%.20s/backup" /* libvirt's number, the guest */
 #define BACKUP_TABLES BACKUP_WORK "/.tables" /* the fingerprints of each disk, for as long as the volume is mounted */
+
+/* While the disks of a backup are attached to a guest: a file with its time, and the start of their devices' aliases. */
+#define BACKUP_ATTACHED BACKUP_WORK "/%s@attached" /* rK, the guest */
+#define BACKUP_ALIAS "ua-backup-"
 
 /*
  * On a volume: its guests are to come back from the backup. The mark is made with the file system, so only a newborn

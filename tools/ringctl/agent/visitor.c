@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "place.h"
+#include "plan/backup/backup_names.h"
 #include "sys/xml.h"
 
 /* An hour, in which requests wait for an export that is not there. */
@@ -155,12 +156,27 @@ static void pack(xmlNode *element, const char *attribute, bool packed)
 
 /* --- the whole definition ------------------------------------------------------------------- */
 
+/* The attached disks of a backup are taken away before the guest moves. */
+static void drop_backups(xmlNode *domain)
+{
+	for (xmlNode *drive = next_drive(domain, NULL), *next; drive; drive = next) {
+		char alias[64];
+		next = next_drive(domain, drive);
+		xml_attribute(alias, sizeof alias, xml_child(drive, "alias"), "name");
+		if (starts_with(alias, BACKUP_ALIAS)) {
+			xmlUnlinkNode(drive);
+			xmlFreeNode(drive);
+		}
+	}
+}
+
 char *visitor_definition(const char *xml, enum visitor_form form, const char *socket)
 {
 	xmlDoc *doc = xml_parse(xml);
 	if (!doc)
 		return NULL;
 	xmlNode *domain = xmlDocGetRootElement(doc);
+	drop_backups(domain);
 	for (xmlNode *drive = NULL; (drive = next_drive(domain, drive));) {
 		char *file = file_of(drive);
 		if (file && form == VISITOR_AWAY)

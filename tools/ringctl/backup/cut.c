@@ -187,7 +187,7 @@ int cut_make(struct cut *cut, const struct source *source, struct report *report
 	*cut = (struct cut){.source = source,
 			    .scratch = xasprintf(BACKUP_SCRATCH "/%s", source->volume, guest),
 			    .copies = xasprintf(BACKUP_WORK "/%s", source->volume, guest),
-			    .socket = xasprintf("/var/lib/libvirt/qemu/domain-%s-%.20s/backup", source->id, guest)};
+			    .socket = xasprintf(BACKUP_SOCKET, source->id, guest)};
 	if (make_places(cut, job, report) < 0)
 		return -1;
 	cut->witness = xcalloc(source->facts.files + 1, sizeof *cut->witness);

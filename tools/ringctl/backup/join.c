@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -159,4 +160,66 @@ int join_all(const char *folder, struct report *report)
 			result = -1;
 	argv_free(&joined);
 	return result;
+}
+
+/* --- without a restore ---------------------------------------------------------------------- */
+
+struct joined {
+	char *folder; /* NULL: it is one file */
+	uint64_t bytes;
+	struct group group;
+	size_t index; /* of the piece that is open; SIZE_MAX: none */
+	int fd;	      /* -1: zeros */
+};
+
+struct joined *join_open(const char *path, uint64_t *bytes)
+{
+	struct joined *j = xmalloc(sizeof *j);
+	struct stat st = {0};
+	*j = (struct joined){.index = SIZE_MAX, .fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC)};
+	j->folder = j->fd < 0 ? xasprintf("%s" PIECES_SUFFIX, path) : NULL;
+	if (j->folder ? read_fact(j->folder, PIECES_BYTES, &j->bytes) : fstat(j->fd, &st) == 0) {
+		*bytes = j->folder ? j->bytes : (uint64_t)st.st_size;
+		return j;
+	}
+	free(j->folder);
+	free(j);
+	return NULL;
+}
+
+static int turn_to(struct joined *j, size_t index)
+{
+	const bool listed = j->index / PIECES_IN_FOLDER == index / PIECES_IN_FOLDER;
+	const char *name = j->group.name[index % PIECES_IN_FOLDER];
+	if (j->fd >= 0)
+		close(j->fd);
+	j->fd = -1;
+	j->index = SIZE_MAX;
+	if (!listed && list_group(&j->group, j->folder, index / PIECES_IN_FOLDER) < 0)
+		return -1;
+	if (*name) {
+		char *path = xasprintf("%s/%s", j->group.path, name);
+		j->fd = open_piece(path, piece_length(j->bytes, index));
+		free(path);
+		if (j->fd < 0)
+			return -1;
+	}
+	j->index = index;
+	return 0;
+}
+
+int join_read(struct joined *j, void *to, size_t length, uint64_t at)
+{
+	if (!j->folder)
+		return fd_read_all(j->fd, to, length, (off_t)at) == (ssize_t)length ? 0 : -1;
+	for (size_t part; length; to = (char *)to + part, at += part, length -= part) {
+		part = MIN(length, PIECE - at % PIECE);
+		if (j->index != at / PIECE && turn_to(j, at / PIECE) < 0)
+			return -1;
+		if (j->fd < 0)
+			memset(to, 0, part);
+		else if (fd_read_all(j->fd, to, part, (off_t)(at % PIECE)) != (ssize_t)part)
+			return -1;
+	}
+	return 0;
 }

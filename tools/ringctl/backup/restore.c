@@ -99,13 +99,30 @@ static int check_name(const char *name, const struct wish *wish, struct report *
 			    volume, wish->guest, wish->guest);
 }
 
-static int bring_one(const struct guest_site *site, const struct wish *wish, const struct repository *from, int64_t at,
+/* 0: none was given; -1: see the report. */
+static int64_t read_time(const char *text, struct report *report)
+{
+	const int64_t at = text ? snapshot_time(text) : 0;
+	return at < 0 ? report_error(report, text, "is not a time; write '2026-12-23' or '2026-12-23 01:00'") : at;
+}
+
+const struct snapshot *restore_pick(const struct snapshots *snapshots, const char *guest, const char *at,
+				    struct report *report)
+{
+	const int64_t time = read_time(at, report);
+	const struct snapshot *s = snapshots_pick(snapshots, guest, time);
+	if (!s && time >= 0)
+		report_error(report, guest, "has no backup%s%s; to see all, run: ringctl backup list",
+			     at ? " of that time or before: " : "", at ? at : "");
+	return s;
+}
+
+static int bring_one(const struct guest_site *site, const struct wish *wish, const struct repository *from,
 		     struct report *report)
 {
-	const struct snapshot *s = snapshots_pick(&from->snapshots, wish->guest, at);
+	const struct snapshot *s = restore_pick(&from->snapshots, wish->guest, wish->at, report);
 	if (!s)
-		return report_error(report, wish->guest, "has no backup%s%s; to see all, run: ringctl backup list",
-				    wish->at ? " of that time or before: " : "", wish->at ? wish->at : "");
+		return -1;
 	char volume[4] = "";
 	struct wish there = *wish;
 	there.volume = volume;
@@ -168,9 +185,9 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 static int restore(const struct guest_site *site, const struct wish *wish, struct report *report)
 {
 	struct repository repository;
-	int64_t at = wish->at ? snapshot_time(wish->at) : 0;
+	const int64_t at = read_time(wish->at, report);
 	if (at < 0)
-		return report_error(report, wish->at, "is not a time; write '2026-12-23' or '2026-12-23 01:00'");
+		return -1;
 	bool foreign;
 	int result = restore_look(&repository, site,
 				  wish->copy  ? FROM_COPY
@@ -180,7 +197,8 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 	if (foreign)
 		report_warning(report, NULL, "no backups are made: " HA_FOREIGN_BACKUPS);
 	if (result == 0)
-		result = (wish->all ? bring_all : bring_one)(site, wish, &repository, at, report);
+		result = wish->all ? bring_all(site, wish, &repository, at, report)
+				   : bring_one(site, wish, &repository, report);
 	if (result != 0 && !wish->all && !wish->copy && site->self.profile.backup_copy_to &&
 	    !snapshots_pick(&repository.snapshots, wish->guest, at))
 		report_add(report, SEVERITY_NOTE, NULL, "to try the second destination, add --copy");

@@ -34,6 +34,10 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 /* 0: the backup has the files that were stored, and its guest needs no disk beside them; 1: it lacks something; -1: that is not known. See the report. */
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 
+/* The guest's last backup up to a time that a person has written, if any. NULL: see the report. */
+const struct snapshot *restore_pick(const struct snapshots *snapshots, const char *guest, const char *at,
+				    struct report *report);
+
 /* Prints what has become of a guest when all were restored. */
 void restore_say(const struct guest_site *site, const struct returning *r);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The commands of ringctl, but for those about guests. */
 
+#include "ringctl/guest/guest.h"
 #include "row.h"
 
 /* clang-format off */
@@ -61,6 +62,16 @@ static const struct row rows[] = {
 	.more = "It reads back a thirteenth of the data and one whole guest; after errors, the same data again.",
 	OPTIONS(COPY)},
 {"backup", "copy", "", GROUP_BACKUPS, cmd_backup, .purpose = "copy the newest backups to the second destination"},
+{"backup", "attach", "GUEST", GROUP_BACKUPS, .guest = guest_cmd_attach, .example = "web --at 2026-12-23",
+	.purpose = "give a running guest a backup's disks, read-only",
+	OPTIONS({"at", "TIME", .help = "take the last backup up to then"},
+	{"of", "GUEST", .help = "take a backup of that guest"},
+	{"disk", "N", .min = 1, .max = 26, .help = "only this disk"},
+	{"bus", "usb|scsi", .help = "default: usb, unless the guest lacks that or has SCSI"}, COPY, {.name = "here"})},
+{"backup", "attached", "GUEST", GROUP_BACKUPS, .guest = guest_cmd_detach, .read_only = true, .example = "web",
+	.purpose = "show which backup it has", OPTIONS(JSON, {.name = "here"})},
+{"backup", "detach", "GUEST", GROUP_BACKUPS, .guest = guest_cmd_detach, .example = "web",
+	.purpose = "take those disks away", OPTIONS({.name = "here"})},
 {"backup", "take-over", "", GROUP_BACKUPS, cmd_backup, .purpose = "make this installation the repository's owner",
 	.more = "Do this after a total loss. The former owner can then only read."},
 {"backup", "restic", "[WORD...]", GROUP_BACKUPS, cmd_backup_restic, .verbatim = true, .example = "snapshots",

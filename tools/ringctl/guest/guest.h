@@ -47,5 +47,7 @@ guest_handler guest_cmd_autostart, guest_cmd_certificates, guest_cmd_eject, gues
 	guest_cmd_rename, guest_cmd_set, guest_cmd_show, guest_cmd_start, guest_cmd_stop, guest_cmd_windows;
 /* In tools/ringctl/move and tools/ringctl/snapshot. */
 guest_handler guest_cmd_move, guest_cmd_clone, guest_cmd_rollback, guest_cmd_snapshot, guest_cmd_snapshots;
+/* In tools/ringctl/backup. */
+guest_handler guest_cmd_attach, guest_cmd_detach;
 
 #endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_ATTACH_H
+#define RINGCTL_ATTACH_H
+
+/*
+ * Gives a running guest the disks of a backup, read-only, and fetches only what it reads. The guest understands its own
+ * file systems, so the node never parses them. Its definition does not change, and backup_job_detach() ends it all.
+ */
+
+#include <sys/types.h>
+
+#include "base/report.h"
+#include "plan/backup/snapshots.h"
+
+struct attachment {
+	const char *volume, *guest; /* that gets the disks */
+	const struct snapshot *snapshot;
+	unsigned disk;	 /* only this one, from 1; 0: all */
+	const char *bus; /* "usb" or "scsi"; NULL: by what the guest has */
+	bool locks;	 /* the repository, against a prune */
+};
+
+/* attach_hold.c: starts the process that serves them, and waits until the guest has them. 0 or -1. */
+int attach_hold(const struct attachment *a, struct report *report);
+
+/* attach_plug.c: serves this file to the guest, as that disk of the backup. Returns the server's process, or -1. */
+pid_t attach_plug(const struct attachment *a, unsigned number, const char *file, struct report *report);
+
+#endif
