@@ -4,7 +4,7 @@
 # Arguments: its functions. figures and terabyte take minutes, and run only when they are named.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
-[ "$*" = "${*/figures/}" ] || size=12G
+case $* in *figures* | *terabyte*) size=12G ;; esac
 . "$(dirname "$0")/backup-node"
 disk=$guests/web/disk2.raw
 sed -i "s/cache='none'/& discard='unmap'/" $guests/web/domain.xml
@@ -184,6 +184,23 @@ figures() {
 		cmp $disk $guests/copy/disk2.raw || fail "the backup differs from the disk"
 		rm -r $guests/copy && sync
 	done
+}
+
+# Memory follows the number of pieces and of restic's blocks, not their size. So this needs a ringctl that is compiled
+# with -DPIECE=4096UL, for which 1 GiB has the 262,144 pieces of a terabyte. Four such disks have its million blocks.
+terabyte() {
+	local k sum
+	peak() { # WHAT COMMAND...: of all ringctl and restic together
+		"${@:2}" >/dev/null &
+		while kill -0 $! 2>/dev/null; do ps -C ringctl,restic -o rss= | xargs | tr ' ' + ; sleep 0.5; done >sums
+		wait $!
+		echo "seen: $1: $(while read -r sum; do echo $(((${sum:-0}) / 1024)); done <sums | sort -n | tail -n 1) MiB"
+	}
+	for k in 1 2 3 4; do anew random 1G && peak "all new, $k" back_up; done
+	(($(last total_files_processed) > 262144)) || fail "this ringctl has large pieces"
+	write 1 '0 20M'
+	peak "a night" back_up
+	peak "a restore" comes_back
 }
 
 [ $# -gt 0 ] || set -- only_changes holes behind_its_back piece_missing mixed

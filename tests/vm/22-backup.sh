@@ -106,31 +106,89 @@ usb_disk() {
 	mend
 }
 
-# By the manual's commands. The guest that gets the disk has no system, so QEMU is asked.
+# By USB. The guest that gets the disk has no system, so QEMU is asked. It is stopped with the disk attached.
 single_file() {
-	local disk=/srv/r1/guests/old/disk1.raw
 	to_server
 	on node3 'ringctl backup list guest1 | grep guest1 || ringctl backup now guest1'
-	on node1 'ringctl guest create web --memory 64M --disk 1M --emulate --bridge none && ringctl restore guest1 --as old' ||
-		fail "no guests"
-	on node1 "virsh attach-disk web $disk sdz --targetbus usb --subdriver raw --mode readonly" || fail "it is not attached"
-	on node1 "virsh qemu-monitor-command web --hmp info block | grep '$disk (.*read-only)'" || fail "QEMU does not have it"
-	on node1 'virsh detach-disk web sdz && ringctl guest remove old --yes' || fail "the copy is not removed"
+	on node1 'ringctl guest create web --memory 64M --disk 1M --emulate --bridge none' || fail "no guest"
+	on node2 ringctl backup attach web --of guest1 || fail "it is not attached"
+	on node1 "virsh qemu-monitor-command web --hmp info block | grep 'backup1.*read-only'" || fail "QEMU does not have it"
 	on node1 'ringctl guest stop web --force && ringctl guest remove web --yes'
+	lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
+}
+
+looked=0 # MiB of the Debian guest's disk that its last backup has read
+store_debian() { # WHEN
+	on node2 ringctl backup now debian >"$dir/said" 2>&1 || fail "no backup $1: $(cat "$dir/said")"
+	! grep 'without the guest writing' "$dir/said" || fail "a change was missed $1"
+	looked=$(sed -n 's/.*looked for changes in \([0-9]*\)[.0-9]* MiB.*/\1/p' "$dir/said")
+	[ "$looked" ] || fail "it is not stored in pieces: $(cat "$dir/said")"
+	echo "seen: a backup $1 has read $looked MiB"
+}
+all_then_changes() { # WHEN
+	store_debian "$1"
+	local all=$looked
+	in_debian 'head -c 1M /dev/urandom >/letter && md5sum /letter >/sum && sync'
+	store_debian "after that"
+	((2 * looked < all)) || fail "QEMU's bitmap was not used"
+}
+all_read_pieces() { [ "$(on node2 cibadmin --query --scope nodes | grep -c 'name="ringlet-reads"')" = 3 ]; }
+
+# The first destination is on the desk, the second is the LAN's. node1 stays off, so only fire can follow.
+moved_and_failed_over() {
+	tests/needs rclone || exit
+	rclone -q serve restic --config /dev/null --addr "$desk_address:8000" "$desk/nas" 2>"$dir/nas.log" &
+	nas=$!
+	pids+=("$nas")
+	back_up "rest:http://$desk_address:8000/" "copy-to = rest:http://$store:8000/" 'restore = latest'
+	until_true 120 "all nodes can restore pieces" all_read_pieces
+	all_then_changes "at first"
+
+	mark "a deleted file is fetched from the backup"
+	in_debian 'rm /letter'
+	on node1 systemd-run --wait --pipe --collect ringctl backup attach debian --bus scsi || fail "it is not attached" # as the page does
+	until_true 120 "the guest has the disk" in_debian 'test -b /dev/disk/by-id/*backup1-part2'
+	in_debian 'mount -o ro,norecovery /dev/disk/by-id/*backup1-part2 /mnt && cp /mnt/letter / && md5sum -c /sum' || fail "it is not back"
+	echo "seen: $what: $(elapsed) s"
+	mark "with that disk mounted, node1 is drained"
+	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
+	ran_on guest1 debian
+	lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
+	lacks node3 'virsh dumpxml debian' ua-backup || fail "the disk has come along"
+	in_debian 'umount -l /mnt || true'
+
+	all_then_changes "after a migration"
+	on node3 "touch -d '30 days ago' /run/ringlet/backup/r1/.tables/*"
+	store_debian "that compares every piece with what the bitmap says"
+	home r1 node1
+	on node2 ringctl backup attach debian --bus scsi || fail "it is not attached after a migration"
+	until_true 300 "all are healthy" all_healthy
+	mark "with a backup attached, node1 is killed"
+	cut_power node1
+	taken_over
+	check_database
+	store_debian "after a failover"
 }
 
 # As the demo's "burn": other machines with blank disks are switched on. Nothing is typed. Only two_burn can follow.
+# A first destination on the desk burns, too.
 fire() {
 	local k last watching=()
-	to_server 'restore = latest'
+	[ "${nas-}" ] || to_server 'restore = latest'
 	note_records guest1 guest2 guest3 debian
-	on node1 ringctl backup now | tee "$dir/said" || fail "ringctl backup now has failed"
-	on node1 ringctl backup restic snapshots --json --path /run/ringlet/backup/guests/debian | grep -q state=frozen ||
-		fail "the Debian guest was not frozen"
+	on node2 ringctl backup now || fail "ringctl backup now has failed"
+	on node2 ringctl backup list debian --json | jq -e '.backups[-1].state == "frozen"' || fail "the Debian guest was not frozen"
 	last=$(said debian acknowledged)
+	if [ "${nas-}" ]; then
+		on node2 ringctl backup copy || fail "ringctl backup copy has failed"
+		kill "$nas"
+	fi
 	sed -i "/^ssh-key/d; /^name /a ssh-key = $(cat "$dir/id_ed25519.pub")" "$desk/demo.conf"
 	"$ringlet" iso "$desk/demo.conf" -o "$desk" >/dev/null || fail "no media"
-	for k in 1 2 3; do cut_power node$k && mv -f "$desk/demo-node$k.iso" "$dir/node$k.iso"; done
+	for k in 1 2 3; do
+		is_off node$k || cut_power node$k
+		mv -f "$desk/demo-node$k.iso" "$dir/node$k.iso"
+	done
 	mark "all machines burn"
 	for k in 1 2 3; do rebuild node$k $k; done
 	for k in 1 2 3; do healthy_only_with_guests node$k & watching[k]=$! && pids+=($!); done
@@ -140,6 +198,7 @@ fire() {
 	(($(said debian found) <= last)) || fail "the Debian guest is younger than its backup"
 	[ "$(in_debian "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check;
 		SELECT count(*) FROM ledger WHERE number <= ${had[debian]}'" | xargs)" = "ok ${had[debian]}" ] || fail "its database is not whole"
+	[ -z "${nas-}" ] || in_debian 'md5sum -c /sum' || fail "its file is not whole"
 	echo "seen: the Debian guest's database is whole, with all ${had[debian]} commits from before the backup"
 }
 # shellcheck disable=SC2016 # it is the node that looks

@@ -16,7 +16,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#ifndef PIECE /* a benchmark has as many small ones as a terabyte has */
 #define PIECE ((uint64_t)4 << 20)
+#endif
 #define PIECES_IN_FOLDER 256
 #define PIECES_SUFFIX ".pieces"
 #define PIECES_BYTES "bytes="
