@@ -58,7 +58,7 @@ run() { # STATUS OPTION...: applies c.conf; what it says, without the files, has
 	shift
 	: >log
 	"$ringlet" apply c.conf "$@" >said 2>&1 || status=$?
-	sed -i '/^  \//d; /^steps$/d; /^ *[0-9]*\. /d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
+	sed -i '/^changes of the/,/^$/d; /^  \//d; /^steps$/d; /^ *[0-9]*\. /d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
 	diff - said || fail "apply $*: said is not what is expected"
 	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }
@@ -176,7 +176,7 @@ END
 run 0 <want
 for k in 1 2 3; do have node$k 198.51.100.1$k/24; done
 [ "$(cat state/corosync)" = '198.51.100.11 198.51.100.12 198.51.100.13' ] || fail "Corosync has $(cat state/corosync)"
-[ -z "$(find node?/var/lib/ringlet node?/run -mindepth 1 ! -type d)" ] || fail "left behind: $(find node?/var/lib/ringlet node?/run)"
+[ -z "$(find node?/var/lib/ringlet node?/run -mindepth 1 ! -name history.json ! -name run.lock ! -type d)" ] || fail "left behind: $(find node?/var/lib/ringlet node?/run)"
 run 0 <<'END'
 the nodes of c are as the profile says
 END

@@ -21,6 +21,7 @@ run() {
 	"$ringlet" $command c.conf --ssh-config none "$@" >said 2>&1 || status=$?
 	sed -n '/^steps$/,${/^ *[0-9]*\. /p}' said >steps
 	sed -i -z 's/\nsteps\n\( *[0-9]*\. [^\n]*\n\)*//' said
+	sed -i '/^changes of the profile$/,/^$/d' said # see apply-copies.sh
 	diff - said || fail "apply $*: said is not what is expected"
 	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }
@@ -130,7 +131,7 @@ node1: systemctl restart chrony.service
 node2: systemctl restart chrony.service
 node3: systemctl restart chrony.service
 END
-[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+[ -z "$(find node?/var/lib/ringlet -mindepth 1 ! -name history.json)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 
 # What somebody has edited stays, or is taken back. What all nodes need alike is refused.
 echo "192.0.2.7 printer" >>node1/etc/hosts

@@ -11,6 +11,7 @@
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
 #include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/revision.h"
 #include "ringlet/apply/ring_look.h"
 #include "ringlet/apply/secrets_backup.h"
 #include "ringlet/media/known_hosts.h"
@@ -31,6 +32,7 @@ static const char help[] =
 	"\n"
 	"  --plan             only show what would change, and the steps\n"
 	"  --json             with --plan: as JSON\n"
+	"  --overwrite        go on although this copy undoes changes that were made from another one\n"
 	"  --take-back        replace also files that somebody has edited on a node; otherwise they stay\n"
 	"  --keep-release     leave the nodes' release as it is\n"
 	"  --downgrade        bring this release also to nodes that have a newer one\n"
@@ -50,7 +52,7 @@ static const char help[] =
 
 struct options {
 	const char *profile, *ssh_config, *at, *only;
-	bool plan, json, take_back, keep_release, downgrade, new_secrets, keep_running, shut_down, force;
+	bool plan, json, overwrite, take_back, keep_release, downgrade, new_secrets, keep_running, shut_down, force;
 };
 
 static const char *take_words(void *to, int count, char **words)
@@ -115,6 +117,24 @@ static int judge_guests(const struct apply_nodes *nodes, const struct options *o
 	return 0;
 }
 
+/* 0; 1 or -1 with a report. Free the revision in any case. */
+static int check_copy(struct revision *revision, const struct node_ssh *ssh, const struct options *options,
+		      struct report *report)
+{
+	if (revision_look(revision, ssh, true, report) < 0)
+		return -1;
+	char *lacks = revision_lacks(revision, "");
+	const bool refused = *lacks && !options->overwrite;
+	if (refused)
+		report_error(
+			report, options->profile,
+			"this copy lacks changes that were made from another one:\n%s"
+			"To fetch the cluster's profile, run: ringlet pull %s\nTo undo those changes, add --overwrite",
+			lacks, options->profile);
+	free(lacks);
+	return refused;
+}
+
 /* before: the secrets that the nodes live by; NULL: the same */
 static int apply(const struct node_ssh *ssh, const struct secrets *secrets, const struct secrets *before,
 		 const struct options *options, struct report *report)
@@ -123,7 +143,10 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		.ssh = ssh, .secrets = secrets, .before = before, .take_back = options->take_back};
 	struct apply_nodes nodes = {0};
 	struct apply_steps steps = {0};
+	struct revision revision = {0};
 	int result = ask(&nodes, look, options, report);
+	if (result == 0)
+		result = check_copy(&revision, ssh, options, report);
 	if (result == 0 && nodes.ring.small && secrets->also) {
 		report_error(report, ssh->cluster->profile->path,
 			     "a node is added or removed in a run of its own; exchange the secrets before or after it");
@@ -140,6 +163,9 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
 		result = apply_check(ssh, &steps, report);
+	if (result == 0 && !options->plan)
+		result = revision_record(&revision, report);
+	revision_free(&revision);
 	if (result == 0 && steps.count && !options->plan) {
 		const struct node_walk walk = {ssh, options->keep_running, options->shut_down};
 		result = apply_walk(&walk, &nodes, &steps, report);
@@ -182,6 +208,11 @@ static int renew(struct nodes_reach *reach, const struct options *options)
 /* Here the old secrets are still NAME.secrets. */
 static int accept_both(struct nodes_reach *reach, const struct options *options)
 {
+	struct revision revision;
+	const int stale = check_copy(&revision, &reach->ssh, options, &reach->report);
+	revision_free(&revision);
+	if (stale)
+		return stale;
 	if (reach->exchange == SECRETS_SETTLED && renew(reach, options) < 0)
 		return -1;
 	say_step(1, "all nodes accept the new ssh keys beside the old ones");
@@ -277,6 +308,8 @@ static int plan(struct nodes_reach *reach, const struct options *options)
 /* An exchange of secrets that was cut off goes on, whatever was asked for. */
 static int change(struct nodes_reach *reach, const struct options *options)
 {
+	if (run_lock_take(&reach->ssh, "apply", &reach->report) != 0)
+		return 1;
 	return options->new_secrets || reach->exchange != SECRETS_SETTLED
 		       ? exchange(reach, options)
 		       : apply(&reach->ssh, &reach->secrets, NULL, options, &reach->report);
@@ -296,6 +329,8 @@ int cmd_apply(int argc, char **argv)
 		{"shut-down", .flag = &options.shut_down},
 		{"force", .flag = &options.force},
 		{"only", .text = &options.only},
+		{"o", .text = &options.only}, /* as scripts may have it */
+		{"overwrite", .flag = &options.overwrite},
 		{"at", .text = &options.at},
 		{"ssh-config", .text = &options.ssh_config},
 		{0},

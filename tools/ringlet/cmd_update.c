@@ -82,7 +82,8 @@ int cmd_update(int argc, char **argv)
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, true);
 	if (status == EXIT_FINE) {
 		const struct node_walk walk = {&reach.ssh, options.keep_running, options.shut_down};
-		status = say_and_end(&reach.report, update(&walk, &options, &reach.report));
+		const bool busy = !options.plan && run_lock_take(&reach.ssh, "update", &reach.report);
+		status = say_and_end(&reach.report, busy ? 1 : update(&walk, &options, &reach.report));
 	}
 	nodes_reach_close(&reach);
 	return status;

@@ -21,6 +21,7 @@ int cmd_reset(int argc, char **argv);
 int cmd_vm(int argc, char **argv);
 int cmd_demo(int argc, char **argv);
 int cmd_apply(int argc, char **argv);
+int cmd_pull(int argc, char **argv);
 int cmd_update(int argc, char **argv);
 int cmd_rehearse(int argc, char **argv);
 int cmd_quorum_device(int argc, char **argv);

@@ -9,6 +9,7 @@ static const struct command commands[] = {
 	{"inspect", cmd_inspect, "show which node an ISO is for, and whether it is damaged"},
 	{"reset", cmd_reset, "turn a node ISO back into the base ISO"},
 	{"apply", cmd_apply, "bring a changed profile to a running cluster"},
+	{"pull", cmd_pull, "fetch the profile that a cluster runs on"},
 	{"update", cmd_update, "install Debian's updates on a running cluster"},
 	{"rehearse", cmd_rehearse, "test failures on a running cluster, and write a report"},
 	{"quorum-device", cmd_quorum_device, "get the cluster's certificate from its quorum device"},

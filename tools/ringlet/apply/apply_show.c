@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "revision.h"
 
 #define PACKAGE "ringlet-node"
 
@@ -159,9 +160,19 @@ static void list_ring(struct text *text, const struct apply_nodes *nodes)
 	apply_ring_plugs(text, ring);
 }
 
+/* After a change that was cut off, only some nodes still have the old one. */
+static const char *old_profile(const struct apply_nodes *nodes)
+{
+	int i = 0;
+	while (i < nodes->cluster->n - 1 && strcmp(nodes->node[i].profile.text, nodes->cluster->profile->text) == 0)
+		i++;
+	return nodes->node[i].profile.text;
+}
+
 void apply_show(struct text *text, const struct apply_nodes *nodes)
 {
 	struct text changed = TEXT_NULL, kept = TEXT_NULL;
+	revision_show_keys(text, old_profile(nodes), nodes->cluster->profile->text);
 	if (list_release(&changed, nodes) + list(&changed, nodes, false))
 		text_add(text, "changes on the nodes of %s, %s\n%s\n%s\n", nodes->cluster->profile->name,
 			 nodes->together ? "all at once" : "one after the other", changed.s,
@@ -266,6 +277,7 @@ struct json_object *apply_json(const struct apply_nodes *nodes, const struct app
 		json_object_object_add(o, "files", files);
 		json_object_array_add(all, o);
 	}
+	json_object_object_add(root, "keys", revision_keys(old_profile(nodes), nodes->cluster->profile->text));
 	json_object_object_add(root, "nodes", all);
 	if (nodes->ring.small)
 		json_object_object_add(root, "ring", ring_json(nodes));

@@ -13,6 +13,7 @@
 
 BUILD_IN(probe);
 BUILD_IN(apt);
+BUILD_IN(lock);
 
 char *node_script_line(const char *script, const char *words)
 {

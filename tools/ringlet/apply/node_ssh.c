@@ -2,6 +2,7 @@
 #include "node_ssh.h"
 
 #include <errno.h>
+#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -103,6 +104,27 @@ static void option(struct argv *argv, const char *name, const char *folder, cons
 	argv_add(argv, "%s=%s%s%s", name, folder, *folder ? "/" : "", value);
 }
 
+const char *node_ssh_person(void)
+{
+	static char person[128];
+	const struct passwd *user = getpwuid(getuid());
+	char host[65] = "";
+	gethostname(host, sizeof host - 1);
+	snprintf(person, sizeof person, "%.60s@%s", user ? user->pw_name : "somebody", host);
+	return person;
+}
+
+struct command_on {
+	const struct node_ssh *ssh;
+	int node;
+};
+
+static void tick(void *user)
+{
+	const struct command_on *on = user;
+	on->ssh->meanwhile(on->ssh, on->node);
+}
+
 static int run_there(const struct node_ssh *ssh, int node, const char *line, bool anew, struct run *run_)
 {
 	struct argv argv = ARGV_NULL;
@@ -129,7 +151,16 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 	argv_add(&argv, "%s", line);
 	run_->argv = (const char *const *)argv.word;
 	run_->stop = &await_cancelled;
+	struct command_on on = {ssh, node};
+	if (ssh->meanwhile && !run_->heard) {
+		run_->tick = tick;
+		tick(run_->user = &on);
+	}
 	int result = run(run_);
+	if (run_->user == &on) {
+		run_->tick = NULL;
+		run_->user = NULL;
+	}
 	run_->argv = NULL;
 	argv_free(&argv);
 	free(path);

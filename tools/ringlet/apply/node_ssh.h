@@ -16,7 +16,11 @@ struct node_ssh {
 	const char *config; /* file for ssh -F, in which the nodes have their names; NULL: their addresses on the LAN */
 	char *folder;	    /* known_hosts and the connections, until the end */
 	uint32_t *address;  /* where each node is reached, by its number. 0 is for a node whose number is not known */
+	void (*meanwhile)(const struct node_ssh *ssh, int node); /* NULL, or is called before and during each command */
 };
+
+/* Whoever runs this: "anna@laptop". */
+const char *node_ssh_person(void);
 
 /* 0; -1 with a report. Close it in either case. From here on a signal (^C) ends no more than the command that runs. */
 int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const struct secrets *secrets,

@@ -59,7 +59,7 @@ int nodes_reach_renew(struct nodes_reach *reach, unsigned kinds)
 int nodes_reach_turn(struct nodes_reach *reach)
 {
 	struct secrets old = reach->secrets;
-	const char *config = reach->ssh.config;
+	const struct node_ssh was = reach->ssh;
 	if (secrets_renew_turn(&reach->loaded.profile, &reach->report) < 0)
 		return -1;
 	reach->exchange = SECRETS_GOING;
@@ -70,7 +70,10 @@ int nodes_reach_turn(struct nodes_reach *reach)
 	explicit_bzero(&old, sizeof old);
 	/* The nodes will show other host keys. */
 	node_ssh_close(&reach->ssh);
-	return node_ssh_open(&reach->ssh, &reach->loaded.cluster, &reach->secrets, config, &reach->report);
+	const int result =
+		node_ssh_open(&reach->ssh, &reach->loaded.cluster, &reach->secrets, was.config, &reach->report);
+	reach->ssh.meanwhile = was.meanwhile;
+	return result;
 }
 
 int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login)
@@ -136,6 +139,7 @@ void nodes_reach_at(struct nodes_reach *reach, const char *address)
 
 void nodes_reach_close(struct nodes_reach *reach)
 {
+	run_lock_end(&reach->ssh);
 	node_ssh_close(&reach->ssh);
 	secrets_free(&reach->secrets);
 	secrets_free(&reach->other);

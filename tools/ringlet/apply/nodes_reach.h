@@ -7,6 +7,7 @@
 #include "node_ssh.h"
 #include "ringlet/load.h"
 #include "ringlet/media/secrets_renew.h"
+#include "run_lock.h"
 
 struct nodes_reach {
 	struct loaded loaded;

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_HISTORY_H
+#define RINGLET_HISTORY_H
+
+/*
+ * Who has changed which keys of profile and secrets (docs/reference/formats.md), and whether a copy of these files
+ * lacks such a change. Pure. A setting is one line, "[cluster] dns = 192.0.2.9"; a set of them is a JSON object's keys.
+ * A secret value stands as a digest.
+ */
+
+#include <stdint.h>
+
+#include "base/json.h"
+#include "base/text.h"
+
+#define HISTORY_SECRETS "secrets " /* begins the settings of that file */
+
+/* secrets may be NULL. */
+struct json_object *history_settings(const char *profile, const char *secrets, const char *cluster_id);
+
+/* {"removed": [...], "added": [...]}; NULL: they are the same. shown: shortened for people, and without digests. */
+struct json_object *history_difference(struct json_object *old, struct json_object *next, bool shown);
+
+/* Adds a revision, unless the history ends with these settings already. */
+void history_add(struct json_object *history, struct json_object *settings, const char *by, int64_t time);
+const char *history_last_id(struct json_object *history);
+
+/* What a copy knows of the history. */
+struct history_copy {
+	struct json_object *settings;
+	const char *base; /* the id of the revision that it last applied or fetched; NULL: it has no note of that */
+	const char *by;	  /* user, machine and path. Without that note, their last revision counts */
+};
+
+/* Adds a line for each later change that the copy would undo. prefix: of the settings that count. */
+void history_lacks(struct text *lines, struct json_object *history, const struct history_copy *copy,
+		   const char *prefix);
+
+#endif

@@ -1,0 +1,64 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Several copies of a profile, and two runs at once.
+# shellcheck disable=SC2015,SC2016 # whichever part is false, the test fails; on_ssh expands its own words
+set -eu
+hasty=yes
+. tests/fake/cluster.sh
+fake_systems
+three_nodes old "ssh-key = ${ssh_key%q}w fired"
+copy() { mkdir "$2" && cp -p "$1"/c.{conf,secrets} "$2"; }
+ends() { # STATUS COMMAND FOLDER OPTION...
+	local status=0
+	"$ringlet" "$2" "$3/c.conf" --ssh-config none "${@:4}" >said 2>&1 || status=$?
+	[ $status = "$1" ] || fail "$*: exit status $status: $(cat said)"
+}
+says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
+copy . anna && copy . ben
+
+sed -i '/ fired$/d; /^gateway/a dns = 192.0.2.9' anna/c.conf
+printf '[alarm]\nhook = https://example.org/token4711\n' >>anna/c.conf
+ends 0 apply anna
+says '- [cluster] ssh-key = ssh-ed25519 ...czXkVx9w fired' '+ [cluster] dns = 192.0.2.9' '+ [alarm] hook = (secret)'
+! grep -F -e token4711 -e "$(sed -n 's/^ssh-key = //p' c.secrets | sed -n 3p)" said node1/var/lib/ringlet/history.json || fail "a secret shows"
+
+# Also if the first node was reinstalled since.
+rm node1/var/lib/ringlet/history.json
+sed -i '/^gateway/a keyboard = de' ben/c.conf
+ends 1 apply ben --new-secrets
+ends 1 apply ben
+says 'removed [cluster] ssh-key' 'set [cluster] dns' 'ringlet pull ben/c.conf'
+! grep fired node?/root/.ssh/authorized_keys && [ ! -e ben/c.secrets.new ] || fail "something has changed"
+ends 0 pull ben
+cmp anna/c.conf ben/c.conf && grep -q keyboard ben/c.conf.1 || fail "a profile is lost"
+
+# Whoever has seen a change may undo it. A fresh checkout may give a key a new value.
+sed -i '/^\[alarm/,$d' ben/c.conf
+ends 0 apply ben
+ends 1 apply anna --plan
+copy ben script
+sed -i 's/^dns.*/DNS = "192.0.2.10" # new/; s/$/\r/' script/c.conf
+ends 0 apply script --plan
+ends 0 apply anna --overwrite
+
+printf '[alarm]\npassword = new\n' >>anna/c.secrets
+ends 0 apply anna
+ends 1 pull ben
+says 'set secrets [alarm] password = (secret)'
+ends 1 apply ben
+
+# A run that is killed on this machine frees its lock at once; one from elsewhere, when its lease is over.
+on_ssh 'case ${HOLD-}$line in 1*" ringlet release "*) touch held; while [ -e held ]; do sleep 0.1; done; exit 255 ;; esac'
+HOLD=1 TMPDIR=$tmp "$ringlet" apply anna/c.conf --ssh-config none &
+server=$!
+until [ -e held ]; do sleep 0.1; done
+rm node1/run/ringlet/run.lock # it has restarted
+ends 1 update anna
+says "has been running 'ringlet apply' since"
+kill -KILL $server && rm held
+wait $server || server=
+ends 0 apply anna
+echo 'elsewhere 1: ben' >node3/run/ringlet/run.lock
+ends 1 apply anna
+touch -d '4 minutes ago' node3/run/ringlet/run.lock
+ends 0 apply anna

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_REVISION_H
+#define RINGLET_REVISION_H
+
+/* The nodes' history of the profile (plan/apply/history.h), beside this copy and its NAME.base. */
+
+#include "node_ssh.h"
+#include "plan/apply/history.h"
+
+struct revision {
+	const struct node_ssh *ssh;
+	struct json_object *history; /* the longest that a node has; one that was reinstalled has none */
+	char *profile;		     /* of that node */
+	size_t length[NODES_MAX];    /* of each node's history */
+	char *secrets, *base, *by;   /* of this copy */
+};
+
+/* These return 0; -1 with a report. all: every node has to answer. Free the revision in any case. */
+int revision_look(struct revision *revision, const struct node_ssh *ssh, bool all, struct report *report);
+/* Before the first change: tells all nodes that this copy counts now, and notes that in NAME.base. */
+int revision_record(struct revision *revision, struct report *report);
+void revision_free(struct revision *revision);
+
+/* Lines for the changes that this copy lacks, to be freed; "": none. prefix: as for history_lacks(). */
+char *revision_lacks(const struct revision *revision, const char *prefix);
+/* Notes that this copy knows the whole history. A failure is a warning. */
+void revision_note_base(const struct revision *revision, struct report *report);
+
+/* The keys in which two profiles differ, as history_difference() has them, and as lines. */
+struct json_object *revision_keys(const char *old, const char *next);
+void revision_show_keys(struct text *text, const char *old, const char *next);
+
+#endif
