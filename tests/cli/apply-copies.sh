@@ -55,6 +55,7 @@ until [ -e held ]; do sleep 0.1; done
 rm node1/run/ringlet/run.lock # it has restarted
 ends 1 update anna
 says "has been running 'ringlet apply' since"
+[ ! -s node1/run/ringlet/run.lock ] || fail "the refused run has displaced the holder on node1"
 kill -KILL $server && rm held
 wait $server || server=
 ends 0 apply anna

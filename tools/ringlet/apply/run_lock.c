@@ -66,21 +66,29 @@ static void name_self(const char *command)
 	free(boot);
 }
 
-int run_lock_take(struct node_ssh *ssh, const char *command, struct report *report)
+static bool is_held(const struct node_ssh *ssh, const char *verb, struct report *report)
 {
-	name_self(command);
 	for (int node = 1; node <= ssh->cluster->n; node++) {
-		char *first = ask(ssh, node, "take", "", 300),
-		     *holder = first ? ask(ssh, node, "take", is_dead(first) ? first : "", 300) : NULL;
+		char *first = ask(ssh, node, verb, "", 300),
+		     *holder = first ? ask(ssh, node, verb, is_dead(first) ? first : "", 300) : NULL;
 		free(first);
 		if (holder) {
 			report_error(report, ssh->cluster->profile->name,
 				     "%s. Wait for its end; if it was cut off, three minutes",
 				     strstr(holder, ": ") ? strstr(holder, ": ") + 2 : holder);
 			free(holder);
-			return 1;
+			return true;
 		}
 	}
+	return false;
+}
+
+/* It looks first: the holder would give up if it found this run's line on a node where its lease had run out. */
+int run_lock_take(struct node_ssh *ssh, const char *command, struct report *report)
+{
+	name_self(command);
+	if (is_held(ssh, "look", report) || is_held(ssh, "take", report))
+		return 1;
 	ssh->meanwhile = renew;
 	return 0;
 }
@@ -94,4 +102,5 @@ void run_lock_end(struct node_ssh *ssh)
 	for (int node = 1; node <= NODES_MAX; node++)
 		if (held & 1U << node)
 			free(ask(ssh, node, "end", "", RENEW_SECONDS));
+	held = 0;
 }
