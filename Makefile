@@ -62,7 +62,7 @@ tool:
 	+$(call submake,compiling ringlet,$(B)/ringlet)
 
 # The programs of medium and node; iso/ runs this inside the node image's own release.
-target: $(B)/ringlet-installer $(B)/ringctl $(B)/ringctl.8
+target: $(B)/ringlet-installer $(B)/ringctl $(B)/ringctl.8 $(B)/ringlet $(B)/guest.raw
 
 $(B)/ringctl.8: docs/man/ringctl.8 $(B)/ringctl
 	$(B)/ringctl manual >$@.commands

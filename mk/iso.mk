@@ -67,12 +67,12 @@ $(CACHE)/pxelinux/$(PXELINUX): | deps
 $(ROOT)/$(PXELINUX): $(CACHE)/pxelinux/$(PXELINUX) $(ROOT)/ready
 	install -D -m 644 $< $@
 
-# Both programs come out of one run; each file changes only when its bytes do.
-$(B)/target/stamp: Makefile VERSION docs/man/ringctl.8 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) \
-		$(shell find lib installer tools/ringctl -name '*.h') $(B)/version iso/sdk $(SDK)/ready
+# All programs come out of one run; each file changes only when its bytes do.
+$(B)/target/stamp: Makefile VERSION docs/man/ringctl.8 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) $(SRC_ringlet) \
+		$(shell find lib installer tools/ringctl tools/ringlet -name '*.h' -o -name '*.sh') $(wildcard tools/lab/guest/*) $(B)/version iso/sdk $(SDK)/ready
 	@mkdir -p $(@D)
-	$(call step,compiling installer and ringctl) $(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)
-$(B)/target/ringlet-installer $(B)/target/ringctl: $(B)/target/stamp ;
+	$(call step,compiling the programs of the nodes) $(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)
+$(B)/target/ringlet-installer $(B)/target/ringctl $(B)/target/ringlet $(B)/target/guest.raw: $(B)/target/stamp ;
 
 $(IMAGE)/node.tar.zst: $(BASE) $(NODE_DEB) node/install node/clean iso/image
 	@mkdir -p $(IMAGE)
