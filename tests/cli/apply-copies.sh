@@ -43,9 +43,17 @@ ends 0 apply anna --overwrite
 
 printf '[alarm]\npassword = new\n' >>anna/c.secrets
 ends 0 apply anna
-ends 1 pull ben
-says 'set secrets [alarm] password = (secret)'
 ends 1 apply ben
+says 'set secrets [alarm] password = (secret)'
+ends 0 pull ben
+diff <(grep '^password' anna/c.secrets | sort) <(grep '^password' ben/c.secrets | sort) || fail "a password is lost"
+
+# What is fetched after a run that was cut off has that run's change.
+sed -i 's/^dns.*/dns = 192.0.2.8/' anna/c.conf
+on_ssh 'case $line in *systemd-run*) exit 255 ;; esac'
+ends 3 apply anna
+ends 0 pull ben
+cmp anna/c.conf ben/c.conf
 
 # A run that is killed on this machine frees its lock at once; one from elsewhere, when its lease is over.
 on_ssh 'case ${HOLD-}$line in 1*" ringlet release "*) touch held; while [ -e held ]; do sleep 0.1; done; exit 255 ;; esac'

@@ -30,7 +30,7 @@ says() { # TEXT [ARGUMENT]: the notes
 }
 days() { touch -d "$1 days ago" lib/ringlet/updates-waiting; }
 alarms() { [ "$(wc -l <alarms)" = "$1" ] || { echo "FAIL: not $1 alarms: $(cat alarms)"; exit 1; }; }
-how='on the admin PC, run: ringlet update PROFILE'
+how='install them in the web interface, or run: ringlet here update'
 
 echo 'Reading package lists...' >due
 says ''

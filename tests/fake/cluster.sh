@@ -88,6 +88,10 @@ fake_systems() { # [PROGRAM...]: these are played too
 		apt-get apt-cache dpkg-query dpkg-deb "$@"
 	mkdir state && touch state/audit state/busy
 }
+# The nodes have ringlet. Its jobs run in the background, while state/job.NODE is there.
+fake_here() {
+	play ringlet "[ \"\$1\" != here ] || set -- \"\$@\" --root \"\${RING-\$FAKE}/\$NODE\"; TMPDIR=\$FAKE exec '$ringlet' \"\$@\""
+}
 # pretend NODE FOLDER: makes the node of a plan's folder "root". It is healthy, and has the release of $ringlet.
 pretend() {
 	release=$("$ringlet" --version)

@@ -96,7 +96,7 @@ static int ask(struct apply_nodes *nodes, struct apply_look look, const struct o
 	int result = release_find(&release, report);
 	if (result == 0)
 		result = apply_nodes_look(nodes, &look, report);
-	if (result == 0 && release.missing && !release.keep)
+	if (result == 0 && release.missing && !release.keep && !node_ssh_self())
 		report_add(report, SEVERITY_NOTE, NULL, "the nodes keep their build of this version, because %s",
 			   release.missing);
 	release_free(&release);
@@ -115,6 +115,17 @@ static int judge_guests(const struct apply_nodes *nodes, const struct options *o
 			return 1;
 		}
 	return 0;
+}
+
+/* A node cannot prove that the LAN still leads to it, and must not change the ring over which it works. */
+static int judge_place(const struct apply_nodes *nodes, const struct apply_steps *steps, struct report *report)
+{
+	bool risky = nodes->together || apply_renumbers(nodes);
+	for (size_t i = 0; i < steps->count; i++)
+		risky = risky || steps->step[i].kind == APPLY_STEP_CONFIRM;
+	if (!risky || !node_ssh_self())
+		return 0;
+	return report_error(report, NULL, "a change of the network or of the fencing " NODE_SSH_NEEDS_PC), 1;
 }
 
 /* 0; 1 or -1 with a report. Free the revision in any case. */
@@ -158,13 +169,13 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		show(&nodes, &steps, options);
 	}
 	if (result == 0)
-		result = judge_guests(&nodes, options, report);
+		result = judge_guests(&nodes, options, report) || judge_place(&nodes, &steps, report);
 	if (result == 0 && steps.count && !nodes.ring.small) /* apply_steps() has judged those */
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
 		result = apply_check(ssh, &steps, report);
 	if (result == 0 && !options->plan)
-		result = revision_record(&revision, report);
+		result = revision_record(&revision, secrets, report);
 	revision_free(&revision);
 	if (result == 0 && steps.count && !options->plan) {
 		const struct node_walk walk = {ssh, options->keep_running, options->shut_down};
@@ -344,7 +355,7 @@ int cmd_apply(int argc, char **argv)
 	if (status == EXIT_FINE && options.at)
 		nodes_reach_at(&reach, options.at);
 	if (status == EXIT_FINE)
-		status = say_and_end(&reach.report, options.plan ? plan(&reach, &options) : change(&reach, &options));
+		status = nodes_reach_end(&reach, options.plan ? plan(&reach, &options) : change(&reach, &options));
 	nodes_reach_close(&reach);
 	return status;
 }

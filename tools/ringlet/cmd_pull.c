@@ -9,57 +9,94 @@
 #include "commands.h"
 #include "ringlet/apply/nodes_reach.h"
 #include "ringlet/apply/revision.h"
+#include "ringlet/media/secrets_store.h"
 #include "sys/publish.h"
 
 static const char help[] =
 	"usage: ringlet pull PROFILE [OPTION...]\n"
 	"\n"
 	"Replaces the profile by the one that the cluster runs on, and shows what differs. Your copy is kept as\n"
-	"PROFILE.1, or with the next free number. The secrets are not fetched.\n"
+	"PROFILE.1, or with the next free number. So are secrets that lack a change. Certificates are fetched\n"
+	"if you have none.\n"
 	"\n"
 	"  --at ADDRESS       the nodes have other addresses by now, and one of them has this one\n"
 	"  --ssh-config FILE  reach the nodes by their names as this file says (ssh -F); default: their addresses\n"
 	"\n"
-	"exit status: 0 done; 1 refused, or your secrets are outdated; 2 wrong usage; 3 no node answered.\n";
+	"exit status: 0 done; 1 refused; 2 wrong usage; 3 no node answered.\n";
 
-static int replace(const struct profile *profile, const char *fetched, struct report *report)
+static int replace(const char *path, const char *what, const char *own, const char *fetched, struct report *report)
 {
 	struct stat st = {.st_mode = 0600};
-	struct text keys = TEXT_NULL;
-	char *kept = NULL, *real = realpath(profile->path, NULL);
-	stat(profile->path, &st);
+	char *kept = NULL, *real = realpath(path, NULL);
+	stat(path, &st);
 	for (unsigned number = 1; !kept || access(kept, F_OK) == 0; number++) {
 		free(kept);
-		kept = xasprintf("%s.%u", profile->path, number);
+		kept = xasprintf("%s.%u", path, number);
 	}
-	const bool done =
-		publish(kept, profile->text, strlen(profile->text), st.st_mode & 0777, report) == 0 &&
-		publish(real ? real : profile->path, fetched, strlen(fetched), st.st_mode & 0777, report) == 0;
-	revision_show_keys(&keys, profile->text, fetched);
+	const bool done = publish(kept, own, strlen(own), st.st_mode & 0777, report) == 0 &&
+			  publish(real ? real : path, fetched, strlen(fetched), st.st_mode & 0777, report) == 0;
 	if (done)
-		printf("%s%s is now the cluster's profile; your copy is kept as %s\n", keys.s ? keys.s : "",
-		       profile->path, kept);
-	text_free(&keys);
+		printf("%s is now the cluster's %s; your copy is kept as %s\n", path, what, kept);
 	free(real);
 	free(kept);
 	return done ? 0 : -1;
 }
 
-static int pull(const struct revision *revision, const struct profile *profile, struct report *report)
+/* The nodes have only the hash of root's password, so the password is carried over. */
+static int pull_secrets(const struct revision *revision, const struct nodes_reach *reach, struct report *report)
 {
+	const struct secrets *own = &reach->secrets;
+	const char *fetched = json_string(revision->kept, "secrets");
+	if (!*fetched || json_true(revision->kept, "rotating") || reach->exchange != SECRETS_SETTLED)
+		return report_error(report, NULL,
+				    "your secrets are outdated, and cannot be fetched before the last 'ringlet apply' "
+				    "is run to its end"),
+		       1;
+	char *path = secrets_store_path(&reach->loaded.profile);
+	char *text = kept_with(fetched, "page", "password",
+			       own->page_hash && strstr(fetched, own->page_hash) ? own->page_password : NULL);
+	const int result = replace(path, "secrets", revision->secrets, text ? text : fetched, report);
+	secret_forget(text);
+	free(path);
+	return result;
+}
+
+static int pull_files(struct json_object *files, const struct profile *profile, struct report *report)
+{
+	json_object_iter it;
+	int result = 0;
+	json_object_object_foreachC (files, it) {
+		char *flat = kept_file_name(it.key), *path = secrets_store_named_path(profile, flat);
+		const char *text = json_string(files, it.key);
+		if (access(path, F_OK) < 0)
+			result |= publish(path, text, strlen(text), 0600, report);
+		free(path);
+		free(flat);
+	}
+	return result;
+}
+
+static int pull(const struct revision *revision, const struct nodes_reach *reach, struct report *report)
+{
+	const struct profile *profile = &reach->loaded.profile;
+	struct text keys = TEXT_NULL;
+	char *lacks = revision_lacks(revision, HISTORY_SECRETS);
+	int result = *lacks ? pull_secrets(revision, reach, report) : 0;
+	revision_show_keys(&keys, profile->text, revision->profile);
+	fputs(keys.s ? keys.s : "", stdout);
 	if (strcmp(profile->text, revision->profile) == 0)
 		printf("%s is the cluster's profile already\n", profile->path);
-	else if (replace(profile, revision->profile, report) < 0)
-		return -1;
-	char *lacks = revision_lacks(revision, HISTORY_SECRETS);
-	const bool outdated = *lacks;
-	if (outdated)
-		report_error(report, profile->path,
-			     "its secrets lack these changes:\n%sCopy the file from whoever made them", lacks);
-	else
+	else if (result == 0)
+		result = replace(profile->path, "profile", profile->text, revision->profile, report);
+	if (result == 0 && revision->kept)
+		result = pull_files(json_member(revision->kept, "files", json_type_object), profile, report);
+	if (result == 0) {
 		revision_note_base(revision, report);
+		revision_note_fetched(&reach->ssh);
+	}
+	text_free(&keys);
 	free(lacks);
-	return outdated;
+	return result;
 }
 
 int cmd_pull(int argc, char **argv)
@@ -79,8 +116,7 @@ int cmd_pull(int argc, char **argv)
 		nodes_reach_at(&reach, at);
 	if (status == EXIT_FINE) {
 		const int result = revision_look(&revision, &reach.ssh, false, &reach.report);
-		status = say_and_end(&reach.report,
-				     result ? result : pull(&revision, &reach.loaded.profile, &reach.report));
+		status = say_and_end(&reach.report, result ? result : pull(&revision, &reach, &reach.report));
 	}
 	revision_free(&revision);
 	nodes_reach_close(&reach);

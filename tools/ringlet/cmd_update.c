@@ -83,7 +83,7 @@ int cmd_update(int argc, char **argv)
 	if (status == EXIT_FINE) {
 		const struct node_walk walk = {&reach.ssh, options.keep_running, options.shut_down};
 		const bool busy = !options.plan && run_lock_take(&reach.ssh, "update", &reach.report);
-		status = say_and_end(&reach.report, busy ? 1 : update(&walk, &options, &reach.report));
+		status = nodes_reach_end(&reach, busy ? 1 : update(&walk, &options, &reach.report));
 	}
 	nodes_reach_close(&reach);
 	return status;

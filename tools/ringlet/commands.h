@@ -8,9 +8,10 @@
  */
 enum {
 	EXIT_FINE = 0,
-	EXIT_REFUSED = 1, /* something is wrong with the input */
-	EXIT_USAGE = 2,	  /* the command line is wrong */
-	EXIT_TROUBLE = 3, /* something failed: I/O, a missing program, a time-out */
+	EXIT_REFUSED = 1,  /* something is wrong with the input */
+	EXIT_USAGE = 2,	   /* the command line is wrong */
+	EXIT_TROUBLE = 3,  /* something failed: I/O, a missing program, a time-out */
+	EXIT_OWN_TURN = 4, /* only to `ringlet here`: this node has to restart, so another one must go on */
 };
 
 int cmd_check(int argc, char **argv);
@@ -22,6 +23,7 @@ int cmd_vm(int argc, char **argv);
 int cmd_demo(int argc, char **argv);
 int cmd_apply(int argc, char **argv);
 int cmd_pull(int argc, char **argv);
+int cmd_here(int argc, char **argv);
 int cmd_update(int argc, char **argv);
 int cmd_rehearse(int argc, char **argv);
 int cmd_quorum_device(int argc, char **argv);

@@ -12,6 +12,7 @@ static const struct command commands[] = {
 	{"pull", cmd_pull, "fetch the profile that a cluster runs on"},
 	{"update", cmd_update, "install Debian's updates on a running cluster"},
 	{"rehearse", cmd_rehearse, "test failures on a running cluster, and write a report"},
+	{"here", cmd_here, "on a node: run these with the profile that the cluster keeps"},
 	{"quorum-device", cmd_quorum_device, "get the cluster's certificate from its quorum device"},
 	{"demo", cmd_demo, "install a whole cluster in virtual machines, and try it out"},
 	{"watch", cmd_watch, "show live how nodes install themselves"},

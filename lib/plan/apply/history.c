@@ -10,6 +10,7 @@
 
 #include "base/conf.h"
 #include "base/id.h"
+#include "plan/node/kept.h"
 
 #define HIDDEN "(secret)"
 #define SECRET_KEYS "@(root-password-hash|hook|slack|teams|discord|telegram|ntfy|gotify|heartbeat|community|option)"
@@ -45,7 +46,9 @@ struct json_object *history_settings(const char *profile, const char *secrets, c
 {
 	struct json_object *set = json_object_new_object();
 	add_settings(set, "", profile, cluster_id);
-	add_settings(set, HISTORY_SECRETS, secrets ? secrets : "", cluster_id);
+	char *kept = kept_with(secrets ? secrets : "", "page", "password", NULL);
+	add_settings(set, HISTORY_SECRETS, kept, cluster_id);
+	secret_forget(kept);
 	return set;
 }
 

@@ -49,6 +49,7 @@ void secrets_free(struct secrets *secrets)
 		free(secrets->node[i].ssh_host_public);
 		secret_forget(secrets->node[i].ipmi_password);
 	}
+	secret_forget(secrets->text);
 	secret_forget(secrets->cluster_ssh_private);
 	secret_forget(secrets->alarm_password);
 	secret_forget(secrets->proxy_password);

@@ -24,6 +24,7 @@ struct secrets_node {
 
 struct secrets {
 	int format; /* of the file that they were read from; 0: they are new */
+	char *text; /* of that file, once it is complete; else NULL */
 	char cluster_id[ID_TEXT];
 	uint8_t corosync_key[COROSYNC_KEY_SIZE];
 	char *drbd_secret[NODES_MAX]; /* of each volume, r1 at [0]: 48 hex digits; the kernel takes up to 63 */

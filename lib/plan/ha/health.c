@@ -565,6 +565,10 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	judge_kernel(health, &facts->kernel);
 	repeat(health, facts->older_said, health_remark);
 	repeat(health, facts->updates_said, health_remark);
+	repeat(health, facts->job_said, health_complain);
+	if (facts->unfetched)
+		health_remark(health, "profile and secrets have changed, and backups cannot be read without them; "
+				      "download them in the web interface, under Cluster");
 	repeat(health, facts->clock_said, health_remark);
 	if (facts->root_read_only)
 		health_complain(health, "the root file system is read-only after an error; to see it, run: dmesg");

@@ -72,6 +72,8 @@ struct health_facts {
 	const char *alarms_said;    /* `ringctl alarm`: channels that fail */
 	const char *boot_said;	    /* `ringctl boot`: disks that do not start */
 	const char *older_said;	    /* `ringctl care`: volumes of which an older copy is in use */
+	const char *job_said;	    /* a job has stopped */
+	bool unfetched;		    /* KEPT_UNFETCHED */
 	const char *updates_said;   /* updates that are due */
 	const char *rehearsal_said; /* `ringctl rehearsal`: the last one */
 	const char *clock_said;	    /* it follows no server */
@@ -146,6 +148,7 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
 #define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
+#define HEALTH_JOB "the job "			      /* of `ringlet here`, which has stopped */
 #define HEALTH_HARDWARE "hardware: "		      /* before a warning about a part that still works */
 /* Those, and complaints about backups, are no reason to put off work. Judged by words that 0.2.0 uses too. */
 bool health_allows_work(const char *complaint);

@@ -30,7 +30,7 @@ bool health_allows_work(const char *complaint)
 {
 	return starts_with(complaint, "the last backup of ") || starts_with(complaint, "the first backup of ") ||
 	       starts_with(complaint, "the backups ") || starts_with(complaint, HEALTH_ALARMS_FAIL) ||
-	       starts_with(complaint, HEALTH_HARDWARE);
+	       starts_with(complaint, HEALTH_HARDWARE) || starts_with(complaint, HEALTH_JOB);
 }
 
 static int hours_allowed(const struct profile *profile, const struct ha_guest *guest)

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
 
@@ -23,6 +24,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/node/files.h"
 #include "plan/ring/port_text.h"
+#include "plan/node/kept.h"
 #include "sys/blocks.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
@@ -228,6 +230,17 @@ static const char *said(char **kept, const char *root, const char *name)
 	return *kept;
 }
 
+static void gather_job(struct health_facts *facts, const char *root)
+{
+	static char *job, *unfetched;
+	char *path = xasprintf("%s" KEPT_JOB_PULSE, root);
+	struct stat st;
+	const bool silent = stat(path, &st) == 0 && time(NULL) - st.st_mtime > KEPT_JOB_SILENT;
+	facts->job_said = silent ? said(&job, root, KEPT_JOB_PULSE) : NULL;
+	facts->unfetched = said(&unfetched, root, KEPT_UNFETCHED);
+	free(path);
+}
+
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
@@ -241,6 +254,7 @@ static void gather_said(struct health_facts *facts, const char *root)
 	facts->boot_said = said(&boot, root, BOOT_SAID);
 	facts->older_said = said(&older, root, GATHER_OLDER);
 	facts->updates_said = said(&updates, root, GATHER_UPDATES);
+	gather_job(facts, root);
 	facts->rehearsal_said = said(&rehearsal, root, GATHER_REHEARSAL);
 }
 

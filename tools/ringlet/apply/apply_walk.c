@@ -164,8 +164,11 @@ int apply_walk(const struct node_walk *walk, const struct apply_nodes *nodes, co
 {
 	for (size_t i = 0; i < steps->count; i++) {
 		const struct apply_step *step = &steps->step[i];
-		if (do_step(walk, nodes, step, report) == 0)
+		const int result = do_step(walk, nodes, step, report);
+		if (result == 0)
 			continue;
+		if (result == NODE_OWN_TURN)
+			return result;
 		if (step->takes_back)
 			take_back(walk->ssh, steps);
 		if (step->outlook)

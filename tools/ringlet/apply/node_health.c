@@ -22,7 +22,7 @@ static struct heard {
 	bool begun;		       /* nodes_ready() has heard it */
 	struct argv accepted;	       /* its complaints then, if the work was forced */
 	bool lasting, backups, alarms; /* its last answer had one of those, or one about backups or alarms */
-	bool certificate, hardware;
+	bool certificate, hardware, job;
 } heard[NODES_MAX];
 
 static bool is_accepted(const struct heard *node, const char *complaint)
@@ -39,7 +39,7 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 {
 	struct json_object *all = json_member(status, "complaints", json_type_array);
 	const char *first = NULL;
-	node->lasting = node->backups = node->alarms = node->certificate = node->hardware = false;
+	node->lasting = node->backups = node->alarms = node->certificate = node->hardware = node->job = false;
 	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
 		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
 		if (!text)
@@ -52,6 +52,8 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 			node->certificate = true;
 		else if (starts_with(text, HEALTH_HARDWARE))
 			node->hardware = true;
+		else if (starts_with(text, HEALTH_JOB))
+			node->job = true;
 		else if (health_allows_work(text))
 			node->backups = true;
 		else if (is_accepted(node, text))
@@ -61,7 +63,8 @@ static void take_complaint(struct node_health *state, struct heard *node, struct
 	}
 	state->healthy =
 		json_true(status, "healthy") ||
-		((node->backups || node->alarms || node->certificate || node->hardware || node->lasting) && !first);
+		((node->backups || node->alarms || node->certificate || node->hardware || node->job || node->lasting) &&
+		 !first);
 	state->complaint = xstrdup(first ? first : "");
 }
 
@@ -71,6 +74,9 @@ const char *node_health_done(void)
 	for (int i = 0; i < NODES_MAX; i++) {
 		if (heard[i].lasting)
 			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
+		if (heard[i].job)
+			return "done; but an earlier job has stopped; to forget it, run on a node: ringlet here "
+			       "dismiss";
 		if (heard[i].hardware)
 			return "done; but hardware of the cluster needs a repair; for details: ringctl status";
 		backups = backups || heard[i].backups;

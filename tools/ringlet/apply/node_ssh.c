@@ -54,6 +54,11 @@ int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const str
 	return result;
 }
 
+const char *node_ssh_self(void)
+{
+	return getenv(NODE_SSH_SELF);
+}
+
 static const char *name_of(const struct node_ssh *ssh, int node)
 {
 	return node ? ssh->cluster->node[node - 1].name : ANY;
@@ -61,7 +66,7 @@ static const char *name_of(const struct node_ssh *ssh, int node)
 
 static const char *address_of(const struct node_ssh *ssh, int node, char address[IPV4_TEXT])
 {
-	return ssh->config ? name_of(ssh, node) : ipv4_format(ssh->address[node], address);
+	return ssh->config || node_ssh_self() ? name_of(ssh, node) : ipv4_format(ssh->address[node], address);
 }
 
 void node_ssh_move(const struct node_ssh *ssh, int node, uint32_t address)
@@ -109,8 +114,11 @@ const char *node_ssh_person(void)
 	static char person[128];
 	const struct passwd *user = getpwuid(getuid());
 	char host[65] = "";
+	const char *asker = getenv(NODE_SSH_PERSON), *login = getenv("SUDO_USER");
+	if (asker)
+		return asker;
 	gethostname(host, sizeof host - 1);
-	snprintf(person, sizeof person, "%.60s@%s", user ? user->pw_name : "somebody", host);
+	snprintf(person, sizeof person, "%.60s@%s", login ? login : user ? user->pw_name : "somebody", host);
 	return person;
 }
 
@@ -147,7 +155,7 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 	option(&argv, "ControlMaster", "", anew ? "no" : "auto");
 	option(&argv, "ControlPersist", "", "600");
 	option(&argv, "ControlPath", anew ? "" : ssh->folder, anew ? "none" : path);
-	argv_add(&argv, "root@%s", address_of(ssh, node, address));
+	argv_add(&argv, "root@%s%s", address_of(ssh, node, address), node_ssh_self() ? "-ring" : "");
 	argv_add(&argv, "%s", line);
 	run_->argv = (const char *const *)argv.word;
 	run_->stop = &await_cancelled;

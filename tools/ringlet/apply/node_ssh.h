@@ -19,6 +19,15 @@ struct node_ssh {
 	void (*meanwhile)(const struct node_ssh *ssh, int node); /* NULL, or is called before and during each command */
 };
 
+/* In the environment of what `ringlet here` runs: the node's name, and who has asked for it. */
+#define NODE_SSH_SELF "RINGLET_HERE"
+#define NODE_SSH_PERSON "RINGLET_HERE_FOR"
+#define NODE_SSH_NEEDS_PC                                                                                              \
+	"cannot be applied safely from a node. Download profile and secrets, and run 'ringlet apply' on a PC"
+
+/* The node on which this runs, which reaches the others over the ring; NULL: it runs on a PC. */
+const char *node_ssh_self(void);
+
 /* Whoever runs this: "anna@laptop". */
 const char *node_ssh_person(void);
 

@@ -60,6 +60,23 @@ int node_do(const struct node_walk *walk, int node, const char *line, const stru
 	return result;
 }
 
+char *node_put_line(const char *path, size_t length)
+{
+	return xasprintf("cd / && f=.%s && umask 077 && mkdir -p ${f%%/*} && cat > $f.new && [ $(wc -c < $f.new) = %zu "
+			 "] && sync $f.new && mv $f.new $f",
+			 path, length);
+}
+
+int node_put(const struct node_ssh *ssh, int node, const char *path, const char *bytes, size_t length,
+	     struct report *report)
+{
+	char *line = node_put_line(path, length);
+	const int result = node_do(&(struct node_walk){.ssh = ssh}, node, line,
+				   &(struct text){.s = (char *)bytes, .length = length}, report);
+	free(line);
+	return result;
+}
+
 /* The script comes on standard input, where systemd does not look for variables. */
 int node_apt(const struct node_walk *walk, int node, const char *words, struct report *report)
 {
@@ -120,6 +137,10 @@ int node_drain(const struct node_walk *walk, int node, struct report *report)
 {
 	if (nodes_await(walk->ssh, NODES_ALL, report) < 0)
 		return -1;
+	if (node_ssh_self() && strcmp(node_ssh_self(), name_of(walk, node)) == 0) {
+		node_say(walk, node, "has to restart, so another node must go on");
+		return NODE_OWN_TURN;
+	}
 	node_say(walk, node, "its volumes move away");
 	if (node_do(walk, node, "install -D -m 644 /dev/null " NODE_CHANGING, NULL, report) < 0)
 		return -1;

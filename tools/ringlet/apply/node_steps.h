@@ -48,4 +48,13 @@ int node_restart(const struct node_walk *walk, int node, struct report *report);
 /* Ends the drain, brings the node's own volume home, and waits until all nodes are healthy. */
 int node_return(const struct node_walk *walk, int node, struct report *report);
 
+/* node_drain() returns this, and has changed nothing, if the node is the one on which this program runs. */
+#define NODE_OWN_TURN 100
+
+/* Writes a file that only root can read, whole or not at all. By the shell, so it works on nodes of any release. */
+int node_put(const struct node_ssh *ssh, int node, const char *path, const char *bytes, size_t length,
+	     struct report *report);
+/* The line that does so with its standard input, to be freed. */
+char *node_put_line(const char *path, size_t length);
+
 #endif

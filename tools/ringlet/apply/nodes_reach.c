@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_steps.h"
 #include "ringlet/commands.h"
 #include "ringlet/media/secrets_store.h"
 
@@ -76,13 +77,9 @@ int nodes_reach_turn(struct nodes_reach *reach)
 	return result;
 }
 
-int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login)
+static int open_loaded(struct nodes_reach *reach, const char *ssh_config, bool only_login)
 {
 	struct report said_before = REPORT_NULL;
-	*reach = (struct nodes_reach){0};
-	int status = load_or_say(&reach->loaded, profile, CLUSTER_ID_NONE);
-	if (status != EXIT_FINE)
-		return status;
 	if (only_login) { /* so these files are not read */
 		free(reach->loaded.profile.certificate);
 		free(reach->loaded.profile.backup_cacert);
@@ -97,6 +94,26 @@ int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char 
 		result =
 			node_ssh_open(&reach->ssh, &reach->loaded.cluster, &reach->secrets, ssh_config, &reach->report);
 	return result == 0 ? EXIT_FINE : say_and_end(&reach->report, result);
+}
+
+int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login)
+{
+	*reach = (struct nodes_reach){0};
+	const int status = load_or_say(&reach->loaded, profile, CLUSTER_ID_NONE);
+	return status == EXIT_FINE ? open_loaded(reach, ssh_config, only_login) : status;
+}
+
+int nodes_reach_open_quietly(struct nodes_reach *reach, const char *profile)
+{
+	*reach = (struct nodes_reach){0};
+	return load_profile(&reach->loaded, profile, CLUSTER_ID_NONE) == 0 ? open_loaded(reach, NULL, true)
+									   : say_and_end(&reach->loaded.report, 1);
+}
+
+int nodes_reach_end(struct nodes_reach *reach, int result)
+{
+	const int status = say_and_end(&reach->report, result);
+	return result == NODE_OWN_TURN ? EXIT_OWN_TURN : status;
 }
 
 /* The profile by which the node at ssh->address[0] lives. false: it does not answer, or not as a node. */

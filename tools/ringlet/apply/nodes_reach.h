@@ -23,6 +23,11 @@ struct nodes_reach {
  * any case. only_login: no file of the nodes will be written, so what only those need may be wrong or missing.
  */
 int nodes_reach_open(struct nodes_reach *reach, const char *profile, const char *ssh_config, bool only_login);
+/* With only_login, and without a word about the profile unless it has errors. */
+int nodes_reach_open_quietly(struct nodes_reach *reach, const char *profile);
+
+/* say_and_end() for a command that drains nodes. */
+int nodes_reach_end(struct nodes_reach *reach, int result);
 
 /*
  * The profile has new addresses for the nodes, and one of them has this one. It knows those of the others. Nodes that

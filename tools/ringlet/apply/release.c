@@ -34,6 +34,8 @@ int release_find(struct release *release, struct report *report)
 	int result = 0;
 	if (access(path, F_OK) == 0)
 		release->deb.s = load_file(path, &release->deb.length, DEB_SIZE_MAX, &result, report);
+	else if (node_ssh_self())
+		release->missing = xstrdup("only a base ISO has that. Upload the newest one, and install its release");
 	else
 		release->missing = xasprintf("there is no %s. %s", path,
 					     is_installed() ? "The package ringlet-media of this version has it"

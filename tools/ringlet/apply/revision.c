@@ -13,9 +13,7 @@
 #define HISTORY "/var/lib/ringlet/history.json"
 /* By the shell, because nodes of any release keep it. */
 #define READ "[ ! -e " HISTORY " ] || cat " HISTORY
-#define WRITE                                                                                                          \
-	"umask 077 && cat > " HISTORY ".new && [ $(wc -c < " HISTORY ".new) = %zu ] && sync " HISTORY                  \
-	".new && mv " HISTORY ".new " HISTORY
+#define READ_KEPT "cd / && [ ! -e ." KEPT_FILE " ] || cat ." KEPT_FILE
 
 static char *base_path(const struct profile *profile)
 {
@@ -51,6 +49,22 @@ static struct json_object *history_of(const struct node_ssh *ssh, int node, stru
 	return json_object_new_array();
 }
 
+static int ask_kept(struct revision *r, int node, struct report *report)
+{
+	const struct node_walk walk = {.ssh = r->ssh};
+	char *text;
+	const int result = node_ask(&walk, node, READ_KEPT, NULL, &text, report);
+	r->kept = json_tokener_parse(text);
+	secret_forget(text);
+	if (result == 0 && !json_member(r->kept, "files", json_type_object)) {
+		json_object_put(r->kept);
+		r->kept = NULL;
+		return node_ask(&walk, node, "cd / && cat ." APPLY_PROFILE, NULL, &r->profile, report);
+	}
+	r->profile = xstrdup(json_string(r->kept, "profile"));
+	return result;
+}
+
 int revision_look(struct revision *r, const struct node_ssh *ssh, bool all, struct report *report)
 {
 	struct report silent = REPORT_NULL;
@@ -71,9 +85,7 @@ int revision_look(struct revision *r, const struct node_ssh *ssh, bool all, stru
 		json_object_put(history);
 	}
 	report_free(&silent);
-	return newest ? node_ask(&(struct node_walk){.ssh = ssh}, newest, "cd / && cat ." APPLY_PROFILE, NULL,
-				 &r->profile, report)
-		      : -1;
+	return newest ? ask_kept(r, newest, report) : -1;
 }
 
 char *revision_lacks(const struct revision *r, const char *prefix)
@@ -100,37 +112,71 @@ void revision_note_base(const struct revision *r, struct report *report)
 	free(path);
 }
 
-static void add(struct revision *r, const char *profile, const char *by)
+void revision_note_fetched(const struct node_ssh *ssh)
 {
-	struct json_object *settings = history_settings(profile, r->secrets, r->ssh->cluster->id);
+	for (int node = 1; node <= ssh->cluster->n; node++) {
+		struct run r = {0};
+		node_ssh_run(ssh, node, "rm -f " KEPT_UNFETCHED, &r);
+		run_free(&r);
+	}
+}
+
+static void add(struct revision *r, const char *profile, const char *secrets, const char *by)
+{
+	struct json_object *settings = history_settings(profile, secrets, r->ssh->cluster->id);
 	history_add(r->history, settings, by, time(NULL));
 	json_object_put(settings);
 }
 
-int revision_record(struct revision *r, struct report *report)
+void revision_begin(struct revision *r)
 {
-	struct text text = TEXT_NULL;
-	int result = 0;
 	if (json_object_array_length(r->history) == 0)
-		add(r, r->profile, "");
-	add(r, r->ssh->cluster->profile->text, r->by);
-	text_add(&text, "%s\n",
-		 json_object_to_json_string_ext(r->history, JSON_C_TO_STRING_PRETTY | JSON_C_TO_STRING_NOSLASHESCAPE));
-	char *line = xasprintf(WRITE, text.length);
-	for (int i = 0; i < r->ssh->cluster->n && result == 0; i++) {
-		if (r->length[i] != json_object_array_length(r->history))
-			result = node_do(&(struct node_walk){.ssh = r->ssh}, i + 1, line, &text, report);
-		if (i == 0 && result == 0)
+		add(r, r->profile, r->kept ? json_string(r->kept, "secrets") : r->secrets, "");
+}
+
+/* The history is last, because it says whose files count. */
+static int store_on(const struct revision *r, int node, bool remind, struct report *report)
+{
+	const char *kept = json_object_to_json_string(r->kept);
+	char *history = json_text(json_object_get(r->history));
+	int result = node_put(r->ssh, node, KEPT_FILE, kept, strlen(kept), report);
+	if (result == 0 && remind)
+		result = node_put(r->ssh, node, KEPT_UNFETCHED, "", 0, report);
+	if (result == 0)
+		result = node_put(r->ssh, node, HISTORY, history, strlen(history), report);
+	free(history);
+	return result;
+}
+
+int revision_store(struct revision *r, struct report *report)
+{
+	const size_t before = json_object_array_length(r->history);
+	int result = 0;
+	add(r, json_string(r->kept, "profile"), json_string(r->kept, "secrets"), r->by);
+	for (int node = 1; node <= r->ssh->cluster->n && result == 0; node++) {
+		result = store_on(r, node, node_ssh_self() && json_object_array_length(r->history) > before, report);
+		if (node == 1 && result == 0)
 			revision_note_base(r, report);
 	}
-	free(line);
-	text_free(&text);
+	if (result == 0 && !node_ssh_self())
+		revision_note_fetched(r->ssh);
 	return result;
+}
+
+int revision_record(struct revision *r, const struct secrets *secrets, struct report *report)
+{
+	if (!r->secrets)
+		return report_error(report, r->ssh->cluster->profile->path, "its secrets cannot be read any more");
+	revision_begin(r);
+	json_object_put(r->kept);
+	r->kept = kept_make(r->ssh->cluster->profile, r->secrets, secrets);
+	return revision_store(r, report);
 }
 
 void revision_free(struct revision *r)
 {
 	json_object_put(r->history);
+	json_object_put(r->kept);
 	secret_forget(r->secrets);
 	free(r->profile);
 	free(r->base);

@@ -6,25 +6,32 @@
 
 #include "node_ssh.h"
 #include "plan/apply/history.h"
+#include "plan/node/kept.h"
 
 struct revision {
 	const struct node_ssh *ssh;
 	struct json_object *history; /* the longest that a node has; one that was reinstalled has none */
-	char *profile;		     /* of that node */
-	size_t length[NODES_MAX];    /* of each node's history */
-	char *secrets, *base, *by;   /* of this copy */
+	struct json_object *kept;    /* of that node; NULL: it keeps none yet */
+	char *profile; /* with which that history ends; after a run that was cut off, the nodes run on another */
+	size_t length[NODES_MAX];  /* of each node's history */
+	char *secrets, *base, *by; /* of this copy */
 };
 
 /* These return 0; -1 with a report. all: every node has to answer. Free the revision in any case. */
 int revision_look(struct revision *revision, const struct node_ssh *ssh, bool all, struct report *report);
 /* Before the first change: tells all nodes that this copy counts now, and notes that in NAME.base. */
-int revision_record(struct revision *revision, struct report *report);
+int revision_record(struct revision *revision, const struct secrets *secrets, struct report *report);
+/* The same in two steps, between which revision->kept is changed. */
+void revision_begin(struct revision *revision);
+int revision_store(struct revision *revision, struct report *report);
 void revision_free(struct revision *revision);
 
 /* Lines for the changes that this copy lacks, to be freed; "": none. prefix: as for history_lacks(). */
 char *revision_lacks(const struct revision *revision, const char *prefix);
 /* Notes that this copy knows the whole history. A failure is a warning. */
 void revision_note_base(const struct revision *revision, struct report *report);
+/* Ends the reminder to take a copy, on the nodes that answer. */
+void revision_note_fetched(const struct node_ssh *ssh);
 
 /* The keys in which two profiles differ, as history_difference() has them, and as lines. */
 struct json_object *revision_keys(const char *old, const char *next);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "plan/node/kept.h"
 #include "plan/node/node_ini.h"
 
 #define PLAN "plan"
@@ -128,10 +129,24 @@ static void put_profile(struct writer *w, const struct profile *profile)
 	put_file(w, "profile.conf", 0600, profile->text, strlen(profile->text));
 }
 
+/* It is none of the planned files, because `ringlet apply` renews it on all nodes before any of those. */
+static void insert_kept(struct file_list *list, const struct source *from)
+{
+	char *text = json_text(kept_make(from->cluster->profile, from->secrets->text, from->secrets));
+	size_t at = list->count++;
+	list->files = xrealloc(list->files, list->count * sizeof *list->files);
+	for (; at > 0 && strcmp(list->files[at - 1].path, KEPT_FILE) > 0; at--)
+		list->files[at] = list->files[at - 1];
+	list->files[at] =
+		(struct file){.path = xstrdup(KEPT_FILE), .mode = 0600, .content = text, .length = strlen(text)};
+}
+
 static void put_files(struct writer *w, const char *above, const struct source *from, int node)
 {
 	struct file_list files;
 	node_files(&files, from->cluster, from->secrets, node, from->extra_key);
+	if (from->secrets && from->secrets->text)
+		insert_kept(&files, from);
 	put_root(w, above, &files);
 	file_list_free(&files);
 }

@@ -11,6 +11,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/ha/health.h"
+#include "secrets_store.h"
 #include "sys/publish.h"
 #include "sys/run.h"
 
@@ -38,14 +39,6 @@ struct reading {
 #define refuse(r, ...) (say(r, SEVERITY_ERROR, __VA_ARGS__), 1)
 
 /* --- PEM as people save it --------------------------------------------------------------- */
-
-static char *path_of(const struct profile *profile, const char *name)
-{
-	char *folder = folder_of(profile->path);
-	char *path = *name == '/' ? xstrdup(name) : xasprintf("%s/%s", folder, name);
-	free(folder);
-	return path;
-}
 
 /* Without null bytes, which makes ASCII of the UTF-16 that PowerShell writes. NULL with a report. */
 static char *read_text(struct reading *r, const char *path)
@@ -292,8 +285,10 @@ int page_certificate_read(struct secrets *secrets, const struct profile *profile
 {
 	if (!profile->certificate)
 		return 0;
-	struct reading r = {.profile = profile, .report = report, .path = path_of(profile, profile->certificate)};
-	r.key_path = path_of(profile, profile->certificate_key ? profile->certificate_key : profile->certificate);
+	struct reading r = {
+		.profile = profile, .report = report, .path = secrets_store_named_path(profile, profile->certificate)};
+	r.key_path = secrets_store_named_path(profile, profile->certificate_key ? profile->certificate_key
+										: profile->certificate);
 	int result = !run_finds("openssl") ? refuse(&r, "openssl is not installed: apt install openssl")
 					   : read_certificates(&r) || read_key(&r) || make_chain(&r, secrets);
 	for (int i = 0; i < r.count; i++) {

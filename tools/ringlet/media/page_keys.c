@@ -97,7 +97,7 @@ int page_keys_make(struct secrets *secrets, const struct profile *profile, struc
 			return -1;
 		secrets_text_add_ca(text, secrets);
 	}
-	if (!profile->root_password_hash && !secrets->page_password) {
+	if (!profile->root_password_hash && !secrets->page_hash) {
 		secrets->page_password = make_password();
 		if (hash_password(&secrets->page_hash, secrets->page_password, report) < 0)
 			return -1;

@@ -139,9 +139,10 @@ static void keep_page(struct secrets *next, const struct secrets *old, struct te
 	keep(&next->page_ca_private, old->page_ca_private);
 	keep(&next->page_ca, old->page_ca);
 	secrets_text_add_ca(text, next);
-	if (!old->page_password)
+	if (!old->page_hash)
 		return;
-	keep(&next->page_password, old->page_password);
+	if (old->page_password)
+		keep(&next->page_password, old->page_password);
 	keep(&next->page_hash, old->page_hash);
 	secrets_text_add_password(text, next);
 }

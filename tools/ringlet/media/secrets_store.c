@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "page_certificate.h"
 #include "page_keys.h"
+#include "plan/node/kept.h"
 #include "ringlet/load.h"
 #include "secrets_make.h"
 #include "secrets_text.h"
@@ -154,7 +155,7 @@ static int complete(struct secrets *secrets, const char *old, const struct profi
 		result = publish(path, text.s, text.length, 0600, report);
 	if (result == 0 && !old)
 		check_kept(path, report);
-	secret_forget(text_take(&text));
+	secrets->text = text_take(&text);
 	return result;
 }
 
@@ -190,13 +191,24 @@ static char *certificates_in(const char *pem)
 	return text.s;
 }
 
+char *secrets_store_named_path(const struct profile *profile, const char *name)
+{
+	char *folder = folder_of(profile->path), *flat = kept_file_name(name);
+	char *path = *name == '/' ? xstrdup(name) : xasprintf("%s/%s", folder, name);
+	char *beside = xasprintf("%s/%s", folder, flat);
+	const bool fetched = access(path, F_OK) < 0 && access(beside, F_OK) == 0;
+	free(fetched ? path : beside);
+	free(flat);
+	free(folder);
+	return fetched ? beside : path;
+}
+
 static int read_cacert(char **pem, const struct profile *profile, struct report *report)
 {
 	const char *name = profile->backup_cacert;
 	if (!name)
 		return 0;
-	char *folder = folder_of(profile->path);
-	char *path = *name == '/' ? xstrdup(name) : xasprintf("%s/%s", folder, name);
+	char *path = secrets_store_named_path(profile, name);
 	char *text = read_file(path, NULL, CACERT_LIMIT);
 	*pem = text ? certificates_in(text) : NULL;
 	if (!text)
@@ -209,7 +221,6 @@ static int read_cacert(char **pem, const struct profile *profile, struct report 
 			    path, path);
 	secret_forget(text);
 	free(path);
-	free(folder);
 	return !*pem;
 }
 

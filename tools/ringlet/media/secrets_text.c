@@ -69,10 +69,11 @@ void secrets_text_add_ca(struct text *text, const struct secrets *secrets)
 
 void secrets_text_add_password(struct text *text, const struct secrets *secrets)
 {
-	text_add(text,
-		 "\n; Root's password. To choose another one, write its root-password-hash into the profile.\n"
-		 "[page]\npassword = %s\npassword-hash = %s\n",
-		 secrets->page_password, secrets->page_hash);
+	text_add(text, "\n; Root's password. To choose another one, write its root-password-hash into the profile.\n"
+		       "[page]\n");
+	if (secrets->page_password)
+		text_add(text, "password = %s\n", secrets->page_password);
+	text_add(text, "password-hash = %s\n", secrets->page_hash);
 }
 
 void secrets_text_add_quorum(struct text *text, const struct secrets *secrets)
@@ -405,7 +406,7 @@ static const char *flaw_of_nodes(struct reading *r)
 /* A file that is older than the page has nothing of it. */
 static const char *flaw_of_page(struct reading *r)
 {
-	if (!r->secrets->page_password != !r->secrets->page_hash)
+	if (r->secrets->page_password && !r->secrets->page_hash) /* the nodes keep the hash alone */
 		return "the password of [page] is incomplete";
 	if (!r->page_key.length && !r->page_ca.length)
 		return NULL;

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/node/kept.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/conf.h"
+#include "base/text.h"
+
+char *kept_file_name(const char *name)
+{
+	char *flat = xstrdup(name);
+	for (char *c = flat; (c = strchr(c, '/'));)
+		*c = '_';
+	return flat;
+}
+
+char *kept_value(const char *text, const char *section, const char *key)
+{
+	struct conf conf = conf_begin(text);
+	char *value = NULL;
+	for (bool inside = false; !value && conf_next(&conf);)
+		if (conf.section)
+			inside = strcasecmp(conf.section, section) == 0;
+		else if (inside && conf.value && strcasecmp(conf.key, key) == 0)
+			value = xstrdup(conf.value);
+	conf_free(&conf);
+	return value;
+}
+
+/* The section's heading goes with its last key. */
+static void add_without(struct text *out, const char *text, const char *section, const char *key)
+{
+	struct conf conf = conf_begin(text);
+	bool inside = false, headed = false;
+	for (; conf_next(&conf); text = conf.rest) {
+		if (conf.section) {
+			inside = strcasecmp(conf.section, section) == 0;
+			headed = false;
+		}
+		text_add(out, "%.*s", (int)(conf.raw - text), text);
+		if (inside && (conf.section || strcasecmp(conf.key, key) == 0))
+			continue;
+		if (inside && !headed)
+			text_add(out, "[%s]\n", section);
+		headed = true;
+		text_add(out, "%.*s", (int)(conf.rest - conf.raw), conf.raw);
+	}
+	text_add(out, "%s", text);
+	conf_free(&conf);
+}
+
+/* In the first quotes with which it reads back. Secrets of format 1 take a value as it stands. */
+static bool add_value(struct text *out, const char *section, const char *key, const char *value)
+{
+	static const char *const quotes[] = {"", "'", "\""};
+	char *format = kept_value(out->s, "cluster", "format");
+	bool added = false;
+	for (int i = 0; i < 3 && !added && !strpbrk(value, "\r\n"); i++) {
+		char *lines = xasprintf("\n[%s]\n%s = %s%s%s\n", section, key, quotes[i], value, quotes[i]);
+		char *read = kept_value(lines, section, key);
+		added = read && (strcmp(read, value) == 0 || (format && strcmp(format, "1") == 0));
+		if (added)
+			text_add(out, "%s", lines);
+		secret_forget(read);
+		secret_forget(lines);
+	}
+	free(format);
+	return added;
+}
+
+char *kept_with(const char *text, const char *section, const char *key, const char *value)
+{
+	struct text out = TEXT_NULL;
+	add_without(&out, text, section, key);
+	if (!value || add_value(&out, section, key, value))
+		return text_take(&out);
+	secret_forget(text_take(&out));
+	return NULL;
+}
+
+/* Certificate and key may share a file. */
+static void add_file(struct json_object *files, const char *name, const char *content)
+{
+	if (!name || !content)
+		return;
+	char *flat = kept_file_name(name), *all = xasprintf("%s%s", json_string(files, flat), content);
+	json_put_string(files, flat, all);
+	secret_forget(all);
+	free(flat);
+}
+
+struct json_object *kept_make(const struct profile *profile, const char *text, const struct secrets *secrets)
+{
+	struct json_object *kept = json_object_new_object(), *files = json_object_new_object();
+	char *without = kept_with(text, "page", "password", NULL);
+	add_file(files, profile->certificate, secrets->own_chain);
+	add_file(files, profile->certificate_key ? profile->certificate_key : profile->certificate, secrets->own_key);
+	add_file(files, profile->backup_cacert, secrets->backup_cacert);
+	json_put_string(kept, "profile", profile->text);
+	json_put_string(kept, "secrets", without);
+	json_object_object_add(kept, "files", files);
+	json_put_bool(kept, "rotating", secrets->also);
+	secret_forget(without);
+	return kept;
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_DESK_H
+#define RINGLET_DESK_H
+
+/*
+ * A node as the admin PC: what the nodes keep (plan/node/kept.h) is laid out in a folder in memory, where the other
+ * commands of ringlet find it as they would on a PC. The current folder is the node's root.
+ */
+
+#include "base/argv.h"
+#include "plan/node/node_ini.h"
+#include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/revision.h"
+
+#define DESK_BASE "/var/cache/ringlet/base.iso"
+#define DESK_PACKAGE KEPT_FOLDER "/release.deb" /* out of that ISO */
+#define DESK_MEDIA KEPT_FOLDER "/media"
+#define DESK_LIMIT (8 << 20) /* bytes of a JSON file */
+
+struct desk {
+	struct node_ini self;
+	char *root, *folder;
+	struct nodes_reach reach;
+	struct revision revision;
+	struct json_object *copy; /* as the nodes keep it, and with "base", the revision that it comes from */
+};
+
+/* These return 0; 1: refused; -1: failed. They report to desk->reach.report. Close it in any case. */
+int desk_open(struct desk *desk);
+void desk_close(struct desk *desk);
+
+/* The copy becomes the newest that a node has. */
+int desk_fetch(struct desk *desk);
+/* Edits the copy. change: as `ringlet here --help` describes it. */
+int desk_change(struct desk *desk, struct json_object *change);
+/* Writes the copy into the folder. */
+int desk_lay(struct desk *desk);
+/* Checks the copy, and gives it the keys that it lacks, so that all nodes work with the same. */
+int desk_complete(struct desk *desk, bool same_nodes);
+
+/* The command line that runs these words in the folder. release: by the ringlet in DESK_PACKAGE. */
+void desk_command(struct argv *argv, const struct desk *desk, struct json_object *words, bool release);
+
+/* NULL: there is no such file, or it has no object. */
+struct json_object *desk_read(const char *path);
+
+#endif

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "job.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <syslog.h>
+#include <time.h>
+
+#include "base/read_file.h"
+#include "plan/ha/health.h"
+#include "ringlet/apply/node_steps.h"
+#include "ringlet/commands.h"
+#include "sys/await.h"
+
+#define ORDER KEPT_FOLDER "/order.json" /* words, release, by, and the copy with its secrets */
+#define STATE KEPT_FOLDER "/job.json"
+#define UNIT "ringlet-job"
+#define LOG_BYTES (64 << 10)
+
+/* Seconds. The commands have their own limits. */
+#define NEWS_SECONDS 5
+#define PULSE_SECONDS 30
+#define MUTE_SECONDS (73 * 3600)
+
+struct job {
+	struct desk *desk;
+	struct json_object *order, *state;
+	struct text log;
+	size_t told; /* of the log's bytes */
+	time_t told_at;
+};
+
+static const char *command_of(const struct job *job)
+{
+	return json_object_get_string(json_item(job->order, "words", 0));
+}
+
+static void job_free(struct job *job)
+{
+	json_object_put(job->order);
+	json_object_put(job->state);
+	text_free(&job->log);
+}
+
+/* --- what all nodes know ----------------------------------------------------------------------------- */
+
+struct json_object *job_state(void)
+{
+	struct json_object *state = desk_read("." STATE);
+	struct stat st;
+	if (strcmp(json_string(state, "state"), "running") == 0 && stat("." STATE, &st) == 0 &&
+	    time(NULL) - st.st_mtime > KEPT_JOB_SILENT)
+		json_put_string(state, "state", "silent");
+	return state;
+}
+
+/* A node that restarts just now hears it the next time. */
+static void tell(struct job *job, const char *state)
+{
+	const struct node_ssh *ssh = &job->desk->reach.ssh;
+	const bool running = strcmp(state, "running") == 0;
+	const char *log = job->log.s ? job->log.s : "";
+	json_put_string(job->state, "state", state);
+	json_put_string(job->state, "log",
+			job->log.length > LOG_BYTES ? strchrnul(log + job->log.length - LOG_BYTES, '\n') : log);
+	const char *text = json_object_to_json_string(job->state);
+	char *put = node_put_line(STATE, strlen(text));
+	char *line = xasprintf("%s && echo \"" HEALTH_JOB
+			       "'%s' on %s has stopped before its end; continue it in the web interface, "
+			       "or run: ringlet here continue\" > " KEPT_JOB_PULSE " && %s " KEPT_JOB_PULSE,
+			       put, command_of(job), json_string(job->state, "driver"),
+			       running			       ? "touch"
+			       : strcmp(state, "stopped") == 0 ? "touch -d @0"
+							       : "rm");
+	for (int node = 1; node <= ssh->cluster->n; node++)
+		for (int tries = running ? 1 : 3, failed = 1; tries && failed; tries--) {
+			struct run r = {.input = text, .input_length = strlen(text), .seconds = PULSE_SECONDS};
+			if ((failed = node_ssh_run(ssh, node, line, &r)))
+				node_ssh_leave(ssh, node);
+			run_free(&r);
+		}
+	job->told = job->log.length;
+	job->told_at = time(NULL);
+	free(line);
+	free(put);
+}
+
+/* --- beginning --------------------------------------------------------------------------------------- */
+
+static int start_on(struct job *job, int node)
+{
+	struct nodes_reach *reach = &job->desk->reach;
+	json_put_string(job->state, "driver", reach->ssh.cluster->node[node - 1].name);
+	tell(job, "running");
+	run_lock_end(&reach->ssh);
+	/* If ssh fails, the service may run all the same. So its silence has to tell. */
+	return node_do(&(struct node_walk){.ssh = &reach->ssh}, node,
+		       "systemd-run --quiet --collect --unit=" UNIT " --property=KillMode=mixed ringlet here drive",
+		       NULL, &reach->report);
+}
+
+int job_refuse_second(struct desk *desk)
+{
+	const struct node_ssh *ssh = &desk->reach.ssh;
+	for (int i = 0; i < ssh->cluster->n; i++) {
+		struct run r = {0};
+		const bool active = node_ssh_run(ssh, i + 1, "systemctl is-active " UNIT, &r) == 0;
+		run_free(&r);
+		if (active)
+			return report_error(&desk->reach.report, ssh->cluster->node[i].name,
+					    "still runs a job; wait for its end"),
+			       1;
+	}
+	return 0;
+}
+
+static int hand_out(const struct job *job)
+{
+	struct nodes_reach *reach = &job->desk->reach;
+	const char *order = json_object_to_json_string(job->order);
+	size_t length = 0;
+	int result = 0;
+	char *package = json_true(job->order, "release")
+				? load_file("." DESK_PACKAGE, &length, 64 << 20, &result, &reach->report)
+				: NULL;
+	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++)
+		result = node_do(&(struct node_walk){.ssh = &reach->ssh}, node, "true", NULL, &reach->report);
+	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++) {
+		result = node_put(&reach->ssh, node, ORDER, order, strlen(order), &reach->report);
+		if (result == 0 && package)
+			result = node_put(&reach->ssh, node, DESK_PACKAGE, package, length, &reach->report);
+	}
+	free(package);
+	return result;
+}
+
+static int begin(struct job *job)
+{
+	struct nodes_reach *reach = &job->desk->reach;
+	int result = run_lock_take(&reach->ssh, command_of(job), &reach->report) || job_refuse_second(job->desk);
+	json_put_string(job->state, "command", command_of(job));
+	json_put_string(job->state, "by", node_ssh_person());
+	json_put_number(job->state, "time", time(NULL));
+	json_put_string(job->order, "by", node_ssh_person());
+	if (result == 0)
+		result = hand_out(job);
+	if (result == 0) {
+		syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here %s", node_ssh_person(), command_of(job));
+		result = start_on(job, reach->ssh.cluster->n);
+	}
+	if (result == 0)
+		printf("%s has begun; to see how far it is, run: ringlet here job\n",
+		       json_string(job->state, "driver"));
+	job_free(job);
+	return result;
+}
+
+int job_begin(struct desk *desk, struct json_object *words, bool release)
+{
+	struct job job = {.desk = desk, .order = json_object_new_object(), .state = json_object_new_object()};
+	json_object_object_add(job.order, "words", json_object_get(words));
+	json_object_object_add(job.order, "copy", json_object_get(desk->copy));
+	json_put_bool(job.order, "release", release);
+	return begin(&job);
+}
+
+static int take_up(struct job *job, struct desk *desk)
+{
+	*job = (struct job){.desk = desk, .order = desk_read("." ORDER), .state = job_state()};
+	text_add(&job->log, "%s", json_string(job->state, "log"));
+	if (job->state && command_of(job) && strcmp(json_string(job->state, "state"), "done") != 0)
+		return 0;
+	job_free(job);
+	return report_error(&desk->reach.report, NULL, "there is no job to continue"), 1;
+}
+
+int job_continue(struct desk *desk)
+{
+	struct job job;
+	if (take_up(&job, desk) != 0)
+		return 1;
+	text_add(&job.log, "\n%s continues it\n", node_ssh_person());
+	return begin(&job);
+}
+
+int job_dismiss(struct desk *desk)
+{
+	const struct node_walk walk = {.ssh = &desk->reach.ssh};
+	int result = 0;
+	if (job_refuse_second(desk))
+		return 1;
+	for (int node = 1; node <= walk.ssh->cluster->n; node++)
+		result |= node_do(&walk, node, "cd / && rm -f ." ORDER " ." STATE " ." KEPT_JOB_PULSE, NULL,
+				  &desk->reach.report);
+	return result;
+}
+
+/* --- driving ----------------------------------------------------------------------------------------- */
+
+static void hear(void *user, const char *bytes, size_t length)
+{
+	text_add_bytes(&((struct job *)user)->log, bytes, length);
+	fwrite(bytes, 1, length, stdout);
+	fflush(stdout);
+}
+
+static void tick(void *user)
+{
+	struct job *job = user;
+	if (labs(time(NULL) - job->told_at) >= (job->log.length > job->told ? NEWS_SECONDS : PULSE_SECONDS))
+		tell(job, "running");
+}
+
+/* Returns the command's exit status. */
+static int carry_out(struct job *job)
+{
+	struct argv argv = ARGV_NULL;
+	desk_command(&argv, job->desk, json_member(job->order, "words", json_type_array),
+		     json_true(job->order, "release"));
+	if (strcmp(command_of(job), "rehearse") == 0)
+		argv_add(&argv, "--output=rehearsal");
+	struct run r = {.argv = (const char *const *)argv.word,
+			.seconds = MUTE_SECONDS,
+			.from_output = true,
+			.heard = hear,
+			.tick = tick,
+			.user = job,
+			.stop = &await_cancelled,
+			.grace = PULSE_SECONDS};
+	if (run(&r) < 0 && r.status < 0)
+		text_add(&job->log, "%s\n", r.reason);
+	const int status = r.status;
+	char *path = xasprintf("%s/rehearsal.html", job->desk->folder), *report = read_file(path, NULL, 1 << 20);
+	json_put_string(job->state, "report", report);
+	free(report);
+	free(path);
+	run_free(&r);
+	argv_free(&argv);
+	await_cancelled = 0; /* the nodes still have to hear of it */
+	return status;
+}
+
+int job_drive(struct desk *desk)
+{
+	struct job job;
+	if (take_up(&job, desk) != 0)
+		return 1;
+	const bool fresh = job.log.length == 0;
+	setenv(NODE_SSH_PERSON, json_string(job.order, "by"), 1);
+	json_object_put(desk->copy);
+	desk->copy = json_object_get(json_member(job.order, "copy", json_type_object));
+	int result = desk_lay(desk);
+	const int status = result == 0 ? carry_out(&job) : EXIT_TROUBLE;
+	if (status == EXIT_OWN_TURN && strcmp(desk->self.name, desk->reach.ssh.cluster->node[0].name) != 0)
+		result = start_on(&job, 1);
+	else if (status == EXIT_FINE)
+		tell(&job, "done");
+	else /* nothing is left half done by a refusal at the start, or by a rehearsal */
+		tell(&job, (fresh && status == EXIT_REFUSED) || strcmp(command_of(&job), "rehearse") == 0 ? "failed"
+													  : "stopped");
+	job_free(&job);
+	return result;
+}
