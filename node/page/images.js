@@ -16,13 +16,13 @@ export async function images(node, volume) {
 	return out.split('\n').filter(Boolean).sort();
 }
 
-/** A full volume would pause its guests, so some room stays free. @param {string | null} node @param {string} volume @param {number} bytes */
-async function needRoom(node, volume, bytes) {
-	const { status, out, err } = await run(node, ['stat', '--file-system', '--format=%a %S', `/srv/${volume}`]);
+/** A full volume would pause its guests, so some room stays free. @param {string | null} node @param {string} mount @param {number} bytes */
+async function needRoom(node, mount, bytes) {
+	const { status, out, err } = await run(node, ['stat', '--file-system', '--format=%a %S', mount]);
 	if (status !== 0) throw new Error(err || 'the node does not answer');
 	const [blocks, block] = out.split(' ').map(Number);
 	if (bytes + SPARE > blocks * block)
-		throw new Error(`not enough room on ${volume}: ${size(bytes + SPARE)} needed, ${size(blocks * block) || 'nothing'} free`);
+		throw new Error(`not enough room on ${mount.split('/').pop() || 'the node'}: ${size(bytes + SPARE)} needed, ${size(blocks * block) || 'nothing'} free`);
 }
 
 /** Waits until the other end has taken what was sent. @param {CockpitChannel} channel @param {number} sequence */
@@ -43,16 +43,24 @@ const taken = (channel, sequence) =>
  */
 export function upload(node, volume, file, progress) {
 	// The name stays, because an OVF, a .vmx or a VMDK finds its other files by theirs.
-	const name = file.name.replace(/[\p{Cc}/\\]/gu, '_').replace(/^\.+/, ''),
-		path = `${folder(volume)}/${name}`,
-		part = `${folder(volume)}/.${name}.part`;
+	const name = file.name.replace(/[\p{Cc}/\\]/gu, '_').replace(/^\.+/, '');
+	return uploadAs(node, { folder: folder(volume), name, mount: `/srv/${volume}`, room: file.size }, file, progress);
+}
+
+/**
+ * @param {string | null} node @param {{folder: string, name: string, mount: string, room: number}} to
+ * @param {File} file @param {(part: number) => void} progress
+ */
+export function uploadAs(node, to, file, progress) {
+	const path = `${to.folder}/${to.name}`,
+		part = `${to.folder}/.${to.name}.part`;
 	/** @type {CockpitChannel | null} */
 	let channel = null;
 	let cancelled = false;
 	async function send() {
 		await run(node, ['rm', '-f', part]); // what an earlier attempt has left would count against the room
-		await needRoom(node, volume, file.size);
-		await run(node, ['mkdir', '-p', folder(volume)]);
+		await needRoom(node, to.mount, to.room);
+		await run(node, ['mkdir', '-p', to.folder]);
 		if (cancelled) throw new Error('cancelled');
 		const open = (channel = cockpit.channel({
 			payload: 'stream',

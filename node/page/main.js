@@ -11,7 +11,9 @@ import { button, h, show } from './dom.js';
 import { guest } from './guest.js';
 import { guests } from './guests.js';
 import { importGuest } from './import.js';
+import { followJob, jobLine } from './job.js';
 import { look } from './look.js';
+import { manage } from './manage.js';
 import { node } from './node.js';
 import { nodes } from './nodes.js';
 import { legend, ring } from './ring.js';
@@ -66,6 +68,7 @@ function draw() {
 		h('h1', {}, cluster?.name ?? 'Ringlet'),
 		cluster && h('span', { class: 'quiet' }, `seen from ${cluster.self}`),
 		cluster && button('Nodes', () => /** @type {HTMLElement} */ (page.querySelector('.nodes button')).focus(), { class: 'plain skip' }),
+		cluster && button('Cluster …', () => cluster && manage(cluster), { class: 'plain' }),
 		cluster && button('Power off …', () => perform(allOff()), { class: 'plain' }),
 		button('Log out', () => cockpit.logout(true), { class: 'plain' }),
 	]);
@@ -82,6 +85,7 @@ function draw() {
 	page.classList.toggle('old', watch.seen.lost);
 	show(page, [
 		watch.seen.lost && lost(),
+		jobLine(),
 		verdict(cluster),
 		guests(cluster, hands, watch.seen.guests !== null),
 		h(
@@ -118,6 +122,7 @@ function changed(seen) {
 	drawSoon();
 }
 
+followJob(drawSoon);
 const watch = look(changed);
 document.addEventListener('keydown', event => {
 	const search = /** @type {HTMLElement | null} */ (document.querySelector('.guests input'));

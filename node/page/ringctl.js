@@ -38,12 +38,15 @@ export const tunnel = (node, to) => ssh(node, ['-W', to]);
 
 /**
  * @param {string | null} node @param {string[]} words @param {boolean} [mixed] its errors belong to what it says
+ * @param {string} [input] its standard input
  * @returns {Promise<Answer>}
  */
-export function run(node, words, mixed = false) {
+export function run(node, words, mixed = false, input = undefined) {
 	let out = '';
 	return new Promise(answer => {
-		cockpit.spawn(there(node, words), { err: mixed ? 'out' : 'message' })
+		const process = cockpit.spawn(there(node, words), { err: mixed ? 'out' : 'message' });
+		if (input) process.input(input);
+		process
 			.stream(data => {
 				out += data;
 			})

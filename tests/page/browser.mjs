@@ -27,7 +27,7 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {string[]} faults errors that the page logged
  */
 
-/** @param {string} program @param {string[]} [more] flags @returns {{open: (url: string, how?: object) => Promise<Page>, close: () => void}} */
+/** @param {string} program @param {string[]} [more] flags @returns {{open: (url: string, how?: object) => Promise<Page>, saveIn: (folder: string) => Promise<void>, close: () => void}} */
 export function browser(program, more = []) {
 	const home = mkdtempSync(join(tmpdir(), 'ringlet-browser-'));
 	const child = spawn(program, [...FLAGS, `--user-data-dir=${home}`, ...more, 'about:blank'], {
@@ -141,5 +141,6 @@ export function browser(program, more = []) {
 		child.once('exit', () => tidy());
 		child.kill();
 	}
-	return { open, close };
+	const saveIn = downloadPath => send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath });
+	return { open, saveIn, close };
 }

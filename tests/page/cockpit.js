@@ -4,11 +4,13 @@
 	function spawn(argv, options = {}) {
 		const stop = new AbortController();
 		let take = null,
+			input,
 			all = '';
 		const done = (async () => {
+			await Promise.resolve(); // the input comes first
 			const answer = await fetch(`/spawn${location.search}`, {
 				method: 'POST',
-				body: JSON.stringify({ argv, options }),
+				body: JSON.stringify({ argv, options, input }),
 				signal: stop.signal,
 			}).catch(() => {
 				throw { problem: 'disconnected', exit_status: null, message: 'disconnected' };
@@ -40,7 +42,8 @@
 				take = f;
 				return this;
 			},
-			input() {
+			input(data) {
+				input = data;
 				return this;
 			},
 			close() {

@@ -39,6 +39,9 @@ export async function rewrite(name, command, from, to) {
 /** Commands that get no answer, once. */
 export const silent = new Set();
 
+/** A test's own answer to (argv, input, say); null: it has none. */
+export const first = { answer: () => null };
+
 export function tell(unit, text, more = {}) {
 	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text, ...more })}\n`;
 	journal.push(line);
@@ -195,7 +198,9 @@ export const server = createServer(async (request, response) => {
 	const gone = new Promise(go => {
 		response.on('close', go);
 	});
-	const end = await answer(name, JSON.parse(body).argv, data => response.write(`${JSON.stringify({ data })}\n`), gone);
+	const { argv, input } = JSON.parse(body),
+		say = data => response.write(`${JSON.stringify({ data })}\n`);
+	const end = await (first.answer(argv, input, say) ?? answer(name, argv, say, gone));
 	response.end(`${JSON.stringify(end)}\n`);
 });
 

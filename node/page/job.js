@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What `ringlet here` does to the whole cluster: first its plan, then the job, which every node can show.
+import { dialog } from './dialog.js';
+import { button, h } from './dom.js';
+import { pause } from './look.js';
+import { run } from './ringctl.js';
+
+/** @typedef {{command: string, by: string, time: number, driver: string, state: string, log: string, report?: string | null}} Job */
+
+/* ms between two looks */
+const RUNNING = 4000,
+	QUIET = 30000;
+/** @type {Record<string, string>} */
+const NAMES = { apply: 'The change', update: 'The update', rehearse: 'The rehearsal' };
+
+/** @type {Job | null} */
+let job = null;
+let wake = () => {};
+
+/** Secrets go by standard input. @param {string[]} words @param {object} [change] */
+export const here = (words, change) =>
+	run(null, ['ringlet', 'here', ...words, ...(change ? ['--change'] : [])], true, change && JSON.stringify(change));
+
+/** @param {import('./ringctl.js').Answer | null} answer null: it is awaited */
+export const said = answer =>
+	answer
+		? h('pre', { class: answer.status === 0 ? 'words' : 'words error', role: 'status' }, answer.out || answer.err || 'done')
+		: h('p', { class: 'quiet', role: 'status' }, 'Asking the nodes …');
+
+/** Hands a file to the browser. @param {string} name @param {Blob | string} from its content, or its address */
+export const save = (name, from) => h('a', { download: name, href: typeof from === 'string' ? from : URL.createObjectURL(from) }).click();
+
+/** Shows what a command says. @param {string} title @param {Promise<import('./ringctl.js').Answer>} asked */
+export async function showAnswer(title, asked) {
+	/** @type {import('./ringctl.js').Answer | null} */
+	let answer = null;
+	const self = dialog(title, () => [said(answer)], { wide: true });
+	answer = await asked;
+	self.draw();
+}
+
+async function look() {
+	const { status, out } = await run(null, ['ringlet', 'here', 'job']);
+	if (status === 0) job = JSON.parse(out || 'null');
+}
+
+/** @param {() => void} changed */
+export async function followJob(changed) {
+	for (;;) {
+		if (!document.hidden) await look();
+		changed();
+		await new Promise(go => {
+			wake = () => go(null);
+			pause(job?.state === 'running' ? RUNNING : QUIET).then(go);
+		});
+	}
+}
+
+/** @param {Job} j */
+const headline = j =>
+	`${NAMES[j.command]} ${{ running: `runs on ${j.driver}`, done: 'is done', failed: 'has failed', silent: `has stopped: ${j.driver} has gone silent` }[j.state] ?? 'has stopped'}`;
+
+export function showJob() {
+	/** @type {import('./ringctl.js').Answer | null | undefined} */
+	let answer;
+	const act = (/** @type {string} */ word) => async () => {
+		answer = null;
+		self.draw();
+		const got = await here([word]);
+		await look();
+		answer = got.status === 0 ? undefined : got;
+		wake();
+		if (!job && !answer) self.close();
+	};
+	const view = (/** @type {Job} */ j) => [
+		h('h3', { role: 'status' }, headline(j)),
+		h('p', { class: 'quiet' }, `Begun by ${j.by}, ${new Date(j.time * 1000).toLocaleString()}.`, j.state === 'running' && ' It goes on if you close this page, or if this node restarts.'),
+		j.log && h('div', { class: 'log' }, h('pre', { class: 'words' }, j.log)),
+		h(
+			'footer',
+			{},
+			j.report && button('Download the report', () => save('rehearsal.html', new Blob([j.report ?? '']))),
+			!['running', 'done'].includes(j.state) && button('Dismiss', act('dismiss'), { disabled: answer === null }),
+			['stopped', 'silent'].includes(j.state) && button('Continue', act('continue'), { class: 'main', disabled: answer === null }),
+		),
+	];
+	const self = dialog('Last job', () => [...(job ? view(job) : [h('p', {}, 'There is none.')]), answer !== undefined && said(answer)], { wide: true, tall: true });
+}
+
+export const jobLine = () =>
+	job && job.state !== 'done' && h('p', { class: 'job', 'data-key': 'job' }, headline(job), button('Show the job', showJob, { class: 'small' }));
+
+/**
+ * Shows the plan, and begins the job if the person agrees.
+ * @param {string} title @param {string} go the button @param {string[]} words @param {object} [change]
+ * @returns {Promise<boolean>} it has begun
+ */
+export function propose(title, go, words, change) {
+	/** @type {import('./ringctl.js').Answer | null} */
+	let answer = null;
+	let begun = false;
+	const all = [...words];
+	return new Promise(end => {
+		async function ask(/** @type {string[]} */ ...more) {
+			answer = null;
+			self.draw();
+			const got = await here([...all, ...more], change);
+			begun = got.status === 0 && !more.length;
+			if (!begun) {
+				answer = got;
+				self.draw();
+				return;
+			}
+			await look();
+			wake();
+			self.close();
+			showJob();
+		}
+		const force = () => all.push('--force') && ask('--plan');
+		const view = (/** @type {import('./dialog.js').Dialog} */ frame) => [
+			h('div', { class: answer?.status ? 'log' : 'log top' }, said(answer)),
+			h(
+				'footer',
+				{},
+				button('Cancel', frame.close),
+				answer?.status === 1 && answer.out.includes('add --force') && button('Plan it anyway', force),
+				button(go, () => ask(), { class: all.includes('--force') ? 'main grave' : 'main', disabled: answer?.status !== 0 }),
+			),
+		];
+		const self = dialog(title, view, { wide: true, closed: () => end(begun) });
+		ask('--plan');
+	});
+}

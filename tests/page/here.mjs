@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The screens under "Cluster", with the real ringlet on the fake cluster: here.mjs CHROMIUM FOLDER-FOR-PICTURES.
+// tests/cli/here-page.sh runs it.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { browser, says } from './browser.mjs';
+import { answer, beginUpdate, download, ends, open, setUpBackups, testBackups, upload } from './manage.mjs';
+import { first, server } from './serve.mjs';
+
+const [program, folder] = process.argv.slice(2),
+	fake = process.env.FAKE;
+const read = file => readFileSync(`${fake}/${file}`, 'utf8');
+
+/* The stand-in for Cockpit drops what is uploaded. */
+first.answer = (argv, input, say) => {
+	const base = 'node1/var/cache/ringlet/base.iso';
+	const words = argv.join(' ').includes('ringlet here') ? argv : { stat: argv, mv: ['install', '-D', 'base.iso', base], sha256sum: ['sha256sum', base] }[argv[0]];
+	if (!words) return null;
+	assert.doesNotMatch(argv.join(), /4711/);
+	const child = spawn(words[0], words.slice(1), { cwd: fake, env: { ...process.env, PATH: `${fake}/bin:${process.env.PATH}`, NODE: 'node1' } });
+	child.stdin.end(input);
+	for (const from of words[0] === 'ringlet' ? [child.stdout, child.stderr] : [child.stdout]) from.on('data', data => say(String(data)));
+	return new Promise(end => {
+		child.on('close', exit => end({ exit }));
+	});
+};
+await new Promise(go => {
+	server.listen(0, '127.0.0.1', go);
+});
+const chromium = browser(program);
+try {
+	await chromium.saveIn(fake);
+	const page = await chromium.open(`http://127.0.0.1:${server.address().port}/`);
+	const shoot = name => page.shoot(`${folder}/${name}.png`);
+	await page.click('Cluster …');
+	await shoot('cluster');
+
+	await setUpBackups(page, folder, { to: 'rest:http://192.0.2.9:8000/', RESTIC_REST_USERNAME: 'anna', RESTIC_REST_PASSWORD: 'a #4711' });
+	assert.match(read('node3/etc/ringlet/profile.conf'), /\[Backup\]\nto = rest:.*\nexcept = scratch # stays\n/);
+	await testBackups(page);
+	await download(page);
+
+	await open(page, 'Alarms');
+	await page.type('input[name=mail]', 'anna@example.com, ben@example.com');
+	await page.type('input[name=server]', 'smtp.example.com');
+	await shoot('alarms');
+	await page.click('Show the plan');
+	await answer(page, /mail = anna@example.com\n.*mail = ben/);
+	assert.match(read('c.tar'), /a #4711/);
+
+	await open(page, 'Edit the profile');
+	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('gateway', 'gatway'));
+	await page.click('Show the plan');
+	await answer(page, /c.conf:4: error/, true);
+	assert.equal(await page.ask("document.querySelector('dialog details').open = true; document.querySelector('.flawed').innerText"), '4');
+	await shoot('editor');
+
+	writeFileSync(`${fake}/state/refuse`, 'ringctl home r2');
+	await beginUpdate(page);
+	await ends(page, /has stopped/);
+	await shoot('stopped');
+	rmSync(`${fake}/state/refuse`);
+	await page.click('Continue');
+	assert.match(await ends(page), /node3: restarts/);
+
+	await upload(page, `${fake}/base.iso`);
+	await page.wait(says('Compare its SHA-256'));
+	await page.pick('dialog select', '');
+	await page.type('input[name=name]', 'node4');
+	await page.type('input[name=address]', '192.0.2.14');
+	await page.click('Make the medium');
+	await answer(page, /downloads c-node4.iso/);
+	await shoot('media');
+	assert.ok(existsSync(`${fake}/node1/root/.ringlet/media/c-node4.iso`));
+	assert.deepEqual(page.faults, []);
+} catch (error) {
+	console.log(error);
+	process.exitCode = 1;
+}
+chromium.close();
+setTimeout(() => process.exit(), 1000);

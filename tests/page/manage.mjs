@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a person does under "Cluster", on the fake cluster (here.mjs) or on one that runs (live.mjs).
+import assert from 'node:assert/strict';
+import { closeAll } from './clicks.mjs';
+
+const TOP = "[...document.querySelectorAll('dialog')].pop()";
+
+export async function open(page, screen) {
+	await closeAll(page);
+	await page.click('Cluster …');
+	await page.click(screen);
+}
+
+/** What the command of the uppermost dialog has said. */
+export async function answer(page, pattern, fails = false) {
+	const [failed, text] = await page.wait(`(p => [p.matches('.error'), p.innerText])(${TOP}.querySelector('pre[role=status]'))`);
+	assert.equal(failed, fails, text);
+	assert.match(text, pattern);
+	return text;
+}
+
+/** Agrees to the plan, and waits until the job has begun. */
+export async function agree(page, go) {
+	await page.click(go);
+	await page.wait(`${TOP}.querySelector('h3, pre.error') && true`);
+	assert.match(await page.ask(`${TOP}.innerText`), /Begun by/);
+}
+
+/** Waits for the end of the job that is shown, for as long as it has news. @returns {Promise<string>} all that it has said */
+export async function ends(page, pattern = /is done/) {
+	for (let text = ''; ; ) {
+		text = await page.wait(`(t => t.includes('Begun by') && t !== ${JSON.stringify(text)} && t)(${TOP}.innerText)`);
+		if (/^The \w+ runs on |Asking the nodes/m.test(text)) continue;
+		assert.match(/^The \w+ .*/m.exec(text)[0], pattern, text);
+		return text;
+	}
+}
+
+export async function setUpBackups(page, folder, fields) {
+	await open(page, 'Backups');
+	for (const [name, value] of Object.entries(fields)) await page.type(`input[name=${name}]`, value);
+	await page.shoot(`${folder}/backups.png`);
+	await page.click('Show the plan');
+	await answer(page, /\+ \[backup\] /);
+	await page.shoot(`${folder}/plan.png`);
+	await agree(page, 'Apply');
+	await ends(page);
+}
+
+export async function testBackups(page) {
+	await open(page, 'Backups');
+	await page.click('Test');
+	return answer(page, /: works: /);
+}
+
+export async function download(page) {
+	await open(page, 'Download profile and secrets');
+	await answer(page, /downloads \w+\.tar/);
+}
+
+export async function beginUpdate(page) {
+	await open(page, 'Install updates');
+	await answer(page, /node3: 1 package/);
+	await agree(page, 'Install');
+}
+
+export async function upload(page, file) {
+	await open(page, 'Media and releases');
+	await page.wait("!!document.querySelector('input[type=file]')");
+	await page.choose(file);
+}
