@@ -15,7 +15,9 @@ const NAMES = { apply: 'The change', update: 'The update', rehearse: 'The rehear
 
 /** @type {Job | null} */
 let job = null;
-let wake = () => {};
+let wake = () => {},
+	looks = 0,
+	shown = 0;
 
 /** Secrets go by standard input. @param {string[]} words @param {object} [change] */
 export const here = (words, change) =>
@@ -40,8 +42,9 @@ export async function showAnswer(title, asked) {
 }
 
 async function look() {
+	const mine = ++looks;
 	const { status, out } = await run(null, ['ringlet', 'here', 'job']);
-	if (status === 0) job = JSON.parse(out || 'null');
+	if (status === 0 && mine > shown) [shown, job] = [mine, JSON.parse(out || 'null')];
 }
 
 /** @param {() => void} changed */
@@ -98,14 +101,16 @@ export const jobLine = () =>
 export function propose(title, go, words, change) {
 	/** @type {import('./ringctl.js').Answer | null} */
 	let answer = null;
-	let begun = false;
+	let begun = false,
+		agreed = false;
 	const all = [...words];
 	return new Promise(end => {
 		async function ask(/** @type {string[]} */ ...more) {
+			agreed = !more.length;
 			answer = null;
 			self.draw();
 			const got = await here([...all, ...more], change);
-			begun = got.status === 0 && !more.length;
+			begun = got.status === 0 && agreed;
 			if (!begun) {
 				answer = got;
 				self.draw();
@@ -122,7 +127,7 @@ export function propose(title, go, words, change) {
 			h(
 				'footer',
 				{},
-				button('Cancel', frame.close),
+				button('Cancel', frame.close, { disabled: agreed && !answer }),
 				answer?.status === 1 && answer.out.includes('add --force') && button('Plan it anyway', force),
 				button(go, () => ask(), { class: all.includes('--force') ? 'main grave' : 'main', disabled: answer?.status !== 0 }),
 			),

@@ -29,7 +29,7 @@ function linesOf(text) {
 	let section = '';
 	return text.split(/\r?\n/).map(line => {
 		const heading = /^\s*\[(.*?)\]/.exec(line)?.[1];
-		const [, key, quoted, single, bare] = /^\s*([\w-]+)\s*=\s*(?:"(.*?)"|'(.*?)'|(.*?))\s*(?:\s[#;].*)?$/.exec(line) ?? [];
+		const [, key, quoted, single, bare] = /^\s*([\w-]+)\s*[=:]\s*(?:"(.*?)"|'(.*?)'|(.*?))\s*(?:\s[#;].*)?$/.exec(line) ?? [];
 		section = heading?.trim().toLowerCase() ?? section;
 		return { line, section, heading, key: key?.toLowerCase(), value: quoted ?? single ?? bare };
 	});

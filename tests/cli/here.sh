@@ -42,7 +42,7 @@ SUDO_USER=anna here 0 apply --change <change
 job_is 'done' '"driver": "node1"' '"by": "anna@'
 [ "$(grep -c reboot log)" = 3 ] || fail "not three restarts: $(cat log)"
 diff <(cat node1/etc/ringlet/backup.*) <(cat node3/etc/ringlet/backup.*)
-grep -q '= #pw4711$' node3/etc/ringlet/backup.* && ! grep pw4711 said lines log journal || fail "the password is lost, or shows"
+grep -q "=' #pw4711'" node3/etc/ringlet/backup.* && ! grep pw4711 said lines log journal || fail "the password is lost, or shows"
 here 1 apply --change <change && says 'has changed since'
 
 # A node from an old medium serves the newest. The PC's copy is stale, and can be renewed.
@@ -65,7 +65,7 @@ here 1 update && here 1 dismiss
 kill -KILL $(($(ps -o ppid= "$(cat held)"))) "$(cat held)"
 rm held on-ssh && idle
 ! status_has 'the job' || fail "it complains too early"
-touch -d '5 minutes ago' node2/run/ringlet/job node2/root/.ringlet/job.json node?/run/ringlet/run.lock
+touch -d '5 minutes ago' node2/run/ringlet/job node?/run/ringlet/run.lock
 status_has "the job 'update' on node3 has stopped" || fail "no complaint"
 job_is silent
 here 0 continue

@@ -89,3 +89,16 @@ has '.steps[-1].outcome == "passed"'
 rm "$RING/node1/proc/sysrq-trigger"
 rehearse 3 --crash --only node1
 has '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'
+
+# From a node, as the web interface does it.
+cd "$tmp"
+cp "$ringlet" "$project/build/guest.raw" media/
+ringlet=$tmp/media/${ringlet##*/}
+fake_here
+play systemctl 'exit 3'
+play systemd-run 'exec ringlet here drive'
+plan_of media/*node1.iso
+for k in 1 2 3; do cp -r plan/root/root "$RING/node$k/"; done
+NODE=node1 ringlet here rehearse
+NODE=node2 ringlet here job >job
+jq -e '.state == "done" and (.report | test("<html"))' job >/dev/null || fail "no report: $(cat job)"

@@ -47,7 +47,7 @@ try {
 	await shoot('alarms');
 	await page.click('Show the plan');
 	await answer(page, /mail = anna@example.com\n.*mail = ben/);
-	assert.match(read('c.tar'), /a #4711/);
+	assert.match(read('demo.tar'), /a #4711/);
 
 	await open(page, 'Edit the profile');
 	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('gateway', 'gatway'));
@@ -70,7 +70,7 @@ try {
 	await page.type('input[name=name]', 'node4');
 	await page.type('input[name=address]', '192.0.2.14');
 	await page.click('Make the medium');
-	await answer(page, /downloads c-node4.iso/);
+	await answer(page, /downloads demo-node4.iso/);
 	await shoot('media');
 	assert.ok(existsSync(`${fake}/node1/root/.ringlet/media/c-node4.iso`));
 	assert.deepEqual(page.faults, []);

@@ -4,6 +4,7 @@
 import { createInterface } from 'node:readline';
 import { browser, says } from './browser.mjs';
 import * as clicks from './clicks.mjs';
+import * as manage from './manage.mjs';
 
 const [program, folder, ...wanted] = process.argv.slice(2);
 const chromium = browser(program, ['--ignore-certificate-errors', '--no-proxy-server']); // curl judges the certificate
@@ -69,9 +70,49 @@ const deeds = {
 		await page.shoot(`${folder}/serial.png`);
 		await closeAll();
 	},
+	async backups() {
+		await manage.setUpBackups(page, folder, { to: 'rest:http://192.168.2.251:8000/', 'keep-daily': '9' });
+		await shell("says node2 'download them'");
+	},
+	/** The login ends with its node, so the page is closed, and another node shows the end. */
+	async update() {
+		await shell('offer_update');
+		await manage.beginUpdate(page);
+		await page.wait(says('node1: downloads'));
+		await page.shoot(`${folder}/update.png`);
+		await page.close();
+		await shell('update_ends');
+		await logIn('192.168.2.142');
+		await manage.open(page, 'Last job');
+		await manage.ends(page);
+		await page.shoot(`${folder}/updated.png`);
+	},
+	/* These two follow "backups". */
+	stale: () => shell('old_copy_is_refused'),
+	async tested() {
+		await manage.download(page);
+		await shell('until_true 30 "the secrets are on the desk" tar -tf "$dir/demo.tar" demo.secrets');
+		console.log(await manage.testBackups(page));
+	},
+	async medium() {
+		await shell('rm -f "$dir/demo-node1.iso"; tests/cli/mini-iso "$dir/mini.iso"');
+		await manage.upload(page, `${folder}/mini.iso`);
+		await page.click('Make the medium');
+		await manage.answer(page, /downloads demo-node1.iso/);
+		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node1.iso"');
+	},
+	async rehearse() {
+		await manage.open(page, 'Rehearse');
+		await manage.answer(page, /The rehearsal of/);
+		await manage.agree(page, 'Begin');
+		console.log(await manage.ends(page));
+		await page.click('Download the report');
+		await shell('until_true 30 "the report is on the desk" test -s "$dir/rehearsal.html"');
+	},
 };
 
 try {
+	await chromium.saveIn(folder);
 	await logIn('192.168.2.141');
 	for (const name of wanted) {
 		console.log(`page: ${name}`);

@@ -2,17 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Scenarios with new kernels, for tests that have read desk.sh.
 
-# The nodes' only archive has one package, which apt installs unasked because it is essential. It brings a copy of the running
-# kernel with an initramfs of zeros, so that kernel finds no root and panics.
-offer_bad_kernel() {
-	local folder=$dir/bad-kernel
+# The nodes' only archive has one package, which apt installs unasked because it is essential.
+offer() { # NAME LINE-OF-ITS-POSTINST...
+	local folder=$dir/$1
 	mkdir -p "$folder/tree/DEBIAN"
-	printf '%s\n' 'Package: bad-kernel' 'Version: 1' 'Architecture: all' 'Essential: yes' 'Maintainer: nobody <root@localhost>' \
-		'Description: a kernel that cannot boot' >"$folder/tree/DEBIAN/control"
-	printf '%s\n' '#!/bin/sh -e' 'cp /boot/vmlinuz /boot/vmlinuz-99-amd64' 'head -c 4096 /dev/zero >/boot/initrd.img-99-amd64' \
-		>"$folder/tree/DEBIAN/postinst"
+	printf '%s\n' "Package: $1" 'Version: 1' 'Architecture: all' 'Essential: yes' 'Maintainer: nobody <root@localhost>' \
+		'Description: an update' >"$folder/tree/DEBIAN/control"
+	printf '%s\n' '#!/bin/sh -e' "${@:2}" >"$folder/tree/DEBIAN/postinst"
 	chmod 755 "$folder/tree/DEBIAN" "$folder/tree/DEBIAN/postinst"
-	dpkg-deb --root-owner-group -b "$folder/tree" "$folder/bad-kernel.deb" >/dev/null
+	dpkg-deb --root-owner-group -b "$folder/tree" "$folder/$1.deb" >/dev/null
 	(cd "$folder" && dpkg-scanpackages . >Packages 2>/dev/null)
 	python3 -m http.server --bind "$desk_address" --directory "$folder" 8081 >"$folder/log" 2>&1 &
 	pids+=($!)
@@ -22,7 +20,8 @@ offer_bad_kernel() {
 # node1 comes back by itself, the update goes no further, and no guest notices.
 bad_kernel() {
 	local before status=0 node
-	offer_bad_kernel
+	# With an initramfs of zeros, this copy of the running kernel finds no root and panics.
+	offer bad-kernel 'cp /boot/vmlinuz /boot/vmlinuz-99-amd64' 'head -c 4096 /dev/zero >/boot/initrd.img-99-amd64'
 	before=$(on node1 uname -r)
 	mark "an update brings a kernel that cannot boot"
 	"$ringlet" update "$desk/demo.conf" 2>&1 | tee "$dir/update" || status=$?

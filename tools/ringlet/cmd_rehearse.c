@@ -137,7 +137,7 @@ static void write_report(const struct rehearse *r, const char *name, bool json, 
 		publish(path, form[i], strlen(form[i]), 0644, report);
 		free(path);
 	}
-	if (!report->errors)
+	if (!report->errors && !node_ssh_self())
 		printf("\nThis report is in %s.txt, .json and .html.\n\n", name);
 	fflush(stdout);
 	dprintf(out, "%s", form[json]);

@@ -566,6 +566,8 @@ void health_judge(struct health *health, const struct health_facts *facts)
 	repeat(health, facts->older_said, health_remark);
 	repeat(health, facts->updates_said, health_remark);
 	repeat(health, facts->job_said, health_complain);
+	if (facts->job_said && *facts->job_said)
+		health_mark(health, health->count - 1, COMPLAINT_SHARED);
 	if (facts->unfetched)
 		health_remark(health, "profile and secrets have changed, and backups cannot be read without them; "
 				      "download them in the web interface, under Cluster");

@@ -45,12 +45,19 @@ static void job_free(struct job *job)
 
 /* --- what all nodes know ----------------------------------------------------------------------------- */
 
+/* A node that has restarted has had no pulse since. */
+static time_t seconds_of_silence(void)
+{
+	struct stat st;
+	struct timespec up;
+	clock_gettime(CLOCK_BOOTTIME, &up);
+	return stat("." KEPT_JOB_PULSE, &st) == 0 ? time(NULL) - st.st_mtime : up.tv_sec;
+}
+
 struct json_object *job_state(void)
 {
 	struct json_object *state = desk_read("." STATE);
-	struct stat st;
-	if (strcmp(json_string(state, "state"), "running") == 0 && stat("." STATE, &st) == 0 &&
-	    time(NULL) - st.st_mtime > KEPT_JOB_SILENT)
+	if (strcmp(json_string(state, "state"), "running") == 0 && seconds_of_silence() > KEPT_JOB_SILENT)
 		json_put_string(state, "state", "silent");
 	return state;
 }
