@@ -69,6 +69,7 @@ function taskView(task) {
 				taskBar(task),
 				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
 			),
+			task.by && h('p', { class: 'quiet' }, `begun by ${task.by}`),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
 			said
 				.filter((text, i) => /: (note|warning): /.test(text) || i === said.length - 1 || (i >= said.length - SAID - 1 && !/: \d+ %/.test(text)))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // CD and disk images on a volume: which are there, and how one gets there from this computer.
+import { stayLoggedIn } from './idle.js';
 import { run, there } from './ringctl.js';
 import { size } from './words.js';
 
@@ -79,6 +80,7 @@ export function uploadAs(node, to, file, progress) {
 		for (let at = 0, n = 1; at < file.size; at += PIECE, n++) {
 			open.send(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()));
 			if (n % AHEAD === 0) await Promise.race([taken(open, n), closed]);
+			stayLoggedIn();
 			progress(Math.min(1, (at + PIECE) / file.size));
 		}
 		open.control({ command: 'done' });

@@ -10,6 +10,7 @@ import { drawDialogs } from './dialog.js';
 import { button, h, show } from './dom.js';
 import { guest } from './guest.js';
 import { guests } from './guests.js';
+import { logOutWhenIdle } from './idle.js';
 import { importGuest } from './import.js';
 import { followJob, jobLine } from './job.js';
 import { look } from './look.js';
@@ -17,6 +18,7 @@ import { manage } from './manage.js';
 import { node } from './node.js';
 import { nodes } from './nodes.js';
 import { legend, ring } from './ring.js';
+import { user } from './ringctl.js';
 import { screen, terminal } from './screen.js';
 import { follow } from './tasks.js';
 import { verdict } from './verdict.js';
@@ -56,7 +58,9 @@ const lost = () =>
 	h(
 		'p',
 		{ class: 'lost', role: 'alert', 'data-key': 'lost' },
-		`${cluster?.self ?? 'This node'} does not answer any more. Go on with `,
+		`${cluster?.self ?? 'This node'} does not answer any more, or your login has ended. `,
+		h('a', { href: '/' }, 'Log in again'),
+		', or go on with ',
 		(cluster?.nodes ?? [])
 			.filter(n => !n.self)
 			.map(n => [h('a', { href: `https://${hostOf(n)}/` }, n.name), ' '])
@@ -66,7 +70,7 @@ const lost = () =>
 function draw() {
 	show(bar, [
 		h('h1', {}, cluster?.name ?? 'Ringlet'),
-		cluster && h('span', { class: 'quiet' }, `seen from ${cluster.self}`),
+		cluster && h('span', { class: 'quiet' }, `seen from ${cluster.self}${user === 'root' ? '' : ` by ${user}`}`),
 		cluster && button('Nodes', () => /** @type {HTMLElement} */ (page.querySelector('.nodes button')).focus(), { class: 'plain skip' }),
 		cluster && button('Cluster …', () => cluster && manage(cluster), { class: 'plain' }),
 		cluster && button('Power off …', () => perform(allOff()), { class: 'plain' }),
@@ -124,6 +128,7 @@ function changed(seen) {
 
 followJob(drawSoon);
 const watch = look(changed);
+logOutWhenIdle();
 document.addEventListener('keydown', event => {
 	const search = /** @type {HTMLElement | null} */ (document.querySelector('.guests input'));
 	if (event.key !== '/' || !search || search === event.target || document.querySelector('dialog')) return;

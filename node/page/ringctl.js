@@ -12,6 +12,12 @@ const SHARED = [
 	'ControlPath=/run/ringlet/ssh-%C',
 ].flatMap(option => ['-o', option]);
 
+/** Who has logged in. */
+export const { name: user } = await cockpit.user();
+
+/** ssh passes the name on, for the journal of the other node. @param {string[]} words */
+const asRoot = words => (user === 'root' ? words : ['sudo', '-n', `RINGLET_USER=${user}`, ...words]);
+
 /** ssh gives the other node's shell one line. @param {string} word */
 const quote = word => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
@@ -26,10 +32,10 @@ export const serve = node => {
 export const isHere = node => !node || node === here;
 
 /** The command line that runs these words on that node; null: on this one. @param {string | null} node @param {string[]} words */
-export const there = (node, words) => (isHere(node) ? words : [...ssh(node, SHARED), words.map(quote).join(' ')]);
+export const there = (node, words) => asRoot(isHere(node) ? words : [...ssh(node, SHARED), words.map(quote).join(' ')]);
 
 /** The command line that connects to a port of another node. @param {string | null} node @param {string} to ADDRESS:PORT */
-export const tunnel = (node, to) => ssh(node, ['-W', to]);
+export const tunnel = (node, to) => asRoot(ssh(node, ['-W', to]));
 
 /**
  * What a command said. Status 1 is an answer, too: not healthy, or refused. status null: it could not be run.

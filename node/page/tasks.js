@@ -2,7 +2,7 @@
 // Deeds as tasks. Each runs as a service of its node, so it ends even if the page is closed, and its words go to the
 // journal. The page reads them there, so it also knows the tasks that another page began, and commands that somebody has typed.
 import { pause } from './look.js';
-import { lines, run, there } from './ringctl.js';
+import { lines, run, there, user } from './ringctl.js';
 
 const NAME = 'ringlet-task',
 	KEPT = 200,
@@ -11,13 +11,13 @@ const NAME = 'ringlet-task',
 const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 'ringctl', NAME];
 /** Under this facility a switch-over repeats its last line, for the journal's other readers. */
 const DAEMON = '3';
-const TOLD = 'echo "begin $*"; "$@"; echo "end $?"';
+const TOLD = 'echo "begin $*"; echo "begun by $RINGLET_USER"; "$@"; echo "end $?"';
 
 /**
  * @typedef {{text: string, state: string, waits: string | null, why: string | null, seconds: number | null}} Step
- * @typedef {{id: string, node: string, words: string[], begun: number, ended: number | null, status: number | null, steps: Step[], said: string[], from?: string}} Task
+ * @typedef {{id: string, node: string, words: string[], begun: number, ended: number | null, status: number | null, steps: Step[], said: string[], from?: string, by?: string}} Task
  *     status null: it lasts. said: what it said besides its steps; the last line is the result.
- *     from: the address of whoever has typed it
+ *     from: the address of whoever has typed it. by: who has begun it on a page
  */
 
 /** @type {Map<string, Task>} */
@@ -40,6 +40,8 @@ function hear(task, line, at) {
 	if (end) {
 		task.status = Number(end[1]);
 		task.ended = at;
+	} else if (!task.by && line.startsWith('begun by ')) {
+		task.by = line.slice('begun by '.length);
 	} else if (line.startsWith('{"event"')) {
 		const event = JSON.parse(line);
 		if (event.event === 'step') step(task, event);
@@ -120,6 +122,7 @@ export async function begin(node, words) {
 		'--collect',
 		'--expand-environment=no',
 		`--unit=${unit}`,
+		`--setenv=RINGLET_USER=${user}`,
 		`--property=SyslogIdentifier=${NAME}`,
 		'--',
 		'/bin/sh',

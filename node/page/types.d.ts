@@ -19,6 +19,7 @@ interface CockpitChannel {
 interface Cockpit {
 	spawn(argv: string[], options?: object): CockpitProcess;
 	channel(options: object): CockpitChannel;
+	user(): Promise<{ name: string }>;
 	logout(reload?: boolean): void;
 	transport: { csrf_token: string; uri(suffix?: string): string; wait(then: () => void): void };
 	addEventListener(type: string, take: (event: Event) => void): void;

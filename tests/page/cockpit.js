@@ -79,6 +79,7 @@
 	window.cockpit = {
 		spawn,
 		channel,
+		user: () => Promise.resolve({ name: 'root' }),
 		logout() {
 			document.body.textContent = 'logged out';
 		},

@@ -165,7 +165,7 @@ static void keys_are_by_section(void **state)
 			assert_string_not_equal(seen[k], section);
 		seen[n++] = section;
 	}
-	assert_int_equal(n, 8);
+	assert_int_equal(n, 9);
 }
 
 /* Each example that a message gives is accepted when it is written into a profile. Those of secrets are shortened. */

@@ -10,6 +10,7 @@
 
 #include "base/text.h"
 #include "node_run.h"
+#include "plan/profile/profile_values.h"
 
 /* The words as a shell takes them, but for the hash of a password, which has a $. */
 static char *command_of(const char *const *words)
@@ -69,17 +70,31 @@ static void log_end(int status, void *unused)
 	caller_tell("end %d", status);
 }
 
+/* Nodes log in to each other as root, and a task has no login, so the person's name comes in the environment. */
+static const char *find_person(bool login, unsigned id)
+{
+	const char *told = getenv("RINGLET_USER");
+	if ((!login || id == 0) && told && (!admin_name_flaw(told) || strcmp(told, "root") == 0))
+		return told;
+	const struct passwd *user = login ? getpwuid(id) : NULL;
+	return user ? user->pw_name : login ? "somebody" : NULL;
+}
+
 void caller_log(char **typed, bool internal)
 {
-	unsigned id;
-	logged = find_user(&id);
-	if (!logged)
+	unsigned id = 0;
+	const bool login = find_user(&id);
+	const char *person = find_person(login, id), *connection = getenv("SSH_CONNECTION");
+	if (!person)
 		return;
-	const struct passwd *user = getpwuid(id);
-	char *line = caller_line((const char *const *)typed, internal, user ? user->pw_name : "somebody",
-				 getenv("SSH_CONNECTION"), getenv("XDG_SESSION_ID"));
+	const bool task = !login && !connection;
+	char *who = xasprintf("%s%s", person, task ? " (web task)" : "");
+	char *line = caller_line((const char *const *)typed, internal, who, connection, getenv("XDG_SESSION_ID"));
+	setenv("RINGLET_USER", person, 1);
+	logged = true;
 	caller_tell("%s", line);
-	logged = !internal;
+	logged = !internal && !task; /* a task's output is in the journal anyway */
 	on_exit(log_end, NULL);
 	free(line);
+	free(who);
 }

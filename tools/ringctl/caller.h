@@ -3,8 +3,8 @@
 #define RINGCTL_CALLER_H
 
 /*
- * The journal says who changed what by ringctl: a line for each such command of somebody who has logged in. What
- * services do by themselves is in their own messages.
+ * The journal says who changed what by ringctl: a line for each such command of somebody who has logged in, or has
+ * begun a task on the page. What services do by themselves is in their own messages.
  */
 
 #include <stdbool.h>

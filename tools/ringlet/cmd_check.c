@@ -124,6 +124,7 @@ static bool check_secrets(struct secrets *secrets, struct loaded *loaded, const 
 	secrets_typed_check_ipmi(secrets, profile, SEVERITY_WARNING, path, report);
 	secrets_typed_check_alarm(secrets, profile, tests->alarm ? SEVERITY_ERROR : SEVERITY_WARNING, path, report);
 	secrets_typed_check_proxy(secrets, profile, SEVERITY_WARNING, path, report);
+	secrets_typed_check_admins(secrets, profile, SEVERITY_WARNING, path, report);
 	secrets_typed_check_backup(secrets, profile, tests->backup ? SEVERITY_ERROR : SEVERITY_WARNING, path, report);
 	return true;
 }

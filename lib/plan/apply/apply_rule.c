@@ -61,6 +61,9 @@ static const struct apply_rule rules[] = {
 	{"/etc/nut/*", APPLY_SERVICE, UPS_ANEW, "NUT " ANEW},
 	{"/etc/systemd/system/*/nut-*", APPLY_SERVICE, UPS_ANEW, "starts or ends NUT"},
 	{FILES_PASSWORD, APPLY_NOTHING, NULL, "is root's password as the secrets have it"},
+	{"/etc/ringlet/login/idle-minutes", APPLY_NOTHING, NULL, "counts from the next login"},
+	{"/etc/ringlet/login/*", APPLY_SERVICE, "systemctl restart ringlet-admins.service",
+	 "says who may use the web interface; revoked logins end"},
 	/* The page makes its certificate when it starts. */
 	{"/etc/ringlet/page/*", APPLY_SERVICE,
 	 "rm -f etc/cockpit/ws-certs.d/ringlet.cert; "

@@ -255,12 +255,35 @@ static void check_commands(struct check *c)
 		     keys->count > 1 ? "each ssh-key" : "this ssh-key");
 }
 
+static void check_admins(struct check *c)
+{
+	const struct profile_list *admins = &c->profile->admins;
+	if (admins->count > ADMINS_MAX) {
+		flaw(c, admins->lines[ADMINS_MAX], "a cluster can have at most %d administrators", ADMINS_MAX);
+		return;
+	}
+	for (size_t i = 0; i < admins->count; i++)
+		for (size_t k = 0; k < i; k++)
+			if (strcmp(admins->items[i], admins->items[k]) == 0)
+				flaw(c, admins->lines[i], "admin %s was already given on line %d", admins->items[i],
+				     admins->lines[k]);
+	if (!c->profile->root_login && admins->count + admins->refused == 0)
+		flaw(c, c->profile->root_login_line,
+		     "nobody could log in to the web interface; add 'admin = NAME' to [web], or remove this line");
+}
+
 static void check_login(struct check *c)
 {
 	const struct profile *p = c->profile;
 	if (p->ssh_keys.count + p->ssh_keys.refused == 0 && !p->root_password_hash_line)
 		flaw(c, 0, "nobody could log in; add 'ssh-key = ...' or 'root-password-hash = ...' to [cluster]");
+	if (p->ssh_keys.count + p->ssh_keys.refused == 0 && p->root_password_hash &&
+	    !password_hash_is_demo(p->root_password_hash))
+		warn(c, p->root_password_hash_line,
+		     "ssh takes no password, so 'ringlet apply' and 'ringlet update' cannot log in from a PC; "
+		     "add 'ssh-key = ...' to [cluster]");
 	check_commands(c);
+	check_admins(c);
 	for (size_t i = 0; i < p->ssh_keys.count; i++)
 		if (ssh_key_is_example(p->ssh_keys.items[i]))
 			warn(c, p->ssh_keys.lines[i],

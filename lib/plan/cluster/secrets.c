@@ -50,6 +50,10 @@ void secrets_free(struct secrets *secrets)
 		secret_forget(secrets->node[i].ipmi_password);
 	}
 	secret_forget(secrets->text);
+	for (int i = 0; i < ADMINS_MAX; i++) {
+		secret_forget(secrets->admin[i].hash);
+		secret_forget(secrets->admin[i].totp);
+	}
 	secret_forget(secrets->cluster_ssh_private);
 	secret_forget(secrets->alarm_password);
 	secret_forget(secrets->proxy_password);

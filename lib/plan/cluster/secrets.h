@@ -22,6 +22,11 @@ struct secrets_node {
 	char *ipmi_password;	/* of its management controller, entered by a person; NULL: none */
 };
 
+struct secrets_admin {
+	char *hash; /* crypt(5); NULL: none */
+	char *totp; /* the key of the second factor, in base32; NULL: none */
+};
+
 struct secrets {
 	int format; /* of the file that they were read from; 0: they are new */
 	char *text; /* of that file, once it is complete; else NULL */
@@ -48,6 +53,7 @@ struct secrets {
 	char *quorum_private, *quorum_certificate, *quorum_ca;
 	struct secrets_node node[NODES_MAX];
 	int node_count;
+	struct secrets_admin admin[ADMINS_MAX]; /* in the order of the profile */
 	/* While secrets are exchanged: others whose ssh keys the nodes accept, too. Not owned. */
 	const struct secrets *also;
 };

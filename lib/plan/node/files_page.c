@@ -33,12 +33,38 @@ static void own_certificate(const struct files_job *job)
 	free(until);
 }
 
+/* For node/tree/usr/lib/ringlet/admins and node/tree/etc/pam.d/ringlet. */
+static void admins(const struct files_job *job)
+{
+	const struct profile *profile = job->cluster->profile;
+	struct text text = TEXT_NULL;
+	for (size_t i = 0; i < profile->admins.count; i++) {
+		const struct secrets_admin admin = job->secrets ? job->secrets->admin[i] : (struct secrets_admin){0};
+		text_add(&text, "%s:%s:%s\n", profile->admins.items[i], or_placeholder(admin.hash),
+			 or_placeholder(admin.totp));
+	}
+	file_add(job, "/etc/ringlet/login/admins", 0600, SECRET, &text);
+	text_add(&text, "# Users who may not log in to the web interface.\n%s", profile->root_login ? "" : "root\n");
+	file_add(job, "/etc/ringlet/login/denied", 0644, SHOWN, &text);
+}
+
+static void idle_minutes(const struct files_job *job)
+{
+	struct text text = TEXT_NULL;
+	text_add(&text, "%u\n", job->cluster->profile->idle_minutes);
+	file_add(job, "/etc/ringlet/login/idle-minutes", 0644, SHOWN, &text);
+}
+
 void files_page(const struct files_job *job)
 {
 	const struct secrets *secrets = job->secrets;
 	file_add_secret(job, "/etc/ringlet/page/ca.crt", 0644, SHOWN, secrets ? secrets->page_ca : NULL);
 	file_add_secret(job, "/etc/ringlet/page/ca.key", 0600, SECRET, secrets ? secrets->page_ca_private : NULL);
 	names(job);
+	if (job->cluster->profile->admins.count)
+		admins(job);
+	if (job->cluster->profile->admins.count || job->cluster->profile->idle_minutes_line)
+		idle_minutes(job);
 	if (job->cluster->profile->certificate)
 		own_certificate(job);
 	if (!job->cluster->profile->root_password_hash)

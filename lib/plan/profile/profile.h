@@ -18,6 +18,7 @@
 #define NODES_MIN 2
 #define NODES_MAX 7
 #define DISKS_MAX 26
+#define ADMINS_MAX 32
 #define VLAN_MAX 4094
 #define VLAN_NAME_MAX 63
 #define GUEST_VLANS_MAX 64
@@ -249,6 +250,13 @@ struct profile {
 	int ups_minutes_line;
 	unsigned ups_charge; /* per cent that the battery needs before everything starts again */
 	int ups_charge_line;
+
+	/* [web] */
+	struct profile_list admins; /* names; their passwords and second factors are in the secrets */
+	enum toggle root_login;
+	int root_login_line;
+	unsigned idle_minutes; /* until a login ends; 0: never. It counts only if given, or with admins */
+	int idle_minutes_line;
 
 	struct profile_node nodes[NODES_MAX];
 	int node_count;

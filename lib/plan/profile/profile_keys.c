@@ -168,6 +168,10 @@ const struct profile_key profile_keys[] = {
 	{"ups", "charge", take_percent, FIELD(profile, ups_charge, unsigned), LIMITS(0, 95), .preset = "30%",
 	 .example = "30%"},
 
+	{"web", "admin", LIST(profile, admins), .check = admin_name_flaw, .example = "anna"},
+	{"web", "root-login", WORD(profile, root_login, toggles), .preset = "on"},
+	{"web", "idle-minutes", NUMBER(profile, idle_minutes, 0, 1440), .preset = "15"},
+
 	{"node", "address", take_address, FIELD(profile_node, address, uint32_t), .example = "192.168.2.141"},
 	{"node", "lan", take_lan, PLACE(profile_node, lan, struct lan_hint), .example = "first"},
 	{"node", "ipmi", take_ipmi, .example = "192.168.2.221"},

@@ -27,7 +27,8 @@ struct reader {
 
 /* --- sections --------------------------------------------------------------------------- */
 
-static const char *const sections[] = {"cluster", "cables", "disks", "ha", "alarm", "backup", "ups", "node", NULL};
+static const char *const sections[] = {"cluster", "cables", "disks", "ha",   "alarm",
+				       "backup",  "ups",    "web",   "node", NULL};
 
 static void begin_node(struct reader *reader, const char *name)
 {
@@ -72,7 +73,7 @@ static void begin_section(struct reader *reader, char *name)
 		else
 			flaw(&reader->in,
 			     "unknown section [%.60s]; use [cluster], [cables], [disks], [ha], [alarm], "
-			     "[backup], [ups] or [node NAME]",
+			     "[backup], [ups], [web] or [node NAME]",
 			     name);
 	} else if (strcmp(reader->in.section, "node") == 0) {
 		begin_node(reader, rest);

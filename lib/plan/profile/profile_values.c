@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/profile/profile_values.h"
 
+#include <fnmatch.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -309,6 +310,17 @@ const char *password_hash_flaw(const char *s)
 		return "is of a kind that is too weak today; make a new one with 'mkpasswd -m yescrypt' or 'openssl "
 		       "passwd -6'";
 	return "is not a password hash ($y$..., $6$...); make one with 'mkpasswd -m yescrypt' or 'openssl passwd -6'";
+}
+
+const char *admin_name_flaw(const char *s)
+{
+	static const char accounts[] =
+		"@(root|daemon|bin|sys|sync|games|man|lp|mail|news|uucp|proxy|www-data|backup|list|irc|nobody|"
+		"hacluster|uuidd|messagebus|tcpdump|nut|bird|dnsmasq|sshd|tss|statd|polkitd|libvirt-*|systemd-*|"
+		"cockpit-*)";
+	if (!*s || !strchr(LOWER, *s) || !only(s, LOWER DIGITS "._-") || strlen(s) > 31)
+		return "is not a user name; begin with a-z, and use up to 31 of a-z, 0-9, '.', '_' and '-'";
+	return fnmatch(accounts, s, FNM_EXTMATCH) == 0 ? "is an account of the system; choose another name" : NULL;
 }
 
 bool password_hash_is_demo(const char *s)

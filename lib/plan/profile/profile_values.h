@@ -28,6 +28,7 @@ bool ssh_key_is_example(const char *s);
 bool ssh_key_runs_command(const char *s);
 /* crypt(5), with a method that is still considered strong. */
 const char *password_hash_flaw(const char *s);
+const char *admin_name_flaw(const char *s);
 /* The hash of profiles/demo.conf, whose password everybody knows. */
 bool password_hash_is_demo(const char *s);
 const char *timezone_flaw(const char *s);

@@ -85,6 +85,10 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 	for (int i = 0; i < next->node_count; i++)
 		if (old->node[i].ipmi_password)
 			keep(&next->node[i].ipmi_password, old->node[i].ipmi_password);
+	for (int i = 0; i < ADMINS_MAX && old->admin[i].hash && old->admin[i].totp; i++) {
+		keep(&next->admin[i].hash, old->admin[i].hash);
+		keep(&next->admin[i].totp, old->admin[i].totp);
+	}
 	if (old->alarm_password)
 		keep(&next->alarm_password, old->alarm_password);
 	if (old->proxy_password)

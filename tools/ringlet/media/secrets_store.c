@@ -254,6 +254,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 		result = secrets_typed_check_ipmi(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_alarm(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_proxy(secrets, profile, SEVERITY_ERROR, path, report) |
+			 secrets_typed_check_admins(secrets, profile, SEVERITY_ERROR, path, report) |
 			 secrets_typed_check_backup(secrets, profile, SEVERITY_WARNING, path, report) |
 			 need_certificate(secrets, profile, path, report) |
 			 secrets_store_named(secrets, profile, report);

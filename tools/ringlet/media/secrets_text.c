@@ -115,6 +115,8 @@ static bool is_typed(const char *section, const struct conf *conf)
 	if (strcmp(section, "backup") == 0)
 		return strcasecmp(key, "password") != 0 ||
 		       (strcmp(key, "PASSWORD") == 0 && conf->value && strlen(conf->value) != BACKUP_PASSWORD_DIGITS);
+	if (starts_with(section, "user "))
+		return true;
 	if (starts_with(section, "node "))
 		return strcasecmp(key, "ipmi-password") == 0;
 	return (strcmp(section, "alarm") == 0 || strcmp(section, "proxy") == 0) && strcasecmp(key, "password") == 0;
@@ -144,6 +146,7 @@ void secrets_text_add_typed(struct text *text, const char *old)
 /* What has been read so far. Keys grow line by line. */
 struct reading {
 	struct secrets *secrets;
+	const struct profile_list *admins;
 	const char *where;
 	struct report *report;
 	char *name, *format;
@@ -210,6 +213,25 @@ static bool take_node(struct reading *r, const char *node, const char *name, con
 	return true;
 }
 
+/* RFC 4226 asks for a key of at least 128 bits. */
+static bool totp_valid(const char *s)
+{
+	const size_t length = strspn(s, "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567");
+	return !s[length] && length >= 26 && length <= 64;
+}
+
+static bool take_user(struct reading *r, const char *user, const char *name, const char *value)
+{
+	for (size_t i = 0; i < r->admins->count && i < ADMINS_MAX; i++) {
+		if (strcmp(r->admins->items[i], user) != 0)
+			continue;
+		if (strcmp(name, "password-hash") == 0)
+			return !password_hash_flaw(value) && take_once(&r->secrets->admin[i].hash, value);
+		return strcmp(name, "totp") == 0 && totp_valid(value) && take_once(&r->secrets->admin[i].totp, value);
+	}
+	return true; /* no longer in the profile */
+}
+
 static bool take_backup(struct reading *r, const char *value)
 {
 	return hex_valid(value, BACKUP_PASSWORD_DIGITS) && take_once(&r->secrets->backup_password, value);
@@ -254,6 +276,8 @@ static bool take_value(struct reading *reading, const char *section, const char 
 		return take_page(reading, name, value);
 	if (strcmp(section, "quorum-device") == 0)
 		return take_quorum(reading, name, value);
+	if (starts_with(section, "user "))
+		return take_user(reading, section + strlen("user "), name, value);
 	if (starts_with(section, "volume "))
 		return take_volume(reading, section + strlen("volume "), name, value);
 	if (starts_with(section, "node "))
@@ -270,7 +294,10 @@ static void explain(struct reading *r, const char *section, const struct conf *c
 		known = known || strcmp(*s, section) == 0;
 	const char *why =
 		"cannot be understood: the file is damaged; undo the last change, or restore it from a backup";
-	if (!known)
+	if (starts_with(section, "user "))
+		why = "is not valid; [user NAME] takes one 'password-hash', as 'openssl passwd -6' prints it, and one "
+		      "'totp' of 26 to 64 characters A-Z and 2-7";
+	else if (!known)
 		why = "is in no known section; write it below [backup], [alarm], [proxy] or [node NAME]";
 	else if (secrets_is_variable(conf->key))
 		why = "is a variable for restic; write it below [backup]";
@@ -486,7 +513,11 @@ static int judge(struct reading *r, const char *text, const struct profile *prof
 int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
 		      struct report *report)
 {
-	struct reading r = {.secrets = secrets, .where = where, .report = report, .format = find_format(text)};
+	struct reading r = {.secrets = secrets,
+			    .admins = &profile->admins,
+			    .where = where,
+			    .report = report,
+			    .format = find_format(text)};
 	*secrets = (struct secrets){.node_count = profile->node_count};
 	for (int i = 0; i < profile->node_count; i++)
 		secrets->node[i].name = xstrdup(profile->nodes[i].name);

@@ -193,6 +193,19 @@ int secrets_typed_check_proxy(const struct secrets *secrets, const struct profil
 	return report->errors > errors;
 }
 
+int secrets_typed_check_admins(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			       const char *where, struct report *report)
+{
+	size_t errors = report->errors;
+	for (size_t i = 0; i < profile->admins.count; i++)
+		if (!secrets->admin[i].hash || !secrets->admin[i].totp)
+			report_add(report, lack, where,
+				   "admin %s is not enrolled: use Administrators in the web interface, or add "
+				   "'password-hash = ...' and 'totp = ...' below [user %s]",
+				   profile->admins.items[i], profile->admins.items[i]);
+	return report->errors > errors;
+}
+
 static void check_login(const struct secrets *secrets, const struct place *place, enum severity lack, const char *where,
 			struct report *report)
 {

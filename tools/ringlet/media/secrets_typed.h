@@ -26,6 +26,8 @@ int secrets_typed_check_alarm(const struct secrets *secrets, const struct profil
 			      const char *where, struct report *report);
 int secrets_typed_check_proxy(const struct secrets *secrets, const struct profile *profile, enum severity lack,
 			      const char *where, struct report *report);
+int secrets_typed_check_admins(const struct secrets *secrets, const struct profile *profile, enum severity lack,
+			       const char *where, struct report *report);
 /* A node may get its login in another way. But half of a login is always an error. */
 int secrets_typed_check_backup(const struct secrets *secrets, const struct profile *profile, enum severity lack,
 			       const char *where, struct report *report);
