@@ -313,7 +313,7 @@ async function lost() {
 	await page.wait(says('5 of 6 run'));
 	server.close();
 	server.closeAllConnections();
-	await page.wait(says('node1 does not answer any more. Go on with node2 node3'));
+	await page.wait(says('node1 does not answer any more, or your login has ended. Log in again, or go on with node2 node3'));
 }
 
 /** A clock may be wrong. */

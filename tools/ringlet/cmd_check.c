@@ -9,6 +9,7 @@
 #include "check_backup.h"
 #include "commands.h"
 #include "load.h"
+#include "plan/profile/profile_values.h"
 #include "ringlet/media/secrets_store.h"
 #include "ringlet/media/secrets_typed.h"
 
@@ -140,6 +141,15 @@ static void check_beside(struct secrets *secrets, struct loaded *loaded, const s
 	free(path);
 }
 
+/* The demo brings a key of its own. */
+static void check_ssh(const struct profile *profile, struct report *report)
+{
+	if (!profile->ssh_keys.count && !password_hash_is_demo(profile->root_password_hash))
+		profile_say(profile, report, SEVERITY_WARNING, profile->root_password_hash_line,
+			    "ssh takes no password, so 'ringlet apply' and 'ringlet update' cannot log in from a PC; "
+			    "add 'ssh-key = ...' to [cluster]");
+}
+
 static int check(const char *path, struct tests *tests, bool json)
 {
 	struct loaded loaded;
@@ -147,6 +157,8 @@ static int check(const char *path, struct tests *tests, bool json)
 	if (load_profile(&loaded, path, CLUSTER_ID_NONE) == 0)
 		check_beside(&secrets, &loaded, tests);
 	bool fine = !loaded.report.errors;
+	if (fine)
+		check_ssh(&loaded.profile, &loaded.report);
 	if (!json) {
 		report_print(&loaded.report, stdout, wants_colour(stdout));
 		print_summary(&loaded, path, fine);

@@ -277,11 +277,6 @@ static void check_login(struct check *c)
 	const struct profile *p = c->profile;
 	if (p->ssh_keys.count + p->ssh_keys.refused == 0 && !p->root_password_hash_line)
 		flaw(c, 0, "nobody could log in; add 'ssh-key = ...' or 'root-password-hash = ...' to [cluster]");
-	if (p->ssh_keys.count + p->ssh_keys.refused == 0 && p->root_password_hash &&
-	    !password_hash_is_demo(p->root_password_hash))
-		warn(c, p->root_password_hash_line,
-		     "ssh takes no password, so 'ringlet apply' and 'ringlet update' cannot log in from a PC; "
-		     "add 'ssh-key = ...' to [cluster]");
 	check_commands(c);
 	check_admins(c);
 	for (size_t i = 0; i < p->ssh_keys.count; i++)

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The story of tests/net/57-admins.sh: login.mjs RINGLET FOLDER-FOR-PICTURES, in the folder of its pretended cluster.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { codeOf, confirm, enrol, freshCode, givePassword, logInWithCode, scan } from './admin.mjs';
+import { browser, says } from './browser.mjs';
+
+const [ringlet, pictures] = process.argv.slice(2),
+	URL = 'http://127.0.0.1:9090';
+const sh = line => execFileSync('sh', ['-ec', line], { encoding: 'utf8' });
+const inside = line => execFileSync('chroot', [process.env.ROOT, 'sh', '-c', line], { encoding: 'utf8' });
+const root = { name: 'root', password: 'ringlet' },
+	anna = { name: 'anna', password: 'Grüße: "aus" $Köln' },
+	ben = { name: 'ben.k', password: 'correct horse battery' };
+const browsers = [0, 1].map(() => browser('chromium', ['--no-proxy-server']));
+const debians = inside('cat /etc/pam.d/cockpit');
+let said = '';
+
+function apply(options = '') {
+	said += sh(`: >log; ${ringlet} apply c.conf --ssh-config none ${options} 2>&1`);
+	sh('rm -r "$ROOT/etc/ringlet"; cp -a node1/etc/ringlet "$ROOT/etc"');
+	if (sh('cat log').includes('node1: systemctl restart ringlet-admins.service')) inside('/usr/lib/ringlet/admins');
+}
+async function applyProposed(on) {
+	const { profile, secrets = {} } = await on.wait('window.proposed');
+	await on.ask('window.proposed = null');
+	let sections = readFileSync('c.secrets', 'utf8').split(/^(?=\[)/m);
+	for (const [name, keys] of Object.entries(secrets)) {
+		sections = sections.filter(section => !section.startsWith(`[${name}]`));
+		sections.push(`[${name}]\n`, ...Object.entries(keys).map(([key, value]) => (value ? `${key} = ${value}\n` : '')));
+	}
+	writeFileSync('c.secrets', sections.join(''));
+	writeFileSync('c.conf', profile);
+	apply();
+}
+
+/** As the login form does it. */
+async function getsIn({ name, password }, code = '') {
+	const send = (how, text) => fetch(`${URL}/cockpit/login`, { headers: { authorization: `${how} ${Buffer.from(text).toString('base64')}`, connection: 'close' } });
+	const first = await send('Basic', `${name}:${password}`);
+	const question = /^X-Conversation \S+/.exec(first.headers.get('www-authenticate'));
+	return (question ? await send(question[0], code) : first).ok;
+}
+const call = (on, file, expression) => on.ask(`import('/cockpit/@localhost/ringlet/${file}.js').then(m => m.${expression})`);
+const shoot = name => page.shoot(`${pictures}/${name}.png`);
+async function choose(...labels) {
+	for (const label of ['Administrators …', ...labels]) await page.click(label);
+}
+async function isLoggedOut(on) {
+	await on.click('Log in again');
+	await on.wait(says('Log in with your own name'));
+}
+
+const [page, other] = await Promise.all(browsers.map(one => one.open(URL)));
+const story = {
+	async 'without administrators, the login is that of Debian'() {
+		assert.equal(inside('/usr/lib/ringlet/admins && cat /etc/pam.d/cockpit'), debians);
+		await givePassword(page, root);
+		await page.wait(says('seen from node1'));
+	},
+	async 'an enrolment needs a free name and a right code'() {
+		await choose('Add an administrator …');
+		await page.type('dialog [name=name]', 'backup');
+		for (const [name, words] of [['name', 'needs 12 to'], ['password', 'passwords differ'], ['again', 'backup is taken']]) {
+			if (name !== 'name') await page.type(`dialog [name=${name}]`, anna.password);
+			await page.click('Next');
+			await page.wait(says(words));
+		}
+		await shoot('account');
+		await scan(page, anna);
+		await page.type('dialog [name=code]', codeOf(anna, 1));
+		await page.click('Confirm');
+		await page.wait(says('This code is wrong'));
+		await shoot('qr');
+		assert.equal(sh(`zbarimg -q --nodbus --raw ${pictures}/qr.png`), `otpauth://totp/Ringlet:anna@c?secret=${anna.key}&issuer=Ringlet\n`);
+		await confirm(page, anna);
+		await applyProposed(page);
+		await page.click('Log out');
+		await logInWithCode(page, anna, `${pictures}/code.png`);
+	},
+	async 'both factors count, and a code counts once'() {
+		inside('/usr/lib/ringlet/admins');
+		assert(!(await getsIn(anna, codeOf(anna, anna.used))));
+		assert(!(await getsIn(anna)));
+		const code = await freshCode(anna);
+		assert(!(await getsIn({ ...anna, password: 'wrong' }, code)));
+		assert(await getsIn(anna, code));
+		assert(!(await getsIn({ ...root, password: 'wrong' })));
+		assert(!(await getsIn({ name: 'nobody-here', password: 'wrong' })));
+		assert(await getsIn(root));
+		assert.match(inside('getent shadow anna'), /^anna:!:/);
+	},
+	async 'the journal names the person'() {
+		await call(page, 'ringctl', "run(null, ['ringctl', 'guest', 'start', 'one'])");
+		await call(page, 'ringctl', "run('node2', ['ringctl', 'guest', 'start', 'two'])");
+		await call(page, 'tasks', "begin('node2', ['guest', 'start', 'three'])");
+		await page.wait("[...document.querySelectorAll('.task.failed')].some(t => t.textContent.includes('begun by anna'))");
+		const journal = inside('journalctl -t ringctl -o cat');
+		assert.match(journal, /^anna: ringctl guest start one$/m);
+		assert.match(journal, /^anna from 127.0.0.1 port \d+: ringctl guest start two$/m);
+		assert.match(journal, /^anna \(web task\): ringctl guest start three$/m);
+	},
+	async 'a closed channel ends its command, although root runs it'() {
+		for (const pty of [false, true]) {
+			await page.ask(`void (window.held = cockpit.spawn(${JSON.stringify(await call(page, 'ringctl', "there(null, ['sleep', '4711'])"))}, {pty: ${pty}}))`);
+			inside("timeout 20 sh -c 'until pgrep -u root -xf \"sleep 4711\"; do sleep 0.1; done'");
+			await page.ask("held.catch(() => {}); void held.close('cancelled')");
+			inside("timeout 20 sh -c 'while pgrep -xf \"sleep 4711\"; do sleep 0.1; done'");
+		}
+	},
+	async 'the profile closes the login of root'() {
+		await givePassword(other, root);
+		await other.wait(says('seen from'));
+		await choose('Close login: root');
+		await applyProposed(page);
+		await isLoggedOut(other);
+		assert(!(await getsIn(root)));
+	},
+	async 'five failures lock a name'() {
+		await enrol(page, ben);
+		await applyProposed(page);
+		const begun = Date.now();
+		for (let n = 0; n < 5; n++) assert(!(await getsIn(n % 2 ? { ...ben, password: 'wrong' } : ben, codeOf(ben, n))));
+		assert(Date.now() - begun > 5000);
+		assert(!(await getsIn(ben, await freshCode(ben))));
+		await givePassword(other, ben);
+		await other.wait("document.querySelector('#error-group').offsetParent && true");
+		await other.shoot(`${pictures}/locked.png`);
+		inside('faillock --user ben.k --reset');
+		await logInWithCode(other, ben);
+	},
+	async 'a new enrolment and a removal end the logins of that person'() {
+		const lost = { ...ben };
+		await choose();
+		await page.wait(says('anna (you)'));
+		await shoot('list');
+		await page.click('Enrol again: ben.k');
+		await scan(page, ben);
+		await confirm(page, ben);
+		await applyProposed(page);
+		await isLoggedOut(other);
+		assert(!(await getsIn(lost, await freshCode(lost))));
+		await logInWithCode(other, ben);
+		await choose('Remove: ben.k');
+		await applyProposed(page);
+		await isLoggedOut(other);
+		assert(!(await getsIn(ben, await freshCode(ben))));
+		assert.equal((await call(page, 'ringctl', "run(null, ['whoami'])")).out, 'root\n');
+	},
+	async 'an idle login ends'() {
+		const idle = minutes => page.ask(`localStorage.setItem('ringlet-used', Date.now() - ${minutes} * 60000)`);
+		await idle(14.5);
+		await page.wait(says('Are you still there?'));
+		await shoot('idle');
+		await page.click('Stay logged in');
+		await page.wait(`!${says('Are you still there?')}`);
+		await idle(15);
+		await page.wait(says('Log in with your own name'));
+	},
+	async 'a rotation keeps the enrolment, and no secret was shown'() {
+		apply('--new-secrets --only page');
+		assert(await getsIn(anna, await freshCode(anna)));
+		said += inside('journalctl -o export; cat /t/*.log') + sh(`cat node1/var/lib/ringlet/history.json; ${ringlet} plan c.conf node1`);
+		for (const secret of [anna.key, anna.password, ben.key, ben.password, 'rounds=']) assert(!said.includes(secret), secret);
+	},
+	async 'the way back of the manual works'() {
+		sh('sed -i /^root/d node1/etc/ringlet/login/denied "$ROOT/etc/ringlet/login/denied"');
+		await givePassword(page, root);
+		await choose('Open login: root');
+		await applyProposed(page);
+		sh('! grep ^root node?/etc/ringlet/login/denied');
+	},
+	async 'without [web], all is as before'() {
+		sh("sed -i '/^.web/,$d' c.conf");
+		apply();
+		assert.equal(inside('cat /etc/pam.d/cockpit; ! getent passwd anna'), debians);
+		assert(await getsIn(root));
+	},
+};
+try {
+	for (const [name, part] of Object.entries(story)) {
+		await part();
+		console.log(`seen: ${name}`);
+	}
+} finally {
+	browsers.forEach(one => one.close());
+}
