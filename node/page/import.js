@@ -12,7 +12,7 @@ import { begin } from './tasks.js';
  *     image '': from the URL; cards: the bridge of each, or '' to leave the choice to ringctl
  */
 const CALM = 400; /* ms without typing until ringctl is asked */
-const SAID = /^(?:ringctl guest: |(.*?): (error|warning|note): )(.*)/;
+const SAID = /^(?:ringctl guest(?: import)?: |(.*?): (error|warning|note): )(.*)/;
 
 /** @param {Wish} wish */
 function wordsOf({ name, volume, image, url, sha256, cards }) {

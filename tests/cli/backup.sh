@@ -395,6 +395,18 @@ for _ in 1 2; do says 0 '/run/far has the last backup of each guest' backup copy
 [[ $(noted copied) && $(noted verified-copy) = [1-9]* ]] || fail "the cluster does not know of the copy and its check"
 CIB_file=$tmp/second.xml says 1 'second destination: error: .* another installation' backup copy
 
+# Damage at the first destination holds up no other guest, and is not blamed on the second.
+cp -a /run/nas /run/far cib.xml "$(mkdir before && echo before)"
+guest r1 broken 4M
+head -c 2M /dev/urandom >"$guests/broken/disk1.raw"
+store r1 broken '2026-12-25 01:00:00'
+find /run/nas/data -type f -size +1900k -delete
+store r1 web '2026-12-25 01:00:00'
+says 1 'broken cannot be read from the first destination' backup copy
+says 0 '^web ' backup list --copy
+[[ $(noted verified) = -* && $(noted verified-copy) != -* ]] || fail "the damage is noted elsewhere"
+rm -r /run/nas /run/far cache && mv before/{nas,far} /run && mv before/cib.xml .
+
 # After a loss the newest backup counts, wherever it is. An empty first destination is not taken for all there is.
 newborn() { rm -rf "$back/db" && touch root/srv/r1/.restore && says "$@" restore --newborn "${root[@]}"; }
 cp "$guests/db/disk1.raw" copied.raw
@@ -406,6 +418,7 @@ rm -r /run/nas
 says 1 'add --copy' restore db --as other "${root[@]}"
 says 0 'other is back as of 2026-12-25' restore db --as other --copy "${root[@]}"
 newborn 0 'db is back'
+grep -q 'from the second destination, as of 2026-12-25' told || fail "nobody learns how old db is: $(cat said; tail -n 5 told)"
 cmp copied.raw "$back/db/disk1.raw" || fail "db is not that of the second destination"
 mkdir /run/nas
 says 0 'second destination now belongs' backup take-over
@@ -418,6 +431,17 @@ newborn 0 'db is back'
 printf another | "$ringctl" backup password
 for place in nas far; do RESTIC_PASSWORD=another restic -r /run/$place cat config >/dev/null || fail "$place has the old password"; done
 sed -i '/^copy-to/d' /etc/ringlet/profile.conf
+
+# A guest's backup under its former name comes back switched off, and Windows learns of each restore.
+rm -r /run/nas
+quick_repository /run/nas
+generation=22222222-2222-4222-8222-222222222222
+cp -a "$guests/db" "$guests/former"
+sed -i "s|>db<|>former<|; s|/db/|/former/|; s|</uuid>|&<genid>$generation</genid>|" "$guests/former/domain.xml"
+store r1 former '2026-12-20 01:00:00'
+says 0 'stays off: it is db under another name' restore former "${root[@]}"
+grep -q 'autostart = no' "$back/former/guest.conf" || fail "one guest would run twice"
+grep -o '<genid>[^<]*' "$back/former/domain.xml" | grep -qv $generation || fail "it has its old generation ID"
 
 # A server that refuses to delete.
 rm -r /run/nas

@@ -729,6 +729,9 @@ static void old_backups(void **state)
 	says("not healthy: the last backup of guest a is more than 14 hours old; to see what is wrong, run: ringctl "
 	     "backup now",
 	     "2 guests have no backup yet; to make one, run: ringctl backup now");
+	profile.backup_often.items[0] = (char *)"renamed";
+	says("healthy", "2 guests have no backup yet; to make one, run: ringctl backup now; the profile has 'often = "
+			"renamed', but there is no such guest");
 	profile.backup_often = (struct profile_list){0};
 	profile.backup_copy_to = (char *)"/far";
 	put(&xml, "<node name=\"node2\"><attribute",

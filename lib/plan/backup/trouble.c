@@ -20,7 +20,7 @@ static const struct {
 	  "host is down", "dial tcp", "unexpected HTTP response (5", "failed to refresh lock"}},
 	{TROUBLE_MISSING,
 	 {"does not exist", "no such file", "Unknown blob", "not found in repository", "not found in index",
-	  "unexpected file size", "file is too short", "invalid data returned"}},
+	  "unexpected file size", "file is too short", "invalid data returned", "input/output error"}},
 };
 
 enum trouble trouble_of(const char *errors)

@@ -94,6 +94,20 @@ static void judge_guests(struct health *health, const struct health_facts *facts
 			      early, early == 1 ? "" : "s");
 }
 
+/* After a rename, or by a typing error. */
+static void judge_often(struct health *health, const struct health_facts *facts)
+{
+	const struct profile_list *often = &facts->cluster->profile->backup_often;
+	for (size_t i = 0; i < often->count && facts->ha.guests; i++) {
+		size_t k = 0;
+		while (k < facts->ha.guests && strcmp(facts->ha.guest[k].name, often->items[i]) != 0)
+			k++;
+		if (k == facts->ha.guests)
+			health_remark(health, "the profile has 'often = %s', but there is no such guest",
+				      often->items[i]);
+	}
+}
+
 static void judge_copy(struct health *health, const struct health_facts *facts)
 {
 	const struct ha_copy *copy = &facts->ha.copy;
@@ -146,6 +160,7 @@ void health_judge_backups(struct health *health, const struct health_facts *fact
 		return;
 	if (facts->date)
 		judge_guests(health, facts);
+	judge_often(health, facts);
 	if (facts->cluster->profile->backup_copy_to)
 		judge_copy(health, facts);
 	if (facts->ha.spoiled)

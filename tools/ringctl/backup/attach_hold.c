@@ -12,6 +12,7 @@
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "attach.h"
@@ -154,8 +155,11 @@ static bool go_on(void *user)
 	for (size_t i = 0; i < h->disks; i++) {
 		const double reading = h->disk[i].reading;
 		if (has_ended(&h->disk[i].server) || has_ended(&h->disk[i].joiner) ||
-		    (reading && clock_now() - reading > ONE_READ))
+		    (reading && clock_now() - reading > ONE_READ)) {
+			syslog(LOG_NOTICE, "%s: the backup is detached: %s", h->a->guest,
+			       reading ? "its destination does not answer" : "it is no longer in use");
 			return false;
+		}
 	}
 	return true;
 }
@@ -171,10 +175,12 @@ static void hold(struct hold *h)
 		report_error(&h->report, NULL, MOUNTS ": %s", strerror(errno));
 		return;
 	}
-	restic_run_with(&r,
-			RUN_ARGV("mount", "--path-template=%I", (MOUNTS "/restic"), h->a->locks ? NULL : "--no-lock"),
-			NULL, &care, &h->report);
+	char *only = xasprintf("--path=" BACKUP_GUESTS "%s", h->a->snapshot->guest);
+	restic_run_with(
+		&r, RUN_ARGV("mount", "--path-template=%I", only, (MOUNTS "/restic"), h->a->locks ? NULL : "--no-lock"),
+		NULL, &care, &h->report);
 	run_free(&r);
+	free(only);
 	end_servers(h);
 	backup_job_detach("", h->a->volume, h->a->guest, &h->report);
 }

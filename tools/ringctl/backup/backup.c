@@ -179,6 +179,8 @@ static void now(const struct self *self, bool nightly, const struct wish *wish, 
 	if (repository_claim(self, report) < 0)
 		return;
 	store_in_turn(self, wish, report);
+	if (!await_cancelled)
+		repository_claim(self, report); /* a renamed guest's old name has ended with that */
 	if (!report->errors && !await_cancelled && !wish->guest)
 		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)

@@ -138,6 +138,15 @@ static int join_disk(const char *folder, uint64_t bytes, struct report *report)
 	return result;
 }
 
+/* Somebody may have put a disk together by hand within the guest's folder, and left its pieces beside it. */
+static bool is_joined(const char *folder)
+{
+	char *path = xstrndup(folder, strlen(folder) - strlen(PIECES_SUFFIX));
+	const bool exists = access(path, F_OK) == 0;
+	free(path);
+	return exists;
+}
+
 int join_all(const char *folder, struct report *report)
 {
 	FTS *walk = fts_open((char *[]){(char *)folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
@@ -146,7 +155,7 @@ int join_all(const char *folder, struct report *report)
 	uint64_t bytes;
 	for (FTSENT *entry; result >= 0 && (entry = fts_read(walk));) {
 		if (entry->fts_info != FTS_D || !ends_with(entry->fts_path, PIECES_SUFFIX) ||
-		    !read_fact(entry->fts_path, PIECES_BYTES, &bytes))
+		    !read_fact(entry->fts_path, PIECES_BYTES, &bytes) || is_joined(entry->fts_path))
 			continue;
 		const int one = join_disk(entry->fts_path, bytes, report);
 		result = one ? one : result;

@@ -9,47 +9,84 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/argv.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "repository.h"
 #include "restic.h"
+#include "sys/await.h"
 #include "sys/backup_notes.h"
 #include "sys/publish.h"
 
-/* Adds the ids of the backups that the second destination still needs. Returns their number, or -1. */
-static int add_missing(struct argv *words, const struct repository *first, struct report *report)
+static bool has_guest(const struct snapshots *snapshots, const char *guest)
 {
-	struct snapshots there;
-	const struct snapshots *here = &first->snapshots;
-	int count = restic_snapshots(&there, first->self->profile.name, 0, report) == 0 ? 0 : -1;
-	for (size_t i = 0; i < here->count && count >= 0; i++)
-		if (snapshots_is_to_copy(here, i, &there)) {
-			argv_add(words, "%s", here->list[i].id);
-			count++;
-		}
-	snapshots_free(&there);
-	return count;
+	for (size_t i = 0; i < snapshots->count; i++)
+		if (strcmp(snapshots->list[i].guest, guest) == 0)
+			return true;
+	return false;
 }
 
-/* restic passes over a snapshot that it does not find, so only the list tells. 0; 1: no room; -1: failed otherwise. */
+/* Returns why it has failed; TROUBLE_OTHER also if it has not. What a copy reads is the first destination's data. */
+static enum trouble send_one(const struct repository *first, const struct snapshot *s, struct report *report)
+{
+	struct run r;
+	restic_run_with(&r, RUN_ARGV("copy", s->id), s->guest, &(struct restic_care){.persists = true}, report);
+	const enum trouble trouble = r.reason ? restic_trouble(&r) : TROUBLE_OTHER;
+	run_free(&r);
+	if (trouble >= TROUBLE_MISSING) {
+		report_error(report, NULL, "%s cannot be read from the first destination; run: ringctl backup verify",
+			     s->guest);
+		backup_notes_drop(&first->notes, NOTE_VERIFIED, "", report);
+		backup_note_time(first->node, NOTE_VERIFIED, "", -time(NULL), report);
+	}
+	return trouble;
+}
+
+/* Guest by guest, so that a damaged one holds up no other. First copies can take days, and come last. */
+static enum trouble send_all(const struct repository *first, const struct snapshots *there, struct report *report)
+{
+	const struct snapshots *here = &first->snapshots;
+	for (int known = 1; known >= 0; known--)
+		for (size_t i = 0; i < here->count && !await_cancelled; i++) {
+			if (!snapshots_is_to_copy(here, i, there) || has_guest(there, here->list[i].guest) != known)
+				continue;
+			const enum trouble trouble = send_one(first, &here->list[i], report);
+			if (trouble == TROUBLE_FULL || trouble == TROUBLE_LINE)
+				return trouble;
+		}
+	return TROUBLE_OTHER;
+}
+
+/* restic passes over a snapshot that it does not find, so only the list tells. 0 or -1. */
+static int check_arrival(const struct repository *first, struct report *report)
+{
+	struct snapshots there;
+	const bool listed = restic_snapshots(&there, first->self->profile.name, 0, report) == 0;
+	int result = listed ? 0 : -1;
+	for (size_t i = 0; listed && i < first->snapshots.count; i++)
+		if (snapshots_is_to_copy(&first->snapshots, i, &there))
+			result = report_error(report, NULL, "lacks the last backup of %s",
+					      first->snapshots.list[i].guest);
+	snapshots_free(&there);
+	return result;
+}
+
+/*
+ * The record is renewed last: it may call a renamed guest removed only when the new name has a backup there.
+ * 0; 1: no room; -1: failed otherwise.
+ */
 static int transfer(const struct repository *first, struct report *report)
 {
-	struct argv words = ARGV_NULL;
-	struct run r = {0};
-	argv_add(&words, "copy");
-	int missing = restic_begin_both(first->self, true, report) < 0 ? -1 : add_missing(&words, first, report);
-	if (missing > 0)
-		missing = restic_run_with(&r, (const char *const *)words.word, "copy",
-					  &(struct restic_care){.persists = true}, report) < 0
-				  ? -1
-				  : add_missing(&words, first, report);
-	if (missing > 0)
-		report_error(report, NULL, "lacks the last backups of %d guests", missing);
-	const int result = !missing ? 0 : r.reason && trouble_of(r.errors) == TROUBLE_FULL ? 1 : -1;
-	run_free(&r);
-	argv_free(&words);
-	return result;
+	const struct self *self = first->self;
+	struct repository second;
+	enum trouble trouble = TROUBLE_LINE;
+	if (repository_look(&second, self, report) == 0 &&
+	    ((second.snapshots.record.number && repository_is_ours(&second)) || repository_claim(self, report) == 0) &&
+	    restic_begin_both(self, true, report) == 0)
+		trouble = send_all(first, &second.snapshots, report);
+	repository_free(&second);
+	if (trouble == TROUBLE_FULL)
+		return 1;
+	return trouble == TROUBLE_LINE || check_arrival(first, report) < 0 ? -1 : repository_claim(self, report);
 }
 
 /* A prune would delete what an unfinished copy has sent, so only a lack of room allows one then. */
@@ -60,8 +97,7 @@ static void copy(const struct repository *first, struct report *report)
 		report_error(report, NULL, HA_FOREIGN_BACKUPS);
 		return;
 	}
-	if (restic_begin_at(self, "", true, report) < 0 || restic_need_repository(self, report) < 0 ||
-	    repository_claim(self, report) < 0)
+	if (restic_begin_at(self, "", true, report) < 0 || restic_need_repository(self, report) < 0)
 		return;
 	const int result = transfer(first, report);
 	if (result < 0)

@@ -135,6 +135,18 @@ static int tell_news(struct newborn *n, int volume, const char *news)
 	return result;
 }
 
+/* The first destination may come back with newer backups, so people have to know how old these are. */
+static void add_copies(struct text *news, int volume, const struct returning *list, size_t count)
+{
+	char when[SNAPSHOT_TIME_TEXT];
+	int64_t oldest = INT64_MAX;
+	for (const struct returning *r = list; r < list + count; r++)
+		if (r->volume == volume && r->fate < FATE_REMOVED && r->snapshot->copy && r->snapshot->time < oldest)
+			oldest = r->snapshot->time;
+	if (oldest < INT64_MAX)
+		text_add(news, ", from the second destination, as of %s", snapshot_time_format(oldest, when));
+}
+
 /* Pacemaker has to know exactly the guests of the volume before the cluster may be healthy. */
 static int finish(struct newborn *n, int volume, const char *news)
 {
@@ -160,6 +172,7 @@ static int fill(struct newborn *n, int volume)
 	size_t count = snapshots_return(&n->repository.snapshots, 0, cluster->n, first->items, first->count, &list),
 	       back = 0;
 	int result = guest_site_reconcile(&n->site, &n->report);
+	add_copies(&news, volume, list, count);
 	for (size_t i = 0; i < count && !await_cancelled; i++) {
 		if (list[i].volume != volume)
 			continue;

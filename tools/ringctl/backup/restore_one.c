@@ -195,19 +195,25 @@ static int refuse_part(const struct job *job, struct report *report)
 			    job->order->replace ? "--as NAME " : "");
 }
 
-/* The guest of this backup may have another name by now. Two with one identity would disturb each other. */
+/*
+ * The guest of this backup may have another name by now, and two with one identity must not both run. A recovery must
+ * not get stuck at that. 0; 1: it has to stay off; -1: see the report.
+ */
 static int check_identity(const struct job *job, struct report *report)
 {
+	const struct restore_order *order = job->order;
 	struct report ignored = REPORT_NULL;
-	if (strcmp(job->order->snapshot->guest, job->order->name) != 0)
+	if (strcmp(order->snapshot->guest, order->name) != 0)
 		return 0;
 	struct json_object *guests = guest_list(job->make.site, false, &ignored);
-	const char *owner = guest_list_owner(guests, job->facts.uuid, job->order->name);
-	const int result =
-		owner ? report_error(report, job->order->name,
-				     "this backup is of the guest that is now called %s; restore it with --as NAME",
-				     owner)
-		      : 0;
+	const char *owner = guest_list_owner(guests, job->facts.uuid, order->name);
+	if (owner && order->replace)
+		report_error(report, order->name,
+			     "this backup is of the guest that is now called %s; restore it with --as NAME", owner);
+	else if (owner)
+		report_warning(report, order->name, "stays off: it is %s under another name; remove one of the two",
+			       owner);
+	const int result = !owner ? 0 : order->replace ? -1 : 1;
 	json_object_put(guests);
 	report_free(&ignored);
 	return result;
@@ -218,7 +224,8 @@ static int fill(struct job *job, struct report *report)
 	const struct restore_order *order = job->order;
 	/* The guest that is replaced may have the only TPM that opens these disks. */
 	int result = examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
-	if (result < 0 || check_identity(job, report) < 0)
+	const int twin = result < 0 ? -1 : check_identity(job, report);
+	if (twin < 0)
 		return -1;
 	job->lacks = result;
 	if (job->lacks && !order->partial)
@@ -229,7 +236,7 @@ static int fill(struct job *job, struct report *report)
 	job->lacks |= result > 0;
 	if (result >= 0 && strcmp(order->snapshot->guest, order->name) != 0)
 		result = become_copy(job, report);
-	else if (result >= 0 && (order->off || job->lacks))
+	else if (result >= 0 && (order->off || job->lacks || twin))
 		result = switch_off(&job->make, report);
 	name_missing_media(job, report);
 	return result < 0 ? -1 : guest_land_definition(job->make.folder, job->from, job->to, report);
