@@ -15,7 +15,7 @@ here() { # STATUS WORD...
 	[ $status = "$1" ] || fail "here $*: exit status $status: $(cat said)"
 }
 says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
-idle() { while compgen -G 'state/job.*' >/dev/null; do sleep 0.2; done; }
+idle() { while compgen -G 'state/job.*' >/dev/null; do sleep 0.5; done; }
 job_is() { idle && here 0 job && says "\"state\": \"$1\"" "${@:2}"; }
 change() { # SED-SCRIPT [JSON]
 	jq -n --rawfile was node1/etc/ringlet/profile.conf --rawfile profile <(sed "$1" node1/etc/ringlet/profile.conf) "{\$was, \$profile, ${2-}}" >change

@@ -29,7 +29,7 @@ like_new() { # NODE: into the file "differs", how it differs from a new one
 	plan_of new/office-"$1".iso
 	rm -rf "$1/proc" "$1/run" "$1/var/cache" "$1/var/lib/ringlet" "$1/password"
 	sed -i "s/^version = 0.1.0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
-	diff -r --no-dereference "$1" plan/root >differs 2>&1 || :
+	diff -r --no-dereference -x .ringlet "$1" plan/root >differs 2>&1 || :
 }
 
 # --- 0.1.0 ------------------------------------------------------------------------------------------------------------

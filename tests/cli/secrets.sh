@@ -175,7 +175,7 @@ for k in 1 2 3; do
 	xorriso -osirrox on -indev out/demo-node$k.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 	mkdir node$k && (cd node$k && cpio -id --quiet <../plan.img)
 	rm -f plan.img
-	grep -rlF "Se\"c'r\\et\$1" node$k || true
+	grep -rlF --exclude=kept.json "Se\"c'r\\et\$1" node$k || true
 done >where
 [ "$(cat where)" = "node1/plan/root/etc/ringlet/ipmi/node2
 node3/plan/root/etc/ringlet/ipmi/node2" ] || fail "the password is in $(cat where)"

@@ -48,6 +48,7 @@ bash -c '. /usr/share/bash-completion/completions/ringlet
 	COMP_WORDS=(ringlet ins) COMP_CWORD=1 && _ringlet ringlet ins && [ "${COMPREPLY[*]}" = inspect ]' || fail "completion"
 
 # A node as it was installed before there was ringlet-node: Pacemaker's crm_master is diverted for everybody.
+dpkg --force-depends --purge ringlet >said 2>&1 # a node has its own
 mkdir /etc/ringlet
 touch /etc/ringlet/node.ini
 echo Pacemaker >/usr/sbin/crm_master

@@ -137,13 +137,14 @@ void revision_begin(struct revision *r)
 /* The history is last, because it says whose files count. */
 static int store_on(const struct revision *r, int node, bool remind, struct report *report)
 {
-	const char *kept = json_object_to_json_string(r->kept);
+	char *kept = json_text(json_object_get(r->kept));
 	char *history = json_text(json_object_get(r->history));
 	int result = node_put(r->ssh, node, KEPT_FILE, kept, strlen(kept), report);
 	if (result == 0 && remind)
 		result = node_put(r->ssh, node, KEPT_UNFETCHED, "", 0, report);
 	if (result == 0)
 		result = node_put(r->ssh, node, HISTORY, history, strlen(history), report);
+	secret_forget(kept);
 	free(history);
 	return result;
 }

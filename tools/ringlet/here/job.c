@@ -12,6 +12,7 @@
 #include "ringlet/apply/node_steps.h"
 #include "ringlet/commands.h"
 #include "sys/await.h"
+#include "sys/clock.h"
 
 #define ORDER KEPT_FOLDER "/order.json" /* words, release, by, and the copy with its secrets */
 #define STATE KEPT_FOLDER "/job.json"
@@ -49,9 +50,7 @@ static void job_free(struct job *job)
 static time_t seconds_of_silence(void)
 {
 	struct stat st;
-	struct timespec up;
-	clock_gettime(CLOCK_BOOTTIME, &up);
-	return stat("." KEPT_JOB_PULSE, &st) == 0 ? time(NULL) - st.st_mtime : up.tv_sec;
+	return stat("." KEPT_JOB_PULSE, &st) == 0 ? time(NULL) - st.st_mtime : (time_t)clock_since_start();
 }
 
 struct json_object *job_state(void)
