@@ -48,6 +48,7 @@ export function media(cluster) {
 		}
 		async function make() {
 			const name = wish.node || wish.name;
+			if (!wish.node && cluster.nodes.some(n => n.name === name)) throw new Error(`${name} is a node already; choose it in the list`);
 			answer = await here(['iso', name], wish.node ? undefined : { was, profile: withValues(was, `node ${name}`, 'address', [wish.address]) });
 			if (answer.status !== 0) return;
 			download(`${cluster.name}-${name}.iso`);
