@@ -2,7 +2,8 @@
 // Named administrators: who they are, and their enrolment. Nothing is stored until the app has shown a right code.
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { proposeChange, readProfile } from './profile.js';
+import { withProfile } from './forms.js';
+import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
 import { run, user } from './ringctl.js';
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
@@ -10,17 +11,8 @@ const STEP = 30; /* seconds for which a code holds */
 const PASSWORD_MIN = 12,
 	PASSWORD_MAX = 80; /* openssl reads only 256 bytes */
 
-/** No other section has the keys of [web]. @param {string} key */
-const linesOf = key => new RegExp(`^[ \\t]*${key}[ \\t]*[=:][ \\t]*["']?([\\w.-]+).*\\r?\\n?`, 'gim');
-/** @param {string} profile @param {string} key */
-const values = (profile, key) => [...profile.matchAll(linesOf(key))].map(found => found[1]);
-/** @param {string} profile @param {string} key @param {string} [only] with this value */
-const without = (profile, key, only) => profile.replace(linesOf(key), (line, value) => (only && value !== only ? line : ''));
-/** @param {string} profile @param {string} line */
-function withLine(profile, line) {
-	const heading = /^[ \t]*\[\s*web\s*\].*/im;
-	return heading.test(profile) ? profile.replace(heading, `$&\n${line}`) : `${profile.trimEnd()}\n\n[web]\n${line}\n`;
-}
+/** @param {string} profile */
+const namesIn = profile => valuesOf(profile, 'web', 'admin');
 
 /** @param {number} length */
 const random = length => [...window.crypto.getRandomValues(new Uint8Array(length))].map(byte => BASE32[byte % 32]).join('');
@@ -72,11 +64,11 @@ function enrol(cluster, known) {
 		await confirmCode(key, form.code);
 		const hash = await filter(['openssl', 'passwd', '-6', '-salt', `rounds=100000$${random(16)}`, '-stdin'], `${form.password}\n`);
 		const profile = await readProfile();
-		self.close();
-		proposeChange(`Enrol ${form.name}`, {
-			profile: known ? profile : withLine(profile, `admin = ${form.name}`),
+		const begun = await proposeChange(`Enrol ${form.name}`, {
+			profile: known ? profile : withValues(profile, 'web', 'admin', [...namesIn(profile), form.name]),
 			secrets: { [`user ${form.name}`]: { 'password-hash': hash.trim(), totp: key } },
 		});
+		if (begun) self.close();
 	}
 	/** @param {Event} event */
 	async function onsubmit(event) {
@@ -113,24 +105,22 @@ function enrol(cluster, known) {
 	]);
 }
 
-/** @param {string} name */
-const remove = async name =>
+/** @param {string} was the profile @param {string} name */
+const remove = (was, name) =>
 	proposeChange(`Remove ${name}`, {
-		profile: without(await readProfile(), 'admin', name),
+		was,
+		profile: withValues(was, 'web', 'admin', namesIn(was).filter(other => other !== name)),
 		secrets: { [`user ${name}`]: { 'password-hash': null, totp: null } },
 	});
 
-/** @param {boolean} open */
-async function setRootLogin(open) {
-	const profile = without(await readProfile(), 'root-login');
-	proposeChange(`${open ? 'Open' : 'Close'} root's login`, { profile: open ? profile : withLine(profile, 'root-login = off') });
-}
+/** @param {string} was the profile @param {boolean} open */
+const setRootLogin = (was, open) =>
+	proposeChange(`${open ? 'Open' : 'Close'} root's login`, { was, profile: withValues(was, 'web', 'root-login', open ? [] : ['off']) });
 
-/** Nobody can close the way by which they came in, so one that works remains. @param {string} cluster its name */
-export async function admins(cluster) {
-	const profile = await readProfile(),
-		closed = /^off$/i.test(values(profile, 'root-login')[0]);
-	dialog('Administrators', ({ close }) => {
+/** Nobody can close the way by which they came in, so one that works remains. @param {{name: string}} cluster */
+export function admins({ name: cluster }) {
+	withProfile('Administrators', false, (profile, { close }) => {
+		const closed = /^off$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
 		const leave = (/** @type {() => unknown} */ next) => () => {
 			close();
 			next();
@@ -143,13 +133,13 @@ export async function admins(cluster) {
 				h('span', {}, name === user ? `${name} (you)` : name, h('small', { class: 'quiet' }, says)),
 				Object.entries(deeds).map(([label, deed]) => deed && button(`${label} …`, leave(deed), { class: 'small', 'aria-label': `${label}: ${name}` })),
 			);
-		const named = values(profile, 'admin')
+		const named = namesIn(profile)
 			.sort()
-			.map(name => row(name, 'password and code', { 'Enrol again': () => enrol(cluster, name), Remove: name !== user && (() => remove(name)) }));
+			.map(name => row(name, 'password and code', { 'Enrol again': () => enrol(cluster, name), Remove: name !== user && (() => remove(profile, name)) }));
 		const root = closed
-			? row('root', 'only by console and ssh key', { 'Open login': () => setRootLogin(true) })
+			? row('root', 'only by console and ssh key', { 'Open login': () => setRootLogin(profile, true) })
 			: row('root', user === 'root' ? 'password only; to close this login, log in with your own name' : 'password only', {
-					'Close login': user !== 'root' && (() => setRootLogin(false)),
+					'Close login': user !== 'root' && (() => setRootLogin(profile, false)),
 				});
 		return [
 			h('p', {}, 'Each administrator may do everything, and the logs name who did it.'),

@@ -107,6 +107,11 @@ export function look(changed) {
 			changed(seen);
 		}
 	}
+	/* Once the login has ended, Cockpit leaves every question unanswered, while the node still answers the beat. */
+	cockpit.channel({ payload: 'null' }).addEventListener('close', () => {
+		seen.lost = true;
+		changed(seen);
+	});
 	repeat(own);
 	beat();
 	document.addEventListener('visibilitychange', again);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page: what is seen becomes one cluster, and the cluster becomes what is shown.
 import { activity } from './activity.js';
-import { admins } from './admins.js';
 import { gone } from './backups.js';
 import { clusterOf } from './cluster.js';
 import { perform } from './confirm.js';
@@ -75,7 +74,6 @@ function draw() {
 		cluster && button('Nodes', () => /** @type {HTMLElement} */ (page.querySelector('.nodes button')).focus(), { class: 'plain skip' }),
 		cluster && button('Cluster …', () => cluster && manage(cluster), { class: 'plain' }),
 		cluster && button('Power off …', () => perform(allOff()), { class: 'plain' }),
-		cluster && button('Administrators …', () => admins(cluster?.name ?? ''), { class: 'plain' }),
 		button('Log out', () => cockpit.logout(true), { class: 'plain' }),
 	]);
 	if (!cluster) {

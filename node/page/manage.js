@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialog "Cluster": all that concerns the cluster as a whole. A screen is a row of SCREENS.
+import { admins } from './admins.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { alarmForm, backupForm, editor } from './forms.js';
@@ -22,6 +23,7 @@ const SCREENS = [
 	['Install updates', 'Each node restarts in turn; guests migrate.', () => propose('Install updates', 'Install', ['update'])],
 	['Backups', 'Where and when guests are backed up.', backupForm],
 	['Alarms', 'Who hears when something is wrong.', alarmForm],
+	['Administrators', 'Who may log in, with a second factor.', admins],
 	['Edit the profile', 'All other settings.', editor],
 	['Rehearse', 'Tests disks, cables, alarms and a restore.', () => propose('Rehearse', 'Begin', ['rehearse'])],
 	['Rehearse with migration', 'Also drains each node.', () => propose('Rehearse with migration', 'Begin', ['rehearse', '--migrate'])],

@@ -63,3 +63,31 @@ for name in IP:203.0.113.9 DNS:bank.example; do
 	if openssl verify -CAfile demo-ca.crt $cert >said 2>&1; then fail "it vouches for $name"; fi
 	grep -q 'permitted subtree violation' said || fail "$name: $(cat said)"
 done
+
+# Administrators: a node has their files only if the profile names some, and none of them lacks a factor.
+[ ! -e plan/plan/root/etc/ringlet/login ] || fail "the login changes without [web]"
+cp demo.conf plain.conf
+cp -p demo.secrets plain.secrets
+given() { # LINES-OF-THE-PROFILE LINES-OF-THE-SECRETS
+	printf '[web]\n%b\n' "$1" | cat plain.conf - >demo.conf
+	printf '[User Anna]\r\n%b\r\n' "$2" | cat plain.secrets - >demo.secrets
+}
+refused() { # WORDS, and the same
+	given "$2" "${3-}"
+	! "$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "taken: $2 ${3-}"
+	grep -qF "$1" said || fail "not '$1': $(cat said)"
+	! grep SECRET said || fail "a key is shown"
+}
+key=SECRET234567SECRET234567SECRET23
+refused 'is not a user name' 'admin = Anna Berg'
+refused 'is an account of the system' 'admin = root'
+refused 'was already given' 'admin = anna\nadmin = anna'
+refused 'at most 32' "$(seq -f 'admin = a%g' 33)"
+refused 'nobody could log in to the web interface' 'root-login = off'
+refused 'anna is not enrolled' 'admin = anna' "password-hash = $given"
+refused '[user NAME] takes one' 'admin = anna' "password-hash = $given\ntotp = SECRET"
+refused '[user NAME] takes one' 'admin = anna' "password-hash = SECRET\ntotp = $key"
+given 'admin = anna' "password-hash = $given\r\nTOTP = \"$key\" ; her phone"
+stamp
+[ "$(cat plan/plan/root/etc/ringlet/login/admins)" = "anna:$given:$key" ] || fail "the medium lacks anna"
+[ "$(stat -c %a plan/plan/root/etc/ringlet/login/admins)" = 600 ] || fail "others may read her key"

@@ -37,4 +37,4 @@ while read -r word; do
 done <words
 [ "$leaks" -eq 0 ] || fail "$leaks secrets are shown"
 # shellcheck disable=SC2016 # a piece of the hash, not a variable
-if grep -qF '$6$ringlettest$' all; then fail "the password hash is shown"; fi
+if grep -qF '$6$ringletdemo$' all; then fail "the password hash is shown"; fi

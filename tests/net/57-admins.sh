@@ -35,6 +35,7 @@ stand_in() { { echo '#!/bin/sh'; cat; } | install /dev/stdin "$ROOT/usr/local/bi
 hasty=yes
 . tests/fake/cluster.sh
 fake_systems
+fake_here
 three_nodes me
 cp -r node1/etc/ringlet "$ROOT/etc"
 cp "$RINGCTL" "$ROOT/t/ringctl"
@@ -47,10 +48,11 @@ for word; do shift; case $word in --setenv=*) set=${word#*=} ;; --) break ;; esa
 echo 4294967295 >/proc/self/loginuid
 env -i PATH="$PATH" $set systemd-cat -t ringlet-task "$@" &
 END
-# tests/page/login.mjs applies what is proposed.
-cat >"$ROOT/usr/share/cockpit/ringlet/profile.js" <<'END'
-export const readProfile = async () => (await (await import('./ringctl.js')).run(null, ['cat', '/etc/ringlet/profile.conf'])).out;
-export const proposeChange = (title, change) => { window.proposed = change; };
+stand_in ringlet <<<"exec chroot /proc/1/root env PATH='$PATH' FAKE=$FAKE RINGCTL=$RINGCTL NODE=node1 ringlet \"\$@\""
+mkdir played && mv bin/systemctl played
+play systemctl <<END
+[ "\$NODE \$*" = 'node1 restart ringlet-admins.service' ] || exec $FAKE/played/systemctl "\$@"
+rm -rf $ROOT/etc/ringlet/login && cp -a $FAKE/node1/etc/ringlet $ROOT/etc && exec chroot $ROOT /usr/lib/ringlet/admins
 END
 
 # node2 is the same system, by ssh.
@@ -60,6 +62,7 @@ cp node1/root/.ssh/id_ed25519.pub "$ROOT/root/.ssh/authorized_keys"
 cp -p node2/etc/ssh/{ssh_host_ed25519_key*,ssh_known_hosts} "$ROOT/etc/ssh"
 echo root:ringlet | inside chpasswd
 sed -i '/^root$/d' "$ROOT/etc/cockpit/disallowed-users"
+printf '[basic]\ntimeout = 300\n' >>"$ROOT/etc/cockpit/cockpit.conf" # for a busy host
 openssl rand -hex 16 >"$ROOT/etc/machine-id"
 printf '[Journal]\nReadKMsg=no\nAudit=\n' >"$ROOT/etc/systemd/journald.conf.d/test.conf"
 inside setpriv --bounding-set=-audit_control,-audit_read /usr/lib/systemd/systemd-journald 2>"$ROOT/t/journald.log" &

@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
 import { says } from './browser.mjs';
+import { agree, answer, ends, open } from './manage.mjs';
 
 /**
  * @typedef {import('./browser.mjs').Page} Page
@@ -38,11 +39,20 @@ export async function confirm(page, admin) {
 	await page.click('Confirm');
 }
 
-/** From the overview to the plan, which the caller applies. @param {Page} page @param {Admin} admin */
+/** From the plan to the end of its job. @param {Page} page @returns {Promise<string>} what the two have said */
+export async function applyPlan(page) {
+	const plan = await answer(page, /who may use the web interface/);
+	await agree(page, 'Apply');
+	return plan + (await ends(page));
+}
+
+/** All of it, from the overview. @param {Page} page @param {Admin} admin */
 export async function enrol(page, admin) {
-	for (const label of ['Administrators …', 'Add an administrator …']) await page.click(label);
+	await open(page, 'Administrators');
+	await page.click('Add an administrator …');
 	await scan(page, admin);
 	await confirm(page, admin);
+	await applyPlan(page);
 }
 
 /** @param {Page} page @param {Admin} admin */

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page of a cluster that runs, in headless Chromium: live.mjs CHROMIUM FOLDER DEED... For what no page can do, such as
 // pulling a plug, it prints a line "do: COMMAND" to tests/vm/23-page.sh, and waits for a line in return. Pictures go to FOLDER.
+import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { enrol, logInWithCode } from './admin.mjs';
 import { browser, says } from './browser.mjs';
 import * as clicks from './clicks.mjs';
 import * as manage from './manage.mjs';
@@ -17,8 +19,18 @@ const seen = (what, since) => console.log(`seen: ${what} after ${((Date.now() - 
 /** @type {import('./browser.mjs').Page} */
 let page;
 
+let serving;
+/** Her phone has the slow clock of the node that serves the page. @type {import('./admin.mjs').Admin} */
+const anna = {
+	name: 'anna',
+	password: 'correct horse battery',
+	clock: () => shell(`on ${serving} date +%s >"$dir/now"`).then(() => Number(readFileSync(`${folder}/now`, 'utf8'))),
+};
+
 async function logIn(address) {
-	page = await clicks.logIn(chromium, address);
+	serving = `node${address.at(-1)}`;
+	page = await (anna.key ? chromium.open(`https://${address}/`) : clicks.logIn(chromium, address));
+	if (anna.key) await logInWithCode(page, anna);
 }
 const closeAll = () => clicks.closeAll(page);
 const task = async (...labels) => console.log(await clicks.task(page, ...labels));
@@ -70,6 +82,13 @@ const deeds = {
 		await page.shoot(`${folder}/serial.png`);
 		await closeAll();
 	},
+	/** The deeds that follow are hers. */
+	async admin() {
+		await enrol(page, anna);
+		await closeAll();
+		await page.click('Log out');
+		await logInWithCode(page, anna, `${folder}/code.png`);
+	},
 	async backups() {
 		await manage.setUpBackups(page, folder, { to: 'rest:http://192.168.2.251:8000/', 'keep-daily': '9' });
 		await shell("says node2 'download them'");
@@ -82,6 +101,7 @@ const deeds = {
 		await page.shoot(`${folder}/update.png`);
 		await page.close();
 		await shell('update_ends');
+		if (anna.key) await shell('on node2 journalctl -t ringctl | grep "anna from .*: ringctl drain"');
 		await logIn('192.168.2.142');
 		await manage.open(page, 'Last job');
 		await manage.ends(page);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The story of tests/net/57-admins.sh: login.mjs RINGLET FOLDER-FOR-PICTURES, in the folder of its pretended cluster.
+/* global fetch, Buffer */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { codeOf, confirm, enrol, freshCode, givePassword, logInWithCode, scan } from './admin.mjs';
+import { applyPlan, codeOf, confirm, enrol, freshCode, givePassword, logInWithCode, scan } from './admin.mjs';
 import { browser, says } from './browser.mjs';
+import { closeAll } from './clicks.mjs';
+import { open } from './manage.mjs';
 
 const [ringlet, pictures] = process.argv.slice(2),
 	URL = 'http://127.0.0.1:9090';
@@ -17,22 +19,13 @@ const browsers = [0, 1].map(() => browser('chromium', ['--no-proxy-server']));
 const debians = inside('cat /etc/pam.d/cockpit');
 let said = '';
 
-function apply(options = '') {
-	said += sh(`: >log; ${ringlet} apply c.conf --ssh-config none ${options} 2>&1`);
-	sh('rm -r "$ROOT/etc/ringlet"; cp -a node1/etc/ringlet "$ROOT/etc"');
-	if (sh('cat log').includes('node1: systemctl restart ringlet-admins.service')) inside('/usr/lib/ringlet/admins');
+/** From the admin PC. */
+function desk(command) {
+	said += sh(`${ringlet} ${command} c.conf --ssh-config none 2>&1`);
 }
-async function applyProposed(on) {
-	const { profile, secrets = {} } = await on.wait('window.proposed');
-	await on.ask('window.proposed = null');
-	let sections = readFileSync('c.secrets', 'utf8').split(/^(?=\[)/m);
-	for (const [name, keys] of Object.entries(secrets)) {
-		sections = sections.filter(section => !section.startsWith(`[${name}]`));
-		sections.push(`[${name}]\n`, ...Object.entries(keys).map(([key, value]) => (value ? `${key} = ${value}\n` : '')));
-	}
-	writeFileSync('c.secrets', sections.join(''));
-	writeFileSync('c.conf', profile);
-	apply();
+async function apply() {
+	said += await applyPlan(page);
+	await closeAll(page);
 }
 
 /** As the login form does it. */
@@ -45,7 +38,8 @@ async function getsIn({ name, password }, code = '') {
 const call = (on, file, expression) => on.ask(`import('/cockpit/@localhost/ringlet/${file}.js').then(m => m.${expression})`);
 const shoot = name => page.shoot(`${pictures}/${name}.png`);
 async function choose(...labels) {
-	for (const label of ['Administrators …', ...labels]) await page.click(label);
+	await open(page, 'Administrators');
+	for (const label of labels) await page.click(label);
 }
 async function isLoggedOut(on) {
 	await on.click('Log in again');
@@ -75,7 +69,7 @@ const story = {
 		await shoot('qr');
 		assert.equal(sh(`zbarimg -q --nodbus --raw ${pictures}/qr.png`), `otpauth://totp/Ringlet:anna@c?secret=${anna.key}&issuer=Ringlet\n`);
 		await confirm(page, anna);
-		await applyProposed(page);
+		await apply();
 		await page.click('Log out');
 		await logInWithCode(page, anna, `${pictures}/code.png`);
 	},
@@ -113,13 +107,13 @@ const story = {
 		await givePassword(other, root);
 		await other.wait(says('seen from'));
 		await choose('Close login: root');
-		await applyProposed(page);
+		await apply();
 		await isLoggedOut(other);
 		assert(!(await getsIn(root)));
+		assert.match(said, /Begun by anna@node1/);
 	},
 	async 'five failures lock a name'() {
 		await enrol(page, ben);
-		await applyProposed(page);
 		const begun = Date.now();
 		for (let n = 0; n < 5; n++) assert(!(await getsIn(n % 2 ? { ...ben, password: 'wrong' } : ben, codeOf(ben, n))));
 		assert(Date.now() - begun > 5000);
@@ -138,12 +132,12 @@ const story = {
 		await page.click('Enrol again: ben.k');
 		await scan(page, ben);
 		await confirm(page, ben);
-		await applyProposed(page);
+		await apply();
 		await isLoggedOut(other);
 		assert(!(await getsIn(lost, await freshCode(lost))));
 		await logInWithCode(other, ben);
 		await choose('Remove: ben.k');
-		await applyProposed(page);
+		await apply();
 		await isLoggedOut(other);
 		assert(!(await getsIn(ben, await freshCode(ben))));
 		assert.equal((await call(page, 'ringctl', "run(null, ['whoami'])")).out, 'root\n');
@@ -159,7 +153,8 @@ const story = {
 		await page.wait(says('Log in with your own name'));
 	},
 	async 'a rotation keeps the enrolment, and no secret was shown'() {
-		apply('--new-secrets --only page');
+		desk('pull');
+		desk('apply --new-secrets --only page');
 		assert(await getsIn(anna, await freshCode(anna)));
 		said += inside('journalctl -o export; cat /t/*.log') + sh(`cat node1/var/lib/ringlet/history.json; ${ringlet} plan c.conf node1`);
 		for (const secret of [anna.key, anna.password, ben.key, ben.password, 'rounds=']) assert(!said.includes(secret), secret);
@@ -168,12 +163,13 @@ const story = {
 		sh('sed -i /^root/d node1/etc/ringlet/login/denied "$ROOT/etc/ringlet/login/denied"');
 		await givePassword(page, root);
 		await choose('Open login: root');
-		await applyProposed(page);
+		await apply();
 		sh('! grep ^root node?/etc/ringlet/login/denied');
 	},
 	async 'without [web], all is as before'() {
+		desk('pull');
 		sh("sed -i '/^.web/,$d' c.conf");
-		apply();
+		desk('apply');
 		assert.equal(inside('cat /etc/pam.d/cockpit; ! getent passwd anna'), debians);
 		assert(await getsIn(root));
 	},

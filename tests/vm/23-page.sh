@@ -60,7 +60,7 @@ clicks() { # DEED...
 	[ "$last" = 'page: all done' ] || fail "the page is not as expected; see $dir/failed.png"
 }
 
-needs node chromium curl
+needs node chromium curl oathtool
 [ $# -gt 0 ] || set -- sight create serial
 debian=off begin
 strangers

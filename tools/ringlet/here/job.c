@@ -254,6 +254,9 @@ int job_drive(struct desk *desk)
 		return 1;
 	const bool fresh = job.log.length == 0;
 	setenv(NODE_SSH_PERSON, json_string(job.order, "by"), 1);
+	char *user = xstrndup(node_ssh_person(), strcspn(node_ssh_person(), "@"));
+	setenv("RINGLET_USER", user, 1); /* ssh passes it on, for the journals of the nodes */
+	free(user);
 	json_object_put(desk->copy);
 	desk->copy = json_object_get(json_member(job.order, "copy", json_type_object));
 	int result = desk_lay(desk);
