@@ -38,3 +38,9 @@ done <words
 [ "$leaks" -eq 0 ] || fail "$leaks secrets are shown"
 # shellcheck disable=SC2016 # a piece of the hash, not a variable
 if grep -qF '$6$ringletdemo$' all; then fail "the password hash is shown"; fi
+
+# A UPS's password may be the profile's only secret.
+sed -i '/^root-password-hash/c ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q' demo.conf
+printf '[ups]\ncard = 192.168.2.9\ncommunity = sesame\n' >>demo.conf
+"$ringlet" plan demo.conf node1 >all
+if grep sesame all; then fail "the UPS's community is shown"; fi

@@ -49,9 +49,9 @@ static void own_plan(const struct files_job *job)
 	const struct profile *profile = job->cluster->profile;
 	struct text text = TEXT_NULL;
 	text_add_bytes(&text, profile->text, strlen(profile->text));
-	file_add(job, "/etc/ringlet/profile.conf", 0600,
-		 profile->root_password_hash || profile_hooks(profile) || profile->alarm_heartbeat ? SECRET : SHOWN,
-		 &text);
+	const bool secret = profile->root_password_hash || profile_hooks(profile) || profile->alarm_heartbeat ||
+			    profile->ups_community_line || profile->ups_option.count;
+	file_add(job, "/etc/ringlet/profile.conf", 0600, secret ? SECRET : SHOWN, &text);
 
 	char *ini = node_ini_text(job->cluster, job->node->number);
 	text_add_bytes(&text, ini, strlen(ini));
