@@ -71,3 +71,15 @@ echo 'elsewhere 1: ben' >node3/run/ringlet/run.lock
 ends 1 apply anna
 touch -d '4 minutes ago' node3/run/ringlet/run.lock
 ends 0 apply anna
+
+# Two copies set up backups, and each makes a password. The cluster's stays, also after --overwrite and pull.
+copy anna carl
+printf '[backup]\nto = rest:https://192.0.2.9/\n' | tee -a {anna,carl}/c.conf >/dev/null
+ends 0 apply anna
+cp node1/etc/ringlet/backup.env first
+ends 1 apply carl
+ends 1 apply carl --overwrite
+says 'set secrets [backup] password'
+ends 0 pull carl
+ends 0 apply carl
+cmp first node1/etc/ringlet/backup.env

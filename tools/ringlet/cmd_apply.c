@@ -135,13 +135,16 @@ static int check_copy(struct revision *revision, const struct node_ssh *ssh, con
 	if (revision_look(revision, ssh, true, report) < 0)
 		return -1;
 	char *lacks = revision_lacks(revision, "");
-	const bool refused = *lacks && !options->overwrite;
+	/* Nobody else may have that password. During a rotation it cannot be fetched. */
+	const bool loses = strstr(lacks, "set " HISTORY_BACKUP_PASSWORD) && !json_true(revision->kept, "rotating");
+	const bool refused = *lacks && (loses || !options->overwrite);
 	if (refused)
-		report_error(
-			report, options->profile,
-			"this copy lacks changes that were made from another one:\n%s"
-			"To fetch the cluster's profile, run: ringlet pull %s\nTo undo those changes, add --overwrite",
-			lacks, options->profile);
+		report_error(report, options->profile,
+			     "this copy lacks changes that were made from another one:\n%s"
+			     "To fetch the cluster's profile, run: ringlet pull %s\n%s",
+			     lacks, options->profile,
+			     loses ? "That cannot be skipped, because only this password opens the backups"
+				   : "To undo those changes, add --overwrite");
 	free(lacks);
 	return refused;
 }

@@ -150,7 +150,7 @@ static void add_lack(struct text *lines, const char *verb, const json_object_ite
 
 /*
  * The first revision is what the cluster began with. A copy of unknown age may be a script's fresh checkout, so it may
- * give a key with a single value a new one.
+ * give a key with a single value a new one. Not so the backups' password, which each copy makes unasked.
  */
 void history_lacks(struct text *lines, struct json_object *history, const struct history_copy *copy, const char *prefix)
 {
@@ -169,7 +169,8 @@ void history_lacks(struct text *lines, struct json_object *history, const struct
 	const bool trusted = !known && !lines->length;
 	json_object_object_foreachC (added, it)
 		if (!has(copy->settings, it.key) &&
-		    !(trusted && values_of_key(now, it.key) == 1 && values_of_key(copy->settings, it.key) == 1))
+		    !(trusted && !starts_with(it.key, HISTORY_BACKUP_PASSWORD) && values_of_key(now, it.key) == 1 &&
+		      values_of_key(copy->settings, it.key) == 1))
 			add_lack(lines, "set", &it, prefix);
 	json_object_put(removed);
 	json_object_put(added);

@@ -14,6 +14,7 @@
 #include "base/text.h"
 
 #define HISTORY_SECRETS "secrets " /* begins the settings of that file */
+#define HISTORY_BACKUP_PASSWORD HISTORY_SECRETS "[backup] password ="
 
 /* secrets may be NULL. */
 struct json_object *history_settings(const char *profile, const char *secrets, const char *cluster_id);
