@@ -27,7 +27,7 @@ const browser = [
 	'EventTarget',
 	'CustomEvent',
 ];
-const node = ['process', 'console', 'setTimeout', 'URL'];
+const node = ['process', 'console', 'setInterval', 'setTimeout', 'URL'];
 const globals = names => Object.fromEntries(names.map(name => [name, 'readonly']));
 const rules = {
 	'array-callback-return': 'error',

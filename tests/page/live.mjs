@@ -131,6 +131,9 @@ const deeds = {
 	},
 };
 
+/* An idle login ends by the browser's clock, while the nodes work by their slow ones. */
+setInterval(() => page?.ask("dispatchEvent(new Event('wheel'))").catch(() => {}), 60000).unref();
+
 try {
 	await chromium.saveIn(folder);
 	await logIn('192.168.2.141');
