@@ -12,9 +12,9 @@ const CACHE = '/var/cache/ringlet',
 	BASE = `${CACHE}/base.iso`,
 	MEDIA = '/root/.ringlet/media';
 
-/** Cockpit streams it to the browser, and the node keeps no copy. @param {string} name */
+/** Cockpit streams it to the browser. It stays until the next one is made, since a browser may ask twice. @param {string} name */
 function download(name) {
-	const spawn = there(null, ['sh', '-c', 'cat "$0" && rm "$0"', `${MEDIA}/${name}`]);
+	const spawn = there(null, ['cat', `${MEDIA}/${name}`]);
 	const external = { 'content-type': 'application/octet-stream', 'content-disposition': `attachment; filename="${name}"` };
 	save(name, `/cockpit/channel/${cockpit.transport.csrf_token}?${btoa(JSON.stringify({ payload: 'stream', binary: 'raw', spawn, external }))}`);
 }

@@ -20,10 +20,10 @@ sed -i '/ fired$/d; /^gateway/a dns = 192.0.2.9' anna/c.conf
 printf '[alarm]\nhook = https://example.org/token4711\n' >>anna/c.conf
 ends 0 apply anna
 says '- [cluster] ssh-key = ssh-ed25519 ...czXkVx9w fired' '+ [cluster] dns = 192.0.2.9' '+ [alarm] hook = (secret)'
-! grep -F -e token4711 -e "$(sed -n 's/^ssh-key = //p' c.secrets | sed -n 3p)" said node1/var/lib/ringlet/history.json || fail "a secret shows"
+! grep -F -e token4711 -e "$(sed -n 's/^ssh-key = //p' c.secrets | sed -n 3p)" said node1/root/.ringlet/history.json || fail "a secret shows"
 
 # Also if the first node was reinstalled since.
-rm node1/var/lib/ringlet/history.json
+rm node1/root/.ringlet/history.json
 sed -i '/^gateway/a keyboard = de' ben/c.conf
 ends 1 apply ben --new-secrets
 ends 1 apply ben
@@ -83,3 +83,22 @@ says 'set secrets [backup] password'
 ends 0 pull carl
 ends 0 apply carl
 cmp first node1/etc/ringlet/backup.env
+
+# Profile and base come by git, but the secrets are old.
+cp anna/c.{conf,base} ben/
+ends 1 apply ben
+says 'set secrets [backup] password'
+ends 0 pull ben
+
+# A certificate is renewed from another copy.
+renew() { openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null -out "$1" -subj /CN=nas 2>/dev/null; }
+mkdir ben/tls && renew ben/tls/nas.crt
+echo 'cacert = tls/nas.crt' >>ben/c.conf
+ends 0 apply ben
+ends 0 pull anna
+renew anna/tls_nas.crt
+ends 0 apply anna
+ends 1 apply ben
+says 'set file tls_nas.crt'
+ends 0 pull ben
+cmp anna/tls_nas.crt ben/tls/nas.crt

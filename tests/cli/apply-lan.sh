@@ -176,7 +176,7 @@ END
 run 0 <want
 for k in 1 2 3; do have node$k 198.51.100.1$k/24; done
 [ "$(cat state/corosync)" = '198.51.100.11 198.51.100.12 198.51.100.13' ] || fail "Corosync has $(cat state/corosync)"
-[ -z "$(find node?/var/lib/ringlet node?/run -mindepth 1 ! -name history.json ! -name run.lock ! -type d)" ] || fail "left behind: $(find node?/var/lib/ringlet node?/run)"
+[ -z "$(find node?/var/lib/ringlet node?/run -mindepth 1 ! -name run.lock ! -type d)" ] || fail "left behind: $(find node?/var/lib/ringlet node?/run)"
 run 0 <<'END'
 the nodes of c are as the profile says
 END

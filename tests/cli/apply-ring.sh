@@ -35,7 +35,7 @@ as_new() {
 		plan_of "out/c-$node.iso"
 		find "$node/etc" -type d -empty -delete
 		for folder in etc root; do diff -r --no-dereference plan/root/$folder "$node/$folder" || fail "$node has other files"; done
-		[ -z "$(find "$node/var/lib/ringlet" -mindepth 1 ! -name history.json)" ] || fail "left behind: $(find "$node/var/lib/ringlet")"
+		[ -z "$(find "$node/var/lib/ringlet" -mindepth 1)" ] || fail "left behind: $(find "$node/var/lib/ringlet")"
 	done
 	elements cib.xml >live
 	elements node1/etc/ringlet/cib.xml | diff - live || fail "Pacemaker has another configuration"

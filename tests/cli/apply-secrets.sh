@@ -104,7 +104,7 @@ run() {
 
 # old FILE: the secrets in it open nothing any more, and those in c.secrets count everywhere.
 old() {
-	[ -z "$(find node?/var/lib/ringlet -mindepth 1 ! -name history.json)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 	if [ -e c.secrets.new ] || [ -e c.secrets.old ]; then fail "left behind: $(ls c.secrets*)"; fi
 	sed -n 's/^ca-certificate = //p' c.secrets | cmp - c-ca.crt || fail "browsers would know only the old authority"
 	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|format|ipmi-password|password|AWS_[A-Z_]*) *= */\1 /p' | grep -vE ' [0-9a-f]{48}$' | sort >"$file.kept"; done

@@ -29,7 +29,7 @@ as_new() {
 	diff -r --no-dereference plan/root/etc node1/etc || fail "other files than those of a new node"
 	elements cib.xml >live
 	elements node1/etc/ringlet/cib.xml | diff - live || fail "Pacemaker has another configuration"
-	[ -z "$(find node?/var/lib/ringlet -mindepth 1 ! -name history.json)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 }
 
 printf '[ha]\nquorum-device = 192.0.2.5\n' >>c.conf

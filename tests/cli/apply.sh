@@ -131,7 +131,7 @@ node1: systemctl restart chrony.service
 node2: systemctl restart chrony.service
 node3: systemctl restart chrony.service
 END
-[ -z "$(find node?/var/lib/ringlet -mindepth 1 ! -name history.json)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 
 # What somebody has edited stays, or is taken back. What all nodes need alike is refused.
 echo "192.0.2.7 printer" >>node1/etc/hosts

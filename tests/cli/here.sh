@@ -46,7 +46,7 @@ grep -q "=' #pw4711'" node3/etc/ringlet/backup.* && ! grep pw4711 said lines log
 here 1 apply --change <change && says 'has changed since'
 
 # A node from an old medium serves the newest. The PC's copy is stale, and can be renewed.
-cp installed node2/$kept && rm node2/var/lib/ringlet/history.json
+cp installed node2/$kept && rm node2/root/.ringlet/history.json
 status_has 'download them' || fail "no reminder"
 here 0 export
 tar -xOf said c.conf | cmp - node1/etc/ringlet/profile.conf

@@ -156,7 +156,7 @@ const story = {
 		desk('pull');
 		desk('apply --new-secrets --only page');
 		assert(await getsIn(anna, await freshCode(anna)));
-		said += inside('journalctl -o export; cat /t/*.log') + sh(`cat node1/var/lib/ringlet/history.json; ${ringlet} plan c.conf node1`);
+		said += inside('journalctl -o export; cat /t/*.log') + sh(`cat node1/root/.ringlet/history.json; ${ringlet} plan c.conf node1`);
 		for (const secret of [anna.key, anna.password, ben.key, ben.password, 'rounds=']) assert(!said.includes(secret), secret);
 	},
 	async 'the way back of the manual works'() {

@@ -129,12 +129,12 @@ static int judge_place(const struct apply_nodes *nodes, const struct apply_steps
 }
 
 /* 0; 1 or -1 with a report. Free the revision in any case. */
-static int check_copy(struct revision *revision, const struct node_ssh *ssh, const struct options *options,
-		      struct report *report)
+static int check_copy(struct revision *revision, const struct node_ssh *ssh, const struct secrets *secrets,
+		      const struct options *options, struct report *report)
 {
 	if (revision_look(revision, ssh, true, report) < 0)
 		return -1;
-	char *lacks = revision_lacks(revision, "");
+	char *lacks = revision_lacks(revision, secrets, "");
 	/* Nobody else may have that password. During a rotation it cannot be fetched. */
 	const bool loses = strstr(lacks, "set " HISTORY_BACKUP_PASSWORD) && !json_true(revision->kept, "rotating");
 	const bool refused = *lacks && (loses || !options->overwrite);
@@ -160,7 +160,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	struct revision revision = {0};
 	int result = ask(&nodes, look, options, report);
 	if (result == 0)
-		result = check_copy(&revision, ssh, options, report);
+		result = check_copy(&revision, ssh, secrets, options, report);
 	if (result == 0 && nodes.ring.small && secrets->also) {
 		report_error(report, ssh->cluster->profile->path,
 			     "a node is added or removed in a run of its own; exchange the secrets before or after it");
@@ -223,7 +223,7 @@ static int renew(struct nodes_reach *reach, const struct options *options)
 static int accept_both(struct nodes_reach *reach, const struct options *options)
 {
 	struct revision revision;
-	const int stale = check_copy(&revision, &reach->ssh, options, &reach->report);
+	const int stale = check_copy(&revision, &reach->ssh, &reach->secrets, options, &reach->report);
 	revision_free(&revision);
 	if (stale)
 		return stale;

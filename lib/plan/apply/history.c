@@ -52,6 +52,18 @@ struct json_object *history_settings(const char *profile, const char *secrets, c
 	return set;
 }
 
+void history_add_files(struct json_object *settings, struct json_object *files, const char *cluster_id)
+{
+	char digest[ID_TEXT];
+	json_object_iter it;
+	json_object_object_foreachC (files, it) {
+		id_derive(digest, cluster_id, "history/%s", json_string(files, it.key));
+		char *setting = xasprintf(HISTORY_FILE "%s = " HIDDEN "%s", it.key, digest);
+		json_object_object_add(settings, setting, NULL);
+		free(setting);
+	}
+}
+
 /* People know an ssh key by its end and its comment. */
 static char *shortened(const char *setting)
 {

@@ -14,10 +14,14 @@
 #include "base/text.h"
 
 #define HISTORY_SECRETS "secrets " /* begins the settings of that file */
+#define HISTORY_FILE "file "	   /* and a certificate: its name and digest */
 #define HISTORY_BACKUP_PASSWORD HISTORY_SECRETS "[backup] password ="
 
 /* secrets may be NULL. */
 struct json_object *history_settings(const char *profile, const char *secrets, const char *cluster_id);
+
+/* files: their texts by name, as plan/node/kept.h has them. */
+void history_add_files(struct json_object *settings, struct json_object *files, const char *cluster_id);
 
 /* {"removed": [...], "added": [...]}; NULL: they are the same. shown: shortened for people, and without digests. */
 struct json_object *history_difference(struct json_object *old, struct json_object *next, bool shown);

@@ -90,16 +90,22 @@ static void add_file(struct json_object *files, const char *name, const char *co
 	free(flat);
 }
 
-struct json_object *kept_make(const struct profile *profile, const char *text, const struct secrets *secrets)
+struct json_object *kept_files(const struct profile *profile, const struct secrets *secrets)
 {
-	struct json_object *kept = json_object_new_object(), *files = json_object_new_object();
-	char *without = kept_with(text, "page", "password", NULL);
+	struct json_object *files = json_object_new_object();
 	add_file(files, profile->certificate, secrets->own_chain);
 	add_file(files, profile->certificate_key ? profile->certificate_key : profile->certificate, secrets->own_key);
 	add_file(files, profile->backup_cacert, secrets->backup_cacert);
+	return files;
+}
+
+struct json_object *kept_make(const struct profile *profile, const char *text, const struct secrets *secrets)
+{
+	struct json_object *kept = json_object_new_object();
+	char *without = kept_with(text, "page", "password", NULL);
 	json_put_string(kept, "profile", profile->text);
 	json_put_string(kept, "secrets", without);
-	json_object_object_add(kept, "files", files);
+	json_object_object_add(kept, "files", kept_files(profile, secrets));
 	json_put_bool(kept, "rotating", secrets->also);
 	secret_forget(without);
 	return kept;

@@ -21,6 +21,9 @@
 /* text: of NAME.secrets. Root's clear password is left out. */
 struct json_object *kept_make(const struct profile *profile, const char *text, const struct secrets *secrets);
 
+/* Its part with the certificates that the profile names. */
+struct json_object *kept_files(const struct profile *profile, const struct secrets *secrets);
+
 /* All below are to be freed. The name under which a file of the profile is kept: it has no folder. */
 char *kept_file_name(const char *name);
 

@@ -10,9 +10,9 @@
 #include "ringlet/media/secrets_store.h"
 #include "sys/publish.h"
 
-#define HISTORY "/var/lib/ringlet/history.json"
+#define HISTORY KEPT_FOLDER "/history.json"
 /* By the shell, because nodes of any release keep it. */
-#define READ "[ ! -e " HISTORY " ] || cat " HISTORY
+#define READ "cd / && [ ! -e ." HISTORY " ] || cat ." HISTORY
 #define READ_KEPT "cd / && [ ! -e ." KEPT_FILE " ] || cat ." KEPT_FILE
 
 static char *base_path(const struct profile *profile)
@@ -26,10 +26,12 @@ static void look_here(struct revision *r, const struct profile *profile)
 {
 	char *secrets = secrets_store_path(profile), *base = base_path(profile), *real = realpath(profile->path, NULL);
 	r->secrets = read_file(secrets, NULL, 1 << 20);
-	r->base = read_file(base, NULL, 256);
-	if (r->base)
-		r->base[strcspn(r->base, " \r\n")] = '\0';
+	r->base = read_file(base, NULL, 8192);
 	r->by = xasprintf("%s:%s", node_ssh_person(), real ? real : profile->path);
+	if (r->base) {
+		r->base_is_foreign = strchr(r->base, ' ') && !strstr(r->base, r->by);
+		r->base[strcspn(r->base, " \r\n")] = '\0';
+	}
 	free(real);
 	free(base);
 	free(secrets);
@@ -88,14 +90,20 @@ int revision_look(struct revision *r, const struct node_ssh *ssh, bool all, stru
 	return newest ? ask_kept(r, newest, report) : -1;
 }
 
-char *revision_lacks(const struct revision *r, const char *prefix)
+/* NAME.base may travel with the profile, as in git, while the secrets do not. Then it says nothing about them. */
+char *revision_lacks(const struct revision *r, const struct secrets *secrets, const char *prefix)
 {
 	const struct cluster *cluster = r->ssh->cluster;
-	const struct history_copy copy = {history_settings(cluster->profile->text, r->secrets, cluster->id), r->base,
-					  r->by};
+	struct history_copy copy = {history_settings(cluster->profile->text, r->secrets, cluster->id), r->base, r->by};
+	struct json_object *files = kept_files(cluster->profile, secrets);
 	struct text lines = TEXT_NULL;
+	history_add_files(copy.settings, files, cluster->id);
 	history_lacks(&lines, r->history, &copy, prefix);
+	copy.base = NULL;
+	if (r->base_is_foreign && starts_with(HISTORY_SECRETS, prefix))
+		history_lacks(&lines, r->history, &copy, HISTORY_SECRETS);
 	json_object_put(copy.settings);
+	json_object_put(files);
 	return text_take(&lines);
 }
 
@@ -103,8 +111,9 @@ void revision_note_base(const struct revision *r, struct report *report)
 {
 	struct report why = REPORT_NULL;
 	const char *id = history_last_id(r->history);
-	char *path = base_path(r->ssh->cluster->profile), *line = xasprintf("%s\n", id);
-	if (strcmp(r->base ? r->base : "", id) != 0 && publish(path, line, strlen(line), 0644, &why) < 0)
+	char *path = base_path(r->ssh->cluster->profile), *line = xasprintf("%s %s\n", id, r->by);
+	if ((r->base_is_foreign || strcmp(r->base ? r->base : "", id) != 0) &&
+	    publish(path, line, strlen(line), 0644, &why) < 0)
 		report_warning(report, path, "%s; so this copy may later be taken for an old one",
 			       why.messages[0].text);
 	report_free(&why);
@@ -124,6 +133,8 @@ void revision_note_fetched(const struct node_ssh *ssh)
 static void add(struct revision *r, const char *profile, const char *secrets, const char *by)
 {
 	struct json_object *settings = history_settings(profile, secrets, r->ssh->cluster->id);
+	if (r->kept)
+		history_add_files(settings, json_member(r->kept, "files", json_type_object), r->ssh->cluster->id);
 	history_add(r->history, settings, by, time(NULL));
 	json_object_put(settings);
 }

@@ -15,6 +15,7 @@ struct revision {
 	char *profile; /* with which that history ends; after a run that was cut off, the nodes run on another */
 	size_t length[NODES_MAX];  /* of each node's history */
 	char *secrets, *base, *by; /* of this copy */
+	bool base_is_foreign;	   /* it was written for another one */
 };
 
 /* These return 0; -1 with a report. all: every node has to answer. Free the revision in any case. */
@@ -27,7 +28,7 @@ int revision_store(struct revision *revision, struct report *report);
 void revision_free(struct revision *revision);
 
 /* Lines for the changes that this copy lacks, to be freed; "": none. prefix: as for history_lacks(). */
-char *revision_lacks(const struct revision *revision, const char *prefix);
+char *revision_lacks(const struct revision *revision, const struct secrets *secrets, const char *prefix);
 /* Notes that this copy knows the whole history. A failure is a warning. */
 void revision_note_base(const struct revision *revision, struct report *report);
 /* Ends the reminder to take a copy, on the nodes that answer. */

@@ -17,6 +17,7 @@
 #define ORDER KEPT_FOLDER "/order.json" /* words, release, by, and the copy with its secrets */
 #define STATE KEPT_FOLDER "/job.json"
 #define UNIT "ringlet-job"
+#define CAN_DRIVE "command -v ringlet || { echo 'has an older release; run ringlet apply on a PC' >&2; exit 1; }"
 #define LOG_BYTES (64 << 10)
 
 /* Seconds. The commands have their own limits. */
@@ -131,7 +132,7 @@ static int hand_out(const struct job *job)
 				? load_file("." DESK_PACKAGE, &length, 64 << 20, &result, &reach->report)
 				: NULL;
 	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++)
-		result = node_do(&(struct node_walk){.ssh = &reach->ssh}, node, "true", NULL, &reach->report);
+		result = node_do(&(struct node_walk){.ssh = &reach->ssh}, node, CAN_DRIVE, NULL, &reach->report);
 	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++) {
 		result = node_put(&reach->ssh, node, ORDER, order, strlen(order), &reach->report);
 		if (result == 0 && package)
