@@ -51,8 +51,8 @@ struct snapshots_reader {
 	struct json_tokener *tokener;
 	enum { READER_BEFORE, READER_BETWEEN, READER_WITHIN, READER_AFTER, READER_LOST } at;
 };
-/* Leaves out snapshots that are none of ours. */
-void snapshots_read(void *reader, const char *bytes, size_t length);
+/* user: the reader. Leaves out snapshots that are none of ours. */
+void snapshots_read(void *user, const char *bytes, size_t length);
 /* Ends the reader. 0; -1: the text was something else, or cut off. Free the snapshots in either case. */
 int snapshots_take(struct snapshots *snapshots, struct snapshots_reader *reader);
 void snapshots_free(struct snapshots *snapshots);
