@@ -20,7 +20,8 @@ const char *mood_end(enum mood mood, bool colour)
 
 void table_row(struct table *table)
 {
-	table->rows = xrealloc(table->rows, (table->count + 1) * sizeof *table->rows);
+	if (!(table->count & (table->count + 1))) /* the room doubles */
+		table->rows = xrealloc(table->rows, 2 * (table->count + 1) * sizeof *table->rows);
 	table->rows[table->count++] = (struct table_row){0};
 }
 
