@@ -82,6 +82,18 @@ done
 [[ $(noted copying) && $(noted reads) = 2 ]] || fail "a note is missing: $(cat cib.xml)"
 sed -i '/^copy-to/d' /etc/ringlet/profile.conf
 
+# db has had a backup, so it does not wait for the first one of web.
+play restic 'echo []'
+play ringctl "echo \$4 >>/run/order"
+sed -i "s|</resources>|$(printf '<resource id="vm-%s" role="Started"><node name="node1"/></resource>' web db)&|" bin/crm_mon
+cibadmin --create --scope resources --xml-text '<primitive id="r1-fs" class="ocf" provider="heartbeat" type="Dummy"/>'
+for name in web db; do
+	cibadmin --create --scope constraints --xml-text "<rsc_colocation id='$name' rsc='vm-$name' with-rsc='r1-fs' score='INFINITY'/>"
+done
+put /var/lib/pacemaker/cib/cib.xml <cib.xml
+./ringctl backup now && ./ringctl backup often
+[ "$(xargs <order)" = 'db web db' ] || fail "they are stored in another order: $(cat order)"
+
 touch /srv/r1/.restore
 care restore
 [ "$(noted newborn-r1)" = 'r1 waits for its guests from the backup' ] || fail "a newborn volume is healthy: $(cat cib.xml)"

@@ -385,6 +385,12 @@ play restic <<<"echo [; yes '${entry:1:-1},' | head -n 99999; echo '${entry:1}'"
 [ "$("$ringctl" backup list | wc -l)" = 100001 ] || fail "100,000 backups are not listed"
 mv real bin/restic
 
+# Backups by day stay for some hours.
+sed -i '/^to =/a often = db\nkeep-hourly = 5' /etc/ringlet/profile.conf
+for hour in 05 09 13; do store r1 db "2026-12-23 $hour:00:00"; done
+"$ringctl" backup tend
+[ "$("$ringctl" backup list db | grep -o '..:00' | xargs)" = '01:00 09:00 13:00' ] || fail "others stay: $("$ringctl" backup list db)"
+
 # A second destination gets the newest backup of each guest, once.
 sed -i '/^to =/a copy-to = /run/far' /etc/ringlet/profile.conf
 quick_repository /run/far

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A backup reads only what has changed, and misses nothing, with the libvirt, QEMU and restic of the nodes.
 # Arguments: its functions. figures and terabyte take minutes, and run only when they are named.
-# shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
+# shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317,SC2086,SC2119 # what is in quotes is for the players; no name has a blank
 set -eu
 case $* in *figures* | *terabyte*) size=12G ;; esac
 . "$(dirname "$0")/backup-node"
@@ -57,6 +57,28 @@ holes() {
 	qemu-img compare -qU $disk $guests/copy/disk2.raw || fail "the backup differs from the disk"
 	(($(du -sm $guests/copy | cut -f 1) < 20)) || fail "the holes take room"
 	rm -r $guests/copy
+}
+
+# Other buses, a disk in a folder and behind a link, and all kinds of files beside them.
+odd_folder() {
+	local odd=$guests/odd
+	define odd 'deep/a [1].raw' link.raw c.raw
+	sed -i "s/'vda' bus='virtio'/'sda' bus='sata'/; s/'vdb' bus='virtio'/'sdb' bus='scsi'/; s/'vdc' bus='virtio'/'hda' bus='ide'/
+		s|</devices>|<controller type='scsi' model='virtio-scsi'/>&|
+		s|</os>|<loader readonly='yes' type='pflash'>/usr/share/OVMF/OVMF_CODE_4M.fd</loader><nvram>$odd/nvram.fd</nvram>&|" $odd/domain.xml
+	mkdir -p $odd/{deep,notes/empty}
+	head -c 12M /dev/urandom | tee $odd/{'deep/a [1]',b}.raw >$odd/c.raw
+	date | tee $odd/{deep,notes}/text >$odd/.hidden
+	ln -s b.raw $odd/link.raw
+	cp /usr/share/OVMF/OVMF_VARS_4M.fd $odd/nvram.fd
+	virsh -q create --paused $odd/domain.xml
+	for _ in 1 2; do ringctl backup store r1 odd >out; done
+	[ "$(grep -c 'in 4 MiB of 12' out)" = 3 ] || fail "a bitmap is not found: $(cat out)"
+	virsh -q destroy odd
+	mv $odd odd
+	ringctl restore odd
+	diff -r --no-dereference -x guest.conf odd $odd || fail "its folder differs"
+	rm -r odd $odd
 }
 
 behind_its_back() {
@@ -149,7 +171,7 @@ mixed() {
 # Beside OLD, in processor time of all processes here, and in bytes that the volume has delivered. Each night 2 % of the
 # pieces get one write of 64 KiB. restic's key is a cheap one, as that cost does not grow with the disk.
 figures() {
-	local night k device
+	local night k device mib=${MIB-4096}
 	[ -e old ] || fail "name the ringctl of 2b58269 in OLD"
 	device=$(mountpoint -d /srv/r1)
 	sed 's|/t/ringctl|/t/old|' bin/ringctl | play old
@@ -165,13 +187,13 @@ figures() {
 	both() { for k in old ringctl; do use $k && took "$1, $k" $k backup store r1 web; done; }
 	alone() { by_hand restore latest --sparse --target /srv/r1/alone && sync -f /srv/r1; }
 	for k in old ringctl; do quick_repository /srv/nas/$k; done
-	anew truncate -s 4G $disk
-	both "4 GiB of holes"
-	anew random 4G
+	anew truncate -s "${mib}M" $disk
+	both "$mib MiB of holes"
+	anew random "${mib}M"
 	sync
-	both "4 GiB, new"
+	both "$mib MiB, new"
 	for night in 1 2 3; do
-		for ((k = night; k < 1024; k += 50)); do write $night "$((4 * k))M 64k"; done
+		for ((k = night; k < mib / 4; k += 50)); do write $night "$((4 * k))M 64k"; done
 		days_pass 1
 		both "night $night"
 	done
@@ -203,7 +225,7 @@ terabyte() {
 	peak "a restore" comes_back
 }
 
-[ $# -gt 0 ] || set -- only_changes holes behind_its_back piece_missing mixed
+[ $# -gt 0 ] || set -- only_changes holes odd_folder behind_its_back piece_missing mixed
 for step; do
 	echo "$step"
 	"$step"
