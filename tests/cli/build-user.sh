@@ -11,7 +11,7 @@ command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 mkdir -p "$tmp/copy" "$tmp/bin" "$root/src"
-tar -c --exclude=iso/out Makefile VERSION .gitattributes mk iso node lib tools installer | tar -x -C "$tmp/copy"
+tar -c --exclude=iso/out Makefile VERSION .gitattributes mk iso node lib tools installer docs/man | tar -x -C "$tmp/copy"
 : >"$tmp/copy/iso/deps"
 touch "$root/ready"
 printf '#!/bin/sh\necho 1000\n' >"$tmp/bin/id"
@@ -26,7 +26,7 @@ cat >"$tmp/bin/chroot" <<'CHROOT'
 #!/bin/sh
 cd "$1/src/ringlet"
 mkdir -p build/target
-for program in ringctl ringlet-installer; do cp VERSION build/target/$program; done
+for program in ringctl ringctl.8 ringlet guest.raw ringlet-installer; do cp VERSION build/target/$program; done
 CHROOT
 chmod +x "$tmp/bin/id" "$tmp/bin/sudo" "$tmp/bin/chroot"
 PATH=$tmp/bin:$PATH

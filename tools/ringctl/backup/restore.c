@@ -168,7 +168,7 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 		struct wish one = {.at = wish->at,
 				   .volume = guest_site_volume_name(site, list[i].volume),
 				   .here = wish->here,
-				   .copy = list[i].snapshot && list[i].snapshot->copy,
+				   .copy = list[i].fate < FATE_REMOVED && list[i].snapshot->copy,
 				   .off = list[i].fate != FATE_BACK};
 		char known[4] = "";
 		if (guest_resource_volume(list[i].guest, known, report) < 0)

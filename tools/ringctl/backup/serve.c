@@ -66,7 +66,7 @@ static int list(const char *path, void *to, fuse_fill_dir_t add, off_t at, struc
 
 static char *content(const struct fuse_file_info *file)
 {
-	return (char *)(uintptr_t)file->fh;
+	return (char *)(uintptr_t)file->fh; /* NOLINT(performance-no-int-to-ptr): libfuse keeps a number */
 }
 
 /* Nothing is read twice, so the page cache would only displace what is of use. */

@@ -128,7 +128,7 @@ int view_make(struct view *view, struct report *report)
 		return report_error(report, view->path, "%s", strerror(errno));
 	int result = lay_files(view, report);
 	for (size_t i = 0; i < facts->files && result == 0; i++)
-		if (facts->file[i].disk && special(facts, facts->file[i].name) == i)
+		if (facts->file[i].disk && facts->file[i].name && special(facts, facts->file[i].name) == i)
 			result = lay_disk(view, i, report);
 	return result;
 }
