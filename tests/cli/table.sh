@@ -11,7 +11,8 @@ while read -r name minutes _ test folders; do
 	[ -x "$file" ] || fail "$name: there is no $file"
 	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		[[ $part = [0-9].* ]] || grep -q "^$part() {" "$file" tests/vm/{failures,kernels}.sh || fail "$name: there is no function $part"
+		[[ $part = [0-9].* ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,kernels}.sh tests/page/live.mjs ||
+			fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
 for file in tests/vm/[0-9]*.sh; do grep -qF " ${file##*/}" tests/vm/scenarios || fail "$file is in no scenario"; done

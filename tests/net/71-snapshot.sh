@@ -194,7 +194,7 @@ changed() {
 	local first
 	first=$(generation dc)
 	guest 0 '' snapshot dc one
-	guest 0 'disk 3 of dc has 32' set dc --disk 3=32M
+	guest 0 'disk 3 of dc has 3' set dc --disk 3=32767K
 	virsh domblkinfo dc vdc | grep -q 'Capacity: *33554432' && is_full $guests/dc/disk3.raw || fail "it has not grown"
 	guest 1 'not enough room' set dc --disk 3=1T
 	virsh -q destroy dc

@@ -95,7 +95,7 @@ static int enlarge_running(const struct disk_change *change, const struct define
 			   struct report *report)
 {
 	const int fd = open(change->file, O_WRONLY | O_CLOEXEC);
-	const off_t wanted = (off_t)change->disk.size;
+	const off_t wanted = ((off_t)change->disk.size + 4095) & ~4095; /* or QEMU may refuse a backup job */
 	int result = 0;
 	if (fd < 0)
 		return report_error(report, change->file, "%s", strerror(errno));
@@ -103,7 +103,7 @@ static int enlarge_running(const struct disk_change *change, const struct define
 		result = report_error(report, change->file, "%s", strerror(errno));
 		if (ftruncate(fd, size) < 0)
 			report_warning(report, change->file, "keeps the room that it has got");
-	} else if (hypervisor_do(guest, 4 * HYPERVISOR_SECONDS, resize, &(struct resize){d, change->disk.size}, NULL,
+	} else if (hypervisor_do(guest, 4 * HYPERVISOR_SECONDS, resize, &(struct resize){d, (uint64_t)wanted}, NULL,
 				 report) != 0) {
 		result = -1;
 	} else if (lseek(fd, 0, SEEK_END) != wanted || fsync(fd) < 0) {
