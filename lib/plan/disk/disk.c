@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "plan/disk/disk_judge.h"
+#include "plan/disk/disk_kind.h"
 #include "plan/cluster/disk_layout.h"
 #include "plan/disk/node_ids.h"
 
@@ -140,6 +140,8 @@ static int lay_out_anew(struct disk_plan *plan, const struct candidates *all, st
 	if (!plan->finish)
 		disks_tell_mirrors(plan, profile);
 	disks_warn(plan, all->cluster, all->node, report);
+	if (!plan->finish)
+		disk_kind_hints(all, report);
 	return 0;
 }
 

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "plan/cluster/disk_layout.h"
-#include "plan/disk/disk_judge.h"
+#include "plan/disk/disk_kind.h"
 
 char *disk_describe(const struct disk_facts *disk)
 {
@@ -246,7 +246,13 @@ static void hint_count(const struct candidates *all, const struct profile *profi
 	if (n > all->most && (profile->level == LEVEL_SINGLE || count_of(all, VERDICT_ERASE)))
 		return;
 	char *where = profile_where(profile, profile->disk_count_line);
-	if (disk_count_exact(profile))
+	char size[SIZE_TEXT];
+	const struct disk_kind whole = disk_kind_of_all(all);
+	if (whole.volume && disk_kind_wastes(&whole))
+		report_add(report, SEVERITY_NOTE, where,
+			   "[disks] count = %u would divide each disk like %s, the smallest, for a volume of %s", n,
+			   whole.member[0]->disk->name, size_format(whole.volume, size));
+	else if (disk_count_exact(profile))
 		report_add(report, SEVERITY_NOTE, where, "[disks] count = %u would fit this machine", n);
 	else
 		report_add(report, SEVERITY_NOTE, where, "[disks] count = %u-%u would fit this machine, too",
@@ -334,6 +340,7 @@ void disk_report_refusal(const struct candidates *all, struct report *report)
 		text_free(&text);
 		free(where);
 	}
+	disk_kind_hints(all, report);
 	hint_count(all, all->cluster->profile, report);
 	disk_select_hints(all, report);
 	hint_sectors(all, all->cluster->profile, report);

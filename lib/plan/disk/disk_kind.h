@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_DISK_KIND_H
+#define RINGLET_DISK_KIND_H
+
+/*
+ * Sorts a machine's disks into kinds, such as a boot card, two SSDs and four hard disks, and finds the lines of [disks]
+ * that pick each kind. This is only advice: the installer takes the disks that the profile names.
+ */
+
+#include "plan/disk/disk_judge.h"
+
+struct disk_kind {
+	const struct candidate *member[DISKS_MAX]; /* the smallest first */
+	unsigned count;
+	enum level level; /* the profile's, or single for one disk */
+	uint64_t volume;  /* bytes that the node's volume would have */
+	char line[4][40]; /* "min-size = 2T": together they leave out all other disks */
+	unsigned lines;
+};
+
+/* The kinds of counted disks that can be picked and used, the largest volume first. To be freed. */
+struct disk_kind *disk_kinds(const struct candidates *all, size_t *count);
+
+/* All counted disks, as if they were of one kind. Its volume is 0 if they cannot be used together. */
+struct disk_kind disk_kind_of_all(const struct candidates *all);
+
+/* Its largest disk would stay unused by more than makers differ. */
+bool disk_kind_wastes(const struct disk_kind *kind);
+
+/* "sdb, sdc, sdd" */
+void disk_kind_names(struct text *text, const struct disk_kind *kind, const struct candidates *all);
+
+/* Notes the lines for each kind that fits the profile's count, or gives more room than all disks together. */
+void disk_kind_hints(const struct candidates *all, struct report *report);
+
+#endif
