@@ -5,6 +5,24 @@
 #include <stdlib.h>
 #include <string.h>
 
+static bool is_pool(const char *server)
+{
+	return strstr(server, ".pool.");
+}
+
+/*
+ * A server that the profile names may be a domain controller on its own clock, which admits an error of 10 s. chrony
+ * would ignore it beyond 3 s (maxdistance), call itself unsynchronised beyond 1 s (local distance), and let the other
+ * nodes outvote it, because they seem more exact (prefer trust). Windows has no NTS.
+ */
+static bool may_be_windows(const struct profile *profile)
+{
+	for (size_t i = 0; i < profile->ntp.count; i++)
+		if (!is_pool(profile->ntp.items[i]))
+			return !profile->nts;
+	return false;
+}
+
 /*
  * chrony sets the clock whenever it is wrong by a second, not only at the start (makestep). Real time may become
  * reachable long after that, and nothing in the cluster relies on this clock. If no outside source can be reached, all
@@ -14,11 +32,17 @@
 static void chrony(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
+	const bool windows = may_be_windows(profile);
 	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	for (size_t i = 0; i < profile->ntp.count; i++)
-		text_add(&text, "%s %s iburst%s\n", strstr(profile->ntp.items[i], ".pool.") ? "pool" : "server",
-			 profile->ntp.items[i], profile->nts ? " nts" : "");
+		text_add(&text, "%s %s iburst%s\n", is_pool(profile->ntp.items[i]) ? "pool" : "server",
+			 profile->ntp.items[i],
+			 profile->nts ? " nts"
+			 : windows    ? " prefer trust"
+				      : "");
+	if (windows)
+		text_add(&text, "maxdistance 16\n");
 	if (profile->nts) /* a machine whose battery is empty has to get its first time, too */
 		text_add(&text, "nocerttimecheck 1\n");
 	text_add(&text, "\n# the other nodes\n");
@@ -26,8 +50,8 @@ static void chrony(const struct files_job *job)
 		if (job->cluster->node[i].number != job->node->number)
 			text_add(&text, "server %s iburst\nallow %s\n",
 				 ipv4_format(job->cluster->node[i].address, address), address);
-	text_add(&text, "local stratum 10 orphan\n"
-			"\n"
+	text_add(&text, "local stratum 10 orphan%s\n", windows ? " distance 16" : "");
+	text_add(&text, "\n"
 			"driftfile /var/lib/chrony/chrony.drift\n"
 			"ntsdumpdir /var/lib/chrony\n"
 			"makestep 1 -1\n"
