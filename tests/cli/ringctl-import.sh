@@ -169,7 +169,7 @@ said "has no disk 3"
 
 # In a cluster with VLANs, a card finds its own by tag or name. A card with an unknown tag never gets onto the LAN.
 cp root/etc/ringlet/profile.conf plain.conf
-sed -i 's/^\[cluster\].*/&\nvlan = 30\nguest-vlan = 20 Outside\nguest-vlan = 21/' root/etc/ringlet/profile.conf
+sed -i 's/^\[cluster\].*/&\nvlan = 30\nguest-vlan = 20 "Outside"\nguest-vlan = 21/' root/etc/ringlet/profile.conf
 cards() { # BRIDGES ARGUMENT...
 	guest import shop "${@:2}" --plan || fail "$(cat said)"
 	[ "$(sed -n 's/^card [^,]*, \(on \)\?\([^,]*\),.*/\2/p' said | xargs)" = "$1" ] || fail "not $1: $(cat said)"

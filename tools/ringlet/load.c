@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "commands.h"
 #include "plan/cluster/cluster_check.h"
+#include "ringlet/media/secrets_store.h"
 
 bool wants_colour(FILE *stream)
 {
@@ -101,8 +102,11 @@ int load_profile(struct loaded *loaded, const char *path, const char *cluster_id
 	int planned = cluster_plan(&loaded->cluster, &loaded->profile, cluster_id, &loaded->report);
 	if (cluster_check_servers(&loaded->profile, &loaded->report) < 0)
 		planned = -1;
+	char *secrets = secrets_store_path(&loaded->profile);
+	cluster_check_vlan_lines(&loaded->profile, access(secrets, F_OK) == 0, &loaded->report);
+	free(secrets);
 	sort_by_line(&loaded->report);
-	return read == 0 && planned == 0 ? 0 : -1;
+	return read == 0 && planned == 0 && !loaded->report.errors ? 0 : -1;
 }
 
 int load_or_say(struct loaded *loaded, const char *path, const char *cluster_id)

@@ -15,6 +15,9 @@ int cluster_check(const struct profile *profile, struct report *report);
  */
 int cluster_check_servers(const struct profile *profile, struct report *report);
 
+/* Likewise apart: VLAN lines that hardly mean what they say. may_run: a cluster may have them, so it only warns. */
+void cluster_check_vlan_lines(const struct profile *profile, bool may_run, struct report *report);
+
 /* The profile's count. Without one: two for two nodes, which have two ports for a ring anyway; else one per node. */
 int cluster_cable_count(const struct profile *profile);
 

@@ -38,6 +38,99 @@ void cluster_check_networks(struct check *c)
 	}
 }
 
+/* --- lines as people type them. Nodes run on such lines, so cluster_plan() refuses none of them --- */
+
+/* Without the quotes around it, also those of a word processor. To be freed. */
+static char *unquoted(const char *name)
+{
+	static const char *const pairs[][2] = {{"\"", "\""}, {"'", "'"}, {"“", "”"},
+					       {"„", "“"},   {"‘", "’"}, {"«", "»"}};
+	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+		const size_t open = strlen(pairs[i][0]);
+		const char *close = starts_with(name, pairs[i][0]) ? strstr(name + open, pairs[i][1]) : NULL;
+		if (close && !close[strlen(pairs[i][1])])
+			return xstrndup(name + open, (size_t)(close - name) - open);
+	}
+	return xstrdup(name);
+}
+
+/* The name of line k. Its quotes stay if it would otherwise be forbidden, or another line's. To be freed. */
+static char *name_of(const struct profile_list *list, size_t k)
+{
+	const char *typed, *other;
+	const unsigned tag = guest_vlan_split(list->items[k], &typed);
+	char *name = unquoted(typed), *line = xasprintf("%u %s", tag, name);
+	bool usable = !guest_vlan_flaw(line);
+	for (size_t i = 0; i < list->count && usable; i++) {
+		guest_vlan_split(list->items[i], &other);
+		char *taken = unquoted(other);
+		usable = i == k || strcasecmp(name, taken) != 0;
+		free(taken);
+	}
+	free(line);
+	if (usable)
+		return name;
+	free(name);
+	return xstrdup(typed);
+}
+
+static bool joins(const char *word)
+{
+	return strspn(word, "/+&|") == strlen(word) || strcasecmp(word, "and") == 0 || strcasecmp(word, "to") == 0;
+}
+
+/* Another tag in a name; 0: none. *sure: as in "dmz, 30"; not in "dmz 30 voip", which is like "Office 365 users". */
+static unsigned second_tag(const char *name, unsigned own, bool *sure)
+{
+	unsigned found = 0;
+	bool joined = false;
+	*sure = false;
+	for (const char *s = name; *s && !*sure;) {
+		const size_t length = strcspn(s, " ,;"), gap = strspn(s + length, " ,;");
+		char *word = xstrndup(s, length);
+		const unsigned tag = vlan_of_word(word);
+		if (tag && tag != own && (joined || s[length + gap])) {
+			found = tag;
+			*sure = joined;
+		}
+		joined = strspn(s + length, " ") < gap || joins(word) || (joined && strcasecmp(word, "vlan") == 0);
+		s += length + gap;
+		free(word);
+	}
+	return found;
+}
+
+void cluster_check_vlan_lines(const struct profile *profile, bool may_run, struct report *report)
+{
+	struct check c = {profile, report};
+	const struct profile_list *list = &profile->guest_vlans;
+	if (profile->vlan == 1)
+		warn(&c, profile->vlan_line,
+		     "most switches send VLAN 1 without a tag, and the nodes would then be unreachable; unless yours "
+		     "tags it, remove this line. A later change needs a reinstallation");
+	for (size_t k = 0; k < list->count && k < GUEST_VLANS_MAX; k++) {
+		const char *typed;
+		bool sure;
+		const unsigned tag = guest_vlan_split(list->items[k], &typed), second = second_tag(typed, tag, &sure);
+		char *bare = unquoted(typed), *name = name_of(list, k);
+		if (strcmp(bare, name) != 0)
+			warn(&c, list->lines[k],
+			     "the quotes count as part of this name, because '%s' is taken or not allowed; choose "
+			     "another name",
+			     bare);
+		else if (second && strcmp(bare, typed) == 0)
+			profile_say(profile, report, sure && !may_run ? SEVERITY_ERROR : SEVERITY_WARNING,
+				    list->lines[k],
+				    "this line makes only VLAN %u; give VLAN %u a line of its own, or put '%s' in "
+				    "quotes if it is one name",
+				    tag, second, typed);
+		free(name);
+		free(bare);
+	}
+}
+
+/* --- the networks ------------------------------------------------------------------------ */
+
 static int by_tag(const void *a, const void *b)
 {
 	const struct cluster_network *x = a, *y = b;
@@ -51,13 +144,15 @@ void cluster_derive_networks(struct cluster *cluster)
 	cluster->networks = 1 + (int)list->count;
 	for (size_t k = 0; k < list->count; k++) {
 		struct cluster_network *network = &cluster->network[1 + k];
-		const char *name;
-		network->vlan = guest_vlan_split(list->items[k], &name);
+		const char *typed;
+		char *name = name_of(list, k);
+		network->vlan = guest_vlan_split(list->items[k], &typed);
 		snprintf(network->bridge, sizeof network->bridge, "br%u", network->vlan);
 		if (*name)
 			snprintf(network->name, sizeof network->name, "%s", name);
 		else
 			snprintf(network->name, sizeof network->name, "vlan%u", network->vlan);
+		free(name);
 	}
 	qsort(cluster->network + 1, list->count, sizeof *cluster->network, by_tag);
 }
@@ -70,11 +165,22 @@ const struct cluster_network *cluster_vlan(const struct cluster *cluster, unsign
 	return tag == profile_lan_vlan(cluster->profile) ? cluster->network : NULL;
 }
 
-const struct cluster_network *cluster_network(const struct cluster *cluster, const char *word)
+static const struct cluster_network *named(const struct cluster *cluster, const char *word)
 {
 	for (const struct cluster_network *n = cluster->network; n < cluster->network + cluster->networks; n++)
 		if (strcasecmp(word, n->name) == 0 || strcasecmp(word, n->bridge) == 0)
 			return n;
+	return NULL;
+}
+
+/* Scripts may give a name with the quotes that it has in the profile. */
+const struct cluster_network *cluster_network(const struct cluster *cluster, const char *word)
+{
+	char *bare = unquoted(word);
+	const struct cluster_network *exact = named(cluster, word), *found = exact ? exact : named(cluster, bare);
+	free(bare);
+	if (found)
+		return found;
 	/* A bridge br1 of somebody's own is not the LAN. */
 	return strncasecmp(word, "br", 2) == 0 ? NULL : cluster_vlan(cluster, vlan_of_word(word));
 }

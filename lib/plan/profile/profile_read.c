@@ -146,7 +146,7 @@ static void doubt_comment(struct reader *reader, const struct profile_key *key, 
 		return;
 	comment += 1 + strspn(comment + 1, " \t");
 	char *word = xstrndup(comment, strcspn(comment, " \t;,"));
-	if (strchr(word, '.') && !ends_with(word, ".") && !key->check(word))
+	if ((strchr(word, '.') || key->check == guest_vlan_flaw) && !ends_with(word, ".") && !key->check(word))
 		profile_say(reader->in.profile, reader->in.report, SEVERITY_WARNING, reader->in.line,
 			    "what follows ';' is a comment and is left out; if it is a second value, give it a line "
 			    "of its own: %s = ...",
