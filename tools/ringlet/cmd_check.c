@@ -2,9 +2,12 @@
 /* ringlet check: reports everything that is wrong with a profile. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "base/json.h"
 #include "base/option.h"
+#include "base/read_file.h"
 #include "check_alarm.h"
 #include "check_backup.h"
 #include "commands.h"
@@ -150,6 +153,20 @@ static void check_ssh(const struct profile *profile, struct report *report)
 			    "add 'ssh-key = ...' to [cluster]");
 }
 
+/* The tests trust what a node would. curl and restic read it from a file in memory, which lasts as this process does. */
+static void trust(const char *cacert)
+{
+	const int fd = memfd_create("cacert", MFD_CLOEXEC);
+	char *public = read_file("/etc/ssl/certs/ca-certificates.crt", NULL, 16U << 20);
+	char *path = xasprintf("/proc/%d/fd/%d", (int)getpid(), fd);
+	if (fd >= 0 && dprintf(fd, "%s%s", cacert, public ? public : "") > 0) {
+		setenv("CURL_CA_BUNDLE", path, 1);
+		setenv("SSL_CERT_FILE", path, 1);
+	}
+	free(path);
+	free(public);
+}
+
 static int check(const char *path, struct tests *tests, bool json)
 {
 	struct loaded loaded;
@@ -164,6 +181,8 @@ static int check(const char *path, struct tests *tests, bool json)
 		print_summary(&loaded, path, fine);
 		fflush(stdout); /* a server may take a minute to answer */
 	}
+	if (secrets.cacert)
+		trust(secrets.cacert);
 	if (fine && tests->alarm)
 		check_alarm_send(&tests->answers, &loaded.cluster, secrets.alarm_password);
 	if (!json)

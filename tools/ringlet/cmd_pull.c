@@ -69,8 +69,10 @@ static int pull_secrets(const struct revision *revision, const struct nodes_reac
 /* Where this copy has the file that the nodes keep under this name, or is to have it. */
 static char *own_path(const struct profile *profile, const char *kept)
 {
-	static const char *const keys[][2] = {
-		{"cluster", "certificate"}, {"cluster", "certificate-key"}, {"backup", "cacert"}};
+	static const char *const keys[][2] = {{"cluster", "certificate"},
+					      {"cluster", "certificate-key"},
+					      {"cluster", "cacert"},
+					      {"backup", "cacert"}};
 	char *flat = kept_file_name(kept), *path = NULL;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys && !path; i++) {
 		char *name = kept_value(profile->text, keys[i][0], keys[i][1]),

@@ -33,6 +33,8 @@ static const struct apply_rule rules[] = {
 	{"/etc/resolv.conf", APPLY_NOTHING, NULL, "counts at once"},
 	{PROXY_APT, APPLY_NOTHING, NULL, "counts at once"},
 	{PROXY_ENVIRONMENT, APPLY_NOTHING, NULL, "counts from the next alarm, backup or import"},
+	{CACERT_FILE, APPLY_SERVICE, "update-ca-certificates", "the trusted authorities change"},
+	{CACERT_LINK, APPLY_NOTHING, NULL, "renews the trusted authorities at each start"},
 	/* ringlet-nics listens for the gateway. */
 	{APPLY_LAN, APPLY_SERVICE, "networkctl reload; systemctl restart ringlet-nics.service",
 	 "has address and gateway, which each node tries first"},

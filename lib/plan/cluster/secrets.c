@@ -70,5 +70,6 @@ void secrets_free(struct secrets *secrets)
 	secret_forget(secrets->backup_password);
 	secret_forget(secrets->backup_keys);
 	free(secrets->backup_cacert);
+	free(secrets->cacert);
 	explicit_bzero(secrets, sizeof *secrets);
 }

@@ -40,6 +40,7 @@ struct secrets {
 	char *backup_password; /* of the repository: hex digits; NULL: the cluster has no backups */
 	char *backup_keys;     /* what a person wrote for its server: lines of "AWS_ACCESS_KEY_ID=..."; or NULL */
 	char *backup_cacert;   /* PEM text of the file that the profile names; NULL: none */
+	char *cacert;	       /* likewise: the firm's authorities */
 	/* Who signs the certificates of the nodes' pages, as PEM text. It may do so only for their LAN and names. */
 	char *page_ca_private, *page_ca;
 	char *page_password, *page_hash; /* root's password and its crypt(5), where the profile gives none; or NULL */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The firm's HTTP proxy, for apt, curl and restic. Time, mail and sftp cannot use one. */
+/* The firm's HTTP proxy and its authority, for apt, curl and restic. Time, mail and sftp cannot use a proxy. */
 #include "plan/node/files_proxy.h"
 
 #include <ctype.h>
@@ -63,10 +63,19 @@ static void apt(const struct files_job *job, const char *url, mode_t mode, int s
 	file_add(job, PROXY_APT, mode, secret, &text);
 }
 
+/* update-ca-certificates adds it to Debian's bundle. The installer only copies files, so a unit runs that. */
+static void authority(const struct files_job *job)
+{
+	file_add_secret(job, CACERT_FILE, 0644, SECRET, job->secrets ? job->secrets->cacert : NULL);
+	file_add_link(job, CACERT_LINK, "/usr/lib/systemd/system/ringlet-cacert.service");
+}
+
 void files_proxy(const struct files_job *job)
 {
 	char *url = files_proxy_url(job->cluster->profile, job->secrets);
 	bool login = job->cluster->profile->proxy_user;
+	if (job->cluster->profile->cacert)
+		authority(job);
 	if (!url)
 		return;
 	environment(job, url, login ? 0600 : 0644, login ? SECRET : SHOWN);

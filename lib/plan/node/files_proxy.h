@@ -7,6 +7,8 @@
 /* Variables for curl and restic, as place_export() reads them. `ringctl` hands them to whatever it runs. */
 #define PROXY_ENVIRONMENT "/etc/ringlet/proxy.env"
 #define PROXY_APT "/etc/apt/apt.conf.d/90ringlet-proxy"
+#define CACERT_FILE "/usr/local/share/ca-certificates/ringlet.crt"
+#define CACERT_LINK "/etc/systemd/system/multi-user.target.wants/ringlet-cacert.service"
 
 /*
  * "http://USER:PASSWORD@HOST:PORT", for secret_forget(); NULL: the profile has no proxy. It has no character that

@@ -93,6 +93,8 @@ static void add_file(struct json_object *files, const char *name, const char *co
 struct json_object *kept_files(const struct profile *profile, const struct secrets *secrets)
 {
 	struct json_object *files = json_object_new_object();
+	if (profile->cacert && (!profile->backup_cacert || strcmp(profile->cacert, profile->backup_cacert) != 0))
+		add_file(files, profile->cacert, secrets->cacert);
 	add_file(files, profile->certificate, secrets->own_chain);
 	add_file(files, profile->certificate_key ? profile->certificate_key : profile->certificate, secrets->own_key);
 	add_file(files, profile->backup_cacert, secrets->backup_cacert);

@@ -120,6 +120,8 @@ struct profile {
 	struct profile_list no_proxy;	     /* reached directly, as the LAN is; default: the domain */
 	char *certificate, *certificate_key; /* files for the web interface, from the profile's folder; or NULL */
 	int certificate_line, certificate_key_line;
+	char *cacert; /* file with the authorities that nodes trust beside the public ones; NULL: none */
+	int cacert_line;
 	char *timezone;
 	int timezone_line;
 	struct profile_list ssh_keys; /* lines of authorized_keys */

@@ -67,6 +67,7 @@ const struct profile_key profile_keys[] = {
 	{"cluster", "no-proxy", LIST(profile, no_proxy), .check = no_proxy_flaw, .example = "10.0.0.0/8"},
 	{"cluster", "certificate", TEXT(profile, certificate, file_flaw), .example = "web.pem"},
 	{"cluster", "certificate-key", TEXT(profile, certificate_key, file_flaw), .secret = true, .example = "web.key"},
+	{"cluster", "cacert", TEXT(profile, cacert, file_flaw), .example = "firm-ca.crt"},
 	{"cluster", "timezone", TEXT(profile, timezone, timezone_flaw), .preset = "UTC", .example = "Europe/Berlin"},
 	{"cluster", "ssh-key", LIST(profile, ssh_keys), .check = ssh_key_flaw, .secret = true,
 	 .example = "ssh-ed25519 AAAA... name"},

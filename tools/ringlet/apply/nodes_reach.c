@@ -83,6 +83,8 @@ static int open_loaded(struct nodes_reach *reach, const char *ssh_config, bool o
 	if (only_login) { /* so these files are not read */
 		free(reach->loaded.profile.certificate);
 		free(reach->loaded.profile.backup_cacert);
+		free(reach->loaded.profile.cacert);
+		reach->loaded.profile.cacert = NULL;
 		reach->loaded.profile.certificate = reach->loaded.profile.backup_cacert = NULL;
 	}
 	int result = get_secrets(reach, only_login);

@@ -28,14 +28,14 @@ struct certificate {
 struct reading {
 	const struct profile *profile;
 	struct report *report;
+	int line; /* that names the file */
 	char *path, *key_path;
 	char *key, *public_key;
 	struct certificate all[CHAIN_MAX];
 	int count;
 };
 
-#define say(r, severity, ...)                                                                                          \
-	profile_say((r)->profile, (r)->report, severity, (r)->profile->certificate_line, __VA_ARGS__)
+#define say(r, severity, ...) profile_say((r)->profile, (r)->report, severity, (r)->line, __VA_ARGS__)
 #define refuse(r, ...) (say(r, SEVERITY_ERROR, __VA_ARGS__), 1)
 
 /* --- PEM as people save it --------------------------------------------------------------- */
@@ -143,6 +143,8 @@ static bool examine(struct certificate *c)
 
 static int read_certificates(struct reading *r)
 {
+	if (!run_finds("openssl"))
+		return refuse(r, "openssl is not installed: apt install openssl");
 	char *text = read_text(r, r->path), *pem;
 	const char *rest = text;
 	int result = !text, begun = 0;
@@ -281,23 +283,50 @@ static int make_chain(struct reading *r, struct secrets *secrets)
 	return check_names(r, own);
 }
 
+static void reading_free(struct reading *r)
+{
+	for (int i = 0; i < r->count; i++) {
+		free(r->all[i].pem);
+		free(r->all[i].said);
+	}
+	secret_forget(r->key);
+	free(r->public_key);
+	free(r->key_path);
+	free(r->path);
+}
+
 int page_certificate_read(struct secrets *secrets, const struct profile *profile, struct report *report)
 {
 	if (!profile->certificate)
 		return 0;
-	struct reading r = {
-		.profile = profile, .report = report, .path = secrets_store_named_path(profile, profile->certificate)};
+	struct reading r = {.profile = profile, .report = report, .line = profile->certificate_line};
+	r.path = secrets_store_named_path(profile, profile->certificate);
 	r.key_path = secrets_store_named_path(profile, profile->certificate_key ? profile->certificate_key
 										: profile->certificate);
-	int result = !run_finds("openssl") ? refuse(&r, "openssl is not installed: apt install openssl")
-					   : read_certificates(&r) || read_key(&r) || make_chain(&r, secrets);
-	for (int i = 0; i < r.count; i++) {
-		free(r.all[i].pem);
-		free(r.all[i].said);
+	int result = read_certificates(&r) || read_key(&r) || make_chain(&r, secrets);
+	reading_free(&r);
+	return result;
+}
+
+int page_certificate_authorities(struct secrets *secrets, const struct profile *profile, struct report *report)
+{
+	if (!profile->cacert)
+		return 0;
+	struct reading r = {.profile = profile, .report = report, .line = profile->cacert_line};
+	struct text all = TEXT_NULL;
+	bool root = false;
+	r.path = secrets_store_named_path(profile, profile->cacert);
+	int result = read_certificates(&r);
+	for (const struct certificate *c = r.all; result == 0 && c < r.all + r.count; c++) {
+		root = root || (strcmp(c->subject, c->issuer) == 0 && c->until > time(NULL));
+		if (!all.s || !strstr(all.s, c->pem))
+			text_add(&all, "%s", c->pem);
 	}
-	secret_forget(r.key);
-	free(r.public_key);
-	free(r.key_path);
-	free(r.path);
+	if (result == 0 && !root)
+		say(&r, SEVERITY_WARNING,
+		    "%s has no root certificate that is still valid; append the one at the top of the firm's chain",
+		    r.path);
+	secrets->cacert = all.s;
+	reading_free(&r);
 	return result;
 }

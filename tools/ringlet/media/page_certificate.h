@@ -13,4 +13,7 @@
 /* Fills the own_ fields of the secrets, if the profile names a certificate. 0; 1: refused, with a report. */
 int page_certificate_read(struct secrets *secrets, const struct profile *profile, struct report *report);
 
+/* Likewise secrets->cacert: the certificates of the firm's authorities, and nothing else that is in their file. */
+int page_certificate_authorities(struct secrets *secrets, const struct profile *profile, struct report *report);
+
 #endif

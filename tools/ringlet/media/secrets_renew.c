@@ -95,6 +95,8 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 		keep(&next->proxy_password, old->proxy_password);
 	if (old->backup_cacert)
 		keep(&next->backup_cacert, old->backup_cacert);
+	if (old->cacert)
+		keep(&next->cacert, old->cacert);
 	if (old->own_chain) {
 		keep(&next->own_chain, old->own_chain);
 		keep(&next->own_key, old->own_key);

@@ -226,7 +226,8 @@ static int read_cacert(char **pem, const struct profile *profile, struct report 
 
 int secrets_store_named(struct secrets *secrets, const struct profile *profile, struct report *report)
 {
-	return read_cacert(&secrets->backup_cacert, profile, report) | page_certificate_read(secrets, profile, report);
+	return read_cacert(&secrets->backup_cacert, profile, report) | page_certificate_read(secrets, profile, report) |
+	       page_certificate_authorities(secrets, profile, report);
 }
 
 static int get(struct secrets *secrets, const struct profile *profile, const char *invented, struct report *report)
