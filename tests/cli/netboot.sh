@@ -46,3 +46,11 @@ initrds=/boot/initrd.img,/ringlet/plan.img,/ringlet/head.cpio,/demo.iso
 for file in $(echo $initrds | tr , ' '); do [ -s "net$file" ] || fail "there is no $file"; done
 { cat net/ringlet/head.cpio net/demo.iso; cpio -o -H newc --quiet </dev/null; } | cpio -i --quiet
 cmp medium.iso net/demo.iso
+
+# Beside another DHCP server, on a tagged LAN: dnsmasq takes the command as it is printed.
+sed -i '/^gateway/a vlan = 30' demo.conf
+"$ringlet" iso demo.conf --base base.iso --netboot net >said 2>&1 || fail "$(cat said)"
+for words in '(option 67) shimx64.efi for UEFI' '=192.168.2.0,proxy --pxe-service=x86PC' 'Set VLAN 30 for network boot'; do
+	grep -qF "$words" said || fail "no '$words': $(cat said)"
+done
+sed -n 's/^  sudo dnsmasq//p; /^  --dhcp/p' said | (cd net && xargs dnsmasq --test)

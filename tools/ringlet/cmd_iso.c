@@ -156,15 +156,15 @@ static void say_one(const struct written *w)
 /* first: the first node that got an ISO; NULL: one is for all. dnsmasq: its lines; NULL: the ISOs are for sticks. */
 static void say_next(const struct cluster *cluster, const struct cluster_node *first, const char *dnsmasq)
 {
-	char address[IPV4_TEXT];
+	char address[IPV4_TEXT], *advice = netboot_advice(cluster->profile);
 	if (dnsmasq)
 		printf("\nAdd these lines, which are in dnsmasq.conf beside the ISO, to the dnsmasq that hands out "
 		       "addresses:\n"
-		       "\n%s\n"
+		       "\n%s\n%s\n"
 		       "Anybody on that network can then fetch the cluster's secrets. Remove lines and folder "
 		       "afterwards.\n"
 		       "Start the machines from the network. Each finds out which node it is.\n",
-		       dnsmasq);
+		       dnsmasq, advice);
 	else if (!first)
 		printf("\nThis ISO is for all %d machines. Write it to USB sticks (cp %s.iso /dev/sdX; sync), or put\n"
 		       "it into the machines' (virtual) CD drives. Then switch the machines on. %s\n",
@@ -178,6 +178,7 @@ static void say_next(const struct cluster *cluster, const struct cluster_node *f
 	printf("The machines install themselves and find each other. They are finished when this says 'healthy':\n"
 	       "  ssh root@%s ringctl status\n",
 	       ipv4_format((first ? first : cluster->node)->address, address));
+	free(advice);
 }
 
 static void say_json(const struct cluster *cluster, const struct written *written, int count, const char *dnsmasq)

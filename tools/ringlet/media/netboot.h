@@ -21,4 +21,7 @@ int netboot_check(const struct cluster *cluster, const char *base_iso, const cha
  */
 int netboot_write(char **lines, const char *iso, const char *url, struct report *report);
 
+/* What to do where another DHCP server runs, or the LAN has a tag. To be freed. */
+char *netboot_advice(const struct profile *profile);
+
 #endif
