@@ -93,6 +93,25 @@ says 1 "convert a .pfx by 'openssl pkcs12 -nodes'"
 openssl req -new -key web.key -subj /CN=web -out web.pem
 says 1 'is only the request'
 
+# What openssl takes, and browsers do not.
+kind() { # WORDS KEY OPTION...
+	openssl req -x509 -nodes -keyout web.key -subj /CN=web -days 90 -CA middle.crt -CAkey middle.key \
+		-addext 'subjectAltName=DNS:*.example.com' -newkey "${@:2}" 2>/dev/null | cat - middle.crt >web.pem
+	says 0 "$1"
+	[ "$1" != fine ] || ! grep web.pem said || fail "a warning of ${*:2}"
+}
+curve=(ec -pkeyopt ec_paramgen_curve:P-384)
+kind fine rsa:2048
+kind fine "${curve[@]}" -sha384 -addext keyUsage=digitalSignature
+for key in ed25519 rsa:1024 rsa-pss; do kind 'has a key that' $key; done
+kind 'has a key that' ec -pkeyopt ec_paramgen_curve:P-521
+kind 'has a key that' "${curve[@]}" -pkeyopt ec_param_enc:explicit
+kind 'lacks digitalSignature' "${curve[@]}" -addext keyUsage=keyAgreement
+kind 'web.pem has a signature that' "${curve[@]}" -sha1
+issue middle root -sha1
+kind 'an issuer in ./web.pem has a signature' "${curve[@]}"
+: >web.pem
+
 # Updates need no certificate: they get as far as ssh.
 on_ssh ": >$tmp/asked; exit 255"
 "$ringlet" update demo.conf --plan >said 2>&1 || true

@@ -255,6 +255,49 @@ static void check_dates(struct reading *r, time_t from, time_t until)
 		say(r, SEVERITY_WARNING, "%s expires on %s", r->path, day);
 }
 
+static bool has_common_key(const char *text)
+{
+	static const char length[] = "Public-Key: (";
+	const char *bits = strstr(text, length);
+	if (strstr(text, "Public Key Algorithm: rsaEncryption"))
+		return bits && strtol(bits + strlen(length), NULL, 10) >= 2048;
+	return strstr(text, "ASN1 OID: prime256v1") || strstr(text, "ASN1 OID: secp384r1");
+}
+
+/* RSA-PSS names its hash on a line of its own. */
+static bool has_common_signature(const char *text)
+{
+	static const char *const names[] = {"Algorithm: sha256", "Algorithm: sha384", "Algorithm: sha512",
+					    "ecdsa-with-SHA256", "ecdsa-with-SHA384", "ecdsa-with-SHA512"};
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (strstr(text, names[i]))
+			return true;
+	return false;
+}
+
+/* openssl and the web server take more than browsers do. No refusal, for the reason given at check_dates(). */
+static void check_kind(struct reading *r, const struct certificate *c, bool own)
+{
+	char *text = openssl(
+		RUN_ARGV("openssl", "x509", "-noout", "-text", "-certopt", "no_subject,no_issuer,no_sigdump"), c->pem);
+	if (!text)
+		return;
+	if (own && !has_common_key(text))
+		say(r, SEVERITY_WARNING,
+		    "%s has a key that common browsers refuse; get a certificate for RSA with 2048 bits or more, or "
+		    "for the named curve P-256 or P-384",
+		    r->path);
+	if (own && strstr(text, "X509v3 Key Usage") && !strstr(text, "Digital Signature"))
+		say(r, SEVERITY_WARNING, "common browsers refuse %s, because its keyUsage lacks digitalSignature",
+		    r->path);
+	if (strcmp(c->subject, c->issuer) != 0 && !has_common_signature(text)) /* a root's own is not checked */
+		say(r, SEVERITY_WARNING,
+		    "%s%s has a signature that common browsers refuse; have it signed by RSA or ECDSA, with SHA-256, "
+		    "SHA-384 or SHA-512",
+		    own ? "" : "an issuer in ", r->path);
+	free(text);
+}
+
 /* Servers have to send it from their own certificate upwards, in whatever order the file has it. */
 static int make_chain(struct reading *r, struct secrets *secrets)
 {
@@ -269,6 +312,7 @@ static int make_chain(struct reading *r, struct secrets *secrets)
 	for (const struct certificate *c = own; c; c = strcmp(c->subject, c->issuer) ? take_next(r, c) : NULL) {
 		text_add(&chain, "%s", c->pem);
 		until = c->until < until ? c->until : until;
+		check_kind(r, c, c == own);
 		length++;
 	}
 	if (length == 1 && strcmp(own->subject, own->issuer) != 0)
