@@ -14,6 +14,7 @@ enum {
 	EXIT_OWN_TURN = 4, /* only to `ringlet here`: this node has to restart, so another one must go on */
 };
 
+int cmd_init(int argc, char **argv);
 int cmd_check(int argc, char **argv);
 int cmd_plan(int argc, char **argv);
 int cmd_iso(int argc, char **argv);

@@ -55,11 +55,11 @@ char *load_file(const char *path, size_t *length, size_t limit, int *result, str
 #define ZONES "/usr/share/zoneinfo"
 
 /* Finds the names in tzdata.zi: "Z Europe/Berlin 0:53:28 ..." and "L Europe/Rome Europe/Vatican". Ends in NULL. */
-static const char **zone_names(char *zi)
+const char **load_zones(char **zi)
 {
 	const char **names = NULL;
 	size_t count = 0;
-	char *rest = zi;
+	char *rest = *zi = read_file(ZONES "/tzdata.zi", NULL, 1 << 22);
 	for (char *line; (line = strsep(&rest, "\n"));) {
 		char *kind = strsep(&line, " "), *first = strsep(&line, " "), *second = strsep(&line, " ");
 		const char *name = strcmp(kind, "Z") == 0 ? first : strcmp(kind, "L") == 0 ? second : NULL;
@@ -82,8 +82,8 @@ static void check_zone(const struct profile *profile, struct report *report)
 	free(path);
 	if (known)
 		return;
-	char *zi = read_file(ZONES "/tzdata.zi", NULL, 1 << 22);
-	const char **names = zi ? zone_names(zi) : NULL;
+	char *zi;
+	const char **names = load_zones(&zi);
 	const char *near = names ? suggest(profile->timezone, names) : NULL;
 	profile_say(profile, report, SEVERITY_WARNING, profile->timezone_line,
 		    "this machine does not know the timezone '%s'%s%s%s", profile->timezone,

@@ -24,6 +24,9 @@ int load_or_say(struct loaded *loaded, const char *path, const char *cluster_id)
  */
 char *load_file(const char *path, size_t *length, size_t limit, int *result, struct report *report);
 
+/* This machine's time zones, up to NULL; NULL: it has no list. They point into *zi. Both are to be freed. */
+const char **load_zones(char **zi);
+
 /* Finds a node by name or number, like cluster_find(). If there is none, the report lists the nodes. */
 const struct cluster_node *node_named(const struct cluster *cluster, const char *name, struct report *report);
 

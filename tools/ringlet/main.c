@@ -3,6 +3,7 @@
 #include "commands.h"
 
 static const struct command commands[] = {
+	{"init", cmd_init, "ask a few questions, and write a new profile"},
 	{"check", cmd_check, "check a profile and report everything that is wrong with it"},
 	{"plan", cmd_plan, "show the planned cluster, or everything that one node will get"},
 	{"iso", cmd_iso, "make a bootable ISO for each node of a profile"},

@@ -78,6 +78,28 @@ static void drop_nulls(char *text, size_t length)
 	*to = '\0';
 }
 
+static int read_facts(struct facts *facts, const char *path, struct report *report)
+{
+	size_t length;
+	int result;
+	char *text = load_file(path, &length, LIMIT, &result, report);
+	if (text)
+		drop_nulls(text, length);
+	if (text && facts_parse(facts, path, text, report) < 0)
+		result = 1;
+	free(text);
+	return result;
+}
+
+int plan_facts_read(struct facts *facts, const char *given, struct report *report)
+{
+	*facts = (struct facts)FACTS_NULL;
+	char *path = file_of(given, NULL, report);
+	int result = path ? read_facts(facts, path, report) : 1;
+	free(path);
+	return result;
+}
+
 int plan_facts_get(struct facts *facts, const char *given, const struct cluster *cluster,
 		   const struct cluster_node **node, struct report *report)
 {
@@ -90,18 +112,11 @@ int plan_facts_get(struct facts *facts, const char *given, const struct cluster 
 	char *path = file_of(given, *node ? (*node)->name : NULL, report);
 	if (!path)
 		return 1;
-	size_t length;
-	int result;
-	char *text = load_file(path, &length, LIMIT, &result, report);
-	if (text)
-		drop_nulls(text, length);
-	if (text && facts_parse(facts, path, text, report) < 0)
-		result = 1;
+	int result = read_facts(facts, path, report);
 	if (result == 0) {
 		check_origin(facts, path, cluster, *node, report);
 		result = check_match(facts, cluster, node, report);
 	}
-	free(text);
 	free(path);
 	return result;
 }

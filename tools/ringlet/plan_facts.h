@@ -18,6 +18,9 @@
 int plan_facts_get(struct facts *facts, const char *given, const struct cluster *cluster,
 		   const struct cluster_node **node, struct report *report);
 
+/* The same before there is a profile. */
+int plan_facts_read(struct facts *facts, const char *given, struct report *report);
+
 /*
  * Fills in the roles of the view's ports, and the recorded ports that get them. 0; 1 with a report: the cabling is
  * refused. The caller frees view->cabling; facts must outlive the view.

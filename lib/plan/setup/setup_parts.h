@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_SETUP_PARTS_H
+#define RINGLET_SETUP_PARTS_H
+
+/* Shared by the questions (setup.c) and what follows from their answers (setup_profile.c). */
+
+#include "plan/setup/setup.h"
+
+#define SETUP_NO_GATEWAY "none"
+
+/* Each needs its question answered. */
+unsigned setup_nodes(const struct setup *setup);
+struct ipv4_net setup_address(const struct setup *setup); /* of the first node */
+
+/* From SETUP_DISKS on: lists the server's disks as choices a, b, ..., the best first. 0: there are none. text may be NULL. */
+size_t setup_disk_choices(const struct setup *setup, struct text *text);
+
+/* With an answer to SETUP_DISKS: the first error of the whole profile, to be freed; NULL: it has none. */
+char *setup_profile_flaw(const struct setup *setup);
+
+#endif

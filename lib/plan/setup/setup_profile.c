@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What follows from the answers. The profile is written, then read and planned like any other, to tell about it. */
+#include "plan/setup/setup_parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/disk/disk_kind.h"
+
+#define CHOICES_MAX 26
+#define COLUMNS 79
+
+/* --- the text ----------------------------------------------------------------------------- */
+
+static void add_cluster(struct text *text, const struct setup *setup)
+{
+	const struct ipv4_net first = setup_address(setup);
+	char a[IPV4_TEXT];
+	text_add(text,
+		 "; After each edit, run 'ringlet check'. All keys: docs/reference/profile.md\n"
+		 "[cluster]\n"
+		 "name = %s\n"
+		 "network = %s/%u\n",
+		 setup->answer[SETUP_NAME], ipv4_format(first.address & ipv4_net_mask(first.prefix), a), first.prefix);
+	if (strcmp(setup->answer[SETUP_GATEWAY], SETUP_NO_GATEWAY) != 0)
+		text_add(text, "gateway = %s\n", setup->answer[SETUP_GATEWAY]);
+	text_add(text, "timezone = %s\n", setup->answer[SETUP_TIMEZONE]);
+	if (setup->known.password_hash)
+		text_add(text, "root-password-hash = %s\n", setup->known.password_hash);
+	else
+		text_add(text, "ssh-key = %s\n", setup->answer[SETUP_SSH_KEY]);
+	text_add(text, "; dns = ADDRESS     ; if the gateway is not your name server\n"
+		       "; ntp = ADDRESS     ; a time server of your own\n"
+		       "; keyboard = de     ; at the servers' consoles\n");
+}
+
+static void add_cables(struct text *text, const struct setup *setup)
+{
+	struct profile usual;
+	struct report report = REPORT_NULL;
+	profile_read_text(&usual, "", "", &report);
+	const bool overlaps = ipv4_net_overlaps(usual.cable_network, setup_address(setup));
+	const bool one = setup_nodes(setup) == 2 && setup->known.facts && setup->known.facts->port_count == 2;
+	if (overlaps || one)
+		text_add(text, "\n[cables]\n");
+	if (overlaps)
+		text_add(text, "network = 172.31.254.0/24  ; the usual one lies in your LAN\n");
+	if (one)
+		text_add(text, "count = 1           ; the servers have only one port beside the LAN's\n");
+	report_free(&report);
+	profile_free(&usual);
+}
+
+/* Erasing is left to the reader: every later medium would erase, too. */
+static void add_disks(struct text *text, const struct disk_kind *kind)
+{
+	text_add(text,
+		 "\n[disks]\n"
+		 "count = %-11u ; in each server; with more or fewer it is refused\n",
+		 kind->count);
+	if (kind->count == 1)
+		text_add(text, "level = single\n");
+	for (unsigned i = 0; i < kind->lines; i++)
+		text_add(text, "%-19s ; leaves out other disks\n", kind->line[i]);
+	if (kind->member[0] && kind->member[0]->disk->sector != SECTOR)
+		text_add(text, "sector-size = 4096  ; such disks boot only by UEFI\n");
+	text_add(text, "; existing = erase  ; for used disks; remove it once the cluster runs\n");
+}
+
+static void add_nodes(struct text *text, const struct setup *setup)
+{
+	char a[IPV4_TEXT];
+	if (setup_nodes(setup) == 2)
+		text_add(text, "\n[ha]\n"
+			       "; quorum-device = ADDRESS  ; two nodes fail over only with this, or with IPMI\n");
+	text_add(text, "\n; In the order of the ring. Names cannot change after the installation.\n");
+	for (unsigned i = 0; i < setup_nodes(setup); i++)
+		text_add(text, "[node node%u]\naddress = %s\n", i + 1,
+			 ipv4_format(setup_address(setup).address + i, a));
+}
+
+/* --- a profile, read and planned ---------------------------------------------------------- */
+
+struct draft {
+	struct profile profile;
+	struct cluster cluster;
+	struct report report;
+	struct candidates disks; /* none without facts, or with errors */
+};
+
+/* kind NULL: without [disks]. */
+static void draft_make(struct draft *draft, const struct setup *setup, const struct disk_kind *kind)
+{
+	const struct facts *facts = setup->known.facts;
+	struct text text = TEXT_NULL;
+	*draft = (struct draft){0};
+	add_cluster(&text, setup);
+	add_cables(&text, setup);
+	if (kind)
+		add_disks(&text, kind);
+	add_nodes(&text, setup);
+	if (profile_read_text(&draft->profile, "profile", text.s, &draft->report) == 0 &&
+	    cluster_plan(&draft->cluster, &draft->profile, CLUSTER_ID_NONE, &draft->report) == 0 && facts)
+		candidates_judge(&draft->disks, &draft->cluster, 1, false, facts->disks, facts->disk_count);
+	text_free(&text);
+}
+
+static void draft_free(struct draft *draft)
+{
+	candidates_free(&draft->disks);
+	report_free(&draft->report);
+	profile_free(&draft->profile);
+}
+
+/* --- the choice of disks ------------------------------------------------------------------ */
+
+/* Like disks that mirror each other; then all together, unless that costs room; then single disks. */
+static size_t find_choices(struct disk_kind choice[CHOICES_MAX], const struct candidates *disks)
+{
+	size_t count, n = 0;
+	struct disk_kind *kinds = disk_kinds(disks, &count), whole = disk_kind_of_all(disks);
+	count = count < CHOICES_MAX ? count : CHOICES_MAX - 1;
+	for (size_t i = 0; i < count; i++)
+		if (kinds[i].count > 1)
+			choice[n++] = kinds[i];
+	if (whole.volume &&
+	    (!count || (whole.count > kinds->count && (!disk_kind_wastes(&whole) || whole.volume > kinds->volume))))
+		choice[n++] = whole;
+	for (size_t i = 0; i < count; i++)
+		if (kinds[i].count == 1)
+			choice[n++] = kinds[i];
+	free(kinds);
+	return n;
+}
+
+static void add_choice(struct text *text, const struct disk_kind *kind, const struct candidates *disks)
+{
+	char size[SIZE_TEXT];
+	text_add(text, "%s for guests%s, on ", size_format(kind->volume, size),
+		 kind->count == 1 ? ", without RAID" : "");
+	disk_kind_names(text, kind, disks);
+	text_add(text, "\n");
+}
+
+static void add_seen(struct text *text, const struct candidates *disks)
+{
+	char size[SIZE_TEXT];
+	text_add(text, "This server has these disks:\n");
+	for (const struct candidate *c = disks->items; c < disks->items + disks->count; c++)
+		if (verdict_counted(c->verdict))
+			text_add(text, "  %-8s %10s  %-6s %s  %s%s%.36s\n", c->disk->name,
+				 size_format(c->disk->size, size), c->disk->transport,
+				 c->disk->rotational ? "HDD" : "SSD", c->disk->content_count ? "USED " : "blank",
+				 *c->disk->model ? "  " : "", c->disk->model);
+	text_add(text, "Each server like it can have:\n");
+}
+
+size_t setup_disk_choices(const struct setup *setup, struct text *text)
+{
+	struct draft draft;
+	struct disk_kind choice[CHOICES_MAX];
+	draft_make(&draft, setup, NULL);
+	const size_t count = find_choices(choice, &draft.disks);
+	if (text && count)
+		add_seen(text, &draft.disks);
+	for (size_t i = 0; text && i < count; i++) {
+		text_add(text, "  %c  ", (int)('a' + i));
+		add_choice(text, &choice[i], &draft.disks);
+	}
+	draft_free(&draft);
+	return count;
+}
+
+static void draft_whole(struct draft *whole, const struct setup *setup)
+{
+	const char *answer = setup->answer[SETUP_DISKS];
+	struct disk_kind choice[CHOICES_MAX], unseen = {.count = (unsigned)strtoul(answer, NULL, 10)};
+	struct draft draft;
+	draft_make(&draft, setup, NULL);
+	draft_make(whole, setup, find_choices(choice, &draft.disks) ? &choice[*answer - 'a'] : &unseen);
+	draft_free(&draft);
+}
+
+/* --- the result --------------------------------------------------------------------------- */
+
+char *setup_profile(const struct setup *setup)
+{
+	struct draft draft;
+	draft_whole(&draft, setup);
+	char *text = xstrdup(draft.profile.text);
+	draft_free(&draft);
+	return text;
+}
+
+char *setup_profile_flaw(const struct setup *setup)
+{
+	struct draft draft;
+	char *wrong = NULL;
+	draft_whole(&draft, setup);
+	for (size_t i = 0; i < draft.report.count && !wrong; i++)
+		if (draft.report.messages[i].severity == SEVERITY_ERROR)
+			wrong = xstrdup(draft.report.messages[i].text);
+	draft_free(&draft);
+	return wrong;
+}
+
+/* What would keep the installer from taking this server as it is. */
+static void warn_of_server(struct draft *draft, const struct facts *facts)
+{
+	const struct candidates *disks = &draft->disks;
+	const size_t ports = nic_ports_needed(&draft->cluster, 1);
+	struct text used = TEXT_NULL;
+	for (const struct candidate *c = disks->items; c < disks->items + disks->count; c++)
+		if (verdict_counted(c->verdict) && c->disk->content_count)
+			text_add(&used, "%s%s", used.s ? ", " : "", c->disk->name);
+	if (used.s)
+		report_warning(&draft->report, NULL,
+			       "not blank: %s; the installer refuses such disks until you set 'existing = erase'",
+			       used.s);
+	if (!disk_kind_of_all(disks).volume)
+		report_warning(&draft->report, NULL,
+			       "this server's disks cannot be used; 'ringlet plan --facts' says why");
+	if (facts->port_count && facts->port_count < ports)
+		report_warning(&draft->report, NULL, "each server needs %zu network ports, but this one has %zu", ports,
+			       facts->port_count);
+	text_free(&used);
+}
+
+static void add_warning(struct text *text, const char *words)
+{
+	for (const char *label = "warning"; *words; label = "") {
+		size_t length = strcspn(words, " ");
+		for (size_t end = length; end <= COLUMNS - 12 && words[length]; end++)
+			if (words[end] == ' ' || !words[end])
+				length = end;
+		text_add(text, "  %-9s %.*s\n", label, (int)length, words);
+		words += length + strspn(words + length, " ");
+	}
+}
+
+char *setup_summary(const struct setup *setup)
+{
+	struct draft draft;
+	struct text text = TEXT_NULL;
+	const struct profile *p = &draft.profile;
+	char a[IPV4_TEXT], b[IPV4_TEXT], size[SIZE_TEXT];
+	draft_whole(&draft, setup);
+	const struct disk_kind taken = disk_kind_of_all(&draft.disks);
+	text_add(&text, "  cluster   %s, in the time zone %s\n", p->name, p->timezone);
+	text_add(&text, "  servers   %d, at %s to %s\n", p->node_count, ipv4_format(p->nodes[0].address, a),
+		 ipv4_format(p->nodes[p->node_count - 1].address, b));
+	text_add(&text, "  network   %s/%u, gateway %s\n", ipv4_format(p->network.address, a), p->network.prefix,
+		 setup->answer[SETUP_GATEWAY]);
+	if (taken.volume) {
+		text_add(&text, "  each has  ");
+		add_choice(&text, &taken, &draft.disks);
+		text_add(&text, "  in all    %s for guests\n", size_format(taken.volume * setup_nodes(setup), size));
+	} else {
+		text_add(&text, "  each has  %u blank %s space\n", p->disk_least,
+			 p->disk_least == 1 ? "disk; guests get nearly half of its"
+					    : "disks; guests get nearly a quarter of their");
+	}
+	if (setup->known.facts)
+		warn_of_server(&draft, setup->known.facts);
+	for (size_t i = 0; i < draft.report.count; i++)
+		add_warning(&text, draft.report.messages[i].text);
+	draft_free(&draft);
+	return text_take(&text);
+}
