@@ -15,8 +15,8 @@
 
 /*
  * Call this before a guest is stopped, saved or migrated, and go on whatever it returns. The guest is thawed, libvirt's
- * job is gone, so are the attached disks of a backup, and no new backup of the guest begins while this process lives. Without a backup it starts no process
- * and does not ask libvirt.
+ * job is gone, so are the attached disks of a backup, and no new backup of the guest begins while this process lives.
+ * Without a backup it starts no process and does not ask libvirt.
  */
 int backup_job_end(const char *root, const char *volume, const char *guest, struct report *report);
 
@@ -34,7 +34,9 @@ void backup_job_before_boot(const char *root, const char *volume, const char *gu
 
 /* --- for the backup itself --- */
 
-/* Takes the lock of a guest, or a share in the volume's (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held. */
+/*
+ * Takes the lock of a guest, or a share in the volume's (NULL). Returns a descriptor; -1: errno, EAGAIN if it is held.
+ */
 int backup_job_lock(const char *volume, const char *guest);
 
 /* The same for the process that serves attached disks. */

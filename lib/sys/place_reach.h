@@ -18,7 +18,8 @@ void place_export(const char *text);
 
 /*
  * Mounts the share for this process and its children alone, until they end, and points RESTIC_REPOSITORY there. Takes
- * SMB_USER and SMB_PASSWORD from the environment. Needs root, and may be called again; a second share is mounted beside the first. 0; -1 with a report.
+ * SMB_USER and SMB_PASSWORD from the environment. Needs root, and may be called again; a second share is mounted beside
+ * the first. 0; -1 with a report.
  */
 int place_mount(const struct place *place, bool second, struct report *report);
 

@@ -107,8 +107,8 @@ bool snapshot_has_expired(const struct record *record, const struct snapshot *s,
 /* The check is due on Sundays, and on any day if it was left out for a week or damage may be anywhere. */
 bool record_check_is_due(const struct record *record, int64_t now);
 /*
- * The part that the next check reads; 0: all that are not cleared. A part with errors is read again until it has none. spoiled: when
- * the cluster last saw errors that it has not seen mended; 0: never.
+ * The part that the next check reads; 0: all that are not cleared. A part with errors is read again until it has none.
+ * spoiled: when the cluster last saw errors that it has not seen mended; 0: never.
  */
 unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now);
 /* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */

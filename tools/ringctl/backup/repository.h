@@ -24,7 +24,10 @@ bool repository_may_write(const struct self *self, struct report *report);
 /* `ringctl backup take-over`: the same, whoever owned the repository. */
 void repository_take_over(const struct self *self, struct report *report);
 
-/* The id of this installation, which a cluster has once repository_claim() has succeeded; else "". pieces: all nodes can restore BACKUP_FORMAT. 0 or -1. */
+/*
+ * The id of this installation, which a cluster has once repository_claim() has succeeded; else "". pieces: all nodes
+ * can restore BACKUP_FORMAT. 0 or -1.
+ */
 #define INSTALLATION_TEXT 33
 int repository_terms(const struct self *self, char id[INSTALLATION_TEXT], bool *pieces, struct report *report);
 

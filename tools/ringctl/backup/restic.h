@@ -35,7 +35,8 @@ enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_LOCKED = 11, RES
 /*
  * words: what follows "restic", ending with NULL; give "--json" wherever its answer is read. what: the guest or thing
  * that it is about; its progress is printed twice a minute. 0; -1: the report says why, except if the status is
- * RESTIC_NO_REPOSITORY. r: results, for run_free() in any case. When it is interrupted, restic removes its lock. It may take any time, but is ended when it gets nowhere.
+ * RESTIC_NO_REPOSITORY. r: results, for run_free() in any case. When it is interrupted, restic removes its lock. It may
+ * take any time, but is ended when it gets nowhere.
  */
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report);
 

@@ -31,7 +31,10 @@ int restore_fetch(struct guest_make *make, const struct restore_order *order, ui
  */
 int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct report *report);
 
-/* 0: the backup has the files that were stored, and its guest needs no disk beside them; 1: it lacks something; -1: that is not known. See the report. */
+/*
+ * 0: the backup has the files that were stored, and its guest needs no disk beside them; 1: it lacks something; -1:
+ * that is not known. See the report.
+ */
 int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 
 /* The guest's last backup up to a time that a person has written, if any. NULL: see the report. */

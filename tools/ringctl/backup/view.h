@@ -3,8 +3,8 @@
 #define RINGCTL_VIEW_H
 
 /*
- * Shows a guest's folder as it was at a cut, at BACKUP_GUESTS NAME, to this process and its children. It is put together
- * from mounts: the real files, the copies of the small ones, and the disks. backup_job_undo() removes it.
+ * Shows a guest's folder as it was at a cut, at BACKUP_GUESTS NAME, to this process and its children. It is put
+ * together from mounts: the real files, the copies of the small ones, and the disks. backup_job_undo() removes it.
  */
 
 #include "cut.h"
