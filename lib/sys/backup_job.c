@@ -261,15 +261,30 @@ int backup_job_undo(const char *root, const char *volume, const char *guest, str
 	return result;
 }
 
-/* QEMU takes a USB or SCSI disk away at once. */
+/* The element of an attached disk in the guest's definition; NULL: it has none. */
+static char *attached_disk(const char *xml)
+{
+	for (const char *end; (xml = strstr(xml, "<disk ")) && (end = strstr(xml, "</disk>")); xml = end) {
+		const char *alias = strstr(xml, "<alias name='" BACKUP_ALIAS);
+		if (alias && alias < end)
+			return xasprintf("%.*s</disk>", (int)(end - xml), xml);
+	}
+	return NULL;
+}
+
+/*
+ * QEMU takes a USB or SCSI disk away at once. libvirt 11.3 crashes if it is asked again before it has noticed that. So
+ * each disk is asked for once, by the call that makes others wait.
+ */
 static int unplug(struct hypervisor *h)
 {
+	const char *asked = "";
 	for (const char *xml; (xml = VIR(virDomainGetXMLDesc)(h->domain, 0)); clock_pause(0.1)) {
-		const char *found = strstr(xml, "<alias name='" BACKUP_ALIAS);
-		char alias[64];
-		if (!found || sscanf(found, "<alias name='%63[^']", alias) != 1)
+		const char *disk = attached_disk(xml);
+		if (!disk)
 			return 0;
-		VIR(virDomainDetachDeviceAlias)(h->domain, alias, VIR_DOMAIN_AFFECT_LIVE);
+		if (strcmp(disk, asked) != 0 && VIR(virDomainDetachDevice)(h->domain, disk) == 0)
+			asked = disk;
 	}
 	return -1;
 }

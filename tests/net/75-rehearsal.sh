@@ -100,5 +100,5 @@ play systemd-run 'exec ringlet here drive'
 plan_of media/*node1.iso
 for k in 1 2 3; do cp -r plan/root/root "$RING/node$k/"; done
 NODE=node1 ringlet here rehearse
-NODE=node2 ringlet here job >job
-jq -e '.state == "done" and (.report | test("<html"))' job >/dev/null || fail "no report: $(cat job)"
+NODE=node2 ringlet here job >said
+jq -e '.state == "done" and (.report | test("<html"))' said >/dev/null || fail "no report: $(cat said)"

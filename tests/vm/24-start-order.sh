@@ -18,7 +18,8 @@ ordered() {
 	guest set guest2 --after guest1 --start-delay 10
 	guest stop first --force
 	guest rename first dc
-	on node1 'crm_resource --wait' && is dc stopped || fail "it has started under its new name"
+	on node1 'crm_resource --wait'
+	is dc stopped || fail "it has started under its new name"
 	guest start dc
 
 	say "node1 is killed, and guest2 crashes"
