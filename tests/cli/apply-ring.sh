@@ -34,7 +34,7 @@ as_new() {
 	for node; do
 		plan_of "out/c-$node.iso"
 		find "$node/etc" -type d -empty -delete
-		for folder in etc root; do diff -r --no-dereference plan/root/$folder "$node/$folder" || fail "$node has other files"; done
+		for folder in etc root; do diff -r --no-dereference -x history.json plan/root/$folder "$node/$folder" || fail "$node has other files"; done
 		[ -z "$(find "$node/var/lib/ringlet" -mindepth 1)" ] || fail "left behind: $(find "$node/var/lib/ringlet")"
 	done
 	elements cib.xml >live

@@ -386,6 +386,7 @@ play restic <<<"echo [; yes '${entry:1:-1},' | head -n 99999; echo '${entry:1}'"
 mv real bin/restic
 
 # Backups by day stay for some hours.
+cibadmin --create --scope resources --xml-text '<primitive id="vm-db" class="ocf" provider="heartbeat" type="Dummy"/>'
 sed -i '/^to =/a often = db\nkeep-hourly = 5' /etc/ringlet/profile.conf
 for hour in 05 09 13; do store r1 db "2026-12-23 $hour:00:00"; done
 "$ringctl" backup tend
@@ -395,9 +396,8 @@ for hour in 05 09 13; do store r1 db "2026-12-23 $hour:00:00"; done
 sed -i '/^to =/a copy-to = /run/far' /etc/ringlet/profile.conf
 quick_repository /run/far
 for day in 24 25; do store r1 db "2026-12-$day 01:00:00"; done
-cibadmin --create --scope resources --xml-text '<primitive id="vm-db" class="ocf" provider="heartbeat" type="Dummy"/>'
 for _ in 1 2; do says 0 '/run/far has the last backup of each guest' backup copy; done
-[ "$("$ringctl" backup list --copy | grep -o '2026-12-..')" = 2026-12-25 ] || fail "it has other backups"
+[ "$("$ringctl" backup list --copy | grep -o '2026-12-..')" = 2026-12-25 ] || fail "it has: $("$ringctl" backup list --copy)"
 [[ $(noted copied) && $(noted verified-copy) = [1-9]* ]] || fail "the cluster does not know of the copy and its check"
 CIB_file=$tmp/second.xml says 1 'second destination: error: .* another installation' backup copy
 
