@@ -6,10 +6,10 @@ command -v git >/dev/null || { echo "git is not installed"; exit 77; }
 fail() { echo "FAIL: $*"; exit 1; }
 
 while read -r name minutes _ test folders; do
-	[[ ${minutes#"~"} -le 20 || $folders = *+upgrade* ]] || fail "$name is too long for CI to choose; split it"
+	[[ ${minutes#"~"} -le 20 || $folders =~ \+(upgrade|long) ]] || fail "$name is too long for CI to choose; split it"
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
-	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|release)$ ]] || fail "$name: there is no $folder"; done
+	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|long|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
 		[[ $part = [0-9].* ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,kernels}.sh tests/page/live.mjs ||
 			fail "$name: there is no function $part"
