@@ -153,7 +153,7 @@ static void check_ssh(const struct profile *profile, struct report *report)
 			    "add 'ssh-key = ...' to [cluster]");
 }
 
-/* The tests trust what a node would. curl and restic read it from a file in memory, which lasts as this process does. */
+/* The tests trust what a node would. curl and restic read it from a file in memory that ends with this process. */
 static void trust(const char *cacert)
 {
 	const int fd = memfd_create("cacert", MFD_CLOEXEC);

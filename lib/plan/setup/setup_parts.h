@@ -12,7 +12,10 @@
 unsigned setup_nodes(const struct setup *setup);
 struct ipv4_net setup_address(const struct setup *setup); /* of the first node */
 
-/* From SETUP_DISKS on: lists the server's disks as choices a, b, ..., the best first. 0: there are none. text may be NULL. */
+/*
+ * From SETUP_DISKS on: lists the server's disks as choices a, b, ..., the best first. 0: there are none.
+ * text may be NULL.
+ */
 size_t setup_disk_choices(const struct setup *setup, struct text *text);
 
 /* With an answer to SETUP_DISKS: the first error of the whole profile, to be freed; NULL: it has none. */
