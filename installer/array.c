@@ -24,6 +24,11 @@ char *array_device(const char *name)
 	return xasprintf(ARRAY_DEVICE, name);
 }
 
+char *array_content(const struct array_plan *array)
+{
+	return content_device(*array->luks_uuid, array->name);
+}
+
 static void add_members(struct argv *argv, const struct disk_plan *plan, enum partition part)
 {
 	for (unsigned i = 0; i < plan->targets; i++) {

@@ -34,4 +34,7 @@ int array_assemble(const char *name, const char *level, const char *id, const ch
 /* "/dev/md/root"; to be freed. */
 char *array_device(const char *name);
 
+/* Where its file system or replica is: the same, unless it is encrypted. To be freed. */
+char *array_content(const struct array_plan *array);
+
 #endif

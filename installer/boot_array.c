@@ -13,12 +13,14 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "disk/partition.h"
+#include "luks.h"
 #include "plan/disk/disk_kin.h"
 #include "stage.h"
 #include "sys/kernel_files.h"
 
 #define DEVICE "/dev/md/boot"
 #define BOOT_ARRAY "/run/ringlet/installed"
+#define WITH_KEY "/run/ringlet/with-key"
 #define MEDIUM_FILE BOOT_ARRAY "/" MEDIUM_ID_FILE
 
 /* 0: it is at BOOT_ARRAY; -1: the report says why not, and nothing is left behind. */
@@ -128,7 +130,9 @@ int boot_array_kexec(struct installation *it)
 		members[i] = partition_device(&it->plan.target[i], PART_BOOT);
 	int result = open_array(it, (const char *const *)members, count, &it->report);
 	if (result == 0) {
-		result = kernel_load(BOOT_ARRAY, BOOT_ARRAY, "", &it->report);
+		const bool locked = it->area.profile.encrypt;
+		if (!locked || (result = luks_hand_over(it, BOOT_ARRAY, WITH_KEY)) == 0)
+			result = kernel_load(BOOT_ARRAY, locked ? WITH_KEY : BOOT_ARRAY, "", &it->report);
 		close_array();
 	}
 	for (unsigned i = 0; i < count; i++)

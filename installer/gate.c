@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/num.h"
 #include "base/text.h"
@@ -11,6 +12,7 @@
 #include "plan/machine/match.h"
 #include "stage.h"
 #include "sys/probe_machine.h"
+#include "sys/tpm.h"
 
 /* ---- which node this machine is ---- */
 
@@ -96,6 +98,17 @@ static int image_fits(const struct installation *it, struct report *report)
 	return 1;
 }
 
+/* Whether it also takes the key shows at STEP_TPM, because "look" must change nothing. */
+static int tpm_is_there(const struct installation *it, struct report *report)
+{
+	const struct profile *profile = &it->area.profile;
+	if (!profile->encrypt || it->plan.sealed || it->plan.finish || access(TPM_DEVICE, F_OK) == 0)
+		return 0;
+	profile_say(profile, report, SEVERITY_ERROR, profile->encrypt_line,
+		    "the disks are to be encrypted, but " TPM_MISSING);
+	return 1;
+}
+
 int medium_whole(const struct installation *it, struct report *report)
 {
 	int damaged = medium_verify_end(it->verify, report);
@@ -113,7 +126,7 @@ int gate(struct installation *it)
 	int refused =
 		disk_plan(&it->plan, &it->area.cluster, it->area.node, again, it->facts, it->fact_count, &it->report);
 	if (refused == 0)
-		refused = image_fits(it, &it->report);
+		refused = image_fits(it, &it->report) | tpm_is_there(it, &it->report);
 	if (refused == 0 && !it->plan.sealed) /* a finished machine needs nothing from the medium */
 		refused = medium_whole(it, &it->report);
 	return refused;

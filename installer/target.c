@@ -42,7 +42,7 @@
 
 int filesystem_grow(const struct array_plan *root, struct report *report)
 {
-	char *device = array_device(root->name);
+	char *device = array_content(root);
 	int result = command(report, device, RUN_ARGV("resize2fs", device));
 	if (result == 0)
 		result = command(report, device, RUN_ARGV("tune2fs", "-U", root->fs_uuid, "-j", "-J", JOURNAL, device));
@@ -84,7 +84,7 @@ int filesystem_verify(const struct array_plan *array, struct report *report)
 {
 	if (!array->fs_uuid[0])
 		return 0;
-	char *device = array_device(array->name);
+	char *device = array_content(array);
 	char *uuid = uuid_of(device);
 	int result = 0;
 	if (!uuid || strcmp(uuid, array->fs_uuid) != 0)
@@ -144,7 +144,10 @@ int target_mount(struct installation *it)
 {
 	struct report *report = &it->report;
 	mkdir(TARGET, 0755);
-	if (mount_at("/dev/md/root", TARGET, "ext4", report) < 0 || take_over_boot(report) < 0)
+	char *root = array_content(&it->plan.array[PART_ROOT - PART_BOOT]);
+	const int mounted = mount_at(root, TARGET, "ext4", report);
+	free(root);
+	if (mounted < 0 || take_over_boot(report) < 0)
 		return -1;
 	for (size_t i = 0; i < sizeof machine / sizeof *machine; i++)
 		if (mount_at(machine[i].type, machine[i].where, machine[i].type, report) < 0)
@@ -204,7 +207,7 @@ int target_files(struct installation *it)
  */
 static int record_size(const struct array_plan *array, struct report *report)
 {
-	char *device = array_device(array->name);
+	char *device = array_content(array);
 	const int fd = open(device, O_RDWR | O_DSYNC | O_CLOEXEC);
 	const off_t size = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
 	const uint64_t sectors = htobe64(drbd_data_size((uint64_t)size) / 512);

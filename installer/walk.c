@@ -18,6 +18,7 @@
 #include "disk/partition.h"
 #include "disk/probe_disk.h"
 #include "disk/sector.h"
+#include "luks.h"
 #include "modules.h"
 #include "plan/disk/steps.h"
 #include "plan/node/files.h"
@@ -55,16 +56,22 @@ static int keep_seconds(struct report *report)
 	return result;
 }
 
-/* Mounts again, so that the files are compared from the disks, not from memory. */
-static int files_again(struct report *report)
+static int mount_again(struct installation *it, enum partition part, const char *where)
 {
-	static const struct {
-		const char *device, *where;
-	} mounts[] = {{"/dev/md/root", TARGET}, {"/dev/md/boot", TARGET_BOOT}};
-	for (size_t i = 0; i < 2; i++)
-		if (mount(mounts[i].device, mounts[i].where, "ext4", MS_RDONLY, NULL) < 0)
-			return report_error(report, mounts[i].device, "cannot be mounted again: %s", strerror(errno));
-	return compare_tree(PLAN_ROOT, TARGET, report);
+	char *device = array_content(&it->plan.array[part - PART_BOOT]);
+	const int result = mount(device, where, "ext4", MS_RDONLY, NULL);
+	if (result < 0)
+		report_error(&it->report, device, "cannot be mounted again: %s", strerror(errno));
+	free(device);
+	return result;
+}
+
+/* Mounts again, so that the files are compared from the disks, not from memory. */
+static int files_again(struct installation *it)
+{
+	if (mount_again(it, PART_ROOT, TARGET) < 0 || mount_again(it, PART_BOOT, TARGET_BOOT) < 0)
+		return -1;
+	return compare_tree(PLAN_ROOT, TARGET, &it->report);
 }
 
 /* /boot/vmlinuz may be a link, which must also work below the target. */
@@ -129,11 +136,11 @@ static int arrays(const struct installation *it, struct report *report)
 	return result;
 }
 
-static int stop_arrays(const struct installation *it, struct report *report)
+static int stop_arrays(struct installation *it, struct report *report)
 {
 	int result = 0;
 	for (unsigned i = 0; i < it->plan.arrays; i++)
-		if (array_stop(it->plan.array[i].name, report) < 0)
+		if (luks_close(it, &it->plan.array[i]) < 0 || array_stop(it->plan.array[i].name, report) < 0)
 			result = -1;
 	return result;
 }
@@ -144,7 +151,7 @@ static int verify(struct installation *it)
 	struct report *report = &it->report;
 	if (keep_log(report) < 0 || keep_seconds(report) < 0 || target_unmount(report) < 0)
 		return -1;
-	if (files_again(report) < 0 || bootable(report) < 0 || esps_verify(it) < 0 || unmount_again(report) < 0)
+	if (files_again(it) < 0 || bootable(report) < 0 || esps_verify(it) < 0 || unmount_again(report) < 0)
 		return -1;
 	if (arrays(it, report) < 0 || disks(it, report) < 0)
 		return -1;
@@ -164,7 +171,7 @@ static void restore_progress(int percent, const char *what)
 
 static int do_restore(struct installation *it, const struct array_plan *array)
 {
-	char *device = array_device(array->name);
+	char *device = array_content(array);
 	struct restore job = {
 		.archive = IMAGE,
 		.target = device,
@@ -202,7 +209,9 @@ static int do_step(struct installation *it, const struct step *step)
 	case STEP_COUNTDOWN:
 		return countdown(it);
 	case STEP_ASSEMBLE:
-		return array_assemble_kept(&it->plan, step->array, report);
+		return array_assemble_kept(&it->plan, step->array, report) < 0 ? -1 : luks_check_kept(it, step->array);
+	case STEP_TPM:
+		return luks_prepare(it);
 	case STEP_RENEW:
 		return mark(step->target, MARK_RENEWING, report);
 	case STEP_ADD:
@@ -211,6 +220,8 @@ static int do_step(struct installation *it, const struct step *step)
 		return partition_disk(step->target, report);
 	case STEP_ARRAY:
 		return array_create(&it->plan, step->array, report);
+	case STEP_ENCRYPT:
+		return luks_create(it, step->array);
 	case STEP_RESTORE:
 		return do_restore(it, step->array);
 	case STEP_GROW:
@@ -249,6 +260,8 @@ static void done(const struct installation *it, const struct step *last, unsigne
 	char size[SIZE_TEXT];
 	if (strcmp(stage, "erase") == 0)
 		stage_done("nobody stopped it");
+	else if (kind == STEP_TPM)
+		stage_done("it has the disk key");
 	else if (kind == STEP_RENEW)
 		stage_done("%u disks keep their data", it->plan.targets);
 	else if (kind == STEP_ASSEMBLE || kind == STEP_ADD)
@@ -256,7 +269,8 @@ static void done(const struct installation *it, const struct step *last, unsigne
 	else if (strcmp(stage, "partition") == 0)
 		stage_done("%u disks", it->plan.targets);
 	else if (strcmp(stage, "arrays") == 0)
-		stage_done("%u arrays over %u disks", it->plan.arrays, it->plan.targets);
+		stage_done("%u arrays over %u disks%s", it->plan.arrays, it->plan.targets,
+			   kind == STEP_ENCRYPT ? ", all but boot encrypted" : "");
 	else if (strcmp(stage, "restore") == 0)
 		stage_done("%s written, checked and read back; file system grown", size_format(it->image.used, size));
 	else if (strcmp(stage, "files") == 0)
@@ -297,7 +311,7 @@ static int failed(struct installation *it, const struct step *step)
 /* These steps come before the first write. If one does not succeed, the disks are unchanged. */
 static bool writes_nothing(enum step_kind kind)
 {
-	return kind == STEP_COUNTDOWN || kind == STEP_ASSEMBLE;
+	return kind == STEP_COUNTDOWN || kind == STEP_ASSEMBLE || kind == STEP_TPM;
 }
 
 static int refused(struct installation *it)

@@ -81,6 +81,7 @@ END
 grep -q "error: the password of node1's management controller is missing" said || fail "iso: $(cat said)"
 sed -i '/^\[node node1/a ipmi-password = controller' c.secrets
 printf '[alarm]\npassword = of the mail server\n[backup]\nAWS_ACCESS_KEY_ID = of the store\nAWS_SECRET_ACCESS_KEY = "its key\n' >>c.secrets
+printf '[cluster]\ndisk-key = %s\n' "$(seq -s - 100001 100008)" >>c.secrets
 sed -i 's/^format = 2/format = 1/' c.secrets # format 2 would warn of that quote
 "$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
 for node in node1 node2 node3; do
@@ -107,8 +108,8 @@ old() {
 	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
 	if [ -e c.secrets.new ] || [ -e c.secrets.old ]; then fail "left behind: $(ls c.secrets*)"; fi
 	sed -n 's/^ca-certificate = //p' c.secrets | cmp - c-ca.crt || fail "browsers would know only the old authority"
-	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|format|ipmi-password|password|AWS_[A-Z_]*) *= */\1 /p' | grep -vE ' [0-9a-f]{48}$' | sort >"$file.kept"; done
-	[ "$(wc -l <c.secrets.kept)" -eq 6 ] || fail "a password is lost"
+	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|format|disk-key|ipmi-password|password|AWS_[A-Z_]*) *= */\1 /p' | grep -vE ' [0-9a-f]{48}$' | sort >"$file.kept"; done
+	[ "$(wc -l <c.secrets.kept)" -eq 7 ] || fail "a password is lost"
 	cmp "$1.kept" c.secrets.kept || fail "other id or passwords"
 	grep -qx "password = $(cat state/repository)" c.secrets || fail "the backups have another password than the secrets"
 	grep -E '^(ssh-|shared-|ca-key|password)' "$1" | sed 's/^[^=]*= //' | grep -v '^-----' | awk 'length > 30 && !/^b3BlbnNzaC1rZXk/' >lines

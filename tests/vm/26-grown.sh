@@ -36,6 +36,7 @@ import_debian() {
 make_media() {
 	mkdir -p build
 	sed -e '/^\[node node3\]/,$d' -e 's/^min-size.*/min-size = 2900M\nroot-size = 3G/' profiles/demo.conf >"$dir.conf"
+	[ -z "${tpm_of[node1]-}" ] || sed -i 's/^\[disks\]/&\nencrypt = tpm/' "$dir.conf"
 	profile=$dir.conf prepare --disk-size $small
 	rm "$dir.conf"
 	truncate -s $large "$dir"/node{1,3}-disk{1..4}.raw
@@ -95,6 +96,13 @@ waiting() {
 	event node3 system 'done' 1800
 	all_start
 	waits
+}
+
+# In the place of "waiting".
+encrypted() {
+	needs swtpm
+	tpm_of=([node1]=1 [node2]=2 [node3]=3)
+	waiting
 }
 
 saved() {
@@ -171,8 +179,36 @@ node3_killed() {
 	judge_all_time
 }
 
+# After node3_killed.
+power_cut() {
+	local node
+	mark "the others lose their power, too"
+	for node in $old; do cut_power "$node"; done
+	for node in $nodes; do start_node "$node"; done
+	for node in debian guest2; do until_true 900 "$node is back" starts_again $node; done
+	slack=100000 judge
+	last_part=1 mend
+}
+
+# /boot is not encrypted, so a word of it shows that the search works.
+unreadable() {
+	local node marker='the salaries of May'
+	in_debian "echo '$marker' >/root/marker && sync"
+	on node1 "for n in $nodes; do ssh \$n \"grep -ls '$marker' /srv/r?/guests/debian/disk1.raw\"; done | grep ." ||
+		fail "the guest's disk does not have its text"
+	stop_watching
+	for node in $nodes; do cut_power "$node"; done
+	{
+		printf '%s\n' "$marker" 'DEFAULT ringlet' 'ringlet guest' "\$6\$ringletdemo"
+		sed -nE 's/^(disk-key|shared-secret|corosync-key|ssh-key|ssh-host-key|ca-key) = ([^-].{29,})/\2/p' "$desk/demo.secrets"
+	} >"$dir/words"
+	tar -cS "$dir"/node?-disk?.raw | tr -s '\0' '\n' | LC_ALL=C grep -aoFf "$dir/words" | sort -u >"$dir/found"
+	[ "$(<"$dir/found")" = 'DEFAULT ringlet' ] || fail "the disks have: $(<"$dir/found")"
+	echo "seen: the 12 disks have none of $(($(wc -l <"$dir/words") - 1)) texts from guests and secrets"
+}
+
 [ $# -gt 0 ] || fail "name a scenario; tests/vm/scenarios lists them"
 for part; do declare -F "$part" >/dev/null || fail "there is no scenario $part"; done
-[ "$1" = waiting ] || resumed
+[[ $1 = waiting || $1 = encrypted ]] || resumed
 for part; do "$part"; done
 rm -f "$dir"/*.{qcow2,raw,iso}

@@ -14,6 +14,7 @@ qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
 clock=1 # so much slower the machines' clocks run
 declare -A hardware_of # options of "ringlet vm" that a node has at each start
+declare -A tpm_of      # the name of the TPM in a node's machine, if it has one
 dir=${dir:?the test names its run folder first}
 pids=()
 shortest=300
@@ -115,9 +116,22 @@ command_line() { # NODE OPTION...: into $argv
 	argv+=("${qemu_options[@]}")
 }
 
+# For machine(). A TPM loses its power together with its machine.
+add_tpm() { # NAME
+	local tpm=tpm-$1
+	if [ "${process[$tpm]-}" ]; then kill -KILL "${process[$tpm]}" && wait "${process[$tpm]}" || true; fi 2>/dev/null
+	mkdir -p "$dir/$tpm"
+	rm -f "$dir/$tpm/socket"
+	(cd "$dir/$tpm" && exec swtpm socket --tpm2 --tpmstate dir=. --ctrl type=unixio,path=socket) &
+	pids+=($!) process[$tpm]=$!
+	until_true 30 "$tpm is there" test -S "$dir/$tpm/socket"
+	argv+=(-chardev "socket,id=swtpm,path=$tpm/socket" -tpmdev 'emulator,id=tpm,chardev=swtpm' -device 'tpm-tis,tpmdev=tpm')
+}
+
 machine() { # NODE OPTION...: switches it on; its events and console begin anew
 	local argv
 	command_line "$@"
+	[ -z "${tpm_of[$1]-}" ] || add_tpm "${tpm_of[$1]}"
 	rm -f "$dir/$1.events" "$dir/$1.console"
 	(cd "$dir" && exec "${argv[@]}") </dev/null &
 	machine=$!

@@ -245,6 +245,8 @@ static struct json_object *array_json(const struct array_plan *array)
 	json_put_number(o, "member_size", (int64_t)array->member_size);
 	json_put_number(o, "usable", (int64_t)array->usable);
 	json_put_string(o, "uuid", array->uuid);
+	if (*array->luks_uuid)
+		json_put_string(o, "luks_uuid", array->luks_uuid);
 	json_put_string(o, "fs_uuid", *array->fs_uuid ? array->fs_uuid : NULL);
 	return o;
 }

@@ -216,6 +216,8 @@ static void print_arrays(struct text *text, const struct disk_plan *plan)
 		bool kept = plan->renew && (a->part == PART_OWN || a->part == PART_COPY);
 		text_add(text, "  %-5s raid%-3s %-10s %s%s\n", a->name, a->level, size_format(a->usable, size), a->uuid,
 			 kept ? "  kept as it is, with its data" : "");
+		if (*a->luks_uuid)
+			text_add(text, "  %-5s %-7s %-10s %s\n", "", "LUKS2", "", a->luks_uuid);
 		if (*a->fs_uuid)
 			text_add(text, "  %-5s %-7s %-10s %s\n", "", "ext4", "", a->fs_uuid);
 	}

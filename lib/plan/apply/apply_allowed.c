@@ -103,6 +103,8 @@ static void judge_disks(const struct judge *judge)
 	       "the number of disks", divided, "widen count to a range such as 4-6, and replace node after node");
 	refuse(judge, old->level != next->level, next->level_line, "the RAID level", divided, ANEW);
 	refuse(judge, old->layout != next->layout, next->layout_line, "the layout of the arrays", divided, ANEW);
+	refuse(judge, old->encrypt != next->encrypt, next->encrypt_line, "encrypt", "only the installer encrypts disks",
+	       ANEW);
 	refuse(judge, old->root_size != next->root_size, next->root_size_line, "root-size", divided, ANEW);
 	refuse(judge, old->sector_size != next->sector_size, next->sector_size_line, "the size of sectors", divided,
 	       ANEW);

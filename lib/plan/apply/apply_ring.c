@@ -5,6 +5,7 @@
 
 #include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
+#include "plan/disk/node_ids.h"
 
 /* --- which change ------------------------------------------------------------------------------------ */
 
@@ -177,13 +178,15 @@ static void judge_survivor(const struct apply_nodes *nodes, struct report *repor
 	const struct apply_ring *ring = &nodes->ring;
 	const struct apply_node *home = &nodes->node[ring->moved->home - 1];
 	const struct file_list *keeper = &nodes->node[ring->keeper->number - 1].now;
+	char *copy = content_device(ring->small->profile->encrypt, "copy");
 	if (!ring->force && !file_find(&home->now, FILES_RING) && !apply_ring_resource(keeper, ring->moved) &&
 	    !apply_ring_resource(keeper, ring->newest))
 		report_error(
 			report, home->node->name,
 			"was installed again meanwhile, so %s may have the only data of %s. To see them, run there: "
-			"mount -o ro /dev/md/copy /mnt. To erase them and go on, add --force",
-			ring->keeper->name, ring->moved->name);
+			"mount -o ro %s /mnt. To erase them and go on, add --force",
+			ring->keeper->name, ring->moved->name, copy);
+	free(copy);
 }
 
 /* Without failover a volume may run only at home, and a permission to be elsewhere would outlive the change. */

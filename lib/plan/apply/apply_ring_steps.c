@@ -43,12 +43,13 @@ static void retire(struct json_object *manifest, const struct cluster_volume *vo
 }
 
 /* Both programs refuse an array that DRBD has attached. unless: a path, or NULL. */
-static void erase(struct json_object *manifest, int minor, const char *unless)
+static void erase(const struct change *c, struct json_object *manifest, int minor, const char *unless)
 {
-	const char *array = minor == MINOR_OWN ? "own" : "copy";
+	char *device = content_device(c->ring->small->profile->encrypt, minor == MINOR_OWN ? "own" : "copy");
 	struct json_object *acts[2];
-	acts[0] = manifest_run(manifest, "wipefs --all " ARRAY_DEVICE, array);
-	acts[1] = manifest_run(manifest, "drbdmeta --force %d v08 " ARRAY_DEVICE " internal create-md", minor, array);
+	acts[0] = manifest_run(manifest, "wipefs --all %s", device);
+	acts[1] = manifest_run(manifest, "drbdmeta --force %d v08 %s internal create-md", minor, device);
+	free(device);
 	for (int i = 0; i < 2 && unless; i++)
 		json_put_string(acts[i], "unless", unless);
 }
@@ -142,7 +143,7 @@ static void part(const struct change *c)
 	if (ring->grows || c->stage.replica)
 		retire(keeper, ring->moved);
 	if (!ring->grows && c->stage.replica)
-		erase(keeper, MINOR_COPY, NULL);
+		erase(c, keeper, MINOR_COPY, NULL);
 }
 
 /* --- the new ring begins ----------------------------------------------------------------------------- */
@@ -164,11 +165,11 @@ static void admit_last(const struct change *c)
 	if (c->stage.replica) {
 		manifest_run(last, "systemctl stop ringlet-volumes.service");
 		retire(last, ring->moved);
-		erase(last, MINOR_COPY, NULL);
+		erase(c, last, MINOR_COPY, NULL);
 	}
 	if (!apply_ring_resource(&node->now, ring->newest)) {
 		retire(last, ring->newest);
-		erase(last, MINOR_OWN, NULL);
+		erase(c, last, MINOR_OWN, NULL);
 	}
 	apply_files_put(last, node, false);
 	put_resource(c, last, ring->last->number, ring->newest);
@@ -263,7 +264,7 @@ static void finish(struct change *c)
 	if (ring->grows) {
 		struct json_object *keeper = on_node(c, ring->keeper->number);
 		char *path = xasprintf(FILES_RESOURCE, ring->newest->name), *whole = cib_text(ring->large);
-		erase(keeper, MINOR_COPY, path);
+		erase(c, keeper, MINOR_COPY, path);
 		put_resource(c, keeper, ring->keeper->number, ring->newest);
 		json_put_bool(manifest_run(keeper, "drbdadm adjust %s", ring->newest->name), "may_fail", true);
 		tell(c, cib_text_with(ring->large, c->staying), whole);

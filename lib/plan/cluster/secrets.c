@@ -55,6 +55,7 @@ void secrets_free(struct secrets *secrets)
 		secret_forget(secrets->admin[i].totp);
 	}
 	secret_forget(secrets->cluster_ssh_private);
+	secret_forget(secrets->disk_key);
 	secret_forget(secrets->alarm_password);
 	secret_forget(secrets->proxy_password);
 	secret_forget(secrets->page_ca_private);

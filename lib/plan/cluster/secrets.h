@@ -14,6 +14,7 @@
 #include "plan/profile/profile.h"
 
 #define COROSYNC_KEY_SIZE 256 /* bytes; corosync-keygen's default for knet */
+#define DISK_KEY_LENGTH 55    /* eight groups of six digits, with dashes: it can be typed with any keyboard layout */
 
 struct secrets_node {
 	char *name;
@@ -35,6 +36,7 @@ struct secrets {
 	char *drbd_secret[NODES_MAX]; /* of each volume, r1 at [0]: 48 hex digits; the kernel takes up to 63 */
 	char *cluster_ssh_private;    /* root's key on every node, with which nodes log in on each other */
 	char *cluster_ssh_public;
+	char *disk_key;	       /* of all encrypted disks; people know it as the recovery key. NULL: none */
 	char *alarm_password;  /* of the mail server's user, entered by a person; NULL: none */
 	char *proxy_password;  /* of the proxy's user, likewise */
 	char *backup_password; /* of the repository: hex digits; NULL: the cluster has no backups */

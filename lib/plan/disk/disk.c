@@ -58,6 +58,10 @@ static void plan_array(struct array_plan *array, const struct cluster *cluster, 
 	array_id(array->uuid, cluster, node, index);
 	if (boot || array->part == PART_ROOT)
 		system_fs_id(array->fs_uuid, cluster, node, array->part);
+	if (!boot && profile->encrypt) {
+		luks_id(array->luks_uuid, cluster, node, array->part);
+		array->usable -= CRYPT_HEADER;
+	}
 }
 
 static void plan_target(struct disk_target *target, const struct cluster *cluster, int node,

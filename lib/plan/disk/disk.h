@@ -127,11 +127,12 @@ struct array_plan {
 	const char *metadata; /* "1.0", "1.2" */
 	const char *bitmap;   /* "internal", "none" */
 	bool assume_clean;
-	unsigned members;      /* 1 only with level "1": mdadm wants --force then */
-	uint64_t member_size;  /* bytes of a partition */
-	uint64_t usable;       /* bytes of the array, without subtracting md's own records */
-	char uuid[ID_TEXT];    /* array UUID, dashed; id_as_md() for mdadm */
-	char fs_uuid[ID_TEXT]; /* file system directly on it (boot, root); "" */
+	unsigned members;	 /* 1 only with level "1": mdadm wants --force then */
+	uint64_t member_size;	 /* bytes of a partition */
+	uint64_t usable;	 /* bytes of the array, without subtracting md's own records */
+	char uuid[ID_TEXT];	 /* array UUID, dashed; id_as_md() for mdadm */
+	char fs_uuid[ID_TEXT];	 /* of its file system (boot, root); "" */
+	char luks_uuid[ID_TEXT]; /* "": it is not encrypted */
 };
 
 #define ARRAYS 4

@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -40,6 +41,24 @@ void esp_id(char id[ESP_ID], const struct cluster *cluster, int node, int number
 void array_id(char id[ID_TEXT], const struct cluster *cluster, int node, int array)
 {
 	id_derive(id, cluster->id, "%s/array/%s", name_of(cluster, node), array_name(array));
+}
+
+void luks_id(char id[ID_TEXT], const struct cluster *cluster, int node, enum partition part)
+{
+	id_derive(id, cluster->id, "%s/luks/%s", name_of(cluster, node), partition_name(part));
+}
+
+/* In the range that the TCG leaves to a machine's owner. node/before/usr/share/ringlet/unlock derives it, too. */
+uint32_t tpm_index(const struct cluster *cluster, int node)
+{
+	char id[ID_TEXT];
+	luks_id(id, cluster, node, PART_ROOT);
+	return 0x01810000 | (uint32_t)strtoul(id, NULL, 16) >> 16;
+}
+
+char *content_device(bool encrypted, const char *array)
+{
+	return xasprintf(encrypted ? CRYPT_DEVICE : ARRAY_DEVICE, array);
 }
 
 void system_fs_id(char id[ID_TEXT], const struct cluster *cluster, int node, enum partition part)

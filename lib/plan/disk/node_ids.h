@@ -15,6 +15,14 @@
 #define VOLUME_DEVICE "/dev/drbd%d"
 #define VOLUME_FOLDER "/srv/%s"
 
+/* An encrypted array has a LUKS2 header, and its content is reached by a mapping. Boot is never encrypted. */
+#define CRYPT_NAME "ringlet-%s"
+#define CRYPT_DEVICE "/dev/mapper/" CRYPT_NAME
+#define CRYPT_HEADER (UINT64_C(16) << 20) /* fixed, because DRBD refuses a replica that is smaller than the last one */
+
+/* The device that has the file system or replica of an array ("own"). To be freed. */
+char *content_device(bool encrypted, const char *array);
+
 const char *array_name(int array); /* 0..ARRAYS-1: "boot", "root", "own", "copy" */
 
 /* node and number count from 1. */
@@ -22,6 +30,10 @@ void disk_id(char id[ID_TEXT], const struct cluster *cluster, int node, int numb
 void partition_id(char id[ID_TEXT], const struct cluster *cluster, int node, int number, enum partition part);
 void esp_id(char id[ESP_ID], const struct cluster *cluster, int node, int number); /* of the file system in its ESP */
 void array_id(char id[ID_TEXT], const struct cluster *cluster, int node, int array);
+void luks_id(char id[ID_TEXT], const struct cluster *cluster, int node, enum partition part);
+
+/* The NV index with the disk key. It follows from root's luks_id(), so visiting disks replace no other key. */
+uint32_t tpm_index(const struct cluster *cluster, int node);
 
 /* Of file systems: on the array of PART_BOOT or PART_ROOT, and on a volume ("r1"), which moves between nodes. */
 void system_fs_id(char id[ID_TEXT], const struct cluster *cluster, int node, enum partition part);

@@ -7,25 +7,13 @@
 #include "base/text.h"
 
 static const char *const stages[] = {
-	[STEP_COUNTDOWN] = "erase",
-	[STEP_ASSEMBLE] = "arrays",
-	[STEP_RENEW] = "partition",
-	[STEP_ADD] = "arrays",
-	[STEP_PARTITION] = "partition",
-	[STEP_ARRAY] = "arrays",
-	[STEP_RESTORE] = "restore",
-	[STEP_GROW] = "restore",
-	[STEP_MKFS_BOOT] = "files",
-	[STEP_MOUNT] = "files",
-	[STEP_FILES] = "files",
-	[STEP_METADATA] = "files",
-	[STEP_BOOTLOADER] = "bootloader",
-	[STEP_ESP] = "bootloader",
-	[STEP_VERIFY] = "verify",
-	[STEP_COMPLETE] = "seal",
-	[STEP_SEAL] = "seal",
-	[STEP_ENTRIES] = "seal",
-	[STEP_REBOOT] = "reboot",
+	[STEP_COUNTDOWN] = "erase",	[STEP_ASSEMBLE] = "arrays", [STEP_TPM] = "tpm",
+	[STEP_ENCRYPT] = "arrays",	[STEP_RENEW] = "partition", [STEP_ADD] = "arrays",
+	[STEP_PARTITION] = "partition", [STEP_ARRAY] = "arrays",    [STEP_RESTORE] = "restore",
+	[STEP_GROW] = "restore",	[STEP_MKFS_BOOT] = "files", [STEP_MOUNT] = "files",
+	[STEP_FILES] = "files",		[STEP_METADATA] = "files",  [STEP_BOOTLOADER] = "bootloader",
+	[STEP_ESP] = "bootloader",	[STEP_VERIFY] = "verify",   [STEP_COMPLETE] = "seal",
+	[STEP_SEAL] = "seal",		[STEP_ENTRIES] = "seal",    [STEP_REBOOT] = "reboot",
 };
 
 /* Takes over the text. */
@@ -64,6 +52,14 @@ static void add_array(struct step_list *list, const struct array_plan *array)
 		      : strcmp(array->level, "0") == 0 ? "no redundancy"
 						       : "first resync in the background",
 		      size_format(array->usable, size)));
+	if (*array->luks_uuid)
+		add(list, STEP_ENCRYPT, NULL, array, xasprintf("array %s: encrypt it with LUKS2", array->name));
+}
+
+static void add_tpm(struct step_list *list, const struct cluster *cluster)
+{
+	if (cluster->profile->encrypt)
+		add(list, STEP_TPM, NULL, NULL, xstrdup("TPM: store the disk key, and read it back"));
 }
 
 static const struct array_plan *array_of(const struct disk_plan *plan, enum partition part)
@@ -156,6 +152,7 @@ static void add_installation(struct step_list *list, const struct cluster *clust
 			     const struct disk_plan *plan)
 {
 	add_countdown(list, cluster->profile->erase_countdown, plan);
+	add_tpm(list, cluster);
 	add_unseal(list, plan);
 	for (unsigned i = 0; i < plan->targets; i++)
 		add_partition(list, &plan->target[i]);
@@ -217,6 +214,7 @@ static void add_renewal(struct step_list *list, const struct cluster *cluster, i
 {
 	add_assemble(list, plan, PART_OWN);
 	add_assemble(list, plan, PART_COPY);
+	add_tpm(list, cluster);
 	for (unsigned i = 0; i < plan->targets; i++)
 		if (!plan->target[i].added)
 			add_renew(list, &plan->target[i]);

@@ -14,6 +14,7 @@ enum step_kind {
 	STEP_ASSEMBLE,	/* first step of a renewal: assembles own or copy from the old members, read-only, so that not a
 			   byte is written; members may be missing (mdadm --run). If the array does not start, or has
 			   another level or number of members than array says, that is a refusal: nothing was written */
+	STEP_TPM,	/* stores the disk key and reads it back. A failure is a refusal: no disk was written */
 	STEP_RENEW, /* one disk: zeroes the first sector of its ESP, then writes disk_boot_code(MARK_RENEWING) in one
 		       synced sector write that keeps the rest of the sector. A renewal begins with this on all old
 		       disks, and an added disk gets it after its ADDs. Before disks are erased, those that could boot
@@ -25,6 +26,7 @@ enum step_kind {
 		       and fills it in the background. Without this step own and copy stay read-only to the end */
 	STEP_ARRAY, /* mdadm --create of one array. A renewal does this only for boot and root, after wiping what is
 		       left of the old arrays from their members */
+	STEP_ENCRYPT,	 /* makes a LUKS2 header on a new array, and opens it */
 	STEP_RESTORE,	 /* writes the node image to the root array, checks its digest and reads it back */
 	STEP_GROW,	 /* resize2fs, journal, UUID of the root file system */
 	STEP_MKFS_BOOT,	 /* ext4 for /boot */
@@ -47,7 +49,7 @@ enum step_kind {
 struct step {
 	enum step_kind kind;
 	const struct disk_target *target; /* RENEW, PARTITION, ADD, COMPLETE, SEAL: which disk */
-	const struct array_plan *array;	  /* ARRAY, ASSEMBLE, ADD, RESTORE, GROW, MKFS_BOOT, METADATA: which array */
+	const struct array_plan *array;	  /* which array, if the step is about one */
 	char *text;	   /* one line for people, without a newline: "disk vda: write a new partition table ..." */
 	const char *stage; /* the stage that it belongs to in progress reports: "partition", "arrays", "restore"... */
 };

@@ -42,6 +42,9 @@ struct file_list {
 /* The hash of root's password, on nodes whose profile gives none; it comes from the secrets. */
 #define FILES_PASSWORD "/etc/ringlet/root-password"
 
+/* On a node with encrypted disks: their key, without a newline. */
+#define FILES_DISK_KEY "/etc/ringlet/disk.key"
+
 /* When the firm's own certificate for the web interface expires, in seconds since 1970. */
 #define FILES_CERTIFICATE_UNTIL "/etc/ringlet/page/own.until"
 

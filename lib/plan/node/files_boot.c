@@ -47,6 +47,26 @@ static void mdadm_conf(const struct files_job *job)
 	file_add(job, "/etc/mdadm/mdadm.conf", 0644, SHOWN, &text);
 }
 
+/* The end of the kernel's command line. To be freed. */
+static char *boot_words(const struct files_job *job)
+{
+	const struct profile *profile = job->cluster->profile;
+	char id[ID_TEXT], *words = kernel_words(profile->serial, profile->kernel_options);
+	if (!profile->encrypt)
+		return words;
+	luks_id(id, job->cluster, job->node->number, PART_ROOT);
+	char *all = xasprintf("ringlet.luks=%s %s", id, words);
+	free(words);
+	return all;
+}
+
+static void disk_key(const struct files_job *job)
+{
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s", or_placeholder(job->secrets ? job->secrets->disk_key : NULL));
+	file_add(job, FILES_DISK_KEY, 0600, SECRET, &text);
+}
+
 /*
  * The paths are relative to the /boot file system. If somebody needs the previous kernel at the console, any key within
  * the first second brings a prompt, where "old" starts it.
@@ -57,7 +77,7 @@ static void extlinux_conf(const struct files_job *job)
 	struct text text = TEXT_NULL;
 	system_fs_id(root, job->cluster, job->node->number, PART_ROOT);
 	serial = serial_line(job->cluster->profile->serial);
-	console = kernel_words(job->cluster->profile->serial, job->cluster->profile->kernel_options);
+	console = boot_words(job);
 	text_add(&text, "%sDEFAULT ringlet\nPROMPT 0\nTIMEOUT 10\n", serial);
 	for (int old = 0; old < 2; old++)
 		text_add(&text,
@@ -91,8 +111,7 @@ static char *grub_terminal(const char *profile)
 static void grub_cfg(const struct files_job *job)
 {
 	char boot[ID_TEXT], root[ID_TEXT];
-	char *serial = grub_terminal(job->cluster->profile->serial),
-	     *console = kernel_words(job->cluster->profile->serial, job->cluster->profile->kernel_options);
+	char *serial = grub_terminal(job->cluster->profile->serial), *console = boot_words(job);
 	struct text text = TEXT_NULL;
 	system_fs_id(boot, job->cluster, job->node->number, PART_BOOT);
 	system_fs_id(root, job->cluster, job->node->number, PART_ROOT);
@@ -137,4 +156,6 @@ void files_boot(const struct files_job *job)
 	mdadm_conf(job);
 	extlinux_conf(job);
 	grub_cfg(job);
+	if (job->cluster->profile->encrypt)
+		disk_key(job);
 }

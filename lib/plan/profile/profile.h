@@ -29,6 +29,7 @@
 #define CABLE_NETWORK_PREFIX_MAX 27
 
 enum existing { EXISTING_REFUSE, EXISTING_OWN, EXISTING_ERASE };
+enum encrypt { ENCRYPT_NO, ENCRYPT_TPM };
 enum level { LEVEL_RAID10, LEVEL_RAID1, LEVEL_RAID0, LEVEL_RAID5, LEVEL_RAID6, LEVEL_SINGLE };
 enum layout { LAYOUT_NEAR, LAYOUT_FAR, LAYOUT_OFFSET };
 enum rotational { ROTATIONAL_ANY, ROTATIONAL_NO, ROTATIONAL_YES };
@@ -164,6 +165,8 @@ struct profile {
 	int level_line;
 	enum existing existing;
 	int existing_line;
+	enum encrypt encrypt;
+	int encrypt_line;
 	uint64_t root_size; /* usable bytes of the root array; 0: the installer chooses */
 	int root_size_line;
 	/* Patterns (fnmatch(3)) that select disks. A disk has to match one of each list that is not empty. */

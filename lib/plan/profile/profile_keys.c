@@ -14,6 +14,7 @@
 static const char *const standbys[] = {"previous", "next", NULL};
 static const char *const levels[] = {"raid10", "raid1", "raid0", "raid5", "raid6", "single", NULL};
 static const char *const existings[] = {"refuse", "own", "erase", NULL};
+static const char *const encrypts[] = {"no", "tpm", NULL};
 static const char *const layouts[] = {"near", "far", "offset", NULL};
 static const char *const rotationals[] = {"any", "no", "yes", NULL};
 static const char *const sector_sizes[] = {"512", "4096", NULL};
@@ -91,6 +92,7 @@ const struct profile_key profile_keys[] = {
 	{"disks", "min-size", SIZE(profile, disk_min_size, 2 * GIB, 1024 * TIB), .preset = "4G"},
 	{"disks", "level", WORD(profile, level, levels)},
 	{"disks", "existing", WORD(profile, existing, existings)},
+	{"disks", "encrypt", WORD(profile, encrypt, encrypts)},
 	{"disks", "root-size", SIZE(profile, root_size, 2560 * MIB /* ROOT_MIN */, 16 * TIB), .example = "16G"},
 	{"disks", "max-size", SIZE(profile, disk_max_size, 2 * GIB, 1024 * TIB), .example = "2T"},
 	{"disks", "path", LIST(profile, disk_path), .check = place_flaw, .example = "pci-0000:00:1f.2-ata-*"},

@@ -159,7 +159,7 @@ static const struct row rows[] = {
 {"kernel", "sync|load|jump|watch", "", .run = cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "do a step of a trial"},
 {"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
 {"manual", NULL, "", .run = cmd_manual, .read_only = true, .purpose = "print the commands for ringctl(8)"},
-{"monitor", "stalls|blocks|lan|hardware|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
+{"monitor", "stalls|blocks|lan|hardware|tpm|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
 	.purpose = "find what is sick but not dead, for 'ringctl status'"},
 {"nics", NULL, "[run]", .run = cmd_nics, .purpose = "name the Ethernet ports by their roles, and set their MTU",
 	OPTIONS({"wait", .read_only = true, .help = "only wait up to 20 s until br0 and lo have their addresses"},

@@ -15,6 +15,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "monitor.h"
+#include "plan/disk/node_ids.h"
 #include "replica.h"
 #include "ringctl/commands.h"
 #include "sys/await.h"
@@ -28,6 +29,14 @@
 #define TRIES 10	  /* with the same request */
 #define DETACH_SECONDS 60 /* DRBD first writes its bitmap */
 
+/* range: of the array. */
+static struct byte_range in_replica(const struct replica *r, struct byte_range range)
+{
+	const uint64_t header = r->self->profile.encrypt ? CRYPT_HEADER : 0;
+	return (struct byte_range){range.begin > header ? range.begin - header : 0,
+				   range.end > header ? range.end - header : 0};
+}
+
 static void check_member(struct replica *r, const struct array_facts *array, const char *member)
 {
 	char *md = xasprintf("%s/sys/block/%s/md", r->root, array->device);
@@ -38,7 +47,9 @@ static void check_member(struct replica *r, const struct array_facts *array, con
 	for (char *rest = list, *line; (line = strsep(&rest, "\n"));)
 		if (sscanf(line, "%" SCNu64 " %" SCNu64, &sector, &sectors) == 2 && sector >= data) {
 			const struct byte_range listed = {512 * (sector - data), 512 * (sector - data + sectors)};
-			replica_check(r, bad_block_range(array, r->self->profile.layout, size, chunk, listed), false);
+			replica_check(
+				r, in_replica(r, bad_block_range(array, r->self->profile.layout, size, chunk, listed)),
+				false);
 		}
 	free(list);
 	free(path);

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "monitor.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
+#include "plan/disk/node_ids.h"
 #include "plan/node/files.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/fault.h"
 #include "sys/run.h"
+#include "sys/tpm.h"
 
 #define LAN_TRIES 4 /* of a second each. With the gateway's three, all fits into the slack of cib_lan_delay() */
 
@@ -40,6 +44,31 @@ static int monitor_lan(const struct self *self, const char *root)
 	return deaf ? EXIT_UNWELL : EXIT_FINE;
 }
 
+/* A key that does not unlock the root array must not replace the one in the TPM. */
+static int monitor_tpm(const struct self *self, const char *root)
+{
+	struct report report = REPORT_NULL;
+	if (!self->profile.encrypt)
+		return EXIT_FINE;
+	char *device = xasprintf("%s" TPM_DEVICE, root), *key = xasprintf("%s" FILES_DISK_KEY, root),
+	     *array = xasprintf("%s" ARRAY_DEVICE, root, "root");
+	struct run test = {.argv = RUN_ARGV("cryptsetup", "open", "--test-passphrase", "--key-file", key, array)};
+	const int result = run(&test) < 0 ? report_error(&report, NULL, FILES_DISK_KEY " does not unlock the disks: %s",
+							 test.reason)
+					  : tpm_keep(device, tpm_index(&self->cluster, self->node), key, &report);
+	char *clause = result < 0 ? xasprintf("the node cannot restart unattended: %s", report.messages[0].text) : NULL;
+	if (result)
+		puts(clause ? clause : "the TPM has the disk key now");
+	fault_set(root, "tpm", clause);
+	run_free(&test);
+	report_free(&report);
+	free(clause);
+	free(array);
+	free(key);
+	free(device);
+	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+}
+
 int cmd_monitor(struct call *call)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
@@ -48,6 +77,7 @@ int cmd_monitor(struct call *call)
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "blocks")   ? monitor_blocks
 		: call_is(call, "lan")	    ? monitor_lan
+		: call_is(call, "tpm")	    ? monitor_tpm
 		: call_is(call, "hardware") ? monitor_hardware
 					    : monitor_boot)(call_self(call), call->root);
 }

@@ -11,6 +11,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/disk/node_ids.h"
+#include "plan/node/files.h"
 #include "ringctl/node_run.h"
 #include "sys/clock.h"
 #include "sys/probe_drbd.h"
@@ -27,7 +28,7 @@ int replica_open(struct replica *r, const struct self *self, const char *root, i
 			      .array = minor == MINOR_OWN ? "own" : "copy",
 			      .minor = minor,
 			      .buffer = aligned_alloc(BAD_BLOCK, BAD_WINDOW)};
-	char *path = xasprintf("%s" ARRAY_DEVICE, root, r->array);
+	char *path = xasprintf(self->profile.encrypt ? "%s" CRYPT_DEVICE : "%s" ARRAY_DEVICE, root, r->array);
 	r->fd = open(path, O_RDWR | O_DSYNC | O_CLOEXEC | (*root ? 0 : O_DIRECT));
 	const off_t size = r->fd < 0 || !r->buffer ? -1 : lseek(r->fd, 0, SEEK_END);
 	const uint64_t agreed = 512 * read_number("%s/sys/block/drbd%d/size", root, minor);
@@ -68,16 +69,17 @@ static bool rewrite(const struct replica *r, uint64_t offset, const unsigned cha
 	return pwrite(r->fd, r->buffer, BAD_BLOCK, (off_t)offset) == BAD_BLOCK && !is_unreadable(r, offset, BAD_BLOCK);
 }
 
-/* By dd, which every release has. */
+/* By dd, which every release has. The peer itself knows best whether its array is encrypted. */
 static enum peer_block fetch(const struct replica *r, uint64_t offset, unsigned char *content)
 {
 	const struct drbd_state drbd = replica_state(r);
 	if (!drbd_peer_is_good(&drbd))
 		return PEER_BLOCK_UNKNOWN;
-	char *from = xasprintf("if=" ARRAY_DEVICE, r->minor == MINOR_OWN ? "copy" : "own");
-	char *skip = xasprintf("skip=%" PRIu64, offset / BAD_BLOCK);
-	struct run dd = {.argv = RUN_ARGV("env", "LC_ALL=C", "dd", from, skip, "bs=4096", "count=1", "iflag=direct"),
-			 .seconds = PEER_SECONDS};
+	const char *array = r->minor == MINOR_OWN ? "copy" : "own";
+	char *line = xasprintf("from=" ARRAY_DEVICE "; [ ! -e " FILES_DISK_KEY " ] || from=" CRYPT_DEVICE "; "
+			       "LC_ALL=C exec dd if=$from skip=%" PRIu64 " bs=4096 count=1 iflag=direct",
+			       array, array, offset / BAD_BLOCK);
+	struct run dd = {.argv = RUN_ARGV("sh", "-c", line), .seconds = PEER_SECONDS};
 	const bool read =
 		node_run(r->self, cluster_peer(r->volume, r->self->node), &dd) == 0 && dd.output_length == BAD_BLOCK;
 	const bool failed =
@@ -85,8 +87,7 @@ static enum peer_block fetch(const struct replica *r, uint64_t offset, unsigned 
 	if (read)
 		memcpy(content, dd.output, BAD_BLOCK);
 	run_free(&dd);
-	free(skip);
-	free(from);
+	free(line);
 	return read ? PEER_BLOCK_READ : failed ? PEER_BLOCK_UNREADABLE : PEER_BLOCK_UNKNOWN;
 }
 

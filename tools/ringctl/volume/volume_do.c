@@ -18,6 +18,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/ha/fence_peer.h"
 #include "plan/ha/ha_names.h"
+#include "plan/node/files.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_drbd.h"
 #include "sys/probe_net.h"
@@ -81,6 +82,7 @@ void volume_work_init(struct volume_work *work, const struct health_facts *facts
 		.array = minor == MINOR_OWN ? "own" : "copy",
 		.address = cluster->node[facts->node - 1].ring,
 		.node = cluster->node[facts->node - 1].name,
+		.encrypted = cluster->profile->encrypt,
 		.claims = cluster_fails_over(cluster),
 		.restores = cluster->profile->backup_to &&
 			    (cluster->profile->restore == RESTORE_LATEST || access(RESTORE_WISH, F_OK) == 0),
@@ -202,6 +204,15 @@ static int first_up(struct volume_work *work)
 	return result;
 }
 
+static bool unlock(struct volume_work *work, const char *array)
+{
+	char *device = content_device(true, work->array);
+	const bool open = is_block(device) || command(work, RUN_ARGV("cryptsetup", "open", "--key-file", FILES_DISK_KEY,
+								     array, basename(device))) == 0;
+	free(device);
+	return open;
+}
+
 void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 {
 	char address[IPV4_TEXT];
@@ -212,6 +223,8 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 	/* If the address is not there yet, DRBD tries to connect again only after 10 s (connect-int). */
 	if (!is_block(array))
 		wait_for(work, "array", array);
+	else if (work->encrypted && !unlock(work, array))
+		wait_for(work, "the unlocking of", array);
 	else if (!probe_address("lo", work->address))
 		wait_for(work, "the node's address on the ring,", ipv4_format(work->address, address));
 	else if (nothing_is_up && work->failures % 2 == 0)

@@ -14,8 +14,9 @@ struct volume_work {
 	char device[16];   /* "/dev/drbd0" */
 	char point[16];	   /* "/srv/r1" */
 	char fs_uuid[ID_TEXT];
-	const char *node;  /* name of this node */
-	uint32_t address;  /* address of this node on the ring */
+	const char *node; /* name of this node */
+	uint32_t address; /* address of this node on the ring */
+	bool encrypted;
 	bool claims;	   /* Pacemaker may promote either half by itself */
 	bool restores;	   /* a newborn volume gets its guests back from the backup */
 	bool xfs;	   /* what volume_know_content() found; false: ext4, or nothing */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "plan/disk/node_ids.h"
 #include "plan/ha/health.h"
 #include "sys/await.h"
 #include "sys/probe_drbd.h"
@@ -38,6 +39,13 @@ static uint64_t size_of(const struct file_list *files, const char *device)
 	return 0;
 }
 
+/* What DRBD gets of an array. */
+static uint64_t room_of(const struct file_list *files, const char *array, const struct profile *profile)
+{
+	const uint64_t size = size_of(files, text_of(files, array));
+	return size && profile->encrypt ? size - CRYPT_HEADER : size;
+}
+
 static int ask_kernel(struct apply_ring_node *facts, const struct node_ssh *ssh, const struct apply_node *node,
 		      struct report *report)
 {
@@ -47,8 +55,8 @@ static int ask_kernel(struct apply_ring_node *facts, const struct node_ssh *ssh,
 	drbd_parse(text_of(&files, DRBD), minors, 2);
 	facts->own = minors[MINOR_OWN];
 	facts->volume_size = size_of(&files, "drbd0");
-	facts->own_size = size_of(&files, text_of(&files, OWN));
-	facts->copy_size = size_of(&files, text_of(&files, COPY));
+	facts->own_size = room_of(&files, OWN, &node->profile);
+	facts->copy_size = room_of(&files, COPY, &node->profile);
 	file_list_free(&files);
 	return result;
 }

@@ -204,9 +204,9 @@ void live_state_reset(struct live_state *live, int node, const char *how, double
 /* All other stages belong to the installed system. */
 static bool is_installer(const char *stage)
 {
-	static const char *const stages[] = {"start",	   "medium",	"probe",  "plan",    "cabling",
-					     "erase",	   "partition", "arrays", "restore", "files",
-					     "bootloader", "verify",	"seal",	  "reboot"};
+	static const char *const stages[] = {"start", "medium",	    "probe",	 "plan",   "cabling",
+					     "erase", "tpm",	    "partition", "arrays", "restore",
+					     "files", "bootloader", "verify",	 "seal",   "reboot"};
 	for (size_t i = 0; i < sizeof stages / sizeof *stages; i++)
 		if (strcmp(stages[i], stage) == 0)
 			return true;

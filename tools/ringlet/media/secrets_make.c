@@ -43,6 +43,18 @@ char *secrets_random(size_t digits)
 	return text;
 }
 
+/* 159 bits. */
+static char *random_disk_key(void)
+{
+	char *key = xcalloc(DISK_KEY_LENGTH + 1, 1);
+	for (size_t i = 0; i < DISK_KEY_LENGTH; i++) {
+		uint64_t number;
+		random_bytes(&number, sizeof number);
+		key[i] = (char)(i % 7 == 6 ? '-' : '0' + number % 10);
+	}
+	return key;
+}
+
 char *secrets_cut_pem(const char *text, const char *what)
 {
 	char *mark = xasprintf("-----BEGIN %s-----\n", what);
@@ -148,6 +160,10 @@ int secrets_make_missing(struct secrets *secrets, const struct profile *profile,
 	if (profile->backup_to && !secrets->backup_password) {
 		secrets->backup_password = secrets_random(BACKUP_PASSWORD_DIGITS);
 		secrets_text_add_backup(text, secrets->backup_password);
+	}
+	if (profile->encrypt && !secrets->disk_key) {
+		secrets->disk_key = random_disk_key();
+		secrets_text_add_disk_key(text, secrets->disk_key);
 	}
 	if (page_keys_make(secrets, profile, text, report) < 0)
 		return -1;

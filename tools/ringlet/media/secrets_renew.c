@@ -140,6 +140,15 @@ static void keep_nodes(struct secrets *next, const struct secrets *old, unsigned
 	}
 }
 
+/* A new one would not protect disks that have left, and would lock out every printed copy. */
+static void keep_disk_key(struct secrets *next, const struct secrets *old, struct text *text)
+{
+	if (!old->disk_key)
+		return;
+	keep(&next->disk_key, old->disk_key);
+	secrets_text_add_disk_key(text, next->disk_key);
+}
+
 static void keep_page(struct secrets *next, const struct secrets *old, struct text *text)
 {
 	keep(&next->page_ca_private, old->page_ca_private);
@@ -175,6 +184,7 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 		keep_cluster(next, old, kinds);
 		secrets_text_add_cluster(&text, next, profile->name);
 		keep_nodes(next, old, kinds, &text);
+		keep_disk_key(next, old, &text);
 		if (!(kinds & RENEW_PAGE))
 			keep_page(next, old, &text);
 		renew_backup(next, old, kinds, &text);

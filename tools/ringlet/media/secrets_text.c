@@ -55,6 +55,14 @@ void secrets_text_add_node(struct text *text, const struct secrets_node *node)
 	text_add(text, "ssh-host-public = %s\n", node->ssh_host_public);
 }
 
+void secrets_text_add_disk_key(struct text *text, const char *key)
+{
+	text_add(text,
+		 "\n; The recovery key of the encrypted disks. Keep a copy away from the cluster.\n"
+		 "[cluster]\ndisk-key = %s\n",
+		 key);
+}
+
 void secrets_text_add_backup(struct text *text, const char *password)
 {
 	text_add(text, "\n[backup]\npassword = %s\n", password);
@@ -168,6 +176,14 @@ static bool take_once(char **to, const char *value)
 	return true;
 }
 
+static bool disk_key_valid(const char *key)
+{
+	size_t i = 0;
+	while (i % 7 == 6 ? key[i] == '-' : isdigit((unsigned char)key[i]))
+		i++;
+	return i == DISK_KEY_LENGTH && !key[i];
+}
+
 static bool take_cluster(struct reading *r, const char *name, const char *value)
 {
 	struct secrets *s = r->secrets;
@@ -175,6 +191,8 @@ static bool take_cluster(struct reading *r, const char *name, const char *value)
 		return strcmp(value, r->format) == 0;
 	if (strcmp(name, "name") == 0)
 		return take_once(&r->name, value);
+	if (strcmp(name, "disk-key") == 0)
+		return disk_key_valid(value) && take_once(&s->disk_key, value);
 	if (strcmp(name, "id") == 0 && !*s->cluster_id && id_valid(value))
 		memcpy(s->cluster_id, value, ID_TEXT);
 	else if (strcmp(name, "corosync-key") == 0)

@@ -21,6 +21,7 @@ void secrets_text_add_cluster(struct text *text, const struct secrets *secrets, 
 void secrets_text_add_volume(struct text *text, int number, const char *secret);
 void secrets_text_add_ca(struct text *text, const struct secrets *secrets);
 void secrets_text_add_password(struct text *text, const struct secrets *secrets);
+void secrets_text_add_disk_key(struct text *text, const char *key);
 void secrets_text_add_node(struct text *text, const struct secrets_node *node);
 void secrets_text_add_backup(struct text *text, const char *password);
 /* Adds the lines of a whole file that a person wrote, as they are. They keep their meaning in a file of that format. */

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "luks.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "array.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "command.h"
+#include "disk/wipe.h"
+#include "modules.h"
+#include "plan/disk/node_ids.h"
+#include "plan/node/files.h"
+#include "sys/tpm.h"
+
+static const char key_file[] = PLAN_ROOT FILES_DISK_KEY;
+
+int luks_prepare(struct installation *it)
+{
+	struct report optional = REPORT_NULL;
+	char *folder = modules_folder(MEDIUM_FOLDER "/modules");
+	modules_load(folder, (const char *[]){"aesni_intel", NULL}, &optional);
+	const int loaded = modules_load(folder, (const char *[]){"dm_crypt", "xts", NULL}, &it->report);
+	report_free(&optional);
+	free(folder);
+	setenv("DM_DISABLE_UDEV", "1", 1);
+	return loaded < 0 || tpm_keep(TPM_DEVICE, tpm_index(&it->area.cluster, it->area.node), key_file, &it->report) <
+				       0
+		       ? -1
+		       : 0;
+}
+
+/*
+ * The key is random, so a slow derivation would add nothing. Left alone, cryptsetup takes sectors of 4096 bytes on 512e
+ * disks, and a guest's first smaller write would fail. What was never written reads as noise, which may look like
+ * anything to blkid.
+ */
+int luks_create(struct installation *it, const struct array_plan *array)
+{
+	char *device = array_device(array->name), *content = array_content(array), sector[32], offset[32];
+	snprintf(sector, sizeof sector, "--sector-size=%u", profile_sector(&it->area.profile));
+	snprintf(offset, sizeof offset, "--offset=%u", (unsigned)(CRYPT_HEADER / 512));
+	int result =
+		command(&it->report, device,
+			RUN_ARGV("cryptsetup", "luksFormat", "--batch-mode", "--type=luks2", "--cipher=aes-xts-plain64",
+				 "--key-size=512", "--pbkdf=pbkdf2", "--pbkdf-force-iterations=1000", sector, offset,
+				 "--uuid", array->luks_uuid, "--key-file", key_file, device));
+	if (result == 0)
+		result = command(&it->report, device,
+				 RUN_ARGV("cryptsetup", "open", "--key-file", key_file, device, basename(content)));
+	if (result == 0)
+		result = wipe_signatures(content, &it->report);
+	free(content);
+	free(device);
+	return result;
+}
+
+int luks_check_kept(struct installation *it, const struct array_plan *array)
+{
+	char *device = array_device(array->name);
+	struct run look = {.argv = RUN_ARGV("cryptsetup", "isLuks", device)};
+	const bool is = run(&look) == 0, wanted = *array->luks_uuid;
+	int result = 0;
+	if (is != wanted)
+		result = report_error(&it->report, device,
+				      "is %sencrypted, and a reinstallation cannot change that; use a medium with "
+				      "'encrypt = %s' in [disks]",
+				      is ? "" : "not ", is ? "tpm" : "no");
+	else if (is && command(&it->report, device,
+			       RUN_ARGV("cryptsetup", "open", "--test-passphrase", "--key-file", key_file, device)) < 0)
+		result = report_error(&it->report, device,
+				      "does not open with this medium's key; make one from the secrets file with the "
+				      "cluster's disk-key");
+	run_free(&look);
+	free(device);
+	return result;
+}
+
+int luks_close(struct installation *it, const struct array_plan *array)
+{
+	char *content = content_device(true, array->name);
+	const int result = access(content, F_OK) < 0
+				   ? 0
+				   : command(&it->report, content, RUN_ARGV("cryptsetup", "close", basename(content)));
+	free(content);
+	return result;
+}
+
+/* The kernel unpacks one archive after the other. Each begins at a multiple of four bytes. */
+static bool append_key(int fd, const char *key)
+{
+	struct archive *cpio = archive_write_new();
+	struct archive_entry *entry = archive_entry_new();
+	archive_write_set_format_cpio_newc(cpio);
+	archive_entry_set_pathname(entry, "disk.key");
+	archive_entry_set_mode(entry, S_IFREG | 0600);
+	archive_entry_set_size(entry, (int64_t)strlen(key));
+	const bool written = lseek(fd, (lseek(fd, 0, SEEK_END) + 3) / 4 * 4, SEEK_SET) > 0 &&
+			     archive_write_open_fd(cpio, fd) == ARCHIVE_OK &&
+			     archive_write_header(cpio, entry) == ARCHIVE_OK &&
+			     archive_write_data(cpio, key, strlen(key)) > 0 && archive_write_close(cpio) == ARCHIVE_OK;
+	archive_entry_free(entry);
+	archive_write_free(cpio);
+	return written;
+}
+
+int luks_hand_over(struct installation *it, const char *boot, const char *folder)
+{
+	char *kernel = xasprintf("%s/vmlinuz", boot), *initrd = xasprintf("%s/initrd.img", boot),
+	     *copy = xasprintf("%s/initrd.img", folder), *key = read_file(key_file, NULL, 4096);
+	mkdir(folder, 0700);
+	int result = command(&it->report, boot, RUN_ARGV("cp", "-L", kernel, initrd, folder));
+	const int fd = open(copy, O_WRONLY | O_CLOEXEC);
+	if (result == 0 && (fd < 0 || !key || !append_key(fd, key)))
+		result = report_error(&it->report, copy, "does not take the disk key: %s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	secret_forget(key);
+	free(copy);
+	free(initrd);
+	free(kernel);
+	return result;
+}

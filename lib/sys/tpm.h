@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_TPM_H
+#define RINGLET_TPM_H
+
+/*
+ * The disk key in a TPM 2.0: an NV index without password or policy. Whoever runs this machine can read it, and
+ * whoever has only its disks cannot. docs/internals/storage.md says why it is bound to no measurement.
+ */
+
+#include <stdint.h>
+
+#include "base/report.h"
+
+#define TPM_DEVICE "/dev/tpmrm0" /* a TPM 1.2 has none */
+#define TPM_MISSING "this machine has no TPM 2.0, or it is switched off in the firmware's setup"
+
+/* Makes sure that the index has the key of this file. 0: it had; 1: it has now; -1: the report says why not. */
+int tpm_keep(const char *device, uint32_t index, const char *key_file, struct report *report);
+
+#endif
