@@ -7,13 +7,14 @@
 
 static bool is_pool(const char *server)
 {
-	return strstr(server, ".pool.");
+	return starts_with(server, "pool.") || strstr(server, ".pool.");
 }
 
 /*
  * A server that the profile names may be a domain controller on its own clock, which admits an error of 10 s. chrony
  * would ignore it beyond 3 s (maxdistance), call itself unsynchronised beyond 1 s (local distance), and let the other
- * nodes outvote it, because they seem more exact (prefer trust). Windows has no NTS.
+ * nodes outvote it, because they seem more exact (prefer trust). Of several servers none is trusted, or one that is
+ * wrong would leave no majority. Windows has no NTS.
  */
 static bool may_be_windows(const struct profile *profile)
 {
@@ -38,9 +39,10 @@ static void chrony(const struct files_job *job)
 	for (size_t i = 0; i < profile->ntp.count; i++)
 		text_add(&text, "%s %s iburst%s\n", is_pool(profile->ntp.items[i]) ? "pool" : "server",
 			 profile->ntp.items[i],
-			 profile->nts ? " nts"
-			 : windows    ? " prefer trust"
-				      : "");
+			 profile->nts		   ? " nts"
+			 : !windows		   ? ""
+			 : profile->ntp.count == 1 ? " prefer trust"
+						   : " prefer");
 	if (windows)
 		text_add(&text, "maxdistance 16\n");
 	if (profile->nts) /* a machine whose battery is empty has to get its first time, too */
