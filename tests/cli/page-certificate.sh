@@ -96,6 +96,7 @@ says 1 'is only the request'
 # What openssl takes, and browsers do not.
 kind() { # WORDS KEY OPTION...
 	openssl req -x509 -nodes -keyout web.key -subj /CN=web -days 90 -CA middle.crt -CAkey middle.key \
+		-addext "basicConstraints=CA:${ca-FALSE}" -addext extendedKeyUsage=serverAuth \
 		-addext 'subjectAltName=DNS:*.example.com' -newkey "${@:2}" 2>/dev/null | cat - middle.crt >web.pem
 	says 0 "$1"
 	[ "$1" != fine ] || ! grep web.pem said || fail "a warning of ${*:2}"
@@ -106,6 +107,8 @@ kind fine "${curve[@]}" -sha384 -addext keyUsage=digitalSignature
 for key in ed25519 rsa:1024 rsa-pss; do kind 'has a key that' $key; done
 kind 'has a key that' ec -pkeyopt ec_paramgen_curve:P-521
 kind 'has a key that' "${curve[@]}" -pkeyopt ec_param_enc:explicit
+ca=TRUE kind 'Firefox refuses' "${curve[@]}"
+kind 'Safari refuses' "${curve[@]}" -days 826
 kind 'lacks digitalSignature' "${curve[@]}" -addext keyUsage=keyAgreement
 kind 'web.pem has a signature that' "${curve[@]}" -sha1
 issue middle root -sha1

@@ -86,7 +86,7 @@ static unsigned second_tag(const char *name, unsigned own, bool *sure)
 	bool joined = false;
 	*sure = false;
 	for (const char *s = name; *s && !*sure;) {
-		const size_t length = strcspn(s, " ,;"), gap = strspn(s + length, " ,;");
+		const size_t length = strcspn(s, " ,;/+&|"), gap = strspn(s + length, " ,;/+&|");
 		char *word = xstrndup(s, length);
 		const unsigned tag = vlan_of_word(word);
 		if (tag && tag != own && (joined || s[length + gap])) {

@@ -290,6 +290,14 @@ static void check_kind(struct reading *r, const struct certificate *c, bool own)
 	if (own && strstr(text, "X509v3 Key Usage") && !strstr(text, "Digital Signature"))
 		say(r, SEVERITY_WARNING, "common browsers refuse %s, because its keyUsage lacks digitalSignature",
 		    r->path);
+	if (own && strstr(text, "CA:TRUE"))
+		say(r, SEVERITY_WARNING, "Firefox refuses %s, because it is an authority's certificate (CA:TRUE)",
+		    r->path);
+	if (own && (!strstr(text, "TLS Web Server Authentication") || c->until - c->from > 825 * 86400))
+		say(r, SEVERITY_WARNING,
+		    "Safari refuses %s; it takes only certificates with extendedKeyUsage serverAuth that last at most "
+		    "825 days",
+		    r->path);
 	if (strcmp(c->subject, c->issuer) != 0 && !has_common_signature(text)) /* a root's own is not checked */
 		say(r, SEVERITY_WARNING,
 		    "%s%s has a signature that common browsers refuse; have it signed by RSA or ECDSA, with SHA-256, "
