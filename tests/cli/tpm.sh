@@ -7,13 +7,21 @@ tests/needs swtpm tpm2_nvread socat cryptsetup || exit
 unlock=$PWD/node/before/usr/share/ringlet/unlock
 . tests/fake/cluster.sh
 fake_systems
-three_nodes me
-sed -i 's/^\[cluster\]/[disks]\nencrypt = tpm\n&/' c.conf
-if "$ringlet" apply c.conf --ssh-config none >said 2>&1; then fail "a running cluster is encrypted"; fi
-grep -q 'encrypt cannot change' said || fail "$(cat said)"
-"$ringlet" iso c.conf node1 -o again --base base.iso >said 2>&1 || fail "iso: $(cat said)"
-plan_of again/c-node1.iso
+three_nodes me '[disks]' 'encrypt = tpm'
+plan_of out/c-node1.iso
 root=$PWD/plan/root key=$(sed -n 's/^disk-key = //p' c.secrets)
+
+refuses() { # FILE SED-SCRIPT WORDS
+	sed -i "$2" "$1"
+	if "$ringlet" apply c.conf --ssh-config none --overwrite >said 2>&1 || ! grep -qF "$3" said; then fail "$(cat said)"; fi
+}
+refuses c.conf 's/= tpm$/= on/' 'use no or tpm'
+refuses c.conf 's/= on$/= no/' 'encrypt cannot change'
+sed -i 's/= no$/= tpm/' c.conf
+refuses c.secrets /^disk-key/d "'ringlet pull' fetches the right key"
+"$ringlet" pull c.conf --ssh-config none
+grep -qx "disk-key = $key" c.secrets || fail "the key is not back"
+
 "$ringlet" plan c.conf node1 >said
 [ "$(grep -c 'encrypt it with LUKS2' said)" = 3 ] || fail "not three arrays are encrypted: $(cat said)"
 if grep -F "$key" said; then fail "the plan shows the key"; fi

@@ -54,12 +54,16 @@ moved() {
 	key=$(sed -n 's/^disk-key = //p' "$dir"/*.secrets)
 	power_cut
 	tpm_of[node1]=second
+	qemu_options=(-machine i8042=off -device 'qemu-xhci,id=front,addr=0x1d')
 	machine node1 --medium none --mac-seed 2
+	qemu_options=()
 	until_true 900 "it asks for the recovery key" shows 'Recovery key'
+	qmp device_add '{"driver": "usb-kbd", "bus": "front.0"}'
 	types "${key%?}"
 	until_true 30 "it misses a digit" shows 'That was 47 digits'
 	types "$(tr 0-9 1-90 <<<"$key")"
 	until_true 30 "it refuses another key" shows 'does not unlock'
+	if shows "${key%?}"; then fail "the serial line shows the key"; fi
 	qmp screendump "{\"filename\": \"$PWD/$dir.png\", \"format\": \"png\"}"
 	# shellcheck disable=SC2046 # a word for each key
 	presses $(grep -o '[0-9]' <<<"$key") ret

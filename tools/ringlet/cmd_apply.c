@@ -316,6 +316,8 @@ static int plan(struct nodes_reach *reach, const struct options *options)
 	int result = apply(&reach->ssh, &reach->secrets, NULL, options, &reach->report);
 	if (result == 0 && options->new_secrets && !options->json)
 		puts("\nall nodes get new secrets, and volumes and guests stay where they are");
+	if (result == 0 && options->new_secrets && !options->json && reach->loaded.profile.encrypt)
+		puts("the key of the encrypted disks stays the same");
 	return result;
 }
 

@@ -109,12 +109,22 @@ static int pull_files(const struct revision *revision, const struct nodes_reach 
 	return result;
 }
 
+/* That is never a change to be applied. */
+static bool has_other_disk_key(const struct revision *revision, const struct secrets *own)
+{
+	char *key = kept_value(json_string(revision->kept, "secrets"), "cluster", "disk-key");
+	const bool other = key && (!own->disk_key || strcmp(key, own->disk_key) != 0);
+	secret_forget(key);
+	return other;
+}
+
 static int pull(const struct revision *revision, const struct nodes_reach *reach, struct report *report)
 {
 	const struct profile *profile = &reach->loaded.profile;
 	struct text keys = TEXT_NULL;
 	char *lacks = revision_lacks(revision, &reach->secrets, HISTORY_SECRETS);
-	int result = *lacks ? pull_secrets(revision, reach, report) : 0;
+	int result =
+		*lacks || has_other_disk_key(revision, &reach->secrets) ? pull_secrets(revision, reach, report) : 0;
 	revision_show_keys(&keys, profile->text, revision->profile);
 	fputs(keys.s ? keys.s : "", stdout);
 	if (strcmp(profile->text, revision->profile) == 0)

@@ -89,8 +89,9 @@ static int judge(const struct apply_node *node, struct report *report)
 		const char *path = change->file.path;
 		if (change->follow == APPLY_NEVER && change->deed != APPLY_KEEP)
 			report_error(report, node->node->name,
-				     "%s cannot change while the node lives, and differs from what the secrets give",
-				     path);
+				     "%s cannot change while the node lives, and differs from what the secrets give%s",
+				     path,
+				     strcmp(path, FILES_DISK_KEY) == 0 ? "; 'ringlet pull' fetches the right key" : "");
 		else if (change->follow == APPLY_CLUSTER && change->deed == APPLY_KEEP && change->wanted)
 			report_error(report, node->node->name,
 				     "%s was edited there, and has to be the same on all nodes; to replace it, add "

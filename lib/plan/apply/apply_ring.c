@@ -184,7 +184,7 @@ static void judge_survivor(const struct apply_nodes *nodes, struct report *repor
 		report_error(
 			report, home->node->name,
 			"was installed again meanwhile, so %s may have the only data of %s. To see them, run there: "
-			"mount -o ro %s /mnt. To erase them and go on, add --force",
+			"mount -t xfs,ext4 -o ro %s /mnt. To erase them and go on, add --force",
 			ring->keeper->name, ring->moved->name, copy);
 	free(copy);
 }

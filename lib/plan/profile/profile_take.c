@@ -65,7 +65,7 @@ int profile_word(const struct profile_input *in, const char *value)
 		text_add(&all, "%s%s", i == 0 ? "" : words[i + 1] ? ", " : " or ", words[i]);
 	}
 	const char *near = suggest(value, words);
-	if (near)
+	if (near && strcasecmp(value, "on") != 0) /* that is near to its opposite, "no" */
 		flaw(in, "%s '%.60s' is not valid; did you mean '%s'? (%s)", in->key->name, value, near, all.s);
 	else
 		flaw(in, "%s '%.60s' is not valid; use %s", in->key->name, value, all.s);

@@ -148,6 +148,12 @@ static int complete(struct secrets *secrets, const char *old, const struct profi
 	} else {
 		result = secrets_make_cluster(secrets, profile, NULL, &text, report);
 	}
+	if (result == 0 && profile->encrypt && !secrets->disk_key)
+		report_add(
+			report, old ? SEVERITY_WARNING : SEVERITY_NOTE, path,
+			"gets a new disk-key, the recovery key of the disks; print it%s",
+			old ? ". If the cluster has encrypted disks already, fetch their key instead, by 'ringlet pull'"
+			    : "");
 	size_t before = text.length;
 	if (result == 0)
 		result = secrets_make_missing(secrets, profile, &text, report);
