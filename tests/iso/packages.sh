@@ -16,8 +16,10 @@ env -u MAKEFLAGS -u MFLAGS make -s deb >"$tmp/said" 2>&1 || fail "make deb: $(ca
 lintian --allow-root --fail-on error,warning build/deb/*.deb >"$tmp/said" 2>&1 || fail "$(cat "$tmp/said")"
 package=$(echo build/deb/ringlet_*.deb)
 epoch=$(sed -n 's/^export SOURCE_DATE_EPOCH := //p' mk/iso.mk)
-(umask 077 && TZ=Pacific/Auckland SOURCE_DATE_EPOCH=$epoch deb/build build/ringlet "$tmp/${package##*/}")
+(umask 077 && TZ=Pacific/Auckland SOURCE_DATE_EPOCH=$epoch deb/build build/ringlet-portable "$tmp/${package##*/}")
 cmp "$package" "$tmp/${package##*/}" || fail "a second build of ringlet differs"
+iso/foreign --libs build/root "$PWD/build/ringlet-portable" >"$tmp/said"
+! grep '=>' "$tmp/said" | grep -v '=> build/root/' || fail "Debian 13 lacks these libraries"
 
 cat >"$tmp/try" <<'END'
 set -eu
@@ -31,7 +33,9 @@ says() { # STATUS WORDS COMMAND...
 }
 mkdir /tmp/desk
 cd /tmp/desk
-cp /usr/share/doc/ringlet/examples/demo.conf office.conf
+says 0 '3 nodes' ringlet check /usr/share/doc/ringlet/examples/demo.conf
+ssh-keygen -q -t ed25519 -N '' -f key
+says 0 office.conf ringlet init --name office --address 192.0.2.11/24 --gateway 192.0.2.1 --ssh-key key.pub --yes
 says 0 '3 nodes' ringlet check office.conf
 says 0 office ringlet iso office.conf node1 -o media
 says 0 node1 ringlet inspect media/*.iso

@@ -1,0 +1,68 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# make release, in a clone whose build is played: what it refuses, that two runs agree, and that the commands of its README
+# verify it. The list of packages is the real one. repro.sh and packages.sh try what the real build makes.
+set -eu
+tests/needs git ssh-keygen xz || exit
+[ -e iso/out/ringlet-base.iso ] || { echo "no base ISO was built: make iso"; exit 77; }
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+fail() { echo "FAIL: $*"; exit 1; }
+unset MAKEFLAGS MFLAGS
+export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+
+list=$PWD/build/debian-packages.txt
+make -o deps -o build/node-base.tar build/debian-packages.txt
+for line in 'linux-image-6.* linux=6' 'isolinux .* syslinux=' 'pxelinux .* syslinux=' 'novnc .* novnc=' 'libcdio-dev .* libcdio='; do
+	grep -q "^$line" "$list" || fail "the list lacks $line"
+done
+! grep -vE '^#|^[^ ]+ [0-9][^ ]*( [a-z0-9.+-]+=[0-9][^ ,]*)+$' "$list" || fail "these lines have another form"
+
+mkdir "$tmp/clone"
+cp -r --parents Makefile VERSION CHANGELOG.md LICENSE .gitattributes .gitignore mk "$tmp/clone"
+cd "$tmp/clone"
+for part in mk/*.mk; do [ "$part" = mk/release.mk ] || : >"$part"; done
+printf '#!/bin/sh\ncat %s\n' "$list" >mk/release/packages
+install -D /dev/null iso/deps
+cat >mk/deb.mk <<'END'
+SDK := $(CACHE)
+SCREENS := $(CACHE)
+HOST_DEB := played
+deps:
+played: $(BASE)
+	test ! -e $(CACHE)/broken
+	mkdir -p iso/out build/deb
+	cp $< iso/out/ringlet-base.iso
+	echo $(CFLAGS) * >build/deb/ringlet_$(RINGLET_BUILD)_amd64.deb
+$(BASE): VERSION
+	date +%N >$@ && touch -d @1 $@
+END
+mkdir -p ../cache/pxelinux && touch ../cache/ready
+ssh-keygen -q -t ed25519 -N '' -f ../maker
+release() { make release CACHE=../cache "$@" >../said 2>&1; }
+refuses() { if release "$2" || ! grep -q "$1" ../said; then fail "not refused with '$1': $(cat ../said)"; fi; }
+
+refuses 'no clone' KEY=
+git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm one
+release KEY=../maker || fail "$(cat ../said)"
+cp -r build/release ../first
+touch stray.c
+(umask 077 && export TZ=Pacific/Auckland && release KEY=../maker CFLAGS=-O0) || fail "$(cat ../said)"
+diff -r ../first build/release || fail "a second run differs"
+
+refuses 'cannot sign' KEY=VERSION
+touch ../cache/broken
+refuses 'build has failed' KEY=
+echo more >>CHANGELOG.md
+refuses 'has changes' KEY=
+diff -r ../first build/release || fail "a refusal has touched the last release"
+
+cd ../first
+[ "$(wc -l <SHA256SUMS)" = "$(find . -type f ! -name 'SHA256SUMS*' | wc -l)" ] || fail "a file has no checksum"
+cp ../maker.pub .
+verify() { sed -n '/^1\./,/^2\./s/^    //p' README.txt | sh -e >../said 2>&1; }
+verify || fail "$(cat ../said)"
+echo more >>ringlet-base.iso
+! verify || fail "a damaged ISO passes"
+sha256sum ringlet-base.iso >SHA256SUMS
+! verify || fail "other checksums pass"
