@@ -10,6 +10,7 @@
 #include <string.h>
 #include <wordexp.h>
 
+#include "base/read_file.h"
 #include "ringctl/caller.h"
 #include "ringctl/command/row.h"
 #include "sys/run.h"
@@ -77,6 +78,39 @@ static void test_released_lines(void **unused)
 	assert_int_equal(parse("guest set web --b x"), EXIT_USAGE);
 }
 
+/* recorded: "--me[mory]=2G". Each of its abbreviations has to mean that option. */
+static void expect_spellings(const char *command, const char *recorded)
+{
+	char name[80] = "", rest[40] = "";
+	const char *value = strchrnul(recorded, '=');
+	assert_true(sscanf(recorded, "--%39[a-z0-9-][%39[a-z0-9-]", name, rest) > 0);
+	size_t length = strlen(name);
+	for (strcat(name, rest); length <= strlen(name); length++) {
+		char *line = xasprintf("%s '--%.*s%s'", command, (int)length, name, value);
+		/* take_user() tells the two apart. */
+		const char *meant = strstr(line, "create web '--user=") ? "user" : name;
+		if (parse(line) != -1 || !call_option(&p.call, meant))
+			fail_msg("ringctl %s no longer means --%s", line, name);
+		free(line);
+	}
+}
+
+static void test_recorded_lines(void **unused)
+{
+	(void)unused;
+	char *text = read_file("tests/released/0.3.0/ringctl.lines", NULL, 1 << 20), *rest = text;
+	assert_non_null(text);
+	for (char *line; (line = strsep(&rest, "\n")) && *line;) {
+		char *options = strstr(line, " --");
+		if (options)
+			*options++ = '\0';
+		assert_int_equal(parse(line), -1);
+		while (options)
+			expect_spellings(line, strsep(&options, " "));
+	}
+	free(text);
+}
+
 static void test_audit(void **unused)
 {
 	(void)unused;
@@ -134,6 +168,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_examples_and_help),
 		cmocka_unit_test(test_released_lines),
+		cmocka_unit_test(test_recorded_lines),
 		cmocka_unit_test(test_audit),
 		cmocka_unit_test(test_journal_line),
 		cmocka_unit_test(test_every_pair_of_operations),

@@ -1,0 +1,95 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Scripts for release 0.3.0 keep working: ringlet takes its options, and the commands below end and answer as they did then.
+# With RECORD=FILE it only writes down what the programs in $BIN answer.
+set -euo pipefail
+tests/needs jq xz qemu-img cibadmin || exit
+hasty=yes
+. tests/fake/cluster.sh
+old=$project/tests/released/0.3.0
+export TZ=UTC
+
+ask() { # PROGRAM WORD...
+	local status=0
+	"${!1}" "${@:2}" >said 2>>errors </dev/null || status=$?
+	jq -cs --arg line "${*//"$FAKE/"/}" --argjson status $status '{$line, $status, json: .}' said >>answers || fail "$*: $(cat said)"
+}
+
+# A new option would first take the shortest abbreviation. --help is read last, and ends the command.
+for form in 's/\[[^]]*\]//g' 's/[][]//g'; do
+	sed "$form" "$old/ringlet.lines" | while read -ra words; do
+		"$ringlet" "${words[@]}" --help >/dev/null || fail "ringlet ${words[*]}"
+	done
+done
+
+tar -xJf "$old/trees.tar.xz"
+touch ./*well/run/ringlet/hosts/* # they count for some minutes
+for tree in well unwell; do
+	for command in status cables disk kernel load; do ask ringctl $command --json --root $tree; done
+done
+ask ringctl load history --root well
+ask ringctl load history web --root well
+
+# The guest and its snapshot were made by that release.
+fake_node
+real_cibadmin none
+mv guests.xml cib.xml
+play restic "cat '$FAKE/snapshots.json'"
+while read -ra words; do ask ringctl "${words[@]}" --json --root root; done <<END
+guest list --here
+guest show web
+guest show nobody
+guest import shop data.raw --format raw --memory 1G --plan
+guest snapshots web
+guest rollback web old --yes
+guest clone web twin --snapshot old
+guest snapshot web old --delete
+backup list
+backup status
+END
+for guest in web twin; do cmp data.raw $guests/$guest/disk1.raw || fail "$guest has not the disk of the snapshot"; done
+sed -i "s|/srv/|$FAKE/root&|" $guests/web/domain.xml # a snapshot looks for disks without --root
+ask ringctl guest snapshot web new --json --root "$FAKE/root"
+
+fake_pacemaker
+cluster
+while read -ra words; do ask ringctl "${words[@]}" --json --root node1; done <<END
+drain --plan
+drain --shut-down
+undrain
+home r1 --shut-down
+END
+
+rm -r node? state on-ssh
+fake_systems
+tar -xJf "$old/media.tar.xz"
+cp "$old/../0.2.0/office.conf" .
+install -m 600 "$old/../0.2.0/secrets" office.secrets
+sed 's/^count.*/count = many/' office.conf >wrong.conf
+ask ringlet check office.conf --json
+ask ringlet check wrong.conf --json
+ask ringlet plan office.conf --json
+ask ringlet plan office.conf node1 --facts server.facts --json
+ask ringlet inspect office-node1.iso --json
+ask ringlet iso office.conf -o new --base office-node1.iso --json
+for node in node1 node2 node3; do
+	plan_of new/office-$node.iso
+	pretend $node plan/root
+done
+sed -i 's/^keyboard.*/keyboard = fr/' office.conf
+ask ringlet apply office.conf --plan --json --ssh-config none
+
+[ -z "${RECORD-}" ] || { cp answers "$RECORD" && cat errors; exit; }
+# Keys may be added. Sentences, versions, and what depends on this machine need only keep their type. So do the files and steps
+# of an installation, of which the first stands for all.
+jq -nr --slurpfile old "$old/answers.json" --slurpfile new answers '
+	def varies($line; $path): (type | IN("object", "array")) or (type == "string" and contains(" ")) or
+		($path[-1] | IN("seconds", "version", "release", "free", "spare_memory", "live")) or
+		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet plan .*\"(files|steps)"));
+	$old[] | .line as $line | first(($new[] | select(.line == $line)), {}) as $now |
+	if $line | test("--facts") then .json[0] |= (.files |= .[:1] | .steps |= .[:1]) else . end |
+	paths as $path | getpath($path) as $was |
+	($now | try (getpath($path[:-1]) | if has($path[-1]) then [.[$path[-1]]] else [] end) catch []) as $is |
+	select([$was] != $is and ([$was | type] != ($is | map(type)) or ($was | varies($line; $path) | not))) |
+	"\($line): \($path) was \([$was]), and is \($is)"' >differs
+[ ! -s differs ] || fail "$(cat errors differs)"
