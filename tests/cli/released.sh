@@ -10,8 +10,9 @@ hasty=yes
 fake_systems
 
 upgrade() { # RELEASE: the three nodes get this one, with one restart each for the settings of SBD
-	: >state/with
+	echo 'Inst sudo (1.9 Debian)' >state/with
 	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
+	rm state/lists.node1 || fail "new packages are fetched by an old list"
 	grep -qF "$release instead of $1" said || fail "the nodes' release is not called $1: $(cat said)"
 	[ "$(grep -c ': restarts$' said)" = 3 ] || fail "not one restart each: $(cat said)"
 	for node in node1 node2 node3; do cmp state/release.new state/release.$node || fail "$node keeps its release"; done
@@ -28,7 +29,7 @@ grows() { # one more node gets its medium, and the secrets only get longer
 like_new() { # NODE: into the file "differs", how it differs from a new one
 	plan_of new/office-"$1".iso
 	rm -rf "$1/proc" "$1/run" "$1/var/cache" "$1/var/lib/ringlet" "$1/password"
-	sed -i "s/^version = 0.1.0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
+	sed -i "s/^version = 0.[13].0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
 	diff -r --no-dereference -x .ringlet "$1" plan/root >differs 2>&1 || :
 }
 
@@ -79,6 +80,24 @@ for node in node1 node2 node3; do
 	[ $node = node2 ] || [ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"
 done
 grep -q printer node2/etc/hosts || fail "what was edited is lost"
+
+# --- 0.3.0, with the profile and secrets of 0.2.0 ---------------------------------------------------------------------
+
+rm -rf node? new office* cib.xml
+cp "$old/../0.2.0/office.conf" .
+install -m 600 "$old/../0.2.0/secrets" office.secrets
+"$ringlet" iso office.conf -o new --base base.iso >said 2>&1 || fail "profile and secrets: $(cat said)"
+tar -xJf "$old/../0.3.0/media.tar.xz"
+for node in node1 node2 node3; do
+	plan_of office-$node.iso
+	pretend $node plan/root
+	printf 'installed 0.3.0+20261230.092408.2b5826996b' >state/release.$node
+done
+upgrade 0.3.0+20261230.092408.2b5826996b
+for node in node1 node2 node3; do
+	like_new $node
+	[ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"
+done
 
 # --- 0.2.0 ------------------------------------------------------------------------------------------------------------
 

@@ -37,11 +37,16 @@ release() {
 	[ "$state $has $sum" = "installed $1 $(dpkg-deb -f "$work/deb" Ringlet-Checksum)" ] || unpack
 }
 
-# apt may have no list of packages yet, or an old one. A node without our package also gets what that recommends, as a new
-# node has it, and the processors' microcode, unless its sources have nothing that is not free.
+# apt may have no list of packages yet, or an old one, whose files are gone from the archive. A node without our package
+# also gets what that recommends, as a new node has it, and the processors' microcode, unless its sources have nothing
+# that is not free.
 along() {
 	(umask 077 && cat >$cache/apt.conf) || exit
-	simulate "$@" || { apt-get -q -c $cache/apt.conf update >/dev/null 2>&1; simulate "$@"; } || apt_has_failed
+	if ! simulate "$@" || echo "$said" | grep '^Inst ' | grep -qv '^Inst ringlet-node '; then
+		free_lists
+		apt-get -q -c $cache/apt.conf update >/dev/null 2>&1
+		simulate "$@" || apt_has_failed
+	fi
 	echo "also $also"
 	echo "$said" | sed -n '/^Inst ringlet-node /d; s/^Inst \([^ ]*\) \[.*/with \1\nrenews yes/p; t; s/^Inst \([^ ]*\) .*/with \1/p'
 }
@@ -53,8 +58,10 @@ simulate() {
 }
 
 # The daily look for updates holds the lock of apt's lists, for which apt does not wait.
+free_lists() { systemctl stop ringlet-updates.service 2>/dev/null; }
+
 updates() {
-	systemctl stop ringlet-updates.service 2>/dev/null
+	free_lists
 	said=$(apt-get -q -o APT::Update::Error-Mode=any update 2>&1 && LC_ALL=C apt-get -s "$@" 2>&1) || apt_has_failed
 	echo "$said" | sed -n 's/^Inst \([^ ]*\).*/+\1/p; s/^Remv \([^ ]*\).*/-\1/p'
 	echo "$said" | sed -n '/have been kept back:$/,/^[^ ]/s/^ //p' | xargs -r printf '=%s\n'
