@@ -141,7 +141,7 @@ layers() {
 	mkdir -p "$dir"
 	for file in "$installed"/*; do
 		case ${file##*/} in
-		id_* | known_hosts | *.conf | *.secrets | result.json) cp "$file" "$dir/" ;;
+		id_* | known_hosts | *.conf | *.secrets | result.json | backup) cp -r "$file" "$dir/" ;;
 		*.iso | *.memory) ln -s "$(realpath "$file")" "$dir/" ;;
 		esac
 	done
