@@ -93,7 +93,9 @@ for node in node1 node2 node3; do
 	pretend $node plan/root
 	printf 'installed 0.3.0+20261230.092408.2b5826996b' >state/release.$node
 done
+echo less >state/recommended
 upgrade 0.3.0+20261230.092408.2b5826996b
+grep -q 'install ringlet-node.deb nano$' log || fail "not just the newly recommended package comes along: $(cat log)"
 for node in node1 node2 node3; do
 	like_new $node
 	[ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"

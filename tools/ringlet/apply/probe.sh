@@ -37,9 +37,7 @@ release() {
 	[ "$state $has $sum" = "installed $1 $(dpkg-deb -f "$work/deb" Ringlet-Checksum)" ] || unpack
 }
 
-# apt may have no list of packages yet, or an old one, whose files are gone from the archive. A node without our package
-# also gets what that recommends, as a new node has it, and the processors' microcode, unless its sources have nothing
-# that is not free.
+# apt may have no list of packages yet, or an old one, whose files are gone from the archive.
 along() {
 	(umask 077 && cat >$cache/apt.conf) || exit
 	if ! simulate "$@" || echo "$said" | grep '^Inst ' | grep -qv '^Inst ringlet-node '; then
@@ -50,9 +48,15 @@ along() {
 	echo "also $also"
 	echo "$said" | sed -n '/^Inst ringlet-node /d; s/^Inst \([^ ]*\) \[.*/with \1\nrenews yes/p; t; s/^Inst \([^ ]*\) .*/with \1/p'
 }
+# A node's apt ignores recommendations. It gets those that are new, so a package that was removed stays away. A node
+# without our package also gets the processors' microcode, unless its sources have nothing that is not free.
+extras() {
+	had=$(dpkg-query -W -f='${Recommends}' ringlet-node 2>/dev/null | tr -s ', ' '\n')
+	dpkg-deb -f $deb Recommends | tr -s ', ' '\n' | grep -vxF "$had"
+	dpkg-query -W ringlet-node >/dev/null 2>&1 || { apt-cache pkgnames amd64-microcode; apt-cache pkgnames intel-microcode; }
+}
 simulate() {
-	also=$(dpkg-query -W ringlet-node >/dev/null 2>&1 ||
-		{ dpkg-deb -f $deb Recommends | tr -d ,; apt-cache pkgnames amd64-microcode; apt-cache pkgnames intel-microcode; } | xargs)
+	also=$(extras | xargs)
 	# shellcheck disable=SC2086 # several packages
 	said=$(apt-get -s "$@" $also 2>&1)
 }
