@@ -505,7 +505,7 @@ run 0 <<END
 changes on the nodes of c, one after the other
   ringlet-node  node2 node3: $release instead of 0.2.0 (package 0.1.0); its initramfs changes
 
-each node restarts once; its guests are moved to a neighbour before, and back after it
+each node restarts twice, first to try its initramfs; meanwhile its guests are on a neighbour
 node2: gets its release
 node3: gets its release
 node2: its volumes move away

@@ -121,12 +121,17 @@ static size_t list_release(struct text *text, const struct apply_nodes *nodes)
 	return lines;
 }
 
-static bool any_restarts(const struct apply_nodes *nodes)
+static const char *restart_words(const struct apply_nodes *nodes)
 {
 	bool any = false;
-	for (int i = 0; i < nodes->cluster->n; i++)
+	for (int i = 0; i < nodes->cluster->n; i++) {
+		if (nodes->node[i].release.initramfs)
+			return "each node restarts twice, first to try its initramfs; meanwhile its guests are on a "
+			       "neighbour";
 		any = any || apply_node_restarts(&nodes->node[i]);
-	return any;
+	}
+	return any ? "each node restarts once; its guests are moved to a neighbour before, and back after it"
+		   : "volumes and guests stay where they are";
 }
 
 /* A line for each node that gets another address on the LAN. */
@@ -175,11 +180,7 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 	revision_show_keys(text, old_profile(nodes), nodes->cluster->profile->text);
 	if (list_release(&changed, nodes) + list(&changed, nodes, false))
 		text_add(text, "changes on the nodes of %s, %s\n%s\n%s\n", nodes->cluster->profile->name,
-			 nodes->together ? "all at once" : "one after the other", changed.s,
-			 any_restarts(nodes)
-				 ? "each node restarts once; its guests are moved to a neighbour before, and "
-				   "back after it"
-				 : "volumes and guests stay where they are");
+			 nodes->together ? "all at once" : "one after the other", changed.s, restart_words(nodes));
 	else if (!nodes->ring.small)
 		text_add(text, "the nodes of %s are as the profile says\n", nodes->cluster->profile->name);
 	if (nodes->ring.small)
