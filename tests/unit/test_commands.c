@@ -166,12 +166,9 @@ static void test_every_pair_of_operations(void **unused)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_examples_and_help),
-		cmocka_unit_test(test_released_lines),
-		cmocka_unit_test(test_recorded_lines),
-		cmocka_unit_test(test_audit),
-		cmocka_unit_test(test_journal_line),
-		cmocka_unit_test(test_every_pair_of_operations),
+		cmocka_unit_test(test_examples_and_help), cmocka_unit_test(test_released_lines),
+		cmocka_unit_test(test_recorded_lines),	  cmocka_unit_test(test_audit),
+		cmocka_unit_test(test_journal_line),	  cmocka_unit_test(test_every_pair_of_operations),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
