@@ -4,7 +4,7 @@
 set -eu
 PATH=$PATH:/usr/sbin
 tests/needs swtpm tpm2_nvread socat cryptsetup || exit
-unlock=$PWD/node/before/usr/share/ringlet/unlock
+unlock=$PWD/node/before/etc/initramfs-tools/ringlet-unlock
 . tests/fake/cluster.sh
 fake_systems
 three_nodes me '[disks]' 'encrypt = tpm'

@@ -48,7 +48,7 @@ void luks_id(char id[ID_TEXT], const struct cluster *cluster, int node, enum par
 	id_derive(id, cluster->id, "%s/luks/%s", name_of(cluster, node), partition_name(part));
 }
 
-/* In the range that the TCG leaves to a machine's owner. node/before/usr/share/ringlet/unlock derives it, too. */
+/* In the range that the TCG leaves to a machine's owner. ringlet-unlock in the initramfs derives it, too. */
 uint32_t tpm_index(const struct cluster *cluster, int node)
 {
 	char id[ID_TEXT];
