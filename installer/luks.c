@@ -31,10 +31,8 @@ int luks_prepare(struct installation *it)
 	report_free(&optional);
 	free(folder);
 	setenv("DM_DISABLE_UDEV", "1", 1);
-	return loaded < 0 || tpm_keep(TPM_DEVICE, tpm_index(&it->area.cluster, it->area.node), key_file, &it->report) <
-				       0
-		       ? -1
-		       : 0;
+	const uint32_t index = tpm_index(&it->area.cluster, it->area.node);
+	return loaded < 0 || tpm_keep(TPM_DEVICE, index, key_file, &it->report) < 0 ? -1 : 0;
 }
 
 /*
