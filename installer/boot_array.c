@@ -22,10 +22,8 @@
 #define MEDIUM_FILE BOOT_ARRAY "/" MEDIUM_ID_FILE
 
 /* 0: it is at BOOT_ARRAY; -1: the report says why not, and nothing is left behind. */
-static int open_array(const struct installation *it, const char *const *members, size_t count, struct report *report)
+static int open_by_id(const char *id, const char *const *members, size_t count, struct report *report)
 {
-	char id[ID_TEXT];
-	array_id(id, &it->area.cluster, it->area.node, PART_BOOT - PART_BOOT);
 	if (array_assemble("boot", "1", id, members, count, report) < 0)
 		return -1;
 	mkdir(BOOT_ARRAY, 0755);
@@ -35,6 +33,13 @@ static int open_array(const struct installation *it, const char *const *members,
 	report_error(report, DEVICE, "cannot be mounted: %s", strerror(errno));
 	array_stop("boot", report);
 	return -1;
+}
+
+static int open_array(const struct installation *it, const char *const *members, size_t count, struct report *report)
+{
+	char id[ID_TEXT];
+	array_id(id, &it->area.cluster, it->area.node, PART_BOOT - PART_BOOT);
+	return open_by_id(id, members, count, report);
 }
 
 static void close_array(void)
@@ -133,5 +138,33 @@ int boot_array_kexec(struct installation *it)
 	}
 	for (unsigned i = 0; i < count; i++)
 		free(members[i]);
+	return result;
+}
+
+/* The boot array is the first one on a disk. */
+static const char *sealed_boot_id(const struct installation *it)
+{
+	for (const struct disk_facts *disk = it->facts; disk < it->facts + it->fact_count; disk++)
+		for (size_t i = 0; disk->mark == MARK_SEALED && i < disk->content_count; i++)
+			if (strcmp(disk->contents[i].type, "linux_raid_member") == 0)
+				return disk->contents[i].uuid;
+	return NULL;
+}
+
+int boot_array_kexec_any(const struct installation *it, struct report *report)
+{
+	const char *id = sealed_boot_id(it);
+	char *members[DISKS_MAX];
+	size_t count = 0;
+	for (size_t i = 0; id && i < it->fact_count && count < DISKS_MAX; i++)
+		if (it->facts[i].mark == MARK_SEALED && (members[count] = member_of(&it->facts[i], id)))
+			count++;
+	int result = count ? open_by_id(id, (const char *const *)members, count, report) : 1;
+	if (result == 0) {
+		result = kernel_load(BOOT_ARRAY, BOOT_ARRAY, "", report);
+		close_array();
+	}
+	while (count)
+		free(members[--count]);
 	return result;
 }

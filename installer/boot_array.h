@@ -19,4 +19,7 @@ void boot_array_read_medium(struct installation *it);
  * report says why not. */
 int boot_array_kexec(struct installation *it);
 
+/* The same without a plan, for a node of any cluster. 1: there is none. */
+int boot_array_kexec_any(const struct installation *it, struct report *report);
+
 #endif

@@ -28,11 +28,11 @@ static void show_port(const struct nic_facts *nic)
 	    nic->carrier == 1 ? "carrier" : "no carrier", speed);
 }
 
-static void look_ports(void)
+void look_ports(void)
 {
 	struct report idle = REPORT_NULL;
 	struct port_facts *ports = xcalloc(PORTS_MAX, sizeof *ports);
-	size_t count = ports_known(ports);
+	size_t count = ports_seen(ports);
 	say("Network ports:");
 	if (count == 0)
 		say("  none");
@@ -154,6 +154,8 @@ void look(struct installation *it)
 	look_disks(it);
 	if (it->recognised) {
 		look_node(it);
+	} else if (!it->area.sums) {
+		look_ports();
 	} else {
 		say("An installation would be refused:");
 		say_report(&it->report);

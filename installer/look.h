@@ -10,4 +10,7 @@
  */
 void look(struct installation *it);
 
+/* Only the network ports. */
+void look_ports(void);
+
 #endif

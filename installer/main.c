@@ -11,6 +11,7 @@
 #include "boot_array.h"
 #include "cabling_gate.h"
 #include "cmdline.h"
+#include "dialog.h"
 #include "disk/probe_disk.h"
 #include "gate.h"
 #include "installation.h"
@@ -19,6 +20,7 @@
 #include "medium.h"
 #include "modules.h"
 #include "notes.h"
+#include "overhear.h"
 #include "pid1.h"
 #include "plan/disk/steps.h"
 #include "ports.h"
@@ -94,21 +96,17 @@ static int who(struct installation *it, bool look)
 	return 0;
 }
 
-static int medium(struct installation *it, enum drivers drivers)
+static int find_medium(struct installation *it)
 {
 	stage_begin("medium", "looking for the medium");
 	if (medium_find(&it->medium, it->area.sums, MEDIUM_SECONDS, &it->report) < 0)
 		return stage_failed(&it->report);
 	modules_firmware(MEDIUM_FOLDER "/firmware");
-	bool look = drivers & DRIVERS_NETWORK;
-	if (who(it, look) < 0)
-		return -1;
-	/* An unknown machine must not use a node's name and address. This comes before lan_report(): a process that
-	 * began later would hold that one's socket open beyond our end. */
-	if (it->recognised)
-		ports_listen(it);
-	if (!look) /* looking around sends no events */
-		lan_report(it);
+	return 0;
+}
+
+static int read_medium(struct installation *it, enum drivers drivers)
+{
 	it->verify = medium_verify_begin(MEDIUM_FOLDER, it->area.medium); /* gate() waits for its end */
 	if (image_facts_read(&it->image, MEDIUM_FOLDER "/ringlet/node.ini", &it->report) < 0)
 		return stage_failed(&it->report);
@@ -120,6 +118,20 @@ static int medium(struct installation *it, enum drivers drivers)
 	stage_done("%s: node image of %s, kernel %s", it->medium.device, size_format(it->image.used, size),
 		   it->image.kernel);
 	return 0;
+}
+
+static int medium(struct installation *it, enum drivers drivers)
+{
+	bool look = drivers & DRIVERS_NETWORK;
+	if (find_medium(it) < 0 || who(it, look) < 0)
+		return -1;
+	/* An unknown machine must not use a node's name and address. This comes before lan_report(): a process that
+	 * began later would hold that one's socket open beyond our end. */
+	if (it->recognised)
+		ports_listen(it);
+	if (!look) /* looking around sends no events */
+		lan_report(it);
+	return read_medium(it, drivers);
 }
 
 static void wait_for_disks(unsigned wanted, const char *medium)
@@ -135,7 +147,8 @@ static void wait_for_disks(unsigned wanted, const char *medium)
 static int probe(struct installation *it)
 {
 	stage_begin("probe", "waiting for the disks");
-	wait_for_disks(it->area.profile.disk_most, it->medium.disk); /* of a range: a slow disk must not be left out */
+	/* The most that it may have: a slow disk must not be left out. */
+	wait_for_disks(it->area.sums ? it->area.profile.disk_most : DISKS_MAX, it->medium.disk);
 	it->fact_count = probe_disks(&it->facts, it->medium.disk);
 	if (it->recognised)
 		boot_array_read_medium(it);
@@ -199,19 +212,143 @@ static int finish(struct installation *it)
 	return OUTCOME_SHELL;
 }
 
+static bool is_stamped(void)
+{
+	return access(PLAN_FOLDER, F_OK) == 0;
+}
+
+/* Medium, ports and disks of a machine that is no node yet. */
+static int survey(struct installation *it)
+{
+	if (start(it, DRIVERS_ALL) < 0 || (is_stamped() && node_plan(it) < 0) || find_medium(it) < 0 ||
+	    read_medium(it, DRIVERS_ALL) < 0)
+		return -1;
+	overhear();
+	return probe(it);
+}
+
 static int look_around(struct installation *it)
 {
-	if (start(it, DRIVERS_ALL) == 0 && node_plan(it) == 0 && medium(it, DRIVERS_ALL) == 0 && probe(it) == 0)
+	if (!is_stamped() ? survey(it) == 0
+			  : start(it, DRIVERS_ALL) == 0 && node_plan(it) == 0 && medium(it, DRIVERS_ALL) == 0 &&
+				    probe(it) == 0)
 		look(it);
 	return OUTCOME_SHELL;
 }
 
+/* Refused or failed; the reason has been shown. */
+static int give_up(const struct installation *it)
+{
+	if (*it->medium.device)
+		notes_save_report(it);
+	return OUTCOME_SHELL;
+}
+
+/* Only for this run and the disks that were shown: the profile's text, which nodes and media keep, stays as it is. */
+static void allow_erasing(struct installation *it)
+{
+	stage_note("the person at the console has agreed to what becomes of the disks");
+	it->area.profile.existing = EXISTING_ERASE;
+	it->area.profile.erase_countdown = 0;
+}
+
+/* The refusal comes before the question, as nobody may be there to answer. */
 static int install(struct installation *it)
 {
-	if (start(it, DRIVERS_STORAGE) < 0 || node_plan(it) < 0 || medium(it, DRIVERS_STORAGE) < 0 || probe(it) < 0 ||
-	    decide(it) < 0 || cables(it) < 0 || walk(it) < 0)
-		return OUTCOME_SHELL;
+	if (start(it, DRIVERS_STORAGE) < 0 || node_plan(it) < 0 || medium(it, DRIVERS_STORAGE) < 0 || probe(it) < 0)
+		return give_up(it);
+	if (decide(it) < 0) {
+		notes_save_report(it);
+		if (!dialog_erase(it))
+			return OUTCOME_SHELL;
+		allow_erasing(it);
+		report_free(&it->report);
+		if (decide(it) < 0)
+			return give_up(it);
+	}
+	if (cables(it) < 0 || walk(it) < 0)
+		return give_up(it);
+	const int outcome = finish(it);
+	return outcome == OUTCOME_SHELL ? give_up(it) : outcome;
+}
+
+/* ---- with a person at the console ---- */
+
+/* Before any question, and before the medium's tools run. It also ends the thread, so that ports_listen() may fork. */
+static int verify(struct installation *it, struct password *password)
+{
+	stage_begin("setup", "reading the medium");
+	if (medium_verify_end(it->verify, &it->report) != 0)
+		return stage_refused(&it->report);
+	if (!is_stamped() && (new_cluster_tools(&it->report) < 0 || new_cluster_password(password, &it->report) < 0))
+		return stage_failed(&it->report);
+	stage_done("the medium is whole");
+	return 0;
+}
+
+static int become(struct installation *it, int node)
+{
+	stage_begin("setup", "taking this node's plan");
+	if (plan_area_take(&it->area, PLAN_FOLDER, node, &it->report) < 0)
+		return stage_failed(&it->report);
+	if (who(it, false) < 0)
+		return -1;
+	ports_listen(it);
+	lan_report(it);
+	stage_done("this server is to be %s", installation_node(it)->name);
+	return 0;
+}
+
+static int make_cluster(struct installation *it, const struct password *password)
+{
+	char *profile = dialog_cluster(it, password);
+	stage_begin("setup", "making the cluster's secrets");
+	const int result = new_cluster_plan(&it->medium, profile, &it->report);
+	free(profile);
+	if (result < 0 || plan_area_read(&it->area, PLAN_FOLDER, &it->report) < 0)
+		return stage_failed(&it->report);
+	allow_erasing(it);
+	stage_done("profile and secrets are made");
+	return 0;
+}
+
+/* The stick is stamped last, so that it can set up again after any failure. */
+static int first_server(struct installation *it, const struct password *password)
+{
+	struct report report = REPORT_NULL;
+	if (make_cluster(it, password) < 0 || become(it, 1) < 0 || decide(it) < 0 || walk(it) < 0)
+		return give_up(it);
+	const int result = new_cluster_stamp(&it->medium, &report);
+	if (result < 0)
+		say_report(&report);
+	report_free(&report);
+	dialog_first_done(it, password, result == 0);
 	return finish(it);
+}
+
+static int other_server(struct installation *it)
+{
+	if (become(it, it->area.node ? it->area.node : dialog_node(it)) < 0)
+		return give_up(it);
+	boot_array_read_medium(it);
+	if (dialog_erase(it))
+		allow_erasing(it);
+	if (decide(it) < 0 || cables(it) < 0 || walk(it) < 0)
+		return give_up(it);
+	dialog_other_done(it);
+	return finish(it);
+}
+
+static int set_up(struct installation *it)
+{
+	struct password password;
+	if (survey(it) < 0)
+		return give_up(it);
+	if (dialog_starts_node(it))
+		return OUTCOME_KEXEC;
+	if (verify(it, &password) < 0)
+		return give_up(it);
+	return is_stamped() ? other_server(it) : first_server(it, &password);
 }
 
 static int work(void)
@@ -224,10 +361,7 @@ static int work(void)
 	}
 	if (cmdline_has("ringlet.mode=look"))
 		return look_around(&it);
-	int outcome = install(&it);
-	if (outcome == OUTCOME_SHELL && *it.medium.device) /* refused or failed; the reason has been shown */
-		notes_save_report(&it);
-	return outcome;
+	return cmdline_has("ringlet.mode=setup") ? set_up(&it) : install(&it);
 }
 
 static int work_and_report(void)

@@ -60,7 +60,7 @@ static bool holds_our_plan(const char *sums)
 {
 	size_t length;
 	char *area = read_file(PLAN_AREA, &length, PLAN_AREA_LIMIT);
-	bool holds = area && memmem(area, length, sums, strlen(sums));
+	bool holds = area && (sums ? memmem(area, length, sums, strlen(sums)) != NULL : !*area);
 	free(area);
 	return holds;
 }
@@ -174,8 +174,9 @@ int medium_find(struct medium *medium, const char *sums, unsigned seconds, struc
 	if (!found) {
 		report_error(report, NULL,
 			     "cannot find the medium that this machine was started from: no CD, disk or partition "
-			     "labelled " LABEL " holds this node's plan%s%s",
-			     seen.length ? "; found " : "", seen.length ? seen.s : "");
+			     "labelled " LABEL " holds %s%s%s",
+			     sums ? "this node's plan" : "the base ISO", seen.length ? "; found " : "",
+			     seen.length ? seen.s : "");
 		report_add(report, SEVERITY_NOTE, NULL, WHOLE);
 		if (efi_started())
 			report_add(report, SEVERITY_NOTE, NULL,
@@ -297,7 +298,7 @@ static const char *why_not(const struct medium *medium)
 	return read_only ? "is write-protected" : NULL;
 }
 
-static int note_in_place(const char *device, int fd, size_t size, const char *text, struct report *report)
+static int note_in_place(const char *device, int fd, size_t size, const char *bytes, struct report *report)
 {
 	struct medium_place place;
 	posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED); /* the device may have been written to directly */
@@ -305,30 +306,42 @@ static int note_in_place(const char *device, int fd, size_t size, const char *te
 		return report_error(report, device, "does not tell where its area for notes lies: %s", strerror(errno));
 	if (place.size != size)
 		return report_error(report, device, "has an area for notes of another size");
-	char *before = xmalloc(place.size), *bytes = medium_note_fit(text, place.size);
+	char *before = xmalloc(place.size);
 	int result = fd_read_all(fd, before, place.size, 0) != (ssize_t)place.size
 			     ? report_error(report, device, "cannot be read: %s", strerror(errno))
 			     : medium_note_write(device, &place, before, bytes, report);
 	free(before);
-	free(bytes);
 	return result;
 }
 
-int medium_note(const struct medium *medium, const char *area, const char *text, struct report *report)
+bool medium_writable(const struct medium *medium)
+{
+	return !why_not(medium);
+}
+
+int medium_write(const struct medium *medium, const char *area, const char *bytes, size_t size, struct report *report)
 {
 	const char *reason = why_not(medium);
 	if (reason) {
 		report_add(report, SEVERITY_NOTE, medium->device, "the medium %s", reason);
 		return 1;
 	}
-	size_t size = strcmp(area, FACTS_AREA) == 0 ? FACTS_AREA_SIZE : REPORT_AREA_SIZE;
 	char *device = xasprintf("/dev/%s", medium->device), *path = xasprintf(MEDIUM_FOLDER "/%s", area);
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
 	int result = fd < 0 ? report_error(report, path, "cannot be opened: %s", strerror(errno))
-			    : note_in_place(device, fd, size, text, report);
+			    : note_in_place(device, fd, size, bytes, report);
 	if (fd >= 0)
 		close(fd);
 	free(path);
 	free(device);
+	return result;
+}
+
+int medium_note(const struct medium *medium, const char *area, const char *text, struct report *report)
+{
+	size_t size = strcmp(area, FACTS_AREA) == 0 ? FACTS_AREA_SIZE : REPORT_AREA_SIZE;
+	char *bytes = medium_note_fit(text, size);
+	int result = medium_write(medium, area, bytes, size, report);
+	free(bytes);
 	return result;
 }

@@ -23,7 +23,10 @@ struct medium {
 	bool network;	 /* it came over the network, and lies in memory */
 };
 
-/* Mounts it at MEDIUM_FOLDER. Waits that many seconds for slow drives. 0; -1: the report says what it found. */
+/*
+ * Mounts it at MEDIUM_FOLDER. sums NULL: it has no plan. Waits that many seconds for slow drives. 0; -1: the report
+ * says what it found.
+ */
 int medium_find(struct medium *medium, const char *sums, unsigned seconds, struct report *report);
 
 /* Is there a file system of that type ("vfat") and label on the device? */
@@ -32,8 +35,8 @@ bool medium_has_label(const char *path, const char *type, const char *label);
 /* ---- notes on it ---- */
 
 /*
- * A text can be written to one of the medium's two areas for notes, if it is a stick or disk that is writable. Nothing
- * else on a medium is ever written. The file system stays mounted read-only. The kernel says where the area is, and
+ * A text can be written to one of the medium's two areas for notes, if it is a stick or disk that is writable. Only the
+ * setup writes to the other areas. The file system stays mounted read-only. The kernel says where the area is, and
  * before the write the device must have the same bytes there as the file.
  */
 
@@ -47,6 +50,10 @@ struct medium_place {
  * says why; -1: the write failed, and the report says why.
  */
 int medium_note(const struct medium *medium, const char *area, const char *text, struct report *report);
+
+/* The same for any reserved area, with all of its bytes. */
+int medium_write(const struct medium *medium, const char *area, const char *bytes, size_t size, struct report *report);
+bool medium_writable(const struct medium *medium);
 
 /* ---- its parts, for tests on plain files ---- */
 

@@ -80,7 +80,7 @@ static void check_files(struct medium_verify *verify)
 	char *text = read_whole(verify, MEDIUM_SUMS, &length);
 	if (text)
 		digest_of(found, text, length);
-	if (text && strcmp(found, verify->digest) != 0)
+	if (text && *verify->digest && strcmp(found, verify->digest) != 0)
 		report_error(&verify->report, MEDIUM_SUMS,
 			     MEDIUM_DAMAGED "it is not the list that was stamped" MEDIUM_REMEDY);
 	else if (text && medium_sums_parse(&sums, text, &verify->report) == 0)
@@ -128,7 +128,8 @@ static void *verify_all(void *data)
 	struct medium_verify *verify = data;
 	long begin = devices_clock();
 	check_files(verify);
-	check_areas(verify);
+	if (*verify->digest)
+		check_areas(verify);
 	verify->milliseconds = devices_clock() - begin;
 	return NULL;
 }

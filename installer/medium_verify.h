@@ -16,7 +16,10 @@
 
 struct medium_verify;
 
-/* Begins to read. folder: where the medium is mounted; digest: that of its list of sums, from the node plan. */
+/*
+ * Begins to read. folder: where the medium is mounted; digest: that of its list of sums, from the node plan, or "" if
+ * it is not stamped.
+ */
 struct medium_verify *medium_verify_begin(const char *folder, const char digest[DIGEST_TEXT]);
 
 /*

@@ -19,7 +19,6 @@
 #include "ports.h"
 #include "stage.h"
 #include "sys/probe_machine.h"
-#include "sys/probe_net.h"
 #include "sys/publish.h"
 
 /* ---- a USB stick that somebody put in to carry notes away ---- */
@@ -93,35 +92,19 @@ static int save_on_stick(const char *label, const char *name, const char *text, 
 
 #define LOG_LIMIT (16U << 20)
 
-/* The ports were not listened to if the machine is no node of the cluster. */
-static size_t known_or_seen(struct port_facts *ports)
-{
-	size_t count = ports_known(ports);
-	if (count)
-		return count;
-	struct nic_facts *nics = xcalloc(PORTS_MAX, sizeof *nics);
-	count = probe_nics("", nics, PORTS_MAX);
-	count = count < PORTS_MAX ? count : PORTS_MAX;
-	nic_sort(nics, count);
-	for (size_t i = 0; i < count; i++)
-		ports[i].nic = nics[i];
-	free(nics);
-	return count;
-}
-
 char *notes_facts(const struct installation *it)
 {
 	struct text text = TEXT_NULL;
 	struct port_facts *ports = xcalloc(PORTS_MAX, sizeof *ports);
 	struct facts facts = {
 		.ports = ports,
-		.port_count = known_or_seen(ports),
+		.port_count = ports_seen(ports),
 		.disks = it->facts,
 		.disk_count = it->fact_count,
 	};
 	probe_machine("", &facts.machine);
 	snprintf(facts.node, sizeof facts.node, "%s", it->area.node ? installation_node(it)->name : "");
-	snprintf(facts.cluster, sizeof facts.cluster, "%s", it->area.profile.name);
+	snprintf(facts.cluster, sizeof facts.cluster, "%s", it->area.sums ? it->area.profile.name : "");
 	facts_format(&text, &facts);
 	free(ports);
 	return text_take(&text);
@@ -164,7 +147,8 @@ void notes_save_facts(const struct installation *it, const char *facts)
 	else
 		say("The facts are only on this screen: copy them from the log of the serial line, or put in a USB "
 		    "stick with a FAT file system labelled " NOTES_LABEL " and look again.");
-	say("On your own computer, run: ringlet plan PROFILE %s%s--facts PATH", node, *node ? " " : "");
+	say("On your own computer, run: ringlet %s %s%s--facts PATH", it->area.sums ? "plan PROFILE" : "init", node,
+	    *node ? " " : "");
 	free(name);
 }
 

@@ -17,6 +17,7 @@
 #include "sys/clock.h"
 #include "sys/link.h"
 #include "sys/listen.h"
+#include "sys/probe_net.h"
 #include "sys/publish.h"
 #include "sys/tell_kernel.h"
 
@@ -46,8 +47,7 @@ struct ears {
 	unsigned sized[PORTS_MAX]; /* interfaces that were given the profile's MTU */
 };
 
-/* Otherwise every port that is up would look for IPv6 routers. */
-static void silence(void)
+void ports_silence(void)
 {
 	static const char *const switches[] = {"/proc/sys/net/ipv6/conf/all/disable_ipv6",
 					       "/proc/sys/net/ipv6/conf/default/disable_ipv6"};
@@ -163,7 +163,7 @@ _Noreturn static void listen_for_ever(const struct installation *it)
 	struct ears ears = {.cluster = &it->area.cluster, .node = it->area.node};
 	struct report report = REPORT_NULL;
 	prctl(PR_SET_NAME, "ringlet-hello");
-	silence();
+	ports_silence();
 	devices_listen(); /* its own socket: sharing one, each process would miss what the other reads */
 	ears.folder = modules_folder(MEDIUM_FOLDER "/modules");
 	modules_for_hardware(ears.folder, DRIVERS_NETWORK);
@@ -224,4 +224,19 @@ size_t ports_known(struct port_facts ports[PORTS_MAX])
 	report_free(&unheard);
 	free(text);
 	return count > 0 ? (size_t)count : 0;
+}
+
+size_t ports_seen(struct port_facts ports[PORTS_MAX])
+{
+	size_t count = ports_known(ports);
+	if (count)
+		return count;
+	struct nic_facts *nics = xcalloc(PORTS_MAX, sizeof *nics);
+	count = probe_nics("", nics, PORTS_MAX);
+	count = count < PORTS_MAX ? count : PORTS_MAX;
+	nic_sort(nics, count);
+	for (size_t i = 0; i < count; i++)
+		ports[i].nic = nics[i];
+	free(nics);
+	return count;
 }

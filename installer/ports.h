@@ -18,11 +18,16 @@
  * log. */
 void ports_listen(const struct installation *it);
 
+/* Otherwise every port that is up would look for IPv6 routers. */
+void ports_silence(void);
+
 /* Does that process run, and for how many seconds? Only for the process that started it. */
 bool ports_listening(void);
 double ports_listened(void);
 
 /* What is known now; 0: nothing yet. */
 size_t ports_known(struct port_facts ports[PORTS_MAX]);
+/* The same, or what the kernel shows if nobody has listened: the machine is no node of a cluster. */
+size_t ports_seen(struct port_facts ports[PORTS_MAX]);
 
 #endif

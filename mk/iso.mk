@@ -78,11 +78,15 @@ $(IMAGE)/node.tar.zst: $(BASE) $(NODE_DEB) node/install node/clean iso/image
 	@mkdir -p $(IMAGE)
 	$(call step,packing the node image) $(SUDO) iso/image $(BASE) $(SDK) $(NODE_DEB) $(IMAGE)
 
+$(IMAGE)/setup.tar.zst: $(ROOT)/ready $(B)/target/ringlet iso/tools
+	@mkdir -p $(IMAGE)
+	$(call step,packing the tools of the setup) iso/tools $(BASE) $(ROOT) $(B)/target/ringlet $@
+
 $(B)/initrd.img: $(ROOT)/ready $(B)/target/ringlet-installer $(wildcard initramfs/*)
 	$(call step,packing the initramfs) initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
 
 $(ISO): $(ROOT)/$(PXELINUX) $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
-		iso/modules iso/efi iso/master iso/sums VERSION
+		$(IMAGE)/setup.tar.zst iso/modules iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
 	$(call step,writing $@) iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@
 

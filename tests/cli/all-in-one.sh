@@ -33,7 +33,7 @@ says '^demo.conf:[0-9]*: warning: node1 has no match, so the machines cannot fin
 [ "$(stat -c %a out/demo.iso)" = 600 ] || fail "readable by others"
 extract out/demo.iso /isolinux/stamp.cfg menu
 grep -q '^MENU TITLE Ringlet .*: cluster demo, all 3 nodes$' menu || fail "menu title: $(cat menu)"
-if grep -q '^TIMEOUT' menu; then fail "a menu with nothing to start counts down"; fi
+if [ "$(grep '^TIMEOUT' menu)" != 'TIMEOUT 0' ]; then fail "a menu with nothing to start counts down"; fi
 [ "$(grep -c '^LABEL' menu)" = 3 ] || fail "not one entry a node: $(cat menu)"
 for node in node1 node2 node3; do
 	grep -A 6 "^LABEL node-$node$" menu | grep -q " ringlet.mode=install ringlet.node=$node$" || fail "$node: $(cat menu)"

@@ -11,7 +11,7 @@ export async function logIn(chromium, address) {
 	const page = await chromium.open(`https://${address}/`);
 	await page.wait("document.querySelector('#login-user-input')?.offsetParent && true");
 	await page.type('#login-user-input', 'root');
-	await page.type('#login-password-input', 'ringlet');
+	await page.type('#login-password-input', process.env.ROOT_PASSWORD ?? 'ringlet');
 	await page.click('Log in');
 	await page.wait(says('seen from'));
 	return page;

@@ -121,6 +121,16 @@ const deeds = {
 		await manage.answer(page, /downloads demo-node1.iso/);
 		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node1.iso"');
 	},
+	async alone() {
+		await page.shoot(`${folder}/alone.png`);
+		await manage.download(page);
+		await manage.upload(page, `${folder}/base.iso`);
+		await page.ask("(s => ((s.value = 'node2'), s.dispatchEvent(new Event('change'))))([...document.querySelectorAll('dialog select')].pop())");
+		await page.click('Make the medium');
+		await manage.answer(page, /downloads office-node2.iso/);
+		await page.shoot(`${folder}/medium.png`);
+		await shell('until_true 900 "the medium is on the desk" "$ringlet" inspect "$dir/office-node2.iso"');
+	},
 	async rehearse() {
 		await manage.open(page, 'Rehearse');
 		await manage.answer(page, /The rehearsal of/);

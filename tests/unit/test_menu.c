@@ -38,7 +38,7 @@ static void for_isolinux(void **state)
 	(void)state;
 	struct menu menu = make("ttyS1,9600");
 	ends_well(menu_isolinux(&menu, DIGEST),
-		  "SERIAL 1 9600\nMENU TITLE Ringlet 9: cluster x, any\nTIMEOUT 120\n"
+		  "MENU HIDE\nTIMEOUT 0\nSERIAL 1 9600\nMENU TITLE Ringlet 9: cluster x, any\nTIMEOUT 120\n"
 		  "LABEL match\n\tMENU LABEL ^The node that this machine is\n\tMENU DEFAULT\n\tKERNEL /boot/vmlinuz\n"
 		  "\tINITRD /boot/initrd.img,/ringlet/plan.img\n"
 		  "\tAPPEND console=tty0 console=ttyS1,9600 quiet ringlet.mode=install\n"
@@ -69,7 +69,7 @@ static void without_a_serial_line(void **state)
 	(void)state;
 	struct menu menu = make("none");
 	char *isolinux = menu_isolinux(&menu, DIGEST), *grub = menu_grub(&menu, DIGEST);
-	assert_true(starts_with(isolinux, "MENU TITLE "));
+	assert_true(starts_with(isolinux, MENU_NO_SETUP "MENU TITLE "));
 	assert_null(strstr(isolinux, "ttyS"));
 	assert_true(starts_with(grub, "set serial=''\n"));
 	assert_null(strstr(grub, "ttyS"));

@@ -45,24 +45,10 @@ old_copy_is_refused() {
 	fail "ringlet apply ended with $status: $(cat "$dir/said")"
 }
 
-clicks() { # DEED...
-	local line last=
-	xorriso -as mkisofs -quiet -o "$dir/small.iso" docs
-	rm -f "$dir/answers"
-	mkfifo "$dir/answers"
-	while read -r line <&3; do
-		echo "$line"
-		last=$line
-		[ "${line%%: *}" = 'do' ] || continue
-		eval "${line#do: }" || fail "$line"
-		echo >"$dir/answers"
-	done 3< <(PATIENCE=${PATIENCE:-$((450 * clock))} SLOWER=$clock node tests/page/live.mjs chromium "$PWD/$dir" "$@" 0<>"$dir/answers")
-	[ "$last" = 'page: all done' ] || fail "the page is not as expected; see $dir/failed.png"
-}
-
 needs node chromium curl oathtool
 [ $# -gt 0 ] || set -- sight create serial
 debian=off begin
 strangers
+xorriso -as mkisofs -quiet -o "$dir/small.iso" docs
 clicks "$@"
 judge_all_time

@@ -21,14 +21,19 @@ ip link set desk address 02:00:00:00:00:09 up
 ip address add $desk_address/24 dev desk
 sysctl -q net.unix.max_dgram_qlen=512 2>/dev/null || true # the switch drops what this port does not take at once
 
-# Called by begin(). The port is the one on which a demo would watch its guests. The folder $desk has profile and secrets.
-beside() {
+# The port is the one on which a demo would watch its guests.
+plug_desk() {
 	local port=lan$(($(wc -w <<<"$nodes") + 1))
 	(cd "$dir" && exec qemu-system-x86_64 -name desk -nodefaults -M none -display none \
 		-netdev tap,id=tap,ifname=desk,script=no,downscript=no -netdev hubport,id=one,hubid=0,netdev=tap \
 		-netdev "dgram,id=lan,local.type=unix,local.path=$port.plug,remote.type=unix,remote.path=$port.switch" \
 		-netdev hubport,id=two,hubid=0,netdev=lan 2>desk.log) &
 	pids+=($!)
+}
+
+# Called by begin(). The folder $desk has profile and secrets.
+beside() {
+	plug_desk
 	mkdir "$desk"
 	cp "$dir/demo.conf" "$dir/demo.secrets" "$desk/"
 	export SSH_AUTH_SOCK=$desk/agent
@@ -55,3 +60,18 @@ all_lack() { # COMMAND PATTERN
 	for node in $nodes; do lacks "$node" "$@" || return 1; done
 }
 says() { on "$1" "ringctl status | grep -E '$2'"; } # NODE PATTERN
+
+# In the browser: deeds of tests/page/live.mjs.
+clicks() { # DEED...
+	local line last=
+	rm -f "$dir/answers"
+	mkfifo "$dir/answers"
+	while read -r line <&3; do
+		echo "$line"
+		last=$line
+		[ "${line%%: *}" = 'do' ] || continue
+		eval "${line#do: }" || fail "$line"
+		echo >"$dir/answers"
+	done 3< <(PATIENCE=${PATIENCE:-$((450 * clock))} SLOWER=$clock node tests/page/live.mjs chromium "$PWD/$dir" "$@" 0<>"$dir/answers")
+	[ "$last" = 'page: all done' ] || fail "the page is not as expected; see $dir/failed.png"
+}

@@ -36,8 +36,8 @@ static const char help[] =
 	"\n"
 	"exit status: 0 written; 1 refused, or not answered; 2 wrong usage; 3 a file cannot be read or written.\n";
 
-static const char *const option_of[SETUP_DONE] = {"--name",	"--nodes",   "--address", "--gateway",
-						  "--timezone", "--ssh-key", "--disks",	  "--yes"};
+static const char *const option_of[SETUP_DONE] = {"--name", "--nodes",	 "--address", "--gateway", "--timezone",
+						  NULL,	    "--ssh-key", "--disks",   "--yes"};
 
 struct options {
 	const char *path, *facts;
@@ -273,8 +273,10 @@ int cmd_init(int argc, char **argv)
 	struct option_words words = {.most = 1};
 	struct report report = REPORT_NULL;
 	struct facts facts = FACTS_NULL;
-	for (int step = 0; step < SETUP_CONSENT; step++)
-		rows[2 + step] = (struct option_row){option_of[step] + strlen("--"), .text = &options.answer[step]};
+	for (int step = 0, row = 2; step < SETUP_CONSENT; step++)
+		if (option_of[step])
+			rows[row++] =
+				(struct option_row){option_of[step] + strlen("--"), .text = &options.answer[step]};
 	const int status = option_read_words(help, rows, &words, argc, argv);
 	if (status >= 0)
 		return status;

@@ -21,6 +21,7 @@
 #include "plan/node/menu_area.h"
 #include "ringlet/media/inspect_nodes.h"
 #include "ringlet/media/iso_area.h"
+#include "ringlet/media/menu.h"
 #include "ringlet/media/node_cpio.h"
 #include "ringlet/media/stamp.h"
 
@@ -92,10 +93,13 @@ static int other_menu(struct inspection *in, enum iso_area area)
 /* The menu can be made again from the plan and compared, but only by the version that stamped it. */
 static int check_menu(struct inspection *in, const struct cluster *cluster, enum iso_area area)
 {
-	char *menu = stamp_menu_text(cluster, in->plan.all ? 0 : in->plan.ini[0].index, area, in->digest);
-	size_t length = strlen(menu);
-	bool same = length < MENU_AREA_SIZE && memcmp(menu, in->area[area], length) == 0 &&
-		    all(in->area[area] + length, MENU_AREA_SIZE - length, '\n');
+	const char *found = in->area[area], *asks = "ringlet.mode=setup";
+	const int all_nodes = memmem(found, MENU_AREA_SIZE, asks, strlen(asks)) ? MENU_ASKS : 0;
+	char *menu = stamp_menu_text(cluster, in->plan.all ? all_nodes : in->plan.ini[0].index, area, in->digest);
+	/* Release 0.3.0 had no setup to hide. check_digest() judges the lines from MENU_PLAN on. */
+	const char *from = menu + (area == AREA_MENU && !starts_with(found, MENU_NO_SETUP) ? strlen(MENU_NO_SETUP) : 0);
+	const size_t length = (size_t)(strstr(from, MENU_PLAN) - from) + strlen(MENU_PLAN);
+	const bool same = length < MENU_AREA_SIZE && memcmp(from, found, length) == 0;
 	free(menu);
 	return same ? 0 : other_menu(in, area);
 }

@@ -45,6 +45,7 @@ static const char help[] =
 	"  --base ISO          the base ISO; default: iso/out/ringlet-base.iso, which 'make iso' builds, or else\n"
 	"                      /usr/share/ringlet/ringlet-base.iso, if ringlet is installed\n"
 	"  --add-ssh-key FILE  let the public keys in FILE log in too; the profile stays as it is\n"
+	"  --areas             for the installer's setup: write into DIR only the files that it changes on its stick\n"
 	"  --json              print what was written as JSON\n"
 	"\n"
 	"exit status: 0 done; 1 refused: the profile, the secrets or the base ISO; 2 wrong usage; 3 the machine\n"
@@ -56,7 +57,7 @@ struct options {
 	const char *profile, *output, *base, *key_file, *netboot, *url;
 	char **nodes; /* the words after the profile */
 	int node_count;
-	bool json, all_in_one;
+	bool json, all_in_one, areas;
 };
 
 struct written {
@@ -84,6 +85,9 @@ static const char *take_words(void *to, int count, char **words)
 	}
 	if (!options->output)
 		return "-o DIR is missing: where should the ISOs go?";
+	if (options->areas &&
+	    (options->all_in_one || options->node_count || options->json || strcmp(options->output, "-") == 0))
+		return "--areas needs -o DIR, and takes no nodes, --all-in-one, --netboot or --json";
 	if (options->all_in_one && options->node_count)
 		return "--all-in-one is always for all nodes; do not name any";
 	if (strcmp(options->output, "-") == 0 && ((options->node_count != 1 && !options->all_in_one) || options->json))
@@ -305,7 +309,9 @@ static int make_isos(struct loaded *loaded, const struct options *options, struc
 		result = secrets_store_get(&secrets, &loaded->profile, report);
 	if (result == 0) /* again, because all ids derive from the cluster's id, which is known only now */
 		result = cluster_plan(&loaded->cluster, &loaded->profile, secrets.cluster_id, report) < 0;
-	if (result == 0)
+	if (result == 0 && options->areas)
+		result = stamp_areas(work.cluster, &secrets, work.keys, work.base, options->output, report);
+	else if (result == 0)
 		result = stamp_all(&work, nodes, count, report);
 	if (result == 0 && options->all_in_one)
 		remark_choice(&loaded->cluster, report);
@@ -324,6 +330,7 @@ int cmd_iso(int argc, char **argv)
 		{"all-in-one", .flag = &options.all_in_one},
 		{"netboot", .text = &options.netboot},
 		{"url", .text = &options.url},
+		{"areas", .flag = &options.areas},
 		{"json", .flag = &options.json},
 		{0},
 	};

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include "base/suggest.h"
 #include "plan/profile/profile_values.h"
@@ -132,6 +133,21 @@ static char *check_timezone(const struct setup *setup, char **value)
 			 near && strchr(near, '/') ? near : "Europe/Berlin");
 }
 
+/* Certificates are made by this clock. */
+static char *check_clock(const struct setup *setup, char **value)
+{
+	struct tm tm = {0};
+	char text[32];
+	const char *end = strptime(*value, SETUP_TIME, &tm);
+	const int day = tm.tm_mday;
+	if (!end || *end || timegm(&tm) < 0 || tm.tm_mday != day || tm.tm_year >= 200)
+		return xasprintf("give year, month, day and time in this form: %s", setup->known.earliest);
+	strftime(text, sizeof text, SETUP_TIME, &tm);
+	if (strcmp(text, setup->known.earliest) < 0)
+		return xstrdup("this is before this medium was made; give today's date");
+	return respell(value, xstrdup(text));
+}
+
 static char *check_ssh_key(const struct setup *setup, char **value)
 {
 	(void)setup;
@@ -143,6 +159,8 @@ static char *check_ssh_key(const struct setup *setup, char **value)
 static char *check_disks(const struct setup *setup, char **value)
 {
 	const int choices = (int)setup_disk_choices(setup, NULL);
+	if (!choices && setup->known.console)
+		return xstrdup("nothing can be installed without disks");
 	if (choices && (strlen(*value) != 1 || **value < 'a' || **value >= 'a' + choices))
 		return choices == 1 ? xstrdup("the only choice is a")
 				    : xasprintf("give a letter from a to %c", 'a' + choices - 1);
@@ -152,9 +170,18 @@ static char *check_disks(const struct setup *setup, char **value)
 	return wrong ? wrong : setup_profile_flaw(&whole);
 }
 
+/* A whole word, so that neither a held key nor a habit installs. */
+static const char *consent_word(const struct setup *setup)
+{
+	return setup_erases(setup) ? SETUP_ERASE : "install";
+}
+
 static char *check_consent(const struct setup *setup, char **value)
 {
-	(void)setup;
+	if (setup->known.console && strcmp(*value, consent_word(setup)) == 0)
+		return respell(value, xstrdup("yes"));
+	if (setup->known.console && !starts_with("no", *value))
+		return xasprintf("type %s, or no to go through your answers again", consent_word(setup));
 	if (starts_with("yes", *value) || starts_with("no", *value))
 		return NULL;
 	return xstrdup("answer yes, or no to go through your answers again");
@@ -172,6 +199,7 @@ static const struct question {
 	[SETUP_ADDRESS] = {"Address of the first server", check_address, NULL, false},
 	[SETUP_GATEWAY] = {"Gateway, or " SETUP_NO_GATEWAY, check_gateway, NULL, false},
 	[SETUP_TIMEZONE] = {"Time zone", check_timezone, "UTC", true},
+	[SETUP_CLOCK] = {"Date and time there", check_clock, NULL, false},
 	[SETUP_SSH_KEY] = {"Public ssh key for root", check_ssh_key, NULL, true},
 	[SETUP_DISKS] = {"Disks in each server", check_disks, "4", false},
 	[SETUP_CONSENT] = {"Is this right?", check_consent, "yes", false},
@@ -203,6 +231,8 @@ static const char *guess(const struct setup *setup, char text[IPV4_TEXT])
 				   text);
 	case SETUP_TIMEZONE:
 		return setup->known.timezone;
+	case SETUP_CLOCK:
+		return setup->known.now;
 	case SETUP_SSH_KEY:
 		return setup->known.ssh_key;
 	case SETUP_DISKS:
@@ -212,12 +242,15 @@ static const char *guess(const struct setup *setup, char text[IPV4_TEXT])
 	}
 }
 
-/* The first that passes the check: an earlier answer may no longer fit those before it. NULL: none does. */
+/*
+ * The first that passes the check: an earlier answer may no longer fit those before it, and an earlier time is over.
+ * NULL: none does.
+ */
 static char *preset(const struct setup *setup)
 {
 	char text[IPV4_TEXT];
 	const char *const tries[] = {setup->answer[setup->step], guess(setup, text), questions[setup->step].usual};
-	for (size_t i = 0; i < sizeof tries / sizeof *tries; i++) {
+	for (size_t i = setup->step == SETUP_CLOCK; i < sizeof tries / sizeof *tries; i++) {
 		if (!tries[i])
 			continue;
 		char *value = xstrdup(tries[i]), *wrong = check(setup, &value);
@@ -238,9 +271,16 @@ static void lead_up(struct text *text, const struct setup *setup)
 			 "The servers need %u free addresses in a row, which DHCP does not hand out.\n"
 			 "Give the first one, such as 192.168.2.141 or 10.0.0.11/16.\n",
 			 setup_nodes(setup));
+	} else if (setup->step == SETUP_TIMEZONE && setup->known.console) {
+		text_add(text, "For the time zone, its city is enough, such as Berlin or New York.\n");
+	} else if (setup->step == SETUP_CLOCK && strcmp(setup->known.now, setup->known.earliest) < 0) {
+		text_add(text, "This server's clock is wrong: it says %s.\n", setup->known.now);
 	} else if (setup->step == SETUP_DISKS) {
 		if (!setup_disk_choices(setup, text) && setup->known.facts)
-			text_add(text, "This server shows no disks that can be used.\n");
+			text_add(text, "This server shows no disks that can be used.\n%s",
+				 setup->known.console
+					 ? "Set its controller from RAID to AHCI or HBA mode; Ctrl-Alt-Del restarts.\n"
+					 : "");
 	} else if (setup->step == SETUP_CONSENT) {
 		char *summary = setup_summary(setup);
 		text_add(text, "\n%s\n", summary);
@@ -254,7 +294,10 @@ char *setup_prompt(const struct setup *setup, bool again)
 	char *value = preset(setup);
 	if (!again)
 		lead_up(&text, setup);
-	text_add(&text, "%s", questions[setup->step].words);
+	if (setup->step == SETUP_CONSENT && setup->known.console)
+		text_add(&text, "Type %s to make this server node1, or " SETUP_BACK " to go back", consent_word(setup));
+	else
+		text_add(&text, "%s", questions[setup->step].words);
 	if (value && setup->step == SETUP_SSH_KEY) /* its end tells whose it is */
 		text_add(&text, " [...%s]", value + utf8_cut(value, strlen(value) - 32));
 	else if (value)
@@ -268,7 +311,8 @@ static void move(struct setup *setup, int by)
 {
 	if (by > 0 || setup->step > SETUP_NAME)
 		setup->step += by;
-	if (setup->step == SETUP_SSH_KEY && setup->known.password_hash)
+	while ((setup->step == SETUP_SSH_KEY && setup->known.password_hash) ||
+	       (setup->step == SETUP_CLOCK && !setup->known.now))
 		setup->step += by;
 }
 

@@ -15,6 +15,7 @@ enum setup_step {
 	SETUP_ADDRESS,
 	SETUP_GATEWAY,
 	SETUP_TIMEZONE,
+	SETUP_CLOCK,
 	SETUP_SSH_KEY,
 	SETUP_DISKS,
 	SETUP_CONSENT,
@@ -22,6 +23,8 @@ enum setup_step {
 };
 
 #define SETUP_BACK "<" /* as an answer */
+#define SETUP_TIME "%Y-%m-%d %H:%M"
+#define SETUP_ERASE "erase" /* the only consent to losing data */
 
 /* What the caller has found out. Each may be null, and must outlive the setup. */
 struct setup_known {
@@ -30,6 +33,13 @@ struct setup_known {
 	const char *const *zones;	       /* all time zones, up to NULL */
 	const char *password_hash;	       /* root's; with it, no ssh key is asked for */
 	const struct facts *facts;	       /* of one of the servers */
+
+	/* Only at the console of that server, which is installed after the consent: */
+	bool console;
+	const char *now, *earliest; /* as SETUP_TIME: its clock in the chosen zone, and a time that is surely past */
+	const char *boot_words;	    /* what was added to the kernel's command line; the nodes will need it too */
+	const char *heard;	    /* the name of another cluster on its cables */
+	bool stick;		    /* the medium will get the secrets */
 };
 
 /* Begins as {.known = ...}. */
@@ -50,5 +60,14 @@ char *setup_profile(const struct setup *setup);
 char *setup_summary(const struct setup *setup);
 
 void setup_free(struct setup *setup);
+
+/*
+ * The disks that a person at the console may give up so that this node can be installed, as lines to be freed. NULL:
+ * there are none, erasing would not help, the profile has decided on 'existing', or a disk is of this cluster.
+ */
+char *setup_erasable(const struct cluster *cluster, int node, const struct disk_facts *disks, size_t count);
+
+/* The number of the node that a line names, by name or number; 0: none. */
+int setup_node_named(const struct cluster *cluster, const char *typed);
 
 #endif

@@ -21,4 +21,11 @@ size_t setup_disk_choices(const struct setup *setup, struct text *text);
 /* With an answer to SETUP_DISKS: the first error of the whole profile, to be freed; NULL: it has none. */
 char *setup_profile_flaw(const struct setup *setup);
 
+/* Likewise: does the installation at this console erase data? */
+bool setup_erases(const struct setup *setup);
+
+/* disk_plan() as with 'existing = erase'. */
+int setup_plan_erasing(struct disk_plan *plan, const struct cluster *cluster, int node, const struct disk_facts *disks,
+		       size_t count, struct report *report);
+
 #endif

@@ -6,11 +6,31 @@
 #include <string.h>
 
 #include "plan/disk/disk_kind.h"
+#include "plan/profile/profile_values.h"
 
 #define CHOICES_MAX 26
 #define COLUMNS 79
 
 /* --- the text ----------------------------------------------------------------------------- */
+
+/* The boot loader adds initrd=. What a profile cannot take is left out. */
+static void add_boot_words(struct text *text, const char *words)
+{
+	char *all = xstrdup(words), *rest = all;
+	const char *serial = NULL;
+	struct text options = TEXT_NULL;
+	for (const char *word; (word = strsep(&rest, " \n"));)
+		if (starts_with(word, "console=") && !serial_flaw(word + strlen("console=")))
+			serial = word + strlen("console=");
+		else if (*word && !starts_with(word, "initrd=") && !kernel_options_flaw(word))
+			text_add(&options, "%s%s", options.s ? " " : "", word);
+	if (serial)
+		text_add(text, "serial = %s\n", serial);
+	if (options.s && !kernel_options_flaw(options.s))
+		text_add(text, "kernel-options = %s\n", options.s);
+	text_free(&options);
+	free(all);
+}
 
 static void add_cluster(struct text *text, const struct setup *setup)
 {
@@ -29,6 +49,8 @@ static void add_cluster(struct text *text, const struct setup *setup)
 		text_add(text, "root-password-hash = %s\n", setup->known.password_hash);
 	else
 		text_add(text, "ssh-key = %s\n", setup->answer[SETUP_SSH_KEY]);
+	if (setup->known.boot_words)
+		add_boot_words(text, setup->known.boot_words);
 	text_add(text, "; dns = ADDRESS     ; if the gateway is not your name server\n"
 		       "; ntp = ADDRESS     ; a time server of your own\n"
 		       "; keyboard = de     ; at the servers' consoles\n");
@@ -197,6 +219,9 @@ char *setup_profile_flaw(const struct setup *setup)
 	struct draft draft;
 	char *wrong = NULL;
 	draft_whole(&draft, setup);
+	if (setup->known.console && !draft.report.errors)
+		setup_plan_erasing(&(struct disk_plan){0}, &draft.cluster, 1, setup->known.facts->disks,
+				   setup->known.facts->disk_count, &draft.report);
 	for (size_t i = 0; i < draft.report.count && !wrong; i++)
 		if (draft.report.messages[i].severity == SEVERITY_ERROR)
 			wrong = xstrdup(draft.report.messages[i].text);
@@ -204,23 +229,45 @@ char *setup_profile_flaw(const struct setup *setup)
 	return wrong;
 }
 
-/* What would keep the installer from taking this server as it is. */
-static void warn_of_server(struct draft *draft, const struct facts *facts)
+static char *victims(const struct draft *draft, const struct facts *facts)
 {
+	return setup_erasable(&draft->cluster, 1, facts->disks, facts->disk_count);
+}
+
+bool setup_erases(const struct setup *setup)
+{
+	struct draft draft;
+	draft_whole(&draft, setup);
+	char *lines = victims(&draft, setup->known.facts);
+	const bool any = lines;
+	free(lines);
+	draft_free(&draft);
+	return any;
+}
+
+/* What would keep the installer from taking this server as it is. */
+static void warn_of_server(struct draft *draft, const struct setup_known *known)
+{
+	const struct facts *facts = known->facts;
 	const struct candidates *disks = &draft->disks;
 	const size_t ports = nic_ports_needed(&draft->cluster, 1);
 	struct text used = TEXT_NULL;
 	for (const struct candidate *c = disks->items; c < disks->items + disks->count; c++)
 		if (verdict_counted(c->verdict) && c->disk->content_count)
 			text_add(&used, "%s%s", used.s ? ", " : "", c->disk->name);
-	if (used.s)
+	if (known->heard)
+		report_warning(&draft->report, NULL,
+			       "cluster %s is on this network already. If this server is to be a part of it, stop here "
+			       "and start from that cluster's medium",
+			       known->heard);
+	if (used.s && !known->console)
 		report_warning(&draft->report, NULL,
 			       "not blank: %s; the installer refuses such disks until you set 'existing = erase'",
 			       used.s);
 	if (!disk_kind_of_all(disks).volume)
 		report_warning(&draft->report, NULL,
 			       "this server's disks cannot be used; 'ringlet plan --facts' says why");
-	if (facts->port_count && facts->port_count < ports)
+	if ((facts->port_count || known->console) && facts->port_count < ports)
 		report_warning(&draft->report, NULL, "each server needs %zu network ports, but this one has %zu", ports,
 			       facts->port_count);
 	text_free(&used);
@@ -260,10 +307,15 @@ char *setup_summary(const struct setup *setup)
 			 p->disk_least == 1 ? "disk; guests get nearly half of its"
 					    : "disks; guests get nearly a quarter of their");
 	}
+	if (setup->known.stick)
+		text_add(&text, "  the stick gets the cluster's secrets, and then installs the other servers\n");
 	if (setup->known.facts)
-		warn_of_server(&draft, setup->known.facts);
+		warn_of_server(&draft, &setup->known);
 	for (size_t i = 0; i < draft.report.count; i++)
 		add_warning(&text, draft.report.messages[i].text);
+	char *lost = setup->known.console && setup->known.facts ? victims(&draft, setup->known.facts) : NULL;
+	text_add(&text, "%s", lost ? lost : "");
+	free(lost);
 	draft_free(&draft);
 	return text_take(&text);
 }

@@ -95,10 +95,22 @@ static void plan_all(struct menu *menu, const struct cluster *cluster)
 		add_node_again(menu, profile, &cluster->node[i]);
 }
 
+/* Unlike a menu that waits, the installer can see that a machine is finished, and start it. */
+static void plan_asking(struct menu *menu, const struct cluster *cluster)
+{
+	const char *name = cluster->profile->name;
+	menu->asks = true;
+	menu->seconds = SECONDS_TO_CHOOSE;
+	menu->title = xasprintf("Ringlet %s: cluster %s, all %d nodes", RINGLET_VERSION, name, cluster->n);
+	menu_add(menu, "install", xasprintf("^Install a server of cluster %s; asks which", name), "");
+}
+
 void menu_plan(struct menu *menu, const struct cluster *cluster, int node)
 {
 	*menu = (struct menu){.serial = cluster->profile->serial, .options = cluster->profile->kernel_options};
-	if (node)
+	if (node == MENU_ASKS)
+		plan_asking(menu, cluster);
+	else if (node)
 		plan_one(menu, cluster, node);
 	else
 		plan_all(menu, cluster);
@@ -126,7 +138,7 @@ void menu_free(struct menu *menu)
 static char *command_line(const struct menu *menu, const struct menu_entry *entry)
 {
 	char *console = kernel_words(menu->serial, menu->options);
-	char *line = xasprintf("%s quiet ringlet.mode=install%s", console, entry->words);
+	char *line = xasprintf("%s quiet ringlet.mode=%s%s", console, menu->asks ? "setup" : "install", entry->words);
 	free(console);
 	return line;
 }
@@ -143,7 +155,7 @@ char *menu_isolinux(const struct menu *menu, const char *plan_digest)
 {
 	char *serial = serial_line(menu->serial);
 	struct text text = TEXT_NULL;
-	text_add(&text, "%sMENU TITLE %s\n", serial, menu->title);
+	text_add(&text, MENU_NO_SETUP "%sMENU TITLE %s\n", serial, menu->title);
 	if (menu->seconds) /* tenths of a second */
 		text_add(&text, "TIMEOUT %u\n", menu->seconds * 10);
 	for (size_t i = 0; i < menu->entries; i++) {

@@ -11,8 +11,14 @@
 
 #include "plan/cluster/cluster.h"
 
+/* Takes back the setup and its countdown, which isolinux.cfg has for the base ISO. */
+#define MENU_NO_SETUP "MENU HIDE\nTIMEOUT 0\n"
+
+/* In place of a node's number: the medium is for all nodes, and the installer asks which one this is. */
+#define MENU_ASKS (-1)
+
 struct menu_entry {
-	char *label; /* a unique word, such as "install"; not look, rescue, disk or title */
+	char *label; /* a unique word, such as "install"; not setup, look, rescue, disk or title */
 	char *title; /* "^Install node1 ...": the letter after ^ chooses the entry; no other entry has it */
 	char *words; /* added to the kernel's command line: " ringlet.again=1"; "": nothing */
 };
@@ -22,6 +28,7 @@ struct menu {
 	const char *options; /* more words for the kernel; NULL: none */
 	const char *serial;  /* the serial line as in the profile: "ttyS0,115200", "none" */
 	unsigned seconds;    /* before the first entry starts, unless a key is pressed; 0: the menu waits */
+	bool asks;
 	struct menu_entry *entry;
 	size_t entries; /* at least one */
 };

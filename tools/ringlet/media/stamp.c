@@ -23,6 +23,7 @@
 struct stamp {
 	struct iso_areas areas;
 	char *bytes[AREA_COUNT];
+	bool asks; /* as MENU_ASKS */
 };
 
 static void stamp_free(struct stamp *stamp)
@@ -67,7 +68,7 @@ static int make_menus(struct stamp *stamp, const struct cluster *cluster, int no
 	char digest[DIGEST_TEXT];
 	digest_of(digest, stamp->bytes[AREA_PLAN], PLAN_AREA_SIZE);
 	for (size_t i = 0; i < sizeof menus / sizeof *menus; i++) {
-		char *menu = stamp_menu_text(cluster, node, menus[i], digest);
+		char *menu = stamp_menu_text(cluster, stamp->asks ? MENU_ASKS : node, menus[i], digest);
 		size_t length = strlen(menu);
 		if (length > MENU_AREA_SIZE) {
 			free(menu);
@@ -270,6 +271,22 @@ int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int 
 		result = stamp_file(out_path, base, &stamp, report);
 	if (base >= 0)
 		close(base);
+	stamp_free(&stamp);
+	return result;
+}
+
+int stamp_areas(const struct cluster *cluster, const struct secrets *secrets, const char *extra_key,
+		const char *base_iso, const char *folder, struct report *report)
+{
+	struct stamp stamp = {.asks = true};
+	int result = iso_areas_find(&stamp.areas, base_iso, report);
+	if (result == 0)
+		result = make_stamp(&stamp, cluster, secrets, 0, extra_key, report);
+	for (enum iso_area area = 0; result == 0 && area <= AREA_GRUB; area++) {
+		char *path = xasprintf("%s%s", folder, iso_area_kind[area].name);
+		result = publish_with_folders(path, stamp.bytes[area], iso_area_kind[area].size, 0600, report);
+		free(path);
+	}
 	stamp_free(&stamp);
 	return result;
 }

@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "dialog.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "base/read_file.h"
+#include "boot_array.h"
+#include "command.h"
+#include "keys.h"
+#include "look.h"
+#include "overhear.h"
+#include "plan/setup/setup.h"
+#include "ports.h"
+#include "stage.h"
+
+#define CLEAR "\033[H\033[J"
+#define MODE "ringlet.mode=setup"
+#define TO_READ 20 /* seconds */
+#define TIME_TEXT 32
+
+static void screen(const char *title)
+{
+	printf(CLEAR "\033[1mRinglet " RINGLET_VERSION ": %s\033[0m\n", title);
+}
+
+static void tick(unsigned left)
+{
+	printf("\r\033[KIt starts in %u s.", left);
+	fflush(stdout);
+}
+
+bool dialog_starts_node(const struct installation *it)
+{
+	struct report report = REPORT_NULL;
+	bool starts = boot_array_kexec_any(it, &report) == 0;
+	say_report(&report);
+	report_free(&report);
+	if (starts) {
+		screen("this server is installed already");
+		puts("\nIt starts sooner without this medium. To set it up anew, press any key.\n");
+		starts = keys_wait(TO_READ, tick) != COUNTDOWN_KEY;
+		puts("");
+	}
+	return starts;
+}
+
+/* ---- a new cluster ---- */
+
+static void time_text(char text[TIME_TEXT], time_t when)
+{
+	strftime(text, TIME_TEXT, SETUP_TIME, localtime(&when));
+}
+
+static time_t time_of(const char *text)
+{
+	struct tm tm = {.tm_isdst = -1};
+	strptime(text, SETUP_TIME, &tm);
+	return mktime(&tm);
+}
+
+/* A failure is only shown: the node will ask a time server. */
+static void move_clock(time_t by)
+{
+	struct report report = REPORT_NULL;
+	if (clock_settime(CLOCK_REALTIME, &(struct timespec){.tv_sec = time(NULL) + by}) < 0 ||
+	    command(&report, NULL, RUN_ARGV("hwclock", "-w", "-u")) < 0)
+		say("  warning: this server's clock cannot be set; set it in the firmware");
+	report_free(&report);
+}
+
+/* Points into text. */
+static const char **lines_of(char *text)
+{
+	const char **lines = text ? xcalloc(strlen(text) + 1, sizeof *lines) : NULL;
+	for (size_t count = 0; text && *text;)
+		lines[count++] = strsep(&text, "\n");
+	return lines;
+}
+
+static void first_screen(void)
+{
+	screen("set up a new cluster");
+	puts("\nThis server becomes the first node. Nothing is written before you agree.\n"
+	     "Enter takes the answer in brackets, and " SETUP_BACK " goes back. The keyboard is American.\n");
+	look_ports();
+	puts("");
+}
+
+/* Disks and summary get a screen of their own, as 25 lines do not hold everything. */
+static void ask(struct setup *setup)
+{
+	const enum setup_step step = setup->step;
+	if (step == SETUP_NAME)
+		first_screen();
+	if (step == SETUP_DISKS)
+		screen("set up a new cluster\n");
+	for (bool again = false; setup->step == step; again = true) {
+		char *prompt = setup_prompt(setup, again), *wrong = setup_answer(setup, keys_line(prompt));
+		if (wrong)
+			printf("  error: %s\n", wrong);
+		free(wrong);
+		free(prompt);
+	}
+}
+
+/* Returns by how many seconds the clock is behind. The installer's own file has the date of the release. */
+static time_t converse(struct setup *setup)
+{
+	static char now[TIME_TEXT], earliest[TIME_TEXT];
+	struct stat self;
+	time_t behind = 0;
+	time_text(earliest, stat("/init", &self) == 0 ? self.st_mtime : 0);
+	setup->known.now = now;
+	setup->known.earliest = earliest;
+	while (setup->step != SETUP_DONE) {
+		const bool clock = setup->step == SETUP_CLOCK;
+		if (clock) {
+			setenv("TZ", setup->answer[SETUP_TIMEZONE], 1);
+			time_text(now, time(NULL) + behind);
+		}
+		setup->known.heard = overhear();
+		ask(setup);
+		if (clock && setup->step > SETUP_CLOCK && strcmp(setup->answer[SETUP_CLOCK], now) != 0)
+			behind = time_of(setup->answer[SETUP_CLOCK]) - time(NULL);
+	}
+	unsetenv("TZ");
+	return behind;
+}
+
+char *dialog_cluster(const struct installation *it, const struct password *password)
+{
+	static struct port_facts ports[PORTS_MAX];
+	char *names = read_file(NEW_CLUSTER_ZONES, NULL, 1 << 20), *line = read_file("/proc/cmdline", NULL, 1 << 16);
+	const char **zones = lines_of(names), *mode = line ? strstr(line, MODE) : NULL;
+	const struct facts facts = {
+		.ports = ports, .port_count = ports_seen(ports), .disks = it->facts, .disk_count = it->fact_count};
+	struct setup setup = {.known = {.zones = zones,
+					.password_hash = password->hash,
+					.facts = &facts,
+					.console = true,
+					.boot_words = mode ? mode + strlen(MODE) : NULL,
+					.stick = medium_writable(&it->medium)}};
+	const time_t behind = converse(&setup);
+	char *profile = setup_profile(&setup);
+	puts("");
+	if (behind)
+		move_clock(behind);
+	setup_free(&setup);
+	free(zones);
+	free(line);
+	free(names);
+	return profile;
+}
+
+/* ---- the other servers ---- */
+
+int dialog_node(const struct installation *it)
+{
+	const struct cluster *cluster = &it->area.cluster;
+	char address[IPV4_TEXT];
+	int node;
+	screen("install another server");
+	printf("\nCluster %s has these nodes, in the order of its ring:\n\n", cluster->profile->name);
+	for (int i = 0; i < cluster->n; i++)
+		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
+		       i ? "" : " (the first server)");
+	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.\n");
+	while (!(node = setup_node_named(cluster, keys_line("Number of this server: "))))
+		printf("  error: give a number from 1 to %d\n", cluster->n);
+	puts("");
+	return node;
+}
+
+bool dialog_erase(const struct installation *it)
+{
+	char *lost = setup_erasable(&it->area.cluster, it->area.node, it->facts, it->fact_count);
+	if (!lost)
+		return false;
+	printf("\nThis server can become %s only if its used disks are erased:\n\n%s\n", installation_node(it)->name,
+	       lost);
+	free(lost);
+	for (;;) {
+		const char *typed = keys_line("Type " SETUP_ERASE " to lose all data on them, or no: ");
+		if (strcasecmp(typed, SETUP_ERASE) == 0 || strcasecmp(typed, "no") == 0)
+			return strcasecmp(typed, SETUP_ERASE) == 0;
+	}
+}
+
+/* ---- the end ---- */
+
+/* Not by say(), because the log must not have the password. The lines above stay, as they may hold warnings. */
+static void show_login(const struct installation *it, const char *password)
+{
+	char address[IPV4_TEXT];
+	printf("\n\033[1m%s of cluster %s is installed.\033[0m\n\n"
+	       "  address   https://%s/\n"
+	       "  user      root\n"
+	       "  password  %s\n\n",
+	       installation_node(it)->name, it->area.profile.name, ipv4_format(installation_node(it)->address, address),
+	       password);
+}
+
+void dialog_first_done(const struct installation *it, const struct password *password, bool stamped)
+{
+	show_login(it, password->clear);
+	puts("1. Write the password down. It is never shown again.");
+	puts(stamped ? "2. Take the stick out, and start each other server from it. Then lock it up:\n"
+		       "   it holds the cluster's secrets.\n"
+		       "3. Open the address in a browser, and download profile and secrets.\n"
+		     : "2. Take the medium out. After the restart, open the address in a browser.\n"
+		       "3. Under Cluster, Media and releases, upload this ISO. Make a medium for\n"
+		       "   each other server there, and start the server from it.\n");
+	while (strcasecmp(keys_line("Type noted to restart: "), "noted") != 0)
+		continue;
+	fputs(CLEAR, stdout);
+}
+
+void dialog_other_done(const struct installation *it)
+{
+	show_login(it, "as the first server showed it");
+	puts("Take the stick on to the next server. After the last one, lock it up.\n");
+	keys_wait(TO_READ, tick);
+	puts("");
+}

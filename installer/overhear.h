@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_OVERHEAR_H
+#define RINGLET_OVERHEAR_H
+
+/* Listens on all ports before this machine belongs to a cluster. Sends nothing. */
+
+/* Brings new ports up, and returns the name of a cluster that was heard since the first call; NULL: none. */
+const char *overhear(void);
+
+#endif
