@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/read_file.h"
 #include "boot_array.h"
@@ -13,9 +14,11 @@
 #include "keys.h"
 #include "look.h"
 #include "overhear.h"
+#include "plan/node/files.h"
 #include "plan/setup/setup.h"
 #include "ports.h"
 #include "stage.h"
+#include "sys/tpm.h"
 
 #define CLEAR "\033[H\033[J"
 #define MODE "ringlet.mode=setup"
@@ -90,7 +93,7 @@ static void first_screen(void)
 	puts("");
 }
 
-/* Disks and summary get a screen of their own, as 25 lines do not hold everything. */
+/* The disks get a screen of their own, as 25 lines do not hold everything. */
 static void ask(struct setup *setup)
 {
 	const enum setup_step step = setup->step;
@@ -143,6 +146,7 @@ char *dialog_cluster(const struct installation *it, const struct password *passw
 					.facts = &facts,
 					.console = true,
 					.boot_words = mode ? mode + strlen(MODE) : NULL,
+					.tpm = access(TPM_DEVICE, F_OK) == 0,
 					.stick = medium_writable(&it->medium)}};
 	const time_t behind = converse(&setup);
 	char *profile = setup_profile(&setup);
@@ -184,7 +188,7 @@ bool dialog_erase(const struct installation *it)
 	       lost);
 	free(lost);
 	for (;;) {
-		const char *typed = keys_line("Type " SETUP_ERASE " to lose all data on them, or no: ");
+		const char *typed = keys_line("Type '" SETUP_ERASE "' to lose all data on them, or 'no': ");
 		if (strcasecmp(typed, SETUP_ERASE) == 0 || strcasecmp(typed, "no") == 0)
 			return strcasecmp(typed, SETUP_ERASE) == 0;
 	}
@@ -207,14 +211,18 @@ static void show_login(const struct installation *it, const char *password)
 void dialog_first_done(const struct installation *it, const struct password *password, bool stamped)
 {
 	show_login(it, password->clear);
-	puts("1. Write the password down. It is never shown again.");
+	char *key = read_file(PLAN_ROOT FILES_DISK_KEY, NULL, 4096);
+	if (key)
+		printf("  The recovery key opens the encrypted disks if a mainboard dies:\n  %s\n\n", key);
+	printf("1. Write the password %sdown. This screen is never shown again.\n", key ? "and the key " : "");
+	free(key);
 	puts(stamped ? "2. Take the stick out, and start each other server from it. Then lock it up:\n"
 		       "   it holds the cluster's secrets.\n"
 		       "3. Open the address in a browser, and download profile and secrets.\n"
 		     : "2. Take the medium out. After the restart, open the address in a browser.\n"
 		       "3. Under Cluster, Media and releases, upload this ISO. Make a medium for\n"
 		       "   each other server there, and start the server from it.\n");
-	while (strcasecmp(keys_line("Type noted to restart: "), "noted") != 0)
+	while (strcasecmp(keys_line("Type 'noted' to restart: "), "noted") != 0)
 		continue;
 	fputs(CLEAR, stdout);
 }

@@ -23,6 +23,7 @@
 #include "overhear.h"
 #include "pid1.h"
 #include "plan/disk/steps.h"
+#include "plan/setup/setup.h"
 #include "ports.h"
 #include "stage.h"
 #include "sys/efi.h"
@@ -326,16 +327,17 @@ static int first_server(struct installation *it, const struct password *password
 	return finish(it);
 }
 
-static int other_server(struct installation *it)
+static int other_server(struct installation *it, int node)
 {
-	if (become(it, it->area.node ? it->area.node : dialog_node(it)) < 0)
+	if (become(it, it->area.node ? it->area.node : node) < 0)
 		return give_up(it);
 	boot_array_read_medium(it);
 	if (dialog_erase(it))
 		allow_erasing(it);
 	if (decide(it) < 0 || cables(it) < 0 || walk(it) < 0)
 		return give_up(it);
-	dialog_other_done(it);
+	if (!it->plan.sealed)
+		dialog_other_done(it);
 	return finish(it);
 }
 
@@ -344,11 +346,16 @@ static int set_up(struct installation *it)
 	struct password password;
 	if (survey(it) < 0)
 		return give_up(it);
+	const int node = is_stamped() ? setup_node_installed(&it->area.cluster, it->facts, it->fact_count) : 0;
+	if (node) { /* a finished machine starts even from a worn stick */
+		medium_verify_end(it->verify, &(struct report){0});
+		return other_server(it, node);
+	}
 	if (dialog_starts_node(it))
 		return OUTCOME_KEXEC;
 	if (verify(it, &password) < 0)
 		return give_up(it);
-	return is_stamped() ? other_server(it) : first_server(it, &password);
+	return is_stamped() ? other_server(it, dialog_node(it)) : first_server(it, &password);
 }
 
 static int work(void)

@@ -119,3 +119,23 @@ refused 1 "long.conf: note: has 1[0-9]* KiB, and such a medium holds it 8 times;
 "$ringlet" iso long.conf monday -o long --base base.iso >said 2>&1 || fail "one node: $(cat said)"
 refused 2 'for all nodes' "$ringlet" iso --all-in-one demo.conf node1 -o out --base base.iso
 [ "$(ls out)" = demo.iso ] || fail "left behind: $(ls out)"
+
+put() { # ISO PATH FILE: in place
+	dd if="$3" of="$1" bs=2048 conv=notrunc status=none \
+		seek="$(xorriso -indev "$1" -find "$2" -exec report_lba 2>/dev/null | awk -F, '/^File data lba/ {print $2 + 0}')"
+}
+
+# The three files with which the setup stamps its stick make a whole medium, whose menus lead to the question.
+"$ringlet" iso demo.conf --areas -o areas --base base.iso >said 2>&1 || fail "areas: $(cat said)"
+cp base.iso stick.iso
+for area in ringlet/plan.img isolinux/stamp.cfg boot/grub/stamp.cfg; do put stick.iso /$area areas/$area; done
+"$ringlet" inspect stick.iso >said 2>&1 || fail "the stick: $(cat said)"
+says node3
+[ "$(grep -hor 'ringlet\.mode=[a-z]*' areas/isolinux areas/boot | uniq)" = ringlet.mode=setup ] || fail "it does not ask"
+refused 2 'needs -o DIR' "$ringlet" iso demo.conf --areas -o - --base base.iso
+
+# A menu of release 0.3.0, which hides no setup, is whole too.
+sed '1,2d; /^# stamp.cfg/,$d' areas/isolinux/stamp.cfg >old
+{ cat old; echo "# stamp.cfg sha256 $(sha256sum <old | cut -c 1-64)"; yes ''; } | head -c 4096 >old.cfg
+put stick.iso /isolinux/stamp.cfg old.cfg
+"$ringlet" inspect stick.iso >said 2>&1 || fail "the older menu: $(cat said)"

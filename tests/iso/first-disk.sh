@@ -18,7 +18,7 @@ for disk in blank disk; do
 	truncate -s 1M "$tmp/$disk.img"
 done
 
-# The base ISO's menu waits for a key. It is on the serial line, too.
+# The base ISO's menu waits 15 s for a key. It is on the serial line, too.
 press() {
 	timeout 240 sh -c "until grep -aq 'first disk' '$tmp/serial'; do sleep 0.2; done" && printf 'sendkey b\nsendkey ret\n'
 }

@@ -8,7 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "plan/disk/node_ids.h"
 #include "plan/setup/setup.h"
+#include "plan/setup/typed.h"
 
 static struct setup setup;
 
@@ -75,12 +77,190 @@ static void going_back_keeps_the_answers_that_still_fit(void **state)
 	gives("count = 6 ");
 }
 
+/* --- at a server's console --- */
+
+#define TO_CLOCK "||192.0.2.11||"
+
+static struct disk_content payroll;
+static struct disk_facts disks[2];
+static struct facts facts;
+
+static int at_console(void **state)
+{
+	begin(state);
+	payroll = (struct disk_content){.where = "whole disk", .type = "ext4", .label = "payroll"};
+	disks[0] = (struct disk_facts){.name = "sda", .size = 64 * GIB, .sector = 512};
+	disks[1] = (struct disk_facts){.name = "sdb", .size = 64 * GIB, .sector = 512, .contents = &payroll};
+	facts = (struct facts){.disks = disks, .disk_count = 2};
+	setup.known.facts = &facts;
+	setup.known.console = true;
+	setup.known.now = "2026-03-01 12:00";
+	setup.known.earliest = "2025-11-22 00:00";
+	return 0;
+}
+
+/* Frees the text. */
+static bool has(char *text, const char *words)
+{
+	const bool found = text && strstr(text, words);
+	free(text);
+	return found;
+}
+
+static bool asks(const char *words)
+{
+	return has(setup_prompt(&setup, false), words);
+}
+
+static void only_the_word_consents(void **state)
+{
+	(void)state;
+	type(TO_CLOCK "|||!|!yes|!erase");
+	assert_true(asks("Type 'install'") && !asks("ERASES"));
+	disks[1].content_count = 1;
+	assert_true(asks("  ERASES    sdb, 64.0 GiB: ext4 payroll\n") && !asks("existing"));
+	type("!|!y|!install|!e|<||no||||||||Erase");
+	gives("count = 2 ");
+	assert_false(has(setup_profile(&setup), "\nexisting"));
+}
+
+static void a_wrong_clock_is_no_default(void **state)
+{
+	(void)state;
+	setup.known.now = "2009-01-01 00:03";
+	type(TO_CLOCK);
+	assert_true(asks("clock is wrong"));
+	type("!|!today|!2026-02-30 10:00|!26-03-01 10:00|!2026-03-01|!2026-03-01 9:05 pm|!2926-03-01 9:05|2026-3-1 "
+	     "9:05");
+	assert_string_equal(setup.answer[SETUP_CLOCK], "2026-03-01 09:05");
+	setup.known.now = "2026-03-01 09:30";
+	type("<");
+	assert_true(asks("[2026-03-01 09:30]"));
+}
+
+static void the_summary_tells_of_stick_and_neighbours(void **state)
+{
+	(void)state;
+	type(TO_CLOCK "||");
+	assert_false(asks("stick") || asks("already"));
+	setup.known.stick = true;
+	setup.known.heard = "lab";
+	assert_true(asks("the stick gets") && asks("cluster lab is on this network") && asks("needs 3 network ports"));
+}
+
+static void boot_words_reach_the_profile(void **state)
+{
+	(void)state;
+	setup.known.boot_words =
+		" nomodeset console=ttyS1,57600 ringlet.kexec=1 a;b pci=nomsi initrd=/boot/initrd.img\n";
+	type(TO_CLOCK "|||install");
+	gives("\nserial = ttyS1,57600\nkernel-options = nomodeset pci=nomsi\n");
+}
+
+static void encryption_needs_a_tpm(void **state)
+{
+	(void)state;
+	type(TO_CLOCK "||!a encrypt");
+	assert_false(asks("encrypt"));
+	setup.known.tpm = true;
+	assert_true(asks("'a encrypt'"));
+	type("");
+	assert_false(has(setup_profile(&setup), "encrypt"));
+	type("<|!encrypt|!z encrypt|!a encrypted|a encrypt|<||install");
+	gives("\nencrypt = tpm");
+}
+
+static void no_disks_no_consent(void **state)
+{
+	(void)state;
+	facts.disk_count = 0;
+	type(TO_CLOCK "||!|!4|!a");
+	assert_true(asks("AHCI"));
+}
+
+static void plan(struct cluster *cluster, struct profile *profile)
+{
+	struct report report = REPORT_NULL;
+	type(TO_CLOCK "|||install");
+	char *text = setup_profile(&setup);
+	assert_int_equal(profile_read_text(profile, "", text, &report), 0);
+	assert_int_equal(cluster_plan(cluster, profile, CLUSTER_ID_NONE, &report), 0);
+	report_free(&report);
+	free(text);
+}
+
+static void only_foreign_disks_can_be_given_up(void **state)
+{
+	struct cluster cluster;
+	struct profile profile;
+	(void)state;
+	plan(&cluster, &profile);
+	assert_null(setup_erasable(&cluster, 2, disks, 2));
+	disks[1].content_count = 1;
+	disks[1].mark = MARK_SEALED;
+	assert_true(has(setup_erasable(&cluster, 2, disks, 2), "payroll"));
+	assert_int_equal(setup_node_installed(&cluster, disks, 2), 0);
+	assert_null(setup_erasable(&cluster, 2, disks + 1, 1)); /* too few, erased or not */
+	profile.existing_line = 9;
+	assert_null(setup_erasable(&cluster, 2, disks, 2));
+	profile.existing_line = 0;
+	payroll = (struct disk_content){.where = "whole disk", .type = "gpt"};
+	for (int node = 1; node <= 3; node++)
+		for (disks[1].mark = MARK_NONE; disks[1].mark <= MARK_SEALED; disks[1].mark++) {
+			disk_id(payroll.uuid, &cluster, node, 2);
+			assert_null(setup_erasable(&cluster, 2, disks, 2));
+			assert_int_equal(setup_node_installed(&cluster, disks, 2),
+					 disks[1].mark == MARK_SEALED ? node : 0);
+		}
+	profile_free(&profile);
+}
+
+static void a_node_is_named_by_name_or_number(void **state)
+{
+	static const char *const typed[] = {"1", "Node2", "3", "", "0", "4", "node"};
+	struct cluster cluster;
+	struct profile profile;
+	(void)state;
+	plan(&cluster, &profile);
+	for (size_t i = 0; i < sizeof typed / sizeof *typed; i++)
+		assert_int_equal(setup_node_named(&cluster, typed[i]), i < 3 ? i + 1 : 0);
+	profile_free(&profile);
+}
+
+static void keys_become_lines(void **state)
+{
+	struct typed typed = {0};
+	struct text echo = TEXT_NULL, lines = TEXT_NULL;
+	(void)state;
+	for (const char *key = "\b ax\177b \r\n\r\033[A\033OP\033[[A\033[15~\377c\nno\025\033d\033[\r"; *key; key++)
+		if (typed_take(&typed, (unsigned char)*key, &echo)) {
+			text_add(&lines, "%s|", typed.line);
+			*typed.line = '\0';
+		}
+	assert_string_equal(lines.s, "ab||c|d|");
+	assert_string_equal(echo.s, "ax\b \bb \n\nc\nno\b \b\b \bd\n");
+	for (int i = 0; i < 2 * TYPED_MAX; i++)
+		typed_take(&typed, 'x', &echo);
+	assert_int_equal(strlen(typed.line), TYPED_MAX);
+	text_free(&echo);
+	text_free(&lines);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(the_network_of_this_machine_is_the_default, begin),
 		cmocka_unit_test_setup(wrong_answers_are_asked_again, begin),
 		cmocka_unit_test_setup(going_back_keeps_the_answers_that_still_fit, begin),
+		cmocka_unit_test_setup(only_the_word_consents, at_console),
+		cmocka_unit_test_setup(a_wrong_clock_is_no_default, at_console),
+		cmocka_unit_test_setup(the_summary_tells_of_stick_and_neighbours, at_console),
+		cmocka_unit_test_setup(boot_words_reach_the_profile, at_console),
+		cmocka_unit_test_setup(encryption_needs_a_tpm, at_console),
+		cmocka_unit_test_setup(no_disks_no_consent, at_console),
+		cmocka_unit_test_setup(only_foreign_disks_can_be_given_up, at_console),
+		cmocka_unit_test_setup(a_node_is_named_by_name_or_number, at_console),
+		cmocka_unit_test_setup(keys_become_lines, at_console),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

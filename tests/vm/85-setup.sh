@@ -13,7 +13,7 @@ hardware_of[node2]='--firmware uefi'
 
 # --- a person at the console of $node, who types by $hands
 
-qmp() { "$ringlet" vm "$profile" "$node" --dir "$dir" --qmp "$1" --arguments "$2"; }
+qmp() { "$ringlet" vm profiles/demo.conf "$node" --dir "$dir" --qmp "$1" --arguments "$2"; }
 picture() { sleep 1 && qmp screendump "{\"filename\": \"$1.png\", \"format\": \"png\"}"; }
 serial() { { printf %b "$1" && pause 1; } | socat - "UNIX-CONNECT:$dir/$node.serial" >/dev/null; }
 keyboard() {
@@ -46,14 +46,15 @@ switch_on() { # NODE HANDS OPTION...
 off() { switch_off; }
 unchanged() { digests | cmp - "$dir/before" || fail "a disk was written to before the consent"; }
 
-defaults() { # ADDRESS: up to the summary
+defaults() { # ADDRESS DISKS: up to the summary
 	answer 'Name of the cluster' ''
 	answer 'Number of servers' 2
 	answer 'Address of the first' "$1"
-	for question in Gateway 'Time zone' 'Date and time' 'Disks in each'; do answer "$question" ''; done
+	for question in Gateway 'Time zone' 'Date and time'; do answer "$question" ''; done
+	answer 'Disks in each' "$2"
 }
 note_password() { # PICTURE
-	sees 'Type noted'
+	sees "Type 'noted'"
 	shows https://192.168.2.141/ || fail "the last screen has no address"
 	ROOT_PASSWORD=$(sed -n 's/^  password  \([a-z-]*\).*/\1/p' "$dir/node1.console")
 	export ROOT_PASSWORD
@@ -90,18 +91,17 @@ first() {
 	answer 'clock is wrong' "$(TZ=Europe/Berlin date '+%F %R')" 03-questions
 	answer 'Disks in each server [a]' ''
 	sees 'ext4 payroll'
-	answer 'Type erase' '' 04-consent
+	answer "Type 'erase'" '' 04-consent
 	answer 'no default' yes
-	sees 'error: type erase'
+	sees "error: type 'erase'"
 	unchanged
 	cmp "$base" "$stick" || fail "the stick was written to before the consent"
-	answer 'Type erase' erase
+	answer "Type 'erase'" erase
 	note_password 05-first-done
 	cp "$stick" "$stick.carried"
 	"$ringlet" inspect "$stick.carried" | grep '^medium:' || fail "the stick is no whole medium"
-	answer 'Type noted' noted
-	sees 'installed already' # the stick was left in
-	picture 06-left-in
+	answer "Type 'noted'" noted
+	sees 'already installed, nothing to write' # the stick was left in
 	log_in node1
 	holds "[ \$(date +%Y%Z) = $(TZ=Europe/Berlin date +%Y%Z) ]"
 	holds "[ \$(grep -c $ROOT_PASSWORD /var/log/ringlet/install.log) = 0 ]"
@@ -112,7 +112,7 @@ first() {
 warned() {
 	switch_on node2 serial --iso "$base"
 	answer 'Set up a new cluster' ''
-	defaults 192.168.2.142
+	defaults 192.168.2.142 ''
 	sees 'cluster office is on this network already'
 	picture 07-warned
 	off
@@ -123,7 +123,7 @@ second() {
 	answer 'Number of this server' 3 08-which-server
 	answer 'give a number from 1 to 2' 2
 	sees 'ext4 payroll'
-	answer 'Type erase' erase 09-erase
+	answer "Type 'erase'" erase 09-erase
 	sees https://192.168.2.142/
 	picture 10-second-done
 	answer 'It starts in' ''
@@ -138,14 +138,16 @@ healthy() {
 }
 
 from_cd() {
+	needs swtpm
+	tpm_of=([node1]=one [node2]=two)
 	hardware_of[node1]='--firmware secure'
 	switch_on node1 serial --iso "$base"
 	answer 'executed automatically' '' 11-menu-uefi
-	defaults 192.168.2.141
-	answer 'Type erase' erase 12-consent-cd
+	defaults 192.168.2.141 'a encrypt'
+	answer "Type 'erase'" erase 12-consent-cd
 	note_password 13-done-cd
 	shows 'Media and releases' || fail "it does not say where the other media come from"
-	answer 'Type noted' noted
+	answer "Type 'noted'" noted
 	sees 'node1 login:'
 }
 
@@ -157,6 +159,7 @@ page() {
 	clicks alone
 	tar -C "$dir" -xf "$dir/office.tar"
 	"$ringlet" check "$dir/office.conf" || fail "the profile is no ordinary one"
+	grep -xF "disk-key = $(grep -aoE '([0-9]{6}-)+[0-9]{6}' "$dir/node1.console")" "$dir/office.secrets" || fail "another recovery key was shown"
 }
 
 # After "page": that medium as it comes from the real base ISO. It refuses the used disk, and then asks.
@@ -166,9 +169,9 @@ own_medium() {
 	hardware_of[node2]=
 	switch_on node2 keyboard --iso "$PWD/$dir/media/office-node2.iso"
 	event node2 plan refused 900
-	sees 'Type erase'
+	sees "Type 'erase'"
 	unchanged
-	answer 'Type erase' erase 14-refused
+	answer "Type 'erase'" erase 14-refused
 	sees 'every disk can boot'
 }
 
@@ -176,6 +179,7 @@ own_medium() {
 left_in() {
 	switch_on node1 serial --iso "$base" --boot medium
 	sees 'installed already'
+	picture 06-left-in
 	sees 'node1 login:'
 }
 

@@ -31,6 +31,7 @@ static const char help[] =
 	"  --timezone ZONE    default: this PC's\n"
 	"  --ssh-key FILE     root's public key; default: yours, from ~/.ssh\n"
 	"  --disks N          disks in each server; default: 4. With facts: the letter of a choice\n"
+	"  --encrypt          encrypt the disks; each server needs a TPM 2.0\n"
 	"  --facts PATH       propose disks from a server's facts, as for 'ringlet plan'\n"
 	"  --yes              ask nothing, and take the defaults\n"
 	"\n"
@@ -42,7 +43,7 @@ static const char *const option_of[SETUP_DONE] = {"--name", "--nodes",	 "--addre
 struct options {
 	const char *path, *facts;
 	const char *answer[SETUP_DONE];
-	bool yes;
+	bool yes, encrypt;
 };
 
 /* --- this PC ------------------------------------------------------------------------------ */
@@ -253,6 +254,7 @@ static int init(struct options *options, const struct facts *facts, struct repor
 					.ssh_key = key,
 					.gateway = own_gateway(),
 					.zones = zones,
+					.encrypt = options->encrypt,
 					.facts = facts}};
 	int result = converse(&setup, options, report);
 	if (result == 0)
@@ -269,11 +271,13 @@ static int init(struct options *options, const struct facts *facts, struct repor
 int cmd_init(int argc, char **argv)
 {
 	struct options options = {0};
-	struct option_row rows[SETUP_CONSENT + 3] = {{"facts", .text = &options.facts}, {"yes", .flag = &options.yes}};
+	struct option_row rows[SETUP_CONSENT + 4] = {{"facts", .text = &options.facts},
+						     {"yes", .flag = &options.yes},
+						     {"encrypt", .flag = &options.encrypt}};
 	struct option_words words = {.most = 1};
 	struct report report = REPORT_NULL;
 	struct facts facts = FACTS_NULL;
-	for (int step = 0, row = 2; step < SETUP_CONSENT; step++)
+	for (int step = 0, row = 3; step < SETUP_CONSENT; step++)
 		if (option_of[step])
 			rows[row++] =
 				(struct option_row){option_of[step] + strlen("--"), .text = &options.answer[step]};

@@ -161,7 +161,12 @@ static char *check_disks(const struct setup *setup, char **value)
 	const int choices = (int)setup_disk_choices(setup, NULL);
 	if (!choices && setup->known.console)
 		return xstrdup("nothing can be installed without disks");
-	if (choices && (strlen(*value) != 1 || **value < 'a' || **value >= 'a' + choices))
+	const bool encrypt = setup->known.console && **value && strcmp(*value + 1, SETUP_ENCRYPT) == 0;
+	if (encrypt && !setup->known.tpm)
+		return xstrdup("encryption needs a TPM 2.0; switch it on in the firmware");
+	if (choices && setup->known.tpm && strlen(*value) != 1 && !encrypt)
+		return xstrdup("give a letter alone, or as in: a" SETUP_ENCRYPT);
+	if (choices && ((strlen(*value) != 1 && !encrypt) || **value < 'a' || **value >= 'a' + choices))
 		return choices == 1 ? xstrdup("the only choice is a")
 				    : xasprintf("give a letter from a to %c", 'a' + choices - 1);
 	char *wrong = choices ? NULL : check_number(value, 1, DISKS_MAX);
@@ -181,7 +186,7 @@ static char *check_consent(const struct setup *setup, char **value)
 	if (setup->known.console && strcmp(*value, consent_word(setup)) == 0)
 		return respell(value, xstrdup("yes"));
 	if (setup->known.console && !starts_with("no", *value))
-		return xasprintf("type %s, or no to go through your answers again", consent_word(setup));
+		return xasprintf("type '%s', or 'no' to go through your answers again", consent_word(setup));
 	if (starts_with("yes", *value) || starts_with("no", *value))
 		return NULL;
 	return xstrdup("answer yes, or no to go through your answers again");
@@ -264,6 +269,18 @@ static char *preset(const struct setup *setup)
 
 /* --- asking ------------------------------------------------------------------------------- */
 
+static void lead_up_to_disks(struct text *text, const struct setup *setup)
+{
+	const bool any = setup_disk_choices(setup, text);
+	if (!any && setup->known.facts)
+		text_add(text, "This server shows no disks that can be used.\n");
+	if (!any && setup->known.console)
+		text_add(text, "Set its controller from RAID to AHCI or HBA mode; Ctrl-Alt-Del restarts.\n");
+	if (any && setup->known.tpm)
+		text_add(text,
+			 "To encrypt them, answer as in 'a" SETUP_ENCRYPT "'. Every server then needs a TPM 2.0.\n");
+}
+
 static void lead_up(struct text *text, const struct setup *setup)
 {
 	if (setup->step == SETUP_ADDRESS) {
@@ -276,11 +293,7 @@ static void lead_up(struct text *text, const struct setup *setup)
 	} else if (setup->step == SETUP_CLOCK && strcmp(setup->known.now, setup->known.earliest) < 0) {
 		text_add(text, "This server's clock is wrong: it says %s.\n", setup->known.now);
 	} else if (setup->step == SETUP_DISKS) {
-		if (!setup_disk_choices(setup, text) && setup->known.facts)
-			text_add(text, "This server shows no disks that can be used.\n%s",
-				 setup->known.console
-					 ? "Set its controller from RAID to AHCI or HBA mode; Ctrl-Alt-Del restarts.\n"
-					 : "");
+		lead_up_to_disks(text, setup);
 	} else if (setup->step == SETUP_CONSENT) {
 		char *summary = setup_summary(setup);
 		text_add(text, "\n%s\n", summary);
@@ -295,7 +308,8 @@ char *setup_prompt(const struct setup *setup, bool again)
 	if (!again)
 		lead_up(&text, setup);
 	if (setup->step == SETUP_CONSENT && setup->known.console)
-		text_add(&text, "Type %s to make this server node1, or " SETUP_BACK " to go back", consent_word(setup));
+		text_add(&text, "Type '%s' to make this server node1, or " SETUP_BACK " to go back",
+			 consent_word(setup));
 	else
 		text_add(&text, "%s", questions[setup->step].words);
 	if (value && setup->step == SETUP_SSH_KEY) /* its end tells whose it is */

@@ -33,12 +33,14 @@ struct setup_known {
 	const char *const *zones;	       /* all time zones, up to NULL */
 	const char *password_hash;	       /* root's; with it, no ssh key is asked for */
 	const struct facts *facts;	       /* of one of the servers */
+	bool encrypt;			       /* it was asked for beforehand */
 
 	/* Only at the console of that server, which is installed after the consent: */
 	bool console;
 	const char *now, *earliest; /* as SETUP_TIME: its clock in the chosen zone, and a time that is surely past */
 	const char *boot_words;	    /* what was added to the kernel's command line; the nodes will need it too */
 	const char *heard;	    /* the name of another cluster on its cables */
+	bool tpm;		    /* so encryption is offered */
 	bool stick;		    /* the medium will get the secrets */
 };
 
@@ -66,6 +68,9 @@ void setup_free(struct setup *setup);
  * there are none, erasing would not help, the profile has decided on 'existing', or a disk is of this cluster.
  */
 char *setup_erasable(const struct cluster *cluster, int node, const struct disk_facts *disks, size_t count);
+
+/* The number of the node of which one of these is a finished disk; 0: none is. */
+int setup_node_installed(const struct cluster *cluster, const struct disk_facts *disks, size_t count);
 
 /* The number of the node that a line names, by name or number; 0: none. */
 int setup_node_named(const struct cluster *cluster, const char *typed);

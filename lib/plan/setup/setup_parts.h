@@ -7,6 +7,7 @@
 #include "plan/setup/setup.h"
 
 #define SETUP_NO_GATEWAY "none"
+#define SETUP_ENCRYPT " encrypt" /* after the letter of the disks */
 
 /* Each needs its question answered. */
 unsigned setup_nodes(const struct setup *setup);

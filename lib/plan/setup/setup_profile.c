@@ -120,6 +120,8 @@ static void draft_make(struct draft *draft, const struct setup *setup, const str
 	add_cables(&text, setup);
 	if (kind)
 		add_disks(&text, kind);
+	if (kind && (setup->known.encrypt || ends_with(setup->answer[SETUP_DISKS], SETUP_ENCRYPT)))
+		text_add(&text, "encrypt = tpm       ; each server needs a TPM 2.0\n");
 	add_nodes(&text, setup);
 	if (profile_read_text(&draft->profile, "profile", text.s, &draft->report) == 0 &&
 	    cluster_plan(&draft->cluster, &draft->profile, CLUSTER_ID_NONE, &draft->report) == 0 && facts)
@@ -307,6 +309,8 @@ char *setup_summary(const struct setup *setup)
 			 p->disk_least == 1 ? "disk; guests get nearly half of its"
 					    : "disks; guests get nearly a quarter of their");
 	}
+	if (p->encrypt)
+		text_add(&text, "  disks     encrypted; this protects a lost disk, but not a stolen server\n");
 	if (setup->known.stick)
 		text_add(&text, "  the stick gets the cluster's secrets, and then installs the other servers\n");
 	if (setup->known.facts)

@@ -45,6 +45,16 @@ char *setup_erasable(const struct cluster *cluster, int node, const struct disk_
 	return text.s;
 }
 
+int setup_node_installed(const struct cluster *cluster, const struct disk_facts *disks, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		const struct kinship k = disk_kinship(&disks[i], cluster, 1);
+		if (disks[i].mark == MARK_SEALED && (k.kin == KIN_OWN || k.kin == KIN_SIBLING))
+			return k.node;
+	}
+	return 0;
+}
+
 int setup_node_named(const struct cluster *cluster, const char *typed)
 {
 	uint64_t number;
