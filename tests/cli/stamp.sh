@@ -59,7 +59,7 @@ LC_ALL=C sort -c unpacked/plan/SHA256SUMS -k 2 || fail "SHA256SUMS is not sorted
 cut -d' ' -f3 unpacked/plan/SHA256SUMS | sort | cmp - found || fail "SHA256SUMS does not name all files"
 grep -q '^MENU TITLE Ringlet .*: cluster demo, node2, 192.168.2.142$' tree/isolinux/stamp.cfg || fail "menu title"
 grep -q ringlet.again=1 tree/isolinux/stamp.cfg && fail "a medium that refuses offers to install again"
-head -n 1 tree/isolinux/stamp.cfg | grep -qx 'SERIAL 0 115200' || fail "the serial line is not first"
+sed -n 3p tree/isolinux/stamp.cfg | grep -qx 'SERIAL 0 115200' || fail "the serial line is not before the entries"
 [ "$(stat -c %s tree/isolinux/stamp.cfg)" = 4096 ] || fail "size of stamp.cfg"
 
 # The menu for UEFI, which GRUB understands.

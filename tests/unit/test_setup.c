@@ -89,8 +89,8 @@ static int at_console(void **state)
 {
 	begin(state);
 	payroll = (struct disk_content){.where = "whole disk", .type = "ext4", .label = "payroll"};
-	disks[0] = (struct disk_facts){.name = "sda", .size = 64 * GIB, .sector = 512};
-	disks[1] = (struct disk_facts){.name = "sdb", .size = 64 * GIB, .sector = 512, .contents = &payroll};
+	disks[0] = (struct disk_facts){.name = "sda", .size = 64ULL << 30, .sector = 512};
+	disks[1] = (struct disk_facts){.name = "sdb", .size = 64ULL << 30, .sector = 512, .contents = &payroll};
 	facts = (struct facts){.disks = disks, .disk_count = 2};
 	setup.known.facts = &facts;
 	setup.known.console = true;
