@@ -9,7 +9,6 @@ dir=build/vm-setup
 needs socat jq
 base=$PWD/iso/out/ringlet-base.iso stick=$PWD/$dir/stick.img
 nodes="node1 node2" profile=$dir/hardware.conf clock=$(cluster_clock)
-hardware_of[node2]='--firmware uefi'
 
 # --- a person at the console of $node, who types by $hands
 
@@ -50,7 +49,8 @@ defaults() { # ADDRESS DISKS: up to the summary
 	answer 'Name of the cluster' ''
 	answer 'Number of servers' 2
 	answer 'Address of the first' "$1"
-	for question in Gateway 'Time zone' 'Date and time'; do answer "$question" ''; done
+	answer Gateway 192.168.2.2
+	for question in 'Time zone' 'Date and time'; do answer "$question" ''; done
 	answer 'Disks in each' "$2"
 }
 note_password() { # PICTURE
@@ -100,26 +100,25 @@ first() {
 	note_password 05-first-done
 	cp "$stick" "$stick.carried"
 	"$ringlet" inspect "$stick.carried" | grep '^medium:' || fail "the stick is no whole medium"
-	answer "Type 'noted'" noted
-	sees 'already installed, nothing to write' # the stick was left in
-	log_in node1
-	holds "[ \$(date +%Y%Z) = $(TZ=Europe/Berlin date +%Y%Z) ]"
-	holds "[ \$(grep -c $ROOT_PASSWORD /var/log/ringlet/install.log) = 0 ]"
-	holds 'ringlet here profile >/tmp/profile && ! grep ^existing /tmp/profile'
 }
 
 # Somebody takes a second plain ISO for the second server.
 warned() {
 	switch_on node2 serial --iso "$base"
-	answer 'Set up a new cluster' ''
+	answer 'Starting in' '\t no_timer_check'
 	defaults 192.168.2.142 ''
 	sees 'cluster office is on this network already'
 	picture 07-warned
 	off
 }
 
+noted() {
+	node=node1 hands=keyboard read_to=0
+	answer "Type 'noted'" noted
+}
+
 second() {
-	switch_on node2 serial --medium usb-rw --iso "$stick.carried" --boot disks
+	switch_on node2 serial --medium usb-rw --iso "$stick.carried" --boot disks --firmware uefi
 	answer 'Number of this server' 3 08-which-server
 	answer 'give a number from 1 to 2' 2
 	sees 'ext4 payroll'
@@ -127,14 +126,19 @@ second() {
 	sees https://192.168.2.142/
 	picture 10-second-done
 	answer 'It starts in' ''
-	log_in node2
-	holds 'grep no_timer_check /proc/cmdline'
 }
 
 healthy() {
 	event node1 healthy 'done' 1800
 	event node2 healthy 'done' 1800
+	log_in node2
+	holds 'grep no_timer_check /proc/cmdline'
 	holds 'ringctl status'
+	grep -aq 'already installed, nothing' "$dir/node1.console" || fail "node1 was not started by the stick that stayed in"
+	log_in node1
+	holds "[ \$(date +%Y%Z) = $(TZ=Europe/Berlin date +%Y%Z) ]"
+	holds "[ \$(grep -c $ROOT_PASSWORD /var/log/ringlet/install.log) = 0 ]"
+	holds 'ringlet here profile >/tmp/profile && ! grep ^existing /tmp/profile'
 }
 
 from_cd() {
@@ -166,7 +170,6 @@ page() {
 own_medium() {
 	"$ringlet" iso "$dir/office.conf" node2 -o "$dir/media" >/dev/null
 	digests >"$dir/before"
-	hardware_of[node2]=
 	switch_on node2 keyboard --iso "$PWD/$dir/media/office-node2.iso"
 	event node2 plan refused 900
 	sees "Type 'erase'"
@@ -191,6 +194,6 @@ truncate -s 16G "$dir"/node{1,2}-disk{1..4}.raw
 for node in $nodes; do mke2fs -q -F -t ext4 -L payroll "$dir/$node-disk3.raw"; done
 digests >"$dir/before"
 lan
-[ $# -gt 0 ] || set -- first warned second healthy
+[ $# -gt 0 ] || set -- first warned noted second healthy
 for part; do "$part"; done
 rm -f "$dir"/*.raw "$stick"* "$dir"/media/*.iso
