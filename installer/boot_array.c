@@ -15,6 +15,7 @@
 #include "disk/partition.h"
 #include "luks.h"
 #include "plan/disk/disk_kin.h"
+#include "plan/setup/setup.h"
 #include "stage.h"
 #include "sys/kernel_files.h"
 
@@ -145,19 +146,9 @@ int boot_array_kexec(struct installation *it)
 	return result;
 }
 
-/* The boot array is the first one on a disk. */
-static const char *sealed_boot_id(const struct installation *it)
-{
-	for (const struct disk_facts *disk = it->facts; disk < it->facts + it->fact_count; disk++)
-		for (size_t i = 0; disk->mark == MARK_SEALED && i < disk->content_count; i++)
-			if (strcmp(disk->contents[i].type, "linux_raid_member") == 0)
-				return disk->contents[i].uuid;
-	return NULL;
-}
-
 int boot_array_kexec_any(const struct installation *it, struct report *report)
 {
-	const char *id = sealed_boot_id(it);
+	const char *id = setup_boot_array(it->facts, it->fact_count);
 	char *members[DISKS_MAX];
 	size_t count = 0;
 	for (size_t i = 0; id && i < it->fact_count && count < DISKS_MAX; i++)

@@ -224,6 +224,14 @@ static int end_stage(const struct judgement *now, int refused, const struct repo
 	return 0;
 }
 
+static bool hears_twin(const struct cabling *cabling)
+{
+	for (size_t i = 0; i < cabling->complaint_count; i++)
+		if (cabling->complaints[i].flaw == FLAW_DUPLICATE)
+			return true;
+	return false;
+}
+
 /* ---- outside ---- */
 
 int cabling_gate(struct installation *it)
@@ -234,6 +242,9 @@ int cabling_gate(struct installation *it)
 	wait_for_ring(now, it, it->area.profile.cabling, limit());
 	draw(now, it);
 	int refused = report_on(now, it, &said);
+	if (it->chosen && hears_twin(&now->cabling))
+		refused = report_error(&said, NULL, "another server is %s already; restart, and give another number",
+				       installation_node(it)->name);
 	if (cabling_lacks_ports(&now->cabling))
 		probe_idle_cards("", &said);
 	int result = end_stage(now, refused, &said);

@@ -41,7 +41,7 @@ int countdown(struct installation *it)
 			erased++;
 		}
 	all_seconds = it->area.profile.erase_countdown;
-	switch (keys_wait(all_seconds, tick)) {
+	switch (keys_wait(all_seconds, ANY_KEY, tick)) {
 	case COUNTDOWN_OVER:
 		return 0;
 	case COUNTDOWN_KEY:

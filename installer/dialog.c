@@ -44,8 +44,8 @@ bool dialog_starts_node(const struct installation *it)
 	report_free(&report);
 	if (starts) {
 		screen("this server is installed already");
-		puts("\nIt starts sooner without this medium. To set it up anew, press any key.\n");
-		starts = keys_wait(TO_READ, tick) != COUNTDOWN_KEY;
+		puts("\nIt starts sooner without this medium. To set it up anew, press the key S.\n");
+		starts = keys_wait(TO_READ, 's', tick) != COUNTDOWN_KEY;
 		puts("");
 	}
 	return starts;
@@ -134,6 +134,16 @@ static time_t converse(struct setup *setup)
 	return behind;
 }
 
+/* Before the first write: it is the only way in, and the power may fail before the last screen. */
+static void teach(const struct password *password)
+{
+	screen("set up a new cluster");
+	printf("\nThis is root's password, with its dots. Write it down:\n\n  password  %s\n\n", password->clear);
+	while (strcmp(keys_line("Type it from your note: "), password->clear) != 0)
+		puts("  error: that differs; compare your note with the line above");
+	screen("the first server is being installed");
+}
+
 char *dialog_cluster(const struct installation *it, const struct password *password)
 {
 	static struct port_facts ports[PORTS_MAX];
@@ -150,6 +160,7 @@ char *dialog_cluster(const struct installation *it, const struct password *passw
 					.stick = medium_writable(&it->medium)}};
 	const time_t behind = converse(&setup);
 	char *profile = setup_profile(&setup);
+	teach(password);
 	puts("");
 	if (behind)
 		move_clock(behind);
@@ -162,6 +173,12 @@ char *dialog_cluster(const struct installation *it, const struct password *passw
 
 /* ---- the other servers ---- */
 
+static bool replaces_first(void)
+{
+	return strcasecmp(keys_line("The first server exists. Type 'replace' if it is gone for good: "), "replace") ==
+	       0;
+}
+
 int dialog_node(const struct installation *it)
 {
 	const struct cluster *cluster = &it->area.cluster;
@@ -173,8 +190,11 @@ int dialog_node(const struct installation *it)
 		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
 		       i ? "" : " (the first server)");
 	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.\n");
-	while (!(node = setup_node_named(cluster, keys_line("Number of this server: "))))
-		printf("  error: give a number from 1 to %d\n", cluster->n);
+	do {
+		node = setup_node_named(cluster, keys_line("Number of this server: "));
+		if (!node)
+			printf("  error: give a number from 1 to %d\n", cluster->n);
+	} while (!node || (node == 1 && !replaces_first()));
 	puts("");
 	return node;
 }
@@ -188,7 +208,7 @@ bool dialog_erase(const struct installation *it)
 	       lost);
 	free(lost);
 	for (;;) {
-		const char *typed = keys_line("Type '" SETUP_ERASE "' to lose all data on them, or 'no': ");
+		const char *typed = keys_line("Type '" SETUP_ERASE "' to lose all data on them, or 'no' for a shell: ");
 		if (strcasecmp(typed, SETUP_ERASE) == 0 || strcasecmp(typed, "no") == 0)
 			return strcasecmp(typed, SETUP_ERASE) == 0;
 	}
@@ -214,7 +234,7 @@ void dialog_first_done(const struct installation *it, const struct password *pas
 	char *key = read_file(PLAN_ROOT FILES_DISK_KEY, NULL, 4096);
 	if (key)
 		printf("  The recovery key opens the encrypted disks if a mainboard dies:\n  %s\n\n", key);
-	printf("1. Write the password %sdown. This screen is never shown again.\n", key ? "and the key " : "");
+	printf("1. Write the address %sdown. This screen is never shown again.\n", key ? "and the key " : "");
 	free(key);
 	puts(stamped ? "2. Take the stick out, and start each other server from it. Then lock it up:\n"
 		       "   it holds the cluster's secrets.\n"
@@ -231,6 +251,6 @@ void dialog_other_done(const struct installation *it)
 {
 	show_login(it, "as the first server showed it");
 	puts("Take the stick on to the next server. After the last one, lock it up.\n");
-	keys_wait(TO_READ, tick);
+	keys_wait(TO_READ, ANY_KEY, tick);
 	puts("");
 }

@@ -19,6 +19,7 @@ struct installation {
 	struct plan_area area;
 	struct machine_facts machine; /* as it was when the machine was recognised */
 	bool recognised;	      /* this machine is area.node */
+	bool chosen;		      /* by a person at the console, who may have erred */
 	struct medium medium;
 	struct medium_verify *verify; /* NULL: the medium is not found yet */
 	struct image_facts image;

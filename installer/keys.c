@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "keys.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -77,31 +78,31 @@ static ssize_t read_some(struct pollfd *pfd, unsigned char *bytes, size_t room)
 	return n;
 }
 
-static bool has_key(struct pollfd *pfd)
+static bool has_key(struct pollfd *pfd, int key)
 {
 	unsigned char bytes[64];
 	ssize_t n = read_some(pfd, bytes, sizeof bytes);
 	for (ssize_t i = 0; i < n; i++)
-		if (is_key(bytes[i]))
+		if (key == ANY_KEY ? is_key(bytes[i]) : tolower(bytes[i]) == key)
 			return true;
 	return false;
 }
 
 /* Looks at least once: a key also counts if it was pressed while the machine stood still and the time ran out. */
-static bool key_until(struct pollfd *fds, size_t count, long end)
+static bool key_until(struct pollfd *fds, size_t count, int key, long end)
 {
 	long left;
 	do {
 		left = end - devices_clock();
 		int ready = poll(fds, count, left > 0 ? (int)left : 0);
 		for (size_t i = 0; ready > 0 && i < count; i++)
-			if (fds[i].revents && has_key(&fds[i]))
+			if (fds[i].revents && has_key(&fds[i], key))
 				return true;
 	} while (left > 0);
 	return false;
 }
 
-enum countdown_end countdown_wait(const char *const *terminals, size_t count, unsigned seconds,
+enum countdown_end countdown_wait(const char *const *terminals, size_t count, unsigned seconds, int key,
 				  void (*tick)(unsigned left))
 {
 	struct pollfd fds[CONSOLES_MAX];
@@ -111,7 +112,7 @@ enum countdown_end countdown_wait(const char *const *terminals, size_t count, un
 	long begin = devices_clock();
 	for (unsigned i = 0; i < seconds && end == COUNTDOWN_OVER; i++) {
 		tick(seconds - i);
-		if (key_until(fds, opened, begin + 1000L * (i + 1)))
+		if (key_until(fds, opened, key, begin + 1000L * (i + 1)))
 			end = COUNTDOWN_KEY;
 	}
 	close_all(fds, states, opened);
@@ -139,11 +140,11 @@ static size_t consoles(const char *paths[CONSOLES_MAX])
 	return count;
 }
 
-enum countdown_end keys_wait(unsigned seconds, void (*tick)(unsigned left))
+enum countdown_end keys_wait(unsigned seconds, int key, void (*tick)(unsigned left))
 {
 	const char *paths[CONSOLES_MAX];
 	keyboards();
-	return countdown_wait(paths, consoles(paths), seconds, tick);
+	return countdown_wait(paths, consoles(paths), seconds, key, tick);
 }
 
 static bool take_key(struct pollfd *pfd, struct typed *typed)

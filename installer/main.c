@@ -331,6 +331,7 @@ static int other_server(struct installation *it, int node)
 {
 	if (become(it, it->area.node ? it->area.node : node) < 0)
 		return give_up(it);
+	it->chosen = true;
 	boot_array_read_medium(it);
 	if (dialog_erase(it))
 		allow_erasing(it);

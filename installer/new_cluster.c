@@ -50,7 +50,7 @@ int new_cluster_password(struct password *password, struct report *report)
 	if (getentropy(random, sizeof random) < 0)
 		return report_error(report, NULL, "no password can be made: %s", strerror(errno));
 	for (size_t i = 0; i < sizeof random; i++)
-		password->clear[i] = (char)(i % 6 == 5 ? '-' : "bcdefghiknprstux"[random[i] % 16]);
+		password->clear[i] = (char)(i % 6 == 5 ? '.' : "bcdefghiknprstux"[random[i] % 16]);
 	/* Not by command(), which logs the output. */
 	struct run openssl = {.argv = RUN_ARGV("openssl", "passwd", "-6", "-stdin"),
 			      .input = password->clear,

@@ -58,7 +58,7 @@ static int type(int terminal, const char *bytes, size_t length)
 static void nobody_presses_a_key(void **state)
 {
 	(void)state;
-	assert_int_equal(countdown_wait(paths, 3, 2, tick), COUNTDOWN_OVER);
+	assert_int_equal(countdown_wait(paths, 3, 2, ANY_KEY, tick), COUNTDOWN_OVER);
 	assert_int_equal(ticks, 2);
 }
 
@@ -71,8 +71,10 @@ static void a_key_on_any_terminal(void **state)
 {
 	(void)state;
 	at_tick = key_on_the_second;
-	assert_int_equal(countdown_wait(paths, 3, 2, tick), COUNTDOWN_KEY);
+	assert_int_equal(countdown_wait(paths, 3, 2, ANY_KEY, tick), COUNTDOWN_KEY);
 	assert_int_equal(ticks, 2);
+	assert_int_equal(countdown_wait(paths, 3, 1, 's', tick), COUNTDOWN_OVER);
+	assert_int_equal(countdown_wait(paths, 3, 1, 'q', tick), COUNTDOWN_KEY);
 }
 
 static int key_and_a_pause(unsigned left)
@@ -86,7 +88,7 @@ static void a_key_while_the_machine_stands_still(void **state)
 {
 	(void)state;
 	at_tick = key_and_a_pause;
-	assert_int_equal(countdown_wait(paths, 3, 1, tick), COUNTDOWN_KEY);
+	assert_int_equal(countdown_wait(paths, 3, 1, ANY_KEY, tick), COUNTDOWN_KEY);
 }
 
 static int noise(unsigned left)
@@ -98,7 +100,7 @@ static void noise_of_a_loose_line_is_no_key(void **state)
 {
 	(void)state;
 	at_tick = noise;
-	assert_int_equal(countdown_wait(paths, 3, 2, tick), COUNTDOWN_OVER);
+	assert_int_equal(countdown_wait(paths, 3, 2, ANY_KEY, tick), COUNTDOWN_OVER);
 }
 
 /* As in the boot menu, two seconds before. */
@@ -106,7 +108,7 @@ static void what_was_typed_before_is_no_answer(void **state)
 {
 	(void)state;
 	assert_int_equal(type(0, "\r", 1), 0);
-	assert_int_equal(countdown_wait(paths, 3, 1, tick), COUNTDOWN_OVER);
+	assert_int_equal(countdown_wait(paths, 3, 1, ANY_KEY, tick), COUNTDOWN_OVER);
 }
 
 static int hang_up(unsigned left)
@@ -120,14 +122,14 @@ static void a_terminal_that_hangs_up(void **state)
 {
 	(void)state;
 	at_tick = hang_up;
-	assert_int_equal(countdown_wait(paths, 3, 2, tick), COUNTDOWN_KEY);
+	assert_int_equal(countdown_wait(paths, 3, 2, ANY_KEY, tick), COUNTDOWN_KEY);
 	masters[0] = open("/dev/null", O_RDONLY);
 }
 
 static void nobody_could(void **state)
 {
 	(void)state;
-	assert_int_equal(countdown_wait(paths, 1, 1, tick), COUNTDOWN_NOBODY);
+	assert_int_equal(countdown_wait(paths, 1, 1, ANY_KEY, tick), COUNTDOWN_NOBODY);
 	assert_int_equal(ticks, 0);
 }
 
@@ -137,7 +139,7 @@ static void terminals_are_left_as_they_were(void **state)
 	int fd = open(names[0], O_RDWR | O_NOCTTY | O_CLOEXEC);
 	struct termios before = {0}, after = {0};
 	assert_int_equal(tcgetattr(fd, &before), 0);
-	countdown_wait(paths, 3, 1, tick);
+	countdown_wait(paths, 3, 1, ANY_KEY, tick);
 	assert_int_equal(tcgetattr(fd, &after), 0);
 	assert_memory_equal(&before, &after, sizeof before);
 	close(fd);

@@ -136,6 +136,8 @@ static void a_wrong_clock_is_no_default(void **state)
 	setup.known.now = "2026-03-01 09:30";
 	type("<");
 	assert_true(asks("[2026-03-01 09:30]"));
+	type("2026/03/02 10>00|");
+	assert_true(asks("it is 2026-03-02 10:00"));
 }
 
 static void the_summary_tells_of_stick_and_neighbours(void **state)
@@ -152,7 +154,7 @@ static void boot_words_reach_the_profile(void **state)
 {
 	(void)state;
 	setup.known.boot_words =
-		" nomodeset console=ttyS1,57600 ringlet.kexec=1 a;b pci=nomsi initrd=/boot/initrd.img\n";
+		" nomodeset console=ttyS1,57600n8 ringlet.kexec=1 a;b pci=nomsi initrd=/boot/initrd.img\n";
 	type(TO_CLOCK "|||install");
 	gives("\nserial = ttyS1,57600\nkernel-options = nomodeset pci=nomsi\n");
 }
@@ -198,7 +200,7 @@ static void only_foreign_disks_can_be_given_up(void **state)
 	assert_null(setup_erasable(&cluster, 2, disks, 2));
 	disks[1].content_count = 1;
 	disks[1].mark = MARK_SEALED;
-	assert_true(has(setup_erasable(&cluster, 2, disks, 2), "payroll"));
+	assert_true(has(setup_erasable(&cluster, 2, disks, 2), "an installed Ringlet node"));
 	assert_int_equal(setup_node_installed(&cluster, disks, 2), 0);
 	assert_null(setup_erasable(&cluster, 2, disks + 1, 1)); /* too few, erased or not */
 	profile.existing_line = 9;
@@ -212,6 +214,28 @@ static void only_foreign_disks_can_be_given_up(void **state)
 			assert_int_equal(setup_node_installed(&cluster, disks, 2),
 					 disks[1].mark == MARK_SEALED ? node : 0);
 		}
+	profile_free(&profile);
+}
+
+static void a_stray_disk_starts_nothing(void **state)
+{
+	struct cluster cluster;
+	struct profile profile;
+	struct disk_content contents[3][2];
+	struct disk_facts three[3];
+	(void)state;
+	plan(&cluster, &profile);
+	for (int i = 0; i < 3; i++) {
+		contents[i][0] = (struct disk_content){.where = "whole disk", .type = "gpt"};
+		contents[i][1] = (struct disk_content){.where = "sda2", .type = "linux_raid_member"};
+		disk_id(contents[i][0].uuid, &cluster, i ? 2 : 3, i ? i : 1);
+		array_id(contents[i][1].uuid, &cluster, i ? 2 : 3, 0);
+		three[i] = (struct disk_facts){.mark = MARK_SEALED, .contents = contents[i], .content_count = 2};
+	}
+	assert_int_equal(setup_node_installed(&cluster, three, 3), 2);
+	assert_string_equal(setup_boot_array(three, 3), contents[1][1].uuid);
+	assert_int_equal(setup_node_installed(&cluster, three, 2), 0);
+	assert_null(setup_boot_array(three, 2));
 	profile_free(&profile);
 }
 
@@ -259,6 +283,7 @@ int main(void)
 		cmocka_unit_test_setup(encryption_needs_a_tpm, at_console),
 		cmocka_unit_test_setup(no_disks_no_consent, at_console),
 		cmocka_unit_test_setup(only_foreign_disks_can_be_given_up, at_console),
+		cmocka_unit_test_setup(a_stray_disk_starts_nothing, at_console),
 		cmocka_unit_test_setup(a_node_is_named_by_name_or_number, at_console),
 		cmocka_unit_test_setup(keys_become_lines, at_console),
 	};

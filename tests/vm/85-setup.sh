@@ -54,10 +54,12 @@ defaults() { # ADDRESS DISKS: up to the summary
 	answer 'Disks in each' "$2"
 }
 note_password() { # PICTURE
+	answer 'Type it from your note' wrong
+	ROOT_PASSWORD=$(sed -n 's/^  password  \([a-z.]*\).*/\1/p' "$dir/node1.console")
+	export ROOT_PASSWORD
+	answer 'that differs' "$ROOT_PASSWORD" 04-password
 	sees "Type 'noted'"
 	shows https://192.168.2.141/ || fail "the last screen has no address"
-	ROOT_PASSWORD=$(sed -n 's/^  password  \([a-z-]*\).*/\1/p' "$dir/node1.console")
-	export ROOT_PASSWORD
 	picture "$1"
 }
 log_in() { # NODE
@@ -109,6 +111,16 @@ warned() {
 	defaults 192.168.2.142 ''
 	sees 'cluster office is on this network already'
 	picture 07-warned
+	off
+}
+
+# Somebody gives the second server the number of the first.
+twin() {
+	switch_on node2 serial --medium usb-rw --iso "$stick.carried"
+	answer 'Number of this server' 1
+	answer "Type 'replace'" replace
+	answer "Type 'erase'" erase
+	sees 'another server is node1 already'
 	off
 }
 
@@ -194,6 +206,6 @@ truncate -s 16G "$dir"/node{1,2}-disk{1..4}.raw
 for node in $nodes; do mke2fs -q -F -t ext4 -L payroll "$dir/$node-disk3.raw"; done
 digests >"$dir/before"
 lan
-[ $# -gt 0 ] || set -- first warned noted second healthy
+[ $# -gt 0 ] || set -- first warned twin noted second healthy
 for part; do "$part"; done
 rm -f "$dir"/*.raw "$stick"* "$dir"/media/*.iso

@@ -139,6 +139,8 @@ static char *check_clock(const struct setup *setup, char **value)
 	struct tm tm = {0};
 	char text[32];
 	const char *end = strptime(*value, SETUP_TIME, &tm);
+	if (!end) /* as a German keyboard types it */
+		end = strptime(*value, "%Y/%m/%d %H>%M", &tm);
 	const int day = tm.tm_mday;
 	if (!end || *end || timegm(&tm) < 0 || tm.tm_mday != day || tm.tm_year >= 200)
 		return xasprintf("give year, month, day and time in this form: %s", setup->known.earliest);

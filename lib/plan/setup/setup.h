@@ -69,7 +69,11 @@ void setup_free(struct setup *setup);
  */
 char *setup_erasable(const struct cluster *cluster, int node, const struct disk_facts *disks, size_t count);
 
-/* The number of the node of which one of these is a finished disk; 0: none is. */
+/*
+ * Which finished system a machine has: the UUID of its boot array, or its number in this cluster. More than half of the
+ * sealed disks must agree, so that a stray one starts nothing. NULL or 0: none.
+ */
+const char *setup_boot_array(const struct disk_facts *disks, size_t count);
 int setup_node_installed(const struct cluster *cluster, const struct disk_facts *disks, size_t count);
 
 /* The number of the node that a line names, by name or number; 0: none. */

@@ -19,11 +19,14 @@ static void add_boot_words(struct text *text, const char *words)
 	char *all = xstrdup(words), *rest = all;
 	const char *serial = NULL;
 	struct text options = TEXT_NULL;
-	for (const char *word; (word = strsep(&rest, " \n"));)
+	for (char *word; (word = strsep(&rest, " \n"));) {
+		if (starts_with(word, "console=") && ends_with(word, "n8"))
+			word[strlen(word) - 2] = '\0';
 		if (starts_with(word, "console=") && !serial_flaw(word + strlen("console=")))
 			serial = word + strlen("console=");
 		else if (*word && !starts_with(word, "initrd=") && !kernel_options_flaw(word))
 			text_add(&options, "%s%s", options.s ? " " : "", word);
+	}
 	if (serial)
 		text_add(text, "serial = %s\n", serial);
 	if (options.s && !kernel_options_flaw(options.s))
@@ -295,7 +298,9 @@ char *setup_summary(const struct setup *setup)
 	char a[IPV4_TEXT], b[IPV4_TEXT], size[SIZE_TEXT];
 	draft_whole(&draft, setup);
 	const struct disk_kind taken = disk_kind_of_all(&draft.disks);
-	text_add(&text, "  cluster   %s, in the time zone %s\n", p->name, p->timezone);
+	const char *now = setup->answer[SETUP_CLOCK];
+	text_add(&text, "  cluster   %s, in the time zone %s%s%s\n", p->name, p->timezone, now ? "; it is " : "",
+		 now ? now : "");
 	text_add(&text, "  servers   %d, at %s to %s\n", p->node_count, ipv4_format(p->nodes[0].address, a),
 		 ipv4_format(p->nodes[p->node_count - 1].address, b));
 	text_add(&text, "  network   %s/%u, gateway %s\n", ipv4_format(p->network.address, a), p->network.prefix,

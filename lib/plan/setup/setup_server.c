@@ -2,6 +2,7 @@
 /* What is asked at the console of each server. No answer is stored, so no later medium erases because of one. */
 #include "plan/setup/setup_parts.h"
 
+#include <string.h>
 #include <strings.h>
 
 #include "plan/disk/disk_kin.h"
@@ -19,7 +20,8 @@ int setup_plan_erasing(struct disk_plan *plan, const struct cluster *cluster, in
 /* A label tells a person most; otherwise the last partition says more than the table. */
 static void add_victim(struct text *text, const struct disk_facts *disk)
 {
-	const struct disk_content *known = &(struct disk_content){0};
+	static const struct disk_content none, node = {.type = "an installed", .label = "Ringlet node"};
+	const struct disk_content *known = disk->mark == MARK_SEALED ? &node : &none;
 	char size[SIZE_TEXT];
 	for (size_t i = 0; i < disk->content_count && !*known->label; i++)
 		known = &disk->contents[i];
@@ -45,12 +47,38 @@ char *setup_erasable(const struct cluster *cluster, int node, const struct disk_
 	return text.s;
 }
 
-int setup_node_installed(const struct cluster *cluster, const struct disk_facts *disks, size_t count)
+/* The boot array is the first one on a disk. */
+static const char *boot_array_of(const struct disk_facts *disk)
+{
+	for (size_t i = 0; disk->mark == MARK_SEALED && i < disk->content_count; i++)
+		if (strcmp(disk->contents[i].type, "linux_raid_member") == 0)
+			return disk->contents[i].uuid;
+	return "";
+}
+
+const char *setup_boot_array(const struct disk_facts *disks, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		const struct kinship k = disk_kinship(&disks[i], cluster, 1);
-		if (disks[i].mark == MARK_SEALED && (k.kin == KIN_OWN || k.kin == KIN_SIBLING))
-			return k.node;
+		const char *id = boot_array_of(&disks[i]);
+		int lead = 0;
+		for (size_t k = 0; *id && k < count; k++)
+			if (disks[k].mark == MARK_SEALED)
+				lead += strcmp(boot_array_of(&disks[k]), id) == 0 ? 1 : -1;
+		if (lead > 0)
+			return id;
+	}
+	return NULL;
+}
+
+int setup_node_installed(const struct cluster *cluster, const struct disk_facts *disks, size_t count)
+{
+	for (int node = 1; node <= cluster->n; node++) {
+		int lead = 0;
+		for (size_t i = 0; i < count; i++)
+			if (disks[i].mark == MARK_SEALED)
+				lead += disk_kinship(&disks[i], cluster, node).kin == KIN_OWN ? 1 : -1;
+		if (lead > 0)
+			return node;
 	}
 	return 0;
 }
