@@ -68,7 +68,7 @@ moved() {
 	# shellcheck disable=SC2046 # a word for each key
 	presses $(grep -o '[0-9]' <<<"$key") ret
 	has_its_data
-	until_true 300 "the new TPM has the key" on node1 'journalctl -bu ringlet-tpm | grep "has the disk key now"'
+	until_true 300 "the new TPM has the key" on node1 'journalctl -b -u ringlet-tpm | grep "has the disk key now"'
 	power_cut
 	machine node1 --medium none --mac-seed 2
 	has_its_data
