@@ -25,6 +25,13 @@ kept=root/.ringlet/kept.json
 cp node2/$kept installed
 ! grep -rF "$(sed -n 's/^password = //p' c.secrets)" node1 || fail "a node has root's password"
 
+# After the setup from a CD, one node is all that there is.
+mkdir -p node2/var/cache/ringlet && cp base.iso node2/var/cache/ringlet/
+touch state/mute.node{1,3}
+here 0 profile && says '[node node3]'
+here 0 iso node3 && "$ringlet" inspect node2/root/.ringlet/media/c-node3.iso >said || fail "no medium: $(cat said)"
+rm state/mute.node{1,3}
+
 # What is bad, or unsafe from a node, changes nothing.
 change 's/gateway/gatway/' && here 1 apply --change <change && says 'c.conf:4: error'
 change 's/2\.13/2.23/' && here 1 apply --change <change && says 'on a PC'
