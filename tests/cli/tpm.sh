@@ -39,12 +39,15 @@ says() { # WORDS
 with_tpm() { # COMMAND...
 	socat "PTY,link=$root/dev/tpmrm0,rawer" \
 		'EXEC:swtpm chardev --tpm2 --fd 3 --tpmstate dir=tpm --pid file=tpm/pid --flags startup-clear,fdin=3,fdout=3' 2>tpm/log &
-	until [ -s tpm/pid ]; do kill -0 $! && sleep 0.05 || fail "$(cat tpm/log)"; done
+	until [ -s tpm/pid ]; do
+		kill -0 $! || fail "$(cat tpm/log)"
+		sleep 0.05
+	done
 	("$@") && status=0 || status=$?
 	kill -KILL "$(cat tpm/pid)"
 	wait $! || :
 	rm tpm/pid
-	return $status
+	return "$status"
 }
 eval "$(sed -n "/^tpm_key/,/^}/{s|/dev/tpm|$root&|; s|/unlock.request|request|; p}" "$unlock")"
 has_key() {

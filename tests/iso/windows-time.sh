@@ -21,7 +21,7 @@ for host in $2; do sed -i "/^gateway/a ntp = 192.168.2.$host" "$tmp/demo.conf"; 
 cd "$tmp"
 "$ringlet" iso demo.conf -o . --base base.iso >said 2>&1 || fail "$(cat said)"
 ip link set lo up
-for host in $2 141 142 143; do ip address add 192.168.2.$host/32 dev lo; done
+for host in $2 141 142 143; do ip address add "192.168.2.$host/32" dev lo; done
 
 # Version 3, stratum 1, a precision of 1/64 s, 10 s of root dispersion. Its clock is a minute ahead.
 for host in $2; do perl -MIO::Socket::INET -MTime::HiRes=time -e '
