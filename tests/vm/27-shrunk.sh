@@ -20,7 +20,7 @@ apply_in_a_hurry() { # STANDBY: the new one of r1
 }
 unnoticed() {
 	echo "seen: $what: it took $(elapsed) s"
-	slack=$others ran_on guest1 guest2
+	slack=$others ran_on guest1 guest2 debian
 	all_healthy || fail "the cluster is not healthy"
 	apply | grep 'as the profile says' || fail "there is still something to apply"
 	check_database
@@ -61,4 +61,4 @@ added_again() {
 	is_at r3 node3 || fail "r3 is not in use"
 }
 
-debian=off scenario "$@"
+scenario "$@"
