@@ -55,8 +55,8 @@ const deeds = {
 		let since = Date.now();
 		await page.wait(says('seen from'));
 		seen('first sight', since);
-		await page.wait("document.title === 'demo: healthy' && document.querySelector('.guest .memory').innerText.includes('MiB')");
-		await page.wait("document.querySelectorAll('.carried').length === 3 && /\\d %/.test(document.querySelector('.guest .cpu').innerText)");
+		await page.wait("document.title === 'demo: healthy' && document.querySelector('.guest.running .memory').innerText.includes('MiB')");
+		await page.wait("document.querySelectorAll('.carried').length === 3 && /\\d %/.test(document.querySelector('.guest.running .cpu').innerText)");
 		await page.shoot(`${folder}/load.png`);
 		await shell('sleep 20; unplug node2 to-node3');
 		since = Date.now();
