@@ -10,6 +10,7 @@ equip() {
 	[ ! -e "$desk/ready" ] || return 0
 	tests/net/alarm-servers "$desk" "$desk_address" &
 	pids+=($!)
+	notice_clocks
 	section alarm 'mail = admin@example.com' "server = $desk_address:2525" "hook = http://$desk_address:8080/" \
 		"heartbeat = http://$desk_address:8080/ping"
 	section ups 'node = node1' 'driver = dummy-ups' 'minutes = 1'

@@ -29,6 +29,7 @@ is_as_before() { traces >"$dir/after" && diff "$dir/before" "$dir/after"; }
 equipped() {
 	tests/net/alarm-servers "$desk" "$desk_address" &
 	pids+=($!)
+	notice_clocks
 	section alarm "hook = http://$desk_address:8080/"
 	section backup 'to = rest:http://192.168.2.251:8000/'
 	apply

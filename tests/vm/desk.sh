@@ -61,6 +61,10 @@ all_lack() { # COMMAND PATTERN
 }
 says() { on "$1" "ringctl status | grep -E '$2'"; } # NODE PATTERN
 
+# This LAN has no time server. Each node reports that once, 15 minutes after its start. Call this before [alarm] is
+# applied, so that the report does not come in the middle of a scenario.
+notice_clocks() { all_have ringctl monitor hardware || fail "a node cannot look at its hardware"; }
+
 # In the browser: deeds of tests/page/live.mjs.
 clicks() { # DEED...
 	local line last=
