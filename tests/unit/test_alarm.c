@@ -275,6 +275,12 @@ static void a_new_cluster(void **unused)
 	assert_int_equal(memory.messages, 1);
 	assert_string_equal(memory.message[0].subject, "demo: node3 is not in the cluster");
 	alarm_memory_free(&memory);
+
+	/* An event is over when it is noted. */
+	decide(&memory, &(struct moment){0, "1e the clock drifts", NULL});
+	assert_true(memory.messages > 0);
+	assert_string_equal(memory.message[0].subject, "demo: alarms arrive here");
+	alarm_memory_free(&memory);
 }
 
 static void the_words(void **unused)

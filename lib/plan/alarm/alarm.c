@@ -262,7 +262,7 @@ static void note_well(struct alarm_memory *memory, int64_t now)
 static bool is_healthy(const struct alarm_memory *memory)
 {
 	for (size_t i = 0; i < memory->count; i++)
-		if (!memory->trouble[i].gone)
+		if (!memory->trouble[i].gone && !(memory->trouble[i].clause.marks & ALARM_EVENT))
 			return false;
 	return true;
 }
