@@ -56,6 +56,8 @@ is db '[.after, .start_delay, .freeze]' '["desk",0,false]'
 ! grep -r -e vm-pc -e guests/pc/ -e vm-desk-run cib.xml $guests || fail "something is left of the old name"
 [ "$(crm_resource -r vm-desk --meta -g target-role)" = Stopped ] || fail "it would start"
 cp -r $guests/desk $guests/copy
+mkdir -p root/run/ringlet/work-r1
+{ flock -s 9 && { sleep 2 & } } 9>root/run/ringlet/work-r1/desk # its stop action is about to end
 guest rename desk desk2
 refused 'is a copy' rename copy copy
 rm -r $guests/copy

@@ -18,6 +18,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_names.h"
+#include "sys/await.h"
 #include "sys/guest_process.h"
 #include "sys/node_state.h"
 #include "sys/pacemaker.h"
@@ -312,9 +313,15 @@ bool guest_site_is_on(const struct guest_site *site, int volume, const char *nam
 int guest_site_require_off(const struct guest_site *site, int volume, const char *name, const char *when,
 			   struct report *report)
 {
+	/* Pacemaker's stop action may outlast QEMU by some seconds. */
+	const struct await wait = await_begin(10, 0.2);
+	bool busy;
+	while ((busy = node_state_is_busy(site->root, guest_site_volume_name(site, volume), name)) &&
+	       !guest_site_is_on(site, volume, name) && await_more(&wait))
+		;
 	if (guest_site_saved(site, volume, name))
 		return report_error(report, name, "has to be off %s, but has its memory saved; start it first", when);
-	if (node_state_is_busy(site->root, guest_site_volume_name(site, volume), name) || guest_site_runs(site, name))
+	if (busy || guest_site_runs(site, name))
 		return report_error(report, name, "has to be off %s; shut it down first", when);
 	return 0;
 }
