@@ -57,6 +57,7 @@ cp installed node2/$kept && rm node2/root/.ringlet/history.json
 status_has 'download them' || fail "no reminder"
 here 0 export
 tar -xOf said c.conf | cmp - node1/etc/ringlet/profile.conf
+tar -xOf said c-ca.crt | cmp - c-ca.crt
 ! status_has 'download them' || fail "the reminder stays"
 ! "$ringlet" apply c.conf --ssh-config none >said 2>&1 && says 'anna@' || fail "the old copy was taken"
 "$ringlet" pull c.conf --ssh-config none >said

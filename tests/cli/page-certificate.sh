@@ -54,6 +54,12 @@ issue middle root
 web -addext 'subjectAltName=DNS:*.example.com'
 cat web.crt middle.crt root.crt >wanted
 
+cp root.crt demo-ca.crt
+profile 'cacert = ./demo-ca.crt'
+serves
+cmp root.crt demo-ca.crt || fail "the firm's authority was overwritten by the cluster's"
+grep -q 'is your own file' said || fail "no warning: $(cat said)"
+
 # One file, upside down, in UTF-16 with Windows' line ends, indented, with text between, and with the key in its old form.
 { cat root.crt; openssl ec -in web.key 2>/dev/null; echo 'Bag Attributes'; tr -d '\n' <middle.crt; sed 's/^/  /' web.crt; } |
 	sed 's/$/\r/' | iconv -t UTF-16 >all.pem

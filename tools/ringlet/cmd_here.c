@@ -11,6 +11,7 @@
 #include "commands.h"
 #include "ringlet/here/job.h"
 #include "ringlet/media/iso_area.h"
+#include "ringlet/media/page_keys.h"
 #include "sys/await.h"
 #include "sys/publish.h"
 
@@ -86,6 +87,8 @@ static int run_now(struct desk *desk, const struct wish *wish)
 static int export_all(struct desk *desk)
 {
 	syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here export", node_ssh_person());
+	if (desk->reach.secrets.page_ca) /* first, so that a user's file of that name wins */
+		page_ca_show(&desk->reach.secrets, &desk->reach.loaded.profile, &desk->reach.report);
 	if (desk_lay(desk) != 0 ||
 	    pass_on(desk,
 		    RUN_ARGV("sh", "-c", "cd \"$0\" && ls -A | tar -c --verbatim-files-from -T -", desk->folder)) != 0)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/read_file.h"
 #include "secrets_make.h"
@@ -129,12 +130,28 @@ static void check_names(const struct secrets *secrets, const struct profile *pro
 			    profile->path);
 }
 
+/* name: a file that the profile names, or NULL. */
+static bool is_at(const struct profile *profile, const char *name, const char *path)
+{
+	struct stat a, b;
+	char *named = name ? secrets_store_named_path(profile, name) : NULL;
+	const bool same =
+		named && stat(named, &a) == 0 && stat(path, &b) == 0 && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+	free(named);
+	return same;
+}
+
 void page_ca_show(const struct secrets *secrets, const struct profile *profile, struct report *report)
 {
 	struct report failed = REPORT_NULL;
 	char *path = ca_path(profile), *old = read_file(path, NULL, CA_LIMIT);
-	if ((!old || strcmp(old, secrets->page_ca) != 0) &&
-	    publish(path, secrets->page_ca, strlen(secrets->page_ca), 0644, &failed) < 0)
+	const bool differs = !old || strcmp(old, secrets->page_ca) != 0;
+	if (differs && (is_at(profile, profile->cacert, path) || is_at(profile, profile->backup_cacert, path) ||
+			is_at(profile, profile->certificate, path)))
+		report_warning(report, path,
+			       "is your own file, but the cluster's authority needs this name; rename it, also in the "
+			       "profile");
+	else if (differs && publish(path, secrets->page_ca, strlen(secrets->page_ca), 0644, &failed) < 0)
 		report_warning(report, path,
 			       "cannot be written, so browsers will not know the certificates of the web interface");
 	if (profile->domain && !profile->certificate)
