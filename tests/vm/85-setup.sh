@@ -190,6 +190,17 @@ own_medium() {
 	sees 'every disk can boot'
 }
 
+# "Look at what this machine has", and the used disk is blanked in its shell.
+looked() {
+	switch_on node1 serial --iso "$base"
+	answer 'Starting in' 'l\t no_timer_check'
+	sees 'ext4 payroll'
+	answer 'A shell is open' 'wipefs -a /dev/vd? && sync' 15-look
+	sees 'were erased'
+	off
+	[ -z "$(/sbin/wipefs "$dir/node1-disk3.raw")" ] || fail "the disk is not blank"
+}
+
 # Nobody is there, and the firmware prefers the base ISO.
 left_in() {
 	switch_on node1 serial --iso "$base" --boot medium
