@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One machine with encrypted disks. After its installation, the arguments name what happens to it.
 # shellcheck disable=SC2016 # it is the node that expands
-dir=build/vm-encrypted
+dir=build/vm-encrypted${1:+-$1}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 needs swtpm socat

@@ -3,7 +3,7 @@
 # Two machines become a cluster from the base ISO, by keys typed at their consoles: node1 has a BIOS and a keyboard, node2
 # UEFI and a serial line. Each has a used disk. Arguments: parts; "first off second" needs only one machine at a time.
 # Pictures of the screens stay in the run folder.
-dir=build/vm-setup
+dir=build/vm-setup${1:+-$1}
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
 needs socat jq
