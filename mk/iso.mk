@@ -2,7 +2,7 @@
 # make iso: the base ISO, from the node image and the installer's initramfs. The slow parts (Debian packages) are
 # made again only when their lists or settings change; our own package (mk/deb.mk) is installed on top of them.
 
-# The one clock of everything built: the same inputs give the same bytes. Moved on at a release.
+# The one clock of everything built: the same inputs give the same bytes.
 export SOURCE_DATE_EPOCH := 1763769600
 export CACHE
 
