@@ -81,11 +81,11 @@ ask ringlet apply office.conf --plan --json --ssh-config none
 
 [ -z "${RECORD-}" ] || { cp answers "$RECORD" && cat errors; exit; }
 # Keys may be added. Sentences, versions, and what depends on this machine need only keep their type. So do the files and steps
-# of an installation, of which the first stands for all.
+# of an installation, of which the first stands for all. The id of a new medium is a digest that includes the version.
 jq -nr --slurpfile old "$old/answers.json" --slurpfile new answers '
 	def varies($line; $path): (type | IN("object", "array")) or (type == "string" and contains(" ")) or
 		($path[-1] | IN("seconds", "version", "release", "free", "spare_memory", "live")) or
-		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet plan .*\"(files|steps)"));
+		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet plan .*\"(files|steps|medium)"));
 	$old[] | .line as $line | first(($new[] | select(.line == $line)), {}) as $now |
 	if $line | test("--facts") then .json[0] |= (.files |= .[:1] | .steps |= .[:1]) else . end |
 	paths as $path | getpath($path) as $was |
