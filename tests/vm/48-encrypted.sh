@@ -22,13 +22,25 @@ has_its_data() {
 	comes_up node1
 	until_true 300 "its data are there" on node1 "dd if=$own skip=100 iflag=direct $middle | grep -c 'salaries of may'"
 }
+# All but the write-intent bitmaps of own and copy: md tidies those after a power cut, even in a read-only array.
+contents() {
+	local disk start
+	for disk in "$dir"/node1-disk?.raw; do
+		cp --sparse=always "$disk" "$dir/contents"
+		for start in $(/sbin/sfdisk -d "$disk" 2>/dev/null | sed -n 's/.*raw[45] : start= *\([0-9]*\),.*/\1/p'); do
+			dd if=/dev/zero of="$dir/contents" seek=$((start + 16)) count=8 conv=notrunc status=none
+		done
+		cksum <"$dir/contents"
+		rm "$dir/contents"
+	done
+}
 is_refused() { # STAGE WORDS OPTION...
-	digests >"$dir/before"
+	contents >"$dir/before"
 	machine node1 "${@:3}"
 	event node1 "$1" refused 900
 	until_true 30 "it says: $2" shows "$2"
 	switch_off
-	digests | cmp - "$dir/before" || fail "the disks were written"
+	contents | cmp - "$dir/before" || fail "the disks were written"
 }
 
 # Four, because three would lock an index away that is protected against guessing.
