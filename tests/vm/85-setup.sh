@@ -194,7 +194,7 @@ own_medium() {
 looked() {
 	switch_on node1 serial --iso "$base"
 	answer 'Starting in' 'l\t no_timer_check'
-	sees 'ext4 payroll'
+	sees label=payroll
 	answer 'A shell is open' 'wipefs -a /dev/vd? && sync' 15-look
 	sees 'were erased'
 	off
