@@ -209,12 +209,23 @@ static int report_on(const struct judgement *now, const struct installation *it,
 	return cabling_report(&now->cabling, &it->area.profile, report);
 }
 
+/* A silent neighbour is no proof of that: with one stick, servers are installed one after the other. */
+static bool is_miswired(const struct cabling *cabling)
+{
+	for (size_t i = 0; i < cabling->complaint_count; i++)
+		if (cabling->complaints[i].wrong && cabling->complaints[i].flaw != FLAW_MISSING)
+			return true;
+	return false;
+}
+
 static int end_stage(const struct judgement *now, int refused, const struct report *said)
 {
 	if (refused)
 		return stage_refused(said);
-	if (now->cabling.wrong)
+	if (is_miswired(&now->cabling))
 		stage_warned(said, "cabled wrongly; going on, because of cabling = warn");
+	else if (now->cabling.wrong)
+		stage_warned(said, "not all neighbours answer yet; going on");
 	else if (now->cabling.newcomer)
 		stage_warned(said, "the other nodes do not know this one yet; going on");
 	else if (said->count)

@@ -172,7 +172,7 @@ static void test_warn_tells_and_goes_on(void **state)
 	fine();
 	port(2, "enp3s0", 0);
 	assert_int_equal(judged("warn", &seconds), 0);
-	expect("cabled wrongly; going on, because of cabling = warn", true);
+	expect("not all neighbours answer yet; going on", true);
 	expect("warning: ", true);
 	expect("node3", true);
 	assert_true(seconds <= 0); /* it was listened to for a minute: nothing is to be gained */
