@@ -89,12 +89,17 @@ function record(node, text, changed) {
 	}
 }
 
-/** Reads a node's journal for as long as the page lives. @param {string} node @param {string[]} words @param {(line: string) => void} take */
-async function read(node, words, take) {
+/**
+ * Reads a node's journal for as long as the page lives.
+ * @param {string} node @param {number} past lines to begin with @param {string[]} words @param {(line: string) => void} take
+ */
+async function read(node, past, words, take) {
+	const journalctl = ['journalctl', '--boot', '--quiet', ...words];
 	for (;;) {
-		const journal = there(node, ['journalctl', '--boot', '--follow', ...words]);
+		/* Given a number, and no line that matches yet, journalctl 257 shows only the last line of the first burst. */
+		const isEmpty = past > 0 && !(await run(node, [...journalctl, '--lines=1'])).out;
 		await cockpit
-			.spawn(journal, { err: 'ignore' })
+			.spawn(there(node, [...journalctl, '--follow', `--lines=${isEmpty ? 'all' : past}`]), { err: 'ignore' })
 			.stream(lines(take))
 			.catch(() => {});
 		await pause(PATIENCE);
@@ -103,8 +108,8 @@ async function read(node, words, take) {
 
 /** @param {string} node @param {() => void} changed a task has @param {() => void} news anything may have */
 export function follow(node, changed, news) {
-	read(node, ['--lines=0', '--quiet', '--output=cat', ...TELLERS.map(name => `--identifier=${name}`)], news);
-	read(node, [`--lines=${KEPT}`, '--output=json', `--identifier=${NAME}`, '--identifier=ringctl'], line => {
+	read(node, 0, ['--output=cat', ...TELLERS.map(name => `--identifier=${name}`)], news);
+	read(node, KEPT, ['--output=json', `--identifier=${NAME}`, '--identifier=ringctl'], line => {
 		if (line.startsWith('{')) record(node, line, changed);
 		changed();
 	});

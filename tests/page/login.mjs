@@ -90,6 +90,8 @@ const story = {
 		await call(page, 'ringctl', "run('node2', ['ringctl', 'guest', 'start', 'two'])");
 		await call(page, 'tasks', "begin('node2', ['guest', 'start', 'three'])");
 		await page.wait("[...document.querySelectorAll('.task.failed')].some(t => t.textContent.includes('begun by anna'))");
+		/* That is the first line that the page's journalctl has to show. */
+		assert(await page.ask("import('/cockpit/@localhost/ringlet/tasks.js').then(m => [...m.tasks.values()].some(t => t.words[2] === 'one'))"));
 		const journal = inside('journalctl -t ringctl -o cat');
 		assert.match(journal, /^anna: ringctl guest start one$/m);
 		assert.match(journal, /^anna from 127.0.0.1 port \d+: ringctl guest start two$/m);
