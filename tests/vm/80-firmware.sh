@@ -17,7 +17,8 @@ truncate -s +1G "$stick"
 
 shows() { [ -e "$dir/node1.console" ] && grep -aq -- "$1" <(tr -d '\r' <"$dir/node1.console"); }
 # What the guest has not read yet is lost when the line is hung up: TEXT, and for how many SECONDS to hold on.
-type_text() { { printf %b "$1" && sleep "$2"; } | socat -u - "UNIX-CONNECT:$dir/node1.serial"; }
+# It reads too: if a full socket is hung up, QEMU's serial port may send nothing any more.
+type_text() { { printf %b "$1" && sleep "$2"; } | socat - "UNIX-CONNECT:$dir/node1.serial" >/dev/null; }
 
 # A key of the menu, again and again until what it leads to is there: a node's menu stands for two seconds only, and what
 # comes before it should not be typed at.
