@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
@@ -13,18 +14,19 @@
 #include "base/read_file.h"
 #include "base/text.h"
 
-#define PATIENCE 2000 /* ms that a console may take for a few hundred bytes */
+#define PATIENCE 2000 /* ms for which a console may accept nothing */
 
 static struct {
 	int from, to; /* the pipe */
 	struct {
 		char *path;
-		int fd; /* -1: given up */
+		int fd;
+		bool stalled; /* it is not waited for */
 	} console[CONSOLES_MAX];
 	size_t count;
 } all = {.from = -1, .to = -1};
 
-static void add_console(const char *name)
+void console_add(const char *name)
 {
 	if (all.count == CONSOLES_MAX)
 		return;
@@ -47,10 +49,10 @@ static void find_consoles(void)
 	char *name;
 	while (rest && (name = strsep(&rest, " \n")))
 		if (*name)
-			add_console(name);
+			console_add(name);
 	free(active);
 	if (all.count == 0)
-		add_console("console");
+		console_add("console");
 }
 
 int console_open(void)
@@ -82,20 +84,19 @@ const char *console_path(size_t i)
 
 static void write_one(size_t i, const char *bytes, size_t length)
 {
-	int *fd = &all.console[i].fd;
-	while (*fd >= 0 && length) {
-		ssize_t n = write(*fd, bytes, length);
+	struct pollfd ready = {.fd = all.console[i].fd, .events = POLLOUT};
+	bool *stalled = &all.console[i].stalled;
+	while (length) {
+		ssize_t n = write(ready.fd, bytes, length);
 		if (n > 0) {
 			bytes += n;
 			length -= (size_t)n;
-			continue;
-		}
-		struct pollfd ready = {.fd = *fd, .events = POLLOUT};
-		if (n < 0 && errno == EINTR)
-			continue;
-		if ((n < 0 && errno != EAGAIN) || poll(&ready, 1, PATIENCE) <= 0) {
-			close(*fd);
-			*fd = -1;
+			*stalled = false;
+		} else if (*stalled || (n < 0 && errno != EAGAIN && errno != EINTR)) {
+			return;
+		} else {
+			/* Then it is tried once more: a slow line has room long before poll() says so. */
+			*stalled = poll(&ready, 1, PATIENCE) <= 0;
 		}
 	}
 }
@@ -119,7 +120,7 @@ void console_drain(void)
 	console_pump();
 	for (size_t i = 0; i < all.count; i++) {
 		int waiting = 1;
-		for (int tries = 0; all.console[i].fd >= 0 && waiting > 0 && tries < PATIENCE / 20; tries++) {
+		for (int tries = 0; !all.console[i].stalled && waiting > 0 && tries < PATIENCE / 20; tries++) {
 			if (ioctl(all.console[i].fd, TIOCOUTQ, &waiting) < 0 || waiting == 0)
 				break;
 			poll(NULL, 0, 20);

@@ -3,14 +3,17 @@
 #define RINGLET_CONSOLE_H
 
 /*
- * All consoles that the kernel knows (screen, serial lines) show the same, fed from one pipe. A console that does not
- * accept its bytes in time is given up, so that an unused serial line does not delay the installation.
+ * All consoles that the kernel knows (screen, serial lines) show the same, fed from one pipe. A console that accepts
+ * nothing for a while misses the output until it does again, so that neither an unused serial line nor Scroll Lock
+ * delays the installation.
  */
 
 #include <stddef.h>
 
 #define CONSOLES_MAX 8
 
+/* Opens /dev/NAME as one more. */
+void console_add(const char *name);
 /* Opens them all. Returns the writing end of the pipe. */
 int console_open(void);
 /* The reading end, for poll(). */
