@@ -12,7 +12,7 @@ nodes="node1 node2 node3"
 lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
-clock=1 # so much slower the machines' clocks run
+clock=${CLOCK:-1} # so much slower the machines' clocks run
 declare -A hardware_of # options of "ringlet vm" that a node has at each start
 declare -A tpm_of      # the name of the TPM in a node's machine, if it has one
 dir=${dir:?the test names its run folder first}
