@@ -120,3 +120,19 @@ ends 130 '' 'kill -TERM $$'
 frozen 0 0
 ends 0 '' 'on() { return 255; }; ! lacks node1 crm_mon failed && ! refuses node1 ringctl status'
 ends 0 '' 'on() { echo fine; }; lacks node1 crm_mon failed && ! lacks node1 crm_mon fine'
+
+# A slow installation may take its time; one that only repeats itself may not. Each look at it takes 100 s here.
+installs() { # STEP: the per cent that it gains between two looks
+	rm -f "$dir/node1.events"
+	cat <<-END
+		sleep() {
+			SECONDS=\$((SECONDS + 100)) percent=\$((percent + $1))
+			[ \$percent -lt 100 ] || state=done
+			printf '{"t":%s,"stage":"restore","state":"%s","percent":%s}\n' \$SECONDS \$state \$percent >>"$dir/node1.events"
+		}
+		machine=\$\$ percent=0 state=progress
+		event node1 restore done 300
+	END
+}
+ends 0 'node1: restore done' "$(installs 10)"
+ends 1 'no progress for 300 s' "$(installs 0)"

@@ -244,15 +244,21 @@ until_true() { # SECONDS WHAT COMMAND...: waits for COMMAND to be true
 
 has_event() { grep -qs "\"stage\":\"$2\",\"state\":\"$3\"" "$dir/$1.events"; }
 
-event() { # NODE STAGE STATE SECONDS: waits for it; another end than the wished one is not waited out
-	local end=$((SECONDS + ($4 > shortest ? $4 : shortest)))
+# NODE: a number that grows with each new stage and each new per cent, and not with what is said again.
+progress() { grep -os '"stage":"[a-z]*","state":"[a-z]*"\(,"percent":[0-9]*\)\?' "$dir/$1.events" | sort -u | wc -l || true; }
+
+event() { # NODE STAGE STATE SECONDS without progress: waits for it; another end than the wished one is not waited out
+	local patience=$(($4 > shortest ? $4 : shortest)) moved=$SECONDS before=0 reached
 	until has_event "$1" "$2" "$3"; do
 		kill -0 "$machine" 2>/dev/null || fail "$1: QEMU ended before $2 $3"
 		# asked again: the wished end may have come since
 		if has_event "$1" '[a-z]*' '\(failed\|refused\)' && ! has_event "$1" "$2" "$3"; then
 			fail "$1: wanted $2 $3, but: $(grep -E '"(failed|refused)"' "$dir/$1.events")"
 		fi
-		[ $SECONDS -lt $end ] || fail "$1: no $2 $3 in $4 s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
+		reached=$(progress "$1")
+		[ "$reached" = "$before" ] || before=$reached moved=$SECONDS
+		[ $((SECONDS - moved)) -lt $patience ] ||
+			fail "$1: no $2 $3, and no progress for $patience s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
 		sleep 1
 	done
 	say "$1: $2 $3"
