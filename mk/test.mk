@@ -76,9 +76,9 @@ $(B)/rehearsal/whole.txt:
 	@$(MAKE) --no-print-directory drill ONLY=rehearsed
 rehearsal-report: $(B)/rehearsal/whole.txt
 	tail -n 1 $< | grep '^passed'
-	printf '%s\n\n' "$$(sed '/^## The report of the demo/,$$d' docs/rehearsal.md)" '## The report of the demo' \
-		'Its nodes are emulated, so these figures say nothing about real servers.' >$(B)/rehearsal.md
-	sed 's/^./    &/' $< >>$(B)/rehearsal.md
+	sed '/^    Rehearsal of the cluster/,$$d' docs/rehearsal.md >$(B)/rehearsal.md
+	awk -F : '!/^ / { kind = $$1; gsub(/[0-9]/, "", kind); shown = !NF || (!/^not tested/ && !seen[kind]++) } shown' $< | \
+		sed 's/^./    &/' >>$(B)/rehearsal.md
 	mv $(B)/rehearsal.md docs/rehearsal.md
 
 # The package alone is built, not the media.
