@@ -20,8 +20,8 @@ fi
 tmp=$(mktemp -d)
 trap 'cd /; rm -rf "$tmp"' EXIT # its processes and mounts end with their name spaces
 fail() {
+	tail -n 20 "$tmp"/*.log || true
 	echo "FAIL: $*"
-	tail -n 20 "$tmp"/*.log
 	exit 1
 }
 say() { echo "[$SECONDS s] $*"; }
@@ -61,7 +61,7 @@ make_node() { # K: its root, a tree of links to the image's
 	for folder in bin sbin lib lib64; do ln -sfn "usr/$folder" "$node/$folder"; done
 	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet} "medium$1"
 	ln -sfn ../run "$node/var/run"
-	cp "$project/node/tree/usr/lib/ringlet/quorum-certificate" "$node/"
+	cp "$project"/node/tree/usr/lib/ringlet/{quorum-certificate,await-join} "$node/"
 	take_medium "$1"
 	cp -r "medium$1/plan/root/etc/ringlet/quorum" "$node/etc/ringlet/"
 }
@@ -99,7 +99,7 @@ start_node() { # K
 	start_corosync "$1"
 	in_node "$1" /quorum-certificate || fail "node$1 cannot use its certificate"
 	# It ends when it meets a forged device, and its unit starts it again.
-	until in_node "$1" /usr/sbin/corosync-qdevice -f; do sleep 2; done >>"device-of-node$1.log" 2>&1 &
+	until in_node "$1" /await-join && in_node "$1" /usr/sbin/corosync-qdevice -f; do sleep 2; done >>"device-of-node$1.log" 2>&1 &
 }
 start_device() { # TLS [MORE SETTINGS]
 	corosync-qnetd -4 -f -s "$1" -l 192.168.2.2 -S "lock_file=$tmp/qnetd.pid,local_socket_file=$tmp/qnetd.socket${2:+,$2}" >>qnetd.log 2>&1 &
@@ -180,5 +180,9 @@ for k in 1 2; do
 	take_medium $k
 done
 start_device off
-for k in 1 2; do start_corosync $k; done
+began=$SECONDS
+start_corosync 1
+until_true 60 "node1 starts alone, and gets the device's vote" has_votes 1 2
+[ $((SECONDS - began)) -ge 10 ] || fail "node1 registered the device at a time when it might have been joining node2"
+start_corosync 2
 until_true 60 "without TLS on either side, both nodes and the device vote" both_have 3
