@@ -94,6 +94,13 @@ put /var/lib/pacemaker/cib/cib.xml <cib.xml
 ./ringctl backup now && ./ringctl backup often
 [ "$(xargs <order)" = 'db web db' ] || fail "they are stored in another order: $(cat order)"
 
+# Another node may be busy for a while.
+play ssh 'echo "$*" >/run/login'
+sed -i.here '/r1-fs/s/node1/node3/g' bin/crm_mon
+./ringctl backup now db
+grep -q 'ConnectTimeout=30 .*ControlPath=none root@node3-ring' login || fail "a short stall ends the backup: $(cat login)"
+mv bin/crm_mon.here bin/crm_mon
+
 touch /srv/r1/.restore
 care restore
 [ "$(noted newborn-r1)" = 'r1 waits for its guests from the backup' ] || fail "a newborn volume is healthy: $(cat cib.xml)"

@@ -37,7 +37,8 @@ in_the_middle() { # WHAT
 	began=$(on node3 date +%s)
 	on node2 ringctl backup now debian >"$dir/said" 2>&1 &
 	backing=$!
-	on node1 "timeout 300 sh -c 'until pkill -STOP -f \"^restic .* backup .*/debian\"; do sleep 1; done'" || fail "no backup: $(cat "$dir/said")"
+	on node1 "timeout 300 sh -c 'until pkill -STOP -f \"^restic .* backup .*/debian\"; do sleep 1; done'" &
+	{ wait -n $backing $! && kill -0 $backing; } || fail "no backup: $(cat "$dir/said")"
 	before=$(count)
 	on node1 'virsh domjobinfo debian | grep Backup && ringctl status' || fail "no job, or the cluster is not healthy"
 	lacks node3 "drbdadm cstate r1 | grep -x Connected && journalctl -k --since @$began" 'drbd.* conn\(' || fail "the mirror was cut"
