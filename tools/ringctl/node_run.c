@@ -13,6 +13,7 @@
 
 #define SSH_FAILED 255
 #define SHORTEST 5 /* seconds */
+#define PATIENT 30
 
 /* Characters that have no special meaning for any shell. */
 #define PLAIN "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@%+,-"
@@ -74,6 +75,11 @@ int node_run(const struct self *self, int node, struct run *r)
 {
 	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, node_run_patience(self),
 			   NODE_RUN_SHARED, r);
+}
+
+int node_run_patiently(const struct self *self, int node, struct run *r)
+{
+	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, PATIENT, "none", r);
 }
 
 int node_ask(const struct self *self, int node, const char *const *words, unsigned seconds, char **output,

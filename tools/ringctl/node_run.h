@@ -12,6 +12,8 @@
 
 /* Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. */
 int node_run(const struct self *self, int node, struct run *run);
+/* The same for work that a busy node must not end: on a connection of its own, which bears half a minute of silence. */
+int node_run_patiently(const struct self *self, int node, struct run *run);
 
 /* The same by the node's name (NULL: this one), with the connection's settings of ring_ssh(). */
 int node_run_by(const char *node, unsigned silence, const char *shared, struct run *run);

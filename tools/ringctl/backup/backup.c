@@ -22,8 +22,6 @@
 #include "sys/probe_ha.h"
 
 #define BUSY 600 /* seconds that Pacemaker may take to answer at night */
-/* Seconds without an answer from the sshd of a node that stores. The shared connection gives up after a few. */
-#define SILENCE 30
 
 /* --- now ------------------------------------------------------------------------------------ */
 
@@ -50,7 +48,7 @@ static int ask(const struct self *self, int node, const char *const *words)
 			.stop = &await_cancelled,
 			.grace = 60};
 	fflush(stdout);
-	node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, SILENCE, "none", &r);
+	node_run_patiently(self, node, &r);
 	if (r.status != EXIT_USAGE)
 		fputs(r.errors, stderr);
 	run_free(&r);

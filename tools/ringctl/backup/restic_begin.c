@@ -36,7 +36,7 @@ int restic_find_disk(const struct self *self, const char *label)
 {
 	for (int node = 1; node <= self->cluster.n; node++) {
 		struct run r = {.argv = RUN_ARGV("/usr/lib/ringlet/backup-disk", label, BACKUP_DISK), .seconds = 300};
-		int result = node_run(self, node, &r);
+		int result = node_run_patiently(self, node, &r);
 		run_free(&r);
 		if (result == 0)
 			return node;
