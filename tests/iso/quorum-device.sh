@@ -149,6 +149,7 @@ until_true 60 "node1 is back" both_have 3
 # Ports of a bridge that are isolated reach the bridge, where the device is, and not each other.
 for k in 1 2; do bridge link set dev plug$k isolated on; done
 until_true 60 "they lose each other, and the device votes with node1" only_first_goes_on
+in_node 2 timeout 4 /await-join || fail "a node that has run for long is kept from the device"
 for k in 1 2; do bridge link set dev plug$k isolated off; done
 until_true 60 "they have found each other" both_have 3
 
@@ -185,4 +186,6 @@ start_corosync 1
 until_true 60 "node1 starts alone, and gets the device's vote" has_votes 1 2
 [ $((SECONDS - began)) -ge 10 ] || fail "node1 registered the device at a time when it might have been joining node2"
 start_corosync 2
+until_true 60 "node2 has joined" quorate 2
+in_node 2 timeout 4 /await-join || fail "a node that has joined is kept from the device"
 until_true 60 "without TLS on either side, both nodes and the device vote" both_have 3
