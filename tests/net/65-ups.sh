@@ -56,8 +56,10 @@ hear() { # STATUS CHARGE: until upsc says so
 	done
 	fail "the UPS never said $1: $(cat heard driver.log server.log)"
 }
+# The dummy reads its file again only if the time of that differs, in whole seconds.
 ups() { # STATUS CHARGE [SECONDS]
 	printf 'battery.runtime: %s\nups.status: %s\nbattery.charge: %s\n' "${3-900}" "$1" "$2" >new
+	touch -r nut/ups.dev -d '+1 second' new
 	mv new nut/ups.dev
 	hear "$@"
 }
