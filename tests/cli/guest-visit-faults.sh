@@ -72,6 +72,7 @@ step
 eval "own=\$$NODE"
 case ${0##*/}:$1:$own in
 ssh:*)
+	[ -z "${SOCKETS-}" ] || printf '%s\n' "$@" | grep ^ControlPath= >>"$SOCKETS"
 	while [ "${1#root@}" = "$1" ]; do shift; done
 	[ "$reach" = all ] || exit 255
 	export NODE=node3
@@ -163,6 +164,9 @@ arrives() {
 	is '^node1= node3=running .*lent=true' && [ "$(cat $folder/away)" = node3 ] || fail "it has not arrived"
 	echo "$1" >node3/$luggage/tpm/tpm2-00.permall
 }
+# A shared ssh connection ends with the service that opened it, so no other service may use it.
+for id in 0 1; do (export SOCKETS=sockets INVOCATION_ID=${id}123456789abcdef0123456789abcdef && arrives one); done
+[ "$(sort -u sockets | wc -l)" = 2 ] || fail "two services do not have one connection each: $(cat sockets)"
 arrives one
 grep -qx "install .* /$luggage/kernel" told || fail "its kernel stays here: $(cat told)"
 on node1 visit back r1 node3 web || fail "it did not come back"

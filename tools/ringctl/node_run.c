@@ -48,6 +48,14 @@ unsigned node_run_patience(const struct self *self)
 	return seconds > SHORTEST ? seconds : SHORTEST;
 }
 
+const char *node_run_shared(void)
+{
+	static char path[64];
+	const char *invocation = getenv("INVOCATION_ID"); /* only a part of it, as a socket's name must be short */
+	snprintf(path, sizeof path, "/run/ringlet/ssh-%%C%.12s", invocation ? invocation : "");
+	return path;
+}
+
 static void add_target(struct argv *ssh, const char *node, const char *const *words)
 {
 	char *line = node_run_line(words);
@@ -74,7 +82,7 @@ int node_run_by(const char *node, unsigned silence, const char *shared, struct r
 int node_run(const struct self *self, int node, struct run *r)
 {
 	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, node_run_patience(self),
-			   NODE_RUN_SHARED, r);
+			   node_run_shared(), r);
 }
 
 int node_run_patiently(const struct self *self, int node, struct run *r)

@@ -8,7 +8,11 @@
 #include "self.h"
 #include "sys/run.h"
 
-#define NODE_RUN_SHARED "/run/ringlet/ssh-%C" /* the connection that commands without a terminal share */
+/*
+ * The socket of the connection that commands without a terminal share. Each run of a service has its own: systemd ends
+ * a connection with the service that opened it, and so cuts off every command that uses it.
+ */
+const char *node_run_shared(void);
 
 /* Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. */
 int node_run(const struct self *self, int node, struct run *run);

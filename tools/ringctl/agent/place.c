@@ -112,7 +112,7 @@ struct argv place_gone(const struct place *place)
 
 int place_run(const char *node, struct run *r)
 {
-	return node_run_by(node, SSH_SECONDS, NODE_RUN_SHARED, r);
+	return node_run_by(node, SSH_SECONDS, node_run_shared(), r);
 }
 
 static int tell(const struct place *place, const char *node, struct run *r)
