@@ -674,6 +674,12 @@ END
 did </dev/null
 echo 'ringctl drain --reboot' >state/refuse
 printf '%s\n' "web: note: cannot run on meanwhile (TPM): it pauses" >state/says
+cat >state/progress <<'END'
+   8.9 s  guests of r2 migrate live to node1: FAILED: ssh ended
+   2.9 s  guests of r2 migrate back to node2
+guests of r2 cannot run on meanwhile: they shut down and boot
+db did not shut down in time, and was powered off
+END
 run 3 <<'END'
 node1: is up to date
 node2: 1 package: libc6
@@ -682,12 +688,15 @@ node2: downloads the updates
 node3: downloads the updates
 node2: its volumes move away
 node2: web: note: cannot run on meanwhile (TPM): it pauses
+node2: 8.9 s  guests of r2 migrate live to node1: FAILED: ssh ended
+node2: guests of r2 cannot run on meanwhile: they shut down and boot
+node2: db did not shut down in time, and was powered off
 node2: installs the updates
 node2: restarts
 node2: error: told so
 note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
 END
-rm state/refuse state/says
+rm state/refuse state/says state/progress
 
 # The one that was cut off still restarts, though nothing is left to install. Until then another one can be drained.
 echo 'Inst libc6 [2.41-12] (2.41-13 Debian:13.3/stable [amd64])' >state/packages.node1

@@ -193,6 +193,7 @@ r2: note: can run only on node2 while node1 is drained
 r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
 S  guests of r1 migrate live to node3: FAILED: node1: systemd-run: exit status 76: Call failed: told so
 S  guests of r1 migrate back to node1
+guests of r1 cannot run on meanwhile: they shut down and boot
 S  node1 takes no more volumes
           waiting for Pacemaker to confirm
 S  r1 moves from node1 to node3

@@ -22,6 +22,7 @@
  * nodes of another release say, so these words must not change.
  */
 #define SWITCHOVER_CANNOT "cannot run on meanwhile"
+#define SWITCHOVER_FAILED ": FAILED: " /* between a step and the reason */
 
 /* A guest that runs on the node where its volume is in use. */
 struct switchover_guest {

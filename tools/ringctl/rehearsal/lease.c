@@ -16,6 +16,7 @@
 
 #include "base/text.h"
 #include "plan/ha/ha_names.h"
+#include "plan/ha/switchover.h"
 #include "plan/rehearsal/rehearsal.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_make.h"
@@ -103,7 +104,7 @@ static void report_failure(struct run *r, struct report *report)
 {
 	size_t errors = report->errors;
 	for (char *rest = r->output, *line; (line = strsep(&rest, "\n"));)
-		if (strstr(line, ": FAILED: "))
+		if (strstr(line, SWITCHOVER_FAILED))
 			report_error(report, NULL, "%s", line + strspn(line, " "));
 	for (char *rest = r->errors, *line; (line = strsep(&rest, "\n"));)
 		if (*line && !strstr(line, "note: "))
@@ -112,7 +113,7 @@ static void report_failure(struct run *r, struct report *report)
 		report_error(report, NULL, "%s", r->reason);
 }
 
-/* It has its own connection. The shared one ends with the service that has opened it, such as ringlet-care. */
+/* It has its own connection, which bears a longer silence than the shared one. */
 int rehearsal_run(const struct self *self, int node, const char *const *words, struct report *report)
 {
 	struct text heard = TEXT_NULL;

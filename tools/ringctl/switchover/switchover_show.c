@@ -96,6 +96,8 @@ void switchover_show_await(struct switchover_show *show, const char *what)
 void switchover_show_end(struct switchover_show *show, const char *why)
 {
 	double took = clock_now() - show->since;
+	if (why)
+		caller_tell("%s" SWITCHOVER_FAILED "%s", show->step, why);
 	if (show->form == SHOW_JSON) {
 		struct json_object *object = step_event(show, why ? "failed" : "done");
 		json_put_tenths(object, "seconds", took);
@@ -104,7 +106,7 @@ void switchover_show_end(struct switchover_show *show, const char *why)
 		event(object);
 	} else {
 		progress_line(NULL);
-		printf("%6.1f s  %s%s%s\n", took, show->step, why ? ": FAILED: " : "", why ? why : "");
+		printf("%6.1f s  %s%s%s\n", took, show->step, why ? SWITCHOVER_FAILED : "", why ? why : "");
 	}
 	fflush(stdout);
 	switchover_show_free(show);

@@ -367,8 +367,12 @@ static int walk_step(struct switchover_walk *walk, const struct switchover_step 
 static bool can_do_without(struct switchover_walk *walk, const struct switchover_step *step)
 {
 	const struct switchover_step back = {SWITCHOVER_COME_BACK, step->volume, step->from, step->node, false};
-	return step->what == SWITCHOVER_GO && step->some && !await_cancelled && !walk->world->migration_hung &&
-	       walk_step(walk, &back) == 0;
+	if (step->what != SWITCHOVER_GO || !step->some || await_cancelled || walk->world->migration_hung ||
+	    walk_step(walk, &back) < 0)
+		return false;
+	switchover_show_say(walk->show, "note", "guests of %s " SWITCHOVER_CANNOT ": they shut down and boot",
+			    walk->facts->cluster->volume[step->volume - 1].name);
+	return true;
 }
 
 /*

@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "node_kernel.h"
 #include "node_script.h"
+#include "plan/guest/guest_end.h"
+#include "plan/ha/switchover.h"
 #include "ringlet/commands.h"
 #include "sys/await.h"
 
@@ -110,6 +112,15 @@ int node_take_up(const struct node_walk *walk, int node, struct report *report)
 	return node_do(walk, node, "ringctl undrain", NULL, report);
 }
 
+/* A line of a move's progress which says that guests were disturbed, or why. */
+static bool tells_of_trouble(const char *line)
+{
+	for (unsigned k = 0; k < GUEST_MISHAPS; k++)
+		if (ends_with(line, guest_mishap_text(k)))
+			return true;
+	return strstr(line, SWITCHOVER_CANNOT) || strstr(line, SWITCHOVER_FAILED);
+}
+
 /* Moves volumes, and passes on the notes, such as which guests could not migrate. */
 static int move(const struct node_walk *walk, int node, const char *command, struct report *report)
 {
@@ -128,6 +139,9 @@ static int move(const struct node_walk *walk, int node, const char *command, str
 	int result = judge(walk, node, &r, report);
 	for (char *said = strtok_r(r.errors, "\n", &save); said && result == 0; said = strtok_r(NULL, "\n", &save))
 		node_say(walk, node, said);
+	for (char *rest = r.output, *said; result == 0 && (said = strsep(&rest, "\n"));)
+		if (tells_of_trouble(said))
+			node_say(walk, node, said + strspn(said, " "));
 	run_free(&r);
 	free(line);
 	return result;
