@@ -696,7 +696,36 @@ node2: restarts
 node2: error: told so
 note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
 END
-rm state/refuse state/says state/progress
+# A drain that fails tells the same, and then its own last line. One that is refused tells why.
+echo 'ringctl drain' >state/refuse
+echo 'drain node2: undone, everything is back where it was' >>state/progress
+run 3 <<'END'
+node1: is up to date
+node2: its update was cut off, and goes on
+node3: 2 packages: linux-image-amd64 pacemaker; removed: linux-image-6.12.41+deb13-amd64
+node3: downloads the updates
+node2: its volumes move away
+node2: web: note: cannot run on meanwhile (TPM): it pauses
+node2: told so
+node2: 8.9 s  guests of r2 migrate live to node1: FAILED: ssh ended
+node2: guests of r2 cannot run on meanwhile: they shut down and boot
+node2: db did not shut down in time, and was powered off
+node2: error: drain node2: undone, everything is back where it was
+note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
+END
+rm state/progress
+echo 'r2: error: its copy is not up to date' >state/says
+run 3 <<'END'
+node1: is up to date
+node2: its update was cut off, and goes on
+node3: 2 packages: linux-image-amd64 pacemaker; removed: linux-image-6.12.41+deb13-amd64
+node3: downloads the updates
+node2: its volumes move away
+node2: r2: error: its copy is not up to date
+node2: error: told so
+note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
+END
+rm state/refuse state/says
 
 # The one that was cut off still restarts, though nothing is left to install. Until then another one can be drained.
 echo 'Inst libc6 [2.41-12] (2.41-13 Debian:13.3/stable [amd64])' >state/packages.node1

@@ -136,10 +136,16 @@ static int move(const struct node_walk *walk, int node, const char *command, str
 		r = (struct run){.seconds = STEP_SECONDS};
 		node_ssh_run(walk->ssh, node, command, &r);
 	}
-	int result = judge(walk, node, &r, report);
-	for (char *said = strtok_r(r.errors, "\n", &save); said && result == 0; said = strtok_r(NULL, "\n", &save))
-		node_say(walk, node, said);
-	for (char *rest = r.output, *said; result == 0 && (said = strsep(&rest, "\n"));)
+	/* A move that has begun says on standard output how it ended. Else the last of its errors does. */
+	const bool ended = *r.output && r.status >= 0 && r.status != NODE_SSH_AWAY;
+	struct run ending = r;
+	if (ended)
+		ending.errors += strlen(r.errors);
+	int result = judge(walk, node, &ending, report);
+	for (char *said = strtok_r(r.errors, "\n", &save), *next; said; said = next)
+		if ((next = strtok_r(NULL, "\n", &save)) || ended || result == 0)
+			node_say(walk, node, said);
+	for (char *rest = r.output, *said; (said = strsep(&rest, "\n"));)
 		if (tells_of_trouble(said))
 			node_say(walk, node, said + strspn(said, " "));
 	run_free(&r);
