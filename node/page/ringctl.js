@@ -9,7 +9,7 @@ const SHARED = [
 	'ServerAliveCountMax=3',
 	'ControlMaster=auto',
 	'ControlPersist=60',
-	'ControlPath=/run/ringlet/ssh-%C',
+	'ControlPath=/run/ringlet/page-%C', // not ringctl's: whoever opens a connection sets its timeouts
 ].flatMap(option => ['-o', option]);
 
 /** Who has logged in. */

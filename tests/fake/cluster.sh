@@ -137,7 +137,6 @@ fake_rehearsal() { # [PROGRAM...]: these are played too
 	on_ssh <<-'END'
 		enter=${ENTER:+$ENTER$NODE}
 		case $options in
-		*ControlPath=/run/ringlet/ssh-*' ringctl rehearsal '*) exit 255 ;; # the shared one gives up early
 		*' cat /proc/uptime') exec echo $(($(date +%s) - $(cat "$RING/boot.${NODE#node}"))) ;;
 		*' ringctl rehearsal panic') (there) && exec after-panic; exit ;;
 		esac

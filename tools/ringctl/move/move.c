@@ -185,7 +185,13 @@ static int land(const struct move *move, struct report *report)
 				     guest_site_volume_name(move->site, move->to),
 				     "--here",
 				     NULL};
-	return there(move, words, LAND_PATIENCE, report);
+	const struct self *self = &move->site->self;
+	struct run r = {.argv = words, .seconds = LAND_PATIENCE};
+	const int result = node_run_patiently(self, move->node, &r);
+	if (result < 0)
+		report_error(report, self->cluster.node[move->node - 1].name, "%s", r.reason);
+	run_free(&r);
+	return result;
 }
 
 static bool has_landed(const struct move *move)

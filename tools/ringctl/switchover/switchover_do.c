@@ -24,20 +24,9 @@
 /* --- on the node -------------------------------------------------------------------------- */
 
 /* Runs a command on a node, maybe this one. 0; -1: the report says why. */
-static int tell_run(const struct switchover_world *world, int node, struct run *r, struct report *report)
-{
-	int result = node_run(world->self, node, r);
-	if (result < 0)
-		report_error(report, world->self->cluster.node[node - 1].name, "%s", r->reason);
-	return result;
-}
-
 static int tell(const struct switchover_world *world, int node, const char *const *argv, struct report *report)
 {
-	struct run r = {.argv = argv};
-	int result = tell_run(world, node, &r, report);
-	run_free(&r);
-	return result;
+	return node_ask(world->self, node, argv, 0, NULL, world->self->cluster.node[node - 1].name, report);
 }
 
 /* The file "keep" of a guest. For the caller to free. */
@@ -134,7 +123,9 @@ static int migrate(struct switchover_world *world, const struct switchover_volum
 			.seconds = MIGRATE_SECONDS,
 			.from_output = true,
 			.heard = show_progress};
-	int result = tell_run(world, here, &r, report);
+	int result = node_run_patiently(world->self, here, &r);
+	if (result < 0)
+		report_error(report, cluster->node[here - 1].name, "%s", r.reason);
 	world->migration_hung = r.status < 0;
 	if (result == 0 && step->some)
 		note_stayed(r.output, volume, report);
