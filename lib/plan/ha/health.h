@@ -17,6 +17,7 @@
 #include "plan/disk/kernel.h"
 #include "plan/ha/afford.h"
 #include "plan/ha/ha_facts.h"
+#include "plan/ha/proof.h"
 #include "plan/ha/ups.h"
 #include "plan/ha/volume.h"
 #include "plan/ring/port.h"
@@ -95,6 +96,8 @@ struct health_facts {
 	int64_t date;	    /* seconds since 1970; 0: unknown */
 
 	struct ups_facts ups; /* if the profile has one */
+
+	struct node_proof proof[NODES_MAX]; /* index: number - 1; its own too */
 };
 
 /* What an alarm has to know of a complaint beside its words, as bits. */

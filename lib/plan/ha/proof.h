@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PROOF_H
+#define RINGLET_PROOF_H
+
+/*
+ * A node's proof that it could take over now. Each node does the work that a failover needs, again and again, and sends
+ * the results to all nodes. A proof that stops coming is a finding too, so a hang needs no detector of its own.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "plan/profile/profile.h"
+
+#define PROOF_SERVICE "ringlet-proof.service"
+
+/* Seconds. */
+#define PROOF_STALE 60 /* without word from a node, after which its proof is void */
+#define PROOF_HUNG 45  /* for which a probe has not returned; a disk that retries for 30 s is no news */
+
+enum probe { PROBE_ROOT, PROBE_OWN, PROBE_COPY, PROBE_LIBVIRT, PROBES };
+
+struct probe_result {
+	enum { PROBE_UNTRIED, PROBE_PASSED, PROBE_FAILED } last; /* the last try that has returned */
+	unsigned waiting;					 /* seconds since a try began that has not; else 0 */
+};
+
+/* A disk that needs several times as long for a request as the others of its node. */
+struct slow_disk {
+	char name[32], serial[64]; /* name "": there is none */
+	unsigned milliseconds, others;
+};
+
+struct cable_quality {
+	enum { CABLE_UNMEASURED, CABLE_GOOD, CABLE_LOSSY, CABLE_DEAD } state;
+	enum { CABLE_LOSES_FRAMES, CABLE_CRC_ERRORS, CABLE_FLAPS } symptom; /* of a lossy one */
+	unsigned permille;						    /* of the frames that it loses */
+	bool avoided; /* this end keeps the ring's traffic off it */
+};
+
+struct node_proof {
+	bool heard;   /* since this node started; if not, the rest is empty */
+	unsigned age; /* seconds since then */
+	char release[64];
+	int64_t profile_time; /* of the revision that it runs, in seconds since 1970; 0: it has no history */
+	char profile_id[24];  /* the same on nodes with the same settings; "": unknown */
+	bool applying;	      /* `ringlet apply` has begun a change there, or a job runs */
+	struct probe_result probe[PROBES];
+	struct slow_disk slow;
+	struct cable_quality cable[NODES_MAX]; /* index: number - 1; only its own two */
+};
+
+static inline bool proof_is_fresh(const struct node_proof *proof)
+{
+	return proof->heard && proof->age < PROOF_STALE;
+}
+
+#endif
