@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "memory_wire.h"
 #include "ringctl/ring/nics.h"
 #include "sys/clock.h"
 
@@ -41,73 +42,29 @@ static void test_raised_and_kept(void **unused)
 		assert_int_equal(mtu_decide(&memo, &port, true, 0, t), 0);
 }
 
-static void test_lowered_once(void **unused)
+static void test_another_neighbour(void **unused)
 {
 	struct mtu_memo memo = {0};
-	struct port_facts port = cable(ONE, 1500, 1500);
+	struct port_facts one = cable(ONE, 1500, 1500), two = cable(TWO, 1500, 1500);
 	(void)unused;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 10), 9000);
-	port.mtu = 9000;
-	for (double t = 11; t < 11 + MTU_PATIENCE; t++)
-		assert_int_equal(mtu_decide(&memo, &port, true, 0, t), 0);
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 11 + MTU_PATIENCE), 1500);
-	port.mtu = 1500;
-	for (double t = 30; t < 100; t++) /* the same neighbour: never again */
-		assert_int_equal(mtu_decide(&memo, &port, true, 0, t), 0);
-	port = cable(TWO, 1500, 1500);
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 101), 9000);
+	assert_int_equal(mtu_decide(&memo, &one, true, 0, 10), 9000);
+	assert_int_equal(mtu_decide(&memo, &one, true, 0, 11), 0);
+	assert_int_equal(mtu_decide(&memo, &two, true, 0, 12), 9000);
 }
 
-/* Both ends raise it when they hear each other, and on a busy machine one of them is late. */
-static void test_late_neighbour(void **unused)
+/* It was large before a restart. Neither a silent neighbour nor a long gap between two rounds uses up the timeout. */
+static void test_silence_does_not_count(void **unused)
 {
 	struct mtu_memo memo = {0};
-	struct port_facts port = cable(ONE, 1500, 1500);
+	struct port_facts port = cable(ONE, 9000, 4000);
 	(void)unused;
-	port.heard[0].port_mtu = 1500;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 10), 9000);
-	port.mtu = 9000;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 11), 0);
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 11 + MTU_PATIENCE), 1500);
-	port.mtu = 1500;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 30), 0);
-	port.heard[0].port_mtu = 9000;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 31), 9000);
-	port.mtu = 9000; /* and now it does not come through: never again */
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 32), 0);
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 32 + MTU_PATIENCE), 1500);
-	port.mtu = 1500;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 60), 0);
-}
-
-/* It was large already, by another neighbour or before a restart: down, and not up again. */
-static void test_lowered_from_before(void **unused)
-{
-	struct mtu_memo memo = {0};
-	struct port_facts port = cable(ONE, 9000, 1500);
-	(void)unused;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 10), 0);
-	port.heard[0].port_mtu = 1500; /* it gave up first */
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 10 + MTU_PATIENCE), 1500);
-	port.mtu = 1500;
-	for (double t = 21; t < 100; t++)
-		assert_int_equal(mtu_decide(&memo, &port, true, 0, t), 0);
-}
-
-/* The driver took the carrier away for seconds: nothing was heard, and that says nothing about the size. */
-static void test_patience_begins_with_the_carrier(void **unused)
-{
-	struct mtu_memo memo = {0};
-	struct port_facts port = cable(ONE, 1500, 0), dark = {.role = "to-node2", .mtu = 9000, .mtu_max = 9216};
-	(void)unused;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 10), 9000);
-	for (double t = 11; t < 30; t++)
-		assert_int_equal(mtu_decide(&memo, &dark, true, 0, t), 0);
-	port.mtu = 9000;
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 30), 0);
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 30 + MTU_PATIENCE - 1), 0);
-	port.heard[0].mtu = 4000; /* some of it came through */
-	assert_int_equal(mtu_decide(&memo, &port, true, 0, 30 + MTU_PATIENCE), 4000);
+	for (int hello = 1; hello < MTU_TIMEOUT; hello++) {
+		port.heard[0].last = 20 * hello;
+		for (int t = 0; t < 3; t++)
+			assert_int_equal(mtu_decide(&memo, &port, true, 0, 20 * hello + t), 0);
+	}
+	port.heard[0].last = 200;
+	assert_int_equal(mtu_decide(&memo, &port, true, 0, 200), 4000);
 }
 
 static void test_left_alone(void **unused)
@@ -155,6 +112,200 @@ static void test_from_cable_to_lan(void **unused)
 	assert_int_equal(mtu_decide(&memo, &port, false, 9000, 14), 0);
 	assert_int_equal(mtu_decide(&memo, &lan, false, 9000, 15), 1500);
 }
+
+/* --- sizes, with a daemon at each end of a cable in memory -------------------------------- */
+
+#define PROFILE                                                                                                        \
+	"[cluster]\nname=demo\nnetwork=10.0.0.0/24\n"                                                                  \
+	"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"                                 \
+	"[node a]\naddress=10.0.0.11\n[node b]\naddress=10.0.0.12\n[node c]\naddress=10.0.0.13\n"
+#define CABLE 1
+#define TICK 0.25
+#define HOURS_3 (3 * 3600)
+
+static struct profile profile;
+static struct cluster cluster;
+static struct world world;
+static struct end {
+	struct listener *listener;
+	struct mtu_memo memo;
+	bool stopped, unnamed; /* its daemon does not run; it does not know yet that the port is on a cable */
+	double dark;	       /* seconds for which its driver drops the carrier when the size changes */
+	double dark_until;
+	unsigned tries;
+	bool old, raised, lowered; /* it runs release 0.4.0, and remembers this */
+	double missed_since;
+} ends[2];
+
+static int ends_open(void **unused)
+{
+	static const uint8_t key[HELLO_KEY_SIZE] = "of the cluster";
+	struct report report = REPORT_NULL;
+	(void)unused;
+	assert_int_equal(profile_read_text(&profile, "t", PROFILE, &report), 0);
+	assert_int_equal(cluster_plan(&cluster, &profile, "5f1c3a0e-1111-8222-9333-444455556666", &report), 0);
+	world = (struct world){.now = 1000};
+	for (int i = 0; i < 2; i++) {
+		world_add(&world, i, "eth1", CABLE);
+		struct wire wire = world_wire(&world, i);
+		const struct listener_setup setup = {
+			.cluster = &cluster, .node = i + 1, .key = key, .root = "", .wire = &wire};
+		ends[i] = (struct end){.listener = listener_open(&setup, &report)};
+	}
+	report_free(&report);
+	return 0;
+}
+
+static int ends_close(void **unused)
+{
+	(void)unused;
+	for (int i = 0; i < 2; i++)
+		listener_close(ends[i].listener);
+	world_free(&world);
+	profile_free(&profile);
+	return 0;
+}
+
+/* What release 0.4.0 decides. */
+static unsigned old_decide(struct end *end, const struct port_facts *port)
+{
+	const struct port_heard *heard = port->heard;
+	bool there = port->heard_count && heard->two_way;
+	if (there && !end->lowered && port->mtu < 9000 && (!end->raised || heard->port_mtu > port->mtu)) {
+		end->raised = true;
+		return 9000;
+	}
+	if (!there || port->mtu == 1500 || heard->mtu >= port->mtu)
+		end->missed_since = world.now;
+	if (world.now - end->missed_since < 10)
+		return 0;
+	end->lowered = heard->port_mtu >= port->mtu;
+	return 1500;
+}
+
+static void turn(int i)
+{
+	struct end *end = &ends[i];
+	size_t count;
+	if (!world.port[i].cable && world.now >= end->dark_until)
+		world_plug(&world, i + 1, CABLE);
+	listener_turn(end->listener, 0);
+	const struct port_facts *port = listener_ports(end->listener, &count);
+	unsigned mtu = end->old ? old_decide(end, port) : mtu_decide(&end->memo, port, !end->unnamed, 0, world.now);
+	if (!mtu)
+		return;
+	end->tries += mtu > port->mtu;
+	end->dark_until = world.now + end->dark;
+	world.port[i].mtu = mtu;
+	world.changes++;
+	if (end->dark)
+		world_plug(&world, i + 1, 0);
+}
+
+static void pass(double seconds)
+{
+	for (double until = world.now + seconds; world.now < until; world.now += TICK)
+		for (int i = 0; i < 2; i++)
+			if (!ends[i].stopped)
+				turn(i);
+}
+
+/* After these seconds both ends have this size, and each has gone up this often. */
+#define EXPECT(seconds, size, first, second)                                                                           \
+	do {                                                                                                           \
+		pass(seconds);                                                                                         \
+		assert_int_equal(world.port[0].mtu, size);                                                             \
+		assert_int_equal(world.port[1].mtu, size);                                                             \
+		assert_int_equal(ends[0].tries, first);                                                                \
+		assert_int_equal(ends[1].tries, second);                                                               \
+	} while (0)
+
+/* In a stall of about 3 s, one end forgets the proof while the other notices nothing. */
+static void test_stalls_cost_nothing(void **unused)
+{
+	(void)unused;
+	EXPECT(20, 9000, 1, 1);
+	for (double stall = 2; stall < 15; stall += TICK) {
+		ends[1].stopped = true;
+		pass(stall);
+		ends[1].stopped = false;
+		EXPECT(20, 9000, 1, 1);
+	}
+}
+
+static void test_late_neighbour(void **unused)
+{
+	for (double late = 5; late < 12; late += TICK) {
+		ends[1].unnamed = true;
+		pass(late);
+		ends[1].unnamed = false;
+		pass(15);
+		assert_int_equal(world.port[0].mtu, 9000);
+		assert_int_equal(world.port[1].mtu, 9000);
+		ends_close(unused);
+		ends_open(unused);
+	}
+}
+
+static void test_lost_for_a_while(void **unused)
+{
+	(void)unused;
+	world.largest[CABLE] = 1500;
+	EXPECT(30, 1500, 1, 1);
+	world.largest[CABLE] = 0;
+	EXPECT(45, 9000, 2, 2);
+	EXPECT(600, 9000, 2, 2);
+}
+
+static void test_old_neighbour_follows(void **unused)
+{
+	ends[1].old = true;
+	test_lost_for_a_while(unused);
+}
+
+static void test_old_neighbour_has_given_up(void **unused)
+{
+	(void)unused;
+	ends[1].old = true;
+	world.largest[CABLE] = 1500;
+	EXPECT(30, 1500, 1, 1);
+	ends[1].lowered = true;
+	EXPECT(HOURS_3, 1500, 2, 1);
+}
+
+static void test_bad_cable(void **unused)
+{
+	(void)unused;
+	world.largest[CABLE] = 1500;
+	EXPECT(60, 1500, 1, 1);
+	EXPECT(600, 1500, 2, 2);
+	EXPECT(6000, 1500, 3, 3);
+	EXPECT(HOURS_3, 1500, 4, 4);
+}
+
+static void test_bad_cable_and_slow_drivers(void **unused)
+{
+	ends[0].dark = 4;
+	ends[1].dark = 9;
+	test_bad_cable(unused);
+}
+
+static void test_neighbour_with_a_small_card(void **unused)
+{
+	(void)unused;
+	world.port[1].mtu_max = 4000;
+	EXPECT(1000, 4000, 1, 1);
+}
+
+static void test_old_failures_are_forgotten(void **unused)
+{
+	EXPECT(5, 9000, 1, 1);
+	ends[0].memo.failures = ends[1].memo.failures = 3;
+	world.now += 2 * 24 * 3600;
+	test_lost_for_a_while(unused);
+}
+
+#define ON_A_CABLE(test) cmocka_unit_test_setup_teardown(test, ends_open, ends_close)
 
 /* --- networkd ----------------------------------------------------------------------------- */
 
@@ -236,13 +387,20 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_raised_and_kept),
-		cmocka_unit_test(test_lowered_once),
-		cmocka_unit_test(test_late_neighbour),
-		cmocka_unit_test(test_lowered_from_before),
-		cmocka_unit_test(test_patience_begins_with_the_carrier),
+		cmocka_unit_test(test_another_neighbour),
+		cmocka_unit_test(test_silence_does_not_count),
 		cmocka_unit_test(test_left_alone),
 		cmocka_unit_test(test_said_by_the_profile),
 		cmocka_unit_test(test_from_cable_to_lan),
+		ON_A_CABLE(test_stalls_cost_nothing),
+		ON_A_CABLE(test_late_neighbour),
+		ON_A_CABLE(test_lost_for_a_while),
+		ON_A_CABLE(test_old_neighbour_follows),
+		ON_A_CABLE(test_old_neighbour_has_given_up),
+		ON_A_CABLE(test_bad_cable),
+		ON_A_CABLE(test_bad_cable_and_slow_drivers),
+		ON_A_CABLE(test_neighbour_with_a_small_card),
+		ON_A_CABLE(test_old_failures_are_forgotten),
 		cmocka_unit_test(test_networkd_right),
 		cmocka_unit_test(test_aside),
 		cmocka_unit_test(test_complaints),

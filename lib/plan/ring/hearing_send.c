@@ -9,12 +9,8 @@
 #define FIRST_GAPS                                                                                                     \
 	{                                                                                                              \
 		0.2, 0.3                                                                                               \
-	} /* the second and third come sooner than a period after the one before */
-#define TRY_GAPS                                                                                                       \
-	{                                                                                                              \
-		1, 2, 3                                                                                                \
-	} /* between tries of the MTU, after a port's size or neighbour has changed */
-#define TRY_PERIOD 60
+	}		 /* the second and third come sooner than a period after the one before */
+#define TRY_PERIOD 60	 /* between tries of an MTU that is proven */
 #define MTU_UNKNOWN 1500 /* what every port can do */
 #define WAIT_MIN 0.001	 /* so that rounding never makes a caller spin */
 
@@ -180,23 +176,26 @@ static unsigned try_next(struct saying *saying, unsigned proven)
 	return 0;
 }
 
-static double try_gap(int round)
-{
-	static const double first[] = TRY_GAPS;
-	return round < (int)(sizeof first / sizeof *first) ? first[round] : TRY_PERIOD;
-}
-
+/*
+ * An MTU that is not proven is tried as often as hellos are sent. The proof is lost whenever one end forgets the other,
+ * and a short stall is enough for that.
+ */
 static size_t say_try(struct hearing *hearing, size_t port, uint8_t *frame, double now)
 {
 	struct saying *saying = &hearing->ear[port].saying;
 	unsigned proven = try_follow(&hearing->facts[port], &hearing->ear[port], now);
-	if (!saying->try_size || now < saying->try_at)
+	if (!saying->try_size)
 		return 0;
-	unsigned size = try_next(saying, proven);
-	if (size)
-		return hello_write(hearing, port, frame, HELLO_DIRECT, size);
-	saying->try_at = now + try_gap(saying->try_round++);
-	saying->try_step = 0;
+	if (now >= saying->try_at) {
+		unsigned size = try_next(saying, proven);
+		if (size)
+			return hello_write(hearing, port, frame, HELLO_DIRECT, size);
+		saying->try_at = now + TRY_PERIOD;
+		saying->try_round++;
+		saying->try_step = 0;
+	}
+	if (proven < saying->try_size && saying->try_at > now + HEARING_PERIOD)
+		saying->try_at = now + HEARING_PERIOD;
 	return 0;
 }
 

@@ -106,23 +106,32 @@ void nics_names_keep_bridge(struct link_socket *link, struct listener *listener)
 
 #define MTU_PLAIN 1500
 #define MTU_JUMBO 9000
-#define MTU_PATIENCE 10.0 /* seconds in which a frame of the full size must get through both ways */
+/*
+ * Seconds for which hellos may arrive while frames of the full size do not. Release 0.4.0 waits 10 s, and follows a
+ * later try only if its neighbour went down first. So this must be shorter.
+ */
+#define MTU_TIMEOUT 7.0
 
 /* What was tried on a port. */
 struct mtu_memo {
-	char neighbour[18];   /* MAC of the port at the other end; "": none yet */
-	bool raised, lowered; /* tried the full size; gave it up although both ends were set to it */
-	bool ours;	      /* the daemon or the profile set the present size */
-	unsigned said;	      /* the profile's size when it was last set */
-	double missed;	      /* since when frames of the full size are missing; 0: they are not */
+	char neighbour[18];	/* MAC of the port at the other end; "": none yet */
+	unsigned neighbour_mtu; /* the size it was set to when it was last heard */
+	double last_heard;
+	double missed;	   /* for how many seconds it has been heard without frames of the full size */
+	bool joined;	   /* it was set to our size at some time since we last went up */
+	unsigned failures; /* how often we went down; forgotten after a day without a failure */
+	double failed_at;
+	double raise_at; /* when to go up next; INFINITY: only when the neighbour does */
+	bool ours;	 /* the daemon or the profile set the present size */
+	unsigned said;	 /* the profile's size when it was last set */
 };
 
 /*
  * Returns the MTU to set now; 0: leave it. Pure.
  *
  * profile_mtu: the size the profile asks for; the port gets it, or the most it can do. 0: automatic. The port then goes
- * up to 9000 when it hears its neighbour, and back to what gets through. As some drivers drop the carrier for seconds
- * when the size changes, this happens once for each neighbour, and once more if the neighbour was late to go up.
+ * up to 9000 when it hears a new neighbour or sees its neighbour go up, and back to what gets through. It retries only
+ * three times: a failed try stalls the traffic, and some drivers drop the carrier for seconds when the size changes.
  */
 unsigned mtu_decide(struct mtu_memo *memo, const struct port_facts *port, bool is_cable, unsigned profile_mtu,
 		    double now);

@@ -3,8 +3,16 @@
 #include "nics.h"
 
 #include <errno.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "plan/ring/hearing.h"
+
+#define FAILURES_FORGET (24 * 3600.0)
+
+/* Seconds from the first, second and third failure to the next try. */
+static const double backoff[] = {60, 600, 6000};
 
 static unsigned at_most(unsigned mtu, unsigned mtu_max)
 {
@@ -36,34 +44,55 @@ static const struct port_heard *neighbour_of(const struct port_facts *port)
 	return found;
 }
 
-static unsigned raise(struct mtu_memo *memo, const struct port_facts *port, const struct port_heard *heard)
+/* Goes up when a try is due, or when the neighbour begins one. That it is still up from the last try does not count. */
+static unsigned go_up(struct mtu_memo *memo, const struct port_facts *port, const struct port_heard *heard, double now)
 {
 	unsigned mtu = at_most(MTU_JUMBO, port->mtu_max);
-	bool late = memo->raised && heard->port_mtu > port->mtu;
-	if ((memo->raised && !late) || memo->lowered || port->mtu_max == 0 || port->mtu >= mtu)
+	bool rose = heard->port_mtu > memo->neighbour_mtu;
+	memo->neighbour_mtu = heard->port_mtu;
+	if (rose)
+		memo->missed = 0; /* large frames had no chance until now */
+	if (now < memo->raise_at && !(rose && heard->port_mtu > port->mtu))
 		return 0;
-	memo->raised = memo->ours = true;
+	memo->raise_at = INFINITY;
+	if (port->mtu_max == 0 || port->mtu >= mtu)
+		return 0;
+	memo->ours = true;
+	memo->joined = false;
 	memo->missed = 0;
 	return mtu;
 }
 
-/*
- * If full frames fail to get through for long enough, returns the size that did. This is final, unless the neighbour
- * was not yet set to the full size.
- */
-static unsigned lower(struct mtu_memo *memo, const struct port_facts *port, const struct port_heard *heard, double now)
+/* A neighbour that did not join the last try cannot or will not. If it was only late, we follow it when it goes up. */
+static void plan_retry(struct mtu_memo *memo, double now)
 {
-	if (memo->lowered || port->mtu <= MTU_PLAIN || heard->mtu >= port->mtu) {
+	if (now - memo->failed_at > FAILURES_FORGET)
+		memo->failures = 0;
+	bool again = memo->joined && memo->failures < sizeof backoff / sizeof *backoff;
+	memo->raise_at = again ? now + backoff[memo->failures] : INFINITY;
+	memo->failures++;
+	memo->failed_at = now;
+}
+
+/*
+ * If full frames fail to get through for long enough, returns the size that did. The neighbour's hellos are the clock,
+ * because silence says nothing about sizes: one of the daemons did not run, or small frames were lost too.
+ */
+static unsigned go_down(struct mtu_memo *memo, const struct port_facts *port, const struct port_heard *heard,
+			double now)
+{
+	double passed = heard->last - memo->last_heard;
+	memo->last_heard = heard->last;
+	memo->joined |= port->mtu > MTU_PLAIN && heard->port_mtu >= port->mtu;
+	if (port->mtu <= MTU_PLAIN || heard->mtu >= port->mtu) {
 		memo->missed = 0;
 		return 0;
 	}
-	if (memo->missed == 0)
-		memo->missed = now;
-	if (now - memo->missed < MTU_PATIENCE)
+	memo->missed += passed < 2 * HEARING_PERIOD ? passed : HEARING_PERIOD;
+	if (memo->missed < MTU_TIMEOUT)
 		return 0;
-	memo->raised = true;
-	memo->lowered = !heard->port_mtu || heard->port_mtu >= port->mtu;
 	memo->missed = 0;
+	plan_retry(memo, now);
 	return heard->mtu > MTU_PLAIN ? heard->mtu : MTU_PLAIN;
 }
 
@@ -87,8 +116,8 @@ unsigned mtu_decide(struct mtu_memo *memo, const struct port_facts *port, bool i
 		*memo = (struct mtu_memo){.ours = ours};
 		memcpy(memo->neighbour, heard->mac, sizeof memo->neighbour);
 	}
-	unsigned mtu = raise(memo, port, heard);
-	return mtu ? mtu : lower(memo, port, heard, now);
+	unsigned mtu = go_up(memo, port, heard, now);
+	return mtu ? mtu : go_down(memo, port, heard, now);
 }
 
 /* --- setting it --------------------------------------------------------------------------- */
