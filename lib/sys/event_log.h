@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_EVENT_LOG_H
+#define RINGLET_EVENT_LOG_H
+
+/*
+ * Adds to the cluster's history, which 'ringctl events' shows. A record goes to a spool in memory, so a disk that hangs
+ * or is full cannot stop the caller. ringlet-events.service takes it from there to the disks of all nodes.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define EVENT_SPOOL "/run/ringlet/events" /* a file for each record; systemd-tmpfiles makes the folder */
+
+/* Any string but kind may be NULL. Long ones are cut, and control characters become blanks. */
+struct event_record {
+	int64_t time;	     /* seconds since 1970; 0: now */
+	const char *kind;    /* check, failover, move, command, job, backup, restore, login, node or alarm */
+	const char *code;    /* a stable word within the kind: "disk-slow", "boot" */
+	const char *subject; /* the node, volume, guest or disk that it is about */
+	const char *person;  /* who did it */
+	const char *state;   /* of a check: bad, unknown or good; of work: started, ok or failed */
+	const char *urgency;
+	const char *text; /* for people */
+	/* Several nodes report this. The listing shows equal kind, code, subject and state once. */
+	bool cluster_wide;
+};
+
+/*
+ * Never blocks and never fails. root: "", or a tree that stands for a node. Nothing is recorded where the spool's
+ * folder is missing, as on an admin PC.
+ */
+void event_log_add(const char *root, const struct event_record *record);
+
+/* EVENT_LOG(root, .kind = "node", .code = "boot") */
+#define EVENT_LOG(root, ...) event_log_add(root, &(const struct event_record){__VA_ARGS__})
+
+#endif
