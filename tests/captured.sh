@@ -13,6 +13,16 @@ qemu_runs() { # TREE GUEST [PID]; by default a number that no process has
 	folder_for "$1/proc/${3-4194305}/cmdline" && printf 'qemu\0guest=%s,debug-threads=on\0' "$2" >>"$1/proc/${3-4194305}/cmdline"
 }
 
+captured_proofs() { # TREE: all three nodes have just proven themselves. Node K has line K + 1, for sed
+	folder_for "$1/run/ringlet/proofs"
+	{
+		echo '{"proofs": ['
+		printf '{"node": %s, "age": 0, "release": "0.4.0", "profile_id": "same", "profile_time": 0, "probes": {"root": "passed", "own": "passed", "copy": "passed", "libvirt": "passed"}, "waiting": {}, "cables": [{"cable": %s, "state": "good"}, {"cable": %s, "state": "good"}]}%s\n' \
+			1 1 3 , 2 2 1 , 3 3 2 ''
+		echo ']}'
+	} >"$1/run/ringlet/proofs"
+}
+
 captured_plan() { # TREE NODE'S-NUMBER CLUSTER-ID [LINES-OF-THE-PROFILE]
 	put "$1/etc/ringlet/profile.conf" <<-END
 		[cluster]
@@ -34,4 +44,5 @@ captured_plan() { # TREE NODE'S-NUMBER CLUSTER-ID [LINES-OF-THE-PROFILE]
 		cluster-id = $3
 		version = 0.1.0
 	END
+	captured_proofs "$1"
 }

@@ -301,6 +301,21 @@ function cluster(w, root, k) {
 	put(join(root, 'sys/class/watchdog/watchdog0/timeout'), '5');
 }
 
+/** The proofs of dead and unreachable nodes are stale. @param {World} w @param {string} root @param {number} k */
+function proofs(w, root, k) {
+	const heard = (/** @type {number} */ o) => (w.split ? o === k : alive(w, o));
+	const works = (/** @type {number} */ c) => heard(c) && heard(after(w, c)) && !(w.unplugged ?? []).includes(c);
+	const all = Array.from({ length: w.nodes }, (_, i) => i + 1).map(node => ({
+		node,
+		age: heard(node) ? 0 : 600,
+		release: '0.4.0',
+		profile_id: 'same',
+		probes: { root: 'passed', own: 'passed', copy: 'passed', libvirt: 'passed' },
+		cables: [node, before(w, node)].map(cable => ({ cable, state: works(cable) ? 'good' : 'dead' })),
+	}));
+	put(join(root, 'run/ringlet/proofs'), JSON.stringify({ proofs: all }));
+}
+
 /** @param {World} w @param {string} folder @returns {string[]} the names of the living nodes; each has its tree there */
 export function writeTrees(w, folder) {
 	const living = [];
@@ -335,6 +350,7 @@ export function writeTrees(w, folder) {
 		disks(w, root, k);
 		volumes(w, root, k);
 		cluster(w, root, k);
+		proofs(w, root, k);
 	}
 	return living;
 }
