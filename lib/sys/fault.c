@@ -16,17 +16,27 @@
 #include "sys/publish.h"
 #include "sys/tell_kernel.h"
 
-void fault_set(const char *root, const char *name, const char *clauses)
+void fault_set(const char *root, const char *name, const char *lines)
 {
 	struct report report = REPORT_NULL;
 	char *path = xasprintf("%s" FAULTS "/%s", root, name);
-	if (clauses && *clauses)
-		publish_with_folders(path, clauses, strlen(clauses), 0644, &report);
+	if (lines && *lines)
+		publish_with_folders(path, lines, strlen(lines), 0644, &report);
 	else
 		unlink(path);
 	report_print(&report, stderr, false);
 	report_free(&report);
 	free(path);
+}
+
+void fault_set_one(const char *root, const char *name, enum check_id check, const char *subject, const char *remedy,
+		   const char *text)
+{
+	struct text line = TEXT_NULL;
+	if (text)
+		finding_line(&line, check, subject, remedy, "%s", text);
+	fault_set(root, name, line.s);
+	text_free(&line);
 }
 
 char *faults_read(const char *root)
@@ -36,10 +46,8 @@ char *faults_read(const char *root)
 	glob_t files = {0};
 	glob(pattern, GLOB_BRACE, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
-		char *text = read_file(files.gl_pathv[i], NULL, 1 << 20), *rest = text;
-		for (const char *line; (line = strsep(&rest, "\n"));)
-			if (*line && !(all.s && strstr(all.s, line)))
-				text_add(&all, "%s\n", line);
+		char *text = read_file(files.gl_pathv[i], NULL, 1 << 20);
+		text_add(&all, "%s\n", text ? text : "");
 		free(text);
 	}
 	globfree(&files);

@@ -41,6 +41,7 @@ static void take_nodes(struct health_facts *facts, const struct ha_state *state)
 		const char *name = facts->cluster->node[i].name;
 		facts->online[i] = FACT_NO;
 		facts->ha.drained[i] = says_one(ha_attribute(state, name, HA_ATTR_DRAIN));
+		facts->ha.proves[i] = says_one(ha_attribute(state, name, HA_ATTR_PROVES));
 		const char *sector = ha_attribute(state, name, HA_ATTR_SECTOR);
 		uint64_t bytes;
 		if (sector && num_parse(sector, 0, UINT16_MAX, &bytes))
@@ -277,6 +278,21 @@ static void read_properties(struct health_facts *facts, const xmlNode *set)
 	facts->ha.no_watchdog_timeout = !has && cluster_has_watchdog(facts->cluster);
 }
 
+/* <cluster_property_set id="ringlet-mute-KEY"> <nvpair value="TIME"/> */
+static void read_mute(struct health_facts *facts, const xmlNode *set)
+{
+	struct ha_facts *ha = &facts->ha;
+	char id[sizeof HA_MUTE + ID_TEXT - 1], until[24];
+	xml_attribute(id, sizeof id, set, "id");
+	if (!starts_with(id, HA_MUTE))
+		return;
+	xml_attribute(until, sizeof until, xml_child(set, "nvpair"), "value");
+	ha->mute = xrealloc(ha->mute, (ha->mutes + 1) * sizeof *ha->mute);
+	struct ha_mute *mute = &ha->mute[ha->mutes++];
+	snprintf(mute->key, sizeof mute->key, "%s", id + strlen(HA_MUTE));
+	mute->until = strtoll(until, NULL, 10);
+}
+
 static void each(const xmlNode *list, const char *name, struct health_facts *facts,
 		 void (*read)(struct health_facts *facts, const xmlNode *element))
 {
@@ -292,6 +308,7 @@ static void take_config(struct health_facts *facts, const struct ha_state *state
 		      *constraints = xml_child(config, "constraints");
 	facts->ha.config = constraints != NULL;
 	each(xml_child(config, "crm_config"), "cluster_property_set", facts, read_properties);
+	each(xml_child(config, "crm_config"), "cluster_property_set", facts, read_mute);
 	each(xml_child(config, "resources"), "primitive", facts, read_primitive);
 	each(constraints, "rsc_colocation", facts, read_colocation);
 	each(constraints, "rsc_location", facts, read_fence);
@@ -377,8 +394,10 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 void ha_facts_free(struct ha_facts *ha)
 {
 	free(ha->guest);
+	free(ha->mute);
 	ha->guest = NULL;
-	ha->guests = 0;
+	ha->mute = NULL;
+	ha->guests = ha->mutes = 0;
 }
 
 char *ha_config_read(const char *root)

@@ -174,7 +174,7 @@ static void says(const char *expected, const char *remarks)
 static void can_lose(const char *expected)
 {
 	pacemaker_parse(xml, cib, &facts);
-	char *text = health_can_lose(&facts);
+	char *text = tolerance_line(&facts);
 	assert_string_equal(text, expected);
 	free(text);
 }

@@ -8,84 +8,34 @@
 #include "base/text.h"
 #include "plan/alarm/alarm_parts.h"
 
-/* --- what is the same --------------------------------------------------------------------- */
-
-/* Steps over what is in parentheses, which changes: "r1 is syncing from node2 (43 %)". */
-static const char *next(const char *s)
+void alarm_add(struct alarm_facts *facts, struct finding finding)
 {
-	while (*s == ' ' || *s == '(') {
-		if (*s == '(')
-			s += strcspn(s, ")");
-		s += *s != '\0';
+	struct finding *known = findings_find(&facts->wrong, &finding);
+	if (finding.urgency == URGENCY_NOTE || finding.flags & CHECK_IS_INDIRECT) {
+		finding_free(&finding);
+	} else if (!known) {
+		findings_add(&facts->wrong, finding);
+	} else if (finding.check == CHECK_NOTICE ? finding.since > known->since : known->adapted && !finding.adapted) {
+		finding_free(known);
+		*known = finding;
+	} else {
+		finding_free(&finding);
 	}
-	return *s == ';' ? "" : s; /* what to do comes after that */
-}
-
-static bool same_words(const char *a, const char *b)
-{
-	for (a = next(a), b = next(b); *a && *a == *b; a = next(a + 1), b = next(b + 1))
-		;
-	return *a == *b;
-}
-
-/* Of a node that is gone, each of the others may say something else: that its LAN is silent, or its ring. */
-static bool same(const struct alarm_clause *a, const struct alarm_clause *b)
-{
-	size_t first = strcspn(a->text, " ");
-	if (a->node != b->node)
-		return false;
-	if (a->marks & b->marks & COMPLAINT_ABSENT)
-		return strcspn(b->text, " ") == first && strncmp(a->text, b->text, first) == 0;
-	return same_words(a->text, b->text);
-}
-
-static void add(struct alarm_facts *facts, struct alarm_clause clause)
-{
-	for (struct alarm_clause *c = facts->wrong; c && c < facts->wrong + facts->count; c++)
-		if (same(c, &clause)) {
-			c->date = clause.date > c->date ? clause.date : c->date;
-			return;
-		}
-	clause.text = xstrdup(clause.text);
-	facts->wrong = xrealloc(facts->wrong, (facts->count + 1) * sizeof *facts->wrong);
-	facts->wrong[facts->count++] = clause;
-}
-
-void alarm_add(struct alarm_facts *facts, int node, const char *text, unsigned marks)
-{
-	if (!(marks & COMPLAINT_HEARSAY))
-		add(facts, (struct alarm_clause){marks & COMPLAINT_SHARED ? 0 : node, (char *)text, marks, 0});
-}
-
-void alarm_add_event(struct alarm_facts *facts, int node, const char *text, int64_t date)
-{
-	add(facts, (struct alarm_clause){node, (char *)text, ALARM_EVENT, date});
 }
 
 void alarm_facts_free(struct alarm_facts *facts)
 {
-	for (size_t i = 0; i < facts->count; i++)
-		free(facts->wrong[i].text);
-	free(facts->wrong);
+	findings_free(&facts->wrong);
 	free(facts->can_lose);
 	*facts = (struct alarm_facts){0};
 }
 
 /* --- what is there, and since when -------------------------------------------------------- */
 
-static const struct alarm_clause *find(const struct alarm_facts *facts, const struct alarm_clause *clause)
-{
-	for (size_t i = 0; i < facts->count; i++)
-		if (same(&facts->wrong[i], clause))
-			return &facts->wrong[i];
-	return NULL;
-}
-
 static void look_again(struct alarm_trouble *t, const struct alarm_facts *facts)
 {
-	const struct alarm_clause *now = find(facts, &t->clause);
-	int node = t->clause.node;
-	if (!now && node && !facts->reports[node - 1])
+	const struct finding *now = findings_find(&facts->wrong, &t->finding);
+	if (!now && t->node && !facts->reports[t->node - 1])
 		return; /* a node that is silent has not become well */
 	if (!now) {
 		t->gone = t->gone ? t->gone : facts->now;
@@ -93,35 +43,44 @@ static void look_again(struct alarm_trouble *t, const struct alarm_facts *facts)
 	}
 	if (t->gone && !t->told)
 		t->since = facts->now;
-	if (t->told && now->date >= t->told + ALARM_AGAIN && now->date <= facts->now) {
+	if (alarm_is_notice(t) && t->told && now->since >= t->told + ALARM_AGAIN && now->since <= facts->now) {
 		t->told = 0;
 		t->since = facts->now;
 	}
 	t->gone = 0;
-	t->clause.marks = now->marks;
-	if (strcmp(t->clause.text, now->text) != 0 && !(now->marks & COMPLAINT_PASSING)) {
-		free(t->clause.text);
-		t->clause.text = xstrdup(now->text);
-	}
+	finding_free(&t->finding);
+	t->finding = finding_copy(now);
+	t->node = cluster_number(facts->cluster, now->node);
 }
 
 /* It is over, and nobody has to hear of that. A relapse counts for a day. */
 static bool is_done(const struct alarm_trouble *t, int64_t now)
 {
-	return t->gone && (t->clause.marks & ALARM_EVENT || (!t->told && now - t->well > ALARM_DAY));
+	return t->gone && (alarm_is_notice(t) || (!t->told && now - t->well > ALARM_DAY));
 }
 
-/* The trouble that is the same as this clause. It is added if there is none. */
-static struct alarm_trouble *trouble_of(struct alarm_memory *memory, const struct alarm_clause *clause, int64_t since)
+/* The trouble that is the same as this finding. It is added if there is none. */
+static struct alarm_trouble *trouble_of(struct alarm_memory *memory, const struct finding *finding, int node,
+					int64_t since)
 {
 	for (size_t i = 0; i < memory->count; i++)
-		if (same(&memory->trouble[i].clause, clause))
+		if (finding_same(&memory->trouble[i].finding, finding))
 			return &memory->trouble[i];
 	memory->trouble = xrealloc(memory->trouble, (memory->count + 1) * sizeof *memory->trouble);
 	struct alarm_trouble *new = &memory->trouble[memory->count++];
-	*new = (struct alarm_trouble){.clause = *clause, .since = since};
-	new->clause.text = xstrdup(clause->text);
+	*new = (struct alarm_trouble){.finding = finding_copy(finding), .node = node, .since = since};
 	return new;
+}
+
+/* An older release may have had two sentences for one trouble. The first one takes over what people know. */
+static bool merge_twin(struct alarm_memory *memory, size_t count, const struct alarm_trouble *t)
+{
+	for (struct alarm_trouble *first = memory->trouble; first < memory->trouble + count; first++)
+		if (finding_same(&first->finding, &t->finding)) {
+			first->told = first->told > t->told ? first->told : t->told;
+			return true;
+		}
+	return false;
 }
 
 static void compare(struct alarm_memory *memory, const struct alarm_facts *facts)
@@ -129,11 +88,11 @@ static void compare(struct alarm_memory *memory, const struct alarm_facts *facts
 	size_t kept = 0;
 	for (size_t i = 0; i < memory->count; i++)
 		look_again(&memory->trouble[i], facts);
-	for (size_t k = 0; k < facts->count; k++)
-		trouble_of(memory, &facts->wrong[k], facts->now);
+	FOR_EACH_FINDING (f, &facts->wrong)
+		trouble_of(memory, f, cluster_number(facts->cluster, f->node), facts->now);
 	for (size_t i = 0; i < memory->count; i++)
-		if (is_done(&memory->trouble[i], facts->now))
-			free(memory->trouble[i].clause.text);
+		if (is_done(&memory->trouble[i], facts->now) || merge_twin(memory, kept, &memory->trouble[i]))
+			finding_free(&memory->trouble[i].finding);
 		else
 			memory->trouble[kept++] = memory->trouble[i];
 	memory->count = kept;
@@ -144,21 +103,23 @@ static void compare(struct alarm_memory *memory, const struct alarm_facts *facts
 
 /* --- what is news ------------------------------------------------------------------------- */
 
-static bool names(const char *text, const char *node)
+const struct alarm_trouble *alarm_cause(const struct alarm_memory *memory, const struct alarm_trouble *t)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789";
-	size_t length = strlen(node);
-	for (const char *s = text; (s = strstr(s, node)); s++)
-		if ((s == text || !strchr(letters, s[-1])) && (!s[length] || !strchr(letters, s[length])))
-			return true;
-	return false;
+	for (size_t i = 0; *t->finding.cause && i < memory->count; i++) {
+		char *id = finding_id(&memory->trouble[i].finding);
+		const bool found = strcmp(id, t->finding.cause) == 0;
+		free(id);
+		if (found && &memory->trouble[i] != t)
+			return &memory->trouble[i];
+	}
+	return NULL;
 }
 
-/* Somebody works on that node and has emptied it for that. What it says of itself is still news. */
-static bool is_planned(const struct alarm_memory *memory, const struct alarm_facts *facts, const struct alarm_clause *c)
+/* Somebody works on that node and has emptied it for that. What is wrong within it is still news. */
+static bool is_planned(const struct alarm_memory *memory, const struct alarm_facts *facts, const struct finding *f)
 {
-	for (int i = 0; i < facts->cluster->n && !(c->marks & COMPLAINT_STOPPED); i++)
-		if (memory->drained[i] && c->node != i + 1 && names(c->text, facts->cluster->node[i].name))
+	for (int i = 0; i < facts->cluster->n; i++)
+		if (memory->drained[i] && finding_involves(f, facts->cluster->node[i].name))
 			return true;
 	return false;
 }
@@ -167,26 +128,26 @@ static bool is_planned(const struct alarm_memory *memory, const struct alarm_fac
  * People know that this node was gone, and not yet that it is back. What it has to tell, such as that it was reset,
  * comes with that message.
  */
-static bool belongs_to_return(const struct alarm_memory *memory, const struct alarm_facts *facts,
-			      const struct alarm_trouble *t)
+static bool belongs_to_return(const struct alarm_memory *memory, const struct alarm_trouble *t)
 {
-	const struct alarm_clause *c = &t->clause;
-	if (!(c->marks & ALARM_EVENT) || t->told || !c->node)
-		return false;
-	const char *name = facts->cluster->node[c->node - 1].name;
-	for (size_t i = 0; i < memory->count; i++) {
+	for (size_t i = 0; alarm_is_notice(t) && !t->told && i < memory->count; i++) {
 		const struct alarm_trouble *other = &memory->trouble[i];
-		if (other->told && other->clause.marks & COMPLAINT_ABSENT && starts_with(other->clause.text, name) &&
-		    other->clause.text[strlen(name)] == ' ')
+		if (other->told && other->finding.check == CHECK_NODE_DOWN &&
+		    strcmp(other->finding.subject, t->finding.node) == 0)
 			return true;
 	}
 	return false;
 }
 
+/* Only what is critical is news in spite of a drain, or of a cause that people know. */
 static bool is_new(const struct alarm_memory *memory, const struct alarm_facts *facts, const struct alarm_trouble *t)
 {
-	return !t->gone && !t->told && !(t->clause.marks & COMPLAINT_PASSING) && !belongs_to_return(memory, facts, t) &&
-	       !is_planned(memory, facts, &t->clause);
+	const struct alarm_trouble *cause = alarm_cause(memory, t);
+	if (t->gone || t->told || t->finding.muted_until || t->finding.flags & CHECK_HEALS ||
+	    belongs_to_return(memory, t))
+		return false;
+	return t->finding.urgency == URGENCY_CRITICAL ||
+	       (!is_planned(memory, facts, &t->finding) && !(cause && cause->told && !cause->gone));
 }
 
 /* What begins at about the same time comes in one message. */
@@ -196,7 +157,7 @@ static bool choose_new(struct alarm_memory *memory, const struct alarm_facts *fa
 	for (size_t i = 0; i < memory->count; i++) {
 		struct alarm_trouble *t = &memory->trouble[i];
 		t->chosen = is_new(memory, facts, t);
-		due |= t->chosen && (t->clause.marks & ALARM_EVENT || facts->now - t->since >= ALARM_LASTS);
+		due |= t->chosen && (alarm_is_notice(t) || facts->now - t->since >= ALARM_LASTS);
 	}
 	return due;
 }
@@ -206,7 +167,7 @@ static bool choose_old(struct alarm_memory *memory, const struct alarm_facts *fa
 	bool due = false;
 	for (size_t i = 0; i < memory->count; i++) {
 		struct alarm_trouble *t = &memory->trouble[i];
-		t->chosen = t->told && !t->gone && !(t->clause.marks & ALARM_EVENT);
+		t->chosen = t->told && !t->gone && !alarm_is_notice(t) && !t->finding.muted_until;
 		due |= t->chosen && facts->now - t->told >= ALARM_DAY;
 	}
 	return due;
@@ -228,9 +189,9 @@ static bool choose_well(struct alarm_memory *memory, const struct alarm_facts *f
 	for (size_t i = 0; i < memory->count; i++) {
 		struct alarm_trouble *t = &memory->trouble[i];
 		bool over = t->told && t->gone && facts->now - t->gone >= quiet(t);
-		t->chosen = over || belongs_to_return(memory, facts, t);
+		t->chosen = over || belongs_to_return(memory, t);
 		due |= over && facts->now - t->gone >= quiet(t) + ALARM_LASTS;
-		copies |= !t->gone && t->clause.marks & COMPLAINT_PASSING;
+		copies |= !t->gone && t->finding.flags & CHECK_HEALS;
 	}
 	return due && !copies;
 }
@@ -250,7 +211,7 @@ static void note_well(struct alarm_memory *memory, int64_t now)
 {
 	for (size_t i = 0; i < memory->count; i++) {
 		struct alarm_trouble *t = &memory->trouble[i];
-		if (t->chosen && t->clause.marks & ALARM_EVENT)
+		if (t->chosen && alarm_is_notice(t))
 			t->told = now;
 		else if (t->chosen) {
 			t->told = 0;
@@ -262,7 +223,7 @@ static void note_well(struct alarm_memory *memory, int64_t now)
 static bool is_healthy(const struct alarm_memory *memory)
 {
 	for (size_t i = 0; i < memory->count; i++)
-		if (!memory->trouble[i].gone && !(memory->trouble[i].clause.marks & ALARM_EVENT))
+		if (!memory->trouble[i].gone && !alarm_is_notice(&memory->trouble[i]))
 			return false;
 	return true;
 }
@@ -319,7 +280,7 @@ void alarm_decide_alone(struct alarm_memory *own, const struct alarm_memory *com
 		struct json_object *json = alarm_memory_json(common);
 		uint64_t version = own->version;
 		alarm_memory_free(own);
-		alarm_memory_read(own, json);
+		alarm_memory_read(own, json, facts->cluster);
 		json_object_put(json);
 		own->version = version;
 		own->alone = facts->now;
@@ -351,7 +312,7 @@ void alarm_merge(struct alarm_memory *common, const struct alarm_memory *own, in
 		return;
 	for (const struct alarm_trouble *t = own->trouble; t && t < own->trouble + own->count; t++)
 		if (t->told > known)
-			trouble_of(common, &t->clause, t->since)->told = t->told;
+			trouble_of(common, &t->finding, t->node, t->since)->told = t->told;
 	for (const struct alarm_message *m = own->message; m && m < own->message + own->messages; m++)
 		if (m->date > known) {
 			alarm_post(common, m->kind, m->date, xstrdup(m->subject), xstrdup(m->text));

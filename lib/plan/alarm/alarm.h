@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/text.h"
+#include "plan/check/finding.h"
 #include "plan/ha/health.h"
 
 #define ALARM_LOGIN_FILE "/etc/ringlet/alarm.curl" /* the mail server's user and password, as settings of curl */
@@ -22,9 +23,6 @@ void alarm_header(struct text *text, const char *value);
 
 /* It starts the looks; without [alarm] a node does not have it. */
 #define ALARM_TIMER_LINK "/etc/systemd/system/timers.target.wants/ringlet-alarm.timer"
-
-/* A mark beside those of a complaint: something that happened, as a program noted it. It does not become well again. */
-#define ALARM_EVENT (1U << 8)
 
 #define ALARM_LASTS 60	     /* seconds; what is over sooner is no news */
 #define ALARM_WELL 300	     /* seconds that something has to stay well; six times longer after each relapse */
@@ -41,27 +39,21 @@ void alarm_header(struct text *text, const char *value);
 /* The channels by number: the mail, the web hooks from 1 on, and the heartbeat, which takes no messages. */
 enum { ALARM_MAIL, ALARM_HEARTBEAT = HOOKS_MAX + 1, ALARM_CHANNELS };
 
-struct alarm_clause {
-	int node; /* whose it is; 0: the cluster's */
-	char *text;
-	unsigned marks;
-	int64_t date; /* of an event in the facts: when it last happened; 0: unknown */
-};
-
 struct alarm_facts {
 	const struct cluster *cluster;
-	int64_t now;		    /* seconds since 1970, as all times here */
-	bool reports[NODES_MAX];    /* what that node says of itself is known */
-	int drained[NODES_MAX];	    /* FACT_* */
-	struct alarm_clause *wrong; /* owned */
-	size_t count;
-	char *can_lose; /* owned: "any one node" */
-	bool spare;	/* any one node */
-	bool monthly;	/* a sign of life is wanted */
+	int64_t now;		 /* seconds since 1970, as all times here */
+	int speaker;		 /* the number of the node that decides */
+	bool reports[NODES_MAX]; /* what that node says of itself is known */
+	int drained[NODES_MAX];	 /* FACT_* */
+	struct findings wrong;	 /* owned. A CHECK_NOTICE is something that has happened: it has no all-clear */
+	char *can_lose;		 /* owned: "any one node" */
+	bool spare;		 /* any one node */
+	bool monthly;		 /* a sign of life is wanted */
 };
 
 struct alarm_trouble {
-	struct alarm_clause clause;
+	struct finding finding;
+	int node; /* the number of the node that it is about; 0: the cluster */
 	int64_t since;
 	int64_t gone;	/* since when it is over; 0: it is not */
 	int64_t told;	/* 0: not yet, or people know that it was over */
@@ -100,10 +92,11 @@ struct alarm_memory {
 	int64_t merged[NODES_MAX]; /* "until" of that node's own memory, when this one took it in */
 };
 
-/* Adds what a node complains about, unless other nodes know better or have said the same. */
-void alarm_add(struct alarm_facts *facts, int node, const char *text, unsigned marks);
-/* The same for an event. If it happens again an hour after people were told, they are told again. */
-void alarm_add_event(struct alarm_facts *facts, int node, const char *text, int64_t date);
+/*
+ * Takes over what a node complains about, unless other nodes know better or have said the same. A notice that happens
+ * again an hour after people were told is told again.
+ */
+void alarm_add(struct alarm_facts *facts, struct finding finding);
 void alarm_facts_free(struct alarm_facts *facts);
 
 /* Adds new messages to the memory, to be delivered by mail and hook. */
@@ -125,7 +118,7 @@ void alarm_merge(struct alarm_memory *common, const struct alarm_memory *own, in
 /* ---- alarm_sender.c ---- */
 
 /*
- * The node that speaks for all: the first one in the cluster that looks. 0: this node is outside the cluster.
+ * The node that speaks for all: the first one in the cluster that looks, and whose root file system works. 0: this node is outside the cluster.
  * looked: when each node last said that it looks; 0: it has said nothing; -1: it does not say when, as in 0.2.0.
  */
 int alarm_speaker(const struct health_facts *facts, const int64_t looked[NODES_MAX], int64_t now);
@@ -149,12 +142,17 @@ void alarm_tried(struct alarm_memory *memory, int number, int64_t now, const cha
  * overtake it, or an old all-clear could come last. For the caller to free.
  */
 struct alarm_message alarm_substitute(const struct alarm_message *message, const char *cluster);
-/* A line for each channel that has failed for a while. For the caller to free. */
+/* A finding_line() for each channel that has failed for a while. For the caller to free. */
 char *alarm_complaints(const struct alarm_memory *memory);
 /* Would people hear of a trouble, by one channel at least? */
 bool alarm_works(const struct alarm_memory *memory, const struct profile *profile);
 
 /* ---- alarm_memory.c ---- */
+
+/* A finding as nodes tell it to each other. 0.4.0 reads its "text" and "marks", and writes nothing else. */
+struct json_object *alarm_finding_json(const struct finding *finding);
+/* node: the number of the one that it is about, if that is not said; 0: the cluster. */
+struct finding alarm_finding_read(struct json_object *o, const struct cluster *cluster, int node);
 
 struct json_object *alarm_message_json(const struct alarm_message *message);
 struct alarm_message alarm_message_read(struct json_object *o);
@@ -162,7 +160,7 @@ void alarm_message_free(struct alarm_message *message);
 
 /* The memory as JSON, and back. An unreadable text gives an empty memory. */
 struct json_object *alarm_memory_json(const struct alarm_memory *memory);
-void alarm_memory_read(struct alarm_memory *memory, struct json_object *json);
+void alarm_memory_read(struct alarm_memory *memory, struct json_object *json, const struct cluster *cluster);
 void alarm_memory_free(struct alarm_memory *memory);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "plan/alarm/alarm_parts.h"
+#include "plan/check/evaluate.h"
 
 #define LONGEST 3600 /* seconds between two tries */
 
@@ -119,9 +120,12 @@ char *alarm_complaints(const struct alarm_memory *memory)
 	struct text text = TEXT_NULL;
 	for (int c = 0; c < ALARM_CHANNELS; c++) {
 		char *name = alarm_channel_name(c);
+		char *subject = c == ALARM_MAIL || c == ALARM_HEARTBEAT ? xstrdup(name) : xasprintf("hook%d", c);
 		if (is_failing(&memory->channel[c]))
-			text_add(&text, HEALTH_ALARMS_FAIL "%s (%s); to try it, run: ringctl alarm test\n", name,
-				 memory->channel[c].why);
+			finding_line(&text, CHECK_ALARMS_FAIL, subject, "ringctl alarm test",
+				     "alarms do not arrive by %s (%s); to try it, run: ringctl alarm test", name,
+				     memory->channel[c].why);
+		free(subject);
 		free(name);
 	}
 	return text_take(&text);

@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/alarm/alarm_parts.h"
+#include "plan/check/legacy.h"
 
 void alarm_message_free(struct alarm_message *message)
 {
@@ -18,7 +19,7 @@ void alarm_message_free(struct alarm_message *message)
 void alarm_memory_free(struct alarm_memory *memory)
 {
 	for (size_t i = 0; i < memory->count; i++)
-		free(memory->trouble[i].clause.text);
+		finding_free(&memory->trouble[i].finding);
 	for (size_t i = 0; i < memory->messages; i++)
 		alarm_message_free(&memory->message[i]);
 	free(memory->trouble);
@@ -43,12 +44,22 @@ void alarm_post(struct alarm_memory *memory, const char *kind, int64_t date, cha
 
 /* --- writing ------------------------------------------------------------------------------ */
 
+struct json_object *alarm_finding_json(const struct finding *f)
+{
+	struct json_object *o = finding_json_compact(f), *wrapped = json_object_new_object();
+	json_put_string(wrapped, "text", f->text);
+	json_put_number(wrapped, "marks", legacy_marks(f));
+	if (f->check == CHECK_NOTICE)
+		json_put_number(wrapped, "date", f->since);
+	json_object_object_del(o, "text");
+	json_object_object_add(wrapped, "finding", o);
+	return wrapped;
+}
+
 static struct json_object *trouble_json(const struct alarm_trouble *t)
 {
-	struct json_object *o = json_object_new_object();
-	json_put_number(o, "node", t->clause.node);
-	json_put_string(o, "text", t->clause.text);
-	json_put_number(o, "marks", t->clause.marks);
+	struct json_object *o = alarm_finding_json(&t->finding);
+	json_put_number(o, "node", legacy_marks(&t->finding) & LEGACY_SHARED ? 0 : t->node);
 	json_put_number(o, "since", t->since);
 	json_put_number(o, "gone", t->gone);
 	json_put_number(o, "told", t->told);
@@ -143,14 +154,28 @@ static size_t length(struct json_object *array)
 	return array ? json_object_array_length(array) : 0;
 }
 
-static void take_trouble(struct alarm_memory *memory, struct json_object *o)
+struct finding alarm_finding_read(struct json_object *o, const struct cluster *cluster, int node)
 {
-	int64_t node = number(o, "node");
-	if (node > NODES_MAX)
+	struct json_object *fields = json_member(o, "finding", json_type_object);
+	const char *text = json_string(o, "text"), *name = node ? cluster->node[node - 1].name : "";
+	struct finding f =
+		fields ? finding_read(fields) : legacy_alarm(text, name, (unsigned)number(o, "marks"), cluster);
+	finding_set(&f.text, "%s", text);
+	if (f.check == CHECK_NOTICE)
+		f.since = number(o, "date");
+	return f;
+}
+
+/* The trouble of a node that has been removed from the ring is forgotten. */
+static void take_trouble(struct alarm_memory *memory, struct json_object *o, const struct cluster *cluster)
+{
+	if (number(o, "node") > cluster->n)
 		return;
+	struct finding finding = alarm_finding_read(o, cluster, (int)number(o, "node"));
 	memory->trouble = xrealloc(memory->trouble, (memory->count + 1) * sizeof *memory->trouble);
 	memory->trouble[memory->count++] = (struct alarm_trouble){
-		.clause = {(int)node, string(o, "text"), (unsigned)number(o, "marks"), 0},
+		.finding = finding,
+		.node = cluster_number(cluster, finding.node),
 		.since = number(o, "since"),
 		.gone = number(o, "gone"),
 		.told = number(o, "told"),
@@ -179,7 +204,7 @@ struct alarm_message alarm_message_read(struct json_object *o)
 				      waits & ((1U << ALARM_HEARTBEAT) - 1)};
 }
 
-void alarm_memory_read(struct alarm_memory *memory, struct json_object *json)
+void alarm_memory_read(struct alarm_memory *memory, struct json_object *json, const struct cluster *cluster)
 {
 	struct json_object *drained = json_member(json, "drained", json_type_array),
 			   *troubles = json_member(json, "troubles", json_type_array),
@@ -200,7 +225,7 @@ void alarm_memory_read(struct alarm_memory *memory, struct json_object *json)
 			memory->drained[node - 1] = true;
 	}
 	for (size_t i = 0; i < length(troubles); i++)
-		take_trouble(memory, json_object_array_get_idx(troubles, i));
+		take_trouble(memory, json_object_array_get_idx(troubles, i), cluster);
 	for (size_t i = 0; i < length(messages) && i < ALARM_MESSAGES_MAX; i++)
 		*add_message(memory) = alarm_message_read(json_object_array_get_idx(messages, i));
 	for (size_t i = 0; i < length(channels); i++)

@@ -6,6 +6,14 @@
 
 #include "plan/alarm/alarm.h"
 
+static inline bool alarm_is_notice(const struct alarm_trouble *t)
+{
+	return t->finding.check == CHECK_NOTICE;
+}
+
+/* The trouble that explains this one; NULL: there is none. */
+const struct alarm_trouble *alarm_cause(const struct alarm_memory *memory, const struct alarm_trouble *t);
+
 /*
  * Writes a message about the chosen troubles, and adds it to the memory. kind: as in struct alarm_message, but not
  * "test".

@@ -14,9 +14,11 @@ int alarm_speaker(const struct health_facts *facts, const int64_t looked[NODES_M
 		return 0;
 	if (!looked[facts->node - 1])
 		return first; /* the others may be at their first look, too */
-	for (int node = first; node < facts->node; node++)
-		if (health_joined(facts, node) && looked[node - 1] && !alarm_is_stale(looked[node - 1], now))
+	for (int node = first; node <= facts->cluster->n; node++) {
+		const bool looks = node == facts->node || (looked[node - 1] && !alarm_is_stale(looked[node - 1], now));
+		if (health_joined(facts, node) && looks && health_probe_state(facts, node, PROBE_ROOT) != PROOF_BAD)
 			return node;
+	}
 	return facts->node;
 }
 

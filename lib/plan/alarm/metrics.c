@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/alarm/metrics.h"
 
+#include <string.h>
+
 #include "base/text.h"
+#include "plan/ha/tolerance.h"
 
 static void head(struct text *text, const char *name, const char *help)
 {
@@ -37,15 +40,40 @@ static void add_guests(struct text *text, const struct health_facts *facts)
 				 facts->ha.guest[i].name, (long long)facts->ha.guest[i].stored);
 }
 
-char *metrics_text(const struct health *health, const struct health_facts *facts)
+static void add_label(struct text *text, const char *name, const char *value)
+{
+	text_add(text, ",%s=\"", name);
+	for (; *value; value++)
+		text_add(text, "%s%c", strchr("\\\"", *value) ? "\\" : "", *value);
+	text_add(text, "\"");
+}
+
+/* Two findings may have one id, such as lost blocks in two files of a guest. Prometheus takes a series only once. */
+static void add_findings(struct text *text, const struct findings *all)
+{
+	head(text, "finding", "A check whose result is not good.");
+	FOR_EACH_FINDING (f, all) {
+		if (findings_find(all, f) != f)
+			continue;
+		text_add(text, "ringlet_finding{urgency=\"%s\"", urgency_name(f->urgency));
+		add_label(text, "code", f->code);
+		add_label(text, "node", f->node);
+		add_label(text, "subject", f->subject);
+		add_label(text, "muted", f->muted_until ? "true" : "false");
+		text_add(text, "} 1\n");
+	}
+}
+
+char *metrics_text(const struct findings *all, const struct health_facts *facts)
 {
 	struct text text = TEXT_NULL;
-	struct afford_facts afford;
-	health_afford(&afford, facts);
+	struct tolerance_facts tolerance;
+	tolerance_of(&tolerance, facts);
 	number(&text, "complaints", "Lines about what is wrong in ringctl status, as this node sees it.",
-	       (int)health->count);
+	       (int)findings_complaints(all));
 	number(&text, "nodes_to_spare", "Nodes that may fail now without harm, one at a time.",
-	       __builtin_popcount(afford_nodes(&afford)));
+	       __builtin_popcount(tolerance_nodes(&tolerance)));
+	add_findings(&text, all);
 	if (facts->pacemaker) {
 		add_volumes(&text, facts);
 		add_guests(&text, facts);

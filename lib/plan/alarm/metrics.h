@@ -4,6 +4,7 @@
 
 /* What a node sees, as numbers for Prometheus. */
 
+#include "plan/check/finding.h"
 #include "plan/ha/health.h"
 
 /*
@@ -13,6 +14,6 @@
 #define METRICS_FOLDER "/var/lib/prometheus/node-exporter"
 
 /* Prometheus's text format. For the caller to free. */
-char *metrics_text(const struct health *health, const struct health_facts *facts);
+char *metrics_text(const struct findings *all, const struct health_facts *facts);
 
 #endif

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/id.h"
 #include "plan/profile/profile.h"
 
 /* A volume as Pacemaker sees it, on any node. */
@@ -51,6 +52,12 @@ struct ha_copy {
 	bool spoiled, foreign;
 };
 
+/* A finding that a person has muted. */
+struct ha_mute {
+	char key[ID_TEXT]; /* mute_key() */
+	int64_t until;	   /* seconds since 1970 */
+};
+
 struct ha_facts {
 	bool fencing, maintenance;   /* as set in Pacemaker now */
 	bool no_watchdog_timeout;    /* the profile counts on watchdogs, but stonith-watchdog-timeout is missing or 0 */
@@ -61,6 +68,7 @@ struct ha_facts {
 	bool standby[NODES_MAX];     /* in Pacemaker's standby mode: nothing may run there */
 	bool unclean[NODES_MAX];     /* it may still be using what it had, and must be fenced */
 	bool fencer_down[NODES_MAX]; /* no node runs the resource that reaches its management controller */
+	bool proves[NODES_MAX];	     /* HA_ATTR_PROVES */
 	char restore[NODES_MAX][240]; /* how far each node of 0.2.0 is with bringing guests back (HA_ATTR_RESTORE) */
 	unsigned sector[NODES_MAX];   /* of the arrays below its volumes, in bytes; 0: unknown */
 	struct ha_volume volume[NODES_MAX];
@@ -70,6 +78,8 @@ struct ha_facts {
 	struct ha_copy copy;
 	struct ha_guest *guest; /* owned; sys/probe_ha.h makes and frees it */
 	size_t guests;
+	struct ha_mute *mute; /* likewise */
+	size_t mutes;
 
 	char watchdog[48];	   /* the kernel's name for it: "i6300ESB timer"; "": there is none */
 	bool watchdog_active;	   /* a program keeps it from resetting the node */

@@ -26,6 +26,8 @@
  */
 #define HA_HALT "ringlet-halt"
 #define HA_HALT_MARK "/run/ringlet/halt" /* gone at the next start: then ringctl care lets everything run again */
+/* A set of properties for each muted finding, with its key appended. Its one property has the time of the end. */
+#define HA_MUTE "ringlet-mute-"
 
 /* --- the cluster's options ------------------------------------------------------------------- */
 #define HA_OPTIONS "cib-bootstrap-options" /* the set that Pacemaker's own tools change */
@@ -51,6 +53,8 @@
 #define HA_ATTR_RUN "ringlet-run-%s"
 /* Transient, and only in the attribute managers' memory: what the node complains about (tools/ringctl/alarm). */
 #define HA_ATTR_ALARM "ringlet-alarm"
+/* Transient. "1": the node's release sends proofs (proof.h), so its silence is a fault. */
+#define HA_ATTR_PROVES "ringlet-proves"
 /* The permanent ones about backups are in plan/backup/notes.h. */
 /* Transient, set by 0.2.0: how far this node is with bringing guests back from the backup, a clause for people. */
 #define HA_ATTR_RESTORE "ringlet-restore"

@@ -3,8 +3,8 @@
 #define RINGLET_HEALTH_H
 
 /*
- * What a node sees of itself and of its cluster, and the verdict: healthy, or a list of what is wrong. Pure. The probes
- * in sys/ collect the facts. Text, JSON and the one-line form all show the same verdict.
+ * What a node sees of itself and of its cluster, and simple questions about that. Pure. The probes in sys/ collect the
+ * facts, and plan/check turns them into findings.
  */
 
 #include <stdbool.h>
@@ -15,7 +15,6 @@
 #include "plan/disk/array_facts.h"
 #include "plan/disk/disk_set.h"
 #include "plan/disk/kernel.h"
-#include "plan/ha/afford.h"
 #include "plan/ha/ha_facts.h"
 #include "plan/ha/proof.h"
 #include "plan/ha/ups.h"
@@ -69,7 +68,7 @@ struct health_facts {
 	bool volume_short[2];	     /* less than a tenth is free, and snapshots or clones may take that */
 	/* degrees Celsius, if it has reached the limit that it names itself; 0: it has not, or names none */
 	int processor_hot, memory_hot;
-	/* clauses that other commands found, one a line; NULL: unknown, or none. Not owned */
+	/* what other commands have found (finding_line()); NULL: unknown, or nothing. Not owned */
 	const char *alarms_said;    /* `ringctl alarm`: channels that fail */
 	const char *boot_said;	    /* `ringctl boot`: disks that do not start */
 	const char *older_said;	    /* `ringctl care`: volumes of which an older copy is in use */
@@ -100,47 +99,15 @@ struct health_facts {
 	struct node_proof proof[NODES_MAX]; /* index: number - 1; its own too */
 };
 
-/* What an alarm has to know of a complaint beside its words, as bits. */
-enum complaint_mark {
-	COMPLAINT_SHARED = 1,  /* it is about the cluster, so other nodes make it too; else about this node */
-	COMPLAINT_PASSING = 2, /* it ends by itself */
-	COMPLAINT_HEARSAY = 4, /* other nodes know better */
-	COMPLAINT_STOPPED = 8, /* something does not run that should */
-	COMPLAINT_ABSENT = 16, /* a node has left the cluster, which explains others; its name is the first word */
-	COMPLAINT_MAINS = 32,  /* the mains have failed: what follows happens in order, and ends by itself */
-};
-
-struct health {
-	char **complaints; /* one clause each, the worst first */
-	unsigned *marks;   /* of each: COMPLAINT_* */
-	size_t count;	   /* 0: healthy */
-	char **remarks;	   /* worth knowing, but no fault */
-	size_t remark_count;
-};
-
-#define HEALTH_NULL                                                                                                    \
-	{                                                                                                              \
-		0                                                                                                      \
-	}
-
-void health_judge(struct health *health, const struct health_facts *facts);
-/* A part of that: the LAN and the cables, how they are plugged, and which ways the traffic takes. */
-void health_judge_ring(struct health *health, const struct health_facts *facts);
 /* The LAN has a carrier but passes nothing. gateway: it answers, as FACT_*. */
 bool health_lan_is_deaf(const struct health_facts *facts, int gateway);
 
-/* "healthy", or "not healthy: r1 is syncing (43 %); ...". For the caller to free. */
-char *health_line(const struct health *health);
-void health_free(struct health *health);
+enum proof_state { PROOF_GOOD, PROOF_BAD, PROOF_UNKNOWN };
+/* One part of a node's proof. What is stale, or was never tried, is unknown. */
+enum proof_state health_probe_state(const struct health_facts *facts, int node, enum probe which);
 
-/*
- * What you can lose now, in one line: "any one node; any one cable of this node; any one disk of this node". For the
- * caller to free. The functions below answer parts of it.
- */
-char *health_can_lose(const struct health_facts *facts);
-void health_afford(struct afford_facts *afford, const struct health_facts *facts);
-bool health_afford_cable(const struct health_facts *facts); /* a way to every node is left without any one cable */
-bool health_afford_disk(const struct health_facts *facts);  /* every array can spare a disk */
+/* It is on a node that lives, and nothing is known to hold it up. */
+bool health_guest_runs(const struct health_facts *facts, const struct ha_guest *guest);
 
 /* How many whole hours ago the guest was last backed up; below 0: at a time in the future, so a clock is wrong. */
 static inline long health_backup_hours(const struct health_facts *facts, const struct ha_guest *guest)
@@ -150,12 +117,6 @@ static inline long health_backup_hours(const struct health_facts *facts, const s
 
 /* The profile has [backup], and does not except this guest. */
 bool health_needs_backups(const struct profile *profile, const char *guest);
-#define HEALTH_ALARMS_FAIL "alarms do not arrive by " /* and the channel */
-#define HEALTH_JOB "the job "			      /* of `ringlet here`, which has stopped */
-#define HEALTH_HARDWARE "hardware: "		      /* before a warning about a part that still works */
-/* Those, and complaints about backups, are no reason to put off work. Judged by words that 0.2.0 uses too. */
-bool health_allows_work(const char *complaint);
-#define HEALTH_CERTIFICATE "the web interface's certificate " /* nor is a complaint that begins so */
 
 /*
  * What a kernel on trial has not achieved yet, as a clause in the past tense; NULL: it has passed. This asks less than
@@ -184,7 +145,5 @@ const struct cluster_volume *health_volume_plan(const struct health_facts *facts
  * to free.
  */
 char *health_missing(const struct health_facts *facts, const struct array_facts *array);
-
-#define HEALTH_NOTE "note: " /* begins a line of the faults that is no complaint */
 
 #endif

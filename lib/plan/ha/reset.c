@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "plan/cluster/fencing.h"
+#include "plan/ha/tolerance.h"
 
 #define LONGEST_LOOK 10 /* seconds; after a longer gap, the whole machine may have stood still */
 #define SHORT_RUNS 3
@@ -32,16 +33,18 @@ double stall_seconds(const struct stall *stall)
 
 const char *reset_obstacle(const struct health_facts *facts, int minor)
 {
-	struct afford_facts afford;
+	struct tolerance_facts tolerance;
 	if (!cluster_fails_over(facts->cluster))
 		return "this cluster has no automatic failover";
 	if (!drbd_peer_is_good(&facts->volume[minor]))
 		return "its other replica is not up to date";
 	if (!facts->pacemaker || !facts->ha.config || facts->ha.maintenance || facts->ha.halted)
 		return "Pacemaker would not take it over now";
-	health_afford(&afford, facts);
-	memset(afford.stranded, 0, sizeof afford.stranded); /* one guest that cannot follow does not keep the others */
-	return afford_nodes(&afford) & 1U << (facts->node - 1) ? NULL : "the cluster cannot lose that node now";
+	tolerance_of(&tolerance, facts);
+	/* One guest that cannot follow does not keep the others. Nor does a missing proof, since they all hang now. */
+	memset(tolerance.stranded, 0, sizeof tolerance.stranded);
+	memset(tolerance.unproven, 0, sizeof tolerance.unproven);
+	return tolerance_nodes(&tolerance) & 1U << (facts->node - 1) ? NULL : "the cluster cannot lose that node now";
 }
 
 bool reset_at_end(const struct pacemaker_end *end)

@@ -86,7 +86,7 @@ double rehearsal_figure(struct json_object *object, const char *key);
 /* ---- rehearsal_plan.c ---- */
 
 /* The first complaint of a status that is a reason to wait, as for ringlet apply; NULL: there is none. */
-const char *rehearsal_complaint(struct json_object *status);
+char *rehearsal_complaint(struct json_object *status);
 /* 0; 1: it cannot begin, and the report says why. */
 int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report);
 void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts, const struct rehearsal_wish *wish);

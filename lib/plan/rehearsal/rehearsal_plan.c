@@ -8,7 +8,7 @@
 #include "plan/guest/guest.h"
 #include "plan/ha/ha_facts.h"
 #include "plan/ha/ha_names.h"
-#include "plan/ha/health.h"
+#include "plan/check/finding.h"
 #include "rehearsal.h"
 
 #define NIGHT (12 * 3600) /* seconds before the newest backup that count as the same night */
@@ -26,15 +26,15 @@ static const char *name_of(const struct cluster *cluster, int node)
 
 /* --- refusals ------------------------------------------------------------------------------ */
 
-const char *rehearsal_complaint(struct json_object *status)
+char *rehearsal_complaint(struct json_object *status)
 {
-	struct json_object *one;
-	for (size_t i = 0; (one = json_item(status, "complaints", i)); i++) {
-		const char *text = json_object_get_string(one);
-		if (!health_allows_work(text) && !starts_with(text, HEALTH_CERTIFICATE))
-			return text;
-	}
-	return json_member(status, "healthy", json_type_boolean) ? NULL : "'ringctl status' does not answer";
+	struct findings all;
+	char *text = findings_of_status(&all, status, NULL) ? NULL : xstrdup("'ringctl status' does not answer");
+	FOR_EACH_FINDING (f, &all)
+		if (!text && finding_blocks_work(f))
+			text = xstrdup(f->text);
+	findings_free(&all);
+	return text;
 }
 
 /* Every volume has to be at home, so that a node can undo a rehearsal without knowing how far it came. */

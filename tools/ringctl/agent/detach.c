@@ -102,7 +102,7 @@ void detach_outwait(const struct place *place, const char *guest)
 		xasprintf("guest %s cannot be stopped, because its process does not end; see dmesg; if %s has to "
 			  "move meanwhile, this node is fenced",
 			  guest, place->volume);
-	fault_set(place->root, name, clause);
+	fault_set_one(place->root, name, CHECK_GUEST_STUCK, guest, "", clause);
 	while (place_process(place, guest))
 		clock_pause(1);
 	fault_set(place->root, name, NULL);

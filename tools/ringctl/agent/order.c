@@ -77,12 +77,14 @@ bool order_await(const struct place *place, const char *guest, const struct gues
 	struct start_order order = {.delay = settings->start_delay};
 	enum predecessor other = PREDECESSOR_ABSENT;
 	char *fault = xasprintf(FAULT_GUEST, guest);
-	char *clause = xasprintf(HEALTH_NOTE "guest %s waits for %s; to start it now: ringctl guest start %s", guest,
+	char *clause = xasprintf("guest %s waits for %s; to start it now: ringctl guest start %s", guest,
 				 settings->after, guest);
 	const double began = clock_now();
 	double next = began, uptime = 0;
 	bool due = false;
-	fault_set(place->root, fault, clause);
+	char *remedy = xasprintf("ringctl guest start %s", guest);
+	fault_set_one(place->root, fault, CHECK_GUEST_WAITS, guest, remedy, clause);
+	free(remedy);
 	while (!due && detach_is_wanted(place, guest, "start") &&
 	       access(place_path(place, GUEST_WANTED, guest).s, F_OK) < 0) {
 		if (order.due == 0 && clock_now() >= next) {

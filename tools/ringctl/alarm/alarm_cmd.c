@@ -67,10 +67,10 @@ static int show(const struct self *self, const char *root)
 {
 	struct alarm_kept kept;
 	size_t known = 0;
-	alarm_load(&kept, root, ALARM_OWN);
+	alarm_load(&kept, root, ALARM_OWN, &self->cluster);
 	if (!kept.memory.alone) {
 		alarm_kept_free(&kept);
-		alarm_load(&kept, root, ALARM_COMMON);
+		alarm_load(&kept, root, ALARM_COMMON, &self->cluster);
 	}
 	const struct alarm_memory *memory = &kept.memory;
 	for (size_t i = 0; i < memory->count; i++) {
@@ -80,8 +80,7 @@ static int show(const struct self *self, const char *root)
 		if (!known++)
 			puts("Alarms that were sent:");
 		put_time(t->told);
-		printf("%s%s%s\n", t->clause.node ? self->cluster.node[t->clause.node - 1].name : "",
-		       t->clause.node ? ": " : "", t->clause.text);
+		printf("%s%s%s\n", t->finding.node, t->node ? ": " : "", t->finding.text);
 	}
 	show_waiting(memory);
 	if (!known && !memory->messages)

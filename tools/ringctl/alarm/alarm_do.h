@@ -9,7 +9,7 @@
 
 /* ---- alarm_share.c: what the nodes tell each other, by Pacemaker's attribute managers ---- */
 
-/* What one node says: {"wrong": [{"text", "marks"}], "looked": TIME, "memory": {...}, "own": {...}}. NULL: nothing. */
+/* What one node says: {"wrong": [FINDING...], "looked": TIME, "memory": {...}, "own": {...}}. NULL: nothing. */
 struct alarm_words {
 	struct json_object *node[NODES_MAX];
 };
@@ -36,10 +36,11 @@ void alarm_events_read(const char *root, int64_t now, void (*take)(void *user, i
 struct alarm_kept {
 	struct alarm_memory memory;
 	const char *root, *name;
+	const struct cluster *cluster;
 	char *last; /* its text when it was saved */
 };
 
-void alarm_load(struct alarm_kept *kept, const char *root, const char *name);
+void alarm_load(struct alarm_kept *kept, const char *root, const char *name, const struct cluster *cluster);
 /* Takes and saves this memory if it is newer. json may be NULL. */
 void alarm_take(struct alarm_kept *kept, struct json_object *json);
 /* Saves the memory as a new version, if it has changed. */

@@ -13,13 +13,14 @@
 #include "alarm_do.h"
 #include "base/json.h"
 #include "base/text.h"
-#include "plan/alarm/metrics.h"
+#include "plan/check/evaluate.h"
+#include "plan/check/legacy.h"
+#include "plan/ha/tolerance.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/look/record.h"
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
-
-#define ECHO_PATIENCE 700 /* ms, as ringctl status */
 
 struct look {
 	struct alarm_job job;
@@ -49,59 +50,57 @@ static bool hear(struct look *look)
 
 /* --- what is wrong ------------------------------------------------------------------------ */
 
-static struct json_object *add_wrong(struct json_object *list, const char *text, unsigned marks)
-{
-	struct json_object *o = json_object_new_object();
-	json_put_string(o, "text", text);
-	json_put_number(o, "marks", marks);
-	json_object_array_add(list, o);
-	return o;
-}
+struct notices {
+	struct json_object *list;
+	const char *node;
+};
 
-static void add_event(void *list, int64_t date, const char *text)
+/* A notice is free text, so its words are all that tells it from others. */
+static void add_notice(void *user, int64_t date, const char *text)
 {
-	json_put_number(add_wrong(list, text, ALARM_EVENT), "date", date);
+	const struct notices *notices = user;
+	struct finding f = legacy_alarm(text, notices->node, LEGACY_EVENT, NULL);
+	f.since = date;
+	json_object_array_add(notices->list, alarm_finding_json(&f));
+	finding_free(&f);
 }
 
 /*
  * What this node complains about. How far a copy is ("43 %") is left out: it changes each minute, and Pacemaker logs
  * each change.
  */
-static struct json_object *wrong_here(const struct health *health, const char *root, int64_t now)
+static struct json_object *wrong_here(struct findings *all, const struct alarm_job *job, int64_t now)
 {
-	struct json_object *list = json_object_new_array();
-	for (size_t i = 0; i < health->count; i++) {
-		const char *text = health->complaints[i];
-		bool passing = health->marks[i] & COMPLAINT_PASSING;
-		char *steady = xstrndup(text, passing ? strcspn(text, "(") : strlen(text));
-		if (!(health->marks[i] & COMPLAINT_HEARSAY))
-			add_wrong(list, steady, health->marks[i]);
-		free(steady);
+	struct notices notices = {json_object_new_array(), job->self->cluster.node[job->self->node - 1].name};
+	FOR_EACH_FINDING (f, all) {
+		if (f->flags & CHECK_HEALS)
+			f->text[strcspn(f->text, "(")] = '\0';
+		f->percent = -1;
+		if (f->urgency > URGENCY_NOTE && !(f->flags & CHECK_IS_INDIRECT))
+			json_object_array_add(notices.list, alarm_finding_json(f));
 	}
-	alarm_events_read(root, now, add_event, list);
-	return list;
+	alarm_events_read(job->root, now, add_notice, &notices);
+	return notices.list;
 }
 
 static void take_wrong(struct alarm_facts *facts, int node, struct json_object *list)
 {
-	for (size_t i = 0; list && i < json_object_array_length(list); i++) {
-		struct json_object *o = json_object_array_get_idx(list, i);
-		struct json_object *text = json_member(o, "text", json_type_string),
-				   *marks = json_member(o, "marks", json_type_int),
-				   *date = json_member(o, "date", json_type_int);
-		if (text && date)
-			alarm_add_event(facts, node, json_object_get_string(text), json_object_get_int64(date));
-		else if (text && marks)
-			alarm_add(facts, node, json_object_get_string(text), (unsigned)json_object_get_int(marks));
-	}
+	for (size_t i = 0; list && i < json_object_array_length(list); i++)
+		alarm_add(facts, alarm_finding_read(json_object_array_get_idx(list, i), facts->cluster, node));
 }
 
-/* Channels that fail are complained of through the others. */
-static void take_channels(struct alarm_facts *all, const struct alarm_memory *memory)
+/* Channels that fail are complained of through the others. The sender knows that at first hand. */
+static void take_channels(struct look *look, const struct alarm_memory *memory)
 {
-	char *lines = alarm_complaints(memory), *rest = lines, *line;
-	while ((line = strsep(&rest, "\n")) && *line)
-		alarm_add(all, 0, line, COMPLAINT_SHARED);
+	struct findings failing = FINDINGS_NULL;
+	char *lines = alarm_complaints(memory);
+	findings_from_lines(&failing, lines, false, look->all.cluster, look->all.speaker);
+	findings_mute(&failing, look->job.facts);
+	FOR_EACH_FINDING (f, &failing) {
+		f->flags &= ~(unsigned)CHECK_IS_INDIRECT;
+		alarm_add(&look->all, finding_copy(f));
+	}
+	findings_free(&failing);
 	free(lines);
 }
 
@@ -109,26 +108,30 @@ static void take_node(struct look *look, int node)
 {
 	struct alarm_facts *all = &look->all;
 	struct json_object *wrong = json_member(look->words.node[node - 1], "wrong", json_type_array);
-	bool stale = alarm_is_stale(look->looked[node - 1], all->now);
-	char *silent = xasprintf("%s no longer reports what is wrong with it; to see why, run there: systemctl status "
-				 "ringlet-alarm.timer ringlet-alarm.service",
-				 all->cluster->node[node - 1].name);
+	const char *name = all->cluster->node[node - 1].name;
+	const bool stale = alarm_is_stale(look->looked[node - 1], all->now);
 	all->reports[node - 1] = wrong && !stale;
-	if (stale)
-		alarm_add(all, node, silent, COMPLAINT_SHARED);
-	else
+	if (!stale) {
 		take_wrong(all, node, wrong);
-	free(silent);
+		return;
+	}
+	struct finding f = finding_make(CHECK_ALARMS_SILENT, "", name, name);
+	finding_set(&f.text,
+		    "%s no longer reports what is wrong with it; to see why, run there: systemctl status "
+		    "ringlet-alarm.timer ringlet-alarm.service",
+		    name);
+	argv_add(&f.involves, "%s", name);
+	alarm_add(all, f);
 }
 
 static void collect(struct look *look, struct json_object *here)
 {
 	const struct health_facts *facts = look->job.facts;
 	struct alarm_facts *all = &look->all;
-	struct afford_facts afford;
-	health_afford(&afford, facts);
-	all->can_lose = afford_text(&afford);
-	all->spare = strcmp(all->can_lose, "any one node") == 0;
+	struct tolerance_facts tolerance;
+	tolerance_of(&tolerance, facts);
+	all->can_lose = tolerance_text(&tolerance);
+	all->spare = tolerance_nodes(&tolerance) == (1U << tolerance.n) - 1 && tolerance.fails_over;
 	all->reports[facts->node - 1] = true;
 	take_wrong(all, facts->node, here); /* first, because its own words are the newest */
 	for (int i = 0; i < facts->cluster->n; i++) {
@@ -140,21 +143,6 @@ static void collect(struct look *look, struct json_object *here)
 }
 
 /* --- the look ----------------------------------------------------------------------------- */
-
-/* For those who have a Prometheus. */
-static void write_metrics(const struct health *health, const struct health_facts *facts, const char *root)
-{
-	struct report report = REPORT_NULL;
-	char *folder = xasprintf("%s" METRICS_FOLDER, root), *path = xasprintf("%s/ringlet.prom", folder);
-	char *text = metrics_text(health, facts);
-	if (access(folder, F_OK) == 0)
-		publish(path, text, strlen(text), 0644, &report);
-	report_print(&report, stderr, false);
-	report_free(&report);
-	free(text);
-	free(path);
-	free(folder);
-}
 
 /* For ringctl status. */
 static void write_failing(const struct alarm_memory *memory, const char *root)
@@ -177,12 +165,12 @@ static void speak_for_all(struct look *look)
 	alarm_merge(memory, &look->own.memory, look->job.self->node);
 	for (int i = 0; i < look->all.cluster->n; i++) {
 		struct alarm_memory own;
-		alarm_memory_read(&own, json_member(look->words.node[i], "own", json_type_object));
+		alarm_memory_read(&own, json_member(look->words.node[i], "own", json_type_object), look->all.cluster);
 		if (i + 1 != look->job.self->node)
 			alarm_merge(memory, &own, i + 1);
 		alarm_memory_free(&own);
 	}
-	take_channels(&look->all, memory);
+	take_channels(look, memory);
 	alarm_decide(memory, &look->all);
 	alarm_deliver(&look->job, &look->common);
 	alarm_beat(&look->job, &look->common);
@@ -192,7 +180,7 @@ static void speak_for_all(struct look *look)
 static void speak_alone(struct look *look)
 {
 	int node = look->job.self->node;
-	take_channels(&look->all, &look->own.memory);
+	take_channels(look, &look->own.memory);
 	alarm_decide_alone(&look->own.memory, &look->common.memory, &look->all, node);
 	alarm_keep(&look->own);
 	if (alarm_may_speak(&look->own.memory, node))
@@ -232,32 +220,31 @@ static void act(struct look *look, struct json_object *here)
 
 static void look_at(const struct self *self, const char *root, const struct health_facts *facts)
 {
-	struct health health;
+	struct findings all;
 	struct look look = {
 		.job = {self, root, facts},
 		.all = {.cluster = &self->cluster,
 			.now = time(NULL),
+			.speaker = self->node,
 			.monthly = self->profile.sign_of_life == SIGN_MONTHLY},
 	};
-	health_judge(&health, facts);
-	write_metrics(&health, facts, root);
-	alarm_load(&look.common, root, ALARM_COMMON);
-	alarm_load(&look.own, root, ALARM_OWN);
-	act(&look, wrong_here(&health, root, look.all.now));
+	record_evaluate(&all, facts, root);
+	record_update(&all, facts, root);
+	alarm_load(&look.common, root, ALARM_COMMON, &self->cluster);
+	alarm_load(&look.own, root, ALARM_OWN, &self->cluster);
+	act(&look, wrong_here(&all, &look.job, look.all.now));
 	alarm_facts_free(&look.all);
 	alarm_kept_free(&look.common);
 	alarm_kept_free(&look.own);
 	alarm_words_free(&look.words);
-	health_free(&health);
+	findings_free(&all);
 }
 
 int alarm_look(const struct self *self, const char *root)
 {
 	struct health_facts facts;
 	health_facts_init(&facts, &self->cluster, self->node);
-	gather_local(&facts, root);
-	gather_echo(&facts, root, ECHO_PATIENCE);
-	gather_cluster(&facts, root);
+	gather_all(&facts, root);
 	look_at(self, root, &facts);
 	ha_facts_free(&facts.ha);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;

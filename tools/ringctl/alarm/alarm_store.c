@@ -83,10 +83,11 @@ static void save(struct alarm_kept *kept)
 	report_free(&report);
 }
 
-static bool take_newer(struct alarm_memory *memory, struct json_object *json)
+static bool take_newer(struct alarm_kept *kept, struct json_object *json)
 {
+	struct alarm_memory *memory = &kept->memory;
 	struct alarm_memory other;
-	alarm_memory_read(&other, json);
+	alarm_memory_read(&other, json, kept->cluster);
 	bool newer = other.version > memory->version;
 	alarm_memory_free(newer ? memory : &other);
 	if (newer)
@@ -94,13 +95,13 @@ static bool take_newer(struct alarm_memory *memory, struct json_object *json)
 	return newer;
 }
 
-void alarm_load(struct alarm_kept *kept, const char *root, const char *name)
+void alarm_load(struct alarm_kept *kept, const char *root, const char *name, const struct cluster *cluster)
 {
-	*kept = (struct alarm_kept){.root = root, .name = name};
+	*kept = (struct alarm_kept){.root = root, .name = name, .cluster = cluster};
 	for (size_t i = 0; i < FOLDERS; i++) {
 		char *path = path_of(kept, i), *text = read_file(path, NULL, 1 << 20);
 		struct json_object *json = text ? json_tokener_parse(text) : NULL;
-		take_newer(&kept->memory, json);
+		take_newer(kept, json);
 		json_object_put(json);
 		free(text);
 		free(path);
@@ -110,7 +111,7 @@ void alarm_load(struct alarm_kept *kept, const char *root, const char *name)
 
 void alarm_take(struct alarm_kept *kept, struct json_object *json)
 {
-	if (take_newer(&kept->memory, json))
+	if (take_newer(kept, json))
 		save(kept);
 }
 

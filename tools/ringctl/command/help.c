@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "ringctl/guest/guest_pacemaker.h"
+#include "plan/check/check.h"
 #include "row.h"
 
 #define WIDTH 80
@@ -102,7 +103,12 @@ char *help_row(const struct row *row)
 
 int cmd_manual(struct call *call)
 {
-	(void)call;
+	if (call_option(call, "checks")) {
+		char *tables = checks_markdown();
+		fputs(tables, stdout);
+		free(tables);
+		return EXIT_FINE;
+	}
 	for (int group = 1; group <= ROW_GROUPS; group++) {
 		printf(".SS %s\n", titles[group % ROW_GROUPS]);
 		FOR_EACH_ROW (row) {

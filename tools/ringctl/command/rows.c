@@ -21,12 +21,17 @@
 static const struct row rows[] = {
 {"status", NULL, "", GROUP_STATE, cmd_status, .read_only = true, .example = "--ring",
 	.purpose = "show whether this node and its cluster are healthy",
-	.more = "It begins with what is wrong, the worst first, and what to do. Notes are no faults. The last line is "
+	.more = "It begins with what is wrong: each cause with its id, then its symptoms. Notes are no faults. The last line is "
 	"'healthy' or, with exit status 1, 'not healthy'. A node sees only its own disks and cables.\n"
 	"CAN LOSE names the nodes of which any one may fail now: the rest would keep quorum, could fence it, have an "
-	"up-to-date replica of each volume, and could run its guests. It says the same of cables and disks.",
+	"up-to-date replica of each volume, and have just proven that they could run its guests. It says the same of cables and disks.",
 	OPTIONS({"ring", .help = "also draw the ring"}, JSON, {"brief", .help = "print one line, as at each login"},
-	{"motd", .help = "write that line to /run/ringlet/motd"}, ROOT)},
+	{"motd", .help = "write that line to /run/ringlet/motd"}, {"adapt", .since = 5}, ROOT)},
+{"mute", NULL, "ID", GROUP_STATE, cmd_mute, .example = "node-down/node3 --for 3d",
+	.purpose = "send no alarms about a known finding for a time",
+	.more = "The status shows each ID in brackets. The finding stays there, and the cluster is not healthy.",
+	OPTIONS({"for", "TIME", .help = "such as 30m, 12h or 3d, at most 90d; default: 1d"},
+	{"off", .help = "end the mute"}, ROOT)},
 {"load", "show", "", GROUP_STATE, cmd_load, .read_only = true, .is_default = true, OPTIONS(JSON, ROOT),
 	.purpose = "show the load of this node, its volumes and its guests"},
 {"load", "history", "[GUEST]", GROUP_STATE, cmd_load, .read_only = true, OPTIONS({.name = "json"}, ROOT),
@@ -158,8 +163,9 @@ static const struct row rows[] = {
 {"disk", "finish", "", .run = cmd_disk_finish, .purpose = "record the disks and continue a replacement, at boot"},
 {"kernel", "sync|load|jump|watch", "", .run = cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "do a step of a trial"},
 {"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
-{"manual", NULL, "", .run = cmd_manual, .read_only = true, .purpose = "print the commands for ringctl(8)"},
-{"monitor", "stalls|blocks|lan|hardware|tpm|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
+{"manual", NULL, "", .run = cmd_manual, .read_only = true, OPTIONS({.name = "checks"}),
+	.purpose = "print the commands for ringctl(8)"},
+{"monitor", "health|stalls|blocks|lan|hardware|tpm|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
 	.purpose = "find what is sick but not dead, for 'ringctl status'"},
 {"nics", NULL, "[run]", .run = cmd_nics, .purpose = "name the Ethernet ports by their roles, and set their MTU",
 	OPTIONS({"wait", .read_only = true, .help = "only wait up to 20 s until br0 and lo have their addresses"},

@@ -11,6 +11,7 @@
 #include "disk/partition.h"
 #include "disk/sysfs.h"
 #include "plan/disk/disk_kin.h"
+#include "plan/check/evaluate.h"
 #include "sys/publish.h"
 
 #define SYSFS_SECTOR 512
@@ -105,15 +106,15 @@ void boot_look_free(struct boot_look *look)
 	*look = (struct boot_look)BOOT_LOOK_NULL;
 }
 
-/* "disk 2 (sdb, serial X) does not start by UEFI: EFI/BOOT/grubx64.efi differs"; to be freed. */
-static char *boot_complaint(const struct boot_disk *d)
+/* "disk 2 (sdb, serial X) does not start by UEFI: EFI/BOOT/grubx64.efi differs" */
+static void add_finding(struct text *lines, const struct boot_disk *d)
 {
-	char *who = disk_set_name_of(d->disk);
-	bool mends = d->need == BOOT_WRITE || d->need == BOOT_FINISH;
-	char *text =
-		xasprintf("%s does not start by UEFI: %s%s", who, d->why, mends ? " (run: ringctl boot sync)" : "");
+	char *who = disk_set_name_of(d->disk), *number = xasprintf("%d", d->disk->number);
+	const bool mends = d->need == BOOT_WRITE || d->need == BOOT_FINISH;
+	finding_line(lines, CHECK_DISK_UNBOOTABLE, number, mends ? "ringctl boot sync" : "",
+		     "%s does not start by UEFI: %s%s", who, d->why, mends ? " (run: ringctl boot sync)" : "");
+	free(number);
 	free(who);
-	return text;
 }
 
 /* Disks that are still being filled are left out; `ringctl status` shows them as such. */
@@ -122,11 +123,8 @@ void boot_look_publish(const struct boot_look *look)
 	struct report ignored = REPORT_NULL;
 	struct text text = TEXT_NULL;
 	for (unsigned i = 0; i < look->count; i++)
-		if (look->disk[i].need != BOOT_GOOD && look->disk[i].need != BOOT_WAIT) {
-			char *line = boot_complaint(&look->disk[i]);
-			text_add(&text, "%s\n", line);
-			free(line);
-		}
+		if (look->disk[i].need != BOOT_GOOD && look->disk[i].need != BOOT_WAIT)
+			add_finding(&text, &look->disk[i]);
 	publish_with_folders(BOOT_SAID, text.s ? text.s : "", text.length, 0644, &ignored);
 	report_free(&ignored);
 	text_free(&text);

@@ -35,8 +35,10 @@
 #include "sys/probe_md.h"
 #include "sys/probe_net.h"
 #include "sys/probe_ups.h"
+#include "sys/proof_file.h"
 #include "sys/route.h"
 
+#define ECHO_TIMEOUT 700 /* ms; emulated neighbours under load need a few hundred */
 #define STATE_LIMIT (1U << 20)
 #define STALE 30 /* seconds; the service writes the file every few seconds, even without news */
 
@@ -296,6 +298,7 @@ void gather_local(struct health_facts *facts, const char *root)
 	gather_volumes(facts, root);
 	probe_watchdog(root, &facts->ha);
 	probe_heat(root, facts);
+	proofs_read(facts->proof, root);
 }
 
 /* Places of the answers in the array of echoes. */
@@ -341,4 +344,11 @@ void gather_cluster(struct health_facts *facts, const char *root)
 {
 	probe_corosync(root, facts);
 	gather_pacemaker(facts, root);
+}
+
+void gather_all(struct health_facts *facts, const char *root)
+{
+	gather_local(facts, root);
+	gather_echo(facts, root, ECHO_TIMEOUT);
+	gather_cluster(facts, root);
 }

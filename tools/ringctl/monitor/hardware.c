@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Asks what only slow tools know about the machine, and leaves the complaints for `ringctl status`. */
+/* Asks what only slow tools know about the machine, and leaves the findings for `ringctl status`. */
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +17,7 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
+#define HARDWARE "hardware: "		       /* by this, `ringlet apply` of 0.4.0 knows that it may go on */
 #define IGNORED "/etc/ringlet/ignored-sensors" /* a person lists their numbers there */
 #define WORN 90				       /* per cent of the writes that an SSD is made for */
 #define CORRECTED_MOST 100 /* errors of one memory controller since the boot; single ones are normal */
@@ -59,13 +60,13 @@ static void ask_disk(struct text *found, const char *name, const char *type)
 	struct json_object *passed = at(disk, "/smart_status/passed");
 	const char *serial = json_string(disk, "serial_number");
 	if (strchr(type, ',') && passed && !json_object_get_boolean(passed))
-		text_add(found,
-			 HEALTH_HARDWARE "the disk with serial %s expects to fail soon (SMART, %s); replace it\n",
-			 serial, type);
+		finding_line(found, CHECK_DISK_WORN, serial, "",
+			     HARDWARE "the disk with serial %s expects to fail soon (SMART, %s); replace it", serial,
+			     type);
 	if (wear_of(disk) >= WORN)
-		text_add(found,
-			 HEALTH_HARDWARE "the SSD with serial %s is nearly worn out (%s, %d %% used); replace it\n",
-			 serial, name, wear_of(disk));
+		finding_line(found, CHECK_DISK_WORN, serial, "",
+			     HARDWARE "the SSD with serial %s is nearly worn out (%s, %d %% used); replace it", serial,
+			     name, wear_of(disk));
 	json_object_put(disk);
 }
 
@@ -89,11 +90,11 @@ static void ask_memory(struct text *found, const char *root)
 		const unsigned long long corrected = read_number("%s/ce_count", folder),
 					 wrong = read_number("%s/ue_count", folder);
 		if (wrong || corrected >= CORRECTED_MOST)
-			text_add(found,
-				 HEALTH_HARDWARE "the memory at %s has %s errors (%llu since the boot); to see which "
-						 "module to replace, run: journalctl -k -g EDAC\n",
-				 strrchr(folder, '/') + 1, wrong ? "uncorrectable" : "many corrected",
-				 wrong ? wrong : corrected);
+			finding_line(found, CHECK_MEMORY_ERRORS, strrchr(folder, '/') + 1, "",
+				     HARDWARE "the memory at %s has %s errors (%llu since the boot); to see which "
+					      "module to replace, run: journalctl -k -g EDAC",
+				     strrchr(folder, '/') + 1, wrong ? "uncorrectable" : "many corrected",
+				     wrong ? wrong : corrected);
 	}
 	globfree(&all);
 	free(pattern);
@@ -120,8 +121,9 @@ static void judge_sensor(struct text *found, const char *line, const char *ignor
 	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
 		failed |= strcasestr(reading, bad[i]) && !strcasestr(reading, "Deasserted");
 	if (failed && !(ignored && strcasestr(ignored, number)))
-		text_add(found, HEALTH_HARDWARE "sensor %s, %.*s, reports a fault (%s); see ipmitool sel elist\n",
-			 number, (int)trimmed_length(name, strlen(name)), name, reading);
+		finding_line(found, CHECK_SENSOR_FAULT, number, "",
+			     HARDWARE "sensor %s, %.*s, reports a fault (%s); see ipmitool sel elist", number,
+			     (int)trimmed_length(name, strlen(name)), name, reading);
 }
 
 static void ask_controller(struct text *found, const char *root)
@@ -130,7 +132,8 @@ static void ask_controller(struct text *found, const char *root)
 	char *device = xasprintf("%s/dev/ipmi0", root);
 	char *path = xasprintf("%s" IGNORED, root), *ignored = read_file(path, NULL, 64 << 10);
 	if (access(device, F_OK) == 0 && run(&r) < 0 && !*r.output)
-		text_add(found, HEALTH_HARDWARE "the management controller does not show its sensors; %s\n", r.reason);
+		finding_line(found, CHECK_SENSORS_UNREADABLE, "", "",
+			     HARDWARE "the management controller does not show its sensors; %s", r.reason);
 	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));)
 		judge_sensor(found, line, ignored);
 	free(ignored);

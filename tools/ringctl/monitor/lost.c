@@ -23,7 +23,7 @@
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
 
-#define FORGET "; then run on this node: rm " FAULTS_LOST "/*\n"
+#define FORGET "; then run on this node: rm " FAULTS_LOST "/*"
 #define EXTENTS 1024
 
 static int record(const struct replica *r, uint64_t offset, const char *suffix, const char *clauses)
@@ -39,11 +39,12 @@ static int record(const struct replica *r, uint64_t offset, const char *suffix, 
 
 int lost_note(const struct replica *r, uint64_t offset)
 {
-	char *clause =
-		xasprintf("%s has lost a block that no disk could read; its guest is named when %s is in use here",
-			  r->volume->name, r->volume->name);
-	const int result = record(r, offset, UNNAMED, clause);
-	free(clause);
+	struct text line = TEXT_NULL;
+	finding_line(&line, CHECK_DATA_LOST, r->volume->name, "",
+		     "%s has lost a block that no disk could read; its guest is named when %s is in use here",
+		     r->volume->name, r->volume->name);
+	const int result = record(r, offset, UNNAMED, line.s);
+	text_free(&line);
 	return result;
 }
 
@@ -98,17 +99,20 @@ static bool is_free(const char *folder, uint64_t offset)
 static void add_owner(struct text *clauses, const char *volume, const char *path)
 {
 	const char *guest = starts_with(path, "/guests/") ? path + strlen("/guests/") : "", *file = strchr(guest, '/');
+	char *name = xstrndup(guest, file ? (size_t)(file - guest) : 0);
 	if (file)
-		text_add(clauses,
-			 "guest %.*s has lost data in %s that no disk could read; restore it, or check its file "
-			 "systems" FORGET,
-			 (int)(file - guest), guest, file + 1);
+		finding_line(clauses, CHECK_DATA_LOST, name, "",
+			     "guest %s has lost data in %s that no disk could read; restore it, or check its file "
+			     "systems" FORGET,
+			     name, file + 1);
 	else
-		text_add(clauses, VOLUME_FOLDER "%s has lost data that no disk could read; delete or replace it" FORGET,
-			 volume, path);
+		finding_line(clauses, CHECK_DATA_LOST, volume, "",
+			     VOLUME_FOLDER "%s has lost data that no disk could read; delete or replace it" FORGET,
+			     volume, path);
+	free(name);
 }
 
-/* Snapshots and clones may share the block. Returns the complaints, to be freed; "": it held nothing. */
+/* Snapshots and clones may share the block. Returns a finding_line() for each owner, to be freed; "": it held nothing. */
 static char *owners(const char *volume, char *folder, uint64_t offset)
 {
 	struct text clauses = TEXT_NULL;
@@ -123,10 +127,10 @@ static char *owners(const char *volume, char *folder, uint64_t offset)
 	if (walk)
 		fts_close(walk);
 	if (!owned && !is_free(folder, offset))
-		text_add(&clauses,
-			 "the file system of %s has lost a block of its own; see ringctl(8), A DAMAGED FILE "
-			 "SYSTEM" FORGET,
-			 volume);
+		finding_line(&clauses, CHECK_DATA_LOST, volume, "",
+			     "the file system of %s has lost a block of its own; see ringctl(8), A DAMAGED FILE "
+			     "SYSTEM" FORGET,
+			     volume);
 	return text_take(&clauses);
 }
 

@@ -9,7 +9,9 @@
 #include "plan/node/files.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/look/record.h"
 #include "sys/fault.h"
+#include "sys/probe_ha.h"
 #include "sys/run.h"
 #include "sys/tpm.h"
 
@@ -39,8 +41,8 @@ static int monitor_lan(const struct self *self, const char *root)
 		deaf = health_lan_is_deaf(&facts, FACT_NO);
 	}
 	deaf = deaf && health_lan_is_deaf(&facts, gateway_answers(self->profile.gateway));
-	fault_set(root, "lan",
-		  deaf ? "lan0 has a link, but nobody answers on it; check the switch's port, and dmesg" : NULL);
+	fault_set_one(root, "lan", CHECK_LAN_DEAF, "", "",
+		      deaf ? "lan0 has a link, but nobody answers on it; check the switch's port, and dmesg" : NULL);
 	return deaf ? EXIT_UNWELL : EXIT_FINE;
 }
 
@@ -59,7 +61,7 @@ static int monitor_tpm(const struct self *self, const char *root)
 	char *clause = result < 0 ? xasprintf("the node cannot restart unattended: %s", report.messages[0].text) : NULL;
 	if (result)
 		puts(clause ? clause : "the TPM has the disk key now");
-	fault_set(root, "tpm", clause);
+	fault_set_one(root, "tpm", CHECK_TPM_KEY, "", "", clause);
 	run_free(&test);
 	report_free(&report);
 	free(clause);
@@ -69,11 +71,29 @@ static int monitor_tpm(const struct self *self, const char *root)
 	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
 }
 
+/* With [alarm], `ringctl alarm look` keeps the record along the way. */
+static int monitor_health(const struct self *self, const char *root)
+{
+	struct health_facts facts;
+	struct findings all;
+	if (profile_has_alarm(&self->profile) && record_is_recent(root))
+		return EXIT_FINE;
+	health_facts_init(&facts, &self->cluster, self->node);
+	gather_all(&facts, root);
+	record_evaluate(&all, &facts, root);
+	record_update(&all, &facts, root);
+	findings_free(&all);
+	ha_facts_free(&facts.ha);
+	return EXIT_FINE;
+}
+
 int cmd_monitor(struct call *call)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (call_is(call, "pacemaker")) /* a typing error in the profile must not keep it from that */
 		return monitor_pacemaker(call->root);
+	if (call_is(call, "health"))
+		return monitor_health(call_self(call), call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "blocks")   ? monitor_blocks
 		: call_is(call, "lan")	    ? monitor_lan

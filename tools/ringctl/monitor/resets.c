@@ -56,10 +56,11 @@ int monitor_boot(const struct self *self, const char *root)
 	const unsigned short_runs = before ? (unsigned)strtoul(before, NULL, 10) : 0;
 	char *now = xasprintf("%u\n", short_runs + 1);
 	if (reset_holds(&self->cluster, short_runs))
-		fault_set(root, HELD,
-			  "this node stays out of the cluster, because it was reset three times in a row, each time "
-			  "within "
-			  "half an hour; see journalctl -b -1 -e; to let it join, run: reboot");
+		fault_set_one(
+			root, HELD, CHECK_NODE_HELD, "", "reboot",
+			"this node stays out of the cluster, because it was reset three times in a row, each time "
+			"within "
+			"half an hour; see journalctl -b -1 -e; to let it join, run: reboot");
 	publish(path, now, strlen(now), 0644, &report);
 	if (before && profile_has_alarm(&self->profile))
 		report_reset(root, &report);

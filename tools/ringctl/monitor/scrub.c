@@ -90,7 +90,8 @@ static void conclude(const struct replica *r, bool whole)
 				    "ringctl disk and dmesg, then run: ringctl scrub",
 				    r->array, r->left);
 	if (whole || r->left)
-		fault_set(r->root, r->array, r->left ? clause : NULL);
+		fault_set_one(r->root, r->array, CHECK_ARRAY_UNREADABLE, r->array, "ringctl scrub",
+			      r->left ? clause : NULL);
 	if (whole)
 		printf("%s: all %s were read; blocks rewritten: %u, lost: %u, still unreadable: %u\n", r->volume->name,
 		       size_format(r->size, size), r->copied, r->zeroed, r->left);

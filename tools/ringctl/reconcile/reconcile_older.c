@@ -10,6 +10,7 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/check/evaluate.h"
 #include "reconcile.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/volume/fence_peer_handler.h"
@@ -30,11 +31,15 @@ static void note(const char *root, const char *volume, const char *peer)
 	strftime(date, sizeof date, "%Y-%m-%d", localtime_r(&now, &tm));
 	if (!before || !strstr(before, begin)) {
 		struct report report = REPORT_NULL;
-		char *text = xasprintf("%s%s to the older replica of %s on %s: the newest was on this node's former "
-				       "disks (rm " GATHER_OLDER " ends this note)\n",
-				       before ? before : "", begin, peer, date);
-		if (publish(path, text, strlen(text), 0644, &report) == 0)
-			printf("%s", text + (before ? strlen(before) : 0));
+		struct text lines = TEXT_NULL;
+		char *text = xasprintf("%s to the older replica of %s on %s: the newest was on this node's former "
+				       "disks (rm " GATHER_OLDER " ends this note)",
+				       begin, peer, date);
+		text_add(&lines, "%s", before ? before : "");
+		finding_line(&lines, CHECK_VOLUME_ROLLED_BACK, volume, "", "%s", text);
+		if (publish(path, lines.s, lines.length, 0644, &report) == 0)
+			puts(text);
+		text_free(&lines);
 		report_print(&report, stderr, false);
 		report_free(&report);
 		free(text);

@@ -143,10 +143,11 @@ static bool has_recovered(struct report *report)
 	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--json")};
 	run(&r);
 	struct json_object *status = json_tokener_parse(r.output);
-	const char *complaint = rehearsal_complaint(status);
+	char *complaint = rehearsal_complaint(status);
 	bool recovered = !complaint;
 	if (complaint)
 		report_error(report, NULL, "it is not healthy again: %s", complaint);
+	free(complaint);
 	json_object_put(status);
 	run_free(&r);
 	return recovered;

@@ -15,6 +15,7 @@
 
 #include "base/text.h"
 #include "plan/ha/volume.h"
+#include "plan/check/evaluate.h"
 #include "plan/ring/cabling.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
@@ -231,22 +232,22 @@ static void watch_cluster(struct watch *watch)
 static bool watch_health(struct watch *watch)
 {
 	struct stage *stage = &watch->stage[HEALTHY];
-	struct health health;
+	struct findings all;
 
 	begin(stage);
 	gather_local(&watch->facts, watch->root);
 	gather_echo(&watch->facts, watch->root, 1000);
 	if (clock_now() >= watch->cluster_next) /* else there is a fresh answer */
 		ask_cluster(watch);
-	health_judge(&health, &watch->facts);
-	char *line = health_line(&health);
-	bool healthy = health.count == 0;
+	evaluate(&all, &watch->facts, NULL);
+	char *line = findings_line(&all);
+	bool healthy = findings_complaints(&all) == 0;
 	if (healthy)
 		done(stage, line);
 	else
 		progress(stage, 0, xstrdup(line));
 	free(line);
-	health_free(&health);
+	findings_free(&all);
 	return healthy;
 }
 

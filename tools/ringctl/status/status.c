@@ -7,20 +7,21 @@
 
 #include "base/option.h"
 #include "base/text.h"
+#include "plan/check/causes.h"
 #include "plan/cluster/ring_drawing.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/look/record.h"
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
 
 #define MOTD "/run/ringlet/motd"
-#define ECHO_PATIENCE 700 /* ms; emulated neighbours under load need a few hundred */
 
 enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF, FORM_MOTD };
 
-static char *status_brief(const struct self *self, const struct health *health)
+static char *status_brief(const struct self *self, const struct findings *all)
 {
-	char *line = health_line(health);
+	char *line = findings_line(all);
 	char *brief = xasprintf("%s %s: %s", self->profile.name, self->cluster.node[self->node - 1].name, line);
 	free(line);
 	return brief;
@@ -45,7 +46,7 @@ static char *drawing(const struct cluster *cluster)
 }
 
 static void show(enum form form, const struct self *self, const char *root, const struct health_facts *facts,
-		 const struct health *health)
+		 const struct findings *all)
 {
 	char *text = NULL;
 	switch (form) {
@@ -54,18 +55,18 @@ static void show(enum form form, const struct self *self, const char *root, cons
 		printf("%s\n", text);
 		/* fall through */
 	case FORM_TEXT:
-		status_text(self, facts, health, stdout, isatty(STDOUT_FILENO));
+		status_text(self, facts, all, stdout, isatty(STDOUT_FILENO));
 		break;
 	case FORM_JSON:
-		text = status_json(self, facts, health);
+		text = status_json(self, facts, all);
 		fputs(text, stdout);
 		break;
 	case FORM_BRIEF:
-		text = status_brief(self, health);
+		text = status_brief(self, all);
 		puts(text);
 		break;
 	case FORM_MOTD:
-		text = status_brief(self, health);
+		text = status_brief(self, all);
 		write_motd(root, text);
 		break;
 	}
@@ -83,20 +84,36 @@ static enum form form_of(const struct call *call)
 	return form;
 }
 
+/* For the web interface, which may get the status of an older release from another node. */
+static int adapt(const struct self *self)
+{
+	struct findings all;
+	struct json_object *status = json_object_from_fd(STDIN_FILENO);
+	if (!findings_of_status(&all, status, &self->cluster)) {
+		json_object_put(status);
+		return option_wrong("standard input is not what 'ringctl status --json' prints");
+	}
+	findings_fold(&all, json_string(status, "node"));
+	json_object_object_add(status, "findings", findings_json(&all));
+	json_print(status);
+	findings_free(&all);
+	return EXIT_FINE;
+}
+
 int cmd_status(struct call *call)
 {
 	const struct self *self = call_self(call);
 	struct health_facts facts;
-	struct health health;
+	struct findings all;
 
+	if (call_option(call, "adapt"))
+		return adapt(self);
 	health_facts_init(&facts, &self->cluster, self->node);
-	gather_local(&facts, call->root);
-	gather_echo(&facts, call->root, ECHO_PATIENCE);
-	gather_cluster(&facts, call->root);
-	health_judge(&health, &facts);
-	show(form_of(call), self, call->root, &facts, &health);
-	int result = health.count ? EXIT_UNWELL : EXIT_FINE;
-	health_free(&health);
+	gather_all(&facts, call->root);
+	record_evaluate(&all, &facts, call->root);
+	show(form_of(call), self, call->root, &facts, &all);
+	int result = findings_complaints(&all) ? EXIT_UNWELL : EXIT_FINE;
+	findings_free(&all);
 	ha_facts_free(&facts.ha);
 	return fflush(stdout) == 0 ? result : EXIT_TROUBLE;
 }

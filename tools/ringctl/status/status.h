@@ -2,15 +2,16 @@
 #ifndef RINGCTL_STATUS_H
 #define RINGCTL_STATUS_H
 
-/* Shows facts and verdict to people and to programs. It only shows what it is given. */
+/* Shows facts and findings to people and to programs. It only shows what it is given. */
 
 #include <stdio.h>
 
 #include "base/json.h"
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
+#include "plan/ha/tolerance.h"
 #include "ringctl/self.h"
 
-void status_text(const struct self *self, const struct health_facts *facts, const struct health *health, FILE *to,
+void status_text(const struct self *self, const struct health_facts *facts, const struct findings *all, FILE *to,
 		 bool colour);
 /* The tables of guests, quorum, Pacemaker and fencing, and what can be lost. */
 void status_ha(const struct health_facts *facts, FILE *to, bool colour);
@@ -25,6 +26,6 @@ struct json_object *rehearsal_json(const struct health_facts *facts);
 void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour);
 struct json_object *disks_json(const struct disk_set *set, bool opened);
 /* The JSON object described in docs/reference/formats.md, and a newline. For the caller to free. */
-char *status_json(const struct self *self, const struct health_facts *facts, const struct health *health);
+char *status_json(const struct self *self, const struct health_facts *facts, const struct findings *all);
 
 #endif

@@ -121,13 +121,13 @@ static void rehearsal_row(struct table *table, const struct health_facts *facts)
 
 static enum mood lose_mood(const struct health_facts *facts)
 {
-	struct afford_facts afford;
+	struct tolerance_facts tolerance;
 	if (!facts->corosync || !facts->pacemaker)
 		return MOOD_DIM;
-	health_afford(&afford, facts);
-	return !afford_nodes(&afford)					 ? MOOD_BAD
-	       : health_afford_cable(facts) && health_afford_disk(facts) ? MOOD_GOOD
-									 : MOOD_BUSY;
+	tolerance_of(&tolerance, facts);
+	return !tolerance_nodes(&tolerance)				   ? MOOD_BAD
+	       : tolerates_cable_loss(facts) && tolerates_disk_loss(facts) ? MOOD_GOOD
+									   : MOOD_BUSY;
 }
 
 static char *quorum_text(const struct health_facts *facts)
@@ -141,7 +141,7 @@ static char *quorum_text(const struct health_facts *facts)
 void status_ha(const struct health_facts *facts, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
-	char *quorum = quorum_text(facts), *fencing = fencing_text(facts), *lose = health_can_lose(facts);
+	char *quorum = quorum_text(facts), *fencing = fencing_text(facts), *lose = tolerance_line(facts);
 	bool fenced = cluster_fencing(facts->cluster, facts->node) != FENCING_NONE;
 	if (facts->ha.guests)
 		guests(facts, to, colour);
@@ -220,20 +220,22 @@ struct json_object *ups_json(const struct health_facts *facts)
 struct json_object *can_lose_json(const struct health_facts *facts)
 {
 	struct json_object *o = json_object_new_object(), *nodes = json_object_new_array();
-	struct afford_facts afford;
+	struct tolerance_facts tolerance;
 	bool known = facts->corosync && facts->pacemaker;
-	health_afford(&afford, facts);
-	unsigned set = known ? afford_nodes(&afford) : 0;
+	tolerance_of(&tolerance, facts);
+	unsigned set = known ? tolerance_nodes(&tolerance) : 0;
 	for (int i = 0; i < facts->cluster->n; i++)
 		if (set & 1U << i)
 			json_object_array_add(nodes, json_object_new_string(facts->cluster->node[i].name));
-	char *text = health_can_lose(facts);
+	char *text = tolerance_line(facts), *of_nodes = tolerance_of_nodes(facts);
 	json_put_string(o, "text", text);
+	json_put_string(o, "nodes_text", of_nodes);
 	json_object_object_add(o, "nodes", known ? nodes : NULL);
 	if (!known)
 		json_object_put(nodes);
-	json_put_bool(o, "any_cable", health_afford_cable(facts));
-	json_put_bool(o, "any_disk", health_afford_disk(facts));
+	json_put_bool(o, "any_cable", tolerates_cable_loss(facts));
+	json_put_bool(o, "any_disk", tolerates_disk_loss(facts));
+	free(of_nodes);
 	free(text);
 	return o;
 }

@@ -218,25 +218,17 @@ static struct json_object *quorum(const struct health_facts *facts)
 	return o;
 }
 
-static struct json_object *strings(char **list, size_t count)
+/* The texts of the notes, or of the complaints that have all these flags. */
+static struct json_object *texts(const struct findings *all, bool notes, unsigned flags)
 {
 	struct json_object *array = json_object_new_array();
-	for (size_t i = 0; i < count; i++)
-		json_object_array_add(array, json_object_new_string(list[i]));
+	FOR_EACH_FINDING (f, all)
+		if ((f->urgency == URGENCY_NOTE) == notes && (f->flags & flags) == flags)
+			json_object_array_add(array, json_object_new_string(f->text));
 	return array;
 }
 
-/* Those that `ringlet apply` expects when a plug has been moved for a new node. */
-static struct json_object *ring_complaints(const struct health_facts *facts)
-{
-	struct health ring = HEALTH_NULL;
-	health_judge_ring(&ring, facts);
-	struct json_object *array = strings(ring.complaints, ring.count);
-	health_free(&ring);
-	return array;
-}
-
-char *status_json(const struct self *self, const struct health_facts *facts, const struct health *health)
+char *status_json(const struct self *self, const struct health_facts *facts, const struct findings *all)
 {
 	struct json_object *o = json_object_new_object();
 	json_put_string(o, "cluster", self->profile.name);
@@ -256,9 +248,10 @@ char *status_json(const struct self *self, const struct health_facts *facts, con
 	json_object_object_add(o, "can_lose", can_lose_json(facts));
 	json_object_object_add(o, "ups", ups_json(facts));
 	json_object_object_add(o, "rehearsal", rehearsal_json(facts));
-	json_put_bool(o, "healthy", health->count == 0);
-	json_object_object_add(o, "complaints", strings(health->complaints, health->count));
-	json_object_object_add(o, "ring_complaints", ring_complaints(facts));
-	json_object_object_add(o, "remarks", strings(health->remarks, health->remark_count));
+	json_put_bool(o, "healthy", findings_complaints(all) == 0);
+	json_object_object_add(o, "findings", findings_json(all));
+	json_object_object_add(o, "complaints", texts(all, false, 0));
+	json_object_object_add(o, "ring_complaints", texts(all, false, CHECK_OF_RING));
+	json_object_object_add(o, "remarks", texts(all, true, 0));
 	return json_text(o);
 }

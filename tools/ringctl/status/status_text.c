@@ -4,6 +4,7 @@
 
 #include "base/num.h"
 #include "base/text.h"
+#include "plan/check/causes.h"
 #include "plan/disk/node_ids.h"
 #include "ringctl/table.h"
 #include "status.h"
@@ -236,24 +237,40 @@ static void volumes(const struct health_facts *facts, FILE *to, bool colour)
 	table_end(&table, to, colour);
 }
 
-/* This comes first, as somebody in a hurry looks for it. The last line repeats it. */
-static void wrong(const struct health *health, FILE *to, bool colour)
+static void cause_lines(const struct health_facts *facts, const struct findings *all, const struct finding *f, FILE *to,
+			bool colour)
 {
-	if (!health->count)
-		return;
-	fprintf(to, "%sWhat is wrong, the worst first:%s\n", mood_begin(MOOD_BAD, colour), mood_end(MOOD_BAD, colour));
-	for (size_t i = 0; i < health->count; i++)
-		fprintf(to, "  %s\n", health->complaints[i]);
-	fputc('\n', to);
+	const enum urgency urgency = findings_urgency(all, f);
+	const enum mood mood = f->muted_until ? MOOD_DIM : urgency == URGENCY_CRITICAL ? MOOD_BAD : MOOD_BUSY;
+	char *line = finding_headline(f, facts->cluster->node[facts->node - 1].name, facts->date), *id = finding_id(f);
+	fprintf(to, "%s%s:%s %s\n  %s[%s]%s\n", mood_begin(mood, colour), urgency_name(urgency), mood_end(mood, colour),
+		line, mood_begin(MOOD_DIM, colour), id, mood_end(MOOD_DIM, colour));
+	free(id);
+	free(line);
 }
 
-void status_text(const struct self *self, const struct health_facts *facts, const struct health *health, FILE *to,
+/* This comes first, as somebody in a hurry looks for it: each cause, and below it what follows from it. */
+static void wrong(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour)
+{
+	if (!findings_complaints(all))
+		return;
+	FOR_EACH_FINDING (f, all)
+		if (f->urgency > URGENCY_NOTE && *f->cause)
+			fprintf(to, "  - %s\n", f->text);
+		else if (f->urgency > URGENCY_NOTE)
+			cause_lines(facts, all, f, to, colour);
+	char *guests = evaluate_guests(facts);
+	fprintf(to, "%s%s%s\n", *guests ? "guests: " : "", guests, *guests ? "\n" : "");
+	free(guests);
+}
+
+void status_text(const struct self *self, const struct health_facts *facts, const struct findings *all, FILE *to,
 		 bool colour)
 {
 	fprintf(to, "%s%s: %s%s, node %d of %d, installed by Ringlet %s\n\n", mood_begin(MOOD_HEAD, colour),
 		self->profile.name, self->cluster.node[self->node - 1].name, mood_end(MOOD_HEAD, colour), self->node,
 		self->cluster.n, self->version);
-	wrong(health, to, colour);
+	wrong(facts, all, to, colour);
 	nodes(facts, to, colour);
 	links(facts, to, colour);
 	if (facts->disks.count)
@@ -261,10 +278,11 @@ void status_text(const struct self *self, const struct health_facts *facts, cons
 	arrays(facts, to, colour);
 	volumes(facts, to, colour);
 	status_ha(facts, to, colour);
-	for (size_t i = 0; i < health->remark_count; i++)
-		fprintf(to, "note: %s\n", health->remarks[i]);
-	char *line = health_line(health);
-	enum mood mood = health->count ? MOOD_BAD : MOOD_GOOD;
+	FOR_EACH_FINDING (f, all)
+		if (f->urgency == URGENCY_NOTE)
+			fprintf(to, "note: %s%s\n", f->text, f->muted_until ? " (muted)" : "");
+	char *line = findings_line(all);
+	enum mood mood = findings_complaints(all) ? MOOD_BAD : MOOD_GOOD;
 	fprintf(to, "%s%s%s\n", mood_begin(mood, colour), line, mood_end(mood, colour));
 	free(line);
 }

@@ -6,11 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/argv.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "node_script.h"
-#include "plan/ha/health.h"
+#include "plan/check/finding.h"
 #include "sys/await.h"
 
 #define PATIENCE 300 /* seconds: an emulated node takes its time */
@@ -19,91 +18,89 @@
 
 /* What each node has said during this run of the program. */
 static struct heard {
-	bool begun;		       /* nodes_ready() has heard it */
-	struct argv accepted;	       /* its complaints then, if the work was forced */
-	bool lasting, backups, alarms; /* its last answer had one of those, or one about backups or alarms */
-	bool certificate, hardware, job;
+	bool begun;		  /* nodes_ready() has heard it */
+	struct findings accepted; /* its findings then, if the work was forced */
+	unsigned left;		  /* LEFT_*: what its last answer had, and the work has passed over */
 } heard[NODES_MAX];
 
-static bool is_accepted(const struct heard *node, const char *complaint)
+enum {
+	LEFT_ACCEPTED = 1,
+	LEFT_JOB = 2,
+	LEFT_HARDWARE = 4,
+	LEFT_BACKUPS = 8,
+	LEFT_ALARMS = 16,
+	LEFT_CERTIFICATE = 32,
+	LEFT_OTHER = 64
+};
+
+static unsigned kind_of(const struct finding *f)
 {
-	for (size_t i = 0; i < node->accepted.count; i++)
-		if (strcmp(node->accepted.word[i], complaint) == 0)
-			return true;
-	return false;
+	const enum check_part part = checks[f->check].part;
+	return finding_blocks_work(f)				      ? LEFT_ACCEPTED
+	       : f->check == CHECK_JOB_STOPPED			      ? LEFT_JOB
+	       : part == PART_HARDWARE || f->check == CHECK_DISK_SLOW ? LEFT_HARDWARE
+	       : part == PART_BACKUP				      ? LEFT_BACKUPS
+	       : f->check == CHECK_ALARMS_FAIL			      ? LEFT_ALARMS
+	       : f->check == CHECK_CERTIFICATE_EXPIRES		      ? LEFT_CERTIFICATE
+								      : LEFT_OTHER;
 }
 
-/* Takes the first complaint that is a reason to wait. Backups, alarms and certificate are none: the change
- * may mend them. */
-static void take_complaint(struct node_health *state, struct heard *node, struct json_object *status, bool accept)
+/* Takes the first finding that is a reason to wait. */
+static void take_findings(struct node_health *state, struct heard *node, const struct findings *all, bool accept)
 {
-	struct json_object *all = json_member(status, "complaints", json_type_array);
-	const char *first = NULL;
-	node->lasting = node->backups = node->alarms = node->certificate = node->hardware = node->job = false;
-	for (size_t i = 0; all && i < json_object_array_length(all); i++) {
-		const char *text = json_object_get_string(json_object_array_get_idx(all, i));
-		if (!text)
-			continue;
+	const struct finding *first = NULL;
+	node->left = 0;
+	FOR_EACH_FINDING (f, all) {
 		if (accept)
-			argv_add(&node->accepted, "%s", text);
-		if (starts_with(text, HEALTH_ALARMS_FAIL))
-			node->alarms = true;
-		else if (starts_with(text, HEALTH_CERTIFICATE))
-			node->certificate = true;
-		else if (starts_with(text, HEALTH_HARDWARE))
-			node->hardware = true;
-		else if (starts_with(text, HEALTH_JOB))
-			node->job = true;
-		else if (health_allows_work(text))
-			node->backups = true;
-		else if (is_accepted(node, text))
-			node->lasting = true;
-		else if (!first)
-			first = text;
+			findings_add(&node->accepted, finding_copy(f));
+		if (finding_blocks_work(f) && !findings_find(&node->accepted, f)) {
+			first = first ? first : f;
+			state->progress += f->percent > 0 ? f->percent : 0;
+		} else if (f->urgency > URGENCY_NOTE) {
+			node->left |= kind_of(f);
+		}
 	}
-	state->healthy =
-		json_true(status, "healthy") ||
-		((node->backups || node->alarms || node->certificate || node->hardware || node->job || node->lasting) &&
-		 !first);
-	state->complaint = xstrdup(first ? first : "");
+	state->healthy = !first;
+	state->complaint = xstrdup(first ? first->text : "");
 }
 
 const char *node_health_done(void)
 {
-	bool backups = false, alarms = false, certificate = false;
-	for (int i = 0; i < NODES_MAX; i++) {
-		if (heard[i].lasting)
-			return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
-		if (heard[i].job)
-			return "done; but an earlier job has stopped; to forget it, run on a node: ringlet here "
-			       "dismiss";
-		if (heard[i].hardware)
-			return "done; but hardware of the cluster needs a repair; for details: ringctl status";
-		backups = backups || heard[i].backups;
-		alarms = alarms || heard[i].alarms;
-		certificate = certificate || heard[i].certificate;
-	}
-	if (certificate && !alarms && !backups)
-		return "done; the cluster is in order but for its certificate; for details: ringctl status";
-	if (alarms)
-		return backups ? "done; the cluster is in order but for backups and alarms; for details: ringctl status"
+	unsigned left = 0;
+	for (int i = 0; i < NODES_MAX; i++)
+		left |= heard[i].left;
+	if (left & LEFT_ACCEPTED)
+		return "done; the cluster is still not healthy, as at the start; for details: ringctl status";
+	if (left & LEFT_JOB)
+		return "done; but an earlier job has stopped; to forget it, run on a node: ringlet here dismiss";
+	if (left & LEFT_HARDWARE)
+		return "done; but hardware of the cluster needs a repair; for details: ringctl status";
+	if (left & LEFT_OTHER)
+		return "done; but the cluster is not healthy; for details: ringctl status";
+	if (left & LEFT_ALARMS)
+		return left & LEFT_BACKUPS
+			       ? "done; the cluster is in order but for backups and alarms; for details: ringctl status"
 			       : "done; the cluster is in order but for its alarms; for details: ringctl status";
-	return backups ? "done; the cluster is in order but for its backups; for details: ringctl status"
-		       : "done; the cluster is healthy";
+	if (left & LEFT_BACKUPS)
+		return "done; the cluster is in order but for its backups; for details: ringctl status";
+	return left ? "done; the cluster is in order but for its certificate; for details: ringctl status"
+		    : "done; the cluster is healthy";
 }
 
 static void parse(struct node_health *state, int node, const char *text, bool accept)
 {
 	int packages = 0, busy = 0, read = 0;
 	struct json_object *status = NULL;
+	struct findings all;
 	if (sscanf(text, " %u %d %d %n", &state->free_mib, &packages, &busy, &read) == 3)
 		status = json_tokener_parse(text + read);
 	state->busy = busy > 0;
 	state->half_package = packages > 0 && !busy;
-	if (json_member(status, "healthy", json_type_boolean))
-		take_complaint(state, &heard[node - 1], status, accept);
+	if (findings_of_status(&all, status, NULL))
+		take_findings(state, &heard[node - 1], &all, accept);
 	else
 		state->complaint = xstrdup("'ringctl status' does not say how it is");
+	findings_free(&all);
 	json_object_put(status);
 }
 
@@ -154,49 +151,40 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 	return report->errors == before ? 0 : 1;
 }
 
-/* The first of these nodes that is not healthy, with its complaint for the caller to free; 0: all are. */
-static int find_ill(const struct node_ssh *ssh, int first, int last, char **complaint)
+/* The first of these nodes that is not healthy, with its state for the caller to free; 0: all are. */
+static int find_ill(const struct node_ssh *ssh, int first, int last, struct node_health *state)
 {
 	for (int node = first; node <= last; node++) {
-		struct node_health state;
-		ask(&state, ssh, node, false);
-		if (!state.healthy) {
-			*complaint = state.complaint;
+		ask(state, ssh, node, false);
+		if (!state->healthy)
 			return node;
-		}
-		node_health_free(&state);
+		node_health_free(state);
 	}
 	return 0;
-}
-
-/* Of "r1 is syncing to node3 (43 %, 2 h 5 min left)"; -1: it has none. */
-static int percent_of(const char *complaint)
-{
-	const char *at = complaint && strstr(complaint, " %") ? strrchr(complaint, '(') : NULL;
-	return at ? atoi(at + 1) : -1;
 }
 
 int nodes_await(const struct node_ssh *ssh, int node, struct report *report)
 {
 	struct await wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
-	char *last = NULL, *complaint;
+	struct node_health last = {0}, now;
 	int ill;
-	while ((ill = find_ill(ssh, node ? node : 1, node ? node : ssh->cluster->n, &complaint))) {
-		if (!await_cancelled && (!last || strncmp(last, complaint, strcspn(complaint, "%")) != 0)) {
-			printf("%s: waiting: %s\n", ssh->cluster->node[ill - 1].name, complaint);
+	while ((ill = find_ill(ssh, node ? node : 1, node ? node : ssh->cluster->n, &now))) {
+		if (!await_cancelled &&
+		    (!last.complaint || strncmp(last.complaint, now.complaint, strcspn(now.complaint, "%")) != 0)) {
+			printf("%s: waiting: %s\n", ssh->cluster->node[ill - 1].name, now.complaint);
 			fflush(stdout);
 		}
-		if (percent_of(complaint) > percent_of(last)) /* a resync of terabytes takes longer than any limit */
+		if (now.progress > last.progress) /* a resync of terabytes takes longer than any limit */
 			wait = await_begin(HEALTHY_SECONDS, LOOK_SECONDS);
-		free(last);
-		last = complaint;
+		node_health_free(&last);
+		last = now;
 		if (!await_more(&wait))
 			break;
 	}
 	if (ill && await_cancelled)
 		report_error(report, ssh->cluster->node[ill - 1].name, "interrupted");
 	else if (ill)
-		report_error(report, ssh->cluster->node[ill - 1].name, "is not healthy: %s", last);
-	free(last);
+		report_error(report, ssh->cluster->node[ill - 1].name, "is not healthy: %s", last.complaint);
+	node_health_free(&last);
 	return ill ? -1 : 0;
 }

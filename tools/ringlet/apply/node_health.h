@@ -10,6 +10,7 @@
 
 struct node_health {
 	bool answers, healthy; /* its backups do not count here, nor complaints that nodes_ready() has accepted */
+	int progress;	       /* the sum of the per cents of what it waits for */
 	char *complaint;       /* why it is not healthy, or does not answer; "": nothing */
 	unsigned free_mib;     /* on its root file system */
 	bool half_package;     /* dpkg was cut off */

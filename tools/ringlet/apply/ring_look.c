@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "plan/disk/node_ids.h"
-#include "plan/ha/health.h"
+#include "plan/check/finding.h"
 #include "sys/await.h"
 #include "sys/probe_drbd.h"
 
@@ -63,24 +63,16 @@ static int ask_kernel(struct apply_ring_node *facts, const struct node_ssh *ssh,
 
 /* --- ringctl status ---------------------------------------------------------------------------------- */
 
-/* NULL: the list has no more. */
-static bool is_expected(struct json_object *status, const char *complaint)
-{
-	struct json_object *other;
-	for (size_t i = 0; (other = json_item(status, "ring_complaints", i)); i++)
-		if (strcmp(json_object_get_string(other), complaint) == 0)
-			return true;
-	return health_allows_work(complaint) || starts_with(complaint, HEALTH_CERTIFICATE);
-}
-
 static void take_status(struct apply_ring *ring, struct apply_ring_node *node, struct json_object *status)
 {
 	struct json_object *o;
-	if (!json_member(status, "healthy", json_type_boolean))
+	struct findings all;
+	if (!findings_of_status(&all, status, NULL))
 		node->complaint = xstrdup("'ringctl status' does not say how it is");
-	for (size_t i = 0; !node->complaint && (o = json_item(status, "complaints", i)); i++)
-		if (!is_expected(status, json_object_get_string(o)))
-			node->complaint = xstrdup(json_object_get_string(o));
+	FOR_EACH_FINDING (f, &all)
+		if (!node->complaint && finding_blocks_work(f) && !(f->flags & CHECK_OF_RING))
+			node->complaint = xstrdup(f->text);
+	findings_free(&all);
 	for (size_t i = 0; (o = json_item(status, "cables", i)); i++) {
 		int mbit = json_object_get_int(json_member(o, "mbit", json_type_int));
 		if (mbit > 0 && (!ring->mbit || (unsigned)mbit < ring->mbit))

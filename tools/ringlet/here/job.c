@@ -73,13 +73,13 @@ static void tell(struct job *job, const char *state)
 			job->log.length > LOG_BYTES ? strchrnul(log + job->log.length - LOG_BYTES, '\n') : log);
 	const char *text = json_object_to_json_string(job->state);
 	char *put = node_put_line(STATE, strlen(text));
-	char *line = xasprintf("%s && echo \"" HEALTH_JOB
-			       "'%s' on %s has stopped before its end; continue it in the web interface, "
-			       "or run: ringlet here continue\" > " KEPT_JOB_PULSE " && %s " KEPT_JOB_PULSE,
-			       put, command_of(job), json_string(job->state, "driver"),
-			       running			       ? "touch"
-			       : strcmp(state, "stopped") == 0 ? "touch -d @0"
-							       : "rm");
+	char *line = xasprintf(
+		"%s && echo \"the job '%s' on %s has stopped before its end; continue it in the web interface, "
+		"or run: ringlet here continue\" > " KEPT_JOB_PULSE " && %s " KEPT_JOB_PULSE,
+		put, command_of(job), json_string(job->state, "driver"),
+		running				? "touch"
+		: strcmp(state, "stopped") == 0 ? "touch -d @0"
+						: "rm");
 	for (int node = 1; node <= ssh->cluster->n; node++)
 		for (int tries = running ? 1 : 3, failed = 1; tries && failed; tries--) {
 			struct run r = {.input = text, .input_length = strlen(text), .seconds = PULSE_SECONDS};

@@ -9,25 +9,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "plan/ha/afford.h"
+#include "plan/ha/tolerance.h"
 
 static const char *const node_names[NODES_MAX] = {"node1", "node2", "node3", "node4", "node5", "node6", "node7"};
 static const char *const volume_names[NODES_MAX] = {"r1", "r2", "r3", "r4", "r5", "r6", "r7"};
 
 /* A cluster of n with nothing wrong; standby is the previous node. */
-static void make(struct afford_facts *f, int n)
+static void make(struct tolerance_facts *f, int n)
 {
-	*f = (struct afford_facts){.n = n,
-				   .quorate = true,
-				   .votes = (unsigned)n,
-				   .expected = (unsigned)n,
-				   .fails_over = true,
-				   .two_node = n == 2,
-				   .tie_breaker = n >= 4 && n % 2 == 0};
+	*f = (struct tolerance_facts){.n = n,
+				      .quorate = true,
+				      .votes = (unsigned)n,
+				      .expected = (unsigned)n,
+				      .fails_over = true,
+				      .two_node = n == 2,
+				      .tie_breaker = n >= 4 && n % 2 == 0};
 	for (int i = 0; i < n; i++) {
 		f->name[i] = node_names[i];
 		f->member[i] = true;
-		f->volume[i] = (struct afford_volume){
+		f->volume[i] = (struct tolerance_volume){
 			.name = volume_names[i], .home = i + 1, .standby = i ? i : n, .good = {true, true}, .left = -1};
 	}
 }
@@ -35,7 +35,7 @@ static void make(struct afford_facts *f, int n)
 /* --- every case ------------------------------------------------------------------------------- */
 
 /* One vote a node and as many as say so for the device; Corosync's arithmetic (votequorum(5)), written out anew. */
-static bool part_has_quorum(const struct afford_facts *f, const bool alive[NODES_MAX], int device)
+static bool part_has_quorum(const struct tolerance_facts *f, const bool alive[NODES_MAX], int device)
 {
 	int first = 0; /* of those that were there */
 	while (!f->member[first])
@@ -50,7 +50,7 @@ static bool part_has_quorum(const struct afford_facts *f, const bool alive[NODES
 	return f->tie_breaker && all % 2 == 0 && votes == all / 2 && alive[first];
 }
 
-static bool survives(const struct afford_facts *f, int device, int lost)
+static bool survives(const struct tolerance_facts *f, int device, int lost)
 {
 	bool alive[NODES_MAX];
 	memcpy(alive, f->member, sizeof alive);
@@ -68,7 +68,7 @@ static bool survives(const struct afford_facts *f, int device, int lost)
 }
 
 /* The nodes that the line names as those which can be lost. */
-static unsigned named(const struct afford_facts *f, const char *text)
+static unsigned named(const struct tolerance_facts *f, const char *text)
 {
 	static const char all[] = "any one node", none[] = "no node";
 	unsigned members = 0, set = 0;
@@ -85,7 +85,7 @@ static unsigned named(const struct afford_facts *f, const char *text)
 	return nothing ? 0 : but ? members & ~set : set;
 }
 
-static void try_one(struct afford_facts *f, int device)
+static void try_one(struct tolerance_facts *f, int device)
 {
 	unsigned expected = 0;
 	f->votes = f->expected = (unsigned)device;
@@ -97,15 +97,15 @@ static void try_one(struct afford_facts *f, int device)
 	for (int i = 0; i < f->n; i++)
 		if (f->quorate && f->member[i] && survives(f, device, i))
 			expected |= 1U << i;
-	unsigned found = afford_nodes(f);
-	char *text = afford_text(f);
+	unsigned found = tolerance_nodes(f);
+	char *text = tolerance_text(f);
 	if (found != expected || named(f, text) != expected)
 		fail_msg("%d nodes, device %d: %#x, wanted %#x: %s", f->n, device, found, expected, text);
 	free(text);
 }
 
 /* Members and good halves by the bits of the two numbers. */
-static void set(struct afford_facts *f, unsigned alive, unsigned good)
+static void set(struct tolerance_facts *f, unsigned alive, unsigned good)
 {
 	for (int i = 0; i < f->n; i++) {
 		f->member[i] = alive >> i & 1;
@@ -120,7 +120,7 @@ static void every_cluster(void **unused)
 	static const unsigned stride[] = {0, 0, 1, 1, 1, 1, 7, 61}; /* of six and seven nodes some, for the time */
 	for (int n = 2; n <= NODES_MAX; n++)
 		for (int device = 0; device < 2; device++) {
-			struct afford_facts f;
+			struct tolerance_facts f;
 			make(&f, n);
 			f.two_node = n == 2 && !device;
 			f.tie_breaker = f.tie_breaker && !device;
@@ -141,16 +141,16 @@ static void every_cluster(void **unused)
 
 /* --- words ------------------------------------------------------------------------------------ */
 
-static void says(const struct afford_facts *f, const char *wanted)
+static void says(const struct tolerance_facts *f, const char *wanted)
 {
-	char *text = afford_text(f);
+	char *text = tolerance_text(f);
 	assert_string_equal(text, wanted);
 	free(text);
 }
 
 static void of_three(void **unused)
 {
-	struct afford_facts f;
+	struct tolerance_facts f;
 	(void)unused;
 	make(&f, 3);
 	says(&f, "any one node");
@@ -181,7 +181,7 @@ static void of_three(void **unused)
 
 static void of_others(void **unused)
 {
-	struct afford_facts f;
+	struct tolerance_facts f;
 	(void)unused;
 	make(&f, 2);
 	f.fails_over = false;

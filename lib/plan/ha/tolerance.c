@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "plan/ha/afford.h"
+#include "plan/ha/tolerance.h"
 
 #include <stdlib.h>
 
 #include "base/text.h"
 
-static int first_member(const struct afford_facts *f)
+static int first_member(const struct tolerance_facts *f)
 {
 	int node = 1;
 	while (node < f->n && !f->member[node - 1])
@@ -14,7 +14,7 @@ static int first_member(const struct afford_facts *f)
 }
 
 /* Each node has one vote. The vote of a quorum device stays with the nodes that are left. */
-static bool quorum_without(const struct afford_facts *f, int node)
+static bool quorum_without(const struct tolerance_facts *f, int node)
 {
 	unsigned rest = f->votes ? f->votes - 1 : 0;
 	if (f->two_node)
@@ -22,29 +22,42 @@ static bool quorum_without(const struct afford_facts *f, int node)
 	return 2 * rest > f->expected || (f->tie_breaker && 2 * rest == f->expected && node != first_member(f));
 }
 
-static bool has_good_half(const struct afford_facts *f, int half, const struct afford_volume *v)
+static bool has_good_replica(const struct tolerance_facts *f, int side, const struct tolerance_volume *v)
 {
-	return v->good[half] && f->member[(half ? v->standby : v->home) - 1];
+	return v->good[side] && f->member[(side ? v->standby : v->home) - 1];
 }
 
-/* The half is good, and its node may use it. */
-static bool is_place(const struct afford_facts *f, int half, const struct afford_volume *v, int without)
+/* The replica is good, and its node may use it. */
+static bool is_place(const struct tolerance_facts *f, int side, const struct tolerance_volume *v, int without)
 {
-	int node = half ? v->standby : v->home;
-	return has_good_half(f, half, v) && node != without && !f->closed[node - 1];
+	int node = side ? v->standby : v->home;
+	return has_good_replica(f, side, v) && node != without && !f->closed[node - 1];
 }
 
-static bool place_without(const struct afford_facts *f, const struct afford_volume *v, int node)
+static bool place_without(const struct tolerance_facts *f, const struct tolerance_volume *v, int node)
 {
 	return is_place(f, 0, v, node) || is_place(f, 1, v, node);
 }
 
-unsigned afford_nodes(const struct afford_facts *f)
+/*
+ * A node without proof is not counted on at all. Even if it has nothing to take over, a failover makes it write to its
+ * disks, and if it is reset for that, its vote and its guests are gone too.
+ */
+static unsigned unproven(const struct tolerance_facts *f)
+{
+	unsigned set = 0;
+	for (int i = 0; i < f->n; i++)
+		if (f->member[i] && f->unproven[i])
+			set |= 1U << i;
+	return set;
+}
+
+unsigned tolerance_nodes(const struct tolerance_facts *f)
 {
 	unsigned set = 0;
 	for (int node = 1; node <= f->n; node++) {
 		bool can = f->quorate && f->member[node - 1] && !f->unfenced[node - 1] && !f->stranded[node - 1] &&
-			   quorum_without(f, node);
+			   quorum_without(f, node) && !(unproven(f) & ~(1U << (node - 1)));
 		for (int v = 0; v < f->n; v++)
 			can = can && place_without(f, &f->volume[v], node);
 		if (can)
@@ -55,7 +68,7 @@ unsigned afford_nodes(const struct afford_facts *f)
 
 /* --- words -------------------------------------------------------------------------------- */
 
-static unsigned members(const struct afford_facts *f)
+static unsigned members(const struct tolerance_facts *f)
 {
 	unsigned set = 0;
 	for (int i = 0; i < f->n; i++)
@@ -73,7 +86,7 @@ static int count(unsigned set)
 }
 
 /* "node1 or node2", "node1, node2 or node4" */
-static void add_names(struct text *text, const struct afford_facts *f, unsigned set)
+static void add_names(struct text *text, const struct tolerance_facts *f, unsigned set)
 {
 	for (int i = 0, left = count(set); i < f->n; i++)
 		if (set & 1U << i)
@@ -90,8 +103,8 @@ static void add_left(struct text *text, int seconds)
 		text_add(text, ", %d h left", (seconds + 1800) / 3600);
 }
 
-/* Both halves are good, but a node may be closed. The reason for that is shown elsewhere. */
-static void add_closed(struct text *text, const struct afford_facts *f, const struct afford_volume *v)
+/* Both replicas are good, but a node may be closed. The reason for that is shown elsewhere. */
+static void add_closed(struct text *text, const struct tolerance_facts *f, const struct tolerance_volume *v)
 {
 	bool home = !f->closed[v->home - 1], standby = !f->closed[v->standby - 1];
 	if (home && standby)
@@ -101,9 +114,9 @@ static void add_closed(struct text *text, const struct afford_facts *f, const st
 		 f->name[(home ? v->home : v->standby) - 1]);
 }
 
-static void add_volume(struct text *text, const struct afford_facts *f, const struct afford_volume *v)
+static void add_volume(struct text *text, const struct tolerance_facts *f, const struct tolerance_volume *v)
 {
-	bool home = has_good_half(f, 0, v), standby = has_good_half(f, 1, v);
+	bool home = has_good_replica(f, 0, v), standby = has_good_replica(f, 1, v);
 	if (home && standby) {
 		add_closed(text, f, v);
 		return;
@@ -119,7 +132,7 @@ static void add_volume(struct text *text, const struct afford_facts *f, const st
 	}
 }
 
-static void add_unfenced(struct text *text, const struct afford_facts *f, unsigned lost)
+static void add_unfenced(struct text *text, const struct tolerance_facts *f, unsigned lost)
 {
 	unsigned set = 0;
 	for (int i = 0; i < f->n; i++)
@@ -132,7 +145,7 @@ static void add_unfenced(struct text *text, const struct afford_facts *f, unsign
 }
 
 /* Why not all members can be lost. */
-static char *reasons(const struct afford_facts *f, unsigned lost)
+static char *reasons(const struct tolerance_facts *f, unsigned lost)
 {
 	struct text text = TEXT_NULL;
 	unsigned needed = 0;
@@ -150,16 +163,21 @@ static char *reasons(const struct afford_facts *f, unsigned lost)
 	for (int v = 0; v < f->n; v++)
 		add_volume(&text, f, &f->volume[v]);
 	add_unfenced(&text, f, lost);
+	if (unproven(f)) {
+		text_add(&text, "%sthere is no proof that ", text.length ? "; " : "");
+		add_names(&text, f, unproven(f));
+		text_add(&text, " could take over");
+	}
 	for (int i = 0; i < f->n; i++)
 		if (lost & 1U << i && f->stranded[i])
 			text_add(&text, "%sguest %s needs %s", text.length ? "; " : "", f->stranded[i], f->name[i]);
 	return text_take(&text);
 }
 
-char *afford_text(const struct afford_facts *f)
+char *tolerance_text(const struct tolerance_facts *f)
 {
 	struct text text = TEXT_NULL;
-	unsigned can = afford_nodes(f), all = members(f), cannot = all & ~can;
+	unsigned can = tolerance_nodes(f), all = members(f), cannot = all & ~can;
 	char *why = reasons(f, cannot);
 	if (!can)
 		text_add(&text, "no node");

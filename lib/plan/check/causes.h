@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_CAUSES_H
+#define RINGLET_CAUSES_H
+
+/* Folds symptoms below their causes, so that a dead node is one finding and not nine. Pure. */
+
+#include "plan/check/finding.h"
+
+/*
+ * Sets the cause of each finding that another one explains, and sorts: the most urgent cause first, each followed by its
+ * symptoms, then the notes. observer: the node that has found them, or "". A cause that is set already stays.
+ */
+void findings_fold(struct findings *all, const char *observer);
+
+/* Only sorts. Call it again after muting, as muted causes come last. */
+void findings_sort(struct findings *all);
+
+/* The highest urgency of a finding and its symptoms. */
+enum urgency findings_urgency(const struct findings *all, const struct finding *cause);
+
+#endif

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_CHECK_H
+#define RINGLET_CHECK_H
+
+/*
+ * The table of all checks. A row says how the results of its check are treated; evaluate.h makes the results. Codes are
+ * published, so they never change. docs/reference/checks.md is made from the table.
+ */
+
+/* A cause comes before the checks that can follow from it. */
+enum check_id {
+	CHECK_NODE_NOT_ADDED,
+	CHECK_QUORUM_LOST,
+	CHECK_NODE_DOWN,
+	CHECK_NODE_HELD,
+	CHECK_COROSYNC_DOWN,
+	CHECK_PACEMAKER_DOWN,
+	CHECK_ROOT_HANGS,
+	CHECK_ARRAY_HANGS,
+	CHECK_LIBVIRT_HANGS,
+	CHECK_PROOF_MISSING,
+	CHECK_PROOF_PENDING,
+	CHECK_DISK_SLOW,
+	CHECK_CABLE_LOSSY,
+	CHECK_PROFILE_OLDER,
+	CHECK_PROFILE_CHANGING,
+	CHECK_RELEASE_OLDER,
+	CHECK_DISK_MISSING,
+	CHECK_DISK_FAILED,
+	CHECK_DISK_FAILING,
+	CHECK_DISK_REPLACING,
+	CHECK_DISK_UNBOOTABLE,
+	CHECK_ARRAY_MISSING,
+	CHECK_ARRAY_DEGRADED,
+	CHECK_ARRAY_REBUILDING,
+	CHECK_ARRAY_UNREADABLE,
+	CHECK_SECTORS_DIFFER,
+	CHECK_LAN_DOWN,
+	CHECK_LAN_DEAF,
+	CHECK_CABLE_DOWN,
+	CHECK_CABLE_SLOW,
+	CHECK_CABLING_WRONG,
+	CHECK_CABLING_LACP,
+	CHECK_CABLES_UNWATCHED,
+	CHECK_ROUTE_DETOUR,
+	CHECK_ROUTE_MISSING,
+	CHECK_NODE_SILENT,
+	CHECK_DRBD_MISSING,
+	CHECK_DATA_LOST,
+	CHECK_VOLUME_DUAL_PRIMARY,
+	CHECK_VOLUME_NO_DATA,
+	CHECK_REPLICAS_CONFLICT,
+	CHECK_VOLUME_FULL,
+	CHECK_VOLUME_FILLING,
+	CHECK_VOLUME_HANGS,
+	CHECK_VOLUME_FROZEN,
+	CHECK_VOLUME_FAILED,
+	CHECK_VOLUME_UNUSED,
+	CHECK_VOLUME_UNMOUNTED,
+	CHECK_VOLUME_UNMANAGED,
+	CHECK_VOLUME_STARTING,
+	CHECK_REPLICA_DOWN,
+	CHECK_REPLICA_MISSING,
+	CHECK_REPLICA_OUTDATED,
+	CHECK_REPLICA_UNCONFIRMED,
+	CHECK_REPLICA_SYNCING,
+	CHECK_REPLICA_FENCED,
+	CHECK_REPLICAS_DIFFER,
+	CHECK_VOLUME_AWAY,
+	CHECK_VOLUME_ROLLED_BACK,
+	CHECK_GUEST_FAILED,
+	CHECK_GUEST_STOPPED,
+	CHECK_GUEST_PAUSED,
+	CHECK_GUEST_STUCK,
+	CHECK_GUEST_STARTING,
+	CHECK_GUEST_STRANDED,
+	CHECK_GUEST_AT_RISK,
+	CHECK_GUEST_WAITS,
+	CHECK_GUEST_UNMANAGED,
+	CHECK_NODE_UNFENCED,
+	CHECK_NODE_OFFLINE,
+	CHECK_NODE_STANDBY,
+	CHECK_NODE_DRAINED,
+	CHECK_RING_CHANGING,
+	CHECK_PACEMAKER_BUSY,
+	CHECK_PACEMAKER_UNREADABLE,
+	CHECK_PACEMAKER_MAINTENANCE,
+	CHECK_PACEMAKER_FAILURES,
+	CHECK_FENCING_OFF,
+	CHECK_FAILOVER_MANUAL,
+	CHECK_WATCHDOG_UNUSED,
+	CHECK_WATCHDOG_WEAK,
+	CHECK_IPMI_DOWN,
+	CHECK_QUORUM_DEVICE_DOWN,
+	CHECK_BACKUP_OVERDUE,
+	CHECK_BACKUP_DAMAGED,
+	CHECK_BACKUP_UNVERIFIED,
+	CHECK_BACKUP_COPY_OVERDUE,
+	CHECK_BACKUP_NONE,
+	CHECK_BACKUP_PENDING,
+	CHECK_BACKUP_FOREIGN,
+	CHECK_BACKUP_FUTURE,
+	CHECK_BACKUP_NO_GUEST,
+	CHECK_RESTORE_STUCK,
+	CHECK_RESTORE_RUNNING,
+	CHECK_RESTORE_WAITS,
+	CHECK_RESTORE_DIFFERS,
+	CHECK_UPS_ON_BATTERY,
+	CHECK_UPS_HALTED,
+	CHECK_UPS_SILENT,
+	CHECK_UPS_FAULT,
+	CHECK_TOO_HOT,
+	CHECK_DISK_WORN,
+	CHECK_MEMORY_ERRORS,
+	CHECK_SENSOR_FAULT,
+	CHECK_SENSORS_UNREADABLE,
+	CHECK_TPM_KEY,
+	CHECK_ROOT_READ_ONLY,
+	CHECK_ROOT_FULL,
+	CHECK_KERNEL_FAILED,
+	CHECK_KERNEL_WAITING,
+	CHECK_UPDATES_DUE,
+	CHECK_CLOCK_ADRIFT,
+	CHECK_CERTIFICATE_EXPIRES,
+	CHECK_JOB_STOPPED,
+	CHECK_PROFILE_NOT_SAVED,
+	CHECK_ALARMS_FAIL,
+	CHECK_ALARMS_NONE,
+	CHECK_ALARMS_SILENT,
+	CHECK_NOTICE,
+	CHECK_OTHER,
+	CHECK_OTHER_NOTE,
+	CHECKS,
+};
+
+/* 0 is none of them, so that a row cannot leave it out. */
+enum urgency {
+	URGENCY_NOTE = 1, /* worth knowing; the cluster is healthy */
+	URGENCY_WARNING,  /* guests run, but something must be repaired */
+	URGENCY_CRITICAL, /* guests or their data are affected, or are about to be */
+};
+
+enum check_part {
+	PART_CLUSTER,
+	PART_PROOF,
+	PART_DISK,
+	PART_NETWORK,
+	PART_VOLUME,
+	PART_GUEST,
+	PART_FAILOVER,
+	PART_BACKUP,
+	PART_POWER,
+	PART_HARDWARE,
+	PART_SYSTEM,
+	PARTS,
+};
+
+enum check_flag {
+	CHECK_IS_SHARED = 1,	/* it is about the cluster, so several nodes find it; else it is about one node */
+	CHECK_BY_PROOF = 2,	/* it is about one node, whose proof lets all nodes find it */
+	CHECK_IS_UNKNOWN = 4,	/* its state is "unknown", not "bad": something could not be proven */
+	CHECK_HEALS = 8,	/* it ends by itself */
+	CHECK_ALLOWS_WORK = 16, /* it is no reason to put off an update or a change; nor is any note */
+	CHECK_IS_INDIRECT = 32, /* other nodes know better, so alarms take it from them */
+	CHECK_OF_RING = 64,	/* it is expected while a plug is moved for a new node */
+};
+
+/* The kinds of trouble that explain other findings. */
+enum check_cause {
+	CAUSE_QUORUM = 1,
+	CAUSE_POWER = 2,
+	CAUSE_NODE = 4,
+	CAUSE_STORAGE = 8, /* it hangs or is gone */
+	CAUSE_SLOW = 16,
+	CAUSE_DISK = 32,
+	CAUSE_FULL = 64,
+	CAUSE_LAN = 128,
+	CAUSE_CABLE = 256,
+};
+
+struct check {
+	const char *code;
+	enum check_part part;
+	const char *subject; /* what the subject of a result names: "volume", "disk"; "": it has none */
+	enum urgency urgency;
+	unsigned flags;
+	const char *meaning;
+	const char *advice; /* for a result that has none of its own; "": there is nothing to do */
+	unsigned is;	    /* CAUSE_*: it is a cause of this kind */
+	unsigned follows;   /* CAUSE_*: causes of these kinds explain it */
+};
+
+extern const struct check checks[CHECKS];
+
+/* CHECK_OTHER: there is no such code. */
+enum check_id check_by_code(const char *code);
+
+/* "note", "warning", "critical" */
+const char *urgency_name(enum urgency urgency);
+
+/* The tables of docs/reference/checks.md. For the caller to free. */
+char *checks_markdown(void);
+
+#endif

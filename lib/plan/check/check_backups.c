@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The backups: every guest that is not excepted has a recent one that can be read, or the cluster is not
+ * healthy. A guest that has just appeared gets as much time as one that was just stored. Also the volumes that
+ * wait for their guests after a total loss.
+ */
+#include <string.h>
+
+#include "plan/check/evaluation.h"
+#include "plan/ha/ha_names.h"
+#include "plan/profile/profile_values.h"
+
+#define HOURS 30    /* backups are made every night, one guest after the other, and may take hours */
+#define DISK_DAYS 8 /* a USB disk may be there for only one night in a week */
+#define COPY_DAYS 2
+#define SLACK_HOURS 6	/* beyond two intervals; the weekly check keeps backups away */
+#define VERIFY_DAYS 22	/* three checks have not taken place */
+#define DAY (24 * 3600) /* seconds */
+
+static int hours_allowed(const struct profile *profile, const struct ha_guest *guest)
+{
+	for (size_t i = 0; guest->stored && i < profile->backup_often.count; i++)
+		if (strcmp(profile->backup_often.items[i], guest->name) == 0)
+			return 2 * (int)profile->backup_every + SLACK_HOURS;
+	return HOURS;
+}
+
+static bool is_overdue(const struct health_facts *facts, const struct ha_guest *guest)
+{
+	int64_t since = guest->stored > guest->since ? guest->stored : guest->since;
+	bool disk = backup_label(facts->cluster->profile->backup_to);
+	return since &&
+	       facts->date - since >= (disk ? DISK_DAYS * DAY : hours_allowed(facts->cluster->profile, guest) * 3600);
+}
+
+static void found_overdue(struct evaluation *e, const struct ha_guest *guest)
+{
+	const struct profile *profile = e->facts->cluster->profile;
+	const char *label = backup_label(profile->backup_to);
+	struct finding *f =
+		found(e, CHECK_BACKUP_OVERDUE, guest->name, "the first backup of guest %s is overdue", guest->name);
+	if (guest->stored)
+		finding_set(&f->text, "the last backup of guest %s is more than %d %s old", guest->name,
+			    label ? DISK_DAYS : hours_allowed(profile, guest), label ? "days" : "hours");
+	if (label)
+		finding_set(&f->text, "%s; plug in the disk %s, then run: ringctl backup now", f->text, label);
+	else
+		finding_set(&f->text, "%s; to see what is wrong, run: ringctl backup now", f->text);
+	finding_remedy(f, "ringctl backup now");
+}
+
+static void check_guests(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	size_t missing = 0, early = 0, stored = 0;
+	for (size_t i = 0; i < facts->ha.guests; i++) {
+		const struct ha_guest *guest = &facts->ha.guest[i];
+		if (!health_needs_backups(facts->cluster->profile, guest->name))
+			continue;
+		if (is_overdue(facts, guest))
+			found_overdue(e, guest);
+		else if (!guest->stored)
+			missing++;
+		else if (health_backup_hours(facts, guest) < 0)
+			early++;
+		else
+			stored++;
+	}
+	if (stored && facts->ha.verified && !facts->ha.spoiled && facts->date - facts->ha.verified >= VERIFY_DAYS * DAY)
+		finding_run(found(e, CHECK_BACKUP_UNVERIFIED, "", "the backups have not been verified for three weeks"),
+			    "to see what is wrong", "ringctl backup verify");
+	if (missing)
+		finding_run(found(e, CHECK_BACKUP_PENDING, "", "%zu guest%s no backup yet", missing,
+				  missing == 1 ? " has" : "s have"),
+			    "to make one", "ringctl backup now");
+	if (early)
+		finding_run(found(e, CHECK_BACKUP_FUTURE, "",
+				  "the last backup of %zu guest%s lies in the future, so the clock of a node is or was "
+				  "wrong",
+				  early, early == 1 ? "" : "s"),
+			    "to check it", "timedatectl");
+}
+
+/* After a rename, or by a typing error. */
+static void check_often(struct evaluation *e)
+{
+	const struct ha_facts *ha = &e->facts->ha;
+	const struct profile_list *often = &e->facts->cluster->profile->backup_often;
+	for (size_t i = 0; i < often->count && ha->guests; i++) {
+		size_t k = 0;
+		while (k < ha->guests && strcmp(ha->guest[k].name, often->items[i]) != 0)
+			k++;
+		if (k == ha->guests)
+			found(e, CHECK_BACKUP_NO_GUEST, often->items[i],
+			      "the profile has 'often = %s', but there is no such guest", often->items[i]);
+	}
+}
+
+static void check_copy(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	const struct ha_copy *copy = &facts->ha.copy;
+	const int days = backup_label(facts->cluster->profile->backup_copy_to) ? DISK_DAYS : COPY_DAYS;
+	const int64_t since = copy->done > copy->since ? copy->done : copy->since;
+	if (since && facts->date - since >= (int64_t)days * DAY)
+		finding_run(found(e, CHECK_BACKUP_COPY_OVERDUE, "",
+				  "the backups have not reached the second destination for %d days", days),
+			    "to see what is wrong", "ringctl backup copy");
+	else if (!copy->done)
+		finding_run(found(e, CHECK_BACKUP_PENDING, "second", "the second destination has got no backups yet"),
+			    "to fill it", "ringctl backup %s", copy->foreign ? "take-over" : "copy");
+	if (copy->spoiled || (copy->verified && facts->date - copy->verified >= VERIFY_DAYS * DAY))
+		finding_run(found(e, copy->spoiled ? CHECK_BACKUP_DAMAGED : CHECK_BACKUP_UNVERIFIED, "second",
+				  "the backups at the second destination %s",
+				  copy->spoiled ? "have errors" : "have not been verified for three weeks"),
+			    "", "ringctl backup verify --copy");
+}
+
+/* The first character of a note may be a mark. plain: its check without one. */
+static void check_restore_note(struct evaluation *e, const char *volume, const char *note, enum check_id plain)
+{
+	if (*note == HA_RESTORE_STUCK || *note == HA_RESTORE_NOTHING)
+		found(e, *note == HA_RESTORE_STUCK ? CHECK_RESTORE_STUCK : CHECK_RESTORE_WAITS, volume, "%s", note + 1);
+	else if (*note)
+		found(e, plain, volume, "%s", note);
+}
+
+void check_backups(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	const struct profile *profile = facts->cluster->profile;
+	if (!profile->backup_to)
+		found(e, CHECK_BACKUP_NONE, "",
+		      "no backups are made, so a fire or a mistake loses the guests; set them up in the web interface, "
+		      "or "
+		      "add [backup] to the profile");
+	if (!facts->pacemaker)
+		return;
+	for (int i = 0; i < facts->cluster->n; i++) {
+		const char *volume = facts->cluster->volume[i].name;
+		check_restore_note(e, volume, facts->ha.volume[i].newborn, CHECK_RESTORE_RUNNING);
+		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DIFFERS);
+		check_restore_note(e, volume, facts->ha.restore[i], CHECK_RESTORE_WAITS);
+	}
+	if (!profile->backup_to)
+		return;
+	if (facts->date)
+		check_guests(e);
+	check_often(e);
+	if (profile->backup_copy_to)
+		check_copy(e);
+	if (facts->ha.spoiled)
+		finding_run(found(e, CHECK_BACKUP_DAMAGED, "", "the backups have errors"), "to see them",
+			    "ringctl backup verify");
+	if (facts->ha.foreign)
+		finding_remedy(found(e, CHECK_BACKUP_FOREIGN, "", "no backups are made: " HA_FOREIGN_BACKUPS),
+			       "ringctl backup take-over");
+}

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What each node has proven of itself (plan/ha/proof.h). All nodes get all proofs, so all come to the same findings. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/check/evaluation.h"
+#include "plan/disk/node_ids.h"
+
+/* seconds: for how long it has been so. */
+static struct finding *of_node(struct evaluation *e, struct finding *f, int node, unsigned seconds)
+{
+	finding_set(&f->node, "%s", node_name(e, node));
+	finding_set(&f->run_on, "%s", node_name(e, node));
+	f->since = e->facts->date && seconds ? e->facts->date - seconds : 0;
+	return f;
+}
+
+static const char *how(const struct probe_result *probe)
+{
+	return probe->last == PROBE_FAILED && probe->waiting < PROOF_HUNG ? "fails" : "hangs";
+}
+
+static void found_root(struct evaluation *e, int node, const struct probe_result *probe)
+{
+	const char *name = node_name(e, node);
+	struct finding *f = found(e, CHECK_ROOT_HANGS, "", "the root file system of %s %s", name, how(probe));
+	finding_set(&f->effect, "its guests may still run, but they stop when another node fails");
+	finding_set(&f->text, "%s; shut its guests down from within, then reset it, or run: stonith_admin --reboot %s",
+		    f->text, name);
+	finding_remedy(f, "stonith_admin --reboot %s", name);
+	finding_set(&of_node(e, f, node, probe->waiting)->run_on, "%s", "");
+}
+
+static void found_array(struct evaluation *e, int node, enum probe which, const struct probe_result *probe)
+{
+	const struct cluster *cluster = e->facts->cluster;
+	const int volume = which == PROBE_OWN ? cluster->node[node - 1].own : cluster->node[node - 1].copy;
+	const char *array = which == PROBE_OWN ? "own" : "copy", *name = cluster->volume[volume - 1].name;
+	const int user = e->facts->ha.volume[volume - 1].promoted;
+	struct finding *f = found(e, CHECK_ARRAY_HANGS, array, "array %s of %s %s, which holds a replica of %s", array,
+				  node_name(e, node), how(probe), name);
+	finding_set(&f->summary, "the disks of %s %s below %s (array %s)", node_name(e, node),
+		    *how(probe) == 'f' ? "fail" : "hang", name, array);
+	if (user && user != node)
+		finding_set(&f->effect, "the guests of %s go on without a mirror, on %s", name, node_name(e, user));
+	finding_run(of_node(e, f, node, probe->waiting), "to see which disk it is", "journalctl -k -e");
+}
+
+static void check_probes(struct evaluation *e, int node)
+{
+	const struct probe_result *probe = e->facts->proof[node - 1].probe;
+	const char *name = node_name(e, node);
+	bool pending = false;
+	for (enum probe which = 0; which < PROBES; which++) {
+		const enum proof_state state = health_probe_state(e->facts, node, which);
+		pending |= state == PROOF_UNKNOWN;
+		if (state == PROOF_BAD && which == PROBE_ROOT)
+			found_root(e, node, &probe[which]);
+		else if (state == PROOF_BAD && which == PROBE_LIBVIRT)
+			finding_run(of_node(e,
+					    found(e, CHECK_LIBVIRT_HANGS, "",
+						  "libvirt on %s does not answer, so no guest can start or stop there",
+						  name),
+					    node, probe[which].waiting),
+				    "to restart it while the guests go on", "systemctl restart libvirtd");
+		else if (state == PROOF_BAD)
+			found_array(e, node, which, &probe[which]);
+	}
+	if (pending)
+		of_node(e, found(e, CHECK_PROOF_PENDING, "", "%s has not yet proven that it could take over", name),
+			node, 0);
+}
+
+/* Each write waits for both replicas, so the node's two volumes suffer, wherever they are in use. */
+static void check_disk(struct evaluation *e, int node)
+{
+	const struct cluster *cluster = e->facts->cluster;
+	const struct slow_disk *disk = &e->facts->proof[node - 1].slow;
+	if (!*disk->name)
+		return;
+	struct finding *f = found(e, CHECK_DISK_SLOW, disk->name,
+				  "disk %s%s%s%s of %s is slow (%u ms for a request, the others %u)", disk->name,
+				  *disk->serial ? " (serial " : "", disk->serial, *disk->serial ? ")" : "",
+				  node_name(e, node), disk->milliseconds, disk->others);
+	finding_set(&f->effect, "the guests of %s and %s wait for it",
+		    cluster->volume[cluster->node[node - 1].own - 1].name,
+		    cluster->volume[cluster->node[node - 1].copy - 1].name);
+	finding_set(&f->text, "%s; replace it; to take it out now, run on %s: ringctl disk fail %s", f->text,
+		    node_name(e, node), disk->name);
+	finding_remedy(of_node(e, f, node, 0), "ringctl disk fail %s", disk->name);
+}
+
+static void check_cable(struct evaluation *e, const struct cluster_cable *cable)
+{
+	const struct cable_quality *worst = NULL;
+	bool avoided = false;
+	char number[12], fault[48];
+	for (int end = 0; end < 2; end++) {
+		const struct node_proof *proof = &e->facts->proof[cable->node[end] - 1];
+		const struct cable_quality *seen = &proof->cable[cable->number - 1];
+		if (proof_is_fresh(proof) && seen->state == CABLE_LOSSY && (!worst || seen->permille > worst->permille))
+			worst = seen;
+		avoided |= proof_is_fresh(proof) && seen->avoided;
+	}
+	if (!worst)
+		return;
+	snprintf(number, sizeof number, "%d", cable->number);
+	snprintf(fault, sizeof fault, "%s",
+		 worst->symptom == CABLE_FLAPS	      ? "keeps losing its carrier"
+		 : worst->symptom == CABLE_CRC_ERRORS ? "damages frames"
+						      : "loses frames");
+	struct finding *f = found(e, CHECK_CABLE_LOSSY, number, "cable %s between %s and %s %s", number,
+				  node_name(e, cable->node[0]), node_name(e, cable->node[1]), fault);
+	if (worst->symptom == CABLE_LOSES_FRAMES && worst->permille)
+		finding_set(&f->text, "%s (%u.%u %%)", f->text, worst->permille / 10, worst->permille % 10);
+	finding_set(&f->effect, avoided ? "the traffic takes another way, so guests do not notice"
+					: "there is no other good way, so guests write more slowly");
+	involve(e, involve(e, f, cable->node[0]), cable->node[1]);
+}
+
+/* --- the same on all nodes ---------------------------------------------------------------- */
+
+static void check_versions(struct evaluation *e, int node)
+{
+	const struct node_proof *all = e->facts->proof, *own = &all[node - 1];
+	const char *name = node_name(e, node);
+	int release = node, profile = node;
+	bool applying = false;
+	for (int i = 0; i < e->facts->cluster->n; i++) {
+		if (!proof_is_fresh(&all[i]))
+			continue;
+		release = strverscmp(all[i].release, all[release - 1].release) > 0 ? i + 1 : release;
+		profile = all[i].profile_time > all[profile - 1].profile_time ? i + 1 : profile;
+		applying |= all[i].applying;
+	}
+	if (release != node)
+		of_node(e,
+			found(e, CHECK_RELEASE_OLDER, "",
+			      "%s runs an older release (%s) than %s (%s); to upgrade it, run: ringlet apply", name,
+			      own->release, node_name(e, release), all[release - 1].release),
+			node, 0);
+	if (strcmp(own->profile_id, all[profile - 1].profile_id) != 0)
+		of_node(e,
+			found(e, applying ? CHECK_PROFILE_CHANGING : CHECK_PROFILE_OLDER, "",
+			      "%s runs an older profile than %s, so its logins, backups and alarms may differ%s", name,
+			      node_name(e, profile), applying ? "" : "; to bring it up to date, run: ringlet apply"),
+			node, 0);
+}
+
+/*
+ * A release without proofs gets only a note, because its `ringlet apply` would wait in vain for the node that it has
+ * upgraded first. No node can be lost then, all the same.
+ */
+static void found_silent(struct evaluation *e, int node)
+{
+	const struct node_proof *proof = &e->facts->proof[node - 1];
+	const char *name = node_name(e, node);
+	if (node == e->facts->node || e->facts->ha.proves[node - 1])
+		finding_run(
+			of_node(e, found(e, CHECK_PROOF_MISSING, "", "%s does not prove that it could take over", name),
+				node, proof->heard ? proof->age : 0),
+			"to see why", "systemctl status " PROOF_SERVICE);
+	else
+		of_node(e,
+			found(e, CHECK_RELEASE_OLDER, "",
+			      "%s runs an older release, which does not prove that it could take over; to upgrade it, "
+			      "run: "
+			      "ringlet apply",
+			      name),
+			node, 0);
+}
+
+/* This node's own service is the one that hears the others. Nodes outside the cluster have their finding. */
+void check_proofs(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	if (!proof_is_fresh(&facts->proof[facts->node - 1])) {
+		found_silent(e, facts->node);
+		return;
+	}
+	for (int node = 1; node <= facts->cluster->n; node++) {
+		const bool fresh = proof_is_fresh(&facts->proof[node - 1]);
+		if (fresh && (node == facts->node || facts->member[node - 1] == FACT_YES)) {
+			check_probes(e, node);
+			check_disk(e, node);
+			check_versions(e, node);
+		} else if (facts->pacemaker && health_joined(facts, node)) {
+			found_silent(e, node);
+		}
+	}
+	for (int i = 0; i < facts->cluster->cables; i++)
+		check_cable(e, &facts->cluster->cable[i]);
+}

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Volumes and guests as Pacemaker sees them, on any node. A volume is healthy when it is promoted and mounted on one of
+ * its two nodes. If that is its standby, this is worth a note.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/check/evaluation.h"
+#include "plan/cluster/fencing.h"
+#include "plan/ha/ha_names.h"
+
+/* --- volumes ------------------------------------------------------------------------------ */
+
+/* Why the volume cannot be in use on that node, as the end of a clause; NULL: no reason is known. */
+static const char *hindrance(const struct health_facts *facts, const struct cluster_volume *plan, int side)
+{
+	int node = side ? plan->standby : plan->home;
+	const struct ha_volume *v = &facts->ha.volume[plan->number - 1];
+	if (facts->online[node - 1] != FACT_YES)
+		return "is offline";
+	if (facts->ha.drained[node - 1])
+		return "is drained";
+	if (facts->ha.standby[node - 1])
+		return "is in Pacemaker's standby mode";
+	if (v->only && v->only != node)
+		return "has an older replica";
+	if (!cluster_fails_over(facts->cluster) && !v->allowed[side])
+		return "needs your permission (there is no automatic failover)";
+	return NULL;
+}
+
+/*
+ * The number of the node that had the volume, if that node is gone, only a person can know whether it is off, and
+ * nobody has said so yet. Else 0.
+ */
+static int gone_with_it(const struct health_facts *facts, const struct cluster_volume *plan)
+{
+	const struct ha_volume *v = &facts->ha.volume[plan->number - 1];
+	const int node[2] = {plan->home, plan->standby};
+	for (int side = 0; side < 2; side++)
+		if (!cluster_fails_over(facts->cluster) && !v->promoted && !v->allowed[!side] &&
+		    facts->online[node[side] - 1] == FACT_NO && facts->online[node[!side] - 1] == FACT_YES)
+			return node[side];
+	return 0;
+}
+
+static struct finding *involve_both(struct evaluation *e, struct finding *f, const struct cluster_volume *plan)
+{
+	return involve(e, involve(e, f, plan->home), plan->standby);
+}
+
+static void found_unused(struct evaluation *e, const struct cluster_volume *plan)
+{
+	struct text why = TEXT_NULL;
+	const int gone = gone_with_it(e->facts, plan);
+	for (int side = 0; side < 2; side++)
+		if (hindrance(e->facts, plan, side))
+			text_add(&why, "%s %s %s", why.length ? "," : ":",
+				 node_name(e, side ? plan->standby : plan->home), hindrance(e->facts, plan, side));
+	if (!why.length)
+		text_add(&why, " on %s or %s", node_name(e, plan->home), node_name(e, plan->standby));
+	struct finding *f = found(e, CHECK_VOLUME_UNUSED, plan->name, "%s is not in use%s", plan->name, why.s);
+	if (gone) {
+		const char *name = node_name(e, gone);
+		finding_set(&f->text,
+			    "%s is not in use: %s has left the cluster and may still be using it; if you are sure that "
+			    "%s is "
+			    "off, run: ringctl drain %s --force REASON",
+			    plan->name, name, name, name);
+		finding_remedy(f, "ringctl drain %s --force", name);
+	}
+	involve_both(e, f, plan);
+	text_free(&why);
+}
+
+static void found_failed(struct evaluation *e, const struct cluster_volume *plan, const struct ha_volume *v)
+{
+	struct finding *f = found(e, CHECK_VOLUME_FAILED, plan->name, "%s %s%s%s", v->failed,
+				  v->blocked ? "is blocked" : "has failed", v->failed_on ? " on " : "",
+				  v->failed_on ? node_name(e, v->failed_on) : "");
+	if (v->blocked) {
+		finding_set(&f->text, "%s; find the cause, then run: crm_resource --cleanup -r %s", f->text, v->failed);
+		finding_remedy(f, "crm_resource --cleanup -r %s", v->failed);
+	}
+	involve(e, f, v->failed_on);
+}
+
+/*
+ * For volumes without a replica on this node: finds one that has no disk or is still being filled. Without a score
+ * nothing is known about a replica, and it would not be promoted. That lasts half a minute after Pacemaker's controller
+ * on that node has restarted, or longer.
+ */
+static void check_far_replicas(struct evaluation *e, const struct cluster_volume *plan)
+{
+	const struct health_facts *facts = e->facts;
+	const struct ha_volume *v = &facts->ha.volume[plan->number - 1];
+	for (int side = 0; side < 2; side++) {
+		const int node = side ? plan->standby : plan->home;
+		if (v->good[side] || facts->online[node - 1] != FACT_YES || facts->ha.standby[node - 1])
+			continue;
+		if (v->scored[side])
+			involve(e,
+				found(e, CHECK_REPLICA_UNCONFIRMED, plan->name, "%s has no good replica on %s",
+				      plan->name, node_name(e, node)),
+				node);
+		else if (v->promoted != node)
+			involve(e,
+				found(e, CHECK_REPLICA_UNCONFIRMED, plan->name,
+				      "%s cannot move to %s now: Pacemaker does not know whether the replica there is "
+				      "good",
+				      plan->name, node_name(e, node)),
+				node);
+	}
+}
+
+static void check_replica_use(struct evaluation *e, const struct cluster_volume *plan, const struct ha_volume *v)
+{
+	const bool here = plan->home == e->facts->node || plan->standby == e->facts->node;
+	const char *name = plan->name, *only = v->only ? node_name(e, v->only) : NULL;
+	if (only && here)
+		found(e, CHECK_REPLICA_FENCED, name,
+		      "only %s may use %s (ringlet-fence-%s), though both replicas are up to date; that ends by itself",
+		      only, name, name);
+	else if (only)
+		involve(e, found(e, CHECK_REPLICA_UNCONFIRMED, name, "only %s has a good replica of %s", only, name),
+			cluster_peer(plan, v->only));
+	else if (!here)
+		check_far_replicas(e, plan);
+}
+
+/* Nothing comes home while its home is gone, so then there is no remedy. */
+static void found_away(struct evaluation *e, const struct cluster_volume *plan)
+{
+	struct finding *f = found(e, CHECK_VOLUME_AWAY, plan->name, "%s is on %s, its standby", plan->name,
+				  node_name(e, plan->standby));
+	if (e->facts->ha.drained[plan->home - 1])
+		finding_set(&f->text, "%s, because %s is drained", f->text, node_name(e, plan->home));
+	else if (e->facts->cluster->profile->return_rule == RETURN_AUTO)
+		finding_set(&f->text, "%s, and will go home by itself (return = auto)", f->text);
+	else
+		finding_run(f, "to bring it home", "ringctl home %s", plan->name);
+	if (!health_joined(e->facts, plan->home))
+		argv_free(&f->remedy);
+	involve(e, f, plan->home);
+}
+
+/* known: there is already a complaint about it, from what DRBD says here. */
+static void check_volume(struct evaluation *e, const struct cluster_volume *plan, bool known)
+{
+	const struct ha_volume *v = &e->facts->ha.volume[plan->number - 1];
+	const char *name = plan->name;
+	if (*v->stalled)
+		involve(e,
+			found(e, CHECK_VOLUME_HANGS, name, "%s hangs on %s, so its guests cannot write; %s", name,
+			      node_name(e, v->promoted), v->stalled),
+			v->promoted);
+	if (v->twice) {
+		found(e, CHECK_VOLUME_DUAL_PRIMARY, name, "%s is primary on %s and %s at the same time", name,
+		      node_name(e, plan->home), node_name(e, plan->standby));
+	} else if (*v->failed) {
+		found_failed(e, plan, v);
+	} else if (*v->pending && !(v->promoted && v->mounted)) {
+		involve_both(e, found(e, CHECK_VOLUME_STARTING, name, "%s is not ready yet (%s)", name, v->pending),
+			     plan);
+	} else if (!v->promoted && (!known || gone_with_it(e->facts, plan))) {
+		found_unused(e, plan);
+	} else if (v->promoted && v->mounted != v->promoted) {
+		involve_both(e,
+			     found(e, CHECK_VOLUME_UNMOUNTED, name, "%s is primary on %s but not mounted there%s", name,
+				   node_name(e, v->promoted),
+				   e->facts->ha.failed_actions ? "; to see why, run: crm_mon -1" : ""),
+			     plan);
+	} else if (v->promoted && !known) {
+		check_replica_use(e, plan, v);
+		if (v->promoted == plan->standby)
+			found_away(e, plan);
+	} else if (!v->promoted) {
+		/* DRBD's words alone would make it a warning. */
+		involve_both(e, found(e, CHECK_VOLUME_UNUSED, name, "%s is not in use", name), plan);
+	}
+}
+
+/* --- guests ------------------------------------------------------------------------------- */
+
+static void check_guest(struct evaluation *e, const struct ha_guest *guest)
+{
+	const struct health_facts *facts = e->facts;
+	const int at = guest->volume ? facts->ha.volume[guest->volume - 1].mounted : 0;
+	const char *name = guest->name;
+	struct finding *f = NULL;
+	if (guest->failed || guest->blocked)
+		f = found(e, CHECK_GUEST_FAILED, name, "guest %s has failed%s%s", name, guest->node ? " on " : "",
+			  guest->node ? node_name(e, guest->node) : "");
+	else if (at && guest->wanted && !guest->node && *guest->pending)
+		f = found(e, CHECK_GUEST_STARTING, name, "guest %s is not ready yet (%s)", name, guest->pending);
+	else if (at && guest->wanted && !guest->node && !facts->ha.halted)
+		f = found(e, CHECK_GUEST_STOPPED, name, "guest %s should run on %s but does not", name,
+			  node_name(e, at));
+	else if (*guest->paused && !*guest->pending)
+		f = found(e, CHECK_GUEST_PAUSED, name, "guest %s is paused %s", name, guest->paused);
+	else if (guest->unmanaged)
+		found(e, CHECK_GUEST_UNMANAGED, name, "guest %s is not managed by Pacemaker", name);
+	if (f && guest->node)
+		involve(e, f, guest->node);
+	else if (f && guest->volume)
+		involve_both(e, f, &facts->cluster->volume[guest->volume - 1]);
+}
+
+/* Too little memory is only a note, because guests may never use all of theirs. */
+static void check_fit(struct evaluation *e, const struct ha_guest *guest)
+{
+	const char *clause = guest->unfit + strspn(guest->unfit, HA_UNFIT_SURELY HA_UNFIT_PERHAPS);
+	if (*clause)
+		found(e, starts_with(guest->unfit, HA_UNFIT_SURELY) ? CHECK_GUEST_STRANDED : CHECK_GUEST_AT_RISK,
+		      guest->name, "guest %s %s", guest->name, clause);
+}
+
+/* --- sectors ------------------------------------------------------------------------------ */
+
+/* Adds this node's neighbours whose replicas of the same volumes have smaller sectors. */
+static void smaller_neighbours(struct text *names, const struct health_facts *facts, int node)
+{
+	const unsigned *sector = facts->ha.sector;
+	int last = 0;
+	for (int i = 0; i < facts->cluster->n; i++) {
+		const struct cluster_volume *v = &facts->cluster->volume[i];
+		int other = v->home == node ? v->standby : v->standby == node ? v->home : 0;
+		if (!other || other == last || !sector[other - 1] || sector[other - 1] >= sector[node - 1])
+			continue;
+		text_add(names, "%s%s", last ? " and " : "", facts->cluster->node[other - 1].name);
+		last = other;
+	}
+}
+
+/* Installations refuse such disks, but older releases took them. */
+static void check_sectors(struct evaluation *e, int node)
+{
+	struct text others = TEXT_NULL;
+	const char *name = node_name(e, node);
+	smaller_neighbours(&others, e->facts, node);
+	if (others.length)
+		found(e, CHECK_SECTORS_DIFFER, name,
+		      "%s has disks with sectors of %u bytes, unlike %s: a small write of a guest can end the "
+		      "mirroring "
+		      "between them; replace those disks of %s with ones of 512 bytes",
+		      name, e->facts->ha.sector[node - 1], others.s, name);
+	text_free(&others);
+}
+
+void check_resources(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	if (!facts->pacemaker)
+		return;
+	if (!facts->ha.config)
+		found(e, CHECK_PACEMAKER_UNREADABLE, "",
+		      "Pacemaker's configuration cannot be read, so it is unknown which guests should run");
+	for (int i = 0; i < facts->cluster->n; i++) {
+		const struct cluster_volume *plan = &facts->cluster->volume[i];
+		check_volume(e, plan,
+			     (plan->home == facts->node && e->volume_found[MINOR_OWN]) ||
+				     (plan->standby == facts->node && e->volume_found[MINOR_COPY]));
+		check_sectors(e, i + 1);
+	}
+	for (size_t i = 0; i < facts->ha.guests; i++) {
+		check_guest(e, &facts->ha.guest[i]);
+		check_fit(e, &facts->ha.guest[i]);
+	}
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/check/evaluation.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/check/causes.h"
+#include "plan/check/legacy.h"
+#include "plan/ring/cabling.h"
+
+struct finding *found(struct evaluation *e, enum check_id check, const char *subject, const char *format, ...)
+{
+	struct text text = TEXT_NULL;
+	va_list args;
+	va_start(args, format);
+	text_vadd(&text, format, args);
+	va_end(args);
+	struct finding *f = findings_add(e->all, finding_make(check, node_name(e, e->facts->node), subject, text.s));
+	text_free(&text);
+	return f;
+}
+
+struct finding *involve(const struct evaluation *e, struct finding *finding, int node)
+{
+	if (node && !finding_involves(finding, node_name(e, node)))
+		argv_add(&finding->involves, "%s", node_name(e, node));
+	return finding;
+}
+
+/* --- findings in files -------------------------------------------------------------------- */
+
+/* A file's name or a server's answer must not begin another field or line. */
+static void add_field(struct text *lines, const char *field, char end)
+{
+	for (; *field; field++)
+		text_add_bytes(lines, (unsigned char)*field < ' ' ? " " : field, 1);
+	text_add_bytes(lines, &end, 1);
+}
+
+void finding_line(struct text *lines, enum check_id check, const char *subject, const char *remedy, const char *format,
+		  ...)
+{
+	struct text text = TEXT_NULL;
+	va_list args;
+	va_start(args, format);
+	text_vadd(&text, format, args);
+	va_end(args);
+	add_field(lines, checks[check].code, '\t');
+	add_field(lines, subject, '\t');
+	add_field(lines, remedy, '\t');
+	add_field(lines, text.s, '\n');
+	text_free(&text);
+}
+
+static struct finding from_line(char *line, bool note, const struct cluster *cluster, const char *node)
+{
+	if (!strchr(line, '\t'))
+		return starts_with(line, "note: ") ? legacy_finding(line + strlen("note: "), node, true, cluster)
+						   : legacy_finding(line, node, note, cluster);
+	const char *code = strsep(&line, "\t"), *subject = strsep(&line, "\t"), *remedy = strsep(&line, "\t");
+	struct finding f = finding_make(check_by_code(code), node, subject, line ? line : code);
+	finding_remedy(&f, "%s", remedy ? remedy : "");
+	return f;
+}
+
+static bool has_text(const struct findings *all, const char *text)
+{
+	FOR_EACH_FINDING (f, all)
+		if (strcmp(f->text, text) == 0)
+			return true;
+	return false;
+}
+
+void findings_from_lines(struct findings *all, const char *lines, bool notes, const struct cluster *cluster, int node)
+{
+	char *copy = xstrdup(lines ? lines : ""), *rest;
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+		struct finding f = from_line(line, notes, cluster, cluster->node[node - 1].name);
+		if (has_text(all, f.text))
+			finding_free(&f);
+		else
+			findings_add(all, f);
+	}
+	free(copy);
+}
+
+/* --- since when, and until when muted ----------------------------------------------------- */
+
+void mute_key(char key[ID_TEXT], const char *finding_id)
+{
+	id_derive(key, "mute", "%s", finding_id);
+}
+
+static int64_t muted_until(const struct health_facts *facts, const char *id)
+{
+	char key[ID_TEXT];
+	if (facts->ha.mutes)
+		mute_key(key, id);
+	for (size_t i = 0; i < facts->ha.mutes; i++)
+		if (strcmp(facts->ha.mute[i].key, key) == 0 && facts->ha.mute[i].until > facts->date)
+			return facts->ha.mute[i].until;
+	return 0;
+}
+
+/* A symptom is muted with its cause, unless it is critical: a guest that fails is news even beside a dead node. */
+void findings_mute(struct findings *all, const struct health_facts *facts)
+{
+	FOR_EACH_FINDING (f, all) {
+		char *id = finding_id(f);
+		f->muted_until = muted_until(facts, id);
+		if (!f->muted_until && *f->cause && f->urgency < URGENCY_CRITICAL)
+			f->muted_until = muted_until(facts, f->cause);
+		free(id);
+	}
+	findings_sort(all);
+}
+
+static void date(struct findings *all, const struct findings *before, int64_t now)
+{
+	FOR_EACH_FINDING (f, all) {
+		const struct finding *old = before ? findings_find(before, f) : NULL;
+		if (old && old->since && old->since <= now)
+			f->since = old->since;
+		else if (!f->since)
+			f->since = now;
+	}
+}
+
+/* --- all of it ---------------------------------------------------------------------------- */
+
+char *evaluate_guests(const struct health_facts *facts)
+{
+	size_t wanted = 0, down = 0;
+	for (size_t i = 0; facts->pacemaker && i < facts->ha.guests; i++) {
+		wanted += facts->ha.guest[i].wanted;
+		down += facts->ha.guest[i].wanted && !health_guest_runs(facts, &facts->ha.guest[i]);
+	}
+	return wanted ? xasprintf("%zu of %zu running", wanted - down, wanted) : xstrdup("");
+}
+
+/* Of a node that waits to be added only the machine is checked: it lacks everything else for one reason. */
+void evaluate(struct findings *all, const struct health_facts *facts, const struct findings *before)
+{
+	struct evaluation e = {.facts = facts, .all = all};
+	*all = (struct findings)FINDINGS_NULL;
+	check_disks(&e);
+	check_system(&e);
+	check_ups(&e);
+	if (health_is_newcomer(facts)) {
+		found(&e, CHECK_NODE_NOT_ADDED, "", CABLING_NEWCOMER, node_name(&e, facts->node));
+	} else {
+		check_replicas(&e);
+		check_fencing(&e);
+		check_resources(&e);
+		check_backups(&e);
+		check_ring(&e);
+		check_membership(&e);
+		check_proofs(&e);
+	}
+	findings_fold(all, node_name(&e, facts->node));
+	findings_mute(all, facts);
+	date(all, before, facts->date);
+}

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/check/finding.h"
+
+#include <ctype.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/text.h"
+#include "plan/check/legacy.h"
+
+struct finding finding_make(enum check_id check, const char *node, const char *subject, const char *text)
+{
+	const struct check *row = &checks[check];
+	const char *owner = row->flags & CHECK_IS_SHARED ? "" : node;
+	return (struct finding){
+		.check = check,
+		.code = xstrdup(row->code),
+		.node = xstrdup(owner),
+		.subject = xstrdup(subject),
+		.urgency = row->urgency,
+		.flags = row->flags,
+		.percent = -1,
+		.run_on = xstrdup(owner),
+		.cause = xstrdup(""),
+		.text = xstrdup(text),
+		.summary = xstrdup(""),
+		.effect = xstrdup(""),
+	};
+}
+
+struct finding finding_copy(const struct finding *finding)
+{
+	struct json_object *json = finding_json_compact(finding);
+	struct finding copy = finding_read(json);
+	json_object_put(json);
+	return copy;
+}
+
+void finding_free(struct finding *f)
+{
+	char *const strings[] = {f->code, f->node, f->subject, f->run_on, f->cause, f->text, f->summary, f->effect};
+	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++)
+		free(strings[i]);
+	argv_free(&f->involves);
+	argv_free(&f->remedy);
+	*f = (struct finding){0};
+}
+
+struct finding *findings_add(struct findings *all, struct finding finding)
+{
+	all->list = xrealloc(all->list, (all->count + 1) * sizeof *all->list);
+	all->list[all->count] = finding;
+	return &all->list[all->count++];
+}
+
+void findings_free(struct findings *all)
+{
+	FOR_EACH_FINDING (f, all)
+		finding_free(f);
+	free(all->list);
+	*all = (struct findings)FINDINGS_NULL;
+}
+
+#define FORMATTED(result, format)                                                                                      \
+	do {                                                                                                           \
+		struct text formatted = TEXT_NULL;                                                                     \
+		va_list args;                                                                                          \
+		va_start(args, format);                                                                                \
+		text_vadd(&formatted, format, args);                                                                   \
+		va_end(args);                                                                                          \
+		(result) = text_take(&formatted);                                                                      \
+	} while (0)
+
+void finding_set(char **field, const char *format, ...)
+{
+	char *old = *field;
+	FORMATTED(*field, format);
+	free(old);
+}
+
+void finding_remedy(struct finding *finding, const char *format, ...)
+{
+	char *line, *rest;
+	FORMATTED(line, format);
+	argv_free(&finding->remedy);
+	for (const char *word = strtok_r(line, " ", &rest); word; word = strtok_r(NULL, " ", &rest))
+		argv_add(&finding->remedy, "%s", word);
+	free(line);
+}
+
+void finding_run(struct finding *finding, const char *lead, const char *format, ...)
+{
+	char *line;
+	FORMATTED(line, format);
+	finding_remedy(finding, "%s", line);
+	finding_set(&finding->text, "%s; %s%srun: %s", finding->text, lead, *lead ? ", " : "", line);
+	free(line);
+}
+
+/* --- asking ------------------------------------------------------------------------------- */
+
+char *finding_id(const struct finding *f)
+{
+	return xasprintf("%s%s%s%s%s", f->node, *f->node ? "/" : "", f->code, *f->subject ? "/" : "", f->subject);
+}
+
+struct finding *findings_by_id(const struct findings *all, const char *id)
+{
+	FOR_EACH_FINDING (f, all) {
+		char *own = finding_id(f);
+		const bool found = strcmp(own, id) == 0;
+		free(own);
+		if (found)
+			return f;
+	}
+	return NULL;
+}
+
+bool finding_same(const struct finding *a, const struct finding *b)
+{
+	if (strcmp(a->code, b->code) == 0 && strcmp(a->node, b->node) == 0 && strcmp(a->subject, b->subject) == 0)
+		return true;
+	return (a->adapted || b->adapted) && legacy_same(a, b);
+}
+
+struct finding *findings_find(const struct findings *all, const struct finding *finding)
+{
+	FOR_EACH_FINDING (f, all)
+		if (finding_same(f, finding))
+			return f;
+	return NULL;
+}
+
+bool finding_involves(const struct finding *finding, const char *node)
+{
+	for (size_t i = 0; i < finding->involves.count; i++)
+		if (strcmp(finding->involves.word[i], node) == 0)
+			return true;
+	return false;
+}
+
+bool finding_blocks_work(const struct finding *finding)
+{
+	return finding->urgency > URGENCY_NOTE && !(finding->flags & CHECK_ALLOWS_WORK);
+}
+
+size_t findings_complaints(const struct findings *all)
+{
+	size_t count = 0;
+	FOR_EACH_FINDING (f, all)
+		count += f->urgency > URGENCY_NOTE;
+	return count;
+}
+
+/* --- for people --------------------------------------------------------------------------- */
+
+/* A proof's finding has the node's name in its text. */
+char *finding_summary(const struct finding *f, const char *viewer)
+{
+	const bool named = *f->node && strcmp(f->node, viewer) != 0 && !(f->flags & CHECK_BY_PROOF);
+	const char *words = *f->summary ? f->summary : f->text, *end = strstr(words, "; ");
+	return xasprintf("%s%s%.*s", named ? f->node : "", named ? ": " : "",
+			 (int)(end ? (size_t)(end - words) : strlen(words)), words);
+}
+
+char *finding_advice(const struct finding *f)
+{
+	const char *own = strstr(f->text, "; ");
+	return xstrdup(own ? own + 2 : checks[f->check].advice);
+}
+
+/* The day is left out while it is today. */
+static void add_time(struct text *text, const char *before, int64_t date, int64_t now)
+{
+	char words[32];
+	struct tm then, today;
+	if (!localtime_r(&(time_t){date}, &then) || !localtime_r(&(time_t){now}, &today))
+		return;
+	if (then.tm_year == today.tm_year && then.tm_yday == today.tm_yday)
+		strftime(words, sizeof words, "%H:%M", &then);
+	else
+		strftime(words, sizeof words, "%Y-%m-%d %H:%M", &then);
+	text_add(text, " (%s %s)", before, words);
+}
+
+/* Names keep their case, and only they have digits. A full stop would seem a part of a command. */
+static void add_sentence(struct text *text, const char *clause)
+{
+	const bool name = strcspn(clause, "0123456789") < strcspn(clause, " ");
+	if (*clause)
+		text_add(text, " %c%s%s", name ? *clause : toupper((unsigned char)*clause), clause + 1,
+			 strstr(clause, "run: ") ? "" : ".");
+}
+
+char *finding_headline(const struct finding *f, const char *viewer, int64_t now)
+{
+	struct text text = TEXT_NULL;
+	char *summary = finding_summary(f, viewer), *advice = finding_advice(f);
+	text_add(&text, "%s", summary);
+	if (f->since)
+		add_time(&text, "since", f->since, now);
+	if (f->muted_until)
+		add_time(&text, "muted until", f->muted_until, now);
+	text_add(&text, ".");
+	add_sentence(&text, f->effect);
+	add_sentence(&text, !*advice && f->flags & CHECK_HEALS ? "that ends by itself" : advice);
+	free(advice);
+	free(summary);
+	return text_take(&text);
+}
+
+char *findings_line(const struct findings *all)
+{
+	struct text text = TEXT_NULL;
+	FOR_EACH_FINDING (f, all)
+		if (f->urgency > URGENCY_NOTE)
+			text_add(&text, "%s%s", text.length ? "; " : "not healthy: ", f->text);
+	if (!text.length)
+		text_add(&text, "healthy");
+	return text_take(&text);
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Findings as JSON: for scripts and the page, between nodes, and in files. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "plan/check/finding.h"
+#include "plan/check/legacy.h"
+
+static struct json_object *words_json(const struct argv *words)
+{
+	struct json_object *list = json_object_new_array();
+	for (size_t i = 0; i < words->count; i++)
+		json_object_array_add(list, json_object_new_string(words->word[i]));
+	return list;
+}
+
+/* An empty string or a 0 is null, or is left out of the compact form. */
+static void put_text(struct json_object *o, const char *key, const char *value, bool compact)
+{
+	if (*value || !compact)
+		json_put_string(o, key, *value ? value : NULL);
+}
+
+static void put_time(struct json_object *o, const char *key, int64_t value, bool compact)
+{
+	if (value || !compact)
+		json_object_object_add(o, key, value ? json_object_new_int64(value) : NULL);
+}
+
+static void put_fields(struct json_object *o, const struct finding *f, bool compact)
+{
+	json_put_string(o, "code", f->code);
+	put_text(o, "node", f->node, compact);
+	put_text(o, "subject", f->subject, compact);
+	json_put_string(o, "urgency", urgency_name(f->urgency));
+	put_time(o, "since", f->since, compact);
+	put_time(o, "muted_until", f->muted_until, compact);
+	put_text(o, "cause", f->cause, compact);
+	if (f->involves.count || !compact)
+		json_object_object_add(o, "involves", words_json(&f->involves));
+	if (f->percent >= 0 || !compact)
+		json_object_object_add(o, "percent", f->percent < 0 ? NULL : json_object_new_int(f->percent));
+	if (f->remedy.count || !compact)
+		json_object_object_add(o, "remedy", f->remedy.count ? words_json(&f->remedy) : NULL);
+	put_text(o, "run_on", f->remedy.count ? f->run_on : "", compact);
+	json_put_string(o, "text", f->text);
+	put_text(o, "effect", f->effect, compact);
+	if (f->adapted)
+		json_put_bool(o, "adapted", true);
+}
+
+struct json_object *finding_json_compact(const struct finding *f)
+{
+	struct json_object *o = json_object_new_object();
+	put_fields(o, f, true);
+	put_text(o, "summary", f->summary, true);
+	json_put_number(o, "flags", f->flags);
+	return o;
+}
+
+struct json_object *finding_json(const struct finding *f)
+{
+	struct json_object *o = json_object_new_object();
+	char *id = finding_id(f), *summary = finding_summary(f, ""), *advice = finding_advice(f);
+	json_put_string(o, "id", id);
+	json_put_string(o, "state", f->flags & CHECK_IS_UNKNOWN ? "unknown" : "bad");
+	put_fields(o, f, false);
+	json_put_string(o, "summary", summary);
+	put_text(o, "advice", advice, false);
+	json_put_bool(o, "self_healing", f->flags & CHECK_HEALS);
+	json_put_bool(o, "blocks_maintenance", finding_blocks_work(f));
+	free(advice);
+	free(summary);
+	free(id);
+	return o;
+}
+
+struct json_object *findings_json(const struct findings *all)
+{
+	struct json_object *list = json_object_new_array();
+	FOR_EACH_FINDING (f, all)
+		json_object_array_add(list, finding_json(f));
+	return list;
+}
+
+/* --- reading ------------------------------------------------------------------------------ */
+
+static int64_t number(struct json_object *o, const char *key, int64_t otherwise)
+{
+	struct json_object *value = json_member(o, key, json_type_int);
+	return value && json_object_get_int64(value) >= 0 ? json_object_get_int64(value) : otherwise;
+}
+
+static void read_words(struct argv *words, struct json_object *o, const char *key)
+{
+	struct json_object *word;
+	for (size_t i = 0; (word = json_item(o, key, i)); i++)
+		argv_add(words, "%s", json_object_get_string(word));
+}
+
+/* What a later release says of a check counts, not this release's table. */
+static unsigned read_flags(struct json_object *o, unsigned of_table)
+{
+	if (!json_member(o, "blocks_maintenance", json_type_boolean))
+		return (unsigned)number(o, "flags", of_table);
+	return (of_table & ~(unsigned)(CHECK_HEALS | CHECK_ALLOWS_WORK | CHECK_IS_UNKNOWN)) |
+	       (json_true(o, "self_healing") ? CHECK_HEALS : 0) |
+	       (json_true(o, "blocks_maintenance") ? 0 : CHECK_ALLOWS_WORK) |
+	       (strcmp(json_string(o, "state"), "unknown") == 0 ? CHECK_IS_UNKNOWN : 0);
+}
+
+struct finding finding_read(struct json_object *o)
+{
+	const char *urgency = json_string(o, "urgency");
+	struct finding f = finding_make(check_by_code(json_string(o, "code")), "", json_string(o, "subject"),
+					json_string(o, "text"));
+	finding_set(&f.code, "%s", json_string(o, "code"));
+	finding_set(&f.node, "%s", json_string(o, "node"));
+	finding_set(&f.run_on, "%s", json_string(o, "run_on"));
+	finding_set(&f.cause, "%s", json_string(o, "cause"));
+	finding_set(&f.effect, "%s", json_string(o, "effect"));
+	if (!json_member(o, "id", json_type_string)) /* the full form has it ready for people */
+		finding_set(&f.summary, "%s", json_string(o, "summary"));
+	f.urgency = strcmp(urgency, "note") == 0      ? URGENCY_NOTE
+		    : strcmp(urgency, "warning") == 0 ? URGENCY_WARNING
+						      : URGENCY_CRITICAL;
+	f.flags = read_flags(o, f.flags);
+	f.since = number(o, "since", 0);
+	f.muted_until = number(o, "muted_until", 0);
+	f.percent = (int)number(o, "percent", -1);
+	f.adapted = json_true(o, "adapted");
+	read_words(&f.involves, o, "involves");
+	read_words(&f.remedy, o, "remedy");
+	return f;
+}
+
+bool findings_of_status(struct findings *all, struct json_object *status, const struct cluster *cluster)
+{
+	struct json_object *one;
+	*all = (struct findings)FINDINGS_NULL;
+	if (!json_member(status, "healthy", json_type_boolean))
+		return false;
+	if (!json_member(status, "findings", json_type_array))
+		legacy_status(all, status, cluster);
+	for (size_t i = 0; (one = json_item(status, "findings", i)); i++)
+		findings_add(all, finding_read(one));
+	if (!json_true(status, "healthy") && !findings_complaints(all))
+		findings_add(all, finding_make(CHECK_OTHER, json_string(status, "node"), "",
+					       "'ringctl status' does not say why"));
+	return true;
+}

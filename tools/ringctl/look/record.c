@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The record is {"findings": [...], "volumes": {"r1": "node1"}}. */
+#include "record.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "plan/alarm/metrics.h"
+#include "plan/ha/ha_names.h"
+#include "sys/event_log.h"
+#include "sys/pacemaker.h"
+#include "sys/publish.h"
+
+#define RECORD "/run/ringlet/findings"
+#define RECORD_SAVED "/var/lib/ringlet/findings" /* as of the last change; it serves once after a restart */
+#define RECORD_LOCK "/run/ringlet/findings.lock"
+#define RECENT 100 /* seconds */
+
+struct record {
+	struct json_object *json; /* NULL: there is none */
+	struct findings findings;
+};
+
+static struct record record_read(const char *root, const char *name)
+{
+	char *path = xasprintf("%s%s", root, name), *text = read_file(path, NULL, 4 << 20);
+	struct record record = {.json = text ? json_tokener_parse(text) : NULL};
+	struct json_object *one;
+	for (size_t i = 0; (one = json_item(record.json, "findings", i)); i++)
+		findings_add(&record.findings, finding_read(one));
+	free(text);
+	free(path);
+	return record;
+}
+
+static void record_free(struct record *record)
+{
+	findings_free(&record->findings);
+	json_object_put(record->json);
+}
+
+void record_evaluate(struct findings *all, const struct health_facts *facts, const char *root)
+{
+	struct record before = record_read(root, RECORD);
+	evaluate(all, facts, &before.findings);
+	record_free(&before);
+}
+
+bool record_is_recent(const char *root)
+{
+	struct stat st;
+	char *path = xasprintf("%s" RECORD, root);
+	const bool recent = stat(path, &st) == 0 && llabs((long long)time(NULL) - st.st_mtime) < RECENT;
+	free(path);
+	return recent;
+}
+
+/* --- changes ------------------------------------------------------------------------------ */
+
+static void log_finding(const char *root, const struct finding *f, bool over)
+{
+	const bool by_proof = f->flags & CHECK_BY_PROOF;
+	char *subject = xasprintf("%s%s%s", by_proof ? f->node : "", by_proof && *f->subject ? "/" : "", f->subject);
+	char *summary = finding_summary(f, f->node), *text = xasprintf("%s%s", over ? "over: " : "", summary);
+	EVENT_LOG(root, .time = over ? 0 : f->since, .kind = "check", .code = f->code, .subject = subject,
+		  .state = over				 ? "good"
+			   : f->flags & CHECK_IS_UNKNOWN ? "unknown"
+							 : "bad",
+		  .urgency = urgency_name(f->urgency), .text = text, .cluster_wide = by_proof || !*f->node);
+	free(text);
+	free(summary);
+	free(subject);
+}
+
+/* A finding that cannot be checked now has not become good. */
+static bool is_unchecked(const struct finding *f, const struct health_facts *facts)
+{
+	const int node = cluster_number(facts->cluster, f->node);
+	if (f->flags & CHECK_BY_PROOF)
+		return node && !proof_is_fresh(&facts->proof[node - 1]);
+	return !*f->node && !facts->pacemaker;
+}
+
+/* restarted: the other nodes have long told what has ended in the cluster meanwhile. True: something has changed. */
+static bool log_findings(struct json_object *list, const struct findings *all, const struct findings *before,
+			 const struct health_facts *facts, bool restarted, const char *root)
+{
+	bool changed = false;
+	FOR_EACH_FINDING (f, all) {
+		if (!findings_find(before, f) && findings_find(all, f) == f) {
+			log_finding(root, f, false);
+			changed = true;
+		}
+		json_object_array_add(list, finding_json_compact(f));
+	}
+	FOR_EACH_FINDING (f, before) {
+		const bool own = strcmp(f->node, facts->cluster->node[facts->node - 1].name) == 0;
+		if (findings_find(all, f) || findings_find(before, f) != f)
+			continue;
+		if (is_unchecked(f, facts)) {
+			json_object_array_add(list, finding_json_compact(f));
+			continue;
+		}
+		if (own || !restarted)
+			log_finding(root, f, true);
+		changed = true;
+	}
+	return changed;
+}
+
+static void log_move(const struct health_facts *facts, int volume, int from, const char *root)
+{
+	const struct cluster *cluster = facts->cluster;
+	const char *name = cluster->volume[volume - 1].name,
+		   *to = cluster->node[facts->ha.volume[volume - 1].mounted - 1].name;
+	const bool failover = !health_joined(facts, from) && !facts->ha.drained[from - 1];
+	struct text text = TEXT_NULL;
+	text_add(&text, "%s %s from %s to %s", name, failover ? "failed over" : "moved", cluster->node[from - 1].name,
+		 to);
+	for (size_t i = 0, named = 0; i < facts->ha.guests; i++)
+		if (facts->ha.guest[i].volume == volume && facts->ha.guest[i].wanted)
+			text_add(&text, "%s %s", named++ ? "," : ", with", facts->ha.guest[i].name);
+	EVENT_LOG(root, .kind = failover ? "failover" : "move", .code = to, .subject = name, .text = text.s,
+		  .cluster_wide = true);
+	text_free(&text);
+}
+
+/* Returns where each volume was last in use. */
+static struct json_object *log_volumes(struct json_object *before, const struct health_facts *facts, const char *root)
+{
+	struct json_object *places = json_object_new_object();
+	for (int i = 0; i < facts->cluster->n; i++) {
+		const char *name = facts->cluster->volume[i].name;
+		const int was = cluster_number(facts->cluster, json_string(before, name)),
+			  is = facts->ha.volume[i].mounted;
+		if (was && is && was != is)
+			log_move(facts, i + 1, was, root);
+		if (is || was)
+			json_put_string(places, name, facts->cluster->node[(is ? is : was) - 1].name);
+	}
+	return places;
+}
+
+/* --- writing ------------------------------------------------------------------------------ */
+
+static void write_file(const char *root, const char *name, const char *text, struct report *report)
+{
+	char *path = xasprintf("%s%s", root, name);
+	publish_with_folders(path, text, strlen(text), 0644, report);
+	free(path);
+}
+
+/* For those who have a Prometheus. */
+static void write_metrics(const struct findings *all, const struct health_facts *facts, const char *root,
+			  struct report *report)
+{
+	char *folder = xasprintf("%s" METRICS_FOLDER, root);
+	if (access(folder, F_OK) == 0) {
+		char *text = metrics_text(all, facts);
+		write_file(root, METRICS_FOLDER "/ringlet.prom", text, report);
+		free(text);
+	}
+	free(folder);
+}
+
+/* The disk comes last, since it may hang. */
+static void update(struct findings *all, const struct health_facts *facts, const char *root, struct report *report)
+{
+	struct record before = record_read(root, RECORD);
+	const bool restarted = !before.json;
+	if (restarted) {
+		before = record_read(root, RECORD_SAVED);
+		findings_free(all);
+		evaluate(all, facts, &before.findings);
+	}
+	struct json_object *now = json_object_new_object(), *list = json_object_new_array();
+	const bool changed = log_findings(list, all, &before.findings, facts, restarted, root);
+	json_object_object_add(now, "findings", list);
+	json_object_object_add(
+		now, "volumes",
+		log_volumes(restarted ? NULL : json_member(before.json, "volumes", json_type_object), facts, root));
+	char *text = json_text(now);
+	write_file(root, RECORD, text, report);
+	if (changed)
+		write_file(root, RECORD_SAVED, text, report);
+	write_metrics(all, facts, root, report);
+	free(text);
+	record_free(&before);
+}
+
+void record_update(struct findings *all, const struct health_facts *facts, const char *root)
+{
+	struct report report = REPORT_NULL;
+	char *path = xasprintf("%s" RECORD_LOCK, root);
+	const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	if (lock < 0 || flock(lock, LOCK_EX | LOCK_NB) == 0)
+		update(all, facts, root, &report);
+	if (!*root && facts->quorate == FACT_YES && health_joined(facts, facts->node) &&
+	    !facts->ha.proves[facts->node - 1])
+		ha_transient_attribute(facts->cluster->node[facts->node - 1].name, HA_ATTR_PROVES, "1", &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	if (lock >= 0)
+		close(lock);
+	free(path);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_RECORD_H
+#define RINGCTL_RECORD_H
+
+/* The findings of the last minute. They know since when each has been so, and their changes become events. */
+
+#include "plan/check/evaluate.h"
+
+/* evaluate(), with the times of the record. It changes nothing, and reads from no disk. */
+void record_evaluate(struct findings *all, const struct health_facts *facts, const char *root);
+
+/* Makes these findings the record, adds the changes to the events, and writes the metrics. Failures are printed. */
+void record_update(struct findings *all, const struct health_facts *facts, const char *root);
+
+/* It was updated so lately that the next update will follow by itself. */
+bool record_is_recent(const char *root);
+
+#endif
