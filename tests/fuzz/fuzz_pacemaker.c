@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz.h"
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 {
 	static struct health_facts facts;
 	const struct cluster *cluster = fuzz_three();
-	struct health health;
+	struct findings all;
 	char holder[16];
 	char *text = xstrndup((const char *)bytes, length), *cib = strchr(text, '\f');
 	if (cib)
@@ -27,9 +27,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 		must(volume->promoted >= 0 && volume->promoted <= cluster->n && volume->only >= 0 &&
 		     volume->only <= cluster->n);
 	}
-	health_judge(&health, &facts);
-	must(health.count > 0); /* nothing else is known of this node */
-	health_free(&health);
+	evaluate(&all, &facts, NULL);
+	must(findings_complaints(&all) > 0); /* nothing else is known of this node */
+	findings_free(&all);
 	ha_facts_free(&facts.ha);
 	ha_fence_holder_parse(cib ? cib : text, holder);
 	free(text);

@@ -4,7 +4,7 @@
  * the answers of drbdsetup, corosync-quorumtool and ip. Run by tests/fuzz/run.sh.
  */
 #include "fuzz.h"
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_drbd.h"
 #include "sys/route.h"
@@ -18,12 +18,12 @@ static void check(const struct drbd_state *state)
 static void corosync(const char *text)
 {
 	static struct health_facts facts;
-	struct health health;
+	struct findings all;
 	health_facts_init(&facts, fuzz_three(), 1);
 	corosync_parse(text, &facts);
 	facts.drbd_loaded = drbd_parse(text, facts.volume, 2) != 1;
-	health_judge(&health, &facts);
-	health_free(&health);
+	evaluate(&all, &facts, NULL);
+	findings_free(&all);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)

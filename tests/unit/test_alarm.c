@@ -12,6 +12,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/alarm/alarm.h"
+#include "plan/check/legacy.h"
 
 #define NOON 1766491200 /* 2025-12-23 12:00 UTC */
 #define MIN 60
@@ -22,9 +23,9 @@ static struct profile profile = {.name = (char *)"demo"};
 static struct cluster cluster = {
 	.n = 3,
 	.profile = &profile,
-	.node = {{.name = (char *)"node1", .address = 0xc0000201},
-		 {.name = (char *)"node2"},
-		 {.name = (char *)"node3"}},
+	.node = {{.number = 1, .name = (char *)"node1", .address = 0xc0000201},
+		 {.number = 2, .name = (char *)"node2"},
+		 {.number = 3, .name = (char *)"node3"}},
 };
 
 /*
@@ -36,6 +37,12 @@ struct moment {
 	const char *wrong;
 	const char *subjects; /* with '|' behind each */
 };
+
+/* By a sentence and its marks, which is shorter to write than a finding. test_checks.c begins with facts. */
+static void complain(struct alarm_facts *facts, int node, const char *text, unsigned marks)
+{
+	alarm_add(facts, legacy_alarm(text, cluster.node[node - 1].name, marks, &cluster));
+}
 
 static void add(struct alarm_facts *facts, char *word)
 {
@@ -51,17 +58,18 @@ static void add(struct alarm_facts *facts, char *word)
 		return;
 	}
 	for (; *word != ' '; word++)
-		marks |= *word == 'a'	? COMPLAINT_ABSENT
-			 : *word == 's' ? COMPLAINT_STOPPED
-			 : *word == 'p' ? COMPLAINT_PASSING
-			 : *word == 'h' ? COMPLAINT_HEARSAY
-					: ALARM_EVENT;
-	alarm_add(facts, node ? node : 1, word + 1, marks | (node ? 0 : COMPLAINT_SHARED));
+		marks |= *word == 'a'	? LEGACY_ABSENT
+			 : *word == 's' ? LEGACY_STOPPED
+			 : *word == 'p' ? LEGACY_PASSING
+			 : *word == 'h' ? LEGACY_HEARSAY
+					: LEGACY_EVENT;
+	complain(facts, node ? node : 1, word + 1, marks | (node ? 0 : LEGACY_SHARED));
 }
 
 static void decide(struct alarm_memory *memory, const struct moment *m)
 {
-	struct alarm_facts facts = {.cluster = &cluster, .now = NOON + m->at, .spare = true, .monthly = true};
+	struct alarm_facts facts = {
+		.cluster = &cluster, .now = NOON + m->at, .speaker = 1, .spare = true, .monthly = true};
 	char *copy = xstrdup(m->wrong), *rest = copy, *word;
 	for (int i = 0; i < 3; i++)
 		facts.reports[i] = true;
@@ -78,7 +86,7 @@ static void reread(struct alarm_memory *memory)
 {
 	struct json_object *json = alarm_memory_json(memory);
 	alarm_memory_free(memory);
-	alarm_memory_read(memory, json);
+	alarm_memory_read(memory, json, &cluster);
 	json_object_put(json);
 }
 
@@ -113,12 +121,12 @@ static void a_disk(void **unused)
 	(void)unused;
 	PLAY({0, "2 disk 3 (serial C) is missing; put a new disk in", ""},
 	     {MIN, "2 disk 3 (serial C) is missing; put a new disk in|2 array root is degraded: member sdc3 missing",
-	      "demo: node2: disk 3 is missing (and 1 more)|"},
+	      "demo: node2: disk 3 is missing|"},
 	     {2 * MIN, "2 disk 3 (serial C) is missing|2 array root is degraded: member sdc3 missing", ""},
 	     /* the new disk is filled for hours */
 	     {HOUR, "2p array root is degraded: member sdc3 is being rebuilt (3 %)", ""},
 	     {2 * HOUR, "2p array root is degraded: member sdc3 is being rebuilt (70 %)", ""},
-	     {3 * HOUR, "", "demo: well again: node2: disk 3 is missing (and 1 more)|"}, {4 * HOUR, "", ""});
+	     {3 * HOUR, "", "demo: well again: node2: disk 3 is missing|"}, {4 * HOUR, "", ""});
 }
 
 /* What the other nodes say of it is the same, in other words. */
@@ -130,10 +138,10 @@ static void a_node(void **unused)
 	      "3!|0 r3 runs without its replica on node3 (StandAlone)|0a node3 is not in the cluster and does not "
 	      "answer "
 	      "on the LAN|0a node3 is not in the cluster|2 cable to-node3 has no carrier",
-	      "demo: node3 is not in the cluster and does not answer on the LAN (and 2 more)|"},
+	      "demo: node3 is not in the cluster and does not answer on the LAN (and 1 more)|"},
 	     {10 * MIN, "0p r3 is syncing to node3 (1 %)|0h r1 has no good replica on node3", ""},
 	     {20 * MIN, "",
-	      "demo: well again: node3 is not in the cluster and does not answer on the LAN (and 2 more)|"});
+	      "demo: well again: node3 is not in the cluster and does not answer on the LAN (and 1 more)|"});
 }
 
 /* Why it was reset comes with the message that it is back, and does not count as still wrong afterwards. */
@@ -157,8 +165,7 @@ static void the_mains(void **unused)
 	(void)unused;
 	struct alarm_memory memory = {.begun = NOON, .first = NOON, .alive = NOON};
 	struct alarm_facts facts = {.cluster = &cluster, .now = NOON};
-	alarm_add(&facts, 1, "the mains have failed and the UPS is on battery (80 %)",
-		  COMPLAINT_SHARED | COMPLAINT_MAINS);
+	complain(&facts, 1, "the mains have failed and the UPS is on battery (80 %)", LEGACY_SHARED | LEGACY_MAINS);
 	alarm_decide(&memory, &facts);
 	facts.now += MIN;
 	alarm_decide(&memory, &facts);
@@ -226,7 +233,8 @@ static void an_event_each_night(void **unused)
 	for (int64_t hour = 0; hour < 72; hour++) {
 		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + hour * HOUR, .reports = {true}};
 		facts.can_lose = xstrdup("any one node");
-		alarm_add_event(&facts, 1, "no backup", NOON + hour / 24 * DAY);
+		complain(&facts, 1, "no backup", LEGACY_EVENT);
+		facts.wrong.list->since = NOON + hour / 24 * DAY;
 		alarm_decide(&memory, &facts);
 		assert_int_equal(memory.messages, hour / 24 + 1);
 		alarm_facts_free(&facts);
@@ -294,11 +302,11 @@ static void the_words(void **unused)
 	assert_int_equal(memory.messages, 1);
 	assert_string_equal(
 		memory.message[0].text,
-		"Wrong since 2025-12-23 12:00:\n\n"
-		"  node2: sdc is missing; put a new disk in, then run: ringctl disk replace sdX\n\n"
+		"This is wrong:\n\n"
+		"  node2: sdc is missing (since 12:00). Put a new disk in, then run: ringctl disk replace sdX\n\n"
 		"What it means: nothing has stopped, and any one node can still fail without harm. Repair it in the "
 		"morning.\n\n"
-		"What to do: this command lists everything that is wrong now, and how to repair it:\n\n  ssh "
+		"This command lists everything that is wrong now, and how to repair it:\n\n  ssh "
 		"root@192.0.2.1 ringctl status\n");
 	alarm_memory_free(&memory);
 }
@@ -320,10 +328,10 @@ static void deliveries(void **unused)
 		reread(&memory);
 		assert_null(alarm_due(&memory, 2, now + waits[i] - 1));
 		char *complaints = alarm_complaints(&memory);
-		assert_string_equal(complaints, i < 3 ? ""
-						      : "alarms do not arrive by web hook 2 (7 no, never); to try it, "
-							"run: ringctl alarm test\n");
-		assert_true(i < 3 || health_allows_work(complaints)); /* ringlet apply may be what mends it */
+		assert_string_equal(complaints,
+				    i < 3 ? ""
+					  : "alarms-fail\thook2\tringctl alarm test\talarms do not arrive by web "
+					    "hook 2 (7 no, never); to try it, run: ringctl alarm test\n");
 		free(complaints);
 	}
 	for (int i = 0; i < 4; i++) {
@@ -363,7 +371,7 @@ static void memory_of_0_2_0(void **unused)
 		"'text':'/boot is "
 		"full','marks':0,'since':3,'gone':0,'told':4,'well':0,'times':0}],'messages':[{'date':4,"
 		"'kind':'wrong','subject':'S','text':'T','mail':false,'hook':true}]}");
-	alarm_memory_read(&memory, json);
+	alarm_memory_read(&memory, json, &cluster);
 	assert_int_equal(memory.trouble[0].told, 4);
 	assert_null(alarm_due(&memory, ALARM_MAIL, 5));
 	assert_string_equal(alarm_due(&memory, 1, 5)->subject, "S");
@@ -382,7 +390,7 @@ static void alone(void **unused)
 	deliver(&common, &subjects);
 	for (int minute = 2; minute < 60; minute++) {
 		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + minute * MIN, .reports = {false, true}};
-		alarm_add(&facts, 2, "Pacemaker is not running", COMPLAINT_STOPPED);
+		complain(&facts, 2, "Pacemaker is not running", LEGACY_STOPPED);
 		alarm_decide_alone(&own, &common, &facts, 2);
 		reread(&own);
 		assert_int_equal(own.messages, minute >= 7);
@@ -426,12 +434,12 @@ static void damaged_memory(void **unused)
 	struct alarm_memory memory;
 	struct json_object *json = json_tokener_parse(
 		"{\"version\":-1,\"drained\":[0,8,\"x\",2],\"troubles\":[{\"node\":99},1],\"messages\":{}}");
-	alarm_memory_read(&memory, json);
+	alarm_memory_read(&memory, json, &cluster);
 	assert_int_equal(memory.version, 0);
 	assert_true(memory.drained[1]);
 	assert_int_equal(memory.messages, 0);
 	alarm_memory_free(&memory);
-	alarm_memory_read(&memory, NULL);
+	alarm_memory_read(&memory, NULL, &cluster);
 	alarm_memory_free(&memory);
 	json_object_put(json);
 }

@@ -9,7 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
+#include "plan/check/legacy.h"
+#include "plan/ha/tolerance.h"
+#include "proven.h"
 #include "sys/probe_cluster.h"
 
 static struct profile profile;
@@ -36,6 +39,7 @@ static int well(void **state)
 	(void)state;
 	static const struct link_facts up = {true, FACT_YES, 1000, true, 9000};
 	health_facts_init(&facts, &cluster, 1);
+	prove_all(&facts);
 	for (int i = 0; i < 3; i++)
 		facts.reachable[i] = facts.ring_reachable[i] = facts.member[i] = facts.online[i] = FACT_YES;
 	facts.way[1] = (struct way){WAY_DIRECT, 2};
@@ -63,12 +67,12 @@ static int well(void **state)
 
 static void says(const char *expected)
 {
-	struct health health;
-	health_judge(&health, &facts);
-	char *line = health_line(&health);
+	struct findings all;
+	evaluate(&all, &facts, NULL);
+	char *line = findings_line(&all);
 	assert_string_equal(line, expected);
 	free(line);
-	health_free(&health);
+	findings_free(&all);
 }
 
 static void healthy(void **state)
@@ -123,17 +127,17 @@ static void hot(void **state)
 static void marked(void **state)
 {
 	(void)state;
-	struct health health;
+	struct findings all;
 	facts.volume[0].connection = DRBD_SYNC_SOURCE;
 	facts.volume[0].peer_disk = DISK_INCONSISTENT;
 	facts.boot_full = true;
 	facts.member[1] = FACT_NO;
-	health_judge(&health, &facts);
-	assert_int_equal(health.count, 3);
-	assert_int_equal(health.marks[0], COMPLAINT_SHARED | COMPLAINT_PASSING);
-	assert_int_equal(health.marks[1], 0);
-	assert_int_equal(health.marks[2], COMPLAINT_SHARED | COMPLAINT_ABSENT);
-	health_free(&health);
+	evaluate(&all, &facts, NULL);
+	assert_int_equal(findings_complaints(&all), 3);
+	assert_int_equal(legacy_marks(&all.list[0]), LEGACY_SHARED | LEGACY_ABSENT);
+	assert_int_equal(legacy_marks(&all.list[1]), 0);
+	assert_int_equal(legacy_marks(&all.list[2]), LEGACY_SHARED | LEGACY_PASSING);
+	findings_free(&all);
 	facts.boot_full = false;
 }
 
@@ -149,7 +153,7 @@ static void syncing(void **state)
 	says("not healthy: r1 is syncing from node3 (0 %)");
 	facts.volume[0].connection = DRBD_WF_BITMAP_T;
 	facts.volume[0].permille = -1;
-	says("not healthy: r1 is syncing (WFBitMapT)");
+	says("not healthy: r1 is syncing");
 }
 
 static void in_use_beside_pacemaker(void **state)
@@ -159,9 +163,8 @@ static void in_use_beside_pacemaker(void **state)
 	says("not healthy: r1 is not mounted at /srv/r1, but Pacemaker thinks it is");
 	facts.ha.volume[0].mounted = 0;
 	facts.mounted[0] = true;
-	says("not healthy: r1 is mounted at /srv/r1, but Pacemaker does not know about it; r1 is primary on node1 but "
-	     "not "
-	     "mounted there");
+	says("not healthy: r1 is primary on node1 but not mounted there; r1 is mounted at /srv/r1, but Pacemaker does "
+	     "not know about it");
 	facts.ha.volume[0].promoted = 0;
 	says("not healthy: r1 is primary here, but Pacemaker does not know about it");
 	facts.volume[0].suspended = true;
@@ -177,13 +180,13 @@ static void other_half_is_lost(void **state)
 	facts.volume[0].connection = DRBD_WF_CONNECTION;
 	facts.volume[0].peer_disk = DISK_UNKNOWN;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
-	says("not healthy: r1 runs without its replica on node3 (WFConnection)");
+	says("not healthy: r1 runs without its replica on node3");
 	facts.volume[0].role = ROLE_SECONDARY;
 	facts.mounted[0] = false;
 	says("not healthy: r1 waits for its replica on node3");
 	well(NULL);
 	facts.volume[0].peer_disk = DISK_DISKLESS;
-	says("not healthy: r1 has no good replica on node3 (Diskless)");
+	says("not healthy: r1 has no good replica on node3 (it has no disk)");
 	facts.drbd_loaded = false;
 	says("not healthy: the drbd module is not loaded; to see why, run: modprobe drbd");
 }
@@ -291,13 +294,11 @@ static void ways(void **state)
 	facts.volume[0].peer_disk = DISK_UNKNOWN;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.way[2] = (struct way){WAY_LAN, 0};
-	says("not healthy: r1 runs without its replica on node3 (WFConnection)");
+	says("not healthy: r1 runs without its replica on node3");
 	facts.way[2] = (struct way){WAY_NONE, 0};
-	says("not healthy: r1 runs without its replica on node3 (WFConnection); no route leads to node3's address on "
-	     "the "
-	     "ring");
+	says("not healthy: no route leads to node3's address on the ring; r1 runs without its replica on node3");
 	facts.ring_reachable[2] = FACT_NO;
-	says("not healthy: r1 runs without its replica on node3 (WFConnection); node3 does not answer on the ring");
+	says("not healthy: node3 does not answer on the ring; r1 runs without its replica on node3");
 }
 
 /* One cable carries both volumes. */
@@ -317,8 +318,8 @@ static void ways_of_two(void **state)
 	facts.cluster = &two;
 	says("healthy");
 	facts.quorate = facts.member[1] = FACT_NO; /* started while the other was off */
-	says("not healthy: node2 is not in the cluster; no quorum: node1 waits for node2; if that node is off for "
-	     "good, run: ringctl drain node2 --force REASON");
+	says("not healthy: no quorum: node1 waits for node2; if that node is off for good, run: ringctl drain node2 "
+	     "--force REASON; node2 is not in the cluster; if it is not just starting, run there: ringctl status");
 	facts.quorate = facts.member[1] = FACT_YES;
 	facts.cable[0].carrier = FACT_NO;
 	facts.way[1] = (struct way){WAY_LAN, 0};
@@ -339,7 +340,8 @@ static void nodes(void **state)
 {
 	(void)state;
 	facts.reachable[1] = facts.member[1] = facts.online[1] = FACT_NO;
-	says("not healthy: node2 is not in the cluster and does not answer on the LAN");
+	says("not healthy: node2 is not in the cluster and does not answer on the LAN; if it is not just starting, run "
+	     "there: ringctl status");
 	facts.member[1] = FACT_YES;
 	facts.ring_reachable[1] = FACT_NO;
 	facts.member[1] = FACT_NO;

@@ -11,7 +11,9 @@
 
 #include "base/text.h"
 #include "plan/ha/ha_names.h"
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
+#include "plan/ha/tolerance.h"
+#include "proven.h"
 #include "plan/ha/reset.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
@@ -40,6 +42,7 @@ static void make(const char *lines)
 	static const struct link_facts up = {true, FACT_YES, 1000, true, 9000};
 	plan(lines);
 	health_facts_init(&facts, &cluster, 1);
+	prove_all(&facts);
 	for (int i = 0; i < cluster.n; i++) {
 		facts.reachable[i] = facts.ring_reachable[i] = facts.member[i] = FACT_YES;
 		facts.cable[i] = up;
@@ -154,21 +157,22 @@ static int end(void **state)
 	return 0;
 }
 
-/* The line, and behind it the remarks. */
+/* The line, and the notes, but for the two that every such profile has. */
 static void says(const char *expected, const char *remarks)
 {
-	struct health health;
+	struct findings all;
 	struct text text = TEXT_NULL;
 	pacemaker_parse(xml, cib, &facts);
-	health_judge(&health, &facts);
-	char *line = health_line(&health);
+	evaluate(&all, &facts, NULL);
+	char *line = findings_line(&all);
 	assert_string_equal(line, expected);
-	for (size_t i = 0; i < health.remark_count; i++)
-		text_add(&text, "%s%s", i ? "; " : "", health.remarks[i]);
+	FOR_EACH_FINDING (f, &all)
+		if (f->urgency == URGENCY_NOTE && f->check != CHECK_BACKUP_NONE && f->check != CHECK_ALARMS_NONE)
+			text_add(&text, "%s%s", text.length ? "; " : "", f->text);
 	assert_string_equal(text.s ? text.s : "", remarks);
 	text_free(&text);
 	free(line);
-	health_free(&health);
+	findings_free(&all);
 }
 
 static void can_lose(const char *expected)
@@ -263,15 +267,15 @@ static void the_certificate_ends(void **state)
 	facts.certificate_until = facts.date + 14 * 86400L;
 	says("healthy", "");
 	for (int day = 0; day < 2; day++, facts.date += 20 * 86400L) {
-		struct health health;
+		struct findings all;
 		facts.date++;
-		health_judge(&health, &facts);
-		assert_int_equal(health.count, 1);
-		assert_string_equal(health.complaints[0],
+		evaluate(&all, &facts, NULL);
+		assert_int_equal(findings_complaints(&all), 1);
+		assert_string_equal(all.list[0].text,
 				    "the web interface's certificate is valid only until 2027-01-29; renew its file "
 				    "beside the profile, and run: ringlet apply");
-		assert_int_equal(health.marks[0], COMPLAINT_SHARED);
-		health_free(&health);
+		assert_false(finding_blocks_work(all.list));
+		findings_free(&all);
 	}
 }
 
@@ -306,8 +310,8 @@ static void on_the_standby(void **state)
 	put(&xml, "<attribute name=\"master-r1-drbd\" value=\"10000\"/><attribute name=\"master-r2",
 	    "<attribute name=\"ringlet-drain\" value=\"1\"/><attribute name=\"master-r1-drbd\" "
 	    "value=\"10000\"/><attribute name=\"master-r2");
-	says("healthy", "r3 is on node2, its standby; to bring it home, run: ringctl home r3; node1 is drained; to end "
-			"that, run: ringctl undrain node1");
+	says("healthy", "node1 is drained; to end that, run: ringctl undrain node1; r3 is on node2, its standby; to "
+			"bring it home, run: ringctl home r3");
 }
 
 static void not_started_yet(void **state)
@@ -370,8 +374,8 @@ static void a_node_is_lost(void **state)
 	put(&cib, "</constraints>",
 	    "<rsc_location id=\"ringlet-fence-r1\" rsc=\"r1-clone\"><rule role=\"Promoted\" score=\"-INFINITY\">"
 	    "<expression attribute=\"#uname\" operation=\"ne\" value=\"node1\"/></rule></rsc_location></constraints>");
-	says("not healthy: r1 runs without its replica on node3 (WFConnection); r3 is not in use: node3 is offline; "
-	     "node3 is not in the cluster",
+	says("not healthy: node3 is not in the cluster; if it is not just starting, run there: ringctl status; r3 is "
+	     "not in use: node3 is offline; r1 runs without its replica on node3",
 	     "");
 	can_lose("no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only "
 		 "on "
@@ -380,7 +384,8 @@ static void a_node_is_lost(void **state)
 	put(&xml, "</clone><resource id=\"vm-a\"",
 	    "</clone><resource id=\"r3-fs\" role=\"Started\" active=\"true\" managed=\"true\">"
 	    "<node name=\"node2\"/></resource><resource id=\"vm-a\"");
-	says("not healthy: r1 runs without its replica on node3 (WFConnection); node3 is not in the cluster",
+	says("not healthy: node3 is not in the cluster; if it is not just starting, run there: ringctl status; r1 runs "
+	     "without its replica on node3",
 	     "r3 is on node2, its standby; to bring it home, run: ringctl home r3");
 }
 
@@ -392,9 +397,8 @@ static void only_one_may(void **state)
 	    "<rsc_location id=\"ringlet-fence-r1\"><rule><expression value=\"node1\"/></rule></rsc_location>"
 	    "<rsc_location id=\"ringlet-fence-r3\"><rule><expression "
 	    "value=\"node3\"/></rule></rsc_location></constraints>");
-	says("not healthy: only node1 may use r1 (ringlet-fence-r1), though both replicas are up to date; that ends "
-	     "by itself; only node3 has "
-	     "a good replica of r3",
+	says("not healthy: only node3 has a good replica of r3; only node1 may use r1 (ringlet-fence-r1), though both "
+	     "replicas are up to date; that ends by itself",
 	     "");
 	can_lose("any one node except node3: r3 is up to date only on node3" LINKS_AND_DISKS);
 }
@@ -456,7 +460,7 @@ static void guests(void **state)
 	assert_string_equal(facts.ha.guest[0].pending, "");
 	put(&xml, "id=\"vm-a\" pending=\"Monitoring\" role=\"Started\"", "id=\"vm-a\" role=\"Starting\"");
 	put(&xml, "id=\"vm-b\" role=\"Started\"", "id=\"vm-b\" role=\"Stopped\"");
-	says("not healthy: guest a is not ready yet (Starting); guest b should run on node1 but does not", "");
+	says("not healthy: guest b should run on node1 but does not; guest a is not ready yet (Starting)", "");
 	put(&cib, "<configuration>", "<configuration><nvpair id=\"" HA_HALT "-stop-all-resources\"/>");
 	says("not healthy: guest a is not ready yet (Starting)", "");
 	put(&cib, "<configuration><nvpair id=\"" HA_HALT "-stop-all-resources\"/>", "<configuration>");
@@ -493,10 +497,9 @@ static void the_cluster(void **state)
 	put(&xml, "stonith-enabled=\"true\" maintenance-mode=\"false\"",
 	    "stonith-enabled=\"false\" maintenance-mode=\"true\"");
 	put(&xml, "</resources>", "</resources><failures><failure/><failure/></failures>");
-	says("not healthy: fencing is switched off in Pacemaker, so a node that hangs is not fenced; to switch it on, "
-	     "run: crm_attribute -n stonith-enabled -v true; "
-	     "Pacemaker is in maintenance mode and does nothing by itself; to end that, run: crm_attribute -n "
-	     "maintenance-mode -D",
+	says("not healthy: Pacemaker is in maintenance mode and does nothing by itself; to end that, run: "
+	     "crm_attribute -n maintenance-mode -D; fencing is switched off in Pacemaker, so a node that hangs is not "
+	     "fenced; to switch it on, run: crm_attribute -n stonith-enabled -v true",
 	     "Pacemaker remembers 2 failed actions; to see them, run: crm_mon -1; to clear them, run: crm_resource "
 	     "--cleanup");
 	put(&xml, "stonith-enabled=\"false\" maintenance-mode=\"true\"", "stonith-enabled=\"true\"");
@@ -586,9 +589,9 @@ static void two(void **state)
 	facts.member[1] = FACT_NO;
 	facts.volume[1].connection = DRBD_WF_CONNECTION;
 	facts.volume[1].peer_role = ROLE_UNKNOWN;
-	says("not healthy: r2 waits for its replica on node2; r2 is not in use: node2 has left the cluster and may "
-	     "still be using it; if you are sure that node2 is off, run: ringctl drain node2 --force REASON; node2 is "
-	     "not in the cluster",
+	says("not healthy: node2 is not in the cluster; if it is not just starting, run there: ringctl status; r2 is "
+	     "not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is off, "
+	     "run: ringctl drain node2 --force REASON; r2 waits for its replica on node2",
 	     "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
 	/* Its own volume was on node2 when that was lost: node1 does not take it either. */
 	put(&xml, "id=\"r1-drbd\" role=\"Promoted\"", "id=\"r1-drbd\" role=\"Unpromoted\"");
@@ -598,12 +601,11 @@ static void two(void **state)
 	    "</node></node_attributes>");
 	facts.volume[0] = facts.volume[1];
 	facts.mounted[0] = false;
-	says("not healthy: r1 waits for its replica on node2; r2 waits for its replica on node2; "
-	     "r1 is not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is "
-	     "off, run: ringctl drain node2 --force REASON; "
-	     "r2 is not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is "
-	     "off, run: ringctl drain node2 --force REASON; "
-	     "node2 is not in the cluster",
+	says("not healthy: node2 is not in the cluster; if it is not just starting, run there: ringctl status; r1 is "
+	     "not in use: node2 has left the cluster and may still be using it; if you are sure that node2 is off, "
+	     "run: ringctl drain node2 --force REASON; r2 is not in use: node2 has left the cluster and may still be "
+	     "using it; if you are sure that node2 is off, run: ringctl drain node2 --force REASON; r1 waits for its "
+	     "replica on node2; r2 waits for its replica on node2",
 	     "no automatic failover: this cluster of two nodes has neither IPMI nor a quorum device");
 }
 
@@ -643,9 +645,9 @@ static void fenced_by_ipmi(void **state)
 	put(&xml, "name=\"node2\" online=\"true\" pending=\"false\" unclean=\"false\"",
 	    "name=\"node2\" online=\"false\" unclean=\"true\"");
 	facts.member[1] = FACT_NO;
-	says("not healthy: node2 must be fenced before others can take over from it; if that does not happen and you "
-	     "are sure that node2 is off, run: stonith_admin --confirm node2; "
-	     "node2 is not in the cluster",
+	says("not healthy: node2 is not in the cluster; if it is not just starting, run there: ringctl status; node2 "
+	     "must be fenced before others can take over from it; if that does not happen and you are sure that node2 "
+	     "is off, run: stonith_admin --confirm node2",
 	     "");
 	two_of(device, ipmi, true);
 	facts.votes = facts.expected = 3;
@@ -689,7 +691,7 @@ static void a_half_is_read(void **state)
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.volume[0].peer_disk = DISK_OUTDATED;
 	reads("node3", "r1");
-	says("not healthy: r1 runs without its replica on node3 (WFConnection)", "");
+	says("not healthy: r1 runs without its replica on node3", "");
 }
 
 static void a_half_is_read_far_away(void **state)
@@ -764,7 +766,7 @@ static void notes(const char *name, const char *value)
 
 static void never_stored(void **state)
 {
-	struct health health;
+	struct findings all;
 	(void)state;
 	profile.backup_to = xstrdup("/backup");
 	notes("since-a", "1000000");
@@ -779,11 +781,11 @@ static void never_stored(void **state)
 	notes("verified", "-1"); /* none of this holds up an update */
 	facts.date += 30 * 3600;
 	pacemaker_parse(xml, cib, &facts);
-	health_judge(&health, &facts);
-	assert_int_equal(health.count, 4);
-	for (size_t i = 0; i < health.count; i++)
-		assert_true(health_allows_work(health.complaints[i]));
-	health_free(&health);
+	evaluate(&all, &facts, NULL);
+	assert_int_equal(findings_complaints(&all), 4);
+	for (size_t i = 0; i < findings_complaints(&all); i++)
+		assert_false(finding_blocks_work(&all.list[i]));
+	findings_free(&all);
 }
 
 /* crm_mon shows no attributes of such a node. */

@@ -187,11 +187,15 @@ static void refusals(void **state)
 static void reasons_to_wait(void **state)
 {
 	(void)state;
-	assert_non_null(rehearsal_complaint(NULL));
+	char *none = rehearsal_complaint(NULL);
+	assert_non_null(none);
+	free(none);
 	set(&facts.status[0], "{'healthy': false, 'complaints': ['the last backup of web has failed']}");
 	assert_null(rehearsal_complaint(facts.status[0]));
 	change(facts.status[0], "complaints", "['the last backup of web has failed', 'only n3 may use r1']");
-	assert_string_equal(rehearsal_complaint(facts.status[0]), "only n3 may use r1");
+	char *complaint = rehearsal_complaint(facts.status[0]);
+	assert_string_equal(complaint, "only n3 may use r1");
+	free(complaint);
 }
 
 /* second: what the guest on r2 has said. */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "plan/apply/apply.h"
-#include "plan/ha/health.h"
+#include "plan/check/evaluate.h"
 #include "plan/node/files.h"
 
 #define HEAD                                                                                                           \
@@ -200,18 +200,18 @@ static void is_asked(void **state)
 static void complains(const char *status, bool halted, int node, const char *wanted)
 {
 	struct health_facts facts;
-	struct health health;
+	struct findings all;
 	health_facts_init(&facts, &cluster, node);
 	facts.ups = says(status);
 	facts.ha.halted = halted;
-	health_judge(&health, &facts);
-	char *line = health_line(&health);
+	evaluate(&all, &facts, NULL);
+	char *line = findings_line(&all);
 	bool found = strstr(line, wanted);
 	if (!found)
 		print_message("not said: '%s', but: %s\n", wanted, line);
 	assert_true(found);
 	free(line);
-	health_free(&health);
+	findings_free(&all);
 }
 
 /* A UPS with a network card: each node has its own driver, and the first one acts. */

@@ -34,6 +34,14 @@ const struct check checks[CHECKS] = {
 [CHECK_PACEMAKER_DOWN] = {"pacemaker-down", PART_CLUSTER, "", CRITICAL, 0,
 	"Pacemaker is not running", "see systemctl status pacemaker", .follows = CAUSE_QUORUM},
 
+[CHECK_UPS_ON_BATTERY] = {"ups-on-battery", PART_POWER, "", CRITICAL, SHARED,
+	"the mains have failed", "see whether only a fuse has blown"},
+[CHECK_UPS_HALTED] = {"ups-halted", PART_POWER, "", CRITICAL, SHARED,
+	"guests wait for the mains or the battery", "wait, or run ringctl ups start", .is = CAUSE_POWER},
+[CHECK_UPS_SILENT] = {"ups-silent", PART_POWER, "", WARNING, UNKNOWN, "the UPS does not answer", "check its cable"},
+[CHECK_UPS_FAULT] = {"ups-fault", PART_POWER, "kind", WARNING, SHARED,
+	"it is overloaded, or needs a battery", "mend that"},
+
 [CHECK_ROOT_HANGS] = {"root-hangs", PART_PROOF, "", CRITICAL, BY_PROOF,
 	"a flushed write to the root file system hangs or fails", "see dmesg, and reset that node",
 	.is = CAUSE_STORAGE},
@@ -68,7 +76,8 @@ const struct check checks[CHECKS] = {
 [CHECK_DISK_UNBOOTABLE] = {"disk-unbootable", PART_DISK, "disk", WARNING, 0,
 	"a disk cannot boot the node", "run ringctl boot sync"},
 [CHECK_ARRAY_MISSING] = {"array-missing", PART_DISK, "array", WARNING, 0,
-	"an array is not running", "see ringctl disk and dmesg", .is = CAUSE_STORAGE, .follows = CAUSE_DISK},
+	"an array is not running", "see ringctl disk and dmesg",
+	.is = CAUSE_STORAGE, .follows = CAUSE_STORAGE | CAUSE_DISK},
 [CHECK_ARRAY_DEGRADED] = {"array-degraded", PART_DISK, "array", WARNING, 0,
 	"an array lacks a member", "see ringctl disk", .follows = CAUSE_DISK},
 [CHECK_ARRAY_REBUILDING] = {"array-rebuilding", PART_DISK, "array", WARNING, HEALS,
@@ -224,14 +233,6 @@ const struct check checks[CHECKS] = {
 [CHECK_RESTORE_DIFFERS] = {"restore-differs", PART_BACKUP, "volume", NOTE, SHARED,
 	"guests did not come back as they were", "check them"},
 
-[CHECK_UPS_ON_BATTERY] = {"ups-on-battery", PART_POWER, "", CRITICAL, SHARED,
-	"the mains have failed", "see whether only a fuse has blown"},
-[CHECK_UPS_HALTED] = {"ups-halted", PART_POWER, "", CRITICAL, SHARED,
-	"guests wait for the mains or the battery", "wait, or run ringctl ups start", .is = CAUSE_POWER},
-[CHECK_UPS_SILENT] = {"ups-silent", PART_POWER, "", WARNING, UNKNOWN, "the UPS does not answer", "check its cable"},
-[CHECK_UPS_FAULT] = {"ups-fault", PART_POWER, "kind", WARNING, SHARED,
-	"it is overloaded, or needs a battery", "mend that"},
-
 [CHECK_TOO_HOT] = {"too-hot", PART_HARDWARE, "part", WARNING, 0,
 	"an Intel processor or DDR5 memory is at its limit", "check the fans"},
 [CHECK_DISK_WORN] = {"disk-worn", PART_HARDWARE, "serial", WARNING, ALLOWS_WORK,
@@ -290,8 +291,8 @@ const char *urgency_name(enum urgency urgency)
 /* The cells have no blanks around them, so that a row is not longer than its words. */
 char *checks_markdown(void)
 {
-	static const char *const titles[PARTS] = {"Cluster",  "Proofs",	 "Disks", "Network",  "Volumes", "Guests",
-						  "Failover", "Backups", "Power", "Hardware", "System"};
+	static const char *const titles[PARTS] = {"Cluster", "Power",	 "Proofs",  "Disks",	"Network", "Volumes",
+						  "Guests",  "Failover", "Backups", "Hardware", "System"};
 	struct text text = TEXT_NULL;
 	for (const struct check *c = checks; c < checks + CHECKS; c++) {
 		if (c == checks || c->part != c[-1].part)

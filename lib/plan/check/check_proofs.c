@@ -121,17 +121,38 @@ static void check_cable(struct evaluation *e, const struct cluster_cable *cable)
 
 /* --- the same on all nodes ---------------------------------------------------------------- */
 
+static int nodes_with_profile(const struct health_facts *facts, const char *id)
+{
+	int count = 0;
+	for (int i = 0; i < facts->cluster->n; i++)
+		count += proof_is_fresh(&facts->proof[i]) && strcmp(facts->proof[i].profile_id, id) == 0;
+	return count;
+}
+
+/* The node with the latest revision. Nodes that only media have set up have no history; then the majority counts. */
+static int newest_profile(const struct health_facts *facts)
+{
+	const struct node_proof *best = NULL;
+	for (const struct node_proof *p = facts->proof; p < facts->proof + facts->cluster->n; p++)
+		if (proof_is_fresh(p) &&
+		    (!best || p->profile_time > best->profile_time ||
+		     (p->profile_time == best->profile_time &&
+		      nodes_with_profile(facts, p->profile_id) > nodes_with_profile(facts, best->profile_id))))
+			best = p;
+	return best ? (int)(best - facts->proof) + 1 : facts->node;
+}
+
 static void check_versions(struct evaluation *e, int node)
 {
 	const struct node_proof *all = e->facts->proof, *own = &all[node - 1];
 	const char *name = node_name(e, node);
-	int release = node, profile = node;
+	const int profile = newest_profile(e->facts);
+	int release = node;
 	bool applying = false;
 	for (int i = 0; i < e->facts->cluster->n; i++) {
 		if (!proof_is_fresh(&all[i]))
 			continue;
 		release = strverscmp(all[i].release, all[release - 1].release) > 0 ? i + 1 : release;
-		profile = all[i].profile_time > all[profile - 1].profile_time ? i + 1 : profile;
 		applying |= all[i].applying;
 	}
 	if (release != node)
@@ -143,7 +164,8 @@ static void check_versions(struct evaluation *e, int node)
 	if (strcmp(own->profile_id, all[profile - 1].profile_id) != 0)
 		of_node(e,
 			found(e, applying ? CHECK_PROFILE_CHANGING : CHECK_PROFILE_OLDER, "",
-			      "%s runs an older profile than %s, so its logins, backups and alarms may differ%s", name,
+			      "%s runs %s profile than %s, so its logins, backups and alarms may differ%s", name,
+			      own->profile_time < all[profile - 1].profile_time ? "an older" : "another",
 			      node_name(e, profile), applying ? "" : "; to bring it up to date, run: ringlet apply"),
 			node, 0);
 }

@@ -145,6 +145,11 @@ static void found_away(struct evaluation *e, const struct cluster_volume *plan)
 	involve(e, f, plan->home);
 }
 
+static bool is_primary_here(const struct health_facts *facts, const struct cluster_volume *plan)
+{
+	return facts->volume[plan->home == facts->node ? MINOR_OWN : MINOR_COPY].role == ROLE_PRIMARY;
+}
+
 /* known: there is already a complaint about it, from what DRBD says here. */
 static void check_volume(struct evaluation *e, const struct cluster_volume *plan, bool known)
 {
@@ -175,7 +180,7 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 		check_replica_use(e, plan, v);
 		if (v->promoted == plan->standby)
 			found_away(e, plan);
-	} else if (!v->promoted) {
+	} else if (!v->promoted && !is_primary_here(e->facts, plan)) {
 		/* DRBD's words alone would make it a warning. */
 		involve_both(e, found(e, CHECK_VOLUME_UNUSED, name, "%s is not in use", name), plan);
 	}

@@ -34,7 +34,7 @@ static const struct {
 	{"%'s management controller does not answer*", CHECK_IPMI_DOWN},
 
 	{"disk % is being replaced*", CHECK_DISK_REPLACING},
-	{"disk % *is missing;*", CHECK_DISK_MISSING},
+	{"disk % *is missing*", CHECK_DISK_MISSING},
 	{"array % is degraded*failed*", CHECK_ARRAY_DEGRADED},
 	{"array % is degraded*missing", CHECK_ARRAY_DEGRADED},
 	{"array % is degraded*being rebuilt*", CHECK_ARRAY_REBUILDING},

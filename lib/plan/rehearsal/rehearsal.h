@@ -85,7 +85,7 @@ double rehearsal_figure(struct json_object *object, const char *key);
 
 /* ---- rehearsal_plan.c ---- */
 
-/* The first complaint of a status that is a reason to wait, as for ringlet apply; NULL: there is none. */
+/* The first complaint of a status that is a reason to wait, as for ringlet apply; to be freed. NULL: none. */
 char *rehearsal_complaint(struct json_object *status);
 /* 0; 1: it cannot begin, and the report says why. */
 int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report);

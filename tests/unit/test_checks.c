@@ -1,0 +1,873 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Each part of a cluster against each way to fail. A cell of the table is a finding, or says why it cannot be. The facts
+ * of three nodes go through to status, JSON and mail, also in pairs of faults, and also with nonsense for all texts.
+ */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "plan/alarm/alarm.h"
+#include "plan/alarm/metrics.h"
+#include "plan/check/causes.h"
+#include "plan/check/evaluate.h"
+#include "plan/check/legacy.h"
+#include "plan/ha/tolerance.h"
+#include "proven.h"
+
+#define NOON 1766491200 /* 2025-12-23 12:00 UTC */
+#define NODES 3
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* --- the cluster ---------------------------------------------------------------------------- */
+
+/* r1 is on node1 and node3, over cable 3; r2 on node2 and node1; r3 on node3 and node2. Each has a guest. */
+static struct profile profile;
+static struct cluster cluster;
+static struct health_facts seen[NODES];
+static struct ha_guest guests[NODES][NODES];
+static struct ha_mute mutes[1];
+static bool dead[NODES];
+
+#define EACH_NODE(f) for (struct health_facts *f = seen; f < seen + NODES; f++)
+#define NODE1 (&seen[0])
+#define NODE2 (&seen[1])
+#define NODE3 (&seen[2])
+
+static int plan(void **state)
+{
+	struct report report = REPORT_NULL;
+	(void)state;
+	profile_read_text(
+		&profile, "t",
+		"[cluster]\nname=t\nnetwork=192.0.2.0/24\ngateway=192.0.2.254\n"
+		"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
+		"[alarm]\nhook=http://192.0.2.9/x\n[backup]\nto=sftp:b@192.0.2.9:/b\n"
+		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n[node node3]\naddress=192.0.2.3\n",
+		&report);
+	const int result = cluster_plan(&cluster, &profile, "00000000-0000-4000-8000-000000000001", &report);
+	profile.cable_speed = 1000;
+	report_print(&report, stderr, false);
+	report_free(&report);
+	return result;
+}
+
+static void well_machine(struct health_facts *f)
+{
+	for (int i = 0; i < ARRAYS; i++) {
+		f->array[i].there = true;
+		f->array[i].raid_disks = f->array[i].members = 4;
+		strcpy(f->array[i].level, "raid10");
+		for (int m = 0; m < 4; m++) {
+			f->array[i].member[m] = (struct member_facts){.slot = m, .in_sync = true};
+			sprintf(f->array[i].member[m].name, "sd%c%d", 'a' + m, i + 2);
+		}
+	}
+	f->volume[MINOR_OWN] = (struct drbd_state){
+		DRBD_CONNECTED, ROLE_PRIMARY, ROLE_SECONDARY, DISK_UP_TO_DATE, DISK_UP_TO_DATE, -1, false, -1, 0};
+	f->volume[MINOR_COPY] = (struct drbd_state){
+		DRBD_CONNECTED, ROLE_SECONDARY, ROLE_PRIMARY, DISK_UP_TO_DATE, DISK_UP_TO_DATE, -1, false, -1, 0};
+	f->mounted[MINOR_OWN] = f->bridged = f->drbd_loaded = true;
+}
+
+static void well(void)
+{
+	static const struct link_facts up = {true, FACT_YES, 1000, true, 9000};
+	memset(dead, 0, sizeof dead);
+	EACH_NODE (f) {
+		health_facts_init(f, &cluster, (int)(f - seen) + 1);
+		well_machine(f);
+		prove_all(f);
+		f->date = NOON;
+		f->lan = up;
+		f->corosync = f->pacemaker = true;
+		f->listening = f->quorate = FACT_YES;
+		f->votes = f->expected = NODES;
+		f->ha = (struct ha_facts){
+			.fencing = true, .config = true, .watchdog = "iTCO_wdt", .watchdog_active = true};
+		f->ha.guest = guests[f - seen];
+		f->ha.guests = NODES;
+		for (int i = 0; i < NODES; i++) {
+			f->reachable[i] = f->ring_reachable[i] = f->member[i] = f->online[i] = FACT_YES;
+			f->cable_answers[i] = FACT_YES;
+			f->cable[i] = up;
+			f->way[i] = (struct way){WAY_DIRECT, i + 1};
+			f->ha.proves[i] = true;
+			f->ha.volume[i] = (struct ha_volume){
+				.promoted = i + 1, .mounted = i + 1, .good = {true, true}, .scored = {true, true}};
+			f->ha.guest[i] =
+				(struct ha_guest){.volume = i + 1, .node = i + 1, .wanted = true, .stored = NOON};
+			sprintf(f->ha.guest[i].name, "guest%d", i + 1);
+		}
+	}
+}
+
+/* --- faults --------------------------------------------------------------------------------- */
+
+static void disconnect(struct drbd_state *d)
+{
+	d->connection = DRBD_WF_CONNECTION;
+	d->peer_role = ROLE_UNKNOWN;
+	d->peer_disk = DISK_UNKNOWN;
+}
+
+/* node3's replica of r1 is given up. */
+static void replica_dead(void)
+{
+	disconnect(&NODE1->volume[MINOR_OWN]);
+	disconnect(&NODE3->volume[MINOR_COPY]);
+	EACH_NODE (f) {
+		f->ha.volume[0].only = 1;
+		f->ha.volume[0].good[1] = false;
+	}
+}
+
+static void replica_hung(void)
+{
+	NODE1->volume[MINOR_OWN].suspended = true;
+	disconnect(&NODE1->volume[MINOR_OWN]);
+}
+
+static void replica_stale(void)
+{
+	NODE1->volume[MINOR_OWN].connection = DRBD_SYNC_SOURCE;
+	NODE3->volume[MINOR_COPY].connection = DRBD_SYNC_TARGET;
+	NODE1->volume[MINOR_OWN].peer_disk = NODE3->volume[MINOR_COPY].disk = DISK_INCONSISTENT;
+	NODE1->volume[MINOR_OWN].permille = NODE3->volume[MINOR_COPY].permille = 430;
+	NODE2->ha.volume[0].good[1] = false;
+}
+
+static void replica_lossy(void)
+{
+	NODE1->faults =
+		"data-lost\tguest1\t\tguest guest1 has lost data in disk1.raw that no disk could read; restore it\n";
+}
+
+static void put_disk(enum set_state state)
+{
+	NODE2->disks.count = 1;
+	NODE2->disks.disk[0] = (struct set_disk){.number = 4, .state = state, .disk = {.name = "sdd", .serial = "S4"}};
+}
+
+static void disk_dead(void)
+{
+	put_disk(SET_MISSING);
+	for (int i = 0; i < ARRAYS; i++) {
+		NODE2->array[i].members = 3;
+		NODE2->array[i].degraded = 1;
+	}
+}
+
+static void disk_lossy(void)
+{
+	put_disk(SET_IN_SYNC);
+	NODE2->disks.disk[0].write_error = true;
+}
+
+static void disk_stale(void)
+{
+	disk_dead();
+	NODE2->disks.disk[NODE2->disks.count++] =
+		(struct set_disk){.number = 4, .state = SET_STALE, .disk.name = "sde"};
+}
+
+static void disk_slow(void)
+{
+	EACH_NODE (f)
+		f->proof[0].slow = (struct slow_disk){"sdb", "S2", 333, 4};
+}
+
+static void probe(int node, enum probe which, struct probe_result result)
+{
+	EACH_NODE (f)
+		f->proof[node - 1].probe[which] = result;
+}
+
+#define HANGS ((struct probe_result){PROBE_PASSED, 50})
+#define FAILS ((struct probe_result){PROBE_FAILED, 0})
+
+static void array_hung(void)
+{
+	probe(3, PROBE_COPY, HANGS);
+	replica_dead();
+}
+
+static void disk_hung(void)
+{
+	probe(1, PROBE_OWN, HANGS);
+	EACH_NODE (f)
+		strcpy(f->ha.volume[0].stalled, "see dmesg");
+}
+
+static void array_dead(void)
+{
+	probe(3, PROBE_COPY, FAILS);
+	NODE3->array[3].there = false;
+	NODE3->volume[MINOR_COPY].disk = NODE1->volume[MINOR_OWN].peer_disk = DISK_DISKLESS;
+}
+
+static void array_lossy(void)
+{
+	NODE2->faults =
+		"array-unreadable\town\tringctl scrub\tarray own has unreadable blocks (2); run: ringctl scrub\n";
+}
+
+static void array_stale(void)
+{
+	NODE2->array[2].degraded = 1;
+	NODE2->array[2].member[1].in_sync = false;
+	NODE2->array[2].permille = 120;
+}
+
+static void root_dead(void)
+{
+	probe(1, PROBE_ROOT, FAILS);
+	NODE1->root_read_only = true;
+}
+
+static void root_hung(void)
+{
+	probe(1, PROBE_ROOT, HANGS);
+}
+
+static void libvirt_dead(void)
+{
+	probe(2, PROBE_LIBVIRT, FAILS);
+}
+
+static void libvirt_hung(void)
+{
+	probe(2, PROBE_LIBVIRT, HANGS);
+}
+
+static void detour(void)
+{
+	NODE1->way[2] = NODE3->way[0] = (struct way){WAY_ROUND, 2};
+}
+
+static void cable_dead(void)
+{
+	NODE1->cable[2].carrier = NODE3->cable[2].carrier = FACT_NO;
+	detour();
+}
+
+static void cable_hung(void)
+{
+	NODE1->cable_answers[2] = NODE3->cable_answers[2] = FACT_NO;
+	detour();
+}
+
+static void cable_slow(void)
+{
+	NODE1->cable[2].speed = 100;
+}
+
+static void cable_lossy(void)
+{
+	EACH_NODE (f)
+		f->proof[0].cable[2] = f->proof[2].cable[2] =
+			(struct cable_quality){CABLE_LOSSY, CABLE_LOSES_FRAMES, 50, true};
+	detour();
+}
+
+static void off_the_lan(void)
+{
+	NODE1->reachable[1] = NODE3->reachable[1] = NODE2->reachable[0] = NODE2->reachable[2] = FACT_NO;
+}
+
+static void lan_dead(void)
+{
+	NODE2->lan.carrier = FACT_NO;
+	off_the_lan();
+}
+
+static void lan_hung(void)
+{
+	NODE2->faults = "lan-deaf\t\t\tlan0 has a link, but nobody answers on it; check the switch's port\n";
+	off_the_lan();
+}
+
+/* node3 has been gone for 70 s, and r3 has failed over to node2. */
+static void node_dead(void)
+{
+	dead[2] = true;
+	replica_dead();
+	disconnect(&NODE2->volume[MINOR_COPY]);
+	NODE2->volume[MINOR_COPY].role = ROLE_PRIMARY;
+	NODE2->mounted[MINOR_COPY] = true;
+	NODE1->cable[2].carrier = NODE2->cable[1].carrier = FACT_NO;
+	EACH_NODE (f) {
+		f->reachable[2] = f->ring_reachable[2] = f->member[2] = f->online[2] = FACT_NO;
+		f->votes = 2;
+		f->proof[2].age = 70;
+		f->ha.volume[2] = (struct ha_volume){.promoted = 2, .mounted = 2, .only = 2, .good = {false, true}};
+		f->ha.guest[2].node = 2;
+	}
+}
+
+/* Corosync and Pacemaker go on, but nothing else does. */
+static void node_hung(void)
+{
+	EACH_NODE (f)
+		f->proof[1].age = PROOF_STALE;
+}
+
+static void node_slow(void)
+{
+	NODE2->pacemaker = false;
+	NODE2->ha_busy = true;
+}
+
+static void node_stale(void)
+{
+	EACH_NODE (f)
+		strcpy(f->proof[2].release, "0.4.9");
+}
+
+static void profile_stale(void)
+{
+	EACH_NODE (f)
+		for (int i = 0; i < 2; i++) {
+			f->proof[i].profile_time = NOON - 1000;
+			strcpy(f->proof[i].profile_id, "b");
+		}
+}
+
+static void profile_hung(void)
+{
+	EACH_NODE (f)
+		f->job_said = "the job 'apply' on node1 has stopped before its end; continue it\n";
+}
+
+static void backup_stale(void)
+{
+	EACH_NODE (f)
+		f->ha.guest[1].stored = NOON - 31 * 3600;
+}
+
+static void backup_lossy(void)
+{
+	EACH_NODE (f)
+		f->ha.spoiled = true;
+}
+
+/* --- the table ------------------------------------------------------------------------------ */
+
+static const char *const parts[] = {"disk", "array", "root",	"replica", "cable",
+				    "LAN",  "node",  "libvirt", "profile", "backup"};
+static const char *const ways[] = {"dead", "hung", "slow", "lossy", "stale"};
+
+/* id: of the headline on the node `viewer`. can_lose: the nodes that it calls spare. Without a fault, id says why. */
+static const struct cell {
+	void (*fault)(void);
+	const char *id;
+	int viewer;
+	const char *can_lose;
+} table[COUNT(parts)][COUNT(ways)] = {
+	{{disk_dead, "node2/disk-missing/4", 2, "123"},
+	 {disk_hung, "node1/array-hangs/own", 2, "1"},
+	 {disk_slow, "node1/disk-slow/sdb", 3, "123"},
+	 {disk_lossy, "node2/disk-failing/4", 2, "123"},
+	 {disk_stale, "node2/disk-failed/4", 2, "123"}},
+	{{array_dead, "node3/array-hangs/copy", 3, "3"},
+	 {array_hung, "node3/array-hangs/copy", 3, "3"},
+	 {.id = "an array is as slow as its slowest disk; all disks together have nothing to be compared with"},
+	 {array_lossy, "node2/array-unreadable/own", 2, "123"},
+	 {array_stale, "node2/array-rebuilding/own", 2, "123"}},
+	{{root_dead, "node1/root-hangs", 1, "1"},
+	 {root_hung, "node1/root-hangs", 2, "1"},
+	 {.id = "it is a slow disk; from 45 s for a write on, it hangs"},
+	 {.id = "after an error ext4 turns read-only, which is dead"},
+	 {.id = "its content is the node's release and the profile"}},
+	{{replica_dead, "replica-missing/r1", 3, "23"},
+	 {replica_hung, "volume-frozen/r1", 1, "123"},
+	 {.id = "it is a slow disk or a lossy cable"},
+	 {replica_lossy, "node1/data-lost/guest1", 1, "123"},
+	 {replica_stale, "replica-syncing/r1", 1, "23"}},
+	{{cable_dead, "node1/cable-down/to-node3", 1, "123"},
+	 {cable_hung, "node3/cable-down/to-node1", 3, "123"},
+	 {cable_slow, "node1/cable-slow/to-node3", 1, "123"},
+	 {cable_lossy, "cable-lossy/3", 1, "123"},
+	 {.id = "a cable holds no state"}},
+	{{lan_dead, "node2/lan-down", 2, "123"},
+	 {lan_hung, "node2/lan-deaf", 2, "123"},
+	 {.id = "it carries no mirror, and the profile names no speed for it"},
+	 {.id = "it is not measured: the switch and the other hosts are not the cluster's. All lost is hung"},
+	 {.id = "a LAN holds no state"}},
+	{{node_dead, "node-down/node3", 1, ""},
+	 {node_hung, "node2/proof-missing", 1, "2"},
+	 {node_slow, "node2/pacemaker-busy", 2, ""},
+	 {.id = "memory errors come from `ringctl monitor hardware`; tests/cli/ringctl-monitor.sh has them"},
+	 {node_stale, "node3/release-older", 1, "123"}},
+	{{libvirt_dead, "node2/libvirt-hangs", 1, "2"},
+	 {libvirt_hung, "node2/libvirt-hangs", 3, "2"},
+	 {.id = "from 45 s for an answer on, it hangs"},
+	 {.id = "its socket loses nothing"},
+	 {.id = "it keeps no definitions: they are on the volumes"}},
+	{{.id = "without a profile there is no cluster to check: ringctl ends with status 3"},
+	 {profile_hung, "job-stopped", 2, "123"},
+	 {.id = "a change that makes no progress has hung"},
+	 {.id = "a profile that has lost lines is another one, which is stale"},
+	 {profile_stale, "node3/profile-older", 1, "123"}},
+	{{backup_stale, "backup-overdue/guest2", 1, "123"},
+	 {.id = "a backup that hangs is not stored, which is dead"},
+	 {.id = "one that is too slow is overdue, too"},
+	 {backup_lossy, "backup-damaged", 1, "123"},
+	 {.id = "an old backup is what dead shows as"}},
+};
+
+#define CELLS (COUNT(parts) * COUNT(ways))
+#define EACH_FAULT(c) for (const struct cell *c = next_fault(NULL); c; c = next_fault(c))
+
+static const struct cell *next_fault(const struct cell *c)
+{
+	const struct cell *const first = (const struct cell *)table;
+	for (c = c ? c + 1 : first; c < first + CELLS; c++)
+		if (c->fault)
+			return c;
+	return NULL;
+}
+
+/* --- from facts to status and mail ------------------------------------------------------------- */
+
+static bool nonsense;
+
+static void scramble(struct finding *f)
+{
+	static unsigned count;
+	finding_set(&f->text, "x%u", count++);
+	*f->summary = *f->effect = '\0';
+}
+
+/* As a script or the page gets them: through the JSON of the status. */
+static struct findings status_of(const struct health_facts *facts)
+{
+	struct findings all, read;
+	struct json_object *status = json_object_new_object();
+	evaluate(&all, facts, NULL);
+	FOR_EACH_FINDING (f, &all)
+		if (nonsense)
+			scramble(f);
+	json_put_bool(status, "healthy", !findings_complaints(&all));
+	json_object_object_add(status, "findings", findings_json(&all));
+	assert_true(findings_of_status(&read, status, &cluster));
+	json_object_put(status);
+	findings_free(&all);
+	return read;
+}
+
+static const char *spare_nodes(const struct health_facts *facts)
+{
+	static char digits[NODES + 1];
+	struct tolerance_facts tolerance;
+	size_t count = 0;
+	tolerance_of(&tolerance, facts);
+	for (int i = 0; facts->pacemaker && i < NODES; i++)
+		if (tolerance_nodes(&tolerance) & 1U << i)
+			digits[count++] = (char)('1' + i);
+	digits[count] = '\0';
+	return digits;
+}
+
+/* One minute's look. old: bits of the nodes that run 0.4.0, which passes on only texts and marks. */
+static void look(struct alarm_memory *memory, int64_t now, unsigned old)
+{
+	struct alarm_facts facts = {.cluster = &cluster, .now = now, .speaker = 1};
+	EACH_NODE (node) {
+		struct findings all = FINDINGS_NULL;
+		facts.reports[node - seen] = !dead[node - seen];
+		if (!dead[node - seen])
+			evaluate(&all, node, NULL);
+		FOR_EACH_FINDING (f, &all) {
+			if (nonsense)
+				scramble(f);
+			struct json_object *json = alarm_finding_json(f);
+			if (old & 1U << (node - seen))
+				json_object_object_del(json, "finding");
+			if (f->urgency > URGENCY_NOTE && !(f->flags & CHECK_IS_INDIRECT))
+				alarm_add(&facts, alarm_finding_read(json, &cluster, node->node));
+			json_object_put(json);
+		}
+		findings_free(&all);
+	}
+	alarm_decide(memory, &facts);
+	alarm_facts_free(&facts);
+	struct json_object *json = alarm_memory_json(memory), *trouble;
+	for (size_t i = 0; old & 1 && (trouble = json_item(json, "troubles", i)); i++)
+		json_object_object_del(trouble, "finding");
+	alarm_memory_free(memory);
+	alarm_memory_read(memory, json, &cluster);
+	json_object_put(json);
+}
+
+/* After the trouble has lasted for two minutes. */
+static struct alarm_memory alarms(unsigned old)
+{
+	struct alarm_memory memory = {.begun = NOON, .first = NOON, .alive = NOON};
+	for (int minute = 0; minute <= 2; minute++)
+		look(&memory, NOON + minute * 60, old);
+	return memory;
+}
+
+/* All that programs decide, as one text. */
+static char *decisions(void)
+{
+	struct text text = TEXT_NULL;
+	EACH_NODE (node) {
+		struct findings all = status_of(node);
+		char *metrics = metrics_text(&all, node);
+		FOR_EACH_FINDING (f, &all)
+			text_add(&text, "%s %s %d %d %d|", f->code, f->cause, finding_blocks_work(f), f->percent,
+				 f->urgency);
+		text_add(&text, "%s", metrics);
+		free(metrics);
+		findings_free(&all);
+	}
+	struct alarm_memory memory = alarms(0);
+	well();
+	for (int minute = 3; minute < 12; minute += 4)
+		look(&memory, NOON + minute * 60, 0);
+	for (size_t i = 0; i < memory.messages; i++)
+		text_add(&text, "%s %d|", memory.message[i].kind, !strstr(memory.message[i].text, "Look at it now"));
+	alarm_memory_free(&memory);
+	return text_take(&text);
+}
+
+/* --- the tests ------------------------------------------------------------------------------ */
+
+static void rows_are_complete(void **state)
+{
+	(void)state;
+	for (enum check_id id = 0; id < CHECKS; id++) {
+		const struct check *c = &checks[id];
+		unsigned earlier = 0;
+		assert_true(c->code && c->urgency && *c->meaning);
+		assert_int_equal(check_by_code(c->code), id);
+		assert_true(*c->advice || c->flags & CHECK_HEALS || c->urgency == URGENCY_NOTE || id >= CHECK_NOTICE);
+		assert_false(c->urgency == URGENCY_CRITICAL && c->flags & (CHECK_HEALS | CHECK_ALLOWS_WORK));
+		assert_true(id == 0 || c->part >= c[-1].part);
+		for (enum check_id other = 0; other < id; other++)
+			earlier |= checks[other].is;
+		if (c->follows & ~earlier)
+			fail_msg("%s comes before a cause of it", c->code);
+	}
+}
+
+static void a_sound_cluster(void **state)
+{
+	(void)state;
+	well();
+	EACH_NODE (node) {
+		struct findings all = status_of(node);
+		assert_int_equal(all.count, 0);
+		assert_string_equal(spare_nodes(node), "123");
+		findings_free(&all);
+	}
+	struct alarm_memory memory = alarms(0);
+	assert_int_equal(memory.messages, 0);
+	alarm_memory_free(&memory);
+}
+
+/* One fault is one headline, without DRBD's own words, and one mail unless it mends itself. */
+static void each_cell(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < CELLS; i++) {
+		const struct cell *c = &table[i / COUNT(ways)][i % COUNT(ways)];
+		assert_non_null(c->id);
+		if (!c->fault)
+			continue;
+		well();
+		c->fault();
+		struct findings all = status_of(&seen[c->viewer - 1]);
+		struct alarm_memory memory = alarms(0);
+		char *id = all.count ? finding_id(all.list) : xstrdup("nothing"), *line = findings_line(&all);
+		size_t causes = 0;
+		FOR_EACH_FINDING (f, &all)
+			causes += !*f->cause;
+		if (strcmp(id, c->id) != 0 || causes != 1 ||
+		    strcmp(spare_nodes(&seen[c->viewer - 1]), c->can_lose) != 0 || strstr(line, "WFConnection"))
+			fail_msg("%s %s: %s with %zu causes, can lose '%s': %s", parts[i / COUNT(ways)],
+				 ways[i % COUNT(ways)], id, causes, spare_nodes(&seen[c->viewer - 1]), line);
+		assert_int_equal(all.list->since > 0, true);
+		assert_int_equal(memory.messages, all.list->urgency > URGENCY_NOTE && !(all.list->flags & CHECK_HEALS));
+		free(line);
+		free(id);
+		alarm_memory_free(&memory);
+		findings_free(&all);
+	}
+}
+
+/* What is critical on any node is in the mail, and the mail does not leave it until the morning. */
+static void pairs_hide_nothing(void **state)
+{
+	(void)state;
+	EACH_FAULT (one)
+		for (const struct cell *two = one; two; two = next_fault(two)) {
+			well();
+			one->fault();
+			two->fault();
+			struct alarm_memory memory = alarms(0);
+			const char *mail = memory.messages ? memory.message[0].text : "";
+			for (const struct health_facts *node = seen; node < seen + NODES; node++) {
+				struct findings all = status_of(node);
+				FOR_EACH_FINDING (f, &all) {
+					char *summary = finding_summary(f, "");
+					if (!dead[node - seen] && f->urgency == URGENCY_CRITICAL &&
+					    (!strstr(mail, summary) || strstr(mail, "morning") ||
+					     findings_urgency(&all, all.list) != URGENCY_CRITICAL))
+						fail_msg("%s and %s: '%s' is played down: %s", one->id, two->id,
+							 summary, mail);
+					free(summary);
+				}
+				findings_free(&all);
+			}
+			alarm_memory_free(&memory);
+		}
+}
+
+static void texts_decide_nothing(void **state)
+{
+	(void)state;
+	EACH_FAULT (one)
+		for (const struct cell *two = one; two; two = next_fault(two)) {
+			char *decided[2];
+			for (int i = 0; i < 2; i++) {
+				well();
+				one->fault();
+				two->fault();
+				nonsense = i;
+				decided[i] = decisions();
+			}
+			nonsense = false;
+			assert_string_equal(decided[0], decided[1]);
+			free(decided[0]);
+			free(decided[1]);
+		}
+}
+
+/* The nodes are upgraded one by one, in either order, while a trouble lasts. Then it ends. */
+static void an_upgrade_is_silent(void **state)
+{
+	static const unsigned orders[][3] = {{6, 4, 0}, {3, 1, 0}};
+	(void)state;
+	EACH_FAULT (c)
+		for (size_t order = 0; order < COUNT(orders); order++) {
+			well();
+			c->fault();
+			struct alarm_memory memory = alarms(7);
+			const size_t sent = memory.messages;
+			int64_t now = NOON + 120;
+			for (int minute = 0; minute < 30; minute++)
+				look(&memory, now += 60, orders[order][minute / 10]);
+			if (memory.messages != sent)
+				fail_msg("%s: %s\n%s", c->id, memory.message[sent].subject, memory.message[sent].text);
+			well();
+			for (int minute = 0; minute < 10; minute++)
+				look(&memory, now += 60, 0);
+			assert_int_equal(memory.messages, 2 * sent);
+			alarm_memory_free(&memory);
+		}
+}
+
+static void headline_is(const struct health_facts *node, const char *expected)
+{
+	struct findings all;
+	evaluate(&all, node, NULL);
+	char *line = finding_headline(all.list, cluster.node[node->node - 1].name, NOON);
+	assert_string_equal(line, expected);
+	free(line);
+	findings_free(&all);
+}
+
+static void a_dead_node(void **state)
+{
+	(void)state;
+	well();
+	node_dead();
+	headline_is(NODE1, "node3 is down (since 11:58). Its guest runs on node2. Switch it on, or replace it.");
+	struct alarm_memory memory = alarms(0);
+	assert_string_equal(memory.message[0].subject, "t: node3 is down");
+	assert_non_null(strstr(memory.message[0].text, "\n    - r1 runs without its replica on node3\n"));
+	alarm_memory_free(&memory);
+	NODE1->ha.guest[2].node = 3; /* before the failover */
+	NODE1->ha.guest[1] = (struct ha_guest){"off", .volume = 3};
+	headline_is(NODE1,
+		    "node3 is down (since 11:58). 1 of its 2 guests does not run, 1 is switched off. Switch it on, or "
+		    "replace it.");
+}
+
+static void a_standby_hangs(void **state)
+{
+	(void)state;
+	well();
+	array_hung();
+	EACH_NODE (node) {
+		struct findings all = status_of(node);
+		char *line = findings_line(&all);
+		assert_null(strstr(line, "replica on node1"));
+		free(line);
+		findings_free(&all);
+		headline_is(
+			node,
+			"the disks of node3 hang below r1 (array copy) (since 11:59). The guests of r1 go on without a "
+			"mirror, on node1. To see which disk it is, run: journalctl -k -e");
+	}
+}
+
+/* Its own alarms could not be saved or sent. */
+static void a_hung_node_does_not_speak(void **state)
+{
+	(void)state;
+	well();
+	root_hung();
+	EACH_NODE (node)
+		assert_int_equal(alarm_speaker(node, (int64_t[NODES_MAX]){NOON, NOON, NOON}, NOON), 2);
+}
+
+/* Its `ringlet apply` waits until the upgraded node has no complaint. */
+static void a_node_of_0_4_0_stops_no_upgrade(void **state)
+{
+	(void)state;
+	well();
+	NODE1->proof[2].heard = NODE1->ha.proves[2] = false;
+	struct findings all = status_of(NODE1);
+	assert_int_equal(findings_complaints(&all), 0);
+	assert_non_null(findings_by_id(&all, "node3/release-older"));
+	assert_string_equal(spare_nodes(NODE1), "3");
+	findings_free(&all);
+}
+
+/* Sticks of two profiles: no history says which is newer. */
+static void the_odd_profile_is_named(void **state)
+{
+	(void)state;
+	well();
+	strcpy(NODE2->proof[0].profile_id, "b");
+	struct findings all = status_of(NODE2);
+	assert_true(all.count == 1 && findings_by_id(&all, "node1/profile-older"));
+	findings_free(&all);
+}
+
+static void a_mute_restores_no_promise(void **state)
+{
+	(void)state;
+	well();
+	node_dead();
+	mute_key(mutes[0].key, "node-down/node3");
+	mutes[0].until = NOON + 3600;
+	EACH_NODE (f) {
+		f->ha.mute = mutes;
+		f->ha.mutes = 1;
+	}
+	struct findings all = status_of(NODE1);
+	struct alarm_memory memory = alarms(0);
+	assert_true(all.list->muted_until == NOON + 3600 && finding_blocks_work(all.list));
+	assert_string_equal(spare_nodes(NODE1), "");
+	assert_int_equal(memory.messages, 0);
+	NODE1->ha.guest[2].failed = true; /* what is critical gets through */
+	for (int minute = 3; minute < 5; minute++)
+		look(&memory, NOON + minute * 60, 0);
+	assert_string_equal(memory.message[0].subject, "t: guest guest3 has failed on node2");
+	EACH_NODE (f)
+		f->date += 3600;
+	look(&memory, NOON + 3600, 0);
+	assert_string_equal(memory.message[1].subject, "t: node3 is down");
+	alarm_memory_free(&memory);
+	findings_free(&all);
+}
+
+static void a_finding_keeps_its_time(void **state)
+{
+	struct findings before, now;
+	(void)state;
+	well();
+	replica_stale();
+	evaluate(&before, NODE1, NULL);
+	NODE1->date += 600;
+	NODE1->volume[MINOR_OWN].permille = 900;
+	evaluate(&now, NODE1, &before);
+	assert_true(now.list->since == NOON && now.list->percent == 90);
+	findings_free(&before);
+	findings_free(&now);
+}
+
+/* Sentences as 0.4.0 has printed them. */
+static void older_sentences(void **state)
+{
+	static const struct {
+		const char *sentence, *id;
+		enum urgency urgency;
+		bool blocks;
+	} rows[] = {
+		{"r1 is frozen: DRBD has suspended its reads and writes", "volume-frozen/r1", URGENCY_CRITICAL, true},
+		{"guest db has lost data in disk1.raw that no disk could read; restore it", "node2/data-lost/db",
+		 URGENCY_CRITICAL, true},
+		{"r1 is primary on node1 and node3 at the same time", "volume-dual-primary/r1", URGENCY_CRITICAL, true},
+		{"r1 waits for its replica on node1", "replica-missing/r1", URGENCY_WARNING, true},
+		{"r1 runs without its replica on node3 (WFConnection)", "replica-missing/r1", URGENCY_WARNING, true},
+		{"r3-fs has failed on node3", "volume-failed/r3", URGENCY_CRITICAL, true},
+		{"the last backup of guest my-db is more than 30 hours old; run", "backup-overdue/my-db",
+		 URGENCY_WARNING, false},
+		{"hardware: sensor C9h, PS2 Status, reports a fault (AC lost); see", "node2/sensor-fault/C9h",
+		 URGENCY_WARNING, false},
+		{"the job 'apply' on node1 has stopped before its end; continue", "job-stopped", URGENCY_WARNING,
+		 false},
+		{"alarms do not arrive by mail (7 no); to try it", "alarms-fail/mail", URGENCY_WARNING, false},
+	};
+	(void)state;
+	for (size_t i = 0; i < COUNT(rows); i++) {
+		struct finding f = legacy_finding(rows[i].sentence, "node2", false, &cluster);
+		char *id = finding_id(&f);
+		assert_string_equal(id, rows[i].id);
+		assert_int_equal(f.urgency, rows[i].urgency);
+		assert_int_equal(finding_blocks_work(&f), rows[i].blocks);
+		free(id);
+		finding_free(&f);
+	}
+}
+
+static void a_later_release_is_believed(void **state)
+{
+	struct findings all;
+	struct json_object *status =
+		json_tokener_parse("{'healthy': false, 'findings': [{'id': 'new', 'code': 'new', 'urgency': 'warning', "
+				   "'blocks_maintenance': false},"
+				   "{'id': 'newer', 'code': 'newer', 'urgency': 'dire', 'blocks_maintenance': true}]}");
+	(void)state;
+	assert_true(findings_of_status(&all, status, NULL));
+	assert_false(finding_blocks_work(&all.list[0]) || finding_same(&all.list[0], &all.list[1]));
+	assert_int_equal(all.list[1].urgency, URGENCY_CRITICAL);
+	findings_free(&all);
+	json_object_put(status);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(rows_are_complete),
+		cmocka_unit_test(a_sound_cluster),
+		cmocka_unit_test(each_cell),
+		cmocka_unit_test(pairs_hide_nothing),
+		cmocka_unit_test(texts_decide_nothing),
+		cmocka_unit_test(an_upgrade_is_silent),
+		cmocka_unit_test(a_dead_node),
+		cmocka_unit_test(a_standby_hangs),
+		cmocka_unit_test(a_hung_node_does_not_speak),
+		cmocka_unit_test(a_node_of_0_4_0_stops_no_upgrade),
+		cmocka_unit_test(the_odd_profile_is_named),
+		cmocka_unit_test(a_mute_restores_no_promise),
+		cmocka_unit_test(a_finding_keeps_its_time),
+		cmocka_unit_test(older_sentences),
+		cmocka_unit_test(a_later_release_is_believed),
+	};
+	setenv("TZ", "UTC", 1);
+	const int failed = cmocka_run_group_tests(tests, plan, NULL);
+	profile_free(&profile);
+	return failed;
+}
