@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_DISK_LATENCY_H
+#define RINGLET_DISK_LATENCY_H
+
+/*
+ * Finds a slow disk by comparing the members of a node's arrays. The measure is busy time per completed request: unlike
+ * a request's whole latency, it does not grow with the queue, so load does not raise it. A disk is compared with the
+ * slowest other one of its kind. So two slow disks hide each other, and so do all disks when they stall together. Pure.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define DISK_SLOW_FACTOR 4
+#define DISK_SLOW_FLOOR_ROTATIONAL 50 /* milliseconds; a sound disk needs 30 at most for a seek and a flush */
+#define DISK_SLOW_FLOOR_FLASH 20
+#define DISK_SLOW_SECONDS 90
+
+struct disk_counters {
+	uint64_t completed; /* reads, writes and discards */
+	uint32_t busy;	    /* milliseconds; it wraps */
+};
+
+struct disk_latency {
+	/* The caller sets these before each call. */
+	bool rotational;
+	bool rebuilding; /* its requests are unlike those of the others, so it is not judged */
+	struct disk_counters now;
+
+	struct disk_counters before;
+	double latest; /* milliseconds per request in the last interval; negative: it was idle */
+	double score;  /* seconds for which it was slow, less those for which it was sound */
+	bool slow;
+	unsigned milliseconds, others; /* of the last interval in which it was slow */
+};
+
+/* seconds: since the last call. Returns the index of the slow disk, or -1. */
+int disk_latency_update(struct disk_latency *disk, int count, double seconds);
+
+#endif
