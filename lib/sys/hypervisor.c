@@ -78,6 +78,22 @@ static void __attribute__((noreturn)) serve(const struct hypervisor_call *call)
 	leave(status, h.answer.length ? h.answer.s : VIR(virGetLastErrorMessage)());
 }
 
+bool hypervisor_answers(void)
+{
+	static virConnectPtr connection;
+	if (!library && !(library = dlopen(LIBRARY, RTLD_LAZY)))
+		return false;
+	if (!connection) {
+		VIR(virSetErrorFunc)(NULL, keep_quiet);
+		connection = VIR(virConnectOpen)("qemu:///system");
+	}
+	if (connection && VIR(virConnectNumOfDomains)(connection) < 0) {
+		VIR(virConnectClose)(connection);
+		connection = NULL;
+	}
+	return connection;
+}
+
 /* --- in the parent ------------------------------------------------------------------------ */
 
 /* Not clock_now(), which tests speed up. */

@@ -63,6 +63,12 @@ int hypervisor_call(const struct hypervisor_call *call, char **answer, struct re
 int hypervisor_do(const char *guest, unsigned seconds, hypervisor_work *work, const void *with, char **answer,
 		  struct report *report);
 
+/*
+ * Asks libvirt a cheap question, on a connection that stays open until a call fails. Unlike the others, this is done in
+ * the caller's process, which may hang in it for ever.
+ */
+bool hypervisor_answers(void);
+
 /* What many need. Each waits for HYPERVISOR_SECONDS, and returns like hypervisor_call(). */
 #define HYPERVISOR_SECONDS 30
 /* state: a virDomainState; reason: of that state, such as VIR_DOMAIN_PAUSED_IOERROR. */

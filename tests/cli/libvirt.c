@@ -64,6 +64,11 @@ virConnectPtr virConnectOpen(const char *uri)
 	return (virConnectPtr)uri;
 }
 
+int virConnectNumOfDomains(virConnectPtr connection)
+{
+	return 0;
+}
+
 int virConnectClose(virConnectPtr connection)
 {
 	return 0;

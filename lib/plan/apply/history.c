@@ -52,6 +52,37 @@ struct json_object *history_settings(const char *profile, const char *secrets, c
 	return set;
 }
 
+static uint64_t digest_number(const char *cluster_id, int place, const char *text)
+{
+	char id[ID_TEXT], hex[ID_TEXT] = "", *squeezed = xcalloc(strlen(text) + 1, 1);
+	for (char *to = squeezed; *text; text++)
+		if (!isblank((unsigned char)*text))
+			*to++ = *text;
+	id_derive(id, cluster_id, "digest/%d/%s", place, squeezed);
+	free(squeezed);
+	memcpy(hex, id, 8);
+	memcpy(hex + 8, id + 28, 8);
+	return strtoull(hex, NULL, 16);
+}
+
+/* A sum needs no sorting. The order of the nodes counts, because it makes the ring. */
+uint64_t history_digest(const char *profile, const char *cluster_id)
+{
+	struct json_object *set = json_object_new_object();
+	struct conf conf = conf_begin(profile);
+	uint64_t sum = 0;
+	json_object_iter it;
+	add_settings(set, "", profile, cluster_id);
+	json_object_object_foreachC (set, it)
+		sum += digest_number(cluster_id, 0, it.key);
+	for (int node = 0; conf_next(&conf);)
+		if (conf.section && strncasecmp(conf.section, "node", 4) == 0)
+			sum += digest_number(cluster_id, ++node, conf.section + 4);
+	conf_free(&conf);
+	json_object_put(set);
+	return sum;
+}
+
 void history_add_files(struct json_object *settings, struct json_object *files, const char *cluster_id)
 {
 	char digest[ID_TEXT];

@@ -20,6 +20,9 @@
 /* secrets may be NULL. */
 struct json_object *history_settings(const char *profile, const char *secrets, const char *cluster_id);
 
+/* The same for profiles with the same settings, whatever their comments, blanks and order of keys. */
+uint64_t history_digest(const char *profile, const char *cluster_id);
+
 /* files: their texts by name, as plan/node/kept.h has them. */
 void history_add_files(struct json_object *settings, struct json_object *files, const char *cluster_id);
 

@@ -6,7 +6,8 @@
 
 #include "ringctl/self.h"
 
-/* These two never end. */
+/* These three are daemons. */
+int monitor_proof(const struct self *self, const char *root);
 int monitor_stalls(const struct self *self, const char *root);
 int monitor_blocks(const struct self *self, const char *root);
 

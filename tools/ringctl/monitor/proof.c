@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Sends this node's proof to the others, and keeps all proofs in a file in memory. This process has to go on while the
+ * root file system hangs: its code stays in memory, it runs no program, and workers do everything that touches a disk.
+ *
+ * The packet filter lets only nodes reach a ring address, so the source of a datagram says whose proof it is.
+ */
+#include <arpa/inet.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/program.h"
+#include "base/text.h"
+#include "monitor.h"
+#include "plan/ha/proof_json.h"
+#include "proof_parts.h"
+#include "ringctl/commands.h"
+#include "sys/clock.h"
+#include "sys/proof_file.h"
+
+#define PORT 7788
+
+/* Seconds. */
+#define FIRST_RESULTS 5 /* that the workers get, so that a restart does not replace a good proof by an empty one */
+#define STARTING 120	/* in which the network may still come up, and a neighbour's ports may still flap */
+#define GAP 25		/* without a proof, after which a node may be restarting */
+
+struct daemon {
+	const struct cluster *cluster;
+	int node;
+	const char *root;
+	struct worker worker;
+	int signals, messages, socket;
+	struct cable_monitor cable[2];
+	int cables;
+
+	struct node_proof own;
+	struct node_proof proof[NODES_MAX]; /* as published; own is among them */
+	double heard_at[NODES_MAX], steady_since[NODES_MAX];
+	double started, next_round, next_send;
+	bool must_send, must_write, new_ring;
+};
+
+static struct sockaddr_in address_of(const struct daemon *d, int node)
+{
+	return (struct sockaddr_in){.sin_family = AF_INET,
+				    .sin_port = htons(PORT),
+				    .sin_addr.s_addr = htonl(d->cluster->node[node - 1].ring)};
+}
+
+/* "reply" asks for a proof at once. An answer never has it, so two nodes cannot keep each other busy. */
+static void send_proof(const struct daemon *d, int only)
+{
+	struct json_object *object = proof_to_json(&d->proof[d->node - 1], d->node);
+	for (int node = 1; node <= d->cluster->n; node++) {
+		if (node == d->node || (only && node != only))
+			continue;
+		const struct sockaddr_in to = address_of(d, node);
+		json_put_bool(object, "reply", !only && !proof_is_fresh(&d->proof[node - 1]));
+		const char *text = json_object_to_json_string_ext(object, JSON_C_TO_STRING_PLAIN);
+		sendto(d->socket, text, strlen(text), 0, (const struct sockaddr *)&to, sizeof to);
+	}
+	json_object_put(object);
+}
+
+static void take_proof(struct daemon *d, int node, const struct node_proof *proof)
+{
+	const double now = clock_now();
+	struct node_proof *kept = &d->proof[node - 1];
+	const bool gap = !kept->heard || now - d->heard_at[node - 1] > GAP;
+	kept->age = proof->age;
+	/* NOLINTNEXTLINE(*-memory-comparison,cert-exp42-c,cert-flp37-c): a false difference costs only a write */
+	d->must_write |= gap || memcmp(kept, proof, sizeof *kept) != 0;
+	memcpy(kept, proof, sizeof *kept);
+	d->heard_at[node - 1] = now;
+	if (gap)
+		d->steady_since[node - 1] = now;
+}
+
+static void receive_proof(struct daemon *d)
+{
+	char text[4096];
+	struct sockaddr_in from = {0};
+	struct node_proof proof;
+	const ssize_t n =
+		recvfrom(d->socket, text, sizeof text - 1, 0, (struct sockaddr *)&from, &(socklen_t){sizeof from});
+	if (n <= 0 || from.sin_port != htons(PORT))
+		return;
+	text[n] = '\0';
+	struct json_object *object = json_tokener_parse(text);
+	const int node = proof_from_json(&proof, object);
+	if (node && node <= d->cluster->n && node != d->node &&
+	    from.sin_addr.s_addr == address_of(d, node).sin_addr.s_addr) {
+		take_proof(d, node, &proof);
+		if (json_true(object, "reply") && d->own.heard)
+			send_proof(d, node);
+	}
+	json_object_put(object);
+}
+
+static void receive_messages(struct daemon *d)
+{
+	for (struct worker_message m; read(d->messages, &m, sizeof m) == sizeof m; d->must_send = true)
+		switch (m.kind) {
+		case MESSAGE_PROBE:
+			d->own.probe[m.probe] = m.proof.probe[m.probe];
+			break;
+		case MESSAGE_PROFILE:
+			memcpy(d->own.profile_id, m.proof.profile_id, sizeof d->own.profile_id);
+			d->own.profile_time = m.proof.profile_time;
+			d->own.applying = m.proof.applying;
+			break;
+		case MESSAGE_SLOW_DISK:
+			d->own.slow = m.proof.slow;
+			break;
+		case MESSAGE_NEW_RING:
+			d->new_ring = true;
+			break;
+		}
+}
+
+static void follow_cable(struct daemon *d, struct cable_monitor *m, bool round, double now)
+{
+	const int other = m->cable->node[!m->end] - 1;
+	struct cable_quality *published = &d->own.cable[m->cable->number - 1];
+	if (round)
+		cable_monitor_round(m, now - d->heard_at[other] <= GAP && now - d->steady_since[other] >= STARTING);
+	cable_monitor_steer(m, cable_has_detour(d->cluster, d->proof, m->cable->number));
+	d->must_send |= published->state != m->loss.quality.state || published->avoided != m->loss.quality.avoided;
+	*published = m->loss.quality;
+}
+
+static void publish_own(struct daemon *d, double now)
+{
+	bool complete = *d->own.profile_id, all_heard = true;
+	for (int p = 0; p < PROBES; p++) {
+		const double began = d->worker.began[p];
+		d->own.probe[p].waiting = began > 0 && now > began ? (unsigned)(now - began) : 0;
+		complete &= d->own.probe[p].last != PROBE_UNTRIED;
+	}
+	d->own.heard |= complete || now - d->started >= FIRST_RESULTS;
+	if (d->own.heard) {
+		take_proof(d, d->node, &d->own);
+		send_proof(d, 0);
+		d->must_write = true;
+	}
+	for (int i = 0; i < d->cluster->n; i++)
+		all_heard &= proof_is_fresh(&d->proof[i]);
+	d->next_send = !d->own.heard || (!all_heard && now - d->started < STARTING) ? now + 2 : d->next_round;
+	d->must_send = false;
+}
+
+static void step(struct daemon *d)
+{
+	const double now = clock_now();
+	const bool round = now >= d->next_round;
+	struct report ignored = REPORT_NULL; /* the proofs grow stale, and that is reported */
+	if (round)
+		d->next_round = now + CABLE_ROUND;
+	for (int i = 0; i < d->cluster->n; i++)
+		d->proof[i].age = (unsigned)(now - d->heard_at[i]);
+	for (int i = 0; i < d->cables; i++)
+		follow_cable(d, &d->cable[i], round, now);
+	if (d->must_send || now >= d->next_send)
+		publish_own(d, now);
+	if (d->must_write)
+		proofs_write(d->proof, d->root, &ignored);
+	d->must_write = false;
+	report_free(&ignored);
+}
+
+/* False: the daemon has to end. */
+static bool await_events(struct daemon *d)
+{
+	struct pollfd fd[5] = {{d->signals, POLLIN, 0}, {d->messages, POLLIN, 0}, {d->socket, POLLIN, 0}};
+	double timeout = clock_sooner(d->next_round, d->next_send) - clock_now();
+	for (int i = 0; i < d->cables; i++) {
+		const struct cable_quality *quality = &d->cable[i].loss.quality;
+		const bool silent = quality->state == CABLE_UNMEASURED || quality->state == CABLE_DEAD;
+		fd[3 + i] = (struct pollfd){silent ? d->cable[i].socket : -1, POLLIN, 0};
+		if (quality->avoided)
+			timeout = clock_sooner(timeout, 1);
+	}
+	poll(fd, 3 + (nfds_t)d->cables, (int)(clock_later(timeout, 0) * 1000) + 1);
+	if (fd[1].revents)
+		receive_messages(d);
+	if (fd[2].revents)
+		receive_proof(d);
+	for (int i = 0; i < d->cables; i++)
+		if (fd[3 + i].revents)
+			cable_monitor_receive(&d->cable[i]);
+	return !fd[0].revents && !d->new_ring;
+}
+
+/* The workers come first: one that hangs must not keep the port from the next daemon. 0, or -1 with errno. */
+static int start(struct daemon *d, const struct self *self)
+{
+	const struct sockaddr_in own = address_of(d, d->node);
+	const int on = 1;
+	sigset_t ending;
+	sigemptyset(&ending);
+	sigaddset(&ending, SIGTERM);
+	sigaddset(&ending, SIGINT);
+	sigaddset(&ending, SIGCHLD);
+	sigprocmask(SIG_BLOCK, &ending, NULL);
+	signal(SIGPIPE, SIG_IGN);
+	if ((d->messages = workers_start(&d->worker)) < 0 || (d->signals = signalfd(-1, &ending, SFD_CLOEXEC)) < 0 ||
+	    (d->socket = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) < 0 ||
+	    setsockopt(d->socket, IPPROTO_IP, IP_FREEBIND, &on, sizeof on) < 0 ||
+	    bind(d->socket, (const struct sockaddr *)&own, sizeof own) < 0)
+		return -1;
+	for (int c = 0; c < d->cluster->cables; c++)
+		if (cable_end(&d->cluster->cable[c], d->node) >= 0 &&
+		    cable_monitor_open(&d->cable[d->cables++], self, c, d->root) < 0)
+			return -1;
+	return 0;
+}
+
+/* The proofs of the last daemon count on. */
+static void resume(struct daemon *d)
+{
+	d->started = clock_now();
+	proofs_read(d->proof, d->root);
+	for (int i = 0; i < NODES_MAX; i++) {
+		d->proof[i].heard &= i < d->cluster->n;
+		d->heard_at[i] = d->started - d->proof[i].age;
+		d->steady_since[i] = d->started;
+	}
+	snprintf(d->own.release, sizeof d->own.release, "%s", program_build());
+}
+
+/* systemd starts it again when a worker has died, or the ring has changed. Then numbers may mean other nodes. */
+int monitor_proof(const struct self *self, const char *root)
+{
+	struct daemon d = {
+		.cluster = &self->cluster, .node = self->node, .root = root, .worker = {self, root, -1, NULL}};
+	if (start(&d, self) < 0) {
+		fprintf(stderr, "ringctl: cannot send proofs: %s\n", strerror(errno));
+		return EXIT_TROUBLE;
+	}
+	resume(&d);
+	if (!*root) {
+		mlockall(MCL_CURRENT);
+		fcntl(STDOUT_FILENO, F_SETFL, fcntl(STDOUT_FILENO, F_GETFL) | O_NONBLOCK); /* the journal may hang */
+	}
+	do
+		step(&d);
+	while (await_events(&d));
+	for (int i = 0; i < d.cables; i++)
+		cable_monitor_steer(&d.cable[i], false);
+	if (d.new_ring) {
+		char *path = xasprintf("%s" PROOF_FILE, root);
+		unlink(path);
+		free(path);
+	}
+	return EXIT_FINE;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_PROOF_PARTS_H
+#define RINGCTL_PROOF_PARTS_H
+
+/* The parts of `ringctl monitor proof`. All times are seconds by clock_now(). */
+
+#include <stdatomic.h>
+
+#include "plan/ha/cable_loss.h"
+#include "plan/ha/proof.h"
+#include "ringctl/self.h"
+
+#define WORKER_INTERVAL 15
+
+/* ---- proof_workers.c: a process for each thing that can hang ---- */
+
+struct worker {
+	const struct self *self;
+	const char *root;
+	int pipe; /* to the main process */
+	/* In shared memory, by probe: when the try began that has no result yet; 0: there is none. */
+	_Atomic double *began;
+};
+
+/* A worker sends one only when something has changed. */
+struct worker_message {
+	enum { MESSAGE_PROBE, MESSAGE_PROFILE, MESSAGE_SLOW_DISK, MESSAGE_NEW_RING } kind;
+	enum probe probe;
+	struct node_proof proof; /* only the fields of its kind count */
+};
+
+/* Starts all workers, and fills in pipe and began. Returns the reading end of the pipe, or -1 with errno. */
+int workers_start(struct worker *worker);
+void worker_send(const struct worker *worker, const struct worker_message *message);
+
+/* Two of the workers; they never return. */
+void worker_profile(const struct worker *worker);
+void worker_disks(const struct worker *worker);
+
+/* ---- proof_cable.c: one of this node's cables, in the main process ---- */
+
+struct cable_monitor {
+	const char *root;
+	const struct cluster_cable *cable;
+	int end;	    /* this node's */
+	uint32_t neighbour; /* its ring address */
+	int socket;
+	uint16_t sequence; /* of the round under way */
+	struct cable_round round;
+	unsigned long long crc_errors, carrier_changes;
+	struct cable_loss loss;
+	bool enabled;	 /* BIRD has confirmed that it uses the cable */
+	double switched; /* when the avoidance last began or ended */
+};
+
+/* 0, or -1 with errno. */
+int cable_monitor_open(struct cable_monitor *monitor, const struct self *self, int index, const char *root);
+/* Ends a round and begins the next. steady: the neighbour has been running for a while, and still does. */
+void cable_monitor_round(struct cable_monitor *monitor, bool steady);
+/* Counts the answers so far. The first one shows that a dead or unmeasured cable works. */
+void cable_monitor_receive(struct cable_monitor *monitor);
+/* Begins or ends the avoidance. It never lasts without a detour. */
+void cable_monitor_steer(struct cable_monitor *monitor, bool detour);
+
+#endif
