@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * libFuzzer: a power cut may leave any bytes in the files where a node records its ports and disks. They are read
- * without harm, and so is the cabling decided. Run by tests/fuzz/run.sh.
+ * without harm, and so is the cabling decided. The same goes for another node's proof.
+ * Run by tests/fuzz/run.sh.
  */
 #include "fuzz.h"
 #include "plan/disk/disk_record.h"
+#include "plan/ha/proof_json.h"
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
 
@@ -35,6 +37,17 @@ static void record(const char *text, struct report *report)
 	free(written);
 }
 
+static void proof(const char *text)
+{
+	struct node_proof first, second;
+	struct json_object *object = json_tokener_parse(text);
+	const int node = proof_from_json(&first, object);
+	struct json_object *written = proof_to_json(&first, node);
+	must(node <= NODES_MAX && proof_from_json(&second, written) == node);
+	json_object_put(written);
+	json_object_put(object);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 {
 	static struct port_facts ports[PORTS_MAX];
@@ -47,6 +60,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 	if (count >= 0)
 		decide(ports, (size_t)count, memory, known > 0 ? (size_t)known : 0);
 	record(text, &report);
+	proof(text);
 	report_free(&report);
 	free(text);
 	return 0;

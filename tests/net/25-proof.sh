@@ -1,0 +1,63 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Three nodes exchange their proofs, with this machine's bird. A probe that hangs stops no proof. Traffic avoids a lossy
+# cable, and returns to it when the detour fails. Arrays are plain files, and libvirt is tests/cli/libvirt.c.
+. "$(dirname "$0")/lib.sh"
+bin=$(realpath "${BIN:-build/san}")
+for tool in nft jq birdc; do command -v $tool >/dev/null || skip "$tool is not installed"; done
+
+start() { # NODE
+	LD_LIBRARY_PATH=$bin/libvirt ip netns exec "$net-node$1" "$bin/ringctl" monitor proof --root "$tmp/node$1" >>"$tmp/proof$1.log" 2>&1 &
+	echo $! >"$tmp/proof$1.pid"
+}
+stop() { kill "$(cat "$tmp/proof$1.pid")" && wait "$(cat "$tmp/proof$1.pid")"; } # NODE
+ask() { jq -r ".proofs | $2" "$tmp/node$1/run/ringlet/proofs" 2>/dev/null; }     # NODE QUERY
+good='map(select(([.probes[]] | unique) == ["passed"] and [.cables[].state] == ["good", "good"])) | length'
+ids='map(.profile_id) | unique | length'
+
+net_make 3
+for k in 1 2 3; do
+	root=$tmp/node$k
+	mkdir -p "$root/run/ringlet" "$root/run/bird" "$root/var/lib/ringlet" "$root/dev/md"
+	ln -s "$tmp/bird$k" "$root/run/bird/bird.ctl"
+	touch "$root/run/libvirtd.pid"
+	head -c 4096 /dev/zero | tee "$root/dev/md/own" >"$root/dev/md/copy"
+	cp "$tmp/c.conf" "$root/etc/ringlet/profile.conf"
+	echo "# of node $k" >>"$root/etc/ringlet/profile.conf"
+	printf '[node]\nindex = %s\nname = node%s\ncluster-id = 00000000-0000-4000-8000-000000000001\n' $k $k >"$root/etc/ringlet/node.ini"
+done
+await 20 0 by_lan
+for k in 1 2 3; do start $k; done
+for k in 1 2 3; do await 5 3 ask $k "$good"; done
+await 0 1 ask 1 "$ids"
+
+# A changed profile is known everywhere at once.
+sed 's/^name = c$/&\ndomain = example.org/' "$tmp/c.conf" >"$tmp/next"
+mv "$tmp/next" "$tmp/node3/etc/ringlet/profile.conf"
+await 3 2 ask 1 "$ids"
+
+# Meanwhile node3's root hangs, for nobody reads this pipe, and its copy fails.
+rm "$tmp/node3/var/lib/ringlet/probe" "$tmp/node3/dev/md/copy"
+mkfifo "$tmp/node3/var/lib/ringlet/probe"
+at 2 nft -f - <<END
+table netdev lossy { chain in { type filter hook ingress device "to-node1" priority 0; numgen inc mod 10 0 drop; }; }
+END
+await 120 '1 3 2' way 1 2
+await 5 '2 3 1' way 2 1
+await 15 'lossy loss true' ask 3 '.[0].cables[0] | "\(.state) \(.symptom) \(.avoided)"'
+await 15 'true failed true' ask 1 '.[2] | "\(.waiting.root > 20) \(.probes.copy) \(.age < 15)"'
+
+# A daemon that stops gives the cable back, and so does one whose detour fails.
+await 30 true ask 2 '.[1].cables[0].avoided'
+stop 2
+birdc -s "$tmp/bird2" show protocols | grep -q 'to-node1 .* start' || fail "node2 still avoids the cable"
+pull 2 "0 1"
+await 8 '1 2' way 1 2
+
+# After a restart the proofs of the others still count. A new ring ends the daemon, for systemd to start it again.
+start 2
+await 5 3 ask 2 length
+printf '[node node4]\naddress = 192.0.2.14\n' | cat "$tmp/c.conf" - >"$tmp/next"
+mv "$tmp/next" "$tmp/node1/etc/ringlet/profile.conf"
+await 3 '' find "$tmp/node1/run/ringlet" -name proofs
+echo "seen: node1 logged: $(paste -sd ';' "$tmp/proof1.log")"
