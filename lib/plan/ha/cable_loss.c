@@ -4,7 +4,7 @@
 #define ECHOES_AT_REST 16 /* with a loss of 5 %, more than every second round misses one */
 #define ECHOES_IN_DOUBT 64
 #define LOSSY_ROUNDS 6	  /* of the window */
-#define LOSSY_PERMILLE 15 /* of its echoes */
+#define LOSSY_PERMILLE 20 /* of its echoes */
 #define DEAD_ROUNDS 2
 #define FORGIVEN (6 * 3600) /* seconds of calm after which trouble is no relapse */
 
