@@ -50,6 +50,16 @@ void report_print(const struct report *report, FILE *to, bool colour)
 	}
 }
 
+char *report_first_error(const struct report *report)
+{
+	for (size_t i = 0; i < report->count; i++) {
+		const struct message *m = &report->messages[i];
+		if (m->severity == SEVERITY_ERROR)
+			return m->where ? xasprintf("%s: %s", m->where, m->text) : xstrdup(m->text);
+	}
+	return NULL;
+}
+
 void report_free(struct report *report)
 {
 	for (size_t i = 0; i < report->count; i++) {

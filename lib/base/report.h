@@ -45,6 +45,9 @@ int report_error(struct report *report, const char *where, const char *format, .
 	__attribute__((format(printf, 3, 4)));
 #define report_warning(report, where, ...) report_add(report, SEVERITY_WARNING, where, __VA_ARGS__)
 
+/* The first error as "where: text", to be freed; NULL: there is none. */
+char *report_first_error(const struct report *report);
+
 /* Prints one line for each message, "where: error: text", in the order in which they were added. */
 void report_print(const struct report *report, FILE *to, bool colour);
 

@@ -1,55 +1,99 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "event_log.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/json.h"
 #include "base/text.h"
 
-#define WORD_BYTES 100
 #define TEXT_BYTES 1000
 
-static void put_clean(struct json_object *json, const char *key, const char *value, size_t limit)
+static void cut_url_secrets(char *text)
 {
-	if (!value || !*value)
-		return;
-	char *copy = xstrndup(value, utf8_cut(value, limit));
-	for (size_t at = 0, end = strlen(copy); at < end;) {
+	for (char *url = text; (url = strstr(url, "://"));) {
+		url += strlen("://");
+		char *end = url + strcspn(url, " "), *query = memchr(url, '?', (size_t)(end - url));
+		const char *login_end = memrchr(url, '@', (size_t)((query ? query : end) - url));
+		if (query) {
+			end -= end[-1] == '\'';
+			memmove(query, end, strlen(end) + 1);
+		}
+		if (login_end)
+			memmove(url, login_end + 1, strlen(login_end + 1) + 1);
+	}
+}
+
+char *event_log_clean(const char *text)
+{
+	char *copy = xstrdup(text);
+	cut_url_secrets(copy);
+	const size_t end = utf8_cut(copy, TEXT_BYTES);
+	copy[end] = '\0';
+	for (size_t at = 0; at < end;) {
 		const unsigned char *s = (unsigned char *)copy + at;
 		const size_t length = utf8_length(copy + at, end - at);
 		if (!length)
 			copy[at] = '?';
-		else if (*s < ' ' || *s == 0x7f ||
-			 (*s == 0xc2 && s[1] < 0xa0)) /* terminals obey U+0080 to U+009F, too */
+		else if (*s < ' ' || *s == 0x7f || (*s == 0xc2 && s[1] < 0xa0)) /* terminals obey U+0080 to 9F, too */
 			memset(copy + at, ' ', length);
 		at += length ? length : 1;
 	}
-	json_put_string(json, key, copy);
-	free(copy);
+	return copy;
 }
 
-static char *record_line(const struct event_record *record, int64_t now)
+static void put_clean(struct json_object *json, const char *key, const char *value)
+{
+	char *clean = value && *value ? event_log_clean(value) : NULL;
+	if (clean)
+		json_put_string(json, key, clean);
+	free(clean);
+}
+
+/* The store relies on this order: the time is first, and the keys before uptime_us tell what counts as a repeat. */
+char *event_log_line(const struct event_record *record)
 {
 	struct json_object *json = json_object_new_object();
-	json_put_number(json, "time", record->time ? record->time : now);
-	put_clean(json, "kind", record->kind, WORD_BYTES);
-	put_clean(json, "code", record->code, WORD_BYTES);
-	put_clean(json, "subject", record->subject, WORD_BYTES);
-	put_clean(json, "person", record->person, WORD_BYTES);
-	put_clean(json, "state", record->state, WORD_BYTES);
-	put_clean(json, "urgency", record->urgency, WORD_BYTES);
-	put_clean(json, "text", record->text, TEXT_BYTES);
+	struct timespec up;
+	clock_gettime(CLOCK_BOOTTIME, &up);
+	json_put_number(json, "time", record->time ? record->time : time(NULL));
+	put_clean(json, "kind", record->kind);
+	put_clean(json, "code", record->code);
+	put_clean(json, "subject", record->subject);
+	put_clean(json, "person", record->person);
+	put_clean(json, "state", record->state);
+	json_put_number(json, "uptime_us", up.tv_sec * 1000000LL + up.tv_nsec / 1000);
+	put_clean(json, "urgency", record->urgency);
+	put_clean(json, "text", record->text);
+	put_clean(json, "id", record->id);
 	if (record->cluster_wide)
 		json_put_bool(json, "cluster_wide", true);
 	char *line = xasprintf("%s\n", json_object_to_json_string_ext(json, JSON_C_TO_STRING_NOSLASHESCAPE));
 	json_object_put(json);
 	return line;
+}
+
+static bool has_room(const char *root)
+{
+	char *spool = xasprintf("%s" EVENT_SPOOL, root), *overflow = xasprintf("%s" EVENT_SPOOL_OVERFLOW, root);
+	DIR *folder = opendir(spool);
+	int count = 0;
+	for (const struct dirent *entry; folder && (entry = readdir(folder));)
+		count += *entry->d_name != '.';
+	if (count >= EVENT_SPOOL_MAX)
+		mknod(overflow, S_IFREG | 0600, 0);
+	if (folder)
+		closedir(folder);
+	free(overflow);
+	free(spool);
+	return count < EVENT_SPOOL_MAX;
 }
 
 void event_log_add(const char *root, const struct event_record *record)
@@ -60,9 +104,9 @@ void event_log_add(const char *root, const struct event_record *record)
 	char *name = xasprintf("%010lld.%09ld.%d", (long long)up.tv_sec, up.tv_nsec, gettid());
 	char *draft = xasprintf("%s" EVENT_SPOOL "/.%s", root, name);
 	char *path = xasprintf("%s" EVENT_SPOOL "/%s", root, name);
-	char *line = record_line(record, time(NULL));
-	/* Not publish(), whose sync could wait. Neither the path unit nor the reader sees a name with a dot in front. */
-	const int fd = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	char *line = event_log_line(record);
+	/* Not publish(), whose sync could wait. The path unit and the reader ignore hidden files. */
+	const int fd = has_room(root) ? open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600) : -1;
 	if (fd >= 0) {
 		const bool written = write(fd, line, strlen(line)) == (ssize_t)strlen(line);
 		if (close(fd) < 0 || !written || rename(draft, path) < 0)

@@ -12,7 +12,10 @@
 
 #define EVENT_SPOOL "/run/ringlet/events" /* a file for each record; systemd-tmpfiles makes the folder */
 
-/* Any string but kind may be NULL. Long ones are cut, and control characters become blanks. */
+#define EVENT_SPOOL_MAX 2000 /* records; further ones are lost, because a full /run would harm the node */
+#define EVENT_SPOOL_OVERFLOW EVENT_SPOOL "/.overflow" /* is there if that has happened */
+
+/* Any string but kind may be NULL. All are cleaned by event_log_clean(). */
 struct event_record {
 	int64_t time;	     /* seconds since 1970; 0: now */
 	const char *kind;    /* check, failover, move, command, job, backup, restore, login, node or alarm */
@@ -24,6 +27,7 @@ struct event_record {
 	const char *text; /* for people */
 	/* Several nodes report this. The listing shows equal kind, code, subject and state once. */
 	bool cluster_wide;
+	const char *id; /* the same for the start and the end of some work, which the listing shows as one event */
 };
 
 /*
@@ -34,5 +38,14 @@ void event_log_add(const char *root, const struct event_record *record);
 
 /* EVENT_LOG(root, .kind = "node", .code = "boot") */
 #define EVENT_LOG(root, ...) event_log_add(root, &(const struct event_record){__VA_ARGS__})
+
+/* The record as a line of JSON, to be freed. */
+char *event_log_line(const struct event_record *record);
+
+/*
+ * A copy that is safe to keep and to print, to be freed: valid UTF-8 of at most 1000 bytes, with blanks for control
+ * characters, and without the logins and queries of URLs.
+ */
+char *event_log_clean(const char *text);
 
 #endif
