@@ -21,12 +21,22 @@
 static const struct row rows[] = {
 {"status", NULL, "", GROUP_STATE, cmd_status, .read_only = true, .example = "--ring",
 	.purpose = "show whether this node and its cluster are healthy",
-	.more = "It begins with what is wrong: each cause with its id, then its symptoms. Notes are no faults. The last line is "
-	"'healthy' or, with exit status 1, 'not healthy'. A node sees only its own disks and cables.\n"
+	.more = "It begins with what is wrong: each cause with its id, then its symptoms. Notes are no faults. The "
+	"last line is 'healthy' or, with exit status 1, 'not healthy'. Ask each node about its disks and cables.\n"
 	"CAN LOSE names the nodes of which any one may fail now: the rest would keep quorum, could fence it, have an "
-	"up-to-date replica of each volume, and have just proven that they could run its guests. It says the same of cables and disks.",
+	"up-to-date replica of each volume, and have just proven that they could run its guests. It says the same of "
+	"cables and disks.",
 	OPTIONS({"ring", .help = "also draw the ring"}, JSON, {"brief", .help = "print one line, as at each login"},
 	{"motd", .help = "write that line to /run/ringlet/motd"}, {"adapt", .since = 5}, ROOT)},
+{"events", NULL, "[SUBJECT]", GROUP_STATE, cmd_events, .read_only = true, .example = "--person anna --since 30d",
+	.purpose = "show what has happened in the cluster, and who did what",
+	.more = "It shows one day; with a kind, person or subject, all that is kept. A TIME is an age (90m, 12h, 30d), "
+	"22:00, 2026-12-23 or '2026-12-23 22:00'.",
+	OPTIONS({"since", "TIME", .help = "begin then"}, {"until", "TIME", .help = "end then"},
+	{"kind", "KIND", .help = "check, failover, move, node, alarm, command, job, login, backup or restore; or "
+	 "several, with commas"}, {"person", "NAME", .help = "only what this person did"},
+	{"subject", "SUBJECT", .help = "only about this guest, volume or node, or with this code or word"},
+	JSON, ROOT)},
 {"mute", NULL, "ID", GROUP_STATE, cmd_mute, .example = "node-down/node3 --for 3d",
 	.purpose = "send no alarms about a known finding for a time",
 	.more = "The status shows each ID in brackets. The finding stays there, and the cluster is not healthy.",
@@ -161,6 +171,12 @@ static const struct row rows[] = {
 {"complete", NULL, "WORD...", .run = cmd_complete, .read_only = true, .verbatim = true,
 	.purpose = "list what may come next, for the shell"},
 {"disk", "finish", "", .run = cmd_disk_finish, .purpose = "record the disks and continue a replacement, at boot"},
+{"event-log", "sync", "", .run = cmd_event_log, .read_only = true, OPTIONS({.name = "once"}, ROOT),
+	.purpose = "store new events, and exchange them with all nodes"},
+{"event-log", "exchange|take", "", .run = cmd_event_log, .read_only = true, OPTIONS(ROOT),
+	.purpose = "answer such a node; store events for one that cannot"},
+{"event-log", "job|login|shutdown", "", .run = cmd_event_log, .read_only = true, OPTIONS(ROOT),
+	.purpose = "record that, for ringlet, PAM and systemd"},
 {"kernel", "sync|load|jump|watch", "", .run = cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "do a step of a trial"},
 {"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
 {"manual", NULL, "", .run = cmd_manual, .read_only = true, OPTIONS({.name = "checks"}),

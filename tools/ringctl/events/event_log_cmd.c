@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl event-log`: what systemd, PAM, ringlet and the other nodes ask of the event log. */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/id.h"
+#include "base/json.h"
+#include "base/read_file.h"
+#include "ringctl/commands.h"
+#include "sync.h"
+#include "sys/event_log.h"
+#include "sys/publish.h"
+
+#define LOGIN_SECONDS 3600 /* for this long, equal logins are only counted */
+
+/* --- logins --------------------------------------------------------------------------------- */
+
+static const char *variable(const char *name)
+{
+	const char *value = getenv(name);
+	return value ? value : "";
+}
+
+/* All who have a key are root, so its comment in the profile tells who it was. sshd says "publickey TYPE KEY\n". */
+static const char *key_comment(const struct profile *profile)
+{
+	char key[2048];
+	if (sscanf(variable("SSH_AUTH_INFO_0"), "publickey %*s %2047s", key) != 1)
+		return NULL;
+	for (size_t i = 0; i < profile->ssh_keys.count; i++) {
+		const char *found = strstr(profile->ssh_keys.items[i], key);
+		if (found && found[strlen(key)] == ' ')
+			return found + strlen(key) + 1;
+	}
+	return NULL;
+}
+
+/* True: it is to be recorded, and the text has gained the number of those that were not. */
+static bool count_login(const char *root, struct text *text)
+{
+	struct report ignored = REPORT_NULL;
+	char digest[DIGEST_TEXT];
+	digest_of(digest, text->s, text->length);
+	char *path = xasprintf("%s" EVENT_STATE "/login-%.16s", root, digest), *old = read_file(path, NULL, 64),
+	     *rest = NULL;
+	const int64_t now = time(NULL), last = old ? strtoll(old, &rest, 10) : 0;
+	const unsigned long count = old ? strtoul(rest, NULL, 10) : 0;
+	const bool due = last > now || last <= now - LOGIN_SECONDS;
+	char *next = xasprintf("%" PRId64 " %lu\n", due ? now : last, due ? 0 : count + 1);
+	publish(path, next, strlen(next), 0600, &ignored);
+	if (due && count)
+		text_add(text, "; %lu more since the last such event", count);
+	report_free(&ignored);
+	free(next);
+	free(old);
+	free(path);
+	return due;
+}
+
+/* With the variables of pam_exec(8). */
+static void record_login(const struct event_store *store)
+{
+	const char *service = variable("PAM_SERVICE"), *user = variable("PAM_USER"), *from = variable("PAM_RHOST");
+	const char *code = strcmp(service, "sshd") == 0	     ? "ssh"
+			   : strcmp(service, "cockpit") == 0 ? "web"
+			   : strcmp(service, "login") == 0   ? "console"
+							     : NULL;
+	const char *key = key_comment(&store->self->profile);
+	struct text text = TEXT_NULL;
+	uint32_t address;
+	from += starts_with(from, "::ffff:") ? strlen("::ffff:") : 0;
+	if (!code || (ipv4_parse(from, &address) && ipv4_net_contains(store->self->profile.cable_network, address)))
+		return;
+	text_add(&text, "%s login as %s%s%s%s%s", code, user, *from ? " from " : "", from, key ? " with the key " : "",
+		 key ? key : "");
+	if (count_login(store->root, &text))
+		EVENT_LOG(store->root, .kind = "login", .code = code, .subject = from, .person = user, .text = text.s);
+	text_free(&text);
+}
+
+/* --- the rest ------------------------------------------------------------------------------- */
+
+/* The time is this node's, whatever the admin PC's clock says. */
+static int record_job(const char *root, const char *line)
+{
+	struct json_object *json = json_tokener_parse(line);
+	const bool valid = *json_string(json, "code");
+	if (valid)
+		EVENT_LOG(root, .kind = "job", .code = json_string(json, "code"), .person = json_string(json, "person"),
+			  .state = json_string(json, "state"), .text = json_string(json, "text"),
+			  .id = json_string(json, "id"));
+	json_object_put(json);
+	errno = EPROTO;
+	return valid ? 0 : -1;
+}
+
+static int take_input(struct call *call, const struct event_store *store)
+{
+	struct text input = TEXT_NULL;
+	char buffer[16 << 10];
+	text_add(&input, "%s", "");
+	for (size_t length; (length = fread(buffer, 1, sizeof buffer, stdin));)
+		text_add_bytes(&input, buffer, length);
+	const int result = call_is(call, "exchange") ? event_sync_answer(store, input.s, input.length)
+			   : call_is(call, "take")   ? event_store_add(store, input.s)
+						     : record_job(store->root, input.s);
+	if (result < 0)
+		report_error(&call->report, NULL, "the events cannot be stored: %s", strerror(errno));
+	text_free(&input);
+	return result < 0 ? EXIT_TROUBLE : EXIT_FINE;
+}
+
+int cmd_event_log(struct call *call)
+{
+	const struct event_store store = {call_self(call), call->root};
+	if (call_is(call, "login")) {
+		record_login(&store);
+	} else if (call_is(call, "sync")) {
+		event_sync(&store, call_option(call, "once"));
+	} else if (call_is(call, "shutdown")) {
+		EVENT_LOG(call->root, .kind = "node", .code = "shutdown",
+			  .subject = store.self->cluster.node[store.self->node - 1].name,
+			  .text = "shuts down in order");
+		event_sync(&store, true);
+	} else {
+		return take_input(call, &store);
+	}
+	return EXIT_FINE;
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_HISTORY_H
+#define RINGCTL_HISTORY_H
+
+/* Makes the events that a person sees from the lines that the nodes have stored. It touches no file. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum field {
+	FIELD_NODE,
+	FIELD_KIND,
+	FIELD_CODE,
+	FIELD_SUBJECT,
+	FIELD_PERSON,
+	FIELD_STATE,
+	FIELD_URGENCY,
+	FIELD_TEXT,
+	FIELD_ID,
+	FIELDS
+};
+extern const char *const field_keys[FIELDS];
+
+struct history_event {
+	int64_t time, ended; /* ended: 0, unless it had a start and an end */
+	int64_t uptime;	     /* orders a node's events within a second */
+	char *field[FIELDS]; /* "": none */
+	bool cluster_wide, hidden;
+};
+
+struct history {
+	struct history_event *list;
+	size_t count;
+};
+
+struct history_filter {
+	int64_t since, until;		      /* both included */
+	const char *kinds, *person, *subject; /* NULL: any. kinds: with commas */
+};
+
+#define HISTORY_SAME_CHANGE 300 /* seconds within which the nodes report one change */
+
+/* Ignores a line that is no event. */
+void history_add(struct history *history, const char *line);
+/* Leaves what the filter lets through, by time, with each piece of work and each cluster-wide change once. */
+void history_select(struct history *history, const struct history_filter *filter);
+void history_free(struct history *history);
+
+/* True: the text has the word, and not just as a part of a name such as web-old. Case is ignored. */
+bool has_word(const char *text, const char *word);
+
+#endif

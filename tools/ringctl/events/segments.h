@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_SEGMENTS_H
+#define RINGCTL_SEGMENTS_H
+
+/*
+ * The event log is a set of files, its segments. Only one installation of one node ever writes a segment, and only at
+ * its end, so a copy is up to date when it has the same size. This file decides about segments and touches none. No
+ * decision depends on an event's age: a wrong clock must not delete the history.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define SEGMENT_BYTES (256 << 10) /* a segment of this size is not added to */
+#define SEGMENT_NAME 80
+
+/* Each stream has its own quota, so that frequent events cannot push out the rare ones. */
+enum stream { STREAM_CHANGES, STREAM_HEALTH, STREAM_LOGINS, STREAM_BACKUPS, STREAM_REPEATS, STREAMS };
+
+struct segment {
+	enum stream stream;
+	unsigned node;
+	uint64_t start;	 /* orders a node's segments: the time of its creation, but above that of any earlier one */
+	unsigned index;	 /* one more than that of its predecessor; 0: it has none */
+	unsigned writer; /* a random number for each installation */
+	uint64_t size;
+};
+
+struct segments {
+	struct segment *list;
+	size_t count;
+};
+
+const char *stream_name(enum stream stream);
+/* The stream of an event that is no repeat. */
+enum stream stream_of(const char *kind);
+
+/* "changes-1-1797984000-0-5f3a9c01.jsonl". Returns name. */
+char *segment_name(const struct segment *segment, char name[SEGMENT_NAME]);
+/* False: no segment has such a name. */
+bool segment_parse(struct segment *segment, const char *name, uint64_t size);
+
+void segments_add(struct segments *all, const struct segment *segment);
+/* By stream, node and start. The functions below need that order. */
+void segments_sort(struct segments *all);
+void segments_free(struct segments *all);
+
+/* The size of the segment with that name; 0: there is none. */
+uint64_t segments_size_of(const struct segments *all, const struct segment *segment);
+/* The segment that a writer has to add to. A new one has the size 0. */
+struct segment segments_current(const struct segments *all, enum stream stream, unsigned node, unsigned writer,
+				int64_t now);
+/* If a stream is over its quota, this removes the oldest segment of the node that has most, and returns true. */
+bool segments_drop(struct segments *all, struct segment *dropped);
+/* The predecessor of segment i is missing. */
+bool segments_gap_before(const struct segments *all, size_t i);
+
+#endif
