@@ -142,6 +142,7 @@ static void test_journal_line(void **unused)
 	check(RUN_ARGV("guest", "--password-hash", "$6$salt$hash"), NULL, NULL,
 	      "root: ringctl guest --password-hash ...");
 	check(RUN_ARGV("guest", "--password-hash=$6$salt$hash"), NULL, NULL, "root: ringctl guest ...");
+	check(RUN_ARGV("guest", "--password", "plain", "web"), NULL, NULL, "root: ringctl guest --password ... web");
 }
 
 /* A row for each wanted operation, a column for each holder: proceed, interrupt, wait or refuse. */

@@ -7,17 +7,31 @@
 #include <stdlib.h>
 #include <string.h>
 #include <syslog.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "base/text.h"
 #include "node_run.h"
 #include "plan/profile/profile_values.h"
+#include "sys/event_log.h"
 
-/* The words as a shell takes them, but for the hash of a password, which has a $. */
+/* The length of --password-hash or of its abbreviation at the start of the word; 0: it is another word. */
+static size_t password_option(const char *word)
+{
+	const size_t length = strcspn(word, "=");
+	return length >= strlen("--pa") && strncmp(word, "--password-hash", length) == 0 ? length : 0;
+}
+
+/* The words as a shell takes them, but for the hash of a password, which has a $, or a password given in its place. */
 static char *command_of(const char *const *words)
 {
 	struct argv shown = ARGV_NULL;
-	for (; *words; words++)
-		argv_add(&shown, "%s", strchr(*words, '$') ? "..." : *words);
+	for (bool is_value = false; *words; words++) {
+		const size_t option = password_option(*words);
+		const bool has_value = option && (*words)[option];
+		argv_add(&shown, "%s", is_value || has_value || strchr(*words, '$') ? "..." : *words);
+		is_value = option && !has_value;
+	}
 	char *line = node_run_line((const char *const *)shown.word);
 	argv_free(&shown);
 	return line;
@@ -97,4 +111,76 @@ void caller_log(char **typed, bool internal)
 	on_exit(log_end, NULL);
 	free(line);
 	free(who);
+}
+
+/* --- the cluster's events ------------------------------------------------------------------- */
+
+/* Tells the commands that this one runs, here or by ssh, that they are only its steps. The value is its event's id. */
+#define PARENT "RINGLET_COMMAND"
+
+static struct {
+	struct event_record record;
+	char *root, *why;
+	pid_t pid;
+} command;
+
+static void record_end(int status, void *unused)
+{
+	(void)unused;
+	if (getpid() != command.pid)
+		return;
+	char *text = status == 0   ? xstrdup(command.record.text)
+		     : command.why ? xasprintf("%s: %s", command.record.text, command.why)
+				   : xasprintf("%s: exit status %d", command.record.text, status);
+	struct event_record end = command.record;
+	end.state = status == 0 ? "ok" : "failed";
+	end.text = text;
+	event_log_add(command.root, &end);
+	free(text);
+}
+
+static char *event_text(const struct call *call, bool login)
+{
+	const char *connection = getenv("SSH_CONNECTION");
+	char *words = command_of((const char *const *)call->typed);
+	char *text = connection ? xasprintf("ringctl %s (from %.*s)", words, (int)strcspn(connection, " "), connection)
+				: xasprintf("ringctl %s%s", words, login ? "" : " (web task)");
+	free(words);
+	return text;
+}
+
+void caller_record(const struct call *call, bool wanted)
+{
+	char own[32], id[64];
+	unsigned user = 0;
+	const char *parent = getenv(PARENT);
+	snprintf(own, sizeof own, "-%d", getpid());
+	if (parent && !ends_with(parent, own)) /* else this process has run ringctl anew, and still owes its end */
+		return;
+	snprintf(id, sizeof id, "%llx%s", (long long)time(NULL), own);
+	setenv(PARENT, id, 0);
+	const bool login = wanted && find_user(&user);
+	const char *person = wanted ? find_person(login, user) : NULL, *name = call->typed[0];
+	if (!person)
+		return;
+	command.pid = getpid();
+	command.root = xstrdup(call->root);
+	command.record = (struct event_record){
+		.kind = "command",
+		.code = call_is(call, name) ? xstrdup(name) : xasprintf("%s-%s", name, call->name),
+		.subject = call->word[0] && !strpbrk(call->word[0], " $") ? xstrdup(call->word[0]) : NULL,
+		.person = xstrdup(person),
+		.state = "started",
+		.text = event_text(call, login),
+		.id = xstrdup(getenv(PARENT)),
+	};
+	if (!parent)
+		event_log_add(command.root, &command.record);
+	on_exit(record_end, NULL);
+}
+
+void caller_explain(const struct report *report)
+{
+	if (command.pid && !command.why)
+		command.why = report_first_error(report);
 }

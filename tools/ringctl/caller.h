@@ -9,6 +9,8 @@
 
 #include <stdbool.h>
 
+#include "commands.h"
+
 /*
  * The line for a command of a user with this SSH_CONNECTION, or else with this number of a session; both may be NULL.
  * Passwords are left out. For the caller to free.
@@ -21,5 +23,13 @@ void caller_log(char **typed, bool internal);
 
 /* Adds a line about that command, if it was logged. The page shows its steps and its "end STATUS". */
 void caller_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/*
+ * Every command calls this. If it is wanted, and a person has begun it, its start and end go to the cluster's events.
+ * The commands that it runs in turn, on any node, are not recorded.
+ */
+void caller_record(const struct call *call, bool wanted);
+/* The report's first error becomes the reason, should that command fail. */
+void caller_explain(const struct report *report);
 
 #endif

@@ -11,6 +11,7 @@
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
 #include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/run_event.h"
 #include "ringlet/apply/revision.h"
 #include "ringlet/apply/ring_look.h"
 #include "ringlet/apply/secrets_backup.h"
@@ -359,6 +360,8 @@ int cmd_apply(int argc, char **argv)
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, false);
 	if (status == EXIT_FINE && options.at)
 		nodes_reach_at(&reach, options.at);
+	if (status == EXIT_FINE && !options.plan)
+		run_event_begin(&reach.ssh, "apply", argv + 1);
 	if (status == EXIT_FINE)
 		status = nodes_reach_end(&reach, options.plan ? plan(&reach, &options) : change(&reach, &options));
 	nodes_reach_close(&reach);

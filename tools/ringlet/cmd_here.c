@@ -13,6 +13,7 @@
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/page_keys.h"
 #include "sys/await.h"
+#include "sys/event_log.h"
 #include "sys/publish.h"
 
 static const char help[] =
@@ -87,6 +88,8 @@ static int run_now(struct desk *desk, const struct wish *wish)
 static int export_all(struct desk *desk)
 {
 	syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here export", node_ssh_person());
+	EVENT_LOG(desk->root, .kind = "command", .code = "export", .person = node_ssh_person(),
+		  .text = "ringlet here export");
 	if (desk->reach.secrets.page_ca) /* first, so that a user's file of that name wins */
 		page_ca_show(&desk->reach.secrets, &desk->reach.loaded.profile, &desk->reach.report);
 	if (desk_lay(desk) != 0 ||
@@ -155,6 +158,8 @@ static int make_medium(struct desk *desk, const struct wish *wish)
 	if (check_base(true, &desk->reach.report) != 0 || keep_new_keys(desk) != 0)
 		return 1;
 	syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here iso %s", node_ssh_person(), wish->node);
+	EVENT_LOG(desk->root, .kind = "command", .code = "iso", .subject = wish->node, .person = node_ssh_person(),
+		  .text = "ringlet here iso");
 	add_word(wish, "--base=", desk->root, DESK_BASE);
 	add_word(wish, "--output=", desk->root, DESK_MEDIA);
 	add_word(wish, "", "--", "");

@@ -11,6 +11,7 @@
 #include "base/option.h"
 #include "commands.h"
 #include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/run_event.h"
 #include "ringlet/rehearse/rehearse.h"
 #include "sys/await.h"
 #include "sys/publish.h"
@@ -201,8 +202,10 @@ int cmd_rehearse(int argc, char **argv)
 	if (options.json)
 		dup2(STDERR_FILENO, STDOUT_FILENO);
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, true);
+	if (status == EXIT_FINE && !options.plan)
+		run_event_begin(&reach.ssh, "rehearse", argv + 1);
 	if (status == EXIT_FINE)
-		status = say_and_end(&reach.report, rehearse(&reach.ssh, &options, out, &reach.report));
+		status = nodes_reach_end(&reach, rehearse(&reach.ssh, &options, out, &reach.report));
 	nodes_reach_close(&reach);
 	close(out);
 	return status;

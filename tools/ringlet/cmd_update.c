@@ -6,6 +6,7 @@
 #include "commands.h"
 #include "load.h"
 #include "ringlet/apply/nodes_reach.h"
+#include "ringlet/apply/run_event.h"
 #include "ringlet/apply/update_walk.h"
 
 static const char help[] =
@@ -82,6 +83,8 @@ int cmd_update(int argc, char **argv)
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, true);
 	if (status == EXIT_FINE) {
 		const struct node_walk walk = {&reach.ssh, options.keep_running, options.shut_down};
+		if (!options.plan)
+			run_event_begin(&reach.ssh, "update", argv + 1);
 		const bool busy = !options.plan && run_lock_take(&reach.ssh, "update", &reach.report);
 		status = nodes_reach_end(&reach, busy ? 1 : update(&walk, &options, &reach.report));
 	}

@@ -9,6 +9,7 @@
 #include "alarm_do.h"
 #include "base/json.h"
 #include "base/read_file.h"
+#include "sys/event_log.h"
 #include "sys/publish.h"
 
 #define EVENTS "/var/lib/ringlet/alarm-events" /* a line each: seconds since 1970, a blank, and the text */
@@ -43,6 +44,7 @@ int alarm_note(const char *root, const char *text, struct report *report)
 	for (char *s = line; *s; s++)
 		if ((unsigned char)*s < ' ')
 			*s = ' ';
+	EVENT_LOG(root, .kind = "alarm", .text = text);
 	alarm_events_read(root, now, keep_event, &all);
 	text_add(&all, "%lld %s\n", (long long)now, line);
 	int result = publish_with_folders(path, all.s, all.length, 0644, report);

@@ -19,6 +19,7 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
+#include "sys/event_log.h"
 #include "sys/backup_notes.h"
 
 /* --- what the backup holds ------------------------------------------------------------------ */
@@ -311,7 +312,7 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 	return result;
 }
 
-int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
+static int restore_guest(const struct guest_site *site, const struct restore_order *order, struct report *report)
 {
 	if (order->replace && guest_claim(site, order->volume, order->name, OPERATION_RESTORE, report) < 0)
 		return -1;
@@ -346,4 +347,23 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 	free(job.from);
 	free(job.to);
 	return result < 0 ? -1 : job.lacks;
+}
+
+int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
+{
+	char when[SNAPSHOT_TIME_TEXT];
+	const size_t earlier = report->count; /* messages about other guests */
+	const int result = restore_guest(site, order, report);
+	char *why = report->count > earlier && result != 0
+			    ? report_first_error(&(struct report){.messages = report->messages + earlier,
+								  .count = report->count - earlier})
+			    : NULL;
+	char *text = xasprintf("%sfrom the backup of %s of %s%s%s", result > 0 ? "only partly, " : "",
+			       order->snapshot->guest, snapshot_time_format(order->snapshot->time, when),
+			       why ? ": " : "", why ? why : "");
+	EVENT_LOG(site->root, .kind = "restore", .subject = order->name, .person = getenv("RINGLET_USER"),
+		  .state = result == 0 ? "ok" : "failed", .text = text);
+	free(text);
+	free(why);
+	return result;
 }

@@ -27,6 +27,7 @@
 #include "sys/backup_job.h"
 #include "sys/backup_notes.h"
 #include "sys/clock.h"
+#include "sys/event_log.h"
 #include "sys/run.h"
 #include "view.h"
 
@@ -222,14 +223,25 @@ static int store_guest(struct store *store, struct report *report)
 	return 0;
 }
 
+static void record_failure(const char *guest, const struct report *report)
+{
+	char *why = report_first_error(report);
+	EVENT_LOG("", .kind = "backup", .subject = guest, .state = "failed", .text = why);
+	free(why);
+}
+
 static void __attribute__((noreturn)) become_storer(const struct guest_site *site, int volume, const char *guest)
 {
 	struct store store = {
 		.site = site, .volume = volume, .guest = guest, .view.path = xasprintf(BACKUP_GUESTS "%s", guest)};
 	struct report report = REPORT_NULL;
 	if (repository_terms(&site->self, store.installation, &store.view.pieces, &report) == 0 &&
-	    store_guest(&store, &report) == 0)
+	    store_guest(&store, &report) == 0) {
 		printf("%s: stored\n", guest);
+		EVENT_LOG("", .kind = "backup", .subject = guest, .state = "ok", .text = "stored");
+	} else {
+		record_failure(guest, &report);
+	}
 	fflush(stdout);
 	report_print(&report, stderr, false);
 	_exit(report.errors ? EXIT_UNWELL : EXIT_FINE);
@@ -256,6 +268,7 @@ static int store_apart(const struct guest_site *site, int volume, const char *gu
 	if (WIFEXITED(status))
 		return WEXITSTATUS(status) == EXIT_FINE ? 0 : -1;
 	report_error(report, guest, "is not stored: its backup was killed");
+	EVENT_LOG("", .kind = "backup", .subject = guest, .state = "failed", .text = "its backup was killed");
 	backup_job_sweep("", guest_site_volume_name(site, volume), report);
 	return -1;
 }
@@ -325,6 +338,8 @@ int store_volume(int volume, const char *guest, bool plan, struct report *report
 	restic_catch_signals();
 	/* A person, or a node that has 0.2.0, has not looked whose the repository is. */
 	bool may = plan || (restic_begin(&site.self, "", report) == 0 && repository_may_write(&site.self, report));
+	if (!may)
+		record_failure(guest ? guest : guest_site_volume_name(&site, volume), report);
 	int result = may ? store_here(&site, volume, guest, plan, report) : -1;
 	guest_site_free(&site);
 	return result < 0 ? EXIT_UNWELL : EXIT_FINE;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/program.h"
 #include "base/read_file.h"
@@ -25,6 +26,7 @@ static int run_command(char **typed)
 	if (status < 0) {
 		if (p.audited)
 			caller_log(typed, p.row->group == GROUP_INTERNAL);
+		caller_record(&p.call, p.audited && (p.row->group != GROUP_INTERNAL || isatty(STDIN_FILENO)));
 		export_proxy();
 		status = p.row->guest ? guest_run(&p.call, p.row->guest, p.lock) : p.row->run(&p.call);
 		guest_say(&p.call.report);

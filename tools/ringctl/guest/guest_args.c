@@ -10,6 +10,7 @@
 #include "guest_lock.h"
 #include "guest_pacemaker.h"
 #include "plan/guest/guest.h"
+#include "ringctl/caller.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 
@@ -117,6 +118,7 @@ bool guest_confirmed(const char *name, const char *action)
 
 void guest_say(struct report *report)
 {
+	caller_explain(report);
 	report_print(report, stderr, isatty(STDERR_FILENO));
 	report_free(report);
 	*report = (struct report)REPORT_NULL;

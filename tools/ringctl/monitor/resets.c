@@ -13,6 +13,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "ringctl/node_run.h"
+#include "sys/event_log.h"
 #include "sys/fault.h"
 #include "sys/probe_drbd.h"
 #include "sys/probe_ha.h"
@@ -35,7 +36,7 @@ static char *output_of(const char *const *argv)
 }
 
 /* A panic never reaches the journal of its own boot. The firmware keeps it, and systemd-pstore has just fetched it. */
-static void report_reset(const char *root, struct report *report)
+static void report_reset(const struct self *self, const char *root, struct report *report)
 {
 	char *kept =
 		output_of(RUN_ARGV("journalctl", "-b", "-at", "systemd-pstore", "-o", "cat", "--output-fields=FILE"));
@@ -44,7 +45,10 @@ static void report_reset(const char *root, struct report *report)
 				       (int)strcspn(panic, "\n"), panic)
 			   : xstrdup("restarted without a shutdown: it hung, was fenced or lost power; to see its last "
 				     "words, run: journalctl -b -1 -e");
-	alarm_note(root, text, report);
+	EVENT_LOG(root, .kind = "node", .code = "reset", .subject = self->cluster.node[self->node - 1].name,
+		  .text = text);
+	if (profile_has_alarm(&self->profile))
+		alarm_note(root, text, report);
 	free(text);
 	free(kept);
 }
@@ -62,8 +66,11 @@ int monitor_boot(const struct self *self, const char *root)
 			"within "
 			"half an hour; see journalctl -b -1 -e; to let it join, run: reboot");
 	publish(path, now, strlen(now), 0644, &report);
-	if (before && profile_has_alarm(&self->profile))
-		report_reset(root, &report);
+	if (before)
+		report_reset(self, root, &report);
+	else
+		EVENT_LOG(root, .kind = "node", .code = "boot", .subject = self->cluster.node[self->node - 1].name,
+			  .text = "has started");
 	report_print(&report, stderr, false);
 	report_free(&report);
 	free(now);

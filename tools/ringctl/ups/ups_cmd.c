@@ -12,6 +12,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
 #include "sys/clock.h"
+#include "sys/event_log.h"
 #include "sys/pacemaker.h"
 #include "sys/probe_ha.h"
 #include "sys/probe_ups.h"
@@ -87,6 +88,9 @@ static int leave(const struct self *self, const char *root, enum ups_step step, 
 		report_error(report, unit, "cannot be started; trying again");
 	else
 		puts(news);
+	if (result == 0)
+		EVENT_LOG(root, .kind = "node", .code = "ups", .subject = self->cluster.node[self->node - 1].name,
+			  .text = news);
 	/* The node may be off before the next minute's look. */
 	if (result == 0 && profile_has_alarm(&self->profile) && alarm_note(root, news, report) == 0)
 		ask(RUN_ARGV("systemctl", "start", "--no-block", "ringlet-alarm.service"));

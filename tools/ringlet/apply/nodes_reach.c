@@ -7,6 +7,7 @@
 #include "node_steps.h"
 #include "ringlet/commands.h"
 #include "ringlet/media/secrets_store.h"
+#include "run_event.h"
 
 /* Keys that are made now fit no cluster that runs, so all have to be there. */
 static int find_keys(const struct nodes_reach *reach, const char *path, struct report *report)
@@ -114,6 +115,7 @@ int nodes_reach_open_quietly(struct nodes_reach *reach, const char *profile)
 
 int nodes_reach_end(struct nodes_reach *reach, int result)
 {
+	run_event_end(&reach->ssh, result, &reach->report);
 	const int status = say_and_end(&reach->report, result);
 	return result == NODE_OWN_TURN ? EXIT_OWN_TURN : status;
 }

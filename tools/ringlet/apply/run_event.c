@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "run_event.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "node_steps.h"
+#include "sys/await.h"
+#include "sys/event_log.h"
+
+#define SSH_FAILED 255
+#define TIMEOUT 30 /* seconds */
+
+static const char *code;
+static char id[40];
+static struct text text;
+
+static void record(const struct node_ssh *ssh, const char *state)
+{
+	static int index; /* of the node that answered last */
+	char *line = event_log_line(&(struct event_record){
+		.kind = "job", .code = code, .person = node_ssh_person(), .state = state, .text = text.s, .id = id});
+	for (int tries = ssh->cluster->n; tries && !await_cancelled; tries--) {
+		struct run r = {.input = line, .input_length = strlen(line), .seconds = TIMEOUT};
+		node_ssh_run(ssh, index % ssh->cluster->n + 1, "ringctl event-log job", &r);
+		const bool answered = r.status >= 0 && r.status != SSH_FAILED;
+		run_free(&r);
+		if (answered)
+			break;
+		index++;
+	}
+	free(line);
+}
+
+void run_event_begin(const struct node_ssh *ssh, const char *command, char *const *words)
+{
+	code = command;
+	snprintf(id, sizeof id, "%llx-%d", (long long)time(NULL), getpid());
+	text_add(&text, "ringlet %s", command);
+	for (; *words; words++)
+		text_add(&text, " %s", *words);
+	record(ssh, "started");
+}
+
+void run_event_end(const struct node_ssh *ssh, int result, const struct report *report)
+{
+	if (!text.s)
+		return;
+	const int cancelled = await_cancelled;
+	char *why = result == NODE_OWN_TURN ? xstrdup("another node continues it")
+		    : result != 0	    ? report_first_error(report)
+					    : NULL;
+	if (why)
+		text_add(&text, ": %s", why);
+	await_cancelled = 0; /* also after ^C; a second one skips this */
+	record(ssh, result == 0 || result == NODE_OWN_TURN ? "ok" : "failed");
+	await_cancelled += cancelled;
+	text_free(&text);
+	free(why);
+}
