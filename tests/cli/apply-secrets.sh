@@ -54,7 +54,7 @@ dpkg-query*ringlet-node) echo 'installed 1.0' ;;
 	password=$(cat)
 	[ ! "$password" ] || echo "$password" >state/repository ;;
 chpasswd*) cat >"state/password.$NODE" ;;
-'systemctl try-restart cockpit.service') ;;
+'systemctl try-restart cockpit.service' | 'ringctl event-log job') ;;
 *) echo "$NODE was told: ${0##*/} $*" >>trouble ;;
 esac
 END

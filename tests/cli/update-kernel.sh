@@ -80,3 +80,8 @@ node2: note: apt's last lines:
     dpkg: error processing archive shim-signed.deb (--unpack):
 note: stopped at node2. To go on, run the same command again. Until then node2 may stay drained; to end that, run there: ringctl undrain
 END
+
+# Each run has told a node of its start and its outcome, for ringctl events.
+[ "$(grep -c '"code":"update".*"state":"started"' "$FAKE/jobs")" = "$(grep -cE '"code":"update".*"state":"(ok|failed)"' "$FAKE/jobs")" ] ||
+	fail "a run has no end: $(cat "$FAKE/jobs")"
+grep -q '"kind":"job","code":"update","person":"[^"]*@' "$FAKE/jobs" || fail "no run is recorded"
