@@ -33,7 +33,7 @@ WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/li
 TEST_TIME ?= 5200
 CI_END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
 
-.PHONY: test-deps test-vm ci drill try bench-cluster machines
+.PHONY: test-deps test-vm ci drill try bench-cluster bench-rest machines
 test-deps: deps
 	@iso/deps tests/deps.list
 	@# Not in the list, because Debian's package conflicts with a Node.js that brings its own.
@@ -88,3 +88,7 @@ try: test-deps
 
 bench-cluster: machines
 	@tests/vm/bench-cluster.sh
+
+# OLD: the ringlet-node package to compare with.
+bench-rest: machines
+	@tests/vm/bench-rest.sh $(OLD)

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Two nodes as real ones are: with the default token and watchdog, and four disks of 16 TB each, or of DISK_SIZE. Then a disk
-# stalls for 30 s. These timings need slower clocks.
+# stalls for 30 s, and a node is killed. These timings need slower clocks.
 dir=build/large
 # shellcheck source=two.sh
 . "$(dirname "$0")/two.sh"
@@ -26,6 +26,18 @@ disk_stalls() { # NODE
 	grep -qE "^guest${1#node} .* waited (2[5-9]|[34].)\." "$dir/judged" || fail "the disk did not stall"
 }
 
+# The main promise, with the timings that real clusters have.
+node1_dies() {
+	until_true 300 "node2 has begun its record" on node2 'grep -q "r1.*node1" /run/ringlet/findings'
+	mark "node1 is killed"
+	cut_power node1
+	failover=60 node2_takes_over
+	one_headline_and_events node1 r1 node2
+	start_node node1
+	until_true 900 "node1 has the events of its absence" has_events node1 'any(.kind == "failover") and any(.code == "reset")'
+	on node1 ringctl events | sed 's/^/seen: /'
+}
+
 CLOCK=$((2 * $(cluster_clock)))
 hardware_of=([node1]='--memory 3072' [node2]='--memory 3072')
 disk_options=(--disk-size "${DISK_SIZE:-14901G}")
@@ -35,4 +47,5 @@ on node1 'grep -x 5 /sys/class/watchdog/watchdog0/timeout && corosync-cmapctl -g
 lacks node1 'journalctl -k' 'Writing the whole bitmap' || fail "DRBD did not know its size"
 echo "seen: r1 has $(on node1 df -H --output=size /srv/r1 | tail -n 1 | xargs); $(on node1 grep ^Mem[TA] /proc/meminfo | xargs)"
 disk_stalls "$(on node1 crmadmin -q -D)" # the coordinator has the most to do
+node1_dies
 clean_up

@@ -209,6 +209,20 @@ mend() {
 	judge_all_time
 }
 
+# --- findings and events ---------------------------------------------------------------------------
+
+status_has() { jq -e "$2" <<<"$(on "$1" ringctl status --json)" >/dev/null; }             # NODE FILTER
+has_headline() { status_has "$1" ".findings[0].id == \"$2\""; }                           # NODE ID
+has_events() { jq -e ".events | $2" <<<"$(on "$1" ringctl events --json)" >/dev/null; } # NODE FILTER
+
+one_headline_and_events() { # DEAD VOLUME ASKED
+	until_true 300 "$3 has one headline: $1 is down" status_has "$3" "[.findings[] | select(.urgency != \"note\" and (.cause | not))] |
+		length == 1 and .[0].id == \"node-down/$1\" and .[0].since and (.[0].effect | test(\"runs? on\"))"
+	on "$3" ringctl status | sed -n '3,/^NODE/p' | sed -e '$d' -e '/^$/d' -e 's/^/seen: /' || true
+	until_true 300 "the events have its death and the failover, once each" has_events "$3" "
+		map(select(.code == \"node-down\" and .subject == \"$1\" or .kind == \"failover\" and .subject == \"$2\")) | length == 2"
+}
+
 # --- deeds ---------------------------------------------------------------------------------------
 
 cut_power() { # NODE: its process is gone between two instructions

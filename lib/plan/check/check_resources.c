@@ -138,10 +138,10 @@ static void found_away(struct evaluation *e, const struct cluster_volume *plan)
 		finding_set(&f->text, "%s, because %s is drained", f->text, node_name(e, plan->home));
 	else if (e->facts->cluster->profile->return_rule == RETURN_AUTO)
 		finding_set(&f->text, "%s, and will go home by itself (return = auto)", f->text);
+	else if (!health_joined(e->facts, plan->home))
+		finding_set(&f->text, "%s; bring it home when %s is back", f->text, node_name(e, plan->home));
 	else
 		finding_run(f, "to bring it home", "ringctl home %s", plan->name);
-	if (!health_joined(e->facts, plan->home))
-		argv_free(&f->remedy);
 	involve(e, f, plan->home);
 }
 
