@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One cluster out of what its nodes see. Nothing here touches the page or a node.
+import { findingsOf, healthOf, isComplaint, toleranceOf } from './findings.js';
 
 /**
  * @typedef {'well' | 'drained' | 'gone' | 'unknown'} NodeState gone: not in the cluster
- * @typedef {{name: string, address: string, self: boolean, state: NodeState, unclean: boolean, status: Status | null, load: Load | null, guests: number}} Node
+ * @typedef {{name: string, address: string, self: boolean, state: NodeState, unclean: boolean, status: Status | null, load: Load | null, guests: number,
+ *     ill: boolean}} Node status: null unless it is fresh. ill: a complaint is about this node
  * @typedef {{on: string, good: boolean | null, used: boolean}} Half
  * @typedef {{from: string, to: string, percent: number | null, seconds: number | null}} Sync
  * @typedef {{name: string, home: string, standby: string, on: string | null, halves: [Half, Half], sync: Sync | null, over: string | null}} Volume
@@ -13,9 +15,8 @@
  *     pending: string | null, memory: number | null, cpus: number | null,
  *     stored: number | null, started: number | null, screen: boolean | null, load: LoadGuest | null}} Guest
  *     stored: when it was last backed up, seconds since 1970
- * @typedef {{text: string, node: string}} Remark
- * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], healthy: boolean,
- *     quorate: boolean | null, complaints: Remark[], remarks: Remark[], spare: {nodes: string, cables: string, disks: string}, ups: StatusUps | null,
+ * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], health: import('./findings.js').Health,
+ *     quorate: boolean | null, findings: import('./findings.js').Finding[], canLose: import('./findings.js').Tolerance[], ups: StatusUps | null,
  *     networks: StatusNetwork[], rehearsal: StatusRehearsal | null}} Cluster
  */
 
@@ -133,41 +134,19 @@ function guests(own, list) {
 }
 
 /**
- * What others see as well is said once. Of a volume each end says the same in its own words.
- * @param {Status[]} all this node first @param {'complaints' | 'remarks'} what @returns {Remark[]}
- */
-function merged(all, what) {
-	/** @type {Remark[]} */
-	const list = [],
-		subject = (/** @type {string} */ text) => /^r\d\b/.exec(text)?.[0];
-	for (const status of all)
-		for (const text of status[what])
-			if (
-				!list.some(r => r.text === text && !/^(array|disk|the) /.test(text)) &&
-				!list.some(r => r.node !== status.node && subject(text) && subject(r.text) === subject(text))
-			)
-				list.push({ text, node: status.node });
-	return list.sort((a, b) => Number(/^no quorum/.test(b.text)) - Number(/^no quorum/.test(a.text))); // it explains the others
-}
-
-/** "any one cable", or of which node not. @param {Status[]} all @param {'any_cable' | 'any_disk'} what @param {string} noun */
-function spare(all, what, noun) {
-	const not = all.filter(s => !s.can_lose[what]).map(s => s.node);
-	return not.length === 0
-		? `any one ${noun}`
-		: not.length === all.length
-			? `not every ${noun}`
-			: `not every ${noun} of ${not.join(', ')}`;
-}
-
-/**
  * @param {string} self @param {Map<string, Status>} seen @param {ListedGuest[] | null} list @param {Map<string, Load>} loads
+ * @param {Set<string>} stale nodes whose status is too old to vouch for anything
  * @returns {Cluster | null}
  */
-export function clusterOf(self, seen, list, loads) {
+export function clusterOf(self, seen, list, loads, stale) {
 	const own = seen.get(self);
 	if (!own) return null;
 	const all = [own, ...[...seen.values()].filter(s => s !== own).sort((a, b) => (a.node < b.node ? -1 : 1))];
+	const fresh = all.filter(s => !stale.has(s.node)),
+		statusOf = (/** @type {string} */ name) => fresh.find(s => s.node === name) ?? null,
+		hasLeft = (/** @type {string} */ name) => fresh.some(s => s.findings.some(f => f.code === 'node-down' && f.subject === name)),
+		silent = own.nodes.map(n => n.name).filter(name => !statusOf(name) && !hasLeft(name)),
+		findings = findingsOf(fresh, silent);
 	const vols = volumes(all),
 		running = guests(own, list ?? []).map(unlessLost(own.nodes)).map(withLoad(loads));
 	return {
@@ -179,23 +158,19 @@ export function clusterOf(self, seen, list, loads) {
 			self: n.self,
 			state: nodeState(n),
 			unclean: n.unclean === true,
-			status: seen.get(n.name) ?? null,
+			status: statusOf(n.name),
 			load: (seen.has(n.name) && loads.get(n.name)) || null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,
+			ill: findings.some(f => f.node === n.name && isComplaint(f)),
 		})),
 		ring: own.nodes.map(n => n.ring_address),
 		cables: cables(own, all, vols),
 		volumes: vols,
 		guests: running,
-		healthy: all.every(s => s.healthy),
+		health: healthOf(findings),
 		quorate: own.quorum.quorate,
-		complaints: merged(all, 'complaints'),
-		remarks: merged(all, 'remarks'),
-		spare: {
-			nodes: own.can_lose.text.replace(/; [^;]* cable of this node; [^;]* disk of this node$/, ''),
-			cables: spare(all, 'any_cable', 'cable'),
-			disks: spare(all, 'any_disk', 'disk'),
-		},
+		findings,
+		canLose: toleranceOf(fresh, silent),
 		networks: own.networks,
 		ups: all.find(s => s.ups)?.ups ?? null,
 		rehearsal: all.flatMap(s => s.rehearsal ?? []).sort((a, b) => b.time - a.time)[0] ?? null,

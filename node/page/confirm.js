@@ -14,7 +14,7 @@ export async function perform(deed) {
 		confirm(deed);
 		return;
 	}
-	const why = await begin(deed.node ?? null, deed.words);
+	const why = await begin(deed.node ?? null, deed.words, deed.program);
 	if (why) dialog(deed.title, () => [h('p', { class: 'error' }, why)]);
 }
 
@@ -77,11 +77,8 @@ function confirm(deed) {
 		if (!ready()) return;
 		busy = true;
 		self.draw();
-		why = await begin(node, [
-			...words(),
-			...(forced() ? ['--force', reason.trim()] : []),
-			...(deed.plans ? ['--json'] : []),
-		]);
+		const more = [...(forced() ? ['--force', reason.trim()] : []), ...(deed.plans ? ['--json'] : [])];
+		why = await begin(node, [...words(), ...more], deed.program);
 		busy = false;
 		if (why) self.draw();
 		else self.close();

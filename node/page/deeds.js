@@ -7,6 +7,7 @@
  * @property {string} title
  * @property {string} go the button
  * @property {string[]} words for ringctl
+ * @property {string} [program] that gets the words in place of ringctl
  * @property {string | null} [node] on which it has to run; null: any
  * @property {string} [text] what will happen
  * @property {boolean} [plans] it can say beforehand what it would do, or why it refuses
@@ -176,12 +177,12 @@ export const replace = (node, disk, number) => {
 	};
 };
 
-/** @param {string} node @param {StatusDisk} disk @returns {Deed} */
+/** @param {string} node @param {string} disk its number or name @returns {Deed} */
 export const fail = (node, disk) => ({
-	title: `Take disk ${disk.number} of ${node} out`,
+	title: `Take disk ${disk} of ${node} out`,
 	go: 'Take out',
 	node,
-	words: ['disk', 'fail', String(disk.number)],
+	words: ['disk', 'fail', disk],
 	text: 'Takes a disk out of its arrays, so that you can pull it. The command refuses if an array would not survive that.',
 });
 
@@ -202,17 +203,66 @@ export const backUp = name => ({
 	text: 'Guests go on running meanwhile.',
 });
 
-/**
- * The deed that ringctl recommends, if the page has it.
- * @param {string[]} words @param {string} node where it was said @param {string} text @param {Status | null} status of that node @returns {Deed | null}
- */
-export function recommended(words, node, text, status) {
-	const [one, two, three] = words;
+/** @param {string} node @param {string} by another node @returns {Deed} */
+const reset = (node, by) => ({
+	title: `Reset ${node}`,
+	go: 'Reset',
+	node: by,
+	program: 'stonith_admin',
+	words: ['--reboot', node],
+	grave: true,
+	text: 'The cluster fences the node. Guests that still run there crash, and boot on its neighbour. If you can, shut them down from within first.',
+	typed: { says: "To confirm, type the node's name:", word: node },
+});
+
+/** Remedies that need no more than a confirmation: title, button, and what will happen. @type {Record<string, string[]>} */
+const SIMPLE = {
+	'ringctl ups start': ['Start the guests now', 'Start', 'The battery may not bridge another outage yet.'],
+	'ringctl backup verify': ['Verify the backups', 'Verify', 'Reads back a part of the data and one whole guest.'],
+	'ringctl backup verify --copy': ['Verify the second destination', 'Verify', 'Reads back a part of its data and one whole guest.'],
+	'ringctl backup copy': ['Copy the backups', 'Copy', 'Copies the newest backups to the second destination.'],
+	'systemctl restart libvirtd': ['Restart libvirt', 'Restart', 'Guests go on running meanwhile.'],
+};
+
+/** @typedef {import('./findings.js').Finding} Finding @typedef {import('./cluster.js').Node} Node */
+
+/** @param {string[]} words for ringctl @param {string} node where they have to run @param {string} text @param {Node[]} nodes @returns {Deed | null} */
+function ringctlAction([one, two, three, ...rest], node, text, nodes) {
 	if (one === 'home') return home(two);
 	if (one === 'undrain') return undrain(two);
 	if (one === 'drain' && three === '--force') return giveUp(two, text);
+	if (one === 'drain' && three === '--reboot')
+		return { ...drain(two), title: `Drain and restart ${two}`, go: 'Restart', words: [one, two, three], choices: [WAY] };
+	if (one === 'guest' && two === 'start') return start(three);
 	if (one === 'backup' && two === 'now') return backUp();
 	if (one === 'boot') return bootSync(node);
-	const disk = one === 'disk' && two === 'replace' ? status?.disks.find(d => d.name === three) : null;
-	return disk ? replace(node, disk, words[3] === '--number' ? words[4] : undefined) : null;
+	if (one === 'disk' && two === 'fail') return fail(node, three);
+	const disk = one === 'disk' && two === 'replace' && nodes.find(n => n.name === node)?.status?.disks.find(d => d.name === three);
+	return disk ? replace(node, disk, rest[0] === '--number' ? rest[1] : undefined) : null;
+}
+
+/** The action for a finding's remedy, if the page has one. @param {Finding} finding @param {Node[]} nodes @returns {Deed | null} */
+export function remedyAction({ remedy, run_on: runOn, from, summary }, nodes) {
+	if (!remedy || !from) return null;
+	const [program, ...words] = remedy,
+		[title, go, text] = SIMPLE[remedy.join(' ')] ?? [];
+	if (title) return { title: runOn ? `${title} on ${runOn}` : title, go, text, program, words, node: runOn };
+	if (program === 'ringctl') return ringctlAction(words, runOn ?? from, summary, nodes);
+	if (program !== 'stonith_admin' || words[0] !== '--reboot') return null;
+	const by = nodes.find(n => n.name !== words[1] && n.status && n.state !== 'gone');
+	return by ? reset(words[1], by.name) : null;
+}
+
+/** Mutes or unmutes. Only a node that has the finding can, and no older release. @param {Finding} finding @returns {Deed | null} */
+export function muteAction({ id, from: node, adapted, muted_until: muted, summary }) {
+	if (!node || adapted) return null;
+	if (muted) return { title: 'Unmute', go: 'Unmute', node, words: ['mute', id, '--off'], at_once: true };
+	return {
+		title: 'Mute',
+		go: 'Mute',
+		node,
+		words: ['mute', id],
+		text: `No alarms are sent about "${summary}" for this long. The finding stays here, and the cluster stays not healthy.`,
+		choices: [Object.entries({ '1 day': '1d', '1 week': '7d', '30 days': '30d' }).map(([label, time]) => ({ label, words: ['--for', time] }))],
+	};
 }

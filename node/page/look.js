@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Looks at all nodes while somebody looks at the page. This node knows most; the others tell of their own cables, disks and
 // volumes. A look starts several programs, so it is taken when a journal tells of news, and seldom otherwise.
-import { ask, serve } from './ringctl.js';
+import { ask, askStatus, serve } from './ringctl.js';
 
 /* ms between an answer and the next question */
 const NEWS = 200; /* at least: news come in bursts */
 const UNWELL = 4000; /* a copy makes progress, and a node comes back, without a word in a journal */
 const QUIET = 30000;
 const FIGURES = 10000; /* of the load, which no journal tells of */
+const STALE = 75000; /* ms from a question until its answer is too old, for the next one may hang for minutes */
 /* ms between two signs of life of this node; and until one counts as missed */
 const BEAT = 2000,
 	MISSED = 8000;
@@ -22,6 +23,7 @@ export const pause = ms =>
  * @typedef {object} Seen
  * @property {string | null} self the node that serves the page
  * @property {Map<string, Status>} status by node; without those that do not answer
+ * @property {Set<string>} stale nodes whose status is too old
  * @property {Map<string, Load>} load likewise; and without those of an older release
  * @property {ListedGuest[] | null} guests
  * @property {boolean} lost this node does not answer any more
@@ -30,7 +32,7 @@ export const pause = ms =>
 /** @param {(seen: Seen) => void} changed @returns {{seen: Seen, again: () => void}} again: there are news */
 export function look(changed) {
 	/** @type {Seen} */
-	const seen = { self: null, status: new Map(), load: new Map(), guests: null, lost: false };
+	const seen = { self: null, status: new Map(), stale: new Set(), load: new Map(), guests: null, lost: false };
 	const news = new EventTarget();
 	const again = () => {
 		if (!document.hidden) news.dispatchEvent(new Event('news'));
@@ -54,11 +56,28 @@ export function look(changed) {
 			await Promise.all([pause(NEWS), rest]);
 		}
 	}
+	/** @type {Map<string, number>} */
+	const expiry = new Map();
+	/** Keeps a node's status, and marks it when it has grown old. @param {string | null} node null: this one */
+	async function refresh(node) {
+		const asked = Date.now(),
+			status = await askStatus(node),
+			left = asked + STALE - Date.now();
+		if (!status) return null;
+		const expire = () => {
+			seen.stale.add(status.node);
+			changed(seen);
+		};
+		seen.status.set(status.node, status);
+		seen.stale[left > 0 ? 'delete' : 'add'](status.node);
+		clearTimeout(expiry.get(status.node));
+		expiry.set(status.node, setTimeout(expire, left));
+		return status;
+	}
 	/** @param {string} node */
 	async function other(node) {
-		const status = await ask(node, ['status']);
-		if (status) seen.status.set(node, status);
-		else seen.status.delete(node);
+		const status = await refresh(node);
+		if (!status) seen.status.delete(node);
 		return Boolean(status?.healthy);
 	}
 	/** @param {string} node */
@@ -82,8 +101,7 @@ export function look(changed) {
 		return Boolean(list);
 	}
 	async function own() {
-		/** @type {Status | null} */
-		const status = await ask(null, ['status']);
+		const status = await refresh(null);
 		seen.lost = !status;
 		if (status && !seen.self) {
 			seen.self = status.node;
@@ -92,7 +110,7 @@ export function look(changed) {
 			status.nodes.forEach(n => figures(n.name));
 			status.nodes.filter(n => !n.self).forEach(n => repeat(() => other(n.name)));
 		}
-		if (status) seen.status.set(status.node, status);
+		if (!status && seen.self) seen.stale.add(seen.self);
 		return Boolean(status?.healthy);
 	}
 	/** The connection to a node that has lost its power stays open for a minute. */

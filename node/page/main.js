@@ -21,7 +21,7 @@ import { legend, ring } from './ring.js';
 import { user } from './ringctl.js';
 import { screen, terminal } from './screen.js';
 import { follow } from './tasks.js';
-import { verdict } from './verdict.js';
+import { HEADLINE, verdict } from './verdict.js';
 
 const page = /** @type {HTMLElement} */ (document.querySelector('main')),
 	bar = /** @type {HTMLElement} */ (document.querySelector('body > header'));
@@ -116,8 +116,8 @@ function drawSoon() {
 
 /** @param {import('./look.js').Seen} seen */
 function changed(seen) {
-	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests, seen.load) ?? cluster) : null;
-	document.title = cluster ? `${cluster.name}: ${cluster.healthy ? 'healthy' : 'not healthy'}` : 'Ringlet';
+	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests, seen.load, seen.stale) ?? cluster) : null;
+	document.title = cluster ? `${cluster.name}: ${HEADLINE[cluster.health].toLowerCase()}` : 'Ringlet';
 	for (const n of cluster?.nodes ?? []) {
 		if (followed.has(n.name) || !n.status) continue;
 		followed.add(n.name);

@@ -5,6 +5,7 @@ import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { graphs } from './figures.js';
+import { isComplaint } from './findings.js';
 import { run } from './ringctl.js';
 import { size, speed } from './words.js';
 
@@ -77,7 +78,7 @@ function disk(d, name, missing) {
 			'td',
 			{},
 			isNew && button('Use it …', () => perform(deeds.replace(name, d)), { class: 'small' }),
-			canGo && button('Take out …', () => perform(deeds.fail(name, d)), { class: 'small' }),
+			canGo && button('Take out …', () => perform(deeds.fail(name, String(d.number))), { class: 'small' }),
 		),
 	);
 }
@@ -124,14 +125,16 @@ export function node(name, now) {
 		const cluster = now(),
 			n = cluster?.nodes.find(one => one.name === name);
 		if (!cluster || !n) return [];
-		const complaints = n.status?.complaints ?? [];
+		const complaints = cluster.findings
+			.filter(isComplaint)
+			.filter(f => (f.node ? f.node === name : f.involves.includes(name) || n.status?.findings.some(own => own.id === f.id)));
 		return [
 			h('p', { class: 'lead' }, summary(n, cluster), h('span', { class: 'quiet' }, n.address)),
 			complaints.length > 0 &&
 				h(
 					'ul',
 					{ class: 'complaints' },
-					complaints.map(text => h('li', {}, text)),
+					complaints.map(f => h('li', {}, f.summary)),
 				),
 			actions(n, cluster),
 			n.load && history([name], n.load.node, n.load.node.memory_size),

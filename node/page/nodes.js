@@ -7,15 +7,20 @@ import { percent, size } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Node} Node @typedef {import('./cluster.js').Volume} Volume */
 
+/** Checks whose findings mean that a node has not proven that it could take over. */
+const UNPROVEN = ['root-hangs', 'array-hangs', 'libvirt-hangs', 'proof-missing', 'proof-pending', 'status-missing'];
+
 /** Memory is only one of the conditions. @param {Volume} v @param {LoadVolume} load @param {Cluster} cluster @returns {[string, string]} mood and words */
 export function carried(v, { other, guest_memory: needs, spare_memory: spare }, cluster) {
 	const unfit = cluster.guests.find(
-		g => g.volume === v.name && cluster.complaints.some(c => c.text.startsWith(`guest ${g.name} would not start on`)),
+		g => g.volume === v.name && cluster.findings.some(f => f.code === 'guest-stranded' && f.subject === g.name),
 	);
 	const state = cluster.nodes.find(n => n.name === other)?.state;
 	if (state !== 'well') return ['no', `${other} cannot carry it: it is ${state === 'drained' ? 'drained' : 'away'}`];
 	if (!v.halves.find(half => half.on === other)?.good) return ['no', `${other} cannot carry it: its replica is behind`];
 	if (unfit) return ['no', `${other} could not start ${unfit.name}`];
+	if (cluster.findings.some(f => f.node === other && UNPROVEN.includes(f.code)))
+		return ['unknown', `not known whether ${other} could carry it`];
 	if (needs === 0) return ['yes', `${other} could carry it`];
 	if (spare === null) return ['unknown', `not known yet whether ${other} could carry it`];
 	return needs > spare

@@ -149,7 +149,7 @@ export const nodeWords = n =>
 		? 'has to be fenced'
 		: n.state === 'gone'
 			? 'not in the cluster'
-			: n.state === 'unknown'
+			: n.state === 'unknown' || !n.status
 				? 'unknown'
 				: n.state === 'drained'
 					? 'drained'
@@ -157,7 +157,6 @@ export const nodeWords = n =>
 
 /** @param {Node} n @param {Point} p @param {{w: number, h: number}} box @param {(node: string) => void} open */
 function nodeOf(n, p, box, open) {
-	const ill = n.status?.complaints.some(text => !/^(r\d|node)/.test(text)); // those of volumes are shown at their halves
 	return s(
 		'g',
 		{
@@ -176,7 +175,7 @@ function nodeOf(n, p, box, open) {
 		},
 		s('rect', { class: 'box', x: p.x - box.w, y: p.y - box.h, width: 2 * box.w, height: 2 * box.h, rx: 14 }),
 		s('circle', {
-			class: n.state === 'well' && ill ? 'lamp ill' : 'lamp',
+			class: n.state === 'well' && n.ill ? 'lamp ill' : 'lamp',
 			cx: p.x - box.w + 17,
 			cy: p.y - 8,
 			r: 4.5,

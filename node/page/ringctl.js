@@ -64,14 +64,22 @@ export function run(node, words, mixed = false, input = undefined) {
 	});
 }
 
-/** A command that prints one JSON value; null: no answer. @param {string | null} node @param {string[]} words */
-export async function ask(node, words) {
-	const { out } = await run(node, ['ringctl', ...words, '--json']);
+/** @param {Answer} answer */
+function parsed({ out }) {
 	try {
 		return JSON.parse(out);
 	} catch {
 		return null;
 	}
+}
+
+/** A command that prints one JSON value; null: no answer. @param {string | null} node @param {string[]} words */
+export const ask = async (node, words) => parsed(await run(node, ['ringctl', ...words, '--json']));
+
+/** An older release prints no findings, so this node's ringctl adds them. @param {string | null} node @returns {Promise<Status | null>} */
+export async function askStatus(node) {
+	const status = await ask(node, ['status']);
+	return !status || status.findings ? status : parsed(await run(null, ['ringctl', 'status', '--adapt'], false, JSON.stringify(status)));
 }
 
 /** Takes a stream apart into lines. @param {(line: string) => void} take @returns {(data: string) => void} */

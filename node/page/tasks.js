@@ -11,6 +11,8 @@ const NAME = 'ringlet-task',
 const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 'ringctl', NAME];
 /** Under this facility a switch-over repeats its last line, for the journal's other readers. */
 const DAEMON = '3';
+/** A task's first line. The name of ringctl is left out of what is shown. */
+const BEGIN = /^begin (ringctl |(?=stonith_admin |systemctl ))/;
 const TOLD = 'echo "begin $*"; echo "begun by $RINGLET_USER"; "$@"; echo "end $?"';
 
 /**
@@ -80,8 +82,8 @@ function record(node, text, changed) {
 	const id = entry.SYSLOG_IDENTIFIER === NAME ? entry._SYSTEMD_UNIT : `${node} ${entry._PID}`;
 	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!guest (?:console|snapshots) )(.*)/.exec(line) ?? [];
 	const task = tasks.get(id);
-	if (line.startsWith('begin ringctl ')) {
-		outlive(add(id, node, line.slice('begin ringctl '.length), at), entry._PID, changed);
+	if (BEGIN.test(line)) {
+		outlive(add(id, node, line.replace(BEGIN, ''), at), entry._PID, changed);
 	} else if (command && entry.SYSLOG_IDENTIFIER !== NAME) {
 		outlive(Object.assign(add(id, node, command, at), { from, said: [`typed on ${node} by ${who}`] }), entry._PID, changed);
 	} else if (task) {
@@ -116,10 +118,10 @@ export function follow(node, changed, news) {
 }
 
 /**
- * Begins ringctl with these words. What it says arrives through the journal.
+ * Begins ringctl, or another program that BEGIN knows, with these words. What it says arrives through the journal.
  * @param {string | null} node null: here @param {string[]} words @returns {Promise<string | null>} null, or why it did not begin
  */
-export async function begin(node, words) {
+export async function begin(node, words, program = 'ringctl') {
 	const unit = `${NAME}-${Date.now().toString(36)}${Math.random().toString(36).slice(2, 6)}`;
 	const { status, err } = await run(node, [
 		'systemd-run',
@@ -134,7 +136,7 @@ export async function begin(node, words) {
 		'-c',
 		TOLD,
 		'sh',
-		'ringctl',
+		program,
 		...words,
 	]);
 	return status === 0 ? null : err || 'the node does not answer';

@@ -46,15 +46,21 @@ interface StatusVolume {
 interface StatusGuest { name: string; volume: string | null; on: string | null; wanted: boolean | null; failed: boolean; pending: string | null; stored: number | null }
 interface StatusUps { answers: boolean; model: string | null; on_battery: boolean; battery_low: boolean; charge: number | null; seconds_left: number | null; halted: boolean }
 interface StatusNetwork { name: string; vlan: number | null; bridge: string }
+type Urgency = 'note' | 'warning' | 'critical';
+interface StatusFinding {
+	id: string; code: string; node: string | null; subject: string | null; state: 'bad' | 'unknown'; urgency: Urgency;
+	since: number | null; muted_until: number | null; cause: string | null; involves: string[]; remedy: string[] | null; run_on: string | null;
+	self_healing: boolean; summary: string; effect: string | null; advice: string | null; adapted?: boolean;
+}
 interface Status {
 	cluster: string; node: string; version: string; nodes: StatusNode[]; lan: StatusLink & { port: string }; cables: StatusCable[];
 	listening: boolean; disks: StatusDisk[]; arrays: StatusArray[]; volumes: StatusVolume[];
 	quorum: { quorate: boolean | null; votes: number | null; expected: number | null };
 	networks: StatusNetwork[];
 	guests: StatusGuest[];
-	can_lose: { text: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };
+	can_lose: { nodes_text?: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };
 	ups: StatusUps | null; rehearsal?: StatusRehearsal | null;
-	healthy: boolean; complaints: string[]; remarks: string[];
+	healthy: boolean; findings: StatusFinding[];
 }
 interface ListedGuest {
 	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'unknown';

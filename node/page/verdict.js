@@ -1,60 +1,67 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The first look: is all well, what can be lost now, and what to do if not. The words are those of `ringctl status`.
 import { perform } from './confirm.js';
-import { recommended } from './deeds.js';
+import { muteAction, remedyAction } from './deeds.js';
 import { button, h, s } from './dom.js';
-import { advice, ago, count, left } from './words.js';
+import { fold, groupsOf, isComplaint, isMuted } from './findings.js';
+import { ago, count, left, moment, sentence } from './words.js';
 
-/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Remark} Remark */
-const SHOWN = 4; /* sentences at once */
+/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./findings.js').Finding} Finding @typedef {import('./findings.js').Group} Group */
+const SHOWN = 4; /* headlines at once, and notes */
 
-/** What the cluster mends by itself. */
-const MENDS = /^r\d is syncing|rebuilding|^r\d cannot move to \w+ now: Pacemaker does not know/;
+export const HEADLINE = { healthy: 'Healthy', unknown: 'Health unknown', repairing: 'Not healthy', bad: 'Not healthy' };
 
-/** @param {'good' | 'bad' | 'mends'} kind */
+/** @param {import('./findings.js').Health} kind */
 const sign = kind =>
 	s(
 		'svg',
 		{ viewBox: '0 0 48 48', class: `sign ${kind}`, 'aria-hidden': 'true' },
 		s('circle', { cx: 24, cy: 24, r: 22 }),
-		s('path', { d: kind === 'good' ? 'M14.5 25l6.5 6.5L34 18' : 'M24 13.5v13.5M24 34v.2' }),
+		s('path', { d: kind === 'healthy' ? 'M14.5 25l6.5 6.5L34 18' : 'M24 13.5v13.5M24 34v.2' }),
 	);
 
-/** Nothing comes home while its home is gone. @param {string[]} words @param {Cluster} cluster */
-const inVain = ([verb, volume], { nodes, volumes }) =>
-	verb === 'home' && nodes.find(n => n.name === volumes.find(v => v.name === volume)?.home)?.state !== 'well';
+/** @param {import('./deeds.js').Deed | null} action @param {string} kind */
+const actionButton = (action, kind) => action && button(action.title + (action.at_once ? '' : ' …'), () => perform(action), { class: kind });
 
-/** A command that ringctl recommends becomes a button. @param {Remark} remark @param {Cluster} cluster */
-function sentence({ text, node }, cluster) {
-	const { text: before, words } = advice(text),
-		status = cluster.nodes.find(n => n.name === node)?.status ?? null;
-	const vain = words !== null && inVain(words, cluster),
-		deed = words && !vain && recommended(words, node, before, status),
-		whole = /^(r\d|node)/.test(text) || node === cluster.self;
+/** A remedy is a button if the page has one, or else a command. @param {Finding} f @param {Cluster} cluster @param {boolean} lead it has times and a mute */
+function finding(f, cluster, lead) {
+	const action = remedyAction(f, cluster.nodes),
+		command = f.remedy?.join(' '),
+		typed = command && !action && !f.advice?.includes(command) && `run${f.run_on ? ` on ${f.run_on}` : ''}: ${command}`,
+		more = [f.effect, f.advice, typed].flatMap(clause => (clause ? [sentence(clause)] : [])).join(' '),
+		times = [lead && f.since && `since ${moment(f.since)}`, lead && f.muted_until && `muted until ${moment(f.muted_until)}`];
 	return h(
-		'li',
-		{ 'data-key': `${node} ${text.replace(/\d+ %[^)]*/, '')}` },
-		!whole && h('b', {}, `${node}: `),
-		deed ? `${before}:` : vain ? before.replace(/; to bring it home$/, '') : text,
-		deed && button(deed.title, () => perform(deed), { class: 'small' }),
+		'div',
+		{ class: lead ? 'finding lead' : 'finding' },
+		h('p', {}, h('b', {}, f.summary), h('span', { class: 'quiet' }, times.filter(Boolean).map(time => ` · ${time}`))),
+		more && h('p', {}, more),
+		actionButton(action, 'small'),
+		lead && actionButton(muteAction(f), 'small plain'),
 	);
 }
 
-/** @param {Remark[]} list @param {Cluster} cluster @param {string} kind */
-function sentences(list, cluster, kind) {
-	const all = list.map(remark => sentence(remark, cluster)),
-		rest = all.slice(SHOWN);
-	const more = rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more`), h('ul', {}, rest));
-	return all.length > 0 && h('div', { 'data-key': kind, class: kind }, h('ul', {}, all.slice(0, SHOWN)), more);
+/** @template {{urgency: Urgency}} T @param {T[]} list @param {number} room @param {string} noun @param {(item: T) => Element} view */
+function folded(list, room, noun, view) {
+	const { shown, hidden } = fold(list, room);
+	return [...shown.map(view), hidden.length > 0 && h('details', {}, h('summary', {}, count(hidden.length, noun)), hidden.map(view))];
 }
 
-/** "any one node except node1: r1 is syncing, 4 min left" @param {string} text */
-function spared(text) {
-	const [what, ...why] = text.split(': '),
-		none = /^(no|unknown)\b|^not every \w+$/.test(what);
-	const kind = none ? 'no' : why.length > 0 || /except|^not/.test(what) ? 'some' : 'yes';
-	return h('li', { class: kind }, what, why.length > 0 && h('span', { class: 'why' }, why.join(': ')));
+/** @param {Group} g @param {Cluster} cluster */
+function group(g, cluster) {
+	const { id, state } = g.cause,
+		kind = isMuted(g) ? 'muted' : state === 'unknown' && g.urgency === 'warning' ? 'unknown' : g.urgency,
+		nth = cluster.findings.filter(f => f.id === id).indexOf(g.cause);
+	return h(
+		'div',
+		{ class: `group ${kind}`, 'data-key': nth ? `${id} ${nth}` : id },
+		finding(g.cause, cluster, isComplaint(g)),
+		folded(g.symptoms, 0, 'symptom', f => finding(f, cluster, f.urgency === 'critical')),
+	);
 }
+
+/** @param {Group[]} list @param {Cluster} cluster @param {string} kind */
+const groups = (list, cluster, kind) =>
+	list.length > 0 && h('div', { 'data-key': kind, class: `groups ${kind}s` }, folded(list, SHOWN, `more ${kind}`, g => group(g, cluster)));
 
 /** The last backups, if there are any. @param {Cluster} cluster */
 function backups({ guests }) {
@@ -75,26 +82,26 @@ function power(ups) {
 
 /** @param {Cluster} cluster */
 export function verdict(cluster) {
-	const { healthy, complaints, remarks, spare } = cluster,
+	const { health, canLose } = cluster,
+		all = groupsOf(cluster.findings),
 		more = [
 			['Backups', backups(cluster)],
 			['UPS', power(cluster.ups)],
 			['Rehearsal', cluster.rehearsal && `${cluster.rehearsal.outcome}, ${ago(cluster.rehearsal.time)}`],
-		].filter(([, text]) => text),
-		mends = !healthy && complaints.every(c => MENDS.test(c.text));
+		].filter(([, text]) => text);
 	return h(
 		'section',
 		{ class: 'verdict', 'aria-label': 'Health', 'data-key': 'verdict' },
 		h(
 			'div',
 			{ class: 'headline', role: 'status' },
-			sign(healthy ? 'good' : mends ? 'mends' : 'bad'),
-			h('h2', {}, healthy ? 'Healthy' : 'Not healthy'),
+			sign(health),
+			h('h2', {}, HEADLINE[health]),
 		),
-		h('div', {}, h('h3', {}, 'You can lose now'), h('ul', { class: 'spare' }, [spare.nodes, spare.cables, spare.disks].map(spared))),
+		h('div', {}, h('h3', {}, 'You can lose now'), h('ul', { class: 'spare' }, canLose.map(({ kind, text }) => h('li', { class: kind }, text)))),
 		more.map(([term, text]) => h('div', { 'data-key': term }, h('h3', {}, term), h('p', {}, text))),
-		sentences(complaints, cluster, mends ? 'complaints mends' : 'complaints'),
-		mends && h('p', { class: 'quiet' }, 'The cluster is repairing this. There is nothing for you to do.'),
-		sentences(remarks, cluster, 'remarks'),
+		groups(all.filter(isComplaint), cluster, 'problem'),
+		health === 'repairing' && h('p', { class: 'quiet' }, 'The cluster is repairing this. There is nothing for you to do.'),
+		groups(all.filter(g => !isComplaint(g)), cluster, 'note'),
 	);
 }

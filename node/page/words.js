@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Numbers as people say them, and the commands in ringctl's sentences.
+// Numbers as people say them.
 
 /** @param {number | null | undefined} bytes */
 export function size(bytes) {
@@ -41,13 +41,12 @@ export const ago = time => (time - Date.now() / 1000 < 3600 ? `${span(time)} ago
 /** @param {number} n @param {string} noun */
 export const count = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
-/**
- * "r3 is on node2, its standby; to bring it home, run: ringctl home r3" has a command that the page can offer as a
- * button. The sentence keeps its words up to there.
- * @param {string} sentence @returns {{text: string, words: string[] | null}}
- */
-export function advice(sentence) {
-	const found = /^(.*?),?( then)? \(?run: ringctl ([a-z][\w -]*[\w])\)?(.*)$/.exec(sentence);
-	if (!found || found[4]) return { text: sentence, words: null };
-	return { text: found[1], words: found[3].split(' ') };
+/** "03:12", with the day unless that is today. @param {number} time seconds since 1970 */
+export function moment(time) {
+	const date = new Date(time * 1000),
+		today = date.toDateString() === new Date().toDateString();
+	return date.toLocaleString([], { hour: '2-digit', minute: '2-digit', ...(today ? {} : { month: 'short', day: 'numeric' }) });
 }
+
+/** As ringctl does it: names keep their case, and a full stop would seem part of a command. @param {string} clause */
+export const sentence = clause => clause.replace(/^[a-z](?!\S*\d)/, c => c.toUpperCase()) + (clause.includes(': ') ? '' : '.');

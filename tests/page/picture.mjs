@@ -12,7 +12,7 @@ const [program, folder] = process.argv.slice(2),
 const DIALOG = "[...document.querySelectorAll('dialog')].pop()";
 
 /** @param {string} world */
-async function see(world, height = 910) {
+async function see(world, height = 980) {
 	const page = await chromium.open(`http://127.0.0.1:${port}/?world=${world}`, { width: 1280, height });
 	await page.wait(`${says('5 of 6 run')} && document.querySelectorAll('.ring .spoke:not(.unseen)').length === 3 && document.querySelectorAll('.carried').length === 3`);
 	return page;

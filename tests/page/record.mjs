@@ -15,12 +15,12 @@ const ringctl = resolve(process.env.RINGCTL ?? 'build/ringctl');
  * @typedef {Record<string, Record<string, Answer>>} Recording by node, then by the words of the command
  */
 
-/** @param {string[]} words @param {string} root @returns {Promise<Answer>} */
-function ask(words, root) {
+/** @param {string[]} words @param {string} root @param {string} [input] @returns {Promise<Answer>} */
+function ask(words, root, input) {
 	return new Promise(answer => {
 		execFile(ringctl, [...words, '--root', root], { maxBuffer: 1 << 26 }, (error, out, err) =>
 			answer({ status: error ? Number(error.code) : 0, out, err: err.replaceAll(root, '') }),
-		);
+		).stdin.end(input);
 	});
 }
 
@@ -46,7 +46,12 @@ export async function record(name) {
 		const list = await ask(['guest', 'list', '--here', '--json'], root),
 			here = JSON.parse(list.out).guests;
 		guests = join2(guests, list);
-		if (worlds[name].older?.includes(Number(node.slice(4)))) continue;
+		if (worlds[name].older?.includes(Number(node.slice(4)))) {
+			const status = recording[node]['status --json'];
+			status.out = JSON.stringify(JSON.parse(status.out), (key, value) => (['findings', 'nodes_text'].includes(key) ? undefined : value));
+			recording.node1['status --adapt'] = await ask(['status', '--adapt'], join(folder, 'node1'), status.out);
+			continue;
+		}
 		counters(root, here, 0);
 		await ask(['load', 'collect'], root);
 		counters(root, here, 60);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes a pretended cluster as captured trees, one for each living node, for `ringctl --root`. A world says only what
 // is special about it; everything else is healthy.
-import { createHash } from 'node:crypto';
-import { mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { derive, port, put, sysfs } from './files.mjs';
 import { define } from './guests.mjs';
 
 const CLUSTER = '00000000-0000-4000-8000-000000000001';
@@ -19,24 +19,17 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {number[]} [missing] nodes without their disk 2, and with a new one
  * @property {string[]} [vlans] of guests, as in the profile
  * @property {number} [free] GiB on each volume
- * @property {number[]} [older] nodes of a release without figures
+ * @property {number[]} [older] nodes of a release without figures and findings
+ * @property {number[]} [hung] nodes whose root file system hangs, and so does their status
+ * @property {Record<number, string[][]>} [faults] by node: code, subject, remedy and text of what its services have found
+ * @property {string[]} [muted] ids of findings
  * @property {string} [rehearsed] the outcome of a rehearsal three days ago
  * @property {boolean} [split] this node hears nobody
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
  */
 
-/** @param {string} file @param {string | string[]} text */
-function put(file, text) {
-	mkdirSync(dirname(file), { recursive: true });
-	writeFileSync(file, Array.isArray(text) ? text.join('\n') + '\n' : text + '\n');
-}
-
-/** An id as docs/reference/formats.md derives it. @param {number} node @param {string} name */
-function uuid(node, name) {
-	const h = createHash('sha256').update(`${CLUSTER}/node${node}/${name}`).digest('hex');
-	const variant = (0x8 | (parseInt(h[16], 16) & 3)).toString(16);
-	return `${h.slice(0, 8)}-${h.slice(8, 12)}-8${h.slice(13, 16)}-${variant}${h.slice(17, 20)}-${h.slice(20, 32)}`;
-}
+/** @param {number} node @param {string} name */
+const uuid = (node, name) => derive(`${CLUSTER}/node${node}/${name}`);
 
 /** @param {World} w @param {number} k */
 const after = (w, k) => (k % w.nodes) + 1;
@@ -50,15 +43,6 @@ const alive = (w, k) => !(w.dead ?? []).includes(k);
 function user(w, k) {
 	const on = w.away?.[`r${k}`] ?? k;
 	return alive(w, on) && !w.split ? on : alive(w, before(w, k)) && !w.split ? before(w, k) : 0;
-}
-
-/** @param {string} root @param {string} name @param {boolean} carrier @param {number} speed @param {number} mtu */
-function port(root, name, carrier, speed, mtu) {
-	const at = join(root, 'sys/class/net', name);
-	put(join(at, 'type'), '1');
-	put(join(at, 'carrier'), carrier ? '1' : '0');
-	put(join(at, 'speed'), String(carrier ? speed : -1));
-	put(join(at, 'mtu'), String(mtu));
 }
 
 /** @param {World} w @param {string} root @param {number} k */
@@ -157,13 +141,6 @@ function disks(w, root, k) {
 	}
 	put(join(root, 'captured/disks'), seen);
 	put(join(root, 'var/lib/ringlet/disks'), known);
-}
-
-/** @param {string} root @param {string} name @param {string} serial */
-function sysfs(root, name, serial) {
-	put(join(root, 'sys/class/block', name, 'size'), '7814037168');
-	put(join(root, 'sys/class/block', name, 'queue/logical_block_size'), '512');
-	put(join(root, 'sys/class/block', name, 'device/serial'), serial);
 }
 
 /** The line of one half in /proc/drbd. @param {World} w @param {number} k @param {number} v @param {number} minor */
@@ -284,7 +261,13 @@ function cluster(w, root, k) {
 	put(join(root, 'captured/crm_mon'), crmMon(w, k));
 	const guests = w.guests ?? [];
 	put(join(root, 'var/lib/pacemaker/cib/cib.xml'), [
-		'<cib><configuration><resources>',
+		'<cib><configuration><crm_config>',
+		...(w.muted ?? []).map(
+			id =>
+				`<cluster_property_set id="ringlet-mute-${derive(`mute/${id}`)}">` +
+				`<nvpair value="${Math.floor(Date.now() / 1000) + 7 * 86400}"/></cluster_property_set>`,
+		),
+		'</crm_config><resources>',
 		...guests
 			.filter(g => g.off)
 			.map(
@@ -311,6 +294,7 @@ function proofs(w, root, k) {
 		release: '0.4.0',
 		profile_id: 'same',
 		probes: { root: 'passed', own: 'passed', copy: 'passed', libvirt: 'passed' },
+		waiting: w.hung?.includes(node) ? { root: 150 } : {},
 		cables: [node, before(w, node)].map(cable => ({ cable, state: works(cable) ? 'good' : 'dead' })),
 	}));
 	put(join(root, 'run/ringlet/proofs'), JSON.stringify({ proofs: all }));
@@ -322,7 +306,7 @@ export function writeTrees(w, folder) {
 	for (let k = 1; k <= w.nodes; k++) {
 		const root = join(folder, `node${k}`);
 		rmSync(root, { recursive: true, force: true });
-		if (!alive(w, k) || (w.split && k > 1)) continue;
+		if (!alive(w, k) || (w.split && k > 1) || w.hung?.includes(k)) continue;
 		living.push(`node${k}`);
 		if (w.rehearsed) put(join(root, 'var/lib/ringlet/rehearsal/last'), `${Math.floor(Date.now() / 1000) - 3 * 86400} ${w.rehearsed}`);
 		const names = Array.from({ length: w.nodes }, (_, i) => [
@@ -351,6 +335,7 @@ export function writeTrees(w, folder) {
 		volumes(w, root, k);
 		cluster(w, root, k);
 		proofs(w, root, k);
+		if (w.faults?.[k]) put(join(root, 'run/ringlet/faults/world'), w.faults[k].map(fields => fields.join('\t')));
 	}
 	return living;
 }

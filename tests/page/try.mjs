@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { ago } from '../../node/page/words.js';
 import { browser, says } from './browser.mjs';
 import { closeAll, snapshotDeeds } from './clicks.mjs';
+import { health } from './health.mjs';
 import { rewrite, server, silent, tell } from './serve.mjs';
 
 await new Promise(ready => {
@@ -261,19 +262,6 @@ async function imported() {
 	await page.close();
 }
 
-/** On a phone. A volume does not come home to a node that is off. */
-async function dead() {
-	const page = await see('dead', { width: 390, height: 800 });
-	await page.wait(says('node3 is not in the cluster'));
-	await page.wait(says('r3 is on node2, its standby'));
-	await page.wait(says('node3 cannot carry it: it is away'));
-	await shoot(page, 'phone');
-	assert.equal(await page.ask(says('Bring r3 home')), false);
-	assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
-	assert.deepEqual(page.faults, []);
-	await page.close();
-}
-
 /** The first sight of other clusters. SHOTS: a folder for their pictures. */
 async function sights() {
 	for (const [world, text, how] of [
@@ -332,7 +320,7 @@ try {
 	await audited();
 	await stored();
 	await imported();
-	await dead();
+	await health(see, shoot);
 	await sights();
 	await journal();
 	await lost();

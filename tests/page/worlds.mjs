@@ -19,12 +19,19 @@ const hundred = Array.from({ length: 100 }, (_, i) => ({
 	off: i % 9 === 4,
 }));
 
+const syncing = { r1: { percent: 43.7, left: '0:04:12' } };
+const lost = file => ['data-lost', 'web', '', `guest web has lost data in ${file} that no disk could read; restore it`];
+
 /** @type {Record<string, World>} */
 export const worlds = {
 	healthy: { nodes: 3, guests: few, rehearsed: 'passed' },
 	stored: { nodes: 3, guests: few },
 	dead: { nodes: 3, dead: [3], guests: few },
-	syncing: { nodes: 3, syncing: { r1: { percent: 43.7, left: '0:04:12' } }, guests: few },
+	syncing: { nodes: 3, syncing, guests: few },
+	full: { nodes: 3, syncing, faults: { 1: [['volume-full', 'r1', '', 'r1 is full; delete a snapshot or an ISO']] }, guests: few },
+	hung: { nodes: 3, hung: [2], guests: few },
+	old: { nodes: 3, older: [3], missing: [3], guests: few },
+	muted: { nodes: 3, dead: [3], muted: ['node-down/node3'], faults: { 1: [lost('disk1.raw'), lost('disk2.raw')] }, guests: few },
 	split: { nodes: 3, split: true, guests: few },
 	three: { nodes: 3, older: [3], guests: few.slice(0, 3) },
 	hundred: { nodes: 3, guests: hundred },

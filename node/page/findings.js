@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The findings of all nodes as one list, and what follows from it. Only fields decide; texts are for people. Pure.
+
+/**
+ * @typedef {StatusFinding & {from: string | null}} Finding from: a node that has reported it; null: the page found it
+ * @typedef {{cause: Finding, symptoms: Finding[], urgency: Urgency}} Group urgency: the highest in the group
+ * @typedef {{kind: 'yes' | 'some' | 'no' | 'unknown', text: string}} Tolerance
+ * @typedef {'healthy' | 'unknown' | 'repairing' | 'bad'} Health unknown: an answer is missing, and the others find nothing
+ */
+
+const WEIGHT = { note: 0, warning: 1, critical: 2 };
+
+/** @param {{urgency: Urgency}} f */
+export const isComplaint = f => f.urgency !== 'note';
+
+/** Highest first; the first key that differs decides. @template T @param {T[]} list @param {(item: T) => (number | boolean)[]} keys */
+const ranked = (list, keys) =>
+	[...list].sort((a, b) => keys(b).map((key, i) => Number(key) - Number(keys(a)[i])).find(Boolean) ?? 0);
+
+/** One node speaks for each id. If it has several findings of that id, such as two damaged files, all stay. @param {Finding[]} reports */
+function merge(reports) {
+	const ids = new Set(reports.map(f => f.id));
+	return [...ids].flatMap(id => {
+		const same = reports.filter(f => f.id === id),
+			of = (/** @type {Finding} */ one) => same.filter(f => f.from === one.from),
+			[best] = ranked(same, f => [WEIGHT[f.urgency], of(f).length, !f.adapted, Boolean(f.remedy), f.from !== f.node]),
+			times = same.flatMap(f => f.since ?? []);
+		return of(best).map(f => ({
+			...f,
+			since: times.length ? Math.min(...times) : null,
+			muted_until: Math.max(...same.map(one => one.muted_until ?? 0)) || null,
+			self_healing: same.every(one => one.self_healing),
+			cause: same.find(one => one.cause && ids.has(one.cause))?.cause ?? null,
+		}));
+	});
+}
+
+/** A third node sees only that a replica is not confirmed. The volume's own nodes know why. @param {Finding} f @param {Finding[]} all */
+const isSuperseded = (f, all) =>
+	f.code === 'replica-unconfirmed' &&
+	f.urgency !== 'critical' &&
+	all.some(other => other.code === 'replica-syncing' && other.subject === f.subject);
+
+/** @param {string} node @param {Finding[]} reports @returns {Finding} */
+const unanswered = (node, reports) => ({
+	id: `${node}/status-missing`,
+	code: 'status-missing',
+	node,
+	subject: null,
+	state: 'unknown',
+	urgency: 'warning',
+	since: null,
+	muted_until: null,
+	cause: reports.find(f => f.node === node && ['root-hangs', 'proof-missing'].includes(f.code))?.id ?? null,
+	involves: [],
+	remedy: null,
+	run_on: null,
+	self_healing: false,
+	summary: `${node} has not sent its status`,
+	effect: null,
+	advice: `if this lasts, run on ${node}: ringctl status`,
+	from: null,
+});
+
+/** @param {Status[]} answers this node first @param {string[]} silent members without a fresh answer @returns {Finding[]} */
+export function findingsOf(answers, silent) {
+	const reports = answers.flatMap(status => status.findings.map(f => ({ ...f, from: status.node })));
+	return merge([...reports.filter(f => !isSuperseded(f, reports)), ...silent.map(node => unanswered(node, reports))]);
+}
+
+/** Each cause with its symptoms: the most urgent first, then what is muted, then the notes. @param {Finding[]} findings @returns {Group[]} */
+export function groupsOf(findings) {
+	/** Two nodes may each blame what the other takes for a symptom. Then both findings are causes. @param {Finding} f */
+	function root(f) {
+		let at = f;
+		for (let steps = 0; at.cause && steps < findings.length; steps++) at = findings.find(one => one.id === at.cause) ?? at;
+		return at.cause ? f : at;
+	}
+	const byUrgency = (/** @type {Finding[]} */ list) => ranked(list, f => [WEIGHT[f.urgency]]),
+		roots = findings.map(root);
+	const groups = [...new Set(roots)].map(cause => {
+		const symptoms = byUrgency(findings.filter((f, i) => f !== cause && roots[i] === cause));
+		return { cause, symptoms, urgency: byUrgency([cause, ...symptoms])[0].urgency };
+	});
+	return ranked(groups, g => [isComplaint(g), !isMuted(g), WEIGHT[g.urgency], !g.cause.self_healing]);
+}
+
+/** A critical symptom is not muted with its cause. @param {Group} group */
+export const isMuted = ({ cause, symptoms }) => [cause, ...symptoms.filter(f => f.urgency === 'critical')].every(f => f.muted_until);
+
+/** What is shown at once, and what after a click. Nothing critical is hidden. @template {{urgency: Urgency}} T @param {T[]} list @param {number} room */
+export function fold(list, room) {
+	const shown = list.filter((item, i) => i < room || item.urgency === 'critical');
+	return { shown, hidden: list.filter(item => !shown.includes(item)) };
+}
+
+/** @param {Finding[]} findings @returns {Health} */
+export function healthOf(findings) {
+	const complaints = findings.filter(isComplaint);
+	if (!complaints.length) return 'healthy';
+	if (complaints.every(f => !f.from)) return 'unknown';
+	return complaints.every(f => f.self_healing) ? 'repairing' : 'bad';
+}
+
+/** The nodes on which all answers agree; in the words of a node that says just that. @param {Status[]} answers @returns {Tolerance} */
+function nodeTolerance(answers) {
+	const said = answers.map(status => status.can_lose),
+		all = answers[0].nodes.map(n => n.name),
+		nodes = all.filter(name => said.every(one => one.nodes?.includes(name))),
+		kind = nodes.length === all.length ? 'yes' : nodes.length ? 'some' : 'no';
+	const text = said.find(one => one.nodes_text && (one.nodes?.length ?? 0) === nodes.length)?.nodes_text;
+	return { kind, text: text ?? { yes: 'any one node', some: nodes.join(' or '), no: 'no node' }[kind] };
+}
+
+/** @param {Status[]} answers @param {'any_cable' | 'any_disk'} key @param {string} noun @returns {Tolerance} */
+function partTolerance(answers, key, noun) {
+	const not = answers.filter(status => !status.can_lose[key]).map(status => status.node);
+	if (!not.length) return { kind: 'yes', text: `any one ${noun}` };
+	if (not.length === answers.length) return { kind: 'no', text: `not every ${noun}` };
+	return { kind: 'some', text: `not every ${noun} of ${not.join(', ')}` };
+}
+
+/** What can be lost now. Nothing is promised while a member is silent. @param {Status[]} answers @param {string[]} silent @returns {Tolerance[]} */
+export function toleranceOf(answers, silent) {
+	const nodes = answers.length ? nodeTolerance(answers) : null;
+	if (nodes && !silent.length) return [nodes, partTolerance(answers, 'any_cable', 'cable'), partTolerance(answers, 'any_disk', 'disk')];
+	return [nodes?.kind === 'no' ? nodes : { kind: 'unknown', text: `unknown without an answer from ${silent.join(', ')}` }];
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the page makes of the findings of the real ringctl. It needs no browser.
+import assert from 'node:assert/strict';
+import { clusterOf } from '../../node/page/cluster.js';
+import { muteAction, remedyAction } from '../../node/page/deeds.js';
+import { fold, groupsOf, isComplaint, isMuted } from '../../node/page/findings.js';
+import { record } from './record.mjs';
+
+/** @returns {Promise<Status[]>} node1 first */
+async function statuses(world) {
+	const recording = await record(world);
+	return Object.values(recording)
+		.map(said => JSON.parse(said['status --json'].out))
+		.map(status => (status.findings ? status : JSON.parse(recording.node1['status --adapt'].out)));
+}
+
+const names = ['stored', 'syncing', 'full', 'dead', 'hung', 'old', 'muted', 'split'];
+const world = Object.fromEntries(await Promise.all(names.map(async name => [name, await statuses(name)])));
+
+const see = (all, self = 'node1', stale = []) => clusterOf(self, new Map(all.map(s => [s.node, s])), null, new Map(), new Set(stale));
+const problems = cluster => groupsOf(cluster.findings).filter(isComplaint);
+const headlines = cluster => problems(cluster).map(g => g.cause.id);
+const kinds = cluster => cluster.canLose.map(one => one.kind).join();
+/** What can be read without a click, however little room there is. */
+const visible = cluster => fold(groupsOf(cluster.findings), 0).shown.flatMap(g => [g.cause, ...fold(g.symptoms, 0).shown]);
+
+function worlds() {
+	for (const self of ['node1', 'node2', 'node3']) {
+		assert.deepEqual([see(world.stored, self).health, kinds(see(world.stored, self))], ['healthy', 'yes,yes,yes']);
+		assert.equal(see(world.syncing, self).health, 'repairing');
+		const full = see(world.full, self);
+		assert.deepEqual([full.health, ...headlines(full)], ['bad', 'node1/volume-full/r1', 'replica-syncing/r1']);
+		for (const stale of ['node1', 'node3']) {
+			const unsure = see(world.stored, self, [stale]);
+			assert.deepEqual([unsure.health, kinds(unsure), ...headlines(unsure)], ['unknown', 'unknown', `${stale}/status-missing`]);
+		}
+	}
+	assert.equal(see(world.stored.slice(0, 2)).health, 'unknown');
+	assert.equal(see(world.stored, 'node1', ['node1', 'node2', 'node3']).health, 'unknown');
+	assert.deepEqual(headlines(see(world.dead)), ['node-down/node3']);
+
+	const hung = see(world.hung),
+		reset = remedyAction(problems(hung)[0].cause, hung.nodes);
+	assert.deepEqual([kinds(hung), ...headlines(hung)], ['unknown', 'node2/root-hangs']);
+	assert.deepEqual([reset.node, reset.program, ...reset.words], ['node1', 'stonith_admin', '--reboot', 'node2']);
+
+	const old = see(world.old);
+	assert.deepEqual(headlines(old), ['node3/disk-missing/2']);
+	assert.equal(muteAction(problems(old)[0].cause), null);
+
+	assert.deepEqual(problems(see(world.muted)).map(isMuted), [false, false, true]);
+	assert.equal(see(world.muted).health, 'bad');
+}
+
+/** Each node allows the loss of other nodes, and has seen the trouble for another time. */
+function disagreement() {
+	const [finding] = world.dead[0].findings;
+	const cluster = see(
+		world.stored.map((status, i) => ({
+			...status,
+			findings: [{ ...finding, since: [20, 10, null][i] }],
+			can_lose: { ...status.can_lose, nodes: [['node1', 'node2'], ['node2', 'node3'], status.can_lose.nodes][i] },
+		})),
+	);
+	assert.deepEqual(cluster.findings.map(f => f.since), [10]);
+	assert.deepEqual(cluster.canLose[0], { kind: 'some', text: 'node2' });
+}
+
+const TEXTS = ['summary', 'effect', 'advice', 'text', 'nodes_text', 'complaints', 'remarks'];
+const nonsense = all => JSON.parse(JSON.stringify(all), (key, value) => (TEXTS.includes(key) ? 'r1 is syncing; run: ringctl home r1' : value));
+
+function decisions(cluster) {
+	const command = action => action && [action.node, action.program, action.words];
+	const decided = f => [f.id, command(remedyAction(f, cluster.nodes)), command(muteAction(f))];
+	const groups = groupsOf(cluster.findings).map(g => [g.urgency, isMuted(g), [g.cause, ...g.symptoms].map(decided)]);
+	return [cluster.health, kinds(cluster), cluster.nodes.map(n => n.ill), groups];
+}
+
+function check(all) {
+	const cluster = see(all),
+		reported = all.flatMap(status => status.findings),
+		shown = visible(cluster),
+		what = reported.map(f => f.id).join(' and ');
+	for (const f of reported.filter(one => one.urgency === 'critical'))
+		assert.ok(shown.some(one => one.id === f.id && one.summary === f.summary), `${f.id} is hidden, of ${what}`);
+	if (reported.some(isComplaint)) assert.notEqual(cluster.health, 'healthy', what);
+	if (cluster.findings.some(f => isComplaint(f) && !f.self_healing)) assert.notEqual(cluster.health, 'repairing', what);
+	assert.deepEqual(decisions(see(nonsense(all))), decisions(cluster), what);
+}
+
+/** On one node or two; unrelated, or one explains the other, or each explains the other. */
+function pairs() {
+	const found = Object.values(world).flatMap(all => all.flatMap(status => status.findings)),
+		pool = [...new Map(found.map(f => [f.code, f])).values()];
+	const place = (...lists) => check(world.stored.map((status, i) => ({ ...status, findings: lists[i] ?? [] })));
+	assert.ok(pool.length > 12);
+	for (const a of pool)
+		for (const b of pool) {
+			place([a, b]);
+			place([{ ...a, muted_until: 1 }], [{ ...b, cause: a.id }]);
+			place([{ ...a, cause: b.id }], [{ ...b, cause: a.id }]);
+		}
+}
+
+worlds();
+disagreement();
+Object.values(world).forEach(check);
+pairs();

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The health box in a browser, for try.mjs. findings.mjs tests what it decides.
+import assert from 'node:assert/strict';
+import { says } from './browser.mjs';
+import { first, rewrite } from './serve.mjs';
+
+const headlines = ids => `[...document.querySelectorAll('.problems .group')].map(g => g.dataset.key).join() === '${ids}'`;
+const ran = command => `[...document.querySelectorAll('.task.done .what')].some(t => t.title === '${command}')`;
+
+const cases = {
+	/** On a phone. A volume does not come home to a node that is off. */
+	async dead(page) {
+		await page.wait(headlines('node-down/node3'));
+		await page.wait(says('node3 is down · since'));
+		await page.wait(says('node3 cannot carry it: it is away'));
+		assert.equal(await page.ask(says('has no carrier')), false);
+		await page.ask("document.querySelector('.group summary').click()");
+		await page.wait(says('r3 is on node2, its standby'));
+		assert.equal(await page.ask(says('Bring r3 home')), false);
+		assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
+		await page.click('Mute …');
+		await page.ask("document.querySelectorAll('dialog [type=radio]')[1].click()");
+		await page.click('Mute');
+		await page.wait(ran('mute node-down/node3 --for 7d'));
+	},
+	async full(page) {
+		await page.wait(headlines('node1/volume-full/r1,replica-syncing/r1'));
+		assert.equal(await page.ask(says('nothing for you to do')), false);
+	},
+	async hung(page) {
+		await page.wait(headlines('node2/root-hangs'));
+		await page.wait(says('not known whether node2 could carry it'));
+		await page.click('Reset node2 …');
+		await page.type('dialog input', 'node2');
+		await page.click('Reset');
+		await page.wait(ran('stonith_admin --reboot node2'));
+	},
+	async old(page) {
+		await page.wait(headlines('node3/disk-missing/2'));
+		await page.wait(says('Use sde on node3'));
+	},
+	async muted(page) {
+		await page.wait(headlines('node1/data-lost/web,node1/data-lost/web 1,node-down/node3'));
+		await page.wait(says('muted until'));
+		await page.click('Unmute');
+		await page.wait(ran('mute node-down/node3 --off'));
+	},
+	/** The status of node3 begins to hang. The page's timers run twenty times as fast. */
+	async stored(page) {
+		await page.ask('(real => { setTimeout = (f, ms) => real(f, ms / 20); })(setTimeout)');
+		const again = () => page.ask("document.dispatchEvent(new Event('visibilitychange'))");
+		await page.wait("document.title === 'demo: healthy'");
+		await again();
+		await page.ask('new Promise(go => setTimeout(go, 40000))');
+		let release;
+		const hang = new Promise(go => {
+			release = () => go({ exit: 255 });
+		});
+		first.answer = argv => (argv.at(-2) === 'root@node3-ring' && argv.at(-1) === 'ringctl status --json' ? hang : null);
+		await page.wait(`${headlines('node3/status-missing')} && document.title === 'demo: health unknown'`);
+		assert.equal(await page.ask(says('any one node')), false);
+		first.answer = () => null;
+		release();
+		await page.wait("document.title === 'demo: healthy'");
+	},
+};
+
+export async function health(see, shoot) {
+	await rewrite('dead', 'status --json', /"since": *null/, '"since": 1797000000'); // a captured tree has no clock
+	for (const [world, test] of Object.entries(cases)) {
+		const page = await see(world, world === 'dead' ? { width: 390, height: 800 } : {});
+		await test(page);
+		await shoot(page, `health-${world}`);
+		assert.deepEqual(page.faults, [], world);
+		await page.close();
+	}
+}
