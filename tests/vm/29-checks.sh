@@ -18,16 +18,6 @@ named_in_time() { # ID NODE...
 	on "$2" ringctl status | sed -n '3,/^NODE/p' | sed -e '$d' -e '/^$/d' -e 's/^/seen: /' || true
 }
 
-root_hangs() {
-	mark "node1's root file system hangs"
-	suspend_array node1 root 'cat ../size'
-	named_in_time node1/root-hangs node2 node3
-	status_has node2 '.can_lose.nodes == ["node1"]' || fail "node2 still counts on node1"
-	suspend_array node1 root 'echo 0'
-	until_true 300 "all are healthy again" recovered
-	judge
-}
-
 standby_hangs() {
 	mark "r1's replica on node3 hangs"
 	suspend_array node3 copy 'cat ../size'
@@ -74,10 +64,15 @@ slow_and_lossy() {
 	blocked=$disturbed_write judge
 }
 
-# The history has the failures before it, although their node is dead. Load and resyncs have raised nothing else.
-killed() {
-	mark "node3 is killed"
-	cut_power node3
+# Its remedy resets the node, which stays off. Load and resyncs have raised nothing that was not done on purpose.
+root_hangs() {
+	off_at_a_reset node3
+	mark "node3's root file system hangs"
+	suspend_array node3 root 'cat ../size'
+	named_in_time node3/root-hangs node1 node2
+	status_has node1 '.can_lose.nodes == ["node3"]' || fail "node1 still counts on node3"
+	on node1 "$(on node1 ringctl status --json | jq -r '.findings[0].remedy | @sh')" || fail "the remedy has failed"
+	is_off node3 || fail "node3 counts as fenced, but still runs"
 	until_true 900 "guest3 answers from elsewhere" starts_again guest3
 	one_headline_and_events node3 r3 node1
 	on node2 ringctl mute node-down/node3 --for 2h || fail "it cannot be muted"
@@ -85,7 +80,7 @@ killed() {
 	until_true 60 "node1 knows who did that" has_events node1 'any(.kind == "command" and .person == "root" and (.text | test("mute")))'
 	on node1 ringctl events | sed 's/^/seen: /'
 	has_events node1 '[.[] | select(.state == "bad" and (.code | test("hangs|slow|lossy"))).subject] -
-		["node1", "node3/copy", "node2/vdb", "3"] == []' || fail "something sound was named"
+		["node3", "node3/copy", "node2/vdb", "3"] == []' || fail "something sound was named"
 	judge guest3 360
 }
 

@@ -25,8 +25,8 @@ static void found_root(struct evaluation *e, int node, const struct probe_result
 {
 	const char *name = node_name(e, node);
 	struct finding *f = found(e, CHECK_ROOT_HANGS, "", "the root file system of %s %s", name, how(probe));
-	finding_set(&f->effect, "its guests may still run, but they stop when another node fails");
-	finding_set(&f->text, "%s; shut its guests down from within, then reset it, or run: stonith_admin --reboot %s",
+	finding_set(&f->effect, "its guests may still run, but the next failure can stop all guests");
+	finding_set(&f->text, "%s; shut its guests down from within; then, to reset it, run: stonith_admin --reboot %s",
 		    f->text, name);
 	finding_remedy(f, "stonith_admin --reboot %s", name);
 	finding_set(&of_node(e, f, node, probe->waiting)->run_on, "%s", "");

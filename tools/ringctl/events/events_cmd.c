@@ -112,7 +112,7 @@ static void add_lines(struct listing *listing, char *bytes, size_t length)
 	for (char *line = bytes, *end; (end = memchr(line, '\n', length - (size_t)(line - bytes))); line = end + 1) {
 		*end = '\0';
 		if (event_line_time(line) >= listing->filter.since - HISTORY_SAME_CHANGE)
-			history_add(&listing->history, line);
+			history_append(&listing->history, line);
 	}
 }
 

@@ -18,7 +18,7 @@ static int64_t number_of(struct json_object *json, const char *key)
 	return json_object_get_int64(json_member(json, key, json_type_int));
 }
 
-void history_add(struct history *history, const char *line)
+void history_append(struct history *history, const char *line)
 {
 	struct json_object *json = json_tokener_parse(line);
 	struct history_event event = {.time = number_of(json, "time"),

@@ -42,7 +42,7 @@ struct history_filter {
 #define HISTORY_SAME_CHANGE 300 /* seconds within which the nodes report one change */
 
 /* Ignores a line that is no event. */
-void history_add(struct history *history, const char *line);
+void history_append(struct history *history, const char *line);
 /* Leaves what the filter lets through, by time, with each piece of work and each cluster-wide change once. */
 void history_select(struct history *history, const struct history_filter *filter);
 void history_free(struct history *history);
