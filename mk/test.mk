@@ -81,6 +81,13 @@ rehearsal-report: $(B)/rehearsal/whole.txt
 		sed 's/^./    &/' >>$(B)/rehearsal.md
 	mv $(B)/rehearsal.md docs/rehearsal.md
 
+# The tables of docs/reference/checks.md.
+.PHONY: checks-page
+checks-page: $(B)/ringctl
+	sed '/^## /,$$d' docs/reference/checks.md | sed '$$d' >$(B)/checks.md
+	$(B)/ringctl manual --checks >>$(B)/checks.md
+	mv $(B)/checks.md docs/reference/checks.md
+
 # The package alone is built, not the media.
 try: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) tool $(NODE_DEB)

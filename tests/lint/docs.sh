@@ -51,6 +51,10 @@ for file in tools/ringctl/status/status_json.c tools/ringctl/ring/cables_json.c;
 	done
 done
 
+ringctl manual --checks | tail -n +2 >"$work/checks"
+sed -n '/^## /,$p' docs/reference/checks.md | cmp -s - "$work/checks" ||
+	complain "docs/reference/checks.md is not what the table of checks says; run: make checks-page"
+
 # How a stick is made: the installer says it in the words of the page. Lines that a backslash joins are one.
 words=$(sed -e :a -e '/\\$/{N; s/\\\n//; ba' -e '}' installer/medium.c | sed -n 's/^#define WHOLE //p' |
 	grep -o '"[^"]*"' | tr -d '"\n')

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Each part of a cluster against each way to fail. A cell of the table is a finding, or says why it cannot be. The facts
- * of three nodes go through to status, JSON and mail, also in pairs of faults, and also with nonsense for all texts.
+ * Each part of a cluster against each way to fail. A cell of the table is a finding, or says why it cannot be. The
+ * facts of three nodes go through to status, JSON and mail, also in pairs of faults, and also with nonsense for all
+ * texts.
  */
 #include <setjmp.h>
 #include <stdarg.h>

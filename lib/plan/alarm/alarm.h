@@ -118,8 +118,9 @@ void alarm_merge(struct alarm_memory *common, const struct alarm_memory *own, in
 /* ---- alarm_sender.c ---- */
 
 /*
- * The node that speaks for all: the first one in the cluster that looks, and whose root file system works. 0: this node is outside the cluster.
- * looked: when each node last said that it looks; 0: it has said nothing; -1: it does not say when, as in 0.2.0.
+ * The node that speaks for all: the first one in the cluster that looks, and whose root file system works. 0: this node
+ * is outside the cluster. looked: when each node last said that it looks; 0: it has said nothing; -1: it does not say
+ * when, as in 0.2.0.
  */
 int alarm_speaker(const struct health_facts *facts, const int64_t looked[NODES_MAX], int64_t now);
 bool alarm_is_stale(int64_t looked, int64_t now);

@@ -7,8 +7,8 @@
 #include "plan/check/finding.h"
 
 /*
- * Sets the cause of each finding that another one explains, and sorts: the most urgent cause first, each followed by its
- * symptoms, then the notes. observer: the node that has found them, or "". A cause that is set already stays.
+ * Sets the cause of each finding that another one explains, and sorts: the most urgent cause first, each followed by
+ * its symptoms, then the notes. observer: the node that has found them, or "". A cause that is set already stays.
  */
 void findings_fold(struct findings *all, const char *observer);
 

@@ -40,7 +40,7 @@ const struct check checks[CHECKS] = {
 	"guests wait for the mains or the battery", "wait, or run ringctl ups start", .is = CAUSE_POWER},
 [CHECK_UPS_SILENT] = {"ups-silent", PART_POWER, "", WARNING, UNKNOWN, "the UPS does not answer", "check its cable"},
 [CHECK_UPS_FAULT] = {"ups-fault", PART_POWER, "kind", WARNING, SHARED,
-	"it is overloaded, or needs a battery", "mend that"},
+	"the UPS is overloaded, or its battery is old", "unload it, or replace that"},
 
 [CHECK_ROOT_HANGS] = {"root-hangs", PART_PROOF, "", CRITICAL, BY_PROOF,
 	"a flushed write to the root file system hangs or fails", "see dmesg, and reset that node",
@@ -52,7 +52,7 @@ const struct check checks[CHECKS] = {
 [CHECK_PROOF_MISSING] = {"proof-missing", PART_PROOF, "", WARNING, BY_PROOF | UNKNOWN,
 	"a node has sent no proof for a minute", "see whether it hangs", .follows = CAUSE_STORAGE},
 [CHECK_PROOF_PENDING] = {"proof-pending", PART_PROOF, "", WARNING, BY_PROOF | UNKNOWN | HEALS,
-	"its first proof is not complete", "", .follows = CAUSE_STORAGE},
+	"a node's first proof is not complete", "", .follows = CAUSE_STORAGE},
 [CHECK_DISK_SLOW] = {"disk-slow", PART_PROOF, "disk", WARNING, BY_PROOF | ALLOWS_WORK,
 	"a disk is many times slower than the others", "replace it", .is = CAUSE_SLOW},
 [CHECK_CABLE_LOSSY] = {"cable-lossy", PART_PROOF, "cable", WARNING, SHARED | RING,
@@ -61,7 +61,7 @@ const struct check checks[CHECKS] = {
 [CHECK_PROFILE_OLDER] = {"profile-older", PART_PROOF, "", WARNING, BY_PROOF | ALLOWS_WORK,
 	"a node runs an older profile than the others", "run ringlet apply"},
 [CHECK_PROFILE_CHANGING] = {"profile-changing", PART_PROOF, "", NOTE, BY_PROOF,
-	"the same, while a change is under way", ""},
+	"a change has not reached a node yet", ""},
 [CHECK_RELEASE_OLDER] = {"release-older", PART_PROOF, "", NOTE, BY_PROOF,
 	"a node runs an older release than the others", "upgrade it"},
 
@@ -94,7 +94,7 @@ const struct check checks[CHECKS] = {
 [CHECK_CABLE_DOWN] = {"cable-down", PART_NETWORK, "port", WARNING, RING,
 	"a ring cable is dead", "plug it in, or replace it", .is = CAUSE_CABLE, .follows = CAUSE_NODE},
 [CHECK_CABLE_SLOW] = {"cable-slow", PART_NETWORK, "port", WARNING, RING,
-	"it is slower than the profile asks", "replace it"},
+	"a cable is slower than the profile asks", "replace it"},
 [CHECK_CABLING_WRONG] = {"cabling-wrong", PART_NETWORK, "port", WARNING, RING,
 	"a cable is plugged wrongly", "see ringctl cables", .follows = CAUSE_NODE},
 [CHECK_CABLING_LACP] = {"cabling-lacp", PART_NETWORK, "port", NOTE, RING,
@@ -129,16 +129,17 @@ const struct check checks[CHECKS] = {
 	"DRBD holds all reads and writes", "see ringctl volumes status",
 	.follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
 [CHECK_VOLUME_FAILED] = {"volume-failed", PART_VOLUME, "volume", CRITICAL, SHARED,
-	"Pacemaker could not start or stop it", "see crm_mon -1", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
+	"Pacemaker could not start or stop a volume", "see crm_mon -1",
+	.follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
 [CHECK_VOLUME_UNUSED] = {"volume-unused", PART_VOLUME, "volume", CRITICAL, SHARED,
 	"a volume is in use nowhere", "see ringctl volumes status",
 	.follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE | CAUSE_LAN | CAUSE_POWER},
 [CHECK_VOLUME_UNMOUNTED] = {"volume-unmounted", PART_VOLUME, "volume", CRITICAL, SHARED,
-	"it is primary, but not mounted", "see crm_mon -1", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_POWER},
+	"a volume is primary, but not mounted", "see crm_mon -1", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_POWER},
 [CHECK_VOLUME_UNMANAGED] = {"volume-unmanaged", PART_VOLUME, "volume", WARNING, SHARED,
-	"Pacemaker is wrong about its state", "see crm_mon -1", .follows = CAUSE_QUORUM},
+	"Pacemaker is wrong about a volume", "see crm_mon -1", .follows = CAUSE_QUORUM},
 [CHECK_VOLUME_STARTING] = {"volume-starting", PART_VOLUME, "volume", WARNING, SHARED | HEALS,
-	"it is being put into use", "", .follows = CAUSE_NODE | CAUSE_LAN},
+	"a volume is starting", "", .follows = CAUSE_NODE | CAUSE_LAN},
 [CHECK_REPLICA_DOWN] = {"replica-down", PART_VOLUME, "volume", WARNING, SHARED,
 	"a replica is not up, or has no disk", "see ringctl disk", .follows = CAUSE_STORAGE | CAUSE_DISK},
 [CHECK_REPLICA_MISSING] = {"replica-missing", PART_VOLUME, "volume", WARNING, SHARED,
@@ -162,21 +163,21 @@ const struct check checks[CHECKS] = {
 	"the newest replica was lost with its disks", "check its guests"},
 
 [CHECK_GUEST_FAILED] = {"guest-failed", PART_GUEST, "guest", CRITICAL, SHARED,
-	"a guest has failed", "see its journal", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
+	"a guest has failed", "see journalctl on its node", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
 [CHECK_GUEST_STOPPED] = {"guest-stopped", PART_GUEST, "guest", CRITICAL, SHARED,
-	"it should run, but does not", "start it", .follows = CAUSE_QUORUM | CAUSE_NODE},
+	"a guest should run, but does not", "start it", .follows = CAUSE_QUORUM | CAUSE_NODE},
 [CHECK_GUEST_PAUSED] = {"guest-paused", PART_GUEST, "guest", CRITICAL, SHARED,
-	"it stands still", "mend the named cause", .follows = CAUSE_FULL | CAUSE_STORAGE},
+	"a guest stands still", "mend the named cause", .follows = CAUSE_FULL | CAUSE_STORAGE},
 [CHECK_GUEST_STUCK] = {"guest-stuck", PART_GUEST, "guest", CRITICAL, 0,
-	"its process does not end", "see dmesg", .follows = CAUSE_STORAGE},
+	"a guest's process does not end", "see dmesg", .follows = CAUSE_STORAGE},
 [CHECK_GUEST_STARTING] = {"guest-starting", PART_GUEST, "guest", WARNING, SHARED | HEALS,
-	"it is starting", "", .follows = CAUSE_NODE | CAUSE_LAN},
+	"a guest is starting", "", .follows = CAUSE_NODE | CAUSE_LAN},
 [CHECK_GUEST_STRANDED] = {"guest-stranded", PART_GUEST, "guest", WARNING, SHARED,
-	"it would not start on its other node", "mend the named cause"},
+	"a guest would not start on its other node", "mend the named cause"},
 [CHECK_GUEST_AT_RISK] = {"guest-at-risk", PART_GUEST, "guest", NOTE, SHARED,
-	"it might not start there", "free memory there"},
-[CHECK_GUEST_WAITS] = {"guest-waits", PART_GUEST, "guest", NOTE, 0, "it waits for another guest", ""},
-[CHECK_GUEST_UNMANAGED] = {"guest-unmanaged", PART_GUEST, "guest", NOTE, SHARED, "Pacemaker leaves it alone", ""},
+	"a guest might not start there", "free memory there"},
+[CHECK_GUEST_WAITS] = {"guest-waits", PART_GUEST, "guest", NOTE, 0, "a guest waits for another", ""},
+[CHECK_GUEST_UNMANAGED] = {"guest-unmanaged", PART_GUEST, "guest", NOTE, SHARED, "Pacemaker leaves a guest alone", ""},
 
 [CHECK_NODE_UNFENCED] = {"node-unfenced", PART_FAILOVER, "node", CRITICAL, SHARED,
 	"a lost node is not known to be off", "wait, or confirm that it is off", .follows = CAUSE_NODE},
@@ -190,11 +191,11 @@ const struct check checks[CHECKS] = {
 [CHECK_PACEMAKER_BUSY] = {"pacemaker-busy", PART_FAILOVER, "", WARNING, UNKNOWN,
 	"Pacemaker does not answer", "see crm_mon -1", .follows = CAUSE_STORAGE | CAUSE_SLOW},
 [CHECK_PACEMAKER_UNREADABLE] = {"pacemaker-unreadable", PART_FAILOVER, "", WARNING, UNKNOWN,
-	"its configuration cannot be read", "see systemctl status pacemaker", .follows = CAUSE_STORAGE},
+	"Pacemaker's configuration is unreadable", "see systemctl status pacemaker", .follows = CAUSE_STORAGE},
 [CHECK_PACEMAKER_MAINTENANCE] = {"pacemaker-maintenance", PART_FAILOVER, "", WARNING, SHARED,
-	"it is in maintenance mode", "end that mode"},
+	"Pacemaker is in maintenance mode", "end that mode"},
 [CHECK_PACEMAKER_FAILURES] = {"pacemaker-failures", PART_FAILOVER, "", NOTE, SHARED,
-	"it remembers failed actions", "clear them", .follows = CAUSE_NODE},
+	"Pacemaker remembers failed actions", "clear them", .follows = CAUSE_NODE},
 [CHECK_FENCING_OFF] = {"fencing-off", PART_FAILOVER, "kind", WARNING, SHARED,
 	"fencing is switched off", "switch it on"},
 [CHECK_FAILOVER_MANUAL] = {"failover-manual", PART_FAILOVER, "", NOTE, SHARED,
@@ -288,7 +289,6 @@ const char *urgency_name(enum urgency urgency)
 	return urgency == URGENCY_NOTE ? "note" : urgency == URGENCY_WARNING ? "warning" : "critical";
 }
 
-/* The cells have no blanks around them, so that a row is not longer than its words. */
 char *checks_markdown(void)
 {
 	static const char *const titles[PARTS] = {"Cluster", "Power",	 "Proofs",  "Disks",	"Network", "Volumes",
@@ -296,9 +296,11 @@ char *checks_markdown(void)
 	struct text text = TEXT_NULL;
 	for (const struct check *c = checks; c < checks + CHECKS; c++) {
 		if (c == checks || c->part != c[-1].part)
-			text_add(&text, "\n## %s\n\n|check/subject|urgency|meaning|what to do|\n|-|-|-|-|\n",
+			text_add(&text,
+				 "\n## %s\n\n| check/subject | urgency | meaning | what to do |\n| --- | --- | --- | "
+				 "--- |\n",
 				 titles[c->part]);
-		text_add(&text, "|`%s%s%s`|%s%s%s|%s|%s|\n", c->code, *c->subject ? "/" : "", c->subject,
+		text_add(&text, "| `%s%s%s` | %s%s%s | %s | %s |\n", c->code, *c->subject ? "/" : "", c->subject,
 			 urgency_name(c->urgency), c->flags & UNKNOWN ? "?" : "", c->flags & ALLOWS_WORK ? "\\*" : "",
 			 c->meaning, c->flags & HEALS ? "wait" : c->advice);
 	}

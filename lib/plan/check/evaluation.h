@@ -14,8 +14,8 @@ struct evaluation {
 
 /*
  * Adds a finding; the result is valid until the next one. While a cluster is upgraded, nodes of 0.4.0 know a trouble by
- * its text. Reworded, it counts there as one trouble that has ended and another that has begun. So plainer words go into
- * the summary. Text in parentheses or after a ';' may change.
+ * its text. Reworded, it counts there as one trouble that has ended and another that has begun. So plainer words go
+ * into the summary. Text in parentheses or after a ';' may change.
  */
 struct finding *found(struct evaluation *e, enum check_id check, const char *subject, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));

@@ -3,10 +3,10 @@
 #define RINGLET_TOLERANCE_H
 
 /*
- * Fault tolerance: which nodes the cluster can lose now, one at a time. A node can be lost if the others still have quorum
- * without it and an up-to-date replica of every volume. They must also be allowed to use those replicas: something has to
- * make sure that the lost node is off, and the nodes that have them must not be drained. They
- * must be able to run its guests, and have proven that (proof.h). Pure.
+ * Fault tolerance: which nodes the cluster can lose now, one at a time. A node can be lost if the others still have
+ * quorum without it and an up-to-date replica of every volume. They must also be allowed to use those replicas:
+ * something has to make sure that the lost node is off, and the nodes that have them must not be drained. They must be
+ * able to run its guests, and have proven that (proof.h). Pure.
  */
 
 #include <stdbool.h>

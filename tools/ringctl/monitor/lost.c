@@ -112,7 +112,9 @@ static void add_owner(struct text *clauses, const char *volume, const char *path
 	free(name);
 }
 
-/* Snapshots and clones may share the block. Returns a finding_line() for each owner, to be freed; "": it held nothing. */
+/*
+ * Snapshots and clones may share the block. Returns a finding_line() for each owner, to be freed; "": it held nothing.
+ */
 static char *owners(const char *volume, char *folder, uint64_t offset)
 {
 	struct text clauses = TEXT_NULL;

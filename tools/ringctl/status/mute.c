@@ -111,8 +111,8 @@ int cmd_mute(struct call *call)
 	struct health_facts facts;
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_all(&facts, call->root);
-	const int result = !facts.pacemaker	      ? report_error(&call->report, NULL,
-								     "Pacemaker keeps the mutes, and does not answer here")
+	const int result = !facts.pacemaker
+				   ? report_error(&call->report, NULL, "Pacemaker, which keeps mutes, does not answer")
 			   : call_option(call, "off") ? unmute(&facts, call->word[0], &call->report)
 						      : mute(&facts, call->word[0], seconds, &call->report);
 	ha_facts_free(&facts.ha);
