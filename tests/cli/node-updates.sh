@@ -26,7 +26,7 @@ says() { # TEXT [ARGUMENT]: the notes
 	text=$1
 	shift
 	PATH=$tmp/bin:$PATH RINGLET_RUN=run RINGLET_LIB=lib "$updates" "$@"
-	[ "$(cat run/ringlet/updates)" = "$text" ] || { echo "FAIL: $(cat run/ringlet/updates)"; exit 1; }
+	[ "$(grep ^updates-due run/ringlet/updates | cut -f 4)" = "$text" ] || { echo "FAIL: $(cat run/ringlet/updates)"; exit 1; }
 }
 days() { touch -d "$1 days ago" lib/ringlet/updates-waiting; }
 alarms() { [ "$(wc -l <alarms)" = "$1" ] || { echo "FAIL: not $1 alarms: $(cat alarms)"; exit 1; }; }

@@ -23,6 +23,9 @@ for form in 's/\[[^]]*\]//g' 's/[][]//g'; do
 done
 
 tar -xJf "$old/trees.tar.xz"
+. "$project/tests/captured.sh"
+captured_proofs well # which a node sends as soon as it has this release
+captured_proofs unwell
 touch ./*well/run/ringlet/hosts/* # they count for some minutes
 for tree in well unwell; do
 	for command in status cables disk kernel load; do ask ringctl $command --json --root $tree; done

@@ -260,7 +260,7 @@ care ''
 sed -i s/node3/node1/ root/var/lib/pacemaker/cib/cib.xml
 care ''
 care ''
-grep -q "^r1 went back to the older replica of node3 on 20..-..-..: " root/var/lib/ringlet/older || fail "not noted: $(cat said)"
+grep -q "^volume-rolled-back.r1..r1 went back to the older replica of node3 on 20..-..-..: " root/var/lib/ringlet/older || fail "not noted: $(cat said)"
 [ "$(wc -l <root/var/lib/ringlet/older)" -eq 1 ] || fail "noted twice: $(cat root/var/lib/ringlet/older)"
 # One that stayed frozen goes on when there is an answer.
 capture

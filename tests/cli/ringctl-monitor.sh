@@ -42,12 +42,12 @@ line root/sys/devices/system/edac/mc/mc0/ce_count 90000
 line root/sys/devices/system/edac/mc/mc1/ue_count 2
 USED=93 PASSED=false STRATUM=10 ctl monitor hardware
 says '^hardware|clock' \
+	'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
+	'hardware: the disk with serial M expects to fail soon (SMART, megaraid,3)' \
 	'hardware: the memory at mc0 has many corrected errors (90000 since the boot)' \
 	'hardware: the memory at mc1 has uncorrectable errors (2 since the boot)' \
 	'hardware: sensor 42h, FAN2, reports a fault (300 RPM)' \
 	'hardware: sensor C9h, PS2 Status, reports a fault (Presence detected, Power Supply AC lost)' \
-	'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
-	'hardware: the disk with serial M expects to fail soon (SMART, megaraid,3)' \
 	'the clock follows no time server, so it drifts'
 
 line sys/block/sda/device/vendor 'ATA     '

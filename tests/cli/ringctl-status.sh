@@ -166,6 +166,8 @@ PACEMAKER  runs
 FENCING    watchdog i6300ESB timer, 5 s
 CAN LOSE   any one node; any one cable of this node; any one disk of this node
 
+note: alarms reach nobody, so a failure can stay unnoticed; set them up in the web interface, or add [alarm] to the profile
+note: no backups are made, so a fire or a mistake loses the guests; set them up in the web interface, or add [backup] to the profile
 healthy
 END
 expect 0 "demo node1: healthy" --brief
@@ -200,7 +202,7 @@ b rest
 }" root/proc/drbd
 rm -r root/sys/block/md126/md/dev-vdb3
 echo 1 >root/sys/block/md126/md/degraded
-expect 1 "not healthy: r1 is syncing to node3 (43 %, 4 min 12 s left); array root is degraded: member vdb3 missing"
+expect 1 "not healthy: array root is degraded: member vdb3 missing; r1 is syncing to node3 (43 %, 4 min 12 s left)"
 grep -q '^root   md126   raid10  3 of 4   vdb3 missing$' shown || fail "the degraded array: $(grep md126 shown)"
 grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node; not every disk of this node' shown ||
 	fail "what can be lost: $(grep '^CAN LOSE' shown)"
@@ -216,13 +218,13 @@ grep -qx 'CAN LOSE   any one node; any one cable of this node; any one disk of t
 capture
 sed -i '/id="r3-/s/name="node3"/name="node0"/; /id="r3-/s/name="node2"/name="node3"/; /id="r3-/s/name="node0"/name="node2"/' root/captured/crm_mon
 expect 0 healthy
-[ "$(tail -n 2 shown | head -n 1)" = "note: r3 is on node2, its standby; to bring it home, run: ringctl home r3" ] || fail "r3 on its standby: $(cat shown)"
+grep -qx "note: r3 is on node2, its standby; to bring it home, run: ringctl home r3" shown || fail "r3 on its standby: $(cat shown)"
 expect 0 "demo node1: healthy" --brief
 
 # Pacemaker has not put a volume of other nodes into use; a guest that should run does not.
 capture
 sed -i '/id="r3-fs"/s/Started/Starting/; /id="vm-files"/{s/Started/Stopped/; s/<node[^>]*>//}' root/captured/crm_mon
-expect 1 "not healthy: r3 is not ready yet (Starting); guest files should run on node2 but does not"
+expect 1 "not healthy: guest files should run on node2 but does not; r3 is not ready yet (Starting)"
 grep -qx 'files  r2      -      does not run' shown || fail "the guest: $(grep ^files shown)"
 
 # However many guests there are, and however large Pacemaker's configuration is, the last one is judged, too.
@@ -291,7 +293,7 @@ sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captur
 sed -i '/node3/s/online="true"/online="false"/' root/captured/crm_mon
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
 echo 0 >root/sys/class/net/to-node3/carrier
-expect 1 "not healthy: r1 runs without its replica on node3 (WFConnection); cable to-node3 has no carrier; node3 is not in the cluster"
+expect 1 "not healthy: node3 is not in the cluster; cable to-node3 has no carrier; r1 runs without its replica on node3"
 expect 1 "}" --json
 [ "$(jq -c '[.nodes[].unclean]' shown)" = '[false,false,false]' ] || fail "fenced: $(cat shown)"
 sed -i '/node name="node3"/s/unclean="false"/unclean="true"/' root/captured/crm_mon
@@ -363,7 +365,7 @@ grep -qx "note: 2 security updates are due" shown || fail "the note is not shown
 # Nothing runs yet.
 capture
 rm -r root/proc root/captured root/dev
-expect 1 "not healthy: the drbd module is not loaded; to see why, run: modprobe drbd; array boot is missing; array root is missing; array own is missing; array copy is missing; Corosync is not running; Pacemaker is not running"
+expect 1 "not healthy: Corosync is not running; Pacemaker is not running; array boot is missing; array root is missing; array own is missing; array copy is missing; the drbd module is not loaded; to see why, run: modprobe drbd"
 
 capture
 line root/sys/class/watchdog/watchdog0/timeout 30
@@ -373,8 +375,8 @@ grep -q "^note: the watchdog (i6300ESB timer) resets this node only after 30 s, 
 # JSON says the same, as JSON.
 capture
 expect 0 "}" --json
-[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, .remarks, .guests[1], .volumes[1].on]' shown)" = \
-	'[["node1","node2","node3"],true,true,[],{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null},"node2"]' ] ||
+[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, (.remarks | length), .guests[1], .volumes[1].on]' shown)" = \
+	'[["node1","node2","node3"],true,true,2,{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null},"node2"]' ] ||
 	fail "JSON: $(cat shown)"
 [ "$(jq -c '.fencing' shown)" = '{"by":"watchdog","on":true,"watchdog":"i6300ESB timer","watchdog_active":true,"watchdog_seconds":5}' ] ||
 	fail "JSON: $(cat shown)"
@@ -398,7 +400,7 @@ PATH=$PATH:/usr/sbin
 capture
 "$make_cib" root/etc/ringlet/profile.conf >now.xml
 simulate --quorum=true --node-up=node1 --node-up=node2 --node-up=node3
-expect 1 "not healthy: r1 is primary here, but Pacemaker does not know about it; r2 is not in use on node2 or node1; r3 is not in use on node3 or node2"
+expect 1 "not healthy: r2 is not in use on node2 or node1; r3 is not in use on node3 or node2; r1 is primary here, but Pacemaker does not know about it"
 for k in 1 2 3; do score $k $k; score $((k % 3 + 1)) $k; done
 simulate
 expect 0 healthy
@@ -407,11 +409,47 @@ grep -qx 'g3     r3      node3  runs' shown || fail "the guests: $(cat shown)"
 simulate --node-fail=node3
 sed -i '/^         3 /d; s/Total votes:      3/Total votes:      2/' root/captured/corosync-quorumtool
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,' root/proc/drbd
-expect 1 "not healthy: r1 runs without its replica on node3 (WFConnection); node3 is not in the cluster"
-grep -qx 'note: r3 is on node2, its standby; to bring it home, run: ringctl home r3' shown || fail "r3: $(cat shown)"
+expect 1 "not healthy: node3 is not in the cluster; r1 runs without its replica on node3"
+grep -qx 'note: r3 is on node2, its standby; bring it home when node3 is back' shown || fail "r3: $(cat shown)"
 grep -qx 'g3     r3      node2  runs' shown || fail "the guests: $(cat shown)"
 grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only on node2; ' shown ||
 	fail "what can be lost: $(cat shown)"
+
+# That is one headline. The record of each minute keeps its time, and makes an event of each change.
+grep -qx 'warning: node3 is down. Its guest runs on node2. Switch it on, or replace it.' shown || fail "$(cat shown)"
+events() { # FILTER EXPECTED: of those since the last call
+	"$ringctl" monitor health --root root
+	said=$(find root/run/ringlet/events -type f -exec cat {} + | jq -r "select($1) | [.code, .subject, .state] | join(\" \")" | sort | paste -sd ,)
+	[ "$said" = "$2" ] || fail "the events are '$said', not '$2'"
+	find root/run/ringlet/events -type f -delete
+}
+mkdir -p root/run/ringlet/events root/var/lib/prometheus/node-exporter
+events '.urgency != "note"' 'node-down node3 bad,replica-missing r1 bad'
+events true ''
+grep -qx 'ringlet_finding{urgency="warning",code="node-down",node="",subject="node3",muted="false"} 1' \
+	root/var/lib/prometheus/node-exporter/ringlet.prom || fail "it has no metric"
+sed -i 's/"r3": "node2"/"r3": "node3"/' root/run/ringlet/findings
+events true 'node2 r3 '
+mv root/captured/crm_mon silent # without Pacemaker's answer nothing has become good
+events '.state == "good"' ''
+mv silent root/captured/crm_mon
+rm root/run/ringlet/findings # nor is anything told again after a restart
+events '.state != "good"' ''
+
+# A mute goes into Pacemaker's configuration, and restores no promise.
+mute() { CIB_file=$PWD/root/var/lib/pacemaker/cib/cib.xml "$ringctl" mute "$@" --root root >said 2>&1; }
+play corosync-quorumtool 'cat "$FAKE/root/captured/corosync-quorumtool"'
+if mute node-down/node2 || ! grep -q 'it has node-down/node3, ' said; then fail "a typing error: $(cat said)"; fi
+if mute node-down/node3 --for 91d || ! grep -q 'from 1m to 90d' said; then fail "too long: $(cat said)"; fi
+for time in 1h 3d; do mute node-down/node3 --for $time || fail "$(cat said)"; done
+expect 1 "}" --json
+jq -e '(.findings[0:2] | all(.muted_until - now > 250000)) and .can_lose.nodes == []' shown >/dev/null || fail "$(cat shown)"
+mute node-down/node3 --off || fail "$(cat said)"
+if mute node-down/node3 --off; then fail "it was still muted"; fi
+
+# The page gets findings of an older node, too.
+jq 'del(.findings)' shown | "$ringctl" status --adapt --root root | jq -c '[.findings[0:2][] | .id, .cause]' >said
+[ "$(cat said)" = '["node-down/node3",null,"replica-missing/r1","node-down/node3"]' ] || fail "adapted: $(cat said)"
 
 # It does not know itself; it does not know the word.
 status=0

@@ -386,7 +386,7 @@ static void a_node_is_lost(void **state)
 	    "<node name=\"node2\"/></resource><resource id=\"vm-a\"");
 	says("not healthy: node3 is not in the cluster; if it is not just starting, run there: ringctl status; r1 runs "
 	     "without its replica on node3",
-	     "r3 is on node2, its standby; to bring it home, run: ringctl home r3");
+	     "r3 is on node2, its standby; bring it home when node3 is back");
 }
 
 /* What DRBD's fencing left behind. */

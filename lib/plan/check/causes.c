@@ -6,11 +6,11 @@
 
 #include "base/text.h"
 
-/* What DRBD says on a node involves that node too. */
+/* What DRBD or a ping says on a node involves that node too. */
 static bool touches(const struct finding *f, const char *node, const char *observer)
 {
-	const bool first_hand =
-		*f->node ? false : !(f->flags & CHECK_IS_INDIRECT) && checks[f->check].part == PART_VOLUME;
+	const enum check_part part = checks[f->check].part;
+	const bool first_hand = (part == PART_VOLUME || part == PART_NETWORK) && !(f->flags & CHECK_IS_INDIRECT);
 	return finding_involves(f, node) || strcmp(f->node, node) == 0 || (first_hand && strcmp(node, observer) == 0);
 }
 

@@ -78,8 +78,7 @@ static void check_node(struct evaluation *e, int node)
 	if (facts->corosync && facts->member[node - 1] == FACT_NO)
 		found_absent(e, node);
 	else if (*silent)
-		involve(e, involve(e, found(e, CHECK_NODE_SILENT, name, "%s %s", name, silent), node),
-			facts->lan.carrier == FACT_YES && facts->bridged ? 0 : facts->node);
+		involve(e, found(e, CHECK_NODE_SILENT, name, "%s %s", name, silent), node);
 	else if (facts->pacemaker && facts->online[node - 1] == FACT_NO)
 		involve(e, found(e, CHECK_NODE_OFFLINE, name, "%s is not online in Pacemaker", name), node);
 }

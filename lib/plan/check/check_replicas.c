@@ -71,12 +71,13 @@ static void found_unready(struct evaluation *e, const struct replica *r)
 {
 	const struct drbd_state *d = &r->v.drbd;
 	const bool no_disk = d->disk == DISK_DISKLESS || d->disk == DISK_FAILED;
+	const bool is_up = d->disk > DISK_NEGOTIATING && d->connection > DRBD_STANDALONE;
 	struct volume_verdict verdict;
 	volume_judge(&verdict, &r->v);
 	const bool refused = verdict.step == VOLUME_REFUSE;
 	const enum check_id check = refused && no_disk && !drbd_peer_is_good(d) ? CHECK_VOLUME_NO_DATA
 				    : refused && !no_disk			? CHECK_REPLICAS_CONFLICT
-				    : d->disk <= DISK_NEGOTIATING		? CHECK_REPLICA_DOWN
+				    : !is_up					? CHECK_REPLICA_DOWN
 				    : d->connection < DRBD_CONNECTED		? CHECK_REPLICA_MISSING
 										: CHECK_REPLICA_OUTDATED;
 	if (check == CHECK_REPLICA_MISSING && r->ha->promoted == r->peer && health_joined(e->facts, r->peer))

@@ -33,6 +33,7 @@ static const struct {
 	{"the quorum device * does not vote", CHECK_QUORUM_DEVICE_DOWN},
 	{"%'s management controller does not answer*", CHECK_IPMI_DOWN},
 
+	{"disk % *does not start by UEFI*", CHECK_DISK_UNBOOTABLE},
 	{"disk % is being replaced*", CHECK_DISK_REPLACING},
 	{"disk % *is missing*", CHECK_DISK_MISSING},
 	{"array % is degraded*failed*", CHECK_ARRAY_DEGRADED},
