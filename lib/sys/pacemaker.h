@@ -113,6 +113,8 @@ int ha_cib_put(const char *section, const char *xml, struct report *report);
 int ha_cib_merge(const char *xml, struct report *report);
 /* Removes the element with that tag and id. It is no error if there is none. */
 int ha_cib_remove(const char *section, const char *tag, const char *id, struct report *report);
+/* Mutes the finding with this key until then; 0 ends that. */
+int ha_mute(const char *key, int64_t until, struct report *report);
 /* Stops everything, or lets it run again. */
 int ha_halt(bool halt, struct report *report);
 /* Sets a node's permanent attribute; value NULL removes it. */

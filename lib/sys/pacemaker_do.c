@@ -138,6 +138,19 @@ int ha_cib_remove(const char *section, const char *tag, const char *id, struct r
 	return result;
 }
 
+int ha_mute(const char *key, int64_t until, struct report *report)
+{
+	char *id = xasprintf(HA_MUTE "%s", key);
+	char *xml = xasprintf("<cluster_property_set id=\"%s\"><nvpair id=\"%s-until\" name=\"ringlet-muted-until\" "
+			      "value=\"%lld\"/></cluster_property_set>",
+			      id, id, (long long)until);
+	const int result = until ? ha_cib_put("crm_config", xml, report)
+				 : ha_cib_remove("crm_config", "cluster_property_set", id, report);
+	free(xml);
+	free(id);
+	return result;
+}
+
 int ha_halt(bool halt, struct report *report)
 {
 	if (need_quorum(report) < 0)

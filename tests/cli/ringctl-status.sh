@@ -447,6 +447,11 @@ jq -e '(.findings[0:2] | all(.muted_until - now > 250000)) and .can_lose.nodes =
 mute node-down/node3 --off || fail "$(cat said)"
 if mute node-down/node3 --off; then fail "it was still muted"; fi
 
+mute node-down/node3 || fail "$(cat said)"
+sed -i 's/Total votes:      2/Total votes:      3/; $a\         3          1 192.0.2.3' root/captured/corosync-quorumtool
+CIB_file=$PWD/root/var/lib/pacemaker/cib/cib.xml events '.state == "good"' 'node-down node3 good'
+if grep ringlet-mute root/var/lib/pacemaker/cib/cib.xml; then fail "the mute outlives its finding"; fi
+
 # The page gets findings of an older node, too.
 jq 'del(.findings)' shown | "$ringctl" status --adapt --root root | jq -c '[.findings[0:2][] | .id, .cause]' >said
 [ "$(cat said)" = '["node-down/node3",null,"replica-missing/r1","node-down/node3"]' ] || fail "adapted: $(cat said)"

@@ -173,7 +173,7 @@ alarm 0 look --root node1
 numbers=node1/var/lib/prometheus/node-exporter/ringlet.prom
 grep -qxE 'ringlet_complaints [1-9][0-9]*' $numbers || fail "complaints: $(cat $numbers)"
 grep -qxF 'ringlet_volume_copies{volume="r3"} 0' $numbers || fail "volumes: $(cat $numbers)"
-! grep -vE '^(# (HELP [a-z_]+ .+\.|TYPE [a-z_]+ gauge)|[a-z_]+(\{[a-z]+="[^"\\]+"\})? [0-9]+)$' $numbers || fail "not Prometheus's format"
+! grep -vE '^(# (HELP [a-z_]+ .+\.|TYPE [a-z_]+ gauge)|[a-z_]+(\{([a-z]+="[^"\\]*",?)+\})? [0-9]+)$' $numbers || fail "not Prometheus's format"
 
 alarm 0 look --root node1
 alarm 0 --root node1
@@ -190,10 +190,10 @@ alarm 0 look --root node2
 rm node2/captured/attrd_updater
 later node2 100
 alarm 0 look --root node2
-has mail "Subject: demo: node1 is not in the cluster"
-has mail "see whether node1 has power"
-sed -n '/^Wrong since/,/^Still wrong/p' mail >new
-has new "node1 is not in the cluster"
+has mail "Subject: demo: node1 is down"
+has mail "Switch it on, or replace it."
+sed -n '/^This is wrong/,/^Still wrong/p' mail >new
+has new "node1 is down"
 ! grep -q "node1: array own" new || fail "told again: $(cat mail)"
 tree 3 "2 3"
 rm mail
@@ -269,6 +269,7 @@ has beat /ping
 : >node3/proc/net/unix
 rm node3/captured/crm_mon node3/captured/corosync-quorumtool hook beat
 put node3/run/ringlet/alarm <node2/var/lib/ringlet/alarm
+rm -r node3/var/lib
 line node3/var/lib ""
 alarm 0 look --root node3
 [ ! -e hook ] || fail "told at once: $(cat hook)"

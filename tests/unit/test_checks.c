@@ -482,6 +482,7 @@ static void look(struct alarm_memory *memory, int64_t now, unsigned old)
 	EACH_NODE (node) {
 		struct findings all = FINDINGS_NULL;
 		facts.reports[node - seen] = !dead[node - seen];
+		facts.unproven[node - seen] = !proof_is_fresh(&NODE1->proof[node - seen]);
 		if (!dead[node - seen])
 			evaluate(&all, node, NULL);
 		FOR_EACH_FINDING (f, &all) {
@@ -775,12 +776,43 @@ static void a_mute_restores_no_promise(void **state)
 	for (int minute = 3; minute < 5; minute++)
 		look(&memory, NOON + minute * 60, 0);
 	assert_string_equal(memory.message[0].subject, "t: guest guest3 has failed on node2");
+	assert_non_null(
+		strstr(memory.message[0].text, "Still wrong:\n\n  node3 is down (since 11:58) (muted until 13:00)"));
 	EACH_NODE (f)
 		f->date += 3600;
 	look(&memory, NOON + 3600, 0);
 	assert_string_equal(memory.message[1].subject, "t: node3 is down");
 	alarm_memory_free(&memory);
 	findings_free(&all);
+}
+
+/* A slow disk does not cut a mirror as a rule, so that is news. */
+static void a_worse_fault_is_told(void **state)
+{
+	(void)state;
+	well();
+	disk_slow();
+	struct alarm_memory memory = alarms(0);
+	replica_dead();
+	for (int minute = 3; minute < 5; minute++)
+		look(&memory, NOON + minute * 60, 0);
+	assert_int_equal(memory.messages, 2);
+	assert_string_equal(memory.message[1].subject, "t: r1 runs without its replica on node3");
+	alarm_memory_free(&memory);
+}
+
+static void a_missing_proof_is_no_all_clear(void **state)
+{
+	(void)state;
+	well();
+	libvirt_hung();
+	struct alarm_memory memory = alarms(0);
+	node_hung();
+	for (int minute = 3; minute < 30; minute++)
+		look(&memory, NOON + minute * 60, 0);
+	assert_int_equal(memory.messages, 2);
+	assert_string_equal(memory.message[1].kind, "wrong");
+	alarm_memory_free(&memory);
 }
 
 static void a_finding_keeps_its_time(void **state)
@@ -863,6 +895,8 @@ int main(void)
 		cmocka_unit_test(a_node_of_0_4_0_stops_no_upgrade),
 		cmocka_unit_test(the_odd_profile_is_named),
 		cmocka_unit_test(a_mute_restores_no_promise),
+		cmocka_unit_test(a_worse_fault_is_told),
+		cmocka_unit_test(a_missing_proof_is_no_all_clear),
 		cmocka_unit_test(a_finding_keeps_its_time),
 		cmocka_unit_test(older_sentences),
 		cmocka_unit_test(a_later_release_is_believed),

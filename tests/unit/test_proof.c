@@ -97,6 +97,8 @@ static void only_settings_make_a_profiles_id(void **state)
 	const uint64_t id = DIGEST("[cluster]\nname = c\nvlan = 2\n" NODES);
 	assert_true(id == DIGEST("# new\n[cluster]\r\n vlan=2 ; why\nName = c\n\n"
 				 "[node  a]\naddress = 1\n[node b]\naddress=2"));
+	assert_true(id ==
+		    DIGEST("[cluster]\nname = c\nvlan = 2\n" NODES "match = serial:X\n[disks]\nexisting = own\n"));
 	assert_true(id != DIGEST("[cluster]\nname = c\nvlan = 3\n" NODES));
 	assert_true(id != DIGEST("[cluster]\nname = c\nvlan = 2\n" NODES "[backup]\nto = x\n"));
 	assert_true(id != DIGEST("[cluster]\nname = c\nvlan = 2\n[node b]\naddress = 2\n[node a]\naddress = 1\n"));

@@ -35,7 +35,7 @@ speaker_killed() {
 	cut_power node1
 	until_true 1500 "node2 could not deliver" on node2 'ringctl alarm | grep "says why"'
 	rm "$desk/refuse"
-	arrives 'node1 is not in the cluster'
+	arrives 'node1 is down'
 	mark "node1 is back"
 	node1_returns
 	until_true 3000 "all is said to be well" is_well

@@ -32,10 +32,15 @@ void alarm_facts_free(struct alarm_facts *facts)
 
 /* --- what is there, and since when -------------------------------------------------------- */
 
+static bool is_silent(const struct alarm_trouble *t, const struct alarm_facts *facts)
+{
+	return !facts->reports[t->node - 1] || (t->finding.flags & CHECK_BY_PROOF && facts->unproven[t->node - 1]);
+}
+
 static void look_again(struct alarm_trouble *t, const struct alarm_facts *facts)
 {
 	const struct finding *now = findings_find(&facts->wrong, &t->finding);
-	if (!now && t->node && !facts->reports[t->node - 1])
+	if (!now && t->node && is_silent(t, facts))
 		return; /* a node that is silent has not become well */
 	if (!now) {
 		t->gone = t->gone ? t->gone : facts->now;

@@ -41,14 +41,15 @@ enum { ALARM_MAIL, ALARM_HEARTBEAT = HOOKS_MAX + 1, ALARM_CHANNELS };
 
 struct alarm_facts {
 	const struct cluster *cluster;
-	int64_t now;		 /* seconds since 1970, as all times here */
-	int speaker;		 /* the number of the node that decides */
-	bool reports[NODES_MAX]; /* what that node says of itself is known */
-	int drained[NODES_MAX];	 /* FACT_* */
-	struct findings wrong;	 /* owned. A CHECK_NOTICE is something that has happened: it has no all-clear */
-	char *can_lose;		 /* owned: "any one node" */
-	bool spare;		 /* any one node */
-	bool monthly;		 /* a sign of life is wanted */
+	int64_t now;		  /* seconds since 1970, as all times here */
+	int speaker;		  /* the number of the node that decides */
+	bool reports[NODES_MAX];  /* what that node says of itself is known */
+	bool unproven[NODES_MAX]; /* its proof is not fresh */
+	int drained[NODES_MAX];	  /* FACT_* */
+	struct findings wrong;	  /* owned. A CHECK_NOTICE is something that has happened: it has no all-clear */
+	char *can_lose;		  /* owned: "any one node" */
+	bool spare;		  /* any one node */
+	bool monthly;		  /* a sign of life is wanted */
 };
 
 struct alarm_trouble {

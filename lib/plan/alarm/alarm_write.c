@@ -7,10 +7,10 @@
 #include "plan/alarm/alarm_parts.h"
 #include "plan/check/causes.h"
 
-/* The chosen ones, or the others that people know of and that are still there. Notices are over at once. */
+/* The chosen ones, or the others that are still there, even if muted. Notices are over at once. */
 static bool is_listed(const struct alarm_trouble *t, bool chosen)
 {
-	return chosen ? t->chosen : !t->chosen && t->told && !t->gone && !alarm_is_notice(t);
+	return chosen ? t->chosen : !t->chosen && !t->gone && !alarm_is_notice(t) && !(t->finding.flags & CHECK_HEALS);
 }
 
 /* Those troubles as findings, causes first. A symptom whose cause is not among them stands alone. */

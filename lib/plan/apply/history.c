@@ -14,6 +14,8 @@
 
 #define HIDDEN "(secret)"
 #define SECRET_KEYS "@(root-password-hash|hook|slack|teams|discord|telegram|ntfy|gotify|heartbeat|community|option)"
+/* Settings that a repair changes for one medium, and that mean nothing to a running node. */
+#define FOR_INSTALLER "@(\\[disks] |\\[node*] @(match|lan) |\\[backup] restore |\\[cables] cabling )*"
 
 static bool has(struct json_object *set, const char *setting)
 {
@@ -74,7 +76,8 @@ uint64_t history_digest(const char *profile, const char *cluster_id)
 	json_object_iter it;
 	add_settings(set, "", profile, cluster_id);
 	json_object_object_foreachC (set, it)
-		sum += digest_number(cluster_id, 0, it.key);
+		if (fnmatch(FOR_INSTALLER, it.key, FNM_EXTMATCH) != 0)
+			sum += digest_number(cluster_id, 0, it.key);
 	for (int node = 0; conf_next(&conf);)
 		if (conf.section && strncasecmp(conf.section, "node", 4) == 0)
 			sum += digest_number(cluster_id, ++node, conf.section + 4);

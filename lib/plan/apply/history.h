@@ -20,7 +20,7 @@
 /* secrets may be NULL. */
 struct json_object *history_settings(const char *profile, const char *secrets, const char *cluster_id);
 
-/* The same for profiles with the same settings, whatever their comments, blanks and order of keys. */
+/* The same for profiles that run alike, whatever their comments, blanks, order of keys, and keys for the installer. */
 uint64_t history_digest(const char *profile, const char *cluster_id);
 
 /* files: their texts by name, as plan/node/kept.h has them. */

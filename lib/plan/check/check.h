@@ -187,7 +187,7 @@ struct check {
 	const char *meaning;
 	const char *advice; /* for a result that has none of its own; "": there is nothing to do */
 	unsigned is;	    /* CAUSE_*: it is a cause of this kind */
-	unsigned follows;   /* CAUSE_*: causes of these kinds explain it */
+	unsigned follows;   /* CAUSE_*: these always bring it, so it is no news beside them */
 };
 
 extern const struct check checks[CHECKS];

@@ -92,7 +92,7 @@ void mute_key(char key[ID_TEXT], const char *finding_id)
 	id_derive(key, "mute", "%s", finding_id);
 }
 
-static int64_t muted_until(const struct health_facts *facts, const char *id)
+int64_t muted_until(const struct health_facts *facts, const char *id)
 {
 	char key[ID_TEXT];
 	if (facts->ha.mutes)

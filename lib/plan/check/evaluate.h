@@ -20,6 +20,8 @@ char *evaluate_guests(const struct health_facts *facts);
 
 /* A part of that: marks those that a person has muted. */
 void findings_mute(struct findings *all, const struct health_facts *facts);
+/* 0: that finding has no mute of its own. */
+int64_t muted_until(const struct health_facts *facts, const char *finding_id);
 /* The name under which a finding is muted (struct ha_mute). */
 void mute_key(char key[ID_TEXT], const char *finding_id);
 

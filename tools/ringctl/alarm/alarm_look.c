@@ -136,6 +136,7 @@ static void collect(struct look *look, struct json_object *here)
 	take_wrong(all, facts->node, here); /* first, because its own words are the newest */
 	for (int i = 0; i < facts->cluster->n; i++) {
 		bool there = health_joined(facts, i + 1);
+		all->unproven[i] = !proof_is_fresh(&facts->proof[i]);
 		all->drained[i] = !there ? FACT_UNKNOWN : facts->ha.drained[i] ? FACT_YES : FACT_NO;
 		if (there && i + 1 != facts->node)
 			take_node(look, i + 1);

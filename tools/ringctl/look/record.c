@@ -87,6 +87,19 @@ static bool is_unchecked(const struct finding *f, const struct health_facts *fac
 	return !*f->node && !facts->pacemaker;
 }
 
+/* Nothing would show the mute any more, and it would hide the next failure. */
+static void end_mute(const struct finding *f, const struct health_facts *facts)
+{
+	struct report report = REPORT_NULL;
+	char key[ID_TEXT], *id = finding_id(f);
+	mute_key(key, id);
+	if (muted_until(facts, id))
+		ha_mute(key, 0, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	free(id);
+}
+
 /* restarted: the other nodes have long told what has ended in the cluster meanwhile. True: something has changed. */
 static bool log_findings(struct json_object *list, const struct findings *all, const struct findings *before,
 			 const struct health_facts *facts, bool restarted, const char *root)
@@ -107,8 +120,10 @@ static bool log_findings(struct json_object *list, const struct findings *all, c
 			json_object_array_add(list, finding_json_compact(f));
 			continue;
 		}
-		if (own || !restarted)
+		if (own || !restarted) {
 			log_finding(root, f, true);
+			end_mute(f, facts);
+		}
 		changed = true;
 	}
 	return changed;

@@ -7,7 +7,6 @@
 #include "base/num.h"
 #include "base/option.h"
 #include "plan/check/evaluate.h"
-#include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/probe_ha.h"
@@ -25,24 +24,6 @@ static int64_t seconds_of(const char *text)
 			  : strcmp(unit, "d") == 0 ? DAY
 						   : 0;
 	return size && count > 0 && count <= LONGEST / size ? count * size : 0;
-}
-
-static int remove_mute(const char *key, struct report *report)
-{
-	char *id = xasprintf(HA_MUTE "%s", key);
-	const int result = ha_cib_remove("crm_config", "cluster_property_set", id, report);
-	free(id);
-	return result;
-}
-
-static int put_mute(const char *key, int64_t until, struct report *report)
-{
-	char *xml = xasprintf("<cluster_property_set id=\"" HA_MUTE "%s\"><nvpair id=\"" HA_MUTE
-			      "%s-until\" name=\"ringlet-muted-until\" value=\"%lld\"/></cluster_property_set>",
-			      key, key, (long long)until);
-	const int result = ha_cib_put("crm_config", xml, report);
-	free(xml);
-	return result;
 }
 
 /* Only a finding that exists can be muted, so a typing error does not pass for silence. */
@@ -73,13 +54,13 @@ static int mute(const struct health_facts *facts, const char *id, int64_t second
 	struct tm tm;
 	mute_key(key, id);
 	evaluate(&all, facts, NULL);
-	const int result = findings_by_id(&all, id) ? put_mute(key, until, report) : refuse(&all, facts, id, report);
+	const int result = findings_by_id(&all, id) ? ha_mute(key, until, report) : refuse(&all, facts, id, report);
 	strftime(date, sizeof date, "%Y-%m-%d %H:%M", localtime_r(&until, &tm));
 	if (result == 0)
 		printf("%s is muted until %s\n", id, date);
 	for (size_t i = 0; result == 0 && i < facts->ha.mutes; i++)
 		if (facts->ha.mute[i].until <= time(NULL) && strcmp(facts->ha.mute[i].key, key) != 0)
-			remove_mute(facts->ha.mute[i].key, report);
+			ha_mute(facts->ha.mute[i].key, 0, report);
 	findings_free(&all);
 	return result;
 }
@@ -87,13 +68,10 @@ static int mute(const struct health_facts *facts, const char *id, int64_t second
 static int unmute(const struct health_facts *facts, const char *id, struct report *report)
 {
 	char key[ID_TEXT];
-	size_t i = 0;
 	mute_key(key, id);
-	while (i < facts->ha.mutes && strcmp(facts->ha.mute[i].key, key) != 0)
-		i++;
-	if (i == facts->ha.mutes)
+	if (!muted_until(facts, id))
 		return report_error(report, id, "is not muted; a symptom is muted with its cause");
-	if (remove_mute(key, report) < 0)
+	if (ha_mute(key, 0, report) < 0)
 		return -1;
 	printf("%s is no longer muted\n", id);
 	return 0;
