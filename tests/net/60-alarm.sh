@@ -275,7 +275,7 @@ alarm 0 look --root node3
 [ ! -e hook ] || fail "told at once: $(cat hook)"
 later node3 400 run
 alarm 0 look --root node3
-has hook '"subject":"demo: node3: Pacemaker is not running'
+has hook '"subject":"demo: node3: Corosync is not running'
 [ ! -e beat ] || fail "a heartbeat from outside the cluster"
 
 # --- without [alarm]

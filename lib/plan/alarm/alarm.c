@@ -46,7 +46,7 @@ static void look_again(struct alarm_trouble *t, const struct alarm_facts *facts)
 		t->gone = t->gone ? t->gone : facts->now;
 		return;
 	}
-	if (t->gone && !t->told)
+	if (!t->told && (t->gone || (*t->finding.cause && !*now->cause))) /* a symptom may outlast its cause a little */
 		t->since = facts->now;
 	if (alarm_is_notice(t) && t->told && now->since >= t->told + ALARM_AGAIN && now->since <= facts->now) {
 		t->told = 0;
@@ -152,7 +152,7 @@ static bool is_new(const struct alarm_memory *memory, const struct alarm_facts *
 	    belongs_to_return(memory, t))
 		return false;
 	return t->finding.urgency == URGENCY_CRITICAL ||
-	       (!is_planned(memory, facts, &t->finding) && !(cause && cause->told && !cause->gone));
+	       (!is_planned(memory, facts, &t->finding) && !(cause && cause->told));
 }
 
 /* What begins at about the same time comes in one message. */
