@@ -479,6 +479,7 @@ disk_replaced() {
 	on node2 ringctl disk replace "$(on node2 ringctl disk --json | jq -r '.[] | select(.state == "blank").name')" ||
 		fail "the disk is not replaced"
 	mend
+	has_events node1 'all(.code | IN("disk-slow", "array-hangs", "root-hangs", "cable-lossy") | not)' || fail "the rebuild has raised a finding"
 	judge
 }
 

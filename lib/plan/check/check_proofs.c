@@ -113,7 +113,8 @@ static void check_cable(struct evaluation *e, const struct cluster_cable *cable)
 	struct finding *f = found(e, CHECK_CABLE_LOSSY, number, "cable %s between %s and %s %s", number,
 				  node_name(e, cable->node[0]), node_name(e, cable->node[1]), fault);
 	if (worst->symptom == CABLE_LOSES_FRAMES && worst->permille)
-		finding_set(&f->text, "%s (%u.%u %%)", f->text, worst->permille / 10, worst->permille % 10);
+		finding_set(&f->text, "%s (%u.%u %% of round trips)", f->text, worst->permille / 10,
+			    worst->permille % 10);
 	finding_set(&f->effect, avoided ? "the traffic takes another way, so guests do not notice"
 					: "there is no other good way, so guests write more slowly");
 	involve(e, involve(e, f, cable->node[0]), cable->node[1]);

@@ -191,7 +191,7 @@ static void add_sentence(struct text *text, const char *clause)
 	const bool name = strcspn(clause, "0123456789") < strcspn(clause, " ");
 	if (*clause)
 		text_add(text, " %c%s%s", name ? *clause : toupper((unsigned char)*clause), clause + 1,
-			 strstr(clause, "run: ") ? "" : ".");
+			 strstr(clause, ": ") ? "" : ".");
 }
 
 char *finding_headline(const struct finding *f, const char *viewer, int64_t now)

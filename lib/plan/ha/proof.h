@@ -34,7 +34,7 @@ struct slow_disk {
 struct cable_quality {
 	enum { CABLE_UNMEASURED, CABLE_GOOD, CABLE_LOSSY, CABLE_DEAD } state;
 	enum { CABLE_LOSES_FRAMES, CABLE_CRC_ERRORS, CABLE_FLAPS } symptom; /* of a lossy one */
-	unsigned permille;						    /* of the frames that it loses */
+	unsigned permille;						    /* of round trips that fail */
 	bool avoided; /* this end keeps the ring's traffic off it */
 };
 
