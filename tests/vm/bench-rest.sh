@@ -46,6 +46,7 @@ cmp -s "$old" "$installed/ringlet-node.deb" || install "$old"
 on node2 cp /usr/sbin/ringctl /var/tmp/old
 measure old
 install build/deb/ringlet-node_*.deb
+for node in $nodes; do on "$node" systemctl start ringlet-health.service; done # its timer would begin only after minutes
 measure new
 awk '{ ticks[NR] = $1 } END { printf "at rest: %.1f s before, %.1f s now: %.3f times\n", ticks[1] / 100, ticks[2] / 100, ticks[2] / ticks[1] }' \
 	"$dir/old" "$dir/new"

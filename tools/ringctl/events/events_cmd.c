@@ -203,7 +203,7 @@ static void add_row(struct table *table, const struct history_event *event)
 	char when[TIME_TEXT], *const *field = event->field;
 	const char *state = field[FIELD_STATE], *subject = field[FIELD_SUBJECT];
 	const char *text = *field[FIELD_TEXT] ? field[FIELD_TEXT] : field[FIELD_CODE];
-	const bool named = !*subject || has_word(text, subject);
+	const bool named = strcmp(field[FIELD_KIND], "check") == 0 || !*subject || has_word(text, subject);
 	table_row(table);
 	table_cell(table, MOOD_DIM, "%s", format_time(event->time, when));
 	table_cell(table, MOOD_PLAIN, "%s", event->cluster_wide ? "-" : field[FIELD_NODE]);

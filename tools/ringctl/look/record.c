@@ -65,9 +65,15 @@ bool record_is_recent(const char *root)
 
 static void log_finding(const char *root, const struct finding *f, bool over)
 {
+	if (f->check == CHECK_REPLICA_UNCONFIRMED)
+		return; /* the volume's own nodes tell it better */
 	const bool by_proof = f->flags & CHECK_BY_PROOF;
 	char *subject = xasprintf("%s%s%s", by_proof ? f->node : "", by_proof && *f->subject ? "/" : "", f->subject);
-	char *summary = finding_summary(f, f->node), *text = xasprintf("%s%s", over ? "over: " : "", summary);
+	char *summary = finding_summary(f, f->node), *text = xasprintf("%s%s",
+								       over	   ? "over: "
+								       : *f->cause ? "symptom: "
+										   : "",
+								       summary);
 	EVENT_LOG(root, .time = over ? 0 : f->since, .kind = "check", .code = f->code, .subject = subject,
 		  .state = over				 ? "good"
 			   : f->flags & CHECK_IS_UNKNOWN ? "unknown"
