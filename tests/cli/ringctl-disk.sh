@@ -129,7 +129,6 @@ done
 # Other warnings that matter are told by an alarm.
 smartd ErrorCount "number of Error Log entries increased from 1 to 2" "$info"
 sort -u alarms | diff - /dev/fd/3 3<<'END' || fail "other alarms"
-alarm note SMART: Device: /dev/sdb, 8 Currently unreadable (pending) sectors
 alarm note SMART: Device: /dev/sdb, Critical Warning (0x02): Temperature
 alarm note SMART: Device: /dev/sdb, FAILED SMART self-check. Behind a controller
 END

@@ -14,11 +14,17 @@ says() { # PATTERN LINE...: all that the status has with that pattern, up to its
 	[ "$(<said)" = "$(printf '%s\n' "${@:2}")" ] || fail "the status says: $(<said)"
 }
 
-play smartctl 'case $* in
-*scan*) echo "{\"devices\": [{\"name\": \"/dev/nvme0\", \"type\": \"nvme\"}, {\"name\": \"/dev/bus/0\", \"type\": \"megaraid,3\"}]}" ;;
-*nvme*) echo "{\"serial_number\": \"N\", \"nvme_smart_health_information_log\": {\"percentage_used\": $USED}}" ;;
-*) echo "{\"serial_number\": \"M\", \"smart_status\": {\"passed\": $PASSED}}"; exit 8 ;;
+# smartctl answers for a device, or for a disk behind a controller, with the file of that name in smart/.
+play smartctl 'for last; do type=${path-} path=$last; done
+case $* in
+*scan*) cat smart/scan ;;
+*) [[ $type = *,* ]] || type=${path##*/}; cat "smart/$type" 2>/dev/null || echo "{}"; exit 4 ;;
 esac'
+smart() { line "smart/$1" "{\"serial_number\": \"$2\", $3}"; } # FILE SERIAL MEMBERS
+lists() { printf '%s\n' "$@" | jq -Rn '{devices: [inputs / " " | {name: "/dev/\(.[0])", type: .[1]}]}' | put smart/scan; }
+lists 'nvme0 nvme' 'bus/0 megaraid,3'
+smart nvme0 N '"nvme_smart_health_information_log": {"percentage_used": 89, "media_errors": 0}'
+smart megaraid,3 M '"smart_status": {"passed": true}, "scsi_grown_defect_list": 0'
 play ipmitool 'cat sensors'
 play chronyc 'echo "7F7F0101,,$STRATUM,$(date +%s).1,0.0"'
 touch root/dev/ipmi0
@@ -30,7 +36,7 @@ Drive 0          | A0h | ok  | 26.1 | Predictive Failure Deasserted
 Intrusion        | AAh | ok  | 23.1 |
 END
 line root/sys/devices/system/edac/mc/mc0/ce_count 3
-USED=89 PASSED=true STRATUM=3 ctl monitor hardware
+STRATUM=3 ctl monitor hardware
 says '^hardware|clock'
 cat >>sensors <<'END'
 FAN2             | 42h | lcr | 29.2 | 300 RPM
@@ -40,7 +46,8 @@ END
 line root/etc/ringlet/ignored-sensors CAh
 line root/sys/devices/system/edac/mc/mc0/ce_count 90000
 line root/sys/devices/system/edac/mc/mc1/ue_count 2
-USED=93 PASSED=false STRATUM=10 ctl monitor hardware
+sed -i 's/89/93/; s/true/false/' smart/nvme0 smart/megaraid,3
+STRATUM=10 ctl monitor hardware
 says '^hardware|clock' \
 	'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
 	'hardware: the disk with serial M expects to fail soon (SMART, megaraid,3)' \
@@ -49,6 +56,96 @@ says '^hardware|clock' \
 	'hardware: sensor 42h, FAN2, reports a fault (300 RPM)' \
 	'hardware: sensor C9h, PS2 Status, reports a fault (Presence detected, Power Supply AC lost)' \
 	'the clock follows no time server, so it drifts'
+
+probe() { STRATUM=3 ctl monitor hardware; }
+finds() { # ID...: the hardware's findings after another probe. None holds up work, for 0.4.0 either
+	probe
+	ctl status --json | jq -r '.findings[] | select(.text | startswith("hardware: ")) | .id[6:]' | sort | xargs >said || :
+	[ "$(<said)" = "$*" ] || fail "found '$(<said)', not '$*'"
+}
+rm -r root/sys/devices/system/edac root/var/lib/ringlet/hardware
+lists
+
+# States that mean a fault, and others.
+for state in 'Redundancy Degraded' 'Transition to Non-critical from OK' Failed Low 'Thermal Trip' 'Config Error' \
+	'Memory Device Disabled, Presence Detected' 'Configuration Error' 'Predictive Failure Asserted'; do
+	line sensors "Some | 11h | ok  |  7.1 | $state"
+	finds sensor-fault/11h
+done
+printf 'Some | 11h | ok  |  7.1 | %s\n' 'Fully Redundant' 'Transition to OK' 'Limit Not Exceeded' 'Device Absent' Disabled \
+	'Parity Check In Progress' 'Correctable ECC' 'State Deasserted' >sensors
+finds
+
+# Parts vanish in three ways. One miss is no news, and a list that breaks off proves nothing.
+put all <<'END'
+Fan1             | 30h | ok  |  7.1 | 3100 RPM
+Fan 2            | 31h | ok  | 29.2 | 19.60 percent, Transition to Running
+PS2 Status       | C9h | ok  | 10.2 | Presence detected
+END
+cp all sensors && finds
+play ipmitool 'head -n 1 sensors; kill $$'
+for _ in 1 2; do finds sensors-unreadable; done
+play ipmitool 'cat sensors'
+printf '%s\n' 'Fan1             | 30h | ns  |  7.1 | No Reading' 'PS2 Status       | C9h | ok  | 10.2 | ' >sensors
+finds
+finds sensor-missing/30h sensor-missing/31h sensor-missing/C9h
+line root/etc/ringlet/ignored-sensors '30h, X31H5'
+finds sensor-missing/31h sensor-missing/C9h
+cp all sensors && finds
+rm root/dev/ipmi0 && finds sensors-unreadable
+line root/var/lib/ringlet/hardware '{"disks": 3, "sensors": [' && finds
+
+# A disk of the node has old errors, then new ones, and then no answer.
+member() { # NAME NUMBER DRIVER
+	folder=root/sys/devices/host$2/target/disk
+	line "$folder/serial" "S-$2"
+	line "root/sys/devices/host$2/scsi_host/host$2/proc_name" "$3"
+	line "root/sys/class/block/$1/size" 2048
+	ln -s "$tmp/$folder" "root/sys/class/block/$1/device"
+	echo "disk $2 size=1048576 serial=S-$2 mark=sealed" >>root/var/lib/ringlet/disks
+}
+member sda 1 mpt3sas
+mkdir 'root/sys/class/block/sda/device/enclosure_device:Slot 03'
+lists 'sda scsi'
+smart sda S-1 '"scsi_grown_defect_list": 7'
+finds disk-old-errors/S-1
+smart sda S-1 '"scsi_grown_defect_list": 9'
+finds disk-errors/S-1
+{ ctl status --json || :; } | grep -qF 'hardware: the disk with serial S-1 shows signs of failure (disk 1, sda, bay Slot 03: 9 grown defects, 2 of them new); put a new disk in, then run: ringctl disk replace sdX --number 1' ||
+	fail "the disk is not named"
+: >smart/sda && finds smart-unreadable/sda
+rm smart/sda && finds smart-unreadable/sda
+line root/etc/ringlet/ignored-sensors S-1
+smart sda S-1 '"scsi_grown_defect_list": 900' && finds
+
+# RAID volumes pass whatever their disks do. They get one note, unless the disks behind them answer.
+member sdb 2 ahci
+member sdc 3 hpsa
+member sdd 4 megaraid_sas
+lists 'sdb sat' 'sdd scsi'
+smart sdb S-2 '"smart_status": {"passed": true}'
+probe && says ^hardware 'hardware: disks without SMART data can fail without warning (sdb, sdc, sdd)'
+lists 'bus/0 megaraid,3'
+smart megaraid,3 M '"scsi_grown_defect_list": 0'
+smart cciss,2 C '"scsi_grown_defect_list": 100'
+probe && says ^hardware 'hardware: the disk with serial C shows signs of failure (cciss,2: 100 grown defects)' \
+	'hardware: disks without SMART data can fail without warning (sdb)'
+: >smart/scan && finds smart-unreadable/disks
+rm -r root/sys/class/block root/var/lib/ringlet/disks
+lists
+
+# Memory of 64 bits, of QEMU's unknown width, and of 72 bits without a driver and with one.
+module() { printf '\21\50\0\0\0\0\0\0%b\0\100' "$1" | put root/sys/firmware/dmi/entries/17-0/raw; }
+module '\0100\0\0100\0' && finds
+module '\0377\0377\0377\0377' && finds
+module '\0110\0\0100\0' && finds hardware-unwatched/memory
+line root/sys/devices/system/edac/mc/mc0/ce_count 0 && finds
+
+# A probe that has hung, or was not started, for an hour.
+line root/proc/uptime 3601.5
+says ^hardware 'hardware: disks, memory and sensors have not been checked for over an hour'
+finds
+rm root/proc/uptime
 
 line sys/block/sda/device/vendor 'ATA     '
 line sys/block/sda/queue/rotational 1

@@ -22,9 +22,10 @@ comes_up node1
 until_true 600 "the controller's watchdog runs" on node1 'ipmitool mc watchdog get | xargs | grep "Started/Running.*Hard Reset"'
 is_watched_by IPMI || fail "the status does not know that"
 on node1 'ringctl monitor hardware && ringctl status | grep "follows no time server"' || fail "the clock is taken for good"
-on node1 'test ! -e /run/ringlet/faults/hardware' || fail "good hardware is taken for bad"
+on node1 '! grep -sv ^hardware-unwatched /run/ringlet/faults/hardware' || fail "good hardware is taken for bad"
 
 until_true 900 "it knows its disks" on node1 test -s /var/lib/ringlet/disks
+on node1 'ringctl monitor hardware && ringctl status | grep "disks without SMART data"' || fail "they count as watched"
 truncate -s "$(stat -c %s "$dir/node1-disk1.raw")" "$dir/new.raw"
 bays --insert 3 --file "$PWD/$dir/new.raw" || fail "the new disk cannot be put in"
 until_true 60 "the new disk is seen" shows ' sdc .* blank$'

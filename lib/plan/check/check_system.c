@@ -6,6 +6,8 @@
 
 #include "plan/check/evaluation.h"
 
+#define HARDWARE_STALE 3600 /* seconds; ringlet-hardware.timer has missed three turns */
+
 static void check_heat(struct evaluation *e, const char *part, int degrees)
 {
 	if (degrees)
@@ -101,6 +103,10 @@ void check_system(struct evaluation *e)
 			    "modprobe drbd");
 	check_heat(e, "processor", facts->processor_hot);
 	check_heat(e, "memory", facts->memory_hot);
+	if (facts->hardware_age > HARDWARE_STALE)
+		finding_run(found(e, CHECK_HARDWARE_STALE, "",
+				  HARDWARE "disks, memory and sensors have not been checked for over an hour"),
+			    "to see why", "systemctl status ringlet-hardware.service ringlet-hardware.timer");
 	check_kernel(e);
 	check_room(e);
 	check_certificate(e);

@@ -25,6 +25,9 @@ int64_t muted_until(const struct health_facts *facts, const char *finding_id);
 /* The name under which a finding is muted (struct ha_mute). */
 void mute_key(char key[ID_TEXT], const char *finding_id);
 
+/* Begins the text of hardware findings. By this, `ringlet apply` of 0.4.0 knows that it may go on. */
+#define HARDWARE "hardware: "
+
 /*
  * Findings that other programs leave in files, one a line: code, subject, remedy and text, with tabs between them. A
  * line without a tab is a sentence of an older release.

@@ -78,6 +78,7 @@ struct health_facts {
 	const char *rehearsal_said; /* `ringctl rehearsal`: the last one */
 	const char *clock_said;	    /* it follows no server */
 	const char *faults;	    /* sys/fault.h */
+	int64_t hardware_age;	    /* seconds since the hardware was last probed, or since the boot */
 	bool unfinished;	    /* `ringlet apply` has begun a change here */
 	bool ring_changes;	    /* `ringlet apply` has begun to add or remove a node */
 	struct kernel_facts kernel;

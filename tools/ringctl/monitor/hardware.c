@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Asks what only slow tools know about the machine, and leaves the findings for `ringctl status`. */
+#include "hardware.h"
+
+#include <ctype.h>
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "base/json.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "monitor.h"
@@ -17,70 +19,33 @@
 #include "sys/publish.h"
 #include "sys/run.h"
 
-#define HARDWARE "hardware: "		       /* by this, `ringlet apply` of 0.4.0 knows that it may go on */
-#define IGNORED "/etc/ringlet/ignored-sensors" /* a person lists their numbers there */
-#define WORN 90				       /* per cent of the writes that an SSD is made for */
 #define CORRECTED_MOST 100 /* errors of one memory controller since the boot; single ones are normal */
 #define ORPHAN 10	   /* chrony's stratum when the nodes follow only each other */
 
-/* --- disks -------------------------------------------------------------------------------------- */
-
-/* Its exit status is a set of findings, so only its JSON counts. NULL: there is none. */
-static struct json_object *smartctl(const char *const *argv)
-{
-	struct run r = {.argv = argv};
-	run(&r);
-	struct json_object *answer = json_tokener_parse(r.output);
-	run_free(&r);
-	return answer;
-}
-
-/* NULL: it is not there, which json-c takes for 0. */
-static struct json_object *at(struct json_object *object, const char *pointer)
-{
-	struct json_object *found = NULL;
-	return object && json_pointer_get(object, pointer, &found) == 0 ? found : NULL;
-}
-
-/* Per cent, from where NVMe, SAS and SATA have it. A vendor's own attributes are left to smartd. */
-static int wear_of(struct json_object *disk)
-{
-	return json_object_get_int(at(disk, "/nvme_smart_health_information_log/percentage_used")) +
-	       json_object_get_int(at(disk, "/scsi_percentage_used_endurance_indicator")) +
-	       json_object_get_int(at(disk, "/ata_device_statistics/pages/0/table/0/value"));
-}
-
-/*
- * smartd watches the health of the disks that the kernel sees. Those behind a controller have a type like megaraid,3.
- */
-static void ask_disk(struct text *found, const char *name, const char *type)
-{
-	struct json_object *disk = smartctl(
-		RUN_ARGV("smartctl", "--json", "-n", "standby", "-i", "-H", "-A", "-l", "ssd", "-d", type, name));
-	struct json_object *passed = at(disk, "/smart_status/passed");
-	const char *serial = json_string(disk, "serial_number");
-	if (strchr(type, ',') && passed && !json_object_get_boolean(passed))
-		finding_line(found, CHECK_DISK_WORN, serial, "",
-			     HARDWARE "the disk with serial %s expects to fail soon (SMART, %s); replace it", serial,
-			     type);
-	if (wear_of(disk) >= WORN)
-		finding_line(found, CHECK_DISK_WORN, serial, "",
-			     HARDWARE "the SSD with serial %s is nearly worn out (%s, %d %% used); replace it", serial,
-			     name, wear_of(disk));
-	json_object_put(disk);
-}
-
-static void ask_disks(struct text *found)
-{
-	struct json_object *all = smartctl(RUN_ARGV("smartctl", "--json", "--scan-open")), *one;
-	for (size_t i = 0; (one = json_item(all, "devices", i)); i++)
-		ask_disk(found, json_string(one, "name"), json_string(one, "type"));
-	json_object_put(all);
-}
-
 /* --- memory ------------------------------------------------------------------------------------- */
 
-static void ask_memory(struct text *found, const char *root)
+/*
+ * A module with ECC has more bits than data bits. SMBIOS type 17 has the two widths at 8 and 10, and the size at 12;
+ * 0xffff is unknown. The claim of type 16 is of no use, since QEMU makes it too.
+ */
+static bool has_ecc(const char *root)
+{
+	char *pattern = xasprintf("%s/sys/firmware/dmi/entries/17-*/raw", root);
+	glob_t all = {0};
+	bool ecc = false;
+	glob(pattern, 0, NULL, &all);
+	for (size_t i = 0; i < all.gl_pathc && !ecc; i++) {
+		size_t length = 0;
+		unsigned char *raw = (unsigned char *)read_file(all.gl_pathv[i], &length, 4096);
+		ecc = raw && length >= 14 && !raw[9] && !raw[11] && raw[10] && raw[8] > raw[10] && (raw[12] || raw[13]);
+		free(raw);
+	}
+	globfree(&all);
+	free(pattern);
+	return ecc;
+}
+
+static void probe_memory(struct text *found, const char *root)
 {
 	char *pattern = xasprintf("%s/sys/devices/system/edac/mc/mc[0-9]*", root);
 	glob_t all = {0};
@@ -96,50 +61,13 @@ static void ask_memory(struct text *found, const char *root)
 				     strrchr(folder, '/') + 1, wrong ? "uncorrectable" : "many corrected",
 				     wrong ? wrong : corrected);
 	}
+	if (!all.gl_pathc && has_ecc(root))
+		finding_line(found, CHECK_HARDWARE_UNWATCHED, "memory", "",
+			     HARDWARE
+			     "Linux cannot count the errors of this machine's ECC memory (no EDAC driver); set up "
+			     "the management controller's own alerts");
 	globfree(&all);
 	free(pattern);
-}
-
-/* --- the management controller ------------------------------------------------------------------- */
-
-/*
- *   FAN2             | 42h | lcr | 29.2 | 300 RPM
- *   PS2 Status       | C9h | ok  | 10.2 | Presence detected, Power Supply AC lost
- *
- * A sensor with states in place of a value is "ok" whatever they are. "ns" is an empty socket.
- */
-static void judge_sensor(struct text *found, const char *line, const char *ignored)
-{
-	static const char *const bad[] = {
-		"Failure detected", "Predictive failure", "AC lost",	       "Redundancy Lost",	"Non-Redundant",
-		"to Critical",	    "Non-recoverable",	  "Uncorrectable ECC", "Logging limit reached", "Drive Fault",
-		"Critical Array",   "Failed Array",	  "to Degraded"};
-	char name[64], number[8], status[8], reading[160] = "";
-	if (sscanf(line, "%63[^|]| %7s | %7s |%*[^|]| %159[^\n]", name, number, status, reading) < 3)
-		return;
-	bool failed = ends_with(status, "cr") || ends_with(status, "nr");
-	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-		failed |= strcasestr(reading, bad[i]) && !strcasestr(reading, "Deasserted");
-	if (failed && !(ignored && strcasestr(ignored, number)))
-		finding_line(found, CHECK_SENSOR_FAULT, number, "",
-			     HARDWARE "sensor %s, %.*s, reports a fault (%s); see ipmitool sel elist", number,
-			     (int)trimmed_length(name, strlen(name)), name, reading);
-}
-
-static void ask_controller(struct text *found, const char *root)
-{
-	struct run r = {.argv = RUN_ARGV("ipmitool", "sdr", "elist"), .seconds = 300};
-	char *device = xasprintf("%s/dev/ipmi0", root);
-	char *path = xasprintf("%s" IGNORED, root), *ignored = read_file(path, NULL, 64 << 10);
-	if (access(device, F_OK) == 0 && run(&r) < 0 && !*r.output)
-		finding_line(found, CHECK_SENSORS_UNREADABLE, "", "",
-			     HARDWARE "the management controller does not show its sensors; %s", r.reason);
-	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));)
-		judge_sensor(found, line, ignored);
-	free(ignored);
-	free(path);
-	run_free(&r);
-	free(device);
 }
 
 /* --- the clock ------------------------------------------------------------------------------------ */
@@ -166,17 +94,63 @@ static void ask_clock(const struct self *self, const char *root, struct report *
 	free(path);
 }
 
+/* --- all of it ------------------------------------------------------------------------------------ */
+
+/* Whole words only, since a sensor's number may well occur in a serial number. */
+bool hardware_ignores(const struct hardware *hardware, const char *word)
+{
+	for (const char *s = hardware->ignored; s && *word && (s = strcasestr(s, word)); s++)
+		if ((s == hardware->ignored || !isalnum((unsigned char)s[-1])) &&
+		    !isalnum((unsigned char)s[strlen(word)]))
+			return true;
+	return false;
+}
+
+/* A member of the old history, or else an empty one, becomes a member of the new. */
+static struct json_object *carry_over(struct json_object *history, struct json_object *old, const char *key)
+{
+	struct json_object *member =
+		json_object_get(json_member(old, key, json_type_object)) ?: json_object_new_object();
+	json_object_object_add(history, key, member);
+	return member;
+}
+
+/* The findings go out first, because a dying disk may hold up the history. */
+static void probe_all(const char *root, struct report *report)
+{
+	char *path = xasprintf("%s" HARDWARE_HISTORY, root), *before = read_file(path, NULL, 1 << 20);
+	char *ignored = xasprintf("%s" HARDWARE_IGNORED, root);
+	struct json_object *old = json_tokener_parse(before ?: ""), *history = json_object_new_object();
+	struct hardware hardware = {.root = root, .ignored = read_file(ignored, NULL, 64 << 10)};
+	hardware.disks = carry_over(history, old, "disks");
+	hardware.sensors = carry_over(history, old, "sensors");
+	probe_memory(&hardware.found, root);
+	hardware_probe_sensors(&hardware);
+	hardware_probe_disks(&hardware);
+	fault_set(root, "hardware", hardware.found.s);
+	char *after = json_text(history);
+	if (!before || strcmp(before, after) != 0)
+		publish_with_folders(path, after, strlen(after), 0644, report);
+	free(after);
+	json_object_put(old);
+	text_free(&hardware.found);
+	free(hardware.ignored);
+	free(ignored);
+	free(before);
+	free(path);
+}
+
 int monitor_hardware(const struct self *self, const char *root)
 {
-	struct text found = TEXT_NULL;
 	struct report report = REPORT_NULL;
-	ask_memory(&found, root);
-	ask_controller(&found, root);
-	ask_disks(&found);
-	fault_set(root, "hardware", found.s);
+	probe_all(root, &report);
+	char *path = xasprintf("%s" GATHER_HARDWARE, root),
+	     *now = xasprintf("%llu\n", read_number("%s/proc/uptime", root));
+	publish_with_folders(path, now, strlen(now), 0644, &report);
 	ask_clock(self, root, &report);
 	report_print(&report, stderr, false);
 	report_free(&report);
-	text_free(&found);
+	free(now);
+	free(path);
 	return EXIT_FINE;
 }

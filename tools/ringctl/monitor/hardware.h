@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_HARDWARE_H
+#define RINGCTL_HARDWARE_H
+
+/* The probes of `ringctl monitor hardware`. */
+
+#include "base/json.h"
+#include "plan/check/evaluate.h"
+
+#define HARDWARE_IGNORED "/etc/ringlet/ignored-sensors" /* a person lists sensors' and disks' numbers there */
+#define HARDWARE_HISTORY "/var/lib/ringlet/hardware"
+
+struct hardware {
+	const char *root;
+	char *ignored;		     /* the text of that file, or NULL */
+	struct json_object *disks;   /* kept between runs: a struct smart_history for each serial number */
+	struct json_object *sensors; /* kept too: the fans and supplies that were present */
+	struct text found;	     /* of finding_line() */
+};
+
+bool hardware_ignores(const struct hardware *hardware, const char *word);
+void hardware_probe_disks(struct hardware *hardware);
+void hardware_probe_sensors(struct hardware *hardware);
+
+#endif
