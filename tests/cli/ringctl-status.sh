@@ -438,6 +438,7 @@ events '.state != "good"' ''
 
 # A mute goes into Pacemaker's configuration, and restores no promise.
 mute() { CIB_file=$PWD/root/var/lib/pacemaker/cib/cib.xml "$ringctl" mute "$@" --root root >said 2>&1; }
+# shellcheck disable=SC2016 # the played part expands it
 play corosync-quorumtool 'cat "$FAKE/root/captured/corosync-quorumtool"'
 if mute node-down/node2 || ! grep -q 'it has node-down/node3, ' said; then fail "a typing error: $(cat said)"; fi
 if mute node-down/node3 --for 91d || ! grep -q 'from 1m to 90d' said; then fail "too long: $(cat said)"; fi
@@ -455,6 +456,20 @@ if grep ringlet-mute root/var/lib/pacemaker/cib/cib.xml; then fail "the mute out
 # The page gets findings of an older node, too.
 jq 'del(.findings)' shown | "$ringctl" status --adapt --root root | jq -c '[.findings[0:2][] | .id, .cause]' >said
 [ "$(cat said)" = '["node-down/node3",null,"replica-missing/r1","node-down/node3"]' ] || fail "adapted: $(cat said)"
+
+# While all is well, Pacemaker is asked only when something here has changed, or after five minutes.
+capture
+mkdir -p root/run/ringlet/events
+events '.urgency != "note"' ''
+sed -i 's/maintenance-mode="false"/maintenance-mode="true"/' root/captured/crm_mon
+events true ''
+touch -d '5 minutes ago' root/run/ringlet/findings
+events true 'pacemaker-maintenance  bad'
+sed -i 's/maintenance-mode="true"/maintenance-mode="false"/' root/captured/crm_mon
+events true 'pacemaker-maintenance  good'
+sed -i '3s/"age": 0/"age": 99/' root/run/ringlet/proofs
+sed -i 's/<node name="node2">/&<attribute name="ringlet-proves" value="1"\/>/' root/captured/crm_mon
+events true 'proof-missing node2 unknown'
 
 # It does not know itself; it does not know the word.
 status=0

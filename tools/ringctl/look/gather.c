@@ -348,9 +348,14 @@ void gather_cluster(struct health_facts *facts, const char *root)
 	gather_pacemaker(facts, root);
 }
 
+void gather_remote(struct health_facts *facts, const char *root)
+{
+	gather_echo(facts, root, ECHO_TIMEOUT);
+	gather_cluster(facts, root);
+}
+
 void gather_all(struct health_facts *facts, const char *root)
 {
 	gather_local(facts, root);
-	gather_echo(facts, root, ECHO_TIMEOUT);
-	gather_cluster(facts, root);
+	gather_remote(facts, root);
 }

@@ -31,6 +31,8 @@ void gather_echo(struct health_facts *facts, const char *root, unsigned millisec
 void gather_pacemaker(struct health_facts *facts, const char *root);
 /* Corosync, and then these. */
 void gather_cluster(struct health_facts *facts, const char *root);
+/* The pings, and then that. */
+void gather_remote(struct health_facts *facts, const char *root);
 /* All that `ringctl status` needs. */
 void gather_all(struct health_facts *facts, const char *root);
 

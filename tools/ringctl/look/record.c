@@ -15,12 +15,18 @@
 #include "plan/ha/ha_names.h"
 #include "sys/event_log.h"
 #include "sys/pacemaker.h"
+#include "sys/probe_ha.h"
 #include "sys/publish.h"
 
 #define RECORD "/run/ringlet/findings"
 #define RECORD_SAVED "/var/lib/ringlet/findings" /* as of the last change; it serves once after a restart */
 #define RECORD_LOCK "/run/ringlet/findings.lock"
-#define RECENT 100 /* seconds */
+#define RECORD_SIGNS "/run/ringlet/findings.signs"
+#define GUEST_STATES "/run/libvirt/qemu" /* changes when a guest starts, ends or pauses */
+
+/* Seconds. */
+#define RECENT 100 /* within which `ringctl alarm look` comes again */
+#define OLDEST 270
 
 struct record {
 	struct json_object *json; /* NULL: there is none */
@@ -50,15 +56,6 @@ void record_evaluate(struct findings *all, const struct health_facts *facts, con
 	struct record before = record_read(root, RECORD);
 	evaluate(all, facts, &before.findings);
 	record_free(&before);
-}
-
-bool record_is_recent(const char *root)
-{
-	struct stat st;
-	char *path = xasprintf("%s" RECORD, root);
-	const bool recent = stat(path, &st) == 0 && llabs((long long)time(NULL) - st.st_mtime) < RECENT;
-	free(path);
-	return recent;
 }
 
 /* --- changes ------------------------------------------------------------------------------ */
@@ -230,4 +227,57 @@ void record_update(struct findings *all, const struct health_facts *facts, const
 	if (lock >= 0)
 		close(lock);
 	free(path);
+}
+
+/* --- whether it is due -------------------------------------------------------------------- */
+
+/* 0: there is no such file. */
+static long long modified(const char *root, const char *name)
+{
+	struct stat st;
+	char *path = xasprintf("%s%s", root, name);
+	const long long time = stat(path, &st) == 0 ? st.st_mtime : 0;
+	free(path);
+	return time;
+}
+
+/* A text that changes with whatever the checks can find without asking, and with what would change the answers. */
+static char *signs_of(const struct health_facts *local, const char *root)
+{
+	struct health_facts *facts = xmalloc(sizeof *facts);
+	struct text text = TEXT_NULL;
+	struct findings all;
+	*facts = *local;
+	text_add(&text, "%lld %lld\n", modified(root, HA_CIB_FILE), modified(root, GUEST_STATES));
+	for (int i = 0; i < facts->cluster->n; i++) {
+		facts->member[i] = FACT_YES; /* so that its proof is checked */
+		text_add(&text, "%d\n", proof_is_fresh(&facts->proof[i]));
+	}
+	evaluate(&all, facts, NULL);
+	FOR_EACH_FINDING (f, &all)
+		text_add(&text, "%s %s %s\n", f->node, f->code, f->subject);
+	findings_free(&all);
+	free(facts);
+	return text_take(&text);
+}
+
+bool record_is_due(const struct health_facts *local, const char *root)
+{
+	const long long age = llabs(time(NULL) - modified(root, RECORD));
+	if (profile_has_alarm(local->cluster->profile) && age < RECENT)
+		return false;
+	struct report ignored = REPORT_NULL; /* then it is due each time */
+	struct record record = record_read(root, RECORD);
+	char *path = xasprintf("%s" RECORD_SIGNS, root), *before = read_file(path, NULL, 1 << 20);
+	char *signs = signs_of(local, root);
+	const bool changed = !before || strcmp(before, signs) != 0;
+	const bool due = changed || age >= OLDEST || findings_complaints(&record.findings);
+	if (changed)
+		write_file(root, RECORD_SIGNS, signs, &ignored);
+	free(signs);
+	free(before);
+	free(path);
+	record_free(&record);
+	report_free(&ignored);
+	return due;
 }

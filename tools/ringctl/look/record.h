@@ -12,7 +12,10 @@ void record_evaluate(struct findings *all, const struct health_facts *facts, con
 /* Makes these findings the record, adds the changes to the events, and writes the metrics. Failures are printed. */
 void record_update(struct findings *all, const struct health_facts *facts, const char *root);
 
-/* It was updated so lately that the next update will follow by itself. */
-bool record_is_recent(const char *root);
+/*
+ * Asking Corosync and Pacemaker each minute would cost an idle node a tenth more processor time. So this says from the
+ * facts of gather_local() whether that is needed: something is wrong, has changed, or was not asked for five minutes.
+ */
+bool record_is_due(const struct health_facts *local, const char *root);
 
 #endif

@@ -76,10 +76,11 @@ static int monitor_health(const struct self *self, const char *root)
 {
 	struct health_facts facts;
 	struct findings all;
-	if (profile_has_alarm(&self->profile) && record_is_recent(root))
-		return EXIT_FINE;
 	health_facts_init(&facts, &self->cluster, self->node);
-	gather_all(&facts, root);
+	gather_local(&facts, root);
+	if (!record_is_due(&facts, root))
+		return EXIT_FINE;
+	gather_remote(&facts, root);
 	record_evaluate(&all, &facts, root);
 	record_update(&all, &facts, root);
 	findings_free(&all);
