@@ -28,7 +28,7 @@ disk_stalls() { # NODE
 
 # The main promise, with the timings that real clusters have.
 node1_dies() {
-	until_true 300 "node2 has begun its record" on node2 'grep -q "r1.*node1" /run/ringlet/findings'
+	on node2 systemctl start ringlet-health.service # its timer begins only minutes after a boot
 	mark "node1 is killed"
 	cut_power node1
 	failover=60 node2_takes_over

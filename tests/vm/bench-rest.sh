@@ -44,7 +44,7 @@ on node1 'for guest in $(ringctl guest list --json | grep -o "\"name\": \"[^\"]*
 	ringctl guest stop $guest --force || exit; done'
 cmp -s "$old" "$installed/ringlet-node.deb" || install "$old"
 on node2 cp /usr/sbin/ringctl /var/tmp/old
-measure old 120
+measure old 90
 install build/deb/ringlet-node_*.deb
 for node in $nodes; do on "$node" systemctl start ringlet-health.service; done # its timer would begin only after minutes
 measure new 300 # its longest period

@@ -211,9 +211,10 @@ mend() {
 
 # --- findings and events ---------------------------------------------------------------------------
 
-status_has() { jq -e "$2" <<<"$(on "$1" ringctl status --json)" >/dev/null; }             # NODE FILTER
+# By "input", since jq takes no answer at all for success.
+status_has() { jq -en "input | $2" <<<"$(on "$1" ringctl status --json)" >/dev/null; }             # NODE FILTER
 has_headline() { status_has "$1" ".findings[0].id == \"$2\""; }                           # NODE ID
-has_events() { jq -e ".events | $2" <<<"$(on "$1" ringctl events --json)" >/dev/null; } # NODE FILTER
+has_events() { jq -en "input.events | $2" <<<"$(on "$1" ringctl events --json)" >/dev/null; } # NODE FILTER
 
 one_headline_and_events() { # DEAD VOLUME ASKED
 	until_true 300 "$3 has one headline: $1 is down" status_has "$3" "[.findings[] | select(.urgency != \"note\" and (.cause | not))] |

@@ -102,7 +102,7 @@ struct json_object *findings_json(const struct findings *all);
 /* Without what is empty, or follows from the other fields. */
 struct json_object *finding_json_compact(const struct finding *finding);
 /* Reads either form. */
-struct finding finding_read(struct json_object *json);
+struct finding finding_read(struct json_object *o);
 /*
  * The findings in what `ringctl status --json` of any release has printed. cluster may be NULL. False: that is no
  * status.
