@@ -11,6 +11,7 @@
 
 #define FAULTS "/run/ringlet/faults"
 #define FAULT_GUEST "guest-%s"		    /* its process does not end; or it has none, and waits for another guest */
+#define FAULT_RESETS "resets"		    /* this node keeps resetting */
 #define FAULTS_LOST "/var/lib/ringlet/lost" /* blocks; these files stay until a person removes them */
 
 /* lines NULL or "": the fault is over. A failure is printed. */

@@ -156,24 +156,20 @@ play smartctl 'echo SCT Error Recovery Control command not supported'
 RINGLET_SYS=sys "$added" sda
 grep -qx 180 sys/block/sda/device/timeout || fail "Linux does not wait for a desktop's disk"
 
-# Resets count only after short runs. The node stays out only while others run that did not restart with it.
-play systemctl 'echo "$*" >>called'
-on_ssh 'echo "$THEIRS"; exit "$QUORUM"'
-held='this node stays out of the cluster, because it was reset three times in a row, each time within half an hour'
+# Resets count only after short runs, and a long run ends the finding.
+play systemctl ''
 for _ in 1 2 3; do ctl monitor boot; done
 line root/proc/uptime 2000
 ctl care
 for _ in 1 2 3; do ctl monitor boot; done
-says 'stays out'
-for others in '2100 0' '90000 2'; do
-	ctl monitor boot
-	THEIRS=90000 QUORUM=0 ctl care
-	says 'stays out' "$held"
-	: >called
-	THEIRS=${others% *} QUORUM=${others#* } ctl care
-	says 'stays out'
-	grep -q 'start.*pacemaker' called || fail "it does not join"
-done
+says 'was reset'
+ctl monitor boot
+line root/proc/uptime 1700
+ctl care
+says 'was reset' 'this node was reset three times in a row, each time within half an hour'
+line root/proc/uptime 2000
+ctl care
+says 'was reset'
 
 # The first monthly read comes after a month, and one that was cut off goes on.
 drbd() { { echo 'version: 8.4.11' && printf " %s: cs:$1 ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" 0 1; } >root/proc/drbd; }

@@ -732,6 +732,9 @@ static void it_does_not_return(void **unused)
 		}
 	struct return_facts f = away(10000);
 	struct return_memory m = {.quiet = 1};
+	f.resetting = true;
+	assert_int_equal(judged(&m, f), RETURN_NOTHING);
+	f.resetting = false;
 	f.rebuilding = true;
 	assert_int_equal(judged(&m, f), RETURN_NOTHING);
 }

@@ -7,8 +7,6 @@
 #include "plan/ha/tolerance.h"
 
 #define LONGEST_LOOK 10 /* seconds; after a longer gap, the whole machine may have stood still */
-#define SHORT_RUNS 3
-#define FIRMWARE 600 /* seconds by which servers that get their power together may differ */
 
 /* While DRBD holds requests on purpose, the volume does not hang. */
 void stall_follow(struct stall *stall, const struct drbd_state *drbd, const struct stall_sample *sample, double passed)
@@ -50,14 +48,4 @@ const char *reset_obstacle(const struct health_facts *facts, int minor)
 bool reset_at_end(const struct pacemaker_end *end)
 {
 	return end->watchdog && end->primary && (end->gave_up || (end->crashed && end->stopping && !end->maintenance));
-}
-
-bool reset_holds(const struct cluster *cluster, unsigned short_runs)
-{
-	return cluster_fails_over(cluster) && short_runs >= SHORT_RUNS;
-}
-
-bool reset_is_witness(bool quorate, double its_uptime, double uptime)
-{
-	return quorate && its_uptime > uptime + FIRMWARE;
 }

@@ -3,8 +3,8 @@
 #define RINGLET_RESET_H
 
 /*
- * When a node that is only half broken resets itself, so that its guests fail over, and when it stays out of the
- * cluster afterwards. A wrong reset is worse than a late one. Pure.
+ * When a node that is only half broken resets itself, so that its guests fail over. A wrong reset is worse than a late
+ * one. Pure.
  */
 
 #include "plan/ha/health.h"
@@ -50,18 +50,5 @@ struct pacemaker_end {
 };
 
 bool reset_at_end(const struct pacemaker_end *end);
-
-/* --- a node that keeps resetting ---------------------------------------------------------------- */
-
-#define RESET_SHORT_RUN 1800 /* seconds */
-
-/* short_runs: so many in a row have ended without a shutdown. */
-bool reset_holds(const struct cluster *cluster, unsigned short_runs);
-
-/*
- * A node stays out only while another one is a witness: it has quorum, and did not restart with this one. So neither
- * flickering mains nor a later failure of another node can keep the cluster down. Both times are seconds since a boot.
- */
-bool reset_is_witness(bool quorate, double its_uptime, double uptime);
 
 #endif

@@ -11,7 +11,7 @@ static bool in_step(const struct drbd_state *d)
 static bool is_quiet(const struct return_facts *f)
 {
 	return in_step(&f->drbd[0]) && in_step(&f->drbd[1]) && f->drbd[0].role == ROLE_SECONDARY &&
-	       f->drbd[0].peer_role == ROLE_PRIMARY && !f->rebuilding;
+	       f->drbd[0].peer_role == ROLE_PRIMARY && !f->rebuilding && !f->resetting;
 }
 
 /* The clock may have been set back or forward in between. */

@@ -23,6 +23,7 @@ struct return_facts {
 	bool automatic;		   /* the profile says so */
 	struct drbd_state drbd[2]; /* by minor; this node is the home of the first */
 	bool rebuilding;	   /* an array of this node is being rebuilt */
+	bool resetting;		   /* this node was reset again and again */
 	double now;		   /* seconds, of a clock that only runs forward */
 	uint64_t date;		   /* seconds, of the calendar */
 };

@@ -15,7 +15,7 @@ int monitor_hardware(const struct self *self, const char *root);
 int monitor_boot(const struct self *self, const char *root);
 int monitor_pacemaker(const char *root);
 
-/* For ringctl care: forgets resets after a long run, and lets a node that stays out join when it is needed. */
-void monitor_resets_care(const struct self *self, const char *root);
+/* For ringctl care: forgets resets after a long run. */
+void monitor_resets_care(const char *root);
 
 #endif

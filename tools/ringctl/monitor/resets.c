@@ -8,22 +8,24 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "monitor.h"
+#include "plan/cluster/fencing.h"
 #include "plan/ha/reset.h"
 #include "ringctl/alarm/alarm_do.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
-#include "ringctl/node_run.h"
 #include "sys/event_log.h"
 #include "sys/fault.h"
 #include "sys/probe_drbd.h"
 #include "sys/probe_ha.h"
 #include "sys/publish.h"
+#include "sys/run.h"
 
 /*
  * A shutdown removes it. It has the number of short runs in a row, this one included; nothing, once this one is long.
  */
 #define UP "/var/lib/ringlet/up"
-#define HELD "held" /* the units of Corosync, SBD and Pacemaker do not start while there is this fault */
+#define SHORT_RUN 1800 /* seconds */
+#define SHORT_RUNS 3   /* in a row are a finding */
 
 /* Standard output, to be freed. */
 static char *output_of(const char *const *argv)
@@ -59,12 +61,10 @@ int monitor_boot(const struct self *self, const char *root)
 	char *path = xasprintf("%s" UP, root), *before = read_file(path, NULL, 64);
 	const unsigned short_runs = before ? (unsigned)strtoul(before, NULL, 10) : 0;
 	char *now = xasprintf("%u\n", short_runs + 1);
-	if (reset_holds(&self->cluster, short_runs))
-		fault_set_one(
-			root, HELD, CHECK_NODE_HELD, "", "reboot",
-			"this node stays out of the cluster, because it was reset three times in a row, each time "
-			"within "
-			"half an hour; see journalctl -b -1 -e; to let it join, run: reboot");
+	if (short_runs >= SHORT_RUNS && cluster_fails_over(&self->cluster))
+		fault_set_one(root, FAULT_RESETS, CHECK_NODE_RESETS, "", "journalctl -b -1 -e",
+			      "this node was reset three times in a row, each time within half an hour; keep guests "
+			      "off it, and see journalctl -b -1 -e");
 	publish(path, now, strlen(now), 0644, &report);
 	if (before)
 		report_reset(self, root, &report);
@@ -79,35 +79,15 @@ int monitor_boot(const struct self *self, const char *root)
 	return EXIT_FINE; /* or systemd would not remove the file at a shutdown */
 }
 
-static bool has_witness(const struct self *self, double uptime)
+void monitor_resets_care(const char *root)
 {
-	bool found = false;
-	for (int node = 1; node <= self->cluster.n && !found; node++) {
-		struct run r = {.argv = RUN_ARGV("sh", "-c", "cat /proc/uptime; corosync-quorumtool -s")};
-		if (node == self->node)
-			continue;
-		const bool quorate = node_run(self, node, &r) == 0;
-		found = reset_is_witness(quorate, strtod(r.output, NULL), uptime);
-		run_free(&r);
-	}
-	return found;
-}
-
-void monitor_resets_care(const struct self *self, const char *root)
-{
-	char *path = xasprintf("%s" UP, root), *held = xasprintf("%s" FAULTS "/" HELD, root);
-	char *count = read_file(path, NULL, 64);
-	const double uptime = port_state_now(root);
-	if (access(held, F_OK) < 0) {
-		if (count && *count && uptime > RESET_SHORT_RUN && truncate(path, 0) < 0)
+	char *path = xasprintf("%s" UP, root), *count = read_file(path, NULL, 64);
+	if (count && *count && port_state_now(root) > SHORT_RUN) {
+		fault_set(root, FAULT_RESETS, NULL);
+		if (truncate(path, 0) < 0)
 			perror(path);
-	} else if (!has_witness(self, uptime)) {
-		printf("this node joins despite its resets, because the others need it or have restarted too\n");
-		fault_set(root, HELD, NULL);
-		free(output_of(RUN_ARGV("systemctl", "start", "--no-block", "pacemaker.service")));
 	}
 	free(count);
-	free(held);
 	free(path);
 }
 

@@ -171,7 +171,7 @@ static int reconcile(const struct self *self, const char *root)
 	switchover_names(names, &self->cluster, self->node);
 	node_state_look(&state, root, names);
 	reconcile_older(self, root, &state);
-	monitor_resets_care(self, root);
+	monitor_resets_care(root);
 	fence_peer_tidy(self, root);
 	reconcile_resync(self, root);
 	if (!*root) { /* these can look only at this machine */

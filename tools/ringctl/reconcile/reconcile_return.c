@@ -15,6 +15,7 @@
 #include "ringctl/look/gather.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "sys/clock.h"
+#include "sys/fault.h"
 #include "sys/publish.h"
 
 #define QUIET "/run/ringlet/return"	   /* "SINCE ASKED", whole seconds of this boot */
@@ -131,6 +132,9 @@ void reconcile_return(const struct self *self, const char *root, const struct no
 	if (!facts.automatic)
 		return;
 	facts.rebuilding = is_rebuilding(self, root);
+	char *resets = xasprintf("%s" FAULTS "/" FAULT_RESETS, root);
+	facts.resetting = access(resets, F_OK) == 0;
+	free(resets);
 	struct return_memory old = remember(root), memory = old;
 	enum return_step step = return_judge(&memory, &facts);
 	keep(root, &old, &memory);
