@@ -33,6 +33,14 @@ static uint64_t number(const char *folder, const char *name, uint64_t otherwise)
 	return num_parse(text, 0, UINT32_MAX, &value) ? value : otherwise;
 }
 
+/* A check that is stopped leaves its position in sync_min. */
+static bool is_checked(const char *md)
+{
+	char last[16];
+	attribute(md, "last_sync_action", last, sizeof last);
+	return strcmp(last, "check") == 0 && number(md, "sync_min", 1) == 0;
+}
+
 /* Is this word in the comma-separated state of a member? "in_sync,write_mostly". */
 static bool has_word(const char *words, const char *word)
 {
@@ -123,6 +131,8 @@ void probe_array(const char *root, const char *name, struct array_facts *array)
 	attribute(md, "sync_action", array->action, sizeof array->action);
 	if (strcmp(array->action, "idle") != 0)
 		array->permille = read_permille(md);
+	else
+		array->checked = is_checked(md);
 	read_members(md, array);
 	char *queue = xasprintf("%s/sys/block/%s/queue", root, array->device);
 	array->sector = (unsigned)number(queue, "logical_block_size", 0);

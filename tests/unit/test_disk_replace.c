@@ -460,11 +460,15 @@ static void deed(const struct replace_next *next, int number)
 		add_member(next->array, disk->name, -1, false);
 		strcpy(a->action, next->check ? "check" : "idle");
 		break;
+	case REPLACE_CHECK:
+		strcpy(a->action, "check");
+		break;
 	case REPLACE_FAIL:
 		for (unsigned i = 0; i < a->members; i++)
 			a->member[i].faulty |= strcmp(a->member[i].name, next->member) == 0;
 		break;
 	case REPLACE_WAIT:
+		a->checked = next->check;
 		strcpy(a->action, "idle");
 		for (unsigned i = 0; i < a->members && !next->check; i++)
 			*(a->member[i].wants_replacement ? &a->member[i].faulty : &a->member[i].in_sync) = true;
@@ -534,6 +538,8 @@ static void a_disk_in_service_stays_while_it_is_needed(void **state)
 			array[next.array].member[0].bad_blocks = true;
 			assert_int_equal(next_of(2).step, REPLACE_STUCK);
 			array[next.array].member[0].bad_blocks = false;
+			array[next.array].checked = false; /* as after a restart */
+			assert_int_equal(next_of(2).step, REPLACE_CHECK);
 		}
 		deed(&next, 2);
 	}

@@ -20,13 +20,14 @@ struct member_facts {
 struct array_facts {
 	char name[16]; /* "boot", "root", "own", "copy" */
 	bool there;
-	char device[16];			   /* "md127" */
-	char level[16];				   /* "raid10" */
-	unsigned raid_disks;			   /* how many members it should have */
-	unsigned sector;			   /* bytes; the largest of its members. 0: unknown */
-	unsigned degraded;			   /* how many are missing or not yet in sync */
-	char action[16];			   /* sync_action: "idle", "resync", "recover", "check", ... */
-	int permille;				   /* of that action; -1: none */
+	char device[16];     /* "md127" */
+	char level[16];	     /* "raid10" */
+	unsigned raid_disks; /* how many members it should have */
+	unsigned sector;     /* bytes; the largest of its members. 0: unknown */
+	unsigned degraded;   /* how many are missing or not yet in sync */
+	char action[16];     /* sync_action: "idle", "resync", "recover", "check", ... */
+	bool checked;	     /* its last action since the boot was a check, and that has reached the end */
+	int permille;	     /* of that action; -1: none */
 	struct member_facts member[DISKS_MAX + 1]; /* one may have its successor beside it */
 	unsigned members;
 };

@@ -56,6 +56,7 @@ enum replace_step {
 	REPLACE_CLEAN,	   /* array: remove members that failed or are gone */
 	REPLACE_ADD,	   /* array, target: add the disk's partition to the array */
 	REPLACE_HAND_OVER, /* array, member: md is to copy this member to the new one */
+	REPLACE_CHECK,	   /* array: its check was cut off, and begins again */
 	REPLACE_FAIL,	   /* array, member: it has done its part in the check */
 	REPLACE_SEAL,
 };

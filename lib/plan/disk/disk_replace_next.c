@@ -86,6 +86,8 @@ static void after_check(struct replace_next *next, const struct replace_facts *f
 {
 	if (strcmp(array->action, "idle") != 0)
 		set(next, REPLACE_WAIT, "%s is being checked", array->name);
+	else if (!array->checked)
+		set(next, REPLACE_CHECK, "the check of %s was cut off, and has begun again", array->name);
 	else if (array_survives(array, facts->cluster->profile->layout, next->member))
 		set(next, REPLACE_FAIL, "%s is checked, so %s leaves it", array->name, next->member);
 	else

@@ -191,6 +191,9 @@ static int do_it(struct disk_look *look, const struct replace_next *next, struct
 		if (result == 0)
 			result = add(array, &next->target, PART_BOOT + next->array, report);
 		break;
+	case REPLACE_CHECK:
+		result = begin_check(&look->array[next->array], report);
+		break;
 	case REPLACE_HAND_OVER:
 	case REPLACE_FAIL:
 		result = tell_member(array, next->step == REPLACE_FAIL ? "--fail" : "--replace", next->member, report);
