@@ -80,6 +80,8 @@ $(B)/unit/test_commands: $(filter-out %/main.o,$(SRC_ringctl:%.c=$(B)/%.o)) $(B)
 LIBS_test_commands := $(LIBS_ringctl)
 $(B)/unit/test_passage: $(patsubst %,$(B)/tools/ringctl/%.o,switchover/switchover_passage switchover/switchover_look node_run)
 LIBS_test_passage := $(LIBS_XML)
+$(B)/unit/test_replica: $(patsubst %,$(B)/tools/ringctl/monitor/%.o,replica lost rescue) $(B)/tests/cli/hasty_clock.o
+LIBS_test_replica := $(LIBS_XML)
 $(B)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,mtu names networkd words)
 
 # Before the compiler says it in its own words. It installs nothing, as that may take root's password.

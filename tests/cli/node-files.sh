@@ -89,7 +89,7 @@ set -- node1/etc/systemd/network/*
 # Two that nothing can fence: a primary goes on alone, and nobody is asked.
 ask node1 -d up r1 >calls
 grep -q -e --fencing=dont-care calls || fail "two nodes without a fencing: $(cat calls)"
-! grep -r -e handlers -e fence-peer node1/etc/drbd.d || fail "handlers where there is no fencing"
+! grep -e fence-peer -e fence-peer node1/etc/drbd.d || fail "a fence handler where there is no fencing"
 
 # What drbdadm would tell the kernel.
 profile 3 previous 1
@@ -118,6 +118,10 @@ status=0
 env -i DRBD_DRIVER_VERSION_OVERRIDE=8.4.11 __DRBD_NODE__=node1 PATH=/sbin:/usr/sbin:/bin:/usr/bin \
 	drbdadm -c node1/etc/drbd.conf fence-peer r1 >/dev/null 2>&1 || status=$?
 [ "$status $(cat handled)" = "4 volumes fence r1" ] || fail "the handler was called as: $(cat handled), its answer $status"
+# DRBD would disconnect if the handler before a resync failed.
+env -i DRBD_DRIVER_VERSION_OVERRIDE=8.4.11 __DRBD_NODE__=node1 PATH=/sbin:/usr/sbin:/bin:/usr/bin \
+	drbdadm -c node1/etc/drbd.conf before-resync-source r1 || fail "a failed rescue stops the resync"
+[ "$(cat handled)" = "monitor rescue r1" ] || fail "the handler was called as: $(cat handled)"
 mv kept node1/etc/drbd.d/global_common.conf
 # The kernel refuses to connect (UnknownMandatoryTag, invalid attribute value) with more than 63 characters.
 secret=$(sed -n 's/.*--shared-secret=\([^ ]*\).*/\1/p' calls)

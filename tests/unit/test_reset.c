@@ -19,7 +19,7 @@ static double longest(const struct drbd_state *drbd, unsigned period)
 	struct stall stall = {0};
 	double most = 0;
 	for (unsigned t = 0; t < 3600; t += 3) {
-		stall_follow(&stall, drbd, &(struct stall_sample){{t, t / period}, {true, true}}, 3);
+		stall_follow(&stall, drbd, &(struct stall_sample){{t, t / period}, {true, true}, 0}, 3);
 		most = stall_seconds(&stall) > most ? stall_seconds(&stall) : most;
 	}
 	return most;
@@ -34,6 +34,8 @@ static void load_is_no_stall(void **state)
 	assert_true(longest(&whole, 30) < STALL_NAMED);
 	assert_true(longest(&whole, 190) < STALL_RESET);
 	assert_true(longest(&whole, 230) >= STALL_RESET);
+	assert_true(longest(&whole, 230) >= stall_limit(30));
+	assert_true(longest(&whole, 2 * 180 + 10) < stall_limit(180));
 	assert_true(longest(&frozen, 4000) == 0);
 	assert_true(longest(&standby, 4000) == 0);
 }
@@ -43,11 +45,44 @@ static void neither_is_rest_nor_a_paused_machine(void **state)
 	(void)state;
 	struct stall stall = {0};
 	for (int i = 0; i < 100; i++)
-		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {false, false}}, 3);
+		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {false, false}, 0}, 3);
 	assert_true(stall_seconds(&stall) == 0 && stall.idle >= STALL_PROBE);
 	for (int i = 0; i < 2; i++)
-		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {true, true}}, 3600);
+		stall_follow(&stall, &whole, &(struct stall_sample){{0, 0}, {true, true}, 0}, 3600);
 	assert_true(stall_seconds(&stall) < STALL_NAMED);
+}
+
+static void a_frozen_volume_waits_for_a_repair_that_gets_on(void **state)
+{
+	(void)state;
+	struct stall stall = {0};
+	struct drbd_state drbd = whole;
+	drbd.suspended = true;
+	drbd.disk = drbd.peer_disk = DISK_DISKLESS;
+	for (unsigned t = 0; t < 3600; t += 3) {
+		stall_follow(&stall, &drbd, &(struct stall_sample){.mending = t < 3000 ? t / 200 : 99}, 3);
+		assert_int_equal(stall.no_data >= STALL_NO_DATA, t >= 3000 + STALL_NO_DATA);
+		assert_false(stall.can_thaw);
+	}
+	drbd.peer_disk = DISK_UP_TO_DATE;
+	stall_follow(&stall, &drbd, &(struct stall_sample){0}, 3);
+	assert_true(stall.can_thaw);
+}
+
+static void the_lower_node_resets_first(void **state)
+{
+	(void)state;
+	static struct cluster cluster = {.n = 4};
+	static struct health_facts facts = {.cluster = &cluster,
+					    .ha.volume = {{.promoted = 1},
+							  {.promoted = 2, .stalled = "x"},
+							  {.promoted = 3, .stalled = "x"},
+							  {.promoted = 4, .stalled = "x"}}};
+	unsigned delay[5];
+	for (facts.node = 2; facts.node <= 4; facts.node++)
+		delay[facts.node] = reset_delay(&facts);
+	assert_int_equal(delay[2], 0);
+	assert_true(delay[3] > STALL_RESET_SLOW && delay[4] > delay[3] + STALL_RESET_SLOW);
 }
 
 static void every_end_of_pacemaker(void **state)
@@ -75,28 +110,36 @@ static unsigned take(unsigned *number, unsigned kinds)
 static void every_state_of_a_bad_block(void **state)
 {
 	(void)state;
-	unsigned seen[3] = {0};
-	for (unsigned all = 0; all < DRBD_CONNECTIONS * DRBD_ROLES * DRBD_DISKS * DRBD_DISKS * 12; all++) {
+	unsigned seen[4] = {0};
+	for (unsigned all = 0; all < DRBD_CONNECTIONS * DRBD_ROLES * DRBD_DISKS * DRBD_DISKS * 32; all++) {
 		struct bad_block b = {0};
 		unsigned n = all;
 		b.drbd.connection = take(&n, DRBD_CONNECTIONS);
 		b.drbd.role = take(&n, DRBD_ROLES);
 		b.drbd.disk = take(&n, DRBD_DISKS);
 		b.drbd.peer_disk = take(&n, DRBD_DISKS);
-		b.peer = take(&n, 3);
+		b.peer = take(&n, 4);
+		b.requested = take(&n, 2);
 		b.detached = take(&n, 2);
 		b.count = take(&n, 2) ? 1 : 128;
 		const enum bad_block_step step = bad_block_judge(&b);
 		const bool good = b.drbd.connection >= DRBD_CONNECTED && b.drbd.peer_disk == DISK_UP_TO_DATE;
-		assert_int_equal(step == BAD_BLOCK_COPY, good && b.peer == PEER_BLOCK_READ);
-		if (step == BAD_BLOCK_ZERO) {
+		if (good)
+			assert_int_equal(step == BAD_BLOCK_COPY, b.peer == PEER_BLOCK_READ);
+		if (step != BAD_BLOCK_WAIT) {
+			assert_int_equal(step == BAD_BLOCK_COPY, b.peer == PEER_BLOCK_READ);
+			assert_int_equal(step == BAD_BLOCK_COPY_UNVERIFIED, b.peer == PEER_BLOCK_UNVERIFIED);
+		}
+		if (step == BAD_BLOCK_ZERO || step == BAD_BLOCK_COPY_UNVERIFIED) {
+			assert_true(b.detached || b.requested);
 			assert_int_equal(b.count, 1);
 			assert_true(good ? b.peer == PEER_BLOCK_UNREADABLE
 					 : b.detached && b.drbd.disk == DISK_DISKLESS);
 		}
 		seen[step]++;
 	}
-	assert_true(seen[BAD_BLOCK_WAIT] && seen[BAD_BLOCK_COPY] && seen[BAD_BLOCK_ZERO]);
+	assert_true(seen[BAD_BLOCK_WAIT] && seen[BAD_BLOCK_COPY] && seen[BAD_BLOCK_COPY_UNVERIFIED] &&
+		    seen[BAD_BLOCK_ZERO]);
 }
 
 static void is_found(const char *level, enum layout layout, unsigned n, uint64_t chunk_of_array, uint64_t row)
@@ -129,11 +172,11 @@ static void a_members_block_is_found_in_its_array(void **state)
 static void the_kernels_words(void **state)
 {
 	(void)state;
-	struct byte_range at;
+	struct failed_read at;
 	assert_int_equal(bad_block_logged("4,9,7,-;drbd r2/0 drbd1: read: error=10 s=31250000000s\n", &at), 1);
-	assert_int_equal(at.begin, 16000000000000);
+	assert_true(at.range.begin == 16000000000000 && !at.exact);
 	assert_int_equal(bad_block_logged("4,9,7,-;block drbd0: local READ IO error sector 8+8 on md125\n", &at), 0);
-	assert_true(at.begin == 4096 && at.end == 8192);
+	assert_true(at.range.begin == 4096 && at.range.end == 8192 && at.exact);
 	assert_int_equal(bad_block_logged("4,9,7,-;drbd r2/0 drbd1: write: error=10 s=8s\n", &at), -1);
 	assert_int_equal(bad_block_logged("4,9,7,-;drbd x/0 drbd7: read: error=10 s=8s\n", &at), -1);
 }
@@ -152,6 +195,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(load_is_no_stall),
 		cmocka_unit_test(neither_is_rest_nor_a_paused_machine),
+		cmocka_unit_test(a_frozen_volume_waits_for_a_repair_that_gets_on),
+		cmocka_unit_test(the_lower_node_resets_first),
 		cmocka_unit_test(every_end_of_pacemaker),
 		cmocka_unit_test(every_state_of_a_bad_block),
 		cmocka_unit_test(a_members_block_is_found_in_its_array),

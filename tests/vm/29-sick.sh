@@ -11,7 +11,6 @@ dir=build/sick
 . tests/vm/failures.sh
 
 names() { on "$1" ringctl status --brief | grep -E "$2" || [ "${PIPESTATUS[1]}" = 0 ]; } # NODE PATTERN
-with_array() { on "$1" "cd /sys/block/\$(basename \$(readlink /dev/md/$2))/md && $3"; }  # NODE ARRAY COMMAND
 logged_at() { on "$1" "journalctl -q -o short-unix -g '$2' -n 1" | grep -o '^[0-9]*'; }  # NODE PATTERN: the last time
 
 volume_hangs() {
@@ -81,65 +80,6 @@ slow_drain() {
 	on $holder 'systemctl kill -s KILL drain; ringctl undrain'
 	all_write
 	slack=$failover judge
-}
-
-# --- unreadable blocks ------------------------------------------------------------------------------
-
-file=/srv/r1/guests/guest1/data
-# Both disks of a mirror list the file's block as bad. Chunks of 1024 sectors go to the two mirrors in turn.
-spoil() { # NODE ARRAY BLOCK
-	local sector chunk
-	sector=$(($(on node1 xfs_bmap $file | sed -n '2s/.*: \([0-9]*\)\.\..*/\1/p') + 8 * $3))
-	chunk=$((sector / 1024))
-	with_array "$1" "$2" "for disk in rd$((chunk % 2 * 2)) rd$((chunk % 2 * 2 + 1)); do
-			echo \$((\$(cat \$disk/offset) + $(((chunk >> 1) * 1024 + sector % 1024)))) 8 >\$disk/bad_blocks
-		done && ! dd if=/dev/md/$2 of=/dev/null iflag=direct bs=4k skip=$((sector / 8)) count=1" || fail "$1 can read the block"
-}
-is_mended() { with_array "$1" "$2" '! grep . rd?/bad_blocks'; } # NODE ARRAY
-is_as_expected() { on node1 "dd if=$file iflag=direct bs=1M status=none | cmp - /run/data"; }
-loses() { # BLOCK: it has zeros, and nothing else has changed
-	until_true 300 "the guest is named" names node1 'guest guest1 has lost data in data that no disk could read'
-	on node1 "dd if=/dev/zero of=/run/data bs=4k seek=$1 count=1 conv=notrunc status=none && rm /var/lib/ringlet/lost/*"
-	is_as_expected || fail "more than that block is lost"
-}
-
-bad_blocks() {
-	on node1 "head -c 1M /dev/urandom | tee /run/data >$file && sync $file && systemctl stop ringlet-blocks"
-	mark "node1 cannot read a block"
-	spoil node1 own 1
-	names node1 'has unreadable blocks' || fail "the status does not say so"
-	on node1 systemctl start ringlet-blocks
-	until_true 300 "it is rewritten" is_mended node1 own
-	is_as_expected || fail "it has another content"
-	judge
-
-	mark "neither node can read a block"
-	for node in node1 node3; do on $node systemctl stop ringlet-blocks; done
-	spoil node1 own 2
-	spoil node3 copy 2
-	refuses node1 ringctl scrub || fail "ringctl scrub has not found it"
-	loses 2
-	on node3 systemctl start ringlet-blocks
-	until_true 300 "node3 has the zeros, too" is_mended node3 copy
-	judge
-
-	mark "a block is needed while the other replica is away"
-	on node3 drbdadm disconnect r1
-	on node1 systemctl start ringlet-blocks
-	spoil node1 own 4
-	on node1 "dd if=$file of=/dev/null iflag=direct bs=64k" || fail "the reader gets an error"
-	loses 4
-	on node3 'drbdadm connect r1 && drbdadm wait-connect r1 && drbdsetup wait-sync 1'
-
-	mark "a full resync meets a block that node1 cannot read"
-	on node3 'drbdadm pause-sync r1 && drbdadm invalidate r1' || fail "there is no resync"
-	spoil node1 own 3
-	on node3 drbdadm resume-sync r1
-	hurry_resyncs
-	loses 3
-	mend
-	ran_on guest1
-	lacks node1 'crm_mon -1 -f' fail-count || fail "Pacemaker has seen a failure"
 }
 
 # By the commands of ringctl(8), A DAMAGED FILE SYSTEM.

@@ -231,6 +231,7 @@ cut_power() { # NODE: its process is gone between two instructions
 	wait "${process[$1]}" 2>/dev/null || true
 	forget_logins "$1"
 }
+with_array() { on "$1" "cd /sys/block/\$(basename \$(readlink /dev/md/$2))/md && $3"; } # NODE ARRAY COMMAND
 in_a_moment() { on "$1" "nohup setsid sh -c 'sleep 1; $2' >/dev/null 2>&1 </dev/null &"; } # NODE COMMAND: ssh has ended by then
 panic() { in_a_moment "$1" 'echo c >/proc/sysrq-trigger'; }
 # Each processor in a loop that nothing of the same priority gets past, so that the watchdog is not fed. The loops get only

@@ -6,23 +6,32 @@
 #include <string.h>
 
 /*
- * A replica that is away or incomplete may still have the block. So without a good peer, a block is given up only when
- * the whole volume waits for it. If neither node can read it, the primary gives it up, because only that can name the
- * guest; the secondary then copies the zeros.
+ * Without a good peer, a block is needed when the whole volume waits for it. With one, only the primary gives a block
+ * up; the secondary then copies the zeros.
  */
-enum bad_block_step bad_block_judge(const struct bad_block *block)
+static bool is_needed(const struct bad_block *block)
 {
 	const struct drbd_state *d = &block->drbd;
 	const bool primary = d->role == ROLE_PRIMARY;
-	bool lost;
-	if (drbd_peer_is_good(d) && block->peer == PEER_BLOCK_READ)
-		return BAD_BLOCK_COPY;
 	if (drbd_peer_is_good(d))
-		lost = primary && block->peer == PEER_BLOCK_UNREADABLE;
-	else
-		lost = block->detached && d->disk == DISK_DISKLESS &&
-		       (primary || (d->connection >= DRBD_CONNECTED && d->peer_disk <= DISK_INCONSISTENT));
-	return lost && block->count <= BAD_MOST ? BAD_BLOCK_ZERO : BAD_BLOCK_WAIT;
+		return primary && (block->detached || block->requested);
+	return block->detached && d->disk == DISK_DISKLESS &&
+	       (primary || (d->connection >= DRBD_CONNECTED && d->peer_disk <= DISK_INCONSISTENT));
+}
+
+enum bad_block_step bad_block_judge(const struct bad_block *block)
+{
+	const bool good = drbd_peer_is_good(&block->drbd);
+	if (block->peer == PEER_BLOCK_READ && (good || is_needed(block)))
+		return BAD_BLOCK_COPY;
+	if (!is_needed(block) || block->count > BAD_MOST || (good && block->peer != PEER_BLOCK_UNREADABLE))
+		return BAD_BLOCK_WAIT;
+	return block->peer == PEER_BLOCK_UNVERIFIED ? BAD_BLOCK_COPY_UNVERIFIED : BAD_BLOCK_ZERO;
+}
+
+bool bad_block_is_zero(const unsigned char content[BAD_BLOCK])
+{
+	return !content[0] && memcmp(content, content + 1, BAD_BLOCK - 1) == 0;
 }
 
 struct byte_range bad_block_range(const struct array_facts *array, enum layout layout, uint64_t member_size,
@@ -46,15 +55,15 @@ struct byte_range bad_block_range(const struct array_facts *array, enum layout l
  *   drbd r1/0 drbd0: local READ IO error sector 4096+8 on md125     for a guest
  *   drbd r1/0 drbd0: read: error=10 s=4096s                         for the other node
  */
-int bad_block_logged(const char *line, struct byte_range *request)
+int bad_block_logged(const char *line, struct failed_read *request)
 {
 	for (const char *at = line; (at = strstr(at, " drbd")); at++) {
 		uint64_t sector, sectors = BAD_WINDOW / 512;
 		int minor;
-		if (sscanf(at, " drbd%1d: local READ IO error sector %" SCNu64 "+%" SCNu64, &minor, &sector,
-			   &sectors) == 3 ||
-		    sscanf(at, " drbd%1d: read: error=%*d s=%" SCNu64, &minor, &sector) == 2) {
-			*request = (struct byte_range){512 * sector, 512 * (sector + sectors)};
+		const bool exact = sscanf(at, " drbd%1d: local READ IO error sector %" SCNu64 "+%" SCNu64, &minor,
+					  &sector, &sectors) == 3;
+		if (exact || sscanf(at, " drbd%1d: read: error=%*d s=%" SCNu64, &minor, &sector) == 2) {
+			*request = (struct failed_read){{512 * sector, 512 * (sector + sectors)}, exact};
 			return minor < 2 ? minor : -1;
 		}
 	}

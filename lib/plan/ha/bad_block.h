@@ -13,6 +13,7 @@
 enum peer_block {
 	PEER_BLOCK_UNKNOWN, /* not asked, or no answer */
 	PEER_BLOCK_READ,
+	PEER_BLOCK_UNVERIFIED, /* read, but its replica was not up to date: it is right unless it was written since */
 	PEER_BLOCK_UNREADABLE,
 };
 
@@ -20,16 +21,19 @@ struct bad_block {
 	struct drbd_state drbd; /* after the other node has answered */
 	enum peer_block peer;
 	bool detached;	/* DRBD has just met an error here */
+	bool requested; /* a person has asked for the repair */
 	unsigned count; /* of unreadable blocks in its window */
 };
 
 enum bad_block_step {
 	BAD_BLOCK_WAIT,
-	BAD_BLOCK_COPY, /* from the other node */
-	BAD_BLOCK_ZERO, /* its content is lost */
+	BAD_BLOCK_COPY,		   /* from the other node */
+	BAD_BLOCK_COPY_UNVERIFIED, /* the same, but its guest is named */
+	BAD_BLOCK_ZERO,		   /* its content is lost */
 };
 
 enum bad_block_step bad_block_judge(const struct bad_block *block);
+bool bad_block_is_zero(const unsigned char content[BAD_BLOCK]);
 
 struct byte_range {
 	uint64_t begin, end;
@@ -42,7 +46,13 @@ struct byte_range {
 struct byte_range bad_block_range(const struct array_facts *array, enum layout layout, uint64_t member_size,
 				  uint64_t chunk, struct byte_range on_member);
 
-/* If this line of the kernel's log is a read error of DRBD, returns the minor and sets the request's range. Else -1. */
-int bad_block_logged(const char *line, struct byte_range *request);
+/* A read at which DRBD has detached. */
+struct failed_read {
+	struct byte_range range;
+	bool exact; /* else its length is unknown, and only the first unreadable block of the range is surely needed */
+};
+
+/* If this line of the kernel's log is a read error of DRBD, returns the minor and sets the request. Else -1. */
+int bad_block_logged(const char *line, struct failed_read *request);
 
 #endif

@@ -13,7 +13,13 @@ void stall_follow(struct stall *stall, const struct drbd_state *drbd, const stru
 {
 	const bool primary = drbd->role == ROLE_PRIMARY, serves = primary && !drbd->suspended;
 	passed = passed < LONGEST_LOOK ? passed : LONGEST_LOOK;
-	stall->no_data = primary && drbd->suspended && drbd->disk == DISK_DISKLESS ? stall->no_data + passed : 0;
+	const bool frozen = primary && drbd->suspended;
+	stall->no_data = frozen && drbd->disk == DISK_DISKLESS && sample->mending == stall->mending
+				 ? stall->no_data + passed
+				 : 0;
+	stall->mending = sample->mending;
+	stall->can_thaw = frozen && drbd->connection >= DRBD_CONNECTED &&
+			  (drbd->disk == DISK_UP_TO_DATE || drbd->peer_disk == DISK_UP_TO_DATE);
 	stall->idle = serves && sample->completed[1] == stall->completed[1] ? stall->idle + passed : 0;
 	for (int i = 0; i < 2; i++) {
 		const bool stuck =
@@ -27,6 +33,20 @@ void stall_follow(struct stall *stall, const struct drbd_state *drbd, const stru
 double stall_seconds(const struct stall *stall)
 {
 	return stall->stuck[0] > stall->stuck[1] ? stall->stuck[0] : stall->stuck[1];
+}
+
+unsigned stall_limit(unsigned disk_timeout)
+{
+	return disk_timeout > 90 ? STALL_RESET_SLOW : STALL_RESET;
+}
+
+unsigned reset_delay(const struct health_facts *facts)
+{
+	unsigned lower = 0;
+	for (const struct ha_volume *v = facts->ha.volume; v < facts->ha.volume + facts->cluster->n; v++)
+		if (*v->stalled && v->promoted < facts->node)
+			lower |= 1U << v->promoted;
+	return (unsigned)__builtin_popcount(lower) * (STALL_RESET_SLOW + 60);
 }
 
 const char *reset_obstacle(const struct health_facts *facts, int minor)

@@ -107,12 +107,15 @@ static void common_disk(struct text *text, const struct cluster *cluster)
 	fencing(text, fails_over);
 	resync(text, cluster->profile->resync_rate);
 	text_add(text, "	}\n");
+	text_add(text, "	handlers {\n"
+		       "		# If this one failed, or took ten minutes, DRBD would disconnect.\n"
+		       "		before-resync-source \"timeout 500 /usr/sbin/ringctl monitor rescue 2>&1 | "
+		       "logger -t ringctl || true\";\n");
 	if (fails_over)
-		text_add(text, "	handlers {\n"
-			       "		fence-peer \"/usr/sbin/ringctl volumes fence\";\n"
-			       "		unfence-peer \"/usr/sbin/ringctl volumes unfence\";\n"
-			       "	}\n");
-	text_add(text, "}\n");
+		text_add(text, "		fence-peer \"/usr/sbin/ringctl volumes fence\";\n"
+			       "		unfence-peer \"/usr/sbin/ringctl volumes unfence\";\n");
+	text_add(text, "	}\n"
+		       "}\n");
 }
 
 static void end_of(struct text *text, const struct files_job *job, const struct cluster_volume *volume, int node)

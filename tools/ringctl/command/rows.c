@@ -140,7 +140,8 @@ static const struct row rows[] = {
 {"disk", "fail", "K|NAME", GROUP_NODES, cmd_disk_fail, OPTIONS(ROOT), .example = "3",
 	.purpose = "take a disk out of its arrays, to pull it", .more = "It refuses if an array would not survive."},
 {"scrub", NULL, "", GROUP_NODES, cmd_scrub, .purpose = "read this node's replicas, as happens once a month",
-	.more = "Each unreadable block is rewritten from the other node. Both must be up to date. Guests keep running.",
+	.more = "Each unreadable block is rewritten from the other node. Both must be up to date. Guests keep running. "
+		"If neither node can read a block, it gets zeros and its guest is named; --due only reports it.",
 	OPTIONS({"due", .help = "only begin or continue the monthly pass, at a quarter of the speed"}, ROOT)},
 {"boot", "sync", "", GROUP_NODES, cmd_boot, .purpose = "update each disk's boot files, and UEFI's entries",
 	.more = "This runs at boot and after upgrades. Run it after editing /etc/ringlet/grub.cfg. An EFI system "
@@ -181,7 +182,7 @@ static const struct row rows[] = {
 {"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
 {"manual", NULL, "", .run = cmd_manual, .read_only = true, OPTIONS({.name = "checks"}),
 	.purpose = "print the commands for ringctl(8)"},
-{"monitor", "health|stalls|blocks|proof|lan|hardware|tpm|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
+{"monitor", "health|stalls|blocks|rescue|proof|lan|hardware|tpm|boot|pacemaker", "", .run = cmd_monitor, OPTIONS(ROOT),
 	.purpose = "find what is sick but not dead, for 'ringctl status'"},
 {"nics", NULL, "[run]", .run = cmd_nics, .purpose = "name the Ethernet ports by their roles, and set their MTU",
 	OPTIONS({"wait", .read_only = true, .help = "only wait up to 20 s until br0 and lo have their addresses"},

@@ -18,16 +18,14 @@
 #include "plan/disk/node_ids.h"
 #include "replica.h"
 #include "ringctl/commands.h"
-#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
 #include "sys/probe_md.h"
 #include "sys/run.h"
 
-#define LOOK 20		  /* seconds between two looks at md's lists */
-#define RESTING 10	  /* times as long as a look took, if that is more: a dying disk fills its list */
-#define TRIES 10	  /* with the same request */
-#define DETACH_SECONDS 60 /* DRBD first writes its bitmap */
+#define LOOK 20	   /* seconds between two looks at md's lists */
+#define RESTING 10 /* times as long as a look took, if that is more: a dying disk fills its list */
+#define TRIES 10   /* with the same request, and without progress */
 
 /* range: of the array. */
 static struct byte_range in_replica(const struct replica *r, struct byte_range range)
@@ -48,8 +46,7 @@ static void check_member(struct replica *r, const struct array_facts *array, con
 		if (sscanf(line, "%" SCNu64 " %" SCNu64, &sector, &sectors) == 2 && sector >= data) {
 			const struct byte_range listed = {512 * (sector - data), 512 * (sector - data + sectors)};
 			replica_check(
-				r, in_replica(r, bad_block_range(array, r->self->profile.layout, size, chunk, listed)),
-				false);
+				r, in_replica(r, bad_block_range(array, r->self->profile.layout, size, chunk, listed)));
 		}
 	free(list);
 	free(path);
@@ -67,6 +64,9 @@ static void check_listed(const char *root, int minor)
 	const bool due = array.there && (array_has_bad_blocks(&array) || glob(lost, 0, NULL, &found) == 0);
 	globfree(&found);
 	free(lost);
+	const char *fault = minor == MINOR_OWN ? "listed-own" : "listed-copy";
+	if (!due)
+		fault_set(root, fault, NULL);
 	if (!due || self_load_or_say(&self, root) < 0)
 		return;
 	if (replica_open(&r, &self, root, minor) == 0) {
@@ -74,55 +74,16 @@ static void check_listed(const char *root, int minor)
 		for (unsigned i = 0; i < array.members && drbd_peer_is_good(&drbd); i++)
 			if (array.member[i].bad_blocks)
 				check_member(&r, &array, array.member[i].name);
+		replica_report(&r, fault);
 		lost_name(&r);
 		replica_close(&r);
 	}
 	self_free(&self);
 }
 
-/* Without a good replica, the volume is frozen until this one is attached again. A weak sector may read by now. */
-static void mend_and_attach(struct replica *r, struct byte_range request, bool hopeless)
+static void watch_lists(const char *root)
 {
-	const struct await wait = await_begin(DETACH_SECONDS, 0.1);
-	struct run attach = {.argv = RUN_ARGV("drbdadm", "attach", r->volume->name), .seconds = 600};
-	clock_pause(0.2); /* DRBD logs before it acts */
-	while (replica_state(r).disk == DISK_FAILED && await_more(&wait))
-		;
-	replica_check(r, request, true);
-	if (r->left || hopeless || replica_state(r).disk != DISK_DISKLESS)
-		return;
-	printf("%s: %s\n", r->volume->name, run(&attach) == 0 ? "its replica is attached again" : attach.reason);
-	run_free(&attach);
-}
-
-/* The profile is read anew each time, because `ringlet apply` may have changed the ring. */
-static void check_logged(const char *root, const char *line)
-{
-	static uint64_t last;
-	static unsigned repeated;
-	struct byte_range request;
-	struct replica r;
-	struct self self;
-	const int minor = bad_block_logged(line, &request);
-	if (minor < 0 || self_load_or_say(&self, root) < 0)
-		return;
-	if (replica_open(&r, &self, root, minor) == 0) {
-		repeated = request.begin == last ? repeated + 1 : 0;
-		last = request.begin;
-		mend_and_attach(&r, request, repeated >= TRIES);
-		replica_close(&r);
-	}
-	self_free(&self);
-}
-
-/* The lists have a process of their own, so that a frozen volume never waits for that work. */
-int monitor_blocks(const struct self *self, const char *root)
-{
-	char line[8192], *path = xasprintf("%s/dev/kmsg", root);
-	const int log = open(path, O_RDONLY | O_CLOEXEC);
-	const pid_t child = log < 0 ? -1 : run_fork_bound(SIGTERM);
-	(void)self;
-	while (child == 0) {
+	for (;;) {
 		const double begun = clock_now();
 		if (run_fork_bound(SIGTERM) == 0) { /* an unmount kills whatever has a file open */
 			check_listed(root, MINOR_OWN);
@@ -132,13 +93,72 @@ int monitor_blocks(const struct self *self, const char *root)
 		wait(NULL);
 		clock_pause(clock_later(LOOK, RESTING * (clock_now() - begun)));
 	}
-	if (child > 0)
+}
+
+/*
+ * Without a good replica, the volume is frozen until this one is attached again. Errors that are in the log by then are
+ * skipped: DRBD names again what it still needs. If the other node was quicker, `monitor stalls` thaws the volume.
+ */
+static void attach(const struct replica *r, int log)
+{
+	struct run command = {.argv = RUN_ARGV("drbdadm", "attach", r->volume->name), .seconds = 600};
+	const struct drbd_state drbd = replica_state(r);
+	if (drbd.disk != DISK_DISKLESS || (drbd.suspended && drbd_peer_is_good(&drbd)))
+		return;
+	lseek(log, 0, SEEK_END);
+	printf("%s: %s\n", r->volume->name, run(&command) == 0 ? "its replica is attached again" : command.reason);
+	run_free(&command);
+}
+
+/* The profile is read anew each time, because `ringlet apply` may have changed the ring. */
+static void mend(const char *root, int minor, const struct failed_read *request, int log)
+{
+	static uint64_t last;
+	static unsigned repeated;
+	struct replica r;
+	struct self self;
+	if (self_load_or_say(&self, root) < 0)
+		return;
+	if (replica_open(&r, &self, root, minor) == 0) {
+		replica_mend(&r, request);
+		repeated = request->range.begin == last && !r.rewritten && !r.lost ? repeated + 1 : 0;
+		last = request->range.begin;
+		if (!r.left && repeated < TRIES)
+			attach(&r, log);
+		replica_close(&r);
+	}
+	self_free(&self);
+}
+
+static void watch_log(const char *root, int minor)
+{
+	char line[8192], *path = xasprintf("%s/dev/kmsg", root);
+	const int log = open(path, O_RDONLY | O_CLOEXEC);
+	struct failed_read request;
+	if (log >= 0)
 		lseek(log, 0, SEEK_END);
-	for (ssize_t n; child > 0 && ((n = read(log, line, sizeof line - 1)) > 0 || (n < 0 && errno == EPIPE));) {
+	for (ssize_t n; log >= 0 && ((n = read(log, line, sizeof line - 1)) > 0 || (n < 0 && errno == EPIPE));) {
 		line[n > 0 ? n : 0] = '\0'; /* EPIPE: lines were missed */
-		check_logged(root, line);
+		if (bad_block_logged(line, &request) == minor)
+			mend(root, minor, &request, log);
 	}
 	perror(path);
 	free(path);
+}
+
+/* Each volume and the lists have a process, so that a frozen volume waits for no other work. All end with the first. */
+int monitor_blocks(const struct self *self, const char *root)
+{
+	pid_t child = 1;
+	(void)self;
+	for (int job = 0; job < 3 && child > 0; job++) {
+		child = run_fork_bound(SIGTERM);
+		if (child == 0) {
+			job < 2 ? watch_log(root, job) : watch_lists(root);
+			_exit(EXIT_TROUBLE);
+		}
+	}
+	if (child > 0)
+		wait(NULL);
 	return EXIT_TROUBLE;
 }

@@ -16,41 +16,62 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/disk/node_ids.h"
 #include "replica.h"
-#include "sys/fault.h"
+#include "ringctl/node_run.h"
 #include "sys/probe_drbd.h"
 #include "sys/publish.h"
 
 #define FORGET "; then run on this node: rm " FAULTS_LOST "/*"
 #define EXTENTS 1024
+#define UNVERIFIED ".unverified"
 
-static int record(const struct replica *r, uint64_t offset, const char *suffix, const char *clauses)
+int lost_store(const struct replica *r, const char *folder, uint64_t offset, const char *suffix, const void *bytes,
+	       size_t length)
 {
 	struct report report = REPORT_NULL;
-	char *path = xasprintf("%s" FAULTS_LOST "/%s-%" PRIu64 "%s", r->root, r->volume->name, offset, suffix);
-	const int result = publish_with_folders(path, clauses, strlen(clauses), 0644, &report);
+	char *path = xasprintf("%s%s/%s-%" PRIu64 "%s", r->root, folder, r->volume->name, offset, suffix);
+	const int result =
+		publish_with_folders(path, bytes, length, strcmp(folder, RESCUED) == 0 ? 0600 : 0644, &report);
 	report_print(&report, stderr, false);
 	report_free(&report);
 	free(path);
 	return result;
 }
 
-int lost_note(const struct replica *r, uint64_t offset)
+uint64_t lost_offset(const char *path)
 {
+	return strtoull(strrchr(path, '-') + 1, NULL, 10);
+}
+
+struct loss {
+	enum check_id check;
+	const char *suffix, *verb, *outcome;
+};
+
+static const struct loss zeroed = {CHECK_DATA_LOST, "", "has lost", ""};
+static const struct loss unverified = {CHECK_DATA_UNVERIFIED, UNVERIFIED, "may have lost",
+				       ", and the neighbour's copy in its place may be out of date"};
+
+int lost_note(const struct replica *r, uint64_t offset, bool zeros)
+{
+	const struct loss *loss = zeros ? &zeroed : &unverified;
 	struct text line = TEXT_NULL;
-	finding_line(&line, CHECK_DATA_LOST, r->volume->name, "",
-		     "%s has lost a block that no disk could read; its guest is named when %s is in use here",
-		     r->volume->name, r->volume->name);
-	const int result = record(r, offset, UNNAMED, line.s);
+	finding_line(&line, loss->check, r->volume->name, "",
+		     "%s %s a block that no disk could read; its guest is named when %s is in use", r->volume->name,
+		     loss->verb, r->volume->name);
+	const int result =
+		lost_store(r, FAULTS_LOST, offset, zeros ? UNNAMED : UNVERIFIED UNNAMED, line.s, line.length);
 	text_free(&line);
 	return result;
 }
 
 enum share { SHARE_NONE, SHARE_RESERVED, SHARE_WRITTEN };
 
-static enum share share_of(const char *path, uint64_t offset)
+/* in_file: where the file has that byte of the volume. */
+static enum share share_of(const char *path, uint64_t offset, uint64_t *in_file)
 {
 	struct fiemap *map = xcalloc(1, sizeof *map + EXTENTS * sizeof *map->fm_extents);
 	const int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
@@ -61,8 +82,10 @@ static enum share share_of(const char *path, uint64_t offset)
 			break;
 		for (const struct fiemap_extent *e = map->fm_extents; e < map->fm_extents + map->fm_mapped_extents;
 		     e++) {
-			if (!(e->fe_flags & FIEMAP_EXTENT_UNKNOWN) && offset - e->fe_physical < e->fe_length)
+			if (!(e->fe_flags & FIEMAP_EXTENT_UNKNOWN) && offset - e->fe_physical < e->fe_length) {
+				*in_file = e->fe_logical + offset - e->fe_physical;
 				share = e->fe_flags & FIEMAP_EXTENT_UNWRITTEN ? SHARE_RESERVED : SHARE_WRITTEN;
+			}
 			next = e->fe_logical + e->fe_length;
 		}
 	}
@@ -95,64 +118,95 @@ static bool is_free(const char *folder, uint64_t offset)
 	return unused;
 }
 
+struct owners {
+	const struct loss *loss;
+	struct text findings; /* none: the block held nothing */
+	struct text places;   /* a line for each file: the number of the block in it, and its path */
+};
+
 /* path: below the volume's folder. */
-static void add_owner(struct text *clauses, const char *volume, const char *path)
+static void add_owner(struct owners *o, const char *volume, const char *path, uint64_t in_file)
 {
 	const char *guest = starts_with(path, "/guests/") ? path + strlen("/guests/") : "", *file = strchr(guest, '/');
 	char *name = xstrndup(guest, file ? (size_t)(file - guest) : 0);
 	if (file)
-		finding_line(clauses, CHECK_DATA_LOST, name, "",
-			     "guest %s has lost data in %s that no disk could read; restore it, or check its file "
+		finding_line(&o->findings, o->loss->check, name, "",
+			     "guest %s %s data in %s that no disk could read%s; restore it, or check its file "
 			     "systems" FORGET,
-			     name, file + 1);
+			     name, o->loss->verb, file + 1, o->loss->outcome);
 	else
-		finding_line(clauses, CHECK_DATA_LOST, volume, "",
-			     VOLUME_FOLDER "%s has lost data that no disk could read; delete or replace it" FORGET,
-			     volume, path);
+		finding_line(&o->findings, o->loss->check, volume, "",
+			     VOLUME_FOLDER "%s %s data that no disk could read%s; delete or replace it" FORGET, volume,
+			     path, o->loss->verb, o->loss->outcome);
+	text_add(&o->places, "%" PRIu64 " " VOLUME_FOLDER "%s\n", in_file / BAD_BLOCK, volume, path);
 	free(name);
 }
 
-/*
- * Snapshots and clones may share the block. Returns a finding_line() for each owner, to be freed; "": it held nothing.
- */
-static char *owners(const char *volume, char *folder, uint64_t offset)
+/* Snapshots and clones may share the block. */
+static void find_owners(struct owners *o, const char *volume, char *folder, uint64_t offset)
 {
-	struct text clauses = TEXT_NULL;
 	bool owned = false;
 	FTS *walk = fts_open((char *[]){folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
 	for (const FTSENT *entry; walk && (entry = fts_read(walk));) {
-		const enum share share = entry->fts_info == FTS_F ? share_of(entry->fts_path, offset) : SHARE_NONE;
+		uint64_t in_file = 0;
+		const enum share share =
+			entry->fts_info == FTS_F ? share_of(entry->fts_path, offset, &in_file) : SHARE_NONE;
 		if (share == SHARE_WRITTEN)
-			add_owner(&clauses, volume, entry->fts_path + strlen(folder));
+			add_owner(o, volume, entry->fts_path + strlen(folder), in_file);
 		owned |= share != SHARE_NONE;
 	}
 	if (walk)
 		fts_close(walk);
 	if (!owned && !is_free(folder, offset))
-		finding_line(&clauses, CHECK_DATA_LOST, volume, "",
-			     "the file system of %s has lost a block of its own; see ringctl(8), A DAMAGED FILE "
-			     "SYSTEM" FORGET,
-			     volume);
-	return text_take(&clauses);
+		finding_line(
+			&o->findings, o->loss->check, volume, "",
+			"the file system of %s %s a block of its own; see ringctl(8), A DAMAGED FILE SYSTEM" FORGET,
+			volume, o->loss->verb);
+}
+
+static int name_here(const struct replica *r, const char *record)
+{
+	const uint64_t offset = lost_offset(record);
+	struct owners o = {.loss = ends_with(record, UNVERIFIED UNNAMED) ? &unverified : &zeroed};
+	char *folder = xasprintf("%s" VOLUME_FOLDER, r->root, r->volume->name);
+	find_owners(&o, r->volume->name, folder, offset);
+	printf("%s, byte %" PRIu64 ": %s", r->volume->name, offset,
+	       o.findings.length ? o.findings.s : "that block held no data\n");
+	if (o.places.length)
+		lost_store(r, RESCUED, offset, ".files", o.places.s, o.places.length);
+	const int result = o.findings.length
+				   ? lost_store(r, FAULTS_LOST, offset, o.loss->suffix, o.findings.s, o.findings.length)
+				   : 0;
+	text_free(&o.findings);
+	text_free(&o.places);
+	free(folder);
+	return result;
+}
+
+static int hand_over(const struct replica *r, const char *record)
+{
+	struct run copy = {.argv = RUN_ARGV("sh", "-c", "mkdir -p \"$0\" && dd of=\"$0/$1\" conv=fsync", FAULTS_LOST,
+					    strrchr(record, '/') + 1)};
+	char *text = read_file(record, &copy.input_length, 4096);
+	copy.input = text;
+	const int result = text ? node_run(r->self, cluster_peer(r->volume, r->self->node), &copy) : -1;
+	run_free(&copy);
+	free(text);
+	return result;
 }
 
 void lost_name(const struct replica *r)
 {
-	const char *volume = r->volume->name;
-	char *pattern = xasprintf("%s" FAULTS_LOST "/%s-*" UNNAMED, r->root, volume);
-	char *folder = xasprintf("%s" VOLUME_FOLDER, r->root, volume);
+	char *pattern = xasprintf("%s" FAULTS_LOST "/%s-*" UNNAMED, r->root, r->volume->name);
 	glob_t all = {0};
 	glob(pattern, 0, NULL, &all);
-	for (size_t i = 0; i < all.gl_pathc && probe_mounted(r->root, volume, r->minor) && !replica_state(r).suspended;
-	     i++) {
-		const uint64_t offset = strtoull(strrchr(all.gl_pathv[i], '-') + 1, NULL, 10);
-		char *clauses = owners(volume, folder, offset);
-		printf("%s, byte %" PRIu64 ": %s", volume, offset, *clauses ? clauses : "that block held no data\n");
-		if (!*clauses || record(r, offset, "", clauses) == 0)
+	for (size_t i = 0; i < all.gl_pathc; i++) {
+		const struct drbd_state drbd = replica_state(r);
+		const bool here = probe_mounted(r->root, r->volume->name, r->minor) && !drbd.suspended;
+		if (here ? name_here(r, all.gl_pathv[i]) == 0
+			 : drbd.peer_role == ROLE_PRIMARY && hand_over(r, all.gl_pathv[i]) == 0)
 			unlink(all.gl_pathv[i]);
-		free(clauses);
 	}
 	globfree(&all);
-	free(folder);
 	free(pattern);
 }

@@ -97,6 +97,7 @@ int cmd_monitor(struct call *call)
 		return monitor_health(call_self(call), call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "blocks")   ? monitor_blocks
+		: call_is(call, "rescue")   ? monitor_rescue
 		: call_is(call, "proof")    ? monitor_proof
 		: call_is(call, "lan")	    ? monitor_lan
 		: call_is(call, "tpm")	    ? monitor_tpm

@@ -13,6 +13,7 @@ int monitor_blocks(const struct self *self, const char *root);
 
 int monitor_hardware(const struct self *self, const char *root);
 int monitor_boot(const struct self *self, const char *root);
+int monitor_rescue(const struct self *self, const char *root); /* DRBD's handler before-resync-source */
 int monitor_pacemaker(const char *root);
 
 /* For ringctl care: forgets resets after a long run. */

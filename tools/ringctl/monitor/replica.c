@@ -13,11 +13,24 @@
 #include "plan/disk/node_ids.h"
 #include "plan/node/files.h"
 #include "ringctl/node_run.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/probe_drbd.h"
+#include "sys/publish.h"
 
 #define COMPARE_TRIES 10
-#define PEER_SECONDS 600 /* two disks there may each retry for three minutes */
+#define READ_TRIES 4	   /* before a block is given up */
+#define READ_SECONDS 60	   /* after which no further try begins */
+#define DETACH_SECONDS 60  /* DRBD first writes its bitmap */
+#define PEER_SECONDS 600   /* two disks there may each retry for three minutes */
+#define FROZEN_SECONDS 150 /* the same while guests wait */
+#define SSH_SECONDS 120	   /* together with that, less than STALL_NO_DATA */
+#define SSH_FAILED 255
+
+static char *device_of(const struct replica *r)
+{
+	return xasprintf(r->self->profile.encrypt ? "%s" CRYPT_DEVICE : "%s" ARRAY_DEVICE, r->root, r->array);
+}
 
 int replica_open(struct replica *r, const struct self *self, const char *root, int minor)
 {
@@ -28,7 +41,7 @@ int replica_open(struct replica *r, const struct self *self, const char *root, i
 			      .array = minor == MINOR_OWN ? "own" : "copy",
 			      .minor = minor,
 			      .buffer = aligned_alloc(BAD_BLOCK, BAD_WINDOW)};
-	char *path = xasprintf(self->profile.encrypt ? "%s" CRYPT_DEVICE : "%s" ARRAY_DEVICE, root, r->array);
+	char *path = device_of(r);
 	r->fd = open(path, O_RDWR | O_DSYNC | O_CLOEXEC | (*root ? 0 : O_DIRECT));
 	const off_t size = r->fd < 0 || !r->buffer ? -1 : lseek(r->fd, 0, SEEK_END);
 	const uint64_t agreed = 512 * read_number("%s/sys/block/drbd%d/size", root, minor);
@@ -56,11 +69,51 @@ struct drbd_state replica_state(const struct replica *r)
 	return drbd[r->minor];
 }
 
+/* `monitor stalls` lets the guests wait for as long as the repair gets on. */
+static void show_progress(const struct replica *r)
+{
+	struct report ignored = REPORT_NULL;
+	char *path = xasprintf("%s" MENDING, r->root, r->minor), *text = xasprintf("%.0f\n", clock_now());
+	publish(path, text, strlen(text), 0644, &ignored);
+	report_free(&ignored);
+	free(text);
+	free(path);
+}
+
+static bool reads(const struct replica *r, uint64_t offset, size_t length)
+{
+	const bool whole = pread(r->fd, r->buffer, length, (off_t)offset) == (ssize_t)length;
+	const int error = errno;
+	if (r->failed && !whole)
+		show_progress(r);
+	errno = error;
+	return whole;
+}
+
 /* Only the errors of a medium count, not a lack of memory. */
 static bool is_unreadable(const struct replica *r, uint64_t offset, size_t length)
 {
-	return pread(r->fd, r->buffer, length, (off_t)offset) < 0 &&
-	       (errno == EIO || errno == ENODATA || errno == EILSEQ);
+	errno = 0;
+	return !reads(r, offset, length) && (errno == EIO || errno == ENODATA || errno == EILSEQ);
+}
+
+bool replica_has(const struct replica *r, uint64_t offset, const unsigned char *content)
+{
+	return reads(r, offset, BAD_BLOCK) && memcmp(r->buffer, content, BAD_BLOCK) == 0;
+}
+
+/* A weak sector reads now and then. The pauses also keep DRBD's next error within the rate limit of the kernel's log. */
+static bool read_again(const struct replica *r, uint64_t offset, unsigned char *content)
+{
+	const double end = clock_now() + READ_SECONDS;
+	for (int tries = 0; tries < READ_TRIES && clock_now() < end; tries++) {
+		clock_pause(0.5 * tries);
+		if (reads(r, offset, BAD_BLOCK)) {
+			memcpy(content, r->buffer, BAD_BLOCK);
+			return true;
+		}
+	}
+	return false;
 }
 
 static bool rewrite(const struct replica *r, uint64_t offset, const unsigned char *content)
@@ -70,32 +123,49 @@ static bool rewrite(const struct replica *r, uint64_t offset, const unsigned cha
 }
 
 /* By dd, which every release has. The peer itself knows best whether its array is encrypted. */
-static enum peer_block fetch(const struct replica *r, uint64_t offset, unsigned char *content)
+static enum peer_block fetch(struct replica *r, uint64_t offset, unsigned char *content)
 {
 	const struct drbd_state drbd = replica_state(r);
-	if (!drbd_peer_is_good(&drbd))
-		return PEER_BLOCK_UNKNOWN;
+	const bool good = drbd_peer_is_good(&drbd);
 	const char *array = r->minor == MINOR_OWN ? "copy" : "own";
 	char *line = xasprintf("from=" ARRAY_DEVICE "; [ ! -e " FILES_DISK_KEY " ] || from=" CRYPT_DEVICE "; "
 			       "LC_ALL=C exec dd if=$from skip=%" PRIu64 " bs=4096 count=1 iflag=direct",
 			       array, array, offset / BAD_BLOCK);
-	struct run dd = {.argv = RUN_ARGV("sh", "-c", line), .seconds = PEER_SECONDS};
+	struct run dd = {.argv = RUN_ARGV("sh", "-c", line),
+			 .seconds = good && !r->failed ? PEER_SECONDS : FROZEN_SECONDS};
 	const bool read =
 		node_run(r->self, cluster_peer(r->volume, r->self->node), &dd) == 0 && dd.output_length == BAD_BLOCK;
 	const bool failed =
 		dd.status == 1 && (strstr(dd.errors, strerror(EIO)) || strstr(dd.errors, strerror(ENODATA)));
 	if (read)
 		memcpy(content, dd.output, BAD_BLOCK);
+	r->peer_silent = dd.status == SSH_FAILED || dd.status < 0;
 	run_free(&dd);
 	free(line);
-	return read ? PEER_BLOCK_READ : failed ? PEER_BLOCK_UNREADABLE : PEER_BLOCK_UNKNOWN;
+	if (read)
+		return good ? PEER_BLOCK_READ : PEER_BLOCK_UNVERIFIED;
+	return failed ? PEER_BLOCK_UNREADABLE : PEER_BLOCK_UNKNOWN;
+}
+
+enum peer_block replica_fetch(struct replica *r, uint64_t offset, unsigned char *content)
+{
+	const struct await wait = await_begin(SSH_SECONDS, 3);
+	enum peer_block peer = PEER_BLOCK_UNKNOWN;
+	if (r->peer_silent)
+		return peer;
+	do
+		peer = fetch(r, offset, content);
+	while (r->peer_silent && replica_state(r).connection >= DRBD_CONNECTED && await_more(&wait));
+	if (r->failed)
+		show_progress(r);
+	return peer;
 }
 
 /*
  * No lock keeps a guest from writing this very block meanwhile. If its write came after ours, all is well. If ours has
  * overwritten it, the other node has something newer while ours is still here, and that is copied again.
  */
-static bool write_and_compare(const struct replica *r, uint64_t offset, unsigned char *content)
+static bool write_and_compare(struct replica *r, uint64_t offset, unsigned char *content)
 {
 	unsigned char newer[BAD_BLOCK];
 	while (rewrite(r, offset, content)) {
@@ -103,9 +173,10 @@ static bool write_and_compare(const struct replica *r, uint64_t offset, unsigned
 		for (int tries = 0; tries < COMPARE_TRIES && peer == PEER_BLOCK_UNKNOWN; tries++) {
 			clock_pause(tries);
 			peer = fetch(r, offset, newer);
+			peer = peer == PEER_BLOCK_UNVERIFIED ? PEER_BLOCK_UNKNOWN : peer;
 		}
 		if (peer == PEER_BLOCK_UNKNOWN) /* nobody can tell, so its guest is named */
-			return lost_note(r, offset) == 0;
+			return lost_note(r, offset, bad_block_is_zero(content)) == 0;
 		if (peer == PEER_BLOCK_UNREADABLE || memcmp(newer, content, BAD_BLOCK) == 0)
 			return true;
 		clock_pause(1); /* the guest's write may still be on its way here */
@@ -116,52 +187,95 @@ static bool write_and_compare(const struct replica *r, uint64_t offset, unsigned
 	return false;
 }
 
-static void repair(struct replica *r, uint64_t offset, struct bad_block block)
+static bool record_loss(const struct replica *r, uint64_t offset, enum peer_block peer, const unsigned char *content)
 {
+	return lost_note(r, offset, bad_block_is_zero(content)) == 0 &&
+	       (peer != PEER_BLOCK_UNKNOWN || lost_store(r, RESCUED, offset, WANTED, "", 0) == 0);
+}
+
+static void repair(struct replica *r, uint64_t offset, unsigned count)
+{
+	static const char *const outcomes[] = {
+		[BAD_BLOCK_COPY] = "it is rewritten from the other node",
+		[BAD_BLOCK_COPY_UNVERIFIED] = "it is rewritten from the other node, whose replica is not up to date",
+		[BAD_BLOCK_ZERO] = "no node that answers can read it, so it has zeros now",
+	};
 	unsigned char content[BAD_BLOCK] = {0};
-	block.peer = fetch(r, offset, content);
+	struct bad_block block = {.detached = r->failed, .requested = r->requested, .count = count};
+	block.peer = replica_fetch(r, offset, content);
 	block.drbd = replica_state(r);
 	const enum bad_block_step step = bad_block_judge(&block);
-	const bool lost =
-		step == BAD_BLOCK_ZERO && block.peer != PEER_BLOCK_READ; /* else the peer has only just left */
-	if (step == BAD_BLOCK_WAIT || (lost && lost_note(r, offset) < 0) ||
+	const bool at_risk = step == BAD_BLOCK_COPY_UNVERIFIED || step == BAD_BLOCK_ZERO;
+	const bool lost = at_risk && !read_again(r, offset, content);
+	if (step == BAD_BLOCK_WAIT || (lost && !record_loss(r, offset, block.peer, content)) ||
 	    !(block.drbd.disk == DISK_DISKLESS ? rewrite(r, offset, content) : write_and_compare(r, offset, content))) {
 		r->left++;
 		return;
 	}
-	*(lost ? &r->zeroed : &r->copied) += 1;
+	*(lost ? &r->lost : &r->rewritten) += 1;
 	printf("%s: the block at byte %" PRIu64 " was unreadable; %s\n", r->volume->name, offset,
-	       lost ? "no good replica can be reached, so it has zeros now" : "it is rewritten from the other node");
+	       at_risk && !lost ? "another try has read it, and it is rewritten" : outcomes[step]);
 }
 
-/*
- * failed: the request at which DRBD has detached, if any. After a block that cannot be mended, the others of its window
- * are not tried: the array may be dead.
- */
-static void check_window(struct replica *r, uint64_t begin, size_t length, struct byte_range failed)
+static bool is_wanted(const struct replica *r, uint64_t offset)
+{
+	const struct failed_read *f = r->failed;
+	return !f || (offset + BAD_BLOCK > f->range.begin && offset < f->range.end &&
+		      (f->exact || !(r->rewritten + r->lost + r->left)));
+}
+
+/* After a block that cannot be mended, the others of its window are tried only if they are few: the array may be dead. */
+static void check_window(struct replica *r, uint64_t begin, size_t length)
 {
 	uint64_t bad[BAD_WINDOW / BAD_BLOCK];
-	struct bad_block block = {0};
+	unsigned count = 0;
 	const unsigned left = r->left;
 	if (!is_unreadable(r, begin, length))
 		return;
 	for (uint64_t offset = begin; offset < begin + length; offset += BAD_BLOCK)
 		if (is_unreadable(r, offset, BAD_BLOCK))
-			bad[block.count++] = offset;
-	for (unsigned i = 0; i < block.count; i++) {
-		block.detached = bad[i] + BAD_BLOCK > failed.begin && bad[i] < failed.end;
-		if (failed.end && !block.detached)
-			continue; /* nobody waits for it */
-		if (r->left == left)
-			repair(r, bad[i], block);
+			bad[count++] = offset;
+	for (unsigned i = 0; i < count; i++) {
+		if (!is_wanted(r, bad[i]))
+			continue;
+		if (r->left == left || (count <= BAD_MOST && !r->failed))
+			repair(r, bad[i], count);
 		else
 			r->left++;
 	}
 }
 
-void replica_check(struct replica *r, struct byte_range range, bool detached)
+void replica_check(struct replica *r, struct byte_range range)
 {
+	r->peer_silent = false;
 	for (uint64_t at = range.begin / BAD_WINDOW * BAD_WINDOW; at < range.end && at < r->size; at += BAD_WINDOW)
-		check_window(r, at, r->size - at < BAD_WINDOW ? r->size - at : BAD_WINDOW,
-			     detached ? range : (struct byte_range){0});
+		check_window(r, at, r->size - at < BAD_WINDOW ? r->size - at : BAD_WINDOW);
+}
+
+/* While the array is claimed here, `ringctl care` cannot attach it, so DRBD writes nothing beside the repair. */
+void replica_mend(struct replica *r, const struct failed_read *request)
+{
+	const struct await wait = await_begin(DETACH_SECONDS, 0.1);
+	char *path = device_of(r);
+	int claim;
+	clock_pause(0.2); /* DRBD logs before it acts */
+	while ((claim = open(path, O_RDONLY | O_EXCL | O_CLOEXEC)) < 0 && replica_state(r).disk <= DISK_FAILED &&
+	       await_more(&wait))
+		;
+	r->failed = request;
+	replica_check(r, request->range);
+	r->failed = NULL;
+	if (claim >= 0)
+		close(claim);
+	free(path);
+}
+
+void replica_report(const struct replica *r, const char *fault)
+{
+	char *text =
+		xasprintf("array %s has unreadable blocks that could not be rewritten; see ringctl disk and dmesg. To "
+			  "give up those that the other node has lost too, run where %s is in use: ringctl scrub",
+			  r->array, r->volume->name);
+	fault_set_one(r->root, fault, CHECK_ARRAY_UNREADABLE, r->array, "ringctl scrub", r->left ? text : NULL);
+	free(text);
 }

@@ -68,7 +68,7 @@ static bool read_on(struct replica *r, struct pass *pass, const char *path, bool
 	uint64_t at = r->size - pass->left;
 	for (double saved = clock_now(); at < r->size && r->left < HOPELESS && is_mirrored(r);) {
 		const double begun = clock_now();
-		replica_check(r, (struct byte_range){at, at + STEP}, false);
+		replica_check(r, (struct byte_range){at, at + STEP});
 		at = r->size - at > STEP ? at + STEP : r->size;
 		pass->left = r->left ? pass->left : r->size - at;
 		progress_show(&progress, (int)(1000 * at / r->size));
@@ -85,20 +85,16 @@ static bool read_on(struct replica *r, struct pass *pass, const char *path, bool
 
 static void conclude(const struct replica *r, bool whole)
 {
-	char size[SIZE_TEXT],
-		*clause = xasprintf("array %s has unreadable blocks that could not be rewritten (%u); see "
-				    "ringctl disk and dmesg, then run: ringctl scrub",
-				    r->array, r->left);
+	char size[SIZE_TEXT];
 	if (whole || r->left)
-		fault_set_one(r->root, r->array, CHECK_ARRAY_UNREADABLE, r->array, "ringctl scrub",
-			      r->left ? clause : NULL);
+		replica_report(r, r->array);
 	if (whole)
 		printf("%s: all %s were read; blocks rewritten: %u, lost: %u, still unreadable: %u\n", r->volume->name,
-		       size_format(r->size, size), r->copied, r->zeroed, r->left);
+		       size_format(r->size, size), r->rewritten, r->lost, r->left);
 	else
 		printf("%s was not read to its end: %s\n", r->volume->name,
-		       r->left < HOPELESS ? "that needs both replicas up to date" : clause);
-	free(clause);
+		       r->left < HOPELESS ? "that needs both replicas up to date"
+					  : "too many blocks are unreadable; see ringctl disk and dmesg");
 }
 
 static int scrub(const struct self *self, const char *root, int minor, bool due)
@@ -106,6 +102,7 @@ static int scrub(const struct self *self, const char *root, int minor, bool due)
 	struct replica r;
 	if (replica_open(&r, self, root, minor) < 0)
 		return EXIT_TROUBLE;
+	r.requested = !due;
 	char *path = xasprintf("%s" RECORD, root, r.array);
 	struct pass pass = due ? due_pass(path, r.size) : (struct pass){time(NULL), r.size};
 	if (pass.left)
@@ -114,7 +111,7 @@ static int scrub(const struct self *self, const char *root, int minor, bool due)
 	lost_name(&r);
 	replica_close(&r);
 	free(path);
-	return pass.left || r.zeroed ? EXIT_UNWELL : EXIT_FINE;
+	return pass.left || r.lost ? EXIT_UNWELL : EXIT_FINE;
 }
 
 int cmd_scrub(struct call *call)

@@ -4,8 +4,10 @@
  * process never touches a volume itself, and its code stays in memory, because the disks may be what hangs.
  */
 #include <fcntl.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -17,6 +19,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
 #include "plan/ha/reset.h"
+#include "replica.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
 #include "sys/clock.h"
@@ -38,6 +41,9 @@ struct watch {
 	struct stall stall;
 	pid_t probe;	      /* 0: none is under way */
 	double looked, asked; /* by clock_now() */
+	unsigned delay;	      /* the last reset_delay() */
+	double delayed;	      /* since when it counts */
+	bool disconnected;    /* by thaw() */
 };
 
 static void read_pair(const struct watch *w, const char *name, const char *format, uint64_t pair[2])
@@ -62,8 +68,13 @@ static void look(struct watch *w)
 	read_pair(w, "stat", "%" SCNu64 " %*s %*s %*s %" SCNu64, sample.completed);
 	sample.waiting[0] = open[0];
 	sample.waiting[1] = open[1] || w->probe;
+	sample.mending = drbd[w->minor].suspended ? read_number("%s" MENDING, w->root, w->minor) : 0;
 	stall_follow(&w->stall, &drbd[w->minor], &sample, now - w->looked);
 	w->looked = now;
+	w->disconnected &=
+		drbd[w->minor].connection == DRBD_STANDALONE || drbd[w->minor].connection == DRBD_DISCONNECTING;
+	if (stall_seconds(&w->stall) < STALL_NAMED)
+		w->delayed = now;
 }
 
 /* A file system that hangs sends nothing to its device. A new time stamp goes through its log, and needs no room. */
@@ -92,6 +103,21 @@ static void tell(const struct watch *w, const struct health_facts *facts, const 
 	free(name);
 }
 
+static unsigned longest_disk_timeout(const char *root)
+{
+	char *pattern = xasprintf("%s/sys/block/*/device/timeout", root);
+	unsigned longest = 0;
+	glob_t all = {0};
+	glob(pattern, 0, NULL, &all);
+	for (size_t i = 0; i < all.gl_pathc; i++) {
+		const unsigned timeout = (unsigned)read_number("%s", all.gl_pathv[i]);
+		longest = timeout > longest ? timeout : longest;
+	}
+	globfree(&all);
+	free(pattern);
+	return longest;
+}
+
 /* The questions take time, so the volume gets a last look after them. */
 static void judge(struct watch *w, struct health_facts *facts, const char *told)
 {
@@ -99,15 +125,22 @@ static void judge(struct watch *w, struct health_facts *facts, const char *told)
 	probe_pacemaker(w->root, facts);
 	probe_drbd(w->root, facts->volume, 2);
 	const char *obstacle = reset_obstacle(facts, w->minor);
+	const unsigned limit = stall_limit(longest_disk_timeout(w->root)), delay = reset_delay(facts);
+	if (obstacle || delay != w->delay)
+		w->delayed = clock_now();
+	w->delay = delay;
+	if (!obstacle && clock_now() - w->delayed < delay)
+		obstacle = "another node hangs too, and may reset itself first";
 	ha_facts_free(&facts->ha);
 	look(w);
-	if (!obstacle && stall_seconds(&w->stall) >= STALL_RESET) {
+	if (!obstacle && stall_seconds(&w->stall) >= limit) {
 		printf("<2>%s has hung for %.0f s, and its other replica is good: resetting this node\n",
 		       health_volume_plan(facts, w->minor)->name, stall_seconds(&w->stall));
 		fault_reset(w->root);
 	}
 	char *outlook = obstacle ? xasprintf("it stays there, because %s; see dmesg on that node", obstacle)
-				 : xstrdup("if that lasts three more minutes, the node resets itself for a failover");
+				 : xasprintf("if that lasts %s more minutes, the node resets itself for a failover",
+					     limit == STALL_RESET ? "three" : "six");
 	tell(w, facts, told, outlook);
 	free(outlook);
 }
@@ -121,6 +154,32 @@ static void fail_requests(struct watch *w, const char *volume)
 	w->stall.no_data = 0;
 }
 
+/* Not by a person, and not for fencing. */
+static bool is_frozen_for_data(const char *volume)
+{
+	struct run r = {.argv = RUN_ARGV("drbdsetup", "events2", "--now", volume)};
+	const bool is = run(&r) == 0 && strstr(r.output, " suspended:no-data");
+	run_free(&r);
+	return is;
+}
+
+/*
+ * The standby has mended the block. DRBD thaws only for the primary's own disk, or for a new connection. resume-io
+ * would not do: it sends no request again that was on its way to the standby, and those would hang for good.
+ */
+static void thaw(struct watch *w, const char *volume)
+{
+	struct run off = {.argv = RUN_ARGV("drbdadm", "disconnect", "--force", volume)},
+		   on = {.argv = RUN_ARGV("drbdadm", "connect", volume)};
+	if (!w->disconnected && run(&off) < 0)
+		printf("<3>%s: %s\n", volume, off.reason);
+	w->disconnected = run(&on) < 0; /* its reason has the shared secret */
+	printf("%s is frozen although a replica is good: %s\n", volume,
+	       w->disconnected ? "it cannot connect yet" : "it connects anew");
+	run_free(&off);
+	run_free(&on);
+}
+
 /* The profile is read anew, because `ringlet apply` may have changed ring or fencing. */
 static void act(struct watch *w, const char *told)
 {
@@ -132,6 +191,8 @@ static void act(struct watch *w, const char *told)
 	const char *volume = health_volume_plan(&facts, w->minor)->name;
 	if (w->stall.no_data >= STALL_NO_DATA)
 		fail_requests(w, volume);
+	else if (w->disconnected || (w->stall.can_thaw && is_frozen_for_data(volume)))
+		thaw(w, volume);
 	else if (stall_seconds(&w->stall) >= STALL_NAMED)
 		judge(w, &facts, told);
 	else if (access(told, F_OK) == 0)
@@ -146,7 +207,8 @@ static void follow(struct watch *w)
 	char *told = xasprintf("%s" TOLD, w->root, w->minor);
 	look(w);
 	const bool due = stall_seconds(&w->stall) >= STALL_NAMED || w->stall.no_data >= STALL_NO_DATA ||
-			 (w->stall.idle >= STALL_PROBE && !w->probe) || access(told, F_OK) == 0;
+			 w->stall.can_thaw || w->disconnected || (w->stall.idle >= STALL_PROBE && !w->probe) ||
+			 access(told, F_OK) == 0;
 	if (due && clock_now() - w->asked >= ASK) {
 		w->asked = clock_now();
 		act(w, told);
