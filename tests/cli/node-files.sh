@@ -89,7 +89,7 @@ set -- node1/etc/systemd/network/*
 # Two that nothing can fence: a primary goes on alone, and nobody is asked.
 ask node1 -d up r1 >calls
 grep -q -e --fencing=dont-care calls || fail "two nodes without a fencing: $(cat calls)"
-! grep -e fence-peer -e fence-peer node1/etc/drbd.d || fail "a fence handler where there is no fencing"
+! grep -r fence-peer node1/etc/drbd.d || fail "a fence handler where there is no fencing"
 
 # What drbdadm would tell the kernel.
 profile 3 previous 1

@@ -113,6 +113,7 @@ full_resync() {
 	on $standby 'drbdadm pause-sync r1 && drbdadm invalidate r1' || fail "there is no resync"
 	spoil node1 3
 	on $standby drbdadm resume-sync r1
+	hurry_resyncs
 	names_guest data-unverified
 	until_true 900 "all are healthy again" recovered
 	both_are_right
@@ -133,10 +134,11 @@ lost_on_both() {
 	echo "seen: $what: it had its answer after $(elapsed) s"
 	both_are_right
 	on node1 crm_resource --wait
-	is_at r1 node1 || user=$standby
 	until_true 300 "all records have a guest" on node1 "! ls /var/lib/ringlet/lost/*.unnamed && ssh $standby '! ls /var/lib/ringlet/lost/*.unnamed'"
+	on node1 'ls /var/lib/ringlet/lost/*' || user=$standby
 	names_guest data-lost
-	on node1 'rm -f /var/lib/ringlet/lost/*; journalctl -q -o cat -u ringlet-stalls -g frozen' | sed 's/^/seen: /' || true
+	on $standby 'rm -f /var/lib/ringlet/lost/*'
+	on node1 'journalctl -q -o cat -u ringlet-stalls -g frozen' | sed 's/^/seen: /' || true
 	all_write
 	judge guest1 "$switchover"
 }

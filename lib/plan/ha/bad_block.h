@@ -25,6 +25,7 @@ struct bad_block {
 	unsigned count; /* of unreadable blocks in its window */
 };
 
+/* Those after BAD_BLOCK_COPY may cost data. */
 enum bad_block_step {
 	BAD_BLOCK_WAIT,
 	BAD_BLOCK_COPY,		   /* from the other node */

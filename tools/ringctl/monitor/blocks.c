@@ -18,14 +18,17 @@
 #include "plan/disk/node_ids.h"
 #include "replica.h"
 #include "ringctl/commands.h"
+#include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
 #include "sys/probe_md.h"
 #include "sys/run.h"
 
-#define LOOK 20	   /* seconds between two looks at md's lists */
-#define RESTING 10 /* times as long as a look took, if that is more: a dying disk fills its list */
-#define TRIES 10   /* with the same request, and without progress */
+#define LOOK 20		 /* seconds between two looks at md's lists */
+#define RESTING 10	 /* times as long as a look took, if that is more: a dying disk fills its list */
+#define TRIES 10	 /* with the same request, and without progress */
+#define LOG_PAUSE 5.5	 /* seconds for which DRBD may log no further error */
+#define STANDBY_FIRST 30 /* seconds */
 
 /* range: of the array. */
 static struct byte_range in_replica(const struct replica *r, struct byte_range range)
@@ -95,19 +98,37 @@ static void watch_lists(const char *root)
 	}
 }
 
-/*
- * Without a good replica, the volume is frozen until this one is attached again. Errors that are in the log by then are
- * skipped: DRBD names again what it still needs. If the other node was quicker, `monitor stalls` thaws the volume.
- */
-static void attach(const struct replica *r, int log)
+/* Errors that are in the log by now are skipped: DRBD names again what it still needs. */
+static bool try_attach(const struct replica *r, int log)
 {
 	struct run command = {.argv = RUN_ARGV("drbdadm", "attach", r->volume->name), .seconds = 600};
 	const struct drbd_state drbd = replica_state(r);
-	if (drbd.disk != DISK_DISKLESS || (drbd.suspended && drbd_peer_is_good(&drbd)))
-		return;
+	if (drbd.disk != DISK_DISKLESS || drbd.connection == DRBD_UNCONFIGURED)
+		return true;
+	if (drbd.suspended && drbd_peer_is_good(&drbd))
+		return false;
 	lseek(log, 0, SEEK_END);
-	printf("%s: %s\n", r->volume->name, run(&command) == 0 ? "its replica is attached again" : command.reason);
+	const bool attached = run(&command) == 0;
+	printf("%s: %s\n", r->volume->name, attached ? "its replica is attached again" : command.reason);
 	run_free(&command);
+	return attached;
+}
+
+/*
+ * Without a good replica, the volume is frozen until one is attached again. If the standby has detached too, it goes
+ * first: it is newer, and has open requests. `monitor stalls` then thaws the volume, or gives up.
+ */
+static void attach(const struct replica *r, int log)
+{
+	const struct await wait = await_begin(STANDBY_FIRST, 1);
+	const enum drbd_disk peer = replica_state(r).peer_disk;
+	while (peer <= DISK_NEGOTIATING && replica_state(r).suspended && await_more(&wait))
+		;
+	if (try_attach(r, log))
+		return;
+	for (struct drbd_state d; d = replica_state(r), d.suspended && d.disk == DISK_DISKLESS;)
+		clock_pause(1);
+	try_attach(r, log);
 }
 
 /* The profile is read anew each time, because `ringlet apply` may have changed the ring. */
@@ -120,11 +141,15 @@ static void mend(const char *root, int minor, const struct failed_read *request,
 	if (self_load_or_say(&self, root) < 0)
 		return;
 	if (replica_open(&r, &self, root, minor) == 0) {
+		const double quiet = clock_now() + LOG_PAUSE;
 		replica_mend(&r, request);
 		repeated = request->range.begin == last && !r.rewritten && !r.lost ? repeated + 1 : 0;
 		last = request->range.begin;
-		if (!r.left && repeated < TRIES)
+		if (!r.left && repeated < TRIES) {
+			while (clock_now() < quiet && replica_state(&r).peer_disk != DISK_UP_TO_DATE)
+				clock_pause(0.1);
 			attach(&r, log);
+		}
 		replica_close(&r);
 	}
 	self_free(&self);

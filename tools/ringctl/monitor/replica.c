@@ -25,6 +25,7 @@
 #define PEER_SECONDS 600   /* two disks there may each retry for three minutes */
 #define FROZEN_SECONDS 150 /* the same while guests wait */
 #define SSH_SECONDS 120	   /* together with that, less than STALL_NO_DATA */
+#define TELL_SECONDS 20
 #define SSH_FAILED 255
 
 static char *device_of(const struct replica *r)
@@ -69,12 +70,26 @@ struct drbd_state replica_state(const struct replica *r)
 	return drbd[r->minor];
 }
 
-/* `monitor stalls` lets the guests wait for as long as the repair gets on. */
+static void tell_primary(const struct replica *r, const char *progress)
+{
+	static double told;
+	if (clock_now() - told < TELL_SECONDS || r->peer_silent || replica_state(r).peer_role != ROLE_PRIMARY)
+		return;
+	char *path = xasprintf(MENDING, r->minor == MINOR_OWN ? MINOR_COPY : MINOR_OWN);
+	struct run tee = {.argv = RUN_ARGV("tee", path), .input = progress, .input_length = strlen(progress)};
+	node_run(r->self, cluster_peer(r->volume, r->self->node), &tee);
+	told = clock_now();
+	run_free(&tee);
+	free(path);
+}
+
+/* The primary's `monitor stalls` lets the guests wait for as long as the repair gets on. */
 static void show_progress(const struct replica *r)
 {
 	struct report ignored = REPORT_NULL;
 	char *path = xasprintf("%s" MENDING, r->root, r->minor), *text = xasprintf("%.0f\n", clock_now());
 	publish(path, text, strlen(text), 0644, &ignored);
+	tell_primary(r, text);
 	report_free(&ignored);
 	free(text);
 	free(path);
@@ -102,7 +117,7 @@ bool replica_has(const struct replica *r, uint64_t offset, const unsigned char *
 	return reads(r, offset, BAD_BLOCK) && memcmp(r->buffer, content, BAD_BLOCK) == 0;
 }
 
-/* A weak sector reads now and then. The pauses also keep DRBD's next error within the rate limit of the kernel's log. */
+/* A weak sector reads now and then. */
 static bool read_again(const struct replica *r, uint64_t offset, unsigned char *content)
 {
 	const double end = clock_now() + READ_SECONDS;
@@ -193,6 +208,13 @@ static bool record_loss(const struct replica *r, uint64_t offset, enum peer_bloc
 	       (peer != PEER_BLOCK_UNKNOWN || lost_store(r, RESCUED, offset, WANTED, "", 0) == 0);
 }
 
+static enum bad_block_step judge(struct replica *r, uint64_t offset, struct bad_block *block, unsigned char *content)
+{
+	block->peer = replica_fetch(r, offset, content);
+	block->drbd = replica_state(r);
+	return bad_block_judge(block);
+}
+
 static void repair(struct replica *r, uint64_t offset, unsigned count)
 {
 	static const char *const outcomes[] = {
@@ -202,11 +224,11 @@ static void repair(struct replica *r, uint64_t offset, unsigned count)
 	};
 	unsigned char content[BAD_BLOCK] = {0};
 	struct bad_block block = {.detached = r->failed, .requested = r->requested, .count = count};
-	block.peer = replica_fetch(r, offset, content);
-	block.drbd = replica_state(r);
-	const enum bad_block_step step = bad_block_judge(&block);
-	const bool at_risk = step == BAD_BLOCK_COPY_UNVERIFIED || step == BAD_BLOCK_ZERO;
-	const bool lost = at_risk && !read_again(r, offset, content);
+	enum bad_block_step step = judge(r, offset, &block, content);
+	const bool read = step > BAD_BLOCK_COPY && read_again(r, offset, content);
+	if (step == BAD_BLOCK_ZERO && !read) /* the other node may have had more luck meanwhile */
+		step = judge(r, offset, &block, content);
+	const bool lost = step > BAD_BLOCK_COPY && !read;
 	if (step == BAD_BLOCK_WAIT || (lost && !record_loss(r, offset, block.peer, content)) ||
 	    !(block.drbd.disk == DISK_DISKLESS ? rewrite(r, offset, content) : write_and_compare(r, offset, content))) {
 		r->left++;
@@ -214,7 +236,7 @@ static void repair(struct replica *r, uint64_t offset, unsigned count)
 	}
 	*(lost ? &r->lost : &r->rewritten) += 1;
 	printf("%s: the block at byte %" PRIu64 " was unreadable; %s\n", r->volume->name, offset,
-	       at_risk && !lost ? "another try has read it, and it is rewritten" : outcomes[step]);
+	       read ? "another try has read it, and it is rewritten" : outcomes[step]);
 }
 
 static bool is_wanted(const struct replica *r, uint64_t offset)

@@ -43,7 +43,8 @@ struct watch {
 	double looked, asked; /* by clock_now() */
 	unsigned delay;	      /* the last reset_delay() */
 	double delayed;	      /* since when it counts */
-	bool disconnected;    /* by thaw() */
+	bool disconnected;    /* by us */
+	bool connected;
 };
 
 static void read_pair(const struct watch *w, const char *name, const char *format, uint64_t pair[2])
@@ -71,6 +72,7 @@ static void look(struct watch *w)
 	sample.mending = drbd[w->minor].suspended ? read_number("%s" MENDING, w->root, w->minor) : 0;
 	stall_follow(&w->stall, &drbd[w->minor], &sample, now - w->looked);
 	w->looked = now;
+	w->connected = drbd[w->minor].connection >= DRBD_CONNECTED;
 	w->disconnected &=
 		drbd[w->minor].connection == DRBD_STANDALONE || drbd[w->minor].connection == DRBD_DISCONNECTING;
 	if (stall_seconds(&w->stall) < STALL_NAMED)
@@ -145,39 +147,59 @@ static void judge(struct watch *w, struct health_facts *facts, const char *told)
 	free(outlook);
 }
 
-/* `monitor blocks` had its time. With errors in place of silence, guests can be stopped, and no node is fenced. */
+/* reason: "no-data", "fencing" */
+static bool is_frozen_for(const char *volume, const char *reason)
+{
+	struct run r = {.argv = RUN_ARGV("drbdsetup", "events2", "--now", volume)};
+	const char *field = run(&r) == 0 ? strstr(r.output, " suspended:") : NULL;
+	const bool is = field && memmem(field, 1 + strcspn(field + 1, " \n"), reason, strlen(reason));
+	run_free(&r);
+	return is;
+}
+
+static void disconnect(struct watch *w, const char *volume)
+{
+	struct run r = {.argv = RUN_ARGV("drbdadm", "disconnect", "--force", volume)};
+	if (run(&r) < 0)
+		printf("<3>%s: %s\n", volume, r.reason);
+	w->disconnected = true;
+	run_free(&r);
+}
+
+/* Not while the fence handler runs: DRBD would then queue each open request twice. */
+static void reconnect(struct watch *w, const char *volume)
+{
+	struct run r = {.argv = RUN_ARGV("drbdadm", "connect", volume)};
+	w->disconnected = is_frozen_for(volume, "fencing") || run(&r) < 0;
+	if (w->disconnected) /* drbdadm's reason has the shared secret */
+		printf("%s cannot connect yet\n", volume);
+	run_free(&r);
+}
+
+/*
+ * `monitor blocks` had its time. With errors in place of silence, guests can be stopped, and no node is fenced.
+ * Requests that went to the standby end only without a connection.
+ */
 static void fail_requests(struct watch *w, const char *volume)
 {
 	struct run r = {.argv = RUN_ARGV("drbdadm", "resume-io", volume)};
+	if (w->connected)
+		disconnect(w, volume);
 	printf("<2>%s has no usable replica: %s\n", volume, run(&r) == 0 ? "its requests fail now" : r.reason);
 	run_free(&r);
 	w->stall.no_data = 0;
 }
 
-/* Not by a person, and not for fencing. */
-static bool is_frozen_for_data(const char *volume)
-{
-	struct run r = {.argv = RUN_ARGV("drbdsetup", "events2", "--now", volume)};
-	const bool is = run(&r) == 0 && strstr(r.output, " suspended:no-data");
-	run_free(&r);
-	return is;
-}
-
 /*
  * The standby has mended the block. DRBD thaws only for the primary's own disk, or for a new connection. resume-io
- * would not do: it sends no request again that was on its way to the standby, and those would hang for good.
+ * would not do: it sends no request again that the standby has refused, and those would hang for good.
  */
 static void thaw(struct watch *w, const char *volume)
 {
-	struct run off = {.argv = RUN_ARGV("drbdadm", "disconnect", "--force", volume)},
-		   on = {.argv = RUN_ARGV("drbdadm", "connect", volume)};
-	if (!w->disconnected && run(&off) < 0)
-		printf("<3>%s: %s\n", volume, off.reason);
-	w->disconnected = run(&on) < 0; /* its reason has the shared secret */
-	printf("%s is frozen although a replica is good: %s\n", volume,
-	       w->disconnected ? "it cannot connect yet" : "it connects anew");
-	run_free(&off);
-	run_free(&on);
+	printf("%s is frozen although a replica is good: it connects anew\n", volume);
+	disconnect(w, volume);
+	reconnect(w, volume);
+	w->stall.no_data = 0;
 }
 
 /* The profile is read anew, because `ringlet apply` may have changed ring or fencing. */
@@ -189,10 +211,12 @@ static void act(struct watch *w, const char *told)
 		return;
 	health_facts_init(&facts, &self.cluster, self.node);
 	const char *volume = health_volume_plan(&facts, w->minor)->name;
-	if (w->stall.no_data >= STALL_NO_DATA)
-		fail_requests(w, volume);
-	else if (w->disconnected || (w->stall.can_thaw && is_frozen_for_data(volume)))
+	if (w->stall.can_thaw && is_frozen_for(volume, "no-data"))
 		thaw(w, volume);
+	else if (w->stall.no_data >= STALL_NO_DATA)
+		fail_requests(w, volume);
+	else if (w->disconnected)
+		reconnect(w, volume);
 	else if (stall_seconds(&w->stall) >= STALL_NAMED)
 		judge(w, &facts, told);
 	else if (access(told, F_OK) == 0)
