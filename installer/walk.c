@@ -183,6 +183,24 @@ static int do_restore(struct installation *it, const struct array_plan *array)
 	return result;
 }
 
+static void show_discard(const char *disk, int percent)
+{
+	stage_moment(0, "discarding %s: %d %%", disk, percent);
+}
+
+/* The discards of the disks before this one may have taken minutes. */
+static int do_partition(const struct step *step, struct report *report)
+{
+	const size_t before = report->count;
+	if (!probe_disk_still(step->target->disk, ""))
+		return report_error(report, step->target->disk->name,
+				    "was pulled or exchanged since it was examined: start again");
+	const int result = partition_disk(step->target, step->discard ? show_discard : NULL, report);
+	if (result == 0 && report->count > before)
+		say_report(&(struct report){.messages = report->messages + before, .count = report->count - before});
+	return result;
+}
+
 /* An ESP is closed before the mark says that nothing boots, and opened when all disks are complete. */
 static int mark(const struct disk_target *target, enum disk_mark mark, struct report *report)
 {
@@ -217,7 +235,7 @@ static int do_step(struct installation *it, const struct step *step)
 	case STEP_ADD:
 		return array_add(step->target, step->array, report);
 	case STEP_PARTITION:
-		return partition_disk(step->target, report);
+		return do_partition(step, report);
 	case STEP_ARRAY:
 		return array_create(&it->plan, step->array, report);
 	case STEP_ENCRYPT:

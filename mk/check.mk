@@ -53,7 +53,7 @@ TRIED := array buffers cabling_gate cmdline command console copy_tree countdown 
 	restore restore_writer stage target
 INSTALLER_UNITS := test_cabling_gate test_cabling_wait test_console test_countdown test_medium_note test_medium_verify \
 	test_plan_area test_ports test_restore test_target
-DISK_UNITS := test_esp test_fat test_partition test_probe_disk
+DISK_UNITS := test_discard test_esp test_fat test_partition test_probe_disk
 
 $(B)/libinstaller.a: $(TRIED:%=$(B)/installer/%.o)
 	@rm -f $@

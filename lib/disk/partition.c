@@ -140,6 +140,15 @@ static int wipe_partition(const struct disk_target *target, enum partition part,
 	return result;
 }
 
+static int clean_partitions(int fd, const char *path, const struct disk_target *target, struct report *report)
+{
+	int result = reread(fd, path, report);
+	for (enum partition part = PART_ESP; result == 0 && part <= PART_COUNT; part++)
+		if (target->length[part])
+			result = wipe_partition(target, part, report);
+	return result;
+}
+
 static int partition_locked(int fd, const char *path, const struct disk_target *target, struct report *report)
 {
 	int result = sector_first(path, report);
@@ -149,19 +158,22 @@ static int partition_locked(int fd, const char *path, const struct disk_target *
 		result = wipe_signatures(path, report);
 	if (result == 0)
 		result = partition_write_table(path, target, report);
-	if (result == 0)
-		result = reread(fd, path, report);
-	for (enum partition part = PART_ESP; result == 0 && part <= PART_COUNT; part++)
-		if (target->length[part])
-			result = wipe_partition(target, part, report);
-	return result;
+	return result == 0 ? clean_partitions(fd, path, target, report) : result;
 }
 
-int partition_disk(const struct disk_target *target, struct report *report)
+/*
+ * The signatures go before the discard, or md could take a half discarded member back after a power cut. They are
+ * looked for again after it, since discarded blocks may read as anything; meanwhile udev finds the disk still locked.
+ */
+int partition_disk(const struct disk_target *target, discard_progress *discard, struct report *report)
 {
 	char *path = xasprintf("/dev/%s", target->disk->name);
 	int fd = lock(path, report);
 	int result = fd < 0 ? -1 : partition_locked(fd, path, target, report);
+	if (result == 0 && discard && !target->disk->rotational) {
+		discard_disk(path, target, discard, report);
+		result = clean_partitions(fd, path, target, report);
+	}
 	if (fd >= 0)
 		close(fd);
 	free(path);

@@ -2,13 +2,15 @@
 #ifndef RINGLET_PARTITION_H
 #define RINGLET_PARTITION_H
 
+#include "disk/discard.h"
 #include "plan/disk/disk.h"
 
 /*
  * STEP_PARTITION. The order of writes: the mark "newborn", after which the disk can only be installed again; zeros
- * where its ESP begins; old signatures wiped; the table; old signatures wiped from the new partitions.
+ * where its ESP begins; old signatures wiped; the table; old signatures wiped from the new partitions. Then an
+ * SSD is discarded, unless discard is NULL.
  */
-int partition_disk(const struct disk_target *target, struct report *report);
+int partition_disk(const struct disk_target *target, discard_progress *discard, struct report *report);
 
 /* Writes only the table, to a device or a file. */
 int partition_write_table(const char *path, const struct disk_target *target, struct report *report);

@@ -17,6 +17,7 @@
 #include "disk/sector.h"
 #include "disk/wipe.h"
 #include "base/text.h"
+#include "plan/disk/steps.h"
 #include "sys/run.h"
 
 #define ID "5f1f6f0e-9c0e-4c47-9a55-0d2f6f0c7a11"
@@ -338,6 +339,27 @@ static void sectors_of_4096_bytes(void **state)
 	free(device);
 }
 
+/* How many disks an installation with this level would discard. */
+static unsigned discards(enum level level)
+{
+	struct step_list list;
+	unsigned count = 0;
+	profile.level = level;
+	assert_int_equal(disk_plan(&plan, &cluster, 1, false, facts, 4, &report), 0);
+	install_steps(&list, &cluster, 1, &plan);
+	for (size_t i = 0; i < list.count; i++)
+		count += list.steps[i].discard;
+	step_list_free(&list);
+	return count;
+}
+
+static void no_parity_is_made_of_discarded_blocks(void **state)
+{
+	(void)state;
+	assert_int_equal(discards(LEVEL_RAID10), 4);
+	assert_int_equal(discards(LEVEL_RAID5) + discards(LEVEL_RAID6), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -346,6 +368,7 @@ int main(void)
 		TEST(table_is_the_plans),
 		TEST(a_controllers_volume_has_the_same_table),
 		TEST(another_disks_table_is_noticed),
+		TEST(no_parity_is_made_of_discarded_blocks),
 		TEST(marks_change_nothing_else),
 		TEST(a_sealed_disk_has_its_table),
 		TEST(old_content_is_seen_and_wiped),

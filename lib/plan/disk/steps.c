@@ -30,7 +30,19 @@ static void add(struct step_list *list, enum step_kind kind, const struct disk_t
 	};
 }
 
-static void add_partition(struct step_list *list, const struct disk_target *target)
+/*
+ * A discarded block of some SSDs reads differently from time to time, which spoils the parity that was made from it.
+ * An added disk is safe, because the rebuild writes all of its blocks.
+ */
+static bool may_discard(const struct disk_plan *plan, const struct disk_target *target)
+{
+	for (unsigned a = 0; a < plan->arrays; a++)
+		if (strcmp(plan->array[a].level, "5") == 0 || strcmp(plan->array[a].level, "6") == 0)
+			return target->added;
+	return true;
+}
+
+static void add_partition(struct step_list *list, const struct disk_plan *plan, const struct disk_target *target)
 {
 	struct text text = TEXT_NULL;
 	char size[SIZE_TEXT];
@@ -39,6 +51,7 @@ static void add_partition(struct step_list *list, const struct disk_target *targ
 		text_add(&text, "%s %s %s", p > PART_ESP ? "," : "", partition_name((enum partition)p),
 			 size_format(target->length[p], size));
 	add(list, STEP_PARTITION, target, NULL, text_take(&text));
+	list->steps[list->count - 1].discard = may_discard(plan, target);
 }
 
 static void add_array(struct step_list *list, const struct array_plan *array)
@@ -155,7 +168,7 @@ static void add_installation(struct step_list *list, const struct cluster *clust
 	add_tpm(list, cluster);
 	add_unseal(list, plan);
 	for (unsigned i = 0; i < plan->targets; i++)
-		add_partition(list, &plan->target[i]);
+		add_partition(list, plan, &plan->target[i]);
 	for (unsigned a = 0; a < plan->arrays; a++)
 		add_array(list, &plan->array[a]);
 	add_system(list, cluster->node[node - 1].name, plan);
@@ -199,7 +212,7 @@ static void add_added(struct step_list *list, const struct disk_plan *plan)
 		const struct disk_target *target = &plan->target[i];
 		if (!target->added)
 			continue;
-		add_partition(list, target);
+		add_partition(list, plan, target);
 		add_member(list, target, array_of(plan, PART_OWN));
 		add_member(list, target, array_of(plan, PART_COPY));
 		add_renew(list, target);

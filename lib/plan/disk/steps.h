@@ -50,6 +50,7 @@ struct step {
 	enum step_kind kind;
 	const struct disk_target *target; /* RENEW, PARTITION, ADD, COMPLETE, SEAL: which disk */
 	const struct array_plan *array;	  /* which array, if the step is about one */
+	bool discard;			  /* PARTITION: an SSD is discarded afterwards */
 	char *text;	   /* one line for people, without a newline: "disk vda: write a new partition table ..." */
 	const char *stage; /* the stage that it belongs to in progress reports: "partition", "arrays", "restore"... */
 };

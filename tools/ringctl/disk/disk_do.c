@@ -13,6 +13,7 @@
 #include "disk/partition.h"
 #include "disk/sector.h"
 #include "plan/disk/node_ids.h"
+#include "sys/progress.h"
 #include "sys/publish.h"
 #include "sys/run.h"
 #include "sys/tell_kernel.h"
@@ -138,12 +139,31 @@ int disk_do_fail(const struct array_facts array[ARRAYS], const char (*member)[32
 	return result;
 }
 
+void disk_do_wake_service(void)
+{
+	struct run r = {.argv = RUN_ARGV("systemctl", "start", "--no-block", "ringlet-disks.service"), .seconds = 10};
+	run(&r);
+	run_free(&r);
+}
+
 /* ---- one step ---- */
+
+/* This may take minutes, so the service waits at the lock, ready to take over. */
+static void show_discard(const char *disk, int percent)
+{
+	if (percent == 0) {
+		disk_do_wake_service();
+		printf("%s is being discarded\n", disk);
+		fflush(stdout);
+	}
+	progress_line("discarding %s: %d %%", disk, percent);
+}
 
 static int partition(struct disk_look *look, const struct replace_next *next, struct report *report)
 {
 	char *path = xasprintf("/dev/%s", next->target.disk->name);
-	int result = partition_disk(&next->target, report);
+	int result = partition_disk(&next->target, show_discard, report);
+	progress_line(NULL);
 	if (result == 0)
 		result = partition_verify(path, &next->target, report);
 	if (result == 0)

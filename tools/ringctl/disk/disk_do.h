@@ -25,4 +25,7 @@ int disk_do_remember(struct disk_look *look, struct report *report);
 /* Returns the lock, which is held until it is closed; -1: the report says why not. */
 int disk_do_lock(struct report *report);
 
+/* The service finishes the replacement even if this terminal goes away. Without systemd only this process does. */
+void disk_do_wake_service(void);
+
 #endif

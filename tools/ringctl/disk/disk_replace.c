@@ -17,7 +17,6 @@
 #include "ringctl/self.h"
 #include "sys/clock.h"
 #include "sys/progress.h"
-#include "sys/run.h"
 
 static void show_rebuild(struct progress *progress, const struct array_facts array[ARRAYS])
 {
@@ -99,14 +98,6 @@ static int follow(struct disk_look *look, int number, bool erase, bool wait)
 	}
 }
 
-/* The service finishes the replacement even if this terminal goes away. Without systemd only this process does. */
-static void wake_service(void)
-{
-	struct run r = {.argv = RUN_ARGV("systemctl", "start", "--no-block", "ringlet-disks.service"), .seconds = 10};
-	run(&r);
-	run_free(&r);
-}
-
 /* ---- replace ---- */
 
 struct wish {
@@ -160,7 +151,7 @@ static int granted(struct disk_look *look, const struct replace_grant *grant, co
 	enum outcome outcome = advance(look, number, erase, said);
 	if (outcome == OUTCOME_FAILED || outcome == OUTCOME_STUCK)
 		return EXIT_UNWELL;
-	wake_service();
+	disk_do_wake_service();
 	return follow(look, number, false, !wish->no_wait);
 }
 

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_DISCARD_H
+#define RINGLET_DISCARD_H
+
+/* Tells an SSD that its old content is not needed. That is no secure erase, and nothing may expect zeros after it. */
+
+#include "plan/disk/disk.h"
+
+/* Called with 0 before the first request, and then with more, at most once a second. */
+typedef void discard_progress(const char *disk, int percent);
+
+/*
+ * Discards from the boot partition on, also the room behind the last partition. Mark, ESP and both tables stay, so a
+ * power cut changes nothing. The report gets a note, or a warning if the disk fails or crawls; never an error.
+ */
+void discard_disk(const char *path, const struct disk_target *target, discard_progress *progress,
+		  struct report *report);
+
+#endif
