@@ -11,6 +11,7 @@
 #include "base/read_file.h"
 #include "boot_array.h"
 #include "command.h"
+#include "disk_health.h"
 #include "keys.h"
 #include "look.h"
 #include "overhear.h"
@@ -155,6 +156,7 @@ char *dialog_cluster(const struct installation *it, const struct password *passw
 					.password_hash = password->hash,
 					.facts = &facts,
 					.console = true,
+					.smart = it->smart,
 					.boot_words = mode ? mode + strlen(MODE) : NULL,
 					.tpm = access(TPM_DEVICE, F_OK) == 0,
 					.stick = medium_writable(&it->medium)}};
@@ -190,6 +192,7 @@ int dialog_node(const struct installation *it)
 		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
 		       i ? "" : " (the first server)");
 	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.\n");
+	disk_health_show(it);
 	do {
 		node = setup_node_named(cluster, keys_line("Number of this server: "));
 		if (!node)
@@ -207,6 +210,7 @@ bool dialog_erase(const struct installation *it)
 	printf("\nThis server can become %s only if its used disks are erased:\n\n%s\n", installation_node(it)->name,
 	       lost);
 	free(lost);
+	disk_health_show(it);
 	for (;;) {
 		const char *typed = keys_line("Type '" SETUP_ERASE "' to lose all data on them, or 'no' for a shell: ");
 		if (strcasecmp(typed, SETUP_ERASE) == 0 || strcasecmp(typed, "no") == 0)

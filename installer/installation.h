@@ -7,6 +7,7 @@
 #include "medium.h"
 #include "medium_verify.h"
 #include "plan/disk/disk.h"
+#include "plan/disk/smart_report.h"
 #include "plan/machine/match.h"
 #include "plan_area.h"
 #include "restore.h"
@@ -25,6 +26,7 @@ struct installation {
 	struct image_facts image;
 	struct disk_facts *facts;
 	size_t fact_count;
+	struct smart_disks smart;
 	struct disk_plan plan;
 	struct report report;
 };

@@ -8,6 +8,7 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "cabling_gate.h"
+#include "disk_health.h"
 #include "gate.h"
 #include "notes.h"
 #include "plan/disk/steps.h"
@@ -162,4 +163,7 @@ void look(struct installation *it)
 	}
 	look_medium(it);
 	look_facts(it);
+	if (it->smart.count) /* last, so that it stays on the screen */
+		say("The disks' health:");
+	disk_health_show(it);
 }

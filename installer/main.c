@@ -8,11 +8,13 @@
 #include <unistd.h>
 
 #include "base/num.h"
+#include "base/text.h"
 #include "boot_array.h"
 #include "cabling_gate.h"
 #include "cmdline.h"
 #include "dialog.h"
 #include "disk/probe_disk.h"
+#include "disk_health.h"
 #include "gate.h"
 #include "installation.h"
 #include "lan.h"
@@ -145,7 +147,8 @@ static void wait_for_disks(unsigned wanted, const char *medium)
 	free(folder);
 }
 
-static int probe(struct installation *it)
+/* health: ask for it now. An installation does so later, since a finished machine need not wait for that. */
+static int probe(struct installation *it, bool health)
 {
 	stage_begin("probe", "waiting for the disks");
 	/* The most that it may have: a slow disk must not be left out. */
@@ -153,14 +156,38 @@ static int probe(struct installation *it)
 	it->fact_count = probe_disks(&it->facts, it->medium.disk);
 	if (it->recognised)
 		boot_array_read_medium(it);
+	if (health)
+		disk_health_probe(it);
 	stage_done("%zu disks", it->fact_count);
 	return 0;
+}
+
+/* A warning about a disk goes into the event too, because nobody may be at the screen. */
+static void announce_plan(struct installation *it)
+{
+	struct report health = REPORT_NULL;
+	char *gist = xasprintf("%u disks, %u arrays%s", it->plan.targets, it->plan.arrays,
+			       it->plan.finish ? ", only the last step is missing" : "");
+	disk_health_probe(it);
+	smart_report(&it->smart, &it->plan, &health);
+	if (health.warnings) {
+		stage_warned(&health, gist);
+	} else {
+		stage_done("%s", gist);
+		say_report(&health);
+	}
+	report_free(&health);
+	free(gist);
 }
 
 static int decide(struct installation *it)
 {
 	stage_begin("plan", "deciding what to do");
 	if (gate(it) != 0) {
+		char *erasable = setup_erasable(&it->area.cluster, it->area.node, it->facts, it->fact_count);
+		if (erasable) /* for the question that follows */
+			disk_health_probe(it);
+		free(erasable);
 		cabling_remark(it, &it->report);
 		return stage_refused(&it->report);
 	}
@@ -168,8 +195,7 @@ static int decide(struct installation *it)
 	if (it->plan.sealed)
 		stage_done("already installed, nothing to write");
 	else
-		stage_done("%u disks, %u arrays%s", it->plan.targets, it->plan.arrays,
-			   it->plan.finish ? ", only the last step is missing" : "");
+		announce_plan(it);
 	return 0;
 }
 
@@ -219,20 +245,20 @@ static bool is_stamped(void)
 }
 
 /* Medium, ports and disks of a machine that is no node yet. */
-static int survey(struct installation *it)
+static int survey(struct installation *it, bool health)
 {
 	if (start(it, DRIVERS_ALL) < 0 || (is_stamped() && node_plan(it) < 0) || find_medium(it) < 0 ||
 	    read_medium(it, DRIVERS_ALL) < 0)
 		return -1;
 	overhear();
-	return probe(it);
+	return probe(it, health);
 }
 
 static int look_around(struct installation *it)
 {
-	if (!is_stamped() ? survey(it) == 0
+	if (!is_stamped() ? survey(it, true) == 0
 			  : start(it, DRIVERS_ALL) == 0 && node_plan(it) == 0 && medium(it, DRIVERS_ALL) == 0 &&
-				    probe(it) == 0)
+				    probe(it, true) == 0)
 		look(it);
 	return OUTCOME_SHELL;
 }
@@ -256,7 +282,8 @@ static void allow_erasing(struct installation *it)
 /* The refusal comes before the question, as nobody may be there to answer. */
 static int install(struct installation *it)
 {
-	if (start(it, DRIVERS_STORAGE) < 0 || node_plan(it) < 0 || medium(it, DRIVERS_STORAGE) < 0 || probe(it) < 0)
+	if (start(it, DRIVERS_STORAGE) < 0 || node_plan(it) < 0 || medium(it, DRIVERS_STORAGE) < 0 ||
+	    probe(it, false) < 0)
 		return give_up(it);
 	if (decide(it) < 0) {
 		notes_save_report(it);
@@ -283,6 +310,7 @@ static int verify(struct installation *it, struct password *password)
 		return stage_refused(&it->report);
 	if (!is_stamped() && (new_cluster_tools(&it->report) < 0 || new_cluster_password(password, &it->report) < 0))
 		return stage_failed(&it->report);
+	disk_health_probe(it);
 	stage_done("the medium is whole");
 	return 0;
 }
@@ -345,7 +373,7 @@ static int other_server(struct installation *it, int node)
 static int set_up(struct installation *it)
 {
 	struct password password;
-	if (survey(it) < 0)
+	if (survey(it, false) < 0)
 		return give_up(it);
 	const int node = is_stamped() ? setup_node_installed(&it->area.cluster, it->facts, it->fact_count) : 0;
 	if (node) { /* a finished machine starts even from a worn stick */

@@ -37,9 +37,11 @@ static int unpack(const char *path, struct report *report)
 
 int new_cluster_tools(struct report *report)
 {
+	static bool unpacked;
 	if (symlink("/proc/self/fd/1", "/dev/stdout") < 0 && errno != EEXIST) /* for openssl */
 		return report_error(report, "/dev/stdout", "cannot be made: %s", strerror(errno));
-	return unpack(MEDIUM_FOLDER "/ringlet/setup.tar.zst", report);
+	unpacked = unpacked || unpack(MEDIUM_FOLDER "/ringlet/setup.tar.zst", report) == 0;
+	return unpacked ? 0 : -1;
 }
 
 /* 80 bits, in letters that are on the same keys of US, German and French keyboards. */

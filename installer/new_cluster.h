@@ -12,7 +12,7 @@ struct password {
 	char clear[24], hash[128];
 };
 
-/* Unpacks the tools into memory. The medium must have been verified. */
+/* Unpacks the tools into memory, also smartctl; only once. The medium must have been verified. */
 int new_cluster_tools(struct report *report);
 
 /* Makes one for root. Nobody could type their own reliably, as the installer knows only one keyboard layout. */

@@ -181,7 +181,7 @@ static bool serve(struct run *run, struct pipes *p, struct text *out, struct tex
  * Waits for the end of a child whose pipes are closed. It may live on after closing them, so the time limit applies
  * here, too.
  */
-static int await(pid_t pid, int64_t grace_ms, bool *in_time)
+static int await(pid_t pid, int64_t grace_ms, bool abandon, bool *in_time)
 {
 	int status = 0;
 	int64_t end = now_ms() + grace_ms;
@@ -198,6 +198,8 @@ static int await(pid_t pid, int64_t grace_ms, bool *in_time)
 	}
 	kill(-pid, SIGKILL);
 	kill(pid, SIGKILL);
+	if (abandon)
+		return W_EXITCODE(0, SIGKILL);
 	while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
 		;
 	return status;
@@ -270,7 +272,7 @@ int run(struct run *run)
 		serve(&(struct run){.seconds = run->grace}, &p, &out, &err, &exec_error);
 	signal(SIGPIPE, old);
 	close_pipes(&p);
-	int status = await(pid, 1000 * (int64_t)(run->seconds ? run->seconds : 60), &in_time);
+	int status = await(pid, 1000 * (int64_t)(run->seconds ? run->seconds : 60), run->abandon, &in_time);
 
 	const bool cut = out.length > KEEP_LIMIT || err.length > KEEP_LIMIT;
 	run->output_length = out.length;

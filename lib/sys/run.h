@@ -28,6 +28,7 @@ struct run {
 	const volatile sig_atomic_t *stop; /* NULL, or a flag: when it is not 0, the command is killed */
 	void (*tick)(void *user);	   /* NULL, or a function that is called at least twice a second meanwhile */
 	unsigned grace;			   /* seconds that it gets after SIGINT, before it is killed; 0: no SIGINT */
+	bool abandon; /* once it is killed, its end is not waited for: it may hang in a driver. It stays a zombie */
 
 	/* results */
 	pid_t pid;    /* for tick */

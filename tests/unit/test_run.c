@@ -67,6 +67,16 @@ static void a_killed_helper_is_no_success(void **state)
 	run_free(&r);
 }
 
+static void an_abandoned_command_is_not_waited_for(void **state)
+{
+	(void)state;
+	struct run r = {.argv = RUN_ARGV("sleep", "1000"), .seconds = 1, .abandon = true};
+	assert_int_equal(run(&r), -1);
+	assert_string_equal(r.reason, "sleep: no answer in 1 s");
+	assert_int_equal(waitpid(r.pid, NULL, 0), r.pid);
+	run_free(&r);
+}
+
 static void absent_command(void **state)
 {
 	(void)state;
@@ -193,6 +203,7 @@ int main(void)
 		cmocka_unit_test(no_shell_in_between),
 		cmocka_unit_test(exit_status_and_last_words),
 		cmocka_unit_test(a_killed_helper_is_no_success),
+		cmocka_unit_test(an_abandoned_command_is_not_waited_for),
 		cmocka_unit_test(absent_command),
 		cmocka_unit_test(time_limit),
 		cmocka_unit_test(time_limit_with_closed_output),

@@ -150,6 +150,27 @@ static void the_summary_tells_of_stick_and_neighbours(void **state)
 	assert_true(asks("the stick gets") && asks("cluster lab is on this network") && asks("needs 3 network ports"));
 }
 
+static void sick_disks_are_named_before_the_consent(void **state)
+{
+	(void)state;
+	static const struct disk_facts unused = {.name = "sdc"};
+	static struct smart_disk smart[] = {
+		{&disks[0], .name = "sda", .facts = {.readable = true}},
+		{&disks[1], .name = "sdb", .serial = "B", .place = "sdb, bay 3", .facts.count[SMART_PENDING] = 23},
+		{&unused, .name = "sdc", .serial = "C", .place = "sdc", .facts.failed = true},
+		{.name = "cciss,1", .serial = "D", .place = "cciss,1", .facts.wear = 95},
+		{.name = "cciss,2", .error = "smartctl: no answer in 60 s"},
+	};
+	setup.known.smart = (struct smart_disks){smart, sizeof smart / sizeof *smart};
+	type(TO_CLOCK "||");
+	assert_true(asks("  warning   the disk with serial B shows signs of failure (sdb, bay 3: 23\n"
+			 "            pending sectors); replace it\n"));
+	assert_true(asks("serial D is nearly worn out") && asks("cciss,2 is unknown") && !asks("sdc"));
+	assert_true(asks("  health    SMART shows no sign of failure: sda\n"));
+	type("install");
+	gives("count = 2 ");
+}
+
 static void boot_words_reach_the_profile(void **state)
 {
 	(void)state;
@@ -279,6 +300,7 @@ int main(void)
 		cmocka_unit_test_setup(only_the_word_consents, at_console),
 		cmocka_unit_test_setup(a_wrong_clock_is_no_default, at_console),
 		cmocka_unit_test_setup(the_summary_tells_of_stick_and_neighbours, at_console),
+		cmocka_unit_test_setup(sick_disks_are_named_before_the_consent, at_console),
 		cmocka_unit_test_setup(boot_words_reach_the_profile, at_console),
 		cmocka_unit_test_setup(encryption_needs_a_tpm, at_console),
 		cmocka_unit_test_setup(no_disks_no_consent, at_console),

@@ -7,6 +7,7 @@
  * them: show setup_prompt() and give the typed line to setup_answer(), until SETUP_DONE.
  */
 
+#include "plan/disk/smart_report.h"
 #include "plan/machine/facts_text.h"
 
 enum setup_step {
@@ -40,6 +41,7 @@ struct setup_known {
 	const char *now, *earliest; /* as SETUP_TIME: its clock in the chosen zone, and a time that is surely past */
 	const char *boot_words;	    /* what was added to the kernel's command line; the nodes will need it too */
 	const char *heard;	    /* the name of another cluster on its cables */
+	struct smart_disks smart;   /* of the disks in facts */
 	bool tpm;		    /* so encryption is offered */
 	bool stick;		    /* the medium will get the secrets */
 };

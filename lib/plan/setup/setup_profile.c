@@ -278,9 +278,9 @@ static void warn_of_server(struct draft *draft, const struct setup_known *known)
 	text_free(&used);
 }
 
-static void add_warning(struct text *text, const char *words)
+static void add_labelled(struct text *text, const char *label, const char *words)
 {
-	for (const char *label = "warning"; *words; label = "") {
+	for (; *words; label = "") {
 		size_t length = strcspn(words, " ");
 		for (size_t end = length; end <= COLUMNS - 12 && words[length]; end++)
 			if (words[end] == ' ' || !words[end])
@@ -288,6 +288,20 @@ static void add_warning(struct text *text, const char *words)
 		text_add(text, "  %-9s %.*s\n", label, (int)length, words);
 		words += length + strspn(words + length, " ");
 	}
+}
+
+static void add_health(struct text *text, const struct draft *draft, const struct setup_known *known)
+{
+	struct disk_plan plan;
+	struct report report = REPORT_NULL;
+	const int refused =
+		setup_plan_erasing(&plan, &draft->cluster, 1, known->facts->disks, known->facts->disk_count, &report);
+	report_free(&report);
+	smart_report(&known->smart, refused ? NULL : &plan, &report);
+	for (size_t i = 0; i < report.count; i++)
+		add_labelled(text, report.messages[i].severity == SEVERITY_NOTE ? "health" : "warning",
+			     report.messages[i].text);
+	report_free(&report);
 }
 
 char *setup_summary(const struct setup *setup)
@@ -321,7 +335,9 @@ char *setup_summary(const struct setup *setup)
 	if (setup->known.facts)
 		warn_of_server(&draft, &setup->known);
 	for (size_t i = 0; i < draft.report.count; i++)
-		add_warning(&text, draft.report.messages[i].text);
+		add_labelled(&text, "warning", draft.report.messages[i].text);
+	if (setup->known.facts && setup->known.smart.count)
+		add_health(&text, &draft, &setup->known);
 	char *lost = setup->known.console && setup->known.facts ? victims(&draft, setup->known.facts) : NULL;
 	text_add(&text, "%s", lost ? lost : "");
 	free(lost);

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_PROBE_SMART_H
+#define RINGLET_PROBE_SMART_H
+
+/* Runs smartctl on each disk, also behind RAID controllers. It returns even if smartctl cannot be killed. */
+
+#include "plan/disk/smart_report.h"
+
+struct smart_probe {
+	const char *root;		/* "": this machine */
+	const struct disk_facts *disks; /* as the kernel sees them; they must outlive the result */
+	size_t count;
+	bool wake;			    /* also ask disks that sleep */
+	void (*progress)(const char *name); /* NULL, or called before each disk */
+};
+
+struct smart_disks probe_smart(const struct smart_probe *options);
+
+#endif

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_SMART_REPORT_H
+#define RINGLET_SMART_REPORT_H
+
+/* The health of all disks of a machine, and the words for it that installer and status share. */
+
+#include "plan/disk/disk.h"
+#include "plan/disk/smart.h"
+
+struct smart_disk {
+	const struct disk_facts *device; /* NULL: the kernel does not show it */
+	bool hidden;			 /* it was asked through a RAID controller */
+	char *name;			 /* "sdb", "megaraid,3"; "disks" if they could not be listed */
+	char *serial;			 /* its name if it has none */
+	char *place;			 /* "sdb, bay Slot 03" */
+	char *error;			 /* why smartctl gave no answer, or NULL */
+	struct smart_facts facts;
+};
+
+/* Each drive once. A RAID volume is left out if the drives behind it have answered. */
+struct smart_disks {
+	struct smart_disk *disk;
+	size_t count;
+};
+
+/* Formats. They take serial number and place first; the last one takes name and error. */
+#define SMART_SAYS_FAILED "the disk with serial %s expects to fail soon (SMART, %s)"
+#define SMART_SAYS_DYING "the disk with serial %s shows signs of failure (%s: %s)"
+#define SMART_SAYS_OLD "the disk with serial %s has a few errors (%s: %s)"
+#define SMART_SAYS_WORN "the SSD with serial %s is nearly worn out (%s, %d %% used)"
+#define SMART_SAYS_UNKNOWN "the health of %s is unknown (%s)"
+
+/* False for a virtio disk, which is a file of its host, and for the medium. */
+bool smart_expected(const struct disk_facts *disk);
+
+/*
+ * Before an installation: adds warnings and notes, never an error. With a plan, it leaves out the disks that surely are
+ * not used; plan may be NULL.
+ */
+void smart_report(const struct smart_disks *all, const struct disk_plan *plan, struct report *report);
+
+void smart_disks_free(struct smart_disks *all);
+
+#endif
