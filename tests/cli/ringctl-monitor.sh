@@ -3,8 +3,8 @@
 # ringctl monitor and scrub on a captured tree: what is said of the hardware, a node that keeps resetting, and when a read is due.
 # shellcheck disable=SC2016 # the played parts expand their own words
 set -eu
-tests/needs jq || exit
-added=$PWD/node/tree/usr/lib/ringlet/disk-added hasty=yes
+tests/needs jq systemd-tmpfiles || exit
+added=$PWD/node/tree/usr/lib/ringlet/disk-added tmpfiles=$PWD/node/tree/usr/lib/tmpfiles.d/ringlet.conf hasty=yes
 . tests/fake/cluster.sh
 captured_plan root 1 00000000-0000-4000-8000-000000000001
 mkdir -p root/{run/ringlet,var/lib/ringlet,dev/md}
@@ -133,6 +133,18 @@ probe && says ^hardware 'hardware: the disk with serial C shows signs of failure
 : >smart/scan && finds smart-unreadable/disks
 rm -r root/sys/class/block root/var/lib/ringlet/disks
 lists
+
+# A restart neither ends a finding nor brings one back.
+restart() {
+	rm -r root/run/ringlet/faults
+	grep /faults/ "$tmpfiles" | systemd-tmpfiles --root "$tmp/root" --create --boot -
+}
+lists 'nvme0 nvme'
+probe && restart
+says ^hardware 'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)'
+lists
+probe && restart
+says ^hardware
 
 # Memory of 64 bits, of QEMU's unknown width, and of 72 bits without a driver and with one.
 module() { printf '\21\50\0\0\0\0\0\0%b\0\100' "$1" | put root/sys/firmware/dmi/entries/17-0/raw; }

@@ -115,6 +115,15 @@ static struct json_object *carry_over(struct json_object *history, struct json_o
 	return member;
 }
 
+static void store_if_changed(const char *root, const char *name, const char *text, struct report *report)
+{
+	char *path = xasprintf("%s%s", root, name), *before = read_file(path, NULL, 1 << 20);
+	if (strcmp(before ?: "", text) != 0)
+		publish_with_folders(path, text, strlen(text), 0644, report);
+	free(before);
+	free(path);
+}
+
 /* The findings go out first, because a dying disk may hold up the history. */
 static void probe_all(const char *root, struct report *report)
 {
@@ -129,8 +138,8 @@ static void probe_all(const char *root, struct report *report)
 	hardware_probe_disks(&hardware);
 	fault_set(root, "hardware", hardware.found.s);
 	char *after = json_text(history);
-	if (!before || strcmp(before, after) != 0)
-		publish_with_folders(path, after, strlen(after), 0644, report);
+	store_if_changed(root, HARDWARE_HISTORY, after, report);
+	store_if_changed(root, HARDWARE_FINDINGS, hardware.found.s ?: "", report);
 	free(after);
 	json_object_put(old);
 	text_free(&hardware.found);

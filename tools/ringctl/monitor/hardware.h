@@ -9,6 +9,7 @@
 
 #define HARDWARE_IGNORED "/etc/ringlet/ignored-sensors" /* a person lists sensors' and disks' numbers there */
 #define HARDWARE_HISTORY "/var/lib/ringlet/hardware"
+#define HARDWARE_FINDINGS "/var/lib/ringlet/hardware-findings" /* tmpfiles.d puts them back at boot */
 
 struct hardware {
 	const char *root;
