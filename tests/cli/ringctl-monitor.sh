@@ -68,7 +68,8 @@ lists
 
 # States that mean a fault, and others.
 for state in 'Redundancy Degraded' 'Transition to Non-critical from OK' Failed Low 'Thermal Trip' 'Config Error' \
-	'Memory Device Disabled, Presence Detected' 'Configuration Error' 'Predictive Failure Asserted'; do
+	'Memory Device Disabled, Presence Detected' 'Configuration Error' 'Predictive Failure Asserted' \
+	'Correctable memory error logging disabled'; do
 	line sensors "Some | 11h | ok  |  7.1 | $state"
 	finds sensor-fault/11h
 done

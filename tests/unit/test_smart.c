@@ -57,6 +57,13 @@ static void errors(void **state)
 		{"{" LOGGED(2000, 400, "UNC") "}", SMART_CLEAN, ""},
 		{"{" LOGGED(400, 400, "ICRC, ABRT") "}", SMART_CLEAN, ""},
 		{"{" TESTS(UNFINISHED FAILED PASSED) "}", SMART_DYING, "a failed self-test"},
+		{"{'scsi_self_test_0': {'result': {'value': 15}}, 'scsi_self_test_1': {'result': {'value': 7}}}",
+		 SMART_DYING, "a failed self-test"},
+		{"{'scsi_self_test_0': {'result': {'value': 0}}, 'scsi_self_test_1': {'result': {'value': 7}}}",
+		 SMART_CLEAN, ""},
+		{"{'nvme_self_test_log': {'table': [{'self_test_result': {'value': 6}}]}}", SMART_DYING,
+		 "a failed self-test"},
+		{"{'nvme_self_test_log': {'table': [{'self_test_result': {'value': 4}}]}}", SMART_CLEAN, ""},
 		{"{" TESTS(PASSED FAILED) "}", SMART_CLEAN, ""},
 		{"{'ata_smart_attributes': {'table': [3, {'id': 5, 'raw': []}]}}", SMART_CLEAN, ""},
 	};
@@ -83,6 +90,13 @@ static void wear(void **state)
 	assert_int_equal(parse("{'scsi_percentage_used_endurance_indicator': 91}").wear, 91);
 }
 
+static void heat_is_no_failure(void **state)
+{
+	(void)state;
+	assert_false(parse("{'smart_status': {'passed': false, 'nvme': {'value': 2}}}").failed);
+	assert_true(parse("{'smart_status': {'passed': false, 'nvme': {'value': 6}}}").failed);
+}
+
 static void new_errors_count_for_30_days(void **state)
 {
 	(void)state;
@@ -104,6 +118,7 @@ static void new_errors_count_for_30_days(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(errors), cmocka_unit_test(wear),
+					   cmocka_unit_test(heat_is_no_failure),
 					   cmocka_unit_test(new_errors_count_for_30_days)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@
 
 #define RECENT_HOURS (30 * 24)
 #define PACKED 1000000 /* a raw value from here on is several numbers in one, not a count */
+#define NVME_HOT 0x02  /* of its critical warnings */
 #define SSD_GROWTH 10  /* a sound SSD retires a block now and then */
 
 static const struct {
@@ -117,7 +118,7 @@ static bool has_recent_read_error(struct json_object *log, struct json_object *h
 }
 
 /* The newest comes first. One that still runs has status 15, and "passed". Intel's 320 has noise of type "Vendor". */
-static bool last_test_failed(struct json_object *log)
+static bool sata_test_failed(struct json_object *log)
 {
 	struct json_object *row;
 	for (size_t i = 0; (row = json_item(log, "table", i)); i++)
@@ -127,6 +128,27 @@ static bool last_test_failed(struct json_object *log)
 	return false;
 }
 
+/* SAS and NVMe keep 20 results, newest first. 0 has passed, first_failure to 7 have failed, others are unfinished. */
+static bool numbered_test_failed(struct json_object *answer, const char *prefix, const char *key, int first_failure)
+{
+	for (int i = 0; i < 20; i++) {
+		char *pointer = xasprintf("%s%d/%s/value", prefix, i, key);
+		const int result = number_at(answer, pointer);
+		free(pointer);
+		if (result == 0 || (result >= first_failure && result <= 7))
+			return result != 0;
+	}
+	return false;
+}
+
+static bool last_test_failed(struct json_object *answer)
+{
+	struct json_object *sata = at(answer, "/ata_smart_self_test_log");
+	return sata_test_failed(at(sata, "/extended") ?: at(sata, "/standard")) ||
+	       numbered_test_failed(answer, "/scsi_self_test_", "result", 4) ||
+	       numbered_test_failed(answer, "/nvme_self_test_log/table/", "self_test_result", 6);
+}
+
 struct smart_facts smart_parse(struct json_object *answer)
 {
 	struct json_object *hours = at(answer, "/power_on_time/hours"), *row;
@@ -134,11 +156,11 @@ struct smart_facts smart_parse(struct json_object *answer)
 	struct smart_facts disk = {
 		.readable = wear >= 0,
 		.ssd = wear >= 0 || is_false(at(answer, "/rotation_rate")),
-		.failed = is_false(at(answer, "/smart_status/passed")),
+		.failed = is_false(at(answer, "/smart_status/passed")) &&
+			  number_at(answer, "/smart_status/nvme/value") != NVME_HOT,
 		.read_failed = has_recent_read_error(at(answer, "/ata_smart_error_log/extended"), hours) ||
 			       has_recent_read_error(at(answer, "/ata_smart_error_log/summary"), hours),
-		.test_failed = last_test_failed(at(answer, "/ata_smart_self_test_log/extended")) ||
-			       last_test_failed(at(answer, "/ata_smart_self_test_log/standard")),
+		.test_failed = last_test_failed(answer),
 		.wear = wear < 0 ? 0 : wear,
 	};
 	for (size_t i = 0; (row = json_item(at(answer, "/ata_smart_attributes"), "table", i)); i++)

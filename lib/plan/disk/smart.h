@@ -6,8 +6,9 @@
 
 #include "base/json.h"
 
-/* Of these logs SAS answers only "error", and SATA keeps most errors only in "xerror". */
-#define SMART_OPTIONS "--json", "-i", "-H", "-A", "-l", "ssd", "-l", "error", "-l", "xerror", "-l", "xselftest,selftest"
+/* Of these logs SAS and NVMe answer only "error" and "selftest", and SATA keeps most errors only in "xerror". */
+#define SMART_OPTIONS                                                                                                  \
+	"--json", "-i", "-H", "-A", "-l", "ssd", "-l", "error", "-l", "xerror", "-l", "selftest", "-l", "xselftest"
 
 #define SMART_WORN 90 /* per cent of the writes that an SSD is made for */
 
@@ -24,7 +25,7 @@ enum smart_counter {
 struct smart_facts {
 	bool readable; /* it has a counter or its wear. A verdict is not enough: RAID volumes always pass */
 	bool ssd;
-	bool failed;	  /* its own verdict */
+	bool failed;	  /* its own verdict, unless it is only hot */
 	bool read_failed; /* its log has an unreadable sector from the last 30 days that it ran */
 	bool test_failed; /* its last complete self-test */
 	int wear;	  /* per cent; 0: unknown */

@@ -52,7 +52,8 @@ static void report_counters(struct hardware *hardware, const struct smart_disk *
 /* A disk that once had counters and now has none is worse than one without any. */
 static void report_disk(struct hardware *hardware, const struct smart_disk *d, int number, struct text *unwatched)
 {
-	if (d->hidden && d->facts.failed) /* smartd reports the verdicts of the others */
+	/* smartd reports the verdicts of the others. A worn SSD gets the same finding below. */
+	if (d->hidden && d->facts.failed && d->facts.wear < SMART_WORN)
 		finding_line(&hardware->found, CHECK_DISK_WORN, d->serial, "",
 			     HARDWARE SMART_SAYS_FAILED "; replace it", d->serial, d->place);
 	if (d->facts.readable)

@@ -30,7 +30,7 @@ static bool is_fault(const char *state)
 		"*to Non-critical*", "*to Critical*", "*Non-recoverable*", "Limit Exceeded", "Low",
 		"*Uncorrectable*", "*logging limit reached", "Parity", "Memory Device Disabled",
 		"IERR", "Thermal Trip", "Critical Overtemperature", "*Fatal*", "PCI [PS]ERR",
-		"In Critical Array", "Rebuild Aborted"};
+		"In Critical Array", "Rebuild Aborted", "*memory error logging disabled"};
 	/* clang-format on */
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
 		if (fnmatch(faults[i], state, FNM_CASEFOLD) == 0)
