@@ -35,7 +35,7 @@ static char *device_path(const struct scan *scan, const struct disk_facts *devic
 static const struct disk_facts *find_device(const struct scan *scan, const char *name, const char *serial)
 {
 	const struct disk_facts *found = NULL;
-	for (size_t i = 0; i < scan->options->count; i++) {
+	for (size_t i = 0; scan->options->disks && i < scan->options->count; i++) {
 		const struct disk_facts *d = &scan->options->disks[i];
 		if (strcmp(name, d->name) == 0 || (!found && *serial && strcmp(d->serial, serial) == 0))
 			found = d;
@@ -58,7 +58,7 @@ static bool is_listed(const struct scan *scan, const struct disk_facts *device, 
 {
 	for (size_t i = 0; i < scan->found.count; i++) {
 		const struct smart_disk *d = &scan->found.disk[i];
-		if ((device && d->device == device) || (d->facts.readable && strcmp(d->serial, serial) == 0))
+		if ((d->device && d->device == device) || (d->facts.readable && strcmp(d->serial, serial) == 0))
 			return true;
 	}
 	return false;
@@ -154,10 +154,10 @@ struct smart_disks probe_smart(const struct smart_probe *options)
 		if (probe_one(&scan, json_string(one, "name"), json_string(one, "type")) &&
 		    strstr(json_string(one, "type"), "megaraid,"))
 			scan.megaraid = true;
-	for (size_t i = 0; all && i < options->count; i++) {
+	for (size_t i = 0; all && options->disks && i < options->count; i++) {
 		const struct disk_facts *d = &options->disks[i];
 		if (smart_expected(d) && !is_listed(&scan, d, d->serial) && !probe_volume(&scan, d))
-			add(&scan, (struct smart_disk){.device = d}, d->name, "");
+			add(&scan, (struct smart_disk){.device = d}, "", "");
 	}
 	json_object_put(all);
 	json_object_put(scan.smart_arrays);
