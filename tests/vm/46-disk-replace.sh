@@ -8,7 +8,7 @@ dir=build/vm-replace
 . "$(dirname "$0")/lib.sh"
 with_disks 'count = 2' 'min-size = 4G'
 prepare --disk-size 4G
-options=(--disks "scsi*3" --serial "1=FIRST" --serial "2=SECOND")
+options=(--disks "scsi*3:ssd" --serial "1=FIRST" --serial "2=SECOND")
 bays() { "$ringlet" vm "$profile" node1 --dir "$dir" "${options[@]}" "$@"; }
 disk() { on node1 ringctl disk list; }
 shows() { disk >"$dir/disks" && grep -qE -- "$1" "$dir/disks"; }
@@ -33,7 +33,7 @@ say "one that is not blank is put in"
 truncate -s "$(stat -c %s "$dir/node1-disk1.raw")" "$dir/new.raw"
 /sbin/mke2fs -q -F -t ext4 -L backup "$dir/new.raw"
 sum=$(digest "$dir/new.raw")
-options=(--disks "scsi*3" --serial "1=FIRST" --serial "2=NEW")
+options=(--disks "scsi*3:ssd" --serial "1=FIRST" --serial "2=NEW")
 bays --insert 2 --file "$PWD/$dir/new.raw" || fail "the new disk cannot be put in"
 until_true 60 "the new disk is seen" shows ' NEW .* holds other data$'
 new=$(awk '/ NEW / { print $2 }' "$dir/disks")
@@ -44,6 +44,7 @@ grep -q 'not blank: whole disk ext4 "backup"' "$dir/refused" || fail "the refusa
 say "it takes the place of disk 2, and the power is cut"
 on node1 'echo 20000 >/proc/sys/dev/raid/speed_limit_max'
 on node1 ringctl disk replace "$new" --erase --yes --no-wait || fail "it was not taken"
+on node1 cat "/sys/block/$new/stat" | awk '{ sectors = $14 } END { exit sectors < 8000000 }' || fail "the SSD was not discarded"
 shows '^2 .* does not boot yet$' || fail "a disk that is being filled: $(cat "$dir/disks")"
 switch_off
 [ "$(mark "$dir/new.raw" 4)" = RL0n ] || fail "a disk that is half filled boots"
