@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet apply --new-secrets on the files of three nodes as they were stamped, with an ssh that leads to their trees. Before
-# each command on a node, all of them can log in on each other; Corosync hears of its key when all have it; and if the desk
+# each command on a node, all of them can log in on each other; no running Corosync gets a new key; and if the desk
 # dies at any command, running it again ends the exchange. Afterwards no node has anything left of the old secrets.
 set -eu
 tests/needs flock ssh-keygen || exit
@@ -23,8 +23,14 @@ awk '
 		if (!index(accepts[b], id[a])) print b " refuses " a
 		if (!index(knows[a, b], shows[b])) print a " does not know " b
 	} }' state/shows.* node?/root/.ssh/id_ed25519.pub node?/root/.ssh/authorized_keys node?/etc/ssh/ssh_known_hosts >>trouble
+# Only for its own node: the others may be changing.
+[ ! -e "state/corosync.$NODE" ] || [ -e state/by-0.4.0 ] || cmp -s "state/corosync.$NODE" "$NODE/etc/corosync/authkey" ||
+	echo "$NODE got a key while Corosync ran" >>trouble
+exec 8>>state/counting
+flock 8
 left=$(cat state/kill)
 echo $((left - 1)) >state/kill
+exec 8>&-
 [ "$left" -ne 0 ] || kill -KILL "$(cat state/desk)"
 EOF
 play systemd-run <<'END'
@@ -32,22 +38,39 @@ while :; do case $1 in --*) ;; *) break ;; esac; shift; done
 exec flock -n -E 1 "$FAKE/state/unit.$NODE" "$@"
 END
 play told <<'END'
-# Every other program. Services keep their keys until they are told.
+# Every other program. Services keep their keys until they are told. state/refuse: the node and command that fail.
 set -eu
 cd "$FAKE"
+[ ! -e state/refuse ] || [ "$NODE ${0##*/} $*" != "$(cat state/refuse)" ] || exit 1
 case "${0##*/} $*" in
-'ringctl status --json') echo '{"healthy": true, "complaints": [], "nodes": [{"self": true, "drained": false}], "volumes": []}' ;;
+'ringctl status --json')
+	[ ! -e state/maintenance-mode ] || echo "health is awaited in maintenance mode" >>trouble
+	echo '{"healthy": true, "complaints": [], "nodes": [{"self": true, "drained": false}], "volumes": []}' ;;
 'ringctl apply') exec "$RINGCTL" apply --root "$NODE" ;;
 'ringctl status --brief --root '*) cd "$NODE" && exec "$RINGCTL" "$@" ;;
 'dpkg --audit' | 'systemctl is-active ringlet-update') ;;
 dpkg-query*ringlet-node) echo 'installed 1.0' ;;
 'systemctl reload ssh.service') cut -d ' ' -f 2 "$NODE/etc/ssh/ssh_host_ed25519_key.pub" >"state/shows.$NODE" ;;
 'systemctl restart ringlet-nics.service') cp "$NODE/etc/corosync/authkey" "state/hello.$NODE" ;;
-'corosync-cfgtool -R')
-	for other in node1 node2 node3; do
-		cmp -s $other/etc/corosync/authkey "$NODE/etc/corosync/authkey" || echo "$other has another key than $NODE" >>trouble
-		cp "$other/etc/corosync/authkey" "state/corosync.$other"
+'systemctl start corosync.service pacemaker.service')
+	[ -e "state/corosync.$NODE" ] || cp "$NODE/etc/corosync/authkey" "state/corosync.$NODE"
+	touch "state/pacemaker.$NODE" ;;
+'systemctl stop '*pacemaker.service)
+	[ -e state/maintenance-mode ] || echo "$NODE stops its guests" >>trouble
+	rm -f "state/pacemaker.$NODE" ;;
+'systemctl stop corosync.service')
+	for other in state/pacemaker.*; do [ ! -e "$other" ] || echo "$other loses its quorum" >>trouble; done
+	rm -f "state/corosync.$NODE"
+	touch state/restarted ;;
+crm_attribute*--update*) [ -e "state/pacemaker.$NODE" ] && echo "$4" >"state/$2" ;;
+crm_attribute*--delete) [ -e "state/pacemaker.$NODE" ] && rm -f "state/$2" ;;
+crm_mon*)
+	for k in 1 2 3; do
+		cmp -s state/corosync.node$k "state/corosync.$NODE" || echo "node$k is awaited, but cannot join" >>trouble
+		echo "<node name=\"node$k\" id=\"$k\" online=\"true\""
 	done ;;
+crmadmin*) echo S_IDLE ;;
+'systemctl daemon-reload' | cibadmin*node_state*) ;;
 'drbdadm adjust all') cat "$NODE"/etc/drbd.d/*.res >"state/drbd.$NODE" ;;
 'ringctl backup password')
 	[ ! -e state/no-store ] || { echo 'the server is off' >&2; exit 1; }
@@ -58,7 +81,10 @@ chpasswd*) cat >"state/password.$NODE" ;;
 *) echo "$NODE was told: ${0##*/} $*" >>trouble ;;
 esac
 END
-for tool in ringctl dpkg systemctl corosync-cfgtool drbdadm chpasswd dpkg-query cibadmin apt-get; do cp bin/told bin/$tool; done
+for tool in ringctl dpkg systemctl corosync-cfgtool drbdadm chpasswd dpkg-query cibadmin apt-get crm_attribute crm_mon crmadmin; do
+	cp bin/told bin/$tool
+done
+boot() { NODE=$1 bin/systemctl start corosync.service pacemaker.service; }
 
 cat >c.conf <<END
 [cluster]
@@ -89,6 +115,7 @@ for node in node1 node2 node3; do
 	mv plan/root $node
 	mkdir -p $node/var/lib/ringlet
 	cut -d ' ' -f 2 $node/etc/ssh/ssh_host_ed25519_key.pub >state/shows.$node
+	boot $node
 done
 
 # run KILL OPTION...: the exit status of ringlet apply; KILL: before which command it dies.
@@ -106,6 +133,8 @@ run() {
 # old FILE: the secrets in it open nothing any more, and those in c.secrets count everywhere.
 old() {
 	[ -z "$(find node?/var/lib/ringlet -mindepth 1)" ] || fail "left behind: $(find node?/var/lib/ringlet)"
+	grep -q "name=\"stonith-watchdog-timeout\" value=\"$(cat state/stonith-watchdog-timeout)\"" node1/etc/ringlet/cib.xml ||
+		fail "Pacemaker does not wait for the watchdog"
 	if [ -e c.secrets.new ] || [ -e c.secrets.old ]; then fail "left behind: $(ls c.secrets*)"; fi
 	sed -n 's/^ca-certificate = //p' c.secrets | cmp - c-ca.crt || fail "browsers would know only the old authority"
 	for file in "$1" c.secrets; do sed '/^\[page\]/,/^$/d' "$file" | sed -n -E 's/^(id|format|disk-key|ipmi-password|password|AWS_[A-Z_]*) *= */\1 /p' | grep -vE ' [0-9a-f]{48}$' | sort >"$file.kept"; done
@@ -146,17 +175,19 @@ grep -q alsoByHand node2/root/.ssh/authorized_keys || fail "a key that somebody 
 # Only what has leaked. Backups that cannot be reached keep their password, and hold up nothing.
 sort -u c.secrets >before
 touch state/no-store
+rm state/restarted
 run 999 --new-secrets --only drbd,backup
 rm state/no-store
 [ $status -eq 0 ] || fail "--only: $(cat said)"
 grep -q 'the backups keep their password (the server is off)' said || fail "no warning: $(cat said)"
 changed=$(sort -u c.secrets | comm -13 before - | cut -d ' ' -f 1 | xargs)
 [ "$changed" = 'shared-secret shared-secret shared-secret' ] || fail "--only has changed: $changed"
+[ ! -e state/restarted ] || fail "Corosync has restarted for the key that it had"
 run 999 --new-secrets --only drbd,sh
 [ $status -eq 2 ] || fail "an unknown kind is accepted"
 
 # The desk dies: once in each part of the exchange. What follows is an ordinary run.
-for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 2 / 3)) $((calls - 5))}; do
+for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 4 / 5)) $((calls - 5))}; do
 	cp c.secrets before
 	run "$at" --new-secrets
 	[ $status -eq 137 ] || fail "killed at $at of $calls: exit status $status"
@@ -164,6 +195,39 @@ for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 2 / 3)) $((calls - 5)
 	[ $status -eq 0 ] || fail "after a death at $at of $calls: $status $(cat said)"
 	cmp -s before c.secrets || old before
 done
+
+# One rotation is cut off again and again on the nodes.
+fails_at() { # NODE COMMAND...
+	echo "$*" >state/refuse
+	run 999 --new-secrets
+	rm state/refuse
+	[ $status -eq 3 ] || fail "$*: exit status $status: $(cat said)"
+}
+cp c.secrets before
+cp node3/etc/corosync/authkey old-key
+fails_at node2 systemctl stop --job-mode=ignore-dependencies pacemaker.service
+grep -q 'none fails over until this change has ended' said || fail "no warning: $(cat said)"
+rm state/maintenance-mode # by hand
+fails_at node3 systemctl daemon-reload
+cp -f old-key node3/etc/corosync/authkey # as if it had lost its power before it got the new one
+boot node3
+fails_at node1 crm_attribute --name maintenance-mode --delete
+fails_at node2 systemctl restart ringlet-nics.service
+fails_at node1 systemctl reload ssh.service
+rm state/restarted
+run 999
+[ ! -e state/restarted ] || fail "Corosync has restarted again in a later step"
+old before
+
+# Release 0.4.0 was cut off when all nodes had the file, and no Corosync had read it.
+cp c.secrets before
+fails_at node1 drbdadm adjust all
+touch state/by-0.4.0
+sed -n 's/^corosync-key = //p' c.secrets | tr a-f A-F | basenc -d --base16 >new-key
+for node in node1 node2 node3; do install -m 400 new-key $node/etc/corosync/authkey; done
+run 999
+rm state/by-0.4.0
+old before
 
 # A password that a person gave stays, and that is said.
 printf '[backup]\nRESTIC_PASSWORD = mine\n' >>c.secrets

@@ -60,11 +60,14 @@ secrets() {
 	sed -n 's/^ssh-key = //p' "$desk/demo.secrets" | feed node1 'umask 077; cat >/run/lost'
 	on node1 "$logs_in" || fail "the nodes do not accept the cluster's key"
 	on node1 'cp /etc/ringlet/backup.env /run/lost.env; set -a; . /run/lost.env; restic cat config || restic init' >/dev/null
+	on node2 ringctl guest autostart guest2 off # Pacemaker restarts, as in watchdog
 	mark "the secrets are exchanged"
 	apply --new-secrets
 	sed -n 's/^\[node \(.*\)\]$/\1/p; s/^ssh-host-public = //p' "$desk/demo.secrets" | paste -d ' ' - - >"$dir/known_hosts"
 	forget_logins
 	unnoticed
+	on node1 crm_attribute -q -n stonith-watchdog-timeout || fail "Pacemaker no longer counts on the watchdog"
+	on node2 ringctl guest autostart guest2 on
 	on node1 "$logs_in 2>&1 | grep 'Permission denied'" || fail "the nodes still accept the old key"
 	on node1 'ringctl backup list && set -a && . /run/lost.env && ! restic cat config' || fail "the backups have no new password"
 }

@@ -38,7 +38,7 @@ static const char help[] =
 	"  --keep-release     leave the nodes' release as it is\n"
 	"  --downgrade        bring this release also to nodes that have a newer one\n"
 	"  --new-secrets      exchange all keys, too, because a stick or a copy of the secrets was lost. Guests\n"
-	"                     notice nothing. Afterwards the old secrets open nothing any more\n"
+	"                     keep running, but none fails over while Corosync restarts for its key\n"
 	"  --only KIND,...    with --new-secrets: only those of ssh, corosync, drbd, page or backup\n"
 	"  --keep-running     if a node has to restart: its guests pause while their memory is moved\n"
 	"  --shut-down        the same, but they shut down and boot\n"
@@ -241,7 +241,7 @@ static int accept_both(struct nodes_reach *reach, const struct options *options)
 /* If it fails, some nodes may have the new secrets already, so it has to be done again. */
 static int turn_shared(struct nodes_reach *reach, const struct options *options)
 {
-	const struct apply_look look = {.ssh = &reach->ssh, .secrets = &reach->secrets, .only_release = true};
+	const struct apply_look look = {.ssh = &reach->ssh, .secrets = &reach->secrets, .no_compare = true};
 	const struct node_walk walk = {.ssh = &reach->ssh};
 	struct apply_nodes nodes = {0};
 	struct apply_steps steps = {0};

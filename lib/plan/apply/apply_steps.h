@@ -128,7 +128,7 @@ int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, stru
 
 /*
  * Exchanges the secrets that nodes share: Corosync's key, by which they also recognise each other on cables, and those
- * of DRBD. It needs of each node only its release and its next files.
+ * of DRBD. The nodes' files need not have been compared.
  */
 void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *nodes);
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/id.h"
 #include "base/text.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
@@ -174,21 +175,83 @@ void apply_together_steps(struct apply_job *job)
 
 /* --- secrets ----------------------------------------------------------------------------------------- */
 
-static void put_shared(struct json_object *manifest, const struct file_list *files)
+#define AUTHKEY "/etc/corosync/authkey"
+/* The content of APPLY_UNFINISHED. With the second, maintenance mode is set, and the nodes may have different keys. */
+#define KEY_BEGUN "together: key\n"
+#define KEY_MIXED "together: mixed keys\n"
+
+static bool file_contains(const struct apply_node *node, const char *path, const char *text)
 {
-	for (size_t i = 0; i < files->count; i++) {
-		const char *path = files->files[i].path;
-		if (strcmp(path, "/etc/corosync/authkey") == 0 || fnmatch("/etc/drbd.d/*.res", path, 0) == 0)
-			manifest_put(manifest, &files->files[i]);
+	const char *content = apply_node_has(node, path);
+	return content && strstr(content, text);
+}
+
+/*
+ * The file alone is no proof, because release 0.4.0 wrote it while Corosync ran. The sums are: they change only in the
+ * next step of the rotation.
+ */
+static bool key_is_in_use(const struct apply_nodes *nodes)
+{
+	const struct file *key = file_find(&nodes->node[0].next, AUTHKEY);
+	char digest[DIGEST_TEXT];
+	bool recorded = false;
+	digest_of(digest, key->content, key->length);
+	for (int i = 0; i < nodes->cluster->n; i++) {
+		const struct apply_node *node = &nodes->node[i];
+		const struct file *now = file_find(&node->now, AUTHKEY);
+		if (!now || now->length != key->length || memcmp(now->content, key->content, key->length) != 0)
+			return false;
+		recorded = recorded || file_contains(node, FILES_SUMS, digest) ||
+			   file_contains(node, APPLY_UNFINISHED, FILES_SUMS);
 	}
+	return recorded;
+}
+
+/* Nodes with different keys cannot join. Where Pacemaker still runs, a person may have ended maintenance mode since. */
+static void hold_for_key(struct json_object *leader, const struct apply_nodes *nodes)
+{
+	bool mixed = file_contains(&nodes->node[0], APPLY_UNFINISHED, KEY_MIXED);
+	struct apply_each each = apply_on(leader, nodes, 1, nodes->cluster->n, false);
+	for (int i = 0; i < each.n; i++)
+		if (mixed)
+			manifest_rule(each.manifest[i], "-crm_attribute --name maintenance-mode --update true");
+		else
+			manifest_put_text(each.manifest[i], APPLY_UNFINISHED, 0600, KEY_BEGUN);
+	if (mixed)
+		return;
+	apply_hold(leader, nodes, each.n);
+	apply_let_go(leader, nodes);
+	manifest_put_text(leader, APPLY_UNFINISHED, 0600, KEY_MIXED);
+}
+
+/* A running Corosync that reloads its key may lose a member, which would be fenced. So all of them restart. */
+static void change_key(struct json_object *leader, const struct apply_nodes *nodes)
+{
+	int n = nodes->cluster->n;
+	hold_for_key(leader, nodes);
+	apply_stop(leader, nodes, 1, n);
+	struct apply_each each = apply_on(leader, nodes, 1, n, true);
+	for (int i = 0; i < each.n; i++)
+		manifest_put(each.manifest[i], file_find(&nodes->node[i].next, AUTHKEY));
+	apply_join(leader, nodes, 1, n);
+	manifest_put_text(leader, APPLY_UNFINISHED, 0600, KEY_BEGUN);
+	apply_take_over(leader, &nodes->node[0].cluster); /* the profile may have another watchdog by now */
+	each = apply_on(leader, nodes, 1, n, false);
+	for (int i = 0; i < each.n; i++) {
+		manifest_run(each.manifest[i], "systemctl restart ringlet-nics.service");
+		manifest_remove(each.manifest[i], APPLY_UNFINISHED);
+	}
+}
+
+static void put_resources(struct json_object *manifest, const struct file_list *files)
+{
+	for (size_t i = 0; i < files->count; i++)
+		if (fnmatch("/etc/drbd.d/*.res", files->files[i].path, 0) == 0)
+			manifest_put(manifest, &files->files[i]);
 }
 
 /*
  * Nobody can accept two of these secrets, so nothing begins before the first node has reached all.
- *
- * Corosync loads the new key on all nodes beside the old one, then uses it, then forgets the old one. A node without
- * the new file would be cut off, so each has it before the first is told. Each is told, because one that restarted in
- * the middle of an earlier try may be alone.
  *
  * DRBD looks at its secret when two replicas connect. The second round reconnects those that lost each other between
  * their changes. When drbdadm fails, it prints the secret.
@@ -200,17 +263,22 @@ void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *no
 	struct json_object *leader = apply_step(&job, APPLY_STEP_CHANGE, 1, NULL)->manifest;
 	int n = nodes->cluster->n;
 	apply_on(leader, nodes, 1, n, false);
-	struct apply_each files = apply_on(leader, nodes, 1, n, false), corosync = apply_on(leader, nodes, 1, n, false),
-			  drbd[2];
+	struct apply_each files = apply_on(leader, nodes, 1, n, false), drbd[2];
 	for (int round = 0; round < 2; round++)
 		drbd[round] = apply_on(leader, nodes, 1, n, false);
 	for (int i = 0; i < files.n; i++) {
-		put_shared(files.manifest[i], &nodes->node[i].next);
-		manifest_run(corosync.manifest[i], "corosync-cfgtool -R");
+		put_resources(files.manifest[i], &nodes->node[i].next);
 		for (int round = 0; round < 2; round++)
 			json_put_string(manifest_run(drbd[round].manifest[i], "drbdadm adjust all"), "else",
 					"DRBD does not take its new secret");
-		manifest_run(drbd[1].manifest[i], "systemctl restart ringlet-nics.service");
+	}
+	if (!key_is_in_use(nodes)) {
+		job.outlook = "guests keep running, but none fails over until this change has ended. To go on, run the "
+			      "same command again";
+		leader = apply_step(&job, APPLY_STEP_CHANGE, 1, "restarts Corosync and Pacemaker on all nodes")
+				 ->manifest;
+		change_key(leader, nodes);
+		job.outlook = NULL;
 	}
 	apply_step(&job, APPLY_STEP_AWAIT, 0, NULL);
 }

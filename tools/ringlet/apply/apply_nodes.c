@@ -96,7 +96,7 @@ static int ask_node(struct apply_nodes *nodes, struct apply_node *node, const st
 {
 	node_files(&node->next, nodes->cluster, look->secrets, node->node->number, NULL);
 	int result = release_probe(node, look->release, look->ssh, report);
-	if (result != 0 || look->only_release)
+	if (result != 0)
 		return result;
 	if (await_earlier(look->ssh, node, report) < 0 || fetch(look->ssh, node, &node->next, NULL, report) < 0)
 		return -1;
@@ -138,7 +138,7 @@ int apply_nodes_look(struct apply_nodes *nodes, const struct apply_look *look, s
 		report_add(report, SEVERITY_NOTE, NULL,
 			   "%s is new in the profile: install it from its medium first, and plug it into the LAN",
 			   nodes->cluster->node[nodes->cluster->n - 1].name);
-	if (result != 0 || look->only_release)
+	if (result != 0 || look->no_compare)
 		return result;
 	result = apply_ring_find(nodes, report);
 	for (int i = 0; i < nodes->cluster->n && result == 0; i++)

@@ -12,7 +12,7 @@ struct apply_look {
 	const struct secrets *secrets;
 	const struct secrets *before; /* that the nodes live by; NULL: the same */
 	bool take_back;
-	bool only_release; /* their files are not asked for, nor compared */
+	bool no_compare; /* their files are only read */
 };
 
 /*
