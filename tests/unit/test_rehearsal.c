@@ -250,6 +250,7 @@ static void verdicts(void **state)
 	says(judged(STEP_MIGRATE, 2, "", "'boots': 1"), OUTCOME_FAILED, "restarted without need");
 	says(judged(STEP_CRASH, 2, "'reset': 70,", "'boots': 1, 'away': 18.4"), OUTCOME_PASSED, "back after 18.4 s");
 	says(judged(STEP_CRASH, 2, "'reset': 670,", "'boots': 1"), OUTCOME_FAILED, "neither watchdog nor IPMI");
+	says(judged(STEP_CRASH, 2, "'reset': 670,", "'boots': 1"), OUTCOME_FAILED, "blacklist its driver");
 	says(judged(STEP_CRASH, 2, "", ""), OUTCOME_FAILED, "was not restarted");
 	says(judged(STEP_CRASH, 2, "", "'boots': 1, 'lost': 3"), OUTCOME_FAILED, "lost 3");
 	says(judged(STEP_CRASH, 2, "", "'boots': 1, 'twice': 1"), OUTCOME_FAILED, "twice");

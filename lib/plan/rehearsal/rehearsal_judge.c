@@ -169,7 +169,9 @@ void rehearsal_judge(struct rehearsal *plan, struct rehearsal_step *step, struct
 		rehearsal_conclude(step, OUTCOME_NOT_TESTED, "%s", untested);
 	else if (step->kind == STEP_CRASH && rehearsal_figure(answer, "reset") >= REHEARSAL_PANIC_SECONDS)
 		rehearsal_conclude(step, OUTCOME_FAILED,
-				   "neither watchdog nor IPMI has reset the node; it booted only after %.0f s",
+				   "neither watchdog nor IPMI has reset the node; it booted only after %.0f s. "
+				   "Enable the watchdog in the firmware, or blacklist its driver so that the node "
+				   "takes the next one: see \"A watchdog does not reset\" in the manual",
 				   rehearsal_figure(answer, "reset"));
 	else
 		rehearsal_conclude(step, OUTCOME_PASSED, "%s", text);
