@@ -41,12 +41,17 @@ touch "$d/sys/class/block/sda"
 END
 cat >"$d/bin/mdadm" <<'END'
 #!/bin/sh
-case "$*" in *--run*) [ ! -e "$d/sys/class/block/sda" ] || touch "$d/array" ;; esac
+case "$*" in *--run*) [ ! -e "$d/sys/class/block/sda" ] || [ -e "$d/unplugged" ] || touch "$d/array" ;; esac
+END
+cat >"$d/bin/ringlet-rescue" <<'END'
+#!/bin/sh
+echo "$*" >"$d/asked"
+rm -f "$d/unplugged"
 END
 chmod +x "$d"/bin/*
 export d ROOT=UUID=1
 
-# boot TENTHS [restless|late]: true if the root was found
+# boot TENTHS [restless|late|unplugged]: true if the root was found
 boot() {
 	rm -rf "$d/array" "$d/conf/param.conf" "$d/restless" "$d/late" "$d/sys/class/block"/* "$d/sys/devices/pci0/uevent"
 	echo 0 >"$d/tenths"
@@ -63,3 +68,20 @@ boot 650             # a disk that hangs at power-on
 boot 3000            # and several, one after the other
 boot 650 late        # behind a controller that another driver finds
 boot 5 restless      # a disk that comes and goes
+[ ! -e "$d/asked" ] || { echo "a person was asked without need" && exit 1; }
+
+# Without a whole mirror a person is asked, and plugs it in. In a kernel's trial nobody is.
+if (export panic=10 && boot 5 unplugged >/dev/null); then echo "a trial waits for a person" && exit 1; fi
+boot 5 unplugged
+
+# The same holds for Debian's own failures.
+sed "s,/conf/,$d/conf/," node/before/etc/initramfs-tools/scripts/init-top/ringlet >"$d/top"
+panics() { # EXPECTED VARIABLE=VALUE
+	: >"$d/conf/param.conf"
+	# shellcheck disable=SC2016 # the inner shell expands it
+	env PATH="$d/bin:$PATH" DEV=/dev/md1 "$2" sh -c 'panic() { echo Debian >"$d/asked"; }; sh "$d/top"; . "$d/conf/param.conf"; panic No init'
+	[ "$(cat "$d/asked")" = "$1" ] || { echo "with $2: $(cat "$d/asked")" && exit 1; }
+}
+panics 'other No init' panic=
+panics 'fsck /dev/md1' FSCKCODE=12
+panics Debian panic=10
