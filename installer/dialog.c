@@ -238,7 +238,8 @@ void dialog_first_done(const struct installation *it, const struct password *pas
 	char *key = read_file(PLAN_ROOT FILES_DISK_KEY, NULL, 4096);
 	if (key)
 		printf("  The recovery key opens the encrypted disks if a mainboard dies:\n  %s\n\n", key);
-	printf("1. Write the address %sdown. This screen is never shown again.\n", key ? "and the key " : "");
+	printf("1. %s Only the address is shown again, above the login.\n",
+	       key ? "Write the key down." : "Keep the password safe.");
 	free(key);
 	puts(stamped ? "2. Take the stick out, and start each other server from it. Then lock it up:\n"
 		       "   it holds the cluster's secrets.\n"

@@ -471,6 +471,29 @@ sed -i '3s/"age": 0/"age": 99/' root/run/ringlet/proofs
 sed -i 's/<node name="node2">/&<attribute name="ringlet-proves" value="1"\/>/' root/captured/crm_mon
 events true 'proof-missing node2 unknown'
 
+# The login screen has the record's headlines, as plain text, and never an expired status at a new prompt.
+issue=root/run/ringlet/issue
+displays() { # VERB PATTERN
+	"$ringctl" monitor "$1" --root root
+	grep -q -- "$2" $issue || fail "the screen lacks '$2': $(cat $issue)"
+}
+capture
+displays screen '^Web interface: https://192.0.2.1/$'
+touch -d @1 root/run/agetty.reload
+displays health '^Status at 20.* (out of date after ..:..): healthy$'
+[ "$(stat -c %Y root/run/agetty.reload)" != 1 ] || fail "agetty is not told"
+displays screen ': healthy$'
+touch -d '8 minutes ago' $issue
+displays screen '^Status: not known yet$'
+mkdir -p root/run/ringlet/faults
+printf 'alarms-fail\thook1\t\tno page /s3cret\n' >root/run/ringlet/faults/some
+displays health 'alarms do not arrive'
+if grep s3cret $issue; then fail "the screen quotes a web hook"; fi
+printf 'later-check\t%s\t\tC:\\new \033[2J %s\n' 1 "$(seq -s ' ' 120)" 2 b 3 c 4 d 5 e >root/run/ringlet/faults/some
+displays health '^  warning: C:\\\\new ?\[2J 1 2 '
+displays screen '^  and 2 more; '
+displays screen '^    69 .* 92\.\.\.$'
+
 # It does not know itself; it does not know the word.
 status=0
 "$ringctl" status --root nowhere >shown 2>said || status=$?

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
+#include "login_screen.h"
 #include "plan/alarm/metrics.h"
 #include "plan/ha/ha_names.h"
 #include "sys/event_log.h"
@@ -27,6 +28,7 @@
 /* Seconds. */
 #define RECENT 100 /* within which `ringctl alarm look` comes again */
 #define OLDEST 270
+_Static_assert(OLDEST + RECENT < LOGIN_SCREEN_VALID, "the screen of a node at rest would expire");
 
 struct record {
 	struct json_object *json; /* NULL: there is none */
@@ -205,6 +207,7 @@ static void update(struct findings *all, const struct health_facts *facts, const
 		log_volumes(restarted ? NULL : json_member(before.json, "volumes", json_type_object), facts, root));
 	char *text = json_text(now);
 	write_file(root, RECORD, text, report);
+	login_screen_write(facts->cluster, facts->node, all, root, report);
 	if (changed)
 		write_file(root, RECORD_SAVED, text, report);
 	write_metrics(all, facts, root, report);

@@ -9,7 +9,7 @@
 /* evaluate(), with the times of the record. It changes nothing, and reads from no disk. */
 void record_evaluate(struct findings *all, const struct health_facts *facts, const char *root);
 
-/* Makes these findings the record, adds the changes to the events, and writes the metrics. Failures are printed. */
+/* Makes these findings the record, and updates the events, the login screen and the metrics. Failures are printed. */
 void record_update(struct findings *all, const struct health_facts *facts, const char *root);
 
 /*

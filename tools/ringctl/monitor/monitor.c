@@ -9,6 +9,7 @@
 #include "plan/node/files.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/look/login_screen.h"
 #include "ringctl/look/record.h"
 #include "sys/fault.h"
 #include "sys/probe_ha.h"
@@ -88,6 +89,18 @@ static int monitor_health(const struct self *self, const char *root)
 	return EXIT_FINE;
 }
 
+/* Before a login prompt. It asks nobody, so that a sick cluster cannot delay the login. */
+static int monitor_screen(const struct self *self, const char *root)
+{
+	if (login_screen_is_current(root))
+		return EXIT_FINE;
+	struct report report = REPORT_NULL;
+	const int result = login_screen_write(&self->cluster, self->node, NULL, root, &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+}
+
 int cmd_monitor(struct call *call)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
@@ -95,6 +108,8 @@ int cmd_monitor(struct call *call)
 		return monitor_pacemaker(call->root);
 	if (call_is(call, "health"))
 		return monitor_health(call_self(call), call->root);
+	if (call_is(call, "screen"))
+		return monitor_screen(call_self(call), call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "blocks")   ? monitor_blocks
 		: call_is(call, "rescue")   ? monitor_rescue

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "login_screen.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "base/text.h"
+#include "plan/check/causes.h"
+#include "sys/publish.h"
+
+#define ISSUE "/run/ringlet/issue"
+#define AGETTY_RELOAD "/run/agetty.reload"
+
+/* All fits on a screen of 80 by 25. */
+#define COLUMNS 76
+#define CAUSES 3
+#define LINES_OF_A_CAUSE 4
+
+/* A backslash begins an escape of agetty, and a control character one of the terminal. */
+static void add_literal(struct text *text, const char *s, size_t length)
+{
+	for (; length--; s++)
+		if (*s == '\\')
+			text_add(text, "\\\\");
+		else
+			text_add(text, "%c", *s >= ' ' && *s <= '~' ? *s : '?');
+}
+
+static void add_wrapped(struct text *text, const char *s)
+{
+	for (int line = 1; *s && line <= LINES_OF_A_CAUSE; line++) {
+		size_t length = strnlen(s, COLUMNS - strlen("..."));
+		const char *blank = s[length] ? memrchr(s, ' ', length + 1) : NULL;
+		if (blank)
+			length = (size_t)(blank - s);
+		text_add(text, "%s", line == 1 ? "  " : "    ");
+		add_literal(text, s, length);
+		s += length + strspn(s + length, " ");
+		text_add(text, "%s\n", *s && line == LINES_OF_A_CAUSE ? "..." : "");
+	}
+}
+
+static void add_causes(struct text *text, const struct findings *all, const char *viewer, time_t now)
+{
+	int count = 0;
+	FOR_EACH_FINDING (f, all) {
+		if (f->urgency == URGENCY_NOTE || *f->cause || ++count > CAUSES)
+			continue;
+		/* That finding quotes a server, which may repeat the secret address of a web hook. */
+		char *headline = f->check == CHECK_ALARMS_FAIL
+					 ? xstrdup("alarms do not arrive. Run: ringctl alarm test")
+					 : finding_headline(f, viewer, now);
+		char *line = xasprintf("%s: %s", urgency_name(findings_urgency(all, f)), headline);
+		add_wrapped(text, line);
+		free(line);
+		free(headline);
+	}
+	if (count > CAUSES)
+		text_add(text, "  and %d more; log in and run: ringctl status\n", count - CAUSES);
+}
+
+static void add_status(struct text *text, const struct findings *all, const char *viewer, time_t now)
+{
+	char taken[48] = "?", expires[8] = "?";
+	struct tm tm;
+	if (localtime_r(&now, &tm))
+		strftime(taken, sizeof taken, "%Y-%m-%d %H:%M %Z", &tm);
+	if (localtime_r(&(time_t){now + LOGIN_SCREEN_VALID}, &tm))
+		strftime(expires, sizeof expires, "%H:%M", &tm);
+	text_add(text, "Status at %s (out of date after %s): %s\n", taken, expires,
+		 findings_complaints(all) ? "\\e{lightred}not healthy\\e{reset}" : "healthy");
+	add_causes(text, all, viewer, now);
+}
+
+/* Names have only letters, digits and hyphens. */
+static char *issue_text(const struct cluster *cluster, int node, const struct findings *all, time_t now)
+{
+	struct text text = TEXT_NULL;
+	char address[IPV4_TEXT];
+	const char *name = cluster->node[node - 1].name;
+	text_add(&text, "\\e{bold}%s of Ringlet cluster %s\\e{reset}\nWeb interface: https://%s/", name,
+		 cluster->profile->name, ipv4_format(cluster->node[node - 1].address, address));
+	if (cluster->profile->address)
+		text_add(&text, " or https://%s/", ipv4_format(cluster->profile->address, address));
+	text_add(&text, "\n\n");
+	if (all)
+		add_status(&text, all, name, now);
+	else
+		text_add(&text, "Status: not known yet\n");
+	text_add(&text, "\n");
+	return text_take(&text);
+}
+
+int login_screen_write(const struct cluster *cluster, int node, const struct findings *all, const char *root,
+		       struct report *report)
+{
+	char *text = issue_text(cluster, node, all, time(NULL));
+	char *path = xasprintf("%s" ISSUE, root), *reload = xasprintf("%s" AGETTY_RELOAD, root);
+	const int result = publish_with_folders(path, text, strlen(text), 0644, report);
+	/* As `agetty --reload`, but from no disk. An agetty ignores it once somebody has begun to type. */
+	utimensat(AT_FDCWD, reload, NULL, 0);
+	free(reload);
+	free(path);
+	free(text);
+	return result;
+}
+
+bool login_screen_is_current(const char *root)
+{
+	struct stat st;
+	char *path = xasprintf("%s" ISSUE, root);
+	const bool current = stat(path, &st) == 0 && llabs(time(NULL) - st.st_mtime) < LOGIN_SCREEN_VALID;
+	free(path);
+	return current;
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_LOGIN_SCREEN_H
+#define RINGCTL_LOGIN_SCREEN_H
+
+/*
+ * What agetty shows above the login on a node's screen (getty@tty1.service.d). A picture outlasts a kernel that hangs,
+ * so the status says when it was taken and when it expires.
+ */
+
+#include "base/report.h"
+#include "plan/check/finding.h"
+
+/* all: NULL if the status is unknown. 0, or -1 with the reason in the report. */
+int login_screen_write(const struct cluster *cluster, int node, const struct findings *all, const char *root,
+		       struct report *report);
+
+/* Seconds for which a status holds. The record is renewed sooner. */
+#define LOGIN_SCREEN_VALID 420
+
+/* There is one, and it has not expired. */
+bool login_screen_is_current(const char *root);
+
+#endif
