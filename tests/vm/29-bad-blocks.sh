@@ -143,13 +143,13 @@ lost_on_both() {
 	judge guest1 "$switchover"
 }
 
-[ $# -gt 0 ] || set -- listed disconnected absent full_resync lost_on_both
-if [ $header = 0 ]; then
-	debian=off scenario write_file "$@" mend
-else
+encrypted() { # FUNCTION...
 	needs swtpm
 	tpm_of=([node1]=1 [node2]=2) disk_options=(--disk-size 3000M)
 	install_with_device 's/^min-size.*/min-size = 2900M\nroot-size = 3G\nencrypt = tpm/'
-	play write_file "$@" mend
+	play "$@"
 	clean_up
-fi
+}
+
+[ $# -gt 0 ] || set -- listed disconnected absent full_resync lost_on_both
+if [ $header = 0 ]; then debian=off scenario write_file "$@" mend; else encrypted write_file "$@" mend; fi
