@@ -17,10 +17,12 @@ else
 	. tests/vm/failures.sh
 	standby=node3 below=/dev/md/ header=0
 fi
-file=/srv/r1/guests/guest1/data user=node1 # of r1
+file=/srv/r1/guests/guest1/data unnamed='/var/lib/ringlet/lost/*.unnamed'
 
+# With free room around it: at an attach, DRBD counts each 4 MiB in which something was written as out of sync.
 write_file() {
-	on node1 "head -c 1M /dev/urandom | tee /run/data >$file && sync $file && cat /run/data" | feed $standby 'cat >/run/data'
+	on node1 "fallocate -l 9M $file && fallocate -c -o 0 -l 4M $file && truncate -s 1M $file && head -c 1M /dev/urandom >/run/data &&
+		dd if=/run/data of=$file bs=1M conv=notrunc,fsync status=none && cat /run/data" | feed $standby 'cat >/run/data'
 	start=$(on node1 xfs_bmap $file | sed -n '2s/.*2047\]: \([0-9]*\)\.\..*/\1/p')
 	[ "$start" ] || fail "the file is not in one piece"
 	written=$(now)
@@ -42,7 +44,7 @@ expect_zeros() { # BLOCK
 	for node in node1 $standby; do on "$node" "dd if=/dev/zero of=/run/data bs=4k seek=$1 count=1 conv=notrunc status=none"; done
 }
 reads_as_expected() {
-	on $user "timeout 200 dd if=$file iflag=direct bs=64k status=none | cmp - /run/data" || fail "the file has another content"
+	on node1 "timeout 200 dd if=$file iflag=direct bs=64k status=none | cmp - /run/data" || fail "the file has another content"
 }
 replica_is_right() { on "$1" "$(read_replica "$1" 0 256) | cmp - /run/data"; } # NODE
 both_are_right() {
@@ -50,7 +52,10 @@ both_are_right() {
 	until_true 300 "node1 has the expected content" replica_is_right node1
 	until_true 300 "$standby has it, too" replica_is_right $standby
 }
-names_guest() { # CHECK: for one block, and no more
+names_guest() { # CHECK: for one block, and no more. r1 may have moved
+	local user=node1
+	until_true 300 "all records have a guest" on node1 "! ls $unnamed && ssh $standby '! ls $unnamed'"
+	on node1 'ls /var/lib/ringlet/lost/*' || user=$standby
 	until_true 300 "the guest is named" status_has $user "any(.findings[]; .code == \"$1\" and .subject == \"guest1\")"
 	on $user 'cd /var/lib/ringlet/lost && ls | grep -c . | grep -x 1 && rm ./*' || fail "more than one block is recorded"
 }
@@ -79,9 +84,16 @@ disconnected() {
 	spoil node1 4
 	reads_as_expected
 	names_guest data-unverified
+	on $standby drbdadm connect r1
+	both_are_right
+}
 
+# A failed read puts one block out of sync.
+partial_resync() {
 	mark "a partial resync needs only the first of two blocks"
-	on node1 "dd if=/run/data of=$file bs=4k skip=50 seek=50 count=1 conv=notrunc oflag=direct status=none"
+	on $standby drbdadm disconnect r1
+	spoil node1 50
+	on node1 "dd if=$file of=/dev/null bs=4k skip=50 count=1 iflag=direct status=none"
 	spoil node1 50
 	spoil node1 150
 	on $standby drbdadm connect r1
@@ -114,6 +126,7 @@ full_resync() {
 	spoil node1 3
 	on $standby drbdadm resume-sync r1
 	hurry_resyncs
+	until_true 900 "the resync has met the block" replica_is_right node1
 	names_guest data-unverified
 	until_true 900 "all are healthy again" recovered
 	both_are_right
@@ -134,8 +147,6 @@ lost_on_both() {
 	echo "seen: $what: it had its answer after $(elapsed) s"
 	both_are_right
 	on node1 crm_resource --wait
-	until_true 300 "all records have a guest" on node1 "! ls /var/lib/ringlet/lost/*.unnamed && ssh $standby '! ls /var/lib/ringlet/lost/*.unnamed'"
-	on node1 'ls /var/lib/ringlet/lost/*' || user=$standby
 	names_guest data-lost
 	on $standby 'rm -f /var/lib/ringlet/lost/*'
 	on node1 'journalctl -q -o cat -u ringlet-stalls -g frozen' | sed 's/^/seen: /' || true
@@ -151,5 +162,5 @@ encrypted() { # FUNCTION...
 	clean_up
 }
 
-[ $# -gt 0 ] || set -- listed disconnected absent full_resync lost_on_both
+[ $# -gt 0 ] || set -- listed disconnected partial_resync absent full_resync lost_on_both
 if [ $header = 0 ]; then debian=off scenario write_file "$@" mend; else encrypted write_file "$@" mend; fi
