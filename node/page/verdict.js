@@ -4,6 +4,8 @@ import { perform } from './confirm.js';
 import { muteAction, remedyAction } from './deeds.js';
 import { button, h, s } from './dom.js';
 import { fold, groupsOf, isComplaint, isMuted } from './findings.js';
+import { propose } from './job.js';
+import { media } from './media.js';
 import { ago, count, left, moment, sentence } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./findings.js').Finding} Finding @typedef {import('./findings.js').Group} Group */
@@ -23,10 +25,16 @@ const sign = kind =>
 /** @param {import('./deeds.js').Deed | null} action @param {string} kind */
 const actionButton = (action, kind) => action && button(action.title + (action.at_once ? '' : ' …'), () => perform(action), { class: kind });
 
+/** A release comes from a base ISO, which may have to be uploaded first. @param {string | undefined} command @param {Cluster} cluster */
+function applyButton(command, cluster) {
+	if (command === 'ringlet here apply --release') return button('Install the release …', () => media(cluster), { class: 'small' });
+	return command === 'ringlet here apply' && button('Apply the profile …', () => propose('Apply the profile', 'Apply', ['apply']), { class: 'small' });
+}
+
 /** A remedy is a button if the page has one, or else a command. @param {Finding} f @param {Cluster} cluster @param {boolean} lead it has times and a mute */
 function finding(f, cluster, lead) {
-	const action = remedyAction(f, cluster.nodes),
-		command = f.remedy?.join(' '),
+	const command = f.remedy?.join(' '),
+		action = applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small'),
 		typed = command && !action && !f.advice?.includes(command) && `run${f.run_on ? ` on ${f.run_on}` : ''}: ${command}`,
 		more = [f.effect, f.advice, typed].flatMap(clause => (clause ? [sentence(clause)] : [])).join(' '),
 		times = [lead && f.since && `since ${moment(f.since)}`, lead && f.muted_until && `muted until ${moment(f.muted_until)}`];
@@ -35,7 +43,7 @@ function finding(f, cluster, lead) {
 		{ class: lead ? 'finding lead' : 'finding' },
 		h('p', {}, h('b', {}, f.summary), h('span', { class: 'quiet' }, times.filter(Boolean).map(time => ` · ${time}`))),
 		more && h('p', {}, more),
-		actionButton(action, 'small'),
+		action,
 		lead && actionButton(muteAction(f), 'small plain'),
 	);
 }

@@ -698,6 +698,11 @@ static void it_returns_when_it_is_quiet(void **unused)
 	m.quiet = 5000;					       /* of another boot */
 	assert_int_equal(judged(&m, away(100)), RETURN_WAIT);
 	assert_int_equal(judged(&m, away(220)), RETURN_ASK);
+	f = away(699);
+	f.behind = true;
+	assert_int_equal(judged(&m, f), RETURN_WAIT);
+	f.now++;
+	assert_int_equal(judged(&m, f), RETURN_ASK); /* also if the profile never comes */
 }
 
 /* Every single thing that is not as it should be. */

@@ -7,9 +7,11 @@
 #include "base/option.h"
 #include "commands.h"
 #include "load.h"
+#include "plan/apply/apply_catch_up.h"
 #include "ringlet/apply/apply_nodes.h"
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
+#include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/nodes_reach.h"
 #include "ringlet/apply/run_event.h"
 #include "ringlet/apply/revision.h"
@@ -26,6 +28,7 @@ static const char help[] =
 	"Brings a changed profile and this release of Ringlet to the nodes of a running cluster, by ssh, one node\n"
 	"after the other. It shows first what will change and what follows from it, and begins only if all nodes\n"
 	"answer and are healthy. If a node has to restart, its guests leave it by live migration.\n"
+	"A change of logins alone goes on without a node that is down, which catches up when it is back.\n"
 	"A node at the end of the profile that the cluster lacks is added, once it is installed. The last node is\n"
 	"removed if the profile lacks it, once its volume is empty. Guests run on.\n"
 	"It needs the secrets that made the media (demo.conf -> demo.secrets), and a key with which you can log in\n"
@@ -147,7 +150,14 @@ static int check_copy(struct revision *revision, const struct node_ssh *ssh, con
 			     loses ? "That cannot be skipped, because only this password opens the backups"
 				   : "To undo those changes, add --overwrite");
 	free(lacks);
-	return refused;
+	if (refused || !revision_drops_password(revision))
+		return refused;
+	report_error(
+		report, options->profile,
+		"its secrets lack the password of the cluster's backups, and only that opens them. To fetch it, run: "
+		"ringlet pull %s\nTo give it up, keep its line in the secrets as a comment",
+		options->profile);
+	return 1;
 }
 
 /* before: the secrets that the nodes live by; NULL: the same */
@@ -160,6 +170,8 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	struct apply_steps steps = {0};
 	struct revision revision = {0};
 	int result = ask(&nodes, look, options, report);
+	if (result == 0 && ssh->absent && !apply_only_logins(&nodes))
+		result = nodes_absent_refuse(ssh, report);
 	if (result == 0)
 		result = check_copy(&revision, ssh, secrets, options, report);
 	if (result == 0 && nodes.ring.small && secrets->also) {
@@ -174,7 +186,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	}
 	if (result == 0)
 		result = judge_guests(&nodes, options, report) || judge_place(&nodes, &steps, report);
-	if (result == 0 && steps.count && !nodes.ring.small) /* apply_steps() has judged those */
+	if (result == 0 && steps.count && !ssh->absent && !nodes.ring.small) /* apply_steps() has judged those */
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
 		result = apply_check(ssh, &steps, report);
@@ -187,7 +199,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		if (result == 0 && nodes.ring.small)
 			ring_say_rest(&nodes.ring);
 		if (result == 0)
-			puts(node_health_done());
+			puts(ssh->absent ? "done on the nodes that are up" : node_health_done());
 		if (result == 0 && apply_renumbers(&nodes))
 			known_hosts_say(ssh->cluster, secrets);
 	}
@@ -360,6 +372,8 @@ int cmd_apply(int argc, char **argv)
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, false);
 	if (status == EXIT_FINE && options.at)
 		nodes_reach_at(&reach, options.at);
+	if (status == EXIT_FINE && !options.new_secrets && reach.exchange == SECRETS_SETTLED)
+		nodes_absent_find(&reach.ssh);
 	if (status == EXIT_FINE && !options.plan)
 		run_event_begin(&reach.ssh, "apply", argv + 1);
 	if (status == EXIT_FINE)

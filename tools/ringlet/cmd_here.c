@@ -9,6 +9,7 @@
 
 #include "base/option.h"
 #include "commands.h"
+#include "ringlet/here/catch_up.h"
 #include "ringlet/here/job.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/page_keys.h"
@@ -24,6 +25,7 @@ static const char help[] =
 	"  apply, update, rehearse  begin that command as a job, which goes on while nodes restart\n"
 	"  job                      print the last job as JSON\n"
 	"  continue, dismiss        begin a stopped job again, or forget it\n"
+	"  catch-up                 bring the profile to nodes that have missed changes; it runs by itself\n"
 	"  check                    check the profile\n"
 	"  iso NODE                 make a medium in " DESK_MEDIA " from " DESK_BASE "\n"
 	"  profile                  print the profile\n"
@@ -185,6 +187,8 @@ static int serve(struct desk *desk, const struct wish *wish)
 {
 	if (is(wish, "drive"))
 		return job_drive(desk);
+	if (is(wish, "catch-up"))
+		return catch_up(desk);
 	if (is(wish, "continue"))
 		return job_continue(desk);
 	if (is(wish, "dismiss"))
@@ -192,6 +196,8 @@ static int serve(struct desk *desk, const struct wish *wish)
 	const int result = prepare(desk, wish);
 	if (result != 0)
 		return result;
+	if (is(wish, "@(export|iso)"))
+		revision_warn_unconfirmed(&desk->revision, &desk->reach.report);
 	if (is(wish, "profile"))
 		return fputs(json_string(desk->copy, "profile"), stdout) < 0 ? -1 : 0;
 	if (is(wish, "export"))
@@ -209,7 +215,7 @@ static const char *take_words(void *to, int count, char **words)
 		return "COMMAND is missing";
 	wish->command = words[0];
 	wish->node = words[count - 1];
-	if (!is(wish, "@(apply|update|rehearse|job|continue|dismiss|drive|check|iso|profile|export)"))
+	if (!is(wish, "@(apply|update|rehearse|job|continue|dismiss|drive|catch-up|check|iso|profile|export)"))
 		return option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
 	if (count != 1 + is(wish, "iso"))
 		return count == 1 ? "NODE is missing" : option_flaw(OPTION_UNEXPECTED, wish->node);

@@ -123,8 +123,10 @@ static int pull(const struct revision *revision, const struct nodes_reach *reach
 	const struct profile *profile = &reach->loaded.profile;
 	struct text keys = TEXT_NULL;
 	char *lacks = revision_lacks(revision, &reach->secrets, HISTORY_SECRETS);
-	int result =
-		*lacks || has_other_disk_key(revision, &reach->secrets) ? pull_secrets(revision, reach, report) : 0;
+	int result = *lacks || (revision->kept && revision_drops_password(revision)) ||
+				     has_other_disk_key(revision, &reach->secrets)
+			     ? pull_secrets(revision, reach, report)
+			     : 0;
 	revision_show_keys(&keys, profile->text, revision->profile);
 	fputs(keys.s ? keys.s : "", stdout);
 	if (strcmp(profile->text, revision->profile) == 0)

@@ -43,6 +43,7 @@ const struct apply_rule *apply_rule(const char *path);
 #define APPLY_LAN "/etc/systemd/network/10-" LAN_BRIDGE ".network"
 #define APPLY_PROFILE "/etc/ringlet/profile.conf"
 #define APPLY_KEYS "/root/.ssh/authorized_keys"
+#define APPLY_LOGINS "/etc/ringlet/login/" /* an edit there is for an emergency, and ends with the next apply */
 #define APPLY_COROSYNC "/etc/corosync/corosync.conf"
 /*
  * What Pacemaker was told. The node that tells it gets this file last, so that a change that was cut off before is

@@ -195,7 +195,7 @@ static void compare(struct apply_changes *changes, const struct apply_facts *fac
 		keep_keys(&change.file, now, old);
 		change.edited = false;
 	}
-	if (change.edited && !facts->take_back)
+	if (change.edited && !facts->take_back && !starts_with(path, APPLY_LOGINS))
 		change.deed = APPLY_KEEP;
 	if (same(now, next ? &change.file : NULL) && !again) {
 		file_free(&change.file);

@@ -51,7 +51,8 @@ struct apply_nodes {
 	const struct cluster *cluster; /* of the new profile */
 	const char *version;	       /* of this release */
 	enum apply_together together;
-	bool unmanaged; /* a change of the fencing was cut off, so the cluster cannot be healthy */
+	bool unmanaged;	 /* a change of the fencing was cut off, so the cluster cannot be healthy */
+	unsigned absent; /* 1 << number, for nodes that are down. They have no changes, and nobody waits for health */
 	struct apply_node node[NODES_MAX];
 	struct apply_ring ring;
 };

@@ -154,19 +154,28 @@ const char *history_last_id(struct json_object *history)
 	return json_string(json_object_array_get_idx(history, json_object_array_length(history) - 1), "id");
 }
 
-void history_add(struct json_object *history, struct json_object *settings, const char *by, int64_t time)
+static void append(struct json_object *history, struct json_object *revision, const char *by, int64_t time)
 {
-	struct json_object *now = replay(history, 0, "added", "removed"),
-			   *revision = history_difference(now, settings, false);
 	char id[ID_TEXT];
-	json_object_put(now);
-	if (!revision)
-		return;
 	json_put_string(revision, "by", by);
 	json_put_number(revision, "time", time);
 	id_derive(id, history_last_id(history), "%s", json_object_to_json_string(revision));
 	json_put_string(revision, "id", id);
 	json_object_array_add(history, revision);
+}
+
+void history_add(struct json_object *history, struct json_object *settings, const char *by, int64_t time)
+{
+	struct json_object *now = replay(history, 0, "added", "removed"),
+			   *revision = history_difference(now, settings, false);
+	json_object_put(now);
+	if (revision)
+		append(history, revision, by, time);
+}
+
+void history_repeat(struct json_object *history, const char *by, int64_t time)
+{
+	append(history, json_tokener_parse("{\"removed\": [], \"added\": []}"), by, time);
 }
 
 static int values_of_key(struct json_object *set, const char *setting)

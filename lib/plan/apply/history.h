@@ -12,6 +12,11 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "plan/node/kept.h"
+
+#define KEPT_HISTORY KEPT_FOLDER "/history.json"
+#define KEPT_BEHIND KEPT_FOLDER "/behind" /* why this node has caught up only with a part of the last revision */
+#define KEPT_FAULT "catch-up"		  /* the findings about such nodes (sys/fault.h) */
 
 #define HISTORY_SECRETS "secrets " /* begins the settings of that file */
 #define HISTORY_FILE "file "	   /* and a certificate: its name and digest */
@@ -31,6 +36,8 @@ struct json_object *history_difference(struct json_object *old, struct json_obje
 
 /* Adds a revision, unless the history ends with these settings already. */
 void history_add(struct json_object *history, struct json_object *settings, const char *by, int64_t time);
+/* Adds one that changes nothing. */
+void history_repeat(struct json_object *history, const char *by, int64_t time);
 const char *history_last_id(struct json_object *history);
 
 /* What a copy knows of the history. */

@@ -143,6 +143,14 @@ static int newest_profile(const struct health_facts *facts)
 	return best ? (int)(best - facts->proof) + 1 : facts->node;
 }
 
+/* Any node can do that. */
+static void offer_apply(struct evaluation *e, struct finding *f, int node)
+{
+	finding_set(&of_node(e, f, node, 0)->run_on, "%s", "");
+	if (f->check != CHECK_PROFILE_CHANGING)
+		finding_remedy(f, "ringlet here apply%s", f->check == CHECK_RELEASE_OLDER ? " --release" : "");
+}
+
 static void check_versions(struct evaluation *e, int node)
 {
 	const struct node_proof *all = e->facts->proof, *own = &all[node - 1];
@@ -157,18 +165,19 @@ static void check_versions(struct evaluation *e, int node)
 		applying |= all[i].applying;
 	}
 	if (release != node)
-		of_node(e,
-			found(e, CHECK_RELEASE_OLDER, "",
-			      "%s runs an older release (%s) than %s (%s); to upgrade it, run: ringlet apply", name,
-			      own->release, node_name(e, release), all[release - 1].release),
-			node, 0);
+		offer_apply(e,
+			    found(e, CHECK_RELEASE_OLDER, "",
+				  "%s runs an older release (%s) than %s (%s); to upgrade it, run: ringlet apply", name,
+				  own->release, node_name(e, release), all[release - 1].release),
+			    node);
 	if (strcmp(own->profile_id, all[profile - 1].profile_id) != 0)
-		of_node(e,
-			found(e, applying ? CHECK_PROFILE_CHANGING : CHECK_PROFILE_OLDER, "",
-			      "%s runs %s profile than %s, so its logins, backups and alarms may differ%s", name,
-			      own->profile_time < all[profile - 1].profile_time ? "an older" : "another",
-			      node_name(e, profile), applying ? "" : "; to bring it up to date, run: ringlet apply"),
-			node, 0);
+		offer_apply(e,
+			    found(e, applying ? CHECK_PROFILE_CHANGING : CHECK_PROFILE_OLDER, "",
+				  "%s runs %s profile than %s, so its logins, backups and alarms may differ%s", name,
+				  own->profile_time < all[profile - 1].profile_time ? "an older" : "another",
+				  node_name(e, profile),
+				  applying ? "" : "; if it does not catch up in minutes, run: ringlet apply"),
+			    node);
 }
 
 /*
@@ -185,13 +194,14 @@ static void found_silent(struct evaluation *e, int node)
 				node, proof->heard ? proof->age : 0),
 			"to see why", "systemctl status " PROOF_SERVICE);
 	else
-		of_node(e,
+		offer_apply(
+			e,
 			found(e, CHECK_RELEASE_OLDER, "",
 			      "%s runs an older release, which does not prove that it could take over; to upgrade it, "
 			      "run: "
 			      "ringlet apply",
 			      name),
-			node, 0);
+			node);
 }
 
 /* This node's own service is the one that hears the others. Nodes outside the cluster have their finding. */

@@ -40,7 +40,7 @@ enum return_step return_judge(struct return_memory *memory, const struct return_
 		memory->asked = 0;
 	}
 	bool enough = is_enough(memory, f->date);
-	if (f->now - memory->quiet < RETURN_QUIET ||
+	if (f->now - memory->quiet < (f->behind ? RETURN_BEHIND : RETURN_QUIET) ||
 	    (memory->asked != 0 && f->now - memory->asked < (enough ? RETURN_TELL : RETURN_AGAIN)))
 		return RETURN_WAIT;
 	memory->asked = f->now;

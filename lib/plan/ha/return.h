@@ -13,10 +13,11 @@
 
 #include "plan/ha/volume.h"
 
-#define RETURN_QUIET 120 /* seconds for which nothing may speak against it */
-#define RETURN_AGAIN 300 /* seconds until Pacemaker is asked again, if something was wrong */
-#define RETURN_A_DAY 3	 /* times a day at most: more would mean a fault that moves guests to and fro */
-#define RETURN_TELL 3600 /* seconds between two reports that it came home too often */
+#define RETURN_QUIET 120  /* seconds for which nothing may speak against it */
+#define RETURN_BEHIND 600 /* the same while its home has an older profile, which it gets meanwhile */
+#define RETURN_AGAIN 300  /* seconds until Pacemaker is asked again, if something was wrong */
+#define RETURN_A_DAY 3	  /* times a day at most: more would mean a fault that moves guests to and fro */
+#define RETURN_TELL 3600  /* seconds between two reports that it came home too often */
 #define RETURN_DAY 86400
 
 struct return_facts {
@@ -24,6 +25,7 @@ struct return_facts {
 	struct drbd_state drbd[2]; /* by minor; this node is the home of the first */
 	bool rebuilding;	   /* an array of this node is being rebuilt */
 	bool resetting;		   /* this node was reset again and again */
+	bool behind;		   /* another node runs a newer profile, and no guest waits for this node */
 	double now;		   /* seconds, of a clock that only runs forward */
 	uint64_t date;		   /* seconds, of the calendar */
 };

@@ -154,7 +154,9 @@ static void find_forged(struct flaws *flaws, size_t port, const struct port_hear
 {
 	bool cable = heard->direct && !is_lan(flaws, port) && !cabling_cable_heard_on(flaws->work, port);
 	struct text text = begin(flaws, port);
-	text_add(&text, " hears a machine that claims to be %s of cluster %s but lacks its key",
+	text_add(&text,
+		 " hears a machine that claims to be %s of cluster %s but lacks its key"
+		 " (one of the two may have a medium from before a rotation of the secrets)",
 		 cabling_node_name(flaws->work, heard->node), cluster_name(flaws));
 	bool wrong = cable && cabling_add_what_to_do(flaws, &text, port, false);
 	cabling_complain(flaws, FLAW_FORGED, port, wrong, &text);

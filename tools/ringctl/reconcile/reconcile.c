@@ -174,6 +174,7 @@ static int reconcile(const struct self *self, const char *root)
 	monitor_resets_care(root);
 	fence_peer_tidy(self, root);
 	reconcile_resync(self, root);
+	reconcile_profile(self, root);
 	if (!*root) { /* these can look only at this machine */
 		sweep_backups(names, &state);
 		look_after_pacemaker(self, cib);

@@ -16,6 +16,9 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
  */
 void reconcile_halt(const struct self *self, const char *root, const char *cib);
 
+/* Has the profile brought to nodes that have missed changes. */
+void reconcile_profile(const struct self *self, const char *root);
+
 /* Brings this node's volume home when the rule of return says so. */
 void reconcile_return(const struct self *self, const char *root, const struct node_state *state);
 

@@ -16,6 +16,8 @@
 #include "ringctl/switchover/switchover_cmd.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
+#include "sys/probe_ha.h"
+#include "sys/proof_file.h"
 #include "sys/publish.h"
 
 #define QUIET "/run/ringlet/return"	   /* "SINCE ASKED", whole seconds of this boot */
@@ -121,6 +123,24 @@ static bool is_rebuilding(const struct self *self, const char *root)
 	return false;
 }
 
+/* A guest that does not run may lack the room on the standby. */
+static bool is_behind(const struct self *self, const char *root)
+{
+	struct health_facts facts;
+	bool behind = false;
+	health_facts_init(&facts, &self->cluster, self->node);
+	proofs_read(facts.proof, root);
+	for (int i = 0; i < self->cluster.n; i++)
+		behind |= proof_is_fresh(&facts.proof[i]) &&
+			  facts.proof[i].profile_time > facts.proof[self->node - 1].profile_time;
+	if (behind)
+		gather_cluster(&facts, root);
+	for (size_t i = 0; i < facts.ha.guests; i++)
+		behind &= !facts.ha.guest[i].wanted || health_guest_runs(&facts, &facts.ha.guest[i]);
+	ha_facts_free(&facts.ha);
+	return behind;
+}
+
 void reconcile_return(const struct self *self, const char *root, const struct node_state *state)
 {
 	struct return_facts facts = {
@@ -135,6 +155,7 @@ void reconcile_return(const struct self *self, const char *root, const struct no
 	char *resets = xasprintf("%s" FAULTS "/" FAULT_RESETS, root);
 	facts.resetting = access(resets, F_OK) == 0;
 	free(resets);
+	facts.behind = is_behind(self, root);
 	struct return_memory old = remember(root), memory = old;
 	enum return_step step = return_judge(&memory, &facts);
 	keep(root, &old, &memory);

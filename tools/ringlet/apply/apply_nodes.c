@@ -74,10 +74,10 @@ static int identify(const struct apply_nodes *nodes, const struct apply_node *no
 }
 
 /* The plan that the node lives by. */
-static int read_profile(const struct apply_nodes *nodes, struct apply_node *node, struct report *report)
+static int read_profile(const struct apply_nodes *nodes, struct apply_node *node, const char *text,
+			struct report *report)
 {
 	char *where = xasprintf("%s:" APPLY_PROFILE, node->node->name);
-	const char *text = apply_node_has(node, APPLY_PROFILE);
 	struct report said = REPORT_NULL;
 	int result = profile_read_text(&node->profile, where, text ? text : "", &said);
 	if (cluster_plan(&node->cluster, &node->profile, nodes->cluster->id, &said) < 0)
@@ -100,33 +100,64 @@ static int ask_node(struct apply_nodes *nodes, struct apply_node *node, const st
 		return result;
 	if (await_earlier(look->ssh, node, report) < 0 || fetch(look->ssh, node, &node->next, NULL, report) < 0)
 		return -1;
-	return identify(nodes, node, report) < 0 || read_profile(nodes, node, report) < 0 ||
-	       apply_allowed(&node->cluster, nodes->cluster, report) < 0;
+	return identify(nodes, node, report) < 0 ||
+	       read_profile(nodes, node, apply_node_has(node, APPLY_PROFILE), report) < 0;
+}
+
+/* A node that is down counts as if it had the new profile. */
+static int admit_node(struct apply_nodes *nodes, struct apply_node *node, const struct apply_look *look,
+		      struct report *report)
+{
+	if (node_ssh_is_absent(look->ssh, node->node->number))
+		return read_profile(nodes, node, nodes->cluster->profile->text, report);
+	const int result = ask_node(nodes, node, look, report);
+	return result != 0 ? result : apply_allowed(&node->cluster, nodes->cluster, report) < 0;
+}
+
+static int ask_old_files(struct apply_nodes *nodes, struct apply_node *node, const struct apply_look *look,
+			 struct report *report)
+{
+	const int number = node->node->number;
+	node_files(&node->old, apply_ring_old(nodes, number), look->before ? look->before : look->secrets, number,
+		   NULL);
+	return fetch(look->ssh, node, &node->old, &node->next, report);
 }
 
 static int compare_node(struct apply_nodes *nodes, struct apply_node *node, const struct apply_look *look,
 			struct report *report)
 {
-	int number = node->node->number;
 	const char *hash = nodes->cluster->profile->root_password_hash;
-	node_files(&node->old, apply_ring_old(nodes, number), look->before ? look->before : look->secrets, number,
-		   NULL);
-	if (fetch(look->ssh, node, &node->old, &node->next, report) < 0)
+	if (node_ssh_is_absent(look->ssh, node->node->number))
+		return 0;
+	if (ask_old_files(nodes, node, look, report) < 0)
 		return -1;
 	if (apply_node_compare(nodes, node, hash ? hash : look->secrets->page_hash, look->take_back, report) != 0)
 		return 1;
 	return release_along(node, look->ssh, report);
 }
 
+static void init(struct apply_nodes *nodes, const struct apply_look *look)
+{
+	*nodes = (struct apply_nodes){
+		.cluster = look->ssh->cluster, .version = look->release->version, .absent = look->ssh->absent};
+	for (int i = 0; i < nodes->cluster->n; i++)
+		nodes->node[i].node = &nodes->cluster->node[i];
+}
+
+int apply_nodes_look_at(struct apply_nodes *nodes, int number, const struct apply_look *look, struct report *report)
+{
+	init(nodes, look);
+	const int result = ask_node(nodes, &nodes->node[number - 1], look, report);
+	return result != 0 ? result : ask_old_files(nodes, &nodes->node[number - 1], look, report);
+}
+
 /* What one node refuses because of the profile, all would. Who does not answer is told of each. */
 int apply_nodes_look(struct apply_nodes *nodes, const struct apply_look *look, struct report *report)
 {
 	int result = 0, away = 0;
-	*nodes = (struct apply_nodes){.cluster = look->ssh->cluster, .version = look->release->version};
-	for (int i = 0; i < nodes->cluster->n; i++)
-		nodes->node[i].node = &nodes->cluster->node[i];
+	init(nodes, look);
 	for (int i = 0; i < nodes->cluster->n && result <= 0; i++) {
-		int looked = ask_node(nodes, &nodes->node[i], look, report);
+		int looked = admit_node(nodes, &nodes->node[i], look, report);
 		away += looked < 0;
 		result = looked ? looked : result;
 	}

@@ -21,4 +21,7 @@ struct apply_look {
  */
 int apply_nodes_look(struct apply_nodes *nodes, const struct apply_look *look, struct report *report);
 
+/* Only the files and the plan of one node, which are not compared yet. */
+int apply_nodes_look_at(struct apply_nodes *nodes, int number, const struct apply_look *look, struct report *report);
+
 #endif

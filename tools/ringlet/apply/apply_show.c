@@ -189,6 +189,10 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 		text_add(text,
 			 "Corosync and Pacemaker restart on all nodes; for about a minute nothing would fail over\n");
 	list_addresses(text, nodes);
+	for (int node = 1; node <= nodes->cluster->n; node++)
+		if (nodes->absent & 1U << node)
+			text_add(text, "%s is down, and gets these changes by itself when it is back\n",
+				 nodes->cluster->node[node - 1].name);
 	if (list(&kept, nodes, true))
 		text_add(text, "\nedited on the nodes, so it stays (--take-back replaces it)\n%s", kept.s);
 	text_free(&changed);
@@ -264,6 +268,8 @@ struct json_object *apply_json(const struct apply_nodes *nodes, const struct app
 		const struct apply_node *node = &nodes->node[i];
 		struct json_object *o = json_object_new_object(), *files = json_object_new_array();
 		json_put_string(o, "node", node->node->name);
+		if (nodes->absent & 1U << (i + 1))
+			json_put_bool(o, "absent", true);
 		json_put_bool(o, "restarts", apply_node_restarts(node));
 		if (apply_lan_moves(&node->cluster, nodes->cluster, i + 1)) {
 			char *next = apply_lan_address(nodes->cluster, i + 1);

@@ -177,7 +177,11 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 
 int node_ssh_run(const struct node_ssh *ssh, int node, const char *line, struct run *run_)
 {
-	return run_there(ssh, node, line, false, run_);
+	if (!node_ssh_is_absent(ssh, node))
+		return run_there(ssh, node, line, false, run_);
+	*run_ = (struct run){
+		.status = NODE_SSH_AWAY, .output = xstrdup(""), .errors = xstrdup(""), .reason = xstrdup("it is down")};
+	return -1;
 }
 
 bool node_ssh_lets_in(const struct node_ssh *ssh, int node)
@@ -186,6 +190,12 @@ bool node_ssh_lets_in(const struct node_ssh *ssh, int node)
 	int result = run_there(ssh, node, "true", true, &r);
 	run_free(&r);
 	return result == 0;
+}
+
+bool node_ssh_is_stranger(const struct run *run)
+{
+	return strstr(run->errors, "Host key verification failed") ||
+	       strstr(run->errors, "HOST IDENTIFICATION HAS CHANGED");
 }
 
 char *node_ssh_why(const struct run *run)
@@ -199,8 +209,7 @@ char *node_ssh_why(const struct run *run)
 	if (strstr(run->errors, "Too many authentication failures"))
 		return xstrdup("it accepts none of the first ssh keys that you offer; name the right one in "
 			       "~/.ssh/config, by IdentityFile and 'IdentitiesOnly yes'");
-	if (strstr(run->errors, "Host key verification failed") ||
-	    strstr(run->errors, "HOST IDENTIFICATION HAS CHANGED"))
+	if (node_ssh_is_stranger(run))
 		return xstrdup("another machine answers there, or these are the secrets of another cluster");
 	if (strstr(run->errors, "Permission denied"))
 		return xstrdup(

@@ -16,8 +16,14 @@ struct node_ssh {
 	const char *config; /* file for ssh -F, in which the nodes have their names; NULL: their addresses on the LAN */
 	char *folder;	    /* known_hosts and the connections, until the end */
 	uint32_t *address;  /* where each node is reached, by its number. 0 is for a node whose number is not known */
+	unsigned absent;    /* 1 << number, for nodes that are down: commands for them fail at once */
 	void (*meanwhile)(const struct node_ssh *ssh, int node); /* NULL, or is called before and during each command */
 };
+
+static inline bool node_ssh_is_absent(const struct node_ssh *ssh, int node)
+{
+	return ssh->absent & 1U << node;
+}
 
 /* In the environment of what `ringlet here` runs: the node's name, and who has asked for it. */
 #define NODE_SSH_SELF "RINGLET_HERE"
@@ -49,6 +55,9 @@ void node_ssh_leave(const struct node_ssh *ssh, int node);
 
 /* Does the node still let this person in? One connection serves all commands, so they do not tell. */
 bool node_ssh_lets_in(const struct node_ssh *ssh, int node);
+
+/* By run's results: a machine has answered, but not with the node's host key. */
+bool node_ssh_is_stranger(const struct run *run);
 
 /* Why the node was not reached, in a clause, by run's results. For the caller to free. */
 char *node_ssh_why(const struct run *run);

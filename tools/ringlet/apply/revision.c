@@ -7,13 +7,16 @@
 
 #include "base/read_file.h"
 #include "node_steps.h"
+#include "plan/backup/backup_names.h"
 #include "ringlet/media/secrets_store.h"
+#include "sys/fault.h"
 #include "sys/publish.h"
 
-#define HISTORY KEPT_FOLDER "/history.json"
 /* By the shell, because nodes of any release keep it. */
-#define READ "cd / && [ ! -e ." HISTORY " ] || cat ." HISTORY
-#define READ_KEPT "cd / && [ ! -e ." KEPT_FILE " ] || cat ." KEPT_FILE
+#define READ "cd / && [ ! -e ." KEPT_HISTORY " ] || cat ." KEPT_HISTORY
+#define READ_KEPT "cd / && [ ! -e ." KEPT_FILE " ] || { stat -c %Y ." KEPT_FILE " && cat ." KEPT_FILE "; }"
+#define READ_PASSWORD "cd / && grep -s ^RESTIC_PASSWORD= ." BACKUP_ENVIRONMENT " | cut -d \\' -f 2"
+#define FORGET_BEHIND "cd / && rm -f ." KEPT_BEHIND " ." FAULTS "/" KEPT_FAULT
 
 static char *base_path(const struct profile *profile)
 {
@@ -46,25 +49,81 @@ static struct json_object *history_of(const struct node_ssh *ssh, int node, stru
 	free(text);
 	if (result < 0 || json_object_is_type(history, json_type_array))
 		return history;
-	report_warning(report, ssh->cluster->node[node - 1].name, HISTORY " is damaged, and does not count");
+	report_warning(report, ssh->cluster->node[node - 1].name, KEPT_HISTORY " is damaged, and does not count");
 	json_object_put(history);
 	return json_object_new_array();
 }
 
-static int ask_kept(struct revision *r, int node, struct report *report)
+/* What a node keeps, and since when. */
+struct candidate {
+	int node;
+	struct json_object *kept; /* NULL: nothing */
+	long long time;
+	int weight;
+};
+
+static int ask_kept(struct candidate *c, const struct node_ssh *ssh, struct report *report)
+{
+	char *text, *json;
+	const int result = node_ask(&(struct node_walk){.ssh = ssh}, c->node, READ_KEPT, NULL, &text, report);
+	c->time = strtoll(text, &json, 10);
+	c->kept = json_tokener_parse(json);
+	secret_forget(text);
+	if (!json_member(c->kept, "files", json_type_object)) {
+		json_object_put(c->kept);
+		c->kept = NULL;
+	}
+	return result;
+}
+
+/* Without a history, a password for backups counts first, then the majority, and then the earlier installation. */
+static const struct candidate *elect(struct candidate *all, int count)
+{
+	const struct candidate *best = all;
+	for (struct candidate *c = all; c < all + count; c++) {
+		char *password = kept_value(json_string(c->kept, "secrets"), "backup", "password");
+		c->weight = password ? NODES_MAX : 0;
+		secret_forget(password);
+		for (int i = 0; c->kept && i < count; i++)
+			c->weight += json_object_equal(c->kept, all[i].kept);
+		if (c->weight > best->weight || (c->weight == best->weight && c->time < best->time))
+			best = c;
+	}
+	return best;
+}
+
+static int find_kept(struct revision *r, int newest, struct report *report)
 {
 	const struct node_walk walk = {.ssh = r->ssh};
-	char *text;
-	const int result = node_ask(&walk, node, READ_KEPT, NULL, &text, report);
-	r->kept = json_tokener_parse(text);
-	secret_forget(text);
-	if (result == 0 && !json_member(r->kept, "files", json_type_object)) {
-		json_object_put(r->kept);
-		r->kept = NULL;
-		return node_ask(&walk, node, "cd / && cat ." APPLY_PROFILE, NULL, &r->profile, report);
-	}
+	struct candidate all[NODES_MAX] = {0};
+	int count = 0, result = 0;
+	for (int node = 1; node <= r->ssh->cluster->n && result == 0; node++)
+		if (node == newest || (r->of_node[node - 1] && json_object_array_length(r->history) == 0)) {
+			all[count].node = node;
+			result = ask_kept(&all[count++], r->ssh, report);
+		}
+	r->kept = json_object_get(elect(all, count)->kept);
+	while (count)
+		json_object_put(all[--count].kept);
+	if (result == 0 && !r->kept)
+		return node_ask(&walk, newest, "cd / && cat ." APPLY_PROFILE, NULL, &r->profile, report) |
+		       node_ask(&walk, newest, READ_PASSWORD, NULL, &r->password, report);
 	r->profile = xstrdup(json_string(r->kept, "profile"));
 	return result;
+}
+
+static int64_t time_of(struct json_object *history, size_t index)
+{
+	return json_object_get_int64(json_member(json_object_array_get_idx(history, index), "time", json_type_int));
+}
+
+/* The longer one counts. Not so one that a node from an old medium has begun anew, while it was alone. */
+static bool outranks(struct json_object *one, struct json_object *other)
+{
+	const size_t length = json_object_array_length(one), other_length = json_object_array_length(other);
+	if (length && other_length && time_of(one, 0) != time_of(other, 0))
+		return time_of(one, 0) < time_of(other, 0);
+	return length > other_length;
 }
 
 int revision_look(struct revision *r, const struct node_ssh *ssh, bool all, struct report *report)
@@ -74,20 +133,59 @@ int revision_look(struct revision *r, const struct node_ssh *ssh, bool all, stru
 	*r = (struct revision){.ssh = ssh};
 	look_here(r, ssh->cluster->profile);
 	for (int i = 0; i < ssh->cluster->n; i++) {
-		struct json_object *history =
-			history_of(ssh, i + 1, all || (!newest && i + 1 == ssh->cluster->n) ? report : &silent);
-		if (!history && all)
+		const bool last_hope = !newest && i + 1 == ssh->cluster->n;
+		if (node_ssh_is_absent(ssh, i + 1) && !last_hope)
+			continue;
+		r->of_node[i] = history_of(ssh, i + 1, all || last_hope ? report : &silent);
+		if (!r->of_node[i] && all)
 			return -1;
-		r->length[i] = history ? json_object_array_length(history) : 0;
-		if (history && (!newest || r->length[i] > r->length[newest - 1])) {
-			json_object_put(r->history);
-			r->history = json_object_get(history);
+		if (r->of_node[i] && (!newest || outranks(r->of_node[i], r->of_node[newest - 1])))
 			newest = i + 1;
-		}
-		json_object_put(history);
 	}
 	report_free(&silent);
-	return newest ? ask_kept(r, newest, report) : -1;
+	if (!newest)
+		return -1;
+	r->history = json_object_get(r->of_node[newest - 1]);
+	return find_kept(r, newest, report);
+}
+
+/* Each id derives from the one before. */
+enum revision_standing revision_standing(const struct revision *r, int node)
+{
+	struct json_object *own = r->of_node[node - 1];
+	if (!own)
+		return REVISION_UNKNOWN;
+	const size_t length = json_object_array_length(own);
+	if (length &&
+	    strcmp(history_last_id(own), json_string(json_object_array_get_idx(r->history, length - 1), "id")) != 0)
+		return REVISION_DIVERGED;
+	return length < json_object_array_length(r->history) ? REVISION_BEHIND : REVISION_CURRENT;
+}
+
+void revision_warn_unconfirmed(const struct revision *r, struct report *report)
+{
+	int answers = 0;
+	for (int i = 0; i < r->ssh->cluster->n; i++)
+		answers += r->of_node[i] != NULL;
+	if (json_object_array_length(r->history) == 0 && 2 * answers <= r->ssh->cluster->n)
+		report_warning(report, NULL,
+			       "profile and secrets are those of an installation medium; nodes that do not answer may "
+			       "have newer ones");
+}
+
+/* RESTIC_PASSWORD is a person's, who may change it. A rotation has both passwords until its end. */
+bool revision_drops_password(const struct revision *r)
+{
+	const char *kept = json_string(r->kept, "secrets"), *own = r->secrets ? r->secrets : "";
+	char *made = r->password ? xstrndup(r->password, strcspn(r->password, "\n"))
+				 : kept_value(kept, "backup", "password");
+	char *given = kept_value(kept, "backup", "RESTIC_PASSWORD"),
+	     *next = kept_value(own, "backup", "RESTIC_PASSWORD");
+	const bool drops = (made && !strstr(own, made)) || (given && !next && !strstr(own, given));
+	secret_forget(next);
+	secret_forget(given);
+	secret_forget(made);
+	return drops && !json_true(r->kept, "rotating");
 }
 
 /* NAME.base may travel with the profile, as in git, while the secrets do not. Then it says nothing about them. */
@@ -146,18 +244,26 @@ void revision_begin(struct revision *r)
 }
 
 /* The history is last, because it says whose files count. */
-static int store_on(const struct revision *r, int node, bool remind, struct report *report)
+static int store_on(const struct revision *r, int node, bool remind, const char *obstacle, struct report *report)
 {
 	char *kept = json_text(json_object_get(r->kept));
 	char *history = json_text(json_object_get(r->history));
 	int result = node_put(r->ssh, node, KEPT_FILE, kept, strlen(kept), report);
+	if (result == 0)
+		result = obstacle ? node_put(r->ssh, node, KEPT_BEHIND, obstacle, strlen(obstacle), report)
+				  : node_do(&(struct node_walk){.ssh = r->ssh}, node, FORGET_BEHIND, NULL, report);
 	if (result == 0 && remind)
 		result = node_put(r->ssh, node, KEPT_UNFETCHED, "", 0, report);
 	if (result == 0)
-		result = node_put(r->ssh, node, HISTORY, history, strlen(history), report);
+		result = node_put(r->ssh, node, KEPT_HISTORY, history, strlen(history), report);
 	secret_forget(kept);
 	free(history);
 	return result;
+}
+
+int revision_hand_over(const struct revision *r, int node, const char *obstacle, struct report *report)
+{
+	return r->kept ? store_on(r, node, false, obstacle, report) : report_error(report, KEPT_FILE, "is damaged");
 }
 
 int revision_store(struct revision *r, struct report *report)
@@ -165,9 +271,14 @@ int revision_store(struct revision *r, struct report *report)
 	const size_t before = json_object_array_length(r->history);
 	int result = 0;
 	add(r, json_string(r->kept, "profile"), json_string(r->kept, "secrets"), r->by);
-	for (int node = 1; node <= r->ssh->cluster->n && result == 0; node++) {
-		result = store_on(r, node, node_ssh_self() && json_object_array_length(r->history) > before, report);
-		if (node == 1 && result == 0)
+	const bool changed = json_object_array_length(r->history) > before;
+	if (r->ssh->absent && !changed) /* that node may have died between the record and its turn */
+		history_repeat(r->history, r->by, time(NULL));
+	for (int node = 1, stored = 0; node <= r->ssh->cluster->n && result == 0; node++) {
+		if (node_ssh_is_absent(r->ssh, node))
+			continue;
+		result = store_on(r, node, node_ssh_self() && changed, NULL, report);
+		if (!stored++ && result == 0)
 			revision_note_base(r, report);
 	}
 	if (result == 0 && !node_ssh_self())
@@ -189,6 +300,9 @@ void revision_free(struct revision *r)
 {
 	json_object_put(r->history);
 	json_object_put(r->kept);
+	for (int i = 0; i < NODES_MAX; i++)
+		json_object_put(r->of_node[i]);
+	secret_forget(r->password);
 	secret_forget(r->secrets);
 	free(r->profile);
 	free(r->base);

@@ -10,15 +10,16 @@
 
 struct revision {
 	const struct node_ssh *ssh;
-	struct json_object *history; /* the longest that a node has; one that was reinstalled has none */
+	struct json_object *history; /* the one that counts; a node that was reinstalled has none */
 	struct json_object *kept;    /* of that node; NULL: it keeps none yet */
 	char *profile; /* with which that history ends; after a run that was cut off, the nodes run on another */
-	size_t length[NODES_MAX];  /* of each node's history */
-	char *secrets, *base, *by; /* of this copy */
-	bool base_is_foreign;	   /* it was written for another one */
+	struct json_object *of_node[NODES_MAX]; /* each node's history; NULL: it has not answered */
+	char *password;				/* of the backups, if that node keeps no secrets yet */
+	char *secrets, *base, *by;		/* of this copy */
+	bool base_is_foreign;			/* it was written for another one */
 };
 
-/* These return 0; -1 with a report. all: every node has to answer. Free the revision in any case. */
+/* These return 0; -1 with a report. all: every node has to answer, unless it is absent. Free the revision in any case. */
 int revision_look(struct revision *revision, const struct node_ssh *ssh, bool all, struct report *report);
 /* Before the first change: tells all nodes that this copy counts now, and notes that in NAME.base. */
 int revision_record(struct revision *revision, const struct secrets *secrets, struct report *report);
@@ -26,6 +27,16 @@ int revision_record(struct revision *revision, const struct secrets *secrets, st
 void revision_begin(struct revision *revision);
 int revision_store(struct revision *revision, struct report *report);
 void revision_free(struct revision *revision);
+
+enum revision_standing { REVISION_UNKNOWN, REVISION_CURRENT, REVISION_BEHIND, REVISION_DIVERGED };
+enum revision_standing revision_standing(const struct revision *revision, int node);
+/* Gives the last revision to a node that has caught up. obstacle: why not with all of it; or NULL. */
+int revision_hand_over(const struct revision *revision, int node, const char *obstacle, struct report *report);
+/* Warns if the revision may be no more than what an old medium had. */
+void revision_warn_unconfirmed(const struct revision *revision, struct report *report);
+
+/* Whatever the history says: the nodes have a password for the backups that this copy has nowhere. */
+bool revision_drops_password(const struct revision *revision);
 
 /* Lines for the changes that this copy lacks, to be freed; "": none. prefix: as for history_lacks(). */
 char *revision_lacks(const struct revision *revision, const struct secrets *secrets, const char *prefix);

@@ -39,9 +39,10 @@ static char *ask(const struct node_ssh *ssh, int node, const char *verb, const c
 /* On another node than the one that is being changed, which may be restarting. This machine may have been asleep. */
 static void renew(const struct node_ssh *ssh, int busy)
 {
-	char *holder = time(NULL) - renewed < RENEW_SECONDS
-			       ? NULL
-			       : ask(ssh, busy % ssh->cluster->n + 1, "renew", "", RENEW_SECONDS);
+	int other = busy % ssh->cluster->n + 1;
+	while (other != busy && node_ssh_is_absent(ssh, other))
+		other = other % ssh->cluster->n + 1;
+	char *holder = time(NULL) - renewed < RENEW_SECONDS ? NULL : ask(ssh, other, "renew", "", RENEW_SECONDS);
 	if (holder && !await_cancelled++)
 		fputs("this run was silent for minutes, and another one has taken its place\n", stderr);
 	free(holder);

@@ -10,11 +10,12 @@
 #include "base/read_file.h"
 #include "plan/ha/health.h"
 #include "ringlet/apply/node_steps.h"
+#include "ringlet/apply/nodes_absent.h"
 #include "ringlet/commands.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 
-#define ORDER KEPT_FOLDER "/order.json" /* words, release, by, and the copy with its secrets */
+#define ORDER KEPT_FOLDER "/order.json" /* words, release, by, absent, and the copy with its secrets */
 #define STATE KEPT_FOLDER "/job.json"
 #define UNIT "ringlet-job"
 #define CAN_DRIVE "command -v ringlet || { echo 'has an older release; run ringlet apply on a PC' >&2; exit 1; }"
@@ -23,6 +24,7 @@
 /* Seconds. The commands have their own limits. */
 #define NEWS_SECONDS 5
 #define PULSE_SECONDS 30
+#define PLAN_SECONDS 3600
 #define MUTE_SECONDS (73 * 3600)
 
 struct job {
@@ -43,6 +45,13 @@ static void job_free(struct job *job)
 	json_object_put(job->order);
 	json_object_put(job->state);
 	text_free(&job->log);
+}
+
+static int lay_order(const struct job *job)
+{
+	json_object_put(job->desk->copy);
+	job->desk->copy = json_object_get(json_member(job->order, "copy", json_type_object));
+	return desk_lay(job->desk);
 }
 
 /* --- what all nodes know ----------------------------------------------------------------------------- */
@@ -132,8 +141,12 @@ static int hand_out(const struct job *job)
 				? load_file("." DESK_PACKAGE, &length, 64 << 20, &result, &reach->report)
 				: NULL;
 	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++)
-		result = node_do(&(struct node_walk){.ssh = &reach->ssh}, node, CAN_DRIVE, NULL, &reach->report);
+		if (!node_ssh_is_absent(&reach->ssh, node))
+			result =
+				node_do(&(struct node_walk){.ssh = &reach->ssh}, node, CAN_DRIVE, NULL, &reach->report);
 	for (int node = 1; node <= reach->ssh.cluster->n && result == 0; node++) {
+		if (node_ssh_is_absent(&reach->ssh, node))
+			continue;
 		result = node_put(&reach->ssh, node, ORDER, order, strlen(order), &reach->report);
 		if (result == 0 && package)
 			result = node_put(&reach->ssh, node, DESK_PACKAGE, package, length, &reach->report);
@@ -142,10 +155,43 @@ static int hand_out(const struct job *job)
 	return result;
 }
 
+/* Only the plan of an apply can tell whether it does without the nodes that are down. */
+static int skip_absent(struct job *job)
+{
+	struct desk *desk = job->desk;
+	struct argv argv = ARGV_NULL;
+	if (strcmp(command_of(job), "apply") == 0 && !json_true(job->order, "release"))
+		nodes_absent_find(&desk->reach.ssh);
+	json_put_number(job->order, "absent", desk->reach.ssh.absent);
+	if (!desk->reach.ssh.absent)
+		return 0;
+	if (lay_order(job) != 0)
+		return -1;
+	desk_command(&argv, desk, json_member(job->order, "words", json_type_array), false);
+	argv_add(&argv, "--plan");
+	struct run r = {.argv = (const char *const *)argv.word, .seconds = PLAN_SECONDS, .stop = &await_cancelled};
+	const int result = run(&r) == 0 ? 0 : r.status == EXIT_REFUSED ? 1 : -1;
+	if (result != 0)
+		fputs(r.status < 0 ? r.reason : r.output, stderr);
+	run_free(&r);
+	argv_free(&argv);
+	return result;
+}
+
+static int last_present(const struct node_ssh *ssh)
+{
+	int node = ssh->cluster->n;
+	while (node_ssh_is_absent(ssh, node))
+		node--;
+	return node;
+}
+
 static int begin(struct job *job)
 {
 	struct nodes_reach *reach = &job->desk->reach;
-	int result = run_lock_take(&reach->ssh, command_of(job), &reach->report) || job_refuse_second(job->desk);
+	int result = skip_absent(job);
+	if (result == 0)
+		result = run_lock_take(&reach->ssh, command_of(job), &reach->report) || job_refuse_second(job->desk);
 	json_put_string(job->state, "command", command_of(job));
 	json_put_string(job->state, "by", node_ssh_person());
 	json_put_number(job->state, "time", time(NULL));
@@ -154,7 +200,7 @@ static int begin(struct job *job)
 		result = hand_out(job);
 	if (result == 0) {
 		syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here %s", node_ssh_person(), command_of(job));
-		result = start_on(job, reach->ssh.cluster->n);
+		result = start_on(job, last_present(&reach->ssh));
 	}
 	if (result == 0)
 		printf("%s has begun; to see how far it is, run: ringlet here job\n",
@@ -258,9 +304,8 @@ int job_drive(struct desk *desk)
 	char *user = xstrndup(node_ssh_person(), strcspn(node_ssh_person(), "@"));
 	setenv("RINGLET_USER", user, 1); /* ssh passes it on, for the journals of the nodes */
 	free(user);
-	json_object_put(desk->copy);
-	desk->copy = json_object_get(json_member(job.order, "copy", json_type_object));
-	int result = desk_lay(desk);
+	desk->reach.ssh.absent = (unsigned)json_object_get_int(json_member(job.order, "absent", json_type_int));
+	int result = lay_order(&job);
 	const int status = result == 0 ? carry_out(&job) : EXIT_TROUBLE;
 	if (status == EXIT_OWN_TURN && strcmp(desk->self.name, desk->reach.ssh.cluster->node[0].name) != 0)
 		result = start_on(&job, 1);

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_APPLY_CATCH_UP_H
+#define RINGLET_APPLY_CATCH_UP_H
+
+/*
+ * What a node that has missed changes gets while nobody watches: never a restart, and nothing that touches addresses,
+ * mirrors or the cluster's configuration. Pure.
+ *
+ * A scope is some keys of the profile and the files that follow from them. The node's profile gets just those keys, so
+ * it stays true, and a later apply finds the rest.
+ */
+
+#include "plan/apply/apply_steps.h"
+
+/* In this order. Those behind SCOPE_ALL are for a node that cannot have it. */
+enum apply_scope { SCOPE_KEYS, SCOPE_LOGINS, SCOPE_ALL, SCOPE_PROXY, SCOPE_BACKUPS, SCOPE_ALARMS, SCOPES };
+
+/* The node has its three lists of files. 0; 1 with a report: this needs a person. Free the steps in any case. */
+int apply_catch_up(struct apply_steps *steps, struct apply_nodes *nodes, int number, enum apply_scope scope,
+		   const struct secrets *secrets, struct report *report);
+
+/* False: it is from before a rotation of the keys of Corosync or DRBD, and must not learn the new ones. */
+bool apply_shares_secrets(const struct apply_node *node, const struct secrets *secrets);
+
+/* Something changes, and it is only who may log in. A node that is down can catch up on that. */
+bool apply_only_logins(const struct apply_nodes *nodes);
+
+#endif

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Starts `ringlet here catch-up` when a node may have missed changes of the profile. That command decides; this only
+ * spares the logins while the proofs show that all nodes agree.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "plan/apply/history.h"
+#include "reconcile.h"
+#include "ringctl/look/gather.h"
+#include "sys/fault.h"
+#include "sys/proof_file.h"
+#include "sys/publish.h"
+#include "sys/run.h"
+
+#define TURNS "/run/ringlet/catch-up" /* "NODES TURNS": who is in doubt, a bit each, and for how many turns of care */
+#define EAGER_TURNS 10		      /* after these, only every tenth turn asks */
+#define PING_TIMEOUT 1000	      /* ms */
+
+static bool exists(const char *root, const char *name)
+{
+	char *path = xasprintf("%s%s", root, name);
+	const bool there = access(path, F_OK) == 0;
+	free(path);
+	return there;
+}
+
+/* Of the nodes with the same revision, the first one acts. Release 0.4.0 sends no proofs. */
+static unsigned nodes_in_doubt(const struct self *self, const char *root)
+{
+	struct health_facts facts;
+	unsigned doubted = 0;
+	health_facts_init(&facts, &self->cluster, self->node);
+	proofs_read(facts.proof, root);
+	const struct node_proof *own = &facts.proof[self->node - 1];
+	for (int node = 1; node <= self->cluster.n; node++) {
+		const struct node_proof *other = &facts.proof[node - 1];
+		if (!proof_is_fresh(other) || !other->profile_time || other->profile_time != own->profile_time)
+			doubted |= 1U << node;
+		else if (node < self->node && !other->applying)
+			return 0;
+	}
+	if (doubted)
+		gather_echo(&facts, root, PING_TIMEOUT);
+	for (int node = 1; node <= self->cluster.n; node++)
+		if (facts.ring_reachable[node - 1] == FACT_NO && !proof_is_fresh(&facts.proof[node - 1]))
+			doubted &= ~(1U << node);
+	return doubted;
+}
+
+static bool is_due(const char *root, unsigned doubted)
+{
+	struct report ignored = REPORT_NULL; /* then each turn is the first */
+	char *path = xasprintf("%s" TURNS, root), *before = read_file(path, NULL, 64), *rest = NULL;
+	const unsigned long turns = before && strtoul(before, &rest, 10) == doubted ? strtoul(rest, NULL, 10) + 1 : 0;
+	char *line = xasprintf("%u %lu\n", doubted, turns);
+	if (doubted)
+		publish_with_folders(path, line, strlen(line), 0644, &ignored);
+	else
+		unlink(path);
+	report_free(&ignored);
+	free(line);
+	free(before);
+	free(path);
+	return doubted && (turns < EAGER_TURNS || turns % EAGER_TURNS == 0);
+}
+
+void reconcile_profile(const struct self *self, const char *root)
+{
+	if (!exists(root, KEPT_HISTORY))
+		return;
+	const unsigned doubted = nodes_in_doubt(self, root);
+	if (!doubted)
+		fault_set(root, KEPT_FAULT, NULL);
+	if (!is_due(root, doubted))
+		return;
+	/* systemd refuses a second one while the first runs. */
+	struct run r = {.argv = RUN_ARGV("systemd-run", "--quiet", "--collect", "--unit=ringlet-catch-up",
+					 "--property=KillMode=mixed", "ringlet", "here", "catch-up")};
+	run(&r);
+	run_free(&r);
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "nodes_absent.h"
+
+#include <string.h>
+
+#include "base/json.h"
+#include "plan/check/finding.h"
+
+#define TIMEOUT 300 /* seconds: an emulated node takes its time */
+
+static unsigned down_as_seen_by(const struct node_ssh *ssh, int witness)
+{
+	struct run r = {.seconds = TIMEOUT};
+	struct findings all;
+	unsigned down = 0;
+	node_ssh_run(ssh, witness, "ringctl status --json", &r);
+	struct json_object *status = json_tokener_parse(r.output);
+	findings_of_status(&all, status, NULL);
+	FOR_EACH_FINDING (f, &all)
+		for (int node = 1; node <= ssh->cluster->n; node++)
+			if (f->check == CHECK_NODE_DOWN && strcmp(f->subject, ssh->cluster->node[node - 1].name) == 0)
+				down |= 1U << node;
+	findings_free(&all);
+	json_object_put(status);
+	run_free(&r);
+	return down;
+}
+
+void nodes_absent_find(struct node_ssh *ssh)
+{
+	unsigned silent = 0;
+	int witness = 0;
+	for (int node = 1; node <= ssh->cluster->n; node++) {
+		struct run r = {.seconds = TIMEOUT};
+		if (node_ssh_run(ssh, node, ":", &r) == 0)
+			witness = node;
+		else
+			silent |= 1U << node;
+		run_free(&r);
+	}
+	if (silent && 2 * __builtin_popcount(silent) <= ssh->cluster->n && !(silent & ~down_as_seen_by(ssh, witness)))
+		ssh->absent = silent;
+}
+
+int nodes_absent_refuse(const struct node_ssh *ssh, struct report *report)
+{
+	for (int node = 1; node <= ssh->cluster->n; node++)
+		if (node_ssh_is_absent(ssh, node))
+			report_error(
+				report, ssh->cluster->node[node - 1].name,
+				"it cannot be reached, and is not in the cluster. Until it is back, only changes of "
+				"ssh-key, root-password-hash and [web] can be applied");
+	return -1;
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_NODES_ABSENT_H
+#define RINGLET_NODES_ABSENT_H
+
+/* Nodes that are down. A change of logins goes on without them, and they catch up later (here/catch_up.h). */
+
+#include "node_ssh.h"
+
+/* Sets ssh->absent, if the cluster, too, misses all nodes that do not answer, and they are not the majority. */
+void nodes_absent_find(struct node_ssh *ssh);
+
+/* Reports that this change needs them. Returns -1. */
+int nodes_absent_refuse(const struct node_ssh *ssh, struct report *report);
+
+#endif

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "catch_up.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "job.h"
+#include "plan/apply/apply_catch_up.h"
+#include "ringlet/apply/apply_nodes.h"
+#include "ringlet/apply/apply_walk.h"
+#include "ringlet/commands.h"
+#include "sys/event_log.h"
+#include "sys/fault.h"
+
+#define TIMEOUT 120 /* seconds for a node's first answer */
+
+struct catch_up {
+	struct desk *desk;
+	struct target {
+		bool behind, locked_out;
+		char *obstacle; /* why it lacks a part of the profile; NULL: it lacks none */
+	} node[NODES_MAX];
+};
+
+/* Takes the text. */
+static void set_obstacle(struct target *target, char *text)
+{
+	free(target->obstacle);
+	target->obstacle = text;
+}
+
+/* --- who is behind ----------------------------------------------------------------------------------- */
+
+/* Otherwise an apply has stopped before this node's turn, perhaps because its profile is no good. */
+static bool runs_kept_profile(const struct desk *desk)
+{
+	char *own = read_file("." APPLY_PROFILE, NULL, DESK_LIMIT);
+	const bool same = own && history_digest(own, "") == history_digest(json_string(desk->copy, "profile"), "");
+	free(own);
+	return (same && access("." APPLY_UNFINISHED, F_OK) < 0) || access("." KEPT_BEHIND, F_OK) == 0;
+}
+
+static bool may_lead(const struct desk *desk)
+{
+	struct json_object *job = job_state(), *kept = desk_read("." KEPT_FILE);
+	const bool may = strcmp(json_string(job, "state"), "running") != 0 && json_object_equal(kept, desk->copy) &&
+			 !json_true(kept, "rotating") && access("." KEPT_HISTORY, F_OK) == 0 && runs_kept_profile(desk);
+	json_object_put(kept);
+	json_object_put(job);
+	return may;
+}
+
+static void greet(struct target *target, struct node_ssh *ssh, int node)
+{
+	struct run r = {.seconds = TIMEOUT};
+	if (node_ssh_run(ssh, node, "cd / && [ ! -e ." KEPT_BEHIND " ] || cat ." KEPT_BEHIND, &r) < 0)
+		ssh->absent |= 1U << node;
+	else if (*r.output)
+		set_obstacle(target, xstrdup(r.output));
+	target->locked_out = node_ssh_is_stranger(&r);
+	run_free(&r);
+}
+
+/* False: this node has nothing to give to any. */
+static bool find_behind(struct catch_up *all)
+{
+	struct desk *desk = all->desk;
+	struct revision *r = &desk->revision;
+	bool any = false;
+	revision_free(r);
+	if (revision_look(r, &desk->reach.ssh, true, &desk->reach.report) < 0 ||
+	    revision_standing(r, desk->self.index) != REVISION_CURRENT)
+		return false;
+	for (int i = 0; i < r->ssh->cluster->n; i++) {
+		const enum revision_standing standing = revision_standing(r, i + 1);
+		any |= all->node[i].behind = standing == REVISION_BEHIND;
+		if (standing == REVISION_DIVERGED)
+			set_obstacle(&all->node[i], xstrdup("it has changes of its own, which an apply would undo"));
+	}
+	return any;
+}
+
+/* --- one node ---------------------------------------------------------------------------------------- */
+
+/* 0; 1: refused; -1: failed. */
+static int bring_scope(struct target *target, const struct nodes_reach *reach, int node, enum apply_scope scope,
+		       struct report *report)
+{
+	const struct release release = {.version = RINGLET_VERSION, .keep = true};
+	const struct apply_look look = {.ssh = &reach->ssh, .secrets = &reach->secrets, .release = &release};
+	struct apply_nodes nodes;
+	struct apply_steps steps = {0};
+	int result = apply_nodes_look_at(&nodes, node, &look, report) == 0 ? 0 : -1;
+	if (result == 0)
+		result = target->locked_out = !apply_shares_secrets(&nodes.node[node - 1], &reach->secrets);
+	if (result == 0)
+		result = apply_catch_up(&steps, &nodes, node, scope, &reach->secrets, report);
+	if (result == 0)
+		result = apply_check(&reach->ssh, &steps, report);
+	if (result == 0)
+		result = apply_walk(&(struct node_walk){.ssh = &reach->ssh}, &nodes, &steps, report);
+	apply_steps_free(&steps);
+	apply_nodes_free(&nodes);
+	return result;
+}
+
+/* A refusal is final, and the node gets the history with it. After a failure it stays behind, for another try. */
+static void bring(struct catch_up *all, const struct nodes_reach *reach, int node)
+{
+	struct target *target = &all->node[node - 1];
+	const char *name = reach->ssh.cluster->node[node - 1].name;
+	struct report report = REPORT_NULL;
+	bool whole = false, failed = false;
+	for (enum apply_scope scope = 0; scope < SCOPES && !whole && !target->locked_out; scope++) {
+		const int result = bring_scope(target, reach, node, scope, &report);
+		whole = scope == SCOPE_ALL && result == 0;
+		failed = !whole && (failed || result < 0 || target->locked_out);
+	}
+	set_obstacle(target, whole || !report.count ? NULL : xstrdup(report.messages[0].text));
+	if (!failed &&
+	    revision_hand_over(&all->desk->revision, node, target->obstacle, &all->desk->reach.report) == 0) {
+		char *text =
+			xasprintf("%s has caught up with %sthe cluster's profile", name, whole ? "" : "a part of ");
+		puts(text);
+		EVENT_LOG(all->desk->root, .kind = "job", .code = "catch-up", .subject = name, .state = "ok",
+			  .text = text);
+		free(text);
+	}
+	report_free(&report);
+}
+
+/* --- all --------------------------------------------------------------------------------------------- */
+
+/* The desk has read only what a login needs. An apply may have ended just before the lock, so this looks again. */
+static int bring_all(struct catch_up *all)
+{
+	struct desk *desk = all->desk;
+	struct nodes_reach reach;
+	char *path = xasprintf("%s/%s.conf", desk->folder, desk->self.cluster);
+	int result = nodes_reach_open(&reach, path, NULL, false) == EXIT_FINE ? 0 : -1;
+	reach.ssh.absent = desk->reach.ssh.absent;
+	if (result == 0)
+		result = run_lock_take(&reach.ssh, "here catch-up", &desk->reach.report);
+	if (result == 0 && may_lead(desk) && find_behind(all))
+		for (int node = 1; node <= reach.ssh.cluster->n; node++)
+			if (all->node[node - 1].behind)
+				bring(all, &reach, node);
+	nodes_reach_close(&reach);
+	report_free(&reach.report);
+	free(path);
+	return result;
+}
+
+static void add_finding(struct text *lines, const struct target *target, const char *name, struct report *report)
+{
+	if (!target->locked_out && !target->obstacle)
+		return;
+	char *text = target->locked_out
+			     ? xasprintf("%s is locked out, because its medium is from before a rotation of "
+					 "the secrets; reinstall it from a new medium",
+					 name)
+			     : xasprintf("%s cannot get the whole profile by itself; %s", name, target->obstacle);
+	finding_line(lines, target->locked_out ? CHECK_SECRETS_OLDER : CHECK_CATCH_UP_STOPPED, name,
+		     target->locked_out ? "" : "ringlet here apply", "%s", text);
+	report_error(report, NULL, "%s", text);
+	free(text);
+}
+
+int catch_up(struct desk *desk)
+{
+	struct node_ssh *ssh = &desk->reach.ssh;
+	struct catch_up all = {.desk = desk};
+	struct text findings = TEXT_NULL;
+	if (!may_lead(desk))
+		return 0;
+	for (int i = 0; i < ssh->cluster->n; i++)
+		greet(&all.node[i], ssh, i + 1);
+	const int result = find_behind(&all) ? bring_all(&all) : 0;
+	for (int i = 0; i < ssh->cluster->n; i++) {
+		add_finding(&findings, &all.node[i], ssh->cluster->node[i].name, &desk->reach.report);
+		free(all.node[i].obstacle);
+	}
+	if (result == 0)
+		fault_set(desk->root, KEPT_FAULT, findings.s);
+	text_free(&findings);
+	return result ? result : desk->reach.report.errors ? -1 : 0;
+}
