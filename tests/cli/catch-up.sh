@@ -67,6 +67,20 @@ cp state/release.{new,node3}
 for folder in node?/{etc,root}; do diff -r --no-dereference "second/$folder" "$folder"; done
 rests node1
 
+# An older release has other settings for DRBD. The rest comes all the same, and the remedy brings the release.
+replace node1
+printf 'installed 0.3.9 other' >state/release.node1
+common=/etc/drbd.d/global_common.conf
+sums=$(grep -rl "  $common\$" node1)
+sed -i /before-resync-source/d node1$common
+sed -i "s|.*  $common\$|$(sha256sum <node1$common | cut -c -64)  $common|" "$sums"
+here 3 node2 catch-up && says "$common"
+for file in $keys etc/ringlet/{login,backup.env,profile.conf} etc/systemd; do diff -r --no-dereference {second/,}"node1/$file"; done
+here 1 node2 apply --plan
+grep -q 'here apply --release' node2/$findings || fail "the remedy would be refused: $(cat node2/$findings)"
+cp state/release.{new,node1}
+apply 0 && cmp {second/,}node1$common
+
 # An emergency login ends with the next apply. A stopped apply is not continued, unless a node has died in it.
 sed -i /^root/d node1/etc/ringlet/login/denied
 sed -i "/^gateway/a ssh-key = ${ssh_key%q}x carl" c.conf

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/program.h"
 #include "base/read_file.h"
 #include "job.h"
 #include "plan/apply/apply_catch_up.h"
@@ -153,8 +154,23 @@ static int bring_all(struct catch_up *all)
 	return result;
 }
 
-static void add_finding(struct text *lines, const struct target *target, const char *name, struct report *report)
+/* A plain apply refuses a node of another release, because no node has the package. */
+static const char *remedy_for(const struct node_ssh *ssh, int node)
 {
+	const struct release release = {.version = program_build(), .keep = true};
+	struct apply_nodes nodes = {.cluster = ssh->cluster, .node[0].node = &ssh->cluster->node[node - 1]};
+	struct report ignored = REPORT_NULL; /* the apply will say it */
+	const bool other = release_probe(nodes.node, &release, ssh, &ignored) >= 0 &&
+			   strcmp(nodes.node[0].release.has, release.version) != 0;
+	report_free(&ignored);
+	apply_nodes_free(&nodes);
+	return other ? "ringlet here apply --release" : "ringlet here apply";
+}
+
+static void add_finding(struct text *lines, const struct target *target, const struct node_ssh *ssh, int node,
+			struct report *report)
+{
+	const char *name = ssh->cluster->node[node - 1].name;
 	if (!target->locked_out && !target->obstacle)
 		return;
 	char *text = target->locked_out
@@ -163,7 +179,7 @@ static void add_finding(struct text *lines, const struct target *target, const c
 					 name)
 			     : xasprintf("%s cannot get the whole profile by itself; %s", name, target->obstacle);
 	finding_line(lines, target->locked_out ? CHECK_SECRETS_OLDER : CHECK_CATCH_UP_STOPPED, name,
-		     target->locked_out ? "" : "ringlet here apply", "%s", text);
+		     target->locked_out ? "" : remedy_for(ssh, node), "%s", text);
 	report_error(report, NULL, "%s", text);
 	free(text);
 }
@@ -179,7 +195,7 @@ int catch_up(struct desk *desk)
 		greet(&all.node[i], ssh, i + 1);
 	const int result = find_behind(&all) ? bring_all(&all) : 0;
 	for (int i = 0; i < ssh->cluster->n; i++) {
-		add_finding(&findings, &all.node[i], ssh->cluster->node[i].name, &desk->reach.report);
+		add_finding(&findings, &all.node[i], ssh, i + 1, &desk->reach.report);
 		free(all.node[i].obstacle);
 	}
 	if (result == 0)
