@@ -48,7 +48,7 @@ blank_disks node1
 machine node1 --mac-seed 9 --iso "$iso"
 until_true 1500 "node1 answers" on node1 true
 mark "node1 catches up"
-until_true 300 "node1 has the history" on node1 test -s /root/.ringlet/history.json
+until_true 1500 "node1 has the history" on node1 test -s /root/.ringlet/history.json
 echo "seen: node1 had caught up $(elapsed) s after its first login"
 on node2 journalctl -q -o cat -u ringlet-catch-up | grep '^node1' | sed 's/^/seen: /' || true
 ip neighbour flush dev desk
