@@ -11,6 +11,7 @@
 
 #include <cmocka.h>
 
+#include "base/date.h"
 #include "base/text.h"
 #include "plan/backup/notes.h"
 #include "plan/backup/snapshots.h"
@@ -245,13 +246,16 @@ static void times(void **state)
 	(void)state;
 	setenv("TZ", "Europe/Berlin", 1);
 	tzset();
-	assert_int_equal(snapshot_time("2026-12-23"), snapshot_time("2026-12-23 23:59"));
-	int64_t night = snapshot_time("2026-12-23 01:00");
+	assert_int_equal(date_parse("2026-12-23"), date_parse("2026-12-23 23:59"));
+	int64_t night = date_parse("2026-12-23 01:00");
 	assert_int_equal(night, 1797984059);
 	assert_string_equal(snapshot_time_format(night, text), "2026-12-23 01:00");
-	assert_int_equal(snapshot_time("yesterday"), -1);
-	assert_int_equal(snapshot_time("2026-12-23 1"), -1);
-	assert_int_equal(snapshot_time(""), -1);
+	assert_int_equal(date_parse("yesterday"), -1);
+	assert_int_equal(date_parse("2026-12-23 1"), -1);
+	assert_int_equal(date_parse(""), -1);
+	assert_int_equal(date_parse("2026-12-23T01:00"), night);
+	assert_int_equal(date_parse("2026-02-30"), -1);
+	assert_int_equal(date_parse("23-12-26"), -1);
 }
 
 int main(void)

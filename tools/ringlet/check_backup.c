@@ -177,9 +177,10 @@ static void try_repository(struct backup_answer *answer, const struct trial *tri
 		answer->said =
 			xasprintf("the repository can be read and written, and has %zu snapshot%s of this cluster",
 				  count, count == 1 ? "" : "s");
-	else if (none && trial->profile->restore == RESTORE_LATEST)
-		answer->said = xstrdup("there is no repository to restore from; none is made while the profile has "
-				       "'restore = latest'");
+	else if (none && trial->profile->restore != RESTORE_NEVER)
+		answer->said = xasprintf("there is no repository to restore from; none is made while the profile has "
+					 "'restore = %s'",
+					 trial->profile->restore_date ? trial->profile->restore_date : "latest");
 	else if (none && (result = restic(trial, &r, RUN_ARGV("init", "--repository-version", "2"))) == 0)
 		answer->said = xstrdup("there was no repository, so an empty one was made");
 	else

@@ -63,7 +63,10 @@
 #define RESTORE_MARK ".restore"
 #define RESTORE_MARKED "/srv/%s/" RESTORE_MARK /* rK */
 
-/* Left by the installer if the boot menu asked for it; the same as `restore = latest` in the profile. */
+/*
+ * Left by the installer if the boot menu asked for a recovery. A date in it (base/date.h) or "latest" overrides
+ * `restore` in the profile. If it is empty, the profile's date holds, or else the latest backups.
+ */
 #define RESTORE_WISH "/var/lib/ringlet/restore"
 #define RESTORE_WORD "ringlet.restore=latest" /* on the installer's command line */
 

@@ -406,20 +406,6 @@ const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
 
 /* --- times ---------------------------------------------------------------------------------- */
 
-int64_t snapshot_time(const char *text)
-{
-	struct tm day = {.tm_isdst = -1}, minute = {.tm_isdst = -1};
-	const char *rest = strptime(text, "%Y-%m-%d", &day);
-	if (rest && !*rest) {
-		day.tm_hour = 23;
-		day.tm_min = day.tm_sec = 59;
-		return mktime(&day);
-	}
-	rest = strptime(text, "%Y-%m-%d %H:%M", &minute);
-	minute.tm_sec = 59; /* what is shown leaves out the seconds */
-	return rest && !*rest ? mktime(&minute) : -1;
-}
-
 const char *snapshot_time_format(int64_t time, char text[SNAPSHOT_TIME_TEXT])
 {
 	struct tm tm;

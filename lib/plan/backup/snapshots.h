@@ -114,11 +114,6 @@ unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t 
 /* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */
 const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots);
 
-/*
- * A time as a person writes it, by this machine's clock: "2026-12-23 01:00", or only the day, which means its end.
- * -1: neither.
- */
-int64_t snapshot_time(const char *text);
 #define SNAPSHOT_TIME_TEXT 17
 /* "2026-12-23 01:00" */
 const char *snapshot_time_format(int64_t time, char text[SNAPSHOT_TIME_TEXT]);

@@ -121,6 +121,7 @@ void profile_free(struct profile *profile)
 	free(profile->path);
 	free(profile->text);
 	free(profile->lan.text);
+	free(profile->restore_date);
 	for (int i = 0; i < profile->node_count; i++)
 		profile_node_free(&profile->nodes[i]);
 	*profile = (struct profile){0};

@@ -40,7 +40,7 @@ enum cabling_rule { CABLING_WARN, CABLING_REQUIRE };
 enum return_rule { RETURN_MANUAL, RETURN_AUTO };
 enum toggle { TOGGLE_OFF, TOGGLE_ON };
 enum sign_of_life { SIGN_NEVER, SIGN_MONTHLY };
-enum restore_rule { RESTORE_NEVER, RESTORE_LATEST };
+enum restore_rule { RESTORE_NEVER, RESTORE_LATEST, RESTORE_DATE };
 enum ups_driver { UPS_USBHID, UPS_QX, UPS_DUMMY, UPS_BLAZER_USB, UPS_BLAZER_SERIAL /* and more, by number */ };
 
 /* A hint which port is the LAN's, for when nothing better is known: the first on the bus, a MAC, or a pattern. */
@@ -237,6 +237,7 @@ struct profile {
 	int keep_daily_line, keep_weekly_line, keep_monthly_line;
 	struct profile_list backup_except; /* names of guests that are not stored */
 	enum restore_rule restore;	   /* what newborn volumes get back */
+	char *restore_date;		   /* with RESTORE_DATE: no later backup counts; for date_parse() */
 	int restore_line;
 	struct profile_list restore_first; /* names of guests that come back before the others */
 

@@ -24,7 +24,6 @@ static const char *const transports[] = {"sata", "scsi", "nvme", "virtio", "mmc"
 static const char *const returns[] = {"manual", "auto", NULL};
 static const char *const toggles[] = {"off", "on", NULL};
 static const char *const signs[] = {"never", "monthly", NULL};
-static const char *const restores[] = {"never", "latest", NULL};
 static const char *const ups_drivers[] = {"usbhid-ups",	  "nutdrv_qx",	"dummy-ups",  "blazer_usb",    "blazer_ser",
 					  "apcsmart",	  "bcmxcp_usb", "mge-shut",   "powercom",      "powerpanel",
 					  "richcomm_usb", "riello_usb", "riello_ser", "tripplite_usb", NULL};
@@ -150,7 +149,7 @@ const struct profile_key profile_keys[] = {
 	{"backup", "keep-weekly", NUMBER(profile, keep_weekly, 0, 999), .preset = "5"},
 	{"backup", "keep-monthly", NUMBER(profile, keep_monthly, 0, 999), .preset = "12"},
 	{"backup", "except", LIST(profile, backup_except), .check = guest_flaw, .example = "scratch"},
-	{"backup", "restore", WORD(profile, restore, restores)},
+	{"backup", "restore", take_restore, FIELD(profile, restore, unsigned), .example = "latest"},
 	{"backup", "first", LIST(profile, restore_first), .check = guest_flaw, .example = "db"},
 
 	{"ups", "node", LIST(profile, ups_node), .check = ups_node_flaw, .example = "node1"},

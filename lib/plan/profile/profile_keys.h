@@ -77,6 +77,7 @@ void take_log_to(struct profile_input *in, const char *value);
 void take_ipmi(struct profile_input *in, const char *value);
 void take_ipmi_cipher(struct profile_input *in, const char *value);
 void take_place(struct profile_input *in, const char *value);
+void take_restore(struct profile_input *in, const char *value);
 void take_match(struct profile_input *in, const char *value);
 
 #endif

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/date.h"
 #include "base/hardware_id.h"
 #include "base/text.h"
 #include "plan/profile/place.h"
@@ -228,4 +229,22 @@ void take_place(struct profile_input *in, const char *value)
 	else
 		*(first ? &p->backup_to : &p->backup_copy_to) = xstrdup(place.name);
 	place_free(&place);
+}
+
+void take_restore(struct profile_input *in, const char *value)
+{
+	struct profile *p = in->profile;
+	p->restore_line = in->line;
+	if (date_parse(value) > 0) {
+		p->restore = RESTORE_DATE;
+		free(p->restore_date);
+		p->restore_date = xstrdup(value);
+	} else if (strcasecmp(value, "latest") == 0) {
+		p->restore = RESTORE_LATEST;
+	} else if (strcasecmp(value, "never") != 0) {
+		flaw(in,
+		     "restore '%.60s' is not valid; use never, latest, or a date such as 2026-12-23 or 2026-12-23 "
+		     "01:00",
+		     value);
+	}
 }

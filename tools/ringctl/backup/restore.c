@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/argv.h"
+#include "base/date.h"
 #include "base/option.h"
 #include "plan/ha/ha_names.h"
 #include "restic.h"
@@ -102,7 +103,7 @@ static int check_name(const char *name, const struct wish *wish, struct report *
 /* 0: none was given; -1: see the report. */
 static int64_t read_time(const char *text, struct report *report)
 {
-	const int64_t at = text ? snapshot_time(text) : 0;
+	const int64_t at = text ? date_parse(text) : 0;
 	return at < 0 ? report_error(report, text, "is not a time; write '2026-12-23' or '2026-12-23 01:00'") : at;
 }
 

@@ -10,6 +10,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/date.h"
+#include "base/read_file.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
 #include "repository.h"
@@ -162,14 +164,33 @@ static int finish(struct newborn *n, int volume, const char *news)
 	return result;
 }
 
+/* No later backup counts. 0: all do; -1: see the report. */
+static int64_t wanted_time(struct newborn *n)
+{
+	size_t length;
+	char *path = xasprintf("%s" RESTORE_WISH, n->site.root), *chosen = read_file(path, &length, 4096);
+	if (chosen)
+		chosen[strcspn(chosen, "\n")] = '\0';
+	const char *date = chosen && *chosen ? chosen : n->site.self.profile.restore_date;
+	const int64_t at = date && strcmp(date, "latest") != 0 ? date_parse(date) : 0;
+	if (at < 0)
+		report_error(&n->report, path, "'%.40s' is not a date; write one such as 2026-12-23, or latest", date);
+	free(chosen);
+	free(path);
+	return at;
+}
+
 static int fill(struct newborn *n, int volume)
 {
+	const int64_t at = wanted_time(n);
+	if (at < 0)
+		return -1;
 	const struct cluster *cluster = &n->site.self.cluster;
 	const struct profile_list *first = &cluster->profile->restore_first;
 	struct returning *list;
 	struct text news = TEXT_NULL;
 	bool lost = false;
-	size_t count = snapshots_return(&n->repository.snapshots, 0, cluster->n, first->items, first->count, &list),
+	size_t count = snapshots_return(&n->repository.snapshots, at, cluster->n, first->items, first->count, &list),
 	       back = 0;
 	int result = guest_site_reconcile(&n->site, &n->report);
 	add_copies(&news, volume, list, count);

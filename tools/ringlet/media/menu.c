@@ -31,7 +31,7 @@ static void add_again(struct menu *menu, const struct profile *profile, const ch
 /* For a person who stands before new machines, with media that were not made for this day. */
 static void add_restore(struct menu *menu, const struct profile *profile, const char *whom)
 {
-	if (profile->backup_to && profile->restore != RESTORE_LATEST)
+	if (profile->backup_to && profile->restore == RESTORE_NEVER)
 		menu_add(menu, "restore", xasprintf("Install %s, and bring guests back from the bac^kup", whom),
 			 " " RESTORE_WORD);
 }
