@@ -120,7 +120,7 @@ const setRootLogin = (was, open) =>
 /** Nobody can close the way by which they came in, so one that works remains. @param {{name: string}} cluster */
 export function admins({ name: cluster }) {
 	withProfile('Administrators', false, (profile, { close }) => {
-		const closed = /^off$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
+		const closed = /^(off|no|false)$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
 		const leave = (/** @type {() => unknown} */ next) => () => {
 			close();
 			next();

@@ -83,11 +83,12 @@ refused 'is not a user name' 'admin = Anna Berg'
 refused 'is an account of the system' 'admin = root'
 refused 'was already given' 'admin = anna\nadmin = anna'
 refused 'at most 32' "$(seq -f 'admin = a%g' 33)"
-refused 'nobody could log in to the web interface' 'root-login = off'
+for no in off No false; do refused 'nobody could log in to the web interface' "root-login = $no"; done
+refused "'n' is not valid; use off or on" 'root-login = n'
 refused 'anna is not enrolled' 'admin = anna' "password-hash = $given"
 refused '[user NAME] takes one' 'admin = anna' "password-hash = $given\ntotp = SECRET"
 refused '[user NAME] takes one' 'admin = anna' "password-hash = SECRET\ntotp = $key"
-given 'admin = anna' "password-hash = $given\r\nTOTP = \"$key\" ; her phone"
+given 'admin = anna\nroot-login = yes' "password-hash = $given\r\nTOTP = \"$key\" ; her phone"
 stamp
 [ "$(cat plan/plan/root/etc/ringlet/login/admins)" = "anna:$given:$key" ] || fail "the medium lacks anna"
 [ "$(stat -c %a plan/plan/root/etc/ringlet/login/admins)" = 600 ] || fail "others may read her key"

@@ -53,19 +53,30 @@ void take_text(struct profile_input *in, const char *value)
 	*field = text;
 }
 
+/* 1 and 0 for the usual ways to say yes and no; -1 for other words. */
+static int truth_of(const char *word)
+{
+	static const char *const words[] = {"off", "on", "no", "yes", "false", "true", NULL};
+	for (int i = 0; words[i]; i++)
+		if (strcasecmp(word, words[i]) == 0)
+			return i % 2;
+	return -1;
+}
+
 int profile_word(const struct profile_input *in, const char *value)
 {
 	const char *const *words = in->key->words;
+	const int truth = truth_of(value);
 	struct text all = TEXT_NULL;
 	for (int i = 0; words[i]; i++) {
-		if (strcasecmp(value, words[i]) == 0) {
+		if (strcasecmp(value, words[i]) == 0 || (truth >= 0 && truth == truth_of(words[i]))) {
 			text_free(&all);
 			return i;
 		}
 		text_add(&all, "%s%s", i == 0 ? "" : words[i + 1] ? ", " : " or ", words[i]);
 	}
 	const char *near = suggest(value, words);
-	if (near && strcasecmp(value, "on") != 0) /* that is near to its opposite, "no" */
+	if (near && truth < 0 && truth_of(near) < 0) /* "n" and "non" are near to their opposite, "on" */
 		flaw(in, "%s '%.60s' is not valid; did you mean '%s'? (%s)", in->key->name, value, near, all.s);
 	else
 		flaw(in, "%s '%.60s' is not valid; use %s", in->key->name, value, all.s);
