@@ -21,6 +21,7 @@ struct installation {
 	struct machine_facts machine; /* as it was when the machine was recognised */
 	bool recognised;	      /* this machine is area.node */
 	bool chosen;		      /* by a person at the console, who may have erred */
+	char *recovery_date;	      /* see recovery_date.h */
 	struct medium medium;
 	struct medium_verify *verify; /* NULL: the medium is not found yet */
 	struct image_facts image;

@@ -17,6 +17,7 @@
 #include "disk_health.h"
 #include "gate.h"
 #include "installation.h"
+#include "keys.h"
 #include "lan.h"
 #include "look.h"
 #include "medium.h"
@@ -24,9 +25,11 @@
 #include "notes.h"
 #include "overhear.h"
 #include "pid1.h"
+#include "plan/backup/backup_names.h"
 #include "plan/disk/steps.h"
 #include "plan/setup/setup.h"
 #include "ports.h"
+#include "recovery_date.h"
 #include "stage.h"
 #include "sys/efi.h"
 #include "sys/event_report.h"
@@ -180,6 +183,15 @@ static void announce_plan(struct installation *it)
 	free(gist);
 }
 
+static void choose_recovery(struct installation *it)
+{
+	char *given = it->plan.sealed ? NULL : cmdline_value(RESTORE_KEY);
+	it->recovery_date = recovery_date(given, keys_line);
+	if (given)
+		say("  new volumes get their guests from the backups: %s", it->recovery_date);
+	free(given);
+}
+
 static int decide(struct installation *it)
 {
 	stage_begin("plan", "deciding what to do");
@@ -196,6 +208,7 @@ static int decide(struct installation *it)
 		stage_done("already installed, nothing to write");
 	else
 		announce_plan(it);
+	choose_recovery(it);
 	return 0;
 }
 

@@ -15,7 +15,6 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "cabling_gate.h"
-#include "cmdline.h"
 #include "command.h"
 #include "copy_tree.h"
 #include "disk/esp.h"
@@ -182,15 +181,15 @@ static int leave_medium_id(const struct installation *it, struct report *report)
 }
 
 /* For the volumes that will be born on this node. */
-static int leave_wish(struct report *report)
+static int leave_wish(const char *date, struct report *report)
 {
-	return cmdline_has(RESTORE_WORD) ? publish_with_folders(TARGET RESTORE_WISH, "", 0, 0644, report) : 0;
+	return date ? publish_with_folders(TARGET RESTORE_WISH, date, strlen(date), 0644, report) : 0;
 }
 
 int target_files(struct installation *it)
 {
 	if (copy_tree(PLAN_ROOT, TARGET, &it->report) < 0 || leave_medium_id(it, &it->report) < 0 ||
-	    cabling_remember(it, TARGET, &it->report) < 0 || leave_wish(&it->report) < 0)
+	    cabling_remember(it, TARGET, &it->report) < 0 || leave_wish(it->recovery_date, &it->report) < 0)
 		return -1;
 	const char *hash = it->area.profile.root_password_hash;
 	char *given = hash ? NULL : read_file(TARGET FILES_PASSWORD, NULL, SHADOW_LIMIT);

@@ -50,9 +50,9 @@ $(B)/stall: tests/net/stall.c
 
 # What of the installer can be tried on plain files.
 TRIED := array buffers cabling_gate cmdline command console copy_tree countdown keys medium medium_verify modules plan_area ports \
-	restore restore_writer stage target
+	recovery_date restore restore_writer stage target
 INSTALLER_UNITS := test_cabling_gate test_cabling_wait test_console test_countdown test_medium_note test_medium_verify \
-	test_plan_area test_ports test_restore test_target
+	test_plan_area test_ports test_recovery_date test_restore test_target
 DISK_UNITS := test_discard test_esp test_fat test_partition test_probe_disk
 
 $(B)/libinstaller.a: $(TRIED:%=$(B)/installer/%.o)

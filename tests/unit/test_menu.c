@@ -78,7 +78,7 @@ static void without_a_serial_line(void **state)
 	menu_free(&menu);
 }
 
-/* Only where there is a backup, and where guests do not come back anyway. */
+/* Only where there is a backup, and without a date only where guests do not come back anyway. */
 static void guests_come_back(void **state)
 {
 	(void)state;
@@ -89,7 +89,9 @@ static void guests_come_back(void **state)
 		profile.backup_to = i > 0 ? (char *)"/backup" : NULL;
 		profile.restore = i > 1 ? RESTORE_LATEST : RESTORE_NEVER;
 		menu_plan(&menu, &cluster, 1);
-		assert_int_equal(menu.entries, i == 1 ? 2 : 1);
+		assert_int_equal(menu.entries, i == 1 ? 3 : i == 2 ? 2 : 1);
+		if (i > 0)
+			assert_string_equal(menu.entry[menu.entries - 1].words, " ringlet.restore=ask");
 		if (i == 1)
 			assert_string_equal(menu.entry[1].words, " ringlet.restore=latest");
 		menu_free(&menu);

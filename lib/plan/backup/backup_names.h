@@ -68,6 +68,7 @@
  * `restore` in the profile. If it is empty, the profile's date holds, or else the latest backups.
  */
 #define RESTORE_WISH "/var/lib/ringlet/restore"
-#define RESTORE_WORD "ringlet.restore=latest" /* on the installer's command line */
+#define RESTORE_KEY "ringlet.restore=" /* on the installer's command line: "latest", a date, or RESTORE_ASK */
+#define RESTORE_ASK "ask"
 
 #endif

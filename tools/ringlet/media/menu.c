@@ -33,7 +33,10 @@ static void add_restore(struct menu *menu, const struct profile *profile, const 
 {
 	if (profile->backup_to && profile->restore == RESTORE_NEVER)
 		menu_add(menu, "restore", xasprintf("Install %s, and bring guests back from the bac^kup", whom),
-			 " " RESTORE_WORD);
+			 " " RESTORE_KEY "latest");
+	if (profile->backup_to)
+		menu_add(menu, "restore-date", xasprintf("Install %s, and bring guests back as of a ^date", whom),
+			 " " RESTORE_KEY RESTORE_ASK);
 }
 
 static void plan_one(struct menu *menu, const struct cluster *cluster, int node)
