@@ -9,19 +9,9 @@ hasty=yes
 fake_systems
 fake_here
 three_nodes admin
-here() { # STATUS WORD...
-	local status=0
-	NODE=node2 ringlet here "${@:2}" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "here $*: exit status $status: $(cat said)"
-}
-says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
-idle() { while compgen -G 'state/job.*' >/dev/null; do sleep 0.5; done; }
-job_is() { idle && here 0 job && says "\"state\": \"$1\"" "${@:2}"; }
-change() { # SED-SCRIPT [JSON]
-	jq -n --rawfile was node1/etc/ringlet/profile.conf --rawfile profile <(sed "$1" node1/etc/ringlet/profile.conf) "{\$was, \$profile, ${2-}}" >change
-}
+# shellcheck source=tests/fake/here.sh
+. "$fake/here.sh"
 status_has() { "$ringctl" status --root node2 2>&1 | grep -qF "$1"; }
-kept=root/.ringlet/kept.json
 cp node2/$kept installed
 ! grep -rF "$(sed -n 's/^password = //p' c.secrets)" node1 || fail "a node has root's password"
 
@@ -94,12 +84,6 @@ grep -qFf plan/root/etc/ssh/ssh_host_ed25519_key.pub c.secrets && ! grep node4 c
 
 # A release is installed by its own ringlet.
 here 1 apply --release --plan && says 'too old'
-install -D "$ringlet" package/usr/bin/ringlet
-tar -C package -czf package.tgz ./usr
-mv bin/dpkg-deb state/
-play dpkg-deb "case \$* in --fsys*) zcat $tmp/package.tgz ;; *Version) echo $release ;; *) exec $tmp/state/dpkg-deb \"\$@\" ;; esac"
-echo newer >new.deb
-(cd "$project" && PACKAGE=$tmp/new.deb tests/cli/mini-iso "$tmp/$base")
-: >state/with
+upload_release "$ringlet"
 here 0 apply --release
 job_is 'done' 'node3: gets its release'

@@ -36,17 +36,21 @@ static const char help[] =
 	"TEXT}}\n"
 	"  --release   with apply: install the release of that base ISO\n"
 	"  --root DIR  the node's files are there\n"
-	"  --plan, --force, --keep-running, --shut-down, --migrate, --test-backup  go to the command\n"
+	"  --plan, --force, --keep-running, --shut-down, --migrate, --test-backup, --json  go to the command\n"
 	"\n"
 	"exit status: 0 done, or begun; 1 refused, and nothing has changed; 2 wrong usage; 3 trouble.\n";
 
 /* Not --crash and --new-secrets: the first would end its own driver, and a dead driver would take new keys along. */
 static const struct {
 	const char *option, *commands;
-} passed[] = {
-	{"--plan", "@(apply|update|rehearse)"}, {"--force", "@(apply|update)"}, {"--keep-running", "@(apply|update)"},
-	{"--shut-down", "@(apply|update)"},	{"--migrate", "rehearse"},	{"--test-backup", "check"}};
-enum { PLAN, TEST_BACKUP = 5, PASSED };
+} passed[] = {{"--plan", "@(apply|update|rehearse)"},
+	      {"--force", "@(apply|update)"},
+	      {"--keep-running", "@(apply|update)"},
+	      {"--shut-down", "@(apply|update)"},
+	      {"--migrate", "rehearse"},
+	      {"--test-backup", "check"},
+	      {"--json", "@(check|iso)"}};
+enum { PLAN, TEST_BACKUP = 5, JSON, PASSED };
 
 struct wish {
 	const char *command, *node;
@@ -70,8 +74,9 @@ static void add_word(const struct wish *wish, const char *before, const char *wo
 static int pass_on(struct desk *desk, const char *const *argv)
 {
 	struct run r = {.argv = argv, .seconds = 3600, .from_output = true, .stop = &await_cancelled, .grace = 10};
-	if (run(&r) < 0 && (r.status < 0 || *r.errors))
+	if (run(&r) < 0 && r.status < 0)
 		report_error(&desk->reach.report, NULL, "%s", r.reason);
+	fputs(r.errors, stderr);
 	const bool written = fwrite(r.output, 1, r.output_length, stdout) == r.output_length && fflush(stdout) == 0;
 	const int result = written && (r.status == EXIT_FINE || r.status == EXIT_REFUSED) ? r.status : -1;
 	run_free(&r);
@@ -178,7 +183,12 @@ static int prepare(struct desk *desk, const struct wish *wish)
 	if (result == 0 && wish->change)
 		result = desk_change(desk, change);
 	json_object_put(change);
-	if (result == 0 && is(wish, "@(apply|iso)"))
+	if (desk->later_profile && !wish->release)
+		report_add(&desk->reach.report, SEVERITY_NOTE, NULL,
+			   "the cluster's profile is for a later release than this node's " RINGLET_VERSION
+			   "; continue the upgrade, or install that release");
+	/* A later release judges its own profile. */
+	if (result == 0 && is(wish, "@(apply|iso)") && !(desk->later_profile && wish->release && !wish->change))
 		result = desk_complete(desk, is(wish, "apply"));
 	return result == 0 && wish->release ? take_package(desk) : result;
 }

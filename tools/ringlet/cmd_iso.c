@@ -197,6 +197,7 @@ static void say_json(const struct cluster *cluster, const struct written *writte
 		json_object_array_add(isos, iso);
 	}
 	json_put_string(root, "cluster", cluster->profile->name);
+	json_put_bool(root, "erases", cluster->profile->existing == EXISTING_ERASE);
 	json_object_object_add(root, "isos", isos);
 	if (dnsmasq)
 		json_put_string(root, "dnsmasq", dnsmasq);

@@ -6,13 +6,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf.h"
 #include "base/read_file.h"
+#include "plan/apply/apply.h"
 #include "ringlet/commands.h"
 #include "ringlet/media/secrets_store.h"
+#include "ringlet/media/secrets_text.h"
 #include "sys/publish.h"
 
 /* Other values for these would lock the nodes out of each other, or of their backups. */
 #define MADE_KEYS "@(cluster/*|volume*|page/*|quorum-device/*|backup/password|*/ssh-host-*)"
+
+/* The least of a profile that is valid and names the nodes. */
+#define LOGIN_KEYS "@(cluster/@(name|network|ssh-key|root-password-hash)|cables/network|node[[:blank:]]*/address)"
 
 /* find_package() of release.c looks beside the program. */
 #define UNPACK                                                                                                         \
@@ -65,16 +71,62 @@ static char *profile_path(const struct desk *desk)
 	return xasprintf("%s/%s.conf", desk->folder, desk->self.cluster);
 }
 
+static char *login_profile(const char *profile)
+{
+	struct text text = TEXT_NULL;
+	struct conf conf = conf_begin(profile);
+	char *section = xstrdup("");
+	while (conf_next(&conf)) {
+		if (conf.section) {
+			free(section);
+			section = xstrdup(conf.section);
+			continue;
+		}
+		char *name = xasprintf("%s/%s", section, conf.key);
+		if (fnmatch(LOGIN_KEYS, name, FNM_EXTMATCH | FNM_CASEFOLD) == 0)
+			text_add(&text, "[%s]\n%.*s\n", section, (int)conf.raw_length, conf.raw);
+		free(name);
+	}
+	conf_free(&conf);
+	free(section);
+	return text_take(&text);
+}
+
+/*
+ * An upgrade stores the later release's profile and secrets before any node has its package. If it stops, this release
+ * must still reach the nodes. The nodes keep only what was checked, so nothing unknown in it is a typing error.
+ */
+static int tolerate_later_release(struct desk *desk)
+{
+	struct loaded kept;
+	struct secrets secrets;
+	char *path = profile_path(desk), *login = login_profile(json_string(desk->copy, "profile"));
+	desk->later_profile = load_profile(&kept, path, CLUSTER_ID_NONE) != 0;
+	unsetenv(SECRETS_SKIP_UNKNOWN);
+	if (kept.profile.name) {
+		if (secrets_text_read(&secrets, json_string(desk->copy, "secrets"), &kept.profile, path,
+				      &kept.report) != 0)
+			setenv(SECRETS_SKIP_UNKNOWN, "1", 1);
+		secrets_free(&secrets);
+	}
+	const int result = desk->later_profile ? put(desk, desk->self.cluster, ".conf", login) : 0;
+	load_free(&kept);
+	free(login);
+	free(path);
+	return result;
+}
+
 static int reach(struct desk *desk)
 {
-	if (desk_lay(desk) != 0)
+	if (desk_lay(desk) != 0 || tolerate_later_release(desk) != 0)
 		return 1;
 	char *path = profile_path(desk);
 	nodes_reach_close(&desk->reach);
 	report_free(&desk->reach.report);
 	const int status = nodes_reach_open_quietly(&desk->reach, path);
 	free(path);
-	return status != EXIT_FINE;
+	/* No command may take the shortened profile for the cluster's. */
+	return status != EXIT_FINE || (desk->later_profile && desk_lay(desk) != 0);
 }
 
 int desk_open(struct desk *desk)
@@ -124,6 +176,53 @@ int desk_fetch(struct desk *desk)
 	return same ? 0 : reach(desk);
 }
 
+/* A browser sends a file's name without its folder. */
+static int change_file(struct desk *desk, const struct profile *profile, const char *name, const char *content)
+{
+	const char *named[] = {profile->certificate, profile->certificate_key, profile->cacert, profile->backup_cacert};
+	struct text all = TEXT_NULL;
+	const char *exact = NULL, *like = NULL;
+	bool ambiguous = false;
+	for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
+		if (!named[i])
+			continue;
+		char *flat = kept_file_name(named[i]);
+		text_add(&all, "%s%s", all.length ? " or " : "; rename it to ", flat);
+		if (strcmp(name, named[i]) == 0 || strcmp(name, flat) == 0) {
+			exact = named[i];
+		} else if (strcmp(name, basename(named[i])) == 0) {
+			ambiguous = ambiguous || (like && strcmp(like, named[i]) != 0);
+			like = named[i];
+		}
+		free(flat);
+	}
+	char *kept = exact || (like && !ambiguous) ? kept_file_name(exact ? exact : like) : NULL;
+	const int result =
+		kept ? 0
+		     : refuse(desk, "the profile names %s '%s'%s", ambiguous ? "more than one file" : "no file", name,
+			      all.length ? all.s : "; name it there as certificate, certificate-key or cacert");
+	if (kept)
+		json_put_string(json_member(desk->copy, "files", json_type_object), kept, content);
+	text_free(&all);
+	free(kept);
+	return result;
+}
+
+/* A profile with errors is refused later, with their lines. */
+static int change_files(struct desk *desk, struct json_object *files)
+{
+	struct profile profile;
+	struct report errors = REPORT_NULL;
+	json_object_iter it;
+	int result = 0;
+	if (profile_read_text(&profile, "", json_string(desk->copy, "profile"), &errors) == 0)
+		json_object_object_foreachC (files, it)
+			result |= change_file(desk, &profile, it.key, json_string(files, it.key));
+	profile_free(&profile);
+	report_free(&errors);
+	return result;
+}
+
 static int change_secrets(struct desk *desk, const char *section, struct json_object *keys)
 {
 	json_object_iter it;
@@ -160,10 +259,8 @@ int desk_change(struct desk *desk, struct json_object *change)
 				"the profile has changed since you opened it; open it again, and repeat your edit");
 		json_put_string(desk->copy, "profile", json_string(change, "profile"));
 	}
-	if (files)
-		json_object_object_foreachC (files, it)
-			json_put_string(json_member(desk->copy, "files", json_type_object), it.key,
-					json_string(files, it.key));
+	if (files && change_files(desk, files) != 0)
+		return 1;
 	if (secrets)
 		json_object_object_foreachC (secrets, it)
 			if (change_secrets(desk, it.key, it.val) != 0)
@@ -180,7 +277,18 @@ static bool has_same_nodes(const struct cluster *one, const struct cluster *othe
 	return one->n == other->n;
 }
 
-/* Warnings are left to the command that follows. */
+/* No refusal, because the medium may be meant for a disaster recovery. */
+static void warn_of_misfit(struct desk *desk, const struct cluster *next)
+{
+	struct report why = REPORT_NULL;
+	apply_allowed(&desk->reach.loaded.cluster, next, &why);
+	for (size_t i = 0; i < why.count; i++)
+		report_warning(&desk->reach.report, NULL, "this medium does not fit the running cluster: %s",
+			       why.messages[i].text);
+	report_free(&why);
+}
+
+/* Other warnings are left to the command that follows. */
 int desk_complete(struct desk *desk, bool same_nodes)
 {
 	struct loaded next = {0};
@@ -189,6 +297,8 @@ int desk_complete(struct desk *desk, bool same_nodes)
 	int result = desk_lay(desk) != 0 || load_profile(&next, path, CLUSTER_ID_NONE) != 0;
 	if (result == 0 && same_nodes && !has_same_nodes(&next.cluster, &desk->reach.loaded.cluster))
 		result = refuse(desk, "other nodes or addresses " NODE_SSH_NEEDS_PC);
+	if (result == 0 && !same_nodes && !desk->later_profile)
+		warn_of_misfit(desk, &next.cluster);
 	if (result == 0)
 		result = secrets_store_get(&secrets, &next.profile, &next.report);
 	if (result == 0 && secrets.page_password && !desk->reach.secrets.page_hash)
@@ -208,8 +318,11 @@ int desk_complete(struct desk *desk, bool same_nodes)
 
 void desk_command(struct argv *argv, const struct desk *desk, struct json_object *words, bool release)
 {
+	bool json = false;
+	for (size_t i = 0; i < json_object_array_length(words); i++)
+		json = json || strcmp(json_object_get_string(json_object_array_get_idx(words, i)), "--json") == 0;
 	argv_add(argv, "sh");
-	argv_pair(argv, "-ec", "exec 2>&1; %s" ENTER, release ? UNPACK : "");
+	argv_pair(argv, "-ec", "%s%s" ENTER, json ? "" : "exec 2>&1; ", release ? UNPACK : "");
 	argv_pair(argv, "sh", "%s" KEPT_FOLDER "/release", desk->root);
 	argv_add(argv, "%s", desk->folder);
 	for (size_t i = 0; i < json_object_array_length(words); i++) {

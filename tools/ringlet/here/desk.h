@@ -23,6 +23,7 @@ struct desk {
 	struct nodes_reach reach;
 	struct revision revision;
 	struct json_object *copy; /* as the nodes keep it, and with "base", the revision that it comes from */
+	bool later_profile;	  /* this release cannot read all of it, so reach knows only the nodes */
 };
 
 /* These return 0; 1: refused; -1: failed. They report to desk->reach.report. Close it in any case. */
@@ -35,10 +36,16 @@ int desk_fetch(struct desk *desk);
 int desk_change(struct desk *desk, struct json_object *change);
 /* Writes the copy into the folder. */
 int desk_lay(struct desk *desk);
-/* Checks the copy, and gives it the keys that it lacks, so that all nodes work with the same. */
+/*
+ * Checks the copy, and gives it the keys that it lacks, so that all nodes work with the same. Without same_nodes it is
+ * for a medium, and gets warnings for what does not fit the running cluster.
+ */
 int desk_complete(struct desk *desk, bool same_nodes);
 
-/* The command line that runs these words in the folder. release: by the ringlet in DESK_PACKAGE. */
+/*
+ * The command line that runs these words in the folder. Its errors go to standard output, unless that is JSON.
+ * release: by the ringlet in DESK_PACKAGE.
+ */
 void desk_command(struct argv *argv, const struct desk *desk, struct json_object *words, bool release);
 
 /* NULL: there is no such file, or it has no object. */

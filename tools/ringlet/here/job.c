@@ -241,11 +241,16 @@ int job_dismiss(struct desk *desk)
 {
 	const struct node_walk walk = {.ssh = &desk->reach.ssh};
 	int result = 0;
+	nodes_absent_find(&desk->reach.ssh);
 	if (job_refuse_second(desk))
 		return 1;
 	for (int node = 1; node <= walk.ssh->cluster->n; node++)
-		result |= node_do(&walk, node, "cd / && rm -f ." ORDER " ." STATE " ." KEPT_JOB_PULSE, NULL,
-				  &desk->reach.report);
+		if (node_ssh_is_absent(walk.ssh, node))
+			report_warning(&desk->reach.report, walk.ssh->cluster->node[node - 1].name,
+				       "is down; if it shows the job when it is back, dismiss it again");
+		else
+			result |= node_do(&walk, node, "cd / && rm -f ." ORDER " ." STATE " ." KEPT_JOB_PULSE, NULL,
+					  &desk->reach.report);
 	return result;
 }
 

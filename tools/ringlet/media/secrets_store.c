@@ -90,6 +90,13 @@ static int read_store(char **text, const char *path, const struct profile *profi
 	return result;
 }
 
+static int parse(struct secrets *secrets, const char *text, const struct profile *profile, const char *path,
+		 struct report *report)
+{
+	return getenv(SECRETS_SKIP_UNKNOWN) ? secrets_text_read_known(secrets, text, profile, path, report)
+					    : secrets_text_read(secrets, text, profile, path, report);
+}
+
 /* Warns while the secrets are new, not a year later when a medium is needed. */
 static void check_kept(const char *path, struct report *report)
 {
@@ -161,6 +168,8 @@ static int complete(struct secrets *secrets, const char *old, const struct profi
 		result = publish(path, text.s, text.length, 0600, report);
 	if (result == 0 && !old)
 		check_kept(path, report);
+	if (old && text.length == before) /* as the file has it, without the added newline */
+		text.s[strlen(old)] = '\0';
 	secrets->text = text_take(&text);
 	return result;
 }
@@ -244,7 +253,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 	int result = read_store(&text, path, profile, report);
 	bool first = result == 2;
 	if (result == 0)
-		result = secrets_text_read(secrets, text, profile, path, report);
+		result = parse(secrets, text, profile, path, report);
 	if (result == 0 || first)
 		result = complete(secrets, text, profile, path, report);
 	if (result == 0 && first && !invented) /* after a profile was renamed, or copied without its secrets, this would
@@ -314,7 +323,7 @@ int secrets_store_read(struct secrets *secrets, const char *path, const struct p
 	*secrets = (struct secrets){0};
 	int result = read_store(&text, path, profile, report);
 	if (result == 0)
-		result = secrets_text_read(secrets, text, profile, path, report);
+		result = parse(secrets, text, profile, path, report);
 	if (result == 0)
 		result = secrets_store_named(secrets, profile, report);
 	secret_forget(text);

@@ -12,6 +12,9 @@
 #include "plan/cluster/secrets.h"
 #include "plan/profile/profile.h"
 
+/* In the environment: a later release has written the file, so unknown keys are no typing errors. They stay in it. */
+#define SECRETS_SKIP_UNKNOWN "RINGLET_SKIP_UNKNOWN_SECRETS"
+
 /*
  * Reads the secrets of the profile's nodes and volumes, and makes those that are missing. Two runs at the same time
  * agree on the same secrets. 0; 1: refused, because the file is damaged, readable by others, or another cluster's;

@@ -160,7 +160,15 @@ struct reading {
 	char *name, *format;
 	struct text corosync, cluster_key, node_key[NODES_MAX], backup_keys, page_key, page_ca;
 	struct text quorum_key, quorum_certificate, quorum_ca;
+	bool skips_unknown;
+	int skipped; /* lines */
 };
+
+static bool take_unknown(struct reading *r)
+{
+	r->skipped += r->skips_unknown;
+	return r->skips_unknown;
+}
 
 static bool hex_valid(const char *s, size_t digits)
 {
@@ -202,14 +210,16 @@ static bool take_cluster(struct reading *r, const char *name, const char *value)
 	else if (strcmp(name, "ssh-public") == 0)
 		return take_once(&s->cluster_ssh_public, value);
 	else
-		return false;
+		return strcmp(name, "id") != 0 && take_unknown(r);
 	return true;
 }
 
 static bool take_volume(struct reading *r, const char *volume, const char *name, const char *value)
 {
 	uint64_t number;
-	return volume[0] == 'r' && num_parse(volume + 1, 1, NODES_MAX, &number) && strcmp(name, "shared-secret") == 0 &&
+	if (strcmp(name, "shared-secret") != 0)
+		return take_unknown(r);
+	return volume[0] == 'r' && num_parse(volume + 1, 1, NODES_MAX, &number) &&
 	       hex_valid(value, DRBD_SECRET_DIGITS) && take_once(&r->secrets->drbd_secret[number - 1], value);
 }
 
@@ -227,7 +237,7 @@ static bool take_node(struct reading *r, const char *node, const char *name, con
 	else if (strcmp(name, "ipmi-password") == 0)
 		return take_once(&r->secrets->node[i].ipmi_password, value);
 	else
-		return false;
+		return take_unknown(r);
 	return true;
 }
 
@@ -245,7 +255,9 @@ static bool take_user(struct reading *r, const char *user, const char *name, con
 			continue;
 		if (strcmp(name, "password-hash") == 0)
 			return !password_hash_flaw(value) && take_once(&r->secrets->admin[i].hash, value);
-		return strcmp(name, "totp") == 0 && totp_valid(value) && take_once(&r->secrets->admin[i].totp, value);
+		if (strcmp(name, "totp") != 0)
+			return take_unknown(r);
+		return totp_valid(value) && take_once(&r->secrets->admin[i].totp, value);
 	}
 	return true; /* no longer in the profile */
 }
@@ -261,12 +273,13 @@ static bool take_page(struct reading *r, const char *name, const char *value)
 		return *value && take_once(&r->secrets->page_password, value);
 	if (strcmp(name, "password-hash") == 0)
 		return !password_hash_flaw(value) && take_once(&r->secrets->page_hash, value);
-	struct text *to = strcmp(name, "ca-key") == 0		? &r->page_key
-			  : strcmp(name, "ca-certificate") == 0 ? &r->page_ca
-								: NULL;
-	if (to)
-		text_add(to, "%s\n", value);
-	return to;
+	if (strcmp(name, "ca-key") == 0)
+		text_add(&r->page_key, "%s\n", value);
+	else if (strcmp(name, "ca-certificate") == 0)
+		text_add(&r->page_ca, "%s\n", value);
+	else
+		return take_unknown(r);
+	return true;
 }
 
 static bool take_quorum(struct reading *r, const char *name, const char *value)
@@ -285,22 +298,24 @@ static bool take_value(struct reading *reading, const char *section, const char 
 	if (strcmp(section, "cluster") == 0)
 		return take_cluster(reading, name, value);
 	if (strcmp(section, "alarm") == 0)
-		return strcmp(name, "password") == 0 && take_once(&reading->secrets->alarm_password, value);
+		return strcmp(name, "password") == 0 ? take_once(&reading->secrets->alarm_password, value)
+						     : take_unknown(reading);
 	if (strcmp(section, "proxy") == 0)
-		return strcmp(name, "password") == 0 && take_once(&reading->secrets->proxy_password, value);
+		return strcmp(name, "password") == 0 ? take_once(&reading->secrets->proxy_password, value)
+						     : take_unknown(reading);
 	if (strcmp(section, "backup") == 0)
 		return take_backup(reading, value);
 	if (strcmp(section, "page") == 0)
 		return take_page(reading, name, value);
 	if (strcmp(section, "quorum-device") == 0)
-		return take_quorum(reading, name, value);
+		return take_quorum(reading, name, value) || take_unknown(reading);
 	if (starts_with(section, "user "))
 		return take_user(reading, section + strlen("user "), name, value);
 	if (starts_with(section, "volume "))
 		return take_volume(reading, section + strlen("volume "), name, value);
 	if (starts_with(section, "node "))
 		return take_node(reading, section + strlen("node "), name, value);
-	return false;
+	return take_unknown(reading);
 }
 
 /* Nothing of the line is shown, because any part of it may be a secret. */
@@ -337,6 +352,8 @@ static void explain(struct reading *r, const char *section, const struct conf *c
 static void take_line(struct reading *r, const char *section, struct conf *conf)
 {
 	bool typed = is_typed(section, conf), variable = typed && strcmp(section, "backup") == 0;
+	if (variable && strchr(conf->key, '-') && take_unknown(r)) /* no variable has such a name */
+		return;
 	char *value = typed ? secrets_typed_value(conf, variable, r->secrets->format, r->where, r->report)
 			    : xstrdup(conf->value ? conf->value : "");
 	for (char *s = conf->key; *s; s++)
@@ -528,18 +545,23 @@ static int judge(struct reading *r, const char *text, const struct profile *prof
 	return 1;
 }
 
-int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-		      struct report *report)
+static int read_text(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
+		     bool skips_unknown, struct report *report)
 {
 	struct reading r = {.secrets = secrets,
 			    .admins = &profile->admins,
 			    .where = where,
+			    .skips_unknown = skips_unknown,
 			    .report = report,
 			    .format = find_format(text)};
 	*secrets = (struct secrets){.node_count = profile->node_count};
 	for (int i = 0; i < profile->node_count; i++)
 		secrets->node[i].name = xstrdup(profile->nodes[i].name);
 	int result = judge(&r, text, profile);
+	if (r.skipped)
+		report_warning(report, where,
+			       "release " RINGLET_VERSION " skips %d unknown line%s, probably of a later release",
+			       r.skipped, r.skipped == 1 ? "" : "s");
 	free(r.name);
 	free(r.format);
 	text_free(&r.corosync);
@@ -553,4 +575,16 @@ int secrets_text_read(struct secrets *secrets, const char *text, const struct pr
 	for (int i = 0; i < NODES_MAX; i++)
 		text_free(&r.node_key[i]);
 	return result;
+}
+
+int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
+		      struct report *report)
+{
+	return read_text(secrets, text, profile, where, false, report);
+}
+
+int secrets_text_read_known(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
+			    struct report *report)
+{
+	return read_text(secrets, text, profile, where, true, report);
 }

@@ -17,6 +17,10 @@
 int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
 		      struct report *report);
 
+/* The same, but it skips unknown keys and sections with a warning. A known key's wrong value is still refused. */
+int secrets_text_read_known(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
+			    struct report *report);
+
 void secrets_text_add_cluster(struct text *text, const struct secrets *secrets, const char *name);
 void secrets_text_add_volume(struct text *text, int number, const char *secret);
 void secrets_text_add_ca(struct text *text, const struct secrets *secrets);
