@@ -163,7 +163,7 @@ export const eject = name => ({
 	text: "Removes the installation medium from its drives, and deletes the medium if it is in the guest's folder.",
 });
 
-/** The status opens no disk, so none is known to be blank. @param {string} node @param {StatusDisk} disk the new one @param {string} [number] of an old one that still works @returns {Deed} */
+/** The status opens no disk, so none is known to be blank. @param {string} node @param {StatusDisk} disk the new one @param {string} [number] of the old one, if it still works or several are missing @returns {Deed} */
 export const replace = (node, disk, number) => {
 	const word = disk.serial ?? disk.name ?? '';
 	return {
@@ -215,6 +215,43 @@ const reset = (node, by) => ({
 	typed: { says: "To confirm, type the node's name:", word: node },
 });
 
+/** @param {string} node @param {string} by another node @returns {Deed} */
+const confirmOff = (node, by) => ({
+	title: `Confirm that ${node} is off`,
+	go: `${node} is off: go on`,
+	node: by,
+	program: 'stonith_admin',
+	words: ['--confirm', node],
+	grave: true,
+	text: 'The others take over its volumes without fencing it. If it still runs, data is lost. So pull its power cords first.',
+	typed: { says: "To confirm, type the node's name:", word: node },
+});
+
+/** @param {string} node @returns {Deed} */
+export const scrub = node => ({
+	title: `Scrub the replicas of ${node}`,
+	go: 'Scrub',
+	node,
+	words: ['scrub'],
+	text: 'Reads both replicas, and rewrites each unreadable block from the other node. A block that neither can read becomes zeros. That can take hours. Guests keep running.',
+});
+
+/** Findings that stay until a person removes their record: by code, its path and the title. @type {Record<string, string[]>} */
+const RECORDS = {
+	'data-lost': ['/var/lib/ringlet/lost', 'Forget all lost blocks'],
+	'volume-rolled-back': ['/var/lib/ringlet/older', 'Forget all rollbacks'],
+};
+
+/** @param {string} node @param {string[]} record @returns {Deed} */
+const forget = (node, [path, title]) => ({
+	title: `${title} of ${node}`,
+	go: 'Forget',
+	node,
+	program: 'rm',
+	words: ['-r', path],
+	text: 'This repairs nothing. First restore or check each guest that is affected, because the status will not name it again.',
+});
+
 /** Remedies that need no more than a confirmation: title, button, and what will happen. @type {Record<string, string[]>} */
 const SIMPLE = {
 	'ringctl ups start': ['Start the guests now', 'Start', 'The battery may not bridge another outage yet.'],
@@ -242,15 +279,16 @@ function ringctlAction([one, two, three, ...rest], node, text, nodes) {
 }
 
 /** The action for a finding's remedy, if the page has one. @param {Finding} finding @param {Node[]} nodes @returns {Deed | null} */
-export function remedyAction({ remedy, run_on: runOn, from, summary }, nodes) {
+export function remedyAction({ code, node, remedy, run_on: runOn, from, summary }, nodes) {
+	if (node && RECORDS[code]) return forget(node, RECORDS[code]);
 	if (!remedy || !from) return null;
 	const [program, ...words] = remedy,
 		[title, go, text] = SIMPLE[remedy.join(' ')] ?? [];
 	if (title) return { title: runOn ? `${title} on ${runOn}` : title, go, text, program, words, node: runOn };
 	if (program === 'ringctl') return ringctlAction(words, runOn ?? from, summary, nodes);
-	if (program !== 'stonith_admin' || words[0] !== '--reboot') return null;
+	const fence = program === 'stonith_admin' && { '--reboot': reset, '--confirm': confirmOff }[words[0]];
 	const by = nodes.find(n => n.name !== words[1] && n.status && n.state !== 'gone');
-	return by ? reset(words[1], by.name) : null;
+	return fence && by ? fence(words[1], by.name) : null;
 }
 
 /** Mutes or unmutes. Only a node that has the finding can, and no older release. @param {Finding} finding @returns {Deed | null} */

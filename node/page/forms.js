@@ -3,12 +3,14 @@
 import { perform } from './confirm.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { here, said, showAnswer } from './job.js';
+import { here, hereData, said, showAnswer } from './job.js';
 import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
 import { run } from './ringctl.js';
 
 /** @typedef {import('./dialog.js').Dialog} Dialog */
 /** @typedef {{key: string, label: string, hint?: string, list?: boolean, secret?: boolean, to?: RegExp}} Row to: only for such destinations */
+
+const FILE_KIB = 64;
 
 /** @type {Row[]} */
 const BACKUP = [
@@ -118,50 +120,67 @@ export const fileButton = (label, take) =>
 		h('span', {}, label),
 	);
 
+/** @typedef {{severity: string, line: number | null, text: string}} Message of `ringlet check --json` */
+
+/** @param {import('./profile.js').Change} change @returns {Promise<import('./ringctl.js').Answer & {messages: Message[]}>} */
+async function checkChange(change) {
+	const answer = await hereData(['check', '--json'], change);
+	/** @type {Message[]} */
+	const messages = answer.data.size ? JSON.parse(await answer.data.text()).messages : [];
+	const lines = messages.map(m => `${m.line ? `line ${m.line}: ` : ''}${m.severity}: ${m.text}`);
+	return { ...answer, messages, out: [...lines, answer.out].join('\n').trim() || (answer.status === 0 ? 'The profile is fine.' : '') };
+}
+
+/** A profile's text, with numbered lines. @param {string} was at first @param {string} text now @param {(text: string) => void} take @param {Message[]} [messages] */
+export function profileField(was, text, take, messages = []) {
+	const numbers = text.split('\n').map((_, i) => {
+		const title = messages.find(m => m.severity === 'error' && m.line === i + 1)?.text;
+		return h('div', { class: title && 'flawed', title }, i + 1);
+	});
+	const props = { 'aria-label': 'Profile', rows: numbers.length + 1, wrap: 'off', spellcheck: 'false', oninput: typed(take) };
+	return h('div', { class: 'editor' }, h('div', { 'aria-hidden': 'true' }, numbers), h('textarea', props, was));
+}
+
 export function editor() {
 	/** @type {string | undefined} */
 	let text;
-	/** @type {import('./ringctl.js').Answer | null | undefined} */
+	/** @type {Awaited<ReturnType<checkChange>> | null | undefined} */
 	let answer;
 	/** @type {Record<string, string>} */
 	const files = {};
 	const secret = { section: '', key: '', value: '' };
 	withProfile('Profile', true, (was, frame) => {
-		const lines = (text ?? was).split('\n');
-		const flaws = [...(answer?.out ?? '').matchAll(/^\S+\.conf:(\d+): error: (.*)/gm)];
 		async function check() {
 			const section = secret.section.replace(/[[\]]/g, '').trim();
 			const change = { was, profile: text ?? was, files, secrets: secret.key ? { [section]: { [secret.key.trim()]: secret.value || null } } : {} };
 			answer = null;
 			frame.draw();
-			answer = await here(['check'], change);
+			answer = await checkChange(change);
 			frame.draw();
 			frame.element.querySelector('.editor .flawed')?.scrollIntoView({ block: 'nearest' });
 			if (answer.status === 0 && (await proposeChange('Change the profile', change))) frame.close();
 		}
 		async function add(/** @type {File} */ file) {
-			files[file.name] = (await file.slice(0, 64 << 10).text()).replaceAll('\0', ''); // PowerShell writes UTF-16
+			if (file.size > FILE_KIB << 10) answer = { status: 1, out: '', err: `${file.name} is too large; the limit is ${FILE_KIB} KiB`, messages: [] };
+			else files[file.name] = (await file.text()).replaceAll('\0', ''); // PowerShell writes UTF-16
 			frame.draw();
 		}
-		const oninput = typed(value => {
+		function edit(/** @type {string} */ value) {
 			text = value;
 			frame.draw();
-		});
-		const number = (/** @type {string} */ _, /** @type {number} */ i) => {
-			const title = flaws.find(flaw => Number(flaw[1]) === i + 1)?.[2];
-			return h('div', { class: title && 'flawed', title }, i + 1);
-		};
+		}
+		const drop = (/** @type {string} */ name) => button(`${name} ✕`, () => delete files[name] && frame.draw(), { class: 'small', 'aria-label': `Leave out ${name}` });
 		const part = (/** @type {string} */ label, /** @type {keyof secret} */ name, type = 'text') =>
 			field(label, h('input', { type, autocomplete: 'new-password', oninput: typed(value => Object.assign(secret, { [name]: value })) }));
 		return [
-			h('div', { class: 'editor' }, h('div', { 'aria-hidden': 'true' }, lines.map(number)), h('textarea', { 'aria-label': 'Profile', rows: lines.length + 1, wrap: 'off', spellcheck: 'false', oninput }, was)),
+			profileField(was, text ?? was, edit, answer?.messages),
 			h('div', {}, answer !== undefined && said(answer)),
 			h(
 				'details',
 				{},
 				h('summary', {}, 'Add a password to the secrets, or a certificate'),
 				h('div', { class: 'three' }, part('Section', 'section'), part('Key', 'key'), part('Value', 'value', 'password')),
-				h('p', { class: 'lead' }, fileButton('Add a file that the profile names', add), Object.keys(files).join(', ')),
+				h('p', { class: 'lead' }, fileButton('Add a file that the profile names', add), Object.keys(files).map(drop)),
 			),
 			h('footer', {}, button('Cancel', frame.close), button('Show the plan', check, { class: 'main', disabled: answer === null })),
 		];

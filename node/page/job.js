@@ -23,6 +23,21 @@ let wake = () => {},
 export const here = (words, change) =>
 	run(null, ['ringlet', 'here', ...words, ...(change ? ['--change'] : [])], true, change && JSON.stringify(change));
 
+/* Cockpit has one stream, so the output follows the messages, as their last line. */
+const APART = 'exec 2>&1; data=$(ringlet here "$@" | base64 -w0); status=$?; printf "\\n%s" "$data"; exit $status';
+
+/**
+ * For a command whose output is data. The answer's text has its warnings and errors, each once.
+ * @param {string[]} words @param {object} [change]
+ */
+export async function hereData(words, change) {
+	const line = ['bash', '-o', 'pipefail', '-c', APART, 'bash', ...words, ...(change ? ['--change'] : [])];
+	const { status, out, err } = await run(null, line, false, change && JSON.stringify(change));
+	const end = out.lastIndexOf('\n'),
+		bytes = Uint8Array.from(status === 0 || status === 1 ? atob(out.slice(end + 1)) : '', c => c.charCodeAt(0));
+	return { status, out: [...new Set(out.split('\n').slice(0, -1))].join('\n').trim(), err, data: new Blob([bytes]) };
+}
+
 /** @param {import('./ringctl.js').Answer | null} answer null: it is awaited */
 export const said = answer =>
 	answer

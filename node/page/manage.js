@@ -4,18 +4,17 @@ import { admins } from './admins.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { alarmForm, backupForm, editor } from './forms.js';
-import { propose, save, showAnswer, showJob } from './job.js';
+import { hereData, propose, save, showAnswer, showJob } from './job.js';
 import { media } from './media.js';
-import { run } from './ringctl.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
 
 /** @param {string} name */
 async function download(name) {
-	const answer = await run(null, ['bash', '-o', 'pipefail', '-c', 'ringlet here export | base64']);
-	if (answer.status !== 0) return { ...answer, out: '' };
-	save(name, new Blob([Uint8Array.from(atob(answer.out), c => c.charCodeAt(0))]));
-	return { ...answer, out: `The browser downloads ${name}. Keep it locked up, and off site: it opens the cluster and its backups.` };
+	const answer = await hereData(['export']);
+	if (answer.status !== 0) return answer;
+	save(name, answer.data);
+	return { ...answer, out: `${answer.out}\n\nThe browser downloads ${name}. Keep it locked up, and off site: it opens the cluster and its backups.`.trim() };
 }
 
 /** @type {[string, string, (cluster: Cluster) => unknown][]} */
@@ -28,7 +27,7 @@ const SCREENS = [
 	['Rehearse', 'Tests disks, cables, alarms and a restore.', () => propose('Rehearse', 'Begin', ['rehearse'])],
 	['Rehearse with migration', 'Also drains each node.', () => propose('Rehearse with migration', 'Begin', ['rehearse', '--migrate'])],
 	['Download profile and secrets', 'Backups cannot be read without them.', cluster => showAnswer('Profile and secrets', download(`${cluster.name}.tar`))],
-	['Media and releases', 'For a new server, or a new release of Ringlet.', media],
+	['Media and releases', 'To replace or reinstall a server, or for a new release.', media],
 	['Last job', 'What the last update, change or rehearsal said.', showJob],
 ];
 

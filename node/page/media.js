@@ -1,16 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What this node makes of a base ISO: the medium for a server, and a new release for the cluster.
+import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { fileButton, withProfile } from './forms.js';
+import { fileButton, profileField, withProfile } from './forms.js';
 import { uploadAs } from './images.js';
-import { here, propose, said, save } from './job.js';
-import { withValues } from './profile.js';
+import { hereData, propose, said, save } from './job.js';
+import { valuesOf, withValues } from './profile.js';
 import { run, there } from './ringctl.js';
 
 /* As in tools/ringlet/here/desk.h. */
 const CACHE = '/var/cache/ringlet',
 	BASE = `${CACHE}/base.iso`,
 	MEDIA = '/root/.ringlet/media';
+
+/** The values of `existing` in [disks]. The profile's own is not preset: an old "erase" easily stays there. */
+const EXISTING = {
+	refuse: 'Install on blank disks; ask at the console if they are used',
+	own: "Reinstall the system, and keep this node's data",
+	erase: 'Erase used disks without asking',
+};
+
+/** @param {string} profile */
+const existingIn = profile => valuesOf(profile, 'disks', 'existing')[0]?.toLowerCase() ?? 'refuse';
+
+/** Lines keep their numbers, since errors name them. @param {string} profile @param {string} value */
+function withExisting(profile, value) {
+	if (existingIn(profile) === value) return profile;
+	return valuesOf(profile, 'disks', 'existing').length ? withValues(profile, 'disks', 'existing', [value]) : `${profile}\n[disks]\nexisting = ${value}\n`;
+}
+
+/** @param {string} file @param {string} warnings @returns {Promise<boolean>} */
+const confirmErasing = (file, warnings) =>
+	new Promise(end => {
+		const view = (/** @type {import('./dialog.js').Dialog} */ { close }) => [
+			h('p', { class: 'error', role: 'alert' }, `${file} erases the server that starts from it, without a question. It does so even if that node is installed and healthy.`),
+			h('pre', { class: 'words' }, warnings),
+			h('footer', {}, button('Cancel', close), button('Download it', () => [end(true), close()], { class: 'main grave' })),
+		];
+		dialog('This medium erases disks', view, { closed: () => end(false) });
+	});
 
 /** Cockpit streams it to the browser. It stays until the next one is made, since a browser may ask twice. @param {string} name */
 function download(name) {
@@ -21,10 +49,13 @@ function download(name) {
 
 /** @param {import('./cluster.js').Cluster} cluster */
 export function media(cluster) {
-	const wish = { node: cluster.nodes[0].name, name: '', address: '' };
+	const wish = { node: (cluster.nodes.find(n => n.state === 'gone') ?? cluster.nodes[0]).name, name: '', address: '' };
 	/** @type {string | undefined} */
 	let sum;
-	let busy = '';
+	/** @type {string | undefined} the profile for this medium */
+	let edited;
+	let busy = '',
+		existing = 'refuse';
 	/** @type {import('./ringctl.js').Answer | undefined} */
 	let answer;
 	withProfile('Media and releases', true, (was, frame) => {
@@ -37,6 +68,7 @@ export function media(cluster) {
 			});
 			busy = '';
 			frame.draw();
+			frame.element.scrollTo(0, frame.element.scrollHeight);
 		}
 		async function look() {
 			sum = (await run(null, ['sha256sum', BASE])).out.slice(0, 64);
@@ -47,14 +79,32 @@ export function media(cluster) {
 			if (busy !== before) frame.draw();
 		}
 		async function make() {
-			const name = wish.node || wish.name;
-			if (!wish.node && cluster.nodes.some(n => n.name === name)) throw new Error(`${name} is a node already; choose it in the list`);
-			answer = await here(['iso', name], wish.node ? undefined : { was, profile: withValues(was, `node ${name}`, 'address', [wish.address]) });
-			if (answer.status !== 0) return;
-			download(`${cluster.name}-${name}.iso`);
-			answer.out = `The browser downloads ${cluster.name}-${name}.iso. Lock it away: it has the cluster's secrets.`;
-			if (!wish.node) answer.out += `\nOnce ${name} is installed, download profile and secrets, and add it from a PC.`;
+			const name = wish.node || wish.name,
+				added = !wish.node,
+				file = `${cluster.name}-${name}.iso`;
+			if (added && cluster.nodes.some(n => n.name === name)) throw new Error(`${name} is a node already; choose it in the list`);
+			const chosen = withExisting(edited ?? was, existing),
+				profile = added ? withValues(chosen, `node ${name}`, 'address', [wish.address]) : chosen;
+			const made = await hereData(['iso', name, '--json'], { was, profile });
+			if (made.status !== 0) {
+				answer = made;
+				return;
+			}
+			if (JSON.parse(await made.data.text()).erases && !(await confirmErasing(file, made.out))) return;
+			download(file);
+			const next = added ? `Once ${name} is installed, download profile and secrets, and add it from a PC.` : '';
+			answer = { ...made, out: `${made.out}\n\nThe browser downloads ${file}. Lock it away: it has the cluster's secrets.\n${next}`.trim() };
 		}
+		/* Whoever types another value for that key has chosen it. */
+		function edit(/** @type {string} */ text) {
+			if (existingIn(text) !== existingIn(edited ?? was) && existingIn(text) in EXISTING) existing = existingIn(text);
+			edited = text;
+			frame.draw();
+		}
+		const choose = typed(value => {
+			existing = value;
+			frame.draw();
+		});
 		const take = (/** @type {keyof wish} */ key) =>
 			typed(value => {
 				wish[key] = value.trim().toLowerCase();
@@ -78,9 +128,17 @@ export function media(cluster) {
 			h(
 				'div',
 				{ class: 'three' },
-				field('Medium for', h('select', { onchange: take('node') }, options)),
+				field('Medium for', h('select', { name: 'node', onchange: take('node') }, options)),
 				!wish.node && field('Name', h('input', { type: 'text', name: 'name', value: wish.name, oninput: take('name') })),
 				!wish.node && field('Address', h('input', { type: 'text', name: 'address', value: wish.address, oninput: take('address') })),
+			),
+			field('What it does', h('select', { name: 'existing', onchange: choose }, Object.entries(EXISTING).map(([value, label]) => h('option', { value, selected: value === existing }, label)))),
+			h(
+				'details',
+				{},
+				h('summary', {}, 'Edit the profile for this medium, if the server differs'),
+				profileField(was, edited ?? was, edit),
+				h('p', { class: 'quiet' }, "The cluster's profile stays as it is. Make the same edit there once the server has joined."),
 			),
 			h('div', {}, answer && said(answer)),
 			h('footer', {}, button('Make the medium', () => work('Making the medium …', make), { class: 'main', disabled })),

@@ -13,11 +13,11 @@ import { size, speed } from './words.js';
 const LOG = ['journalctl', '--boot', '--priority=warning', '--lines=200', '--no-pager', '--output=short', '--no-hostname'];
 const LOST = ['missing', 'faulty'];
 
-/** @param {string} name */
-function log(name) {
+/** @param {string} title @param {string} name @param {string[]} words */
+function showOutput(title, name, words) {
 	let text = 'Reading …';
-	const self = dialog(`Warnings of ${name} since it started`, () => [h('pre', { tabindex: 0 }, text)], { wide: true });
-	run(name, LOG, true).then(({ out, err }) => {
+	const self = dialog(title, () => [h('pre', { tabindex: 0 }, text)], { wide: true });
+	run(name, words, true).then(({ out, err }) => {
 		text = out || err || 'There are none.';
 		self.draw();
 	});
@@ -61,11 +61,11 @@ function link(label, { port, carrier, mbit }, name) {
 	);
 }
 
-/** @param {StatusDisk} d @param {string} name @param {boolean} missing one of the node's disks is */
+/** @param {StatusDisk} d @param {string} name @param {string[]} missing the numbers of the node's lost disks */
 function disk(d, name, missing) {
 	const state = d.state.replace('-', ' ') + (d.percent === null ? '' : ` ${Math.floor(d.percent)} %`);
-	const isNew = !d.number && d.name && missing,
-		canGo = d.number && d.state === 'in-sync' && !missing;
+	const isNew = !d.number && d.name && missing.length > 0,
+		canGo = d.number && (d.state === 'faulty' || (d.state === 'in-sync' && !missing.length));
 	return h(
 		'tr',
 		{},
@@ -77,7 +77,7 @@ function disk(d, name, missing) {
 		h(
 			'td',
 			{},
-			isNew && button('Use it …', () => perform(deeds.replace(name, d)), { class: 'small' }),
+			isNew && button('Use it …', () => perform(deeds.replace(name, d, missing.length > 1 ? missing[0] : undefined)), { class: 'small' }),
 			canGo && button('Take out …', () => perform(deeds.fail(name, String(d.number))), { class: 'small' }),
 		),
 	);
@@ -86,7 +86,7 @@ function disk(d, name, missing) {
 /** @param {Status} status */
 function details(status) {
 	const name = status.node,
-		missing = status.disks.some(d => d.number && LOST.includes(d.state));
+		missing = status.disks.filter(d => d.number && LOST.includes(d.state)).map(d => String(d.number));
 	const cables = status.cables.filter(c => c.here).map(c => link(`cable ${c.number}`, c, name));
 	return [
 		table(['Link', 'Port', 'State', 'Speed', ''], [link('LAN', status.lan, name), ...cables]),
@@ -114,7 +114,9 @@ function actions(n, cluster) {
 		n.state === 'drained' && button('Undrain …', () => perform(deeds.undrain(n.name)), { class: 'main' }),
 		n.state === 'well' && button('Drain, restart, power off …', () => perform(deeds.drain(n.name))),
 		away.map(v => button(`Bring ${v.name} home …`, () => perform(deeds.home(v.name)))),
-		n.status && button('Warnings', () => log(n.name)),
+		n.status && button('Scrub …', () => perform(deeds.scrub(n.name))),
+		n.status && button('Replicas', () => showOutput(`Replicas of ${n.name}`, n.name, ['ringctl', 'volumes', 'status'])),
+		n.status && button('Warnings', () => showOutput(`Warnings of ${n.name} since it started`, n.name, LOG)),
 	);
 }
 

@@ -12,7 +12,7 @@ const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 
 /** Under this facility a switch-over repeats its last line, for the journal's other readers. */
 const DAEMON = '3';
 /** A task's first line. The name of ringctl is left out of what is shown. */
-const BEGIN = /^begin (ringctl |(?=stonith_admin |systemctl ))/;
+const BEGIN = /^begin (ringctl |(?=stonith_admin |systemctl |rm ))/;
 const TOLD = 'echo "begin $*"; echo "begun by $RINGLET_USER"; "$@"; echo "end $?"';
 
 /**

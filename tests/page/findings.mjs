@@ -43,6 +43,8 @@ function worlds() {
 		reset = remedyAction(problems(hung)[0].cause, hung.nodes);
 	assert.deepEqual([kinds(hung), ...headlines(hung)], ['unknown', 'node2/root-hangs']);
 	assert.deepEqual([reset.node, reset.program, ...reset.words], ['node1', 'stonith_admin', '--reboot', 'node2']);
+	const off = remedyAction({ from: 'node1', remedy: ['stonith_admin', '--confirm', 'node2'] }, hung.nodes);
+	assert.deepEqual([off.node, off.typed.word, ...off.words], ['node1', 'node2', '--confirm', 'node2']);
 
 	const old = see(world.old);
 	assert.deepEqual(headlines(old), ['node3/disk-missing/2']);

@@ -38,12 +38,19 @@ const cases = {
 	async old(page) {
 		await page.wait(headlines('node3/disk-missing/2'));
 		await page.wait(says('Use sde on node3'));
+		await page.ask("document.querySelector('.nodes button.name').click()");
+		await page.click('Scrub …');
+		await page.click('Scrub');
+		await page.wait(ran('scrub'));
 	},
 	async muted(page) {
 		await page.wait(headlines('node1/data-lost/web,node1/data-lost/web 1,node-down/node3'));
 		await page.wait(says('muted until'));
 		await page.click('Unmute');
 		await page.wait(ran('mute node-down/node3 --off'));
+		await page.click('Forget all lost blocks of node1 …');
+		await page.click('Forget');
+		await page.wait(ran('rm -r /var/lib/ringlet/lost'));
 	},
 	/** The status of node3 begins to hang. The page's timers run twenty times as fast. */
 	async stored(page) {

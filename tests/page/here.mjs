@@ -52,7 +52,7 @@ try {
 	await open(page, 'Edit the profile');
 	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('gateway', 'gatway'));
 	await page.click('Show the plan');
-	await answer(page, /c.conf:4: error/, true);
+	await answer(page, /line 4: error/, true);
 	assert.equal(await page.ask("document.querySelector('dialog details').open = true; document.querySelector('.flawed').innerText"), '4');
 	await shoot('editor');
 
@@ -73,6 +73,28 @@ try {
 	await answer(page, /downloads demo-node4.iso/);
 	await shoot('media');
 	assert.ok(existsSync(`${fake}/node1/root/.ringlet/media/c-node4.iso`));
+
+	writeFileSync(`${fake}/state/mute.node3`, '');
+	const medium = () => read('node1/root/.ringlet/media/c-node3.iso');
+	await page.ask("window.saved = 0; HTMLAnchorElement.prototype.click = () => saved++; document.querySelector('dialog details').open = true");
+	await page.pick('select[name=node]', 'node3');
+	await page.pick('select[name=existing]', 'own');
+	await page.type('textarea', `${read('node1/etc/ringlet/profile.conf')}match = serial:SPARE1`);
+	await page.click('Make the medium');
+	await answer(page, /downloads demo-node3.iso/);
+	await shoot('media-edited');
+	assert.ok(medium().includes('new system, data kept') && medium().includes('serial:SPARE1'));
+	assert.doesNotMatch(read('node1/root/.ringlet/kept.json'), /SPARE1/);
+	await page.pick('select[name=existing]', 'erase');
+	for (const choice of ['Cancel', 'Download it']) {
+		await page.click('Make the medium');
+		await page.wait(says('This medium erases disks'));
+		await shoot('media-erases');
+		assert.equal(await page.ask('saved'), 1);
+		await page.click(choice);
+	}
+	await page.wait("saved === 2 && !document.querySelector('dialog [role=alert]')");
+	await answer(page, /WILL BE ERASED/);
 	assert.deepEqual(page.faults, []);
 } catch (error) {
 	console.log(error);

@@ -117,6 +117,7 @@ const deeds = {
 	async medium() {
 		await shell('rm -f "$dir/demo-node1.iso"; tests/cli/mini-iso "$dir/mini.iso"');
 		await manage.upload(page, `${folder}/mini.iso`);
+		await page.pick('select[name=node]', 'node1');
 		await page.click('Make the medium');
 		await manage.answer(page, /downloads demo-node1.iso/);
 		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node1.iso"');
@@ -125,7 +126,7 @@ const deeds = {
 		await page.shoot(`${folder}/alone.png`);
 		await manage.download(page);
 		await manage.upload(page, `${folder}/base.iso`);
-		await page.ask("(s => ((s.value = 'node2'), s.dispatchEvent(new Event('change'))))([...document.querySelectorAll('dialog select')].pop())");
+		await page.pick('select[name=node]', 'node2');
 		await page.click('Make the medium');
 		await manage.answer(page, /downloads office-node2.iso/);
 		await page.shoot(`${folder}/medium.png`);
