@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { browser, says } from './browser.mjs';
-import { answer, beginUpdate, download, ends, open, setUpBackups, testBackups, upload } from './manage.mjs';
+import { agree, answer, beginUpdate, download, ends, open, setUpBackups, testBackups, upload } from './manage.mjs';
 import { first, server } from './serve.mjs';
 
 const [program, folder] = process.argv.slice(2),
@@ -79,7 +79,7 @@ try {
 	await page.ask("window.saved = 0; HTMLAnchorElement.prototype.click = () => saved++; document.querySelector('dialog details').open = true");
 	await page.pick('select[name=node]', 'node3');
 	await page.pick('select[name=existing]', 'own');
-	await page.type('textarea', `${read('node1/etc/ringlet/profile.conf')}match = serial:SPARE1`);
+	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('[node node3]', '$&\nmatch = serial:SPARE1'));
 	await page.click('Make the medium');
 	await answer(page, /downloads demo-node3.iso/);
 	await shoot('media-edited');
@@ -95,6 +95,21 @@ try {
 	}
 	await page.wait("saved === 2 && !document.querySelector('dialog [role=alert]')");
 	await answer(page, /WILL BE ERASED/);
+
+	writeFileSync(`${fake}/state/status.node2`, '{"healthy": false, "complaints": ["node3 is not in the cluster"]}');
+	await open(page, 'Administrators');
+	await page.click('Remove: ben');
+	await answer(page, /node3 is down/);
+	await shoot('remove');
+	await agree(page, 'Apply');
+	await ends(page);
+	assert.deepEqual([1, 2, 3].map(k => existsSync(`${fake}/node${k}/etc/ringlet/login/admins`)), [false, false, true]);
+	await open(page, 'Edit the profile');
+	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace(/^(ssh-key .*)q admin$/m, '$&\n$1w laptop'));
+	await page.click('Show the plan');
+	await agree(page, 'Apply');
+	await ends(page);
+	assert.match(read('node2/root/.ssh/authorized_keys'), /laptop/);
 	assert.deepEqual(page.faults, []);
 } catch (error) {
 	console.log(error);
