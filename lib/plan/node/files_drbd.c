@@ -108,7 +108,7 @@ static void common_disk(struct text *text, const struct cluster *cluster)
 	resync(text, cluster->profile->resync_rate);
 	text_add(text, "	}\n");
 	text_add(text, "	handlers {\n"
-		       "		# If this one failed, or took ten minutes, DRBD would disconnect.\n"
+		       "		# If this one failed, or took 600 s, DRBD would disconnect.\n"
 		       "		before-resync-source \"timeout 500 /usr/sbin/ringctl monitor rescue 2>&1 | "
 		       "logger -t ringctl || true\";\n");
 	if (fails_over)

@@ -19,7 +19,7 @@ struct revision {
 	bool base_is_foreign;			/* it was written for another one */
 };
 
-/* These return 0; -1 with a report. all: every node has to answer, unless it is absent. Free the revision in any case. */
+/* These return 0; -1 with a report. all: every node that is not absent must answer. Free the revision in any case. */
 int revision_look(struct revision *revision, const struct node_ssh *ssh, bool all, struct report *report);
 /* Before the first change: tells all nodes that this copy counts now, and notes that in NAME.base. */
 int revision_record(struct revision *revision, const struct secrets *secrets, struct report *report);
