@@ -191,22 +191,24 @@ again || fail "without a newborn volume: $(cat said)"
 [ "$(ls -A $back)" = "" ] || fail "came back to a volume that is not newborn: $(ls -A $back)"
 touch root/srv/r1/.restore
 expect 0 restore --newborn <<'END'
-web is back on r1
-db is back on r1
+web is back on r1, as of 2026-12-23 01:00
+db is back on r1, as of 2026-12-23 01:00
 far is made for node1
-far is back on r1
+far is back on r1, as of 2026-12-23 01:00
 gone is back on r1, switched off: its last backup is of 2026-12-01 01:00
+web-old is left out: the cluster had it, but it has no backup
 warning: node1 has no KVM, so the guest is emulated and slow
 warning: node3 does not answer (ssh: exit status 255), so the guest is made for node1 alone; when both answer, run: ringctl guest pin
-r1 has all its guests from the backup: 4
+r1 is back from the backup, as of 2026-12-01 01:00 to 2026-12-23 01:00, but web-old has no backup, gone is switched off as its backup is old
+r1 has those of its guests that had a backup: 4
 END
 grep -q '^autostart = no' "$back/gone/guest.conf" || fail "a guest with an old backup starts by itself"
-grep -q 'r1 is back from the backup, but gone is switched off' cib.xml || fail "the status does not name it: $(cat told)"
+grep -q 'r1 is back from the backup, .* gone is switched off' cib.xml || fail "the status does not name it: $(cat told)"
 grep -q "<model" "$back/far/domain.xml" || fail "far was not made for the new machines: $(cat "$back/far/domain.xml")"
 [ ! -e root/srv/r1/.restore ] || fail "r1 is still marked as newborn"
 grep -q 'r1 gets its guests back from the backup; still missing: db, far, gone' told || fail "the cluster was told: $(cat told)"
 grep -qE -e '--name ringlet-stored-web --update [0-9]+$' told || fail "the cluster does not know of the backup: $(cat told)"
-tail -n 1 told | grep -q -e '--name ringlet-newborn-r1 --delete' || fail "the last word: $(tail -n 1 told)"
+! grep -e ringlet-newborn -e ringlet-awaited cib.xml || fail "the cluster still waits"
 
 # A repository that cannot be used now: nothing is lost, and the next attempt goes on where this one ended.
 touch root/srv/r1/.restore
@@ -219,9 +221,10 @@ END
 mv away repository
 expect 0 restore --newborn <<'END'
 far is made for node1
-far is back on r1
+far is back on r1, as of 2026-12-23 01:00
 warning: node1 has no KVM, so the guest is emulated and slow
 warning: node3 does not answer (ssh: exit status 255), so the guest is made for node1 alone; when both answer, run: ringctl guest pin
+r1 is back from the backup, as of 2026-12-23 01:00
 r1 has all its guests from the backup: 4
 END
 rm -r "$back/far" "$back/db" "$back/gone"

@@ -14,7 +14,7 @@
 #include "base/date.h"
 #include "base/text.h"
 #include "plan/backup/notes.h"
-#include "plan/backup/snapshots.h"
+#include "plan/backup/recovery.h"
 #include "plan/backup/trouble.h"
 
 #define ID(digit) #digit "111111111111111111111111111111111111111111111111111111111111111"
@@ -100,7 +100,7 @@ static void after_a_loss(void **state)
 	returns(&all, 0, "d r1, c r1, a r2, b r1, x r1, behind r1 old, ");
 	all.record = (struct record){.number = 1, .time = T - 5, .has = has, .removed = removed};
 	returns(&all, 0, "d r1, c r1, a r2, x r1, behind r1 old, b r1 removed, new r3 lost, "); /* d is a new guest */
-	returns(&all, T - 10, "a r1, b r1, behind r1 old, new r3 lost, ");
+	returns(&all, T - 10, "a r2, b r1, behind r1 old, new r3 lost, ");
 	strcpy(known[5].state, "stopped");
 	returns(&all, 0, "c r1, a r2, x r1, d r1 stopped, behind r1 old, b r1 removed, new r3 lost, ");
 	for (size_t i = 0; i < all.count; i++)

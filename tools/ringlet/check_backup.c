@@ -12,6 +12,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "plan/backup/trouble.h"
 #include "plan/node/files_backup.h"
 #include "sys/await.h"
 #include "sys/place_reach.h"
@@ -169,6 +170,9 @@ static void try_repository(struct backup_answer *answer, const struct trial *tri
 {
 	struct run r = {0};
 	int result = restic(trial, &r, RUN_ARGV("snapshots", "--json", "--host", trial->profile->name));
+	char file[65];
+	if (trouble_of_listing(r.errors, file))
+		result = -1;
 	bool none = is_missing(&r);
 	json_object *list = result == 0 ? json_tokener_parse(r.output) : NULL;
 	size_t count = json_object_is_type(list, json_type_array) ? json_object_array_length(list) : 0;

@@ -129,7 +129,7 @@ bool notes_is_spent(const struct notes *notes, const struct note *note, int64_t 
 	stored = stored ? stored : subject(note, NOTE_UPLOAD);
 	int64_t days = (now - time_of(note)) / DAY;
 	return (stored && !notes_guest(notes, stored)) || (since && !needs_backups(notes, since)) ||
-	       (subject(note, NOTE_GONE) && days >= GONE_DAYS) ||
+	       ((subject(note, NOTE_GONE) || subject(note, NOTE_AWAITED)) && days >= GONE_DAYS) ||
 	       (subject(note, NOTE_RESTORED) && days >= RESTORED_DAYS);
 }
 

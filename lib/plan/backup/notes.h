@@ -13,15 +13,16 @@
 #include <stdint.h>
 
 /* For each guest, with its name appended: a time. */
-#define NOTE_STORED "ringlet-stored-" /* of its last backup */
-#define NOTE_DONE "ringlet-done-"     /* that backup was complete */
-#define NOTE_UPLOAD "ringlet-upload-" /* restic was at work on it; noted only if that takes long, or fails */
-#define NOTE_SINCE "ringlet-since-"   /* it appeared, and needs backups from then on */
-#define NOTE_GONE "ringlet-gone-"     /* a person removed it */
+#define NOTE_STORED "ringlet-stored-"	/* of its last backup */
+#define NOTE_DONE "ringlet-done-"	/* that backup was complete */
+#define NOTE_UPLOAD "ringlet-upload-"	/* restic was at work on it; noted only if that takes long, or fails */
+#define NOTE_SINCE "ringlet-since-"	/* it appeared, and needs backups from then on */
+#define NOTE_GONE "ringlet-gone-"	/* a person removed it */
+#define NOTE_AWAITED "ringlet-awaited-" /* Pacemaker forgot it, as its volume was new; then a blank, and that volume */
 
 /* For each volume, with its name appended. */
 #define NOTE_NEWBORN "ringlet-newborn-"	  /* it waits for its guests: struct ha_volume has the values */
-#define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and which guests did not come back as they were */
+#define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and what has come back */
 
 #define NOTE_VERIFIED "ringlet-verified"	 /* time of the last check; negative if errors were found */
 #define NOTE_READS "ringlet-reads"		 /* the highest BACKUP_FORMAT that this node can restore */

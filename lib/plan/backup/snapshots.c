@@ -132,8 +132,7 @@ static void read_record(struct record *known, struct json_object *o)
 	*known = r;
 }
 
-/* The word after this one in a list; "" at its end. */
-static const char *next_word(const char *word)
+const char *record_next_word(const char *word)
 {
 	word += strcspn(word, " ");
 	return word + strspn(word, " ");
@@ -141,7 +140,7 @@ static const char *next_word(const char *word)
 
 static void add_list(struct text *tags, const char *key, const char *list)
 {
-	for (const char *word = list ? list : ""; *word; word = next_word(word))
+	for (const char *word = list ? list : ""; *word; word = record_next_word(word))
 		text_add(tags, ",%s=%.*s", key, (int)strcspn(word, " "), word);
 }
 
@@ -159,10 +158,19 @@ char *record_tags(const struct record *r)
 
 bool record_lists(const char *list, const char *wanted)
 {
-	for (const char *word = list ? list : ""; *word; word = next_word(word))
+	for (const char *word = list ? list : ""; *word; word = record_next_word(word))
 		if (strcspn(word, " ") == strlen(wanted) && starts_with(word, wanted))
 			return true;
 	return false;
+}
+
+const char *record_volume(const struct record *record, const char *guest)
+{
+	char name[33];
+	for (const char *word = record->has ? record->has : ""; *word; word = record_next_word(word))
+		if (sscanf(word, "%*[^/ ]/%32[^ ]", name) == 1 && strcmp(name, guest) == 0)
+			return word;
+	return NULL;
 }
 
 /* --- the list ------------------------------------------------------------------------------- */
@@ -239,6 +247,12 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 	return found;
 }
 
+bool snapshot_has_expired(const struct record *record, const struct snapshot *s, unsigned days, int64_t now)
+{
+	return record_lists(record->removed, s->guest) && s->time <= record->time &&
+	       now - s->time > (int64_t)days * DAY;
+}
+
 /* --- two destinations ------------------------------------------------------------------------- */
 
 bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second)
@@ -253,6 +267,18 @@ bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const str
 	return true;
 }
 
+const struct snapshot *snapshots_nearest(const struct snapshots *other, const struct snapshot *s)
+{
+	const struct snapshot *found = NULL;
+	for (size_t i = 0; i < other->count; i++) {
+		const struct snapshot *o = &other->list[i];
+		if (strcmp(o->guest, s->guest) == 0 &&
+		    (!found || llabs(o->time - s->time) < llabs(found->time - s->time)))
+			found = o;
+	}
+	return found;
+}
+
 void snapshots_merge(struct snapshots *first, struct snapshots *second)
 {
 	const size_t own = first->count;
@@ -264,107 +290,24 @@ void snapshots_merge(struct snapshots *first, struct snapshots *second)
 		}
 	qsort(first->list, first->count, sizeof *first->list, by_guest_and_time);
 	struct record *record = &first->record, other = second->record;
-	if (other.number && strcmp(other.owner, record->owner) != 0) {
+	const bool swapped = other.number && (strcmp(other.owner, record->owner) != 0 || other.time > record->time);
+	if (swapped) {
 		second->record = *record;
 		*record = other;
 	}
-	struct text removed = TEXT_NULL; /* the first forgets a removal with the guest's last backup */
+	struct text removed = TEXT_NULL; /* a record forgets a removal with the guest's last backup */
 	text_add(&removed, "%s", record->removed ? record->removed : "");
-	for (const char *word = second->record.removed ? second->record.removed : ""; *word; word = next_word(word)) {
+	for (const char *word = second->record.removed ? second->record.removed : ""; *word;
+	     word = record_next_word(word)) {
 		char *guest = xstrndup(word, strcspn(word, " "));
 		const struct snapshot *last = snapshots_pick(first, guest, 0);
-		if (last && last->copy)
+		if (last && last->copy != swapped && last->time <= second->record.time && !record_volume(record, guest))
 			text_add(&removed, "%s ", guest);
 		free(guest);
 	}
 	free(record->removed);
 	record->removed = removed.s;
 	snapshots_free(second);
-}
-
-/* --- who comes back ------------------------------------------------------------------------- */
-
-static int64_t newest(const struct snapshots *snapshots, int64_t at)
-{
-	int64_t time = 0;
-	for (size_t i = 0; i < snapshots->count; i++)
-		if (snapshots->list[i].time > time && (!at || snapshots->list[i].time <= at))
-			time = snapshots->list[i].time;
-	return time;
-}
-
-/* "r5" of a cluster that has three: volume 2. Anything else goes to the first. */
-static int new_place(const char *volume, int volumes)
-{
-	long old = *volume == 'r' ? strtol(volume + 1, NULL, 10) : 0;
-	return old > 0 ? (int)((old - 1) % volumes) + 1 : 1;
-}
-
-/* s: a guest's last backup up to then. An old backup alone does not show whether its guest was removed. */
-static enum fate fate_of(const struct snapshots *snapshots, const struct snapshot *s, int64_t at)
-{
-	const struct record *record = &snapshots->record;
-	if (record_lists(record->removed, s->guest) && s->time <= record->time && (!at || at >= record->time))
-		return FATE_REMOVED;
-	if (s->time <= newest(snapshots, at) - WEEK)
-		return FATE_OLD;
-	return strcmp(s->state, "stopped") == 0 ? FATE_STOPPED : FATE_BACK;
-}
-
-bool snapshot_has_expired(const struct record *record, const struct snapshot *s, unsigned days, int64_t now)
-{
-	return record_lists(record->removed, s->guest) && s->time <= record->time &&
-	       now - s->time > (int64_t)days * DAY;
-}
-
-static void append(struct returning **list, size_t *count, struct returning one)
-{
-	*list = xrealloc(*list, (*count + 1) * sizeof **list);
-	(*list)[(*count)++] = one;
-}
-
-static size_t rank(const struct returning *r, char *const *first, size_t firsts)
-{
-	size_t place = 0;
-	while (place < firsts && strcmp(first[place], r->guest) != 0)
-		place++;
-	return r->fate * (firsts + 1) + place;
-}
-
-/* Guests of the same rank keep their order. */
-static void sort_by_rank(struct returning *list, size_t count, char *const *first, size_t firsts)
-{
-	for (size_t i = 1; i < count; i++) {
-		struct returning one = list[i];
-		size_t k = i;
-		for (; k > 0 && rank(&list[k - 1], first, firsts) > rank(&one, first, firsts); k--)
-			list[k] = list[k - 1];
-		list[k] = one;
-	}
-}
-
-size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
-			struct returning **list)
-{
-	size_t count = 0;
-	*list = NULL;
-	for (size_t i = 0; i < snapshots->count; i++) {
-		const struct snapshot *s = &snapshots->list[i];
-		bool superseded =
-			i + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0 && (!at || s[1].time <= at);
-		if (superseded || (at && s->time > at))
-			continue;
-		struct returning one = {"", fate_of(snapshots, s, at), new_place(s->volume, volumes), s};
-		copy_whole(one.guest, sizeof one.guest, s->guest);
-		append(list, &count, one);
-	}
-	for (const char *word = snapshots->record.has ? snapshots->record.has : ""; *word; word = next_word(word)) {
-		struct returning one = {"", FATE_LOST, new_place(word, volumes), NULL};
-		if (sscanf(word, "%*[^/ ]/%32[^ ]", one.guest) == 1 && !snapshots_pick(snapshots, one.guest, at))
-			append(list, &count, one);
-	}
-	sort_by_rank(*list, count, first, firsts);
-	return count;
 }
 
 /* --- checks --------------------------------------------------------------------------------- */
@@ -386,22 +329,6 @@ unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t 
 	if (!record->part)
 		return (unsigned)(now / WEEK % CHECK_PARTS) + 1;
 	return record->damage == DAMAGE_PART ? record->part : record->part % CHECK_PARTS + 1;
-}
-
-const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
-{
-	struct returning *list;
-	const struct snapshot *next = NULL, *first = NULL; /* the list of snapshots is sorted by name */
-	for (size_t i = snapshots_return(snapshots, 0, 1, NULL, 0, &list); i-- > 0;) {
-		const struct snapshot *s = list[i].snapshot;
-		if (list[i].fate > FATE_STOPPED)
-			continue;
-		first = !first || s < first ? s : first;
-		if (strcmp(s->guest, snapshots->record.read) > 0 && (!next || s < next))
-			next = s;
-	}
-	free(list);
-	return next ? next : first;
 }
 
 /* --- times ---------------------------------------------------------------------------------- */

@@ -46,6 +46,7 @@ struct snapshots {
 	struct snapshot *list; /* by guest, the oldest first */
 	size_t count;
 	struct record record;
+	bool damaged; /* the list lacks snapshots whose files cannot be read, and nothing else */
 };
 
 /* Takes restic's list as it comes, for that can have hundreds of megabytes. Begin with all zeros. */
@@ -67,37 +68,21 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second);
 
 /*
- * Adds the backups that only the second destination has, and frees its list. If the first is new since a total loss,
- * only the second knows which guests there were, so its record is taken, too.
+ * Adds the backups that only the second destination has, and frees its list. The later record counts. If the first destination is new since a total loss, only the second knows which guests there were, so its record counts.
  */
 void snapshots_merge(struct snapshots *first, struct snapshots *second);
 
+/* The same backup in the other destination's list, or else the guest's nearest in time; NULL: it has none there. */
+const struct snapshot *snapshots_nearest(const struct snapshots *other, const struct snapshot *s);
+
 /* The fields of a record as restic's tags, with commas between them. Free it. */
 char *record_tags(const struct record *record);
+/* The word after this one in a list such as record.has; "" at its end. */
+const char *record_next_word(const char *word);
+/* The guest's word in record.has, which begins with its volume; NULL: the cluster does not have it. */
+const char *record_volume(const struct record *record, const char *guest);
 /* True if a list such as record.removed has this word. */
 bool record_lists(const char *list, const char *word);
-
-/* What becomes of a guest when everything is restored. Each outcome but the first has to be named. */
-enum fate {
-	FATE_BACK,    /* it comes back as it was */
-	FATE_STOPPED, /* it comes back switched off, as it was at its last backup */
-	FATE_OLD,     /* it comes back switched off: its last backup is a week older than those of the others */
-	FATE_REMOVED, /* it stays away, as a person has removed it */
-	FATE_LOST,    /* the cluster had it, but there is no backup */
-};
-struct returning {
-	char guest[33];
-	enum fate fate;
-	int volume;			 /* its number. Those that the new cluster lacks are shared out */
-	const struct snapshot *snapshot; /* NULL: FATE_LOST */
-};
-
-/*
- * All guests of which the repository knows, as of `at` (0: now), for a cluster with this many volumes. They are sorted
- * by fate, and those named in `first` come before the others. Returns their number; free *list.
- */
-size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
-			struct returning **list);
 
 /* It is of a guest that a person has removed, and older than this many days. restic would keep it for ever. */
 bool snapshot_has_expired(const struct record *record, const struct snapshot *s, unsigned days, int64_t now);
@@ -111,8 +96,6 @@ bool record_check_is_due(const struct record *record, int64_t now);
  * spoiled: when the cluster last saw errors that it has not seen mended; 0: never.
  */
 unsigned record_next_part(const struct record *record, int64_t spoiled, int64_t now);
-/* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */
-const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots);
 
 #define SNAPSHOT_TIME_TEXT 17
 /* "2026-12-23 01:00" */

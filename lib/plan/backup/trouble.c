@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/backup/trouble.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "base/text.h"
 
 /* 9 kbit/s are progress. */
 #define PACE_SECONDS 60
@@ -30,6 +34,24 @@ enum trouble trouble_of(const char *errors)
 			if (strcasestr(errors, *word))
 				return signs[i].trouble;
 	return TROUBLE_OTHER;
+}
+
+const char *trouble_of_listing(const char *errors, char file[65])
+{
+	static const char ignoring[] = "Ignoring \"";
+	const char *all = strstr(errors, "could not load snapshots"), *first = strstr(errors, ignoring);
+	*file = '\0';
+	if (all || !first)
+		return all;
+	for (const char *one = first; one; one = strstr(one + 1, ignoring)) {
+		char *line = xstrndup(one, strcspn(one, "\n"));
+		const enum trouble trouble = trouble_of(line);
+		free(line);
+		if (trouble < TROUBLE_MISSING)
+			return one;
+	}
+	sscanf(first + strlen(ignoring), "%64[0-9a-f]", file);
+	return first;
 }
 
 double pace_idle(struct pace *pace, double now, uint64_t bytes)

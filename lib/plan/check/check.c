@@ -239,8 +239,8 @@ const struct check checks[CHECKS] = {
 [CHECK_RESTORE_RUNNING] = {"restore-running", PART_BACKUP, "volume", WARNING, SHARED | HEALS,
 	"guests are being brought back", ""},
 [CHECK_RESTORE_WAITS] = {"restore-waits", PART_BACKUP, "volume", NOTE, SHARED, "there is no repository yet", ""},
-[CHECK_RESTORE_DIFFERS] = {"restore-differs", PART_BACKUP, "volume", NOTE, SHARED,
-	"guests did not come back as they were", "check them"},
+[CHECK_RESTORE_DONE] = {"restore-done", PART_BACKUP, "volume", NOTE, SHARED,
+	"guests came back, or are missing", "check them"},
 
 [CHECK_TOO_HOT] = {"too-hot", PART_HARDWARE, "part", WARNING, 0,
 	"an Intel processor or DDR5 memory is at its limit", "check the fans"},

@@ -139,7 +139,7 @@ void check_backups(struct evaluation *e)
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const char *volume = facts->cluster->volume[i].name;
 		check_restore_note(e, volume, facts->ha.volume[i].newborn, CHECK_RESTORE_RUNNING);
-		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DIFFERS);
+		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DONE);
 		check_restore_note(e, volume, facts->ha.restore[i], CHECK_RESTORE_WAITS);
 	}
 	if (!profile->backup_to)

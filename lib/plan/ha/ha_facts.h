@@ -30,7 +30,7 @@ struct ha_volume {
 	/* Clauses for people, or "". */
 	char stalled[240];  /* HA_ATTR_STALLED */
 	char newborn[240];  /* it waits for its guests; perhaps after HA_RESTORE_STUCK or HA_RESTORE_NOTHING */
-	char restored[240]; /* guests that did not come back as they were */
+	char restored[240]; /* what a recovery has brought back */
 };
 
 struct ha_guest {

@@ -9,7 +9,7 @@
 
 #include "base/report.h"
 #include "plan/backup/notes.h"
-#include "plan/backup/snapshots.h"
+#include "plan/backup/recovery.h"
 #include "ringctl/self.h"
 
 /*
@@ -63,7 +63,9 @@ struct repository {
 	const char *node; /* this one's name */
 	struct snapshots snapshots;
 	struct notes notes;
-	bool ours[2]; /* of both destinations, after restore_look() */
+	/* Of both destinations, after restore_look(). */
+	bool ours[2];
+	enum listing { LISTING_COMPLETE, LISTING_DAMAGED, LISTING_ABSENT, LISTING_FAILED } listing[2];
 };
 
 /* 0; 1: there is no repository yet; -1: failed. See the report. Free it in any case. */

@@ -152,7 +152,7 @@ static void list_json(const struct snapshots *snapshots, const char *guest)
 void repository_list(const struct self *self, const char *guest, bool json, struct report *report)
 {
 	struct snapshots snapshots;
-	if (restic_snapshots(&snapshots, self->profile.name, 0, report) >= 0)
+	if (restic_snapshots(&snapshots, self->profile.name, 0, report) >= 0 || snapshots.damaged)
 		(json ? list_json : list_table)(&snapshots, guest);
 	snapshots_free(&snapshots);
 }

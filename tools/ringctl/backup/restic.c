@@ -24,6 +24,8 @@
 #define GRACE 20	  /* in which an interrupted restic can remove its lock */
 #define TRIM 10		  /* between two looks at the cache */
 
+#define LISTINGS 3 /* tries for a complete list of snapshots */
+
 void restic_catch_signals(void)
 {
 	await_catch_signals();
@@ -333,20 +335,45 @@ int restic_need_repository(const struct self *self, struct report *report)
 	return result;
 }
 
+static int list_once(struct run *r, struct snapshots *snapshots, const char *cluster, unsigned timeout,
+		     struct report *report)
+{
+	struct snapshots_reader reader = {0};
+	const int result = restic_run_with(
+		r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
+		&(struct restic_care){.bytes = snapshots_read, .user = &reader, .patience = timeout}, report);
+	if (snapshots_take(snapshots, &reader) < 0 && result == 0)
+		return report_error(report, "repository", "restic's list of snapshots is not understood");
+	if (r->status != RESTIC_NO_REPOSITORY)
+		return result;
+	report_error(report, "repository", "does not exist; the first backup makes it");
+	return 1;
+}
+
+/* A snapshot also goes missing when another node forgets it meanwhile, so one try proves no damage. */
 int restic_snapshots(struct snapshots *snapshots, const char *cluster, unsigned patience, struct report *report)
 {
 	struct run r;
-	struct snapshots_reader reader = {0};
-	int result = restic_run_with(
-		&r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
-		&(struct restic_care){.bytes = snapshots_read, .user = &reader, .patience = patience}, report);
-	bool whole = snapshots_take(snapshots, &reader) == 0;
-	if (r.status == RESTIC_NO_REPOSITORY) {
-		report_error(report, "repository", "does not exist; the first backup makes it");
-		result = 1;
-	} else if (result == 0 && !whole) {
-		result = report_error(report, "repository", "restic's list of snapshots is not understood");
+	char file[65];
+	const char *gap;
+	int result;
+	for (int tries = 1;; tries++) {
+		result = list_once(&r, snapshots, cluster, patience, report);
+		gap = result == 0 ? trouble_of_listing(r.errors, file) : NULL;
+		if (!gap || tries == LISTINGS)
+			break;
+		snapshots_free(snapshots);
+		run_free(&r);
 	}
+	snapshots->damaged = gap && *file;
+	if (snapshots->damaged)
+		result = report_error(report, "repository",
+				      "the list of backups is incomplete: snapshots/%s is damaged; move that file out "
+				      "of the repository",
+				      file);
+	else if (gap)
+		result = report_error(report, "repository", "the list of backups is incomplete: %.*s",
+				      (int)strcspn(gap, "\n"), gap);
 	run_free(&r);
 	return result;
 }

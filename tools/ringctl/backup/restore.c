@@ -65,12 +65,14 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 	if (node != site->self.node)
 		return elsewhere(site, node, wish, snapshot->guest);
 	const struct restore_order order = {
-		snapshot, name, volume, wish->off, wish->partial, wish->replace, from->ours[snapshot->copy]};
-	int result = restore_one(site, &order, report);
+		snapshot, name, volume, wish->off, wish->partial, wish->replace, .ours = from->ours[snapshot->copy]};
+	bool copy;
+	int result = restore_one(site, &order, &copy, report);
 	if (result < 0)
 		return -1;
-	printf("%s is %sback as of %s, on %s", name, result ? "only partly " : "",
-	       snapshot_time_format(snapshot->time, when), guest_site_volume_name(site, volume));
+	printf("%s is %sback as of %s, on %s%s", name, result ? "only partly " : "",
+	       snapshot_time_format(snapshot->time, when), guest_site_volume_name(site, volume),
+	       restore_source(site, copy));
 	if (result)
 		printf("; it is switched off, and lacks what is named below");
 	else if (wish->as || wish->off)
@@ -138,17 +140,16 @@ static int bring_one(const struct guest_site *site, const struct wish *wish, con
 	return bring(site, wish, from, s, report);
 }
 
-void restore_say(const struct guest_site *site, const struct returning *r)
+void restore_say(const struct guest_site *site, const struct returning *r, bool copy)
 {
 	const char *volume = guest_site_volume_name(site, r->volume);
 	char when[SNAPSHOT_TIME_TEXT];
-	if (r->fate == FATE_BACK)
-		printf("%s is back on %s\n", r->guest, volume);
-	else if (r->fate == FATE_STOPPED)
-		printf("%s is back on %s, switched off as it was\n", r->guest, volume);
-	else if (r->fate == FATE_OLD)
-		printf("%s is back on %s, switched off: its last backup is of %s\n", r->guest, volume,
-		       snapshot_time_format(r->snapshot->time, when));
+	if (r->fate < FATE_REMOVED)
+		printf("%s is back on %s%s%s%s\n", r->guest, volume,
+		       r->fate == FATE_OLD	 ? ", switched off: its last backup is of "
+		       : r->fate == FATE_STOPPED ? ", switched off as it was, as of "
+						 : ", as of ",
+		       snapshot_time_format(r->snapshot->time, when), restore_source(site, copy));
 	else if (r->fate == FATE_REMOVED)
 		printf("%s is left out, as it had been removed; to have it, run: ringctl restore %s\n", r->guest,
 		       r->guest);
@@ -175,7 +176,7 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 		if (guest_resource_volume(list[i].guest, known, report) < 0)
 			result = -1;
 		else if (!*known && list[i].fate >= FATE_REMOVED)
-			restore_say(site, &list[i]);
+			restore_say(site, &list[i], false);
 		else if (!*known && bring(site, &one, from, list[i].snapshot, report) < 0)
 			result = report_error(report, list[i].guest, "is still missing");
 	}
@@ -197,6 +198,11 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 				  &foreign, report);
 	if (foreign)
 		report_warning(report, NULL, "no backups are made: " HA_FOREIGN_BACKUPS);
+	if (result == 0 && !at &&
+	    (repository.listing[0] == LISTING_DAMAGED || repository.listing[1] == LISTING_DAMAGED))
+		result = report_error(
+			report, NULL,
+			"the newest backup may be the damaged one; choose one of 'ringctl backup list' with --at");
 	if (result == 0)
 		result = wish->all ? bring_all(site, wish, &repository, at, report)
 				   : bring_one(site, wish, &repository, report);

@@ -14,10 +14,14 @@ struct restore_order {
 	bool partial;  /* it is kept, switched off, even if something is missing */
 	bool replace;  /* it takes the place of the guest of this name, which is on that volume */
 	bool ours;     /* this installation owns the repository, and may lock it */
+	bool preload;  /* for restore_fetch(): the files only wait for its next call, which need not read them again */
 };
 
-/* Brings a guest back, whole or not at all. 0; 1: only a part is back, as the order allows; -1: see the report. */
-int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report);
+/*
+ * Brings a guest back, whole or not at all. Damaged data is taken from the other destination. *copy: it came from the
+ * second. 0; 1: only a part is back, as the order allows; -1: see the report.
+ */
+int restore_one(const struct guest_site *site, const struct restore_order *order, bool *copy, struct report *report);
 
 /*
  * Fills the new folder with the files of the backup, which need at least this much room. What has arrived stays on the
@@ -41,15 +45,20 @@ int restore_is_complete(const struct snapshot *snapshot, struct report *report);
 const struct snapshot *restore_pick(const struct snapshots *snapshots, const char *guest, const char *at,
 				    struct report *report);
 
-/* Prints what has become of a guest when all were restored. */
-void restore_say(const struct guest_site *site, const struct returning *r);
+/* Prints what has become of a guest when all were restored. copy: as restore_one() has set it. */
+void restore_say(const struct guest_site *site, const struct returning *r, bool copy);
 
-/* Where backups are looked for. Without a second destination, the last two are the first. */
+/* restore_summary.c: remembers on a newborn volume from which backup this guest has come back. */
+void restore_summary_add(const struct guest_site *site, const struct returning *r, bool copy, struct report *report);
+/* A sentence about the volume's finished recovery, to free; NULL: nothing was to be done, and nothing is in doubt. */
+char *restore_summary(const struct guest_site *site, int volume, const struct repository *from, int64_t at,
+		      const struct returning *list, size_t count);
+
+/* Where backups are looked for. Without a second destination, the last is the first. */
 enum restore_from {
 	FROM_FIRST,
 	FROM_COPY,
-	FROM_BOTH,   /* the first has to answer */
-	FROM_EITHER, /* it may have burnt */
+	FROM_EITHER, /* both are asked, but one may have burnt */
 };
 
 /*
@@ -58,6 +67,12 @@ enum restore_from {
  */
 int restore_look(struct repository *repository, const struct guest_site *site, enum restore_from from, bool *foreign,
 		 struct report *report);
+
+/* The same for the destination that is not this one. */
+int restore_look_other(struct repository *repository, const struct guest_site *site, bool copy, struct report *report);
+
+/* ", from the first destination" or the second; "" if there is only one. */
+const char *restore_source(const struct guest_site *site, bool copy);
 
 /*
  * `ringctl restore --newborn`: brings the guests of newborn volumes back that are in use here, and ends when all are

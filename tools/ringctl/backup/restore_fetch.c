@@ -90,7 +90,7 @@ static int transfer(struct fetch *f, struct report *report)
 		backup_note_time(guest_site_node(make->site), NOTE_VERIFIED, restic_place(), -time(NULL), report);
 	else if (result > 0 && (trouble == TROUBLE_LINE || !f->order->partial))
 		return -1;
-	return result;
+	return trouble >= TROUBLE_MISSING && !f->order->partial ? 1 : result;
 }
 
 /* It takes the place of the new folder, which is still empty. */
@@ -125,6 +125,8 @@ static int fill(struct fetch *f, uint64_t least, struct report *report)
 	uint64_t size, there = source_allocated(f->folder);
 	f->tight = f->order->snapshot->bytes > there + room(f, &size);
 	int result = guest_make_room(f->make, least > there ? least - there : 0, report) < 0 ? -1 : transfer(f, report);
+	if (f->order->preload && !f->full)
+		return result;
 	if (is_enough(f, result) && f->order->snapshot->format >= 2) {
 		const int joined = join_all(f->folder, report);
 		result = joined ? joined : result;

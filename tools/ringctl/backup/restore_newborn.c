@@ -22,12 +22,14 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "sys/await.h"
 #include "sys/backup_notes.h"
+#include "sys/event_log.h"
 #include "sys/publish.h"
 
 /* Seconds between two attempts; each pause is twice as long as the one before. */
 #define PAUSE 30
 #define PAUSE_MAX 600
 #define FAILURES 3 /* after so many attempts people are told: a network may come late */
+#define LATE 300   /* seconds for which one destination waits for the other, which may have newer backups */
 
 struct newborn {
 	struct guest_site site;
@@ -36,12 +38,18 @@ struct newborn {
 	unsigned failures;	   /* attempts in a row that did not bring everything */
 	char *said[NODES_MAX + 1]; /* by volume: the last error in the journal */
 	bool read[NODES_MAX + 1];  /* by volume: its last attempt could read the repository */
+	bool waited;		   /* for a late destination, in vain */
 };
 
 /* For `ringctl status` on all nodes. clause NULL: there is nothing to tell any more. 0 or -1. */
 static int tell(struct newborn *n, const char *kind, int volume, const char *clause)
 {
-	char *line = clause ? xstrndup(clause, utf8_cut(clause, sizeof(struct note){0}.value - 1)) : NULL;
+	static const char more[] = " ... (more in the journal)";
+	const size_t room = sizeof(struct note){0}.value;
+	char *line = !clause ? NULL
+		     : strlen(clause) < room
+			     ? xstrdup(clause)
+			     : xasprintf("%.*s%s", (int)utf8_cut(clause, room - sizeof more), clause, more);
 	for (char *c = line; c && *c; c++)
 		*c = (unsigned char)*c < ' ' ? ' ' : *c;
 	int result = backup_note(guest_site_node(&n->site), kind, guest_site_volume_name(&n->site, volume), line,
@@ -73,41 +81,46 @@ static bool is_newborn(const struct newborn *n, int volume)
 
 /* --- one volume ----------------------------------------------------------------------------- */
 
-/*
- * Pacemaker may still know a guest whose volume was lost with both its halves. If the guest had moved there since its
- * backup, that volume is restored without it, and Pacemaker forgets it only then.
- */
-static int is_there(struct newborn *n, const struct returning *r)
+/* The guests that belong here may be others than at the last backup. Pacemaker notes each before it forgets it. */
+static int place_guests(struct newborn *n, struct returning **list, size_t *count)
 {
-	char known[4] = "";
-	if (guest_site_has(&n->site, r->volume, r->guest))
-		return 1;
-	if (guest_resource_volume(r->guest, known, &n->report) < 0)
-		return -1;
-	if (!*known || strcmp(known, guest_site_volume_name(&n->site, r->volume)) == 0)
-		return 0;
-	if (r->fate < FATE_REMOVED && notes_find(&n->repository.notes, NOTE_NEWBORN, known))
-		return report_error(&n->report, r->guest, "may be on %s, which is not restored yet", known);
-	return 1;
+	struct notes *notes = &n->repository.notes;
+	struct guest_resource *known = NULL;
+	const int guests = guest_resources(&known, &n->report);
+	notes_free(notes);
+	const int result = guests < 0 ? -1 : backup_notes_ask(notes, &n->site.self.profile, &n->report);
+	for (size_t i = 0; i < notes->count; i++) {
+		const struct note *note = &notes->list[i];
+		const char *guest = note->name + strlen(NOTE_AWAITED), *volume = strchr(note->value, ' ');
+		if (starts_with(note->name, NOTE_AWAITED) && note == notes_find(notes, NOTE_AWAITED, guest) && volume &&
+		    guest_site_volume(&n->site, volume + 1))
+			*count = recovery_place(list, *count, guest, guest_site_volume(&n->site, volume + 1));
+	}
+	for (int i = 0; i < guests; i++)
+		*count = recovery_place(list, *count, known[i].name, guest_site_volume(&n->site, known[i].volume));
+	free(known);
+	return result;
 }
 
 /* 0: it is there now, or cannot come; -1: see the report. */
-static int bring(struct newborn *n, const struct returning *r, struct text *news)
+static int bring(struct newborn *n, const struct returning *r)
 {
 	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate != FATE_BACK,
 					    .ours = r->snapshot && n->repository.ours[r->snapshot->copy]};
-	int there = is_there(n, r);
-	if (there < 0 || (!there && r->fate < FATE_REMOVED && restore_one(&n->site, &order, &n->report) < 0))
+	char known[4] = "";
+	bool copy = false;
+	if (guest_site_has(&n->site, r->volume, r->guest))
+		return 0;
+	if (guest_resource_volume(r->guest, known, &n->report) < 0)
 		return -1;
-	if (!there)
-		restore_say(&n->site, r);
-	if (r->fate == FATE_OLD && guest_site_has(&n->site, r->volume, r->guest))
-		text_add(news, ", %s is switched off as its backup is old", r->guest);
-	if (r->fate == FATE_STOPPED && guest_site_has(&n->site, r->volume, r->guest))
-		text_add(news, ", %s is switched off as it was", r->guest);
-	if (r->fate == FATE_LOST && !there)
-		text_add(news, ", %s has no backup", r->guest);
-	return 0;
+	if (*known && guest_site_volume(&n->site, known) != r->volume) /* a person was quicker */
+		return 0;
+	const int result = r->fate < FATE_REMOVED ? restore_one(&n->site, &order, &copy, &n->report) : 0;
+	if (r->fate < FATE_REMOVED && guest_site_has(&n->site, r->volume, r->guest))
+		restore_summary_add(&n->site, r, copy, &n->report);
+	if (result == 0)
+		restore_say(&n->site, r, copy);
+	return result;
 }
 
 /* A volume that is stuck at a guest stays so while it is tried again. One that waited for the repository does not. */
@@ -129,24 +142,13 @@ static void tell_missing(struct newborn *n, int volume, const struct returning *
 
 static int tell_news(struct newborn *n, int volume, const char *news)
 {
-	char *clause = xasprintf("%lld %s is back from the backup, but%s", (long long)time(NULL),
-				 guest_site_volume_name(&n->site, volume), news + 1);
+	char *clause = xasprintf("%lld %s", (long long)time(NULL), news);
 	int result = tell(n, NOTE_RESTORED, volume, clause);
-	alert(n, strchr(clause, ' ') + 1);
+	EVENT_LOG(n->site.root, .kind = "restore", .subject = guest_site_volume_name(&n->site, volume), .state = "ok",
+		  .text = news);
+	alert(n, news);
 	free(clause);
 	return result;
-}
-
-/* The first destination may come back with newer backups, so people have to know how old these are. */
-static void add_copies(struct text *news, int volume, const struct returning *list, size_t count)
-{
-	char when[SNAPSHOT_TIME_TEXT];
-	int64_t oldest = INT64_MAX;
-	for (const struct returning *r = list; r < list + count; r++)
-		if (r->volume == volume && r->fate < FATE_REMOVED && r->snapshot->copy && r->snapshot->time < oldest)
-			oldest = r->snapshot->time;
-	if (oldest < INT64_MAX)
-		text_add(news, ", from the second destination, as of %s", snapshot_time_format(oldest, when));
 }
 
 /* Pacemaker has to know exactly the guests of the volume before the cluster may be healthy. */
@@ -180,20 +182,10 @@ static int64_t wanted_time(struct newborn *n)
 	return at;
 }
 
-static int fill(struct newborn *n, int volume)
+static int bring_all(struct newborn *n, int volume, int64_t at, const struct returning *list, size_t count)
 {
-	const int64_t at = wanted_time(n);
-	if (at < 0)
-		return -1;
-	const struct cluster *cluster = &n->site.self.cluster;
-	const struct profile_list *first = &cluster->profile->restore_first;
-	struct returning *list;
-	struct text news = TEXT_NULL;
-	bool lost = false;
-	size_t count = snapshots_return(&n->repository.snapshots, at, cluster->n, first->items, first->count, &list),
-	       back = 0;
-	int result = guest_site_reconcile(&n->site, &n->report);
-	add_copies(&news, volume, list, count);
+	size_t back = 0, lost = 0;
+	int result = 0;
 	for (size_t i = 0; i < count && !await_cancelled; i++) {
 		if (list[i].volume != volume)
 			continue;
@@ -201,17 +193,57 @@ static int fill(struct newborn *n, int volume)
 			tell_missing(n, volume, list, count);
 			back++;
 		}
-		lost |= list[i].fate == FATE_LOST && !guest_site_has(&n->site, volume, list[i].guest);
-		if (bring(n, &list[i], &news) < 0)
+		lost += list[i].fate == FATE_LOST && !guest_site_has(&n->site, volume, list[i].guest);
+		if (bring(n, &list[i]) < 0)
 			result = -1;
 	}
-	result = result < 0 || await_cancelled ? -1 : finish(n, volume, news.s);
+	if (result < 0 || await_cancelled)
+		return -1;
+	char *news = restore_summary(&n->site, volume, &n->repository, at, list, count);
+	result = finish(n, volume, news);
+	for (size_t i = 0; i < count && result == 0; i++)
+		if (list[i].volume == volume)
+			backup_notes_drop(&n->repository.notes, NOTE_AWAITED, list[i].guest, &n->report);
 	if (result == 0) {
 		guest_say(&n->report);
+		if (news)
+			printf("%s\n", news);
 		printf("%s has %s: %zu\n", guest_site_volume_name(&n->site, volume),
-		       lost ? "those of its guests that had a backup" : "all its guests from the backup", back);
+		       lost || n->repository.listing[0] || n->repository.listing[1]
+			       ? "those of its guests that had a backup"
+			       : "all its guests from the backup",
+		       back);
 	}
-	text_free(&news);
+	free(news);
+	return result;
+}
+
+/* A mistyped year must not end the recovery without any guest. */
+static int check_date(struct newborn *n, int64_t at)
+{
+	const struct snapshots *all = &n->repository.snapshots;
+	char wanted[SNAPSHOT_TIME_TEXT];
+	for (size_t i = 0; i < all->count; i++)
+		if (all->list[i].time <= at)
+			return 0;
+	return !at || !all->count ? 0
+				  : report_error(&n->report, NULL,
+						 "all backups are later than %s; run 'ringctl restore --all --at "
+						 "DATE', and remove /srv/r*/" RESTORE_MARK,
+						 snapshot_time_format(at, wanted));
+}
+
+static int fill(struct newborn *n, int volume)
+{
+	const struct cluster *cluster = &n->site.self.cluster;
+	const struct profile_list *first = &cluster->profile->restore_first;
+	const int64_t at = wanted_time(n);
+	if (at < 0 || check_date(n, at) < 0)
+		return -1;
+	struct returning *list;
+	size_t count = snapshots_return(&n->repository.snapshots, at, cluster->n, first->items, first->count, &list);
+	guest_site_reconcile(&n->site, &n->report); /* if that fails, finish() tries again */
+	const int result = place_guests(n, &list, &count) < 0 ? -1 : bring_all(n, volume, at, list, count);
 	free(list);
 	return result;
 }
@@ -245,14 +277,35 @@ static void complain(struct newborn *n, int volume, bool no_repository)
 	free(clause);
 }
 
+/* After a fire, the disk from home is there before the internet. Returns like restore_look(). */
+static int look(struct newborn *n, int volume)
+{
+	const enum listing *listing = n->repository.listing;
+	for (struct await wait = await_begin(LATE, PAUSE);;) {
+		bool foreign;
+		const int result = restore_look(&n->repository, &n->site, FROM_EITHER, &foreign, &n->report);
+		if (foreign)
+			alert(n, "no backups are made: " HA_FOREIGN_BACKUPS);
+		if (result != 0 || n->waited || (listing[0] != LISTING_FAILED && listing[1] != LISTING_FAILED))
+			return result;
+		char *clause =
+			xasprintf("%s waits up to %d minutes for the %s destination, which may have newer backups",
+				  guest_site_volume_name(&n->site, volume), LATE / 60,
+				  listing[0] == LISTING_FAILED ? "first" : "second");
+		tell(n, NOTE_NEWBORN, volume, clause);
+		free(clause);
+		n->waited = !await_more(&wait);
+		if (n->waited)
+			return 0;
+		report_free(&n->report);
+		repository_free(&n->repository);
+	}
+}
+
 /* True: the volume has its guests. */
 static bool attempt(struct newborn *n, int volume)
 {
-	bool foreign; /* the first destination has the newer backups, so it gets a second chance */
-	int result =
-		restore_look(&n->repository, &n->site, n->failures ? FROM_EITHER : FROM_BOTH, &foreign, &n->report);
-	if (foreign)
-		alert(n, "no backups are made: " HA_FOREIGN_BACKUPS);
+	int result = look(n, volume);
 	bool read = result == 0;
 	if (read)
 		result = fill(n, volume);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -19,6 +20,7 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
+#include "sys/await.h"
 #include "sys/event_log.h"
 #include "sys/backup_notes.h"
 
@@ -122,6 +124,9 @@ struct job {
 	struct guest_facts facts; /* of the definition in the backup */
 	char *from, *to;	  /* the guest's folder then and now */
 	bool lacks;		  /* something could not be restored */
+	bool unreadable;	  /* the backup was at fault, so another destination may help */
+	bool twin;		  /* the guest exists under another name */
+	bool copy;		  /* the destination that was read last */
 };
 
 static bool has_thin_disk(const struct guest_facts *facts)
@@ -133,11 +138,11 @@ static bool has_thin_disk(const struct guest_facts *facts)
 }
 
 /* Thin disks need less than their size, but how much is not known exactly, and not at all for a backup of 0.2.0. */
-static int fetch(struct job *job, struct report *report)
+static int fetch(struct job *job, const struct restore_order *order, struct report *report)
 {
-	const struct snapshot *s = job->order->snapshot;
+	const struct snapshot *s = order->snapshot;
 	uint64_t least = has_thin_disk(&job->facts) && s->allocated < s->bytes ? s->allocated : s->bytes;
-	return restore_fetch(&job->make, job->order, least, report);
+	return restore_fetch(&job->make, order, least, report);
 }
 
 /* --- making it a guest ---------------------------------------------------------------------- */
@@ -220,24 +225,102 @@ static int check_identity(const struct job *job, struct report *report)
 	return result;
 }
 
+static int turn_to(struct job *job, bool copy, struct report *report)
+{
+	const struct guest_site *site = job->make.site;
+	job->copy = copy;
+	return site->self.profile.backup_copy_to ? restic_begin_at(&site->self, site->root, copy, report) : 0;
+}
+
+/* From one destination. 0; 1: something is damaged or missing; -1: failed. See the report. */
+static int obtain(struct job *job, const struct restore_order *order, struct report *report)
+{
+	if (turn_to(job, order->snapshot->copy, report) < 0)
+		return -1;
+	guest_facts_free(&job->facts);
+	/* The guest that is replaced may have the only TPM that opens these disks. */
+	const int lacks =
+		examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
+	const int twin = lacks < 0 ? -1 : check_identity(job, report);
+	job->unreadable = lacks != 0;
+	job->twin = twin > 0;
+	if (twin < 0 || (lacks && !order->partial))
+		return twin < 0 ? -1 : 1;
+	const int result = fetch(job, order, report);
+	job->unreadable |= result > 0;
+	return result ? result : lacks;
+}
+
+/*
+ * The other destination has the same backup, or one that shares most of its blocks. restic fetches only what the folder
+ * lacks, so each fills the gaps of the other. True: the guest is complete.
+ */
+static bool obtain_other(struct job *job, struct report *said, struct report *report)
+{
+	const struct snapshot *s = job->order->snapshot;
+	struct restore_order order = *job->order;
+	struct repository other;
+	char when[SNAPSHOT_TIME_TEXT];
+	bool complete = false;
+	const bool listed = restore_look_other(&other, job->make.site, s->copy, said) == 0;
+	order.snapshot = listed ? snapshots_nearest(&other.snapshots, s) : NULL;
+	order.ours = other.ours[!s->copy];
+	order.partial = false;
+	if (order.snapshot && order.snapshot->time == s->time) {
+		complete = obtain(job, &order, said) == 0;
+	} else if (order.snapshot && !job->order->partial) { /* a gap would keep data of another day */
+		order.preload = true;
+		if (restore_fetch(&job->make, &order, 0, said) == 0)
+			report_add(report, SEVERITY_NOTE, s->guest,
+				   "the other destination lacks this backup, but can supply blocks; for its own, use%s "
+				   "--at '%s'",
+				   s->copy ? "" : " --copy", snapshot_time_format(order.snapshot->time, when));
+	}
+	repository_free(&other);
+	return complete;
+}
+
+/* Moves the messages over, as this severity at most. */
+static void pass_on(struct report *from, enum severity most, struct report *to)
+{
+	for (size_t i = 0; i < from->count; i++)
+		report_add(to, MIN(from->messages[i].severity, most), from->messages[i].where, "%s",
+			   from->messages[i].text);
+	report_free(from);
+}
+
+static int obtain_from_either(struct job *job, struct report *report)
+{
+	struct restore_order whole = *job->order;
+	struct report first = REPORT_NULL, second = REPORT_NULL;
+	whole.partial = false;
+	const int result = obtain(job, &whole, &first);
+	if (result == 0 || !job->unreadable || await_cancelled) {
+		pass_on(&first, SEVERITY_ERROR, report);
+		return result == 0 ? 0 : -1;
+	}
+	char *why = report_first_error(&first);
+	report_warning(report, whole.snapshot->copy ? "second destination" : "first destination", "%s", why);
+	if (trouble_of(why) >= TROUBLE_MISSING)
+		backup_note_time(guest_site_node(job->make.site), NOTE_VERIFIED, restic_place(), -time(NULL), report);
+	free(why);
+	report_free(&first);
+	const bool complete = obtain_other(job, &second, report);
+	pass_on(&second, SEVERITY_WARNING, report);
+	return complete ? 0 : obtain(job, job->order, report);
+}
+
 static int fill(struct job *job, struct report *report)
 {
 	const struct restore_order *order = job->order;
-	/* The guest that is replaced may have the only TPM that opens these disks. */
-	int result = examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
-	const int twin = result < 0 ? -1 : check_identity(job, report);
-	if (twin < 0)
-		return -1;
-	job->lacks = result;
-	if (job->lacks && !order->partial)
-		return refuse_part(job, report);
-	result = fetch(job, report);
+	int result = job->make.site->self.profile.backup_copy_to ? obtain_from_either(job, report)
+								 : obtain(job, order, report);
 	if (result > 0 && !order->partial)
 		return refuse_part(job, report);
-	job->lacks |= result > 0;
+	job->lacks = result > 0;
 	if (result >= 0 && strcmp(order->snapshot->guest, order->name) != 0)
 		result = become_copy(job, report);
-	else if (result >= 0 && (order->off || job->lacks || twin))
+	else if (result >= 0 && (order->off || job->lacks || job->twin))
 		result = switch_off(&job->make, report);
 	name_missing_media(job, report);
 	return result < 0 ? -1 : guest_land_definition(job->make.folder, job->from, job->to, report);
@@ -312,12 +395,14 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 	return result;
 }
 
-static int restore_guest(const struct guest_site *site, const struct restore_order *order, struct report *report)
+static int restore_guest(const struct guest_site *site, const struct restore_order *order, bool *copy,
+			 struct report *report)
 {
 	if (order->replace && guest_claim(site, order->volume, order->name, OPERATION_RESTORE, report) < 0)
 		return -1;
 	const struct snapshot *s = order->snapshot;
 	struct job job = {.order = order,
+			  .copy = s->copy,
 			  .make = GUEST_MAKE_NULL,
 			  .from = guest_place(s->volume, s->guest),
 			  .to = guest_place(guest_site_volume_name(site, order->volume), order->name)};
@@ -325,10 +410,9 @@ static int restore_guest(const struct guest_site *site, const struct restore_ord
 	int result = (order->replace ? guest_make_begin_again : guest_make_begin)(&job.make, site, order->volume,
 										  order->name, report);
 	restic_catch_signals();
-	if (result == 0 && site->self.profile.backup_copy_to)
-		result = restic_begin_at(&site->self, site->root, s->copy, report);
 	if (result == 0)
 		result = fill(&job, report);
+	*copy = job.copy;
 	if (result == 0)
 		result = guest_make_new_generation(&job.make, report);
 	if (result == 0)
@@ -349,18 +433,19 @@ static int restore_guest(const struct guest_site *site, const struct restore_ord
 	return result < 0 ? -1 : job.lacks;
 }
 
-int restore_one(const struct guest_site *site, const struct restore_order *order, struct report *report)
+int restore_one(const struct guest_site *site, const struct restore_order *order, bool *copy, struct report *report)
 {
 	char when[SNAPSHOT_TIME_TEXT];
 	const size_t earlier = report->count; /* messages about other guests */
-	const int result = restore_guest(site, order, report);
+	*copy = order->snapshot->copy;
+	const int result = restore_guest(site, order, copy, report);
 	char *why = report->count > earlier && result != 0
 			    ? report_first_error(&(struct report){.messages = report->messages + earlier,
 								  .count = report->count - earlier})
 			    : NULL;
-	char *text = xasprintf("%sfrom the backup of %s of %s%s%s", result > 0 ? "only partly, " : "",
+	char *text = xasprintf("%sfrom the backup of %s of %s%s%s%s", result > 0 ? "only partly, " : "",
 			       order->snapshot->guest, snapshot_time_format(order->snapshot->time, when),
-			       why ? ": " : "", why ? why : "");
+			       restore_source(site, *copy), why ? ": " : "", why ? why : "");
 	EVENT_LOG(site->root, .kind = "restore", .subject = order->name, .person = getenv("RINGLET_USER"),
 		  .state = result == 0 ? "ok" : "failed", .text = text);
 	free(text);

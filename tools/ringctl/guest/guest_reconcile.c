@@ -20,8 +20,10 @@
 #include "guest_pacemaker.h"
 #include "guest_read.h"
 #include "guest_site.h"
+#include "plan/backup/backup_names.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
+#include "sys/backup_notes.h"
 #include "sys/publish.h"
 
 #define SEEN "/run/ringlet/guests"
@@ -178,6 +180,19 @@ static bool is_there(const struct finds *finds, int volume, const char *name)
 	return false;
 }
 
+/* Only Pacemaker knows of a guest that was made or moved after the last backup, so a recovery has to learn of it. */
+static int forget(const struct guest_site *site, const struct guest_resource *guest, struct report *report)
+{
+	char *mark = xasprintf("%s" RESTORE_MARKED, site->root, guest->volume);
+	char *value = xasprintf("%lld %s", (long long)time(NULL), guest->volume);
+	const int result = access(mark, F_OK) == 0
+				   ? backup_note(guest_site_node(site), NOTE_AWAITED, guest->name, value, report)
+				   : 0;
+	free(value);
+	free(mark);
+	return result < 0 ? -1 : guest_resource_remove(guest->name, report);
+}
+
 /* Looks only at volumes that could be read; of the others it is unknown which guests are gone. */
 static int remove_gone(const struct finds *finds, const struct guest_site *site, const bool *readable,
 		       const struct guest_resource *list, int count, struct report *report)
@@ -187,7 +202,7 @@ static int remove_gone(const struct finds *finds, const struct guest_site *site,
 		int volume = guest_site_volume(site, list[i].volume);
 		if (volume && readable[volume] && !is_there(finds, volume, list[i].name) &&
 		    guest_leaving(site->root, list[i].volume, list[i].name, NULL) != MOVE_GONE &&
-		    guest_resource_remove(list[i].name, report) < 0)
+		    forget(site, &list[i], report) < 0)
 			result = -1;
 	}
 	return result;

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/backup/recovery.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+
+#define DAY (24 * 3600)
+#define WEEK (7 * DAY)
+
+static int64_t newest(const struct snapshots *snapshots, int64_t at)
+{
+	int64_t time = 0;
+	for (size_t i = 0; i < snapshots->count; i++)
+		if (snapshots->list[i].time > time && (!at || snapshots->list[i].time <= at))
+			time = snapshots->list[i].time;
+	return time;
+}
+
+/* "r5" of a cluster that has three: volume 2. Anything else goes to the first. */
+static int new_place(const char *volume, int volumes)
+{
+	long old = *volume == 'r' ? strtol(volume + 1, NULL, 10) : 0;
+	return old > 0 ? (int)((old - 1) % volumes) + 1 : 1;
+}
+
+/* The guest may have moved since this backup. */
+static const char *last_volume(const struct record *record, const struct snapshot *s)
+{
+	const char *volume = record_volume(record, s->guest);
+	return volume && record->time >= s->time ? volume : s->volume;
+}
+
+/* s: a guest's last backup up to then. An old backup alone does not show whether its guest was removed. */
+static enum fate fate_of(const struct snapshots *snapshots, const struct snapshot *s, int64_t at)
+{
+	const struct record *record = &snapshots->record;
+	if (record_lists(record->removed, s->guest) && s->time <= record->time && (!at || at >= record->time))
+		return FATE_REMOVED;
+	if (s->time <= newest(snapshots, at) - WEEK)
+		return FATE_OLD;
+	return strcmp(s->state, "stopped") == 0 ? FATE_STOPPED : FATE_BACK;
+}
+
+static void append(struct returning **list, size_t *count, struct returning one)
+{
+	*list = xrealloc(*list, (*count + 1) * sizeof **list);
+	(*list)[(*count)++] = one;
+}
+
+static size_t rank(const struct returning *r, char *const *first, size_t firsts)
+{
+	size_t place = 0;
+	while (place < firsts && strcmp(first[place], r->guest) != 0)
+		place++;
+	return r->fate * (firsts + 1) + place;
+}
+
+/* Guests of the same rank keep their order. */
+static void sort_by_rank(struct returning *list, size_t count, char *const *first, size_t firsts)
+{
+	for (size_t i = 1; i < count; i++) {
+		struct returning one = list[i];
+		size_t k = i;
+		for (; k > 0 && rank(&list[k - 1], first, firsts) > rank(&one, first, firsts); k--)
+			list[k] = list[k - 1];
+		list[k] = one;
+	}
+}
+
+size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
+			struct returning **list)
+{
+	size_t count = 0;
+	*list = NULL;
+	for (size_t i = 0; i < snapshots->count; i++) {
+		const struct snapshot *s = &snapshots->list[i];
+		bool superseded =
+			i + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0 && (!at || s[1].time <= at);
+		if (superseded || (at && s->time > at))
+			continue;
+		struct returning one = {"", fate_of(snapshots, s, at),
+					new_place(last_volume(&snapshots->record, s), volumes), s};
+		memcpy(one.guest, s->guest, sizeof one.guest);
+		append(list, &count, one);
+	}
+	for (const char *word = snapshots->record.has ? snapshots->record.has : ""; *word;
+	     word = record_next_word(word)) {
+		struct returning one = {"", FATE_LOST, new_place(word, volumes), NULL};
+		if (sscanf(word, "%*[^/ ]/%32[^ ]", one.guest) == 1 && !snapshots_pick(snapshots, one.guest, at))
+			append(list, &count, one);
+	}
+	sort_by_rank(*list, count, first, firsts);
+	return count;
+}
+
+size_t recovery_place(struct returning **list, size_t count, const char *guest, int volume)
+{
+	struct returning lost = {"", FATE_LOST, volume, NULL};
+	snprintf(lost.guest, sizeof lost.guest, "%s", guest);
+	for (size_t i = 0; i < count; i++) {
+		struct returning *r = &(*list)[i];
+		if (strcmp(r->guest, guest) != 0)
+			continue;
+		if (r->fate == FATE_REMOVED) /* its backups may be of an earlier guest with this name */
+			r->fate = FATE_OLD;
+		r->volume = volume;
+		return count;
+	}
+	append(list, &count, lost);
+	return count;
+}
+
+const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
+{
+	struct returning *list;
+	const struct snapshot *next = NULL, *first = NULL; /* the list of snapshots is sorted by name */
+	for (size_t i = snapshots_return(snapshots, 0, 1, NULL, 0, &list); i-- > 0;) {
+		const struct snapshot *s = list[i].snapshot;
+		if (list[i].fate > FATE_STOPPED)
+			continue;
+		first = !first || s < first ? s : first;
+		if (strcmp(s->guest, snapshots->record.read) > 0 && (!next || s < next))
+			next = s;
+	}
+	free(list);
+	return next ? next : first;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_RECOVERY_H
+#define RINGLET_RECOVERY_H
+
+/* Which guests a recovery has to find, where each belongs, and which backup it gets. Pure. */
+
+#include "plan/backup/snapshots.h"
+
+/* What becomes of a guest when everything is restored. Each outcome but the first has to be named. */
+enum fate {
+	FATE_BACK,    /* it comes back as it was */
+	FATE_STOPPED, /* it comes back switched off, as it was at its last backup */
+	FATE_OLD,     /* it comes back switched off: its last backup is a week older than those of the others */
+	FATE_REMOVED, /* it stays away, as a person has removed it */
+	FATE_LOST,    /* the cluster had it, but there is no backup */
+};
+struct returning {
+	char guest[33];
+	enum fate fate;
+	int volume;			 /* its number. Those that the new cluster lacks are shared out */
+	const struct snapshot *snapshot; /* NULL: FATE_LOST */
+};
+
+/*
+ * All guests of which the repository knows, as of `at` (0: now), for a cluster with this many volumes. They are sorted
+ * by fate, and those named in `first` come before the others. Returns their number; free *list.
+ */
+size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volumes, char *const *first, size_t firsts,
+			struct returning **list);
+
+/* The cluster has or had this guest on that volume, which counts more than the repository. Returns the new count. */
+size_t recovery_place(struct returning **list, size_t count, const char *guest, int volume);
+
+/* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */
+const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots);
+
+#endif

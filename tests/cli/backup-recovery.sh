@@ -1,0 +1,93 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Which backups a recovery takes, and what it says of them. Arguments: its functions.
+# shellcheck disable=SC2154,SC2317
+set -eu
+. tests/fake/backups.sh
+spoil() { chmod u+w "$1" && printf XXXX | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; } # FILE OFFSET
+copy_all() { RESTIC_FROM_PASSWORD='pass word;#' at=/run/far by_hand copy --from-repo /run/nas; }
+knows() { # GUEST: Pacemaker has it on r1, which is then lost
+	restores 0 'is back' "$1" --volume r1
+	rm -r "${guests:?}/$1"
+}
+
+damaged_list() {
+	store r1/db -1
+	local file=(/run/nas/snapshots/*)
+	store r1/db -2
+	spoil "${file[0]}" 50
+	for command in list take-over verify; do says 1 "incomplete: snapshots/${file[0]##*/} is damaged" backup $command; done
+	restores 1 'may be the damaged one' db
+	restores 0 'those of its guests' --newborn
+	has db:-2
+	shows restored-r1 "as of $(day -2) 01:00, but .* damaged snapshot that may be newer"
+	shows verified '^-'
+}
+
+empty() {
+	restores 0 '' --newborn
+	shows restored-r1 'no backups of a cluster named demo'
+}
+
+late_destination() {
+	key 'copy-to = sftp:far:/'
+	store r1/db -9
+	record 5 -9 has=r1/db
+	at=/run/far store r1/db -1
+	at=/run/far record 2 -1 has=r1/db,has=r1/new
+	restores 0 '' --newborn
+	has db:-9
+	shows restored-r1 "first destination, as of $(day -9) 01:00, but the second destination could not be read"
+	burn
+	mv bin/ssh ssh.was
+	play ssh <<-'END'
+		[[ $* = *sftp* ]] && echo >>/run/calls && (($(wc -l </run/calls) > 2)) || exit 255
+		exec rclone -q serve sftp --stdio --config /dev/null /run/far
+	END
+	restores 0 "db is back on r1, as of $(day -1) 01:00, from the second" --newborn
+	has db:-1
+	shows restored-r1 'but new has no backup$'
+	mv ssh.was bin/ssh
+}
+
+# In its data, in a backup that the second destination lacks, and in its folders.
+damaged_destination() {
+	key 'copy-to = /run/far'
+	head -c 2M /dev/urandom | put $view/db/data
+	store r1/db -2
+	copy_all
+	spoil "$(find /run/nas/data -type f -size +1M)" 500000
+	comes() {
+		burn
+		restores 0 "as of $(day "$1") 01:00, from the $2" --newborn
+		has "db:$1"
+		cmp {$view,"$guests"}/db/data || fail "db has other data"
+		[[ $(noted verified) = -* && -z $(noted verified-copy) ]] || fail "the damage is not noted where it is"
+	}
+	comes -2 second
+	store r1/db -1
+	comes -1 first
+	copy_all
+	find /run/nas/data -type f -delete
+	comes -1 second
+	burn
+	find /run/far/data -type f -size +1M -delete
+	restores 1 'db: error' --newborn
+	shows newborn-r1 'cannot get all its guests'
+}
+
+# Pacemaker knows where db is, and the record knows of web and mail.
+moved() {
+	for guest in r2/db r2/web r1/mail; do store $guest -2; done
+	record 1 -1 has=r2/db,has=r1/web,has=r2/mail
+	knows db
+	restores 0 'all its guests from the backup: 2' --newborn
+	has 'db:-2 web:-2'
+}
+
+[ $# -gt 0 ] || set -- damaged_list empty late_destination damaged_destination moved
+for step; do
+	echo "$step"
+	anew
+	"$step"
+done

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Says what a recovery has brought back, from when and where, and what is missing or in doubt. Its attempts may run on
+ * two nodes and see different backups, so the volume's mark keeps a line for each guest that has arrived.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/read_file.h"
+#include "plan/backup/backup_names.h"
+#include "restore.h"
+
+static const char *const ordinals[] = {"first", "second"};
+
+struct summary {
+	char *arrivals; /* lines of "GUEST TIME DESTINATION", each after a newline; NULL: none */
+	int64_t oldest, newest;
+	bool from[2];
+	struct text missing, doubts; /* clauses, each after ", " */
+};
+
+/* A person who gives up removes the mark, so it is never made here. */
+void restore_summary_add(const struct guest_site *site, const struct returning *r, bool copy, struct report *report)
+{
+	char *mark = xasprintf("%s" RESTORE_MARKED, site->root, guest_site_volume_name(site, r->volume));
+	const int fd = open(mark, O_WRONLY | O_APPEND | O_DSYNC | O_CLOEXEC);
+	if (fd < 0 || dprintf(fd, "\n%s %lld %d", r->guest, (long long)r->snapshot->time, 1 + copy) < 0)
+		report_warning(report, mark, "%s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	free(mark);
+}
+
+static void add_arrival(struct summary *s, const struct returning *r)
+{
+	char *start = xasprintf("\n%s ", r->guest), when[SNAPSHOT_TIME_TEXT];
+	long long time = 0;
+	int destination = 0;
+	for (const char *line = s->arrivals; line && (line = strstr(line, start)); line++)
+		sscanf(line, "%*s %lld %d", &time, &destination);
+	free(start);
+	if (!time)
+		return;
+	s->oldest = MIN(s->oldest, time);
+	s->newest = MAX(s->newest, time);
+	s->from[destination == 2] = true;
+	if (r->snapshot && r->snapshot->time > time)
+		text_add(&s->doubts, ", %s has a newer backup of %s", r->guest,
+			 snapshot_time_format(r->snapshot->time, when));
+	if (r->fate == FATE_OLD)
+		text_add(&s->doubts, ", %s is switched off as its backup is old", r->guest);
+	if (r->fate == FATE_STOPPED)
+		text_add(&s->doubts, ", %s is switched off as it was", r->guest);
+}
+
+/* A new cluster's second destination is made only after its first night. */
+static void add_destinations(struct summary *s, const struct repository *from)
+{
+	static const char *const faults[] = {[LISTING_DAMAGED] = "has a damaged snapshot that may be newer",
+					     [LISTING_ABSENT] = "has no repository",
+					     [LISTING_FAILED] = "could not be read and may have newer backups"};
+	const bool young = from->ours[0] && !notes_find(&from->notes, NOTE_COPIED, "");
+	for (int i = 0; i < 2; i++)
+		if (from->listing[i] != LISTING_COMPLETE && !(young && from->listing[i] == LISTING_ABSENT))
+			text_add(&s->missing, ", the %s destination %s", ordinals[i], faults[from->listing[i]]);
+	if (!from->snapshots.count && !from->snapshots.record.number)
+		text_add(&s->missing, ", the repository has no backups of a cluster named %s",
+			 from->self->profile.name);
+}
+
+static void add_origin(struct text *text, const struct summary *s, const struct guest_site *site)
+{
+	char oldest[SNAPSHOT_TIME_TEXT], newest[SNAPSHOT_TIME_TEXT];
+	text_add(text, " is back from the backup%s, as of %s",
+		 s->from[0] && s->from[1] ? ", from both destinations" : restore_source(site, s->from[1]),
+		 snapshot_time_format(s->oldest, oldest));
+	if (strcmp(oldest, snapshot_time_format(s->newest, newest)) != 0)
+		text_add(text, " to %s", newest);
+}
+
+char *restore_summary(const struct guest_site *site, int volume, const struct repository *from, int64_t at,
+		      const struct returning *list, size_t count)
+{
+	const char *name = guest_site_volume_name(site, volume);
+	char *mark = xasprintf("%s" RESTORE_MARKED, site->root, name), when[SNAPSHOT_TIME_TEXT];
+	struct summary s = {read_file(mark, NULL, 1 << 20), .oldest = INT64_MAX};
+	struct text text = TEXT_NULL;
+	add_destinations(&s, from);
+	if (at)
+		text_add(&s.missing, ", backups after %s were left out as asked", snapshot_time_format(at, when));
+	for (size_t i = 0; i < count; i++) {
+		const struct returning *r = &list[i];
+		if (r->volume != volume)
+			continue;
+		if (guest_site_has(site, volume, r->guest))
+			add_arrival(&s, r);
+		else if (r->fate == FATE_LOST)
+			text_add(&s.missing, ", %s has no backup", r->guest);
+	}
+	if (s.doubts.length)
+		text_add(&s.missing, "%s", s.doubts.s);
+	if (s.newest || s.missing.length)
+		text_add(&text, "%s%s", name, s.newest ? "" : " has got no guest from the backup");
+	if (s.newest)
+		add_origin(&text, &s, site);
+	if (s.missing.length)
+		text_add(&text, "%s%s", s.newest ? ", but" : ":", s.missing.s + 1);
+	text_free(&s.missing);
+	text_free(&s.doubts);
+	free(s.arrivals);
+	free(mark);
+	return text.s;
+}
