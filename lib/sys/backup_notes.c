@@ -99,6 +99,8 @@ void backup_notes_take(struct health_facts *facts, const struct ha_state *state,
 	ha->verified = notes_time(&notes, NOTE_VERIFIED, "");
 	ha->spoiled = verified && *verified->value == '-';
 	ha->foreign = notes_find(&notes, NOTE_FOREIGN, "");
+	ha->misdated[0] = notes_find(&notes, NOTE_MISDATED, "");
+	ha->misdated[1] = notes_find(&notes, NOTE_MISDATED, NOTE_OF_COPY);
 	verified = notes_find(&notes, NOTE_VERIFIED, NOTE_OF_COPY);
 	ha->copy =
 		(struct ha_copy){notes_time(&notes, NOTE_COPYING, ""), notes_time(&notes, NOTE_COPIED, ""),
@@ -110,6 +112,9 @@ void backup_notes_take(struct health_facts *facts, const struct ha_state *state,
 		take_volume(&ha->volume[i], &notes, facts->cluster->volume[i].name);
 	}
 	for (size_t i = 0; i < ha->guests; i++) {
+		const struct note *unusual = notes_find(&notes, NOTE_UNUSUAL, ha->guest[i].name);
+		const char *clause = unusual ? strchr(unusual->value, ' ') : NULL;
+		snprintf(ha->guest[i].unusual, sizeof ha->guest[i].unusual, "%s", clause ? clause + 1 : "");
 		ha->guest[i].stored = notes_guest_time(&notes, NOTE_STORED, ha->guest[i].name);
 		ha->guest[i].since = notes_waits_since(&notes, ha->guest[i].name);
 	}

@@ -85,7 +85,68 @@ moved() {
 	has 'db:-2 web:-2'
 }
 
-[ $# -gt 0 ] || set -- damaged_list empty late_destination damaged_destination moved
+count() { "$ringctl" backup list "$1" 2>/dev/null | grep -c "^$1 "; }
+keep_one() { key 'keep-daily = 1' && key 'keep-weekly = 0' && key 'keep-monthly = 0'; }
+
+wrong_clock() {
+	key 'copy-to = /run/far'
+	keep_one
+	store r1/db +365
+	copy_all
+	for days in -2 -1; do store r1/db $days; done
+	store r1/web -1
+	restores 0 '' --newborn
+	has 'db:-1 web:-1'
+	shows restored-r1 "db has a backup with the doubtful date $(day +365)"
+	says 0 'now belongs' backup take-over
+	says 0 'no backups expire' backup tend
+	[[ $(count db) = 3 && $(noted misdated) ]] || fail "a future backup displaces others, or is not noted"
+	says 0 'a clock is or was wrong' backup copy
+	by_hand forget "$(sed -n 's/.*its backup \([0-9a-f]*\) is dated.*/\1/p' said)"
+	says 0 "^db *$(day -1)" backup list --copy
+	says 0 '' backup tend
+	[[ $(count db) = 1 && -z $(noted misdated) ]] || fail "backups do not expire again"
+}
+
+# db was renamed sql before that date. After it, an intruder has called sql removed.
+as_of_a_date() {
+	store r1/db -6
+	for days in -5 -3 -1; do store r1/sql $days; done
+	record 1 -5 has=r1/sql,removed=db
+	record 2 -1 removed=db,removed=sql
+	restores 0 'db is left out' --all --at "$(day -3)"
+	has sql:-3
+	burn
+	key "restore = $(day -400)"
+	restores 1 'all backups are later than' --newborn
+	key "restore = $(day -2)"
+	restores 0 '' --newborn
+	has sql:-3
+	shows restored-r1 "backups after $(day -2) 23:59 were left out"
+	burn
+	put root/var/lib/ringlet/restore <<<"$(day -5)T01:00" # from the boot menu, and before that night's record
+	restores 0 'db is back on r1, switched off' --newborn
+	rm -r root/var/lib/ringlet/restore "${guests:?}/db"
+	has sql:-5
+}
+
+ransomware() {
+	keep_one
+	for days in -2 -1; do
+		rm -rf $view/db && mkdir -p $view/db && touch $view/db/{1..300}.$days
+		store r1/db $days --exclude /ringlet/format=2
+	done
+	restores 0 "unusually much of db had changed after $(day -2)" --newborn
+	says 0 'now belongs' backup take-over
+	shows unusual-db "99% of guest db changed between its backups of $(day -2) .* until $(day +13)"
+	says 0 'no backups expire' backup tend
+	[ "$(count db)" = 2 ] || fail "the last good backup is gone"
+	says 0 'the changes of db are accepted' backup accept
+	says 0 '' backup tend
+	[[ $(count db) = 1 && -z $(noted unusual-db) ]] || fail "backups do not expire again"
+}
+
+[ $# -gt 0 ] || set -- damaged_list empty late_destination damaged_destination moved wrong_clock as_of_a_date ransomware
 for step; do
 	echo "$step"
 	anew

@@ -766,6 +766,20 @@ static void notes(const char *name, const char *value)
 	free(with);
 }
 
+static void suspect_backups(void **state)
+{
+	static const char pending[] = "3 guests have no backup yet; to make one, run: ringctl backup now";
+	(void)state;
+	profile.backup_to = xstrdup("/backup");
+	facts.date = 1000000;
+	notes("unusual-a", "1000000 90% of guest a changed");
+	notes("misdated", "2000000");
+	says("not healthy: 90% of guest a changed; if its files are sound, run: ringctl backup accept; no backups "
+	     "expire, because some are dated in the future: a clock is or was wrong; to see them, run: ringctl backup "
+	     "list",
+	     pending);
+}
+
 static void never_stored(void **state)
 {
 	struct findings all;
@@ -865,6 +879,7 @@ int main(void)
 		TEST(a_half_is_read_far_away),
 		TEST(guests_come_back),
 		TEST(never_stored),
+		TEST(suspect_backups),
 		TEST(noted_by_a_node_that_is_off),
 		TEST(a_newborn_volume),
 		TEST(one_for_all),

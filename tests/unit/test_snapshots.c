@@ -13,6 +13,7 @@
 
 #include "base/date.h"
 #include "base/text.h"
+#include "plan/backup/changes.h"
 #include "plan/backup/notes.h"
 #include "plan/backup/recovery.h"
 #include "plan/backup/trouble.h"
@@ -107,6 +108,70 @@ static void after_a_loss(void **state)
 		assert_int_equal(snapshot_has_expired(&all.record, &known[i], 7, T + 9 * DAY), i == 2);
 	assert_false(snapshot_has_expired(&all.record, &known[2], 7, T + 6 * DAY));
 	returns(&(struct snapshots){0}, 0, "");
+}
+
+/* Days from T: of the last two records, of the present, and of the backup that has to count. */
+static void wrong_clocks(void **state)
+{
+	static const struct {
+		int earlier, last, now, chosen;
+	} cases[] = {
+		{365, 0, 1, 0},		/* one night was a year ahead */
+		{-1, 0, 1, 0},		/* an intruder's snapshot */
+		{0, 365, 1, 365},	/* the very last night was ahead */
+		{0, 365, -200, 365},	/* the new server's clock is behind */
+		{0, 360, -200, 365},	/* and records were weekly */
+		{365, -500, 366, -500}, /* the last night was behind */
+		{365, -100, 366, 365},	/* but this guest got no backup in it */
+	};
+	struct snapshot db[] = {{.guest = "db", .time = T - 500 * DAY},
+				{.guest = "db", .time = T},
+				{.guest = "db", .time = T + 365 * DAY}};
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct record_past past = {1, T + cases[i].earlier * DAY, NULL};
+		struct snapshots all = {db, 3, {.number = 2, .time = T + cases[i].last * DAY}, &past, .pasts = 1};
+		snapshots_judge_dates(&all, T + cases[i].now * DAY);
+		assert_int_equal(snapshots_pick(&all, "db", 0)->time, T + cases[i].chosen * DAY);
+		assert_ptr_equal(snapshots_pick(&all, "db", db[2].time), &db[2]);
+		assert_true(snapshots_settled_time(&all) <= past.time);
+	}
+}
+
+/* A digit for each night: the tenths that are new. With 'k' all are, by a new password. 0: no night is unusual. */
+static int64_t first_unusual(const char *nights, uint64_t pieces, int64_t since)
+{
+	struct snapshot db[16];
+	const struct snapshots all = {db, .count = strlen(nights)};
+	char key = 'a';
+	for (size_t i = 0; i < all.count; i++) {
+		key += nights[i] == 'k';
+		db[i] = (struct snapshot){.guest = "db",
+					  .time = (int64_t)i + 1,
+					  .format = 2,
+					  .files = pieces,
+					  .key = {key},
+					  .new_files = nights[i] == 'k' ? pieces : pieces * (nights[i] - '0') / 10};
+	}
+	const struct snapshot *s = changes_first_unusual(&all, &db[all.count - 1], since);
+	return s ? s->time : 0;
+}
+
+static void unusual_changes(void **state)
+{
+	struct notes notes = {0};
+	(void)state;
+	assert_int_equal(first_unusual("91113", 10000, 0), 0);
+	assert_int_equal(first_unusual("9111491", 10000, 0), 5);
+	assert_int_equal(first_unusual("94456", 10000, 0), 0); /* a busy guest */
+	assert_int_equal(first_unusual("919119", 10000, 3), 6);
+	assert_int_equal(first_unusual("9191919", 10000, 5), 0); /* it recurs */
+	assert_int_equal(first_unusual("911k1", 10000, 0), 0);
+	assert_int_equal(first_unusual("9119", 100, 0), 0);
+	notes_add(&notes, "node1", NOTE_UNUSUAL "db", "1797984000 much");
+	assert_non_null(notes_hold(&notes, T + 13 * DAY));
+	assert_null(notes_hold(&notes, T + 14 * DAY));
+	notes_free(&notes);
 }
 
 static void the_record(void **state)
@@ -260,10 +325,11 @@ static void times(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	    cmocka_unit_test(after_a_loss),
-					   cmocka_unit_test(the_record),    cmocka_unit_test(checks),
-					   cmocka_unit_test(the_notes),	    cmocka_unit_test(a_missed_night),
-					   cmocka_unit_test(a_long_upload), cmocka_unit_test(only_a_standstill_counts),
-					   cmocka_unit_test(times)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	     cmocka_unit_test(after_a_loss),
+					   cmocka_unit_test(the_record),     cmocka_unit_test(checks),
+					   cmocka_unit_test(the_notes),	     cmocka_unit_test(a_missed_night),
+					   cmocka_unit_test(a_long_upload),  cmocka_unit_test(only_a_standstill_counts),
+					   cmocka_unit_test(times),	     cmocka_unit_test(wrong_clocks),
+					   cmocka_unit_test(unusual_changes)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

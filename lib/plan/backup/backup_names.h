@@ -29,6 +29,8 @@
 #define BACKUP_LABEL_STATE "/ringlet/state="		   /* of the guest: "frozen", "running" or "stopped" */
 #define BACKUP_LABEL_FORMAT "/ringlet/format="		   /* without it, 1: each disk is one file */
 #define BACKUP_LABEL_HOLES "/ringlet/holes="		   /* bytes of its disks that no piece stands for */
+#define BACKUP_LABEL_KEY "/ringlet/key="		   /* fingerprint_key_id() */
+#define BACKUP_LABEL_NEW "/ringlet/new="		   /* new files that an earlier run of restic has read */
 #define BACKUP_FORMAT 2					   /* each disk is a folder of pieces, see pieces.h */
 
 /* The path of the snapshot in which a cluster tells of itself (struct record). */

@@ -130,7 +130,16 @@ bool notes_is_spent(const struct notes *notes, const struct note *note, int64_t 
 	int64_t days = (now - time_of(note)) / DAY;
 	return (stored && !notes_guest(notes, stored)) || (since && !needs_backups(notes, since)) ||
 	       ((subject(note, NOTE_GONE) || subject(note, NOTE_AWAITED)) && days >= GONE_DAYS) ||
+	       (subject(note, NOTE_UNUSUAL) && llabs(now - time_of(note)) >= HOLD_SECONDS) ||
 	       (subject(note, NOTE_RESTORED) && days >= RESTORED_DAYS);
+}
+
+const struct note *notes_hold(const struct notes *notes, int64_t now)
+{
+	for (size_t i = 0; i < notes->count; i++)
+		if (subject(&notes->list[i], NOTE_UNUSUAL) && !notes_is_spent(notes, &notes->list[i], now))
+			return &notes->list[i];
+	return NULL;
 }
 
 bool notes_have_stored(const struct notes *notes)

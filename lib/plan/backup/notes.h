@@ -20,6 +20,11 @@
 #define NOTE_GONE "ringlet-gone-"	/* a person removed it */
 #define NOTE_AWAITED "ringlet-awaited-" /* Pacemaker forgot it, as its volume was new; then a blank, and that volume */
 
+/* Likewise: a backup with unusual changes; then a blank, and a clause. No backup expires for HOLD_SECONDS. */
+#define NOTE_UNUSUAL "ringlet-unusual-"
+#define HOLD_SECONDS (14L * 24 * 3600)
+#define NOTE_ACCEPTED "ringlet-accepted" /* time up to which a person has called all such changes harmless */
+
 /* For each volume, with its name appended. */
 #define NOTE_NEWBORN "ringlet-newborn-"	  /* it waits for its guests: struct ha_volume has the values */
 #define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and what has come back */
@@ -31,10 +36,11 @@
 #define NOTE_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
 #define NOTE_INSTALLATION "ringlet-installation" /* random; tells this cluster from others of the same media */
 
-#define NOTE_OFTEN "ringlet-often" /* time at which the last backup of the profile's `often` guests began */
+#define NOTE_MISDATED "ringlet-misdated" /* the latest time of the backups that are dated in the future */
+#define NOTE_OFTEN "ringlet-often"	 /* time at which the last backup of the profile's `often` guests began */
 
 /* The second destination. */
-#define NOTE_OF_COPY "-copy"	       /* appended to NOTE_VERIFIED, NOTE_FULL and NOTE_FOREIGN */
+#define NOTE_OF_COPY "-copy"	       /* appended to NOTE_VERIFIED, NOTE_FULL, NOTE_MISDATED and NOTE_FOREIGN */
 #define NOTE_COPIED "ringlet-copied"   /* time at which it had all newest backups */
 #define NOTE_COPYING "ringlet-copying" /* time since which the profile has it */
 
@@ -71,6 +77,9 @@ int64_t notes_waits_since(const struct notes *notes, const char *guest);
 bool notes_takes_long(const struct notes *notes, const char *guest);
 /* A guest whose upload was cut off within the last week, and would have to begin anew after a prune; NULL: none. */
 const char *notes_unfinished(const struct notes *notes, int64_t now);
+
+/* A NOTE_UNUSUAL that still holds; NULL: none. */
+const struct note *notes_hold(const struct notes *notes, int64_t now);
 
 /* NULL: the cluster has no such guest. */
 const struct notes_guest *notes_guest(const struct notes *notes, const char *name);

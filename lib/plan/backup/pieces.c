@@ -26,6 +26,15 @@ void fingerprint_key(struct umac128_ctx *key, const char *secret)
 	umac128_set_key(key, derived);
 }
 
+const char *fingerprint_key_id(const char *secret, char id[9])
+{
+	uint8_t derived[HMAC_SIZE];
+	hmac_of(derived, secret, strlen(secret), "key id", 6);
+	base16_encode_update(id, 4, derived);
+	id[8] = '\0';
+	return id;
+}
+
 static bool is_zero(const uint8_t *bytes, size_t length)
 {
 	return !length || (!*bytes && memcmp(bytes, bytes + 1, length - 1) == 0);

@@ -34,6 +34,8 @@ struct fingerprint {
 };
 /* Whoever knows the secret can make two pieces with one fingerprint, so guests must not. */
 void fingerprint_key(struct umac128_ctx *key, const char *secret);
+/* Eight digits that tell keys apart, and reveal nothing of them. */
+const char *fingerprint_key_id(const char *secret, char id[9]);
 struct fingerprint fingerprint_of(struct umac128_ctx *key, const void *bytes, size_t length);
 bool fingerprint_equal(struct fingerprint a, struct fingerprint b);
 bool fingerprint_is_hole(struct fingerprint print);

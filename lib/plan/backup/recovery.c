@@ -8,14 +8,17 @@
 #include "base/text.h"
 
 #define DAY (24 * 3600)
+#define NIGHT (DAY - 1800) /* more than backups by day can be ahead */
 #define WEEK (7 * DAY)
 
 static int64_t newest(const struct snapshots *snapshots, int64_t at)
 {
 	int64_t time = 0;
-	for (size_t i = 0; i < snapshots->count; i++)
-		if (snapshots->list[i].time > time && (!at || snapshots->list[i].time <= at))
-			time = snapshots->list[i].time;
+	for (size_t i = 0; i < snapshots->count; i++) {
+		const struct snapshot *s = &snapshots->list[i];
+		if (s->time > time && snapshots_is_last(snapshots, i, at) && !snapshots_is_ahead(snapshots, s))
+			time = s->time;
+	}
 	return time;
 }
 
@@ -33,13 +36,28 @@ static const char *last_volume(const struct record *record, const struct snapsho
 	return volume && record->time >= s->time ? volume : s->volume;
 }
 
-/* s: a guest's last backup up to then. An old backup alone does not show whether its guest was removed. */
+/* A record between this backup and that time calls its guest removed. */
+static bool was_removed(const struct snapshots *snapshots, const struct snapshot *s, int64_t at)
+{
+	for (size_t i = 0; i < snapshots->pasts; i++) {
+		const struct record_past *past = &snapshots->past[i];
+		if (s->time <= past->time && past->time <= at && record_lists(past->removed, s->guest))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * s: a guest's last backup up to then. An old backup alone does not show whether its guest was removed. But the first
+ * record of a removal may have expired, so a guest that is removed by now stays off if it had missed a night by then.
+ */
 static enum fate fate_of(const struct snapshots *snapshots, const struct snapshot *s, int64_t at)
 {
 	const struct record *record = &snapshots->record;
-	if (record_lists(record->removed, s->guest) && s->time <= record->time && (!at || at >= record->time))
+	const bool removed = record_lists(record->removed, s->guest) && s->time <= record->time;
+	if (!at || at >= record->time ? removed : was_removed(snapshots, s, at))
 		return FATE_REMOVED;
-	if (s->time <= newest(snapshots, at) - WEEK)
+	if (s->time <= newest(snapshots, at) - (removed && s == snapshots_pick(snapshots, s->guest, 0) ? NIGHT : WEEK))
 		return FATE_OLD;
 	return strcmp(s->state, "stopped") == 0 ? FATE_STOPPED : FATE_BACK;
 }
@@ -77,9 +95,7 @@ size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volum
 	*list = NULL;
 	for (size_t i = 0; i < snapshots->count; i++) {
 		const struct snapshot *s = &snapshots->list[i];
-		bool superseded =
-			i + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0 && (!at || s[1].time <= at);
-		if (superseded || (at && s->time > at))
+		if (!snapshots_is_last(snapshots, i, at))
 			continue;
 		struct returning one = {"", fate_of(snapshots, s, at),
 					new_place(last_volume(&snapshots->record, s), volumes), s};

@@ -10,7 +10,7 @@
 enum fate {
 	FATE_BACK,    /* it comes back as it was */
 	FATE_STOPPED, /* it comes back switched off, as it was at its last backup */
-	FATE_OLD,     /* it comes back switched off: its last backup is a week older than those of the others */
+	FATE_OLD,     /* it comes back switched off: its last backup is much older than those of the others */
 	FATE_REMOVED, /* it stays away, as a person has removed it */
 	FATE_LOST,    /* the cluster had it, but there is no backup */
 };

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #include "base/json.h"
@@ -90,6 +91,8 @@ static bool read_one(struct snapshot *s, struct json_object *o)
 	s->format = (unsigned)number(labelled(o, "excludes", BACKUP_LABEL_FORMAT), INT32_MAX);
 	s->holes = number(labelled(o, "excludes", BACKUP_LABEL_HOLES), INT64_MAX);
 	s->bytes += s->holes;
+	s->new_files = summed(o, "files_new") + number(labelled(o, "excludes", BACKUP_LABEL_NEW), INT32_MAX);
+	copy_whole(s->key, sizeof s->key, labelled(o, "excludes", BACKUP_LABEL_KEY));
 	copy_whole(s->origin, sizeof s->origin, json_string(o, *json_string(o, "original") ? "original" : "id"));
 	copy_whole(s->state, sizeof s->state, labelled(o, "excludes", BACKUP_LABEL_STATE));
 	return starts_with(path, BACKUP_GUESTS) && copy_name(s->guest, sizeof s->guest, path + strlen(BACKUP_GUESTS)) &&
@@ -110,15 +113,24 @@ static char *read_list(struct json_object *o, const char *prefix)
 	return list.s;
 }
 
-static void read_record(struct record *known, struct json_object *o)
+static void add_past(struct snapshots *all, struct record_past past)
 {
+	all->past = xrealloc(all->past, (all->pasts + 1) * sizeof *all->past);
+	all->past[all->pasts++] = past;
+}
+
+static void read_record(struct snapshots *all, struct json_object *o)
+{
+	struct record *known = &all->record;
 	struct record r = {.number = number(labelled(o, "tags", "number="), INT64_MAX),
 			   .time = time_of(json_string(o, "time")),
 			   .checked = (int64_t)number(labelled(o, "tags", "checked="), INT64_MAX),
 			   .cleared = (unsigned)number(labelled(o, "tags", "cleared="), (1U << CHECK_PARTS) - 1),
 			   .part = (unsigned)number(labelled(o, "tags", "part="), CHECK_PARTS)};
-	if (strcmp(item(o, "paths", 0), BACKUP_RECORD) != 0 || !r.number || r.number < known->number ||
-	    (r.number == known->number && r.time < known->time))
+	if (strcmp(item(o, "paths", 0), BACKUP_RECORD) != 0 || !r.number)
+		return;
+	add_past(all, (struct record_past){r.number, r.time, read_list(o, "removed=")});
+	if (r.number < known->number || (r.number == known->number && r.time < known->time))
 		return;
 	copy_whole(r.owner, sizeof r.owner, labelled(o, "tags", "owner="));
 	copy_whole(r.read, sizeof r.read, labelled(o, "tags", "read="));
@@ -196,7 +208,7 @@ static size_t read_entry(struct snapshots_reader *reader, const char *bytes, siz
 	if (!(all->count & (all->count + 1))) /* the room doubles */
 		all->list = xrealloc(all->list, 2 * (all->count + 1) * sizeof *all->list);
 	all->count += read_one(&all->list[all->count], o);
-	read_record(&all->record, o);
+	read_record(all, o);
 	json_object_put(o);
 	reader->at = READER_BETWEEN;
 	return json_tokener_get_parse_end(reader->tokener);
@@ -230,10 +242,66 @@ int snapshots_take(struct snapshots *snapshots, struct snapshots_reader *reader)
 
 void snapshots_free(struct snapshots *snapshots)
 {
+	for (size_t i = 0; i < snapshots->pasts; i++)
+		free(snapshots->past[i].removed);
+	free(snapshots->past);
 	free(snapshots->list);
 	free(snapshots->record.has);
 	free(snapshots->record.removed);
 	*snapshots = (struct snapshots){0};
+}
+
+/* --- which is the newest -------------------------------------------------------------------- */
+
+/*
+ * After the clock was set back, the backups from before look newer than the last record and its night. Releases up to
+ * 0.4.0 wrote a record only once a week.
+ */
+void snapshots_judge_dates(struct snapshots *snapshots, int64_t now)
+{
+	const int64_t recorded = snapshots->record.time, weekly = recorded + WEEK + DAY;
+	const int64_t limit = now + DAY < recorded ? weekly : MAX(now, recorded) + DAY;
+	bool set_back = false;
+	for (size_t i = 0; i < snapshots->pasts; i++)
+		set_back |= snapshots->past[i].time > weekly;
+	snapshots->now = now;
+	const struct snapshot *believed = NULL;
+	for (size_t i = 0; i < snapshots->count; i++) {
+		struct snapshot *s = &snapshots->list[i];
+		if (believed && strcmp(believed->guest, s->guest) != 0)
+			believed = NULL;
+		s->misdated = believed && (s->time > limit ||
+					   (set_back && s->time > weekly && llabs(believed->time - recorded) < DAY));
+		if (!s->misdated && s->time <= limit)
+			believed = s;
+	}
+}
+
+bool snapshots_is_ahead(const struct snapshots *snapshots, const struct snapshot *s)
+{
+	return snapshots->now && s->time > snapshots->now + DAY;
+}
+
+int64_t snapshots_settled_time(const struct snapshots *snapshots)
+{
+	int64_t time = snapshots->now;
+	for (size_t i = 0; i < snapshots->pasts; i++)
+		if (snapshots->past[i].number + 7 > snapshots->record.number)
+			time = MIN(time, snapshots->past[i].time);
+	return time;
+}
+
+/* A person who names a time gets what the list shows. */
+static bool counts(const struct snapshot *s, int64_t at)
+{
+	return at ? s->time <= at : !s->misdated;
+}
+
+bool snapshots_is_last(const struct snapshots *snapshots, size_t index, int64_t at)
+{
+	const struct snapshot *s = &snapshots->list[index];
+	return counts(s, at) &&
+	       !(index + 1 < snapshots->count && strcmp(s[1].guest, s->guest) == 0 && counts(s + 1, at));
 }
 
 const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const char *guest, int64_t at)
@@ -241,7 +309,7 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 	const struct snapshot *found = NULL;
 	for (size_t i = 0; i < snapshots->count; i++) {
 		const struct snapshot *s = &snapshots->list[i];
-		if (strcmp(s->guest, guest) == 0 && (at == 0 || s->time <= at))
+		if (strcmp(s->guest, guest) == 0 && counts(s, at))
 			found = s;
 	}
 	return found;
@@ -258,8 +326,7 @@ bool snapshot_has_expired(const struct record *record, const struct snapshot *s,
 bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second)
 {
 	const struct snapshot *s = &first->list[index];
-	if ((index + 1 < first->count && strcmp(s[1].guest, s->guest) == 0) ||
-	    record_lists(first->record.removed, s->guest))
+	if (!snapshots_is_last(first, index, 0) || record_lists(first->record.removed, s->guest))
 		return false;
 	for (size_t i = 0; i < second->count; i++)
 		if (strcmp(second->list[i].origin, s->origin) == 0)
@@ -279,6 +346,12 @@ const struct snapshot *snapshots_nearest(const struct snapshots *other, const st
 	return found;
 }
 
+/* Of two destinations' records, whose numbers cannot be compared. A date in the future loses against one that is not. */
+static bool is_later(int64_t time, int64_t other, int64_t now)
+{
+	return (time > now + DAY) == (other > now + DAY) ? time > other : time < other;
+}
+
 void snapshots_merge(struct snapshots *first, struct snapshots *second)
 {
 	const size_t own = first->count;
@@ -290,11 +363,15 @@ void snapshots_merge(struct snapshots *first, struct snapshots *second)
 		}
 	qsort(first->list, first->count, sizeof *first->list, by_guest_and_time);
 	struct record *record = &first->record, other = second->record;
-	const bool swapped = other.number && (strcmp(other.owner, record->owner) != 0 || other.time > record->time);
+	const bool swapped = other.number && (strcmp(other.owner, record->owner) != 0 ||
+					      is_later(other.time, record->time, first->now));
 	if (swapped) {
 		second->record = *record;
 		*record = other;
 	}
+	while (second->pasts)
+		add_past(first, second->past[--second->pasts]);
+	snapshots_judge_dates(first, first->now);
 	struct text removed = TEXT_NULL; /* a record forgets a removal with the guest's last backup */
 	text_add(&removed, "%s", record->removed ? record->removed : "");
 	for (const char *word = second->record.removed ? second->record.removed : ""; *word;

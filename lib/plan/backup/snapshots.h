@@ -23,6 +23,9 @@ struct snapshot {
 	uint64_t files;	    /* their number; 0: unknown */
 	uint64_t allocated; /* bytes that they took on the volume; 0: unknown */
 	char state[8];	    /* of the guest then: "frozen", "running", "stopped"; "": unknown */
+	char key[9];	    /* tells which password its fingerprints were made with; "": unknown */
+	uint64_t new_files; /* that its predecessor lacked. Each changed piece is one */
+	bool misdated;	    /* its time is too late to be true, and its guest has a backup whose time is not */
 };
 
 /*
@@ -42,10 +45,20 @@ struct record {
 	char read[33];	  /* the last guest whose reading back found no damage */
 };
 
+/* What is of use in each record, also in the earlier ones. */
+struct record_past {
+	uint64_t number;
+	int64_t time;
+	char *removed;
+};
+
 struct snapshots {
 	struct snapshot *list; /* by guest, the oldest first */
 	size_t count;
 	struct record record;
+	struct record_past *past; /* in no order */
+	size_t pasts;
+	int64_t now;  /* of snapshots_judge_dates(); 0: all dates are believed */
 	bool damaged; /* the list lacks snapshots whose files cannot be read, and nothing else */
 };
 
@@ -61,7 +74,19 @@ void snapshots_read(void *user, const char *bytes, size_t length);
 int snapshots_take(struct snapshots *snapshots, struct snapshots_reader *reader);
 void snapshots_free(struct snapshots *snapshots);
 
-/* The newest one of this guest that is not younger than `at` (0: any); NULL: there is none. */
+/*
+ * Finds the misdated ones. This machine's clock may be the wrong one, so the last record has to agree: it is found by
+ * its number, and shows the cluster's clock at the last backup.
+ */
+void snapshots_judge_dates(struct snapshots *snapshots, int64_t now);
+/* Its date is more than a day after the present. */
+bool snapshots_is_ahead(const struct snapshots *snapshots, const struct snapshot *s);
+/* The present by the slowest clock of the last seven records, so that one jump of the clock lets nothing expire. */
+int64_t snapshots_settled_time(const struct snapshots *snapshots);
+
+/* This one is its guest's newest up to `at`; with 0, the newest that is not misdated. */
+bool snapshots_is_last(const struct snapshots *snapshots, size_t index, int64_t at);
+/* That one of this guest; NULL: there is none. */
 const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const char *guest, int64_t at);
 
 /* This one is the newest of a guest that was not removed, and the second destination lacks it. */

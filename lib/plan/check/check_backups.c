@@ -116,6 +116,22 @@ static void check_copy(struct evaluation *e)
 			    "", "ringctl backup verify --copy");
 }
 
+static void check_suspects(struct evaluation *e)
+{
+	const struct ha_facts *ha = &e->facts->ha;
+	for (size_t i = 0; i < ha->guests; i++)
+		if (*ha->guest[i].unusual)
+			finding_run(found(e, CHECK_BACKUP_UNUSUAL, ha->guest[i].name, "%s", ha->guest[i].unusual),
+				    "if its files are sound", "ringctl backup accept");
+	for (int copy = 0; copy < 2; copy++)
+		if (ha->misdated[copy])
+			finding_run(found(e, CHECK_BACKUP_MISDATED, copy ? "second" : "",
+					  "no backups expire%s, because some are dated in the future: a clock is or "
+					  "was wrong",
+					  copy ? " at the second destination" : ""),
+				    "to see them", "ringctl backup list%s", copy ? " --copy" : "");
+}
+
 /* The first character of a note may be a mark. plain: its check without one. */
 static void check_restore_note(struct evaluation *e, const char *volume, const char *note, enum check_id plain)
 {
@@ -147,6 +163,7 @@ void check_backups(struct evaluation *e)
 	if (facts->date)
 		check_guests(e);
 	check_often(e);
+	check_suspects(e);
 	if (profile->backup_copy_to)
 		check_copy(e);
 	if (facts->ha.spoiled)

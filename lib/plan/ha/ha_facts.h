@@ -44,6 +44,7 @@ struct ha_guest {
 	int64_t since;	/* when it appeared or that backup was complete, likewise; 0: unknown */
 
 	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
+	char unusual[240];	      /* a clause about unusual changes in its backups; "" */
 };
 
 /* The second destination of backups. Times are seconds since 1970; 0: never. */
@@ -75,6 +76,7 @@ struct ha_facts {
 	int64_t verified; /* when the backups were last checked, in seconds since 1970; 0: unknown */
 	bool spoiled;	  /* with errors */
 	bool foreign;	  /* they belong to another installation, so none are made */
+	bool misdated[2]; /* the first or second destination has backups that are dated in the future */
 	struct ha_copy copy;
 	struct ha_guest *guest; /* owned; sys/probe_ha.h makes and frees it */
 	size_t guests;

@@ -197,11 +197,14 @@ static void often(const struct self *self, struct report *report)
 	if (!is_there(self, self->profile.backup_to, "backup") || restic_begin(self, "", report) < 0 ||
 	    restic_need_repository(self, report) < 0)
 		return;
-	if (!restic_can_lock())
+	if (!restic_can_lock()) {
 		printf("no backup: the repository cannot be locked now\n");
-	else if (repository_claim(self, report) == 0)
+	} else if (repository_claim(self, report) == 0) {
 		for (size_t i = 0; i < guests->count; i++)
 			store_all(self, &(struct wish){.guest = guests->items[i]}, report);
+		if (!await_cancelled)
+			repository_claim(self, report); /* notices unusual changes */
+	}
 }
 
 /* --- for nodes that have 0.2.0 --------------------------------------------------------------- */
@@ -278,6 +281,8 @@ int cmd_backup(struct call *call)
 		often(self, report);
 	else if (call_is(call, "copy"))
 		repository_copy(self, report);
+	else if (call_is(call, "accept"))
+		repository_accept(self, report);
 	else if (call_is(call, "take-over"))
 		repository_take_over(self, report);
 	else if (call_is(call, "password"))

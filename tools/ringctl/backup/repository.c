@@ -19,6 +19,8 @@
 #include "sys/backup_notes.h"
 #include "sys/publish.h"
 
+#define RECORD_SECONDS (20L * 3600)
+
 int repository_look(struct repository *repository, const struct self *self, struct report *report)
 {
 	return repository_look_within(repository, self, 0, report);
@@ -122,8 +124,7 @@ static char *list_removed(const struct repository *r)
 	struct text list = TEXT_NULL;
 	for (size_t i = 0; i < r->snapshots.count; i++) {
 		const struct snapshot *s = &r->snapshots.list[i];
-		if ((i + 1 < r->snapshots.count && strcmp(s[1].guest, s->guest) == 0) ||
-		    notes_guest(&r->notes, s->guest))
+		if (!snapshots_is_last(&r->snapshots, i, 0) || notes_guest(&r->notes, s->guest))
 			continue;
 		if (notes_time(&r->notes, NOTE_GONE, s->guest) >= s->time ||
 		    record_lists(r->snapshots.record.removed, s->guest))
@@ -149,7 +150,7 @@ static int list_guests(struct repository *r, struct report *report)
 	return count < 0 ? -1 : 0;
 }
 
-/* Most nights nothing has changed, and nothing is written. */
+/* Each night gets a record even if nothing has changed: its time vouches for the dates of that night's backups. */
 static int own(struct repository *r, bool by_force, struct report *report)
 {
 	struct record *record = &r->snapshots.record;
@@ -157,8 +158,10 @@ static int own(struct repository *r, bool by_force, struct report *report)
 	int result = list_guests(r, report);
 	char *after = record_tags(record);
 	bool new_owner = by_force || !record->number;
+	const bool stale = llabs(r->snapshots.now - record->time) > RECORD_SECONDS;
 	/* The owner goes on without it, so that a repository that is full is still pruned. */
-	if (result == 0 && (new_owner || strcmp(before, after) != 0) && repository_record(r, report) < 0 && new_owner)
+	if (result == 0 && (new_owner || stale || strcmp(before, after) != 0) && repository_record(r, report) < 0 &&
+	    new_owner)
 		result = -1;
 	free(before);
 	free(after);
@@ -183,6 +186,7 @@ static int claim(const struct self *self, bool by_force, struct report *report)
 		backup_note_time(r.node, NOTE_FOREIGN, restic_place(), time(NULL), report);
 	} else if (result == 0) {
 		recall_damage(&r, report);
+		repository_note_suspects(&r, report);
 		result = own(&r, by_force, report);
 	}
 	repository_free(&r);

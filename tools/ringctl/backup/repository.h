@@ -55,6 +55,9 @@ void repository_show(const struct self *self, const char *root, bool json);
 /* All backups, or those of one guest. */
 void repository_list(const struct self *self, const char *guest, bool json, struct report *report);
 
+/* `ringctl backup accept`: the unusual changes so far are harmless, and old backups may expire again. */
+void repository_accept(const struct self *self, struct report *report);
+
 /* --- for repository*.c and restore*.c --- */
 
 /* What the repository and the cluster know, at one moment. */
@@ -80,5 +83,12 @@ bool repository_is_ours(const struct repository *repository);
 
 /* Stores snapshots.record as the newest one, with this installation as the owner. 0 or -1. */
 int repository_record(struct repository *repository, struct report *report);
+
+/* Tells the cluster of backups with a date in the future or unusual changes. */
+void repository_note_suspects(const struct repository *repository, struct report *report);
+/* True: no backups may expire because of those, and that was printed. */
+bool repository_is_held(const struct repository *repository);
+/* Warns of each backup with a doubtful date. guest NULL: of all. */
+void repository_name_misdated(const struct snapshots *snapshots, const char *guest, struct report *report);
 
 #endif

@@ -121,6 +121,7 @@ int repository_copy(const struct self *self, struct report *report)
 		report_error(&there, NULL, "an earlier copy is still under way");
 	else if (restic_begin(self, "", report) == 0 && repository_look(&first, self, report) == 0)
 		copy(&first, &there);
+	repository_name_misdated(&first.snapshots, NULL, report);
 	for (size_t i = 0; i < there.count; i++)
 		report_add(report, there.messages[i].severity, "second destination", "%s", there.messages[i].text);
 	if (lock >= 0)

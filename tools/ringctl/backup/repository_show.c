@@ -154,5 +154,6 @@ void repository_list(const struct self *self, const char *guest, bool json, stru
 	struct snapshots snapshots;
 	if (restic_snapshots(&snapshots, self->profile.name, 0, report) >= 0 || snapshots.damaged)
 		(json ? list_json : list_table)(&snapshots, guest);
+	repository_name_misdated(&snapshots, guest, report);
 	snapshots_free(&snapshots);
 }

@@ -216,10 +216,11 @@ static int forget_removed(const struct repository *r, struct report *report)
 {
 	const struct profile *p = &r->self->profile;
 	const unsigned days = MAX(p->keep_daily, MAX(7 * p->keep_weekly, 31 * p->keep_monthly));
+	const int64_t now = snapshots_settled_time(&r->snapshots);
 	struct argv words = ARGV_NULL;
 	argv_pair(&words, "forget", "--quiet");
 	for (size_t i = 0; i < r->snapshots.count && words.count < FORGET_MOST; i++)
-		if (snapshot_has_expired(&r->snapshots.record, &r->snapshots.list[i], days, time(NULL)))
+		if (snapshot_has_expired(&r->snapshots.record, &r->snapshots.list[i], days, now))
 			argv_add(&words, "%s", r->snapshots.list[i].id);
 	int result = words.count > 2 ? forget((const char *const *)words.word, report) : 0;
 	argv_free(&words);
@@ -257,7 +258,8 @@ static void tend(const struct repository *r, struct report *report)
 	const struct profile *profile = &r->self->profile;
 	const bool append_only = *restic_place() ? profile->backup_copy_append_only : profile->backup_append_only;
 	bool due = record_check_is_due(&r->snapshots.record, time(NULL)),
-	     deletes = !append_only && r->snapshots.record.damage == DAMAGE_NONE && !spoiled(r);
+	     deletes =
+		     !append_only && r->snapshots.record.damage == DAMAGE_NONE && !spoiled(r) && !repository_is_held(r);
 	const int forgotten = deletes ? forget_old(profile, report) : -1;
 	if (forgotten > 0) {
 		printf("the repository is in use, so it is tidied up on another night\n");

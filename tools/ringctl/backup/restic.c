@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/argv.h"
@@ -365,6 +366,7 @@ int restic_snapshots(struct snapshots *snapshots, const char *cluster, unsigned 
 		snapshots_free(snapshots);
 		run_free(&r);
 	}
+	snapshots_judge_dates(snapshots, time(NULL));
 	snapshots->damaged = gap && *file;
 	if (snapshots->damaged)
 		result = report_error(report, "repository",

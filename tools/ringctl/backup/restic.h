@@ -25,6 +25,8 @@ int restic_begin_at(const struct self *self, const char *root, bool copy, struct
 int restic_begin_both(const struct self *self, bool copy, struct report *report);
 /* What follows the name of a note about the present destination: "" or NOTE_OF_COPY. */
 const char *restic_place(void);
+/* Of the repository; "": it has none. */
+const char *restic_password(void);
 
 /* The node that has the USB disk with this label, which is then ready; 0: it is plugged in nowhere. */
 int restic_find_disk(const struct self *self, const char *label);

@@ -122,6 +122,11 @@ int restic_begin_both(const struct self *self, bool copy, struct report *report)
 	return result;
 }
 
+const char *restic_password(void)
+{
+	return variable("RESTIC_PASSWORD");
+}
+
 const char *restic_place(void)
 {
 	return at_copy ? NOTE_OF_COPY : "";

@@ -196,6 +196,8 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 				  : wish->all ? FROM_EITHER
 					      : FROM_FIRST,
 				  &foreign, report);
+	if (!at)
+		repository_name_misdated(&repository.snapshots, wish->guest, report);
 	if (foreign)
 		report_warning(report, NULL, "no backups are made: " HA_FOREIGN_BACKUPS);
 	if (result == 0 && !at &&

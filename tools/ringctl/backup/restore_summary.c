@@ -12,6 +12,7 @@
 
 #include "base/read_file.h"
 #include "plan/backup/backup_names.h"
+#include "plan/backup/changes.h"
 #include "restore.h"
 
 static const char *const ordinals[] = {"first", "second"};
@@ -57,6 +58,19 @@ static void add_arrival(struct summary *s, const struct returning *r)
 		text_add(&s->doubts, ", %s is switched off as it was", r->guest);
 }
 
+static void add_suspicions(struct summary *s, const struct snapshots *all, const struct snapshot *taken, int64_t at)
+{
+	const struct snapshot *latest = at ? taken : snapshots_pick(all, taken->guest, INT64_MAX);
+	const struct snapshot *unusual = changes_first_unusual(all, taken, taken->time - HOLD_SECONDS);
+	char when[SNAPSHOT_TIME_TEXT];
+	if (unusual)
+		text_add(&s->missing, ", unusually much of %s had changed after %s", taken->guest,
+			 snapshot_time_format(unusual[-1].time, when));
+	if (latest != taken || snapshots_is_ahead(all, taken))
+		text_add(&s->doubts, ", %s has a backup with the doubtful date %s", taken->guest,
+			 snapshot_time_format(latest->time, when));
+}
+
 /* A new cluster's second destination is made only after its first night. */
 static void add_destinations(struct summary *s, const struct repository *from)
 {
@@ -96,10 +110,14 @@ char *restore_summary(const struct guest_site *site, int volume, const struct re
 		const struct returning *r = &list[i];
 		if (r->volume != volume)
 			continue;
+		if (r->fate < FATE_REMOVED)
+			add_suspicions(&s, &from->snapshots, r->snapshot, at);
 		if (guest_site_has(site, volume, r->guest))
 			add_arrival(&s, r);
 		else if (r->fate == FATE_LOST)
 			text_add(&s.missing, ", %s has no backup", r->guest);
+		else if (r->fate == FATE_REMOVED && r->snapshot->time > (at ? at : from->snapshots.now) - HOLD_SECONDS)
+			text_add(&s.doubts, ", %s had been removed", r->guest); /* perhaps by an intruder */
 	}
 	if (s.doubts.length)
 		text_add(&s.missing, "%s", s.doubts.s);

@@ -52,7 +52,7 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 {
 	const struct backup_facts *facts = &cut->source->facts;
 	struct argv words = ARGV_NULL;
-	char when[20];
+	char when[20], key[9];
 	strftime(when, sizeof when, "%Y-%m-%d %H:%M:%S", localtime(&(time_t){cut->time}));
 	argv_pair(&words, "backup", "--json");
 	argv_add(&words, "--host=" BACKUP_UNCONFIRMED, store->site->self.profile.name);
@@ -63,6 +63,7 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 	argv_add(&words, "--no-scan");
 	if (store->view.pieces) {
 		argv_add(&words, "--exclude=" BACKUP_LABEL_FORMAT "%d", BACKUP_FORMAT);
+		argv_add(&words, "--exclude=" BACKUP_LABEL_KEY "%s", fingerprint_key_id(restic_password(), key));
 		argv_add(&words, "--exclude=" BACKUP_LABEL_HOLES "%llu", (unsigned long long)store->view.holes);
 	}
 	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu",

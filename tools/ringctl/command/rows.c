@@ -88,6 +88,8 @@ static const struct row rows[] = {
 	.purpose = "show which backup it has", OPTIONS(JSON, {.name = "here"})},
 {"backup", "detach", "GUEST", GROUP_BACKUPS, .guest = guest_cmd_detach, .lock = OPERATION_EDIT, .example = "web",
 	.purpose = "take those disks away", OPTIONS({.name = "here"})},
+{"backup", "accept", "", GROUP_BACKUPS, cmd_backup, .purpose = "declare the guests' unusual changes harmless",
+	.more = "This ends the warning of ransomware, and old backups expire again."},
 {"backup", "take-over", "", GROUP_BACKUPS, cmd_backup, .purpose = "make this installation the repository's owner",
 	.more = "Do this after a total loss. The former owner can then only read."},
 {"backup", "restic", "[WORD...]", GROUP_BACKUPS, cmd_backup_restic, .verbatim = true, .example = "snapshots",

@@ -94,7 +94,7 @@ static void tell_format(struct care *care)
 static void look_at_copy(struct care *care, int64_t now)
 {
 	static const char *const kinds[] = {NOTE_COPYING, NOTE_COPIED, (NOTE_VERIFIED NOTE_OF_COPY),
-					    (NOTE_FOREIGN NOTE_OF_COPY)};
+					    (NOTE_FOREIGN NOTE_OF_COPY), (NOTE_MISDATED NOTE_OF_COPY)};
 	const bool wanted = care->self->profile.backup_copy_to;
 	if (wanted && !notes_find(&care->notes, NOTE_COPYING, "") && ha_quorate())
 		backup_note_time(care->node, NOTE_COPYING, "", now, &care->report);

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_CHANGES_H
+#define RINGLET_CHANGES_H
+
+/*
+ * Ransomware changes far more pieces of a disk than its guest usually does. So does a large upgrade: this is a reason to
+ * look, and no proof. It rests on restic's own counts, which outlast a failover and the cluster. Pure.
+ */
+
+#include "plan/backup/snapshots.h"
+
+/* Percent of its pieces that are new; -1: no backup before it can be compared. */
+int changes_percent(const struct snapshots *snapshots, const struct snapshot *s);
+
+/* The guest's first backup with unusual changes after `since`, up to this one. It has a predecessor. NULL: none. */
+const struct snapshot *changes_first_unusual(const struct snapshots *snapshots, const struct snapshot *last,
+					     int64_t since);
+
+#endif
