@@ -74,6 +74,7 @@ $(B)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ring
 LIBS_test_import := $(LIBS_XML)
 $(B)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
 LIBS_test_reconcile := $(LIBS_XML)
+$(B)/unit/test_scan: $(B)/tools/ringctl/backup/scan.o
 $(B)/unit/test_visit: $(B)/tools/ringctl/agent/visitor.o
 LIBS_test_visit := $(LIBS_XML)
 $(B)/unit/test_commands: $(filter-out %/main.o,$(SRC_ringctl:%.c=$(B)/%.o)) $(B)/libdisk.a

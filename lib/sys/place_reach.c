@@ -6,6 +6,7 @@
  */
 #include "sys/place_reach.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <sched.h>
 #include <stdlib.h>
@@ -39,6 +40,24 @@ void place_export(const char *text)
 	}
 	explicit_bzero(copy, strlen(text));
 	free(copy);
+}
+
+void place_put_login_in_url(const char *url)
+{
+	const char *login[] = {getenv("RESTIC_REST_USERNAME"), getenv("RESTIC_REST_PASSWORD")};
+	const char *slashes = strstr(url, "://"), *server = slashes ? slashes + 3 : NULL;
+	struct text text = TEXT_NULL;
+	if (!server || server[strcspn(server, "@/")] == '@')
+		return;
+	text_add_bytes(&text, url, (size_t)(server - url));
+	for (int i = 0; i < 2; i++) {
+		for (const unsigned char *s = (const unsigned char *)login[i]; s && *s; s++)
+			text_add(&text, isalnum(*s) ? "%c" : "%%%02X", *s);
+		text_add(&text, "%c", ":@"[i]);
+	}
+	text_add(&text, "%s", server);
+	setenv("RESTIC_REPOSITORY", text.s, 1);
+	secret_forget(text_take(&text));
 }
 
 /* As a slave it still follows the node's own mounts, so it keeps no volume from moving. */

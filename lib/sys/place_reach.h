@@ -16,6 +16,9 @@
 /* Puts the variables into the environment. text: lines of NAME='value', as files_backup_environment() makes them. */
 void place_export(const char *text);
 
+/* Points RESTIC_REPOSITORY at this REST server, with the login of the environment, unless the URL names a user. */
+void place_put_login_in_url(const char *url);
+
 /*
  * Mounts the share for this process and its children alone, until they end, and points RESTIC_REPOSITORY there. Takes
  * SMB_USER and SMB_PASSWORD from the environment. Needs root, and may be called again; a second share is mounted beside

@@ -64,7 +64,7 @@ job_ends() {
 
 gives_way() {
 	begin
-	ringctl backup store r1 2>&1 | grep -q 'is busy: backup since' || fail "two backups at once"
+	{ ringctl backup store r1 2>&1 || echo "status $?"; } | xargs -d '\n' | grep -q 'note: is busy: backup since.* status 75' || fail "two backups at once"
 	define other disk1.raw
 	cp guest.raw $guests/other/disk1.raw
 	ringctl backup store r1 other || fail "a long backup holds up other guests"

@@ -89,12 +89,38 @@ behind_its_back() {
 	back_up_later
 	grep -q 'has changed without the guest writing' out || fail "nobody is told: $(cat out)"
 	comes_back
-	write 1 '5M 4k' # and between the scan and restic
+}
+
+# Two pieces change between the scan and restic, as if the other disk of a mirror had answered. One has only zeros then.
+reads_differ() {
+	anew random 24M
+	back_up_later
+	write 1 '5M 8M'
+	sleep 1
 	begin
 	echo other | dd of=$disk bs=1M seek=6 conv=notrunc,fsync status=none
+	dd if=/dev/zero of=$disk bs=4M seek=2 count=1 conv=notrunc,fsync status=none
 	go_on
-	! wait $backup || fail "a piece is stored under another's name"
-	reads '16 MiB'
+	wait $backup || fail "the night fails: $(cat out)"
+	grep -q '2 of its pieces read differently' out || fail "nobody is told: $(cat out)"
+	comes_back
+	sleep 1
+	reads '4 MiB'
+	comes_back
+}
+
+# restic is given other bytes under a piece's name.
+wrong_fingerprint() {
+	anew random 16M
+	back_up_later
+	by_hand restore --host demo --path $view/web latest:$view/web --target $view/web
+	echo other | dd of="$(echo $view/web/disk2.raw.pieces/*/00000002.*)" conv=notrunc status=none
+	by_hand backup --force --host demo --tag r1 --exclude /ringlet/format=2 $view/web
+	rm -r "${view:?}/web"
+	! ringctl restore web --as copy 2>said || fail "it comes back with wrong data"
+	grep -q 'disk2.raw: error: has a wrong fingerprint in 1 of its pieces, first at byte 8388608' said || fail "$(cat said)"
+	by_hand forget --host demo --path $view/web latest
+	comes_back
 }
 
 # restic's summary is made anew by this, so only the count can tell.
@@ -225,7 +251,7 @@ terabyte() {
 	peak "a restore" comes_back
 }
 
-[ $# -gt 0 ] || set -- only_changes holes odd_folder behind_its_back piece_missing mixed
+[ $# -gt 0 ] || set -- only_changes holes odd_folder behind_its_back reads_differ wrong_fingerprint piece_missing mixed
 for step; do
 	echo "$step"
 	"$step"

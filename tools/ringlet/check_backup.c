@@ -2,7 +2,6 @@
 /* This machine's restic may be much older than the nodes', so only what version 0.14 knows is used. */
 #include "check_backup.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -89,25 +88,6 @@ static void set_environment(const struct profile *profile, const struct secrets 
 	place_export(text);
 	secret_forget(text);
 	unsetenv("RESTIC_CACERT");
-}
-
-/* Before version 0.17, restic finds the login for a REST server only in its URL. */
-static void put_login_in_url(const char *url)
-{
-	const char *login[] = {getenv("RESTIC_REST_USERNAME"), getenv("RESTIC_REST_PASSWORD")};
-	const char *server = strstr(url, "://") + 3;
-	struct text text = TEXT_NULL;
-	if (!login[0] || !login[1])
-		return;
-	text_add_bytes(&text, url, (size_t)(server - url));
-	for (int i = 0; i < 2; i++) {
-		for (const unsigned char *s = (const unsigned char *)login[i]; *s; s++)
-			text_add(&text, isalnum(*s) ? "%c" : "%%%02X", *s);
-		text_add(&text, "%c", ":@"[i]);
-	}
-	text_add(&text, "%s", server);
-	setenv("RESTIC_REPOSITORY", text.s, 1);
-	secret_forget(text_take(&text));
 }
 
 static int restic(const struct trial *trial, struct run *r, const char *const *words)
@@ -200,8 +180,8 @@ void check_backup_try(struct backup_answer *answer, const struct profile *profil
 	await_catch_signals();
 	set_environment(profile, secrets);
 	place_parse(&trial.place, profile->backup_to);
-	if (trial.place.kind == PLACE_REST && !trial.place.user)
-		put_login_in_url(trial.place.name);
+	if (trial.place.kind == PLACE_REST && getenv("RESTIC_REST_USERNAME")) /* restic reads that since 0.17 */
+		place_put_login_in_url(trial.place.name);
 	if (secrets->backup_cacert)
 		trial.cacert = keep(secrets->backup_cacert);
 	if (trial.place.kind == PLACE_SFTP) {

@@ -141,6 +141,30 @@ static void check_proxy(struct check *c)
 		     "with a time server of your own");
 }
 
+static void check_place_form(struct check *c, const char *key, const struct place *place, int line)
+{
+	char *warning = place_warning(place);
+	if (place_error(place))
+		flaw(c, line, "%s '%.60s' %s", key, place->name, place_error(place));
+	if (warning)
+		warn(c, line, "%s '%.60s' %s", key, place->name, warning);
+	free(warning);
+}
+
+static void check_destinations(struct check *c)
+{
+	const struct profile *p = c->profile;
+	struct place first = {0}, copy = {0};
+	if (p->backup_to && !place_parse(&first, p->backup_to))
+		check_place_form(c, "to", &first, p->backup_to_line);
+	if (p->backup_copy_to && !place_parse(&copy, p->backup_copy_to))
+		check_place_form(c, "copy-to", &copy, p->backup_copy_to_line);
+	if (first.name && copy.name && strcmp(first.name, copy.name) != 0 && place_is_same(&first, &copy))
+		warn(c, p->backup_copy_to_line, "copy-to is the same place as 'to', so there is no second copy");
+	place_free(&first);
+	place_free(&copy);
+}
+
 int cluster_check_servers(const struct profile *profile, struct report *report)
 {
 	struct check check = {profile, report};
@@ -154,6 +178,7 @@ int cluster_check_servers(const struct profile *profile, struct report *report)
 		flaw(&check, profile->nts_line,
 		     "Debian's pool of time servers has no NTS; add a server that has it, such as 'ntp = "
 		     "ptbtime1.ptb.de'");
+	check_destinations(&check);
 	char *doubt = profile->backup_to ? place_doubt(profile->backup_to) : NULL;
 	if (doubt)
 		flaw(&check, profile->backup_to_line, "to '%.60s' %s", profile->backup_to, doubt);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/profile/place.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -208,4 +209,52 @@ char *place_doubt(const char *to)
 		doubt = xstrdup("names no protocol; write rest:https://ADDRESS/ or rest:http://ADDRESS/");
 	place_free(&place);
 	return doubt;
+}
+
+const char *place_error(const struct place *place)
+{
+	if (place->kind != PLACE_B2 && place->kind != PLACE_AZURE)
+		return NULL;
+	const size_t length = strcspn(place->path, ":/");
+	if (place->kind == PLACE_B2 && (!length || place->path[length] == '/'))
+		return "is not a form that restic reads; write b2:BUCKET:FOLDER";
+	if (place->kind == PLACE_AZURE && (!length || place->path[length] != ':'))
+		return "is not a form that restic reads; write azure:CONTAINER:/ or azure:CONTAINER:/FOLDER";
+	return NULL;
+}
+
+/* Providers show a bucket's address with its name in the host. restic takes the first folder for the bucket. */
+char *place_warning(const struct place *place)
+{
+	static const char servers[] = "@(s3[.-]*.*.*|s3.@(amazonaws|wasabisys).com|storage.googleapis.com|+([!.]).@("
+				      "your-objectstorage|digitaloceanspaces|linodeobjects).com)";
+	const char *dot = place->kind == PLACE_S3 ? strchr(place->host, '.') : NULL;
+	while (dot && fnmatch(servers, dot + 1, FNM_EXTMATCH | FNM_CASEFOLD) != 0)
+		dot = strchr(dot + 1, '.');
+	if (!dot || place->port)
+		return NULL;
+	return xasprintf("seems to have the bucket in the server's name, where restic cannot use it; write "
+			 "s3:http%s://%s/%.*s%s",
+			 place->tls ? "s" : "", dot + 1, (int)(dot - place->host), place->host, place->path);
+}
+
+bool place_is_same(const struct place *a, const struct place *b)
+{
+	const char *x = a->name, *y = b->name;
+	while (*x && *x == *y)
+		x++, y++;
+	return !x[strspn(x, "/")] && !y[strspn(y, "/")];
+}
+
+const char *const *place_login(enum place_kind kind)
+{
+	static const char *const logins[][4] = {
+		[PLACE_REST] = {"RESTIC_REST_USERNAME", "RESTIC_REST_PASSWORD"},
+		[PLACE_S3] = {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"},
+		[PLACE_B2] = {"B2_ACCOUNT_ID", "B2_ACCOUNT_KEY"},
+		[PLACE_AZURE] = {"AZURE_ACCOUNT_NAME", "AZURE_ACCOUNT_KEY", "AZURE_ACCOUNT_SAS"},
+		[PLACE_SMB] = {"SMB_USER", "SMB_PASSWORD"},
+		[PLACE_NFS] = {NULL},
+	};
+	return logins[kind];
 }

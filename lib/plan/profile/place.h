@@ -37,6 +37,20 @@ void place_free(struct place *place);
 /* The same for a valid place that restic would hardly read as it was meant. To be freed. */
 char *place_doubt(const char *to);
 
+/* Likewise for one that restic refuses, and for one that is probably a mistake. Released clusters may have these. */
+const char *place_error(const struct place *place);
+char *place_warning(const struct place *place);
+
+/* They differ at most in slashes at their ends. */
+bool place_is_same(const struct place *a, const struct place *b);
+
+/*
+ * The variables of a login at such a place, up to NULL: the name, its key, and others that go with them. With this prefix
+ * they are the second destination's own.
+ */
+const char *const *place_login(enum place_kind kind);
+#define PLACE_COPY_PREFIX "COPY_"
+
 static inline bool place_is_share(const struct place *place)
 {
 	return place->kind == PLACE_SMB || place->kind == PLACE_NFS;

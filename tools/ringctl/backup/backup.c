@@ -36,6 +36,7 @@ static void pass_on(void *unused, const char *bytes, size_t length)
 struct wish {
 	const char *guest; /* NULL: all */
 	bool plan;
+	bool scheduled; /* by night or by day; a guest that is being stored already is then no failure */
 };
 
 /* Returns its exit status, or -1. EXIT_USAGE is the answer of a node that has 0.2.0; errors are printed otherwise. */
@@ -69,6 +70,8 @@ static void ask_for_volume(const struct self *self, const struct cluster_volume 
 		status = ask(self, other, RUN_ARGV("ringctl", "backup", "half", volume->name));
 	if (status == EXIT_USAGE)
 		report_error(report, volume->name, "%s has an older release; upgrade it with ringlet apply", name);
+	else if (status == STORE_BUSY && wish->scheduled)
+		report_warning(report, volume->name, "a guest is left to its backup that is under way");
 	else if (status != EXIT_FINE)
 		report_error(report, volume->name, "not everything %s stored", wish->plan ? "would be" : "was");
 }
@@ -125,7 +128,9 @@ static void store_in_turn(const struct self *self, const struct wish *wish, stru
 	for (int late = 0; mixed && late < 2; late++)
 		for (size_t i = 0; i < notes.guests; i++)
 			if (!notes.guest[i].excepted && notes_takes_long(&notes, notes.guest[i].name) == late)
-				store_all(self, &(struct wish){.guest = notes.guest[i].name}, report);
+				store_all(self,
+					  &(struct wish){.guest = notes.guest[i].name, .scheduled = wish->scheduled},
+					  report);
 	notes_free(&notes);
 	report_free(&ignored);
 }
@@ -161,7 +166,7 @@ static void copy_at_night(const struct self *self)
 {
 	struct report report = REPORT_NULL;
 	const char *to = self->profile.backup_copy_to;
-	if (to && is_there(self, to, "copy this night") && repository_copy(self, &report) < 0 && !await_cancelled)
+	if (to && is_there(self, to, "copy this night") && repository_copy(self, true, &report) < 0 && !await_cancelled)
 		backup_alarm("the second destination of the backups has failed this night; to see why, run: ringctl "
 			     "backup copy");
 	report_print(&report, stderr, false);
@@ -181,7 +186,7 @@ static void now(const struct self *self, bool nightly, const struct wish *wish, 
 	store_in_turn(self, wish, report);
 	if (!await_cancelled)
 		repository_claim(self, report); /* a renamed guest's old name has ended with that */
-	if (!report->errors && !await_cancelled && !wish->guest)
+	if (!report->count && !await_cancelled && !wish->guest)
 		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)
 		repository_tend(self, report);
@@ -201,7 +206,7 @@ static void often(const struct self *self, struct report *report)
 		printf("no backup: the repository cannot be locked now\n");
 	} else if (repository_claim(self, report) == 0) {
 		for (size_t i = 0; i < guests->count; i++)
-			store_all(self, &(struct wish){.guest = guests->items[i]}, report);
+			store_all(self, &(struct wish){.guest = guests->items[i], .scheduled = true}, report);
 		if (!await_cancelled)
 			repository_claim(self, report); /* notices unusual changes */
 	}
@@ -267,7 +272,7 @@ int cmd_backup_volume(struct call *call)
 int cmd_backup(struct call *call)
 {
 	const struct self *self = call_self(call);
-	const struct wish wish = {call->word[0], call_option(call, "plan")};
+	const struct wish wish = {call->word[0], call_option(call, "plan"), call_is(call, "nightly")};
 	struct report *report = &call->report;
 	if (wish.plan)
 		store_all(self, &wish, report);
@@ -280,7 +285,7 @@ int cmd_backup(struct call *call)
 	else if (call_is(call, "often"))
 		often(self, report);
 	else if (call_is(call, "copy"))
-		repository_copy(self, report);
+		repository_copy(self, false, report);
 	else if (call_is(call, "accept"))
 		repository_accept(self, report);
 	else if (call_is(call, "take-over"))

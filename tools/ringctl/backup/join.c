@@ -83,15 +83,49 @@ static int copy_piece(int piece, int disk, off_t base)
 	return errno == ENXIO ? 0 : -1;
 }
 
+struct verifier {
+	struct umac128_ctx key;
+	bool certain;		   /* the fingerprints were made with this key */
+	size_t wrong, first_wrong; /* pieces of the present disk */
+	uint8_t bytes[PIECE];
+};
+
+/* restic vouches only for what it was given, and does not read back what it has written. 0; -1: errno. */
+static int verify_piece(struct verifier *v, int piece, size_t index, size_t length, const char *name)
+{
+	char expected[PIECE_NAME_TEXT];
+	errno = EIO;
+	if (fd_read_all(piece, v->bytes, length, 0) != (ssize_t)length)
+		return -1;
+	if (strcmp(name, piece_name(index, fingerprint_of(&v->key, v->bytes, length), expected)) == 0)
+		v->certain = true;
+	else if (!v->wrong++)
+		v->first_wrong = index;
+	return 0;
+}
+
+/* 1: the disk is damaged. */
+static int judge_pieces(const struct verifier *v, const char *disk, struct report *report)
+{
+	if (v->wrong && v->certain)
+		report_error(report, disk, "has a wrong fingerprint in %zu of its pieces, first at byte %llu", v->wrong,
+			     (unsigned long long)v->first_wrong * PIECE);
+	else if (v->wrong)
+		report_add(report, SEVERITY_NOTE, disk,
+			   "no fingerprint fits, as after a change of the password; only restic has checked its data");
+	return v->wrong && v->certain;
+}
+
 /* XFS shares the blocks, so the piece can stay for a second try. 0; 1: it is damaged; -1: errno. */
-static int join_piece(const struct group *group, size_t index, int disk, uint64_t bytes)
+static int join_piece(const struct group *group, size_t index, int disk, uint64_t bytes, struct verifier *v)
 {
 	char *path = xasprintf("%s/%s", group->path, group->name[index % PIECES_IN_FOLDER]);
 	const int piece = open_piece(path, piece_length(bytes, index));
 	int result = piece >= 0 ? 0 : errno == EBADMSG ? 1 : -1;
 	if (piece >= 0) {
-		if (ioctl(disk, FICLONERANGE,
-			  &(struct file_clone_range){.src_fd = piece, .dest_offset = index * PIECE}) < 0)
+		result = verify_piece(v, piece, index, piece_length(bytes, index), strrchr(path, '/') + 1);
+		if (result == 0 && ioctl(disk, FICLONERANGE,
+					 &(struct file_clone_range){.src_fd = piece, .dest_offset = index * PIECE}) < 0)
 			result = copy_piece(piece, disk, (off_t)(index * PIECE)) < 0 ? -1 : unlink(path);
 		close(piece);
 	}
@@ -100,7 +134,7 @@ static int join_piece(const struct group *group, size_t index, int disk, uint64_
 }
 
 /* Returns how many pieces were whole; -1: errno. */
-static int64_t join_pieces(const char *folder, int disk, uint64_t bytes)
+static int64_t join_pieces(const char *folder, int disk, uint64_t bytes, struct verifier *v)
 {
 	struct group group;
 	int64_t whole = 0;
@@ -111,7 +145,7 @@ static int64_t join_pieces(const char *folder, int disk, uint64_t bytes)
 		if (await_cancelled ||
 		    (i % PIECES_IN_FOLDER == 0 && list_group(&group, folder, i / PIECES_IN_FOLDER) < 0))
 			return -1;
-		const int result = *group.name[i % PIECES_IN_FOLDER] ? join_piece(&group, i, disk, bytes) : 1;
+		const int result = *group.name[i % PIECES_IN_FOLDER] ? join_piece(&group, i, disk, bytes, v) : 1;
 		if (result < 0)
 			return -1;
 		whole += result == 0;
@@ -120,11 +154,12 @@ static int64_t join_pieces(const char *folder, int disk, uint64_t bytes)
 }
 
 /* A missing piece would look like zeros, hence the count. */
-static int join_disk(const char *folder, uint64_t bytes, struct report *report)
+static int join_disk(const char *folder, uint64_t bytes, struct verifier *v, struct report *report)
 {
+	v->wrong = 0;
 	char *path = xstrndup(folder, strlen(folder) - strlen(PIECES_SUFFIX));
 	const int disk = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	const int64_t whole = disk < 0 ? -1 : join_pieces(folder, disk, bytes);
+	const int64_t whole = disk < 0 ? -1 : join_pieces(folder, disk, bytes, v);
 	uint64_t count = 0;
 	int result = whole < 0 || fsync(disk) < 0
 			     ? report_error(report, path, "%s", strerror(errno))
@@ -132,6 +167,8 @@ static int join_disk(const char *folder, uint64_t bytes, struct report *report)
 	if (result > 0)
 		report_error(report, strrchr(path, '/') + 1, "has %lld of its %llu pieces", (long long)whole,
 			     (unsigned long long)count);
+	if (result >= 0)
+		result |= judge_pieces(v, strrchr(path, '/') + 1, report);
 	if (disk >= 0)
 		close(disk);
 	free(path);
@@ -147,8 +184,12 @@ static bool is_joined(const char *folder)
 	return exists;
 }
 
-int join_all(const char *folder, struct report *report)
+int join_all(const char *folder, const char *password, const char *key_id, struct report *report)
 {
+	char id[9];
+	struct verifier *v = xmalloc(sizeof *v);
+	fingerprint_key(&v->key, password);
+	v->certain = strcmp(key_id, fingerprint_key_id(password, id)) == 0;
 	FTS *walk = fts_open((char *[]){(char *)folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	struct argv joined = ARGV_NULL;
 	int result = walk ? 0 : report_error(report, folder, "%s", strerror(errno));
@@ -157,7 +198,7 @@ int join_all(const char *folder, struct report *report)
 		if (entry->fts_info != FTS_D || !ends_with(entry->fts_path, PIECES_SUFFIX) ||
 		    !read_fact(entry->fts_path, PIECES_BYTES, &bytes) || is_joined(entry->fts_path))
 			continue;
-		const int one = join_disk(entry->fts_path, bytes, report);
+		const int one = join_disk(entry->fts_path, bytes, v, report);
 		result = one ? one : result;
 		argv_add(&joined, "%s", entry->fts_path);
 		fts_set(walk, entry, FTS_SKIP);
@@ -168,6 +209,7 @@ int join_all(const char *folder, struct report *report)
 		if (guest_folder_remove(joined.word[i], report) < 0)
 			result = -1;
 	argv_free(&joined);
+	free(v);
 	return result;
 }
 

@@ -9,10 +9,10 @@
 #include "base/report.h"
 
 /*
- * Replaces each folder of pieces below this one by its disk. That needs no room. 0; 1: pieces are missing or damaged,
- * and the disk has zeros there; -1: failed. See the report.
+ * Replaces each folder of pieces below this one by its disk, and checks their fingerprints. That needs no room. key_id:
+ * the backup's, or "". 0; 1: pieces are missing or damaged; -1: failed. See the report.
  */
-int join_all(const char *folder, struct report *report);
+int join_all(const char *folder, const char *password, const char *key_id, struct report *report);
 
 /* Reads a disk where it lies, as pieces or as one file. path: without PIECES_SUFFIX. NULL: errno. */
 struct joined *join_open(const char *path, uint64_t *bytes);

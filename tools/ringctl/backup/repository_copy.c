@@ -3,6 +3,7 @@
  * The second destination is filled from the first, so a slow line never holds a guest's backup job open. It is a
  * repository in its own right, with its own owner, record, retention and checks.
  */
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -17,6 +18,9 @@
 #include "sys/backup_notes.h"
 #include "sys/publish.h"
 
+#define COPY_LOCK BACKUP_FOLDER "/copy.lock"
+#define COPY_AGAIN BACKUP_FOLDER "/copy.again" /* left by a copy that met a running one */
+
 static bool has_guest(const struct snapshots *snapshots, const char *guest)
 {
 	for (size_t i = 0; i < snapshots->count; i++)
@@ -29,7 +33,8 @@ static bool has_guest(const struct snapshots *snapshots, const char *guest)
 static enum trouble send_one(const struct repository *first, const struct snapshot *s, struct report *report)
 {
 	struct run r;
-	restic_run_with(&r, RUN_ARGV("copy", s->id), s->guest, &(struct restic_care){.persists = true}, report);
+	restic_run_with(&r, RUN_ARGV("copy", s->id), s->guest, &(struct restic_care){.persists = true, .both = true},
+			report);
 	const enum trouble trouble = r.reason ? restic_trouble(&r) : TROUBLE_OTHER;
 	run_free(&r);
 	if (trouble >= TROUBLE_MISSING) {
@@ -108,25 +113,38 @@ static void copy(const struct repository *first, struct report *report)
 	repository_tend(self, report);
 }
 
-int repository_copy(const struct self *self, struct report *report)
+/* True: it is to be repeated. Its errors are then only printed, because what it was to send may have expired meanwhile. */
+static bool copy_once(const struct self *self, struct report *report)
 {
 	struct repository first = {0};
 	struct report there = REPORT_NULL;
-	const size_t errors = report->errors;
-	restic_catch_signals();
-	const int lock = make_folders(BACKUP_FOLDER) < 0
-				 ? -1
-				 : open(BACKUP_FOLDER "/copy.lock", O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-	if (lock < 0 || flock(lock, LOCK_EX | LOCK_NB) < 0)
-		report_error(&there, NULL, "an earlier copy is still under way");
-	else if (restic_begin(self, "", report) == 0 && repository_look(&first, self, report) == 0)
+	unlink(COPY_AGAIN);
+	if (restic_begin(self, "", report) == 0 && repository_look(&first, self, report) == 0)
 		copy(&first, &there);
+	const bool again = access(COPY_AGAIN, F_OK) == 0 && !await_cancelled;
 	repository_name_misdated(&first.snapshots, NULL, report);
-	for (size_t i = 0; i < there.count; i++)
+	if (again)
+		report_print(&there, stderr, false);
+	for (size_t i = 0; i < there.count && !again; i++)
 		report_add(report, there.messages[i].severity, "second destination", "%s", there.messages[i].text);
-	if (lock >= 0)
-		close(lock);
 	report_free(&there);
 	repository_free(&first);
+	return again;
+}
+
+int repository_copy(const struct self *self, bool nightly, struct report *report)
+{
+	const size_t errors = report->errors;
+	restic_catch_signals();
+	const int lock = make_folders(BACKUP_FOLDER) < 0 ? -1 : open(COPY_LOCK, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	if (lock < 0)
+		return report_error(report, COPY_LOCK, "%s", strerror(errno));
+	if (flock(lock, LOCK_EX | LOCK_NB) == 0)
+		while (copy_once(self, report))
+			printf("newer backups were made meanwhile, and are copied now\n");
+	else if (publish(COPY_AGAIN, "", 0, 0600, report) == 0)
+		report_add(report, nightly ? SEVERITY_NOTE : SEVERITY_ERROR, "second destination",
+			   "an earlier copy is still under way; it takes the newest backups afterwards");
+	close(lock);
 	return report->errors > errors ? -1 : 0;
 }

@@ -22,6 +22,7 @@
 #define REMEMBER 600	 /* seconds of checking that may have to be repeated */
 #define FORGET_MOST 5000 /* snapshots on one command line */
 #define UNPRUNED 100	 /* backups of a guest beyond the profile's numbers, after which people are reminded */
+#define UNCONFIRMED_SECONDS (25L * 3600) /* NOTE_UPLOAD is renewed once a day */
 
 /* When the cluster last saw errors; 0: a check has found none since. */
 static int64_t spoiled(const struct repository *r)
@@ -32,10 +33,12 @@ static int64_t spoiled(const struct repository *r)
 
 /* --- verifying ------------------------------------------------------------------------------ */
 
-enum found { FOUND_UNKNOWN = -1, FOUND_WHOLE, FOUND_DAMAGE, FOUND_PACKS /* that are damaged */ };
+enum found { FOUND_BUSY = -2, FOUND_UNKNOWN = -1, FOUND_WHOLE, FOUND_DAMAGE, FOUND_PACKS /* that are damaged */ };
 
 static enum found judge(const struct run *r)
 {
+	if (r->status == RESTIC_LOCKED)
+		return FOUND_BUSY;
 	return !r->reason ? FOUND_WHOLE : restic_trouble(r) >= TROUBLE_MISSING ? FOUND_DAMAGE : FOUND_UNKNOWN;
 }
 
@@ -124,7 +127,7 @@ static enum found check_all(const struct repository *r, struct record *result, s
 		}
 	}
 	if (result->cleared != ALL_PARTS)
-		return found == FOUND_UNKNOWN ? found : FOUND_DAMAGE;
+		return found < FOUND_WHOLE ? found : FOUND_DAMAGE;
 	result->damage = DAMAGE_NONE;
 	result->cleared = 0;
 	return FOUND_WHOLE;
@@ -138,6 +141,8 @@ static int verify(const struct repository *r, struct report *report)
 	if (repository_is_ours(r))
 		restic_unlock();
 	enum found found = part ? check(part, repository_is_ours(r), report) : check_all(r, &result, report);
+	if (found == FOUND_BUSY && part)
+		return 1;
 	const bool learned = found != FOUND_UNKNOWN || !part;
 	if (part) {
 		result.part = part;
@@ -155,7 +160,7 @@ static int verify(const struct repository *r, struct report *report)
 	result.checked = time(NULL);
 	if (found != FOUND_WHOLE)
 		report_error(report, "repository", "%s",
-			     found == FOUND_UNKNOWN ? "could not be checked to the end" : "has errors; " REPAIR);
+			     found < FOUND_WHOLE ? "could not be checked to the end" : "has errors; " REPAIR);
 	if (!learned || remember(r->self, &result, report) < 0 || found != FOUND_WHOLE)
 		return -1;
 	say_whole(part, s);
@@ -169,6 +174,18 @@ int repository_verify(const struct self *self, struct report *report)
 	int result = repository_look(&r, self, report) == 0 ? verify(&r, report) : -1;
 	repository_free(&r);
 	return result;
+}
+
+/* The check stays due, and the status complains after three weeks without one. */
+static void verify_at_night(const struct self *self, struct report *report)
+{
+	struct report why = REPORT_NULL;
+	const bool busy = repository_verify(self, &why) > 0;
+	if (busy)
+		printf("the repository is in use, so it is checked on another night\n");
+	for (size_t i = 0; i < why.count && !busy; i++)
+		report_add(report, why.messages[i].severity, why.messages[i].where, "%s", why.messages[i].text);
+	report_free(&why);
 }
 
 /* --- letting go ----------------------------------------------------------------------------- */
@@ -195,24 +212,41 @@ static int forget(const char *const *words, struct report *report)
 
 static int forget_old(const struct profile *p, struct report *report)
 {
-	char hourly[40], daily[12], weekly[12], monthly[12], *unconfirmed = xasprintf(BACKUP_UNCONFIRMED, p->name);
+	char hourly[40], daily[12], weekly[12], monthly[12];
 	snprintf(hourly, sizeof hourly, "--keep-within-hourly=%uh", p->keep_hourly);
 	snprintf(daily, sizeof daily, "%u", p->keep_daily);
 	snprintf(weekly, sizeof weekly, "%u", p->keep_weekly);
 	snprintf(monthly, sizeof monthly, "%u", p->keep_monthly);
 	restic_unlock();
-	int result = forget(RUN_ARGV("forget", "--quiet", "--host", p->name, "--group-by", "host,paths", "--keep-daily",
-				     daily, "--keep-weekly", weekly, "--keep-monthly", monthly,
-				     p->backup_often.count ? hourly : NULL),
-			    report);
-	if (result == 0)
-		result = forget(RUN_ARGV("forget", "--quiet", "--host", unconfirmed, "--unsafe-allow-remove-all"),
-				report);
-	free(unconfirmed);
-	return result;
+	return forget(RUN_ARGV("forget", "--quiet", "--host", p->name, "--group-by", "host,paths", "--keep-daily",
+			       daily, "--keep-weekly", weekly, "--keep-monthly", monthly,
+			       p->backup_often.count ? hourly : NULL),
+		      report);
 }
 
-static int forget_removed(const struct repository *r, struct report *report)
+/* A backup by day may have just ended its upload, and be about to confirm this snapshot. */
+static bool may_be_confirmed(const struct repository *r, const struct snapshot *s)
+{
+	const struct snapshot *last = snapshots_pick(&r->snapshots, s->guest, 0);
+	const int64_t seen = MAX(s->time, notes_time(&r->notes, NOTE_UPLOAD, s->guest));
+	return (!last || last->time < s->time) && llabs(r->snapshots.now - seen) < UNCONFIRMED_SECONDS;
+}
+
+static int add_unconfirmed(struct argv *words, const struct repository *r, struct report *report)
+{
+	char *host = xasprintf(BACKUP_UNCONFIRMED, r->self->profile.name);
+	struct snapshots all;
+	const int result = restic_snapshots(&all, host, 0, report);
+	for (size_t i = 0; i < all.count && words->count < FORGET_MOST; i++)
+		if (!may_be_confirmed(r, &all.list[i]))
+			argv_add(words, "%s", all.list[i].id);
+	snapshots_free(&all);
+	free(host);
+	return result == 0 ? 0 : -1;
+}
+
+/* Backups of removed guests, and snapshots that never became a backup. */
+static int forget_others(const struct repository *r, struct report *report)
 {
 	const struct profile *p = &r->self->profile;
 	const unsigned days = MAX(p->keep_daily, MAX(7 * p->keep_weekly, 31 * p->keep_monthly));
@@ -222,7 +256,9 @@ static int forget_removed(const struct repository *r, struct report *report)
 	for (size_t i = 0; i < r->snapshots.count && words.count < FORGET_MOST; i++)
 		if (snapshot_has_expired(&r->snapshots.record, &r->snapshots.list[i], days, now))
 			argv_add(&words, "%s", r->snapshots.list[i].id);
-	int result = words.count > 2 ? forget((const char *const *)words.word, report) : 0;
+	int result = add_unconfirmed(&words, r, report);
+	if (result == 0 && words.count > 2)
+		result = forget((const char *const *)words.word, report);
 	argv_free(&words);
 	return result;
 }
@@ -265,12 +301,12 @@ static void tend(const struct repository *r, struct report *report)
 		printf("the repository is in use, so it is tidied up on another night\n");
 		return;
 	}
-	if (forgotten == 0 && forget_removed(r, report) == 0 && !await_cancelled)
+	if (forgotten == 0 && forget_others(r, report) == 0 && !await_cancelled)
 		prune(r, due, report);
 	if (due && append_only)
 		remind(r);
 	if (due && !await_cancelled)
-		repository_verify(r->self, report);
+		verify_at_night(r->self, report);
 }
 
 void repository_tend(const struct self *self, struct report *report)

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "plan/profile/profile_values.h"
+#include "restic_login.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/place_reach.h"
@@ -197,7 +198,10 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 	char time[AGE_TEXT];
 	struct watch watch = {what, care, r, .pace = {.looked = clock_now(), .moved = clock_now()},
 			      .patience = care->patience ? care->patience : PATIENCE};
+	struct argv settings = ARGV_NULL;
+	const int logins = care->both ? restic_login_both(&settings) : -1;
 	*r = (struct run){.argv = (const char *const *)argv->word,
+			  .settings = (const char *const *)settings.word,
 			  .seconds = RUN_ENDLESS,
 			  .heard = hear,
 			  .unkept = true,
@@ -207,6 +211,9 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 			  .stop = &watch.stop,
 			  .grace = GRACE};
 	run(r);
+	if (logins >= 0)
+		close(logins);
+	argv_free(&settings);
 	if (watch.line.length)
 		end_line(&watch);
 	text_free(&watch.line);
@@ -314,8 +321,11 @@ void restic_tidy(const char *const *words, struct report *report)
 static bool init_like_other(const struct self *self, bool copy)
 {
 	struct report ignored = REPORT_NULL;
+	struct run r = {0};
 	bool made = self->profile.backup_copy_to && restic_begin_both(self, copy, &ignored) == 0 &&
-		    works(RUN_ARGV("init", "--copy-chunker-params"), 120);
+		    restic_run_with(&r, RUN_ARGV("init", "--copy-chunker-params"), "repository",
+				    &(struct restic_care){.patience = 120, .both = true}, &ignored) == 0;
+	run_free(&r);
 	report_free(&ignored);
 	return made;
 }

@@ -51,6 +51,7 @@ struct restic_care {
 	uint64_t total;	   /* bytes, where restic does not count them first */
 	unsigned patience; /* seconds without progress; 0: half an hour */
 	bool persists;	   /* it is run again after a lost connection, and goes on where it was */
+	bool both;	   /* it opens both destinations, after restic_begin_both() */
 };
 int restic_run_with(struct run *r, const char *const *words, const char *what, const struct restic_care *care,
 		    struct report *report);

@@ -14,6 +14,7 @@
 #include "plan/backup/notes.h"
 #include "plan/cluster/secrets.h"
 #include "plan/profile/profile_values.h"
+#include "restic_login.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "sys/place_reach.h"
@@ -76,7 +77,7 @@ int restic_begin_at(const struct self *self, const char *root, bool copy, struct
 	if (!text)
 		return report_error(report, "backup",
 				    "this cluster has none: its profile says nothing about it in [backup]");
-	place_export(text);
+	restic_login_export(text, &self->profile, copy);
 	secret_forget(text);
 	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
 	if (copy && !self->profile.backup_copy_to)
@@ -114,11 +115,12 @@ int restic_begin_both(const struct self *self, bool copy, struct report *report)
 {
 	if (restic_begin_at(self, "", !copy, report) < 0)
 		return -1;
+	restic_login_keep_source();
 	char *other = xstrdup(variable("RESTIC_REPOSITORY"));
 	const int result = restic_begin_at(self, "", copy, report);
 	setenv("RESTIC_FROM_REPOSITORY", other, 1);
 	setenv("RESTIC_FROM_PASSWORD", variable("RESTIC_PASSWORD"), 1);
-	free(other);
+	secret_forget(other);
 	return result;
 }
 

@@ -128,7 +128,7 @@ static int fill(struct fetch *f, uint64_t least, struct report *report)
 	if (f->order->preload && !f->full)
 		return result;
 	if (is_enough(f, result) && f->order->snapshot->format >= 2) {
-		const int joined = join_all(f->folder, report);
+		const int joined = join_all(f->folder, restic_password(), f->order->snapshot->key, report);
 		result = joined ? joined : result;
 	}
 	if (is_enough(f, result))

@@ -1,13 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scan.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/read_file.h"
 #include "sys/publish.h"
+
+#define REREADS 8	     /* that may reach the other disk of a mirror */
+#define ROOM_MIN (256 << 20) /* bytes that corrected pieces leave free */
+
+enum { PIECE_ASSUMED, PIECE_SCANNED, PIECE_KEPT };
 
 /*
  * A guest's discard can overtake the question for holes, which QEMU answers from the scratch file first and from the
@@ -45,6 +54,7 @@ static int take_prints(struct scan *s, const bool *wanted, struct report *report
 				known++;
 			result = find_data(s, data, i, known, report);
 		}
+		s->state[i] = PIECE_SCANNED;
 		s->table->print[i] = (struct fingerprint){{0}};
 		if (result == 0 && data[i])
 			result = take_print(s, i, bytes, &s->table->print[i], report);
@@ -67,6 +77,20 @@ static bool find_dirty(const struct scan *s, bool *dirty)
 	return known;
 }
 
+/* The witness knows of no write to this piece. 0: it is as before, on one disk of a mirror at least; 1: it is not; -1: failed. */
+static int compare(struct scan *s, size_t i, struct fingerprint old, struct report *report)
+{
+	int result = !fingerprint_equal(old, s->table->print[i]);
+	void *bytes = result ? xmalloc(PIECE) : NULL;
+	for (int reads = 0; result > 0 && reads < REREADS; reads++)
+		result = take_print(s, i, bytes, &s->table->print[i], report) < 0
+				 ? -1
+				 : !fingerprint_equal(old, s->table->print[i]);
+	free(bytes);
+	s->figures->missed = result > 0;
+	return result;
+}
+
 /* 0; 1: the old table is of no use; -1: failed. */
 static int update(struct scan *s, const struct pieces *old, int64_t age, struct report *report)
 {
@@ -81,8 +105,8 @@ static int update(struct scan *s, const struct pieces *old, int64_t age, struct 
 	if (result == 0)
 		result = take_prints(s, wanted, report);
 	for (size_t i = 0; i < count && result == 0; i++)
-		if (!dirty[i] && !fingerprint_equal(old->print[i], s->table->print[i]))
-			result = s->figures->missed = true;
+		if (!dirty[i])
+			result = compare(s, i, old->print[i], report);
 	free(dirty);
 	return result;
 }
@@ -98,6 +122,8 @@ int scan_disk(struct scan *s, struct report *report)
 		return report_error(report, NULL, "the repository has no RESTIC_PASSWORD");
 	fingerprint_key(&s->key, password);
 	s->table = xcalloc(1, pieces_size(bytes));
+	s->state = xcalloc(pieces_in(bytes) + 1, sizeof *s->state);
+	s->kept = -1;
 	s->table->bytes = bytes;
 	s->table->key = fingerprint_of(&s->key, "table 1", 7);
 	memcpy(s->table->witness, s->witness->next, sizeof s->table->witness);
@@ -116,14 +142,51 @@ int scan_disk(struct scan *s, struct report *report)
 	return result < 0 ? -1 : publish_with_folders(path, s->table, pieces_size(bytes), 0600, report);
 }
 
+/* A guest's swap can have hundreds of such pieces, which is too much for the node's memory. */
+static int keep(struct scan *s, size_t index, const void *bytes, struct report *report)
+{
+	const size_t length = piece_length(s->table->bytes, index);
+	struct statvfs fs;
+	errno = ENOSPC;
+	if (s->kept < 0)
+		s->kept = open(s->folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+	if (s->kept < 0 || fstatvfs(s->kept, &fs) < 0 || (uint64_t)fs.f_bavail * fs.f_frsize < ROOM_MIN ||
+	    pwrite(s->kept, bytes, length, (off_t)(index * PIECE)) != (ssize_t)length)
+		return report_error(report, s->folder,
+				    "piece %zu reads differently each time, and cannot be set aside: %s", index,
+				    strerror(errno));
+	s->state[index] = PIECE_KEPT;
+	return 0;
+}
+
+/* If this backup had only assumed the fingerprint, others may be wrong too, and the next one reads the whole disk. */
+static void correct(struct scan *s, size_t index, struct fingerprint print)
+{
+	const int saved = s->state[index] == PIECE_SCANNED ? open(s->witness->table, O_WRONLY | O_CLOEXEC) : -1;
+	if (saved < 0 || pwrite(saved, &print, sizeof print,
+				(off_t)(offsetof(struct pieces, print) + index * sizeof print)) != sizeof print)
+		unlink(s->witness->table);
+	if (saved >= 0)
+		close(saved);
+	s->table->print[index] = print;
+}
+
 int scan_piece(struct scan *s, size_t index, void *bytes, struct report *report)
 {
+	const size_t length = piece_length(s->table->bytes, index);
 	struct fingerprint print;
+	if (s->state[index] == PIECE_KEPT)
+		return fd_read_all(s->kept, bytes, length, (off_t)(index * PIECE)) == (ssize_t)length
+			       ? 0
+			       : report_error(report, s->folder, "%s", strerror(errno));
 	if (take_print(s, index, bytes, &print, report) < 0)
 		return -1;
 	if (fingerprint_equal(print, s->table->print[index]))
 		return 0;
-	unlink(s->witness->table);
-	return report_error(report, NULL, "piece %zu has changed unnoticed; the next backup reads the whole disk",
-			    index);
+	correct(s, index, print);
+	if (keep(s, index, bytes, report) < 0)
+		return -1;
+	s->corrections->emptied += fingerprint_is_hole(print) ? length : 0;
+	s->corrections->pieces++;
+	return 1;
 }

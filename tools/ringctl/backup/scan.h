@@ -16,20 +16,34 @@ struct scan_figures {
 	bool missed;	/* a piece had changed without the witness, so all were read */
 };
 
+/* Of all disks of a guest, in memory that their processes share. */
+struct scan_corrections {
+	_Atomic uint64_t pieces;
+	_Atomic uint64_t emptied; /* bytes of those that have become holes */
+};
+
 struct scan {
 	struct exported *disk;
 	const struct witness *witness;
 	const char *socket; /* of the witness's bitmap */
 	volatile struct scan_figures *figures;
+	struct scan_corrections *corrections;
+	const char *folder; /* on the volume, for a file without a name */
 	/* results */
 	struct umac128_ctx key;
 	struct pieces *table; /* to be freed */
+	uint8_t *state;	      /* of each piece; likewise */
+	int kept;	      /* the file with the corrected pieces; -1: none */
 };
 
 /* Also saves the table for the next time. 0 or -1. */
 int scan_disk(struct scan *scan, struct report *report);
 
-/* Reads a piece again. 0; -1: that failed, or it does not have its fingerprint; then the saved table is deleted. */
+/*
+ * Reads a piece again. The disks of a mirror differ where a guest has changed a page while it was being written, and
+ * either may answer. 0; 1: it was different, so the table has a new fingerprint, and later calls give these very bytes;
+ * -1: failed.
+ */
 int scan_piece(struct scan *scan, size_t index, void *bytes, struct report *report);
 
 #endif

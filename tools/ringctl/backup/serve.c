@@ -14,6 +14,15 @@
 static const struct served *shown;
 static char facts[2][32]; /* the names of the two empty files */
 
+static void name_facts(void)
+{
+	size_t count = 0;
+	for (size_t i = 0; shown->table && i < pieces_in(shown->bytes); i++)
+		count += !fingerprint_is_hole(shown->table->print[i]);
+	snprintf(facts[0], sizeof facts[0], PIECES_BYTES "%llu", (unsigned long long)shown->bytes);
+	snprintf(facts[1], sizeof facts[1], PIECES_COUNT "%zu", count);
+}
+
 /* The piece of a path such as "/00003/00000770.FINGERPRINT". */
 static bool find_piece(const char *path, size_t *index)
 {
@@ -49,6 +58,8 @@ static int list(const char *path, void *to, fuse_fill_dir_t add, off_t at, struc
 	const size_t first = strtoull(path + 1, NULL, 10) * PIECES_IN_FOLDER, count = pieces_in(shown->bytes);
 	char name[PIECE_NAME_TEXT];
 	(void)at, (void)file, (void)flags;
+	if (top) /* a read may have corrected the table since restic's last run */
+		name_facts();
 	bool full = top && (add(to, facts[0], &st, 0, 0) || add(to, facts[1], &st, 0, 0));
 	for (size_t i = first; i < (top ? count : MIN(count, first + PIECES_IN_FOLDER)) && !full; i++) {
 		if (fingerprint_is_hole(shown->table->print[i]))
@@ -124,12 +135,8 @@ void serve(const struct served *disk, const char *at, struct report *report)
 	void *library = dlopen("libfuse3.so.4", RTLD_LAZY);
 	int (*loop)(int, char **, const struct fuse_operations *, size_t, void *) =
 		library ? dlsym(library, "fuse_main_real") : NULL;
-	size_t count = 0;
-	for (size_t i = 0; disk->table && i < pieces_in(disk->bytes); i++)
-		count += !fingerprint_is_hole(disk->table->print[i]);
-	snprintf(facts[0], sizeof facts[0], PIECES_BYTES "%llu", (unsigned long long)disk->bytes);
-	snprintf(facts[1], sizeof facts[1], PIECES_COUNT "%zu", count);
 	shown = disk;
+	name_facts();
 	if (!loop)
 		report_error(report, at, "%s", dlerror());
 	else if (loop(5, words, &operations, sizeof operations, NULL) != 0)

@@ -40,9 +40,11 @@ struct store {
 	const char *guest;
 	char installation[INSTALLATION_TEXT];
 	struct view view;
-	char snapshot[65]; /* its id, while it is unconfirmed */
+	char snapshot[65];  /* its id, while it is unconfirmed */
+	uint64_t new_files; /* that restic has read so far */
 	int64_t time;
 	bool cut_off, no_room; /* of its upload */
+	bool busy;	       /* another backup has the guest */
 };
 
 /* --- restic's part -------------------------------------------------------------------------- */
@@ -61,6 +63,10 @@ static struct argv backup_words(const struct store *store, const struct cut *cut
 	argv_add(&words, !store->view.pieces && backup_count(facts, BACKUP_FILE) < facts->files ? "--force"
 												: "--group-by=paths");
 	argv_add(&words, "--no-scan");
+	if (*store->snapshot) {
+		argv_add(&words, "--parent=%s", store->snapshot);
+		argv_add(&words, "--exclude=" BACKUP_LABEL_NEW "%llu", (unsigned long long)store->new_files);
+	}
 	if (store->view.pieces) {
 		argv_add(&words, "--exclude=" BACKUP_LABEL_FORMAT "%d", BACKUP_FORMAT);
 		argv_add(&words, "--exclude=" BACKUP_LABEL_KEY "%s", fingerprint_key_id(restic_password(), key));
@@ -91,6 +97,7 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 	if (r.status == RESTIC_NO_REPOSITORY)
 		report_error(report, store->guest, "is not stored: the repository does not exist");
 	snprintf(store->snapshot, sizeof store->snapshot, "%s", json_string(summary, "snapshot_id"));
+	store->new_files += json_object_get_uint64(json_member(summary, "files_new", json_type_int));
 	outcome->saved = result == 0 && *store->snapshot;
 	outcome->bytes = (uint64_t)json_object_get_int64(json_member(summary, "total_bytes_processed", json_type_int));
 	outcome->job_lost = !await_cancelled && !cut_holds(cut);
@@ -98,6 +105,23 @@ static void read_view(struct store *store, struct cut *cut, struct backup_outcom
 	json_object_put(summary);
 	run_free(&r);
 	argv_free(&words);
+}
+
+/* A further run reads only the corrected pieces, and each is corrected only once. */
+static void read_until_stable(struct store *store, struct cut *cut, struct backup_outcome *outcome,
+			      struct report *report)
+{
+	read_view(store, cut, outcome, report);
+	for (uint64_t pieces; (pieces = view_take_corrections(&store->view));) {
+		outcome->saved = false;
+		if (!*store->snapshot || outcome->job_lost || outcome->changed || await_cancelled)
+			return;
+		printf("%s: %llu of its pieces read differently the second time, as from two disks of a mirror; "
+		       "storing them again\n",
+		       store->guest, (unsigned long long)pieces);
+		report_free(report);
+		read_view(store, cut, outcome, report);
+	}
 }
 
 static bool is_confirmed(const struct store *store, struct report *report)
@@ -150,7 +174,7 @@ static int take_snapshot(struct store *store, const struct source *source, struc
 	if (cut_make(&cut, source, report) == 0) {
 		setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
 		if (view_make(&store->view, report) == 0)
-			read_view(store, &cut, &outcome, &echo);
+			read_until_stable(store, &cut, &outcome, &echo);
 	}
 	store->view.cut = NULL;
 	outcome.disk_bytes = store->view.data;
@@ -170,13 +194,21 @@ static int take_snapshot(struct store *store, const struct source *source, struc
 	return result;
 }
 
-/* Another backup may go on for days, so it is not waited for. */
-static int claim_guest(const char *guest, struct report *report)
+static bool is_being_stored(const char *guest)
 {
 	char *holder = guest_lock_holder("", guest);
 	const bool stored = holder && starts_with(holder, operation_name(OPERATION_BACKUP));
 	free(holder);
-	return guest_lock("", guest, OPERATION_BACKUP, stored ? 1 : BUSY, report);
+	return stored;
+}
+
+/* Another backup may go on for days, so it is not waited for. */
+static int claim_guest(struct store *store, struct report *report)
+{
+	const bool stored = is_being_stored(store->guest);
+	const int claim = guest_lock("", store->guest, OPERATION_BACKUP, stored ? 1 : BUSY, report);
+	store->busy = claim < 0 && (stored || is_being_stored(store->guest));
+	return claim;
 }
 
 static int await_lock(const char *volume, const char *guest, struct report *report)
@@ -200,7 +232,7 @@ static int store_guest(struct store *store, struct report *report)
 {
 	const char *volume = guest_site_volume_name(store->site, store->volume);
 	struct source source;
-	const int claim = claim_guest(store->guest, report);
+	const int claim = claim_guest(store, report);
 	int lock = claim < 0 ? -1 : await_lock(volume, store->guest, report);
 	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
 		return -1;
@@ -240,14 +272,17 @@ static void __attribute__((noreturn)) become_storer(const struct guest_site *sit
 	    store_guest(&store, &report) == 0) {
 		printf("%s: stored\n", guest);
 		EVENT_LOG("", .kind = "backup", .subject = guest, .state = "ok", .text = "stored");
+	} else if (store.busy) {
+		report.messages[report.count - 1].severity = SEVERITY_NOTE;
 	} else {
 		record_failure(guest, &report);
 	}
 	fflush(stdout);
 	report_print(&report, stderr, false);
-	_exit(report.errors ? EXIT_UNWELL : EXIT_FINE);
+	_exit(store.busy ? STORE_BUSY : report.errors ? EXIT_UNWELL : EXIT_FINE);
 }
 
+/* 0; 1: another backup has the guest; -1: failed. */
 static int store_apart(const struct guest_site *site, int volume, const char *guest, struct report *report)
 {
 	int status = -1;
@@ -267,7 +302,7 @@ static int store_apart(const struct guest_site *site, int volume, const char *gu
 		}
 	}
 	if (WIFEXITED(status))
-		return WEXITSTATUS(status) == EXIT_FINE ? 0 : -1;
+		return WEXITSTATUS(status) == EXIT_FINE ? 0 : WEXITSTATUS(status) == STORE_BUSY ? 1 : -1;
 	report_error(report, guest, "is not stored: its backup was killed");
 	EVENT_LOG("", .kind = "backup", .subject = guest, .state = "failed", .text = "its backup was killed");
 	backup_job_sweep("", guest_site_volume_name(site, volume), report);
@@ -303,10 +338,12 @@ static int each_guest(const struct guest_site *site, int volume, const char *onl
 	int count = guest_site_names(site, volume, &names, report), result = 0;
 	if (only && !guest_site_has(site, volume, only))
 		report_error(report, only, "is not on %s", guest_site_volume_name(site, volume));
-	for (int i = 0; i < count && !restic_is_cancelled(); i++)
-		if (is_wanted(&site->self.profile, names[i], only) &&
-		    (plan ? show_plan : store_apart)(site, volume, names[i], report) < 0)
-			result = -1;
+	for (int i = 0; i < count && !restic_is_cancelled(); i++) {
+		const int one = is_wanted(&site->self.profile, names[i], only)
+					? (plan ? show_plan : store_apart)(site, volume, names[i], report)
+					: 0;
+		result = result < 0 || !one ? result : one;
+	}
 	if (count >= 0)
 		guest_names_free(names, count);
 	return result;
@@ -343,5 +380,5 @@ int store_volume(int volume, const char *guest, bool plan, struct report *report
 		record_failure(guest ? guest : guest_site_volume_name(&site, volume), report);
 	int result = may ? store_here(&site, volume, guest, plan, report) : -1;
 	guest_site_free(&site);
-	return result < 0 ? EXIT_UNWELL : EXIT_FINE;
+	return result < 0 ? EXIT_UNWELL : result ? STORE_BUSY : EXIT_FINE;
 }

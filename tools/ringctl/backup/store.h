@@ -6,6 +6,8 @@
 
 #include "base/report.h"
 
+#define STORE_BUSY 75 /* exit status: nothing failed, but a guest was left to another backup that is reading it */
+
 /*
  * `ringctl backup store rK [GUEST]`. guest NULL: all but those that the profile excepts. plan: only says what would be
  * done. Each guest's errors are printed at once, others are in the report. Returns the exit status.

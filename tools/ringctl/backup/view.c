@@ -5,8 +5,10 @@
 #include <fts.h>
 #include <limits.h>
 #include <sched.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/mount.h>
 #include <unistd.h>
 
@@ -122,7 +124,9 @@ static int lay_disk(struct view *view, size_t i, struct report *report)
 int view_make(struct view *view, struct report *report)
 {
 	const struct backup_facts *facts = &view->cut->source->facts;
-	if (make_folders(view->path) < 0 || unshare(CLONE_NEWNS) < 0 ||
+	view->corrections =
+		mmap(NULL, sizeof *view->corrections, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (view->corrections == MAP_FAILED || make_folders(view->path) < 0 || unshare(CLONE_NEWNS) < 0 ||
 	    mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0 ||
 	    mount("none", view->path, "tmpfs", 0, "mode=755") < 0)
 		return report_error(report, view->path, "%s", strerror(errno));
@@ -131,4 +135,12 @@ int view_make(struct view *view, struct report *report)
 		if (facts->file[i].disk && facts->file[i].name && special(facts, facts->file[i].name) == i)
 			result = lay_disk(view, i, report);
 	return result;
+}
+
+uint64_t view_take_corrections(struct view *view)
+{
+	const uint64_t emptied = atomic_exchange(&view->corrections->emptied, 0);
+	view->data -= emptied;
+	view->holes += emptied;
+	return atomic_exchange(&view->corrections->pieces, 0);
 }

@@ -8,6 +8,7 @@
  */
 
 #include "cut.h"
+#include "scan.h"
 
 struct view {
 	const char *path;
@@ -16,10 +17,14 @@ struct view {
 	/* results, for all disks together */
 	uint64_t data;	/* bytes that are shown */
 	uint64_t holes; /* bytes that are left out */
+	struct scan_corrections *corrections;
 };
 
 /* Reads what may have changed of the disks, which can take hours. 0; -1: see the report. */
 int view_make(struct view *view, struct report *report);
+
+/* How many pieces have got another name since the last call, while restic read them. Updates data and holes. */
+uint64_t view_take_corrections(struct view *view);
 
 /* view_disk.c: starts the process that shows this file of the facts there, and waits until it does. 0 or -1. */
 int view_disk(struct view *view, size_t file, const char *at, struct report *report);

@@ -40,7 +40,7 @@ static int read_disk(void *user, void *to, size_t length, uint64_t at)
 	int result = scan->table ? scan_piece(scan, at / PIECE, to, &report)
 				 : export_read(scan->disk, to, length, at, &report);
 	report_print(&report, stderr, false);
-	return result;
+	return result == 0 ? 0 : -1;
 }
 
 static struct exported *open_disk(const struct cut *cut, size_t i, struct report *report)
@@ -58,7 +58,11 @@ become_server(const struct view *view, size_t i, const char *at, struct shared *
 {
 	const struct cut *cut = view->cut;
 	struct report report = REPORT_NULL;
-	struct scan scan = {.witness = &cut->witness[i], .socket = cut->socket, .figures = &shared->figures};
+	struct scan scan = {.witness = &cut->witness[i],
+			    .socket = cut->socket,
+			    .figures = &shared->figures,
+			    .corrections = view->corrections,
+			    .folder = cut->source->facts.folder};
 	const int lock = open(xasprintf("%s/" BACKUP_DAEMON, cut->copies), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (lock >= 0 && fcntl(lock, F_SETLK, &(struct flock){.l_type = F_WRLCK, .l_start = (off_t)i, .l_len = 1}) == 0)
 		scan.disk = open_disk(cut, i, &report);
@@ -108,7 +112,8 @@ static void tell(const struct cut *cut, const char *name, const struct shared *s
 		return;
 	char *text = xasprintf(
 		"%s of %s has changed without the guest writing to it, so its last backups may differ from it; "
-		"this one has read the whole disk. Check the node's disks, and what else writes to that file",
+		"this one has read the whole disk. The disks of a mirror may differ harmlessly where a guest swaps. "
+		"Otherwise check the node's disks, and what else writes to that file",
 		name, guest);
 	printf("%s\n", text);
 	backup_alarm(text);

@@ -38,25 +38,34 @@ static const char *const variables[] = {"AWS_ACCESS_KEY_ID",
 					"NO_PROXY",
 					NULL};
 
+static const char *without_prefix(const char *name)
+{
+	const size_t length = strlen(PLACE_COPY_PREFIX);
+	return strncasecmp(name, PLACE_COPY_PREFIX, length) == 0 ? name + length : name;
+}
+
 bool secrets_is_variable(const char *name)
 {
+	name = without_prefix(name);
 	const char *near = suggest(name, variables);
 	return near && strcasecmp(near, name) == 0;
 }
 
 /* Its value, up to a newline; NULL: it is not set. */
-static const char *find_variable(const struct secrets *secrets, const char *name)
+static const char *find_variable(const struct secrets *secrets, const char *prefix, const char *name)
 {
 	const char *found = NULL;
+	char *start = xasprintf("%s%s=", prefix, name);
 	for (const char *line = secrets->backup_keys; line && *line; line += strcspn(line, "\n") + 1)
-		if (starts_with(line, name) && line[strlen(name)] == '=')
-			found = line + strlen(name) + 1;
+		if (starts_with(line, start))
+			found = line + strlen(start);
+	free(start);
 	return found;
 }
 
 bool secrets_variable(const struct secrets *secrets, const char *name)
 {
-	return find_variable(secrets, name);
+	return find_variable(secrets, "", name);
 }
 
 /* --- one line ------------------------------------------------------------------------------- */
@@ -110,11 +119,12 @@ static const char *value_doubt(const struct conf *line)
 
 static bool check_name(const struct conf *line, const char *where, struct report *report)
 {
-	const char *key = line->key, *near = suggest(key, variables);
+	const char *key = line->key, *near = suggest(without_prefix(key), variables);
 	bool capitals = *key && !key[strspn(key, CAPITALS)], known = secrets_is_variable(key);
 	if (near && !known)
 		report_add(report, capitals ? SEVERITY_WARNING : SEVERITY_ERROR, where,
-			   "line %d has an unknown variable; did you mean %s?", line->line, near);
+			   "line %d has an unknown variable; did you mean %s%s?", line->line,
+			   without_prefix(key) == key ? "" : PLACE_COPY_PREFIX, near);
 	else if (!capitals && !known)
 		report_error(report, where,
 			     "line %d has an unknown key; [backup] takes variables here, such as AWS_ACCESS_KEY_ID or "
@@ -206,38 +216,49 @@ int secrets_typed_check_admins(const struct secrets *secrets, const struct profi
 	return report->errors > errors;
 }
 
-static void check_login(const struct secrets *secrets, const struct place *place, enum severity lack, const char *where,
-			struct report *report)
+static void check_login(const struct secrets *secrets, const struct place *place, const char *prefix,
+			enum severity lack, const char *where, struct report *report)
 {
-	static const struct {
-		enum place_kind kind;
-		const char *name, *key;
-	} logins[] = {
-		{PLACE_S3, "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"},
-		{PLACE_B2, "B2_ACCOUNT_ID", "B2_ACCOUNT_KEY"},
-		{PLACE_AZURE, "AZURE_ACCOUNT_NAME", "AZURE_ACCOUNT_KEY"},
-		{PLACE_REST, "RESTIC_REST_USERNAME", "RESTIC_REST_PASSWORD"},
-		{PLACE_SMB, "SMB_USER", "SMB_PASSWORD"},
-	};
-	const char *user = find_variable(secrets, "SMB_USER");
-	bool smb = place->kind == PLACE_SMB;
+	const char *const *login = place_login(place->kind);
+	if (!*login)
+		return;
+	const char *user = find_variable(secrets, prefix, login[0]);
+	const bool smb = place->kind == PLACE_SMB, name = user || (smb && place->user);
+	const bool key = find_variable(secrets, prefix, login[1]) || (smb && user && starts_with(user, "guest\n")) ||
+			 (place->kind == PLACE_AZURE && name); /* it knows several kinds */
 	if (smb && user && user[strcspn(user, ",%\n")] != '\n')
-		report_error(report, where, "SMB_USER cannot have ',' or '%%'; write NAME or DOMAIN\\NAME");
-	for (size_t i = 0; i < sizeof logins / sizeof *logins; i++) {
-		bool name = secrets_variable(secrets, logins[i].name) || (smb && place->user);
-		bool key = secrets_variable(secrets, logins[i].key) || (smb && user && starts_with(user, "guest\n")) ||
-			   (place->kind == PLACE_AZURE && name); /* it knows several kinds */
-		if (logins[i].kind != place->kind || (name && key))
+		report_error(report, where, "%sSMB_USER cannot have ',' or '%%'; write NAME or DOMAIN\\NAME", prefix);
+	if (name != key)
+		report_error(report, where, "half of the login for backups is missing: add '%s%s = ...' below [backup]",
+			     prefix, login[name]);
+	else if (!name && place->kind != PLACE_REST)
+		report_add(report, smb ? SEVERITY_ERROR : lack, where,
+			   "the login for backups is missing: add '%s%s = ...' and '%s%s = ...' below [backup]", prefix,
+			   login[0], prefix, login[1]);
+}
+
+static void check_copy_login(const struct secrets *secrets, enum place_kind first, const struct place *copy,
+			     enum severity lack, const char *where, struct report *report)
+{
+	bool own = false;
+	for (const char *const *name = variables; *name; name++) {
+		const char *const *login = place_login(copy->kind);
+		if (!find_variable(secrets, PLACE_COPY_PREFIX, *name))
 			continue;
-		if (name || key)
-			report_error(report, where,
-				     "half of the login for backups is missing: add '%s = ...' below [backup]",
-				     name ? logins[i].key : logins[i].name);
-		else if (place->kind != PLACE_REST)
-			report_add(report, smb ? SEVERITY_ERROR : lack, where,
-				   "the login for backups is missing: add '%s = ...' and '%s = ...' below [backup]",
-				   logins[i].name, logins[i].key);
+		while (*login && strcmp(*login, *name) != 0)
+			login++;
+		own = own || *login;
+		if (!*login)
+			report_warning(report, where,
+				       PLACE_COPY_PREFIX "%s is ignored: it is no part of a login for 'copy-to'",
+				       *name);
 	}
+	if (own && copy->kind == first && (first == PLACE_B2 || first == PLACE_AZURE))
+		report_error(report, where, "restic cannot copy between two accounts of this kind; %s",
+			     first == PLACE_B2 ? "write one destination as s3:https://SERVER/BUCKET"
+					       : "use one account, or another kind of destination");
+	else if (own || copy->kind != first)
+		check_login(secrets, copy, own ? PLACE_COPY_PREFIX : "", lack, where, report);
 }
 
 int secrets_typed_check_backup(const struct secrets *secrets, const struct profile *profile, enum severity lack,
@@ -259,10 +280,10 @@ int secrets_typed_check_backup(const struct secrets *secrets, const struct profi
 		if (secrets_variable(secrets, doubts[i].name))
 			report_add(report, lack, where, "%s %s", doubts[i].name, doubts[i].why);
 	place_parse(&place, profile->backup_to);
-	check_login(secrets, &place, lack, where, report);
+	check_login(secrets, &place, "", lack, where, report);
 	struct place copy = {0};
-	if (profile->backup_copy_to && !place_parse(&copy, profile->backup_copy_to) && copy.kind != place.kind)
-		check_login(secrets, &copy, lack, where, report);
+	if (!profile->backup_copy_to || !place_parse(&copy, profile->backup_copy_to))
+		check_copy_login(secrets, place.kind, &copy, lack, where, report);
 	place_free(&copy);
 	place_free(&place);
 	return report->errors > errors;

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A disk of one piece on a mirror whose two disks differ, and answer in turn. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "ringctl/backup/scan.h"
+
+#define BYTES 512
+
+static const char *mirror = "ab";
+static unsigned reads;
+
+struct exported *export_open(const char *socket, const char *name, const char *bitmap, struct report *report)
+{
+	(void)socket, (void)name, (void)bitmap, (void)report;
+	return NULL;
+}
+
+void export_close(struct exported *e)
+{
+	(void)e;
+}
+
+uint64_t export_bytes(const struct exported *e)
+{
+	(void)e;
+	return BYTES;
+}
+
+int export_read(struct exported *e, void *bytes, size_t length, uint64_t at, struct report *report)
+{
+	(void)e, (void)at, (void)report;
+	memset(bytes, mirror[reads++ % 2], length);
+	return 0;
+}
+
+int export_mark(struct exported *e, bool *mark, size_t first, size_t end, struct report *report)
+{
+	(void)e, (void)report;
+	memset(mark + first, true, end - first);
+	return 0;
+}
+
+/* True: it has raised the alarm of a change without a write. */
+static bool back_up(const struct witness *witness)
+{
+	struct scan_figures figures = {0};
+	struct scan_corrections corrections = {0};
+	struct scan scan = {.witness = witness, .figures = &figures, .corrections = &corrections, .folder = "/tmp"};
+	struct report report = REPORT_NULL;
+	char bytes[BYTES];
+	assert_int_equal(scan_disk(&scan, &report), 0);
+	for (int run = 0; run < 3; run++) {
+		assert_int_equal(scan_piece(&scan, 0, bytes, &report), run == 0);
+		assert_true(fingerprint_equal(fingerprint_of(&scan.key, bytes, BYTES), scan.table->print[0]));
+	}
+	assert_int_equal(corrections.pieces, 1);
+	close(scan.kept);
+	free(scan.table);
+	free(scan.state);
+	return figures.missed;
+}
+
+static void either_disk_will_do(void **state)
+{
+	struct witness witness = {.table = "/tmp/ringlet-table-XXXXXX", .last = "same", .next = "same"};
+	(void)state;
+	setenv("RESTIC_PASSWORD", "secret", 1);
+	close(mkstemp(witness.table));
+	assert_false(back_up(&witness));
+	assert_false(back_up(&witness));
+	mirror = "cd";
+	assert_true(back_up(&witness));
+	unlink(witness.table);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(either_disk_will_do)};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
