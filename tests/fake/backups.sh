@@ -62,7 +62,7 @@ says() { # STATUS PATTERN WORD...
 restores() { says "$1" "$2" restore "${@:3}" --root "$tmp/root"; }
 has() { # 'GUEST:DAYS...': exactly these are on r1, and start
 	local found
-	found=$(cd "$guests" && grep -sH '' -- */day | sed 's|/day||' | xargs)
+	found=$(mkdir -p "$guests" && cd "$guests" && grep -sH '' -- */day | sed 's|/day||' | xargs)
 	[ "$found" = "$1" ] || fail "r1 has '$found', not '$1': $(cat said)"
 	! grep 'autostart = no' "$guests"/*/guest.conf || fail "a guest stays off: $(cat said)"
 }
