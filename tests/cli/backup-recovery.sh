@@ -50,6 +50,17 @@ late_destination() {
 	mv ssh.was bin/ssh
 }
 
+# The second destination is a disk that nobody has taken over since an earlier recovery.
+former_owner() {
+	key 'copy-to = /run/far'
+	at=/run/far store r1/db -90
+	at=/run/far owner=former record 9 -90 has=r1/db
+	store r1/db -1
+	record 99 -1 has=r1/db
+	restores 0 '' --newborn
+	has db:-1
+}
+
 # In its data, in a backup that the second destination lacks, and in its folders.
 damaged_destination() {
 	key 'copy-to = /run/far'
@@ -146,7 +157,7 @@ ransomware() {
 	[[ $(count db) = 1 && -z $(noted unusual-db) ]] || fail "backups do not expire again"
 }
 
-[ $# -gt 0 ] || set -- damaged_list empty late_destination damaged_destination moved wrong_clock as_of_a_date ransomware
+[ $# -gt 0 ] || set -- damaged_list empty late_destination former_owner damaged_destination moved wrong_clock as_of_a_date ransomware
 for step; do
 	echo "$step"
 	anew

@@ -51,7 +51,7 @@ store() { # VOLUME/GUEST DAYS [WORD...]: its file "day" has that number
 	by_hand backup --host demo --tag "${1%/*}" --time "$(day "$2") 01:00:00" "${@:3}" "$view/$guest"
 }
 record() { # NUMBER DAYS TAGS
-	echo | by_hand backup --host demo --time "$(day "$2") 01:05:00" --tag "number=$1,owner=burnt,$3" --stdin --stdin-filename /ringlet-record
+	echo | by_hand backup --host demo --time "$(day "$2") 01:05:00" --tag "number=$1,owner=${owner-burnt},$3" --stdin --stdin-filename /ringlet-record
 }
 says() { # STATUS PATTERN WORD...
 	local status=0

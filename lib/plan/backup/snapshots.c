@@ -263,7 +263,7 @@ void snapshots_judge_dates(struct snapshots *snapshots, int64_t now)
 	const int64_t limit = now + DAY < recorded ? weekly : MAX(now, recorded) + DAY;
 	bool set_back = false;
 	for (size_t i = 0; i < snapshots->pasts; i++)
-		set_back |= snapshots->past[i].time > weekly;
+		set_back |= snapshots->past[i].number && snapshots->past[i].time > weekly;
 	snapshots->now = now;
 	const struct snapshot *believed = NULL;
 	for (size_t i = 0; i < snapshots->count; i++) {
@@ -369,6 +369,10 @@ void snapshots_merge(struct snapshots *first, struct snapshots *second)
 		second->record = *record;
 		*record = other;
 	}
+	/* Only records of one repository have a known order, by which they can show that a clock was set back. */
+	struct snapshots *overruled = swapped ? first : second;
+	for (size_t i = 0; i < overruled->pasts; i++)
+		overruled->past[i].number = 0;
 	while (second->pasts)
 		add_past(first, second->past[--second->pasts]);
 	snapshots_judge_dates(first, first->now);
