@@ -168,6 +168,11 @@ static void unusual_changes(void **state)
 	assert_int_equal(first_unusual("9191919", 10000, 5), 0); /* it recurs */
 	assert_int_equal(first_unusual("911k1", 10000, 0), 0);
 	assert_int_equal(first_unusual("9119", 100, 0), 0);
+	struct snapshot files[] = {{.time = 1, .format = 2, .files = 5000},
+				   {.time = 2, .format = 2, .files = 50000, .new_files = 45500}, /* it gets its data */
+				   {.time = 3, .format = 2, .files = 4000, .new_files = 3000},	 /* most is deleted */
+				   {.time = 4, .format = 2, .files = 5000, .new_files = 4500}};	 /* encrypted */
+	assert_ptr_equal(changes_first_unusual(&(struct snapshots){files, .count = 4}, &files[3], 0), &files[3]);
 	notes_add(&notes, "node1", NOTE_UNUSUAL "db", "1797984000 much");
 	assert_non_null(notes_hold(&notes, T + 13 * DAY));
 	assert_null(notes_hold(&notes, T + 14 * DAY));

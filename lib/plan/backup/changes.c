@@ -14,6 +14,13 @@ static const struct snapshot *previous(const struct snapshots *snapshots, const 
 	return s > snapshots->list && strcmp(s[-1].guest, s->guest) == 0 ? s - 1 : NULL;
 }
 
+/* New pieces that have taken the place of others. A guest that only gains data, or a disk, has lost nothing. */
+static uint64_t replaced(const struct snapshot *before, const struct snapshot *s)
+{
+	const uint64_t added = s->files - MIN(before->files, s->files);
+	return MAX(MIN(s->new_files, s->files), added) - added;
+}
+
 /* A new password renames all pieces. A guest that was almost empty is being installed. */
 int changes_percent(const struct snapshots *snapshots, const struct snapshot *s)
 {
@@ -21,7 +28,7 @@ int changes_percent(const struct snapshots *snapshots, const struct snapshot *s)
 	if (!before || before->format < 2 || s->format != before->format || before->files < PIECES_MIN || !s->files ||
 	    (*before->key && *s->key && strcmp(before->key, s->key) != 0))
 		return -1;
-	return (int)(100 * MIN(s->new_files, s->files) / s->files);
+	return (int)(100 * replaced(before, s) / before->files);
 }
 
 /* The second highest: a peak that recurs is usual, and a single one hides no later attack. */
@@ -41,7 +48,8 @@ const struct snapshot *changes_first_unusual(const struct snapshots *snapshots, 
 {
 	const struct snapshot *found = NULL;
 	for (const struct snapshot *s = last; s && s->time > since; s = previous(snapshots, s))
-		if (s->new_files >= PIECES_MIN && changes_percent(snapshots, s) >= usual_percent(snapshots, s) + MARGIN)
+		if (changes_percent(snapshots, s) >= usual_percent(snapshots, s) + MARGIN &&
+		    replaced(s - 1, s) >= PIECES_MIN)
 			found = s;
 	return found;
 }

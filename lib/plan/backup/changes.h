@@ -9,7 +9,7 @@
 
 #include "plan/backup/snapshots.h"
 
-/* Percent of its pieces that are new; -1: no backup before it can be compared. */
+/* Percent of its predecessor's pieces that it has replaced; -1: the two cannot be compared. */
 int changes_percent(const struct snapshots *snapshots, const struct snapshot *s);
 
 /* The guest's first backup with unusual changes after `since`, up to this one. It has a predecessor. NULL: none. */
