@@ -3,8 +3,8 @@
 #define RINGLET_CHANGES_H
 
 /*
- * Ransomware changes far more pieces of a disk than its guest usually does. So does a large upgrade: this is a reason to
- * look, and no proof. It rests on restic's own counts, which outlast a failover and the cluster. Pure.
+ * Ransomware changes far more pieces of a disk than its guest usually does. So does a large upgrade: this is a reason
+ * to look, and no proof. It rests on restic's own counts, which outlast a failover and the cluster. Pure.
  */
 
 #include "plan/backup/snapshots.h"

@@ -346,7 +346,9 @@ const struct snapshot *snapshots_nearest(const struct snapshots *other, const st
 	return found;
 }
 
-/* Of two destinations' records, whose numbers cannot be compared. A date in the future loses against one that is not. */
+/*
+ * Of two destinations' records, whose numbers cannot be compared. A date in the future loses against one that is not.
+ */
 static bool is_later(int64_t time, int64_t other, int64_t now)
 {
 	return (time > now + DAY) == (other > now + DAY) ? time > other : time < other;

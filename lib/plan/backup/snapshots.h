@@ -93,7 +93,8 @@ const struct snapshot *snapshots_pick(const struct snapshots *snapshots, const c
 bool snapshots_is_to_copy(const struct snapshots *first, size_t index, const struct snapshots *second);
 
 /*
- * Adds the backups that only the second destination has, and frees its list. The later record counts. If the first destination is new since a total loss, only the second knows which guests there were, so its record counts.
+ * Adds the backups that only the second destination has, and frees its list. The later record counts. If the first
+ * destination is new since a total loss, only the second knows which guests there were, so its record counts.
  */
 void snapshots_merge(struct snapshots *first, struct snapshots *second);
 

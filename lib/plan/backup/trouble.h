@@ -20,7 +20,8 @@ enum trouble trouble_of(const char *errors);
 
 /*
  * `restic snapshots` ends with 0 although it has left snapshots out, and only warns. Returns the first such warning in
- * its standard error; NULL: the list is complete. file: the id of a snapshot if only single files are at fault, else "".
+ * its standard error; NULL: the list is complete. file: the id of a snapshot if only single files are at fault, else
+ * "".
  */
 const char *trouble_of_listing(const char *errors, char file[65]);
 

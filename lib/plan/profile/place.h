@@ -45,8 +45,8 @@ char *place_warning(const struct place *place);
 bool place_is_same(const struct place *a, const struct place *b);
 
 /*
- * The variables of a login at such a place, up to NULL: the name, its key, and others that go with them. With this prefix
- * they are the second destination's own.
+ * The variables of a login at such a place, up to NULL: the name, its key, and others that go with them. With this
+ * prefix they are the second destination's own.
  */
 const char *const *place_login(enum place_kind kind);
 #define PLACE_COPY_PREFIX "COPY_"

@@ -113,7 +113,9 @@ static void copy(const struct repository *first, struct report *report)
 	repository_tend(self, report);
 }
 
-/* True: it is to be repeated. Its errors are then only printed, because what it was to send may have expired meanwhile. */
+/*
+ * True: it is to be repeated. Its errors are then only printed, because what it was to send may have expired meanwhile.
+ */
 static bool copy_once(const struct self *self, struct report *report)
 {
 	struct repository first = {0};

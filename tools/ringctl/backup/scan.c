@@ -77,7 +77,10 @@ static bool find_dirty(const struct scan *s, bool *dirty)
 	return known;
 }
 
-/* The witness knows of no write to this piece. 0: it is as before, on one disk of a mirror at least; 1: it is not; -1: failed. */
+/*
+ * The witness knows of no write to this piece. 0: it is as before, on one disk of a mirror at least; 1: it is not; -1:
+ * failed.
+ */
 static int compare(struct scan *s, size_t i, struct fingerprint old, struct report *report)
 {
 	int result = !fingerprint_equal(old, s->table->print[i]);
