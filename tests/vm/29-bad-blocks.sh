@@ -52,9 +52,10 @@ both_are_right() {
 	until_true 300 "node1 has the expected content" replica_is_right node1
 	until_true 300 "$standby has it, too" replica_is_right $standby
 }
+all_named() { on $standby "! ls $unnamed" && on node1 "! ls $unnamed"; }
 names_guest() { # CHECK: for one block, and no more. r1 may have moved
 	local user=node1
-	until_true 300 "all records have a guest" on node1 "! ls $unnamed && ssh $standby '! ls $unnamed'"
+	until_true 300 "all records have a guest" all_named
 	on node1 'ls /var/lib/ringlet/lost/*' || user=$standby
 	until_true 300 "the guest is named" status_has $user "any(.findings[]; .code == \"$1\" and .subject == \"guest1\")"
 	on $user 'cd /var/lib/ringlet/lost && ls | grep -c . | grep -x 1 && rm ./*' || fail "more than one block is recorded"
