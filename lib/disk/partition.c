@@ -140,9 +140,9 @@ static int wipe_partition(const struct disk_target *target, enum partition part,
 	return result;
 }
 
-static int clean_partitions(int fd, const char *path, const struct disk_target *target, struct report *report)
+static int wipe_partitions(const struct disk_target *target, struct report *report)
 {
-	int result = reread(fd, path, report);
+	int result = 0;
 	for (enum partition part = PART_ESP; result == 0 && part <= PART_COUNT; part++)
 		if (target->length[part])
 			result = wipe_partition(target, part, report);
@@ -158,7 +158,9 @@ static int partition_locked(int fd, const char *path, const struct disk_target *
 		result = wipe_signatures(path, report);
 	if (result == 0)
 		result = partition_write_table(path, target, report);
-	return result == 0 ? clean_partitions(fd, path, target, report) : result;
+	if (result == 0)
+		result = reread(fd, path, report);
+	return result == 0 ? wipe_partitions(target, report) : result;
 }
 
 /*
@@ -172,7 +174,7 @@ int partition_disk(const struct disk_target *target, discard_progress *discard, 
 	int result = fd < 0 ? -1 : partition_locked(fd, path, target, report);
 	if (result == 0 && discard && !target->disk->rotational) {
 		discard_disk(path, target, discard, report);
-		result = clean_partitions(fd, path, target, report);
+		result = wipe_partitions(target, report);
 	}
 	if (fd >= 0)
 		close(fd);

@@ -159,11 +159,20 @@ static void show_discard(const char *disk, int percent)
 	progress_line("discarding %s: %d %%", disk, percent);
 }
 
+/* A new table removes the old partitions. If udev handled that later, mdadm would fail the new ones of those names. */
+static void await_udev(void)
+{
+	struct run r = {.argv = RUN_ARGV("udevadm", "settle"), .seconds = 130};
+	run(&r);
+	run_free(&r);
+}
+
 static int partition(struct disk_look *look, const struct replace_next *next, struct report *report)
 {
 	char *path = xasprintf("/dev/%s", next->target.disk->name);
 	int result = partition_disk(&next->target, show_discard, report);
 	progress_line(NULL);
+	await_udev();
 	if (result == 0)
 		result = partition_verify(path, &next->target, report);
 	if (result == 0)
