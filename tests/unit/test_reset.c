@@ -69,6 +69,16 @@ static void a_frozen_volume_waits_for_a_repair_that_gets_on(void **state)
 	assert_true(stall.can_thaw);
 }
 
+static void only_a_refused_peer_outdates_our_replica(void **state)
+{
+	(void)state;
+	struct drbd_state now = {.connection = DRBD_STANDALONE, .role = ROLE_PRIMARY, .suspended = true};
+	assert_true(bad_block_peer_refused(DRBD_CONNECTED, &now));
+	assert_false(bad_block_peer_refused(DRBD_STANDALONE, &now));
+	now.connection = DRBD_WF_CONNECTION;
+	assert_false(bad_block_peer_refused(DRBD_CONNECTED, &now));
+}
+
 static void the_lower_node_resets_first(void **state)
 {
 	(void)state;
@@ -196,6 +206,7 @@ int main(void)
 		cmocka_unit_test(load_is_no_stall),
 		cmocka_unit_test(neither_is_rest_nor_a_paused_machine),
 		cmocka_unit_test(a_frozen_volume_waits_for_a_repair_that_gets_on),
+		cmocka_unit_test(only_a_refused_peer_outdates_our_replica),
 		cmocka_unit_test(the_lower_node_resets_first),
 		cmocka_unit_test(every_end_of_pacemaker),
 		cmocka_unit_test(every_state_of_a_bad_block),

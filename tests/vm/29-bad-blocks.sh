@@ -150,7 +150,7 @@ lost_on_both() {
 	on node1 crm_resource --wait
 	names_guest data-lost
 	on $standby 'rm -f /var/lib/ringlet/lost/*'
-	on node1 'journalctl -q -o cat -u ringlet-stalls -g frozen' | sed 's/^/seen: /' || true
+	on node1 'journalctl -q -o cat -u ringlet-stalls -u ringlet-blocks -g "frozen|drbdadm"' | sed 's/^/seen: /' || true
 	all_write
 	judge guest1 "$switchover"
 }

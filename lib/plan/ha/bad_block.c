@@ -34,6 +34,12 @@ bool bad_block_is_zero(const unsigned char content[BAD_BLOCK])
 	return !content[0] && memcmp(content, content + 1, BAD_BLOCK - 1) == 0;
 }
 
+bool bad_block_peer_refused(enum drbd_connection before, const struct drbd_state *now)
+{
+	return before > DRBD_DISCONNECTING && now->connection == DRBD_STANDALONE && now->suspended &&
+	       now->disk == DISK_DISKLESS;
+}
+
 struct byte_range bad_block_range(const struct array_facts *array, enum layout layout, uint64_t member_size,
 				  uint64_t chunk, struct byte_range on_member)
 {

@@ -36,6 +36,12 @@ enum bad_block_step {
 enum bad_block_step bad_block_judge(const struct bad_block *block);
 bool bad_block_is_zero(const unsigned char content[BAD_BLOCK]);
 
+/*
+ * A primary without a disk drops a peer whose generation it does not know, as when the standby failed before it could
+ * send its new one. before: the connection when the repair began.
+ */
+bool bad_block_peer_refused(enum drbd_connection before, const struct drbd_state *now);
+
 struct byte_range {
 	uint64_t begin, end;
 };

@@ -14,7 +14,8 @@ void stall_follow(struct stall *stall, const struct drbd_state *drbd, const stru
 	const bool primary = drbd->role == ROLE_PRIMARY, serves = primary && !drbd->suspended;
 	passed = passed < LONGEST_LOOK ? passed : LONGEST_LOOK;
 	const bool frozen = primary && drbd->suspended;
-	stall->no_data = frozen && drbd->disk == DISK_DISKLESS && sample->mending == stall->mending
+	stall->no_data = frozen && (drbd->disk == DISK_DISKLESS || drbd->disk == DISK_OUTDATED) &&
+					 sample->mending == stall->mending
 				 ? stall->no_data + passed
 				 : 0;
 	stall->mending = sample->mending;

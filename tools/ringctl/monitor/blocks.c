@@ -114,16 +114,34 @@ static bool try_attach(const struct replica *r, int log)
 	return attached;
 }
 
+static bool drbdadm(const struct replica *r, const char *verb)
+{
+	struct run command = {.argv = RUN_ARGV("drbdadm", verb, r->volume->name)};
+	const bool done = run(&command) == 0; /* its reason may have the shared secret */
+	printf("%s: drbdadm %s%s\n", r->volume->name, verb, done ? "" : " has failed");
+	run_free(&command);
+	return done;
+}
+
 /*
  * Without a good replica, the volume is frozen until one is attached again. If the standby has detached too, it goes
  * first: it is newer, and has open requests. `monitor stalls` then thaws the volume, or gives up.
+ *
+ * DRBD may refuse that standby. Our replica then counts as outdated, so that no guest reads it before a handshake has
+ * decided which is newer.
  */
-static void attach(const struct replica *r, int log)
+static void attach(const struct replica *r, int log, enum drbd_connection before)
 {
 	const struct await wait = await_begin(STANDBY_FIRST, 1);
 	const enum drbd_disk peer = replica_state(r).peer_disk;
 	while (peer <= DISK_NEGOTIATING && replica_state(r).suspended && await_more(&wait))
 		;
+	const struct drbd_state now = replica_state(r);
+	if (bad_block_peer_refused(before, &now)) {
+		if (drbdadm(r, "outdate") && try_attach(r, log))
+			drbdadm(r, "connect");
+		return;
+	}
 	if (try_attach(r, log))
 		return;
 	for (struct drbd_state d; d = replica_state(r), d.suspended && d.disk == DISK_DISKLESS;)
@@ -142,13 +160,14 @@ static void mend(const char *root, int minor, const struct failed_read *request,
 		return;
 	if (replica_open(&r, &self, root, minor) == 0) {
 		const double quiet = clock_now() + LOG_PAUSE;
+		const enum drbd_connection before = replica_state(&r).connection;
 		replica_mend(&r, request);
 		repeated = request->range.begin == last && !r.rewritten && !r.lost ? repeated + 1 : 0;
 		last = request->range.begin;
 		if (!r.left && repeated < TRIES) {
 			while (clock_now() < quiet && replica_state(&r).peer_disk != DISK_UP_TO_DATE)
 				clock_pause(0.1);
-			attach(&r, log);
+			attach(&r, log, before);
 		}
 		replica_close(&r);
 	}
