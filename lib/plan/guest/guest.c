@@ -21,8 +21,26 @@ void guest_free(struct guest *guest)
 	free(guest->cdrom);
 	free(guest->drivers);
 	free(guest->append);
+	free(guest->note);
 	free(guest->platform.cpu);
 	*guest = (struct guest){0};
+}
+
+/* It is stored in XML, which has no U+FFFE and U+FFFF, and printed on terminals. */
+const char *guest_note_wrong(const char *note)
+{
+	const char *end = note + strlen(note);
+	if (end - note > 8192)
+		return "has more than 8192 bytes";
+	for (size_t length; note < end; note += length) {
+		const unsigned char *c = (const unsigned char *)note;
+		length = utf8_length(note, (size_t)(end - note));
+		if (!length || (c[0] == 0xef && c[1] == 0xbf && c[2] >= 0xbe))
+			return "is not text in UTF-8";
+		if ((*c < ' ' && !strchr("\t\r\n", *c)) || *c == 0x7f || (c[0] == 0xc2 && c[1] < 0xa0))
+			return "has control characters other than tabs and line ends";
+	}
+	return NULL;
 }
 
 /* The name is used for a folder, a libvirt domain, an XML id and a node attribute, so it must suit all of these. */

@@ -18,6 +18,7 @@
 #define GUEST_NAME_TEXT 33 /* with its NUL */
 #define GUEST_DISKS_MAX 8
 #define GUEST_NICS_MAX 8
+#define GUEST_SPARE_PORTS 4 /* PCIe root ports for devices that are added while it runs */
 
 /*
  * How the host treats a guest's writes; docs/internals/storage.md has the reasons. All modes but unsafe keep flushed
@@ -74,6 +75,7 @@ struct guest {
 	bool seed;		     /* has a seed for cloud-init */
 	bool kernel, initrd;	     /* starts these files directly, without a boot loader */
 	char *append;		     /* the kernel's command line; NULL: none */
+	char *note;		     /* for people; NULL: none */
 	bool headless;		     /* serial console only: no screen, no USB */
 	bool windows;		     /* its clock has local time, and it gets what Windows knows of Hyper-V */
 	bool autostart, unprotected; /* see struct guest_settings */
@@ -105,6 +107,9 @@ void guest_free(struct guest *guest);
 const char *guest_name_wrong(const char *name);
 /* The same for a new guest, whose name must not be a number either. */
 const char *guest_new_name_wrong(const char *name);
+
+/* NULL: fine; else what is wrong, to be printed behind "the note ". */
+const char *guest_note_wrong(const char *note);
 
 /* False: not one of none, writeback, directsync, unsafe. */
 bool guest_cache_parse(enum guest_cache *cache, const char *word);

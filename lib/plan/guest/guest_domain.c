@@ -237,6 +237,11 @@ void guest_domain(struct text *xml, const struct guest *guest, const char *folde
 {
 	text_add(xml, "<domain type='%s'>\n  <name>%s</name>\n  <uuid>%s</uuid>\n",
 		 guest->platform.kvm ? "kvm" : "qemu", guest->name, guest->uuid);
+	if (guest->note && *guest->note) {
+		text_add(xml, "  <description>");
+		add_escaped(xml, guest->note);
+		text_add(xml, "</description>\n");
+	}
 	if (guest->windows) {
 		char generation[ID_TEXT];
 		id_derive(generation, guest->uuid, "generation");
