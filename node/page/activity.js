@@ -99,6 +99,9 @@ export function taskLine(task) {
 	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text, taskBar(task));
 }
 
+/** More rows for the drawer: what this browser does itself, such as uploads. @type {(() => HTMLLIElement[])[]} */
+export const drawerRows = [];
+
 /** @param {Cluster} cluster */
 export function activity(cluster) {
 	/* What one node asks of another one is a part of some task. */
@@ -106,7 +109,7 @@ export function activity(cluster) {
 	const all = [...tasks.values()].filter(task => !isPart(task)).sort((a, b) => b.begun - a.begun),
 		lasting = all.filter(t => t.status === null);
 	const ended = all.filter(t => t.status !== null).slice(0, SHOWN);
-	const list = [...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];
+	const list = [...drawerRows.flatMap(rows => rows()), ...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];
 	return (
 		list.length > 0 &&
 		h('section', { class: 'activity', 'aria-label': 'What is going on', 'data-key': 'activity' }, h('ul', { 'aria-live': 'polite' }, list))

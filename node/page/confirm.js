@@ -108,7 +108,7 @@ function confirm(deed) {
 			deed.named &&
 				field(
 					deed.named.says,
-					h('input', { type: 'text', value: deed.named.preset, autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: typing }),
+					h('input', { type: 'text', value: word, autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: typing }),
 				),
 			deed.address && cloudField(cloud, 'ip', frame.draw),
 			word !== '' && wrong() && h('p', { class: 'error', role: 'alert' }, wrong()),

@@ -1,20 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Dialogs that follow what is seen: each is drawn anew when something changed.
-import { h, show } from './dom.js';
+import { button, h, show } from './dom.js';
 
 /** @type {Map<HTMLDialogElement, () => void>} */
 const open = new Map();
 
 /** @typedef {{close: () => void, draw: () => void, element: HTMLDialogElement}} Dialog */
 
+/** @param {() => void} discard */
+export function confirmDiscard(discard) {
+	dialog('Discard your changes?', ({ close }) => [
+		h('footer', {}, button('Keep editing', close, { autofocus: true }), button('Discard', () => [close(), discard()], { class: 'main grave' })),
+	]);
+}
+
 /**
- * @param {string} title @param {(dialog: Dialog) => import('./dom.js').Child[]} content
+ * A click beside it does nothing. Esc and its cross ask first, once something was entered.
+ * @param {string} title @param {(dialog: Dialog) => import('./dom.js').Children} content
  * @param {{wide?: boolean, tall?: boolean, closed?: () => void}} [how] tall: its top stays in place as its content changes
  * @returns {Dialog}
  */
 export function dialog(title, content, how = {}) {
 	const body = h('div', { class: 'body' }),
-		name = `title-${Date.now()}`;
+		name = `title-${open.size}-${Date.now()}`;
+	let edited = false;
+	const dismiss = () => (edited ? confirmDiscard(self.close) : self.close());
 	const element = h(
 		'dialog',
 		{ class: [how.wide && 'wide', how.tall && 'tall'].filter(Boolean).join(' '), 'aria-labelledby': name },
@@ -22,7 +32,7 @@ export function dialog(title, content, how = {}) {
 			'header',
 			{},
 			h('h2', { id: name }, title),
-			h('button', { class: 'plain close', 'aria-label': 'Close', onclick: () => element.close() }, '✕'),
+			h('button', { class: 'plain close', 'aria-label': 'Close', onclick: dismiss }, '✕'),
 		),
 		body,
 	);
@@ -32,8 +42,14 @@ export function dialog(title, content, how = {}) {
 		element.remove();
 		how.closed?.();
 	};
-	element.onclick = event => {
-		if (event.target === element) element.close();
+	element.oninput = ({ target }) => {
+		edited ||= /** @type {HTMLInputElement} */ (target).type !== 'radio';
+	};
+	/* Not "cancel": a browser lets a page refuse that only once. */
+	element.onkeydown = event => {
+		if (event.key !== 'Escape') return;
+		event.preventDefault();
+		dismiss();
 	};
 	open.set(element, self.draw);
 	document.body.append(element);

@@ -3,22 +3,48 @@
 // focus, selection and transitions stay. Text is always text, never markup.
 
 const SVG = 'http://www.w3.org/2000/svg';
-const EVENTS = /** @type {const} */ (['onclick', 'oninput', 'onchange', 'onsubmit', 'onkeydown']);
 
 /** @typedef {Node | string | number | null | undefined | false} Child */
+/** @typedef {(Child | Child[])[]} Children */
 /** @typedef {Record<string, any>} Props */
 
-/** @template {Element} T @param {T} element @param {Props} props @param {(Child | Child[])[]} children @returns {T} */
+/** What tells a node from its siblings: its data-key, or else its place, where absent children count too. @type {WeakMap<Node, string>} */
+const identities = new WeakMap();
+/** @type {WeakMap<Node, string[]>} */
+const handlers = new WeakMap();
+/** @type {WeakMap<Node, Element>} */
+const embedded = new WeakMap();
+/** Fields that were typed into since they were last drawn. @type {WeakSet<EventTarget>} */
+const typedInto = new WeakSet();
+globalThis.document?.addEventListener('input', ({ target }) => target && typedInto.add(target), true);
+
+/** @param {Children} children @param {string} [place] @param {Node[]} [nodes] */
+function nodesOf(children, place = '', nodes = []) {
+	children.forEach((child, i) => {
+		if (Array.isArray(child)) {
+			nodesOf(child, `${place}${i}.`, nodes);
+		} else if (child || child === 0) {
+			const node = child instanceof Node ? child : document.createTextNode(String(child)),
+				key = node instanceof Element && node.getAttribute('data-key');
+			identities.set(node, key ? `${node.nodeName}=${key}` : `${node.nodeName}@${place}${i}`);
+			nodes.push(node);
+		}
+	});
+	return nodes;
+}
+
+/** @template {Element} T @param {T} element @param {Props} props @param {Children} children @returns {T} */
 function fill(element, props, children) {
 	for (const [name, value] of Object.entries(props)) {
-		if (name.startsWith('on'))
-			/** @type {any} */ (element)[name] = value;
-		else if (value === true) element.setAttribute(name, '');
-		else if (value !== null && value !== undefined && value !== false) element.setAttribute(name, String(value));
+		if (name.startsWith('on')) {
+			Object.assign(element, { [name]: value });
+			handlers.set(element, [...(handlers.get(element) ?? []), name]);
+		} else if (value !== null && value !== undefined && value !== false) {
+			element.setAttribute(name, value === true ? '' : String(value));
+		}
 	}
-	for (const child of children.flat())
-		if (child !== null && child !== undefined && child !== false)
-			element.append(child instanceof Node ? child : String(child));
+	element.append(...nodesOf(children));
+	if (element instanceof window.HTMLTextAreaElement && element.hasAttribute('value')) element.value = props.value;
 	return element;
 }
 
@@ -40,41 +66,70 @@ export const field = (label, control) => h('label', { class: 'field' }, label, c
 /** Calls take with what is typed or chosen. @param {(value: string) => void} take */
 export const typed = take => (/** @type {Event} */ event) => take(/** @type {HTMLInputElement} */ (event.target).value);
 
-/** @param {Node} node */
-const key = node => (node instanceof Element && node.getAttribute('data-key')) || null;
-
-/** @param {Node} one @param {Node} two */
-const alike = (one, two) => one.nodeName === two.nodeName && key(one) === key(two);
-
-/** What a person has opened or closed stays so. @param {Element} old @param {Element} next */
-function become(old, next) {
-	for (const { name } of [...old.attributes]) if (!next.hasAttribute(name) && name !== 'open') old.removeAttribute(name);
-	for (const { name, value } of next.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
-	if (old instanceof HTMLOptionElement) old.selected = next.hasAttribute('selected');
-	for (const event of EVENTS)
-		/** @type {any} */ (old)[event] = /** @type {any} */ (next)[event];
-	show(old, [...next.childNodes]);
+/** Stands for an element that other code draws, such as a console. It is put in place once, and then left alone. @param {Element} element */
+export function embed(element) {
+	const holder = document.createElement('embedded-element');
+	embedded.set(holder, element);
+	return holder;
 }
 
-/** Makes these the children of the parent. @param {Element} parent @param {Child[]} children */
-export function show(parent, children) {
-	const wanted = children
-		.filter(c => c !== null && c !== undefined && c !== false)
-		.map(c => (c instanceof Node ? c : document.createTextNode(String(c))));
-	const old = new Set(parent.childNodes);
-	const keyed = new Map([...old].filter(key).map(node => [key(node), node]));
-	let at = parent.firstChild;
-	for (const next of wanted) {
-		const same = key(next) ? keyed.get(key(next)) : at && alike(at, next) ? at : null;
-		if (!same || !old.has(same) || !alike(same, next)) {
-			parent.insertBefore(next, at);
-			continue;
-		}
-		old.delete(same);
-		if (same === at) at = at.nextSibling;
-		else parent.insertBefore(same, at);
-		if (same instanceof Element && next instanceof Element) become(same, next);
-		else if (same.nodeValue !== next.nodeValue) same.nodeValue = next.nodeValue;
+/**
+ * A field shows what its view says. Only the echo of typing is ignored, so that "1." can become "1.5".
+ * @param {HTMLInputElement | HTMLTextAreaElement} input @param {Element} next
+ */
+function updateInput(input, next) {
+	const value = next.getAttribute('value'),
+		isEcho = typedInto.delete(input) || value === input.getAttribute('value');
+	if (input instanceof window.HTMLInputElement) input.checked = next.hasAttribute('checked');
+	if (value !== null && value !== input.value && !(isEcho && input === document.activeElement)) input.value = value;
+}
+
+/** What a person has opened or closed stays so. @param {Element} old @param {Element} next */
+function update(old, next) {
+	const foreign = embedded.get(next);
+	if (foreign) {
+		embedded.set(old, foreign);
+		return;
 	}
-	for (const node of old) node.parentNode?.removeChild(node);
+	if (old instanceof window.HTMLInputElement || old instanceof window.HTMLTextAreaElement) updateInput(old, next);
+	for (const name of old.getAttributeNames()) if (!next.hasAttribute(name) && name !== 'open') old.removeAttribute(name);
+	for (const name of next.getAttributeNames()) {
+		const value = next.getAttribute(name) ?? '';
+		if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+	}
+	const events = handlers.get(next) ?? [];
+	for (const name of [...(handlers.get(old) ?? []), ...events]) Object.assign(old, { [name]: /** @type {Props} */ (next)[name] });
+	if (events.length) handlers.set(old, events);
+	const chosen = /** @type {HTMLSelectElement} */ (next).selectedIndex;
+	updateChildren(old, [...next.childNodes]);
+	if (old instanceof window.HTMLSelectElement && old.selectedIndex !== chosen) old.selectedIndex = chosen;
+}
+
+/** What goes is removed first, because a node that is moved loses the focus. @param {Element} parent @param {Node[]} wanted */
+function updateChildren(parent, wanted) {
+	const old = new Map([...parent.childNodes].map(node => [identities.get(node), node]));
+	const nodes = wanted.map(next => {
+		const identity = identities.get(next),
+			same = identity && old.get(identity);
+		old.delete(identity);
+		if (same instanceof Element && next instanceof Element) update(same, next);
+		else if (same && same.nodeValue !== next.nodeValue) same.nodeValue = next.nodeValue;
+		return same || next;
+	});
+	const staying = new Set(nodes);
+	for (const node of [...parent.childNodes]) if (!staying.has(node)) node.remove();
+	let at = parent.firstChild;
+	for (const node of nodes) {
+		if (node === at) at = at.nextSibling;
+		else parent.insertBefore(node, at);
+	}
+}
+
+/** Makes these the children of the parent. @param {Element} parent @param {Children} children */
+export function show(parent, children) {
+	updateChildren(parent, nodesOf(children));
+	for (const holder of parent.querySelectorAll('embedded-element')) {
+		const element = embedded.get(holder);
+		if (element && holder.firstChild !== element) holder.replaceChildren(element);
+	}
 }

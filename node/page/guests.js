@@ -4,6 +4,12 @@ import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { button, h, typed } from './dom.js';
 import { drawing } from './figures.js';
+import { gone } from './backups.js';
+import { create } from './create.js';
+import { guest } from './guest.js';
+import { importGuest } from './import.js';
+import { app, now, redraw } from './router.js';
+import { screen as openScreen, terminal } from './screen.js';
 import { count, percent, rate, size, span } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Guest} Guest */
@@ -139,4 +145,12 @@ export function guests(cluster, hands, known) {
 			? h('ul', { class: 'rows' }, titles(hands), rows)
 			: h('p', { class: 'nothing' }, all.length > 0 ? 'No guest fits.' : known ? NONE : 'Looking for guests …'),
 	);
+}
+
+/** @type {import('./router.js').Page} */
+export function guestsPage() {
+	const screen = (/** @type {string} */ name) => app.cluster && openScreen(name, app.cluster),
+		open = (/** @type {string} */ name) => guest(name, now, { screen, terminal });
+	const hands = { find: '', order: 'Name', terminal, draw: redraw, screen, open, create: () => create(now), restore: () => gone(now), bring: () => importGuest(now) };
+	return cluster => [guests(cluster, hands, app.listed)];
 }

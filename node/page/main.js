@@ -1,50 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page: what is seen becomes one cluster, and the cluster becomes what is shown.
 import { activity } from './activity.js';
-import { gone } from './backups.js';
 import { clusterOf } from './cluster.js';
-import { perform } from './confirm.js';
-import { create } from './create.js';
-import { allOff } from './deeds.js';
 import { drawDialogs } from './dialog.js';
-import { button, h, show } from './dom.js';
-import { guest } from './guest.js';
-import { guests } from './guests.js';
+import { h, show } from './dom.js';
+import { menu, topBar } from './frame.js';
 import { logOutWhenIdle } from './idle.js';
-import { importGuest } from './import.js';
 import { followJob, jobLine } from './job.js';
+import { empty } from './layout.js';
 import { look } from './look.js';
-import { manage } from './manage.js';
-import { node } from './node.js';
-import { nodes } from './nodes.js';
-import { legend, ring } from './ring.js';
-import { user } from './ringctl.js';
-import { screen, terminal } from './screen.js';
+import { pageAt } from './pages.js';
+import { app, outlet, path } from './router.js';
 import { follow } from './tasks.js';
-import { HEADLINE, verdict } from './verdict.js';
+import { HEADLINE } from './verdict.js';
 
-const page = /** @type {HTMLElement} */ (document.querySelector('main')),
-	bar = /** @type {HTMLElement} */ (document.querySelector('body > header'));
+const [bar, rail, main, drawer] = ['header', 'nav', 'main', 'footer'].map(tag => /** @type {HTMLElement} */ (document.querySelector(`body > ${tag}`)));
+const open = outlet();
 /** @type {import('./cluster.js').Cluster | null} */
 let cluster = null;
 /** @type {Set<string>} */
 const followed = new Set();
-const now = () => cluster;
-const showScreen = (/** @type {string} */ name) => {
-	if (cluster) screen(name, cluster);
-};
-const showNode = (/** @type {string} */ name) => node(name, now);
-const hands = {
-	find: '',
-	order: 'Name',
-	terminal,
-	draw,
-	screen: showScreen,
-	create: () => create(now),
-	restore: () => gone(now),
-	bring: () => importGuest(now),
-	open: (/** @type {string} */ name) => guest(name, now, { screen: showScreen, terminal }),
-};
 
 /**
  * By its full name if this node was reached so: the firm's certificate may have no addresses.
@@ -63,44 +38,31 @@ const lost = () =>
 		', or go on with ',
 		(cluster?.nodes ?? [])
 			.filter(n => !n.self)
-			.map(n => [h('a', { href: `https://${hostOf(n)}/` }, n.name), ' '])
+			.map(n => [h('a', { href: `https://${hostOf(n)}/${location.hash}` }, n.name), ' '])
 			.flat(),
 	);
 
 function draw() {
-	show(bar, [
-		h('h1', {}, cluster?.name ?? 'Ringlet'),
-		cluster && h('span', { class: 'quiet' }, `seen from ${cluster.self}${user === 'root' ? '' : ` by ${user}`}`),
-		cluster && button('Nodes', () => /** @type {HTMLElement} */ (page.querySelector('.nodes button')).focus(), { class: 'plain skip' }),
-		cluster && button('Cluster …', () => cluster && manage(cluster), { class: 'plain' }),
-		cluster && button('Power off …', () => perform(allOff()), { class: 'plain' }),
-		button('Log out', () => cockpit.logout(true), { class: 'plain' }),
-	]);
+	show(bar, topBar(cluster));
+	show(rail, menu(cluster));
 	if (!cluster) {
-		show(page, [
-			h(
-				'p',
-				{ class: 'nothing', role: 'status' },
-				watch.seen.lost ? 'ringctl does not answer on this node.' : 'Looking at the cluster …',
-			),
-		]);
+		show(main, [empty(watch.seen.lost ? 'ringctl does not answer on this node.' : 'Loading …')]);
 		return;
 	}
-	page.classList.toggle('old', watch.seen.lost);
-	show(page, [
-		watch.seen.lost && lost(),
-		jobLine(),
-		verdict(cluster),
-		guests(cluster, hands, watch.seen.guests !== null),
-		h(
-			'aside',
-			{ 'data-key': 'nodes' },
-			nodes(cluster, showNode),
-			h('section', { class: 'drawing' }, ring(cluster, showNode), legend()),
-		),
-		activity(cluster),
-	]);
+	const [key, page] = pageAt(path());
+	main.classList.toggle('old', watch.seen.lost);
+	show(main, [watch.seen.lost && lost(), jobLine(), h('div', { class: 'page', 'data-key': key }, ...open(key, page)(cluster))]);
+	show(drawer, [activity(cluster)]);
 	drawDialogs();
+}
+
+/** The focus goes to a new page, but stays on a row of tabs. */
+function navigated() {
+	const before = main.lastChild;
+	draw();
+	if (main.lastChild === before) return;
+	main.scrollTo(0, 0);
+	if (!main.contains(document.activeElement)) main.focus();
 }
 
 let due = false;
@@ -117,6 +79,7 @@ function drawSoon() {
 /** @param {import('./look.js').Seen} seen */
 function changed(seen) {
 	cluster = seen.self ? (clusterOf(seen.self, seen.status, seen.guests, seen.load, seen.stale) ?? cluster) : null;
+	Object.assign(app, { cluster, listed: seen.guests !== null });
 	document.title = cluster ? `${cluster.name}: ${HEADLINE[cluster.health].toLowerCase()}` : 'Ringlet';
 	for (const n of cluster?.nodes ?? []) {
 		if (followed.has(n.name) || !n.status) continue;
@@ -126,12 +89,14 @@ function changed(seen) {
 	drawSoon();
 }
 
+app.draw = draw;
+window.addEventListener('hashchange', navigated);
 followJob(drawSoon);
 const watch = look(changed);
 logOutWhenIdle();
 document.addEventListener('keydown', event => {
-	const search = /** @type {HTMLElement | null} */ (document.querySelector('.guests input'));
-	if (event.key !== '/' || !search || search === event.target || document.querySelector('dialog')) return;
+	const search = /** @type {HTMLElement | null} */ (document.querySelector('main [type=search]'));
+	if (event.key !== '/' || !search || document.activeElement?.matches('input, textarea, canvas') || document.querySelector('dialog')) return;
 	event.preventDefault();
 	search.focus();
 });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialog "Cluster": all that concerns the cluster as a whole. A screen is a row of SCREENS.
 import { admins } from './admins.js';
-import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { alarmForm, backupForm, editor } from './forms.js';
 import { hereData, propose, save, showAnswer, showJob } from './job.js';
@@ -31,6 +30,6 @@ const SCREENS = [
 	['Last job', 'What the last update, change or rehearsal said.', showJob],
 ];
 
-/** @param {Cluster} cluster */
-export const manage = cluster =>
-	dialog('Cluster', () => [h('div', { class: 'screens' }, SCREENS.flatMap(([name, text, open]) => [button(name, () => open(cluster)), h('span', { class: 'quiet' }, text)]))]);
+/** @type {import('./router.js').Page} */
+export const settingsPage = () => cluster =>
+	[h('div', { class: 'screens' }, SCREENS.flatMap(([name, text, open]) => [button(name, () => open(cluster)), h('span', { class: 'quiet' }, text)]))];

@@ -2,7 +2,9 @@
 // All nodes at a glance: how busy each is, how full its volumes are, and whether the neighbour could carry them.
 import { button, h } from './dom.js';
 import { meter } from './figures.js';
+import { node as showNode } from './node.js';
 import { nodeWords } from './ring.js';
+import { now } from './router.js';
 import { percent, size } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Node} Node @typedef {import('./cluster.js').Volume} Volume */
@@ -65,3 +67,6 @@ export function nodes(cluster, open) {
 		);
 	return h('section', { class: 'nodes', 'aria-label': 'Nodes' }, h('h3', {}, 'Nodes'), h('ul', {}, cluster.nodes.map(card)));
 }
+
+/** @type {import('./router.js').Page} */
+export const nodesPage = () => cluster => [nodes(cluster, name => showNode(name, now))];

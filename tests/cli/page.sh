@@ -6,4 +6,4 @@ RINGCTL=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 export RINGCTL
 command -v node >/dev/null || { echo "nodejs is not installed"; exit 77; }
 chromium=$(command -v chromium || command -v google-chrome) || { echo "chromium is not installed"; exit 77; }
-exec node tests/page/try.mjs "$chromium"
+exec node tests/page/try.mjs "$chromium" "$@"

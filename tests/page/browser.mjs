@@ -18,6 +18,7 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {(expression: string) => Promise<any>} ask its value; it may be a promise
  * @property {(expression: string) => Promise<any>} wait until it is true
  * @property {(text: string) => Promise<void>} click on the first button or link that has this text or label
+ * @property {(address: string) => Promise<void>} go to "#/nodes"
  * @property {(selector: string, text: string) => Promise<void>} type
  * @property {(selector: string, value: string) => Promise<void>} pick an option
  * @property {(key: string) => Promise<void>} press a character, or Enter
@@ -95,13 +96,14 @@ export function browser(program, more = []) {
 			const text = await ask('document.body.innerText');
 			throw new Error(`never true: ${expression}\nthe page says: ${text}`);
 		}
-		/* What is said of a button is its label, or its text; a dialog covers what is below it. */
+		/* What is said of a button is its label, or its text; a dialog covers what is below it, and the menu comes last. */
 		const found = text =>
-			`[...([...document.querySelectorAll('dialog')].pop() ?? document).querySelectorAll('button, a, [role=button]')]` +
+			`(d => d ? [d] : [document.querySelector('main') ?? document, document])([...document.querySelectorAll('dialog')].pop())` +
+			`.flatMap(part => [...part.querySelectorAll('button, a, [role=button]')])` +
 			`.find(e => !e.disabled && [e.getAttribute('aria-label'), e.textContent.trim()].includes(${JSON.stringify(text)}))`;
 		async function click(text) {
 			await wait(`!!${found(text)}`);
-			await ask(`${found(text)}.dispatchEvent(new MouseEvent('click', {bubbles: true}))`);
+			await ask(`${found(text)}.dispatchEvent(new MouseEvent('click', {bubbles: true, cancelable: true}))`);
 		}
 		async function type(selector, text) {
 			await wait(`!!document.querySelector(${JSON.stringify(selector)})`);
@@ -126,7 +128,8 @@ export function browser(program, more = []) {
 			const { result } = await tell('Runtime.evaluate', { expression: "document.querySelector('input[type=file]')" });
 			await tell('DOM.setFileInputFiles', { objectId: result.objectId, files: [file] });
 		}
-		return { ask, wait, click, type, pick, press, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
+		const go = address => ask(`location.hash === '${address}' || new Promise(end => { addEventListener('hashchange', () => end()); location.hash = '${address}'; })`);
+		return { go, ask, wait, click, type, pick, press, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
 	}
 	function close() {
 		/* Its other processes write there a moment longer. */

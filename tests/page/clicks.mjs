@@ -13,7 +13,7 @@ export async function logIn(chromium, address) {
 	await page.type('#login-user-input', 'root');
 	await page.type('#login-password-input', process.env.ROOT_PASSWORD ?? 'ringlet');
 	await page.click('Log in');
-	await page.wait(says('seen from'));
+	await page.wait(says('root on '));
 	return page;
 }
 

@@ -62,5 +62,5 @@ const rules = {
 
 export default [
 	{ files: ['node/page/*.js', 'tests/page/cockpit.js'], languageOptions: { globals: globals(browser) }, rules },
-	{ files: ['tests/page/*.mjs'], languageOptions: { globals: globals(node) }, rules },
+	{ files: ['tests/page/**/*.mjs'], languageOptions: { globals: globals(node) }, rules },
 ];

@@ -23,16 +23,19 @@ const LIKE = {
 };
 
 const recorded = new Map(),
+	originals = new Map(),
+	running = [],
 	journal = [],
 	readers = new Set();
 /** RECORDED: a folder of record.mjs, which saves the time. */
 const load = name =>
-	process.env.RECORDED ? readFile(join(process.env.RECORDED, `${name}.json`), 'utf8').then(JSON.parse) : record(name);
+	process.env.RECORDED ? readFile(join(process.env.RECORDED, `${name}.json`), 'utf8').then(JSON.parse, () => record(name)) : record(name);
 const world = name => recorded.get(name) ?? recorded.set(name, load(name)).get(name);
 
 /** Changes what ringctl has said on node1 of that world. */
 export async function rewrite(name, command, from, to) {
 	const said = (await world(name)).node1[command];
+	if (!originals.has(said)) originals.set(said, said.out);
 	said.out = said.out.replace(from, to);
 }
 
@@ -41,6 +44,15 @@ export const silent = new Set();
 
 /** A test's own answer to (argv, input, say); null: it has none. */
 export const first = { answer: () => null };
+
+/** Undoes what a test has told, rewritten and answered. */
+export async function reset() {
+	await Promise.all(running.splice(0));
+	for (const [said, out] of originals) said.out = out;
+	journal.length = 0;
+	silent.clear();
+	first.answer = () => null;
+}
 
 export function tell(unit, text, more = {}) {
 	const line = `${JSON.stringify({ SYSLOG_IDENTIFIER: 'ringlet-task', _SYSTEMD_UNIT: unit, __REALTIME_TIMESTAMP: String(Date.now() * 1000), MESSAGE: text, ...more })}\n`;
@@ -141,7 +153,7 @@ async function answer(name, argv, say, gone) {
 	if (all.startsWith('ringctl guest import')) return importPlan(words.slice(1), say);
 	if (words.includes('--plan')) return { exit: await walk(name, words.slice(1), say) };
 	if (words[0] === 'systemd-run') {
-		task(name, words.find(w => w.startsWith('--unit=')).slice(7), words.slice(words.indexOf('sh') + 1));
+		running.push(task(name, words.find(w => w.startsWith('--unit=')).slice(7), words.slice(words.indexOf('sh') + 1)));
 		return { exit: 0 };
 	}
 	if (words[0] === 'journalctl' && words.includes('--follow')) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The health box in a browser, for try.mjs. findings.mjs tests what it decides.
+// The health box in a browser. findings.mjs tests what it decides.
 import assert from 'node:assert/strict';
-import { says } from './browser.mjs';
-import { first, rewrite } from './serve.mjs';
+import { says } from '../browser.mjs';
+import { first, rewrite } from '../serve.mjs';
+import { see, shoot } from '../visit.mjs';
 
 const headlines = ids => `[...document.querySelectorAll('.problems .group')].map(g => g.dataset.key).join() === '${ids}'`;
 const ran = command => `[...document.querySelectorAll('.task.done .what')].some(t => t.title === '${command}')`;
@@ -72,13 +73,11 @@ const cases = {
 	},
 };
 
-export async function health(see, shoot) {
-	await rewrite('dead', 'status --json', /"since": *null/, '"since": 1797000000'); // a captured tree has no clock
-	for (const [world, test] of Object.entries(cases)) {
-		const page = await see(world, world === 'dead' ? { width: 390, height: 800 } : {});
-		await test(page);
-		await shoot(page, `health-${world}`);
-		assert.deepEqual(page.faults, [], world);
-		await page.close();
-	}
-}
+const inWorld = (world, test) => async () => {
+	if (world === 'dead') await rewrite(world, 'status --json', /"since": *null/, '"since": 1797000000'); // a captured tree has no clock
+	const page = await see(world, world === 'dead' ? { width: 390, height: 800 } : {});
+	await test(page);
+	await shoot(page, `health-${world}`);
+};
+
+export default Object.fromEntries(Object.entries(cases).map(([world, test]) => [world, inWorld(world, test)]));

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which page has which address.
+import { guestsPage } from './guests.js';
+import { empty, link, pageHeader } from './layout.js';
+import { settingsPage } from './manage.js';
+import { nodesPage } from './nodes.js';
+import { overviewPage } from './overview.js';
+
+/**
+ * @typedef {object} Section an entry of the menu
+ * @property {string} title
+ * @property {string} icon a path in a square of 24
+ * @property {import('./router.js').Page} [page] #/SECTION
+ * @property {(name: string, signal: AbortSignal) => import('./router.js').View} [item] #/SECTION/NAME
+ */
+
+/** @type {Record<string, Section>} */
+export const SECTIONS = {
+	'': {
+		title: 'Overview',
+		icon: 'M4 4h6v8H4zM14 4h6v4h-6zM14 12h6v8h-6zM4 16h6v4H4z',
+		page: overviewPage,
+	},
+	guests: {
+		title: 'Guests',
+		icon: 'M3 5h18v11H3zM12 16v4M8 20h8',
+		page: guestsPage,
+	},
+	nodes: {
+		title: 'Nodes',
+		icon: 'M3 4h18v6H3zM3 14h18v6H3zM7 7h.1M7 17h.1',
+		page: nodesPage,
+	},
+	storage: {
+		title: 'Storage',
+		icon: 'M4 6a8 3 0 0 0 16 0a8 3 0 0 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0',
+	},
+	backups: {
+		title: 'Backups',
+		icon: 'M3 4h18v5H3zM5 9v11h14V9M10 13h4',
+	},
+	events: {
+		title: 'Events',
+		icon: 'M3 12a9 9 0 0 0 18 0a9 9 0 0 0-18 0M12 7v5l3 2',
+	},
+	settings: {
+		title: 'Settings',
+		icon: 'M4 6h16M4 12h16M4 18h16M9 4v4M16 10v4M8 16v4',
+		page: settingsPage,
+	},
+};
+
+const notFound = () => () => [pageHeader('Not found'), empty('No page has this address. ', link('Go to the overview', []))];
+
+/** @param {string[]} path @returns {[string, import('./router.js').Page]} the page's key, and the page */
+export function pageAt([section = '', name]) {
+	const { page, item } = SECTIONS[section] ?? {};
+	return item && name ? [`/${section}/${name}`, signal => item(name, signal)] : [`/${section}`, page ?? notFound];
+}

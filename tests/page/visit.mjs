@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One server and one browser, for a script whose first argument is CHROMIUM.
+import { once } from 'node:events';
+import { browser } from './browser.mjs';
+import { server } from './serve.mjs';
+
+await once(server.listen(0, '127.0.0.1'), 'listening');
+const { port } = server.address();
+export const chromium = browser(process.argv[2]);
+export const opened = [];
+
+/** @param {string} world perhaps with an address: "dead#/nodes" @param {{width?: number, height?: number, dark?: boolean}} [how] */
+export async function see(world, how) {
+	const page = await chromium.open(`http://127.0.0.1:${port}/?world=${world}`, how);
+	opened.push(page);
+	return page;
+}
+
+/** SHOTS: a folder for pictures. */
+export const shoot = (page, name) => process.env.SHOTS && page.shoot(`${process.env.SHOTS}/${name}.png`);
+
+/** Runs the script's work, and ends the process. */
+export async function main(work) {
+	try {
+		await work();
+	} catch (error) {
+		console.log(error.stack);
+		process.exitCode = 1;
+	}
+	chromium.close();
+	setTimeout(() => process.exit(), 500);
+}
