@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The subcommands of `ringctl guest`. */
+/* The subcommands of `ringctl guest` and `ringctl esxi`. */
 
 #include "ringctl/guest/guest.h"
 #include "row.h"
@@ -127,6 +127,32 @@ const struct row rows_guest[] = {
 	.more = "It keeps its UUID, MAC addresses and snapshots. Its host name and its backups keep the old name."},
 {"guest", "remove", "GUEST", GROUP_GUESTS, .guest = guest_cmd_remove, .lock = OPERATION_REMOVE, .example = "test",
 	.purpose = "delete a guest with all its disks and snapshots", OPTIONS(YES, WHERE)},
+
+{"esxi", "key", "HOST", GROUP_GUESTS, cmd_esxi_key, .read_only = true, OPTIONS(JSON, ROOT), .example = "esx1",
+	.purpose = "show the fingerprint of an ESXi host"},
+{"esxi", "login", "HOST", GROUP_GUESTS, cmd_esxi_login, .example = "esx1",
+	.purpose = "confirm an ESXi host's key, and give its password",
+	.more = "The password comes from the terminal or standard input, and stays in the node's memory.",
+	OPTIONS({"user", "NAME", .help = "default: root"},
+	{"fingerprint", "SHA256", .help = "accept the certificate with this one, without a question"}, ROOT)},
+{"esxi", "list", "HOST", GROUP_GUESTS, cmd_esxi_list, .read_only = true, OPTIONS(JSON, ROOT), .example = "esx1",
+	.purpose = "list an ESXi host's guests, with their sizes"},
+{"esxi", "import", "HOST VM[=NAME]...", GROUP_GUESTS, cmd_esxi_import, .example = "esx1 dc 'File Server=files' --plan",
+	.purpose = "copy guests from an ESXi host, and start them",
+	.more = "VM is a name or id from the list, and has to be off. The host is only read. After a break, a second "
+	"import goes on where the first has stopped.",
+	OPTIONS({"plan", .read_only = true, .help = "show the guests, changes and hours; copy nothing"},
+	{"json", .help = "with --plan: print JSON"},
+	{"volume", "rK", .help = "on this volume; default: this node's own"},
+	{"thin", .help = "disks take room only for their data"},
+	{"bus", "virtio|scsi|sata", .help = "for all disks; default: sata"}, {"nic", "MODEL", .help = "for all cards"},
+	{"network", "K=NAME", .help = "put card K in lan or a VLAN of the profile; repeatable"},
+	{"memory", "SIZE", .help = "in place of what each has"}, {"cpus", "N", .min = 1, .max = 1000, .help = "likewise"},
+	{"no-autostart", .help = "start them only by hand"}, {"no-wait", .help = "do not wait until each runs"}, EMULATE,
+	{"mac", .value = "ADDRESS"}, {"kernel", .value = "FILE"}, {"initrd", .value = "FILE"}, {"append", .value = "TEXT"},
+	{.name = "headless"}, {.name = "here"}, ROOT)},
+{"esxi", "logout", "HOST", GROUP_GUESTS, cmd_esxi_logout, OPTIONS({.name = "here"}, ROOT), .example = "esx1",
+	.purpose = "make all nodes forget an ESXi host's password"},
 
 {"guest", "land", "GUEST FROM", .run = cmd_guest_land, OPTIONS(WHERE), .purpose = "take over a guest that was copied"},
 {"guest", "arrive", "look|prepare|secure|take|tell|discard GUEST FROM TO", .run = cmd_guest_arrive, OPTIONS(ROOT),

@@ -11,6 +11,7 @@
 #include "base/option.h"
 #include "base/program.h"
 #include "base/argv.h"
+#include "base/json.h"
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
@@ -49,7 +50,7 @@ static int make_guest(struct guest_wish *wish, const struct guest_site *site, in
 	if (result == 0)
 		result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
-		result = fill(wish, &make, report);
+		result = (wish->fill ? wish->fill : fill)(wish, &make, report);
 	if (result == 0)
 		result = guest_make_finish(&make, report);
 	guest_make_end(&make, report);
@@ -64,7 +65,7 @@ static int make_guest(struct guest_wish *wish, const struct guest_site *site, in
 	return 0;
 }
 
-static int create_here(struct guest_wish *wish, const struct guest_site *site, int volume, struct report *report)
+int guest_create_here(struct guest_wish *wish, const struct guest_site *site, int volume, struct report *report)
 {
 	int result = make_guest(wish, site, volume, report);
 	if (result)
@@ -185,7 +186,7 @@ static int plan(const struct guest_wish *wish, const struct machine *machine, co
 	if (result == 0)
 		result = guest_make_room_there(site, volume, node, guest_fill_room(wish, machine->image), report);
 	if (wish->json)
-		guest_import_json(&wish->guest, machine, report);
+		json_print(guest_import_object(&wish->guest, machine, report));
 	else
 		guest_import_print(&wish->guest, machine);
 	return result;
@@ -214,7 +215,7 @@ static int create_on(struct guest_wish *wish, const struct guest_site *site)
 		return EXIT_UNWELL;
 	program_outlive_reader();
 	snprintf(wish->guest.volume, sizeof wish->guest.volume, "%s", guest_site_volume_name(site, volume));
-	int result = node == site->self.node && !wish->plan ? create_here(wish, site, volume, &report)
+	int result = node == site->self.node && !wish->plan ? guest_create_here(wish, site, volume, &report)
 							    : plan_or_send(wish, site, volume, node, &report);
 	guest_say(&report);
 	return result < 0 ? EXIT_UNWELL : result;

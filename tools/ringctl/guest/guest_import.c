@@ -228,7 +228,7 @@ static bool find_ids(struct text *found, const struct guest *guest, const struct
  * An appliance may be imported twice. libvirt runs no two guests with one UUID, which would show only when a failover
  * brings them together.
  */
-static void tell_twins_apart(struct guest_wish *wish, const struct guest_site *site, struct report *report)
+void guest_import_twins(struct guest_wish *wish, const struct guest_site *site, struct report *report)
 {
 	struct guest *guest = &wish->guest;
 	struct text found = TEXT_NULL;
@@ -350,13 +350,20 @@ int guest_import(struct guest_wish *wish, struct machine *machine, const struct 
 			report, wish->nvram,
 			"does not hold the settings of a UEFI firmware; such a file has %d bytes, like OVMF_VARS_4M.fd",
 			GUEST_NVRAM_SIZE);
-	if (machine_open(machine, &order) < 0 || refuse_far_device(&wish->guest, machine, site, report) < 0 ||
-	    take_disks(wish, machine, report) < 0)
+	if (machine_open(machine, &order) < 0 || refuse_far_device(&wish->guest, machine, site, report) < 0)
+		return -1;
+	return guest_import_machine(wish, machine, site, report);
+}
+
+int guest_import_machine(struct guest_wish *wish, struct machine *machine, const struct guest_site *site,
+			 struct report *report)
+{
+	if (take_disks(wish, machine, report) < 0)
 		return -1;
 	if (machine->description) {
 		take_settings(wish, machine, report);
 		take_cards(wish, &site->self.cluster, &machine->origin, report);
-		tell_twins_apart(wish, site, report);
+		guest_import_twins(wish, site, report);
 	}
 	ask_first_disk(wish, machine, report);
 	if (!wish->guest.memory && !machine->sealed)

@@ -81,7 +81,8 @@ static void put_machine(struct json_object *all, const struct guest *guest, cons
 	}
 }
 
-void guest_import_json(const struct guest *guest, const struct machine *machine, const struct report *report)
+struct json_object *guest_import_object(const struct guest *guest, const struct machine *machine,
+					const struct report *report)
 {
 	struct json_object *all = json_object_new_object();
 	json_put_string(all, "name", guest->name);
@@ -93,5 +94,5 @@ void guest_import_json(const struct guest *guest, const struct machine *machine,
 	for (const struct message *m = report->messages; m < report->messages + report->count; m++)
 		if (m->severity != SEVERITY_ERROR)
 			json_object_array_add(changes, json_object_new_string(m->text));
-	json_print(all);
+	return all;
 }

@@ -9,6 +9,8 @@
 
 #define GUEST_FILES_MAX 24
 
+struct guest_make;
+
 struct guest_wish {
 	struct guest guest;
 	const char *volume; /* NULL: this node's own */
@@ -31,6 +33,8 @@ struct guest_wish {
 	const char **files[GUEST_FILES_MAX];
 	unsigned file_count;
 	char **typed;
+	/* NULL, or a function that fills the guest's folder in place of the images. */
+	int (*fill)(struct guest_wish *wish, const struct guest_make *make, struct report *report);
 };
 
 /* 0; else the exit status to end with, and the reason was printed. */

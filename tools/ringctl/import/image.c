@@ -136,12 +136,13 @@ char *image_descriptor_name(const char *name)
 
 /* Flat data can be any bytes. So it must at least be called a VMDK, or a descriptor could name a key beside it. */
 static int take_extent(struct image *image, struct intake *intake, const struct piece *piece,
-		       const struct extent *extent)
+		       const struct extent *extent, bool first)
 {
 	const struct piece *part = piece_beside(intake, piece, extent->file);
 	if (!part)
 		return -1;
 	image->used += part->used;
+	image->flat = first && extent->flat && !extent->start && extent->end == part->size ? part : NULL;
 	if (extent->flat ? part->kind != KIND_RAW && !ends_with(part->name, ".vmdk")
 			 : (part->kind != KIND_VMDK && part->kind != KIND_VMDK_PART) || part->flaw)
 		return refuse(intake, piece, "takes its data from %s, which is no part of a VMDK", part->name);
@@ -160,7 +161,7 @@ static int take_extents(struct image *image, struct intake *intake, const struct
 		result = found < 0 || n == PIECE_MEMBERS ? refuse(intake, piece,
 								  "has extents that cannot be read here, such as a raw "
 								  "device; clone it in VMware first")
-							 : take_extent(image, intake, piece, &extent);
+							 : take_extent(image, intake, piece, &extent, n == 0);
 	free(bytes);
 	return result;
 }
@@ -353,8 +354,10 @@ static int find_layers(struct image *image, struct intake *intake, struct piece 
 {
 	int64_t wanted = -1;
 	for (int n = 0; n <= IMAGE_SNAPSHOTS; n++) {
-		if (judge_kind(intake, piece) < 0 ||
-		    (piece->kind == KIND_VMDK_TEXT && take_extents(image, intake, piece) < 0))
+		if (judge_kind(intake, piece) < 0)
+			return -1;
+		image->flat = piece->kind == KIND_RAW ? piece : NULL;
+		if (piece->kind == KIND_VMDK_TEXT && take_extents(image, intake, piece) < 0)
 			return -1;
 		struct json_object *info = info_of(intake, piece);
 		if (!info)
@@ -455,13 +458,14 @@ int image_open_named(struct image *image, struct intake *intake, struct piece *p
 
 bool image_is_ready(const struct image *image)
 {
-	const struct piece *piece = image->piece;
-	return piece && piece->kind == KIND_RAW && piece->own && !piece->archive && piece->size == image->size;
+	const struct piece *piece = image->flat;
+	return piece && piece->own && !piece->archive && piece->size == image->size;
 }
 
+/* By a link, so that a download of hours is still there if a later step fails. */
 static int take_as_it_is(const struct image *image, const char *path, bool thin, struct report *report)
 {
-	int fd = rename(image->piece->path, path) < 0 ? -1 : open(path, O_WRONLY | O_CLOEXEC);
+	int fd = link(image->flat->path, path) < 0 ? -1 : open(path, O_WRONLY | O_CLOEXEC);
 	int error = fd < 0 || (!thin && blocks_take(fd, image->size) < 0) ? errno : 0;
 	if (fd >= 0)
 		close(fd);
@@ -489,14 +493,13 @@ static void watch_room(void *user)
 		copy->stop = 1;
 }
 
-static int convert(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
+static int convert(const struct image *image, const char *const *argv, const char *path, bool thin, uint64_t spare,
+		   struct report *report)
 {
 	struct copy copy = {.progress = {.what = last_part(image->piece->name)}, .folder = folder_of(path)};
 	uint64_t room = free_room(copy.folder);
 	copy.reserve = thin && room > spare ? room - spare : 0;
-	struct run r = {.argv = RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw",
-					 "-o", thin ? "preallocation=off" : "preallocation=falloc", image->options,
-					 path),
+	struct run r = {.argv = argv,
 			.seconds = PROGRESS_PATIENCE,
 			.stop = &copy.stop,
 			.tick = watch_room,
@@ -518,16 +521,40 @@ static int convert(const struct image *image, const char *path, bool thin, uint6
 	return result;
 }
 
+/*
+ * Writes the disk over its own base, which needs no second room. Each byte of the base is either written back as it
+ * was, or is hidden by a snapshot, so this may break off and run again. qemu-img commit cannot open SEsparse files.
+ */
+static int merge_into_base(const struct image *image, bool thin, uint64_t spare, struct report *report)
+{
+	struct text target = TEXT_NULL;
+	struct piece base = *image->flat;
+	base.kind = KIND_RAW;
+	add_options(&target, &base, 0);
+	text_add(&target, ",file.locking=off");
+	const int result = convert(image,
+				   RUN_ARGV("qemu-img", "convert", "-p", "-n", "-t", "writeback", "--image-opts",
+					    "--target-image-opts", image->options, target.s),
+				   base.path, thin, spare, report);
+	text_free(&target);
+	return result;
+}
+
 /* The digest is computed by a second process, while qemu-img reads the same bytes. */
 int image_write(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
 {
 	if (image_is_ready(image) && !image->summed)
-		return take_as_it_is(image, path, thin, report);
+		return image->snapshots && merge_into_base(image, thin, spare, report) < 0
+			       ? -1
+			       : take_as_it_is(image, path, thin, report);
 	fflush(stdout);
 	pid_t checker = image->summed ? fork() : -1;
 	if (checker == 0)
 		_exit(piece_verify(image->summed, image->digest, false) != 0);
-	int result = convert(image, path, thin, spare, report), status = -1;
+	const char *const *argv =
+		RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw", "-o",
+			 thin ? "preallocation=off" : "preallocation=falloc", image->options, path);
+	int result = convert(image, argv, path, thin, spare, report), status = -1;
 	if (checker > 0 && result < 0)
 		kill(checker, SIGKILL);
 	while (checker > 0 && waitpid(checker, &status, 0) < 0 && errno == EINTR)

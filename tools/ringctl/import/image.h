@@ -18,6 +18,7 @@ struct image {
 	uint64_t size;		   /* as the guest sees it */
 	uint64_t used; /* the room that it takes as a thin disk, if the intake is thin; else that of its files */
 	unsigned snapshots;
+	const struct piece *flat; /* NULL, or the one raw file that holds its base */
 	struct partitions table;
 	const struct piece *summed; /* NULL, or its file as a manifest lists it, with this digest */
 	char digest[129];
@@ -36,7 +37,7 @@ int image_open_cd(struct image *image, struct intake *intake, struct piece *piec
 /* For "erp-flat.vmdk" or "erp-s001.vmdk": "erp.vmdk". Free it. NULL: the name is not that of such a part. */
 char *image_descriptor_name(const char *name);
 
-/* It is a raw file in the scratch folder, which becomes the disk without a copy. */
+/* It, or its base, is a raw file in the scratch folder, which becomes the disk without a copy. */
 bool image_is_ready(const struct image *image);
 
 /*

@@ -137,7 +137,7 @@ bool kind_is_bloated(const char *text)
 int kind_extent(struct extent *extent, const char **text)
 {
 	while (*(*text += strspn(*text, WHITE))) {
-		char access[11], type[11];
+		char access[11], *type = extent->type;
 		int64_t sectors = 0, offset = 0;
 		int got = sscanf(*text, "%10s %" SCNd64 " %10s \"%511[^\n\r\"]\" %" SCNd64, access, &sectors, type,
 				 extent->file, &offset);
@@ -151,6 +151,7 @@ int kind_extent(struct extent *extent, const char **text)
 		if (got < 4 || strcmp(access, "RW") != 0 || (!extent->flat && !sparse) || sectors <= 0 || offset < 0 ||
 		    (sectors | offset) >> 48)
 			return -1;
+		extent->start = (uint64_t)offset * SECTOR;
 		extent->end = (uint64_t)(sectors + offset) * SECTOR;
 		return 1;
 	}

@@ -79,8 +79,10 @@ bool kind_is_bloated(const char *text);
 /* A line of a VMDK descriptor that names a file. */
 struct extent {
 	char file[512];
+	char type[11];
 	bool flat;
-	uint64_t end; /* flat: the size that the file must have */
+	uint64_t start; /* where its data begins in the file */
+	uint64_t end;	/* flat: the size that the file must have */
 };
 
 /* Reads the next such line, and moves *text behind it. 1; 0: there is none; -1: QEMU would leave its data out. */

@@ -74,7 +74,7 @@ bool piece_is_blank(const struct piece *piece);
 /* 0: it has this digest, which is SHA-1, SHA-256 or SHA-512 by its length; 1: another; -1: errno. */
 int piece_verify(const struct piece *piece, const char *digest, bool progress);
 
-/* ---- for piece_unpack.c ---- */
+/* ---- for those who bring files: piece_unpack.c, and the import from ESXi ---- */
 
 /* from: NULL, or the piece that it comes out of or lies beside. Takes label and path. */
 struct piece *piece_add(struct intake *intake, const struct piece *from, char *label, const char *name, char *path);

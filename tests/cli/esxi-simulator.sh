@@ -1,0 +1,27 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringctl esxi against VMware's own simulator, which judges the calls of the API. esxi.sh has the faults.
+set -eu
+tests/needs qemu-img curl openssl jq || exit
+. tests/fake/esxi.sh
+esxi_build || exit
+. tests/fake/cluster.sh
+fake_node
+esxi() { "$ringctl" esxi "$1" "$esxi_host" "${@:2}" --root "$tmp/root"; }
+
+name='Büro [alt] 100%'
+head -c 3M /dev/urandom >disk && truncate -s 64M disk
+esxi_start host 127.0.0.1 "$name" disk
+server=$esxi_pid
+
+esxi login --fingerprint "$esxi_fingerprint" <<<wrong 2>said && fail "a wrong password"
+grep -q 'refuses the password of root' said || fail "$(cat said)"
+esxi login <<<"$esxi_password"
+esxi list
+esxi list --json >list
+jq -e --arg name "$name" '.guests | map(.state) == ["off", "running"] and .[0].name == $name and .[0].size == 67108864' list
+esxi import "id:$(jq -r '.guests[1].id' list)" 2>said && fail "a running guest"
+grep -q 'is running' said || fail "$(cat said)"
+esxi import "$name" --emulate --thin
+cmp disk $guests/Buero-alt-100/disk1.raw
+[ "$(du -sm $guests | cut -f1)" -lt 8 ] || fail "it takes too much room: $(du -a $guests)"

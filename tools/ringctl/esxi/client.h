@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_ESXI_CLIENT_H
+#define RINGCTL_ESXI_CLIENT_H
+
+/*
+ * HTTPS to an ESXi host, by curl. Only the holder of the pinned key gets a request. Password and cookie reach curl on
+ * its standard input. Functions return 0, or -1 or NULL with an error in the client's report.
+ */
+
+#include <stdint.h>
+
+#include "base/report.h"
+#include "base/text.h"
+#include "sys/xml.h"
+
+#define ESXI_TIMEOUT 30
+
+struct esxi_client {
+	char *host;	/* with its port, if it has one */
+	char *key_file; /* its public key, as PEM */
+	char *user, *password;
+	char *cookie;	  /* of the session; NULL: none */
+	unsigned timeout; /* seconds for which a host that is busy or gone is asked again */
+	struct report *report;
+};
+
+struct esxi_request {
+	const char *path; /* encoded */
+	const char *soap; /* NULL, or the text to post */
+	bool head;
+	uint64_t from, to; /* with a sink: the range, without byte "to". "from" advances as bytes arrive */
+	uint64_t total;	   /* with a sink: the size that the file must have */
+	int (*sink)(void *user, const char *bytes, size_t length); /* -1: stop; it has reported why */
+	void *user;
+
+	int status; /* of HTTP */
+	struct text headers, body;
+};
+
+/* 0: the host has answered, with any status. A range goes on where it broke off. Always free the request. */
+int esxi_send(struct esxi_client *client, struct esxi_request *request);
+/* To be freed; "": the answer has no such header. */
+char *esxi_header(const struct esxi_request *request, const char *name);
+void esxi_request_free(struct esxi_request *request);
+
+/* ---- soap.c ---- */
+
+/* Begins a new session. A wrong password is never sent twice, because ESXi locks the account after a few. */
+int esxi_login(struct esxi_client *client);
+/* Ends the session, as a host has only a few, and frees the client. */
+void esxi_close(struct esxi_client *client);
+
+/* Calls a method, and logs in if the session has expired. Free the answer by xmlFreeDoc(). */
+xmlDoc *esxi_call(struct esxi_client *client, const char *method, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+/* The answer's <returnval>; NULL: none. */
+const xmlNode *esxi_result(const xmlDoc *answer);
+/* An element's text, which lives as long as its document; "" for NULL. */
+const char *esxi_text(const xmlNode *element);
+
+#endif

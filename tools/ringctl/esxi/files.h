@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_ESXI_FILES_H
+#define RINGCTL_ESXI_FILES_H
+
+/*
+ * A guest's files on the datastores, by paths such as "[datastore1] erp/erp.vmdk". No name from the host becomes a name
+ * on this node: the copies are numbered, and get new descriptors. Errors are in the client's report.
+ */
+
+#include "inventory.h"
+#include "ringctl/import/image.h"
+
+#define ESXI_LAYER "layer%u.vmdk" /* 0 is the newest */
+#define ESXI_EXTENT "extent%zu.vmdk"
+
+struct esxi_disk {
+	char *path;
+	uint64_t size;	/* as the guest sees it */
+	uint64_t bytes; /* of all its extents */
+	bool flat;	/* its base is one raw file, which becomes the new disk */
+	char *descriptor[IMAGE_SNAPSHOTS + 1];
+	unsigned layers;
+	struct esxi_extent {
+		char *path;
+		uint64_t size;
+	} * extent;
+	size_t extents;
+	struct text version; /* content ids, sizes and dates: it differs when the guest has written */
+};
+
+/* Sends a request for a file. 0: the answer is that file; -1. Always free the request. */
+int esxi_file_get(struct esxi_client *client, const char *path, struct esxi_request *request);
+/* A small file as UTF-8, to be freed; or NULL. */
+char *esxi_file_text(struct esxi_client *client, const char *path);
+
+/* Follows a disk that the guest's .vmx names down to its base. 0 or -1. Free the disk in either case. */
+int esxi_disk_find(struct esxi_disk *disk, struct esxi_client *client, const struct esxi_inventory *inventory,
+		   const struct esxi_guest *guest, const char *name);
+void esxi_disk_free(struct esxi_disk *disk);
+
+/* ---- copy.c ---- */
+
+struct esxi_copy {
+	struct esxi_client *client;
+	const struct esxi_guest *guest;
+	const char *label; /* for its progress */
+	bool thin;
+	uint64_t reserve; /* bytes of the volume that a thin copy leaves free */
+};
+
+/* Copies the disk into a folder of its own, or what an earlier copy has left to do. 0 or -1. */
+int esxi_copy(const struct esxi_copy *copy, const struct esxi_disk *disk, const char *folder);
+/* How many bytes of this version of the disk that folder holds. */
+uint64_t esxi_copy_done(const struct esxi_disk *disk, const char *folder);
+/* The room that the folder takes, with whichever version. */
+uint64_t esxi_copy_room(const char *folder);
+
+#endif

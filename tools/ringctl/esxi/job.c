@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "job.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "ringctl/guest/guest_fill.h"
+#include "ringctl/guest/guest_fit.h"
+#include "ringctl/guest/guest_pacemaker.h"
+#include "sys/blocks.h"
+
+#define COPY_TIMEOUT 1800 /* seconds; enough for a restart of the host */
+
+static char *disk_folder(const struct esxi_job *job, unsigned k)
+{
+	return xasprintf("%s/%u", job->folder, k + 1);
+}
+
+/* ---- the plan ---- */
+
+/* A .vmx has only the name of a port group. */
+static void add_vlans(struct origin *origin, const struct esxi_inventory *inventory)
+{
+	for (struct origin_card *card = origin->card; card < origin->card + origin->cards; card++) {
+		const unsigned tag = esxi_vlan(inventory, card->network);
+		const size_t end = utf8_cut(card->network, strnlen(card->network, sizeof card->network - 20));
+		if (tag)
+			snprintf(card->network + end, sizeof card->network - end, ", VLAN %u", tag);
+	}
+}
+
+static int read_vmx(struct esxi_job *job)
+{
+	struct machine *machine = &job->machine;
+	struct report *report = job->client->report;
+	struct piece *vmx = piece_add(&machine->intake, NULL, xstrdup(job->source->name), "", NULL);
+	vmx->kind = KIND_VMX;
+	machine->description = vmx;
+	machine->text = esxi_file_text(job->client, job->source->vmx);
+	if (!machine->text || origin_read(&machine->origin, KIND_VMX, machine->text, vmx->label, report) < 0)
+		return -1;
+	add_vlans(&machine->origin, job->inventory);
+	return machine->origin.disks ? 0 : report_error(report, vmx->label, "has no disk");
+}
+
+static int plan_disk(struct esxi_job *job, unsigned k)
+{
+	struct machine *machine = &job->machine;
+	struct esxi_disk *disk = &job->disk[k];
+	char size[SIZE_TEXT];
+	machine->disk[k] = &machine->origin.disk[k];
+	if (esxi_disk_find(disk, job->client, job->inventory, job->source, machine->disk[k]->file) < 0)
+		return -1;
+	machine->image[k] = (struct image){.piece = piece_add(&machine->intake, NULL, xstrdup(disk->path), "", NULL),
+					   .format = "VMDK",
+					   .size = disk->size,
+					   .snapshots = disk->layers - 1};
+	char *folder = disk_folder(job, k);
+	const uint64_t done = esxi_copy_done(disk, folder), has = esxi_copy_room(folder);
+	const uint64_t needs = disk->bytes + (disk->flat ? 0 : disk->size);
+	job->bytes += disk->bytes - done;
+	job->room += needs > has ? needs - has : 0;
+	if (done)
+		report_add(job->client->report, SEVERITY_NOTE, disk->path,
+			   "disk %u goes on after the %s that have arrived", k + 1, size_format(done, size));
+	else if (has)
+		report_add(job->client->report, SEVERITY_NOTE, disk->path,
+			   "disk %u is copied from its start, because nothing of its present state has arrived", k + 1);
+	free(folder);
+	return 0;
+}
+
+int esxi_job_plan(struct esxi_job *job)
+{
+	struct guest *guest = &job->wish.guest;
+	struct machine *machine = &job->machine;
+	struct report *report = job->client->report;
+	if (job->source->refusal)
+		return report_error(report, job->source->name, "%s", job->source->refusal);
+	if (guest_site_has(job->site, job->volume, guest->name))
+		return report_error(report, guest->name,
+				    "a guest of this name already exists on %s; leave it out, or give it another name",
+				    guest->volume);
+	char *hidden = xasprintf(".%s+esxi" GUEST_FETCHED, guest->name);
+	job->folder = guest_site_folder(job->site, job->volume, hidden);
+	free(hidden);
+	if (guest_resource_free(guest->name, report) < 0 || read_vmx(job) < 0)
+		return -1;
+	while (machine->disks < machine->origin.disks)
+		if (plan_disk(job, machine->disks++) < 0)
+			return -1;
+	if (guest->disk[0].thin && job->source->used < job->room)
+		job->room = job->source->used;
+	return guest_import_machine(&job->wish, machine, job->site, report)
+		       ?: guest_fit_size(job->site, guest->memory, report);
+}
+
+/* ---- the copy ---- */
+
+/* The guest may have run between two looks at its state, and a new snapshot shows only in its .vmx. */
+static int require_unchanged(const struct esxi_job *job)
+{
+	struct report ignored = REPORT_NULL;
+	struct origin now;
+	char *vmx =
+		esxi_require_off(job->client, job->source) < 0 ? NULL : esxi_file_text(job->client, job->source->vmx);
+	if (!vmx)
+		return -1;
+	bool same = origin_read(&now, KIND_VMX, vmx, "", &ignored) == 0 && now.disks == job->machine.disks;
+	int result = 0;
+	for (unsigned k = 0; same && result == 0 && k < now.disks; k++) {
+		struct esxi_disk disk;
+		result = esxi_disk_find(&disk, job->client, job->inventory, job->source, now.disk[k].file);
+		same = result < 0 || strcmp(disk.version.s, job->disk[k].version.s) == 0;
+		esxi_disk_free(&disk);
+	}
+	report_free(&ignored);
+	free(vmx);
+	return same ? result
+		    : report_error(job->client->report, job->source->name,
+				   "its disks have changed on ESXi meanwhile; keep it off, and pause its backups");
+}
+
+static int fetch_disk(struct esxi_job *job, const struct guest_make *make, unsigned k)
+{
+	struct intake *intake = &job->machine.intake;
+	struct image *image = &job->machine.image[k];
+	char *folder = disk_folder(job, k),
+	     *label = xasprintf("%s, disk %u of %u", make->name, k + 1, job->machine.disks);
+	const uint64_t tenth = blocks_free(job->folder) / 10;
+	const struct esxi_copy copy = {job->client, job->source, label, intake->thin,
+				       tenth < 1 << 30 ? tenth : 1 << 30};
+	int result = esxi_copy(&copy, &job->disk[k], folder);
+	if (result == 0) {
+		struct piece *top = piece_add(intake, NULL, xstrdup(job->disk[k].path), label,
+					      xasprintf("%s/" ESXI_LAYER, folder, 0));
+		top->own = true;
+		image_free(image);
+		result = piece_look(intake, top) ? image_open(image, intake, top) : -1;
+	}
+	free(label);
+	free(folder);
+	return result;
+}
+
+/* The new disks are links to the copies. So these have to be gone before the guest exists and can write. */
+static int fill(struct guest_wish *wish, const struct guest_make *make, struct report *report)
+{
+	struct esxi_job *job = (struct esxi_job *)wish;
+	const int lock = mkdir(job->folder, 0700) < 0 && errno != EEXIST ? -1 : guest_folder_lock(job->folder);
+	if (lock < 0)
+		return report_error(report, job->folder, "cannot be used: %s", strerror(errno));
+	int result = esxi_require_off(job->client, job->source);
+	for (unsigned k = 0; result == 0 && k < job->machine.disks; k++)
+		result = fetch_disk(job, make, k);
+	if (result == 0)
+		result = require_unchanged(job);
+	if (result == 0) {
+		guest_import_twins(wish, job->site, report); /* there may be new guests since the plan */
+		result = guest_fill(wish, job->machine.image, make, report);
+	}
+	if (result == 0) {
+		result = guest_make_discard(job->site, job->volume, job->folder, report);
+	} else if (rmdir(job->folder) < 0) {
+		futimens(lock, NULL);
+		report_add(report, SEVERITY_NOTE, make->name,
+			   "to go on, import it again; %s keeps what has arrived for %d days", job->folder,
+			   GUEST_FETCHED_DAYS);
+	}
+	close(lock);
+	return result;
+}
+
+int esxi_job_run(struct esxi_job *job)
+{
+	job->client->timeout = COPY_TIMEOUT;
+	job->machine.intake.report = job->client->report;
+	job->machine.intake.thin = job->wish.guest.disk[0].thin;
+	job->wish.fill = fill;
+	return guest_create_here(&job->wish, job->site, job->volume, job->client->report);
+}
+
+void esxi_job_free(struct esxi_job *job)
+{
+	for (unsigned k = 0; k < GUEST_DISKS_MAX; k++)
+		esxi_disk_free(&job->disk[k]);
+	machine_free(&job->machine);
+	guest_wish_free(&job->wish);
+	free(job->folder);
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_ESXI_JOB_H
+#define RINGCTL_ESXI_JOB_H
+
+/* The import of one guest from ESXi, on the node that has the volume. Errors and notes are in the client's report. */
+
+#include "files.h"
+#include "ringctl/guest/guest_import.h"
+
+struct esxi_job {
+	struct guest_wish wish; /* first, so that its fill() finds the job */
+	struct esxi_client *client;
+	const struct esxi_inventory *inventory;
+	const struct esxi_guest *source;
+	const struct guest_site *site;
+	int volume;
+
+	/* from esxi_job_plan() */
+	struct machine machine;
+	struct esxi_disk disk[GUEST_DISKS_MAX];
+	char *folder;	      /* what has arrived; it outlasts a failure */
+	uint64_t bytes, room; /* that are still to be copied, and to be taken on the volume */
+};
+
+/* Reads only small files, and writes nothing. 0; else refused. */
+int esxi_job_plan(struct esxi_job *job);
+/* Copies, creates and starts the guest. 0; else failed. */
+int esxi_job_run(struct esxi_job *job);
+void esxi_job_free(struct esxi_job *job);
+
+#endif

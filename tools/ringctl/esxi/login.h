@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_ESXI_LOGIN_H
+#define RINGCTL_ESXI_LOGIN_H
+
+/*
+ * `ringctl esxi key`, `login` and `logout`. A node keeps a host's key for good. It keeps the password in memory, below
+ * /run, so that a task can log in again in the middle of the night.
+ */
+
+#include "client.h"
+#include "ringctl/commands.h"
+
+/* Takes the login for the host that the command names, and sends nothing. 0 or -1. Always call esxi_close(). */
+int esxi_open(struct esxi_client *client, struct call *call);
+
+/* Gives another node the same key and login. 0 or -1. */
+int esxi_share_login(const struct esxi_client *client, const struct self *self, int node);
+
+#endif
