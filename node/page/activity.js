@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is going on: tasks with their steps, and what the cluster does by itself.
-import { h } from './dom.js';
+import { button, h } from './dom.js';
+import { redraw } from './router.js';
 import { tasks } from './tasks.js';
-import { left } from './words.js';
+import { left, moment } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./tasks.js').Task} Task @typedef {import('./tasks.js').Step} Step */
 const SHOWN = 3; /* ended tasks */
+const FRESH = 3600000; /* ms for which they are shown; Events has the older ones */
 const NEWS = 600000; /* ms for which a guest's dialog shows the end of a task */
 const SAID = 5; /* lines of a task before its result, besides its notes and warnings */
 
@@ -16,7 +18,7 @@ function work(text, percent, more) {
 }
 
 /** @param {Cluster} cluster */
-function byItself({ volumes, nodes, guests }) {
+function byItself({ volumes, nodes, guests, findings }) {
 	const list = [];
 	for (const { name, sync } of volumes)
 		if (sync) list.push(work(`${name} is syncing from ${sync.from} to ${sync.to}`, sync.percent, left(sync.seconds)));
@@ -30,6 +32,7 @@ function byItself({ volumes, nodes, guests }) {
 						`${Math.floor(percent ?? 0)} %`,
 					),
 				);
+	for (const f of findings) if (f.code === 'guest-restoring') list.push(work(f.summary, f.percent ?? null, ''));
 	for (const { name, pending } of guests) if (pending) list.push(work(`${name}: ${pending.toLowerCase()}`, null, ''));
 	return list;
 }
@@ -52,7 +55,7 @@ function taskView(task) {
 	const { id, status, words, said, begun, steps } = task;
 	const state = status === null ? 'lasts' : status === 0 ? 'done' : 'failed',
 		latest = (status === null && steps.at(-1)?.text) || said.at(-1);
-	const time = new Date(begun).toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
+	const time = moment(begun / 1000);
 	const command = words.filter(word => word !== '--json' && word !== '--yes').join(' ');
 	return h(
 		'li',
@@ -67,7 +70,7 @@ function taskView(task) {
 				h('span', { class: 'what', title: command }, command.replace(/^(guest \S+ \S+) ([-/]|https?:).*/, '$1')),
 				h('span', { class: 'result' }, latest),
 				taskBar(task),
-				h('span', { class: 'quiet' }, { lasts: 'running', done: time, failed: 'not done' }[state]),
+				h('span', { class: 'quiet' }, { lasts: 'Running', done: time, failed: `Failed, ${time}` }[state]),
 			),
 			task.by && h('p', { class: 'quiet' }, `begun by ${task.by}`),
 			steps.length > 0 && h('ol', { class: 'steps' }, steps.map(stepView)),
@@ -93,11 +96,13 @@ export function taskLine(task) {
 	const what = words.slice(0, 3).join(' '),
 		last = said.at(-1) ?? '';
 	const result = last.startsWith('typed on ')
-		? `${what}: ${status ? 'not done' : 'done'} (${last})`
+		? `${what}: ${status ? 'failed' : 'done'} (${last})`
 		: said.slice(-SAID).filter((line, i, all) => i === all.length - 1 || /: (error|warning|note): /.test(line)).join('\n');
 	const text = status === null ? `${what} … ${last}` : result;
 	return h('p', { class: status ? 'told error' : 'told', role: 'status', 'data-key': 'task' }, text, taskBar(task));
 }
+
+let folded = false;
 
 /** More rows for the drawer: what this browser does itself, such as uploads. @type {(() => HTMLLIElement[])[]} */
 export const drawerRows = [];
@@ -108,10 +113,18 @@ export function activity(cluster) {
 	const isPart = (/** @type {Task} */ task) => cluster.ring.includes(task.from ?? '');
 	const all = [...tasks.values()].filter(task => !isPart(task)).sort((a, b) => b.begun - a.begun),
 		lasting = all.filter(t => t.status === null);
-	const ended = all.filter(t => t.status !== null).slice(0, SHOWN);
+	const ended = all.filter(t => t.status !== null && (t.ended ?? Date.now()) > Date.now() - FRESH).slice(0, SHOWN);
 	const list = [...drawerRows.flatMap(rows => rows()), ...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];
+	const running = list.length - ended.length,
+		failed = ended.filter(t => t.status).length,
+		toggle = button(folded ? 'Show' : 'Hide', () => [(folded = !folded), redraw()], { class: 'plain', 'aria-label': 'Tasks', 'aria-expanded': String(!folded) });
 	return (
 		list.length > 0 &&
-		h('section', { class: 'activity', 'aria-label': 'What is going on', 'data-key': 'activity' }, h('ul', { 'aria-live': 'polite' }, list))
+		h(
+			'section',
+			{ class: 'activity', 'aria-label': 'Tasks' },
+			h('header', {}, h('b', {}, 'Tasks'), running > 0 && h('span', {}, `${running} running`), failed > 0 && h('span', { class: 'error' }, `${failed} failed`), toggle),
+			h('ul', { 'aria-live': 'polite', hidden: folded }, list),
+		)
 	);
 }

@@ -2,7 +2,9 @@
 // Named administrators: who they are, and their enrolment. Nothing is stored until the app has shown a right code.
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { withProfile } from './forms.js';
+import { profilePage } from './forms.js';
+import { card } from './layout.js';
+import { help } from './manual.js';
 import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
 import { run, user } from './ringctl.js';
 
@@ -117,34 +119,29 @@ const remove = (was, name) =>
 const setRootLogin = (was, open) =>
 	proposeChange(`${open ? 'Open' : 'Close'} root's login`, { was, profile: withValues(was, 'web', 'root-login', open ? [] : ['off']) });
 
-/** Nobody can close the way by which they came in, so one that works remains. @param {{name: string}} cluster */
-export function admins({ name: cluster }) {
-	withProfile('Administrators', false, (profile, { close }) => {
-		const closed = /^(off|no|false)$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
-		const leave = (/** @type {() => unknown} */ next) => () => {
-			close();
-			next();
-		};
-		/** @param {string} name @param {string} says @param {Record<string, false | (() => unknown)>} deeds */
-		const row = (name, says, deeds) =>
-			h(
-				'li',
-				{ 'data-key': name },
-				h('span', {}, name === user ? `${name} (you)` : name, h('small', { class: 'quiet' }, says)),
-				Object.entries(deeds).map(([label, deed]) => deed && button(`${label} …`, leave(deed), { class: 'small', 'aria-label': `${label}: ${name}` })),
-			);
-		const named = namesIn(profile)
-			.sort()
-			.map(name => row(name, 'password and code', { 'Enrol again': () => enrol(cluster, name), Remove: name !== user && (() => remove(profile, name)) }));
-		const root = closed
-			? row('root', 'only by console and ssh key', { 'Open login': () => setRootLogin(profile, true) })
-			: row('root', user === 'root' ? 'password only; to close this login, log in with your own name' : 'password only', {
-					'Close login': user !== 'root' && (() => setRootLogin(profile, false)),
-				});
-		return [
-			h('p', {}, 'Each administrator may do everything, and the logs name who did it.'),
-			h('section', { class: 'kept' }, h('ul', {}, named, root)),
-			h('footer', {}, button('Add an administrator …', leave(() => enrol(cluster)), { class: 'main' })),
-		];
-	});
-}
+/** Nobody can close the way by which they came in, so one that works remains. */
+export const adminsPage = profilePage((profile, { name: cluster }) => {
+	const closed = /^(off|no|false)$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
+	/** @param {string} name @param {string} says @param {Record<string, false | (() => unknown)>} deeds */
+	const row = (name, says, deeds) =>
+		h(
+			'li',
+			{ 'data-key': name },
+			h('span', {}, name === user ? `${name} (you)` : name, h('small', { class: 'quiet' }, says)),
+			Object.entries(deeds).map(([label, deed]) => deed && button(`${label} …`, deed, { class: 'small', 'aria-label': `${label}: ${name}` })),
+		);
+	const named = namesIn(profile)
+		.sort()
+		.map(name => row(name, 'password and code', { 'Enrol again': () => enrol(cluster, name), Remove: name !== user && (() => remove(profile, name)) }));
+	const root = closed
+		? row('root', 'only by console and ssh key', { 'Open login': () => setRootLogin(profile, true) })
+		: row('root', user === 'root' ? 'password only; to close this login, log in with your own name' : 'password only', {
+				'Close login': user !== 'root' && (() => setRootLogin(profile, false)),
+			});
+	return card(
+		['Administrators', help('security.md#name-the-administrators')],
+		h('p', { class: 'quiet' }, 'Each administrator may do everything, and the logs name who did it.'),
+		h('section', { class: 'kept' }, h('ul', {}, named, root)),
+		h('footer', {}, button('Add an administrator …', () => enrol(cluster), { class: 'main' })),
+	);
+});

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The backups of a guest, and of those that are gone. The repository is asked only when somebody looks: it may be far away.
-import { lastTask, taskLine } from './activity.js';
+// The Backups page, and a guest's tab. The repository is asked only when somebody looks: it may be far away.
+import { lastTask } from './activity.js';
 import { perform } from './confirm.js';
-import { backUp } from './deeds.js';
-import { dialog, drawDialogs } from './dialog.js';
+import { backUp, simple } from './deeds.js';
 import { button, h } from './dom.js';
-import { run } from './ringctl.js';
+import { card, empty, link, pageHeader, properties, table } from './layout.js';
+import { ask, run } from './ringctl.js';
+import { query, redraw } from './router.js';
 import { tasks } from './tasks.js';
-import { count, size } from './words.js';
+import { findingsCard } from './verdict.js';
+import { ago, count, size } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./deeds.js').Deed} Deed */
-/** @typedef {{guest: string, volume: string, at: string, size: number, state: string | null}} Backup at: by the cluster's clock */
+/** @typedef {{guest: string, volume: string, time: number, at: string, size: number, state: string | null}} Backup at: by the cluster's clock */
 
 const SHOWN = 4; /* the older ones are folded away */
 const NAME_MAX = 32;
@@ -21,7 +23,7 @@ export const STATES = { frozen: 'consistent', running: 'crash-consistent', stopp
 const known = { list: null, why: '', asking: false, again: false };
 
 /** One question at a time, or they would pile up at a server that hangs. */
-export async function askBackups() {
+async function askBackups() {
 	known.again = known.asking;
 	if (known.asking) return;
 	known.asking = true;
@@ -33,7 +35,7 @@ export async function askBackups() {
 		known.why = err.replace(/^(backup|repository): error: /gm, '') || 'ringctl does not answer';
 	}
 	known.asking = false;
-	drawDialogs();
+	redraw();
 	if (known.again) askBackups();
 }
 
@@ -41,14 +43,14 @@ export async function askBackups() {
 const attached = new Map();
 
 /** @param {string} name */
-export async function askAttached(name) {
+async function askAttached(name) {
 	const { out } = await run(null, ['ringctl', 'backup', 'attached', name, '--json']);
 	try {
 		attached.set(name, JSON.parse(out).attached);
 	} catch {
 		attached.delete(name);
 	}
-	drawDialogs();
+	redraw();
 }
 
 /** @param {Backup} b @returns {Deed} */
@@ -75,12 +77,15 @@ const detach = name => ({
 	text: 'Unmount its disks in the guest first. The backup itself stays.',
 });
 
+const LIVE = { label: 'Start at once', words: ['--live'], text: 'The guest boots while its disks are fetched, and is slower until they are whole.' };
+
 /** @param {Backup} b @returns {Deed} */
 const bringBack = b => ({
 	title: `Restore ${b.guest}`,
 	go: 'Restore',
 	words: ['restore', b.guest, '--at', b.at],
-	text: `Brings ${b.guest} back to ${b.volume} as it was on ${b.at}. If it had autostart, it then starts.`,
+	text: `Brings ${b.guest} back to ${b.volume} as it was on ${b.at}.`,
+	ticked: LIVE,
 });
 
 /** @param {Backup} b @returns {Deed} */
@@ -89,9 +94,8 @@ const replace = b => ({
 	go: `Replace ${b.guest}`,
 	words: ['restore', b.guest, '--at', b.at, '--replace'],
 	grave: true,
-	text:
-		`All that ${b.guest} has written since ${b.at} will be lost. Nothing changes until the whole backup has been ` +
-		'read. Then the guest is shut down and replaced, and starts again if it was running.',
+	text: `${b.guest} is shut down and replaced. All that it has written since ${b.at} will be lost.`,
+	ticked: { ...LIVE, text: `${LIVE.text} Without this, nothing changes until the whole backup has been read.` },
 });
 
 /** @param {Backup} b @param {Cluster} cluster @returns {Deed} */
@@ -144,44 +148,89 @@ function rows(name, cluster) {
 
 const unknown = () => h('p', { class: 'quiet', role: 'status' }, known.asking ? 'Asking the repository …' : known.why);
 
-/** The tasks that the list has been asked again for. @type {Set<string>} */
-const counted = new Set();
+/** @param {Cluster} cluster */
+const hasNone = cluster => cluster.findings.some(f => f.code === 'backup-none');
+const setUp = () => card(null, empty('This cluster makes no backups. ', link('Set up backups', ['settings', 'backups'])));
 
-/** @param {string} name */
-function askAfterTask(name) {
-	const task = lastTask(name, true);
-	if (!task || counted.has(task.id)) return;
-	counted.add(task.id);
-	askAttached(name);
-	if (task.words[0] !== 'guest') askBackups();
-}
+/** @param {string} name @returns {import('./router.js').Page} */
+export const guestBackups = name => () => {
+	const refresh = query(() => Promise.all([askBackups(), askAttached(name)]));
+	return cluster => {
+		if (hasNone(cluster)) return [setUp()];
+		refresh(lastTask(name, true)?.id);
+		return [
+			card(
+				['Backups', button('Back up now …', () => perform(backUp(name)))],
+				attached.get(name) &&
+					h('p', {}, `The disks of ${attached.get(name)} are attached. `, button('Detach …', () => perform(detach(name)), { class: 'small' })),
+				h('div', { class: 'kept' }, known.list ? rows(name, cluster) : unknown()),
+			),
+		];
+	};
+};
 
-/** @param {string} name @param {Cluster} cluster */
-export function backups(name, cluster) {
-	askAfterTask(name);
-	if (!known.list && known.why.startsWith('this cluster has none'))
-		return h('p', { class: 'quiet' }, 'This cluster makes none; add [backup] to its profile.');
+/** @param {string} title @param {BackupDestination} d @param {Record<string, string>} more @param {string} verify the command */
+const destination = (title, d, more, verify) =>
+	card(
+		[title, button('Verify …', () => perform(simple(verify)), { class: 'small' })],
+		properties({ Address: d.to, ...more, 'Last verified': d.errors ? h('span', { class: 'error' }, 'errors found') : d.verified ? ago(d.verified) : 'never' }),
+	);
+
+/** @param {BackupStatus} status */
+const destinations = ({ copy, ...first }) =>
+	h(
+		'div',
+		{ class: 'columns' },
+		destination('Destination', first, { Schedule: `daily at ${first.at}` }, 'ringctl backup verify'),
+		copy && destination('Second destination', copy, { 'Last copy': copy.copied ? ago(copy.copied) : 'never' }, 'ringctl backup verify --copy'),
+	);
+
+/** @param {import('./cluster.js').Guest} guest @param {Cluster} cluster @param {BackupStatus | undefined} status */
+function coverage({ name, stored }, cluster, status) {
+	const own = known.list?.filter(b => b.guest === name),
+		time = stored ?? own?.[0]?.time,
+		excepted = status?.guests.some(g => g.name === name && g.excepted),
+		overdue = cluster.findings.some(f => f.code === 'backup-overdue' && f.subject === name),
+		to = ['guests', name, 'backups'];
 	return h(
-		'section',
-		{ class: 'kept', 'aria-label': 'Backups' },
-		h('p', {}, button('Back up now …', () => perform(backUp(name)))),
-		attached.get(name) &&
-			h('p', {}, `The disks of ${attached.get(name)} are attached. `, button('Detach …', () => perform(detach(name)), { class: 'small' })),
-		known.list ? rows(name, cluster) : unknown(),
+		'tr',
+		{ 'data-key': name },
+		h('th', {}, link(name, to)),
+		h('td', { class: (overdue || !(time || excepted)) && 'bad' }, time ? ago(time) : 'never', excepted && ', excluded'),
+		h('td', { class: 'minor' }, STATES[own?.[0]?.state ?? '']),
+		h('td', { class: 'minor' }, size(own?.[0]?.size)),
+		h('td', { class: 'minor' }, own?.length),
+		h('td', { class: 'actions' }, own?.[0] && link('Restore …', to, { class: 'button small', 'aria-label': `Backups of ${name}` })),
 	);
 }
 
-/** Guests that have backups, but are not in the cluster. @param {() => Cluster | null} now */
-export function gone(now) {
-	askBackups();
-	dialog('Restore a guest that is gone', () => {
-		const cluster = now();
-		if (!cluster || !known.list) return [unknown()];
-		const names = [...new Set(known.list.map(b => b.guest))].filter(name => !cluster.guests.some(g => g.name === name)).sort();
-		if (names.length === 0) return [h('p', {}, "No guest that has a backup is missing. To see a guest's backups, click its name.")];
-		return names.map(name => {
-			const task = lastTask(name);
-			return h('section', { class: 'kept', 'data-key': name }, h('h3', {}, name), task && taskLine(task), rows(name, cluster));
-		});
-	});
+/** Guests that have backups, but are not in the cluster. @param {Cluster} cluster */
+function removed(cluster) {
+	if (!known.list) return unknown();
+	const names = [...new Set(known.list.map(b => b.guest))].filter(name => !cluster.guests.some(g => g.name === name)).sort();
+	return names.length > 0 && card('Removed guests', names.map(name => h('section', { class: 'kept', 'data-key': name }, h('h3', {}, name), rows(name, cluster))));
 }
+
+/** @type {import('./router.js').Page} */
+export function backupsPage() {
+	const refresh = query(askBackups),
+		askStatus = query(() => ask(null, ['backup', 'status']));
+	return cluster => {
+		if (hasNone(cluster)) return [pageHeader('Backups'), setUp()];
+		const news = String([...tasks.values()].filter(t => t.ended && t.words[0] === 'backup').length),
+			status = askStatus(news),
+			titles = ['Guest', 'Last backup', ...['State', 'Size', 'Kept'].map(title => h('span', { class: 'minor' }, title)), ''];
+		refresh(news);
+		return [
+			pageHeader('Backups', null, link('Configure', ['settings', 'backups'], { class: 'button' }), button('Back up all …', () => perform(backUp()), { class: 'main' })),
+			findingsCard(cluster, f => f.code.startsWith('backup-')),
+			status && destinations(status),
+			cluster.guests.length > 0 && card('Guests', table(titles, cluster.guests.map(g => coverage(g, cluster, status)))),
+			removed(cluster),
+		];
+	};
+}
+
+export { askAttached, askBackups };
+export const gone = () => location.assign('#/backups');
+export const backups = (/** @type {string} */ name, /** @type {Cluster} */ cluster) => h('div', { class: 'kept' }, rows(name, cluster));

@@ -37,6 +37,10 @@ function choices(deed, chosen, changed) {
 	});
 }
 
+/** @param {Deed} deed @param {boolean} checked @param {() => void} onchange */
+const checkbox = ({ ticked }, checked, onchange) =>
+	ticked && h('fieldset', {}, h('label', {}, h('input', { type: 'checkbox', checked, onchange }), ticked.label), h('p', { class: 'quiet' }, ticked.text));
+
 /** @param {Deed} deed */
 function confirm(deed) {
 	const chosen = (deed.choices ?? []).map(() => 0),
@@ -45,6 +49,7 @@ function confirm(deed) {
 	let word = deed.named?.preset ?? '',
 		reason = '',
 		busy = false,
+		ticked = true,
 		asked = 0;
 	/** @type {import('./plan.js').Plan | null} */
 	let known = null;
@@ -55,6 +60,7 @@ function confirm(deed) {
 		...deed.words,
 		...(deed.named && word ? [word] : []),
 		...(deed.behind ?? []),
+		...((ticked && deed.ticked?.words) || []),
 		...cloudWords(cloud),
 		...chosen.flatMap((c, group) => deed.choices?.[group][c].words ?? []),
 	];
@@ -98,6 +104,7 @@ function confirm(deed) {
 			{ onsubmit: go },
 			deed.text && h('p', {}, deed.text),
 			choices(deed, chosen, deed.plans ? think : frame.draw),
+			checkbox(deed, ticked, () => [(ticked = !ticked), frame.draw()]),
 			deed.plans && planView(known),
 			forced() && field(asking, h('input', { type: 'text', maxlength: 200, oninput: reasoning })),
 			deed.typed &&

@@ -11,6 +11,7 @@
  * @property {string | null} [node] on which it has to run; null: any
  * @property {string} [text] what will happen
  * @property {boolean} [plans] it can say beforehand what it would do, or why it refuses
+ * @property {Choice & {text: string}} [ticked] a checkbox that is ticked at first, and its explanation
  * @property {Choice[][]} [choices] of each group one
  * @property {{says: string, word: string}} [typed] what has to be typed, and ringctl's words for it
  * @property {{says: string, preset: string, wrong: (word: string) => string | false}} [named] asks for a name, which follows the words
@@ -32,20 +33,19 @@ const WAY = [
 
 /** @param {string} node @returns {Deed} */
 export const drain = node => ({
-	title: `Drain ${node}`,
-	go: 'Drain',
+	title: `Put ${node} into maintenance`,
+	go: 'Enter maintenance',
 	words: ['drain', node],
 	plans: true,
-	text: 'Moves each volume that is in use there to its other node, with its guests. The replicas on the drained node stay up to date.',
-	choices: [
-		[
-			{ label: `${node} stays on`, words: [] },
-			{ label: 'Then power it off', words: ['--poweroff'] },
-			{ label: 'Then restart it', words: ['--reboot'] },
-		],
-		WAY,
-	],
+	text: 'The node is drained: its volumes and their guests move to their other nodes. It takes none back until you exit maintenance.',
+	choices: [WAY],
 });
+
+/** @param {string} node @returns {Deed} */
+export const restartNode = node => ({ ...drain(node), title: `Restart ${node}`, go: 'Restart', words: ['drain', node, '--reboot'] });
+
+/** @param {string} node @returns {Deed} */
+export const powerOffNode = node => ({ ...drain(node), title: `Power off ${node}`, go: 'Power off', words: ['drain', node, '--poweroff'] });
 
 /** The node is gone, and somebody has to say so. @param {string} node @param {string} text ringctl's sentence @returns {Deed} */
 export const giveUp = (node, text) => ({
@@ -60,8 +60,8 @@ export const giveUp = (node, text) => ({
 
 /** @param {string} node @returns {Deed} */
 export const undrain = node => ({
-	title: `Undrain ${node}`,
-	go: 'Undrain',
+	title: `Take ${node} out of maintenance`,
+	go: 'Exit maintenance',
 	words: ['undrain', node],
 	plans: true,
 	text: 'Lets the drained node have volumes again. It moves nothing, except that a volume that was not in use on any node starts.',
@@ -236,6 +236,15 @@ export const scrub = node => ({
 	text: 'Reads both replicas, and rewrites each unreadable block from the other node. A block that neither can read becomes zeros. That can take hours. Guests keep running.',
 });
 
+/** @param {string[]} words the second is the guest @returns {Deed} */
+const restorePartly = words => ({
+	title: `Finish the restore of ${words[1]} with gaps`,
+	go: 'Finish with gaps',
+	words,
+	grave: true,
+	typed: { says: "The guest loses all data that the backup cannot deliver. To confirm, type the guest's name:", word: words[1] },
+});
+
 /** Findings that stay until a person removes their record: by code, its path and the title. @type {Record<string, string[]>} */
 const RECORDS = {
 	'data-lost': ['/var/lib/ringlet/lost', 'Forget all lost blocks'],
@@ -257,9 +266,17 @@ const SIMPLE = {
 	'ringctl ups start': ['Start the guests now', 'Start', 'The battery may not bridge another outage yet.'],
 	'ringctl backup verify': ['Verify the backups', 'Verify', 'Reads back a part of the data and one whole guest.'],
 	'ringctl backup verify --copy': ['Verify the second destination', 'Verify', 'Reads back a part of its data and one whole guest.'],
+	'ringctl backup accept': ['Accept the changes', 'Accept', 'Look at the files of each such guest first. This ends all warnings of ransomware, and old backups expire again.'],
 	'ringctl backup copy': ['Copy the backups', 'Copy', 'Copies the newest backups to the second destination.'],
 	'systemctl restart libvirtd': ['Restart libvirt', 'Restart', 'Guests go on running meanwhile.'],
 };
+
+/** @param {string} command @param {string | null} [node] @returns {Deed} */
+export function simple(command, node) {
+	const [program, ...words] = command.split(' '),
+		[title, go, text] = SIMPLE[command];
+	return { title: node ? `${title} on ${node}` : title, go, text, program, words, node };
+}
 
 /** @typedef {import('./findings.js').Finding} Finding @typedef {import('./cluster.js').Node} Node */
 
@@ -268,10 +285,10 @@ function ringctlAction([one, two, three, ...rest], node, text, nodes) {
 	if (one === 'home') return home(two);
 	if (one === 'undrain') return undrain(two);
 	if (one === 'drain' && three === '--force') return giveUp(two, text);
-	if (one === 'drain' && three === '--reboot')
-		return { ...drain(two), title: `Drain and restart ${two}`, go: 'Restart', words: [one, two, three], choices: [WAY] };
+	if (one === 'drain' && three === '--reboot') return restartNode(two);
 	if (one === 'guest' && two === 'start') return start(three);
 	if (one === 'backup' && two === 'now') return backUp();
+	if (one === 'restore' && rest.includes('--partial')) return restorePartly([one, two, three, ...rest]);
 	if (one === 'boot') return bootSync(node);
 	if (one === 'disk' && two === 'fail') return fail(node, three);
 	const disk = one === 'disk' && two === 'replace' && nodes.find(n => n.name === node)?.status?.disks.find(d => d.name === three);
@@ -282,9 +299,8 @@ function ringctlAction([one, two, three, ...rest], node, text, nodes) {
 export function remedyAction({ code, node, remedy, run_on: runOn, from, summary }, nodes) {
 	if (node && RECORDS[code]) return forget(node, RECORDS[code]);
 	if (!remedy || !from) return null;
-	const [program, ...words] = remedy,
-		[title, go, text] = SIMPLE[remedy.join(' ')] ?? [];
-	if (title) return { title: runOn ? `${title} on ${runOn}` : title, go, text, program, words, node: runOn };
+	if (SIMPLE[remedy.join(' ')]) return simple(remedy.join(' '), runOn);
+	const [program, ...words] = remedy;
 	if (program === 'ringctl') return ringctlAction(words, runOn ?? from, summary, nodes);
 	const fence = program === 'stonith_admin' && { '--reboot': reset, '--confirm': confirmOff }[words[0]];
 	const by = nodes.find(n => n.name !== words[1] && n.status && n.state !== 'gone');

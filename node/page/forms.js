@@ -1,39 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Screens that change the profile: forms for backups and alarms, and an editor for everything.
-import { perform } from './confirm.js';
+// Forms that change the profile, and an editor for all of it. What was typed outlives a visit to another page.
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { here, hereData, said, showAnswer } from './job.js';
+import { hereData, jobState, said } from './job.js';
+import { card, dropdown, empty } from './layout.js';
+import { help } from './manual.js';
 import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
-import { run } from './ringctl.js';
+import { query, redraw } from './router.js';
 
-/** @typedef {import('./dialog.js').Dialog} Dialog */
-/** @typedef {{key: string, label: string, hint?: string, list?: boolean, secret?: boolean, to?: RegExp}} Row to: only for such destinations */
+/**
+ * @typedef {import('./dialog.js').Dialog} Dialog @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./router.js').Page} Page
+ * @typedef {(key: string, saved?: boolean) => string} Values what the form shows; saved: what the profile has
+ * @typedef {object} Row
+ * @property {string} key
+ * @property {string} label
+ * @property {string} [hint]
+ * @property {boolean} [list] each word becomes a line
+ * @property {boolean} [secret] it goes to the secrets
+ * @property {string} [shows] in place of the key's value
+ * @property {boolean} [wide]
+ * @property {string[][]} [options] value and text of each
+ * @typedef {object} Form
+ * @property {string} title
+ * @property {string} section of the profile
+ * @property {string} about
+ * @property {string} manual
+ * @property {(value: Values, cluster: Cluster) => Row[]} rows
+ * @property {(value: Values, props: {disabled: boolean}, cluster: Cluster) => import('./dom.js').Child[]} [tests] buttons
+ * @property {(profile: string, value: Values) => string} [finish] has the last word on the new profile
+ */
 
 const FILE_KIB = 64;
-
-/** @type {Row[]} */
-const BACKUP = [
-	{ key: 'to', label: 'Destination', hint: '\\\\nas\\backup, sftp:user@nas:/folder, usb:backup' },
-	{ key: 'SMB_USER', label: 'User', secret: true, to: /^(smb:|\\\\|\/\/)/i },
-	{ key: 'SMB_PASSWORD', label: 'Password', secret: true, to: /^(smb:|\\\\|\/\/)/i },
-	{ key: 'RESTIC_REST_USERNAME', label: 'User', secret: true, to: /^rest:/ },
-	{ key: 'RESTIC_REST_PASSWORD', label: 'Password', secret: true, to: /^rest:/ },
-	{ key: 'AWS_ACCESS_KEY_ID', label: 'Access key', secret: true, to: /^s3:/ },
-	{ key: 'AWS_SECRET_ACCESS_KEY', label: 'Secret key', secret: true, to: /^s3:/ },
-	{ key: 'at', label: 'Time of day', hint: '01:00' },
-	{ key: 'keep-daily', label: 'Daily backups to keep', hint: '7' },
-	{ key: 'keep-weekly', label: 'Weekly backups to keep', hint: '5' },
-	{ key: 'keep-monthly', label: 'Monthly backups to keep', hint: '12' },
-];
-/** @type {Row[]} */
-const ALARM = [
-	{ key: 'mail', label: 'Mail to', hint: 'anna@example.com ben@example.com', list: true },
-	{ key: 'server', label: 'Mail server', hint: 'smtp.example.com' },
-	{ key: 'user', label: 'Its user' },
-	{ key: 'password', label: 'Its password', secret: true },
-	{ key: 'hook', label: 'Web hook', hint: 'https://…', list: true },
-];
 
 /** A dialog that needs the profile. @param {string} title @param {boolean} wide @param {(was: string, frame: Dialog) => import('./dom.js').Child[]} view */
 export async function withProfile(title, wide, view) {
@@ -47,63 +44,52 @@ export async function withProfile(title, wide, view) {
 	self.draw();
 }
 
-/**
- * Only what was typed changes.
- * @param {string} title @param {string} section @param {Row[]} rows
- * @param {(to: string, test: {disabled: boolean}) => import('./dom.js').Child[]} tests buttons
- */
-function form(title, section, rows, tests) {
+/** A page that needs the profile. @param {(was: string, cluster: Cluster) => HTMLElement} view @returns {Page} */
+export const profilePage = view => () => {
+	const profile = query(() => readProfile().catch((/** @type {Error} */ error) => error));
+	return cluster => {
+		const was = profile(jobState());
+		return [typeof was === 'string' ? view(was, cluster) : was ? h('p', { class: 'error', role: 'alert' }, was.message) : empty('Loading …')];
+	};
+};
+
+/** @param {Row} row @param {string} value @param {(text: string) => void} take */
+function control({ key, label, hint, secret, wide, options }, value, take) {
+	const type = /password|secret|account_key/i.test(key) ? 'password' : 'text',
+		how = secret ? { placeholder: 'unchanged', autocomplete: 'new-password' } : { placeholder: hint, autocomplete: 'off' },
+		input = options ? dropdown(label, options, value, take) : h('input', { type, name: key, value, spellcheck: 'false', oninput: typed(take), ...how });
+	return h('div', { 'data-key': key, class: wide && 'wide' }, field(label, input));
+}
+
+/** Only what was typed changes. @param {Form} form */
+export function formPage({ title, section, about, manual, rows, tests, finish }) {
 	/** @type {Record<string, string>} */
-	const edits = {};
-	withProfile(title, false, (was, frame) => {
-		const value = (/** @type {string} */ key) => edits[key] ?? valuesOf(was, section, key).join(' ');
-		const shown = rows.filter(row => row.to?.test(value('to').trim()) ?? true),
+	let edits = {};
+	const discard = () => [(edits = {}), redraw()];
+	return profilePage((was, cluster) => {
+		const value = (/** @type {string} */ key, saved = false) => (saved ? null : edits[key]) ?? valuesOf(was, section, key).join(' ');
+		const shown = rows(value, cluster),
 			edited = shown.filter(row => row.key in edits);
 		async function onsubmit(/** @type {Event} */ event) {
 			event.preventDefault();
-			const secrets = Object.fromEntries(edited.filter(row => row.secret && edits[row.key]).map(row => [row.key, edits[row.key]]));
+			const secrets = edited.filter(row => row.secret && edits[row.key]).map(row => [row.key, edits[row.key]]);
 			let profile = was;
 			for (const { key, list } of edited.filter(row => !row.secret))
 				profile = withValues(profile, section, key, (list ? edits[key].split(/[,;]?\s+/) : [edits[key].trim()]).filter(Boolean));
-			if (await proposeChange(title, { was, profile, secrets: { [section]: secrets } })) frame.close();
+			profile = finish?.(profile, value) ?? profile;
+			if (await proposeChange(title, { was, profile, secrets: secrets.length ? { [section]: Object.fromEntries(secrets) } : {} })) discard();
 		}
-		const input = (/** @type {Row} */ { key, label, hint, secret }) => {
-			const oninput = typed(text => {
-				edits[key] = text;
-				frame.draw();
-			});
-			const type = /password|secret/i.test(key) ? 'password' : 'text';
-			const how = secret ? { placeholder: 'unchanged', autocomplete: 'new-password' } : { placeholder: hint, autocomplete: 'off' };
-			return h('div', { 'data-key': key }, field(label, h('input', { type, name: key, value: value(key), spellcheck: 'false', oninput, ...how })));
-		};
-		return [
-			h(
-				'form',
-				{ onsubmit },
-				shown.map(input),
-				h('p', { class: 'quiet' }, 'Apply first, then test. The profile has more settings.'),
-				h('footer', {}, tests(value('to'), { disabled: edited.length > 0 || !rows.some(row => value(row.key)) }), h('button', { class: 'main', disabled: !edited.length }, 'Show the plan')),
-			),
-		];
+		const fields = shown.map(row => control(row, row.shows ?? value(row.key), text => [(edits[row.key] = text), redraw()]));
+		const footer = h(
+			'footer',
+			{},
+			tests?.(value, { disabled: edited.length > 0 || !shown.some(row => value(row.key)) }, cluster),
+			edited.length > 0 && button('Discard', discard),
+			h('button', { class: 'main', disabled: !edited.length }, 'Show the plan'),
+		);
+		return card([title, help(manual)], h('p', { class: 'quiet' }, about), h('form', { onsubmit }, h('div', { class: 'fields' }, fields), footer));
 	});
 }
-
-export const backupForm = () =>
-	form('Backups', 'backup', BACKUP, (to, test) => [
-		to.startsWith('sftp:') && button('Key', () => showAnswer('The server has to accept this ssh key', run(null, ['cat', '/root/.ssh/id_ed25519.pub']))),
-		!/^(usb:|\/[^/])/.test(to) && button('Test', () => showAnswer('Test of the destination', here(['check', '--test-backup'])), test),
-		button('Back up now', () => perform({ title: 'Back up all guests', go: 'Back up', words: ['backup', 'now'] }), test),
-	]);
-
-/** Any node may be the sender. @param {string[]} nodes */
-async function testAlarms(nodes) {
-	const answers = await Promise.all(nodes.map(node => run(node, ['ringctl', 'alarm', 'test'], true)));
-	return { status: Number(answers.some(a => a.status !== 0)), out: answers.map((a, i) => `${nodes[i]}:\n${a.out || a.err}`).join('\n'), err: '' };
-}
-
-/** @param {import('./cluster.js').Cluster} cluster */
-export const alarmForm = cluster =>
-	form('Alarms', 'alarm', ALARM, (_, test) => [button('Test', () => showAnswer('Test of the alarms', testAlarms(cluster.nodes.map(n => n.name))), test)]);
 
 /** @param {string} label @param {(file: File) => void} take */
 export const fileButton = (label, take) =>
@@ -137,43 +123,50 @@ export function profileField(was, text, take, messages = []) {
 		const title = messages.find(m => m.severity === 'error' && m.line === i + 1)?.text;
 		return h('div', { class: title && 'flawed', title }, i + 1);
 	});
-	const props = { 'aria-label': 'Profile', rows: numbers.length + 1, wrap: 'off', spellcheck: 'false', oninput: typed(take) };
+	const props = { 'aria-label': 'Profile', value: text, rows: numbers.length + 1, wrap: 'off', spellcheck: 'false', oninput: typed(take) };
 	return h('div', { class: 'editor' }, h('div', { 'aria-hidden': 'true' }, numbers), h('textarea', props, was));
 }
 
-export function editor() {
-	/** @type {string | undefined} */
-	let text;
+export function editorPage() {
+	/** @type {{was: string, text: string} | undefined} */
+	let draft;
 	/** @type {Awaited<ReturnType<checkChange>> | null | undefined} */
 	let answer;
 	/** @type {Record<string, string>} */
-	const files = {};
+	let files = {};
 	const secret = { section: '', key: '', value: '' };
-	withProfile('Profile', true, (was, frame) => {
+	function discard() {
+		[draft, answer, files] = [undefined, undefined, {}];
+		Object.assign(secret, { section: '', key: '', value: '' });
+		redraw();
+	}
+	return profilePage(current => {
+		const { was, text } = draft ?? { was: current, text: current };
 		async function check() {
 			const section = secret.section.replace(/[[\]]/g, '').trim();
-			const change = { was, profile: text ?? was, files, secrets: secret.key ? { [section]: { [secret.key.trim()]: secret.value || null } } : {} };
+			const change = { was, profile: text, files, secrets: secret.key ? { [section]: { [secret.key.trim()]: secret.value || null } } : {} };
 			answer = null;
-			frame.draw();
+			redraw();
 			answer = await checkChange(change);
-			frame.draw();
-			frame.element.querySelector('.editor .flawed')?.scrollIntoView({ block: 'nearest' });
-			if (answer.status === 0 && (await proposeChange('Change the profile', change))) frame.close();
+			redraw();
+			queueMicrotask(() => document.querySelector('.editor .flawed')?.scrollIntoView({ block: 'nearest' }));
+			if (answer.status === 0 && (await proposeChange('Change the profile', change))) discard();
 		}
 		async function add(/** @type {File} */ file) {
 			if (file.size > FILE_KIB << 10) answer = { status: 1, out: '', err: `${file.name} is too large; the limit is ${FILE_KIB} KiB`, messages: [] };
 			else files[file.name] = (await file.text()).replaceAll('\0', ''); // PowerShell writes UTF-16
-			frame.draw();
+			redraw();
 		}
 		function edit(/** @type {string} */ value) {
-			text = value;
-			frame.draw();
+			draft = { was, text: value };
+			redraw();
 		}
-		const drop = (/** @type {string} */ name) => button(`${name} ✕`, () => delete files[name] && frame.draw(), { class: 'small', 'aria-label': `Leave out ${name}` });
+		const drop = (/** @type {string} */ name) => button(`${name} ✕`, () => delete files[name] && redraw(), { class: 'small', 'aria-label': `Leave out ${name}` });
 		const part = (/** @type {string} */ label, /** @type {keyof secret} */ name, type = 'text') =>
-			field(label, h('input', { type, autocomplete: 'new-password', oninput: typed(value => Object.assign(secret, { [name]: value })) }));
-		return [
-			profileField(was, text ?? was, edit, answer?.messages),
+			field(label, h('input', { type, value: secret[name], autocomplete: 'new-password', oninput: typed(value => Object.assign(secret, { [name]: value })) }));
+		return card(
+			['Profile', help('reference/profile.md', 'All keys')],
+			profileField(was, text, edit, answer?.messages),
 			h('div', {}, answer !== undefined && said(answer)),
 			h(
 				'details',
@@ -182,7 +175,7 @@ export function editor() {
 				h('div', { class: 'three' }, part('Section', 'section'), part('Key', 'key'), part('Value', 'value', 'password')),
 				h('p', { class: 'lead' }, fileButton('Add a file that the profile names', add), Object.keys(files).map(drop)),
 			),
-			h('footer', {}, button('Cancel', frame.close), button('Show the plan', check, { class: 'main', disabled: answer === null })),
-		];
+			h('footer', {}, button('Discard', discard), button('Show the plan', check, { class: 'main', disabled: answer === null })),
+		);
 	});
 }

@@ -8,7 +8,6 @@ import { path, redraw } from './router.js';
 import { HEADLINE } from './verdict.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
-const FILES = '/cockpit/@localhost/ringlet';
 let menuOpen = false; /* on a phone */
 
 /** @param {boolean} open */
@@ -17,14 +16,14 @@ function setMenu(open) {
 	redraw();
 }
 
-/** @param {string} d */
+/** @param {string} [d] */
 const icon = d => s('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, s('path', { d }));
 
 /** @param {Cluster | null} cluster */
 export const topBar = cluster => [
 	button('Skip to the content', () => document.querySelector('main')?.focus(), { class: 'skip' }),
 	h('button', { class: 'plain menu', 'aria-label': 'Menu', 'aria-expanded': String(menuOpen), onclick: () => setMenu(!menuOpen) }, icon('M4 6h16M4 12h16M4 18h16')),
-	link([h('img', { src: `${FILES}/icon.svg`, alt: '' }), h('span', {}, 'Ringlet')], [], { class: 'brand', 'aria-label': 'Ringlet' }),
+	link([h('img', { src: new URL('icon.svg', import.meta.url), alt: '' }), h('span', {}, 'Ringlet')], [], { class: 'brand', 'aria-label': 'Ringlet' }),
 	h('b', {}, cluster?.name),
 	cluster && link(HEADLINE[cluster.health], [], { class: `badge ${cluster.health}` }),
 	h('span', { class: 'user quiet' }, cluster && `${user} on ${cluster.self}`),
@@ -36,8 +35,8 @@ export function menu(cluster) {
 	const [current = ''] = path();
 	return [
 		Object.entries(SECTIONS).map(([name, section]) =>
-			link([icon(section.icon), section.title], [name], { 'aria-current': name === current && 'page', onclick: () => setMenu(false) }),
+			section.title && link([icon(section.icon), section.title], [name], { 'aria-current': name === current && 'page', onclick: () => setMenu(false) }),
 		),
-		h('footer', {}, h('small', {}, 'Ringlet ', cluster?.nodes.find(n => n.self)?.status?.version)),
+		h('small', {}, 'Ringlet ', cluster?.version),
 	];
 }

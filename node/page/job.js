@@ -105,6 +105,9 @@ export function showJob() {
 	const self = dialog('Last job', () => [...(job ? view(job) : [h('p', {}, 'There is none.')]), answer !== undefined && said(answer)], { wide: true, tall: true });
 }
 
+/** Changes whenever a job may have changed the profile. */
+export const jobState = () => `${job?.time} ${job?.state}`;
+
 export const jobLine = () =>
 	job && job.state !== 'done' && h('p', { class: 'job', 'data-key': 'job' }, headline(job), button('Show the job', showJob, { class: 'small' }));
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of which pages are made.
-import { h } from './dom.js';
-import { href, outlet, path } from './router.js';
+import { h, typed } from './dom.js';
+import { href, outlet, path, redraw } from './router.js';
 
 /** @typedef {import('./dom.js').Child} Child @typedef {import('./dom.js').Children} Children */
 
@@ -25,6 +25,14 @@ export const table = (titles, rows) =>
 /** Terms without a value are left out. @param {Record<string, Child | Child[]>} values */
 export const properties = values =>
 	h('dl', {}, ...Object.entries(values).map(([term, value]) => (value ? [h('dt', {}, term), h('dd', {}, value)] : null)));
+
+/** @param {string} label @param {string[][]} options value and text of each @param {string} chosen @param {(value: string) => void} take */
+export const dropdown = (label, options, chosen, take) =>
+	h(
+		'select',
+		{ 'aria-label': label, onchange: typed(value => [take(value), redraw()]) },
+		options.map(([value, text]) => h('option', { value, selected: value === chosen }, text)),
+	);
 
 /** In place of a list that has no rows, or has not come yet. @param {Children} text */
 export const empty = (...text) => h('p', { class: 'nothing', role: 'status' }, ...text);

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dialog "Cluster": all that concerns the cluster as a whole. A screen is a row of SCREENS.
-import { admins } from './admins.js';
+// The Settings page: all that concerns the cluster as a whole.
+import { adminsPage } from './admins.js';
+import { perform } from './confirm.js';
+import { allOff } from './deeds.js';
 import { button, h } from './dom.js';
-import { alarmForm, backupForm, editor } from './forms.js';
+import { editorPage } from './forms.js';
 import { hereData, propose, save, showAnswer, showJob } from './job.js';
+import { card, pageHeader, tabs } from './layout.js';
+import { help } from './manual.js';
 import { media } from './media.js';
+import { alarmForm, backupForm, networksForm, upsForm } from './sections.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
 
@@ -16,20 +21,46 @@ async function download(name) {
 	return { ...answer, out: `${answer.out}\n\nThe browser downloads ${name}. Keep it locked up, and off site: it opens the cluster and its backups.`.trim() };
 }
 
-/** @type {[string, string, (cluster: Cluster) => unknown][]} */
-const SCREENS = [
-	['Install updates', 'Each node restarts in turn; guests migrate.', () => propose('Install updates', 'Install', ['update'])],
-	['Backups', 'Where and when guests are backed up.', backupForm],
-	['Alarms', 'Who hears when something is wrong.', alarmForm],
-	['Administrators', 'Who may log in, with a second factor.', admins],
-	['Edit the profile', 'All other settings.', editor],
-	['Rehearse', 'Tests disks, cables, alarms and a restore.', () => propose('Rehearse', 'Begin', ['rehearse'])],
-	['Rehearse with migration', 'Also drains each node.', () => propose('Rehearse with migration', 'Begin', ['rehearse', '--migrate'])],
-	['Download profile and secrets', 'Backups cannot be read without them.', cluster => showAnswer('Profile and secrets', download(`${cluster.name}.tar`))],
-	['Media and releases', 'To replace or reinstall a server, or for a new release.', media],
-	['Last job', 'What the last update, change or rehearsal said.', showJob],
+/** @param {string} title @param {string} manual @param {string} text @param {...HTMLElement} buttons */
+const topic = (title, manual, text, ...buttons) => card([title, help(manual)], h('p', { class: 'quiet' }, text), h('div', { class: 'deeds' }, buttons));
+
+/** @param {Cluster} cluster */
+const general = cluster => [
+	topic(
+		'Updates',
+		'operate.md#install-updates',
+		`This node has Ringlet ${cluster.version}. During an update each node restarts in turn, and its guests migrate.`,
+		button('Install updates …', () => propose('Install updates', 'Install', ['update'])),
+		button('Media and releases …', () => media(cluster)),
+	),
+	topic(
+		'Profile and secrets',
+		'backup.md#what-to-keep-off-site',
+		'Backups cannot be read without them. Download them after each change, and keep them off site.',
+		button('Download profile and secrets', () => showAnswer('Profile and secrets', download(`${cluster.name}.tar`))),
+	),
+	topic(
+		'Rehearsal',
+		'rehearsal.md',
+		'Tests disks, cables, alarms and a restore, and writes a report.',
+		button('Rehearse …', () => propose('Rehearse', 'Begin', ['rehearse'])),
+		button('Rehearse with migration …', () => propose('Rehearse with migration', 'Begin', ['rehearse', '--migrate'])),
+	),
+	topic('Power', 'operate.md#power-off-and-on', 'Shuts down all guests, and then all nodes.', button('Power off the cluster …', () => perform(allOff()), { class: 'grave' })),
 ];
 
+const TABS = {
+	General: () => general,
+	Backups: backupForm,
+	Alarms: alarmForm,
+	Networks: networksForm,
+	UPS: upsForm,
+	Administrators: adminsPage,
+	Profile: editorPage(),
+};
+
 /** @type {import('./router.js').Page} */
-export const settingsPage = () => cluster =>
-	[h('div', { class: 'screens' }, SCREENS.flatMap(([name, text, open]) => [button(name, () => open(cluster)), h('span', { class: 'quiet' }, text)]))];
+export function settingsPage(signal) {
+	const body = tabs(['settings'], signal, TABS);
+	return cluster => [pageHeader('Settings', null, button('Last job', showJob)), h('div', { class: 'narrow' }, body(cluster))];
+}

@@ -4,24 +4,19 @@ import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
+import { eventsOf } from './events.js';
 import { graphs } from './figures.js';
-import { isComplaint } from './findings.js';
+import { showAnswer } from './job.js';
+import { card, empty, link, pageHeader, properties, table, tabs } from './layout.js';
+import { logsOf } from './logs.js';
+import { help } from './manual.js';
+import { nodeBadge, usage } from './nodes.js';
 import { run } from './ringctl.js';
+import { findingsCard } from './verdict.js';
 import { size, speed } from './words.js';
 
-/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Node} Node */
-const LOG = ['journalctl', '--boot', '--priority=warning', '--lines=200', '--no-pager', '--output=short', '--no-hostname'];
+/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Node} Node @typedef {import('./router.js').Page} Page */
 const LOST = ['missing', 'faulty'];
-
-/** @param {string} title @param {string} name @param {string[]} words */
-function showOutput(title, name, words) {
-	let text = 'Reading …';
-	const self = dialog(title, () => [h('pre', { tabindex: 0 }, text)], { wide: true });
-	run(name, words, true).then(({ out, err }) => {
-		text = out || err || 'There are none.';
-		self.draw();
-	});
-}
 
 /** @param {string} port @param {string} name */
 async function blink(port, name) {
@@ -29,26 +24,9 @@ async function blink(port, name) {
 	if (status !== 0) dialog(`Blink ${port}`, () => [h('p', { class: 'error' }, out || err)]);
 }
 
-/** @param {string[]} titles @param {HTMLTableRowElement[]} rows */
-const table = (titles, rows) =>
-	h(
-		'table',
-		{},
-		h(
-			'thead',
-			{},
-			h(
-				'tr',
-				{},
-				titles.map(title => h('th', {}, title)),
-			),
-		),
-		h('tbody', {}, rows),
-	);
-
 /** @param {string} label @param {Partial<StatusLink> & {port?: string}} link @param {string} name */
-function link(label, { port, carrier, mbit }, name) {
-	const state = carrier ? 'carrier' : carrier === false ? 'no carrier' : 'unknown';
+function linkRow(label, { port, carrier, mbit }, name) {
+	const state = carrier ? 'up' : carrier === false ? 'down' : 'unknown';
 	const props = { class: 'small', 'aria-label': `Blink ${port} of ${name}`, title: 'Its LED blinks for 30 seconds' };
 	return h(
 		'tr',
@@ -57,7 +35,7 @@ function link(label, { port, carrier, mbit }, name) {
 		h('td', {}, port),
 		h('td', { class: carrier === false ? 'bad' : '' }, state),
 		h('td', {}, speed(mbit)),
-		h('td', {}, port && button('Blink', () => blink(port, name), props)),
+		h('td', { class: 'actions' }, port && button('Blink', () => blink(port, name), props)),
 	);
 }
 
@@ -76,74 +54,87 @@ function disk(d, name, missing) {
 		h('td', { class: LOST.includes(d.state) ? 'bad' : '' }, state),
 		h(
 			'td',
-			{},
+			{ class: 'actions' },
 			isNew && button('Use it …', () => perform(deeds.replace(name, d, missing.length > 1 ? missing[0] : undefined)), { class: 'small' }),
 			canGo && button('Take out …', () => perform(deeds.fail(name, String(d.number))), { class: 'small' }),
 		),
 	);
 }
 
+/** @param {StatusVolume} v */
+const replica = v =>
+	h(
+		'tr',
+		{},
+		h('th', {}, v.name),
+		h('td', { class: v.disk !== 'UpToDate' && 'bad' }, v.disk === 'UpToDate' ? 'up to date' : (v.disk?.toLowerCase() ?? 'unknown')),
+		h('td', {}, v.on ?? 'no node'),
+		h('td', {}, v.peer),
+	);
+
 /** @param {Status} status */
-function details(status) {
-	const name = status.node,
-		missing = status.disks.filter(d => d.number && LOST.includes(d.state)).map(d => String(d.number));
-	const cables = status.cables.filter(c => c.here).map(c => link(`cable ${c.number}`, c, name));
+function disks({ node: name, disks: all, volumes }) {
+	const missing = all.filter(d => d.number && LOST.includes(d.state)).map(d => String(d.number)),
+		details = () => showAnswer(`Replicas of ${name}`, run(name, ['ringctl', 'volumes', 'status'], true));
 	return [
-		table(['Link', 'Port', 'State', 'Speed', ''], [link('LAN', status.lan, name), ...cables]),
-		table(
-			['Disk', 'Name', 'Serial', 'Size', 'State', ''],
-			status.disks.map(d => disk(d, name, missing)),
+		card(['Disks', help('repair.md#replace-a-disk')], table(['Disk', 'Name', 'Serial', 'Size', 'State', ''], all.map(d => disk(d, name, missing)))),
+		card(
+			['Replicas', button('Details', details, { class: 'small' }), button('Scrub …', () => perform(deeds.scrub(name)), { class: 'small' })],
+			table(['Volume', 'State here', 'In use on', 'Other replica'], volumes.map(replica)),
 		),
 	];
 }
 
+/** @param {Status} status */
+function network({ node: name, lan, cables }) {
+	const rows = cables.filter(c => c.here).map(c => linkRow(`Cable ${c.number}`, c, name));
+	return [card(['Links', link('VLANs', ['settings', 'networks'])], table(['Link', 'Port', 'State', 'Speed', ''], [linkRow('LAN', lan, name), ...rows]))];
+}
+
 /** @param {Node} n @param {Cluster} cluster */
 function summary(n, cluster) {
-	const uses = cluster.volumes.filter(v => v.on === n.name).map(v => v.name);
-	if (n.state === 'gone') return n.unclean ? 'Not in the cluster; it has to be fenced.' : 'Not in the cluster.';
-	if (n.state === 'drained') return 'Drained: it keeps its replicas up to date, but takes no volume.';
-	return uses.length ? `Uses ${uses.join(' and ')}.` : 'Uses no volume.';
+	const guests = cluster.guests.filter(g => g.on === n.name && g.state === 'running');
+	const facts = properties({
+		Address: n.address,
+		Release: n.status?.version,
+		'Volumes in use': cluster.volumes.filter(v => v.on === n.name).map(v => v.name).join(', ') || 'none',
+		'Running guests': guests.length ? guests.flatMap((g, i) => [i > 0 && ', ', link(g.name, ['guests', g.name])]) : 'none',
+	});
+	return [
+		findingsCard(cluster, f => (f.node ? f.node === n.name : f.involves.includes(n.name))),
+		h('div', { class: 'columns' }, card('Details', facts), card('Usage', usage(n, cluster))),
+	];
 }
 
 /** @param {Node} n @param {Cluster} cluster */
-function actions(n, cluster) {
-	const away = cluster.volumes.filter(v => v.home === n.name && v.on && v.on !== n.name);
-	return h(
-		'div',
-		{ class: 'deeds' },
-		n.state === 'drained' && button('Undrain …', () => perform(deeds.undrain(n.name)), { class: 'main' }),
-		n.state === 'well' && button('Drain, restart, power off …', () => perform(deeds.drain(n.name))),
-		away.map(v => button(`Bring ${v.name} home …`, () => perform(deeds.home(v.name)))),
-		n.status && button('Scrub …', () => perform(deeds.scrub(n.name))),
-		n.status && button('Replicas', () => showOutput(`Replicas of ${n.name}`, n.name, ['ringctl', 'volumes', 'status'])),
-		n.status && button('Warnings', () => showOutput(`Warnings of ${n.name} since it started`, n.name, LOG)),
-	);
+function actions({ name, state }, cluster) {
+	const away = cluster.volumes.filter(v => v.home === name && v.on && v.on !== name),
+		act = (/** @type {deeds.Deed} */ deed, label = deed.go, kind = '') => button(`${label} …`, () => perform(deed), { class: kind });
+	if (state === 'gone' || state === 'unknown') return [help('repair.md', 'How to repair it')];
+	return [
+		...(state === 'well' ? away.map(v => act(deeds.home(v.name), `Bring ${v.name} home`, 'main')) : []),
+		state === 'well' ? act(deeds.drain(name)) : act(deeds.undrain(name), undefined, 'main'),
+		act(deeds.restartNode(name)),
+		act(deeds.powerOffNode(name)),
+	];
 }
 
-/** @param {string} name @param {() => Cluster | null} now */
-export function node(name, now) {
+/** @param {string} name @param {AbortSignal} signal @returns {import('./router.js').View} */
+export function nodePage(name, signal) {
+	/** @type {Node} */
+	let n;
 	const history = graphs(null);
-	const content = () => {
-		const cluster = now(),
-			n = cluster?.nodes.find(one => one.name === name);
-		if (!cluster || !n) return [];
-		const complaints = cluster.findings
-			.filter(isComplaint)
-			.filter(f => (f.node ? f.node === name : f.involves.includes(name) || n.status?.findings.some(own => own.id === f.id)));
-		return [
-			h('p', { class: 'lead' }, summary(n, cluster), h('span', { class: 'quiet' }, n.address)),
-			complaints.length > 0 &&
-				h(
-					'ul',
-					{ class: 'complaints' },
-					complaints.map(f => h('li', {}, f.summary)),
-				),
-			actions(n, cluster),
-			n.load && history([name], n.load.node, n.load.node.memory_size),
-			...(n.status
-				? details(n.status)
-				: [h('p', { class: 'quiet' }, 'It does not answer, so its links and disks are unknown.')]),
-		];
+	/** @param {(status: Status) => HTMLElement[]} view @returns {Page} */
+	const withStatus = view => () => () => (n.status ? view(n.status) : [empty(`${name} does not answer.`)]);
+	const body = tabs(['nodes', name], signal, {
+		Summary: () => cluster => [summary(n, cluster), n.load && history([name], n.load.node, n.load.node.memory_size)],
+		Disks: withStatus(disks),
+		Network: withStatus(network),
+		Events: eventsOf(name),
+		Logs: logsOf(name),
+	});
+	return cluster => {
+		[n] = cluster.nodes.filter(one => one.name === name);
+		return n ? [pageHeader(name, nodeBadge(n), actions(n, cluster)), body(cluster)] : [pageHeader(name), empty('The cluster has no node of this name.')];
 	};
-	dialog(name, content, { wide: true });
 }

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // All nodes at a glance: how busy each is, how full its volumes are, and whether the neighbour could carry them.
-import { button, h } from './dom.js';
+import { h } from './dom.js';
 import { meter } from './figures.js';
-import { node as showNode } from './node.js';
+import { card, link, pageHeader, table } from './layout.js';
 import { nodeWords } from './ring.js';
-import { now } from './router.js';
 import { percent, size } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Node} Node @typedef {import('./cluster.js').Volume} Volume */
@@ -18,16 +17,16 @@ export function carried(v, { other, guest_memory: needs, spare_memory: spare }, 
 		g => g.volume === v.name && cluster.findings.some(f => f.code === 'guest-stranded' && f.subject === g.name),
 	);
 	const state = cluster.nodes.find(n => n.name === other)?.state;
-	if (state !== 'well') return ['no', `${other} cannot carry it: it is ${state === 'drained' ? 'drained' : 'away'}`];
-	if (!v.halves.find(half => half.on === other)?.good) return ['no', `${other} cannot carry it: its replica is behind`];
+	if (state !== 'well') return ['no', `${other} cannot take over: it is ${state === 'drained' ? 'in maintenance' : 'down'}`];
+	if (!v.halves.find(half => half.on === other)?.good) return ['no', `${other} cannot take over: its replica is behind`];
 	if (unfit) return ['no', `${other} could not start ${unfit.name}`];
 	if (cluster.findings.some(f => f.node === other && UNPROVEN.includes(f.code)))
-		return ['unknown', `not known whether ${other} could carry it`];
-	if (needs === 0) return ['yes', `${other} could carry it`];
-	if (spare === null) return ['unknown', `not known yet whether ${other} could carry it`];
+		return ['unknown', `not known whether ${other} can take over`];
+	if (needs === 0) return ['yes', `${other} can take over`];
+	if (spare === null) return ['unknown', `not known yet whether ${other} can take over`];
 	return needs > spare
-		? ['no', `${other} lacks ${size(needs - spare)} of memory to carry it`]
-		: ['yes', `${other} could carry it, ${size(spare - needs) || 'nothing'} to spare`];
+		? ['no', `${other} lacks ${size(needs - spare)} of memory to take over`]
+		: ['yes', `${other} can take over, ${size(spare - needs) || 'nothing'} to spare`];
 }
 
 /** @param {LoadVolume} load @param {Cluster} cluster */
@@ -45,28 +44,50 @@ function volume(load, cluster) {
 function figures({ node, volumes }, cluster) {
 	const { cpu, cpus, memory, memory_size: all } = node;
 	return [
-		meter('Processor', (cpu ?? 0) / 100, `${percent(cpu)} of ${cpus}`),
+		meter('CPU', (cpu ?? 0) / 100, `${percent(cpu)} of ${cpus}`),
 		meter('Memory', memory && all && memory / all, `${size(memory)} of ${size(all)}`),
 		...volumes.flatMap(v => volume(v, cluster)),
 	];
 }
 
-/** @param {Cluster} cluster @param {(node: string) => void} open */
-export function nodes(cluster, open) {
-	const card = (/** @type {Node} */ n) =>
-		h(
-			'li',
-			{ class: n.state, 'data-key': n.name },
-			h(
-				'header',
-				{},
-				button(n.name, () => open(n.name), { class: 'plain name' }),
-				h('span', { class: 'quiet' }, nodeWords(n)),
-			),
-			n.load ? figures(n.load, cluster) : n.status && h('p', { class: 'quiet' }, 'No figures.'),
-		);
-	return h('section', { class: 'nodes', 'aria-label': 'Nodes' }, h('h3', {}, 'Nodes'), h('ul', {}, cluster.nodes.map(card)));
+/** @param {Node} n */
+export const nodeBadge = n =>
+	h('span', { class: `badge ${n.state === 'gone' ? 'bad' : n.state === 'well' && !n.ill ? 'good' : 'warn'}` }, nodeWords(n));
+
+/** @param {Node} n @param {Cluster} cluster */
+export const usage = (n, cluster) =>
+	h('div', { class: 'usage' }, n.load ? figures(n.load, cluster) : h('p', { class: 'quiet' }, n.status ? 'No figures.' : 'It does not answer.'));
+
+/** @param {Cluster} cluster */
+export const nodeCards = cluster =>
+	h('div', { class: 'nodes' }, cluster.nodes.map(n => card([link(n.name, ['nodes', n.name]), nodeBadge(n)], usage(n, cluster))));
+
+/** @param {number} good @param {number} all @param {string} word */
+const tally = (good, all, word) => h('td', { class: good < all && 'bad' }, all ? `${good} of ${all} ${word}` : '–');
+
+/** @param {Node} n */
+function row({ name, address, status }) {
+	const disks = status?.disks.filter(d => d.number) ?? [],
+		links = status ? [status.lan, ...status.cables.filter(c => c.here)] : [],
+		replicas = status?.volumes ?? [];
+	return h(
+		'tr',
+		{},
+		h('th', {}, link(name, ['nodes', name])),
+		h('td', {}, address),
+		tally(disks.filter(d => d.state === 'in-sync').length, disks.length, 'in sync'),
+		tally(links.filter(l => l.carrier).length, links.length, 'up'),
+		tally(replicas.filter(v => v.disk === 'UpToDate').length, replicas.length, 'up to date'),
+		h('td', {}, status?.version ?? '–'),
+	);
 }
 
 /** @type {import('./router.js').Page} */
-export const nodesPage = () => cluster => [nodes(cluster, name => showNode(name, now))];
+export const nodesPage = () => cluster => [
+	pageHeader(
+		'Nodes',
+		`${cluster.nodes.filter(n => ['well', 'drained'].includes(n.state)).length} of ${cluster.nodes.length} online`,
+	),
+	nodeCards(cluster),
+	card(null, table(['Node', 'Address', 'Disks', 'Links', 'Replicas', 'Release'], cluster.nodes.map(row))),
+];

@@ -1,10 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The first page.
+// The first page: health, tiles, the nodes and their ring, and what has happened lately.
 import { h } from './dom.js';
-import { node } from './node.js';
+import { recentEvents } from './events.js';
+import { card, link } from './layout.js';
+import { nodeCards } from './nodes.js';
 import { legend, ring } from './ring.js';
-import { now } from './router.js';
+import { navigate } from './router.js';
+import { tilesOf } from './tiles.js';
 import { verdict } from './verdict.js';
 
+/** @param {[string, import('./tiles.js').Tile | null]} entry */
+const tile = ([title, t]) =>
+	t && link([h('h3', {}, title), h('b', {}, t.value), h('small', {}, t.more)], t.to, { class: `card tile ${t.mood}`, 'data-key': title });
+
 /** @type {import('./router.js').Page} */
-export const overviewPage = () => cluster => [verdict(cluster), h('section', { class: 'drawing' }, ring(cluster, name => node(name, now)), legend())];
+export function overviewPage() {
+	const events = recentEvents();
+	return cluster => [
+		verdict(cluster),
+		h('div', { class: 'tiles' }, Object.entries(tilesOf(cluster)).map(tile)),
+		nodeCards(cluster),
+		h('div', { class: 'overview' }, events(cluster), card('Replication', ring(cluster, name => navigate('nodes', name)), legend())),
+	];
+}

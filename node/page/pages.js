@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which page has which address.
+import { backupsPage } from './backups.js';
+import { eventsOf } from './events.js';
 import { guestsPage } from './guests.js';
 import { empty, link, pageHeader } from './layout.js';
 import { settingsPage } from './manage.js';
+import { manualPage } from './manual.js';
+import { nodePage } from './node.js';
 import { nodesPage } from './nodes.js';
 import { overviewPage } from './overview.js';
 
 /**
  * @typedef {object} Section an entry of the menu
- * @property {string} title
- * @property {string} icon a path in a square of 24
+ * @property {string} [title] without one it is not in the menu
+ * @property {string} [icon] a path in a square of 24
  * @property {import('./router.js').Page} [page] #/SECTION
  * @property {(name: string, signal: AbortSignal) => import('./router.js').View} [item] #/SECTION/NAME
  */
@@ -30,6 +34,7 @@ export const SECTIONS = {
 		title: 'Nodes',
 		icon: 'M3 4h18v6H3zM3 14h18v6H3zM7 7h.1M7 17h.1',
 		page: nodesPage,
+		item: nodePage,
 	},
 	storage: {
 		title: 'Storage',
@@ -38,15 +43,22 @@ export const SECTIONS = {
 	backups: {
 		title: 'Backups',
 		icon: 'M3 4h18v5H3zM5 9v11h14V9M10 13h4',
+		page: backupsPage,
 	},
 	events: {
 		title: 'Events',
 		icon: 'M3 12a9 9 0 0 0 18 0a9 9 0 0 0-18 0M12 7v5l3 2',
+		page: eventsOf(),
 	},
 	settings: {
 		title: 'Settings',
 		icon: 'M4 6h16M4 12h16M4 18h16M9 4v4M16 10v4M8 16v4',
 		page: settingsPage,
+	},
+	manual: {
+		title: 'Manual',
+		icon: 'M12 6c-2-2-6-2-9-1v14c3-1 7-1 9 1c2-2 6-2 9-1V5c-3-1-7-1-9 1v14',
+		page: manualPage,
 	},
 };
 

@@ -49,3 +49,7 @@ export function withValues(text, section, key, values) {
 	if (!place && added.length) next.push(`[${section}]`, ...added, '');
 	return next.join(text.includes('\r\n') ? '\r\n' : '\n');
 }
+
+/** Its comments stay. @param {string} text @param {string} section */
+export const withoutSection = (text, section) =>
+	linesOf(text).filter(l => l.section !== section || !(l.heading || l.key)).map(l => l.line).join(text.includes('\r\n') ? '\r\n' : '\n');

@@ -148,11 +148,11 @@ export const nodeWords = n =>
 	n.unclean
 		? 'has to be fenced'
 		: n.state === 'gone'
-			? 'not in the cluster'
+			? 'down'
 			: n.state === 'unknown' || !n.status
 				? 'unknown'
 				: n.state === 'drained'
-					? 'drained'
+					? 'maintenance'
 					: count(n.guests, 'guest');
 
 /** @param {Node} n @param {Point} p @param {{w: number, h: number}} box @param {(node: string) => void} open */

@@ -65,7 +65,7 @@ export function run(node, words, mixed = false, input = undefined) {
 }
 
 /** @param {Answer} answer */
-function parsed({ out }) {
+export function parsed({ out }) {
 	try {
 		return JSON.parse(out);
 	} catch {

@@ -54,3 +54,24 @@ export function outlet(outer) {
 		return shown.view;
 	};
 }
+
+/**
+ * For a view that needs an answer: asks again whenever the key changes, one question at a time. The old answer stays meanwhile.
+ * @template T @param {() => Promise<T>} ask @returns {(key?: string) => T | undefined} undefined: none has come yet
+ */
+export function query(ask) {
+	/** @type {T | undefined} */
+	let answer;
+	/** @type {string | undefined} */
+	let asked;
+	let busy = false;
+	return (key = '') => {
+		if (busy || key === asked) return answer;
+		[busy, asked] = [true, key];
+		ask().then(value => {
+			[busy, answer] = [false, value];
+			redraw();
+		});
+		return answer;
+	};
+}

@@ -50,7 +50,7 @@ type Urgency = 'note' | 'warning' | 'critical';
 interface StatusFinding {
 	id: string; code: string; node: string | null; subject: string | null; state: 'bad' | 'unknown'; urgency: Urgency;
 	since: number | null; muted_until: number | null; cause: string | null; involves: string[]; remedy: string[] | null; run_on: string | null;
-	self_healing: boolean; summary: string; effect: string | null; advice: string | null; adapted?: boolean;
+	self_healing: boolean; percent?: number | null; summary: string; effect: string | null; advice: string | null; adapted?: boolean;
 }
 interface Status {
 	cluster: string; node: string; version: string; nodes: StatusNode[]; lan: StatusLink & { port: string }; cables: StatusCable[];
@@ -62,6 +62,12 @@ interface Status {
 	ups: StatusUps | null; rehearsal?: StatusRehearsal | null;
 	healthy: boolean; findings: StatusFinding[];
 }
+interface ClusterEvent {
+	time: number; node: string | null; kind: string; code: string | null; subject: string | null; person: string | null;
+	state: string | null; urgency: Urgency | null; text: string | null; cluster_wide: boolean;
+}
+interface BackupDestination { to: string; verified: number | null; errors: boolean; foreign: boolean; copied?: number | null }
+interface BackupStatus extends BackupDestination { at: string; copy?: BackupDestination | null; guests: { name: string; excepted: boolean }[] }
 interface ListedGuest {
 	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'unknown';
 	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null; screen?: boolean | null;

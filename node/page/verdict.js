@@ -5,11 +5,13 @@ import { muteAction, remedyAction } from './deeds.js';
 import { button, h, s } from './dom.js';
 import { fold, groupsOf, isComplaint, isMuted } from './findings.js';
 import { propose } from './job.js';
+import { card, link } from './layout.js';
 import { media } from './media.js';
-import { ago, count, left, moment, sentence } from './words.js';
+import { count, moment, sentence } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./findings.js').Finding} Finding @typedef {import('./findings.js').Group} Group */
 const SHOWN = 4; /* headlines at once, and notes */
+const IN_TILES = ['backup-none', 'alarms-none'];
 
 export const HEADLINE = { healthy: 'Healthy', unknown: 'Health unknown', repairing: 'Not healthy', bad: 'Not healthy' };
 
@@ -31,10 +33,16 @@ function applyButton(command, cluster) {
 	return command === 'ringlet here apply' && button('Apply the profile …', () => propose('Apply the profile', 'Apply', ['apply']), { class: 'small' });
 }
 
+/** @param {string} code of a finding that is mended under Settings */
+function settingsLink(code) {
+	const tab = { 'profile-not-saved': 'general', 'updates-due': 'general', 'ups-silent': 'ups' }[code];
+	return tab && link('Open Settings', ['settings', tab], { class: 'button small' });
+}
+
 /** A remedy is a button if the page has one, or else a command. @param {Finding} f @param {Cluster} cluster @param {boolean} lead it has times and a mute */
 function finding(f, cluster, lead) {
 	const command = f.remedy?.join(' '),
-		action = applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small'),
+		action = applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small') || settingsLink(f.code),
 		typed = command && !action && !f.advice?.includes(command) && `run${f.run_on ? ` on ${f.run_on}` : ''}: ${command}`,
 		more = [f.effect, f.advice, typed].flatMap(clause => (clause ? [sentence(clause)] : [])).join(' '),
 		times = [lead && f.since && `since ${moment(f.since)}`, lead && f.muted_until && `muted until ${moment(f.muted_until)}`];
@@ -71,45 +79,23 @@ function group(g, cluster) {
 const groups = (list, cluster, kind) =>
 	list.length > 0 && h('div', { 'data-key': kind, class: `groups ${kind}s` }, folded(list, SHOWN, `more ${kind}`, g => group(g, cluster)));
 
-/** The last backups, if there are any. @param {Cluster} cluster */
-function backups({ guests }) {
-	const times = guests.map(g => g.stored).filter(time => time !== null),
-		without = guests.length - times.length;
-	if (!times.length) return null;
-	const text = `${without ? count(times.length, 'guest') : 'all guests'}, ${ago(Math.min(...times))}`;
-	return without ? `${text}; ${without} without` : text;
-}
-
-/** @param {StatusUps | null} ups */
-function power(ups) {
-	if (!ups) return null;
-	if (!ups.answers) return 'does not answer';
-	const charge = ups.charge === null ? '' : `, ${ups.charge} %`;
-	return ups.on_battery ? `on battery${charge}, ${left(ups.seconds_left)}` : `mains are there${charge}`;
+/** The causes that a page is about, each with its remedy. @param {Cluster} cluster @param {(f: Finding) => unknown} concerns */
+export function findingsCard(cluster, concerns) {
+	const all = groupsOf(cluster.findings).filter(g => [g.cause, ...g.symptoms].some(concerns));
+	return all.length > 0 && card(null, groups(all.filter(isComplaint), cluster, 'problem'), groups(all.filter(g => !isComplaint(g)), cluster, 'note'));
 }
 
 /** @param {Cluster} cluster */
 export function verdict(cluster) {
-	const { health, canLose } = cluster,
-		all = groupsOf(cluster.findings),
-		more = [
-			['Backups', backups(cluster)],
-			['UPS', power(cluster.ups)],
-			['Rehearsal', cluster.rehearsal && `${cluster.rehearsal.outcome}, ${ago(cluster.rehearsal.time)}`],
-		].filter(([, text]) => text);
-	return h(
-		'section',
-		{ class: 'verdict', 'aria-label': 'Health', 'data-key': 'verdict' },
+	const { health, canLose } = cluster;
+	return [
 		h(
-			'div',
-			{ class: 'headline', role: 'status' },
-			sign(health),
-			h('h2', {}, HEADLINE[health]),
+			'section',
+			{ class: 'verdict', 'aria-label': 'Health' },
+			h('div', { class: 'headline', role: 'status' }, sign(health), h('h1', {}, HEADLINE[health])),
+			h('div', {}, h('h3', {}, 'You can lose now'), h('ul', { class: 'spare' }, canLose.map(({ kind, text }) => h('li', { class: kind }, text)))),
 		),
-		h('div', {}, h('h3', {}, 'You can lose now'), h('ul', { class: 'spare' }, canLose.map(({ kind, text }) => h('li', { class: kind }, text)))),
-		more.map(([term, text]) => h('div', { 'data-key': term }, h('h3', {}, term), h('p', {}, text))),
-		groups(all.filter(isComplaint), cluster, 'problem'),
+		findingsCard(cluster, f => !IN_TILES.includes(f.code)),
 		health === 'repairing' && h('p', { class: 'quiet' }, 'The cluster is repairing this. There is nothing for you to do.'),
-		groups(all.filter(g => !isComplaint(g)), cluster, 'note'),
-	);
+	];
 }

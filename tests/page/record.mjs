@@ -16,7 +16,7 @@ const ringctl = resolve(process.env.RINGCTL ?? 'build/ringctl');
  */
 
 /** @param {string[]} words @param {string} root @param {string} [input] @returns {Promise<Answer>} */
-function ask(words, root, input) {
+export function ask(words, root, input) {
 	return new Promise(answer => {
 		execFile(ringctl, [...words, '--root', root], { maxBuffer: 1 << 26 }, (error, out, err) =>
 			answer({ status: error ? Number(error.code) : 0, out, err: err.replaceAll(root, '') }),

@@ -6,13 +6,14 @@ import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve } from 'node:path';
+import { events } from './events.mjs';
 import { record } from './record.mjs';
 import { worlds } from './worlds.mjs';
 
 const here = new URL('.', import.meta.url).pathname,
 	top = resolve(here, '../..'),
 	page = process.env.PAGE ?? join(top, 'node/page');
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.png': 'image/png', '.svg': 'image/svg+xml' };
 const POLICY =
 	"default-src 'self'; connect-src 'self' ws:; img-src 'self' data:; style-src 'self'; script-src 'self'; frame-ancestors 'none'";
 /** What the pretended cluster has to be like for a world. */
@@ -150,6 +151,7 @@ async function answer(name, argv, say, gone) {
 		say(known.out);
 		return { exit: known.status, message: known.err };
 	}
+	if (words[1] === 'events') return events(worlds[name], words.slice(1), say);
 	if (all.startsWith('ringctl guest import')) return importPlan(words.slice(1), say);
 	if (words.includes('--plan')) return { exit: await walk(name, words.slice(1), say) };
 	if (words[0] === 'systemd-run') {
@@ -191,7 +193,7 @@ async function file(path, response) {
 			: path.endsWith('/base1/cockpit.js')
 				? join(here, 'cockpit.js')
 				: join(page, normalize(path).replace(/^\/cockpit\/@localhost\/ringlet\//, ''));
-	const data = await readFile(at).catch(() => null);
+	const data = await readFile(at.replace(join(page, 'manual'), top)).catch(() => null);
 	response.writeHead(data ? 200 : 404, {
 		'content-type': TYPES[extname(at)] ?? 'text/plain',
 		'content-security-policy': POLICY,
