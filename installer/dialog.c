@@ -245,7 +245,7 @@ void dialog_first_done(const struct installation *it, const struct password *pas
 		       "   it holds the cluster's secrets.\n"
 		       "3. Open the address in a browser, and download profile and secrets.\n"
 		     : "2. Take the medium out. After the restart, open the address in a browser.\n"
-		       "3. Under Cluster, Media and releases, upload this ISO. Make a medium for\n"
+		       "3. Under Settings, Media and releases, upload this ISO. Make a medium for\n"
 		       "   each other server there, and start the server from it.\n");
 	puts("The page says 'Not healthy' until all servers are installed.\n");
 	while (strcasecmp(keys_line("Type 'noted' to restart: "), "noted") != 0)

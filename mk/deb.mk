@@ -17,7 +17,7 @@ deb: deps
 	@ls $(DEB)/*.deb
 
 $(NODE_DEB): $(B)/target/ringctl $(B)/target/ringlet $(B)/target/guest.raw docs/man/ringlet.1 docs/man/ringctl.8 node/packages node/services node/off $(SCREENS)/ready \
-		$(shell find node/tree node/before node/units node/page -type f) $(wildcard deb/* deb/ringlet-node/*)
+		$(shell find node/tree node/before node/units node/page docs -type f) README.md CHANGELOG.md $(wildcard deb/* deb/ringlet-node/*)
 $(MEDIA_DEB): $(ISO) $(NODE_DEB) $(wildcard deb/* deb/ringlet-media/*)
 $(HOST_DEB): $(B)/ringlet-portable $(B)/slow-clock.so $(GUEST) docs/man/ringlet.1 $(wildcard profiles/*.conf deb/* deb/ringlet/*)
 

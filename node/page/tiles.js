@@ -45,7 +45,7 @@ function backupsTile(cluster) {
 function alarmsTile(cluster) {
 	const to = ['settings', 'alarms'];
 	if (find(cluster, /^alarms-none$/).length) return { mood: 'warn', value: 'Reach nobody', more: 'Set up alarms', to };
-	if (find(cluster, /^(alarm|heartbeat)/).length) return { mood: 'bad', value: 'Failing', more: 'Check and test them', to };
+	if (find(cluster, /^alarms-fail$/).length) return { mood: 'bad', value: 'Failing', more: 'Check and test them', to };
 	return ifProven(cluster, { mood: 'good', value: 'Set up', more: 'Send a test', to });
 }
 
@@ -54,7 +54,7 @@ function updatesTile(cluster) {
 	const tile = { more: `Ringlet ${cluster.version}`, to: ['settings', 'general'] };
 	if (find(cluster, /^(updates-due|release-older|kernel-failed)$/).length) return { ...tile, mood: 'warn', value: 'Need attention' };
 	if (find(cluster, /^kernel-waiting$/).length) return { ...tile, mood: 'warn', value: 'Restart due' };
-	return ifProven(cluster, { ...tile, mood: 'good', value: 'None overdue' });
+	return ifProven(cluster, { ...tile, mood: 'good', value: 'None reported' });
 }
 
 /** @param {StatusUps} ups @returns {Tile} */

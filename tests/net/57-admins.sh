@@ -29,6 +29,8 @@ ln -s pts/ptmx "$ROOT/dev/ptmx"
 ln -s /run/systemd/journal/dev-log "$ROOT/dev/log"
 cp -r node/tree/{etc,usr} "$ROOT"
 cp -r node/page "$ROOT/usr/share/cockpit/ringlet"
+mkdir "$ROOT/usr/share/cockpit/ringlet/manual"
+cp -r docs "$ROOT/usr/share/cockpit/ringlet/manual"
 inside() { env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin chroot "$ROOT" "$@"; }
 stand_in() { { echo '#!/bin/sh'; cat; } | install /dev/stdin "$ROOT/usr/local/bin/$1"; }
 
@@ -67,6 +69,8 @@ openssl rand -hex 16 >"$ROOT/etc/machine-id"
 printf '[Journal]\nReadKMsg=no\nAudit=\n' >"$ROOT/etc/systemd/journald.conf.d/test.conf"
 inside setpriv --bounding-set=-audit_control,-audit_read /usr/lib/systemd/systemd-journald 2>"$ROOT/t/journald.log" &
 inside /usr/sbin/sshd
+inside /usr/lib/ringlet/page-branding
+branding=$(sed -n 's/^Environment=//p' "$ROOT/etc/systemd/system/cockpit-wsinstance-https@.service.d/ringlet.conf")
 inside systemd-socket-activate --listen=/run/cockpit/session --accept --inetd /usr/lib/cockpit/cockpit-session 2>"$ROOT/t/session.log" &
-inside systemd-socket-activate --listen=127.0.0.1:9090 -E COCKPIT_WS_PROCESS_IDLE=3600 /usr/lib/cockpit/cockpit-ws --no-tls 2>"$ROOT/t/ws.log" &
+inside systemd-socket-activate --listen=127.0.0.1:9090 -E "$branding" -E COCKPIT_WS_PROCESS_IDLE=3600 /usr/lib/cockpit/cockpit-ws --no-tls 2>"$ROOT/t/ws.log" &
 node "$project/tests/page/login.mjs" "$ringlet" "${PICTURES:-$FAKE}" || fail "$(inside journalctl -n 30; tail "$ROOT"/t/*.log)"

@@ -70,5 +70,5 @@ export async function logInWithCode(page, admin, picture) {
 	if (picture) await page.shoot(picture);
 	await page.type('#conversation-input', await freshCode(admin));
 	await page.click('Log in');
-	await page.wait(`document.querySelector('body > header').innerText.includes('by ${admin.name}')`);
+	await page.wait(`document.querySelector('body > header').innerText.includes('${admin.name} on ')`);
 }

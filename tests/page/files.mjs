@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The parts of a captured tree that need no knowledge of the world, for trees.mjs.
+// The parts of a captured tree that do not depend on the world's state, for trees.mjs.
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -32,3 +32,16 @@ export function sysfs(root, name, serial) {
 	put(join(root, 'sys/class/block', name, 'queue/logical_block_size'), '512');
 	put(join(root, 'sys/class/block', name, 'device/serial'), serial);
 }
+
+/** @param {import('./trees.mjs').World} w */
+export const profileOf = w => [
+	'[cluster]',
+	...(w.vlans ?? []).map(vlan => `guest-vlan = ${vlan}`),
+	'name = demo',
+	'network = 192.0.2.0/24',
+	'ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q admin',
+	'[disks]',
+	'count = 4',
+	...(w.stored ? ['[backup]', 'to = sftp:backup@192.0.2.9:/demo', '[alarm]', 'mail = anna@example.com', 'server = 192.0.2.9'] : []),
+	...Array.from({ length: w.nodes }, (_, i) => [`[node node${i + 1}]`, `address = 192.0.2.${i + 1}`]).flat(),
+];

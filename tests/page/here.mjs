@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The screens under "Cluster", with the real ringlet on the fake cluster: here.mjs CHROMIUM FOLDER-FOR-PICTURES.
+// The screens under Settings, with the real ringlet on the fake cluster: here.mjs CHROMIUM FOLDER-FOR-PICTURES.
 // tests/cli/here-page.sh runs it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -33,10 +33,9 @@ try {
 	await chromium.saveIn(fake);
 	const page = await chromium.open(`http://127.0.0.1:${server.address().port}/`);
 	const shoot = name => page.shoot(`${folder}/${name}.png`);
-	await page.click('Cluster …');
-	await shoot('cluster');
 
-	await setUpBackups(page, folder, { to: 'rest:http://192.0.2.9:8000/', RESTIC_REST_USERNAME: 'anna', RESTIC_REST_PASSWORD: 'a #4711' });
+	const copy = { 'copy-to': 'rest:http://192.0.2.10:8000/', COPY_RESTIC_REST_USERNAME: 'far', COPY_RESTIC_REST_PASSWORD: 'b4711' };
+	await setUpBackups(page, folder, { to: 'rest:http://192.0.2.9:8000/', RESTIC_REST_USERNAME: 'anna', RESTIC_REST_PASSWORD: 'a #4711', ...copy });
 	assert.match(read('node3/etc/ringlet/profile.conf'), /\[Backup\]\nto = rest:.*\nexcept = scratch # stays\n/);
 	await testBackups(page);
 	await download(page);
@@ -48,13 +47,31 @@ try {
 	await page.click('Show the plan');
 	await answer(page, /mail = anna@example.com\n.*mail = ben/);
 	assert.match(read('demo.tar'), /a #4711/);
+	assert.match(read('demo.tar'), /COPY_RESTIC_REST_PASSWORD.*b4711/);
 
-	await open(page, 'Edit the profile');
+	await open(page, 'Profile');
 	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('gateway', 'gatway'));
 	await page.click('Show the plan');
-	await answer(page, /line 4: error/, true);
-	assert.equal(await page.ask("document.querySelector('dialog details').open = true; document.querySelector('.flawed').innerText"), '4');
+	await page.wait(says('line 4: error'));
+	assert.equal(await page.ask("document.querySelector('.flawed').innerText"), '4');
 	await shoot('editor');
+	await open(page, 'Profile');
+	assert.match(await page.wait("document.querySelector('textarea').value"), /gatway/); // a visit elsewhere loses nothing
+	await page.click('Discard');
+
+	await open(page, 'Networks');
+	await page.type('[name=tag]', '20');
+	await page.type('[name=name]', 'Web DMZ');
+	await page.click('Add VLAN …');
+	await answer(page, /guest-vlan = 20 "?Web DMZ/);
+	await open(page, 'UPS');
+	for (const [key, value] of [['node', 'node1'], ['card', '192.0.2.6']]) {
+		await page.pick('[aria-label=Connection]', key);
+		await page.type(`[name=${key}]`, value);
+	}
+	await shoot('ups');
+	await page.click('Show the plan');
+	assert.doesNotMatch(await answer(page, /\[ups\] card = 192.0.2.6/), /node = /);
 
 	writeFileSync(`${fake}/state/refuse`, 'ringctl home r2');
 	await beginUpdate(page);
@@ -104,7 +121,7 @@ try {
 	await agree(page, 'Apply');
 	await ends(page);
 	assert.deepEqual([1, 2, 3].map(k => existsSync(`${fake}/node${k}/etc/ringlet/login/admins`)), [false, false, true]);
-	await open(page, 'Edit the profile');
+	await open(page, 'Profile');
 	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace(/^(ssh-key .*)q admin$/m, '$&\n$1w laptop'));
 	await page.click('Show the plan');
 	await agree(page, 'Apply');

@@ -50,13 +50,16 @@ async function screen(guest, node) {
 
 const deeds = {
 	async sight() {
+		await page.wait("document.querySelectorAll('.carried').length === 3");
+		await page.shoot(`${folder}/overview.png`);
+		await page.go('#/guests');
 		await page.wait(says('guest3'));
 		await page.ask('document.body.remove(); location.reload()');
 		let since = Date.now();
-		await page.wait(says('seen from'));
+		await page.wait(says(` on ${serving}`));
 		seen('first sight', since);
 		await page.wait("document.title === 'demo: healthy' && document.querySelector('.guest.running .memory').innerText.includes('MiB')");
-		await page.wait("document.querySelectorAll('.carried').length === 3 && /\\d %/.test(document.querySelector('.guest.running .cpu').innerText)");
+		await page.wait("/\\d %/.test(document.querySelector('.guest.running .cpu').innerText)");
 		await page.shoot(`${folder}/load.png`);
 		await shell('sleep 20; unplug node2 to-node3');
 		since = Date.now();
@@ -133,7 +136,7 @@ const deeds = {
 		await shell('until_true 900 "the medium is on the desk" "$ringlet" inspect "$dir/office-node2.iso"');
 	},
 	async rehearse() {
-		await manage.open(page, 'Rehearse');
+		await manage.open(page, 'Rehearse …');
 		await manage.answer(page, /The rehearsal of/);
 		await manage.agree(page, 'Begin');
 		console.log(await manage.ends(page));

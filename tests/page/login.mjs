@@ -51,7 +51,18 @@ const story = {
 	async 'without administrators, the login is that of Debian'() {
 		assert.equal(inside('/usr/lib/ringlet/admins && cat /etc/pam.d/cockpit'), debians);
 		await givePassword(page, root);
-		await page.wait(says('seen from node1'));
+		await page.wait(says('root on node1'));
+	},
+	async 'the login has the names, and the page has its manual and the logs'() {
+		await other.wait("document.querySelector('#brand').innerText === 'Ringlet · c'");
+		await other.shoot(`${pictures}/login.png`);
+		await page.click('Manual');
+		await page.wait("document.querySelector('.manual img').naturalWidth > 0");
+		await shoot('manual');
+		inside('logger -p warning a disk is slow');
+		await page.go('#/nodes/node1/logs');
+		await page.wait(says('a disk is slow'));
+		assert.deepEqual(Object.keys(JSON.parse(inside('journalctl --list-boots --output=json'))[0]), ['index', 'boot_id', 'first_entry', 'last_entry']);
 	},
 	async 'an enrolment needs a free name and a right code'() {
 		await choose('Add an administrator …');
@@ -107,7 +118,7 @@ const story = {
 	},
 	async 'the profile closes the login of root'() {
 		await givePassword(other, root);
-		await other.wait(says('seen from'));
+		await other.wait(says('root on '));
 		await choose('Close login: root');
 		await apply();
 		await isLoggedOut(other);

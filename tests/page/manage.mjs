@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person does under "Cluster", on the fake cluster (here.mjs) or on one that runs (live.mjs).
+// What a person does under Settings, on the fake cluster (here.mjs) or on one that runs (live.mjs).
 import assert from 'node:assert/strict';
 import { closeAll } from './clicks.mjs';
 
 const TOP = "[...document.querySelectorAll('dialog')].pop()";
 
-export async function open(page, screen) {
+/** @param {string} label of a tab, or of a button on the first one */
+export async function open(page, label) {
 	await closeAll(page);
-	await page.click('Cluster …');
-	await page.click(screen);
+	await page.wait("!!document.querySelector('.page')");
+	await page.go('#/settings');
+	await page.click(label);
 }
 
 /** What the command of the uppermost dialog has said. */
@@ -59,13 +61,13 @@ export async function download(page) {
 }
 
 export async function beginUpdate(page) {
-	await open(page, 'Install updates');
+	await open(page, 'Install updates …');
 	await answer(page, /node3: 1 package/);
 	await agree(page, 'Install');
 }
 
 export async function upload(page, file) {
-	await open(page, 'Media and releases');
+	await open(page, 'Media and releases …');
 	await page.wait("!!document.querySelector('input[type=file]')");
 	await page.choose(file);
 }

@@ -41,7 +41,7 @@ export async function record(name) {
 	for (const node of writeTrees(worlds[name], folder)) {
 		const root = join(folder, node);
 		recording[node] = {};
-		for (const words of ['status --json', 'cables --json', 'disk --json'])
+		for (const words of ['status --json', 'cables --json', 'disk --json', ...(worlds[name].stored ? ['backup status --json'] : [])])
 			recording[node][words] = await ask(words.split(' '), root);
 		const list = await ask(['guest', 'list', '--here', '--json'], root),
 			here = JSON.parse(list.out).guests;

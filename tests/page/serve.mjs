@@ -8,6 +8,7 @@ import { createServer } from 'node:http';
 import { extname, join, normalize, resolve } from 'node:path';
 import { events } from './events.mjs';
 import { record } from './record.mjs';
+import { profileOf } from './files.mjs';
 import { worlds } from './worlds.mjs';
 
 const here = new URL('.', import.meta.url).pathname,
@@ -166,9 +167,16 @@ async function answer(name, argv, say, gone) {
 		readers.delete(say);
 		return { exit: 0 };
 	}
+	return canned(name, words, say);
+}
+
+/** Answers that no real program gives here. */
+function canned(name, words, say) {
+	const all = words.join(' ');
 	if (all === 'ringctl backup list --json' && name !== 'stored')
 		return { exit: 1, message: 'backup: error: this cluster has none: its profile says nothing about it in [backup]' };
 	if (all === 'ringctl backup list --json') say(JSON.stringify({ backups }));
+	else if (all === 'ringlet here profile') say(profileOf(worlds[name]).join('\n'));
 	else if (all.startsWith('ringctl backup attached')) say(JSON.stringify({ attached }));
 	else if (all.startsWith('ringctl guest snapshots') && name === 'healthy') say(JSON.stringify({ volume: 'r1', live: true, snapshots }));
 	else if (all.startsWith('ringctl guest show'))

@@ -3,7 +3,7 @@
 // is special about it; everything else is healthy.
 import { mkdirSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import { derive, port, put, sysfs } from './files.mjs';
+import { derive, port, profileOf, put, sysfs } from './files.mjs';
 import { define } from './guests.mjs';
 
 const CLUSTER = '00000000-0000-4000-8000-000000000001';
@@ -23,6 +23,7 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {number[]} [hung] nodes whose root file system hangs, and so does their status
  * @property {Record<number, string[][]>} [faults] by node: code, subject, remedy and text of what its services have found
  * @property {string[]} [muted] ids of findings
+ * @property {boolean} [stored] it has backups and alarms
  * @property {string} [rehearsed] the outcome of a rehearsal three days ago
  * @property {boolean} [split] this node hears nobody
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
@@ -225,6 +226,8 @@ function crmMon(w, k) {
 	lines.push('</resources><node_attributes>');
 	for (const o of online) {
 		lines.push(`<node name="node${o}">`);
+		for (const note of w.stored ? ['verified', ...w.guests.map(g => `stored-${g.name}`)] : [])
+			lines.push(`<attribute name="ringlet-${note}" value="${Math.floor(Date.now() / 1000) - 9 * 3600}"/>`);
 		if ((w.drained ?? []).includes(o)) lines.push('<attribute name="ringlet-drain" value="1"/>');
 		for (const v of [o, after(w, o)])
 			if (!w.syncing?.[`r${v}`] || user(w, v) === o)
@@ -309,20 +312,7 @@ export function writeTrees(w, folder) {
 		if (!alive(w, k) || (w.split && k > 1) || w.hung?.includes(k)) continue;
 		living.push(`node${k}`);
 		if (w.rehearsed) put(join(root, 'var/lib/ringlet/rehearsal/last'), `${Math.floor(Date.now() / 1000) - 3 * 86400} ${w.rehearsed}`);
-		const names = Array.from({ length: w.nodes }, (_, i) => [
-			`[node node${i + 1}]`,
-			`address = 192.0.2.${i + 1}`,
-		]).flat();
-		put(join(root, 'etc/ringlet/profile.conf'), [
-			'[cluster]',
-			...(w.vlans ?? []).map(vlan => `guest-vlan = ${vlan}`),
-			'name = demo',
-			'network = 192.0.2.0/24',
-			'ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q admin',
-			'[disks]',
-			'count = 4',
-			...names,
-		]);
+		put(join(root, 'etc/ringlet/profile.conf'), profileOf(w));
 		put(join(root, 'etc/ringlet/node.ini'), [
 			'[node]',
 			`index = ${k}`,

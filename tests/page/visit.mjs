@@ -16,6 +16,9 @@ export async function see(world, how) {
 	return page;
 }
 
+/** An expression: the drawer shows this command as done. */
+export const ran = command => `[...document.querySelectorAll('.task.done .what')].some(t => t.title === ${JSON.stringify(command)})`;
+
 /** SHOTS: a folder for pictures. */
 export const shoot = (page, name) => process.env.SHOTS && page.shoot(`${process.env.SHOTS}/${name}.png`);
 

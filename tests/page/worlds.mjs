@@ -25,7 +25,7 @@ const lost = file => ['data-lost', 'web', '', `guest web has lost data in ${file
 /** @type {Record<string, World>} */
 export const worlds = {
 	healthy: { nodes: 3, guests: few, rehearsed: 'passed' },
-	stored: { nodes: 3, guests: few },
+	stored: { nodes: 3, guests: few, stored: true, rehearsed: 'passed' },
 	dead: { nodes: 3, dead: [3], guests: few },
 	syncing: { nodes: 3, syncing, guests: few },
 	full: { nodes: 3, syncing, faults: { 1: [['volume-full', 'r1', '', 'r1 is full; delete a snapshot or an ISO']] }, guests: few },

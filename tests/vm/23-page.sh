@@ -9,13 +9,14 @@ dir=build/page
 
 # The certificate is one that a browser trusts with the cluster's authority, and nothing works without a login.
 strangers() {
-	local ask=(curl --silent --show-error --noproxy '*' --cacert "$installed/demo-ca.crt" --output /dev/null --dump-header -)
+	local ask=(curl --silent --show-error --noproxy '*' --cacert "$installed/demo-ca.crt" --include)
 	on node1 '! pgrep cockpit' || fail "the page runs while nobody looks"
 	"${ask[@]}" https://192.168.2.141/ | grep -i '^x-frame-options: sameorigin' || fail "no page, or one for foreign frames"
+	"${ask[@]}" https://192.168.2.141/cockpit/static/branding.css | grep '</b> .* demo' || fail "the login lacks the names"
 	"${ask[@]}" --user root:wrong https://192.168.2.141/cockpit/login | grep '^HTTP/1.1 401' || fail "any password will do"
 }
 
-# --- for the deeds under "Cluster"; they run beside a "||", where "set -e" does not hold
+# --- for the deeds under Settings; they run beside a "||", where "set -e" does not hold
 
 offer_update() {
 	offer good-update true

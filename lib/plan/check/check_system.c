@@ -118,8 +118,7 @@ void check_system(struct evaluation *e)
 	if (facts->unfetched)
 		found(e, CHECK_PROFILE_NOT_SAVED, "",
 		      "profile and secrets have changed, and backups cannot be read without them; download them in the "
-		      "web "
-		      "interface, under Cluster");
+		      "web interface, under Settings");
 	check_file(e, CHECK_CLOCK_ADRIFT, facts->clock_said);
 	check_alarms(e);
 }

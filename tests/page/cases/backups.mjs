@@ -2,35 +2,49 @@
 // Backups and restores.
 import assert from 'node:assert/strict';
 import { says } from '../browser.mjs';
-import { see, shoot } from '../visit.mjs';
+import { rewrite } from '../serve.mjs';
+import { ran, see } from '../visit.mjs';
 
-/** Each deed is two clicks away from a guest's backups. */
 async function stored() {
-	const page = await see('stored#/guests');
-	const alone = "document.querySelectorAll('dialog').length === 1";
-	await page.click('web');
-	await page.click('Backups');
-	await page.wait(says('2 older backups'));
-	for (const [first, second, words] of [
-		['Back up now …', 'Back up', 'backup|now|web'],
-		['Get files: web of 2026-12-22 01:00', 'Attach', 'backup|attach|web|--at|2026-12-22 01:00'],
-		['Detach …', 'Detach', 'backup|detach|web'],
-		['Restore a copy: web of 2026-12-23 01:00', 'Restore', 'restore|web|--at|2026-12-23 01:00|--as|web-old'],
-		['Restore: web of 2026-12-21 01:00', 'Replace web', 'restore|web|--at|2026-12-21 01:00|--replace'],
-	]) {
-		await page.click(first);
-		await shoot(page, `backups-${second}`);
-		await page.click(second);
-		await page.wait(`${alone} && document.querySelector('.told').innerText.includes('done: ${words}')`);
-	}
-	await page.click('Close');
-	await page.wait("!document.querySelector('dialog')");
-	await page.click('Restore …');
+	const page = await see('stored#/backups');
+	await page.wait(says('sftp:backup@192.0.2.9:/demo'));
+	assert.match(await page.wait("document.querySelector('tr[data-key=web]:has(.button)').innerText"), /h ago\s+consistent\s+20 GiB\s+6/);
 	await page.click('Restore: shop of 2026-12-12 01:00');
 	await page.click('Restore');
-	await page.wait(says('done: restore|shop|--at|2026-12-12 01:00'));
-	assert.deepEqual(page.faults, []);
-	await page.close();
+	await page.wait(ran('restore shop --at 2026-12-12 01:00 --live'));
+
+	await page.click('Backups of web');
+	await page.wait(says('2 older backups'));
+	for (const [first, second, command] of [
+		['Back up now …', 'Back up', 'backup now web'],
+		['Get files: web of 2026-12-22 01:00', 'Attach', 'backup attach web --at 2026-12-22 01:00'],
+		['Detach …', 'Detach', 'backup detach web'],
+		['Restore a copy: web of 2026-12-23 01:00', 'Restore', 'restore web --at 2026-12-23 01:00 --as web-old'],
+		['Restore: web of 2026-12-21 01:00', 'Replace web', 'restore web --at 2026-12-21 01:00 --replace'],
+	]) {
+		await page.click(first);
+		await page.ask("document.querySelector('dialog [type=checkbox]')?.click()");
+		await page.click(second);
+		await page.wait(ran(command));
+	}
 }
 
-export default { stored };
+async function remedies() {
+	const finding = (code, command, percent) => ({ id: code, code, subject: 'web', summary: code, urgency: 'warning', involves: [], remedy: command?.split(' '), percent });
+	const findings = [
+		finding('backup-unusual', 'ringctl backup accept'),
+		finding('guest-restoring', null, 40),
+		finding('guest-restore-stuck', 'ringctl restore web --live --partial'),
+	];
+	await rewrite('stored', 'status --json', /.*/s, text => JSON.stringify({ ...JSON.parse(text), findings }));
+	const page = await see('stored');
+	await page.wait(`${says('1 problem')} && document.querySelector('.work progress').value === 40`);
+	await page.click('Finish the restore of web with gaps …');
+	assert.ok(await page.ask("document.querySelector('dialog .main').disabled"));
+	await page.click('Cancel');
+	await page.go('#/backups');
+	for (const label of ['Accept the changes …', 'Accept']) await page.click(label);
+	await page.wait(ran('backup accept'));
+}
+
+export default { stored, remedies };

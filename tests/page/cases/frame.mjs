@@ -1,33 +1,127 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What all pages share.
 import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
 import { says } from '../browser.mjs';
 import { ago } from '../../../node/page/words.js';
-import { server, tell } from '../serve.mjs';
+import { first, server, tell } from '../serve.mjs';
 import { see, shoot } from '../visit.mjs';
+
+const FITS = "[document.body, document.querySelector('main')].every(part => part.scrollWidth <= innerWidth)";
+const imported = name => `(await import('/cockpit/@localhost/ringlet/${name}.js'))`;
+
+/** A form shows its state, also in a field that was touched, and loses nothing by a stray click or key. */
+async function fields() {
+	const page = await see('healthy');
+	await page.wait(says('Healthy'));
+	await page.ask(`(async () => {
+		const { h, typed } = ${imported('dom')};
+		window.state = { on: false, size: 1, hint: true };
+		window.form = ${imported('dialog')}.dialog('Form', ({ draw }) => [
+			state.hint && h('p', {}, 'hint'),
+			h('input', { id: 'on', type: 'checkbox', checked: state.on }),
+			h('input', { id: 'size', value: state.size, oninput: typed(text => draw(Object.assign(state, { size: Number(text), hint: false }))) }),
+		]);
+		on.click();
+	})()`);
+	await page.type('#size', '2.');
+	await page.press('5');
+	assert.deepEqual(await page.ask('[on.checked, size.value, state.size]'), [false, '2.5', 2.5]);
+	assert.equal(await page.ask('state.size = 4; form.draw(); size.value'), '4');
+	assert.ok(await page.ask('form.element.click(); form.element.open'));
+	await page.press('Escape');
+	await page.click('Keep editing');
+	for (const label of ['Close', 'Discard']) await page.click(label);
+	await page.wait("!document.querySelector('dialog')");
+}
+
+/** On a phone: the menu, links, Back and reload. */
+async function addresses() {
+	const page = await see('healthy', { width: 390, height: 800 }),
+		menuShows = "document.querySelector('body > nav').checkVisibility()";
+	for (const text of ['Set up backups', 'Reach nobody', '3 days ago']) await page.wait(says(text));
+	await page.click('Menu');
+	await page.wait(menuShows);
+	await page.click('Nodes');
+	await page.wait(`!${menuShows} && ${says('3 of 3 online')} && document.activeElement.matches('main')`);
+	for (const label of ['node1', 'Disks', 'Network']) await page.click(label);
+	await page.wait(`${says('Blink')} && ${FITS}`);
+	await page.ask('history.back()');
+	await page.wait(says('Scrub'));
+	await page.ask('document.body.remove(); location.reload()');
+	await page.wait(`${says('Scrub')} && ${FITS}`);
+	await page.click('Enter maintenance …');
+	await page.wait("!document.querySelector('dialog .main').disabled"); // ringctl has said what it would do
+	for (const [address, text] of [['#/nodes/%3Cb%3Ex', '<b>x'], ['#/%zz', 'Not found'], ['#/constructor', 'Not found']]) {
+		await page.go(address);
+		await page.wait(says(text));
+	}
+}
+
+/** When a node died, and what it logged before. */
+async function history() {
+	const page = await see('dead#/events'),
+		rows = "document.querySelectorAll('.events li')";
+	assert.match(await page.wait(`${rows}[0].innerText`), /Warning\s+node3 is down/);
+	assert.equal(await page.ask(says('--note')), false);
+	await page.pick('[aria-label=Period]', '30d');
+	await page.wait(says('--note=<b>old</b>'));
+	await page.type('[type=search]', 'Anna');
+	await page.wait(`${rows}.length === 2`);
+
+	const boots = [-1, 0].map(index => ({ index, boot_id: `id${index}`, first_entry: 1797e12, last_entry: 1798e12 }));
+	first.answer = (argv, _, say) => {
+		const text = argv.includes('--list-boots') ? JSON.stringify(boots) : argv.includes('--boot=id-1') && 'watchdog did not stop';
+		if (text) say(text);
+		return text ? { exit: 0 } : null;
+	};
+	await page.go('#/nodes/node1/logs');
+	await page.pick('[aria-label=Boot]', 'id-1');
+	await page.wait(says('watchdog did not stop'));
+	await page.go('#/nodes/node3/logs');
+	await page.wait(says('The log of node3 cannot be read'));
+}
+
+/** Every chapter shows all of its words and none of its markup, and the page's links into it hit a heading. */
+async function manual() {
+	const page = await see('healthy#/settings/ups'),
+		top = new URL('../../../', import.meta.url),
+		read = file => readFileSync(new URL(file, top), 'utf8'),
+		letters = text => text.replace(/[^a-z]/gi, '');
+	await page.click('Help');
+	await page.wait("document.querySelector('#manual-connect-a-ups') && document.querySelector('main').scrollTop > 0");
+	const source = readdirSync(new URL('node/page', top)).map(file => read(`node/page/${file}`)).join();
+	for (const file of readdirSync(new URL('docs', top)).filter(name => name.endsWith('.md')).concat('reference/profile.md')) {
+		await page.go(`#/manual/docs/${file}`);
+		const shown = await page.wait("document.querySelector('.manual').textContent");
+		assert.equal(letters(shown), letters(read(`docs/${file}`).replace(/(!\[[^\]]*)?\]\([^)]*\)/g, '')), file);
+		assert.doesNotMatch(shown, /\*\*|\| ---/, file);
+		for (const [, anchor] of source.matchAll(`'${file}#([\\w-]+)'`)) assert.ok(await page.ask(`!!document.getElementById('manual-${anchor}')`), anchor);
+	}
+}
 
 /** The first sight of other clusters. SHOTS: a folder for their pictures. */
 async function sights() {
 	for (const [world, text, how] of [
 		['syncing', 'r1 is syncing from node1 to node3', { dark: true }],
-		['split', 'Without quorum no guest can be started here.', {}],
-		['empty', 'There are no guests yet.', { width: 390 }],
+		['split#/guests', 'Without quorum', {}],
+		['empty', '1.9 GiB free', { width: 390 }],
 		['seven', '6 of 7 run', {}],
 		['three', 'No figures.', {}],
 		['hundred', 'node3 lacks', { dark: true }],
 	]) {
 		const page = await see(world, how);
 		await page.wait(says(text));
-		assert.equal(await page.ask('document.documentElement.scrollWidth'), how.width ?? 1280, world);
+		assert.ok(await page.ask(FITS), world);
 		assert.deepEqual(page.faults, [], world);
-		await shoot(page, world);
+		await shoot(page, world.split('#')[0]);
 		await page.close();
 	}
 }
 
 /** A full journal arrives at once, and is not drawn line by line. */
 async function journal() {
-	const page = await see('healthy#/guests');
+	const page = await see('healthy');
 	await page.wait(says('5 of 6 run'));
 	await page.ask(`window.drawn = 0;
 		document.createElement = tag => (drawn += tag === 'h1', Document.prototype.createElement.call(document, tag))`);
@@ -41,7 +135,7 @@ async function journal() {
 
 /** The node that serves the page fails. */
 async function lost() {
-	const page = await see('healthy#/guests');
+	const page = await see('healthy');
 	await page.wait(says('5 of 6 run'));
 	const { port } = server.address();
 	server.close();
@@ -56,4 +150,4 @@ function times() {
 	assert.deepEqual([-7200, 60, 7200].map(s => ago(now + s)), ['2 h ago', '0 min ago', 'in the future: check the clocks']);
 }
 
-export default { times, sights, journal, lost };
+export default { times, fields, addresses, history, manual, sights, journal, lost };

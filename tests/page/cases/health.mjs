@@ -3,17 +3,16 @@
 import assert from 'node:assert/strict';
 import { says } from '../browser.mjs';
 import { first, rewrite } from '../serve.mjs';
-import { see, shoot } from '../visit.mjs';
+import { ran, see, shoot } from '../visit.mjs';
 
 const headlines = ids => `[...document.querySelectorAll('.problems .group')].map(g => g.dataset.key).join() === '${ids}'`;
-const ran = command => `[...document.querySelectorAll('.task.done .what')].some(t => t.title === '${command}')`;
 
 const cases = {
 	/** On a phone. A volume does not come home to a node that is off. */
 	async dead(page) {
 		await page.wait(headlines('node-down/node3'));
 		await page.wait(says('node3 is down · since'));
-		await page.wait(says('node3 cannot carry it: it is away'));
+		await page.wait(says('node3 cannot take over: it is down'));
 		assert.equal(await page.ask(says('has no carrier')), false);
 		await page.ask("document.querySelector('.group summary').click()");
 		await page.wait(says('r3 is on node2, its standby'));
@@ -30,7 +29,7 @@ const cases = {
 	},
 	async hung(page) {
 		await page.wait(headlines('node2/root-hangs'));
-		await page.wait(says('not known whether node2 could carry it'));
+		await page.wait(says('not known whether node2 can take over'));
 		await page.click('Reset node2 …');
 		await page.type('dialog input', 'node2');
 		await page.click('Reset');
@@ -39,7 +38,7 @@ const cases = {
 	async old(page) {
 		await page.wait(headlines('node3/disk-missing/2'));
 		await page.wait(says('Use sde on node3'));
-		await page.ask("document.querySelector('.nodes button.name').click()");
+		await page.go('#/nodes/node1/disks');
 		await page.click('Scrub …');
 		await page.click('Scrub');
 		await page.wait(ran('scrub'));
