@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What has happened, from `ringctl events`. The log may be large, so it is read on entering and after news, never by the clock.
 import { button, h, typed } from './dom.js';
-import { card, dropdown, empty, link, pageHeader } from './layout.js';
+import { card, empty, link, pageHeader, select } from './layout.js';
 import { run } from './ringctl.js';
 import { query, redraw } from './router.js';
 import { tasks } from './tasks.js';
@@ -96,8 +96,8 @@ export const eventsOf = subject => () => {
 				'div',
 				{ class: 'filters' },
 				h('input', { type: 'search', placeholder: 'Search', 'aria-label': 'Search the events', oninput }),
-				dropdown('Kind', KINDS, kinds, value => (kinds = value)),
-				dropdown('Period', PERIODS, since, value => (since = value)),
+				select('Kind', KINDS, kinds, value => (kinds = value)),
+				select('Period', PERIODS, since, value => (since = value)),
 				button('Refresh', refresh),
 			),
 			listing?.notes.map(note => h('p', { class: 'quiet' }, `Note: ${note}`)),

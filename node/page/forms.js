@@ -3,7 +3,7 @@
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { hereData, jobState, said } from './job.js';
-import { card, dropdown, empty } from './layout.js';
+import { card, empty, select } from './layout.js';
 import { help } from './manual.js';
 import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
 import { query, redraw } from './router.js';
@@ -57,7 +57,7 @@ export const profilePage = view => () => {
 function control({ key, label, hint, secret, wide, options }, value, take) {
 	const type = /password|secret|account_key/i.test(key) ? 'password' : 'text',
 		how = secret ? { placeholder: 'unchanged', autocomplete: 'new-password' } : { placeholder: hint, autocomplete: 'off' },
-		input = options ? dropdown(label, options, value, take) : h('input', { type, name: key, value, spellcheck: 'false', oninput: typed(take), ...how });
+		input = options ? select(label, options, value, take) : h('input', { type, name: key, value, spellcheck: 'false', oninput: typed(take), ...how });
 	return h('div', { 'data-key': key, class: wide && 'wide' }, field(label, input));
 }
 

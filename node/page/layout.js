@@ -27,7 +27,7 @@ export const properties = values =>
 	h('dl', {}, ...Object.entries(values).map(([term, value]) => (value ? [h('dt', {}, term), h('dd', {}, value)] : null)));
 
 /** @param {string} label @param {string[][]} options value and text of each @param {string} chosen @param {(value: string) => void} take */
-export const dropdown = (label, options, chosen, take) =>
+export const select = (label, options, chosen, take) =>
 	h(
 		'select',
 		{ 'aria-label': label, onchange: typed(value => [take(value), redraw()]) },

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node's journal, also of the boots before a crash or an update.
 import { button, h } from './dom.js';
-import { dropdown, empty } from './layout.js';
+import { empty, select } from './layout.js';
 import { parsed, run } from './ringctl.js';
 import { query, redraw } from './router.js';
 import { moment } from './words.js';
@@ -31,9 +31,9 @@ export const logsOf = node => () => {
 			h(
 				'div',
 				{ class: 'filters' },
-				dropdown('Boot', [['0', 'Since the last start'], ...earlier.map(bootOption)], boot, value => (boot = value)),
-				dropdown('Level', LEVELS, level, value => (level = value)),
-				dropdown('Length', LINES, lines, value => (lines = value)),
+				select('Boot', [['0', 'Since the last start'], ...earlier.map(bootOption)], boot, value => (boot = value)),
+				select('Level', LEVELS, level, value => (level = value)),
+				select('Length', LINES, lines, value => (lines = value)),
 				button('Refresh', () => [round++, redraw()]),
 			),
 			answer && answer.status !== 0 && h('p', { class: 'error', role: 'alert' }, `The log of ${node} cannot be read: ${answer.err}`),

@@ -14,8 +14,8 @@ import { overviewPage } from './overview.js';
  * @typedef {object} Section an entry of the menu
  * @property {string} [title] without one it is not in the menu
  * @property {string} [icon] a path in a square of 24
- * @property {import('./router.js').Page} [page] #/SECTION
- * @property {(name: string, signal: AbortSignal) => import('./router.js').View} [item] #/SECTION/NAME
+ * @property {import('./router.js').Page} [page] at #/SECTION
+ * @property {(name: string, signal: AbortSignal) => import('./router.js').View} [item] at #/SECTION/NAME
  */
 
 /** @type {Record<string, Section>} */

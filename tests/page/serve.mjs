@@ -201,7 +201,7 @@ async function file(path, response) {
 			: path.endsWith('/base1/cockpit.js')
 				? join(here, 'cockpit.js')
 				: join(page, normalize(path).replace(/^\/cockpit\/@localhost\/ringlet\//, ''));
-	const data = await readFile(at.replace(join(page, 'manual'), top)).catch(() => null);
+	const data = await readFile(at.replace(join(page, 'manual/'), `${top}/`)).catch(() => null);
 	response.writeHead(data ? 200 : 404, {
 		'content-type': TYPES[extname(at)] ?? 'text/plain',
 		'content-security-policy': POLICY,
