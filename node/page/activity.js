@@ -2,12 +2,11 @@
 // What is going on: tasks with their steps, and what the cluster does by itself.
 import { button, h } from './dom.js';
 import { redraw } from './router.js';
-import { tasks } from './tasks.js';
+import { isRecent, tasks } from './tasks.js';
 import { left, moment } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./tasks.js').Task} Task @typedef {import('./tasks.js').Step} Step */
 const SHOWN = 3; /* ended tasks */
-const FRESH = 3600000; /* ms for which they are shown; Events has the older ones */
 const NEWS = 600000; /* ms for which a guest's dialog shows the end of a task */
 const SAID = 5; /* lines of a task before its result, besides its notes and warnings */
 
@@ -113,7 +112,7 @@ export function activity(cluster) {
 	const isPart = (/** @type {Task} */ task) => cluster.ring.includes(task.from ?? '');
 	const all = [...tasks.values()].filter(task => !isPart(task)).sort((a, b) => b.begun - a.begun),
 		lasting = all.filter(t => t.status === null);
-	const ended = all.filter(t => t.status !== null && (t.ended ?? Date.now()) > Date.now() - FRESH).slice(0, SHOWN);
+	const ended = all.filter(t => t.status !== null && isRecent(t)).slice(0, SHOWN);
 	const list = [...drawerRows.flatMap(rows => rows()), ...lasting.map(taskView), ...byItself(cluster), ...ended.map(taskView)];
 	const running = list.length - ended.length,
 		failed = ended.filter(t => t.status).length,

@@ -188,7 +188,7 @@ const destinations = ({ copy, ...first }) =>
 /** @param {import('./cluster.js').Guest} guest @param {Cluster} cluster @param {BackupStatus | undefined} status */
 function coverage({ name, stored }, cluster, status) {
 	const own = known.list?.filter(b => b.guest === name),
-		time = stored ?? own?.[0]?.time,
+		time = own?.length === 0 ? null : (stored ?? own?.[0].time),
 		excepted = status?.guests.some(g => g.name === name && g.excepted),
 		overdue = cluster.findings.some(f => f.code === 'backup-overdue' && f.subject === name),
 		to = ['guests', name, 'backups'];
@@ -196,7 +196,7 @@ function coverage({ name, stored }, cluster, status) {
 		'tr',
 		{ 'data-key': name },
 		h('th', {}, link(name, to)),
-		h('td', { class: (overdue || !(time || excepted)) && 'bad' }, time ? ago(time) : 'never', excepted && ', excluded'),
+		h('td', { class: (overdue || !(time || excepted)) && 'bad' }, time ? ago(time) : 'none', excepted && ', excluded'),
 		h('td', { class: 'minor' }, STATES[own?.[0]?.state ?? '']),
 		h('td', { class: 'minor' }, size(own?.[0]?.size)),
 		h('td', { class: 'minor' }, own?.length),
@@ -217,7 +217,7 @@ export function backupsPage() {
 		askStatus = query(() => ask(null, ['backup', 'status']));
 	return cluster => {
 		if (hasNone(cluster)) return [pageHeader('Backups'), setUp()];
-		const news = String([...tasks.values()].filter(t => t.ended && t.words[0] === 'backup').length),
+		const news = `${[...tasks.values()].filter(t => t.ended && t.words[0] === 'backup').length} ${cluster.guests.filter(g => g.stored).length}`,
 			status = askStatus(news),
 			titles = ['Guest', 'Last backup', ...['State', 'Size', 'Kept'].map(title => h('span', { class: 'minor' }, title)), ''];
 		refresh(news);

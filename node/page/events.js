@@ -9,7 +9,7 @@ import { moment } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {{events: ClusterEvent[], notes: string[], error?: string}} Listing the newest first */
 const ROWS = 100; /* at first, and with each click */
-const RECENT = 6;
+const RECENT = 8;
 const RECORDED = 70000; /* ms until news are surely in the log: findings are recorded once a minute */
 const NOTABLE = 'check,failover,move,node,alarm,command,job,restore';
 const KINDS = Object.entries({

@@ -7,6 +7,7 @@ import { lines, run, there, user } from './ringctl.js';
 const NAME = 'ringlet-task',
 	KEPT = 200,
 	PATIENCE = 10000; /* lines; ms until a node is asked again */
+const RECENT = 3600000; /* ms */
 /** Whose lines in a journal mean that something has changed. A look causes none of them. */
 const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 'ringctl', NAME];
 /** Under this facility a switch-over repeats its last line, for the journal's other readers. */
@@ -108,9 +109,16 @@ async function read(node, past, words, take) {
 	}
 }
 
+/** By node: its time when the page was opened. The browser's clock may differ. @type {Map<string, number>} */
+const opened = new Map();
+
+/** Older tasks are left to the Events page. @param {Task} task */
+export const isRecent = task => (task.ended ?? task.begun) > (opened.get(task.node) ?? 0) - RECENT;
+
 /** @param {string} node @param {() => void} changed a task has @param {() => void} news anything may have */
-export function follow(node, changed, news) {
+export async function follow(node, changed, news) {
 	read(node, 0, ['--output=cat', ...TELLERS.map(name => `--identifier=${name}`)], news);
+	opened.set(node, 1000 * Number((await run(node, ['date', '+%s'])).out));
 	read(node, KEPT, ['--output=json', `--identifier=${NAME}`, '--identifier=ringctl'], line => {
 		if (line.startsWith('{')) record(node, line, changed);
 		changed();

@@ -35,7 +35,7 @@ function backupsTile(cluster) {
 		problems = find(cluster, /^backup-/).filter(isComplaint),
 		all = cluster.guests.length,
 		to = ['backups'];
-	const more = times.length ? `The oldest ${ago(Math.min(...times))}` : 'No guest has a backup';
+	const more = times.length ? `Oldest: ${ago(Math.min(...times))}` : 'No guest has a backup';
 	if (problems.length) return { mood: 'bad', value: count(problems.length, 'problem'), more, to };
 	if (!times.length) return { mood: '', value: 'None yet', more, to };
 	return { mood: times.length === all ? 'good' : '', value: `${times.length} of ${count(all, 'guest')}`, more, to };
@@ -46,7 +46,7 @@ function alarmsTile(cluster) {
 	const to = ['settings', 'alarms'];
 	if (find(cluster, /^alarms-none$/).length) return { mood: 'warn', value: 'Reach nobody', more: 'Set up alarms', to };
 	if (find(cluster, /^alarms-fail$/).length) return { mood: 'bad', value: 'Failing', more: 'Check and test them', to };
-	return ifProven(cluster, { mood: 'good', value: 'Set up', more: 'Send a test', to });
+	return ifProven(cluster, { mood: 'good', value: 'Configured', more: 'Send a test', to });
 }
 
 /** @param {Cluster} cluster @returns {Tile} */

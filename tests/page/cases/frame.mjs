@@ -133,6 +133,18 @@ async function journal() {
 	await page.close();
 }
 
+/** The drawer goes by the node's clock, here one of 1970. */
+async function drawer() {
+	first.answer = (argv, _, say) => (argv[0] === 'date' ? (say('9000\n'), { exit: 0 }) : null);
+	for (const [name, seconds] of [['ancient', 1000], ['recent', 8000]])
+		for (const text of [`begin ringctl guest start ${name}`, 'end 1']) tell(name, text, { __REALTIME_TIMESTAMP: `${seconds}000000` });
+	const page = await see('healthy');
+	await page.wait(`${says('guest start recent')} && ${says('1 failed')}`);
+	assert.equal(await page.ask(says('ancient')), false);
+	await page.click('Tasks');
+	await page.wait(`!${says('guest start recent')}`);
+}
+
 /** The node that serves the page fails. */
 async function lost() {
 	const page = await see('healthy');
@@ -150,4 +162,4 @@ function times() {
 	assert.deepEqual([-7200, 60, 7200].map(s => ago(now + s)), ['2 h ago', '0 min ago', 'in the future: check the clocks']);
 }
 
-export default { times, fields, addresses, history, manual, sights, journal, lost };
+export default { times, fields, addresses, history, manual, sights, journal, drawer, lost };
