@@ -18,6 +18,9 @@ at() { # SECONDS [WEB'S-START]
 	printf 'cpu  %d 0 0 9 9 0 0 0 0 0\ncpu0 0\ncpu1 0\nbtime 1800000000\n' $(($1 * 50)) >root/proc/stat
 	line root/proc/41/stat "41 (qemu) (x 1) S 1 40 40 0 -1 0 0 0 0 0 $((ran * 40)) $((ran * 10)) 0 0 20 0 5 0 ${2:-0}00 9 256 0"
 	printf 'rchar: 1\nread_bytes: %d\nwrite_bytes: %d\ncancelled_write_bytes: 0\n' $((ran * 1024)) $((ran * 2048)) >root/proc/41/io
+	line root/proc/41/cgroup '0::/machine.slice/machine-web.scope/libvirt/emulator'
+	line root/sys/fs/cgroup/machine.slice/machine-web.scope/cpu.pressure "some avg10=0.00 total=$((ran * 35000))"
+	line root/proc/diskstats " 147 0 drbd0 $1 0 8 $1 $(($1 * 3)) 0 8 $(($1 * 9)) 0 0 0"
 	printf 'Inter-|\n face |\nvnet10: 9 9 0 0 0 0 0 0 9 9\n vnet1: %d 1 0 0 0 0 0 0 %d 1\n' $((ran * 30)) $((ran * 40)) |
 		put root/proc/net/dev
 }
@@ -88,3 +91,16 @@ load --json >said
 is '.guests[0].addresses' '["192.0.2.9"]'
 [ "$(wc -l <asked)" = 2 ] || fail "$(cat asked)"
 ! load history ../x 2>/dev/null || fail "any name will do"
+
+# Three weeks later, on a node that has only the volume, the month has what was known at the last quarter of an hour.
+line $guests/web/domain.xml '<domain/>'
+for second in 5280 5340 5400; do at $second 1200 && load collect; done
+rm -r root/run/ringlet/load
+for second in 1799940 1800000; do at $second 1200 && load collect; done
+load history --month >said
+is '[.month.cpu[] | select(. == 25)] | length' 2
+rm -r root/run/ringlet/load root/var/lib/ringlet/load.1
+load history web --month >said
+is '.month | [.read, .latency, .cpu_wait] | map(map(values + 0))' '[[1024,1024],[2.5,2.5],[3.5,3.5]]'
+is '.month | .from + .step * (.read | index(1024))' 1800000000
+is '.day.read | map(values)' '[1024]'

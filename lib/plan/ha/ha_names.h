@@ -91,7 +91,9 @@
 #define XFS_GUARD "/usr/lib/ringlet/keep-xfs"
 
 /* --- files on a volume ---------------------------------------------------------------------- */
-#define WHY_EXT4 ".why-ext4"	       /* why a volume that this release made has no XFS; a clause */
+#define WHY_EXT4 ".why-ext4" /* why a volume that this release made has no XFS; a clause */
+/* rK, guest: its load of a month. It is outside the guest's folder, which snapshots and backups copy. */
+#define GUEST_LOAD_FILE "/srv/%s/load/%s.1"
 #define GUESTS_FOLDER "/srv/%s/guests" /* rK; in it a folder per guest, of the guest's name, with: */
 #define GUEST_DOMAIN "domain.xml"      /* libvirt's definition */
 #define GUEST_SETTINGS "guest.conf"    /* Ringlet's settings: autostart, protected (docs/reference/formats.md) */

@@ -8,9 +8,20 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A node has only the first two. Received and sent are seen from the guest. */
-enum load_figure { LOAD_CPU, LOAD_MEMORY, LOAD_READ, LOAD_WRITTEN, LOAD_RECEIVED, LOAD_SENT, LOAD_FIGURES };
+enum load_figure {
+	LOAD_CPU,
+	LOAD_MEMORY,
+	LOAD_READ, /* a node lacks these four */
+	LOAD_WRITTEN,
+	LOAD_RECEIVED, /* by the guest */
+	LOAD_SENT,
+	LOAD_CPU_WAIT, /* counts seconds in which a thread waited for a processor; its rate is in percent */
+	LOAD_LATENCY,  /* counts milliseconds that the volume's requests took; its rate is for one request */
+	LOAD_FIGURES
+};
+/* A look gives only the first figures. The last two are read just for the history. */
 #define LOAD_NODE_FIGURES 2
+#define LOAD_GUEST_FIGURES 6
 extern const char *const load_figure_name[LOAD_FIGURES];
 
 #define LOAD_UNKNOWN (-1.0)
@@ -21,6 +32,7 @@ struct load_reading {
 	uint64_t born; /* differs after each start of a guest, when its counters begin anew */
 	unsigned cpus;
 	double count[LOAD_FIGURES]; /* seconds of processor time, bytes of memory now, and bytes so far; or unknown */
+	double requests;	    /* to the volume, so far */
 };
 
 /* Percent of its CPUs, bytes of memory, and bytes a second; or unknown. */
@@ -28,11 +40,12 @@ struct load_rates {
 	double value[LOAD_FIGURES];
 };
 
-enum load_span { LOAD_HOUR, LOAD_DAY, LOAD_SPANS };
-#define LOAD_POINTS_MAX 96
+enum load_span { LOAD_HOUR, LOAD_DAY, LOAD_MONTH, LOAD_SPANS };
+enum { LOAD_HOUR_POINTS = 60, LOAD_DAY_POINTS = 96, LOAD_MONTH_POINTS = 372 };
 extern const struct load_scale {
 	const char *name;
 	int step, points; /* seconds of a point, and how many are kept */
+	int first;	  /* the index at which they begin */
 } load_scale[LOAD_SPANS];
 
 #define LOAD_ADDRESSES 4
@@ -41,7 +54,7 @@ struct load_addresses {
 	char text[LOAD_ADDRESSES][LOAD_ADDRESS_TEXT]; /* IPv4 first; "": no more */
 };
 
-/* All that is kept of a node or a guest. All zeros: nothing yet. */
+/* The last day of a node or a guest. All zeros: nothing yet. */
 struct load_history {
 	struct load_reading last;
 	struct load_rates rates; /* up to that reading */
@@ -49,10 +62,17 @@ struct load_history {
 		int64_t number; /* its time divided by the step */
 		float sum[LOAD_FIGURES];
 		uint8_t minutes[LOAD_FIGURES];
-	} point[LOAD_SPANS][LOAD_POINTS_MAX];
+	} point[LOAD_HOUR_POINTS + LOAD_DAY_POINTS];
 	struct load_addresses addresses; /* as the guest's agent gave them */
 	double asked; /* the uptime at which the agent was last asked; 0: not since the guest's start */
 };
+
+struct load_archive {
+	struct load_point point[LOAD_HOUR_POINTS + LOAD_DAY_POINTS + LOAD_MONTH_POINTS];
+};
+
+/* Adds the first spans of a history or archive, and brings the month up to date. Adding them again changes nothing. */
+void load_archive_add(struct load_archive *archive, const struct load_point *points, int spans, int64_t time);
 
 /* The average since the last reading that was recorded. Only the memory is known if that reading is of no use. */
 struct load_rates load_rates(const struct load_history *history, const struct load_reading *now);
@@ -62,7 +82,7 @@ void load_record(struct load_history *history, const struct load_reading *now);
 /* The number of the oldest point that is shown at this time. */
 int64_t load_first_point(enum load_span span, int64_t time);
 /* The average of a point; or unknown. */
-double load_point(const struct load_history *history, enum load_span span, int64_t number, enum load_figure figure);
+double load_point(const struct load_point *points, enum load_span span, int64_t number, enum load_figure figure);
 
 /*
  * Takes the answer of a guest's agent to guest-network-get-interfaces, which may be anything. macs: of the guest's
@@ -78,6 +98,7 @@ struct load_guest {
 	char name[64];
 	int volume;	 /* index into load.volume; -1: none */
 	uint64_t memory; /* bytes that it was given */
+	unsigned long pid;
 	char macs[8 * 18 + 1];
 	bool agent; /* its guest agent is connected */
 	struct load_reading now;

@@ -51,7 +51,7 @@ static void add_volumes(struct text *text, const struct load *load)
 
 static void add_guests(struct text *text, const struct load *load)
 {
-	static const char *const about[LOAD_FIGURES][2] = {
+	static const char *const about[LOAD_GUEST_FIGURES][2] = {
 		{"guest_cpu_seconds_total", "Processor time of a guest that runs here."},
 		{"guest_memory_used_bytes", "Memory of the node that it holds."},
 		{"guest_read_bytes_total", "Read from its disks."},
@@ -59,7 +59,7 @@ static void add_guests(struct text *text, const struct load *load)
 		{"guest_received_bytes_total", "Received by its network cards."},
 		{"guest_sent_bytes_total", "Sent by its network cards."},
 	};
-	for (int f = 0; f < LOAD_FIGURES; f++) {
+	for (int f = 0; f < LOAD_GUEST_FIGURES; f++) {
 		struct family family = head(text, about[f][0], about[f][1]);
 		for (size_t i = 0; i < load->guests; i++)
 			add(family, "guest", load->guest[i].name, load->guest[i].now.count[f]);

@@ -91,13 +91,20 @@ static int rewrite(const struct rename *r, const char *folder)
 	return result;
 }
 
-/* After a try that was cut off, a new guest may have the old name. */
+static char *load_file(const struct rename *r, const char *name)
+{
+	return xasprintf("%s" GUEST_LOAD_FILE, r->site->root, guest_site_volume_name(r->site, r->volume), name);
+}
+
+/* Also its load history. After a try that was cut off, a new guest may have the old name. */
 static int rename_snapshots(const struct rename *r)
 {
 	int result = guest_site_has(r->site, r->volume, r->from)
 			     ? 0
 			     : move_folder(guest_snapshot_folder(r->site, r->volume, r->from, NULL),
 					   guest_snapshot_folder(r->site, r->volume, r->to, NULL), r->report);
+	if (result == 0 && !guest_site_has(r->site, r->volume, r->from))
+		result = move_folder(load_file(r, r->from), load_file(r, r->to), r->report);
 	glob_t found = guest_snapshots(r->site, r->volume, r->to);
 	for (size_t i = 0; i < found.gl_pathc && result == 0; i++)
 		result = rewrite(r, found.gl_pathv[i]);

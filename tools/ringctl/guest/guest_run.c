@@ -88,6 +88,10 @@ int guest_cmd_remove(const struct guest_args *args, const struct guest_site *sit
 	    site->self.profile.backup_to) /* so that no restore of everything brings it back */
 		backup_note_time(guest_site_node(site), NOTE_GONE, args->name, time(NULL), report);
 	guest_make_sweep(site, volume);
+	char *load = xasprintf("%s" GUEST_LOAD_FILE, site->root, volume_name, args->name);
+	if (result == 0)
+		remove(load);
+	free(load);
 	if (result == 0)
 		printf("%s is deleted from %s\n", args->name, volume_name);
 	return result;

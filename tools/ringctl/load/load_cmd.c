@@ -1,71 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `ringctl load`: a timer records the counters each minute; whoever looks gets the average since then. */
-#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/read_file.h"
 #include "load_do.h"
 #include "plan/alarm/metrics.h"
 #include "ringctl/commands.h"
 #include "sys/publish.h"
 
-#define FORMAT "1"	/* of a history's file, which is the struct as it is. Raise it when that changes */
-#define FORGOTTEN 86400 /* s after which the history of a guest that has left shows nothing any more */
-
-/* guest NULL: the node's own. */
-static char *path_of(const char *root, const char *guest)
-{
-	return xasprintf("%s" LOAD_FOLDER "/%s%s." FORMAT, root, guest ? "guest-" : "node", guest ? guest : "");
-}
-
-static void recall(struct load_history *history, const char *root, const char *guest)
-{
-	size_t length = 0;
-	char *path = path_of(root, guest), *bytes = read_file(path, &length, sizeof *history);
-	memset(history, 0, sizeof *history);
-	if (bytes && length == sizeof *history)
-		memcpy(history, bytes, length);
-	for (int i = 0; i < LOAD_ADDRESSES; i++)
-		history->addresses.text[i][LOAD_ADDRESS_TEXT - 1] = '\0';
-	free(bytes);
-	free(path);
-}
-
-static void keep(const struct load_history *history, const char *root, const char *guest, struct report *report)
-{
-	char *path = path_of(root, guest);
-	if (!report->errors) /* one line is enough about a full /run */
-		publish_with_folders(path, history, sizeof *history, 0644, report);
-	free(path);
-}
-
 static void look(struct load *load, const struct guest_site *site)
 {
 	load_probe(load, site);
-	recall(&load->history, site->root, NULL);
+	load_recall(&load->history, site->root, NULL);
 	for (struct load_guest *g = load->guest; g < load->guest + load->guests; g++) {
-		recall(&g->history, site->root, g->name);
+		load_recall(&g->history, site->root, g->name);
 		if (g->history.last.born != g->now.born) {
 			g->history.addresses = (struct load_addresses){0};
 			g->history.asked = 0;
 		}
 	}
-}
-
-static void forget(const char *root)
-{
-	char *pattern = xasprintf("%s" LOAD_FOLDER "/*", root);
-	glob_t found = {0};
-	struct stat st;
-	glob(pattern, GLOB_NOSORT, NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		if (stat(found.gl_pathv[i], &st) == 0 && time(NULL) - st.st_mtime > FORGOTTEN)
-			unlink(found.gl_pathv[i]);
-	globfree(&found);
-	free(pattern);
 }
 
 static void write_metrics(const struct load *load, const char *root, struct report *report)
@@ -79,41 +33,56 @@ static void write_metrics(const struct load *load, const char *root, struct repo
 	free(folder);
 }
 
-/* The agents come last, because only they can make it wait. */
-static int collect(struct load *load, const char *root)
+/* Agents and volumes come last, because only they can make it wait. */
+static int collect(struct load *load, const struct guest_site *site)
 {
 	struct report report = REPORT_NULL;
-	forget(root);
+	const char *root = site->root;
+	const int quarter = load_scale[LOAD_DAY].step;
+	const bool archives =
+		load->history.last.uptime > 0 && load->history.last.time / quarter != load->now.time / quarter;
+	load_probe_delays(load, site);
 	load_record(&load->history, &load->now);
-	keep(&load->history, root, NULL, &report);
+	load_keep(&load->history, root, NULL, &report);
 	for (struct load_guest *g = load->guest; g < load->guest + load->guests; g++) {
 		load_record(&g->history, &g->now);
-		keep(&g->history, root, g->name, &report);
+		load_keep(&g->history, root, g->name, &report);
 	}
 	write_metrics(load, root, &report);
 	if (load_ask_agents(load, root, &report))
 		for (const struct load_guest *g = load->guest; g < load->guest + load->guests; g++)
 			if (g->history.asked >= g->now.uptime)
-				keep(&g->history, root, g->name, &report);
+				load_keep(&g->history, root, g->name, &report);
 	int result = report.errors ? EXIT_TROUBLE : EXIT_FINE;
+	if (archives) /* a volume that is full or leaving does not fail the service */
+		load_archive_all(load, site, &report);
 	report_print(&report, stderr, isatty(STDERR_FILENO));
 	report_free(&report);
 	return result;
 }
 
-int cmd_load(struct call *call)
+static int print_history(const struct call *call)
 {
 	const char *guest = call->word[0];
-	struct load load;
+	struct load load = {0};
+	struct load_archive archive;
 	if (guest && guest_name_wrong(guest))
 		return option_wrong("'%s': %s", guest, guest_name_wrong(guest));
-	look(&load, guest_site_of(call));
-	const int status = call_is(call, "collect") ? collect(&load, call->root) : EXIT_FINE;
-	if (guest)
-		recall(&load.history, call->root, guest);
+	load_probe_node(&load, call->root);
+	load_archive_read(&archive, guest_site_of(call), guest, load.now.time);
+	load_print_history(&archive, guest, call_option(call, "month") ? LOAD_SPANS : LOAD_MONTH, load.now.time);
+	return EXIT_FINE;
+}
+
+int cmd_load(struct call *call)
+{
 	if (call_is(call, "history"))
-		load_print_history(&load.history, guest ? LOAD_FIGURES : LOAD_NODE_FIGURES, load.now.time);
-	else if (call_is(call, "show"))
+		return print_history(call);
+	const struct guest_site *site = guest_site_of(call);
+	struct load load;
+	look(&load, site);
+	const int status = call_is(call, "collect") ? collect(&load, site) : EXIT_FINE;
+	if (call_is(call, "show"))
 		(call_option(call, "json") ? load_print_json : load_print)(&load);
 	free(load.guest);
 	return status;

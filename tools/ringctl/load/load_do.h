@@ -15,11 +15,24 @@
  */
 void load_probe(struct load *load, const struct guest_site *site);
 
+/* Only the node's part of that. */
+void load_probe_node(struct load *load, const char *root);
+/* Adds CPU wait and latency. */
+void load_probe_delays(struct load *load, const struct guest_site *site);
+
+/* guest NULL: the node's own. */
+void load_recall(struct load_history *history, const char *root, const char *guest);
+void load_keep(const struct load_history *history, const char *root, const char *guest, struct report *report);
+/* All that this node and its volumes know, up to that time. */
+void load_archive_read(struct load_archive *archive, const struct guest_site *site, const char *guest, int64_t time);
+/* Adds the histories to their archives, and deletes those that would show nothing any more. */
+void load_archive_all(const struct load *load, const struct guest_site *site, struct report *report);
+
 /* Asks the agents whose turn it is for their guests' addresses. True: a history has changed. */
 bool load_ask_agents(struct load *load, const char *root, struct report *report);
 
 void load_print(const struct load *load);
 void load_print_json(const struct load *load);
-void load_print_history(const struct load_history *history, int figures, int64_t time);
+void load_print_history(const struct load_archive *archive, bool guest, int spans, int64_t time);
 
 #endif

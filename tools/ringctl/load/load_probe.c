@@ -36,7 +36,7 @@ static double seconds_of(double ticks)
 	return ticks / (double)sysconf(_SC_CLK_TCK);
 }
 
-static void probe_node(struct load *load, const char *root)
+void load_probe_node(struct load *load, const char *root)
 {
 	char *stat = proc(root, 0, "stat"), *memory = proc(root, 0, "meminfo"), *uptime = proc(root, 0, "uptime");
 	struct load_reading *now = &load->now;
@@ -131,8 +131,8 @@ static bool probe_guest(struct load_guest *guest, const char *root, const char *
 		else if (xml_is(c, "channel"))
 			guest->agent |= is_connected_agent(c);
 	xmlFreeDoc(doc);
-	unsigned long number = strtoul(pid, NULL, 10);
-	return number && probe_process(&guest->now, root, number);
+	guest->pid = strtoul(pid, NULL, 10);
+	return guest->pid && probe_process(&guest->now, root, guest->pid);
 }
 
 /* By the paths in its definition. A guest without any file counts for the first volume. */
@@ -215,7 +215,7 @@ static void share_spare(struct load *load)
 void load_probe(struct load *load, const struct guest_site *site)
 {
 	*load = (struct load){.node = guest_site_node(site)};
-	probe_node(load, site->root);
+	load_probe_node(load, site->root);
 	for (int v = 1; v <= site->self.cluster.n; v++)
 		if (site->here[v])
 			probe_volume(&load->volume[load->volumes++], site, v);
@@ -225,4 +225,53 @@ void load_probe(struct load *load, const struct guest_site *site)
 			load->volume[load->guest[i].volume].needs += (double)load->guest[i].memory;
 	if (load->volumes == 2 && site->self.cluster.n == 2)
 		share_spare(load);
+}
+
+/* ---- delays ---- */
+
+/* libvirt puts QEMU's threads into several cgroups, all below the guest's scope. The first total is that of "some". */
+static double cpu_wait_of(const char *root, unsigned long pid)
+{
+	char *groups = proc(root, pid, "cgroup"), *from = strstr(groups, "0::/");
+	const char *to = from ? strstr(from, ".scope") : NULL;
+	char *path =
+		to ? xasprintf("%s/sys/fs/cgroup%.*s.scope/cpu.pressure", root, (int)(to - from - 3), from + 3) : NULL;
+	char *pressure = path ? read_file(path, NULL, 4096) : NULL;
+	const double seconds = pressure ? behind(pressure, "total=", 1e-6) : LOAD_UNKNOWN;
+	free(pressure);
+	free(path);
+	free(groups);
+	return seconds;
+}
+
+/* disks: /proc/diskstats. DRBD counts a write until both nodes have it. */
+static void add_requests(struct load_reading *now, const char *disks, int minor)
+{
+	char title[24];
+	double reads, read_ms, writes, write_ms;
+	snprintf(title, sizeof title, " drbd%d ", minor);
+	const char *at = strstr(disks, title);
+	if (at && sscanf(at, "%*s %lf %*s %*s %lf %lf %*s %*s %lf", &reads, &read_ms, &writes, &write_ms) == 4) {
+		now->count[LOAD_LATENCY] += read_ms + write_ms;
+		now->requests += reads + writes;
+	}
+}
+
+void load_probe_delays(struct load *load, const struct guest_site *site)
+{
+	char *pressure = proc(site->root, 0, "pressure/cpu"), *disks = proc(site->root, 0, "diskstats");
+	const int own = site->self.cluster.node[site->self.node - 1].own;
+	load->now.count[LOAD_CPU_WAIT] = behind(pressure, "total=", 1e-6);
+	load->now.count[LOAD_LATENCY] = 0;
+	add_requests(&load->now, disks, MINOR_OWN);
+	add_requests(&load->now, disks, MINOR_COPY);
+	for (struct load_guest *g = load->guest; g < load->guest + load->guests; g++) {
+		g->now.count[LOAD_CPU_WAIT] = cpu_wait_of(site->root, g->pid);
+		if (g->volume >= 0)
+			add_requests(&g->now, disks,
+				     guest_site_volume(site, load->volume[g->volume].name) == own ? MINOR_OWN
+												  : MINOR_COPY);
+	}
+	free(disks);
+	free(pressure);
 }

@@ -60,7 +60,7 @@ void load_print(const struct load *load)
 	TABLE_TITLES(&table, "GUEST", "CPU", "MEMORY", "READ", "WRITTEN", "RECEIVED", "SENT", "ADDRESS");
 	for (const struct load_guest *g = load->guest; g < load->guest + load->guests; g++) {
 		const char *address = load_guest_addresses(g)->text[0];
-		rates_row(&table, g->name, load_rates(&g->history, &g->now), LOAD_FIGURES);
+		rates_row(&table, g->name, load_rates(&g->history, &g->now), LOAD_GUEST_FIGURES);
 		table_cell(&table, *address ? MOOD_PLAIN : MOOD_DIM, "%s", *address ? address : "-");
 	}
 	table_print(&table, stdout, colour);
@@ -72,7 +72,7 @@ void load_print(const struct load *load)
 static struct json_object *number(double value, enum load_figure figure)
 {
 	char text[32];
-	snprintf(text, sizeof text, figure == LOAD_CPU ? "%.1f" : "%.0f", value);
+	snprintf(text, sizeof text, "%.*f", figure >= LOAD_GUEST_FIGURES ? 2 : figure == LOAD_CPU, value);
 	return value < 0 ? NULL : json_object_new_double_s(value, text);
 }
 
@@ -81,13 +81,13 @@ static void put_bytes(struct json_object *object, const char *key, double bytes)
 	json_object_object_add(object, key, number(bytes, LOAD_MEMORY));
 }
 
-static struct json_object *series(const struct load_history *history, enum load_span span, enum load_figure figure,
+static struct json_object *series(const struct load_point *points, enum load_span span, enum load_figure figure,
 				  int64_t time)
 {
 	struct json_object *list = json_object_new_array();
 	for (int i = 0; i < load_scale[span].points; i++)
 		json_object_array_add(
-			list, number(load_point(history, span, load_first_point(span, time) + i, figure), figure));
+			list, number(load_point(points, span, load_first_point(span, time) + i, figure), figure));
 	return list;
 }
 
@@ -105,14 +105,14 @@ static struct json_object *subject_json(const char *name, const struct load_hist
 
 static struct json_object *guest_json(const struct load_guest *guest)
 {
-	struct json_object *object = subject_json(guest->name, &guest->history, &guest->now, LOAD_FIGURES);
+	struct json_object *object = subject_json(guest->name, &guest->history, &guest->now, LOAD_GUEST_FIGURES);
 	struct json_object *list = json_object_new_array();
 	const struct load_addresses *addresses = load_guest_addresses(guest);
 	for (int i = 0; i < LOAD_ADDRESSES && *addresses->text[i]; i++)
 		json_object_array_add(list, json_object_new_string(addresses->text[i]));
 	json_put_bool(object, "agent", guest->agent);
 	json_object_object_add(object, "addresses", list);
-	json_object_object_add(object, "cpu_hour", series(&guest->history, LOAD_HOUR, LOAD_CPU, guest->now.time));
+	json_object_object_add(object, "cpu_hour", series(guest->history.point, LOAD_HOUR, LOAD_CPU, guest->now.time));
 	return object;
 }
 
@@ -144,15 +144,17 @@ void load_print_json(const struct load *load)
 	json_print(all);
 }
 
-void load_print_history(const struct load_history *history, int figures, int64_t time)
+void load_print_history(const struct load_archive *archive, bool guest, int spans, int64_t time)
 {
 	struct json_object *all = json_object_new_object();
-	for (int span = 0; span < LOAD_SPANS; span++) {
+	for (int span = 0; span < spans; span++) {
 		struct json_object *object = json_object_new_object();
 		json_put_number(object, "from", load_first_point(span, time) * load_scale[span].step);
 		json_put_number(object, "step", load_scale[span].step);
-		for (int f = 0; f < figures; f++)
-			json_object_object_add(object, load_figure_name[f], series(history, span, f, time));
+		for (int f = 0; f < LOAD_FIGURES; f++)
+			if (guest || f < LOAD_NODE_FIGURES || f >= LOAD_GUEST_FIGURES)
+				json_object_object_add(object, load_figure_name[f],
+						       series(archive->point, span, f, time));
 		json_object_object_add(all, load_scale[span].name, object);
 	}
 	json_print(all);
