@@ -534,7 +534,7 @@ has '//rsc_location[@rsc="vm-web"]' || fail "web has no rule"
 guest autostart web on >said 2>&1 || fail "$(cat said)"
 
 # An upload that nobody has written to for long is deleted.
-mkdir -p root/srv/r1/iso && touch root/srv/r1/iso/.new.iso.part && touch -d "1 hour ago" root/srv/r1/iso/{.old.iso.part,install.iso}
+mkdir -p root/srv/r1/iso && touch -d "3 days ago" root/srv/r1/iso/.new.iso.part && touch -d "8 days ago" root/srv/r1/iso/{.old.iso.part,install.iso}
 guest autostart web on >said || fail "$(cat said)"
 [ "$(ls -A root/srv/r1/iso)" = $'.new.iso.part\ninstall.iso' ] || fail "uploads: $(ls -A root/srv/r1/iso)"
 rm root/srv/r1/iso/.new.iso.part

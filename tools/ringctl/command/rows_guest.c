@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The subcommands of `ringctl guest` and `ringctl esxi`. */
+/* The subcommands of `ringctl guest`, `esxi` and `storage`. */
 
 #include "ringctl/guest/guest.h"
 #include "row.h"
@@ -57,6 +57,8 @@ const struct row rows_guest[] = {
 	"VHD, VDI. Each may be packed by xz, gzip, zstd, bzip2, zip or tar.",
 	OPTIONS({"plan", .since = 3, .read_only = true, .help = "show the guest and what would change; copy nothing"},
 	{"json", .help = "with --plan: print JSON"},
+	{"delete-export", .since = 5, .help = "once the guest exists, delete the files that it came from, if they "
+	 "are in its volume's folder iso"},
 	{"definition", "FILE", .help = "take only the settings from such a file, or from libvirt's. Its UEFI settings "
 	 "may lie beside it or in /var/lib/libvirt/qemu/nvram"},
 	{"nvram", "FILE", .help = "UEFI settings, in the format of OVMF_VARS_4M.fd"}, NEW_GUEST,
@@ -157,6 +159,19 @@ const struct row rows_guest[] = {
 {"guest", "land", "GUEST FROM", .run = cmd_guest_land, OPTIONS(WHERE), .purpose = "take over a guest that was copied"},
 {"guest", "arrive", "look|prepare|secure|take|tell|discard GUEST FROM TO", .run = cmd_guest_arrive, OPTIONS(ROOT),
 	.purpose = "do a step of a live move on the new volume's node"},
+
+{"storage", "list", "[VOLUME]", GROUP_GUESTS, cmd_storage_list, .read_only = true, .is_default = true,
+	.purpose = "list ISOs and exports, and the guests that use them", OPTIONS(JSON, {.name = "here"}, ROOT)},
+{"storage", "upload", "VOLUME NAME", GROUP_GUESTS, cmd_storage, .example = "r1 tools.iso --size 1048576 <tools.iso",
+	.purpose = "store standard input in /srv/VOLUME/iso",
+	OPTIONS({"size", "BYTES", .help = "the file's length; required"}, {.name = "resume"}, {.name = "here"}, ROOT)},
+{"storage", "download", "VOLUME URL", GROUP_GUESTS, cmd_storage, .example = "r1 https://example.org/debian.iso",
+	.purpose = "download a file to /srv/VOLUME/iso",
+	OPTIONS({"name", "NAME", .help = "default: the end of the URL"},
+	{"sha256", "DIGEST", .help = "refuse a file with another digest"}, {.name = "here"}, ROOT)},
+{"storage", "delete", "VOLUME NAME...", GROUP_GUESTS, cmd_storage, .example = "r1 erp.ova",
+	.purpose = "delete files that no guest or snapshot uses",
+	OPTIONS({"partial", .help = "only what an interrupted upload has left"}, {.name = "here"}, ROOT)},
 {0},
 };
 /* clang-format on */

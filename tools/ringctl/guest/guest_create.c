@@ -23,21 +23,43 @@
 #include "plan/ha/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
+#include "ringctl/storage_files.h"
 
 /* ---- on this node ---- */
 
+/* Its CDs stay, since other guests may want them. The guest exists, so a failure here is only a warning. */
+static void delete_export(const struct guest_wish *wish, const struct machine *machine, const char *root,
+			  struct report *report)
+{
+	struct storage storage;
+	struct report own = REPORT_NULL;
+	storage_read(&storage, root, wish->guest.volume, &own);
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next) {
+		bool is_cd = false;
+		for (int k = 0; k < ORIGIN_CDS; k++)
+			is_cd |= p == machine->image[MACHINE_CD + k].piece;
+		if (p->path && !is_cd)
+			storage_choose(&storage, p->path);
+	}
+	storage_delete(&storage, &own);
+	for (size_t i = 0; i < own.count; i++)
+		report_warning(report, own.messages[i].where, "%s; the export stays", own.messages[i].text);
+	report_free(&own);
+	storage_free(&storage);
+}
+
 /* Downloads and unpacks on the volume, because the root file system is small. 0, -1, or an exit status. */
-static int fill(struct guest_wish *wish, const struct guest_make *make, struct report *report)
+static int fill(struct guest_wish *wish, const struct guest_make *make, struct machine *machine, struct report *report)
 {
 	char *scratch = guest_make_file(make, ".unpacked");
-	struct machine machine = {.intake = {.scratch = scratch, .room = guest_make_spare(make)}};
-	int result = guest_import(wish, &machine, make->site, report);
+	machine->intake = (struct intake){.scratch = scratch, .room = guest_make_spare(make)};
+	int result = guest_import(wish, machine, make->site, report);
 	guest_say(report);
 	if (result == 0)
-		result = guest_fill(wish, machine.image, make, report);
+		result = guest_fill(wish, machine->image, make, report);
 	if (result == 0 && access(scratch, F_OK) == 0)
 		result = guest_folder_remove(scratch, report);
-	machine_free(&machine);
+	machine->intake.scratch = NULL;
 	free(scratch);
 	return result;
 }
@@ -45,14 +67,18 @@ static int fill(struct guest_wish *wish, const struct guest_make *make, struct r
 static int make_guest(struct guest_wish *wish, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_make make = GUEST_MAKE_NULL;
+	struct machine machine = {0};
 	const char *name = wish->guest.name;
 	int result = guest_resource_free(name, report);
 	if (result == 0)
 		result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
-		result = (wish->fill ? wish->fill : fill)(wish, &make, report);
+		result = wish->fill ? wish->fill(wish, &make, report) : fill(wish, &make, &machine, report);
 	if (result == 0)
 		result = guest_make_finish(&make, report);
+	if (result == 0 && wish->delete_export)
+		delete_export(wish, &machine, site->root, report);
+	machine_free(&machine);
 	guest_make_end(&make, report);
 	if (result)
 		return result;

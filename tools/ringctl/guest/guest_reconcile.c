@@ -23,13 +23,13 @@
 #include "plan/backup/backup_names.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
+#include "ringctl/storage_files.h"
 #include "sys/backup_notes.h"
 #include "sys/publish.h"
 
 #define SEEN "/run/ringlet/guests"
 #define SEEN_LIMIT (1 << 20)
 #define SEEN_SECONDS 600
-#define UPLOAD_SECONDS 900
 
 struct found {
 	int volume;
@@ -65,15 +65,15 @@ static void add(struct finds *finds, const struct guest_site *site, int volume, 
 	f->autostart = !f->unclear && settings.autostart;
 }
 
-/* The page writes an upload to iso/.NAME.part. If its tab is closed, gigabytes would stay there, hidden. */
+/* An upload that nobody resumes would keep its room for ever. */
 static void sweep_uploads(const struct guest_site *site, int volume)
 {
 	glob_t found;
 	struct stat st;
-	char *pattern = xasprintf("%s" VOLUME_FOLDER "/iso/.*.part", site->root, guest_site_volume_name(site, volume));
+	char *pattern = xasprintf("%s" STORAGE_FOLDER "/.*.part", site->root, guest_site_volume_name(site, volume));
 	size_t count = glob(pattern, GLOB_NOSORT, NULL, &found) == 0 ? found.gl_pathc : 0;
 	for (size_t i = 0; i < count; i++)
-		if (lstat(found.gl_pathv[i], &st) == 0 && time(NULL) - st.st_mtime > UPLOAD_SECONDS)
+		if (lstat(found.gl_pathv[i], &st) == 0 && time(NULL) - st.st_mtime > STORAGE_PART_SECONDS)
 			unlink(found.gl_pathv[i]);
 	globfree(&found);
 	free(pattern);

@@ -251,6 +251,7 @@ static int read_line(struct guest_wish *wish, const struct call *call)
 	*wish = (struct guest_wish){.guest = GUEST_NULL, .volume = call_option(call, "volume"), .typed = call->typed};
 	wish->here = call_option(call, "here");
 	wish->emulate = call_option(call, "emulate");
+	wish->delete_export = call_option(call, "delete-export");
 	wish->no_wait = call_option(call, "no-wait");
 	wish->plan = call_option(call, "plan");
 	wish->json = call_option(call, "json");

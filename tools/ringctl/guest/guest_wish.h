@@ -14,7 +14,7 @@ struct guest_make;
 struct guest_wish {
 	struct guest guest;
 	const char *volume; /* NULL: this node's own */
-	bool here, emulate, no_wait, cloud;
+	bool here, emulate, no_wait, cloud, delete_export;
 	bool plan, json, raw;
 	const char *image[GUEST_DISKS_MAX]; /* the files and URLs that its disks come from */
 	const char *sha256[GUEST_DISKS_MAX];

@@ -217,7 +217,7 @@ bool piece_is_url(const char *word)
 	return scheme && starts_with(word + scheme, "://");
 }
 
-static int download(struct intake *intake, const struct piece *piece, const char *url)
+int piece_download(struct intake *intake, const struct piece *piece, const char *url)
 {
 	struct progress progress = {.verb = "downloading ", .what = piece->name};
 	char *most = xasprintf("%llu", (unsigned long long)intake->room + 1), size[SIZE_TEXT];
@@ -263,7 +263,7 @@ static struct piece *from_url(struct intake *intake, const char *url)
 		return NULL;
 	piece->path = xasprintf("%s/download", folder);
 	free(folder);
-	if (download(intake, piece, url) < 0 || !piece_look(intake, piece))
+	if (piece_download(intake, piece, url) < 0 || !piece_look(intake, piece))
 		return NULL;
 	intake->room -= piece->size < intake->room ? piece->size : intake->room;
 	return piece;

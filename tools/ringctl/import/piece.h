@@ -51,6 +51,9 @@ bool piece_is_url(const char *word);
 /* A file, block device or URL that a person has named. sha256: NULL, or the digest that it must have. */
 struct piece *piece_named(struct intake *intake, const char *word, const char *sha256);
 
+/* Writes what the URL has to the piece's path, within the intake's room. 0 or -1. */
+int piece_download(struct intake *intake, const struct piece *piece, const char *url);
+
 /* The file of this name in the same folder or archive. */
 struct piece *piece_beside(struct intake *intake, const struct piece *piece, const char *name);
 /* There is one. Nothing is reported. */

@@ -1,0 +1,71 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# ringctl storage: a file is whole or has no name, is never made of two, and stays while it is used.
+set -eu
+tests/needs jq qemu-img flock || exit
+. tests/fake/cluster.sh
+fake_node
+iso=root/srv/r1/iso
+storage() { "$ringctl" storage "$1" --root "$PWD/root" "${@:2}"; }
+ends() { # STATUS TEXT WORD...
+	local status=0
+	storage "${@:3}" >said 2>&1 || status=$?
+	{ [ $status = "$1" ] && grep -qF -- "$2" said; } || fail "${*:3}: status $status: $(cat said)"
+}
+lists() { # FILTER JSON
+	[ "$(storage list r1 --json | jq -c "[.volumes[0].files[] | $1]")" = "$2" ] || fail "$(storage list r1)"
+}
+
+# An upload breaks off, and goes on. Nothing is lost by a refusal, or by another break while the two ends compare.
+printf abc | ends 3 interrupted upload r1 a.iso --size 6
+lists '.name, .state, .size' '["a.iso","interrupted",3]'
+[ ! -e $iso/a.iso ] || fail "a part has the name of the whole"
+ends 1 'can spare only' upload r1 a.iso --size $((1 << 60)) </dev/null
+ends 3 interrupted upload r1 a.iso --size 6 --resume </dev/null
+exec 8<$iso/.a.iso.part && flock 8
+ends 3 'arriving already' upload r1 a.iso --size 6 </dev/null
+ends 1 'still arriving' delete r1 a.iso
+exec 8<&-
+printf ydef | ends 0 "has 3 $(printf abc | sha256sum | cut -c-64)" upload r1 a.iso --size 6 --resume
+
+# The same file again is fine; another one replaces nothing.
+printf y | ends 0 'from 6' upload r1 a.iso --size 6 --resume
+printf nuvwxyz | ends 1 'another file has this name' upload r1 a.iso --size 6 --resume
+storage delete r1 a.iso --partial
+printf 1234 | ends 1 'longer than' upload r1 --size 3 -- '-b & ü.iso'
+printf nxy | ends 0 'from 0' upload r1 --size 2 --resume -- '-b & ü.iso'
+[ "$(cat $iso/a.iso $iso/-b*)" = abcdefxy ] || fail "$(head $iso/*)"
+for name in '' ../x .x $'a\nb' $'\xfc'; do ends 2 "a file's name" upload r1 "$name" --size 0 </dev/null; done
+
+# If one file is in use, all stay.
+uses="<domain><devices><disk><source file='/srv/r1/iso//-b &amp; ü.iso'/></disk></devices></domain>"
+line $guests/web/domain.xml "$uses"
+line root/srv/r1/snapshots/web/old/domain.xml "$uses"
+lists .used_by '[["web","web/old"],[]]'
+ends 1 'used by the guest web' delete r1 -- a.iso '-b & ü.iso'
+line $guests/web/domain.xml '<domain'
+ends 1 'used by the snapshot web/old' delete r1 -- '-b & ü.iso'
+ends 1 'may be in use' delete r1 a.iso
+rm -r $guests/web root/srv/r1/snapshots
+ends 1 'is not on r1' delete r1 a.iso ../guests
+ends 0 'a.iso is deleted' delete r1 -- a.iso '-b & ü.iso'
+ends 1 'r2: error: is not in use' list
+
+# A download that fails leaves nothing.
+# shellcheck disable=SC2016 # the played program expands them
+play curl 'while [ "$1" != --output ]; do shift; done; printf abc >"$2"; case $* in *cut.iso*) exit 18 ;; esac'
+ends 1 'cannot be downloaded' download r1 https://example.org/cut.iso
+ends 1 'another SHA-256' download r1 https://example.org/c.iso --sha256 "$(printf %064d 0)"
+ends 2 "a file's name" download r1 https://example.org/a%2Fb
+ends 2 'must begin with' download r1 c.iso
+ends 0 'c d.iso is stored' download r1 'https://example.org/c%20d.iso?t=1/2' --sha256 "$(printf abc | sha256sum | cut -c-64)"
+lists '.name, .size' '["c d.iso",3]'
+
+# An export goes only when its guest exists.
+for disk in system data; do qemu-img create -q -f vmdk -o subformat=monolithicFlat $iso/$disk.vmdk 1M; done
+import() { "$ringctl" guest import erp $iso/system.vmdk $iso/data.vmdk --delete-export --emulate --root "$PWD/root" "$@" >said 2>&1; }
+import --plan || fail "$(cat said)"
+! import --disk 900T || fail "$(cat said)"
+import || fail "$(cat said)"
+[ -s $guests/erp/disk2.raw ] || fail "$(ls $guests/erp)"
+lists .name '["c d.iso"]'

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl storage upload`, `download` and `delete`. They run on the node that has the volume in use. */
+#include <libxml/uri.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/num.h"
+#include "base/text.h"
+#include "ringctl/guest/guest_args.h"
+#include "ringctl/node_run.h"
+#include "ringctl/storage_files.h"
+#include "transfer.h"
+
+#define NAME_LENGTH 240
+
+static int check_name(const char *name)
+{
+	bool fine = *name && *name != '.' && strlen(name) <= NAME_LENGTH;
+	for (const char *at = name; fine && *at; at += utf8_length(at, strlen(at)))
+		fine = utf8_length(at, strlen(at)) && (unsigned char)*at >= ' ' && !strchr("/\\\x7f", *at);
+	return fine ? 0
+		    : option_wrong("a file's name has 1 to %d bytes of UTF-8, without slashes, control characters or a "
+				   "leading dot",
+				   NAME_LENGTH);
+}
+
+static int upload(struct call *call, const char *folder, const char *name)
+{
+	const char *text = call_option(call, "size");
+	uint64_t size;
+	if (!text || !num_parse(text, 0, INT64_MAX, &size))
+		return option_wrong("--size needs the file's length in bytes, as 'stat -c %%s FILE' prints it");
+	return transfer_upload(folder, name, size, call_option(call, "resume"), &call->report);
+}
+
+static int download(struct call *call, const char *folder, const char *name)
+{
+	const char *url = call->word[1], *sha256 = call_option(call, "sha256");
+	if (strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0)
+		return option_wrong("the URL must begin with http:// or https://");
+	if (sha256 && (strlen(sha256) != 64 || strspn(sha256, "0123456789abcdefABCDEF") != 64))
+		return option_wrong("--sha256 needs the 64 hexadecimal digits that sha256sum prints");
+	return transfer_download(folder, name, url, sha256, &call->report);
+}
+
+static char *name_in(const char *url)
+{
+	char *path = xstrndup(url, strcspn(url, "?#")), *slash = strrchr(path, '/');
+	char *name = xstrdup(slash ? slash + 1 : path);
+	xmlURIUnescapeString(slash ? slash + 1 : path, 0, name);
+	free(path);
+	return name;
+}
+
+static int add_file(struct call *call, const char *volume)
+{
+	const bool uploads = call_is(call, "upload");
+	const char *given = uploads ? call->word[1] : call_option(call, "name");
+	char *name = given ? xstrdup(given) : name_in(call->word[1]);
+	char *folder = xasprintf("%s" STORAGE_FOLDER, call->root, volume);
+	int result =
+		given || *name ? check_name(name) : option_wrong("the URL does not end with a file's name; add --name");
+	if (result == 0)
+		result = (uploads ? upload : download)(call, folder, name);
+	if (result == 0)
+		printf("%s is stored on %s\n", name, volume);
+	free(folder);
+	free(name);
+	return result;
+}
+
+static int delete_files(struct call *call, const char *volume)
+{
+	struct storage storage;
+	const bool partial = call_option(call, "partial");
+	int result = storage_read(&storage, call->root, volume, &call->report);
+	for (char **name = call->word + 1; *name && result == 0; name++) {
+		bool found = false;
+		for (struct storage_file *file = storage.file; file < storage.file + storage.count; file++)
+			if (strcmp(file->name, *name) == 0 && !(partial && file->state == STORAGE_COMPLETE))
+				found = file->chosen = true;
+		if (!found && !partial)
+			result = report_error(&call->report, *name, "is not on %s; all files: ringctl storage list",
+					      volume);
+	}
+	if (result == 0)
+		result = storage_delete(&storage, &call->report);
+	storage_free(&storage);
+	return result;
+}
+
+/* --here comes first, because the words may have "--" before a file's name. */
+static int forward(const struct call *call, int node)
+{
+	struct argv words = ARGV_NULL;
+	argv_pair(&words, "ringctl", "storage");
+	argv_pair(&words, call->name, "--here");
+	bool skipped = false;
+	for (char **word = call->typed + 1; *word; word++)
+		if (!skipped && strcmp(*word, call->name) == 0)
+			skipped = true;
+		else
+			argv_add(&words, "%s", *word);
+	const int status = node_run_attached(call_self(call), node, (const char *const *)words.word);
+	argv_free(&words);
+	return status;
+}
+
+int cmd_storage(struct call *call)
+{
+	const struct guest_site *site = guest_site_of(call);
+	const int volume = guest_site_volume(site, call->word[0]);
+	if (!volume)
+		return option_wrong("this cluster has no volume '%s', only r1 to r%d", call->word[0],
+				    site->self.cluster.n);
+	const int node = guest_holder(site, volume, call_option(call, "here"));
+	if (!node)
+		return EXIT_TROUBLE;
+	if (!site->here[volume]) /* Pacemaker may name this node before it has mounted the volume */
+		return forward(call, node);
+	return (call_is(call, "delete") ? delete_files : add_file)(call, guest_site_volume_name(site, volume));
+}

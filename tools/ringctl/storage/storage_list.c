@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `ringctl storage list`. Each volume's node answers in JSON (docs/reference/formats.md); the table is made of that. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/json.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "ringctl/guest/guest_site.h"
+#include "ringctl/import/piece.h"
+#include "ringctl/node_run.h"
+#include "ringctl/storage_files.h"
+#include "ringctl/table.h"
+
+static struct json_object *file_json(struct storage_file *file)
+{
+	static const char *const states[] = {"complete", "arriving", "interrupted"};
+	struct json_object *object = json_object_new_object(), *users = json_object_new_array();
+	/* One name that is not UTF-8 would spoil the whole answer. */
+	for (char *at = file->name; *at; at += utf8_length(at, strlen(at)))
+		if (!utf8_length(at, strlen(at)))
+			*at = '?';
+	json_put_string(object, "name", file->name);
+	json_put_string(object, "state", states[file->state]);
+	json_put_number(object, "size", file->st.st_size);
+	json_put_number(object, "time", file->st.st_mtime);
+	for (size_t i = 0; i < file->users.count; i++)
+		json_object_array_add(users, json_object_new_string(file->users.word[i]));
+	json_object_object_add(object, "used_by", users);
+	return object;
+}
+
+static struct json_object *files_here(struct call *call, const char *volume)
+{
+	struct storage storage;
+	struct json_object *files =
+		storage_read(&storage, call->root, volume, &call->report) == 0 ? json_object_new_array() : NULL;
+	for (size_t i = 0; files && i < storage.count; i++)
+		json_object_array_add(files, file_json(&storage.file[i]));
+	storage_free(&storage);
+	return files;
+}
+
+static struct json_object *files_there(struct call *call, const char *volume, int node)
+{
+	char *output = NULL;
+	if (!node)
+		report_error(&call->report, volume, "is not in use; for details: ringctl status");
+	else
+		node_ask(call_self(call), node, RUN_ARGV("ringctl", "storage", "list", volume, "--here", "--json"), 60,
+			 &output, volume, &call->report);
+	struct json_object *answer = output ? json_tokener_parse(output) : NULL;
+	struct json_object *files =
+		json_object_get(json_member(json_item(answer, "volumes", 0), "files", json_type_array));
+	if (output && !files)
+		report_error(&call->report, volume, "the answer of its node is not understood");
+	json_object_put(answer);
+	free(output);
+	return files;
+}
+
+static void add_row(struct table *table, const char *volume, struct json_object *file)
+{
+	char size[SIZE_TEXT], *name = piece_printable(json_string(file, "name"));
+	struct text users = TEXT_NULL;
+	struct json_object *user;
+	for (size_t i = 0; (user = json_item(file, "used_by", i)); i++)
+		text_add(&users, "%s%s", i ? ", " : "", json_object_get_string(user));
+	table_row(table);
+	table_cell(table, MOOD_PLAIN, "%s", volume);
+	table_cell(table, MOOD_PLAIN, "%s", name);
+	table_cell(table, MOOD_PLAIN, "%s",
+		   size_format(json_object_get_uint64(json_member(file, "size", json_type_int)), size));
+	table_cell(table, MOOD_PLAIN, "%s", json_string(file, "state"));
+	table_cell(table, MOOD_PLAIN, "%s", users.s ? users.s : "-");
+	text_free(&users);
+	free(name);
+}
+
+/* Frees the list. */
+static void print_table(struct json_object *all)
+{
+	struct table table = TABLE_NULL;
+	struct json_object *volume, *file;
+	TABLE_TITLES(&table, "VOLUME", "FILE", "SIZE", "STATE", "USED BY");
+	for (size_t v = 0; (volume = json_item(all, "volumes", v)); v++)
+		for (size_t i = 0; (file = json_item(volume, "files", i)); i++)
+			add_row(&table, json_string(volume, "name"), file);
+	table_print(&table, stdout, isatty(STDOUT_FILENO));
+	table_free(&table);
+	json_object_put(all);
+}
+
+int cmd_storage_list(struct call *call)
+{
+	const struct guest_site *site = guest_site_of(call);
+	const int only = call->word[0] ? guest_site_volume(site, call->word[0]) : 0;
+	if (call->word[0] && !only)
+		return option_wrong("this cluster has no volume '%s', only r1 to r%d", call->word[0],
+				    site->self.cluster.n);
+	struct json_object *all = json_object_new_object(), *volumes = json_object_new_array();
+	json_object_object_add(all, "volumes", volumes);
+	for (int v = only ? only : 1; v <= (only ? only : site->self.cluster.n); v++) {
+		const char *name = guest_site_volume_name(site, v);
+		const int node = call_option(call, "here") ? 0 : guest_site_holder(site, v);
+		struct json_object *volume = json_object_new_object();
+		json_put_string(volume, "name", name);
+		json_object_object_add(volume, "files",
+				       site->here[v] ? files_here(call, name) : files_there(call, name, node));
+		json_object_array_add(volumes, volume);
+	}
+	(call_option(call, "json") ? json_print : print_table)(all);
+	return call->report.errors ? EXIT_UNWELL : EXIT_FINE;
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "transfer.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <nettle/sha2.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/fd.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "ringctl/import/piece.h"
+#include "ringctl/storage_files.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+
+#define BLOCK (16 << 20)
+#define TIMEOUT_MS 120000 /* without input; a sender that has vanished must not keep the lock */
+#define RESERVE (1 << 30) /* stays free, or a twentieth of a small volume: a full one pauses its guests */
+
+struct transfer {
+	const char *name;
+	char *path, *part;
+	int fd;
+	bool locked; /* fd is the part, and this process alone writes it */
+	struct report *report;
+};
+
+static uint8_t block[BLOCK];
+
+static uint64_t smaller(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+static int failed(const struct transfer *t)
+{
+	return report_error(t->report, t->name, "cannot be stored: %s", strerror(errno));
+}
+
+static int exists(const struct transfer *t)
+{
+	return report_error(t->report, t->name, "another file has this name; delete that first, or use another name");
+}
+
+static int interrupted(const struct transfer *t, const char *why)
+{
+	report_error(t->report, t->name, "%s", why);
+	return EXIT_TROUBLE;
+}
+
+/* Opens the complete file if there is one, or else the part. A listing holds the lock for a moment, too. */
+static int begin(struct transfer *t, const char *folder, const char *name, struct report *report)
+{
+	*t = (struct transfer){name, xasprintf("%s/%s", folder, name), xasprintf("%s/" STORAGE_PART, folder, name),
+			       .report = report};
+	t->fd = open(t->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (t->fd >= 0)
+		return 0;
+	t->fd = make_folders(folder) < 0 ? -1 : open(t->part, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0644);
+	if (t->fd < 0)
+		return failed(t);
+	const struct await wait = await_begin(1, 0.1);
+	while (!(t->locked = flock(t->fd, LOCK_EX | LOCK_NB) == 0) && await_more(&wait))
+		;
+	struct stat own, named; /* the last writer may have completed it meanwhile */
+	t->locked = t->locked && fstat(t->fd, &own) == 0 && stat(t->part, &named) == 0 && own.st_ino == named.st_ino;
+	return t->locked ? 0 : interrupted(t, "a file of this name is arriving already");
+}
+
+static int end(struct transfer *t, int result)
+{
+	if (result == 0 && t->locked &&
+	    (fsync(t->fd) < 0 || renameat2(AT_FDCWD, t->part, AT_FDCWD, t->path, RENAME_NOREPLACE) < 0 ||
+	     sync_folder_of(t->path) < 0))
+		result = errno == EEXIST ? exists(t) : failed(t);
+	if (result != 0 && t->locked && lseek(t->fd, 0, SEEK_END) == 0)
+		unlink(t->part);
+	if (t->fd >= 0)
+		close(t->fd);
+	free(t->part);
+	free(t->path);
+	return result;
+}
+
+static uint64_t spare(const struct transfer *t)
+{
+	struct statvfs fs;
+	if (fstatvfs(t->fd, &fs) < 0)
+		return 0;
+	const uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize;
+	return room - smaller(room, smaller(RESERVE, (uint64_t)fs.f_blocks * fs.f_frsize / 20));
+}
+
+static int require_room(const struct transfer *t, uint64_t bytes)
+{
+	char needed[SIZE_TEXT], has[SIZE_TEXT];
+	const uint64_t room = spare(t);
+	return bytes <= room ? 0
+			     : report_error(t->report, t->name, "needs %s, but the volume can spare only %s",
+					    size_format(bytes, needed), size_format(room, has));
+}
+
+/* Into the block. 0: the input has ended; -1: it has failed, or is silent. */
+static ssize_t read_input(size_t length)
+{
+	struct pollfd input = {STDIN_FILENO, POLLIN, 0};
+	return poll(&input, 1, TIMEOUT_MS) == 1 ? read(STDIN_FILENO, block, length) : -1;
+}
+
+/* Finds how many of the first bytes the sender confirms. */
+static int compare(const struct transfer *t, uint64_t bytes, uint64_t *same)
+{
+	for (size_t length; (length = smaller(BLOCK, bytes - *same)); *same += length) {
+		struct sha256_ctx hash;
+		uint8_t digest[SHA256_DIGEST_SIZE];
+		if (fd_read_all(t->fd, block, length, (off_t)*same) != (ssize_t)length)
+			break;
+		sha256_init(&hash);
+		sha256_update(&hash, length, block);
+		sha256_digest(&hash, sizeof digest, digest);
+		printf("has %zu ", length);
+		for (size_t i = 0; i < sizeof digest; i++)
+			printf("%02x", digest[i]);
+		putchar('\n');
+		fflush(stdout);
+		if (read_input(1) != 1)
+			return interrupted(t, "the upload was interrupted");
+		if (*block != 'y')
+			break;
+	}
+	return 0;
+}
+
+/* Each block goes to the disks at once: gigabytes in the cache would delay a switchover. */
+static int receive(const struct transfer *t, uint64_t at, uint64_t size)
+{
+	if (ftruncate(t->fd, (off_t)at) < 0)
+		return failed(t);
+	while (at < size) {
+		const ssize_t length = read_input(smaller(size - at, BLOCK - at % BLOCK));
+		if (length <= 0)
+			return interrupted(t, "the upload was interrupted");
+		if (fd_write_all(t->fd, block, (size_t)length, (off_t)at) < 0)
+			return failed(t);
+		at += (uint64_t)length;
+		if (at % BLOCK != 0)
+			continue;
+		if (fdatasync(t->fd) < 0)
+			return failed(t);
+		posix_fadvise(t->fd, 0, 0, POSIX_FADV_DONTNEED);
+		if (require_room(t, size - at) < 0) /* guests and other uploads take room, too */
+			return -1;
+	}
+	return read_input(1) <= 0 ? 0 : report_error(t->report, t->name, "is longer than --size says");
+}
+
+static int upload(const struct transfer *t, uint64_t size, bool resume)
+{
+	const uint64_t has = (uint64_t)lseek(t->fd, 0, SEEK_END);
+	uint64_t same = 0;
+	if (!t->locked && has != size)
+		return exists(t);
+	int result = require_room(t, size - smaller(has, size));
+	if (result == 0 && resume)
+		result = compare(t, smaller(has, size), &same);
+	if (result != 0)
+		return result;
+	if (!t->locked && same != size)
+		return exists(t);
+	if (resume)
+		printf("from %" PRIu64 "\n", same);
+	fflush(stdout);
+	return t->locked ? receive(t, same, size) : 0;
+}
+
+int transfer_upload(const char *folder, const char *name, uint64_t size, bool resume, struct report *report)
+{
+	struct transfer t;
+	const int result = begin(&t, folder, name, report);
+	return end(&t, result ? result : upload(&t, size, resume));
+}
+
+static int download(const struct transfer *t, const char *url, const char *sha256)
+{
+	struct intake intake = {.room = spare(t), .report = t->report};
+	struct piece *piece = piece_add(&intake, NULL, xstrdup(t->name), t->name, xstrdup(t->part));
+	await_catch_signals();
+	int result = piece_download(&intake, piece, url) == 0 && piece_look(&intake, piece) ? 0 : -1;
+	const int verdict = result == 0 && sha256 ? piece_verify(piece, sha256, true) : 0;
+	if (verdict)
+		result = verdict < 0 ? failed(t)
+				     : report_error(t->report, t->name, "has another SHA-256, so it is not kept");
+	intake_free(&intake);
+	return result < 0 && ftruncate(t->fd, 0) < 0 ? failed(t) : result;
+}
+
+int transfer_download(const char *folder, const char *name, const char *url, const char *sha256, struct report *report)
+{
+	struct transfer t;
+	int result = begin(&t, folder, name, report);
+	if (result == 0)
+		result = t.locked && lseek(t.fd, 0, SEEK_END) == 0 ? download(&t, url, sha256) : exists(&t);
+	return end(&t, result);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_STORAGE_TRANSFER_H
+#define RINGCTL_STORAGE_TRANSFER_H
+
+/*
+ * Brings a file onto a volume that is in use here. It gets its name only when it is complete and on the disks, and
+ * never replaces another. Both return 0, or -1 for a refusal, or EXIT_TROUBLE where another try may succeed.
+ */
+
+#include "ringctl/commands.h"
+
+/*
+ * From standard input. With resume, the sender first confirms what is here already, by its content. For each block
+ * this prints "has LENGTH SHA256" and reads one byte, 'y' if the sender's block is the same. After the last block or
+ * another answer it prints "from OFFSET", and reads the file from there.
+ */
+int transfer_upload(const char *folder, const char *name, uint64_t size, bool resume, struct report *report);
+
+/* sha256 may be NULL. */
+int transfer_download(const char *folder, const char *name, const char *url, const char *sha256, struct report *report);
+
+#endif
