@@ -1,162 +1,239 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A machine from elsewhere, from a file or a URL. ringctl says beforehand what guest it would become, or why none.
-import { networkOptions, places, progress } from './create.js';
+// A machine from elsewhere, from files or a URL. ringctl says beforehand what guest it would become, or why none.
+import { networkOptions } from './create.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { images, upload } from './images.js';
+import { baseName, completePaths, filesOn, kindOf, refreshFiles, uploadButton } from './files.js';
+import { properties } from './layout.js';
 import { run } from './ringctl.js';
+import { redraw } from './router.js';
 import { begin } from './tasks.js';
+import { upload, uploadRow, uploads } from './uploads.js';
+import { count, size } from './words.js';
 
 /**
- * @typedef {{name: string, volume: string, image: string, url: string, sha256: string, cards: string[]}} Wish
- *     image '': from the URL; cards: the bridge of each, or '' to leave the choice to ringctl
+ * @typedef {object} Form An empty value leaves the choice to ringctl.
+ * @property {Record<string, string>} text by the fields' names: name, url, sha256, memory, cpus, and cardK and macK for adapter K
+ * @property {string} volume
+ * @property {string[]} files in the order of the disks; none: it comes from the URL
+ * @property {import('./uploads.js').Upload[]} uploads
+ * @property {number} adapters
+ * @property {Set<string>} flags options that are ticked
+ *
+ * @typedef {{memory: number, cpus: number, firmware: string, tpm: boolean, disks: {size: number | null, bus: string, from: string | null}[],
+ *     cards: {model: string, bridge: string | null, mac: string | null}[]}} Machine
+ * @typedef {{ok: boolean, machine: Machine | null, messages: string[]}} Plan
  */
-const CALM = 400; /* ms without typing until ringctl is asked */
-const SAID = /^(?:ringctl guest(?: import)?: |(.*?): (error|warning|note): )(.*)/;
+const DELAY = 400; /* ms without typing until ringctl is asked */
+const MESSAGE = /^(?:ringctl guest(?: import)?: |(.*?): (error|warning|note): )(.*)/;
+/** @type {Record<string, string>} */
+const FIRMWARE = { bios: 'BIOS', uefi: 'UEFI', secure: 'UEFI with Secure Boot' };
 
-/** @param {Wish} wish */
-function wordsOf({ name, volume, image, url, sha256, cards }) {
-	const from = image ? [image] : [url, ...(sha256 ? ['--sha256', sha256] : [])];
-	const networks = cards.flatMap((bridge, k) => (bridge ? ['--network', `${k + 1}=${bridge}`] : []));
-	return ['guest', 'import', name, ...from, ...networks, '--volume', volume];
-}
+/** A form that was closed during its uploads opens again as it was. @type {Form | null} */
+let draft = null;
 
-/** @param {import('./ringctl.js').Answer} plan */
-function planView({ out, err, status }) {
-	const lines = `${out}\n${status === null ? err : ''}`.split('\n').filter(line => line && !line.startsWith('For help'));
-	const table = lines.filter(line => status !== null && !SAID.test(line));
-	const said = lines
-		.filter(line => !table.includes(line))
-		.map(line => {
-			const [, subject, kind = 'error', text = line] = SAID.exec(line) ?? [];
-			const file = subject?.replace(/.*(\/|: )/, '');
-			return h('li', { class: kind }, file ? `${file}: ${text}` : text);
-		});
-	return h('div', { role: 'status' }, table.length > 1 && h('pre', {}, table.slice(1).join('\n')), h('ul', { class: 'said' }, said));
-}
+/** @param {Form} form */
+const adapterNumbers = form => Array.from({ length: form.adapters }, (_, i) => i + 1);
+/** @param {Form} form */
+const pending = form => form.uploads.filter(u => uploads.has(u));
 
-/** @param {string[]} known @param {Wish} wish @param {() => void} changed */
-function source(known, wish, changed) {
-	const set = (/** @type {'image' | 'url' | 'sha256'} */ key) =>
-		typed(value => {
-			wish[key] = value.trim();
-			if (key !== 'sha256') wish.cards = [];
-			changed();
-		});
-	const text = (/** @type {'url' | 'sha256'} */ key, /** @type {string} */ label, /** @type {string} */ placeholder) =>
-		field(label, h('input', { type: 'text', name: key, value: wish[key], placeholder, spellcheck: 'false', oninput: set(key) }));
-	const options = [...new Set(['', ...known, wish.image])].map(path =>
-		h('option', { value: path, selected: path === wish.image }, path.replace(/.*\//, '') || 'a URL'),
-	);
+/** @param {Form} form */
+function wordsOf(form) {
+	const { text, files } = form,
+		option = (/** @type {string} */ name, /** @type {string} */ value) => (value ? [`--${name}=${value}`] : []);
+	/* Hyper-V writes a MAC address with hyphens, or with nothing between its bytes. */
+	const mac = (value = '') => (/^(\w\w-?){6}$/.test(value) ? value.replace(/(\w\w)-?(?=.)/g, '$1:') : value);
 	return [
-		field('Comes from', h('select', { onchange: set('image') }, options)),
-		!wish.image && text('url', 'URL', 'https://example.org/appliance.ova'),
-		!wish.image && text('sha256', 'Its SHA-256, if you have it', ''),
+		...['guest', 'import', text.name],
+		...(files.length ? files : [text.url, ...option('sha256', text.sha256)]),
+		...option('volume', form.volume),
+		...option('memory', text.memory && `${Math.round(Number(text.memory) * 1024)}M`),
+		...option('cpus', text.cpus),
+		...adapterNumbers(form).flatMap(k => [...option('network', text[`card${k}`] && `${k}=${text[`card${k}`]}`), ...option('mac', mac(text[`mac${k}`]))]),
+		...form.flags,
 	];
 }
 
-/** Only if there is a choice. @param {StatusNetwork[]} networks @param {Wish} wish @param {() => void} changed */
-function cardChoices(networks, wish, changed) {
-	const choices = wish.cards.map((bridge, k) => {
-		const onchange = typed(value => {
-			wish.cards[k] = value;
-			changed();
-		});
-		const automatic = h('option', { value: '', selected: !bridge }, 'Automatic');
-		return field(`Card ${k + 1}`, h('select', { name: `card${k + 1}`, onchange }, automatic, networkOptions(networks, bridge)));
+/** Why ringctl cannot be asked yet. @param {Form} form */
+function obstacleOf(form) {
+	const { text } = form,
+		gap = adapterNumbers(form).find(k => !text[`mac${k}`] && text[`mac${k + 1}`]);
+	if (pending(form).some(u => u.state === 'failed')) return 'A file has not arrived.';
+	if (pending(form).length) return 'The upload goes on if you close this form. Open Import again to finish.';
+	if (!form.files.length && !/^\w+:\/\/./.test(text.url ?? '')) return 'Choose an OVA, all files of an export, or disk images.';
+	if (!/^\w/.test(text.name ?? '')) return 'Enter a name for the guest.';
+	return gap && `Enter the MAC address of adapter ${gap}, too.`;
+}
+
+/** @param {string | null} node @param {string[]} words @returns {Promise<Plan>} */
+async function askPlan(node, words) {
+	const { status, out, err } = await run(node, ['ringctl', ...words, '--plan', '--json'], true);
+	const [json = ''] = /^\{$[^]*^\}$/m.exec(out) ?? [];
+	const messages = `${out.replace(json, '')}\n${status === null ? err : ''}`.split('\n').filter(line => line && !line.startsWith('For help'));
+	try {
+		const machine = JSON.parse(json);
+		return { ok: status === 0, machine: machine.known ? machine : null, messages };
+	} catch {
+		return { ok: status === 0, machine: null, messages };
+	}
+}
+
+/** @param {Plan} plan */
+function planView({ ok, machine: m, messages }) {
+	const said = messages.map(line => {
+		const [, subject, kind = 'error', text = line] = MESSAGE.exec(line) ?? [];
+		return h('li', { class: kind }, subject && `${subject.replace(/.*(\/|: )/, '')}: `, text);
 	});
-	return networks.length > 1 && choices.length > 0 && h('div', { class: 'three' }, choices);
+	const hardware = m && [
+		['Hardware', `${size(m.memory)}, ${count(m.cpus, 'CPU')}, ${FIRMWARE[m.firmware]}${m.tpm ? ', TPM' : ''}`],
+		...m.disks.map((d, k) => [`Disk ${k + 1}`, `${size(d.size) || 'Unknown size'} on ${d.bus}, ${d.from ? `from ${baseName(d.from)}` : 'empty'}`]),
+		...m.cards.map((c, k) => [`Adapter ${k + 1}`, `${c.model}, ${c.mac ?? 'new MAC address'}${c.bridge ? '' : ', disconnected'}`]),
+	];
+	return h(
+		'div',
+		{ class: 'card import-plan', role: 'status' },
+		hardware ? properties(Object.fromEntries(hardware)) : ok && h('p', {}, 'Its hardware is known only once it is downloaded and unpacked.'),
+		said.length > 0 && h('ul', { class: 'said' }, said),
+	);
 }
 
-/** @param {(files: File[]) => void} send */
-function sender(send) {
-	const onchange = (/** @type {Event} */ event) => send([...(/** @type {HTMLInputElement} */ (event.target).files ?? [])]);
-	const input = h('input', { type: 'file', multiple: true, onchange });
-	return h('label', { class: 'file' }, input, 'Send an OVA, a disk image, or an OVF with its disks');
+/** @param {Form} form @param {string} name @param {string} label @param {import('./dom.js').Props} [props] */
+function input({ text }, name, label, props) {
+	const oninput = typed(value => [(text[name] = value.trim()), redraw()]);
+	return field(label, h('input', { type: 'text', name, value: text[name] ?? '', autocomplete: 'off', spellcheck: 'false', oninput, ...props }));
 }
 
-/** @param {() => import('./cluster.js').Cluster | null} now */
-export function importGuest(now) {
-	/** @type {Wish} */
-	const wish = { name: '', volume: now()?.volumes.find(v => v.on)?.name ?? '', image: '', url: '', sha256: '', cards: [] };
-	/** @type {string[]} */
-	let known = [];
-	/** @type {import('./create.js').Sending | null} */
-	let sending = null;
-	/** @type {import('./ringctl.js').Answer | null} */
+/** @param {Form} form @param {string} flag @param {string} label */
+function checkbox({ flags }, flag, label) {
+	const onchange = () => [flags.delete(flag) || flags.add(flag), redraw()];
+	return h('label', {}, h('input', { type: 'checkbox', name: flag.slice(2), checked: flags.has(flag), onchange }), label);
+}
+
+/** @param {Form} form @param {string[]} files */
+function setFiles(form, files) {
+	form.files = [...new Set(files)];
+	redraw();
+}
+
+/** A description names its disks itself. If one file does not arrive, an older one of its name must not stand in. @param {Form} form @param {File[]} files */
+function send(form, files) {
+	const begun = files.map(file => upload(form.volume, file)),
+		paths = begun.map(u => u.path),
+		machines = [...form.files, ...paths].filter(path => kindOf(path) === 'machine');
+	form.uploads.push(...begun);
+	setFiles(form, machines.length ? machines : [...form.files, ...paths.filter(path => kindOf(path) === 'disk')]);
+	for (const u of begun) u.done.then(done => done || setFiles(form, form.files.filter(path => !paths.includes(path))));
+}
+
+/** @param {Form} form @param {string} path @param {number} k */
+function fileRow(form, path, k) {
+	const name = baseName(path),
+		others = form.files.filter(other => other !== path),
+		role = kindOf(path) === 'machine' ? 'Machine' : k ? 'Disk' : 'Boot disk';
+	return h(
+		'li',
+		{ 'data-key': path },
+		h('span', { class: 'quiet' }, role),
+		h('b', {}, name),
+		k > 0 && button('↑', () => setFiles(form, others.toSpliced(k - 1, 0, path)), { class: 'small', title: 'Move up', 'aria-label': `Move up: ${name}` }),
+		button('✕', () => setFiles(form, others), { class: 'small', title: 'Leave out', 'aria-label': `Leave out: ${name}` }),
+	);
+}
+
+/** @param {Form} form */
+function sources(form) {
+	const { volume, files } = form,
+		offered = completePaths(volume, filesOn(volume)).filter(path => kindOf(path) !== 'iso' && !files.includes(path));
+	const options = [h('option', { value: '', selected: true }, `Add a file from ${volume} …`), ...offered.map(path => h('option', { value: path }, baseName(path)))];
+	return h(
+		'div',
+		{ class: 'chooser' },
+		field('Files', h('select', { name: 'file', onchange: typed(path => path && setFiles(form, [...files, path])) }, options)),
+		uploadButton('Upload …', chosen => send(form, chosen), { multiple: true }),
+		files.length > 0 && h('ol', { class: 'sources' }, files.map((path, k) => fileRow(form, path, k))),
+		pending(form).length > 0 && h('ul', {}, pending(form).map(uploadRow)),
+	);
+}
+
+/** @param {Form} form @param {import('./cluster.js').Cluster | null} cluster */
+function fields(form, cluster) {
+	const automatic = { placeholder: 'Automatic' },
+		two = (/** @type {Element[]} */ ...both) => h('div', { class: 'two' }, both);
+	const volumes = cluster?.volumes.map(v => h('option', { value: v.name, selected: v.name === form.volume, disabled: !v.on }, `${v.name}, on ${v.on ?? 'no node'}`));
+	const move = typed(volume => setFiles(Object.assign(form, { volume, uploads: [] }), []));
+	function adapter(/** @type {number} */ k) {
+		const name = `card${k}`,
+			onchange = typed(bridge => [(form.text[name] = bridge), redraw()]);
+		const select = h('select', { name, onchange }, h('option', { value: '' }, 'Automatic'), networkOptions(cluster?.networks ?? [], form.text[name] ?? ''));
+		return two(field(`Network adapter ${k}`, select), input(form, `mac${k}`, 'MAC address', automatic));
+	}
+	return [
+		two(input(form, 'name', 'Name', { autofocus: true, maxlength: 32 }), field('Volume', h('select', { name: 'volume', onchange: move }, volumes))),
+		sources(form),
+		!form.files.length && two(input(form, 'url', 'Or a URL', { placeholder: 'https://example.org/appliance.ova' }), input(form, 'sha256', 'SHA-256', { placeholder: 'Optional' })),
+		two(input(form, 'memory', 'Memory (GiB)', { type: 'number', min: 0, step: 'any', ...automatic }), input(form, 'cpus', 'CPUs', { type: 'number', min: 1, ...automatic })),
+		adapterNumbers(form).map(adapter),
+		h(
+			'fieldset',
+			{},
+			checkbox(form, '--no-autostart', 'Leave it off, without autostart'),
+			form.files.length > 0 && checkbox(form, '--delete-export', `Delete the export from ${form.volume} once the guest exists`),
+		),
+	];
+}
+
+/** @param {() => import('./cluster.js').Cluster | null} now @param {{volume: string, path: string}} [from] a file to begin with */
+export function importGuest(now, from) {
+	const volume = from?.volume ?? now()?.volumes.find(v => v.on)?.name ?? '';
+	/** @type {Form} */
+	const form = draft && (!from || draft.files.includes(from.path)) ? draft : { text: {}, volume, files: from ? [from.path] : [], uploads: [], adapters: 1, flags: new Set() };
+	/** @type {Plan | null} */
 	let plan = null;
 	/** @type {string | null} */
-	let why = null;
-	let timer = 0;
+	let error = null;
+	let asked = '',
+		timer = 0,
+		busy = false;
+	const node = () => now()?.volumes.find(v => v.name === form.volume)?.on ?? null;
 
-	const node = () => now()?.volumes.find(v => v.name === wish.volume)?.on ?? null;
-	const complete = () => Boolean(/^\w/.test(wish.name) && (wish.image || /^\w+:\/\/./.test(wish.url)) && !sending);
-
-	function changed() {
-		plan = null;
+	/** The plan is always that of the words which would be sent. */
+	function updatePlan() {
+		const key = obstacleOf(form) ? '' : JSON.stringify([node(), wordsOf(form)]);
+		if (key === asked) return;
+		[asked, plan] = [key, null];
 		clearTimeout(timer);
-		const mine = (timer = window.setTimeout(async () => {
-			const answer = complete() ? await run(node(), ['ringctl', ...wordsOf(wish), '--plan'], true) : null;
-			if (mine === timer) plan = answer;
-			/* The cards of a download are not known yet; most machines have one. */
-			const cards = plan?.status === 0 ? (plan.out.match(/^card \d/gm)?.length ?? 1) : 0;
-			while (wish.cards.length < cards) wish.cards.push('');
-			self.draw();
-		}, CALM));
-		self.draw();
+		if (!key) return;
+		timer = window.setTimeout(async () => {
+			const answer = await askPlan(node(), wordsOf(form));
+			if (key !== asked) return;
+			plan = answer;
+			form.adapters = plan.machine?.cards.length || form.adapters;
+			redraw();
+		}, DELAY);
 	}
-	async function list() {
-		known = (await images(node(), wish.volume)).filter(path => !/\.iso$/i.test(path));
-		changed();
-	}
-	/** Of several files, the description is the one to import. */
-	async function send(/** @type {File[]} */ files) {
-		const paths = [];
-		why = null;
-		try {
-			for (const file of files) {
-				const { path, cancel } = upload(node(), wish.volume, file, part => {
-					if (sending) sending.part = part;
-					self.draw();
-				});
-				sending = { part: 0, cancel, name: file.name };
-				changed();
-				paths.push(await path);
-			}
-			wish.image = paths.find(path => /\.(ovf|vmx|conf)$/i.test(path)) ?? paths[0] ?? wish.image;
-			wish.cards = [];
-		} catch (error) {
-			why = `${sending?.name}: ${error instanceof Error ? error.message : error}`;
-		}
-		sending = null;
-		await list();
-	}
-	async function go(/** @type {Event} */ event) {
+	async function onsubmit(/** @type {Event} */ event) {
 		event.preventDefault();
-		if (plan?.status !== 0) return;
-		why = await begin(node(), wordsOf(wish));
-		if (why) self.draw();
-		else self.close();
+		if (!plan?.ok || busy) return;
+		busy = true;
+		error = await begin(node(), wordsOf(form));
+		busy = false;
+		(error ? self.draw : self.close)();
 	}
-	const naming = typed(value => {
-		wish.name = value.trim();
-		changed();
-	});
-	const name = { type: 'text', autofocus: true, autocomplete: 'off', spellcheck: 'false', maxlength: 32, oninput: naming };
-	const form = (/** @type {import('./dialog.js').Dialog} */ frame) =>
-		h(
+	function view(/** @type {import('./dialog.js').Dialog} */ { close }) {
+		updatePlan();
+		return h(
 			'form',
-			{ onsubmit: go },
-			field('Name', h('input', name)),
-			places(now(), wish, list),
-			source(known, wish, changed),
-			sending ? progress(sending) : sender(send),
-			cardChoices(now()?.networks ?? [], wish, changed),
-			plan ? planView(plan) : complete() && h('p', { class: 'quiet', role: 'status' }, 'Looking into it …'),
-			wish.image && h('p', { class: 'quiet' }, `The file stays on the volume, as ${wish.image}.`),
-			why && h('p', { class: 'error', role: 'alert' }, why),
-			h('footer', {}, button('Cancel', frame.close), h('button', { class: 'main', disabled: plan?.status !== 0 }, 'Import')),
+			{ onsubmit },
+			...fields(form, now()),
+			plan ? planView(plan) : h('p', { class: 'quiet', role: 'status' }, obstacleOf(form) || 'Checking …'),
+			error && h('p', { class: 'error', role: 'alert' }, error),
+			h('footer', {}, button(pending(form).length ? 'Finish later' : 'Cancel', close), h('button', { class: 'main', disabled: !plan?.ok }, 'Import')),
 		);
-	const self = dialog('Import a guest', frame => [form(frame)], { wide: true, closed: () => sending?.cancel() });
-	list();
+	}
+	function closed() {
+		if (pending(form).length) draft = form;
+		else if (draft === form) draft = null;
+	}
+	refreshFiles();
+	const self = dialog('Import a guest', frame => [view(frame)], { wide: true, tall: true, closed });
 }

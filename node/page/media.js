@@ -3,7 +3,7 @@
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { fileButton, profileField, withProfile } from './forms.js';
-import { uploadAs } from './images.js';
+import { uploadAs } from './uploads.js';
 import { hereData, propose, said, save } from './job.js';
 import { valuesOf, withValues } from './profile.js';
 import { run, there } from './ringctl.js';

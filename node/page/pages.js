@@ -9,6 +9,7 @@ import { manualPage } from './manual.js';
 import { nodePage } from './node.js';
 import { nodesPage } from './nodes.js';
 import { overviewPage } from './overview.js';
+import { storagePage } from './storage.js';
 
 /**
  * @typedef {object} Section an entry of the menu
@@ -39,6 +40,7 @@ export const SECTIONS = {
 	storage: {
 		title: 'Storage',
 		icon: 'M4 6a8 3 0 0 0 16 0a8 3 0 0 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0',
+		page: storagePage,
 	},
 	backups: {
 		title: 'Backups',

@@ -86,5 +86,3 @@ type Figure = 'cpu' | 'memory' | 'read' | 'written' | 'received' | 'sent';
 interface LoadGuest extends Record<Figure, number | null> { name: string; agent: boolean; addresses: string[]; cpu_hour: (number | null)[] }
 interface LoadVolume { name: string; size: number | null; free: number | null; guest_memory: number; other: string; spare_memory: number | null }
 interface Load { node: { cpus: number; cpu: number | null; memory: number | null; memory_size: number | null }; volumes: LoadVolume[]; guests: LoadGuest[] }
-interface Series extends Partial<Record<Figure, (number | null)[]>> { from: number; step: number; cpu: (number | null)[] }
-interface LoadHistory { hour: Series; day: Series }

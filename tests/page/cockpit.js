@@ -56,6 +56,7 @@
 			control = message => tell('control', message);
 		const tell = (type, detail) => events.dispatchEvent(new CustomEvent(type, { detail }));
 		if (options.pty) setTimeout(() => tell('message', 'Debian GNU/Linux 13 mail ttyS0\r\n\r\nmail login: '), 50);
+		if (options.spawn?.includes('--resume')) setTimeout(() => tell('message', new TextEncoder().encode('from 0\n')));
 		return {
 			binary: true,
 			send(data) {
@@ -63,7 +64,7 @@
 			},
 			control(message) {
 				if (message.command === 'ping') setTimeout(() => control({ ...message, command: 'pong' }), 20);
-				if (message.command === 'done') setTimeout(() => tell('close', {}), 20);
+				if (message.command === 'done') Promise.resolve(window.uploadEnd?.()).then(end => tell('close', end ?? { 'exit-status': 0 }));
 			},
 			close() {
 				tell('close', {});

@@ -71,17 +71,18 @@ export function counters(root, guests, seconds) {
 }
 
 /** A past that leads to the present figures. Memory has just reached its peak. */
-function history(now) {
+function history(load) {
+	const now = { ...load, cpu_wait: 1.4, latency: 1.8 };
 	const span = (step, points) => {
 		const past = figure =>
 			Array.from({ length: points }, (_, i) => {
 				const wave = Math.sin((points - 1 - i) / (3 + 6 * chance(now.name + figure))) + chance(`${i * 7919}${figure}${now.name}`) - 0.5;
-				return now[figure] * (figure === 'memory' ? 0.9 + wave * 0.01 : 1 + wave * 0.5);
+				return Math.min(figure === 'cpu' ? 100 : Infinity, Math.round(100 * now[figure] * (figure === 'memory' ? 0.9 + wave * 0.01 : 1 + wave * 0.5)) / 100);
 			});
-		const figures = ['cpu', 'memory', 'read', 'written', 'received', 'sent'].filter(figure => figure in now);
-		return { from: 0, step, ...Object.fromEntries(figures.map(figure => [figure, past(figure)])) };
+		const figures = ['cpu', 'memory', 'read', 'written', 'received', 'sent', 'cpu_wait', 'latency'].filter(figure => figure in now);
+		return { from: (Math.floor(Date.now() / 1000 / step) - points) * step, step, ...Object.fromEntries(figures.map(figure => [figure, past(figure)])) };
 	};
-	return { hour: span(60, 60), day: span(900, 96) };
+	return { hour: span(60, 60), day: span(900, 96), month: span(7200, 372) };
 }
 
 /**

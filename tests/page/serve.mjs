@@ -9,6 +9,7 @@ import { extname, join, normalize, resolve } from 'node:path';
 import { events } from './events.mjs';
 import { record } from './record.mjs';
 import { profileOf } from './files.mjs';
+import { stored } from './stored.mjs';
 import { worlds } from './worlds.mjs';
 
 const here = new URL('.', import.meta.url).pathname,
@@ -75,12 +76,13 @@ function walk(name, words, say) {
 	});
 }
 
-/** The real ringctl looks at an OVA that it has in place of any file. */
+/** The real ringctl looks at an OVA that it has in place of any file but a VHDX. */
 function importPlan(words, say) {
 	const script = `samples=$PWD/tests/fuzz/import; . tests/fake/cluster.sh; fake_node; cp "$samples/shop.ovf" .
 		sed -i '1a guest-vlan = 20 dmz' root/etc/ringlet/profile.conf
-		qemu-img create -q -f vmdk "shop disk.vmdk" 20M; tar -cf shop.ova shop*; "$ringctl" "$@" --root "$tmp/root" 2>&1`;
-	const child = spawn('bash', ['-c', script, 'tests/cli/page', ...words.map(word => (word.startsWith('/') ? 'shop.ova' : word))], {
+		qemu-img create -q -f vmdk "shop disk.vmdk" 20M; tar -cf shop.ova shop*
+		for word; do case $word in *.vhdx) qemu-img create -q -f vhdx "$word" 20M ;; esac; done; "$ringctl" "$@" --root "$tmp/root" 2>&1`;
+	const child = spawn('bash', ['-c', script, 'tests/cli/page', ...words.map(word => (word.endsWith('.vhdx') ? word.replace(/.*\//, '') : word.startsWith('/') ? 'shop.ova' : word))], {
 		cwd: top,
 		env: { ...process.env, RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
 	});
@@ -147,7 +149,7 @@ async function answer(name, argv, say, gone) {
 		all = words.join(' ');
 	if (!recording[node]) return { exit: 255, message: `ssh: connect to host ${node}-ring port 22: No route to host` };
 	if (silent.delete(all)) return { exit: 3, message: 'node1 cannot be reached by ssh over the ring' };
-	const known = words[0] === 'ringctl' && recording[node][all.slice(8)];
+	const known = words[0] === 'ringctl' && recording[node][all.slice(8).replace(' --month', '')];
 	if (known) {
 		say(known.out);
 		return { exit: known.status, message: known.err };
@@ -183,10 +185,7 @@ function canned(name, words, say) {
 		say(
 			`${words[3]}: runs\nfirmware  BIOS\ndisk       /srv/r1/guests/${words[3]}/disk1.raw, 20 GiB, 3.1 GiB used\nnetwork    52:54:00:a1:b2:c3\n`,
 		);
-	else if (words[0] === 'find')
-		say(
-			'/srv/r1/iso/debian-13.2.0-amd64-netinst.iso\n/srv/r1/iso/debian-13-genericcloud-amd64.qcow2\n/srv/r1/iso/Win11_25H2_English_x64.iso\n/srv/r1/iso/virtio-win.iso\n',
-		);
+	else if (all.startsWith('ringctl storage list')) say(stored(words[3]));
 	else if (words[0] === 'stat') say(name === 'empty' ? '100000 4096\n' : '1000 4096\n');
 	else if (words[0] === 'journalctl') say('Dec 23 16:02:11 kernel: ata2: SATA link down (SStatus 0 SControl 300)\n');
 	else if (words.includes('vncdisplay'))

@@ -2,37 +2,79 @@
 // Storage, uploads and imports.
 import assert from 'node:assert/strict';
 import { says } from '../browser.mjs';
-import { closeAll } from '../clicks.mjs';
 import { see, shoot } from '../visit.mjs';
 
+/** @param {string[]} names */
+const choose = (page, input, ...names) =>
+	page.wait(`(input => {
+		const chosen = new DataTransfer();
+		for (const name of ${JSON.stringify(names)}) chosen.items.add(new File([new Uint8Array(3 << 20)], name));
+		input.files = chosen.files;
+		return input.dispatchEvent(new Event('change'));
+	})(document.querySelector('${input} [type=file]'))`);
+const ran = words => `[...document.querySelectorAll('.task.done .what')].some(what => what.title === ${JSON.stringify(words)})`;
+/** Uploads stay at their last byte until release() is called. */
+const hold = page => page.ask('{ const held = new Promise(go => { window.release = go; }); window.uploadEnd = () => held; }');
+const WINDOW = { width: Number(process.env.WIDTH ?? 1440) };
+
 async function imported() {
-	const page = await see('empty#/guests');
-	await page.wait(says('There are no guests yet.'));
-	await page.click('New guest');
-	assert.equal(await page.ask("document.querySelector('.three > :last-child input').value"), '1');
-	await closeAll(page);
+	const page = await see('empty#/guests', WINDOW);
 	await page.click('Import');
-	await page.type('dialog input', 'shop');
+	await page.type('dialog [name=name]', 'shop');
 	await page.type('dialog [name=url]', 'file:///shop.ova');
 	await page.wait(says('only URLs with http:// or https://'));
-	await page.ask(`(input => {
-		const chosen = new DataTransfer();
-		chosen.items.add(new File(['x'], 'Büro (1).ovf'));
-		input.files = chosen.files;
-		input.dispatchEvent(new Event('change'));
-	})(document.querySelector('input[type=file]'))`);
-	await page.wait(says('as /srv/r1/iso/Büro (1).ovf'));
+	await choose(page, 'dialog', 'disk.vmdk', 'Büro (1).ovf');
 	await page.wait(says("card 2 was on 'Outside', another network, and is left unplugged"));
-	await page.ask("(s => { s.value = 'br20'; s.onchange({ target: s }); })(document.querySelector('[name=card2]'))");
+	await page.pick('[name=card2]', 'br20');
 	await page.wait(says("card 2 was on 'Outside', and is put on dmz"));
-	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/import.png`);
 	await page.click('Import');
-	await page.wait(says('shop is created on r1'));
-	await page.click('New guest');
-	await page.wait("document.querySelector('[name=network]')?.innerText.split('\\n').join() === 'LAN,dmz (VLAN 20),VLAN 21'");
-	if (process.env.SHOTS) await page.shoot(`${process.env.SHOTS}/create.png`);
-	assert.deepEqual(page.faults, []);
-	await page.close();
+	await page.wait(ran('guest import shop /srv/r1/iso/Büro (1).ovf --volume=r1 --network=2=br20'));
 }
 
-export default { imported };
+/** The form is closed during the upload. */
+async function twoDisks() {
+	const page = await see('empty#/guests', WINDOW);
+	await page.click('Import');
+	await hold(page);
+	await choose(page, 'dialog', 'erp-data.vhdx', 'erp-system.vhdx', 'erp.vmcx');
+	for (const [name, value] of Object.entries({ name: 'erp', memory: '1.5', cpus: '3', mac1: '00-15-5D-01-02-03' })) await page.type(`dialog [name=${name}]`, value);
+	await page.click('Finish later');
+	await page.wait("!document.querySelector('dialog') && document.querySelectorAll('.activity .upload').length === 3");
+	await page.ask('release()');
+	await page.click('Import');
+	await page.click('Move up: erp-system.vhdx');
+	await page.ask("document.querySelectorAll('dialog [type=checkbox]').forEach(box => box.click())");
+	await page.wait("/1.5 GiB, 3 CPUs[^]*erp-system[^]*erp-data[^]*00:15:5d:01:02:03/.test(document.querySelector('.import-plan').innerText)");
+	await shoot(page, 'import');
+	await page.click('Import');
+	const options = '--volume=r1 --memory=1536M --cpus=3 --mac=00:15:5D:01:02:03 --no-autostart --delete-export';
+	await page.wait(ran(`guest import erp /srv/r1/iso/erp-system.vhdx /srv/r1/iso/erp-data.vhdx ${options}`));
+}
+
+async function files() {
+	const page = await see('healthy#/storage', WINDOW),
+		name = '<b>tools & more.iso';
+	await page.wait("document.querySelector('[aria-label^=\"Delete: debian-13.2\"]').disabled");
+	/* A break is followed by another attempt, and a refusal is not. */
+	await page.ask("{ const ends = [{ problem: 'terminated' }, { 'exit-status': 1, message: 'x: error: no room' }]; window.uploadEnd = () => ends.shift(); }");
+	await choose(page, '.storage', name);
+	await page.wait(says('Upload failed: no room'));
+	await hold(page);
+	await page.click(`Retry: ${name}`);
+	await page.wait(`${says(name)} && ${says('of 3 MiB')}`);
+	await shoot(page, 'storage');
+	await page.click(`Cancel: ${name}`);
+	await page.click('Cancel the upload');
+	await page.wait("!document.querySelector('.upload, dialog')");
+	await page.click('Delete: erp-system.vhdx');
+	await page.click('Delete');
+	await page.wait(ran('storage delete --partial r2 erp-system.vhdx'));
+	await page.click('Download from URL: r3');
+	await page.type('dialog [name=url]', 'https://example.org/a.iso');
+	await page.click('Download');
+	await page.wait(ran('storage download r3 https://example.org/a.iso'));
+	await page.click('Import: shop.ova');
+	assert.equal(await page.wait("document.querySelector('dialog [name=file]').length"), 1, 'a part is offered');
+}
+
+export default { imported, twoDisks, files };
