@@ -69,7 +69,7 @@ function timeAxis({ from, step, cpu }) {
 	for (let time = Math.ceil((from - offset) / tick) * tick + offset; time < from + step * cpu.length; time += tick) {
 		const part = (time - from) / step / cpu.length,
 			x = `${100 * part}%`;
-		marks.push(s('line', { x1: x, x2: x, y2: '100%' }), part < 0.95 && s('text', { x, y: '100%', dy: 18, 'text-anchor': 'middle' }, label(time * 1000)));
+		marks.push(s('line', { x1: x, x2: x, y2: '100%' }), part < 0.95 ? s('text', { x, y: '100%', dy: 18, 'text-anchor': 'middle' }, label(time * 1000)) : null);
 	}
 	return marks;
 }

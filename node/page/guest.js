@@ -6,7 +6,7 @@ import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
-import { graphs } from './figures.js';
+import { graphs } from './graphs.js';
 import { stateWords } from './guests.js';
 import { pause } from './look.js';
 import { ask, run } from './ringctl.js';

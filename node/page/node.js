@@ -5,7 +5,7 @@ import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
 import { eventsOf } from './events.js';
-import { graphs } from './figures.js';
+import { graphs } from './graphs.js';
 import { showAnswer } from './job.js';
 import { card, empty, link, pageHeader, properties, table, tabs } from './layout.js';
 import { logsOf } from './logs.js';

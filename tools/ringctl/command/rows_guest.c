@@ -162,7 +162,7 @@ const struct row rows_guest[] = {
 
 {"storage", "list", "[VOLUME]", GROUP_GUESTS, cmd_storage_list, .read_only = true, .is_default = true,
 	.purpose = "list ISOs and exports, and the guests that use them", OPTIONS(JSON, {.name = "here"}, ROOT)},
-{"storage", "upload", "VOLUME NAME", GROUP_GUESTS, cmd_storage, .example = "r1 tools.iso --size 1048576 <tools.iso",
+{"storage", "upload", "VOLUME NAME", GROUP_GUESTS, cmd_storage, .example = "r1 tools.iso --size 1048576",
 	.purpose = "store standard input in /srv/VOLUME/iso",
 	OPTIONS({"size", "BYTES", .help = "the file's length; required"}, {.name = "resume"}, {.name = "here"}, ROOT)},
 {"storage", "download", "VOLUME URL", GROUP_GUESTS, cmd_storage, .example = "r1 https://example.org/debian.iso",
