@@ -4,7 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/num.h"
 #include "base/text.h"
+#include "plan/ha/alone.h"
 #include "plan/ring/nic.h"
 #include "plan/ring/port_text.h"
 #include "ports.h"
@@ -245,6 +247,29 @@ static bool hears_twin(const struct cabling *cabling)
 
 /* ---- outside ---- */
 
+int cabling_room(const struct installation *it, struct report *report)
+{
+	struct judgement *now = judgement_new(it);
+	const struct array_plan *copy = &it->plan.array[PART_COPY - PART_BOOT];
+	const uint64_t room = alone_room(copy->usable, copy->members);
+	const char *first = it->area.cluster.node[0].name;
+	char has[SIZE_TEXT], wanted[SIZE_TEXT];
+	uint64_t needed = 0;
+	for (const struct port_facts *port = now->ports; port < now->ports + now->count; port++)
+		for (size_t i = 0; i < port->heard_count; i++)
+			if (port->heard[i].kind == HEARD_MEMBER && port->heard[i].needs)
+				needed = (uint64_t)port->heard[i].needs << 20;
+	judgement_free(now);
+	if (it->plan.arrays == 0 || it->plan.sealed || it->plan.finish || room >= needed)
+		return 0;
+	return report_error(
+		report, NULL,
+		"this server is too small to mirror %s: r1 has %s, and these disks have room for %s. Give it "
+		"larger disks. Or back up the guests, install %s from scratch, and start it alone with a "
+		"smaller size",
+		first, size_format(needed, wanted), size_format(room, has), first);
+}
+
 int cabling_gate(struct installation *it)
 {
 	struct report said = REPORT_NULL;
@@ -256,6 +281,8 @@ int cabling_gate(struct installation *it)
 	if (it->chosen && hears_twin(&now->cabling))
 		refused = report_error(&said, NULL, "another server is %s already; restart, and give another number",
 				       installation_node(it)->name);
+	if (cabling_room(it, &said) < 0)
+		refused = -1;
 	if (cabling_lacks_ports(&now->cabling))
 		probe_idle_cards("", &said);
 	int result = end_stage(now, refused, &said);

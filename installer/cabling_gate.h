@@ -20,6 +20,9 @@ int cabling_gate(struct installation *it);
  */
 int cabling_look(const struct installation *it, struct report *report);
 
+/* Refuses planned disks that are too small for a node which has started alone, and says so on its cables. 0 or -1. */
+int cabling_room(const struct installation *it, struct report *report);
+
 /* Reports what is wrong with the cables when something else was refused already. Does not wait for missing nodes. */
 void cabling_remark(const struct installation *it, struct report *report);
 

@@ -247,7 +247,8 @@ void dialog_first_done(const struct installation *it, const struct password *pas
 		     : "2. Take the medium out. After the restart, open the address in a browser.\n"
 		       "3. Under Settings, Media and releases, upload this ISO. Make a medium for\n"
 		       "   each other server there, and start the server from it.\n");
-	puts("The page says 'Not healthy' until all servers are installed.\n");
+	puts("The page says 'Not healthy' until all servers are installed.");
+	puts(it->area.cluster.n == 2 ? "To run guests before that, click 'Start without node2' there.\n" : "");
 	while (strcasecmp(keys_line("Type 'noted' to restart: "), "noted") != 0)
 		continue;
 	fputs(CLEAR, stdout);

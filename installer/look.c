@@ -102,7 +102,7 @@ static void look_machine(const struct installation *it)
 static void look_plan(struct installation *it, int cabling, const struct report *said)
 {
 	struct step_list list;
-	bool refused = gate(it) != 0;
+	bool refused = gate(it) != 0 || cabling_room(it, &it->report) < 0;
 	refused |= cabling < 0 && !it->plan.sealed;
 	say(refused ? "An installation would be refused:" : "An installation would do this:");
 	say_report(&it->report);

@@ -171,6 +171,11 @@ void listener_role(struct listener *listener, size_t port, const char *role)
 	tell_ports(listener, now_of(listener));
 }
 
+void listener_needs(struct listener *listener, unsigned mib)
+{
+	hearing_needs(listener->hearing, mib);
+}
+
 /* --- frames ------------------------------------------------------------------------------- */
 
 static void receive_frames(struct listener *listener, double now)

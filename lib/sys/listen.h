@@ -40,6 +40,9 @@ const struct port_facts *listener_ports(struct listener *listener, size_t *count
 /* Tells it what a port is used for, by its index in the facts; the neighbours are told, too. */
 void listener_role(struct listener *listener, size_t port, const char *role);
 
+/* As hearing_needs(). */
+void listener_needs(struct listener *listener, unsigned mib);
+
 /* The interface's index (if_nametoindex(3)) of a port by its index in the facts. */
 unsigned listener_ifindex(const struct listener *listener, size_t port);
 

@@ -144,7 +144,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 	const all = [own, ...[...seen.values()].filter(s => s !== own).sort((a, b) => (a.node < b.node ? -1 : 1))];
 	const fresh = all.filter(s => !stale.has(s.node)),
 		statusOf = (/** @type {string} */ name) => fresh.find(s => s.node === name) ?? null,
-		hasLeft = (/** @type {string} */ name) => fresh.some(s => s.findings.some(f => f.code === 'node-down' && f.subject === name)),
+		hasLeft = (/** @type {string} */ name) => fresh.some(s => s.findings.some(f => ['node-down', 'not-mirrored'].includes(f.code) && f.subject === name)),
 		silent = own.nodes.map(n => n.name).filter(name => !statusOf(name) && !hasLeft(name)),
 		findings = findingsOf(fresh, silent);
 	const vols = volumes(all),

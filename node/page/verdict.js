@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The first look: is all well, what can be lost now, and what to do if not. The words are those of `ringctl status`.
+import { aloneButton } from './alone.js';
 import { perform } from './confirm.js';
 import { muteAction, remedyAction } from './deeds.js';
 import { button, h, s } from './dom.js';
@@ -42,7 +43,7 @@ function settingsLink(code) {
 /** A remedy is a button if the page has one, or else a command. @param {Finding} f @param {Cluster} cluster @param {boolean} lead it has times and a mute */
 function finding(f, cluster, lead) {
 	const command = f.remedy?.join(' '),
-		action = applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small') || settingsLink(f.code),
+		action = aloneButton(f, cluster) || applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small') || settingsLink(f.code),
 		typed = command && !action && !f.advice?.includes(command) && `run${f.run_on ? ` on ${f.run_on}` : ''}: ${command}`,
 		more = [f.effect, f.advice, typed].flatMap(clause => (clause ? [sentence(clause)] : [])).join(' '),
 		times = [lead && f.since && `since ${moment(f.since)}`, lead && f.muted_until && `muted until ${moment(f.muted_until)}`];

@@ -125,6 +125,15 @@ const deeds = {
 		await manage.answer(page, /downloads demo-node1.iso/);
 		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node1.iso"');
 	},
+	async start_alone() {
+		await page.click('Start without node2 …');
+		await page.type('dialog [name=size]', '0.6');
+		await page.type('dialog [name=name]', 'demo');
+		await page.shoot(`${folder}/start-alone.png`);
+		await task('Start alone');
+		await page.wait(says('Make a medium for node2'));
+		await page.shoot(`${folder}/not-mirrored.png`);
+	},
 	async alone() {
 		await page.shoot(`${folder}/alone.png`);
 		await manage.download(page);

@@ -285,6 +285,14 @@ static void there_and_back(void **state)
 	hello.cable = hello.speed = hello.mtu = hello.sequence = 0;
 	hello.seen_count = 0;
 	assert_round(&hello, 0);
+
+	uint8_t frame[HELLO_FRAME_MAX];
+	struct hello back;
+	hello.needs = 16 << 20;
+	for (hello.vlans = 0; hello.vlans < 2; hello.vlans++) {
+		assert_int_equal(decode(&back, frame, hello_encode(frame, &hello, key, 0)), HELLO_FINE);
+		assert_true(back.needs == hello.needs && back.vlans == hello.vlans);
+	}
 }
 
 static void padded(void **state)

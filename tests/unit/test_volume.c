@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "plan/ha/alone.h"
 #include "plan/ha/volume.h"
 
 enum { STANDBY, HOME };
@@ -316,12 +317,99 @@ static void never(void **state)
 	for_all(check);
 }
 
+/* --- starting alone. never() has shown that nothing else makes a volume without its peer ---- */
+
+static struct profile profile;
+static struct cluster two;
+
+static void lone_node(struct health_facts *f)
+{
+	profile = (struct profile){.node_count = 2};
+	two = (struct cluster){.profile = &profile, .n = 2, .node = {{.name = "node1"}, {.name = "node2"}}};
+	health_facts_init(f, &two, 1);
+	f->volume[0] = f->volume[1] =
+		(struct drbd_state)STATE(WF_CONNECTION, SECONDARY, UNKNOWN, INCONSISTENT, UNKNOWN);
+}
+
+static enum alone_step alone(const struct health_facts *f, int own_fresh, int copy_fresh)
+{
+	struct report report = REPORT_NULL;
+	const enum alone_step step = alone_judge(f, (int[]){own_fresh, copy_fresh}, &report);
+	assert_int_equal(report.errors, step == ALONE_REFUSE);
+	report_free(&report);
+	return step;
+}
+
+/* Every state of both replicas, with every answer about their metadata. */
+static void never_alone_beside_data(void **state)
+{
+	enum { STATES = DRBD_CONNECTIONS * DRBD_DISKS };
+	struct health_facts f;
+	struct drbd_state *own = &f.volume[MINOR_OWN], *copy = &f.volume[MINOR_COPY];
+	unsigned created = 0;
+	(void)state;
+	lone_node(&f);
+	for (int i = 0; i < STATES * STATES * 9; i++) {
+		const int a = i / 9 % STATES, b = i / 9 / STATES, own_fresh = i % 3 - 1, copy_fresh = i / 3 % 3 - 1;
+		*own = (struct drbd_state){.connection = a / DRBD_DISKS, .disk = a % DRBD_DISKS};
+		*copy = (struct drbd_state){.connection = b / DRBD_DISKS, .disk = b % DRBD_DISKS};
+		if (own->connection >= DRBD_CONNECTED || copy->disk == DISK_UP_TO_DATE)
+			assert_true(alone_is_over(&f));
+		const enum alone_step step = alone(&f, own_fresh, copy_fresh);
+		if (step == ALONE_REFUSE)
+			continue;
+		for (int minor = 0; minor < 2; minor++) /* no peer has spoken, nor refused */
+			assert_in_range(f.volume[minor].connection, DRBD_UNCONNECTED, DRBD_WF_CONNECTION);
+		assert_true(copy_fresh == FACT_YES && !alone_is_over(&f));
+		assert_true(step == ALONE_CREATE ? own_fresh == FACT_YES && own->disk == DISK_INCONSISTENT
+						 : own->disk == DISK_UP_TO_DATE);
+		created += step == ALONE_CREATE;
+	}
+	assert_int_equal(created, 4);
+}
+
+static void only_a_lone_first_of_two(void **state)
+{
+	static const struct port_facts port = {.heard_count = 1, .heard = {{.kind = HEARD_MEMBER, .node = 2}}};
+	struct health_facts f;
+	(void)state;
+	for (unsigned against = 0; against < 128; against++) {
+		lone_node(&f);
+		f.reachable[1] = FACT_YES; /* its former system */
+		f.ports = &port;
+		f.port_count = against & 1;
+		f.member[1] = against & 2 ? FACT_YES : FACT_NO;
+		f.ring_reachable[1] = against & 4 ? FACT_YES : FACT_NO;
+		f.node = against & 8 ? 2 : 1;
+		two.n = profile.node_count = against & 16 ? 3 : 2;
+		profile.quorum_device = against & 32;
+		profile.nodes[0].ipmi = profile.nodes[1].ipmi = against & 64;
+		assert_int_equal(alone(&f, FACT_YES, FACT_YES), against ? ALONE_REFUSE : ALONE_CREATE);
+	}
+}
+
+static void an_equal_server_has_room(void **state)
+{
+	(void)state;
+	for (uint64_t array = 256 << 20; array < UINT64_C(1) << 50; array += array / 7) {
+		const uint64_t size = alone_size(drbd_data_size(array));
+		assert_in_range(size, array / 2, alone_room(array, DISKS_MAX));
+		assert_true(alone_room(size, 1) < drbd_data_size(size - size / 1000 - (18 << 20)));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(every_row),	 cmocka_unit_test(waits_for_pacemaker),
-		cmocka_unit_test(every_content), cmocka_unit_test(wants_disk),
-		cmocka_unit_test(may_grow),	 cmocka_unit_test(never),
+		cmocka_unit_test(every_row),
+		cmocka_unit_test(waits_for_pacemaker),
+		cmocka_unit_test(every_content),
+		cmocka_unit_test(wants_disk),
+		cmocka_unit_test(may_grow),
+		cmocka_unit_test(never),
+		cmocka_unit_test(never_alone_beside_data),
+		cmocka_unit_test(only_a_lone_first_of_two),
+		cmocka_unit_test(an_equal_server_has_room),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

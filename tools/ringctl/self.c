@@ -9,6 +9,7 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/ha/alone.h"
 #include "plan/node/node_ini.h"
 
 static int read_ini(struct node_ini *ini, const char *path, struct report *report)
@@ -61,4 +62,9 @@ int self_load_or_say(struct self *self, const char *root)
 	}
 	report_free(&report);
 	return result;
+}
+
+bool self_is_alone(const char *root)
+{
+	return read_number("%s" ALONE_MARK, root) > 0;
 }

@@ -8,6 +8,7 @@
 #include "commands.h"
 #include "load.h"
 #include "plan/apply/apply_catch_up.h"
+#include "plan/ha/alone.h"
 #include "ringlet/apply/apply_nodes.h"
 #include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/apply_walk.h"
@@ -160,6 +161,18 @@ static int check_copy(struct revision *revision, const struct node_ssh *ssh, con
 	return 1;
 }
 
+/* After these changes a node from an earlier medium could not join. */
+static int judge_alone(const struct apply_nodes *nodes, const struct node_ssh *ssh, const struct options *options,
+		       struct report *report)
+{
+	if (nodes->together || apply_renumbers(nodes) ||
+	    nodes->node[0].cluster.node[1].address != ssh->cluster->node[1].address)
+		return nodes_alone_refuse(ssh, "addresses, mtu and watchdog cannot change", report);
+	return options->keep_running && apply_node_restarts(nodes->node)
+		       ? nodes_alone_refuse(ssh, ALONE_NO_PAUSE, report)
+		       : 0;
+}
+
 /* before: the secrets that the nodes live by; NULL: the same */
 static int apply(const struct node_ssh *ssh, const struct secrets *secrets, const struct secrets *before,
 		 const struct options *options, struct report *report)
@@ -169,8 +182,12 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	struct apply_nodes nodes = {0};
 	struct apply_steps steps = {0};
 	struct revision revision = {0};
+	if (ssh->alone && !alone_is_possible(ssh->cluster, 1))
+		return nodes_alone_refuse(ssh, "no node, ipmi or quorum-device can be added", report);
 	int result = ask(&nodes, look, options, report);
-	if (result == 0 && ssh->absent && !apply_only_logins(&nodes))
+	if (result == 0 && ssh->alone)
+		result = judge_alone(&nodes, ssh, options, report);
+	else if (result == 0 && ssh->absent && !apply_only_logins(&nodes))
 		result = nodes_absent_refuse(ssh, report);
 	if (result == 0)
 		result = check_copy(&revision, ssh, secrets, options, report);
@@ -186,7 +203,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 	}
 	if (result == 0)
 		result = judge_guests(&nodes, options, report) || judge_place(&nodes, &steps, report);
-	if (result == 0 && steps.count && !ssh->absent && !nodes.ring.small) /* apply_steps() has judged those */
+	if (result == 0 && steps.count && (!ssh->absent || ssh->alone) && !nodes.ring.small) /* judged above */
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
 		result = apply_check(ssh, &steps, report);
@@ -199,7 +216,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		if (result == 0 && nodes.ring.small)
 			ring_say_rest(&nodes.ring);
 		if (result == 0)
-			puts(ssh->absent ? "done on the nodes that are up" : node_health_done());
+			puts(ssh->absent && !ssh->alone ? "done on the nodes that are up" : node_health_done());
 		if (result == 0 && apply_renumbers(&nodes))
 			known_hosts_say(ssh->cluster, secrets);
 	}

@@ -5,6 +5,7 @@
 #include "base/option.h"
 #include "commands.h"
 #include "load.h"
+#include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/nodes_reach.h"
 #include "ringlet/apply/run_event.h"
 #include "ringlet/apply/update_walk.h"
@@ -46,11 +47,15 @@ static int update(const struct node_walk *walk, const struct options *options, s
 {
 	struct update_nodes nodes = {0};
 	struct text text = TEXT_NULL;
+	if (walk->ssh->alone && walk->keep_running)
+		return nodes_alone_refuse(walk->ssh, ALONE_NO_PAUSE, report);
 	int result = nodes_ready(walk->ssh, NEED_MIB, options->force, report);
 	if (result == 0)
 		result = update_look(&nodes, walk, report);
 	if (result == 0) {
 		update_show(&text, &nodes, walk->ssh->cluster);
+		if (walk->ssh->alone && !update_is_done(&nodes))
+			text_add(&text, ALONE_RESTARTS "\n");
 		fputs(text.s, stdout);
 		fflush(stdout);
 		text_free(&text);
@@ -83,6 +88,7 @@ int cmd_update(int argc, char **argv)
 	status = nodes_reach_open(&reach, options.profile, options.ssh_config, true);
 	if (status == EXIT_FINE) {
 		const struct node_walk walk = {&reach.ssh, options.keep_running, options.shut_down};
+		nodes_alone_find(&reach.ssh);
 		if (!options.plan)
 			run_event_begin(&reach.ssh, "update", argv + 1);
 		const bool busy = !options.plan && run_lock_take(&reach.ssh, "update", &reach.report);

@@ -125,7 +125,7 @@ static void turn_drained(struct apply_job *job, const struct apply_node *node)
 		return;
 	if (apply_files_are_late(node))
 		apply_lan_try_gateway(job, node);
-	apply_step(job, APPLY_STEP_DRAIN, number, "its volumes move away");
+	apply_step(job, APPLY_STEP_DRAIN, number, job->nodes->alone ? NULL : "its volumes move away");
 	if (node->release.comes && apply_release_is_late(node))
 		add_release(job, node, false);
 	if (apply_files_are_late(node))
@@ -133,7 +133,7 @@ static void turn_drained(struct apply_job *job, const struct apply_node *node)
 	apply_step(job, APPLY_STEP_RESTART, number, "restarts");
 	if (!job->renumbers)
 		manifest_remove(apply_step(job, APPLY_STEP_SEND, number, NULL)->manifest, APPLY_UNFINISHED);
-	apply_step(job, APPLY_STEP_RETURN, number, "its volume comes home");
+	apply_step(job, APPLY_STEP_RETURN, number, job->nodes->alone ? NULL : "its volume comes home");
 }
 
 /* touched: the nodes that have had a turn. For the caller to free. */

@@ -53,6 +53,7 @@ struct apply_nodes {
 	enum apply_together together;
 	bool unmanaged;	 /* a change of the fencing was cut off, so the cluster cannot be healthy */
 	unsigned absent; /* 1 << number, for nodes that are down. They have no changes, and nobody waits for health */
+	bool alone;	 /* they have never been there, so no volume can move */
 	struct apply_node node[NODES_MAX];
 	struct apply_ring ring;
 };

@@ -27,6 +27,8 @@ const struct check checks[CHECKS] = {
 	"too few nodes are left, so guests stop", "bring the missing nodes back", .is = CAUSE_QUORUM},
 [CHECK_NODE_DOWN] = {"node-down", PART_CLUSTER, "node", WARNING, SHARED,
 	"a node has left the cluster", "switch it on, or replace it", .is = CAUSE_NODE},
+[CHECK_NOT_MIRRORED] = {"not-mirrored", PART_CLUSTER, "node", WARNING, SHARED | ALLOWS_WORK,
+	"the first node has started alone", "install the second"},
 [CHECK_NODE_RESETS] = {"node-resets", PART_CLUSTER, "", WARNING, ALLOWS_WORK,
 	"three resets in a row; it ends after half an hour without one", "mend the cause"},
 [CHECK_COROSYNC_DOWN] = {"corosync-down", PART_CLUSTER, "", CRITICAL, 0,

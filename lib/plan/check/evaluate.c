@@ -157,6 +157,7 @@ void evaluate(struct findings *all, const struct health_facts *facts, const stru
 		check_ring(&e);
 		check_membership(&e);
 		check_proofs(&e);
+		check_alone(&e);
 	}
 	findings_fold(all, node_name(&e, facts->node));
 	findings_mute(all, facts);

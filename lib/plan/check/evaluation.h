@@ -37,5 +37,6 @@ void check_fencing(struct evaluation *e);
 void check_resources(struct evaluation *e);
 void check_backups(struct evaluation *e);
 void check_proofs(struct evaluation *e);
+void check_alone(struct evaluation *e); /* after all others */
 
 #endif

@@ -81,6 +81,7 @@ struct health_facts {
 	int64_t hardware_age;	    /* seconds since the hardware was last probed, or since the boot */
 	bool unfinished;	    /* `ringlet apply` has begun a change here */
 	bool ring_changes;	    /* `ringlet apply` has begun to add or remove a node */
+	bool alone, unmet;	    /* ALONE_MARK, ALONE_UNMET */
 	struct kernel_facts kernel;
 	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
 

@@ -32,6 +32,9 @@ void hearing_free(struct hearing *hearing);
  */
 void hearing_ports(struct hearing *hearing, const struct port_facts *ports, size_t count, double now);
 
+/* Sets `needs` of the hellos that follow. */
+void hearing_needs(struct hearing *hearing, unsigned mib);
+
 /* Takes any frame as it came in, and removes its tag. If the tag is right, it goes to one of the next three. */
 void hearing_frame(struct hearing *hearing, size_t port, uint8_t *frame, size_t length, double now);
 

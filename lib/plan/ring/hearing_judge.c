@@ -190,6 +190,7 @@ static void note_session(struct sender *sender, const struct hello *hello, const
 	memcpy(heard->port, hello->port, sizeof heard->port);
 	heard->cable = hello->cable;
 	heard->speed = hello->speed;
+	heard->needs = hello->needs;
 	heard->port_mtu = hello->mtu;
 	heard->two_way = seen != NULL;
 	heard->mtu = hearing_sender_mtu(sender, facts);

@@ -79,6 +79,7 @@ struct hearing {
 	uint64_t session;
 	uint32_t sequence; /* of the last frame sent */
 	uint32_t mark[2];  /* the sequence at mark_at, and one period before */
+	unsigned needs;	   /* as in struct hello */
 	double mark_at;
 	size_t count;
 	struct ear *ear;	  /* for each port, as facts */

@@ -30,6 +30,11 @@ void hearing_saying_soon(struct saying *saying, double now)
 
 /* --- the frame ---------------------------------------------------------------------------- */
 
+void hearing_needs(struct hearing *hearing, unsigned mib)
+{
+	hearing->needs = mib;
+}
+
 /* The second of two cables to the same neighbour is called "to2-node2". */
 static unsigned cable_of(const char *role)
 {
@@ -80,6 +85,7 @@ static size_t hello_write(struct hearing *hearing, size_t port, uint8_t *frame, 
 		.speed = facts->nic.speed > 0 ? (unsigned)facts->nic.speed : 0,
 		.mtu = facts->mtu,
 		.vlans = hearing_vlans_of(hearing, port),
+		.needs = hearing->needs,
 	};
 	memcpy(hello.cluster, hearing->cluster->id, sizeof hello.cluster);
 	strncpy(hello.cluster_name, hearing->cluster->profile->name, CLUSTER_NAME_MAX);

@@ -27,7 +27,8 @@
  *                            2  2  longest frame
  *                            4  4  sequence
  *                            8  8  session
- *           4  which VLANs of guests the port says hello in; left out if none
+ *           4  which VLANs of guests the port says hello in
+ *           4  MiB that the sender needs; these two are left out from the end if 0
  *              zeros, if the frame is to be longer
  *  L-18    32  HMAC-SHA-256 of all bytes before it
  */
@@ -43,6 +44,7 @@
 #define NAME_BYTES 16
 #define SEEN_BYTES 16
 #define VLANS_BYTES 4
+#define NEEDS_BYTES 4
 #define LENGTH_MIN (AT_SEEN - HELLO_HEADER + HMAC_SIZE)
 
 _Static_assert(CLUSTER_NAME_MAX + 1 == NAME_BYTES && IFNAME_TEXT == NAME_BYTES, "names fill their fields");
@@ -142,14 +144,17 @@ static void put_fields(uint8_t **to, const struct hello *hello, size_t length)
 	put(to, 0, 3);
 	for (size_t i = 0; i < hello->seen_count; i++)
 		put_seen(to, &hello->seen[i]);
-	if (hello->vlans)
+	if (hello->vlans || hello->needs)
 		put(to, hello->vlans, VLANS_BYTES);
+	if (hello->needs)
+		put(to, hello->needs, NEEDS_BYTES);
 }
 
 size_t hello_encode(uint8_t frame[HELLO_FRAME_MAX], const struct hello *hello, const uint8_t key[HELLO_KEY_SIZE],
 		    size_t length)
 {
-	size_t shortest = LENGTH_MIN + hello->seen_count * SEEN_BYTES + (hello->vlans ? VLANS_BYTES : 0);
+	const size_t optional = hello->needs ? VLANS_BYTES + NEEDS_BYTES : hello->vlans ? VLANS_BYTES : 0;
+	size_t shortest = LENGTH_MIN + hello->seen_count * SEEN_BYTES + optional;
 	if (length < shortest)
 		length = shortest;
 	if (length > HELLO_LENGTH_MAX)
@@ -261,6 +266,8 @@ static void take_rest(struct cursor *cursor, struct hello *hello)
 		take_seen(cursor, &hello->seen[i]);
 	if (cursor->end - cursor->at >= VLANS_BYTES)
 		hello->vlans = (unsigned)take_number(cursor, VLANS_BYTES);
+	if (cursor->end - cursor->at >= NEEDS_BYTES)
+		hello->needs = (unsigned)take_number(cursor, NEEDS_BYTES) & HELLO_NEEDS_MAX;
 }
 
 /* Reads type, magic, version and length. Bytes after that length were added on the way, and are cut off. */

@@ -25,6 +25,7 @@
 #define HELLO_SEEN_MAX 8      /* at most this many senders are listed */
 #define HELLO_HEADER 14	      /* bytes of the Ethernet header, which the MTU does not count */
 #define HELLO_LENGTH_MAX 9216 /* bytes after the header: the largest MTU that is tried */
+#define HELLO_NEEDS_MAX 0x7fffffffU
 #define HELLO_FRAME_MAX (HELLO_HEADER + HELLO_LENGTH_MAX)
 
 /* The address: one that no bridge passes on (IEEE 802.1Q, nearest bridge), or one that every bridge passes on. */
@@ -54,6 +55,7 @@ struct hello {
 	unsigned speed;		/* Mbit/s; 0: unknown */
 	unsigned mtu;		/* set on the port now; 0: unknown */
 	unsigned vlans;		/* hello_vlans(), if the port says hello in those; else 0 */
+	unsigned needs;		/* MiB that a node which has started alone needs for its mirror; else 0 */
 	size_t seen_count;
 	struct hello_seen seen[HELLO_SEEN_MAX]; /* on this port */
 };

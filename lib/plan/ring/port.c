@@ -26,7 +26,8 @@ bool port_heard_same(const struct port_heard *a, const struct port_heard *b)
 	return a->kind == b->kind && a->node == b->node && strcmp(a->cluster, b->cluster) == 0 &&
 	       strcmp(a->mac, b->mac) == 0 && strcmp(a->port, b->port) == 0 && a->cable == b->cable &&
 	       a->direct == b->direct && a->group == b->group && a->two_way == b->two_way && a->speed == b->speed &&
-	       a->port_mtu == b->port_mtu && a->mtu == b->mtu && a->vlans == b->vlans && a->lacks == b->lacks;
+	       a->port_mtu == b->port_mtu && a->mtu == b->mtu && a->vlans == b->vlans && a->lacks == b->lacks &&
+	       a->needs == b->needs;
 }
 
 static bool same_nic(const struct nic_facts *a, const struct nic_facts *b)

@@ -37,6 +37,7 @@ struct port_heard {
 	unsigned port_mtu;  /* the MTU set on its port; 0: unknown */
 	unsigned mtu;	    /* the largest MTU that works in both directions; 0: not known yet */
 	unsigned vlans;	    /* hello_vlans(), if it says hello in the same VLANs of guests as this node; else 0 */
+	unsigned needs;	    /* as in struct hello */
 	uint64_t lacks;	    /* bits: those in which it is not heard, by their order in the cluster */
 	double since, last; /* first and last heard */
 };

@@ -68,6 +68,7 @@ static const struct word heard_words[] = {
 	{"port-mtu", NUMBER_OF(port_heard, port_mtu, PORT_MTU_MAX, "an MTU")},
 	{"mtu", NUMBER_OF(port_heard, mtu, PORT_MTU_MAX, "an MTU")},
 	{"vlans", NUMBER_OF(port_heard, vlans, HELLO_VLANS_MAX, "a number")},
+	{"needs", NUMBER_OF(port_heard, needs, HELLO_NEEDS_MAX, "a size in MiB")},
 	{"lacks", BITS_OF(port_heard, lacks)},
 	{"since", SECONDS_OF(port_heard, since)},
 	{"last", SECONDS_OF(port_heard, last)},

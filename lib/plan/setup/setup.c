@@ -53,6 +53,8 @@ static char *check_number(char **value, unsigned least, unsigned most)
 static char *check_nodes(const struct setup *setup, char **value)
 {
 	(void)setup;
+	if (strcmp(*value, "1") == 0)
+		return xstrdup("give 2: the first server can run alone until the second comes");
 	return check_number(value, NODES_MIN, NODES_MAX);
 }
 
@@ -285,7 +287,9 @@ static void lead_up_to_disks(struct text *text, const struct setup *setup)
 
 static void lead_up(struct text *text, const struct setup *setup)
 {
-	if (setup->step == SETUP_ADDRESS) {
+	if (setup->step == SETUP_NODES && setup->known.console) {
+		text_add(text, "If only this server is free yet, answer 2. More can be added later.\n");
+	} else if (setup->step == SETUP_ADDRESS) {
 		text_add(text,
 			 "The servers need %u free addresses in a row, which DHCP does not hand out.\n"
 			 "Give the first one, such as 192.168.2.141 or 10.0.0.11/16.\n",

@@ -273,8 +273,10 @@ static void warn_of_server(struct draft *draft, const struct setup_known *known)
 		report_warning(&draft->report, NULL,
 			       "this server's disks cannot be used; 'ringlet plan --facts' says why");
 	if ((facts->port_count || known->console) && facts->port_count < ports)
-		report_warning(&draft->report, NULL, "each server needs %zu network ports, but this one has %zu", ports,
-			       facts->port_count);
+		report_warning(&draft->report, NULL, "each server needs %zu network ports, but this one has %zu%s",
+			       ports, facts->port_count,
+			       draft->cluster.n == 2 && facts->port_count ? ", which is enough only to start alone"
+									  : "");
 	text_free(&used);
 }
 

@@ -108,7 +108,8 @@ static int store_one(const struct self *self, const struct cluster_volume *volum
 
 static void store_all(const struct self *self, const struct wish *wish, struct report *report)
 {
-	for (int v = 0; v < self->cluster.n && !await_cancelled; v++)
+	const int volumes = self_is_alone("") ? 1 : self->cluster.n;
+	for (int v = 0; v < volumes && !await_cancelled; v++)
 		if (store_one(self, &self->cluster.volume[v], wish, report) < 0)
 			break;
 }

@@ -132,6 +132,11 @@ static const struct row rows[] = {
 	.purpose = "move a volume and its guests back to its home", .more = "It works, and refuses, like a drain.",
 	OPTIONS({"force", "REASON", .help = "even if a resource has failed, or its home has no LAN; guests reboot"},
 	MOVING)},
+{"start-alone", NULL, "", GROUP_NODES, cmd_start_alone, .example = "--size 800G",
+	.purpose = "run guests on the first of two nodes before the second exists",
+	.more = "It makes an empty r1, so never use it on a replacement server.",
+	OPTIONS({"size", "SIZE", .help = "of r1, if the second server is smaller; it grows when that joins"},
+	{"confirm", "CLUSTER", .help = "the cluster's name, in place of typing it"}, ROOT)},
 {"disk", "replace", "NEW", GROUP_NODES, cmd_disk_replace, .example = "sde",
 	.purpose = "put a disk in the place of a missing or failed one",
 	.more = "It refuses a disk that is in use, on USB, removable, too small or not blank. Once begun, a "

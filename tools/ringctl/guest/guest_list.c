@@ -84,7 +84,7 @@ static void add_others(struct json_object *list, const struct guest_site *site, 
 	static const char *const words[] = {"ringctl", "guest", "list", "--here", "--json", NULL};
 	for (int node = 1; node <= site->self.cluster.n; node++) {
 		struct run r = {.argv = words, .seconds = PATIENCE};
-		if (node == site->self.node)
+		if (node == site->self.node || self_is_alone(site->root))
 			continue;
 		if (node_run(&site->self, node, &r) == 0)
 			add_answer(list, r.output);

@@ -48,6 +48,10 @@ static int ask_both(struct guest_host host[2], const struct guest_site *site, in
 		count = 0;
 	} else if (host[0].no_kvm) {
 		count = 1;
+	} else if (self_is_alone(site->root)) {
+		report_warning(report, NULL, "nothing is mirrored until %s is installed",
+			       site->self.cluster.node[other - 1].name);
+		count = 1;
 	} else if (guest_ask_platform(&host[1], site, other, kvm, &reason) < 0) {
 		report_warning(report, NULL,
 			       "%s does not answer (%s), so the guest is made for %s alone; when both answer, run: "

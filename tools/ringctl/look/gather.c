@@ -21,9 +21,11 @@
 #include "disk_look.h"
 #include "plan/apply/apply.h"
 #include "plan/disk/node_ids.h"
+#include "plan/ha/alone.h"
 #include "plan/node/files.h"
 #include "plan/ring/port_text.h"
 #include "plan/node/kept.h"
+#include "ringctl/self.h"
 #include "sys/blocks.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
@@ -245,7 +247,7 @@ static void gather_job(struct health_facts *facts, const char *root)
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
-	static char *alarms, *boot, *older, *updates, *rehearsal, *ring, *unfinished, *clock, *faults, *probed;
+	static char *alarms, *boot, *older, *updates, *rehearsal, *ring, *unfinished, *clock, *faults, *probed, *unmet;
 	free(faults);
 	facts->faults = faults = faults_read(root);
 	facts->clock_said = said(&clock, root, GATHER_CLOCK);
@@ -253,6 +255,8 @@ static void gather_said(struct health_facts *facts, const char *root)
 		facts->hardware_age = (int64_t)read_number("%s/proc/uptime", root) - strtol(probed, NULL, 10);
 	facts->unfinished = said(&unfinished, root, APPLY_UNFINISHED);
 	facts->ring_changes = said(&ring, root, FILES_RING);
+	facts->alone = self_is_alone(root);
+	facts->unmet = said(&unmet, root, ALONE_UNMET);
 	facts->alarms_said = said(&alarms, root, GATHER_ALARMS);
 	facts->boot_said = said(&boot, root, BOOT_SAID);
 	facts->older_said = said(&older, root, GATHER_OLDER);

@@ -25,6 +25,7 @@
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"
 #include "ringctl/volume/fence_peer_handler.h"
+#include "ringctl/volume/start_alone.h"
 #include "sys/backup_job.h"
 #include "sys/clock.h"
 #include "sys/pacemaker.h"
@@ -170,6 +171,7 @@ static int reconcile(const struct self *self, const char *root)
 	char *cib = ha_config_read(root);
 	switchover_names(names, &self->cluster, self->node);
 	node_state_look(&state, root, names);
+	alone_reconcile(self, root);
 	reconcile_older(self, root, &state);
 	monitor_resets_care(root);
 	fence_peer_tidy(self, root);

@@ -17,6 +17,7 @@
 #include "base/option.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/ha/alone.h"
 #include "plan/ring/hello.h"
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
@@ -231,6 +232,7 @@ static int run_daemon(const struct self *self, const struct options *options)
 		return EXIT_TROUBLE;
 	}
 	for (;;) {
+		listener_needs(nics->listener, (unsigned)(read_number("%s" ALONE_MARK, options->root) >> 20));
 		bool news = listener_turn(nics->listener, next);
 		next = do_round(nics, news);
 	}

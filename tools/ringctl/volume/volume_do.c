@@ -238,19 +238,21 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up)
  * The mark comes first. Without it, a power cut before mkfs would leave a volume on which nothing may make a file
  * system.
  */
+int volume_mark_birth(const char *root, const char *name, struct report *report)
+{
+	char *mark = xasprintf("%s" BIRTHS "/%s", root, name);
+	const int result = publish_with_folders(mark, "", 0, 0644, report);
+	free(mark);
+	return result;
+}
+
 static int mark_birth(struct volume_work *work)
 {
 	struct report report = REPORT_NULL;
-	char *mark = xasprintf(BIRTHS "/%s", work->name);
-	int result = make_folders(BIRTHS);
-	if (result < 0)
-		report_error(&report, BIRTHS, "%s", strerror(errno));
-	else
-		result = publish(mark, "", 0, 0644, &report);
+	const int result = volume_mark_birth("", work->name, &report);
 	if (result < 0)
 		failed(work, report.messages[0].text);
 	report_free(&report);
-	free(mark);
 	return result;
 }
 

@@ -55,6 +55,8 @@ bool volume_do(struct volume_work *work, enum volume_step step);
 int volume_make_file_system(struct volume_work *work, const char *why_ext4);
 /* It is large enough for XFS. */
 bool volume_fits_xfs(const struct volume_work *work);
+/* Allows this node to make its file system. 0; -1 with a report. */
+int volume_mark_birth(const char *root, const char *name, struct report *report);
 /* True: its birth was begun on this node, and its file system is not made yet. */
 bool volume_is_being_born(const char *root, const char *name);
 /* To be called when the birth is over, or there was none. */

@@ -17,6 +17,7 @@
 #include "ringctl/look/gather.h"
 #include "ringctl/node_run.h"
 #include "ringctl/self.h"
+#include "start_alone.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
@@ -74,8 +75,16 @@ static void bring_up(const struct self *self, int minor)
 	struct volume_work work;
 	health_facts_init(&facts, &self->cluster, self->node);
 	volume_work_init(&work, &facts, minor);
-	for (unsigned round = 0; !advance(&work, &facts); round++)
+	for (unsigned round = 0;; round++) {
+		const bool was_up = work.up, done = advance(&work, &facts);
+		if (minor == MINOR_COPY && work.up && !was_up)
+			alone_note_unmet(self);
+		if (minor == MINOR_COPY && work.up) /* it waits for just as long as the node is alone */
+			alone_reconcile(self, "");
+		if (done)
+			return;
 		clock_pause(patience(round));
+	}
 }
 
 /* Both at once, because DRBD reads and writes their bitmaps page by page: 465 MiB for 16 TB. */
@@ -160,6 +169,8 @@ static char *against_xfs(const struct self *self, const struct volume_work *work
 	int status;
 	if (!volume_fits_xfs(work))
 		return xstrdup("it is too small for XFS");
+	if (self_is_alone(""))
+		return NULL;
 	do {
 		const double left = wait.end - clock_now();
 		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = left > 5 ? (unsigned)left : 5};

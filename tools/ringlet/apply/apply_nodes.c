@@ -138,8 +138,10 @@ static int compare_node(struct apply_nodes *nodes, struct apply_node *node, cons
 
 static void init(struct apply_nodes *nodes, const struct apply_look *look)
 {
-	*nodes = (struct apply_nodes){
-		.cluster = look->ssh->cluster, .version = look->release->version, .absent = look->ssh->absent};
+	*nodes = (struct apply_nodes){.cluster = look->ssh->cluster,
+				      .version = look->release->version,
+				      .absent = look->ssh->absent,
+				      .alone = look->ssh->alone};
 	for (int i = 0; i < nodes->cluster->n; i++)
 		nodes->node[i].node = &nodes->cluster->node[i];
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "nodes_absent.h"
 #include "revision.h"
 
 #define PACKAGE "ringlet-node"
@@ -124,6 +125,8 @@ static size_t list_release(struct text *text, const struct apply_nodes *nodes)
 static const char *restart_words(const struct apply_nodes *nodes)
 {
 	bool any = false;
+	if (nodes->alone && apply_node_restarts(nodes->node))
+		return ALONE_RESTARTS;
 	for (int i = 0; i < nodes->cluster->n; i++) {
 		if (nodes->node[i].release.initramfs)
 			return "each node restarts twice, first to try its initramfs; meanwhile its guests are on a "
@@ -191,7 +194,9 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 	list_addresses(text, nodes);
 	for (int node = 1; node <= nodes->cluster->n; node++)
 		if (nodes->absent & 1U << node)
-			text_add(text, "%s is down, and gets these changes by itself when it is back\n",
+			text_add(text,
+				 nodes->alone ? "%s gets these changes when it joins\n"
+					      : "%s is down, and gets these changes by itself when it is back\n",
 				 nodes->cluster->node[node - 1].name);
 	if (list(&kept, nodes, true))
 		text_add(text, "\nedited on the nodes, so it stays (--take-back replaces it)\n%s", kept.s);

@@ -30,13 +30,15 @@ enum {
 	LEFT_BACKUPS = 8,
 	LEFT_ALARMS = 16,
 	LEFT_CERTIFICATE = 32,
-	LEFT_OTHER = 64
+	LEFT_ALONE = 64,
+	LEFT_OTHER = 128
 };
 
 static unsigned kind_of(const struct finding *f)
 {
 	const enum check_part part = checks[f->check].part;
 	return finding_blocks_work(f)				      ? LEFT_ACCEPTED
+	       : f->check == CHECK_NOT_MIRRORED			      ? LEFT_ALONE
 	       : f->check == CHECK_JOB_STOPPED			      ? LEFT_JOB
 	       : part == PART_HARDWARE || f->check == CHECK_DISK_SLOW ? LEFT_HARDWARE
 	       : part == PART_BACKUP				      ? LEFT_BACKUPS
@@ -77,6 +79,8 @@ const char *node_health_done(void)
 		return "done; but hardware of the cluster needs a repair; for details: ringctl status";
 	if (left & LEFT_OTHER)
 		return "done; but the cluster is not healthy; for details: ringctl status";
+	if (left & LEFT_ALONE)
+		return "done; but nothing is mirrored yet; for details: ringctl status";
 	if (left & LEFT_ALARMS)
 		return left & LEFT_BACKUPS
 			       ? "done; the cluster is in order but for backups and alarms; for details: ringctl status"
@@ -131,6 +135,8 @@ int nodes_ready(const struct node_ssh *ssh, unsigned need_mib, bool force, struc
 	for (int i = 0; i < ssh->cluster->n; i++) {
 		const char *name = ssh->cluster->node[i].name;
 		struct node_health state;
+		if (ssh->alone && node_ssh_is_absent(ssh, i + 1))
+			continue;
 		ask(&state, ssh, i + 1, force && !heard[i].begun);
 		heard[i].begun = true;
 		if (!state.answers)

@@ -17,6 +17,7 @@ struct node_ssh {
 	char *folder;	    /* known_hosts and the connections, until the end */
 	uint32_t *address;  /* where each node is reached, by its number. 0 is for a node whose number is not known */
 	unsigned absent;    /* 1 << number, for nodes that are down: commands for them fail at once */
+	bool alone;	    /* the absent node has never been there (plan/ha/alone.h) */
 	void (*meanwhile)(const struct node_ssh *ssh, int node); /* NULL, or is called before and during each command */
 };
 

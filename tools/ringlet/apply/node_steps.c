@@ -18,6 +18,8 @@
 #define HEALTHY_SECONDS 3600
 #define LOOK_SECONDS 2
 
+#define BEGIN_CHANGE "install -D -m 644 /dev/null " NODE_CHANGING
+
 static const char *name_of(const struct node_walk *walk, int node)
 {
 	return walk->ssh->cluster->node[node - 1].name;
@@ -155,6 +157,8 @@ static int move(const struct node_walk *walk, int node, const char *command, str
 
 int node_drain(const struct node_walk *walk, int node, struct report *report)
 {
+	if (walk->ssh->alone)
+		return node_do(walk, node, BEGIN_CHANGE, NULL, report);
 	if (nodes_await(walk->ssh, NODES_ALL, report) < 0)
 		return -1;
 	if (node_ssh_self() && strcmp(node_ssh_self(), name_of(walk, node)) == 0) {
@@ -162,7 +166,7 @@ int node_drain(const struct node_walk *walk, int node, struct report *report)
 		return NODE_OWN_TURN;
 	}
 	node_say(walk, node, "its volumes move away");
-	if (node_do(walk, node, "install -D -m 644 /dev/null " NODE_CHANGING, NULL, report) < 0)
+	if (node_do(walk, node, BEGIN_CHANGE, NULL, report) < 0)
 		return -1;
 	return move(walk, node, "ringctl drain", report);
 }
@@ -195,6 +199,8 @@ int node_restart(const struct node_walk *walk, int node, struct report *report)
 {
 	struct node_kernel kernel = {0};
 	int result = 0;
+	if (walk->ssh->alone)
+		return 0; /* see restart_last() */
 	for (int round = 0; result == 0 && round <= kernel.by_trial && round < 2; round++)
 		if (restart(walk, node, report) < 0 || node_kernel_await(&kernel, walk->ssh, node, report) < 0 ||
 		    nodes_await(walk->ssh, node, report) < 0)
@@ -202,8 +208,20 @@ int node_restart(const struct node_walk *walk, int node, struct report *report)
 	return result;
 }
 
+/* No other node could finish a job, so a node that is alone restarts only after its end. */
+static int restart_last(const struct node_walk *walk, int node, struct report *report)
+{
+	node_say(walk, node, "restarts in half a minute; then see ringctl status");
+	return node_do(walk, node,
+		       "systemd-run --quiet --on-active=30 --timer-property=AccuracySec=1 systemctl reboot && rm "
+		       "-f " NODE_CHANGING,
+		       NULL, report);
+}
+
 int node_return(const struct node_walk *walk, int node, struct report *report)
 {
+	if (walk->ssh->alone)
+		return restart_last(walk, node, report);
 	const char *volume = walk->ssh->cluster->volume[walk->ssh->cluster->node[node - 1].own - 1].name;
 	char *home = xasprintf("ringctl home %s", volume);
 	node_say(walk, node, "its volume comes home");

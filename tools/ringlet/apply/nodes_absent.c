@@ -5,6 +5,7 @@
 
 #include "base/json.h"
 #include "plan/check/finding.h"
+#include "plan/ha/alone.h"
 
 #define TIMEOUT 300 /* seconds: an emulated node takes its time */
 
@@ -26,10 +27,30 @@ static unsigned down_as_seen_by(const struct node_ssh *ssh, int witness)
 	return down;
 }
 
+void nodes_alone_find(struct node_ssh *ssh)
+{
+	struct run r = {.seconds = TIMEOUT};
+	ssh->alone = node_ssh_run(ssh, 1, "cd / && [ ! -e ." ALONE_MARK " ] || echo alone", &r) == 0 &&
+		     strcmp(r.output, "alone\n") == 0;
+	for (int node = ALONE_PEER; ssh->alone && node <= ssh->cluster->n; node++)
+		ssh->absent |= 1U << node;
+	run_free(&r);
+}
+
+int nodes_alone_refuse(const struct node_ssh *ssh, const char *what, struct report *report)
+{
+	report_error(report, ssh->cluster->node[ALONE_PEER - 1].name, "is not installed yet. Until it has joined, %s",
+		     what);
+	return 1;
+}
+
 void nodes_absent_find(struct node_ssh *ssh)
 {
 	unsigned silent = 0;
 	int witness = 0;
+	nodes_alone_find(ssh);
+	if (ssh->alone)
+		return;
 	for (int node = 1; node <= ssh->cluster->n; node++) {
 		struct run r = {.seconds = TIMEOUT};
 		if (node_ssh_run(ssh, node, ":", &r) == 0)

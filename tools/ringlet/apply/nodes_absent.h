@@ -12,4 +12,11 @@ void nodes_absent_find(struct node_ssh *ssh);
 /* Reports that this change needs them. Returns -1. */
 int nodes_absent_refuse(const struct node_ssh *ssh, struct report *report);
 
+/* The part of nodes_absent_find() that sets ssh->alone. Such a node takes nearly every change, and updates. */
+void nodes_alone_find(struct node_ssh *ssh);
+/* what: a clause. Returns 1. */
+int nodes_alone_refuse(const struct node_ssh *ssh, const char *what, struct report *report);
+#define ALONE_RESTARTS "the node is alone, so its guests shut down when it restarts at the end"
+#define ALONE_NO_PAUSE "guests shut down for a restart; leave out --keep-running"
+
 #endif

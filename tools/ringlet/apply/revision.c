@@ -167,7 +167,7 @@ void revision_warn_unconfirmed(const struct revision *r, struct report *report)
 	int answers = 0;
 	for (int i = 0; i < r->ssh->cluster->n; i++)
 		answers += r->of_node[i] != NULL;
-	if (json_object_array_length(r->history) == 0 && 2 * answers <= r->ssh->cluster->n)
+	if (json_object_array_length(r->history) == 0 && 2 * answers <= r->ssh->cluster->n && !r->ssh->alone)
 		report_warning(report, NULL,
 			       "profile and secrets are those of an installation medium; nodes that do not answer may "
 			       "have newer ones");

@@ -45,7 +45,7 @@ int update_look(struct update_nodes *nodes, const struct node_walk *walk, struct
 {
 	char *line = node_script_line(node_script_probe, "updates " UPGRADE);
 	int result = 0;
-	for (int i = 0; i < walk->ssh->cluster->n; i++) {
+	for (int i = 0; i < (walk->ssh->alone ? 1 : walk->ssh->cluster->n); i++) {
 		char *mark = NULL;
 		int looked = node_ask(walk, i + 1, line, NULL, &nodes->packages[i], report);
 		if (looked == 0 && (mark = strchr(nodes->packages[i], '*')))
@@ -95,7 +95,7 @@ bool update_is_done(const struct update_nodes *nodes)
 
 void update_show(struct text *text, const struct update_nodes *nodes, const struct cluster *cluster)
 {
-	for (int i = 0; i < cluster->n; i++) {
+	for (int i = 0; i < cluster->n && nodes->packages[i]; i++) {
 		struct text come = TEXT_NULL, go = TEXT_NULL, held = TEXT_NULL;
 		names_of(&held, nodes->packages[i], '=');
 		int count = names_of(&come, nodes->packages[i], '+');

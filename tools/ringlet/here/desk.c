@@ -5,10 +5,13 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/conf.h"
 #include "base/read_file.h"
 #include "plan/apply/apply.h"
+#include "plan/ha/alone.h"
+#include "ringlet/apply/nodes_absent.h"
 #include "ringlet/commands.h"
 #include "ringlet/media/secrets_store.h"
 #include "ringlet/media/secrets_text.h"
@@ -125,6 +128,8 @@ static int reach(struct desk *desk)
 	report_free(&desk->reach.report);
 	const int status = nodes_reach_open_quietly(&desk->reach, path);
 	free(path);
+	if (status == EXIT_FINE && access("." ALONE_MARK, F_OK) == 0)
+		nodes_alone_find(&desk->reach.ssh);
 	/* No command may take the shortened profile for the cluster's. */
 	return status != EXIT_FINE || (desk->later_profile && desk_lay(desk) != 0);
 }

@@ -163,7 +163,7 @@ static int skip_absent(struct job *job)
 	if (strcmp(command_of(job), "apply") == 0 && !json_true(job->order, "release"))
 		nodes_absent_find(&desk->reach.ssh);
 	json_put_number(job->order, "absent", desk->reach.ssh.absent);
-	if (!desk->reach.ssh.absent)
+	if (!desk->reach.ssh.absent || desk->reach.ssh.alone)
 		return 0;
 	if (lay_order(job) != 0)
 		return -1;

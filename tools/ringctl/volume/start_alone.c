@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "start_alone.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "base/option.h"
+#include "base/read_file.h"
+#include "base/text.h"
+#include "plan/ha/alone.h"
+#include "ringctl/commands.h"
+#include "ringctl/look/gather.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/probe_cluster.h"
+#include "sys/probe_drbd.h"
+#include "sys/publish.h"
+#include "sys/run.h"
+#include "volume_do.h"
+
+#define TIMEOUT 900	  /* seconds: DRBD reads and writes the bitmap of 16 TB page by page */
+#define PING_TIMEOUT 2000 /* ms */
+#define QUORUM_PERIOD 30  /* seconds between two questions to a Corosync that has quorum */
+#define SMALLEST (512U << 20)
+
+/* drbdadm reads the disk if the replica is down. */
+static int is_fresh(const struct cluster_volume *volume)
+{
+	struct run r = {.argv = RUN_ARGV("drbdadm", "get-gi", volume->name), .seconds = TIMEOUT};
+	const int fresh = run(&r) == 0 ? drbd_parse_newborn(r.output) : FACT_UNKNOWN;
+	run_free(&r);
+	return fresh;
+}
+
+static int command(const char *const *argv, struct report *report)
+{
+	struct run r = {.argv = argv, .seconds = TIMEOUT};
+	const int result = run(&r) < 0 ? report_error(report, NULL, "%s", r.reason) : 0;
+	run_free(&r);
+	return result;
+}
+
+/* --- at each boot, and until the nodes meet ------------------------------------------------ */
+
+void alone_note_unmet(const struct self *self)
+{
+	struct report ignored = REPORT_NULL; /* only a hint depends on it */
+	if (alone_is_possible(&self->cluster, self->node) &&
+	    is_fresh(&self->cluster.volume[ALONE_PEER - 1]) == FACT_YES)
+		publish_with_folders(ALONE_UNMET, "", 0, 0644, &ignored);
+	report_free(&ignored);
+}
+
+static void remove_mark(const char *root, const char *name)
+{
+	char *path = xasprintf("%s%s", root, name);
+	if (unlink(path) == 0)
+		sync_folder_of(path);
+	free(path);
+}
+
+static void keep_quorum(struct health_facts *facts, const char *root)
+{
+	static double next;
+	struct report report = REPORT_NULL;
+	if (clock_now() < next)
+		return;
+	probe_corosync(root, facts);
+	if (facts->quorate == FACT_YES)
+		next = clock_now() + QUORUM_PERIOD;
+	else if (facts->corosync)
+		command(RUN_ARGV("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"), &report);
+	report_print(&report, stderr, false);
+	report_free(&report);
+}
+
+void alone_reconcile(const struct self *self, const char *root)
+{
+	struct health_facts facts;
+	if (!alone_is_possible(&self->cluster, self->node))
+		return;
+	health_facts_init(&facts, &self->cluster, self->node);
+	gather_volumes(&facts, root);
+	if (alone_is_over(&facts)) {
+		remove_mark(root, ALONE_MARK);
+		remove_mark(root, ALONE_UNMET);
+	} else if (self_is_alone(root)) {
+		keep_quorum(&facts, root);
+	}
+}
+
+/* --- ringctl start-alone ------------------------------------------------------------------- */
+
+/* Pacemaker has taken the replicas down, for lack of quorum. drbdadm's errors may have the shared secret. */
+static void bring_up(const struct health_facts *facts, int minor)
+{
+	struct report ignored = REPORT_NULL; /* the verdict refuses what is still down */
+	if (facts->volume[minor].connection == DRBD_UNCONFIGURED)
+		command(RUN_ARGV("drbdadm", "up", health_volume_plan(facts, minor)->name), &ignored);
+	report_free(&ignored);
+}
+
+static enum alone_step look(struct health_facts *facts, struct call *call)
+{
+	int fresh[2];
+	health_facts_init(facts, &call_self(call)->cluster, call_self(call)->node);
+	gather_echo(facts, call->root, PING_TIMEOUT);
+	gather_ports(facts, call->root);
+	probe_corosync(call->root, facts);
+	if (alone_check_node(facts, &call->report) < 0)
+		return ALONE_REFUSE;
+	gather_volumes(facts, call->root);
+	for (int minor = 0; minor < 2; minor++)
+		fresh[minor] = is_fresh(health_volume_plan(facts, minor));
+	for (int minor = 0; minor < 2 && fresh[MINOR_COPY] == FACT_YES; minor++)
+		bring_up(facts, minor);
+	gather_volumes(facts, call->root);
+	return alone_judge(facts, fresh, &call->report);
+}
+
+static uint64_t volume_size(const char *root)
+{
+	return 512 * read_number("%s/sys/block/drbd%d/size", root, MINOR_OWN);
+}
+
+/* size: the one that was asked for, or 0. */
+static int choose_size(uint64_t *size, enum alone_step step, struct call *call)
+{
+	char text[SIZE_TEXT];
+	const uint64_t most = step == ALONE_CREATE ? alone_size(volume_size(call->root)) : volume_size(call->root);
+	if (step == ALONE_RESUME && *size && *size != most)
+		return report_error(&call->report, "--size", "r1 exists already, with %s", size_format(most, text));
+	if (*size > most || !most)
+		return report_error(&call->report, "--size", "this server has room for %s", size_format(most, text));
+	*size = *size ? *size : most;
+	return 0;
+}
+
+static int confirm(enum alone_step step, uint64_t size, struct call *call)
+{
+	const struct self *self = call_self(call);
+	const char *peer = self->cluster.node[ALONE_PEER - 1].name, *typed = call_option(call, "confirm");
+	char line[128] = "", text[SIZE_TEXT];
+	if (!typed) {
+		printf("This node starts without %s, with %s volume r1 of %s.\n"
+		       "Nothing is mirrored until %s is installed, which needs as much room.\n"
+		       "If %s has ever run guests of this cluster, stop here and switch it on.\n"
+		       "To confirm, type the cluster's name (%s): ",
+		       peer, step == ALONE_CREATE ? "an empty" : "its", size_format(size, text), peer, peer,
+		       self->profile.name);
+		fflush(stdout);
+		typed = fgets(line, sizeof line, stdin) ? line : "";
+		line[strcspn(line, "\r\n")] = '\0';
+	}
+	if (strcmp(typed, self->profile.name) == 0)
+		return 0;
+	return report_error(&call->report, NULL, "not confirmed by the cluster's name, %s; nothing was written",
+			    self->profile.name);
+}
+
+/* The second resize lifts the limit. DRBD keeps the size until a peer connects, and then takes what both have. */
+static int create(uint64_t size, struct call *call)
+{
+	char limit[40];
+	snprintf(limit, sizeof limit, "--size=%" PRIu64 "M", size >> 20);
+	if (command(RUN_ARGV("drbdsetup", "resize", "0", limit), &call->report) < 0 ||
+	    command(RUN_ARGV("drbdsetup", "resize", "0"), &call->report) < 0 ||
+	    volume_mark_birth(call->root, "r1", &call->report) < 0 ||
+	    command(RUN_ARGV("drbdadm", "primary", "--force", "r1"), &call->report) < 0)
+		return -1;
+	return command(RUN_ARGV("drbdadm", "secondary", "r1"), &call->report);
+}
+
+static int write_mark(struct call *call)
+{
+	char *path = xasprintf("%s" ALONE_MARK, call->root),
+	     *text = xasprintf("%" PRIu64 "\n", volume_size(call->root));
+	const int result = publish_with_folders(path, text, strlen(text), 0644, &call->report);
+	free(text);
+	free(path);
+	return result;
+}
+
+static int await_mount(struct call *call)
+{
+	const struct self *self = call_self(call);
+	const struct await wait = await_begin(TIMEOUT, 1);
+	char size[SIZE_TEXT];
+	do {
+		alone_reconcile(self, call->root);
+		if (probe_mounted(call->root, "r1", MINOR_OWN)) {
+			printf("r1 is ready for guests, with %s. Nothing is mirrored until %s is installed.\n",
+			       size_format(volume_size(call->root), size), self->cluster.node[ALONE_PEER - 1].name);
+			return EXIT_FINE;
+		}
+	} while (await_more(&wait));
+	return report_error(&call->report, "r1", "is not in use yet; to see why, run: ringctl status");
+}
+
+int cmd_start_alone(struct call *call)
+{
+	struct health_facts facts;
+	const char *asked = call_option(call, "size");
+	uint64_t size = 0;
+	if (asked && (!size_parse(asked, &size) || size < SMALLEST))
+		return option_wrong("--size needs 512M or more, such as 800G or 1.5T");
+	size = size >> 20 << 20;
+	enum alone_step step = look(&facts, call);
+	if (step == ALONE_REFUSE || choose_size(&size, step, call) < 0 || confirm(step, size, call) < 0)
+		return EXIT_UNWELL;
+	if (!call_option(call, "confirm")) /* the question may have stood for hours */
+		step = look(&facts, call);
+	if (step == ALONE_REFUSE)
+		return EXIT_UNWELL;
+	if ((step == ALONE_CREATE && create(size, call) < 0) || write_mark(call) < 0)
+		return EXIT_TROUBLE;
+	return await_mount(call);
+}
