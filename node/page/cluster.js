@@ -55,13 +55,13 @@ function volume(v, node) {
 	};
 }
 
-/** Both ends know a volume; the one that uses it knows it best. @param {Status[]} all @returns {Volume[]} */
-function volumes(all) {
+/** Both ends know a volume; the one that uses it knows it best. @param {Status[]} all @param {boolean} alone @returns {Volume[]} */
+function volumes(all, alone) {
 	/** @type {Map<string, Volume>} */
 	const found = new Map();
 	for (const status of all)
 		for (const v of status.volumes)
-			if (!found.has(v.name) || v.on === status.node) found.set(v.name, volume(v, status.node));
+			if (!found.has(v.name) || v.on === status.node) found.set(v.name, volume(alone ? { ...v, peer_disk: 'Diskless' } : v, status.node));
 	return [...found.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -147,7 +147,8 @@ export function clusterOf(self, seen, list, loads, stale) {
 		hasLeft = (/** @type {string} */ name) => fresh.some(s => s.findings.some(f => ['node-down', 'not-mirrored'].includes(f.code) && f.subject === name)),
 		silent = own.nodes.map(n => n.name).filter(name => !statusOf(name) && !hasLeft(name)),
 		findings = findingsOf(fresh, silent);
-	const vols = volumes(all),
+	const alone = findings.some(f => f.code === 'not-mirrored'),
+		vols = volumes(all, alone),
 		running = guests(own, list ?? []).map(unlessLost(own.nodes)).map(withLoad(loads));
 	return {
 		name: own.cluster,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What surrounds every page: the top bar and the menu.
+import { isAlone } from './alone.js';
 import { button, h, s } from './dom.js';
 import { link } from './layout.js';
 import { SECTIONS } from './pages.js';
@@ -26,6 +27,7 @@ export const topBar = cluster => [
 	link([h('img', { src: new URL('icon.svg', import.meta.url), alt: '' }), h('span', {}, 'Ringlet')], [], { class: 'brand', 'aria-label': 'Ringlet' }),
 	h('b', {}, cluster?.name),
 	cluster && link(HEADLINE[cluster.health], [], { class: `badge ${cluster.health}` }),
+	cluster && isAlone(cluster) && link('Not mirrored yet', [], { class: 'badge warn' }),
 	h('span', { class: 'user quiet' }, cluster && `${user} on ${cluster.self}`),
 	button('Log out', () => cockpit.logout(true), { class: 'plain' }),
 ];
