@@ -25,7 +25,7 @@ BOOTS := tests/vm/10-cluster.sh tests/vm/16-failover.sh:killed
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
 WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
 # The rehearsal waits for minutes too, but does not mind load.
-WORKING := $(addprefix tests/net/,75-rehearsal.sh 73-pieces.sh 74-attach.sh) \
+WORKING := $(addprefix tests/net/,75-rehearsal.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
 	tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
 WAITING += $(filter-out $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
 WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))

@@ -211,8 +211,7 @@ static void remove_folder(const char *folder, const char *names)
 	free(pattern);
 }
 
-/* libvirt has written the guest's AppArmor profile anew. After a live migration to this node, that lacks its disks. */
-static void permit_disks(const char *root, const char *volume, const char *guest, struct report *report)
+void backup_job_permit_disks(const char *root, const char *volume, const char *guest, struct report *report)
 {
 	struct run r = {.argv = RUN_ARGV("ringctl", "visit", "permit", volume, guest)};
 	if (exists(xasprintf("%s/run/ringlet/disks-%s.list", root, volume)) && run(&r) < 0)
@@ -241,7 +240,7 @@ static int undo_job(const char *root, const char *volume, const char *guest, str
 		if (guest_process(root, guest, NULL))
 			result = hypervisor_do(guest, HYPERVISOR_SECONDS, end_job, NULL, NULL, NULL);
 		if (result == 0 && guest_process(root, guest, NULL))
-			permit_disks(root, volume, guest, report);
+			backup_job_permit_disks(root, volume, guest, report);
 		if (result == 0 || result == HYPERVISOR_ABSENT || !guest_process(root, guest, NULL)) {
 			remove_folder(scratch, "*.qcow2"); /* stays if it has the mark */
 			result = thawed < 0 ? -1 : 0;

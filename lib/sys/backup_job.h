@@ -32,6 +32,12 @@ int backup_job_sweep(const char *root, const char *volume, struct report *report
 /* A guest that boots is no longer frozen. */
 void backup_job_before_boot(const char *root, const char *volume, const char *guest);
 
+/*
+ * libvirt writes a guest's AppArmor profile anew whenever it takes a file away, also a CD. After a live migration to
+ * this node, the result lacks the disks. This adds them.
+ */
+void backup_job_permit_disks(const char *root, const char *volume, const char *guest, struct report *report);
+
 /* --- for the backup itself --- */
 
 /*

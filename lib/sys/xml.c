@@ -33,6 +33,27 @@ void xml_attribute(char *to, size_t room, const xmlNode *element, const char *na
 	xmlFree(value);
 }
 
+bool xml_says(const xmlNode *element, const char *name, const char *value)
+{
+	char has[64];
+	xml_attribute(has, sizeof has, element, name);
+	return strcmp(has, value) == 0;
+}
+
+xmlNode *xml_add(xmlNode *parent, const char *text)
+{
+	xmlDoc *from = xml_parse(text);
+	xmlNode *child = xmlAddChild(parent, xmlDocCopyNode(xmlDocGetRootElement(from), parent->doc, 1));
+	xmlFreeDoc(from);
+	return child;
+}
+
+void xml_drop(xmlNode *element)
+{
+	xmlUnlinkNode(element);
+	xmlFreeNode(element);
+}
+
 char *xml_text(xmlDoc *doc, xmlNode *element)
 {
 	xmlBuffer *buffer = xmlBufferCreate();

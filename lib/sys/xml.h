@@ -19,6 +19,14 @@ xmlNode *xml_child(const xmlNode *parent, const char *name);
 /* Cut at the end of the room; "" if it is not there, or no element is. */
 void xml_attribute(char *to, size_t room, const xmlNode *element, const char *name);
 
+/* It has this short value; a missing attribute has "". */
+bool xml_says(const xmlNode *element, const char *name, const char *value);
+
+/* Appends a child that is given as text, and returns it. */
+xmlNode *xml_add(xmlNode *parent, const char *text);
+/* Removes and frees an element, unless it is NULL. */
+void xml_drop(xmlNode *element);
+
 /* An element as text, with a newline behind it; NULL: that failed. For the caller to free. */
 char *xml_text(xmlDoc *doc, xmlNode *element);
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A guest's CD and boot order, and what `ringctl guest show --json` tells the web interface.
+# A guest's CD, boot order, note and link, and what `ringctl guest show --json` tells the web interface.
 set -eu
 tests/needs jq qemu-img virt-xml-validate || exit
 . tests/fake/cluster.sh
@@ -22,6 +22,8 @@ line root/elsewhere.iso CD
 ln -s ../../../elsewhere.iso root/srv/r1/iso/link.iso
 
 guest create web --memory 64M --disk 1M --bus sata --headless --no-autostart || fail "$(cat said)"
+is '[.note, .drives[].file]' '[null,null]'
+sed -i "/device='cdrom'/,/<\/disk>/d" $guests/web/domain.xml # as older releases made it
 is '[.screen, .serial, .boot, .drives, .disks[0].size, .cards[0].bridge]' '[false,true,["disk1"],[],1048576,"br0"]'
 refused "web has no 'cd'; give some of disk1,card1" --boot cd
 refused 'disk1 is named twice' --boot disk,disk1
@@ -38,7 +40,9 @@ virt-xml-validate $guests/web/domain.xml domain
 
 # While it runs, the definition changes only if libvirt has taken the CD.
 qemu_runs root web
-refused 'has no empty CD drive' --iso "$iso"
+line root/srv/r1/iso/next.iso CD
+guest set web --iso /srv/r1/iso/next.iso || fail "$(cat said)"
+is '[.drives[].file]' '["/srv/r1/iso/next.iso"]'
 guest eject web
 play virsh 'echo "error: the tray is stuck" >&2; exit 1'
 refused 'the tray is stuck' --iso "$iso"
@@ -46,3 +50,28 @@ play virsh 'echo "$*" >asked'
 guest set web --iso "$iso" || fail "$(cat said)"
 grep -qF "change-media web sdb $iso --update --live" asked || fail "$(cat asked)"
 is '[.drives[].file]' "[\"$iso\"]"
+
+# After a live migration, libvirt's new AppArmor profile lacks the disks.
+line root/run/ringlet/disks-r1.list ''
+play ringctl 'echo "$*" >asked'
+guest eject web
+grep -qx 'visit permit r1 web' asked || fail "$(cat asked)"
+line $guests/web/away 'node2 arrived'
+refused 'is moving to another node' --iso "$iso"
+refused 'is moving to another node' --disk 2=1M
+[ ! -e $guests/web/disk2.raw ] || fail "a refused disk is left over"
+rm $guests/web/away root/run/libvirt/qemu/web.pid
+
+note=$'<b>Büro</b> &amp; "x"\r\n/srv/r1/guests/web/seed.iso'
+guest set web --note "$note" --link 1=down --disk 2=1M --bus 2=virtio || fail "$(cat said)"
+is '[.note, .cloud, .cards[0].plugged, .disks[].bus]' "$(jq -nc --arg note "$note" '[$note, false, false, "sata", "virtio"]')"
+virt-xml-validate $guests/web/domain.xml domain
+guest show web
+grep -qx 'note  *<b>Büro</b> &amp; "x"' said || fail "$(cat said)"
+refused 'has control characters' --note $'\e[2J'
+refused 'is not text in UTF-8' --note $'\xef\xbf\xbf'
+refused 'more than 8192 bytes' --note "$(printf %8193s x)"
+refused 'give a card and up or down' --link 1=off
+refused 'has no card 2' --link 2=up
+guest set web --note ''
+is .note null

@@ -172,7 +172,7 @@ echo unplugged >$folder/grown/last-stop
 last stop  it did not shut down in time, and was powered off" ] || fail "show: $(guest show grown)"
 qemu_runs root grown
 expect 1 set grown --disk 1=none <<'END'
-grown: error: has to be off while a disk is added or deleted; shut it down first
+grown: error: has to be off while a disk is deleted; shut it down first
 END
 cmp before.xml $folder/grown/domain.xml || fail "what was refused has changed the guest"
 expect 0 set grown --memory 512M <<'END'
@@ -504,7 +504,7 @@ web     r1      node1  running  yes        512 MiB  1
 END
 guest list --json --here >said || fail "$(cat said)"
 [ "$(jq '.guests[] | select(.name == "web") | .started' said)" = "$(stat -c %Y root/run/libvirt/qemu/web.pid)" ] || fail "$(cat said)"
-[ "$(jq -c '.guests[0] | del(.uuid)' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null,"after":null}' ] || fail "$(cat said)"
+[ "$(jq -c '.guests[0] | del(.uuid)' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null,"after":null,"note":null}' ] || fail "$(cat said)"
 
 # One that has gone ahead of its volume runs, so nobody copies or resizes its disks.
 put root/run/ringlet/lend-r1 </dev/null
@@ -863,7 +863,7 @@ grep -q "ringctl guest create own .* --volume=r1 --here$" log/calls || fail "$(c
 
 # Words that are not understood, and wishes that cannot be.
 for words in "throw web" "create" "create web" "create web --memory" "import web --memory 1G" "import web --definition a" "start" \
-	"start web db" "stop web --yes" "autostart web maybe" "windows web" "windows web maybe" "move web" "create web --cpus 0 --memory 1G --disk 1G" \
+	"show web db" "stop web --yes" "autostart web maybe" "windows web" "windows web maybe" "move web" "create web --cpus 0 --memory 1G --disk 1G" \
 	"create ../x --memory 1G --disk 1G" "create web --memory 1G --disk 1G --cache unsafe" "create web --memory 1G" \
 	"create web --memory 1G --disk 1G --firmware coreboot" "create web --memory 2048 --disk 1G" "import web a --sha256 12" \
 	"create web --memory 1G --disk 1G --firmware uefi --nvram a" "import web a --json" \

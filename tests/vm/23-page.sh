@@ -1,11 +1,14 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The page of a cluster that runs, as a person uses it from the LAN. Arguments: deeds of tests/page/live.mjs.
+# The first may be hot_added, and then the last hot_added_failover.
 dir=build/page
 # shellcheck source=desk.sh
 . "$(dirname "$0")/desk.sh"
 # shellcheck source=kernels.sh
 . tests/vm/kernels.sh
+# shellcheck source=hot-added.sh
+. tests/vm/hot-added.sh
 
 # The certificate is one that a browser trusts with the cluster's authority, and nothing works without a login.
 strangers() {
@@ -48,8 +51,19 @@ old_copy_is_refused() {
 
 needs node chromium curl oathtool
 [ $# -gt 0 ] || set -- sight create serial
-debian=off begin
+[ "$1" = hot_added ] || debian=off
+begin
+if [ "$1" = hot_added ]; then
+	hot_added
+	shift
+fi
+at_end=true
+if [ "${*: -1}" = hot_added_failover ]; then
+	at_end=hot_added_failover
+	set -- "${@:1:$#-1}"
+fi
 strangers
 xorriso -as mkisofs -quiet -o "$dir/small.iso" docs
-clicks "$@"
+[ $# = 0 ] || clicks "$@"
+$at_end
 judge_all_time

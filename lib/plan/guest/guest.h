@@ -19,6 +19,7 @@
 #define GUEST_DISKS_MAX 8
 #define GUEST_NICS_MAX 8
 #define GUEST_SPARE_PORTS 4 /* PCIe root ports for devices that are added while it runs */
+#define GUEST_PORTS "<controller type='pci' index='%u' model='pcie-root-port'/>" /* libvirt adds those below */
 
 /*
  * How the host treats a guest's writes; docs/internals/storage.md has the reasons. All modes but unsafe keep flushed

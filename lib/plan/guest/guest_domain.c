@@ -149,10 +149,13 @@ static void add_disk(struct text *xml, const struct guest *guest, const char *fo
 
 static void add_cdrom(struct text *xml, const char *path, char letter, int order)
 {
-	text_add(xml,
-		 "    <disk type='file' device='cdrom'>\n      <driver name='qemu' type='raw'/>\n      <source file='");
-	add_escaped(xml, path);
-	text_add(xml, "'/>\n      <target dev='sd%c' bus='sata'/>\n      <readonly/>\n", letter);
+	text_add(xml, "    <disk type='file' device='cdrom'>\n      <driver name='qemu' type='raw'/>\n");
+	if (path) {
+		text_add(xml, "      <source file='");
+		add_escaped(xml, path);
+		text_add(xml, "'/>\n");
+	}
+	text_add(xml, "      <target dev='sd%c' bus='sata'/>\n      <readonly/>\n", letter);
 	if (order)
 		text_add(xml, "      <boot order='%d'/>\n", order);
 	text_add(xml, "    </disk>\n");
@@ -171,8 +174,8 @@ static void add_media(struct text *xml, const struct guest *guest, const char *f
 	}
 	if (scsi)
 		text_add(xml, "    <controller type='scsi' index='0' model='virtio-scsi'/>\n");
-	if (guest->cdrom)
-		add_cdrom(xml, guest->cdrom, letter, guest->kernel ? 0 : 2);
+	if (guest->cdrom || !guest->drivers)
+		add_cdrom(xml, guest->cdrom, letter, guest->kernel || !guest->cdrom ? 0 : 2);
 	if (guest->seed) {
 		char *path = xasprintf("%s/" GUEST_SEED, folder);
 		add_cdrom(xml, path, (char)(letter + 1), 0);
@@ -180,6 +183,12 @@ static void add_media(struct text *xml, const struct guest *guest, const char *f
 	}
 	if (guest->drivers)
 		add_cdrom(xml, guest->drivers, (char)(letter + 1 + guest->seed), 0);
+}
+
+/* By itself libvirt leaves one port free. The agent's channel, the balloon, the random source and USB take one each. */
+static void add_ports(struct text *xml, const struct guest *guest)
+{
+	text_add(xml, "    " GUEST_PORTS "\n", guest->disks + guest->nics + 3 + !guest->headless + GUEST_SPARE_PORTS);
 }
 
 static void add_nics(struct text *xml, const struct guest *guest)
@@ -253,6 +262,7 @@ void guest_domain(struct text *xml, const struct guest *guest, const char *folde
 	add_machine(xml, guest);
 	text_add(xml, "  <devices>\n    <emulator>/usr/bin/qemu-system-x86_64</emulator>\n");
 	add_media(xml, guest, folder);
+	add_ports(xml, guest);
 	add_nics(xml, guest);
 	if (guest->tpm)
 		guest_domain_tpm(xml, folder);
@@ -264,10 +274,11 @@ char *guest_domain_moved(const char *xml, const char *from, const char *to)
 {
 	struct text moved = TEXT_NULL;
 	size_t length = strlen(from);
+	const char *note = strstr(xml, "<description>"), *note_end = note ? strstr(note, "</description>") : NULL;
 	for (const char *at; (at = strstr(xml, from)); xml = at + length) {
 		text_add_bytes(&moved, xml, (size_t)(at - xml));
 		/* "/srv/r1/guests/web" is not within "/srv/r1/guests/web2" */
-		text_add(&moved, "%s", at[length] == '/' ? to : from);
+		text_add(&moved, "%s", at[length] == '/' && !(note_end && at > note && at < note_end) ? to : from);
 	}
 	text_add(&moved, "%s", xml);
 	return text_take(&moved);

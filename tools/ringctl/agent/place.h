@@ -14,6 +14,7 @@
 #include "base/argv.h"
 #include "base/report.h"
 #include "plan/ha/visit.h"
+#include "ringctl/guest/guest_marks.h"
 #include "sys/guest_process.h"
 #include "sys/run.h"
 
@@ -23,7 +24,6 @@
 #define PLACE_FROM "/run/ringlet/disks-%s.from"		/* rK: "HOST:PORT" of their export */
 #define PLACE_LENDER "/run/ringlet/lend-%s"		/* rK: the monitor of that export */
 #define PLACE_PARTING "/run/ringlet/parting-%s"		/* rK: the volume is about to be unmounted */
-#define PLACE_LOCK "/run/ringlet/visit-%s.lock"		/* rK: held while guests are on their way */
 #define PLACE_PROGRESS "/run/ringlet/visit-%s.progress" /* rK: written while a migration gets on */
 #define PLACE_TPM_LOCK "/run/ringlet/tpm-%s.lock"	/* rK: held while a TPM's state is written to the volume */
 #define PLACE_SAVING "/run/ringlet/saving-%s"		/* guest: locked and not empty while its memory is saved */

@@ -163,7 +163,7 @@ int cmd_complete(struct call *call)
 	if (!found)
 		return EXIT_FINE;
 	const char *form = found->words, *before = call->word[last - 1];
-	for (int i = at + 1; i < last && *form; i++)
+	for (int i = at + 1; i < last && *form && strcmp(form, "GUEST...") != 0; i++)
 		form += *call->word[i] == '-' || row_value_follows(found->command, call->word[i - 1])
 				? 0
 				: strcspn(form, " ") + (strchr(form, ' ') != NULL);

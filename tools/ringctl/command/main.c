@@ -28,7 +28,9 @@ static int run_command(char **typed)
 			caller_log(typed, p.row->group == GROUP_INTERNAL);
 		caller_record(&p.call, p.audited && (p.row->group != GROUP_INTERNAL || isatty(STDIN_FILENO)));
 		export_proxy();
-		status = p.row->guest ? guest_run(&p.call, p.row->guest, p.lock) : p.row->run(&p.call);
+		const bool several = strcmp(p.row->words, "GUEST...") == 0;
+		status = p.row->guest ? (several ? guest_run_each : guest_run)(&p.call, p.row->guest, p.lock)
+				      : p.row->run(&p.call);
 		guest_say(&p.call.report);
 	}
 	parsed_free(&p);

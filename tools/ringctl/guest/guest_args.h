@@ -32,6 +32,8 @@ typedef int guest_handler(const struct guest_args *args, const struct guest_site
 
 /* Runs such a subcommand on the right node, under the guest's lock. */
 int guest_run(struct call *call, guest_handler *handler, enum guest_operation operation);
+/* The same for each of its words, side by side. Nothing is done unless all of these guests are found. */
+int guest_run_each(struct call *call, guest_handler *handler, enum guest_operation operation);
 
 /* Takes that lock, of a guest that exists here and is in no unfinished move. Returns as guest_lock() does. */
 int guest_claim(const struct guest_site *site, int volume, const char *name, enum guest_operation operation,

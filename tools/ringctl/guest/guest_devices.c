@@ -11,9 +11,11 @@
 #include "plan/ha/ha_names.h"
 #include "plan/profile/profile_values.h"
 #include "ringctl/node_run.h"
+#include "sys/backup_job.h"
 #include "sys/xml.h"
 
 #define DEVICES_MAX 64
+#define SATA_PORTS 6
 #define DRIVES_MAX 2 /* besides that of cloud-init */
 
 enum kind { DISK, CD, CARD, KINDS };
@@ -174,7 +176,7 @@ void guest_devices_json(struct json_object *to, const char *xml, const char *roo
 	}
 	json_object_object_add(to, "boot", boot_json(&m));
 	json_put_bool(to, "kernel", xml_child(m.os, "kernel"));
-	json_put_bool(to, "cloud", strstr(xml, "/" GUEST_SEED));
+	json_put_bool(to, "cloud", strstr(strstr(xml, "<devices") ?: xml, "/" GUEST_SEED));
 	json_put_bool(to, "serial", xml_child(m.devices, "serial") || xml_child(m.devices, "console"));
 	xmlFreeDoc(m.doc);
 }
@@ -207,22 +209,35 @@ static int check_medium(const char *iso, const struct guest_site *site, int volu
 	return result;
 }
 
-static bool has_target(const struct machine *m, const char *name)
+/* libvirt derives the port from the name, and an adopted disk may be on the port of another name. */
+static bool is_port_taken(const struct machine *m, int port)
 {
+	const char name[] = {'s', 'd', (char)('a' + port), 0};
 	for (const xmlNode *c = m->devices->children; c; c = c->next) {
-		const struct word dev = said_by(xml_is(c, "disk") ? c : NULL, "target", "dev");
-		if (strcmp(dev.s, name) == 0)
+		const xmlNode *target = xml_is(c, "disk") ? xml_child(c, "target") : NULL;
+		const struct word controller = said_by(c, "address", "controller"),
+				  unit = said_by(c, "address", "unit");
+		if (xml_says(target, "dev", name) ||
+		    (xml_says(target, "bus", "sata") && xml_child(c, "address") &&
+		     strtoul(controller.s, NULL, 10) * SATA_PORTS + strtoul(unit.s, NULL, 10) == (unsigned)port))
 			return true;
 	}
 	return false;
 }
 
+static int free_port(const struct machine *m)
+{
+	int port = 0;
+	while (port < 'z' - 'a' && is_port_taken(m, port))
+		port++;
+	return port;
+}
+
 static struct device *add_drive(struct machine *m)
 {
-	char name[] = "sda";
-	while (name[2] < 'z' && has_target(m, name))
-		name[2]++;
+	const char name[] = {'s', 'd', (char)('a' + free_port(m)), 0};
 	xmlNode *drive = add(m->devices, "disk"), *driver = add(drive, "driver"), *target = add(drive, "target");
+	set(drive, "type", "file");
 	set(drive, "device", "cdrom");
 	set(driver, "name", "qemu");
 	set(driver, "type", "raw");
@@ -232,18 +247,34 @@ static struct device *add_drive(struct machine *m)
 	return take(m, drive);
 }
 
+/* A Q35 has one SATA controller anyway. A further one would push aside devices that have no fixed address. */
+char *guest_devices_with_drive(const char *xml)
+{
+	struct machine m;
+	machine_read(&m, xml);
+	const struct word type = said_by(m.os, "type", "machine");
+	bool fixed = xml_child(xml_child(m.devices, "memballoon"), "address");
+	const bool adds =
+		m.devices && !m.of_kind[CD] && (fixed || (strstr(type.s, "q35") && free_port(&m) < SATA_PORTS));
+	char *new = adds &&add_drive(&m) ? xml_text(m.doc, xmlDocGetRootElement(m.doc)) : NULL;
+	xmlFreeDoc(m.doc);
+	return new;
+}
+
 static int insert(struct machine *m, char **drive, const struct guest_args *args, bool off, struct report *report)
 {
-	struct device *found = NULL;
+	const struct device *found = NULL;
 	for (struct device *d = m->device; d < m->device + m->count && !found; d++) {
 		const struct word file = said_by(d->node, "source", "file"), dev = said_by(d->node, "source", "dev");
 		found = d->kind == CD && !*file.s && !*dev.s ? d : NULL;
 	}
 	if (!found && off && m->of_kind[CD] < DRIVES_MAX)
 		found = add_drive(m);
-	if (!found && m->of_kind[CD])
-		return report_error(report, args->name, "has no empty CD drive; to empty it: ringctl guest eject %s",
-				    args->name);
+	if (!found && (found = named(m, "cd"))) {
+		const struct word old = said_by(found->node, "source", "file");
+		if (*old.s && strcmp(old.s, call_option(args->call, "iso")) != 0)
+			report_add(report, SEVERITY_NOTE, args->name, "its earlier CD stays on the volume: %s", old.s);
+	}
 	if (!found)
 		return report_error(report, args->name,
 				    "has no CD drive, and has to be off to get one; shut it down first");
@@ -255,13 +286,18 @@ static int insert(struct machine *m, char **drive, const struct guest_args *args
 	return 0;
 }
 
-int guest_devices_insert(const char *drive, const struct guest_args *args, const struct guest_site *site,
-			 struct report *report)
+/* The guest's system may have locked the drive; --force takes the medium out all the same. */
+int guest_devices_change_cd(const struct guest_site *site, int volume, const char *name, const char *drive,
+			    const char *iso, struct report *report)
 {
-	return node_ask(&site->self, site->self.node,
-			VIRSH("change-media", args->name, drive, call_option(args->call, "iso"), "--update", "--live",
-			      "--force"),
-			60, NULL, args->name, report);
+	if (guest_site_has_file(site, volume, name, GUEST_AWAY))
+		return guest_site_require_running(site, volume, name, report);
+	const int result = node_ask(&site->self, site->self.node,
+				    iso ? VIRSH("change-media", name, drive, iso, "--update", "--live", "--force")
+					: VIRSH("change-media", name, drive, "--eject", "--live", "--force"),
+				    60, NULL, name, report);
+	backup_job_permit_disks(site->root, guest_site_volume_name(site, volume), name, report);
+	return result;
 }
 
 /* ---- the boot order ---- */

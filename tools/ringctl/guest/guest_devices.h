@@ -17,8 +17,11 @@ void guest_devices_json(struct json_object *to, const char *xml, const char *roo
 int guest_devices_set(char **xml, struct text *said, char **drive, const struct guest_args *args,
 		      const struct guest_site *site, int volume, struct report *report);
 
-/* Puts the CD of --iso into that drive of the running guest, too. 0 or -1. */
-int guest_devices_insert(const char *drive, const struct guest_args *args, const struct guest_site *site,
-			 struct report *report);
+/* Puts a CD into that drive of the running guest, too; NULL: empties it. 0 or -1. */
+int guest_devices_change_cd(const struct guest_site *site, int volume, const char *name, const char *drive,
+			    const char *iso, struct report *report);
+
+/* The definition with an empty CD drive, to free; NULL: it has a drive, or no place for one. */
+char *guest_devices_with_drive(const char *xml);
 
 #endif

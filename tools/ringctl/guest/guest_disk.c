@@ -19,7 +19,7 @@
 #include "sys/publish.h"
 #include "sys/xml.h"
 
-#define OFF "while a disk is added or deleted"
+#define OFF "while a disk is deleted"
 
 /* What the definition says of one disk. */
 struct defined {
@@ -69,6 +69,17 @@ static struct defined look(const char *xml, const char *place, unsigned number)
 	return d;
 }
 
+/* By its stored definition. If that cannot be read, it may. */
+bool guest_disk_exists(unsigned number, const struct guest_site *site, int volume, const char *guest)
+{
+	char *place = guest_place(guest_site_volume_name(site, volume), guest),
+	     *xml = guest_site_domain(site, volume, guest);
+	const bool exists = !xml || look(xml, place, number).found;
+	free(xml);
+	free(place);
+	return exists;
+}
+
 struct resize {
 	const struct defined *disk;
 	uint64_t size;
@@ -113,7 +124,7 @@ static int enlarge_running(const struct disk_change *change, const struct define
 	return result;
 }
 
-static int enlarge(const struct disk_change *change, const struct defined *d, const char *guest,
+static int enlarge(struct disk_change *change, const struct defined *d, const char *guest,
 		   const struct guest_site *site, int volume, struct report *report)
 {
 	struct stat st;
@@ -125,7 +136,8 @@ static int enlarge(const struct disk_change *change, const struct defined *d, co
 	if ((uint64_t)st.st_size > change->disk.size)
 		return report_error(report, "--disk", "disk %u has %s already, and a disk can only grow",
 				    change->number, size_format((uint64_t)st.st_size, now));
-	if ((uint64_t)st.st_size == change->disk.size)
+	change->plugs = (uint64_t)st.st_size == change->disk.size;
+	if (change->plugs)
 		return 0;
 	if (!d->thin &&
 	    guest_make_room_there(site, volume, site->self.node, change->disk.size - (uint64_t)st.st_size, report) < 0)
@@ -160,6 +172,7 @@ static int add(struct disk_change *change, char **xml, const char *place, const 
 	const mode_t mask = umask(077);
 	const int result = guest_image_new(change->file, &change->disk, report);
 	umask(mask);
+	change->created = change->plugs = result == 0;
 	return result;
 }
 
@@ -202,7 +215,9 @@ int guest_disk_change(struct disk_change *change, char **xml, const struct guest
 	else if (!d.found && !(change->disk.size && is_next))
 		result = report_error(report, "--disk", "there is no disk %u; see: ringctl guest show %s",
 				      change->number, args->name);
-	else if ((result = guest_site_require_off(site, volume, args->name, OFF, report)) == 0)
+	else if ((!d.found && guest_site_runs(site, args->name)) ||
+		 (result = guest_site_require_off(site, volume, args->name,
+						  d.found ? OFF : "or running while a disk is added", report)) == 0)
 		result = d.found ? detach(&d, xml, args, site, volume, report)
 				 : add(change, xml, place, site->root, report);
 	if (result == 0 && !d.found && guest_has_snapshots(site, volume, args->name))

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "guest.h"
+#include "guest_devices.h"
 #include "guest_fill.h"
 #include "guest_read.h"
 #include "guest_rewrite.h"
@@ -17,13 +18,14 @@ struct change {
 	const char *name;
 	const struct guest_site *site;
 	struct report *report;
+	struct hotplug *live;
 };
 
 bool guest_hardware_asked(const struct guest_args *args)
 {
 	return call_option(args->call, "firmware") || call_option(args->call, "tpm") ||
 	       call_option(args->call, "bus") || call_option(args->call, "nic") || call_option(args->call, "bridge") ||
-	       call_option(args->call, "network") || call_option(args->call, "mac");
+	       call_option(args->call, "network") || call_option(args->call, "mac") || call_option(args->call, "link");
 }
 
 /* "2=sata" is for number 2. Without a number, *k stays. Returns the rest. */
@@ -63,12 +65,20 @@ static enum guest_firmware firmware_of(const char *xml)
 	return firmware;
 }
 
+static bool is_q35(const char *xml)
+{
+	struct guest_facts facts;
+	const bool is = guest_read(&facts, xml) == 0 && strstr(facts.machine, "q35");
+	guest_facts_free(&facts);
+	return is;
+}
+
 static int set_firmware(const struct change *c, const char *word, int volume)
 {
 	enum guest_firmware firmware = GUEST_BIOS;
 	if (!guest_firmware_parse(&firmware, word))
 		return wrong(c, "--firmware", word, GUEST_FIRMWARE_WORDS);
-	if (firmware == GUEST_SECURE && (strstr(*c->xml, "<kernel>") || !strstr(*c->xml, "q35")))
+	if (firmware == GUEST_SECURE && (strstr(*c->xml, "<kernel>") || !is_q35(*c->xml)))
 		return report_error(c->report, "--firmware",
 				    "secure needs the machine type q35, and a start without --kernel");
 	char *folder = guest_place(guest_site_volume_name(c->site, volume), c->name);
@@ -95,13 +105,28 @@ static void add_tpm(const struct change *c, int volume)
 	free(folder);
 }
 
+/* Card or disk K has this value. NULL: it has any. */
+static bool has_already(const char *xml, const char *kind, unsigned k, const char *key, const char *value)
+{
+	struct json_object *all = json_object_new_object(), *device;
+	bool has = false;
+	guest_devices_json(all, xml, "");
+	for (size_t i = 0; (device = json_item(all, kind, i)); i++)
+		has |= json_object_get_int64(json_member(device, "number", json_type_int)) == k &&
+		       (!value || strcasecmp(json_string(device, key), value) == 0);
+	json_object_put(all);
+	return has;
+}
+
 static int set_bus(const struct change *c, const char *word)
 {
 	enum guest_bus bus = BUS_VIRTIO;
 	unsigned k = 0;
 	if (!guest_bus_parse(&bus, numbered(word, &k)))
 		return wrong(c, "--bus", word, GUEST_BUS_WORDS ", or 2=sata for one disk");
-	return take(c, guest_rewrite_bus(*c->xml, k, bus), "disk", k, "is on ", guest_bus_name(bus));
+	const bool same = has_already(*c->xml, "disks", k, "bus", guest_bus_name(bus)); /* it keeps its address */
+	return take(c, same ? xstrdup(*c->xml) : guest_rewrite_bus(*c->xml, k, bus), "disk", k, "is on ",
+		    guest_bus_name(bus));
 }
 
 static int set_model(const struct change *c, const char *word)
@@ -111,7 +136,19 @@ static int set_model(const struct change *c, const char *word)
 	if (!guest_model_parse(&model, numbered(word, &k)))
 		return wrong(c, "--nic", word, GUEST_MODEL_WORDS ", or 2=e1000 for one card");
 	const char *name = guest_model_name(model);
-	return take(c, guest_rewrite_card(*c->xml, k, "model", "type", name), "card", k, "is ", name);
+	const bool same = has_already(*c->xml, "cards", k, "model", name);
+	return take(c, same ? xstrdup(*c->xml) : guest_rewrite_card(*c->xml, k, "model", "type", name), "card", k,
+		    "is ", name);
+}
+
+static int set_link(const struct change *c, const char *word)
+{
+	unsigned k = 1;
+	const char *state = numbered(word, &k);
+	if ((strcmp(state, "up") != 0 && strcmp(state, "down") != 0) || k > GUEST_NICS_MAX)
+		return wrong(c, "--link", word, "a card and up or down, such as 1=down");
+	c->live->cards |= 1U << k;
+	return take(c, guest_rewrite_card(*c->xml, k, "link", "state", state), "card", k, "has its link ", state);
 }
 
 static int set_mac(const struct change *c, const char *word)
@@ -120,7 +157,7 @@ static int set_mac(const struct change *c, const char *word)
 	unsigned k = 1;
 	if (!guest_mac_parse(mac, numbered(word, &k)))
 		return wrong(c, "--mac", word, "the address of a single machine, such as 1=52:54:00:12:34:56");
-	if (guest_mac_taken(c->site, mac))
+	if (!has_already(*c->xml, "cards", k, "mac", mac) && guest_mac_taken(c->site, mac))
 		return report_error(c->report, mac, "a guest already has this address");
 	return take(c, guest_rewrite_card(*c->xml, k, "mac", "address", mac), "card", k, "has ", mac);
 }
@@ -131,6 +168,7 @@ static int plug(const struct change *c, unsigned k, const char *bridge, const ch
 	struct guest guest = {0};
 	unsigned try = 0;
 	bool none = strcmp(bridge, "none") == 0;
+	c->live->cards |= 1U << k;
 	snprintf(guest.name, sizeof guest.name, "%s", c->name);
 	do
 		guest_mac_next(&guest, guest_id_base(c->site, c->name).id, k - 1, try++);
@@ -159,20 +197,48 @@ static int set_network(const struct change *c, const char *word)
 	return bridge ? plug(c, k, bridge, network ? network->name : "") : -1;
 }
 
-int guest_hardware_set(char **xml, struct text *said, const struct guest_args *args, const struct guest_site *site,
-		       int volume, struct report *report)
+/* The option is about a new device, or repeats what a device has. k: the one that is meant without a number. */
+static bool changes_no_device(const char *stored, const char *word, const char *kind, unsigned k, const char *key)
+{
+	const char *value = word ? numbered(word, &k) : NULL;
+	return !word || (k && (!has_already(stored, kind, k, key, NULL) || has_already(stored, kind, k, key, value)));
+}
+
+static bool removes(const char *word)
+{
+	unsigned k;
+	return word && strcasecmp(numbered(word, &k), "none") == 0;
+}
+
+static bool works_live(const struct call *call, const struct guest_site *site, int volume, const char *name)
+{
+	char *stored = guest_site_runs(site, name) ? guest_site_domain(site, volume, name) : NULL;
+	const bool works = stored && !call_option(call, "firmware") && !call_option(call, "tpm") &&
+			   !removes(call_option(call, "network")) && !removes(call_option(call, "bridge")) &&
+			   changes_no_device(stored, call_option(call, "bus"), "disks", 0, "bus") &&
+			   changes_no_device(stored, call_option(call, "nic"), "cards", 0, "model") &&
+			   changes_no_device(stored, call_option(call, "mac"), "cards", 1, "mac");
+	free(stored);
+	return works;
+}
+
+int guest_hardware_set(char **xml, struct text *said, struct hotplug *live, const struct guest_args *args,
+		       const struct guest_site *site, int volume, struct report *report)
 {
 	const char *firmware = call_option(args->call, "firmware"), *bus = call_option(args->call, "bus");
 	const char *bridge = call_option(args->call, "bridge"), *network = call_option(args->call, "network");
 	const char *nic = call_option(args->call, "nic"), *mac = call_option(args->call, "mac");
-	const struct change c = {xml, said, args->name, site, report};
-	if (guest_site_require_off(site, volume, args->name, "while its hardware changes", report) < 0)
+	const struct change c = {xml, said, args->name, site, report, live};
+	const char *link = call_option(args->call, "link");
+	if (!works_live(args->call, site, volume, args->name) &&
+	    guest_site_require_off(site, volume, args->name, "while its hardware changes", report) < 0)
 		return -1;
 	if (call_option(args->call, "tpm"))
 		add_tpm(&c, volume);
 	bool failed = (firmware && set_firmware(&c, firmware, volume) < 0) || (bus && set_bus(&c, bus) < 0) ||
 		      (bridge && set_bridge(&c, bridge) < 0) || (network && set_network(&c, network) < 0) ||
-		      (nic && set_model(&c, nic) < 0) || (mac && set_mac(&c, mac) < 0);
+		      (nic && set_model(&c, nic) < 0) || (mac && set_mac(&c, mac) < 0) ||
+		      (link && set_link(&c, link) < 0);
 	return failed ? -1 : 0;
 }
 

@@ -4,13 +4,13 @@
 
 /* The part of `ringctl guest set` that changes firmware, buses and network cards. The disks stay as they are. */
 
-#include "guest_args.h"
+#include "guest_hotplug.h"
 
 bool guest_hardware_asked(const struct guest_args *args);
 
-/* Changes the text of the definition, and adds a line to `said` for each change. 0; -1: see the report. */
-int guest_hardware_set(char **xml, struct text *said, const struct guest_args *args, const struct guest_site *site,
-		       int volume, struct report *report);
+/* Changes the text of the definition, and adds a line to `said` for each change. `live` gets the cards. 0; -1: see the report. */
+int guest_hardware_set(char **xml, struct text *said, struct hotplug *live, const struct guest_args *args,
+		       const struct guest_site *site, int volume, struct report *report);
 
 /* Before the new definition is stored: the settings of another firmware would have the wrong keys. 0 or -1. */
 int guest_hardware_reset(const char *xml, struct text *said, const struct guest_args *args,

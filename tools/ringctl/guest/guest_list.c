@@ -52,6 +52,7 @@ struct json_object *guest_json(const struct guest_site *site, int volume, const 
 	json_object_object_add(guest, "started", started ? json_object_new_int64(started) : NULL);
 	json_put_string(guest, "after", set && *settings.after ? settings.after : NULL);
 	json_put_string(guest, "uuid", *facts.uuid ? facts.uuid : NULL);
+	json_put_string(guest, "note", facts.note);
 	guest_facts_free(&facts);
 	report_free(&ignored);
 	return guest;
@@ -121,8 +122,8 @@ static void add_nowhere(struct json_object *list, struct report *report)
 		json_put_string(guest, "volume", known[i].volume);
 		json_put_string(guest, "node", NULL);
 		json_put_string(guest, "state", "unknown");
-		for (const char *const *key =
-			     RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started", "after", "uuid");
+		for (const char *const *key = RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started",
+						       "after", "uuid", "note");
 		     *key; key++)
 			json_put_string(guest, *key, NULL);
 		json_object_array_add(list, guest);

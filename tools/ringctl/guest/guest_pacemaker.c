@@ -260,6 +260,32 @@ static unsigned stop_patience(const struct guest_site *site, int volume, const c
 	return STOP_PATIENCE + guest_shutdown_seconds(&settings);
 }
 
+/*
+ * The agent queues a start behind a shutdown. So Pacemaker has the guest as stopped only for a moment, which neither ^C
+ * nor a lost terminal may make last. A `guest stop` during the shutdown has the last word.
+ */
+int guest_want_reboot(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	static const int signals[] = {SIGHUP, SIGINT, SIGTERM};
+	const struct await wait = await_begin(stop_patience(site, volume, name), 0.2);
+	void (*old[3])(int);
+	for (int i = 0; i < 3; i++)
+		old[i] = signal(signals[i], SIG_IGN);
+	int result = guest_want(site, volume, name, false, report);
+	const bool told = result == 0;
+	while (result == 0 && guest_site_runs(site, name) &&
+	       !node_state_is_busy(site->root, guest_site_volume_name(site, volume), name))
+		if (!await_more(&wait))
+			result = report_error(
+				report, name,
+				"Pacemaker has not begun to shut it down; for details: journalctl -u pacemaker");
+	if (told && guest_want(site, volume, name, true, report) < 0)
+		result = report_error(report, name, "may stay off; to start it: ringctl guest start %s", name);
+	for (int i = 0; i < 3; i++)
+		signal(signals[i], old[i]);
+	return result;
+}
+
 int guest_wait(const struct guest_site *site, const char *name, bool running)
 {
 	const int volume = volume_of(site, name);

@@ -36,6 +36,8 @@ int guest_resource_remove(const char *name, struct report *report);
  * for it, and a node loses its marks when it leaves the cluster. 0 or -1.
  */
 int guest_want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report);
+/* Has a running guest shut down and started. Returns when the shutdown has begun. 0 or -1. */
+int guest_want_reboot(const struct guest_site *site, int volume, const char *name, struct report *report);
 /* Marks this node for a guest with autostart = no, or takes the mark away. 0 or -1. */
 int guest_mark(const struct guest_site *site, const char *name, bool marked, struct report *report);
 

@@ -9,6 +9,7 @@
 #include "base/read_file.h"
 #include "guest_ask.h"
 #include "guest_rewrite.h"
+#include "guest_devices.h"
 #include "plan/ha/ha_names.h"
 #include "sys/publish.h"
 
@@ -95,6 +96,11 @@ void guest_mend(const char *folder, struct report *report)
 {
 	char *path = xasprintf("%s/" GUEST_DOMAIN, folder), *xml = read_file(path, NULL, 1 << 20);
 	char *mended = xml ? guest_rewrite_mend(xml) : NULL;
+	char *with_drive = xml ? guest_devices_with_drive(mended ? mended : xml) : NULL;
+	if (with_drive) {
+		free(mended);
+		mended = with_drive;
+	}
 	if (mended)
 		publish(path, mended, strlen(mended), 0600, report);
 	free(mended);

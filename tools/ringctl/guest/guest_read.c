@@ -207,6 +207,9 @@ int guest_read(struct guest_facts *facts, const char *xml)
 	facts->kvm = strcmp(type, "kvm") == 0;
 	content(facts->name, sizeof facts->name, xml_child(domain, "name"));
 	content(facts->uuid, sizeof facts->uuid, xml_child(domain, "uuid"));
+	xmlChar *note = xmlNodeGetContent(xml_child(domain, "description"));
+	facts->note = note && *note ? xstrdup((const char *)note) : NULL;
+	xmlFree(note);
 	facts->generation = xml_child(domain, "genid");
 	facts->memory = memory_of(xml_child(domain, "memory"));
 	facts->cpus = (unsigned)number(xml_child(domain, "vcpu"));
@@ -228,6 +231,7 @@ void guest_facts_free(struct guest_facts *facts)
 	free(facts->written);
 	free(facts->thin);
 	free(facts->mac);
+	free(facts->note);
 	free(facts->nvram);
 	free(facts->tpm);
 	*facts = (struct guest_facts){0};

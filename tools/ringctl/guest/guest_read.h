@@ -8,6 +8,7 @@
 
 struct guest_facts {
 	char name[64], uuid[64];
+	char *note;	 /* NULL: none */
 	bool generation; /* it has a generation ID */
 	uint64_t memory; /* bytes; 0: not given */
 	unsigned cpus;

@@ -40,20 +40,6 @@ static xmlNode *need(xmlNode *parent, const char *name, xmlNode *before)
 	return before ? xmlAddPrevSibling(before, child) : xmlAddChild(parent, child);
 }
 
-static void add_text(xmlNode *parent, const char *xml)
-{
-	xmlDoc *from = xml_parse(xml);
-	xmlAddChild(parent, xmlDocCopyNode(xmlDocGetRootElement(from), parent->doc, 1));
-	xmlFreeDoc(from);
-}
-
-static void drop(xmlNode *child)
-{
-	if (child)
-		xmlUnlinkNode(child);
-	xmlFreeNode(child);
-}
-
 static unsigned long count_in(const xmlNode *topology, const char *name)
 {
 	char value[8];
@@ -77,11 +63,11 @@ static bool arrange_cpus(xmlNode *domain)
 		arranged *= count_in(topology, levels[i]);
 	if (!cpus || arranged == cpus)
 		return false;
-	drop(topology);
+	xml_drop(topology);
 	if (xml_child(cpu, "numa"))
 		return topology != NULL;
 	char *one = xasprintf("<topology sockets='1' cores='%lu' threads='1'/>", cpus);
-	add_text(need(domain, "cpu", xml_child(domain, "devices")), one);
+	xml_add(need(domain, "cpu", xml_child(domain, "devices")), one);
 	free(one);
 	return true;
 }
@@ -89,12 +75,12 @@ static bool arrange_cpus(xmlNode *domain)
 static void drop_hyperv(const xmlNode *domain)
 {
 	const xmlNode *clock = xml_child(domain, "clock");
-	drop(xml_child(xml_child(domain, "features"), "hyperv"));
+	xml_drop(xml_child(xml_child(domain, "features"), "hyperv"));
 	for (xmlNode *c = clock ? clock->children : NULL; c; c = c->next) {
 		char name[16];
 		xml_attribute(name, sizeof name, c, "name");
 		if (xml_is(c, "timer") && strcmp(name, "hypervclock") == 0) {
-			drop(c);
+			xml_drop(c);
 			return;
 		}
 	}
@@ -126,8 +112,8 @@ char *guest_rewrite_windows(const char *xml, bool windows)
 			new_generation(domain);
 		xml_attribute(type, sizeof type, domain, "type");
 		if (windows && strcmp(type, "kvm") == 0) {
-			add_text(need(domain, "features", clock), guest_hyperv);
-			add_text(clock, guest_hyperv_timer);
+			xml_add(need(domain, "features", clock), guest_hyperv);
+			xml_add(clock, guest_hyperv_timer);
 		}
 		result = xml_text(doc, domain);
 	}
@@ -184,7 +170,7 @@ static bool loosen_cpu(xmlNode *cpu)
 	for (xmlNode *c = cpu->children; c; c = c->next) {
 		xml_attribute(word, sizeof word, xml_is(c, "feature") ? c : NULL, "name");
 		if (strcmp(word, "invtsc") == 0) {
-			drop(c);
+			xml_drop(c);
 			break;
 		}
 	}
@@ -218,7 +204,7 @@ char *guest_rewrite_source(const char *xml, const char *from, const char *to)
 		gone = found && !to ? c : NULL;
 		xmlFree(file);
 	}
-	drop(gone);
+	xml_drop(gone);
 	char *result = found ? xml_text(doc, domain) : NULL;
 	xmlFreeDoc(doc);
 	return result;
@@ -276,7 +262,7 @@ char *guest_rewrite_sizes(const char *xml, uint64_t memory, unsigned cpus)
 		xmlNode *element = need(domain, "memory", devices);
 		set_number(element, memory / 1024);
 		xmlSetProp(element, (const xmlChar *)"unit", (const xmlChar *)"KiB");
-		drop(xml_child(domain, "currentMemory"));
+		xml_drop(xml_child(domain, "currentMemory"));
 	}
 	if (devices && cpus) {
 		set_number(need(domain, "vcpu", devices), cpus);
@@ -376,6 +362,23 @@ static void name_target(xmlNode *devices, xmlNode *disk)
 	xmlSetProp(target, (const xmlChar *)"dev", (const xmlChar *)name);
 }
 
+/* By its name alone, libvirt would put the eighth on a controller of its own. */
+static void address_on_scsi(xmlNode *disk)
+{
+	char name[16] = "", address[64];
+	xml_attribute(name, sizeof name, xml_child(disk, "target"), "dev");
+	snprintf(address, sizeof address, "<address type='drive' controller='0' unit='%d'/>", name[2] - 'a');
+	xml_add(disk, address);
+}
+
+static bool has_virtio_scsi(const xmlNode *devices)
+{
+	for (const xmlNode *c = devices->children; c; c = c->next)
+		if (xml_is(c, "controller") && xml_says(c, "model", "virtio-scsi") && xml_says(c, "index", "0"))
+			return true;
+	return false;
+}
+
 char *guest_rewrite_disk(const char *xml, const char *path)
 {
 	static const char *const own[] = {"boot", "address", "alias", "serial", "wwn", "backingStore"};
@@ -389,9 +392,11 @@ char *guest_rewrite_disk(const char *xml, const char *path)
 	if (first && xml_child(first, "source"))
 		disk = xmlDocCopyNode(first, doc, 1);
 	for (size_t i = 0; disk && i < sizeof own / sizeof *own; i++)
-		drop(xml_child(disk, own[i]));
+		xml_drop(xml_child(disk, own[i]));
 	if (disk) {
 		name_target(devices, disk);
+		if (xml_says(xml_child(disk, "target"), "bus", "scsi") && has_virtio_scsi(devices))
+			address_on_scsi(disk);
 		xmlSetProp(xml_child(disk, "source"), (const xmlChar *)"file", (const xmlChar *)path);
 		xmlSetProp(need(disk, "driver", NULL), (const xmlChar *)"type", (const xmlChar *)"raw");
 		xmlAddNextSibling(last, disk);
@@ -424,6 +429,16 @@ char *guest_rewrite_name(const char *xml, const char *name)
 	return text_if(element, doc);
 }
 
+char *guest_rewrite_note(const char *xml, const char *note)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = xmlDocGetRootElement(doc), *devices = xml_child(domain, "devices");
+	xml_drop(xml_child(domain, "description"));
+	if (devices && *note)
+		xmlNodeAddContent(need(domain, "description", devices), (const xmlChar *)note);
+	return text_if(devices, doc);
+}
+
 char *guest_rewrite_generation(const char *xml)
 {
 	xmlDoc *doc = xml_parse(xml);
@@ -444,7 +459,7 @@ char *guest_rewrite_add_tpm(const char *xml, const char *folder)
 	guest_domain_tpm(&tpm, folder);
 	const bool adds = devices && !xml_child(devices, "tpm");
 	if (adds)
-		add_text(devices, tpm.s);
+		xml_add(devices, tpm.s);
 	text_free(&tpm);
 	return text_if(adds, doc);
 }
@@ -458,17 +473,17 @@ char *guest_rewrite_firmware(const char *xml, enum guest_firmware firmware, cons
 		return text_if(false, doc);
 	xmlUnsetProp(os, (const xmlChar *)"firmware");
 	for (size_t i = 0; i < sizeof old / sizeof *old; i++)
-		drop(xml_child(os, old[i]));
+		xml_drop(xml_child(os, old[i]));
 	struct text lines = TEXT_NULL;
 	guest_domain_firmware(&lines, firmware, folder);
 	for (char *rest = lines.s, *line; (line = strsep(&rest, "\n")) && *line;)
-		add_text(os, line);
+		xml_add(os, line);
 	text_free(&lines);
 	if (firmware != GUEST_BIOS)
 		need(need(domain, "features", NULL), "acpi", NULL);
-	drop(xml_child(xml_child(domain, "features"), "smm"));
+	xml_drop(xml_child(xml_child(domain, "features"), "smm"));
 	if (firmware == GUEST_SECURE)
-		add_text(xml_child(domain, "features"), "<smm state='on'/>");
+		xml_add(xml_child(domain, "features"), "<smm state='on'/>");
 	return text_if(true, doc);
 }
 
@@ -482,7 +497,7 @@ static void need_virtio_scsi(xmlNode *devices)
 			return;
 		}
 	}
-	add_text(devices, "<controller type='scsi' index='0' model='virtio-scsi'/>");
+	xml_add(devices, "<controller type='scsi' index='0' model='virtio-scsi'/>");
 }
 
 /* The disk has no name at this point, and gets the first that is free. */
@@ -497,14 +512,12 @@ static void put_on_bus(xmlNode *devices, xmlNode *disk, enum guest_bus bus)
 	xmlFreeNode(named);
 	set(target, "dev", name);
 	set(target, "bus", guest_bus_name(bus));
-	drop(xml_child(disk, "address"));
+	xml_drop(xml_child(disk, "address"));
 	for (size_t i = 0; bus != BUS_VIRTIO && i < sizeof of_virtio / sizeof *of_virtio; i++)
 		xmlUnsetProp(xml_child(disk, "driver"), (const xmlChar *)of_virtio[i]);
 	if (bus != BUS_SCSI)
 		return;
-	char *address = xasprintf("<address type='drive' controller='0' unit='%d'/>", name[2] - 'a');
-	add_text(disk, address);
-	free(address);
+	address_on_scsi(disk);
 	need_virtio_scsi(devices);
 }
 
@@ -538,8 +551,8 @@ char *guest_rewrite_card(const char *xml, unsigned k, const char *element, const
 	for (unsigned n = k ? k : 1; (!k || n == k) && (card = card_of(devices, n)); n++, changed = true) {
 		set(need(card, element, NULL), name, value);
 		if (strcmp(element, "model") == 0) { /* these fit only the old one */
-			drop(xml_child(card, "driver"));
-			drop(xml_child(card, "address"));
+			xml_drop(xml_child(card, "driver"));
+			xml_drop(xml_child(card, "address"));
 		}
 	}
 	return text_if(changed, doc);
@@ -564,12 +577,12 @@ char *guest_rewrite_bridge(const char *xml, unsigned k, const char *bridge, cons
 		card = add_card(devices, card_of(devices, k - 1), mac);
 	bool found = card;
 	if (card && bridge) {
-		drop(xml_child(card, "source"));
-		drop(xml_child(card, "link"));
+		xml_drop(xml_child(card, "source"));
+		xml_drop(xml_child(card, "link"));
 		set(card, "type", "bridge");
 		set(need(card, "source", NULL), "bridge", bridge);
 	} else {
-		drop(card);
+		xml_drop(card);
 	}
 	return text_if(found, doc);
 }

@@ -25,6 +25,9 @@ char *guest_rewrite_source(const char *xml, const char *from, const char *to);
 
 char *guest_rewrite_name(const char *xml, const char *name);
 
+/* note: see guest_note_wrong(); "" removes it. */
+char *guest_rewrite_note(const char *xml, const char *note);
+
 /* Gives it a new generation ID; NULL also if it has neither one nor Windows. */
 char *guest_rewrite_generation(const char *xml);
 

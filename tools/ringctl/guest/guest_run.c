@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `ringctl guest start`, `stop`, `autostart`, `console` and `remove`. */
+/* `ringctl guest start`, `stop`, `reboot`, `reset`, `autostart`, `console` and `remove`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,6 +32,29 @@ int guest_cmd_stop(const struct guest_args *args, const struct guest_site *site,
 		return -1;
 	guest_say(report);
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, false);
+}
+
+int guest_cmd_reboot(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	if (guest_site_require_running(site, volume, args->name, report) < 0 ||
+	    guest_want_reboot(site, volume, args->name, report) < 0)
+		return -1;
+	guest_say(report);
+	if (args->no_wait)
+		return EXIT_FINE;
+	const int status = guest_wait(site, args->name, true);
+	if (status == EXIT_FINE && guest_site_mishaps(site, volume, args->name) & 1U << GUEST_UNPLUGGED)
+		report_warning(report, args->name, "it %s", guest_mishap_text(GUEST_UNPLUGGED));
+	return status;
+}
+
+int guest_cmd_reset(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
+{
+	if (guest_site_require_running(site, volume, args->name, report) < 0 ||
+	    node_ask(&site->self, site->self.node, VIRSH("reset", args->name), 60, NULL, args->name, report) < 0)
+		return -1;
+	printf("%s is reset\n", args->name);
+	return EXIT_FINE;
 }
 
 int guest_cmd_autostart(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)

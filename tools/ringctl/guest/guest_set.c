@@ -22,7 +22,7 @@ static bool changes_definition(const struct guest_args *args)
 {
 	return call_option(args->call, "memory") || call_option(args->call, "cpus") ||
 	       call_option(args->call, "disk") || call_option(args->call, "iso") || call_option(args->call, "boot") ||
-	       guest_hardware_asked(args);
+	       call_option(args->call, "note") || guest_hardware_asked(args);
 }
 
 /* What was asked for; its only disk is number K. 0; -1: see the report. */
@@ -30,7 +30,7 @@ static int parse_wish(struct guest *wish, struct disk_change *change, const stru
 		      struct report *report)
 {
 	const char *disk = call_option(args->call, "disk"), *memory = call_option(args->call, "memory");
-	const char *cpus_given = call_option(args->call, "cpus");
+	const char *cpus_given = call_option(args->call, "cpus"), *note = call_option(args->call, "note");
 	uint64_t cpus = 1;
 	*wish = (struct guest){.memory = 1 << 30, .disks = disk ? 1 : 0};
 	if (!changes_definition(args))
@@ -39,6 +39,8 @@ static int parse_wish(struct guest *wish, struct disk_change *change, const stru
 		report_error(report, "--memory", "'%s' %s", memory, guest_size_wrong(&wish->memory, memory));
 	if (cpus_given && !num_parse(cpus_given, 0, 1000000, &cpus))
 		report_error(report, "--cpus", "'%s' is not a number, such as 2", cpus_given);
+	if (note && guest_note_wrong(note))
+		report_error(report, "--note", "the note %s", guest_note_wrong(note));
 	if (disk && guest_disk_parse(change, disk, report) == 0)
 		wish->disk[0] = change->disk;
 	wish->cpus = (unsigned)cpus;
@@ -53,6 +55,25 @@ static void say(const struct guest_args *args, const struct guest *wish, bool ru
 		printf("%s has %s of memory%s\n", args->name, size_format(wish->memory, size), from);
 	if (call_option(args->call, "cpus"))
 		printf("%s has %u CPU%s%s\n", args->name, wish->cpus, wish->cpus == 1 ? "" : "s", from);
+	if (call_option(args->call, "note"))
+		printf("%s has %s note\n", args->name, *call_option(args->call, "note") ? "a new" : "no");
+}
+
+/* Its definition with the new sizes and note; NULL: it is not understood. */
+static char *rewrite_values(const struct guest *wish, const struct guest_args *args, const struct guest_site *site,
+			    int volume)
+{
+	const struct call *call = args->call;
+	char *xml = guest_site_domain(site, volume, args->name);
+	char *sized = xml ? guest_rewrite_sizes(xml, call_option(call, "memory") ? wish->memory : 0,
+						call_option(call, "cpus") ? wish->cpus : 0)
+			  : NULL;
+	free(xml);
+	if (!sized || !call_option(call, "note"))
+		return sized;
+	char *noted = guest_rewrite_note(sized, call_option(call, "note"));
+	free(sized);
+	return noted;
 }
 
 static int set_hardware(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
@@ -62,25 +83,33 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 	struct disk_change change = {0};
 	if (parse_wish(&wish, &change, args, report) < 0 || (memory && guest_fit_size(site, wish.memory, report) < 0))
 		return -1;
-	char *xml = guest_site_domain(site, volume, args->name);
-	char *new = xml ? guest_rewrite_sizes(xml, memory ? wish.memory : 0,
-					      call_option(args->call, "cpus") ? wish.cpus : 0)
-			: NULL;
+	char *new = rewrite_values(&wish, args, site, volume);
 	int result = new ? 0 : report_error(report, args->name, "has no libvirt domain definition");
 	struct text said = TEXT_NULL;
 	char *drive = NULL;
+	struct hotplug live = {0};
+	/* A new disk comes first, so that --bus and --boot can name it. What cannot be undone follows all checks. */
+	const bool adds = new &&change.number && !guest_disk_exists(change.number, site, volume, args->name);
+	if (adds)
+		result = guest_disk_change(&change, &new, args, site, volume, report);
 	if (result == 0 && guest_hardware_asked(args))
-		result = guest_hardware_set(&new, &said, args, site, volume, report);
+		result = guest_hardware_set(&new, &said, &live, args, site, volume, report);
 	if (result == 0 && (call_option(args->call, "iso") || call_option(args->call, "boot")))
 		result = guest_devices_set(&new, &said, &drive, args, site, volume, report);
-	if (result == 0 && call_option(args->call, "disk"))
+	if (result == 0 && change.number && !adds)
 		result = guest_disk_change(&change, &new, args, site, volume, report);
 	if (result == 0 && call_option(args->call, "firmware"))
 		result = guest_hardware_reset(new, &said, args, site, volume, report);
 	if (result == 0 && drive && guest_site_runs(site, args->name))
-		result = guest_devices_insert(drive, args, site, report);
-	if (result == 0)
+		result = guest_devices_change_cd(site, volume, args->name, drive, call_option(args->call, "iso"),
+						 report);
+	live.disk = change.plugs ? change.number : 0;
+	if (result == 0 && (live.disk || live.cards) && guest_site_runs(site, args->name))
+		result = guest_hotplug(live, new, site, volume, args->name, report);
+	else if (result == 0)
 		result = guest_site_domain_store(site, volume, args->name, new, report);
+	if (result < 0 && change.created && !guest_disk_exists(change.number, site, volume, args->name))
+		unlink(change.file);
 	if (result == 0)
 		say(args, &wish, guest_site_runs(site, args->name));
 	if (result == 0 && change.number)
@@ -95,7 +124,6 @@ static int set_hardware(const struct guest_args *args, const struct guest_site *
 		guest_fit_warn(site, volume, args->name, report);
 	free(drive);
 	free(new);
-	free(xml);
 	return result;
 }
 

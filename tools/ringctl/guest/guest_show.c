@@ -16,7 +16,6 @@
 #include "guest_read.h"
 #include "guest_rewrite.h"
 #include "plan/ha/ha_names.h"
-#include "ringctl/node_run.h"
 
 static int no_domain(const char *name, struct report *report)
 {
@@ -76,6 +75,17 @@ static void show_firmware(const struct guest_site *site, const char *name, const
 		printf("%-10s %s\n", "TPM", facts->tpm);
 }
 
+static void show_note(const char *note)
+{
+	for (const char *title = "note"; note && *note; title = "") {
+		const int length = (int)strcspn(note, "\r\n");
+		printf("%-10s %.*s\n", title, length, note);
+		note += length;
+		note += *note == '\r';
+		note += *note == '\n';
+	}
+}
+
 static int show_text(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	struct guest_settings settings;
@@ -116,6 +126,7 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 		for (size_t i = 0; i < facts.macs; i++)
 			printf("%-10s %s\n", "network", facts.mac[i]);
 		show_pin(site, volume, args->name, &facts, &settings);
+		show_note(facts.note);
 	}
 	guest_facts_free(&facts);
 	return report->errors ? -1 : 0;
@@ -208,13 +219,6 @@ int guest_cmd_windows(const struct guest_args *args, const struct guest_site *si
 
 /* ---- eject ---- */
 
-/* The guest's system may have locked the drive; --force takes the medium out all the same. */
-static int open_drive(const struct guest_site *site, const char *name, const char *target, struct report *report)
-{
-	return node_ask(&site->self, site->self.node,
-			VIRSH("change-media", name, target, "--eject", "--live", "--force"), 60, NULL, name, report);
-}
-
 /*
  * A medium in the guest's own folder was copied there for it, and is deleted. Others may still need one that lies
  * elsewhere.
@@ -241,7 +245,7 @@ int guest_cmd_eject(const struct guest_args *args, const struct guest_site *site
 	if (!xml || !(new = guest_rewrite_eject(xml, &targets, &media, &count)))
 		result = no_domain(args->name, report);
 	for (size_t i = 0; i < count && result == 0 && guest_site_runs(site, args->name); i++)
-		result = open_drive(site, args->name, targets[i], report);
+		result = guest_devices_change_cd(site, volume, args->name, targets[i], NULL, report);
 	if (result == 0 && count)
 		result = guest_site_domain_store(site, volume, args->name, new, report);
 	for (size_t i = 0; i < count; i++) {

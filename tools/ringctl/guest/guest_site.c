@@ -326,6 +326,17 @@ int guest_site_require_off(const struct guest_site *site, int volume, const char
 	return 0;
 }
 
+int guest_site_require_running(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	if (guest_site_has_file(site, volume, name, GUEST_AWAY))
+		return report_error(report, name, "is moving to another node; try again afterwards");
+	if (node_state_is_busy(site->root, guest_site_volume_name(site, volume), name))
+		return report_error(report, name, "is starting or shutting down; try again afterwards");
+	if (!guest_site_runs(site, name))
+		return report_error(report, name, "does not run; to start it: ringctl guest start %s", name);
+	return 0;
+}
+
 unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name)
 {
 	char *path = guest_site_file(site, volume, name, GUEST_LAST_STOP), *text = read_file(path, NULL, 256);

@@ -61,6 +61,8 @@ bool guest_site_saved(const struct guest_site *site, int volume, const char *nam
 /* 0: it neither runs, nor is saved, nor about to boot; -1: see the report. when: "while it is renamed". */
 int guest_site_require_off(const struct guest_site *site, int volume, const char *name, const char *when,
 			   struct report *report);
+/* 0: it runs on this node, and is not starting, stopping or migrating; -1: see the report. */
+int guest_site_require_running(const struct guest_site *site, int volume, const char *name, struct report *report);
 
 /* What went wrong at its last stop, as guest_mishaps() has it. */
 unsigned guest_site_mishaps(const struct guest_site *site, int volume, const char *name);

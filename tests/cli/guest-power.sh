@@ -1,0 +1,46 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Reboot and reset, and one command for several guests.
+# shellcheck disable=SC2016
+set -eu
+tests/needs qemu-img || exit
+. tests/fake/cluster.sh
+fake_node
+guest() { # STATUS WORD...
+	local status=0
+	: >asked
+	"$ringctl" guest "${@:2}" --root root >said 2>&1 || status=$?
+	[ $status = "$1" ] || fail "$*: exit status $status: $(cat said)"
+}
+says() { grep -qF -e "$1" said || fail "it does not say '$1': $(cat said)"; }
+for name in web db; do guest 0 create $name --memory 64M --disk 1M --no-wait; done
+qemu_runs root web
+play virsh 'shift 3; echo "$*" >>asked'
+
+guest 1 reset web typo
+says 'typo: there is no guest'
+[ ! -s asked ] || fail "it was done for some: $(cat asked)"
+guest 1 reset db web web
+says 'db: error: does not run'
+[ "$(cat asked)" = 'reset web' ] || fail "$(cat asked)"
+guest 1 reboot db
+says 'db: error: does not run'
+
+play crm_resource 'pid=root/run/libvirt/qemu/web.pid
+case $* in *Stopped*) echo stop && mv $pid off ;; *) echo start && mv off $pid ;; esac >>asked'
+guest 0 reboot web
+says 'web runs on node1'
+[ "$(xargs <asked)" = 'stop start' ] || fail "$(cat asked)"
+
+# Each of the two goes on only when the other has begun.
+mkfifo both
+play crm_resource 'case $* in *vm-web*) echo met >both ;; *) cat both >>asked ;; esac'
+guest 0 stop web db --no-wait
+[ "$(cat asked)" = met ] || fail "$(cat asked)"
+
+# Another node gets one command.
+play crm_mon "echo '<pacemaker-result><nodes/><resources><resource id=\"r2-drbd\" role=\"Promoted\" active=\"true\">
+	<node name=\"node2\"/></resource></resources><status code=\"0\"/></pacemaker-result>'"
+on_ssh 'echo "$line" >>asked; exit'
+guest 0 stop a --force b --volume r2
+[[ $(wc -l <asked) = 1 && $(tr -d "'" <asked) = *'guest stop a b --force --volume=r2 '*--here ]] || fail "$(cat asked)"
