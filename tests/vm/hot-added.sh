@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Steps behind failures.sh: the Debian guest gets a disk and a card while it runs, and has them after a failover.
 hot_mac=52:54:00:00:86:02

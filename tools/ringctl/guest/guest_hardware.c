@@ -124,7 +124,9 @@ static int set_bus(const struct change *c, const char *word)
 	unsigned k = 0;
 	if (!guest_bus_parse(&bus, numbered(word, &k)))
 		return wrong(c, "--bus", word, GUEST_BUS_WORDS ", or 2=sata for one disk");
-	const bool same = has_already(*c->xml, "disks", k, "bus", guest_bus_name(bus)); /* it keeps its address */
+	/* A disk that is in use keeps its name and address. */
+	const bool same =
+		guest_site_runs(c->site, c->name) && has_already(*c->xml, "disks", k, "bus", guest_bus_name(bus));
 	return take(c, same ? xstrdup(*c->xml) : guest_rewrite_bus(*c->xml, k, bus), "disk", k, "is on ",
 		    guest_bus_name(bus));
 }

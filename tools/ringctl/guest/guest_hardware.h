@@ -8,7 +8,7 @@
 
 bool guest_hardware_asked(const struct guest_args *args);
 
-/* Changes the text of the definition, and adds a line to `said` for each change. `live` gets the cards. 0; -1: see the report. */
+/* Changes the text of the definition, with a line in `said` for each change. `live` gets the cards. 0 or -1. */
 int guest_hardware_set(char **xml, struct text *said, struct hotplug *live, const struct guest_args *args,
 		       const struct guest_site *site, int volume, struct report *report);
 
