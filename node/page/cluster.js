@@ -15,7 +15,7 @@ import { findingsOf, healthOf, isComplaint, toleranceOf } from './findings.js';
  *     pending: string | null, memory: number | null, cpus: number | null,
  *     stored: number | null, started: number | null, screen: boolean | null, load: LoadGuest | null}} Guest
  *     stored: when it was last backed up, seconds since 1970
- * @typedef {{name: string, version: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], health: import('./findings.js').Health,
+ * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], health: import('./findings.js').Health,
  *     quorate: boolean | null, findings: import('./findings.js').Finding[], canLose: import('./findings.js').Tolerance[], ups: StatusUps | null,
  *     networks: StatusNetwork[], rehearsal: StatusRehearsal | null}} Cluster
  */
@@ -152,7 +152,6 @@ export function clusterOf(self, seen, list, loads, stale) {
 		running = guests(own, list ?? []).map(unlessLost(own.nodes)).map(withLoad(loads));
 	return {
 		name: own.cluster,
-		version: own.version,
 		self,
 		nodes: own.nodes.map(n => ({
 			name: n.name,

@@ -4,6 +4,7 @@ import { isAlone } from './alone.js';
 import { button, h, s } from './dom.js';
 import { link } from './layout.js';
 import { SECTIONS } from './pages.js';
+import { releaseOf } from './release.js';
 import { user } from './ringctl.js';
 import { path, redraw } from './router.js';
 import { HEADLINE } from './verdict.js';
@@ -39,6 +40,6 @@ export function menu(cluster) {
 		Object.entries(SECTIONS).map(([name, section]) =>
 			section.title && link([icon(section.icon), section.title], [name], { 'aria-current': name === current && 'page', onclick: () => setMenu(false) }),
 		),
-		h('small', {}, 'Ringlet ', cluster?.version),
+		h('small', {}, 'Ringlet ', releaseOf(cluster?.nodes.find(n => n.self))),
 	];
 }

@@ -16,6 +16,7 @@ import { HEADLINE } from './verdict.js';
 
 const [bar, rail, main, drawer] = ['header', 'nav', 'main', 'footer'].map(tag => /** @type {HTMLElement} */ (document.querySelector(`body > ${tag}`)));
 const open = outlet();
+let entered = '';
 /** @type {import('./cluster.js').Cluster | null} */
 let cluster = null;
 /** @type {Set<string>} */
@@ -52,15 +53,14 @@ function draw() {
 	const [key, page] = pageAt(path());
 	main.classList.toggle('old', watch.seen.lost);
 	show(main, [watch.seen.lost && lost(), jobLine(), h('div', { class: 'page', 'data-key': key }, ...open(key, page)(cluster))]);
+	if (key !== entered) enter(key);
 	show(drawer, [activity(cluster)]);
 	drawDialogs();
 }
 
-/** The focus goes to a new page, but stays on a row of tabs. */
-function navigated() {
-	const before = main.lastChild;
-	draw();
-	if (main.lastChild === before) return;
+/** The focus goes to a new page, but stays on a row of tabs. @param {string} key */
+function enter(key) {
+	entered = key;
 	main.scrollTo(0, 0);
 	if (!main.contains(document.activeElement)) main.focus();
 }
@@ -90,7 +90,7 @@ function changed(seen) {
 }
 
 app.draw = draw;
-window.addEventListener('hashchange', navigated);
+window.addEventListener('hashchange', draw);
 followJob(drawSoon);
 const watch = look(changed);
 logOutWhenIdle();

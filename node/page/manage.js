@@ -29,7 +29,7 @@ const general = cluster => [
 	topic(
 		'Updates',
 		'operate.md#install-updates',
-		`This node has Ringlet ${cluster.version}. During an update each node restarts in turn, and its guests migrate.`,
+		'Each node restarts in turn, and its guests migrate. A new release of Ringlet comes from its base ISO.',
 		button('Install updates …', () => propose('Install updates', 'Install', ['update'])),
 		button('Media and releases …', () => media(cluster)),
 	),

@@ -11,6 +11,7 @@ import { card, empty, link, pageHeader, properties, table, tabs } from './layout
 import { logsOf } from './logs.js';
 import { help } from './manual.js';
 import { nodeBadge, usage } from './nodes.js';
+import { releaseOf } from './release.js';
 import { run } from './ringctl.js';
 import { findingsCard } from './verdict.js';
 import { size, speed } from './words.js';
@@ -96,7 +97,7 @@ function summary(n, cluster) {
 	const guests = cluster.guests.filter(g => g.on === n.name && g.state === 'running');
 	const facts = properties({
 		Address: n.address,
-		Release: n.status?.version,
+		Release: releaseOf(n),
 		'Volumes in use': cluster.volumes.filter(v => v.on === n.name).map(v => v.name).join(', ') || 'none',
 		'Running guests': guests.length ? guests.flatMap((g, i) => [i > 0 && ', ', link(g.name, ['guests', g.name])]) : 'none',
 	});

@@ -3,6 +3,7 @@
 import { h } from './dom.js';
 import { meter } from './figures.js';
 import { card, link, pageHeader, table } from './layout.js';
+import { releaseOf } from './release.js';
 import { nodeWords } from './ring.js';
 import { percent, size } from './words.js';
 
@@ -66,8 +67,9 @@ export const nodeCards = cluster =>
 const tally = (good, all, word) => h('td', { class: good < all && 'bad' }, all ? `${good} of ${all} ${word}` : '–');
 
 /** @param {Node} n */
-function row({ name, address, status }) {
-	const disks = status?.disks.filter(d => d.number) ?? [],
+function row(n) {
+	const { name, address, status } = n,
+		disks = status?.disks.filter(d => d.number) ?? [],
 		links = status ? [status.lan, ...status.cables.filter(c => c.here)] : [],
 		replicas = status?.volumes ?? [];
 	return h(
@@ -78,7 +80,7 @@ function row({ name, address, status }) {
 		tally(disks.filter(d => d.state === 'in-sync').length, disks.length, 'in sync'),
 		tally(links.filter(l => l.carrier).length, links.length, 'up'),
 		tally(replicas.filter(v => v.disk === 'UpToDate').length, replicas.length, 'up to date'),
-		h('td', {}, status?.version ?? '–'),
+		h('td', {}, releaseOf(n) ?? '–'),
 	);
 }
 

@@ -51,7 +51,7 @@ function alarmsTile(cluster) {
 
 /** @param {Cluster} cluster @returns {Tile} */
 function updatesTile(cluster) {
-	const tile = { more: `Ringlet ${cluster.version}`, to: ['settings', 'general'] };
+	const tile = { more: 'Check for updates', to: ['settings', 'general'] };
 	if (find(cluster, /^(updates-due|release-older|kernel-failed)$/).length) return { ...tile, mood: 'warn', value: 'Need attention' };
 	if (find(cluster, /^kernel-waiting$/).length) return { ...tile, mood: 'warn', value: 'Restart due' };
 	return ifProven(cluster, { ...tile, mood: 'good', value: 'None reported' });

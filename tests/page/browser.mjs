@@ -115,7 +115,7 @@ export function browser(program, more = []) {
 			await wait(`(l => { l.value = ${JSON.stringify(value)}; return l.selectedIndex >= 0 && l.dispatchEvent(new Event('change')); })(${list})`);
 		}
 		async function press(key) {
-			const how = key === 'Enter' ? { text: '\r', windowsVirtualKeyCode: 13 } : { text: key };
+			const how = key === 'Enter' ? { text: '\r', windowsVirtualKeyCode: 13 } : key.length === 1 && { text: key };
 			await tell('Input.dispatchKeyEvent', { type: 'keyDown', key, ...how });
 			await tell('Input.dispatchKeyEvent', { type: 'keyUp', key });
 		}

@@ -15,6 +15,8 @@ import { worlds } from './worlds.mjs';
 const here = new URL('.', import.meta.url).pathname,
 	top = resolve(here, '../..'),
 	page = process.env.PAGE ?? join(top, 'node/page');
+export const release = (await readFile(join(top, 'VERSION'), 'utf8')).trim();
+const isProgram = process.argv[1] === new URL(import.meta.url).pathname;
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.png': 'image/png', '.svg': 'image/svg+xml' };
 const POLICY =
 	"default-src 'self'; connect-src 'self' ws:; img-src 'self' data:; style-src 'self'; script-src 'self'; frame-ancestors 'none'";
@@ -178,6 +180,7 @@ function canned(name, words, say) {
 	if (all === 'ringctl backup list --json' && name !== 'stored')
 		return { exit: 1, message: 'backup: error: this cluster has none: its profile says nothing about it in [backup]' };
 	if (all === 'ringctl backup list --json') say(JSON.stringify({ backups }));
+	else if (all === 'ringctl --version') say(`ringctl ${release}\n`);
 	else if (all === 'ringlet here profile') say(profileOf(worlds[name]).join('\n'));
 	else if (all.startsWith('ringctl backup attached')) say(JSON.stringify({ attached }));
 	else if (all.startsWith('ringctl guest snapshots') && name === 'healthy') say(JSON.stringify({ volume: 'r1', live: true, snapshots }));
@@ -204,7 +207,7 @@ async function file(path, response) {
 	response.writeHead(data ? 200 : 404, {
 		'content-type': TYPES[extname(at)] ?? 'text/plain',
 		'content-security-policy': POLICY,
-		'cache-control': 'no-store',
+		'cache-control': isProgram ? 'no-store' : 'max-age=3600',
 	});
 	response.end(data);
 }
@@ -225,7 +228,7 @@ export const server = createServer(async (request, response) => {
 	response.end(`${JSON.stringify(end)}\n`);
 });
 
-if (process.argv[1] === new URL(import.meta.url).pathname)
+if (isProgram)
 	server.listen(Number(process.argv[2] ?? 9091), '127.0.0.1', () =>
 		console.log(`http://127.0.0.1:${server.address().port}/?world=${Object.keys(worlds).join(' or ')}`),
 	);

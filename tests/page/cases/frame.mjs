@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { says } from '../browser.mjs';
 import { ago } from '../../../node/page/words.js';
-import { first, server, tell } from '../serve.mjs';
+import { first, release, server, tell } from '../serve.mjs';
 import { see, shoot } from '../visit.mjs';
 
 const FITS = "[document.body, document.querySelector('main')].every(part => part.scrollWidth <= innerWidth)";
@@ -41,7 +41,7 @@ async function addresses() {
 		menuShows = "document.querySelector('body > nav').checkVisibility()";
 	for (const text of ['Set up backups', 'Reach nobody', '3 days ago']) await page.wait(says(text));
 	await page.click('Menu');
-	await page.wait(menuShows);
+	await page.wait(says(`Ringlet ${release}`)); // not the release that installed the node
 	await page.click('Nodes');
 	await page.wait(`!${menuShows} && ${says('3 of 3 online')} && document.activeElement.matches('main')`);
 	for (const label of ['node1', 'Disks', 'Network']) await page.click(label);
@@ -153,6 +153,8 @@ async function lost() {
 	server.close();
 	server.closeAllConnections();
 	await page.wait(says('node1 does not answer any more, or your login has ended. Log in again, or go on with node2 node3'));
+	await page.close();
+	page.faults.length = 0;
 	server.listen(port, '127.0.0.1');
 }
 

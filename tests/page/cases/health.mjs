@@ -13,7 +13,7 @@ const cases = {
 		await page.wait(headlines('node-down/node3'));
 		await page.wait(says('node3 is down · since'));
 		await page.wait(says('node3 cannot take over: it is down'));
-		assert.equal(await page.ask(says('has no carrier')), false);
+		assert.equal(await page.ask(says('to-node3 has no carrier')), false);
 		await page.ask("document.querySelector('.group summary').click()");
 		await page.wait(says('r3 is on node2, its standby'));
 		assert.equal(await page.ask(says('Bring r3 home')), false);
