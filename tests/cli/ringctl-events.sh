@@ -46,6 +46,15 @@ if [ "$(cat /proc/self/loginuid)" = 4294967295 ]; then
 	is 1 '.events[2].text | startswith("ringctl disk fail 9 --root node1 (from 192.0.2.9): ")' true
 	! grep -r secret node1/$spool || fail "a secret is recorded"
 	is 2 .events '[]'
+
+	# A shell is noted, also if its terminal goes away, and so is each command in it.
+	fresh
+	HOME=$PWD on 1 shell <<<"'$ringctl' disk fail 9 --root node1 2>/dev/null"
+	HOME=$PWD on 1 shell node1 <<<'kill -HUP $PPID; exec sleep 600'
+	HOME=$PWD on 1 shell node2 <<<'echo "on $NODE"' | grep -qx 'on node2' || fail "no shell on node2"
+	on 1 shell node9 2>/dev/null && fail "there is no such node"
+	is 1 '[.events[] | "\(.person) \(.code) \(.subject) \(.state)"] | sort' \
+		'["anna disk-fail 9 failed","anna shell node1 ok","anna shell node2 ok","anna shell node9 failed","anna shell null ok"]'
 fi
 
 # One round trip brings an event to each node. A second boot without a shutdown is a reset, and its alarm is not shown again.

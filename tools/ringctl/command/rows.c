@@ -147,6 +147,8 @@ static const struct row rows[] = {
 	{"yes", .help = "ask nothing"}, {"no-wait", .help = "do not wait for the rebuild"}, ROOT)},
 {"disk", "fail", "K|NAME", GROUP_NODES, cmd_disk_fail, OPTIONS(ROOT), .example = "3",
 	.purpose = "take a disk out of its arrays, to pull it", .more = "It refuses if an array would not survive."},
+{"shell", NULL, "[NODE]", GROUP_NODES, cmd_shell, OPTIONS(ROOT), .example = "node2",
+	.purpose = "open a root shell, which the events note"},
 {"scrub", NULL, "", GROUP_NODES, cmd_scrub, .purpose = "read this node's replicas, as happens once a month",
 	.more = "Each unreadable block is rewritten from the other node. Both must be up to date. Guests keep running. "
 		"If neither node can read a block, it gets zeros and its guest is named; --due only reports it.",
