@@ -82,8 +82,10 @@ function taskView(task) {
 
 /** @param {string} name of a guest @param {boolean} [ended] only one that has ended @returns {Task | undefined} */
 export function lastTask(name, ended = false) {
-	const about = (/** @type {string[]} */ [one, two, three]) =>
-		one === 'restore' ? two === name : ['guest', 'backup'].includes(one) && (three ?? (two === 'now' && name)) === name;
+	const about = (/** @type {string[]} */ [one, two, ...rest]) => {
+		if (one === 'guest' && ['start', 'stop', 'reboot', 'reset'].includes(two)) return rest.includes(name);
+		return one === 'restore' ? two === name : ['guest', 'backup'].includes(one) && (rest[0] ?? (two === 'now' && name)) === name;
+	};
 	const all = [...tasks.values()].filter(t => about(t.words) && (!ended || t.status !== null));
 	return all.sort((a, b) => b.begun - a.begun)[0];
 }

@@ -230,7 +230,3 @@ export function backupsPage() {
 		];
 	};
 }
-
-export { askAttached, askBackups };
-export const gone = () => location.assign('#/backups');
-export const backups = (/** @type {string} */ name, /** @type {Cluster} */ cluster) => h('div', { class: 'kept' }, rows(name, cluster));

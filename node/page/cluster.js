@@ -13,7 +13,7 @@ import { findingsOf, healthOf, isComplaint, toleranceOf } from './findings.js';
  * @typedef {{number: number, nodes: [string, string], carrier: boolean | null, mbit: number | null, volume: Volume | null}} Cable
  * @typedef {{name: string, volume: string | null, on: string | null, state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'failed' | 'changing' | 'unknown',
  *     pending: string | null, memory: number | null, cpus: number | null,
- *     stored: number | null, started: number | null, screen: boolean | null, load: LoadGuest | null}} Guest
+ *     stored: number | null, started: number | null, screen: boolean | null, note: string | null, load: LoadGuest | null}} Guest
  *     stored: when it was last backed up, seconds since 1970
  * @typedef {{name: string, self: string, nodes: Node[], ring: string[], cables: Cable[], volumes: Volume[], guests: Guest[], health: import('./findings.js').Health,
  *     quorate: boolean | null, findings: import('./findings.js').Finding[], canLose: import('./findings.js').Tolerance[], ups: StatusUps | null,
@@ -128,6 +128,7 @@ function guests(own, list) {
 			stored: seen?.stored ?? null,
 			started: listed?.started ?? null,
 			screen: listed?.screen ?? null,
+			note: listed?.note ?? null,
 			load: null,
 		};
 	});

@@ -91,20 +91,6 @@ export const allOff = () => ({
 /** @param {string} name @returns {Deed} */
 export const start = name => ({ title: `Start ${name}`, go: 'Start', words: ['guest', 'start', name], at_once: true });
 
-/** @param {string} name @returns {Deed} */
-export const stop = name => ({
-	title: `Shut down ${name}`,
-	go: 'Shut down',
-	words: ['guest', 'stop', name],
-	text: 'After its time limit, three minutes by default, it is switched off. Even a guest with autostart then stays off until you start it.',
-	choices: [
-		[
-			{ label: 'Shut it down', words: [] },
-			{ label: 'Switch it off at once', words: ['--force'] },
-		],
-	],
-});
-
 /** @param {string} name @param {string} volume @param {string[]} others @returns {Deed} */
 export const move = (name, volume, others) => ({
 	title: `Move ${name}`,

@@ -13,6 +13,7 @@ import { help } from './manual.js';
 import { nodeBadge, usage } from './nodes.js';
 import { releaseOf } from './release.js';
 import { run } from './ringctl.js';
+import { shell } from './terminal.js';
 import { findingsCard } from './verdict.js';
 import { size, speed } from './words.js';
 
@@ -133,6 +134,7 @@ export function nodePage(name, signal) {
 		Network: withStatus(network),
 		Events: eventsOf(name),
 		Logs: logsOf(name),
+		Shell: shell(name),
 	});
 	return cluster => {
 		[n] = cluster.nodes.filter(one => one.name === name);

@@ -2,6 +2,7 @@
 // Which page has which address.
 import { backupsPage } from './backups.js';
 import { eventsOf } from './events.js';
+import { guestPage } from './guest.js';
 import { guestsPage } from './guests.js';
 import { empty, link, pageHeader } from './layout.js';
 import { settingsPage } from './manage.js';
@@ -30,6 +31,7 @@ export const SECTIONS = {
 		title: 'Guests',
 		icon: 'M3 5h18v11H3zM12 16v4M8 20h8',
 		page: guestsPage,
+		item: guestPage,
 	},
 	nodes: {
 		title: 'Nodes',

@@ -1,138 +1,126 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A guest's screen (noVNC) and its serial console (xterm.js), whichever node it runs on. Both are loaded when first used.
-import { dialog } from './dialog.js';
-import { button, h } from './dom.js';
-import { isHere, run, there, tunnel } from './ringctl.js';
+// The connection to a guest's screen, by noVNC. It follows the guest through restarts and from node to node.
+import { chord } from './keyboard.js';
+import { pause } from './look.js';
+import { isHere, run, tunnel } from './ringctl.js';
 
-/** @typedef {import('./cluster.js').Cluster} Cluster */
-const FIRST = 5900; /* the port of screen :0 */
-const HERE = new URL('.', import.meta.url).pathname;
+/** @typedef {import('./keyboard.js').Chord} Chord */
+const FIRST_PORT = 5900; /* of display :0 */
+const RETRY = 500,
+	RETRY_MAX = 8000; /* ms; the pause doubles */
+const KEY_TIME = 30; /* ms: QEMU takes 20 for a press and release, and drops keys when its queue is full */
+const NOVNC = new URL('novnc/core/rfb.js', import.meta.url).pathname;
 
-/** A channel of Cockpit as a WebSocket of its own, for programs that want one. @param {object} options */
-function socket(options) {
-	const query = btoa(JSON.stringify({ payload: 'stream', binary: 'raw', ...options }));
+/** A channel of Cockpit as a WebSocket. Another node's screen comes through ssh. @param {string} node @param {number} port */
+function socket(node, port) {
+	const address = '127.0.0.1',
+		to = isHere(node) ? { port, address } : { spawn: tunnel(node, `${address}:${port}`) };
+	const query = btoa(JSON.stringify({ payload: 'stream', binary: 'raw', ...to }));
 	return new WebSocket(`${cockpit.transport.uri(`channel/${cockpit.transport.csrf_token}`)}?${query}`, 'binary');
 }
 
-/** The port of its screen on its node; null: it has none. @param {string} name @param {string | null} node */
+/** Asked before each connection, because the old port may now be another guest's. @param {string} name @param {string} node */
 async function portOf(name, node) {
 	const { out, err } = await run(node, ['virsh', '--connect', 'qemu:///system', 'vncdisplay', name]);
-	const display = /:(\d+)\s*$/.exec(out.trim());
-	if (!display && !/Failed to get VNC port/.test(err)) throw new Error(err || 'virsh does not know it');
-	return display && FIRST + Number(display[1]);
+	const display = /:(\d+)$/.exec(out.trim());
+	if (!display) throw new Error(err.replace(/^error: /gm, '') || `${node} does not answer`);
+	return FIRST_PORT + Number(display[1]);
 }
 
-/** Another node's screen comes through ssh. @param {string | null} node @param {number} port */
-function wire(node, port) {
-	const address = '127.0.0.1';
-	if (isHere(node)) return socket({ port, address });
-	return socket({ spawn: tunnel(node, `${address}:${port}`) });
-}
-
-/** @param {string} name @param {Cluster} cluster */
-export async function screen(name, cluster) {
-	const node = cluster.guests.find(g => g.name === name)?.on ?? null,
-		place = h('div', { class: 'screen' });
+export class Screen {
+	/** @type {string | null} */
+	node = null;
+	connected = false;
+	error = '';
+	/** What is being typed. @type {{label: string, done: number, all: number} | null} */
+	typing = null;
 	/** @type {any} */
-	let rfb = null;
-	let said = 'Connecting …';
-	const small = () => ({ class: 'small', disabled: !rfb });
-	const content = () => [
-		h('p', { class: 'quiet', role: 'status' }, said),
-		h(
-			'div',
-			{ class: 'deeds' },
-			button('Ctrl+Alt+Del', () => rfb.sendCtrlAltDel(), small()),
-			button('Full screen', () => place.requestFullscreen(), small()),
-		),
-	];
-	const self = dialog(name, content, { wide: true, closed: () => rfb?.disconnect() });
-	self.element.append(place);
-	const say = (/** @type {string} */ text) => {
-		said = text;
-		self.draw();
-	};
-	try {
-		const port = await portOf(name, node);
-		if (port === null) {
-			self.close();
-			await terminal(name, 'This guest has no screen, only a serial line. ');
-			return;
+	#rfb = null;
+	#attempt = 0;
+
+	/** @param {string} name of the guest @param {HTMLElement} place @param {() => void} changed */
+	constructor(name, place, changed) {
+		this.name = name;
+		this.place = place;
+		this.changed = changed;
+	}
+
+	/** A dead node closes no connection, so the caller says where the guest runs. @param {string | null} node null: nowhere */
+	follow(node) {
+		if (node === this.node) return;
+		this.#attempt++;
+		this.#rfb?.disconnect();
+		this.#rfb = null;
+		this.node = node;
+		this.connected = false;
+		this.error = '';
+		if (node) this.#connect(node, RETRY);
+	}
+
+	/** @param {string} node @param {number} delay until the next attempt */
+	async #connect(node, delay) {
+		const attempt = this.#attempt,
+			isWanted = () => attempt === this.#attempt;
+		try {
+			const { default: RFB } = await import(NOVNC),
+				port = await portOf(this.name, node);
+			if (!isWanted()) return;
+			const rfb = (this.#rfb = new RFB(this.place, socket(node, port)));
+			rfb.scaleViewport = true;
+			rfb.background = 'none';
+			rfb.addEventListener('connect', () => {
+				this.connected = true;
+				this.error = '';
+				delay = RETRY;
+				if (!document.activeElement?.matches('input, select, dialog *')) this.focus();
+				this.changed();
+			});
+			await new Promise(ended => rfb.addEventListener('disconnect', ended));
+		} catch (error) {
+			if (isWanted()) this.error = error instanceof Error ? error.message : String(error);
 		}
-		const { default: RFB } = await import(`${HERE}novnc/core/rfb.js`);
-		rfb = new RFB(place, wire(node, port));
-	} catch (error) {
-		say(`Its screen cannot be shown: ${error instanceof Error ? error.message : error}`);
-		return;
+		if (!isWanted()) return;
+		this.#rfb = null;
+		this.connected = false;
+		this.changed();
+		await pause(delay);
+		if (isWanted()) this.#connect(node, Math.min(2 * delay, RETRY_MAX));
 	}
-	rfb.scaleViewport = true;
-	rfb.addEventListener('connect', () => {
-		say(`On ${node}. What you type goes to the guest.`);
-		rfb.focus();
-	});
-	rfb.addEventListener('disconnect', () => {
-		rfb = null;
-		say('The guest has closed its screen.');
-	});
-}
 
-/** @returns {Promise<any>} xterm.js sets a global name */
-async function xterm() {
-	const page = /** @type {any} */ (window);
-	if (!page.Terminal) {
-		document.head.append(h('link', { rel: 'stylesheet', href: `${HERE}xterm/xterm.css` }));
-		await new Promise((done, fail) =>
-			document.head.append(
-				h('script', {
-					src: `${HERE}xterm/xterm.js`,
-					onload: done,
-					onerror: () => fail(new Error('xterm.js is not there')),
-				}),
-			),
-		);
+	focus() {
+		this.#rfb?.focus({ preventScroll: true });
 	}
-	return page.Terminal;
-}
 
-/** @param {string} name @param {string} [why] the console is shown */
-export async function terminal(name, why = '') {
-	const place = h('div', { class: 'terminal' });
-	/** @type {CockpitChannel | null} */
-	let channel = null;
-	/** @type {any} */
-	let shown = null;
-	let said = `${why}A guest that uses its serial line shows its login after Enter.`;
-	const self = dialog(`${name}: serial console`, () => [h('p', { class: 'quiet', role: 'status' }, said)], {
-		wide: true,
-		closed: () => {
-			channel?.close();
-			shown?.dispose();
-		},
-	});
-	self.element.append(place);
-	try {
-		const Terminal = await xterm(),
-			size = { rows: 28, cols: 100 };
-		shown = new Terminal({ ...size, cursorBlink: true });
-		shown.open(place);
-		const open = (channel = cockpit.channel({
-			payload: 'stream',
-			spawn: there(null, ['ringctl', 'guest', 'console', name]),
-			pty: true,
-			environ: ['TERM=xterm-256color'],
-			window: size,
-		}));
-		open.addEventListener('message', (_, data) => shown.write(data));
-		open.addEventListener('close', (_, how) => {
-			said = how.message || how.problem || 'The console is closed.';
-			self.draw();
-		});
-		(shown.onData ? shown.onData.bind(shown) : (/** @type {any} */ take) => shown.on('data', take))(
-			(/** @type {string} */ data) => open.send(data),
-		);
-		shown.focus();
-	} catch (error) {
-		said = `The console cannot be shown: ${error instanceof Error ? error.message : error}`;
-		self.draw();
+	/** @param {Chord} keys */
+	press(keys) {
+		for (const [code, keysym] of keys) this.#rfb?.sendKey(keysym, code, true);
+		for (const [code, keysym] of [...keys].reverse()) this.#rfb?.sendKey(keysym, code, false);
+	}
+
+	/**
+	 * Ends with the connection: the rest of a password must not reach whatever the screen shows next.
+	 * @param {string} label @param {Chord[]} chords @param {number} [time] ms for a key
+	 * @returns {Promise<boolean>} false: the connection has broken
+	 */
+	async type(label, chords, time = KEY_TIME) {
+		const rfb = this.#rfb,
+			typing = (this.typing = { label, done: 0, all: chords.length });
+		/* QEMU leaves Caps Lock to noVNC, which corrects it only for real keys. */
+		if (rfb?._remoteCapsLock) this.press(chord('CapsLock'));
+		while (this.typing === typing && typing.done < typing.all && this.connected && rfb === this.#rfb) {
+			if (typing.done % 4 === 0) this.changed();
+			const keys = chords[typing.done++];
+			this.press(keys);
+			await pause(time * keys.length);
+		}
+		if (this.typing !== typing) return true;
+		this.stopTyping();
+		return typing.done === typing.all;
+	}
+
+	stopTyping() {
+		if (!this.typing) return;
+		this.typing = null;
+		this.changed();
 	}
 }

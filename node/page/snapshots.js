@@ -4,6 +4,7 @@ import { STATES } from './backups.js';
 import { perform } from './confirm.js';
 import { wrongName } from './deeds.js';
 import { button, h } from './dom.js';
+import { card, empty } from './layout.js';
 import { ago } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./cluster.js').Guest} Guest @typedef {import('./deeds.js').Deed} Deed */
@@ -80,12 +81,9 @@ export function snapshots({ name, state }, known, cluster, shown) {
 			act('Delete', drop(name, one)),
 		);
 	};
-	return h(
-		'section',
-		{ class: 'kept', 'aria-label': 'Snapshots' },
-		able
-			? h('p', {}, button('Take a snapshot …', () => perform(take(name, all))))
-			: h('p', { class: 'quiet' }, `${known.volume} has ext4, so ${name} has to be off for a snapshot or a clone.`),
-		all.length > 0 ? h('ul', {}, all.map(row)) : h('p', { class: 'quiet' }, `${name} has no snapshots.`),
+	return card(
+		['Snapshots', able && button('Take a snapshot …', () => perform(take(name, all)), { class: 'small' })],
+		!able && h('p', { class: 'quiet' }, `${known.volume} has ext4, so ${name} has to be off for a snapshot or a clone.`),
+		all.length > 0 ? h('ul', { class: 'kept' }, all.map(row)) : empty(`${name} has no snapshots.`),
 	);
 }

@@ -81,7 +81,7 @@ function record(node, text, changed) {
 	const line = typeof entry.MESSAGE === 'string' ? entry.MESSAGE : '';
 	if (entry.SYSLOG_IDENTIFIER !== NAME && entry.SYSLOG_FACILITY === DAEMON) return;
 	const id = entry.SYSLOG_IDENTIFIER === NAME ? entry._SYSTEMD_UNIT : `${node} ${entry._PID}`;
-	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!storage (?:upload|delete --partial) |guest (?:console|snapshots) )(.*)/.exec(line) ?? [];
+	const [, who, from, command] = /^(\S+(?: from (\S+))?)[\w ]*: ringctl (?!shell\b|storage (?:upload|delete --partial) |guest (?:console|snapshots) )(.*)/.exec(line) ?? [];
 	const task = tasks.get(id);
 	if (BEGIN.test(line)) {
 		outlive(add(id, node, line.replace(BEGIN, ''), at), entry._PID, changed);

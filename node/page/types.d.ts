@@ -70,7 +70,7 @@ interface BackupDestination { to: string; verified: number | null; errors: boole
 interface BackupStatus extends BackupDestination { at: string; copy?: BackupDestination | null; guests: { name: string; excepted: boolean }[] }
 interface ListedGuest {
 	name: string; volume: string | null; node: string | null; state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'unknown';
-	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null; screen?: boolean | null;
+	autostart: boolean | null; protected: boolean | null; memory: number | null; cpus: number | null; started?: number | null; screen?: boolean | null; note?: string | null;
 }
 interface ShownDisk { number: number; file: string | null; bus: string | null; size: number | null; used: number | null }
 interface ShownCard { number: number; mac: string | null; model: string | null; bridge: string | null; plugged: boolean }

@@ -43,18 +43,19 @@ export async function task(page, ...labels) {
 	return last;
 }
 
-/** Each gives the last line of its task, and leaves the guest's dialog open. @param {Page} page @param {string} guest */
+/** Each gives the last line of its task, and leaves the guest's page open. @param {Page} page @param {string} guest */
 export function snapshotDeeds(page, guest) {
 	async function deed(labels, go, name) {
 		await closeAll(page);
+		await page.go(`#/guests/${guest}/snapshots`);
 		for (const label of labels) await page.click(label);
 		if (name) await page.type('dialog:last-of-type input[type=text]', name);
 		return perform(page, go);
 	}
 	return {
-		snapshot: name => deed([guest, 'Snapshots', 'Take a snapshot …'], 'Take snapshot', name),
-		rollback: name => deed([guest, 'Snapshots', `Roll back: ${name}`], 'Roll back'),
-		clone: (name, snapshot) => deed(snapshot ? [guest, 'Snapshots', `Clone: ${snapshot}`] : [guest, 'Clone …'], 'Clone', name),
+		snapshot: name => deed(['Take a snapshot …'], 'Take snapshot', name),
+		rollback: name => deed([`Roll back: ${name}`], 'Roll back'),
+		clone: (name, snapshot) => deed(snapshot ? [`Clone: ${snapshot}`] : ['Clone …'], 'Clone', name),
 		start: () => deed([], `Start ${guest}`),
 	};
 }

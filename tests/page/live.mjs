@@ -35,17 +35,15 @@ async function logIn(address) {
 const closeAll = () => clicks.closeAll(page);
 const task = async (...labels) => console.log(await clicks.task(page, ...labels));
 const tasks = "[...document.querySelectorAll('.task')]";
-const runsOn = (guest, node) => page.wait(`document.querySelector('.running[data-key=${guest}] .where')?.innerText.includes('${node}')`);
+const terminalSays = text => page.wait(`document.querySelector('.tty .xterm-rows').textContent.includes('${text}')`);
 
 /** Its firmware has written something. */
 async function screen(guest, node) {
-	await page.click(`Screen of ${guest}`);
-	await page.wait(says(`On ${node}.`));
+	await page.wait(says(`Connected to ${guest} on ${node}`));
 	await page.wait(
 		"(c => c.width > 700 && c.getContext('2d').getImageData(0, 0, c.width, 100).data.some((b, i) => i % 4 === 0 && b))(document.querySelector('.screen canvas'))",
 	);
 	await page.shoot(`${folder}/screen-${node}.png`);
-	await closeAll();
 }
 
 const deeds = {
@@ -69,21 +67,35 @@ const deeds = {
 		await page.wait(`${tasks}.some(t => t.matches('.done') && t.textContent.includes('typed on node2 by root'))`);
 	},
 	async create() {
+		await page.go('#/guests');
 		await page.click('New guest');
 		await page.type('dialog input', 'web');
 		await page.choose(`${folder}/small.iso`);
 		await page.wait("[...document.querySelectorAll('dialog select')][1].value.endsWith('small.iso')");
 		for (const [n, value] of ['0.0625', '1', '1'].entries()) await page.type(`.three > :nth-child(${n + 1}) input`, value);
 		await task('Create');
-		await runsOn('web', 'node1');
 		await screen('web', 'node1');
 	},
+	/** It follows "create", whose console is still open. */
+	async migrated() {
+		await shell('migrate_web');
+		await screen('web', 'node3');
+	},
 	async serial() {
-		await page.click('guest2');
-		await page.click('Serial console');
-		await page.wait("document.querySelector('.terminal').textContent.includes('Connected')");
+		await page.go('#/guests/guest2/serial-console');
+		await terminalSays('Connected');
 		await page.shoot(`${folder}/serial.png`);
-		await closeAll();
+		await page.go('#/guests');
+	},
+	async shell() {
+		await page.go('#/nodes/node2/shell');
+		await terminalSays('#');
+		await page.type('.tty textarea', 'echo on-$HOSTNAME');
+		await page.press('Enter');
+		await terminalSays('on-node2');
+		await page.shoot(`${folder}/shell.png`);
+		await page.go('#/guests');
+		await shell('until_true 120 "the events have the shell" shell_is_noted');
 	},
 	/** The deeds that follow are hers. */
 	async admin() {

@@ -191,8 +191,7 @@ function canned(name, words, say) {
 	else if (all.startsWith('ringctl storage list')) say(stored(words[3]));
 	else if (words[0] === 'stat') say(name === 'empty' ? '100000 4096\n' : '1000 4096\n');
 	else if (words[0] === 'journalctl') say('Dec 23 16:02:11 kernel: ata2: SATA link down (SStatus 0 SControl 300)\n');
-	else if (words.includes('vncdisplay'))
-		return { exit: 1, message: 'error: Failed to get VNC port. Is this domain using VNC?' };
+	else if (words.includes('vncdisplay')) say('127.0.0.1:3\n\n');
 	return { exit: 0 };
 }
 
@@ -202,7 +201,9 @@ async function file(path, response) {
 			? join(page, 'index.html')
 			: path.endsWith('/base1/cockpit.js')
 				? join(here, 'cockpit.js')
-				: join(page, normalize(path).replace(/^\/cockpit\/@localhost\/ringlet\//, ''));
+				: path.endsWith('/rfb.js') && !process.env.PAGE
+					? join(here, 'rfb.js')
+					: join(page, normalize(path).replace(/^\/cockpit\/@localhost\/ringlet\//, ''));
 	const data = await readFile(at.replace(join(page, 'manual/'), `${top}/`)).catch(() => null);
 	response.writeHead(data ? 200 : 404, {
 		'content-type': TYPES[extname(at)] ?? 'text/plain',

@@ -21,6 +21,15 @@ strangers() {
 
 # --- for the deeds under Settings; they run beside a "||", where "set -e" does not hold
 
+migrate_web() {
+	mark "node1 is drained while the console of web is open"
+	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
+	ran_on guest1
+}
+shell_is_noted() {
+	on node1 ringctl events --json | jq -e '.events[] | select(.code == "shell" and .subject == "node2" and .person == "root")'
+}
+
 offer_update() {
 	offer good-update true
 	all_have 'cat /proc/sys/kernel/random/boot_id >/root/boot-before' || fail "a node does not answer"

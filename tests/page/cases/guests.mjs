@@ -1,37 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of guests, a guest's page, and the form for a new one.
 import assert from 'node:assert/strict';
+import { EventEmitter, on } from 'node:events';
 import { says } from '../browser.mjs';
-import { closeAll, snapshotDeeds } from '../clicks.mjs';
-import { rewrite, silent, tell } from '../serve.mjs';
+import { snapshotDeeds } from '../clicks.mjs';
+import { first, rewrite, silent, tell } from '../serve.mjs';
 import { see, shoot } from '../visit.mjs';
 
-const offers = (page, text) => page.ask(`[...document.querySelectorAll('dialog button')].some(b => b.textContent === '${text}')`);
+const offers = (page, text) => page.ask(`[...document.querySelectorAll('main button')].some(b => b.textContent === '${text}')`);
 const done = (page, words) => page.wait(`document.querySelector('.told')?.innerText === 'done: guest|${words}'`);
+const IMAGE = '[name=image]';
 const labelled = label => `[aria-label="${label}"]`;
 
 async function healthy() {
 	const page = await see('healthy#/guests');
-	await page.wait(says('5 of 6 run'));
+	await page.wait(says('5 of 6 running'));
 	assert.equal(await page.ask('document.title'), 'demo: healthy');
 	await page.click('Start trial');
 	await page.wait(says('trial runs'));
-
-	await page.click('Console of print-server'); // it has no screen
-	await page.wait(says('The console cannot be shown: xterm.js is not there'));
-	page.faults.length = 0;
-	await closeAll(page);
 
 	await page.click('New guest');
 	await page.type('dialog input', 'mail');
 	await page.wait(says('A guest of this name already exists.'));
 	await page.ask("document.querySelectorAll('dialog [name=system]')[1].click()");
-	await page.wait(says('Disk and network'));
+	await page.wait(says('virtio drivers'));
 	assert.equal(await page.ask("[...document.querySelectorAll('dialog .three input')].map(i => i.value).join()"), '4,2,64');
-	await page.choose(process.execPath);
-	await page.wait(says('not enough room on r1'));
-	assert.deepEqual(page.faults, []);
-	await page.close();
 }
 
 /** Figures, the search, and a guest's own view. */
@@ -42,25 +35,20 @@ async function daily() {
 	await page.wait("document.querySelector('.guest:last-child').dataset.key === 'trial'");
 	const address = await page.ask("document.querySelector('[data-key=print-server] .state').innerText");
 	for (const key of ['/', ...address, 'Enter']) await page.press(key);
-	await page.wait("document.querySelector('dialog h2').innerText === 'print-server' && document.querySelectorAll('figure').length === 4");
-	const memory = part => page.ask(`document.querySelectorAll('figure')[1].querySelector('${part}').innerText`);
-	assert.equal(await memory('p'), `at most ${await memory('span')}`); // the history does not have the present figure yet
+	await page.wait("document.querySelector('main h1').innerText === 'print-server' && document.querySelectorAll('figure').length >= 4");
 	await shoot(page, 'guest');
-	await page.click('Settings');
+	await page.click('Hardware');
 	await page.type(labelled('Memory'), '4');
 	await page.press('Enter');
 	await done(page, 'set|print-server|--memory|4096M');
-	assert.deepEqual([await offers(page, 'Screen'), await offers(page, 'Eject …')], [false, false]);
+	assert.equal(await offers(page, 'Eject …'), false);
 	assert.equal(await page.ask(`document.querySelector('${labelled('Firmware')}')`), null); // it runs
-	await closeAll(page);
+	await page.go('#/guests');
 
-	await page.ask("(i => { i.value = ''; i.oninput({ target: i }); })(document.querySelector('.guests input'))");
 	await page.click('trial');
-	await page.click('Settings');
+	await page.click('Hardware');
 	for (const [field, value, go, words] of [
-		['CD', '/srv/r1/iso/virtio-win.iso', 'Insert: CD', '--iso|/srv/r1/iso/virtio-win.iso'],
 		['Boot device 1', 'cd1', 'Save: Boot order', '--boot|cd1,disk1'],
-		['Card 2', 'br0', 'Add: Card 2', '--network|2=br0'],
 		['Starts after', 'mail', 'Save: Starts after', '--after|mail'],
 		['Backups, snapshots', 'off', 'Save: Backups, snapshots', '--freeze|off'],
 	]) {
@@ -70,7 +58,7 @@ async function daily() {
 	}
 	assert.equal(await offers(page, 'Eject …'), true);
 	await shoot(page, 'settings');
-	await closeAll(page);
+	await page.go('#/guests');
 
 	const deeds = snapshotDeeds(page, 'web');
 	silent.add('ringctl guest snapshots web --json'); // it is asked again
@@ -78,7 +66,7 @@ async function daily() {
 	assert.match(await deeds.rollback('before'), /guest.rollback.web.before.--yes$/);
 	assert.match(await deeds.rollback('installed'), /--yes.--force$/);
 	assert.match(await deeds.clone('twin', 'before'), /guest.clone.web.twin.--snapshot.before$/);
-	await closeAll(page);
+	await page.go('#/guests');
 
 	/* A switch-over that was typed logs its end twice. */
 	for (const [facility, text] of [['10', 'root: ringctl home r1'], ['10', 'r1 is home'], ['3', 'home r1: r1 is home'], ['10', 'end 0']])
@@ -88,17 +76,14 @@ async function daily() {
 	await page.ask(`${typed}.querySelector('summary').click()`);
 	assert.equal(await page.ask(`${typed}.innerText.match(/r1 is home/g).length`), 1);
 	await shoot(page, 'tasks');
-	assert.deepEqual(page.faults, []);
-	await page.close();
 }
 
 /** What needs a guest that is off, and what does not. */
 async function changes() {
 	await rewrite('healthy', 'guest show web --json', /"after": *null/, '"after": "files"');
 	const page = await see('healthy#/guests'),
-		asked = 'dialog:last-of-type input[type=text]',
-		alone = "document.querySelectorAll('dialog').length === 1";
-	for (const label of ['web', 'Settings']) await page.click(label);
+		asked = 'dialog:last-of-type input[type=text]';
+	for (const label of ['web', 'Hardware']) await page.click(label);
 	for (const [field, words] of [['Size of disk 1', '--disk|1=61440M'], ['Start delay', '--start-delay|60']]) {
 		await page.type(labelled(field), '60');
 		await page.click(`Save: ${field}`);
@@ -106,15 +91,12 @@ async function changes() {
 	}
 	assert.deepEqual([await offers(page, 'Rename …'), await offers(page, 'Add a TPM …')], [false, false]);
 	await shoot(page, 'running');
-	await closeAll(page);
+	await page.go('#/guests');
 
-	for (const label of ['trial', 'Settings', 'Add a TPM …']) await page.click(label);
+	for (const label of ['trial', 'Hardware', 'Add a TPM …']) await page.click(label);
 	await shoot(page, 'tpm');
 	await page.click('Add TPM');
 	await done(page, 'set|trial|--tpm');
-	await page.type(labelled('Disk 2'), '1');
-	await page.click('Add: Disk 2');
-	await done(page, 'set|trial|--disk|2=1024M');
 	await page.click('Remove disk 3');
 	assert.ok(await page.ask("document.querySelector('dialog:last-of-type .main').disabled"));
 	await page.type(asked, 'trial');
@@ -127,16 +109,14 @@ async function changes() {
 	await page.type(asked, 'shop');
 	await shoot(page, 'rename');
 	await page.click('Rename');
-	await page.wait(`${alone} && document.querySelector('dialog h2').innerText === 'shop'`);
-	assert.deepEqual(page.faults, []);
-	await page.close();
+	await page.wait("location.hash === '#/guests/shop/hardware'");
 }
 
 async function cloud() {
 	const page = await see('healthy#/guests');
 	await page.click('New guest');
 	await page.type('dialog input', 'wiki');
-	await page.pick('dialog label:nth-of-type(3) select', '/srv/r1/iso/debian-13-genericcloud-amd64.qcow2');
+	await page.pick(IMAGE, '/srv/r1/iso/debian-13-genericcloud-amd64.qcow2');
 	await page.type('[name=ip]', '192.0.2.50');
 	assert.equal(await page.ask("document.querySelector('dialog form').checkValidity()"), false);
 	await shoot(page, 'cloud');
@@ -144,13 +124,12 @@ async function cloud() {
 		await page.type(`[name=${key}]`, value);
 	await page.click('Create');
 	await page.wait("document.querySelector('.task.done .what').title.endsWith('--ip 192.0.2.50/24 --gateway 192.0.2.9 --dns 192.0.2.8 --user ann')");
-	for (const label of ['web', 'Clone …']) await page.click(label);
+	await page.go('#/guests/web');
+	await page.click('Clone …');
 	await page.type('[name=ip]', '192.0.2.51/24');
 	await shoot(page, 'clone');
 	await page.click('Clone');
 	await done(page, 'clone|web|web-clone|--ip|192.0.2.51/24');
-	assert.deepEqual(page.faults, []);
-	await page.close();
 }
 
 /** Typed commands are known only from the audit log. A guest may be busy, or wait, without any task. */
@@ -181,8 +160,118 @@ async function audited() {
 	await page.wait(says('waits for another guest'));
 	assert.deepEqual([await offers(page, 'Start'), await offers(page, 'Shut down …')], [true, true]);
 	await shoot(page, 'waiting');
-	await rewrite('healthy', 'guest list --json', '"waiting"', '"running"');
-	await page.close();
 }
 
-export default { healthy, daily, changes, cloud, audited };
+/** Tasks do not run; the page gets this error, if any. @returns {() => Promise<string>} the words of the next one */
+function catchTasks(message) {
+	const begun = new EventEmitter(),
+		all = on(begun, 'task');
+	first.answer = argv => {
+		const words = /systemd-run .* sh ringctl (.*)/.exec(argv.join(' '))?.[1];
+		return words && begun.emit('task', words) ? { exit: message ? 1 : 0, message } : null;
+	};
+	return async () => (await all.next()).value[0];
+}
+
+/** In any order of clicks, the form keeps what was entered, and sends what it shows. */
+async function createInAnyOrder() {
+	let seed = Number(process.env.RINGLET_SEED ?? 1) || 1;
+	const any = list => list[(seed = (seed * 48271) % 2147483647) % list.length];
+	const page = await see('healthy#/guests'),
+		next = catchTasks('not now');
+	const isos = ['Win11_25H2_English_x64.iso', 'debian-13.2.0-amd64-netinst.iso', 'virtio-win.iso'].map(file => `/srv/r1/iso/${file}`);
+	const read = `(f => ({ windows: f.system[1].checked, memory: f.memory.value, cpus: f.cpus.value, disk: f.disk.value,
+		image: f.image.value, drivers: f.drivers?.value }))(document.querySelector('dialog form'))`;
+	for (let round = 0; round < 6; round++) {
+		const entered = {};
+		const steps = [
+			() => page.ask(`document.querySelectorAll('[name=system]')[${Number((entered.windows = any([true, false])))}].click()`),
+			() => page.pick(IMAGE, (entered.image = any(['', ...isos]))),
+			(key = any(['memory', 'cpus', 'disk'])) => page.type(`[name=${key}]`, (entered[key] = any(['1', '3', '40']))),
+			async () => (await page.ask(read)).windows && page.pick('[name=drivers]', any(['', isos[2]])),
+		];
+		await page.click('New guest');
+		await page.type('dialog input', 'new');
+		for (let step = 0; step < 6; step++) {
+			await (round === 0 && step < 2 ? steps[step] : any(steps))();
+			const shown = await page.ask(read),
+				{ windows, memory, cpus, disk, image, drivers } = shown;
+			assert.deepEqual(shown, { ...shown, ...entered });
+			await page.click('Create');
+			const system = windows ? ` --windows --firmware secure --tpm ${drivers ? `--drivers ${drivers}` : '--bus sata --nic e1000e'}` : '';
+			assert.equal(await next(), `guest create new --volume r1 --memory ${memory * 1024}M --cpus ${cpus} --disk ${disk}G${image && ` --iso ${image}`}${system}`);
+		}
+		await page.click('Cancel');
+	}
+}
+
+/** A guest that the search hides, or whose state does not fit, is left alone. */
+async function power() {
+	const page = await see('healthy#/guests'),
+		next = catchTasks();
+	await page.wait(says('5 of 6 running'));
+	await page.ask(`document.querySelector('${labelled('Select all')}').click()`);
+	for (const label of ['Shut down 5 guests', 'Shut down']) await page.click(label);
+	assert.equal(await next(), 'guest stop accounting files mail print-server web');
+	await page.wait("!document.querySelector('dialog')");
+	await page.type('main [type=search]', 'node1');
+	for (const label of ['Reboot 2 guests', 'Reboot']) await page.click(label);
+	assert.equal(await next(), 'guest reboot files web');
+	await page.click('web');
+	for (const [action, words] of [['Reset', 'reset web'], ['Power off', 'stop web --force']]) {
+		for (const label of [`${action} …`, action]) await page.click(label);
+		assert.equal(await next(), `guest ${words}`);
+	}
+}
+
+async function hotplug() {
+	await rewrite('healthy', 'guest show web --json', /"bus": *"virtio"/, '"bus": "sata"');
+	const page = await see('healthy#/guests/web/hardware'),
+		next = catchTasks();
+	await page.click('Add disk …');
+	await page.wait(says('only with the virtio drivers'));
+	await page.type('[name=disk]', '1.5');
+	await page.press('Enter');
+	assert.equal(await next(), 'guest set web --disk 2=1536M --bus 2=virtio');
+	await page.click('Add network adapter …');
+	await page.pick('[name=nic]', 'e1000e');
+	await page.click('Add');
+	assert.equal(await next(), 'guest set web --network 2=br0 --nic 2=e1000e');
+	await page.pick(labelled('Link of adapter 1'), 'down');
+	await page.click('Save: Link of adapter 1');
+	assert.equal(await next(), 'guest set web --link 1=down');
+}
+
+/** A note stays text, and is not lost if it is refused. */
+async function note() {
+	const text = '--<img src=x> "Büro"\nsecond line',
+		sent = [];
+	first.answer = argv => (argv[2] === 'set' ? { exit: sent.push(argv[4]) % 2, message: 'web is busy' } : null);
+	await rewrite('healthy', 'guest list --json', /("mail".*?"note":)null/, `$1${JSON.stringify(text)}`);
+	const page = await see('healthy#/guests');
+	await page.wait(says('--<img src=x> "Büro"'));
+	for (const label of ['web', 'Edit the note']) await page.click(label);
+	await page.type('textarea', text);
+	await page.click('Save');
+	await page.wait(says('web is busy'));
+	await page.click('Save');
+	assert.equal(await page.wait("document.querySelector('.guest-note').innerText"), text);
+	assert.deepEqual(sent, [`--note=${text}`, `--note=${text}`]);
+}
+
+async function backupsInList() {
+	const summary = 'web is being restored: 42 %, 9 min left';
+	await rewrite('healthy', 'status --json', /.*/s, text => {
+		const status = JSON.parse(text);
+		status.guests.find(g => g.name === 'mail').stored = Date.now() / 1000 - 7300;
+		status.findings.push({ id: 'guest-restoring/web', code: 'guest-restoring', subject: 'web', state: 'bad', urgency: 'warning', involves: [], percent: 42, summary });
+		return JSON.stringify(status);
+	});
+	const page = await see('healthy#/guests', { width: 390 });
+	assert.equal(await page.wait("document.querySelector('[data-key=web] progress').value"), 42);
+	await page.wait(says(summary));
+	assert.equal(await page.ask("document.querySelector('[data-key=mail] .stored').innerText"), '2 h ago');
+	await shoot(page, 'restoring');
+}
+
+export default { healthy, daily, changes, cloud, audited, createInAnyOrder, power, hotplug, note, backupsInList };

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A guest's settings, changed in place. Each line is a form of its own; what ringctl would refuse now is only shown.
+// A guest's hardware and settings, changed in place. Each line is a form of its own; what ringctl would refuse now is only shown.
 import { lastTask } from './activity.js';
 import { perform } from './confirm.js';
-import { networkName, progress } from './create.js';
+import { networkName } from './create.js';
 import * as deeds from './deeds.js';
-import { drawDialogs } from './dialog.js';
-import { button, h, typed } from './dom.js';
-import { images, upload } from './images.js';
+import { dialog } from './dialog.js';
+import { button, embed, field, h, typed } from './dom.js';
+import { baseName, fileChooser } from './files.js';
+import { card } from './layout.js';
+import { redraw } from './router.js';
 import { size } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./dom.js').Child} Child @typedef {string[][]} Options each a value and its words */
@@ -18,17 +20,15 @@ import { size } from './words.js';
  * @property {Options} [options] without them it is a number
  * @property {{min: number, max?: number, step?: string}} [range]
  * @property {string} [unit]
- * @property {string} [go] the button; default: Save
  * @property {boolean} [fixed] it cannot be changed now
  * @property {(value: string) => string | false} [warns] asks first, with these words
  */
 const GIB = 2 ** 30,
-	MOST = 8; /* disks, and cards */
+	MOST = 8; /* disks, and adapters */
 const plain = (/** @type {string[]} */ words) => words.map(word => [word, word]);
 const BUSES = plain(['virtio', 'scsi', 'sata']),
 	MODELS = plain(['virtio', 'e1000e', 'e1000', 'vmxnet3', 'rtl8139']);
 const FIRMWARES = Object.entries({ bios: 'BIOS', uefi: 'UEFI', secure: 'UEFI with Secure Boot' });
-const fileName = (/** @type {string} */ path) => path.replace(/.*\//, '');
 const mebibytes = (/** @type {string} */ gib) => `${Math.round(Number(gib) * 1024)}M`;
 /** Rounded up, so that a disk that is saved as it is shown does not shrink. @param {number | null} bytes */
 const gibibytes = bytes => String(Math.ceil(((bytes ?? 0) / GIB) * 10000) / 10000);
@@ -59,16 +59,16 @@ function forms(name) {
 			known = options?.find(([one]) => one === value);
 		const change = (/** @type {string} */ to) => {
 			drafts.set(label, { of: value, text: to });
-			drawDialogs();
+			redraw();
 		};
 		const onsubmit = (/** @type {Event} */ event) => {
 			const [verb, ...rest] = c.words(text);
 			event.preventDefault();
 			if (text === value) return;
 			const warning = c.warns?.(text);
-			if (options && (c.go || warning)) drafts.delete(label);
+			if (warning) drafts.delete(label);
 			const how = warning ? { text: warning, grave: true } : { at_once: true };
-			perform({ title: `${label} of ${name}`, go: c.go ?? 'Save', words: ['guest', verb, name, ...rest], ...how });
+			perform({ title: `${label} of ${name}`, go: 'Save', words: ['guest', verb, name, ...rest], ...how });
 		};
 		if (c.fixed) return h('span', {}, known?.[1] ?? [value, c.unit].join(' '));
 		const single = options
@@ -80,7 +80,7 @@ function forms(name) {
 			{ onsubmit, 'data-key': `${label} ${value}` },
 			fields ? fields(text, change) : single,
 			c.unit,
-			text !== value && h('button', { class: 'small main', disabled: busy, 'aria-label': `${c.go ?? 'Save'}: ${label}` }, c.go ?? 'Save'),
+			text !== value && h('button', { class: 'small main', disabled: busy, 'aria-label': `Save: ${label}` }, 'Save'),
 		);
 	};
 }
@@ -132,42 +132,81 @@ function disks(g, form, fixed) {
 			removes && file && button('Remove …', remove, { class: 'small', 'aria-label': `Remove disk ${d.number}` }),
 		);
 	};
-	let next = 1; /* a removed disk leaves a gap */
-	const taken = g.disks.map(d => d.number);
-	while (taken.includes(next)) next++;
-	const add = (/** @type {string} */ to) => ['set', '--disk', `${next}=${mebibytes(to)}`];
-	const range = { min: 0.01, step: 'any' };
-	return [
-		...g.disks.map(one),
-		!fixed && taken.length > 0 && next <= MOST && line('New disk', form({ label: `Disk ${next}`, value: '', unit: 'GiB', range, go: 'Add', words: add })),
-	];
+	return g.disks.map(one);
 }
 
-/** @param {ShownGuest} g @param {Form} form @param {boolean} fixed @param {StatusNetwork[]} networks */
-function cards(g, form, fixed, networks) {
-	const options = networks.map(n => [n.bridge, networkName(n)]);
-	const one = (/** @type {ShownCard} */ c) => {
-		const k = `${c.number}=`,
-			value = c.plugged ? (c.bridge ?? 'other') : 'unplugged';
-		const all = [...options, ['none', 'remove this card']],
-			warns = (/** @type {string} */ to) => to === 'none' && `Removes card ${c.number}, which has the address ${c.mac}.`;
+/** Its node's release adds devices while it runs, and sets links. @param {ShownGuest} g */
+const hasHotplug = g => g.note !== undefined;
+
+/** @param {ShownGuest} g @param {Form} form @param {boolean} fixed @param {Options} networks */
+function adapters(g, form, fixed, networks) {
+	const live = !fixed || (g.state === 'running' && hasHotplug(g)),
+		links = Object.entries({ up: 'connected', down: 'disconnected' });
+	return g.cards.map(({ number, bridge, model, mac, plugged }) => {
+		const k = `${number}=`,
+			name = `adapter ${number}`,
+			value = plugged || hasHotplug(g) ? (bridge ?? 'other') : 'disconnected';
+		const words = ['guest', 'set', g.name, '--network', `${k}none`],
+			remove = () => perform({ title: `Remove ${name} of ${g.name}`, go: 'Remove', text: `It has the address ${mac}.`, grave: true, words });
 		return line(
-			`Card ${c.number}`,
-			form({ label: `Network of card ${c.number}`, value, options: all, fixed, warns, words: set('--network', k) }),
-			form({ label: `Model of card ${c.number}`, value: c.model ?? '', options: MODELS, fixed, words: set('--nic', k) }),
-			h('span', { class: 'quiet' }, c.mac),
+			`Network ${name}`,
+			form({ label: `Network of ${name}`, value, options: networks, fixed: !live, words: set('--network', k) }),
+			hasHotplug(g) && form({ label: `Link of ${name}`, value: plugged ? 'up' : 'down', options: links, fixed: !live, words: set('--link', k) }),
+			form({ label: `Model of ${name}`, value: model ?? '', options: MODELS, fixed, words: set('--nic', k) }),
+			h('span', { class: 'quiet' }, mac),
+			!fixed && button('Remove …', remove, { class: 'small', 'aria-label': `Remove ${name}` }),
 		);
-	};
-	const next = g.cards.length + 1,
-		add = { label: `Card ${next}`, value: '', options: [['', 'choose a network'], ...options], go: 'Add' };
-	return [...g.cards.map(one), !fixed && next <= MOST && line('New card', form({ ...add, words: set('--network', `${next}=`) }))];
+	});
 }
+
+/**
+ * The button that adds a device. The name of each control is an option of `guest set`.
+ * @param {ShownGuest} g @param {string} kind @param {number} number @param {() => Child[]} fields
+ */
+function addButton(g, kind, number, fields) {
+	const title = `Add ${kind}`;
+	function ask() {
+		const onsubmit = (/** @type {Event} */ event) => {
+			event.preventDefault();
+			const words = [...new window.FormData(form)].flatMap(([option, value]) => [`--${option}`, `${number}=${option === 'disk' ? mebibytes(String(value)) : value}`]);
+			self.close();
+			perform({ title, go: 'Add', words: ['guest', 'set', g.name, ...words], at_once: true });
+		};
+		const form = h('form', { onsubmit }, fields(), h('footer', {}, button('Cancel', () => self.close()), h('button', { class: 'main' }, 'Add'))),
+			self = dialog(`${title} to ${g.name}`, () => [embed(form)]);
+	}
+	return number <= MOST && (g.state === 'stopped' || (g.state === 'running' && hasHotplug(g))) && button(`${title} …`, ask, { class: 'small' });
+}
+
+/** @param {ShownGuest} g @param {Options} options */
+const pluggable = (g, options) => options.filter(([name]) => g.state === 'stopped' || !['sata', 'e1000', 'rtl8139'].includes(name));
+
+/** @param {ShownGuest} g */
+function addDisk(g) {
+	const taken = g.disks.map(d => d.number),
+		bus = g.disks[0]?.bus ?? '';
+	let next = 1; /* a removed disk leaves a gap */
+	while (taken.includes(next)) next++;
+	const fields = () => [
+		field('Size, GiB', h('input', { type: 'number', name: 'disk', min: 0.01, step: 'any', required: true, autofocus: true })),
+		hasHotplug(g) && field('Bus', select(pluggable(g, BUSES), bus, { name: 'bus' })),
+		bus === 'sata' && g.state !== 'stopped' && h('p', {}, 'Windows sees this disk only with the virtio drivers. For a SATA disk, shut the guest down first.'),
+	];
+	return taken.length > 0 && addButton(g, 'disk', next, fields);
+}
+
+/** @param {ShownGuest} g @param {Options} networks */
+const addAdapter = (g, networks) =>
+	addButton(g, 'network adapter', g.cards.length + 1, () => [
+		field('Network', select(networks, 'br0', { name: 'network', autofocus: true })),
+		hasHotplug(g) && field('Model', select(pluggable(g, MODELS), g.cards[0]?.model ?? '', { name: 'nic' })),
+	]);
 
 /** A device that is chosen for one place changes places with the one that was there. @param {ShownGuest} g @param {Form} form */
 function boot(g, form) {
 	const of = (/** @type {{number: number}[]} */ list, /** @type {string} */ kind, /** @type {string} */ words) =>
 		list.map(({ number }) => [`${kind}${number}`, `${words} ${number}`]);
-	const devices = [...of(g.disks, 'disk', 'disk'), ...of(g.drives, 'cd', 'CD'), ...of(g.cards, 'card', 'card')];
+	const devices = [...of(g.disks, 'disk', 'disk'), ...of(g.drives, 'cd', 'CD'), ...of(g.cards, 'card', 'adapter')];
 	/** @param {string} text @param {(text: string) => void} change */
 	const places = (text, change) => {
 		const order = text.split(',').filter(Boolean);
@@ -177,7 +216,7 @@ function boot(g, form) {
 				next[i] = value;
 				change(next.filter(Boolean).join());
 			});
-			const options = i > 0 || !device ? [...devices, ['', i > 0 ? 'nothing more' : 'as the firmware likes']] : devices;
+			const options = i > 0 || !device ? [...devices, ['', i > 0 ? 'nothing more' : 'the firmware’s default']] : devices;
 			return select(options, device, { 'aria-label': `Boot device ${i + 1}`, onchange });
 		});
 	};
@@ -199,15 +238,15 @@ function startOrder(g, form, cluster) {
 /** @param {ShownGuest} g @param {Form} form @param {Cluster} cluster */
 function behaviour(g, form, cluster) {
 	const own = (/** @type {Control} */ c) => line(c.label, form(c));
-	const starts = Object.entries({ on: 'wherever its volume is in use', off: 'only by hand' }),
+	const starts = Object.entries({ on: 'on', off: 'off' }),
 		ends = Object.entries({ 'stay-off': 'it stays off', restart: 'it is started again' }),
 		freezes = Object.entries({ on: 'freeze its file systems', off: 'do not freeze its file systems' });
 	return [
-		own({ label: 'Starts', value: g.autostart ? 'on' : 'off', options: starts, fixed: !g.protected, words: to => ['autostart', to] }),
+		own({ label: 'Autostart', value: g.autostart ? 'on' : 'off', options: starts, fixed: !g.protected, words: to => ['autostart', to] }),
 		isCurrent(g) && startOrder(g, form, cluster),
 		own({ label: 'If it shuts itself down', value: g.on_shutdown, options: ends, words: set('--on-shutdown') }),
 		own({
-			label: 'Time to shut down',
+			label: 'Shutdown timeout',
 			value: String(g.shutdown_timeout),
 			unit: 's',
 			range: { min: 10, max: 3000 },
@@ -217,72 +256,46 @@ function behaviour(g, form, cluster) {
 	];
 }
 
-/** Its CD drives. The images of its volume are looked for once. @returns {(g: ShownGuest, form: Form) => Child} */
-function drives() {
-	/** @type {string[] | null} */
-	let known = null;
-	/** @type {import('./create.js').Sending | null} */
-	let sending = null;
-	let asked = false,
-		why = '';
-	async function list(/** @type {ShownGuest} */ g) {
-		asked = true;
-		known = (await images(g.node, g.volume)).filter(path => /\.iso$/i.test(path));
-		drawDialogs();
-	}
-	async function send(/** @type {ShownGuest} */ g, /** @type {File | undefined} */ file) {
-		if (!file) return;
-		const { path, cancel } = upload(g.node, g.volume, file, part => {
-			if (sending) sending.part = part;
-			drawDialogs();
-		});
-		sending = { part: 0, cancel, name: file.name };
-		why = '';
-		await path.catch(error => (why = `${file.name}: ${error.message}`));
-		sending = null;
-		await list(g);
-	}
-	/** @param {ShownGuest} g @param {Form} form */
-	function offer(g, form) {
-		if (!asked) list(g);
-		const options = [['', known ? 'choose an image' : 'Looking …'], ...(known ?? []).map(path => [path, fileName(path)])];
-		const onchange = (/** @type {Event} */ event) => send(g, /** @type {HTMLInputElement} */ (event.target).files?.[0]);
-		return [
-			form({ label: 'CD', value: '', options, go: 'Insert', words: set('--iso') }),
-			sending ? progress(sending) : h('label', { class: 'file' }, h('input', { type: 'file', accept: '.iso', onchange }), 'Send an ISO'),
-			why && h('span', { class: 'error', role: 'alert' }, why),
-		];
-	}
-	return (g, form) => {
-		const media = g.drives.flatMap(d => d.file ?? []),
-			room = g.state === 'stopped' ? media.length < 2 : g.state !== 'saved' && media.length < g.drives.length;
-		return line(
-			'CD',
-			media.length > 0 && [
-				h('span', {}, media.map(fileName).join(', ')),
-				button('Eject …', () => perform(deeds.eject(g.name)), { class: 'small' }),
-			],
-			room ? offer(g, form) : media.length === 0 && h('span', { class: 'quiet' }, 'To get a drive, it has to be off.'),
+/** What is in its drives, and the choice of another CD. @returns {(g: ShownGuest) => HTMLElement} */
+export function cdDrive() {
+	let value = '';
+	const choose = (/** @type {string} */ path) => {
+		value = path;
+		redraw();
+	};
+	return ({ name, volume, drives, state }) => {
+		const media = drives.flatMap(d => d.file ?? []);
+		const insert = () => {
+			perform({ title: `Insert a CD into ${name}`, go: 'Insert', words: ['guest', 'set', name, '--iso', value], at_once: true });
+			choose('');
+		};
+		if (drives.length === 0 && state !== 'stopped') return h('p', { class: 'quiet' }, 'It has no drive yet, and gets one when you reboot it from here.');
+		return h(
+			'div',
+			{ class: 'cd-drive' },
+			media.length > 0
+				? h('p', { class: 'lead' }, media.map(baseName).join(', '), button('Eject …', () => perform(deeds.eject(name)), { class: 'small' }))
+				: h('p', { class: 'quiet' }, 'The drive is empty.'),
+			state !== 'saved' && fileChooser({ volume, kind: 'iso', label: 'Insert a CD', none: 'Choose an ISO', value, choose }),
+			value && h('p', {}, button('Insert', insert, { class: 'main' })),
 		);
 	};
 }
 
-/** @param {string} name @returns {(g: ShownGuest, cluster: Cluster) => HTMLElement} */
-export function settings(name) {
+/** @param {string} name @returns {(g: ShownGuest, cluster: Cluster) => Child[]} */
+export function hardware(name) {
 	const form = forms(name),
-		cd = drives();
+		cd = cdDrive();
 	return (g, cluster) => {
-		const fixed = g.state !== 'stopped';
-		return h(
-			'section',
-			{ class: 'settings', 'aria-label': 'Settings' },
-			fixed && h('p', { class: 'quiet' }, 'Memory, CPUs and boot order count from its next start. To change firmware or cards, or to add or remove a disk, shut it down.'),
-			machine(g, form, fixed),
-			disks(g, form, fixed),
-			cd(g, form),
-			cards(g, form, fixed, cluster.networks),
-			boot(g, form),
-			behaviour(g, form, cluster),
-		);
+		const fixed = g.state !== 'stopped',
+			networks = cluster.networks.map(n => [n.bridge, networkName(n)]);
+		return [
+			fixed && h('p', { class: 'quiet' }, 'Memory, CPUs and boot order take effect with Reboot. To change the firmware or remove a device, shut the guest down.'),
+			card('System', machine(g, form, fixed), boot(g, form)),
+			card(['Disks', addDisk(g)], disks(g, form, fixed)),
+			card(['Network', addAdapter(g, networks)], adapters(g, form, fixed, networks)),
+			card('CD drive', cd(g)),
+			card('Options', behaviour(g, form, cluster)),
+		];
 	};
 }
