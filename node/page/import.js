@@ -25,6 +25,8 @@ import { count, size } from './words.js';
  * @typedef {{ok: boolean, machine: Machine | null, messages: string[]}} Plan
  */
 const DELAY = 400; /* ms without typing until ringctl is asked */
+/** Logs and saved memory in a machine's folder. They are not uploaded. */
+const UNUSED = /\.(log|vswp|vm(em|sd|sn|xf|cx|rs|gs))$/i;
 const MESSAGE = /^(?:ringctl guest(?: import)?: |(.*?): (error|warning|note): )(.*)/;
 /** @type {Record<string, string>} */
 const FIRMWARE = { bios: 'BIOS', uefi: 'UEFI', secure: 'UEFI with Secure Boot' };
@@ -57,7 +59,7 @@ function wordsOf(form) {
 /** Why ringctl cannot be asked yet. @param {Form} form */
 function obstacleOf(form) {
 	const { text } = form,
-		gap = adapterNumbers(form).find(k => !text[`mac${k}`] && text[`mac${k + 1}`]);
+		gap = adapterNumbers(form).find(k => !text[`mac${k}`] && k < form.adapters && text[`mac${k + 1}`]);
 	if (pending(form).some(u => u.state === 'failed')) return 'A file has not arrived.';
 	if (pending(form).length) return 'The upload goes on if you close this form. Open Import again to finish.';
 	if (!form.files.length && !/^\w+:\/\/./.test(text.url ?? '')) return 'Choose an OVA, all files of an export, or disk images.';
@@ -117,12 +119,12 @@ function setFiles(form, files) {
 
 /** A description names its disks itself. If one file does not arrive, an older one of its name must not stand in. @param {Form} form @param {File[]} files */
 function send(form, files) {
-	const begun = files.map(file => upload(form.volume, file)),
+	const begun = files.filter(file => !UNUSED.test(file.name)).map(file => upload(form.volume, file)),
 		paths = begun.map(u => u.path),
 		machines = [...form.files, ...paths].filter(path => kindOf(path) === 'machine');
 	form.uploads.push(...begun);
 	setFiles(form, machines.length ? machines : [...form.files, ...paths.filter(path => kindOf(path) === 'disk')]);
-	for (const u of begun) u.done.then(done => done || setFiles(form, form.files.filter(path => !paths.includes(path))));
+	for (const u of begun) u.done.then(done => done || pending(form).some(again => again.path === u.path) || setFiles(form, form.files.filter(path => !paths.includes(path))));
 }
 
 /** @param {Form} form @param {string} path @param {number} k */

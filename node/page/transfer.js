@@ -4,7 +4,7 @@ import { lines, run, there } from './ringctl.js';
 import { size } from './words.js';
 
 const MESSAGE = 64 << 10; /* bytes; Cockpit drops messages above 128 KiB */
-const WINDOW = 1 << 20; /* bytes between two receipts. The page's other questions wait behind two of these */
+const WINDOW = 1 << 20; /* bytes; two of these are on their way, and the page's other questions wait behind them */
 const TIMEOUT = 300000; /* ms without a receipt or any other word from the node */
 const RESERVE = 64 << 20;
 
@@ -19,17 +19,21 @@ function errorOf(how) {
 	return [1, 2].includes(how['exit-status'] ?? 0) ? new Error(text) : new Interrupted(text);
 }
 
-/** A command whose standard input and output stay open. @param {string[]} spawn @param {AbortSignal} signal */
-function start(spawn, signal) {
+/**
+ * A command whose standard input and output stay open. Pings cannot serve as receipts, because cockpit.js drops each pong.
+ * @param {string[]} spawn @param {AbortSignal} signal
+ * @param {'bytes'} [acks] for a command that prints no "got BYTES". Cockpit then confirms what it has, even if only in memory
+ */
+function start(spawn, signal, acks) {
 	signal.throwIfAborted();
-	const channel = cockpit.channel({ payload: 'stream', binary: true, spawn, err: 'message' });
+	const channel = cockpit.channel({ payload: 'stream', binary: true, spawn, err: 'message', 'send-acks': acks });
 	/** @type {{lines: string[], taken: number, end: Parameters<typeof errorOf>[0] | null}} */
 	const heard = { lines: [], taken: 0, end: null };
-	const split = lines(line => heard.lines.push(line)),
+	const split = lines(line => (line.startsWith('got ') ? (heard.taken = Number(line.slice(4))) : heard.lines.push(line))),
 		close = () => heard.end || channel.close('cancelled');
 	let wake = () => {};
 	channel.addEventListener('message', (_, data) => split(new TextDecoder().decode(data)));
-	channel.addEventListener('control', (_, { command, sequence }) => command === 'pong' && (heard.taken = sequence));
+	channel.addEventListener('control', (_, { command, bytes }) => command === 'ack' && (heard.taken += bytes));
 	channel.addEventListener('close', (_, how) => (heard.end = how));
 	for (const type of ['message', 'control', 'close']) channel.addEventListener(type, () => wake());
 	signal.addEventListener('abort', close);
@@ -61,7 +65,6 @@ async function send({ channel, heard, until }, file, from, progress) {
 		const bytes = new Uint8Array(await read(file, at, WINDOW));
 		if (heard.end) throw errorOf(heard.end);
 		for (let i = 0; i < bytes.length; i += MESSAGE) channel.send(bytes.slice(i, i + MESSAGE));
-		channel.control({ command: 'ping', sequence: at + bytes.length });
 		await until(() => heard.taken >= at);
 		progress(heard.taken);
 	}
@@ -108,7 +111,7 @@ export async function sendToNode(node, to, file, progress, signal) {
 	const [blocks, block] = (await must('stat', '--file-system', '--format=%a %S', to.mount)).split(' ').map(Number);
 	if (to.room + RESERVE > blocks * block) throw new Error(`not enough room on the node: ${size(to.room + RESERVE)} needed, ${size(blocks * block) || 'nothing'} free`);
 	await must('mkdir', '-p', to.folder);
-	const command = start(there(node, ['dd', `of=${part}`, 'bs=1M', 'iflag=fullblock', 'conv=fsync', 'status=none']), signal);
+	const command = start(there(node, ['dd', `of=${part}`, 'bs=1M', 'iflag=fullblock', 'conv=fsync', 'status=none']), signal, 'bytes');
 	try {
 		await send(command, file, 0, progress);
 		await must('mv', part, `${to.folder}/${to.name}`);

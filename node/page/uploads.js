@@ -49,11 +49,11 @@ function progressOf(u) {
 		const time = Date.now();
 		u.bytes = bytes;
 		if (!comparing) first ??= { time, bytes };
-		if (time - drawn < DRAW) return;
-		drawn = time;
 		const speed = first && time - first.time > 3000 ? (1000 * (bytes - first.bytes)) / (time - first.time) : 0;
 		const rest = speed ? `, ${left(Math.round((u.size - bytes) / speed))}` : '';
 		u.status = comparing ? 'Checking what has arrived …' : `${size(bytes) || 0} of ${size(u.size)}${rest}`;
+		if (time - drawn < DRAW) return;
+		drawn = time;
 		stayLoggedIn();
 		redraw();
 	};

@@ -56,14 +56,18 @@
 			control = message => tell('control', message);
 		const tell = (type, detail) => events.dispatchEvent(new CustomEvent(type, { detail }));
 		if (options.pty) setTimeout(() => tell('message', 'Debian GNU/Linux 13 mail ttyS0\r\n\r\nmail login: '), 50);
-		if (options.spawn?.includes('--resume')) setTimeout(() => tell('message', new TextEncoder().encode('from 0\n')));
+		const uploads = options.spawn?.includes('--resume'),
+			print = line => setTimeout(() => tell('message', new TextEncoder().encode(`${line}\n`)));
+		let got = 0;
+		if (uploads) print('from 0');
 		return {
 			binary: true,
 			send(data) {
+				if (uploads) print(`got ${(got += data.length)}`);
+				if (options['send-acks']) setTimeout(() => control({ command: 'ack', bytes: data.length }));
 				if (options.pty) tell('message', data);
 			},
 			control(message) {
-				if (message.command === 'ping') setTimeout(() => control({ ...message, command: 'pong' }), 20);
 				if (message.command === 'done') Promise.resolve(window.uploadEnd?.()).then(end => tell('close', end ?? { 'exit-status': 0 }));
 			},
 			close() {

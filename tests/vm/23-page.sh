@@ -73,6 +73,7 @@ if [ "${*: -1}" = hot_added_failover ]; then
 fi
 strangers
 xorriso -as mkisofs -quiet -o "$dir/small.iso" docs
+truncate -s ">5M" "$dir/small.iso" # more than the page sends without a receipt
 [ $# = 0 ] || clicks "$@"
 $at_end
 judge_all_time

@@ -2,6 +2,7 @@
 // Storage, uploads and imports.
 import assert from 'node:assert/strict';
 import { says } from '../browser.mjs';
+import { first } from '../serve.mjs';
 import { see, shoot } from '../visit.mjs';
 
 /** @param {string[]} names */
@@ -39,7 +40,7 @@ async function twoDisks() {
 	await choose(page, 'dialog', 'erp-data.vhdx', 'erp-system.vhdx', 'erp.vmcx');
 	for (const [name, value] of Object.entries({ name: 'erp', memory: '1.5', cpus: '3', mac1: '00-15-5D-01-02-03' })) await page.type(`dialog [name=${name}]`, value);
 	await page.click('Finish later');
-	await page.wait("!document.querySelector('dialog') && document.querySelectorAll('.activity .upload').length === 3");
+	await page.wait("!document.querySelector('dialog') && document.querySelectorAll('.activity .upload').length === 2");
 	await page.ask('release()');
 	await page.click('Import');
 	await page.click('Move up: erp-system.vhdx');
@@ -77,4 +78,24 @@ async function files() {
 	assert.equal(await page.wait("document.querySelector('dialog [name=file]').length"), 1, 'a part is offered');
 }
 
-export default { imported, twoDisks, files };
+async function graphs() {
+	const page = await see('healthy#/nodes/node1', WINDOW),
+		plot = "document.querySelector('.plot[aria-label=\"Disk latency\"]')";
+	const latency = Array.from({ length: 372 }, (_, i) => (i === 1 ? null : i));
+	first.answer = (argv, _, say) => {
+		if (!argv.includes('--month')) return null;
+		say(JSON.stringify({ month: { from: 1796000400, step: 7200, cpu: latency.map(() => 1), latency } }));
+		return { exit: 0 };
+	};
+	const shows = text => page.wait(`${plot}.parentNode.querySelector('p').innerText === '${text}'`);
+	await page.click('Month');
+	await page.wait(`${plot}.textContent.includes('400 ms')`);
+	for (const [key, text] of [['Home', '0 ms'], ['ArrowRight', '–'], ['ArrowRight', '2 ms']]) {
+		await page.ask(`${plot}.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}' }))`);
+		await shows(text);
+	}
+	await page.ask(`(({ left, width }) => ${plot}.dispatchEvent(new PointerEvent('pointermove', { clientX: left + width * 100.5 / 372 })))(${plot}.getBoundingClientRect())`);
+	await shows('100 ms');
+}
+
+export default { imported, twoDisks, files, graphs };

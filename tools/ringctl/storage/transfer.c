@@ -21,6 +21,7 @@
 #include "sys/publish.h"
 
 #define BLOCK (16 << 20)
+#define RECEIPT (256 << 10)
 #define TIMEOUT_MS 120000 /* without input; a sender that has vanished must not keep the lock */
 #define RESERVE (1 << 30) /* stays free, or a twentieth of a small volume: a full one pauses its guests */
 
@@ -139,7 +140,7 @@ static int compare(const struct transfer *t, uint64_t bytes, uint64_t *same)
 }
 
 /* Each block goes to the disks at once: gigabytes in the cache would delay a switchover. */
-static int receive(const struct transfer *t, uint64_t at, uint64_t size)
+static int receive(const struct transfer *t, uint64_t at, uint64_t size, bool receipts)
 {
 	if (ftruncate(t->fd, (off_t)at) < 0)
 		return failed(t);
@@ -150,6 +151,8 @@ static int receive(const struct transfer *t, uint64_t at, uint64_t size)
 		if (fd_write_all(t->fd, block, (size_t)length, (off_t)at) < 0)
 			return failed(t);
 		at += (uint64_t)length;
+		if (receipts && (at % RECEIPT < (uint64_t)length || at == size))
+			dprintf(STDOUT_FILENO, "got %" PRIu64 "\n", at);
 		if (at % BLOCK != 0)
 			continue;
 		if (fdatasync(t->fd) < 0)
@@ -177,7 +180,7 @@ static int upload(const struct transfer *t, uint64_t size, bool resume)
 	if (resume)
 		printf("from %" PRIu64 "\n", same);
 	fflush(stdout);
-	return t->locked ? receive(t, same, size) : 0;
+	return t->locked ? receive(t, same, size, resume) : 0;
 }
 
 int transfer_upload(const char *folder, const char *name, uint64_t size, bool resume, struct report *report)

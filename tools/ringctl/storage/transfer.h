@@ -12,7 +12,8 @@
 /*
  * From standard input. With resume, the sender first confirms what is here already, by its content. For each block
  * this prints "has LENGTH SHA256" and reads one byte, 'y' if the sender's block is the same. After the last block or
- * another answer it prints "from OFFSET", and reads the file from there.
+ * another answer it prints "from OFFSET", and reads the file from there. Lines "got OFFSET" then tell the
+ * sender how far it is.
  */
 int transfer_upload(const char *folder, const char *name, uint64_t size, bool resume, struct report *report);
 
