@@ -112,6 +112,12 @@ asked start 0 'drbd.distrib start'
 export OCF_RESKEY_CRM_meta_notify_operation=start OCF_RESKEY_CRM_meta_notify_start_uname='node1 node3 '
 asked notify 0 "$scored"
 
+# Before the other replica starts, LINBIT's agent is needed only to connect them.
+export OCF_RESKEY_CRM_meta_notify_type=pre
+asked notify 0 ''
+is StandAlone Primary/Unknown UpToDate/Outdated
+asked notify 0 'drbd.distrib notify'
+
 # What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret; wherever that agent looks for programs first.
 # shellcheck disable=SC2016
 printf '#!/bin/sh\nPATH=/elsewhere:$PATH timeout 9 drbdadm -c file adjust r1\n' >front/drbd.distrib
