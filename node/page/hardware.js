@@ -178,8 +178,8 @@ function addButton(g, kind, number, fields) {
 	return number <= MOST && (g.state === 'stopped' || (g.state === 'running' && hasHotplug(g))) && button(`${title} …`, ask, { class: 'small' });
 }
 
-/** @param {ShownGuest} g @param {Options} options */
-const pluggable = (g, options) => options.filter(([name]) => g.state === 'stopped' || !['sata', 'e1000', 'rtl8139'].includes(name));
+/** A running guest gets no SATA disk and no new controller. @param {ShownGuest} g */
+const busesFor = g => BUSES.filter(([bus]) => g.state === 'stopped' || bus === 'virtio' || (bus === 'scsi' && g.disks.some(d => d.bus === bus)));
 
 /** @param {ShownGuest} g */
 function addDisk(g) {
@@ -189,7 +189,7 @@ function addDisk(g) {
 	while (taken.includes(next)) next++;
 	const fields = () => [
 		field('Size, GiB', h('input', { type: 'number', name: 'disk', min: 0.01, step: 'any', required: true, autofocus: true })),
-		hasHotplug(g) && field('Bus', select(pluggable(g, BUSES), bus, { name: 'bus' })),
+		hasHotplug(g) && field('Bus', select(busesFor(g), bus, { name: 'bus' })),
 		bus === 'sata' && g.state !== 'stopped' && h('p', {}, 'Windows sees this disk only with the virtio drivers. For a SATA disk, shut the guest down first.'),
 	];
 	return taken.length > 0 && addButton(g, 'disk', next, fields);
@@ -199,7 +199,7 @@ function addDisk(g) {
 const addAdapter = (g, networks) =>
 	addButton(g, 'network adapter', g.cards.length + 1, () => [
 		field('Network', select(networks, 'br0', { name: 'network', autofocus: true })),
-		hasHotplug(g) && field('Model', select(pluggable(g, MODELS), g.cards[0]?.model ?? '', { name: 'nic' })),
+		hasHotplug(g) && field('Model', select(MODELS, g.cards[0]?.model ?? '', { name: 'nic' })),
 	]);
 
 /** A device that is chosen for one place changes places with the one that was there. @param {ShownGuest} g @param {Form} form */
