@@ -156,7 +156,7 @@ export function create() {
 				places(now(), entered, draw),
 				fileChooser({ ...file('image'), kind: 'image', label: 'ISO or cloud image', none: 'None: an empty disk' }),
 				system(options, enter),
-				options.windows && fileChooser({ ...file('drivers'), kind: 'iso', label: 'virtio drivers', none: 'None: use SATA and e1000e' }),
+				options.windows && fileChooser({ ...file('drivers'), kind: 'iso', label: 'virtio drivers', none: 'None: SATA, e1000e' }),
 				sizes(options, enter),
 				networkField(options, enter),
 				isCloud(options.image) && cloudFields(entered.cloud, draw),

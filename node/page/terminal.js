@@ -60,6 +60,7 @@ class Session {
 		if (!text?.clientWidth || !text.clientHeight) return;
 		const cols = Math.floor((this.#xterm.cols * (this.place.clientWidth - scrollbar)) / text.clientWidth),
 			rows = Math.floor((this.#xterm.rows * this.place.clientHeight) / text.clientHeight);
+		if (cols === this.#xterm.cols && rows === this.#xterm.rows) return;
 		this.#xterm.resize(cols, rows);
 		if (!this.ended) this.#channel?.control({ command: 'options', window: { rows, cols } });
 	}
