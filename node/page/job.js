@@ -5,7 +5,7 @@ import { button, h } from './dom.js';
 import { pause } from './look.js';
 import { run } from './ringctl.js';
 
-/** @typedef {{command: string, by: string, time: number, driver: string, state: string, log: string, report?: string | null}} Job */
+/** @typedef {{command: string, by: string, time: number, driver: string, state: string, log: string, joins?: string, report?: string | null}} Job */
 
 /* ms between two looks */
 const RUNNING = 4000,
@@ -74,9 +74,19 @@ export async function followJob(changed) {
 	}
 }
 
+export const lastJob = () => job;
+
+/** Begins, continues or dismisses one. Only a failure has an answer. @param {string[]} words @param {object} [change] */
+export async function beginJob(words, change) {
+	const answer = await here(words, change);
+	await look();
+	wake();
+	return answer.status === 0 ? undefined : answer;
+}
+
 /** @param {Job} j */
 const headline = j =>
-	`${NAMES[j.command]} ${{ running: `runs on ${j.driver}`, done: 'is done', failed: 'has failed', silent: `has stopped: ${j.driver} has gone silent` }[j.state] ?? 'has stopped'}`;
+	`${j.joins ? `Adding ${j.joins}` : NAMES[j.command]} ${{ running: `runs on ${j.driver}`, done: 'is done', failed: 'has failed', silent: `has stopped: ${j.driver} has gone silent` }[j.state] ?? 'has stopped'}`;
 
 export function showJob() {
 	/** @type {import('./ringctl.js').Answer | null | undefined} */
@@ -84,10 +94,7 @@ export function showJob() {
 	const act = (/** @type {string} */ word) => async () => {
 		answer = null;
 		self.draw();
-		const got = await here([word]);
-		await look();
-		answer = got.status === 0 ? undefined : got;
-		wake();
+		answer = await beginJob([word]);
 		if (!job && !answer) self.close();
 	};
 	const view = (/** @type {Job} */ j) => [

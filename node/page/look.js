@@ -100,6 +100,8 @@ export function look(changed) {
 		if (list) seen.guests = list.guests;
 		return Boolean(list);
 	}
+	/** The ring may grow. @type {Set<string>} */
+	const watched = new Set();
 	async function own() {
 		const status = await refresh(null);
 		seen.lost = !status;
@@ -107,8 +109,11 @@ export function look(changed) {
 			seen.self = status.node;
 			serve(status.node);
 			repeat(guests);
-			status.nodes.forEach(n => figures(n.name));
-			status.nodes.filter(n => !n.self).forEach(n => repeat(() => other(n.name)));
+		}
+		for (const { name, self } of status?.nodes.filter(n => !watched.has(n.name)) ?? []) {
+			watched.add(name);
+			figures(name);
+			if (!self) repeat(() => other(name));
 		}
 		if (!status && seen.self) seen.stale.add(seen.self);
 		return Boolean(status?.healthy);

@@ -4,6 +4,7 @@ import { adminsPage } from './admins.js';
 import { perform } from './confirm.js';
 import { allOff } from './deeds.js';
 import { button, h } from './dom.js';
+import { fencingForm } from './fencing.js';
 import { editorPage } from './forms.js';
 import { hereData, propose, save, showAnswer, showJob } from './job.js';
 import { card, pageHeader, tabs } from './layout.js';
@@ -54,6 +55,7 @@ const TABS = {
 	Backups: backupForm,
 	Alarms: alarmForm,
 	Networks: networksForm,
+	Fencing: fencingForm,
 	UPS: upsForm,
 	Administrators: adminsPage,
 	Profile: editorPage(),

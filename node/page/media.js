@@ -14,7 +14,7 @@ const CACHE = '/var/cache/ringlet',
 	MEDIA = '/root/.ringlet/media';
 
 /** The values of `existing` in [disks]. The profile's own is not preset: an old "erase" easily stays there. */
-const EXISTING = {
+export const EXISTING = {
 	refuse: 'Install on blank disks; ask at the console if they are used',
 	own: "Reinstall the system, and keep this node's data",
 	erase: 'Erase used disks without asking',
@@ -47,9 +47,28 @@ function download(name) {
 	save(name, `/cockpit/channel/${cockpit.transport.csrf_token}?${btoa(JSON.stringify({ payload: 'stream', binary: 'raw', spawn, external }))}`);
 }
 
+/** '': this node has no base ISO. */
+export const baseSum = async () => (await run(null, ['sha256sum', BASE])).out.slice(0, 64);
+
+/** @param {File} file @param {(part: number) => void} progress */
+export const uploadBase = (file, progress) => uploadAs(null, { folder: CACHE, name: 'base.iso', mount: '/', room: 2 * file.size }, file, progress).path;
+
+/**
+ * Makes and downloads it. There is no answer if the person cancels.
+ * @param {import('./cluster.js').Cluster} cluster @param {string} node @param {{was: string, profile: string}} change @param {string} existing
+ */
+export async function makeMedium(cluster, node, { was, profile }, existing) {
+	const file = `${cluster.name}-${node}.iso`,
+		made = await hereData(['iso', node, '--json'], { was, profile: withExisting(profile, existing) });
+	if (made.status !== 0) return made;
+	if (JSON.parse(await made.data.text()).erases && !(await confirmErasing(file, made.out))) return undefined;
+	download(file);
+	return { ...made, out: `${made.out}\n\nThe browser downloads ${file}. Lock it away: it has the cluster's secrets.`.trim() };
+}
+
 /** @param {import('./cluster.js').Cluster} cluster */
 export function media(cluster) {
-	const wish = { node: (cluster.nodes.find(n => n.state === 'gone') ?? cluster.nodes[0]).name, name: '', address: '' };
+	let node = (cluster.nodes.find(n => n.state === 'gone') ?? cluster.nodes[0]).name;
 	/** @type {string | undefined} */
 	let sum;
 	/** @type {string | undefined} the profile for this medium */
@@ -71,7 +90,7 @@ export function media(cluster) {
 			frame.element.scrollTo(0, frame.element.scrollHeight);
 		}
 		async function look() {
-			sum = (await run(null, ['sha256sum', BASE])).out.slice(0, 64);
+			sum = await baseSum();
 		}
 		function progress(/** @type {number} */ part) {
 			const before = busy;
@@ -79,21 +98,7 @@ export function media(cluster) {
 			if (busy !== before) frame.draw();
 		}
 		async function make() {
-			const name = wish.node || wish.name,
-				added = !wish.node,
-				file = `${cluster.name}-${name}.iso`;
-			if (added && cluster.nodes.some(n => n.name === name)) throw new Error(`${name} is a node already; choose it in the list`);
-			const chosen = withExisting(edited ?? was, existing),
-				profile = added ? withValues(chosen, `node ${name}`, 'address', [wish.address]) : chosen;
-			const made = await hereData(['iso', name, '--json'], { was, profile });
-			if (made.status !== 0) {
-				answer = made;
-				return;
-			}
-			if (JSON.parse(await made.data.text()).erases && !(await confirmErasing(file, made.out))) return;
-			download(file);
-			const next = added ? `Once ${name} is installed, download profile and secrets, and add it from a PC.` : '';
-			answer = { ...made, out: `${made.out}\n\nThe browser downloads ${file}. Lock it away: it has the cluster's secrets.\n${next}`.trim() };
+			answer = await makeMedium(cluster, node, { was, profile: edited ?? was }, existing);
 		}
 		/* Whoever types another value for that key has chosen it. */
 		function edit(/** @type {string} */ text) {
@@ -105,16 +110,11 @@ export function media(cluster) {
 			existing = value;
 			frame.draw();
 		});
-		const take = (/** @type {keyof wish} */ key) =>
-			typed(value => {
-				wish[key] = value.trim().toLowerCase();
-				frame.draw();
-			});
 		const upload = (/** @type {File} */ file) =>
-			work('Uploading', () => uploadAs(null, { folder: CACHE, name: 'base.iso', mount: '/', room: 2 * file.size }, file, progress).path.then(look));
+			work('Uploading', () => uploadBase(file, progress).then(look));
 		if (sum === undefined && !busy) work('Looking for a base ISO …', look);
 		const disabled = !sum || Boolean(busy);
-		const options = [...cluster.nodes.map(n => n.name), ''].map(value => h('option', { value, selected: value === wish.node }, value || 'an added server'));
+		const options = cluster.nodes.map(({ name }) => h('option', { value: name, selected: name === node }, name));
 		return [
 			h('p', { role: 'status' }, busy || (sum ? 'This node has a base ISO. Compare its SHA-256 with the published one:' : 'Both need ringlet-base.iso.')),
 			h('div', {}, sum && h('pre', { class: 'words' }, sum)),
@@ -125,13 +125,7 @@ export function media(cluster) {
 				button('Install its release …', () => propose('Install a new release', 'Install', ['apply', '--release']), { disabled }),
 				button('Delete it', () => work('Deleting …', () => run(null, ['rm', '-rf', BASE, MEDIA]).then(look)), { disabled }),
 			),
-			h(
-				'div',
-				{ class: 'three' },
-				field('Medium for', h('select', { name: 'node', onchange: take('node') }, options)),
-				!wish.node && field('Name', h('input', { type: 'text', name: 'name', value: wish.name, oninput: take('name') })),
-				!wish.node && field('Address', h('input', { type: 'text', name: 'address', value: wish.address, oninput: take('address') })),
-			),
+			field('Medium for', h('select', { name: 'node', onchange: typed(name => (node = name)) }, options)),
 			field('What it does', h('select', { name: 'existing', onchange: choose }, Object.entries(EXISTING).map(([value, label]) => h('option', { value, selected: value === existing }, label)))),
 			h(
 				'details',

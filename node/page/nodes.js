@@ -89,6 +89,8 @@ export const nodesPage = () => cluster => [
 	pageHeader(
 		'Nodes',
 		`${cluster.nodes.filter(n => ['well', 'drained'].includes(n.state)).length} of ${cluster.nodes.length} online`,
+		link('Fencing', ['settings', 'fencing'], { class: 'button' }),
+		link('Add a node', ['add-node'], { class: 'button' }),
 	),
 	nodeCards(cluster),
 	card(null, table(['Node', 'Address', 'Disks', 'Links', 'Replicas', 'Release'], cluster.nodes.map(row))),

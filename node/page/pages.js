@@ -3,6 +3,7 @@
 import { backupsPage } from './backups.js';
 import { eventsOf } from './events.js';
 import { guestPage } from './guest.js';
+import { growPage } from './grow.js';
 import { guestsPage } from './guests.js';
 import { empty, link, pageHeader } from './layout.js';
 import { settingsPage } from './manage.js';
@@ -39,6 +40,7 @@ export const SECTIONS = {
 		page: nodesPage,
 		item: nodePage,
 	},
+	'add-node': { page: growPage },
 	storage: {
 		title: 'Storage',
 		icon: 'M4 6a8 3 0 0 0 16 0a8 3 0 0 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0',

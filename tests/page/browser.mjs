@@ -24,6 +24,7 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {(key: string) => Promise<void>} press a character, or Enter
  * @property {(file: string, part?: DOMRect) => Promise<void>} shoot
  * @property {(file: string) => Promise<void>} choose it for an upload
+ * @property {(width: number, height: number) => Promise<void>} resize
  * @property {() => Promise<void>} close
  * @property {string[]} faults errors that the page logged
  */
@@ -67,7 +68,8 @@ export function browser(program, more = []) {
 				faults.push(`${params.entry.text} ${params.entry.url ?? ''}`);
 		});
 		await Promise.all([tell('Runtime.enable'), tell('Log.enable'), tell('Page.enable')]);
-		await tell('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: width < 600 });
+		const resize = (x, y) => tell('Emulation.setDeviceMetricsOverride', { width: x, height: y, deviceScaleFactor: 1, mobile: x < 600 });
+		await resize(width, height);
 		await tell('Emulation.setEmulatedMedia', {
 			features: [
 				{ name: 'prefers-color-scheme', value: dark ? 'dark' : 'light' },
@@ -129,7 +131,7 @@ export function browser(program, more = []) {
 			await tell('DOM.setFileInputFiles', { objectId: result.objectId, files: [file] });
 		}
 		const go = address => ask(`location.hash === '${address}' || new Promise(end => { addEventListener('hashchange', () => end()); location.hash = '${address}'; })`);
-		return { go, ask, wait, click, type, pick, press, choose, shoot, faults, close: () => send('Target.closeTarget', { targetId }) };
+		return { go, ask, wait, click, type, pick, press, choose, shoot, resize, faults, close: () => send('Target.closeTarget', { targetId }) };
 	}
 	function close() {
 		/* Its other processes write there a moment longer. */

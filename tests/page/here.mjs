@@ -2,36 +2,18 @@
 // The screens under Settings, with the real ringlet on the fake cluster: here.mjs CHROMIUM FOLDER-FOR-PICTURES.
 // tests/cli/here-page.sh runs it.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { browser, says } from './browser.mjs';
+import { fake, serveFakeNodes } from './fake-nodes.mjs';
 import { agree, answer, beginUpdate, download, ends, open, setUpBackups, testBackups, upload } from './manage.mjs';
-import { first, server } from './serve.mjs';
 
-const [program, folder] = process.argv.slice(2),
-	fake = process.env.FAKE;
+const [program, folder] = process.argv.slice(2);
 const read = file => readFileSync(`${fake}/${file}`, 'utf8');
 
-/* The stand-in for Cockpit drops what is uploaded. */
-first.answer = (argv, input, say) => {
-	const base = 'node1/var/cache/ringlet/base.iso';
-	const words = argv.join(' ').includes('ringlet here') ? argv : { stat: argv, mv: ['install', '-D', 'base.iso', base], sha256sum: ['sha256sum', base] }[argv[0]];
-	if (!words) return null;
-	assert.doesNotMatch(argv.join(), /4711/);
-	const child = spawn(words[0], words.slice(1), { cwd: fake, env: { ...process.env, PATH: `${fake}/bin:${process.env.PATH}`, NODE: 'node1' } });
-	child.stdin.end(input);
-	for (const from of words[0] === 'ringlet' ? [child.stdout, child.stderr] : [child.stdout]) from.on('data', data => say(String(data)));
-	return new Promise(end => {
-		child.on('close', exit => end({ exit }));
-	});
-};
-await new Promise(go => {
-	server.listen(0, '127.0.0.1', go);
-});
 const chromium = browser(program);
 try {
 	await chromium.saveIn(fake);
-	const page = await chromium.open(`http://127.0.0.1:${server.address().port}/`);
+	const page = await chromium.open(await serveFakeNodes());
 	const shoot = name => page.shoot(`${folder}/${name}.png`);
 
 	const copy = { 'copy-to': 'rest:http://192.0.2.10:8000/', COPY_RESTIC_REST_USERNAME: 'far', COPY_RESTIC_REST_PASSWORD: 'b4711' };
@@ -83,13 +65,7 @@ try {
 
 	await upload(page, `${fake}/base.iso`);
 	await page.wait(says('Compare its SHA-256'));
-	await page.pick('dialog select', '');
-	await page.type('input[name=name]', 'node4');
-	await page.type('input[name=address]', '192.0.2.14');
-	await page.click('Make the medium');
-	await answer(page, /downloads demo-node4.iso/);
 	await shoot('media');
-	assert.ok(existsSync(`${fake}/node1/root/.ringlet/media/c-node4.iso`));
 
 	writeFileSync(`${fake}/state/mute.node3`, '');
 	const medium = () => read('node1/root/.ringlet/media/c-node3.iso');

@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { enrol, logInWithCode } from './admin.mjs';
 import { browser, says } from './browser.mjs';
 import * as clicks from './clicks.mjs';
+import * as grow from './grow.mjs';
 import * as manage from './manage.mjs';
 
 const [program, folder, ...wanted] = process.argv.slice(2);
@@ -155,6 +156,19 @@ const deeds = {
 		await manage.answer(page, /downloads office-node2.iso/);
 		await page.shoot(`${folder}/medium.png`);
 		await shell('until_true 900 "the medium is on the desk" "$ringlet" inspect "$dir/office-node2.iso"');
+	},
+	/** For tests/vm/third-node.sh. node2 asks and node1 drives, so both have to reach node3. */
+	async third_node() {
+		await grow.nameServer(page, '192.168.2.143');
+		await grow.makeMedium(page, `${folder}/mini.iso`);
+		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node3.iso"');
+		await page.close();
+		await shell('install_third');
+		await logIn('192.168.2.142');
+		await grow.nameServer(page, '192.168.2.143');
+		await page.click('It is installed');
+		await grow.join(page);
+		await page.shoot(`${folder}/joining.png`);
 	},
 	async rehearse() {
 		await manage.open(page, 'Rehearse …');

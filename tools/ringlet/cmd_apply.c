@@ -122,15 +122,17 @@ static int judge_guests(const struct apply_nodes *nodes, const struct options *o
 	return 0;
 }
 
-/* A node cannot prove that the LAN still leads to it, and must not change the ring over which it works. */
+/* A node cannot prove that the LAN still leads to it, and a wrong MTU would cut it off from the others. */
 static int judge_place(const struct apply_nodes *nodes, const struct apply_steps *steps, struct report *report)
 {
-	bool risky = nodes->together || apply_renumbers(nodes);
+	bool risky = nodes->together == TOGETHER_MTU || apply_renumbers(nodes);
+	for (int i = 0; i < nodes->cluster->n; i++)
+		risky = risky || nodes->node[i].profile.cable_mtu != nodes->cluster->profile->cable_mtu;
 	for (size_t i = 0; i < steps->count; i++)
 		risky = risky || steps->step[i].kind == APPLY_STEP_CONFIRM;
 	if (!risky || !node_ssh_self())
 		return 0;
-	return report_error(report, NULL, "a change of the network or of the fencing " NODE_SSH_NEEDS_PC), 1;
+	return report_error(report, NULL, "a change of the network " NODE_SSH_NEEDS_PC), 1;
 }
 
 /* 0; 1 or -1 with a report. Free the revision in any case. */

@@ -8,8 +8,10 @@
 #include <unistd.h>
 
 #include "base/option.h"
+#include "base/read_file.h"
 #include "commands.h"
 #include "ringlet/here/catch_up.h"
+#include "ringlet/here/fencing_test.h"
 #include "ringlet/here/job.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/page_keys.h"
@@ -27,6 +29,8 @@ static const char help[] =
 	"  continue, dismiss        begin a stopped job again, or forget it\n"
 	"  catch-up                 bring the profile to nodes that have missed changes; it runs by itself\n"
 	"  check                    check the profile\n"
+	"  test-fencing             try the management controllers and the quorum device from each node\n"
+	"  quorum-device            fetch the certificate for quorum-tls, by ssh from this node\n"
 	"  iso NODE                 make a medium in " DESK_MEDIA " from " DESK_BASE "\n"
 	"  profile                  print the profile\n"
 	"  export                   print a tar archive of profile, secrets and certificates\n"
@@ -43,13 +47,10 @@ static const char help[] =
 /* Not --crash and --new-secrets: the first would end its own driver, and a dead driver would take new keys along. */
 static const struct {
 	const char *option, *commands;
-} passed[] = {{"--plan", "@(apply|update|rehearse)"},
-	      {"--force", "@(apply|update)"},
-	      {"--keep-running", "@(apply|update)"},
-	      {"--shut-down", "@(apply|update)"},
-	      {"--migrate", "rehearse"},
-	      {"--test-backup", "check"},
-	      {"--json", "@(check|iso)"}};
+} passed[] = {
+	{"--plan", "@(apply|update|rehearse)"}, {"--force", "@(apply|update)"}, {"--keep-running", "@(apply|update)"},
+	{"--shut-down", "@(apply|update)"},	{"--migrate", "rehearse"},	{"--test-backup", "check"},
+	{"--json", "@(apply|check|iso)"}};
 enum { PLAN, TEST_BACKUP = 5, JSON, PASSED };
 
 struct wish {
@@ -87,7 +88,8 @@ static int run_now(struct desk *desk, const struct wish *wish)
 {
 	struct argv argv = ARGV_NULL;
 	desk_command(&argv, desk, wish->words, wish->release);
-	const int result = desk_lay(desk) != 0 ? -1 : pass_on(desk, (const char *const *)argv.word);
+	const int laid = is(wish, "apply") && desk_changes_ring(desk) ? desk_reach(desk) : desk_lay(desk);
+	const int result = laid != 0 ? -1 : pass_on(desk, (const char *const *)argv.word);
 	argv_free(&argv);
 	return result;
 }
@@ -138,14 +140,14 @@ static int take_package(struct desk *desk)
 	return result ? result : pass_on(desk, RUN_ARGV("rm", "-rf", "." KEPT_FOLDER "/release"));
 }
 
-/* A server that is to be added has got keys. They are kept; the profile stays until the node joins. */
-static int keep_new_keys(struct desk *desk)
+/* The keys for a new server or a quorum device are kept at once. The profile stays until it is applied. */
+static int keep_new_keys(struct desk *desk, const char *command)
 {
 	struct nodes_reach *reach = &desk->reach;
 	struct revision now = {0};
 	if (strcmp(json_string(desk->copy, "secrets"), json_string(desk->revision.kept, "secrets")) == 0)
 		return 0;
-	int result = run_lock_take(&reach->ssh, "iso", &reach->report);
+	int result = run_lock_take(&reach->ssh, command, &reach->report);
 	if (result == 0)
 		result = revision_look(&now, &reach->ssh, true, &reach->report);
 	if (result == 0 && !json_object_equal(now.kept, desk->revision.kept))
@@ -162,7 +164,7 @@ static int keep_new_keys(struct desk *desk)
 
 static int make_medium(struct desk *desk, const struct wish *wish)
 {
-	if (check_base(true, &desk->reach.report) != 0 || keep_new_keys(desk) != 0)
+	if (check_base(true, &desk->reach.report) != 0 || keep_new_keys(desk, wish->command) != 0)
 		return 1;
 	syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here iso %s", node_ssh_person(), wish->node);
 	EVENT_LOG(desk->root, .kind = "command", .code = "iso", .subject = wish->node, .person = node_ssh_person(),
@@ -176,6 +178,21 @@ static int make_medium(struct desk *desk, const struct wish *wish)
 
 /* --- the command ------------------------------------------------------------------------------------- */
 
+static int fetch_certificate(struct desk *desk, const struct wish *wish)
+{
+	const int result = run_now(desk, wish);
+	if (result != 0)
+		return result;
+	char *path = xasprintf("%s/%s.secrets", desk->folder, desk->self.cluster);
+	char *secrets = read_file(path, NULL, DESK_LIMIT);
+	free(path);
+	if (!secrets)
+		return report_error(&desk->reach.report, NULL, "the new secrets cannot be read");
+	json_put_string(desk->copy, "secrets", secrets);
+	secret_forget(secrets);
+	return keep_new_keys(desk, wish->command);
+}
+
 static int prepare(struct desk *desk, const struct wish *wish)
 {
 	struct json_object *change = wish->change ? json_object_from_fd(STDIN_FILENO) : NULL;
@@ -188,8 +205,9 @@ static int prepare(struct desk *desk, const struct wish *wish)
 			   "the cluster's profile is for a later release than this node's " RINGLET_VERSION
 			   "; continue the upgrade, or install that release");
 	/* A later release judges its own profile. */
-	if (result == 0 && is(wish, "@(apply|iso)") && !(desk->later_profile && wish->release && !wish->change))
-		result = desk_complete(desk, is(wish, "apply"));
+	if (result == 0 && is(wish, "@(apply|iso|test-fencing)") &&
+	    !(desk->later_profile && wish->release && !wish->change))
+		result = desk_complete(desk, is(wish, "iso"));
 	return result == 0 && wish->release ? take_package(desk) : result;
 }
 
@@ -214,6 +232,10 @@ static int serve(struct desk *desk, const struct wish *wish)
 		return export_all(desk);
 	if (is(wish, "iso"))
 		return make_medium(desk, wish);
+	if (is(wish, "quorum-device"))
+		return fetch_certificate(desk, wish);
+	if (is(wish, "test-fencing"))
+		return desk_reach(desk) != 0 ? -1 : fencing_test(&desk->reach);
 	return is(wish, "check") || wish->given[PLAN] ? run_now(desk, wish)
 						      : job_begin(desk, wish->words, wish->release);
 }
@@ -225,15 +247,18 @@ static const char *take_words(void *to, int count, char **words)
 		return "COMMAND is missing";
 	wish->command = words[0];
 	wish->node = words[count - 1];
-	if (!is(wish, "@(apply|update|rehearse|job|continue|dismiss|drive|catch-up|check|iso|profile|export)"))
+	if (!is(wish, "@(apply|update|rehearse|job|continue|dismiss|drive|catch-up|check|iso|profile|export|"
+		      "test-fencing|quorum-device)"))
 		return option_flaw(OPTION_NO_SUBCOMMAND, words[0]);
 	if (count != 1 + is(wish, "iso"))
 		return count == 1 ? "NODE is missing" : option_flaw(OPTION_UNEXPECTED, wish->node);
 	for (int i = 0; i < PASSED; i++)
 		if (wish->given[i] && !is(wish, passed[i].commands))
 			return option_flaw("%s has no %s", wish->command, passed[i].option);
-	if (wish->change && (!is(wish, "@(apply|check|iso)") || wish->given[TEST_BACKUP]))
-		return "--change is for apply, iso, and check without a test";
+	if (wish->change && (!is(wish, "@(apply|check|iso|test-fencing|quorum-device)") || wish->given[TEST_BACKUP]))
+		return "--change is for apply, iso, test-fencing, quorum-device, and check without a test";
+	if (wish->given[JSON] && is(wish, "apply") && !wish->given[PLAN])
+		return "--json needs --plan";
 	return wish->release && !is(wish, "apply") ? "--release is for apply" : NULL;
 }
 

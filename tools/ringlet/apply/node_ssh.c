@@ -122,6 +122,18 @@ const char *node_ssh_person(void)
 	return person;
 }
 
+static void lead_to_newcomer(struct argv *argv, const struct node_ssh *ssh, int node)
+{
+	const char *newcomer = getenv(NODE_SSH_NEWCOMER), *self = node_ssh_self();
+	char address[IPV4_TEXT];
+	if (!self || !newcomer || strcmp(newcomer, name_of(ssh, node)) != 0)
+		return;
+	option(argv, "HostName", "", ipv4_format(ssh->address[node], address));
+	for (int i = 0; i < ssh->cluster->n; i++)
+		if (strcmp(ssh->cluster->node[i].name, self) == 0)
+			option(argv, "BindAddress", "", ipv4_format(ssh->cluster->node[i].ring, address));
+}
+
 struct command_on {
 	const struct node_ssh *ssh;
 	int node;
@@ -155,6 +167,7 @@ static int run_there(const struct node_ssh *ssh, int node, const char *line, boo
 	option(&argv, "ControlMaster", "", anew ? "no" : "auto");
 	option(&argv, "ControlPersist", "", "600");
 	option(&argv, "ControlPath", anew ? "" : ssh->folder, anew ? "none" : path);
+	lead_to_newcomer(&argv, ssh, node);
 	argv_add(&argv, "root@%s%s", address_of(ssh, node, address), node_ssh_self() ? "-ring" : "");
 	argv_add(&argv, "%s", line);
 	run_->argv = (const char *const *)argv.word;

@@ -29,6 +29,7 @@ static inline bool node_ssh_is_absent(const struct node_ssh *ssh, int node)
 /* In the environment of what `ringlet here` runs: the node's name, and who has asked for it. */
 #define NODE_SSH_SELF "RINGLET_HERE"
 #define NODE_SSH_PERSON "RINGLET_HERE_FOR"
+#define NODE_SSH_NEWCOMER "RINGLET_HERE_NEWCOMER" /* the node that has not joined yet: here/newcomer.h */
 #define NODE_SSH_NEEDS_PC                                                                                              \
 	"cannot be applied safely from a node. Download profile and secrets, and run 'ringlet apply' on a PC"
 

@@ -9,6 +9,7 @@
 
 #include "base/conf.h"
 #include "base/read_file.h"
+#include "newcomer.h"
 #include "plan/apply/apply.h"
 #include "plan/ha/alone.h"
 #include "ringlet/apply/nodes_absent.h"
@@ -119,7 +120,7 @@ static int tolerate_later_release(struct desk *desk)
 	return result;
 }
 
-static int reach(struct desk *desk)
+int desk_reach(struct desk *desk)
 {
 	if (desk_lay(desk) != 0 || tolerate_later_release(desk) != 0)
 		return 1;
@@ -130,8 +131,15 @@ static int reach(struct desk *desk)
 	free(path);
 	if (status == EXIT_FINE && access("." ALONE_MARK, F_OK) == 0)
 		nodes_alone_find(&desk->reach.ssh);
+	if (status == EXIT_FINE)
+		newcomer_admit(&desk->reach.loaded.cluster, &desk->reach.report);
 	/* No command may take the shortened profile for the cluster's. */
 	return status != EXIT_FINE || (desk->later_profile && desk_lay(desk) != 0);
+}
+
+bool desk_changes_ring(const struct desk *desk)
+{
+	return newcomer_count_nodes(json_string(desk->copy, "profile")) != desk->reach.loaded.cluster.n;
 }
 
 int desk_open(struct desk *desk)
@@ -147,7 +155,7 @@ int desk_open(struct desk *desk)
 	if (make_folders("run/user") < 0 || !mkdtemp(folder))
 		return refuse(desk, "no folder can be made in /run/user: %s", strerror(errno));
 	desk->folder = realpath(folder, NULL);
-	return reach(desk);
+	return desk_reach(desk);
 }
 
 void desk_close(struct desk *desk)
@@ -178,7 +186,7 @@ int desk_fetch(struct desk *desk)
 	desk->copy = NULL;
 	json_object_deep_copy(newest, &desk->copy, NULL);
 	json_put_string(desk->copy, "base", history_last_id(desk->revision.history));
-	return same ? 0 : reach(desk);
+	return same ? 0 : desk_reach(desk);
 }
 
 /* A browser sends a file's name without its folder. */
@@ -273,13 +281,27 @@ int desk_change(struct desk *desk, struct json_object *change)
 	return 0;
 }
 
-static bool has_same_nodes(const struct cluster *one, const struct cluster *other)
+/* Only the last node may come or go. Keys that were made now would fit no installed server. */
+static int judge_nodes(struct desk *desk, const struct cluster *next)
 {
-	for (int i = 0; i < one->n && i < other->n; i++)
-		if (one->node[i].address != other->node[i].address ||
-		    strcmp(one->node[i].name, other->node[i].name) != 0)
-			return false;
-	return one->n == other->n;
+	const struct cluster *old = &desk->reach.loaded.cluster;
+	for (int i = 0; i < old->n && i < next->n; i++)
+		if (old->node[i].address != next->node[i].address || strcmp(old->node[i].name, next->node[i].name) != 0)
+			return refuse(desk, "other names or addresses " NODE_SSH_NEEDS_PC);
+	if (old->n == next->n)
+		return 0;
+	if (abs(old->n - next->n) > 1)
+		return refuse(desk, "add or remove one node at a time");
+	if (desk->self.index > next->n)
+		return refuse(desk, "%s cannot remove itself; log in to %s", desk->self.name, next->node[0].name);
+	const char *last = next->node[next->n - 1].name;
+	char *section = xasprintf("node %s", last);
+	char *key = kept_value(json_string(desk->copy, "secrets"), section, "ssh-host-public");
+	const int result =
+		key ? 0 : refuse(desk, "%s has no medium yet; make one, and install the server from it", last);
+	free(key);
+	free(section);
+	return result;
 }
 
 /* No refusal, because the medium may be meant for a disaster recovery. */
@@ -294,15 +316,15 @@ static void warn_of_misfit(struct desk *desk, const struct cluster *next)
 }
 
 /* Other warnings are left to the command that follows. */
-int desk_complete(struct desk *desk, bool same_nodes)
+int desk_complete(struct desk *desk, bool for_medium)
 {
 	struct loaded next = {0};
 	struct secrets secrets = {0};
 	char *path = profile_path(desk);
 	int result = desk_lay(desk) != 0 || load_profile(&next, path, CLUSTER_ID_NONE) != 0;
-	if (result == 0 && same_nodes && !has_same_nodes(&next.cluster, &desk->reach.loaded.cluster))
-		result = refuse(desk, "other nodes or addresses " NODE_SSH_NEEDS_PC);
-	if (result == 0 && !same_nodes && !desk->later_profile)
+	if (result == 0 && !for_medium)
+		result = judge_nodes(desk, &next.cluster);
+	if (result == 0 && for_medium && !desk->later_profile)
 		warn_of_misfit(desk, &next.cluster);
 	if (result == 0)
 		result = secrets_store_get(&secrets, &next.profile, &next.report);

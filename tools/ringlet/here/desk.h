@@ -36,11 +36,15 @@ int desk_fetch(struct desk *desk);
 int desk_change(struct desk *desk, struct json_object *change);
 /* Writes the copy into the folder. */
 int desk_lay(struct desk *desk);
+/* The same, and from now on desk->reach has the copy's nodes and secrets. */
+int desk_reach(struct desk *desk);
+/* The copy has more or fewer nodes than desk->reach. */
+bool desk_changes_ring(const struct desk *desk);
 /*
- * Checks the copy, and gives it the keys that it lacks, so that all nodes work with the same. Without same_nodes it is
- * for a medium, and gets warnings for what does not fit the running cluster.
+ * Checks the copy, and gives it the keys that it lacks, so that all nodes work with the same. For a medium it
+ * gets warnings for what does not fit the running cluster.
  */
-int desk_complete(struct desk *desk, bool same_nodes);
+int desk_complete(struct desk *desk, bool for_medium);
 
 /*
  * The command line that runs these words in the folder. Its errors go to standard output, unless that is JSON.

@@ -15,7 +15,7 @@
 #include "sys/await.h"
 #include "sys/clock.h"
 
-#define ORDER KEPT_FOLDER "/order.json" /* words, release, by, absent, and the copy with its secrets */
+#define ORDER KEPT_FOLDER "/order.json" /* words, release, ring, by, absent, and the copy with its secrets */
 #define STATE KEPT_FOLDER "/job.json"
 #define UNIT "ringlet-job"
 #define CAN_DRIVE "command -v ringlet || { echo 'has an older release; run ringlet apply on a PC' >&2; exit 1; }"
@@ -51,7 +51,7 @@ static int lay_order(const struct job *job)
 {
 	json_object_put(job->desk->copy);
 	job->desk->copy = json_object_get(json_member(job->order, "copy", json_type_object));
-	return desk_lay(job->desk);
+	return desk_changes_ring(job->desk) ? desk_reach(job->desk) : desk_lay(job->desk);
 }
 
 /* --- what all nodes know ----------------------------------------------------------------------------- */
@@ -165,8 +165,6 @@ static int skip_absent(struct job *job)
 	json_put_number(job->order, "absent", desk->reach.ssh.absent);
 	if (!desk->reach.ssh.absent || desk->reach.ssh.alone)
 		return 0;
-	if (lay_order(job) != 0)
-		return -1;
 	desk_command(&argv, desk, json_member(job->order, "words", json_type_array), false);
 	argv_add(&argv, "--plan");
 	struct run r = {.argv = (const char *const *)argv.word, .seconds = PLAN_SECONDS, .stop = &await_cancelled};
@@ -189,18 +187,20 @@ static int last_present(const struct node_ssh *ssh)
 static int begin(struct job *job)
 {
 	struct nodes_reach *reach = &job->desk->reach;
-	int result = skip_absent(job);
+	int result = lay_order(job) != 0 ? -1 : skip_absent(job);
 	if (result == 0)
 		result = run_lock_take(&reach->ssh, command_of(job), &reach->report) || job_refuse_second(job->desk);
 	json_put_string(job->state, "command", command_of(job));
 	json_put_string(job->state, "by", node_ssh_person());
 	json_put_number(job->state, "time", time(NULL));
 	json_put_string(job->order, "by", node_ssh_person());
+	if (json_true(job->order, "ring") && getenv(NODE_SSH_NEWCOMER))
+		json_put_string(job->state, "joins", getenv(NODE_SSH_NEWCOMER));
 	if (result == 0)
 		result = hand_out(job);
 	if (result == 0) {
 		syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here %s", node_ssh_person(), command_of(job));
-		result = start_on(job, last_present(&reach->ssh));
+		result = start_on(job, json_true(job->order, "ring") ? 1 : last_present(&reach->ssh));
 	}
 	if (result == 0)
 		printf("%s has begun; to see how far it is, run: ringlet here job\n",
@@ -215,6 +215,8 @@ int job_begin(struct desk *desk, struct json_object *words, bool release)
 	json_object_object_add(job.order, "words", json_object_get(words));
 	json_object_object_add(job.order, "copy", json_object_get(desk->copy));
 	json_put_bool(job.order, "release", release);
+	json_put_bool(job.order, "ring",
+		      strcmp(command_of(&job), "apply") == 0 && (desk_changes_ring(desk) || getenv(NODE_SSH_NEWCOMER)));
 	return begin(&job);
 }
 
@@ -309,8 +311,10 @@ int job_drive(struct desk *desk)
 	char *user = xstrndup(node_ssh_person(), strcspn(node_ssh_person(), "@"));
 	setenv("RINGLET_USER", user, 1); /* ssh passes it on, for the journals of the nodes */
 	free(user);
-	desk->reach.ssh.absent = (unsigned)json_object_get_int(json_member(job.order, "absent", json_type_int));
 	int result = lay_order(&job);
+	if (!desk->reach.ssh.folder) /* no node can be told, so its silence has to tell */
+		return job_free(&job), -1;
+	desk->reach.ssh.absent = (unsigned)json_object_get_int(json_member(job.order, "absent", json_type_int));
 	const int status = result == 0 ? carry_out(&job) : EXIT_TROUBLE;
 	if (status == EXIT_OWN_TURN && strcmp(desk->self.name, desk->reach.ssh.cluster->node[0].name) != 0)
 		result = start_on(&job, 1);

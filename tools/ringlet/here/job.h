@@ -7,6 +7,7 @@
  * any of them can show it, and begin it again: these commands learn from the nodes what is left to do.
  *
  * Nodes restart from the first to the last. So the last one drives, and before its own turn it hands over to the first.
+ * The first one also drives a change of the ring, which it leads anyway, and in which no node restarts.
  * Nothing goes on by itself after a failure.
  */
 

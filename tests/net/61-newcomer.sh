@@ -1,0 +1,56 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A node of two logs in to a third that has not joined, with the keys, routes and filters of their media and a real sshd.
+set -eu
+. tests/net/lib.sh
+tests/needs nft sshd xorriso cpio || exit
+tests/cli/mini-iso "$tmp/base.iso"
+printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' "$(grep ^root-password-hash profiles/demo.conf)" \
+	'[node node1]' 'address = 192.0.2.11' >"$tmp/c.conf"
+ip netns add "$net-wires"
+bridge lan
+
+install_node() { # NODE NODES: with only the LAN, from a profile that has grown to so many
+	printf '[node node%s]\naddress = 192.0.2.1%s\n' "$2" "$2" >>"$tmp/c.conf"
+	"$ringlet" iso "$tmp/c.conf" "node$1" -o "$tmp" --base "$tmp/base.iso" >"$tmp/said" 2>&1 || fail "$(cat "$tmp/said")"
+	xorriso -osirrox on -indev "$tmp/c-node$1.iso" -extract /ringlet/plan.img "$tmp/plan$1" >/dev/null 2>&1
+	cpio -idu --quiet -D "$tmp" <"$tmp/plan$1"
+	mv "$tmp/plan/root" "$tmp/node$1"
+	rm "$tmp/node$1"/etc/systemd/network/10-to*
+	nodes="$nodes node$1"
+	ip netns add "$net-node$1"
+	plug lan "lan-$1" "$1" lan0
+	configure "$1"
+	at "$1" nft add table bridge ringlet || skip "this kernel filters no bridges"
+	at "$1" nft -f "$tmp/node$1/etc/ringlet/filter.nft"
+}
+install_node 1 2
+install_node 3 3
+
+mkdir -p /run/sshd "$tmp/bin"
+cat node/tree/etc/ssh/sshd_config.d/ringlet.conf - >"$tmp/sshd.conf" <<END
+HostKey $tmp/node3/etc/ssh/ssh_host_ed25519_key
+AuthorizedKeysFile $tmp/node3/root/.ssh/authorized_keys
+StrictModes no
+PidFile none
+ForceCommand echo \${SSH_CLIENT%% *} >$tmp/client
+END
+ip netns exec "$net-node3" "$(command -v sshd)" -D -e -f "$tmp/sshd.conf" 2>"$tmp/sshd.log" &
+await 60 1 grep -c -m 1 listening "$tmp/sshd.log"
+printf 'Host node1-ring node2-ring\nProxyCommand false\n' | cat - "$tmp/node1/etc/ssh/ssh_config.d/ringlet.conf" >"$tmp/ssh.conf"
+printf '#!/bin/sh\nexec %s -F %s -i %s "$@"\n' "$(command -v ssh)" "$tmp/ssh.conf" "$tmp/node1/root/.ssh/id_ed25519" >"$tmp/bin/ssh"
+chmod +x "$tmp/bin/ssh"
+PATH=$tmp/bin:$PATH
+
+at 1 ssh -b "$(ring 1)" -o BatchMode=yes -o ConnectTimeout=1 root@192.0.2.13 true 2>&1 | grep -E 'timed out|No route' ||
+	fail "the filter lets a stranger answer"
+cp "$tmp/node3/root/.ringlet/kept.json" "$tmp/node1/root/.ringlet/"
+for run in first second; do
+	: >"$tmp/client"
+	at 1 ip neighbour flush all
+	at 3 ip neighbour flush all
+	at 1 "$ringlet" here profile --root "$tmp/node1" >"$tmp/said" 2>&1 || : # this sshd hands out no profile
+	[ "$(cat "$tmp/client")" = "$(ring 1)" ] || fail "no $run login: $(cat "$tmp/said" "$tmp/sshd.log")"
+done
+[ "$(at 1 nft list table bridge ringlet | grep -c 'sport 22')" = 1 ] || fail "the filter grows"
+! at 1 ping -c 1 -W 1 -I "$(ring 1)" 192.0.2.13 || fail "more than ssh passes"

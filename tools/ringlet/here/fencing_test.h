@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_FENCING_TEST_H
+#define RINGLET_FENCING_TEST_H
+
+/* Each node tries the management controllers of the others, and the quorum device. Nothing is switched. */
+
+#include "ringlet/apply/nodes_reach.h"
+
+/* Prints a line for each try. 0; 1: one has failed, or there is nothing to try. */
+int fencing_test(struct nodes_reach *reach);
+
+#endif

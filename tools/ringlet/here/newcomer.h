@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_NEWCOMER_H
+#define RINGLET_NEWCOMER_H
+
+/*
+ * How a node reaches a server that is to join. That server accepts the cluster's key only from ring addresses, and has
+ * routes to them over the LAN. This node has no route to the server's ring address, and its filter drops the answers.
+ * So ssh goes from the ring address to the server's LAN address, and the filter lets only those answers in. DRBD and
+ * Corosync stay apart until the ring changes.
+ */
+
+#include "plan/cluster/cluster.h"
+
+/* The profile may be of a later release. */
+int newcomer_count_nodes(const char *profile);
+
+/* Opens that way if the cluster's last node has not joined yet. It lasts until the filter is loaded again. */
+void newcomer_admit(const struct cluster *cluster, struct report *report);
+
+#endif
