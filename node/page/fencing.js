@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The form for management controllers and the quorum device. What fails its test is not applied.
+import { isAlone } from './alone.js';
 import { button, field, h, typed } from './dom.js';
 import { profilePage } from './forms.js';
 import { here, said } from './job.js';
-import { card, link, select } from './layout.js';
+import { card, empty, link, select } from './layout.js';
 import { help } from './manual.js';
 import { proposeChange, valuesOf, withValues } from './profile.js';
 import { redraw } from './router.js';
@@ -100,6 +101,7 @@ function device(was, { self }) {
 }
 
 export const fencingForm = profilePage((was, cluster) => {
+	if (isAlone(cluster)) return empty(`Fencing can be set up once ${cluster.nodes[1].name} has joined.`);
 	const { nodes } = cluster,
 		change = changeOf(was),
 		edited = Object.keys(edits).length > 0,

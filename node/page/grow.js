@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Adds a node, step by step. Until the job begins, only the browser remembers how far it is; then every node can show it.
+import { isAlone } from './alone.js';
 import { button, field, h, s, typed } from './dom.js';
 import { fileButton, profilePage } from './forms.js';
 import { beginJob, hereData, lastJob, said } from './job.js';
 import { card, empty, link, pageHeader } from './layout.js';
 import { help } from './manual.js';
-import { EXISTING, baseSum, makeMedium, uploadBase } from './media.js';
+import { baseSum, makeMedium, uploadBase } from './media.js';
 import { valuesOf, withValues } from './profile.js';
 import { redraw } from './router.js';
 
@@ -99,7 +100,7 @@ function mediumStep(was, cluster) {
 	}
 	const upload = (/** @type {File} */ file) => work('Uploading …', () => uploadBase(file, progress).then(look)),
 		make = () => work('Making the medium …', () => makeMedium(cluster, draft.name, changeOf(was), existing)),
-		options = /** @type {const} */ (['refuse', 'erase']).map(value => h('option', { value, selected: value === existing }, EXISTING[value]));
+		options = Object.entries({ refuse: 'Ask before erasing used disks', erase: 'Erase them without asking' }).map(([value, text]) => h('option', { value, selected: value === existing }, text));
 	if (sum === undefined && !busy) work('Looking for a base ISO …', look);
 	return card(
 		`Install ${draft.name}`,
@@ -198,8 +199,9 @@ function restoreDraft({ nodes }) {
 }
 
 /** @param {Cluster} cluster */
-function obstacle({ nodes, findings }) {
-	if (findings.some(f => f.code === 'not-mirrored')) return `Install ${nodes[1].name} first. It is in the profile already, and joins by itself.`;
+function obstacle(cluster) {
+	const { nodes } = cluster;
+	if (isAlone(cluster)) return `Install ${nodes[1].name} first. It is in the profile already, and joins by itself.`;
 	return nodes.length >= NODES_MAX && `A ring has at most ${NODES_MAX} nodes.`;
 }
 
@@ -218,7 +220,7 @@ export function growPage(signal) {
 			why = obstacle(cluster);
 		return [
 			pageHeader('Add a node', help('operate.md#add-or-remove-a-node')),
-			h('div', { class: 'narrow grow' }, h('ol', { class: 'stepper' }, steps), ...(job && watched ? [joinStep(job, cluster)] : why ? [empty(why)] : form(cluster))),
+			h('div', { class: 'grow' }, h('ol', { class: 'stepper' }, steps), ...(job && watched ? [joinStep(job, cluster)] : why ? [empty(why)] : form(cluster))),
 		];
 	};
 }

@@ -14,7 +14,7 @@ const CACHE = '/var/cache/ringlet',
 	MEDIA = '/root/.ringlet/media';
 
 /** The values of `existing` in [disks]. The profile's own is not preset: an old "erase" easily stays there. */
-export const EXISTING = {
+const EXISTING = {
 	refuse: 'Install on blank disks; ask at the console if they are used',
 	own: "Reinstall the system, and keep this node's data",
 	erase: 'Erase used disks without asking',

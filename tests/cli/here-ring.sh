@@ -10,7 +10,7 @@ hasty=yes
 . "$fake/here.sh"
 # shellcheck source=tests/fake/two-nodes.sh
 . "$fake/two-nodes.sh"
-two_nodes
+two_nodes ''
 
 ipmi='s/^address.*\(.\)$/&\nipmi = 192.0.2.2\1\nipmi-user = ADMIN/'
 logins="secrets: {\"node node1\": {\"ipmi-password\": \"pw'4711\"}, \"node node2\": {\"ipmi-password\": \"pw'4711\"}}"

@@ -2,7 +2,8 @@
 // Two fake nodes get their fencing and a third node: here-ring.mjs CHROMIUM [FOLDER-FOR-PICTURES]. tests/cli/here-ring-page.sh runs it.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
 import { browser, says } from './browser.mjs';
 import { closeAll } from './clicks.mjs';
 import { fake, serveFakeNodes } from './fake-nodes.mjs';
@@ -73,6 +74,7 @@ async function stopAndContinue() {
 	await page.wait(says('Adding node3 has stopped'));
 	await fits('stopped');
 	rmSync(`${fake}/state/refuse`);
+	while (existsSync(`${fake}/state/job.node1`)) await pause(200);
 	await page.click('Continue');
 	await shows(page, 'node3 has joined');
 	await fits('joined');

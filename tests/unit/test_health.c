@@ -109,7 +109,7 @@ static void newcomer(void **state)
 	facts.quorate = FACT_NO;
 	facts.volume[0].connection = facts.volume[1].connection = DRBD_WF_CONNECTION;
 	facts.array[0].there = false;
-	says("not healthy: node3 waits to be added to the cluster; to see how, run on the admin PC: ringlet apply "
+	says("not healthy: node3 waits to be added to the cluster; use Add a node in the browser, or ringlet apply "
 	     "--plan; array boot is missing");
 }
 

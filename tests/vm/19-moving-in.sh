@@ -7,6 +7,8 @@ dir=build/moving-in
 . "$(dirname "$0")/desk.sh"
 # shellcheck source=../fake/esxi.sh
 . tests/fake/esxi.sh
+# shellcheck source=third-node.sh
+. tests/vm/third-node.sh
 guest_addresses=(192.168.2.151)
 
 new_disks() { rm -f "$dir/$1"-disk?.raw && truncate -s "$2" "$dir/$1"-disk{1..4}.raw; } # NODE SIZE
@@ -106,5 +108,5 @@ migrates() {
 
 needs chromium node
 esxi_build || exit
-play first_server starts_alone imports backs_up loses_power too_small second_server migrates
+play first_server starts_alone imports backs_up loses_power too_small second_server migrates third_node
 rm -f "$dir"/*.{raw,iso}

@@ -93,7 +93,7 @@ void cabling_free(struct cabling *cabling);
  * ignore its frames then. So it is the last node, and hears several of them, of which none hears it.
  */
 bool cabling_is_newcomer(const struct cluster *cluster, int node, const struct port_facts *ports, size_t count);
-#define CABLING_NEWCOMER "%s waits to be added to the cluster; to see how, run on the admin PC: ringlet apply --plan"
+#define CABLING_NEWCOMER "%s waits to be added to the cluster; use Add a node in the browser, or ringlet apply --plan"
 
 bool cabling_lacks_ports(const struct cabling *cabling); /* this node has fewer than it needs */
 
