@@ -16,7 +16,7 @@ demo:
 	@$(MAKE) --no-print-directory deps
 	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator $(if $(WITH_DEBIAN),debian)
 	@$(B)/ringlet demo $(PROFILE) --base $(ISO) --guest $(GUEST) $(if $(WITH_DEBIAN),--debian $(DEBIAN_GUEST)) \
-		--emulator $(EMULATOR) --dir $(DEMO) --clock auto $(ARGS)
+		--emulator $(EMULATOR) --dir $(DEMO) --clock auto --with-backups $(ARGS)
 
 demo-stop:
 	@$(B)/ringlet demo --stop --dir $(DEMO)

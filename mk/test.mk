@@ -25,7 +25,7 @@ BOOTS := tests/vm/10-cluster.sh tests/vm/16-failover.sh:killed
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
 WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
 # The rehearsal waits for minutes too, but does not mind load.
-WORKING := $(addprefix tests/net/,75-rehearsal.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
+WORKING := $(addprefix tests/net/,75-rehearsal.sh 77-live-restore.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
 	tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
 WAITING += $(filter-out $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
 WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
@@ -34,7 +34,7 @@ WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/li
 TEST_TIME ?= 5200
 CI_END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
 
-.PHONY: test-deps test-vm ci drill try bench-cluster bench-rest machines
+.PHONY: test-deps test-vm ci drill try bench-cluster bench-rest bench-restore machines
 test-deps: deps
 	@iso/deps tests/deps.list
 	@# Not in the list, because Debian's package conflicts with a Node.js that brings its own.
@@ -96,6 +96,9 @@ try: test-deps
 
 bench-cluster: machines
 	@tests/vm/bench-cluster.sh
+
+bench-restore: machines $(B)/ringctl
+	@RINGCTL=$(B)/ringctl tests/net/bench-restore.sh
 
 # OLD: the ringlet-node package to compare with.
 bench-rest: machines

@@ -161,3 +161,9 @@ bool ends_with(const char *s, const char *suffix)
 	size_t a = strlen(s), b = strlen(suffix);
 	return a >= b && strcmp(s + a - b, suffix) == 0;
 }
+
+bool bytes_are_zero(const void *bytes, size_t length)
+{
+	const char *c = bytes;
+	return !length || (!*c && memcmp(c, c + 1, length - 1) == 0);
+}

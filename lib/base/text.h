@@ -52,6 +52,7 @@ size_t utf8_cut(const char *s, size_t length);
 /* The length of s without the blanks and carriage returns at its end. */
 size_t trimmed_length(const char *s, size_t length);
 
+bool bytes_are_zero(const void *bytes, size_t length);
 bool starts_with(const char *s, const char *prefix);
 bool ends_with(const char *s, const char *suffix);
 

@@ -115,6 +115,7 @@ void backup_notes_take(struct health_facts *facts, const struct ha_state *state,
 		const struct note *unusual = notes_find(&notes, NOTE_UNUSUAL, ha->guest[i].name);
 		const char *clause = unusual ? strchr(unusual->value, ' ') : NULL;
 		snprintf(ha->guest[i].unusual, sizeof ha->guest[i].unusual, "%s", clause ? clause + 1 : "");
+		ha->guest[i].filling = notes_filling(&notes, ha->guest[i].name);
 		ha->guest[i].stored = notes_guest_time(&notes, NOTE_STORED, ha->guest[i].name);
 		ha->guest[i].since = notes_waits_since(&notes, ha->guest[i].name);
 	}

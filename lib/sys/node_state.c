@@ -133,6 +133,14 @@ static const char *stays(const char *root, const char *volume, const char *guest
 	return nvram_stays(root, volume, xml_child(xml_child(domain, "os"), "nvram")) ? "UEFI" : "";
 }
 
+static bool exists(const char *folder, const char *name)
+{
+	char *path = xasprintf("%s/%s", folder, name);
+	bool there = access(path, F_OK) == 0;
+	free(path);
+	return there;
+}
+
 /* <domain><memory unit='KiB'>65536</memory>: the maximum. */
 static uint64_t read_domain(const char *root, const char *volume, const char *folder, const char **why)
 {
@@ -146,19 +154,12 @@ static uint64_t read_domain(const char *root, const char *volume, const char *fo
 		if (xml_is(c, "memory"))
 			memory = memory_of(c);
 	if (domain)
-		*why = stays(root, volume, strrchr(folder, '/') + 1, domain);
+		*why = exists(folder, GUEST_FILLING) ? NODE_STATE_FILLING
+						     : stays(root, volume, strrchr(folder, '/') + 1, domain);
 	xmlFreeDoc(doc);
 	free(xml);
 	free(path);
 	return memory;
-}
-
-static bool exists(const char *folder, const char *name)
-{
-	char *path = xasprintf("%s/%s", folder, name);
-	bool there = access(path, F_OK) == 0;
-	free(path);
-	return there;
 }
 
 bool node_state_is_busy(const char *root, const char *volume, const char *guest)

@@ -22,6 +22,8 @@
 
 #include "plan/ha/volume.h"
 
+#define NODE_STATE_FILLING "restore" /* as stays: its disks are still being restored */
+
 struct node_state_guest {
 	char name[64];
 	int minor;	   /* its volume: MINOR_OWN, MINOR_COPY */

@@ -26,7 +26,7 @@ meets_another() {
 	by_hand backup --host demo.unconfirmed --tag r1 "$view/db"
 	play ringctl '[ "$*" != "backup store r1" ] || exit 75'
 	before_restic '[[ $* != *" check "* ]] || exit 11'
-	says 0 'left to its backup that is under way' backup nightly
+	says 0 'left to its backup or restore that is under way' backup nightly
 	grep -q 'checked on another night' said || fail "the check is not put off: $(cat said)"
 	! grep 'is complete' said || fail "that is not known"
 	[ "$(by_hand snapshots --json --host demo.unconfirmed | grep -o short_id)" = short_id ] || fail "not just the old one is forgotten"

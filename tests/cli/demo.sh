@@ -51,6 +51,7 @@ cat >bin/ssh <<'SSH'
 [ "$guest" != locked ] || { echo "Permission denied (publickey)."; exit 255; }
 case $4 in
 'ringctl drain') echo "r2 is not UpToDate on node1"; exit 1 ;;
+*'ringctl backup now') exec test ! -e nas.full ;;
 'cat /proc/uptime; ringctl status --json') ;;
 *'ringctl guest import '*) echo "$4" >"$3.imported"; exit 0 ;;
 *) echo "$3: $4"; exit 7 ;;
@@ -316,7 +317,7 @@ left=$(find run -type s)
 # Commands work while the guests are made. A guest whose node dies meanwhile is made where its volume goes.
 rm run/node?.json run/node?.imported
 touch run/node3.slow
-guest=told "$ringlet" demo demo.conf --base base.iso --dir run --accel tcg --guest guest.raw >first 2>&1 </dev/null &
+guest=told "$ringlet" demo demo.conf --base base.iso --dir run --accel tcg --with-backups --guest guest.raw >first 2>&1 </dev/null &
 first=$!
 prints 'guest2 answers at'
 tell 1 save
@@ -328,6 +329,15 @@ shows '^node2 .* r2 r3 '
 tell 0 'start node3' # its QEMU answers for guest3
 keeps_running
 grep -q 'import guest3 .* --volume r3' run/node2.imported || fail "guest3 was not made on node2"
+
+# The fire waits for a backup.
+grep -qx 'restore = latest' run/demo.conf || fail "the guests would not come back"
+echo precious | tee run/nas.full >run/node2-disk1.raw
+tell 1 burn
+[ "$(stat -c %s run/node2-disk1.raw)" = 9 ] || fail "it has burnt without a backup"
+rm run/nas.full
+tell 0 burn
+[ "$(stat -c %s run/node2-disk1.raw)" = $((8 << 30)) ] || fail "it has not burnt"
 tell 0 quit
 wait $first || fail "ended by quit: exit status $?"
 

@@ -103,11 +103,12 @@ agent 3 migrate_to </dev/null
 # Guests that have gone ahead, or have not taken their disks yet, must not keep it mounted.
 export RINGLET_RUN="$tmp/run"
 mkdir -p run/ringlet
-touch run/ringlet/lend-r1 run/ringlet/disks-r1
+touch run/ringlet/lend-r1 run/ringlet/disks-r1 run/ringlet/fill-r1
 # shellcheck disable=SC2016 # it expands that
 printf '#!/bin/sh\necho "systemctl $*" >>"$CALLED"\n' >bin/systemctl
 chmod +x bin/systemctl
-printf '%s\n' "systemctl stop ringlet-lend@r1.service" "systemctl stop ringlet-visit@r1.service" "Filesystem stop $stock" | agent 0 stop
+printf '%s\n' "systemctl stop ringlet-lend@r1.service" "systemctl stop ringlet-visit@r1.service" "systemctl stop ringlet-fill@r1.service" \
+	"Filesystem stop $stock" | agent 0 stop
 # Guests that are here already no longer ask the old node, which may be dead.
 # shellcheck disable=SC2016 # it expands that
 printf '#!/bin/sh\necho "visit $*" >>"$CALLED"\n' >bin/visit

@@ -780,6 +780,25 @@ static void suspect_backups(void **state)
 	     pending);
 }
 
+static void live_restore(void **state)
+{
+	static const char pending[] = "3 guests have no backup yet; to make one, run: ringctl backup now";
+	(void)state;
+	profile.backup_to = xstrdup("/backup");
+	facts.date = 1000060;
+	notes("filling-a", "1000000 43 600 0 ");
+	says("not healthy: guest a is being restored (43 %, about 9 min left), and its new writes have no backup yet",
+	     pending);
+	facts.date += 900;
+	says("not healthy: guest a lacks data, and its restore is stuck (43 %): ringlet-fill does not report; see "
+	     "journalctl -u 'ringlet-fill@*' on its node",
+	     pending);
+	notes("filling-a", "1000900 99 1 2 8 MiB of its backup cannot be read");
+	says("not healthy: guest a lacks data, and its restore is stuck (99 %): 8 MiB of its backup cannot be read; "
+	     "mend the repository, or accept zeros there with: ringctl restore a --live --partial",
+	     pending);
+}
+
 static void never_stored(void **state)
 {
 	struct findings all;
@@ -878,6 +897,7 @@ int main(void)
 		TEST(old_backups),
 		TEST(a_half_is_read_far_away),
 		TEST(guests_come_back),
+		TEST(live_restore),
 		TEST(never_stored),
 		TEST(suspect_backups),
 		TEST(noted_by_a_node_that_is_off),

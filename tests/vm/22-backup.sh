@@ -171,11 +171,45 @@ moved_and_failed_over() {
 	store_debian "after a failover"
 }
 
+# A piece of the Debian guest's disk that it does not use gets a pack of its own. While that is hidden, a restore cannot end.
+plant_piece() {
+	device=$(in_debian 'ls /dev/[sv]da')
+	on node1 'ringctl guest set debian --disk 1=512M && ringctl backup restic init' || fail "no room for the piece"
+	until_true 60 "the guest has a larger disk" in_debian 'dd if=/dev/urandom bs=4M seek=110 count=1 iflag=fullblock conv=fsync of='"$device"
+	planted=$(on node1 "dd if=/srv/r1/guests/debian/disk1.raw $piece | tee /run/piece | md5sum")
+	on node1 ringctl backup restic backup /run/piece || fail "the piece is not stored"
+	pack=$(find "$dir/backup" -type f -size +3M)
+}
+piece='bs=4M skip=110 count=1 iflag=direct status=none'
+is_restoring() { status_has node2 'any(.findings[]; .subject == "debian" and (.code | startswith("guest-restor")) and .percent < 100)'; }
+
+# What the guests wrote after their backup has burnt, so the observer begins anew.
+killed_while_filling() {
+	: >"$dir/observed"
+	all_write
+	on node1 'ls /srv/r1/guests/debian/disk1.raw.filling; ringctl status | grep -i restor' || true
+	is_restoring || fail "the Debian guest's disk is not said to be incomplete"
+	mark "the Debian guest commits while its disk is incomplete, and its node is killed"
+	cut_power node1
+	r1_guests_restart
+	check_database
+	on node3 test -e /srv/r1/guests/debian/disk1.raw.filling || fail "its disk counts as complete"
+	start_node node1
+	mark "its last piece can be had"
+	mv "$dir/hidden" "$pack"
+	until_true 1800 "its disk is complete" on node3 'test -e /srv/r1/guests/debian/disk1.raw && ! systemctl is-active ringlet-fill@r1'
+	[ "$(in_debian "dd if=$device $piece | md5sum")" = "$planted" ] || fail "it reads other data there"
+	! starts_again debian || fail "it was restarted"
+	on node3 journalctl -q -o cat -u ringlet-fill@r1
+	check_database
+	judge_all_time
+}
+
 # As the demo's "burn": other machines with blank disks are switched on. Nothing is typed. Only two_burn can follow.
 # A first destination on the desk burns, too.
 fire() {
 	local k last watching=()
-	[ "${nas-}" ] || to_server 'restore = latest'
+	[ "${nas-}" ] || { to_server 'restore = latest' && plant_piece; }
 	note_records guest1 guest2 guest3 debian
 	on node2 ringctl backup now || fail "ringctl backup now has failed"
 	on node2 ringctl backup list debian --json | jq -e '.backups[-1].state == "frozen"' || fail "the Debian guest was not frozen"
@@ -190,13 +224,15 @@ fire() {
 		is_off node$k || cut_power node$k
 		mv -f "$desk/demo-node$k.iso" "$dir/node$k.iso"
 	done
+	[ "${nas-}" ] || mv "$pack" "$dir/hidden"
 	mark "all machines burn"
 	for k in 1 2 3; do rebuild node$k $k; done
 	for k in 1 2 3; do healthy_only_with_guests node$k & watching[k]=$! && pids+=($!); done
 	come_back
-	until_true 900 "all are healthy" all_healthy
-	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	(($(said debian found) <= last)) || fail "the Debian guest is younger than its backup"
+	[ "${nas-}" ] || killed_while_filling
+	until_true 900 "all are healthy" recovered
+	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	[ "$(in_debian "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check;
 		SELECT count(*) FROM ledger WHERE number <= ${had[debian]}'" | xargs)" = "ok ${had[debian]}" ] || fail "its database is not whole"
 	[ -z "${nas-}" ] || in_debian 'md5sum -c /sum' || fail "its file is not whole"
@@ -204,7 +240,7 @@ fire() {
 }
 # shellcheck disable=SC2016 # it is the node that looks
 healthy_only_with_guests() { # NODE: it asks itself again and again; its first "healthy" has to show all guests running
-	until on "$1" 'until said=$(ringctl status --json); do sleep 4; done; echo "$said"' >"$dir/$1.first" 2>/dev/null; do sleep 10; done
+	until on "$1" 'until said=$(ringctl status --json); do sleep 10; done; echo "$said"' >"$dir/$1.first" 2>/dev/null; do sleep 10; done
 	[ "$(jq '[.guests[] | select(.on and (.pending | not))] | length' "$dir/$1.first")" = 4 ]
 }
 note_records() { # GUEST...

@@ -41,6 +41,7 @@ static const char help[] =
 	"                     build/guest.raw, which 'make guest' makes, or else that of the package\n"
 	"  --debian IMAGE     also run this Debian guest on the first volume; 'make debian' makes build/debian.qcow2\n"
 	"  --no-guests        run no guests\n"
+	"  --with-backups     add a backup server; 'burn' then stores the guests first, and they come back\n"
 	"  --tell COMMAND     give the demo that runs in DIR a command, and wait until it is done\n"
 	"  --stop             end the demo that runs in DIR\n"
 	"  --resume           go on with the cluster that the command save left in DIR, in seconds and as often as\n"
@@ -124,6 +125,7 @@ int cmd_demo(int argc, char **argv)
 		{"debian", .text = &options.demo.debian},
 		{"emulator", .text = &options.demo.emulator},
 		{"no-guests", .flag = &options.demo.no_guests},
+		{"with-backups", .flag = &options.demo.with_backups},
 		{"firmware", .id = FIRMWARE},
 		{0},
 	};

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/backup/notes.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -127,11 +128,40 @@ bool notes_is_spent(const struct notes *notes, const struct note *note, int64_t 
 	const char *stored = subject(note, NOTE_STORED), *since = subject(note, NOTE_SINCE);
 	stored = stored ? stored : subject(note, NOTE_DONE);
 	stored = stored ? stored : subject(note, NOTE_UPLOAD);
+	if (!stored && llabs(now - time_of(note)) > FILL_NOTE_SECONDS) /* it is written before the guest is known */
+		stored = subject(note, NOTE_FILLING);
 	int64_t days = (now - time_of(note)) / DAY;
 	return (stored && !notes_guest(notes, stored)) || (since && !needs_backups(notes, since)) ||
 	       ((subject(note, NOTE_GONE) || subject(note, NOTE_AWAITED)) && days >= GONE_DAYS) ||
 	       (subject(note, NOTE_UNUSUAL) && llabs(now - time_of(note)) >= HOLD_SECONDS) ||
 	       (subject(note, NOTE_RESTORED) && days >= RESTORED_DAYS);
+}
+
+struct fill_note notes_filling(const struct notes *notes, const char *guest)
+{
+	const struct note *note = notes_find(notes, NOTE_FILLING, guest);
+	struct fill_note fill = {.seconds = -1};
+	if (note)
+		sscanf(note->value, "%" SCNd64 " %d %" SCNd64 " %" SCNu64 " %159[^\n]", &fill.time, &fill.percent,
+		       &fill.seconds, &fill.unreadable, fill.trouble);
+	return fill;
+}
+
+const char *fill_note_format(const struct fill_note *note, char value[240])
+{
+	snprintf(value, 240, "%" PRId64 " %d %" PRId64 " %" PRIu64 " %.159s", note->time, note->percent, note->seconds,
+		 note->unreadable, note->trouble);
+	for (char *c = value; *c; c++)
+		*c = (unsigned char)*c < ' ' ? ' ' : *c;
+	return value;
+}
+
+const char *notes_any_filling(const struct notes *notes)
+{
+	for (size_t i = 0; i < notes->guests; i++)
+		if (notes_find(notes, NOTE_FILLING, notes->guest[i].name))
+			return notes->guest[i].name;
+	return NULL;
 }
 
 const struct note *notes_hold(const struct notes *notes, int64_t now)

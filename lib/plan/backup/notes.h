@@ -25,6 +25,17 @@
 #define HOLD_SECONDS (14L * 24 * 3600)
 #define NOTE_ACCEPTED "ringlet-accepted" /* time up to which a person has called all such changes harmless */
 
+/* Likewise: its disks are still being restored, so no backup is deleted. The fields follow the time, with blanks. */
+#define NOTE_FILLING "ringlet-filling-"
+#define FILL_NOTE_SECONDS 300 /* after which it is renewed at the latest */
+struct fill_note {
+	int64_t time; /* 0: there is no such note */
+	int percent;
+	int64_t seconds;     /* that were left at that time; -1: unknown */
+	uint64_t unreadable; /* pieces that a person may give up */
+	char trouble[160];   /* why it does not get on; "" */
+};
+
 /* For each volume, with its name appended. */
 #define NOTE_NEWBORN "ringlet-newborn-"	  /* it waits for its guests: struct ha_volume has the values */
 #define NOTE_RESTORED "ringlet-restored-" /* a time, a blank, and what has come back */
@@ -77,6 +88,11 @@ int64_t notes_waits_since(const struct notes *notes, const char *guest);
 bool notes_takes_long(const struct notes *notes, const char *guest);
 /* A guest whose upload was cut off within the last week, and would have to begin anew after a prune; NULL: none. */
 const char *notes_unfinished(const struct notes *notes, int64_t now);
+
+struct fill_note notes_filling(const struct notes *notes, const char *guest);
+const char *fill_note_format(const struct fill_note *note, char value[240]);
+/* A guest that is being filled; NULL: none. */
+const char *notes_any_filling(const struct notes *notes);
 
 /* A NOTE_UNUSUAL that still holds; NULL: none. */
 const struct note *notes_hold(const struct notes *notes, int64_t now);

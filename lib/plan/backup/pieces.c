@@ -3,9 +3,11 @@
 
 #include <nettle/base16.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/hmac.h"
+#include "base/text.h"
 
 #define ROUND (30LL * 24 * 3600)
 
@@ -35,16 +37,11 @@ const char *fingerprint_key_id(const char *secret, char id[9])
 	return id;
 }
 
-static bool is_zero(const uint8_t *bytes, size_t length)
-{
-	return !length || (!*bytes && memcmp(bytes, bytes + 1, length - 1) == 0);
-}
-
 /* One nonce will do, because only the holder of the key ever sees a fingerprint. */
 struct fingerprint fingerprint_of(struct umac128_ctx *key, const void *bytes, size_t length)
 {
 	struct fingerprint print = {{0}};
-	if (is_zero(bytes, length))
+	if (bytes_are_zero(bytes, length))
 		return print;
 	umac128_set_nonce(key, sizeof print.byte, print.byte);
 	umac128_update(key, length, bytes);
@@ -69,6 +66,19 @@ const char *piece_name(size_t index, struct fingerprint print, char name[PIECE_N
 	base16_encode_update(digits, sizeof print.byte, print.byte);
 	snprintf(name, PIECE_NAME_TEXT, "%08zu.%s", index, digits);
 	return name;
+}
+
+bool piece_name_parse(const char *name, size_t *index, struct fingerprint *print)
+{
+	struct base16_decode_ctx decoder;
+	char *dot, again[PIECE_NAME_TEXT];
+	size_t length;
+	*print = (struct fingerprint){{0}};
+	*index = strtoull(name, &dot, 10);
+	base16_decode_init(&decoder);
+	return strlen(dot) == 1 + 2 * sizeof print->byte &&
+	       base16_decode_update(&decoder, &length, print->byte, 2 * sizeof print->byte, dot + 1) &&
+	       strcmp(name, piece_name(*index, *print, again)) == 0;
 }
 
 size_t pieces_size(uint64_t bytes)

@@ -42,6 +42,7 @@ bool fingerprint_is_hole(struct fingerprint print);
 
 #define PIECE_NAME_TEXT 56
 const char *piece_name(size_t index, struct fingerprint print, char name[PIECE_NAME_TEXT]);
+bool piece_name_parse(const char *name, size_t *index, struct fingerprint *print);
 
 /* The fingerprints of a disk at one moment. */
 #define PIECES_WITNESS_TEXT 64

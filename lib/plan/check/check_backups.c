@@ -4,6 +4,7 @@
  * healthy. A guest that has just appeared gets as much time as one that was just stored. Also the volumes that
  * wait for their guests after a total loss.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "plan/check/evaluation.h"
@@ -141,6 +142,43 @@ static void check_restore_note(struct evaluation *e, const char *volume, const c
 		found(e, plain, volume, "%s", note);
 }
 
+static void found_stuck(struct evaluation *e, const struct ha_guest *guest, bool silent)
+{
+	const struct fill_note *fill = &guest->filling;
+	struct finding *f =
+		found(e, CHECK_GUEST_RESTORE_STUCK, guest->name, "guest %s %s, and its restore is stuck (%d %%): %s",
+		      guest->name, *guest->paused ? "is paused" : "lacks data", fill->percent,
+		      silent ? "ringlet-fill does not report" : fill->trouble);
+	f->percent = fill->percent;
+	if (silent)
+		finding_set(&f->text, "%s; see journalctl -u 'ringlet-fill@*' on its node", f->text);
+	else if (fill->unreadable)
+		finding_set(&f->text,
+			    "%s; mend the repository, or accept zeros there with: ringctl restore %s --live --partial",
+			    f->text, guest->name);
+	else
+		finding_set(&f->text, "%s; it goes on by itself once that is mended", f->text);
+}
+
+static void check_filling(struct evaluation *e, const struct ha_guest *guest)
+{
+	const struct fill_note *fill = &guest->filling;
+	const int64_t age = e->facts->date > fill->time ? e->facts->date - fill->time : 0;
+	const int64_t minutes = fill->seconds > age ? (fill->seconds - age + 59) / 60 : 1;
+	char left[48] = "";
+	if (*fill->trouble || age > 3 * FILL_NOTE_SECONDS) {
+		found_stuck(e, guest, age > 3 * FILL_NOTE_SECONDS);
+		return;
+	}
+	if (fill->seconds >= 0)
+		snprintf(left, sizeof left, minutes < 120 ? ", about %lld min left" : ", about %lld h left",
+			 (long long)(minutes < 120 ? minutes : (minutes + 30) / 60));
+	found(e, CHECK_GUEST_RESTORING, guest->name,
+	      "guest %s is being restored (%d %%%s), and its new writes have no backup yet", guest->name, fill->percent,
+	      left)
+		->percent = fill->percent;
+}
+
 void check_backups(struct evaluation *e)
 {
 	const struct health_facts *facts = e->facts;
@@ -158,6 +196,9 @@ void check_backups(struct evaluation *e)
 		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DONE);
 		check_restore_note(e, volume, facts->ha.restore[i], CHECK_RESTORE_WAITS);
 	}
+	for (size_t i = 0; i < facts->ha.guests; i++)
+		if (facts->ha.guest[i].filling.time)
+			check_filling(e, &facts->ha.guest[i]);
 	if (!profile->backup_to)
 		return;
 	if (facts->date)

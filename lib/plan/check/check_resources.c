@@ -202,7 +202,7 @@ static void check_guest(struct evaluation *e, const struct ha_guest *guest)
 	else if (at && guest->wanted && !guest->node && !facts->ha.halted)
 		f = found(e, CHECK_GUEST_STOPPED, name, "guest %s should run on %s but does not", name,
 			  node_name(e, at));
-	else if (*guest->paused && !*guest->pending)
+	else if (*guest->paused && !*guest->pending && !*guest->filling.trouble) /* that finding says it */
 		f = found(e, CHECK_GUEST_PAUSED, name, "guest %s is paused %s", name, guest->paused);
 	else if (guest->unmanaged)
 		found(e, CHECK_GUEST_UNMANAGED, name, "guest %s is not managed by Pacemaker", name);

@@ -29,11 +29,6 @@ enum bad_block_step bad_block_judge(const struct bad_block *block)
 	return block->peer == PEER_BLOCK_UNVERIFIED ? BAD_BLOCK_COPY_UNVERIFIED : BAD_BLOCK_ZERO;
 }
 
-bool bad_block_is_zero(const unsigned char content[BAD_BLOCK])
-{
-	return !content[0] && memcmp(content, content + 1, BAD_BLOCK - 1) == 0;
-}
-
 bool bad_block_peer_refused(enum drbd_connection before, const struct drbd_state *now)
 {
 	return before > DRBD_DISCONNECTING && now->connection == DRBD_STANDALONE && now->suspended &&

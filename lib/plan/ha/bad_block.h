@@ -34,7 +34,6 @@ enum bad_block_step {
 };
 
 enum bad_block_step bad_block_judge(const struct bad_block *block);
-bool bad_block_is_zero(const unsigned char content[BAD_BLOCK]);
 
 /*
  * A primary without a disk drops a peer whose generation it does not know, as when the standby failed before it could

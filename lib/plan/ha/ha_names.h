@@ -97,6 +97,7 @@
 #define GUESTS_FOLDER "/srv/%s/guests" /* rK; in it a folder per guest, of the guest's name, with: */
 #define GUEST_DOMAIN "domain.xml"      /* libvirt's definition */
 #define GUEST_SETTINGS "guest.conf"    /* Ringlet's settings: autostart, protected (docs/reference/formats.md) */
+#define GUEST_FILLING ".filling"       /* a folder: its disks are still being restored */
 #define GUEST_AWAY "away"	       /* file: the name of the node where it runs, while that is not its volume's */
 #define GUEST_KEEP "keep"	       /* file: a stop saves the guest's memory instead of shutting it down */
 

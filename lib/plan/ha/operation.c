@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/ha/operation.h"
 
-#include <stdbool.h>
-
 #define OP(name) (1U << OPERATION_##name)
 
 /* Backups and restores take hours, so everyday commands go on beside them. A stop is almost never held up. */
@@ -35,6 +33,11 @@ enum operation_verdict operation_judge(enum guest_operation wanted, enum guest_o
 	if (operations[wanted].beside & 1U << held)
 		return OPERATION_PROCEED;
 	return operations[held].brief || wanted == OPERATION_BACKUP ? OPERATION_WAIT : OPERATION_REFUSE;
+}
+
+bool operation_needs_disks(enum guest_operation operation)
+{
+	return 1U << operation & ~(OP(START) | OP(STOP) | OP(EDIT) | OP(ON_SNAPSHOT) | OP(RESTORE) | OP(REMOVE));
 }
 
 const char *operation_name(enum guest_operation operation)

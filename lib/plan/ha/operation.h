@@ -4,6 +4,8 @@
 
 /* Which operations on one guest may run at the same time. tools/ringctl/guest/guest_lock.h enforces that. */
 
+#include <stdbool.h>
+
 /* Processes of two releases meet during an upgrade, so new ones go at the end. */
 enum guest_operation {
 	OPERATION_NONE,
@@ -31,6 +33,8 @@ enum operation_verdict {
 };
 
 enum operation_verdict operation_judge(enum guest_operation wanted, enum guest_operation held);
+/* It reads, changes or moves whole disks, so it has to wait for the end of a live restore. */
+bool operation_needs_disks(enum guest_operation operation);
 const char *operation_name(enum guest_operation operation);
 
 #endif

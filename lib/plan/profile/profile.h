@@ -239,6 +239,8 @@ struct profile {
 	enum restore_rule restore;	   /* what newborn volumes get back */
 	char *restore_date;		   /* with RESTORE_DATE: no later backup counts; for date_parse() */
 	int restore_line;
+	enum toggle live_restore; /* in a recovery, guests boot before their disks are complete */
+	int live_restore_line;
 	struct profile_list restore_first; /* names of guests that come back before the others */
 
 	/* [ups]: the UPS of the whole cluster, or one for each node */

@@ -19,6 +19,7 @@
 #include "plan/ha/ha_names.h"
 #include "power.h"
 #include "ringctl/commands.h"
+#include "ringctl/guest/guest_filling.h"
 #include "ringctl/guest/guest_marks.h"
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
@@ -148,6 +149,34 @@ static int may_start(const struct job *job)
 	return 0;
 }
 
+static int power_on(const struct job *job)
+{
+	const struct place *place = &job->place;
+	int restored = tpm_release(place, job->guest) < 0 ? -1 : memory_restore(place, job->guest);
+	if (restored == MEMORY_SET_ASIDE)
+		power_note(&job->place, job->guest, GUEST_UNRESTORED);
+	if (restored > 0 && !place_process(place, job->guest)) {
+		guest_mend(place_file(place, job->guest, NULL).s, place->report);
+		backup_job_before_boot(place->root, place->volume, job->guest);
+		restored = power_boot(place, job->guest);
+	}
+	return restored < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
+}
+
+/* The filler answers at once, whatever its repository does. */
+static int power_on_while_filling(const struct job *job)
+{
+	const struct place *place = &job->place;
+	const int lock = filling_start(place->root, place->volume, place->report) < 0
+				 ? -1
+				 : filling_lock(place->root, place->volume, job->guest, LOCK_SECONDS, place->report);
+	if (lock < 0)
+		return OCF_ERR_GENERIC;
+	const int status = power_on(job);
+	close(lock);
+	return status;
+}
+
 static int start(const struct job *job)
 {
 	const struct place *place = &job->place;
@@ -163,15 +192,7 @@ static int start(const struct job *job)
 	}
 	unlink(place_path(place, GUEST_WANTED, job->guest).s);
 	unlink(place_file(place, job->guest, GUEST_KEEP).s); /* now, for the next move may set it during a restore */
-	int restored = tpm_release(place, job->guest) < 0 ? -1 : memory_restore(place, job->guest);
-	if (restored == MEMORY_SET_ASIDE)
-		power_note(&job->place, job->guest, GUEST_UNRESTORED);
-	if (restored > 0 && !place_process(place, job->guest)) {
-		guest_mend(place_file(place, job->guest, NULL).s, place->report);
-		backup_job_before_boot(place->root, place->volume, job->guest);
-		restored = power_boot(place, job->guest);
-	}
-	return restored < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
+	return (guest_is_filling(place->root, place->volume, job->guest) ? power_on_while_filling : power_on)(job);
 }
 
 /* --- stop --------------------------------------------------------------------------------------- */
@@ -374,7 +395,7 @@ static int stop_detached(const void *with, bool detached)
 static int begin_start(const struct job *job)
 {
 	const bool slow = detach_is_busy(&job->place, job->guest) || memory_is_saved(&job->place, job->guest) ||
-			  boots_in_order(job);
+			  boots_in_order(job) || guest_is_filling(job->place.root, job->place.volume, job->guest);
 	return slow ? detach(&job->place, job->guest, "start", start_detached, job) : start(job);
 }
 

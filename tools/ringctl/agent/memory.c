@@ -176,14 +176,22 @@ void memory_forget(const struct place *place, const char *guest)
 
 /* --- restoring -------------------------------------------------------------------------------- */
 
+struct restoring {
+	const struct place *place;
+	const char *guest, *file;
+};
+
 /* A guest that was saved after a live migration would look for its disks on the other node. */
 static int restore(struct hypervisor *h)
 {
-	const char *saved = VIR(virDomainSaveImageGetXMLDesc)(h->connection, h->with, VIR_DOMAIN_SAVE_IMAGE_XML_SECURE);
+	const struct restoring *r = h->with;
+	const char *saved = VIR(virDomainSaveImageGetXMLDesc)(h->connection, r->file, VIR_DOMAIN_SAVE_IMAGE_XML_SECURE);
 	if (!saved)
 		return -1;
 	const char *xml = strstr(saved, "/run/ringlet/") ? visitor_definition(saved, VISITOR_AT_HOME, NULL) : NULL;
-	return VIR(virDomainRestoreFlags)(h->connection, h->with, xml, VIR_DOMAIN_SAVE_RUNNING);
+	return VIR(virDomainRestoreFlags)(h->connection, r->file,
+					  xml ? power_definition(r->place, r->guest, xml) : NULL,
+					  VIR_DOMAIN_SAVE_RUNNING);
 }
 
 static int set_aside(const struct place *place, const char *guest, const char *file)
@@ -208,7 +216,8 @@ int memory_restore(const struct place *place, const char *guest)
 		if (make_folders(folder.s) < 0 || move(place, saved.s, reading.s) < 0)
 			return set_aside(place, guest, saved.s);
 		if (place_process(place, guest) ||
-		    hypervisor_do(NULL, RESTORE_SECONDS, restore, reading.s, NULL, place->report) == 0)
+		    hypervisor_do(NULL, RESTORE_SECONDS, restore, &(struct restoring){place, guest, reading.s}, NULL,
+				  place->report) == 0)
 			result = 0;
 		else if ((result = set_aside(place, guest, reading.s)) < 0)
 			return -1;

@@ -14,6 +14,7 @@
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
 #include "power.h"
+#include "ringctl/guest/guest_filling.h"
 #include "settle.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
@@ -177,6 +178,8 @@ static const char *send_guest(const struct place *place, const char *guest, cons
 	}
 	if (!place_process(place, guest))
 		return NULL;
+	if (guest_is_filling(place->root, place->volume, guest))
+		return "its disks are still being restored";
 	if (detach_is_busy(place, guest))
 		return "it is still starting or shutting down";
 	if (!place_has(place, guest, GUEST_AWAY) &&

@@ -9,12 +9,14 @@
 
 #include "base/json.h"
 #include "detach.h"
+#include "plan/backup/notes.h"
 #include "plan/ha/ha_names.h"
 #include "plan/ha/health.h"
 #include "plan/ha/start_order.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
+#include "sys/pacemaker.h"
 
 #define ASK 5	  /* seconds between two questions */
 #define ANSWER 30 /* seconds for each */
@@ -40,6 +42,21 @@ static bool exists(const char *guest)
 	return may_exist;
 }
 
+/* In a disaster recovery, a guest that does not exist may be the next one to come back. */
+static bool recovery_is_running(void)
+{
+	struct ha_state state;
+	bool running = false;
+	ha_state_read(&state);
+	for (size_t i = 0; i < state.attributes; i++) {
+		const char mark = *state.attribute[i].value;
+		running |= starts_with(state.attribute[i].name, NOTE_NEWBORN) && mark != HA_RESTORE_STUCK &&
+			   mark != HA_RESTORE_NOTHING;
+	}
+	ha_state_free(&state);
+	return running;
+}
+
 /* By a command, which finds the guest's node. The agent itself does not read the profile. */
 static enum predecessor ask(const struct place *place, const char *other, double *uptime)
 {
@@ -51,7 +68,7 @@ static enum predecessor ask(const struct place *place, const char *other, double
 	*uptime = (double)(time(NULL) - json_object_get_int64(json_member(guest, "started", json_type_int)));
 	if (strcmp(state, "running") == 0)
 		found = PREDECESSOR_RUNS;
-	else if (strcmp(state, "waiting") == 0)
+	else if (strcmp(state, "waiting") == 0 || (!guest && recovery_is_running()))
 		found = PREDECESSOR_WAITS;
 	else if (order_is_stopped(other) ||
 		 (guest ? !json_object_get_boolean(json_member(guest, "autostart", json_type_boolean))

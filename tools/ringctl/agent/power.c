@@ -12,11 +12,13 @@
 #include "base/read_file.h"
 #include "plan/guest/guest_end.h"
 #include "plan/ha/ha_names.h"
+#include "ringctl/guest/guest_filling.h"
 #include "ringctl/guest/guest_flaw.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/hypervisor.h"
 #include "sys/publish.h"
+#include "visitor.h"
 
 #define BOOT_SECONDS 240
 #define BUTTON_SECONDS 10 /* Windows with a sleeping display only wakes up at the first press */
@@ -33,15 +35,33 @@ static int create(struct hypervisor *h)
 	return VIR(virDomainCreateXML)(h->connection, xml, 0) ? 0 : -1;
 }
 
+static bool is_incomplete(const char *file)
+{
+	char *filling = xasprintf("%s" FILLING_SUFFIX, file);
+	const bool incomplete = access(filling, F_OK) == 0;
+	free(filling);
+	return incomplete;
+}
+
+char *power_definition(const struct place *place, const char *guest, const char *xml)
+{
+	char *served =
+		guest_is_filling(place->root, place->volume, guest)
+			? visitor_export_some(xml, is_incomplete, place_path(place, FILL_SOCKET, place->volume).s)
+			: NULL;
+	return served ? served : xstrdup(xml);
+}
+
 int power_boot(const struct place *place, const char *guest)
 {
 	const struct path path = place_file(place, guest, GUEST_DOMAIN);
 	char *xml = read_file(path.s, NULL, 1U << 20);
 	if (!xml)
 		return report_error(place->report, path.s, "%s", strerror(errno));
-	char *usable = guest_without_lost_media(place->root, xml);
+	char *served = power_definition(place, guest, xml), *usable = guest_without_lost_media(place->root, served);
 	int result = hypervisor_do(NULL, BOOT_SECONDS, create, (const char *[]){guest, usable}, NULL, place->report);
 	free(usable);
+	free(served);
 	free(xml);
 	return result == 0 ? 0 : -1;
 }

@@ -7,6 +7,9 @@
 #include "place.h"
 #include "plan/guest/guest_end.h"
 
+/* The definition, with the filler's exports in place of disks that are still being restored. To be freed. */
+char *power_definition(const struct place *place, const char *guest, const char *xml);
+
 int power_boot(const struct place *place, const char *guest);
 
 /* Lets it go on, if it is paused. */

@@ -193,6 +193,25 @@ char *visitor_definition(const char *xml, enum visitor_form form, const char *so
 	return text;
 }
 
+/* A policy of the guest's own would let it see that a read has failed. */
+char *visitor_export_some(const char *xml, bool (*is_chosen)(const char *file), const char *socket)
+{
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = xmlDocGetRootElement(doc);
+	for (xmlNode *drive = NULL; (drive = next_drive(domain, drive));) {
+		char *file = file_of(drive);
+		if (file && is_chosen(file)) {
+			set(xml_child(drive, "driver") ? xml_child(drive, "driver") : add(drive, "driver"),
+			    "rerror_policy", NULL);
+			to_export(drive, file, socket);
+		}
+		free(file);
+	}
+	char *text = doc ? xml_text(doc, domain) : NULL;
+	xmlFreeDoc(doc);
+	return text;
+}
+
 static struct visitor_drive read_drive(const xmlNode *element, char *file)
 {
 	const xmlNode *driver = xml_child(element, "driver");

@@ -19,6 +19,9 @@ enum visitor_form {
 /* socket: where the exports are, for VISITOR_AWAY. Returns the definition, to be freed; NULL: that is no XML. */
 char *visitor_definition(const char *xml, enum visitor_form form, const char *socket);
 
+/* A definition at home, in which the chosen files are exports at that socket. Returns like visitor_definition(). */
+char *visitor_export_some(const char *xml, bool (*is_chosen)(const char *file), const char *socket);
+
 /* A disk, a CD or the UEFI settings. */
 struct visitor_drive {
 	char *file;

@@ -9,6 +9,7 @@
 #include "restic.h"
 #include "restore.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_filling.h"
 #include "ringctl/node_run.h"
 #include "sys/backup_job.h"
 
@@ -67,7 +68,7 @@ int guest_cmd_attach(const struct guest_args *args, const struct guest_site *sit
 		report_error(report, a.guest, "does not run; start it, or name a guest that runs and add --of %s",
 			     a.guest);
 	free(when);
-	if (report->errors)
+	if (report->errors || guest_refuse_filling(site->root, a.volume, a.guest, "look into a backup", report) < 0)
 		return -1;
 	if (!getenv(IN_SCOPE))
 		enter_scope(call);

@@ -71,7 +71,7 @@ static void ask_for_volume(const struct self *self, const struct cluster_volume 
 	if (status == EXIT_USAGE)
 		report_error(report, volume->name, "%s has an older release; upgrade it with ringlet apply", name);
 	else if (status == STORE_BUSY && wish->scheduled)
-		report_warning(report, volume->name, "a guest is left to its backup that is under way");
+		report_warning(report, volume->name, "a guest is left to its backup or restore that is under way");
 	else if (status != EXIT_FINE)
 		report_error(report, volume->name, "not everything %s stored", wish->plan ? "would be" : "was");
 }

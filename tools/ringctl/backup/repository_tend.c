@@ -292,6 +292,11 @@ static void remind(const struct repository *r)
 static void tend(const struct repository *r, struct report *report)
 {
 	const struct profile *profile = &r->self->profile;
+	const char *filling = notes_any_filling(&r->notes);
+	if (filling) {
+		printf("the repository is left as it is, because %s is being restored\n", filling);
+		return;
+	}
 	const bool append_only = *restic_place() ? profile->backup_copy_append_only : profile->backup_append_only;
 	bool due = record_check_is_due(&r->snapshots.record, time(NULL)),
 	     deletes =

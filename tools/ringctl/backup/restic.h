@@ -21,7 +21,9 @@ int restic_begin(const struct self *self, const char *root, struct report *repor
 
 /* The same for the first destination or the second (copy). All that follows is about that one, until the next call. */
 int restic_begin_at(const struct self *self, const char *root, bool copy, struct report *report);
-/* Likewise, and the other one is where `restic copy` and `init` take things from. */
+/* Only the part of that which restic_password() needs. */
+int restic_load_settings(const struct self *self, const char *root, bool copy, struct report *report);
+/* Like restic_begin_at(), and the other one is where `restic copy` and `init` take things from. */
 int restic_begin_both(const struct self *self, bool copy, struct report *report);
 /* What follows the name of a note about the present destination: "" or NOTE_OF_COPY. */
 const char *restic_place(void);

@@ -70,7 +70,7 @@ static int reach(const struct self *self, const struct place *place, struct repo
 	return *place->name == '/' ? check_folder(place->name, report) : 0;
 }
 
-int restic_begin_at(const struct self *self, const char *root, bool copy, struct report *report)
+int restic_load_settings(const struct self *self, const char *root, bool copy, struct report *report)
 {
 	char *path = xasprintf("%s" BACKUP_ENVIRONMENT, root), *text = read_file(path, NULL, 64 << 10);
 	free(path);
@@ -79,6 +79,13 @@ int restic_begin_at(const struct self *self, const char *root, bool copy, struct
 				    "this cluster has none: its profile says nothing about it in [backup]");
 	restic_login_export(text, &self->profile, copy);
 	secret_forget(text);
+	return 0;
+}
+
+int restic_begin_at(const struct self *self, const char *root, bool copy, struct report *report)
+{
+	if (restic_load_settings(self, root, copy, report) < 0)
+		return -1;
 	setenv("RESTIC_PROGRESS_FPS", "0.033", 1);
 	if (copy && !self->profile.backup_copy_to)
 		return report_error(report, "backup",

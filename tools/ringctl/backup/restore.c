@@ -23,6 +23,7 @@ struct wish {
 	bool here, all, partial, replace;
 	bool off;  /* for another node: the guest starts only by hand */
 	bool copy; /* from the second destination */
+	bool live;
 };
 
 /* On the node that has the volume in use. */
@@ -44,6 +45,8 @@ static int elsewhere(const struct guest_site *site, int node, const struct wish 
 		argv_add(&words, "--replace");
 	if (wish->copy)
 		argv_add(&words, "--copy");
+	if (wish->live)
+		argv_add(&words, "--live");
 	if (wish->off)
 		argv_add(&words, "--off");
 	argv_add(&words, "--here");
@@ -64,8 +67,14 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 		return -1;
 	if (node != site->self.node)
 		return elsewhere(site, node, wish, snapshot->guest);
-	const struct restore_order order = {
-		snapshot, name, volume, wish->off, wish->partial, wish->replace, .ours = from->ours[snapshot->copy]};
+	const struct restore_order order = {snapshot,
+					    name,
+					    volume,
+					    wish->off,
+					    wish->partial,
+					    wish->replace,
+					    .ours = from->ours[snapshot->copy],
+					    .live = wish->live};
 	bool copy;
 	int result = restore_one(site, &order, &copy, report);
 	if (result < 0)
@@ -82,6 +91,8 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 								 : ", switched off as that is old",
 		       name);
 	printf("\n");
+	if (guest_is_filling(site->root, guest_site_volume_name(site, volume), name))
+		printf("its disks are fetched in the background; ringctl status shows how far they are\n");
 	fflush(stdout);
 	return result ? -1 : 0;
 }
@@ -170,6 +181,7 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 		struct wish one = {.at = wish->at,
 				   .volume = guest_site_volume_name(site, list[i].volume),
 				   .here = wish->here,
+				   .live = wish->live,
 				   .copy = list[i].fate < FATE_REMOVED && list[i].snapshot->copy,
 				   .off = list[i].fate != FATE_BACK};
 		char known[4] = "";
@@ -215,6 +227,23 @@ static int restore(const struct guest_site *site, const struct wish *wish, struc
 	return result;
 }
 
+static void give_up(const struct guest_site *site, const struct wish *wish, struct report *report)
+{
+	char name[4] = "";
+	if (guest_resource_volume(wish->guest, name, report) < 0)
+		return;
+	const int volume = *name ? guest_volume(site, name) : 0,
+		  node = volume ? guest_holder(site, volume, wish->here) : 0;
+	if (!*name)
+		report_error(
+			report, wish->guest,
+			"has no live restore whose damaged pieces could be given up; leave out --live or --partial");
+	else if (node == site->self.node)
+		restore_live_give_up(site, volume, wish->guest, report);
+	else if (node)
+		elsewhere(site, node, wish, wish->guest);
+}
+
 int cmd_restore(struct call *call)
 {
 	const struct wish wish = {call->word[0],
@@ -226,13 +255,21 @@ int cmd_restore(struct call *call)
 				  call_option(call, "partial"),
 				  call_option(call, "replace"),
 				  call_option(call, "off"),
-				  call_option(call, "copy")};
+				  call_option(call, "copy"),
+				  call_option(call, "live")};
 	if (wish.replace && (wish.all || wish.as || wish.volume || wish.partial))
 		return option_wrong("--replace cannot be used with --all, --as, --volume or --partial");
 	if (wish.all && (wish.guest || wish.as || wish.volume || wish.partial))
 		return option_wrong("--all cannot be used with a guest's name, --as, --volume or --partial");
 	if (!wish.all && !wish.guest)
 		return option_wrong("give the name of a guest, or --all");
+	if (wish.live && wish.partial && (wish.at || wish.as || wish.volume || wish.copy))
+		return option_wrong(
+			"--live --partial is for a restore that is under way, and takes only the guest's name");
+	if (wish.live && wish.partial) {
+		give_up(guest_site_of(call), &wish, &call->report);
+		return EXIT_UNWELL;
+	}
 	if (call_option(call, "newborn")) /* ringlet-restore.service; see restore.h */
 		return restore_newborn(call->root);
 	return restore(guest_site_of(call), &wish, &call->report) == 0 ? EXIT_FINE : EXIT_UNWELL;

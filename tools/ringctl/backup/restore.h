@@ -3,6 +3,7 @@
 #define RINGCTL_RESTORE_H
 
 #include "repository.h"
+#include "restore_live.h"
 #include "ringctl/guest/guest_make.h"
 
 struct restore_order {
@@ -14,7 +15,9 @@ struct restore_order {
 	bool partial;  /* it is kept, switched off, even if something is missing */
 	bool replace;  /* it takes the place of the guest of this name, which is on that volume */
 	bool ours;     /* this installation owns the repository, and may lock it */
-	bool preload;  /* for restore_fetch(): the files only wait for its next call, which need not read them again */
+	bool live;     /* it may boot before its disks are complete, if they are in pieces */
+	const struct live_disks *left_out; /* for restore_fetch(); may be NULL */
+	bool preload; /* for restore_fetch(): the files only wait for its next call, which need not read them again */
 };
 
 /*

@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/argv.h"
 #include "join.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
@@ -46,22 +47,41 @@ static bool go_on(void *user)
 	return !f->full;
 }
 
+/* restic takes patterns, and leaves alone what an earlier try has fetched of them. */
+static void leave_out(struct argv *words, const struct fetch *f, const char *disk, struct report *report)
+{
+	struct text pattern = TEXT_NULL;
+	char *earlier = xasprintf("%s/%s" PIECES_SUFFIX, f->folder, disk);
+	for (const char *c = disk; *c; c++)
+		text_add(&pattern, "%s%c", strchr("*?[\\", *c) ? "\\" : "", *c);
+	argv_add(words, "--exclude=/%s" PIECES_SUFFIX, pattern.s);
+	if (access(earlier, F_OK) == 0)
+		guest_folder_remove(earlier, report);
+	text_free(&pattern);
+	free(earlier);
+}
+
 /* 0; 1: restic has gone through all files, and some had errors; -1: it has given up. */
 static int run_restic(struct fetch *f, bool locked, enum trouble *trouble, struct report *report)
 {
 	const struct snapshot *s = f->order->snapshot;
-	char *what = xasprintf("%s:" BACKUP_GUESTS "%s", s->id, s->guest);
+	const struct live_disks *live = f->order->left_out;
+	struct argv words = ARGV_NULL;
 	struct run r;
-	int result = restic_run_with(&r,
-				     RUN_ARGV("restore", what, "--json", "--sparse", "--delete", "--target", f->folder,
-					      locked ? NULL : "--no-lock"),
-				     f->make->name, &(struct restic_care){.go_on = go_on, .user = f, .persists = true},
-				     report);
+	argv_pair(&words, "restore", "%s:" BACKUP_GUESTS "%s", s->id, s->guest);
+	for (const char *const *word =
+		     RUN_ARGV("--json", "--sparse", "--delete", "--target", f->folder, locked ? NULL : "--no-lock");
+	     *word; word++)
+		argv_add(&words, "%s", *word);
+	for (size_t i = 0; live && i < live->count; i++)
+		leave_out(&words, f, live->disk[i].file, report);
+	int result = restic_run_with(&r, (const char *const *)words.word, f->make->name,
+				     &(struct restic_care){.go_on = go_on, .user = f, .persists = true}, report);
 	*trouble = result == 0 ? TROUBLE_OTHER : f->full ? TROUBLE_FULL : restic_trouble(&r);
 	if (result < 0 && strstr(r.errors, "There were "))
 		result = 1;
 	run_free(&r);
-	free(what);
+	argv_free(&words);
 	return result;
 }
 
@@ -72,7 +92,7 @@ static int run_restic(struct fetch *f, bool locked, enum trouble *trouble, struc
 static int transfer(struct fetch *f, struct report *report)
 {
 	const struct guest_make *make = f->make;
-	const bool locked = f->order->ours && restic_can_lock();
+	const bool locked = f->order->ours && !f->order->left_out && restic_can_lock();
 	struct report why = REPORT_NULL;
 	enum trouble trouble;
 	int result = run_restic(f, locked, &trouble, &why);

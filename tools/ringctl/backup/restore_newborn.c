@@ -105,8 +105,12 @@ static int place_guests(struct newborn *n, struct returning **list, size_t *coun
 /* 0: it is there now, or cannot come; -1: see the report. */
 static int bring(struct newborn *n, const struct returning *r)
 {
-	const struct restore_order order = {r->snapshot, r->guest, r->volume, .off = r->fate != FATE_BACK,
-					    .ours = r->snapshot && n->repository.ours[r->snapshot->copy]};
+	const struct restore_order order = {r->snapshot,
+					    r->guest,
+					    r->volume,
+					    .off = r->fate != FATE_BACK,
+					    .ours = r->snapshot && n->repository.ours[r->snapshot->copy],
+					    .live = n->site.self.profile.live_restore == TOGGLE_ON};
 	char known[4] = "";
 	bool copy = false;
 	if (guest_site_has(&n->site, r->volume, r->guest))

@@ -15,6 +15,7 @@
 #include "restore.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_lock.h"
 #include "ringctl/guest/guest_seed.h"
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_pacemaker.h"
@@ -23,6 +24,7 @@
 #include "sys/await.h"
 #include "sys/event_log.h"
 #include "sys/backup_notes.h"
+#include "sys/publish.h"
 
 /* --- what the backup holds ------------------------------------------------------------------ */
 
@@ -66,13 +68,21 @@ static bool name_outside(const struct guest_facts *facts, const struct snapshot 
 	return report->errors > errors;
 }
 
+struct file_list {
+	uint64_t files, bytes;
+	struct live_disks *live; /* may be NULL */
+};
+
 static void count_file(void *user, const char *line)
 {
-	struct snapshot *sum = user;
+	struct file_list *sum = user;
 	struct json_object *node = json_tokener_parse(line);
+	const uint64_t bytes = json_object_get_uint64(json_member(node, "size", json_type_int));
 	if (strcmp(json_string(node, "type"), "file") == 0) {
 		sum->files++;
-		sum->bytes += json_object_get_uint64(json_member(node, "size", json_type_int));
+		sum->bytes += bytes;
+		if (sum->live)
+			live_disks_list(sum->live, json_string(node, "path"), bytes);
 	}
 	json_object_put(node);
 }
@@ -81,37 +91,54 @@ static void count_file(void *user, const char *line)
  * The files have to be those that were counted when the backup was made. `restic repair snapshots`, for one, closes
  * the gaps in a damaged disk, which shifts all data behind them. 0; 1: they differ; -1: failed.
  */
-static int compare_files(const struct snapshot *s, struct report *report)
+static int compare_files(const struct snapshot *s, struct live_disks *live, struct report *report)
 {
 	struct run r;
-	struct snapshot listed = {0};
+	struct file_list listed = {.live = live};
 	int result = restic_run_with(&r, RUN_ARGV("ls", "--json", "--no-lock", s->id), s->guest,
 				     &(struct restic_care){.line = count_file, .user = &listed}, report);
 	const uint64_t files = listed.files, bytes = listed.bytes + s->holes;
 	run_free(&r);
 	if (result < 0 || !s->files || (files == s->files && bytes == s->bytes))
-		return result;
+		return result == 0 && live ? live_disks_check(live, report) : result;
 	report_error(report, s->guest, "its backup has %llu bytes in %llu files, but %llu in %llu were stored",
 		     (unsigned long long)bytes, (unsigned long long)files, (unsigned long long)s->bytes,
 		     (unsigned long long)s->files);
 	return 1;
 }
 
-/* 0: it is complete; 1: it lacks something; -1: failed. See the report, and free the facts in any case. */
-static int examine(struct guest_facts *facts, const struct snapshot *s, enum severity state, struct report *report)
+static void choose_live_disks(struct live_disks *live, const struct guest_facts *facts, const struct snapshot *s)
+{
+	char *place = guest_place(s->volume, s->guest);
+	for (size_t i = 0; i < facts->sources; i++)
+		if (facts->written[i] && within(facts->source[i], place))
+			live_disks_add(live, s, within(facts->source[i], place) + 1);
+	free(place);
+}
+
+/*
+ * live: NULL, or it gets the disks that are in pieces. 0: it is complete; 1: it lacks something; -1: failed. See the
+ * report, and free the facts in any case.
+ */
+static int examine(struct guest_facts *facts, struct live_disks *live, const struct snapshot *s, enum severity state,
+		   struct report *report)
 {
 	*facts = (struct guest_facts){0};
 	if (s->format > BACKUP_FORMAT)
 		return report_error(report, s->guest,
 				    "its backup was made by a newer release; upgrade with ringlet apply");
-	int result = read_definition(facts, s, report) < 0 ? -1 : compare_files(s, report);
+	if (read_definition(facts, s, report) < 0)
+		return -1;
+	if (live && s->format >= 2)
+		choose_live_disks(live, facts, s);
+	int result = compare_files(s, live, report);
 	return result < 0 ? -1 : name_outside(facts, s, state, report) || result;
 }
 
 int restore_is_complete(const struct snapshot *snapshot, struct report *report)
 {
 	struct guest_facts facts;
-	int result = examine(&facts, snapshot, SEVERITY_WARNING, report);
+	int result = examine(&facts, NULL, snapshot, SEVERITY_WARNING, report);
 	guest_facts_free(&facts);
 	return result;
 }
@@ -127,6 +154,9 @@ struct job {
 	bool unreadable;	  /* the backup was at fault, so another destination may help */
 	bool twin;		  /* the guest exists under another name */
 	bool copy;		  /* the destination that was read last */
+	struct snapshot fetched;  /* as that destination has it */
+	bool ours;		  /* likewise */
+	struct live_disks live;
 };
 
 static bool has_thin_disk(const struct guest_facts *facts)
@@ -142,7 +172,11 @@ static int fetch(struct job *job, const struct restore_order *order, struct repo
 {
 	const struct snapshot *s = order->snapshot;
 	uint64_t least = has_thin_disk(&job->facts) && s->allocated < s->bytes ? s->allocated : s->bytes;
-	return restore_fetch(&job->make, order, least, report);
+	struct restore_order rest = *order;
+	rest.left_out = job->live.count ? &job->live : NULL;
+	job->fetched = *s;
+	job->ours = order->ours;
+	return restore_fetch(&job->make, &rest, least, report);
 }
 
 /* --- making it a guest ---------------------------------------------------------------------- */
@@ -238,9 +272,10 @@ static int obtain(struct job *job, const struct restore_order *order, struct rep
 	if (turn_to(job, order->snapshot->copy, report) < 0)
 		return -1;
 	guest_facts_free(&job->facts);
+	live_disks_free(&job->live);
 	/* The guest that is replaced may have the only TPM that opens these disks. */
-	const int lacks =
-		examine(&job->facts, order->snapshot, order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
+	const int lacks = examine(&job->facts, order->live ? &job->live : NULL, order->snapshot,
+				  order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
 	const int twin = lacks < 0 ? -1 : check_identity(job, report);
 	job->unreadable = lacks != 0;
 	job->twin = twin > 0;
@@ -270,6 +305,7 @@ static bool obtain_other(struct job *job, struct report *said, struct report *re
 		complete = obtain(job, &order, said) == 0;
 	} else if (order.snapshot && !job->order->partial) { /* a gap would keep data of another day */
 		order.preload = true;
+		order.left_out = job->live.count ? &job->live : NULL;
 		if (restore_fetch(&job->make, &order, 0, said) == 0)
 			report_add(report, SEVERITY_NOTE, s->guest,
 				   "the other destination lacks this backup, but can supply blocks; for its own, use%s "
@@ -323,7 +359,10 @@ static int fill(struct job *job, struct report *report)
 	else if (result >= 0 && (order->off || job->lacks || job->twin))
 		result = switch_off(&job->make, report);
 	name_missing_media(job, report);
-	return result < 0 ? -1 : guest_land_definition(job->make.folder, job->from, job->to, report);
+	if (result < 0 || live_disks_create(&job->live, &job->make, report) < 0 ||
+	    guest_land_definition(job->make.folder, job->from, job->to, report) < 0)
+		return -1;
+	return live_disks_mark(&job->live, &job->make, &job->fetched, job->ours, report);
 }
 
 /* It was made for the processors of that time, and those of new machines may lack something. */
@@ -368,6 +407,33 @@ static int enlist(const struct guest_site *site, const struct restore_order *ord
 	return guest_resource_put(order->name, guest_site_volume_name(site, order->volume), settings.autostart, report);
 }
 
+/* A live restore has not read its backup yet, so the old guest stays until it has. */
+static int exchange(struct guest_make *make, struct report *report)
+{
+	const char *root = make->site->root, *volume = guest_site_volume_name(make->site, make->volume);
+	if (!guest_is_filling(root, volume, make->name) &&
+	    !guest_is_filling(root, volume, strrchr(make->folder, '/') + 1))
+		return guest_make_exchange(make, report);
+	const int lock = filling_lock(root, volume, make->name, GUEST_LOCK_SECONDS, report);
+	if (lock < 0)
+		return -1;
+	char *folder = guest_site_folder(make->site, make->volume, make->name),
+	     *kept = xasprintf("%s/" FILLING_REPLACED, folder);
+	const int old = guest_folder_lock(folder); /* or it might be swept away in between */
+	const int result = guest_make_exchange(make, report);
+	if (result == 0 && rename(make->folder, kept) == 0) {
+		sync_folder_of(kept);
+		free(make->folder);
+		make->folder = NULL;
+	}
+	if (old >= 0)
+		close(old);
+	close(lock);
+	free(kept);
+	free(folder);
+	return result;
+}
+
 /* Whether it starts by itself stays as it is, because Pacemaker has rules for that. */
 int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct report *report)
 {
@@ -390,7 +456,7 @@ int restore_take_place(struct guest_make *make, bool at_once, bool *ran, struct 
 	if (result == 0 && guest_wait(site, make->name, false) != EXIT_FINE)
 		result = report_error(report, make->name, "did not stop, so it is not replaced");
 	if (result == 0)
-		result = guest_make_exchange(make, report);
+		result = exchange(make, report);
 	close(hold);
 	return result;
 }
@@ -419,6 +485,8 @@ static int restore_guest(const struct guest_site *site, const struct restore_ord
 		result = order->replace ? restore_take_place(&job.make, false, &ran, report)
 					: guest_make_finish(&job.make, report);
 	guest_make_end(&job.make, report);
+	if (result == 0 && job.live.count)
+		restore_live_begin(site, order->volume, order->name, report);
 	if (result == 0)
 		result = enlist(site, order, report);
 	if (ran && guest_want(site, order->volume, order->name, true, report) < 0)
@@ -428,6 +496,7 @@ static int restore_guest(const struct guest_site *site, const struct restore_ord
 	if (result == 0 && !order->replace && !job.lacks && strcmp(s->guest, order->name) == 0)
 		note_back(site, s);
 	guest_facts_free(&job.facts);
+	live_disks_free(&job.live);
 	free(job.from);
 	free(job.to);
 	return result < 0 ? -1 : job.lacks;
@@ -443,7 +512,12 @@ int restore_one(const struct guest_site *site, const struct restore_order *order
 			    ? report_first_error(&(struct report){.messages = report->messages + earlier,
 								  .count = report->count - earlier})
 			    : NULL;
-	char *text = xasprintf("%sfrom the backup of %s of %s%s%s%s", result > 0 ? "only partly, " : "",
+	const bool live =
+		result == 0 && guest_is_filling(site->root, guest_site_volume_name(site, order->volume), order->name);
+	char *text = xasprintf("%sfrom the backup of %s of %s%s%s%s",
+			       result > 0 ? "only partly, "
+			       : live	  ? "begins live, "
+					  : "",
 			       order->snapshot->guest, snapshot_time_format(order->snapshot->time, when),
 			       restore_source(site, *copy), why ? ": " : "", why ? why : "");
 	EVENT_LOG(site->root, .kind = "restore", .subject = order->name, .person = getenv("RINGLET_USER"),

@@ -21,6 +21,7 @@ struct summary {
 	char *arrivals; /* lines of "GUEST TIME DESTINATION", each after a newline; NULL: none */
 	int64_t oldest, newest;
 	bool from[2];
+	bool filling;		     /* a guest's disks are not complete yet */
 	struct text missing, doubts; /* clauses, each after ", " */
 };
 
@@ -94,6 +95,8 @@ static void add_origin(struct text *text, const struct summary *s, const struct 
 		 snapshot_time_format(s->oldest, oldest));
 	if (strcmp(oldest, snapshot_time_format(s->newest, newest)) != 0)
 		text_add(text, " to %s", newest);
+	if (s->filling)
+		text_add(text, ", by a live restore");
 }
 
 char *restore_summary(const struct guest_site *site, int volume, const struct repository *from, int64_t at,
@@ -110,6 +113,7 @@ char *restore_summary(const struct guest_site *site, int volume, const struct re
 		const struct returning *r = &list[i];
 		if (r->volume != volume)
 			continue;
+		s.filling |= guest_is_filling(site->root, name, r->guest);
 		if (r->fate < FATE_REMOVED)
 			add_suspicions(&s, &from->snapshots, r->snapshot, at);
 		if (guest_site_has(site, volume, r->guest))

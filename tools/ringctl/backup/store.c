@@ -22,6 +22,7 @@
 #include "restic.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_filling.h"
 #include "ringctl/guest/guest_lock.h"
 #include "sys/await.h"
 #include "sys/backup_job.h"
@@ -44,7 +45,7 @@ struct store {
 	uint64_t new_files; /* that restic has read so far */
 	int64_t time;
 	bool cut_off, no_room; /* of its upload */
-	bool busy;	       /* another backup has the guest */
+	bool busy;	       /* another backup has the guest, or a live restore */
 };
 
 /* --- restic's part -------------------------------------------------------------------------- */
@@ -205,6 +206,10 @@ static bool is_being_stored(const char *guest)
 /* Another backup may go on for days, so it is not waited for. */
 static int claim_guest(struct store *store, struct report *report)
 {
+	store->busy = guest_refuse_filling("", guest_site_volume_name(store->site, store->volume), store->guest,
+					   "backup", report) < 0;
+	if (store->busy)
+		return -1;
 	const bool stored = is_being_stored(store->guest);
 	const int claim = guest_lock("", store->guest, OPERATION_BACKUP, stored ? 1 : BUSY, report);
 	store->busy = claim < 0 && (stored || is_being_stored(store->guest));
@@ -313,6 +318,8 @@ static int show_plan(const struct guest_site *site, int volume, const char *gues
 {
 	struct source source;
 	struct text text = TEXT_NULL;
+	if (guest_refuse_filling("", guest_site_volume_name(site, volume), guest, "backup", report) < 0)
+		return -1;
 	int result = source_look(&source, site, volume, guest, report);
 	if (result == 0)
 		result = backup_judge(&source.facts, report);

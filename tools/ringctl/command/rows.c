@@ -103,6 +103,8 @@ static const struct row rows[] = {
 	{"volume", "rK", .help = "on this volume instead of its old one"},
 	{"replace", .since = 3, .help = "in place of the guest that exists. That runs until all is read; then it is "
 	 "shut down, replaced, and started if it ran. The volume needs room for both"},
+	{"live", .since = 5, .help = "let it boot at once, and fetch its disks in the background. Later, with "
+	 "--partial: let it go on with zeros where its backup has turned out damaged"},
 	{"all", .help = "every guest that has a backup, does not exist, and was not removed by a person"},
 	{"partial", .help = "keep what can be read of a damaged backup, switched off; the exit status is then 1"},
 	COPY, {.name = "here"}, {.name = "newborn"}, {.name = "off"}, ROOT)},
@@ -188,6 +190,7 @@ static const struct row rows[] = {
 	.purpose = "answer such a node; store events for one that cannot"},
 {"event-log", "job|login|shutdown", "", .run = cmd_event_log, .read_only = true, OPTIONS(ROOT),
 	.purpose = "record that, for ringlet, PAM and systemd"},
+{"fill", NULL, "VOLUME", .run = cmd_fill, .purpose = "serve and fill the disks of a live restore"},
 {"kernel", "sync|load|jump|watch", "", .run = cmd_kernel, OPTIONS(JSON, ROOT), .purpose = "do a step of a trial"},
 {"load", "collect", "", .run = cmd_load, OPTIONS(ROOT), .purpose = "record the load, each minute"},
 {"manual", NULL, "", .run = cmd_manual, .read_only = true, OPTIONS({.name = "checks"}),

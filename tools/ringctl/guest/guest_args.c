@@ -7,6 +7,7 @@
 
 #include "base/argv.h"
 #include "base/option.h"
+#include "guest_filling.h"
 #include "guest_lock.h"
 #include "guest_pacemaker.h"
 #include "plan/guest/guest.h"
@@ -130,10 +131,13 @@ int guest_claim(const struct guest_site *site, int volume, const char *name, enu
 	const int lock = guest_lock(site->root, name, operation, GUEST_LOCK_SECONDS, report);
 	if (lock < 0)
 		return -1;
+	const bool has_to_wait = operation_needs_disks(operation) &&
+				 guest_refuse_filling(site->root, guest_site_volume_name(site, volume), name,
+						      operation_name(operation), report) < 0;
 	if (!guest_site_has(site, volume, name))
 		report_error(report, name, "is no longer here; all guests: ringctl guest list");
-	else if ((operation == OPERATION_STOP ? guest_is_whole_here : guest_is_settled)(site, volume, name, report) ==
-		 0)
+	else if (!has_to_wait && (operation == OPERATION_STOP ? guest_is_whole_here
+							      : guest_is_settled)(site, volume, name, report) == 0)
 		return lock;
 	close(lock);
 	return -1;

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/num.h"
+#include "guest_filling.h"
 #include "guest_rewrite.h"
 #include "plan/disk/node_ids.h"
 #include "plan/ha/ha_names.h"
@@ -118,7 +119,7 @@ static void put_disk(struct json_object *to, const xmlNode *disk, const char *ro
 	const struct word file = said_by(disk, "source", "file");
 	char *path = xasprintf("%s%s", root, file.s);
 	struct stat st;
-	bool there = *file.s && stat(path, &st) == 0;
+	bool there = *file.s && guest_disk_stat(path, &st) == 0;
 	put_word(to, "file", file);
 	put_word(to, "bus", said_by(disk, "target", "bus"));
 	json_object_object_add(to, "size", there ? json_object_new_int64(st.st_size) : NULL);

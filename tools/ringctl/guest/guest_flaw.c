@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
+#include "guest_filling.h"
 #include "guest_read.h"
 #include "plan/ha/ha_names.h"
 #include "sys/hypervisor.h"
@@ -45,7 +46,8 @@ static bool is_missing(const char *root, const xmlNode *disk)
 	char file[PATH_MAX];
 	xml_attribute(file, sizeof file, xml_child(disk, "source"), "file");
 	char *path = xasprintf("%s%s", root, file);
-	const bool missing = *file && access(path, F_OK) < 0 && errno == ENOENT;
+	struct stat st;
+	const bool missing = *file && guest_disk_stat(path, &st) < 0 && errno == ENOENT;
 	free(path);
 	return missing;
 }

@@ -10,6 +10,7 @@
 
 #include "base/read_file.h"
 #include "guest_ask.h"
+#include "guest_filling.h"
 #include "guest_flaw.h"
 #include "plan/backup/backup_names.h"
 #include "plan/ha/ha_names.h"
@@ -122,15 +123,28 @@ static int resume(struct hypervisor *h)
 	return -1;
 }
 
-/* A guest that was resumed is still told of, until the next look finds it running. */
+void guest_health_resume(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	const struct guest_at at = {site, volume, name};
+	char *answer = NULL;
+	if (pause_of(&at) == PAUSE_DISK && has_room(&at) &&
+	    hypervisor_do(name, HYPERVISOR_SECONDS, resume, &at, &answer, report) == 0 && *answer)
+		printf("%s: a disk error had paused it; it is resumed\n", name);
+	free(answer);
+}
+
+/* A guest that was resumed is still told of, until the next look finds it running. The filler resumes its own. */
 static void look_at_pause(struct telling *telling, const struct guest_at *at, struct report *report)
 {
 	enum pause pause = pause_of(at);
-	char *answer = NULL, *clause = NULL;
-	if (pause == PAUSE_DISK && has_room(at) &&
-	    hypervisor_do(at->name, HYPERVISOR_SECONDS, resume, at, &answer, report) == 0 && *answer)
-		printf("%s: a disk error had paused it; it is resumed\n", at->name);
-	if (pause == PAUSE_DISK)
+	const bool filling = pause == PAUSE_DISK && has_room(at) &&
+			     guest_is_filling(at->site->root, guest_site_volume_name(at->site, at->volume), at->name);
+	char *clause = NULL;
+	if (pause == PAUSE_DISK && !filling)
+		guest_health_resume(at->site, at->volume, at->name, report);
+	if (filling)
+		clause = xstrdup("until its data has come from the backup; it goes on by itself");
+	else if (pause == PAUSE_DISK)
 		clause = xasprintf("after a disk error; it goes on by itself when %s has room and can be written",
 				   guest_site_volume_name(at->site, at->volume));
 	else if (pause == PAUSE_PERSON)
@@ -143,7 +157,6 @@ static void look_at_pause(struct telling *telling, const struct guest_at *at, st
 	if (clause)
 		tell(telling, HA_ATTR_PAUSED, at->name, "", clause);
 	free(clause);
-	free(answer);
 }
 
 /* ---- the other node ---- */

@@ -14,6 +14,9 @@
 /* The guest stands still, and not for a migration or for saving its memory. Read from files. */
 bool guest_health_paused(const struct guest_site *site, int volume, const char *name);
 
+/* Lets the guest go on if a disk error has paused it, and its volume has room. */
+void guest_health_resume(const struct guest_site *site, int volume, const char *name, struct report *report);
+
 /* Also resumes guests that a disk error has paused, if their volume has room. Failures go to the report. */
 void guest_health_look(const struct guest_site *site, struct report *report);
 

@@ -12,6 +12,7 @@
 #include "base/num.h"
 #include "guest.h"
 #include "guest_args.h"
+#include "guest_filling.h"
 #include "guest_health.h"
 #include "guest_pacemaker.h"
 #include "guest_read.h"
@@ -43,6 +44,7 @@ struct json_object *guest_json(const struct guest_site *site, int volume, const 
 	json_put_string(guest, "volume", guest_site_volume_name(site, volume));
 	json_put_string(guest, "node", guest_site_node(site));
 	json_put_string(guest, "state", guest_state(site, volume, name));
+	json_put_bool(guest, "restoring", guest_is_filling(site->root, guest_site_volume_name(site, volume), name));
 	json_put_bool(guest, "autostart", set && settings.autostart);
 	json_put_bool(guest, "protected", set && settings.protect);
 	json_put_number(guest, "memory", readable ? (int64_t)facts.memory : 0);
@@ -123,7 +125,7 @@ static void add_nowhere(struct json_object *list, struct report *report)
 		json_put_string(guest, "node", NULL);
 		json_put_string(guest, "state", "unknown");
 		for (const char *const *key = RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started",
-						       "after", "uuid", "note");
+						       "after", "uuid", "note", "restoring");
 		     *key; key++)
 			json_put_string(guest, *key, NULL);
 		json_object_array_add(list, guest);

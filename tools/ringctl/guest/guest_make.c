@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/num.h"
+#include "guest_filling.h"
 #include "guest_rewrite.h"
 #include "plan/disk/node_ids.h"
 #include "ringctl/node_run.h"
@@ -172,8 +173,15 @@ int guest_make_room(const struct guest_make *make, uint64_t bytes, struct report
 	struct statvfs fs;
 	if (statvfs(make->folder, &fs) < 0)
 		return report_error(report, make->folder, "%s", strerror(errno));
-	return judge_room(guest_site_volume_name(make->site, make->volume), bytes, (uint64_t)fs.f_bavail * fs.f_frsize,
-			  report);
+	const char *volume = guest_site_volume_name(make->site, make->volume);
+	const uint64_t room = (uint64_t)fs.f_bavail * fs.f_frsize,
+		       reserved = filling_reserved(make->site->root, volume);
+	char size[SIZE_TEXT];
+	const int result = judge_room(volume, bytes, room > reserved ? room - reserved : 0, report);
+	if (result < 0 && reserved)
+		report_add(report, SEVERITY_NOTE, volume, "%s are set aside for guests that are being restored",
+			   size_format(reserved, size));
+	return result;
 }
 
 uint64_t guest_make_spare(const struct guest_make *make)

@@ -10,6 +10,7 @@
 #include "guest.h"
 #include "guest_args.h"
 #include "guest_devices.h"
+#include "guest_filling.h"
 #include "guest_health.h"
 #include "guest_lock.h"
 #include "guest_platform.h"
@@ -28,7 +29,7 @@ static void show_disk(const struct guest_site *site, const char *source, bool wr
 {
 	struct stat st;
 	char size[SIZE_TEXT], used[SIZE_TEXT], *path = xasprintf("%s%s", site->root, source);
-	if (stat(path, &st) < 0)
+	if (guest_disk_stat(path, &st) < 0)
 		printf("%-10s %s: missing\n", written ? "disk" : "medium", source);
 	else
 		printf("%-10s %s, %s, %s used\n", written ? "disk" : "medium", source,

@@ -191,7 +191,7 @@ static bool write_and_compare(struct replica *r, uint64_t offset, unsigned char 
 			peer = peer == PEER_BLOCK_UNVERIFIED ? PEER_BLOCK_UNKNOWN : peer;
 		}
 		if (peer == PEER_BLOCK_UNKNOWN) /* nobody can tell, so its guest is named */
-			return lost_note(r, offset, bad_block_is_zero(content)) == 0;
+			return lost_note(r, offset, bytes_are_zero(content, BAD_BLOCK)) == 0;
 		if (peer == PEER_BLOCK_UNREADABLE || memcmp(newer, content, BAD_BLOCK) == 0)
 			return true;
 		clock_pause(1); /* the guest's write may still be on its way here */
@@ -204,7 +204,7 @@ static bool write_and_compare(struct replica *r, uint64_t offset, unsigned char 
 
 static bool record_loss(const struct replica *r, uint64_t offset, enum peer_block peer, const unsigned char *content)
 {
-	return lost_note(r, offset, bad_block_is_zero(content)) == 0 &&
+	return lost_note(r, offset, bytes_are_zero(content, BAD_BLOCK)) == 0 &&
 	       (peer != PEER_BLOCK_UNKNOWN || lost_store(r, RESCUED, offset, WANTED, "", 0) == 0);
 }
 

@@ -33,7 +33,7 @@ static bool rescue(struct replica *r, uint64_t offset)
 {
 	unsigned char content[BAD_BLOCK];
 	const enum peer_block peer = replica_fetch(r, offset, content);
-	if (peer == PEER_BLOCK_UNVERIFIED && !bad_block_is_zero(content) && !replica_has(r, offset, content))
+	if (peer == PEER_BLOCK_UNVERIFIED && !bytes_are_zero(content, BAD_BLOCK) && !replica_has(r, offset, content))
 		return save(r, offset, content) == 0;
 	return peer != PEER_BLOCK_UNKNOWN;
 }

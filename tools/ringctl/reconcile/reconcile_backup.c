@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "reconcile.h"
+#include "ringctl/guest/guest_filling.h"
 #include "ringctl/look/gather.h"
 #include "sys/backup_notes.h"
 #include "sys/probe_ha.h"
@@ -62,6 +63,25 @@ static void look_at_volume(struct care *care, const struct node_state *state, in
 		start("ringlet-restore.service");
 	free(clause);
 	free(mark);
+}
+
+/* After a failover no guest may start the filler. A note outlives a guest that was replaced, or a node that died. */
+static void look_at_filling(struct care *care, const struct node_state *state, int minor)
+{
+	const struct cluster_node *node = &care->self->cluster.node[care->self->node - 1];
+	const char *volume = care->self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1].name;
+	bool any = false;
+	for (size_t i = 0; i < state->guests; i++) {
+		const char *guest = state->guest[i].name;
+		if (state->guest[i].minor != minor)
+			continue;
+		if (strcmp(state->guest[i].stays, NODE_STATE_FILLING) == 0 || guest_is_filling("", volume, guest))
+			any = true;
+		else if (notes_find(&care->notes, NOTE_FILLING, guest) && ha_quorate())
+			backup_notes_drop(&care->notes, NOTE_FILLING, guest, &care->report);
+	}
+	if (any)
+		filling_start("", volume, &care->report);
 }
 
 static void look_at_guests(struct care *care, const struct node_state *state, int64_t now)
@@ -164,6 +184,8 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
 	if (backup_notes_parse(&care.notes, cib, &self->profile) == 0) {
 		look_at_volume(&care, state, MINOR_OWN);
 		look_at_volume(&care, state, MINOR_COPY);
+		look_at_filling(&care, state, MINOR_OWN);
+		look_at_filling(&care, state, MINOR_COPY);
 		look_at_guests(&care, state, time(NULL));
 		share_installation(&care);
 		tell_format(&care);

@@ -104,7 +104,7 @@ static int make_new(struct demo *demo, struct report *report)
 		result = demo->kvm ? 0 : emulate(demo, report);
 	}
 	if (result == 0)
-		result = demo_site_store(&demo->site, report);
+		result = demo_site_store(&demo->site, o->with_backups, report);
 	if (result == 0) {
 		unlink("result.json");
 		unlink("commands.json");

@@ -33,8 +33,9 @@ struct demo_options {
 	unsigned timeout; /* seconds that the installation may take from power-on */
 	unsigned clock;	  /* the machines' clocks run that much slower; 1: as usual; or DEMO_CLOCK_AUTO */
 	bool exit;	  /* end as soon as the cluster is finished */
-	bool keep;	  /* keep disks and ISOs */
-	bool resume;	  /* go on with the saved cluster in the folder; profile and machines are as they were */
+	bool with_backups;
+	bool keep;   /* keep disks and ISOs */
+	bool resume; /* go on with the saved cluster in the folder; profile and machines are as they were */
 	bool no_guests;
 	const char *guest;    /* image of a guest; NULL: the one that comes with ringlet, if it exists */
 	const char *debian;   /* image of the Debian guest; NULL: none */

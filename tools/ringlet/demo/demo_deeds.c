@@ -112,6 +112,19 @@ static int burn_all(const struct deed *deed)
 	return result;
 }
 
+/* The fire follows when this job has ended well. After an earlier fire, the repository has another owner. */
+static int back_up_and_burn(const struct deed *deed)
+{
+	struct demo *demo = deed->demo;
+	struct deed one = *deed;
+	while (one.i < demo->state.nodes && !demo_is_on(demo, one.i))
+		one.i++;
+	if (!demo->options->with_backups || one.i == demo->state.nodes)
+		return burn_all(deed);
+	one.name = demo->state.node[one.i].name;
+	return run_on_node(&one, "ringctl backup take-over >/dev/null 2>&1; ringctl backup now");
+}
+
 static int freeze_node(const struct deed *deed, bool frozen)
 {
 	int result = tell_machine(deed, frozen ? "stop" : "cont");
@@ -198,7 +211,7 @@ static int act(const struct deed *deed)
 	case DEMO_REBUILD:
 		return rebuild_node(deed);
 	case DEMO_BURN:
-		return burn_all(deed);
+		return back_up_and_burn(deed);
 	case DEMO_CUT:
 		return turn_cable(deed, false);
 	case DEMO_PLUG:
@@ -345,8 +358,15 @@ static void end_job(struct demo *demo, struct demo_job *job)
 {
 	char *said = read_file(job->process.log, NULL, ANSWER_LIMIT);
 	int status = job->process.status < 0 ? EXIT_TROUBLE : job->process.status;
-	if (status == 0)
+	struct report report = REPORT_NULL;
+	if (status == 0 && job->command.verb != DEMO_BURN) {
 		note_disk(demo, &job->command);
+	} else if (status == 0 && burn_all(&(struct deed){.demo = demo, .report = &report}) != 0) {
+		free(said);
+		said = report_words(&report);
+		status = EXIT_TROUBLE;
+	}
+	report_free(&report);
 	live_state_end(&demo->live, job->deed, status, said);
 	demo_answer_caller(demo, job->caller, status, said);
 	vm_process_free(&job->process);

@@ -185,22 +185,26 @@ int demo_site_emulated(struct demo_site *site, struct report *report)
 	return result;
 }
 
-int demo_site_store(struct demo_site *site, struct report *report)
+int demo_site_store(struct demo_site *site, bool recovers, struct report *report)
 {
 	const struct profile *p = &site->loaded.profile;
 	struct vm_lan_plan plan;
 	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
-	if (!p->backup_to)
+	if (!p->backup_to && !recovers)
 		return 0;
 	if (vm_lan_addresses(&plan, &site->loaded.cluster, report) < 0)
 		return 1;
+	if (!plan.store && !p->backup_to)
+		return report_warning(report, p->path, "the network has no free address for backups"), 0;
 	if (!plan.store)
 		return report_error(report, p->path, "the network has no free address for backups; remove [backup]"), 1;
 	report_add(report, SEVERITY_NOTE, "[backup]", "this demo stores backups in %s/" VM_STORE, site->folder);
 	add_without(&text, p,
 		    (int[4]){p->backup_to_line, p->backup_cacert_line, p->backup_region_line, p->backup_copy_to_line});
 	text_add(&text, "\n[backup]\nto = rest:http://%s:%d/\n", ipv4_format(plan.store, address), VM_STORE_PORT);
+	if (recovers && !p->restore_line)
+		text_add(&text, "restore = latest\n");
 	int result = put_profile(site, text.s, report);
 	text_free(&text);
 	return result;

@@ -60,8 +60,11 @@ int demo_site_patient(struct demo_site *site, struct report *report);
  */
 int demo_site_emulated(struct demo_site *site, struct report *report);
 
-/* For a profile with [backup]: its machines reach no other place than the run folder's (vm_store.h). */
-int demo_site_store(struct demo_site *site, struct report *report);
+/*
+ * For a profile with [backup]: its machines reach no other place than the run folder's (vm_store.h). recovers: any
+ * profile gets that, and `restore = latest`.
+ */
+int demo_site_store(struct demo_site *site, bool recovers, struct report *report);
 
 /* The same for all machines. */
 struct demo_wish {

@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `ringctl fill`, the service ringlet-fill@: runs the filler of a volume. Beside its threads, this one tells the cluster
+ * how far each guest is, resumes those that had to pause, and gives complete ones their files.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/num.h"
+#include "filler.h"
+#include "nbd_server.h"
+#include "ringctl/agent/drives.h"
+#include "ringctl/backup/restic.h"
+#include "ringctl/guest/guest_health.h"
+#include "ringctl/guest/guest_make.h"
+#include "sys/backup_notes.h"
+#include "sys/clock.h"
+#include "sys/event_log.h"
+#include "sys/node_state.h"
+#include "sys/notify.h"
+#include "sys/publish.h"
+
+/* Seconds. */
+#define TURN 0.5
+#define NOTE_INTERVAL 20 /* at least between two figures, because each makes Pacemaker think */
+#define STARVED 30	 /* for which a guest may wait before people are told */
+#define STALLED 300	 /* likewise, without any piece */
+#define RATE_WINDOW 120	 /* over which the speed is averaged */
+#define RETRY 10
+
+struct tended {
+	char name[64];
+	bool seen;	       /* in this turn */
+	struct fill_note told; /* what the cluster knows */
+	double next_finish, next_resume;
+	char *finish_error;
+};
+
+struct service {
+	const struct guest_site *site;
+	int volume;
+	struct place place;
+	struct fill_source *source[2];
+	struct tended *guest;
+	size_t guests;
+	uint64_t stored;
+	double measured, advanced; /* when that was counted, and when it last grew */
+	double pieces, seconds;	   /* sums in which the past fades */
+};
+
+/* --- the end of a guest's restore; each step can be repeated ----------------------------------- */
+
+/* The maps on the volume decide, not the filler: the guest may just have been replaced. */
+static int rename_disk(const char *map_path, struct report *report)
+{
+	struct fill_disk *disk = fill_disk_open(map_path);
+	if (!disk)
+		return report_error(report, map_path, "%s", strerror(errno));
+	char *filling = xasprintf("%s" FILLING_SUFFIX, disk->path);
+	int result = disk->missing ? report_error(report, disk->path, "is not complete") : 0;
+	if (result == 0 && ((rename(filling, disk->path) < 0 && errno != ENOENT) || sync_folder_of(disk->path) < 0))
+		result = report_error(report, disk->path, "%s", strerror(errno));
+	free(filling);
+	fill_disk_free(disk);
+	return result;
+}
+
+/* If this fails, ringctl care does it. */
+static void drop_note(const struct service *s, const char *guest)
+{
+	struct notes notes;
+	if (backup_notes_ask(&notes, &s->site->self.profile, s->place.report) == 0)
+		backup_notes_drop(&notes, NOTE_FILLING, guest, s->place.report);
+	notes_free(&notes);
+}
+
+static int finish_locked(const struct service *s, const char *guest)
+{
+	const struct place *place = &s->place;
+	glob_t maps = {0};
+	int result = glob(place_file(place, guest, FILLING_MAPS).s, GLOB_ERR, NULL, &maps) == 0
+			     ? 0
+			     : report_error(place->report, guest, "its maps cannot be listed");
+	for (size_t i = 0; i < maps.gl_pathc && result == 0; i++)
+		result = rename_disk(maps.gl_pathv[i], place->report);
+	globfree(&maps);
+	if (result < 0 || (place_process(place, guest) && drives_use_files(place, guest) < 0))
+		return -1;
+	const struct path folder = place_file(place, guest, GUEST_FILLING);
+	const int held = guest_folder_lock(folder.s);
+	if (held < 0)
+		return report_error(place->report, folder.s, "%s", strerror(errno));
+	result = guest_make_discard(s->site, s->volume, folder.s, place->report);
+	close(held);
+	return result;
+}
+
+/* True: the guest is an ordinary one now. One that is being saved or started is left for a later turn. */
+static bool finish(const struct service *s, struct tended *guest)
+{
+	const struct place *place = &s->place;
+	if (clock_now() < guest->next_finish ||
+	    (place_process(place, guest->name) && node_state_is_busy("", place->volume, guest->name)))
+		return false;
+	const int lock = filling_lock("", place->volume, guest->name, 0, NULL);
+	if (lock < 0)
+		return false;
+	const int result = finish_locked(s, guest->name);
+	close(lock);
+	free(guest->finish_error);
+	guest->finish_error = result < 0 ? report_first_error(place->report) : NULL;
+	guest->next_finish = clock_now() + RETRY;
+	if (result < 0)
+		return false;
+	guest_health_resume(s->site, s->volume, guest->name, place->report);
+	printf("%s: its disks are complete\n", guest->name);
+	EVENT_LOG("", .kind = "restore", .code = "filled", .subject = guest->name, .state = "ok",
+		  .text = "its disks are complete");
+	drop_note(s, guest->name);
+	return true;
+}
+
+/* --- meanwhile ---------------------------------------------------------------------------------- */
+
+static void measure(struct service *s)
+{
+	const uint64_t stored = filler_stored();
+	const double now = clock_now(), kept = RATE_WINDOW / (RATE_WINDOW + now - s->measured);
+	if (s->stored) { /* the time until the first piece says nothing about the line */
+		s->pieces = s->pieces * kept + (double)(stored - s->stored);
+		s->seconds = s->seconds * kept + now - s->measured;
+	}
+	s->advanced = stored > s->stored ? now : s->advanced;
+	s->stored = stored;
+	s->measured = now;
+}
+
+static size_t count_maps(const struct service *s, const char *guest)
+{
+	glob_t maps = {0};
+	glob(place_file(&s->place, guest, FILLING_MAPS).s, GLOB_NOSORT, NULL, &maps);
+	const size_t count = maps.gl_pathc;
+	globfree(&maps);
+	return count;
+}
+
+/* NULL: it gets on. */
+static char *trouble_of_guest(const struct service *s, const struct tended *guest, const struct fill_progress *p)
+{
+	const struct fill_source *source = s->source[p->copy && s->source[1]];
+	const double idle = clock_now() - s->advanced;
+	char size[SIZE_TEXT];
+	if (!p->disks || p->disks != count_maps(s, guest->name))
+		return xstrdup("a disk or its map cannot be opened");
+	if (p->error)
+		return xasprintf("%s cannot be written: %s", s->place.volume, strerror(p->error));
+	if (!p->missing)
+		return guest->finish_error ? xstrdup(guest->finish_error) : NULL;
+	if (source->down && idle > RETRY)
+		return xasprintf("its backup cannot be reached: %s", source->reason);
+	if (p->unreadable)
+		return xasprintf("%s of its backup cannot be read", size_format(p->unreadable * PIECE, size));
+	return p->starved > STARVED || idle > STALLED ? xstrdup("its data does not arrive") : NULL;
+}
+
+static bool is_news(const struct fill_note *note, const struct fill_note *told)
+{
+	const int64_t age = llabs(note->time - told->time);
+	if (age >= FILL_NOTE_SECONDS || !*note->trouble != !*told->trouble || !note->unreadable != !told->unreadable)
+		return true;
+	return age >= NOTE_INTERVAL && (note->percent != told->percent || (note->seconds < 0) != (told->seconds < 0) ||
+					strcmp(note->trouble, told->trouble) != 0);
+}
+
+static void tell(const struct service *s, struct tended *guest, const struct fill_progress *p)
+{
+	char *trouble = trouble_of_guest(s, guest, p), value[sizeof(struct note){0}.value];
+	struct fill_note note = {
+		.time = time(NULL),
+		.percent = p->pieces ? (int)(100 * (p->pieces - p->missing) / p->pieces) : 0,
+		.seconds =
+			s->pieces >= 1 && s->seconds >= 5 ? (int64_t)((double)p->queue * s->seconds / s->pieces) : -1,
+		.unreadable = s->source[p->copy && s->source[1]]->down ? 0 : p->unreadable,
+	};
+	if (trouble)
+		snprintf(note.trouble, sizeof note.trouble, "%.*s", (int)utf8_cut(trouble, sizeof note.trouble - 1),
+			 trouble);
+	free(trouble);
+	if (!is_news(&note, &guest->told))
+		return;
+	guest->told = note;
+	if (backup_note(s->place.node, NOTE_FILLING, guest->name, fill_note_format(&note, value), s->place.report) < 0)
+		guest->told.time -= FILL_NOTE_SECONDS - RETRY;
+}
+
+/* The mark goes first, for a filler that starts later would find other pieces unreadable than the person was told. */
+static void give_up_if_asked(const struct service *s, const char *guest)
+{
+	char size[SIZE_TEXT];
+	const size_t count = unlink(place_file(&s->place, guest, FILLING_PARTIAL).s) == 0 ? filler_give_up(guest) : 0;
+	if (!count)
+		return;
+	char *text = xasprintf("%s of its disks were given up, and read as zeros; journalctl -u ringlet-fill@%s on %s "
+			       "says where",
+			       size_format(count * PIECE, size), s->place.volume, s->place.node);
+	EVENT_LOG("", .kind = "restore", .code = "partial", .subject = guest, .state = "failed", .text = text);
+	free(text);
+}
+
+static void tend(const struct service *s, struct tended *guest)
+{
+	give_up_if_asked(s, guest->name);
+	const struct fill_progress p = filler_progress(guest->name);
+	guest->seen = true;
+	if (!p.starved && clock_now() >= guest->next_resume) {
+		guest_health_resume(s->site, s->volume, guest->name, s->place.report);
+		guest->next_resume = clock_now() + 2;
+	}
+	if (!p.disks || p.missing || p.error || !finish(s, guest))
+		tell(s, guest, &p);
+	fflush(stdout);
+	report_print(s->place.report, stderr, false);
+	report_free(s->place.report);
+}
+
+static struct tended *find_guest(struct service *s, const char *path)
+{
+	struct tended new = {0};
+	char *folder = folder_of(path);
+	snprintf(new.name, sizeof new.name, "%s", strrchr(folder, '/') + 1);
+	free(folder);
+	for (size_t i = 0; i < s->guests; i++)
+		if (strcmp(s->guest[i].name, new.name) == 0)
+			return &s->guest[i];
+	s->guest = xrealloc(s->guest, (s->guests + 1) * sizeof *s->guest);
+	s->guest[s->guests] = new;
+	return &s->guest[s->guests++];
+}
+
+/* False: no guest is left. */
+static bool tend_all(struct service *s)
+{
+	glob_t found = {0};
+	glob(place_file(&s->place, "*", GUEST_FILLING).s, 0, NULL, &found);
+	filler_scan();
+	measure(s);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		tend(s, find_guest(s, found.gl_pathv[i]));
+	globfree(&found);
+	for (size_t i = s->guests; i-- > 0;) {
+		if (!s->guest[i].seen) {
+			free(s->guest[i].finish_error);
+			s->guest[i] = s->guest[--s->guests];
+		}
+		s->guest[i].seen = false;
+	}
+	return s->guests;
+}
+
+/* --- the command -------------------------------------------------------------------------------- */
+
+/* The sources come first, so that their processes have neither the lock nor a thread's half-done work. */
+static int start(struct service *s)
+{
+	const struct place *place = &s->place;
+	const struct self *self = &s->site->self;
+	for (int copy = 0; copy <= (self->profile.backup_copy_to != NULL); copy++)
+		if (!(s->source[copy] = fill_source_start(copy)))
+			return report_error(place->report, place->volume, "%s", strerror(errno));
+	if (make_folders(place_path(place, FILL_RUN, place->volume).s) < 0 ||
+	    place_lock(place_path(place, FILL_RUN "/lock", place->volume).s, 30) < 0)
+		return report_error(place->report, place->volume, "is being filled by another process");
+	restic_load_settings(self, "", false, place->report); /* without them, the pieces that are there still work */
+	signal(SIGPIPE, SIG_IGN);
+	int error = filler_start(place->volume, s->source, restic_password());
+	if (!error)
+		error = nbd_server_start(place_path(place, FILL_SOCKET, place->volume).s);
+	return error ? report_error(place->report, place->volume, "%s", strerror(error)) : 0;
+}
+
+int cmd_fill(struct call *call)
+{
+	struct service s = {.site = guest_site_of(call), .measured = clock_now(), .advanced = clock_now()};
+	s.volume = guest_site_volume(s.site, call->word[0]);
+	if (!s.volume || place_init(&s.place, "", call->word[0], &call->report) < 0)
+		return option_wrong("'%s' is not a volume, such as r1", call->word[0]);
+	if (s.site->here[s.volume] && start(&s) < 0)
+		return EXIT_TROUBLE;
+	notify("READY=1");
+	while (s.site->here[s.volume] && tend_all(&s))
+		clock_pause(TURN);
+	free(s.guest);
+	return EXIT_FINE;
+}

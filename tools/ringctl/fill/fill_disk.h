@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_FILL_DISK_H
+#define RINGCTL_FILL_DISK_H
+
+/*
+ * A disk that is being filled, and its map (guest/guest_filling.h). One rule keeps a guest's writes safe from the
+ * backup's older data: a piece is written and synced, then its mark is cleared and synced, and only then may the guest
+ * touch it. So the filler may die at any moment.
+ */
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#include "plan/backup/pieces.h"
+#include "ringctl/guest/guest_filling.h"
+
+/* What is known of a piece while the filler runs. 0: it is in the disk. */
+enum piece_state {
+	PIECE_MISSING = 1,
+	PIECE_BUSY = 2,
+	PIECE_WANTED = 4,      /* by the guest */
+	PIECE_FAILED = 8,      /* in the present mount of the first destination; the next bit is for the second */
+	PIECE_SUSPECT = 32,    /* in an earlier mount */
+	PIECE_UNREADABLE = 64, /* in two mounts, so the line is not the cause */
+};
+
+struct fill_disk {
+	struct fill_map map;
+	char guest[64]; /* its name now */
+	char *path;	/* of the complete disk, which also names the NBD export */
+	char *map_path;
+	int fd, map_fd;
+	pthread_mutex_t connection; /* held by the one that serves it */
+	atomic_bool key_fits;	    /* its fingerprints were made with today's password */
+	atomic_bool flush_failed;   /* so writes of its guest may be lost */
+
+	/* The filler's lock guards the rest. */
+	struct fill_disk *next;
+	unsigned users;
+	bool gone; /* its guest is complete, removed or replaced */
+	uint8_t *state;
+	size_t count, missing, unreadable;
+	size_t cursor;	/* where the search for a missing piece begins */
+	bool exhausted; /* that search has found none that can be read */
+	size_t *wanted, wanted_count;
+	double starved;	      /* since when its guest's requests fail; 0: they do not */
+	int error;	      /* errno of the last piece that could not be written; 0: it could */
+	char snapshot[2][65]; /* that had its last piece, by destination */
+};
+
+/* NULL: errno. */
+struct fill_disk *fill_disk_open(const char *map_path);
+void fill_disk_free(struct fill_disk *disk);
+/* Its map is still the file of that name. */
+bool fill_disk_is_current(const struct fill_disk *disk);
+
+/* These return 0 or an errno. */
+int fill_disk_fingerprint(const struct fill_disk *disk, size_t index, struct fingerprint *print);
+/* bytes NULL: the piece is given up. */
+int fill_disk_store(const struct fill_disk *disk, size_t index, const uint8_t *bytes);
+
+#endif

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "fill_source.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/param.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "plan/backup/backup_names.h"
+#include "ringctl/backup/restic.h"
+#include "sys/await.h"
+#include "sys/clock.h"
+#include "sys/publish.h"
+
+#define MOUNT BACKUP_FOLDER "/fill"
+#define SEEN_FROM_OUTSIDE "/proc/%d/root" MOUNT
+
+/* Seconds. */
+#define IDLE 60 /* without progress, after which restic is ended */
+#define RETRY 5 /* before the next mount; it doubles while pieces fail */
+#define RETRY_MAX 300
+#define FORGET 60 /* for which restic remembers the folders that were read */
+
+/* --- reading -------------------------------------------------------------------------------- */
+
+static int open_in(int pid, const char *snapshot, const char *piece)
+{
+	char path[PATH_MAX];
+	snprintf(path, sizeof path, SEEN_FROM_OUTSIDE "/%s%s", pid, snapshot, piece);
+	return open(path, O_RDONLY | O_NOFOLLOW | O_DIRECT | O_CLOEXEC);
+}
+
+int fill_source_open(int pid, const struct fill_map *map, size_t index, struct fingerprint print, char snapshot[65])
+{
+	char name[PIECE_NAME_TEXT], piece[1024], mount_point[128];
+	snprintf(piece, sizeof piece, BACKUP_GUESTS "%s/%s" PIECES_SUFFIX "/" PIECES_FOLDER "/%s", map->guest,
+		 map->file, index / PIECES_IN_FOLDER, piece_name(index, print, name));
+	snprintf(mount_point, sizeof mount_point, SEEN_FROM_OUTSIDE, pid);
+	int fd = open_in(pid, snapshot, piece);
+	DIR *others = fd < 0 ? opendir(mount_point) : NULL;
+	for (const struct dirent *entry; others && fd < 0 && (entry = readdir(others));)
+		if (strlen(entry->d_name) == 64 && (fd = open_in(pid, entry->d_name, piece)) >= 0)
+			memcpy(snapshot, entry->d_name, 65);
+	if (others)
+		closedir(others);
+	return fd;
+}
+
+/* --- mounting ------------------------------------------------------------------------------- */
+
+struct mounting {
+	struct fill_source *source;
+	double began;
+	double renew;  /* from when a failure ends this mount; 0: it is not mounted yet */
+	double forgot; /* when restic last had to forget */
+	bool renewed;  /* it was ended for that */
+};
+
+/* A large index takes long to load, and one bad piece must not keep the others waiting for that all the time. */
+static void hear(void *user, const char *line)
+{
+	struct mounting *m = user;
+	if (!starts_with(line, "Now serving"))
+		return;
+	const unsigned earlier = m->source->mounts++;
+	m->forgot = clock_now();
+	m->renew = m->forgot + clock_later(MIN(RETRY << MIN(earlier, 8), RETRY_MAX), 5 * (m->forgot - m->began));
+	m->source->failed = m->source->down = false;
+	m->source->pid = getpid();
+}
+
+/* restic keeps each file in memory for as long as the kernel knows its name. A remount drops those that are unused. */
+static bool go_on(void *user)
+{
+	struct mounting *m = user;
+	if (!m->renew)
+		return true;
+	if (clock_now() - m->forgot > FORGET) {
+		mount(NULL, MOUNT, NULL, MS_REMOUNT | MS_RDONLY | MS_NOSUID | MS_NODEV, NULL);
+		m->forgot = clock_now();
+	}
+	if (m->source->failed && clock_now() > m->renew)
+		m->source->pid = 0;
+	m->renewed = !m->source->pid && !m->source->readers;
+	return !m->renewed;
+}
+
+/* Not even SIGKILL ends a read that restic has not answered, and the filler has the volume's files until it ends. */
+static void abort_reads(int signal_number)
+{
+	(void)signal_number;
+	const int error = errno;
+	await_cancelled++;
+	umount2(MOUNT, MNT_FORCE | MNT_DETACH); /* NOLINT(bugprone-signal-handler,cert-sig30-c): a plain system call */
+	errno = error;
+}
+
+/* True: it has ended on purpose. The profile is read each time, because a person may have corrected it. */
+static bool mount_once(struct fill_source *source, bool copy, struct report *report)
+{
+	struct mounting m = {.source = source, .began = clock_now()};
+	struct self self;
+	struct run r;
+	if (make_folders(MOUNT) < 0 || unshare(CLONE_NEWNS) < 0 ||
+	    mount("none", "/", NULL, MS_REC | MS_SLAVE, NULL) < 0)
+		return report_error(report, MOUNT, "%s", strerror(errno)) == 0;
+	signal(SIGTERM, abort_reads);
+	if (self_load(&self, "", report) < 0 || restic_begin_at(&self, "", copy, report) < 0)
+		return false;
+	restic_run_with(&r,
+			RUN_ARGV("mount", "--path-template=%I", "--host", self.profile.name, (MOUNT),
+				 source->locks && restic_can_lock() ? NULL : "--no-lock"),
+			NULL, &(struct restic_care){.go_on = go_on, .line = hear, .user = &m, .patience = IDLE},
+			report);
+	source->pid = 0;
+	return m.renewed;
+}
+
+static void __attribute__((noreturn)) become_mount(struct fill_source *source, bool copy)
+{
+	struct report report = REPORT_NULL;
+	if (mount_once(source, copy, &report) || await_cancelled)
+		_exit(0);
+	const char *why = report.errors ? report_first_error(&report) : "the repository is gone";
+	const int length = (int)utf8_cut(why, sizeof source->reason - 1);
+	if (!source->down || strncmp(source->reason, why, (size_t)length) != 0)
+		dprintf(STDERR_FILENO, "%s destination: %s\n", copy ? "second" : "first", why);
+	snprintf(source->reason, sizeof source->reason, "%.*s", length, why);
+	_exit(1);
+}
+
+static void __attribute__((noreturn)) keep_mounted(struct fill_source *source, bool copy)
+{
+	for (;;) {
+		int status = -1;
+		while (!source->wanted)
+			clock_pause(0.1);
+		const pid_t child = run_fork_bound(SIGTERM);
+		if (child == 0)
+			become_mount(source, copy);
+		if (child > 0)
+			waitpid(child, &status, 0);
+		source->pid = 0;
+		source->down = status != 0;
+		source->wanted = source->failed;
+		clock_pause(status ? RETRY : 0);
+	}
+}
+
+struct fill_source *fill_source_start(bool copy)
+{
+	struct fill_source *source =
+		mmap(NULL, sizeof *source, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	const pid_t child = source == MAP_FAILED ? -1 : run_fork_bound(SIGTERM);
+	if (child == 0)
+		keep_mounted(source, copy);
+	return child < 0 ? NULL : source;
+}

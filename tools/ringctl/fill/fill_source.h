@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_FILL_SOURCE_H
+#define RINGCTL_FILL_SOURCE_H
+
+/*
+ * One destination of the backups, as `restic mount` shows it. A process of its own mounts it when it is wanted, and
+ * again after trouble. That process has no file of the volume, so a restic that hangs cannot hold up the unmount.
+ */
+
+#include <stdatomic.h>
+#include <stdbool.h>
+
+#include "plan/backup/pieces.h"
+#include "ringctl/guest/guest_filling.h"
+
+/* In memory that both processes have. */
+struct fill_source {
+	/* The filler sets these. */
+	atomic_bool wanted;
+	atomic_bool locks;  /* the repository, against a prune */
+	atomic_bool failed; /* a piece could not be read. A new mount finds data that was moved or mended */
+	atomic_int readers;
+	/* The mounting process sets these. */
+	atomic_int pid;	    /* that sees the mount; 0: no new read may begin */
+	atomic_uint mounts; /* so far */
+	atomic_bool down;   /* the last try has failed, for this reason */
+	char reason[120];
+};
+
+/* Call this before there are threads. copy: the second destination. NULL: errno. */
+struct fill_source *fill_source_start(bool copy);
+
+/*
+ * Opens a piece of a disk. Its name has its fingerprint, so any backup that has the name will do. snapshot: the id that
+ * is tried first; it gets the one that had the piece. -1: errno.
+ */
+int fill_source_open(int pid, const struct fill_map *map, size_t index, struct fingerprint print, char snapshot[65]);
+
+#endif

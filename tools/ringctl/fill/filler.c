@@ -1,0 +1,440 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "filler.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/fd.h"
+#include "base/text.h"
+#include "sys/clock.h"
+
+#define WORKERS 12
+#define BACKGROUND 8	  /* of them at most, so that some are always free for the guests */
+#define STEP (256U << 10) /* bytes after which the background looks whether a guest waits */
+
+/* Seconds. */
+#define REQUEST_TIMEOUT 10 /* well below the 30 s after which guests give up on a disk */
+#define YIELD 0.3	   /* that the line stays free after a guest's piece, as the next one often follows */
+#define YIELD_MAX 20	   /* for one piece of the background, so that it never stops */
+#define FAILURE_PAUSE 1
+
+static struct {
+	char *pattern;
+	struct fill_source *source[2];
+	struct umac128_ctx key;
+	char key_id[9];
+	pthread_mutex_t scanning; /* only its holder adds or removes disks */
+
+	pthread_mutex_t lock;
+	pthread_cond_t changed; /* also at each scan, so no wait needs a timer */
+	struct fill_disk *disks;
+	unsigned mounts[2];
+	unsigned background; /* workers that do that now */
+	unsigned waiting;    /* requests of guests */
+	double served;	     /* when the last of them had its pieces */
+	uint64_t stored;
+} filler = {
+	.scanning = PTHREAD_MUTEX_INITIALIZER, .lock = PTHREAD_MUTEX_INITIALIZER, .changed = PTHREAD_COND_INITIALIZER};
+
+static void lock(void)
+{
+	pthread_mutex_lock(&filler.lock);
+}
+
+static void unlock(void)
+{
+	pthread_mutex_unlock(&filler.lock);
+}
+
+static void await_change(void)
+{
+	pthread_cond_wait(&filler.changed, &filler.lock);
+}
+
+/* --- which piece is next; all under the lock -------------------------------------------------- */
+
+struct fetch {
+	struct fill_disk *disk;
+	size_t index;
+	int source, pid;
+	bool background;
+	char snapshot[65];
+};
+
+/* Each piece gets another try in a new mount. */
+static void notice_mounts(void)
+{
+	for (int s = 0; s < 2; s++) {
+		if (!filler.source[s] || filler.mounts[s] == filler.source[s]->mounts)
+			continue;
+		filler.mounts[s] = filler.source[s]->mounts;
+		for (struct fill_disk *disk = filler.disks; disk; disk = disk->next)
+			for (size_t i = 0; i < disk->count; i++)
+				if (disk->state[i] & PIECE_FAILED << s)
+					disk->state[i] = (disk->state[i] & ~(PIECE_FAILED << s)) | PIECE_SUSPECT;
+	}
+}
+
+/* The other destination may be a slow line that costs money, so it is asked only after a failure. */
+static bool choose_source(struct fetch *fetch, const struct fill_disk *disk, uint8_t state)
+{
+	for (int other = 0; other < 2; other++) {
+		fetch->source = disk->map.copy ^ other;
+		struct fill_source *source = filler.source[fetch->source];
+		if (!source || state & PIECE_FAILED << fetch->source)
+			continue;
+		if (!other && disk->map.ours)
+			source->locks = true;
+		source->wanted = true;
+		fetch->pid = source->pid;
+		if (fetch->pid || !source->down)
+			return fetch->pid;
+	}
+	return false;
+}
+
+static bool claim(struct fetch *fetch, struct fill_disk *disk, size_t index)
+{
+	const uint8_t state = disk->state[index];
+	if (!state || state & PIECE_BUSY || !choose_source(fetch, disk, state))
+		return false;
+	fetch->disk = disk;
+	fetch->index = index;
+	fetch->background = !(state & PIECE_WANTED);
+	memcpy(fetch->snapshot, disk->snapshot[fetch->source], sizeof fetch->snapshot);
+	filler.source[fetch->source]->readers++;
+	filler.background += fetch->background;
+	disk->state[index] |= PIECE_BUSY;
+	disk->cursor = index + 1; /* a guest is likely to read on from there */
+	disk->users++;
+	return true;
+}
+
+static bool claim_any(struct fetch *fetch, struct fill_disk *disk)
+{
+	if (disk->gone || disk->exhausted || !disk->missing || !choose_source(fetch, disk, PIECE_MISSING))
+		return false;
+	for (size_t i = 0; i < disk->count; i++)
+		if (claim(fetch, disk, (disk->cursor + i) % disk->count))
+			return true;
+	disk->exhausted = true;
+	return false;
+}
+
+static bool claim_next(struct fetch *fetch)
+{
+	notice_mounts();
+	for (struct fill_disk *disk = filler.disks; disk; disk = disk->next)
+		for (size_t i = 0; i < disk->wanted_count && !disk->gone; i++)
+			if (claim(fetch, disk, disk->wanted[i]))
+				return true;
+	for (struct fill_disk *disk = filler.disks; disk && filler.background < BACKGROUND; disk = disk->next)
+		if (claim_any(fetch, disk))
+			return true;
+	return false;
+}
+
+static void note_present(struct fill_disk *disk, size_t index)
+{
+	for (size_t i = 0; i < disk->wanted_count; i++)
+		if (disk->wanted[i] == index)
+			memmove(disk->wanted + i, disk->wanted + i + 1, (--disk->wanted_count - i) * sizeof(size_t));
+	disk->starved = disk->wanted_count ? disk->starved : 0;
+	disk->unreadable -= (disk->state[index] & PIECE_UNREADABLE) != 0;
+	disk->state[index] = 0;
+	disk->missing--;
+	disk->error = 0;
+}
+
+static void note_unread(struct fill_disk *disk, size_t index, int source)
+{
+	if ((disk->state[index] & (PIECE_SUSPECT | PIECE_UNREADABLE)) == PIECE_SUSPECT) {
+		disk->state[index] |= PIECE_UNREADABLE;
+		disk->unreadable++;
+	}
+	disk->state[index] |= PIECE_FAILED << source;
+	filler.source[source]->failed = true;
+}
+
+/* --- the workers ------------------------------------------------------------------------------ */
+
+static bool guests_need_the_line(void)
+{
+	bool needed = filler.waiting || clock_now() < filler.served + YIELD;
+	for (const struct fill_disk *disk = filler.disks; disk; disk = disk->next)
+		for (size_t i = 0; i < disk->wanted_count; i++) /* of a guest that is paused */
+			needed |= (disk->state[disk->wanted[i]] & (PIECE_BUSY | PIECE_SUSPECT)) == PIECE_BUSY;
+	return needed;
+}
+
+static void yield_to_guests(const struct fetch *fetch, double until)
+{
+	lock();
+	while (!(fetch->disk->state[fetch->index] & PIECE_WANTED) && guests_need_the_line() && clock_now() < until &&
+	       filler.source[fetch->source]->pid)
+		await_change();
+	unlock();
+}
+
+/* After a change of the password no fingerprint fits, and only restic checks the data. */
+static bool is_genuine(struct fill_disk *disk, const uint8_t *bytes, size_t length, struct fingerprint print)
+{
+	struct umac128_ctx key = filler.key;
+	const bool fits = fingerprint_equal(print, fingerprint_of(&key, bytes, length));
+	if (fits)
+		disk->key_fits = true;
+	return fits || !disk->key_fits;
+}
+
+static bool read_piece(struct fetch *fetch, struct fingerprint print, uint8_t *bytes)
+{
+	const size_t length = piece_length(fetch->disk->map.bytes, fetch->index);
+	const double until = clock_now() + YIELD_MAX;
+	const int fd = fill_source_open(fetch->pid, &fetch->disk->map, fetch->index, print, fetch->snapshot);
+	bool whole = fd >= 0 && lseek(fd, 0, SEEK_END) == (off_t)length;
+	for (size_t at = 0; whole && at < length; at += STEP) {
+		const size_t step = MIN(STEP, length - at);
+		yield_to_guests(fetch, until);
+		whole = fd_read_all(fd, bytes + at, step, (off_t)at) == (ssize_t)step;
+	}
+	if (fd >= 0)
+		close(fd);
+	return whole && is_genuine(fetch->disk, bytes, length, print);
+}
+
+/* True: the piece is in its disk. A mark that is cleared already has only failed to be synced. */
+static bool fetch_piece(struct fetch *fetch, uint8_t *bytes)
+{
+	struct fill_disk *disk = fetch->disk;
+	struct fingerprint print;
+	int error = fill_disk_fingerprint(disk, fetch->index, &print);
+	const bool have = !error && (fingerprint_is_hole(print) || read_piece(fetch, print, bytes));
+	filler.source[fetch->source]->readers--;
+	if (have)
+		error = fill_disk_store(disk, fetch->index, fingerprint_is_hole(print) ? NULL : bytes);
+	lock();
+	disk->error = error;
+	disk->state[fetch->index] &= ~PIECE_BUSY;
+	if (error) {
+		disk->cursor = fetch->index; /* restic still has that one in its cache */
+	} else if (have) {
+		note_present(disk, fetch->index);
+		memcpy(disk->snapshot[fetch->source], fetch->snapshot, sizeof fetch->snapshot);
+		filler.stored++;
+	} else {
+		note_unread(disk, fetch->index, fetch->source);
+	}
+	filler.background -= fetch->background;
+	disk->users--;
+	pthread_cond_broadcast(&filler.changed);
+	unlock();
+	return have && !error;
+}
+
+static void *work(void *bytes)
+{
+	for (;;) {
+		struct fetch fetch;
+		lock();
+		while (!claim_next(&fetch))
+			await_change();
+		unlock();
+		if (!fetch_piece(&fetch, bytes))
+			clock_pause(FAILURE_PAUSE);
+	}
+	return NULL;
+}
+
+int filler_start(const char *volume, struct fill_source *const source[2], const char *password)
+{
+	int error = 0;
+	filler.pattern = xasprintf(GUESTS_FOLDER "/*/" FILLING_MAPS, volume);
+	filler.source[0] = source[0];
+	filler.source[1] = source[1];
+	fingerprint_key(&filler.key, password);
+	fingerprint_key_id(password, filler.key_id);
+	for (int i = 0; i < WORKERS && !error; i++) {
+		pthread_t thread;
+		void *bytes = aligned_alloc(STEP, roundup(PIECE, STEP));
+		error = bytes ? pthread_create(&thread, NULL, work, bytes) : ENOMEM;
+	}
+	return error;
+}
+
+/* --- the disks -------------------------------------------------------------------------------- */
+
+static void add_disk(const char *map_path)
+{
+	for (const struct fill_disk *disk = filler.disks; disk; disk = disk->next)
+		if (!disk->gone && strcmp(disk->map_path, map_path) == 0)
+			return;
+	struct fill_disk *disk = fill_disk_open(map_path), **link = &filler.disks;
+	if (!disk)
+		return;
+	disk->key_fits = strcmp(disk->map.key, filler.key_id) == 0;
+	while (*link && (*link)->map.began <= disk->map.began)
+		link = &(*link)->next;
+	lock();
+	disk->next = *link;
+	*link = disk;
+	unlock();
+}
+
+static void drop_gone(void)
+{
+	for (struct fill_disk **link = &filler.disks, *disk; (disk = *link);) {
+		const bool current = fill_disk_is_current(disk);
+		lock();
+		disk->gone |= !current;
+		disk->exhausted = false;
+		const bool unused = disk->gone && !disk->users;
+		if (unused)
+			*link = disk->next;
+		unlock();
+		if (unused)
+			fill_disk_free(disk);
+		else
+			link = &disk->next;
+	}
+}
+
+void filler_scan(void)
+{
+	glob_t maps = {0};
+	pthread_mutex_lock(&filler.scanning);
+	drop_gone();
+	glob(filler.pattern, 0, NULL, &maps);
+	for (size_t i = 0; i < maps.gl_pathc; i++)
+		add_disk(maps.gl_pathv[i]);
+	globfree(&maps);
+	pthread_mutex_unlock(&filler.scanning);
+	pthread_cond_broadcast(&filler.changed);
+}
+
+struct fill_disk *filler_take(const char *path)
+{
+	filler_scan();
+	lock();
+	struct fill_disk *disk = filler.disks;
+	while (disk && (disk->gone || strcmp(disk->path, path) != 0))
+		disk = disk->next;
+	if (disk)
+		disk->users++;
+	unlock();
+	return disk;
+}
+
+void filler_release(struct fill_disk *disk)
+{
+	lock();
+	disk->users--;
+	unlock();
+}
+
+/* --- for guests ------------------------------------------------------------------------------- */
+
+/* True: one of these is missing. It stays wanted until it has come. */
+static bool want(struct fill_disk *disk, size_t first, size_t end)
+{
+	bool missing = false;
+	for (size_t i = first; i < end; i++) {
+		missing |= disk->state[i];
+		if (!disk->state[i] || disk->state[i] & PIECE_WANTED)
+			continue;
+		disk->state[i] |= PIECE_WANTED;
+		disk->wanted = xrealloc(disk->wanted, (disk->wanted_count + 1) * sizeof *disk->wanted);
+		disk->wanted[disk->wanted_count++] = i;
+		pthread_cond_broadcast(&filler.changed);
+	}
+	return missing;
+}
+
+/* QEMU answers nobody until all requests of a pausing guest have ended, so after one timeout the others do not wait. */
+bool filler_need(struct fill_disk *disk, uint64_t at, uint64_t length)
+{
+	const double end = clock_now() + REQUEST_TIMEOUT;
+	bool missing;
+	lock();
+	while ((missing = want(disk, at / PIECE, pieces_in(at + length))) && !disk->starved && clock_now() < end) {
+		filler.waiting++;
+		await_change();
+		filler.waiting--;
+		filler.served = clock_now();
+	}
+	if (missing && !disk->starved)
+		disk->starved = end - REQUEST_TIMEOUT;
+	unlock();
+	return !missing;
+}
+
+bool filler_has(struct fill_disk *disk, size_t index)
+{
+	lock();
+	const bool present = !disk->state[index];
+	unlock();
+	return present;
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+struct fill_progress filler_progress(const char *guest)
+{
+	struct fill_progress sum = {0};
+	size_t queue = 0;
+	lock();
+	for (const struct fill_disk *disk = filler.disks; disk; disk = disk->next) {
+		queue += disk->gone ? 0 : disk->missing;
+		if (disk->gone || strcmp(disk->guest, guest) != 0)
+			continue;
+		sum.disks++;
+		sum.pieces += disk->map.pieces;
+		sum.missing += disk->missing;
+		sum.unreadable += disk->unreadable;
+		sum.queue = queue;
+		sum.starved = clock_later(sum.starved, disk->starved ? clock_now() - disk->starved : 0);
+		sum.error = disk->flush_failed ? EIO : sum.error ? sum.error : disk->error;
+		sum.copy = disk->map.copy;
+	}
+	unlock();
+	return sum;
+}
+
+uint64_t filler_stored(void)
+{
+	lock();
+	const uint64_t stored = filler.stored;
+	unlock();
+	return stored;
+}
+
+/* A worker may be trying the piece again, and must not write it later. */
+static bool give_up(struct fill_disk *disk, size_t index)
+{
+	while (disk->state[index] & PIECE_UNREADABLE && disk->state[index] & PIECE_BUSY)
+		await_change();
+	if (!(disk->state[index] & PIECE_UNREADABLE) || fill_disk_store(disk, index, NULL) != 0)
+		return false;
+	dprintf(STDOUT_FILENO, "%s: %zu bytes from byte %llu on are lost\n", disk->path,
+		piece_length(disk->map.bytes, index), (unsigned long long)index * PIECE);
+	note_present(disk, index);
+	return true;
+}
+
+size_t filler_give_up(const char *guest)
+{
+	size_t count = 0;
+	lock();
+	for (struct fill_disk *disk = filler.disks; disk; disk = disk->next) {
+		disk->users++;
+		for (size_t i = 0; i < disk->count && !disk->gone && strcmp(disk->guest, guest) == 0; i++)
+			count += give_up(disk, i);
+		disk->users--;
+	}
+	unlock();
+	return count;
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "guest_filling.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/fd.h"
+#include "base/text.h"
+#include "guest_make.h"
+#include "plan/backup/pieces.h"
+#include "sys/await.h"
+#include "sys/publish.h"
+#include "sys/run.h"
+
+_Static_assert(sizeof(struct fill_map) == 512, "it is stored");
+
+#define ENDS(field) (memchr(field, '\0', sizeof(field)) != NULL)
+
+bool fill_map_read(struct fill_map *map, int fd)
+{
+	struct stat st;
+	return fstat(fd, &st) == 0 && fd_read_all(fd, map, sizeof *map, 0) == sizeof *map &&
+	       memcmp(map->magic, FILL_MAGIC, sizeof map->magic) == 0 && map->bytes <= INT64_MAX && map->copy <= 1 &&
+	       (uint64_t)st.st_size == sizeof *map + pieces_in(map->bytes) * sizeof(struct fingerprint) &&
+	       ENDS(map->snapshot) && ENDS(map->guest) && ENDS(map->key) && ENDS(map->file);
+}
+
+bool guest_is_filling(const char *root, const char *volume, const char *guest)
+{
+	char *path = xasprintf("%s" GUESTS_FOLDER "/%s/" GUEST_FILLING, root, volume, guest);
+	const bool filling = access(path, F_OK) == 0;
+	free(path);
+	return filling;
+}
+
+int guest_refuse_filling(const char *root, const char *volume, const char *guest, const char *what,
+			 struct report *report)
+{
+	if (!guest_is_filling(root, volume, guest))
+		return 0;
+	return report_error(report, guest,
+			    "its disks are still being restored, so a %s has to wait; ringctl status shows how long",
+			    what);
+}
+
+int guest_disk_stat(const char *path, struct stat *st)
+{
+	char *filling = xasprintf("%s" FILLING_SUFFIX, path);
+	const int result = stat(filling, st);
+	free(filling);
+	return result == 0 ? 0 : stat(path, st);
+}
+
+static uint64_t reserved_by(const char *path)
+{
+	struct fill_map map;
+	struct stat st = {0};
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return 0;
+	const bool valid = fill_map_read(&map, fd);
+	close(fd);
+	if (!valid)
+		return 0;
+	char *disk = xasprintf("%.*s/../%s", (int)(strrchr(path, '/') - path), path, map.file);
+	guest_disk_stat(disk, &st);
+	free(disk);
+	const uint64_t taken = (uint64_t)st.st_blocks * 512;
+	return map.room > taken ? map.room - taken : 0;
+}
+
+uint64_t filling_reserved(const char *root, const char *volume)
+{
+	char *pattern = xasprintf("%s" GUESTS_FOLDER "/*/" FILLING_MAPS, root, volume);
+	glob_t maps = {0};
+	uint64_t bytes = 0;
+	glob(pattern, GLOB_NOSORT, NULL, &maps);
+	for (size_t i = 0; i < maps.gl_pathc; i++)
+		bytes += reserved_by(maps.gl_pathv[i]);
+	globfree(&maps);
+	free(pattern);
+	return bytes;
+}
+
+int filling_lock(const char *root, const char *volume, const char *guest, unsigned seconds, struct report *report)
+{
+	char *folder = xasprintf("%s" FILL_RUN "/%s.guest", root, volume, guest);
+	const struct await wait = await_begin(seconds, 0.1);
+	int lock = -1;
+	while (make_folders(folder) == 0 && (lock = guest_folder_lock(folder)) < 0 && await_more(&wait))
+		;
+	free(folder);
+	return lock < 0 && report ? report_error(report, guest, "its restore is being finished; try again") : lock;
+}
+
+int filling_start(const char *root, const char *volume, struct report *report)
+{
+	char *folder = xasprintf("%s" FILL_RUN, root, volume), *unit = xasprintf("ringlet-fill@%s.service", volume);
+	struct run r = {.argv = RUN_ARGV("systemctl", "start", unit)};
+	int result = make_folders(folder) < 0 ? report_error(report, folder, "%s", strerror(errno)) : 0;
+	if (result == 0 && run(&r) < 0)
+		result = report_error(report, unit, "%s", r.reason);
+	run_free(&r);
+	free(unit);
+	free(folder);
+	return result;
+}

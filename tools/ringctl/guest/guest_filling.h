@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGCTL_GUEST_FILLING_H
+#define RINGCTL_GUEST_FILLING_H
+
+/*
+ * A guest of a live restore, whose disks are still being filled from its backup. All of its state is in its folder, so
+ * it survives a failover:
+ *
+ *	disk1.raw.filling	the disk so far. Whatever does not know of this finds no disk, rather than zeros
+ *	.filling/1.map		a struct fill_map, then a fingerprint for each piece. Its first byte is cleared once
+ *				the piece is safely in the disk; a piece of zeros has none from the start
+ *	.filling/partial	a person gives up the pieces that cannot be read
+ *	.filling/replaced/	the guest that --replace has displaced
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/stat.h>
+
+#include "base/report.h"
+#include "plan/ha/ha_names.h"
+
+#define FILLING_SUFFIX ".filling"
+#define FILLING_MAPS GUEST_FILLING "/*.map"
+#define FILLING_PARTIAL GUEST_FILLING "/partial"
+#define FILLING_REPLACED GUEST_FILLING "/replaced"
+
+/* By volume. The socket's name begins like a live migration's, so the same code gives a guest its files in the end. */
+#define FILL_SOCKET "/run/ringlet/disks-%s.fill"
+#define FILL_RUN "/run/ringlet/fill-%s" /* a folder; the unmount stops the service if it is there */
+
+#define FILL_MAGIC "ringlet fill 1\n"
+struct fill_map {
+	char magic[16];
+	uint64_t bytes;			      /* of the disk */
+	uint64_t pieces;		      /* that were missing at first */
+	uint64_t room;			      /* bytes that the complete disk will take */
+	int64_t began;			      /* microseconds since 1970; the earlier one is filled first */
+	uint8_t copy;			      /* 1: the backup was found at the second destination */
+	uint8_t ours;			      /* 1: that repository may be locked */
+	char snapshot[65], guest[33], key[9]; /* as in struct snapshot */
+	char file[355];			      /* in the guest's folder: "disk1.raw" */
+};
+
+/* False: the file is no map of this format. */
+bool fill_map_read(struct fill_map *map, int fd);
+
+bool guest_is_filling(const char *root, const char *volume, const char *guest);
+/* 0: it is not; -1: the report says that this has to wait. what: "snapshot". */
+int guest_refuse_filling(const char *root, const char *volume, const char *guest, const char *what,
+			 struct report *report);
+
+/* stat() of a disk, whether it is complete or not. */
+int guest_disk_stat(const char *path, struct stat *st);
+
+/* Bytes that such guests will still take on the volume. */
+uint64_t filling_reserved(const char *root, const char *volume);
+
+/*
+ * Held while a guest boots, is replaced, or has its disks renamed. Returns a descriptor to close; -1: see the report,
+ * which may be NULL.
+ */
+int filling_lock(const char *root, const char *volume, const char *guest, unsigned seconds, struct report *report);
+
+/* Starts the volume's service, unless it runs, and waits until it serves the disks. 0 or -1. */
+int filling_start(const char *root, const char *volume, struct report *report);
+
+#endif
