@@ -11,7 +11,7 @@ while read -r name minutes _ test folders; do
 	[ -x "$file" ] || fail "$name: there is no $file"
 	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|long|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		[[ $part = [0-9].* ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,kernels}.sh tests/page/live.mjs ||
+		[[ $part = [0-9].* ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
 			fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
