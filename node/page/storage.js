@@ -100,9 +100,10 @@ function fileList(volume) {
 /** @param {import('./cluster.js').Cluster} cluster @param {import('./cluster.js').Volume} volume */
 function volumeCard(cluster, { name, on, halves, sync }) {
 	if (!on) return card([`Volume ${name}`, h('span', { class: 'badge bad' }, 'Offline')], empty('No node has this volume in use. ', link('See the overview', [])));
-	const room = cluster.nodes.find(n => n.name === on)?.load?.volumes.find(v => v.name === name),
+	const node = cluster.nodes.find(n => n.name === on),
+		room = node?.load?.volumes.find(v => v.name === name),
 		other = halves.find(half => half.on !== on);
-	const mirror = sync ? 'Syncing' : other?.good ? `Mirrored to ${other.on}` : other?.good === false ? 'Not mirrored' : 'Mirror unknown';
+	const mirror = sync ? 'Syncing' : other?.good ? `Mirrored to ${other.on}` : node?.status ? 'Not mirrored' : 'Mirror unknown';
 	return card(
 		[
 			`Volume ${name}`,
