@@ -4,7 +4,7 @@
 set -eu
 export no_proxy=127.0.0.1
 samples=$PWD/tests/fuzz/import
-tests/needs qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq xorriso || exit
+tests/needs qemu-img curl python3 xz zstd bzip2 sfdisk mkswap jq xorriso virt-xml-validate || exit
 . tests/fake/cluster.sh
 fake_node
 
@@ -138,7 +138,6 @@ disk 1     1 MiB on sata, from shop.ova: shop disk.vmdk (VMDK)
 disk 2     2 MiB on sata, empty
 card 1     vmxnet3, on br0, 00:50:56:00:00:01
 card 2     e1000, unplugged, a new MAC address
-shop.ova: shop.ovf: note: the CD drive stays behind
 shop.ova: shop.ovf: note: disk 1 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: disk 2 was on emulated SCSI, and is put on sata
 shop.ova: shop.ovf: note: its UEFI boot entries stay behind, so it starts the disk's default loader
@@ -146,6 +145,7 @@ shop.ova: shop.ovf: note: card 1 was on 'Office', and is put on br0
 shop.ova: shop.ovf: warning: card 2 was on 'Outside', another network, and is left unplugged; give --network 2=NAME, now or later with ringctl guest set shop
 shop.ova: shop.ovf: note: card 2 was PCNet32, and becomes e1000
 shop.ova: shop.ovf: note: card 2 gets a new MAC address, because none is given; to choose it: --mac
+shop.ova: shop.ovf: note: Linux may give a card a new name, and then leaves it without an address; first tie its settings to the MAC address, or correct the name on its console (docs/import.md)
 END
 [ "$(ls -A $guests)" = g ] || fail "the plan has made $(ls -A $guests)"
 "$ringctl" guest import shop shop.ova --plan --json --bridge br0 --bridge br1 --memory 1.5GB --root "$tmp/root" 2>/dev/null |
@@ -153,7 +153,7 @@ END
 takes disk shop.ova
 has "<uuid>42120000-" && has "<mac address='00:50:56:00:00:01'/>" && has "<link state='down'/>"
 guest import twin shop.ovf --emulate || fail "$(cat said)"
-! grep -e 42120000- -e 00:50:56 $guests/twin/domain.xml || fail "two guests have the same ids"
+! grep -e 42120000- -e 00:50:56 -e VMware- $guests/twin/domain.xml || fail "two guests have the same ids"
 rm -r $guests/twin
 
 # Its hardware changes afterwards.
@@ -254,6 +254,41 @@ printf '%s\n' 'scsi0: a:vm-9-disk-0,backup=0' 'virtio1: a:vm-9-disk-1,backup=no'
 takes disk pve/qemu-server.conf
 said "scsi0 (a:vm-9-disk-0) has backup=0 and is not in the backup"
 refuses "needs vm-9-disk-0" pve/9.conf
+
+# Windows gets a card for which it has a driver, and advice for its disks.
+vmx() { # SYSTEM LINE...
+	printf '%s\n' "guestOS = $1" 'uuid.bios = "56 4d 11 22 33 44 55 66-77 88 99 aa bb cc dd ee"' scsi0:0.{present=1,fileName=sparse} \
+		ethernet0.{present=1,virtualDev=vmxnet3} "${@:2}" >w.vmx
+}
+plans() { guest import w w.vmx --plan "${@:2}" || fail "$(cat said)"; said "card 1     $1,"; } # MODEL OPTION...
+vmx winnetstandard && plans rtl8139 && said 'warning: this Windows has no driver for SATA'
+vmx windows7srv-64 && plans e1000 && said 'config msahci'
+vmx windows2019srv-64 scsi0:1.{present=1,fileName=stream} 'annotation = "Licences|0A|22R&D|22"'
+plans vmxnet3 --nic vmxnet3
+plans e1000e && said 'was vmxnet3, and becomes e1000e' && said 'config storahci' && said OnlineAll
+
+# Serial numbers and notes come along, from each kind of description.
+takes disk w.vmx
+has '>VMware-56 4d 11 22 33 44 55 66-77 88 99 aa bb cc dd ee<' && has '<description>Licences&#10;&quot;R&amp;D&quot;<'
+sed 's|<VirtualHardwareSection|<AnnotationSection><Annotation>The shop</Annotation></AnnotationSection>&|' shop.ovf >noted.ovf
+takes disk noted.ovf && has '<description>The shop<' && has '>VMware-42 12 00 00 '
+printf '%s\n' '#Pay%3A B%C3%BCro' '#qmdump#map' 'sata0: a:disk,serial=DISK%2042' "smbios1: base64=1,serial=$(printf 'PAY<42>' | base64)" >pay.conf
+for definition in pay.conf pay.xml; do
+	takes disk disk --definition $definition
+	has "'serial'>PAY&lt;42&gt;<" && has "<smbios mode='sysinfo'/>" && has '<serial>DISK 42<' && has '<description>Pay: Büro<'
+	cp $guests/g/domain.xml pay.xml
+done
+virt-xml-validate pay.xml domain 2>said || fail "$(cat said)"
+
+# A part of a disk is never taken for all of it.
+mkdir Ref:7 && cp disk Ref:7/00000000 && echo '<value><struct></struct></value>' >ova.xml
+tar --format=v7 -cf old.xva ova.xml Ref:7
+tar -czf new.xva ./Ref:7 ./ova.xml
+for file in old.xva new.xva; do refuses 'is an export of XCP-ng' $file --format raw; done
+cp disk part.001 && cp late part.002 && tar -cf parts part.00?
+refuses 'may be parts of one disk' parts
+tar -cf both disk DATA.RAW
+takes disk both && said 'DATA.RAW: warning: stays behind'
 
 # A stranger's files lead to no other file, not even to a disk.
 mkdir bad

@@ -50,16 +50,17 @@ static void descriptions(void **state)
 	static const char *const cases[][2] = {
 		{"shop.ovf",
 		 "256M 2 uefi 42120000-1111-4222 [shop disk.vmdk sata] [ sata] (vmxnet3 00:50:56:00:00:01 Office) "
-		 "(e1000  Outside); the CD drive stays behind"},
+		 "(e1000  Outside)"},
 		{"box.ovf", "512M 0 uefi tpm windows 5b0c0000-1111-4222 [box.vmdk sata] "
 			    "(e1000 08:00:27:00:00:ab InternalNetwork lab)"},
 		{"erp.vmx", "4096M 4 secure windows 02014d56-0403-0605 [erp.vmdk sata] [data#1.vmdk sata] "
-			    "(e1000e 00:0c:29:00:00:02 VM Network); the CD drive (sata0:1) stays behind; "
+			    "(e1000e 00:0c:29:00:00:02 VM Network); "
 			    "a PCI device of the host stays behind"},
 		{"104.conf", "1024M 4 secure 10400000-1111-4222 [vm-104-disk-1.qcow2 virtio] [vm-104-disk-0 scsi] "
-			     "(virtio bc:24:11:00:00:01 vmbr0, VLAN 20); the CD drive (ide2) stays behind"},
-		{"wall.xml", "0M 0 bios 7d1e0000-1111-4222 [wall sata] [data.raw sata] (rtl8139  br1, VLAN 7 down); "
-			     "a USB device of the host stays behind"},
+			     "(virtio bc:24:11:00:00:01 vmbr0, VLAN 20)"},
+		{"wall.xml",
+		 "0M 0 bios 7d1e0000-1111-4222 [wall sata] [data.raw sata] (rtl8139  br1, VLAN 7 down); "
+		 "a USB device of the host stays behind; put a dongle on a USB device server (docs/import.md)"},
 	};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		char *path = xasprintf("tests/fuzz/import/%s", cases[i][0]), *text = read_file(path, NULL, 1 << 16);
@@ -94,6 +95,16 @@ static void edited_by_hand(void **state)
 		 "0M 0 bios 42120102-0304-0506"},
 		{"guestOS = windows9-64\nuuid.bios = 42120102-0304-0506-8333-444455556666",
 		 "0M 0 bios windows 02011242-0403-0605"},
+		{"memSize = 1\nscsi0:1.present = 1\nscsi0:1.fileName = dms.iso9001.vmdk\n"
+		 "ide0:0.present = 1\nide0:0.fileName = A.ISO",
+		 "1M 0 bios  [dms.iso9001.vmdk sata]; the CD A.ISO stays behind; if the guest needs it, add --iso "
+		 "FILE"},
+		{"sata0: cloudinit:vm-1-disk-0\nide2: a:1/vm-1-cloudinit.qcow2,media=cdrom",
+		 "512M 1 bios  [vm-1-disk-0 sata]; the drive for cloud-init (ide2) stays behind"},
+		{"memSize = 1\nscsi0:1.present = 1\nscsi0:1.fileName = a\nscsi0:10.present = 1\nscsi0:10.fileName = b\n"
+		 "bios.hddOrder = scsi0:10\nscsi0:1.sharing = multi-writer\ndisk.EnableUUID = TRUE\nsched.cpu.min = 0",
+		 "1M 0 bios  [b sata] [a sata]; scsi0:1 was shared with other machines; the guest gets its own copy; "
+		 "each disk's serial number (disk.enableuuid) stays behind"},
 		{"ostype: l26\nbios: OVMF # for the GPU", "512M 1 uefi "},
 		{"ostype: l26\nbios: ovfm", "; has the unknown firmware 'ovfm'; write bios or uefi in its place"},
 		{"memSize = \"2,048\"", "; memSize is '2,048', which is not a whole number, or too large"},
@@ -102,6 +113,26 @@ static void edited_by_hand(void **state)
 	};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		assert_reads(cases[i][0], strlen(cases[i][0]), cases[i][1]);
+}
+
+static void ages_of_windows(void **state)
+{
+	(void)state;
+	static const char *const systems[][8] = {
+		[WINDOWS_8] = {"windows9-64", "windows2019srv-64", "win11", "darwin17-64", "rhel7-64",
+			       "windows8srv-64"},
+		[WINDOWS_7] = {"windows7srv-64", "winLonghorn64Guest", "Windows2008_64", "w2k8", "win7",
+			       "microsoft.com/win/7"},
+		[WINDOWS_XP] = {"winnetstandard", "winXPProGuest", "Windows2003", "w2k3", "wxp",
+				"Microsoft Windows 2000"},
+	};
+	for (unsigned age = 0; age <= WINDOWS_XP; age++)
+		for (const char *const *system = systems[age]; *system; system++) {
+			struct origin o = {0};
+			origin_set_windows_age(&o, *system);
+			if (o.age != age)
+				fail_msg("%s", *system);
+		}
 }
 
 /* A GPT with an EFI system partition, and a second one of this type. */
@@ -146,6 +177,7 @@ static void progress(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions), cmocka_unit_test(edited_by_hand),
-					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(progress)};
+					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(ages_of_windows),
+					   cmocka_unit_test(progress)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

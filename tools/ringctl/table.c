@@ -58,11 +58,20 @@ void table_speed(struct table *table, int mbit)
 		table_cell(table, MOOD_PLAIN, "%d Mbit/s", mbit);
 }
 
+/* In characters of UTF-8. */
+static size_t width_of(const char *cell)
+{
+	size_t width = 0;
+	for (; *cell; cell++)
+		width += (*cell & 0xc0) != 0x80;
+	return width;
+}
+
 static void print_row(const struct table_row *row, const size_t *width, FILE *to, bool colour)
 {
 	size_t pad = 0; /* owed before the next cell that has a text, so that no line ends in blanks */
 	for (int c = 0; c < row->cells; c++) {
-		size_t length = strlen(row->cell[c]);
+		size_t length = width_of(row->cell[c]);
 		if (length) {
 			fprintf(to, "%*s%s%s%s", (int)pad, "", mood_begin(row->mood[c], colour), row->cell[c],
 				mood_end(row->mood[c], colour));
@@ -78,8 +87,8 @@ void table_print(const struct table *table, FILE *to, bool colour)
 	size_t width[TABLE_COLUMNS] = {0};
 	for (size_t i = 0; i < table->count; i++)
 		for (int c = 0; c < table->rows[i].cells; c++)
-			if (strlen(table->rows[i].cell[c]) > width[c])
-				width[c] = strlen(table->rows[i].cell[c]);
+			if (width_of(table->rows[i].cell[c]) > width[c])
+				width[c] = width_of(table->rows[i].cell[c]);
 	for (size_t i = 0; i < table->count; i++)
 		print_row(&table->rows[i], width, to, colour);
 }

@@ -38,10 +38,18 @@ enum guest_model { MODEL_VIRTIO, MODEL_E1000E, MODEL_E1000, MODEL_VMXNET3, MODEL
 #define GUEST_BUS_WORDS "virtio, sata or scsi"
 #define GUEST_MODEL_WORDS "virtio, e1000e, e1000, vmxnet3 or rtl8139"
 
+/* What the firmware says of the system. The serial number comes first. */
+#define GUEST_SMBIOS_FIELDS 6
+#define GUEST_SMBIOS_TEXT 128
+extern const char *const guest_smbios_names[GUEST_SMBIOS_FIELDS];
+
+#define GUEST_SERIAL_TEXT 37
+
 struct guest_disk {
 	enum guest_bus bus;
 	uint64_t size; /* bytes; 0: as large as its image */
 	bool thin;     /* takes room as it is written and gives it back by discard; else takes all of it at once */
+	char serial[GUEST_SERIAL_TEXT]; /* "": QEMU's own */
 };
 
 struct guest_nic {
@@ -82,6 +90,7 @@ struct guest {
 	bool autostart, unprotected; /* see struct guest_settings */
 	struct guest_platform platform;
 	char uuid[ID_TEXT];
+	char smbios[GUEST_SMBIOS_FIELDS][GUEST_SMBIOS_TEXT]; /* "": QEMU's own */
 };
 
 #define GUEST_NULL                                                                                                     \

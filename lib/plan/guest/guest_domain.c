@@ -68,8 +68,29 @@ void guest_domain_firmware(struct text *xml, enum guest_firmware firmware, const
 		 secure ? "yes" : "no", kind, kind, folder);
 }
 
+const char *const guest_smbios_names[] = {"serial", "manufacturer", "product", "version", "sku", "family"};
+
+/* False: it has none. */
+static bool add_sysinfo(struct text *xml, const struct guest *guest)
+{
+	bool any = false;
+	for (int i = 0; i < GUEST_SMBIOS_FIELDS; i++) {
+		if (!*guest->smbios[i])
+			continue;
+		text_add(xml, "%s      <entry name='%s'>", any ? "" : "  <sysinfo type='smbios'>\n    <system>\n",
+			 guest_smbios_names[i]);
+		add_escaped(xml, guest->smbios[i]);
+		text_add(xml, "</entry>\n");
+		any = true;
+	}
+	if (any)
+		text_add(xml, "    </system>\n  </sysinfo>\n");
+	return any;
+}
+
 static void add_os(struct text *xml, const struct guest *guest, const char *folder)
 {
+	const bool sysinfo = add_sysinfo(xml, guest);
 	text_add(xml, "  <os>\n    <type arch='x86_64' machine='%s'>hvm</type>\n", guest->platform.machine);
 	guest_domain_firmware(xml, guest->firmware, folder);
 	if (guest->kernel)
@@ -81,6 +102,8 @@ static void add_os(struct text *xml, const struct guest *guest, const char *fold
 		add_escaped(xml, guest->append);
 		text_add(xml, "</cmdline>\n");
 	}
+	if (sysinfo)
+		text_add(xml, "    <smbios mode='sysinfo'/>\n");
 	text_add(xml, "  </os>\n");
 }
 
@@ -140,6 +163,8 @@ static void add_disk(struct text *xml, const struct guest *guest, const char *fo
 		 "      <target dev='%cd%c' bus='%s'/>\n",
 		 guest_cache_name(guest->cache), direct && !thin ? "native" : "threads", thin ? "unmap" : "ignore",
 		 folder, k + 1, bus == BUS_VIRTIO ? 'v' : 's', 'a' + (char)k, guest_bus_name(bus));
+	if (*guest->disk[k].serial)
+		text_add(xml, "      <serial>%s</serial>\n", guest->disk[k].serial);
 	if (bus == BUS_SCSI) /* libvirt would put the eighth on a controller of its own */
 		text_add(xml, "      <address type='drive' controller='0' unit='%u'/>\n", k);
 	if (k == 0 && !guest->kernel)

@@ -82,6 +82,9 @@ static void take_settings(struct guest_wish *wish, struct machine *machine, stru
 	guest->tpm |= origin->tpm;
 	guest->windows |= origin->windows;
 	memcpy(guest->uuid, origin->uuid, ID_TEXT);
+	memcpy(guest->smbios, origin->smbios, sizeof guest->smbios);
+	if (*origin->note && !guest->note)
+		guest->note = xstrdup(origin->note);
 	if (libvirt && wish->definition) /* only a person's own definition may name a file of this node */
 		take_nvram(wish, facts.nvram);
 	else if (guest->firmware && !wish->nvram)
@@ -187,8 +190,9 @@ static void take_cards(struct guest_wish *wish, const struct cluster *cluster, c
 		plug(wish, cluster, origin, k, report);
 		nic->model = wish->model ? nic->model : card->model;
 		if (*card->was && !wish->model)
-			note(report, origin->where, "card %u was %s, and becomes %s", k + 1, card->was,
-			     guest_model_name(nic->model));
+			note(report, origin->where, "card %u was %s, and becomes %s%s", k + 1, card->was,
+			     guest_model_name(nic->model),
+			     wish->guest.windows ? ", for which this Windows has its own driver" : "");
 		if (k >= wish->macs)
 			memcpy(nic->mac, card->mac, MAC_TEXT);
 		if (!*nic->mac)
@@ -239,7 +243,9 @@ void guest_import_twins(struct guest_wish *wish, const struct guest_site *site, 
 	char *taken = text_take(&found);
 	if (*guest->uuid && strcasestr(taken, guest->uuid)) {
 		note(report, guest->name, "gets a new UUID, because another guest has %s", guest->uuid);
-		*guest->uuid = '\0';
+		if (*guest->smbios[0])
+			note(report, guest->name, "gets no serial number, for the same reason");
+		*guest->uuid = *guest->smbios[0] = '\0';
 	}
 	for (unsigned k = wish->macs; k < guest->nics; k++)
 		if (*guest->nic[k].mac && strcasestr(taken, guest->nic[k].mac)) {
@@ -267,6 +273,8 @@ static int take_disks(struct guest_wish *wish, const struct machine *machine, st
 					    size_format(image->size, has), size_format(disk->size, wanted));
 		if (!disk->size)
 			disk->size = image->piece || !old ? image->size : (old->size + SECTOR - 1) / SECTOR * SECTOR;
+		if (old)
+			memcpy(disk->serial, old->serial, sizeof disk->serial);
 		if (!wish->bus)
 			disk->bus = old ? old->bus : guest->disk[0].bus;
 		if (!wish->bus && old && *old->was)
@@ -334,6 +342,50 @@ static void ask_first_disk(struct guest_wish *wish, const struct machine *machin
 		guess_windows(wish, image, report);
 }
 
+/* ---- the system inside ---- */
+
+/* The driver for vmxnet3 goes with VMware Tools. A Windows that had such a card on KVM keeps its driver. */
+static void choose_windows_cards(const struct guest_wish *wish, struct machine *machine)
+{
+	static const enum guest_model inbox[] = {
+		[WINDOWS_8] = MODEL_E1000E, [WINDOWS_7] = MODEL_E1000, [WINDOWS_XP] = MODEL_RTL8139};
+	struct origin *origin = &machine->origin;
+	const bool vmware = machine->description->kind == KIND_VMX || machine->description->kind == KIND_OVF;
+	for (struct origin_card *card = origin->card; wish->guest.windows && card < origin->card + origin->cards;
+	     card++) {
+		if (vmware && card->model == MODEL_VMXNET3)
+			strcpy(card->was, "vmxnet3");
+		if (*card->was)
+			card->model = inbox[origin->age];
+	}
+}
+
+/* What only its administrator can do, inside the guest. */
+static void advise(const struct guest *guest, const struct machine *machine, struct report *report)
+{
+	const struct origin *origin = &machine->origin;
+	const char *where = machine->description ? origin->where : guest->name;
+	const bool new_to_sata = guest->disk[0].bus == BUS_SATA && machine->disk[0] &&
+				 (*machine->disk[0]->was || machine->disk[0]->bus != BUS_SATA);
+	if (new_to_sata && origin->age == WINDOWS_XP)
+		report_warning(
+			report, where,
+			"this Windows has no driver for SATA, and cannot boot without one; on the old host, first "
+			"install Intel's AHCI driver for ICH9 in it (docs/import.md)");
+	else if (new_to_sata && (guest->windows || origin->age))
+		note(report, where,
+		     "Windows boots from SATA only if it was prepared: sc.exe config %s start= boot (docs/import.md)",
+		     origin->age == WINDOWS_7 ? "msahci" : "storahci");
+	if (guest->windows && machine->disks > 1 && origin->age != WINDOWS_XP)
+		note(report, where,
+		     "Windows may leave its data disks offline; bring them online in Disk Management, or first "
+		     "run 'san policy=OnlineAll' in diskpart");
+	if (!guest->windows && !origin->age && origin->cards)
+		note(report, where,
+		     "Linux may give a card a new name, and then leaves it without an address; first tie its "
+		     "settings to the MAC address, or correct the name on its console (docs/import.md)");
+}
+
 /* ---- the whole ---- */
 
 int guest_import(struct guest_wish *wish, struct machine *machine, const struct guest_site *site, struct report *report)
@@ -362,10 +414,12 @@ int guest_import_machine(struct guest_wish *wish, struct machine *machine, const
 		return -1;
 	if (machine->description) {
 		take_settings(wish, machine, report);
+		choose_windows_cards(wish, machine);
 		take_cards(wish, &site->self.cluster, &machine->origin, report);
 		guest_import_twins(wish, site, report);
 	}
 	ask_first_disk(wish, machine, report);
+	advise(&wish->guest, machine, report);
 	if (!wish->guest.memory && !machine->sealed)
 		note(report, wish->guest.name,
 		     "gets 2 GiB of memory, because nothing says how much it had; to choose: --memory");

@@ -96,6 +96,8 @@ static enum kind kind_of_markup(const char *text, const char **flaw)
 		return KIND_LIBVIRT;
 	if (strstr(text, "<VirtualBox"))
 		*flaw = "holds the settings of VirtualBox; choose File, Export Appliance there, and import the .ova";
+	else if (strstr(text, "<value><struct>"))
+		*flaw = KIND_XVA;
 	else if (strcasestr(text, "<html") || strcasestr(text, "<!doctype html"))
 		*flaw = "is a web page, not a disk image; the download probably failed or needs a login";
 	else
@@ -220,6 +222,7 @@ static const struct {
 	{MAGIC(4, "1AY&SY"), KIND_PACKED, NULL},
 	{MAGIC(0, "PK\3\4"), KIND_ZIP, NULL},
 	{MAGIC(257, "ustar"), KIND_TAR, NULL},
+	{MAGIC(0, "ova.xml\0"), KIND_TAR, NULL}, /* an XVA may have the oldest format */
 	{MAGIC(0, "vhdxfile"), KIND_VHDX, NULL},
 	{MAGIC(0, "COWD"), KIND_VMDK_PART, NULL},
 	{MAGIC(0, "\xbe\xba\xfe\xca\0\0\0\0"), KIND_VMDK_PART, NULL},

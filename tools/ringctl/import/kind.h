@@ -10,6 +10,7 @@
 
 #define KIND_HEAD 65536 /* how many bytes of a file's beginning tell what it is */
 #define SECTOR 512
+#define KIND_XVA "is an export of XCP-ng or XenServer (XVA); export the machine as OVA there, or its disks as VHD"
 
 enum kind {
 	KIND_UNKNOWN,

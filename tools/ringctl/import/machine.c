@@ -53,6 +53,30 @@ static bool may_be_disk(const struct machine *machine, const struct piece *membe
 	return member->kind > KIND_FOREIGN && !part;
 }
 
+/* "disk.001" and "disk.002", or "xaa" and "xab". */
+static bool is_next_part(const struct piece *first, const struct piece *other)
+{
+	const size_t last = strlen(first->name) - 1;
+	return *first->name && strlen(other->name) == last + 1 && strncmp(first->name, other->name, last) == 0 &&
+	       other->name[last] == first->name[last] + 1;
+}
+
+/* Only the first part of a split disk shows what it is, and a blank second disk shows nothing. */
+static int judge_rest(struct machine *machine, const struct piece *disk)
+{
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
+		if (p->archive == disk->archive && is_next_part(disk, p))
+			return refuse(
+				machine, disk->archive,
+				"holds %s and %s, which may be parts of one disk; unpack it, and join or name them",
+				disk->name, p->name);
+	for (const struct piece *p = machine->intake.pieces; p; p = p->next)
+		if (p->archive == disk->archive && p != disk && piece_seems_raw(p) && disk->kind != KIND_VMDK_TEXT)
+			report_warning(machine->intake.report, p->label,
+				       "stays behind; if it is a disk, unpack the archive and name both");
+	return 0;
+}
+
 /* Its description, or else its only disk or inner archive. */
 static struct piece *main_member(struct machine *machine, const struct piece *archive)
 {
@@ -66,6 +90,8 @@ static struct piece *main_member(struct machine *machine, const struct piece *ar
 		if (may_be_disk(machine, p) && rank <= least)
 			rival = rank == least ? best : NULL, best = p;
 	}
+	if (best && !rival && best->kind >= KIND_RAW && judge_rest(machine, best) < 0)
+		return NULL;
 	if (rival)
 		refuse(machine, archive, "holds both %s and %s; unpack it, and name what is to be imported", best->name,
 		       rival->name);

@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/num.h"
 #include "sys/xml.h"
@@ -62,12 +63,23 @@ void origin_set_uuid(struct origin *origin, const char *digits)
 			   "its UUID '%.60s' is not usable, so the guest gets a new one", digits);
 }
 
+/* "VMware-56 4d 11 22 33 44 55 66-77 88 99 aa bb cc dd ee" */
+static void set_vmware_serial(struct origin *origin, const char *uuid)
+{
+	struct text serial = TEXT_NULL;
+	for (int i = 0; *uuid; i++, uuid += 2 + (uuid[2] == '-'))
+		text_add(&serial, "%s%.2s", i == 0 ? "VMware-" : i == 8 ? "-" : " ", uuid);
+	origin_set_smbios(origin, "serial", serial.s ? serial.s : "");
+	text_free(&serial);
+}
+
 /* VMware writes the bytes of SMBIOS. Windows reads them reversed (hardware_id.h), and from hardware 13 on all do. */
 void origin_set_vmware_uuid(struct origin *origin, const char *digits, const char *hardware)
 {
 	char uuid[ID_TEXT];
 	origin_set_uuid(origin, digits);
 	memcpy(uuid, origin->uuid, ID_TEXT);
+	set_vmware_serial(origin, uuid);
 	if (*uuid && (origin->windows || strtol(hardware + strcspn(hardware, "0123456789"), NULL, 10) >= 13))
 		uuid_swapped(origin->uuid, uuid);
 }
@@ -90,17 +102,24 @@ uint64_t origin_number(struct origin *origin, const char *name, const char *valu
 
 void origin_drop(struct origin *origin, const char *what, const char *name)
 {
-	report_add(origin->report, SEVERITY_NOTE, origin->where, "%s%s%.80s%s stays behind", what, *name ? " (" : "",
-		   name, *name ? ")" : "");
+	report_add(origin->report, SEVERITY_NOTE, origin->where, "%s%s%.80s%s stays behind%s", what, *name ? " (" : "",
+		   name, *name ? ")" : "",
+		   strcmp(what, ORIGIN_USB) == 0 ? "; put a dongle on a USB device server (docs/import.md)" : "");
+}
+
+bool origin_is_iso(const char *file)
+{
+	const char *dot = strrchr(file, '.');
+	return dot && strcasecmp(dot, ".iso") == 0;
 }
 
 void origin_drop_cd(struct origin *origin, const char *drive, const char *medium)
 {
-	if (strcasestr(medium, ".iso"))
+	if (origin_is_iso(medium))
 		report_add(origin->report, SEVERITY_NOTE, origin->where,
 			   "the CD %.200s stays behind; if the guest needs it, add --iso FILE", medium);
-	else
-		origin_drop(origin, "the CD drive", drive);
+	else if (*medium && strcmp(medium, "none") != 0 && strcmp(medium, "emptyBackingString") != 0)
+		origin_drop(origin, "what the CD drive was connected to", drive);
 }
 
 /* ---- lines ---- */

@@ -9,6 +9,10 @@
 
 #define ORIGIN_WORD 32
 #define ORIGIN_CDS 2
+#define ORIGIN_USB "a USB device of the host"
+
+/* By the drivers that it brings: 8 and later; Vista to Server 2008 R2; up to Server 2003. */
+enum windows_age { WINDOWS_8, WINDOWS_7, WINDOWS_XP };
 
 struct origin_disk {
 	char file[256];	       /* as the description has it; "": an empty disk */
@@ -19,6 +23,7 @@ struct origin_disk {
 	enum guest_bus bus;
 	char was[ORIGIN_WORD]; /* its old bus, if guests cannot have that; else "" */
 	unsigned rank;	       /* the lowest comes first */
+	char serial[GUEST_SERIAL_TEXT];
 };
 
 struct origin_card {
@@ -34,6 +39,9 @@ struct origin {
 	unsigned cpus;	 /* likewise */
 	enum guest_firmware firmware;
 	bool tpm, windows;
+	enum windows_age age;
+	char smbios[GUEST_SMBIOS_FIELDS][GUEST_SMBIOS_TEXT];
+	char note[8193];
 	char uuid[ID_TEXT]; /* as the guest sees it; "": not given */
 	struct origin_disk disk[GUEST_DISKS_MAX];
 	unsigned disks;
@@ -73,8 +81,17 @@ void origin_set_firmware(struct origin *origin, const char *word, bool secure);
 /* A number times a unit; 0 for "". Anything else is an error, with this name. */
 uint64_t origin_number(struct origin *origin, const char *name, const char *value, uint64_t unit);
 void origin_drop(struct origin *origin, const char *what, const char *name);
-/* medium: what is in the drive; it is named if it is an ISO file. */
+/* medium: what is in the drive; it is named if it is an ISO file. Every guest has an empty drive. */
 void origin_drop_cd(struct origin *origin, const char *drive, const char *medium);
+
+/* In origin_identity.c. What a guest cannot have gets a line. system: in any hypervisor's words. */
+void origin_set_windows_age(struct origin *origin, const char *system);
+void origin_set_note(struct origin *origin, const char *note);
+void origin_set_smbios(struct origin *origin, const char *name, const char *value);
+void origin_set_disk_ids(struct origin *origin, struct origin_disk *disk, const char *serial, const char *wwn);
+/* Turns "%20", with that sign, into a blank, in place. lines: line ends and tabs are decoded too. Returns text. */
+char *origin_unescape(char *text, char sign, bool lines);
+bool origin_is_iso(const char *file);
 
 #define origin_refuse(origin, ...) report_error((origin)->report, (origin)->where, __VA_ARGS__)
 

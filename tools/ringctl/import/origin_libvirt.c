@@ -13,6 +13,31 @@ static char *attribute(char value[VALUE], const xmlNode *parent, const char *chi
 	return value;
 }
 
+static char *content(char value[VALUE], const xmlNode *element)
+{
+	xmlChar *text = xmlNodeGetContent(element);
+	snprintf(value, VALUE, "%s", text ? (const char *)text : "");
+	xmlFree(text);
+	return value;
+}
+
+static void take_identity(struct origin *origin, const xmlNode *domain)
+{
+	char name[VALUE], value[VALUE];
+	xmlNode *sysinfo = xml_child(domain, "sysinfo");
+	xmlChar *note = xmlNodeGetContent(xml_child(domain, "description") ?: xml_child(domain, "title"));
+	origin_set_note(origin, note ? (const char *)note : "");
+	xmlFree(note);
+	origin_set_uuid(origin, content(value, xml_child(domain, "uuid")));
+	origin_set_windows_age(origin,
+			       attribute(value, xml_child(xml_child(domain, "metadata"), "libosinfo"), "os", "id"));
+	for (xmlNode *c = xmlFirstElementChild(xml_child(sysinfo, "system")); c; c = xmlNextElementSibling(c))
+		origin_set_smbios(origin, attribute(name, c, NULL, "name"), content(value, c));
+	for (xmlNode *c = xmlFirstElementChild(sysinfo); c; c = xmlNextElementSibling(c))
+		if (!xml_is(c, "system"))
+			origin_drop(origin, "a table of SMBIOS", (const char *)c->name);
+}
+
 static bool has_virtio_scsi(const xmlNode *devices)
 {
 	char model[VALUE];
@@ -25,7 +50,7 @@ static bool has_virtio_scsi(const xmlNode *devices)
 static void take_disk(struct origin *origin, const xmlNode *disk)
 {
 	static const char *const places[] = {"file", "dev", "volume", "name"};
-	char device[VALUE], bus[VALUE], file[VALUE] = "", order[VALUE];
+	char device[VALUE], bus[VALUE], file[VALUE] = "", order[VALUE], serial[VALUE], wwn[VALUE];
 	attribute(device, disk, NULL, "device");
 	for (size_t i = 0; !*file && i < sizeof places / sizeof *places; i++)
 		attribute(file, disk, "source", places[i]);
@@ -44,8 +69,11 @@ static void take_disk(struct origin *origin, const xmlNode *disk)
 	attribute(order, disk, "boot", "order");
 	struct origin_disk *added = origin_add_disk(origin, strrchr(file, '/') ? strrchr(file, '/') + 1 : file, bus,
 						    *order && !order[1] ? (unsigned char)*order : VALUE);
-	if (added)
-		snprintf(added->source, sizeof added->source, "%s", file);
+	if (!added)
+		return;
+	snprintf(added->source, sizeof added->source, "%s", file);
+	origin_set_disk_ids(origin, added, content(serial, xml_child(disk, "serial")),
+			    content(wwn, xml_child(disk, "wwn")));
 }
 
 static void take_card(struct origin *origin, const xmlNode *card)
@@ -70,10 +98,8 @@ void origin_from_libvirt(struct origin *origin, const xmlNode *domain)
 		{"parallel", "the parallel port"}, {"shmem", "shared memory"},
 	};
 	const xmlNode *devices = xml_child(domain, "devices");
-	xmlChar *uuid = xmlNodeGetContent(xml_child(domain, "uuid"));
 	char type[VALUE];
-	origin_set_uuid(origin, uuid ? (const char *)uuid : "");
-	xmlFree(uuid);
+	take_identity(origin, domain);
 	if (xml_child(xml_child(domain, "os"), "kernel"))
 		origin_drop(origin, "the kernel that it names", "see --kernel, --initrd and --append");
 	for (const xmlNode *c = devices ? devices->children : NULL; c; c = c->next) {
@@ -82,7 +108,7 @@ void origin_from_libvirt(struct origin *origin, const xmlNode *domain)
 		else if (xml_is(c, "interface"))
 			take_card(origin, c);
 		else if (xml_is(c, "hostdev") && strcmp(attribute(type, c, NULL, "type"), "usb") == 0)
-			origin_drop(origin, "a USB device of the host", "");
+			origin_drop(origin, ORIGIN_USB, "");
 		else if (xml_is(c, "hostdev"))
 			origin_drop(origin, "a device of the host", type);
 		for (size_t i = 0; i < sizeof others / sizeof *others; i++)

@@ -113,14 +113,7 @@ static unsigned rank_of(const xmlNode *item, const xmlNode **controller)
 /* A reference is a URL, in which "%20" stands for a blank. */
 static void decode(char *href)
 {
-	char *to = href;
-	for (unsigned byte; *href; href++)
-		if (*href == '%' && isxdigit((unsigned char)href[1]) && isxdigit((unsigned char)href[2]) &&
-		    sscanf(href + 1, "%2x", &byte) == 1 && byte >= ' ')
-			*to++ = (char)byte, href += 2;
-		else
-			*to++ = *href;
-	*to = '\0';
+	origin_unescape(href, '%', false);
 }
 
 /* An item names a File, or a Disk that may have one. */
@@ -252,6 +245,7 @@ static void take_virtualbox(struct origin *origin, const xmlNode *machine)
 		origin->firmware = GUEST_UEFI;
 	origin->tpm |= *attribute(value, xml_child(hardware, "TrustedPlatformModule"), "type") == 'v';
 	origin->windows |= starts_with(attribute(value, machine, "OSType"), "Windows");
+	origin_set_windows_age(origin, value);
 	origin_set_uuid(origin, *attribute(value, hardware, "uuid") ? value : attribute(value, machine, "uuid"));
 	if (child_with(network, "enabled", "true"))
 		origin->cards = 0;
@@ -280,6 +274,10 @@ void origin_from_ovf(struct origin *origin, const xmlNode *envelope)
 			take_item(origin, envelope, c);
 	origin->windows = starts_with(attribute(value, os, "osType"), "win") ||
 			  strstr(field(value, os, "Description"), "Windows");
+	origin_set_windows_age(origin, *attribute(value, os, "osType") ? value : field(value, os, "Description"));
+	xmlChar *note = xmlNodeGetContent(xml_child(xml_child(system, "AnnotationSection"), "Annotation"));
+	origin_set_note(origin, note ? (const char *)note : "");
+	xmlFree(note);
 	take_vmware(origin, hardware);
 	take_virtualbox(origin, xml_child(system, "Machine"));
 	for (const xmlNode *c = system->children; c; c = c->next)

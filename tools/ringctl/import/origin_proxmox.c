@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The settings of a virtual machine of Proxmox VE, /etc/pve/qemu-server/ID.conf. Its snapshots follow in sections. */
+#include <fnmatch.h>
+#include <nettle/base64.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -46,10 +48,10 @@ static void take_drive(struct origin *origin, const struct pairs *conf, const ch
 		       unsigned later)
 {
 	const char *list = pairs_get(conf, "%s", key);
-	char file[VALUE], value[VALUE];
+	char file[VALUE], value[VALUE], wwn[VALUE];
 	if (!*property(file, list, "file", true) && !*property(file, list, "volume", false))
 		return;
-	if (strstr(file, "cloudinit")) {
+	if (fnmatch("*[:/]?(vm-+([0-9])-)cloudinit?(.raw|.qcow2|.vmdk)", file, FNM_EXTMATCH) == 0) {
 		origin_drop(origin, "the drive for cloud-init", key);
 		return;
 	}
@@ -64,6 +66,8 @@ static void take_drive(struct origin *origin, const struct pairs *conf, const ch
 	snprintf(disk->key, sizeof disk->key, "%s", key);
 	snprintf(disk->source, sizeof disk->source, "%s", file);
 	disk->no_backup = is_no(property(value, list, "backup", false));
+	origin_set_disk_ids(origin, disk, origin_unescape(property(value, list, "serial", false), '%', false),
+			    property(wwn, list, "wwn", false));
 }
 
 static void take_drives(struct origin *origin, const struct pairs *conf)
@@ -98,7 +102,7 @@ static void drop_others(struct origin *origin, const struct pairs *conf)
 {
 	static const char *const devices[][2] = {
 		{"hostpci", "a PCI device of the host"},
-		{"usb", "a USB device of the host"},
+		{"usb", ORIGIN_USB},
 		{"unused", "an unused disk"},
 		{"virtiofs", "a shared folder"},
 		{"audio", "the sound card"},
@@ -113,6 +117,37 @@ static void drop_others(struct origin *origin, const struct pairs *conf)
 		for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
 			if (starts_with(p->key, devices[i][0]))
 				origin_drop(origin, devices[i][1], p->key);
+}
+
+static void take_smbios(struct origin *origin, const char *list)
+{
+	char value[VALUE];
+	const bool encoded = *property(value, list, "base64", false) == '1';
+	origin_set_uuid(origin, property(value, list, "uuid", false));
+	for (int i = 0; i < GUEST_SMBIOS_FIELDS; i++) {
+		struct base64_decode_ctx decoder;
+		char plain[VALUE] = "";
+		size_t length = sizeof plain - 1;
+		property(value, list, guest_smbios_names[i], false);
+		base64_decode_init(&decoder);
+		if (encoded && !base64_decode_update(&decoder, &length, (uint8_t *)plain, strlen(value), value))
+			origin_drop(origin, "a value of SMBIOS that is not base64", guest_smbios_names[i]);
+		else
+			origin_set_smbios(origin, guest_smbios_names[i], encoded ? plain : value);
+	}
+}
+
+/* The notes are its comments. A backup adds some of its own. */
+static void take_note(struct origin *origin, const char *text)
+{
+	struct text note = TEXT_NULL;
+	for (size_t length; *text && *text != '['; text += length + (text[length] == '\n')) {
+		length = strcspn(text, "\n");
+		if (*text == '#' && !starts_with(text, "#qmdump#") && !starts_with(text, "#vzdump#"))
+			text_add(&note, "%s%.*s", note.length ? "\n" : "", (int)length - 1, text + 1);
+	}
+	origin_set_note(origin, note.s ? origin_unescape(note.s, '%', true) : "");
+	text_free(&note);
 }
 
 static unsigned count_of(struct origin *origin, const struct pairs *conf, const char *key)
@@ -132,7 +167,9 @@ void origin_from_proxmox(struct origin *origin, const char *text)
 	origin_set_firmware(origin, pairs_get(&conf, "bios"), *value == '1');
 	origin->tpm = *pairs_get(&conf, "tpmstate0");
 	origin->windows = *pairs_get(&conf, "ostype") == 'w';
-	origin_set_uuid(origin, property(value, pairs_get(&conf, "smbios1"), "uuid", false));
+	origin_set_windows_age(origin, pairs_get(&conf, "ostype"));
+	take_smbios(origin, pairs_get(&conf, "smbios1"));
+	take_note(origin, text);
 	take_drives(origin, &conf);
 	for (unsigned k = 0; k < 32; k++)
 		if (*pairs_get(&conf, "net%u", k))

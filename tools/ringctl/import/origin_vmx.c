@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The .vmx of ESXi, Workstation and Fusion. */
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -15,14 +14,22 @@ static bool is_true(const char *value)
 /* "|7C" stands for the byte 0x7c. Free it. */
 static char *unescaped(const char *value)
 {
-	struct text text = TEXT_NULL;
-	for (unsigned byte; *value; value++)
-		if (*value == '|' && isxdigit((unsigned char)value[1]) && isxdigit((unsigned char)value[2]) &&
-		    sscanf(value + 1, "%2x", &byte) == 1 && byte >= ' ')
-			text_add(&text, "%c", (int)byte), value += 2;
-		else
-			text_add_bytes(&text, value, 1);
-	return text_take(&text);
+	return origin_unescape(xstrdup(value), '|', false);
+}
+
+static void take_disk(struct origin *origin, const struct pairs *vmx, const char *place, const char *file,
+		      const char *bus, unsigned rank)
+{
+	const char *order = pairs_get(vmx, "bios.hddorder"),
+		   *shared = pairs_get(vmx, "%.*s.sharedbus", (int)strcspn(place, ":"), place);
+	const bool first = strcspn(order, ", ") == strlen(place) && strncasecmp(order, place, strlen(place)) == 0;
+	origin_add_disk(origin, file, bus, first ? 0 : rank);
+	if (strcasestr(pairs_get(vmx, "%s.sharing", place), "multi") || (*shared && strcasecmp(shared, "none") != 0))
+		report_warning(origin->report, origin->where,
+			       "%s was shared with other machines; the guest gets its own copy", place);
+	if (strcasestr(pairs_get(vmx, "%s.mode", place), "nonpersistent"))
+		report_warning(origin->report, origin->where,
+			       "%s forgot its changes at each power-off, and now keeps them", place);
 }
 
 /* place: "scsi0:1" */
@@ -31,13 +38,12 @@ static void take_drive(struct origin *origin, const struct pairs *vmx, const cha
 {
 	const char *type = pairs_get(vmx, "%s.devicetype", place);
 	char *file = unescaped(pairs_get(vmx, "%s.filename", place));
-	if (strcasestr(type, "cdrom") || strcasestr(type, "atapi") || strcasestr(file, ".iso"))
+	if (strcasestr(type, "cdrom") || strcasestr(type, "atapi") || (!*type && origin_is_iso(file)))
 		origin_drop_cd(origin, place, file);
 	else if (strcasestr(type, "passthru") || !*file)
 		origin_drop(origin, "a device of the host", place);
 	else
-		origin_add_disk(origin, file, bus,
-				strncasecmp(pairs_get(vmx, "bios.hddorder"), place, strlen(place)) ? rank : 0);
+		take_disk(origin, vmx, place, file, bus, rank);
 	free(file);
 }
 
@@ -71,8 +77,40 @@ static void take_card(struct origin *origin, const struct pairs *vmx, unsigned k
 	const char *const *network = names, *connected = pairs_get(vmx, "ethernet%u.startconnected", k);
 	while (!**network)
 		network++;
-	origin_add_card(origin, fixed || !*made ? own : made, *model ? model : "vlance", *network,
+	char *name = unescaped(*network);
+	origin_add_card(origin, fixed || !*made ? own : made, *model ? model : "vlance", name,
 			*connected && !is_true(connected));
+	free(name);
+}
+
+static void take_identity(struct origin *origin, const struct pairs *vmx)
+{
+	char *note = origin_unescape(xstrdup(pairs_get(vmx, "annotation")), '|', true),
+	     *serial = unescaped(pairs_get(vmx, "serialnumber"));
+	origin_set_windows_age(origin, pairs_get(vmx, "guestos"));
+	origin_set_note(origin, note);
+	origin_set_smbios(origin, "serial", serial);
+	free(serial);
+	free(note);
+}
+
+static void drop_settings(struct origin *origin, const struct pairs *vmx)
+{
+	static const char *const settings[][2] = {
+		{"disk.enableuuid", "each disk's serial number"},
+		{"smbios.reflecthost", "the host's maker and model"},
+		{"serialnumber.reflecthost", "the host's serial number"},
+		{"smbios.use12charserialnumber", "the short serial number"},
+		{"vhv.enable", "the setting for nested virtualization"},
+		{"mks.enable3d", "3D graphics"},
+		{"sched.cpu.max", "the CPU limit"},
+		{"sched.cpu.min", "the CPU reservation"},
+	};
+	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
+		const char *value = pairs_get(vmx, "%s", settings[i][0]);
+		if (is_true(value) || strtol(value, NULL, 10) > 0)
+			origin_drop(origin, settings[i][1], settings[i][0]);
+	}
 }
 
 static void drop_others(struct origin *origin, const struct pairs *vmx)
@@ -90,7 +128,7 @@ static void drop_others(struct origin *origin, const struct pairs *vmx)
 			if (starts_with(p->key, devices[i][0]) && ends_with(p->key, ".present") && is_true(p->value))
 				origin_drop(origin, devices[i][1], "");
 		if (starts_with(p->key, "usb") && strstr(p->key, ".autoconnect.device") && *p->value)
-			origin_drop(origin, "a USB device of the host", p->value);
+			origin_drop(origin, ORIGIN_USB, p->value);
 	}
 	if (*pairs_get(vmx, "checkpoint.vmstate"))
 		report_warning(origin->report, origin->where,
@@ -107,10 +145,12 @@ void origin_from_vmx(struct origin *origin, const char *text)
 	origin->windows = strncasecmp(pairs_get(&vmx, "guestos"), "win", 3) == 0 ||
 			  strncasecmp(pairs_get(&vmx, "guestos"), "longhorn", 8) == 0;
 	origin_set_vmware_uuid(origin, pairs_get(&vmx, "uuid.bios"), pairs_get(&vmx, "virtualhw.version"));
+	take_identity(origin, &vmx);
 	take_drives(origin, &vmx);
 	for (unsigned k = 0; k < 20; k++)
 		if (is_true(pairs_get(&vmx, "ethernet%u.present", k)))
 			take_card(origin, &vmx, k);
 	drop_others(origin, &vmx);
+	drop_settings(origin, &vmx);
 	pairs_free(&vmx);
 }

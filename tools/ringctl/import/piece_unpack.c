@@ -304,6 +304,9 @@ static int take_member(struct reader *r, struct archive_entry *entry, const char
 	}
 	if (archive_entry_filetype(entry) == AE_IFDIR)
 		return 0;
+	if (strcmp(name, "ova.xml") == 0 || ends_with(name, "/ova.xml") || starts_with(name, "Ref:") ||
+	    strstr(name, "/Ref:"))
+		return refuse(r, KIND_XVA);
 	if (folder && (uint64_t)archive_entry_size(entry) > r->intake->room)
 		return too_large(r, r->intake->room);
 	name += starts_with(name, "./") ? 2 : 0;
