@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which page has which address.
 import { backupsPage } from './backups.js';
+import { esxiGuestsPage } from './esxi-guests.js';
+import { esxiLoginPage } from './esxi.js';
 import { eventsOf } from './events.js';
 import { guestPage } from './guest.js';
 import { growPage } from './grow.js';
@@ -51,6 +53,7 @@ export const SECTIONS = {
 		icon: 'M3 4h18v5H3zM5 9v11h14V9M10 13h4',
 		page: backupsPage,
 	},
+	esxi: { page: esxiLoginPage, item: esxiGuestsPage },
 	events: {
 		title: 'Events',
 		icon: 'M3 12a9 9 0 0 0 18 0a9 9 0 0 0-18 0M12 7v5l3 2',

@@ -89,6 +89,11 @@ function record(node, text, changed) {
 		outlive(Object.assign(add(id, node, command, at), { from, said: [`typed on ${node} by ${who}`] }), entry._PID, changed);
 	} else if (task) {
 		hear(task, line, at);
+	} else if (entry.SYSLOG_IDENTIFIER === NAME && /^ringctl /.test(entry._CMDLINE)) {
+		/* The first line of a long task is no longer among those that are read. */
+		const found = add(id, node, entry._CMDLINE.replace('ringctl ', ''), at);
+		hear(found, line, at);
+		outlive(found, entry._PID, changed);
 	}
 }
 

@@ -18,9 +18,9 @@ esxi login --fingerprint "$esxi_fingerprint" <<<wrong 2>said && fail "a wrong pa
 grep -q 'refuses the password of root' said || fail "$(cat said)"
 esxi login <<<"$esxi_password"
 esxi list
-esxi list --json >list
-jq -e --arg name "$name" '.guests | map(.state) == ["off", "running"] and .[0].name == $name and .[0].size == 67108864' list
-esxi import "id:$(jq -r '.guests[1].id' list)" 2>said && fail "a running guest"
+esxi list --json >list.json
+jq -e --arg name "$name" '.guests | map(.state) == ["off", "running"] and .[0].name == $name and .[0].size == 67108864' list.json
+esxi import "id:$(jq -r '.guests[1].id' list.json)" 2>said && fail "a running guest"
 grep -q 'is running' said || fail "$(cat said)"
 esxi import "$name" --emulate --thin
 cmp disk $guests/Buero-alt-100/disk1.raw

@@ -25,34 +25,25 @@ arrived() { # GUEST CONTENT
 	[ "$(ls -A $guests)" = "$1" ] || fail "the volume has $(ls -A $guests)"
 	rm -r "${guests:?}/$1"
 }
-new_key() {
-	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout host.key -out host.crt -subj /CN=esx 2>/dev/null
-	fingerprint=$(openssl x509 -in host.crt -outform der | sha256sum | cut -c -64)
-}
 
 head -c 2M /dev/urandom >disk && truncate -s 4M disk
 web=stores/one/web odd='Büro [1] 5% #a=b'
 esxi_guest $web web disk
-printf '%s\n' "$esxi_password" >password
-new_key
-: >port
-PYTHONUTF8=1 "$fake/esxi-mock" >port 2>mock.log &
-server=$!
-until read -r port <port; do kill -0 $server || fail "$(cat mock.log)"; sleep 0.05; done
-host=127.0.0.1:$port
+esxi_mock
+server=$esxi_pid host=$esxi_host
 
 # The password goes only to the confirmed key, and a wrong one only once.
 esxi 1 'log in first' list
 host=root@$host esxi 1 'give only a name or address' key
 esxi 1 'confirm its key by --fingerprint' login <password && asked ''
-esxi 1 'not the given one' login --fingerprint "${fingerprint%??}" <password && asked ''
-esxi 1 'refuses the password of root' login --fingerprint "$fingerprint" <<<wrong && asked Login
+esxi 1 'not the given one' login --fingerprint "${esxi_fingerprint%??}" <password && asked ''
+esxi 1 'refuses the password of root' login --fingerprint "$esxi_fingerprint" <<<wrong && asked Login
 echo VirtualCenter >api && esxi 1 'is a vCenter' login <password && rm api
 host=https://$host/ui/ esxi 0 'logged in' login <password && asked 'Login Logout'
-new_key
+esxi_mock_key
 esxi 1 'has another key' list && asked ''
 esxi 1 'not the one that was confirmed' login <password
-esxi 0 'logged in' login --fingerprint "$fingerprint" <password
+esxi 0 'logged in' login --fingerprint "$esxi_fingerprint" <password
 
 # The list comes in pages. One refusal keeps all guests from being copied.
 for name in runs sleeps secret device; do esxi_guest stores/one/no $name disk; done

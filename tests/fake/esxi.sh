@@ -44,3 +44,23 @@ esxi_start() { # FOLDER ADDRESS NAME RAW-DISK [VMX-LINE...]: sets esxi_host, esx
 }
 
 esxi_stop() { kill "$esxi_pid"; }
+
+# In place of the simulator: esxi-mock, in the current folder. It sets the same variables.
+esxi_mock() {
+	local port
+	printf '%s\n' "$esxi_password" >password
+	esxi_mock_key
+	: >mock.port
+	PYTHONUTF8=1 "${esxi_source%.go}-mock" >mock.port 2>mock.log &
+	esxi_pid=$!
+	until read -r port <mock.port; do
+		kill -0 $esxi_pid || { cat mock.log; return 1; }
+		sleep 0.05
+	done
+	esxi_host=127.0.0.1:$port
+}
+
+esxi_mock_key() { # gives it a new one
+	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout host.key -out host.crt -subj /CN=esx 2>/dev/null
+	esxi_fingerprint=$(openssl x509 -in host.crt -outform der | sha256sum | cut -c -64)
+}

@@ -16,7 +16,7 @@
 
 struct batch {
 	struct call *call;
-	const struct guest_site *site;
+	struct guest_site *site;
 	int volume;
 	struct esxi_client client;
 	struct esxi_inventory inventory;
@@ -95,6 +95,11 @@ static void show_job(const struct esxi_job *job, struct json_object *guests, con
 		struct json_object *guest = guest_import_object(&job->wish.guest, &job->machine, report);
 		json_put_string(guest, "id", job->source->id);
 		put_effort(guest, job->bytes, job->room);
+		struct json_object *warnings = json_object_new_array();
+		for (size_t i = 0; i < report->count; i++)
+			if (report->messages[i].severity == SEVERITY_WARNING)
+				json_object_array_add(warnings, json_object_new_string(report->messages[i].text));
+		json_object_object_add(guest, "warnings", warnings);
 		json_object_array_add(guests, guest);
 	} else if (job->wish.plan) {
 		guest_import_print(&job->wish.guest, &job->machine);
@@ -154,6 +159,7 @@ static int run_all(struct batch *b)
 	struct text missing = TEXT_NULL;
 	int result = 0;
 	for (struct esxi_job *job = b->job; job < b->job + b->jobs; job++) {
+		guest_site_look(b->site); /* the volume may have left during the last one */
 		if (await_cancelled || esxi_job_run(job) != 0)
 			result = -1;
 		guest_say(&b->call->report);

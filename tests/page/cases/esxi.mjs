@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The import from ESXi, by the real ringctl from a mock of a host.
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { says } from '../browser.mjs';
+import { first, tell } from '../serve.mjs';
+import { see, shoot } from '../visit.mjs';
+
+const ringctl = process.env.RINGCTL ?? `${process.env.BIN ?? 'build/san'}/ringctl`;
+const tick = (page, selector) => page.ask(`document.querySelector(${JSON.stringify(selector)}).click()`);
+
+/** Runs each `ringctl esxi` on the node in that folder. Returns the list of all command lines. */
+function connect(folder) {
+	const commands = [],
+		env = { ...process.env, FAKE: folder, PATH: `${folder}/bin:${process.env.PATH}` };
+	first.answer = (argv, input, say) => {
+		commands.push(argv.join(' '));
+		if (!argv.includes('esxi')) return null;
+		const [verb, ...words] = argv.slice(argv.indexOf('esxi') + 1),
+			unit = argv.find(word => word.startsWith('--unit='));
+		return new Promise(done => {
+			const child = execFile(ringctl, ['esxi', verb, `--root=${folder}/root`, ...words], { env }, (error, out, message) => {
+				/* After hours of progress, a task's first line is no longer among those that a page reads. */
+				if (unit) for (const line of `${out}end ${error?.code ?? 0}`.split('\n')) tell(unit, line, { _CMDLINE: `ringctl esxi ${verb} ${words.join(' ')}` });
+				else say(out);
+				done({ exit: error?.code ?? 0, message });
+			});
+			child.stdin.end(input);
+			if (unit) done({ exit: 0 });
+		});
+	};
+	return commands;
+}
+
+async function logIn(page, host, password) {
+	await page.wait(says('not of vCenter'));
+	await page.type('[name=host]', `https://${host}/ui/`);
+	await page.click('Connect');
+	await page.wait(says('Compare this SHA-256 fingerprint'));
+	assert.ok(await page.ask("document.querySelector('form .main').disabled"));
+	await tick(page, '[name=same]');
+	await page.type('[name=password]', 'wrong');
+	await page.click('Log in');
+	await page.wait(says('refuses the password of root'));
+	await shoot(page, 'esxi-login');
+	await page.ask("document.querySelector('[name=password]').value = ''");
+	await page.type('[name=password]', password);
+	await page.click('Log in');
+}
+
+async function plan(page) {
+	await page.wait(says('It is running; shut it down'));
+	await page.wait(says('Büro <alt>'));
+	for (const row of [1, 2, 3]) await tick(page, `.esxi-guests li:nth-child(${row}) input`);
+	await page.click('Show the plan');
+	await page.wait(says('2 MiB to copy'));
+	await page.wait("document.querySelector('.said .warning').innerText.includes('no driver for SATA')");
+	assert.ok(await page.ask("(main => main.scrollWidth <= main.clientWidth)(document.querySelector('main'))"));
+}
+
+async function imported() {
+	const world = spawn('tests/page/esxi-host', { stdio: ['pipe', 'pipe', 'inherit'] });
+	try {
+		const [line] = await Promise.race([once(world.stdout, 'data'), once(world, 'exit')]),
+			[folder, host] = String(line).trim().split(' '),
+			commands = connect(folder),
+			page = await see('empty#/esxi', { width: 1440, height: 1300 });
+		await logIn(page, host, readFileSync(`${folder}/password`, 'utf8').trim());
+		await plan(page);
+		await shoot(page, 'esxi-plan');
+
+		const phone = await see(`empty#/esxi/${host}`, { width: 390, height: 1900 });
+		await plan(phone);
+		await shoot(phone, 'esxi-phone');
+		await phone.click('Import 2 guests');
+		await phone.wait(says('shop is created on r1'));
+		for (const name of ['Buero-alt', 'shop']) assert.ok(readFileSync(`${folder}/disk`).equals(readFileSync(`${folder}/root/srv/r1/guests/${name}/disk1.raw`)));
+
+		await phone.go(`#/esxi/${host}`);
+		await phone.click('Log out of ESXi');
+		await phone.wait(says('not of vCenter'));
+		assert.throws(() => readFileSync(`${folder}/root/run/ringlet-esxi/${host}`));
+		assert.doesNotMatch(commands.join('\n'), /s3cret/);
+	} finally {
+		world.stdin.end();
+	}
+}
+
+export default { imported };
