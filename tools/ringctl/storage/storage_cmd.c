@@ -56,7 +56,7 @@ static int add_file(struct call *call, const char *volume)
 {
 	const bool uploads = call_is(call, "upload");
 	const char *given = uploads ? call->word[1] : call_option(call, "name");
-	char *name = given ? xstrdup(given) : name_in(call->word[1]);
+	char *name = uploads || given ? xstrdup(given) : name_in(call->word[1]);
 	char *folder = xasprintf("%s" STORAGE_FOLDER, call->root, volume);
 	int result =
 		given || *name ? check_name(name) : option_wrong("the URL does not end with a file's name; add --name");
