@@ -108,8 +108,9 @@ guest_runs() {
 damaged() {
 	local pack
 	pack=$(find /srv/nas/data -size +8M | head -n 1)
-	quick_repository far
-	RESTIC_FROM_PASSWORD='pass word;#' by_hand -r far copy --from-repo /srv/nas
+	mkdir /srv/far && mount -t tmpfs tmpfs /srv/far
+	quick_repository /srv/far
+	RESTIC_FROM_PASSWORD='pass word;#' by_hand -r /srv/far copy --from-repo /srv/nas
 	cp "$pack" pack
 	printf XXXX | dd of="$pack" bs=1 seek=5000000 conv=notrunc status=none
 	anew off
@@ -119,8 +120,7 @@ damaged() {
 	await "web is complete" is_complete web
 	fallocate --punch-hole --length 4M --offset "$(sed -n 's/.* from byte \([0-9]*\) on are lost/\1/p' fill.log)" model
 	ends_like_model
-	nas off far 8001
-	sed -i '/^\[backup]/a copy-to = rest:http://127.0.0.1:8001/' /etc/ringlet/profile.conf
+	sed -i '/^\[backup]/a copy-to = /srv/far' /etc/ringlet/profile.conf
 	anew off
 	ends_like_model
 	sed -i '/^copy-to/d' /etc/ringlet/profile.conf
