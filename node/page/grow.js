@@ -106,7 +106,7 @@ function mediumStep(was, cluster) {
 		`Install ${draft.name}`,
 		list('ol', [
 			[
-				sum ? 'This node has a base ISO. Compare its SHA-256 with the published one.' : `Upload ringlet-base.iso of release ${cluster.version}.`,
+				sum ? 'This node has a base ISO. Compare its SHA-256 with the published one.' : "Upload ringlet-base.iso. It must be of the nodes' release.",
 				sum && h('pre', { class: 'words' }, sum),
 				!busy && fileButton('Upload a base ISO', upload),
 			],
