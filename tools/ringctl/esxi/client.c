@@ -120,14 +120,17 @@ static char *config_of(const struct esxi_client *client, const struct esxi_reque
 	return text_take(&config);
 }
 
-/* curl checks the pinned key in spite of --insecure. *why: set with AGAIN, to be freed. */
+/*
+ * curl checks the pinned key in spite of --insecure. Without stdbuf it would wake this process twice for each 16 KiB.
+ * *why: set with AGAIN, to be freed.
+ */
 static int send_once(struct esxi_client *client, struct esxi_request *request, char **why)
 {
 	struct transfer t = {.client = client, .request = request};
 	char *config = config_of(client, request);
-	struct run r = {.argv = RUN_ARGV("curl", "--disable", "--silent", "--show-error", "--globoff", "--http1.1",
-					 "--noproxy", "*", "--connect-timeout", "20", "--insecure", "--pinnedpubkey",
-					 client->key_file, "--config", "-"),
+	struct run r = {.argv = RUN_ARGV("stdbuf", "-o64K", "curl", "--disable", "--silent", "--show-error",
+					 "--globoff", "--http1.1", "--noproxy", "*", "--connect-timeout", "20",
+					 "--insecure", "--pinnedpubkey", client->key_file, "--config", "-"),
 			.input = config,
 			.input_length = strlen(config),
 			.seconds = client->timeout ? SILENCE : ESXI_TIMEOUT,
@@ -147,7 +150,7 @@ static int send_once(struct esxi_client *client, struct esxi_request *request, c
 			report_error(client->report, client->host,
 				     "has another key than the confirmed one, so nothing was sent to it; log in again");
 	else if (broken)
-		*why = r.status > 0 ? run_last_line(&r) : xstrdup(r.reason);
+		*why = r.status > 0 ? run_last_line(&r) : xstrdup(r.reason + strlen("stdbuf: "));
 	else if (request->status >= 502 && request->status <= 504)
 		*why = xasprintf("it is busy (HTTP %d)", request->status);
 	else if (request->sink && request->status < 300 && request->from < request->to)
