@@ -14,6 +14,9 @@ import { app, outlet, path } from './router.js';
 import { follow } from './tasks.js';
 import { HEADLINE } from './verdict.js';
 
+/* Cockpit adds it. With it, "#/guests" would be another document, which ends uploads and has no login form. */
+document.querySelector('base')?.remove();
+
 const [bar, rail, main, drawer] = ['header', 'nav', 'main', 'footer'].map(tag => /** @type {HTMLElement} */ (document.querySelector(`body > ${tag}`)));
 const open = outlet();
 let entered = '';

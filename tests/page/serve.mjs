@@ -20,6 +20,7 @@ const isProgram = process.argv[1] === new URL(import.meta.url).pathname;
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.png': 'image/png', '.svg': 'image/svg+xml' };
 const POLICY =
 	"default-src 'self'; connect-src 'self' ws:; img-src 'self' data:; style-src 'self'; script-src 'self'; frame-ancestors 'none'";
+const BASE = '<base href="/cockpit/@localhost/ringlet/index.html">'; /* cockpit-ws adds it */
 /** What the pretended cluster has to be like for a world. */
 const LIKE = {
 	drained: 'echo 1 | put state/attribute/node1.ringlet-drain; bin/render',
@@ -210,7 +211,7 @@ async function file(path, response) {
 		'content-security-policy': POLICY,
 		'cache-control': isProgram ? 'no-store' : 'max-age=3600',
 	});
-	response.end(data);
+	response.end(path === '/' ? String(data).replace('<head>', `<head>${BASE}`) : data);
 }
 
 export const server = createServer(async (request, response) => {
