@@ -107,8 +107,6 @@ export const eventsOf = subject => () => {
 	};
 };
 
-export const guestEvents = eventsOf;
-
 /** The overview's card. */
 export function recentEvents() {
 	const { get } = follow(() => ['--since', '1d', '--kind', NOTABLE]);

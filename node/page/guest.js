@@ -8,7 +8,7 @@ import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { dropdown } from './dropdown.js';
-import { guestEvents } from './events.js';
+import { eventsOf } from './events.js';
 import { graphs } from './graphs.js';
 import { hardware, isCurrent } from './hardware.js';
 import { card, empty, link, pageHeader, properties, tabs } from './layout.js';
@@ -150,7 +150,7 @@ function present(g, signal) {
 		Hardware: () => cluster => loading() || (details.shown ? devices(details.shown, cluster) : [h('pre', { class: 'words' }, details.text)]),
 		Snapshots: () => cluster => loading() || [snapshots(g, details.snapshots, cluster, details.shown)],
 		Backups: guestBackups(name),
-		Events: guestEvents(name),
+		Events: eventsOf(name),
 	});
 	return cluster => {
 		g = cluster.guests.find(one => one.name === name) ?? g;
