@@ -197,9 +197,9 @@ function coverage({ name, stored }, cluster, status) {
 		{ 'data-key': name },
 		h('th', {}, link(name, to)),
 		h('td', { class: (overdue || !(time || excepted)) && 'bad' }, time ? ago(time) : 'none', excepted && ', excluded'),
-		h('td', { class: 'minor' }, STATES[own?.[0]?.state ?? '']),
-		h('td', { class: 'minor' }, size(own?.[0]?.size)),
-		h('td', { class: 'minor' }, own?.length),
+		h('td', {}, STATES[own?.[0]?.state ?? '']),
+		h('td', {}, size(own?.[0]?.size)),
+		h('td', {}, own?.length),
 		h('td', { class: 'actions' }, own?.[0] && link('Restore …', to, { class: 'button small', 'aria-label': `Backups of ${name}` })),
 	);
 }
@@ -219,13 +219,13 @@ export function backupsPage() {
 		if (hasNone(cluster)) return [pageHeader('Backups'), setUp()];
 		const news = `${[...tasks.values()].filter(t => t.ended && t.words[0] === 'backup').length} ${cluster.guests.filter(g => g.stored).length}`,
 			status = askStatus(news),
-			titles = ['Guest', 'Last backup', ...['State', 'Size', 'Kept'].map(title => h('span', { class: 'minor' }, title)), ''];
+			minor = ['State', 'Size', 'Kept'];
 		refresh(news);
 		return [
 			pageHeader('Backups', null, link('Configure', ['settings', 'backups'], { class: 'button' }), button('Back up all …', () => perform(backUp()), { class: 'main' })),
 			findingsCard(cluster, f => f.code.startsWith('backup-')),
 			status && destinations(status),
-			cluster.guests.length > 0 && card('Guests', table(titles, cluster.guests.map(g => coverage(g, cluster, status)))),
+			cluster.guests.length > 0 && card('Guests', table(['Guest', 'Last backup', ...minor, ''], cluster.guests.map(g => coverage(g, cluster, status)), minor)),
 			removed(cluster),
 		];
 	};

@@ -35,7 +35,8 @@ export const topBar = cluster => [
 
 /** @param {Cluster | null} cluster */
 export function menu(cluster) {
-	const [current = ''] = path();
+	const [first = ''] = path(),
+		current = SECTIONS[first]?.under ?? first;
 	return [
 		Object.entries(SECTIONS).map(([name, section]) =>
 			section.title && link([icon(section.icon), section.title], [name], { 'aria-current': name === current && 'page', onclick: () => setMenu(false) }),

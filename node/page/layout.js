@@ -18,9 +18,12 @@ export function card(title, ...children) {
 	return h('section', { class: 'card' }, text && h('header', {}, h('h2', {}, text), actions), ...children);
 }
 
-/** @param {Child[]} titles @param {Child[]} rows */
-export const table = (titles, rows) =>
-	h('div', { class: 'table' }, h('table', {}, h('thead', {}, h('tr', {}, titles.map(title => h('th', {}, title)))), h('tbody', {}, rows)));
+/** @param {Child[]} titles @param {Child[]} rows @param {Child[]} [minor] titles of the columns that a phone leaves out */
+export function table(titles, rows, minor = []) {
+	const element = h('table', {}, h('thead', {}, h('tr', {}, titles.map(title => h('th', {}, title)))), h('tbody', {}, rows));
+	for (const title of minor) for (const row of element.rows) row.cells[titles.indexOf(title)].classList.add('minor');
+	return h('div', { class: 'table' }, element);
+}
 
 /** Terms without a value are left out. @param {Record<string, Child | Child[]>} values */
 export const properties = values =>

@@ -79,7 +79,7 @@ function disks({ node: name, disks: all, volumes }) {
 	const missing = all.filter(d => d.number && LOST.includes(d.state)).map(d => String(d.number)),
 		details = () => showAnswer(`Replicas of ${name}`, run(name, ['ringctl', 'volumes', 'status'], true));
 	return [
-		card(['Disks', help('repair.md#replace-a-disk')], table(['Disk', 'Name', 'Serial', 'Size', 'State', ''], all.map(d => disk(d, name, missing)))),
+		card(['Disks', help('repair.md#replace-a-disk')], table(['Disk', 'Name', 'Serial', 'Size', 'State', ''], all.map(d => disk(d, name, missing)), ['Name', 'Size'])),
 		card(
 			['Replicas', button('Details', details, { class: 'small' }), button('Scrub …', () => perform(deeds.scrub(name)), { class: 'small' })],
 			table(['Volume', 'State here', 'In use on', 'Other replica'], volumes.map(replica)),
@@ -90,7 +90,7 @@ function disks({ node: name, disks: all, volumes }) {
 /** @param {Status} status */
 function network({ node: name, lan, cables }) {
 	const rows = cables.filter(c => c.here).map(c => linkRow(`Cable ${c.number}`, c, name));
-	return [card(['Links', link('VLANs', ['settings', 'networks'])], table(['Link', 'Port', 'State', 'Speed', ''], [linkRow('LAN', lan, name), ...rows]))];
+	return [card(['Links', link('VLANs', ['settings', 'networks'])], table(['Link', 'Port', 'State', 'Speed', ''], [linkRow('LAN', lan, name), ...rows], ['Speed']))];
 }
 
 /** @param {Node} n @param {Cluster} cluster */

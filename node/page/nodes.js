@@ -79,7 +79,7 @@ function row(n) {
 		h('td', {}, address),
 		tally(disks.filter(d => d.state === 'in-sync').length, disks.length, 'in sync'),
 		tally(links.filter(l => l.carrier).length, links.length, 'up'),
-		tally(replicas.filter(v => v.disk === 'UpToDate').length, replicas.length, 'up to date'),
+		tally(replicas.filter(v => v.disk === 'UpToDate' && v.peer_disk === 'UpToDate').length, replicas.length, 'mirrored'),
 		h('td', {}, releaseOf(n) ?? '–'),
 	);
 }
@@ -93,5 +93,5 @@ export const nodesPage = () => cluster => [
 		link('Add a node', ['add-node'], { class: 'button' }),
 	),
 	nodeCards(cluster),
-	card(null, table(['Node', 'Address', 'Disks', 'Links', 'Replicas', 'Release'], cluster.nodes.map(row))),
+	card(null, table(['Node', 'Address', 'Disks', 'Links', 'Volumes', 'Release'], cluster.nodes.map(row), ['Address', 'Volumes', 'Release'])),
 ];

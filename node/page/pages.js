@@ -18,6 +18,7 @@ import { storagePage } from './storage.js';
 /**
  * @typedef {object} Section an entry of the menu
  * @property {string} [title] without one it is not in the menu
+ * @property {string} [under] the entry that is marked in its place
  * @property {string} [icon] a path in a square of 24
  * @property {import('./router.js').Page} [page] at #/SECTION
  * @property {(name: string, signal: AbortSignal) => import('./router.js').View} [item] at #/SECTION/NAME
@@ -42,7 +43,7 @@ export const SECTIONS = {
 		page: nodesPage,
 		item: nodePage,
 	},
-	'add-node': { page: growPage },
+	'add-node': { under: 'nodes', page: growPage },
 	storage: {
 		title: 'Storage',
 		icon: 'M4 6a8 3 0 0 0 16 0a8 3 0 0 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0',
@@ -53,7 +54,7 @@ export const SECTIONS = {
 		icon: 'M3 4h18v5H3zM5 9v11h14V9M10 13h4',
 		page: backupsPage,
 	},
-	esxi: { page: esxiLoginPage, item: esxiGuestsPage },
+	esxi: { under: 'guests', page: esxiLoginPage, item: esxiGuestsPage },
 	events: {
 		title: 'Events',
 		icon: 'M3 12a9 9 0 0 0 18 0a9 9 0 0 0-18 0M12 7v5l3 2',
