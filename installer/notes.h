@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGLET_NOTES_H
-#define RINGLET_NOTES_H
+#ifndef RINGLET_INSTALLER_NOTES_H
+#define RINGLET_INSTALLER_NOTES_H
 
 /* Saves what the installer saw, and what went wrong, where a person can take it along. */
 
