@@ -47,6 +47,9 @@ export const restartNode = node => ({ ...drain(node), title: `Restart ${node}`, 
 /** @param {string} node @returns {Deed} */
 export const powerOffNode = node => ({ ...drain(node), title: `Power off ${node}`, go: 'Power off', words: ['drain', node, '--poweroff'] });
 
+/** A restart or power-off of the only node. @param {Deed} deed @returns {Deed} */
+export const whileAlone = deed => ({ ...deed, text: 'No other node can take its guests, so they stop until it is back.', choices: [[WAY[2], PAUSE]] });
+
 /** The node is gone, and somebody has to say so. @param {string} node @param {string} text ringctl's sentence @returns {Deed} */
 export const giveUp = (node, text) => ({
 	title: `Go on without ${node}`,

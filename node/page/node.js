@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One node: its links and disks, what is wrong there, and what can be done with it.
+import { isAlone } from './alone.js';
 import { perform } from './confirm.js';
 import * as deeds from './deeds.js';
 import { dialog } from './dialog.js';
@@ -113,6 +114,7 @@ function actions({ name, state }, cluster) {
 	const away = cluster.volumes.filter(v => v.home === name && v.on && v.on !== name),
 		act = (/** @type {deeds.Deed} */ deed, label = deed.go, kind = '') => button(`${label} …`, () => perform(deed), { class: kind });
 	if (state === 'gone' || state === 'unknown') return [help('repair.md', 'How to repair it')];
+	if (state === 'well' && isAlone(cluster)) return [deeds.restartNode(name), deeds.powerOffNode(name)].map(deed => act(deeds.whileAlone(deed)));
 	return [
 		...(state === 'well' ? away.map(v => act(deeds.home(v.name), `Bring ${v.name} home`, 'main')) : []),
 		state === 'well' ? act(deeds.drain(name)) : act(deeds.undrain(name), undefined, 'main'),

@@ -294,6 +294,24 @@ static void all_go_off(void **unused)
 			 1);
 }
 
+static void the_only_node_restarts(void **unused)
+{
+	(void)unused;
+	well(2);
+	facts.node[1].online = false;
+	facts.volume[1].on = 0;
+	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_REBOOT)), 1);
+	facts.alone = true;
+	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_REBOOT)), 0);
+	assert_steps("all guests and volumes stop\nnode1 is rebooted\n");
+	assert_said("");
+	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_POWEROFF, .keep = true)), 0);
+	assert_steps("guests of r1 on node1 will save their memory when they stop\nall guests and volumes stop\n"
+		     "node1 is powered off\n");
+	assert_int_equal(drain(1, WISH(.then = SWITCHOVER_THEN_REBOOT, .live = true)), 1);
+	assert_int_equal(drain(1, WISH()), 1);
+}
+
 static void memory_needs_room(void **unused)
 {
 	(void)unused;
@@ -804,6 +822,7 @@ int main(void)
 		cmocka_unit_test(the_best_way_that_there_is),
 		cmocka_unit_test(home_is_refused),
 		cmocka_unit_test(all_go_off),
+		cmocka_unit_test(the_only_node_restarts),
 		cmocka_unit_test(two_nodes_wait_for_each_other),
 		cmocka_unit_test(quorum_of_those_who_stay),
 		cmocka_unit_test(all_states),

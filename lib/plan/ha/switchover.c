@@ -98,6 +98,11 @@ static void judge_moves(struct switchover_job *job, int node, bool moves[NODES_M
 	}
 }
 
+static void add_power(struct switchover_job *job, int node)
+{
+	add(job, job->wish->then == SWITCHOVER_THEN_POWEROFF ? SWITCHOVER_POWEROFF : SWITCHOVER_REBOOT, 0, node, 0);
+}
+
 static void plan_drain(struct switchover_job *job, int node, const bool moves[NODES_MAX])
 {
 	const struct switchover_facts *f = job->facts;
@@ -126,8 +131,7 @@ static void plan_drain(struct switchover_job *job, int node, const bool moves[NO
 	if (leaves || job->wish->then != SWITCHOVER_THEN_REST)
 		add(job, SWITCHOVER_SETTLE, 0, node, 0);
 	if (job->wish->then != SWITCHOVER_THEN_REST)
-		add(job, job->wish->then == SWITCHOVER_THEN_POWEROFF ? SWITCHOVER_POWEROFF : SWITCHOVER_REBOOT, 0, node,
-		    0);
+		add_power(job, node);
 }
 
 /* Notes the volumes that have only one node left while this one is drained. */
@@ -190,6 +194,16 @@ static int plan_alone(struct switchover_job *job, int node)
 	return ended(job);
 }
 
+/* The only node is the whole cluster. A drain would outlive its restart, and keep its guests off. */
+static int plan_only_node(struct switchover_job *job, int node)
+{
+	if (switchover_off(job->plan, job->facts, job->wish, job->report) != 0)
+		return 1;
+	job->plan->count = job->plan->settled;
+	add_power(job, node);
+	return 0;
+}
+
 int switchover_drain(struct switchover_plan *plan, const struct switchover_facts *facts, int node,
 		     const struct switchover_wish *wish, struct report *report)
 {
@@ -211,6 +225,8 @@ int switchover_drain(struct switchover_plan *plan, const struct switchover_facts
 			plan_gone(&job, node);
 		return ended(&job);
 	}
+	if (facts->alone && node == 1 && wish->then != SWITCHOVER_THEN_REST && !wish->live)
+		return plan_only_node(&job, node);
 	judge_moves(&job, node, moves);
 	if (wish->then != SWITCHOVER_THEN_REST)
 		switchover_judge_off(&job, node);
@@ -237,7 +253,7 @@ int switchover_off(struct switchover_plan *plan, const struct switchover_facts *
 		return ended(&job);
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_volume *v = &facts->cluster->volume[i];
-		if (!facts->node[i].online)
+		if (!facts->node[i].online && !facts->alone)
 			report_add(report, SEVERITY_NOTE, switchover_node_name(&job, i + 1),
 				   "is offline and is left as it is");
 		if (!facts->volume[i].on)

@@ -67,6 +67,7 @@ struct switchover_facts {
 	bool failover; /* automatic failover: volumes need no permission on their standby */
 	bool device;   /* a quorum device has a vote, too */
 	bool returns;  /* return = auto */
+	bool alone;    /* the other node has never been there (alone.h) */
 	bool known;    /* Pacemaker answers here */
 	bool quorum, maintenance;
 	struct switchover_node node[NODES_MAX];	    /* index: number - 1 */

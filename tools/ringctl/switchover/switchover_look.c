@@ -186,6 +186,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 		.failover = cluster_fails_over(cluster),
 		.device = cluster->profile->quorum_device != 0,
 		.returns = cluster->profile->return_rule == RETURN_AUTO,
+		.alone = self_is_alone(world->root),
 		.known = world->ha.known,
 		.quorum = world->ha.quorum,
 		.maintenance = world->ha.maintenance,
