@@ -59,6 +59,8 @@ start 0 'r1 is ready' --confirm c
 
 "$ringctl" status --json --root node1 | jq '.findings |= map(select(.code | test("^(not-mirrored|replica-.*|cable-down)$")))' >state/status.node1
 jq -e '[.findings[].id] == ["not-mirrored/node2"]' state/status.node1 || fail "the status has other findings"
+mkdir -p node1/srv/r1
+ends 0 VOLUME "$ringctl" storage list --root node1
 
 printf '%s\n' '[backup]' 'to = rest:https://192.0.2.9/' >>c.conf
 apply 0 'nothing is mirrored yet'

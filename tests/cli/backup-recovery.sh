@@ -29,6 +29,17 @@ empty() {
 	shows restored-r1 'no backups of a cluster named demo'
 }
 
+one_server() {
+	store r1/db -1
+	store r2/web -1
+	put root/var/lib/ringlet/alone <<<1073741824
+	for way in --newborn --all web; do
+		burn
+		restores 0 'web is back.* on r1' $way
+	done
+	rm root/var/lib/ringlet/alone
+}
+
 late_destination() {
 	key 'copy-to = sftp:far:/'
 	store r1/db -9
@@ -157,7 +168,9 @@ ransomware() {
 	[[ $(count db) = 1 && -z $(noted unusual-db) ]] || fail "backups do not expire again"
 }
 
-[ $# -gt 0 ] || set -- damaged_list empty late_destination former_owner damaged_destination moved wrong_clock as_of_a_date ransomware
+[ $# -gt 0 ] ||
+	set -- damaged_list empty one_server late_destination former_owner damaged_destination moved wrong_clock \
+		as_of_a_date ransomware
 for step; do
 	echo "$step"
 	anew

@@ -68,3 +68,8 @@ bool self_is_alone(const char *root)
 {
 	return read_number("%s" ALONE_MARK, root) > 0;
 }
+
+int self_ring_size(const struct self *self, const char *root)
+{
+	return self_is_alone(root) ? 1 : self->cluster.n;
+}

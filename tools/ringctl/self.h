@@ -30,5 +30,7 @@ int self_load_or_say(struct self *self, const char *root);
 
 /* This node has started alone, and the other one has not come yet (plan/ha/alone.h). */
 bool self_is_alone(const char *root);
+/* The number of nodes, and so of volumes, that exist by now. */
+int self_ring_size(const struct self *self, const char *root);
 
 #endif

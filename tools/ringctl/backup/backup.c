@@ -108,7 +108,7 @@ static int store_one(const struct self *self, const struct cluster_volume *volum
 
 static void store_all(const struct self *self, const struct wish *wish, struct report *report)
 {
-	const int volumes = self_is_alone("") ? 1 : self->cluster.n;
+	const int volumes = self_ring_size(self, "");
 	for (int v = 0; v < volumes && !await_cancelled; v++)
 		if (store_one(self, &self->cluster.volume[v], wish, report) < 0)
 			break;

@@ -61,7 +61,7 @@ int repository_terms(const struct self *self, char id[INSTALLATION_TEXT], bool *
 	int result = backup_notes_ask(&notes, &self->profile, report);
 	installation(&notes, id);
 	*pieces = true;
-	for (int i = 0; i < self->cluster.n && !self_is_alone(""); i++)
+	for (int i = 0; i < self_ring_size(self, ""); i++)
 		*pieces &= i + 1 == self->node || notes_node_reads(&notes, self->cluster.node[i].name, BACKUP_FORMAT);
 	notes_free(&notes);
 	return result;

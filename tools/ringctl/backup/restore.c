@@ -61,7 +61,8 @@ static int bring(const struct guest_site *site, const struct wish *wish, const s
 {
 	const char *name = wish->as ? wish->as : snapshot->guest;
 	char when[SNAPSHOT_TIME_TEXT];
-	int volume = guest_volume(site, wish->volume ? wish->volume : snapshot->volume);
+	const char *usual = self_is_alone(site->root) ? guest_site_volume_name(site, 1) : snapshot->volume;
+	int volume = guest_volume(site, wish->volume ? wish->volume : usual);
 	int node = volume ? guest_holder(site, volume, wish->here) : 0;
 	if (!node)
 		return -1;
@@ -175,7 +176,8 @@ static int bring_all(const struct guest_site *site, const struct wish *wish, con
 {
 	const struct profile_list *first = &site->self.profile.restore_first;
 	struct returning *list;
-	size_t count = snapshots_return(&from->snapshots, at, site->self.cluster.n, first->items, first->count, &list);
+	const int volumes = self_ring_size(&site->self, site->root);
+	size_t count = snapshots_return(&from->snapshots, at, volumes, first->items, first->count, &list);
 	int result = 0;
 	for (size_t i = 0; i < count && !await_cancelled; i++) {
 		struct wish one = {.at = wish->at,

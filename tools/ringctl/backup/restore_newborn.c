@@ -239,13 +239,13 @@ static int check_date(struct newborn *n, int64_t at)
 
 static int fill(struct newborn *n, int volume)
 {
-	const struct cluster *cluster = &n->site.self.cluster;
-	const struct profile_list *first = &cluster->profile->restore_first;
+	const int volumes = self_ring_size(&n->site.self, n->site.root);
+	const struct profile_list *first = &n->site.self.profile.restore_first;
 	const int64_t at = wanted_time(n);
 	if (at < 0 || check_date(n, at) < 0)
 		return -1;
 	struct returning *list;
-	size_t count = snapshots_return(&n->repository.snapshots, at, cluster->n, first->items, first->count, &list);
+	size_t count = snapshots_return(&n->repository.snapshots, at, volumes, first->items, first->count, &list);
 	guest_site_reconcile(&n->site, &n->report); /* if that fails, finish() tries again */
 	const int result = place_guests(n, &list, &count) < 0 ? -1 : bring_all(n, volume, at, list, count);
 	free(list);

@@ -223,7 +223,8 @@ int cmd_esxi_logout(struct call *call)
 	char *path = xasprintf(LOGIN_FILE, call->root, client.host);
 	if (result == 0 && unlink(path) < 0 && errno != ENOENT)
 		result = report_error(&call->report, path, "cannot be removed: %s", strerror(errno));
-	for (int node = 1; result == 0 && !call_option(call, "here") && node <= self->cluster.n; node++)
+	for (int node = 1; result == 0 && !call_option(call, "here") && node <= self_ring_size(self, call->root);
+	     node++)
 		if (node != self->node &&
 		    node_ask(self, node, RUN_ARGV("ringctl", "esxi", "logout", client.host, "--here"), 20, NULL, NULL,
 			     NULL) < 0)

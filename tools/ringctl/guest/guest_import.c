@@ -236,7 +236,7 @@ void guest_import_twins(struct guest_wish *wish, const struct guest_site *site, 
 {
 	struct guest *guest = &wish->guest;
 	struct text found = TEXT_NULL;
-	for (int v = 1; v <= site->self.cluster.n; v++)
+	for (int v = 1; v <= self_ring_size(&site->self, site->root); v++)
 		if (!find_ids(&found, guest, site, v))
 			report_warning(report, guest_site_volume_name(site, v),
 				       "cannot be asked whether one of its guests has the same UUID or MAC address");

@@ -153,7 +153,7 @@ static bool may_catch_up(const struct self *self)
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_cluster(&facts, "");
 	bool may = health_first_node(&facts) == self->node && facts.quorate == FACT_YES;
-	for (int i = 0; i < (self_is_alone("") ? 1 : self->cluster.n); i++)
+	for (int i = 0; i < self_ring_size(self, ""); i++)
 		may = may && facts.ha.volume[i].mounted;
 	for (size_t i = 0; i < facts.ha.guests; i++)
 		may = may && !*facts.ha.guest[i].pending;

@@ -101,7 +101,7 @@ int cmd_storage_list(struct call *call)
 				    site->self.cluster.n);
 	struct json_object *all = json_object_new_object(), *volumes = json_object_new_array();
 	json_object_object_add(all, "volumes", volumes);
-	for (int v = only ? only : 1; v <= (only ? only : site->self.cluster.n); v++) {
+	for (int v = only ? only : 1; v <= (only ? only : self_ring_size(&site->self, site->root)); v++) {
 		const char *name = guest_site_volume_name(site, v);
 		const int node = call_option(call, "here") ? 0 : guest_site_holder(site, v);
 		struct json_object *volume = json_object_new_object();
