@@ -16,7 +16,7 @@ int nodes_absent_refuse(const struct node_ssh *ssh, struct report *report);
 void nodes_alone_find(struct node_ssh *ssh);
 /* what: a clause. Returns 1. */
 int nodes_alone_refuse(const struct node_ssh *ssh, const char *what, struct report *report);
-#define ALONE_RESTARTS "the node is alone, so its guests shut down when it restarts at the end"
+#define ALONE_RESTARTS "the node is alone, so its guests shut down for its restart, and for a new Pacemaker or Corosync"
 #define ALONE_NO_PAUSE "guests shut down for a restart; leave out --keep-running"
 
 #endif
