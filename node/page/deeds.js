@@ -225,15 +225,6 @@ export const scrub = node => ({
 	text: 'Reads both replicas, and rewrites each unreadable block from the other node. A block that neither can read becomes zeros. That can take hours. Guests keep running.',
 });
 
-/** @param {string[]} words the second is the guest @returns {Deed} */
-const restorePartly = words => ({
-	title: `Finish the restore of ${words[1]} with gaps`,
-	go: 'Finish with gaps',
-	words,
-	grave: true,
-	typed: { says: "The guest loses all data that the backup cannot deliver. To confirm, type the guest's name:", word: words[1] },
-});
-
 /** Findings that stay until a person removes their record: by code, its path and the title. @type {Record<string, string[]>} */
 const RECORDS = {
 	'data-lost': ['/var/lib/ringlet/lost', 'Forget all lost blocks'],
@@ -277,7 +268,6 @@ function ringctlAction([one, two, three, ...rest], node, text, nodes) {
 	if (one === 'drain' && three === '--reboot') return restartNode(two);
 	if (one === 'guest' && two === 'start') return start(three);
 	if (one === 'backup' && two === 'now') return backUp();
-	if (one === 'restore' && rest.includes('--partial')) return restorePartly([one, two, three, ...rest]);
 	if (one === 'boot') return bootSync(node);
 	if (one === 'disk' && two === 'fail') return fail(node, three);
 	const disk = one === 'disk' && two === 'replace' && nodes.find(n => n.name === node)?.status?.disks.find(d => d.name === three);

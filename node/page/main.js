@@ -92,8 +92,6 @@ function changed(seen) {
 	drawSoon();
 }
 
-/* Cockpit adds it. A link to "#/guests" would then load the page anew, from another address. */
-document.querySelector('base')?.remove();
 app.draw = draw;
 window.addEventListener('hashchange', draw);
 followJob(drawSoon);

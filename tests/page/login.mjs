@@ -59,7 +59,6 @@ const story = {
 		await page.click('Manual');
 		await page.wait("document.querySelector('.manual img').naturalWidth > 0");
 		assert.equal(await page.ask('location.href'), `${URL}/#/manual`);
-		assert.equal(await page.ask('location.href'), `${URL}/#/manual`);
 		await shoot('manual');
 		inside('logger -p warning a disk is slow');
 		await page.go('#/nodes/node1/logs');

@@ -34,14 +34,10 @@ async function remedies() {
 	const findings = [
 		finding('backup-unusual', 'ringctl backup accept'),
 		finding('guest-restoring', null, 40),
-		finding('guest-restore-stuck', 'ringctl restore web --live --partial'),
 	];
 	await rewrite('stored', 'status --json', /.*/s, text => JSON.stringify({ ...JSON.parse(text), findings }));
 	const page = await see('stored');
 	await page.wait(`${says('1 problem')} && document.querySelector('.work progress').value === 40`);
-	await page.click('Finish the restore of web with gaps …');
-	assert.ok(await page.ask("document.querySelector('dialog .main').disabled"));
-	await page.click('Cancel');
 	await page.go('#/backups');
 	for (const label of ['Accept the changes …', 'Accept']) await page.click(label);
 	await page.wait(ran('backup accept'));

@@ -31,6 +31,7 @@ async function fields() {
 	assert.ok(await page.ask('form.element.click(); form.element.open'));
 	await page.press('Escape');
 	await page.click('Keep editing');
+	await page.wait("document.querySelectorAll('dialog').length === 1");
 	for (const label of ['Close', 'Discard']) await page.click(label);
 	await page.wait("!document.querySelector('dialog')");
 }
