@@ -51,7 +51,7 @@ cat >bin/ssh <<'SSH'
 [ "$guest" != locked ] || { echo "Permission denied (publickey)."; exit 255; }
 case $4 in
 'ringctl drain') echo "r2 is not UpToDate on node1"; exit 1 ;;
-*'ringctl backup now') exec test ! -e nas.full ;;
+*'ringctl backup now '*) exec test ! -e nas.full ;;
 'cat /proc/uptime; ringctl status --json') ;;
 *'ringctl guest import '*) echo "$4" >"$3.imported"; exit 0 ;;
 *) echo "$3: $4"; exit 7 ;;

@@ -116,6 +116,7 @@ damaged() {
 	anew off
 	await "the damage is told" noted ' 1 4 MiB of its backup cannot be read'
 	[ ! -e "$disk" ] || fail "the disk counts as complete"
+	await "a repair can lock the repository" sh -c 'ringctl backup restic unlock && ringctl backup restic repair index'
 	refuses 'zeros in place of about 4 MiB' restore web --live --partial
 	await "web is complete" is_complete web
 	fallocate --punch-hole --length 4M --offset "$(sed -n 's/.* from byte \([0-9]*\) on are lost/\1/p' fill.log)" model
@@ -125,6 +126,20 @@ damaged() {
 	ends_like_model
 	sed -i '/^copy-to/d' /etc/ringlet/profile.conf
 	cp pack "$pack"
+}
+
+# The same pieces are cut off again and again, but none of them is damaged.
+outages() {
+	anew 100k
+	for _ in 1 2 3; do
+		await "pieces are being read" sh -c "ls -l /proc/$(cat fill.pid)/fd | grep -q pieces/"
+		pkill -KILL -x restic
+		await "that has ended" sh -c "! ls -l /proc/$(cat fill.pid)/fd | grep -q pieces/"
+	done
+	touch $guests/web/.filling/partial
+	await "the filler has seen that" test ! -e $guests/web/.filling/partial
+	nas off
+	ends_like_model
 }
 
 # The room of a guest that has not arrived yet counts as taken.
@@ -155,7 +170,7 @@ recovery() {
 	cmp stored "$disk"
 }
 
-[ $# -gt 0 ] || set -- by_chance guest_runs damaged room recovery
+[ $# -gt 0 ] || set -- by_chance guest_runs damaged outages room recovery
 for step; do
 	echo "$step"
 	"$step"

@@ -179,6 +179,7 @@ plant_piece() {
 	planted=$(on node1 "dd if=/srv/r1/guests/debian/disk1.raw $piece | tee /run/piece | md5sum")
 	on node1 ringctl backup restic backup /run/piece || fail "the piece is not stored"
 	pack=$(find "$dir/backup" -type f -size +3M)
+	[ -f "$pack" ] || fail "it has no pack of its own: $pack"
 }
 piece='bs=4M skip=110 count=1 iflag=direct status=none'
 is_restoring() { status_has node2 'any(.findings[]; .subject == "debian" and (.code | startswith("guest-restor")) and .percent < 100)'; }
@@ -189,18 +190,23 @@ killed_while_filling() {
 	all_write
 	on node1 'ls /srv/r1/guests/debian/disk1.raw.filling; ringctl status | grep -i restor' || true
 	is_restoring || fail "the Debian guest's disk is not said to be incomplete"
+	until_true 300 "node3 could take r1" has_score node3
 	mark "the Debian guest commits while its disk is incomplete, and its node is killed"
 	cut_power node1
 	r1_guests_restart
 	check_database
 	on node3 test -e /srv/r1/guests/debian/disk1.raw.filling || fail "its disk counts as complete"
-	start_node node1
+	start_node node1 --mac-seed 1
 	mark "its last piece can be had"
 	mv "$dir/hidden" "$pack"
 	until_true 1800 "its disk is complete" on node3 'test -e /srv/r1/guests/debian/disk1.raw && ! systemctl is-active ringlet-fill@r1'
 	[ "$(in_debian "dd if=$device $piece | md5sum")" = "$planted" ] || fail "it reads other data there"
 	! starts_again debian || fail "it was restarted"
 	on node3 journalctl -q -o cat -u ringlet-fill@r1
+	on node3 "ringctl backup take-over && ringctl backup now debian" || fail "it cannot be stored"
+	# shellcheck disable=SC2016 # it is the node that looks
+	on node3 'grep debian/disk1.raw /etc/apparmor.d/libvirt/libvirt-$(virsh domuuid debian).files' || fail "AppArmor has forgotten its disk"
+	all_write
 	check_database
 	judge_all_time
 }

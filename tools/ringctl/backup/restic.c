@@ -165,6 +165,8 @@ static void tick(void *user)
 	struct watch *watch = user;
 	if (watch->stop)
 		return;
+	if (watch->care->resting && *watch->care->resting && watch->patience > PATIENCE_SHORT)
+		watch->pace.moved = clock_now();
 	watch->stuck = is_stuck(watch);
 	watch->stop = watch->stuck || !is_wanted(watch->care);
 	if (clock_now() - watch->trimmed > TRIM) {

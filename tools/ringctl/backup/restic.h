@@ -50,10 +50,11 @@ struct restic_care {
 	void (*line)(void *user, const char *line);		     /* gets the output by lines, in place of r */
 	void (*bytes)(void *user, const char *bytes, size_t length); /* or as it comes */
 	void *user;
-	uint64_t total;	   /* bytes, where restic does not count them first */
-	unsigned patience; /* seconds without progress; 0: half an hour */
-	bool persists;	   /* it is run again after a lost connection, and goes on where it was */
-	bool both;	   /* it opens both destinations, after restic_begin_both() */
+	uint64_t total;	     /* bytes, where restic does not count them first */
+	unsigned patience;   /* seconds without progress; 0: half an hour */
+	const bool *resting; /* while true, nothing is asked of it, so it need make no progress */
+	bool persists;	     /* it is run again after a lost connection, and goes on where it was */
+	bool both;	     /* it opens both destinations, after restic_begin_both() */
 };
 int restic_run_with(struct run *r, const char *const *words, const char *what, const struct restic_care *care,
 		    struct report *report);

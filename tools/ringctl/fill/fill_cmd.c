@@ -157,6 +157,8 @@ static char *trouble_of_guest(const struct service *s, const struct tended *gues
 	char size[SIZE_TEXT];
 	if (!p->disks || p->disks != count_maps(s, guest->name))
 		return xstrdup("a disk or its map cannot be opened");
+	if (p->flush_failed)
+		return xstrdup("its last writes could not be stored, so it has to be powered off and started");
 	if (p->error)
 		return xasprintf("%s cannot be written: %s", s->place.volume, strerror(p->error));
 	if (!p->missing)
@@ -217,11 +219,11 @@ static void tend(const struct service *s, struct tended *guest)
 	give_up_if_asked(s, guest->name);
 	const struct fill_progress p = filler_progress(guest->name);
 	guest->seen = true;
-	if (!p.starved && clock_now() >= guest->next_resume) {
+	if (!p.starved && !p.flush_failed && clock_now() >= guest->next_resume) {
 		guest_health_resume(s->site, s->volume, guest->name, s->place.report);
 		guest->next_resume = clock_now() + 2;
 	}
-	if (!p.disks || p.missing || p.error || !finish(s, guest))
+	if (!p.disks || p.missing || p.flush_failed || !finish(s, guest))
 		tell(s, guest, &p);
 	fflush(stdout);
 	report_print(s->place.report, stderr, false);

@@ -20,8 +20,8 @@ enum piece_state {
 	PIECE_BUSY = 2,
 	PIECE_WANTED = 4,      /* by the guest */
 	PIECE_FAILED = 8,      /* in the present mount of the first destination; the next bit is for the second */
-	PIECE_SUSPECT = 32,    /* in an earlier mount */
-	PIECE_UNREADABLE = 64, /* in two mounts, so the line is not the cause */
+	PIECE_SUSPECT = 32,    /* in an earlier mount, and the line was not the cause */
+	PIECE_UNREADABLE = 64, /* in two such mounts */
 };
 
 struct fill_disk {

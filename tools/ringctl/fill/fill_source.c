@@ -62,6 +62,7 @@ struct mounting {
 	double renew;  /* from when a failure ends this mount; 0: it is not mounted yet */
 	double forgot; /* when restic last had to forget */
 	bool renewed;  /* it was ended for that */
+	bool resting;
 };
 
 /* A large index takes long to load, and one bad piece must not keep the others waiting for that all the time. */
@@ -70,7 +71,8 @@ static void hear(void *user, const char *line)
 	struct mounting *m = user;
 	if (!starts_with(line, "Now serving"))
 		return;
-	const unsigned earlier = m->source->mounts++;
+	const unsigned earlier = m->source->damaged;
+	m->source->mounts++;
 	m->forgot = clock_now();
 	m->renew = m->forgot + clock_later(MIN(RETRY << MIN(earlier, 8), RETRY_MAX), 5 * (m->forgot - m->began));
 	m->source->failed = m->source->down = false;
@@ -89,7 +91,8 @@ static bool go_on(void *user)
 	}
 	if (m->source->failed && clock_now() > m->renew)
 		m->source->pid = 0;
-	m->renewed = !m->source->pid && !m->source->readers;
+	m->resting = !m->source->readers;
+	m->renewed = !m->source->pid && m->resting;
 	return !m->renewed;
 }
 
@@ -103,7 +106,7 @@ static void abort_reads(int signal_number)
 	errno = error;
 }
 
-/* True: it has ended on purpose. The profile is read each time, because a person may have corrected it. */
+/* False: the destination is down. The profile is read each time, because a person may have corrected it. */
 static bool mount_once(struct fill_source *source, bool copy, struct report *report)
 {
 	struct mounting m = {.source = source, .began = clock_now()};
@@ -115,13 +118,19 @@ static bool mount_once(struct fill_source *source, bool copy, struct report *rep
 	signal(SIGTERM, abort_reads);
 	if (self_load(&self, "", report) < 0 || restic_begin_at(&self, "", copy, report) < 0)
 		return false;
+	const bool locks = source->locks && !source->damaged && restic_can_lock(); /* a repair needs the lock */
 	restic_run_with(&r,
 			RUN_ARGV("mount", "--path-template=%I", "--host", self.profile.name, (MOUNT),
-				 source->locks && restic_can_lock() ? NULL : "--no-lock"),
-			NULL, &(struct restic_care){.go_on = go_on, .line = hear, .user = &m, .patience = IDLE},
+				 locks ? NULL : "--no-lock"),
+			NULL,
+			&(struct restic_care){
+				.go_on = go_on, .line = hear, .user = &m, .patience = IDLE, .resting = &m.resting},
 			report);
 	source->pid = 0;
-	return m.renewed;
+	const enum trouble trouble = trouble_of(r.errors);
+	const bool damaged = m.renew && trouble != TROUBLE_LINE && (m.renewed || trouble >= TROUBLE_MISSING);
+	source->damaged = damaged ? source->damaged + 1 : 0;
+	return m.renewed || damaged;
 }
 
 static void __attribute__((noreturn)) become_mount(struct fill_source *source, bool copy)
@@ -150,6 +159,8 @@ static void __attribute__((noreturn)) keep_mounted(struct fill_source *source, b
 			waitpid(child, &status, 0);
 		source->pid = 0;
 		source->down = status != 0;
+		if (source->down)
+			source->damaged = 0;
 		source->wanted = source->failed;
 		clock_pause(status ? RETRY : 0);
 	}

@@ -21,9 +21,10 @@ struct fill_source {
 	atomic_bool failed; /* a piece could not be read. A new mount finds data that was moved or mended */
 	atomic_int readers;
 	/* The mounting process sets these. */
-	atomic_int pid;	    /* that sees the mount; 0: no new read may begin */
-	atomic_uint mounts; /* so far */
-	atomic_bool down;   /* the last try has failed, for this reason */
+	atomic_int pid;	     /* that sees the mount; 0: no new read may begin */
+	atomic_uint mounts;  /* so far */
+	atomic_uint damaged; /* how many of the latest in a row had failures that the line does not explain */
+	atomic_bool down;    /* the last try has failed, for this reason */
 	char reason[120];
 };
 

@@ -33,6 +33,7 @@ static struct {
 	pthread_mutex_t lock;
 	pthread_cond_t changed; /* also at each scan, so no wait needs a timer */
 	struct fill_disk *disks;
+	size_t turn; /* guests that wait take turns */
 	unsigned mounts[2];
 	unsigned background; /* workers that do that now */
 	unsigned waiting;    /* requests of guests */
@@ -66,7 +67,18 @@ struct fetch {
 	char snapshot[65];
 };
 
-/* Each piece gets another try in a new mount. */
+/* The pieces that have failed get another try. */
+static void forget_failures(struct fill_disk *disk, int source, bool damaged)
+{
+	for (uint8_t *state = disk->state; state < disk->state + disk->count; state++) {
+		if (*state & PIECE_FAILED << source && damaged && !(*state & PIECE_UNREADABLE)) {
+			disk->unreadable += (*state & PIECE_SUSPECT) != 0;
+			*state |= *state & PIECE_SUSPECT ? PIECE_UNREADABLE : PIECE_SUSPECT;
+		}
+		*state &= ~(PIECE_FAILED << source);
+	}
+}
+
 static void notice_mounts(void)
 {
 	for (int s = 0; s < 2; s++) {
@@ -74,9 +86,7 @@ static void notice_mounts(void)
 			continue;
 		filler.mounts[s] = filler.source[s]->mounts;
 		for (struct fill_disk *disk = filler.disks; disk; disk = disk->next)
-			for (size_t i = 0; i < disk->count; i++)
-				if (disk->state[i] & PIECE_FAILED << s)
-					disk->state[i] = (disk->state[i] & ~(PIECE_FAILED << s)) | PIECE_SUSPECT;
+			forget_failures(disk, s, filler.source[s]->damaged);
 	}
 }
 
@@ -126,13 +136,24 @@ static bool claim_any(struct fetch *fetch, struct fill_disk *disk)
 	return false;
 }
 
+/* From the disk with this number on. */
+static bool claim_wanted(struct fetch *fetch, size_t first)
+{
+	size_t number = 0;
+	for (struct fill_disk *disk = filler.disks; disk; disk = disk->next, number++)
+		for (size_t i = 0; i < disk->wanted_count && !disk->gone && number >= first; i++)
+			if (claim(fetch, disk, disk->wanted[i])) {
+				filler.turn = number + 1;
+				return true;
+			}
+	return false;
+}
+
 static bool claim_next(struct fetch *fetch)
 {
 	notice_mounts();
-	for (struct fill_disk *disk = filler.disks; disk; disk = disk->next)
-		for (size_t i = 0; i < disk->wanted_count && !disk->gone; i++)
-			if (claim(fetch, disk, disk->wanted[i]))
-				return true;
+	if (claim_wanted(fetch, filler.turn) || claim_wanted(fetch, 0))
+		return true;
 	for (struct fill_disk *disk = filler.disks; disk && filler.background < BACKGROUND; disk = disk->next)
 		if (claim_any(fetch, disk))
 			return true;
@@ -149,16 +170,6 @@ static void note_present(struct fill_disk *disk, size_t index)
 	disk->state[index] = 0;
 	disk->missing--;
 	disk->error = 0;
-}
-
-static void note_unread(struct fill_disk *disk, size_t index, int source)
-{
-	if ((disk->state[index] & (PIECE_SUSPECT | PIECE_UNREADABLE)) == PIECE_SUSPECT) {
-		disk->state[index] |= PIECE_UNREADABLE;
-		disk->unreadable++;
-	}
-	disk->state[index] |= PIECE_FAILED << source;
-	filler.source[source]->failed = true;
 }
 
 /* --- the workers ------------------------------------------------------------------------------ */
@@ -214,7 +225,7 @@ static bool fetch_piece(struct fetch *fetch, uint8_t *bytes)
 	struct fingerprint print;
 	int error = fill_disk_fingerprint(disk, fetch->index, &print);
 	const bool have = !error && (fingerprint_is_hole(print) || read_piece(fetch, print, bytes));
-	filler.source[fetch->source]->readers--;
+	filler.source[fetch->source]->readers--; /* a volume that hangs is no fault of the source */
 	if (have)
 		error = fill_disk_store(disk, fetch->index, fingerprint_is_hole(print) ? NULL : bytes);
 	lock();
@@ -227,7 +238,8 @@ static bool fetch_piece(struct fetch *fetch, uint8_t *bytes)
 		memcpy(disk->snapshot[fetch->source], fetch->snapshot, sizeof fetch->snapshot);
 		filler.stored++;
 	} else {
-		note_unread(disk, fetch->index, fetch->source);
+		disk->state[fetch->index] |= PIECE_FAILED << fetch->source;
+		filler.source[fetch->source]->failed = true;
 	}
 	filler.background -= fetch->background;
 	disk->users--;
@@ -336,6 +348,16 @@ void filler_release(struct fill_disk *disk)
 	unlock();
 }
 
+void filler_forget_guest(struct fill_disk *disk)
+{
+	lock();
+	while (disk->wanted_count)
+		disk->state[disk->wanted[--disk->wanted_count]] &= ~PIECE_WANTED;
+	disk->starved = 0;
+	disk->flush_failed = false;
+	unlock();
+}
+
 /* --- for guests ------------------------------------------------------------------------------- */
 
 /* True: one of these is missing. It stays wanted until it has come. */
@@ -397,7 +419,8 @@ struct fill_progress filler_progress(const char *guest)
 		sum.unreadable += disk->unreadable;
 		sum.queue = queue;
 		sum.starved = clock_later(sum.starved, disk->starved ? clock_now() - disk->starved : 0);
-		sum.error = disk->flush_failed ? EIO : sum.error ? sum.error : disk->error;
+		sum.error = sum.error ? sum.error : disk->error;
+		sum.flush_failed |= disk->flush_failed;
 		sum.copy = disk->map.copy;
 	}
 	unlock();

@@ -19,6 +19,8 @@ void filler_scan(void);
 /* The disk that will have this path, until filler_release(); NULL: there is none. */
 struct fill_disk *filler_take(const char *path);
 void filler_release(struct fill_disk *disk);
+/* Its QEMU has ended, and the next one may want other pieces. */
+void filler_forget_guest(struct fill_disk *disk);
 
 /* Waits until these bytes are in the disk. False: that takes so long that the guest should pause. */
 bool filler_need(struct fill_disk *disk, uint64_t at, uint64_t length);
@@ -31,7 +33,8 @@ struct fill_progress {
 	size_t queue;	/* missing pieces of it, and of those before it */
 	double starved; /* seconds for which it has been refused its data; 0: it has all that it wants */
 	int error;	/* errno of a piece that could not be written */
-	bool copy;	/* it is read from the second destination, where that has the piece */
+	bool flush_failed;
+	bool copy; /* it is read from the second destination, where that has the piece */
 };
 struct fill_progress filler_progress(const char *guest);
 /* Pieces of all guests since the start. */

@@ -224,6 +224,7 @@ static void serve_disk(struct connection *c)
 			count++;
 	while (count)
 		pthread_join(thread[--count], NULL);
+	filler_forget_guest(c->disk);
 	pthread_mutex_unlock(&c->disk->connection);
 	filler_release(c->disk);
 }

@@ -122,7 +122,8 @@ static int back_up_and_burn(const struct deed *deed)
 	if (!demo->options->with_backups || one.i == demo->state.nodes)
 		return burn_all(deed);
 	one.name = demo->state.node[one.i].name;
-	return run_on_node(&one, "ringctl backup take-over >/dev/null 2>&1; ringctl backup now");
+	return run_on_node(&one, "ringctl backup take-over >/dev/null 2>&1; ringctl backup now || ! echo nothing burns "
+				 "without a backup");
 }
 
 static int freeze_node(const struct deed *deed, bool frozen)
