@@ -70,10 +70,13 @@ function askCd(name, shown, screen, boot) {
 	dialog(`CD of ${name}`, ({ close }) => {
 		const g = shown(),
 			task = lastTask(name),
-			boots = screen.connected && g?.drives.some(d => d.file);
+			inserted = g?.drives.filter(d => d.file) ?? [],
+			inOrder = inserted.some(d => g?.boot.includes(`cd${d.number}`)),
+			boots = screen.connected && inOrder;
 		return [
 			g ? drive(g) : h('p', { class: 'quiet' }, 'Loading …'),
 			task?.words.some(word => word === '--iso' || word === 'eject') && taskLine(task),
+			inserted.length > 0 && !inOrder && h('p', { class: 'quiet' }, 'To boot from it, put the CD into the boot order under Hardware, and reboot the guest.'),
 			boots && h('p', { class: 'quiet' }, '“Boot from CD” resets the guest at once, and answers “Press any key”. Its disk must be blank, or follow the CD in the boot order.'),
 			h('footer', {}, boots && button('Boot from CD', () => [close(), boot()], { class: 'grave' }), button('Done', close)),
 		];

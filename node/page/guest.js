@@ -125,6 +125,7 @@ function present(g, signal) {
 	async function follow(news) {
 		if (news === asked) return;
 		asked = news;
+		if (details.shown) details.shown.stale = true;
 		const answer = await askDetails(name);
 		if (news !== asked) return;
 		details = answer;

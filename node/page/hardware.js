@@ -36,6 +36,9 @@ const gibibytes = bytes => String(Math.ceil(((bytes ?? 0) / GIB) * 10000) / 1000
 /** Its node's release can rename it, remove its disks, and so on. @param {ShownGuest | null} g */
 export const isCurrent = g => g?.freeze !== undefined;
 
+/** Until a change has ended and is shown, a device's number may mean another device. @param {ShownGuest} g */
+const deviceButton = g => ({ class: 'small', disabled: g.stale || lastTask(g.name)?.status === null });
+
 /** @param {string} label @param {...(Child | Child[])} parts */
 const line = (label, ...parts) => h('div', { class: 'setting', 'data-key': label }, h('span', {}, label), h('div', {}, ...parts));
 
@@ -148,13 +151,15 @@ function adapters(g, form, fixed, networks) {
 			value = plugged || hasHotplug(g) ? (bridge ?? 'other') : 'disconnected';
 		const words = ['guest', 'set', g.name, '--network', `${k}none`],
 			remove = () => perform({ title: `Remove ${name} of ${g.name}`, go: 'Remove', text: `It has the address ${mac}.`, grave: true, words });
+		/* By itself, --network also connects it. */
+		const rewire = (/** @type {string} */ to) => ['set', '--network', k + to, ...(hasHotplug(g) && !plugged ? ['--link', `${k}down`] : [])];
 		return line(
 			`Network ${name}`,
-			form({ label: `Network of ${name}`, value, options: networks, fixed: !live, words: set('--network', k) }),
+			form({ label: `Network of ${name}`, value, options: networks, fixed: !live, words: rewire }),
 			hasHotplug(g) && form({ label: `Link of ${name}`, value: plugged ? 'up' : 'down', options: links, fixed: !live, words: set('--link', k) }),
 			form({ label: `Model of ${name}`, value: model ?? '', options: MODELS, fixed, words: set('--nic', k) }),
 			h('span', { class: 'quiet' }, mac),
-			!fixed && button('Remove …', remove, { class: 'small', 'aria-label': `Remove ${name}` }),
+			!fixed && button('Remove …', remove, { ...deviceButton(g), 'aria-label': `Remove ${name}` }),
 		);
 	});
 }
@@ -175,7 +180,7 @@ function addButton(g, kind, number, fields) {
 		const form = h('form', { onsubmit }, fields(), h('footer', {}, button('Cancel', () => self.close()), h('button', { class: 'main' }, 'Add'))),
 			self = dialog(`${title} to ${g.name}`, () => [embed(form)]);
 	}
-	return number <= MOST && (g.state === 'stopped' || (g.state === 'running' && hasHotplug(g))) && button(`${title} …`, ask, { class: 'small' });
+	return number <= MOST && (g.state === 'stopped' || (g.state === 'running' && hasHotplug(g))) && button(`${title} …`, ask, deviceButton(g));
 }
 
 /** A running guest gets no SATA disk and no new controller. @param {ShownGuest} g */

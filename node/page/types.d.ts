@@ -75,6 +75,8 @@ interface ListedGuest {
 interface ShownDisk { number: number; file: string | null; bus: string | null; size: number | null; used: number | null }
 interface ShownCard { number: number; mac: string | null; model: string | null; bridge: string | null; plugged: boolean }
 interface ShownGuest extends ListedGuest {
+	/** Set by the page while it asks again. */
+	stale?: boolean;
 	volume: string; on_shutdown: string; shutdown_timeout: number; firmware: string; tpm: boolean; kernel: boolean; serial: boolean;
 	disks: ShownDisk[]; drives: ShownDisk[]; cards: ShownCard[]; boot: string[];
 	after?: string | null; start_delay?: number; freeze?: boolean; cloud?: boolean; busy?: string | null; /* older releases lack these */

@@ -104,8 +104,9 @@ export function browser(program, more = []) {
 			`.flatMap(part => [...part.querySelectorAll('button, a, [role=button]')])` +
 			`.find(e => !e.disabled && [e.getAttribute('aria-label'), e.textContent.trim()].includes(${JSON.stringify(text)}))`;
 		async function click(text) {
-			await wait(`!!${found(text)}`);
-			await ask(`${found(text)}.dispatchEvent(new MouseEvent('click', {bubbles: true, cancelable: true}))`);
+			const once = `${found(text)}?.dispatchEvent(new MouseEvent('click', {bubbles: true, cancelable: true}))`;
+			do await wait(`!!${found(text)}`);
+			while ((await ask(once)) === undefined); // a drawing in between has disabled it
 		}
 		async function type(selector, text) {
 			await wait(`!!document.querySelector(${JSON.stringify(selector)})`);

@@ -84,7 +84,7 @@ async function reconnects() {
 /** The key is pressed after a reset, however late the console comes. The CD is then changed without leaving it. */
 async function installsWindows() {
 	const resets = [],
-		shown = { name: 'dc', node: 'node1', volume: 'r1', state: 'running', disks: [], drives: [{ file: '/srv/r1/iso/Win11.iso' }] };
+		shown = { name: 'dc', node: 'node1', volume: 'r1', state: 'running', disks: [], boot: ['disk1', 'cd1'], drives: [{ number: 1, file: '/srv/r1/iso/Win11.iso' }] };
 	first.answer = (argv, _, say) => {
 		if (argv[2] === 'show') say(JSON.stringify(shown));
 		if (argv[2] === 'reset') resets.push(argv[3]);
@@ -103,7 +103,10 @@ async function installsWindows() {
 
 	await click(page, 'CD …');
 	await page.pick('dialog select', '/srv/r1/iso/virtio-win.iso');
+	await page.wait(says('Boot from CD'));
+	shown.boot = ['disk1'];
 	await page.click('Insert');
+	await page.wait(`${says('put the CD into the boot order')} && !${says('Boot from CD')}`);
 	await page.wait(says('done: guest|set|dc|--iso|/srv/r1/iso/virtio-win.iso'));
 	await page.click('Done');
 	await page.wait(`${HAS_KEYBOARD} && screens.length === 1`);

@@ -240,6 +240,20 @@ async function hotplug() {
 	await page.pick(labelled('Link of adapter 1'), 'down');
 	await page.click('Save: Link of adapter 1');
 	assert.equal(await next(), 'guest set web --link 1=down');
+
+	/* A second disk must not get the number of the first, which would enlarge that. */
+	await rewrite('healthy', 'guest show web --json', /"br0",\s*"plugged": *true/, '"br9", "plugged": false');
+	await rewrite('healthy', 'guest show web --json', /"disks": *\[/, '$&{"number": 2},');
+	tell('adding', 'begin ringctl guest set web --disk 2=1G');
+	await page.wait("[...document.querySelectorAll('main button:disabled')].some(b => b.textContent === 'Add disk …')");
+	tell('adding', 'end 0');
+	await page.click('Add disk …');
+	await page.type('[name=disk]', '2');
+	await page.press('Enter');
+	assert.equal(await next(), 'guest set web --disk 3=2048M --bus 3=virtio');
+	await page.pick(labelled('Network of adapter 1'), 'br0');
+	await page.click('Save: Network of adapter 1');
+	assert.equal(await next(), 'guest set web --network 1=br0 --link 1=down');
 }
 
 /** A note stays text, and is not lost if it is refused. */
