@@ -60,15 +60,21 @@ rm -r stores/one/no stores/vsan
 esxi 1 'no such guest' import wep
 play stat 'echo 1 4096' && esxi 1 'not enough room: 12 MiB needed' import web && rm bin/stat
 
+# The room that the plan has seen is gone. The limit keeps a failure of this test from filling the disk.
+esxi_guest stores/one/large large disk && truncate -s 15T stores/one/large/large-flat.vmdk
+play stat 'echo 99999999999 4096'
+(ulimit -f 10000 && esxi 1 'not enough room: 15.0 TiB needed' import large)
+rm -r bin/stat stores/one/large
+
 # A broken line, a busy host and expired sessions cost no byte twice.
 faults cut 503 401 expire
 esxi 0 'web is created on r1' import web --emulate
 asked 'Login web-flat.vmdk 0 web-flat.vmdk 600000 web-flat.vmdk 600000 Login web-flat.vmdk 600000 Login Logout'
 arrived web disk
 
-# A lock ends the import. The next one goes on, but takes no answer that starts elsewhere.
+# A lock ends the import. The next one goes on, also under another name, but takes no answer that starts elsewhere.
 faults cut 500 whole
-esxi 1 'probably locked' import web --emulate
+esxi 1 'probably locked' import web=www --emulate
 esxi 1 'does not send the part' import web --emulate
 inode=$(stat -c %i $guests/.web*/1/extent0.vmdk)
 esxi 0 'goes on after the 512 KiB' import web --emulate && asked 'Login web-flat.vmdk 524288 Logout'
@@ -121,10 +127,29 @@ jq -e '(.guests | map(.name)) == ["Buero-1-5-a-b", "www"] and .guests[0].cards[0
 # The first guest fails, and the second only after its merge, which can be repeated without the host's data.
 faults 404
 esxi 1 "not imported: web, $odd" import web "$odd=office" --emulate --kernel missing
-rm -r $guests/.web*
+
+# A guest that has run while it waited for its turn is not copied in vain.
+faults "sed -i s/^CID=2a/CID=3a/ $web/web.vmdk"
+esxi_guest stores/one/x first disk
+esxi 1 'have changed on ESXi' import first web --emulate && asked 'Login first-flat.vmdk 0 Logout'
+sed -i s/^CID=3a/CID=2a/ $web/web.vmdk
+rm -r $guests/.web* $guests/first
 esxi 0 'is merged with its base' import "$odd=office" --emulate && asked 'Login Logout'
 cmp $web/web-flat.vmdk $guests/office/disk2.raw
 arrived office merged
+
+# The same from files. A merge writes only what the snapshots hold, so a mark beyond that stays.
+cp 'stores/two (R&D)/x'/* "stores/one/$odd"
+sed -i '1i # Disk DescriptorFile\nversion=1\ncreateType="vmfsSparse"' "$top"{,-1}.vmdk
+play qemu-img "case \"\$*\" in *' -n '*) echo mark | dd of=\$(echo $tmp/$guests/.files*/disk1.raw) bs=1M seek=1 conv=notrunc ;; esac
+exec $(command -v qemu-img) \"\$@\""
+"$ringctl" guest import files "$top.vmdk" --thin --emulate --root "$tmp/root" >said 2>&1 || fail "$(cat said)"
+rm bin/qemu-img
+echo mark | dd of=merged bs=1M seek=1 conv=notrunc status=none
+cmp disk "stores/one/$odd/web-flat.vmdk"
+arrived files merged
+printf '\1' | dd of="$top-sesparse.vmdk" bs=1 seek=536 conv=notrunc status=none
+esxi 1 'delete the snapshots in VMware' import "$odd" --emulate
 
 # The node that has the volume gets the login, and copies.
 captured_plan other 2 $cluster_id

@@ -172,7 +172,7 @@ int esxi_send(struct esxi_client *client, struct esxi_request *request)
 		result = send_once(client, request, &why);
 		if (request->from > before)
 			wait = await_begin(client->timeout, 1);
-		if (why && request->sink && wait.pause == 1 && !await_cancelled) {
+		if (why && client->timeout > ESXI_TIMEOUT && wait.pause == 1 && !await_cancelled) {
 			progress_line(NULL);
 			printf(AWAIT_LINE "%s: %s\n", client->host, why);
 			fflush(stdout);

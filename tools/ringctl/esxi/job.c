@@ -85,7 +85,9 @@ int esxi_job_plan(struct esxi_job *job)
 		return report_error(report, guest->name,
 				    "a guest of this name already exists on %s; leave it out, or give it another name",
 				    guest->volume);
-	char *hidden = xasprintf(".%s+esxi" GUEST_FETCHED, guest->name);
+	/* Named after the source, because the next try may give the guest another name. */
+	char *hidden =
+		xasprintf(".%s+esxi%lu" GUEST_FETCHED, job->source->new_name, strtoul(job->source->id, NULL, 10));
 	job->folder = guest_site_folder(job->site, job->volume, hidden);
 	free(hidden);
 	if (guest_resource_free(guest->name, report) < 0 || read_vmx(job) < 0)
@@ -134,7 +136,11 @@ static int fetch_disk(struct esxi_job *job, const struct guest_make *make, unsig
 	const uint64_t tenth = blocks_free(job->folder) / 10;
 	const struct esxi_copy copy = {job->client, job->source, label, intake->thin,
 				       tenth < 1 << 30 ? tenth : 1 << 30};
-	int result = esxi_copy(&copy, &job->disk[k], folder);
+	/* The plan may be hours old, and a file that does not fit would keep all of the volume's room. */
+	const uint64_t needs = intake->thin ? 0 : job->disk[k].bytes, has = esxi_copy_room(folder);
+	int result = guest_make_room(make, needs > has ? needs - has : 0, intake->report);
+	if (result == 0)
+		result = esxi_copy(&copy, &job->disk[k], folder);
 	if (result == 0) {
 		struct piece *top = piece_add(intake, NULL, xstrdup(job->disk[k].path), label,
 					      xasprintf("%s/" ESXI_LAYER, folder, 0));
@@ -152,9 +158,11 @@ static int fill(struct guest_wish *wish, const struct guest_make *make, struct r
 {
 	struct esxi_job *job = (struct esxi_job *)wish;
 	const int lock = mkdir(job->folder, 0700) < 0 && errno != EEXIST ? -1 : guest_folder_lock(job->folder);
+	if (lock < 0 && errno == EWOULDBLOCK)
+		return report_error(report, job->source->name, "is being imported by someone else right now");
 	if (lock < 0)
 		return report_error(report, job->folder, "cannot be used: %s", strerror(errno));
-	int result = esxi_require_off(job->client, job->source);
+	int result = require_unchanged(job); /* since the plan */
 	for (unsigned k = 0; result == 0 && k < job->machine.disks; k++)
 		result = fetch_disk(job, make, k);
 	if (result == 0)

@@ -64,6 +64,15 @@ static void add_options(struct text *text, const struct piece *piece, unsigned d
 	text_free(&key);
 }
 
+/* For the disk as it is without the layers above this one. Free it. */
+static char *layer_options(const struct image *image, unsigned top)
+{
+	struct text options = TEXT_NULL;
+	for (unsigned i = top; i <= image->snapshots; i++)
+		add_options(&options, image->layer[i], i - top);
+	return text_take(&options);
+}
+
 /* The first line of its errors, without the options that it repeats there. Free it. */
 static char *complaint(const struct run *r)
 {
@@ -85,6 +94,9 @@ static char *ask(struct intake *intake, const struct piece *piece, const char *c
 		refuse(intake, piece, "%s%s", why, r.status < 0 ? "" : "; shut down the machine that uses it");
 	else if (why && strstr(why, "replayed"))
 		refuse(intake, piece, "was not closed properly; repair it first: qemu-img check -r all FILE");
+	else if (why && strstr(why, "Replaying journal"))
+		refuse(intake, piece,
+		       "has a snapshot that was not closed properly; delete the snapshots in VMware first");
 	else if (why && piece->kind == KIND_VHDX && strstr(why, "not supported"))
 		refuse(intake, piece,
 		       "is a checkpoint, or has sectors of 4096 bytes; delete the checkpoints in Hyper-V, and export "
@@ -291,6 +303,10 @@ static int count_data(struct image *image, struct intake *intake)
 	enum kind kind = image->piece->kind;
 	if (!intake->thin || (kind != KIND_QCOW2 && kind != KIND_VMDK && kind != KIND_VMDK_TEXT))
 		return 0;
+	if (image->flat && image->snapshots) { /* not compressed, and measuring each grain can take hours */
+		image->used = image->used < image->size ? image->used : image->size;
+		return 0;
+	}
 	char *output =
 		ask(intake, image->piece,
 		    RUN_ARGV("qemu-img", "measure", "--output=json", "-O", "qcow2", "--image-opts", image->options));
@@ -344,14 +360,10 @@ static struct piece *base_of(struct intake *intake, const struct piece *piece, c
 	return NULL;
 }
 
-struct layer {
-	const struct piece *piece;
-	bool compressed;
-};
-
 /* Follows the snapshots down to their base. Returns the number of layers; -1: see the report. */
-static int find_layers(struct image *image, struct intake *intake, struct piece *piece, struct layer *layers)
+static int find_layers(struct image *image, struct intake *intake, struct piece *piece, bool *compressed)
 {
+	bool alike = true; /* all layers are VMDKs of one size */
 	int64_t wanted = -1;
 	for (int n = 0; n <= IMAGE_SNAPSHOTS; n++) {
 		if (judge_kind(intake, piece) < 0)
@@ -364,14 +376,18 @@ static int find_layers(struct image *image, struct intake *intake, struct piece 
 			return -1;
 		const char *name = json_string(info, "backing-filename");
 		bool vmdk = json_member(specific(info), "cid", json_type_int), last = !*name;
-		bool stream = strcmp(json_string(specific(info), "create-type"), "streamOptimized") == 0;
-		layers[n] = (struct layer){piece, stream};
+		compressed[n] = strcmp(json_string(specific(info), "create-type"), "streamOptimized") == 0;
+		image->layer[n] = piece;
+		image->snapshots = (unsigned)n;
 		image->size = n ? image->size : (uint64_t)number_of(info, "virtual-size");
 		image->used += piece->used;
+		alike &= vmdk && image->size == (uint64_t)number_of(info, "virtual-size");
+		if (n && !alike)
+			image->flat = NULL;
 		if (wanted >= 0 && (!vmdk || wanted != number_of(specific(info), "cid")))
 			piece = (refuse(intake, piece,
 					"has changed since its snapshot %s was taken, or is another disk",
-					layers[n - 1].piece->name),
+					image->layer[n - 1]->name),
 				 NULL);
 		else if (!last)
 			piece = base_of(intake, piece, name);
@@ -403,25 +419,21 @@ static int judge_size(const struct image *image, struct intake *intake)
 
 int image_open(struct image *image, struct intake *intake, struct piece *piece)
 {
-	struct layer layers[IMAGE_SNAPSHOTS + 1];
+	bool compressed[IMAGE_SNAPSHOTS + 1];
 	image->piece = piece = piece_unpack(intake, piece);
 	if (!piece || piece->sealed)
 		return piece ? 0 : -1;
 	presume_raw(intake, piece);
-	int count = find_layers(image, intake, piece, layers);
+	int count = find_layers(image, intake, piece, compressed);
 	for (int top = count - 1; top >= 0; top--) {
-		struct text options = TEXT_NULL;
-		for (int i = top; i < count; i++)
-			add_options(&options, layers[i].piece, (unsigned)(i - top));
 		free(image->options);
-		image->options = text_take(&options);
-		if (check(intake, layers[top].piece, image->options, layers[top].compressed) < 0)
+		image->options = layer_options(image, (unsigned)top);
+		if (check(intake, image->layer[top], image->options, compressed[top]) < 0)
 			return -1;
 	}
 	if (count < 0 || (image->size && read_partitions(image, intake) < 0))
 		return -1;
 	image->format = formats[piece->kind].name;
-	image->snapshots = (unsigned)count - 1;
 	return judge_size(image, intake) < 0 ? -1 : count_data(image, intake);
 }
 
@@ -462,11 +474,10 @@ bool image_is_ready(const struct image *image)
 	return piece && piece->own && !piece->archive && piece->size == image->size;
 }
 
-/* By a link, so that a download of hours is still there if a later step fails. */
-static int take_as_it_is(const struct image *image, const char *path, bool thin, struct report *report)
+static int allocate(const char *path, uint64_t size, struct report *report)
 {
-	int fd = link(image->flat->path, path) < 0 ? -1 : open(path, O_WRONLY | O_CLOEXEC);
-	int error = fd < 0 || (!thin && blocks_take(fd, image->size) < 0) ? errno : 0;
+	int fd = open(path, O_WRONLY | O_CLOEXEC);
+	int error = fd < 0 || blocks_take(fd, size) < 0 ? errno : 0;
 	if (fd >= 0)
 		close(fd);
 	return error ? report_error(report, path, "cannot be written: %s", strerror(error)) : 0;
@@ -493,12 +504,8 @@ static void watch_room(void *user)
 		copy->stop = 1;
 }
 
-static int convert(const struct image *image, const char *const *argv, const char *path, bool thin, uint64_t spare,
-		   struct report *report)
+static int convert(const struct image *image, const char *const *argv, struct copy copy, struct report *report)
 {
-	struct copy copy = {.progress = {.what = last_part(image->piece->name)}, .folder = folder_of(path)};
-	uint64_t room = free_room(copy.folder);
-	copy.reserve = thin && room > spare ? room - spare : 0;
 	struct run r = {.argv = argv,
 			.seconds = PROGRESS_PATIENCE,
 			.stop = &copy.stop,
@@ -507,7 +514,6 @@ static int convert(const struct image *image, const char *const *argv, const cha
 			.user = &copy};
 	int result = run(&r);
 	progress_end(&copy.progress);
-	free(copy.folder);
 	char *why = result < 0 ? complaint(&r) : NULL;
 	if (why && copy.stop && !await_cancelled)
 		report_error(report, image->piece->label,
@@ -522,39 +528,63 @@ static int convert(const struct image *image, const char *const *argv, const cha
 }
 
 /*
- * Writes the disk over its own base, which needs no second room. Each byte of the base is either written back as it
- * was, or is hidden by a snapshot, so this may break off and run again. qemu-img commit cannot open SEsparse files.
+ * Through a snapshot of ESXi, qemu-img copies a whole disk in pieces of 512 or 4096 bytes, which can take days. With -B
+ * it writes only what the top layer holds, and with -n it opens no file of that name. Only bytes that the snapshots
+ * hide are changed. So the path may be their own base, and this may break off and run again.
+ * qemu-img commit cannot open SEsparse files.
  */
-static int merge_into_base(const struct image *image, bool thin, uint64_t spare, struct report *report)
+static int merge_snapshots(const struct image *image, const char *path, struct copy copy, struct report *report)
 {
 	struct text target = TEXT_NULL;
-	struct piece base = *image->flat;
-	base.kind = KIND_RAW;
-	add_options(&target, &base, 0);
+	int result = 0;
+	add_options(&target, &(struct piece){.kind = KIND_RAW, .path = (char *)path}, 0);
 	text_add(&target, ",file.locking=off");
-	const int result = convert(image,
-				   RUN_ARGV("qemu-img", "convert", "-p", "-n", "-t", "writeback", "--image-opts",
-					    "--target-image-opts", image->options, target.s),
-				   base.path, thin, spare, report);
+	copy.progress.verb = "merging a snapshot of ";
+	for (unsigned top = image->snapshots; result == 0 && top > 0; top--) {
+		char *source = layer_options(image, top - 1);
+		result = convert(image,
+				 RUN_ARGV("qemu-img", "convert", "-p", "-n", "-B", "base", "-t", "writeback",
+					  "--image-opts", "--target-image-opts", source, target.s),
+				 copy, report);
+		free(source);
+	}
 	text_free(&target);
+	return result;
+}
+
+/* A ready file is linked, so that a download of hours is still there if a later step fails. */
+static int write_disk(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
+{
+	struct copy copy = {.progress = {.what = last_part(image->piece->name)}, .folder = folder_of(path)};
+	const uint64_t room = free_room(copy.folder);
+	const bool ready = image_is_ready(image) && !image->summed, merge = image->flat && image->snapshots;
+	char *source = merge ? layer_options(image, image->snapshots) : xstrdup(image->options);
+	int result = 0;
+	copy.reserve = thin && room > spare ? room - spare : 0;
+	if (!ready)
+		result = convert(image,
+				 RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw",
+					  "-o", thin ? "preallocation=off" : "preallocation=falloc", source, path),
+				 copy, report);
+	else if (link(image->flat->path, path) < 0)
+		result = report_error(report, path, "cannot be written: %s", strerror(errno));
+	if (result == 0 && merge)
+		result = merge_snapshots(image, path, copy, report);
+	if (result == 0 && !thin && (ready || merge))
+		result = allocate(path, image->size, report);
+	free(source);
+	free(copy.folder);
 	return result;
 }
 
 /* The digest is computed by a second process, while qemu-img reads the same bytes. */
 int image_write(const struct image *image, const char *path, bool thin, uint64_t spare, struct report *report)
 {
-	if (image_is_ready(image) && !image->summed)
-		return image->snapshots && merge_into_base(image, thin, spare, report) < 0
-			       ? -1
-			       : take_as_it_is(image, path, thin, report);
 	fflush(stdout);
 	pid_t checker = image->summed ? fork() : -1;
 	if (checker == 0)
 		_exit(piece_verify(image->summed, image->digest, false) != 0);
-	const char *const *argv =
-		RUN_ARGV("qemu-img", "convert", "-p", "-t", "writeback", "--image-opts", "-O", "raw", "-o",
-			 thin ? "preallocation=off" : "preallocation=falloc", image->options, path);
-	int result = convert(image, argv, path, thin, spare, report), status = -1;
+	int result = write_disk(image, path, thin, spare, report), status = -1;
 	if (checker > 0 && result < 0)
 		kill(checker, SIGKILL);
 	while (checker > 0 && waitpid(checker, &status, 0) < 0 && errno == EINTR)

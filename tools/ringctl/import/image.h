@@ -18,7 +18,8 @@ struct image {
 	uint64_t size;		   /* as the guest sees it */
 	uint64_t used; /* the room that it takes as a thin disk, if the intake is thin; else that of its files */
 	unsigned snapshots;
-	const struct piece *flat; /* NULL, or the one raw file that holds its base */
+	const struct piece *layer[IMAGE_SNAPSHOTS + 1]; /* the newest first, its base last */
+	const struct piece *flat; /* NULL, or the one raw file that holds it, or its base below snapshots of VMware */
 	struct partitions table;
 	const struct piece *summed; /* NULL, or its file as a manifest lists it, with this digest */
 	char digest[129];
