@@ -4,7 +4,7 @@
 # only. Its analyzer takes minutes.
 command -v clang-tidy >/dev/null || { echo "clang-tidy is not installed"; exit 77; }
 # shellcheck disable=SC2046 # no path of the tree has a space
-[ $# -gt 0 ] || set -- $(git ls-files 'lib/*.c' 'tools/ring*.c' 'installer/*.c' 'tools/lab/debian/*.c' '*slow_clock.c')
+[ $# -gt 0 ] || set -- $(git ls-files 'lib/*.c' 'tools/ring*.c' 'installer/*.c' 'tools/lab/debian/*.c' '*slow_clock.c' '*fill-model.c')
 # It tells what it counts and leaves out on standard error.
 # shellcheck disable=SC2016 # the inner shell expands them
 printf '%s\n' "$@" | xargs -P "$(nproc)" -n 8 sh -c 'clang-tidy --quiet "$@" -- \

@@ -18,12 +18,12 @@ stores() { # GUEST MIB SIZE: of its second disk
 	openssl enc -aes-128-ctr -pbkdf2 -k "$1" </dev/zero 2>/dev/null | head -c "$2M" >"$guests/$1/disk2.raw"
 	truncate -s "$3" "$guests/$1/disk2.raw"
 	nas off
-	{ ringctl backup take-over && ringctl backup store r1 "$1"; } >/dev/null
+	{ ringctl backup take-over && ringctl backup store r1 "$1"; } >/dev/null || fail "$1 is not stored"
 	lose "$1"
 }
 timed() { # COMMAND...: sets $took
 	local began=$EPOCHREALTIME
-	"$@" >/dev/null
+	"$@" >/dev/null || fail "$*"
 	took=$(awk "BEGIN { printf \"%.2f\", $EPOCHREALTIME - $began }")
 }
 ratio() { awk "BEGIN { printf \"%.2f\", $1 / $2 }"; }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * fill-model SOCKET EXPORT MODEL SEED STEPS: plays a guest whose disk is being restored, by libnbd. The file MODEL has
- * the disk as it was backed up, and gets each change, too. Each read is compared with it. The program `fault` causes the
- * trouble. Like QEMU, this one repeats a request that has failed.
+ * the disk as it was backed up, and gets each change, too. Each read is compared with it. The program `fault` causes
+ * the trouble. Like QEMU, this one repeats a request that has failed.
  */
 #include <err.h>
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * `ringctl fill`, the service ringlet-fill@: runs the filler of a volume. Beside its threads, this one tells the cluster
- * how far each guest is, resumes those that had to pause, and gives complete ones their files.
+ * `ringctl fill`, the service ringlet-fill@: runs the filler of a volume. Beside its threads, this one tells the
+ * cluster how far each guest is, resumes those that had to pause, and gives complete ones their files.
  */
 #include <errno.h>
 #include <fcntl.h>
