@@ -5,7 +5,7 @@ import { findingsOf, healthOf, isComplaint, toleranceOf } from './findings.js';
 /**
  * @typedef {'well' | 'drained' | 'gone' | 'unknown'} NodeState gone: not in the cluster
  * @typedef {{name: string, address: string, self: boolean, state: NodeState, unclean: boolean, status: Status | null, load: Load | null, guests: number,
- *     ill: boolean}} Node status: null unless it is fresh. ill: a complaint is about this node
+ *     ill: boolean, awaited: boolean}} Node awaited: it has never been there. status: null unless it is fresh. ill: a complaint is about this node
  * @typedef {{on: string, good: boolean | null, used: boolean}} Half
  * @typedef {{from: string, to: string, percent: number | null, seconds: number | null}} Sync
  * @typedef {{name: string, home: string, standby: string, on: string | null, halves: [Half, Half], sync: Sync | null, over: string | null}} Volume
@@ -160,6 +160,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 			self: n.self,
 			state: nodeState(n),
 			unclean: n.unclean === true,
+			awaited: alone && !n.self,
 			status: statusOf(n.name),
 			load: (seen.has(n.name) && loads.get(n.name)) || null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,

@@ -61,7 +61,7 @@ function places(cluster, entered, changed) {
 		return h(
 			'option',
 			{ value: v.name, selected: v.name === entered.volume },
-			`${v.on}, or ${other} if that fails (${v.name})`,
+			cluster?.nodes.some(n => n.awaited) ? `${v.on}, not mirrored yet (${v.name})` : `${v.on}, or ${other} if that fails (${v.name})`,
 		);
 	});
 	return field('Runs on', h('select', { onchange: choose }, options));

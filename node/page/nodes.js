@@ -57,7 +57,7 @@ export const nodeBadge = n =>
 
 /** @param {Node} n @param {Cluster} cluster */
 export const usage = (n, cluster) =>
-	h('div', { class: 'usage' }, n.load ? figures(n.load, cluster) : h('p', { class: 'quiet' }, n.status ? 'No figures.' : 'It does not answer.'));
+	h('div', { class: 'usage' }, n.load ? figures(n.load, cluster) : h('p', { class: 'quiet' }, n.status ? 'No figures.' : n.awaited ? 'It joins when it is installed.' : 'It does not answer.'));
 
 /** @param {Cluster} cluster */
 export const nodeCards = cluster =>

@@ -148,7 +148,7 @@ export const nodeWords = n =>
 	n.unclean
 		? 'has to be fenced'
 		: n.state === 'gone'
-			? 'down'
+			? n.awaited ? 'not installed yet' : 'down'
 			: n.state === 'unknown' || !n.status
 				? 'unknown'
 				: n.state === 'drained'
