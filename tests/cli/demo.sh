@@ -32,9 +32,11 @@ node2-dies) echo "qemu: no memory" >&2; exit 1 ;;
 node2-refuses) event plan refused "vda holds ext4" ;;
 node2-*) event plan done ;;
 esac
-[ "$guest" = refuses ] || event healthy done
+[ "$guest" = refuses ] || [ "$guest" = told ] || event healthy done
 echo $$ >"$node.pid"
 [ "$guest" = told ] || exec sleep 1000
+rm -f "$node.told"
+(until [ -S "$node.told" ]; do kill -0 $$ && sleep 0.05 || exit; done && event healthy done) & # the demo then listens there
 # QEMU's own network answers for the guest on the LAN.
 k=${node#node}
 plugs=(-netdev "user,id=guest,restrict=on,net=192.168.2.0/24,host=192.168.2.$((143 + k)),dns=192.168.2.9"
