@@ -187,7 +187,7 @@ run 999 --new-secrets --only drbd,sh
 [ $status -eq 2 ] || fail "an unknown kind is accepted"
 
 # The desk dies: once in each part of the exchange. What follows is an ordinary run.
-for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 4 / 5)) $((calls - 5))}; do
+for at in ${KILL:-$((calls / 6)) $((calls / 2)) $((calls * 4 / 5)) $((calls * 9 / 10))}; do
 	cp c.secrets before
 	run "$at" --new-secrets
 	[ $status -eq 137 ] || fail "killed at $at of $calls: exit status $status"
