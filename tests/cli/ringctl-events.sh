@@ -59,6 +59,7 @@ fi
 
 # One round trip brings an event to each node. A second boot without a shutdown is a reset, and its alarm is not shown again.
 fresh
+: >asked
 unset RINGLET_USER
 export RINGLET_COMMAND=1-0
 on 1 monitor boot

@@ -57,7 +57,7 @@ empty_terabyte() {
 
 filling() {
 	local speed own began reads=() export="nbd+unix:///$guests/db/disk2.raw?socket=/run/ringlet/disks-r1.fill"
-	by_restic() { by_hand restore --host demo --path $view/db latest --sparse --target /srv/r1/plain && sync -f /srv/r1; }
+	by_restic() { by_hand restore --host demo --path "$view/db" latest --sparse --target /srv/r1/plain && sync -f /srv/r1; }
 	by_filler() { ringctl restore db --live && await "it is complete" is_complete db; }
 	stores db 1024 1G
 	for speed in 50M off off; do
