@@ -244,7 +244,7 @@ const struct check checks[CHECKS] = {
 	"guests cannot be brought back", "mend the named cause"},
 [CHECK_RESTORE_RUNNING] = {"restore-running", PART_BACKUP, "volume", WARNING, SHARED | HEALS,
 	"guests are being brought back", ""},
-[CHECK_GUEST_RESTORE_STUCK] = {"guest-restore-stuck", PART_BACKUP, "guest", CRITICAL, SHARED | ALLOWS_WORK,
+[CHECK_GUEST_RESTORE_STUCK] = {"guest-restore-stuck", PART_BACKUP, "guest", CRITICAL, SHARED,
 	"a live restore lacks data, so its guest may pause", "mend the named cause", .follows = CAUSE_FULL},
 [CHECK_GUEST_RESTORING] = {"guest-restoring", PART_BACKUP, "guest", WARNING, SHARED | HEALS | ALLOWS_WORK,
 	"a guest's disks are still being fetched", ""},
