@@ -236,18 +236,20 @@ fire() {
 	for k in 1 2 3; do healthy_only_with_guests node$k & watching[k]=$! && pids+=($!); done
 	come_back
 	(($(said debian found) <= last)) || fail "the Debian guest is younger than its backup"
+	all_have touch /run/guests-are-back || fail "a node does not answer"
+	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	[ "${nas-}" ] || killed_while_filling
 	until_true 900 "all are healthy" recovered
-	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	[ "$(in_debian "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check;
 		SELECT count(*) FROM ledger WHERE number <= ${had[debian]}'" | xargs)" = "ok ${had[debian]}" ] || fail "its database is not whole"
 	[ -z "${nas-}" ] || in_debian 'md5sum -c /sum' || fail "its file is not whole"
 	echo "seen: the Debian guest's database is whole, with all ${had[debian]} commits from before the backup"
 }
 # shellcheck disable=SC2016 # it is the node that looks
-healthy_only_with_guests() { # NODE: it asks itself again and again; its first "healthy" has to show all guests running
-	until on "$1" 'until said=$(ringctl status --json); do sleep 10; done; echo "$said"' >"$dir/$1.first" 2>/dev/null; do sleep 10; done
-	[ "$(jq '[.guests[] | select(.on and (.pending | not))] | length' "$dir/$1.first")" = 4 ]
+healthy_only_with_guests() { # NODE: it asks itself until the guests are back; a "healthy" has to show them all running
+	until on "$1" 'until said=$(ringctl status --json) || [ -e /run/guests-are-back ]; do sleep 20; done; echo "$said"' \
+		>"$dir/$1.first" 2>/dev/null; do sleep 20; done
+	jq -en 'input | .healthy == false or ([.guests[] | select(.on and (.pending | not))] | length == 4)' "$dir/$1.first"
 }
 note_records() { # GUEST...
 	local guest
