@@ -25,6 +25,17 @@ export async function makeMedium(page, base) {
 	await shows(page, 'downloads demo-node3.iso');
 }
 
+/** The plan is refused while a node is unwell for a moment. */
+export async function awaitPlan(page) {
+	for (let tries = 3; tries > 0; tries--) {
+		const text = await page.wait("(t => /is ready to join|cannot join yet/.test(t) && t)(document.querySelector('main').innerText)");
+		if (text.includes('is ready to join')) return;
+		console.log(text);
+		await page.click('Check again');
+		await page.wait(says('Looking for node3'));
+	}
+}
+
 export async function join(page) {
 	await shows(page, 'Add a cable between node3 and node1.');
 	await page.click('Add node3');

@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { browser, says } from './browser.mjs';
 import { closeAll } from './clicks.mjs';
 import { fake, serveFakeNodes } from './fake-nodes.mjs';
-import { join, makeMedium, nameServer, shows } from './grow.mjs';
+import { awaitPlan, join, makeMedium, nameServer, shows } from './grow.mjs';
 import { agree, ends } from './manage.mjs';
 
 const [program, folder] = process.argv.slice(2),
@@ -60,7 +60,7 @@ async function install() {
 	await shows(page, 'install it from its medium first');
 	execFileSync('bash', ['-ec', 'installed node3 node1/root/.ringlet/media/c-node3.iso'], { cwd: fake });
 	await reopen('#/add-node');
-	await shows(page, 'node3 is ready to join');
+	await awaitPlan(page);
 	await fits('cables');
 }
 

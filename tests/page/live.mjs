@@ -167,6 +167,7 @@ const deeds = {
 		await logIn('192.168.2.142');
 		await grow.nameServer(page, '192.168.2.143');
 		await page.click('It is installed');
+		await grow.awaitPlan(page);
 		await grow.join(page);
 		await page.shoot(`${folder}/joining.png`);
 	},

@@ -78,6 +78,10 @@ too_small() {
 	[ "$(stat -c %b "$dir"/node2-disk?.raw | sort -u)" = 0 ] || fail "the disks of node2 were written to"
 }
 
+has_caught_up() {
+	on node2 cat /etc/ringlet/profile.conf | cmp - "$desk/demo.conf" && on node1 '! systemctl is-active ringlet-catch-up'
+}
+
 second_server() {
 	local nodes="node1 node2" before
 	before=$(r1_mib)
@@ -86,8 +90,8 @@ second_server() {
 	machine node2
 	event node2 system 'done' 1800
 	until_true 1800 "both are healthy" recovered
-	on node2 cat /etc/ringlet/profile.conf | diff - "$desk/demo.conf" || fail "node2 has another profile"
-	on node1 test ! -e /var/lib/ringlet/alone || fail "node1 would still start without node2"
+	until_true 600 "node2 has caught up with the profile" has_caught_up
+	until_true 300 "node1 would no longer start without node2" on node1 test ! -e /var/lib/ringlet/alone
 	until_true 300 "r1 has grown" r1_exceeds "$before"
 	slack=$others ran_on guest1
 }

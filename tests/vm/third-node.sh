@@ -19,25 +19,27 @@ install_third() {
 	comes_up node3
 	until_true 900 "the watchdog of node3 runs" on node3 pgrep --older 10 -x sbd
 	nodes="node1 node2" until_true 900 "node1 and node2 are healthy" all_healthy
+	ran_on guest1 # with a wide limit, because the installation has had this machine's processors
+	mark "node3 is added"
 }
 
+# NODE FILTER. A node that does not answer has no job to judge.
+job_has() { on "$1" ringlet here job >"$dir/job.json" && jq -en "input | $2" "$dir/job.json"; }
 join_has_no_steps_left() {
-	sleep 10
+	sleep 5
 	hurry_resyncs
-	on node3 ringlet here job >"$dir/job.json" && jq -e '.state != "running"' "$dir/job.json" && return
-	jq -e '.log | test("node.: waiting")' "$dir/job.json" # from here on, the status tells more
+	job_has node1 '.state != "running" or (.log | test("node.: waiting"))' # from there on, the status tells more
 }
-join_is_done() { on node3 ringlet here job | jq -e '.state == "done" and .joins == "node3"'; }
 
 third_node() {
-	mark "node3 is added"
+	mark "node3 is installed"
 	tests/cli/mini-iso "$dir/mini.iso"
 	clicks third_node
 	until_true 1800 "the job has gone on without the browser" join_has_no_steps_left
 	jq -r .log "$dir/job.json"
 	jq -e '.state | IN("running", "done")' "$dir/job.json" || fail "the job has stopped"
 	until_true 900 "all three are healthy" recovered
-	until_true 300 "the job is done" join_is_done
+	until_true 300 "the job is done" job_has node3 '.state == "done" and .joins == "node3"'
 	is_at r3 node3 || fail "r3 is not in use on node3"
 	all_lack 'nft list table bridge ringlet' 'sport 22' || fail "a filter keeps its exception for node3"
 	slack=$others ran_on guest1
