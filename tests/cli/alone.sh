@@ -79,6 +79,13 @@ ends 0 '"state": "done"' ringlet here job
 install -D base.iso node1/var/cache/ringlet/base.iso
 ends 0 c-node2.iso ringlet here iso node2
 
+# Had node1 been a replacement, DRBD would refuse the survivor's r1. Nothing may force it.
+replicas StandAlone UpToDate 70 4
+start 1 'not those of a new cluster' --confirm c
+"$ringctl" care --root "$tmp/node1" >said 2>&1
+! grep -E 'connect|invalidate|primary|uuid' log || fail "a refused replica is forced"
+rm -f node1/run/ringlet/catch-up
+
 rm state/mute.node2
 replicas SyncSource UpToDate 70 4
 "$ringctl" care --root "$tmp/node1" >said 2>&1

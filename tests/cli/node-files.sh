@@ -90,6 +90,8 @@ set -- node1/etc/systemd/network/*
 ask node1 -d up r1 >calls
 grep -q -e --fencing=dont-care calls || fail "two nodes without a fencing: $(cat calls)"
 ! grep -r fence-peer node1/etc/drbd.d || fail "a fence handler where there is no fencing"
+# A replacement that was started alone must not win against the survivor.
+[ "$(grep -oE -e '--after-sb-[012]pri=disconnect' calls | wc -l)" = 3 ] || fail "DRBD ends a split brain by itself: $(cat calls)"
 
 # What drbdadm would tell the kernel.
 profile 3 previous 1

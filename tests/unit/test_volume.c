@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "plan/check/evaluation.h"
 #include "plan/ha/alone.h"
 #include "plan/ha/volume.h"
 
@@ -398,6 +399,37 @@ static void an_equal_server_has_room(void **state)
 	}
 }
 
+/* Both nodes say where the old guests are, and node1 no longer asks for an installation over them. */
+static void a_survivor_returns(void **state)
+{
+	struct health_facts f;
+	(void)state;
+	for (int node = 1; node <= 2; node++) {
+		struct findings all = FINDINGS_NULL;
+		struct evaluation e = {.facts = &f, .all = &all};
+		lone_node(&f);
+		for (int k = 1; k <= 2; k++) {
+			two.node[k - 1].own = two.node[2 - k].copy = k;
+			two.volume[k - 1] = (struct cluster_volume){.number = k, .home = k, .standby = 3 - k};
+			sprintf(two.volume[k - 1].name, "r%d", k);
+			f.member[k - 1] = FACT_YES;
+		}
+		f.node = node;
+		f.drbd_loaded = true;
+		f.alone = f.mounted[MINOR_OWN] = node == 1;
+		struct drbd_state *r1 = &f.volume[node == 1 ? MINOR_OWN : MINOR_COPY];
+		*r1 = (struct drbd_state)STATE(STANDALONE, SECONDARY, UNKNOWN, UP_TO_DATE, UNKNOWN);
+		r1->role = node == 1 ? ROLE_PRIMARY : ROLE_SECONDARY;
+		check_replicas(&e);
+		check_alone(&e);
+		const struct finding *said =
+			findings_by_id(&all, node == 1 ? "replica-missing/r1" : "replicas-conflict/r1");
+		assert_true(said && strstr(said->text, "only node2 has the old guests: back up the new ones"));
+		assert_null(findings_by_id(&all, "not-mirrored/node2"));
+		findings_free(&all);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -410,6 +442,7 @@ int main(void)
 		cmocka_unit_test(never_alone_beside_data),
 		cmocka_unit_test(only_a_lone_first_of_two),
 		cmocka_unit_test(an_equal_server_has_room),
+		cmocka_unit_test(a_survivor_returns),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -21,10 +21,33 @@ static bool is_expected(const struct finding *f, const struct cluster *cluster)
 	}
 }
 
+/*
+ * DRBD refuses to connect a new r1 to a survivor's. That looks like any split brain, after which people keep the
+ * replica that is in use. True: the other node is there, and r1 is refused.
+ */
+static bool warn_of_survivor(struct evaluation *e)
+{
+	const struct health_facts *facts = e->facts;
+	const bool is_first = facts->node == 1;
+	const struct drbd_state *r1 = &facts->volume[is_first ? MINOR_OWN : MINOR_COPY];
+	const char *first = node_name(e, 1), *second = node_name(e, ALONE_PEER);
+	if (!alone_is_possible(facts->cluster, 1) || facts->member[is_first ? ALONE_PEER - 1 : 0] != FACT_YES ||
+	    r1->connection != DRBD_STANDALONE || r1->disk <= DISK_INCONSISTENT)
+		return false;
+	FOR_EACH_FINDING (f, e->all)
+		if ((f->check == CHECK_REPLICAS_CONFLICT || f->check == CHECK_REPLICA_MISSING) &&
+		    strcmp(f->subject, facts->cluster->volume[0].name) == 0)
+			finding_set(&f->text,
+				    "%s; if %s was replaced and then started alone, only %s has the old guests: "
+				    "back up the new ones, and install %s from scratch while %s runs; otherwise %s",
+				    f->text, first, second, first, second, checks[f->check].advice);
+	return true;
+}
+
 void check_alone(struct evaluation *e)
 {
 	size_t kept = 0;
-	if (!e->facts->alone)
+	if (warn_of_survivor(e) || !e->facts->alone)
 		return;
 	FOR_EACH_FINDING (f, e->all) {
 		if (is_expected(f, e->facts->cluster))
