@@ -10,6 +10,7 @@
 #include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "base/url.h"
 
 #define FIRST 256 /* what getopt_long() returns for the first row */
 
@@ -46,7 +47,7 @@ const char *option_flaw(const char *format, ...)
 	va_start(args, format);
 	vsnprintf(flaw, sizeof flaw, format, args);
 	va_end(args);
-	return flaw;
+	return url_cut_secrets(flaw);
 }
 
 /* --- options ------------------------------------------------------------------------------- */

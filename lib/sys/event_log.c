@@ -13,28 +13,13 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "base/url.h"
 
 #define TEXT_BYTES 1000
 
-static void cut_url_secrets(char *text)
-{
-	for (char *url = text; (url = strstr(url, "://"));) {
-		url += strlen("://");
-		char *end = url + strcspn(url, " "), *query = memchr(url, '?', (size_t)(end - url));
-		const char *login_end = memrchr(url, '@', (size_t)((query ? query : end) - url));
-		if (query) {
-			end -= end[-1] == '\'';
-			memmove(query, end, strlen(end) + 1);
-		}
-		if (login_end)
-			memmove(url, login_end + 1, strlen(login_end + 1) + 1);
-	}
-}
-
 char *event_log_clean(const char *text)
 {
-	char *copy = xstrdup(text);
-	cut_url_secrets(copy);
+	char *copy = url_cut_secrets(xstrdup(text));
 	const size_t end = utf8_cut(copy, TEXT_BYTES);
 	copy[end] = '\0';
 	for (size_t at = 0; at < end;) {

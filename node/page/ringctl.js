@@ -19,7 +19,7 @@ export const { name: user } = await cockpit.user();
 const asRoot = words => (user === 'root' ? words : ['sudo', '-n', `RINGLET_USER=${user}`, ...words]);
 
 /** ssh gives the other node's shell one line. @param {string} word */
-const quote = word => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+export const quote = word => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** @type {string | null} the node that serves the page */
 let here = null;

@@ -2,7 +2,7 @@
 // Deeds as tasks. Each runs as a service of its node, so it ends even if the page is closed, and its words go to the
 // journal. The page reads them there, so it also knows the tasks that another page began, and commands that somebody has typed.
 import { pause } from './look.js';
-import { lines, run, there, user } from './ringctl.js';
+import { lines, quote, run, there, user } from './ringctl.js';
 
 const NAME = 'ringlet-task',
 	KEPT = 200,
@@ -14,7 +14,10 @@ const TELLERS = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'kernel', 
 const DAEMON = '3';
 /** A task's first line. The name of ringctl is left out of what is shown. */
 const BEGIN = /^begin (ringctl |(?=stonith_admin |systemctl |rm ))/;
-const TOLD = 'echo "begin $*"; echo "begun by $RINGLET_USER"; "$@"; echo "end $?"';
+const TOLD = 'echo "begin $*"; echo "begun by $RINGLET_USER"; [ -z "$RINGLET_WORDS" ] || eval "set -- $RINGLET_WORDS"; "$@"; echo "end $?"';
+
+/** A URL without its login and query; other words stay as they are. @param {string} word */
+const withoutSecrets = word => word.replace(/^((?:--[\w-]+=)?\w+:\/\/)(?:[^/]*:[^?]*@|[^/]*@)?([^?]*).*/s, '$1$2');
 
 /**
  * @typedef {{text: string, state: string, waits: string | null, why: string | null, seconds: number | null}} Step
@@ -136,6 +139,9 @@ export async function follow(node, changed, news) {
  */
 export async function begin(node, words, program = 'ringctl') {
 	const unit = `${NAME}-${Date.now().toString(36)}${Math.random().toString(36).slice(2, 6)}`;
+	/* The journal gets a unit's command line, but not its environment. */
+	const shown = words.map(withoutSecrets),
+		hasSecrets = shown.some((word, i) => word !== words[i]);
 	const { status, err } = await run(node, [
 		'systemd-run',
 		'--quiet',
@@ -143,6 +149,7 @@ export async function begin(node, words, program = 'ringctl') {
 		'--expand-environment=no',
 		`--unit=${unit}`,
 		`--setenv=RINGLET_USER=${user}`,
+		...(hasSecrets ? [`--setenv=RINGLET_WORDS=${[program, ...words].map(quote).join(' ')}`] : []),
 		`--property=SyslogIdentifier=${NAME}`,
 		'--',
 		'/bin/sh',
@@ -150,7 +157,7 @@ export async function begin(node, words, program = 'ringctl') {
 		TOLD,
 		'sh',
 		program,
-		...words,
+		...shown,
 	]);
 	return status === 0 ? null : err || 'the node does not answer';
 }

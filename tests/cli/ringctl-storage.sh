@@ -61,6 +61,15 @@ ends 2 'must begin with' download r1 c.iso
 ends 0 'c d.iso is stored' download r1 'https://example.org/c%20d.iso?t=1/2' --sha256 "$(printf abc | sha256sum | cut -c-64)"
 lists '.name, .size' '["c d.iso",3]'
 
+# Only curl gets a URL's login: no file's name, no message, and not the command line that the journal keeps.
+# shellcheck disable=SC2016 # the played program expands them
+play curl 'echo "$*" >"$FAKE/curl.words"; cat /proc/$PPID/cmdline >"$FAKE/ringctl.words"; exit 22'
+ends 2 'add --name' download r1 https://anna:secret@example.org
+ends 2 "word 'https://example.org/e.iso'" download r1 e.iso https://anna:secret@example.org/e.iso
+ends 1 'cannot be downloaded' download r1 https://anna:secret@example.org/e.iso
+grep -q anna:secret@ "$FAKE/curl.words" || fail "curl got no login"
+grep -qa https://example.org/e.iso "$FAKE/ringctl.words" || fail "the command line has the login"
+
 # An export goes only when its guest exists.
 for disk in system data; do qemu-img create -q -f vmdk -o subformat=monolithicFlat $iso/$disk.vmdk 1M; done
 import() { "$ringctl" guest import erp $iso/system.vmdk $iso/data.vmdk --delete-export --emulate --root "$PWD/root" "$@" >said 2>&1; }

@@ -14,6 +14,7 @@
 #include "node_run.h"
 #include "plan/profile/profile_values.h"
 #include "sys/event_log.h"
+#include "base/url.h"
 
 /* The length of --password-hash or of its abbreviation at the start of the word; 0: it is another word. */
 static size_t password_option(const char *word)
@@ -34,7 +35,7 @@ static char *command_of(const char *const *words)
 	}
 	char *line = node_run_line((const char *const *)shown.word);
 	argv_free(&shown);
-	return line;
+	return url_cut_secrets(line);
 }
 
 char *caller_line(const char *const *words, bool internal, const char *user, const char *connection,
@@ -69,13 +70,18 @@ static bool logged;
 void caller_tell(const char *format, ...)
 {
 	va_list args;
+	char *line;
 	if (!logged)
 		return;
 	va_start(args, format);
-	openlog("ringctl", LOG_PID, LOG_AUTHPRIV);
-	vsyslog(LOG_NOTICE, format, args);
-	closelog();
+	const int length = vasprintf(&line, format, args);
 	va_end(args);
+	if (length < 0)
+		return;
+	openlog("ringctl", LOG_PID, LOG_AUTHPRIV);
+	syslog(LOG_NOTICE, "%s", url_cut_secrets(line));
+	closelog();
+	free(line);
 }
 
 static void log_end(int status, void *unused)

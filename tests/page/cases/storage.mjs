@@ -71,7 +71,7 @@ async function files() {
 	await page.click('Delete');
 	await page.wait(ran('storage delete --partial r2 erp-system.vhdx'));
 	await page.click('Download from URL: r3');
-	await page.type('dialog [name=url]', 'https://example.org/a.iso');
+	await page.type('dialog [name=url]', 'https://anna:secret@example.org/a.iso?token=secret');
 	await page.click('Download');
 	await page.wait(ran('storage download r3 https://example.org/a.iso'));
 	await page.click('Import: shop.ova');

@@ -9,6 +9,8 @@
 #include "ringctl/caller.h"
 #include "row.h"
 #include "sys/place_reach.h"
+#include "base/url.h"
+#include "base/argv.h"
 
 /* Units, the web interface and ssh start with no such variables, and curl and restic look for nothing else. */
 static void export_proxy(void)
@@ -17,6 +19,18 @@ static void export_proxy(void)
 	if (text)
 		place_export(text);
 	secret_forget(text);
+}
+
+/* The journal keeps a process's command line with each of its messages, so only a copy may have a URL's secrets. */
+static char **hide_url_secrets(char **words)
+{
+	static struct argv copy;
+	for (; *words; words++) {
+		argv_add(&copy, "%s", *words);
+		const size_t length = strlen(*words), kept = strlen(url_cut_secrets(*words));
+		memset(*words + kept, 0, length - kept);
+	}
+	return copy.word;
 }
 
 static int run_command(char **typed)
@@ -47,7 +61,7 @@ int main(int argc, char **argv)
 	} else if (strcmp(argv[1], "--version") == 0) {
 		printf("ringctl %s\n", program_build());
 	} else {
-		status = run_command(argv + 1);
+		status = run_command(hide_url_secrets(argv + 1));
 	}
 	return program_finish("ringctl", status);
 }

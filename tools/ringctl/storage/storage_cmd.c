@@ -43,11 +43,14 @@ static int download(struct call *call, const char *folder, const char *name)
 	return transfer_download(folder, name, url, sha256, &call->report);
 }
 
+/* Empty if there is no path, because the server's part may hold a password. */
 static char *name_in(const char *url)
 {
 	char *path = xstrndup(url, strcspn(url, "?#")), *slash = strrchr(path, '/');
-	char *name = xstrdup(slash ? slash + 1 : path);
-	xmlURIUnescapeString(slash ? slash + 1 : path, 0, name);
+	const char *scheme_end = strstr(path, "://");
+	const char *last = !slash ? path : scheme_end && slash == scheme_end + 2 ? "" : slash + 1;
+	char *name = xstrdup(last);
+	xmlURIUnescapeString(last, 0, name);
 	free(path);
 	return name;
 }
