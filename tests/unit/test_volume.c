@@ -188,6 +188,22 @@ static void every_row(void **state)
 	}
 }
 
+/* DRBD refuses --discard-my-data on a primary, and any connect unless it is StandAlone. */
+static void split_brain_hint(void **state)
+{
+	struct volume_facts facts;
+	struct volume_verdict verdict;
+	size_t i = 0;
+	(void)state;
+	while (strcmp(rows[i].story, "split brain") != 0)
+		i++;
+	facts_of(&facts, &rows[i]);
+	volume_judge(&verdict, &facts);
+	assert_non_null(strstr(verdict.hint, "must be secondary"));
+	assert_non_null(strstr(verdict.hint, "drbdadm disconnect r1; drbdadm connect --discard-my-data r1"));
+	assert_non_null(strstr(verdict.hint, "StandAlone: drbdadm connect r1"));
+}
+
 /* Before Pacemaker runs nobody is asked, and nothing begins; what needs no birth is the same as ever. */
 static void waits_for_pacemaker(void **state)
 {
@@ -434,6 +450,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_row),
+		cmocka_unit_test(split_brain_hint),
 		cmocka_unit_test(waits_for_pacemaker),
 		cmocka_unit_test(every_content),
 		cmocka_unit_test(wants_disk),

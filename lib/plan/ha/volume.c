@@ -86,16 +86,19 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 {
 	if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk == DISK_OUTDATED) {
 		say(v, VOLUME_REFUSE, "%s is cut off from its replica on %s, which is newer", f->name, f->peer);
-		hint(v, "a backup by 0.2.0 connects them at its end; if none is running, run: drbdadm connect %s",
-		     f->name);
+		hint(v, "unless a backup is reading this replica, run: drbdadm connect %s", f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->drbd.disk > DISK_INCONSISTENT) {
 		say(v, VOLUME_REFUSE,
 		    "%s and its replica on %s hold different changes (split brain), or that replica is too small",
 		    f->name, f->peer);
 		hint(v,
-		     "to see which, run: journalctl -k -g drbd; to end a split brain, choose the replica to give up, "
-		     "run there: drbdadm connect --discard-my-data %s; and on the other node: drbdadm connect %s",
-		     f->name, f->name);
+		     "to see which, run on both nodes: journalctl -k -g drbd; to end a split brain, choose the replica "
+		     "to "
+		     "give up, which must be secondary (see Repair in the manual), and run there: drbdadm disconnect "
+		     "%s; "
+		     "drbdadm connect --discard-my-data %s; then on the other node, if it is StandAlone: drbdadm "
+		     "connect %s",
+		     f->name, f->name, f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->newborn == 0) {
 		say(v, VOLUME_REFUSE, "%s is incomplete both here and on %s: no good replica is known", f->name,
 		    f->peer);

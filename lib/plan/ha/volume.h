@@ -137,7 +137,7 @@ enum volume_step {
 struct volume_verdict {
 	enum volume_step step;
 	char text[200]; /* "r1 waits for its replica on node3" */
-	char hint[200]; /* what a person can do about it; "" */
+	char hint[400]; /* what a person can do about it; "" */
 };
 
 /* What to do to bring the volume up and keep it up. Pacemaker decides whether it is primary, and where. */
