@@ -122,13 +122,13 @@ const setRootLogin = (was, open) =>
 /** Nobody can close the way by which they came in, so one that works remains. */
 export const adminsPage = profilePage((profile, { name: cluster }) => {
 	const closed = /^(off|no|false)$/i.test(valuesOf(profile, 'web', 'root-login')[0]);
-	/** @param {string} name @param {string} says @param {Record<string, false | (() => unknown)>} deeds */
-	const row = (name, says, deeds) =>
+	/** @param {string} name @param {string} says @param {Record<string, false | (() => unknown)>} actions */
+	const row = (name, says, actions) =>
 		h(
 			'li',
 			{ 'data-key': name },
 			h('span', {}, name === user ? `${name} (you)` : name, h('small', { class: 'quiet' }, says)),
-			Object.entries(deeds).map(([label, deed]) => deed && button(`${label} …`, deed, { class: 'small', 'aria-label': `${label}: ${name}` })),
+			Object.entries(actions).map(([label, action]) => action && button(`${label} …`, action, { class: 'small', 'aria-label': `${label}: ${name}` })),
 		);
 	const named = namesIn(profile)
 		.sort()

@@ -11,7 +11,6 @@
 #include "commands.h"
 #include "plan/cluster/ring_ssh.h"
 
-#define SSH_FAILED 255
 #define SHORTEST 5 /* seconds */
 #define PATIENT 30
 

@@ -8,6 +8,8 @@
 #include "self.h"
 #include "sys/run.h"
 
+#define SSH_FAILED 255 /* the exit status of ssh itself, as when the node does not answer */
+
 /*
  * The socket of the connection that commands without a terminal share. Each run of a service has its own: systemd ends
  * a connection with the service that opened it, and so cuts off every command that uses it.

@@ -19,7 +19,7 @@ static int wait_for_shell(pid_t child, const sigset_t *signals, const char *node
 			return EXIT_FINE;
 		}
 	}
-	if (!WIFEXITED(status) || WEXITSTATUS(status) != 255)
+	if (!WIFEXITED(status) || WEXITSTATUS(status) != SSH_FAILED)
 		return EXIT_FINE;
 	fprintf(stderr, "ringctl: the connection to %s has failed\n", node);
 	return EXIT_TROUBLE;

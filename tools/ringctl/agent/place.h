@@ -17,10 +17,10 @@
 #include "ringctl/guest/guest_marks.h"
 #include "sys/guest_process.h"
 #include "sys/run.h"
+#include "plan/ha/ha_names.h"
 
 /* Their files below /run/ringlet. Units, agents and nodes of release 0.2.0 know these names, too. */
 #define PLACE_SOCKET "/run/ringlet/disks-%s"		/* rK: visitors reach their disks here */
-#define PLACE_LIST "/run/ringlet/disks-%s.list"		/* rK: the lent files, "GUEST disk|cdrom|flash TARGET FILE" */
 #define PLACE_FROM "/run/ringlet/disks-%s.from"		/* rK: "HOST:PORT" of their export */
 #define PLACE_LENDER "/run/ringlet/lend-%s"		/* rK: the monitor of that export */
 #define PLACE_PARTING "/run/ringlet/parting-%s"		/* rK: the volume is about to be unmounted */

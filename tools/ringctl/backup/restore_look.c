@@ -8,14 +8,14 @@
 
 #define PATIENCE 60 /* seconds for one destination, where there is another */
 
-static int look_at(struct repository *r, const struct guest_site *site, bool copy, unsigned patience, bool *foreign,
+static int look_at(struct repository *r, const struct guest_site *site, bool copy, unsigned timeout, bool *foreign,
 		   struct report *report)
 {
 	*r = (struct repository){0};
 	struct report why = REPORT_NULL;
 	int result = restic_begin_at(&site->self, site->root, copy, &why) < 0
 			     ? -1
-			     : repository_look_within(r, &site->self, patience, &why);
+			     : repository_look_within(r, &site->self, timeout, &why);
 	if (r->snapshots.damaged) { /* one bad file must not keep all guests away */
 		result = backup_notes_ask(&r->notes, &site->self.profile, report);
 		backup_note_time(r->node, NOTE_VERIFIED, restic_place(), -time(NULL), report);

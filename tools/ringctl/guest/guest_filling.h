@@ -25,8 +25,7 @@
 #define FILLING_PARTIAL GUEST_FILLING "/partial"
 #define FILLING_REPLACED GUEST_FILLING "/replaced"
 
-/* By volume. The socket's name begins like a live migration's, so the same code gives a guest its files in the end. */
-#define FILL_SOCKET "/run/ringlet/disks-%s.fill"
+/* By volume, like FILL_SOCKET. */
 #define FILL_RUN "/run/ringlet/fill-%s" /* a folder; the unmount stops the service if it is there */
 
 #define FILL_MAGIC "ringlet fill 1\n"

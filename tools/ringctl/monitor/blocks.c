@@ -23,6 +23,7 @@
 #include "sys/fault.h"
 #include "sys/probe_md.h"
 #include "sys/run.h"
+#include "ringctl/drbdadm.h"
 
 #define LOOK 20		 /* seconds between two looks at md's lists */
 #define RESTING 10	 /* times as long as a look took, if that is more: a dying disk fills its list */
@@ -114,15 +115,6 @@ static bool try_attach(const struct replica *r, int log)
 	return attached;
 }
 
-static bool drbdadm(const struct replica *r, const char *verb)
-{
-	struct run command = {.argv = RUN_ARGV("drbdadm", verb, r->volume->name)};
-	const bool done = run(&command) == 0; /* its reason may have the shared secret */
-	printf("%s: drbdadm %s%s\n", r->volume->name, verb, done ? "" : " has failed");
-	run_free(&command);
-	return done;
-}
-
 /*
  * Without a good replica, the volume is frozen until one is attached again. If the standby has detached too, it goes
  * first: it is newer, and has open requests. `monitor stalls` then thaws the volume, or gives up.
@@ -138,8 +130,8 @@ static void attach(const struct replica *r, int log, enum drbd_connection before
 		;
 	const struct drbd_state now = replica_state(r);
 	if (bad_block_peer_refused(before, &now)) {
-		if (drbdadm(r, "outdate") && try_attach(r, log))
-			drbdadm(r, "connect");
+		if (drbdadm("outdate", r->volume->name) && try_attach(r, log))
+			drbdadm("connect", r->volume->name);
 		return;
 	}
 	if (try_attach(r, log))

@@ -26,7 +26,6 @@
 #define FROZEN_SECONDS 150 /* the same while guests wait */
 #define SSH_SECONDS 120	   /* together with that, less than STALL_NO_DATA */
 #define TELL_SECONDS 20
-#define SSH_FAILED 255
 
 static char *device_of(const struct replica *r)
 {

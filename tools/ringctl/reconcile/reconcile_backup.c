@@ -50,10 +50,8 @@ static bool has_noted(const struct care *care, const char *kind, const char *of)
 }
 
 /* The agent of the file system does both at the mount. But it may have failed, or a person may have given up. */
-static void look_at_volume(struct care *care, const struct node_state *state, int minor)
+static void resume_restore(struct care *care, const struct node_state *state, int minor, const char *volume)
 {
-	const struct cluster_node *node = &care->self->cluster.node[care->self->node - 1];
-	const char *volume = care->self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1].name;
 	char *mark = xasprintf(RESTORE_MARKED, volume),
 	     *clause = xasprintf("%s waits for its guests from the backup", volume);
 	bool waits = state->mounted[minor] && access(mark, F_OK) == 0;
@@ -66,10 +64,8 @@ static void look_at_volume(struct care *care, const struct node_state *state, in
 }
 
 /* After a failover no guest may start the filler. A note outlives a guest that was replaced, or a node that died. */
-static void look_at_filling(struct care *care, const struct node_state *state, int minor)
+static void resume_filling(struct care *care, const struct node_state *state, int minor, const char *volume)
 {
-	const struct cluster_node *node = &care->self->cluster.node[care->self->node - 1];
-	const char *volume = care->self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1].name;
 	bool any = false;
 	for (size_t i = 0; i < state->guests; i++) {
 		const char *guest = state->guest[i].name;
@@ -82,6 +78,14 @@ static void look_at_filling(struct care *care, const struct node_state *state, i
 	}
 	if (any)
 		filling_start("", volume, &care->report);
+}
+
+static void look_at_volume(struct care *care, const struct node_state *state, int minor)
+{
+	const struct cluster_node *node = &care->self->cluster.node[care->self->node - 1];
+	const char *volume = care->self->cluster.volume[(minor == MINOR_OWN ? node->own : node->copy) - 1].name;
+	resume_restore(care, state, minor, volume);
+	resume_filling(care, state, minor, volume);
 }
 
 static void look_at_guests(struct care *care, const struct node_state *state, int64_t now)
@@ -184,8 +188,6 @@ void reconcile_backup(const struct self *self, const char *cib, const struct nod
 	if (backup_notes_parse(&care.notes, cib, &self->profile) == 0) {
 		look_at_volume(&care, state, MINOR_OWN);
 		look_at_volume(&care, state, MINOR_COPY);
-		look_at_filling(&care, state, MINOR_OWN);
-		look_at_filling(&care, state, MINOR_COPY);
 		look_at_guests(&care, state, time(NULL));
 		share_installation(&care);
 		tell_format(&care);

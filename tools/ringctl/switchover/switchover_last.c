@@ -42,8 +42,8 @@ static int tell_guests(const struct switchover_world *world, int node, const cha
 			report_warning(named, NULL, "%s had not shut down in time, and was switched off", name);
 		run_free(&r);
 	}
-	bool away = node != world->self->node && list.status == 255; /* ssh's own */
-	count = away ? -1 : list.status != 0 ? 1 : count;	     /* if libvirt does not say, some may run */
+	bool away = node != world->self->node && list.status == SSH_FAILED;
+	count = away ? -1 : list.status != 0 ? 1 : count; /* if libvirt does not say, some may run */
 	run_free(&list);
 	return count;
 }

@@ -27,6 +27,7 @@
 #include "sys/probe_ha.h"
 #include "sys/run.h"
 #include "volume_do.h"
+#include "ringctl/drbdadm.h"
 
 /* Seconds. */
 #define PRIMARY_PATIENCE 540
@@ -308,16 +309,6 @@ static void claim_alone(struct health_facts *health, const char *root, const cha
 		       volume);
 	report_print(&report, stderr, false);
 	report_free(&report);
-}
-
-static void drbdadm(const char *what, const char *volume)
-{
-	struct run r = {.argv = RUN_ARGV("drbdadm", what, volume)};
-	if (run(&r) < 0)
-		fprintf(stderr, "%s: %s\n", volume, r.reason);
-	else
-		printf("%s: drbdadm %s\n", volume, what);
-	run_free(&r);
 }
 
 static void thaw(const struct self *self, const char *root, const char *volume)

@@ -24,6 +24,7 @@
 #include "sys/probe_net.h"
 #include "sys/publish.h"
 #include "sys/run.h"
+#include "ringctl/drbdadm.h"
 
 /* A file for each volume whose birth was begun on this node. Only for these a file system may be made later. */
 #define BIRTHS "/var/lib/ringlet/births"
@@ -43,17 +44,6 @@ static int failed(struct volume_work *work, const char *reason)
 	return -1;
 }
 
-/* When drbdadm fails it prints its command, with the shared secret in it. That must not get into the journal. */
-static void hide_secret(char *text)
-{
-	static const char word[] = "--shared-secret=";
-	for (char *s = text; (s = strstr(s, word));) {
-		s += strlen(word);
-		for (; *s && !strchr(" \n'\"", *s); s++)
-			*s = '*';
-	}
-}
-
 static int command(struct volume_work *work, const char *const *argv)
 {
 	struct run r = {.argv = argv, .seconds = 120};
@@ -61,7 +51,7 @@ static int command(struct volume_work *work, const char *const *argv)
 	if (result < 0) {
 		/* drbdadm's last line repeats its command; the reason is in the lines before it. */
 		char *text = xasprintf("%s%s%s", r.reason, *r.errors ? "\n" : "", r.errors);
-		hide_secret(text);
+		drbdadm_hide_secret(text);
 		failed(work, text);
 		free(text);
 	} else {
