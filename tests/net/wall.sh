@@ -28,6 +28,7 @@ on() { m=$1; shift; ip netns exec "$prefix-$m" "$@"; }
 at_wall() { ip -n "$wall" "$@"; }
 
 needs_root() {
+	# shellcheck disable=SC2015 # either may fail
 	[ "$(id -u)" = 0 ] && ip netns add "$wall" 2>/dev/null || { echo "wants root, to make network namespaces"; exit 77; }
 }
 
@@ -61,6 +62,7 @@ begin() {
 }
 end() { # a daemon that has died by itself is a failure
 	eval "pid=\$pid_$1"
+	# shellcheck disable=SC2154 # set by eval
 	kill "$pid" || fail "the daemon of $1 died"
 	wait "$pid" 2>/dev/null || :
 	pids=$(echo "$pids " | sed "s/ $pid / /")

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # the files that are sourced with it set these variables
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What can happen to a cluster of three, a function each, behind scenario.sh: it is healthy before and afterwards, r1 has its
 # home on node1 and its copy on node3, and a guest is on each volume. The tables of docs/repair.md, row by row.
@@ -105,6 +105,7 @@ controller_killed() {
 	mend
 }
 has_attribute() { # NODE NAME [VALUE]: by the CIB, from which Pacemaker decides
+	# shellcheck disable=SC2016 # the quotes are those of XPath
 	on node1 "cibadmin --query --xpath \"//node_state[@uname='$1']//nvpair[@name='$2']${3:+[@value='$3']}\""
 }
 has_score() { has_attribute "$1" master-r1-drbd; } # NODE: its half of r1 may be promoted
@@ -113,6 +114,7 @@ has_no_score() { lacks node1 "cibadmin --query --xpath \"//node_state[@uname='$1
 # As a paused virtual machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes
 # for a moment that it still has everything. What it says then is old; nothing may be acknowledged to it. It has Pacemaker forget
 # the others' scores, so any guest may restart.
+# shellcheck disable=SC2034 # judge.sh reads zombie and begun
 frozen() {
 	local zombie=1
 	mark "node1 stands still"
@@ -519,6 +521,7 @@ all_at_once() {
 	for k in 2 3; do until_true 900 "guest$k is back" starts_again guest$k; done
 	r1_guests_restart
 	slack=100000 judge
+	# shellcheck disable=SC2086 # a word for each node
 	where_time_goes $nodes
 	mend
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # the files that are sourced with it set these variables
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Holds what the observer has heard of the guests, as judge.awk sums it up, against a scenario's limits. All seconds are those of
 # the machines' clocks.
@@ -40,6 +40,7 @@ limit_writes() { # SECONDS: for the guests in $dir/judged
 # GUEST SECONDS...: the longest that each may be away; for one that is not named, $slack or else $others. The Debian guest shares
 # the fate and the limit of guest1. Lost numbers, splits, and a guest that writes at two places are never allowed; one that answers
 # at two only with $zombie. A scenario that freezes disks on purpose sets $blocked to the seconds that a write may take.
+# shellcheck disable=SC2120 # scenarios pass them
 judge() {
 	local guest away lost stale twice limit i slowest=$calm_write
 	sum_up "$since" >"$dir/judged"

@@ -97,6 +97,7 @@ stamp_again() { # SED-SCRIPT
 	sed -i -e '/^; again$/d; s/^name .*/&\n; again/' -e "$1" "$conf"
 	rm -rf "$dir/again"
 	"$ringlet" iso "$conf" node1 -o "$dir/again" --add-ssh-key "$dir/id_ed25519.pub" || fail "no other medium"
+	# shellcheck disable=SC2034 # for the caller
 	iso=$(echo "$PWD/$dir"/again/*.iso)
 }
 
@@ -119,6 +120,7 @@ command_line() { # NODE OPTION...: into $argv
 # For machine(). A TPM loses its power together with its machine.
 add_tpm() { # NAME
 	local tpm=tpm-$1
+	# shellcheck disable=SC2015 # either may fail
 	if [ "${process[$tpm]-}" ]; then kill -KILL "${process[$tpm]}" && wait "${process[$tpm]}" || true; fi 2>/dev/null
 	mkdir -p "$dir/$tpm"
 	rm -f "$dir/$tpm/socket"

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # the files that are sourced with it set these variables
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What the failure tests share, behind lib.sh: a finished cluster with its guests, started from layers over the disks that
 # 10-cluster.sh left (nothing of what happens here gets into those), deeds, and a judgement of what was seen from outside.

@@ -32,6 +32,7 @@ install_two() { # SED-SCRIPT
 	for node in $nodes; do machine "$node"; done
 	for node in $nodes; do event "$node" healthy 'done' 1800; done
 	echo "seen: both were healthy $(elapsed) s after power-on"
+	# shellcheck disable=SC2119 # it needs no arguments
 	import_guests
 }
 clean_up() { rm -f "$profile" "$dir"/*.raw "$dir"/*.iso; }
