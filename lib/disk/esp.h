@@ -16,7 +16,8 @@
  * An ESP is open or closed. While it is closed its first sector is zero: no firmware sees a file system, and nothing
  * starts from it. All its content is written while it is closed. One write of one sector opens it, and the ESP keeps a
  * copy of that sector (ESP_COPY). This goes with the marks in a disk's first sector (plan/disk/disk.h): it is closed
- * before the mark says that nothing boots, and opened when all disks are complete.
+ * before the mark says that nothing boots, and opened when all disks are complete. Wiping by libblkid 2.41 would not
+ * close it: that removes only the FAT's magic string, and firmware still starts from it.
  */
 
 #include <stdbool.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Each maker's cards have an object of their own for the same order. NUT's "shutdown.return" is not used: it fails with
- * Eaton's, and APC's would cut the power after 20 s (docs/internals/dependencies.md). The standard UPS-MIB (RFC 1628)
+ * Eaton's, and APC's would cut the power after 20 s (NUT 2.8.1). The standard UPS-MIB (RFC 1628)
  * has no such order: a UPS whose mains return within the minute could stay off for ever.
  */
 #include "sys/ups_cut.h"

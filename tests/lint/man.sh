@@ -58,6 +58,7 @@ for file in docs/man/ringlet.1 "${BIN:-build/san}/ringctl.8"; do
 		grep -E "^ +$tool $command( |$)" "$work/page" >"$work/synopsis" || complain "$file: there is no '$tool $command'"
 		awk -v head="   $tool $command" '/^( {3})?[^ ]/ {in_it = $0 == head; next} in_it' "$work/page" >"$work/section"
 		[ -s "$work/section" ] || complain "$file: there is no section '$tool $command'"
+		[ "$command" != vm ] || continue # a tool for tests, whose section points to its --help
 		cat "$work/synopsis" "$work/section" | options >"$work/told"
 		for option in $(comm -23 "$work/known" "$work/told"); do
 			complain "$file: $tool $command has $option, and the page does not say so"

@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Each folder includes only what the table in docs/development.md allows it.
+# Each folder includes only what rooms.table allows it.
 git ls-files --error-unmatch Makefile >/dev/null 2>&1 || { echo "only a clone has the list of files"; exit 77; }
-table=docs/development.md
+table=tests/lint/rooms.table
 # shellcheck disable=SC2016 # a program of awk's
 git ls-files 'lib/*.[ch]' 'tools/*.[ch]' 'installer/*.[ch]' | while read -r f; do [ -f "$f" ] && echo "$f"; done |
 	xargs awk -v table="$table" '

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A discovery frame has the bytes of docs/reference/formats.md, decodes again, and is refused if any byte differs. */
+/* A discovery frame has the bytes of the picture in hello.c, decodes again, and is refused if any byte differs. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

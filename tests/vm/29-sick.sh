@@ -82,7 +82,7 @@ slow_drain() {
 	slack=$failover judge
 }
 
-# By the commands of ringctl(8), A DAMAGED FILE SYSTEM.
+# By the commands of docs/repair.md, "The file system is damaged".
 xfs_damaged() {
 	local device=/dev/drbd/by-res/r1/0 primary standby
 	mark "the file system of r1 is damaged"

@@ -4,8 +4,7 @@
 
 /*
  * The hello: a frame that a node sends on each of its Ethernet ports, so that the machine at the other end of the cable
- * learns who is there. Here are its encoder and its decoder. The picture of its bytes: hello.c, and
- * docs/reference/formats.md.
+ * learns who is there. Here are its encoder and its decoder. hello.c has the picture of its bytes.
  *
  * A frame is believed only if its HMAC-SHA-256 fits the cluster's key. It also lists what its sender heard. That proves
  * that it is no recording: a neighbour that names our session, and a frame that we sent in the last seconds, hears us
