@@ -85,5 +85,15 @@ grep -qFf plan/root/etc/ssh/ssh_host_ed25519_key.pub c.secrets && ! grep node4 c
 # A release is installed by its own ringlet.
 here 1 apply --release --plan && says 'too old'
 upload_release "$ringlet"
+here 0 apply --release --plan && says 'node3: gets its release'
+# So is that of the small ISO, which yields no media, and is not made if 0.4.0 could not upload it.
+upgrade_iso() { SOURCE_DATE_EPOCH=1 "$project/iso/upgrade" "$1" $base >said 2>&1; }
+truncate -s 3M large.deb
+! upgrade_iso large.deb || fail "the ISO is too large for 0.4.0"
+says 'can upload only'
+upgrade_iso new.deb
+here 1 iso node3 && says 'media need ringlet-base.iso'
+! "$ringlet" iso c.conf -o none --base $base >said 2>&1 || fail "a medium that cannot boot"
+says 'media need ringlet-base.iso'
 here 0 apply --release
 job_is 'done' 'node3: gets its release'

@@ -115,6 +115,8 @@ static int check_base(bool same_release, struct report *report)
 {
 	struct iso_areas areas = {0};
 	int result = iso_areas_find(&areas, "." DESK_BASE, report);
+	if (result == 0 && same_release)
+		result = iso_refuse_upgrade(&areas, NULL, report);
 	if (result == 0 && same_release && strcmp(areas.version, RINGLET_VERSION) != 0)
 		result =
 			(report_error(report, NULL, "the base ISO is of release %s, but this node has " RINGLET_VERSION,

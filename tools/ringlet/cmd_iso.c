@@ -144,6 +144,8 @@ static int check_base(const char **base, struct report *report)
 	*base = iso_base(*base, report);
 	int result = *base ? iso_areas_find(&areas, *base, report) : 1;
 	if (result == 0)
+		result = iso_refuse_upgrade(&areas, *base, report);
+	if (result == 0)
 		check_age(&areas, *base, report);
 	if (*base)
 		iso_areas_free(&areas);

@@ -263,6 +263,13 @@ void iso_areas_free(struct iso_areas *areas)
 	areas->sums = NULL;
 }
 
+int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report)
+{
+	if (!ends_with(areas->version, "-upgrade"))
+		return 0;
+	return refuse(report, path, "this ISO only upgrades running nodes; media need ringlet-base.iso");
+}
+
 #define FILE_LIMIT (256U << 20)
 
 char *iso_file_read(const char *path, const char *name, size_t *length)

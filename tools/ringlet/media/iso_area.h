@@ -48,6 +48,9 @@ const char *iso_base(const char *given, struct report *report);
 int iso_areas_find(struct iso_areas *areas, const char *path, struct report *report);
 void iso_areas_free(struct iso_areas *areas);
 
+/* 0; 1 with a report: it is the ISO of iso/upgrade, of which no medium can be made. */
+int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report);
+
 /* A file of the ISO with a null byte behind it, to be freed; NULL: it is not there, or cannot be read. */
 char *iso_file_read(const char *path, const char *name, size_t *length);
 
