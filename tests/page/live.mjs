@@ -8,6 +8,7 @@ import { browser, says } from './browser.mjs';
 import * as clicks from './clicks.mjs';
 import * as grow from './grow.mjs';
 import * as manage from './manage.mjs';
+import { beginUpgrade } from './released.mjs';
 
 const [program, folder, ...wanted] = process.argv.slice(2);
 const chromium = browser(program, ['--ignore-certificate-errors', '--no-proxy-server']); // curl judges the certificate
@@ -25,6 +26,7 @@ let serving;
 const anna = {
 	name: 'anna',
 	password: 'correct horse battery',
+	key: process.env.ADMIN_KEY, // if she is enrolled already
 	clock: () => shell(`on ${serving} date +%s >"$dir/now"`).then(() => Number(readFileSync(`${folder}/now`, 'utf8'))),
 };
 
@@ -122,6 +124,13 @@ const deeds = {
 		await manage.open(page, 'Last job');
 		await manage.ends(page);
 		await page.shoot(`${folder}/updated.png`);
+	},
+	/* These two are for tests/vm/21-released.sh: in the old page, and in the new one. */
+	begin_upgrade: () => beginUpgrade(page, `${folder}/ringlet-upgrade.iso`),
+	async upgraded() {
+		await manage.open(page, 'Last job');
+		await manage.ends(page);
+		await page.shoot(`${folder}/upgraded.png`);
 	},
 	/* These two follow "backups". */
 	stale: () => shell('old_copy_is_refused'),
