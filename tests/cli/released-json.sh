@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Scripts for release 0.3.0 keep working: ringlet takes its options, and the commands below end and answer as they did then.
+# Scripts for releases 0.3.0 and 0.4.0 keep working: ringlet takes their options, and the commands below end and answer as then.
 # With RECORD=FILE it only writes down what the programs in $BIN answer.
 set -euo pipefail
 tests/needs jq xz qemu-img cibadmin || exit
@@ -17,7 +17,7 @@ ask() { # PROGRAM WORD...
 
 # A new option would first take the shortest abbreviation. --help is read last, and ends the command.
 for form in 's/\[[^]]*\]//g' 's/[][]//g'; do
-	sed "$form" "$old/ringlet.lines" | while read -ra words; do
+	sed "$form" "$old"/../*/ringlet.lines | while read -ra words; do
 		"$ringlet" "${words[@]}" --help >/dev/null || fail "ringlet ${words[*]}"
 	done
 done
@@ -33,7 +33,7 @@ done
 ask ringctl load history --root well
 ask ringctl load history web --root well
 
-# The guest and its snapshot were made by that release.
+# The guest and its snapshot were made by 0.3.0.
 fake_node
 real_cibadmin none
 mv guests.xml cib.xml
@@ -82,10 +82,27 @@ done
 sed -i 's/^keyboard.*/keyboard = fr/' office.conf
 ask ringlet apply office.conf --plan --json --ssh-config none
 
+# A cluster of 0.4.0, whose profile was last changed on a node. So the admin PC's copy is stale.
+rm -r node?
+tar -xJf "$old/../0.4.0/cluster.tar.xz"
+for node in node1 node2 node3; do pretend $node old/$node; done
+fake_here
+ask ringlet here job --root node2
+ends() { # WORD...: of these only the exit status counts
+	local status=0
+	NODE=node2 ringlet "$@" >>errors 2>&1 </dev/null || status=$?
+	jq -cn --arg line "ringlet $*" --argjson status $status '{$line, $status}' >>answers
+}
+ends here check
+ends here continue
+ends here update --release
+ends apply office.conf --plan --ssh-config none
+ends pull office.conf --ssh-config none
+
 [ -z "${RECORD-}" ] || { cp answers "$RECORD" && cat errors; exit; }
 # Keys may be added. Sentences, versions, and what depends on this machine need only keep their type. So do the files and steps
 # of an installation, of which the first stands for all. The id of a new medium is a digest that includes the version.
-jq -nr --slurpfile old "$old/answers.json" --slurpfile new answers '
+jq -nr --slurpfile old <(cat "$old"/../*/answers.json) --slurpfile new answers '
 	def varies($line; $path): (type | IN("object", "array")) or (type == "string" and contains(" ")) or
 		($path[-1] | IN("seconds", "version", "release", "free", "spare_memory", "live")) or
 		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet plan .*\"(files|steps|medium)"));

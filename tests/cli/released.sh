@@ -9,7 +9,7 @@ hasty=yes
 . tests/fake/cluster.sh
 fake_systems
 
-upgrade() { # RELEASE: the three nodes get this one, with one restart each for the settings of SBD
+upgrade() { # RELEASE: the three nodes get this one, with one restart each for the settings of SBD, or for the initramfs
 	echo 'Inst sudo (1.9 Debian)' >state/with
 	"$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
 	rm state/lists.node1 || fail "new packages are fetched by an old list"
@@ -29,7 +29,7 @@ grows() { # one more node gets its medium, and the secrets only get longer
 like_new() { # NODE: into the file "differs", how it differs from a new one
 	plan_of new/office-"$1".iso
 	rm -rf "$1/proc" "$1/run" "$1/var/cache" "$1/var/lib/ringlet" "$1/password"
-	sed -i "s/^version = 0.[13].0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
+	sed -i "s/^version = 0.[134].0$/version = ${release%%+*}/" "$1/etc/ringlet/node.ini" # it names the release that installed it
 	diff -r --no-dereference -x .ringlet "$1" plan/root >differs 2>&1 || :
 }
 
@@ -96,6 +96,32 @@ done
 echo less >state/recommended
 upgrade 0.3.0+20261230.092408.2b5826996b
 grep -q 'install ringlet-node.deb nano$' log || fail "not just the newly recommended package comes along: $(cat log)"
+for node in node1 node2 node3; do
+	like_new $node
+	[ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"
+done
+
+# --- 0.4.0, with encrypted disks, an administrator, and a history of the profile ---------------------------------------
+
+rm -rf node? new office* cib.xml
+tar -xJf "$old/../0.4.0/cluster.tar.xz"
+cp office.secrets before
+for node in node1 node2 node3; do
+	pretend $node old/$node
+	printf 'installed 0.4.0' >state/release.$node
+done
+# The UUID tells the initramfs where the TPM has the key.
+kept() { grep -o 'ringlet.luks=[^ ]*' node?/etc/ringlet/grub.cfg && cat node?/etc/ringlet/disk.key node?/etc/ringlet/login/admins node?/root/.ringlet/history.json; }
+kept >kept.before
+! "$ringlet" apply office.conf --ssh-config none >said 2>&1 || fail "a stale copy is applied"
+if ! grep -q 'Europe/Paris' said || grep -q keyboard said; then fail "not just the change since office.base is named: $(cat said)"; fi
+"$ringlet" pull office.conf --ssh-config none >said 2>&1 || fail "pull: $(cat said)"
+"$ringlet" iso office.conf -o new --base base.iso >said 2>&1 || fail "profile and secrets: $(cat said)"
+echo hook >state/initramfs
+upgrade 0.4.0
+rm state/initramfs
+cmp before office.secrets || fail "the secrets were changed"
+kept | diff kept.before - || fail "the disks' key, the login or the history has changed"
 for node in node1 node2 node3; do
 	like_new $node
 	[ ! -s differs ] || fail "$node is not like a new one: $(cat differs)"

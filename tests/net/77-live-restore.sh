@@ -3,7 +3,7 @@
 # Live restores, with the libvirt, QEMU and restic of the nodes. Arguments: its functions.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
-bring_more() { cc -O2 -D_GNU_SOURCE -o "$1/bin/fill-model" tests/net/fill-model.c -lnbd; }
+bring_more() { cc -O2 -D_GNU_SOURCE -o "$1/bin/fill-model" tests/net/fill-model.c -lnbd && cp -r tests/released/0.4.0 "$1/released"; }
 . "$(dirname "$0")/fill-node"
 
 # A thin disk with 24 pieces of data. It has holes between and within them, and its last piece is short.
@@ -170,7 +170,26 @@ recovery() {
 	cmp stored "$disk"
 }
 
-[ $# -gt 0 ] || set -- by_chance guest_runs damaged outages room recovery
+# The pieces that release 0.4.0 has stored come back, plainly and live. Its repository replaces ours, so this is last.
+released() {
+	local live
+	lose web && nas stop
+	rm -rf /srv/nas/* /run/cache
+	cp -r released/backup/. /srv/nas
+	nas off
+	for live in '' --live; do
+		lose web
+		touch /run/ringlet/parting-r1
+		ringctl restore web $live >said
+		rm /run/ringlet/parting-r1
+		[ -e "$disk${live:+.filling}" ] || fail "restore $live: $(cat said)"
+		systemctl start ringlet-fill@r1.service
+		await "web is complete" is_complete web
+		(cd $guests/web && sha256sum --quiet -c /t/released/disks.sha256) || fail "restore $live: other disks came back"
+	done
+}
+
+[ $# -gt 0 ] || set -- by_chance guest_runs damaged outages room recovery released
 for step; do
 	echo "$step"
 	"$step"

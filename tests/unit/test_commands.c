@@ -95,20 +95,27 @@ static void expect_spellings(const char *command, const char *recorded)
 	}
 }
 
-static void test_recorded_lines(void **unused)
+static void expect_recorded(const char *path)
 {
-	(void)unused;
-	char *text = read_file("tests/released/0.3.0/ringctl.lines", NULL, 1 << 20), *rest = text;
+	char *text = read_file(path, NULL, 1 << 20), *rest = text;
 	assert_non_null(text);
 	for (char *line; (line = strsep(&rest, "\n")) && *line;) {
 		char *options = strstr(line, " --");
 		if (options)
 			*options++ = '\0';
-		assert_int_equal(parse(line), -1);
+		if (parse(line) != -1)
+			fail_msg("ringctl %s is no longer accepted", line);
 		while (options)
 			expect_spellings(line, strsep(&options, " "));
 	}
 	free(text);
+}
+
+static void test_recorded_lines(void **unused)
+{
+	(void)unused;
+	expect_recorded("tests/released/0.3.0/ringctl.lines");
+	expect_recorded("tests/released/0.4.0/ringctl.lines");
 }
 
 static void test_audit(void **unused)
