@@ -92,12 +92,10 @@ static void judge_apart(struct volume_verdict *v, const struct volume_facts *f)
 		    "%s and its replica on %s hold different changes (split brain), or that replica is too small",
 		    f->name, f->peer);
 		hint(v,
-		     "to see which, run on both nodes: journalctl -k -g drbd; to end a split brain, choose the replica "
-		     "to "
-		     "give up, which must be secondary (see Repair in the manual), and run there: drbdadm disconnect "
-		     "%s; "
-		     "drbdadm connect --discard-my-data %s; then on the other node, if it is StandAlone: drbdadm "
-		     "connect %s",
+		     "to see which, run on both nodes: journalctl -k -g drbd; to end a split brain, "
+		     "choose the replica to give up, which must be secondary (see Repair in the manual), "
+		     "and run there: drbdadm disconnect %s; drbdadm connect --discard-my-data %s; "
+		     "then on the other node, if it is StandAlone: drbdadm connect %s",
 		     f->name, f->name, f->name);
 	} else if (f->drbd.connection == DRBD_STANDALONE && f->newborn == 0) {
 		say(v, VOLUME_REFUSE, "%s is incomplete both here and on %s: no good replica is known", f->name,

@@ -3,14 +3,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/argv.h"
 #include "base/program.h"
 #include "base/read_file.h"
+#include "base/url.h"
 #include "plan/node/files_proxy.h"
 #include "ringctl/caller.h"
 #include "row.h"
 #include "sys/place_reach.h"
-#include "base/url.h"
-#include "base/argv.h"
 
 /* Units, the web interface and ssh start with no such variables, and curl and restic look for nothing else. */
 static void export_proxy(void)

@@ -18,12 +18,12 @@
 #include "plan/disk/node_ids.h"
 #include "replica.h"
 #include "ringctl/commands.h"
+#include "ringctl/drbdadm.h"
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/fault.h"
 #include "sys/probe_md.h"
 #include "sys/run.h"
-#include "ringctl/drbdadm.h"
 
 #define LOOK 20		 /* seconds between two looks at md's lists */
 #define RESTING 10	 /* times as long as a look took, if that is more: a dying disk fills its list */
