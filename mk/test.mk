@@ -3,7 +3,7 @@
 # make check: all tests without machines, under the sanitizers. It needs no root and installs nothing.
 # make test-vm: real boots. Three nodes install themselves, and one crashes.
 # make ci: all three, the linters, the tests of network and media, and a few more scenarios.
-# make drill [PART=N | ONLY='NAME...']: the scenarios of tests/vm/scenarios, which it keeps up to date.
+# make drill [SET=all|release] [PART=N] [ONLY='NAME...']: the core of tests/vm/scenarios, which it keeps up to date.
 
 # First what takes longest, for at the end nobody works alone.
 CLI := $(patsubst %,tests/cli/%.sh,demo page backup apply apply-secrets pacemaker ringctl-guest guest-visit-faults apply-ring)
@@ -67,7 +67,7 @@ ci:
 
 # What has passed is recorded once, at the end, also after a failure or Ctrl-C.
 drill: machines
-	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(if $(PART),part $(PART),all))) && \
+	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(or $(SET),core) $(PART))) && \
 		trap 'tests/vm/table record build/drill.log' EXIT && trap 'exit 130' INT TERM && \
 		LIMIT=14400 tests/run build/drill.log $$chosen
 

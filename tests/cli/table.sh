@@ -5,17 +5,17 @@ set -eu
 command -v git >/dev/null || { echo "git is not installed"; exit 77; }
 fail() { echo "FAIL: $*"; exit 1; }
 
-while read -r name minutes _ test folders; do
-	[[ ${minutes#"~"} -le 20 || $folders =~ \+(upgrade|long) ]] || fail "$name is too long for CI to choose; split it"
+while read -r name _ _ test folders; do
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
-	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|upgrade|long|release)$ ]] || fail "$name: there is no $folder"; done
+	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|core|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != [12]*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		[[ $part = [0-9].* ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
+		[[ $part = [0-9].* || $part = release ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
 			fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
 for file in tests/vm/[0-9]*.sh; do grep -qF " ${file##*/}" tests/vm/scenarios || fail "$file is in no scenario"; done
+[ "$(tests/vm/table minutes core)" -le 240 ] || fail "the core takes $(tests/vm/table minutes core) minutes, more than four hours"
 
 table=$PWD/tests/vm/table
 work=$(mktemp -d)
@@ -30,12 +30,12 @@ commit first
 c=$(git rev-parse --short=7 HEAD)
 cat >tests/vm/scenarios <<END
 # a comment
-installed 10 $c 10-a.sh +always ha
+installed 10 $c 10-a.sh +core +always ha
 killed 8 $c 16-b.sh:killed +saved ring
-ring 8 $c 12-c.sh +saved ring
+ring 8 $c 12-c.sh +core +saved ha
 new ~12 - 16-b.sh:new +saved ha
 long 50 $c 20-d.sh ha
-oldest 90 $c 21-d.sh +upgrade +release ha
+oldest 9 $c 21-d.sh +release ha
 usb 6 $c 30-e.sh ring
 part-of-usb 2 $c 30-e.sh:part +ci ha
 END
@@ -47,17 +47,20 @@ chooses() { # WANTED ARGUMENT...
 	[ "$said" = "$1" ] || fail "table ${*:2}: $said"
 }
 chooses '--jobs 1 10-a.sh 16-b.sh:killed --jobs 2' only killed
-chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new --jobs 2' part 1
-chooses '--jobs 1 20-d.sh --jobs 2 30-e.sh' part 2
+chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new --jobs 2' all 1
+chooses '--jobs 1 20-d.sh --jobs 2 30-e.sh' all 2
 chooses '--jobs 1 10-a.sh 16-b.sh:killed 12-c.sh 16-b.sh:new 20-d.sh --jobs 2 30-e.sh' all
-chooses 91 minutes
-for turn in {1..8}; do # of the rows for ha only this one may be chosen, however long it is
-	chooses '--jobs 1 --if-left=6300 20-d.sh --jobs 2 --if-left=1020 30-e.sh:part 30-e.sh' ci
+chooses '--jobs 1 10-a.sh 12-c.sh --jobs 2' core
+chooses '--jobs 1 21-d.sh --jobs 2' release
+chooses 91 minutes all
+chooses 18 minutes core
+for turn in {1..8}; do # of the rows for ha only this one may be chosen
+	chooses '--jobs 1 --if-left=1260 12-c.sh --jobs 2 --if-left=1020 30-e.sh:part 30-e.sh' ci
 	echo "$turn" >ha && commit "$turn"
 done
 touch saved/saved.json
 chooses '--jobs 1 16-b.sh:killed 21-d.sh --jobs 2' only killed oldest
-for wrong in 'part 3' 'only killed nothing' nothing; do
+for wrong in 'all 3' 'minutes nothing' 'only killed nothing' nothing; do
 	# shellcheck disable=SC2086 # several words
 	"$table" $wrong >/dev/null 2>said && fail "table $wrong is accepted"
 	[ -s said ] || fail "table $wrong does not say why"
@@ -68,7 +71,7 @@ echo 'commit abcdef0' >log
 printf '=== tests/vm/%s: exit status %s after %s s\n' 16-b.sh:new 0 1201 16-b.sh:killed 0 2400 20-d.sh 0 61 12-c.sh 1 9 >>log
 "$table" record log
 has 'new +21  abcdef0  16-b.sh:new +\+saved ha$'
-has 'killed +9  abcdef0 ' # on a slow host
+has 'killed +40  abcdef0 '
 has 'long +2  abcdef0 '
 has "ring 8 $c "
 

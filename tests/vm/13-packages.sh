@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The packages of make deb make a cluster: a fresh Debian without the source installs them, with the QEMU that they recommend.
 # There a user who is not root runs the demo in an empty folder, and logs in to a node.
+# With the argument "release", the packages and their medium are those of make release.
+target=${1-deb}
 dir=build/packages
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 needs mmdebstrap
 rm -rf "$dir"
 mkdir -p "$dir"
-env -u MAKEFLAGS -u MFLAGS make -s deb >"$dir/said" 2>&1 || fail "make deb: $(cat "$dir/said")"
+env -u MAKEFLAGS -u MFLAGS make -s "$target" >"$dir/said" 2>&1 || fail "make $target: $(cat "$dir/said")"
 
 cat >"$dir/try" <<'END'
 set -eu
@@ -21,7 +23,7 @@ END
 # shellcheck disable=SC1091
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
 # shellcheck disable=SC2016 # the hook's shell expands it
-mmdebstrap --quiet --variant=apt --format=null --customize-hook="copy-in $(echo build/deb/ringlet{,-media}_*.deb) $dir/try /tmp" \
+mmdebstrap --quiet --variant=apt --format=null --customize-hook="copy-in $(echo build/"$target"/ringlet{,-media}_*.deb) $dir/try /tmp" \
 	--customize-hook='chroot "$1" sh -ec "apt-get install -qq --no-install-recommends /tmp/*.deb qemu-system-x86 >/dev/null
 		useradd -m admin; su - admin -c \"sh /tmp/try\""' \
 	--customize-hook="copy-out /home/admin/demo/result.json /home/admin/status $dir" "$release" /dev/null ||

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Two nodes with a quorum device: Debian's corosync-qnetd stands beside them. A node that dies is reset by its watchdog, or was off
 # anyway, and the other one goes on with the device's vote, also if Pacemaker's controller was killed there before; so does one of
-# two that lose each other. The device may be away.
+# two that lose each other. The device may be away. node1 starts by BIOS, node2 by UEFI with Secure Boot.
 dir=build/two-quorum
 # shellcheck source=two.sh
 . "$(dirname "$0")/two.sh"
@@ -67,7 +67,9 @@ one_has_all() {
 	return 1
 }
 
+hardware_of[node2]='--firmware secure'
 install_with_device
+on node2 "grep -F '[integrity]' /sys/kernel/security/lockdown" || fail "the kernel of node2 is not locked down"
 [ $# -gt 0 ] || set -- controller_killed killed device_away upgraded both_alone
 play "$@"
 clean_up
