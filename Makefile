@@ -100,7 +100,7 @@ $(B)/ringctl: $(SRC_ringctl:%.c=$(B)/%.o) $(B)/libdisk.a $(B)/libringlet.a
 $(B)/ringlet-installer: $(SRC_installer:%.c=$(B)/%.o) $(B)/libdisk.a $(B)/libringlet.a
 	$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LIBS_installer)
 
-include mk/iso.mk mk/lab.mk mk/deb.mk mk/stamp.mk mk/check.mk mk/fuzz.mk mk/test.mk mk/demo.mk mk/page.mk mk/release.mk
+include mk/iso.mk mk/lab.mk mk/deb.mk mk/stamp.mk mk/check.mk mk/fuzz.mk mk/test.mk mk/coverage.mk mk/demo.mk mk/page.mk mk/release.mk
 
 clean:
 	rm -rf build iso/out
