@@ -452,7 +452,8 @@ static void decide(const struct world *now, int node)
 
 	look(&w, node, h);
 	struct fence_peer_verdict v = judge(&w, node, h);
-	event = fence_peer_step_name(v.step);
+	static const char *const steps[] = {"wait", "ask", "claim", "end"};
+	event = steps[v.step];
 	if (v.step == FENCE_PEER_WAIT) {
 		h->joined = h->known = FACT_UNKNOWN;
 		h->peer = PEER_UNKNOWN;

@@ -97,7 +97,7 @@ static void every_row(void **state)
 		struct fence_peer_verdict v;
 		fence_peer_judge(&v, &f);
 		if (v.step != row->step || v.status != row->status || strcmp(v.text, row->text) != 0)
-			fail_msg("%s: %s %d \"%s\"", row->story, fence_peer_step_name(v.step), v.status, v.text);
+			fail_msg("%s: step %d, status %d, \"%s\"", row->story, v.step, v.status, v.text);
 		f.connected = true;
 		fence_peer_judge(&v, &f);
 		if (v.step != FENCE_PEER_END || v.status != FENCE_PEER_FAILED)

@@ -192,7 +192,6 @@ static void words(void **state)
 	assert_string_equal(existing_name(EXISTING_ERASE), "erase");
 	assert_string_equal(level_name(LEVEL_SINGLE), "single");
 	assert_string_equal(level_name(LEVEL_RAID5), "raid5");
-	assert_string_equal(standby_name(STANDBY_NEXT), "next");
 	assert_string_equal(return_rule_name(RETURN_AUTO), "auto");
 }
 

@@ -177,8 +177,7 @@ static void every_row(void **state)
 		facts_of(&facts, &rows[i]);
 		volume_judge(&verdict, &facts);
 		if (verdict.step != rows[i].step)
-			fail_msg("%s: %s, not %s", rows[i].story, volume_step_name(verdict.step),
-				 volume_step_name(rows[i].step));
+			fail_msg("%s: step %d, not %d", rows[i].story, verdict.step, rows[i].step);
 		if (strcmp(verdict.text, rows[i].text) != 0)
 			fail_msg("%s:\n  \"%s\"\n  \"%s\"", rows[i].story, verdict.text, rows[i].text);
 		if (verdict.step == VOLUME_REFUSE && !*verdict.hint)
@@ -233,7 +232,7 @@ static void every_content(void **state)
 		facts.drbd.role = row->role;
 		volume_judge_content(&verdict, &facts);
 		if (verdict.step != row->step || strcmp(verdict.text, row->text) != 0)
-			fail_msg("%s: %s, \"%s\"", row->story, volume_step_name(verdict.step), verdict.text);
+			fail_msg("%s: step %d, \"%s\"", row->story, verdict.step, verdict.text);
 		if (verdict.step == VOLUME_REFUSE && !*verdict.hint)
 			fail_msg("%s: a refusal without a hint", row->story);
 	}

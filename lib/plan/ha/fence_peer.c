@@ -9,12 +9,6 @@
 #include "plan/ha/ha_names.h"
 #include "plan/ha/health.h"
 
-const char *fence_peer_step_name(enum fence_peer_step step)
-{
-	static const char *const names[] = {"wait", "ask", "claim", "end"};
-	return names[step];
-}
-
 __attribute__((format(printf, 4, 5))) static void say(struct fence_peer_verdict *v, enum fence_peer_step step,
 						      int status, const char *format, ...)
 {

@@ -96,6 +96,4 @@ bool fence_peer_is_frozen(const struct drbd_state *drbd);
 /* The constraint, as XML: none but that node may be promoted for the volume. For the caller to free. */
 char *fence_peer_constraint(const char *volume, const char *node);
 
-const char *fence_peer_step_name(enum fence_peer_step step); /* "wait", "ask", ... */
-
 #endif

@@ -58,12 +58,6 @@ const char *drbd_role_name(enum drbd_role role)
 	return role < DRBD_ROLES ? names[role] : "?";
 }
 
-const char *volume_step_name(enum volume_step step)
-{
-	static const char *const names[] = {"rest", "wait", "look", "declare", "mkfs", "refuse"};
-	return names[step];
-}
-
 __attribute__((format(printf, 3, 4))) static void say(struct volume_verdict *v, enum volume_step step,
 						      const char *format, ...)
 {

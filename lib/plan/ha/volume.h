@@ -164,6 +164,4 @@ bool volume_may_grow(const struct drbd_state *drbd, bool mounted, uint64_t size,
  */
 void volume_judge_content(struct volume_verdict *verdict, const struct volume_facts *facts);
 
-const char *volume_step_name(enum volume_step step); /* "rest", "wait", ... */
-
 #endif

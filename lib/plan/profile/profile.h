@@ -318,9 +318,8 @@ const char *existing_name(enum existing existing);	   /* "refuse", "own", "erase
 const char *level_name(enum level level);		   /* "raid10" ..., "single" */
 const char *layout_name(enum layout layout);		   /* "near", "far", "offset" */
 const char *mirror_across_name(enum mirror_across across); /* "none", "controller", "group" */
-const char *standby_name(enum standby standby);
-const char *return_rule_name(enum return_rule rule); /* "manual", "auto" */
-const char *match_kind_name(enum match_kind kind);   /* "serial", "uuid", "mac" */
-const char *ups_driver_name(enum ups_driver driver); /* as NUT calls it */
+const char *return_rule_name(enum return_rule rule);	   /* "manual", "auto" */
+const char *match_kind_name(enum match_kind kind);	   /* "serial", "uuid", "mac" */
+const char *ups_driver_name(enum ups_driver driver);	   /* as NUT calls it */
 
 #endif

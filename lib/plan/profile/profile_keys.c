@@ -211,11 +211,6 @@ const char *mirror_across_name(enum mirror_across across)
 	return mirror_acrosses[across];
 }
 
-const char *standby_name(enum standby standby)
-{
-	return standbys[standby];
-}
-
 const char *return_rule_name(enum return_rule rule)
 {
 	return returns[rule];
