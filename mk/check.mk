@@ -77,8 +77,8 @@ LIBS_test_reconcile := $(LIBS_XML)
 $(B)/unit/test_scan: $(B)/tools/ringctl/backup/scan.o
 $(B)/unit/test_visit: $(B)/tools/ringctl/agent/visitor.o
 LIBS_test_visit := $(LIBS_XML)
-$(B)/unit/test_commands: $(filter-out %/main.o,$(SRC_ringctl:%.c=$(B)/%.o)) $(B)/libdisk.a
-LIBS_test_commands := $(LIBS_ringctl)
+$(B)/unit/test_commands $(B)/unit/test_join: $(filter-out %/main.o,$(SRC_ringctl:%.c=$(B)/%.o)) $(B)/libdisk.a
+$(foreach unit,commands join,$(eval LIBS_test_$(unit) := $(LIBS_ringctl)))
 $(B)/unit/test_passage: $(patsubst %,$(B)/tools/ringctl/%.o,switchover/switchover_passage switchover/switchover_look node_run self)
 LIBS_test_passage := $(LIBS_XML)
 $(B)/unit/test_replica: $(patsubst %,$(B)/tools/ringctl/monitor/%.o,replica lost rescue) $(B)/tests/cli/hasty_clock.o

@@ -13,6 +13,12 @@ qemu_runs() { # TREE GUEST [PID]; by default a number that no process has
 	folder_for "$1/proc/${3-4194305}/cmdline" && printf 'qemu\0guest=%s,debug-threads=on\0' "$2" >>"$1/proc/${3-4194305}/cmdline"
 }
 
+captured_id() { # CLUSTER-ID/NODE/NAME: docs/reference/formats.md, Ids
+	h=$(printf %s "$1" | sha256sum)
+	variant=$(printf '%x' $((0x8 | 0x$(echo "$h" | cut -c 17) & 3)))
+	echo "$(echo "$h" | cut -c 1-8)-$(echo "$h" | cut -c 9-12)-8$(echo "$h" | cut -c 14-16)-$variant$(echo "$h" | cut -c 18-20)-$(echo "$h" | cut -c 21-32)"
+}
+
 captured_proofs() { # TREE: all three nodes have just proven themselves. Node K has line K + 1, for sed
 	folder_for "$1/run/ringlet/proofs"
 	{

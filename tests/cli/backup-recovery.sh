@@ -168,9 +168,38 @@ ransomware() {
 	[[ $(count db) = 1 && -z $(noted unusual-db) ]] || fail "backups do not expire again"
 }
 
+# node2 has r2 in use, and chooses the backup again by what it is told.
+other_node() {
+	local there=node2/srv/r2/guests
+	key 'copy-to = /run/far'
+	mkdir -p $there node2/etc
+	cp -r /etc/ringlet node2/etc/
+	sed -i 's/^index = 1/index = 2/; s/node1/node2/' node2/etc/ringlet/node.ini
+	line node2/proc/self/mounts '/dev/drbd0 /srv/r2 ext4 rw 0 0'
+	line root/proc/drbd $'version: 8.4.11\n 1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----'
+	on_ssh <<-'END'
+		case $line in
+		*domcapabilities*) exec virsh ;;
+		*'ringctl restore'*) eval "exec \"\$RINGCTL\" ${line#*ringctl } --root $FAKE/$NODE" ;;
+		esac
+		exit 255
+	END
+	store r2/db -3
+	store r2/db -2
+	at=/run/far store r2/db -1
+	store r2/old -20
+	restores 0 'old is back .* switched off' --all
+	restores 0 'then is back' db --as 'then' --at "$(day -3) 02:00"
+	[ "$(cat $there/{db,then,old}/day | xargs)" = '-1 -3 -20' ] || fail "r2 has $(grep '' $there/*/day)"
+	grep -q 'autostart = no' $there/old/guest.conf || fail "an old guest would start"
+	restores 0 'db is back' db --replace
+	[ "$(cat $there/db/day)" = -2 ] || fail "db is not replaced"
+	rm root/proc/drbd
+}
+
 [ $# -gt 0 ] ||
 	set -- damaged_list empty one_server late_destination former_owner damaged_destination moved wrong_clock \
-		as_of_a_date ransomware
+		as_of_a_date ransomware other_node
 for step; do
 	echo "$step"
 	anew

@@ -7,11 +7,7 @@ smartd_hook=$(realpath node/tree/etc/smartmontools/run.d/ringlet)
 . tests/fake/cluster.sh
 
 cluster=00000000-0000-4000-8000-000000000001
-uuid() { # NAME: docs/reference/formats.md, Ids
-	h=$(printf '%s/node1/%s' $cluster "$1" | sha256sum)
-	variant=$(printf '%x' $((0x8 | 0x$(echo "$h" | cut -c 17) & 3)))
-	echo "$(echo "$h" | cut -c 1-8)-$(echo "$h" | cut -c 9-12)-8$(echo "$h" | cut -c 14-16)-$variant$(echo "$h" | cut -c 18-20)-$(echo "$h" | cut -c 21-32)"
-}
+uuid() { captured_id "$cluster/node1/$1"; }
 boot=$(uuid array/boot) root=$(uuid array/root) own=$(uuid array/own) copy=$(uuid array/copy)
 
 # A disk as sysfs shows it, and as it was looked into.
