@@ -2,7 +2,7 @@
 // The first of two nodes, before the second is installed.
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { media } from './media.js';
+import { link } from './layout.js';
 import { begin } from './tasks.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
@@ -55,6 +55,6 @@ function startAlone(cluster) {
 
 /** The next step, if the finding is about being alone. @param {StatusFinding} f @param {Cluster} cluster */
 export function aloneButton(f, cluster) {
-	if (f.code === 'not-mirrored') return button(`Make a medium for ${f.subject} …`, () => media(cluster), { class: 'small' });
+	if (f.code === 'not-mirrored') return link(`Make a medium for ${f.subject}`, ['settings', 'media-and-releases'], { class: 'button small' });
 	return f.remedy?.[1] === 'start-alone' && button(`Start without ${cluster.nodes[1].name} …`, () => startAlone(cluster), { class: 'small' });
 }

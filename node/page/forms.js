@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Forms that change the profile, and an editor for all of it. What was typed outlives a visit to another page.
-import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
 import { hereData, jobState, said } from './job.js';
 import { card, empty, select } from './layout.js';
@@ -9,7 +8,7 @@ import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
 import { query, redraw } from './router.js';
 
 /**
- * @typedef {import('./dialog.js').Dialog} Dialog @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./router.js').Page} Page
+ * @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./router.js').Page} Page
  * @typedef {(key: string, saved?: boolean) => string} Values what the form shows; saved: what the profile has
  * @typedef {object} Row
  * @property {string} key
@@ -31,18 +30,6 @@ import { query, redraw } from './router.js';
  */
 
 const FILE_KIB = 64;
-
-/** A dialog that needs the profile. @param {string} title @param {boolean} wide @param {(was: string, frame: Dialog) => import('./dom.js').Child[]} view */
-export async function withProfile(title, wide, view) {
-	/** @type {(frame: Dialog) => import('./dom.js').Child[]} */
-	let content = () => [said(null)];
-	const self = dialog(title, frame => content(frame), { wide, tall: true });
-	content = await readProfile().then(
-		was => (/** @type {Dialog} */ frame) => view(was, frame),
-		error => () => [h('p', { class: 'error', role: 'alert' }, error.message)],
-	);
-	self.draw();
-}
 
 /** A page that needs the profile. @param {(was: string, cluster: Cluster) => HTMLElement} view @returns {Page} */
 export const profilePage = view => () => {

@@ -2,8 +2,11 @@
 // What `ringlet here` does to the whole cluster: first its plan, then the job, which every node can show.
 import { dialog } from './dialog.js';
 import { button, h } from './dom.js';
+import { card, empty, link } from './layout.js';
 import { pause } from './look.js';
 import { run } from './ringctl.js';
+import { href, navigate, redraw } from './router.js';
+import { moment } from './words.js';
 
 /** @typedef {{command: string, by: string, time: number, driver: string, state: string, log: string, joins?: string, report?: string | null}} Job */
 
@@ -12,12 +15,14 @@ const RUNNING = 4000,
 	QUIET = 30000;
 /** @type {Record<string, string>} */
 const NAMES = { apply: 'The change', update: 'The update', rehearse: 'The rehearsal' };
+const TAB = ['settings', 'last-job'];
 
 /** @type {Job | null} */
 let job = null;
 let wake = () => {},
 	looks = 0,
-	shown = 0;
+	shown = 0,
+	placeholder = 'Loading …';
 
 /** Secrets go by standard input. @param {string[]} words @param {object} [change] */
 export const here = (words, change) =>
@@ -58,14 +63,15 @@ export async function showAnswer(title, asked) {
 
 async function look() {
 	const mine = ++looks;
-	const { status, out } = await run(null, ['ringlet', 'here', 'job']);
+	const { status, out, err } = await run(null, ['ringlet', 'here', 'job']);
+	placeholder = status === 0 ? 'There is no job to show.' : err || 'The node does not answer.';
 	if (status === 0 && mine > shown) [shown, job] = [mine, JSON.parse(out || 'null')];
 }
 
 /** @param {() => void} changed */
 export async function followJob(changed) {
 	for (;;) {
-		if (!document.hidden) await look();
+		if (!document.hidden || !looks) await look();
 		changed();
 		await new Promise(go => {
 			wake = () => go(null);
@@ -88,19 +94,20 @@ export async function beginJob(words, change) {
 const headline = j =>
 	`${j.joins ? `Adding ${j.joins}` : NAMES[j.command]} ${{ running: `runs on ${j.driver}`, done: 'is done', failed: 'has failed', silent: `has stopped: ${j.driver} has gone silent` }[j.state] ?? 'has stopped'}`;
 
-export function showJob() {
+/** @type {import('./router.js').Page} */
+export function jobPage() {
 	/** @type {import('./ringctl.js').Answer | null | undefined} */
 	let answer;
 	const act = (/** @type {string} */ word) => async () => {
 		answer = null;
-		self.draw();
+		redraw();
 		answer = await beginJob([word]);
-		if (!job && !answer) self.close();
+		redraw();
 	};
 	const view = (/** @type {Job} */ j) => [
-		h('h3', { role: 'status' }, headline(j)),
-		h('p', { class: 'quiet' }, `Begun by ${j.by}, ${new Date(j.time * 1000).toLocaleString()}.`, j.state === 'running' && ' It goes on if you close this page, or if this node restarts.'),
+		h('p', { class: 'quiet' }, `Begun by ${j.by}, ${moment(j.time)}.`, j.state === 'running' && ' It goes on if you close this page, or if this node restarts.'),
 		j.log && h('div', { class: 'log' }, h('pre', { class: 'words' }, j.log)),
+		answer !== undefined && said(answer),
 		h(
 			'footer',
 			{},
@@ -109,14 +116,15 @@ export function showJob() {
 			['stopped', 'silent'].includes(j.state) && button('Continue', act('continue'), { class: 'main', disabled: answer === null }),
 		),
 	];
-	const self = dialog('Last job', () => [...(job ? view(job) : [h('p', {}, 'There is none.')]), answer !== undefined && said(answer)], { wide: true, tall: true });
+	wake();
+	return () => [job ? card(h('span', { role: 'status' }, headline(job)), view(job)) : card(null, empty(placeholder))];
 }
 
 /** Changes whenever a job may have changed the profile. */
 export const jobState = () => `${job?.time} ${job?.state}`;
 
 export const jobLine = () =>
-	job && job.state !== 'done' && h('p', { class: 'job', 'data-key': 'job' }, headline(job), button('Show the job', showJob, { class: 'small' }));
+	job && job.state !== 'done' && location.hash !== href(...TAB) && h('p', { class: 'job', 'data-key': 'job' }, headline(job), link('Show the job', TAB, { class: 'button small' }));
 
 /**
  * Shows the plan, and begins the job if the person agrees.
@@ -144,7 +152,7 @@ export function propose(title, go, words, change) {
 			await look();
 			wake();
 			self.close();
-			showJob();
+			navigate(...TAB);
 		}
 		const force = () => all.push('--force') && ask('--plan');
 		const view = (/** @type {import('./dialog.js').Dialog} */ frame) => [

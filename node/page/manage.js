@@ -6,10 +6,10 @@ import { allOff } from './deeds.js';
 import { button, h } from './dom.js';
 import { fencingForm } from './fencing.js';
 import { editorPage } from './forms.js';
-import { hereData, propose, save, showAnswer, showJob } from './job.js';
-import { card, pageHeader, tabs } from './layout.js';
+import { hereData, jobPage, propose, save, showAnswer } from './job.js';
+import { card, link, pageHeader, tabs } from './layout.js';
 import { help } from './manual.js';
-import { media } from './media.js';
+import { mediaPage } from './media.js';
 import { alarmForm, backupForm, networksForm, upsForm } from './sections.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
@@ -32,7 +32,7 @@ const general = cluster => [
 		'operate.md#install-updates',
 		'Each node restarts in turn, and its guests migrate. A new release of Ringlet comes from its base ISO.',
 		button('Install updates …', () => propose('Install updates', 'Install', ['update'])),
-		button('Media and releases …', () => media(cluster)),
+		link('Install a release', ['settings', 'media-and-releases'], { class: 'button' }),
 	),
 	topic(
 		'Profile and secrets',
@@ -59,10 +59,12 @@ const TABS = {
 	UPS: upsForm,
 	Administrators: adminsPage,
 	Profile: editorPage(),
+	'Media and releases': mediaPage,
+	'Last job': jobPage,
 };
 
 /** @type {import('./router.js').Page} */
 export function settingsPage(signal) {
 	const body = tabs(['settings'], signal, TABS);
-	return cluster => [pageHeader('Settings', null, button('Last job', showJob)), h('div', { class: 'narrow' }, body(cluster))];
+	return cluster => [pageHeader('Settings'), h('div', { class: 'narrow' }, body(cluster))];
 }

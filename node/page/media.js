@@ -2,11 +2,16 @@
 // What this node makes of a base ISO: the medium for a server, and a new release for the cluster.
 import { dialog } from './dialog.js';
 import { button, field, h, typed } from './dom.js';
-import { fileButton, profileField, withProfile } from './forms.js';
-import { uploadAs } from './uploads.js';
+import { fileButton, profileField, profilePage } from './forms.js';
+import { uploadAs, uploads } from './uploads.js';
 import { hereData, propose, said, save } from './job.js';
+import { card } from './layout.js';
+import { help } from './manual.js';
 import { valuesOf, withValues } from './profile.js';
 import { run, there } from './ringctl.js';
+import { query, redraw } from './router.js';
+
+/** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./ringctl.js').Answer} Answer */
 
 /* As in tools/ringlet/here/desk.h. */
 const CACHE = '/var/cache/ringlet',
@@ -15,10 +20,19 @@ const CACHE = '/var/cache/ringlet',
 
 /** The values of `existing` in [disks]. The profile's own is not preset: an old "erase" easily stays there. */
 const EXISTING = {
-	refuse: 'Install on blank disks; ask at the console if they are used',
-	own: "Reinstall the system, and keep this node's data",
+	refuse: 'Install; ask before erasing used disks',
+	own: 'Reinstall the system, and keep the data',
 	erase: 'Erase used disks without asking',
 };
+
+/* These outlive a visit to another page. */
+const form = { node: '', existing: 'refuse' };
+/** The profile for this medium, once it is edited. @type {{was: string, profile: string} | undefined} */
+let draft;
+/** @type {{base?: Answer, medium?: Answer}} */
+const answers = {};
+let making = false,
+	baseChanges = 0;
 
 /** @param {string} profile */
 const existingIn = profile => valuesOf(profile, 'disks', 'existing')[0]?.toLowerCase() ?? 'refuse';
@@ -51,11 +65,12 @@ function download(name) {
 export const baseSum = async () => (await run(null, ['sha256sum', BASE])).out.slice(0, 64);
 
 /** @param {File} file @param {(part: number) => void} progress */
-export const uploadBase = (file, progress) => uploadAs(null, { folder: CACHE, name: 'base.iso', mount: '/', room: 2 * file.size }, file, progress).path;
+export const uploadBase = (file, progress) =>
+	uploadAs(null, { folder: CACHE, name: 'base.iso', mount: '/', room: 2 * file.size }, file, progress).path.finally(() => [baseChanges++, redraw()]);
 
 /**
  * Makes and downloads it. There is no answer if the person cancels.
- * @param {import('./cluster.js').Cluster} cluster @param {string} node @param {{was: string, profile: string}} change @param {string} existing
+ * @param {Cluster} cluster @param {string} node @param {{was: string, profile: string}} change @param {string} existing
  */
 export async function makeMedium(cluster, node, { was, profile }, existing) {
 	const file = `${cluster.name}-${node}.iso`,
@@ -66,76 +81,90 @@ export async function makeMedium(cluster, node, { was, profile }, existing) {
 	return { ...made, out: `${made.out}\n\nThe browser downloads ${file}. Lock it away: it has the cluster's secrets.`.trim() };
 }
 
-/** @param {import('./cluster.js').Cluster} cluster */
-export function media(cluster) {
-	let node = (cluster.nodes.find(n => n.state === 'gone') ?? cluster.nodes[0]).name;
+/** @param {keyof typeof answers} part the card that shows the answer @param {Promise<Answer | undefined>} action */
+async function showResult(part, action) {
+	delete answers[part];
+	redraw();
+	answers[part] = await action.catch(error => ({ status: 1, out: '', err: error.message }));
+	redraw();
+}
+
+async function deleteBase() {
+	const answer = await run(null, ['rm', '-rf', BASE, MEDIA]);
+	baseChanges++;
+	return answer.status === 0 ? undefined : answer;
+}
+
+/** @param {string | undefined} sum undefined: not known yet @param {import('./uploads.js').Upload} [upload] */
+function baseCard(sum, upload) {
+	const disabled = !sum || making,
+		found = sum ? 'This node has a base ISO. Compare its SHA-256 with the published one:' : 'A medium or a new release needs ringlet-base.iso.',
+		waiting = upload ? `Uploading: ${Math.floor((100 * upload.bytes) / (upload.size || 1))} %` : 'Looking for a base ISO …',
+		take = (/** @type {File} */ file) => showResult('base', uploadBase(file, () => {}).then(() => undefined));
+	return card(
+		['Base ISO', help('operate.md#install-a-new-release')],
+		h('p', { class: 'quiet', role: 'status' }, sum === undefined ? waiting : found),
+		sum && h('pre', { class: 'words' }, sum),
+		answers.base && said(answers.base),
+		h(
+			'div',
+			{ class: 'deeds' },
+			sum !== undefined && !making && fileButton('Upload a base ISO', take),
+			button('Install its release …', () => propose('Install a new release', 'Install', ['apply', '--release']), { disabled }),
+			button('Delete it', () => showResult('base', deleteBase()), { disabled }),
+		),
+	);
+}
+
+/** @param {string} current the cluster's profile @param {Cluster} cluster @param {boolean} hasBase */
+function mediumCard(current, cluster, hasBase) {
+	const { nodes } = cluster,
+		{ was, profile } = draft ?? { was: current, profile: current };
+	if (!nodes.some(n => n.name === form.node)) form.node = (nodes.find(n => n.state === 'gone') ?? nodes[0]).name;
+	function make() {
+		making = true;
+		showResult('medium', makeMedium(cluster, form.node, { was, profile }, form.existing).finally(() => (making = false)));
+	}
+	/* Whoever types another value for that key has chosen it. */
+	function edit(/** @type {string} */ text) {
+		if (existingIn(text) !== existingIn(profile) && existingIn(text) in EXISTING) form.existing = existingIn(text);
+		draft = { was, profile: text };
+		redraw();
+	}
+	/** @param {keyof typeof form} name @param {string[][]} options value and text of each */
+	const choice = (name, options) =>
+		h(
+			'select',
+			{ name, disabled: making, onchange: typed(value => [(form[name] = value), redraw()]) },
+			options.map(([value, text]) => h('option', { value, selected: value === form[name] }, text)),
+		);
+	return card(
+		['Medium for a server', help('web.md#make-a-medium')],
+		h('div', { class: 'fields' }, field('Node', choice('node', nodes.map(n => [n.name, n.name]))), field('What it does', choice('existing', Object.entries(EXISTING)))),
+		h(
+			'details',
+			{ open: Boolean(draft) },
+			h('summary', {}, 'Edit the profile for this medium, if the server differs'),
+			profileField(was, profile, edit),
+			h('p', { class: 'quiet' }, "The cluster's profile stays as it is. Make the same edit there once the server has joined."),
+		),
+		making ? h('p', { class: 'quiet', role: 'status' }, 'Making the medium …') : answers.medium && said(answers.medium),
+		h('footer', {}, draft && button('Discard', () => [(draft = undefined), redraw()]), button('Make the medium', make, { class: 'main', disabled: !hasBase || making })),
+	);
+}
+
+/** @type {import('./router.js').Page} */
+export function mediaPage(signal) {
 	/** @type {string | undefined} */
 	let sum;
-	/** @type {string | undefined} the profile for this medium */
-	let edited;
-	let busy = '',
-		existing = 'refuse';
-	/** @type {import('./ringctl.js').Answer | undefined} */
-	let answer;
-	withProfile('Media and releases', true, (was, frame) => {
-		/** @param {string} what @param {() => Promise<unknown>} deed */
-		async function work(what, deed) {
-			[busy, answer] = [what, undefined];
-			queueMicrotask(frame.draw);
-			await deed().catch(error => {
-				answer = { status: 1, out: '', err: error.message };
-			});
-			busy = '';
-			frame.draw();
-			frame.element.scrollTo(0, frame.element.scrollHeight);
-		}
-		async function look() {
-			sum = await baseSum();
-		}
-		function progress(/** @type {number} */ part) {
-			const before = busy;
-			busy = `Uploading: ${Math.floor(100 * part)} %`;
-			if (busy !== before) frame.draw();
-		}
-		async function make() {
-			answer = await makeMedium(cluster, node, { was, profile: edited ?? was }, existing);
-		}
-		/* Whoever types another value for that key has chosen it. */
-		function edit(/** @type {string} */ text) {
-			if (existingIn(text) !== existingIn(edited ?? was) && existingIn(text) in EXISTING) existing = existingIn(text);
-			edited = text;
-			frame.draw();
-		}
-		const choose = typed(value => {
-			existing = value;
-			frame.draw();
-		});
-		const upload = (/** @type {File} */ file) =>
-			work('Uploading', () => uploadBase(file, progress).then(look));
-		if (sum === undefined && !busy) work('Looking for a base ISO …', look);
-		const disabled = !sum || Boolean(busy);
-		const options = cluster.nodes.map(({ name }) => h('option', { value: name, selected: name === node }, name));
-		return [
-			h('p', { role: 'status' }, busy || (sum ? 'This node has a base ISO. Compare its SHA-256 with the published one:' : 'Both need ringlet-base.iso.')),
-			h('div', {}, sum && h('pre', { class: 'words' }, sum)),
-			h(
-				'p',
-				{ class: 'lead' },
-				!busy && fileButton('Upload a base ISO', upload),
-				button('Install its release …', () => propose('Install a new release', 'Install', ['apply', '--release']), { disabled }),
-				button('Delete it', () => work('Deleting …', () => run(null, ['rm', '-rf', BASE, MEDIA]).then(look)), { disabled }),
-			),
-			field('Medium for', h('select', { name: 'node', onchange: typed(name => (node = name)) }, options)),
-			field('What it does', h('select', { name: 'existing', onchange: choose }, Object.entries(EXISTING).map(([value, label]) => h('option', { value, selected: value === existing }, label)))),
-			h(
-				'details',
-				{},
-				h('summary', {}, 'Edit the profile for this medium, if the server differs'),
-				profileField(was, edited ?? was, edit),
-				h('p', { class: 'quiet' }, "The cluster's profile stays as it is. Make the same edit there once the server has joined."),
-			),
-			h('div', {}, answer && said(answer)),
-			h('footer', {}, button('Make the medium', () => work('Making the medium …', make), { class: 'main', disabled })),
-		];
-	});
+	const base = query(async () => ({ changes: baseChanges, sum: await baseSum() })),
+		medium = profilePage((was, cluster) => mediumCard(was, cluster, Boolean(sum)))(signal);
+	if (!making && !draft) Object.assign(form, { node: '', existing: 'refuse' }); // an "erase" must not wait for the next server
+	signal.addEventListener('abort', () => (answers.base = answers.medium = undefined));
+	return cluster => {
+		const upload = [...uploads].find(u => u.path === BASE),
+			found = upload ? undefined : base(String(baseChanges));
+		sum = found?.changes === baseChanges ? found.sum : undefined;
+		return [baseCard(sum, upload), ...medium(cluster)];
+	};
 }

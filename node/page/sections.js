@@ -30,7 +30,7 @@ export const backupForm = formPage({
 	about: 'Guests are backed up each night, while they run. Apply a change first, then test it.',
 	manual: 'backup.md#set-up-backups',
 	rows: value => [
-		{ key: 'to', label: 'Destination', hint: '\\\\nas\\backup, sftp:user@nas:/folder, usb:backup', wide: true },
+		{ key: 'to', label: 'Destination', hint: '\\\\nas\\dir, sftp:me@nas:/dir, usb:backup', wide: true },
 		...login(value('to'), ''),
 		{ key: 'at', label: 'Time of day', hint: '01:00' },
 		{ key: 'keep-daily', label: 'Daily backups to keep', hint: '7' },

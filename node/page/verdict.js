@@ -7,7 +7,6 @@ import { button, h, s } from './dom.js';
 import { fold, groupsOf, isComplaint, isMuted } from './findings.js';
 import { propose } from './job.js';
 import { card, link } from './layout.js';
-import { media } from './media.js';
 import { count, moment, sentence } from './words.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster @typedef {import('./findings.js').Finding} Finding @typedef {import('./findings.js').Group} Group */
@@ -28,9 +27,9 @@ const sign = kind =>
 /** @param {import('./deeds.js').Deed | null} action @param {string} kind */
 const actionButton = (action, kind) => action && button(action.title + (action.at_once ? '' : ' …'), () => perform(action), { class: kind });
 
-/** A release comes from a base ISO, which may have to be uploaded first. @param {string | undefined} command @param {Cluster} cluster */
-function applyButton(command, cluster) {
-	if (command === 'ringlet here apply --release') return button('Install the release …', () => media(cluster), { class: 'small' });
+/** A release comes from a base ISO, which may have to be uploaded first. @param {string | undefined} command */
+function applyButton(command) {
+	if (command === 'ringlet here apply --release') return link('Install the release', ['settings', 'media-and-releases'], { class: 'button small' });
 	return command === 'ringlet here apply' && button('Apply the profile …', () => propose('Apply the profile', 'Apply', ['apply']), { class: 'small' });
 }
 
@@ -43,7 +42,7 @@ function settingsLink(code) {
 /** A remedy is a button if the page has one, or else a command. @param {Finding} f @param {Cluster} cluster @param {boolean} lead it has times and a mute */
 function finding(f, cluster, lead) {
 	const command = f.remedy?.join(' '),
-		action = aloneButton(f, cluster) || applyButton(command, cluster) || actionButton(remedyAction(f, cluster.nodes), 'small') || settingsLink(f.code),
+		action = aloneButton(f, cluster) || applyButton(command) || actionButton(remedyAction(f, cluster.nodes), 'small') || settingsLink(f.code),
 		typed = command && !action && !f.advice?.includes(command) && `run${f.run_on ? ` on ${f.run_on}` : ''}: ${command}`,
 		more = [f.effect, f.advice, typed].flatMap(clause => (clause ? [sentence(clause)] : [])).join(' '),
 		times = [lead && f.since && `since ${moment(f.since)}`, lead && f.muted_until && `muted until ${moment(f.muted_until)}`];

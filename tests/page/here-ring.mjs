@@ -5,7 +5,6 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { browser, says } from './browser.mjs';
-import { closeAll } from './clicks.mjs';
 import { fake, serveFakeNodes } from './fake-nodes.mjs';
 import { awaitPlan, join, makeMedium, nameServer, shows } from './grow.mjs';
 import { agree, ends } from './manage.mjs';
@@ -44,7 +43,6 @@ async function fencing() {
 	await page.click('Show the plan');
 	await agree(page, 'Apply');
 	await ends(page);
-	await closeAll(page);
 	assert.match(profile('node2'), /ipmi = 192.0.2.22\n.*quorum-device/s);
 }
 

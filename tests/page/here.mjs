@@ -59,6 +59,10 @@ try {
 	await beginUpdate(page);
 	await ends(page, /has stopped/);
 	await shoot('stopped');
+	await page.ask('history.back()');
+	await page.click('Show the job');
+	await page.wait("location.hash === '#/settings/last-job'");
+	await page.ask('document.body.remove(); location.reload()');
 	rmSync(`${fake}/state/refuse`);
 	await page.click('Continue');
 	assert.match(await ends(page), /node3: restarts/);
@@ -69,10 +73,13 @@ try {
 
 	writeFileSync(`${fake}/state/mute.node3`, '');
 	const medium = () => read('node1/root/.ringlet/media/c-node3.iso');
-	await page.ask("window.saved = 0; HTMLAnchorElement.prototype.click = () => saved++; document.querySelector('dialog details').open = true");
+	await page.ask("window.saved = 0; HTMLAnchorElement.prototype.click = () => saved++; document.querySelector('main details').open = true");
 	await page.pick('select[name=node]', 'node3');
 	await page.pick('select[name=existing]', 'own');
 	await page.type('textarea', read('node1/etc/ringlet/profile.conf').replace('[node node3]', '$&\nmatch = serial:SPARE1'));
+	await open(page, 'Media and releases');
+	assert.match(await page.wait("document.querySelector('details[open] textarea').value"), /SPARE1/);
+	assert.deepEqual(await page.ask("[...document.querySelectorAll('main select')].map(s => s.value)"), ['node3', 'own']);
 	await page.click('Make the medium');
 	await answer(page, /downloads demo-node3.iso/);
 	await shoot('media-edited');

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { closeAll } from './clicks.mjs';
 
-const TOP = "[...document.querySelectorAll('dialog')].pop()";
+/** The uppermost dialog, or else the tab. Release 0.4.0 (released.mjs) shows its job in a dialog. */
+const TOP = "([...document.querySelectorAll('dialog')].pop() ?? document.querySelector('.tab'))";
 
 /** @param {string} label of a tab, or of a button on the first one */
 export async function open(page, label) {
@@ -13,7 +14,7 @@ export async function open(page, label) {
 	await page.click(label);
 }
 
-/** What the command of the uppermost dialog has said. */
+/** What the command of the uppermost dialog or the tab has said. */
 export async function answer(page, pattern, fails = false) {
 	const [failed, text] = await page.wait(`(p => [p.matches('.error'), p.innerText])(${TOP}.querySelector('pre[role=status]'))`);
 	assert.equal(failed, fails, text);
@@ -24,8 +25,8 @@ export async function answer(page, pattern, fails = false) {
 /** Agrees to the plan, and waits until the job has begun. */
 export async function agree(page, go) {
 	await page.click(go);
-	await page.wait(`${TOP}.querySelector('h3, pre.error') && true`);
-	assert.match(await page.ask(`${TOP}.innerText`), /Begun by/);
+	const text = await page.wait(`(t => (t.innerText.includes('Begun by') || t.querySelector('dialog pre.error')) && t.innerText)(${TOP})`);
+	assert.match(text, /Begun by/);
 }
 
 /** Waits for the end of the job that is shown, for as long as it has news. @returns {Promise<string>} all that it has said */
@@ -67,7 +68,7 @@ export async function beginUpdate(page) {
 }
 
 export async function upload(page, file) {
-	await open(page, 'Media and releases …');
+	await open(page, 'Media and releases');
 	await page.wait("!!document.querySelector('input[type=file]')");
 	await page.choose(file);
 }
