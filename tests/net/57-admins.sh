@@ -64,7 +64,6 @@ cp node1/root/.ssh/id_ed25519.pub "$ROOT/root/.ssh/authorized_keys"
 cp -p node2/etc/ssh/{ssh_host_ed25519_key*,ssh_known_hosts} "$ROOT/etc/ssh"
 echo root:ringlet | inside chpasswd
 sed -i '/^root$/d' "$ROOT/etc/cockpit/disallowed-users"
-printf '[basic]\ntimeout = 300\n' >>"$ROOT/etc/cockpit/cockpit.conf" # for a busy host
 openssl rand -hex 16 >"$ROOT/etc/machine-id"
 printf '[Journal]\nReadKMsg=no\nAudit=\n' >"$ROOT/etc/systemd/journald.conf.d/test.conf"
 inside setpriv --bounding-set=-audit_control,-audit_read /usr/lib/systemd/systemd-journald 2>"$ROOT/t/journald.log" &
