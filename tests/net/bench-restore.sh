@@ -77,17 +77,15 @@ filling() {
 
 # Tiny files give the index as many entries as a terabyte of random data has.
 terabyte_index() {
-	local before blobs
+	local before blobs first
 	stores db 0 64M
 	before=$(by_hand list blobs | wc -l)
 	stores db 1024 1G
 	blobs=$((($(by_hand list blobs | wc -l) - before) * 1024))
 	mkdir many && mount -t tmpfs -o nr_inodes=0,size=100% tmpfs many
-	python3 -c "
-import os
-for i in range($blobs):
-    if i % 256 == 0: os.mkdir(f'many/{i // 256}')
-    with open(f'many/{i // 256}/{i}', 'w') as f: f.write(str(i))"
+	for ((first = 0; first < blobs; first += 1024)); do
+		mkdir many/$first && seq $first $((first + 1023)) | split -l 1 -a 3 - many/$first/
+	done
 	by_hand backup --host other many
 	umount many
 	first_piece() { ringctl restore db --live && await "a piece" qemu-io -f raw -c 'read 0 4k' "nbd+unix:///$guests/db/disk2.raw?socket=/run/ringlet/disks-r1.fill"; }
