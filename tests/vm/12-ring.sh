@@ -73,6 +73,8 @@ phase 'it is pulled at its far end' to-node2 unplug node3 to-node1
 phase 'it is put back' to-node1 plug node3 to-node1
 phase 'it carries nothing, with its carriers' to-node2 block 3.0 3.1
 phase 'it carries again' to-node1 unblock 3.0 3.1
+# A cable whose carrier changes seven times in a row counts as lossy, and is avoided for minutes. So the count begins anew.
+for node in $nodes; do on "$node" systemctl restart ringlet-proof; done
 two=$(mac to-node2) three=$(mac to-node3)
 phase 'the two cables of node1 trade places' to-node1 swap
 until_true 60 "the names have followed" are_at "$three" "$two"
