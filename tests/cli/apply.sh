@@ -189,7 +189,7 @@ changes on the nodes of c, one after the other
   /etc/ringlet/grub.cfg         node1 node2 node3: is GRUB's menu, which counts from the next start
   /etc/ringlet/profile.conf     node1 node2 node3: counts at once
 
-each node restarts once; its guests are moved to a neighbour before, and back after it
+each node restarts; its guests are moved to a neighbour before, and back after it
 node1: its volumes move away
 node1: gets its files
 node1: restarts
@@ -420,7 +420,7 @@ sed "s/RELEASE/$release/" >want <<'END'
 changes on the nodes of c, one after the other
   ringlet-node  node3: RELEASE instead of 0.2.0 (package 0.1.0), with pacemaker
 
-each node restarts once; its guests are moved to a neighbour before, and back after it
+each node restarts; its guests are moved to a neighbour before, and back after it
 END
 cat want - >refused <<'END'
 node3: error: has to be drained for newer packages of Debian, and guests cannot migrate live between release 0.2.0 and this one. Run 'ringlet update' first, or add --keep-running or --shut-down
@@ -439,9 +439,9 @@ run 3 --shut-down <want
 rm state/refuse
 run 0 <<'END'
 changes on the nodes of c, one after the other
-  ringlet-node  node3: a change was cut off, and goes on
+  ringlet-node  node3: an unfinished change goes on
 
-each node restarts once; its guests are moved to a neighbour before, and back after it
+each node restarts; its guests are moved to a neighbour before, and back after it
 node3: its volumes move away
 node3: restarts
 node3: its volume comes home

@@ -83,7 +83,7 @@ static char *release_words(const struct apply_release *node, const char *version
 {
 	struct text text = TEXT_NULL;
 	if (!node->comes)
-		return xstrdup(node->begun ? "a change was cut off, and goes on" : "");
+		return xstrdup(node->begun ? "an unfinished change goes on" : "");
 	text_add(&text, "%s instead of %s", version, node->partial ? "a partly installed " : "");
 	if (node->rebuilt)
 		text_add(&text, "another build of that version");
@@ -133,7 +133,7 @@ static const char *restart_words(const struct apply_nodes *nodes)
 			       "neighbour";
 		any = any || apply_node_restarts(&nodes->node[i]);
 	}
-	return any ? "each node restarts once; its guests are moved to a neighbour before, and back after it"
+	return any ? "each node restarts; its guests are moved to a neighbour before, and back after it"
 		   : "volumes and guests stay where they are";
 }
 
