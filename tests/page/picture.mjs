@@ -38,4 +38,14 @@ await main(async () => {
 	page = await see('disk#/nodes/node1/disks', { width: 1100, height: 520 });
 	await page.wait(says('Use it …'));
 	await shoot(page, 'disk');
+	await page.close();
+
+	page = await see('dead', { width: 1280, height: 620 });
+	await page.wait(`${says('node3 is down')} && ${says('Reach nobody')} && ${says('5 of 6 running')}`);
+	await shoot(page, 'node-down');
+	await page.close();
+
+	page = await see('stored#/guests/web/backups', { width: 1100, height: 560 });
+	await page.wait(`${says('2 older backups')} && ${says('Healthy')}`);
+	await shoot(page, 'restore');
 });
