@@ -180,6 +180,7 @@ ctl monitor boot
 line root/proc/uptime 1700
 ctl care
 says 'was reset' 'this node was reset three times in a row, each time within half an hour'
+ctl status | grep -qF 'unless the power failed' || fail "flickering mains would blame every node"
 line root/proc/uptime 2000
 ctl care
 says 'was reset'

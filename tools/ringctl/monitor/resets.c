@@ -63,8 +63,8 @@ int monitor_boot(const struct self *self, const char *root)
 	char *now = xasprintf("%u\n", short_runs + 1);
 	if (short_runs >= SHORT_RUNS && cluster_fails_over(&self->cluster))
 		fault_set_one(root, FAULT_RESETS, CHECK_NODE_RESETS, "", "journalctl -b -1 -e",
-			      "this node was reset three times in a row, each time within half an hour; keep guests "
-			      "off it, and see journalctl -b -1 -e");
+			      "this node was reset three times in a row, each time within half an hour; unless the "
+			      "power failed, keep guests off it, and see journalctl -b -1 -e");
 	publish(path, now, strlen(now), 0644, &report);
 	if (before)
 		report_reset(self, root, &report);
