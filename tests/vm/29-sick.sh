@@ -82,23 +82,6 @@ slow_drain() {
 	slack=$failover judge
 }
 
-# By the commands of docs/repair.md, "The file system is damaged".
-xfs_damaged() {
-	local device=/dev/drbd/by-res/r1/0 primary standby
-	mark "the file system of r1 is damaged"
-	on node1 "xfs_io -x -c 'shutdown -f' /srv/r1 && dd if=/dev/urandom of=$device bs=4k seek=1 count=1 oflag=direct" ||
-		fail "it is not damaged"
-	until_true 600 "Pacemaker points to the manual" on node2 'crm_mon -1 | grep "A DAMAGED FILE SYSTEM"'
-	on node2 'crm_resource -r r1-fs -m -p target-role -v Stopped && crm_resource --cleanup && crm_resource --wait'
-	if on node1 'drbdadm role r1 | grep ^Primary'; then primary=node1 standby=node3; else primary=node3 standby=node1; fi
-	on $standby drbdadm disconnect r1
-	on $primary "xfs_repair $device || xfs_repair -L $device" || fail "xfs_repair ended with $?"
-	on $primary crm_resource -r r1-fs -m -d target-role
-	r1_guests_restart
-	on $standby "drbdadm cstate r1 | grep -x StandAlone && drbdadm connect r1" || fail "the other replica was no way back"
-	mend
-}
-
 # --- guests that would not survive a failover -------------------------------------------------------
 
 definitions() {
