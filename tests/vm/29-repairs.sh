@@ -11,7 +11,16 @@ dir=build/repairs
 . tests/vm/failures.sh
 
 delete_fence="cibadmin --delete --scope constraints --xml-text '<rsc_location id=\"ringlet-fence-r1\"/>'"
-has_finding() { status_has "$1" "any(.findings[]; .id == \"$2\")"; } # NODE ID
+conflict='any(.findings[]; .id == "replicas-conflict/r1")'
+names_conflict() { status_has node1 "$conflict" || status_has node3 "$conflict"; } # DRBD may drop it on one side only
+
+restart_node1() {
+	local before
+	before=$(on node1 cat /proc/sys/kernel/random/boot_id)
+	in_a_moment node1 reboot
+	forget_logins node1
+	until_true 900 "node1 has restarted" on node1 "grep -vx $before /proc/sys/kernel/random/boot_id"
+}
 
 # node1 is the only one with the file "newest" when it goes.
 newest_is_lost() {
@@ -35,7 +44,7 @@ split_brain() {
 
 	mark "the newest replica returns"
 	start_node node1
-	until_true 900 "the status names the conflict" has_finding node2 replicas-conflict/r1
+	until_true 900 "the status names the conflict" names_conflict
 	on node1 'journalctl -k -g drbd | grep "Split-Brain detected"' || fail "the journal does not say so"
 	on node3 'drbdadm role r1 | grep ^Primary' || fail "node3 does not go on"
 	on node3 'crm_resource -r r1-clone -m -p target-role -v Unpromoted && crm_resource --wait' || fail "r1 stays in use"
@@ -57,13 +66,12 @@ array_failed() {
 	mark "the array own of node1 has failed"
 	with_array node1 own 'echo 1 >fail_last_dev && echo faulty >rd0/state && sleep 5 && echo faulty >rd1/state' || true
 	r1_guests_restart
-	on node1 'systemctl --no-block reboot'
-	until_true 300 "node1 has left" on node2 'crm_mon -1 | grep "OFFLINE:.*node1"'
-	forget_logins node1
-	comes_up node1
+	restart_node1
+	on node1 'cat /proc/mdstat; ls -l /dev/md; ringctl status; mdadm --examine /dev/?d?4 | grep -E "^/dev|Update Time|Events|Array State"' || true
+	on node1 'grep inactive /proc/mdstat' || fail "the array has started by itself"
 	until_true 300 "the status names the array" on node1 'ringctl status | grep "array own"'
-	on node1 'cat /proc/mdstat; mdadm --examine /dev/?d?4 | grep -E "^/dev|Update Time|Events|Array State"' || true
 	on node1 'mdadm --stop /dev/md/own && mdadm --assemble --force /dev/md/own' || fail "the array is not forced together"
+	restart_node1
 	until_true 300 "node1 has its replica again" on node1 'drbdadm dstate r1 | grep -x UpToDate/UpToDate'
 	all_write
 	judge_all_time
@@ -86,14 +94,15 @@ xfs_damaged() {
 	mend
 }
 
-# "No replica is complete". Both still begin with the old file system, which must not come back. This ends without r1's guests.
+# "No replica is complete". The home was being resynced, and still begins with the old file system, which must not come back.
 incomplete() {
 	local node
-	mark "both replicas of r1 are incomplete"
+	mark "r1 is incomplete on node1, and new on node3"
 	stop_watching
 	on node1 'crm_resource -r r1-clone -m -p target-role -v Unpromoted && crm_resource --wait'
-	for node in node1 node3; do on $node 'drbdadm disconnect r1 && drbdadm invalidate r1'; done
-	for node in node1 node3; do on $node drbdadm connect r1; done
+	on node1 'drbdadm disconnect r1 && drbdadm invalidate r1'
+	on node1 'crm_resource -r r1-clone -m -p target-role -v Stopped && crm_resource --wait'
+	on node3 drbdadm create-md --force r1
 	on node1 crm_resource -r r1-clone -m -d target-role
 	until_true 300 "node1 points to the manual" on node1 'ringctl volumes status | grep "INCOMPLETE VOLUMES"'
 
