@@ -67,12 +67,15 @@ array_failed() {
 	with_array node1 own 'echo 1 >fail_last_dev && echo faulty >rd0/state && sleep 5 && echo faulty >rd1/state' || true
 	r1_guests_restart
 	restart_node1
-	on node1 'cat /proc/mdstat; ls -l /dev/md; ringctl status; mdadm --examine /dev/?d?4 | grep -E "^/dev|Update Time|Events|Array State"' || true
+	on node1 "mdadm --examine /dev/vd?4 | grep -E '^/dev|Update Time|Device Role'"
 	on node1 'grep inactive /proc/mdstat' || fail "the array has started by itself"
 	until_true 300 "the status names the array" on node1 'ringctl status | grep "array own"'
-	on node1 'mdadm --stop /dev/md/own && mdadm --assemble --force /dev/md/own' || fail "the array is not forced together"
+	on node1 'mdadm --stop /dev/md/own && mdadm --assemble --force /dev/md/own /dev/vd[bcd]4' || fail "the array is not forced together"
 	restart_node1
+	hurry_resyncs
 	until_true 300 "node1 has its replica again" on node1 'drbdadm dstate r1 | grep -x UpToDate/UpToDate'
+	on node1 'mdadm --detail /dev/md/own' | tee "$dir/own"
+	if grep 'active sync.*vda4' "$dir/own"; then fail "the disk with old data is in use"; fi
 	all_write
 	judge_all_time
 }
