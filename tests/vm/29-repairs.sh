@@ -64,7 +64,8 @@ split_brain() {
 # "An array has failed". Two members of a mirror drop out, the first one well before the second.
 array_failed() {
 	mark "the array own of node1 has failed"
-	with_array node1 own 'echo 1 >fail_last_dev && echo faulty >rd0/state && sleep 5 && echo faulty >rd1/state' || true
+	with_array node1 own 'echo 1 >fail_last_dev && echo faulty >rd0/state && sleep 5 && echo faulty >rd1/state' ||
+		true # md says "busy" of the last one, but drops it
 	r1_guests_restart
 	restart_node1
 	on node1 "mdadm --examine /dev/vd?4 | grep -E '^/dev|Update Time|Device Role'"
@@ -82,12 +83,13 @@ array_failed() {
 
 # "The file system is damaged".
 xfs_damaged() {
-	local device=/dev/drbd/by-res/r1/0 primary standby
+	local device=/dev/drbd/by-res/r1/0 settle='crm_resource --cleanup && crm_resource --wait --timeout 60s' primary standby
 	mark "the file system of r1 is damaged"
 	on node1 "xfs_io -x -c 'shutdown -f' /srv/r1 && dd if=/dev/urandom of=$device bs=4k seek=1 count=1 oflag=direct" ||
 		fail "it is not damaged"
 	until_true 600 "Pacemaker points to the manual" on node2 'crm_mon -1 | grep "A DAMAGED FILE SYSTEM"'
-	on node2 'crm_resource -r r1-fs -m -p target-role -v Stopped && crm_resource --cleanup && crm_resource --wait'
+	on node2 crm_resource -r r1-fs -m -p target-role -v Stopped
+	on node2 "$settle" || on node2 "$settle" || fail "Pacemaker does not settle"
 	if on node1 'drbdadm role r1 | grep ^Primary'; then primary=node1 standby=node3; else primary=node3 standby=node1; fi
 	on $standby drbdadm disconnect r1
 	on $primary "xfs_repair $device || xfs_repair -L $device" || fail "xfs_repair ended with $?"
