@@ -81,7 +81,6 @@ $(PROGRAM:%.c=$(B)/%.o): override CPPFLAGS += -DRINGLET_BUILD='"$(RINGLET_BUILD)
 
 # It has the scripts built in.
 $(B)/tools/ringlet/apply/node_script.o: $(wildcard tools/ringlet/apply/*.sh)
-$(B)/tools/ringlet/vm/vm_host.o: tools/lab/pace
 
 $(B)/libringlet.a: $(LIB:%.c=$(B)/%.o)
 	@rm -f $@

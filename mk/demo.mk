@@ -32,6 +32,7 @@ $(B)/unit/test_demo_command: $(PARTS)/demo/demo_command.o
 $(B)/unit/test_menu: $(PARTS)/media/menu.o
 $(B)/unit/test_vm_switch: $(patsubst %,$(PARTS)/vm/%.o,vm_wires vm_frame)
 $(B)/unit/test_vm_cables: $(patsubst %,$(PARTS)/vm/%.o,vm_wires vm_frame)
+$(B)/unit/test_vm_clock: $(patsubst %,$(PARTS)/vm/%.o,vm_clock vm_usage)
 $(B)/unit/test_vm_lan: $(patsubst %,$(PARTS)/vm/%.o,vm_lan vm_process vm_wires vm_frame)
 $(B)/unit/test_vm_station: $(patsubst %,$(PARTS)/vm/%.o,vm_station vm_frame vm_wires)
 $(B)/unit/test_watch: $(PARTS)/progress/watch_state.o $(PARTS)/progress/demo_state.o

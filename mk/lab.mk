@@ -19,7 +19,7 @@ emulator: $(EMULATOR)
 
 # ringlet looks for it in its own folder. QEMU loads it, so it never gets the sanitizers' flags.
 $(B)/ringlet: | $(B)/slow-clock.so
-$(B)/slow-clock.so: tools/lab/slow_clock.c
+$(B)/slow-clock.so: tools/lab/slow_clock.c tools/lab/shared_clock.h
 	@mkdir -p $(@D)
 	$(CC) -D_GNU_SOURCE -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -Wl,-z,now -o $@ $<
 
@@ -55,6 +55,10 @@ $(GUEST): $(B)/guest/boot $(B)/guest/program
 	dd if=$(B)/guest/boot of=$@.new conv=notrunc status=none
 	dd if=$(B)/guest/program of=$@.new bs=512 seek=8 conv=notrunc status=none
 	mv $@.new $@
+
+# The machines' clock, for the scripts of the tests.
+$(B)/clock: tests/vm/clock.c $(B)/tools/ringlet/vm/vm_clock.o $(B)/tools/ringlet/vm/vm_usage.o $(B)/libringlet.a
+	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LIBS_BASE) -lpthread
 
 # Who asks guests from outside: a station on the virtual machines' LAN.
 $(B)/observer: tests/vm/observer.c $(B)/tools/ringlet/vm/vm_station.o $(B)/tools/ringlet/vm/vm_frame.o $(B)/libringlet.a

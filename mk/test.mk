@@ -52,7 +52,7 @@ check: check-needs
 # All that tests with machines need.
 machines: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) iso tool guest emulator debian
-	@$(MAKE) --no-print-directory $(B)/observer
+	@$(MAKE) --no-print-directory $(B)/observer $(B)/clock
 
 test-vm: machines
 	@tests/run build/test-vm.log $(BOOTS)

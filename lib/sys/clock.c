@@ -3,18 +3,22 @@
 
 #include <time.h>
 
-static double slower = 1;
+static double (*followed)(const void *context);
+static const void *followed_context;
 
-void clock_slow_down(unsigned factor)
+void clock_follow(double (*now)(const void *context), const void *context)
 {
-	slower = factor;
+	followed = now;
+	followed_context = context;
 }
 
 double clock_now(void)
 {
 	struct timespec t;
+	if (followed)
+		return followed(followed_context);
 	clock_gettime(CLOCK_MONOTONIC, &t);
-	return ((double)t.tv_sec + (double)t.tv_nsec / 1e9) / slower;
+	return (double)t.tv_sec + (double)t.tv_nsec / 1e9;
 }
 
 double clock_since_start(void)

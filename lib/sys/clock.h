@@ -16,9 +16,9 @@ static inline double clock_later(double a, double b)
 }
 
 double clock_now(void); /* seconds, from some moment in the past */
-/* From now on clock_now() runs that much slower, as the clocks of virtual machines do that are to seem faster. */
-void clock_slow_down(unsigned factor);
-double clock_since_start(void); /* seconds since the kernel started; clock_slow_down() does not change it */
+/* From now on clock_now() asks another clock, such as that of emulated machines. NULL: the kernel's again. */
+void clock_follow(double (*now)(const void *context), const void *context);
+double clock_since_start(void); /* seconds since the kernel started; clock_follow() does not change it */
 void clock_pause(double seconds);
 
 #endif

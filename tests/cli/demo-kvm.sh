@@ -65,7 +65,7 @@ demo works --clock auto
 ! grep -q 'slower' said || fail "KVM's clocks are to be slower"
 ! grep -E 'norandmaps|mitigations' run/demo.conf || fail "machines with KVM get the kernel options of emulated ones"
 demo works --clock auto --accel tcg
-says '^--clock: note: .* their clocks run [2-8] times slower than yours'
+says '^--clock: note: .* their clocks run slower than yours while they work or this PC is busy'
 ! grep -q 'token = 10000' said || fail "a slower clock, and a longer token, too"
 demo works --accel tcg
 says 'token = 10000'

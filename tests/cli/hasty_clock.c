@@ -23,9 +23,9 @@ double clock_now(void)
 	return seconds_of(CLOCK_MONOTONIC);
 }
 
-void clock_slow_down(unsigned factor)
+void clock_follow(double (*now)(const void *context), const void *context)
 {
-	(void)factor;
+	(void)now, (void)context;
 }
 
 double clock_since_start(void)

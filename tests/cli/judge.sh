@@ -3,7 +3,6 @@
 # The judge of tests/vm, on what guests might have said: none of what it is there to find may pass unseen.
 set -eu
 export LC_ALL=C
-unset CLOCK # the times below are real seconds
 cd "$(dirname "$0")/../.."
 dir=$(mktemp -d)
 lines=$dir/observed

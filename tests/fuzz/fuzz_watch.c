@@ -48,7 +48,7 @@ static void feed(struct watch_state *state, const uint8_t *bytes, size_t length,
 
 static void draw(const struct watch_state *state, double now)
 {
-	static const struct demo_screen screens[] = {{80, 24, false, true}, {30, 9, false, false}};
+	static const struct demo_screen screens[] = {{80, 24, false, true, NULL}, {30, 9, false, false, NULL}};
 	for (size_t i = 0; i < sizeof screens / sizeof *screens; i++) {
 		struct text out = TEXT_NULL;
 		must(demo_view(&out, &state->board, now, &screens[i]) < screens[i].rows);

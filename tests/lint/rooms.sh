@@ -31,7 +31,7 @@ git ls-files 'lib/*.[ch]' 'tools/*.[ch]' 'installer/*.[ch]' | while read -r f; d
 		}
 	}
 	/^#include "/ && $2 ~ /\// {
-		used = ($2 ~ /^ring(ctl|let)\// ? "tools/" : "lib/") $2
+		used = ($2 ~ /^(ringctl|ringlet|lab)\// ? "tools/" : "lib/") $2
 		sub(/\/[^\/]*$/, "", used)
 		if (!index(may[room], " " used " ") && !(used ~ /^lib\/plan\// && index(may[room], " lib/plan "))) {
 			print FILENAME ":" FNR ": " room " may not include " used " (" table ")"

@@ -17,7 +17,7 @@ const shell = command => {
 	console.log(`do: ${command}`);
 	return answers.next();
 };
-const seen = (what, since) => console.log(`seen: ${what} after ${((Date.now() - since) / 1000 / Number(process.env.SLOWER)).toFixed(1)} s`);
+const seen = (what, since) => console.log(`seen: ${what} after ${((Date.now() - since) / 1000).toFixed(1)} s of the host`);
 /** @type {import('./browser.mjs').Page} */
 let page;
 

@@ -54,6 +54,10 @@ static void test_three_at_eighty_columns(void **unused)
 				   "                             start             1.5 s    plan              0.0 s\n"
 				   "                             restore\n");
 	text_free(&out);
+	screen.notice = "This PC is busy";
+	assert_int_equal(demo_view(&out, &state, 23, &screen), 8);
+	assert_non_null(strstr(out.s, "^C stops\nThis PC is busy\nnode1 "));
+	text_free(&out);
 	demo_state_free(&state);
 }
 
@@ -77,7 +81,7 @@ static void test_it_fits_every_terminal(void **unused)
 		for (int rows = 2; rows < 60; rows += 3)
 			for (int nodes = 2; nodes <= 7; nodes++) {
 				struct demo_state state = three();
-				struct demo_screen screen = {columns, rows, rows % 2, columns % 2};
+				struct demo_screen screen = {columns, rows, rows % 2, columns % 2, NULL};
 				struct text out = TEXT_NULL;
 				for (int i = 3; i < nodes; i++)
 					state.node[i] = (struct demo_node){.name = "a-long-name", .percent = -1};

@@ -353,7 +353,7 @@ static void test_it_fits_every_terminal(void **unused)
 				"something is said of node%d that is rather long, so that it has no room", i);
 	for (int columns = 1; columns < 130; columns += 3)
 		for (int rows = 3; rows < 40; rows += 2) {
-			struct demo_screen screen = {columns, rows, rows % 4 == 1, true};
+			struct demo_screen screen = {columns, rows, rows % 4 == 1, true, NULL};
 			struct text out = TEXT_NULL;
 			int lines = demo_board(&out, &live, "Ringlet, the title", "said\nmore\n", "some words typed",
 					       400, &screen);

@@ -7,16 +7,17 @@ dir=build/vm
 . "$(dirname "$0")/lib.sh"
 rm -rf "$dir"
 
-"$ringlet" demo "$profile" --emulator "$emulator" --clock "$(cluster_clock)" --debian build/debian.qcow2 --keep --dir "$dir" \
+"$ringlet" demo "$profile" --emulator "$emulator" --clock auto --debian build/debian.qcow2 --keep --dir "$dir" \
 	>"$dir.demo" 2>&1 &
 demo=$!
 demo_is_ours=1
 ready() { grep -qs '"finished": *true' "$dir/result.json" || ! kill -0 "$demo"; }
-until_true 2500 "the demo says that it is finished" ready
+until ready; do sleep 1; done # the demo has its own limits, by the machines' clock
 cat "$dir.demo"
 grep -q '"finished": *true' "$dir/result.json" || fail "the demo did not finish"
 jq -e '.guests | length == 4 and all(.seconds)' "$dir/result.json" || fail "not all guests answer"
 jq -r '"seen: healthy after \(.seconds) s; guests after \([.guests[].seconds] | join(", ")) s"' "$dir/result.json"
+say "the demo is finished"
 
 # They were; but where guests boot on a busy machine, a cable may be missed for a moment, or a node its watchdog.
 until_true 900 "all three are healthy" all_healthy

@@ -22,12 +22,11 @@ home=10.254.254.17 # node1's address on the ring; it is joined by cable 3 with n
 feed node1 'cat >/root/fsync-writer; chmod +x /root/fsync-writer' <$writer
 on node1 'setsid sh -c "echo \$\$ >/run/writer.pid; exec /root/fsync-writer /srv/r1/ring /run/written" >/dev/null 2>&1 </dev/null &'
 
-# The seconds since node1's boot, on the clock of this machine: the LAN may be away when they are wanted. It is the coming
+# The seconds since node1's boot, without asking it: the LAN may be away when they are wanted. It is the coming
 # of the answer that counts: before it there is a login, which takes seconds under emulation.
-here() { cut -d ' ' -f 1 /proc/uptime; }
 read -r there _ < <(on node1 cat /proc/uptime)
-start=$(here)
-at() { awk "BEGIN { printf \"%.2f\", $there + ($(here) - $start) / $clock }"; }
+start=$(now)
+at() { awk "BEGIN { printf \"%.2f\", $there + $(now) - $start }"; }
 
 # All at once, since to log in takes a while under emulation: node3's way to node1, its copy of r1, how often that lost its
 # connection, and the members. It is node3 that is asked, which has its LAN whatever happens to node1's.

@@ -17,7 +17,7 @@ r1_mib() { on node1 'df -m --output=size /srv/r1' | tail -n 1 | tr -d ' '; }
 r1_exceeds() { [ "$(r1_mib)" -gt "$1" ]; } # MIB
 
 first_server() {
-	clock=$(cluster_clock)
+	slow_clock
 	sed -e '/^\[node node3\]/,$d' -e 's/^min-size.*/min-size = 2500M\nroot-size = 3G/' -e 's/^\[ha\]/[cables]\ncount = 1\n\n&/' \
 		profiles/demo.conf >"$dir.conf"
 	profile=$dir.conf prepare --disk-size 3000M

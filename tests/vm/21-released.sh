@@ -191,7 +191,8 @@ updated() {
 install_old() (
 	trap finish EXIT
 	trap 'exit 130' INT TERM HUP
-	dir=$installed clock=$(cluster_clock)
+	dir=$installed
+	slow_clock
 	cp "$profile" "$dir.conf"
 	# 'ringlet vm --lan' serves the backups. The kernel's options only save time.
 	[[ $release < 0.3.0 ]] || printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' >>"$dir.conf"

@@ -10,7 +10,8 @@ dir=build/vlans
 . tests/vm/scenario.sh
 # shellcheck source=failures.sh
 . tests/vm/failures.sh
-profile=$dir.conf clock=$(cluster_clock)
+profile=$dir.conf
+slow_clock
 
 # One more card on that bridge pings nodes and guests. ANSWERS: the last numbers of the addresses that have to answer, and no others.
 reaches() { # NODE BRIDGE ANSWERS

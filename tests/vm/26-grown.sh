@@ -68,7 +68,8 @@ waits() {
 # All three machines are there from the start, because each takes its plugs when it is switched on. They stand still at first.
 set_up() {
 	local node
-	clock=$(cluster_clock) guest_addresses=("$debian_address" 192.168.2.152) qemu_options=(-S)
+	guest_addresses=("$debian_address" 192.168.2.152) qemu_options=(-S)
+	slow_clock
 	for node in $nodes; do machine "$node"; done
 	qemu_options=()
 	for node in $nodes; do until_true 60 "$node is there" is_on "$node"; done

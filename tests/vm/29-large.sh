@@ -38,7 +38,6 @@ node1_dies() {
 	on node1 ringctl events | sed 's/^/seen: /'
 }
 
-CLOCK=$((2 * $(cluster_clock)))
 hardware_of=([node1]='--memory 3072' [node2]='--memory 3072')
 disk_options=(--disk-size "${DISK_SIZE:-14901G}")
 install_with_device 's/^token .*/token = 1000/; s/^watchdog .*/watchdog = 5/'

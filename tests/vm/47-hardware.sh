@@ -7,7 +7,7 @@ dir=build/vm-hardware
 . "$(dirname "$0")/lib.sh"
 with_disks 'count = 2' 'min-size = 4G'
 prepare --disk-size 4G
-clock=${CLOCK:-2}
+slow_clock 2
 hardware_of[node1]='--firmware uefi --machine pc --disks scsi*3 --watchdog off'
 qemu_options=(-device 'ipmi-bmc-sim,id=bmc' -device 'isa-ipmi-kcs,bmc=bmc')
 read -ra options <<<"${hardware_of[node1]}"

@@ -7,7 +7,7 @@ dir=build/vm-screen
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 needs jq
-clock=${CLOCK:-2}
+slow_clock 2
 qemu_options=(-machine i8042=off -device 'qemu-xhci,id=front,addr=0x1d' -device 'ipmi-bmc-sim,id=bmc' -device 'isa-ipmi-kcs,bmc=bmc')
 
 qmp() { "$ringlet" vm "$profile" node1 --dir "$dir" --qmp "$1" --arguments "$2" >/dev/null; }

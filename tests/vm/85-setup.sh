@@ -8,7 +8,8 @@ dir=build/vm-setup${1:+-$1}
 . "$(dirname "$0")/desk.sh"
 needs socat jq
 base=$PWD/iso/out/ringlet-base.iso stick=$PWD/$dir/stick.img
-nodes="node1 node2" profile=$dir/hardware.conf clock=$(cluster_clock)
+nodes="node1 node2" profile=$dir/hardware.conf
+slow_clock
 
 # --- a person at the console of $node, who types by $hands
 

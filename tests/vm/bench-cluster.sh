@@ -8,11 +8,12 @@
 dir=${SAVED:-build/bench}
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-table=build/bench.table clock=${CLOCK:-10}
+table=build/bench.table factor=${CLOCK:-10}
 
 ended() { jq -e '.guests | length > 0 and all(.seconds)' "$dir/result.json" || ! kill -0 "$demo"; }
 if [ -n "${SAVED:-}" ]; then
-	clock=$(jq .clock "$dir/saved.json")
+	factor=$(jq .clock "$dir/saved.json")
+	[ "$factor" -gt 1 ] || fail "$dir was not saved with a fixed --clock"
 	"$ringlet" demo --resume --dir "$dir" >build/bench.log 2>&1 &
 	ended() { grep -q 'goes on' build/bench.log || ! kill -0 "$demo"; }
 else
@@ -20,7 +21,7 @@ else
 	mkdir -p build
 	profile=build/bench.conf
 	sed -e '/^token/d' -e '/^watchdog/d' profiles/demo.conf >$profile # the defaults, as on real machines
-	"$ringlet" demo $profile --emulator "$emulator" --clock "$clock" --keep --dir "$dir" >build/bench.log 2>&1 &
+	"$ringlet" demo $profile --emulator "$emulator" --clock "$factor" --keep --dir "$dir" >build/bench.log 2>&1 &
 fi
 demo=$!
 demo_is_ours=1
@@ -66,10 +67,11 @@ floor() {
 	"$ringlet" demo --stop --dir "$dir" >&2
 	dir=$dir.floor demo_is_ours=''
 	prepare --base iso/out/ringlet-base.iso >&2
-	begin=$EPOCHREALTIME
+	slow_clock "$factor"
+	begin=$(now)
 	bare "mount -t devtmpfs dev /dev && modprobe virtio_blk && dd if=/dev/zero of=/dev/vda bs=1M count=$mib oflag=direct conv=fsync &&"
 	bare ''
-	awk "BEGIN { floor = ($EPOCHREALTIME - $begin) / $clock
+	awk "BEGIN { floor = $(now) - $begin
 		printf \"| **the floor: three bare kernels start twice, and write $mib MiB once** | **%.1f** |\\n\", floor
 		printf \"| power-on until healthy, as a multiple of that | %.1f |\\n\", $healthy / floor }"
 	rm -r "$dir"

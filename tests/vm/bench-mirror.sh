@@ -8,6 +8,7 @@ dir=build/mirror
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=scenario.sh
 . tests/vm/scenario.sh
+slow_clock 4
 
 throttle() { # BYTES OPERATIONS: of each disk in a second; 0: no limit
 	local node disk

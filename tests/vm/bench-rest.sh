@@ -10,6 +10,7 @@ old=$(realpath "${1:?name an older ringlet-node package}")
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=scenario.sh
 . tests/vm/scenario.sh
+slow_clock 4
 
 install() { # PACKAGE
 	local node working=()

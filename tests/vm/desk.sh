@@ -76,6 +76,6 @@ clicks() { # DEED...
 		[ "${line%%: *}" = 'do' ] || continue
 		eval "${line#do: }" || fail "$line"
 		echo >"$dir/answers"
-	done 3< <(PATIENCE=${PATIENCE:-$((450 * clock))} SLOWER=$clock node tests/page/live.mjs chromium "$PWD/$dir" "$@" 0<>"$dir/answers")
+	done 3< <(PATIENCE=${PATIENCE:-1800} node tests/page/live.mjs chromium "$PWD/$dir" "$@" 0<>"$dir/answers")
 	[ "$last" = 'page: all done' ] || fail "the page is not as expected; see $dir/failed.png"
 }

@@ -6,7 +6,6 @@
 # numbers that were not there later; stale: how often an older copy answered once more; twice: how often it said then that
 # more was acknowledged to it than before, and than the next start found; waited: the longest that it ran without
 # completing a write; wrote: writes that were acknowledged between two of its answers.
-# With slower=N, the machines' clocks run N times slower, and all results are in their seconds.
 
 function value(key,    i, at) {
 	for (i = 3; i <= NF; i++)
@@ -26,8 +25,8 @@ function gap(name, end,    begin) {
 
 # So does a wait.
 function wait_of(name, seconds) {
-	if (seconds > ($1 - since) / slower)
-		seconds = ($1 - since) / slower
+	if (seconds > $1 - since)
+		seconds = $1 - since
 	if (seconds > waited[name])
 		waited[name] = seconds
 }
@@ -40,7 +39,7 @@ function follow_writes(name, boot, up,    start, count, known) {
 	if (known && count > counted[start] && heard[start] >= since)
 		wrote[name] += count - counted[start]
 	if (known && boot == newest[name] && count <= counted[start] + 3)
-		wait_of(name, ($1 - heard[start]) / slower)
+		wait_of(name, $1 - heard[start])
 	if (!known || count > counted[start]) {
 		counted[start] = count
 		progress[start] = up
@@ -53,7 +52,6 @@ function follow_writes(name, boot, up,    start, count, known) {
 	heard[start] = $1
 }
 
-BEGIN { slower = slower ? slower : 1 }
 $1 > until || $NF !~ /^longest=[0-9]/ { next } # the observer may be in the middle of a line
 {
 	name = value("name"); boot = value("boot"); up = value("up") + 0
@@ -90,7 +88,7 @@ END {
 	for (i = 1; i <= guests; i++) {
 		name = order[i]
 		gap(name, until)
-		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f wrote %d\n", name, away[name] / slower,
-			from[name] / slower, boots[name], lost[name], stale[name], twice[name], waited[name], wrote[name]
+		printf "%s away %.1f from %.1f boots %d lost %d stale %d twice %d waited %.1f wrote %d\n", name, away[name],
+			from[name], boots[name], lost[name], stale[name], twice[name], waited[name], wrote[name]
 	}
 }

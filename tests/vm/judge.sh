@@ -8,8 +8,6 @@ calm_write=30              # the slowest write while no guest may be away for lo
 disturbed_write=90         # and otherwise: DRBD holds writes until a lost node is fenced, which takes half a minute here
 slowest_allowed=$disturbed_write # at any time of this scenario
 
-now() { date +%s.%N; }
-
 # What happens now is judged by itself.
 mark() { # WHAT
 	what=$1
@@ -17,7 +15,7 @@ mark() { # WHAT
 	say "$what"
 }
 
-elapsed() { awk "BEGIN { printf \"%.1f\", ($(now) - $since) / $clock }"; } # since then, by the machines' clocks
+elapsed() { awk "BEGIN { printf \"%.1f\", $(now) - $since }"; } # since then, by the machines' clocks
 
 # GUEST: another start of it answers than the one before the mark.
 starts_again() {
@@ -26,7 +24,7 @@ starts_again() {
 }
 
 sum_up() { # SINCE: a line for each guest
-	awk -v since="$1" -v until="$(now)" -v slower="$clock" -f tests/vm/judge.awk "$dir/observed"
+	awk -v since="$1" -v until="$(now)" -f tests/vm/judge.awk "$dir/observed"
 }
 at_most() { awk "BEGIN { exit !($1 <= $2) }"; } # NUMBER LIMIT
 

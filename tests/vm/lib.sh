@@ -12,7 +12,8 @@ nodes="node1 node2 node3"
 lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
-clock=${CLOCK:-1} # so much slower the machines' clocks run
+clock=          # the file of the machines' clock, if that is slower than ours
+with_clock=(env) # runs a program by that clock
 declare -A hardware_of # options of "ringlet vm" that a node has at each start
 declare -A tpm_of      # the name of the TPM in a node's machine, if it has one
 dir=${dir:?the test names its run folder first}
@@ -24,11 +25,22 @@ demo_is_ours= # a demo in $dir ends with the test
 
 say() { echo "[$SECONDS s] $*"; }
 
-# The clock for a new cluster, as "ringlet demo --clock auto" would choose it.
-cluster_clock() { echo "${CLOCK:-$(tools/lab/pace 3 | cut -d ' ' -f 2)}"; }
+# From now on the machines share a slower clock, as with "ringlet demo --clock". CLOCK overrides the argument.
+# shellcheck disable=SC2120 # scenarios pass it
+slow_clock() { # [FACTOR]; default: auto
+	[ -z "$clock" ] || return 0
+	clock=$(mktemp -d)/clock
+	cp build/slow-clock.so "$clock.so" # LD_PRELOAD takes no path with a blank
+	with_clock=(env "LD_PRELOAD=$clock.so" "RINGLET_CLOCK=$clock")
+	read -r clock_process < <(exec build/clock "$clock" run "${CLOCK:-${1:-auto}}") || fail "the clock does not start"
+}
 
-# To see that nothing happens takes time: SECONDS by the machines' clocks.
-pause() { sleep $(($1 * clock)); }
+# Seconds since 1970 by the machines' clock, with a fraction.
+now() { if [ "$clock" ]; then build/clock "$clock" now; else date +%s.%N; fi; }
+whole_seconds() { now | cut -d . -f 1; }
+
+# To see that nothing happens takes time: SECONDS by the machines' clock.
+pause() { if [ "$clock" ]; then build/clock "$clock" sleep "$1"; else sleep "$1"; fi; }
 
 fail() {
 	say "FAIL: $*"
@@ -67,10 +79,12 @@ finish() {
 	for pid in "${pids[@]}"; do end_process "$pid"; done
 	for pid in "${pids[@]}"; do wait "$pid" 2>/dev/null || true; done
 	[ -z "$demo_is_ours" ] || "$ringlet" demo --stop --dir "$dir" || true
+	[ -z "$clock" ] || { end_process "$clock_process"; rm -r "${clock%/*}"; }
 	exit $status
 }
 trap finish EXIT
 trap 'exit 130' INT TERM HUP # or finish would see status 0, and wait for the guests
+[ -z "${CLOCK-}" ] || slow_clock
 
 prepare() { # fills a fresh run folder: ISOs, key, empty disks
 	rm -rf "$dir"
@@ -111,10 +125,9 @@ lan() { # the LAN, until the test ends
 command_line() { # NODE OPTION...: into $argv
 	local options
 	read -ra options <<<"${hardware_of[$1]:-}"
-	[ "$clock" = 1 ] || options+=(--clock "$clock")
 	mapfile -t argv < <("$ringlet" vm "$profile" "$1" --dir "$dir" --emulator "$emulator" "${options[@]}" "${@:2}")
 	[ "${#argv[@]}" -gt 0 ] || fail "no command line for $1"
-	argv+=("${qemu_options[@]}")
+	argv=("${with_clock[@]}" "${argv[@]}" "${qemu_options[@]}")
 }
 
 # For machine(). A TPM loses its power together with its machine.
@@ -152,7 +165,7 @@ switch_off() { # the machine that was started last loses its power
 layers() {
 	local disk file
 	[ -e "$installed/saved.json" ] || fail "there is no saved cluster in $installed; make drill ONLY=installed makes it"
-	clock=$(jq .clock "$installed/saved.json")
+	slow_clock
 	rm -rf "$dir"
 	mkdir -p "$dir"
 	for file in "$installed"/*; do
@@ -232,13 +245,14 @@ put_card() { # refused as long as the old one is there
 		\"id\": \"card-$2\", \"netdev\": \"$2\", \"addr\": \"$3\", \"mac\": \"$4\", \"romfile\": \"\"}"
 }
 
-# Asks again after as long as the answer took, so that slow machines do not do nothing but answer. The limits are for clocks at
-# half speed or more; with slower ones the nodes' timers take longer, and so the limits grow.
+# Asks again after as long as the answer took, so that slow machines do not do nothing but answer. The limit is over when
+# half of it has passed for the machines, too: a slow clock makes their timers take longer.
 until_true() { # SECONDS WHAT COMMAND...: waits for COMMAND to be true
-	local end=$((SECONDS + ($1 > shortest ? $1 : shortest) * (clock > 2 ? clock : 2) / 2)) what=$2 asked
+	local limit=$(($1 > shortest ? $1 : shortest)) what=$2 ours=$SECONDS theirs asked
+	theirs=$(whole_seconds)
 	shift 2
 	while asked=$SECONDS && ! "$@" >/dev/null 2>&1; do
-		[ $SECONDS -lt $end ] || fail "not within its time: $what"
+		((SECONDS < ours + limit || $(whole_seconds) < theirs + limit / 2)) || fail "not within its time: $what"
 		sleep $((SECONDS - asked + 1))
 	done
 	say "$what"

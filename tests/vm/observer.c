@@ -2,7 +2,7 @@
 /*
  * observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...: asks guests (tools/lab) from outside, as a station on the
  * LAN of the virtual machines in DIR (tools/ringlet/vm/vm_station.h), each ten times a second, until it is ended. A
- * line for each answer: seconds of this machine's clock, the guest's address, what it said. judge.awk makes the sums.
+ * line for each answer: seconds since 1970, the guest's address, what it said. judge.awk makes the sums.
  * ADDRESS@20 is a guest in VLAN 20.
  */
 #include <arpa/inet.h>
@@ -27,7 +27,6 @@ struct observer {
 	struct vm_station station;
 	uint32_t guest[GUESTS_MAX];
 	int guests;
-	unsigned slower; /* the clocks of the machines, by the variable SLOWER: so much less often they are asked */
 };
 
 static uint32_t address_of(const char *text)
@@ -76,7 +75,7 @@ static int observe(struct observer *o)
 			ask(o);
 			next = now - next > 1 ? now + PERIOD : next + PERIOD;
 		}
-		int patience = (int)((next - now) * 1000 * o->slower) + 1;
+		int patience = (int)((next - now) * 1000) + 1;
 		if (poll(&wait, 1, patience < 0 ? 0 : patience) < 0 && errno != EINTR)
 			return 1;
 		hear(o);
@@ -94,9 +93,6 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: observer DIR NODES OWN-ADDRESS GUEST-ADDRESS...\n");
 		return 2;
 	}
-	const char *slower = getenv("SLOWER");
-	o.slower = slower ? (unsigned)atoi(slower) : 1;
-	clock_slow_down(o.slower);
 	uint32_t own = address_of(argv[3]);
 	/* The first observer's port is the demo's. */
 	if (vm_station_open(&o.station, vm_switch_observer(nodes, 1), own, &report) < 0) {

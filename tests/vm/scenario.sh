@@ -45,7 +45,7 @@ save_all() {
 		until_true 300 "$node is saved" is_saved "$node"
 		power_off "$node"
 	done
-	echo "{\"clock\": $clock}" >"$dir/saved.json"
+	echo '{}' >"$dir/saved.json"
 }
 stops_outside() { # NODE: see vm_saved_in_a_guest()
 	freeze "$1"
@@ -110,7 +110,7 @@ play() { # FUNCTION...
 
 watch_guests() {
 	[ -z "${observing:-}" ] || end_process "$observing"
-	SLOWER=$clock $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${guest_addresses[@]}" >>"$dir/observed" &
+	"${with_clock[@]}" $observer "$dir" "$(wc -w <<<"$nodes")" 192.168.2.248 "${guest_addresses[@]}" >>"$dir/observed" &
 	observing=$!
 	pids+=($!)
 }
@@ -160,7 +160,7 @@ check_database() {
 }
 
 # Those that have answered within the last two seconds of the machines.
-answering() { tail -n 400 "$dir/observed" | awk -v since="$(now)" -v clock="$clock" '$1 > since - 2 * clock { print $3 }' | sort -u; }
+answering() { tail -n 400 "$dir/observed" | awk -v since="$(now)" '$1 > since - 2 { print $3 }' | sort -u; }
 all_answer() { [ "$(answering | wc -l)" = ${#guest_addresses[@]} ]; }
 answers() { grep -qx "name=$1" <<<"$(answering)"; } # GUEST
 
@@ -176,9 +176,12 @@ no_split() {
 
 # Where the seconds went, by the journals of those who live.
 where_time_goes() {
+	local node theirs
 	for node in "$@"; do
-		on "$node" "journalctl -o short-unix --no-pager --since @${since%.*}" 2>/dev/null |
-			awk -v node="$node" -v since="$since" -f tests/vm/time.awk || true
+		theirs=$(on "$node" date +%s.%N) || continue # a saved node has gone on from the day on which it was saved
+		theirs=$(awk "BEGIN { printf \"%.2f\", $theirs - $(elapsed) }")
+		on "$node" "journalctl -o short-unix --no-pager --since @${theirs%.*}" 2>/dev/null |
+			awk -v node="$node" -v since="$theirs" -f tests/vm/time.awk || true
 	done | sort -n | sed "s/^/seen: $what: /"
 }
 

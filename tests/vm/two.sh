@@ -22,7 +22,8 @@ disk_options=()
 # The demo's profile with two nodes, and what SED-SCRIPT makes of it: from empty disks to healthy, each with a guest.
 install_two() { # SED-SCRIPT
 	local node
-	profile=$dir.conf clock=$(cluster_clock)
+	profile=$dir.conf
+	slow_clock
 	mkdir -p build
 	sed -e '/^\[node node3\]/,$d' -e "$1" profiles/demo.conf >"$profile"
 	prepare "${disk_options[@]}"
@@ -57,7 +58,7 @@ meet() { # SURVIVOR: the other one has forgotten at its start
 # Debian's corosync-qnetd, with the nodes' clock: by ours their heartbeats would be late, and it would drop them.
 # No address to listen on (-l): where there is only lo, it finds none, 127.0.0.1 not either.
 start_device() {
-	LD_PRELOAD=build/slow-clock.so RINGLET_SLOWER=$clock \
+	"${with_clock[@]}" \
 		corosync-qnetd -4 -f -s off -S "lock_file=$dir/device.pid,local_socket_file=$dir/device.socket" >>"$dir/device.log" 2>&1 &
 	# shellcheck disable=SC2034 # a test ends it
 	device=$!

@@ -23,6 +23,7 @@
 #define CONSOLE_LINES 25
 #define CONSOLE_LIMIT (64U << 20)
 #define STOP_SECONDS 60
+#define UNSTEERED_CLOCK 6 /* for --clock auto, where the kernel has no counters to steer by */
 
 static int catch_signals(void)
 {
@@ -80,11 +81,11 @@ static int emulate(struct demo *demo, struct report *report)
 {
 	int result = demo_site_emulated(&demo->site, report);
 	if (result == 0 && demo->options->clock == DEMO_CLOCK_AUTO) {
-		demo->clock = vm_host_clock(demo->site.loaded.cluster.n);
+		demo->clock = vm_clock_can_steer() ? VM_CLOCK_STEERED : UNSTEERED_CLOCK;
 		report_add(report, SEVERITY_NOTE, "--clock",
-			   "emulated machines need more time, so their clocks run %u times slower than yours; all "
-			   "seconds shown are theirs",
-			   demo->clock);
+			   "emulated machines need more time, so their clocks run slower than yours%s; all seconds "
+			   "shown are theirs",
+			   demo->clock == VM_CLOCK_STEERED ? " while they work or this PC is busy" : "");
 	}
 	return result == 0 && demo->clock == 1 ? demo_site_patient(&demo->site, report) : result;
 }
@@ -113,15 +114,31 @@ static int make_new(struct demo *demo, struct report *report)
 	return result;
 }
 
+static double machines_now(const void *clock)
+{
+	return vm_clock_now(clock);
+}
+
+/* The demo's own timeouts and figures go by the machines' clock, too. */
+static int start_clock(struct demo *demo, const char *library, struct report *report)
+{
+	int result = vm_host_link_slow_clock(library, ".", report);
+	if (result != 0)
+		return result;
+	demo->shared_clock = vm_clock_start(QEMU_SHARED_CLOCK, demo->clock, report);
+	if (!demo->shared_clock)
+		return -1;
+	clock_follow(machines_now, demo->shared_clock);
+	return 0;
+}
+
 static int prepare(struct demo *demo)
 {
 	struct report report = REPORT_NULL;
 	char *slow_clock = vm_host_slow_clock();
 	int result = demo->options->resume ? demo_saved_open(demo, &report) : make_new(demo, &report);
-	if (result == 0 && demo->clock > 1) {
-		clock_slow_down(demo->clock);
-		result = vm_host_link_slow_clock(slow_clock, ".", &report);
-	}
+	if (result == 0 && demo->clock != 1)
+		result = start_clock(demo, slow_clock, &report);
 	free(slow_clock);
 	if (result == 0)
 		result = demo_control_open(&demo->control, &report);
@@ -215,10 +232,11 @@ static void say_finished(const struct demo *demo)
 	printf("\n%s\nFinished %.1f s after power-on (%s). Asked over ssh, all %d nodes had confirmed it after %.1f "
 	       "s.\n",
 	       text.s, finished_after(&demo->state), demo->kvm ? "KVM" : "emulation", demo->state.nodes, demo->asked);
-	if (demo->clock > 1)
-		printf("All seconds are those of the machines, whose clocks run %u times slower; by yours, %.0f s have "
+	if (demo->shared_clock)
+		printf("All seconds are those of the machines, whose clocks ran %.1f times slower; by yours, %.0f s "
+		       "have "
 		       "passed.\n",
-		       demo->clock, demo_since(demo) * demo->clock);
+		       demo_slower(demo), demo_since(demo) * demo_slower(demo));
 	say_guests(demo);
 	say_ways_in(demo);
 	printf("Times:     %s/result.json\n", folder);
@@ -229,7 +247,8 @@ static void say_finished(const struct demo *demo)
 static void tell(struct demo *demo, bool finished, struct report *report)
 {
 	double seconds = finished ? finished_after(&demo->state) : demo_since(demo);
-	char *result = demo_result(&demo->state, &demo->live, finished, seconds, demo->kvm, demo->clock);
+	unsigned slower = (unsigned)(demo_slower(demo) + 0.5);
+	char *result = demo_result(&demo->state, &demo->live, finished, seconds, demo->kvm, slower);
 	publish("result.json", result, strlen(result), 0644, report);
 	free(result);
 	if (finished) {
@@ -339,6 +358,8 @@ int demo_run(const struct demo_options *options)
 	}
 	for (int i = 0; i < NODES_MAX; i++)
 		demo_answer_free(&demo.answer[i]);
+	clock_follow(NULL, NULL);
+	vm_clock_stop(demo.shared_clock);
 	free(demo.said);
 	free(demo.guest);
 	free(demo.debian);

@@ -14,6 +14,7 @@
 #include "ringlet/progress/demo_terminal.h"
 #include "ringlet/vm/demo_site.h"
 #include "ringlet/vm/hardware_qemu.h"
+#include "ringlet/vm/vm_clock.h"
 #include "ringlet/vm/vm_process.h"
 #include "ringlet/vm/vm_qmp.h"
 #include "ringlet/vm/vm_station.h"
@@ -23,7 +24,7 @@ enum demo_accel { ACCEL_TRY, ACCEL_KVM, ACCEL_TCG };
 /* The guest that make guest builds. */
 #define DEMO_GUEST_IMAGE "build/guest.raw"
 
-#define DEMO_CLOCK_AUTO 0 /* slower if the machines are emulated */
+#define DEMO_CLOCK_AUTO VM_CLOCK_STEERED /* if the machines are emulated */
 
 struct demo_options {
 	const char *profile, *folder;
@@ -76,16 +77,18 @@ struct demo {
 	struct demo_answer answer[NODES_MAX];
 	int signals; /* signalfd */
 	bool kvm;
-	unsigned clock;	  /* the machines' clocks run that much slower; 1: as usual */
-	bool has_guests;  /* the saved cluster runs guests */
-	bool has_debian;  /* one of the guests is the Debian guest */
-	bool saved;	  /* the folder has this cluster as it ran once: its disks and media stay */
-	bool interrupted; /* the demo is to end */
-	double power_on;  /* as clock_now() */
-	double asked;	  /* when all nodes had confirmed that they are healthy; seconds since power-on */
-	char *guest;	  /* absolute path of the image; NULL: no guests */
-	char *debian;	  /* the same for the Debian guest */
-	char *emulator;	  /* absolute path, or a name in PATH; NULL: the PC's own QEMU */
+	unsigned clock;		       /* the machines' clocks run that much slower; 1: as usual; or VM_CLOCK_STEERED */
+	struct vm_clock *shared_clock; /* NULL: the clocks run as usual */
+	char busy_notice[80];	       /* "": the PC is not busy */
+	bool has_guests;	       /* the saved cluster runs guests */
+	bool has_debian;	       /* one of the guests is the Debian guest */
+	bool saved;		       /* the folder has this cluster as it ran once: its disks and media stay */
+	bool interrupted;	       /* the demo is to end */
+	double power_on;	       /* as clock_now() */
+	double asked;		       /* when all nodes had confirmed that they are healthy; seconds since power-on */
+	char *guest;		       /* absolute path of the image; NULL: no guests */
+	char *debian;		       /* the same for the Debian guest */
+	char *emulator;		       /* absolute path, or a name in PATH; NULL: the PC's own QEMU */
 
 	/* Used once the cluster is finished: */
 	bool runs; /* all commands are taken */
@@ -148,6 +151,9 @@ void demo_end(struct demo *demo, bool power_off);
 
 /* Seconds since power-on. */
 double demo_since(const struct demo *demo);
+
+/* The mean factor by which the machines' clocks have been slower than the PC's. */
+double demo_slower(const struct demo *demo);
 
 /* Waits at most this long for signals, commands, frames and events of QEMU, and deals with them. Every part that waits
  * calls it. */

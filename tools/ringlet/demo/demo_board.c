@@ -207,7 +207,7 @@ int demo_board(struct text *out, const struct live_state *live, const char *titl
 	       double now, const struct demo_screen *screen)
 {
 	struct text head = TEXT_NULL, tail = TEXT_NULL;
-	text_add(&head, "%s\n\n", title);
+	text_add(&head, "%s\n%s\n", title, screen->notice ? screen->notice : "");
 	add_heading(&head, live, screen);
 	demo_board_nodes(&head, live, now, screen);
 	int free_lines = screen->rows - lines_of(head.s) - 5;

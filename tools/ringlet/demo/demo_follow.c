@@ -16,6 +16,7 @@
 #include "sys/publish.h"
 
 #define TICK_MS 200
+#define STEP_MS 10 /* the shortest wait, or a slow clock would take many steps to the end of a tick */
 
 /*
  * Seconds between two questions: while something is wrong, and otherwise. An emulated node needs a second or two to
@@ -23,7 +24,7 @@
  */
 #define SOON 2.0
 #define LATER 15.0
-#define ANSWER_SECONDS 60 /* ssh_config makes ssh give up on a missing node within ten */
+#define ANSWER_SECONDS 60
 #define ANSWER_LIMIT (1U << 20)
 
 #define COMMANDS "commands.json"
@@ -38,7 +39,7 @@ static int choose_node(struct demo *demo, bool any)
 		int number = (demo->asked_node + k) % n + 1;
 		const struct live_node *node = &demo->live.node[number - 1];
 		if (demo_is_on(demo, number - 1) && !node->frozen &&
-		    (any || (!*node->stage && node->member != DEMO_NO)))
+		    (any || (!*node->stage && node->member != DEMO_NO && !demo->done[number - 1].lan_cut)))
 			return number;
 	}
 	return any ? 0 : choose_node(demo, true);
@@ -189,7 +190,7 @@ int demo_tick(struct demo *demo, struct report *report)
 	/* Frames end the waiting early, but are no reason to look at everything else, or to ping again. */
 	for (double left; !demo->interrupted && (left = next - clock_now()) > 0;) {
 		size_t typed = demo->input.typed.length;
-		demo_wait(demo, (int)(left * 1000 * demo->clock) + 1);
+		demo_wait(demo, (int)(left * 1000) + STEP_MS);
 		if (demo->input.typed.length != typed)
 			draw(demo, demo_since(demo));
 	}

@@ -55,6 +55,7 @@ static int start_process(struct demo *demo, int i, bool resume, struct report *r
 				       .emulator = demo->emulator,
 				       .without = demo->done[i].without,
 				       .clock = demo->clock,
+				       .shared_clock = demo->clock == VM_CLOCK_STEERED,
 				       .resume = resume};
 	struct argv argv = ARGV_NULL;
 	char *log = xasprintf("%s.log", machine->name);

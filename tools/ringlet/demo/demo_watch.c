@@ -29,6 +29,27 @@ double demo_since(const struct demo *demo)
 	return clock_now() - demo->power_on;
 }
 
+double demo_slower(const struct demo *demo)
+{
+	return demo->shared_clock ? vm_clock_slower(demo->shared_clock) : 1;
+}
+
+/* The board has a line for it while it lasts. A log gets one at its beginning and one at its end. */
+static void tell_busy_host(struct demo *demo)
+{
+	int percent = demo->shared_clock ? vm_clock_host_busy(demo->shared_clock) : 0;
+	bool was_busy = *demo->busy_notice;
+	*demo->busy_notice = '\0';
+	if (percent)
+		snprintf(demo->busy_notice, sizeof demo->busy_notice,
+			 "This PC is busy, so the demo runs at %d %% of its speed.", percent);
+	demo->terminal.screen.notice = percent ? demo->busy_notice : NULL;
+	if (demo->terminal.live || was_busy == (percent > 0))
+		return;
+	puts(percent ? demo->busy_notice : "This PC has time for the machines again.");
+	fflush(stdout);
+}
+
 static void take_signals(struct demo *demo)
 {
 	struct signalfd_siginfo info;
@@ -81,6 +102,7 @@ void demo_wait(struct demo *demo, int milliseconds)
 		wait[count++] = (struct pollfd){.fd = fds[i], .events = POLLIN};
 	for (int i = 0; i < demo->state.nodes; i++)
 		wait[count++] = (struct pollfd){.fd = demo->events[i].fd, .events = POLLIN};
+	tell_busy_host(demo);
 	if (poll(wait, count, milliseconds) <= 0)
 		return;
 	take_signals(demo);

@@ -185,7 +185,9 @@ int demo_view(struct text *out, const struct demo_state *state, double now, cons
 	text_free(&title);
 	demo_cell_end(out);
 	for (int row = 0; row < rows; row++) {
-		text_add(out, "\n");
+		if (row == 0 && screen->notice)
+			demo_cell(out, screen, BOLD, columns, screen->notice);
+		demo_cell_end(out);
 		add_row(out, state, row * abreast, abreast, past, width, now, screen);
 	}
 	return demo_cell_cut(out, screen->rows - 1);

@@ -10,7 +10,8 @@
 struct demo_screen {
 	int columns, rows; /* of the terminal */
 	bool colour;
-	bool utf8; /* draw bars with block characters; else with ASCII */
+	bool utf8;	    /* draw bars with block characters; else with ASCII */
+	const char *notice; /* for the line below the title; NULL: it stays empty */
 };
 
 /*

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "lab/shared_clock.h"
 #include "qemu_disks.h"
 #include "vm_firmware.h"
 #include "vm_saved.h"
@@ -58,10 +59,13 @@ static const char *cpu_model(const struct qemu_options *options)
 
 static void add_frame(struct argv *argv, const struct hardware_machine *machine, const struct qemu_options *options)
 {
-	if (options->clock > 1) {
+	if (options->shared_clock || options->clock > 1) {
 		argv_add(argv, "env");
 		argv_add(argv, "LD_PRELOAD=./" QEMU_SLOW_CLOCK);
-		argv_add(argv, "RINGLET_SLOWER=%u", options->clock);
+		if (options->shared_clock)
+			argv_add(argv, SHARED_CLOCK_VARIABLE "=" QEMU_SHARED_CLOCK);
+		else
+			argv_add(argv, "RINGLET_SLOWER=%u", options->clock);
 	}
 	argv_add(argv, "%s", options->emulator && !options->kvm ? options->emulator : "qemu-system-x86_64");
 	argv_pair(argv, "-name", "%s", machine->name);

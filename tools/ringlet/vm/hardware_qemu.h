@@ -19,6 +19,7 @@
  *   cableK.0 .1      unix sockets: the two plugs of cable K
  *   lanP.plug        unix socket: port P of the LAN's switch (vm_wires.h)
  *   slow-clock.so    a link to that library, if the clocks run slower (vm_host.h)
+ *   clock            the clock that all machines share (vm_clock.h)
  */
 
 #include <stdbool.h>
@@ -42,10 +43,12 @@ struct disk_label {
 
 /* Lets a program's clocks run slower (tools/lab/slow_clock.c). */
 #define QEMU_SLOW_CLOCK "slow-clock.so"
+#define QEMU_SHARED_CLOCK "clock"
 
 struct qemu_options {
 	bool kvm;
 	unsigned clock;	      /* all clocks of the machine run that much slower; 0 or 1: as usual */
+	bool shared_clock;    /* they follow the shared clock instead */
 	bool snapshot;	      /* writes are lost when QEMU ends, so that a test does not change the disks */
 	bool resume;	      /* goes on from its saved memory, and waits for QEMU's command "cont" */
 	bool no_lan;	      /* the NIC for the LAN exists, but hears nothing */

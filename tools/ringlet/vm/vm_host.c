@@ -134,23 +134,6 @@ bool vm_host_kvm(const char *folder, const char *base_iso, struct report *report
 
 /* --- slower clocks ----------------------------------------------------------------------------- */
 
-#define UNMEASURED_CLOCK 4
-
-extern const char vm_host_pace[];
-__asm__(".pushsection .rodata\nvm_host_pace: .incbin \"tools/lab/pace\"\n.byte 0\n.popsection");
-
-unsigned vm_host_clock(int machines)
-{
-	char *count = xasprintf("%d", machines);
-	struct run pace = {.argv = RUN_ARGV("sh", "-c", vm_host_pace, "pace", count)};
-	unsigned clock;
-	if (run(&pace) < 0 || sscanf(pace.output, "%*d %u", &clock) != 1)
-		clock = UNMEASURED_CLOCK;
-	run_free(&pace);
-	free(count);
-	return clock;
-}
-
 char *vm_host_slow_clock(void)
 {
 	static const char *const places[] = {".", "../lib/ringlet"};

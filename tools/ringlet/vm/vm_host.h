@@ -18,9 +18,6 @@
  */
 bool vm_host_kvm(const char *folder, const char *base_iso, struct report *report);
 
-/* Measures this machine for a second: how many times slower the clocks of so many emulated machines should run. */
-unsigned vm_host_clock(int machines);
-
 /*
  * Finds the library that slows clocks down, beside this program or where its package has it. Call it before the
  * current folder changes. Returns an absolute path, which the caller frees; NULL: it is missing.

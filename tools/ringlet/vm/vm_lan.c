@@ -75,7 +75,7 @@ int vm_login_config(const struct cluster *cluster, const struct vm_lan_plan *pla
 		 "Host *\n\tHostName 127.0.0.1\n\tUser root\n\tIdentityFile \"%s/" VM_LOGIN_KEY "\"\n"
 		 "\tIdentitiesOnly yes\n\tUserKnownHostsFile \"%s/" VM_LOGIN_HOSTS "\"\n"
 		 "\tGlobalKnownHostsFile /dev/null\n\tStrictHostKeyChecking yes\n\tCheckHostIP no\n"
-		 "\tConnectTimeout 10\n\tServerAliveInterval 10\n\tServerAliveCountMax 12\n\tLogLevel ERROR\n",
+		 "\tConnectTimeout 60\n\tServerAliveInterval 10\n\tServerAliveCountMax 12\n\tLogLevel ERROR\n",
 		 folder, folder);
 	int result = publish(VM_LOGIN_CONFIG, text.s, text.length, 0644, report);
 	text_free(&text);

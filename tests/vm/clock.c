@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The clock that emulated machines share (tools/ringlet/vm/vm_clock.h), for scripts:
+ *   clock FILE run auto|FACTOR   runs it until this process or its parent is ended; prints its process id once it runs
+ *   clock FILE now               prints its seconds since 1970
+ *   clock FILE sleep SECONDS     waits for so many of its seconds
+ */
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "lab/shared_clock.h"
+#include "ringlet/vm/vm_clock.h"
+#include "sys/clock.h"
+
+static int run_clock(const char *path, const char *factor)
+{
+	struct report report = REPORT_NULL;
+	bool steered = strcmp(factor, "auto") == 0;
+	if (!steered && atoi(factor) < 1)
+		return fprintf(stderr, "clock: '%s' is neither auto nor a factor such as 4\n", factor), 2;
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (!vm_clock_start(path, steered ? VM_CLOCK_STEERED : (unsigned)atoi(factor), &report))
+		return report_print(&report, stderr, false), 1;
+	printf("%d\n", (int)getpid());
+	fflush(stdout);
+	for (;;)
+		pause();
+}
+
+static int64_t host_time(void)
+{
+	return (int64_t)(clock_now() * 1e9);
+}
+
+static int64_t time_of(const struct shared_clock *clock)
+{
+	struct clock_period period = shared_clock_period(clock);
+	return clock_period_time(&period, host_time());
+}
+
+static int sleep_until(const struct shared_clock *clock, int64_t deadline)
+{
+	for (;;) {
+		struct clock_period period = shared_clock_period(clock);
+		int64_t sleep = clock_period_sleep(&period, host_time(), deadline);
+		if (sleep == 0)
+			return 0;
+		clock_pause((double)sleep / 1e9);
+	}
+}
+
+int main(int argc, char **argv)
+{
+	bool tells = argc == 3 && strcmp(argv[2], "now") == 0, sleeps = argc == 4 && strcmp(argv[2], "sleep") == 0;
+	if (argc == 4 && strcmp(argv[2], "run") == 0)
+		return run_clock(argv[1], argv[3]);
+	if (!tells && !sleeps)
+		return fputs("usage: clock FILE run auto|FACTOR, now, or sleep SECONDS\n", stderr), 2;
+	int fd = open(argv[1], O_RDONLY | O_CLOEXEC);
+	const struct shared_clock *clock =
+		fd < 0 ? MAP_FAILED : mmap(NULL, sizeof *clock, PROT_READ, MAP_SHARED, fd, 0);
+	if (clock == MAP_FAILED)
+		return perror(argv[1]), 1;
+	if (sleeps)
+		return sleep_until(clock, time_of(clock) + (int64_t)(atof(argv[3]) * 1e9));
+	printf("%.3f\n", (double)(time_of(clock) + clock->epoch) / 1e9);
+	return 0;
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#ifndef RINGLET_VM_CLOCK_H
+#define RINGLET_VM_CLOCK_H
+
+/*
+ * Runs the clock that emulated machines share (tools/lab/shared_clock.h). Steered, it follows the processor time that
+ * they get: it runs at full speed while they are idle, slowly while one of them works, and hardly at all while one
+ * waits for the host. So a busy host makes a cluster slower, but no node misses a heartbeat.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/report.h"
+#include "vm_usage.h"
+
+#define VM_CLOCK_STEERED 0
+
+struct vm_clock;
+
+/*
+ * Makes the file, and runs the clock in a thread of this process. slower: a fixed factor, or VM_CLOCK_STEERED. Returns
+ * NULL with a report.
+ */
+struct vm_clock *vm_clock_start(const char *path, unsigned slower, struct report *report);
+
+/* The clock then stands still. Safe on NULL. */
+void vm_clock_stop(struct vm_clock *clock);
+
+/* The machines' seconds, from some moment in the past. */
+double vm_clock_now(const struct vm_clock *clock);
+
+/* The mean factor by which the clock has been slower than the host's since its start. */
+double vm_clock_slower(const struct vm_clock *clock);
+
+/*
+ * Whether other programs hold the machines back. Returns the per cent that the machines got, in the last seconds, of
+ * the processor time that an idle host would have given them; 0: the host is not busy.
+ */
+int vm_clock_host_busy(const struct vm_clock *clock);
+
+/* False: this kernel does not tell how long a process waits, so the clock cannot be steered. */
+bool vm_clock_can_steer(void);
+
+/* --- the decisions; pure -------------------------------------------------------------------- */
+
+/*
+ * The rate that a machine can keep up with, by its usage in the last so many seconds: above 0, and at most 1. The
+ * kernel counts usage late, so one period may show too little and the next too much. *excess carries that over.
+ */
+double vm_clock_rate(const struct vm_usage *usage, double seconds, double *excess);
+
+/*
+ * The next answer of vm_clock_host_busy(). got and wanted: processors that the machines had on average, and that they
+ * would have had on an idle host.
+ */
+int vm_clock_busy(int before, double got, double wanted);
+
+#endif
