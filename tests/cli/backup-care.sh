@@ -104,6 +104,11 @@ mv bin/crm_mon.here bin/crm_mon
 touch /srv/r1/.restore
 care restore
 [ "$(noted newborn-r1)" = 'r1 waits for its guests from the backup' ] || fail "a newborn volume is healthy: $(cat cib.xml)"
+
+# The restore has told its result, but care has read the configuration before that.
+crm_attribute --lifetime forever --node node1 --name ringlet-newborn-r1 --update '?no repository'
+./ringctl care >said 2>&1
+[ "$(noted newborn-r1)" = '?no repository' ] || fail "care wrote over the result: $(noted newborn-r1)"
 rm /srv/r1/.restore
 care
 [ -z "$(noted newborn-r1)" ] || fail "a person cannot give up"

@@ -49,13 +49,28 @@ static bool has_noted(const struct care *care, const char *kind, const char *of)
 	return false;
 }
 
+/*
+ * The notes of this turn are seconds old, and the restore may have told its result since. Writing over that would keep
+ * the cluster unhealthy until the next attempt. The mark is checked last, because a restore removes it before its note.
+ */
+static bool lacks_note(const struct care *care, const char *volume, const char *mark)
+{
+	struct care now = {care->self, care->node, .report = REPORT_NULL};
+	const bool lacks = !has_noted(care, NOTE_NEWBORN, volume) &&
+			   backup_notes_ask(&now.notes, &care->self->profile, &now.report) == 0 &&
+			   !has_noted(&now, NOTE_NEWBORN, volume) && access(mark, F_OK) == 0;
+	report_free(&now.report);
+	notes_free(&now.notes);
+	return lacks;
+}
+
 /* The agent of the file system does both at the mount. But it may have failed, or a person may have given up. */
 static void resume_restore(struct care *care, const struct node_state *state, int minor, const char *volume)
 {
 	char *mark = xasprintf(RESTORE_MARKED, volume),
 	     *clause = xasprintf("%s waits for its guests from the backup", volume);
 	bool waits = state->mounted[minor] && access(mark, F_OK) == 0;
-	if (waits != has_noted(care, NOTE_NEWBORN, volume))
+	if (waits ? lacks_note(care, volume, mark) : has_noted(care, NOTE_NEWBORN, volume))
 		note(care, NOTE_NEWBORN, volume, waits ? clause : NULL);
 	if (waits)
 		start("ringlet-restore.service");
