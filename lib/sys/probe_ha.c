@@ -9,6 +9,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/backup/notes.h"
 #include "plan/cluster/fencing.h"
 #include "plan/ha/ha_names.h"
 #include "sys/backup_notes.h"
@@ -418,6 +419,15 @@ bool ha_config_claimed(const char *cib)
 	bool claimed = cib && strstr(cib, id);
 	free(id);
 	return claimed;
+}
+
+bool ha_config_restoring(const char *cib)
+{
+	char mark;
+	for (const char *at = cib; at && (at = strstr(at, " name=\"" NOTE_NEWBORN)); at++)
+		if (sscanf(at, " name=\"%*[^\"]\" value=\"%c", &mark) == 1 && mark != HA_RESTORE_NOTHING)
+			return true;
+	return false;
 }
 
 /* --- the watchdog ----------------------------------------------------------------------------- */

@@ -18,6 +18,8 @@ char *ha_config_read(const char *root);
 bool ha_config_halted(const char *cib);
 /* Is any volume claimed in it (HA_FENCE)? The same for NULL. */
 bool ha_config_claimed(const char *cib);
+/* Does a volume wait for guests from a repository that may exist (NOTE_NEWBORN)? The same for NULL. */
+bool ha_config_restoring(const char *cib);
 
 /*
  * Fills online, pacemaker, and ha without the watchdog. Call it again for newer facts, and ha_facts_free at the end.

@@ -180,16 +180,19 @@ printf 'ups.status: OL\n' | put root/captured/upsc
 timeout 60 "$ringctl" report --root root >shown || fail "does not report that it is healthy: $(cat shown)"
 [ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "reported: $(cat shown)"
 
-# A claim on a volume holds the report back until it is lifted.
+# A claim on a volume or a restore holds the report back, and its end is seen at once.
 cib=root/var/lib/pacemaker/cib/cib.xml
-cp $cib lifted
-sed -i 's,<constraints>,&<rsc_location id="ringlet-fence-r1"/>,' $cib
-timeout 60 "$ringctl" report --root root >shown &
-sleep 1
-! grep '^healthy' shown || fail "it did not wait for the claim"
-mv lifted $cib
-wait $!
-[ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "after the claim: $(cat shown)"
+for element in 'rsc_location id="ringlet-fence-r1"' 'nvpair name="ringlet-newborn-r1" value="r1 waits"'; do
+	cp $cib lifted
+	sed -i "s,<constraints>,&<$element/>," $cib
+	timeout 9 "$ringctl" report --root root >shown &
+	sleep 1
+	! grep '^healthy' shown || fail "it did not wait for $element"
+	sed 's,<constraints>,&<nvpair name="ringlet-newborn-r2" value="?no repository"/>,' lifted >$cib
+	wait $! || fail "it missed the end of $element: $(cat shown)"
+	[ "$(tail -n 1 shown)" = "healthy: healthy" ] || fail "after $element: $(cat shown)"
+	mv lifted $cib
+done
 
 # Syncing, and a disk of one array gone.
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent,' root/proc/drbd

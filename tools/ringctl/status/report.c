@@ -26,7 +26,9 @@
 #include "sys/probe_ha.h"
 #include "sys/probe_net.h"
 
-#define LIFTING 5 /* seconds in which the claim on a volume with two good halves is usually lifted */
+/* Seconds. */
+#define SETTLING 10 /* in which new volumes usually lose their claims, and learn whether they have a backup */
+#define PAUSE_MAX 3 /* after slow commands */
 
 enum { NETWORK, VOLUMES, CLUSTER, HEALTHY, STAGES };
 
@@ -44,7 +46,7 @@ struct watch {
 	unsigned refused[2]; /* how many times in a row a volume was refused, by minor */
 	double begun;
 	double cluster_next; /* when to ask Corosync and Pacemaker again */
-	bool claimed;	     /* a volume was claimed at the last look */
+	bool unsettled;	     /* at the last look, a volume was claimed or waited for its guests */
 };
 
 /* Seconds between two looks: few while a cluster usually starts, more when this one waits for a person. */
@@ -56,11 +58,12 @@ static double patience(const struct watch *watch)
 
 /*
  * The pause after a look that ran commands: twice as long as they took. So a fast machine is seen to be healthy at
- * once, and an emulated one, on which they take seconds, has time for its work.
+ * once, and an emulated one, on which they take seconds, has time for its work. Commands that took still longer have
+ * waited for the processor, and not used it.
  */
 static double pause_after(const struct watch *watch, double asked)
 {
-	return clock_later(2 * (clock_now() - asked), patience(watch));
+	return clock_later(clock_sooner(2 * (clock_now() - asked), PAUSE_MAX), patience(watch));
 }
 
 static const char *self_name(const struct watch *watch)
@@ -198,7 +201,8 @@ static void ask_cluster(struct watch *watch)
 	if (complete && watch->stage[VOLUMES].done)
 		gather_pacemaker(facts, watch->root);
 	/* Until the volumes are there, the answer is only shown: nothing waits for it. */
-	watch->cluster_next = clock_now() + clock_later(pause_after(watch, asked), watch->stage[VOLUMES].done ? 0 : 2);
+	const double least = watch->stage[VOLUMES].done ? 0 : complete ? 15 : 2;
+	watch->cluster_next = clock_now() + clock_later(pause_after(watch, asked), least);
 }
 
 static void watch_cluster(struct watch *watch)
@@ -207,10 +211,6 @@ static void watch_cluster(struct watch *watch)
 	struct health_facts *facts = &watch->facts;
 	int n = facts->cluster->n;
 
-	begin(stage);
-	if (clock_now() < watch->cluster_next)
-		return;
-	ask_cluster(watch);
 	int members = count_yes(facts->member, n), online = facts->pacemaker ? count_yes(facts->online, n) : 0;
 	const char *quorum = facts->quorate == FACT_YES ? ", quorum" : "";
 	if (online == n)
@@ -237,8 +237,6 @@ static bool watch_health(struct watch *watch)
 	begin(stage);
 	gather_local(&watch->facts, watch->root);
 	gather_echo(&watch->facts, watch->root, 1000);
-	if (clock_now() >= watch->cluster_next) /* else there is a fresh answer */
-		ask_cluster(watch);
 	evaluate(&all, &watch->facts, NULL);
 	char *line = findings_line(&all);
 	bool healthy = findings_complaints(&all) == 0;
@@ -252,46 +250,42 @@ static bool watch_health(struct watch *watch)
 }
 
 /*
- * No node is healthy while a volume is claimed, as each one is at its birth. Pacemaker's file shows that for free. So
- * the first question waits for the last claim to be lifted, and none waits longer than that.
+ * No node is healthy while a volume is claimed, as each one is at its birth, or waits for its guests. Pacemaker's file
+ * shows that for free. So the first question waits for the end of that, and none waits longer.
  */
-static void watch_claims(struct watch *watch)
+static void watch_config(struct watch *watch)
 {
 	char *cib = ha_config_read(watch->root);
-	bool claimed = ha_config_claimed(cib);
-	if (claimed && watch->cluster_next == 0)
-		watch->cluster_next = clock_now() + LIFTING;
-	else if (!claimed && watch->claimed)
+	bool unsettled = ha_config_claimed(cib) || ha_config_restoring(cib);
+	if (unsettled && watch->cluster_next == 0)
+		watch->cluster_next = clock_now() + SETTLING;
+	else if (!unsettled && watch->unsettled)
 		watch->cluster_next = 0;
-	watch->claimed = claimed;
+	watch->unsettled = unsettled;
 	free(cib);
 }
 
-static void look(struct watch *watch)
+/* True: healthy. */
+static bool look(struct watch *watch)
 {
+	struct stage *stage = watch->stage;
 	gather_links(&watch->facts, watch->root);
 	gather_volumes(&watch->facts, watch->root);
 	event_open(self_name(watch)); /* in case the port's driver came late */
-	if (!watch->stage[NETWORK].done)
+	if (!stage[NETWORK].done)
 		watch_network(watch);
-	if (!watch->stage[VOLUMES].done)
+	if (!stage[VOLUMES].done)
 		watch_volumes(watch);
-	if (watch->stage[VOLUMES].done)
-		watch_claims(watch);
-	if (!watch->stage[CLUSTER].done)
+	if (stage[VOLUMES].done)
+		watch_config(watch);
+	begin(&stage[CLUSTER]);
+	const bool local = stage[NETWORK].done && stage[VOLUMES].done;
+	if (clock_now() < watch->cluster_next || (stage[CLUSTER].done && !local))
+		return false;
+	ask_cluster(watch);
+	if (!stage[CLUSTER].done)
 		watch_cluster(watch);
-}
-
-static void watch_all(struct watch *watch)
-{
-	for (;;) {
-		look(watch);
-		double asked = clock_now();
-		if (watch->stage[NETWORK].done && watch->stage[VOLUMES].done && watch->stage[CLUSTER].done &&
-		    watch_health(watch))
-			return;
-		clock_pause(pause_after(watch, asked));
-	}
+	return local && stage[CLUSTER].done && watch_health(watch);
 }
 
 /* --- by UDP ------------------------------------------------------------------------------- */
@@ -338,7 +332,8 @@ static int report(const struct self *self, const char *root)
 	report_by_udp(&watch);
 	event_send("system", EVENT_DONE, 0, NULL);
 	gather_local(&watch.facts, root);
-	watch_all(&watch);
+	while (!look(&watch))
+		clock_pause(patience(&watch));
 	event_report_end(LAST_EVENTS);
 	ha_facts_free(&watch.facts.ha);
 	for (int i = 0; i < STAGES; i++)
