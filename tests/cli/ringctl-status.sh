@@ -194,6 +194,20 @@ for element in 'rsc_location id="ringlet-fence-r1"' 'nvpair name="ringlet-newbor
 	mv lifted $cib
 done
 
+# The whole cluster was switched off, so no volume is up. When all nodes are back, nothing waits for the timer of care.
+cp $cib lifted
+mv root/proc/drbd drbd
+sed -i 's,<constraints>,&<nvpair id="ringlet-halt-stop-all-resources"/>,' $cib
+mkdir -p played
+printf '#!/bin/sh\necho "$*" >started\n' >played/systemctl
+chmod +x played/systemctl
+PATH=$PWD/played:$PATH timeout 60 "$ringctl" report --root root >shown &
+while [ ! -s started ] && kill -0 $!; do sleep 0.1; done
+kill $! || fail "the guests stay off: $(cat shown)"
+[ "$(cat started)" = 'start --no-block ringlet-care.service' ] || fail "it ran: systemctl $(cat started)"
+mv drbd root/proc/drbd
+mv lifted $cib
+
 # Syncing, and a disk of one array gone.
 sed -i 's,0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate,0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent,' root/proc/drbd
 sed -i "/oos:0/{

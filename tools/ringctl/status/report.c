@@ -25,6 +25,7 @@
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
 #include "sys/probe_net.h"
+#include "sys/run.h"
 
 /* Seconds. */
 #define SETTLING 10 /* in which new volumes usually lose their claims, and learn whether they have a backup */
@@ -186,9 +187,29 @@ static int count_yes(const int *fact, int n)
 	return yes;
 }
 
+static bool is_halted(const struct watch *watch)
+{
+	char *cib = ha_config_read(watch->root);
+	bool halted = ha_config_halted(cib);
+	free(cib);
+	return halted;
+}
+
+/*
+ * The whole cluster was switched off, and all nodes are back. ringctl care decides whether everything may run again.
+ * If this fails, or a node stays away, its timer starts it.
+ */
+static void start_care(void)
+{
+	struct run r = {.argv = RUN_ARGV("systemctl", "start", "--no-block", "ringlet-care.service"), .seconds = 10};
+	run(&r);
+	run_free(&r);
+}
+
 /*
  * Under emulation Pacemaker needs seconds of processor time to answer. It is not asked before it has started this
- * node's volumes, which the kernel shows for free: until then the answer cannot be the one we wait for.
+ * node's volumes, which the kernel shows for free: until then the answer cannot be the one we wait for. Only a halted
+ * cluster starts no volumes.
  */
 static void ask_cluster(struct watch *watch)
 {
@@ -198,10 +219,11 @@ static void ask_cluster(struct watch *watch)
 	if (facts->quorate != FACT_YES)
 		gather_ports(facts, watch->root);
 	bool complete = count_yes(facts->member, facts->cluster->n) == facts->cluster->n && facts->quorate == FACT_YES;
-	if (complete && watch->stage[VOLUMES].done)
+	bool halted = complete && is_halted(watch);
+	if (complete && (watch->stage[VOLUMES].done || halted))
 		gather_pacemaker(facts, watch->root);
 	/* Until the volumes are there, the answer is only shown: nothing waits for it. */
-	const double least = watch->stage[VOLUMES].done ? 0 : complete ? 15 : 2;
+	const double least = watch->stage[VOLUMES].done ? 0 : complete && !halted ? 15 : 2;
 	watch->cluster_next = clock_now() + clock_later(pause_after(watch, asked), least);
 }
 
@@ -213,6 +235,8 @@ static void watch_cluster(struct watch *watch)
 
 	int members = count_yes(facts->member, n), online = facts->pacemaker ? count_yes(facts->online, n) : 0;
 	const char *quorum = facts->quorate == FACT_YES ? ", quorum" : "";
+	if (online == n && facts->ha.halted)
+		start_care();
 	if (online == n)
 		done(stage, "all nodes are members, with quorum, and online in Pacemaker");
 	else if (health_is_newcomer(facts))
