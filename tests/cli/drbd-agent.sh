@@ -84,11 +84,14 @@ asked() { # ACTION STATUS CALLED
 scored='attrd_updater --name master-r1-drbd --update 9'
 export OCF_RESKEY_CRM_meta_notify_type=post OCF_RESKEY_CRM_meta_notify_operation=promote
 asked monitor 0 'drbd.distrib monitor'
+is Connected Secondary/Secondary Inconsistent/Inconsistent # a new volume; further down it has a score to lose
+asked monitor 0 ''
 is Connected Secondary/Secondary UpToDate/UpToDate
 asked monitor 0 "$scored"
 asked notify 0 ''
 asked promote 0 'drbdadm primary r1'
-for state in 'WFConnection Secondary/Unknown UpToDate/DUnknown' 'Connected Secondary/Secondary Diskless/UpToDate' \
+for state in 'Connected Secondary/Secondary Inconsistent/Inconsistent' \
+	'WFConnection Secondary/Unknown UpToDate/DUnknown' 'Connected Secondary/Secondary Diskless/UpToDate' \
 	'StandAlone Secondary/Unknown Outdated/DUnknown' 'SyncSource Primary/Secondary UpToDate/Inconsistent'; do
 	# shellcheck disable=SC2086 # three words
 	is $state
