@@ -430,6 +430,11 @@ bool ha_config_restoring(const char *cib)
 	return false;
 }
 
+bool ha_config_elected(const char *cib)
+{
+	return cib && strstr(cib, " name=\"dc-version\"");
+}
+
 /* --- the watchdog ----------------------------------------------------------------------------- */
 
 /* The first line of a file in its folder; "" if there is none. */

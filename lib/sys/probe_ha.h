@@ -20,6 +20,8 @@ bool ha_config_halted(const char *cib);
 bool ha_config_claimed(const char *cib);
 /* Does a volume wait for guests from a repository that may exist (NOTE_NEWBORN)? The same for NULL. */
 bool ha_config_restoring(const char *cib);
+/* Has the cluster ever elected a controller? The first one adds its version. The same for NULL. */
+bool ha_config_elected(const char *cib);
 
 /*
  * Fills online, pacemaker, and ha without the watchdog. Call it again for newer facts, and ha_facts_free at the end.

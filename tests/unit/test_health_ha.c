@@ -848,6 +848,14 @@ static void a_newborn_volume(void **state)
 	says("healthy", "r2 lacks db; r3 has no repository");
 }
 
+static void the_first_election(void **state)
+{
+	(void)state;
+	assert_false(ha_config_elected(NULL));
+	assert_false(ha_config_elected("<nvpair id=\"o-dc-deadtime\" name=\"dc-deadtime\" value=\"2s\"/>"));
+	assert_true(ha_config_elected("<nvpair id=\"o-dc-version\" name=\"dc-version\" value=\"3.0.0\"/>"));
+}
+
 static void one_for_all(void **state)
 {
 	(void)state;
@@ -902,6 +910,7 @@ int main(void)
 		TEST(suspect_backups),
 		TEST(noted_by_a_node_that_is_off),
 		TEST(a_newborn_volume),
+		TEST(the_first_election),
 		TEST(one_for_all),
 		TEST(a_volume_hangs),
 		TEST(a_reset_never_costs_a_good_replica),

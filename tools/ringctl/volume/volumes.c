@@ -21,11 +21,13 @@
 #include "sys/await.h"
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
+#include "sys/probe_ha.h"
 #include "volume_do.h"
 #include "fence_peer_handler.h"
 
 #define PACEMAKER_SOCKET "crmd" /* its controller listens on this socket */
 #define PEER_PATIENCE 60	/* seconds: half of what Pacemaker allows for a mount */
+#define ELECTION_ROUNDS 200	/* a minute, by patience() */
 
 /* Seconds until the next look: few while things are about to happen, more later. */
 static double patience(unsigned round)
@@ -45,8 +47,22 @@ static void say_once(struct volume_work *work, const struct volume_verdict *verd
 	fflush(stdout);
 }
 
+/*
+ * A question before the first election is in vain, takes a busy node seconds, and so delays the one that counts.
+ * Pacemaker may fail to write its file, so that is believed only at first.
+ */
+static bool pacemaker_is_ready(unsigned round)
+{
+	if (!probe_socket("", PACEMAKER_SOCKET))
+		return false;
+	char *cib = ha_config_read("");
+	const bool ready = round >= ELECTION_ROUNDS || ha_config_elected(cib);
+	free(cib);
+	return ready;
+}
+
 /* Looks, decides and does one step. True: nothing is left to do for this volume. */
-static bool advance(struct volume_work *work, struct health_facts *facts)
+static bool advance(struct volume_work *work, struct health_facts *facts, unsigned round)
 {
 	struct volume_facts v;
 	struct volume_verdict verdict;
@@ -54,7 +70,7 @@ static bool advance(struct volume_work *work, struct health_facts *facts)
 	gather_volumes(facts, "");
 	health_volume(&v, facts, work->minor);
 	volume_know(work, &v);
-	v.waits_for = work->claims && !probe_socket("", PACEMAKER_SOCKET) ? "Pacemaker" : NULL;
+	v.waits_for = work->claims && v.home && !pacemaker_is_ready(round) ? "Pacemaker" : NULL;
 	work->up = work->up || v.drbd.connection > DRBD_STANDALONE;
 	if (!work->up) {
 		volume_bring_up(work, v.drbd.connection == DRBD_UNCONFIGURED);
@@ -76,7 +92,7 @@ static void bring_up(const struct self *self, int minor)
 	health_facts_init(&facts, &self->cluster, self->node);
 	volume_work_init(&work, &facts, minor);
 	for (unsigned round = 0;; round++) {
-		const bool was_up = work.up, done = advance(&work, &facts);
+		const bool was_up = work.up, done = advance(&work, &facts, round);
 		if (minor == MINOR_COPY && work.up && !was_up)
 			alone_note_unmet(self);
 		if (minor == MINOR_COPY && work.up) /* it waits for just as long as the node is alone */
