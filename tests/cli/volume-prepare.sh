@@ -39,3 +39,11 @@ says 3 xfs_db volumes prepare r1
 rm bin/xfs_db
 gets xfs
 xfs_db -r -c 'ls /' /dev/drbd0 | grep -qF .restore || fail "its guests would not be restored"
+
+# A peer whose proofs arrive needs no login. An old proof says nothing about the release that it has now.
+on_ssh 'exit 1'
+for case in '0 xfs' '999 ext4'; do
+	blank 400M
+	line root/run/ringlet/proofs "{\"uptime\": $(cut -d. -f1 /proc/uptime), \"proofs\": [{\"node\": 3, \"age\": ${case% *}}]}"
+	gets "${case#* }"
+done

@@ -22,6 +22,7 @@
 #include "sys/clock.h"
 #include "sys/probe_cluster.h"
 #include "sys/probe_ha.h"
+#include "sys/proof_file.h"
 #include "volume_do.h"
 #include "fence_peer_handler.h"
 
@@ -182,15 +183,18 @@ static int minor_of(const struct health_facts *facts, const char *name)
 static char *against_xfs(const struct self *self, const struct volume_work *work, const char *peer)
 {
 	struct await wait = await_begin(PEER_PATIENCE, 1);
+	const int node = cluster_find(&self->cluster, peer)->number;
+	struct node_proof proof[NODES_MAX];
 	int status;
 	if (!volume_fits_xfs(work))
 		return xstrdup("it is too small for XFS");
-	if (self_is_alone(""))
+	proofs_read(proof, "");
+	if (self_is_alone("") || proof_is_fresh(&proof[node - 1])) /* XFS is older than proofs */
 		return NULL;
 	do {
 		const double left = wait.end - clock_now();
 		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = left > 5 ? (unsigned)left : 5};
-		node_run(self, cluster_find(&self->cluster, peer)->number, &r);
+		node_run(self, node, &r);
 		status = r.status;
 		run_free(&r);
 	} while (status != 0 && status != 1 && await_more(&wait));
