@@ -328,13 +328,23 @@ static void times(void **state)
 	assert_int_equal(date_parse("23-12-26"), -1);
 }
 
+static void a_late_repository_is_soon_noticed(void **state)
+{
+	(void)state;
+	assert_int_equal(recovery_pause(1, false), 30);
+	assert_int_equal(recovery_pause(3, false), 120);
+	assert_int_equal(recovery_pause(1000, false), 600);
+	assert_int_equal(recovery_pause(1000, true), 30);
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(snapshots),	     cmocka_unit_test(after_a_loss),
-					   cmocka_unit_test(the_record),     cmocka_unit_test(checks),
-					   cmocka_unit_test(the_notes),	     cmocka_unit_test(a_missed_night),
-					   cmocka_unit_test(a_long_upload),  cmocka_unit_test(only_a_standstill_counts),
-					   cmocka_unit_test(times),	     cmocka_unit_test(wrong_clocks),
-					   cmocka_unit_test(unusual_changes)};
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(snapshots),	   cmocka_unit_test(after_a_loss),
+		cmocka_unit_test(the_record),	   cmocka_unit_test(checks),
+		cmocka_unit_test(the_notes),	   cmocka_unit_test(a_missed_night),
+		cmocka_unit_test(a_long_upload),   cmocka_unit_test(only_a_standstill_counts),
+		cmocka_unit_test(times),	   cmocka_unit_test(wrong_clocks),
+		cmocka_unit_test(unusual_changes), cmocka_unit_test(a_late_repository_is_soon_noticed)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -129,6 +129,15 @@ size_t recovery_place(struct returning **list, size_t count, const char *guest, 
 	return count;
 }
 
+unsigned recovery_pause(unsigned failures, bool unreadable)
+{
+	const unsigned longest = 600;
+	unsigned seconds = 30;
+	for (unsigned i = 1; !unreadable && i < failures && seconds < longest; i++)
+		seconds *= 2;
+	return seconds < longest ? seconds : longest;
+}
+
 const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots)
 {
 	struct returning *list;

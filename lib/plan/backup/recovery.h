@@ -31,6 +31,12 @@ size_t snapshots_return(const struct snapshots *snapshots, int64_t at, int volum
 /* The cluster has or had this guest on that volume, which counts more than the repository. Returns the new count. */
 size_t recovery_place(struct returning **list, size_t count, const char *guest, int volume);
 
+/*
+ * Seconds until a recovery tries again after that many failures in a row. They double, unless the repository could not
+ * be read: asking is cheap then, and guests are waiting for a person to switch it on.
+ */
+unsigned recovery_pause(unsigned failures, bool unreadable);
+
 /* The newest backup of the guest whose turn it is to be read back; NULL: there is none. */
 const struct snapshot *snapshots_next_to_read(const struct snapshots *snapshots);
 

@@ -25,11 +25,9 @@
 #include "sys/event_log.h"
 #include "sys/publish.h"
 
-/* Seconds between two attempts; each pause is twice as long as the one before. */
-#define PAUSE 30
-#define PAUSE_MAX 600
-#define FAILURES 3 /* after so many attempts people are told: a network may come late */
-#define LATE 300   /* seconds for which one destination waits for the other, which may have newer backups */
+#define FAILURES 3    /* after so many attempts people are told: a network may come late */
+#define LATE 300      /* seconds for which one destination waits for the other, which may have newer backups */
+#define LATE_PAUSE 30 /* seconds between two looks meanwhile */
 
 struct newborn {
 	struct guest_site site;
@@ -38,6 +36,7 @@ struct newborn {
 	unsigned failures;	   /* attempts in a row that did not bring everything */
 	char *said[NODES_MAX + 1]; /* by volume: the last error in the journal */
 	bool read[NODES_MAX + 1];  /* by volume: its last attempt could read the repository */
+	bool unreadable;	   /* the last attempt got no answer from the repository */
 	bool waited;		   /* for a late destination, in vain */
 };
 
@@ -285,7 +284,7 @@ static void complain(struct newborn *n, int volume, bool no_repository)
 static int look(struct newborn *n, int volume)
 {
 	const enum listing *listing = n->repository.listing;
-	for (struct await wait = await_begin(LATE, PAUSE);;) {
+	for (struct await wait = await_begin(LATE, LATE_PAUSE);;) {
 		bool foreign;
 		const int result = restore_look(&n->repository, &n->site, FROM_EITHER, &foreign, &n->report);
 		if (foreign)
@@ -311,6 +310,7 @@ static bool attempt(struct newborn *n, int volume)
 {
 	int result = look(n, volume);
 	bool read = result == 0;
+	n->unreadable = result < 0;
 	if (read)
 		result = fill(n, volume);
 	n->read[volume] = read;
@@ -336,12 +336,9 @@ static uint64_t marks(void)
 }
 
 /* The mount of another volume cannot start this service, as it runs already. So that ends the pause. */
-static void pause_between(unsigned failures, uint64_t known)
+static void pause_between(const struct newborn *n, uint64_t known)
 {
-	unsigned seconds = PAUSE;
-	for (unsigned i = 1; i < failures && seconds < PAUSE_MAX; i++)
-		seconds *= 2;
-	struct await wait = await_begin(seconds < PAUSE_MAX ? seconds : PAUSE_MAX, 1);
+	struct await wait = await_begin(recovery_pause(n->failures, n->unreadable), 1);
 	while (marks() == known && await_more(&wait))
 		;
 }
@@ -372,7 +369,7 @@ int restore_newborn(const char *root)
 	restic_catch_signals();
 	for (uint64_t known = marks(); once(&n, root, &status) && !*root && !await_cancelled; known = marks())
 		if (status != EXIT_FINE)
-			pause_between(n.failures, known);
+			pause_between(&n, known);
 	for (int v = 0; v <= NODES_MAX; v++)
 		free(n.said[v]);
 	return status;
