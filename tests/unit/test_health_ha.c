@@ -845,7 +845,7 @@ static void a_newborn_volume(void **state)
 	says("not healthy: r3 waits", "");
 	put(&xml, "r3 waits", "?r3 has no repository");
 	notes("restored-r2", "1000 r2 lacks db");
-	says("healthy", "r2 lacks db; r3 has no repository");
+	says("healthy", "r2 lacks db");
 }
 
 static void the_first_election(void **state)

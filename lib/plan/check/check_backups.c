@@ -142,6 +142,30 @@ static void check_restore_note(struct evaluation *e, const char *volume, const c
 		found(e, plain, volume, "%s", note);
 }
 
+/*
+ * The media of a new cluster are those of its recovery, so its volumes look for guests in a repository that does not
+ * exist yet. That is news only if guests may be missing: from a cluster without any, or from an empty volume of one
+ * that has had backups.
+ */
+static void check_no_repository(struct evaluation *e, int volume)
+{
+	const struct ha_facts *ha = &e->facts->ha;
+	const char *name = e->facts->cluster->volume[volume - 1].name;
+	bool stored = false, used = false, first = true;
+	for (size_t i = 0; i < ha->guests; i++) {
+		stored |= ha->guest[i].stored != 0;
+		used |= ha->guest[i].volume == volume;
+	}
+	for (int i = 0; i + 1 < volume; i++)
+		first &= *ha->volume[i].newborn != HA_RESTORE_NOTHING;
+	if (stored && !used)
+		found(e, CHECK_RESTORE_WAITS, name, "%s", ha->volume[volume - 1].newborn + 1);
+	else if (!ha->guests && first)
+		found(e, CHECK_RESTORE_WAITS, name,
+		      "no guests were restored, because the backup destination has no repository yet; that is normal "
+		      "for a new cluster");
+}
+
 static void found_stuck(struct evaluation *e, const struct ha_guest *guest, bool silent)
 {
 	const struct fill_note *fill = &guest->filling;
@@ -192,7 +216,10 @@ void check_backups(struct evaluation *e)
 		return;
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const char *volume = facts->cluster->volume[i].name;
-		check_restore_note(e, volume, facts->ha.volume[i].newborn, CHECK_RESTORE_RUNNING);
+		if (*facts->ha.volume[i].newborn == HA_RESTORE_NOTHING)
+			check_no_repository(e, i + 1);
+		else
+			check_restore_note(e, volume, facts->ha.volume[i].newborn, CHECK_RESTORE_RUNNING);
 		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DONE);
 		check_restore_note(e, volume, facts->ha.restore[i], CHECK_RESTORE_WAITS);
 	}
