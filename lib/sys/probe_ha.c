@@ -167,6 +167,16 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 	note_pending(guest->pending, sizeof guest->pending, r);
 }
 
+static void take_failures(struct ha_facts *ha, const struct ha_state *state)
+{
+	for (size_t i = 0; i < state->failed_actions; i++) {
+		const char *name = guest_name(state->failure[i].id);
+		struct ha_guest *guest = name ? find_guest(ha, name) : NULL;
+		if (guest)
+			guest->failed_before = true;
+	}
+}
+
 static void take_clause(char clause[240], const struct ha_state *state, const char *node, const char *format,
 			const char *guest)
 {
@@ -379,6 +389,7 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	ha->failed_actions = state->failed_actions;
 	take_nodes(facts, state);
 	take_resources(facts, state);
+	take_failures(ha, state);
 	take_fencers(facts, state);
 	take_scores(facts, state);
 	take_permissions(facts, state);
@@ -411,6 +422,11 @@ char *ha_config_read(const char *root)
 bool ha_config_halted(const char *cib)
 {
 	return cib && strstr(cib, "\"" HA_HALT "-stop-all-resources\"");
+}
+
+bool ha_config_is_new(const char *cib)
+{
+	return cib && strstr(cib, "\"" HA_OPTIONS "-" HA_DEADTIME "\"");
 }
 
 bool ha_config_claimed(const char *cib)

@@ -16,6 +16,8 @@
 char *ha_config_read(const char *root);
 /* Does it say that nothing may run (HA_HALT)? cib: NULL: unknown, which is no. */
 bool ha_config_halted(const char *cib);
+/* Is it the one from the medium, of a cluster whose nodes have never all met? Not for NULL. */
+bool ha_config_is_new(const char *cib);
 /* Is any volume claimed in it (HA_FENCE)? The same for NULL. */
 bool ha_config_claimed(const char *cib);
 /* Does a volume wait for guests from a repository that may exist (NOTE_NEWBORN)? The same for NULL. */

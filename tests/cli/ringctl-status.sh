@@ -241,6 +241,7 @@ expect 0 "demo node1: healthy" --brief
 # Pacemaker has not put a volume of other nodes into use; a guest that should run does not.
 capture
 sed -i '/id="r3-fs"/s/Started/Starting/; /id="vm-files"/{s/Started/Stopped/; s/<node[^>]*>//}' root/captured/crm_mon
+sed -i 's,<status code,<failures><failure op_key="vm-files_start_0" node="node2"/></failures>&,' root/captured/crm_mon
 expect 1 "not healthy: guest files should run on node2 but does not; r3 is not ready yet (Starting)"
 grep -qx 'files  r2      -      does not run' shown || fail "the guest: $(grep ^files shown)"
 
@@ -253,7 +254,7 @@ expect 0 healthy
 sed -i '/id="vm-g1300"/{s/Started/Stopped/; s/<node[^>]*>//}' root/captured/crm_mon
 { head -c 5000000 /dev/zero | tr '\0' x | sed 's/.*/<!-- & -->/'; echo '<rsc_colocation id="d" rsc="vm-g1300" with-rsc="r1-fs"/>'; } >"more"
 sed -i '/<constraints>/r more' root/var/lib/pacemaker/cib/cib.xml
-expect 1 "not healthy: guest g1300 should run on node1 but does not"
+expect 1 "not healthy: guest g1300 is not ready yet (Scheduled)"
 expect 1 "}" --json
 [ "$(jq -c '.guests | length' shown)" = 304 ] || fail "guests in JSON: $(jq -c '.guests | length' shown)"
 
@@ -473,6 +474,42 @@ if grep ringlet-mute root/var/lib/pacemaker/cib/cib.xml; then fail "the mute out
 # The page gets findings of an older node, too.
 jq 'del(.findings)' shown | "$ringctl" status --adapt --root root | jq -c '[.findings[0:2][] | .id, .cause]' >said
 [ "$(cat said)" = '["node-down/node3",null,"replica-missing/r1","node-down/node3"]' ] || fail "adapted: $(cat said)"
+
+# A guest that starts is progress, and no event until it stalls.
+capture
+mkdir -p root/run/ringlet/events
+line root/proc/uptime 1000
+sed -i '/id="vm-files"/{s/Started/Stopped/; s/<node[^>]*>//}' root/captured/crm_mon
+expect 1 "not healthy: guest files is not ready yet (Scheduled)"
+grep -qx 'in progress: guest files is starting. That ends by itself.' shown || fail "$(cat shown)"
+grep -qx 'files  r2      -      Starting' shown || fail "$(cat shown)"
+expect 1 "}" --json
+jq -e '.in_progress and (.healthy | not) and (.findings[0] | .in_progress and .self_healing)' shown >/dev/null || fail "$(cat shown)"
+events '.urgency != "note"' ''
+line root/proc/uptime 1300
+events true 'guest-stopped files bad'
+
+# So is a new cluster, from its first boot on. Once it has stalled, nothing counts as a part of its start.
+new_cluster() {
+	capture
+	mkdir -p root/run/ringlet/events
+	line root/proc/uptime 150
+	sed -i 's,<resources>,<crm_config><nvpair id="cib-bootstrap-options-dc-deadtime"/></crm_config>&,' $cib
+	mv root/captured/crm_mon later
+	"$ringctl" report --root root >reported &
+	for _ in $(seq 100); do [ -s reported ] || sleep 0.1; done
+}
+new_cluster
+kill $!
+expect 1 "not healthy: the cluster is starting (0 of 3 nodes are online)"
+events '.urgency != "note"' ''
+line root/proc/uptime 750
+events true 'pacemaker-busy  unknown'
+[ ! -e root/run/ringlet/first-start ] || fail "the start outlasts its stall"
+new_cluster
+mv later root/captured/crm_mon
+wait $!
+[ ! -e root/run/ringlet/first-start ] || fail "the start outlasts the first health"
 
 # While all is well, Pacemaker is asked only when something here has changed, or after five minutes.
 capture

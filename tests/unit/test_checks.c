@@ -830,6 +830,224 @@ static void a_finding_keeps_its_time(void **state)
 	findings_free(&now);
 }
 
+/* --- starts --------------------------------------------------------------------------------- */
+
+static struct findings record;
+
+/* node1's look at that uptime, which becomes its record. expected: each cause with its label. */
+static void at(int64_t uptime, const char *expected)
+{
+	struct findings all;
+	struct text text = TEXT_NULL;
+	NODE1->uptime = uptime;
+	NODE1->date = NOON + uptime;
+	evaluate(&all, NODE1, &record);
+	findings_free(&record);
+	FOR_EACH_FINDING (f, &all) {
+		char *id = finding_id(f);
+		if (!*f->cause)
+			text_add(&text, "%s%s: %s", text.length ? ", " : "", findings_label(&all, f), id);
+		assert_true(!f->in_progress || (f->urgency == URGENCY_WARNING && f->flags & CHECK_HEALS));
+		findings_add(&record, finding_copy(f));
+		free(id);
+	}
+	assert_string_equal(text.length ? text.s : "", expected);
+	text_free(&text);
+	findings_free(&all);
+}
+
+static void guest_imported(void)
+{
+	findings_free(&record);
+	well();
+	EACH_NODE (f)
+		f->ha.guest[0].node = 0;
+}
+
+static void a_guest_starts(void **state)
+{
+	(void)state;
+	guest_imported();
+	struct alarm_memory memory = alarms(0), older = alarms(7);
+	assert_int_equal(memory.messages + older.messages, 0);
+	at(1000, "in progress: guest-starting/guest1");
+	assert_int_equal(findings_complaints(&record), 1);
+	NODE1->ha.guest[1].node = 1; /* it is another guest's turn */
+	at(1290, "in progress: guest-starting/guest1");
+	strcpy(NODE1->ha.guest[0].pending, "Starting");
+	at(1580, "in progress: guest-starting/guest1");
+	assert_int_equal(record.list->since, NOON + 1000);
+	well();
+	at(1600, "");
+	alarm_memory_free(&memory);
+	alarm_memory_free(&older);
+}
+
+static void a_guest_stalls(void **state)
+{
+	(void)state;
+	guest_imported();
+	strcpy(NODE1->ha.guest[0].pending, "Starting");
+	at(1000, "in progress: guest-starting/guest1");
+	*NODE1->ha.guest[0].pending = '\0'; /* going back and forth is no progress */
+	at(1100, "in progress: guest-starting/guest1");
+	strcpy(NODE1->ha.guest[0].pending, "Starting");
+	at(1299, "in progress: guest-starting/guest1");
+	at(1300, "critical: guest-stopped/guest1");
+	at(1360, "critical: guest-stopped/guest1");
+	assert_int_equal(record.list->since, NOON + 1300);
+	findings_free(&record);
+}
+
+static void a_failed_start_is_critical_at_once(void **state)
+{
+	(void)state;
+	guest_imported();
+	at(1000, "in progress: guest-starting/guest1");
+	NODE1->ha.guest[0].failed_before = true;
+	at(1001, "critical: guest-stopped/guest1");
+	NODE1->ha.guest[0].failed_before = false; /* Pacemaker forgets that after five minutes */
+	at(1301, "critical: guest-stopped/guest1");
+	guest_imported();
+	NODE1->ha.maintenance = true;
+	at(1000, "critical: guest-stopped/guest1, warning: pacemaker-maintenance");
+	findings_free(&record);
+}
+
+/* The start after a failover is a part of the failure. One that comes long after it is not. */
+static void a_start_beside_a_dead_node(void **state)
+{
+	(void)state;
+	guest_imported();
+	node_dead();
+	at(1000, "critical: node-down/node3");
+	NODE1->ha.guest[0].node = 1;
+	at(1060, "warning: node-down/node3");
+	NODE1->ha.guest[0].node = 0;
+	at(2000, "warning: node-down/node3, in progress: guest-starting/guest1");
+	findings_free(&record);
+}
+
+static void work_with_its_own_timeout(void **state)
+{
+	(void)state;
+	well();
+	NODE1->faults = "guest-waits\tguest1\t\tguest guest1 waits for guest2\n";
+	strcpy(NODE1->ha.volume[1].newborn, "r2 gets its guests back");
+	at(1000, "in progress: node1/guest-waits/guest1, in progress: restore-running/r2");
+	assert_false(finding_blocks_work(record.list));
+	NODE1->faults = NULL;
+	at(90000, "in progress: restore-running/r2");
+	strcpy(NODE1->ha.volume[1].newborn, "!r2 cannot get all its guests back");
+	at(90001, "critical: restore-stuck/r2");
+	findings_free(&record);
+}
+
+/* node1 is up, and the others are not installed yet. */
+static void first_boot(void)
+{
+	findings_free(&record);
+	well();
+	NODE1->first_start = true;
+	NODE1->quorate = FACT_NO;
+	NODE1->ha.guests = 0;
+	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
+		disconnect(&NODE1->volume[minor]);
+		NODE1->volume[minor].role = ROLE_SECONDARY;
+		NODE1->volume[minor].disk = DISK_INCONSISTENT;
+		NODE1->mounted[minor] = false;
+	}
+	for (int i = 0; i < NODES; i++) {
+		NODE1->ha.volume[i] = (struct ha_volume){0};
+		NODE1->cable[i].carrier = FACT_NO;
+		if (i == 0)
+			continue;
+		NODE1->reachable[i] = NODE1->ring_reachable[i] = NODE1->member[i] = NODE1->online[i] = FACT_NO;
+		NODE1->proof[i].heard = false;
+	}
+}
+
+static void a_new_cluster(void **state)
+{
+	(void)state;
+	first_boot();
+	NODE1->corosync = NODE1->pacemaker = NODE1->drbd_loaded = false;
+	at(20, "in progress: cluster-starting");
+	NODE1->corosync = NODE1->pacemaker = NODE1->drbd_loaded = true;
+	at(150, "in progress: cluster-starting");
+	char *line = findings_line(&record);
+	assert_string_equal(line, "not healthy: the cluster is starting (waiting for node2, node3)");
+	assert_int_equal(findings_in_progress(&record), record.count);
+	NODE1->reachable[1] = FACT_YES;
+	at(600, "in progress: cluster-starting");
+	at(1199, "in progress: cluster-starting");
+	at(1200, "critical: node1/quorum-lost, warning: node-down/node2, warning: node-down/node3");
+	assert_true(!findings_in_progress(&record) && record.list->since == NOON + 1200);
+	well();
+	NODE1->first_start = true;
+	at(1260, "");
+	free(line);
+}
+
+static void a_new_cluster_offers_to_start_alone(void **state)
+{
+	(void)state;
+	first_boot();
+	NODE1->unmet = true;
+	at(150, "in progress: cluster-starting");
+	assert_string_equal(record.list->remedy.word[1], "start-alone");
+	assert_non_null(strstr(record.list->text, "run: ringctl start-alone"));
+	findings_free(&record);
+}
+
+static void a_new_cluster_hides_no_fault(void **state)
+{
+	(void)state;
+	first_boot();
+	strcpy(NODE1->ha.volume[0].failed, "r1-fs");
+	at(150, "critical: volume-failed/r1, in progress: cluster-starting");
+	first_boot();
+	NODE1->member[1] = FACT_YES; /* so its cable should work */
+	at(150, "warning: node1/cable-down/to-node2, in progress: cluster-starting");
+	first_boot();
+	NODE1->proof[2].heard = true; /* it has been there */
+	at(150, "critical: node1/quorum-lost, warning: node-down/node2, warning: node-down/node3");
+	first_boot();
+	NODE1->ha.guests = NODES; /* only this server is new */
+	at(150, "critical: node1/quorum-lost, warning: node-down/node2, warning: node-down/node3");
+	findings_free(&record);
+}
+
+static void trouble_outweighs_progress(void **state)
+{
+	struct alarm_facts facts = {0};
+	struct finding real = finding_make(CHECK_NODE_DOWN, "", "node3", "x"), starting = finding_copy(&real);
+	(void)state;
+	starting.in_progress = true;
+	alarm_add(&facts, finding_copy(&starting));
+	alarm_add(&facts, real);
+	alarm_add(&facts, starting);
+	assert_true(facts.wrong.count == 1 && !facts.wrong.list->in_progress);
+	alarm_facts_free(&facts);
+}
+
+static void a_backup_that_never_was(void **state)
+{
+	(void)state;
+	well();
+	for (int i = 0; i < NODES; i++) {
+		strcpy(NODE1->ha.volume[i].newborn, "?there is no repository yet");
+		NODE1->ha.guest[i].stored = 0;
+	}
+	at(100, "note: backup-pending");
+	NODE1->ha.guests = 0;
+	at(100, "note: restore-waits/r1");
+	NODE1->ha.guests = 2;
+	NODE1->ha.guest[0].stored = NODE1->ha.guest[1].stored = NOON;
+	at(100, "note: restore-waits/r3");
+	findings_free(&record);
+}
+
 /* Sentences as 0.4.0 has printed them. */
 static void older_sentences(void **state)
 {
@@ -898,6 +1116,16 @@ int main(void)
 		cmocka_unit_test(a_worse_fault_is_told),
 		cmocka_unit_test(a_missing_proof_is_no_all_clear),
 		cmocka_unit_test(a_finding_keeps_its_time),
+		cmocka_unit_test(a_guest_starts),
+		cmocka_unit_test(a_guest_stalls),
+		cmocka_unit_test(a_failed_start_is_critical_at_once),
+		cmocka_unit_test(a_start_beside_a_dead_node),
+		cmocka_unit_test(work_with_its_own_timeout),
+		cmocka_unit_test(a_new_cluster),
+		cmocka_unit_test(a_new_cluster_offers_to_start_alone),
+		cmocka_unit_test(a_new_cluster_hides_no_fault),
+		cmocka_unit_test(trouble_outweighs_progress),
+		cmocka_unit_test(a_backup_that_never_was),
 		cmocka_unit_test(older_sentences),
 		cmocka_unit_test(a_later_release_is_believed),
 	};

@@ -460,7 +460,7 @@ static void guests(void **state)
 	assert_string_equal(facts.ha.guest[0].pending, "");
 	put(&xml, "id=\"vm-a\" pending=\"Monitoring\" role=\"Started\"", "id=\"vm-a\" role=\"Starting\"");
 	put(&xml, "id=\"vm-b\" role=\"Started\"", "id=\"vm-b\" role=\"Stopped\"");
-	says("not healthy: guest b should run on node1 but does not; guest a is not ready yet (Starting)", "");
+	says("not healthy: guest b is not ready yet (Scheduled); guest a is not ready yet (Starting)", "");
 	put(&cib, "<configuration>", "<configuration><nvpair id=\"" HA_HALT "-stop-all-resources\"/>");
 	says("not healthy: guest a is not ready yet (Starting)", "");
 	put(&cib, "<configuration><nvpair id=\"" HA_HALT "-stop-all-resources\"/>", "<configuration>");

@@ -8,6 +8,16 @@
 #include "base/text.h"
 #include "plan/alarm/alarm_parts.h"
 
+/* Of two reports of one finding. A node that sees trouble outweighs one that still sees progress. */
+static bool is_better(const struct finding *finding, const struct finding *known)
+{
+	if (finding->check == CHECK_NOTICE)
+		return finding->since > known->since;
+	if (finding->in_progress != known->in_progress)
+		return known->in_progress;
+	return known->adapted && !finding->adapted;
+}
+
 void alarm_add(struct alarm_facts *facts, struct finding finding)
 {
 	struct finding *known = findings_find(&facts->wrong, &finding);
@@ -15,7 +25,7 @@ void alarm_add(struct alarm_facts *facts, struct finding finding)
 		finding_free(&finding);
 	} else if (!known) {
 		findings_add(&facts->wrong, finding);
-	} else if (finding.check == CHECK_NOTICE ? finding.since > known->since : known->adapted && !finding.adapted) {
+	} else if (is_better(&finding, known)) {
 		finding_free(known);
 		*known = finding;
 	} else {

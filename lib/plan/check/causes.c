@@ -62,6 +62,11 @@ enum urgency findings_urgency(const struct findings *all, const struct finding *
 	return most;
 }
 
+const char *findings_label(const struct findings *all, const struct finding *cause)
+{
+	return cause->in_progress ? "in progress" : urgency_name(findings_urgency(all, cause));
+}
+
 /* The keys in the order of their weight. The last one keeps equal findings in the order in which they were found. */
 struct ranked {
 	struct finding finding;
@@ -86,10 +91,11 @@ void findings_sort(struct findings *all)
 		const enum urgency urgency = findings_urgency(all, root);
 		const bool quiet = root->muted_until && (urgency < URGENCY_CRITICAL || urgency == root->urgency);
 		const bool note = f->urgency == URGENCY_NOTE;
-		ranked[f - all->list] = (struct ranked){
-			*f,
-			{note, quiet, note ? 0 : -(long)urgency, !note && root->flags & CHECK_HEALS,
-			 note ? 0 : root->check, note ? 0 : root - all->list, note ? 0 : f->check, f - all->list}};
+		ranked[f - all->list] = (struct ranked){*f,
+							{note, quiet, note ? 0 : -(long)urgency,
+							 note ? 0 : !!(root->flags & CHECK_HEALS) + root->in_progress,
+							 note ? 0 : root->check, note ? 0 : root - all->list,
+							 note ? 0 : f->check, f - all->list}};
 	}
 	qsort(ranked, all->count, sizeof *ranked, compare);
 	for (size_t i = 0; i < all->count; i++)

@@ -17,5 +17,7 @@ void findings_sort(struct findings *all);
 
 /* The highest urgency of a finding and its symptoms. */
 enum urgency findings_urgency(const struct findings *all, const struct finding *cause);
+/* The word before its headline: the name of that urgency, or "in progress". */
+const char *findings_label(const struct findings *all, const struct finding *cause);
 
 #endif

@@ -10,6 +10,7 @@
 /* A cause comes before the checks that can follow from it. */
 enum check_id {
 	CHECK_NODE_NOT_ADDED,
+	CHECK_CLUSTER_STARTING,
 	CHECK_QUORUM_LOST,
 	CHECK_NODE_DOWN,
 	CHECK_NOT_MIRRORED,
@@ -178,6 +179,7 @@ enum check_flag {
 	CHECK_ALLOWS_WORK = 16, /* it is no reason to put off an update or a change; nor is any note */
 	CHECK_IS_INDIRECT = 32, /* other nodes know better, so alarms take it from them */
 	CHECK_OF_RING = 64,	/* it is expected while a plug is moved for a new node */
+	CHECK_OF_START = 128,	/* it is expected while a new cluster starts */
 };
 
 /* The kinds of trouble that explain other findings. */

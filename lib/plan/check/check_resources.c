@@ -10,6 +10,8 @@
 #include "plan/cluster/fencing.h"
 #include "plan/ha/ha_names.h"
 
+#define STEP_STARTING 100000 /* above any number of guests */
+
 /* --- volumes ------------------------------------------------------------------------------ */
 
 /* Why the volume cannot be in use on that node, as the end of a clause; NULL: no reason is known. */
@@ -188,6 +190,21 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 
 /* --- guests ------------------------------------------------------------------------------- */
 
+/*
+ * How far the start of a guest is whose volume is mounted on that node. Pacemaker starts a few guests at a time, so
+ * each one that runs there is a step for those that wait. 0: the guest has failed before, or nothing will start it.
+ */
+static unsigned start_step(const struct health_facts *facts, const struct ha_guest *guest, int node)
+{
+	unsigned running = 0;
+	if (guest->failed_before || guest->unmanaged || facts->ha.maintenance || facts->quorate != FACT_YES ||
+	    !health_joined(facts, node))
+		return 0;
+	for (size_t i = 0; i < facts->ha.guests; i++)
+		running += facts->ha.guest[i].node == node;
+	return *guest->pending ? STEP_STARTING : running + 1;
+}
+
 static void check_guest(struct evaluation *e, const struct ha_guest *guest)
 {
 	const struct health_facts *facts = e->facts;
@@ -206,6 +223,8 @@ static void check_guest(struct evaluation *e, const struct ha_guest *guest)
 		f = found(e, CHECK_GUEST_PAUSED, name, "guest %s is paused %s", name, guest->paused);
 	else if (guest->unmanaged)
 		found(e, CHECK_GUEST_UNMANAGED, name, "guest %s is not managed by Pacemaker", name);
+	if (f && (f->check == CHECK_GUEST_STARTING || f->check == CHECK_GUEST_STOPPED))
+		f->step = start_step(facts, guest, at);
 	if (f && guest->node)
 		involve(e, f, guest->node);
 	else if (f && guest->volume)

@@ -160,6 +160,7 @@ void evaluate(struct findings *all, const struct health_facts *facts, const stru
 		check_alone(&e);
 	}
 	findings_fold(all, node_name(&e, facts->node));
-	findings_mute(all, facts);
 	date(all, before, facts->date);
+	check_progress(&e, before ? before : &(struct findings)FINDINGS_NULL);
+	findings_mute(all, facts);
 }

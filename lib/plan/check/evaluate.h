@@ -10,8 +10,8 @@
 #include "plan/ha/health.h"
 
 /*
- * The findings, with causes before their symptoms. before: those of the last evaluation, which know since when; it may
- * be NULL.
+ * The findings, with causes before their symptoms. before: those of the last evaluation, which know since when, and
+ * when a start last made progress; it may be NULL.
  */
 void evaluate(struct findings *all, const struct health_facts *facts, const struct findings *before);
 

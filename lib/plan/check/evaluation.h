@@ -38,5 +38,7 @@ void check_resources(struct evaluation *e);
 void check_backups(struct evaluation *e);
 void check_proofs(struct evaluation *e);
 void check_alone(struct evaluation *e); /* after all others */
+/* Marks what is only on its way. The findings have their causes and times. before: those of the last evaluation. */
+void check_progress(struct evaluation *e, const struct findings *before);
 
 #endif

@@ -154,6 +154,22 @@ size_t findings_complaints(const struct findings *all)
 	return count;
 }
 
+size_t findings_in_progress(const struct findings *all)
+{
+	size_t count = 0;
+	FOR_EACH_FINDING (f, all)
+		count += f->in_progress;
+	return count;
+}
+
+struct finding *findings_by_check(const struct findings *all, enum check_id check, const char *subject)
+{
+	FOR_EACH_FINDING (f, all)
+		if (f->check == check && strcmp(f->subject, subject) == 0)
+			return f;
+	return NULL;
+}
+
 /* --- for people --------------------------------------------------------------------------- */
 
 /* A proof's finding has the node's name in its text. */
@@ -215,7 +231,7 @@ char *findings_line(const struct findings *all)
 {
 	struct text text = TEXT_NULL;
 	FOR_EACH_FINDING (f, all)
-		if (f->urgency > URGENCY_NOTE)
+		if (f->urgency > URGENCY_NOTE && !(f->in_progress && *f->cause))
 			text_add(&text, "%s%s", text.length ? "; " : "not healthy: ", f->text);
 	if (!text.length)
 		text_add(&text, "healthy");

@@ -33,6 +33,11 @@ struct finding {
 	int64_t muted_until;  /* 0: it is not muted */
 	bool adapted;	      /* it was made from a sentence (legacy.h) */
 
+	/* A start that takes its ordinary course (check_progress.c). It is then a warning that heals, and no event. */
+	bool in_progress;
+	unsigned step;	  /* the highest that the start has reached; 0: nothing measures it */
+	int64_t advanced; /* the node's uptime at that step, in seconds */
+
 	/* One clause. What to do follows its first "; ". Alarms of 0.4.0 know a trouble by these words. */
 	char *text;
 	char *summary; /* "": the beginning of text is plain enough */
@@ -83,6 +88,10 @@ bool finding_involves(const struct finding *finding, const char *node);
 bool finding_blocks_work(const struct finding *finding);
 /* How many are no notes. 0: healthy. */
 size_t findings_complaints(const struct findings *all);
+/* How many of those are in progress. */
+size_t findings_in_progress(const struct findings *all);
+/* NULL: there is none. */
+struct finding *findings_by_check(const struct findings *all, enum check_id check, const char *subject);
 
 /* ---- for people; all are to be freed ---- */
 
@@ -92,7 +101,7 @@ char *finding_summary(const struct finding *finding, const char *viewer);
 char *finding_advice(const struct finding *finding);
 /* "node3 is down (since 03:12). Its 2 guests run on node2. Switch it on, or replace it." */
 char *finding_headline(const struct finding *finding, const char *viewer, int64_t now);
-/* "healthy", or "not healthy: r1 is syncing (43 %); ...". */
+/* "healthy", or "not healthy: r1 is syncing (43 %); ...". Progress is there without its symptoms. */
 char *findings_line(const struct findings *all);
 
 /* ---- finding_json.c: as docs/reference/formats.md has them ---- */

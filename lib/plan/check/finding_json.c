@@ -46,6 +46,8 @@ static void put_fields(struct json_object *o, const struct finding *f, bool comp
 	put_text(o, "run_on", f->remedy.count ? f->run_on : "", compact);
 	json_put_string(o, "text", f->text);
 	put_text(o, "effect", f->effect, compact);
+	if (f->in_progress || !compact)
+		json_put_bool(o, "in_progress", f->in_progress);
 	if (f->adapted)
 		json_put_bool(o, "adapted", true);
 }
@@ -56,6 +58,10 @@ struct json_object *finding_json_compact(const struct finding *f)
 	put_fields(o, f, true);
 	put_text(o, "summary", f->summary, true);
 	json_put_number(o, "flags", f->flags);
+	if (f->step) {
+		json_put_number(o, "step", f->step);
+		json_put_number(o, "advanced", f->advanced);
+	}
 	return o;
 }
 
@@ -130,6 +136,9 @@ struct finding finding_read(struct json_object *o)
 	f.muted_until = number(o, "muted_until", 0);
 	f.percent = (int)number(o, "percent", -1);
 	f.adapted = json_true(o, "adapted");
+	f.in_progress = json_true(o, "in_progress");
+	f.step = (unsigned)number(o, "step", 0);
+	f.advanced = number(o, "advanced", 0);
 	read_words(&f.involves, o, "involves");
 	read_words(&f.remedy, o, "remedy");
 	return f;

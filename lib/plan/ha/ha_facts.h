@@ -40,6 +40,7 @@ struct ha_guest {
 	int node;    /* number of the one it runs on */
 	bool wanted; /* it should run where its volume is */
 	bool failed, blocked, unmanaged;
+	bool failed_before; /* Pacemaker remembers a failure of it, perhaps one that is over */
 	char pending[24];
 	int64_t stored; /* when its last backup was made, in seconds since 1970; 0: unknown */
 	int64_t since;	/* when it appeared or that backup was complete, likewise; 0: unknown */

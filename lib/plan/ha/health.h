@@ -82,6 +82,8 @@ struct health_facts {
 	bool unfinished;	    /* `ringlet apply` has begun a change here */
 	bool ring_changes;	    /* `ringlet apply` has begun to add or remove a node */
 	bool alone, unmet;	    /* ALONE_MARK, ALONE_UNMET */
+	bool first_start;	    /* it has booted into a new cluster, which has not finished its start */
+	int64_t uptime;		    /* seconds */
 	struct kernel_facts kernel;
 	int64_t certificate_until; /* of the firm's own for the web interface; seconds since 1970. 0: there is none */
 

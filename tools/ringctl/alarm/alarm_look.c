@@ -76,6 +76,7 @@ static struct json_object *wrong_here(struct findings *all, const struct alarm_j
 		if (f->flags & CHECK_HEALS)
 			f->text[strcspn(f->text, "(")] = '\0';
 		f->percent = -1;
+		f->step = 0;
 		if (f->urgency > URGENCY_NOTE && !(f->flags & CHECK_IS_INDIRECT))
 			json_object_array_add(notices.list, alarm_finding_json(f));
 	}

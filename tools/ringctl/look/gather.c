@@ -247,12 +247,15 @@ static void gather_job(struct health_facts *facts, const char *root)
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */
 static void gather_said(struct health_facts *facts, const char *root)
 {
-	static char *alarms, *boot, *older, *updates, *rehearsal, *ring, *unfinished, *clock, *faults, *probed, *unmet;
+	static char *alarms, *boot, *older, *updates, *rehearsal, *ring, *unfinished, *clock, *faults, *probed, *unmet,
+		*first;
 	free(faults);
 	facts->faults = faults = faults_read(root);
 	facts->clock_said = said(&clock, root, GATHER_CLOCK);
+	facts->uptime = (int64_t)read_number("%s/proc/uptime", root);
+	facts->first_start = said(&first, root, GATHER_FIRST_START);
 	if (said(&probed, root, GATHER_HARDWARE))
-		facts->hardware_age = (int64_t)read_number("%s/proc/uptime", root) - strtol(probed, NULL, 10);
+		facts->hardware_age = facts->uptime - strtol(probed, NULL, 10);
 	facts->unfinished = said(&unfinished, root, APPLY_UNFINISHED);
 	facts->ring_changes = said(&ring, root, FILES_RING);
 	facts->alone = self_is_alone(root);

@@ -53,7 +53,7 @@ static void add_causes(struct text *text, const struct findings *all, const char
 		char *headline = f->check == CHECK_ALARMS_FAIL
 					 ? xstrdup("alarms do not arrive. Run: ringctl alarm test")
 					 : finding_headline(f, viewer, now);
-		char *line = xasprintf("%s: %s", urgency_name(findings_urgency(all, f)), headline);
+		char *line = xasprintf("%s: %s", findings_label(all, f), headline);
 		add_wrapped(text, line);
 		free(line);
 		free(headline);
@@ -71,7 +71,9 @@ static void add_status(struct text *text, const struct findings *all, const char
 	if (localtime_r(&(time_t){now + LOGIN_SCREEN_VALID}, &tm))
 		strftime(expires, sizeof expires, "%H:%M", &tm);
 	text_add(text, "Status at %s (out of date after %s): %s\n", taken, expires,
-		 findings_complaints(all) ? "\\e{lightred}not healthy\\e{reset}" : "healthy");
+		 !findings_complaints(all)				 ? "healthy"
+		 : findings_complaints(all) == findings_in_progress(all) ? "not healthy"
+									 : "\\e{lightred}not healthy\\e{reset}");
 	add_causes(text, all, viewer, now);
 }
 

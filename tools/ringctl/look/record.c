@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
+#include "gather.h"
 #include "login_screen.h"
 #include "plan/alarm/metrics.h"
 #include "plan/ha/ha_names.h"
@@ -64,6 +65,8 @@ void record_evaluate(struct findings *all, const struct health_facts *facts, con
 
 static void log_finding(const char *root, const struct finding *f, bool over)
 {
+	if (f->in_progress)
+		return;
 	if (f->check == CHECK_REPLICA_UNCONFIRMED)
 		return; /* the volume's own nodes tell it better */
 	const bool by_proof = f->flags & CHECK_BY_PROOF;
@@ -111,7 +114,8 @@ static bool log_findings(struct json_object *list, const struct findings *all, c
 {
 	bool changed = false;
 	FOR_EACH_FINDING (f, all) {
-		if (!findings_find(before, f) && findings_find(all, f) == f) {
+		const struct finding *old = findings_find(before, f);
+		if ((!old || (old->in_progress && !f->in_progress)) && findings_find(all, f) == f) {
 			log_finding(root, f, false);
 			changed = true;
 		}
@@ -176,6 +180,23 @@ static void write_file(const char *root, const char *name, const char *text, str
 	free(path);
 }
 
+void record_begin_start(const char *root)
+{
+	struct report ignored = REPORT_NULL; /* the findings are then the real ones */
+	char *cib = ha_config_read(root);
+	if (ha_config_is_new(cib))
+		write_file(root, GATHER_FIRST_START, "", &ignored);
+	report_free(&ignored);
+	free(cib);
+}
+
+void record_end_start(const char *root)
+{
+	char *path = xasprintf("%s" GATHER_FIRST_START, root);
+	unlink(path);
+	free(path);
+}
+
 /* For those who have a Prometheus. */
 static void write_metrics(const struct findings *all, const struct health_facts *facts, const char *root,
 			  struct report *report)
@@ -206,6 +227,8 @@ static void update(struct findings *all, const struct health_facts *facts, const
 		now, "volumes",
 		log_volumes(restarted ? NULL : json_member(before.json, "volumes", json_type_object), facts, root));
 	char *text = json_text(now);
+	if (facts->first_start && !findings_by_check(all, CHECK_CLUSTER_STARTING, ""))
+		record_end_start(root);
 	write_file(root, RECORD, text, report);
 	login_screen_write(facts->cluster, facts->node, all, root, report);
 	if (changed)

@@ -18,4 +18,9 @@ void record_update(struct findings *all, const struct health_facts *facts, const
  */
 bool record_is_due(const struct health_facts *local, const char *root);
 
+/* After a boot: if the cluster is new, what it still lacks counts as progress from now on. */
+void record_begin_start(const char *root);
+/* That ends for good. record_update() does it too, once the start is over or has stalled. */
+void record_end_start(const char *root);
+
 #endif

@@ -19,6 +19,7 @@
 #include "plan/ring/cabling.h"
 #include "ringctl/commands.h"
 #include "ringctl/look/gather.h"
+#include "ringctl/look/record.h"
 #include "ringctl/self.h"
 #include "sys/clock.h"
 #include "sys/event_report.h"
@@ -264,10 +265,12 @@ static bool watch_health(struct watch *watch)
 	evaluate(&all, &watch->facts, NULL);
 	char *line = findings_line(&all);
 	bool healthy = findings_complaints(&all) == 0;
-	if (healthy)
+	if (healthy) {
+		record_end_start(watch->root);
 		done(stage, line);
-	else
+	} else {
 		progress(stage, 0, xstrdup(line));
+	}
 	free(line);
 	findings_free(&all);
 	return healthy;
@@ -351,6 +354,7 @@ static int report(const struct self *self, const char *root)
 		.stage = {{.name = "network"}, {.name = "volumes"}, {.name = "cluster"}, {.name = "healthy"}},
 		.begun = clock_now(),
 	};
+	record_begin_start(root);
 	health_facts_init(&watch.facts, &self->cluster, self->node);
 	event_open(self_name(&watch));
 	report_by_udp(&watch);

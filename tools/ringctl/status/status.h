@@ -14,7 +14,7 @@
 void status_text(const struct self *self, const struct health_facts *facts, const struct findings *all, FILE *to,
 		 bool colour);
 /* The tables of guests, quorum, Pacemaker and fencing, and what can be lost. */
-void status_ha(const struct health_facts *facts, FILE *to, bool colour);
+void status_ha(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour);
 struct json_object *guests_json(const struct health_facts *facts);
 struct json_object *fencing_json(const struct health_facts *facts);
 struct json_object *can_lose_json(const struct health_facts *facts);

@@ -31,14 +31,15 @@ static void stored(struct table *table, const struct health_facts *facts, const 
 		table_cell(table, MOOD_PLAIN, "%ld h ago", hours);
 }
 
-static void guests(const struct health_facts *facts, FILE *to, bool colour)
+static void guests(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
 	bool backups = facts->cluster->profile->backup_to;
 	TABLE_TITLES(&table, "GUEST", "VOLUME", "ON", "STATE", backups ? "BACKUP" : NULL);
 	for (size_t i = 0; i < facts->ha.guests; i++) {
 		const struct ha_guest *guest = &facts->ha.guest[i];
-		const char *state = guest_state(guest);
+		const bool starting = findings_by_check(all, CHECK_GUEST_STARTING, guest->name);
+		const char *state = starting ? "Starting" : guest_state(guest);
 		table_row(&table);
 		table_cell(&table, MOOD_PLAIN, "%s", guest->name);
 		table_cell(&table, MOOD_PLAIN, "%s",
@@ -46,7 +47,7 @@ static void guests(const struct health_facts *facts, FILE *to, bool colour)
 		table_cell(&table, MOOD_PLAIN, "%s", guest->node ? facts->cluster->node[guest->node - 1].name : "-");
 		table_cell(&table,
 			   guest->failed || guest->blocked ? MOOD_BAD
-			   : *guest->pending		   ? MOOD_BUSY
+			   : *guest->pending || starting   ? MOOD_BUSY
 			   : *guest->paused		   ? MOOD_BAD
 			   : guest->node		   ? MOOD_GOOD
 			   : guest->wanted		   ? MOOD_BAD
@@ -138,13 +139,13 @@ static char *quorum_text(const struct health_facts *facts)
 			 facts->expected);
 }
 
-void status_ha(const struct health_facts *facts, FILE *to, bool colour)
+void status_ha(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
 	char *quorum = quorum_text(facts), *fencing = fencing_text(facts), *lose = tolerance_line(facts);
 	bool fenced = cluster_fencing(facts->cluster, facts->node) != FENCING_NONE;
 	if (facts->ha.guests)
-		guests(facts, to, colour);
+		guests(facts, all, to, colour);
 	row(&table, "QUORUM", facts->corosync && facts->quorate == FACT_YES ? MOOD_GOOD : MOOD_BAD, quorum);
 	row(&table, "PACEMAKER", facts->pacemaker ? MOOD_GOOD : MOOD_BAD, facts->pacemaker ? "runs" : "does not run");
 	row(&table, "FENCING",

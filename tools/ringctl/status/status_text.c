@@ -243,8 +243,8 @@ static void cause_lines(const struct health_facts *facts, const struct findings 
 	const enum urgency urgency = findings_urgency(all, f);
 	const enum mood mood = f->muted_until ? MOOD_DIM : urgency == URGENCY_CRITICAL ? MOOD_BAD : MOOD_BUSY;
 	char *line = finding_headline(f, facts->cluster->node[facts->node - 1].name, facts->date), *id = finding_id(f);
-	fprintf(to, "%s%s:%s %s\n  %s[%s]%s\n", mood_begin(mood, colour), urgency_name(urgency), mood_end(mood, colour),
-		line, mood_begin(MOOD_DIM, colour), id, mood_end(MOOD_DIM, colour));
+	fprintf(to, "%s%s:%s %s\n  %s[%s]%s\n", mood_begin(mood, colour), findings_label(all, f),
+		mood_end(mood, colour), line, mood_begin(MOOD_DIM, colour), id, mood_end(MOOD_DIM, colour));
 	free(id);
 	free(line);
 }
@@ -255,9 +255,9 @@ static void wrong(const struct health_facts *facts, const struct findings *all, 
 	if (!findings_complaints(all))
 		return;
 	FOR_EACH_FINDING (f, all)
-		if (f->urgency > URGENCY_NOTE && *f->cause)
+		if (f->urgency > URGENCY_NOTE && *f->cause && !f->in_progress)
 			fprintf(to, "  - %s\n", f->text);
-		else if (f->urgency > URGENCY_NOTE)
+		else if (f->urgency > URGENCY_NOTE && !*f->cause)
 			cause_lines(facts, all, f, to, colour);
 	char *guests = evaluate_guests(facts);
 	fprintf(to, "%s%s%s\n", *guests ? "guests: " : "", guests, *guests ? "\n" : "");
@@ -277,12 +277,14 @@ void status_text(const struct self *self, const struct health_facts *facts, cons
 		disks_text(&facts->disks, false, to, colour);
 	arrays(facts, to, colour);
 	volumes(facts, to, colour);
-	status_ha(facts, to, colour);
+	status_ha(facts, all, to, colour);
 	FOR_EACH_FINDING (f, all)
 		if (f->urgency == URGENCY_NOTE)
 			fprintf(to, "note: %s%s\n", f->text, f->muted_until ? " (muted)" : "");
 	char *line = findings_line(all);
-	enum mood mood = findings_complaints(all) ? MOOD_BAD : MOOD_GOOD;
+	enum mood mood = findings_complaints(all) > findings_in_progress(all) ? MOOD_BAD
+			 : findings_complaints(all)			      ? MOOD_BUSY
+									      : MOOD_GOOD;
 	fprintf(to, "%s%s%s\n", mood_begin(mood, colour), line, mood_end(mood, colour));
 	free(line);
 }
