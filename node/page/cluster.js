@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One cluster out of what its nodes see. Nothing here touches the page or a node.
-import { findingsOf, healthOf, isComplaint, toleranceOf } from './findings.js';
+import { findingsOf, healthOf, isTrouble, toleranceOf } from './findings.js';
 
 /**
  * @typedef {'well' | 'drained' | 'gone' | 'unknown'} NodeState gone: not in the cluster
@@ -105,6 +105,12 @@ const unlessLost = nodes => guest =>
 		? { ...guest, state: 'changing', pending: `failed with ${guest.on}` }
 		: guest;
 
+/** Pacemaker has not begun with it yet. @param {import('./findings.js').Finding[]} findings @returns {(guest: Guest) => Guest} */
+const unlessStarting = findings => guest =>
+	guest.state === 'failed' && findings.some(f => f.code === 'guest-starting' && f.subject === guest.name && f.in_progress)
+		? { ...guest, state: 'changing', pending: 'Starting' }
+		: guest;
+
 /** @param {Map<string, Load>} loads @returns {(guest: Guest) => Guest} */
 const withLoad = loads => guest =>
 	['running', 'paused'].includes(guest.state)
@@ -150,7 +156,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 		findings = findingsOf(fresh, silent);
 	const alone = findings.some(f => f.code === 'not-mirrored'),
 		vols = volumes(all, alone),
-		running = guests(own, list ?? []).map(unlessLost(own.nodes)).map(withLoad(loads));
+		running = guests(own, list ?? []).map(unlessStarting(findings)).map(unlessLost(own.nodes)).map(withLoad(loads));
 	return {
 		name: own.cluster,
 		self,
@@ -164,7 +170,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 			status: statusOf(n.name),
 			load: (seen.has(n.name) && loads.get(n.name)) || null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,
-			ill: findings.some(f => f.node === n.name && isComplaint(f)),
+			ill: findings.some(f => f.node === n.name && isTrouble(f)),
 		})),
 		ring: own.nodes.map(n => n.ring_address),
 		cables: cables(own, all, vols),

@@ -5,13 +5,16 @@
  * @typedef {StatusFinding & {from: string | null}} Finding from: a node that has reported it; null: the page found it
  * @typedef {{cause: Finding, symptoms: Finding[], urgency: Urgency}} Group urgency: the highest in the group
  * @typedef {{kind: 'yes' | 'some' | 'no' | 'unknown', text: string}} Tolerance
- * @typedef {'healthy' | 'unknown' | 'repairing' | 'bad'} Health unknown: an answer is missing, and the others find nothing
+ * @typedef {'healthy' | 'unknown' | 'starting' | 'repairing' | 'bad'} Health unknown: an answer is missing, and the others find nothing
  */
 
 const WEIGHT = { note: 0, warning: 1, critical: 2 };
 
 /** @param {{urgency: Urgency}} f */
 export const isComplaint = f => f.urgency !== 'note';
+
+/** A start that takes its ordinary course is no trouble, though the cluster is not healthy yet. @param {Finding} f */
+export const isTrouble = f => isComplaint(f) && !f.in_progress;
 
 /** Highest first; the first key that differs decides. @template T @param {T[]} list @param {(item: T) => (number | boolean)[]} keys */
 const ranked = (list, keys) =>
@@ -23,14 +26,14 @@ function merge(reports) {
 	return [...ids].flatMap(id => {
 		const same = reports.filter(f => f.id === id),
 			of = (/** @type {Finding} */ one) => same.filter(f => f.from === one.from),
-			[best] = ranked(same, f => [WEIGHT[f.urgency], of(f).length, !f.adapted, Boolean(f.remedy), f.from !== f.node]),
+			[best] = ranked(same, f => [WEIGHT[f.urgency], !f.in_progress, of(f).length, !f.adapted, Boolean(f.remedy), f.from !== f.node]),
 			times = same.flatMap(f => f.since ?? []);
 		return of(best).map(f => ({
 			...f,
 			since: times.length ? Math.min(...times) : null,
 			muted_until: Math.max(...same.map(one => one.muted_until ?? 0)) || null,
 			self_healing: same.every(one => one.self_healing),
-			cause: same.find(one => one.cause && ids.has(one.cause))?.cause ?? null,
+			cause: same.find(one => one.cause && ids.has(one.cause) && !one.in_progress === !f.in_progress)?.cause ?? null,
 		}));
 	});
 }
@@ -41,7 +44,7 @@ const isSuperseded = (f, all) =>
 	f.urgency !== 'critical' &&
 	all.some(other => other.code === 'replica-syncing' && other.subject === f.subject);
 
-/** @param {string} node @param {Finding[]} reports @returns {Finding} */
+/** In a new cluster that starts, the node may not be up yet. @param {string} node @param {Finding[]} reports @returns {Finding} */
 const unanswered = (node, reports) => ({
 	id: `${node}/status-missing`,
 	code: 'status-missing',
@@ -51,11 +54,12 @@ const unanswered = (node, reports) => ({
 	urgency: 'warning',
 	since: null,
 	muted_until: null,
-	cause: reports.find(f => f.node === node && ['root-hangs', 'proof-missing'].includes(f.code))?.id ?? null,
+	cause: reports.find(f => f.node === node && ['root-hangs', 'proof-missing'].includes(f.code) && !f.in_progress)?.id ?? null,
 	involves: [],
 	remedy: null,
 	run_on: null,
 	self_healing: false,
+	in_progress: reports.some(f => f.code === 'cluster-starting'),
 	summary: `${node} has not sent its status`,
 	effect: null,
 	advice: `if this lasts, run on ${node}: ringctl status`,
@@ -82,7 +86,7 @@ export function groupsOf(findings) {
 		const symptoms = byUrgency(findings.filter((f, i) => f !== cause && roots[i] === cause));
 		return { cause, symptoms, urgency: byUrgency([cause, ...symptoms])[0].urgency };
 	});
-	return ranked(groups, g => [isComplaint(g), !isMuted(g), WEIGHT[g.urgency], !g.cause.self_healing]);
+	return ranked(groups, g => [isComplaint(g), !isMuted(g), WEIGHT[g.urgency], !g.cause.self_healing, !g.cause.in_progress]);
 }
 
 /** A critical symptom is not muted with its cause. @param {Group} group */
@@ -98,6 +102,7 @@ export function fold(list, room) {
 export function healthOf(findings) {
 	const complaints = findings.filter(isComplaint);
 	if (!complaints.length) return 'healthy';
+	if (complaints.every(f => f.in_progress)) return 'starting';
 	if (complaints.every(f => !f.from)) return 'unknown';
 	return complaints.every(f => f.self_healing) ? 'repairing' : 'bad';
 }

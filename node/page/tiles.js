@@ -16,7 +16,7 @@ const ifProven = (cluster, tile) =>
 	find(cluster, /^status-missing$/).length ? { ...tile, mood: '', value: 'Unknown', more: 'A node has not answered' } : tile;
 
 /** @param {Cluster} cluster @returns {Tile} */
-function guestsTile({ guests }) {
+function guestsTile({ guests, health }) {
 	const number = (/** @type {string[]} */ ...states) => guests.filter(g => states.includes(g.state)).length,
 		running = number('running'),
 		off = number('stopped', 'saved'),
@@ -25,7 +25,7 @@ function guestsTile({ guests }) {
 		to = ['guests'];
 	if (!guests.length) return { mood: '', value: 'None yet', more: 'Create or import one', to };
 	const more = [failed && `${failed} failed or paused`, other && `${other} pending`, off && `${off} off`].filter(Boolean).join(', ');
-	return { mood: failed ? 'bad' : other ? 'warn' : 'good', value: `${running} of ${guests.length} running`, more, to };
+	return { mood: failed ? 'bad' : !other ? 'good' : health === 'starting' ? '' : 'warn', value: `${running} of ${guests.length} running`, more, to };
 }
 
 /** @param {Cluster} cluster @returns {Tile} */

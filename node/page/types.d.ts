@@ -50,7 +50,7 @@ type Urgency = 'note' | 'warning' | 'critical';
 interface StatusFinding {
 	id: string; code: string; node: string | null; subject: string | null; state: 'bad' | 'unknown'; urgency: Urgency;
 	since: number | null; muted_until: number | null; cause: string | null; involves: string[]; remedy: string[] | null; run_on: string | null;
-	self_healing: boolean; percent?: number | null; summary: string; effect: string | null; advice: string | null; adapted?: boolean;
+	self_healing: boolean; in_progress?: boolean; percent?: number | null; summary: string; effect: string | null; advice: string | null; adapted?: boolean;
 }
 interface Status {
 	cluster: string; node: string; version: string; nodes: StatusNode[]; lan: StatusLink & { port: string }; cables: StatusCable[];

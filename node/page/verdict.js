@@ -13,7 +13,10 @@ import { count, moment, sentence } from './words.js';
 const SHOWN = 4; /* headlines at once, and notes */
 const IN_TILES = ['backup-none', 'alarms-none'];
 
-export const HEADLINE = { healthy: 'Healthy', unknown: 'Health unknown', repairing: 'Not healthy', bad: 'Not healthy' };
+export const HEADLINE = { healthy: 'Healthy', unknown: 'Health unknown', starting: 'In progress', repairing: 'Not healthy', bad: 'Not healthy' };
+
+/** @type {Record<string, string>} */
+const SIGNS = { healthy: 'M14.5 25l6.5 6.5L34 18', starting: 'M24 13.5V25l7 4.5' };
 
 /** @param {import('./findings.js').Health} kind */
 const sign = kind =>
@@ -21,7 +24,7 @@ const sign = kind =>
 		'svg',
 		{ viewBox: '0 0 48 48', class: `sign ${kind}`, 'aria-hidden': 'true' },
 		s('circle', { cx: 24, cy: 24, r: 22 }),
-		s('path', { d: kind === 'healthy' ? 'M14.5 25l6.5 6.5L34 18' : 'M24 13.5v13.5M24 34v.2' }),
+		s('path', { d: SIGNS[kind] ?? 'M24 13.5v13.5M24 34v.2' }),
 	);
 
 /** @param {import('./deeds.js').Deed | null} action @param {string} kind */
@@ -52,7 +55,7 @@ function finding(f, cluster, lead) {
 		h('p', {}, h('b', {}, f.summary), h('span', { class: 'quiet' }, times.filter(Boolean).map(time => ` · ${time}`))),
 		more && h('p', {}, more),
 		action,
-		lead && actionButton(muteAction(f), 'small plain'),
+		f.in_progress ? h('progress', { max: 100, value: f.percent ?? null, 'aria-label': f.summary }) : lead && actionButton(muteAction(f), 'small plain'),
 	);
 }
 
@@ -64,14 +67,14 @@ function folded(list, room, noun, view) {
 
 /** @param {Group} g @param {Cluster} cluster */
 function group(g, cluster) {
-	const { id, state } = g.cause,
-		kind = isMuted(g) ? 'muted' : state === 'unknown' && g.urgency === 'warning' ? 'unknown' : g.urgency,
+	const { id, state, in_progress } = g.cause,
+		kind = in_progress ? 'starting' : isMuted(g) ? 'muted' : state === 'unknown' && g.urgency === 'warning' ? 'unknown' : g.urgency,
 		nth = cluster.findings.filter(f => f.id === id).indexOf(g.cause);
 	return h(
 		'div',
 		{ class: `group ${kind}`, 'data-key': nth ? `${id} ${nth}` : id },
 		finding(g.cause, cluster, isComplaint(g)),
-		folded(g.symptoms, 0, 'symptom', f => finding(f, cluster, f.urgency === 'critical')),
+		!in_progress && folded(g.symptoms, 0, 'symptom', f => finding(f, cluster, f.urgency === 'critical')),
 	);
 }
 

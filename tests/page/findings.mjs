@@ -14,7 +14,7 @@ async function statuses(world) {
 		.map(status => (status.findings ? status : JSON.parse(recording.node1['status --adapt'].out)));
 }
 
-const names = ['stored', 'syncing', 'full', 'dead', 'hung', 'old', 'muted', 'split'];
+const names = ['stored', 'syncing', 'full', 'dead', 'hung', 'old', 'muted', 'split', 'importing', 'first'];
 const world = Object.fromEntries(await Promise.all(names.map(async name => [name, await statuses(name)])));
 
 const see = (all, self = 'node1', stale = []) => clusterOf(self, new Map(all.map(s => [s.node, s])), null, new Map(), new Set(stale));
@@ -52,6 +52,17 @@ function worlds() {
 
 	assert.deepEqual(problems(see(world.muted)).map(isMuted), [false, false, true]);
 	assert.equal(see(world.muted).health, 'bad');
+}
+
+/** A start is progress, unless a node sees trouble in it. */
+function starts() {
+	const importing = see(world.importing),
+		first = see(world.first);
+	assert.deepEqual([importing.health, ...headlines(importing)], ['starting', 'guest-starting/shop']);
+	assert.equal(importing.guests.find(g => g.name === 'shop').state, 'changing');
+	assert.deepEqual([first.health, first.nodes.some(n => n.ill), ...headlines(first)], ['starting', false, 'cluster-starting']);
+	const mixed = see([world.first[0], world.dead[1]]);
+	assert.deepEqual([mixed.health, headlines(mixed)[0]], ['bad', 'node-down/node3']);
 }
 
 /** Each node allows the loss of other nodes, and has seen the trouble for another time. */
@@ -105,6 +116,7 @@ function pairs() {
 }
 
 worlds();
+starts();
 disagreement();
 Object.values(world).forEach(check);
 pairs();

@@ -25,8 +25,9 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {string[]} [muted] ids of findings
  * @property {boolean} [stored] it has backups and alarms
  * @property {string} [rehearsed] the outcome of a rehearsal three days ago
+ * @property {boolean} [first] the cluster is new, and starts for the first time
  * @property {boolean} [split] this node hears nobody
- * @property {{name: string, volume: number, off?: boolean, failed?: boolean, memory: number, cpus: number}[]} [guests]
+ * @property {{name: string, volume: number, off?: boolean, failed?: boolean, starting?: boolean, memory: number, cpus: number}[]} [guests]
  */
 
 /** @param {number} node @param {string} name */
@@ -180,7 +181,7 @@ function volumes(w, root, k) {
 		put(join(at, 'guest.conf'), [`autostart = ${guest.off ? 'no' : 'yes'}`, 'protected = yes']);
 		const pid = join(root, 'run/libvirt/qemu', `${guest.name}.pid`),
 			since = Date.now() / 1000 - 86400 * (9 + guest.volume);
-		if (guest.off || guest.failed) continue;
+		if (guest.off || guest.failed || guest.starting) continue;
 		const number = 1000 + w.guests.indexOf(guest);
 		put(pid, `${number}`);
 		put(join(root, `proc/${number}/cmdline`), `guest=${guest.name},/srv/r${guest.volume}/guests/${guest.name}/`);
@@ -217,7 +218,7 @@ function crmMon(w, k) {
 		);
 	}
 	for (const g of w.guests ?? []) {
-		const on = g.off || g.failed ? 0 : user(w, g.volume);
+		const on = g.off || g.failed || g.starting ? 0 : user(w, g.volume);
 		lines.push(
 			`<resource id="vm-${g.name}" role="${on ? 'Started' : 'Stopped'}" managed="true" failed="${!!g.failed}">` +
 				`${on ? `<node name="node${on}"/>` : ''}</resource>`,
@@ -262,6 +263,7 @@ function cluster(w, root, k) {
 		...members.map(o => `         ${o}          1 192.0.2.${o}${o === k ? ' (local)' : ''}`),
 	]);
 	put(join(root, 'captured/crm_mon'), crmMon(w, k));
+	if (w.first) put(join(root, 'run/ringlet/first-start'), '');
 	const guests = w.guests ?? [];
 	put(join(root, 'var/lib/pacemaker/cib/cib.xml'), [
 		'<cib><configuration><crm_config>',
@@ -300,7 +302,7 @@ function proofs(w, root, k) {
 		waiting: w.hung?.includes(node) ? { root: 150 } : {},
 		cables: [node, before(w, node)].map(cable => ({ cable, state: works(cable) ? 'good' : 'dead' })),
 	}));
-	put(join(root, 'run/ringlet/proofs'), JSON.stringify({ proofs: all }));
+	put(join(root, 'run/ringlet/proofs'), JSON.stringify({ proofs: all.filter(proof => !w.first || heard(proof.node)) }));
 }
 
 /** @param {World} w @param {string} folder @returns {string[]} the names of the living nodes; each has its tree there */

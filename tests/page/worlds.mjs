@@ -33,6 +33,8 @@ export const worlds = {
 	old: { nodes: 3, older: [3], missing: [3], guests: few },
 	muted: { nodes: 3, dead: [3], muted: ['node-down/node3'], faults: { 1: [lost('disk1.raw'), lost('disk2.raw')] }, guests: few },
 	split: { nodes: 3, split: true, guests: few },
+	importing: { nodes: 3, guests: [...few, { name: 'shop', volume: 1, memory: 2048, cpus: 2, starting: true }] },
+	first: { nodes: 3, dead: [3], first: true },
 	three: { nodes: 3, older: [3], guests: few.slice(0, 3) },
 	hundred: { nodes: 3, guests: hundred },
 	disk: { nodes: 3, missing: [1], guests: few },

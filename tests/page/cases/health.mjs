@@ -27,6 +27,14 @@ const cases = {
 		await page.wait(headlines('node1/volume-full/r1,replica-syncing/r1'));
 		assert.equal(await page.ask(says('nothing for you to do')), false);
 	},
+	async importing(page) {
+		await page.wait(`${headlines('guest-starting/shop')} && document.title === 'demo: in progress'`);
+		assert.equal(await page.ask(`${says('Mute')} || ${says('failed')}`), false);
+	},
+	async first(page) {
+		await page.wait(`${headlines('cluster-starting')} && ${says('the cluster is starting (waiting for node3)')}`);
+		assert.equal(await page.ask(says('symptom')), false);
+	},
 	async hung(page) {
 		await page.wait(headlines('node2/root-hangs'));
 		await page.wait(says('not known whether node2 can take over'));
