@@ -135,6 +135,18 @@ static void test_a_node_is_killed(void **unused)
 		     "    21.3 s  all volumes and guests are available again, without node3\n");
 }
 
+static void test_nobody_has_left_for_a_node_that_starts(void **unused)
+{
+	(void)unused;
+	live_state_power(&live, 3, false, "", 299);
+	live_state_command(&live, "start node3", 300);
+	live_state_power(&live, 3, true, "", 301);
+	see("{\"node\":\"node3\",\"nodes\":[{\"name\":\"node1\",\"member\":true,\"online\":false,\"unclean\":false},"
+	    "{\"name\":\"node3\",\"member\":true,\"online\":false,\"unclean\":false}]}",
+	    310);
+	deed_is(311, "start node3, 11 s ago\n     1.0 s  node3 is switched on\n");
+}
+
 /* It is installed anew and joins; only when it says itself that it is healthy, and the others too, all is well. */
 static void test_it_is_rebuilt(void **unused)
 {
@@ -372,6 +384,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_before_any_command, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_node_is_killed, begin, end),
+		cmocka_unit_test_setup_teardown(test_nobody_has_left_for_a_node_that_starts, begin, end),
 		cmocka_unit_test_setup_teardown(test_it_is_rebuilt, begin, end),
 		cmocka_unit_test_setup_teardown(test_its_own_watchdog_resets_it, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_reset_that_qemu_saw, begin, end),

@@ -318,6 +318,9 @@ void live_state_see(struct live_state *live, const struct demo_seen *seen, doubl
 	struct live_node *from = &live->node[seen->from - 1];
 	if (!from->on || is_alone(live, from, seen, now))
 		return;
+	/* Until a node that starts has joined, its Pacemaker calls all nodes offline. */
+	if (*from->stage && seen->member[seen->from - 1] == DEMO_NO)
+		return;
 	for (int i = 0; i < live->cluster->n; i++) {
 		see_node(live, i, seen, now);
 		see_volume(live, i, seen->place[i], now);
