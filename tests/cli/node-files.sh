@@ -177,14 +177,31 @@ grep -q '^0 parse errors' said || fail "fstab: $(cat said)"
 # Before Pacemaker starts, a machine has run for 15 s. What its installation took counts as well, but only once.
 sed -n '/^ExecStartPre=/,/^Timeout/{/^Timeout/d; s/^ExecStartPre=[^'\'']*'\''//; s/'\''$//; s/\$\$/$/g; s/%%/%/g; p}' \
 	node1/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf |
-	sed -e 's|/proc/uptime|uptime|' -e "s|/var/lib/ringlet|$tmp|" >before
+	sed -e 's|/proc/uptime|uptime|' -e "s|/var/lib/ringlet|$tmp|" -e 's|/run/||; s|/usr/sbin/ringctl|sh barrier|' >before
+echo 'exit 2' >barrier # as an older release does
 waits() { # UPTIME SECONDS
 	echo "$1.25 1.00" >uptime
 	seconds=$(sh -c 'sleep() { echo "$1"; }; . ./before') || fail "before Pacemaker: exit status $?"
 	[ "$seconds" = "$2" ] || fail "after $1 s Pacemaker waits '$seconds' s, not '$2'"
 }
 waits 4 11
-waits 15 ''
+waits 15 0
 echo 6 >installer-seconds
 waits 4 5
 waits 4 11
+
+# The barrier ends only the first wait of a boot. If it fails or hangs, the wait keeps its length.
+sleeps() { # UPTIME BARRIER: true if the wait ran to its end
+	echo "$1.25 1.00" >uptime
+	echo "$2" >barrier
+	rm -f slept
+	sh -c 'sleep() { command sleep "$1" && : >slept; }; . ./before' >/dev/null 2>&1 || fail "before Pacemaker: exit status $?"
+	[ -e slept ]
+}
+rmdir ringlet-waited
+! sleeps 5 'exit 0' || fail "the barrier did not end the wait"
+sleeps 14 'exit 0' || fail "the barrier ended the second wait of a boot"
+for barrier in 'exit 3' 'exec sleep 600'; do
+	rmdir ringlet-waited
+	sleeps 14 "$barrier" || fail "the wait ended early after: $barrier"
+done

@@ -353,10 +353,10 @@ static void watchdogs(void **state)
 			assert_holds(&list, "/etc/ringlet/cib.xml",
 				     cases[i].n == 2 ? "name=\"stonith-watchdog-timeout\" value=\"21s\""
 						     : "name=\"stonith-watchdog-timeout\" value=\"20s\"");
-			assert_holds(&list, "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf",
-				     cases[i].n == 2
-					     ? "[ $$up -ge 26 ] || sleep $$((26 - up))'\nTimeoutStartSec=86s\n"
-					     : "[ $$up -ge 27 ] || sleep $$((27 - up))'\nTimeoutStartSec=87s\n");
+			const char *wait = "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf";
+			assert_holds(&list, wait, cases[i].n == 2 ? "up < 26 ? 26 - up : 0" : "up < 27 ? 27 - up : 0");
+			assert_holds(&list, wait,
+				     cases[i].n == 2 ? "\nTimeoutStartSec=86s\n" : "\nTimeoutStartSec=87s\n");
 		}
 		if (cases[i].n == 2 && cases[i].sbd)
 			assert_holds(&list, "/etc/corosync/corosync.conf",

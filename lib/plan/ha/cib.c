@@ -59,8 +59,8 @@ unsigned cib_answer_seconds(unsigned look)
  *
  * startup-fencing: a node that nobody has seen since the start is not fenced. Nodes start in any order, and one may
  * still be in its installer. IPMI would interrupt that. Fencing by a watchdog is only a wait, and a node that starts
- * during the wait would then be declared dead. Before Pacemaker starts on a node, that wait has surely passed
- * (files_ha.c).
+ * during the wait would then be declared dead. Before Pacemaker starts on a node, that wait has surely passed, or
+ * all nodes have been seen without Pacemaker (files_ha.c).
  *
  * dc-deadtime: how long a controller that hears no other one looks for others before it begins alone. At the birth of
  * a cluster there is nothing to wait for: a newborn volume is not used before its two halves have met. Once all nodes

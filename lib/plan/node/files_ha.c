@@ -66,6 +66,9 @@ static void watchdog(const struct files_job *job)
  * be declared dead, and reset again. While it waits here, any node that it might have lost is reset, too. So a cluster
  * that starts need not fence nodes that nobody has seen yet (cib.c, startup-fencing). A machine that was just installed
  * has been away for as long as its installer ran, and that counts, once.
+ *
+ * The first wait of a boot ends early if all nodes are in it (plan/ha/barrier.h). The sleep runs beside ringctl, so the
+ * wait keeps its length if that fails, hangs, or is of a release without this command.
  */
 static void wait_for_own_fencing(const struct files_job *job)
 {
@@ -75,11 +78,14 @@ static void wait_for_own_fencing(const struct files_job *job)
 	text_add(&text,
 		 "# Pacemaker starts only when the others have surely finished fencing this machine: they need 2.2\n"
 		 "# tokens to miss it, then stonith-watchdog-timeout. After an installation its time counts, too.\n"
+		 "# If all nodes boot together, nobody is fencing, and ringctl ends the wait.\n"
 		 "[Service]\n"
 		 "ExecStartPre=/bin/sh -c 'read -r up idle </proc/uptime; up=$${up%%%%.*}; \\\n"
 		 "	file=" INSTALLER_SECONDS "; if [ -e $$file ]; then \\\n"
 		 "	read -r more <$$file; rm $$file && sync $${file%%%%/*} && up=$$((up + more)); fi; \\\n"
-		 "	[ $$up -ge %u ] || sleep $$((%u - up))'\n"
+		 "	left=$$((up < %u ? %u - up : 0)); sleep $$left & \\\n"
+		 "	mkdir /run/ringlet-waited 2>/dev/null && [ $$left -gt 0 ] && \\\n"
+		 "	timeout $$left /usr/sbin/ringctl barrier && kill $$! || wait $$!'\n"
 		 "TimeoutStartSec=%us\n",
 		 seconds, seconds, seconds + 60);
 	file_add(job, "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf", 0644, SHOWN, &text);

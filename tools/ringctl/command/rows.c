@@ -178,6 +178,7 @@ static const struct row rows[] = {
 	.purpose = "back up the guests of a volume that is in use here"},
 {"backup", "end", "VOLUME", .run = cmd_backup_volume, OPTIONS(ROOT), .purpose = "end its backups before an unmount"},
 {"backup", "half|freeze", "VOLUME", .run = cmd_backup_volume, .purpose = "answer a node that has 0.2.0"},
+{"barrier", NULL, "", .run = cmd_barrier, OPTIONS(ROOT), .purpose = "wait for all nodes, before Pacemaker starts"},
 {"care", NULL, "", .run = cmd_care, OPTIONS(ROOT), .purpose = "repair what failures have left, each half minute",
 	.more = "It also matches Pacemaker to the guests' folders, enlarges a volume whose replicas have both grown, "
 	"and brings a volume home if the profile has return = auto."},
