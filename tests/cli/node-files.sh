@@ -16,6 +16,10 @@ links=node/tree/etc/systemd/network
 [ "$( (ls $links && echo 73-usb-net-by-mac.link) | grep 'link$' | LC_ALL=C sort | tail -n 1)" = 73-usb-net-by-mac.link ] ||
 	fail "udev would rename the ports: $(ls $links)"
 for link in "$links"/*.link; do grep -qx NamePolicy= "$link" || fail "$link would rename ports"; done
+# Pacemaker's own limit of two actions for each core is raised to 16, and never lowered.
+limit=$(sed -n "s/[\$][\$]/\$/; s/^ExecStartPre=.* -c '\(.*action_limit.*\) >.*/\1/p" node/tree/etc/systemd/system/pacemaker.service.d/ringlet.conf)
+[ "$(sh -c "nproc() { echo 8; }; $limit")" = PCMK_node_action_limit=16 ] || fail "8 cores do not get 16 actions"
+[ -z "$(sh -c "nproc() { echo 9; }; $limit")" ] || fail "9 cores get a lower limit than Pacemaker's"
 tests/cli/mini-iso "$tmp/base.iso"
 cd "$tmp"
 
