@@ -2,7 +2,7 @@
 # make test: the tests that need neither node image nor emulator.
 # make check: all tests without machines, under the sanitizers. It needs no root and installs nothing.
 # make test-vm: real boots. Three nodes install themselves, and one crashes.
-# make ci: all three, the linters, the tests of network and media, and a few more scenarios.
+# make ci: all three, the linters, the tests of network and media, and a few more scenarios, as far as CI_TIME allows.
 # make drill [SET=all|release] [PART=N] [ONLY='NAME...']: the core of tests/vm/scenarios, which it keeps up to date.
 
 # First what takes longest, for at the end nobody works alone.
@@ -22,17 +22,27 @@ TOGETHER = --jobs $$(($$(nproc) * 2))
 
 BOOTS := tests/vm/10-cluster.sh tests/vm/16-failover.sh:killed
 
+LINTS := $(patsubst %,tests/lint/%.sh,tidy shell clang)
+LINTS += $(filter-out $(LINTS),$(wildcard tests/lint/*.sh))
+
 # What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
 WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
-# The rehearsal waits for minutes too, but does not mind load.
-WORKING := $(addprefix tests/net/,75-rehearsal.sh 77-live-restore.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
-	tests/fuzz/run.sh tests/lint/tidy.sh tests/iso/repro.sh tests/fuzz/fence-model.sh
-WAITING += $(filter-out $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
-WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh tests/lint/*.sh))
+# The rehearsal waits for nine minutes, but does not mind load. So it runs beside the lints and the tests that work.
+REHEARSAL := tests/net/75-rehearsal.sh
+WORKING := tests/iso/repro.sh tests/fuzz/run.sh $(addprefix tests/net/,77-live-restore.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
+	tests/fuzz/fence-model.sh
+WAITING += $(filter-out $(REHEARSAL) $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
+WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh))
 
-# After so many seconds of CI, the build included, all that is left has failed. It ends a hang on a slow host.
+# CI aims to end after CI_TIME seconds, the build included: a slow host skips the tests that it has no time for, and says so.
+# After TEST_TIME all that is left has failed. That ends a hang.
+CI_TIME ?= 3240
 TEST_TIME ?= 5200
-CI_END := $(shell echo $$(($$(date +%s) + $(TEST_TIME))))
+CI_BEGIN := $(shell date +%s)
+CI_WORKING := --if-left=660 $(REHEARSAL) --if-left=300 $(WORKING) $(CLI)
+CI_WAITING := --jobs 4 --if-left=300 $(WAITING)
+# Every other commit has them in the other order, so that a slow host does not always skip the same tests.
+CI_ODD = $(filter %1 %3 %5 %7 %9,$(shell git rev-list --count HEAD))
 
 .PHONY: test-deps test-vm ci drill try bench-cluster bench-rest bench-restore machines
 test-deps: deps
@@ -58,12 +68,14 @@ test-vm: machines
 	@tests/run build/test-vm.log $(BOOTS)
 
 ci: export STRICT = 1
-ci: export END = $(CI_END)
+ci: export GOAL = $(shell echo $$(($(CI_BEGIN) + $(CI_TIME))))
+ci: export END = $(shell echo $$(($(CI_BEGIN) + $(TEST_TIME))))
 ci:
 	@$(MAKE) --no-print-directory test
 	@$(MAKE) --no-print-directory test-vm
 	@$(MAKE) --no-print-directory sanitized
-	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(CHECKS) --jobs 3 $(WORKING) --jobs 4 $(WAITING) $$chosen
+	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(LINTS) $(UNIT_NAMES:%=build/san/%) $(PLANS) \
+		$(if $(CI_ODD),$(CI_WAITING) $(TOGETHER) $(CI_WORKING),$(CI_WORKING) $(CI_WAITING)) $$chosen
 
 # What has passed is recorded once, at the end, also after a failure or Ctrl-C.
 drill: machines

@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # tests/run itself: what passes, fails, skips, takes too long, and what gets a second try.
 set -eu
-unset END LIMIT STRICT
+unset END GOAL LIMIT STRICT
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for t in good:'true' bad:'echo wrong; exit 3' none:'echo no machine; exit 77' long:'sleep 30' \
-	unable:'echo this host has no XFS; exit 77'; do
+	slow:'sleep 6' unable:'echo this host has no XFS; exit 77'; do
 	printf '#!/bin/sh\n%s\n' "${t#*:}" >"$work/${t%%:*}"
 	chmod +x "$work/${t%%:*}"
 done
@@ -40,6 +40,10 @@ END=$(date +%s) tests ./good
 expect '0 passed, 1 failed, 0 skipped' 1 "a test for which no time is left"
 END=$(($(date +%s) + 100)) tests --if-left=10 ./good --if-left=200 ./bad
 expect '1 passed, 0 failed, 1 skipped' 0 "tests that need more time than is left"
+GOAL=$(($(date +%s) + 105)) tests --if-left=100 ./slow ./bad
+expect 'skip  ./bad: this host has no time for it' 0 "a test whose turn comes too late for the goal"
+GOAL=1 tests ./good
+expect '1 passed, 0 failed, 0 skipped' 0 "a test that has to run, after the goal"
 END=$(($(date +%s) + 2)) tests ./long
 expect 'FAIL  ./long (not at its end after ' 1 "a test that runs at the end of all"
 
