@@ -103,7 +103,7 @@ checks-page: $(B)/ringctl
 
 # The package alone is built, not the media.
 try: test-deps
-	@$(MAKE) --no-print-directory -j$$(nproc) tool $(NODE_DEB)
+	@$(MAKE) --no-print-directory -j$$(nproc) tool $(NODE_DEB) $(B)/clock
 	@tests/vm/try
 
 bench-cluster: machines
