@@ -191,7 +191,7 @@ updated() {
 install_old() (
 	trap finish EXIT
 	trap 'exit 130' INT TERM HUP
-	dir=$installed
+	dir=$installed clock='' # finish ends the clock, so it has to be another one
 	slow_clock
 	cp "$profile" "$dir.conf"
 	# 'ringlet vm --lan' serves the backups. The kernel's options only save time.
@@ -214,7 +214,7 @@ install_old() (
 	save_all
 )
 
-[ -e "$installed/saved.json" ] || install_old
+can_go_on || install_old
 [ $# -gt 1 ] || exit 0
 [ "$2" = by_browser ] || serve_archive
 scenario "${@:2}"

@@ -161,10 +161,13 @@ switch_off() { # the machine that was started last loses its power
 	wait "$machine" 2>/dev/null || true
 }
 
+# A cluster that was saved with a factor, or with KVM, had the host's time stamp counter. Its kernels would lose their time.
+can_go_on() { jq -e '(.clock // 0) == 0' "$installed/saved.json" >/dev/null 2>&1; }
+
 # The run folder, anew: keys and media of the installed cluster, and layers over its disks.
 layers() {
 	local disk file
-	[ -e "$installed/saved.json" ] || fail "there is no saved cluster in $installed; make drill ONLY=installed makes it"
+	can_go_on || fail "$installed has no cluster that was saved with the shared clock; make drill ONLY=installed makes it"
 	slow_clock
 	rm -rf "$dir"
 	mkdir -p "$dir"
