@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Two nodes as real ones are: with the default token and watchdog, and four disks of 16 TB each, or of DISK_SIZE. Then a disk
-# stalls for 30 s, and a node is killed. These timings need slower clocks.
+# stalls for 30 s, and a node is killed.
 dir=build/large
 # shellcheck source=two.sh
 . "$(dirname "$0")/two.sh"

@@ -248,14 +248,20 @@ put_card() { # refused as long as the old one is there
 		\"id\": \"card-$2\", \"netdev\": \"$2\", \"addr\": \"$3\", \"mac\": \"$4\", \"romfile\": \"\"}"
 }
 
-# Asks again after as long as the answer took, so that slow machines do not do nothing but answer. The limit is over when
-# half of it has passed for the machines, too: a slow clock makes their timers take longer.
+# A limit is over when half of it has passed for the machines, too: a slow clock makes their timers take longer.
+deadline() { # SECONDS
+	local limit=$(($1 > shortest ? $1 : shortest))
+	echo "$((SECONDS + limit)) $(($(whole_seconds) + limit / 2))"
+}
+in_time() { ((SECONDS < ${1% *})) || (($(whole_seconds) < ${1#* })); } # DEADLINE
+
+# Asks again after as long as the answer took, so that slow machines do not do nothing but answer.
 until_true() { # SECONDS WHAT COMMAND...: waits for COMMAND to be true
-	local limit=$(($1 > shortest ? $1 : shortest)) what=$2 ours=$SECONDS theirs asked
-	theirs=$(whole_seconds)
+	local what=$2 end asked
+	end=$(deadline "$1")
 	shift 2
 	while asked=$SECONDS && ! "$@" >/dev/null 2>&1; do
-		((SECONDS < ours + limit || $(whole_seconds) < theirs + limit / 2)) || fail "not within its time: $what"
+		in_time "$end" || fail "not within its time: $what"
 		sleep $((SECONDS - asked + 1))
 	done
 	say "$what"
@@ -267,7 +273,8 @@ has_event() { grep -qs "\"stage\":\"$2\",\"state\":\"$3\"" "$dir/$1.events"; }
 progress() { grep -os '"stage":"[a-z]*","state":"[a-z]*"\(,"percent":[0-9]*\)\?' "$dir/$1.events" | sort -u | wc -l || true; }
 
 event() { # NODE STAGE STATE SECONDS without progress: waits for it; another end than the wished one is not waited out
-	local patience=$(($4 > shortest ? $4 : shortest)) moved=$SECONDS before=0 reached
+	local end before=0 reached
+	end=$(deadline "$4")
 	until has_event "$1" "$2" "$3"; do
 		kill -0 "$machine" 2>/dev/null || fail "$1: QEMU ended before $2 $3"
 		# asked again: the wished end may have come since
@@ -275,9 +282,8 @@ event() { # NODE STAGE STATE SECONDS without progress: waits for it; another end
 			fail "$1: wanted $2 $3, but: $(grep -E '"(failed|refused)"' "$dir/$1.events")"
 		fi
 		reached=$(progress "$1")
-		[ "$reached" = "$before" ] || before=$reached moved=$SECONDS
-		[ $((SECONDS - moved)) -lt $patience ] ||
-			fail "$1: no $2 $3, and no progress for $patience s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
+		[ "$reached" = "$before" ] || before=$reached end=$(deadline "$4")
+		in_time "$end" || fail "$1: no $2 $3, and no progress for $4 s; last: $(tail -n 1 "$dir/$1.events" 2>/dev/null)"
 		sleep 1
 	done
 	say "$1: $2 $3"
@@ -305,10 +311,11 @@ lacks() { # NODE COMMAND PATTERN: the command works, and no line of its output m
 # Waits until a node that starts lets people log in. A connection that began before the node had a network is tried again
 # only after many seconds, so this begins new ones; each has a second more, for a slow node.
 comes_up() { # NODE
-	local port patience=3 end=$((SECONDS + 900))
+	local port patience=3 end
+	end=$(deadline 900)
 	port=$(ssh -T -F "$dir/ssh_config" -G "$1" | sed -n 's/^port //p')
 	until timeout $((patience++)) bash -c "read -r greeting </dev/tcp/127.0.0.1/$port" 2>/dev/null; do
-		[ $SECONDS -lt $end ] || fail "$1 does not greet by SSH within 900 s"
+		in_time "$end" || fail "$1 does not greet by SSH within 900 s"
 		sleep 1
 	done
 	until_true 300 "$1 answers" on "$1" true
