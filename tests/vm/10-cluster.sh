@@ -7,7 +7,7 @@ dir=build/vm
 . "$(dirname "$0")/lib.sh"
 rm -rf "$dir"
 
-"$ringlet" demo "$profile" --emulator "$emulator" --clock auto --debian build/debian.qcow2 --keep --dir "$dir" \
+"$ringlet" demo "$profile" --emulator "$emulator" --accel tcg --clock auto --debian build/debian.qcow2 --keep --dir "$dir" \
 	>"$dir.demo" 2>&1 &
 demo=$!
 demo_is_ours=1

@@ -6,7 +6,8 @@ dir=build/vm-26
 . "$(dirname "$0")/lib.sh"
 with_disks 'count = 26' 'min-size = 4G'
 sed -i '/^\[node node3\]/,+1d' "$profile"
-"$ringlet" demo "$profile" --emulator "$emulator" --clock "${CLOCK:-auto}" --exit --keep --no-guests --disk-size 4G --timeout 1500 --dir "$dir" || fail "the demo did not finish"
+"$ringlet" demo "$profile" --emulator "$emulator" --accel tcg --clock "${CLOCK:-auto}" --exit --keep --no-guests \
+	--disk-size 4G --timeout 1500 --dir "$dir" || fail "the demo did not finish"
 grep -q '"finished": *true' "$dir/result.json" || fail "it says that it finished, and its result does not"
 arrays_hold node1 26 raid10
 arrays_hold node2 26 raid10
