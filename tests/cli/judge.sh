@@ -122,7 +122,7 @@ ends 0 '' 'on() { return 255; }; ! lacks node1 crm_mon failed && ! refuses node1
 ends 0 '' 'on() { echo fine; }; lacks node1 crm_mon failed && ! lacks node1 crm_mon fine'
 
 # A slow installation may take its time; one that only repeats itself may not. Each look at it takes 100 s here.
-installs() { # STEP: the per cent that it gains between two looks
+installs() { # STEP [SLOWER]: the per cent that it gains between two looks, and the factor of its clock
 	rm -f "$dir/node1.events"
 	cat <<-END
 		sleep() {
@@ -130,9 +130,11 @@ installs() { # STEP: the per cent that it gains between two looks
 			[ \$percent -lt 100 ] || state=done
 			printf '{"t":%s,"stage":"restore","state":"%s","percent":%s}\n' \$SECONDS \$state \$percent >>"$dir/node1.events"
 		}
-		machine=\$\$ percent=0 state=progress
+		now() { echo \$((SECONDS / ${2:-1})); }
+		observing= machine=\$\$ percent=0 state=progress
 		event node1 restore done 300
 	END
 }
 ends 0 'node1: restore done' "$(installs 10)"
 ends 1 'no progress for 300 s' "$(installs 0)"
+ends 1 '[16' "$(installs 0 10)" # the first event comes at 100 s, and the machine has 150 s more
