@@ -86,8 +86,10 @@ static void take_resets(struct demo *demo)
 					    [VM_EVENT_RESET] = "is reset",
 					    [VM_EVENT_RESTART] = "restarts itself"};
 	for (int i = 0; i < demo->state.nodes; i++)
-		for (enum vm_event event; (event = vm_events_next(&demo->events[i]));)
+		for (enum vm_event event; (event = vm_events_next(&demo->events[i]));) {
+			demo_take_events(demo, i); /* or its last words would seem to come after the reset */
 			live_state_reset(&demo->live, i + 1, words[event], demo_since(demo));
+		}
 }
 
 void demo_wait(struct demo *demo, int milliseconds)
