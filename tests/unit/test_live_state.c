@@ -139,7 +139,7 @@ static void test_nobody_has_left_for_a_node_that_starts(void **unused)
 {
 	(void)unused;
 	live_state_power(&live, 3, false, "", 299);
-	live_state_command(&live, "start node3", 300);
+	live_state_end(&live, live_state_command(&live, "start node3", 300), 0, NULL);
 	live_state_power(&live, 3, true, "", 301);
 	see("{\"node\":\"node3\",\"nodes\":[{\"name\":\"node1\",\"member\":true,\"online\":false,\"unclean\":false},"
 	    "{\"name\":\"node3\",\"member\":true,\"online\":false,\"unclean\":false}]}",
