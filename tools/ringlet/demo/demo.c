@@ -234,8 +234,7 @@ static void say_finished(const struct demo *demo)
 	       text.s, finished_after(&demo->state), demo->kvm ? "KVM" : "emulation", demo->state.nodes, demo->asked);
 	if (demo->shared_clock)
 		printf("All seconds are those of the machines, whose clocks ran %.1f times slower; by yours, %.0f s "
-		       "have "
-		       "passed.\n",
+		       "have passed.\n",
 		       demo_slower(demo), demo_since(demo) * demo_slower(demo));
 	say_guests(demo);
 	say_ways_in(demo);
