@@ -69,7 +69,7 @@ printf '[Journal]\nReadKMsg=no\nAudit=\n' >"$ROOT/etc/systemd/journald.conf.d/te
 inside setpriv --bounding-set=-audit_control,-audit_read /usr/lib/systemd/systemd-journald 2>"$ROOT/t/journald.log" &
 inside /usr/sbin/sshd
 inside /usr/lib/ringlet/page-branding
-branding=$(sed -n 's/^Environment=//p' "$ROOT/etc/systemd/system/cockpit-wsinstance-https@.service.d/ringlet.conf")
+branding=$(grep -o 'XDG_DATA_DIRS=.*' "$ROOT/etc/systemd/system/cockpit.service.d/ringlet.conf")
 inside systemd-socket-activate --listen=/run/cockpit/session --accept --inetd /usr/lib/cockpit/cockpit-session 2>"$ROOT/t/session.log" &
 inside systemd-socket-activate --listen=127.0.0.1:9090 -E "$branding" -E COCKPIT_WS_PROCESS_IDLE=3600 /usr/lib/cockpit/cockpit-ws --no-tls 2>"$ROOT/t/ws.log" &
 # Only the end of a failed test's output is shown, so the error comes last.

@@ -17,6 +17,12 @@ strangers() {
 	"${ask[@]}" https://192.168.2.141/ | grep -i '^x-frame-options: sameorigin' || fail "no page, or one for foreign frames"
 	"${ask[@]}" https://192.168.2.141/cockpit/static/branding.css | grep '</b> .* demo' || fail "the login lacks the names"
 	"${ask[@]}" --user root:wrong https://192.168.2.141/cockpit/login | grep '^HTTP/1.1 401' || fail "any password will do"
+	"${ask[@]}" http://192.168.2.141:443/ | grep '^HTTP/1.1 301' || fail "the login is offered without TLS"
+	# Every 16 KiB of a connection, cockpit-tls 337 would overlook the end of a request.
+	for length in 600 601; do
+		[ "$("${ask[@]}" --max-time 100 --header "X-Filler: $(printf "%0${length}d" 0)" \
+			'https://192.168.2.141/cockpit/static/branding.css?[100-199]' | grep -ac 'HTTP/1.1 200')" = 100 ] || fail "a request stalls"
+	done
 }
 
 # --- for the actions under Settings; they run beside a "||", where "set -e" does not hold
