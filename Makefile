@@ -16,9 +16,16 @@ COMMIT := $(or $(COMMIT),$(shell date -u -d @$(firstword $(ARCHIVED)) +%Y%m%d.%H
 endif
 RINGLET_BUILD := $(VERSION)$(if $(COMMIT),+$(COMMIT)$(DIRTY))
 
+# Where users send a support report; empty unless PUBLISHER names it.
+CONTACT := $(shell mk/publisher contact)
+ifneq ($(.SHELLSTATUS),0)
+$(error correct the file PUBLISHER)
+endif
+
 CC      ?= gcc
 CFLAGS  ?= -O2 -g
 override CPPFLAGS += -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DRINGLET_VERSION='"$(VERSION)"' -I. -Ilib -Itools -I/usr/include/libxml2
+override CPPFLAGS += -DRINGLET_CONTACT='"$(CONTACT)"'
 override CFLAGS   += -std=gnu11 -Wall -Wextra -Werror -Wshadow -Wstrict-prototypes -Wvla
 override LDFLAGS  += -Wl,--as-needed -Wl,--build-id=none
 
@@ -71,8 +78,8 @@ $(B)/ringctl.8 $(B)/ringlet.1:
 	$(basename $@) manual >$@.commands
 	sed '/^\.SH COMMANDS/r $@.commands' docs/man/$(@F) >$@
 
-# VERSION is on the command line, and so in some of them.
-$(B)/%.o: %.c VERSION
+# The version and the contact are on the command line, and so in some of them.
+$(B)/%.o: %.c VERSION PUBLISHER
 	@mkdir -p $(@D)
 	$(CC) $(CPPFLAGS) $(CFLAGS) -MMD -MP -c -o $@ $<
 

@@ -16,7 +16,7 @@ check-programs: $(B)/ringlet $(B)/ringlet-hasty $(B)/ringctl $(B)/ringctl-hasty 
 check-programs: $(B)/ringctl.8 $(B)/ringlet.1 $(B)/libvirt/libvirt-qemu.so.0
 
 # Not optimized: that takes half of the time, and what they test is. gcc then guesses wrong how long a number can get.
-$(UNITS:%=%.o): $(B)/unit/%.o: tests/unit/%.c VERSION
+$(UNITS:%=%.o): $(B)/unit/%.o: tests/unit/%.c VERSION PUBLISHER
 	@mkdir -p $(@D)
 	$(CC) $(CPPFLAGS) -Itests/unit $(CFLAGS) -O0 -Wno-format-truncation -MMD -MP -c -o $@ $<
 

@@ -20,6 +20,7 @@ $(NODE_DEB): $(B)/target/ringctl $(B)/target/ringlet $(B)/target/guest.raw docs/
 		$(shell find node/tree node/before node/units node/page docs -type f) README.md CHANGELOG.md $(wildcard deb/* deb/ringlet-node/*)
 $(MEDIA_DEB): $(ISO) $(NODE_DEB) $(wildcard deb/* deb/ringlet-media/*)
 $(HOST_DEB): $(B)/ringlet-portable $(B)/slow-clock.so $(GUEST) $(B)/ringlet.1 $(wildcard profiles/*.conf deb/* deb/ringlet/*)
+$(NODE_DEB) $(MEDIA_DEB) $(HOST_DEB): PUBLISHER
 
 # Debian 12 and 13 have no libiso9660 in common. With that linked in, a package from the older one suits both.
 $(B)/ringlet-portable: $(SRC_ringlet:%.c=$(B)/%.o) $(B)/libringlet.a

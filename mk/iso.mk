@@ -69,7 +69,7 @@ $(ROOT)/$(PXELINUX): $(CACHE)/pxelinux/$(PXELINUX) $(ROOT)/ready
 	install -D -m 644 $< $@
 
 # All programs come out of one run; each file changes only when its bytes do.
-$(B)/target/stamp: Makefile VERSION docs/man/ringctl.8 docs/man/ringlet.1 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) $(SRC_ringlet) \
+$(B)/target/stamp: Makefile VERSION PUBLISHER docs/man/ringctl.8 docs/man/ringlet.1 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) $(SRC_ringlet) \
 		$(shell find lib installer tools/ringctl tools/ringlet -name '*.h' -o -name '*.sh') $(wildcard tools/lab/guest/* tools/lab/*clock*) $(B)/version iso/sdk $(SDK)/ready
 	@mkdir -p $(@D)
 	$(call step,compiling the programs of the nodes) $(SUDO) iso/sdk $(SDK) $(B)/target $(RINGLET_BUILD)

@@ -10,7 +10,7 @@ command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 for copy in one two; do
 	mkdir "$tmp/$copy"
-	tar -c --exclude=iso/out Makefile VERSION mk iso node | tar -x -C "$tmp/$copy"
+	tar -c --exclude=iso/out Makefile VERSION PUBLISHER mk iso node | tar -x -C "$tmp/$copy"
 	: >"$tmp/$copy/iso/deps"
 	cat >"$tmp/$copy/node/bootstrap" <<-END
 		#!/bin/sh

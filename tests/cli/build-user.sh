@@ -11,7 +11,7 @@ command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 mkdir -p "$tmp/copy" "$tmp/bin" "$root/src"
-tar -c --exclude=iso/out Makefile VERSION .gitattributes mk iso node lib tools installer docs/man | tar -x -C "$tmp/copy"
+tar -c --exclude=iso/out Makefile VERSION PUBLISHER .gitattributes mk iso node lib tools installer docs/man | tar -x -C "$tmp/copy"
 : >"$tmp/copy/iso/deps"
 touch "$root/ready"
 printf '#!/bin/sh\necho 1000\n' >"$tmp/bin/id"
@@ -54,11 +54,11 @@ build build/lib/base/program.o
 grep -qE "47\.11\+[0-9]{8}\.[0-9]{6}\.$hash" build/lib/base/program.o || fail "the commit $hash is not named"
 said=$(cat build/version)
 git clone -q --depth 1 "file://$PWD" "$tmp/shallow"
-cp -r Makefile mk iso node lib tools installer "$tmp/shallow"
+cp -r Makefile PUBLISHER mk iso node lib tools installer "$tmp/shallow"
 env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/shallow" CACHE="$tmp/cache" build/lib/base/program.o
 [ "$(cat "$tmp/shallow/build/version")" = "$said" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $said"
 mkdir "$tmp/archive"
-cp -r Makefile mk iso node lib tools installer "$tmp/archive"
+cp -r Makefile PUBLISHER mk iso node lib tools installer "$tmp/archive"
 TZ=Pacific/Auckland git archive HEAD | tar -x -C "$tmp/archive"
 TZ=America/Lima env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/archive" CACHE="$tmp/cache" build/lib/base/program.o
 [ "$(cat "$tmp/archive/build/version")" = "$said" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $said"

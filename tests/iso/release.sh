@@ -19,8 +19,9 @@ done
 ! grep -vE '^#|^[^ ]+ [0-9][^ ]*( [a-z0-9.+-]+=[0-9][^ ,]*)+$' "$list" || fail "these lines have another form"
 
 mkdir "$tmp/clone"
-cp -r --parents Makefile VERSION CHANGELOG.md LICENSE .gitattributes .gitignore mk "$tmp/clone"
+cp -r --parents Makefile VERSION PUBLISHER CHANGELOG.md LICENSE .gitattributes .gitignore mk "$tmp/clone"
 cd "$tmp/clone"
+echo 'downloads = https://example.org/ringlet' >PUBLISHER
 for part in mk/*.mk; do [ "$part" = mk/release.mk ] || : >"$part"; done
 printf '#!/bin/sh\ncat %s\n' "$list" >mk/release/packages
 install -D /dev/null iso/deps
@@ -45,6 +46,8 @@ refuses() { if release "$2" || ! grep -q "$1" ../said; then fail "not refused wi
 refuses 'no clone' KEY=
 git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm one
 release KEY=../maker || fail "$(cat ../said)"
+grep -q 'names no contact' ../said || fail "the missing contact is not named: $(cat ../said)"
+grep -q '^New releases: *https://example.org/ringlet$' build/release/README.txt || fail "$(cat build/release/README.txt)"
 cp -r build/release ../first
 touch stray.c
 (umask 077 && export TZ=Pacific/Auckland && release KEY=../maker CFLAGS=-O0) || fail "$(cat ../said)"

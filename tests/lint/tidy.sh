@@ -6,7 +6,7 @@
 set -eu
 passed=f169087b
 command -v clang-tidy >/dev/null || { echo "clang-tidy is not installed"; exit 77; }
-export flags='-std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DRINGLET_VERSION="0" -DRINGLET_BUILD="0" -I. -Ilib -Itools -isystem /usr/include/libxml2'
+export flags='-std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DRINGLET_VERSION="0" -DRINGLET_BUILD="0" -DRINGLET_CONTACT="" -I. -Ilib -Itools -isystem /usr/include/libxml2'
 
 if [ $# = 0 ]; then
 	set -- $(git ls-files 'lib/*.c' 'tools/ring*.c' 'installer/*.c' 'tools/lab/debian/*.c' '*slow_clock.c' '*fill-model.c')

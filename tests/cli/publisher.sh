@@ -1,0 +1,42 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The addresses in PUBLISHER reach a package and the compiler. Unset ones are not invented, and odd ones stop the build.
+set -eu
+tests/needs dpkg-deb || exit
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+fail() { echo "FAIL: $*"; exit 1; }
+unset MAKEFLAGS MFLAGS
+cp -r Makefile VERSION mk deb "$tmp"
+cd "$tmp"
+for part in mk/*.mk; do : >"$part"; done
+printf '#!/bin/sh\n' >deb/ringlet-media/lay
+echo 'const char contact[] = "<" RINGLET_CONTACT ">";' >contact.c
+
+gives() { # MAIL HOMEPAGE CONTACT
+	SOURCE_DATE_EPOCH=1 deb/build none ringlet-media_1_all.deb
+	said=$(dpkg-deb -W --showformat '${Maintainer}|${Homepage}' ringlet-media_1_all.deb)
+	[ "$said" = "Ringlet maintainers <$1>|$2" ] || fail "the package says $said"
+	rm -rf build && make build/contact.o
+	grep -qF "<$3>" build/contact.o || fail "the compiler did not get '$3'"
+}
+printf '# none\ndownloads =\ncontact =\n' >PUBLISHER
+gives nobody@ringlet.invalid '' ''
+printf 'downloads = https://example.org/~a/b \r\ncontact=a+b@example.org' >PUBLISHER
+gives a+b@example.org https://example.org/~a/b a+b@example.org
+echo 'contact = https://example.org/reports' >PUBLISHER
+gives nobody@ringlet.invalid '' https://example.org/reports
+
+while IFS= read -r line; do
+	printf 'contact = a@example.org\n%s\n' "$line" >PUBLISHER
+	! make build/contact.o >said 2>&1 || fail "accepted: $line"
+	grep -q '^PUBLISHER:2: ' said || fail "$line: $(cat said)"
+done <<'END'
+downloads = example.org
+downloads = https://example.org/a b
+downloads = https://example.org/"a'
+downloads = https://example.org/$(a)&%s\n
+downloads = https://exämple.org
+contact = b@example.org
+homepage = https://example.org
+END
