@@ -15,6 +15,7 @@ echo 'const char contact[] = "<" RINGLET_CONTACT ">";' >contact.c
 
 gives() { # MAIL HOMEPAGE CONTACT
 	SOURCE_DATE_EPOCH=1 deb/build none ringlet-media_1_all.deb
+	# shellcheck disable=SC2016 # dpkg's fields
 	said=$(dpkg-deb -W --showformat '${Maintainer}|${Homepage}' ringlet-media_1_all.deb)
 	[ "$said" = "Ringlet maintainers <$1>|$2" ] || fail "the package says $said"
 	rm -rf build && make build/contact.o
