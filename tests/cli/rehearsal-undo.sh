@@ -93,5 +93,17 @@ cp fresh/status ring/
 care
 [ "$(state)" = "$before" ] || fail "after a crash it leaves: $(state)"
 
+# A warning that stood at the start does not hold the volume back, but a new one does.
+worn() { jq -n '{healthy: false, findings: [$ARGS.positional[] | {code: "disk-worn", urgency: "warning", subject: ., text: .}]}' --args "$@"; }
+anew
+worn old >ring/status
+begin && ! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "no crash: $(cat said)"
+worn old new >ring/status
+age '121 seconds'
+says 'not healthy again: new' care || fail "a new warning is passed over: $(cat said)"
+worn old >ring/status
+care
+[ "$(state)" = "$before" ] || fail "with a standing warning it leaves: $(state)"
+
 on 1 rehearsal note passed '17 steps as promised'
 "$RINGCTL" status --root ring/node1 | grep -qE '^REHEARSAL +20[0-9: -]*, passed: 17 steps as promised$' || fail "the status has no rehearsal"

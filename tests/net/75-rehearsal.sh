@@ -91,6 +91,11 @@ rm "$RING/node1/proc/sysrq-trigger"
 rehearse 3 --crash --only node1
 has '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'
 
+touch "$RING/node1/var/lib/ringlet/alone"
+rehearse 0
+has '.steps[0] | .outcome == "passed" and (.figures.guests | length) == 1'
+rm "$RING/node1/var/lib/ringlet/alone" "$RING/stale"
+
 # From a node, as the web interface does it.
 cd "$tmp"
 cp "$ringlet" "$project/build/guest.raw" media/
@@ -100,6 +105,6 @@ play systemctl 'exit 3'
 play systemd-run 'exec ringlet here drive'
 plan_of media/*node1.iso
 for k in 1 2 3; do cp -r plan/root/root "$RING/node$k/"; done
-NODE=node1 ringlet here rehearse
+NODE=node2 ringlet here rehearse --crash --only node2 --confirm node2
 NODE=node2 ringlet here job >said
-jq -e '.state == "done" and (.report | test("<html"))' said >/dev/null || fail "no report: $(cat said)"
+jq -e '.state == "done" and (.report | test("its test guest was back"))' said >/dev/null || fail "no report: $(cat said)"

@@ -2,6 +2,7 @@
 // The page of a cluster that runs, in headless Chromium: live.mjs CHROMIUM FOLDER ACTION... For what no page can do,
 // such as pulling a plug, it prints a line "do: COMMAND" to tests/vm/cluster/page.sh, and waits for a line in return.
 // Pictures go to FOLDER.
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { enrol, logInWithCode } from './admin.mjs';
@@ -209,6 +210,20 @@ const actions = {
 		console.log(await manage.ends(page));
 		await page.click('Download the report');
 		await shell('until_true 30 "the report is on the desk" test -s "$dir/rehearsal.html"');
+	},
+	/** The report is rehearsal.html, also if the rehearsal has failed. */
+	async crash() {
+		await shell('rm -f "$dir/rehearsal.html"');
+		console.log(await manage.planCrash(page, 'node2'));
+		await page.shoot(`${folder}/crash-plan.png`);
+		await manage.agree(page, 'Crash node2');
+		const log = await manage.ends(page, /is done|has failed/);
+		console.log(log);
+		await page.shoot(`${folder}/crashed.png`);
+		await page.click('Download the report');
+		await shell('until_true 30 "the report is on the desk" test -s "$dir/rehearsal.html"');
+		assert.match(log, /^passed +node2 crashes, and comes back/m);
+		assert.match(log, /^The rehearsal is done/m);
 	},
 };
 

@@ -74,6 +74,17 @@ export async function beginUpdate(page) {
 	await agree(page, 'Install');
 }
 
+/** Leads to the plan of a crash, and types the node's name. */
+export async function planCrash(page, node) {
+	await open(page, 'Rehearse a crash …');
+	await page.pick('dialog select[name=node]', node);
+	await page.click('Show the plan');
+	const plan = await answer(page, new RegExp(`${node} crashes, and comes back\\n +real guests that crash with it`));
+	assert.equal(await page.ask("document.querySelector('dialog .main').disabled"), true);
+	await page.type('dialog [name=name]', node);
+	return plan;
+}
+
 export async function upload(page, file) {
 	await open(page, 'Media and releases');
 	await page.wait("!!document.querySelector('input[type=file]')");

@@ -40,7 +40,8 @@ static void make(int n, const char *more)
 		 "root-password-hash = $5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n%s\n",
 		 more);
 	for (int k = 1; k <= n; k++) {
-		char *status = xasprintf("{'healthy': true, 'volumes': [{'on': 'n%d'}], 'can_lose': {'nodes': ['n2']},"
+		char *status = xasprintf("{'healthy': true, 'volumes': [{'on': 'n%d'}], "
+					 "'can_lose': {'nodes': ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']},"
 					 "'fencing': {'watchdog': 'iTCO_wdt'}}",
 					 k);
 		text_add(&text, "[node n%d]\naddress = 192.168.2.%d\n", k, 10 + k);
@@ -52,6 +53,7 @@ static void make(int n, const char *more)
 	assert_int_equal(profile_read_text(&profile, "t", text.s, &report), 0);
 	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
 	facts.cluster = &cluster;
+	facts.nodes = n;
 	set(&facts.guests, "{}");
 	set(&facts.backups, "{}");
 	report_free(&report);
@@ -187,15 +189,101 @@ static void refusals(void **state)
 static void reasons_to_wait(void **state)
 {
 	(void)state;
-	char *none = rehearsal_blocker(NULL);
+	char *none = rehearsal_blocker(NULL, NULL);
 	assert_non_null(none);
 	free(none);
 	set(&facts.status[0], "{'healthy': false, 'complaints': ['the last backup of web has failed']}");
-	assert_null(rehearsal_blocker(facts.status[0]));
+	assert_null(rehearsal_blocker(facts.status[0], NULL));
 	change(facts.status[0], "complaints", "['the last backup of web has failed', 'only n3 may use r1']");
-	char *complaint = rehearsal_blocker(facts.status[0]);
+	char *complaint = rehearsal_blocker(facts.status[0], NULL);
 	assert_string_equal(complaint, "only n3 may use r1");
 	free(complaint);
+}
+
+static void warn(int node, const char *code, const char *subject)
+{
+	char *list =
+		xasprintf("[{'code': '%s', 'node': 'n2', 'subject': '%s', 'urgency': 'warning', 'text': 'it is %s'}]",
+			  code, subject, code);
+	change(facts.status[node - 1], "healthy", "false");
+	change(facts.status[node - 1], "findings", list);
+	free(list);
+}
+
+static bool blocks(struct json_object *status, struct json_object *before)
+{
+	char *text = rehearsal_blocker(status, before);
+	const bool found = text;
+	free(text);
+	return found;
+}
+
+static void standing_warnings(void **state)
+{
+	(void)state;
+	for (const struct check_spec *c = checks; c < checks + CHECKS; c++) {
+		struct report report = REPORT_NULL;
+		if (c->urgency != URGENCY_WARNING)
+			continue;
+		make(3, "");
+		warn(2, c->code, "a");
+		assert_int_equal(rehearsal_refuse(&facts, &report), !(c->flags & CHECK_ALLOWS_WORK));
+		report_free(&report);
+	}
+	make(3, "");
+	warn(1, "disk-worn", "a");
+	warn(2, "disk-worn", "a");
+	plan_for(&all);
+	assert_int_equal(plan.warnings.count, 1);
+	assert_int_equal(step(STEP_CRASH, 2)->outcome, OUTCOME_NOT_REACHED);
+	rehearsal_compare_guests(&plan, step(STEP_END, 0), facts.guests, facts.guests);
+	says(step(STEP_END, 0), OUTCOME_PASSED, "but for the warnings");
+
+	assert_false(blocks(facts.status[1], facts.status[0]));
+	assert_true(blocks(facts.status[1], facts.status[2]));
+	warn(2, "disk-worn", "b");
+	assert_true(blocks(facts.status[1], facts.status[0]));
+	warn(2, "alarms-fail", "mail");
+	assert_false(blocks(facts.status[1], facts.status[0]));
+}
+
+static void dangerous_steps(void **state)
+{
+	(void)state;
+	make(3, "");
+	warn(3, "lan-lossy", "n2");
+	plan_for(&all);
+	says(step(STEP_CABLE_DOWN, 3), OUTCOME_NOT_TESTED, "it is lan-lossy");
+	says(step(STEP_CRASH, 1), OUTCOME_NOT_TESTED, "it is lan-lossy");
+	assert_int_equal(step(STEP_MIGRATE, 1)->outcome, OUTCOME_NOT_REACHED);
+
+	make(3, "");
+	change(facts.status[2], "can_lose", "{'nodes': ['n1'], 'text': 'n1: nothing can fence the others'}");
+	plan_for(&all);
+	says(step(STEP_CRASH, 2), OUTCOME_NOT_TESTED, "nothing can fence");
+	assert_int_equal(step(STEP_CRASH, 1)->outcome, OUTCOME_NOT_REACHED);
+}
+
+static void a_lone_node(void **state)
+{
+	(void)state;
+	struct report report = REPORT_NULL;
+	struct text played = TEXT_NULL;
+	make(2, "[backup]\nto = /mnt");
+	facts.nodes = 1;
+	warn(1, "not-mirrored", "n2");
+	set(&facts.status[1], "{}");
+	set(&facts.backups, "{'backups': [{'guest': 'web', 'time': 1, 'volume': 'r2'}]}");
+	assert_int_equal(rehearsal_refuse(&facts, &report), 0);
+	plan_for(&all);
+	for (const struct rehearsal_step *s = plan.step; s < plan.step + plan.count; s++)
+		if (s->outcome == OUTCOME_NOT_REACHED)
+			text_add(&played, "%s %d, ", rehearsal_kind_word(s->kind), s->node);
+	assert_string_equal(played.s, "guests 1, array 1, restore 1, unnoticed 1, end 1, ");
+	says(step(STEP_CRASH, 1), OUTCOME_NOT_TESTED, "n2 is not installed yet");
+	rehearsal_evaluate(&plan, step(STEP_GUESTS, 0), json_tokener_parse("{'guests': [{'away': 0.1}]}"));
+	says(step(STEP_GUESTS, 0), OUTCOME_PASSED, "on r1");
+	text_free(&played);
 }
 
 /* second: what the guest on r2 has said. */
@@ -259,6 +347,24 @@ static void verdicts(void **state)
 	says(step(STEP_GUESTS, 0), OUTCOME_FAILED, "was not watched");
 }
 
+static void after_a_failure(void **state)
+{
+	(void)state;
+	make(3, "");
+	plan_for(&all);
+	assert_true(rehearsal_goes_on(&plan, judged(STEP_CABLE, 1, "'error': 'busy',", "")));
+	says(judged(STEP_MIRROR, 2, "'write': 50,", ""), OUTCOME_PASSED, "the speed of cable 1 is unknown");
+	assert_true(rehearsal_goes_on(&plan, judged(STEP_ARRAY, 1, "", "'waited': 9")));
+	assert_false(rehearsal_goes_on(&plan, judged(STEP_ARRAY, 1, "", "'lost': 1")));
+	assert_true(rehearsal_goes_on(&plan, judged(STEP_NEIGHBOUR, 2, "'error': 'no memory',", "")));
+	says(step(STEP_MIGRATE, 2), OUTCOME_NOT_TESTED, "unable to run its guests");
+	says(step(STEP_CRASH, 2), OUTCOME_NOT_TESTED, "unable to run its guests");
+	assert_int_equal(step(STEP_CRASH, 1)->outcome, OUTCOME_NOT_REACHED);
+	const enum rehearsal_kind last[] = {STEP_GUESTS, STEP_CABLE_DOWN, STEP_MIGRATE, STEP_CRASH};
+	for (int i = 0; i < 4; i++)
+		assert_false(rehearsal_goes_on(&plan, judged(last[i], 0, "'error': 'no',", "")));
+}
+
 static void real_guests(void **state)
 {
 	(void)state;
@@ -266,12 +372,12 @@ static void real_guests(void **state)
 	plan_for(&all);
 	set(&facts.guests, WEB("n1", "'started': 5"));
 	set(&facts.backups, WEB("n1", "'started': 9"));
-	rehearsal_compare_guests(step(STEP_UNNOTICED, 0), facts.guests, facts.backups);
+	rehearsal_compare_guests(&plan, step(STEP_UNNOTICED, 0), facts.guests, facts.backups);
 	says(step(STEP_UNNOTICED, 0), OUTCOME_FAILED, "web was restarted");
-	rehearsal_compare_guests(step(STEP_END, 0), facts.guests, facts.backups);
+	rehearsal_compare_guests(&plan, step(STEP_END, 0), facts.guests, facts.backups);
 	says(step(STEP_END, 0), OUTCOME_PASSED, "healthy");
 	set(&facts.backups, WEB("n3", "'started': 5"));
-	rehearsal_compare_guests(step(STEP_END, 0), facts.guests, facts.backups);
+	rehearsal_compare_guests(&plan, step(STEP_END, 0), facts.guests, facts.backups);
 	says(step(STEP_END, 0), OUTCOME_FAILED, "no longer runs on n1");
 }
 
@@ -296,7 +402,9 @@ int main(void)
 		cmocka_unit_test(the_newest_backup), cmocka_unit_test(refusals),
 		cmocka_unit_test(reasons_to_wait),   cmocka_unit_test(limits_of_a_mirror),
 		cmocka_unit_test(verdicts),	     cmocka_unit_test(real_guests),
-		cmocka_unit_test(answers),
+		cmocka_unit_test(answers),	     cmocka_unit_test(standing_warnings),
+		cmocka_unit_test(dangerous_steps),   cmocka_unit_test(a_lone_node),
+		cmocka_unit_test(after_a_failure),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,6 +9,7 @@
  */
 
 #include "base/json.h"
+#include "plan/check/finding.h"
 #include "plan/cluster/cluster.h"
 
 /*
@@ -30,6 +31,7 @@
 /* What the nodes say: the JSON of these commands. Not owned. */
 struct rehearsal_facts {
 	const struct cluster *cluster;
+	int nodes;				/* that are installed: all, or 1 (plan/failover/alone.h) */
 	struct json_object *machine[NODES_MAX]; /* ringctl rehearsal look */
 	struct json_object *status[NODES_MAX];	/* ringctl status --json */
 	struct json_object *guests;		/* ringctl guest list --json */
@@ -78,6 +80,8 @@ struct rehearsal {
 	struct rehearsal_step
 		step[7 * NODES_MAX + 5]; /* seven kinds for each node, cable or volume, and five that come once */
 	int count;
+	int nodes;		  /* as in the facts; the volume of each gets a test guest */
+	struct findings warnings; /* that stood at the start, or at the end */
 };
 
 /* Returns the number, whole or not, that a JSON object has under this key; 0: there is none. */
@@ -87,14 +91,15 @@ double rehearsal_figure(struct json_object *object, const char *key);
 
 /*
  * Returns the first finding in `ringctl status --json` that blocks work, or that there is no status, as text to be
- * freed. NULL: there is a status, and nothing blocks.
+ * freed. before: NULL, or that node's status at the start; a new warning then counts, too. NULL: nothing blocks.
  */
-char *rehearsal_blocker(struct json_object *status);
+char *rehearsal_blocker(struct json_object *status, struct json_object *before);
 /* Checks whether a rehearsal can begin on this cluster. 0: it can; 1: it cannot, and the report says why. */
 int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report);
 /* Fills the plan: the harmless steps, then migrations and crashes as the options allow. It points into the facts. */
 void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts,
 		    const struct rehearsal_options *options);
+void rehearsal_add_warnings(struct rehearsal *plan, const struct rehearsal_facts *facts); /* those that it lacks */
 void rehearsal_free(struct rehearsal *plan);
 
 /* Returns the real guests that run on the node, as "db, web"; "": none. To be freed. */
@@ -110,13 +115,16 @@ double rehearsal_limit(const struct cluster *cluster, enum rehearsal_kind kind);
 /* Sets the step's outcome and text from the measurements in a node's answer, which the step then owns. */
 void rehearsal_evaluate(struct rehearsal *plan, struct rehearsal_step *step, struct json_object *answer);
 /* Concludes STEP_UNNOTICED or STEP_END from two `guest list --json`: all that ran must still run where they did. */
-void rehearsal_compare_guests(struct rehearsal_step *step, struct json_object *before, struct json_object *now);
+void rehearsal_compare_guests(const struct rehearsal *plan, struct rehearsal_step *step, struct json_object *before,
+			      struct json_object *now);
 /* Sets the step's outcome, and its text as by printf(). */
 void rehearsal_conclude(struct rehearsal_step *step, enum rehearsal_outcome outcome, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 
+/* Decides after a step whether others may follow. If so, it leaves out those that a failure has made dangerous. */
+bool rehearsal_goes_on(struct rehearsal *plan, const struct rehearsal_step *step);
 bool rehearsal_failed(const struct rehearsal *plan); /* a step has failed, or was not reached */
-/* Returns "17 steps as promised, 2 not tested", or which step has failed. To be freed. */
+/* Returns "17 steps as promised, 2 not tested", after which step has failed first. To be freed. */
 char *rehearsal_summary(const struct rehearsal *plan);
 
 #endif

@@ -113,6 +113,8 @@ static char *mirror_text(const struct rehearsal *plan, const struct rehearsal_st
 		most = speed_of(plan, STEP_ARRAY, node[i]);
 		snprintf(slowest, sizeof slowest, "the array of %s", plan->cluster->node[node[i] - 1].name);
 	}
+	if (most <= 0) /* the step for that part has failed */
+		return xasprintf("writes %.0f MB/s; the speed of %s is unknown", write, slowest);
 	const char *verdict = write < CLOSE * most   ? "latency or processors limit it before that"
 			      : most < CLOSE * write ? "that must have been busy, so the limit is unknown"
 						     : "that is the limit";
@@ -126,7 +128,8 @@ static char *passed_text(const struct rehearsal *plan, const struct rehearsal_st
 	struct json_object *f = step->figures;
 	switch (step->kind) {
 	case STEP_GUESTS:
-		return xasprintf("all %d acknowledge writes, and answer on the LAN", plan->cluster->n);
+		return plan->nodes == 1 ? xstrdup("the one on r1 acknowledges writes, and answers on the LAN")
+					: xasprintf("all %d acknowledge writes, and answer on the LAN", plan->nodes);
 	case STEP_ARRAY:
 		return xasprintf("writes %.0f MB/s, reads %.0f MB/s", rehearsal_figure(f, "write"),
 				 rehearsal_figure(f, "read"));
@@ -160,7 +163,7 @@ void rehearsal_evaluate(struct rehearsal *plan, struct rehearsal_step *step, str
 		rehearsal_conclude(step, OUTCOME_FAILED, "%s", error);
 		return;
 	}
-	for (int volume = 1; volume <= plan->cluster->n; volume++)
+	for (int volume = 1; volume <= plan->nodes; volume++)
 		if (!evaluate_guest(plan->cluster, step, volume))
 			return;
 	char *text = passed_text(plan, step);
@@ -189,7 +192,8 @@ static struct json_object *guest_named(struct json_object *list, const char *nam
 }
 
 /* A migration or a crash gives a guest a new process, so its start counts only before those. */
-void rehearsal_compare_guests(struct rehearsal_step *step, struct json_object *before, struct json_object *now)
+void rehearsal_compare_guests(const struct rehearsal *plan, struct rehearsal_step *step, struct json_object *before,
+			      struct json_object *now)
 {
 	struct json_object *was;
 	int running = 0;
@@ -207,7 +211,8 @@ void rehearsal_compare_guests(struct rehearsal_step *step, struct json_object *b
 	if (step->outcome == OUTCOME_FAILED)
 		return;
 	if (step->kind == STEP_END)
-		rehearsal_conclude(step, OUTCOME_PASSED, "healthy; test guests removed; all else runs where it ran");
+		rehearsal_conclude(step, OUTCOME_PASSED, "%s; test guests removed; all else runs where it ran",
+				   plan->warnings.count ? "in order but for the warnings" : "healthy");
 	else if (running)
 		rehearsal_conclude(step, OUTCOME_PASSED, "%d running; none was stopped, restarted or moved", running);
 	else
@@ -224,6 +229,26 @@ static int count(const struct rehearsal *plan, enum rehearsal_outcome outcome)
 	return found;
 }
 
+/* Measurements and checks change nothing. But no step may cost a test guest a write, or its life. */
+static bool is_harmless(const struct rehearsal_step *step)
+{
+	const unsigned kinds = 1 << STEP_ARRAY | 1 << STEP_CABLE | 1 << STEP_MIRROR | 1 << STEP_ALARM |
+			       1 << STEP_RESTORE | 1 << STEP_NEIGHBOUR;
+	return kinds & 1U << step->kind && longest(step->figures, "lost", 0) + longest(step->figures, "twice", 0) +
+							   longest(step->figures, "boots", 0) ==
+						   0;
+}
+
+bool rehearsal_goes_on(struct rehearsal *plan, const struct rehearsal_step *step)
+{
+	if (step->outcome != OUTCOME_FAILED)
+		return true;
+	for (struct rehearsal_step *s = plan->step; step->kind == STEP_NEIGHBOUR && s < plan->step + plan->count; s++)
+		if (s->kind >= STEP_MIGRATE && s->number == step->number && s->outcome == OUTCOME_NOT_REACHED)
+			rehearsal_conclude(s, OUTCOME_NOT_TESTED, "its standby may be unable to run its guests");
+	return is_harmless(step);
+}
+
 bool rehearsal_failed(const struct rehearsal *plan)
 {
 	return count(plan, OUTCOME_FAILED) || count(plan, OUTCOME_NOT_REACHED);
@@ -232,11 +257,12 @@ bool rehearsal_failed(const struct rehearsal *plan)
 char *rehearsal_summary(const struct rehearsal *plan)
 {
 	struct text text = TEXT_NULL;
-	for (int i = 0; i < plan->count; i++)
+	for (int i = 0; i < plan->count && !text.length; i++)
 		if (plan->step[i].outcome == OUTCOME_FAILED)
-			return xasprintf("stopped at \"%s\"", plan->step[i].title);
+			text_add(&text, "at \"%s\"; ", plan->step[i].title);
 	text_add(&text, "%d steps as promised", count(plan, OUTCOME_PASSED));
-	if (count(plan, OUTCOME_NOT_TESTED))
-		text_add(&text, ", %d not tested", count(plan, OUTCOME_NOT_TESTED));
+	for (int outcome = OUTCOME_FAILED; outcome >= OUTCOME_NOT_REACHED; outcome--)
+		if (outcome != OUTCOME_PASSED && count(plan, outcome))
+			text_add(&text, ", %d %s", count(plan, outcome), rehearsal_outcome_word(outcome));
 	return text_take(&text);
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "plan/check/finding.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 #include "plan/guest/guest.h"
@@ -24,13 +23,22 @@ static const char *name_of(const struct cluster *cluster, int node)
 
 /* --- refusals ------------------------------------------------------------------------------ */
 
-char *rehearsal_blocker(struct json_object *status)
+/* Failed steps and crashes themselves bring warnings about alarms and backups, which say nothing against a node. */
+static bool is_new_fault(const struct finding *f, const struct findings *stood)
 {
-	struct findings all;
+	return f->urgency > URGENCY_NOTE && f->check != CHECK_ALARMS_FAIL && checks[f->check].part != PART_BACKUP &&
+	       !findings_find(stood, f);
+}
+
+char *rehearsal_blocker(struct json_object *status, struct json_object *before)
+{
+	struct findings all, stood;
+	const bool begun = findings_of_status(&stood, before, NULL);
 	char *text = findings_of_status(&all, status, NULL) ? NULL : xstrdup("'ringctl status' does not answer");
 	FOR_EACH_FINDING (f, &all)
-		if (!text && finding_blocks_work(f))
+		if (!text && (finding_blocks_work(f) || (begun && is_new_fault(f, &stood))))
 			text = xstrdup(f->text);
+	findings_free(&stood);
 	findings_free(&all);
 	return text;
 }
@@ -38,17 +46,18 @@ char *rehearsal_blocker(struct json_object *status)
 /* Every volume has to be at home, so that a node can undo a rehearsal without knowing how far it came. */
 static void refuse_node(const struct rehearsal_facts *facts, int node, struct report *report)
 {
-	struct json_object *status = facts->status[node - 1], *complaint = json_item(status, "complaints", 0);
+	struct json_object *status = facts->status[node - 1];
+	char *blocker = rehearsal_blocker(status, NULL);
 	const char *name = name_of(facts->cluster, node), *own = facts->cluster->volume[node - 1].name;
 	if (json_true(facts->machine[node - 1], "busy"))
 		report_error(report, name, "another rehearsal is running, or is being undone; try again in 5 minutes");
-	else if (!json_true(status, "healthy"))
-		report_error(report, name, "is not healthy: %s",
-			     complaint ? json_object_get_string(complaint) : "'ringctl status' does not say why");
+	else if (blocker)
+		report_error(report, name, "is not healthy: %s", blocker);
 	else if (json_true(json_item(status, "nodes", (size_t)node - 1), "drained"))
 		report_error(report, name, "is drained; first run: ringctl undrain %s", name);
 	else if (strcmp(json_string(json_item(status, "volumes", MINOR_OWN), "on"), name) != 0)
 		report_error(report, name, "%s is not at home; first run: ringctl home %s", own, own);
+	free(blocker);
 }
 
 int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report)
@@ -57,7 +66,7 @@ int rehearsal_refuse(const struct rehearsal_facts *facts, struct report *report)
 	const struct profile *profile = facts->cluster->profile;
 	size_t errors = report->errors;
 	struct json_object *guest;
-	for (int node = 1; node <= facts->cluster->n; node++)
+	for (int node = 1; node <= facts->nodes; node++)
 		refuse_node(facts, node, report);
 	for (size_t i = 0; report->errors == errors && (guest = json_item(facts->guests, "guests", i)); i++)
 		if (starts_with(json_string(guest, "name"), GUEST_REHEARSAL))
@@ -97,16 +106,25 @@ static bool is_spare(struct json_object *can_lose, const char *node)
 }
 
 /* All nodes have to agree. Each knows only its own disks, and whether the quorum device would vote for it. */
-char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_options *options, int node)
+static char *why_needed(const struct rehearsal_facts *facts, int node)
 {
 	const char *name = name_of(facts->cluster, node);
-	struct json_object *item;
-	for (int i = 0; i < facts->cluster->n; i++) {
+	for (int i = 0; i < facts->nodes; i++) {
 		struct json_object *can_lose = json_member(facts->status[i], "can_lose", json_type_object);
 		if (!is_spare(can_lose, name))
 			return xasprintf("the cluster cannot lose %s now; %s says that it can lose %s", name,
 					 name_of(facts->cluster, i + 1), json_string(can_lose, "text"));
 	}
+	return NULL;
+}
+
+char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_options *options, int node)
+{
+	const char *name = name_of(facts->cluster, node);
+	struct json_object *item;
+	char *needed = why_needed(facts, node);
+	if (needed)
+		return needed;
 	for (size_t i = 0; (item = json_item(facts->guests, "guests", i)); i++) {
 		if (runs_on(item, name) && !json_true(item, "autostart"))
 			return xasprintf("guest %s has no autostart, and would stay off after a crash; stop it first",
@@ -150,7 +168,7 @@ static void add_restore(struct rehearsal *plan, const struct rehearsal_facts *fa
 		if (!guest_name_wrong(json_string(one, "guest")) && json_int(one, "time") > json_int(backup, "time"))
 			backup = one;
 	int volume = 1;
-	for (int i = 0; i < plan->cluster->n; i++)
+	for (int i = 0; i < plan->nodes; i++)
 		if (strcmp(json_string(backup, "volume"), plan->cluster->volume[i].name) == 0)
 			volume = i + 1;
 	struct rehearsal_step *step = add(
@@ -225,20 +243,69 @@ static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *f
 		struct rehearsal_step *step = add(plan, kind, node, cluster->volume[node - 1].standby,
 						  xasprintf("%s %s", name_of(cluster, node), what));
 		const char *hindrance = (crash ? crash_hindrance : migration_hindrance)(facts, node);
+		char *needed = crash ? why_needed(facts, node) : NULL;
 		if (options->only && options->only != node)
 			leave_out(step, "left out by --only");
-		else if (hindrance)
-			leave_out(step, hindrance);
+		else if (hindrance || needed)
+			leave_out(step, hindrance ? hindrance : needed);
+		free(needed);
+	}
+}
+
+/* Returns the kinds of steps, as bits, that this warning makes impossible or dangerous, though it allows an update. */
+static unsigned hindered_by(const struct finding *warning)
+{
+	switch (warning->check) {
+	case CHECK_LAN_LOSSY: /* the LAN stands in for a cable or a node that is gone */
+		return 1 << STEP_CABLE_DOWN | 1 << STEP_CRASH;
+	case CHECK_NODE_RESETS:
+	case CHECK_GUEST_RESTORING:
+		return 1 << STEP_MIGRATE | 1 << STEP_CRASH;
+	case CHECK_SECRETS_OLDER: /* the nodes may disagree on how to fence, or to let a node in again */
+	case CHECK_PROFILE_OLDER:
+		return 1 << STEP_CRASH;
+	default:
+		return 0;
+	}
+}
+
+static void leave_out_hindered(const struct rehearsal *plan, struct rehearsal_step *step)
+{
+	const unsigned alone =
+		1 << STEP_GUESTS | 1 << STEP_ARRAY | 1 << STEP_ALARM | 1 << STEP_RESTORE | 1 << STEP_UNNOTICED;
+	if (plan->nodes == 1 && (step->node > 1 || !(alone & 1U << step->kind)))
+		rehearsal_conclude(step, OUTCOME_NOT_TESTED, "%s is not installed yet", name_of(plan->cluster, 2));
+	FOR_EACH_FINDING (f, &plan->warnings) {
+		char *summary = finding_summary(f, "");
+		if (step->outcome == OUTCOME_NOT_REACHED && hindered_by(f) & 1U << step->kind)
+			rehearsal_conclude(step, OUTCOME_NOT_TESTED, "too risky while this warning stands: %s",
+					   summary);
+		free(summary);
+	}
+}
+
+void rehearsal_add_warnings(struct rehearsal *plan, const struct rehearsal_facts *facts)
+{
+	for (int i = 0; i < facts->nodes; i++) {
+		struct findings all;
+		findings_of_status(&all, facts->status[i], NULL);
+		FOR_EACH_FINDING (f, &all)
+			if (f->urgency > URGENCY_NOTE && !findings_find(&plan->warnings, f))
+				findings_add(&plan->warnings, finding_copy(f));
+		findings_free(&all);
 	}
 }
 
 void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts,
 		    const struct rehearsal_options *options)
 {
-	*plan = (struct rehearsal){.cluster = facts->cluster};
+	*plan = (struct rehearsal){.cluster = facts->cluster, .nodes = facts->nodes};
+	rehearsal_add_warnings(plan, facts);
 	add_harmless(plan, facts);
 	add_failures(plan, facts, options, STEP_MIGRATE);
 	add_failures(plan, facts, options, STEP_CRASH);
+	for (int i = 0; i < plan->count; i++)
+		leave_out_hindered(plan, &plan->step[i]);
 	add(plan, STEP_END, 0, 1, xstrdup("the cluster is as it was"));
 }
 
@@ -249,5 +316,6 @@ void rehearsal_free(struct rehearsal *plan)
 		free(plan->step[i].text);
 		json_object_put(plan->step[i].figures);
 	}
+	findings_free(&plan->warnings);
 	plan->count = 0;
 }

@@ -5,7 +5,7 @@ import { pageAt } from './routes.js';
 import { taskDrawer } from '../components/activity.js';
 import { HEADLINE } from '../components/health.js';
 import { logOutWhenIdle } from '../components/idle.js';
-import { followJob, jobLine } from '../components/job.js';
+import { followJob, jobLine, lastJob } from '../components/job.js';
 import { clusterOf } from '../model/cluster.js';
 import { startPolling } from '../model/poll.js';
 import { followTasks } from '../model/tasks.js';
@@ -38,12 +38,19 @@ const followed = new Set();
 const hostOf = other =>
 	location.hostname.startsWith(`${cluster?.self}.`) ? location.hostname.replace(/^[^.]*/, other.name) : other.address;
 
+function whyLost() {
+	const job = lastJob();
+	return job?.state === 'running' && job.crashes === cluster?.self
+		? `${job.crashes} is away for some minutes. The rehearsal crashes it, and ${job.driver} carries on. `
+		: `${cluster?.self ?? 'This node'} does not answer any more, or your login has ended. `;
+}
+
 /** The banner for a lost connection, with links to the other nodes. */
 const lost = () =>
 	h(
 		'p',
 		{ class: 'lost', role: 'alert', 'data-key': 'lost' },
-		`${cluster?.self ?? 'This node'} does not answer any more, or your login has ended. `,
+		whyLost(),
 		h('a', { href: '/' }, 'Log in again'),
 		', or go on with ',
 		(cluster?.nodes ?? [])

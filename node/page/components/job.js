@@ -2,9 +2,9 @@
 // Jobs: changes, updates and rehearsals of the whole cluster by `ringlet here`. Plans, starts and shows them.
 import { formatTime } from '../model/format.js';
 import { sleep } from '../model/poll.js';
-import { run } from '../model/ringctl.js';
+import { parseOutput, run } from '../model/ringctl.js';
 import { dialog } from '../ui/dialog.js';
-import { button, h } from '../ui/dom.js';
+import { button, field, h, onValue } from '../ui/dom.js';
 import { card, empty, link } from '../ui/layout.js';
 import { href, navigate, redraw } from '../ui/router.js';
 
@@ -14,7 +14,7 @@ import { href, navigate, redraw } from '../ui/router.js';
 
 /**
  * @typedef {{command: string, by: string, time: number, driver: string, state: string, log: string, joins?: string,
- *     report?: string | null}} Job
+ *     crashes?: string | null, report?: string | null}} Job
  */
 
 /* ms between two polls */
@@ -83,13 +83,21 @@ export async function showOutput(title, asked) {
 	self.draw();
 }
 
+/** A node that was down at a rehearsal's end has missed it, so this asks the driver. @param {Job | null} known */
+async function withItsEnd(known) {
+	if (!known?.crashes || known.state !== 'silent') return known;
+	const there = parseOutput(await run(known.driver, ['ringlet', 'here', 'job']));
+	return there?.time === known.time ? there : known;
+}
+
 async function pollJob() {
 	const mine = ++polls;
 	const { status, out, err } = await run(null, ['ringlet', 'here', 'job']);
 	placeholder = status === 0 ? 'There is no job to show.' : err || 'The node does not answer.';
+	const found = status === 0 ? await withItsEnd(JSON.parse(out || 'null')) : null;
 	if (status === 0 && mine > shown) {
 		shown = mine;
-		job = JSON.parse(out || 'null');
+		job = found;
 	}
 }
 
@@ -148,6 +156,7 @@ export function jobPage() {
 			{ class: 'quiet' },
 			`Begun by ${j.by}, ${formatTime(j.time)}.`,
 			j.state === 'running' && ' It goes on if you close this page, or if this node restarts.',
+			j.state === 'running' && j.crashes && ` ${j.crashes} crashes near the end. All nodes will have the report.`,
 		),
 		j.log && h('div', { class: 'log' }, h('pre', { class: 'words' }, j.log)),
 		answer !== undefined && resultView(answer),
@@ -157,6 +166,7 @@ export function jobPage() {
 			j.report && button('Download the report', () => saveFile('rehearsal.html', new Blob([j.report ?? '']))),
 			!['running', 'done'].includes(j.state) && button('Dismiss', act('dismiss'), { disabled: answer === null }),
 			['stopped', 'silent'].includes(j.state) &&
+				!j.crashes &&
 				button('Continue', act('continue'), { class: 'main', disabled: answer === null }),
 		),
 	];
@@ -194,13 +204,15 @@ async function forceHelps(args, change, known) {
  * @param {string} submitLabel
  * @param {string[]} args
  * @param {object} [change]
+ * @param {string} [node] its name has to be typed first
  * @returns {Promise<boolean>} it has begun
  */
-export function proposeJob(title, submitLabel, args, change) {
+export function proposeJob(title, submitLabel, args, change, node) {
 	/** @type {CommandResult | null} */
 	let answer = null;
 	let begun = false;
 	let agreed = false;
+	let typed = '';
 	/** Null while the nodes are asked. No button can start another request meanwhile. @type {boolean | null} */
 	let forcible = false;
 	const all = [...args];
@@ -234,8 +246,18 @@ export function proposeJob(title, submitLabel, args, change) {
 			all.push('--force');
 			ask('--plan');
 		}
+		const oninput = onValue(value => {
+			typed = value.trim();
+			self.draw();
+		});
 		const view = (/** @type {Dialog} */ frame) => [
-			h('div', { class: answer?.status ? 'log' : 'log top' }, resultView(answer)),
+			h('div', { class: answer?.status || node ? 'log' : 'log top' }, resultView(answer)),
+			node &&
+				answer?.status === 0 &&
+				field(
+					`To confirm, type the node's name: ${node}`,
+					h('input', { type: 'text', name: 'name', autocomplete: 'off', spellcheck: 'false', oninput }),
+				),
 			forcible === null && h('p', { class: 'quiet', role: 'status' }, 'Checking whether it can be forced …'),
 			h(
 				'footer',
@@ -243,8 +265,8 @@ export function proposeJob(title, submitLabel, args, change) {
 				button('Cancel', frame.close, { disabled: agreed && !answer }),
 				forcible && button('Plan it anyway', force),
 				button(submitLabel, () => ask(), {
-					class: all.includes('--force') ? 'main danger' : 'main',
-					disabled: answer?.status !== 0,
+					class: node || all.includes('--force') ? 'main danger' : 'main',
+					disabled: answer?.status !== 0 || typed !== (node ?? ''),
 				}),
 			),
 		];

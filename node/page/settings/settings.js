@@ -10,6 +10,7 @@ import { adminsPage } from './admins.js';
 import { fencingForm } from './fencing.js';
 import { editorPage } from './forms.js';
 import { mediaPage } from './media.js';
+import { rehearseCrash } from './rehearsal.js';
 import { alarmForm, backupForm, networksForm, upsForm } from './sections.js';
 
 /** @import { Cluster } from '../model/cluster.js' */
@@ -53,6 +54,7 @@ const general = cluster => [
 		button('Rehearse with migration …', () =>
 			proposeJob('Rehearse with migration', 'Begin', ['rehearse', '--migrate']),
 		),
+		button('Rehearse a crash …', () => rehearseCrash(cluster), { class: 'danger' }),
 	),
 	topic(
 		'Power',

@@ -2,9 +2,9 @@
 // Tabs of Settings. here.mjs tries them with the real ringlet.
 import assert from 'node:assert/strict';
 import { says } from '../browser.mjs';
-import { answer, open, upload } from '../manage.mjs';
+import { agree, answer, open, planCrash, upload } from '../manage.mjs';
 import { first } from '../serve.mjs';
-import { see } from '../harness.mjs';
+import { see, shoot } from '../harness.mjs';
 
 /** An upload and its failure outlive a visit elsewhere, but the choice to erase does not. */
 async function media() {
@@ -55,4 +55,43 @@ async function job() {
 	await page.wait(says('There is no job'));
 }
 
-export default { media, job };
+/** The node that serves the page crashes, and is back only after the end. */
+async function crash() {
+	const running = { command: 'rehearse', by: 'root', time: 1, driver: 'node3', crashes: 'node1', state: 'running' };
+	const plan = '  a step\n'.repeat(40) + '  node1 crashes, and comes back\n    real guests that crash with it: db';
+	const asked = [];
+	let [here, there] = [null, null];
+	first.answer = (argv, _, say) => {
+		const line = argv.join(' ');
+		if (!line.includes('ringlet here ')) return null;
+		if (line.endsWith('here job')) say(JSON.stringify(line.includes('root@node3-ring') ? there : here));
+		else asked.push(argv.slice(2).join(' '));
+		if (argv.includes('--plan')) say(plan);
+		else if (argv.includes('--crash')) here = running;
+		return { exit: 0 };
+	};
+	let page = await see('healthy');
+	await open(page, 'Rehearse a crash …');
+	await page.pick('dialog select', 'node1');
+	await page.wait(says('your login will end'));
+	await shoot(page, 'crash-node');
+	await page.click('Cancel');
+	await planCrash(page, 'node1');
+	await shoot(page, 'crash-plan');
+	await agree(page, 'Crash node1');
+	const words = 'rehearse --crash --only node1 --confirm node1';
+	assert.deepEqual(asked, [`${words} --plan`, words]);
+	await page.ask('window.fetch = () => Promise.reject(new Error())');
+	await page.wait(says('The rehearsal crashes it, and node3 carries on'));
+	assert.match(await page.ask("document.querySelector('.lost a:last-of-type').href"), /#\/settings\/last-job$/);
+	await shoot(page, 'crash-away');
+
+	here = { ...running, state: 'silent' };
+	page = await see('healthy#/settings/last-job');
+	await page.wait(`${says('node3 has gone silent')} && ${says('Dismiss')} && !${says('Continue')}`);
+	there = { ...running, state: 'failed', report: '<html>' };
+	page = await see('healthy#/settings/last-job');
+	await page.wait(`${says('The rehearsal has failed')} && ${says('Download the report')}`);
+}
+
+export default { media, job, crash };

@@ -67,6 +67,17 @@ int lease_save_outcome(const char *root, const char *outcome, const char *text, 
 	return result;
 }
 
+/* Returns what `ringctl status --json` prints, to be freed. */
+static char *read_status(void)
+{
+	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--json")};
+	run(&r);
+	char *text = xstrdup(r.output);
+	run_free(&r);
+	return text;
+}
+
+/* The lease holds the status at the start, and so the warnings that stood. */
 int lease_take(const char *root, struct report *report)
 {
 	if (make_folders(path_format("%s" REHEARSAL_FOLDER, root).s) < 0)
@@ -76,9 +87,10 @@ int lease_take(const char *root, struct report *report)
 		return -1;
 	if (held == LOCK_BUSY || lease_is_taken(root))
 		return report_error(report, NULL, "another rehearsal is running, or is being undone");
-	if (publish(path_format("%s" REHEARSAL_LEASE, root).s, "", 0, 0644, report) < 0)
-		return -1;
-	return lease_save_outcome(root, "running", "", report);
+	char *status = read_status();
+	const int result = publish(path_format("%s" REHEARSAL_LEASE, root).s, status, strlen(status), 0644, report);
+	free(status);
+	return result < 0 ? -1 : lease_save_outcome(root, "running", "", report);
 }
 
 int lease_hold(const char *root, struct report *report)
@@ -140,18 +152,19 @@ int lease_mark_away(const char *root, bool drained, struct report *report)
  * ringctl home asks only for a good replica. After a reset that may be there before libvirt is, and before the
  * survivor's constraint is lifted. Guests would then reboot, or wait for a volume that cannot follow them.
  */
-static bool has_recovered(struct report *report)
+static bool has_recovered(const char *root, struct report *report)
 {
-	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--json")};
-	run(&r);
-	struct json_object *status = json_tokener_parse(r.output);
-	char *complaint = rehearsal_blocker(status);
-	bool recovered = !complaint;
+	char *text = read_status();
+	struct json_object *status = json_tokener_parse(text),
+			   *before = json_read_file("%s" REHEARSAL_LEASE, root) ?: json_read_file("%s" UNDO, root);
+	char *complaint = rehearsal_blocker(status, before);
+	const bool recovered = !complaint;
 	if (complaint)
 		report_error(report, NULL, "it is not healthy again: %s", complaint);
 	free(complaint);
+	json_object_put(before);
 	json_object_put(status);
-	run_free(&r);
+	free(text);
 	return recovered;
 }
 
@@ -180,7 +193,7 @@ int lease_return(const struct guest_site *site, struct report *report)
 	if (age_of(site->root, UNDO) > RETURN_SECONDS)
 		result = report_error(report, NULL, "%s may still be away; to bring it back, run: ringctl home %s", own,
 				      own);
-	else if (drained || has_recovered(report))
+	else if (drained || has_recovered(site->root, report))
 		result = bring_home(own, drained, report);
 	if (result <= 0)
 		unlink(path_format("%s" AWAY, site->root).s);

@@ -60,7 +60,7 @@ static void receive(struct observer *o)
 	socklen_t size = sizeof from;
 	if (recvfrom(o->socket, &d, sizeof d - 1, MSG_DONTWAIT, (struct sockaddr *)&from, &size) < 0)
 		return;
-	for (int i = 0; i < o->cluster->n; i++)
+	for (int i = 0; i < o->volumes; i++)
 		if (memcmp(from.sll_addr, o->mac[i], 6) == 0)
 			replies_add(&o->guest[i], d.line, clock_now());
 }
@@ -71,7 +71,7 @@ static void *observe(void *observer)
 	for (double next = 0; true;) {
 		if (clock_now() >= next) {
 			next = clock_now() + INTERVAL;
-			for (int volume = 1; volume <= o->cluster->n; volume++)
+			for (int volume = 1; volume <= o->volumes; volume++)
 				ask(o, volume);
 			if (!lease_is_valid(o->root))
 				await_cancelled = 1;
@@ -96,8 +96,9 @@ int observer_start(struct observer *o, const struct cluster *cluster, const char
 		BPF_STMT(BPF_RET | BPF_K, 0),
 	};
 	const struct sock_fprog filter = {sizeof code / sizeof *code, code};
-	*o = (struct observer){cluster, root, socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0),
-			       (int)if_nametoindex(LAN_BRIDGE), .lock = PTHREAD_MUTEX_INITIALIZER};
+	*o = (struct observer){self_is_alone(root) ? 1 : cluster->n, root,
+			       socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0), (int)if_nametoindex(LAN_BRIDGE),
+			       .lock = PTHREAD_MUTEX_INITIALIZER};
 	const struct sockaddr_ll at = {
 		.sll_family = AF_PACKET, .sll_protocol = htons(ETH_P_IP), .sll_ifindex = o->bridge};
 	for (int i = 0; i < cluster->n; i++)
@@ -124,7 +125,7 @@ struct replies observer_replies(struct observer *o, int volume)
 int observer_await(struct observer *o, double seconds, struct report *report)
 {
 	struct await wait = await_begin(seconds, INTERVAL);
-	for (int volume = 1; volume <= o->cluster->n; volume++) {
+	for (int volume = 1; volume <= o->volumes; volume++) {
 		struct replies first = observer_replies(o, volume), now;
 		while (now = observer_replies(o, volume),
 		       first.last == 0 || now.acknowledged < first.acknowledged + 2) {
@@ -147,7 +148,7 @@ void observer_end(struct observer *o, struct json_object *figures)
 	pthread_mutex_unlock(&o->lock);
 	pthread_join(o->thread, NULL);
 	close(o->socket);
-	for (const struct replies *h = o->guest; h < o->guest + o->cluster->n; h++) {
+	for (const struct replies *h = o->guest; h < o->guest + o->volumes; h++) {
 		struct json_object *guest = json_add_object(list);
 		json_put_tenths(guest, "away", h->away);
 		json_put_tenths(guest, "waited", h->waited);

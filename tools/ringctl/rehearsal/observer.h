@@ -14,7 +14,7 @@
 #include "plan/rehearsal/replies.h"
 
 struct observer {
-	const struct cluster *cluster;
+	int volumes; /* that have a test guest */
 	const char *root;
 	int socket, bridge;
 	uint8_t mac[NODES_MAX][6];

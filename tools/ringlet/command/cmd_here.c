@@ -19,7 +19,7 @@
 #include "sys/os/publish.h"
 
 struct request {
-	const char *command, *node;
+	const char *command, *node, *crashes;
 	bool change, release, plan;
 	struct json_object *words;
 };
@@ -208,19 +208,26 @@ static int serve(struct workspace *work, const struct request *req)
 		return fetch_certificate(work, req);
 	if (is(req, "test-fencing"))
 		return workspace_connect(work) != 0 ? -1 : fencing_test(&work->conn);
-	return is(req, "check") || req->plan ? run_now(work, req) : job_begin(work, req->words, req->release);
+	return is(req, "check") || req->plan ? run_now(work, req)
+					     : job_begin(work, req->words, req->release, req->crashes);
 }
 
 int cmd_here(struct call *call)
 {
-	struct request req = {call->name, call->word[0], .change = call_option(call, "change"),
-			      .release = call_option(call, "release"), .plan = call_option(call, "plan")};
+	struct request req = {call->name,
+			      call->word[0],
+			      .change = call_option(call, "change"),
+			      .release = call_option(call, "release"),
+			      .plan = call_option(call, "plan"),
+			      .crashes = call_option(call, "crash") ? call_option(call, "only") : NULL};
 	struct workspace work;
 	const char *root = call_option_or(call, "root", "/");
 	if (req.change && call_option(call, "test-backup"))
 		return option_wrong("--change and --test-backup exclude each other");
 	if (is(&req, "apply") && call_option(call, "json") && !req.plan)
 		return option_wrong("--json needs --plan");
+	if (call_option(call, "crash") && !req.crashes)
+		return option_wrong("--crash needs --only NODE, because another node has to drive the job");
 	if (chdir(root) < 0)
 		return option_wrong("%s: %s", root, strerror(errno));
 	if (is(&req, "job")) {
@@ -232,7 +239,8 @@ int cmd_here(struct call *call)
 	FOR_EACH_OPTION (option, call->row) /* all but its own go to the command */
 		if (call_option(call, option->name) &&
 		    fnmatch("@(change|release|root)", option->name, FNM_EXTMATCH) != 0)
-			add_word(&req, "--", option->name, "");
+			add_word(&req, "--", option->name,
+				 option->value ? path_format("=%s", call_option(call, option->name)).s : "");
 	const int result = workspace_open(&work);
 	int status = say_and_end(&work.conn.report, result ? result : serve(&work, &req));
 	workspace_close(&work);

@@ -11,6 +11,7 @@
 #include "base/read_file.h"
 #include "ringlet/apply/connection.h"
 #include "base/date.h"
+#include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/run_event.h"
 #include "ringlet/rehearse/rehearse.h"
 #include "rows.h"
@@ -18,7 +19,7 @@
 #include "sys/os/publish.h"
 
 struct options {
-	const char *profile, *ssh_config, *only, *output;
+	const char *profile, *ssh_config, *only, *confirm, *output;
 	bool plan, json;
 	struct rehearsal_options scope;
 };
@@ -39,11 +40,23 @@ static int read_image(struct text *image, struct report *report)
 	return result;
 }
 
-static void show_plan(const struct rehearsal *plan)
+static void show_plan(const struct rehearse *r)
 {
+	const struct rehearsal *plan = &r->plan;
 	printf("The rehearsal of %s:\n", plan->cluster->profile->name);
-	for (const struct rehearsal_step *step = plan->step; step < plan->step + plan->count; step++)
+	FOR_EACH_FINDING (f, &plan->warnings) {
+		char *summary = finding_summary(f, "");
+		printf("  despite a warning: %s\n", summary);
+		free(summary);
+	}
+	for (const struct rehearsal_step *step = plan->step; step < plan->step + plan->count; step++) {
+		char *guests =
+			step->kind == STEP_CRASH && !step->text ? rehearsal_guests_on(&r->facts, step->number) : NULL;
 		printf("  %s%s%s\n", step->title, step->text ? ": not tested; " : "", step->text ? step->text : "");
+		if (guests)
+			printf("    real guests that crash with it: %s\n", *guests ? guests : "none");
+		free(guests);
+	}
 	putchar('\n');
 	fflush(stdout);
 }
@@ -68,8 +81,9 @@ static int allow_crashes(struct rehearse *r, struct report *report)
 			continue;
 		char *guests = rehearsal_guests_on(&r->facts, s->number);
 		char *why = rehearsal_crash_refused(&r->facts, &all_typed, s->number);
-		if (!why && *guests && is_typed(r->ssh->cluster->node[s->number - 1].name, guests))
-			r->scope.typed |= 1U << (s->number - 1);
+		const unsigned bit = 1U << (s->number - 1);
+		if (!why && *guests && !(r->scope.typed & bit) && is_typed(node_ssh_name(r->ssh, s->number), guests))
+			r->scope.typed |= bit;
 		if (why || (why = rehearsal_crash_refused(&r->facts, &r->scope, s->number)))
 			report_error(report, "--crash", "%s", why);
 		free(why);
@@ -122,13 +136,14 @@ static int prepare(struct rehearse *r, const struct options *options, struct rep
 	if (options->only && !only)
 		return 1;
 	r->scope.only = only ? only->number : 0;
+	r->scope.typed = only && options->confirm ? 1U << (only->number - 1) : 0;
 	if (read_image(&r->image, report) < 0 || rehearse_probe(r, report) < 0)
 		return -1;
 	if (rehearsal_refuse(&r->facts, report))
 		return 1;
 	rehearsal_plan(&r->plan, &r->facts, &r->scope);
-	show_plan(&r->plan);
-	return 0;
+	show_plan(r);
+	return options->plan && !options->confirm ? 0 : allow_crashes(r, report);
 }
 
 static int rehearse(const struct node_ssh *ssh, const struct options *options, int out, struct report *report)
@@ -137,7 +152,7 @@ static int rehearse(const struct node_ssh *ssh, const struct options *options, i
 	char *name = report_name(options, ssh->cluster->profile->name);
 	int result = !options->plan && check_folder(name, report) ? 1 : prepare(&r, options, report);
 	if (result == 0 && !options->plan)
-		result = allow_crashes(&r, report) || rehearse_execute(&r, report);
+		result = rehearse_execute(&r, report);
 	if (result == 0 && !options->plan) {
 		write_report(&r, name, options->json, out, report);
 		result = report->errors || rehearsal_failed(&r.plan) ? -1 : 0;
@@ -153,6 +168,7 @@ int cmd_rehearse(struct call *call)
 		.profile = call->word[0],
 		.ssh_config = call_option(call, "ssh-config"),
 		.only = call_option(call, "only"),
+		.confirm = call_option(call, "confirm"),
 		.output = call_option(call, "output"),
 		.plan = call_option(call, "plan"),
 		.json = call_option(call, "json"),
@@ -162,12 +178,16 @@ int cmd_rehearse(struct call *call)
 	struct connection conn;
 	if (options.only && !options.scope.migrate && !options.scope.crash)
 		return option_wrong("--only needs --migrate or --crash");
+	if (options.confirm && !(options.scope.crash && call_option_is(call, "only", options.confirm)))
+		return option_wrong("--confirm %s needs --crash --only %s", options.confirm, options.confirm);
 	if (options.plan && options.json)
 		return option_wrong("--plan and --json exclude each other");
 	int out = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3);
 	if (options.json)
 		dup2(STDERR_FILENO, STDOUT_FILENO);
 	int status = connection_open(&conn, options.profile, options.ssh_config, true);
+	if (status == EXIT_FINE)
+		nodes_alone_find(&conn.ssh);
 	if (status == EXIT_FINE && !options.plan)
 		run_event_begin(&conn.ssh, "rehearse", call->typed + 1);
 	if (status == EXIT_FINE)

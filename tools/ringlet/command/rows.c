@@ -18,7 +18,10 @@
 #define UPDATE {"plan", .help = "only list the packages; changes nothing but the nodes' lists of packages"}, RESTARTS
 #define REHEARSE \
 	{"plan", .help = "only show the steps"}, \
-	{"migrate", .help = "also drain each node, and bring its volume home; real guests migrate, too"}
+	{"migrate", .help = "also drain each node, and bring its volume home; real guests migrate, too"}, \
+	{"crash", .help = "also crash each node; if real guests run there, you have to type its name"}, \
+	{"only", "NODE", .help = "drain or crash only this node"}, \
+	{"confirm", "NODE", .since = 6, .help = "with --crash and --only: the name, so that you need not type it"}
 #define CHECK \
 	{"test-backup", .help = "open the repository of [backup] and write to it, or make it if there is none; needs " \
 	 "restic, and root for a share"}, JSON
@@ -156,26 +159,25 @@ static const struct row rows[] = {
 	"A node whose new kernel does not come up goes back to the previous one, and the update stops there.",
 	OPTIONS(UPDATE, SSH_CONFIG)},
 {"rehearse", NULL, "PROFILE", GROUP_CLUSTER, cmd_rehearse, .example = "office.conf --migrate",
-	.purpose = "test failures on a healthy cluster, and write a report",
+	.purpose = "test failures on a running cluster, and write a report",
 	.more = "It works by ssh, with a small test guest on each volume. It measures disks, cables and mirrors, takes "
 	"each cable down, sends an alarm, and boots a copy of a guest from the backup. Real guests run on.\n"
-	"It stops at the first step that fails. If it is killed, the nodes undo it within minutes. See "
+	"It stops if a failed step may have cost redundancy. If it is killed, the nodes undo it within minutes. See "
 	"docs/rehearsal.md.",
 	OPTIONS(REHEARSE,
-	{"crash", .help = "also crash each node; if real guests run there, you have to type its name"},
-	{"only", "NODE", .help = "drain or crash only this node"},
 	{"output", "NAME", .help = "write the report to NAME.txt, NAME.json and NAME.html; default: "
 	 "CLUSTER-rehearsal-TIME"},
 	{"json", .help = "print the report as JSON, and all else on standard error"}, SSH_CONFIG),
 	.after = "Exit status 0: passed; 1: refused, and nothing has changed; 3: a step failed, or a node did not "
 	"answer."},
 
-/* No --crash and --new-secrets: the first would end its own driver, and a dead driver would take new keys along. */
+/* No --new-secrets: a dead driver would take new keys along. */
 {"here", "apply", "", GROUP_NODE, cmd_here, .purpose = "begin 'ringlet apply' as a job", .more = JOB,
 	OPTIONS(APPLY, {"release", .help = "install the release of " STORED_BASE_ISO}, CHANGE)},
 {"here", "update", "", GROUP_NODE, cmd_here, .purpose = "begin 'ringlet update' as a job", .more = JOB,
 	OPTIONS(UPDATE, ROOT)},
-{"here", "rehearse", "", GROUP_NODE, cmd_here, .purpose = "begin 'ringlet rehearse' as a job", .more = JOB,
+{"here", "rehearse", "", GROUP_NODE, cmd_here, .purpose = "begin 'ringlet rehearse' as a job",
+	.more = JOB " --crash needs --only, because another node has to drive.",
 	OPTIONS(REHEARSE, ROOT)},
 {"here", "job", "", GROUP_NODE, cmd_here, OPTIONS(ROOT), .purpose = "print the last job as JSON"},
 {"here", "continue", "", GROUP_NODE, cmd_here, OPTIONS(ROOT), .purpose = "begin a stopped job again"},

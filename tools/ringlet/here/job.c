@@ -168,9 +168,13 @@ static int skip_absent(struct job *job)
 	return result;
 }
 
-static int last_present(const struct node_ssh *ssh)
+static int first_driver(const struct job *job)
 {
-	int node = ssh->cluster->n;
+	const struct node_ssh *ssh = &job->work->conn.ssh;
+	const struct cluster_node *crashes = cluster_find(ssh->cluster, json_string(job->state, "crashes"));
+	int node = json_true(job->order, "ring") ? 1
+		   : crashes			 ? ssh->cluster->volume[crashes->own - 1].standby
+						 : ssh->cluster->n;
 	while (node_ssh_is_absent(ssh, node))
 		node--;
 	return node;
@@ -192,7 +196,7 @@ static int begin(struct job *job)
 		result = hand_out(job);
 	if (result == 0) {
 		syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here %s", node_ssh_person(), command_of(job));
-		result = start_on(job, json_true(job->order, "ring") ? 1 : last_present(&conn->ssh));
+		result = start_on(job, first_driver(job));
 	}
 	if (result == 0)
 		printf("%s has begun; to see how far it is, run: ringlet here job\n",
@@ -201,11 +205,14 @@ static int begin(struct job *job)
 	return result;
 }
 
-int job_begin(struct workspace *work, struct json_object *words, bool release)
+int job_begin(struct workspace *work, struct json_object *words, bool release, const char *crashes)
 {
+	if (crashes && !node_named(work->conn.ssh.cluster, crashes, &work->conn.report))
+		return 1;
 	struct job job = {.work = work, .order = json_object_new_object(), .state = json_object_new_object()};
 	json_object_object_add(job.order, "words", json_object_get(words));
 	json_object_object_add(job.order, "copy", json_object_get(work->copy));
+	json_put_string(job.state, "crashes", crashes);
 	json_put_bool(job.order, "release", release);
 	json_put_bool(job.order, "ring",
 		      strcmp(command_of(&job), "apply") == 0 &&
@@ -228,6 +235,13 @@ int job_continue(struct workspace *work)
 	struct job job;
 	if (job_load(&job, work) != 0)
 		return 1;
+	if (*json_string(job.state, "crashes")) { /* the consent was for that hour, and those guests */
+		job_free(&job);
+		return report_error(&work->conn.report, NULL,
+				    "a rehearsal with a crash cannot be continued; begin it anew, or run: ringlet here "
+				    "dismiss"),
+		       1;
+	}
 	text_add(&job.log, "\n%s continues it\n", node_ssh_person());
 	return begin(&job);
 }

@@ -85,7 +85,7 @@ static int list_guests(struct json_object **guests, const struct rehearse *r, in
 
 static int learn_status(struct rehearsal_facts *facts, const struct rehearse *r, struct report *report)
 {
-	for (int i = 0; i < facts->cluster->n; i++)
+	for (int i = 0; i < facts->nodes; i++)
 		if (learn(&facts->status[i], r, i + 1, RUN_ARGV("ringctl", "status", "--json"), report) < 0)
 			return -1;
 	return 0;
@@ -114,7 +114,8 @@ int rehearse_probe(struct rehearse *r, struct report *report)
 {
 	struct rehearsal_facts *facts = &r->facts;
 	facts->cluster = r->ssh->cluster;
-	for (int i = 0; i < facts->cluster->n; i++)
+	facts->nodes = r->ssh->alone ? 1 : facts->cluster->n;
+	for (int i = 0; i < facts->nodes; i++)
 		if (learn(&facts->machine[i], r, i + 1, RUN_ARGV("ringctl", "rehearsal", "look"), report) < 0)
 			return -1;
 	if (learn_status(facts, r, report) < 0)
@@ -179,7 +180,7 @@ static void fail(struct rehearsal_step *step, struct report *report)
 static int place_guests(const struct rehearse *r, struct report *report)
 {
 	const struct run run = {.input = r->image.s, .input_length = r->image.length, .seconds = STEP_SECONDS};
-	for (int node = 1; node <= r->ssh->cluster->n && !report->errors; node++) {
+	for (int node = 1; node <= r->facts.nodes && !report->errors; node++) {
 		struct json_object *answer = ask(r, node, RUN_ARGV("ringctl", "rehearsal", "place"), run);
 		if (*json_string(answer, "error"))
 			report_error(report, NULL, "%s", json_string(answer, "error"));
@@ -189,26 +190,41 @@ static int place_guests(const struct rehearse *r, struct report *report)
 }
 
 /*
- * Minutes have passed since the plan, in which somebody may have started a guest. And a node that has just come back
- * is healthy before its quorum device votes, or its neighbour's IPMI is watched again.
+ * Returns what speaks against the step now, to be freed; NULL: nothing, or the report says who does not answer. Minutes
+ * have passed since the plan, in which a disk may have failed, or somebody may have started a guest.
  */
-static int may_crash(const struct rehearse *r, int node, struct report *report)
+static char *objection(struct rehearse *r, const struct rehearsal_step *step, struct report *report)
+{
+	struct rehearsal_facts now = {.cluster = r->facts.cluster, .nodes = r->facts.nodes};
+	const bool known = learn_status(&now, r, report) == 0;
+	char *why = NULL;
+	for (int i = 0; known && !why && i < now.nodes; i++) {
+		char *blocker = rehearsal_blocker(now.status[i], r->facts.status[i]);
+		why = blocker ? xasprintf("%s has a new fault: %s", node_ssh_name(r->ssh, i + 1), blocker) : NULL;
+		free(blocker);
+	}
+	if (known && !why && step->kind == STEP_CRASH && list_guests(&now.guests, r, step->number, report) == 0)
+		why = rehearsal_crash_refused(&now, &r->scope, step->number);
+	if (!why && step->kind == STEP_END)
+		rehearsal_add_warnings(&r->plan, &now);
+	facts_free(&now);
+	return why;
+}
+
+/* A node that has just come back is healthy before its quorum device votes, or its neighbour's IPMI is watched. */
+static int await_no_objection(struct rehearse *r, const struct rehearsal_step *step, struct report *report)
 {
 	struct await wait = await_begin(SPARE_SECONDS, 10);
-	char *why = NULL;
-	do {
-		struct rehearsal_facts now = {.cluster = r->ssh->cluster};
-		bool known = learn_status(&now, r, report) == 0 && list_guests(&now.guests, r, node, report) == 0;
-		char *was = why;
-		why = known ? rehearsal_crash_refused(&now, &r->scope, node) : NULL;
-		if (why && !was)
-			printf(AWAIT_LINE "%s\n", why);
-		fflush(stdout);
-		free(was);
-		facts_free(&now);
-	} while (why && await_more(&wait));
+	char *why = objection(r, step, report);
 	if (why)
-		report_error(report, NULL, "%s", why);
+		printf(AWAIT_LINE "%s\n", why);
+	fflush(stdout);
+	while (why && await_more(&wait)) {
+		free(why);
+		why = objection(r, step, report);
+	}
+	if (why)
+		report_error(report, step->kind == STEP_END ? NULL : "not begun", "%s", why);
 	free(why);
 	return report->errors ? -1 : 0;
 }
@@ -217,11 +233,11 @@ static void compare_guests(const struct rehearse *r, struct rehearsal_step *step
 {
 	struct json_object *now;
 	if (list_guests(&now, r, 1, report) == 0)
-		rehearsal_compare_guests(step, r->facts.guests, now);
+		rehearsal_compare_guests(&r->plan, step, r->facts.guests, now);
 	json_object_put(now);
 }
 
-static void run_on_node(struct rehearse *r, struct rehearsal_step *step, struct report *report)
+static void run_on_node(struct rehearse *r, struct rehearsal_step *step)
 {
 	struct argv argv = ARGV_NULL;
 	argv_extend(&argv, RUN_ARGV("ringctl", "rehearsal", rehearsal_kind_word(step->kind)));
@@ -234,8 +250,6 @@ static void run_on_node(struct rehearse *r, struct rehearsal_step *step, struct 
 	argv_free(&argv);
 	if (step->kind == STEP_CRASH)
 		node_ssh_disconnect(r->ssh, step->number);
-	if (step->outcome == OUTCOME_PASSED && (step->kind == STEP_CABLE_DOWN || step->kind >= STEP_MIGRATE))
-		nodes_await(r->ssh, NODES_ALL, report);
 }
 
 static void run_step(struct rehearse *r, struct rehearsal_step *step)
@@ -244,13 +258,19 @@ static void run_step(struct rehearse *r, struct rehearsal_step *step)
 	printf("%s ...\n", step->title);
 	fflush(stdout);
 	if (step->kind == STEP_END) {
-		if (undo(r, r->ssh->cluster->n, &report) == 0 && nodes_await(r->ssh, NODES_ALL, &report) == 0)
+		if (undo(r, r->facts.nodes, &report) == 0 &&
+		    nodes_await(r->ssh, r->ssh->alone ? 1 : NODES_ALL, &report) == 0 &&
+		    await_no_objection(r, step, &report) == 0)
 			compare_guests(r, step, &report);
 	} else if (step->kind == STEP_UNNOTICED) {
 		compare_guests(r, step, &report);
-	} else if ((step->kind != STEP_GUESTS || place_guests(r, &report) == 0) &&
-		   (step->kind != STEP_CRASH || may_crash(r, step->number, &report) == 0)) {
-		run_on_node(r, step, &report);
+	} else if (step->kind == STEP_CABLE_DOWN || step->kind >= STEP_MIGRATE) {
+		if (await_no_objection(r, step, &report) == 0)
+			run_on_node(r, step);
+		if (step->outcome == OUTCOME_PASSED)
+			nodes_await(r->ssh, NODES_ALL, &report);
+	} else if (step->kind != STEP_GUESTS || place_guests(r, &report) == 0) {
+		run_on_node(r, step);
 	}
 	if (report.errors)
 		fail(step, &report);
@@ -262,7 +282,7 @@ static void run_step(struct rehearse *r, struct rehearsal_step *step)
 static void tell_nodes(const struct rehearse *r, const char *outcome)
 {
 	char *summary = rehearsal_summary(&r->plan);
-	for (int node = 1; node <= r->ssh->cluster->n; node++)
+	for (int node = 1; node <= r->facts.nodes; node++)
 		/* such a node says "interrupted" */
 		learn(NULL, r, node, RUN_ARGV("ringctl", "rehearsal", "note", outcome, summary), NULL);
 	free(summary);
@@ -275,7 +295,7 @@ static void run_steps(struct rehearse *r)
 	for (; step < last; step++) {
 		if (step->outcome == OUTCOME_NOT_REACHED)
 			run_step(r, step);
-		if (step->outcome == OUTCOME_FAILED)
+		if (await_cancelled || !rehearsal_goes_on(&r->plan, step))
 			break;
 	}
 	bool interrupted = await_cancelled;
@@ -289,7 +309,7 @@ int rehearse_execute(struct rehearse *r, struct report *report)
 {
 	pid_t renewing[NODES_MAX];
 	struct report ignored = REPORT_NULL;
-	int begun = 0, n = r->ssh->cluster->n;
+	int begun = 0, n = r->facts.nodes;
 	for (; begun < n && learn(NULL, r, begun + 1, RUN_ARGV("ringctl", "rehearsal", "begin"), report) == 0; begun++)
 		renewing[begun] = start_renewing(r, begun + 1);
 	if (begun == n)

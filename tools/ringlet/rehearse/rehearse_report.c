@@ -50,8 +50,9 @@ struct json_object *rehearse_report(const struct rehearse *r)
 	json_put_string(o, "outcome", rehearsal_failed(&r->plan) ? "failed" : "passed");
 	json_put_string(o, "summary", summary);
 	struct json_object *nodes = json_put_array(o, "nodes");
-	for (int i = 0; i < r->facts.cluster->n; i++)
+	for (int i = 0; i < r->facts.nodes; i++)
 		put_node(json_add_object(nodes), &r->facts, i);
+	json_object_object_add(o, "warnings", findings_json(&r->plan.warnings));
 	struct json_object *steps = json_put_array(o, "steps");
 	for (int i = 0; i < r->plan.count; i++)
 		put_step(json_add_object(steps), &r->plan.step[i]);
@@ -79,9 +80,9 @@ static void add_word(struct text *text, const char *before, const char *word)
 		text_add(text, "%s%s", text->length ? before : "", word);
 }
 
-enum { MACHINE, PROCESSOR, DISKS, FENCING, PARTS };
+enum { MACHINE, PROCESSOR, DISKS, FENCING, COLUMNS };
 
-static void hardware(struct text part[PARTS], struct json_object *node)
+static void hardware(struct text part[COLUMNS], struct json_object *node)
 {
 	struct json_object *disk, *fencing = json_member(node, "fencing", json_type_object);
 	const char *by = json_string(fencing, "by");
@@ -106,9 +107,9 @@ static void hardware(struct text part[PARTS], struct json_object *node)
 	add_word(&part[FENCING], ", ", strstr(by, "watchdog") ? json_string(fencing, "watchdog") : "");
 }
 
-static void hardware_free(struct text part[PARTS])
+static void hardware_free(struct text part[COLUMNS])
 {
-	for (int i = 0; i < PARTS; i++)
+	for (int i = 0; i < COLUMNS; i++)
 		text_free(&part[i]);
 }
 
@@ -136,13 +137,15 @@ char *rehearse_text(struct json_object *report)
 	char *words = when(report);
 	text_add(&text, "Rehearsal of the cluster %s\n%s\n\n", json_string(report, "cluster"), words);
 	for (size_t i = 0; free(words), (one = json_item(report, "nodes", i)); i++) {
-		struct text part[PARTS] = {TEXT_NULL};
+		struct text part[COLUMNS] = {TEXT_NULL};
 		hardware(part, one);
 		words = xasprintf("%s; %s; %s; fencing: %s", part[MACHINE].s, part[PROCESSOR].s, part[DISKS].s,
 				  part[FENCING].s);
 		add_entry(&text, json_string(one, "name"), words);
 		hardware_free(part);
 	}
+	for (size_t i = 0; (one = json_item(report, "warnings", i)); i++)
+		add_entry(&text, "warning", json_string(one, "summary"));
 	text_add(&text, "\n");
 	for (size_t i = 0; (one = json_item(report, "steps", i)); i++) {
 		const char *seen = json_string(one, "text");
@@ -207,9 +210,11 @@ char *rehearse_html(struct json_object *report)
 	text_add(&text, "%s", style);
 	add_html(&text, "<h1>Rehearsal of the cluster %</h1>\n<p>%</p>\n<p class=\"verdict %\">%: %</p>\n", cluster,
 		 words, outcome, outcome, json_string(report, "summary"));
+	for (size_t i = 0; (one = json_item(report, "warnings", i)); i++)
+		add_html(&text, "<p><b>Warning:</b> %</p>\n", json_string(one, "summary"));
 	text_add(&text, "<table>\n<thead><tr><th>Node<th>Machine<th>Memory and processor<th>Disks<th>Fencing<tbody>\n");
 	for (size_t i = 0; (one = json_item(report, "nodes", i)); i++) {
-		struct text part[PARTS] = {TEXT_NULL};
+		struct text part[COLUMNS] = {TEXT_NULL};
 		hardware(part, one);
 		add_html(&text, "<tr><th>%<td>%<td>%<td>%<td>%\n", json_string(one, "name"), part[MACHINE].s,
 			 part[PROCESSOR].s, part[DISKS].s, part[FENCING].s);
