@@ -74,6 +74,13 @@ char *size_format(uint64_t bytes, char buffer[SIZE_TEXT])
 	return buffer;
 }
 
+struct size_text size_text(uint64_t bytes)
+{
+	struct size_text text;
+	size_format(bytes, text.s);
+	return text;
+}
+
 char *age_format(double seconds, char buffer[AGE_TEXT])
 {
 	static const struct {
@@ -120,6 +127,13 @@ char *ipv4_format(uint32_t a, char buffer[IPV4_TEXT])
 {
 	snprintf(buffer, IPV4_TEXT, "%u.%u.%u.%u", a >> 24, a >> 16 & 255, a >> 8 & 255, a & 255);
 	return buffer;
+}
+
+struct ipv4_text ipv4_text(uint32_t address)
+{
+	struct ipv4_text text;
+	ipv4_format(address, text.s);
+	return text;
 }
 
 bool ipv4_net_parse(const char *s, struct ipv4_net *net)

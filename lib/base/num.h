@@ -18,6 +18,11 @@ bool size_parse(const char *s, uint64_t *bytes);
 /* "8.0 GiB", "512 MiB", "440 B". Returns buffer. */
 char *size_format(uint64_t bytes, char buffer[SIZE_TEXT]);
 
+/* The same as a value; `size_text(...).s` lives as long as its expression. */
+struct size_text {
+	char s[SIZE_TEXT];
+} size_text(uint64_t bytes);
+
 #define AGE_TEXT 32
 /* A time in seconds as "2 d 3 h", "3 h 5 min", "5 min 10 s" or "12 s". Returns buffer. */
 char *age_format(double seconds, char buffer[AGE_TEXT]);
@@ -27,6 +32,11 @@ bool ipv4_parse(const char *s, uint32_t *address);
 
 #define IPV4_TEXT 16
 char *ipv4_format(uint32_t address, char buffer[IPV4_TEXT]);
+
+/* The same as a value, like size_text(). */
+struct ipv4_text {
+	char s[IPV4_TEXT];
+} ipv4_text(uint32_t address);
 
 struct ipv4_net {
 	uint32_t address; /* as written: 192.168.2.141/24 keeps the .141 */

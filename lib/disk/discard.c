@@ -53,13 +53,12 @@ static int discard_range(int fd, struct discard *d, discard_progress *progress)
 
 void discard_disk(const char *path, const struct disk_target *target, discard_progress *progress, struct report *report)
 {
-	char size[SIZE_TEXT];
 	const uint64_t start = target->start[PART_BOOT], end = (target->disk->size / DISK_ALIGN - 1) * DISK_ALIGN;
 	struct discard d = {target->disk->name, start, end - start, 0};
 	const int fd = open(path, O_WRONLY | O_EXCL | O_CLOEXEC); /* fails if an array has one of its partitions */
 	const int result = fd < 0 ? -1 : discard_range(fd, &d, progress);
 	if (result == 0)
-		report_add(report, SEVERITY_NOTE, d.name, "%s discarded", size_format(d.done, size));
+		report_add(report, SEVERITY_NOTE, d.name, "%s discarded", size_text(d.done).s);
 	else if (result < 0 && errno == EOPNOTSUPP)
 		report_add(report, SEVERITY_NOTE, d.name, "the disk or its controller does not support discards");
 	else

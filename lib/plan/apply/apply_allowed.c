@@ -69,13 +69,12 @@ static bool ring_may_change(const struct judge *judge)
 /* Nodes have both addresses for a while, so the new one must not be another node's old one. */
 static void judge_address(const struct judge *judge, int line, const char *what, uint32_t address, int but)
 {
-	char text[IPV4_TEXT];
 	for (int i = 0; i < judge->old->node_count; i++)
 		if (i != but && address && judge->old->nodes[i].address == address)
 			profile_say(judge->next, judge->report, SEVERITY_ERROR, line,
 				    "%s cannot be %s yet, which is the address of %s until all nodes have their new "
 				    "ones. Apply the profile with another address first, then with this one",
-				    what, ipv4_format(address, text), judge->old->nodes[i].name);
+				    what, ipv4_text(address).s, judge->old->nodes[i].name);
 }
 
 static void judge_network(const struct judge *judge)

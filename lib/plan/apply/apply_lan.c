@@ -29,15 +29,12 @@ bool apply_lan_moves(const struct cluster *old, const struct cluster *next, int 
 
 char *apply_lan_address(const struct cluster *cluster, int node)
 {
-	char address[IPV4_TEXT];
-	return xasprintf("%s/%u", ipv4_format(cluster->node[node - 1].address, address),
-			 cluster->profile->network.prefix);
+	return xasprintf("%s/%u", ipv4_text(cluster->node[node - 1].address).s, cluster->profile->network.prefix);
 }
 
 /* What is sent from this address leaves by its own gateway. Another router may refuse it, or not know the way back. */
 static void add_gateway(struct text *text, const struct cluster *cluster, int node, int table)
 {
-	char address[IPV4_TEXT];
 	if (!cluster->profile->gateway)
 		return;
 	text_add(text,
@@ -46,13 +43,13 @@ static void add_gateway(struct text *text, const struct cluster *cluster, int no
 		 "From=%s\n"
 		 "Table=%d\n"
 		 "Priority=%d\n",
-		 ipv4_format(cluster->node[node - 1].address, address), table, PRIORITY + 1);
+		 ipv4_text(cluster->node[node - 1].address).s, table, PRIORITY + 1);
 	text_add(text,
 		 "\n"
 		 "[Route]\n"
 		 "Gateway=%s\n"
 		 "Table=%d\n",
-		 ipv4_format(cluster->profile->gateway, address), table);
+		 ipv4_text(cluster->profile->gateway).s, table);
 }
 
 /* The contents of APPLY_LAN_BOTH. The first rule: all routes but the default one count for both addresses. */
@@ -158,10 +155,9 @@ static void prepare_way_back(struct apply_step *step, const char *unit, struct j
 /* Sets the default route as systemd-networkd does, or removes it. */
 static void route(struct json_object *manifest, uint32_t gateway)
 {
-	char address[IPV4_TEXT];
 	if (gateway)
 		manifest_run(manifest, "ip route replace default via %s dev " LAN_BRIDGE " proto static",
-			     ipv4_format(gateway, address));
+			     ipv4_text(gateway).s);
 	else
 		manifest_run(manifest, "ip route del default dev " LAN_BRIDGE);
 }
@@ -219,7 +215,6 @@ void apply_lan_begin(struct apply_job *job)
 {
 	const struct apply_nodes *nodes = job->nodes;
 	const struct ipv4_net *network = &nodes->cluster->profile->network;
-	char address[IPV4_TEXT];
 	for (int i = 0; i < nodes->cluster->n; i++)
 		if (moves(nodes, i))
 			add_new_address(job, &nodes->node[i]);
@@ -230,7 +225,7 @@ void apply_lan_begin(struct apply_job *job)
 		step->rolls_back = true;
 		step->failure = xasprintf("So the nodes keep their old ones. This machine needs a way to %s/%u, for "
 					  "example an address there beside its own",
-					  ipv4_format(network->address, address), network->prefix);
+					  ipv4_text(network->address).s, network->prefix);
 	}
 }
 

@@ -216,12 +216,11 @@ static void judge_room(const struct apply_nodes *nodes, struct report *report)
 	const char *standby = nodes->cluster->node[ring->moved->standby - 1].name;
 	uint64_t needs = ring->node[ring->moved->home - 1].volume_size,
 		 has = apply_ring_usable(ring->node[ring->moved->standby - 1].copy_size);
-	char one[SIZE_TEXT], two[SIZE_TEXT];
 	if (!has)
 		report_error(report, standby, "has no array 'copy', which %s needs", ring->moved->name);
 	else if (needs > has)
 		report_error(report, standby, "has room for a replica of %s, but %s has %s. Give it larger disks first",
-			     size_format(has, one), ring->moved->name, size_format(needs, two));
+			     size_text(has).s, ring->moved->name, size_text(needs).s);
 }
 
 int apply_ring_check(const struct apply_job *job, struct report *report)
@@ -293,12 +292,12 @@ void apply_ring_volumes(struct text *text, const struct apply_nodes *nodes)
 	const struct apply_ring *ring = &nodes->ring;
 	const char *standby = nodes->cluster->node[ring->moved->standby - 1].name;
 	uint64_t seconds = apply_ring_seconds(nodes);
-	char size[SIZE_TEXT], time[AGE_TEXT];
+	char time[AGE_TEXT];
 	if (switches(nodes))
 		text_add(text, "  nothing fails over for some minutes, while the cluster's services restart\n");
 	text_add(text, "  %s has one replica until it is copied to %s", ring->moved->name, standby);
 	if (seconds)
-		text_add(text, ": %s, at least %s at %u Mbit/s", size_format(bytes_to_sync(ring), size),
+		text_add(text, ": %s, at least %s at %u Mbit/s", size_text(bytes_to_sync(ring)).s,
 			 age_format((double)seconds, time), mbit_of(ring));
 	if (ring->grows)
 		text_add(text,

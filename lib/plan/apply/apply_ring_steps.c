@@ -294,13 +294,11 @@ static void expect_newborn(const struct change *c)
 
 static void add_checks(struct change *c)
 {
-	char address[IPV4_TEXT];
 	c->leader = apply_step(c->job, APPLY_STEP_CHECK, 1, NULL)->manifest;
 	if (c->ring->grows) {
 		char *why = xasprintf("does not reach %s on the LAN", c->ring->last->name);
-		json_put_string(
-			manifest_run(c->leader, "nc -z -w 20 %s 22", ipv4_format(c->ring->last->address, address)),
-			"else", why);
+		json_put_string(manifest_run(c->leader, "nc -z -w 20 %s 22", ipv4_text(c->ring->last->address).s),
+				"else", why);
 		free(why);
 	} else {
 		expect_vacant(c);
@@ -316,11 +314,10 @@ static bool reaches_last(const struct apply_nodes *nodes)
 {
 	static const char *const paths[] = {"/etc/hosts", "/etc/ssh/ssh_known_hosts",
 					    "/etc/ssh/ssh_config.d/ringlet.conf"};
-	char address[IPV4_TEXT];
 	bool reaches = nodes->ring.last_answers;
 	for (size_t i = 0; reaches && i < sizeof paths / sizeof *paths; i++) {
 		const char *text = apply_node_file(&nodes->node[0], paths[i]);
-		reaches = text && strstr(text, ipv4_format(nodes->ring.last->ring, address));
+		reaches = text && strstr(text, ipv4_text(nodes->ring.last->ring).s);
 	}
 	return reaches;
 }

@@ -53,7 +53,6 @@ static void check_file(const struct backup_facts *facts, const struct backup_fil
 
 int backup_validate(const struct backup_facts *facts, struct report *report)
 {
-	char has[SIZE_TEXT], needs[SIZE_TEXT];
 	size_t errors = report->errors;
 	if (facts->away)
 		return report_error(report, facts->guest, "is not stored: it is moving to another node");
@@ -62,7 +61,7 @@ int backup_validate(const struct backup_facts *facts, struct report *report)
 	if (backup_count(facts, BACKUP_JOB) && facts->free < BACKUP_LEAST_FREE)
 		report_error(report, facts->guest,
 			     "is not stored: its volume has %s free, and the backup of a running guest needs %s",
-			     size_format(facts->free, has), size_format(BACKUP_LEAST_FREE, needs));
+			     size_text(facts->free).s, size_text(BACKUP_LEAST_FREE).s);
 	return report->errors > errors ? -1 : 0;
 }
 

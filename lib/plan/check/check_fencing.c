@@ -77,12 +77,10 @@ static void check_quorum_device(struct evaluation *e)
 	const struct health_facts *facts = e->facts;
 	const uint32_t device = facts->cluster->profile->quorum_device;
 	unsigned members = 0;
-	char address[IPV4_TEXT];
 	for (int i = 0; i < facts->cluster->n; i++)
 		members += facts->member[i] == FACT_YES;
 	if (device && facts->quorate == FACT_YES && facts->votes <= members)
-		found(e, CHECK_QUORUM_DEVICE_DOWN, "", "the quorum device %s does not vote",
-		      ipv4_format(device, address));
+		found(e, CHECK_QUORUM_DEVICE_DOWN, "", "the quorum device %s does not vote", ipv4_text(device).s);
 }
 
 /* An unfinished `ringlet apply` may have changed these options, and then has to change them back. */

@@ -44,13 +44,12 @@ static void check_wait(struct evaluation *e, const struct ups_facts *ups, const 
 
 static void check_answer(struct evaluation *e, const struct profile *profile)
 {
-	char address[IPV4_TEXT];
 	if (profile->ups_server)
 		finding_offer(found(e, CHECK_UPS_SILENT, "", "the UPS %s does not answer", profile->ups_server),
 			      "to see why", "upsc %s", profile->ups_server);
 	else if (profile->ups_card)
 		finding_offer(found(e, CHECK_UPS_SILENT, "", "the UPS's network card %s does not answer",
-				    ipv4_format(profile->ups_card, address)),
+				    ipv4_text(profile->ups_card).s),
 			      "to see why", "journalctl -u nut-driver@" UPS_NAME);
 	else if (ups_watches(e->facts->cluster, e->facts->node))
 		found(e, CHECK_UPS_SILENT, "",

@@ -13,14 +13,13 @@ void cib_address_resource(struct text *xml, const struct cluster *cluster)
 	const char *id = HA_ADDRESS;
 	const struct profile *profile = cluster->profile;
 	unsigned look = cib_look_seconds(cluster);
-	char address[IPV4_TEXT];
 	if (!profile->address)
 		return;
 	text_add(xml,
 		 "      <primitive id=\"%s\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\">\n"
 		 "        <instance_attributes id=\"%s-parameters\">\n",
 		 id, id);
-	cib_nvpair(xml, 10, id, "ip", "%s", ipv4_format(profile->address, address));
+	cib_nvpair(xml, 10, id, "ip", "%s", ipv4_text(profile->address).s);
 	cib_nvpair(xml, 10, id, "cidr_netmask", "%u", profile->network.prefix);
 	cib_nvpair(xml, 10, id, "nic", LAN_BRIDGE);
 	text_add(xml, "        </instance_attributes>\n        <meta_attributes id=\"%s-meta\">\n", id);

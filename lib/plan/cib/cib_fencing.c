@@ -79,12 +79,12 @@ static bool has_ipmi(const struct cluster *cluster, int node)
 static void add_ipmi(struct text *xml, const struct cluster *cluster, const struct cluster_node *node)
 {
 	const struct profile_node *said = &cluster->profile->nodes[node->number - 1];
-	char address[IPV4_TEXT], *id = xasprintf(HA_IPMI, node->name);
+	char *id = xasprintf(HA_IPMI, node->name);
 	text_add(xml,
 		 "      <primitive id=\"%s\" class=\"stonith\" type=\"fence_ipmilan\">\n"
 		 "        <instance_attributes id=\"%s-parameters\">\n",
 		 id, id);
-	cib_nvpair(xml, 10, id, "ip", "%s", ipv4_format(said->ipmi, address));
+	cib_nvpair(xml, 10, id, "ip", "%s", ipv4_text(said->ipmi).s);
 	if (said->ipmi_port)
 		cib_nvpair(xml, 10, id, "ipport", "%u", said->ipmi_port);
 	cib_nvpair(xml, 10, id, "username", "%s", said->ipmi_user);

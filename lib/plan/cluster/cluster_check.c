@@ -31,28 +31,26 @@ static bool is_known(struct ipv4_net net)
 static void check_on_lan(struct check *c, int line, const char *what, uint32_t address)
 {
 	struct ipv4_net lan = c->profile->network;
-	char a[IPV4_TEXT], first[IPV4_TEXT], last[IPV4_TEXT];
 	const char *wrong = !ipv4_net_contains(lan, address) ? "outside the network"
 			    : address == lan.address	     ? "the address of the network itself"
 			    : address == last_address(lan)   ? "the network's broadcast address"
 							     : NULL;
 	if (wrong && is_known(lan))
-		flaw(c, line, "%s %s is %s; use one from %s to %s", what, ipv4_format(address, a), wrong,
-		     ipv4_format(lan.address + 1, first), ipv4_format(last_address(lan) - 1, last));
+		flaw(c, line, "%s %s is %s; use one from %s to %s", what, ipv4_text(address).s, wrong,
+		     ipv4_text(lan.address + 1).s, ipv4_text(last_address(lan) - 1).s);
 }
 
 static void check_gateway(struct check *c)
 {
 	const struct profile *p = c->profile;
-	char a[IPV4_TEXT], first[IPV4_TEXT], last[IPV4_TEXT];
 	if (!is_known(p->network) || ipv4_net_contains(p->network, p->gateway))
 		check_on_lan(c, p->gateway_line, "gateway", p->gateway);
 	else
 		flaw(c, p->gateway_line,
 		     "gateway %s is outside the network; use one from %s to %s. Rented servers with such a gateway "
 		     "need a private network between them, with a router in it",
-		     ipv4_format(p->gateway, a), ipv4_format(p->network.address + 1, first),
-		     ipv4_format(last_address(p->network) - 1, last));
+		     ipv4_text(p->gateway).s, ipv4_text(p->network.address + 1).s,
+		     ipv4_text(last_address(p->network) - 1).s);
 }
 
 static void check_lan(struct check *c)
@@ -72,7 +70,7 @@ static void check_lan(struct check *c)
 void check_other_machine(struct check *c, int line, const char *what, uint32_t address, const char *why_no_node)
 {
 	const struct profile *p = c->profile;
-	char a[IPV4_TEXT], net[IPV4_TEXT];
+	char a[IPV4_TEXT];
 	ipv4_format(address, a);
 	for (int i = 0; i < p->node_count; i++)
 		if (p->nodes[i].address == address)
@@ -83,7 +81,7 @@ void check_other_machine(struct check *c, int line, const char *what, uint32_t a
 		flaw(c, line,
 		     "%s %s is in the cables' network %s/%u, which is only for nodes; if the address is right, choose "
 		     "another 'network = ...' in [cables]",
-		     what, a, ipv4_format(p->cable_network.address, net), p->cable_network.prefix);
+		     what, a, ipv4_text(p->cable_network.address).s, p->cable_network.prefix);
 	else if (is_known(p->network) && !p->gateway_line)
 		flaw(c, line, "%s %s is outside the network, and there is no gateway to reach it", what, a);
 }
@@ -190,7 +188,7 @@ static void check_cables(struct check *c)
 {
 	const struct profile *p = c->profile;
 	unsigned n = (unsigned)p->node_count;
-	char net[IPV4_TEXT], lan[IPV4_TEXT];
+	char net[IPV4_TEXT];
 	if (p->cable_count_line && p->cable_count && n >= NODES_MIN) {
 		if (n == 2 && p->cable_count > 2)
 			flaw(c, p->cable_count_line, "two nodes have 1 or 2 cables, not %u", p->cable_count);
@@ -205,7 +203,7 @@ static void check_cables(struct check *c)
 	if (is_known(p->network) && ipv4_net_overlaps(p->network, p->cable_network))
 		flaw(c, p->cable_network_line ? p->cable_network_line : p->network_line,
 		     "the cables' network %s/%u and the LAN %s/%u overlap; %s", net, p->cable_network.prefix,
-		     ipv4_format(p->network.address, lan), p->network.prefix,
+		     ipv4_text(p->network.address).s, p->network.prefix,
 		     p->cable_network_line ? "choose another" : "choose another with 'network = ...' in [cables]");
 }
 
@@ -220,13 +218,12 @@ int cluster_cable_count(const struct profile *profile)
 
 static void check_against_earlier(struct check *c, const struct profile_node *node)
 {
-	char a[IPV4_TEXT];
 	for (const struct profile_node *other = c->profile->nodes; other < node; other++) {
 		if (*node->name && strcmp(node->name, other->name) == 0)
 			flaw(c, node->line, "there is already a node '%s' on line %d", node->name, other->line);
 		if (node->address && node->address == other->address)
 			flaw(c, node->address_line, "address %s is already used by '%s' on line %d",
-			     ipv4_format(node->address, a), other->name, other->address_line);
+			     ipv4_text(node->address).s, other->name, other->address_line);
 	}
 }
 
@@ -245,7 +242,6 @@ static void check_nodes(struct check *c)
 {
 	const struct profile *p = c->profile;
 	for (const struct profile_node *node = p->nodes; node < p->nodes + p->node_count; node++) {
-		char a[IPV4_TEXT];
 		check_against_earlier(c, node);
 		for (size_t k = 0; k < node->match_count; k++)
 			check_match(c, node, k);
@@ -256,7 +252,7 @@ static void check_nodes(struct check *c)
 		check_on_lan(c, node->address_line, "address", node->address);
 		if (node->address == p->gateway)
 			flaw(c, node->address_line, "address %s is already used by the gateway on line %d",
-			     ipv4_format(node->address, a), p->gateway_line);
+			     ipv4_text(node->address).s, p->gateway_line);
 	}
 	if (p->node_count < NODES_MIN)
 		flaw(c, 0, "there %s; a ring has %d to %d, each in its own section [node NAME]",
@@ -334,17 +330,15 @@ static void check_quorum_device(struct check *c)
 
 static void check_ipmi_against_earlier(struct check *c, const struct profile_node *node)
 {
-	char a[IPV4_TEXT];
 	for (const struct profile_node *other = c->profile->nodes; other < node; other++)
 		if (other->ipmi == node->ipmi && other->ipmi_port == node->ipmi_port)
-			flaw(c, node->ipmi_line, "ipmi %s is already used by '%s' on line %d",
-			     ipv4_format(node->ipmi, a), other->name, other->ipmi_line);
+			flaw(c, node->ipmi_line, "ipmi %s is already used by '%s' on line %d", ipv4_text(node->ipmi).s,
+			     other->name, other->ipmi_line);
 }
 
 static void check_ipmi(struct check *c, const struct profile_node *node)
 {
 	const struct profile *p = c->profile;
-	char a[IPV4_TEXT];
 	if (node->ipmi_line && !node->ipmi_user_line)
 		flaw(c, node->ipmi_line, "ipmi needs a user to log in as; add 'ipmi-user = ...' to [node %s]",
 		     node->name);
@@ -361,7 +355,7 @@ static void check_ipmi(struct check *c, const struct profile_node *node)
 	check_ipmi_against_earlier(c, node);
 	/* With a port of its own, that machine passes IPMI on to a controller behind it. */
 	if (!node->ipmi_port && (node->ipmi == p->gateway || node->ipmi == p->quorum_device))
-		flaw(c, node->ipmi_line, "ipmi %s is already used by the %s on line %d", ipv4_format(node->ipmi, a),
+		flaw(c, node->ipmi_line, "ipmi %s is already used by the %s on line %d", ipv4_text(node->ipmi).s,
 		     node->ipmi == p->gateway ? "gateway" : "quorum-device",
 		     node->ipmi == p->gateway ? p->gateway_line : p->quorum_device_line);
 }

@@ -43,7 +43,7 @@ static bool no_room(struct check *c, unsigned disks)
 	const struct profile *p = c->profile;
 	struct disk_layout layout;
 	uint64_t needed;
-	char size[SIZE_TEXT], root[SIZE_TEXT], of[OF_RANGE_TEXT];
+	char of[OF_RANGE_TEXT];
 	if (p->disk_min_size == 0 ||
 	    !disk_layout(&layout, p->level, disks, profile_sector(p), p->disk_min_size, p->root_size, &needed))
 		return false;
@@ -52,13 +52,13 @@ static bool no_room(struct check *c, unsigned disks)
 		flaw(c, p->root_size_line,
 		     "root-size %s leaves no room for data on %u disk%s of min-size %s; use 'min-size = %lluM' or a "
 		     "smaller root-size%s",
-		     size_format(p->root_size, root), disks, plural(disks), size_format(p->disk_min_size, size),
+		     size_text(p->root_size).s, disks, plural(disks), size_text(p->disk_min_size).s,
 		     (unsigned long long)needed, of_range(p, disks, of));
 	else
 		flaw(c, p->disk_min_size_line,
 		     "min-size %s is too small for the system and the data on %u disk%s; use at least "
 		     "'min-size = %lluM'%s",
-		     size_format(p->disk_min_size, size), disks, plural(disks), (unsigned long long)needed,
+		     size_text(p->disk_min_size).s, disks, plural(disks), (unsigned long long)needed,
 		     of_range(p, disks, of));
 	return true;
 }
@@ -101,10 +101,9 @@ static void check_level(struct check *c)
 static void check_sizes(struct check *c)
 {
 	const struct profile *p = c->profile;
-	char most[SIZE_TEXT], least[SIZE_TEXT];
 	if (p->disk_max_size && p->disk_max_size < p->disk_min_size)
 		flaw(c, p->disk_max_size_line, "max-size %s is less than min-size %s, so no disk would fit",
-		     size_format(p->disk_max_size, most), size_format(p->disk_min_size, least));
+		     size_text(p->disk_max_size).s, size_text(p->disk_min_size).s);
 }
 
 /* --- mirrors ---------------------------------------------------------------------------- */

@@ -43,7 +43,6 @@ static int row_of(int node)
 
 static void draw_node(struct canvas *canvas, const struct cluster *cluster, const struct cluster_node *node)
 {
-	char address[IPV4_TEXT];
 	int row = row_of(node->number), right = BOX_COLUMN + BOX_WIDTH - 1;
 	for (int wall = row; wall <= row + BOX_ROWS - 1; wall += BOX_ROWS - 1) {
 		put_line(canvas, wall, BOX_COLUMN, right);
@@ -54,8 +53,7 @@ static void draw_node(struct canvas *canvas, const struct cluster *cluster, cons
 		put(canvas, inside, BOX_COLUMN, "|");
 		put(canvas, inside, right, "|");
 	}
-	put(canvas, row + 1, BOX_COLUMN + 2, "%-*s  %s", NODE_NAME_MAX, node->name,
-	    ipv4_format(node->address, address));
+	put(canvas, row + 1, BOX_COLUMN + 2, "%-*s  %s", NODE_NAME_MAX, node->name, ipv4_text(node->address).s);
 	put(canvas, row + 2, BOX_COLUMN + 2, "home of %s, replica of %s", cluster->volume[node->own - 1].name,
 	    cluster->volume[node->copy - 1].name);
 }
@@ -63,17 +61,15 @@ static void draw_node(struct canvas *canvas, const struct cluster *cluster, cons
 /* The cable from a node down to the next one. */
 static void draw_cable_below(struct canvas *canvas, const struct cluster_cable *cable)
 {
-	char address[IPV4_TEXT];
 	int row = row_of(cable->node[0]) + BOX_ROWS;
-	put(canvas, row, CABLE_COLUMN, "|  %-15s  %s", ipv4_format(cable->address[0], address), cable->ifname[0]);
+	put(canvas, row, CABLE_COLUMN, "|  %-15s  %s", ipv4_text(cable->address[0]).s, cable->ifname[0]);
 	put(canvas, row + 1, CABLE_COLUMN, "|  cable %d", cable->number);
-	put(canvas, row + 2, CABLE_COLUMN, "|  %-15s  %s", ipv4_format(cable->address[1], address), cable->ifname[1]);
+	put(canvas, row + 2, CABLE_COLUMN, "|  %-15s  %s", ipv4_text(cable->address[1]).s, cable->ifname[1]);
 }
 
 /* The cable that closes the ring: from the last node up to the first. */
 static void draw_cable_aside(struct canvas *canvas, const struct cluster_cable *cable)
 {
-	char address[IPV4_TEXT];
 	int top = row_of(cable->node[1]) + 1, bottom = row_of(cable->node[0]) + 1, left = BOX_COLUMN + BOX_WIDTH;
 	for (int row = top + 1; row < bottom; row++)
 		put(canvas, row, SIDE_COLUMN, "|");
@@ -82,7 +78,7 @@ static void draw_cable_aside(struct canvas *canvas, const struct cluster_cable *
 		int row = end ? top : bottom;
 		put_line(canvas, row, left, SIDE_COLUMN - 1);
 		put(canvas, row, SIDE_COLUMN, end ? "." : "'");
-		put(canvas, row, left + 1, " %s  %s ", ipv4_format(cable->address[end], address), cable->ifname[end]);
+		put(canvas, row, left + 1, " %s  %s ", ipv4_text(cable->address[end]).s, cable->ifname[end]);
 	}
 }
 

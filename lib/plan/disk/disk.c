@@ -90,13 +90,12 @@ static uint64_t smallest_of(const struct candidates *all)
 static int report_no_room(const struct profile *profile, unsigned disks, uint64_t smallest, uint64_t needed,
 			  struct report *report)
 {
-	char have[SIZE_TEXT], need[SIZE_TEXT];
 	int line = profile->root_size ? profile->root_size_line : profile->disk_min_size_line;
 	profile_say(profile, report, SEVERITY_ERROR, line,
 		    "disks of %s are too small for boot, root%s, own data and the neighbour's replica: for %s on %u "
 		    "disks, each must have at least %s",
-		    size_format(smallest, have), profile->root_size ? " (root-size)" : "", level_name(profile->level),
-		    disks, size_format(needed, need));
+		    size_text(smallest).s, profile->root_size ? " (root-size)" : "", level_name(profile->level), disks,
+		    size_text(needed).s);
 	return 1;
 }
 
@@ -152,7 +151,6 @@ static int lay_out_anew(struct disk_plan *plan, const struct candidates *all, st
 /* Refuses a profile that fits no machine. `ringlet check` finds some of this, too. */
 static int check_profile(const struct profile *profile, struct report *report)
 {
-	char size[SIZE_TEXT];
 	bool single = profile->level == LEVEL_SINGLE;
 	unsigned n = single ? profile->disk_most : profile->disk_least;
 	bool fits = single ? n == 1 : n >= level_members_min(profile->level);
@@ -162,7 +160,7 @@ static int check_profile(const struct profile *profile, struct report *report)
 	const int line = small ? profile->root_size_line : profile->level_line;
 	if (small)
 		profile_say(profile, report, SEVERITY_ERROR, line, "root-size must be at least %s",
-			    size_format(ROOT_MIN, size));
+			    size_text(ROOT_MIN).s);
 	else
 		profile_say(profile, report, SEVERITY_ERROR, line, "%s cannot be made of %u disk%s",
 			    level_name(profile->level), n, n == 1 ? "" : "s");

@@ -35,7 +35,6 @@ int disks_fit_sizes(const struct candidates *all, struct report *report)
 {
 	const struct profile *profile = all->cluster->profile;
 	const struct disk_facts *smallest, *largest;
-	char size[SIZE_TEXT];
 	extremes(all, &smallest, &largest);
 	uint64_t least = smallest->size, more = largest->size - least;
 	if (!profile->size_tolerance_line ||
@@ -45,7 +44,7 @@ int disks_fit_sizes(const struct candidates *all, struct report *report)
 	char *large = disk_describe(largest), *small = disk_describe(smallest);
 	report_error(report, where,
 		     "size-tolerance = %u%%: %s is %s larger than %s, which is too much; nothing was written",
-		     profile->size_tolerance, large, size_format(more, size), small);
+		     profile->size_tolerance, large, size_text(more).s, small);
 	free(large);
 	free(small);
 	free(where);
@@ -57,7 +56,6 @@ int disks_fit_sizes(const struct candidates *all, struct report *report)
 /* Only as much of each disk is used as the smallest one has. */
 static void warn_unused(const struct disk_plan *plan, struct report *report)
 {
-	char size[SIZE_TEXT], least[SIZE_TEXT];
 	uint64_t smallest = UINT64_MAX;
 	for (unsigned i = 0; i < plan->targets; i++)
 		if (plan->target[i].disk->size < smallest)
@@ -70,7 +68,7 @@ static void warn_unused(const struct disk_plan *plan, struct report *report)
 		char *where = disk_describe(disk);
 		report_warning(report, where,
 			       "%s of it will stay unused, because all disks are divided like the smallest one (%s)",
-			       size_format(unused, size), size_format(smallest, least));
+			       size_text(unused).s, size_text(smallest).s);
 		free(where);
 	}
 }

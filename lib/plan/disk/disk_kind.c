@@ -172,7 +172,6 @@ static void hint(const struct disk_kind *kind, const struct candidates *all, str
 {
 	const struct profile *profile = all->cluster->profile;
 	struct text text = TEXT_NULL;
-	char size[SIZE_TEXT];
 	for (unsigned i = 0; i < kind->lines; i++)
 		text_add(&text, "%s%s", i ? " and " : "", kind->line[i]);
 	if (!fits(all, kind->count))
@@ -182,7 +181,7 @@ static void hint(const struct disk_kind *kind, const struct candidates *all, str
 	text_add(&text, " would take only ");
 	disk_kind_names(&text, kind, all);
 	profile_say(profile, report, SEVERITY_NOTE, profile->disk_count_line, "[disks] %s, for a volume of %s", text.s,
-		    size_format(kind->volume, size));
+		    size_text(kind->volume).s);
 	text_free(&text);
 }
 

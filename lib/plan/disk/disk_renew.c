@@ -200,14 +200,13 @@ static int check_layout(struct renewal *r)
 
 static int check_room(const struct renewal *r, const struct disk_facts *disk)
 {
-	char needed[SIZE_TEXT], have[SIZE_TEXT];
 	uint64_t least = r->layout.start[PART_COPY] + r->layout.length[PART_COPY] + DISK_ALIGN;
 	if (disk->size >= least)
 		return 0;
 	return refuse(r,
 		      xasprintf("%s is too small to replace a lost disk: it has %s (%llu MiB), but needs %s (%llu MiB)",
-				disk->name, size_format(disk->size, have), (unsigned long long)(disk->size >> 20),
-				size_format(least, needed), (unsigned long long)(least >> 20)));
+				disk->name, size_text(disk->size).s, (unsigned long long)(disk->size >> 20),
+				size_text(least).s, (unsigned long long)(least >> 20)));
 }
 
 static int place_added(struct renewal *r)
@@ -232,7 +231,6 @@ static void warn_layout(const struct renewal *r)
 	const struct profile *profile = r->profile;
 	struct disk_layout fresh = {0};
 	uint64_t smallest = UINT64_MAX, needed;
-	char root[SIZE_TEXT], data[SIZE_TEXT];
 	for (unsigned k = 1; k <= r->all->set; k++)
 		if (r->by_number[k]->disk->size < smallest)
 			smallest = r->by_number[k]->disk->size;
@@ -244,7 +242,7 @@ static void warn_layout(const struct renewal *r)
 		    profile->root_size ? profile->root_size_line : profile->existing_line,
 		    "the disks stay divided as they are (each has %s for root, and %s each for own and copy); a new "
 		    "installation would divide them differently",
-		    size_format(r->layout.length[PART_ROOT], root), size_format(r->layout.length[PART_OWN], data));
+		    size_text(r->layout.length[PART_ROOT]).s, size_text(r->layout.length[PART_OWN]).s);
 }
 
 int disks_to_renew(struct disk_plan *plan, struct candidates *all, struct report *report)

@@ -221,13 +221,12 @@ static int refuse_content(const struct set_disk *d, const char *where, bool eras
 
 static int refuse_size(const struct disk_target *target, const char *where, struct report *report)
 {
-	char has[SIZE_TEXT], needs[SIZE_TEXT];
 	uint64_t needed = target->start[PART_COPY] + target->length[PART_COPY] + EDGE;
 	if (target->disk->size >= needed)
 		return 0;
 	report_error(report, where, "is too small: it has %s (%llu bytes), but the others use %s (%llu bytes)",
-		     size_format(target->disk->size, has), (unsigned long long)target->disk->size,
-		     size_format(needed, needs), (unsigned long long)needed);
+		     size_text(target->disk->size).s, (unsigned long long)target->disk->size, size_text(needed).s,
+		     (unsigned long long)needed);
 	return 1;
 }
 

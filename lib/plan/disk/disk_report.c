@@ -10,7 +10,6 @@
 char *disk_describe(const struct disk_facts *disk)
 {
 	struct text text = TEXT_NULL;
-	char size[SIZE_TEXT];
 	text_add(&text, "%s (", disk->name);
 	if (*disk->model)
 		text_add(&text, "%s, ", disk->model);
@@ -18,7 +17,7 @@ char *disk_describe(const struct disk_facts *disk)
 		text_add(&text, "serial %s, ", disk->serial);
 	if (*disk->transport)
 		text_add(&text, "%s, ", disk->transport);
-	text_add(&text, "%s)", size_format(disk->size, size));
+	text_add(&text, "%s)", size_text(disk->size).s);
 	return text_take(&text);
 }
 
@@ -43,14 +42,13 @@ static const char *firmware_raid(const char *type)
 
 void disk_contents_text(struct text *text, const struct disk_facts *disk)
 {
-	char size[SIZE_TEXT];
 	for (size_t i = 0; i < disk->content_count; i++) {
 		const struct disk_content *c = &disk->contents[i];
 		text_add(text, "%s%s %s%s", i ? "; " : "", c->where, c->type, firmware_raid(c->type));
 		if (*c->label)
 			text_add(text, " \"%s\"", c->label);
 		if (c->size && c->size != disk->size)
-			text_add(text, ", %s", size_format(c->size, size));
+			text_add(text, ", %s", size_text(c->size).s);
 	}
 }
 
@@ -246,12 +244,11 @@ static void hint_count(const struct candidates *all, const struct profile *profi
 	if (n > all->most && (profile->level == LEVEL_SINGLE || count_of(all, VERDICT_ERASE)))
 		return;
 	const int line = profile->disk_count_line;
-	char size[SIZE_TEXT];
 	const struct disk_kind whole = disk_kind_of_all(all);
 	if (whole.volume && disk_kind_wastes(&whole))
 		profile_say(profile, report, SEVERITY_NOTE, line,
 			    "[disks] count = %u would divide each disk like %s, the smallest, for a volume of %s", n,
-			    whole.member[0]->disk->name, size_format(whole.volume, size));
+			    whole.member[0]->disk->name, size_text(whole.volume).s);
 	else if (disk_count_exact(profile))
 		profile_say(profile, report, SEVERITY_NOTE, line, "[disks] count = %u would fit this machine", n);
 	else

@@ -100,15 +100,13 @@ void profile_lines_text(struct text *text, const struct profile *profile, const 
 		text_add(text, "%s%d", i ? ", " : ":", list->lines[i]);
 }
 
-static void size_text(struct text *text, const struct profile *profile, const char *what, enum ask ask)
+static void limit_text(struct text *text, const struct profile *profile, const char *what, enum ask ask)
 {
 	bool least = ask == ASK_MIN_SIZE;
 	int line = least ? profile->disk_min_size_line : profile->disk_max_size_line;
-	char size[SIZE_TEXT];
 	char *where = profile_where(profile, line);
 	text_add(text, "%s than %s = %s (%s)", what, asks[ask].name,
-		 size_format(least ? profile->disk_min_size : profile->disk_max_size, size),
-		 line ? where : "the default");
+		 size_text(least ? profile->disk_min_size : profile->disk_max_size).s, line ? where : "the default");
 	free(where);
 }
 
@@ -129,10 +127,10 @@ void disk_unmeant_text(struct text *text, const struct disk_facts *disk, const s
 	enum ask ask = unmet(disk, profile);
 	switch (ask) {
 	case ASK_MIN_SIZE:
-		size_text(text, profile, "smaller", ask);
+		limit_text(text, profile, "smaller", ask);
 		return;
 	case ASK_MAX_SIZE:
-		size_text(text, profile, "larger", ask);
+		limit_text(text, profile, "larger", ask);
 		return;
 	case ASK_ROTATIONAL:
 		text_add(text, "it %s, but rotational = %s (%s:%d)", disk->rotational ? "rotates" : "does not rotate",

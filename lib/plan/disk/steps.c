@@ -45,18 +45,16 @@ static bool may_discard(const struct disk_plan *plan, const struct disk_target *
 static void add_partition(struct step_list *list, const struct disk_plan *plan, const struct disk_target *target)
 {
 	struct text text = TEXT_NULL;
-	char size[SIZE_TEXT];
 	text_add(&text, "disk %s: write a new partition table:", target->disk->name);
 	for (int p = PART_ESP; p <= PART_COUNT; p++)
 		text_add(&text, "%s %s %s", p > PART_ESP ? "," : "", partition_name((enum partition)p),
-			 size_format(target->length[p], size));
+			 size_text(target->length[p]).s);
 	add(list, STEP_PARTITION, target, NULL, text_take(&text));
 	list->steps[list->count - 1].discard = may_discard(plan, target);
 }
 
 static void add_array(struct step_list *list, const struct array_plan *array)
 {
-	char size[SIZE_TEXT];
 	add(list, STEP_ARRAY, NULL, array,
 	    xasprintf("array %s: level %s%s%s over %u disk%s, metadata %s, bitmap %s, %s; %s", array->name,
 		      array->level, array->layout ? ", layout " : "", array->layout ? array->layout : "",
@@ -64,7 +62,7 @@ static void add_array(struct step_list *list, const struct array_plan *array)
 		      array->assume_clean	       ? "no first resync"
 		      : strcmp(array->level, "0") == 0 ? "no redundancy"
 						       : "first resync in the background",
-		      size_format(array->usable, size)));
+		      size_text(array->usable).s));
 	if (*array->luks_uuid)
 		add(list, STEP_ENCRYPT, NULL, array, xasprintf("array %s: encrypt it with LUKS2", array->name));
 }

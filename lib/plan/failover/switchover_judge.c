@@ -185,7 +185,6 @@ static void judge_room(struct switchover_job *job, const struct cluster_volume *
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	const bool some = !job->wish->keep;
 	uint64_t memory = kept_bytes(v, some);
-	char needed[SIZE_TEXT], there[SIZE_TEXT];
 	for (size_t i = 0; i < v->guests; i++)
 		if (v->guest[i].memory == 0 && (!some || *v->guest[i].stays))
 			switchover_refuse(job, plan->name, "--keep-running: the size of %s's memory is unknown",
@@ -195,7 +194,7 @@ static void judge_room(struct switchover_job *job, const struct cluster_volume *
 	else if (memory > (uint64_t)v->free)
 		switchover_refuse(job, plan->name,
 				  "--keep-running: the memory of its guests needs up to %s, but only %s are free on it",
-				  size_format(memory, needed), size_format((uint64_t)v->free, there));
+				  size_text(memory).s, size_text((uint64_t)v->free).s);
 }
 
 /* What takes minutes is said beforehand. */
@@ -203,20 +202,19 @@ static void note_time(struct switchover_job *job, const struct cluster_volume *p
 {
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	uint64_t saved = way.keep ? kept_bytes(v, !job->wish->keep) : 0, sent = 0;
-	char size[SIZE_TEXT];
 	for (size_t i = 0; i < v->guests && way.go; i++)
 		sent += *v->guest[i].stays ? 0 : v->guest[i].memory;
 	if (saved > BYTES_A_MINUTE)
 		report_add(job->report, SEVERITY_NOTE, plan->name,
 			   "%sup to %s of its guests' memory are saved (at 1 Gbit/s: %d min); the guests "
 			   "pause at the end, and while it is read back",
-			   job->wish->keep ? "--keep-running: " : "", size_format(saved, size),
+			   job->wish->keep ? "--keep-running: " : "", size_text(saved).s,
 			   (int)(saved / BYTES_A_MINUTE));
 	if (sent > BYTES_A_MINUTE)
 		report_add(job->report, SEVERITY_NOTE, plan->name,
 			   "live migration sends up to %s of its guests' memory (at 1 Gbit/s: %d min); the guests keep "
 			   "running",
-			   size_format(sent, size), (int)(sent / BYTES_A_MINUTE));
+			   size_text(sent).s, (int)(sent / BYTES_A_MINUTE));
 }
 
 /* Names each guest that people will miss for a while, though it is the best way. */
@@ -242,7 +240,7 @@ static void judge_target(struct switchover_job *job, const struct cluster_volume
 	const uint64_t available = job->facts->node[to - 1].available;
 	const char *name = switchover_node_name(job, to);
 	uint64_t used = 0, memory = 0;
-	char wanted[SIZE_TEXT], there[SIZE_TEXT];
+	char there[SIZE_TEXT];
 	for (size_t i = 0; i < v->guests; i++) {
 		used += v->guest[i].ahead ? 0 : v->guest[i].used;
 		memory += v->guest[i].ahead ? 0 : v->guest[i].memory;
@@ -255,11 +253,11 @@ static void judge_target(struct switchover_job *job, const struct cluster_volume
 	if (available && used > available)
 		switchover_doubt(job, plan->name,
 				 "its guests use %s of memory, and %s has only %s free; stop a guest first",
-				 size_format(used, wanted), name, there);
+				 size_text(used).s, name, there);
 	else if (available && memory > available)
 		report_warning(job->report, plan->name,
-			       "its guests may use up to %s of memory, and %s has only %s free",
-			       size_format(memory, wanted), name, there);
+			       "its guests may use up to %s of memory, and %s has only %s free", size_text(memory).s,
+			       name, there);
 }
 
 /* True: they shut down and boot, which has been said. */

@@ -197,10 +197,9 @@ void guest_disk_serial(char serial[GUEST_SERIAL_TEXT], const char *unique, unsig
 int guest_check_sizes(const struct guest *guest, struct report *report)
 {
 	size_t before = report->errors;
-	char size[SIZE_TEXT];
 	if (guest->memory < MEMORY_MIN || guest->memory > MEMORY_MAX)
 		report_error(report, "--memory", "%s is out of range; a guest can have 32M to 4T, for example 2G",
-			     size_format(guest->memory, size));
+			     size_text(guest->memory).s);
 	if (guest->cpus < 1 || guest->cpus > CPUS_MAX)
 		report_error(report, "--cpus", "%u is out of range; a guest can have 1 to %d CPUs", guest->cpus,
 			     CPUS_MAX);

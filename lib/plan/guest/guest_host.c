@@ -196,12 +196,11 @@ uint64_t guest_host_cost(uint64_t memory)
 
 static char *check_memory(const struct guest_host *host, uint64_t wanted)
 {
-	char sum[SIZE_TEXT], room[SIZE_TEXT];
 	if (!host->memory || wanted <= guest_host_capacity(host))
 		return NULL;
 	return xasprintf("may not fit into the memory of %s (guests would have %s of %s); give guests less memory, or "
 			 "move one",
-			 host->name, size_format(wanted, sum), size_format(guest_host_capacity(host), room));
+			 host->name, size_text(wanted).s, size_text(guest_host_capacity(host)).s);
 }
 
 static char *check_bridges(const struct guest_host *host, const struct guest_needs *needs)

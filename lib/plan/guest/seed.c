@@ -117,15 +117,13 @@ struct seed_address seed_address_of(const struct seed *seed)
 /* Older releases of cloud-init do not know "to: default". */
 static void add_address(struct text *yaml, const struct seed_address *address)
 {
-	char a[IPV4_TEXT];
-	text_add(yaml, IP_KEY "%s/%u", ipv4_format(address->ip.address, a), address->ip.prefix);
+	text_add(yaml, IP_KEY "%s/%u", ipv4_text(address->ip.address).s, address->ip.prefix);
 	if (address->gateway)
-		text_add(yaml, "\n    routes:\n      - to: 0.0.0.0/0" GATEWAY_KEY "%s",
-			 ipv4_format(address->gateway, a));
+		text_add(yaml, "\n    routes:\n      - to: 0.0.0.0/0" GATEWAY_KEY "%s", ipv4_text(address->gateway).s);
 	if (address->dns[0])
 		text_add(yaml, "\n    nameservers:\n      addresses:");
 	for (int i = 0; i < SEED_DNS_MAX && address->dns[i]; i++)
-		text_add(yaml, DNS_KEY "%s", ipv4_format(address->dns[i], a));
+		text_add(yaml, DNS_KEY "%s", ipv4_text(address->dns[i]).s);
 }
 
 /* Cards are found by their MAC addresses, because their names differ between systems. */

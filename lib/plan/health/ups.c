@@ -91,7 +91,6 @@ bool ups_watches(const struct cluster *cluster, int node)
 char *ups_source(const struct cluster *cluster, int node, int of)
 {
 	const struct profile *p = cluster->profile;
-	char address[IPV4_TEXT];
 	if (p->ups_server)
 		return xstrdup(p->ups_server);
 	if (p->ups_card)
@@ -100,7 +99,7 @@ char *ups_source(const struct cluster *cluster, int node, int of)
 		of = cluster_find(cluster, p->ups_node.items[0])->number;
 	if (of == node)
 		return xstrdup(UPS_NAME "@127.0.0.1");
-	return xasprintf(UPS_NAME "@%s", ipv4_format(cluster->node[of - 1].ring, address));
+	return xasprintf(UPS_NAME "@%s", ipv4_text(cluster->node[of - 1].ring).s);
 }
 
 static int least(int a, int b)

@@ -8,7 +8,6 @@
 
 static void add_nodes(struct text *text, const struct cluster *cluster)
 {
-	char ring[IPV4_TEXT], address[IPV4_TEXT];
 	text_add(text, "nodelist {\n");
 	for (int i = 0; i < cluster->n; i++)
 		text_add(text,
@@ -18,8 +17,8 @@ static void add_nodes(struct text *text, const struct cluster *cluster)
 			 "\t\tring0_addr: %s\n"
 			 "\t\tring1_addr: %s\n"
 			 "\t}\n",
-			 cluster->node[i].name, cluster->node[i].number, ipv4_format(cluster->node[i].ring, ring),
-			 ipv4_format(cluster->node[i].address, address));
+			 cluster->node[i].name, cluster->node[i].number, ipv4_text(cluster->node[i].ring).s,
+			 ipv4_text(cluster->node[i].address).s);
 	text_add(text, "}\n\n");
 }
 
@@ -49,7 +48,6 @@ static void add_links(struct text *text)
 static void add_device(struct text *text, const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
-	char address[IPV4_TEXT];
 	text_add(text,
 		 "\tdevice {\n"
 		 "\t\tmodel: net\n"
@@ -62,7 +60,7 @@ static void add_device(struct text *text, const struct cluster *cluster)
 		 "\t\t\ttls: %s\n"
 		 "\t\t}\n"
 		 "\t}\n",
-		 profile->watchdog * 600, fencing_sync_ms(cluster), ipv4_format(profile->quorum_device, address),
+		 profile->watchdog * 600, fencing_sync_ms(cluster), ipv4_text(profile->quorum_device).s,
 		 profile->quorum_tls ? "required" : "off");
 }
 

@@ -120,7 +120,7 @@ static void common_disk(struct text *text, const struct cluster *cluster)
 static void end_of(struct text *text, const struct files_job *job, const struct cluster_volume *volume, int node)
 {
 	bool own = node == volume->home;
-	char address[IPV4_TEXT], *disk = content_device(job->cluster->profile->encrypt, own ? "own" : "copy");
+	char *disk = content_device(job->cluster->profile->encrypt, own ? "own" : "copy");
 	text_add(text,
 		 "	on %s {\n"
 		 "		device " VOLUME_DEVICE " minor %d;\n"
@@ -129,7 +129,7 @@ static void end_of(struct text *text, const struct files_job *job, const struct 
 		 "		address ipv4 %s:%u;\n"
 		 "	}\n",
 		 job->cluster->node[node - 1].name, own ? MINOR_OWN : MINOR_COPY, own ? MINOR_OWN : MINOR_COPY, disk,
-		 ipv4_format(job->cluster->node[node - 1].ring, address), volume->port);
+		 ipv4_text(job->cluster->node[node - 1].ring).s, volume->port);
 	free(disk);
 }
 

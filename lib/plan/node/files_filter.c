@@ -15,9 +15,8 @@
 
 static void add_addresses(struct text *text, const struct files_job *job)
 {
-	char address[IPV4_TEXT];
 	for (int i = 0; i < job->cluster->n; i++)
-		text_add(text, "%s %s", i ? "," : "", ipv4_format(job->cluster->node[i].address, address));
+		text_add(text, "%s %s", i ? "," : "", ipv4_text(job->cluster->node[i].address).s);
 }
 
 static void add_nodes(struct text *text, const struct files_job *job)
@@ -36,12 +35,11 @@ static void add_nodes(struct text *text, const struct files_job *job)
 /* A forged vote of the quorum device would let both halves of a volume go on. */
 static void add_trusted(struct text *text, uint32_t address)
 {
-	char said[IPV4_TEXT];
 	if (address)
 		text_add(text,
 			 "add rule bridge ringlet guest ip saddr %s drop\n"
 			 "add rule bridge ringlet guest arp saddr ip %s drop\n",
-			 ipv4_format(address, said), said);
+			 ipv4_text(address).s, ipv4_text(address).s);
 }
 
 /*
@@ -66,7 +64,7 @@ static void add_vlans(struct text *text, const struct cluster *cluster)
 void files_filter(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	char network[IPV4_TEXT];
+	const struct ipv4_text network = ipv4_text(profile->cable_network.address);
 	struct text text = TEXT_NULL;
 	text_add(&text, "# Keeps guests and the LAN away from what is between the nodes. After a change:\n"
 			"# systemctl restart ringlet-filter\n"
@@ -114,11 +112,11 @@ void files_filter(const struct files_job *job)
 		 "	chain leaving {\n"
 		 "		type filter hook output priority 0\n"
 		 "		meta skuid " QEMU_USER " ip daddr { 127.0.0.0/8, %s/%u,",
-		 ipv4_format(profile->cable_network.address, network), profile->cable_network.prefix,
+		 network.s, profile->cable_network.prefix,
 		 cluster_has_vlans(job->cluster) ? ""
 						 : "		ether type 0x88b5 drop\n"
 						   "		ether type { 8021q, 8021ad } drop\n",
-		 network, profile->cable_network.prefix);
+		 network.s, profile->cable_network.prefix);
 	add_addresses(&text, job);
 	text_add(&text, " } goto qemu\n"
 			"	}\n"

@@ -5,11 +5,10 @@
 void files_log(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	if (!profile->log_to)
 		return;
-	text_add(&text, "# systemd-netlogd(8)\n[Network]\nAddress=%s:%u\n", ipv4_format(profile->log_to, address),
+	text_add(&text, "# systemd-netlogd(8)\n[Network]\nAddress=%s:%u\n", ipv4_text(profile->log_to).s,
 		 (unsigned)profile->log_port);
 	file_add(job, "/etc/systemd/netlogd.conf.d/ringlet.conf", 0644, SHOWN, &text);
 }

@@ -12,11 +12,10 @@
 /* node1-c3 is node1's end of cable 3: a name to reach a neighbour over that very cable. */
 static void add_cable_hosts(struct text *text, const struct cluster *cluster)
 {
-	char address[IPV4_TEXT];
 	for (int c = 0; c < cluster->cables; c++)
 		for (int end = 0; end < 2; end++) {
 			const struct cluster_cable *cable = &cluster->cable[c];
-			text_add(text, "%s\t%s-c%d\n", ipv4_format(cable->address[end], address),
+			text_add(text, "%s\t%s-c%d\n", ipv4_text(cable->address[end]).s,
 				 cluster->node[cable->node[end] - 1].name, cable->number);
 		}
 }
@@ -24,22 +23,20 @@ static void add_cable_hosts(struct text *text, const struct cluster *cluster)
 /* The node's own name leads to its LAN address, too. Corosync and others must not find 127.0.1.1 there. */
 static void hosts(const struct files_job *job)
 {
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text, "127.0.0.1\tlocalhost\n"
 			"::1\tlocalhost ip6-localhost ip6-loopback\n"
 			"ff02::1\tip6-allnodes\n"
 			"ff02::2\tip6-allrouters\n\n");
 	for (int i = 0; i < job->cluster->n; i++) {
-		text_add(&text, "%s\t", ipv4_format(job->cluster->node[i].address, address));
+		text_add(&text, "%s\t", ipv4_text(job->cluster->node[i].address).s);
 		if (job->cluster->profile->domain)
 			text_add(&text, "%s.%s ", job->cluster->node[i].name, job->cluster->profile->domain);
 		text_add(&text, "%s\n", job->cluster->node[i].name);
 	}
 	text_add(&text, "\n");
 	for (int i = 0; i < job->cluster->n; i++)
-		text_add(&text, "%s\t%s-ring\n", ipv4_format(job->cluster->node[i].ring, address),
-			 job->cluster->node[i].name);
+		text_add(&text, "%s\t%s-ring\n", ipv4_text(job->cluster->node[i].ring).s, job->cluster->node[i].name);
 	text_add(&text, "\n");
 	add_cable_hosts(&text, job->cluster);
 	file_add(job, "/etc/hosts", 0644, SHOWN, &text);
@@ -64,7 +61,6 @@ static void resolv_conf(const struct files_job *job)
  */
 static void loopback(const struct files_job *job)
 {
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "[Match]\n"
@@ -75,7 +71,7 @@ static void loopback(const struct files_job *job)
 		 "\n"
 		 "[Network]\n"
 		 "Address=%s/32\n",
-		 ipv4_format(job->node->ring, address));
+		 ipv4_text(job->node->ring).s);
 	file_add(job, "/etc/systemd/network/05-lo.network", 0644, SHOWN, &text);
 }
 
@@ -85,7 +81,6 @@ static void loopback(const struct files_job *job)
  */
 static void add_last_ways(struct text *text, const struct files_job *job)
 {
-	char to[IPV4_TEXT], by[IPV4_TEXT], from[IPV4_TEXT];
 	for (int i = 0; i < job->cluster->n; i++) {
 		const struct cluster_node *other = &job->cluster->node[i];
 		if (other == job->node)
@@ -97,8 +92,8 @@ static void add_last_ways(struct text *text, const struct files_job *job)
 			 "Gateway=%s\n"
 			 "PreferredSource=%s\n"
 			 "Metric=%d\n",
-			 ipv4_format(other->ring, to), ipv4_format(other->address, by),
-			 ipv4_format(job->node->ring, from), METRIC_LAST_WAY);
+			 ipv4_text(other->ring).s, ipv4_text(other->address).s, ipv4_text(job->node->ring).s,
+			 METRIC_LAST_WAY);
 	}
 }
 
@@ -145,7 +140,6 @@ static void bridge(const struct files_job *job)
 static void lan(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "[Match]\n"
@@ -156,9 +150,9 @@ static void lan(const struct files_job *job)
 		 "\n"
 		 "[Network]\n"
 		 "Address=%s/%u\n",
-		 ipv4_format(job->node->address, address), profile->network.prefix);
+		 ipv4_text(job->node->address).s, profile->network.prefix);
 	if (profile->gateway)
-		text_add(&text, "Gateway=%s\n", ipv4_format(profile->gateway, address));
+		text_add(&text, "Gateway=%s\n", ipv4_text(profile->gateway).s);
 	for (size_t i = 0; i < profile->dns.count; i++)
 		text_add(&text, "DNS=%s\n", profile->dns.items[i]);
 	text_add(&text, "LinkLocalAddressing=no\n"
@@ -200,7 +194,6 @@ static void lan_port(const struct files_job *job)
 static void cable(const struct files_job *job, const struct cluster_cable *cable, int end)
 {
 	unsigned mtu = job->cluster->profile->cable_mtu;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "# cable %d, to %s\n"
@@ -223,7 +216,7 @@ static void cable(const struct files_job *job, const struct cluster_cable *cable
 		 "IPv4Forwarding=yes\n"
 		 "ConfigureWithoutCarrier=yes\n"
 		 "IgnoreCarrierLoss=yes\n",
-		 ipv4_format(cable->address[end], address));
+		 ipv4_text(cable->address[end]).s);
 	file_add(job, path_format("/etc/systemd/network/10-%s.network", cable->ifname[end]).s, 0644, SHOWN, &text);
 }
 

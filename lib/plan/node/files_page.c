@@ -11,14 +11,13 @@
 static void names(const struct files_job *job)
 {
 	struct text text = TEXT_NULL;
-	char address[IPV4_TEXT];
 	uint32_t shared = job->cluster->profile->address;
 	const char *domain = job->cluster->profile->domain;
 	if (domain && (!job->secrets || secrets_ca_permits(job->secrets, job->node->name, domain)))
 		text_add(&text, "DNS:%s.%s,", job->node->name, domain);
-	text_add(&text, "IP:%s,", ipv4_format(job->node->address, address));
+	text_add(&text, "IP:%s,", ipv4_text(job->node->address).s);
 	if (shared)
-		text_add(&text, "IP:%s,", ipv4_format(shared, address));
+		text_add(&text, "IP:%s,", ipv4_text(shared).s);
 	text_add(&text, "IP:127.0.0.1\n");
 	file_add(job, "/etc/ringlet/page/names", 0644, SHOWN, &text);
 }

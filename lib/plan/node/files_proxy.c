@@ -33,14 +33,13 @@ char *files_proxy_url(const struct profile *profile, const struct secrets *secre
 static void environment(const struct files_job *job, const char *url, mode_t mode, int secret)
 {
 	const struct profile *profile = job->cluster->profile;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "# To use the proxy by hand: set -a; . " PROXY_ENVIRONMENT "\n"
 		 "http_proxy='%s'\n"
 		 "https_proxy='%s'\n"
 		 "no_proxy='localhost,127.0.0.0/8,%s/%u",
-		 url, url, ipv4_format(profile->network.address, address), profile->network.prefix);
+		 url, url, ipv4_text(profile->network.address).s, profile->network.prefix);
 	for (int i = 0; i < job->cluster->n; i++)
 		text_add(&text, ",%s", job->cluster->node[i].name);
 	for (size_t i = 0; i < profile->no_proxy.count; i++)

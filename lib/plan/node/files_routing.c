@@ -12,8 +12,7 @@
 
 static void add_head(struct text *text, const struct files_job *job)
 {
-	char ring[IPV4_TEXT];
-	ipv4_format(job->node->ring, ring);
+	const struct ipv4_text ring = ipv4_text(job->node->ring);
 	text_add(text,
 		 "# Routes round the ring. To see them: birdc show route all; birdc show protocols; birdc show bfd "
 		 "sessions\n"
@@ -42,16 +41,15 @@ static void add_head(struct text *text, const struct files_job *job)
 		 "		};\n"
 		 "	};\n"
 		 "}\n",
-		 ring, ring, ring);
+		 ring.s, ring.s, ring.s);
 }
 
 /* Announces and accepts only the ring addresses of the plan. */
 static void add_filter(struct text *text, const struct cluster *cluster)
 {
-	char ring[IPV4_TEXT];
 	text_add(text, "\nfilter nodes {\n	if net ~ [");
 	for (int i = 0; i < cluster->n; i++)
-		text_add(text, "%s %s/32", i ? "," : "", ipv4_format(cluster->node[i].ring, ring));
+		text_add(text, "%s %s/32", i ? "," : "", ipv4_text(cluster->node[i].ring).s);
 	text_add(text, " ] then accept;\n	reject;\n}\n");
 }
 
@@ -104,15 +102,14 @@ static void add_template(struct text *text)
 
 static void add_cable(struct text *text, const struct cluster_cable *cable, int end)
 {
-	char own[IPV4_TEXT], other[IPV4_TEXT];
 	text_add(text,
 		 "\n"
 		 "protocol bgp '%s' from cable {\n"
 		 "	local %s as %d;\n"
 		 "	neighbor %s as %d;\n"
 		 "}\n",
-		 cable->ifname[end], ipv4_format(cable->address[end], own), AS_FIRST + cable->node[end],
-		 ipv4_format(cable->address[!end], other), AS_FIRST + cable->node[!end]);
+		 cable->ifname[end], ipv4_text(cable->address[end]).s, AS_FIRST + cable->node[end],
+		 ipv4_text(cable->address[!end]).s, AS_FIRST + cable->node[!end]);
 }
 
 void files_routing(const struct files_job *job)

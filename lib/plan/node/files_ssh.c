@@ -5,16 +5,15 @@
 /* All names and addresses of a node. */
 static void add_names(struct text *text, const struct cluster *cluster, const struct cluster_node *node, char separator)
 {
-	char address[IPV4_TEXT];
-	text_add(text, "%s%c%s", node->name, separator, ipv4_format(node->address, address));
+	text_add(text, "%s%c%s", node->name, separator, ipv4_text(node->address).s);
 	if (cluster->profile->domain)
 		text_add(text, "%c%s.%s", separator, node->name, cluster->profile->domain);
-	text_add(text, "%c%s-ring%c%s", separator, node->name, separator, ipv4_format(node->ring, address));
+	text_add(text, "%c%s-ring%c%s", separator, node->name, separator, ipv4_text(node->ring).s);
 	for (int c = 0; c < cluster->cables; c++) {
 		int end = cable_end(&cluster->cable[c], node->number);
 		if (end >= 0)
 			text_add(text, "%c%s-c%d%c%s", separator, node->name, cluster->cable[c].number, separator,
-				 ipv4_format(cluster->cable[c].address[end], address));
+				 ipv4_text(cluster->cable[c].address[end]).s);
 	}
 }
 
@@ -39,13 +38,12 @@ static void known_hosts(const struct files_job *job)
 /* Other nodes accept the cluster's key from ring addresses alone, so ssh has to speak from there, also over the LAN. */
 static void client(const struct files_job *job)
 {
-	char ring[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text, "# The nodes accept each other's key only from their ring addresses.\n");
 	for (int i = 0; i < job->cluster->n; i++) {
 		text_add(&text, "Host ");
 		add_names(&text, job->cluster, &job->cluster->node[i], ' ');
-		text_add(&text, "\n\tBindAddress %s\n", ipv4_format(job->node->ring, ring));
+		text_add(&text, "\n\tBindAddress %s\n", ipv4_text(job->node->ring).s);
 	}
 	file_add(job, "/etc/ssh/ssh_config.d/ringlet.conf", 0644, SHOWN, &text);
 }
@@ -56,9 +54,8 @@ static void client(const struct files_job *job)
  */
 static void add_cluster_key(struct text *text, const struct files_job *job, const struct secrets *secrets)
 {
-	char ring[IPV4_TEXT];
 	for (int i = 0; i < job->cluster->n; i++)
-		text_add(text, "%s%s", i ? "," : "from=\"", ipv4_format(job->cluster->node[i].ring, ring));
+		text_add(text, "%s%s", i ? "," : "from=\"", ipv4_text(job->cluster->node[i].ring).s);
 	text_add(text, "\" %s %s\n", or_placeholder(secrets ? secrets->cluster_ssh_public : NULL),
 		 job->cluster->profile->name);
 }

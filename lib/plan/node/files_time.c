@@ -34,7 +34,6 @@ static void chrony(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
 	const bool windows = may_be_windows(profile);
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	for (size_t i = 0; i < profile->ntp.count; i++)
 		text_add(&text, "%s %s iburst%s\n", is_pool(profile->ntp.items[i]) ? "pool" : "server",
@@ -50,8 +49,7 @@ static void chrony(const struct files_job *job)
 	text_add(&text, "\n# the other nodes\n");
 	for (int i = 0; i < job->cluster->n; i++)
 		if (job->cluster->node[i].number != job->node->number)
-			text_add(&text, "server %s iburst\nallow %s\n",
-				 ipv4_format(job->cluster->node[i].address, address), address);
+			text_add(&text, "server %1$s iburst\nallow %1$s\n", ipv4_text(job->cluster->node[i].address).s);
 	text_add(&text, "local stratum 10 orphan%s\n", windows ? " distance 16" : "");
 	text_add(&text, "\n"
 			"driftfile /var/lib/chrony/chrony.drift\n"

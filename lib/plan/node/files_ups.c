@@ -19,7 +19,6 @@
 static void card(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "# ups.conf(5)\n"
@@ -27,7 +26,7 @@ static void card(const struct files_job *job)
 		 "\tdriver = snmp-ups\n"
 		 "\tport = %s\n"
 		 "\tcommunity = \"%s\"\n",
-		 ipv4_format(profile->ups_card, address), profile->ups_community);
+		 ipv4_text(profile->ups_card).s, profile->ups_community);
 	file_add(job, "/etc/nut/ups.conf", 0640, SECRET, &text); /* nut-server.service gives it to NUT's group */
 }
 
@@ -90,7 +89,6 @@ static void dummy(const struct files_job *job)
 /* It has no users: anybody who reaches it may read, and nobody may change anything. */
 static void server(const struct files_job *job)
 {
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text, "# nut.conf(5); without this, Debian's upsd does not start\nMODE=netserver\n");
 	file_add(job, "/etc/nut/nut.conf", 0644, SHOWN, &text);
@@ -98,7 +96,7 @@ static void server(const struct files_job *job)
 		 "# upsd.conf(5)\n"
 		 "LISTEN 127.0.0.1 %d\n"
 		 "LISTEN %s %d\n",
-		 UPS_PORT, ipv4_format(job->node->ring, address), UPS_PORT);
+		 UPS_PORT, ipv4_text(job->node->ring).s, UPS_PORT);
 	file_add(job, "/etc/nut/upsd.conf", 0644, SHOWN, &text);
 }
 

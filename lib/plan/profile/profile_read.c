@@ -265,9 +265,8 @@ static void take_presets(struct profile *profile, struct report *report)
 /* Most gateways answer DNS queries, too. Without a gateway, Debian's time servers cannot be reached. */
 static void fill_servers(struct profile *profile)
 {
-	char a[IPV4_TEXT];
 	if (profile->gateway && profile->dns.count == 0)
-		profile_list_add(&profile->dns, ipv4_format(profile->gateway, a), 0);
+		profile_list_add(&profile->dns, ipv4_text(profile->gateway).s, 0);
 	if (profile->gateway && profile->ntp.count == 0)
 		profile_list_add(&profile->ntp, "2.debian.pool.ntp.org", 0);
 	if (profile->proxy && profile->domain && profile->no_proxy.count == 0)

@@ -147,14 +147,13 @@ void take_percent(struct profile_input *in, const char *value)
 void take_size(struct profile_input *in, const char *value)
 {
 	uint64_t *field = begin(in), size, min = in->key->min, max = in->key->max;
-	char from[SIZE_TEXT], to[SIZE_TEXT];
 	*field = 0;
 	if (!size_parse(value, &size))
 		flaw(in, "%s '%.60s' is not a size; write a number and M, G or T, such as 512M or 4G", in->key->name,
 		     value);
 	else if (size < min || size > max)
-		flaw(in, "%s '%.60s' is out of range; use %s to %s", in->key->name, value, size_format(min, from),
-		     size_format(max, to));
+		flaw(in, "%s '%.60s' is out of range; use %s to %s", in->key->name, value, size_text(min).s,
+		     size_text(max).s);
 	else
 		*field = size;
 }
@@ -165,7 +164,6 @@ void take_network(struct profile_input *in, const char *value)
 {
 	struct ipv4_net *field = begin(in), net;
 	const char *key = in->key->name;
-	char text[IPV4_TEXT];
 	*field = (struct ipv4_net){0};
 	if (!ipv4_net_parse(value, &net)) {
 		flaw(in,
@@ -183,7 +181,7 @@ void take_network(struct profile_input *in, const char *value)
 		     key, value);
 	else if (first != net.address)
 		flaw(in, "%s '%.60s' is an address inside a network; did you mean '%s/%u'?", key, value,
-		     ipv4_format(first, text), net.prefix);
+		     ipv4_text(first).s, net.prefix);
 	else
 		*field = net;
 }

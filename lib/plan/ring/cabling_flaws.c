@@ -25,18 +25,17 @@ static size_t port_of_gateway(const struct work *work)
 
 static void add_why_lan(struct text *text, const struct work *work)
 {
-	char address[IPV4_TEXT];
 	size_t port = port_of_gateway(work);
 	uint32_t gateway = work->cluster->profile->gateway;
 	if (work->cluster->profile->vlan)
 		text_add(text, "with the tag of VLAN %u, ", work->cluster->profile->vlan);
 	text_add(text, "no other node is heard through a switch, and ");
 	if (port != SIZE_MAX) {
-		text_add(text, "the gateway %s answers only on port ", ipv4_format(gateway, address));
+		text_add(text, "the gateway %s answers only on port ", ipv4_text(gateway).s);
 		port_name(text, &work->ports[port]);
 		text_add(text, ", and nothing proves that it is the real one");
 	} else if (gateway) {
-		text_add(text, "the gateway %s does not answer", ipv4_format(gateway, address));
+		text_add(text, "the gateway %s does not answer", ipv4_text(gateway).s);
 	} else {
 		text_add(text, "the profile names no gateway");
 	}

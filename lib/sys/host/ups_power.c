@@ -31,9 +31,8 @@ static const struct {
 
 static int set(const struct profile *profile, const struct setting *s)
 {
-	char address[IPV4_TEXT];
 	return run_checked(RUN_ARGV("snmpset", "-m", "", "-v1", "-r1", "-t2", "-c", profile->ups_community,
-				    ipv4_format(profile->ups_card, address), s->object, s->type, s->value),
+				    ipv4_text(profile->ups_card).s, s->object, s->type, s->value),
 			   0, NULL, NULL);
 }
 

@@ -172,9 +172,7 @@ static char *greeting(const struct alarm_sender *sender)
 {
 	const struct cluster_node *node = &sender->cluster->node[sender->node - 1];
 	const char *domain = sender->cluster->profile->domain;
-	char address[IPV4_TEXT];
-	return domain ? xasprintf("%s.%s", node->name, domain)
-		      : xasprintf("%%5B%s%%5D", ipv4_format(node->address, address));
+	return domain ? xasprintf("%s.%s", node->name, domain) : xasprintf("%%5B%s%%5D", ipv4_text(node->address).s);
 }
 
 static int send_mail(const struct alarm_sender *sender, const struct alarm_message *message, char **said)

@@ -17,7 +17,7 @@ static const char *bus_of(const struct hardware_machine *machine)
 }
 
 /* A size in GiB, or in MiB if it is not whole: rounded up to GiB, a disk could be larger than the profile allows. */
-static char *size_text(uint64_t bytes)
+static char *qm_size(uint64_t bytes)
 {
 	bool whole = bytes % (1ULL << 30) == 0;
 	uint64_t unit = whole ? 1ULL << 30 : 1ULL << 20;
@@ -47,7 +47,7 @@ static void add_nics(struct text *out, const struct hardware_machine *machine, c
 static void add_disks(struct text *out, const struct hardware_machine *machine, unsigned id,
 		      const struct qm_options *options)
 {
-	char *size = size_text(machine->disk_size);
+	char *size = qm_size(machine->disk_size);
 	for (unsigned k = 0; k < machine->disks; k++)
 		text_add(out, "%s%u: %s:vm-%u-disk-%u,discard=on,serial=ringlet-%.9s-%u,size=%s\n", bus_of(machine), k,
 			 options->storage, id, k, machine->name, k + 1, size);
@@ -147,7 +147,7 @@ static void add_machine_setup(struct text *out, const struct hardware_machine *m
 	if (machine->medium != MEDIUM_NONE)
 		text_add(out, "install -m 0600 %s-%s.iso \"$(pvesm path %s:iso/%s-%s.iso)\"\n", cluster, machine->name,
 			 options->iso_storage, cluster, machine->name);
-	char *size = size_text(machine->disk_size);
+	char *size = qm_size(machine->disk_size);
 	for (unsigned k = 0; k < machine->disks; k++)
 		text_add(out, "pvesm alloc %s %u vm-%u-disk-%u %s\n", options->storage, id, id, k, size);
 	free(size);
