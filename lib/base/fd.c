@@ -38,6 +38,9 @@ int fd_write_all(int fd, const void *bytes, size_t length, off_t at)
 
 void fd_close(int fd)
 {
+	const int error = errno;
+
 	if (fd >= 0)
 		close(fd);
+	errno = error;
 }

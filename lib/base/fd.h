@@ -15,7 +15,7 @@ ssize_t fd_read_all(int fd, void *bytes, size_t length, off_t at);
 /* 0; -1: errno. */
 int fd_write_all(int fd, const void *bytes, size_t length, off_t at);
 
-/* Closes a descriptor, unless it is negative: one that was never opened, or whose opening failed. */
+/* Closes a descriptor, unless it is negative: one that was never opened, or whose opening failed. Keeps errno. */
 void fd_close(int fd);
 
 #endif

@@ -7,7 +7,6 @@
 #include <stdarg.h>
 #include <stdint.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/fd.h"
 #include "base/text.h"
@@ -103,9 +102,7 @@ int digest_of_file(char digest[DIGEST_TEXT], const char *path)
 	sha256_init(&context);
 	while ((n = fd_read_all(fd, bytes, sizeof bytes, -1)) > 0)
 		sha256_update(&context, (size_t)n, bytes);
-	int error = errno;
-	close(fd);
-	errno = error;
+	fd_close(fd);
 	finish(&context, digest);
 	return n < 0 ? -1 : 0;
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/text.h"
 
 char *read_file(const char *path, size_t *length, size_t limit)
@@ -29,11 +30,9 @@ char *read_file(const char *path, size_t *length, size_t limit)
 			break;
 		text_add_bytes(&text, buffer, (size_t)n);
 	}
-	int error = errno;
-	close(fd);
+	fd_close(fd);
 	if (n < 0) {
 		text_free(&text);
-		errno = error;
 		return NULL;
 	}
 	if (length)

@@ -265,12 +265,10 @@ bool event_report_start(const struct event_report *report)
 		close(ends[0]);
 		send_all(&sender);
 	}
-	int error = errno;
-	close(ends[1]);
+	fd_close(ends[1]);
 	fd_close(udp);
 	if (pid < 0) {
-		close(ends[0]);
-		errno = error;
+		fd_close(ends[0]);
 		return false;
 	}
 	teller.fd = ends[0];

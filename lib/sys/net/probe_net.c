@@ -15,8 +15,8 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
+#include "base/fd.h"
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
@@ -201,8 +201,7 @@ int blink(const char *ifname, unsigned seconds)
 	int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)
 		return -1;
-	int result = ioctl(fd, SIOCETHTOOL, &request), error = errno;
-	close(fd);
-	errno = error;
+	int result = ioctl(fd, SIOCETHTOOL, &request);
+	fd_close(fd);
 	return result < 0 ? -1 : 0;
 }

@@ -11,7 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #include "base/text.h"
 #include "plan/ring/hello.h"
@@ -73,13 +72,9 @@ static int set_up(int fd, bool tags)
 int packet_open(bool tags)
 {
 	int fd = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (fd < 0)
-		return -1;
-	if (set_up(fd, tags) == 0)
+	if (fd >= 0 && set_up(fd, tags) == 0)
 		return fd;
-	int error = errno;
-	close(fd);
-	errno = error;
+	fd_close(fd);
 	return -1;
 }
 

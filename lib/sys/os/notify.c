@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "base/fd.h"
 #include "sys/os/notify.h"
 
 #include <errno.h>
@@ -7,7 +8,6 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
-#include <unistd.h>
 
 /* A path, or '@' and the name of an abstract socket. */
 static int set_address(struct sockaddr_un *to, socklen_t *length, const char *name)
@@ -38,8 +38,6 @@ int notify(const char *what)
 	if (fd < 0)
 		return -1;
 	ssize_t n = sendto(fd, what, strlen(what), MSG_NOSIGNAL, (const struct sockaddr *)&to, length);
-	int error = errno;
-	close(fd);
-	errno = error;
+	fd_close(fd);
 	return n < 0 ? -1 : 0;
 }

@@ -23,10 +23,8 @@ int sync_folder_of(const char *path)
 	if (fd < 0)
 		return -1;
 	int result = fsync(fd);
-	int error = errno;
-	close(fd);
-	errno = error;
-	return result < 0 && error != EINVAL ? -1 : 0;
+	fd_close(fd);
+	return result < 0 && errno != EINVAL ? -1 : 0;
 }
 
 /* Writes, syncs and closes the temporary file. NULL, or what failed (errno). */

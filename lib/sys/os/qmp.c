@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "base/fd.h"
 #include "sys/os/qmp.h"
 
 #include <errno.h>
@@ -22,9 +23,7 @@ int qmp_connect(const char *path)
 	memcpy(address.sun_path, path, strlen(path));
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd >= 0 && connect(fd, (struct sockaddr *)&address, sizeof address) < 0) {
-		int error = errno;
-		close(fd);
-		errno = error;
+		fd_close(fd);
 		return -1;
 	}
 	return fd;

@@ -12,8 +12,8 @@
 int tunable_write(const char *root, const char *path, const char *value)
 {
 	int fd = open(path_format("%s%s", root, path).s, O_WRONLY | O_CLOEXEC);
-	int result = fd < 0 || write(fd, value, strlen(value)) < 0 ? -1 : 0, error = errno;
+	int result = fd < 0 || write(fd, value, strlen(value)) < 0 ? -1 : 0;
+
 	fd_close(fd);
-	errno = error;
 	return result;
 }
