@@ -3,50 +3,33 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <nettle/base16.h>
 #include <nettle/sha2.h>
 #include <stdarg.h>
 #include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/fd.h"
 #include "base/text.h"
 
-static char *hex(char *to, const uint8_t *bytes, size_t count)
-{
-	static const char digits[] = "0123456789abcdef";
-	for (size_t i = 0; i < count; i++) {
-		*to++ = digits[bytes[i] >> 4];
-		*to++ = digits[bytes[i] & 15];
-	}
-	*to = '\0';
-	return to;
-}
-
 void id_derive(char id[ID_TEXT], const char *cluster_id, const char *format, ...)
 {
 	struct text name = TEXT_NULL;
+	char d[DIGEST_TEXT];
 	va_list args;
+
+	text_add(&name, "%s/", cluster_id);
 	va_start(args, format);
 	text_vadd(&name, format, args);
 	va_end(args);
-
-	uint8_t d[SHA256_DIGEST_SIZE];
-	struct sha256_ctx context;
-	sha256_init(&context);
-	sha256_update(&context, strlen(cluster_id), (const uint8_t *)cluster_id);
-	sha256_update(&context, 1, (const uint8_t *)"/");
-	sha256_update(&context, name.length, (const uint8_t *)name.s);
-	sha256_digest(&context, sizeof d, d);
+	digest_of(d, name.s, name.length);
 	text_free(&name);
-	d[6] = (uint8_t)((d[6] & 0x0f) | 0x80);
-	d[8] = (uint8_t)((d[8] & 0x3f) | 0x80);
 
-	char *to = id;
-	for (int i = 0; i < 16; i += 2) {
-		if (i >= 4 && i <= 10)
-			*to++ = '-';
-		to = hex(to, d + i, 2);
-	}
+	/* The version takes the place of a digit, and the variant that of the upper half of another. */
+	const char variant = "89ab"[strtoul((char[]){d[16], '\0'}, NULL, 16) % 4];
+	snprintf(id, ID_TEXT, "%.8s-%.4s-8%.3s-%c%.3s-%.12s", d, d + 8, d + 13, variant, d + 17, d + 20);
 }
 
 bool id_valid(const char *s)
@@ -63,24 +46,15 @@ bool id_valid(const char *s)
 
 void id_as_md(char md[ID_TEXT], const char id[ID_TEXT])
 {
-	int digits = 0;
-	char *to = md;
-	for (const char *s = id; *s; s++) {
-		if (*s == '-')
-			continue;
-		if (digits && digits % 8 == 0)
-			*to++ = ':';
-		*to++ = *s;
-		digits++;
-	}
-	*to = '\0';
+	snprintf(md, ID_TEXT, "%.8s:%.4s%.4s:%.4s%.4s:%.8s", id, id + 9, id + 14, id + 19, id + 24, id + 28);
 }
 
 static void finish(struct sha256_ctx *context, char digest[DIGEST_TEXT])
 {
 	uint8_t d[SHA256_DIGEST_SIZE];
 	sha256_digest(context, sizeof d, d);
-	hex(digest, d, sizeof d);
+	base16_encode_update(digest, sizeof d, d);
+	digest[DIGEST_TEXT - 1] = '\0';
 }
 
 void digest_of(char digest[DIGEST_TEXT], const void *bytes, size_t length)
