@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/num.h"
 
+#include <arpa/inet.h>
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -101,25 +102,11 @@ char *age_format(double seconds, char buffer[AGE_TEXT])
 
 bool ipv4_parse(const char *s, uint32_t *address)
 {
-	uint32_t a = 0;
-	for (int part = 0; part < 4; part++) {
-		size_t n = strspn(s, "0123456789");
-		char digits[4];
-		uint64_t v;
-		if (n == 0 || n > 3)
-			return false;
-		memcpy(digits, s, n);
-		digits[n] = '\0';
-		if (!num_parse(digits, 0, 255, &v) || (n > 1 && digits[0] == '0'))
-			return false;
-		a = a << 8 | (uint32_t)v;
-		s += n;
-		if (part < 3 && *s++ != '.')
-			return false;
-	}
-	if (*s)
+	struct in_addr parsed;
+
+	if (inet_pton(AF_INET, s, &parsed) != 1)
 		return false;
-	*address = a;
+	*address = ntohl(parsed.s_addr);
 	return true;
 }
 
