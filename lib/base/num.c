@@ -9,10 +9,15 @@
 
 bool num_parse(const char *s, uint64_t min, uint64_t max, uint64_t *value)
 {
+	return num_parse_part(s, strlen(s), min, max, value);
+}
+
+bool num_parse_part(const char *s, size_t length, uint64_t min, uint64_t max, uint64_t *value)
+{
 	uint64_t v = 0;
-	if (!*s)
+	if (!length)
 		return false;
-	for (; *s; s++) {
+	for (; length; s++, length--) {
 		if (*s < '0' || *s > '9')
 			return false;
 		if (__builtin_mul_overflow(v, UINT64_C(10), &v) || __builtin_add_overflow(v, (uint64_t)(*s - '0'), &v))
@@ -39,14 +44,12 @@ static int unit_shift(const char *unit)
 
 bool size_parse(const char *s, uint64_t *bytes)
 {
-	char digits[24];
 	size_t n = strspn(s, "0123456789"), decimals = s[n] == '.' ? strspn(s + n + 1, "0123456789") : 0;
 	int shift = unit_shift(s + n + (decimals ? decimals + 1 : 0));
-	if (n >= sizeof digits || shift < 0 || decimals > 6 || (decimals && !shift))
+	if (n >= 24 || shift < 0 || decimals > 6 || (decimals && !shift))
 		return false;
-	snprintf(digits, sizeof digits, "%.*s", (int)n, s);
 	uint64_t whole, part = 0, scale = 1;
-	if (!num_parse(digits, 0, UINT64_MAX >> shift, &whole))
+	if (!num_parse_part(s, n, 0, UINT64_MAX >> shift, &whole))
 		return false;
 	for (size_t i = 1; i <= decimals; i++, scale *= 10)
 		part = part * 10 + (uint64_t)(s[n + i] - '0');

@@ -11,6 +11,9 @@
 /* Reads a decimal number. False: there is anything else than digits, or it is not within min and max. */
 bool num_parse(const char *s, uint64_t min, uint64_t max, uint64_t *value);
 
+/* The same for the first `length` characters of s. */
+bool num_parse_part(const char *s, size_t length, uint64_t min, uint64_t max, uint64_t *value);
+
 /* "4G", "1.5g", "512 MB", "4GiB", "1536" (bytes). The units K M G T are powers of 1024, however they are written. */
 bool size_parse(const char *s, uint64_t *bytes);
 

@@ -28,10 +28,8 @@ static bool take_server(struct destination *dest, const char *s, bool url)
 	dest->host = xstrndup(s, length);
 	s += length + (s[length] == ':');
 	length = url ? strcspn(s, "/") : 0;
-	char *digits = xstrndup(s, length);
 	uint64_t port = 0;
-	bool fine = !length || num_parse(digits, 1, 65535, &port);
-	free(digits);
+	bool fine = !length || num_parse_part(s, length, 1, 65535, &port);
 	dest->port = (unsigned)port;
 	dest->path = xstrdup(s + length);
 	return fine;

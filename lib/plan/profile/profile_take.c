@@ -112,36 +112,34 @@ void take_setting(struct profile_input *in, const char *value)
 /* --- numbers ---------------------------------------------------------------------------- */
 
 /* Returns false if it is no number within the key's limits; the field is null then. */
-static bool take_within(struct profile_input *in, const char *value)
+static bool take_within(struct profile_input *in, const char *value, size_t length)
 {
 	unsigned *field = begin(in);
 	uint64_t number = 0;
-	bool valid = num_parse(value, in->key->min, in->key->max, &number);
+	bool valid = num_parse_part(value, length, in->key->min, in->key->max, &number);
 	*field = (unsigned)number;
 	return valid;
 }
 
 void take_number(struct profile_input *in, const char *value)
 {
-	if (!take_within(in, value))
+	if (!take_within(in, value, strlen(value)))
 		flaw(in, "%s '%.60s' is not a number from %u to %u", in->key->name, value, (unsigned)in->key->min,
 		     (unsigned)in->key->max);
 }
 
 void take_auto(struct profile_input *in, const char *value)
 {
-	if (!take_within(in, value) && strcasecmp(value, "auto") != 0)
+	if (!take_within(in, value, strlen(value)) && strcasecmp(value, "auto") != 0)
 		flaw(in, "%s '%.60s' is not valid; use auto, or a number from %u to %u", in->key->name, value,
 		     (unsigned)in->key->min, (unsigned)in->key->max);
 }
 
 void take_percent(struct profile_input *in, const char *value)
 {
-	char *number = xstrndup(value, strlen(value) - ends_with(value, "%"));
-	if (!take_within(in, number))
+	if (!take_within(in, value, strlen(value) - ends_with(value, "%")))
 		flaw(in, "%s '%.60s' is not valid; use a percentage from %u%% to %u%%, such as %s", in->key->name,
 		     value, (unsigned)in->key->min, (unsigned)in->key->max, in->key->example);
-	free(number);
 }
 
 void take_size(struct profile_input *in, const char *value)

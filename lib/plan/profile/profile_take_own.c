@@ -32,10 +32,8 @@ void take_disk_count(struct profile_input *in, const char *value)
 	struct profile *profile = in->profile;
 	uint64_t least = 0, most = 0;
 	size_t dash = strcspn(value, "-");
-	char *first = xstrndup(value, dash);
-	const char *last = value[dash] ? value + dash + 1 : first;
-	bool valid = num_parse(first, 1, DISKS_MAX, &least) && num_parse(last, 1, DISKS_MAX, &most);
-	free(first);
+	const char *last = value[dash] ? value + dash + 1 : value;
+	bool valid = num_parse_part(value, dash, 1, DISKS_MAX, &least) && num_parse(last, 1, DISKS_MAX, &most);
 	profile->disk_count_line = in->line;
 	profile->disk_least = profile->disk_most = 0;
 	if (!valid) {

@@ -28,8 +28,7 @@ const char *region_flaw(const char *s)
 const char *time_flaw(const char *s)
 {
 	uint64_t hour, minute;
-	char first[3] = {s[0], s[0] ? s[1] : '\0', '\0'};
-	if (strlen(s) == 5 && s[2] == ':' && num_parse(first, 0, 23, &hour) && num_parse(s + 3, 0, 59, &minute))
+	if (strlen(s) == 5 && s[2] == ':' && num_parse_part(s, 2, 0, 23, &hour) && num_parse(s + 3, 0, 59, &minute))
 		return NULL;
 	return "is not a time of day; write one from 00:00 to 23:59";
 }

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The VLANs of guests. A name may have blanks, so that it can be that of a port group of VMware. */
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "base/text.h"
 #include "plan/profile/profile.h"
 #include "plan/profile/profile_values.h"
 
@@ -21,12 +19,9 @@ unsigned vlan_of_word(const char *s)
 unsigned guest_vlan_split(const char *s, const char **name)
 {
 	size_t length = strcspn(s, " \t");
-	char *digits = xstrndup(s, length);
 	uint64_t tag;
-	bool valid = num_parse(digits, 1, VLAN_MAX, &tag);
-	free(digits);
 	*name = s + length + strspn(s + length, " \t");
-	return valid ? (unsigned)tag : 0;
+	return num_parse_part(s, length, 1, VLAN_MAX, &tag) ? (unsigned)tag : 0;
 }
 
 const char *guest_vlan_flaw(const char *s)

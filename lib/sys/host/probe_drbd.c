@@ -134,16 +134,13 @@ static uint64_t parse_difference(const char *line)
 /* " 0: cs:..." begins a minor: its number, and *rest behind the blank. -1: some other line. */
 static long minor_of(const char *line, const char **rest)
 {
-	char digits[8];
 	uint64_t minor;
 	const char *s = line + strspn(line, " ");
 	size_t length = strspn(s, "0123456789");
-	if (length == 0 || length >= sizeof digits || s[length] != ':' || s[length + 1] != ' ')
+	if (length == 0 || length > 7 || s[length] != ':' || s[length + 1] != ' ')
 		return -1;
-	memcpy(digits, s, length);
-	digits[length] = '\0';
 	*rest = s + length + 2;
-	return num_parse(digits, 0, 1U << 20, &minor) ? (long)minor : -1;
+	return num_parse_part(s, length, 0, 1U << 20, &minor) ? (long)minor : -1;
 }
 
 int drbd_parse(const char *text, struct drbd_state *states, size_t count)

@@ -56,15 +56,10 @@ static const char *value_of(const char *line, const char *label)
 
 static unsigned leading_number(const char *s)
 {
-	char digits[10];
 	uint64_t value;
 	s += strspn(s, " \t");
 	size_t length = strspn(s, "0123456789");
-	if (length == 0 || length >= sizeof digits)
-		return 0;
-	memcpy(digits, s, length);
-	digits[length] = '\0';
-	return num_parse(digits, 0, UINT32_MAX, &value) ? (unsigned)value : 0;
+	return length < 10 && num_parse_part(s, length, 0, UINT32_MAX, &value) ? (unsigned)value : 0;
 }
 
 static void corosync_line(const char *line, bool *members, struct health_facts *facts)
