@@ -3,6 +3,7 @@
 #include "plan/node/files_parts.h"
 
 #include <assert.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,6 +26,17 @@ void file_add(const struct files_job *job, const char *path, mode_t mode, int se
 	file->content = text_take(text);
 }
 
+void file_add_text(const struct files_job *job, const char *path, mode_t mode, int secret, const char *format, ...)
+{
+	struct text text = TEXT_NULL;
+	va_list args;
+
+	va_start(args, format);
+	text_vadd(&text, format, args);
+	va_end(args);
+	file_add(job, path, mode, secret, &text);
+}
+
 const char *or_placeholder(const char *secret)
 {
 	return secret ? secret : SECRET_PLACEHOLDER;
@@ -32,10 +44,8 @@ const char *or_placeholder(const char *secret)
 
 void file_add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content)
 {
-	struct text text = TEXT_NULL;
 	content = or_placeholder(content);
-	text_add(&text, "%s%s", content, ends_with(content, "\n") ? "" : "\n");
-	file_add(job, path, mode, secret, &text);
+	file_add_text(job, path, mode, secret, "%s%s", content, ends_with(content, "\n") ? "" : "\n");
 }
 
 void file_add_link(const struct files_job *job, const char *path, const char *target)

@@ -40,7 +40,6 @@ char *files_backup_environment(const struct profile *profile, const struct secre
 
 void files_backup(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
 	if (!job->cluster->profile->backup_to)
 		return;
 	char *environment = files_backup_environment(job->cluster->profile, job->secrets);
@@ -48,6 +47,6 @@ void files_backup(const struct files_job *job)
 	secret_forget(environment);
 	if (job->cluster->profile->backup_cacert)
 		file_add_secret(job, BACKUP_CACERT, 0644, SECRET, job->secrets ? job->secrets->backup_cacert : NULL);
-	text_add(&text, "[Timer]\nOnCalendar=\nOnCalendar=*-*-* %s\n", job->cluster->profile->backup_at);
-	file_add(job, "/etc/systemd/system/ringlet-backup.timer.d/ringlet.conf", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/system/ringlet-backup.timer.d/ringlet.conf", 0644, SHOWN,
+		      "[Timer]\nOnCalendar=\nOnCalendar=*-*-* %s\n", job->cluster->profile->backup_at);
 }

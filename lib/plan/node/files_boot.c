@@ -60,13 +60,6 @@ static char *boot_words(const struct files_job *job)
 	return all;
 }
 
-static void disk_key(const struct files_job *job)
-{
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s", or_placeholder(job->secrets ? job->secrets->disk_key : NULL));
-	file_add(job, FILES_DISK_KEY, 0600, SECRET, &text);
-}
-
 /*
  * The paths are relative to the /boot file system. If somebody needs the previous kernel at the console, any key within
  * the first second brings a prompt, where "old" starts it.
@@ -157,5 +150,6 @@ void files_boot(const struct files_job *job)
 	extlinux_conf(job);
 	grub_cfg(job);
 	if (job->cluster->profile->encrypt)
-		disk_key(job);
+		file_add_text(job, FILES_DISK_KEY, 0600, SECRET, "%s",
+			      or_placeholder(job->secrets ? job->secrets->disk_key : NULL));
 }

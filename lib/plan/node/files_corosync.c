@@ -120,10 +120,9 @@ static void certificates(const struct files_job *job)
 {
 	const struct secrets *secrets = job->secrets;
 	bool known = secrets && secrets->quorum_ca;
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s%s", known ? secrets->quorum_private : SECRET_PLACEHOLDER "\n",
-		 known ? secrets->quorum_certificate : "");
-	file_add(job, "/etc/ringlet/quorum/cluster.pem", 0600, SECRET, &text);
+	file_add_text(job, "/etc/ringlet/quorum/cluster.pem", 0600, SECRET, "%s%s",
+		      known ? secrets->quorum_private : SECRET_PLACEHOLDER "\n",
+		      known ? secrets->quorum_certificate : "");
 	file_add_secret(job, "/etc/ringlet/quorum/ca.crt", 0644, SHOWN, known ? secrets->quorum_ca : NULL);
 }
 

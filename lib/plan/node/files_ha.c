@@ -3,7 +3,6 @@
 #include "plan/node/files_parts.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/read_file.h"
 #include "plan/cib/cib.h"
@@ -15,11 +14,9 @@
  */
 static void configuration(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
 	char *cib = cib_text(job->cluster);
-	text_add_bytes(&text, cib, strlen(cib));
+	file_add_text(job, "/etc/ringlet/cib.xml", 0644, SHOWN, "%s", cib);
 	free(cib);
-	file_add(job, "/etc/ringlet/cib.xml", 0644, SHOWN, &text);
 }
 
 /*
@@ -35,27 +32,26 @@ static void wants(const struct files_job *job, const char *folder, const char *u
 
 static void watchdog(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "# sbd(8) without disks: it resets the node when that hangs, or has lost Pacemaker or the majority.\n"
-		 "SBD_PACEMAKER=yes\n"
-		 "SBD_STARTMODE=always\n"
-		 "# A node that restarts while the others are still fencing it waits in\n"
-		 "# pacemaker.service.d/ringlet-wait.conf: no longer than it must, and with everything else running.\n"
-		 "SBD_DELAY_START=no\n"
-		 "SBD_WATCHDOG_DEV=/dev/watchdog\n"
-		 "SBD_WATCHDOG_TIMEOUT=%u\n"
-		 "# noflush: a volume that waits for fencing would block the flush, and the reset with it.\n"
-		 "SBD_TIMEOUT_ACTION=noflush,reboot\n"
-		 "SBD_MOVE_TO_ROOT_CGROUP=auto\n"
-		 "SBD_SYNC_RESOURCE_STARTUP=yes\n"
-		 "# -I: there are no disks to wait for, and the default of 3 s would be added to the watchdog's time.\n"
-		 "SBD_OPTS=\"-I 1\"\n"
-		 "# Pacemaker reads this file, too. If it wrote a log file, it would hang with a disk that stalls,\n"
-		 "# and SBD would reset the node. Its messages are in the journal.\n"
-		 "PCMK_logfile=none\n",
-		 job->cluster->profile->watchdog);
-	file_add(job, "/etc/default/sbd", 0644, SHOWN, &text);
+	file_add_text(
+		job, "/etc/default/sbd", 0644, SHOWN,
+		"# sbd(8) without disks: it resets the node when that hangs, or has lost Pacemaker or the majority.\n"
+		"SBD_PACEMAKER=yes\n"
+		"SBD_STARTMODE=always\n"
+		"# A node that restarts while the others are still fencing it waits in\n"
+		"# pacemaker.service.d/ringlet-wait.conf: no longer than it must, and with everything else running.\n"
+		"SBD_DELAY_START=no\n"
+		"SBD_WATCHDOG_DEV=/dev/watchdog\n"
+		"SBD_WATCHDOG_TIMEOUT=%u\n"
+		"# noflush: a volume that waits for fencing would block the flush, and the reset with it.\n"
+		"SBD_TIMEOUT_ACTION=noflush,reboot\n"
+		"SBD_MOVE_TO_ROOT_CGROUP=auto\n"
+		"SBD_SYNC_RESOURCE_STARTUP=yes\n"
+		"# -I: there are no disks to wait for, and the default of 3 s would be added to the watchdog's time.\n"
+		"SBD_OPTS=\"-I 1\"\n"
+		"# Pacemaker reads this file, too. If it wrote a log file, it would hang with a disk that stalls,\n"
+		"# and SBD would reset the node. Its messages are in the journal.\n"
+		"PCMK_logfile=none\n",
+		job->cluster->profile->watchdog);
 	wants(job, "corosync.service.requires", "sbd.service");
 	wants(job, "pacemaker.service.requires", "sbd.service");
 }
@@ -73,21 +69,20 @@ static void wait_for_own_fencing(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
 	unsigned seconds = (22 * profile->token + 9999) / 10000 + fencing_watchdog_seconds(job->cluster) + 2;
-	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "# Pacemaker starts only when the others have surely finished fencing this machine: they need 2.2\n"
-		 "# tokens to miss it, then stonith-watchdog-timeout. After an installation its time counts, too.\n"
-		 "# If all nodes boot together, nobody is fencing, and ringctl ends the wait.\n"
-		 "[Service]\n"
-		 "ExecStartPre=/bin/sh -c 'read -r up idle </proc/uptime; up=$${up%%%%.*}; \\\n"
-		 "	file=" INSTALLER_SECONDS "; if [ -e $$file ]; then \\\n"
-		 "	read -r more <$$file; rm $$file && sync $${file%%%%/*} && up=$$((up + more)); fi; \\\n"
-		 "	left=$$((up < %u ? %u - up : 0)); sleep $$left & \\\n"
-		 "	mkdir /run/ringlet-waited 2>/dev/null && [ $$left -gt 0 ] && \\\n"
-		 "	timeout $$left /usr/sbin/ringctl barrier && kill $$! || wait $$!'\n"
-		 "TimeoutStartSec=%us\n",
-		 seconds, seconds, seconds + 60);
-	file_add(job, "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf", 0644, SHOWN, &text);
+	file_add_text(
+		job, "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf", 0644, SHOWN,
+		"# Pacemaker starts only when the others have surely finished fencing this machine: they need 2.2\n"
+		"# tokens to miss it, then stonith-watchdog-timeout. After an installation its time counts, too.\n"
+		"# If all nodes boot together, nobody is fencing, and ringctl ends the wait.\n"
+		"[Service]\n"
+		"ExecStartPre=/bin/sh -c 'read -r up idle </proc/uptime; up=$${up%%%%.*}; \\\n"
+		"	file=" INSTALLER_SECONDS "; if [ -e $$file ]; then \\\n"
+		"	read -r more <$$file; rm $$file && sync $${file%%%%/*} && up=$$((up + more)); fi; \\\n"
+		"	left=$$((up < %u ? %u - up : 0)); sleep $$left & \\\n"
+		"	mkdir /run/ringlet-waited 2>/dev/null && [ $$left -gt 0 ] && \\\n"
+		"	timeout $$left /usr/sbin/ringctl barrier && kill $$! || wait $$!'\n"
+		"TimeoutStartSec=%us\n",
+		seconds, seconds, seconds + 60);
 }
 
 /*
@@ -97,11 +92,10 @@ static void wait_for_own_fencing(const struct files_job *job)
  */
 static void cluster_first(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "# Services go before guests and logins, which have 100 each.\n[Slice]\nCPUWeight=300\n");
-	file_add(job, "/etc/systemd/system/system.slice.d/ringlet.conf", 0644, SHOWN, &text);
-	text_add(&text, "# Pacemaker goes before the other services, which have 100.\n[Service]\nCPUWeight=500\n");
-	file_add(job, "/etc/systemd/system/pacemaker.service.d/ringlet-first.conf", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/system/system.slice.d/ringlet.conf", 0644, SHOWN,
+		      "# Services go before guests and logins, which have 100 each.\n[Slice]\nCPUWeight=300\n");
+	file_add_text(job, "/etc/systemd/system/pacemaker.service.d/ringlet-first.conf", 0644, SHOWN,
+		      "# Pacemaker goes before the other services, which have 100.\n[Service]\nCPUWeight=500\n");
 }
 
 /* Only those of the other nodes: a node does not fence itself, and does not need its own password. */

@@ -5,10 +5,9 @@
 void files_log(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	struct text text = TEXT_NULL;
 	if (!profile->log_to)
 		return;
-	text_add(&text, "# systemd-netlogd(8)\n[Network]\nAddress=%s:%u\n", ipv4_text(profile->log_to).s,
-		 (unsigned)profile->log_port);
-	file_add(job, "/etc/systemd/netlogd.conf.d/ringlet.conf", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/netlogd.conf.d/ringlet.conf", 0644, SHOWN,
+		      "# systemd-netlogd(8)\n[Network]\nAddress=%s:%u\n", ipv4_text(profile->log_to).s,
+		      (unsigned)profile->log_port);
 }

@@ -61,18 +61,16 @@ static void resolv_conf(const struct files_job *job)
  */
 static void loopback(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "[Match]\n"
-		 "Name=lo\n"
-		 "\n"
-		 "[Link]\n"
-		 "RequiredForOnline=no\n"
-		 "\n"
-		 "[Network]\n"
-		 "Address=%s/32\n",
-		 ipv4_text(job->node->ring).s);
-	file_add(job, "/etc/systemd/network/05-lo.network", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/network/05-lo.network", 0644, SHOWN,
+		      "[Match]\n"
+		      "Name=lo\n"
+		      "\n"
+		      "[Link]\n"
+		      "RequiredForOnline=no\n"
+		      "\n"
+		      "[Network]\n"
+		      "Address=%s/32\n",
+		      ipv4_text(job->node->ring).s);
 }
 
 /*
@@ -117,20 +115,18 @@ void bridge_mac(char mac[18], const struct cluster *cluster, const struct cluste
 static void bridge(const struct files_job *job)
 {
 	char mac[18];
-	struct text text = TEXT_NULL;
 	bridge_mac(mac, job->cluster, job->node);
-	text_add(&text,
-		 "[NetDev]\n"
-		 "Name=" LAN_BRIDGE "\n"
-		 "Kind=bridge\n"
-		 "MACAddress=%s\n"
-		 "\n"
-		 "[Bridge]\n"
-		 "STP=no\n"
-		 "ForwardDelaySec=0\n"
-		 "MulticastSnooping=no\n",
-		 mac);
-	file_add(job, "/etc/systemd/network/10-" LAN_BRIDGE ".netdev", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/network/10-" LAN_BRIDGE ".netdev", 0644, SHOWN,
+		      "[NetDev]\n"
+		      "Name=" LAN_BRIDGE "\n"
+		      "Kind=bridge\n"
+		      "MACAddress=%s\n"
+		      "\n"
+		      "[Bridge]\n"
+		      "STP=no\n"
+		      "ForwardDelaySec=0\n"
+		      "MulticastSnooping=no\n",
+		      mac);
 }
 
 /*
@@ -170,21 +166,20 @@ static void lan(const struct files_job *job)
  */
 static void lan_port(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "[Match]\n"
-			"Name=lan0\n"
-			"\n"
-			"[Link]\n"
-			"RequiredForOnline=no\n"
-			"\n"
-			"[Network]\n"
-			"Bridge=" LAN_BRIDGE "\n"
-			"LinkLocalAddressing=no\n"
-			"IPv6AcceptRA=no\n"
-			"LLDP=no\n"
-			"EmitLLDP=no\n"
-			"ConfigureWithoutCarrier=yes\n");
-	file_add(job, "/etc/systemd/network/10-lan0.network", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/network/10-lan0.network", 0644, SHOWN,
+		      "[Match]\n"
+		      "Name=lan0\n"
+		      "\n"
+		      "[Link]\n"
+		      "RequiredForOnline=no\n"
+		      "\n"
+		      "[Network]\n"
+		      "Bridge=" LAN_BRIDGE "\n"
+		      "LinkLocalAddressing=no\n"
+		      "IPv6AcceptRA=no\n"
+		      "LLDP=no\n"
+		      "EmitLLDP=no\n"
+		      "ConfigureWithoutCarrier=yes\n");
 }
 
 /*

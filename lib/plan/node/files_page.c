@@ -43,15 +43,8 @@ static void admins(const struct files_job *job)
 			 or_placeholder(admin.totp));
 	}
 	file_add(job, "/etc/ringlet/login/admins", 0600, SECRET, &text);
-	text_add(&text, "# Users who may not log in to the web interface.\n%s", profile->root_login ? "" : "root\n");
-	file_add(job, "/etc/ringlet/login/denied", 0644, SHOWN, &text);
-}
-
-static void idle_minutes(const struct files_job *job)
-{
-	struct text text = TEXT_NULL;
-	text_add(&text, "%u\n", job->cluster->profile->idle_minutes);
-	file_add(job, "/etc/ringlet/login/idle-minutes", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/ringlet/login/denied", 0644, SHOWN,
+		      "# Users who may not log in to the web interface.\n%s", profile->root_login ? "" : "root\n");
 }
 
 void files_page(const struct files_job *job)
@@ -63,7 +56,8 @@ void files_page(const struct files_job *job)
 	if (job->cluster->profile->admins.count)
 		admins(job);
 	if (job->cluster->profile->admins.count || job->cluster->profile->idle_minutes_line)
-		idle_minutes(job);
+		file_add_text(job, "/etc/ringlet/login/idle-minutes", 0644, SHOWN, "%u\n",
+			      job->cluster->profile->idle_minutes);
 	if (job->cluster->profile->certificate)
 		own_certificate(job);
 	if (!job->cluster->profile->root_password_hash)

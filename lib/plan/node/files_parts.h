@@ -19,6 +19,10 @@ enum { SHOWN, SECRET };
 
 /* The text is taken over and null afterwards. */
 void file_add(const struct files_job *job, const char *path, mode_t mode, int secret, struct text *text);
+/* A file whose text is given like to printf(). */
+void file_add_text(const struct files_job *job, const char *path, mode_t mode, int secret, const char *format, ...)
+	__attribute__((format(printf, 5, 6)));
+
 /* A part of the secrets, or NULL where they are not known. */
 void file_add_secret(const struct files_job *job, const char *path, mode_t mode, int secret, const char *content);
 void file_add_link(const struct files_job *job, const char *path, const char *target);

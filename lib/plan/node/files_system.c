@@ -28,48 +28,40 @@ static void machine_id(const struct files_job *job)
 /* A layout without Latin letters comes second, as in Debian's installer: "root" has to be typed first. */
 static void keyboard(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
 	const char *layout = job->cluster->profile->keyboard;
 	bool two = keyboard_lacks_latin(layout);
-	text_add(&text,
-		 "# keyboard(5)%s\n"
-		 "XKBMODEL=\"pc105\"\n"
-		 "XKBLAYOUT=\"%s%s\"\n"
-		 "XKBVARIANT=\"%s\"\n"
-		 "XKBOPTIONS=\"%s\"\n"
-		 "BACKSPACE=\"guess\"\n",
-		 two ? "; Alt+Shift switches between the two layouts" : "", two ? "us," : "", layout, two ? "," : "",
-		 two ? "grp:alt_shift_toggle,grp_led:scroll" : "");
-	file_add(job, "/etc/default/keyboard", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/default/keyboard", 0644, SHOWN,
+		      "# keyboard(5)%s\n"
+		      "XKBMODEL=\"pc105\"\n"
+		      "XKBLAYOUT=\"%s%s\"\n"
+		      "XKBVARIANT=\"%s\"\n"
+		      "XKBOPTIONS=\"%s\"\n"
+		      "BACKSPACE=\"guess\"\n",
+		      two ? "; Alt+Shift switches between the two layouts" : "", two ? "us," : "", layout,
+		      two ? "," : "", two ? "grp:alt_shift_toggle,grp_led:scroll" : "");
 }
 
 /* From this, `ringctl` and a later Ringlet derive the whole plan again. */
 static void own_plan(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	struct text text = TEXT_NULL;
-	text_add_bytes(&text, profile->text, strlen(profile->text));
 	const bool secret = profile->root_password_hash || profile_hooks(profile) || profile->alarm_heartbeat ||
 			    profile->ups_community_line || profile->ups_option.count;
-	file_add(job, "/etc/ringlet/profile.conf", 0600, secret ? SECRET : SHOWN, &text);
+	file_add_text(job, "/etc/ringlet/profile.conf", 0600, secret ? SECRET : SHOWN, "%s", profile->text);
 
 	char *ini = node_ini_text(job->cluster, job->node->number);
-	text_add_bytes(&text, ini, strlen(ini));
+	file_add_text(job, "/etc/ringlet/node.ini", 0644, SHOWN, "%s", ini);
 	free(ini);
-	file_add(job, "/etc/ringlet/node.ini", 0644, SHOWN, &text);
 }
 
 void files_system(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s\n", job->node->name);
-	file_add(job, "/etc/hostname", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/hostname", 0644, SHOWN, "%s\n", job->node->name);
 	machine_id(job);
 	keyboard(job);
 	/* intel_pstate and amd-pstate have no schedutil; their powersave follows the load, unlike that of others. */
-	text_add(&text, "%s\n",
-		 job->cluster->profile->governor == GOVERNOR_DYNAMIC ? "schedutil powersave" : "performance");
-	file_add(job, "/etc/ringlet/governor", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/ringlet/governor", 0644, SHOWN, "%s\n",
+		      job->cluster->profile->governor == GOVERNOR_DYNAMIC ? "schedutil powersave" : "performance");
 	own_plan(job);
 
 	/* People who know Proxmox look for guests here: it leads to the volume whose home this node is. */

@@ -61,9 +61,7 @@ static void chrony(const struct files_job *job)
 
 void files_time(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s\n", job->cluster->profile->timezone);
-	file_add(job, "/etc/timezone", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/timezone", 0644, SHOWN, "%s\n", job->cluster->profile->timezone);
 	file_add_link(job, "/etc/localtime", path_format("/usr/share/zoneinfo/%s", job->cluster->profile->timezone).s);
 	chrony(job);
 }

@@ -19,15 +19,14 @@
 static void card(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
-	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "# ups.conf(5)\n"
-		 "[" UPS_NAME "]\n"
-		 "\tdriver = snmp-ups\n"
-		 "\tport = %s\n"
-		 "\tcommunity = \"%s\"\n",
-		 ipv4_text(profile->ups_card).s, profile->ups_community);
-	file_add(job, "/etc/nut/ups.conf", 0640, SECRET, &text); /* nut-server.service gives it to NUT's group */
+	file_add_text(job, "/etc/nut/ups.conf", 0640, SECRET,
+		      "# ups.conf(5)\n"
+		      "[" UPS_NAME "]\n"
+		      "\tdriver = snmp-ups\n"
+		      "\tport = %s\n"
+		      "\tcommunity = \"%s\"\n",
+		      ipv4_text(profile->ups_card).s,
+		      profile->ups_community); /* nut-server.service gives it to NUT's group */
 }
 
 static int name_length(const char *option)
@@ -79,25 +78,21 @@ static void cable(const struct files_job *job)
 /* For a rehearsal: NUT plays a UPS that says what is in a file. */
 static void dummy(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "# ups.conf(5)\n[" UPS_NAME "]\n\tdriver = dummy-ups\n\tport = /etc/nut/ups.dev\n");
-	file_add(job, "/etc/nut/ups.conf", 0644, SHOWN, &text);
-	text_add(&text, "ups.status: OL\nbattery.charge: 100\n");
-	file_add(job, "/etc/nut/ups.dev", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/nut/ups.conf", 0644, SHOWN,
+		      "# ups.conf(5)\n[" UPS_NAME "]\n\tdriver = dummy-ups\n\tport = /etc/nut/ups.dev\n");
+	file_add_text(job, "/etc/nut/ups.dev", 0644, SHOWN, "ups.status: OL\nbattery.charge: 100\n");
 }
 
 /* It has no users: anybody who reaches it may read, and nobody may change anything. */
 static void server(const struct files_job *job)
 {
-	struct text text = TEXT_NULL;
-	text_add(&text, "# nut.conf(5); without this, Debian's upsd does not start\nMODE=netserver\n");
-	file_add(job, "/etc/nut/nut.conf", 0644, SHOWN, &text);
-	text_add(&text,
-		 "# upsd.conf(5)\n"
-		 "LISTEN 127.0.0.1 %d\n"
-		 "LISTEN %s %d\n",
-		 UPS_PORT, ipv4_text(job->node->ring).s, UPS_PORT);
-	file_add(job, "/etc/nut/upsd.conf", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/nut/nut.conf", 0644, SHOWN,
+		      "# nut.conf(5); without this, Debian's upsd does not start\nMODE=netserver\n");
+	file_add_text(job, "/etc/nut/upsd.conf", 0644, SHOWN,
+		      "# upsd.conf(5)\n"
+		      "LISTEN 127.0.0.1 %d\n"
+		      "LISTEN %s %d\n",
+		      UPS_PORT, ipv4_text(job->node->ring).s, UPS_PORT);
 }
 
 void files_ups(const struct files_job *job)

@@ -38,8 +38,8 @@ static void lan_bridge(const struct files_job *job)
 {
 	const struct cluster *cluster = job->cluster;
 	struct text text = TEXT_NULL;
-	text_add(&text, "[Bridge]\nVLANFiltering=yes\nDefaultPVID=%u\n", profile_lan_vlan(cluster->profile));
-	file_add(job, "/etc/systemd/network/10-" LAN_BRIDGE ".netdev.d/vlan.conf", 0644, SHOWN, &text);
+	file_add_text(job, "/etc/systemd/network/10-" LAN_BRIDGE ".netdev.d/vlan.conf", 0644, SHOWN,
+		      "[Bridge]\nVLANFiltering=yes\nDefaultPVID=%u\n", profile_lan_vlan(cluster->profile));
 
 	for (int i = 1; i < cluster->networks; i++)
 		text_add(&text, "%sVLAN=" LAN_BRIDGE ".%u\n%s", i == 1 ? "[Network]\n" : "", cluster->network[i].vlan,
@@ -51,29 +51,27 @@ static void lan_bridge(const struct files_job *job)
 	file_add(job, "/etc/systemd/network/10-lan0.network.d/vlan.conf", 0644, SHOWN, &text);
 }
 
-static void add_file(const struct files_job *job, unsigned vlan, const char *ending, struct text *text)
+static struct path path_of(unsigned vlan, const char *ending)
 {
-	file_add(job, path_format("/etc/systemd/network/20-vlan%u%s", vlan, ending).s, 0644, SHOWN, text);
+	return path_format("/etc/systemd/network/20-vlan%u%s", vlan, ending);
 }
 
 static void guest_vlan(const struct files_job *job, const struct cluster_network *network)
 {
 	unsigned vlan = network->vlan;
-	struct text text = TEXT_NULL;
-	text_add(&text,
-		 "[NetDev]\nName=%s\nKind=bridge\n\n"
-		 "[Bridge]\nSTP=no\nForwardDelaySec=0\nMulticastSnooping=no\n",
-		 network->bridge);
-	add_file(job, vlan, ".netdev", &text);
-	text_add(&text, "[Match]\nName=%s\n\n[Link]\nRequiredForOnline=no\nARP=no\n\n[Network]\n" SILENT,
-		 network->bridge);
-	add_file(job, vlan, ".network", &text);
-	text_add(&text, "[NetDev]\nName=" LAN_BRIDGE ".%u\nKind=vlan\n\n[VLAN]\nId=%u\n", vlan, vlan);
-	add_file(job, vlan, "-uplink.netdev", &text);
-	text_add(&text,
-		 "[Match]\nName=" LAN_BRIDGE ".%u\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nBridge=%s\n" SILENT,
-		 vlan, network->bridge);
-	add_file(job, vlan, "-uplink.network", &text);
+	file_add_text(job, path_of(vlan, ".netdev").s, 0644, SHOWN,
+		      "[NetDev]\nName=%s\nKind=bridge\n\n"
+		      "[Bridge]\nSTP=no\nForwardDelaySec=0\nMulticastSnooping=no\n",
+		      network->bridge);
+	file_add_text(job, path_of(vlan, ".network").s, 0644, SHOWN,
+		      "[Match]\nName=%s\n\n[Link]\nRequiredForOnline=no\nARP=no\n\n[Network]\n" SILENT,
+		      network->bridge);
+	file_add_text(job, path_of(vlan, "-uplink.netdev").s, 0644, SHOWN,
+		      "[NetDev]\nName=" LAN_BRIDGE ".%u\nKind=vlan\n\n[VLAN]\nId=%u\n", vlan, vlan);
+	file_add_text(job, path_of(vlan, "-uplink.network").s, 0644, SHOWN,
+		      "[Match]\nName=" LAN_BRIDGE
+		      ".%u\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nBridge=%s\n" SILENT,
+		      vlan, network->bridge);
 }
 
 void files_vlan(const struct files_job *job)
