@@ -54,14 +54,6 @@ static const char *name_of(const char *path)
 	return strrchr(path, '/') + 1;
 }
 
-/* A small file in sysfs outside of the folders of block devices; "" if there is none. */
-static void attribute(char value[64], const char *root, const char *format, const char *a, const char *b)
-{
-	char *below = xasprintf(format, a, b);
-	read_line_into(value, 64, "%s%s", root, below);
-	free(below);
-}
-
 /* ---- the last leg, by the kind of bus ---- */
 
 /* The number of the port on its controller. A second disk on one port (IDE, port multiplier) gets a number, too.
@@ -69,7 +61,7 @@ static void attribute(char value[64], const char *root, const char *format, cons
 static void add_ata(struct text *text, const char *root, const char *ata, const unsigned address[4])
 {
 	char port[64];
-	attribute(port, root, "%s/ata_port/%s/port_no", ata, name_of(ata));
+	read_line_into(port, sizeof port, "%s%s/ata_port/%s/port_no", root, ata, name_of(ata));
 	text_add(text, "-ata-%s", *port ? port : name_of(ata) + strlen("ata"));
 	unsigned second = address[1] ? address[1] : address[2];
 	if (second)
@@ -80,11 +72,12 @@ static void add_ata(struct text *text, const char *root, const char *ata, const 
 static void add_sas(struct text *text, const char *root, const char *end, unsigned lun)
 {
 	char phy[64], address[64], expander_address[64] = "";
-	attribute(phy, root, "%s/sas_device/%s/phy_identifier", end, name_of(end));
-	attribute(address, root, "%s/sas_device/%s/sas_address", end, name_of(end));
+	read_line_into(phy, sizeof phy, "%s%s/sas_device/%s/phy_identifier", root, end, name_of(end));
+	read_line_into(address, sizeof address, "%s%s/sas_device/%s/sas_address", root, end, name_of(end));
 	char *expander = last(end, NULL, "expander-");
 	if (expander)
-		attribute(expander_address, root, "%s/sas_device/%s/sas_address", expander, name_of(expander));
+		read_line_into(expander_address, sizeof expander_address, "%s%s/sas_device/%s/sas_address", root,
+			       expander, name_of(expander));
 	if (*phy && expander)
 		text_add(text, "-sas-exp%s-phy%s-lun-%u", expander_address, phy, lun);
 	else if (*phy)

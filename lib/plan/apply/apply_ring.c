@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/read_file.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
@@ -85,10 +86,7 @@ const struct cluster *apply_ring_old(const struct apply_nodes *nodes, int node)
 
 const struct file *apply_ring_resource(const struct file_list *files, const struct cluster_volume *volume)
 {
-	char *path = xasprintf(FILES_RESOURCE, volume->name);
-	const struct file *file = file_find(files, path);
-	free(path);
-	return file;
+	return file_find(files, path_format(FILES_RESOURCE, volume->name).s);
 }
 
 static bool switches(const struct apply_nodes *nodes)

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/read_file.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cib/cib.h"
 #include "plan/cib/cib_move.h"
@@ -35,11 +36,9 @@ static struct json_object *on_node(const struct change *c, int node)
 
 static void retire(struct json_object *manifest, const struct cluster_volume *volume)
 {
-	char *path = xasprintf(FILES_RESOURCE, volume->name);
-	manifest_remove(manifest, path);
+	manifest_remove(manifest, path_format(FILES_RESOURCE, volume->name).s);
 	json_put_bool(manifest_run(manifest, "umount " VOLUME_FOLDER, volume->name), "may_fail", true);
 	manifest_run(manifest, "drbdsetup down %s", volume->name);
-	free(path);
 }
 
 /* Both programs refuse an array that DRBD has attached. unless: a path, or NULL. */
@@ -263,13 +262,12 @@ static void finish(struct change *c)
 	expect(on_node(c, ring->moved->home), "dstate", ring->moved, "UpToDate/UpToDate");
 	if (ring->grows) {
 		struct json_object *keeper = on_node(c, ring->keeper->number);
-		char *path = xasprintf(FILES_RESOURCE, ring->newest->name), *whole = cib_text(ring->large);
-		erase(c, keeper, MINOR_COPY, path);
+		char *whole = cib_text(ring->large);
+		erase(c, keeper, MINOR_COPY, path_format(FILES_RESOURCE, ring->newest->name).s);
 		put_resource(c, keeper, ring->keeper->number, ring->newest);
 		json_put_bool(manifest_run(keeper, "drbdadm adjust %s", ring->newest->name), "may_fail", true);
 		tell(c, cib_text_with(ring->large, c->staying), whole);
 		free(whole);
-		free(path);
 	}
 	for (int node = c->staying; node >= 1; node--)
 		manifest_remove(on_node(c, node), FILES_RING);
@@ -281,15 +279,13 @@ static void expect_newborn(const struct change *c)
 	const char *volume = c->ring->newest->name;
 	struct json_object *manifest = apply_step(c->job, APPLY_STEP_CHECK, c->ring->last->number, NULL)->manifest;
 	struct json_object *act = manifest_run(manifest, "drbdadm get-gi %s", volume);
-	char *path = xasprintf(FILES_RESOURCE, volume),
-	     *why = xasprintf("has an old %s from an earlier time in this cluster. Install it again, with 'existing = "
+	char *why = xasprintf("has an old %s from an earlier time in this cluster. Install it again, with 'existing = "
 			      "erase'",
 			      volume);
-	json_put_string(act, "if", path);
+	json_put_string(act, "if", path_format(FILES_RESOURCE, volume).s);
 	json_put_string(act, "has", "0000000000000004:");
 	json_put_string(act, "else", why);
 	free(why);
-	free(path);
 }
 
 static void add_checks(struct change *c)

@@ -25,9 +25,8 @@ static void configuration(const struct files_job *job)
  */
 static void wants(const struct files_job *job, const char *folder, const char *unit)
 {
-	char *target = xasprintf("/usr/lib/systemd/system/%s", unit);
-	file_add_link(job, path_format("/etc/systemd/system/%s/%s", folder, unit).s, target);
-	free(target);
+	file_add_link(job, path_format("/etc/systemd/system/%s/%s", folder, unit).s,
+		      path_format("/usr/lib/systemd/system/%s", unit).s);
 }
 
 static void watchdog(const struct files_job *job)
@@ -105,9 +104,8 @@ static void ipmi_passwords(const struct files_job *job)
 		const struct cluster_node *node = &job->cluster->node[i];
 		if (node == job->node || !(cluster_fencing(job->cluster, node->number) & FENCING_IPMI))
 			continue;
-		char *path = xasprintf(IPMI_PASSWORD_FILE, node->name);
-		file_add_secret(job, path, 0600, SECRET, job->secrets ? job->secrets->node[i].ipmi_password : NULL);
-		free(path);
+		file_add_secret(job, path_format(IPMI_PASSWORD_FILE, node->name).s, 0600, SECRET,
+				job->secrets ? job->secrets->node[i].ipmi_password : NULL);
 	}
 }
 

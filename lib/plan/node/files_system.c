@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/read_file.h"
 #include "plan/disk/node_ids.h"
 #include "plan/node/node_ini.h"
 #include "plan/profile/profile_values.h"
@@ -65,9 +66,7 @@ void files_system(const struct files_job *job)
 	own_plan(job);
 
 	/* People who know Proxmox look for guests here: it leads to the volume whose home this node is. */
-	char *own = xasprintf(VOLUME_FOLDER, job->cluster->volume[job->node->own - 1].name);
-	file_add_link(job, "/var/lib/vz", own);
-	free(own);
+	file_add_link(job, "/var/lib/vz", path_format(VOLUME_FOLDER, job->cluster->volume[job->node->own - 1].name).s);
 }
 
 char *shadow_with_root_hash(const char *old, const char *hash)

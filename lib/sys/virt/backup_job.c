@@ -86,22 +86,22 @@ static int thaw(struct hypervisor *h)
 /* A guest that is saved, or on its way to another node, keeps its mark until it can be asked. */
 int backup_job_thaw(const char *root, const char *volume, const char *guest, struct report *report)
 {
-	char *mark = xasprintf("%s" BACKUP_SCRATCH "/%s/" BACKUP_FROZEN, root, volume, guest), *was = NULL;
+	const struct path mark = path_format("%s" BACKUP_SCRATCH "/%s/" BACKUP_FROZEN, root, volume, guest);
+	char *was = NULL;
 	int result = HYPERVISOR_ABSENT;
-	if (access(mark, F_OK) == 0 && guest_process(root, guest, NULL))
+	if (access(mark.s, F_OK) == 0 && guest_process(root, guest, NULL))
 		result = hypervisor_do(guest, HYPERVISOR_SECONDS, thaw, NULL, &was, NULL);
 	bool later = result == HYPERVISOR_ABSENT &&
 		     (path_exists("%s" GUESTS_FOLDER "/%s/" GUEST_AWAY, root, volume, guest) ||
 		      path_exists("%s" GUESTS_FOLDER "/%s/%s.state", root, volume, guest, guest));
 	if (result == 0 || result == HYPERVISOR_ABSENT) {
 		if (!later)
-			unlink(mark);
+			unlink(mark.s);
 		result = was && *was ? 0 : 1;
 	} else {
 		result = report_error(report, guest, "may still be frozen: its guest agent does not confirm the thaw");
 	}
 	free(was);
-	free(mark);
 	return result;
 }
 
@@ -266,25 +266,20 @@ static int unplug(struct hypervisor *h)
 
 int backup_job_lock_attached(const char *volume, const char *guest)
 {
-	char *name = xasprintf(ATTACHED, guest);
-	const int lock = backup_job_lock(volume, name);
-	free(name);
-	return lock;
+	return backup_job_lock(volume, path_format(ATTACHED, guest).s);
 }
 
 /* Their server ends first, or QEMU would wait for a read from a repository that hangs. */
 int backup_job_detach(const char *root, const char *volume, const char *guest, struct report *report)
 {
-	char *name = xasprintf(ATTACHED, guest), *mark = xasprintf("%s" BACKUP_ATTACHED, root, volume, guest);
-	int lock = open_lock(root, volume, name, report), result = 0;
+	const struct path mark = path_format("%s" BACKUP_ATTACHED, root, volume, guest);
+	int lock = open_lock(root, volume, path_format(ATTACHED, guest).s, report), result = 0;
 	if (lock >= 0 && !evict(lock, SIGTERM))
 		report_warning(report, guest, "the server of its attached disks does not end");
-	if (access(mark, F_OK) == 0 && guest_process(root, guest, NULL))
+	if (access(mark.s, F_OK) == 0 && guest_process(root, guest, NULL))
 		result = hypervisor_do(guest, HYPERVISOR_SECONDS, unplug, NULL, NULL, report) == 0 ? 0 : -1;
 	if (result == 0)
-		unlink(mark);
-	free(mark);
-	free(name);
+		unlink(mark.s);
 	return lock < 0 ? -1 : result;
 }
 

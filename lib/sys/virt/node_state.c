@@ -201,7 +201,7 @@ static void tell_stop(struct text *text, const char *folder)
 
 static void tell_guest(struct text *text, const char *root, int minor, const char *volume, const char *name)
 {
-	char *guests = xasprintf(GUESTS_FOLDER, volume), *folder = xasprintf("%s%s/%s", root, guests, name);
+	char *folder = xasprintf("%s" GUESTS_FOLDER "/%s", root, volume, name);
 	const char *why;
 	if (path_exists("%s/" GUEST_DOMAIN, folder)) {
 		bool away = path_exists("%s/" GUEST_AWAY, folder), running = away || guest_process(root, name, NULL);
@@ -217,7 +217,6 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 		tell_stop(text, folder);
 		text_add(text, "\n");
 	}
-	free(guests);
 	free(folder);
 }
 
