@@ -6,12 +6,21 @@
 #include "plan/cib/cib.h"
 
 #include <stdarg.h>
+#include <stdio.h>
 
 #include "plan/cib/cib_parts.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 
 /* --- pieces ------------------------------------------------------------------------------ */
+
+struct ha_name ha_name(const char *format, const char *subject)
+{
+	struct ha_name name;
+
+	snprintf(name.s, sizeof name.s, format, subject);
+	return name;
+}
 
 void cib_nvpair(struct text *xml, int blanks, const char *id, const char *name, const char *format, ...)
 {

@@ -7,8 +7,6 @@
 #include "plan/cib/cib.h"
 #include "plan/cib/cib_parts.h"
 
-#include <stdlib.h>
-
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 
@@ -79,44 +77,43 @@ static bool has_ipmi(const struct cluster *cluster, int node)
 static void add_ipmi(struct text *xml, const struct cluster *cluster, const struct cluster_node *node)
 {
 	const struct profile_node *said = &cluster->profile->nodes[node->number - 1];
-	char *id = xasprintf(HA_IPMI, node->name);
+	const struct ha_name id = ha_name(HA_IPMI, node->name);
 	text_add(xml,
 		 "      <primitive id=\"%s\" class=\"stonith\" type=\"fence_ipmilan\">\n"
 		 "        <instance_attributes id=\"%s-parameters\">\n",
-		 id, id);
-	cib_nvpair(xml, 10, id, "ip", "%s", ipv4_text(said->ipmi).s);
+		 id.s, id.s);
+	cib_nvpair(xml, 10, id.s, "ip", "%s", ipv4_text(said->ipmi).s);
 	if (said->ipmi_port)
-		cib_nvpair(xml, 10, id, "ipport", "%u", said->ipmi_port);
-	cib_nvpair(xml, 10, id, "username", "%s", said->ipmi_user);
-	cib_nvpair(xml, 10, id, "password_script", "cat " IPMI_PASSWORD_FILE, node->name);
-	cib_nvpair(xml, 10, id, "lanplus", "1");
+		cib_nvpair(xml, 10, id.s, "ipport", "%u", said->ipmi_port);
+	cib_nvpair(xml, 10, id.s, "username", "%s", said->ipmi_user);
+	cib_nvpair(xml, 10, id.s, "password_script", "cat " IPMI_PASSWORD_FILE, node->name);
+	cib_nvpair(xml, 10, id.s, "lanplus", "1");
 	if (said->ipmi_cipher)
-		cib_nvpair(xml, 10, id, "cipher", "%u", said->ipmi_cipher);
+		cib_nvpair(xml, 10, id.s, "cipher", "%u", said->ipmi_cipher);
 	/* Enough to switch a machine off and on, so the profile may name a user with no more rights than that. */
-	cib_nvpair(xml, 10, id, "privlvl", "operator");
+	cib_nvpair(xml, 10, id.s, "privlvl", "operator");
 	/*
 	 * By default the agent, when Pacemaker calls it, waits for ever for a machine that does not come on again, and
 	 * fencing fails.
 	 */
-	cib_nvpair(xml, 10, id, "disable_timeout", "false");
-	cib_nvpair(xml, 10, id, "power_timeout", "%d", IPMI_POWER_SECONDS);
-	cib_nvpair(xml, 10, id, "pcmk_host_list", "%s", node->name);
-	cib_nvpair(xml, 10, id, "pcmk_host_check", "static-list");
-	cib_nvpair(xml, 10, id, "pcmk_reboot_timeout", "%ds", IPMI_SECONDS);
-	cib_nvpair(xml, 10, id, "pcmk_reboot_retries", "1");
+	cib_nvpair(xml, 10, id.s, "disable_timeout", "false");
+	cib_nvpair(xml, 10, id.s, "power_timeout", "%d", IPMI_POWER_SECONDS);
+	cib_nvpair(xml, 10, id.s, "pcmk_host_list", "%s", node->name);
+	cib_nvpair(xml, 10, id.s, "pcmk_host_check", "static-list");
+	cib_nvpair(xml, 10, id.s, "pcmk_reboot_timeout", "%ds", IPMI_SECONDS);
+	cib_nvpair(xml, 10, id.s, "pcmk_reboot_retries", "1");
 	/*
 	 * With the node's name, though this device fences no other node: for a plain number Pacemaker 3.0.0 logs each
 	 * time that a mapping is empty.
 	 */
 	if (cib_fencing_delay(cluster) && node->number == 1)
-		cib_nvpair(xml, 10, id, "pcmk_delay_base", "%s:%us", node->name, cib_fencing_delay(cluster));
+		cib_nvpair(xml, 10, id.s, "pcmk_delay_base", "%s:%us", node->name, cib_fencing_delay(cluster));
 	text_add(xml, "        </instance_attributes>\n        <operations>\n");
 	const struct cib_op ops[] = {
 		{"start", NULL, 0, 60}, {"stop", NULL, 0, 60}, {"monitor", NULL, IPMI_LOOK_SECONDS, 60}};
 	for (size_t i = 0; i < sizeof ops / sizeof *ops; i++)
-		cib_op(xml, 10, id, &ops[i]);
+		cib_op(xml, 10, id.s, &ops[i]);
 	text_add(xml, "        </operations>\n      </primitive>\n");
-	free(id);
 }
 
 void cib_fencing_resources(struct text *xml, const struct cluster *cluster)

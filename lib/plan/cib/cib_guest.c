@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/cib/cib_guest.h"
 
-#include <stdlib.h>
-
 #include "plan/cib/cib_parts.h"
 #include "plan/cib/ha_names.h"
 
@@ -15,30 +13,29 @@
 
 void cib_guest_resource(struct text *xml, const char *name, const char *volume)
 {
-	char *id = xasprintf(HA_GUEST, name);
+	const struct ha_name id = ha_name(HA_GUEST, name);
 	text_add(xml,
 		 "      <primitive id=\"%s\" class=\"ocf\" provider=\"ringlet\" type=\"guest\">\n"
 		 "        <instance_attributes id=\"%s-parameters\">\n",
-		 id, id);
-	cib_nvpair(xml, 10, id, "name", "%s", name);
-	cib_nvpair(xml, 10, id, "volume", "%s", volume);
+		 id.s, id.s);
+	cib_nvpair(xml, 10, id.s, "name", "%s", name);
+	cib_nvpair(xml, 10, id.s, "volume", "%s", volume);
 	text_add(xml, "        </instance_attributes>\n        <operations>\n");
-	cib_op(xml, 10, id, &(struct cib_op){.name = "start", .timeout = MEMORY_SECONDS});
-	cib_op(xml, 10, id, &(struct cib_op){.name = "stop", .timeout = MEMORY_SECONDS});
-	cib_op(xml, 10, id, &(struct cib_op){.name = "monitor", .interval = LOOK_SECONDS, .timeout = ANSWER_SECONDS});
+	cib_op(xml, 10, id.s, &(struct cib_op){.name = "start", .timeout = MEMORY_SECONDS});
+	cib_op(xml, 10, id.s, &(struct cib_op){.name = "stop", .timeout = MEMORY_SECONDS});
+	cib_op(xml, 10, id.s, &(struct cib_op){.name = "monitor", .interval = LOOK_SECONDS, .timeout = ANSWER_SECONDS});
 	text_add(xml, "        </operations>\n      </primitive>\n");
-	free(id);
 }
 
 void cib_guest_constraints(struct text *xml, const char *name, const char *volume, bool autostart)
 {
-	char *fs = xasprintf(HA_FS, volume);
+	const struct ha_name fs = ha_name(HA_FS, volume);
 	text_add(xml,
 		 "      <rsc_colocation id=\"" CIB_GUEST_WITH "\" rsc=\"" HA_GUEST
 		 "\" with-rsc=\"%s\" score=\"INFINITY\""
 		 " influence=\"false\"/>\n"
 		 "      <rsc_order id=\"" CIB_GUEST_AFTER "\" first=\"%s\" then=\"" HA_GUEST "\"/>\n",
-		 name, name, fs, name, fs, name);
+		 name, name, fs.s, name, fs.s, name);
 	if (!autostart)
 		text_add(xml,
 			 "      <rsc_location id=\"" CIB_GUEST_RUN "\" rsc=\"" HA_GUEST "\">\n"
@@ -50,5 +47,4 @@ void cib_guest_constraints(struct text *xml, const char *name, const char *volum
 			 "        </rule>\n"
 			 "      </rsc_location>\n",
 			 name, name, name, name, name, name, name);
-	free(fs);
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/cib/cib_move.h"
 
-#include <stdlib.h>
-
 #include "plan/cib/ha_names.h"
 
 /*
@@ -18,16 +16,14 @@ void cib_home(struct text *xml, const char *volume, const char *node, time_t now
 	struct tm tm;
 	now += HA_HOME_SECONDS;
 	strftime(end, sizeof end, "%Y-%m-%d %H:%M:%SZ", gmtime_r(&now, &tm));
-	char *id = xasprintf(HA_HOME, volume), *clone = xasprintf(HA_CLONE, volume);
+	const struct ha_name id = ha_name(HA_HOME, volume), clone = ha_name(HA_CLONE, volume);
 	text_add(xml,
 		 "<rsc_location id=\"%s\" rsc=\"%s\">"
 		 "<rule id=\"%s-rule\" role=\"Promoted\" score=\"" ELSEWHERE_SCORE "\" boolean-op=\"and\">"
 		 "<expression id=\"%s-node\" attribute=\"#uname\" operation=\"ne\" value=\"%s\"/>"
 		 "<date_expression id=\"%s-end\" operation=\"lt\" end=\"%s\"/>"
 		 "</rule></rsc_location>\n",
-		 id, clone, id, id, node, id, end);
-	free(clone);
-	free(id);
+		 id.s, clone.s, id.s, id.s, node, id.s, end);
 }
 
 /* The ids are those that crm_attribute would give, so it can find and replace these values. */
@@ -41,10 +37,9 @@ static void say(struct text *xml, const char *attribute, const struct cluster_no
 
 void cib_allow(struct text *xml, const char *volume, const struct cluster_node *node, const struct cluster_node *other)
 {
-	char *attribute = xasprintf(HA_ATTR_ALLOW, volume);
+	const struct ha_name attribute = ha_name(HA_ATTR_ALLOW, volume);
 	text_add(xml, "<configuration><nodes>");
-	say(xml, attribute, node, 1);
-	say(xml, attribute, other, 0);
+	say(xml, attribute.s, node, 1);
+	say(xml, attribute.s, other, 0);
 	text_add(xml, "</nodes></configuration>\n");
-	free(attribute);
 }

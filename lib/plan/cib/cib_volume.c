@@ -3,8 +3,6 @@
  */
 #include "plan/cib/cib_parts.h"
 
-#include <stdlib.h>
-
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 
@@ -28,46 +26,39 @@
 #define NO_LAN_SCORE "-1000"
 
 struct names {
-	char *drbd, *clone, *fs;
+	struct ha_name drbd, clone, fs;
 	const char *volume, *home, *standby;
 };
 
 static struct names names_of(const struct cluster *cluster, const struct cluster_volume *volume)
 {
 	return (struct names){
-		.drbd = xasprintf(HA_DRBD, volume->name),
-		.clone = xasprintf(HA_CLONE, volume->name),
-		.fs = xasprintf(HA_FS, volume->name),
+		.drbd = ha_name(HA_DRBD, volume->name),
+		.clone = ha_name(HA_CLONE, volume->name),
+		.fs = ha_name(HA_FS, volume->name),
 		.volume = volume->name,
 		.home = cluster->node[volume->home - 1].name,
 		.standby = cluster->node[volume->standby - 1].name,
 	};
 }
 
-static void names_free(struct names *names)
-{
-	free(names->drbd);
-	free(names->clone);
-	free(names->fs);
-}
-
 /* --- resources --------------------------------------------------------------------------- */
 
 static void add_drbd(struct text *xml, const struct names *n, unsigned look)
 {
-	text_add(xml, "      <clone id=\"%s\">\n        <meta_attributes id=\"%s-meta\">\n", n->clone, n->clone);
+	text_add(xml, "      <clone id=\"%s\">\n        <meta_attributes id=\"%s-meta\">\n", n->clone.s, n->clone.s);
 	static const char *const meta[][2] = {
 		{"promotable", "true"},	 {"promoted-max", "1"}, {"promoted-node-max", "1"}, {"clone-max", "2"},
 		{"clone-node-max", "1"}, {"notify", "true"},	{"interleave", "true"}};
 	for (size_t i = 0; i < sizeof meta / sizeof *meta; i++)
-		cib_nvpair(xml, 10, n->clone, meta[i][0], "%s", meta[i][1]);
+		cib_nvpair(xml, 10, n->clone.s, meta[i][0], "%s", meta[i][1]);
 	text_add(xml,
 		 "        </meta_attributes>\n"
 		 "        <primitive id=\"%s\" class=\"ocf\" provider=\"linbit\" type=\"drbd\">\n"
 		 "          <instance_attributes id=\"%s-parameters\">\n",
-		 n->drbd, n->drbd);
-	cib_nvpair(xml, 12, n->drbd, "drbd_resource", "%s", n->volume);
-	cib_nvpair(xml, 12, n->drbd, "adjust_master_score", "%d %d %d %d", HA_SCORE_CONSISTENT, HA_SCORE_REMOTE,
+		 n->drbd.s, n->drbd.s);
+	cib_nvpair(xml, 12, n->drbd.s, "drbd_resource", "%s", n->volume);
+	cib_nvpair(xml, 12, n->drbd.s, "adjust_master_score", "%d %d %d %d", HA_SCORE_CONSISTENT, HA_SCORE_REMOTE,
 		   HA_SCORE_ALONE, HA_SCORE_WHOLE);
 	text_add(xml, "          </instance_attributes>\n          <operations>\n");
 	/* DRBD asks up to four times whether a half may go on alone, and each answer may take 15 s and two tokens. */
@@ -80,7 +71,7 @@ static void add_drbd(struct text *xml, const struct names *n, unsigned look)
 				     {"monitor", "Promoted", look, cib_answer_seconds(look)},
 				     {"monitor", "Unpromoted", look + 1, cib_answer_seconds(look)}};
 	for (size_t i = 0; i < sizeof ops / sizeof *ops; i++)
-		cib_op(xml, 12, n->drbd, &ops[i]);
+		cib_op(xml, 12, n->drbd.s, &ops[i]);
 	text_add(xml, "          </operations>\n        </primitive>\n      </clone>\n");
 }
 
@@ -90,19 +81,19 @@ static void add_fs(struct text *xml, const struct names *n, const struct cluster
 	text_add(xml,
 		 "      <primitive id=\"%s\" class=\"ocf\" provider=\"ringlet\" type=\"filesystem\">\n"
 		 "        <instance_attributes id=\"%s-parameters\">\n",
-		 n->fs, n->fs);
-	cib_nvpair(xml, 10, n->fs, "volume", "%s", n->volume);
-	text_add(xml, "        </instance_attributes>\n        <meta_attributes id=\"%s-meta\">\n", n->fs);
-	cib_nvpair(xml, 10, n->fs, "resource-stickiness", STAY_SCORE);
+		 n->fs.s, n->fs.s);
+	cib_nvpair(xml, 10, n->fs.s, "volume", "%s", n->volume);
+	text_add(xml, "        </instance_attributes>\n        <meta_attributes id=\"%s-meta\">\n", n->fs.s);
+	cib_nvpair(xml, 10, n->fs.s, "resource-stickiness", STAY_SCORE);
 	/* Of two nodes that lose each other, the one with more volumes in use goes on (cib_fencing_delay). */
 	if (cib_fencing_delay(cluster))
-		cib_nvpair(xml, 10, n->fs, "priority", "1");
+		cib_nvpair(xml, 10, n->fs.s, "priority", "1");
 	text_add(xml, "        </meta_attributes>\n        <operations>\n");
 	/* Its stop first waits for guests that shut down or save their memory. The agent limits the unmount itself. */
 	const struct cib_op ops[] = {
 		{"start", NULL, 0, 120}, {"stop", NULL, 0, 3600}, {"monitor", NULL, look, cib_answer_seconds(look)}};
 	for (size_t i = 0; i < sizeof ops / sizeof *ops; i++)
-		cib_op(xml, 10, n->fs, &ops[i]);
+		cib_op(xml, 10, n->fs.s, &ops[i]);
 	text_add(xml, "        </operations>\n      </primitive>\n");
 }
 
@@ -111,7 +102,6 @@ void cib_volume_resources(struct text *xml, const struct cluster *cluster, const
 	struct names n = names_of(cluster, volume);
 	add_drbd(xml, &n, cib_look_seconds(cluster));
 	add_fs(xml, &n, cluster);
-	names_free(&n);
 }
 
 /* --- constraints ------------------------------------------------------------------------- */
@@ -132,7 +122,7 @@ static void rule_begin(struct text *xml, const struct names *n, const char *what
 	text_add(xml,
 		 "      <rsc_location id=\"%s-%s\" rsc=\"%s\">\n"
 		 "        <rule id=\"%s-%s-rule\" role=\"Promoted\" score=\"%s\" boolean-op=\"%s\">\n",
-		 n->volume, what, n->clone, n->volume, what, score, op);
+		 n->volume, what, n->clone.s, n->volume, what, score, op);
 }
 
 static void rule_end(struct text *xml)
@@ -167,14 +157,12 @@ static void add_rules(struct text *xml, const struct names *n)
 /* Unlike the rules above, this stops the replica itself. */
 static void add_restart(struct text *xml, const struct names *n)
 {
-	char *restart = xasprintf(HA_ATTR_RESTART, n->volume);
 	text_add(xml,
 		 "      <rsc_location id=\"%s-restarts\" rsc=\"%s\">\n"
 		 "        <rule id=\"%s-restarts-rule\" score=\"-INFINITY\">\n",
-		 n->volume, n->clone, n->volume);
-	expression(xml, n, "restarts-node", restart, "eq", "1");
+		 n->volume, n->clone.s, n->volume);
+	expression(xml, n, "restarts-node", ha_name(HA_ATTR_RESTART, n->volume).s, "eq", "1");
 	rule_end(xml);
-	free(restart);
 }
 
 /*
@@ -183,28 +171,27 @@ static void add_restart(struct text *xml, const struct names *n)
  */
 static void add_permission(struct text *xml, const struct names *n)
 {
-	char *allow = xasprintf(HA_ATTR_ALLOW, n->volume);
+	const struct ha_name allow = ha_name(HA_ATTR_ALLOW, n->volume);
 	rule_begin(xml, n, "by-person", "-INFINITY", "and");
 	expression(xml, n, "by-person-standby", "#uname", "eq", n->standby);
 	text_add(xml, "          <rule id=\"%s-by-person-unsaid\" boolean-op=\"or\">\n", n->volume);
 	text_add(xml, "  "); /* apply_cib() reads the depth from the blanks */
-	expression(xml, n, "by-person-none", allow, "not_defined", NULL);
+	expression(xml, n, "by-person-none", allow.s, "not_defined", NULL);
 	text_add(xml, "  ");
-	expression(xml, n, "by-person-no", allow, "ne", "1");
+	expression(xml, n, "by-person-no", allow.s, "ne", "1");
 	text_add(xml, "          </rule>\n");
 	rule_end(xml);
 	rule_begin(xml, n, "not-home", "-INFINITY", "and");
 	expression(xml, n, "not-home-node", "#uname", "eq", n->home);
-	expression(xml, n, "not-home-told", allow, "eq", "0");
+	expression(xml, n, "not-home-told", allow.s, "eq", "0");
 	rule_end(xml);
-	free(allow);
 }
 
 void cib_volume_constraints(struct text *xml, const struct cluster *cluster, const struct cluster_volume *volume)
 {
 	struct names n = names_of(cluster, volume);
-	add_places(xml, n.clone, &n);
-	add_places(xml, n.fs, &n);
+	add_places(xml, n.clone.s, &n);
+	add_places(xml, n.fs.s, &n);
 	add_rules(xml, &n);
 	add_restart(xml, &n);
 	if (!cluster_fails_over(cluster))
@@ -214,6 +201,5 @@ void cib_volume_constraints(struct text *xml, const struct cluster *cluster, con
 		 " score=\"INFINITY\"/>\n"
 		 "      <rsc_order id=\"%s-after\" first=\"%s\" first-action=\"promote\" then=\"%s\" "
 		 "then-action=\"start\"/>\n",
-		 n.fs, n.fs, n.clone, n.fs, n.clone, n.fs);
-	names_free(&n);
+		 n.fs.s, n.fs.s, n.clone.s, n.fs.s, n.clone.s, n.fs.s);
 }

@@ -7,6 +7,11 @@
  * handlers use them. They are printf formats. rK is the name of a volume, NAME that of a guest, NODE that of a node.
  */
 
+/* One of these names as a value that needs no free(): ha_name(HA_GUEST, "web").s is "vm-web". */
+struct ha_name {
+	char s[320];
+} ha_name(const char *format, const char *subject);
+
 /* --- resources ---------------------------------------------------------------------------- */
 #define HA_DRBD "%s-drbd"	     /* rK: ocf:linbit:drbd, within ... */
 #define HA_CLONE "%s-clone"	     /* rK: ... its promotable clone, on home and standby only */

@@ -3,7 +3,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/text.h"
 #include "plan/cib/ha_names.h"
@@ -122,13 +121,11 @@ bool fence_peer_is_frozen(const struct drbd_state *d)
 
 char *fence_peer_constraint(const char *volume, const char *node)
 {
-	char *id = xasprintf(HA_FENCE, volume), *clone = xasprintf(HA_CLONE, volume);
+	const struct ha_name id = ha_name(HA_FENCE, volume), clone = ha_name(HA_CLONE, volume);
 	char *xml = xasprintf("<rsc_location id=\"%s\" rsc=\"%s\">"
 			      "<rule id=\"%s-rule\" role=\"Promoted\" score=\"-INFINITY\">"
 			      "<expression id=\"%s-node\" attribute=\"#uname\" operation=\"ne\" value=\"%s\"/>"
 			      "</rule></rsc_location>",
-			      id, clone, id, id, node);
-	free(id);
-	free(clone);
+			      id.s, clone.s, id.s, id.s, node);
 	return xml;
 }

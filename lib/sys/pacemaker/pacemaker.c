@@ -220,13 +220,6 @@ int ha_fence_holder_parse(const char *xml, char node[16])
 
 /* --- asking ------------------------------------------------------------------------------------ */
 
-struct ha_name ha_name(const char *format, const char *subject)
-{
-	struct ha_name name;
-	snprintf(name.s, sizeof name.s, format, subject);
-	return name;
-}
-
 const struct ha_node *ha_node(const struct ha_state *state, const char *name)
 {
 	for (size_t i = 0; i < state->nodes; i++)

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/report.h"
+#include "plan/cib/ha_names.h"
 
 enum ha_role { HA_STOPPED, HA_STARTED, HA_UNPROMOTED, HA_PROMOTED };
 
@@ -163,10 +164,5 @@ bool ha_is_idle(unsigned seconds);
 char *ha_fence_devices(unsigned seconds);
 /* Makes Pacemaker find out anew whether a resource runs on a node. */
 int ha_reprobe(const char *resource, const char *node, struct report *report);
-
-/* A name of plan/cib/ha_names.h as a value that needs no free(): ha_name(HA_GUEST, "web").s is "vm-web". */
-struct ha_name {
-	char s[320];
-} ha_name(const char *format, const char *subject);
 
 #endif
