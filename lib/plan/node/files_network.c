@@ -174,12 +174,7 @@ static void lan_port(const struct files_job *job)
 		      "RequiredForOnline=no\n"
 		      "\n"
 		      "[Network]\n"
-		      "Bridge=" LAN_BRIDGE "\n"
-		      "LinkLocalAddressing=no\n"
-		      "IPv6AcceptRA=no\n"
-		      "LLDP=no\n"
-		      "EmitLLDP=no\n"
-		      "ConfigureWithoutCarrier=yes\n");
+		      "Bridge=" LAN_BRIDGE "\n" SILENT_PORT);
 }
 
 /*

@@ -54,6 +54,9 @@ void files_backup(const struct files_job *job);
  */
 #define METRIC_LAST_WAY 4000
 
+/* For the section [Network] of a device that has no address, and says nothing by itself. */
+#define SILENT_PORT "LinkLocalAddressing=no\nIPv6AcceptRA=no\nLLDP=no\nEmitLLDP=no\nConfigureWithoutCarrier=yes\n"
+
 /* Stands for a secret in lists that are only shown. */
 #define SECRET_PLACEHOLDER "(secret)"
 const char *or_placeholder(const char *secret);

@@ -19,14 +19,14 @@
 static void card(const struct files_job *job)
 {
 	const struct profile *profile = job->cluster->profile;
+	/* nut-server.service gives it to NUT's group. */
 	file_add_text(job, "/etc/nut/ups.conf", 0640, SECRET,
 		      "# ups.conf(5)\n"
 		      "[" UPS_NAME "]\n"
 		      "\tdriver = snmp-ups\n"
 		      "\tport = %s\n"
 		      "\tcommunity = \"%s\"\n",
-		      ipv4_text(profile->ups_card).s,
-		      profile->ups_community); /* nut-server.service gives it to NUT's group */
+		      ipv4_text(profile->ups_card).s, profile->ups_community);
 }
 
 static int name_length(const char *option)

@@ -13,13 +13,6 @@
 #include "base/read_file.h"
 #include "plan/node/files_parts.h"
 
-#define SILENT                                                                                                         \
-	"LinkLocalAddressing=no\n"                                                                                     \
-	"IPv6AcceptRA=no\n"                                                                                            \
-	"LLDP=no\n"                                                                                                    \
-	"EmitLLDP=no\n"                                                                                                \
-	"ConfigureWithoutCarrier=yes\n"
-
 /* untagged: the LAN's frames have no tag at this port of the bridge. */
 static void add_tags(struct text *text, const struct cluster *cluster, bool untagged)
 {
@@ -64,13 +57,13 @@ static void guest_vlan(const struct files_job *job, const struct cluster_network
 		      "[Bridge]\nSTP=no\nForwardDelaySec=0\nMulticastSnooping=no\n",
 		      network->bridge);
 	file_add_text(job, path_of(vlan, ".network").s, 0644, SHOWN,
-		      "[Match]\nName=%s\n\n[Link]\nRequiredForOnline=no\nARP=no\n\n[Network]\n" SILENT,
+		      "[Match]\nName=%s\n\n[Link]\nRequiredForOnline=no\nARP=no\n\n[Network]\n" SILENT_PORT,
 		      network->bridge);
 	file_add_text(job, path_of(vlan, "-uplink.netdev").s, 0644, SHOWN,
 		      "[NetDev]\nName=" LAN_BRIDGE ".%u\nKind=vlan\n\n[VLAN]\nId=%u\n", vlan, vlan);
 	file_add_text(job, path_of(vlan, "-uplink.network").s, 0644, SHOWN,
 		      "[Match]\nName=" LAN_BRIDGE
-		      ".%u\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nBridge=%s\n" SILENT,
+		      ".%u\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nBridge=%s\n" SILENT_PORT,
 		      vlan, network->bridge);
 }
 
