@@ -12,8 +12,7 @@ static void add(struct report *report, enum severity severity, const char *where
 {
 	if (!report)
 		return;
-	report->messages = xrealloc(report->messages, (report->count + 1) * sizeof *report->messages);
-	report->messages[report->count++] = (struct message){
+	*ARRAY_APPEND(report->messages, report->count) = (struct message){
 		.severity = severity,
 		.where = where ? xstrdup(where) : NULL,
 		.text = xvasprintf(format, args),

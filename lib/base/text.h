@@ -40,6 +40,9 @@ char *xstrndup(const char *s, size_t length);
 char *xasprintf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 char *xvasprintf(const char *format, va_list args);
 
+/* Enlarges an array by one element, counts it, and gives its address. The element is not initialised. */
+#define ARRAY_APPEND(array, count) ((array) = xrealloc(array, ((count) + 1) * sizeof *(array)), &(array)[(count)++])
+
 /* The folder of a path: "/etc" for "/etc/hosts", "." for "hosts". To be freed. */
 char *folder_of(const char *path);
 

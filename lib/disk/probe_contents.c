@@ -29,8 +29,7 @@ static void copy_value(char *to, size_t size, blkid_probe probe, const char *nam
 
 static struct disk_content *add_content(struct disk_facts *disk, const char *where, uint64_t start, uint64_t size)
 {
-	disk->contents = xrealloc(disk->contents, (disk->content_count + 1) * sizeof *disk->contents);
-	struct disk_content *content = &disk->contents[disk->content_count++];
+	struct disk_content *content = ARRAY_APPEND(disk->contents, disk->content_count);
 	*content = (struct disk_content){.start = start, .size = size};
 	snprintf(content->where, sizeof content->where, "%s", where);
 	return content;

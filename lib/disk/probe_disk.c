@@ -144,8 +144,7 @@ size_t probe_disk_names(char ***names, const char *root)
 	while (dir && (entry = readdir(dir))) {
 		if (!is_disk(root, entry->d_name))
 			continue;
-		*names = xrealloc(*names, (count + 1) * sizeof **names);
-		(*names)[count++] = xstrdup(entry->d_name);
+		*ARRAY_APPEND(*names, count) = xstrdup(entry->d_name);
 	}
 	if (count)
 		qsort(*names, count, sizeof **names, by_version);
@@ -164,8 +163,7 @@ size_t probe_hidden_disks(struct disk_facts **facts, size_t count, const char *r
 	for (int i = 0; i < controllers; i++) {
 		const unsigned long long n = read_number("%s/%s/remapped_nvme", folder.s, entries[i]->d_name);
 		for (unsigned long k = 0; k < n && k < DISKS_MAX; k++) {
-			*facts = xrealloc(*facts, (count + 1) * sizeof **facts);
-			struct disk_facts *disk = &(*facts)[count++];
+			struct disk_facts *disk = ARRAY_APPEND(*facts, count);
 			*disk = (struct disk_facts){.sector = SECTOR, .transport = "nvme"};
 			snprintf(disk->name, sizeof disk->name, "hidden%u", ++hidden);
 			snprintf(disk->controller, sizeof disk->controller, "%.31s", entries[i]->d_name);

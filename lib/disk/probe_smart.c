@@ -70,8 +70,7 @@ static void add(struct scan *scan, struct smart_disk disk, const char *address, 
 	disk.name = xstrdup(disk.device ? disk.device->name : basename(address));
 	disk.serial = xstrdup(*serial ? serial : disk.device && *disk.device->serial ? disk.device->serial : disk.name);
 	disk.location = disk.device ? describe_location(scan, disk.device) : xstrdup(address);
-	all->disk = xrealloc(all->disk, (all->count + 1) * sizeof *all->disk);
-	all->disk[all->count++] = disk;
+	*ARRAY_APPEND(all->disk, all->count) = disk;
 }
 
 /* Its exit status is a set of findings, so only its JSON counts. NULL: there is none, and the list says why. */

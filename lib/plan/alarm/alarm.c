@@ -84,8 +84,7 @@ static struct alarm_incident *trouble_of(struct alarm_state *state, const struct
 	for (size_t i = 0; i < state->count; i++)
 		if (finding_same(&state->incident[i].finding, finding))
 			return &state->incident[i];
-	state->incident = xrealloc(state->incident, (state->count + 1) * sizeof *state->incident);
-	struct alarm_incident *new = &state->incident[state->count++];
+	struct alarm_incident *new = ARRAY_APPEND(state->incident, state->count);
 	*new = (struct alarm_incident){.finding = finding_copy(finding), .node = node, .since = since};
 	return new;
 }

@@ -27,19 +27,14 @@ void alarm_state_free(struct alarm_state *state)
 	*state = (struct alarm_state){0};
 }
 
-static struct alarm_message *add_message(struct alarm_state *state)
-{
-	state->message = xrealloc(state->message, (state->messages + 1) * sizeof *state->message);
-	return &state->message[state->messages++];
-}
-
 void alarm_enqueue(struct alarm_state *state, const char *kind, int64_t date, char *subject, char *text)
 {
 	if (state->messages >= ALARM_MESSAGES_MAX) {
 		alarm_message_free(&state->message[0]);
 		memmove(&state->message[0], &state->message[1], --state->messages * sizeof *state->message);
 	}
-	*add_message(state) = (struct alarm_message){date, xstrdup(kind), subject, text, (1U << ALARM_HEARTBEAT) - 1};
+	*ARRAY_APPEND(state->message, state->messages) =
+		(struct alarm_message){date, xstrdup(kind), subject, text, (1U << ALARM_HEARTBEAT) - 1};
 }
 
 /* --- writing ------------------------------------------------------------------------------ */
@@ -158,8 +153,7 @@ static void take_trouble(struct alarm_state *state, struct json_object *o, const
 	if (number(o, "node") > cluster->n)
 		return;
 	struct finding finding = alarm_finding_read(o, cluster, (int)number(o, "node"));
-	state->incident = xrealloc(state->incident, (state->count + 1) * sizeof *state->incident);
-	state->incident[state->count++] = (struct alarm_incident){
+	*ARRAY_APPEND(state->incident, state->count) = (struct alarm_incident){
 		.finding = finding,
 		.node = cluster_number(cluster, finding.node),
 		.since = number(o, "since"),
@@ -213,7 +207,8 @@ void alarm_state_read(struct alarm_state *state, struct json_object *json, const
 	for (size_t i = 0; i < length(troubles); i++)
 		take_trouble(state, json_object_array_get_idx(troubles, i), cluster);
 	for (size_t i = 0; i < length(messages) && i < ALARM_MESSAGES_MAX; i++)
-		*add_message(state) = alarm_message_read(json_object_array_get_idx(messages, i));
+		*ARRAY_APPEND(state->message, state->messages) =
+			alarm_message_read(json_object_array_get_idx(messages, i));
 	for (size_t i = 0; i < length(channels); i++)
 		take_channel(state, json_object_array_get_idx(channels, i));
 	for (size_t i = 0; i < length(merged) && i < NODES_MAX; i++)

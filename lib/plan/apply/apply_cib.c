@@ -29,8 +29,7 @@ static struct lines lines_of(const char *text)
 	struct lines lines = {.text = xstrdup(text)};
 	char *rest = lines.text;
 	for (char *s; (s = strsep(&rest, "\n"));) {
-		lines.line = xrealloc(lines.line, (lines.count + 1) * sizeof *lines.line);
-		lines.line[lines.count++] = (struct line){.s = s, .depth = strspn(s, " ")};
+		*ARRAY_APPEND(lines.line, lines.count) = (struct line){.s = s, .depth = strspn(s, " ")};
 	}
 	return lines;
 }

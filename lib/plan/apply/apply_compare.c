@@ -172,12 +172,6 @@ static void file_free(struct file *file)
 	free(file->target);
 }
 
-static void add(struct apply_changes *changes, const struct apply_change *change)
-{
-	changes->change = xrealloc(changes->change, (changes->count + 1) * sizeof *changes->change);
-	changes->change[changes->count++] = *change;
-}
-
 static void compare(struct apply_changes *changes, const struct apply_facts *facts, const char *path)
 {
 	const struct file *now = file_find(facts->now, path), *old = file_find(facts->old, path),
@@ -206,7 +200,7 @@ static void compare(struct apply_changes *changes, const struct apply_facts *fac
 	change.effect = change.rule->effect;
 	if (next && !again && change.effect != APPLY_SERVICE && alike(now, &change.file))
 		change.effect = APPLY_NOTHING;
-	add(changes, &change);
+	*ARRAY_APPEND(changes->change, changes->count) = change;
 }
 
 /* The password is not compared with the node's: `passwd` there counts until the profile names another one. */
@@ -216,15 +210,15 @@ static void compare_password(struct apply_changes *changes, const struct apply_f
 	if (strcmp(old, next) == 0 && !is_listed(facts->unfinished, "", APPLY_PASSWORD))
 		return;
 	char *line = xasprintf("root:%s\n", next);
-	add(changes, &(struct apply_change){.action = APPLY_WRITE,
-					    .wanted = true,
-					    .rule = apply_rule(APPLY_PASSWORD),
-					    .effect = APPLY_SERVICE,
-					    .file = {.path = xstrdup(APPLY_PASSWORD),
-						     .mode = 0600,
-						     .content = line,
-						     .length = strlen(line),
-						     .secret = true}});
+	*ARRAY_APPEND(changes->change, changes->count) = (struct apply_change){.action = APPLY_WRITE,
+									       .wanted = true,
+									       .rule = apply_rule(APPLY_PASSWORD),
+									       .effect = APPLY_SERVICE,
+									       .file = {.path = xstrdup(APPLY_PASSWORD),
+											.mode = 0600,
+											.content = line,
+											.length = strlen(line),
+											.secret = true}};
 }
 
 /* Both lists are sorted. */

@@ -9,8 +9,7 @@
 struct apply_step *apply_step(struct apply_job *job, enum apply_kind kind, int node, const char *words)
 {
 	struct apply_steps *steps = job->steps;
-	steps->step = xrealloc(steps->step, (steps->count + 1) * sizeof *steps->step);
-	struct apply_step *step = &steps->step[steps->count++];
+	struct apply_step *step = ARRAY_APPEND(steps->step, steps->count);
 	*step = (struct apply_step){
 		.kind = kind, .node = node, .words = words, .advice = job->advice ? xstrdup(job->advice) : NULL};
 	if (kind <= APPLY_STEP_LOGIN) {

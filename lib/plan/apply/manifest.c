@@ -36,8 +36,7 @@ int manifest_file_read(struct file_list *list, struct json_object *object)
 	struct json_object *mode = json_member(object, "mode", json_type_int);
 	const char *target = json_string(object, "target"), *content = json_string(object, "content");
 	struct base64_decode_ctx base64;
-	list->files = xrealloc(list->files, (list->count + 1) * sizeof *list->files);
-	struct file *file = &list->files[list->count++];
+	struct file *file = ARRAY_APPEND(list->files, list->count);
 	*file = (struct file){.path = xstrdup(json_string(object, "path")),
 			      .mode = (mode_t)json_object_get_int(mode) & 07777,
 			      .time = json_int(object, "time"),

@@ -17,8 +17,7 @@
 
 void backup_attrs_add(struct backup_attrs *attrs, const char *node, const char *name, const char *value)
 {
-	attrs->list = xrealloc(attrs->list, (attrs->count + 1) * sizeof *attrs->list);
-	struct backup_attr *attr = &attrs->list[attrs->count++];
+	struct backup_attr *attr = ARRAY_APPEND(attrs->list, attrs->count);
 	snprintf(attr->node, sizeof attr->node, "%s", node);
 	snprintf(attr->name, sizeof attr->name, "%s", name);
 	snprintf(attr->value, sizeof attr->value, "%s", value);

@@ -115,12 +115,6 @@ static char *read_list(struct json_object *o, const char *prefix)
 	return list.s;
 }
 
-static void add_past(struct catalog *all, struct record_past past)
-{
-	all->past = xrealloc(all->past, (all->pasts + 1) * sizeof *all->past);
-	all->past[all->pasts++] = past;
-}
-
 static void read_record(struct catalog *all, struct json_object *o)
 {
 	struct record *known = &all->record;
@@ -131,7 +125,7 @@ static void read_record(struct catalog *all, struct json_object *o)
 			   .part = (unsigned)number(labelled(o, "tags", "part="), CHECK_PARTS)};
 	if (strcmp(item(o, "paths", 0), BACKUP_RECORD) != 0 || !r.number)
 		return;
-	add_past(all, (struct record_past){r.number, r.time, read_list(o, "removed=")});
+	*ARRAY_APPEND(all->past, all->pasts) = (struct record_past){r.number, r.time, read_list(o, "removed=")};
 	if (r.number < known->number || (r.number == known->number && r.time < known->time))
 		return;
 	copy_whole(r.owner, sizeof r.owner, labelled(o, "tags", "owner="));
@@ -375,7 +369,7 @@ void catalog_merge(struct catalog *first, struct catalog *second)
 	for (size_t i = 0; i < overruled->pasts; i++)
 		overruled->past[i].number = 0;
 	while (second->pasts)
-		add_past(first, second->past[--second->pasts]);
+		*ARRAY_APPEND(first->past, first->pasts) = second->past[--second->pasts];
 	catalog_mark_misdated(first, first->now);
 	struct text removed = TEXT_NULL; /* a record forgets a removal with the guest's last backup */
 	text_add(&removed, "%s", record->removed ? record->removed : "");

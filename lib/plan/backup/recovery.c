@@ -62,12 +62,6 @@ static enum fate fate_of(const struct catalog *catalog, const struct backup *s, 
 	return strcmp(s->state, "stopped") == 0 ? FATE_STOPPED : FATE_BACK;
 }
 
-static void append(struct recovery_guest **list, size_t *count, struct recovery_guest one)
-{
-	*list = xrealloc(*list, (*count + 1) * sizeof **list);
-	(*list)[(*count)++] = one;
-}
-
 static size_t rank(const struct recovery_guest *r, char *const *first, size_t firsts)
 {
 	size_t place = 0;
@@ -100,12 +94,12 @@ size_t recovery_plan(const struct catalog *catalog, int64_t at, int volumes, cha
 		struct recovery_guest one = {"", fate_of(catalog, s, at),
 					     new_place(last_volume(&catalog->record, s), volumes), s};
 		memcpy(one.guest, s->guest, sizeof one.guest);
-		append(list, &count, one);
+		*ARRAY_APPEND(*list, count) = one;
 	}
 	for (const char *word = catalog->record.has ? catalog->record.has : ""; *word; word = record_next_word(word)) {
 		struct recovery_guest one = {"", FATE_LOST, new_place(word, volumes), NULL};
 		if (sscanf(word, "%*[^/ ]/%32[^ ]", one.guest) == 1 && !catalog_pick(catalog, one.guest, at))
-			append(list, &count, one);
+			*ARRAY_APPEND(*list, count) = one;
 	}
 	sort_by_rank(*list, count, first, firsts);
 	return count;
@@ -124,7 +118,7 @@ size_t recovery_assign(struct recovery_guest **list, size_t count, const char *g
 		r->volume = volume;
 		return count;
 	}
-	append(list, &count, lost);
+	*ARRAY_APPEND(*list, count) = lost;
 	return count;
 }
 

@@ -66,8 +66,7 @@ struct parse {
 static int parse_disk(struct parse *p)
 {
 	char *word, *value;
-	p->facts = xrealloc(p->facts, (p->count + 1) * sizeof *p->facts);
-	struct disk_facts *d = &p->facts[p->count++];
+	struct disk_facts *d = ARRAY_APPEND(p->facts, p->count);
 	*d = (struct disk_facts){.sector = SECTOR};
 	word = fact_word(&p->line, &value);
 	if (!word)
@@ -81,8 +80,7 @@ static int parse_content(struct parse *p, char *where)
 {
 	char *word, *value;
 	struct disk_facts *d = &p->facts[p->count - 1];
-	d->contents = xrealloc(d->contents, (d->content_count + 1) * sizeof *d->contents);
-	struct disk_content *c = &d->contents[d->content_count++];
+	struct disk_content *c = ARRAY_APPEND(d->contents, d->content_count);
 	*c = (struct disk_content){0};
 	word = fact_word(&p->line, &value);
 	if (!word)

@@ -20,8 +20,7 @@ static const char *const stages[] = {
 static void add(struct step_list *list, enum step_kind kind, const struct disk_target *target,
 		const struct array_plan *array, char *text)
 {
-	list->steps = xrealloc(list->steps, (list->count + 1) * sizeof *list->steps);
-	list->steps[list->count++] = (struct step){
+	*ARRAY_APPEND(list->steps, list->count) = (struct step){
 		.kind = kind,
 		.target = target,
 		.array = array,

@@ -11,8 +11,7 @@
 
 static struct file *append(struct file_list *list, const char *path)
 {
-	list->files = xrealloc(list->files, (list->count + 1) * sizeof *list->files);
-	struct file *file = &list->files[list->count++];
+	struct file *file = ARRAY_APPEND(list->files, list->count);
 	*file = (struct file){.path = xstrdup(path)};
 	return file;
 }

@@ -167,12 +167,6 @@ static const char *match_flaw(enum match_kind kind, const char *text)
 	}
 }
 
-static void add_match(struct profile_node *node, enum match_kind kind, const char *text)
-{
-	node->match = xrealloc(node->match, (node->match_count + 1) * sizeof *node->match);
-	node->match[node->match_count++] = (struct match){kind, xstrdup(text)};
-}
-
 /* word: "serial:ABC", without blanks at its ends. */
 static void take_one_match(struct profile_input *in, char *word)
 {
@@ -197,7 +191,8 @@ static void take_one_match(struct profile_input *in, char *word)
 	if (wrong)
 		flaw(in, "match %s '%.80s' %s", match_kinds[kind], text, wrong);
 	else
-		add_match(in->node, (enum match_kind)kind, text);
+		*ARRAY_APPEND(in->node->match, in->node->match_count) =
+			(struct match){(enum match_kind)kind, xstrdup(text)};
 	free(text);
 }
 

@@ -94,8 +94,8 @@ static void find_lan_hint(struct flaws *flaws)
 void cabling_complain(struct flaws *flaws, enum cabling_flaw flaw, size_t port, bool wrong, struct text *sentence)
 {
 	struct cabling *c = flaws->cabling;
-	c->complaints = xrealloc(c->complaints, (c->complaint_count + 1) * sizeof *c->complaints);
-	c->complaints[c->complaint_count++] = (struct cabling_complaint){flaw, port, wrong, text_take(sentence)};
+	*ARRAY_APPEND(c->complaints, c->complaint_count) =
+		(struct cabling_complaint){flaw, port, wrong, text_take(sentence)};
 	c->wrong |= wrong;
 }
 

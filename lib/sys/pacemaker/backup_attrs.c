@@ -32,8 +32,7 @@ static void read_guest(struct backup_attrs *attrs, const xmlNode *primitive, con
 	if (sscanf(id, "vm-%63s", guest.name) != 1 /* HA_GUEST */ || starts_with(guest.name, GUEST_REHEARSAL))
 		return;
 	guest.excepted = !health_needs_backups(profile, guest.name);
-	attrs->guest = xrealloc(attrs->guest, (attrs->guests + 1) * sizeof *attrs->guest);
-	attrs->guest[attrs->guests++] = guest;
+	*ARRAY_APPEND(attrs->guest, attrs->guests) = guest;
 }
 
 int backup_attrs_parse(struct backup_attrs *attrs, const char *cib, const struct profile *profile)

@@ -149,8 +149,7 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 {
 	struct ha_guest *guest = find_guest(ha, name);
 	if (!guest) {
-		ha->guest = xrealloc(ha->guest, (ha->guests + 1) * sizeof *ha->guest);
-		guest = &ha->guest[ha->guests++];
+		guest = ARRAY_APPEND(ha->guest, ha->guests);
 		*guest = (struct ha_guest){.wanted = true};
 		snprintf(guest->name, sizeof guest->name, "%s", name);
 	}
@@ -285,8 +284,7 @@ static void read_mute(struct health_facts *facts, const xmlNode *set)
 	if (!starts_with(id, HA_MUTE))
 		return;
 	xml_attribute(until, sizeof until, xml_child(set, "nvpair"), "value");
-	ha->mute = xrealloc(ha->mute, (ha->mutes + 1) * sizeof *ha->mute);
-	struct ha_mute *mute = &ha->mute[ha->mutes++];
+	struct ha_mute *mute = ARRAY_APPEND(ha->mute, ha->mutes);
 	snprintf(mute->key, sizeof mute->key, "%s", id + strlen(HA_MUTE));
 	mute->until = strtoll(until, NULL, 10);
 }

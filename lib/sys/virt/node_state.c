@@ -276,8 +276,7 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 	const char *name = strtok_r(NULL, " ", save);
 	if (!name || strlen(name) >= sizeof state->guest->name)
 		return;
-	state->guest = xrealloc(state->guest, (state->guests + 1) * sizeof *state->guest);
-	struct node_state_guest *g = &state->guest[state->guests++];
+	struct node_state_guest *g = ARRAY_APPEND(state->guest, state->guests);
 	*g = (struct node_state_guest){.minor = minor};
 	snprintf(g->name, sizeof g->name, "%s", name);
 	for (char *word; (word = strtok_r(NULL, " ", save));) {
