@@ -102,6 +102,13 @@ bool json_true(struct json_object *object, const char *key)
 	return json_object_get_boolean(json_member(object, key, json_type_boolean));
 }
 
+size_t json_length(struct json_object *object, const char *list)
+{
+	struct json_object *all = json_member(object, list, json_type_array);
+
+	return all ? json_object_array_length(all) : 0;
+}
+
 struct json_object *json_item(struct json_object *object, const char *list, size_t i)
 {
 	struct json_object *all = json_member(object, list, json_type_array);

@@ -27,6 +27,9 @@ const char *json_string(struct json_object *object, const char *key);
 int64_t json_int(struct json_object *object, const char *key);
 /* false unless the member is true. */
 bool json_true(struct json_object *object, const char *key);
+/* The number of items in the member that is a list; 0 if there is none. */
+size_t json_length(struct json_object *object, const char *list);
+
 /* Item i of the member that is a list; NULL: there is none. */
 struct json_object *json_item(struct json_object *object, const char *list, size_t i);
 

@@ -129,11 +129,6 @@ static char *string(struct json_object *o, const char *key)
 	return xstrdup(json_string(o, key));
 }
 
-static size_t length(struct json_object *array)
-{
-	return array ? json_object_array_length(array) : 0;
-}
-
 struct finding alarm_finding_read(struct json_object *o, const struct cluster *cluster, int node)
 {
 	struct json_object *fields = json_member(o, "finding", json_type_object);
@@ -186,11 +181,6 @@ struct alarm_message alarm_message_read(struct json_object *o)
 
 void alarm_state_read(struct alarm_state *state, struct json_object *json, const struct cluster *cluster)
 {
-	struct json_object *drained = json_member(json, "drained", json_type_array),
-			   *troubles = json_member(json, "troubles", json_type_array),
-			   *messages = json_member(json, "messages", json_type_array),
-			   *channels = json_member(json, "channels", json_type_array),
-			   *merged = json_member(json, "merged", json_type_array);
 	*state = (struct alarm_state){
 		.version = (uint64_t)number(json, "version"),
 		.first = number(json, "first"),
@@ -199,18 +189,17 @@ void alarm_state_read(struct alarm_state *state, struct json_object *json, const
 		.alone = number(json, "alone"),
 		.until = number(json, "until"),
 	};
-	for (size_t i = 0; i < length(drained); i++) {
-		int node = json_object_get_int(json_object_array_get_idx(drained, i));
+	for (size_t i = 0; i < json_length(json, "drained"); i++) {
+		int node = json_object_get_int(json_item(json, "drained", i));
 		if (node >= 1 && node <= NODES_MAX)
 			state->drained[node - 1] = true;
 	}
-	for (size_t i = 0; i < length(troubles); i++)
-		take_trouble(state, json_object_array_get_idx(troubles, i), cluster);
-	for (size_t i = 0; i < length(messages) && i < ALARM_MESSAGES_MAX; i++)
-		*ARRAY_APPEND(state->message, state->messages) =
-			alarm_message_read(json_object_array_get_idx(messages, i));
-	for (size_t i = 0; i < length(channels); i++)
-		take_channel(state, json_object_array_get_idx(channels, i));
-	for (size_t i = 0; i < length(merged) && i < NODES_MAX; i++)
-		state->merged[i] = json_object_get_int64(json_object_array_get_idx(merged, i));
+	for (size_t i = 0; i < json_length(json, "troubles"); i++)
+		take_trouble(state, json_item(json, "troubles", i), cluster);
+	for (size_t i = 0; i < json_length(json, "messages") && i < ALARM_MESSAGES_MAX; i++)
+		*ARRAY_APPEND(state->message, state->messages) = alarm_message_read(json_item(json, "messages", i));
+	for (size_t i = 0; i < json_length(json, "channels"); i++)
+		take_channel(state, json_item(json, "channels", i));
+	for (size_t i = 0; i < json_length(json, "merged") && i < NODES_MAX; i++)
+		state->merged[i] = json_object_get_int64(json_item(json, "merged", i));
 }

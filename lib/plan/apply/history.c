@@ -139,11 +139,10 @@ static struct json_object *replay(struct json_object *history, size_t from, cons
 {
 	struct json_object *set = json_object_new_object();
 	for (struct json_object *revision; (revision = json_object_array_get_idx(history, from)); from++) {
-		struct json_object *in = json_member(revision, kind, json_type_array),
-				   *out = json_member(revision, opposite, json_type_array), *setting;
-		for (size_t i = 0; out && (setting = json_object_array_get_idx(out, i)); i++)
+		struct json_object *setting;
+		for (size_t i = 0; (setting = json_item(revision, opposite, i)); i++)
 			json_object_object_del(set, json_object_get_string(setting));
-		for (size_t i = 0; in && (setting = json_object_array_get_idx(in, i)); i++)
+		for (size_t i = 0; (setting = json_item(revision, kind, i)); i++)
 			json_object_object_add(set, json_object_get_string(setting), json_object_get(revision));
 	}
 	return set;

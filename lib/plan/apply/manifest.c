@@ -126,10 +126,9 @@ static bool has_text(struct json_object *act, const char *key)
 
 static bool has_words(struct json_object *act, const char *key, bool paths)
 {
-	struct json_object *words = json_member(act, key, json_type_array);
-	size_t count = words ? json_object_array_length(words) : 0;
+	const size_t count = json_length(act, key);
 	for (size_t i = 0; i < count; i++) {
-		struct json_object *word = json_object_array_get_idx(words, i);
+		struct json_object *word = json_item(act, key, i);
 		if (!json_object_is_type(word, json_type_string) || (paths && !is_path(json_object_get_string(word))))
 			return false;
 	}
@@ -146,10 +145,9 @@ static bool is_file(struct json_object *act)
 
 static bool has_nodes(struct json_object *act, struct report *report) /* NOLINT(misc-no-recursion) */
 {
-	struct json_object *nodes = json_member(act, "nodes", json_type_array);
-	size_t count = nodes ? json_object_array_length(nodes) : 0;
+	const size_t count = json_length(act, "nodes");
 	for (size_t i = 0; i < count; i++) {
-		struct json_object *node = json_object_array_get_idx(nodes, i);
+		struct json_object *node = json_item(act, "nodes", i);
 		if (!has_text(node, "name") || !has_text(node, "program") ||
 		    manifest_check(json_member(node, "manifest", json_type_object), report) < 0)
 			return false;

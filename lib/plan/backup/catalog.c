@@ -32,26 +32,17 @@ static int64_t time_of(const char *text)
 	return timegm(&tm) - (*rest == '-' ? -offset : offset);
 }
 
-static size_t length_of(struct json_object *o, const char *key)
-{
-	struct json_object *list = json_member(o, key, json_type_array);
-	return list ? json_object_array_length(list) : 0;
-}
-
 /* A string of a list; "": there is none. */
 static const char *item(struct json_object *o, const char *key, size_t index)
 {
-	const char *text =
-		index < length_of(o, key)
-			? json_object_get_string(json_object_array_get_idx(json_member(o, key, json_type_array), index))
-			: NULL;
+	const char *text = json_object_get_string(json_item(o, key, index));
 	return text ? text : "";
 }
 
 /* The rest of the string in a list that begins with the prefix; "": there is none. */
 static const char *labelled(struct json_object *o, const char *key, const char *prefix)
 {
-	for (size_t i = 0; i < length_of(o, key); i++)
+	for (size_t i = 0; i < json_length(o, key); i++)
 		if (starts_with(item(o, key, i), prefix))
 			return item(o, key, i) + strlen(prefix);
 	return "";
@@ -84,7 +75,7 @@ static bool copy_name(char *to, size_t room, const char *name)
 /* Further tags, such as a person's, do not hide a backup. */
 static bool read_one(struct backup *s, struct json_object *o)
 {
-	const char *path = length_of(o, "paths") == 1 ? item(o, "paths", 0) : "";
+	const char *path = json_length(o, "paths") == 1 ? item(o, "paths", 0) : "";
 	*s = (struct backup){.time = time_of(json_string(o, "time")),
 			     .bytes = summed(o, "total_bytes_processed"),
 			     .files = summed(o, "total_files_processed"),
@@ -109,7 +100,7 @@ static const char *const damages[] = {"none", "part", "anywhere"};
 static char *read_list(struct json_object *o, const char *prefix)
 {
 	struct text list = TEXT_NULL;
-	for (size_t i = 0; i < length_of(o, "tags"); i++)
+	for (size_t i = 0; i < json_length(o, "tags"); i++)
 		if (starts_with(item(o, "tags", i), prefix))
 			text_add(&list, "%s ", item(o, "tags", i) + strlen(prefix));
 	return list.s;

@@ -38,25 +38,24 @@ static bool is_among(const char *macs, const char *mac)
 }
 
 /* macs NULL: of any interface. */
-static void add_family(struct load_addresses *addresses, struct json_object *interfaces, int family, const char *macs)
+static void add_family(struct load_addresses *addresses, struct json_object *answer, int family, const char *macs)
 {
-	for (size_t i = 0; interfaces && i < json_object_array_length(interfaces); i++) {
-		struct json_object *interface = json_object_array_get_idx(interfaces, i);
-		struct json_object *list = json_member(interface, "ip-addresses", json_type_array);
+	for (size_t i = 0; i < json_length(answer, "return"); i++) {
+		struct json_object *interface = json_item(answer, "return", i);
 		if (macs && !is_among(macs, json_string(interface, "hardware-address")))
 			continue;
-		for (size_t k = 0; list && k < json_object_array_length(list); k++)
-			add(addresses, family, json_string(json_object_array_get_idx(list, k), "ip-address"));
+		for (size_t k = 0; k < json_length(interface, "ip-addresses"); k++)
+			add(addresses, family, json_string(json_item(interface, "ip-addresses", k), "ip-address"));
 	}
 }
 
 void load_addresses_read(struct load_addresses *addresses, const char *answer, const char *macs)
 {
-	struct json_object *all = json_tokener_parse(answer), *interfaces = json_member(all, "return", json_type_array);
+	struct json_object *all = json_tokener_parse(answer);
 	*addresses = (struct load_addresses){0};
 	for (int any = 0; any < 2 && !*addresses->text[0]; any++) {
-		add_family(addresses, interfaces, AF_INET, any ? NULL : macs);
-		add_family(addresses, interfaces, AF_INET6, any ? NULL : macs);
+		add_family(addresses, all, AF_INET, any ? NULL : macs);
+		add_family(addresses, all, AF_INET6, any ? NULL : macs);
 	}
 	json_object_put(all);
 }
