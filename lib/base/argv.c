@@ -68,8 +68,5 @@ void argv_free(struct argv *argv)
 
 bool argv_has(const struct argv *argv, const char *word)
 {
-	for (size_t i = 0; i < argv->count; i++)
-		if (strcmp(argv->word[i], word) == 0)
-			return true;
-	return false;
+	return word_index((const char *const *)argv->word, word) >= 0;
 }

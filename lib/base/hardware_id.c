@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/hardware_id.h"
+#include "base/text.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -57,34 +58,30 @@ bool serial_is_placeholder(const char *serial)
 		"unknown",
 		"invalid",
 		"undefined",
+		NULL,
 	};
 	char reduced[SERIAL_TEXT];
 	reduce(reduced, serial);
-	if (!*reduced || all_the_same(reduced) || counts_up(reduced))
-		return true;
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-		if (strcmp(reduced, words[i]) == 0)
-			return true;
-	return false;
+	return !*reduced || all_the_same(reduced) || counts_up(reduced) || word_index(words, reduced) >= 0;
 }
 
 bool uuid_is_placeholder(const char *uuid)
 {
 	static const char *const samples[] = {
 		/* of boards that still have the BIOS maker's examples, in both byte orders */
-		"03000200-0400-0500-0006-000700080009", "00020003-0004-0005-0006-000700080009",
-		"03020100-0504-0706-0809-0a0b0c0d0e0f", "00010203-0405-0607-0809-0a0b0c0d0e0f",
-		"12345678-1234-5678-90ab-cddeefaabbcc", "78563412-3412-7856-90ab-cddeefaabbcc",
-		"10000000-0000-8000-0040-000000000000", "fefefefe-fefe-fefe-fefe-fefefefefefe",
+		"03000200-0400-0500-0006-000700080009",
+		"00020003-0004-0005-0006-000700080009",
+		"03020100-0504-0706-0809-0a0b0c0d0e0f",
+		"00010203-0405-0607-0809-0a0b0c0d0e0f",
+		"12345678-1234-5678-90ab-cddeefaabbcc",
+		"78563412-3412-7856-90ab-cddeefaabbcc",
+		"10000000-0000-8000-0040-000000000000",
+		"fefefefe-fefe-fefe-fefe-fefefefefefe",
+		NULL,
 	};
 	char reduced[SERIAL_TEXT];
 	reduce(reduced, uuid);
-	if (!*reduced || all_the_same(reduced))
-		return true;
-	for (size_t i = 0; i < sizeof samples / sizeof *samples; i++)
-		if (strcasecmp(uuid, samples[i]) == 0)
-			return true;
-	return false;
+	return !*reduced || all_the_same(reduced) || word_index_nocase(samples, uuid) >= 0;
 }
 
 bool mac_is_placeholder(const char *mac)
@@ -96,16 +93,13 @@ bool mac_is_placeholder(const char *mac)
 		/* the USB network cards of many management controllers */
 		"b0:3a:f2:b6:05:9f",
 		"be:3a:f2:b6:05:9f",
+		NULL,
 	};
 	char reduced[SERIAL_TEXT];
 	unsigned first = 1;
 	reduce(reduced, mac);
-	if (sscanf(reduced, "%2x", &first) != 1 || first & 1 || all_the_same(reduced))
-		return true;
-	for (size_t i = 0; i < sizeof samples / sizeof *samples; i++)
-		if (strcasecmp(mac, samples[i]) == 0)
-			return true;
-	return false;
+	return sscanf(reduced, "%2x", &first) != 1 || first & 1 || all_the_same(reduced) ||
+	       word_index_nocase(samples, mac) >= 0;
 }
 
 bool mac_valid(const char *s)

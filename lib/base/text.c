@@ -189,6 +189,22 @@ void strings_free(char **strings, size_t count)
 	free(strings);
 }
 
+int word_index(const char *const *words, const char *word)
+{
+	for (int i = 0; words && words[i]; i++)
+		if (strcmp(words[i], word) == 0)
+			return i;
+	return -1;
+}
+
+int word_index_nocase(const char *const *words, const char *word)
+{
+	for (int i = 0; words && words[i]; i++)
+		if (strcasecmp(words[i], word) == 0)
+			return i;
+	return -1;
+}
+
 bool list_has(const char *list, char separator, const char *word)
 {
 	const size_t length = strlen(word);

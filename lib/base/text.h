@@ -65,6 +65,10 @@ bool ends_with(const char *s, const char *suffix);
 /* Frees count strings, and the array that holds them. */
 void strings_free(char **strings, size_t count);
 
+/* The index of word among words, which end with NULL; -1: it is not there. The second ignores the case of letters. */
+int word_index(const char *const *words, const char *word);
+int word_index_nocase(const char *const *words, const char *word);
+
 /* True if word is an item of this list, such as "b" of "a,b,c" with the separator ','. */
 bool list_has(const char *list, char separator, const char *word);
 

@@ -36,14 +36,6 @@ static void by_mapper(char *busy, size_t size, const char *root, const char *nam
 		snprintf(busy, size, "%s is used by %s %s (%s)", name, kind, mapped, holder);
 }
 
-static bool is_one_of(const char *name, const char *const *list)
-{
-	for (; list && *list; list++)
-		if (strcmp(name, *list) == 0)
-			return true;
-	return false;
-}
-
 static void held(char *busy, size_t size, const struct look *look, const char *name)
 {
 	const char *root = look->root;
@@ -51,7 +43,7 @@ static void held(char *busy, size_t size, const struct look *look, const char *n
 	char *holder = real ? sysfs_first(root, real, "") : NULL;
 	if (holder && starts_with(holder, "dm-"))
 		by_mapper(busy, size, root, name, holder);
-	else if (holder && !is_one_of(holder, look->ours))
+	else if (holder && word_index(look->ours, holder) < 0)
 		snprintf(busy, size, "%s is used by %s", name, holder);
 	free(holder);
 	free(real);

@@ -65,16 +65,14 @@ const char *guest_new_name_wrong(const char *name)
 	return guest_name_wrong(name);
 }
 
-static const char *const cache_names[GUEST_CACHES] = {"none", "writeback", "directsync", "unsafe"};
+static const char *const cache_names[GUEST_CACHES + 1] = {"none", "writeback", "directsync", "unsafe"};
 
 bool guest_cache_parse(enum guest_cache *cache, const char *word)
 {
-	for (int i = 0; i < GUEST_CACHES; i++)
-		if (strcmp(word, cache_names[i]) == 0) {
-			*cache = (enum guest_cache)i;
-			return true;
-		}
-	return false;
+	int i = word_index(cache_names, word);
+
+	*cache = i < 0 ? *cache : (enum guest_cache)i;
+	return i >= 0;
 }
 
 const char *guest_cache_name(enum guest_cache cache)
@@ -82,7 +80,7 @@ const char *guest_cache_name(enum guest_cache cache)
 	return cache_names[cache];
 }
 
-/* The first name of each is its own. */
+/* The first name of each is its own, and the last is NULL. */
 #define NAMES 4
 static const char *const firmware_names[GUEST_FIRMWARES][NAMES] = {
 	{"bios", "seabios", "legacy"}, {"uefi", "efi", "ovmf"}, {"secure", "secure-boot", "secureboot"}};
@@ -95,9 +93,8 @@ static const char *const model_names[GUEST_MODELS][NAMES] = {
 static int find_name(const char *const names[][NAMES], int count, const char *word)
 {
 	for (int i = 0; i < count; i++)
-		for (int k = 0; k < NAMES && names[i][k]; k++)
-			if (strcasecmp(word, names[i][k]) == 0)
-				return i;
+		if (word_index_nocase(names[i], word) >= 0)
+			return i;
 	return -1;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/json.h"
+#include "base/text.h"
 
 #define NUMBER_MAX INT32_MAX /* so that ages can be added */
 
@@ -67,10 +68,9 @@ static unsigned get_number(struct json_object *object, const char *key)
 
 static unsigned get_word(struct json_object *object, const char *key, const char *const *words)
 {
-	for (unsigned i = 0; words[i]; i++)
-		if (strcmp(json_string(object, key), words[i]) == 0)
-			return i;
-	return 0;
+	const int index = word_index(words, json_string(object, key));
+
+	return index < 0 ? 0 : (unsigned)index;
 }
 
 /* These texts go to terminals and into mails. */

@@ -59,10 +59,8 @@ static void begin_section(struct reader *reader, char *name)
 		*rest++ = '\0';
 	rest += strspn(rest, " \t");
 
-	reader->in.section = NULL;
-	for (const char *const *s = sections; *s; s++)
-		if (strcasecmp(*s, name) == 0)
-			reader->in.section = *s;
+	const int index = word_index_nocase(sections, name);
+	reader->in.section = index < 0 ? NULL : sections[index];
 	reader->in.unknown = !reader->in.section;
 	if (reader->in.unknown) {
 		const char *near = suggest(name, sections);
@@ -86,19 +84,11 @@ static void begin_section(struct reader *reader, char *name)
 
 /* --- keys ------------------------------------------------------------------------------- */
 
-/* A wish that needs no key. */
-static bool is_bond(const char *name)
-{
-	static const char *const names[] = {"bond", "bonding", "bond-mode", "lacp", "team", "teaming"};
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (strcasecmp(name, names[i]) == 0)
-			return true;
-	return false;
-}
-
 static void unknown_key(struct reader *reader, const char *name)
 {
-	if (is_bond(name)) {
+	static const char *const bonds[] = {"bond", "bonding", "bond-mode", "lacp", "team", "teaming", NULL};
+
+	if (word_index_nocase(bonds, name) >= 0) { /* a wish that needs no key */
 		flaw(&reader->in,
 		     "unknown key '%s': ports are not bonded; connect a second port to the LAN, without LACP, and it "
 		     "takes over when the first one loses its carrier",

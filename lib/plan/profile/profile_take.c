@@ -57,10 +57,7 @@ void take_text(struct profile_input *in, const char *value)
 static int truth_of(const char *word)
 {
 	static const char *const words[] = {"off", "on", "no", "yes", "false", "true", NULL};
-	for (int i = 0; words[i]; i++)
-		if (strcasecmp(word, words[i]) == 0)
-			return i % 2;
-	return -1;
+	return word_index_nocase(words, word) % 2;
 }
 
 int profile_word(const struct profile_input *in, const char *value)

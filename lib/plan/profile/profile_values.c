@@ -367,17 +367,14 @@ bool keyboard_lacks_latin(const char *s)
 
 const char *serial_flaw(const char *s)
 {
-	static const char *const speeds[] = {"9600", "19200", "38400", "57600", "115200"};
+	static const char *const speeds[] = {"9600", "19200", "38400", "57600", "115200", NULL};
 	static const char flaw[] = "is not a serial console; use none, or a port from ttyS0 to ttyS3 and its speed "
 				   "(9600, 19200, 38400, 57600 or 115200), such as ttyS0,115200";
 	if (strcmp(s, "none") == 0)
 		return NULL;
 	if (!starts_with(s, "ttyS") || s[4] < '0' || s[4] > '3' || s[5] != ',')
 		return flaw;
-	for (size_t i = 0; i < sizeof speeds / sizeof *speeds; i++)
-		if (strcmp(s + 6, speeds[i]) == 0)
-			return NULL;
-	return flaw;
+	return word_index(speeds, s + 6) < 0 ? flaw : NULL;
 }
 
 /* They stand in the menus of two boot loaders, which give other characters a meaning. */
