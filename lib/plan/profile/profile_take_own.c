@@ -13,19 +13,6 @@
 #include "plan/profile/destination.h"
 #include "plan/profile/profile_values.h"
 
-static void lower(char *s)
-{
-	for (; *s; s++)
-		*s = (char)tolower((unsigned char)*s);
-}
-
-/* A MAC as Linux writes it, of one as Windows, switches and labels do. Other texts stay as they are. To be freed. */
-static char *plain_mac(const char *s)
-{
-	char mac[MAC_TEXT];
-	return xstrdup(mac_read(mac, s) ? mac : s);
-}
-
 /* "4", or from so many to so many: "4-6". */
 void take_disk_count(struct profile_input *in, const char *value)
 {
@@ -55,23 +42,19 @@ void take_lan(struct profile_input *in, const char *value)
 	const char *rest = value + strcspn(value, " \t");
 	rest += strspn(rest, " \t");
 	enum lan_hint_kind kind = LAN_HINT_FIRST;
-	char *mac = plain_mac(rest);
-	if (strncasecmp(value, "mac ", 4) == 0 && mac_valid(mac)) {
+	char mac[MAC_TEXT];
+	if (strncasecmp(value, "mac ", 4) == 0 && mac_read(mac, rest)) {
 		kind = LAN_HINT_MAC;
 	} else if (strncasecmp(value, "path ", 5) == 0 && *rest && strlen(rest) <= PATTERN_MAX) {
 		kind = LAN_HINT_PATH;
 	} else if (strcasecmp(value, "first") != 0) {
 		flaw(in, "lan '%.60s' is not valid; use first, mac 52:54:00:12:34:56, or path and a pattern", value);
-		free(mac);
 		return;
 	}
 	free(hint->text);
 	*hint = (struct lan_hint){.kind = kind, .line = in->line};
 	if (kind != LAN_HINT_FIRST)
 		hint->text = xstrdup(kind == LAN_HINT_MAC ? mac : rest);
-	if (kind == LAN_HINT_MAC)
-		lower(hint->text);
-	free(mac);
 }
 
 /* "192.168.2.10:8787" */
@@ -171,7 +154,7 @@ static const char *match_flaw(enum match_kind kind, const char *text)
 static void take_one_match(struct profile_input *in, char *word)
 {
 	size_t length = strcspn(word, ":");
-	char *text = word + length + (word[length] == ':');
+	char mac[MAC_TEXT], *text = word + length + (word[length] == ':');
 	int kind = 0;
 	text += strspn(text, " \t");
 	while (match_kinds[kind] &&
@@ -184,16 +167,16 @@ static void take_one_match(struct profile_input *in, char *word)
 		     word);
 		return;
 	}
-	text = kind == MATCH_MAC ? plain_mac(text) : xstrdup(text);
-	if (kind != MATCH_SERIAL)
-		lower(text);
+	if (kind == MATCH_MAC && mac_read(mac, text)) /* as Windows, switches and labels write it, too */
+		text = mac;
+	for (char *c = text; kind != MATCH_SERIAL && *c; c++)
+		*c = (char)tolower((unsigned char)*c);
 	const char *wrong = match_flaw((enum match_kind)kind, text);
 	if (wrong)
 		flaw(in, "match %s '%.80s' %s", match_kinds[kind], text, wrong);
 	else
 		*ARRAY_APPEND(in->node->match, in->node->match_count) =
 			(struct match){(enum match_kind)kind, xstrdup(text)};
-	free(text);
 }
 
 void take_match(struct profile_input *in, const char *value)
