@@ -465,3 +465,77 @@ const char *ipmi_user_flaw(const char *s)
 		return "is longer than 16 characters, which is the most that IPMI allows";
 	return NULL;
 }
+
+/* --- backups ---------------------------------------------------------------------------- */
+
+const char *backup_label(const char *to)
+{
+	return to && starts_with(to, "usb:") ? to + strlen("usb:") : NULL;
+}
+
+const char *file_flaw(const char *s)
+{
+	return strstr(s, "-----BEGIN") ? "is not the name of a file; save it as one beside the profile, and name that"
+				       : NULL;
+}
+
+const char *region_flaw(const char *s)
+{
+	return !only(s, LOWER UPPER DIGITS "_.-") ? "is not the name of a region; write one such as eu-central-1"
+						  : NULL;
+}
+
+const char *time_flaw(const char *s)
+{
+	uint64_t hour, minute;
+	if (strlen(s) == 5 && s[2] == ':' && num_parse_part(s, 2, 0, 23, &hour) && num_parse(s + 3, 0, 59, &minute))
+		return NULL;
+	return "is not a time of day; write one from 00:00 to 23:59";
+}
+
+const char *guest_flaw(const char *s)
+{
+	return strlen(s) > 32 || !only(s, LOWER UPPER DIGITS "_.-") ? "is not the name of a guest; write one per line"
+								    : NULL;
+}
+
+/* --- the firm's domain and proxy -------------------------------------------------------- */
+
+#define HOST_NAME_LIMIT 253
+
+const char *domain_flaw(const char *s)
+{
+	uint32_t address;
+	if (ipv4_parse(s, &address) || ntp_flaw(s))
+		return "is not a domain name; write one such as example.com, without a dot at either end";
+	return strlen(s) > HOST_NAME_LIMIT - NODE_NAME_MAX - 1 ? "is too long for the name of a node in it" : NULL;
+}
+
+const char *proxy_flaw(const char *s)
+{
+	if (strchr(s, '@'))
+		return "must not contain a login; write 'proxy-user = NAME', and the password into the secrets";
+	if (!starts_with(s, "http://"))
+		return "does not begin with http://; write http://HOST:PORT, which serves for https, too";
+	s += strlen("http://");
+	size_t length = strcspn(s, "/");
+	char *server = xstrndup(s, length), *host = host_of(server);
+	const char *wrong = s[length] && s[length + 1]
+				    ? "has a path; write only http://HOST:PORT, as a node cannot read a PAC file"
+			    : ntp_flaw(host) ? "has neither a host name nor an IPv4 address; write http://HOST:PORT"
+			    : !port_of(server) || strrchr(server, ':') != server + strlen(host)
+				    ? "needs a port from 1 to 65535, such as http://proxy.example.com:3128"
+				    : NULL;
+	free(host);
+	free(server);
+	return wrong;
+}
+
+const char *no_proxy_flaw(const char *s)
+{
+	struct ipv4_net net;
+	if (ipv4_net_parse(s, &net) || !ntp_flaw(s))
+		return NULL;
+	return "is no name, address or network; write one per line, such as 10.0.0.0/8, or example.com for all its "
+	       "names";
+}

@@ -39,14 +39,18 @@ const char *ups_node_flaw(const char *s)
 	return strpbrk(s, ", \t") ? "is more than one name; write a line 'node = NAME' for each" : node_name_flaw(s);
 }
 
-const char *ups_setting_flaw(const char *s)
+/* It can stand between quotes in ups.conf. */
+static bool is_setting(const char *s, size_t longest)
 {
-	size_t length = strlen(s);
 	for (const char *c = s; *c; c++)
 		if (*c < ' ' || *c > '~' || strchr("\"\\#", *c))
-			length = 0;
-	return length < 1 || length > 100 ? "has to be 1 to 100 characters of ASCII, without quotes, '\\' or '#'"
-					  : NULL;
+			return false;
+	return *s && strlen(s) <= longest;
+}
+
+const char *ups_setting_flaw(const char *s)
+{
+	return is_setting(s, 100) ? NULL : "has to be 1 to 100 characters of ASCII, without quotes, '\\' or '#'";
 }
 
 char *ups_option_value(const char *s)
@@ -78,11 +82,7 @@ const char *ups_option_flaw(const char *s)
 
 const char *ups_community_flaw(const char *s)
 {
-	size_t length = strlen(s);
-	for (const char *c = s; *c; c++)
-		if (*c <= ' ' || *c > '~' || strchr("\"\\#", *c))
-			length = 0;
-	return length < 1 || length > 32
-		       ? "has to be 1 to 32 letters, digits or signs, without blanks, quotes, '\\' or '#'"
-		       : NULL;
+	if (is_setting(s, 32) && !strchr(s, ' '))
+		return NULL;
+	return "has to be 1 to 32 letters, digits or signs, without blanks, quotes, '\\' or '#'";
 }
