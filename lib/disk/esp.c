@@ -221,7 +221,7 @@ static int is_closed(const struct direct *disk, const struct disk_target *target
 {
 	unsigned char *bytes = direct_room(disk->sector);
 	int result = direct_read(disk, bytes, disk->sector, target->start[PART_ESP], WHAT, report);
-	*closed = bytes[0] == 0 && memcmp(bytes, bytes + 1, disk->sector - 1) == 0;
+	*closed = bytes_are_zero(bytes, disk->sector);
 	free(bytes);
 	return result;
 }

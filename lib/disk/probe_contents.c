@@ -13,6 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "disk/probe_disk.h"
@@ -126,15 +127,6 @@ static void add_partitions(struct disk_facts *disk, int fd)
 	blkid_free_probe(probe);
 }
 
-static int read_head(unsigned char head[HEAD], int fd)
-{
-	ssize_t n = pread(fd, head, HEAD, 0);
-	if (n == HEAD)
-		return 0;
-	errno = n < 0 ? errno : EIO;
-	return -1;
-}
-
 /*
  * Are all byte values about equally common? The measure is chi-square of 256 values. It is about 255 for random bytes,
  * hardly ever more than 350, and thousands for everything that people and programs write.
@@ -170,7 +162,7 @@ int probe_contents(struct disk_facts *disk, const char *path)
 	if (fd < 0)
 		return -1;
 	unsigned char head[HEAD] = {0};
-	int result = read_head(head, fd);
+	int result = fd_read_all(fd, head, HEAD, 0) == HEAD ? 0 : -1;
 	int error = errno;
 	blkid_probe probe = result == 0 ? open_probe(fd, 0, 0, 1) : NULL;
 	if (result == 0 && (!probe || add_signatures(disk, fd, probe, "whole disk", 0, disk->size) < 0)) {

@@ -165,13 +165,6 @@ static struct file copy_of(const struct file *file)
 	return copy;
 }
 
-static void file_free(struct file *file)
-{
-	free(file->path);
-	free(file->content);
-	free(file->target);
-}
-
 static void compare(struct apply_changes *changes, const struct apply_facts *facts, const char *path)
 {
 	const struct file *now = file_find(facts->now, path), *old = file_find(facts->old, path),

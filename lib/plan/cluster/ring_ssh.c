@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/cluster/ring_ssh.h"
 
-#include "base/text.h"
-
 void ring_ssh(struct argv *argv, unsigned seconds, const char *shared)
 {
 	argv_add(argv, "ssh");
@@ -20,10 +18,8 @@ void ring_ssh(struct argv *argv, unsigned seconds, const char *shared)
 char *ring_ssh_line(unsigned seconds, const char *shared)
 {
 	struct argv argv = ARGV_NULL;
-	struct text line = TEXT_NULL;
 	ring_ssh(&argv, seconds, shared);
-	for (size_t i = 0; i < argv.count; i++)
-		text_add(&line, "%s%s", i ? " " : "", argv.word[i]);
+	char *line = argv_line((const char *const *)argv.word);
 	argv_free(&argv);
-	return text_take(&line);
+	return line;
 }

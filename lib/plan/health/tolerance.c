@@ -77,18 +77,10 @@ static unsigned members(const struct tolerance_facts *f)
 	return set;
 }
 
-static int count(unsigned set)
-{
-	int n = 0;
-	for (; set; set &= set - 1)
-		n++;
-	return n;
-}
-
 /* "node1 or node2", "node1, node2 or node4" */
 static void add_names(struct text *text, const struct tolerance_facts *f, unsigned set)
 {
-	for (int i = 0, left = count(set); i < f->n; i++)
+	for (int i = 0, left = __builtin_popcount(set); i < f->n; i++)
 		if (set & 1U << i)
 			text_add(text, "%s%s", f->name[i], --left > 1 ? ", " : left == 1 ? " or " : "");
 }
@@ -186,7 +178,7 @@ char *tolerance_text(const struct tolerance_facts *f)
 		text_add(&text, "no node");
 	else if (!cannot)
 		text_add(&text, "any one node");
-	else if (count(cannot) == 1 && count(can) > 1) {
+	else if (__builtin_popcount(cannot) == 1 && __builtin_popcount(can) > 1) {
 		text_add(&text, "any one node except ");
 		add_names(&text, f, cannot);
 	} else

@@ -115,13 +115,17 @@ const struct file *file_find(const struct file_list *list, const char *path)
 	return NULL;
 }
 
+void file_free(struct file *file)
+{
+	free(file->path);
+	free(file->content);
+	free(file->target);
+}
+
 void file_list_free(struct file_list *list)
 {
-	for (size_t i = 0; i < list->count; i++) {
-		free(list->files[i].path);
-		free(list->files[i].content);
-		free(list->files[i].target);
-	}
+	for (size_t i = 0; i < list->count; i++)
+		file_free(&list->files[i]);
 	free(list->files);
 	*list = (struct file_list)FILE_LIST_NULL;
 }

@@ -65,6 +65,7 @@ struct file_list {
 void node_files(struct file_list *list, const struct cluster *cluster, const struct secrets *secrets, int node,
 		const char *extra_key);
 const struct file *file_find(const struct file_list *list, const char *path);
+void file_free(struct file *file);
 void file_list_free(struct file_list *list);
 
 /* The mode for a folder that has to be made for one of these files: 0700 for /root and below, else 0755. */

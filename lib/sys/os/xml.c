@@ -2,6 +2,7 @@
 #include "sys/os/xml.h"
 
 #include <libxml/parser.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -35,7 +36,7 @@ void xml_attribute(char *to, size_t room, const xmlNode *element, const char *na
 
 bool xml_says(const xmlNode *element, const char *name, const char *value)
 {
-	char has[64];
+	char has[PATH_MAX];
 	xml_attribute(has, sizeof has, element, name);
 	return strcmp(has, value) == 0;
 }

@@ -19,7 +19,7 @@ xmlNode *xml_child(const xmlNode *parent, const char *name);
 /* Cut at the end of the room; "" if it is not there, or no element is. */
 void xml_attribute(char *to, size_t room, const xmlNode *element, const char *name);
 
-/* It has this short value; a missing attribute has "". */
+/* It has this value; a missing attribute has "". */
 bool xml_says(const xmlNode *element, const char *name, const char *value);
 
 /* Appends a child that is given as text, and returns it. */

@@ -83,18 +83,11 @@ static const char *disk_stays(const char *root, const char *volume, const xmlNod
 	return "";
 }
 
-static bool attribute_is(const xmlNode *element, const char *name, const char *value)
-{
-	char there[PATH_MAX];
-	xml_attribute(there, sizeof there, element, name);
-	return strcmp(there, value) == 0;
-}
-
 /* UEFI settings are lent like a disk. */
 static bool nvram_stays(const char *root, const char *volume, const xmlNode *nvram)
 {
 	xmlChar *file = nvram ? xmlNodeGetContent(nvram) : NULL;
-	bool lent = file && is_on_volume(root, volume, (const char *)file) && !attribute_is(nvram, "format", "qcow2");
+	bool lent = file && is_on_volume(root, volume, (const char *)file) && !xml_says(nvram, "format", "qcow2");
 	xmlFree(file);
 	return nvram && !lent;
 }
@@ -103,9 +96,9 @@ static bool nvram_stays(const char *root, const char *volume, const xmlNode *nvr
 static bool tpm_stays(const char *volume, const char *guest, const xmlNode *tpm)
 {
 	const xmlNode *backend = xml_child(tpm, "backend"), *source = xml_child(backend, "source");
-	bool goes = attribute_is(source, "type", "dir") &&
-		    attribute_is(source, "path", path_format(GUESTS_FOLDER "/%s/" GUEST_TPM, volume, guest).s) &&
-		    attribute_is(backend, "persistent_state", "yes") && !attribute_is(backend, "version", "1.2") &&
+	bool goes = xml_says(source, "type", "dir") &&
+		    xml_says(source, "path", path_format(GUESTS_FOLDER "/%s/" GUEST_TPM, volume, guest).s) &&
+		    xml_says(backend, "persistent_state", "yes") && !xml_says(backend, "version", "1.2") &&
 		    !xml_child(backend, "encryption");
 	return tpm && !goes;
 }
