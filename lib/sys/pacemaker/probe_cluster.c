@@ -109,28 +109,20 @@ void probe_corosync(const char *root, struct health_facts *facts)
 /* --- pacemaker ---------------------------------------------------------------------------- */
 
 /* Asks crm_mon by sys/pacemaker/pacemaker.h; a captured tree has only its text. */
-static void ask_pacemaker(const char *root, const char *cib, struct health_facts *facts)
-{
-	struct ha_state state = {0};
-	char *captured = *root ? answer(root, RUN_ARGV("crm_mon")) : NULL;
-	if (captured)
-		ha_state_parse(&state, captured);
-	else if (!*root)
-		ha_state_read(&state);
-	ha_facts_make(facts, &state, cib);
-	ha_state_free(&state);
-	free(captured);
-}
-
 void probe_pacemaker(const char *root, struct health_facts *facts)
 {
-	static const struct ha_state silent = {0};
+	struct ha_state state = {0};
 	char *cib = ha_config_read(root);
-	bool there = probe_socket(root, "crmd");
-	if (there)
-		ask_pacemaker(root, cib, facts);
-	else
-		ha_facts_make(facts, &silent, NULL);
+	const bool there = probe_socket(root, "crmd");
+	char *captured = there && *root ? answer(root, RUN_ARGV("crm_mon")) : NULL;
+
+	if (captured)
+		ha_state_parse(&state, captured);
+	else if (there && !*root)
+		ha_state_read(&state);
+	ha_facts_make(facts, &state, cib);
 	facts->ha_busy = there && !facts->pacemaker;
+	ha_state_free(&state);
+	free(captured);
 	free(cib);
 }

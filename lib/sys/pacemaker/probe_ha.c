@@ -104,7 +104,7 @@ static long score_of(const struct ha_state *state, const char *volume, const cha
  * A half that lost its peer calls itself up to date until it learns otherwise. So it only counts as good if no other
  * node uses the volume.
  */
-static void take_scores(struct health_facts *facts, const struct ha_state *state)
+static void take_halves(struct health_facts *facts, const struct ha_state *state)
 {
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_volume *plan = &facts->cluster->volume[i];
@@ -117,14 +117,7 @@ static void take_scores(struct health_facts *facts, const struct ha_state *state
 			v->scored[h] = score > 0;
 			v->good[h] = score >= (elsewhere ? HA_SCORE_WHOLE : HA_SCORE_ALONE);
 		}
-	}
-}
-
-static void take_permissions(struct health_facts *facts, const struct ha_state *state)
-{
-	for (int i = 0; i < facts->cluster->n; i++) {
-		const struct cluster_volume *plan = &facts->cluster->volume[i];
-		ha_allowed(facts->ha.volume[i].allowed, state, plan->name, facts->cluster->node[plan->home - 1].name,
+		ha_allowed(v->allowed, state, plan->name, facts->cluster->node[plan->home - 1].name,
 			   facts->cluster->node[plan->standby - 1].name);
 	}
 }
@@ -137,9 +130,12 @@ static const char *guest_name(const char *resource)
 	return starts_with(resource, prefix) ? resource + sizeof prefix - 1 : NULL;
 }
 
-static struct ha_guest *find_guest(struct ha_facts *ha, const char *name)
+/* NULL: the resource is no guest, or none that is known. */
+static struct ha_guest *find_guest(struct ha_facts *ha, const char *resource)
 {
-	for (size_t i = 0; i < ha->guests; i++)
+	const char *name = guest_name(resource);
+
+	for (size_t i = 0; name && i < ha->guests; i++)
 		if (strcmp(ha->guest[i].name, name) == 0)
 			return &ha->guest[i];
 	return NULL;
@@ -147,7 +143,7 @@ static struct ha_guest *find_guest(struct ha_facts *ha, const char *name)
 
 static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const char *name, int node)
 {
-	struct ha_guest *guest = find_guest(ha, name);
+	struct ha_guest *guest = find_guest(ha, r->id);
 	if (!guest) {
 		guest = ARRAY_APPEND(ha->guest, ha->guests);
 		*guest = (struct ha_guest){.wanted = true};
@@ -164,8 +160,7 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 static void take_failures(struct ha_facts *ha, const struct ha_state *state)
 {
 	for (size_t i = 0; i < state->failed_actions; i++) {
-		const char *name = guest_name(state->failure[i].id);
-		struct ha_guest *guest = name ? find_guest(ha, name) : NULL;
+		struct ha_guest *guest = find_guest(ha, state->failure[i].id);
 		if (guest)
 			guest->failed_before = true;
 	}
@@ -212,8 +207,7 @@ static void read_colocation(struct health_facts *facts, const xmlNode *element)
 	char rsc[72], with[72];
 	xml_attribute(rsc, sizeof rsc, element, "rsc");
 	xml_attribute(with, sizeof with, element, "with-rsc");
-	const char *name = guest_name(rsc);
-	struct ha_guest *guest = name ? find_guest(&facts->ha, name) : NULL;
+	struct ha_guest *guest = find_guest(&facts->ha, rsc);
 	const struct ha_volume *volume = volume_of(facts, HA_FS, with);
 	if (guest && volume)
 		guest->volume = (int)(volume - facts->ha.volume) + 1;
@@ -224,8 +218,7 @@ static void read_primitive(struct health_facts *facts, const xmlNode *element)
 {
 	char id[72];
 	xml_attribute(id, sizeof id, element, "id");
-	const char *name = guest_name(id);
-	struct ha_guest *guest = name ? find_guest(&facts->ha, name) : NULL;
+	struct ha_guest *guest = find_guest(&facts->ha, id);
 	const xmlNode *meta = xml_child(element, "meta_attributes");
 	for (const xmlNode *c = xml_child(meta, "nvpair"); guest && c; c = xml_next(c))
 		if (xml_says(c, "name", "target-role") && xml_says(c, "value", "Stopped"))
@@ -235,18 +228,17 @@ static void read_primitive(struct health_facts *facts, const xmlNode *element)
 /* <rsc_location rsc="vm-web"> with a rule on HA_ATTR_RUN: the guest runs only where a person started it. */
 static void read_run_rule(struct health_facts *facts, const struct ha_state *state, const xmlNode *element)
 {
-	char rsc[72], attribute[72], wanted[sizeof rsc + sizeof HA_ATTR_RUN];
+	char rsc[72], attribute[72];
 	xml_attribute(rsc, sizeof rsc, element, "rsc");
-	const char *name = guest_name(rsc);
-	struct ha_guest *guest = name ? find_guest(&facts->ha, name) : NULL;
+	struct ha_guest *guest = find_guest(&facts->ha, rsc);
 	const xmlNode *expression = xml_child(xml_child(element, "rule"), "expression");
 	if (!guest || !expression)
 		return;
 	xml_attribute(attribute, sizeof attribute, expression, "attribute");
-	snprintf(wanted, sizeof wanted, HA_ATTR_RUN, name);
+	const struct ha_name wanted = ha_name(HA_ATTR_RUN, guest->name);
 	int at = guest->volume ? facts->ha.volume[guest->volume - 1].mounted : 0;
-	if (strcmp(attribute, wanted) == 0)
-		guest->wanted &= at && says_one(ha_attribute(state, facts->cluster->node[at - 1].name, wanted));
+	if (strcmp(attribute, wanted.s) == 0)
+		guest->wanted &= at && says_one(ha_attribute(state, facts->cluster->node[at - 1].name, wanted.s));
 }
 
 /* <rsc_location id="ringlet-fence-r1"> with a rule that names the one node that may. */
@@ -372,8 +364,7 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	take_resources(facts, state);
 	take_failures(ha, state);
 	take_fencers(facts, state);
-	take_scores(facts, state);
-	take_permissions(facts, state);
+	take_halves(facts, state);
 	take_clauses(facts, state);
 	if (cib)
 		take_config(facts, state, cib);
