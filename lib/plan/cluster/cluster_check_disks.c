@@ -63,16 +63,6 @@ static bool no_room(struct check *c, unsigned disks)
 	return true;
 }
 
-/* There are enough disks for the level. */
-static void check_sound_level(struct check *c, int line)
-{
-	enum level level = c->profile->level;
-	if (level == LEVEL_RAID0 || level == LEVEL_SINGLE)
-		warn(c, line, "level %s has no redundancy: when one disk fails, the whole node fails",
-		     level_name(level));
-	each_count(c, no_room);
-}
-
 static bool wrong_level(struct check *c, unsigned disks)
 {
 	char of[OF_RANGE_TEXT];
@@ -94,8 +84,12 @@ static bool wrong_level(struct check *c, unsigned disks)
 static void check_level(struct check *c)
 {
 	const struct profile *p = c->profile;
-	if (!each_count(c, wrong_level))
-		check_sound_level(c, p->level_line ? p->level_line : p->disk_count_line);
+	if (each_count(c, wrong_level))
+		return;
+	if (p->level == LEVEL_RAID0 || p->level == LEVEL_SINGLE)
+		warn(c, p->level_line ? p->level_line : p->disk_count_line,
+		     "level %s has no redundancy: when one disk fails, the whole node fails", level_name(p->level));
+	each_count(c, no_room);
 }
 
 static void check_sizes(struct check *c)

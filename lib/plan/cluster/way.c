@@ -28,19 +28,12 @@ struct way way_judge(const struct cluster *cluster, int node, int to, const char
 
 char *way_text(struct way way, const struct cluster *cluster)
 {
-	switch (way.kind) {
-	case WAY_DIRECT:
-		return xstrdup("direct");
-	case WAY_ROUND:
+	static const char *const texts[] = {
+		[WAY_UNKNOWN] = "unknown", [WAY_NONE] = "none", [WAY_DIRECT] = "direct", [WAY_LAN] = "over the LAN"};
+
+	if (way.kind == WAY_ROUND)
 		return xasprintf("through %s", cluster->node[way.by - 1].name);
-	case WAY_LAN:
-		return xstrdup("over the LAN");
-	case WAY_NONE:
-		return xstrdup("none");
-	case WAY_UNKNOWN:
-		break;
-	}
-	return xstrdup("unknown");
+	return xstrdup(texts[way.kind]);
 }
 
 const char *way_word(enum way_kind kind)

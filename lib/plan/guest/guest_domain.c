@@ -10,32 +10,18 @@
 
 static void add_escaped(struct text *xml, const char *s)
 {
+	static const char signs[] = "&<>'\"";
+	static const char *const entities[] = {"amp", "lt", "gt", "apos", "quot"};
+
 	for (; *s; s++) {
-		switch (*s) {
-		case '&':
-			text_add(xml, "&amp;");
-			break;
-		case '<':
-			text_add(xml, "&lt;");
-			break;
-		case '>':
-			text_add(xml, "&gt;");
-			break;
-		case '\'':
-			text_add(xml, "&apos;");
-			break;
-		case '"':
-			text_add(xml, "&quot;");
-			break;
-		case '\t':
-		case '\n':
-		case '\r': /* a reader would take them for blanks */
+		const char *sign = strchr(signs, *s);
+
+		if (sign)
+			text_add(xml, "&%s;", entities[sign - signs]);
+		else if (strchr("\t\n\r", *s)) /* a reader would take them for blanks */
 			text_add(xml, "&#%d;", *s);
-			break;
-		default:
+		else
 			text_add_bytes(xml, s, 1);
-			break;
-		}
 	}
 }
 

@@ -217,13 +217,6 @@ static void step(struct sender *sender)
 		send_due(sender, clock_now());
 }
 
-/* The process that waits may go on when everything has been sent once; the repetitions follow without it. */
-static void let_go(struct sender *sender)
-{
-	fd_close(sender->from);
-	sender->from = -1;
-}
-
 _Noreturn static void send_all(struct sender *sender)
 {
 	prctl(PR_SET_NAME, "ringlet-events");
@@ -232,8 +225,11 @@ _Noreturn static void send_all(struct sender *sender)
 		step(sender);
 		if (!sender->ended)
 			continue;
-		if (!event_queue_waits(&sender->queue))
-			let_go(sender);
+		/* The process that waits may go on when everything has been sent once; the repetitions follow. */
+		if (!event_queue_waits(&sender->queue)) {
+			fd_close(sender->from);
+			sender->from = -1;
+		}
 		if ((sender->up && event_queue_rests(&sender->queue)) ||
 		    clock_now() > sender->end + sender->report.linger)
 			_exit(0);
