@@ -33,7 +33,7 @@ int esp_read(struct esp *esp, const char *root, struct report *report)
 		[SHIM] = ESP_SHIM, [KEYS] = ESP_KEYS, [GRUB] = ESP_GRUB, [MENU] = ESP_GRUB_CFG};
 	size_t length[4] = {0};
 	int result = 0;
-	*esp = (struct esp)ESP_NULL;
+	*esp = (struct esp){0};
 	for (int i = SHIM; i <= MENU; i++) {
 		const struct path path = path_format("%s%s", root, sources[i]);
 		esp->source[i] = read_file(path.s, &length[i], SOURCE_LIMIT);
@@ -66,7 +66,7 @@ void esp_free(struct esp *esp)
 	for (size_t i = 0; i < sizeof esp->source / sizeof *esp->source; i++)
 		free(esp->source[i]);
 	free(esp->made);
-	*esp = (struct esp)ESP_NULL;
+	*esp = (struct esp){0};
 }
 
 /* --- its bytes ------------------------------------------------------------------------------ */

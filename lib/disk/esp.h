@@ -44,11 +44,6 @@ struct esp {
 	struct fat_shape shape;
 };
 
-#define ESP_NULL                                                                                                       \
-	{                                                                                                              \
-		0                                                                                                      \
-	}
-
 /* Reads the files for an ESP from the system below root ("" is this one). 0; -1: the report says what is missing. */
 int esp_read(struct esp *esp, const char *root, struct report *report);
 void esp_free(struct esp *esp);

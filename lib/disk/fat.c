@@ -88,7 +88,7 @@ int fat_make(struct fat *fat, const char *disk, const struct fat_shape *shape, s
 void fat_free(struct fat *fat)
 {
 	fd_close(fat->fd);
-	*fat = (struct fat)FAT_NULL;
+	*fat = (struct fat){.fd = -1};
 }
 
 int fat_add_folder(const struct fat *fat, const char *path, struct report *report)

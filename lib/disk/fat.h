@@ -21,11 +21,6 @@ struct fat {
 	char path[48];
 };
 
-#define FAT_NULL                                                                                                       \
-	{                                                                                                              \
-		.fd = -1                                                                                               \
-	}
-
 struct fat_file {
 	const char *path; /* "EFI/debian/grub.cfg" */
 	const void *bytes;

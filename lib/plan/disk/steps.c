@@ -237,7 +237,7 @@ static void add_renewal(struct step_list *list, const struct cluster *cluster, i
 
 void install_steps(struct step_list *list, const struct cluster *cluster, int node, const struct disk_plan *plan)
 {
-	*list = (struct step_list)STEP_LIST_NULL;
+	*list = (struct step_list){0};
 	if (plan->renew)
 		add_renewal(list, cluster, node, plan);
 	else if (!plan->sealed && !plan->finish)
@@ -253,5 +253,5 @@ void step_list_free(struct step_list *list)
 	for (size_t i = 0; i < list->count; i++)
 		free(list->steps[i].text);
 	free(list->steps);
-	*list = (struct step_list)STEP_LIST_NULL;
+	*list = (struct step_list){0};
 }

@@ -60,11 +60,6 @@ struct step_list {
 	size_t count;
 };
 
-#define STEP_LIST_NULL                                                                                                 \
-	{                                                                                                              \
-		0                                                                                                      \
-	}
-
 /*
  * plan and its facts must outlive the list. A sealed plan has only the step REBOOT. A plan to be finished has COMPLETE
  * and SEAL where they are missing, and REBOOT. A renewal keeps its data, so it has no METADATA, and no ARRAY for own

@@ -25,10 +25,6 @@
 
 #define AT_ONCE 64 /* frames that one call skips at most */
 
-#ifndef PACKET_IGNORE_OUTGOING
-#define PACKET_IGNORE_OUTGOING 23
-#endif
-
 /*
  * The socket takes all protocols, because one for a single protocol hears nothing from the ports of a bridge. So this
  * filter has the kernel drop everything else before it copies a frame or wakes us. The kernel removes VLAN tags but

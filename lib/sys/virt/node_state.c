@@ -349,5 +349,5 @@ void node_state_look(struct node_state *state, const char *root, const char *con
 void node_state_free(struct node_state *state)
 {
 	free(state->guest);
-	*state = (struct node_state)NODE_STATE_NULL;
+	*state = (struct node_state){0};
 }

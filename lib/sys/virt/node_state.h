@@ -52,11 +52,6 @@ struct node_state {
 	uint64_t date;	    /* by its clock, seconds since 1970; 0: an older release does not say */
 };
 
-#define NODE_STATE_NULL                                                                                                \
-	{                                                                                                              \
-		0                                                                                                      \
-	}
-
 /* Of this machine, or of a captured tree below root. The volumes' names by minor: "r1", "r2". */
 void node_state_look(struct node_state *state, const char *root, const char *const volume[2]);
 
