@@ -55,7 +55,7 @@ watchdog() {
 # A stick was lost. What it has logs in from node to node and reads the backups, and after the exchange it does neither.
 secrets() {
 	local logs_in="ssh -i /run/lost -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=60 node2-ring true"
-	section backup 'to = rest:http://192.168.2.251:8000/'
+	section backup 'to = rest:http://192.168.2.251:8000/' "$(late_night)"
 	apply
 	sed -n 's/^ssh-key = //p' "$desk/demo.secrets" | feed node1 'umask 077; cat >/run/lost'
 	on node1 "$logs_in" || fail "the nodes do not accept the cluster's key"

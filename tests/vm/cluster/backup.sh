@@ -10,6 +10,7 @@ declare -A had # records of each guest that must come back
 
 back_up() { # TO [LINE...]
 	[ $# -gt 1 ] || ! grep -qx "to = $1" "$desk/demo.conf" || return 0
+	[[ $* = *' at = '* ]] || set -- "$@" "$(late_night)"
 	section backup "to = $1" "${@:2}"
 	apply
 }

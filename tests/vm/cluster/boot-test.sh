@@ -20,7 +20,6 @@ away_seconds() { awk '$1 == "guest1" { print $3 }' "$dir/judged"; }
 # The demo's nodes have no memory to spare for the Debian guest, so both nodes of r1 get more. node1 gets it after the
 # failover with which the later one is compared.
 equipped() {
-	set_clocks # or the later of two backups may have the earlier date
 	hardware_of[node1]='--memory 2560' hardware_of[node3]='--memory 2560'
 	on node3 'ringctl drain && sync' || fail "ringctl drain ended with $?"
 	cut_power node3

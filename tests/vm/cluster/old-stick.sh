@@ -30,7 +30,7 @@ for guest in debian guest2 guest3; do on node1 ringctl guest stop $guest --force
 ssh-keygen -q -t ed25519 -N '' -C fired -f "$desk/fired"
 stamp_again "/^name /a ssh-key = $(cat "$desk/fired.pub")"
 cp "$dir/demo.conf" "$desk/"
-section backup 'to = rest:http://192.168.2.251:8000/' "at = $(on node1 "date -d '+12 hours' +%H:%M")"
+section backup 'to = rest:http://192.168.2.251:8000/' "$(late_night)"
 until_true 300 "all are healthy" all_healthy
 apply
 [[ $(try_key 1) = *welcome* ]] || fail "the key does not open node1: $(try_key 1)"

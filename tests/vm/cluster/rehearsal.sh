@@ -31,7 +31,7 @@ equipped() {
 	pids+=($!)
 	notice_clocks
 	section alarm "hook = http://$desk_address:8080/"
-	section backup 'to = rest:http://192.168.2.251:8000/'
+	section backup 'to = rest:http://192.168.2.251:8000/' "$(late_night)"
 	apply
 	on node2 ringctl backup now guest2 || fail "guest2 is not stored"
 	until_true 600 "all are healthy" all_healthy

@@ -51,6 +51,9 @@ section() { # NAME LINE...
 	[ $# = 1 ] || printf '%s\n' "[$1]" "${@:2}" '' >>"$desk/demo.conf"
 }
 
+# A line for [backup], so that no nightly backup falls into a scenario. The nodes have UTC.
+late_night() { date -u -d "@$(($(whole_seconds) + 12 * 3600))" '+at = %H:%M'; }
+
 all_have() { # COMMAND: true on every node
 	local node
 	for node in $nodes; do on "$node" "$@" || return 1; done

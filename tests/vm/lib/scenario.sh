@@ -65,7 +65,6 @@ has_read() { is_off "$1" || "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp que
 renew_package() {
 	local node package=(build/deb/ringlet-node_*.deb) working=()
 	[ -e "$installed/ringlet-node.deb" ] && ! cmp -s "$installed/ringlet-node.deb" "${package[0]}" || return 0
-	for node in $nodes; do until_true 300 "$node answers" on "$node" true; done
 	for node in $nodes; do
 		feed "$node" 'cat >/run/new.deb && rm -f /var/lib/man-db/auto-update && dpkg -i /run/new.deb' \
 			<"${package[0]}" >"$dir/$node.dpkg" 2>&1 &
@@ -78,6 +77,7 @@ renew_package() {
 # The nodes go on from the time at which they were saved, but one that boots has today's.
 set_clocks() {
 	local node working=()
+	(($(whole_seconds) - $(on node1 date +%s) > 60)) || return 0
 	for node in $nodes; do
 		on "$node" date -s "@$(whole_seconds)" &
 		working+=($!)
@@ -85,12 +85,15 @@ set_clocks() {
 	wait "${working[@]}"
 }
 
-# The saved cluster runs, with today's package.
+# The saved cluster runs, with today's time and package.
 resume() {
+	local node
 	layers
 	lan
 	if declare -F beside >/dev/null; then beside; fi
 	start_all
+	for node in $nodes; do until_true 300 "$node answers" on "$node" true; done
+	set_clocks
 	renew_package
 }
 
