@@ -39,7 +39,8 @@ starts_alone() {
 
 imports() {
 	tools/lab/guest/stamp build/guest.raw guest1 "${guest_addresses[0]}" "$dir/guest1.raw"
-	esxi_start "$dir/esxi" "$desk_address" guest1 "$dir/guest1.raw" || fail "the simulator does not start"
+	# Its management port is in the LAN, so the guest's card gets plugged in.
+	esxi_port=$desk_address esxi_start "$dir/esxi" "$desk_address" guest1 "$dir/guest1.raw" || fail "the simulator does not start"
 	feed node1 ringctl esxi login "$esxi_host" --fingerprint "$esxi_fingerprint" <<<"$esxi_password" || fail "no login at ESXi"
 	on node1 ringctl esxi import "$esxi_host" guest1 --bus virtio --nic virtio --headless || fail "guest1 is not imported"
 	esxi_stop
@@ -51,7 +52,7 @@ imports() {
 backs_up() {
 	tests/net/alarm-servers "$desk" "$desk_address" &
 	pids+=($!)
-	section backup 'to = rest:http://192.168.2.251:8000/' "at = $(on node1 "date -d '+12 hours' +%H:%M")"
+	section backup 'to = rest:http://192.168.2.251:8000/' "$(late_night)"
 	section alarm "hook = http://$desk_address:8080/"
 	apply
 	on node1 ringctl backup now || fail "the backup ended with $?"
