@@ -79,6 +79,5 @@ export async function logInWithCode(page, admin, picture) {
 	if (picture) await page.shoot(picture);
 	await page.type('#conversation-input', await freshCode(admin));
 	await page.click('Log in');
-	// "by": release 0.4.0
-	await page.wait(`/${admin.name} on |by ${admin.name}/.test(document.querySelector('body > header').innerText)`);
+	await page.wait(`document.querySelector('body > header').innerText.includes('${admin.name} on ')`);
 }

@@ -10,7 +10,7 @@ import { browser, says } from './browser.mjs';
 import * as clicks from './clicks.mjs';
 import * as grow from './grow.mjs';
 import * as manage from './manage.mjs';
-import { beginUpgrade } from './released.mjs';
+import { beginUpgrade, showsItsPast } from './released.mjs';
 
 const [program, folder, ...wanted] = process.argv.slice(2);
 const chromium = browser(program, ['--ignore-certificate-errors', '--no-proxy-server']); // curl judges the certificate
@@ -149,10 +149,9 @@ const actions = {
 		await page.shoot(`${folder}/updated.png`);
 	},
 	/* These two are for tests/vm/cluster/released.sh: in the old page, and in the new one. */
-	begin_upgrade: () => beginUpgrade(page, `${folder}/ringlet-upgrade.iso`),
+	begin_upgrade: () => beginUpgrade(page, `${folder}/ringlet-base.iso`),
 	async upgraded() {
-		await manage.open(page, 'Last job');
-		await manage.ends(page);
+		await showsItsPast(page);
 		await page.shoot(`${folder}/upgraded.png`);
 	},
 	/* These two follow "backups". */

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { closeAll } from './clicks.mjs';
 
-/** The uppermost dialog, or else the tab. Release 0.4.0 (released.mjs) shows its job in a dialog. */
+/** The uppermost dialog, or else the tab. */
 const TOP = "([...document.querySelectorAll('dialog')].pop() ?? document.querySelector('.tab'))";
 
 /** @param {string} label of a tab, or of a button on the first one */

@@ -1,32 +1,31 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# cluster/released.sh RELEASE [upgraded [updated | brought_back]]: what an earlier release installed lives on. `ringlet apply`
-# brings this release to its nodes, and `ringlet update` the packages and the kernel that Debian has exchanged since.
-# The guests write all the time. From 0.3.0 on they have backups and a snapshot from before.
-# 0.4.0 takes by_browser in place of upgraded: its named administrator follows the change log, with no archive in reach.
+# cluster/released.sh RELEASE [FUNCTION...]: what an earlier release installed lives on, while its guests write.
+#   0.1.0 upgraded updated    `ringlet apply` brings this release, and `ringlet update` the packages and the kernel that
+#                             Debian has exchanged since
+#   0.5.0 by_browser still_there brought_back
+#                             its named administrator uploads the base ISO. Afterwards the cluster has its events, ISOs,
+#                             snapshot and backups
 # The desk serves what `make iso` has downloaded as Debian's archive.
 # The old cluster is installed once, and saved as it runs, in build/released-RELEASE.disks or in $INSTALLED. With RELEASE alone,
-# as in `tests/vm/cluster/released.sh 0.2.0`, that is all.
-release=${1-} packages=
+# as in `tests/vm/cluster/released.sh 0.5.0`, that is all.
+# To build an initramfs and try it takes long, so only the nodes in $trying do that.
+release=${1-}
 case $release in
-0.1.0) commit=c84b860 ;;
-0.2.0) commit=c62b381 ;;
-0.3.0) commit=2b58269 ;;
-0.4.0) commit=7dc11508 packages=current ;;
-*) echo "name a release: 0.1.0, 0.2.0, 0.3.0 or 0.4.0" >&2; exit 2 ;;
+0.1.0) commit=c84b860 packages='' trying='node1 node2 node3' ;;
+0.5.0) commit=528a2cb4 packages=current trying=node3 ;; # its trial waits while the job changes hands
+*) echo "name a release: 0.1.0 or 0.5.0" >&2; exit 2 ;;
 esac
 dir=build/released-$release
 if [ -z "${APART:-}" ]; then
 	[ -e .git ] || { echo "only a clone has the old release"; exit 77; }
-	[ "$release" != 0.4.0 ] || tests/needs node chromium oathtool openssl || exit
+	[ "$release" = 0.1.0 ] || tests/needs node chromium oathtool openssl xorriso || exit
 	old=$(tests/vm/lib/released $commit "$packages") || exit
 	export old
 fi
 INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=../lib/desk.sh
 . "$(dirname "$0")/../lib/desk.sh"
-# shellcheck source=../lib/kernels.sh
-. tests/vm/lib/kernels.sh
 archive=$dir.archive
 
 said() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
@@ -39,13 +38,27 @@ keep() { # GUEST COMMAND...
 	all_write
 	echo "$before $(said "$1" acknowledged)" >"$dir/$1.kept"
 }
-guests_with_a_past() {
+upload() { # VOLUME NAME FOLDER: an ISO of that folder
+	xorriso -as mkisofs -quiet -o "$dir/$2" "$3"
+	feed node3 ringctl storage upload "$1" "$2" --size "$(wc -c <"$dir/$2")" <"$dir/$2" || fail "$2 is not uploaded"
+}
+# What people and jobs have done, a line for each.
+list_events() {
+	on node3 ringctl events --kind command,job,backup --json |
+		jq -c '.events[] | [.time, .node, .kind, .code, .subject, .person]' | sort -u
+}
+make_a_past() {
+	enrol_admin
 	import_guests ''
 	all_write
 	until_true 300 "all guests run" all_healthy
 	keep guest1 guest snapshot guest1 old
 	keep guest2 backup now
 	on node3 ringctl backup list guest2 --json | jq -er '.backups[-1].at' >"$dir/guest2.at" || fail "guest2 has no backup"
+	upload r1 manual.iso docs
+	upload r2 profiles.iso profiles
+	list_events >"$dir/history"
+	grep -q '"backup-now"' "$dir/history" || fail "the events lack the backup: $(cat "$dir/history")"
 }
 
 # Prints what the job says, as long as it runs on this node.
@@ -98,13 +111,6 @@ is_well() {
 	no_split
 }
 
-# To build an initramfs and try it takes long, so only these nodes do that.
-case $release in
-0.1.0) trying=$nodes ;;
-0.2.0) trying= ;;
-0.3.0) trying=node1 ;;
-*) trying=node3 ;; # its trial waits while the job changes hands
-esac
 skip_other_trials() {
 	for node in $nodes; do
 		[[ $trying = *$node* ]] || on "$node" 'echo update_initramfs=no >>/etc/initramfs-tools/update-initramfs.conf'
@@ -124,8 +130,7 @@ are_like_new() {
 
 upgraded() {
 	use_archive
-	[ "$release" != 0.1.0 ] || # as a new demo has
-		sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf"
+	sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf" # as a new demo has
 	skip_other_trials
 	mark "release $release gets this one"
 	apply
@@ -135,25 +140,49 @@ upgraded() {
 	are_like_new
 }
 
-# node3 drives the job by its old ringlet until it has to restart, and then node1 by its new one. The browser is closed meanwhile.
+# node3 drives the job. If it has to restart, node1 takes over. The browser is closed meanwhile.
 by_browser() {
 	local -x ADMIN_KEY
 	ADMIN_KEY=$(cat "$installed/anna.key")
-	cp iso/out/ringlet-upgrade.iso "$dir/"
-	all_have 'rm -f /var/lib/man-db/auto-update /etc/apt/sources.list /etc/apt/sources.list.d/*'
+	cp --reflink=auto iso/out/ringlet-base.iso "$dir/"
+	use_archive
 	skip_other_trials
 	mark "release $release gets this one from its web interface"
 	clicks begin_upgrade
+	rm "$dir/ringlet-base.iso"
 	follow_job node3
-	job_is running node1 || fail "node3 has not handed the job to node1: $(jq -c 'del(.log)' "$dir/job")"
 	forget_logins
-	follow_job node1
-	job_is 'done' node1 || fail "node1 has not ended the job: $(jq -c 'del(.log)' "$dir/job")"
+	if job_is running node1; then follow_job node1; fi
+	jq -e '.state == "done" and (.by | startswith("anna"))' "$dir/job" || fail "anna's job is not done: $(jq -c 'del(.log)' "$dir/job")"
 	is_well
 	on node1 ringlet here apply --release --plan >"$dir/plan" 2>&1 || true
 	grep 'as the profile says' "$dir/plan" || fail "there is still something to apply: $(cat "$dir/plan")"
 	are_like_new
 	clicks upgraded
+}
+
+has_iso() { on "$1" "sha256sum </srv/r${1#node}/iso/$2" | cmp - <(sha256sum <"$installed/$2"); } # NODE NAME: on its volume
+still_there() {
+	mark "the events, ISOs and backups of $release are there"
+	list_events >"$dir/history"
+	comm -23 "$installed/history" "$dir/history" >"$dir/lost"
+	[ ! -s "$dir/lost" ] || fail "these events are lost: $(cat "$dir/lost")"
+	echo "seen: all $(wc -l <"$installed/history") commands, jobs and backups of $release are among the events"
+
+	all_home
+	on node3 ringctl storage list --json | tee "$dir/library" |
+		jq -e '[.volumes[].files[] | select(.state == "complete" and .content == "iso").name] == ["manual.iso", "profiles.iso"]' ||
+		fail "the library has: $(cat "$dir/library")"
+	has_iso node2 profiles.iso || fail "profiles.iso has changed"
+	on node3 ringctl guest create reader --volume r3 --memory 64M --disk 16M --emulate --iso /srv/r1/iso/manual.iso ||
+		fail "no guest gets an old ISO"
+	has_iso node3 manual.iso || fail "its CD is no true copy"
+	on node3 'ringctl guest stop reader --force && ringctl guest remove reader --yes' || fail "that guest is not removed"
+
+	# The short limit brings the power button sooner.
+	on node3 "ringctl backup try guest2 --at '$(cat "$installed/guest2.at")' --limit 90 --json" >"$dir/tried" || true
+	jq -en 'input.verdict == "booted"' "$dir/tried" || fail "the backup of $release has not booted: $(cat "$dir/tried")"
+	echo "seen: the backup of $release has passed the boot test"
 }
 
 is_as_kept() { # GUEST
@@ -194,10 +223,8 @@ install_old() (
 	dir=$installed clock='' # finish ends the clock, so it has to be another one
 	slow_clock
 	cp "$profile" "$dir.conf"
-	# 'ringlet vm --lan' serves the backups. The kernel's options only save time.
-	[[ $release < 0.3.0 ]] || printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' >>"$dir.conf"
-	[ "$release" != 0.3.0 ] ||
-		printf '%s\n' '[cluster]' 'kernel-options = mitigations=off init_on_alloc=0 audit=0 psi=0 nowatchdog' >>"$dir.conf"
+	# 'ringlet vm --lan' serves the backups.
+	[ "$release" = 0.1.0 ] || printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' "$(late_night)" >>"$dir.conf"
 	profile=$dir.conf ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
 	for node in $nodes; do machine "$node"; done
@@ -208,13 +235,14 @@ install_old() (
 	done
 	for node in $nodes; do event "$node" cluster 'done' 3600; done
 	until_true 3600 "release $release is healthy" all_healthy
-	[[ $release < 0.4.0 ]] || enrol_admin
-	if [[ $release < 0.3.0 ]]; then import_guests --emulate; else guests_with_a_past; fi
+	if [ "$release" = 0.1.0 ]; then import_guests --emulate; else make_a_past; fi
 	jq -n '{guests: [{address: "192.168.2.15\(1, 2, 3)"}]}' >"$dir/result.json"
 	save_all
 )
 
-can_go_on || install_old
+# A cluster with backups is installed anew before its night comes.
+is_fresh() { [ "$release" = 0.1.0 ] || [ "$(find "$installed/saved.json" -mmin -480)" ]; }
+if ! can_go_on || ! is_fresh; then install_old; fi
 [ $# -gt 1 ] || exit 0
-[ "$2" = by_browser ] || serve_archive
+serve_archive
 scenario "${@:2}"
