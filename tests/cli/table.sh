@@ -15,7 +15,7 @@ while read -r name _ _ test folders; do
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
 for file in tests/vm/{cluster,machine}/*.sh; do grep -qF " ${file#tests/vm/}" tests/vm/scenarios || fail "$file is in no scenario"; done
-[ "$(tests/vm/table minutes core)" -le 240 ] || fail "the core takes $(tests/vm/table minutes core) minutes, more than four hours"
+[ "$(tests/vm/table minutes core)" -le 180 ] || fail "the core takes $(tests/vm/table minutes core) minutes, more than three hours"
 
 table=$PWD/tests/vm/table
 work=$(mktemp -d)

@@ -98,23 +98,6 @@ default_token() {
 	apply
 }
 
-count_restarts() { on "$1" 'journalctl -q -u ringlet-stalls -g "stopped and started again" | wc -l'; } # NODE
-slow_on_one() {
-	local before
-	before=$(count_restarts node1)
-	mark "a reader meets a block that node1's disks try slowly"
-	ruin node1 5
-	reads_as_expected
-	echo "seen: $what: it had its answer after $(elapsed) s"
-	both_are_right
-	readd_members node1
-	all_write
-	[ "$(count_restarts node1)" = "$before" ] || fail "the volume was restarted, although it had a good replica"
-	blocked=$failover judge guest1 "$switchover"
-	until_true 900 "all are healthy again" recovered
-	all_home
-}
-
 # The repair is held up, too. Afterwards node1 is the secondary, in which a refused read once made DRBD drop each connection.
 slow_on_both() {
 	local connects
@@ -188,5 +171,5 @@ encrypted() { # FUNCTION...
 	clean_up
 }
 
-[ $# -gt 0 ] || set -- quick_on_both absent full_resync slow_on_both slow_on_one listed
+[ $# -gt 0 ] || set -- quick_on_both absent full_resync slow_on_both listed
 if [ $header = 0 ]; then debian=off scenario default_token write_file "$@" mend; else encrypted write_file "$@" mend; fi

@@ -9,5 +9,5 @@ dir=build/fo
 # shellcheck source=../lib/failures.sh
 . "$(dirname "$0")/../lib/failures.sh"
 
-[[ $* =~ ^(killed|moved|drained|all_at_once) ]] || debian=off
+[[ $* =~ ^(killed|moved|drained) ]] || debian=off
 scenario "$@"

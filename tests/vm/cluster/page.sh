@@ -84,6 +84,8 @@ failed_disk() {
 	clicks disk
 	on node2 ringctl disk --json | jq -e 'map(select(.number).state) | length == 4 and all(. == "in-sync")' || fail "not four disks in sync"
 	last_part=1 mend # no limit for pauses: the browser takes the processors from the guests
+	has_events node1 'all(.code | IN("disk-slow", "array-hangs", "root-hangs", "cable-lossy") | not)' ||
+		fail "the rebuild has raised a finding"
 }
 
 needs node chromium curl oathtool

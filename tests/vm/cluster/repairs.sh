@@ -67,6 +67,8 @@ array_failed() {
 	with_array node1 own 'echo 1 >fail_last_dev && echo faulty >rd0/state && sleep 5 && echo faulty >rd1/state' ||
 		true # md says "busy" of the last one, but drops it
 	r1_guests_restart
+	pause 2
+	judge guest1 "$failover"
 	restart_node1
 	on node1 "mdadm --examine /dev/vd?4 | grep -E '^/dev|Update Time|Device Role'"
 	on node1 'grep inactive /proc/mdstat' || fail "the array has started by itself"

@@ -31,7 +31,7 @@ volume_hangs() {
 	blocked=270 judge guest1 "$failover"
 }
 
-# The port keeps its carrier.
+# Guests go where the LAN is, although the port keeps its carrier.
 lan_deaf() {
 	mark "node1's LAN passes nothing"
 	mv "$dir/lan1.switch" "$dir/deaf"
@@ -84,12 +84,32 @@ slow_drain() {
 
 # --- guests that would not survive a failover -------------------------------------------------------
 
+# This one and the next ask node2, which has no replica of those guests.
+paused() {
+	on node1 virsh suspend guest1 || fail "guest1 is not paused"
+	until_true 300 "status names the paused guest" names node2 'guest guest1 is paused by a command'
+	on node1 virsh resume guest1 || fail "guest1 did not stay paused"
+	until_true 300 "all are healthy" all_healthy
+}
+
+stranded() {
+	on node1 ip link add br7 up type bridge || fail "node1 has no br7"
+	import_guest guest4 node1 192.168.2.154 '' '--bridge br7'
+	until_true 600 "status names the guest" names node2 'guest guest4 would not start on node3, which has no bridge br7'
+	status_has node2 '.can_lose.text | test("except node1: guest guest4 needs node1")' || fail "node1 is said to be dispensable"
+	refuses node1 ringctl drain --plan || fail "node1 could be drained"
+	on node3 ip link add br7 up type bridge || fail "node3 has no br7"
+	until_true 300 "all are healthy" all_healthy
+}
+
 definitions() {
+	local words
 	on node1 "cp /srv/r1/guests/guest1/domain.xml /run && sed -i 's|</devices>|</device>|' /srv/r1/guests/guest1/domain.xml"
 	on node2 "cp /srv/r2/guests/guest2/domain.xml /run && sed -i \"s/bus='virtio'/bus='vitrio'/\" /srv/r2/guests/guest2/domain.xml"
 	on node3 virsh snapshot-create-as guest3 before --disk-only --no-metadata
-	until_true 300 "all three are named" names node1 \
-		'guest1 would not start again.*guest2 would not start again, because libvirt.*vitrio.*guest3 writes to a disk'
+	for words in 'guest1 would not start again' 'guest2 would not start again, because libvirt.*vitrio' 'guest3 writes to a disk'; do
+		until_true 300 "node1 says: $words" names node1 "$words"
+	done
 	on node3 "ringctl guest snapshot guest3 now 2>&1 | grep 'writes to a disk'" || fail "a snapshot takes the old disk"
 	on node3 virsh blockcommit guest3 vda --active --pivot
 	on node1 cp /run/domain.xml /srv/r1/guests/guest1/

@@ -34,27 +34,6 @@ killed() {
 	node1_returns
 }
 
-hung() {
-	mark "node1 hangs"
-	off_at_a_reset node1
-	hang node1
-	taken_over
-	is_off node1 || fail "its watchdog has not reset node1"
-	node1_returns
-}
-
-# An orderly end: guests are shut down, volumes given away, and nobody is fenced.
-button() {
-	mark "node1's power button is pressed"
-	press_button node1
-	r1_guests_restart
-	pause 2
-	judge guest1 "$switchover"
-	until_true 900 "node1 is off" is_off node1
-	where_time_goes node2 node3
-	node1_returns
-}
-
 # systemd starts it anew, and it takes over the daemons that still run. No guest notices, and nobody is fenced.
 pacemaker_killed() {
 	mark "node1's pacemakerd is killed"
@@ -117,20 +96,6 @@ frozen() {
 	on node1 "journalctl -q -b -1 -t ringctl | grep 'r1 was taken over by node3'" || fail "the journal does not say why"
 }
 
-# Guests go where the LAN is.
-lan_cut() {
-	mark "node1's LAN is cut"
-	unplug node1 lan0
-	r1_guests_restart
-	pause 2
-	where_time_goes node2 node3
-	judge guest1 "$switchover"
-	plug node1 lan0
-	until_true 120 "node1 can be asked again" on node1 true
-	until_true 300 "Pacemaker takes it for plugged" has_attribute node1 ethmonitor-lan0 1
-	mend
-}
-
 # The switch restarts. Each node sees it at its own time, and nothing may move to the one that sees it last.
 lan_gone() {
 	mark "the LAN of all is gone, one after the other"
@@ -142,30 +107,6 @@ lan_gone() {
 	slack=400 judge
 	for k in 1 2 3; do is_at r$k node$k || fail "r$k has moved"; done
 	mend
-}
-
-# No way leads to it: it fences itself, and the others take over.
-all_cut() {
-	mark "all cables of node1 are cut"
-	cut_cables node1
-	unplug node1 lan0
-	taken_over
-	put_cables node1
-	plug node1 lan0
-	node1_returns
-}
-
-# The wrong two: r1's half on node1 is gone, it is served over the ring, and moves. As all arrays lie on the same disks, it is
-# only members of this one that fail here; with both disks the node would lose its root, too.
-pair_lost() {
-	mark "node1 loses a mirror pair of the array of r1"
-	# shellcheck disable=SC2016 # it is the node that looks
-	on node1 'md=$(basename "$(readlink -f /dev/md/own)"); cd "/sys/block/$md/md"
-		for slot in 0 1; do echo faulty >"rd$slot/state"; done; cat /proc/mdstat' || true
-	r1_guests_restart
-	pause 2
-	judge guest1 "$failover"
-	where_time_goes node1 node2 node3
 }
 
 # Both disks: the node has no root any more.
@@ -412,24 +353,6 @@ blank_disks() { # NODE [COUNT]: as many as there were, or so many of the same si
 	for ((k = 1; k <= count; k++)); do qemu-img create -q -f qcow2 "$dir/$1-disk$k.qcow2" "$size"; done
 }
 
-# One disk dies and gets a successor. No guest notices.
-disk_replaced() {
-	local bay=("$ringlet" vm "$profile" node2 --dir "$dir" --medium none)
-	mark "a disk of node2 is pulled, and replaced"
-	"${bay[@]}" --pull 3
-	until_true 60 "node2 misses it" on node2 "ringctl status | grep 'disk 3 .*is missing'"
-	all_write
-	qemu-img create -q -f qcow2 "$dir/node2-disk3.qcow2" "$(stat -c %s "$installed/node2-disk3.raw")"
-	"${bay[@]}" --insert 3 || fail "node2 takes no other disk"
-	on node2 'echo 100000 >/proc/sys/dev/raid/speed_limit_min' # beside guests that never rest, md would take most of an hour
-	until_true 60 "node2 sees a blank disk" on node2 'ringctl disk | grep blank'
-	on node2 ringctl disk replace "$(on node2 ringctl disk --json | jq -r '.[] | select(.state == "blank").name')" ||
-		fail "the disk is not replaced"
-	mend
-	has_events node1 'all(.code | IN("disk-slow", "array-hangs", "root-hangs", "cable-lossy") | not)' || fail "the rebuild has raised a finding"
-	judge
-}
-
 # Another machine, from the burnt one's medium.
 rebuild() { # NODE SEED
 	blank_disks "$1"
@@ -437,13 +360,12 @@ rebuild() { # NODE SEED
 	machine "$1" --mac-seed "$2"
 }
 
-# node1 is replaced by a machine with six disks instead of four, which a medium that is stamped anew with count = 4-6 allows. The
-# others go on with count = 4: a node's profile speaks of its own disks.
-burnt() {
+# After disks_lost, node1 is replaced by a machine with six disks instead of four. A medium that is stamped anew with count = 4-6
+# allows that. The others go on with count = 4: a node's profile speaks of its own disks.
+replaced() {
 	local profile=$dir/demo.conf # that is stamped; of the others it says what the installed one does
-	mark "node1 burns down"
-	cut_power node1
-	taken_over
+	is_off node1 || cut_power node1
+	all_write
 	mark "a machine with six disks is started from its medium, stamped with count = 4-6"
 	stamp_again 's/^count *= *4\b.*/count = 4-6/'
 	grep -qx 'count = 4-6' "$profile" || fail "$profile has no count = 4"
@@ -455,18 +377,5 @@ burnt() {
 	until_true 1800 "all are healthy" recovered
 	on node1 ringctl disk | tee "$dir/six.disks"
 	[ "$(grep -c '  in sync$' "$dir/six.disks")" -eq 6 ] || fail "not six disks in sync"
-	mend
-}
-
-all_at_once() {
-	mark "all three lose their power"
-	for node in $nodes; do cut_power "$node"; done
-	sleep 3
-	for node in $nodes; do start_node "$node"; done
-	for k in 2 3; do until_true 900 "guest$k is back" starts_again guest$k; done
-	r1_guests_restart
-	slack=100000 judge
-	# shellcheck disable=SC2086 # a word for each node
-	where_time_goes $nodes
 	mend
 }

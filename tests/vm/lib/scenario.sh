@@ -276,18 +276,6 @@ off_at_a_reset() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp set-action -
 freeze() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp stop; }
 thaw() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp cont; }
 press_button() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp system_powerdown; }
-cut_cables() { # NODE: both of its ring cables, at both ends
-	local other
-	for other in $nodes; do
-		[ "$other" = "$1" ] || { unplug "$1" "to-$other"; unplug "$other" "to-$1"; }
-	done
-}
-put_cables() {
-	local other
-	for other in $nodes; do
-		[ "$other" = "$1" ] || { plug "$1" "to-$other"; plug "$other" "to-$1"; }
-	done
-}
 lose_frames() { # NODE PORT PERCENT: of those that arrive
 	on "$1" "nft 'table netdev lossy_${2//-/_} { chain in { type filter hook ingress device $2 priority 0
 		numgen random mod 100 < $3 drop; }; }'"
