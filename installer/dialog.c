@@ -15,9 +15,9 @@
 #include "installer/runtime/stage.h"
 #include "keys.h"
 #include "look.h"
+#include "notes.h"
 #include "plan/node/files.h"
 #include "plan/setup/setup.h"
-#include "ports.h"
 #include "sniff.h"
 #include "sys/host/tpm.h"
 
@@ -83,21 +83,20 @@ static const char **lines_of(char *text)
 	return lines;
 }
 
-static void first_screen(void)
+static void first_screen(const struct installation *it)
 {
 	screen("set up a new cluster");
+	look_verdict(it);
 	puts("\nThis server becomes the first node. Nothing is written before you agree.\n"
 	     "Enter takes the answer in brackets, and " SETUP_BACK " goes back. The keyboard is American.\n");
-	look_ports();
-	puts("");
 }
 
 /* The disks get a screen of their own, as 25 lines do not hold everything. */
-static void ask(struct setup *setup)
+static void ask(struct setup *setup, const struct installation *it)
 {
 	const enum setup_step step = setup->step;
 	if (step == SETUP_NAME)
-		first_screen();
+		first_screen(it);
 	if (step == SETUP_DISKS)
 		screen("set up a new cluster\n");
 	for (bool again = false; setup->step == step; again = true) {
@@ -110,7 +109,7 @@ static void ask(struct setup *setup)
 }
 
 /* Returns by how many seconds the clock is behind. The installer's own file has the date of the release. */
-static time_t converse(struct setup *setup)
+static time_t converse(struct setup *setup, const struct installation *it)
 {
 	static char now[TIME_TEXT], earliest[TIME_TEXT];
 	struct stat self;
@@ -125,7 +124,7 @@ static time_t converse(struct setup *setup)
 			time_text(now, time(NULL) + behind);
 		}
 		setup->known.other_cluster = sniff_cluster_name();
-		ask(setup);
+		ask(setup, it);
 		if (clock && setup->step > SETUP_CLOCK && strcmp(setup->answer[SETUP_CLOCK], now) != 0)
 			behind = time_of(setup->answer[SETUP_CLOCK]) - time(NULL);
 	}
@@ -145,26 +144,27 @@ static void teach(const struct password *password)
 
 char *dialog_cluster(const struct installation *it, const struct password *password)
 {
-	static struct port_facts ports[PORTS_MAX];
 	char *names = read_file(NEW_CLUSTER_ZONES, NULL, 1 << 20), *line = read_file("/proc/cmdline", NULL, 1 << 16);
 	const char **zones = lines_of(names), *mode = line ? strstr(line, MODE) : NULL;
-	const struct facts facts = {
-		.ports = ports, .port_count = ports_seen(ports), .disks = it->facts, .disk_count = it->fact_count};
+	struct servers servers;
+	notes_servers(it, &servers);
 	struct setup setup = {.known = {.zones = zones,
 					.password_hash = password->hash,
-					.facts = &facts,
+					.facts = servers.all,
+					.others = servers.count - 1,
 					.console = true,
 					.smart = it->smart,
 					.boot_words = mode ? mode + strlen(MODE) : NULL,
 					.tpm = access(TPM_DEVICE, F_OK) == 0,
 					.stick = medium_writable(&it->medium)}};
-	const time_t behind = converse(&setup);
+	const time_t behind = converse(&setup, it);
 	char *profile = setup_profile(&setup);
 	teach(password);
 	puts("");
 	if (behind)
 		move_clock(behind);
 	setup_free(&setup);
+	notes_servers_free(&servers);
 	free(zones);
 	free(line);
 	free(names);
@@ -189,8 +189,10 @@ int dialog_node(const struct installation *it)
 	for (int i = 0; i < cluster->n; i++)
 		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
 		       i ? "" : " (the first server)");
-	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.\n");
+	puts("");
+	look_verdict(it);
 	disk_health_show(it);
+	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.");
 	do {
 		node = setup_node_named(cluster, keys_line("Number of this server: "));
 		if (!node)

@@ -117,6 +117,8 @@ static int read_medium(struct installation *it, enum drivers drivers)
 		return stage_failed(&it->report);
 	size_t loaded = modules_for_hardware(MEDIUM_MODULES, drivers);
 	char size[SIZE_TEXT];
+	if (drivers & DRIVERS_WATCHDOG) /* their devices are on no bus that is searched */
+		modules_load(MEDIUM_MODULES, (const char *[]){"wdat_wdt", "iTCO_wdt", NULL}, NULL);
 	stage_note("%zu more drivers", loaded);
 	stage_done("%s: node image of %s, kernel %s", it->medium.device, size_format(it->image.used, size),
 		   it->image.kernel);
@@ -356,6 +358,7 @@ static int first_server(struct installation *it, const struct password *password
 	struct report report = REPORT_NULL;
 	if (make_cluster(it, password) < 0 || become(it, 1) < 0 || decide(it) < 0 || walk(it) < 0)
 		return give_up(it);
+	notes_add_server(it);
 	const int result = new_cluster_stamp(&it->medium, &report);
 	if (result < 0)
 		say_report(&report);
@@ -374,8 +377,10 @@ static int other_server(struct installation *it, int node)
 		allow_erasing(it);
 	if (decide(it) < 0 || cables(it) < 0 || walk(it) < 0)
 		return give_up(it);
-	if (!it->plan.sealed)
+	if (!it->plan.sealed) {
+		notes_add_server(it);
 		dialog_other_done(it);
+	}
 	return finish(it);
 }
 

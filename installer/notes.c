@@ -68,22 +68,44 @@ static int save_on_stick(const char *label, const char *name, const char *text, 
 
 #define LOG_LIMIT (16U << 20)
 
-char *notes_facts(const struct installation *it)
+/* The caller frees its ports. The disks are the installation's. */
+static struct facts own_facts(const struct installation *it)
 {
-	struct text text = TEXT_NULL;
-	struct port_facts *ports = xcalloc(PORTS_MAX, sizeof *ports);
-	struct facts facts = {
-		.ports = ports,
-		.port_count = ports_seen(ports),
-		.disks = it->facts,
-		.disk_count = it->fact_count,
-	};
+	struct facts facts = {.disks = it->facts, .disk_count = it->fact_count};
+	facts.ports = xcalloc(PORTS_MAX, sizeof *facts.ports);
+	facts.port_count = ports_seen(facts.ports);
 	probe_machine("", &facts.machine);
 	snprintf(facts.node, sizeof facts.node, "%s", it->area.node ? installation_node(it)->name : "");
 	snprintf(facts.cluster, sizeof facts.cluster, "%s", it->area.sums ? it->area.profile.name : "");
+	return facts;
+}
+
+char *notes_facts(const struct installation *it)
+{
+	struct text text = TEXT_NULL;
+	struct facts facts = own_facts(it);
 	facts_format(&text, &facts);
-	free(ports);
+	free(facts.ports);
 	return text_take(&text);
+}
+
+void notes_servers(const struct installation *it, struct servers *servers)
+{
+	struct report unread = REPORT_NULL; /* a new medium has no facts */
+	const struct facts own = own_facts(it);
+	char *text = read_file(MEDIUM_FOLDER "/" FACTS_AREA, NULL, LOG_LIMIT);
+	*servers = (struct servers){0};
+	servers_parse(servers, FACTS_AREA, text ? text : "", &unread);
+	servers_add(servers, &own);
+	report_free(&unread);
+	free(text);
+}
+
+void notes_servers_free(struct servers *servers)
+{
+	servers->all->disks = NULL;
+	servers->all->disk_count = 0;
+	servers_free(servers);
 }
 
 /* The report goes only to the log; the person is told where the facts are. */
@@ -102,6 +124,20 @@ static int note(const struct installation *it, const char *area, const char *tex
 	return result;
 }
 
+int notes_add_server(const struct installation *it)
+{
+	struct servers servers;
+	size_t stored;
+	notes_servers(it, &servers);
+	char *text = servers_format(&servers, FACTS_AREA_SIZE, &stored);
+	const int result = note(it, FACTS_AREA, text);
+	while (result == 0 && stored < servers.count)
+		say("  warning: the medium has no room left for the facts of %s", server_name(&servers.all[stored++]));
+	notes_servers_free(&servers);
+	free(text);
+	return result;
+}
+
 static int note_on_stick(const char *name, const char *facts, char *device, size_t room)
 {
 	struct report report = REPORT_NULL;
@@ -116,7 +152,7 @@ void notes_save_facts(const struct installation *it, const char *facts)
 	char device[40];
 	const char *node = it->area.node ? installation_node(it)->name : "";
 	char *name = *node ? xasprintf("%s.facts", node) : xstrdup("facts.txt");
-	if (note(it, FACTS_AREA, facts) == 0)
+	if (notes_add_server(it) == 0)
 		say("The facts are on the medium (%s): " FACTS_AREA, it->medium.device);
 	else if (note_on_stick(name, facts, device, sizeof device) == 0)
 		say("The facts are on the USB stick %s: %s", device, name);
@@ -130,10 +166,9 @@ void notes_save_facts(const struct installation *it, const char *facts)
 
 void notes_save_report(const struct installation *it)
 {
-	char *log = read_file(STAGE_LOG, NULL, LOG_LIMIT), *facts = notes_facts(it);
+	char *log = read_file(STAGE_LOG, NULL, LOG_LIMIT);
 	if (note(it, REPORT_AREA, log ? log : "there is no log\n") == 0)
 		say("This log is on the medium (%s): " REPORT_AREA "%s", it->medium.device,
-		    note(it, FACTS_AREA, facts) == 0 ? ", and the facts of this machine: " FACTS_AREA : "");
-	free(facts);
+		    notes_add_server(it) == 0 ? ", and the facts of this machine: " FACTS_AREA : "");
 	free(log);
 }

@@ -5,9 +5,17 @@
 /* Saves what the installer saw, and what went wrong, where a person can take it along. */
 
 #include "installation.h"
+#include "plan/machine/servers.h"
 
 /* The facts known so far about this machine and its ports, as text; to be freed. */
 char *notes_facts(const struct installation *it);
+
+/* This server, and behind it those whose facts are on the medium. It borrows it->facts. */
+void notes_servers(const struct installation *it, struct servers *servers);
+void notes_servers_free(struct servers *servers);
+
+/* Adds this server to those on the medium. 0: done; else the log says why not. */
+int notes_add_server(const struct installation *it);
 
 /*
  * Saves the facts on the medium if that is a writable stick, else on a USB stick with a FAT file system labelled

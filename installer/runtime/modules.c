@@ -67,6 +67,7 @@ static const struct {
 	  "drivers/hv", "drivers/ufs", "drivers/acpi/nfit", "drivers/nvdimm", NULL}},
 	{DRIVERS_NETWORK, {"drivers/net", "drivers/phy", "drivers/ptp", NULL}},
 	{DRIVERS_PEOPLE, {"drivers/hid", NULL}},
+	{DRIVERS_WATCHDOG, {"drivers/watchdog", "/lpc_ich.", "/i2c-i801.", NULL}},
 };
 
 void modules_firmware(const char *folder)

@@ -14,10 +14,11 @@
 
 /* Sets, to be joined by |. */
 enum drivers {
-	DRIVERS_STORAGE = 1, /* what an installation needs: disks, USB, virtio */
-	DRIVERS_NETWORK = 2, /* for events by UDP */
-	DRIVERS_PEOPLE = 4,  /* keyboards */
-	DRIVERS_ALL = 7,     /* for people who look around */
+	DRIVERS_STORAGE = 1,  /* what an installation needs: disks, USB, virtio */
+	DRIVERS_NETWORK = 2,  /* for events by UDP */
+	DRIVERS_PEOPLE = 4,   /* keyboards */
+	DRIVERS_WATCHDOG = 8, /* to see whether a node would have one; none is started */
+	DRIVERS_ALL = 15,     /* for people who look around */
 };
 
 /*

@@ -303,7 +303,14 @@ sensor coretemp 101000 100000
 expect 1 "not healthy: the processor is too hot (101 degrees Celsius); $cool"
 sensor spd5118 85250 85000
 expect 1 "not healthy: the processor is too hot (101 degrees Celsius); $cool; the memory is too hot (85 degrees Celsius); $cool"
-line root/proc/cpuinfo "flags		: fpu vme lm hypervisor lahf_lm"
+line root/proc/cpuinfo "flags		: fpu vme lm hypervisor lahf_lm svm"
+expect 0 healthy
+
+# Linux hides the flag if the firmware has switched virtualization off. Flags that only begin like it stay.
+capture
+line root/proc/cpuinfo "flags		: fpu vme lm svm_lock"
+expect 1 "not healthy: this node has no KVM, so guests are emulated and slow, or cannot start here; switch on virtualization (VT-x or SVM) in its firmware"
+line root/proc/cpuinfo "flags		: fpu vme vmx lm"
 expect 0 healthy
 
 # Between attach and connect a volume is StandAlone. That is a fault only when nobody is bringing it up.

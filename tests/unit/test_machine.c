@@ -78,6 +78,37 @@ static void as_firmware_tells(void **state)
 	free(seen);
 }
 
+static void put_proc(const char *name, const char *text)
+{
+	char *path = xasprintf("%s/proc/%s", folder, name);
+	assert_int_equal(publish_with_folders(path, text, strlen(text), 0600, NULL), 0);
+	free(path);
+}
+
+static void its_board(void **state)
+{
+	(void)state;
+	put_proc("meminfo", "MemTotal:       65536000 kB\nMemFree: 1 kB\n");
+	put_proc("cpuinfo", "processor\t: 0\nvendor_id\t: GenuineIntel\nflags\t\t: fpu lm vmx\nvmx flags\t: ept\n");
+	put("class/watchdog/watchdog0/identity", "iTCO_wdt\n");
+	put("bus/platform/devices/dmi-ipmi-si.0/uevent", "");
+	put("bus/pci/drivers/hpsa/bind", "");
+	put("bus/pci/drivers/smartpqi/0000:5c:00.0/class", "0x010700\n");
+	probe_machine(folder, &machine);
+	assert_int_equal(machine.memory, 65536000ULL * 1024);
+	assert_string_equal(machine.processor, "GenuineIntel");
+	assert_int_equal(machine.virtualization, VIRTUALIZATION_ON);
+	assert_string_equal(machine.watchdog, "iTCO_wdt");
+	assert_true(machine.ipmi);
+	assert_string_equal(machine.raid, "smartpqi");
+
+	put_proc("cpuinfo", "vendor_id\t: AuthenticAMD\nflags\t\t: fpu lm npt svm_lock\n");
+	put("class/watchdog/watchdog0/identity", "Software Watchdog\n");
+	probe_machine(folder, &machine);
+	assert_int_equal(machine.virtualization, VIRTUALIZATION_OFF);
+	assert_string_equal(machine.watchdog, "");
+}
+
 static void without_dmi(void **state)
 {
 	(void)state;
@@ -149,6 +180,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(as_firmware_tells, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(its_board, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(without_dmi, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_long_serial, set_up, tear_down),
 		cmocka_unit_test(placeholders),

@@ -271,6 +271,8 @@ const struct check_spec checks[CHECKS] = {
 	"guests came back, or are missing", "check them"},
 [CHECK_GUEST_FORMER] = {"guest-former", PART_BACKUP, "folder", NOTE, 0, "a replaced guest is kept", "delete it later"},
 
+[CHECK_KVM_MISSING] = {"kvm-missing", PART_HARDWARE, "", WARNING, ALLOWS_WORK,
+	"the processor offers no virtualization", "switch it on in the firmware"},
 [CHECK_TOO_HOT] = {"too-hot", PART_HARDWARE, "part", WARNING, 0,
 	"an Intel processor or DDR5 memory is at its limit", "check the fans"},
 [CHECK_DISK_ERRORS] = {"disk-errors", PART_HARDWARE, "serial", WARNING, ALLOWS_WORK,

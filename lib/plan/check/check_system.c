@@ -101,6 +101,10 @@ void check_system(struct evaluation *e)
 	if (!facts->drbd_loaded)
 		finding_offer(found(e, CHECK_DRBD_MISSING, "", "the drbd module is not loaded"), "to see why",
 			      "modprobe drbd");
+	if (facts->no_virtualization)
+		found(e, CHECK_KVM_MISSING, "",
+		      "this node has no KVM, so guests are emulated and slow, or cannot start here; switch on "
+		      "virtualization (VT-x or SVM) in its firmware");
 	check_heat(e, "processor", facts->processor_hot);
 	check_heat(e, "memory", facts->memory_hot);
 	if (facts->hardware_age > HARDWARE_STALE)

@@ -68,6 +68,7 @@ struct health_facts {
 	bool volume_short[2];	     /* less than a tenth is free, and snapshots or clones may take that */
 	/* degrees Celsius, if it has reached the limit that it names itself; 0: it has not, or names none */
 	int processor_hot, memory_hot;
+	bool no_virtualization; /* so there is no KVM */
 	/* what other commands have found (finding_line()); NULL: unknown, or nothing. Not owned */
 	const char *alarms_said;    /* `ringctl alarm`: channels that fail */
 	const char *boot_said;	    /* `ringctl boot`: disks that do not start */

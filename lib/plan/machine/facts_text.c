@@ -22,12 +22,19 @@ static const struct fact_key machine_words[] = {
 	{"product", FACT(STRING, machine_facts, product)},
 	{"serial", FACT(STRING, machine_facts, serial)},
 	{"uuid", FACT(UUID, machine_facts, uuid)},
+	{"memory", FACT(SIZE, machine_facts, memory)},
+	{"processor", FACT(STRING, machine_facts, processor)},
+	{"virtualization", FACT(CHOICE, machine_facts, virtualization), .what = "on or off",
+	 .words = (const char *const[]){"unknown", "on", "off", NULL}},
+	{"watchdog", FACT(STRING, machine_facts, watchdog)},
+	{"ipmi", FACT(FLAG, machine_facts, ipmi)},
+	{"raid", FACT(STRING, machine_facts, raid)},
 	{0},
 };
 
 static void format_machine(struct text *text, const struct machine_facts *machine)
 {
-	if (!*machine->vendor && !*machine->product && !*machine->serial && !*machine->uuid)
+	if (!*machine->vendor && !*machine->product && !*machine->serial && !*machine->uuid && !machine->memory)
 		return;
 	text_add(text, MACHINE);
 	fact_add_fields(text, machine_words, machine);

@@ -15,10 +15,19 @@
 #include "plan/cluster/cluster.h"
 #include "plan/ring/port.h"
 
+/* Linux hides the processor's flag if the firmware has switched it off, so absent and off look the same. */
+enum virtualization { VIRTUALIZATION_UNKNOWN, VIRTUALIZATION_ON, VIRTUALIZATION_OFF };
+
 struct machine_facts {
 	char vendor[64], product[64]; /* for people; "": unknown, here and below */
 	char serial[SERIAL_TEXT];
 	char uuid[ID_TEXT]; /* lower case */
+	uint64_t memory;    /* bytes; 0: neither it nor the next five were recorded */
+	char processor[16]; /* its maker: "GenuineIntel" */
+	enum virtualization virtualization;
+	char watchdog[40]; /* what the kernel calls the hardware's; "": none */
+	bool ipmi;
+	char raid[32]; /* the driver of a RAID controller; "": there is none */
 	struct {
 		char ifname[IFNAME_TEXT];
 		char mac[MAC_TEXT]; /* the card's own, lower case */

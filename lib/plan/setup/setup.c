@@ -279,7 +279,8 @@ static void lead_up_to_disks(struct text *text, const struct setup *setup)
 	if (!any && setup->known.facts)
 		text_add(text, "This server shows no disks that can be used.\n");
 	if (!any && setup->known.console)
-		text_add(text, "Set its controller from RAID to AHCI or HBA mode; Ctrl-Alt-Del restarts.\n");
+		text_add(text, "Press Ctrl-Alt-Del to restart, and\n%s.\n",
+			 setup_controller_advice(setup->known.facts));
 	if (any && setup->known.tpm)
 		text_add(text,
 			 "To encrypt them, answer as in 'a" SETUP_ENCRYPT "'. Every server then needs a TPM 2.0.\n");

@@ -35,6 +35,7 @@ struct setup_known {
 	const char *const *zones;	       /* all time zones, up to NULL */
 	const char *password_hash;	       /* root's; with it, no ssh key is asked for */
 	const struct facts *facts;	       /* of one of the servers */
+	size_t others;			       /* how many more servers follow it in that array */
 	bool encrypt;			       /* it was asked for beforehand */
 
 	/* Only at the console of that server, which is installed after the consent: */

@@ -25,6 +25,12 @@ char *setup_profile_error(const struct setup *setup);
 /* True if the installation at this console would erase data. Needs known.facts, and SETUP_DISKS answered. */
 bool setup_erases(const struct setup *setup);
 
+/* Appends the words beside their label, in lines that fit the console. */
+void setup_add_labelled(struct text *text, const char *label, const char *words);
+
+/* Returns how to make this server's disk controller pass its disks through. */
+const char *setup_controller_advice(const struct facts *facts);
+
 /* Plans a node's disks as if the profile had 'existing = erase'. Returns like disk_plan(): 0 if there is a plan. */
 int setup_plan_erasing(struct disk_plan *plan, const struct cluster *cluster, int node, const struct disk_facts *disks,
 		       size_t count, struct report *report);

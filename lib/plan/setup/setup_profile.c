@@ -5,10 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "plan/disk/disk_kind.h"
 #include "plan/profile/profile_values.h"
+#include "plan/setup/disk_choice.h"
 
-#define CHOICES_MAX 26
 #define COLUMNS 79
 
 /* --- the text ----------------------------------------------------------------------------- */
@@ -76,22 +75,6 @@ static void add_cables(struct text *text, const struct setup *setup)
 	profile_free(&usual);
 }
 
-/* Erasing is left to the reader: every later medium would erase, too. */
-static void add_disks(struct text *text, const struct disk_kind *kind)
-{
-	text_add(text,
-		 "\n[disks]\n"
-		 "count = %-11u ; in each server; with more or fewer it is refused\n",
-		 kind->count);
-	if (kind->count == 1)
-		text_add(text, "level = single\n");
-	for (unsigned i = 0; i < kind->lines; i++)
-		text_add(text, "%-19s ; leaves out other disks\n", kind->line[i]);
-	if (kind->member[0] && kind->member[0]->disk->sector != SECTOR)
-		text_add(text, "sector-size = 4096  ; such disks boot only by UEFI\n");
-	text_add(text, "; existing = erase  ; for used disks; remove it once the cluster runs\n");
-}
-
 static void add_nodes(struct text *text, const struct setup *setup)
 {
 	char a[IPV4_TEXT];
@@ -111,19 +94,23 @@ struct draft {
 	struct cluster cluster;
 	struct report report;
 	struct candidates disks; /* none without facts, or with errors */
+	struct disk_choice choice;
 };
 
-/* kind NULL: without [disks]. */
-static void draft_make(struct draft *draft, const struct setup *setup, const struct disk_kind *kind)
+/* choice NULL: without [disks]. */
+static void draft_make(struct draft *draft, const struct setup *setup, const struct disk_choice *choice)
 {
 	const struct facts *facts = setup->known.facts;
+	const char *disks = setup->answer[SETUP_DISKS];
 	struct text text = TEXT_NULL;
 	*draft = (struct draft){0};
 	add_cluster(&text, setup);
 	add_cables(&text, setup);
-	if (kind)
-		add_disks(&text, kind);
-	if (kind && (setup->known.encrypt || ends_with(setup->answer[SETUP_DISKS], SETUP_ENCRYPT)))
+	if (choice) {
+		draft->choice = *choice;
+		disk_choice_section(&text, choice);
+	}
+	if (choice && (setup->known.encrypt || (disks && ends_with(disks, SETUP_ENCRYPT))))
 		text_add(&text, "encrypt = tpm       ; each server needs a TPM 2.0\n");
 	add_nodes(&text, setup);
 	if (profile_read_text(&draft->profile, "profile", text.s, &draft->report) == 0 &&
@@ -141,32 +128,25 @@ static void draft_free(struct draft *draft)
 
 /* --- the choice of disks ------------------------------------------------------------------ */
 
-/* Like disks that mirror each other; then all together, unless that costs room; then single disks. */
-static size_t find_choices(struct disk_kind choice[CHOICES_MAX], const struct candidates *disks)
+static size_t find_choices(struct disk_choice choice[CHOICES_MAX], const struct setup_known *known)
 {
-	size_t count, n = 0;
-	struct disk_kind *kinds = disk_kinds(disks, &count), whole = disk_kind_of_all(disks);
-	count = count < CHOICES_MAX ? count : CHOICES_MAX - 1;
-	for (size_t i = 0; i < count; i++)
-		if (kinds[i].count > 1)
-			choice[n++] = kinds[i];
-	if (whole.volume &&
-	    (!count || (whole.count > kinds->count && (!disk_kind_wastes(&whole) || whole.volume > kinds->volume))))
-		choice[n++] = whole;
-	for (size_t i = 0; i < count; i++)
-		if (kinds[i].count == 1)
-			choice[n++] = kinds[i];
-	free(kinds);
-	return n;
+	return known->facts ? disk_choices(choice, known->facts, 1 + known->others) : 0;
 }
 
-static void add_choice(struct text *text, const struct disk_kind *kind, const struct candidates *disks)
+/* Returns the room for guests that each server has at least. */
+static uint64_t add_choice(struct text *text, const struct draft *draft, const struct setup_known *known,
+			   const char *label)
 {
-	char size[SIZE_TEXT];
-	text_add(text, "%s for guests%s, on ", size_format(kind->volume, size),
-		 kind->count == 1 ? ", without RAID" : "");
-	disk_kind_names(text, kind, disks);
+	const struct disk_kind kind = disk_kind_of_all(&draft->disks);
+	const uint64_t volume = draft->choice.volume[0] ? draft->choice.smallest : kind.volume;
+	char size[SIZE_TEXT], *fit = disk_choice_fit(&draft->choice, known->facts, 1 + known->others);
+	text_add(text, "%s for guests%s, on ", size_format(volume, size), kind.count == 1 ? ", without RAID" : "");
+	disk_kind_names(text, &kind, &draft->disks);
 	text_add(text, "\n");
+	if (known->others)
+		setup_add_labelled(text, label, fit);
+	free(fit);
+	return volume;
 }
 
 static void add_seen(struct text *text, const struct candidates *disks)
@@ -179,33 +159,34 @@ static void add_seen(struct text *text, const struct candidates *disks)
 				 size_format(c->disk->size, size), c->disk->transport,
 				 c->disk->rotational ? "HDD" : "SSD", c->disk->content_count ? "USED " : "blank",
 				 *c->disk->model ? "  " : "", c->disk->model);
-	text_add(text, "Each server like it can have:\n");
 }
 
 size_t setup_disk_choices(const struct setup *setup, struct text *text)
 {
 	struct draft draft;
-	struct disk_kind choice[CHOICES_MAX];
+	struct disk_choice choice[CHOICES_MAX];
+	const size_t count = find_choices(choice, &setup->known);
+	if (!text || !count)
+		return count;
 	draft_make(&draft, setup, NULL);
-	const size_t count = find_choices(choice, &draft.disks);
-	if (text && count)
-		add_seen(text, &draft.disks);
-	for (size_t i = 0; text && i < count; i++) {
-		text_add(text, "  %c  ", (int)('a' + i));
-		add_choice(text, &choice[i], &draft.disks);
-	}
+	add_seen(text, &draft.disks);
 	draft_free(&draft);
+	text_add(text, "Each server %scan have:\n", setup->known.others ? "" : "like it ");
+	for (size_t i = 0; i < count; i++) {
+		draft_make(&draft, setup, &choice[i]);
+		text_add(text, "  %c  ", (int)('a' + i));
+		add_choice(text, &draft, &setup->known, "  ");
+		draft_free(&draft);
+	}
 	return count;
 }
 
 static void draft_whole(struct draft *whole, const struct setup *setup)
 {
 	const char *answer = setup->answer[SETUP_DISKS];
-	struct disk_kind choice[CHOICES_MAX], unseen = {.count = (unsigned)strtoul(answer, NULL, 10)};
-	struct draft draft;
-	draft_make(&draft, setup, NULL);
-	draft_make(whole, setup, find_choices(choice, &draft.disks) ? &choice[*answer - 'a'] : &unseen);
-	draft_free(&draft);
+	const unsigned count = (unsigned)strtoul(answer, NULL, 10);
+	struct disk_choice choice[CHOICES_MAX], unseen = {.least = count, .most = count};
+	draft_make(whole, setup, find_choices(choice, &setup->known) ? &choice[*answer - 'a'] : &unseen);
 }
 
 /* --- the result --------------------------------------------------------------------------- */
@@ -265,6 +246,8 @@ static void warn_of_server(struct draft *draft, const struct setup_known *known)
 			       "cluster %s is on this network already. If this server is to be a part of it, stop here "
 			       "and start from that cluster's medium",
 			       known->other_cluster);
+	if (facts->machine.virtualization == VIRTUALIZATION_OFF)
+		report_warning(&draft->report, NULL, "this server has no virtualization; switch it on in the firmware");
 	if (used.s && !known->console)
 		report_warning(&draft->report, NULL,
 			       "not blank: %s; the installer refuses such disks until you set 'existing = erase'",
@@ -280,14 +263,15 @@ static void warn_of_server(struct draft *draft, const struct setup_known *known)
 	text_free(&used);
 }
 
-static void add_labelled(struct text *text, const char *label, const char *words)
+void setup_add_labelled(struct text *text, const char *label, const char *words)
 {
+	const size_t width = strlen(label);
 	for (; *words; label = "") {
 		size_t length = strcspn(words, " ");
-		for (size_t end = length; end <= COLUMNS - 12 && words[length]; end++)
+		for (size_t end = length; end <= COLUMNS - 3 - width && words[length]; end++)
 			if (words[end] == ' ' || !words[end])
 				length = end;
-		text_add(text, "  %-9s %.*s\n", label, (int)length, words);
+		text_add(text, "  %-*s %.*s\n", (int)width, label, (int)length, words);
 		words += length + strspn(words + length, " ");
 	}
 }
@@ -301,8 +285,8 @@ static void add_health(struct text *text, const struct draft *draft, const struc
 	report_free(&report);
 	smart_report(&known->smart, refused ? NULL : &plan, &report);
 	for (size_t i = 0; i < report.count; i++)
-		add_labelled(text, report.messages[i].severity == SEVERITY_NOTE ? "health" : "warning",
-			     report.messages[i].text);
+		setup_add_labelled(text, report.messages[i].severity == SEVERITY_NOTE ? "health   " : "warning  ",
+				   report.messages[i].text);
 	report_free(&report);
 }
 
@@ -313,7 +297,6 @@ char *setup_summary(const struct setup *setup)
 	const struct profile *p = &draft.profile;
 	char a[IPV4_TEXT], b[IPV4_TEXT], size[SIZE_TEXT];
 	draft_whole(&draft, setup);
-	const struct disk_kind taken = disk_kind_of_all(&draft.disks);
 	const char *now = setup->answer[SETUP_CLOCK];
 	text_add(&text, "  cluster   %s, in the time zone %s%s%s\n", p->name, p->timezone, now ? "; it is " : "",
 		 now ? now : "");
@@ -321,10 +304,11 @@ char *setup_summary(const struct setup *setup)
 		 ipv4_format(p->nodes[p->node_count - 1].address, b));
 	text_add(&text, "  network   %s/%u, gateway %s\n", ipv4_format(p->network.address, a), p->network.prefix,
 		 setup->answer[SETUP_GATEWAY]);
-	if (taken.volume) {
+	if (disk_kind_of_all(&draft.disks).volume) {
 		text_add(&text, "  each has  ");
-		add_choice(&text, &taken, &draft.disks);
-		text_add(&text, "  in all    %s for guests\n", size_format(taken.volume * setup_nodes(setup), size));
+		const uint64_t volume =
+			add_choice(&text, &draft, &setup->known, draft.choice.refused ? "warning  " : "         ");
+		text_add(&text, "  in all    %s for guests\n", size_format(volume * setup_nodes(setup), size));
 	} else {
 		text_add(&text, "  each has  %u blank %s space\n", p->disk_least,
 			 p->disk_least == 1 ? "disk; guests get nearly half of its"
@@ -337,7 +321,7 @@ char *setup_summary(const struct setup *setup)
 	if (setup->known.facts)
 		warn_of_server(&draft, &setup->known);
 	for (size_t i = 0; i < draft.report.count; i++)
-		add_labelled(&text, "warning", draft.report.messages[i].text);
+		setup_add_labelled(&text, "warning  ", draft.report.messages[i].text);
 	if (setup->known.facts && setup->known.smart.count)
 		add_health(&text, &draft, &setup->known);
 	char *lost = setup->known.console && setup->known.facts ? victims(&draft, setup->known.facts) : NULL;

@@ -2,11 +2,13 @@
 #include "sys/host/probe_machine.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/health/ha_facts.h"
 #include "sys/net/probe_net.h"
 
 /* Firmware pads its texts with blanks, and sometimes includes bytes that are not text. */
@@ -44,6 +46,49 @@ static bool is_own_address(const char *root, const char *ifname)
 	return read_number("%s/sys/class/net/%s/addr_assign_type", root, ifname) == 0;
 }
 
+/* Reads only the first processor, because a node asks often. */
+enum virtualization probe_processor(const char *root, char maker[16])
+{
+	enum virtualization found = VIRTUALIZATION_UNKNOWN;
+	FILE *file = fopen(path_format("%s/proc/cpuinfo", root).s, "re");
+	char line[8192];
+	while (file && !found && fgets(line, sizeof line, file)) {
+		line[strcspn(line, "\n")] = '\0';
+		sscanf(line, "vendor_id : %15s", maker);
+		if (starts_with(line, "flags"))
+			found = list_has(line, ' ', "vmx") || list_has(line, ' ', "svm") ? VIRTUALIZATION_ON
+											 : VIRTUALIZATION_OFF;
+	}
+	if (file)
+		fclose(file);
+	return found;
+}
+
+/* By its driver, because newer Smart Arrays have the PCI class of a plain SAS controller. */
+static void read_raid(const char *root, struct machine_facts *machine)
+{
+	glob_t found = {0};
+	path_glob(&found, GLOB_BRACE, "%s/sys/bus/pci/drivers/{megaraid_sas,mpi3mr,hpsa,smartpqi,aacraid}/*:*", root);
+	if (found.gl_pathc)
+		sscanf(found.gl_pathv[0] + strlen(root), "/sys/bus/pci/drivers/%31[^/]", machine->raid);
+	globfree(&found);
+}
+
+static void read_board(const char *root, struct machine_facts *machine)
+{
+	char line[80];
+	glob_t ipmi = {0};
+	if (read_line_into(line, sizeof line, "%s/proc/meminfo", root) && starts_with(line, "MemTotal:"))
+		machine->memory = 1024 * strtoull(line + strlen("MemTotal:"), NULL, 10);
+	machine->virtualization = probe_processor(root, machine->processor);
+	read_line_into(line, sizeof line, "%s/sys/class/watchdog/watchdog0/identity", root);
+	take_text(machine->watchdog, sizeof machine->watchdog, strcmp(line, SOFTDOG) == 0 ? "" : line);
+	/* The kernel makes these from the firmware's tables, so no driver has to wait for a sick controller. */
+	machine->ipmi = path_glob(&ipmi, GLOB_BRACE, "%s/sys/bus/platform/devices/{dmi-ipmi-*,IPI0001:*}", root) == 0;
+	globfree(&ipmi);
+	read_raid(root, machine);
+}
+
 void probe_machine(const char *root, struct machine_facts *machine)
 {
 	struct nic_facts *nics = xcalloc(PORTS_MAX, sizeof *nics);
@@ -53,6 +98,7 @@ void probe_machine(const char *root, struct machine_facts *machine)
 	probe_dmi(root, "product_name", machine->product, sizeof machine->product);
 	probe_dmi(root, "product_serial", machine->serial, sizeof machine->serial);
 	read_uuid(root, machine->uuid);
+	read_board(root, machine);
 	count = count < PORTS_MAX ? count : PORTS_MAX;
 	nic_sort(nics, count);
 	/* The first is offered for the profile, and a management controller's address may change or be that of others.

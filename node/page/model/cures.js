@@ -267,6 +267,7 @@ export const CHECKS = {
 	'restore-done': [RECOVERY, allBackups],
 	'guest-former': [LIVE],
 
+	'kvm-missing': [HARDWARE],
 	'too-hot': [HARDWARE],
 	'disk-errors': [DISK, disks],
 	'disk-old-errors': [DISK],

@@ -281,6 +281,7 @@ void gather_local(struct health_facts *facts, const char *root)
 		gather_room(facts);
 	probe_watchdog(root, &facts->ha);
 	probe_heat(root, facts);
+	facts->no_virtualization = probe_processor(root, (char[16]){0}) == VIRTUALIZATION_OFF;
 	proofs_read(facts->proof, root);
 }
 

@@ -223,8 +223,9 @@ static int check_path(const char *path, struct report *report)
 	return result;
 }
 
-static int init(struct options *options, const struct facts *facts, struct report *report)
+static int init(struct options *options, const struct servers *servers, struct report *report)
 {
+	const struct facts *facts = servers->count ? servers->all : NULL;
 	const char *file = options->path ? basename(options->path) : facts ? facts->cluster : "";
 	char *name = xstrndup(file, strcspn(file, ".")), *zone = own_zone(), *key = own_key(), *zi;
 	const char **zones = load_zones(&zi);
@@ -234,7 +235,8 @@ static int init(struct options *options, const struct facts *facts, struct repor
 					.gateway = own_gateway(),
 					.zones = zones,
 					.encrypt = options->encrypt,
-					.facts = facts}};
+					.facts = facts,
+					.others = facts ? servers->count - 1 : 0}};
 	int result = converse(&setup, options, report);
 	if (result == 0)
 		result = finish(&setup, options, report);
@@ -252,15 +254,15 @@ int cmd_init(struct call *call)
 	struct options options = {call->word[0], .facts = call_option(call, "facts"), .yes = call_option(call, "yes"),
 				  .encrypt = call_option(call, "encrypt")};
 	struct report report = REPORT_NULL;
-	struct facts facts = FACTS_NULL;
+	struct servers servers = {0};
 	for (int step = 0; step < SETUP_CONSENT; step++)
 		if (option_of[step])
 			options.answer[step] = call_option(call, option_of[step] + strlen("--"));
 	int result = check_path(options.path, &report);
 	if (result == 0 && options.facts)
-		result = plan_facts_read(&facts, options.facts, &report);
+		result = plan_facts_read(&servers, options.facts, &report);
 	if (result == 0)
-		result = init(&options, options.facts ? &facts : NULL, &report);
-	facts_free(&facts);
+		result = init(&options, &servers, &report);
+	servers_free(&servers);
 	return say_and_end(&report, result);
 }

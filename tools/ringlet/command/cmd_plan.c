@@ -3,6 +3,8 @@
 #include <stdio.h>
 
 #include "base/json.h"
+#include "base/option.h"
+#include "plan/setup/fitness.h"
 #include "plan_facts.h"
 #include "plan_print.h"
 #include "ringlet/load.h"
@@ -64,28 +66,40 @@ static void show_cabling(const struct node_view *view, bool json)
 	text_free(&text);
 }
 
+static bool show_verdict(const struct servers *servers, size_t shown, const struct cluster *cluster)
+{
+	struct text text = TEXT_NULL;
+	const bool fit = fitness_evaluate(&text, servers, shown, cluster);
+	printf("%s%s", cluster ? "\n" : "", text.s);
+	text_free(&text);
+	return fit;
+}
+
 static int plan_node(const struct cluster *cluster, const struct secrets *secrets, const struct options *options,
 		     struct report *report)
 {
-	struct facts facts;
+	struct servers servers;
+	const struct facts *facts = servers.all;
 	struct disk_plan disks;
 	struct node_view view = {.cluster = cluster, .wished = !options->facts, .disks = &disks};
 	view.node = options->node ? node_named(cluster, options->node, report) : NULL;
 	if (options->node && !view.node)
 		return EXIT_REFUSED;
-	int got = plan_facts_get(&facts, options->facts, cluster, &view.node, report);
+	int got = plan_facts_get(&servers, options->facts, cluster, &view.node, report);
 	int status = got < 0 ? EXIT_TROUBLE : got ? EXIT_REFUSED : EXIT_FINE;
 	if (status == EXIT_FINE &&
-	    disk_plan(&disks, cluster, view.node->number, options->again, facts.disks, facts.disk_count, report) != 0)
+	    disk_plan(&disks, cluster, view.node->number, options->again, facts->disks, facts->disk_count, report) != 0)
 		status = EXIT_REFUSED;
-	if (got == 0 && plan_ports(&view, &facts, report) != 0) {
+	if (got == 0 && plan_ports(&view, facts, report) != 0) {
 		status = EXIT_REFUSED;
 		show_cabling(&view, options->json);
 	}
 	if (status == EXIT_FINE)
 		show_node(&view, secrets, options->json);
+	if (got == 0 && facts->machine.memory && !options->json)
+		show_verdict(&servers, 1, cluster);
 	cabling_free(&view.cabling);
-	facts_free(&facts);
+	servers_free(&servers);
 	return status;
 }
 
@@ -107,12 +121,26 @@ static int plan(struct loaded *loaded, const struct options *options, struct rep
 	return status;
 }
 
+/* Without a profile there is only the verdict. */
+static int verdict_alone(const char *path)
+{
+	struct servers servers;
+	struct report report = REPORT_NULL;
+	int result = plan_facts_read(&servers, path, &report);
+	if (result == 0)
+		result = !show_verdict(&servers, servers.count, NULL);
+	servers_free(&servers);
+	return say_and_end(&report, result);
+}
+
 int cmd_plan(struct call *call)
 {
 	const struct options options = {call->word[0], call->word[1], .facts = call_option(call, "facts"),
 					.json = call_option(call, "json"), .again = call_option(call, "again")};
 	struct loaded loaded;
 	struct report report = REPORT_NULL;
+	if (!options.profile)
+		return options.facts && !options.json ? verdict_alone(options.facts) : option_wrong("PROFILE is missing");
 	int status = load_or_say(&loaded, options.profile, CLUSTER_ID_NONE);
 	if (status == EXIT_FINE) {
 		status = plan(&loaded, &options, &report);

@@ -68,6 +68,20 @@ static int check_match(const struct facts *facts, const struct cluster *cluster,
 	return number ? 0 : 1;
 }
 
+/* False: no server was recorded as this node, or fits its match. */
+static bool put_first(struct servers *servers, const struct cluster *cluster, const struct cluster_node *node)
+{
+	for (struct facts *one = servers->all; one < servers->all + servers->count; one++)
+		if (strcmp(one->node, node->name) == 0 ||
+		    match_decide(cluster, 0, &one->machine, NULL) == node->number) {
+			const struct facts first = *one;
+			*one = servers->all[0];
+			servers->all[0] = first;
+			return true;
+		}
+	return false;
+}
+
 /* A serial line gives null bytes when it gets its power, or while its speed is wrong. */
 static void drop_nulls(char *text, size_t length)
 {
@@ -78,33 +92,35 @@ static void drop_nulls(char *text, size_t length)
 	*to = '\0';
 }
 
-static int read_facts(struct facts *facts, const char *path, struct report *report)
+static int read_facts(struct servers *servers, const char *path, struct report *report)
 {
 	size_t length;
 	int result;
 	char *text = load_file(path, &length, LIMIT, &result, report);
 	if (text)
 		drop_nulls(text, length);
-	if (text && facts_parse(facts, path, text, report) < 0)
+	if (text && servers_parse(servers, path, text, report) < 0)
 		result = 1;
 	free(text);
 	return result;
 }
 
-int plan_facts_read(struct facts *facts, const char *given, struct report *report)
+int plan_facts_read(struct servers *servers, const char *given, struct report *report)
 {
-	*facts = (struct facts)FACTS_NULL;
+	*servers = (struct servers){0};
 	char *path = file_of(given, NULL, report);
-	int result = path ? read_facts(facts, path, report) : 1;
+	int result = path ? read_facts(servers, path, report) : 1;
 	free(path);
 	return result;
 }
 
-int plan_facts_get(struct facts *facts, const char *given, const struct cluster *cluster,
+int plan_facts_get(struct servers *servers, const char *given, const struct cluster *cluster,
 		   const struct cluster_node **node, struct report *report)
 {
-	*facts = (struct facts)FACTS_NULL;
+	struct facts *facts = servers->all;
+	*servers = (struct servers){0};
 	if (!given) {
+		servers->count = 1;
 		facts->disks = xcalloc(DISKS_MAX, sizeof *facts->disks);
 		facts->disk_count = disk_facts_wished(facts->disks, cluster);
 		return 0;
@@ -112,8 +128,12 @@ int plan_facts_get(struct facts *facts, const char *given, const struct cluster 
 	char *path = file_of(given, *node ? (*node)->name : NULL, report);
 	if (!path)
 		return 1;
-	int result = read_facts(facts, path, report);
+	int result = read_facts(servers, path, report);
 	if (result == 0) {
+		if (servers->count > 1 && !(*node && put_first(servers, cluster, *node)))
+			report_add(report, SEVERITY_NOTE, path,
+				   "has the facts of %zu servers; this is about the newest, %s", servers->count,
+				   server_name(facts));
 		check_origin(facts, path, cluster, *node, report);
 		result = check_match(facts, cluster, node, report);
 	}

@@ -54,7 +54,8 @@ static const struct row rows[] = {
 	OPTIONS({"test-alarm", .help = "send a test message by the mail server and web hook of [alarm], and print what "
 	 "they answered; needs curl"}, CHECK),
 	.after = "Exit status 0: no errors, but perhaps warnings; 1: errors, or a test has failed."},
-{"plan", NULL, "PROFILE [NODE]", GROUP_MEDIA, cmd_plan, .example = "office.conf node1",
+{"plan", NULL, "[PROFILE] [NODE]", GROUP_MEDIA, cmd_plan, .example = "office.conf node1",
+	.usage = "PROFILE [NODE] [OPTION...]\n--facts PATH",
 	.purpose = "show the planned cluster, or all that one node will get",
 	.more = "For the cluster it shows the ring, cables, addresses, volumes and fencing. With NODE (a name or a "
 	"number) it shows the roles of that node's network ports, its disk layout, every step of its installation and "
@@ -64,10 +65,12 @@ static const struct row rows[] = {
 	OPTIONS({"facts", "PATH", .help = "plan for a real machine, with the disks and ports that were recorded on it; "
 	 "if they would be refused, say why. PATH is a file, or a folder with NODE.facts or facts.txt, such as the USB "
 	 "stick that the machine was started from. The log of a serial line works too, and so does the output of "
-	 "'ringctl facts'. Without NODE, the match in the profile tells which node the machine is"},
+	 "'ringctl facts'. Without NODE, the match in the profile tells which node the machine is. Without PROFILE, "
+	 "show only the verdict on all servers in PATH"},
 	{"again", .help = "with NODE or --facts: plan what the entry \"Install ... again\" of the boot menu does"},
 	JSON),
-	.after = "Exit status 1: the profile, the disks or the cables were refused; 3: PATH could not be read."},
+	.after = "Exit status 1: the profile, the disks or the cables were refused, or a verdict alone says CHANGE; "
+	"3: PATH could not be read."},
 {"iso", NULL, "PROFILE [NODE...]", GROUP_MEDIA, cmd_iso, .example = "office.conf -o media",
 	.usage = "PROFILE [NODE...] -o DIR [OPTION...]\nPROFILE --all-in-one -o DIR [OPTION...]\n"
 	"PROFILE --netboot DIR [--url URL] [OPTION...]",

@@ -85,6 +85,14 @@ bool vm_host_kvm(const char *folder, const char *base_iso, struct report *report
 		report_add(report, SEVERITY_NOTE, "/dev/kvm", "%s", why_not(errno));
 		return false;
 	}
+	char intel[4], amd[4];
+	read_line_into(intel, sizeof intel, "/sys/module/kvm_intel/parameters/nested");
+	read_line_into(amd, sizeof amd, "/sys/module/kvm_amd/parameters/nested");
+	if (*intel == 'N' || *amd == '0') { /* nodes without KVM of their own are not healthy */
+		report_add(report, SEVERITY_NOTE, "/dev/kvm",
+			   "nesting is off, so the machines are emulated, which is slow");
+		return false;
+	}
 	char *kept = xasprintf("%s/accel", folder);
 	char *kernel = xasprintf("%s/probe.vmlinuz", folder);
 	char id[ID_TEXT];

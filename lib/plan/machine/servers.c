@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plan/machine/servers.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+const char *server_name(const struct facts *facts)
+{
+	if (!serial_is_placeholder(facts->machine.serial))
+		return facts->machine.serial;
+	return facts->port_count ? facts->ports[0].nic.mac : "unnamed";
+}
+
+/* Many boards share a serial number and UUID, so a port must be the same too. Cards may have been added. */
+static bool same_machine(const struct facts *a, const struct facts *b)
+{
+	bool same = !a->port_count || !b->port_count;
+	for (size_t i = 0; i < a->port_count; i++)
+		for (size_t k = 0; k < b->port_count; k++)
+			same |= port_counts(&a->ports[i]) && strcmp(a->ports[i].nic.mac, b->ports[k].nic.mac) == 0;
+	return same && strcmp(a->machine.serial, b->machine.serial) == 0 &&
+	       strcmp(a->machine.uuid, b->machine.uuid) == 0;
+}
+
+void servers_add(struct servers *servers, const struct facts *facts)
+{
+	size_t at = 0;
+	while (at < servers->count && at < NODES_MAX - 1 && !same_machine(&servers->all[at], facts))
+		at++;
+	if (at < servers->count)
+		facts_free(&servers->all[at]);
+	else
+		servers->count++;
+	memmove(servers->all + 1, servers->all, at * sizeof *facts);
+	servers->all[0] = *facts;
+}
+
+static int add(struct servers *servers, const char *path, const char *text, struct report *report)
+{
+	struct facts facts;
+	const int result = facts_parse(&facts, path, text, report);
+	if (result == 0)
+		servers_add(servers, &facts);
+	else
+		facts_free(&facts);
+	return result;
+}
+
+int servers_parse(struct servers *servers, const char *path, const char *text, struct report *report)
+{
+	for (const char *at = strstr(text, FACTS_BEGIN), *next; at && (next = strstr(at + 1, FACTS_BEGIN)); at = next) {
+		struct report unread = REPORT_NULL;
+		char *one = xstrndup(at, (size_t)(next - at));
+		if (strstr(one, FACTS_END))
+			add(servers, path, one, &unread);
+		free(one);
+		report_free(&unread);
+	}
+	return add(servers, path, text, report);
+}
+
+char *servers_format(const struct servers *servers, size_t room, size_t *stored)
+{
+	struct text text = TEXT_NULL;
+	for (*stored = servers->count;; --*stored) {
+		for (size_t i = *stored; i-- > 0;) {
+			text_add(&text, FACTS_BEGIN "\n");
+			facts_format(&text, &servers->all[i]);
+			text_add(&text, FACTS_END "\n");
+		}
+		if (text.length <= room || *stored == 1)
+			return text_take(&text);
+		text_free(&text);
+	}
+}
+
+void servers_free(struct servers *servers)
+{
+	while (servers->count)
+		facts_free(&servers->all[--servers->count]);
+}
