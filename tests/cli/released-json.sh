@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Scripts for releases 0.3.0 and 0.4.0 keep working: ringlet takes their options, and the commands below end and answer as then.
+# Scripts for releases 0.3.0 to 0.5.0 keep working: ringlet takes their options, and the commands below end and answer as then.
 # With RECORD=FILE it only writes down what the programs in $BIN answer.
 set -euo pipefail
 tests/needs jq xz qemu-img cibadmin || exit
@@ -32,6 +32,13 @@ for tree in well unwell; do
 done
 ask ringctl load history --root well
 ask ringctl load history web --root well
+
+# What 0.5.0 has stored.
+tar -xJf "$old/../0.5.0/past.tar.xz"
+ask ringctl events --since 2027-01-01 --until 2027-02-01 --json --root past
+ask ringctl events --person anna --until 2027-02-01 --json --root past
+ask ringctl load history web --month --root past
+ask ringctl storage list r1 --here --json --root past
 
 # The guest and its snapshot were made by 0.3.0.
 fake_node
@@ -88,6 +95,8 @@ tar -xJf "$old/../0.4.0/cluster.tar.xz"
 for node in node1 node2 node3; do pretend $node old/$node; done
 fake_here
 ask ringlet here job --root node2
+NODE=node2 ask ringlet here check --json --root node2
+NODE=node2 ask ringlet here apply --plan --json --root node2
 ends() { # WORD...: of these only the exit status counts
 	local status=0
 	NODE=node2 ringlet "$@" >>errors 2>&1 </dev/null || status=$?
@@ -105,7 +114,7 @@ ends pull office.conf --ssh-config none
 jq -nr --slurpfile old <(cat "$old"/../*/answers.json) --slurpfile new answers '
 	def varies($line; $path): (type | IN("object", "array")) or (type == "string" and contains(" ")) or
 		($path[-1] | IN("seconds", "version", "release", "free", "spare_memory", "live")) or
-		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet plan .*\"(files|steps|medium)"));
+		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet (plan|here apply) .*\"(files|steps|medium)"));
 	$old[] | .line as $line | first(($new[] | select(.line == $line)), {}) as $now |
 	if $line | test("--facts") then .json[0] |= (.files |= .[:1] | .steps |= .[:1]) else . end |
 	paths as $path | getpath($path) as $was |

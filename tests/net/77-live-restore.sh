@@ -3,7 +3,11 @@
 # Live restores, with the libvirt, QEMU and restic of the nodes. Arguments: its functions.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
-bring_more() { cc -O2 -D_GNU_SOURCE -o "$1/bin/fill-model" tests/net/fill-model.c -lnbd && cp -r tests/released/0.4.0 "$1/released"; }
+bring_more() {
+	cc -O2 -D_GNU_SOURCE -o "$1/bin/fill-model" tests/net/fill-model.c -lnbd
+	cp -r tests/released/0.4.0 "$1/released"
+	xz -d <tests/released/0.5.0/filling.tar.xz >"$1/filling.tar"
+}
 . "$(dirname "$0")/fill-node"
 
 # A thin disk with 24 pieces of data. It has holes between and within them, and its last piece is short.
@@ -239,6 +243,15 @@ released() {
 		await "web is complete" is_complete web
 		(cd $guests/web && sha256sum --quiet -c /t/released/disks.sha256) || fail "restore $live: other disks came back"
 	done
+
+	# Release 0.5.0 has begun the same live restore, and the guest has written.
+	cp "$disk" model
+	qemu-io -f raw -c 'write -q -P 0x55 9M 1M' model
+	lose web
+	tar -C $guests -xf filling.tar
+	systemctl start ringlet-fill@r1.service
+	ends_like_model
+	(cd $guests/web && grep disk1 /t/released/disks.sha256 | sha256sum --quiet -c) || fail "another first disk came back"
 }
 
 [ $# -gt 0 ] || set -- by_chance guest_runs damaged outages refused_or_swapped room recovery released
