@@ -169,6 +169,14 @@ const actions = {
 		await manage.answer(page, /downloads demo-node1.iso/);
 		await shell('until_true 120 "the medium is on the desk" "$ringlet" inspect "$dir/demo-node1.iso"');
 	},
+	/** For tests/vm/cluster/first-run.sh. */
+	async first_sight() {
+		await page.wait(
+			"[...document.querySelectorAll('.group')].map(g => g.dataset.key).join().match(/^node3.kvm-missing[^,]*$/)",
+		);
+		await page.shoot(`${folder}/first-sight.png`);
+		await manage.download(page);
+	},
 	async start_alone() {
 		await page.click('Start without node2 …');
 		await page.type('dialog [name=size]', '0.6');
@@ -201,14 +209,6 @@ const actions = {
 		await grow.awaitPlan(page);
 		await grow.join(page);
 		await page.shoot(`${folder}/joining.png`);
-	},
-	async rehearse() {
-		await manage.open(page, 'Rehearse …');
-		await manage.answer(page, /The rehearsal of/);
-		await manage.agree(page, 'Begin');
-		console.log(await manage.ends(page));
-		await page.click('Download the report');
-		await shell('until_true 30 "the report is on the desk" test -s "$dir/rehearsal.html"');
 	},
 	/** The report is rehearsal.html, also if the rehearsal has failed. */
 	async crash() {

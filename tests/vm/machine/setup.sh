@@ -6,76 +6,12 @@
 dir=build/vm-setup${1:+-$1}
 # shellcheck source=../lib/desk.sh
 . "$(dirname "$0")/../lib/desk.sh"
+# shellcheck source=../lib/console.sh
+. tests/vm/lib/console.sh
 needs socat jq
 base=$PWD/iso/out/ringlet-base.iso stick=$PWD/$dir/stick.img
 nodes="node1 node2" profile=$dir/hardware.conf
 slow_clock
-
-# --- a person at the console of $node, who types by $hands
-
-qmp() { "$ringlet" vm profiles/demo.conf "$node" --dir "$dir" --qmp "$1" --arguments "$2"; }
-picture() { sleep 1 && qmp screendump "{\"filename\": \"$1.png\", \"format\": \"png\"}"; }
-serial() { { printf %b "$1" && pause 1; } | socat - "UNIX-CONNECT:$dir/$node.serial" >/dev/null; }
-keyboard() {
-	local text key i
-	local -A names=([' ']=spc [.]=dot [-]=minus [_]=shift-minus [:]=shift-semicolon ['<']=shift-comma ['=']=equal
-		[$'\r']=ret [$'\t']=tab [$'\b']=backspace)
-	printf -v text %b "$1"
-	for ((i = 0; i < ${#text}; i++)); do
-		key=${text:i:1}
-		qmp human-monitor-command "{\"command-line\": \"sendkey ${names[$key]:-$key} 10\"}" >/dev/null
-		sleep 0.2
-	done
-}
-shows() { grep -aqF -- "$1" <(tail -c "+$((read_to + 1))" "$dir/$node.console"); } # TEXT: since the last keys
-shows_or_ends() { shows "$1" || shows 'A shell is open'; }
-sees() {
-	until_true 900 "$node shows: $1" shows_or_ends "$1"
-	shows "$1" || fail "the installer has given up"
-}
-answer() { # QUESTION KEYS [PICTURE]
-	sees "$1"
-	[ $# = 2 ] || picture "$3"
-	read_to=$(stat -c %s "$dir/$node.console")
-	"$hands" "$2\r"
-}
-switch_on() { # NODE HANDS OPTION...
-	node=$1 hands=$2 read_to=0
-	machine "$node" "${@:3}"
-}
-off() { switch_off; }
-unchanged() { digests | cmp - "$dir/before" || fail "a disk was written to before the consent"; }
-
-defaults() { # ADDRESS DISKS: up to the summary
-	answer 'Name of the cluster' ''
-	answer 'Number of servers' 2
-	answer 'Address of the first' "$1"
-	answer Gateway 192.168.2.2
-	for question in 'Time zone' 'Date and time'; do answer "$question" ''; done
-	answer 'Disks in each' "$2"
-}
-note_password() { # PICTURE
-	answer 'Type it from your note' wrong
-	ROOT_PASSWORD=$(sed -n 's/^  password  \([a-z.]*\).*/\1/p' "$dir/node1.console")
-	export ROOT_PASSWORD
-	answer 'that differs' "$ROOT_PASSWORD" 04-password
-	sees "Type 'noted'"
-	shows https://192.168.2.141/ || fail "the last screen has no address"
-	picture "$1"
-}
-log_in() { # NODE
-	node=$1 hands=serial read_to=0
-	answer "$node login:" root
-	answer Password: "$ROOT_PASSWORD"
-	sees "root@$node:"
-}
-holds() { # COMMAND: in that shell
-	answer "root@$node:" "$1; echo status \$? is\\\\ final"
-	sees 'is final'
-	shows 'status 0 is' || fail "not on $node: $1"
-}
-
-# --- the parts
 
 # The server's clock is years behind. What an emulated kernel needs is typed into the boot menu, and has to reach both nodes.
 first() {
