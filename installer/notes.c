@@ -2,13 +2,17 @@
 #include "notes.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/klog.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/utsname.h>
+#include <time.h>
 
 #include "base/read_file.h"
 #include "base/text.h"
@@ -16,8 +20,10 @@
 #include "installer/runtime/modules.h"
 #include "installer/runtime/stage.h"
 #include "plan/machine/facts_text.h"
+#include "plan/node/node_ini.h"
 #include "ports.h"
 #include "sys/host/probe_machine.h"
+#include "sys/log/support.h"
 #include "sys/os/publish.h"
 
 /* ---- a USB stick that somebody put in to carry notes away ---- */
@@ -164,11 +170,52 @@ void notes_save_facts(const struct installation *it, const char *facts)
 	free(name);
 }
 
+/* The lines of the kernel's log from the level "warning" up. To be freed. */
+static char *kernel_warnings(void)
+{
+	enum { READ_ALL = 3, BYTES = 1 << 20 }; /* syslog(2) */
+	struct text text = TEXT_NULL;
+	char *log = xcalloc(BYTES + 1, 1), *rest = log;
+	if (klogctl(READ_ALL, log, BYTES) < 0)
+		text_add(&text, "the kernel's log cannot be read: %s", strerror(errno));
+	for (const char *line; (line = strsep(&rest, "\n"));)
+		if (fnmatch("<[0-4]>*", line, 0) == 0)
+			text_add(&text, "%s\n", line + strlen("<4>"));
+	free(log);
+	return text_take(&text);
+}
+
+static void save_support(const struct installation *it, const char *log)
+{
+	struct support support = {0};
+	struct utsname kernel = {0};
+	char device[40], *facts = notes_facts(it), *warnings = kernel_warnings();
+	uname(&kernel);
+	if (it->area.profile.text)
+		support_add_profile(&support, &it->area.profile);
+	support_read_secrets(&support, "{" PLAN_ROOT "," PLAN_FOLDER "/" PLAN_NODES "/*/root}");
+	support_add(&support, "running kernel", kernel.release);
+	support_add(&support, "machine, ports and disks", facts);
+	support_add(&support, "installer's log", log);
+	support_add(&support, "warnings of the kernel", warnings);
+	char *text = support_finish(&support, time(NULL));
+	if (note(it, SUPPORT_AREA, text) == 0)
+		say("To ask for help, read and send " SUPPORT_AREA ", in which names are replaced.");
+	else if (note_on_stick("support.txt", text, device, sizeof device) == 0)
+		say("To ask for help, read and send support.txt from the USB stick %s.", device);
+	else
+		say("To get a support report, put in a FAT USB stick labelled " NOTES_LABEL ", and start again.");
+	free(text);
+	free(warnings);
+	free(facts);
+}
+
 void notes_save_report(const struct installation *it)
 {
 	char *log = read_file(STAGE_LOG, NULL, LOG_LIMIT);
 	if (note(it, REPORT_AREA, log ? log : "there is no log\n") == 0)
 		say("This log is on the medium (%s): " REPORT_AREA "%s", it->medium.device,
 		    notes_add_server(it) == 0 ? ", and the facts of this machine: " FACTS_AREA : "");
+	save_support(it, log ? log : "");
 	free(log);
 }

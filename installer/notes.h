@@ -24,7 +24,7 @@ int notes_add_server(const struct installation *it);
 #define NOTES_LABEL "RINGLETNOTE"
 void notes_save_facts(const struct installation *it, const char *facts);
 
-/* After a refusal or failure: saves log and facts on the medium, if that is writable, and says so. */
+/* After a refusal or failure: saves log, facts and support report on the medium if it is writable, and says so. */
 void notes_save_report(const struct installation *it);
 
 #endif

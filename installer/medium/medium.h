@@ -47,7 +47,7 @@ struct medium_place {
 };
 
 /*
- * area: FACTS_AREA or REPORT_AREA. 0: written and read back; 1: this medium is not writable, and a note in the report
+ * area: one of medium_areas.h. 0: written and read back; 1: this medium is not writable, and a note in the report
  * says why; -1: the write failed, and the report says why.
  */
 int medium_note(const struct medium *medium, const char *area, const char *text, struct report *report);

@@ -3,7 +3,7 @@
 // such as pulling a plug, it prints a line "do: COMMAND" to tests/vm/cluster/page.sh, and waits for a line in return.
 // Pictures go to FOLDER.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { enrol, logInWithCode } from './admin.mjs';
 import { browser, says } from './browser.mjs';
@@ -209,6 +209,14 @@ const actions = {
 		await grow.awaitPlan(page);
 		await grow.join(page);
 		await page.shoot(`${folder}/joining.png`);
+	},
+	/** For any cluster. It leaves the report as support.txt. */
+	async support() {
+		await manage.open(page, 'Download support report');
+		console.log(await manage.answer(page, /downloads ringlet-support.txt/));
+		await page.shoot(`${folder}/support.png`);
+		await shell('until_true 30 "the support report is on the desk" test -s "$dir/ringlet-support.txt"');
+		renameSync(`${folder}/ringlet-support.txt`, `${folder}/support.txt`);
 	},
 	/** The report is rehearsal.html, also if the rehearsal has failed. */
 	async crash() {

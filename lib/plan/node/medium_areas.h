@@ -3,7 +3,7 @@
 #define RINGLET_MEDIUM_AREAS_H
 
 /*
- * The two areas of a medium that the installer may overwrite on a writable stick. Unused space is filled with newlines.
+ * The areas of a medium that the installer may overwrite on a writable stick. Unused space is filled with newlines.
  */
 
 #include <stddef.h>
@@ -12,6 +12,7 @@
 #define FACTS_AREA_SIZE ((size_t)64 << 10)
 #define REPORT_AREA "ringlet/report.txt"
 #define REPORT_AREA_SIZE ((size_t)512 << 10)
+#define SUPPORT_AREA "ringlet/support.txt" /* as large as the report; older media lack it */
 
 /* After a start by PXE, the whole medium is this file at the top of the initramfs. */
 #define MEDIUM_IN_MEMORY "medium.iso"

@@ -3,6 +3,7 @@
 import { perform } from '../components/confirm.js';
 import { runHereForData, jobPage, proposeJob, saveFile, showOutput } from '../components/job.js';
 import { powerOffCluster } from '../model/actions.js';
+import { parseOutput, run } from '../model/ringctl.js';
 import { button, h } from '../ui/dom.js';
 import { card, link, pageHeader, tabs } from '../ui/layout.js';
 import { helpLink } from '../ui/manual.js';
@@ -23,6 +24,19 @@ async function download(name) {
 	saveFile(name, answer.data);
 	const advice = 'Keep it locked up, and off site: it opens the cluster and its backups.';
 	return { ...answer, out: `${answer.out}\n\nThe browser downloads ${name}. ${advice}`.trim() };
+}
+
+/** A report with gaps is downloaded too, because it is needed most when a node is down. */
+async function downloadSupport() {
+	const name = 'ringlet-support.txt';
+	const answer = await run(null, ['ringctl', 'support', '--output=-', '--json']);
+	/** @type {{text: string, missing: {node: string, text: string}[], contact: string | null} | null} */
+	const report = parseOutput(answer);
+	if (!report) return { ...answer, status: null, out: answer.err || 'The node does not answer.' };
+	saveFile(name, new Blob([report.text]));
+	const to = report.contact ? ` to ${report.contact}` : '';
+	const end = `The browser downloads ${name}. Nothing was sent. Read it before you send it${to}.`;
+	return { ...answer, status: 0, out: [...report.missing.map(gap => `${gap.node}: ${gap.text}`), end].join('\n\n') };
 }
 
 /** @param {string} title @param {string} manual @param {string} text @param {...HTMLElement} buttons */
@@ -55,6 +69,12 @@ const general = cluster => [
 			proposeJob('Rehearse with migration', 'Begin', ['rehearse', '--migrate']),
 		),
 		button('Rehearse a crash …', () => rehearseCrash(cluster), { class: 'danger' }),
+	),
+	topic(
+		'Support report',
+		'repair.md#send-a-report',
+		'One text file with the hardware, findings and warnings of all nodes, without names and secrets.',
+		button('Download support report', () => showOutput('Support report', downloadSupport())),
 	),
 	topic(
 		'Power',

@@ -94,4 +94,27 @@ async function crash() {
 	await page.wait(`${says('The rehearsal has failed')} && ${says('Download the report')}`);
 }
 
-export default { media, job, crash };
+/** A report with a gap is downloaded, and the gap is named. A failure downloads nothing. */
+async function support() {
+	const page = await see('dead#/settings');
+	await page.ask('window.saved = []; URL.createObjectURL = blob => (saved.push(blob), "#/settings")');
+	await page.ask('HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download; }');
+	first.answer = argv => (argv[1] === 'support' ? { exit: 3, message: 'Input/output error' } : null);
+	await open(page, 'Download support report');
+	await answer(page, /Input\/output error/, true);
+	assert.equal(await page.ask('saved.length'), 0);
+
+	first.answer = (argv, _, say) => {
+		if (argv.join(' ') !== 'ringctl support --output=- --json') return null;
+		const missing = [{ node: 'node3', text: 'everything: not collected (No route to host)' }];
+		say(JSON.stringify({ missing, text: 'the report on <node1>', contact: 'help@example.org' }));
+		return { exit: 1 };
+	};
+	await open(page, 'Download support report');
+	await answer(page, /^node3: everything: not collected.*downloads ringlet-support.txt.* to help@example.org\.$/s);
+	await shoot(page, 'support');
+	assert.equal(await page.ask('savedAs'), 'ringlet-support.txt');
+	assert.equal(await page.ask('saved[0].text()'), 'the report on <node1>');
+}
+
+export default { media, job, crash, support };

@@ -111,6 +111,13 @@ static const struct row rows[] = {
 	.purpose = "show the UPS", .more = "Exit status 1: the profile has no [ups], or the UPS does not answer."},
 {"facts", NULL, "", GROUP_STATE, cmd_facts, .read_only = true, OPTIONS(ROOT), .example = ">node1.facts",
 	.purpose = "print ports and disks, for 'ringlet plan --facts'"},
+{"support", NULL, "", GROUP_STATE, cmd_support, .read_only = true,
+	.purpose = "write a report on all nodes, without names and secrets",
+	.more = "It has hardware, versions, findings, events and the logs' warnings. Nothing is sent. Exit status 1: "
+	"it is written, and its end says what is missing; 3: it is not written.",
+	OPTIONS({"output", "FILE", .help = "default: ringlet-support.txt; - prints it"},
+	{"limit", "SECONDS", .min = 1, .max = 3600, .help = "skip a command that is silent for so long; default: 90"},
+	JSON, ROOT)},
 
 {"backup", "now", "[GUEST]", GROUP_BACKUPS, cmd_backup, .example = "web", .cancellable = true,
 	.purpose = "back up all guests, or one", .more = "This needs [backup] in the profile. ^C ends it.",

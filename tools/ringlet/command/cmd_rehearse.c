@@ -16,6 +16,7 @@
 #include "ringlet/rehearse/rehearse.h"
 #include "rows.h"
 #include "sys/os/await.h"
+#include "sys/log/support.h"
 #include "sys/os/publish.h"
 
 struct options {
@@ -122,6 +123,8 @@ static void write_report(const struct rehearse *r, const char *name, bool json, 
 		printf("\nThis report is in %s.txt, .json and .html.\n\n", name);
 	fflush(stdout);
 	dprintf(out, "%s", form[json]);
+	for (int node = 1; node <= r->facts.nodes; node++) /* one that is down goes without */
+		node_ssh_put(r->ssh, node, SUPPORT_REHEARSAL, form[0], strlen(form[0]), NULL);
 	for (int i = 0; i < 3; i++)
 		free(form[i]);
 	json_object_put(all);
