@@ -10,6 +10,7 @@ import { outlet, path } from './router.js';
 
 const ROOT = new URL('../manual/', import.meta.url).href;
 const CHAPTERS = {
+	'First run': 'first-run',
 	'Web interface': 'web',
 	Guests: 'guests',
 	Import: 'import',
