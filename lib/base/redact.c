@@ -57,6 +57,9 @@ static const struct pattern {
 	{REDACT_SERIAL, 0, "\\<(0x)?[25]" HEX "{15}\\>"}, /* WWN */
 	{REDACT_MAC, 0, HEX "{2}(:" HEX "{2}){5,}|" HEX "{2}(-" HEX "{2}){5}|enx" HEX "{12}"},
 	{REDACT_LABEL, 1, " label=" VALUE},
+	/* The installer's log still names the labels that it has erased. */
+	{REDACT_LABEL, 3, "(disk|[a-z][0-9]+) [a-z0-9_]+( \\([^)\n]*\\))? (\"[^\"\n]*\")"},
+	{REDACT_LABEL, 2, "will be erased: [^\n]*\\): (whole disk|[a-z0-9]*[0-9]) [^ \n]+ ([^\n]+)"},
 	{REDACT_NAME, 2, "( cluster=| chassis=| system=| description=|user=|invalid user )" VALUE},
 	{REDACT_NAME, 1, "with the key ([^\n]+)"},
 	{READABLE, 0, "((version|firmware|revision|\\<(ver|rev|bios))[ :=(\"]*|\\<v)[0-9][0-9.:]*"},
@@ -146,12 +149,13 @@ static char *rewrite(const char *text, size_t length, const struct redact_value 
 	for (size_t i = 0, step; i < length; i += step ?: 1) {
 		const unsigned char *c = (const unsigned char *)text + i;
 		const bool control = (*c < ' ' && !strchr("\t\n", *c)) || *c == 0x7f || (*c == 0xc2 && c[1] < 0xa0);
-		step = owner[i] ? 1 : utf8_length(text + i, length - i);
-		if (!owner[i])
+		const struct redact_value *value = owner[i];
+		step = value ? 1 : utf8_length(text + i, length - i);
+		if (!value)
 			text_add_bytes(&out, step && !control ? text + i : "?", step && !control ? step : 1);
-		else if (i == 0 || owner[i] != owner[i - 1])
-			text_add(&out, "<%s%.0u>", kind_words[owner[i]->kind],
-				 owner[i]->kind == REDACT_SECRET ? 0 : owner[i]->number);
+		else if (i == 0 || value != owner[i - 1])
+			text_add(&out, "<%s%.0u>", kind_words[value->kind],
+				 value->kind == REDACT_SECRET ? 0 : value->number);
 	}
 	return text_take(&out);
 }

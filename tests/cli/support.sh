@@ -108,7 +108,7 @@ while read -r field; do
 done < <(sed -n 's/\[i\]//; s/.*secret_forget(secrets->\(.*\.\)\{0,1\}\([a-z_]*\));/\2/p' "$project/lib/plan/cluster/secrets.c" |
 	tee fields)
 tr -d '\n' <"$project/lib/plan/profile/profile_keys.c" | grep -oP '\{"\w+", "\K[a-z-]+(?=",[^{]*(secret = true|HOOK\())' >keys
-[ "$(wc -l <fields)" -ge 16 ] && [ "$(wc -l <keys)" -ge 14 ] || fail "the kinds of secrets are not found in the source"
+[[ $(wc -l <fields) -ge 16 && $(wc -l <keys) -ge 14 ]] || fail "the kinds of secrets are not found in the source"
 while read -r key; do grep -q "^$key = " c.conf || fail "plant a value in the profile's key $key"; done <keys
 
 {
@@ -126,10 +126,12 @@ printf '%s\n' acme oak elm birch bakery annika boss@ relay7 postbox7 squid7 vaul
 	sed 's/.*/a tool said <&> and failed/' secrets
 	echo 'cloud-init: password: planted-cloud'
 	echo 'curl: https://files.example/a.iso?sig=planted-link'
-	echo 'relay7 vault7 esx7 vmadmin7 pocket7 Wages ZX-elm-9 guest-oldshop 2001:db8::7 52:54:00:12:34:56'
+	echo 'relay7 vault7 esx7 vmadmin7 pocket7 Wages ZX-elm-9 ZX-pulled-9 guest-oldshop 2001:db8::7 52:54:00:12:34:56'
 	echo 'kernel: 0000:00:1f.2: elm has 192.0.2.12; a fault of the web interface'
 } >log
 for node in $nodes; do cp log "$node/var/log/ringlet/install.log"; done
+line birch/run/ringlet/ports 'port lan0 mac=52:54:00:12:34:56 driver=igb'
+line elm/var/lib/ringlet/disks 'disk 2 size=10737418240 serial=ZX-pulled-9 transport=sata mark=sealed'
 touch birch/var/log/libvirt/qemu/oldshop.log
 line oak/var/lib/ringlet/rehearsal.txt 'passed       cable 1 of acme'
 line elm/var/lib/ringlet/bench.json '{"node": "elm", "per_second": 4711}'
@@ -154,14 +156,15 @@ esac
 END
 play journalctl 'echo "boot $1 of $NODE"; cat "$FAKE/log"'
 play dpkg-query 'echo "pacemaker version 3.0.0.1-2"'
-for tool in lsblk lscpu lspci free ethtool crm_mon corosync-quorumtool systemctl; do play $tool ''; done
+play ethtool 'echo "firmware-version: 1.5.1.0 of $2"'
+for tool in lsblk lscpu lspci free crm_mon corosync-quorumtool systemctl; do play $tool ''; done
 
 support() { # STATUS OPTION...
 	status=0
 	"$ringctl" support --root oak "${@:2}" >said 2>errors || status=$?
 	[ $status = "$1" ] || fail "line ${BASH_LINENO[0]}: exit status $status: $(cat said errors)"
 }
-report=ringlet-support.txt
+report='ringlet-support.txt'
 has() { grep -qF -- "$1" $report || fail "line ${BASH_LINENO[0]}: the report lacks: $1"; }
 is_clean() { ! grep -iF -e planted -f secrets -f names $report || fail "line ${BASH_LINENO[0]}: that is private"; }
 
@@ -174,7 +177,7 @@ grep -q "^wrote $report; nothing was sent" said || fail "$(cat said)"
 for text in 'name = <cluster1>' '[node <node3>]' 'encrypt = tpm' 'heartbeat = <secret>' 'copy-to = usb:<name' \
 	'pacemaker version 3.0.0.1-2' 'model=Spinner serial=<serial' 'boot -b-1 of <node3>' '<guest1> r1 <node1> running' \
 	'cable 1 of <cluster1>' '"per_second": 4711' 'ringctl guest set a --note' '--memory 2G: there is no such guest' \
-	'Corosync is not running' 'ipmi = <address'; do
+	'Corosync is not running' 'ipmi = <address' 'firmware-version: 1.5.1.0 of lan0'; do
 	has "$text"
 done
 # One placeholder in the profile, in the events, and in the three logs of each node.
@@ -193,8 +196,8 @@ echo 'ssh: connect to host birch-ring port 22: No route to host' >state/mute.bir
 touch state/hangs.elm.status elm/var/log/libvirt/qemu/oldshop.log
 support 1 --limit 10 --json
 is_clean
-has '<node2>: status: not collected (ssh: no answer in 10 s)'
-has '<node3>: everything: not collected (ssh: exit status 255: ssh: connect to host <node3>-ring'
+has '<node2>: could not collect status (ssh: no answer in 10 s)'
+has '<node3>: could not collect anything (ssh: exit status 255: ssh: connect to host <node3>-ring'
 has 'boot -b0 of <node2>'
 jq -e --arg file $report '.file == $file and (.missing | map(.node) | contains(["elm", "birch"]))' said >/dev/null || fail "$(cat said)"
 rm state/{mute,hangs}.*

@@ -50,6 +50,10 @@ static void hardware(void **state)
 	becomes("[disk-worn/S4X1] the SSD with serial S4X1 is",
 		"[disk-worn/<serial1>] the SSD with serial <serial1> is");
 	becomes("sda1 ntfs label=Wages: Wages", "sda1 ntfs label=<label1>: <label1>");
+	becomes("whole disk gpt; nvme0n1p1 ntfs \"Old wages\", 1 GiB",
+		"whole disk gpt; nvme0n1p1 ntfs \"<label1>\", 1 GiB");
+	becomes("will be erased: sda (sata, 8 GiB): sda1 ntfs Old wages\nwill be erased: sdb (8 GiB): whole disk gpt",
+		"will be erased: sda (sata, 8 GiB): sda1 ntfs <label1>\nwill be erased: sdb (8 GiB): whole disk gpt");
 	becomes("UUID 3F2504E0-4F89-11D3-9A0C-0305E82C3301", "UUID <id1>");
 	becomes("eui.0025388b91b2c3d4 md 3f2504e0:4f8911d3:9a0c0305:e82c3301", "eui.<id2> md <id1>");
 }

@@ -106,12 +106,12 @@ async function support() {
 
 	first.answer = (argv, _, say) => {
 		if (argv.join(' ') !== 'ringctl support --output=- --json') return null;
-		const missing = [{ node: 'node3', text: 'everything: not collected (No route to host)' }];
+		const missing = [{ node: 'node3', text: 'could not collect anything (No route to host)' }];
 		say(JSON.stringify({ missing, text: 'the report on <node1>', contact: 'help@example.org' }));
 		return { exit: 1 };
 	};
 	await open(page, 'Download support report');
-	await answer(page, /^node3: everything: not collected.*downloads ringlet-support.txt.* to help@example.org\.$/s);
+	await answer(page, /^node3: could not collect anything.*downloads ringlet-support.txt.* to help@example.org\.$/s);
 	await shoot(page, 'support');
 	assert.equal(await page.ask('savedAs'), 'ringlet-support.txt');
 	assert.equal(await page.ask('saved[0].text()'), 'the report on <node1>');

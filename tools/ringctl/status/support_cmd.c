@@ -156,7 +156,7 @@ static const struct source of_cluster[] = {
 /* Returns false if the node is not worth asking further. Its logs are not safe to show without its ESXi passwords. */
 static bool collect(struct collector *c, const struct source *source)
 {
-	const char *node = c->self->cluster.node[c->node - 1].name, *what = source->title ?: "names to replace";
+	const char *node = c->self->cluster.node[c->node - 1].name, *what = source->title ?: "all names to replace";
 	struct argv argv = ARGV_NULL;
 	for (const char *const *word = source->words; *word; word++)
 		argv_add(&argv, "%s%s", **word == '/' && c->node == c->self->node ? c->call->root : "", *word);
@@ -166,8 +166,8 @@ static bool collect(struct collector *c, const struct source *source)
 	const bool failed = node_run(c->self, c->node, &r) < 0 && (r.status < 0 || r.status > source->worst);
 	const bool lost = failed && (r.status == SSH_FAILED || source == &esxi_logins);
 	if (failed)
-		report_warning(&c->call->report, node, "%s: not collected (%s)",
-			       source == &esxi_logins ? "everything"
+		report_warning(&c->call->report, node, "could not collect %s (%s)",
+			       source == &esxi_logins ? "anything"
 			       : lost		      ? "the rest"
 						      : what,
 			       r.reason);
