@@ -14,8 +14,9 @@ hardware_of=([node1]='--disks virtio*6 --memory 2048')
 from_stick() { # NODE STICK
 	qemu_options=()
 	[ "$1" != node3 ] || qemu_options=(-global max-x86_64-cpu.svm=off)
-	switch_on "$1" serial --medium usb-rw --iso "$2" --boot disks
+	switch_on "$1" serial --medium usb-rw --iso "$2"
 }
+take_stick_out() { qmp device_del '{"id": "medium"}'; }
 # What is left of the console's last 25 lines.
 on_screen() { tail -n 25 "$dir/$node.console" | grep -aE -- "$1" || fail "the screen of $node lacks: $1"; } # PATTERN
 
@@ -53,19 +54,20 @@ first_server() {
 	unchanged
 	answer "Type 'install'" install consent
 	note_password first-done
-	for node in node2 node3; do cp "$stick" "$stick.$node"; done
-	node=node1
+	take_stick_out
+	cp "$stick" "$stick.copy" # so that the other two need not wait for each other
 	answer "Type 'noted'" noted
 }
 
 other_servers() {
-	local k
-	for k in 2 3; do
-		from_stick node$k "$stick.node$k"
-		answer 'Number of this server' $k "which-node$k"
-	done
+	from_stick node2 "$stick"
+	answer 'Number of this server' 2
+	from_stick node3 "$stick.copy"
+	answer 'Number of this server' 3 which-server
 	for node in node2 node3; do
 		read_to=0
+		sees 'It starts in'
+		take_stick_out
 		answer 'It starts in' ''
 	done
 	for node in node1 node2; do event $node healthy 'done' 1800; done
