@@ -97,7 +97,8 @@ care
 worn() { jq -n '{healthy: false, findings: [$ARGS.positional[] | {code: "disk-worn", urgency: "warning", subject: ., text: .}]}' --args "$@"; }
 anew
 worn old >ring/status
-begin && ! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "no crash: $(cat said)"
+begin
+! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "no crash: $(cat said)"
 worn old new >ring/status
 age '121 seconds'
 says 'not healthy again: new' care || fail "a new warning is passed over: $(cat said)"

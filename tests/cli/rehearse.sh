@@ -11,7 +11,7 @@ cp "$ringlet" ringlet && ringlet=$tmp/ringlet
 truncate -s 1M guest.raw
 fake_systems
 fake_here
-three_nodes admin '[alarm]' 'hook = http://192.0.2.9/'
+three_nodes admin '[alarm]' 'hook = http://192.0.2.9/' '[backup]' 'to = /nowhere'
 # shellcheck source=tests/fake/here.sh
 . "$fake/here.sh"
 
@@ -19,6 +19,7 @@ three_nodes admin '[alarm]' 'hook = http://192.0.2.9/'
 on_ssh <<'END'
 case $line in
 'ringctl guest list --json') exec cat "$FAKE/state/guests" ;;
+'ringctl backup list --json') echo 'the NAS is off' >&2; exit 3 ;;
 'ringctl rehearsal '*)
 	set -- ${line#ringctl rehearsal }
 	echo "${RINGLET_HERE-pc} $NODE $1 ${2-}" >>"$FAKE/steps"
@@ -62,7 +63,12 @@ has '.outcome == "failed" and all_of("failed") == ["alarm", "neighbour"] and (.w
 has '[.steps[] | select(.step == "migrate").outcome] == ["not tested", "passed", "passed"]'
 says 'failed: at "an alarm arrives"; 19 steps as promised, 2 failed, 3 not tested'
 
+stands node1 backup-overdue && jq '.guests = [{stored: 1}]' state/status.node1 >stored && mv stored state/status.node1
+rehearse 3 && says 'the NAS is off'
+has 'all_of("failed") == ["restore"] and all_of("not reached") == []'
+
 echo 'exit 1' >state/at.cut
+stands node1
 rehearse 3 --migrate
 has 'all_of("failed") == ["cut"] and (all_of("not reached") | contains(["cut", "alarm", "migrate"]))'
 

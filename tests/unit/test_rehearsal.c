@@ -130,6 +130,10 @@ static void the_newest_backup(void **state)
 	make(3, "[backup]\nto = /mnt");
 	plan_for(&all);
 	says(step(STEP_RESTORE, 0), OUTCOME_NOT_TESTED, "no backup was made yet");
+	set(&facts.backups, "{'error': 'the NAS is off'}");
+	plan_for(&all);
+	says(step(STEP_RESTORE, 0), OUTCOME_FAILED, "the NAS is off");
+	assert_true(rehearsal_goes_on(&plan, step(STEP_RESTORE, 0)));
 	set(&facts.backups,
 	    "{'backups': [{'guest': 'a;b', 'time': 900009, 'size': 1},"
 	    "{'guest': 'db', 'time': 899000, 'size': 2}, {'guest': 'db', 'time': 900000, 'size': 9},"

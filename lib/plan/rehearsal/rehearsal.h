@@ -35,7 +35,7 @@ struct rehearsal_facts {
 	struct json_object *machine[NODES_MAX]; /* ringctl rehearsal look */
 	struct json_object *status[NODES_MAX];	/* ringctl status --json */
 	struct json_object *guests;		/* ringctl guest list --json */
-	struct json_object *backups;		/* ringctl backup list --json; NULL: not asked, or no answer */
+	struct json_object *backups;		/* ringctl backup list --json; or "error"; NULL: not asked */
 };
 
 struct rehearsal_options {

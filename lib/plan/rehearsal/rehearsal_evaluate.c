@@ -229,24 +229,19 @@ static int count(const struct rehearsal *plan, enum rehearsal_outcome outcome)
 	return found;
 }
 
-/* Measurements and checks change nothing. But no step may cost a test guest a write, or its life. */
-static bool is_harmless(const struct rehearsal_step *step)
-{
-	const unsigned kinds = 1 << STEP_ARRAY | 1 << STEP_CABLE | 1 << STEP_MIRROR | 1 << STEP_ALARM |
-			       1 << STEP_RESTORE | 1 << STEP_NEIGHBOUR;
-	return kinds & 1U << step->kind && longest(step->figures, "lost", 0) + longest(step->figures, "twice", 0) +
-							   longest(step->figures, "boots", 0) ==
-						   0;
-}
-
+/* Measurements and checks change nothing, so they are harmless, unless a test guest has come to harm meanwhile. */
 bool rehearsal_goes_on(struct rehearsal *plan, const struct rehearsal_step *step)
 {
+	const unsigned harmless = 1 << STEP_ARRAY | 1 << STEP_CABLE | 1 << STEP_MIRROR | 1 << STEP_ALARM |
+				  1 << STEP_RESTORE | 1 << STEP_NEIGHBOUR;
+	struct json_object *f = step->figures;
 	if (step->outcome != OUTCOME_FAILED)
 		return true;
 	for (struct rehearsal_step *s = plan->step; step->kind == STEP_NEIGHBOUR && s < plan->step + plan->count; s++)
 		if (s->kind >= STEP_MIGRATE && s->number == step->number && s->outcome == OUTCOME_NOT_REACHED)
 			rehearsal_conclude(s, OUTCOME_NOT_TESTED, "its standby may be unable to run its guests");
-	return is_harmless(step);
+	const double harm = longest(f, "lost", 0) + longest(f, "twice", 0) + longest(f, "boots", 0);
+	return harmless & 1U << step->kind && harm == 0;
 }
 
 bool rehearsal_failed(const struct rehearsal *plan)

@@ -178,6 +178,8 @@ static void add_restore(struct rehearsal *plan, const struct rehearsal_facts *fa
 	step->bytes = (uint64_t)rehearsal_figure(backup, "size");
 	if (!plan->cluster->profile->backup_to)
 		leave_out(step, "the profile has no [backup]");
+	else if (!backup && *json_string(facts->backups, "error"))
+		rehearsal_conclude(step, OUTCOME_FAILED, "%s", json_string(facts->backups, "error"));
 	else if (!backup)
 		leave_out(step, "no backup was made yet; to make one, run: ringctl backup now");
 }
@@ -252,22 +254,14 @@ static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *f
 	}
 }
 
-/* Returns the kinds of steps, as bits, that this warning makes impossible or dangerous, though it allows an update. */
-static unsigned hindered_by(const struct finding *warning)
-{
-	switch (warning->check) {
-	case CHECK_LAN_LOSSY: /* the LAN stands in for a cable or a node that is gone */
-		return 1 << STEP_CABLE_DOWN | 1 << STEP_CRASH;
-	case CHECK_NODE_RESETS:
-	case CHECK_GUEST_RESTORING:
-		return 1 << STEP_MIGRATE | 1 << STEP_CRASH;
-	case CHECK_SECRETS_OLDER: /* the nodes may disagree on how to fence, or to let a node in again */
-	case CHECK_PROFILE_OLDER:
-		return 1 << STEP_CRASH;
-	default:
-		return 0;
-	}
-}
+/* The kinds of steps that a warning makes risky, though it allows an update. */
+static const unsigned hindered_by[CHECKS] = {
+	[CHECK_LAN_LOSSY] = 1 << STEP_CABLE_DOWN | 1 << STEP_CRASH, /* the LAN has to stand in */
+	[CHECK_NODE_RESETS] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
+	[CHECK_GUEST_RESTORING] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
+	[CHECK_SECRETS_OLDER] = 1 << STEP_CRASH, /* the nodes may disagree on keys, or on how to fence */
+	[CHECK_PROFILE_OLDER] = 1 << STEP_CRASH,
+};
 
 static void leave_out_hindered(const struct rehearsal *plan, struct rehearsal_step *step)
 {
@@ -275,13 +269,9 @@ static void leave_out_hindered(const struct rehearsal *plan, struct rehearsal_st
 		1 << STEP_GUESTS | 1 << STEP_ARRAY | 1 << STEP_ALARM | 1 << STEP_RESTORE | 1 << STEP_UNNOTICED;
 	if (plan->nodes == 1 && (step->node > 1 || !(alone & 1U << step->kind)))
 		rehearsal_conclude(step, OUTCOME_NOT_TESTED, "%s is not installed yet", name_of(plan->cluster, 2));
-	FOR_EACH_FINDING (f, &plan->warnings) {
-		char *summary = finding_summary(f, "");
-		if (step->outcome == OUTCOME_NOT_REACHED && hindered_by(f) & 1U << step->kind)
-			rehearsal_conclude(step, OUTCOME_NOT_TESTED, "too risky while this warning stands: %s",
-					   summary);
-		free(summary);
-	}
+	FOR_EACH_FINDING (f, &plan->warnings)
+		if (step->outcome == OUTCOME_NOT_REACHED && hindered_by[f->check] & 1U << step->kind)
+			rehearsal_conclude(step, OUTCOME_NOT_TESTED, "too risky with this warning: %s", f->text);
 }
 
 void rehearsal_add_warnings(struct rehearsal *plan, const struct rehearsal_facts *facts)

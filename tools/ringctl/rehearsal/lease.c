@@ -67,14 +67,14 @@ int lease_save_outcome(const char *root, const char *outcome, const char *text, 
 	return result;
 }
 
-/* Returns what `ringctl status --json` prints, to be freed. */
-static char *read_status(void)
+/* Returns a new object; NULL: no answer. */
+static struct json_object *read_status(void)
 {
 	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--json")};
 	run(&r);
-	char *text = xstrdup(r.output);
+	struct json_object *status = json_tokener_parse(r.output);
 	run_free(&r);
-	return text;
+	return status;
 }
 
 /* The lease holds the status at the start, and so the warnings that stood. */
@@ -87,7 +87,7 @@ int lease_take(const char *root, struct report *report)
 		return -1;
 	if (held == LOCK_BUSY || lease_is_taken(root))
 		return report_error(report, NULL, "another rehearsal is running, or is being undone");
-	char *status = read_status();
+	char *status = json_text(read_status());
 	const int result = publish(path_format("%s" REHEARSAL_LEASE, root).s, status, strlen(status), 0644, report);
 	free(status);
 	return result < 0 ? -1 : lease_save_outcome(root, "running", "", report);
@@ -154,9 +154,8 @@ int lease_mark_away(const char *root, bool drained, struct report *report)
  */
 static bool has_recovered(const char *root, struct report *report)
 {
-	char *text = read_status();
-	struct json_object *status = json_tokener_parse(text),
-			   *before = json_read_file("%s" REHEARSAL_LEASE, root) ?: json_read_file("%s" UNDO, root);
+	struct json_object *status = read_status();
+	struct json_object *before = json_read_file("%s" REHEARSAL_LEASE, root) ?: json_read_file("%s" UNDO, root);
 	char *complaint = rehearsal_blocker(status, before);
 	const bool recovered = !complaint;
 	if (complaint)
@@ -164,7 +163,6 @@ static bool has_recovered(const char *root, struct report *report)
 	free(complaint);
 	json_object_put(before);
 	json_object_put(status);
-	free(text);
 	return recovered;
 }
 

@@ -104,16 +104,10 @@ static int step_cable(struct step_context *step)
 	return speed < 0 ? -1 : 0;
 }
 
-static int only_watch(struct step_context *step)
-{
-	(void)step;
-	return 0;
-}
-
 /* FREE needs no lease. A STEP is watched. Words with a number have it first. */
 static const struct word {
 	const char *name;
-	int (*call)(struct step_context *);
+	int (*call)(struct step_context *); /* NULL: the step only waits for the test guests */
 	enum { FREE, LEASED, STEP } kind;
 	enum { NO_NUMBER, OF_NODE, OF_CABLE } number;
 	int more;
@@ -126,7 +120,7 @@ static const struct word {
 	{"drain", step_drain, LEASED, NO_NUMBER, 0},
 	{"panic", step_panic, LEASED, NO_NUMBER, 0},
 	{"return", step_return, LEASED, NO_NUMBER, 0},
-	{"guests", only_watch, STEP, NO_NUMBER, 0},
+	{"guests", NULL, STEP, NO_NUMBER, 0},
 	{"array", step_array, STEP, OF_NODE, 0},
 	{"cable", step_cable, STEP, OF_CABLE, 0},
 	{"mirror", step_mirror, STEP, OF_NODE, 0},
@@ -145,8 +139,8 @@ static int watched(struct step_context *step, const struct word *word)
 	struct observer *observer = &step->observer;
 	if (observer_start(observer, &step->site.self.cluster, step->site.root, &step->report) < 0)
 		return -1;
-	int result = observer_await(observer, word->call == only_watch ? START_SECONDS : WRITE_SECONDS, &step->report);
-	if (result == 0)
+	int result = observer_await(observer, word->call ? WRITE_SECONDS : START_SECONDS, &step->report);
+	if (result == 0 && word->call)
 		result = word->call(step);
 	if (result == 0)
 		result = observer_await(observer, WRITE_SECONDS, &step->report);

@@ -53,7 +53,10 @@ static void show_plan(const struct rehearse *r)
 	for (const struct rehearsal_step *step = plan->step; step < plan->step + plan->count; step++) {
 		char *guests =
 			step->kind == STEP_CRASH && !step->text ? rehearsal_guests_on(&r->facts, step->number) : NULL;
-		printf("  %s%s%s\n", step->title, step->text ? ": not tested; " : "", step->text ? step->text : "");
+		if (step->text)
+			printf("  %s: %s; %s\n", step->title, rehearsal_outcome_word(step->outcome), step->text);
+		else
+			printf("  %s\n", step->title);
 		if (guests)
 			printf("    real guests that crash with it: %s\n", *guests ? guests : "none");
 		free(guests);
@@ -94,12 +97,6 @@ static int allow_crashes(struct rehearse *r, struct report *report)
 }
 
 /* --- the report ---------------------------------------------------------------------------- */
-
-static char *report_name(const struct options *options, const char *cluster)
-{
-	const struct date_text now = date_format("%Y-%m-%d-%H%M", time(NULL));
-	return options->output ? xstrdup(options->output) : xasprintf("%s-rehearsal-%s", cluster, now.s);
-}
 
 static int check_folder(const char *name, struct report *report)
 {
@@ -152,16 +149,15 @@ static int prepare(struct rehearse *r, const struct options *options, struct rep
 static int rehearse(const struct node_ssh *ssh, const struct options *options, int out, struct report *report)
 {
 	struct rehearse r = {.ssh = ssh, .scope = options->scope};
-	char *name = report_name(options, ssh->cluster->profile->name);
+	const struct path dated =
+		path_format("%s-rehearsal-%s", ssh->cluster->profile->name, date_format("%Y-%m-%d-%H%M", time(NULL)).s);
+	const char *name = options->output ? options->output : dated.s;
 	int result = !options->plan && check_folder(name, report) ? 1 : prepare(&r, options, report);
-	if (result == 0 && !options->plan)
-		result = rehearse_execute(&r, report);
-	if (result == 0 && !options->plan) {
+	if (result == 0 && !options->plan && (result = rehearse_execute(&r, report)) == 0) {
 		write_report(&r, name, options->json, out, report);
 		result = report->errors || rehearsal_failed(&r.plan) ? -1 : 0;
 	}
 	rehearse_free(&r);
-	free(name);
 	return result;
 }
 

@@ -172,9 +172,7 @@ static int first_driver(const struct job *job)
 {
 	const struct node_ssh *ssh = &job->work->conn.ssh;
 	const struct cluster_node *crashes = cluster_find(ssh->cluster, json_string(job->state, "crashes"));
-	int node = json_true(job->order, "ring") ? 1
-		   : crashes			 ? ssh->cluster->volume[crashes->own - 1].standby
-						 : ssh->cluster->n;
+	int node = crashes ? ssh->cluster->volume[crashes->own - 1].standby : ssh->cluster->n;
 	while (node_ssh_is_absent(ssh, node))
 		node--;
 	return node;
@@ -196,7 +194,7 @@ static int begin(struct job *job)
 		result = hand_out(job);
 	if (result == 0) {
 		syslog(LOG_AUTHPRIV | LOG_NOTICE, "%s: ringlet here %s", node_ssh_person(), command_of(job));
-		result = start_on(job, first_driver(job));
+		result = start_on(job, json_true(job->order, "ring") ? 1 : first_driver(job));
 	}
 	if (result == 0)
 		printf("%s has begun; to see how far it is, run: ringlet here job\n",
@@ -235,12 +233,9 @@ int job_continue(struct workspace *work)
 	struct job job;
 	if (job_load(&job, work) != 0)
 		return 1;
-	if (*json_string(job.state, "crashes")) { /* the consent was for that hour, and those guests */
-		job_free(&job);
-		return report_error(&work->conn.report, NULL,
-				    "a rehearsal with a crash cannot be continued; begin it anew, or run: ringlet here "
-				    "dismiss"),
-		       1;
+	if (*json_string(job.state, "crashes")) { /* the consent was for one crash, at that time */
+		report_error(&work->conn.report, NULL, "a crash is not repeated; dismiss this job, or begin it anew");
+		return job_free(&job), 1;
 	}
 	text_add(&job.log, "\n%s continues it\n", node_ssh_person());
 	return begin(&job);

@@ -17,7 +17,7 @@
  * Starts `ringlet WORDS...` on work->copy as a job, and does not wait. words: a JSON array such as ["apply",
  * "--force"], without the profile; the caller keeps its reference. release: install the one in STORED_PACKAGE. It
  * refuses while another job or run is active, but replaces a stopped job. All nodes must answer, unless the first is
- * alone or an apply can do without those that are down. crashes: NULL, or the node that the job crashes; its standby drives.
+ * alone or an apply can do without those that are down. crashes: NULL, or a node, whose standby then drives.
  */
 int job_begin(struct workspace *work, struct json_object *words, bool release, const char *crashes);
 /* Starts the last job again. Refuses if there is none, it is done, it still runs, or it crashes a node. */

@@ -120,9 +120,8 @@ int rehearse_probe(struct rehearse *r, struct report *report)
 			return -1;
 	if (learn_status(facts, r, report) < 0)
 		return -1;
-	if (facts->cluster->profile->backup_to && has_backups(facts->status[0]) &&
-	    learn(&facts->backups, r, 1, RUN_ARGV("ringctl", "backup", "list", "--json"), report) < 0)
-		return -1;
+	if (facts->cluster->profile->backup_to && has_backups(facts->status[0])) /* a failure is that step's */
+		learn(&facts->backups, r, 1, RUN_ARGV("ringctl", "backup", "list", "--json"), NULL);
 	return list_guests(&facts->guests, r, 1, report);
 }
 
@@ -169,13 +168,6 @@ static int undo(const struct rehearse *r, int nodes, struct report *report)
 }
 
 /* --- steps --------------------------------------------------------------------------------- */
-
-static void fail(struct rehearsal_step *step, struct report *report)
-{
-	const struct message *first = report->messages;
-	rehearsal_conclude(step, OUTCOME_FAILED, "%s%s%s", first->where ? first->where : "", first->where ? ": " : "",
-			   first->text);
-}
 
 static int place_guests(const struct rehearse *r, struct report *report)
 {
@@ -272,20 +264,13 @@ static void run_step(struct rehearse *r, struct rehearsal_step *step)
 	} else if (step->kind != STEP_GUESTS || place_guests(r, &report) == 0) {
 		run_on_node(r, step);
 	}
-	if (report.errors)
-		fail(step, &report);
+	char *error = report_first_error(&report);
+	if (error)
+		rehearsal_conclude(step, OUTCOME_FAILED, "%s", error);
+	free(error);
 	printf("  %s: %s\n", rehearsal_outcome_word(step->outcome), step->text);
 	fflush(stdout);
 	report_free(&report);
-}
-
-static void tell_nodes(const struct rehearse *r, const char *outcome)
-{
-	char *summary = rehearsal_summary(&r->plan);
-	for (int node = 1; node <= r->facts.nodes; node++)
-		/* such a node says "interrupted" */
-		learn(NULL, r, node, RUN_ARGV("ringctl", "rehearsal", "note", outcome, summary), NULL);
-	free(summary);
 }
 
 /* After ^C the cluster is tidied up from here. A second one leaves that to the nodes. */
@@ -301,23 +286,24 @@ static void run_steps(struct rehearse *r)
 	bool interrupted = await_cancelled;
 	await_cancelled = 0;
 	run_step(r, last);
-	if (!interrupted)
-		tell_nodes(r, rehearsal_failed(&r->plan) ? "failed" : "passed");
+	const char *outcome = rehearsal_failed(&r->plan) ? "failed" : "passed";
+	char *summary = rehearsal_summary(&r->plan);
+	for (int node = 1; node <= r->facts.nodes && !interrupted; node++) /* one that is not told says "interrupted" */
+		learn(NULL, r, node, RUN_ARGV("ringctl", "rehearsal", "note", outcome, summary), NULL);
+	free(summary);
 }
 
 int rehearse_execute(struct rehearse *r, struct report *report)
 {
 	pid_t renewing[NODES_MAX];
-	struct report ignored = REPORT_NULL;
 	int begun = 0, n = r->facts.nodes;
 	for (; begun < n && learn(NULL, r, begun + 1, RUN_ARGV("ringctl", "rehearsal", "begin"), report) == 0; begun++)
 		renewing[begun] = start_renewing(r, begun + 1);
 	if (begun == n)
 		run_steps(r);
 	else
-		undo(r, begun, &ignored);
+		undo(r, begun, report);
 	for (int i = 0; i < begun; i++)
 		child_stop(renewing[i], SIGKILL);
-	report_free(&ignored);
 	return begun < n;
 }
