@@ -14,15 +14,25 @@
 #include "base/json.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "plan/machine/match.h"
 #include "plan/node/medium_sums.h"
 #include "plan/node/menu_area.h"
+#include "plan/node/node_ini.h"
 #include "ringlet/load.h"
-#include "ringlet/media/inspect_nodes.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/menu.h"
 #include "ringlet/media/node_cpio.h"
 #include "ringlet/media/stamp.h"
 #include "rows.h"
+
+/* The nodes that a stamped ISO is for: one, or all. */
+struct inspected {
+	struct node_ini ini[NODES_MAX];	    /* of the node, or of all nodes in their order */
+	char address[NODES_MAX][IPV4_TEXT]; /* "": not known */
+	char *match[NODES_MAX];		    /* the node's match; "": it has none; NULL: not known */
+	int nodes;
+	bool all;
+};
 
 struct inspection {
 	const char *path;
@@ -70,6 +80,52 @@ static int read_areas(struct inspection *in)
 	return result;
 }
 
+static int compare_index(const void *a, const void *b)
+{
+	const struct node_ini *x = a, *y = b;
+	return x->index - y->index;
+}
+
+/* True for "nodes/NAME/node.ini", but not for a node.ini among the files of a node. */
+static bool is_one_of_all(const char *path)
+{
+	const char *behind = starts_with(path, PLAN_NODES "/") ? strchr(path + strlen(PLAN_NODES "/"), '/') : NULL;
+	return behind && strcmp(behind, "/node.ini") == 0;
+}
+
+/* Reads node.ini, or that of every node. 0; 1: there is none, too many, or one is wrong. */
+static int read_nodes(struct inspected *plan, const struct file_list *files)
+{
+	const struct file *one = file_find(files, "node.ini");
+	for (size_t i = 0; i < files->count; i++) {
+		const struct file *file = &files->files[i];
+		if (one ? file != one : !is_one_of_all(file->path))
+			continue;
+		if (plan->nodes == NODES_MAX || !file->content ||
+		    node_ini_read(&plan->ini[plan->nodes++], file->content) != 0)
+			return 1;
+	}
+	plan->all = !one;
+	qsort(plan->ini, (size_t)plan->nodes, sizeof *plan->ini, compare_index);
+	return plan->nodes ? 0 : 1;
+}
+
+/* Adds what the profile says about each node. False: the nodes do not match the profile. */
+static bool nodes_fit(struct inspected *plan, const struct cluster *cluster)
+{
+	if (plan->all && plan->nodes != cluster->n)
+		return false;
+	for (int i = 0; i < plan->nodes; i++) {
+		const struct node_ini *ini = &plan->ini[i];
+		if (ini->index < 1 || ini->index > cluster->n || (plan->all && ini->index != i + 1) ||
+		    strcmp(cluster->node[ini->index - 1].name, ini->name) != 0 || strcmp(ini->id, plan->ini[0].id) != 0)
+			return false;
+		ipv4_format(cluster->node[ini->index - 1].address, plan->address[i]);
+		plan->match[i] = match_text(&cluster->profile->nodes[ini->index - 1]);
+	}
+	return true;
+}
+
 static int other_menu(struct inspection *in, enum iso_area area)
 {
 	report_error(&in->report, in->path, "the boot menu is not what was stamped: %s", iso_area_kind[area].name);
@@ -106,10 +162,10 @@ static int derive(struct inspection *in)
 	struct profile profile;
 	struct cluster cluster;
 	int result = 1;
-	if (inspect_nodes_read(plan, &in->files) != 0 || !conf || !conf->content)
+	if (read_nodes(plan, &in->files) != 0 || !conf || !conf->content)
 		return report_error(&in->report, in->path, "the node plan lacks node.ini or profile.conf"), 1;
 	if (profile_read_text(&profile, "profile.conf", conf->content, &in->report) == 0 && *plan->ini[0].id &&
-	    cluster_plan(&cluster, &profile, plan->ini[0].id, &in->report) == 0 && inspect_nodes_fit(plan, &cluster))
+	    cluster_plan(&cluster, &profile, plan->ini[0].id, &in->report) == 0 && nodes_fit(plan, &cluster))
 		result = check_menus(in, &cluster);
 	else
 		report_error(&in->report, in->path, "profile.conf and node.ini do not match");
@@ -173,6 +229,19 @@ static int inspect(struct inspection *in)
 	return files < 0 ? files : result | files;
 }
 
+static void say_node(const struct inspected *plan, int i)
+{
+	const struct node_ini *ini = &plan->ini[i];
+	const char *match = plan->match[i] ? plan->match[i] : "";
+	if (plan->all)
+		printf("node:     %s (number %d), %s, %s\n", ini->name, ini->index, plan->address[i],
+		       *match ? match : "chosen in the boot menu");
+	else
+		printf("node:     %s (number %d)\naddress:  %s\n", ini->name, ini->index, plan->address[i]);
+	if (!plan->all && *match)
+		printf("machine:  %s\n", match);
+}
+
 static void say_files(const struct file_list *files)
 {
 	printf("files:\n");
@@ -197,11 +266,21 @@ static void say(const struct inspection *in, bool whole)
 	}
 	printf("%s: %s\n", in->path, in->plan.all ? "ISO for all nodes" : "node ISO");
 	printf("cluster:  %s (%s)\n", in->plan.ini[0].cluster, in->plan.ini[0].id);
-	inspect_nodes_say(&in->plan);
+	for (int i = 0; i < in->plan.nodes; i++)
+		say_node(&in->plan, i);
 	printf("version:  base ISO %s, stamped by %s\n", in->areas.version, in->plan.ini[0].version);
 	printf("plan:     sha256 %s\n", in->digest);
 	printf("medium:   %zu files, %s, %s\n", in->iso_files, size, whole ? "intact" : "DAMAGED");
 	say_files(&in->files);
+}
+
+static void put_node(struct json_object *o, const struct inspected *plan, int i)
+{
+	json_put_string(o, "node", plan->ini[i].name);
+	json_put_number(o, "number", plan->ini[i].index);
+	json_put_string(o, "address", plan->address[i]);
+	if (plan->match[i] && *plan->match[i])
+		json_put_string(o, "match", plan->match[i]);
 }
 
 static void put_files(struct json_object *array, const struct file_list *files)
@@ -234,7 +313,9 @@ static void say_json(const struct inspection *in, bool whole)
 	if (in->stamped) {
 		json_put_string(o, "cluster", in->plan.ini[0].cluster);
 		json_put_string(o, "cluster_id", in->plan.ini[0].id);
-		inspect_nodes_json(o, &in->plan);
+		struct json_object *list = in->plan.all ? json_put_array(o, "nodes") : NULL;
+		for (int i = 0; i < (list ? in->plan.nodes : 1); i++)
+			put_node(list ? json_add_object(list) : o, &in->plan, i);
 		json_put_string(o, "version", in->plan.ini[0].version);
 		json_put_string(o, "plan_sha256", in->digest);
 		put_files(json_put_array(o, "files"), &in->files);
@@ -248,7 +329,8 @@ static void inspection_free(struct inspection *in)
 		explicit_bzero(in->area[AREA_PLAN], PLAN_AREA_SIZE);
 	for (enum iso_area area = 0; area < AREA_COUNT; area++)
 		free(in->area[area]);
-	inspect_nodes_free(&in->plan);
+	for (int i = 0; i < in->plan.nodes; i++)
+		free(in->plan.match[i]);
 	file_list_free(&in->files);
 	iso_areas_free(&in->areas);
 }
