@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* ringlet apply: brings a changed profile to the nodes of a running cluster. */
 #include <stdio.h>
+#include <string.h>
 
 #include "plan/apply/apply_catch_up.h"
 #include "plan/failover/alone.h"
@@ -12,7 +13,6 @@
 #include "ringlet/apply/revision.h"
 #include "ringlet/apply/ring_change.h"
 #include "ringlet/apply/run_event.h"
-#include "ringlet/apply/secrets_backup.h"
 #include "ringlet/load.h"
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
@@ -198,6 +198,32 @@ static void say_step(int number, const char *what)
 	fflush(stdout);
 }
 
+/* Without a new password it only looks. */
+#define BACKUP_PASSWORD RUN_ARGV("ringctl", "backup", "password")
+
+/* True if there are backups, and their password can be changed now. An obstacle is a warning. */
+static bool can_rotate_backup(struct connection *conn)
+{
+	struct report why = REPORT_NULL;
+	const bool can = conn->loaded.profile.backup_to && node_ssh_checked(&conn->ssh, 1, BACKUP_PASSWORD, &why) == 0;
+	if (why.count)
+		report_warning(&conn->report, NULL,
+			       "the backups keep their password (%s). To try again, add: --only backup",
+			       why.messages[0].text);
+	report_free(&why);
+	return can;
+}
+
+/* Now the nodes still have the old password, and the ssh key that the backups' server knows. Safe to repeat. */
+static int rotate_backup(struct connection *conn)
+{
+	char *next = conn->secrets.backup_password, *old = conn->secrets.also->backup_password;
+	if (!next || !old || strcmp(next, old) == 0)
+		return 0;
+	return node_ssh_output(&conn->ssh, 1, BACKUP_PASSWORD, &(struct text){.s = next, .length = strlen(next)}, NULL,
+			       &conn->report);
+}
+
 static int renew(struct connection *conn, const struct options *options)
 {
 	unsigned kinds = options->only ? secrets_renew_kinds(options->only) : RENEW_ALL;
@@ -209,7 +235,7 @@ static int renew(struct connection *conn, const struct options *options)
 			"run 'ringctl backup restic key passwd' on a node, write it there, and apply");
 		kinds -= RENEW_BACKUP;
 	}
-	if (kinds & RENEW_BACKUP && !secrets_backup_can_rotate(&(struct rollout){.ssh = &conn->ssh}, &conn->report))
+	if (kinds & RENEW_BACKUP && !can_rotate_backup(conn))
 		kinds -= RENEW_BACKUP;
 	return connection_begin_rotation(conn, kinds);
 }
@@ -246,7 +272,7 @@ static int turn_shared(struct connection *conn, const struct options *options)
 	}
 	apply_steps_free(&steps);
 	apply_nodes_free(&nodes);
-	return result == 0 ? secrets_backup_rotate(&rollout, &conn->secrets, &conn->report) : result;
+	return result == 0 ? rotate_backup(conn) : result;
 }
 
 static void say_exchanged(struct connection *conn)
