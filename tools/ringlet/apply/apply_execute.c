@@ -10,21 +10,10 @@
 
 #define TRY_SECONDS 150 /* for what may meet a broken connection */
 
-/* As node_send(). */
-static int send(const struct node_ssh *ssh, const struct apply_step *step, unsigned seconds, char **why)
-{
-	const struct node_send what = {.node = step->node,
-				       .program = step->program,
-				       .manifest = step->manifest,
-				       .as_unit = step->kind == APPLY_STEP_CHANGE,
-				       .seconds = seconds};
-	return node_send(ssh, &what, why);
-}
-
 static int send_or_report(const struct node_ssh *ssh, const struct apply_step *step, struct report *report)
 {
 	char *why;
-	int result = send(ssh, step, 0, &why);
+	int result = node_send(ssh, step, NODE_SSH_LONGEST, NULL, &why);
 	if (result != 0)
 		report_error(report, node_ssh_name(ssh, step->node), "%s", why);
 	free(why);
@@ -35,7 +24,7 @@ static int send_or_report(const struct node_ssh *ssh, const struct apply_step *s
 static int try(const struct node_ssh *ssh, const struct apply_step *step, struct report *report)
 {
 	char *why;
-	int result = send(ssh, step, TRY_SECONDS, &why);
+	int result = node_send(ssh, step, TRY_SECONDS, NULL, &why);
 	if (result > 0)
 		report_error(report, node_ssh_name(ssh, step->node), "%s", why);
 	free(why);
@@ -71,7 +60,7 @@ static int reach(const struct node_ssh *ssh, const struct apply_step *step, stru
 	uint32_t next = ssh->cluster->node[step->node - 1].address;
 	char address[IPV4_TEXT], *why;
 	node_ssh_set_address(ssh, step->node, next);
-	int result = send(ssh, step, 2 * TRY_SECONDS, &why);
+	int result = node_send(ssh, step, 2 * TRY_SECONDS, NULL, &why);
 	if (result != 0)
 		report_error(report, node_ssh_name(ssh, step->node), "at its new address %s %s. %s",
 			     ipv4_format(next, address), why, step->failure);

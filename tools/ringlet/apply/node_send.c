@@ -22,17 +22,15 @@ static char *why_not(const struct run *r, struct json_object *answer)
 	return node_ssh_error(r);
 }
 
-int node_send(const struct node_ssh *ssh, const struct node_send *send, char **why)
+int node_send(const struct node_ssh *ssh, const struct apply_step *step, unsigned seconds, struct file_list *files,
+	      char **why)
 {
-	const char *manifest = json_object_to_json_string_ext(send->manifest, JSON_C_TO_STRING_PLAIN);
-	const char *const *as_unit = RUN_ARGV(NODE_SSH_AS_UNIT(NODE_SEND_UNIT), send->program, "apply");
-	struct run r = {.input = manifest,
-			.input_length = strlen(manifest),
-			.seconds = send->seconds ? send->seconds : NODE_SSH_LONGEST};
-	node_ssh_run(ssh, send->node, send->as_unit ? as_unit : RUN_ARGV(send->program, "apply"), &r);
+	const char *manifest = json_object_to_json_string_ext(step->manifest, JSON_C_TO_STRING_PLAIN);
+	const char *const *as_unit = RUN_ARGV(NODE_SSH_AS_UNIT(NODE_SEND_UNIT), step->program, "apply");
+	struct run r = {.input = manifest, .input_length = strlen(manifest), .seconds = seconds};
+	node_ssh_run(ssh, step->node, step->kind == APPLY_STEP_CHANGE ? as_unit : RUN_ARGV(step->program, "apply"), &r);
 	struct json_object *answer = json_tokener_parse(r.output);
-	bool done =
-		r.status == 0 && json_true(answer, "done") && (!send->files || take_files(send->files, answer) == 0);
+	bool done = r.status == 0 && json_true(answer, "done") && (!files || take_files(files, answer) == 0);
 	bool away = !node_ssh_answered(&r);
 	*why = done ? NULL : why_not(&r, answer);
 	json_object_put(answer);
@@ -47,12 +45,10 @@ int node_read(const struct node_ssh *ssh, const struct apply_node *node, const c
 	char *why;
 	for (; *paths; paths++)
 		json_object_array_add(all, json_object_new_string(*paths));
-	const struct node_send send = {.node = node->node->number,
-				       .program = apply_node_program(node),
-				       .manifest = manifest,
-				       .seconds = 300,
-				       .files = list};
-	int result = node_send(ssh, &send, &why) == 0 ? 0 : report_error(report, node->node->name, "%s", why);
+	const struct apply_step step = {APPLY_STEP_SEND, node->node->number, .program = apply_node_program(node),
+					.manifest = manifest};
+	int result =
+		node_send(ssh, &step, 300, list, &why) == 0 ? 0 : report_error(report, node->node->name, "%s", why);
 	json_object_put(manifest);
 	free(why);
 	return result;

@@ -13,17 +13,13 @@
 #define NODE_SEND_UNIT "ringlet-apply"
 #define NODE_SEND_UNIT_FILE "/run/systemd/transient/" NODE_SEND_UNIT ".service" /* there while it runs */
 
-struct node_send {
-	int node;	     /* from 1 */
-	const char *program; /* the ringctl to run there: apply_node_program() */
-	struct json_object *manifest;
-	bool as_unit;	  /* as a unit of systemd, which a lost connection does not end, and of which only one runs */
-	unsigned seconds; /* time limit; 0: NODE_SSH_LONGEST */
-	struct file_list *files; /* gets the files that the manifest reads; NULL: it reads none */
-};
-
-/* Has the node execute the manifest. 0; 1: it failed; -1: no answer. *why: the reason, to be freed; NULL with 0. */
-int node_send(const struct node_ssh *ssh, const struct node_send *send, char **why);
+/*
+ * Has the step's node execute its manifest; a change as a unit of systemd, which a lost connection does not end, and of
+ * which only one runs. files: NULL, or gets those that it reads. 0; 1: it failed; -1: no answer. *why: the reason, to
+ * be freed; NULL with 0.
+ */
+int node_send(const struct node_ssh *ssh, const struct apply_step *step, unsigned seconds, struct file_list *files,
+	      char **why);
 
 /* Reads these paths, which end with NULL, from the node, and adds those that exist to the list. 0; -1 with a report. */
 int node_read(const struct node_ssh *ssh, const struct apply_node *node, const char *const *paths,
