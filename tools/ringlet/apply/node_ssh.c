@@ -76,10 +76,9 @@ void node_ssh_set_address(const struct node_ssh *ssh, int node, uint32_t address
 
 void node_ssh_disconnect(const struct node_ssh *ssh, int node)
 {
-	char *option = xasprintf("ControlPath=%s/%d", ssh->folder, node);
+	const struct path option = path_format("ControlPath=%s/%d", ssh->folder, node);
 	if (path_exists("%s/%d", ssh->folder, node))
-		run_checked(RUN_ARGV("ssh", "-F", "none", "-o", option, "-O", "exit", "node"), 5, NULL, NULL);
-	free(option);
+		run_checked(RUN_ARGV("ssh", "-F", "none", "-o", option.s, "-O", "exit", "node"), 5, NULL, NULL);
 }
 
 void node_ssh_close(struct node_ssh *ssh)
@@ -92,11 +91,6 @@ void node_ssh_close(struct node_ssh *ssh)
 	free(ssh->folder);
 	free(ssh->address);
 	*ssh = (struct node_ssh){0};
-}
-
-static void option(struct argv *argv, const char *name, const char *folder, const char *value)
-{
-	argv_pair(argv, "-o", "%s=%s%s%s", name, folder, *folder ? "/" : "", value);
 }
 
 const char *node_ssh_person(void)
@@ -118,10 +112,10 @@ static void lead_to_newcomer(struct argv *argv, const struct node_ssh *ssh, int 
 	char address[IPV4_TEXT];
 	if (!self || !newcomer || strcmp(newcomer, node_ssh_name(ssh, node)) != 0)
 		return;
-	option(argv, "HostName", "", ipv4_format(ssh->address[node], address));
+	argv_pair(argv, "-o", "HostName=%s", ipv4_format(ssh->address[node], address));
 	for (int i = 0; i < ssh->cluster->n; i++)
 		if (strcmp(ssh->cluster->node[i].name, self) == 0)
-			option(argv, "BindAddress", "", ipv4_format(ssh->cluster->node[i].ring, address));
+			argv_pair(argv, "-o", "BindAddress=%s", ipv4_format(ssh->cluster->node[i].ring, address));
 }
 
 struct command_on {
@@ -138,25 +132,25 @@ static void tick(void *user)
 static int run_there(const struct node_ssh *ssh, int node, const char *const *words, bool anew, struct run *run_)
 {
 	struct argv argv = ARGV_NULL;
-	char address[IPV4_TEXT], *path = xasprintf("%d", node), *line = argv_line(words);
+	char address[IPV4_TEXT], *line = argv_line(words);
 	argv_add(&argv, "ssh");
 	if (ssh->config)
 		argv_pair(&argv, "-F", "%s", ssh->config);
 	/* The person's configuration may ask for a terminal, or have a command of its own. */
 	argv_add(&argv, "-T");
-	option(&argv, "RemoteCommand", "", "none");
-	option(&argv, "BatchMode", "", "yes");
+	argv_pair(&argv, "-o", "RemoteCommand=none");
+	argv_pair(&argv, "-o", "BatchMode=yes");
 	/* Emulated machines are slow, and have such a file. */
-	option(&argv, "ConnectTimeout", "", ssh->config ? "120" : "30");
-	option(&argv, "ServerAliveInterval", "", "10");
-	option(&argv, "ServerAliveCountMax", "", "12"); /* a busy node may be silent for a minute */
-	option(&argv, "HostKeyAlias", "", node_ssh_name(ssh, node));
-	option(&argv, "StrictHostKeyChecking", "", "yes");
-	option(&argv, "GlobalKnownHostsFile", "", "/dev/null");
-	option(&argv, "UserKnownHostsFile", ssh->folder, HOSTS);
-	option(&argv, "ControlMaster", "", anew ? "no" : "auto");
-	option(&argv, "ControlPersist", "", "600");
-	option(&argv, "ControlPath", anew ? "" : ssh->folder, anew ? "none" : path);
+	argv_pair(&argv, "-o", "ConnectTimeout=%s", ssh->config ? "120" : "30");
+	argv_pair(&argv, "-o", "ServerAliveInterval=10");
+	argv_pair(&argv, "-o", "ServerAliveCountMax=12"); /* a busy node may be silent for a minute */
+	argv_pair(&argv, "-o", "HostKeyAlias=%s", node_ssh_name(ssh, node));
+	argv_pair(&argv, "-o", "StrictHostKeyChecking=yes");
+	argv_pair(&argv, "-o", "GlobalKnownHostsFile=/dev/null");
+	argv_pair(&argv, "-o", "UserKnownHostsFile=%s/" HOSTS, ssh->folder);
+	argv_pair(&argv, "-o", "ControlMaster=%s", anew ? "no" : "auto");
+	argv_pair(&argv, "-o", "ControlPersist=600");
+	argv_pair(&argv, "-o", "ControlPath=%s", anew ? "none" : path_format("%s/%d", ssh->folder, node).s);
 	lead_to_newcomer(&argv, ssh, node);
 	argv_add(&argv, "root@%s%s", address_of(ssh, node, address), node_ssh_self() ? "-ring" : "");
 	argv_add(&argv, "%s", line);
@@ -175,7 +169,6 @@ static int run_there(const struct node_ssh *ssh, int node, const char *const *wo
 	run_->argv = NULL;
 	argv_free(&argv);
 	free(line);
-	free(path);
 	return result;
 }
 
@@ -255,13 +248,13 @@ char *node_ssh_error(const struct run *run)
 	}
 	if (await_cancelled)
 		return xstrdup("interrupted");
-	/* ssh knows no address behind a ProxyJump or ProxyCommand. With ControlPersist it hides the cause. */
-	if (strstr(run->errors, "UNKNOWN port 65535") && !strstr(run->errors, "Too many authentication failures"))
-		return xstrdup(
-			"your jump host or ProxyCommand does not lead there; to see why, log in with ssh yourself");
 	if (strstr(run->errors, "Too many authentication failures"))
 		return xstrdup("it accepts none of the first ssh keys that you offer; name the right one in "
 			       "~/.ssh/config, by IdentityFile and 'IdentitiesOnly yes'");
+	/* ssh knows no address behind a ProxyJump or ProxyCommand. With ControlPersist it hides the cause. */
+	if (strstr(run->errors, "UNKNOWN port 65535"))
+		return xstrdup(
+			"your jump host or ProxyCommand does not lead there; to see why, log in with ssh yourself");
 	if (node_ssh_wrong_host_key(run))
 		return xstrdup("another machine answers there, or these are the secrets of another cluster");
 	if (strstr(run->errors, "Permission denied"))
