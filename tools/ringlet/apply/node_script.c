@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "node_script.h"
+#include "node_ssh.h"
 
 #define BUILD_IN(name)                                                                                                 \
 	__asm__(".pushsection .rodata\n"                                                                               \

@@ -9,7 +9,6 @@
  */
 
 #include "base/text.h"
-#include "node_script.h"
 #include "plan/cluster/cluster.h"
 #include "plan/cluster/secrets.h"
 #include "sys/os/run.h"
@@ -57,6 +56,12 @@ void node_ssh_close(struct node_ssh *ssh);
 
 #define NODE_SSH_LONGEST 14400 /* seconds: guests with much memory may take hours to migrate */
 #define NODE_SSH_FAILED 255    /* exit status: the node was not reached, or is another machine */
+
+/* The shell scripts of this folder, which are built into ringlet, because they have to work on nodes of any release. */
+extern const char node_script_probe[], node_script_apt[], node_script_lock[], node_script_node[], node_script_enter[];
+
+/* The argv that runs NAME.sh with these arguments. The script's text is a part of it. */
+#define NODE_SCRIPT(name, ...) RUN_ARGV("sh", "-c", node_script_##name, "ringlet", __VA_ARGS__)
 
 /* Begins an argv that runs as this systemd unit: only once at a time, and a lost connection does not end it. */
 #define NODE_SSH_AS_UNIT(name) "systemd-run", "--quiet", "--collect", "--wait", "--pipe", ("--unit=" name)
