@@ -7,7 +7,6 @@
 #include "node_steps.h"
 #include "ringlet/commands.h"
 #include "ringlet/media/secrets_store.h"
-#include "run_event.h"
 
 /* Keys that are made now fit no cluster that runs, so all have to be there. */
 static int find_keys(const struct connection *conn, const char *path, struct report *report)

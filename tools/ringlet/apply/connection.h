@@ -7,7 +7,6 @@
 #include "node_ssh.h"
 #include "ringlet/load.h"
 #include "ringlet/media/secrets_renew.h"
-#include "run_lock.h"
 
 struct connection {
 	struct loaded loaded;
@@ -47,5 +46,29 @@ int connection_commit_rotation(struct connection *conn);
 
 /* Releases the run's lock, disconnects, and frees all but the report. */
 void connection_close(struct connection *conn);
+
+/*
+ * run_lock.c keeps two runs of `ringlet apply` or `update` apart. It is a lease on all nodes, and counts while it is
+ * fresh on any of them. So it outlasts a node's restart, and ends by itself when its holder's machine dies.
+ */
+
+/*
+ * Takes the lease for this command on the nodes that answer, and succeeds even if none does. Later commands on this ssh
+ * renew it, except those with `heard`. It ends after three minutes without one; if another run has it by then,
+ * await_cancelled is set. Returns 0, or 1 with a report: somebody else has it, or a node cannot write it. Release it in
+ * any case with run_lock_end(), which clears await_cancelled for that.
+ */
+int run_lock_take(struct node_ssh *ssh, const char *command, struct report *report);
+void run_lock_end(struct node_ssh *ssh);
+
+/*
+ * run_event.c records a run of `ringlet apply`, `update` or `rehearse` in the cluster's events, on the first node that
+ * answers. Nothing fails if none does, or if its release has no events.
+ */
+
+/* Records that `ringlet COMMAND WORDS...` has started. words ends with NULL; command must last until the end. */
+void run_event_begin(const struct node_ssh *ssh, const char *command, char *const *words);
+/* Records the end, if a run has begun: "ok" for result 0 or NODE_OWN_TURN, else "failed" with the first error. */
+void run_event_end(const struct node_ssh *ssh, int result, const struct report *report);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "run_event.h"
+#include "connection.h"
 
 #include <stdlib.h>
 #include <string.h>

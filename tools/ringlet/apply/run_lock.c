@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "run_lock.h"
+#include "connection.h"
 
 #include <errno.h>
 #include <stdlib.h>

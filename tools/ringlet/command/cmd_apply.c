@@ -12,7 +12,6 @@
 #include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/revision.h"
 #include "ringlet/apply/ring_change.h"
-#include "ringlet/apply/run_event.h"
 #include "ringlet/load.h"
 #include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"

@@ -12,7 +12,6 @@
 #include "ringlet/apply/connection.h"
 #include "base/date.h"
 #include "ringlet/apply/nodes_absent.h"
-#include "ringlet/apply/run_event.h"
 #include "ringlet/rehearse/rehearse.h"
 #include "rows.h"
 #include "sys/os/await.h"

@@ -4,7 +4,6 @@
 
 #include "ringlet/apply/connection.h"
 #include "ringlet/apply/nodes_absent.h"
-#include "ringlet/apply/run_event.h"
 #include "ringlet/apply/update.h"
 #include "rows.h"
 
