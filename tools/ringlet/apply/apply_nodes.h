@@ -2,9 +2,11 @@
 #ifndef RINGLET_APPLY_NODES_H
 #define RINGLET_APPLY_NODES_H
 
-/* Asks the nodes of a running cluster what they have, and finds what follows for each of them from a new profile. */
+/* The phases of `ringlet apply`: it asks the nodes, shows the plan (plan/apply), and executes its steps by ssh. */
 
 #include "release.h"
+
+/* --- apply_nodes.c: what the nodes have, and what follows for each of them from a new profile --- */
 
 struct apply_probe {
 	const struct node_ssh *ssh; /* its cluster is that of the new profile */
@@ -25,5 +27,23 @@ int apply_nodes_probe(struct apply_nodes *nodes, const struct apply_probe *probe
 /* Like apply_nodes_probe() for one node (from 1), which must answer. It neither compares nor checks the change. */
 int apply_nodes_probe_one(struct apply_nodes *nodes, int number, const struct apply_probe *probe,
 			  struct report *report);
+
+/* --- apply_show.c. Pure. `nodes` must come from a successful apply_nodes_probe() --- */
+
+/* Appends a summary: which settings, releases and files change on which nodes, and with what effect. */
+void apply_show(struct text *text, const struct apply_nodes *nodes);
+/* Appends the list of steps, for --plan. */
+void apply_show_steps(struct text *text, const struct apply_steps *steps, const struct cluster *cluster);
+/* Returns changes and steps as a new object, for --json. */
+struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps);
+
+/* --- apply_execute.c, which decides nothing --- */
+
+/* Runs only the checks, which change nothing. 0; 1 with a report of each that fails; -1: a node does not answer. */
+int apply_check(const struct node_ssh *ssh, const struct apply_steps *steps, struct report *report);
+
+/* Runs the other steps until one fails; if that has rolls_back, it sends each undo. 0, NODE_OWN_TURN, -1: reported. */
+int apply_execute(const struct rollout *rollout, const struct apply_nodes *nodes, const struct apply_steps *steps,
+		  struct report *report);
 
 #endif

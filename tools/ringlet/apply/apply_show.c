@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "apply_show.h"
+#include "apply_nodes.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,9 +5,7 @@
 
 #include "plan/apply/apply_catch_up.h"
 #include "plan/failover/alone.h"
-#include "ringlet/apply/apply_execute.h"
 #include "ringlet/apply/apply_nodes.h"
-#include "ringlet/apply/apply_show.h"
 #include "ringlet/apply/connection.h"
 #include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/revision.h"

@@ -9,7 +9,6 @@
 #include "base/read_file.h"
 #include "job.h"
 #include "plan/apply/apply_catch_up.h"
-#include "ringlet/apply/apply_execute.h"
 #include "ringlet/apply/apply_nodes.h"
 #include "ringlet/commands.h"
 #include "sys/log/event_log.h"
