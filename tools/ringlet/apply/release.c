@@ -10,37 +10,35 @@
 #include "plan/node/files_proxy.h"
 #include "ringlet/load.h"
 
+#define DEB "ringlet-node_%s_amd64.deb"
 #define DEB_SIZE_MAX (64 << 20)
 
 /* --- the package ------------------------------------------------------------------------------------------ */
 
-/* Below the current folder, beside this program, or from ringlet-media. For the caller to free. */
-static char *find_package(const char *version)
+/* Below the current folder, beside this program, or from ringlet-media. */
+static struct path find_package(const char *version)
 {
-	char *name = xasprintf("ringlet-node_%s_amd64.deb", version), *folder = own_folder();
-	char *path = xasprintf("build/deb/%s", name);
-	if (access(path, F_OK) < 0) {
-		free(path);
-		path = is_installed() ? xasprintf("/usr/share/ringlet/%s", name) : xasprintf("%s/deb/%s", folder, name);
-	}
+	char *folder = own_folder();
+	struct path path = path_format("build/deb/" DEB, version);
+	if (access(path.s, F_OK) < 0)
+		path = is_installed() ? path_format("/usr/share/ringlet/" DEB, version)
+				      : path_format("%s/deb/" DEB, folder, version);
 	free(folder);
-	free(name);
 	return path;
 }
 
 int release_find(struct release *release, struct report *report)
 {
-	char *path = find_package(release->version = program_build());
+	const struct path path = find_package(release->version = program_build());
 	int result = 0;
-	if (access(path, F_OK) == 0)
-		release->deb.s = load_file(path, &release->deb.length, DEB_SIZE_MAX, &result, report);
+	if (access(path.s, F_OK) == 0)
+		release->deb.s = load_file(path.s, &release->deb.length, DEB_SIZE_MAX, &result, report);
 	else if (node_ssh_self())
 		release->missing = xstrdup("only a base ISO has that. Upload the newest one, and install its release");
 	else
-		release->missing = xasprintf("there is no %s. %s", path,
+		release->missing = xasprintf("there is no %s. %s", path.s,
 					     is_installed() ? "The package ringlet-media of this version has it"
 							    : "'make iso' makes it");
-	free(path);
 	return result == 0 ? 0 : -1;
 }
 
