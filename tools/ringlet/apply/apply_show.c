@@ -11,34 +11,20 @@
 
 #define PACKAGE "ringlet-node"
 
-static const struct apply_change *find(const struct apply_node *node, const char *path)
-{
-	for (size_t i = 0; i < node->changes.count; i++)
-		if (strcmp(node->changes.change[i].file.path, path) == 0)
-			return &node->changes.change[i];
-	return NULL;
-}
-
-static bool stays(const struct apply_change *change)
-{
-	return change->action == APPLY_KEEP;
-}
-
-/* The nodes on which this path changes, or stays; "": an earlier node had the path already. */
+/* The nodes on which this path changes, or stays; NULL: none, or the first of them is not `from`. */
 static char *nodes_of(const struct apply_nodes *nodes, int from, const char *path, bool kept)
 {
 	struct text text = TEXT_NULL;
-	for (int i = 0; i < nodes->cluster->n; i++) {
-		const struct apply_change *change = find(&nodes->node[i], path);
-		if (!change || stays(change) != kept)
-			continue;
-		if (i < from) {
-			text_free(&text);
-			return xstrdup("");
+	for (int i = 0; i < nodes->cluster->n; i++)
+		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
+			const struct apply_change *change = &nodes->node[i].changes.change[k];
+			if (strcmp(change->file.path, path) != 0 || (change->action == APPLY_KEEP) != kept)
+				continue;
+			if (!text.s && i != from)
+				return NULL;
+			text_add(&text, "%s%s", text.s ? " " : "", nodes->node[i].node->name);
 		}
-		text_add(&text, "%s%s", text.length ? " " : "", nodes->node[i].node->name);
-	}
-	return text_take(&text);
+	return text.s;
 }
 
 static size_t longest(const struct apply_nodes *nodes)
@@ -63,8 +49,8 @@ static size_t list(struct text *text, const struct apply_nodes *nodes, bool kept
 	for (int i = 0; i < nodes->cluster->n; i++)
 		for (size_t k = 0; k < nodes->node[i].changes.count; k++) {
 			const struct apply_change *change = &nodes->node[i].changes.change[k];
-			char *on = stays(change) == kept ? nodes_of(nodes, i, change->file.path, kept) : xstrdup("");
-			if (*on)
+			char *on = nodes_of(nodes, i, change->file.path, kept);
+			if (on)
 				text_add(text, "  %-*s  %s%s%s%s\n", (int)width, change->file.path, on,
 					 kept ? "" : ": ",
 					 kept				  ? ""
@@ -73,7 +59,7 @@ static size_t list(struct text *text, const struct apply_nodes *nodes, bool kept
 						 ? "only its comments"
 						 : change->rule->words,
 					 change->edited && !kept ? "; what was edited there is lost" : "");
-			lines += *on != '\0';
+			lines += on != NULL;
 			free(on);
 		}
 	return lines;
@@ -221,9 +207,8 @@ void apply_show_steps(struct text *text, const struct apply_steps *steps, const 
 
 static void put_file(struct json_object *o, const struct apply_change *change)
 {
-	static const char *const deeds[] = {"write", "remove", "keep"}, *const follows[] = {"nothing", "service",
-											    "cluster", "restart",
-											    "never"};
+	static const char *const deeds[] = {"write", "remove", "keep"};
+	static const char *const follows[] = {"nothing", "service", "cluster", "restart", "never"};
 	json_put_string(o, "path", change->file.path);
 	json_put_string(o, "deed", deeds[change->action]);
 	json_put_bool(o, "edited", change->edited);
