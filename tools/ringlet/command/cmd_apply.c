@@ -11,8 +11,8 @@
 #include "ringlet/apply/revision.h"
 #include "ringlet/apply/ring_change.h"
 #include "ringlet/load.h"
-#include "ringlet/media/known_hosts.h"
 #include "ringlet/media/page_keys.h"
+#include "ringlet/media/secrets_store.h"
 #include "ringlet/media/secrets_typed.h"
 #include "rows.h"
 

@@ -14,7 +14,6 @@
 #include "plan/profile/profile_values.h"
 #include "ringlet/load.h"
 #include "ringlet/media/iso_area.h"
-#include "ringlet/media/known_hosts.h"
 #include "ringlet/media/netboot.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"

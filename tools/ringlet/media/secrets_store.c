@@ -2,6 +2,7 @@
 #include "secrets_store.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -322,4 +323,15 @@ bool secrets_store_usable(const struct profile *profile, struct report *report)
 int secrets_store_look(struct secrets *secrets, const struct profile *profile, struct report *report)
 {
 	return secrets_store_read(secrets, secrets_store_path(profile).s, profile, report);
+}
+
+void known_hosts_print(const struct cluster *cluster, const struct secrets *secrets)
+{
+	char address[IPV4_TEXT];
+	printf("\nThese lines in ~/.ssh/known_hosts let ssh recognise the nodes:\n");
+	for (int i = 0; i < cluster->n; i++) {
+		const struct secrets_node *keys = secrets_of(secrets, cluster->node[i].name);
+		if (keys)
+			printf("%s %s\n", ipv4_format(cluster->node[i].address, address), keys->ssh_host_public);
+	}
 }

@@ -9,8 +9,8 @@
  */
 
 #include "base/report.h"
+#include "plan/cluster/cluster.h"
 #include "plan/cluster/secrets.h"
-#include "plan/profile/profile.h"
 
 /* In the environment: a later release has written the file, so unknown keys are no typing errors. They stay in it. */
 #define SECRETS_SKIP_UNKNOWN "RINGLET_SKIP_UNKNOWN_SECRETS"
@@ -45,5 +45,8 @@ int secrets_store_read(struct secrets *secrets, const char *path, const struct p
 
 /* Where a file is that the profile names, to be freed. One that came from the cluster lies beside the profile. */
 char *secrets_store_named_path(const struct profile *profile, const char *name);
+
+/* Prints a heading, and a line for ~/.ssh/known_hosts for each node, so that the first ssh to it need not ask. */
+void known_hosts_print(const struct cluster *cluster, const struct secrets *secrets);
 
 #endif
