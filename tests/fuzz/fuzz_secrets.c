@@ -28,10 +28,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 	struct secrets secrets;
 	struct report report = REPORT_NULL;
 	char *text = xstrndup((const char *)bytes, length);
-	if (secrets_text_read(&secrets, text, profile, "fuzz", &report) == 0) {
+	if (secrets_text_read(&secrets, text, profile, "fuzz", false, &report) == 0) {
 		char *first = write_out(&secrets, profile);
 		secrets_free(&secrets);
-		must(secrets_text_read(&secrets, first, profile, "again", &report) == 0);
+		must(secrets_text_read(&secrets, first, profile, "again", false, &report) == 0);
 		char *second = write_out(&secrets, profile);
 		must(strcmp(first, second) == 0);
 		free(first);

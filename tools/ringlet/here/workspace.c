@@ -91,7 +91,7 @@ static int tolerate_later_release(struct workspace *work)
 	work->later_profile = load_profile(&kept, path.s, CLUSTER_ID_NONE) != 0;
 	unsetenv(SECRETS_SKIP_UNKNOWN);
 	if (kept.profile.name) {
-		if (secrets_text_read(&secrets, json_string(work->copy, "secrets"), &kept.profile, path.s,
+		if (secrets_text_read(&secrets, json_string(work->copy, "secrets"), &kept.profile, path.s, false,
 				      &kept.report) != 0)
 			setenv(SECRETS_SKIP_UNKNOWN, "1", 1);
 		secrets_free(&secrets);

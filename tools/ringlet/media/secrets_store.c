@@ -81,13 +81,6 @@ static int read_store(char **text, const char *path, const struct profile *profi
 	return result;
 }
 
-static int parse(struct secrets *secrets, const char *text, const struct profile *profile, const char *path,
-		 struct report *report)
-{
-	return getenv(SECRETS_SKIP_UNKNOWN) ? secrets_text_read_known(secrets, text, profile, path, report)
-					    : secrets_text_read(secrets, text, profile, path, report);
-}
-
 /* Warns while the secrets are new, not a year later when a medium is needed. */
 static void check_kept(const char *path, struct report *report)
 {
@@ -242,7 +235,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 	int result = read_store(&text, path.s, profile, report);
 	bool first = result == 2;
 	if (result == 0)
-		result = parse(secrets, text, profile, path.s, report);
+		result = secrets_text_read(secrets, text, profile, path.s, getenv(SECRETS_SKIP_UNKNOWN), report);
 	if (result == 0 || first)
 		result = complete(secrets, text, profile, path.s, report);
 	if (result == 0 && first && !invented) /* after a profile was renamed, or copied without its secrets, this would
@@ -288,7 +281,7 @@ int secrets_store_quorum(const struct secrets *issued, const struct profile *pro
 	if (result == 0) {
 		secrets_text_add_but_quorum(&text, old);
 		secrets_text_add_quorum(&text, issued);
-		result = secrets_text_read(&secrets, text.s, profile, path.s, report);
+		result = secrets_text_read(&secrets, text.s, profile, path.s, false, report);
 	}
 	if (result == 0)
 		result = publish(path.s, text.s, text.length, 0600, report);
@@ -305,7 +298,7 @@ int secrets_store_read(struct secrets *secrets, const char *path, const struct p
 	*secrets = (struct secrets){0};
 	int result = read_store(&text, path, profile, report);
 	if (result == 0)
-		result = parse(secrets, text, profile, path, report);
+		result = secrets_text_read(secrets, text, profile, path, getenv(SECRETS_SKIP_UNKNOWN), report);
 	if (result == 0)
 		result = secrets_store_named(secrets, profile, report);
 	secret_forget(text);

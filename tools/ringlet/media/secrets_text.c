@@ -504,8 +504,8 @@ static int judge(struct reading *r, const char *text, const struct profile *prof
 	return 1;
 }
 
-static int read_text(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-		     bool skips_unknown, struct report *report)
+int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
+		      bool skips_unknown, struct report *report)
 {
 	struct reading r = {.secrets = secrets,
 			    .admins = &profile->admins,
@@ -526,16 +526,4 @@ static int read_text(struct secrets *secrets, const char *text, const struct pro
 	text_free(&r.corosync);
 	text_free(&r.backup_keys);
 	return result;
-}
-
-int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-		      struct report *report)
-{
-	return read_text(secrets, text, profile, where, false, report);
-}
-
-int secrets_text_read_known(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-			    struct report *report)
-{
-	return read_text(secrets, text, profile, where, true, report);
 }

@@ -12,14 +12,11 @@
 /*
  * Reads the secrets of the profile's nodes and volumes; nodes that are not in the profile are left out. secrets->node
  * has the profile's order. Keys and DRBD secrets that the text lacks are NULL. where: the file, for the report. 0; 1
- * with a report: refused.
+ * with a report: refused. skips_unknown: unknown keys and sections are only a warning; a known key's wrong value is
+ * still refused.
  */
 int secrets_text_read(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-		      struct report *report);
-
-/* The same, but it skips unknown keys and sections with a warning. A known key's wrong value is still refused. */
-int secrets_text_read_known(struct secrets *secrets, const char *text, const struct profile *profile, const char *where,
-			    struct report *report);
+		      bool skips_unknown, struct report *report);
 
 void secrets_text_add_cluster(struct text *text, const struct secrets *secrets, const char *name);
 void secrets_text_add_volume(struct text *text, int number, const char *secret);
