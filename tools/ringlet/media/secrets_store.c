@@ -225,7 +225,8 @@ int secrets_store_named(struct secrets *secrets, const struct profile *profile, 
 	       page_certificate_authorities(secrets, profile, report);
 }
 
-static int get(struct secrets *secrets, const struct profile *profile, const char *invented, struct report *report)
+int secrets_store_invent(struct secrets *secrets, const struct profile *profile, const char *invented,
+			 struct report *report)
 {
 	const struct secrets_lack lack = {.alarm = SEVERITY_ERROR, .backup = SEVERITY_WARNING, .other = SEVERITY_ERROR};
 	const struct path path = secrets_store_path(profile);
@@ -259,13 +260,7 @@ static int get(struct secrets *secrets, const struct profile *profile, const cha
 
 int secrets_store_get(struct secrets *secrets, const struct profile *profile, struct report *report)
 {
-	return get(secrets, profile, NULL, report);
-}
-
-int secrets_store_invent(struct secrets *secrets, const struct profile *profile, const char *ipmi_password,
-			 struct report *report)
-{
-	return get(secrets, profile, ipmi_password, report);
+	return secrets_store_invent(secrets, profile, NULL, report);
 }
 
 int secrets_store_quorum(const struct secrets *issued, const struct profile *profile, struct report *report)

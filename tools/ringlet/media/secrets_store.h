@@ -23,9 +23,9 @@
 int secrets_store_get(struct secrets *secrets, const struct profile *profile, struct report *report);
 /*
  * Does the same for virtual machines, which have no management controllers: those in the profile get this password,
- * which is not stored.
+ * unless it is NULL. It is not stored.
  */
-int secrets_store_invent(struct secrets *secrets, const struct profile *profile, const char *ipmi_password,
+int secrets_store_invent(struct secrets *secrets, const struct profile *profile, const char *invented,
 			 struct report *report);
 
 /* Writes the three quorum_ fields of these secrets into the file, in place of older ones. Returns as above. */
