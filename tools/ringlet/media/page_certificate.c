@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "page_certificate.h"
+#include "page_keys.h"
 
 #include <ctype.h>
 #include <errno.h>

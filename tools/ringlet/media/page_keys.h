@@ -24,4 +24,16 @@ void page_ca_write(const struct secrets *secrets, const struct profile *profile,
 /* Prints the address of the web interface, and how to log in. */
 void page_print_login(const struct cluster *cluster);
 
+/*
+ * page_certificate.c: the firm's own certificate. It stays in the files that the profile names, and is read at each
+ * run. A node's web server does not start with a wrong one, so openssl checks it here. One that has expired, or that
+ * only some browsers or nodes cannot use, gets a warning.
+ */
+
+/* Reads and validates the profile's certificate and key, if any, into secrets->own_*. 0; 1: refused, with a report. */
+int page_certificate_read(struct secrets *secrets, const struct profile *profile, struct report *report);
+
+/* Reads only the certificates from the profile's cacert, if any, into secrets->cacert. 0; 1 with a report. */
+int page_certificate_authorities(struct secrets *secrets, const struct profile *profile, struct report *report);
+
 #endif

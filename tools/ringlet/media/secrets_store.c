@@ -10,7 +10,6 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
-#include "page_certificate.h"
 #include "page_keys.h"
 #include "plan/node/stored.h"
 #include "ringlet/load.h"
