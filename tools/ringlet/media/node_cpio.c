@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/argv.h"
 #include "base/read_file.h"
 #include "plan/node/node_ini.h"
 #include "plan/node/stored.h"
@@ -21,10 +22,9 @@
 struct writer {
 	struct archive *archive;
 	struct text sums;
-	char **folders; /* folders that the archive already has */
-	size_t folder_count;
-	int64_t inode; /* a new one for each file: the kernel takes equal numbers for hard links */
-	char *root;    /* "plan/root/": the folder that becomes / of the current node */
+	struct argv folders; /* that the archive already has */
+	int64_t inode;	     /* a new one for each file: the kernel takes equal numbers for hard links */
+	char *root;	     /* "plan/root/": the folder that becomes / of the current node */
 	bool failed;
 };
 
@@ -52,25 +52,16 @@ static void put(struct writer *w, const char *path, mode_t mode, const char *con
 	archive_entry_free(entry);
 }
 
-static bool folder_known(const struct writer *w, const char *path, size_t length)
-{
-	for (size_t i = 0; i < w->folder_count; i++)
-		if (strncmp(w->folders[i], path, length) == 0 && w->folders[i][length] == '\0')
-			return true;
-	return false;
-}
-
 /* Adds all folders of a path before the path itself, because the kernel does not create them. */
 static void put_folders(struct writer *w, const char *path)
 {
 	for (const char *slash = strchr(path, '/'); slash; slash = strchr(slash + 1, '/')) {
-		if (folder_known(w, path, (size_t)(slash - path)))
+		const struct path folder = path_format("%.*s", (int)(slash - path), path);
+		if (argv_has(&w->folders, folder.s))
 			continue;
-		char *folder = xstrndup(path, (size_t)(slash - path));
-		const char *on_node = w->root && starts_with(folder, w->root) ? folder + strlen(w->root) - 1 : "/";
-		put(w, folder, S_IFDIR | file_folder_mode(on_node), NULL, 0, NULL);
-		w->folders = xrealloc(w->folders, (w->folder_count + 1) * sizeof *w->folders);
-		w->folders[w->folder_count++] = folder;
+		const char *on_node = w->root && starts_with(folder.s, w->root) ? folder.s + strlen(w->root) - 1 : "/";
+		put(w, folder.s, S_IFDIR | file_folder_mode(on_node), NULL, 0, NULL);
+		argv_add(&w->folders, "%s", folder.s);
 	}
 }
 
@@ -85,24 +76,18 @@ static void put_file(struct writer *w, const char *path, mode_t mode, const char
 	text_add(&w->sums, "%s  %s\n", digest, path);
 }
 
-static void put_link(struct writer *w, const char *path, const char *target)
-{
-	const struct path full = path_format(PLAN "/%s", path);
-	put_folders(w, full.s);
-	put(w, full.s, S_IFLNK | 0777, NULL, 0, target);
-}
-
 /* above: "" or "nodes/NAME/" */
 static void put_root(struct writer *w, const char *above, const struct file_list *files)
 {
 	w->root = xasprintf(PLAN "/%sroot/", above);
 	for (size_t i = 0; i < files->count; i++) {
 		const struct file *file = &files->files[i];
-		const struct path path = path_format("%sroot%s", above, file->path);
+		const struct path path = path_format("%s%s", w->root, file->path + 1);
+		put_folders(w, path.s);
 		if (file->target)
-			put_link(w, path.s, file->target);
+			put(w, path.s, S_IFLNK | 0777, NULL, 0, file->target);
 		else
-			put_file(w, path.s, file->mode, file->content, file->length);
+			put_file(w, path.s + strlen(PLAN "/"), file->mode, file->content, file->length);
 	}
 	free(w->root);
 	w->root = NULL;
@@ -120,11 +105,6 @@ static void put_ini(struct writer *w, const char *above, const struct cluster *c
 	char *ini = node_ini_text(cluster, node);
 	put_file(w, path_format("%snode.ini", above).s, 0644, ini, strlen(ini));
 	free(ini);
-}
-
-static void put_profile(struct writer *w, const struct profile *profile)
-{
-	put_file(w, "profile.conf", 0600, profile->text, strlen(profile->text));
 }
 
 /* It is none of the planned files, because `ringlet apply` renews it on all nodes before any of those. */
@@ -174,22 +154,14 @@ static void put_nodes(struct writer *w, const struct source *from)
 static void put_plan(struct writer *w, const struct source *from, int node)
 {
 	put_file(w, "medium.sha256", 0644, from->medium, strlen(from->medium));
-	if (node) {
+	if (node)
 		put_ini(w, "", from->cluster, node);
-		put_profile(w, from->cluster->profile);
-		put_files(w, "", from, node);
-	} else {
+	else
 		put_nodes(w, from);
-		put_profile(w, from->cluster->profile);
-	}
+	put_file(w, "profile.conf", 0600, from->cluster->profile->text, strlen(from->cluster->profile->text));
+	if (node)
+		put_files(w, "", from, node);
 	put(w, PLAN "/" SUMS, S_IFREG | 0644, w->sums.s, w->sums.length, NULL);
-}
-
-static void writer_free(struct writer *w)
-{
-	archive_write_free(w->archive);
-	text_free(&w->sums);
-	strings_free(w->folders, w->folder_count);
 }
 
 int node_cpio_write(struct text *bytes, const struct cluster *cluster, const struct secrets *secrets, int node,
@@ -201,14 +173,15 @@ int node_cpio_write(struct text *bytes, const struct cluster *cluster, const str
 
 	archive_write_set_format_cpio_newc(w.archive);
 	archive_write_set_bytes_in_last_block(w.archive, 1);
-	if (archive_write_open(w.archive, bytes, NULL, collect, NULL) != ARCHIVE_OK)
-		w.failed = true;
+	w.failed = archive_write_open(w.archive, bytes, NULL, collect, NULL) != ARCHIVE_OK;
 	if (!w.failed)
 		put_plan(&w, &from, node);
 	if (archive_write_close(w.archive) != ARCHIVE_OK || w.failed)
 		result = report_error(report, node ? cluster->node[node - 1].name : cluster->profile->name,
 				      "the plan cannot be packed: %s", archive_error_string(w.archive));
-	writer_free(&w);
+	archive_write_free(w.archive);
+	text_free(&w.sums);
+	argv_free(&w.folders);
 	return result;
 }
 
