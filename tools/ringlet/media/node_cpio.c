@@ -230,32 +230,17 @@ int node_cpio_read(struct file_list *list, const void *bytes, size_t length, con
 	return report_error(report, where, "the node plan on it cannot be read");
 }
 
-/* Reads a line of SHA256SUMS. Returns false if it is none. */
-static bool sum_line(const char *line, const char *end, char digest[DIGEST_TEXT], char **path)
-{
-	if (end - line < DIGEST_TEXT + 2 || line[DIGEST_TEXT - 1] != ' ' || line[DIGEST_TEXT] != ' ')
-		return false;
-	memcpy(digest, line, DIGEST_TEXT - 1);
-	digest[DIGEST_TEXT - 1] = '\0';
-	*path = xstrndup(line + DIGEST_TEXT + 1, (size_t)(end - line) - DIGEST_TEXT - 1);
-	return true;
-}
-
-static bool verify_one(const struct file_list *list, const char *path, const char *digest, const char *where,
-		       struct report *report)
+/* line: of SHA256SUMS, with a digest, two blanks and a path. 0, or -1 with a report. */
+static int verify_line(const struct file_list *list, const char *line, const char *where, struct report *report)
 {
 	char found[DIGEST_TEXT];
-	const struct file *file = file_find(list, path);
-	if (!file || !file->content) {
-		report_error(report, where, "%s is missing from the node plan", path);
-		return false;
-	}
+	const char *name = line + DIGEST_TEXT + 1;
+	const struct path path = path_format("%.*s", (int)strcspn(name, "\n"), name);
+	const struct file *file = file_find(list, path.s);
+	if (!file || !file->content)
+		return report_error(report, where, "%s is missing from the node plan", path.s);
 	digest_of(found, file->content, file->length);
-	if (strcmp(found, digest) != 0) {
-		report_error(report, where, "%s is not what was stamped", path);
-		return false;
-	}
-	return true;
+	return starts_with(line, found) ? 0 : report_error(report, where, "%s is not what was stamped", path.s);
 }
 
 int node_cpio_verify(const struct file_list *list, const char *where, struct report *report)
@@ -265,14 +250,12 @@ int node_cpio_verify(const struct file_list *list, const char *where, struct rep
 	if (!sums || !sums->content)
 		return report_error(report, where, "the node plan has no " SUMS), 1;
 	for (const char *line = sums->content, *end; (end = strchr(line, '\n')); line = end + 1) {
-		char digest[DIGEST_TEXT], *path;
-		if (!sum_line(line, end, digest, &path))
+		if (end - line < DIGEST_TEXT + 2 || line[DIGEST_TEXT - 1] != ' ' || line[DIGEST_TEXT] != ' ')
 			return report_error(report, where, SUMS " of the node plan is damaged"), 1;
-		if (verify_one(list, path, digest, where, report))
+		if (verify_line(list, line, where, report) == 0)
 			good++;
 		else
 			bad++;
-		free(path);
 	}
 	for (size_t i = 0; i < list->count; i++)
 		files += list->files[i].content && &list->files[i] != sums;
