@@ -64,17 +64,16 @@ static int too_large(const char *what, size_t length, size_t size, const char *w
 static int make_menus(struct stamp *stamp, const struct cluster *cluster, int node, const char *name,
 		      struct report *report)
 {
-	static const enum iso_area menus[] = {AREA_MENU, AREA_GRUB};
 	char digest[DIGEST_TEXT];
 	digest_of(digest, stamp->bytes[AREA_PLAN], PLAN_AREA_SIZE);
-	for (size_t i = 0; i < sizeof menus / sizeof *menus; i++) {
-		char *menu = stamp_menu_text(cluster, stamp->asks ? MENU_ASKS : node, menus[i], digest);
+	for (enum iso_area area = AREA_MENU; area <= AREA_GRUB; area++) {
+		char *menu = stamp_menu_text(cluster, stamp->asks ? MENU_ASKS : node, area, digest);
 		size_t length = strlen(menu);
 		if (length > MENU_AREA_SIZE) {
 			free(menu);
 			return too_large("boot menu", length, MENU_AREA_SIZE, name, report);
 		}
-		fill(stamp, menus[i], menu, length);
+		fill(stamp, area, menu, length);
 	}
 	return 0;
 }
@@ -124,8 +123,7 @@ static int make_stamp(struct stamp *stamp, const struct cluster *cluster, const 
 		text_free(&plan);
 		return result;
 	}
-	size_t plan_length = plan.length;
-	fill(stamp, AREA_PLAN, text_take(&plan), plan_length);
+	fill(stamp, AREA_PLAN, plan.s, plan.length);
 	return make_menus(stamp, cluster, node, name, report);
 }
 
@@ -232,29 +230,21 @@ static int open_partial(const char *path, struct report *report)
 
 static int stamp_file(const char *path, int base, const struct stamp *stamp, struct report *report)
 {
-	char *partial = xasprintf("%s.partial", path);
-	int fd = open_partial(partial, report);
+	const struct path partial = path_format("%s.partial", path);
+	int fd = open_partial(partial.s, report);
 	int result = fd < 0 || ftruncate(fd, 0) < 0 || fchmod(fd, 0600) < 0 ? -1 : copy_and_write(fd, base, stamp);
 	if (result == 0)
-		result = publish_rename(partial, path, 0);
+		result = publish_rename(partial.s, path, 0);
 	int error = errno;
 	if (result < 0 && error == EWOULDBLOCK) {
 		report_error(report, path, "another 'ringlet iso' is writing this file; wait until it has finished");
 		result = 1;
 	} else if (result < 0) {
 		report_error(report, path, "cannot be written: %s", strerror(error));
-		unlink(partial);
+		unlink(partial.s);
 	}
 	fd_close(fd); /* not earlier, because this ends the lock; all bytes are synced */
-	free(partial);
 	return result;
-}
-
-static int stamp_stdout(int base, const struct stamp *stamp, struct report *report)
-{
-	if (stream(STDOUT_FILENO, base, stamp, 0) < 0)
-		return report_error(report, "standard output", "cannot be written: %s", strerror(errno));
-	return 0;
 }
 
 int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int node, const char *extra_key,
@@ -271,7 +261,9 @@ int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int 
 	if (result == 0 && base < 0)
 		result = report_error(report, base_iso, "cannot be read: %s", strerror(errno));
 	else if (result == 0 && strcmp(out_path, "-") == 0)
-		result = stamp_stdout(base, &stamp, report);
+		result = stream(STDOUT_FILENO, base, &stamp, 0) < 0
+				 ? report_error(report, "standard output", "cannot be written: %s", strerror(errno))
+				 : 0;
 	else if (result == 0)
 		result = stamp_file(out_path, base, &stamp, report);
 	fd_close(base);
@@ -297,13 +289,9 @@ int stamp_reset(const char *iso, struct report *report)
 {
 	struct stamp stamp = {0};
 	int result = iso_areas_find(&stamp.areas, iso, report);
-	if (result != 0) {
-		stamp_free(&stamp);
-		return result;
-	}
-	int fd = open(iso, O_RDWR | O_CLOEXEC);
+	const int fd = result == 0 ? open(iso, O_RDWR | O_CLOEXEC) : -1;
 	make_blank(&stamp);
-	if (fd < 0 || write_areas(fd, &stamp) < 0)
+	if (result == 0 && (fd < 0 || write_areas(fd, &stamp) < 0))
 		result = report_error(report, iso, "cannot be written: %s", strerror(errno));
 	if (fd >= 0 && close(fd) < 0 && result == 0)
 		result = report_error(report, iso, "cannot be written: %s", strerror(errno));
