@@ -67,7 +67,7 @@ static struct medium_bytes find_in_gpt(int fd, const unsigned char *header)
 	return no_image;
 }
 
-/* fd -ENOENT: there is no image. */
+/* fd -ENOENT, and all else 0: there is no image. */
 static struct medium_bytes find_image(int fd)
 {
 	unsigned char sector[2 * SECTOR];
@@ -81,13 +81,6 @@ static struct medium_bytes find_image(int fd)
 			return image_at(fd, num_little_endian(entry + 8, 4), num_little_endian(entry + 12, 4));
 	}
 	return no_image;
-}
-
-/* The end of the image in the ISO, in bytes; 0: there is no image. */
-static uint64_t efi_end_of(int fd)
-{
-	struct medium_bytes image = find_image(fd);
-	return image.fd < 0 ? 0 : image.offset + image.length;
 }
 
 /* digest: XXH64 as 16 digits. 0: intact; 1: damaged. Adds the size to *bytes. */
@@ -117,7 +110,8 @@ static int size_of(const char *path, uint64_t *size, uint64_t *efi_end, struct r
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
 	off_t end = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
 	int error = errno;
-	*efi_end = end < 0 ? 0 : efi_end_of(fd);
+	const struct medium_bytes image = find_image(fd);
+	*efi_end = image.offset + image.length; /* 0: there is none */
 	fd_close(fd);
 	if (end < 0)
 		return report_error(report, path, "cannot be read: %s", strerror(error));
