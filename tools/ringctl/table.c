@@ -38,11 +38,11 @@ void table_cell(struct table *table, enum mood mood, const char *format, ...)
 	row->cell[row->cells++] = text_take(&text);
 }
 
-void table_titles(struct table *table, const char *const *titles)
+void table_texts(struct table *table, enum mood mood, const char *const *texts)
 {
 	table_row(table);
-	for (; *titles; titles++)
-		table_cell(table, MOOD_HEAD, "%s", *titles);
+	for (; *texts; texts++)
+		table_cell(table, mood, "%s", *texts);
 }
 
 void table_speed(struct table *table, int mbit)

@@ -32,9 +32,10 @@ struct table {
 void table_row(struct table *table);
 /* Adds a cell to the last row. "" leaves the place empty. */
 void table_cell(struct table *table, enum mood mood, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* Adds a row of titles. */
-void table_titles(struct table *table, const char *const *titles);
-#define TABLE_TITLES(table, ...) table_titles(table, (const char *const[]){__VA_ARGS__, NULL})
+/* Adds a row that begins with these texts, up to NULL. */
+void table_texts(struct table *table, enum mood mood, const char *const *texts);
+#define TABLE_TITLES(table, ...) table_texts(table, MOOD_HEAD, (const char *const[]){__VA_ARGS__, NULL})
+#define TABLE_ROW(table, ...) table_texts(table, MOOD_PLAIN, (const char *const[]){__VA_ARGS__, NULL})
 /* Adds a cell with a speed, in Mbit/s; 0 or less: unknown. */
 void table_speed(struct table *table, int mbit);
 /* Prints the rows. Columns are two blanks apart, and no line ends in blanks. */

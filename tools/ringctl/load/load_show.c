@@ -20,8 +20,7 @@ static void bytes_cell(struct table *table, double bytes, const char *behind)
 
 static void rates_row(struct table *table, const char *name, struct load_rates rates, int figures)
 {
-	table_row(table);
-	table_cell(table, MOOD_PLAIN, "%s", name);
+	TABLE_ROW(table, name);
 	if (rates.value[LOAD_CPU] < 0)
 		table_cell(table, MOOD_DIM, "-");
 	else
@@ -32,8 +31,7 @@ static void rates_row(struct table *table, const char *name, struct load_rates r
 
 static void volume_row(struct table *table, const struct load_volume *v)
 {
-	table_row(table);
-	table_cell(table, MOOD_PLAIN, "%s", v->name);
+	TABLE_ROW(table, v->name);
 	bytes_cell(table, v->free, "");
 	bytes_cell(table, v->size, "");
 	bytes_cell(table, v->needs, "");

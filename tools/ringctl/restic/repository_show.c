@@ -21,10 +21,7 @@ static void show_guests(const struct health_facts *facts)
 	TABLE_TITLES(&table, "GUEST", "VOLUME", "LAST BACKUP", "LAST BOOTED", "BOOT TEST");
 	for (size_t i = 0; i < facts->ha.guests; i++) {
 		const struct ha_guest *guest = &facts->ha.guest[i];
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", guest->name);
-		table_cell(&table, MOOD_PLAIN, "%s",
-			   guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-");
+		TABLE_ROW(&table, guest->name, guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-");
 		table_cell(&table, MOOD_PLAIN, "%s%s",
 			   guest->stored ? date_format(DATE_MINUTE, guest->stored).s : "none yet",
 			   left_out_text(LEFT_OUT_WITHOUT, guest->left_out).s);
@@ -115,11 +112,8 @@ static void list_table(const struct catalog *catalog, const char *guest)
 		const struct backup *s = &catalog->list[i];
 		if (guest && strcmp(guest, s->guest) != 0)
 			continue;
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", s->guest);
-		table_cell(&table, MOOD_PLAIN, "%s", date_format(DATE_MINUTE, s->time).s);
-		table_cell(&table, MOOD_PLAIN, "%s", size_format(s->bytes, size));
-		table_cell(&table, MOOD_PLAIN, "%s", s->volume);
+		TABLE_ROW(&table, s->guest, date_format(DATE_MINUTE, s->time).s, size_format(s->bytes, size),
+			  s->volume);
 		table_cell(&table, MOOD_PLAIN, "%.8s%s", s->id, left_out_text("  without disk ", s->left_out).s);
 	}
 	if (table.count > 1)

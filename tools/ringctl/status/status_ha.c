@@ -42,11 +42,8 @@ static void guests(const struct health_facts *facts, const struct findings *all,
 		const struct ha_guest *guest = &facts->ha.guest[i];
 		const bool starting = findings_by_check(all, CHECK_GUEST_STARTING, guest->name);
 		const char *state = starting ? "Starting" : guest_state(guest);
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", guest->name);
-		table_cell(&table, MOOD_PLAIN, "%s",
-			   guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-");
-		table_cell(&table, MOOD_PLAIN, "%s", guest->node ? facts->cluster->node[guest->node - 1].name : "-");
+		TABLE_ROW(&table, guest->name, guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-",
+			  guest->node ? facts->cluster->node[guest->node - 1].name : "-");
 		table_cell(&table,
 			   guest->failed || guest->blocked ? MOOD_BAD
 			   : *guest->pending || starting   ? MOOD_BUSY
@@ -80,8 +77,7 @@ static char *fencing_text(const struct health_facts *facts)
 
 static void row(struct table *table, const char *title, enum mood mood, const char *text)
 {
-	table_row(table);
-	table_cell(table, MOOD_HEAD, "%s", title);
+	TABLE_TITLES(table, title);
 	table_cell(table, mood, "%s", text);
 }
 

@@ -52,9 +52,7 @@ static void nodes(const struct health_facts *facts, FILE *to, bool colour)
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_node *node = &facts->cluster->node[i];
 		char address[IPV4_TEXT];
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", node->name);
-		table_cell(&table, MOOD_PLAIN, "%s", ipv4_format(node->address, address));
+		TABLE_ROW(&table, node->name, ipv4_format(node->address, address));
 		if (node->number == facts->node)
 			this_node_cells(&table);
 		else
@@ -100,9 +98,7 @@ static void links(const struct health_facts *facts, FILE *to, bool colour)
 	struct table table = TABLE_NULL;
 	char address[IPV4_TEXT];
 	TABLE_TITLES(&table, "LINK", "PORT", "STATE", "SPEED", "MTU", "ADDRESS", "NEIGHBOUR");
-	table_row(&table);
-	table_cell(&table, MOOD_PLAIN, "LAN");
-	table_cell(&table, MOOD_PLAIN, "lan0");
+	TABLE_ROW(&table, "LAN", "lan0");
 	link_cells(&table, &facts->lan);
 	table_cell(&table, MOOD_PLAIN, "%s", ipv4_format(facts->cluster->node[facts->node - 1].address, address));
 	for (int i = 0; i < facts->cluster->cables; i++)
@@ -170,8 +166,7 @@ static void arrays(const struct health_facts *facts, FILE *to, bool colour)
 	TABLE_TITLES(&table, "ARRAY", "DEVICE", "LEVEL", "MEMBERS", "STATE");
 	for (int i = 0; i < ARRAYS; i++) {
 		const struct array_facts *array = &facts->array[i];
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", array->name);
+		TABLE_ROW(&table, array->name);
 		if (!array->there) {
 			table_cell(&table, MOOD_BAD, "missing");
 			continue;
@@ -200,8 +195,7 @@ static void volume_row(struct table *table, const struct health_facts *facts, in
 	const struct drbd_state *d = &facts->volume[minor];
 	struct volume_facts v;
 	health_volume(&v, facts, minor);
-	table_row(table);
-	table_cell(table, MOOD_PLAIN, "%s", v.name);
+	TABLE_ROW(table, v.name);
 	if (d->connection == DRBD_UNCONFIGURED) {
 		table_cell(table, MOOD_BAD, "not up");
 		return;

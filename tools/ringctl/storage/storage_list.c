@@ -81,12 +81,8 @@ static void add_row(struct table *table, const char *volume, struct json_object 
 	struct json_object *user;
 	for (size_t i = 0; (user = json_item(file, "used_by", i)); i++)
 		text_add(&users, "%s%s", i ? ", " : "", json_object_get_string(user));
-	table_row(table);
-	table_cell(table, MOOD_PLAIN, "%s", volume);
-	table_cell(table, MOOD_PLAIN, "%s", name);
-	table_cell(table, MOOD_PLAIN, "%s", size_format((uint64_t)json_int(file, "size"), size));
-	table_cell(table, MOOD_PLAIN, "%s", json_string(file, "state"));
-	table_cell(table, MOOD_PLAIN, "%s", users.s ? users.s : "-");
+	TABLE_ROW(table, volume, name, size_format((uint64_t)json_int(file, "size"), size), json_string(file, "state"),
+		  users.s ? users.s : "-");
 	text_free(&users);
 	free(name);
 }

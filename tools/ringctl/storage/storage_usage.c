@@ -117,12 +117,8 @@ static void print_table(struct json_object *all)
 		/* A guest is removed together with its snapshots, which frees more than it has alone. */
 		const bool is_guest = strcmp(json_string(item, "kind"), "guest") == 0;
 		char *name = import_printable(json_string(item, "name"));
-		table_row(&table);
-		table_cell(&table, MOOD_PLAIN, "%s", json_string(item, "kind"));
-		table_cell(&table, MOOD_PLAIN, "%s", name);
-		table_cell(&table, MOOD_PLAIN, "%s", size_of(item, "size", text[0]));
-		table_cell(&table, MOOD_PLAIN, "%s", is_guest ? "" : size_of(item, "frees", text[0]));
-		table_cell(&table, MOOD_PLAIN, "%s", json_string(item, "description"));
+		TABLE_ROW(&table, json_string(item, "kind"), name, size_of(item, "size", text[0]),
+			  is_guest ? "" : size_of(item, "frees", text[0]), json_string(item, "description"));
 		free(name);
 	}
 	table_end(&table, stdout, isatty(STDOUT_FILENO));
