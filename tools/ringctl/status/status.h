@@ -15,18 +15,11 @@ void status_text(const struct self *self, const struct health_facts *facts, cons
 		 bool colour);
 /* The tables of guests, quorum, Pacemaker and fencing, and what can be lost. */
 void status_ha(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour);
-struct json_object *guests_json(const struct health_facts *facts);
-struct json_object *fencing_json(const struct health_facts *facts);
-struct json_object *can_lose_json(const struct health_facts *facts);
-/* NULL: the profile has none. */
-struct json_object *ups_json(const struct health_facts *facts);
 /* NULL: there was none. */
 struct json_object *rehearsal_json(const struct health_facts *facts);
 /* The table of disks, and the same as JSON. opened: it is known which disks can boot. */
 void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour);
 struct json_object *disks_json(const struct disk_set *set, bool opened);
-/* A number, or null if it is below the smallest that has a meaning. */
-void status_put_known(struct json_object *o, const char *key, int value, int least);
 
 /* The JSON object described in docs/reference/formats.md. */
 struct json_object *status_json(const struct self *self, const struct health_facts *facts, const struct findings *all);

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <stdlib.h>
+
 #include "base/json.h"
+#include "base/left_out.h"
 #include "base/num.h"
 #include "base/read_file.h"
+#include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
 #include "status.h"
 
@@ -11,7 +15,8 @@ static void put_fact(struct json_object *o, const char *key, int fact)
 	json_object_object_add(o, key, fact == FACT_UNKNOWN ? NULL : json_object_new_boolean(fact == FACT_YES));
 }
 
-void status_put_known(struct json_object *o, const char *key, int value, int least)
+/* A number, or null if it is below the smallest that has a meaning. */
+static void put_known(struct json_object *o, const char *key, int value, int least)
 {
 	json_object_object_add(o, key, value < least ? NULL : json_object_new_int(value));
 }
@@ -30,9 +35,8 @@ static void put_way(struct json_object *o, const struct health_facts *facts, int
 	json_put_string(o, "way_by", way.kind == WAY_ROUND ? facts->cluster->node[way.by - 1].name : NULL);
 }
 
-static struct json_object *nodes(const struct health_facts *facts)
+static void add_nodes(struct json_object *list, const struct health_facts *facts)
 {
-	struct json_object *list = json_object_new_array();
 	for (int i = 0; i < facts->cluster->n; i++) {
 		struct json_object *o = json_add_object(list);
 		json_put_string(o, "name", facts->cluster->node[i].name);
@@ -47,43 +51,37 @@ static struct json_object *nodes(const struct health_facts *facts)
 		put_fact(o, "unclean", !facts->pacemaker ? FACT_UNKNOWN : facts->ha.unclean[i] ? FACT_YES : FACT_NO);
 		json_put_bool(o, "drained", facts->ha.drained[i]);
 	}
-	return list;
 }
 
 static void put_link(struct json_object *o, const struct link_facts *link)
 {
 	json_put_bool(o, "there", link->there);
 	put_fact(o, "carrier", link->carrier);
-	status_put_known(o, "mbit", link->speed, 1);
-	status_put_known(o, "mtu", link->mtu, 1);
+	put_known(o, "mbit", link->speed, 1);
+	put_known(o, "mtu", link->mtu, 1);
 	json_put_bool(o, "address_set", link->address);
 }
 
-static struct json_object *lan(const struct health_facts *facts)
+static void put_lan(struct json_object *o, const struct health_facts *facts)
 {
-	struct json_object *o = json_object_new_object();
 	json_put_string(o, "port", "lan0");
 	json_put_string(o, "bridge", facts->bridged ? LAN_BRIDGE : NULL);
 	put_address(o, "address", facts->cluster->node[facts->node - 1].address);
 	put_link(o, &facts->lan);
-	return o;
 }
 
-static struct json_object *networks(const struct cluster *cluster)
+static void add_networks(struct json_object *list, const struct cluster *cluster)
 {
-	struct json_object *list = json_object_new_array();
 	for (int i = 0; i < cluster->networks; i++) {
 		struct json_object *o = json_add_object(list);
 		json_put_string(o, "name", cluster->network[i].name);
-		status_put_known(o, "vlan", (int)cluster->network[i].vlan, 1);
+		put_known(o, "vlan", (int)cluster->network[i].vlan, 1);
 		json_put_string(o, "bridge", cluster->network[i].bridge);
 	}
-	return list;
 }
 
-static struct json_object *cables(const struct health_facts *facts)
+static void add_cables(struct json_object *list, const struct health_facts *facts)
 {
-	struct json_object *list = json_object_new_array();
 	for (int i = 0; i < facts->cluster->cables; i++) {
 		const struct cluster_cable *cable = &facts->cluster->cable[i];
 		int end = cable_end(cable, facts->node);
@@ -101,7 +99,6 @@ static struct json_object *cables(const struct health_facts *facts)
 			put_fact(o, "neighbour_answers", facts->cable_answers[i]);
 		}
 	}
-	return list;
 }
 
 struct json_object *disks_json(const struct disk_set *set, bool opened)
@@ -109,8 +106,8 @@ struct json_object *disks_json(const struct disk_set *set, bool opened)
 	struct json_object *list = json_object_new_array();
 	for (unsigned i = 0; i < set->count; i++) {
 		const struct set_disk *d = &set->disk[i];
-		struct json_object *o = json_add_object(list), *names = json_object_new_array();
-		status_put_known(o, "number", set_state_ours(d->state) ? d->number : 0, 1);
+		struct json_object *o = json_add_object(list);
+		put_known(o, "number", set_state_ours(d->state) ? d->number : 0, 1);
 		json_put_text(o, "name", d->disk.name);
 		json_put_text(o, "model", d->disk.model);
 		json_put_text(o, "serial", d->disk.serial);
@@ -120,10 +117,10 @@ struct json_object *disks_json(const struct disk_set *set, bool opened)
 		json_put_tenths(o, "percent", d->permille / 10.0);
 		if (opened && d->here)
 			json_put_bool(o, "boots", d->disk.mark == MARK_SEALED);
+		struct json_object *names = json_put_array(o, "arrays");
 		for (int a = 0; a < ARRAYS; a++)
 			if (d->members & 1U << a)
 				json_object_array_add(names, json_object_new_string(array_name(a)));
-		json_object_object_add(o, "arrays", names);
 	}
 	return list;
 }
@@ -134,15 +131,14 @@ static void add_members(struct json_object *list, const struct array_facts *arra
 		const struct member_facts *m = &array->member[i];
 		struct json_object *o = json_add_object(list);
 		json_put_string(o, "name", m->name);
-		status_put_known(o, "slot", m->slot, 0);
+		put_known(o, "slot", m->slot, 0);
 		json_put_bool(o, "in_sync", m->in_sync);
 		json_put_bool(o, "faulty", m->faulty);
 	}
 }
 
-static struct json_object *arrays(const struct health_facts *facts)
+static void add_arrays(struct json_object *list, const struct health_facts *facts)
 {
-	struct json_object *list = json_object_new_array();
 	for (int i = 0; i < ARRAYS; i++) {
 		const struct array_facts *array = &facts->array[i];
 		struct json_object *o = json_add_object(list);
@@ -158,12 +154,10 @@ static struct json_object *arrays(const struct health_facts *facts)
 			add_members(json_put_array(o, "members"), array);
 		}
 	}
-	return list;
 }
 
-static struct json_object *volumes(const struct health_facts *facts)
+static void add_volumes(struct json_object *list, const struct health_facts *facts)
 {
-	struct json_object *list = json_object_new_array();
 	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
 		const struct drbd_state *d = &facts->volume[minor];
 		struct volume_facts v;
@@ -179,18 +173,16 @@ static struct json_object *volumes(const struct health_facts *facts)
 		json_put_string(o, "peer_role", drbd_role_name(d->peer_role));
 		json_put_string(o, "peer_disk", drbd_disk_name(d->peer_disk));
 		json_put_tenths(o, "percent", d->permille / 10.0);
-		status_put_known(o, "seconds_left", d->left, 0);
+		put_known(o, "seconds_left", d->left, 0);
 		put_way(o, facts, cluster_peer(health_volume_plan(facts, minor), facts->node));
 		json_put_string(o, "mounted", v.mounted ? path_format(VOLUME_FOLDER, v.name).s : NULL);
 		int on = facts->ha.volume[health_volume_plan(facts, minor)->number - 1].mounted;
 		json_put_string(o, "on", on ? facts->cluster->node[on - 1].name : NULL);
 	}
-	return list;
 }
 
-static struct json_object *quorum(const struct health_facts *facts)
+static void put_quorum(struct json_object *o, const struct health_facts *facts)
 {
-	struct json_object *o = json_object_new_object();
 	json_put_bool(o, "corosync", facts->corosync);
 	put_fact(o, "quorate", facts->quorate);
 	json_put_number(o, "votes", (int)facts->votes);
@@ -198,7 +190,70 @@ static struct json_object *quorum(const struct health_facts *facts)
 	json_put_bool(o, "two_node", facts->two_node);
 	json_put_bool(o, "tie_breaker", facts->tie_breaker);
 	json_put_bool(o, "pacemaker", facts->pacemaker);
+}
+
+static void add_guests(struct json_object *list, const struct health_facts *facts)
+{
+	for (size_t i = 0; i < facts->ha.guests; i++) {
+		const struct ha_guest *guest = &facts->ha.guest[i];
+		struct json_object *o = json_add_object(list);
+		json_put_string(o, "name", guest->name);
+		json_put_string(o, "volume", guest->volume ? facts->cluster->volume[guest->volume - 1].name : NULL);
+		json_put_string(o, "on", guest->node ? facts->cluster->node[guest->node - 1].name : NULL);
+		json_put_bool(o, "wanted", guest->wanted);
+		json_put_bool(o, "failed", guest->failed || guest->blocked);
+		json_put_text(o, "pending", guest->pending);
+		json_put_bool(o, "paused", *guest->paused);
+		json_put_nonzero(o, "stored", guest->stored);
+		left_out_json(o, guest->left_out);
+	}
+}
+
+static void put_fencing(struct json_object *o, const struct health_facts *facts)
+{
+	bool watchdog = cluster_has_watchdog(facts->cluster);
+	json_put_string(o, "by", fencing_name(cluster_fencing(facts->cluster, facts->node)));
+	json_put_bool(o, "on", facts->ha.fencing);
+	json_put_text(o, "watchdog", facts->ha.watchdog);
+	json_put_bool(o, "watchdog_active", facts->ha.watchdog_active);
+	put_known(o, "watchdog_seconds", watchdog ? (int)facts->cluster->profile->watchdog : -1, 0);
+}
+
+/* NULL: the profile has none. */
+static struct json_object *ups_json(const struct health_facts *facts)
+{
+	const struct ups_facts *ups = &facts->ups;
+	if (!profile_has_ups(facts->cluster->profile))
+		return NULL;
+	struct json_object *o = json_object_new_object();
+	json_put_bool(o, "answers", ups->known);
+	json_put_text(o, "model", ups->model);
+	json_put_bool(o, "on_battery", ups->battery);
+	json_put_bool(o, "battery_low", ups->low);
+	put_known(o, "charge", ups->charge, 0);
+	put_known(o, "seconds_left", ups->left, 0);
+	json_put_bool(o, "halted", facts->ha.halted);
 	return o;
+}
+
+static void put_can_lose(struct json_object *o, const struct health_facts *facts)
+{
+	struct tolerance_facts tolerance;
+	bool known = facts->corosync && facts->pacemaker;
+	struct json_object *nodes = known ? json_object_new_array() : NULL;
+	tolerance_of(&tolerance, facts);
+	unsigned set = known ? tolerance_nodes(&tolerance) : 0;
+	for (int i = 0; i < facts->cluster->n; i++)
+		if (set & 1U << i)
+			json_object_array_add(nodes, json_object_new_string(facts->cluster->node[i].name));
+	char *text = tolerance_line(facts), *of_nodes = tolerance_of_nodes(facts);
+	json_put_string(o, "text", text);
+	json_put_string(o, "nodes_text", of_nodes);
+	json_object_object_add(o, "nodes", nodes);
+	json_put_bool(o, "any_cable", tolerates_cable_loss(facts));
+	json_put_bool(o, "any_disk", tolerates_disk_loss(facts));
+	free(of_nodes);
+	free(text);
 }
 
 static void put_machine(struct json_object *o, const struct health_facts *facts)
@@ -213,13 +268,11 @@ static void put_machine(struct json_object *o, const struct health_facts *facts)
 }
 
 /* The texts of the notes, or of the complaints that have all these flags. */
-static struct json_object *texts(const struct findings *all, bool notes, unsigned flags)
+static void add_texts(struct json_object *array, const struct findings *all, bool notes, unsigned flags)
 {
-	struct json_object *array = json_object_new_array();
 	FOR_EACH_FINDING (f, all)
 		if ((f->urgency == URGENCY_NOTE) == notes && (f->flags & flags) == flags)
 			json_object_array_add(array, json_object_new_string(f->text));
-	return array;
 }
 
 struct json_object *status_json(const struct self *self, const struct health_facts *facts, const struct findings *all)
@@ -229,26 +282,26 @@ struct json_object *status_json(const struct self *self, const struct health_fac
 	json_put_string(o, "node", self->cluster.node[self->node - 1].name);
 	json_put_string(o, "version", self->version);
 	put_machine(json_put_object(o, "machine"), facts);
-	json_object_object_add(o, "nodes", nodes(facts));
-	json_object_object_add(o, "lan", lan(facts));
-	json_object_object_add(o, "networks", networks(facts->cluster));
-	json_object_object_add(o, "cables", cables(facts));
+	add_nodes(json_put_array(o, "nodes"), facts);
+	put_lan(json_put_object(o, "lan"), facts);
+	add_networks(json_put_array(o, "networks"), facts->cluster);
+	add_cables(json_put_array(o, "cables"), facts);
 	put_fact(o, "listening", facts->listening);
 	json_object_object_add(o, "disks", disks_json(&facts->disks, false));
-	json_object_object_add(o, "arrays", arrays(facts));
-	json_object_object_add(o, "volumes", volumes(facts));
-	json_object_object_add(o, "quorum", quorum(facts));
-	json_object_object_add(o, "guests", guests_json(facts));
-	json_object_object_add(o, "fencing", fencing_json(facts));
-	json_object_object_add(o, "can_lose", can_lose_json(facts));
+	add_arrays(json_put_array(o, "arrays"), facts);
+	add_volumes(json_put_array(o, "volumes"), facts);
+	put_quorum(json_put_object(o, "quorum"), facts);
+	add_guests(json_put_array(o, "guests"), facts);
+	put_fencing(json_put_object(o, "fencing"), facts);
+	put_can_lose(json_put_object(o, "can_lose"), facts);
 	json_object_object_add(o, "ups", ups_json(facts));
 	json_object_object_add(o, "rehearsal", rehearsal_json(facts));
 	json_put_bool(o, "healthy", findings_problems(all) == 0);
 	json_put_bool(o, "in_progress",
 		      findings_in_progress(all) && findings_in_progress(all) == findings_problems(all));
 	json_object_object_add(o, "findings", findings_json(all));
-	json_object_object_add(o, "complaints", texts(all, false, 0));
-	json_object_object_add(o, "ring_complaints", texts(all, false, CHECK_OF_RING));
-	json_object_object_add(o, "remarks", texts(all, true, 0));
+	add_texts(json_put_array(o, "complaints"), all, false, 0);
+	add_texts(json_put_array(o, "ring_complaints"), all, false, CHECK_OF_RING);
+	add_texts(json_put_array(o, "remarks"), all, true, 0);
 	return o;
 }
