@@ -75,19 +75,6 @@ static char *fencing_text(const struct health_facts *facts)
 	return text_take(&text);
 }
 
-static void row(struct table *table, const char *title, enum mood mood, const char *text)
-{
-	TABLE_TITLES(table, title);
-	table_cell(table, mood, "%s", text);
-}
-
-static void ups_row(struct table *table, const struct ups_facts *ups)
-{
-	char *text = ups_text(ups);
-	row(table, "UPS", !ups->known || ups->battery ? MOOD_BAD : MOOD_PLAIN, text);
-	free(text);
-}
-
 struct json_object *rehearsal_json(const struct health_facts *facts)
 {
 	long long time;
@@ -106,11 +93,11 @@ static void rehearsal_row(struct table *table, const struct health_facts *facts)
 {
 	struct json_object *last = rehearsal_json(facts);
 	const char *outcome = json_string(last, "outcome"), *words = json_string(last, "text");
-	char *text = xasprintf("%s, %s%s%s", date_format(DATE_MINUTE, json_int(last, "time")).s, outcome,
-			       *words ? ": " : "", words);
-	if (last)
-		row(table, "REHEARSAL", strcmp(outcome, "passed") == 0 ? MOOD_PLAIN : MOOD_BUSY, text);
-	free(text);
+	if (!last)
+		return;
+	TABLE_TITLES(table, "REHEARSAL");
+	table_cell(table, strcmp(outcome, "passed") == 0 ? MOOD_PLAIN : MOOD_BUSY, "%s, %s%s%s",
+		   date_format(DATE_MINUTE, json_int(last, "time")).s, outcome, *words ? ": " : "", words);
 	json_object_put(last);
 }
 
@@ -125,34 +112,37 @@ static enum mood lose_mood(const struct health_facts *facts)
 									   : MOOD_BUSY;
 }
 
-static char *quorum_text(const struct health_facts *facts)
-{
-	if (!facts->corosync)
-		return xstrdup("Corosync is not running");
-	return xasprintf("%s, %u of %u votes", facts->quorate == FACT_YES ? "yes" : "no", facts->votes,
-			 facts->expected);
-}
-
 void status_ha(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
-	char *quorum = quorum_text(facts), *fencing = fencing_text(facts), *lose = tolerance_line(facts);
+	char *fencing = fencing_text(facts), *lose = tolerance_line(facts);
 	bool fenced = cluster_fencing(facts->cluster, facts->node) != FENCING_NONE;
 	if (facts->ha.guests)
 		guests(facts, all, to, colour);
-	row(&table, "QUORUM", facts->corosync && facts->quorate == FACT_YES ? MOOD_GOOD : MOOD_BAD, quorum);
-	row(&table, "PACEMAKER", facts->pacemaker ? MOOD_GOOD : MOOD_BAD, facts->pacemaker ? "runs" : "does not run");
-	row(&table, "FENCING",
-	    !fenced				     ? MOOD_BUSY
-	    : facts->pacemaker && !facts->ha.fencing ? MOOD_BAD
-						     : MOOD_PLAIN,
-	    fencing);
-	if (profile_has_ups(facts->cluster->profile))
-		ups_row(&table, &facts->ups);
+	TABLE_TITLES(&table, "QUORUM");
+	if (facts->corosync)
+		table_cell(&table, facts->quorate == FACT_YES ? MOOD_GOOD : MOOD_BAD, "%s, %u of %u votes",
+			   facts->quorate == FACT_YES ? "yes" : "no", facts->votes, facts->expected);
+	else
+		table_cell(&table, MOOD_BAD, "Corosync is not running");
+	TABLE_TITLES(&table, "PACEMAKER");
+	table_cell(&table, facts->pacemaker ? MOOD_GOOD : MOOD_BAD, facts->pacemaker ? "runs" : "does not run");
+	TABLE_TITLES(&table, "FENCING");
+	table_cell(&table,
+		   !fenced				    ? MOOD_BUSY
+		   : facts->pacemaker && !facts->ha.fencing ? MOOD_BAD
+							    : MOOD_PLAIN,
+		   "%s", fencing);
+	if (profile_has_ups(facts->cluster->profile)) {
+		char *ups = ups_text(&facts->ups);
+		TABLE_TITLES(&table, "UPS");
+		table_cell(&table, !facts->ups.known || facts->ups.battery ? MOOD_BAD : MOOD_PLAIN, "%s", ups);
+		free(ups);
+	}
 	rehearsal_row(&table, facts);
-	row(&table, "CAN LOSE", lose_mood(facts), lose);
+	TABLE_TITLES(&table, "CAN LOSE");
+	table_cell(&table, lose_mood(facts), "%s", lose);
 	table_end(&table, to, colour);
-	free(quorum);
 	free(fencing);
 	free(lose);
 }

@@ -31,20 +31,6 @@ static void way_cell(struct table *table, const struct health_facts *facts, int 
 	free(text);
 }
 
-static void this_node_cells(struct table *table)
-{
-	table_cell(table, MOOD_GOOD, "this node");
-	table_cell(table, MOOD_PLAIN, "%s", "");
-	table_cell(table, MOOD_PLAIN, "%s", "");
-}
-
-static void node_link_cells(struct table *table, const struct health_facts *facts, int number)
-{
-	fact_cell(table, facts->reachable[number - 1], "answers", "silent");
-	fact_cell(table, facts->ring_reachable[number - 1], "answers", "silent");
-	way_cell(table, facts, number);
-}
-
 static void nodes(const struct health_facts *facts, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
@@ -53,10 +39,15 @@ static void nodes(const struct health_facts *facts, FILE *to, bool colour)
 		const struct cluster_node *node = &facts->cluster->node[i];
 		char address[IPV4_TEXT];
 		TABLE_ROW(&table, node->name, ipv4_format(node->address, address));
-		if (node->number == facts->node)
-			this_node_cells(&table);
-		else
-			node_link_cells(&table, facts, node->number);
+		if (node->number == facts->node) {
+			table_cell(&table, MOOD_GOOD, "this node");
+			table_cell(&table, MOOD_PLAIN, "%s", "");
+			table_cell(&table, MOOD_PLAIN, "%s", "");
+		} else {
+			fact_cell(&table, facts->reachable[i], "answers", "silent");
+			fact_cell(&table, facts->ring_reachable[i], "answers", "silent");
+			way_cell(&table, facts, node->number);
+		}
 		fact_cell(&table, facts->corosync ? facts->member[i] : FACT_UNKNOWN, "member", "not a member");
 		fact_cell(&table, facts->pacemaker ? facts->online[i] : FACT_UNKNOWN, "online", "offline");
 	}
