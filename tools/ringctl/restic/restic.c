@@ -8,11 +8,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/argv.h"
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "restic_login.h"
 #include "sys/host/destination_access.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"

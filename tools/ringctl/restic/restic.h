@@ -9,6 +9,7 @@
 
 #include <signal.h>
 
+#include "base/argv.h"
 #include "base/json.h"
 #include "base/report.h"
 #include "plan/backup/catalog.h"
@@ -30,6 +31,12 @@ int restic_begin_at(const struct self *self, const char *root, bool copy, struct
 int restic_load_settings(const struct self *self, const char *root, bool copy, struct report *report);
 /* Selects a destination, and the other as the source for `restic copy` and `init`; run those with options.both. */
 int restic_begin_both(const struct self *self, bool copy, struct report *report);
+/*
+ * Appends to `settings` the NAME=VALUE words for one run that opens two S3 destinations with different logins. Returns
+ * the pipe from which restic reads them, to be closed afterwards; -1: nothing was added, because no S3 login was saved
+ * (the usual case) or pipe() failed.
+ */
+int restic_login_both(struct argv *settings);
 /* Returns the suffix of Pacemaker attributes about the selected destination: "" or ATTR_OF_COPY. */
 const char *restic_attr_suffix(void);
 /* Returns the repository's password; "": it has none. */
