@@ -7,19 +7,6 @@
 #include "plan/alarm/alarm.h"
 #include "ringctl/self.h"
 
-/* ---- alarm_share.c: what the nodes tell each other, by Pacemaker's attribute managers ---- */
-
-/* Each node's attribute: {"wrong": [FINDING...], "looked": TIME, "memory": {...}, "own": {...}}, or NULL. */
-struct alarm_attrs {
-	struct json_object *node[NODES_MAX];
-};
-
-void alarm_attrs_read(struct alarm_attrs *attrs, const struct self *self, const char *root); /* all NULL if unknown */
-void alarm_attrs_free(struct alarm_attrs *attrs);
-/* Sets this node's attribute, unless attrs shows this value or root is not "". Frees mine; prints a failure. */
-void alarm_attrs_write(const struct alarm_attrs *attrs, const struct self *self, const char *root,
-		       struct json_object *mine);
-
 /* ---- alarm_store.c ---- */
 
 /* Logs a one-time event, and stores 500 bytes for the next poll's alarm. The newest 100 stay. 0; -1 with a report. */

@@ -3,6 +3,10 @@
  * The poll of each minute. Every node says what is wrong with it. The first one that is in the cluster sends for all:
  * it collects that, decides what people have to know, and sends it. Its state goes to the others, so that the next one
  * can go on if it dies. A node outside the cluster hears nobody, and sends for itself.
+ *
+ * Each node knows only its own disks and cables. So it keeps what it complains about in an attribute of its own. That
+ * is private: the attribute managers have it on all nodes, but it is not in Pacemaker's configuration, which would make
+ * Pacemaker think each time. What people were told travels in the same way.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,19 +16,26 @@
 
 #include "alarm_do.h"
 #include "base/json.h"
+#include "base/read_file.h"
 #include "base/text.h"
 #include "plan/check/evaluate.h"
 #include "plan/check/legacy.h"
+#include "plan/cib/ha_names.h"
 #include "plan/health/tolerance.h"
 #include "ringctl/commands.h"
 #include "ringctl/probe/gather.h"
 #include "ringctl/probe/record.h"
 #include "sys/os/publish.h"
+#include "sys/os/xml.h"
+#include "sys/pacemaker/pacemaker.h"
 #include "sys/pacemaker/probe_ha.h"
+
+#define TIMEOUT 20 /* seconds */
 
 struct poll {
 	struct alarm_job job;
-	struct alarm_attrs attrs;
+	/* Each node's attribute: {"wrong": [FINDING...], "looked": TIME, "memory": {...}, "own": {...}}, or NULL. */
+	struct json_object *attr[NODES_MAX];
 	int64_t polled[NODES_MAX]; /* as alarm_elect_sender() wants it */
 	struct alarm_store common, own;
 	struct alarm_facts all;
@@ -32,13 +43,42 @@ struct poll {
 
 /* --- what the others say ------------------------------------------------------------------ */
 
+static void fetch_attrs(struct poll *poll)
+{
+	const struct cluster *cluster = poll->all.cluster;
+	char *xml = *poll->job.root ? read_file_at(1 << 20, "%s/captured/attrd_updater", poll->job.root)
+				    : ha_attrd_read_all(HA_ATTR_ALARM, TIMEOUT);
+	xmlDoc *doc = xml_parse(xml ? xml : "");
+	for (const xmlNode *a = xml_child(xmlDocGetRootElement(doc), "attribute"); a; a = xml_next(a)) {
+		xmlChar *value = xmlGetProp(a, (const xmlChar *)"value");
+		for (int i = 0; value && i < cluster->n; i++)
+			if (xml_says(a, "host", cluster->node[i].name) && !poll->attr[i])
+				poll->attr[i] = json_tokener_parse((const char *)value);
+		xmlFree(value);
+	}
+	xmlFreeDoc(doc);
+	free(xml);
+}
+
+/* Sets this node's attribute, unless it has this value already. Frees mine. */
+static void write_attr(const struct poll *poll, struct json_object *mine)
+{
+	struct report report = REPORT_NULL;
+	const char *value = json_object_to_json_string_ext(mine, JSON_C_TO_STRING_PLAIN);
+	if (!*poll->job.root && !json_object_equal(poll->attr[poll->job.self->node - 1], mine) &&
+	    ha_attrd_set_private(HA_ATTR_ALARM, value, TIMEOUT, &report) < 0)
+		fprintf(stderr, "the other nodes cannot be told what is wrong here: %s\n", report.messages[0].text);
+	report_free(&report);
+	json_object_put(mine);
+}
+
 /* Takes the newest state that any node has. Returns true if all others have an older one, or none. */
 static bool read_attrs(struct poll *poll)
 {
 	int64_t seen = 0;
-	alarm_attrs_read(&poll->attrs, poll->job.self, poll->job.root);
+	fetch_attrs(poll);
 	for (int i = 0; i < NODES_MAX; i++) {
-		struct json_object *said = poll->attrs.node[i], *state = json_member(said, "memory", json_type_object),
+		struct json_object *said = poll->attr[i], *state = json_member(said, "memory", json_type_object),
 				   *polled = json_member(said, "looked", json_type_int);
 		int64_t version = json_int(state, "version");
 		seen = version > seen ? version : seen;
@@ -108,7 +148,7 @@ static void take_channels(struct poll *poll, const struct alarm_state *state)
 static void take_node(struct poll *poll, int node)
 {
 	struct alarm_facts *all = &poll->all;
-	struct json_object *wrong = json_member(poll->attrs.node[node - 1], "wrong", json_type_array);
+	struct json_object *wrong = json_member(poll->attr[node - 1], "wrong", json_type_array);
 	const char *name = all->cluster->node[node - 1].name;
 	const bool stale = alarm_is_stale(poll->polled[node - 1], all->now);
 	all->reports[node - 1] = wrong && !stale;
@@ -164,7 +204,7 @@ static void speak_for_all(struct poll *poll)
 	alarm_merge(state, &poll->own.state, poll->job.self->node);
 	for (int i = 0; i < poll->all.cluster->n; i++) {
 		struct alarm_state own;
-		alarm_state_read(&own, json_member(poll->attrs.node[i], "own", json_type_object), poll->all.cluster);
+		alarm_state_read(&own, json_member(poll->attr[i], "own", json_type_object), poll->all.cluster);
 		if (i + 1 != poll->job.self->node)
 			alarm_merge(state, &own, i + 1);
 		alarm_state_free(&own);
@@ -200,7 +240,7 @@ static void hand_in(struct poll *poll, struct json_object *mine)
 static void mark_new(struct json_object *here, const struct poll *poll)
 {
 	const int node = poll->job.self->node;
-	struct json_object *last = json_member(poll->attrs.node[node - 1], "wrong", json_type_array);
+	struct json_object *last = json_member(poll->attr[node - 1], "wrong", json_type_array);
 	struct alarm_facts before = {.cluster = poll->all.cluster};
 	take_wrong(&before, node, last);
 	for (size_t i = 0; last && i < json_object_array_length(here); i++) {
@@ -232,7 +272,7 @@ static void act(struct poll *poll, struct json_object *here)
 	json_put_number(mine, "looked", time(NULL) / ALARM_REFRESH * ALARM_REFRESH); /* Pacemaker logs each change */
 	if (sender == job->self->node || newest)
 		json_object_object_add(mine, "memory", alarm_state_json(&poll->common.state));
-	alarm_attrs_write(&poll->attrs, job->self, job->root, mine);
+	write_attr(poll, mine);
 }
 
 int alarm_poll(const struct self *self, const char *root)
@@ -256,7 +296,8 @@ int alarm_poll(const struct self *self, const char *root)
 	alarm_facts_free(&poll.all);
 	alarm_store_free(&poll.common);
 	alarm_store_free(&poll.own);
-	alarm_attrs_free(&poll.attrs);
+	for (int i = 0; i < NODES_MAX; i++)
+		json_object_put(poll.attr[i]);
 	findings_free(&all);
 	ha_facts_free(&facts.ha);
 	return fflush(stdout) == 0 ? EXIT_FINE : EXIT_TROUBLE;
