@@ -61,7 +61,6 @@ int lost_store(const struct replica *replica, const char *folder, uint64_t offse
 	       const void *bytes, size_t length);
 /* Records as a finding that a block is about to get zeros, or else an unverified copy. Returns like lost_store(). */
 int lost_record(const struct replica *replica, uint64_t offset, bool zeros);
-uint64_t lost_offset(const char *path); /* parses the block's offset from the name of such a file */
 /* Finds the guests that the recorded blocks belong to, or hands the records to the node that uses the volume. */
 void lost_find_owners(const struct replica *replica);
 
