@@ -14,7 +14,6 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/param.h>
-#include <sys/signalfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -27,6 +26,7 @@
 #include "proof_parts.h"
 #include "ringctl/commands.h"
 #include "sys/log/proof_file.h"
+#include "sys/os/await.h"
 #include "sys/os/clock.h"
 
 #define PORT 7788
@@ -256,14 +256,9 @@ static int start(struct daemon *d, const struct self *self)
 {
 	const struct sockaddr_in own = address_of(d, d->node);
 	const int on = 1;
-	sigset_t ending;
-	sigemptyset(&ending);
-	sigaddset(&ending, SIGTERM);
-	sigaddset(&ending, SIGINT);
-	sigaddset(&ending, SIGCHLD);
-	sigprocmask(SIG_BLOCK, &ending, NULL);
+	d->signals = await_signal_fd((const int[]){SIGTERM, SIGINT, SIGCHLD, 0});
 	signal(SIGPIPE, SIG_IGN);
-	if ((d->messages = workers_start(&d->worker)) < 0 || (d->signals = signalfd(-1, &ending, SFD_CLOEXEC)) < 0 ||
+	if (d->signals < 0 || (d->messages = workers_start(&d->worker)) < 0 ||
 	    (d->socket = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) < 0 ||
 	    setsockopt(d->socket, IPPROTO_IP, IP_FREEBIND, &on, sizeof on) < 0 ||
 	    bind(d->socket, (const struct sockaddr *)&own, sizeof own) < 0)
