@@ -57,4 +57,23 @@ enum attributes_seen reconcile_attributes_seen(const char *node_state);
 
 void reconcile_resync(const struct self *self, const char *root);
 
+/*
+ * reconcile_daemon.c remembers which process of a daemon was found in order, so that it is not asked again each half
+ * minute, but only after a restart.
+ */
+
+#define RECONCILE_SECONDS 20 /* time limit of the commands that ask */
+
+struct daemon_seen {
+	int pid;   /* of the process that was in order; 0: none yet */
+	int times; /* how often a repair was needed since the machine started */
+};
+
+/* Its process id; 0: it is not running. known: the one that it had, or 0. */
+int daemon_pid(const char *program, int known);
+
+/* /run/ringlet/NAME: "PID TIMES". */
+struct daemon_seen daemon_seen_read(const char *name);
+void daemon_seen_write(const char *name, struct daemon_seen seen, struct report *report);
+
 #endif

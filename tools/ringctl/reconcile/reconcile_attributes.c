@@ -18,7 +18,6 @@
 
 #include "base/text.h"
 #include "reconcile.h"
-#include "reconcile_daemon.h"
 #include "sys/log/event_log.h"
 #include "sys/os/xml.h"
 #include "sys/pacemaker/pacemaker.h"

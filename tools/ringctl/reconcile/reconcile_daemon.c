@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "reconcile_daemon.h"
+#include "reconcile.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -18,7 +18,6 @@
 
 #include "plan/cluster/fencing.h"
 #include "reconcile.h"
-#include "reconcile_daemon.h"
 #include "sys/log/event_log.h"
 #include "sys/os/clock.h"
 #include "sys/pacemaker/pacemaker.h"

@@ -14,7 +14,6 @@
 #include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "reconcile.h"
-#include "reconcile_daemon.h"
 #include "sys/pacemaker/pacemaker.h"
 
 #define SEEN "lan-delay"

@@ -12,7 +12,6 @@
 #include "plan/cib/cib_move.h"
 #include "plan/cib/ha_names.h"
 #include "reconcile.h"
-#include "reconcile_daemon.h"
 #include "ringctl/node_run.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"

@@ -19,7 +19,6 @@
 #include "base/read_file.h"
 #include "plan/cib/ha_names.h"
 #include "reconcile.h"
-#include "reconcile_daemon.h"
 #include "sys/log/event_log.h"
 #include "sys/os/clock.h"
 #include "sys/os/xml.h"
