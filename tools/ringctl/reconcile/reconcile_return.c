@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "base/num.h"
 #include "base/read_file.h"
@@ -18,6 +17,7 @@
 #include "sys/log/fault.h"
 #include "sys/log/proof_file.h"
 #include "sys/os/clock.h"
+#include "sys/os/lock.h"
 #include "sys/os/publish.h"
 #include "sys/pacemaker/probe_ha.h"
 
@@ -87,55 +87,44 @@ static void bring(const struct self *self, const char *root, struct return_memor
 	const char *own = self->cluster.volume[self->node - 1].name;
 	const struct switchover_options options = {.root = root};
 	int lock = switchover_lock(root, &report_stderr);
-	if (lock >= 0) {
-		if (nothing_failed()) {
-			/* Noted before it is tried, so that an interrupted attempt counts. A refusal does not count. */
-			struct return_memory old = *memory;
-			bool refused;
-			return_note(memory, date);
-			keep(root, &old, memory);
-			const int status = home_bring(self, &options, self->node, &refused);
-			if (status == EXIT_UNWELL)
-				printf("return: next attempt in %d min\n", RETURN_AGAIN / 60);
-			if (refused)
-				keep(root, memory, &old);
-			else
-				event_log_action(root, "return", own,
-						 "%s was sent home, because its replicas are whole and the profile has "
-						 "return = auto%s",
-						 own, status ? "; that has failed" : "");
-		}
-		close(lock);
+	if (lock >= 0 && nothing_failed()) {
+		/* Noted before it is tried, so that an interrupted attempt counts. A refusal does not count. */
+		struct return_memory old = *memory;
+		bool refused;
+		return_note(memory, date);
+		keep(root, &old, memory);
+		const int status = home_bring(self, &options, self->node, &refused);
+		if (status == EXIT_UNWELL)
+			printf("return: next attempt in %d min\n", RETURN_AGAIN / 60);
+		if (refused)
+			keep(root, memory, &old);
+		else
+			event_log_action(root, "return", own,
+					 "%s was sent home, because its replicas are whole and the profile has "
+					 "return = auto%s",
+					 own, status ? "; that has failed" : "");
 	}
+	lock_release(lock);
 }
 
-static bool is_rebuilding(const struct self *self, const char *root)
+/* A guest that does not run may lack the room on the standby, so it ends the wait for a newer profile. */
+static void probe_node(struct return_facts *node, const struct self *self, const char *root)
 {
 	struct health_facts facts;
 	health_facts_init(&facts, &self->cluster, self->node);
 	gather_arrays(&facts, root);
 	for (int i = 0; i < ARRAYS; i++)
-		if (facts.array[i].degraded || facts.array[i].permille >= 0)
-			return true;
-	return false;
-}
-
-/* A guest that does not run may lack the room on the standby. */
-static bool is_behind(const struct self *self, const char *root)
-{
-	struct health_facts facts;
-	bool behind = false;
-	health_facts_init(&facts, &self->cluster, self->node);
+		node->rebuilding |= facts.array[i].degraded || facts.array[i].permille >= 0;
+	node->resetting = path_exists("%s" FAULTS "/" FAULT_RESETS, root);
 	proofs_read(facts.proof, root);
 	for (int i = 0; i < self->cluster.n; i++)
-		behind |= proof_is_fresh(&facts.proof[i]) &&
-			  facts.proof[i].profile_time > facts.proof[self->node - 1].profile_time;
-	if (behind)
+		node->behind |= proof_is_fresh(&facts.proof[i]) &&
+				facts.proof[i].profile_time > facts.proof[self->node - 1].profile_time;
+	if (node->behind)
 		gather_cluster(&facts, root);
 	for (size_t i = 0; i < facts.ha.guests; i++)
-		behind &= !facts.ha.guest[i].wanted || health_guest_runs(&facts, &facts.ha.guest[i]);
+		node->behind &= !facts.ha.guest[i].wanted || health_guest_runs(&facts, &facts.ha.guest[i]);
 	ha_facts_free(&facts.ha);
-	return behind;
 }
 
 void reconcile_return(const struct self *self, const char *root, const struct node_state *state)
@@ -148,9 +137,7 @@ void reconcile_return(const struct self *self, const char *root, const struct no
 	};
 	if (!facts.automatic)
 		return;
-	facts.rebuilding = is_rebuilding(self, root);
-	facts.resetting = path_exists("%s" FAULTS "/" FAULT_RESETS, root);
-	facts.behind = is_behind(self, root);
+	probe_node(&facts, self, root);
 	struct return_memory old = remember(root), memory = old;
 	enum return_step step = return_judge(&memory, &facts);
 	keep(root, &old, &memory);
