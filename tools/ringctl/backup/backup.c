@@ -7,14 +7,13 @@
 #include <string.h>
 #include <time.h>
 
+#include "backup.h"
 #include "plan/profile/profile_values.h"
-#include "repository_maintain.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "ringctl/probe/gather.h"
 #include "ringctl/restic/restic.h"
 #include "ringctl/sandbox/sandbox.h"
-#include "store.h"
 #include "sys/os/await.h"
 #include "sys/os/tunable.h"
 #include "sys/pacemaker/backup_attrs.h"

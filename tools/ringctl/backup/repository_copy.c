@@ -6,9 +6,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backup.h"
 #include "plan/backup/backup_names.h"
 #include "plan/cib/ha_names.h"
-#include "repository_maintain.h"
 #include "ringctl/restic/restic.h"
 #include "sys/os/await.h"
 #include "sys/os/lock.h"

@@ -6,12 +6,12 @@
 #include <sys/param.h>
 #include <time.h>
 
+#include "backup.h"
 #include "base/argv.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
 #include "plan/cib/ha_names.h"
-#include "repository_maintain.h"
 #include "ringctl/restic/restic.h"
 #include "ringctl/restore/restore.h"
 #include "sys/os/await.h"

@@ -3,7 +3,7 @@
  * Each guest is stored by a process of its own. Whoever has to stop or move the guest ends that process (see
  * sys/virt/backup_job.h), and the next guest has its turn.
  */
-#include "store.h"
+#include "backup.h"
 
 #include <errno.h>
 #include <stdio.h>

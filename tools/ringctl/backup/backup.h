@@ -1,10 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#ifndef RINGCTL_REPOSITORY_MAINTAIN_H
-#define RINGCTL_REPOSITORY_MAINTAIN_H
+#ifndef RINGCTL_BACKUP_H
+#define RINGCTL_BACKUP_H
 
-/* Retention, verification and copying of the restic repository. Call restic_begin() first, to select one. */
+/* The parts of `ringctl backup`. Unless they say otherwise, call restic_begin() first, to select a repository. */
 
 #include "ringctl/restic/repository.h"
+
+#define STORE_BUSY 75 /* exit status: nothing failed, but a guest was left to another backup, or to its live restore */
+
+/*
+ * Runs `ringctl backup store rK [GUEST]` for a volume that is in use here, one guest after the other. It has its own
+ * restic_begin(). volume: K. guest NULL: all but those that the profile excepts. plan: only says what would be done.
+ * Waits up to five minutes for each lock on a guest. Each guest's errors are printed at once. Returns the exit status,
+ * which may be 0 despite other errors in the report.
+ */
+int store_volume(int volume, const char *guest, bool plan, struct report *report);
 
 /*
  * Expires old backups, after each night's. Once a week also verifies, and prunes the data that no backup needs unless
