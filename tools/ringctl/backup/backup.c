@@ -241,14 +241,6 @@ static void verify(const struct self *self, bool copy, struct report *report)
 		repository_verify(self, report);
 }
 
-static void show(const struct self *self, const char *root, bool json, struct report *report)
-{
-	if (self->profile.backup_to)
-		repository_show(self, root, json);
-	else
-		restic_begin(self, root, report); /* says that there is none */
-}
-
 /* Without memory, the kernel then kills restic before any guest. A unit would miss the backups that ssh starts. */
 static void be_expendable(void)
 {
@@ -286,8 +278,10 @@ int cmd_backup(struct call *call)
 		store_all(self, &request, report);
 	else if (call_is(call, "now") || call_is(call, "nightly"))
 		now(self, call_is(call, "nightly"), &request, report);
+	else if (call_is(call, "status") && self->profile.backup_to)
+		repository_show(self, call->root, call_option(call, "json"));
 	else if (call_is(call, "status"))
-		show(self, call->root, call_option(call, "json"), report);
+		restic_begin(self, call->root, report); /* says that there is none */
 	else if (call_is(call, "verify"))
 		verify(self, call_option(call, "copy"), report);
 	else if (call_is(call, "often"))
