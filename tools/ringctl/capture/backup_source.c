@@ -137,7 +137,7 @@ int backup_source_probe(struct backup_source *source, const struct guest_site *s
 					 .root = site->root,
 					 .volume = guest_site_volume_name(site, volume),
 					 .definition = guest_site_domain(site, volume, guest)};
-	source->facts.free = backup_source_room(source);
+	source->facts.free = volume_room(source->root, source->volume);
 	if (!source->definition || read_definition(source) < 0)
 		return report_error(report, guest, "%s/" GUEST_DOMAIN " is not a libvirt definition",
 				    source->facts.folder);
@@ -205,9 +205,4 @@ uint64_t backup_source_allocated(const char *folder, unsigned left_out)
 	if (walk)
 		fts_close(walk);
 	return bytes;
-}
-
-uint64_t backup_source_room(const struct backup_source *source)
-{
-	return volume_room(source->root, source->volume);
 }

@@ -32,7 +32,4 @@ const char *backup_source_changed(const struct backup_source *source);
 /* Returns the bytes allocated in a guest's folder (no slash at its end), without those disks and what backups skip. */
 uint64_t backup_source_allocated(const char *folder, unsigned left_out);
 
-/* Returns volume_room() of the guest's volume. */
-uint64_t backup_source_room(const struct backup_source *source);
-
 #endif

@@ -16,6 +16,7 @@
 #include "sys/os/run.h"
 #include "sys/pacemaker/backup_attrs.h"
 #include "sys/virt/backup_job.h"
+#include "sys/virt/guest_filling.h"
 #include "sys/virt/hypervisor.h"
 
 /* Seconds. */
@@ -123,7 +124,9 @@ static bool reserve(const struct capture *capture, const char *target)
 	bool fine = fstat(fd, &st) == 0;
 	uint64_t ahead = backup_reserve(&capture->source->facts), wants = fine ? (uint64_t)st.st_size + ahead : 0,
 		 has = fine ? 512 * (uint64_t)st.st_blocks : 0;
-	fine = fine && backup_may_take(wants > has ? wants - has : 0, backup_source_room(capture->source)) &&
+	fine = fine &&
+	       backup_may_take(wants > has ? wants - has : 0,
+			       volume_room(capture->source->root, capture->source->volume)) &&
 	       (wants <= has || fallocate(fd, FALLOC_FL_KEEP_SIZE, st.st_size, (off_t)ahead) == 0);
 	close(fd);
 	return fine;
