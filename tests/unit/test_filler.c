@@ -17,7 +17,6 @@
 #include "base/fd.h"
 #include "base/text.h"
 #include "ringctl/fill/filler.h"
-#include "ringctl/fill/nbd_server.h"
 #include "sys/os/clock.h"
 #include "sys/os/publish.h"
 

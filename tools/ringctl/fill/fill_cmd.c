@@ -14,7 +14,6 @@
 #include "base/fd.h"
 #include "base/num.h"
 #include "filler.h"
-#include "nbd_server.h"
 #include "base/read_file.h"
 #include "ringctl/agent/drives.h"
 #include "ringctl/guest/guest_health.h"

@@ -54,4 +54,7 @@ void filler_retry(const char *guest, bool on);
 /* Leaves zeros for good in place of the guest's CHUNK_UNREADABLE chunks, and prints each. Returns their number. */
 size_t filler_give_up(const char *guest);
 
+/* After filler_start(): serves NBD in threads, which call filler_scan(). Replaces the socket `path`. 0 or an errno. */
+int nbd_server_start(const char *path);
+
 #endif

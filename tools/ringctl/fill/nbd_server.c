@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "nbd_server.h"
-
+/*
+ * Serves the filler's disks to QEMU, by the fixed newstyle handshake and simple replies. Neither of QEMU's own ways
+ * would do: a block copy begins anew after each failover, and copy-on-read ends in a qcow2 file.
+ */
 #include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
