@@ -5,13 +5,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <nettle/sha2.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/fd.h"
+#include "base/id.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "library.h"
@@ -107,17 +107,11 @@ static ssize_t read_input(size_t length)
 static int compare(const struct transfer *t, uint64_t bytes, uint64_t *same)
 {
 	for (size_t length; (length = MIN(BLOCK, bytes - *same)); *same += length) {
-		struct sha256_ctx hash;
-		uint8_t digest[SHA256_DIGEST_SIZE];
+		char digest[DIGEST_TEXT];
 		if (fd_read_all(t->fd, block, length, (off_t)*same) != (ssize_t)length)
 			break;
-		sha256_init(&hash);
-		sha256_update(&hash, length, block);
-		sha256_digest(&hash, sizeof digest, digest);
-		printf("has %zu ", length);
-		for (size_t i = 0; i < sizeof digest; i++)
-			printf("%02x", digest[i]);
-		putchar('\n');
+		digest_of(digest, block, length);
+		printf("has %zu %s\n", length, digest);
 		fflush(stdout);
 		if (read_input(1) != 1)
 			return interrupted(t, "the upload was interrupted");
