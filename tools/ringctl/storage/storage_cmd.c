@@ -23,25 +23,6 @@ static int check_name(const char *name)
 			    LIBRARY_NAME_LENGTH);
 }
 
-static int upload(struct call *call, const char *volume, const char *name)
-{
-	const char *text = call_option(call, "size");
-	uint64_t size;
-	if (!text || !num_parse(text, 0, INT64_MAX, &size))
-		return option_wrong("--size needs the file's length in bytes, as 'stat -c %%s FILE' prints it");
-	return transfer_upload(call, volume, name, size, call_option(call, "resume"));
-}
-
-static int download(struct call *call, const char *volume, const char *name)
-{
-	const char *url = call->word[1], *digest = call_option(call, "sha512") ?: call_option(call, "sha256");
-	if (strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0)
-		return option_wrong("the URL must begin with http:// or https://");
-	if (digest && (!source_file_digits(digest) || (call_option(call, "sha512") && call_option(call, "sha256"))))
-		return option_wrong("give one digest: " SOURCE_DIGEST_WORDS);
-	return transfer_download(call, volume, name, url, digest ? source_file_digits(digest) : NULL);
-}
-
 /* Empty if there is no path, because the server's part may hold a password. */
 static char *name_in(const char *url)
 {
@@ -59,8 +40,9 @@ static int add_file(struct call *call, const char *volume)
 	const bool uploads = call_is(call, "upload");
 	const char *given = uploads ? call->word[1] : call_option(call, "name");
 	char *name = uploads || given ? xstrdup(given) : name_in(call->word[1]);
-	const int result = given || *name ? check_name(name) ?: (uploads ? upload : download)(call, volume, name)
-					  : option_wrong("the URL does not end with a file's name; add --name");
+	const int result =
+		given || *name ? check_name(name) ?: (uploads ? transfer_upload : transfer_download)(call, volume, name)
+			       : option_wrong("the URL does not end with a file's name; add --name");
 	free(name);
 	return result;
 }

@@ -187,11 +187,15 @@ static int upload(struct transfer *t, uint64_t size, bool resume)
 	return t->locked ? receive(t, same, size, resume) ?: inspect_upload(t, resume) : 0;
 }
 
-int transfer_upload(struct call *call, const char *volume, const char *name, uint64_t size, bool resume)
+int transfer_upload(struct call *call, const char *volume, const char *name)
 {
+	const char *text = call_option(call, "size");
+	uint64_t size;
+	if (!text || !num_parse(text, 0, INT64_MAX, &size))
+		return option_wrong("--size needs the file's length in bytes, as 'stat -c %%s FILE' prints it");
 	struct transfer t;
 	const int result = begin(&t, call, volume, name);
-	return end(&t, result ? result : upload(&t, size, resume));
+	return end(&t, result ? result : upload(&t, size, call_option(call, "resume")));
 }
 
 static int download(struct transfer *t, const char *url, const char *digest)
@@ -211,14 +215,19 @@ static int download(struct transfer *t, const char *url, const char *digest)
 	return result < 0 ? discard(t) : 0;
 }
 
-int transfer_download(struct call *call, const char *volume, const char *name, const char *url, const char *digest)
+int transfer_download(struct call *call, const char *volume, const char *name)
 {
+	const char *url = call->word[1], *digest = call_option(call, "sha512") ?: call_option(call, "sha256");
+	if (strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0)
+		return option_wrong("the URL must begin with http:// or https://");
+	if (digest && (!source_file_digits(digest) || (call_option(call, "sha512") && call_option(call, "sha256"))))
+		return option_wrong("give one digest: " SOURCE_DIGEST_WORDS);
 	struct transfer t;
 	int result = begin(&t, call, volume, name);
 	if (result == 0 && t.locked && lseek(t.fd, 0, SEEK_END) != 0)
 		result = report_error(t.report, name,
 				      "an interrupted upload has this name; delete that first, or use another name");
 	if (result == 0)
-		result = t.locked ? download(&t, url, digest) : exists(&t);
+		result = t.locked ? download(&t, url, digest ? source_file_digits(digest) : NULL) : exists(&t);
 	return end(&t, result);
 }
