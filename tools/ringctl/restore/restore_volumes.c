@@ -40,20 +40,18 @@ struct recovery {
 	bool waited;		   /* for a late destination, in vain */
 };
 
-/* For `ringctl status` on all nodes. clause NULL: there is nothing to tell any more. 0 or -1. */
-static int announce(struct recovery *n, const char *kind, int volume, const char *clause)
+/* For `ringctl status` on all nodes. Frees the clause; NULL: there is nothing to tell any more. 0 or -1. */
+static int announce(struct recovery *n, const char *kind, int volume, char *clause)
 {
 	static const char more[] = " ... (more in the journal)";
 	const size_t room = sizeof(struct backup_attr){0}.value;
-	char *line = !clause ? NULL
-		     : strlen(clause) < room
-			     ? xstrdup(clause)
-			     : xasprintf("%.*s%s", (int)utf8_cut(clause, room - sizeof more), clause, more);
-	for (char *c = line; c && *c; c++)
+	if (clause && strlen(clause) >= room)
+		memcpy(clause + utf8_cut(clause, room - sizeof more), more, sizeof more);
+	for (char *c = clause; c && *c; c++)
 		*c = (unsigned char)*c < ' ' ? ' ' : *c;
-	int result = backup_attrs_set(guest_site_node(&n->site), kind, guest_site_volume_name(&n->site, volume), line,
+	int result = backup_attrs_set(guest_site_node(&n->site), kind, guest_site_volume_name(&n->site, volume), clause,
 				      &n->report);
-	free(line);
+	free(clause);
 	return result;
 }
 
@@ -124,20 +122,17 @@ static void tell_missing(struct recovery *n, int volume, const struct recovery_g
 		char *clause = xasprintf("%s gets its guests back from the backup; still missing: %s",
 					 guest_site_volume_name(&n->site, volume), missing.s);
 		announce(n, ATTR_RECOVERY, volume, clause);
-		free(clause);
 	}
 	text_free(&missing);
 }
 
 static int tell_news(struct recovery *n, int volume, const char *news)
 {
-	char *clause = xasprintf("%lld %s", (long long)time(NULL), news);
-	int result = announce(n, ATTR_RESTORED, volume, clause);
+	int result = announce(n, ATTR_RESTORED, volume, xasprintf("%lld %s", (long long)time(NULL), news));
 	EVENT_LOG(n->site.root, .kind = "restore", .subject = guest_site_volume_name(&n->site, volume), .state = "ok",
 		  .text = news);
 	if (!*n->site.root)
 		backup_alarm(news);
-	free(clause);
 	return result;
 }
 
@@ -255,7 +250,6 @@ static void complain(struct recovery *n, int volume, bool no_repository)
 		report_print(&n->report, stderr, false);
 	free(n->said[volume]);
 	n->said[volume] = why;
-	free(clause);
 }
 
 /* After a fire, the disk from home is there before the internet. Returns like restore_open(). */
@@ -271,7 +265,6 @@ static int probe(struct recovery *n, int volume)
 				  guest_site_volume_name(&n->site, volume), LATE / 60,
 				  listing[0] == LISTING_FAILED ? "first" : "second");
 		announce(n, ATTR_RECOVERY, volume, clause);
-		free(clause);
 		n->waited = !await_more(&wait);
 		if (n->waited)
 			return 0;
