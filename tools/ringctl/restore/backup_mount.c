@@ -11,8 +11,8 @@
 
 #include "base/text.h"
 #include "join.h"
+#include "restore.h"
 #include "ringctl/capture/serve.h"
-#include "ringctl/guest/guest_site.h"
 #include "sys/os/await.h"
 #include "sys/os/child.h"
 #include "sys/os/clock.h"
@@ -52,10 +52,8 @@ struct mounted_disk *backup_mount_disk(struct backup_mount *m, const char *path,
 
 char *backup_mount_path(const struct backup *b, const char *path)
 {
-	const struct path place = guest_place(b->volume, b->guest);
-	const size_t length = strlen(place.s);
-	const bool within = starts_with(path, place.s) && path[length] == '/' && !strstr(path, "/../");
-	return within ? xasprintf(MOUNTED_GUEST "%s", b->id, b->guest, path + length) : NULL;
+	const char *file = restore_within(path, guest_place(b->volume, b->guest).s);
+	return file ? xasprintf(MOUNTED_GUEST "/%s", b->id, b->guest, file) : NULL;
 }
 
 static void hear(void *user, const char *line)

@@ -100,6 +100,8 @@ int restore_volumes(const char *root);
  * Returns the text, to be freed; NULL: the XML is not understood, or has over GUEST_NICS_MAX interfaces.
  */
 char *restore_rename(const char *xml, const char *name, const char *cluster_id, const char *folder, bool unplugged);
+/* Returns the name of a file within a folder, as a part of its path; NULL: it lies elsewhere. */
+const char *restore_within(const char *path, const char *folder);
 /* Removes the UUID from a definition's <sysinfo>, because libvirt refuses one that differs from the domain's. */
 void restore_forget_uuid(xmlNode *domain);
 

@@ -34,13 +34,6 @@
 
 /* --- what the backup holds ------------------------------------------------------------------ */
 
-/* The path of a file within the guest's folder, from its first slash on; NULL: it lies elsewhere. */
-static const char *within(const char *path, const char *place)
-{
-	return starts_with(path, place) && path[strlen(place)] == '/' && !strstr(path, "/../") ? path + strlen(place)
-											       : NULL;
-}
-
 /* 0; -1: see the report. Free the facts in either case. */
 static int read_definition(struct guest_facts *facts, const struct backup *s, struct report *report)
 {
@@ -63,11 +56,11 @@ static bool name_outside(const struct guest_facts *facts, const struct backup *s
 	const struct path place = guest_place(s->volume, s->guest);
 	size_t errors = report->errors;
 	for (size_t i = 0; i < facts->sources; i++)
-		if (facts->written[i] && !within(facts->source[i], place.s))
+		if (facts->written[i] && !restore_within(facts->source[i], place.s))
 			report_error(report, s->guest, "its backup lacks the disk %s", facts->source[i]);
-	if (facts->nvram && !within(facts->nvram, place.s))
+	if (facts->nvram && !restore_within(facts->nvram, place.s))
 		report_add(report, state, s->guest, "its backup lacks the firmware's settings, %s", facts->nvram);
-	if (facts->tpm && !within(facts->tpm, place.s))
+	if (facts->tpm && !restore_within(facts->tpm, place.s))
 		report_add(report, state, s->guest, "its backup lacks the state of its TPM, %s", facts->tpm);
 	return report->errors > errors;
 }
@@ -112,10 +105,11 @@ static int compare_files(const struct backup *s, struct live_disks *live, struct
 static void choose_live_disks(struct live_disks *live, const struct guest_facts *facts, const struct backup *s)
 {
 	const struct path place = guest_place(s->volume, s->guest);
-	for (size_t i = 0; i < facts->sources; i++)
-		if (facts->written[i] && within(facts->source[i], place.s) &&
-		    !(left_out_bit(within(facts->source[i], place.s) + 1) & (s->left_out | live->retained)))
-			live_disks_add(live, s, within(facts->source[i], place.s) + 1);
+	for (size_t i = 0; i < facts->sources; i++) {
+		const char *file = facts->written[i] ? restore_within(facts->source[i], place.s) : NULL;
+		if (file && !(left_out_bit(file) & (s->left_out | live->retained)))
+			live_disks_add(live, s, file);
+	}
 }
 
 /*
@@ -285,7 +279,7 @@ static int switch_off(const struct guest_make *make, struct report *report)
 static void name_missing_media(const struct job *job, struct report *report)
 {
 	for (size_t i = 0; i < job->facts.sources; i++) {
-		if (!job->facts.written[i] && !within(job->facts.source[i], job->from.s) &&
+		if (!job->facts.written[i] && !restore_within(job->facts.source[i], job->from.s) &&
 		    !path_exists("%s%s", job->make.site->root, job->facts.source[i]))
 			report_warning(report, job->make.name,
 				       "needs %s, which is neither in its backup nor on this node",

@@ -27,14 +27,19 @@ static unsigned count_nics(const xmlNode *devices)
 	return count;
 }
 
+const char *restore_within(const char *path, const char *folder)
+{
+	const size_t length = strlen(folder);
+	return starts_with(path, folder) && path[length] == '/' && !strstr(path, "/../") ? path + length + 1 : NULL;
+}
+
 /* Whether the element's <source>, or else its text, names something outside the folder. */
 static bool is_outside(const xmlNode *element, const char *folder)
 {
 	const xmlNode *source = xml_child(element, "source");
 	xmlChar *path = !source ? xmlNodeGetContent(element) : xmlGetProp(source, (const xmlChar *)"file");
 	path = path ? path : xmlGetProp(source, (const xmlChar *)"path");
-	const char *s = path ? (const char *)path : "";
-	bool outside = !starts_with(s, folder) || s[strlen(folder)] != '/' || strstr(s, "/../");
+	bool outside = !path || !restore_within((const char *)path, folder);
 	xmlFree(path);
 	return outside;
 }
