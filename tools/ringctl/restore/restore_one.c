@@ -287,13 +287,6 @@ static void name_missing_media(const struct job *job, struct report *report)
 	}
 }
 
-static int refuse_part(const struct job *job, struct report *report)
-{
-	return report_error(report, job->make.name,
-			    "is not restored; take an older backup with --at, or keep what there is with %s--partial",
-			    job->order->replace ? "--as NAME " : "");
-}
-
 /*
  * The guest of this backup may have another name by now, and two with one identity must not both run. A recovery must
  * not get stuck at that. 0; 1: it has to stay off; -1: see the report.
@@ -316,17 +309,12 @@ static int check_identity(const struct job *job, struct report *report)
 	return result;
 }
 
-static int turn_to(struct job *job, bool copy, struct report *report)
-{
-	const struct guest_site *site = job->make.site;
-	job->copy = copy;
-	return site->self.profile.backup_copy_to ? restic_begin_at(&site->self, site->root, copy, report) : 0;
-}
-
 /* From one destination. 0; 1: something is damaged or missing; -1: failed. See the report. */
 static int obtain(struct job *job, const struct restore_order *order, struct report *report)
 {
-	if (turn_to(job, order->backup->copy, report) < 0)
+	const struct guest_site *site = job->make.site;
+	job->copy = order->backup->copy;
+	if (site->self.profile.backup_copy_to && restic_begin_at(&site->self, site->root, job->copy, report) < 0)
 		return -1;
 	guest_facts_free(&job->facts);
 	live_disks_free(&job->live);
@@ -337,7 +325,7 @@ static int obtain(struct job *job, const struct restore_order *order, struct rep
 				  order->replace ? SEVERITY_ERROR : SEVERITY_WARNING, report);
 	if (lacks < 0 && report->count > earlier && failure_of(report->messages[earlier].text) >= FAILURE_MISSING &&
 	    restic_finds(order->backup->id))
-		repository_set_damaged(guest_site_node(job->make.site), report);
+		repository_set_damaged(guest_site_node(site), report);
 	const int twin = lacks < 0 ? -1 : check_identity(job, report);
 	job->unreadable = lacks != 0;
 	job->twin = twin > 0;
@@ -412,7 +400,10 @@ static int fill(struct job *job, struct report *report)
 	int result = job->make.site->self.profile.backup_copy_to ? obtain_from_either(job, report)
 								 : obtain(job, order, report);
 	if (result > 0 && !order->partial)
-		return refuse_part(job, report);
+		return report_error(
+			report, job->make.name,
+			"is not restored; take an older backup with --at, or keep what there is with %s--partial",
+			order->replace ? "--as NAME " : "");
 	job->lacks = result > 0;
 	if (result >= 0 && strcmp(order->backup->guest, order->name) != 0)
 		result = become_copy(job, report);
