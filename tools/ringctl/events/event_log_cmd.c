@@ -6,7 +6,7 @@
 
 #include "base/json.h"
 #include "ringctl/commands.h"
-#include "sync.h"
+#include "store.h"
 #include "sys/log/event_log.h"
 
 /* --- logins --------------------------------------------------------------------------------- */

@@ -9,7 +9,7 @@
  *
  * So a new event takes one round trip, and the same exchange fills a node that was away or has been reinstalled.
  */
-#include "sync.h"
+#include "store.h"
 
 #include <errno.h>
 #include <inttypes.h>
