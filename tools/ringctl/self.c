@@ -10,6 +10,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/failover/alone.h"
+#include "plan/health/health.h"
 #include "plan/node/node_ini.h"
 
 static int read_ini(struct node_ini *ini, const char *path, struct report *report)
@@ -86,4 +87,11 @@ int self_minor(const struct self *self, const char *volume)
 	fprintf(stderr, "%s has no replica on this node; %s and %s do\n", volume, self_volume(self, MINOR_OWN)->name,
 		self_volume(self, MINOR_COPY)->name);
 	return -1;
+}
+
+struct health_facts self_facts(const struct self *self)
+{
+	struct health_facts facts;
+	health_facts_init(&facts, &self->cluster, self->node);
+	return facts;
 }

@@ -12,6 +12,8 @@
 #include "base/option.h"
 #include "plan/cluster/cluster.h"
 
+struct health_facts;
+
 struct self {
 	struct profile profile;
 	struct cluster cluster;
@@ -27,6 +29,9 @@ void self_free(struct self *self);
 
 /* The same, but prints on standard error what is wrong. */
 int self_load_or_say(struct self *self, const char *root);
+
+/* The facts about this node's health, all still unknown: probe/gather.h fills them in. */
+struct health_facts self_facts(const struct self *self);
 
 /* The volume that has this DRBD minor on this node. */
 const struct cluster_volume *self_volume(const struct self *self, int minor);

@@ -277,9 +277,8 @@ static void act(struct poll *poll, struct json_object *here)
 
 int alarm_poll(const struct self *self, const char *root)
 {
-	struct health_facts facts;
 	struct findings all;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_all(&facts, root);
 	struct poll poll = {
 		.job = {self, root, &facts},

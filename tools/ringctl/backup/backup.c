@@ -88,8 +88,7 @@ static int volume_of(const struct ha_facts *ha, const char *guest)
 static int store_one(const struct self *self, const struct cluster_volume *volume, const struct backup_request *request,
 		     struct report *report)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_cluster(&facts, "");
 	int used = facts.ha.volume[volume->number - 1].mounted, result = 0;
 	int wanted = request->guest ? volume_of(&facts.ha, request->guest) : volume->number;
@@ -139,10 +138,9 @@ static void store_in_turn(const struct self *self, const struct backup_request *
 /* One does it for all. Pacemaker may be too busy to answer, just when a node joins. */
 static bool is_first(const struct self *self)
 {
-	struct health_facts facts;
 	int first = 0;
 	for (struct await wait = await_begin(BUSY, 5); !await_cancelled;) {
-		health_facts_init(&facts, &self->cluster, self->node);
+		struct health_facts facts = self_facts(self);
 		gather_cluster(&facts, "");
 		first = health_first_node(&facts);
 		ha_facts_free(&facts.ha);

@@ -135,7 +135,7 @@ int cmd_bench(struct call *call)
 {
 	const struct self *self = call_self(call);
 	struct bench b = {call, .out = call_option(call, "json") ? stderr : stdout};
-	health_facts_init(&b.node, &self->cluster, self->node);
+	b.node = self_facts(self);
 	gather_volumes(&b.node, call->root);
 	gather_arrays(&b.node, call->root);
 	b.minor = b.node.mounted[MINOR_OWN] ? MINOR_OWN : MINOR_COPY;

@@ -152,8 +152,7 @@ static int jump(struct job *job)
 
 static const char *lack(const struct self *self, const char *root)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_links(&facts, root);
 	gather_volumes(&facts, root);
 	gather_echo(&facts, root, 1000);

@@ -33,9 +33,8 @@ static int gateway_answers(uint32_t gateway)
 
 static int monitor_lan(const struct self *self, const char *root)
 {
-	struct health_facts facts;
 	bool deaf = true;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_links(&facts, root);
 	for (int i = 0; i < LAN_TRIES && deaf; i++) {
 		gather_echo(&facts, root, 1000);
@@ -75,9 +74,8 @@ static int monitor_tpm(const struct self *self, const char *root)
 /* With [alarm], `ringctl alarm look` keeps the record along the way. */
 static int monitor_health(const struct self *self, const char *root)
 {
-	struct health_facts facts;
 	struct findings all;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_local(&facts, root);
 	if (!record_is_due(&facts, root))
 		return EXIT_FINE;

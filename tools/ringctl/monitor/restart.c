@@ -156,10 +156,9 @@ int cmd_volumes_restart(struct call *call)
 {
 	const struct self *self = call_self(call);
 	const int minor = self_minor(self, call->word[0]);
-	struct health_facts facts;
 	if (minor < 0)
 		return EXIT_UNWELL;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	probe_corosync(call->root, &facts);
 	probe_pacemaker(call->root, &facts);
 	const char *obstacle = restart_obstacle(&facts);

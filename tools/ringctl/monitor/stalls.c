@@ -185,10 +185,9 @@ static void act(struct watch *w, const char *told)
 	const struct restart_facts *f = &w->restart.facts;
 	const bool hangs = stall_seconds(&f->stall) >= STALL_REPORT;
 	struct self self;
-	struct health_facts facts;
 	if (self_load_or_say(&self, w->root) < 0)
 		return;
-	health_facts_init(&facts, &self.cluster, self.node);
+	struct health_facts facts = self_facts(&self);
 	if (may_restart(f) && (!hangs || restart_reason(f)))
 		decide_restart(w, &self, &facts, told);
 	else if (hangs)

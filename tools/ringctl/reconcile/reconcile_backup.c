@@ -171,8 +171,7 @@ static void start_night(int64_t now)
 /* One node does it for all, and not while the cluster is still starting. */
 static bool may_catch_up(const struct self *self)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_cluster(&facts, "");
 	bool may = health_first_node(&facts) == self->node && facts.quorate == FACT_YES;
 	for (int i = 0; i < self_ring_size(self, ""); i++)

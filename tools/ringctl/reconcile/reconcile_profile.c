@@ -23,9 +23,8 @@
 /* Of the nodes with the same revision, the first one acts. Release 0.4.0 sends no proofs. */
 static unsigned nodes_in_doubt(const struct self *self, const char *root)
 {
-	struct health_facts facts;
 	unsigned doubted = 0;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	proofs_read(facts.proof, root);
 	const struct node_proof *own = &facts.proof[self->node - 1];
 	for (int node = 1; node <= self->cluster.n; node++) {

@@ -33,8 +33,7 @@ static void raise_floor(const struct health_facts *facts, const char *root, int 
 
 void reconcile_resync(const struct self *self, const char *root)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_volumes(&facts, root);
 	for (int minor = 0; minor < 2; minor++)
 		if (drbd_syncs(&facts.volume[minor])) {

@@ -110,8 +110,7 @@ static void bring(const struct self *self, const char *root, struct return_memor
 /* A guest that does not run may lack the room on the standby, so it ends the wait for a newer profile. */
 static void probe_node(struct return_facts *node, const struct self *self, const char *root)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_arrays(&facts, root);
 	for (int i = 0; i < ARRAYS; i++)
 		node->rebuilding |= facts.array[i].degraded || facts.array[i].permille >= 0;

@@ -87,8 +87,7 @@ static void show_json(const struct health_facts *facts)
 
 void repository_show(const struct self *self, const char *root, bool json)
 {
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_cluster(&facts, root);
 	if (json)
 		show_json(&facts);

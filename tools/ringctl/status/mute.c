@@ -84,8 +84,7 @@ int cmd_mute(struct call *call)
 	if (time && call_option(call, "off"))
 		return option_wrong("give either --for or --off");
 	const struct self *self = call_self(call);
-	struct health_facts facts;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_all(&facts, call->root);
 	const int result = !facts.pacemaker
 				   ? report_error(&call->report, NULL, "Pacemaker, which keeps mutes, does not answer")

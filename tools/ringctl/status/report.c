@@ -346,11 +346,11 @@ int cmd_report(struct call *call)
 	struct watch watch = {
 		.self = self,
 		.root = root,
+		.facts = self_facts(self),
 		.stage = {{.name = "network"}, {.name = "volumes"}, {.name = "cluster"}, {.name = "healthy"}},
 		.begun = clock_now(),
 	};
 	record_begin_start(root);
-	health_facts_init(&watch.facts, &self->cluster, self->node);
 	event_open(self_name(&watch));
 	report_by_udp(&watch);
 	event_send("system", EVENT_DONE, 0, NULL);

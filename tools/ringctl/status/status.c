@@ -71,12 +71,11 @@ static int adapt(const struct self *self)
 int cmd_status(struct call *call)
 {
 	const struct self *self = call_self(call);
-	struct health_facts facts;
 	struct findings all;
 
 	if (call_option(call, "adapt"))
 		return adapt(self);
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_all(&facts, call->root);
 	record_evaluate(&all, &facts, call->root);
 	const enum form form = form_of(call);

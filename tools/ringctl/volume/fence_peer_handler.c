@@ -193,7 +193,7 @@ static void claim(struct fence_work *work)
 static bool begin(struct fence_work *work, const struct self *self, const char *root, const char *volume)
 {
 	*work = (struct fence_work){.root = root, .minor = -1, .node = self->cluster.node[self->node - 1].name};
-	health_facts_init(&work->health, &self->cluster, self->node);
+	work->health = self_facts(self);
 	for (int minor = 0; minor < 2; minor++)
 		if (strcmp(health_volume_plan(&work->health, minor)->name, volume) == 0)
 			work->minor = minor;
@@ -315,8 +315,7 @@ int fence_peer_yield(const struct self *self, const char *root, int minor)
 	const struct cluster_volume *volume = self_volume(self, minor);
 	const char *peer = self->cluster.node[cluster_peer(volume, self->node) - 1].name;
 	struct report report = REPORT_NULL;
-	struct health_facts health;
-	health_facts_init(&health, &self->cluster, self->node);
+	struct health_facts health = self_facts(self);
 	probe_corosync(root, &health);
 	const int result = health.quorate == FACT_YES ? make_claim(volume->name, peer, health.ring, &report) : -1;
 	report_flush(&report);
@@ -336,9 +335,8 @@ static void thaw(const struct self *self, const char *root, const char *volume)
 
 void fence_peer_tidy(const struct self *self, const char *root)
 {
-	struct health_facts health;
 
-	health_facts_init(&health, &self->cluster, self->node);
+	struct health_facts health = self_facts(self);
 	for (int minor = 0; minor < 2; minor++) {
 		/* Each time: what was done for the first one may have taken long, and the other half be lost since. */
 		gather_volumes(&health, root);

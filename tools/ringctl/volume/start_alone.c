@@ -66,10 +66,9 @@ static void keep_quorum(struct health_facts *facts, const char *root)
 
 void alone_reconcile(const struct self *self, const char *root)
 {
-	struct health_facts facts;
 	if (!alone_is_possible(&self->cluster, self->node))
 		return;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_volumes(&facts, root);
 	if (alone_is_over(&facts)) {
 		remove_mark(root, ALONE_MARK);
@@ -91,7 +90,7 @@ static void bring_up(const struct health_facts *facts, int minor)
 static enum alone_step decide(struct health_facts *facts, struct call *call)
 {
 	int fresh[2];
-	health_facts_init(facts, &call_self(call)->cluster, call_self(call)->node);
+	*facts = self_facts(call_self(call));
 	gather_echo(facts, call->root, PING_TIMEOUT);
 	gather_ports(facts, call->root);
 	probe_corosync(call->root, facts);

@@ -92,9 +92,8 @@ static bool advance(struct volume_work *work, struct health_facts *facts, unsign
 
 static void bring_up(const struct self *self, int minor)
 {
-	struct health_facts facts;
 	struct volume_work work;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	volume_work_init(&work, &facts, minor);
 	for (unsigned round = 0;; round++) {
 		const bool was_up = work.up, done = advance(&work, &facts, round);
@@ -125,9 +124,8 @@ static int start(const struct self *self)
 
 static int stop(const struct self *self)
 {
-	struct health_facts facts;
 	int result = EXIT_FINE;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_volumes(&facts, "");
 	for (int minor = 0; minor < 2; minor++) {
 		struct volume_work work;
@@ -148,9 +146,8 @@ static int stop(const struct self *self)
 
 static int status(const struct self *self)
 {
-	struct health_facts facts;
 	int result = EXIT_FINE;
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	gather_volumes(&facts, "");
 	for (int minor = 0; minor < 2; minor++) {
 		struct volume_facts v;
@@ -213,12 +210,11 @@ static int make_file_system(const struct self *self, struct volume_work *work, c
 /* Looks at the volume and decides; does so a second time after making the file system. */
 static int prepare(const struct self *self, const char *name)
 {
-	struct health_facts facts;
 	struct volume_work work;
 	struct volume_facts v;
 	struct volume_verdict verdict = {.step = VOLUME_MKFS};
 
-	health_facts_init(&facts, &self->cluster, self->node);
+	struct health_facts facts = self_facts(self);
 	int minor = self_minor(self, name);
 	if (minor < 0)
 		return EXIT_TROUBLE;
