@@ -72,7 +72,7 @@ $(B)/unit/test_guest_read: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,read 
 LIBS_test_guest_read := $(LIBS_XML)
 $(B)/unit/test_import: $(patsubst %.c,$(B)/%.o,$(wildcard $(addprefix tools/ringctl/import/,kind.c origin*.c)))
 LIBS_test_import := $(LIBS_XML)
-$(B)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store)
+$(B)/unit/test_reconcile: $(patsubst %,$(B)/tools/ringctl/reconcile/reconcile_%.o,attributes daemon fencer store) $(B)/tools/ringctl/self.o
 LIBS_test_reconcile := $(LIBS_XML)
 $(B)/unit/test_filler: $(patsubst %,$(B)/tools/ringctl/fill/%.o,filler fill_disk nbd_server)
 LIBS_test_filler := $(LIBS_ringctl)

@@ -89,6 +89,11 @@ int self_minor(const struct self *self, const char *volume)
 	return -1;
 }
 
+const char *self_name(const struct self *self)
+{
+	return self->cluster.node[self->node - 1].name;
+}
+
 struct health_facts self_facts(const struct self *self)
 {
 	struct health_facts facts;

@@ -30,6 +30,7 @@ void self_free(struct self *self);
 /* The same, but prints on standard error what is wrong. */
 int self_load_or_say(struct self *self, const char *root);
 
+const char *self_name(const struct self *self); /* of this node */
 /* The facts about this node's health, all still unknown: probe/gather.h fills them in. */
 struct health_facts self_facts(const struct self *self);
 

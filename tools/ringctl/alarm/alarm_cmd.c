@@ -15,12 +15,11 @@
 
 static int test(const struct self *self, const char *root)
 {
-	const char *node = self->cluster.node[self->node - 1].name;
 	const struct path login = path_format("%s" ALARM_LOGIN_FILE, root);
 	char *text =
 		xasprintf("%s can reach you this way. Nothing has happened.\n\nEach node can be the one that sends "
 			  "alarms, so try this on all of them.\n",
-			  node);
+			  self_name(self));
 	struct alarm_sender sender = {&self->cluster, self->node, login.s};
 	struct alarm_answers answers;
 	alarm_test(&answers, &sender, text);

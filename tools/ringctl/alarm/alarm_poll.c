@@ -111,7 +111,7 @@ static void add_notice(void *user, int64_t date, const char *text)
  */
 static struct json_object *local_problems(struct findings *all, const struct alarm_job *job, int64_t now)
 {
-	struct notices notices = {json_object_new_array(), job->self->cluster.node[job->self->node - 1].name};
+	struct notices notices = {json_object_new_array(), self_name(job->self)};
 	FOR_EACH_FINDING (f, all) {
 		if (f->flags & CHECK_HEALS)
 			f->text[strcspn(f->text, "(")] = '\0';

@@ -178,7 +178,7 @@ static void now(const struct self *self, bool nightly, const struct backup_reque
 	    restic_begin(self, "", report) < 0 || restic_need_repository(self, report) < 0)
 		return;
 	if (!request->guest)
-		backup_attrs_set_time(self->cluster.node[self->node - 1].name, ATTR_TRIED, "", time(NULL), report);
+		backup_attrs_set_time(self_name(self), ATTR_TRIED, "", time(NULL), report);
 	if (repository_claim(self, report) < 0)
 		return;
 	store_in_turn(self, request, report);

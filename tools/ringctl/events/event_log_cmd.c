@@ -94,8 +94,7 @@ int cmd_event_log(struct call *call)
 	} else if (call_is(call, "hand-over")) {
 		event_sync_hand_over(&store);
 	} else if (call_is(call, "shutdown")) {
-		EVENT_LOG(call->root, .kind = "node", .code = "shutdown",
-			  .subject = store.self->cluster.node[store.self->node - 1].name,
+		EVENT_LOG(call->root, .kind = "node", .code = "shutdown", .subject = self_name(store.self),
 			  .text = "shuts down in order");
 		event_sync(&store, true);
 	} else {

@@ -226,7 +226,7 @@ int event_store_add(const struct event_store *store, const char *lines)
 
 void spool_read(struct spooled *spooled, const struct event_store *store)
 {
-	const char *node = store->self->cluster.node[store->self->node - 1].name;
+	const char *node = self_name(store->self);
 	glob_t found = {0};
 	*spooled = (struct spooled){0};
 	path_glob(&found, 0, "%s" EVENT_SPOOL "/*", store->root);

@@ -115,7 +115,7 @@ static bool settle_doubt(struct fill_source *source, const struct self *self, bo
 	report_free(report);
 	const int found = restic_diagnose(source->doubted.snapshot, source->doubted.chunk, report);
 	const bool gone = found < 0 && restic_finds(NULL) && !restic_finds(source->doubted.snapshot);
-	source->doubt = found > 0 && repository_set_damaged(self->cluster.node[self->node - 1].name, NULL) < 0;
+	source->doubt = found > 0 && repository_set_damaged(self_name(self), NULL) < 0;
 	if (!gone || !backup_label(copy ? self->profile.backup_copy_to : self->profile.backup_to))
 		return found >= 0 || gone;
 	report_free(report);

@@ -45,8 +45,7 @@ static void report_reset(const struct self *self, const char *root, const char *
 				    (int)strcspn(panic, "\n"), panic)
 			: xstrdup("restarted without a shutdown: it hung, was fenced or lost power; to see its last "
 				  "words, run: journalctl -b -1 -e");
-	EVENT_LOG(root, .kind = "node", .code = "reset", .subject = self->cluster.node[self->node - 1].name,
-		  .text = text);
+	EVENT_LOG(root, .kind = "node", .code = "reset", .subject = self_name(self), .text = text);
 	if (profile_has_alarm(&self->profile))
 		alarm_event_add(root, text, report);
 	free(text);
@@ -68,8 +67,7 @@ int monitor_boot(const struct self *self, const char *root)
 	if (before)
 		report_reset(self, root, reason, &report_stderr);
 	else
-		EVENT_LOG(root, .kind = "node", .code = "boot", .subject = self->cluster.node[self->node - 1].name,
-			  .text = "has started");
+		EVENT_LOG(root, .kind = "node", .code = "boot", .subject = self_name(self), .text = "has started");
 	free(reason);
 	free(now);
 	free(before);

@@ -67,7 +67,7 @@ static int request(const struct self *self, const char *root, int minor, const c
 	if (note(root, RESTART_REQUESTED, minor, reason) < 0)
 		return -1;
 	event_log_action(root, "volume-restart", volume->name, "%s is stopped and started again on %s, because %s",
-			 volume->name, self->cluster.node[self->node - 1].name, reason);
+			 volume->name, self_name(self), reason);
 	if (both && node_run(self, peer, &ask) < 0)
 		printf("%s is not restarted on %s: %s\n", volume->name, self->cluster.node[peer - 1].name, ask.reason);
 	run_free(&ask);
@@ -78,9 +78,8 @@ static int request(const struct self *self, const char *root, int minor, const c
 static void ban(const struct restart *r, const struct self *self, bool banned)
 {
 	if ((!banned || note(r->root, RESTART_BANNED, r->minor, "") == 0) &&
-	    ha_attrd_set(self->cluster.node[self->node - 1].name,
-			 ha_name(HA_ATTR_RESTART, self_volume(self, r->minor)->name).s, banned ? "1" : NULL,
-			 COMMAND_SECONDS, &report_stderr) == 0 &&
+	    ha_attrd_set(self_name(self), ha_name(HA_ATTR_RESTART, self_volume(self, r->minor)->name).s,
+			 banned ? "1" : NULL, COMMAND_SECONDS, &report_stderr) == 0 &&
 	    !banned)
 		restart_forget(r->root, RESTART_BANNED, r->minor);
 }

@@ -82,7 +82,7 @@ static void tell_sectors(const struct self *self, const char *cib, struct report
 	char *told = xasprintf("\"nodes-%d-" HA_ATTR_SECTOR "\" name=\"" HA_ATTR_SECTOR "\" value=\"%s\"", self->node,
 			       value);
 	if (sector && cib && !strstr(cib, told) && ha_quorate())
-		ha_node_attribute(self->cluster.node[self->node - 1].name, HA_ATTR_SECTOR, value, report);
+		ha_node_attribute(self_name(self), HA_ATTR_SECTOR, value, report);
 	free(told);
 	free(value);
 }

@@ -56,7 +56,7 @@ static enum attributes_seen look(const char *node)
 
 void reconcile_attributes(const struct self *self)
 {
-	if (look(self->cluster.node[self->node - 1].name) != ATTRIBUTES_GONE)
+	if (look(self_name(self)) != ATTRIBUTES_GONE)
 		return;
 	struct report report = REPORT_NULL;
 	if (ha_attrd_refresh(RECONCILE_SECONDS, &report) == 0)

@@ -23,7 +23,6 @@
 
 struct pass {
 	const struct self *self;
-	const char *node; /* this one's name */
 	struct backup_attrs attrs;
 };
 
@@ -37,13 +36,13 @@ static void start(const char *unit)
 static void note(struct pass *pass, const char *kind, const char *of, const char *value)
 {
 	if (ha_quorate())
-		backup_attrs_set(pass->node, kind, of, value, &report_stderr);
+		backup_attrs_set(self_name(pass->self), kind, of, value, &report_stderr);
 }
 
 static bool has_noted(const struct pass *pass, const char *kind, const char *of)
 {
 	for (const struct backup_attr *n = pass->attrs.list; n && n < pass->attrs.list + pass->attrs.count; n++)
-		if (strcmp(n->node, pass->node) == 0 && starts_with(n->name, kind) &&
+		if (strcmp(n->node, self_name(pass->self)) == 0 && starts_with(n->name, kind) &&
 		    strcmp(n->name + strlen(kind), of) == 0)
 			return true;
 	return false;
@@ -55,7 +54,7 @@ static bool has_noted(const struct pass *pass, const char *kind, const char *of)
  */
 static bool lacks_note(const struct pass *pass, const char *volume, const char *mark)
 {
-	struct pass now = {pass->self, .node = pass->node};
+	struct pass now = {.self = pass->self};
 	const bool lacks = !has_noted(pass, ATTR_RECOVERY, volume) &&
 			   backup_attrs_query(&now.attrs, &pass->self->profile, NULL) == 0 &&
 			   !has_noted(&now, ATTR_RECOVERY, volume) && access(mark, F_OK) == 0;
@@ -114,7 +113,7 @@ static void check_guests(struct pass *pass, const struct node_state *state, int6
 		if (backup_attrs_is_new(&pass->attrs, state->guest[i].name))
 			note(pass, ATTR_SINCE, state->guest[i].name, since);
 	for (const struct backup_attr *n = pass->attrs.list; n && n < pass->attrs.list + pass->attrs.count; n++)
-		if (strcmp(n->node, pass->node) == 0 && backup_attrs_is_obsolete(&pass->attrs, n, now)) {
+		if (strcmp(n->node, self_name(pass->self)) == 0 && backup_attrs_is_obsolete(&pass->attrs, n, now)) {
 			note(pass, n->name, "", NULL);
 			if (starts_with(n->name, ATTR_TESTED))
 				unlink(path_format(SANDBOX_PICTURE, n->name + strlen(ATTR_TESTED)).s);
@@ -131,7 +130,7 @@ static void share_installation(struct pass *pass)
 
 static void tell_format(struct pass *pass)
 {
-	if (!backup_attrs_node_reads(&pass->attrs, pass->node, BACKUP_FORMAT))
+	if (!backup_attrs_node_reads(&pass->attrs, self_name(pass->self), BACKUP_FORMAT))
 		note(pass, ATTR_READS, "", (char[]){'0' + BACKUP_FORMAT, '\0'});
 }
 
@@ -142,7 +141,7 @@ static void check_copy(struct pass *pass, int64_t now)
 					    (ATTR_FOREIGN ATTR_OF_COPY), (ATTR_MISDATED ATTR_OF_COPY)};
 	const bool wanted = pass->self->profile.backup_copy_to;
 	if (wanted && !backup_attrs_find(&pass->attrs, ATTR_COPYING, "") && ha_quorate())
-		backup_attrs_set_time(pass->node, ATTR_COPYING, "", now, &report_stderr);
+		backup_attrs_set_time(self_name(pass->self), ATTR_COPYING, "", now, &report_stderr);
 	for (size_t i = 0; !wanted && i < sizeof kinds / sizeof *kinds; i++)
 		if (has_noted(pass, kinds[i], ""))
 			note(pass, kinds[i], "", NULL);
@@ -185,7 +184,7 @@ static bool may_catch_up(const struct self *self)
 static void catch_up(struct pass *pass, int64_t now)
 {
 	if (!backup_attrs_night_missed(&pass->attrs, pass->self->profile.backup_at, now) || !may_catch_up(pass->self) ||
-	    backup_attrs_set_time(pass->node, ATTR_TRIED, "", now, &report_stderr) < 0)
+	    backup_attrs_set_time(self_name(pass->self), ATTR_TRIED, "", now, &report_stderr) < 0)
 		return;
 	event_log_action("", "late-backup", NULL, "the last night's backup did not take place; it begins now");
 	start_night(now);
@@ -195,13 +194,14 @@ static void store_often(struct pass *pass, int64_t now)
 {
 	const struct profile *p = &pass->self->profile;
 	if (p->backup_often.count && backup_attrs_often_due(&pass->attrs, p->backup_at, p->backup_every, now) &&
-	    may_catch_up(pass->self) && backup_attrs_set_time(pass->node, ATTR_OFTEN, "", now, &report_stderr) == 0)
+	    may_catch_up(pass->self) &&
+	    backup_attrs_set_time(self_name(pass->self), ATTR_OFTEN, "", now, &report_stderr) == 0)
 		start_beside("often", now);
 }
 
 void reconcile_backup(const struct self *self, const char *cib, const struct node_state *state)
 {
-	struct pass pass = {self, .node = self->cluster.node[self->node - 1].name};
+	struct pass pass = {.self = self};
 	if (backup_attrs_parse(&pass.attrs, cib, &self->profile) == 0) {
 		for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
 			resume_restore(&pass, state, minor, self_volume(self, minor)->name);

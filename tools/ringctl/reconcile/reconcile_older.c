@@ -47,11 +47,10 @@ static void note(const char *root, const char *volume, const char *peer)
 
 void reconcile_older(const struct self *self, const char *root, const struct node_state *state)
 {
-	const struct cluster_node *node = &self->cluster.node[self->node - 1];
 	for (int minor = 0; minor < 2; minor++) {
 		const struct cluster_volume *v = self_volume(self, minor);
 		int peer = cluster_peer(v, self->node);
-		if (is_filled(&state->drbd[minor]) && fence_peer_is_claimed(root, v->name, node->name))
+		if (is_filled(&state->drbd[minor]) && fence_peer_is_claimed(root, v->name, self_name(self)))
 			note(root, v->name, self->cluster.node[peer - 1].name);
 	}
 }

@@ -62,7 +62,6 @@ static bool is_behind(void)
 
 void reconcile_store(const struct self *self, struct report *report)
 {
-	const char *node = self->cluster.node[self->node - 1].name;
 	const time_t age = time(NULL) - path_stat("/run/ringlet/" SEEN).st_mtime;
 	int pid = age >= AGAIN || age < 0 ? daemon_pid("pacemaker-based", 0) : 0;
 	if (pid <= 1)
@@ -77,6 +76,6 @@ void reconcile_store(const struct self *self, struct report *report)
 			 "Pacemaker has stopped writing its configuration to this node's disk, perhaps because it was "
 			 "full; telling it to write again");
 	kill(pid, SIGPIPE);
-	if (ha_node_attribute(node, HA_ATTR_STORE, "1", report) == 0)
-		ha_node_attribute(node, HA_ATTR_STORE, NULL, report);
+	if (ha_node_attribute(self_name(self), HA_ATTR_STORE, "1", report) == 0)
+		ha_node_attribute(self_name(self), HA_ATTR_STORE, NULL, report);
 }

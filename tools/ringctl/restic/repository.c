@@ -24,7 +24,7 @@
 
 int repository_read(struct repository *repository, const struct self *self, unsigned timeout, struct report *report)
 {
-	*repository = (struct repository){.self = self, .node = self->cluster.node[self->node - 1].name};
+	*repository = (struct repository){.self = self, .node = self_name(self)};
 	int result = restic_catalog(&repository->catalog, self->profile.name, timeout, report);
 	return result == 0 ? backup_attrs_query(&repository->attrs, &self->profile, report) : result;
 }

@@ -84,7 +84,7 @@ void repository_accept(const struct self *self, struct report *report)
 	size_t count = 0;
 	if (backup_attrs_query(&attrs, &self->profile, report) == 0 &&
 	    backup_attrs_delete(&attrs, ATTR_ACCEPTED, "", report) == 0)
-		backup_attrs_set_time(self->cluster.node[self->node - 1].name, ATTR_ACCEPTED, "", time(NULL), report);
+		backup_attrs_set_time(self_name(self), ATTR_ACCEPTED, "", time(NULL), report);
 	for (size_t i = 0; i < attrs.count && !report->errors; i++) {
 		const struct backup_attr *note = &attrs.list[i];
 		if (starts_with(note->name, ATTR_UNUSUAL) &&

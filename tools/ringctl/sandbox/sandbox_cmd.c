@@ -53,7 +53,7 @@ static void record(const struct self *self, const char *guest, struct sandbox_re
 	if (backup_attrs_query(&attrs, &self->profile, report) == 0 && backup_attrs_guest(&attrs, guest) &&
 	    backup_attrs_guest_time(&attrs, ATTR_STORED, guest)) {
 		const struct sandbox_record all = sandbox_merge(sandbox_record_of(&attrs, guest), test);
-		backup_attrs_set(test.saw ? test.node : self->cluster.node[self->node - 1].name, ATTR_TESTED, guest,
+		backup_attrs_set(test.saw ? test.node : self_name(self), ATTR_TESTED, guest,
 				 sandbox_format(&all, value), report);
 	}
 	backup_attrs_free(&attrs);

@@ -62,7 +62,7 @@ static void print(const struct self *self, const struct disk_look *look, struct 
 		.disk_count = look->count,
 	};
 	probe_machine(look->root, &all.machine);
-	snprintf(all.node, sizeof all.node, "%s", self->cluster.node[self->node - 1].name);
+	snprintf(all.node, sizeof all.node, "%s", self_name(self));
 	snprintf(all.cluster, sizeof all.cluster, "%s", self->profile.name);
 	facts_format(&text, &all);
 	fputs(text.s, stdout);

@@ -68,11 +68,6 @@ static double pause_after(const struct watch *watch, double asked)
 	return clock_later(clock_sooner(2 * (clock_now() - asked), PAUSE_MAX), patience(watch));
 }
 
-static const char *self_name(const struct watch *watch)
-{
-	return watch->self->cluster.node[watch->self->node - 1].name;
-}
-
 static void begin(struct stage *stage)
 {
 	if (!stage->begun)
@@ -231,7 +226,7 @@ static void watch_cluster(struct watch *watch)
 	if (online == n)
 		done(stage, "all nodes are members, with quorum, and online in Pacemaker");
 	else if (health_is_newcomer(facts))
-		progress(stage, 0, xasprintf(CABLING_NEWCOMER, self_name(watch)));
+		progress(stage, 0, xasprintf(CABLING_NEWCOMER, self_name(watch->self)));
 	else if (!facts->corosync)
 		progress(stage, 0, xstrdup("Corosync does not answer yet"));
 	else if (!watch->stage[VOLUMES].done)
@@ -291,7 +286,7 @@ static bool look(struct watch *watch)
 	struct stage *stage = watch->stage;
 	gather_links(&watch->facts, watch->root);
 	gather_volumes(&watch->facts, watch->root);
-	event_open(self_name(watch)); /* in case the port's driver came late */
+	event_open(self_name(watch->self)); /* in case the port's driver came late */
 	if (!stage[NETWORK].done)
 		watch_network(watch);
 	if (!stage[VOLUMES].done)
@@ -330,7 +325,7 @@ static void report_by_udp(struct watch *watch)
 		.address = profile->report_to,
 		.port = profile->report_port,
 		.cluster = profile->name,
-		.node = self_name(watch),
+		.node = self_name(watch->self),
 		.ready = lan_ready,
 		.context = watch,
 		.linger = LAST_EVENTS / 1000,
@@ -351,7 +346,7 @@ int cmd_report(struct call *call)
 		.begun = clock_now(),
 	};
 	record_begin_start(root);
-	event_open(self_name(&watch));
+	event_open(self_name(self));
 	report_by_udp(&watch);
 	event_send("system", EVENT_DONE, 0, NULL);
 	gather_local(&watch.facts, root);

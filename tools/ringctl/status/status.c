@@ -24,7 +24,7 @@ enum form { FORM_TEXT, FORM_RING, FORM_JSON, FORM_BRIEF, FORM_MOTD };
 static void show_brief(enum form form, const struct self *self, const char *root, const struct findings *all)
 {
 	char *line = findings_line(all);
-	char *brief = xasprintf("%s %s: %s\n", self->profile.name, self->cluster.node[self->node - 1].name, line);
+	char *brief = xasprintf("%s %s: %s\n", self->profile.name, self_name(self), line);
 	if (form == FORM_MOTD)
 		publish_with_folders(path_format("%s" MOTD, root).s, brief, strlen(brief), 0644, NULL);
 	else

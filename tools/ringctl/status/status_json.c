@@ -279,7 +279,7 @@ struct json_object *status_json(const struct self *self, const struct health_fac
 {
 	struct json_object *o = json_object_new_object();
 	json_put_string(o, "cluster", self->profile.name);
-	json_put_string(o, "node", self->cluster.node[self->node - 1].name);
+	json_put_string(o, "node", self_name(self));
 	json_put_string(o, "version", self->version);
 	put_machine(json_put_object(o, "machine"), facts);
 	add_nodes(json_put_array(o, "nodes"), facts);

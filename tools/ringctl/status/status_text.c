@@ -250,8 +250,8 @@ void status_text(const struct self *self, const struct health_facts *facts, cons
 		 bool colour)
 {
 	fprintf(to, "%s%s: %s%s, node %d of %d, installed by Ringlet %s\n\n", mood_begin(MOOD_HEAD, colour),
-		self->profile.name, self->cluster.node[self->node - 1].name, mood_end(MOOD_HEAD, colour), self->node,
-		self->cluster.n, self->version);
+		self->profile.name, self_name(self), mood_end(MOOD_HEAD, colour), self->node, self->cluster.n,
+		self->version);
 	wrong(facts, all, to, colour);
 	nodes(facts, to, colour);
 	links(facts, to, colour);

@@ -26,7 +26,7 @@ static struct json_object *gather(struct call *call)
 	struct json_object *all = json_object_new_object(), *tasks = json_put_array(all, "tasks"),
 			   *unknown = json_put_array(all, "unknown"), *task;
 	json_put_number(all, "time", time(NULL));
-	task_list(tasks, call->root, self->cluster.node[self->node - 1].name);
+	task_list(tasks, call->root, self_name(self));
 	for (int node = self_ring_size(self, call->root); node > 0 && !call_option(call, "here"); node--) {
 		const char *name = self->cluster.node[node - 1].name;
 		struct run ask = {RUN_ARGV("ringctl", "tasks", "--here", "--json"), .seconds = ASK_SECONDS};
