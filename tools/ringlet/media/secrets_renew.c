@@ -89,19 +89,14 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 	return result;
 }
 
-/* Only the device can issue another one. */
-static void keep_quorum(struct secrets *next, const struct secrets *old, struct text *text)
+static void keep_cluster(struct secrets *next, const struct secrets *old, unsigned kinds)
 {
-	if (!old->quorum_ca)
-		return;
+	/* A new one would not protect disks that have left, and would lock out every printed copy. */
+	keep(&next->disk_key, old->disk_key);
+	/* Only the device can issue another one. */
 	keep(&next->quorum_private, old->quorum_private);
 	keep(&next->quorum_certificate, old->quorum_certificate);
 	keep(&next->quorum_ca, old->quorum_ca);
-	secrets_text_add_quorum(text, next);
-}
-
-static void keep_cluster(struct secrets *next, const struct secrets *old, unsigned kinds)
-{
 	if (!(kinds & RENEW_COROSYNC))
 		memcpy(next->corosync_key, old->corosync_key, COROSYNC_KEY_SIZE);
 	if (kinds & RENEW_SSH)
@@ -121,15 +116,6 @@ static void keep_nodes(struct secrets *next, const struct secrets *old, unsigned
 		keep(&next->node[i].ssh_host_public, old->node[i].ssh_host_public);
 		secrets_text_add_node(text, &next->node[i]);
 	}
-}
-
-/* A new one would not protect disks that have left, and would lock out every printed copy. */
-static void keep_disk_key(struct secrets *next, const struct secrets *old, struct text *text)
-{
-	if (!old->disk_key)
-		return;
-	keep(&next->disk_key, old->disk_key);
-	secrets_text_add_disk_key(text, next->disk_key);
 }
 
 static void keep_page(struct secrets *next, const struct secrets *old, struct text *text)
@@ -166,7 +152,8 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 		keep_cluster(next, old, kinds);
 		secrets_text_add_cluster(&text, next, profile->name);
 		keep_nodes(next, old, kinds, &text);
-		keep_disk_key(next, old, &text);
+		if (next->disk_key)
+			secrets_text_add_disk_key(&text, next->disk_key);
 		if (!(kinds & RENEW_PAGE))
 			keep_page(next, old, &text);
 		renew_backup(next, old, kinds, &text);
@@ -174,10 +161,10 @@ int secrets_renew_begin(struct secrets *next, const struct secrets *old, unsigne
 	}
 	if (result == 0)
 		result = keep_typed(next, old, paths.now.s, &text, report);
-	if (result == 0) {
-		keep_quorum(next, old, &text);
+	if (result == 0 && next->quorum_ca)
+		secrets_text_add_quorum(&text, next);
+	if (result == 0)
 		result = publish(paths.next.s, text.s, text.length, 0600, report);
-	}
 	secret_forget(text_take(&text));
 	return result;
 }
