@@ -67,19 +67,6 @@ static void random_id(char id[ID_TEXT])
 		to += sprintf(to, "%s%02x", i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", b[i]);
 }
 
-/* Reads both keys, and removes comment and newline from the public one. */
-static int take_pair(const char *path, char **private_key, char **public_key)
-{
-	*private_key = read_file(path, NULL, 16384);
-	*public_key = read_file_at(16384, "%s.pub", path);
-	if (!*private_key || !*public_key)
-		return -1;
-	char *blob = strchr(*public_key, ' ');
-	if (blob)
-		blob[1 + strcspn(blob + 1, " \n")] = '\0';
-	return 0;
-}
-
 /* ssh-keygen can only write files. So it gets a folder that nobody else can enter, which is removed afterwards. */
 static int make_ssh_key_in(const char *folder, char **private_key, char **public_key, struct report *report)
 {
@@ -88,8 +75,12 @@ static int make_ssh_key_in(const char *folder, char **private_key, char **public
 	int result = 0;
 	if (run(&keygen) < 0)
 		result = report_error(report, NULL, "an ssh key cannot be made: %s", keygen.reason);
-	else if (take_pair(path.s, private_key, public_key) < 0)
+	else if (!(*private_key = read_file(path.s, NULL, 16384)) ||
+		 !(*public_key = read_file_at(16384, "%s.pub", path.s)))
 		result = report_error(report, path.s, "the new ssh key cannot be read: %s", strerror(errno));
+	char *blob = result == 0 ? strchr(*public_key, ' ') : NULL;
+	if (blob) /* comment and newline go */
+		blob[1 + strcspn(blob + 1, " \n")] = '\0';
 	run_free(&keygen);
 	remove_tree(folder);
 	return result;
