@@ -90,12 +90,11 @@ static void probe(struct watch *w, const char *volume)
 /* For the status of all nodes. outlook NULL: it works again. What fails is tried again. */
 static void tell(const struct watch *w, const struct health_facts *facts, const char *told, const char *outlook)
 {
-	char *name = xasprintf(HA_ATTR_STALLED, health_volume_plan(facts, w->minor)->name);
+	const struct ha_name name = ha_name(HA_ATTR_STALLED, health_volume_plan(facts, w->minor)->name);
 	if (outlook)
 		publish(told, "", 0, 0644, NULL);
-	if (ha_transient_attribute(facts->cluster->node[facts->node - 1].name, name, outlook, NULL) == 0 && !outlook)
+	if (ha_transient_attribute(facts->cluster->node[facts->node - 1].name, name.s, outlook, NULL) == 0 && !outlook)
 		unlink(told);
-	free(name);
 }
 
 static unsigned longest_disk_timeout(const char *root)

@@ -16,7 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/text.h"
+#include "base/read_file.h"
 #include "reconcile.h"
 #include "sys/log/event_log.h"
 #include "sys/os/xml.h"
@@ -44,19 +44,14 @@ enum attributes_seen reconcile_attributes_seen(const char *node_state)
 	return seen;
 }
 
-static enum attributes_seen look(const char *node)
-{
-	char *path = xasprintf("//node_state[@uname='%s']", node), *xml = NULL;
-	const bool found = ha_cib_find(path, &xml, RECONCILE_SECONDS) == 0;
-	enum attributes_seen seen = found ? reconcile_attributes_seen(xml) : ATTRIBUTES_NOT_YET;
-	free(xml);
-	free(path);
-	return seen;
-}
-
 void reconcile_attributes(const struct self *self)
 {
-	if (look(self_name(self)) != ATTRIBUTES_GONE)
+	char *xml = NULL;
+	const bool gone = ha_cib_find(path_format("//node_state[@uname='%s']", self_name(self)).s, &xml,
+				      RECONCILE_SECONDS) == 0 &&
+			  reconcile_attributes_seen(xml) == ATTRIBUTES_GONE;
+	free(xml);
+	if (!gone)
 		return;
 	struct report report = REPORT_NULL;
 	if (ha_attrd_refresh(RECONCILE_SECONDS, &report) == 0)

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
-#include "base/text.h"
 #include "plan/cib/cib_move.h"
 #include "plan/cib/ha_names.h"
 #include "reconcile.h"
@@ -17,14 +16,12 @@
 #include "ringctl/switchover/switchover_do.h"
 #include "sys/log/event_log.h"
 #include "sys/os/lock.h"
+#include "sys/pacemaker/pacemaker.h"
 #include "sys/pacemaker/probe_ha.h"
 
 static bool is_sent(const char *cib, const char *volume)
 {
-	char *id = xasprintf("\"" HA_HOME "\"", volume);
-	const bool sent = cib && strstr(cib, id);
-	free(id);
-	return sent;
+	return cib && strstr(cib, ha_name("\"" HA_HOME "\"", volume).s);
 }
 
 /* Any node can run a switchover, and one that does not answer may still do so. */

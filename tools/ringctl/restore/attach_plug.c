@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "attach.h"
+#include "base/read_file.h"
 #include "plan/backup/backup_names.h"
 #include "ringctl/capture/export.h"
 #include "sys/os/xml.h"
@@ -45,7 +46,7 @@ struct plug {
 	struct buses buses;
 	bool scsi;
 	unsigned number;
-	char *socket;
+	struct path socket;
 };
 
 /* A new controller stays until the guest is switched off, and migrates with it. */
@@ -62,7 +63,7 @@ static int plug_in(struct hypervisor *h)
 		 "<disk type='network' device='disk'><driver name='qemu' type='raw' error_policy='report'/><readonly/>"
 		 "<source protocol='nbd'><host transport='unix' socket='%s'/></source><serial>backup%u</serial>"
 		 "<alias name='" BACKUP_ALIAS "%u'/><target dev='sdx%c' ",
-		 p->socket, p->number, p->number, 'a' + (p->number - 1) % 26);
+		 p->socket.s, p->number, p->number, 'a' + (p->number - 1) % 26);
 	if (p->scsi)
 		text_add(&xml, "bus='scsi'/><address type='drive' controller='%d' target='%u'/></disk>", controller,
 			 SCSI_TARGET + p->number);
@@ -78,12 +79,11 @@ pid_t attach_plug(const struct attachment *a, unsigned number, const char *file,
 	if (probe(&plug.buses, a->guest, report) < 0)
 		return -1;
 	plug.scsi = a->bus ? strcmp(a->bus, "scsi") == 0 : plug.buses.scsi >= 0 || !plug.buses.usb;
-	plug.socket = xasprintf(BACKUP_SOCKET "%u", plug.buses.id, a->guest, number);
+	plug.socket = path_format(BACKUP_SOCKET "%u", plug.buses.id, a->guest, number);
 	const mode_t mask = umask(0111);
-	pid_t server = export_image(file, "raw", EXPORT_CACHED, plug.socket, report);
+	pid_t server = export_image(file, "raw", EXPORT_CACHED, plug.socket.s, report);
 	umask(mask);
 	if (server > 0 && hypervisor_do(a->guest, 2 * HYPERVISOR_SECONDS, plug_in, &plug, NULL, report) != 0)
 		server = -1;
-	free(plug.socket);
 	return server;
 }

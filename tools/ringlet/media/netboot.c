@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "iso_area.h"
 #include "plan/node/medium_areas.h"
@@ -203,12 +204,11 @@ static void check_reachable(const char *folder, struct report *report)
 	struct stat st;
 	for (const char *end = folder; *end;) {
 		end += 1 + strcspn(end + 1, "/");
-		char *path = xstrndup(folder, (size_t)(end - folder));
-		if (stat(path, &st) == 0 && !(st.st_mode & S_IXOTH))
-			report_warning(report, path,
+		const struct path path = path_format("%.*s", (int)(end - folder), folder);
+		if (stat(path.s, &st) == 0 && !(st.st_mode & S_IXOTH))
+			report_warning(report, path.s,
 				       "is closed to other users, so dnsmasq and web servers cannot read below it; run "
 				       "'chmod o+x' on it, or choose a folder such as /srv/netboot");
-		free(path);
 	}
 }
 
