@@ -11,17 +11,11 @@
 
 /* --- logins --------------------------------------------------------------------------------- */
 
-static const char *variable(const char *name)
-{
-	const char *value = getenv(name);
-	return value ? value : "";
-}
-
 /* All who have a key are root, so its comment in the profile tells who it was. sshd says "publickey TYPE KEY\n". */
 static const char *key_comment(const struct profile *profile)
 {
 	char key[2048];
-	if (sscanf(variable("SSH_AUTH_INFO_0"), "publickey %*s %2047s", key) != 1)
+	if (sscanf(getenv("SSH_AUTH_INFO_0") ?: "", "publickey %*s %2047s", key) != 1)
 		return NULL;
 	for (size_t i = 0; i < profile->ssh_keys.count; i++) {
 		const char *found = strstr(profile->ssh_keys.items[i], key);
@@ -34,7 +28,8 @@ static const char *key_comment(const struct profile *profile)
 /* With the variables of pam_exec(8). */
 static void record_login(const struct event_store *store)
 {
-	const char *service = variable("PAM_SERVICE"), *user = variable("PAM_USER"), *from = variable("PAM_RHOST");
+	const char *service = getenv("PAM_SERVICE") ?: "", *user = getenv("PAM_USER") ?: "",
+		   *from = getenv("PAM_RHOST") ?: "";
 	const char *code = strcmp(service, "sshd") == 0	     ? "ssh"
 			   : strcmp(service, "cockpit") == 0 ? "web"
 			   : strcmp(service, "login") == 0   ? "console"
