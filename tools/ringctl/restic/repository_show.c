@@ -64,7 +64,7 @@ static struct json_object *copy_json(const char *to, const struct ha_copy *copy)
 static void show_json(const struct health_facts *facts)
 {
 	const struct profile *profile = facts->cluster->profile;
-	struct json_object *o = json_object_new_object(), *guests = json_object_new_array();
+	struct json_object *o = json_object_new_object();
 	json_put_string(o, "to", profile->backup_to);
 	json_put_string(o, "at", profile->backup_at);
 	json_put_nonzero(o, "verified", facts->ha.verified);
@@ -72,6 +72,8 @@ static void show_json(const struct health_facts *facts)
 	json_put_bool(o, "foreign", facts->ha.foreign);
 	json_object_object_add(o, "copy",
 			       profile->backup_copy_to ? copy_json(profile->backup_copy_to, &facts->ha.copy) : NULL);
+	json_put_bool(o, "boot_test", profile->boot_test == TOGGLE_ON);
+	struct json_object *guests = json_put_array(o, "guests");
 	for (size_t i = 0; i < facts->ha.guests; i++) {
 		struct json_object *guest = json_add_object(guests);
 		json_put_string(guest, "name", facts->ha.guest[i].name);
@@ -80,8 +82,6 @@ static void show_json(const struct health_facts *facts)
 		left_out_json(guest, facts->ha.guest[i].left_out);
 		json_object_object_add(guest, "test", sandbox_json(&facts->ha.guest[i].test));
 	}
-	json_put_bool(o, "boot_test", profile->boot_test == TOGGLE_ON);
-	json_object_object_add(o, "guests", guests);
 	json_print(o);
 }
 

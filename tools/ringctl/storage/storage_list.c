@@ -26,10 +26,9 @@ static const char *content_of(const struct storage_file *file)
 	return content;
 }
 
-static struct json_object *file_json(struct storage_file *file)
+static void put_file(struct json_object *object, struct storage_file *file)
 {
 	static const char *const states[] = {"complete", "arriving", "interrupted"};
-	struct json_object *object = json_object_new_object();
 	char digest[SOURCE_DIGEST_TEXT];
 	/* One name that is not UTF-8 would spoil the whole answer. */
 	for (char *at = file->name; *at; at += utf8_length(at, strlen(at)))
@@ -42,7 +41,6 @@ static struct json_object *file_json(struct storage_file *file)
 	json_put_strings(object, "used_by", file->users.word, file->users.count);
 	json_put_string(object, "content", content_of(file));
 	json_put_string(object, "sha256", library_digest(digest, file->path, NULL) ? digest : NULL);
-	return object;
 }
 
 static struct json_object *local_files(struct call *call, const char *volume)
@@ -51,7 +49,7 @@ static struct json_object *local_files(struct call *call, const char *volume)
 	struct json_object *files =
 		storage_read(&storage, call->root, volume, &call->report) == 0 ? json_object_new_array() : NULL;
 	for (size_t i = 0; files && i < storage.count; i++)
-		json_object_array_add(files, file_json(&storage.file[i]));
+		put_file(json_add_object(files), &storage.file[i]);
 	storage_free(&storage);
 	return files;
 }
