@@ -129,7 +129,8 @@ int cmd_care(struct call *call)
 	reconcile_halt(self, root, cib);
 	reconcile_leftovers(self, root, cib, &state);
 	guests_watch(self, root, &report_stderr);
-	reconcile_size(root, names, &state);
+	for (int minor = 0; minor < 2; minor++)
+		reconcile_size(root, names[minor], minor, &state);
 	lease_reconcile(root);
 	if (!*root) /* systemd drops a call for care that comes during a run, as at the end of a resync */
 		fence_peer_tidy(self, root);

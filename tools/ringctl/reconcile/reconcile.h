@@ -21,8 +21,8 @@ void reconcile_return(const struct self *self, const char *root, const struct no
 /* Removes what an interrupted switchover left on this node's volumes: marks on guests, and their constraints. */
 void reconcile_leftovers(const struct self *self, const char *root, const char *cib, const struct node_state *state);
 
-/* Enlarges the file systems of volumes whose replicas have both become larger. */
-void reconcile_size(const char *root, const char *const volume[2], const struct node_state *state);
+/* Enlarges a volume's file system if its replicas have both become larger. */
+void reconcile_size(const char *root, const char *volume, int minor, const struct node_state *state);
 
 /* Notes in GATHER_OLDER, a clause a line, the volumes whose newest copy was lost with this node's disks. */
 void reconcile_older(const struct self *self, const char *root, const struct node_state *state);

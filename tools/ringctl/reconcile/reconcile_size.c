@@ -52,7 +52,7 @@ static int grow(const char *root, const char *volume, int minor, struct report *
 }
 
 /* Not during a switch-over, because the tool would keep the volume busy. */
-static void fill(const char *root, const char *volume, int minor, const struct node_state *state)
+void reconcile_size(const char *root, const char *volume, int minor, const struct node_state *state)
 {
 	const struct path note = path_format("%s" FILLED, root, volume);
 	uint64_t size = read_number("%s/sys/block/drbd%d/size", root, minor);
@@ -63,10 +63,4 @@ static void fill(const char *root, const char *volume, int minor, const struct n
 		publish_with_folders(note.s, text, strlen(text), 0644, &report_stderr);
 	fd_close(lock);
 	free(text);
-}
-
-void reconcile_size(const char *root, const char *const volume[2], const struct node_state *state)
-{
-	for (int minor = 0; minor < 2; minor++)
-		fill(root, volume[minor], minor, state);
 }
