@@ -19,14 +19,6 @@ static void readdress(xmlNode *devices, struct guest *guest, bool unplugged)
 	}
 }
 
-static unsigned count_nics(const xmlNode *devices)
-{
-	unsigned count = 0;
-	for (const xmlNode *c = devices->children; c; c = c->next)
-		count += xml_is(c, "interface");
-	return count;
-}
-
 const char *restore_within(const char *path, const char *folder)
 {
 	const size_t length = strlen(folder);
@@ -76,11 +68,12 @@ char *restore_rename(const char *xml, const char *name, const char *cluster_id, 
 	xmlDoc *doc = xml_parse(xml);
 	xmlNode *domain = doc ? xmlDocGetRootElement(doc) : NULL, *own = xml_child(domain, "name"),
 		*uuid = xml_child(domain, "uuid"), *devices = xml_child(domain, "devices");
+	struct guest guest = GUEST_NULL;
 	char *result = NULL;
-	if (own && devices && count_nics(devices) <= GUEST_NICS_MAX) {
-		struct guest guest = GUEST_NULL;
+	for (const xmlNode *c = xml_child(devices, "interface"); c; c = xml_next(c))
+		guest.nics++;
+	if (own && devices && guest.nics <= GUEST_NICS_MAX) {
 		snprintf(guest.name, sizeof guest.name, "%s", name);
-		guest.nics = count_nics(devices);
 		guest_identify(&guest, cluster_id);
 		xmlNodeSetContent(own, (const xmlChar *)name);
 		if (uuid)
