@@ -82,11 +82,9 @@ static void progress(struct stage *stage, int percent, char *text)
 		event_send(stage->name, EVENT_PROGRESS, percent, "%s", text);
 		printf("%s: %s\n", stage->name, text);
 		fflush(stdout);
-		free(stage->said);
-		stage->said = text;
-	} else {
-		free(text);
 	}
+	free(stage->said);
+	stage->said = text;
 }
 
 static void done(struct stage *stage, const char *text)
@@ -184,15 +182,6 @@ static int count_yes(const int *fact, int n)
 }
 
 /*
- * The whole cluster was switched off, and all nodes are back. ringctl care decides whether everything may run again.
- * If this fails, or a node stays away, its timer starts it.
- */
-static void start_care(void)
-{
-	run_checked(RUN_ARGV("systemctl", "start", "--no-block", "ringlet-care.service"), 10, NULL, NULL);
-}
-
-/*
  * Under emulation Pacemaker needs seconds of processor time to answer. It is not asked before it has started this
  * node's volumes, which the kernel shows for free: until then the answer cannot be the one we wait for. Only a halted
  * cluster starts no volumes.
@@ -221,8 +210,12 @@ static void watch_cluster(struct watch *watch)
 
 	int members = count_yes(facts->member, n), online = facts->pacemaker ? count_yes(facts->online, n) : 0;
 	const char *quorum = facts->quorate == FACT_YES ? ", quorum" : "";
+	/*
+	 * The whole cluster was switched off, and all nodes are back. ringctl care decides whether everything may run
+	 * again. If this fails, or a node stays away, its timer starts it.
+	 */
 	if (online == n && facts->ha.halted)
-		start_care();
+		run_checked(RUN_ARGV("systemctl", "start", "--no-block", "ringlet-care.service"), 10, NULL, NULL);
 	if (online == n)
 		done(stage, "all nodes are members, with quorum, and online in Pacemaker");
 	else if (health_is_newcomer(facts))
