@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "plan/backup/backup_names.h"
 #include "sys/virt/hypervisor.h"
 
@@ -72,12 +73,9 @@ static void begin_bitmap(struct tracker *tracker, const char *guest, const char 
 	unsigned long long bits = 0;
 	char *node = NULL;
 	int table = open(tracker->table, O_RDONLY | O_CLOEXEC);
-	if (table >= 0) {
-		if (pread(table, tracker->previous, sizeof tracker->previous - 1,
-			  offsetof(struct chunk_table, tracker)) < 0)
-			*tracker->previous = '\0';
-		close(table);
-	}
+	if (pread(table, tracker->previous, sizeof tracker->previous - 1, offsetof(struct chunk_table, tracker)) < 0)
+		*tracker->previous = '\0';
+	fd_close(table);
 	bool unique = getrandom(&bits, sizeof bits, 0) == sizeof bits;
 	snprintf(tracker->next, sizeof tracker->next, OURS "%016llx", bits);
 	if (!unique || !*alias ||
