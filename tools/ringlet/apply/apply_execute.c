@@ -10,22 +10,12 @@
 
 #define TRY_SECONDS 150 /* for what may meet a broken connection */
 
-static int send_or_report(const struct node_ssh *ssh, const struct apply_step *step, struct report *report)
+/* As node_send(), with a report. A step that may break the connection is reported only if its node says it failed. */
+static int send(const struct node_ssh *ssh, const struct apply_step *step, unsigned seconds, struct report *report)
 {
 	char *why;
-	int result = node_send(ssh, step, NODE_SSH_LONGEST, NULL, &why);
-	if (result != 0)
-		report_error(report, node_ssh_name(ssh, step->node), "%s", why);
-	free(why);
-	return result;
-}
-
-/* Only a node's own failure is reported, not its silence. */
-static int try(const struct node_ssh *ssh, const struct apply_step *step, struct report *report)
-{
-	char *why;
-	int result = node_send(ssh, step, TRY_SECONDS, NULL, &why);
-	if (result > 0)
+	int result = node_send(ssh, step, seconds, NULL, &why);
+	if (result > 0 || (result < 0 && step->kind != APPLY_STEP_TRY))
 		report_error(report, node_ssh_name(ssh, step->node), "%s", why);
 	free(why);
 	return result;
@@ -35,8 +25,9 @@ int apply_check(const struct node_ssh *ssh, const struct apply_steps *steps, str
 {
 	int result = 0;
 	for (size_t i = 0; i < steps->count && result >= 0; i++) {
-		int checked =
-			steps->step[i].kind == APPLY_STEP_CHECK ? send_or_report(ssh, &steps->step[i], report) : 0;
+		int checked = steps->step[i].kind == APPLY_STEP_CHECK
+				      ? send(ssh, &steps->step[i], NODE_SSH_LONGEST, report)
+				      : 0;
 		result = checked ? checked : result;
 	}
 	return result;
@@ -47,7 +38,7 @@ static int confirm(const struct node_ssh *ssh, const struct apply_step *step, st
 	struct await wait = await_begin(step->timeout, 1);
 	do {
 		node_ssh_disconnect(ssh, step->node);
-		if (try(ssh, step, NULL) == 0)
+		if (send(ssh, step, TRY_SECONDS, NULL) == 0)
 			return 0;
 	} while (await_more(&wait));
 	bool by_file = ssh->config && step->timeout;
@@ -75,7 +66,7 @@ static int login(const struct node_ssh *ssh, const struct apply_step *step, stru
 	/* Also after ^C: the old keys have to come back. */
 	sig_atomic_t cancelled = await_cancelled;
 	await_cancelled = 0;
-	if (send_or_report(ssh, step, report) == 0)
+	if (send(ssh, step, NODE_SSH_LONGEST, report) == 0)
 		report_error(report, node_ssh_name(ssh, step->node), "%s",
 			     cancelled ? "interrupted; the old keys are back there" : step->failure);
 	await_cancelled += cancelled;
@@ -95,9 +86,9 @@ static int do_step(const struct rollout *rollout, const struct apply_nodes *node
 		return 0;
 	case APPLY_STEP_SEND:
 	case APPLY_STEP_CHANGE:
-		return send_or_report(ssh, step, report);
+		return send(ssh, step, NODE_SSH_LONGEST, report);
 	case APPLY_STEP_TRY: /* a node that says it has failed has not changed as planned, although it may be reached */
-		return try(ssh, step, report) > 0 ? -1 : 0;
+		return send(ssh, step, TRY_SECONDS, report) > 0 ? -1 : 0;
 	case APPLY_STEP_CONFIRM:
 		return confirm(ssh, step, report);
 	case APPLY_STEP_REACH:
@@ -134,7 +125,7 @@ static void roll_back(const struct node_ssh *ssh, const struct apply_steps *step
 			continue;
 		back.manifest = back.undo;
 		node_ssh_set_address(ssh, back.node, back.undo_at);
-		try(ssh, &back, NULL);
+		send(ssh, &back, TRY_SECONDS, NULL);
 	}
 }
 
