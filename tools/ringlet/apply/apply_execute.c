@@ -5,7 +5,6 @@
 
 #include "node_send.h"
 #include "release.h"
-#include "ring_change.h"
 #include "sys/os/await.h"
 
 #define TRY_SECONDS 150 /* for what may meet a broken connection */
@@ -73,6 +72,15 @@ static int login(const struct node_ssh *ssh, const struct apply_step *step, stru
 	return -1;
 }
 
+static void print_cabling(const struct apply_ring *ring)
+{
+	struct text text = TEXT_NULL;
+	apply_ring_cabling(&text, ring);
+	printf("\nif you have not done so yet:\n%s\n", text.s);
+	fflush(stdout);
+	text_free(&text);
+}
+
 /* 0, or else it has failed. */
 static int do_step(const struct rollout *rollout, const struct apply_nodes *nodes, const struct apply_step *step,
 		   struct report *report)
@@ -109,7 +117,7 @@ static int do_step(const struct rollout *rollout, const struct apply_nodes *node
 		return node_return(rollout, step->node, report);
 	case APPLY_STEP_AWAIT:
 		if (nodes->ring.small)
-			ring_change_print_cabling(&nodes->ring);
+			print_cabling(&nodes->ring);
 		return nodes_await(ssh, step->node, report);
 	case APPLY_STEP_MIRROR:
 		return ring_change_await_sync(nodes, ssh, report);

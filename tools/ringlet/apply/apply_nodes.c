@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "node_send.h"
 #include "plan/node/node_ini.h"
-#include "ring_change.h"
 #include "sys/os/await.h"
 
 #define INI "/etc/ringlet/node.ini"

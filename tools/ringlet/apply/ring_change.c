@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "ring_change.h"
+#include "apply_nodes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_send.h"
 #include "plan/check/finding.h"
 #include "plan/disk/node_ids.h"
 #include "sys/host/probe_drbd.h"
@@ -157,15 +158,6 @@ int ring_change_await_sync(const struct apply_nodes *nodes, const struct node_ss
 	return report_error(report, home->node->name, "%s is not being copied to %s (%s); see 'ringctl status' on both",
 			    volume->name, nodes->cluster->node[volume->standby - 1].name,
 			    drbd_connection_name(now.own.connection));
-}
-
-void ring_change_print_cabling(const struct apply_ring *ring)
-{
-	struct text text = TEXT_NULL;
-	apply_ring_cabling(&text, ring);
-	printf("\nif you have not done so yet:\n%s\n", text.s);
-	fflush(stdout);
-	text_free(&text);
 }
 
 void ring_change_print_advice(const struct apply_ring *ring)

@@ -9,7 +9,6 @@
 #include "ringlet/apply/connection.h"
 #include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/revision.h"
-#include "ringlet/apply/ring_change.h"
 #include "ringlet/load.h"
 #include "ringlet/media/page_keys.h"
 #include "ringlet/media/secrets_store.h"
