@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "node_kernel.h"
+#include "node_health.h"
 
 #include <stdio.h>
 #include <string.h>

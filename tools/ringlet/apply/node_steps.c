@@ -7,7 +7,6 @@
 
 #include "base/argv.h"
 #include "legacy.h"
-#include "node_kernel.h"
 #include "ringlet/commands.h"
 #include "sys/os/await.h"
 

@@ -4,7 +4,6 @@
 
 /* Debian's updates for the nodes of a running cluster. */
 
-#include "node_kernel.h"
 #include "node_steps.h"
 
 struct update_nodes {
