@@ -83,15 +83,6 @@ static struct medium_bytes find_image(int fd)
 	return no_image;
 }
 
-/* digest: XXH64 as 16 digits. 0: intact; 1: damaged. Adds the size to *bytes. */
-static int check_efi(int fd, const char *digest, uint64_t *bytes, struct report *report)
-{
-	struct medium_sum sum = {.digest = strtoull(digest, NULL, 16), .path = "the EFI boot image"};
-	struct medium_bytes image = find_image(fd);
-	*bytes += image.length;
-	return medium_check(&sum, &image, NULL, NULL, report);
-}
-
 /* --- areas ------------------------------------------------------------------------------------- */
 
 const struct iso_area_kind iso_area_kind[AREA_COUNT] = {
@@ -280,11 +271,9 @@ char *iso_file_read(const char *path, const char *name, size_t *length)
 
 /* ---- all files against the list of sums ---- */
 
-static int check_one(iso9660_t *iso, int fd, const struct medium_sum *sum, uint64_t *bytes, struct report *report)
+/* 0: intact; 1: damaged. Adds the size to *bytes. */
+static int check_one(const struct medium_sum *sum, struct medium_bytes file, uint64_t *bytes, struct report *report)
 {
-	struct medium_bytes file = {.fd = -ENOENT};
-	if (find_file(iso, path_format("/%s", sum->path).s, &file.offset, &file.length) == 0)
-		file.fd = fd;
 	*bytes += file.length;
 	return medium_check(sum, &file, NULL, NULL, report);
 }
@@ -299,10 +288,15 @@ int iso_files_check(const struct iso_areas *areas, const char *path, size_t *cou
 	*bytes = 0;
 	if (!iso || fd < 0)
 		result = report_error(report, path, "cannot be read: %s", strerror(errno));
-	for (size_t i = 0; result >= 0 && i < sums.count; i++)
-		result |= check_one(iso, fd, &sums.items[i], bytes, report);
+	for (size_t i = 0; result >= 0 && i < sums.count; i++) {
+		struct medium_bytes file = {.fd = -ENOENT};
+		if (find_file(iso, path_format("/%s", sums.items[i].path).s, &file.offset, &file.length) == 0)
+			file.fd = fd;
+		result |= check_one(&sums.items[i], file, bytes, report);
+	}
+	const struct medium_sum efi = {.digest = strtoull(areas->efi, NULL, 16), .path = "the EFI boot image"};
 	if (result >= 0 && *areas->efi)
-		result |= check_efi(fd, areas->efi, bytes, report);
+		result |= check_one(&efi, find_image(fd), bytes, report);
 	*count = sums.count;
 	fd_close(fd);
 	if (iso)
