@@ -20,6 +20,9 @@
 /* --- writing ----------------------------------------------------------------------------- */
 
 struct writer {
+	const struct cluster *cluster;
+	const struct secrets *secrets;
+	const char *extra_key;
 	struct archive *archive;
 	struct text sums;
 	struct argv folders; /* that the archive already has */
@@ -93,24 +96,17 @@ static void put_root(struct writer *w, const char *above, const struct file_list
 	w->root = NULL;
 }
 
-/* What all plans of this archive have in common. */
-struct source {
-	const struct cluster *cluster;
-	const struct secrets *secrets;
-	const char *extra_key, *medium;
-};
-
-static void put_ini(struct writer *w, const char *above, const struct cluster *cluster, int node)
+static void put_ini(struct writer *w, const char *above, int node)
 {
-	char *ini = node_ini_text(cluster, node);
+	char *ini = node_ini_text(w->cluster, node);
 	put_file(w, path_format("%snode.ini", above).s, 0644, ini, strlen(ini));
 	free(ini);
 }
 
 /* It is none of the planned files, because `ringlet apply` renews it on all nodes before any of those. */
-static void insert_kept(struct file_list *list, const struct source *from)
+static void insert_kept(struct file_list *list, const struct writer *w)
 {
-	char *text = json_text(stored_config(from->cluster->profile, from->secrets->text, from->secrets));
+	char *text = json_text(stored_config(w->cluster->profile, w->secrets->text, w->secrets));
 	size_t at = list->count++;
 	list->files = xrealloc(list->files, list->count * sizeof *list->files);
 	for (; at > 0 && strcmp(list->files[at - 1].path, STORED_FILE) > 0; at--)
@@ -119,12 +115,12 @@ static void insert_kept(struct file_list *list, const struct source *from)
 		(struct file){.path = xstrdup(STORED_FILE), .mode = 0600, .content = text, .length = strlen(text)};
 }
 
-static void put_files(struct writer *w, const char *above, const struct source *from, int node)
+static void put_files(struct writer *w, const char *above, int node)
 {
 	struct file_list files;
-	node_files(&files, from->cluster, from->secrets, node, from->extra_key);
-	if (from->secrets && from->secrets->text)
-		insert_kept(&files, from);
+	node_files(&files, w->cluster, w->secrets, node, w->extra_key);
+	if (w->secrets && w->secrets->text)
+		insert_kept(&files, w);
 	put_root(w, above, &files);
 	file_list_free(&files);
 }
@@ -137,45 +133,44 @@ static int compare_names(const void *a, const void *b)
 	return strcmp(path_format("%s/", x->name).s, path_format("%s/", y->name).s);
 }
 
-static void put_nodes(struct writer *w, const struct source *from)
+static void put_nodes(struct writer *w)
 {
 	const struct cluster_node *nodes[NODES_MAX];
-	for (int i = 0; i < from->cluster->n; i++)
-		nodes[i] = &from->cluster->node[i];
-	qsort(nodes, (size_t)from->cluster->n, sizeof *nodes, compare_names);
-	for (int i = 0; i < from->cluster->n; i++) {
+	for (int i = 0; i < w->cluster->n; i++)
+		nodes[i] = &w->cluster->node[i];
+	qsort(nodes, (size_t)w->cluster->n, sizeof *nodes, compare_names);
+	for (int i = 0; i < w->cluster->n; i++) {
 		const struct path above = path_format(PLAN_NODES "/%s/", nodes[i]->name);
-		put_ini(w, above.s, from->cluster, nodes[i]->number);
-		put_files(w, above.s, from, nodes[i]->number);
+		put_ini(w, above.s, nodes[i]->number);
+		put_files(w, above.s, nodes[i]->number);
 	}
 }
 
 /* Adds the files in the order of their paths, so that the checksums are sorted. */
-static void put_plan(struct writer *w, const struct source *from, int node)
+static void put_plan(struct writer *w, const char *medium, int node)
 {
-	put_file(w, "medium.sha256", 0644, from->medium, strlen(from->medium));
+	put_file(w, "medium.sha256", 0644, medium, strlen(medium));
 	if (node)
-		put_ini(w, "", from->cluster, node);
+		put_ini(w, "", node);
 	else
-		put_nodes(w, from);
-	put_file(w, "profile.conf", 0600, from->cluster->profile->text, strlen(from->cluster->profile->text));
+		put_nodes(w);
+	put_file(w, "profile.conf", 0600, w->cluster->profile->text, strlen(w->cluster->profile->text));
 	if (node)
-		put_files(w, "", from, node);
+		put_files(w, "", node);
 	put(w, PLAN "/" SUMS, S_IFREG | 0644, w->sums.s, w->sums.length, NULL);
 }
 
 int node_cpio_write(struct text *bytes, const struct cluster *cluster, const struct secrets *secrets, int node,
 		    const char *extra_key, const char *medium, struct report *report)
 {
-	struct writer w = {.archive = archive_write_new()};
-	const struct source from = {cluster, secrets, extra_key, medium};
+	struct writer w = {cluster, secrets, extra_key, .archive = archive_write_new()};
 	int result = 0;
 
 	archive_write_set_format_cpio_newc(w.archive);
 	archive_write_set_bytes_in_last_block(w.archive, 1);
 	w.failed = archive_write_open(w.archive, bytes, NULL, collect, NULL) != ARCHIVE_OK;
 	if (!w.failed)
-		put_plan(&w, &from, node);
+		put_plan(&w, medium, node);
 	if (archive_write_close(w.archive) != ARCHIVE_OK || w.failed)
 		result = report_error(report, node ? cluster->node[node - 1].name : cluster->profile->name,
 				      "the plan cannot be packed: %s", archive_error_string(w.archive));
