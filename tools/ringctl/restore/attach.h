@@ -7,8 +7,6 @@
  * file systems, so the node never parses them. Its definition does not change, and backup_job_detach() ends it all.
  */
 
-#include <sys/types.h>
-
 #include "base/report.h"
 #include "plan/backup/catalog.h"
 
@@ -26,11 +24,5 @@ struct attachment {
  * has them. They are detached after 12 idle hours, or a read that hangs for two minutes. 0, or -1 with a report.
  */
 int attach_hold(const struct attachment *a, struct report *report);
-
-/*
- * Serves the raw `file` by NBD, and hot-plugs it as disk `number`, from 1. The server's pid, or -1 with a report. After
- * -1 the caller must end, which kills the server. Nobody waits for that, because it may hang in a read of `file`.
- */
-pid_t attach_plug(const struct attachment *a, unsigned number, const char *file, struct report *report);
 
 #endif
