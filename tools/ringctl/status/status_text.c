@@ -171,14 +171,10 @@ static void arrays(const struct health_facts *facts, FILE *to, bool colour)
 	table_end(&table, to, colour);
 }
 
-static enum mood disk_mood(enum drbd_disk disk)
-{
-	return disk == DISK_UP_TO_DATE ? MOOD_GOOD : disk == DISK_INCONSISTENT ? MOOD_BUSY : MOOD_BAD;
-}
-
 static void half_cell(struct table *table, enum drbd_role role, enum drbd_disk disk)
 {
-	table_cell(table, disk_mood(disk), "%s, %s", drbd_role_name(role), drbd_disk_name(disk));
+	const enum mood mood = disk == DISK_UP_TO_DATE ? MOOD_GOOD : disk == DISK_INCONSISTENT ? MOOD_BUSY : MOOD_BAD;
+	table_cell(table, mood, "%s, %s", drbd_role_name(role), drbd_disk_name(disk));
 }
 
 static void volume_row(struct table *table, const struct health_facts *facts, int minor)
