@@ -100,11 +100,9 @@ int cmd_monitor(struct call *call)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (call_is(call, "pacemaker")) /* a typing error in the profile must not keep it from that */
 		return monitor_pacemaker(call->root);
-	if (call_is(call, "health"))
-		return monitor_health(call_self(call), call->root);
-	if (call_is(call, "screen"))
-		return monitor_screen(call_self(call), call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
+		: call_is(call, "health")   ? monitor_health
+		: call_is(call, "screen")   ? monitor_screen
 		: call_is(call, "blocks")   ? monitor_blocks
 		: call_is(call, "rescue")   ? monitor_rescue
 		: call_is(call, "proof")    ? monitor_proof
