@@ -44,7 +44,7 @@ static enum found check(unsigned part, const struct repository *of, struct repor
 	snprintf(data, sizeof data, "--read-data-subset=%u/%d", part, CHECK_PARTS);
 	restic_run(&r, RUN_ARGV("check", "--json", data, repository_is_ours(of) ? NULL : "--no-lock"), "repository",
 		   report);
-	struct json_object *summary = restic_message(&r, "summary"), *pack;
+	struct json_object *summary = restic_summary(&r), *pack;
 	enum found found = evaluate(&r, of->catalog.count ? &of->catalog.list[of->catalog.count - 1] : NULL);
 	for (size_t i = 0; found > FOUND_WHOLE && (pack = json_item(summary, "broken_packs", i)); i++) {
 		report_error(report, "repository", "this pack is damaged: %s", json_object_get_string(pack));

@@ -103,7 +103,7 @@ static void read_view(struct store *store, struct capture *capture, struct backu
 	int result = restic_run_with(&r, (const char *const *)words.word, store->guest, &options, report);
 	store->cut_off = result < 0 && !await_cancelled; /* a move does not wait for Pacemaker */
 	store->no_room = result < 0 && failure_of(r.errors) == FAILURE_FULL;
-	struct json_object *summary = restic_message(&r, "summary");
+	struct json_object *summary = restic_summary(&r);
 	if (r.status == RESTIC_NO_REPOSITORY)
 		report_error(report, store->guest, "is not stored: the repository does not exist");
 	snprintf(store->snapshot, sizeof store->snapshot, "%s", json_string(summary, "snapshot_id"));

@@ -58,9 +58,9 @@ static struct json_object *find_message(const char *text, const char *type, bool
 	return found;
 }
 
-struct json_object *restic_message(const struct run *r, const char *type)
+struct json_object *restic_summary(const struct run *r)
 {
-	return find_message(r->output, type, false);
+	return find_message(r->output, "summary", false);
 }
 
 struct watch {
@@ -276,8 +276,7 @@ int restic_run(struct run *r, const char *const *words, const char *what, struct
 
 static bool works(const char *const *words, unsigned timeout)
 {
-	int result = restic_run_with(NULL, words, "repository", &(struct restic_options){.timeout = timeout}, NULL);
-	return result == 0;
+	return restic_run_with(NULL, words, "repository", &(struct restic_options){.timeout = timeout}, NULL) == 0;
 }
 
 bool restic_finds(const char *snapshot)

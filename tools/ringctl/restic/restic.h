@@ -85,8 +85,8 @@ bool restic_can_lock(void);
 /* Deletes the oldest folder listings in restic's cache if they take over an eighth of its file system. */
 void restic_trim_cache(void);
 
-/* Returns the last JSON message of this type ("summary") in a run's output, for json_object_put(); NULL: none. */
-struct json_object *restic_message(const struct run *r, const char *type);
+/* Returns the last JSON message of the type "summary" in a run's output, for json_object_put(); NULL: none. */
+struct json_object *restic_summary(const struct run *r);
 
 /* Removes the locks of processes that are gone. Call it before a command that needs the repository for itself. */
 void restic_unlock(void);
