@@ -4,8 +4,8 @@
 
 /* Computes the fingerprints of a disk's chunks. It reads those that may have changed, and a few as a spot check. */
 
+#include "capture.h"
 #include "export.h"
-#include "tracker.h"
 
 /* For the process that watches. */
 struct scan_progress {

@@ -3,7 +3,7 @@
  * libvirt keeps no bitmaps for raw disks, so QEMU is told directly. The last bitmap records on until a table names its
  * successor. So the two overlap, and a backup that is killed at any point leaves a table and a bitmap that fit.
  */
-#include "tracker.h"
+#include "capture.h"
 
 #include <fcntl.h>
 #include <stdio.h>
