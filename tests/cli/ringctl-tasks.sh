@@ -36,7 +36,8 @@ is '[.lines, (.steps | map(.state))]' '[["a: 2 %, 5 s left","see https://example
 ! grep -r secret node1/run/ringlet/tasks || fail "a secret is recorded"
 ! grep '^begin.*secret' journal || fail "a secret is logged"
 ringctl tasks | grep -q ' anna on node1  failed  Say it: no ' || fail "$(ringctl tasks)"
-name=missing && task -- missing
+name=missing && task -- missing 'two words'
+ringctl tasks | grep -q "  missing 'two words': " || fail "the quotes are lost: $(ringctl tasks)"
 is '[.state, .status]' '["failed",127]'
 name=seq && task -- seq 100
 is '[.state, .omitted, .lines[0], .lines[-1]]' '["done",60,"61","100"]'

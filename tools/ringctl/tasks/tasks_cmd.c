@@ -52,10 +52,11 @@ static void add_row(struct table *table, struct json_object *task)
 	const char *state = json_string(task, "state");
 	const bool runs = strcmp(state, "running") == 0;
 	struct json_object *word, *last = NULL;
-	struct text what = TEXT_NULL;
-	text_add(&what, "%s", json_string(task, "what"));
-	for (size_t i = 0; !*json_string(task, "what") && (word = json_item(task, "command", i)); i++)
-		text_add(&what, "%s%s", i ? " " : "", json_object_get_string(word));
+	struct argv command = ARGV_NULL;
+	for (size_t i = 0; (word = json_item(task, "command", i)); i++)
+		argv_add(&command, "%s", json_object_get_string(word));
+	char *what = *json_string(task, "what") || !command.count ? xstrdup(json_string(task, "what"))
+								  : argv_line((const char *const *)command.word);
 	for (size_t i = 0; (word = json_item(task, "lines", i)); i++)
 		last = word;
 	table_row(table);
@@ -63,8 +64,9 @@ static void add_row(struct table *table, struct json_object *task)
 	table_cell(table, MOOD_PLAIN, "%s", date_format(DATE_MINUTE, json_int(task, "begun")).s);
 	table_cell(table, MOOD_PLAIN, "%s on %s", json_string(task, "person"), json_string(task, "node"));
 	table_cell(table, runs ? MOOD_BUSY : strcmp(state, "done") ? MOOD_BAD : MOOD_GOOD, "%s", state);
-	table_cell(table, MOOD_PLAIN, "%s%s%s", what.s, last ? ": " : "", last ? json_object_get_string(last) : "");
-	text_free(&what);
+	table_cell(table, MOOD_PLAIN, "%s%s%s", what, last ? ": " : "", last ? json_object_get_string(last) : "");
+	argv_free(&command);
+	free(what);
 }
 
 int cmd_tasks(struct call *call)
