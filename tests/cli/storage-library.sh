@@ -132,6 +132,7 @@ refused 'to a node with an older release' guest move web r2
 rm older
 ok guest create there "${new[@]}" --volume r2 --iso /srv/r1/iso/tools.iso
 has_cd node2/srv/r2/guests/there /srv/r2/iso/tools.iso $r1/tools.iso
+[ "$(grep ': 100 %' said | tail -n 2 | xargs)" = 'copying tools.iso: 100 % checking tools.iso: 100 %' ] || fail "$(cat said)"
 
 # A guest takes its CD along, even if somebody deletes the copy meanwhile.
 ok guest move web r2 --plan && holds $r2 'cd.iso tools.iso'

@@ -26,6 +26,7 @@
 
 #define ATTRIBUTE "user.ringlet.sha256"
 #define BLOCK (16 << 20)
+#define COPYING "copying "
 #define refuse(...) (report_error(__VA_ARGS__), NULL)
 
 bool library_name_valid(const char *name)
@@ -173,17 +174,24 @@ struct copy {
 	sig_atomic_t error;
 };
 
-static void relay_progress(void *progress, const char *bytes, size_t length)
+/* The other node copies a file, or checks one, or does both in turn. */
+static void relay_progress(void *user, const char *bytes, size_t length)
 {
-	char *lines = xstrndup(bytes, length);
-	progress_show(progress, 10 * progress_percent(lines));
+	struct progress *progress = user;
+	char *lines = xstrndup(bytes, length), *rest = lines;
+	for (const char *line; (line = strsep(&rest, "\n"));) {
+		const char *verb = starts_with(line, COPYING) ? COPYING : "checking ";
+		if (progress_percent(line) >= 0 && strcmp(verb, progress->verb) != 0)
+			*progress = (struct progress){verb, progress->what, .line = progress->line};
+		progress_show(progress, 10 * progress_percent(line));
+	}
 	free(lines);
 }
 
 /* Runs a command on c->node, shows its progress, and returns its last line. older: as for library_copy(). */
-static char *ask(struct copy *c, const char *verb, const char *const *words, bool *older, struct report *report)
+static char *ask(struct copy *c, const char *const *words, bool *older, struct report *report)
 {
-	struct progress progress = {.verb = verb, .what = c->name};
+	struct progress progress = {.verb = COPYING, .what = c->name};
 	struct run r = {words, .seconds = 3600, .from_output = true, .stop = &await_cancelled};
 	char *line = NULL;
 	r.heard = relay_progress, r.user = &progress;
@@ -205,15 +213,14 @@ static char *ask(struct copy *c, const char *verb, const char *const *words, boo
 static bool probe_original(struct copy *c, const char *volume, struct report *report)
 {
 	bool older = false;
-	char *size = ask(c, "checking ", RUN_ARGV("stat", "--dereference", "--format=%s", c->from), NULL, report),
-	     *line = NULL;
+	char *size = ask(c, RUN_ARGV("stat", "--dereference", "--format=%s", c->from), NULL, report), *line = NULL;
 	if (size && c->node == c->site->self.node)
 		line = library_digest(c->digest, c->from, report) ? xstrdup(c->digest) : NULL;
 	else if (size)
-		line = ask(c, "checking ", RUN_ARGV("ringctl", "storage", "checksum", "--here", "--", volume, c->name),
-			   &older, report);
+		line = ask(c, RUN_ARGV("ringctl", "storage", "checksum", "--here", "--", volume, c->name), &older,
+			   report);
 	if (older)
-		line = ask(c, "checking ", RUN_ARGV("sha256sum", c->from), NULL, report);
+		line = ask(c, RUN_ARGV("sha256sum", c->from), NULL, report);
 	const bool known = line;
 	c->size = known ? strtoull(size, NULL, 10) : 0;
 	snprintf(c->digest, 65, "%s", known ? line : "");
@@ -244,7 +251,7 @@ static char *receive(struct job *job, struct copy *c, struct report *report)
 		return refuse(report, c->name, "needs %s, but %s can spare only %s", size_format(c->size, needed),
 			      job->volume, size_format(job->import.room, has));
 	snprintf(file, sizeof file, "%s/%s", job->scratch, c->name);
-	c->progress = (struct progress){.verb = "copying ", .what = c->name};
+	c->progress = (struct progress){.verb = COPYING, .what = c->name};
 	c->fd = make_folders(job->scratch) < 0 ? -1 : open(file, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
 	c->error = c->fd < 0 || blocks_allocate(c->fd, c->size) < 0 ? errno : 0;
 	const bool sent = !c->error && node_run_patiently(&c->site->self, c->node, &r) == 0;
@@ -276,7 +283,7 @@ char *library_copy(const struct guest_site *site, const char *path, int volume, 
 	snprintf(c.from, sizeof c.from, "%s" STORAGE_FOLDER "/%s", c.node == site->self.node ? site->root : "", from,
 		 c.name);
 	if (!site->here[volume])
-		return ask(&c, "copying ", RUN_ARGV("ringctl", "storage", "copy", "--here", to, c.from), older, report);
+		return ask(&c, RUN_ARGV("ringctl", "storage", "copy", "--here", to, c.from), older, report);
 	if (!probe_original(&c, from, report))
 		return NULL;
 	if (!begin(&job, site->root, to, report))
