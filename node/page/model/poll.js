@@ -19,6 +19,38 @@ export const sleep = ms =>
 		setTimeout(resolve, ms);
 	});
 
+/** Makes polls that rest while the browser's tab is hidden. pollNow triggers all of them, as does the tab's return. */
+export function createPoller() {
+	const triggers = new EventTarget();
+	const pollNow = () => {
+		if (!document.hidden) triggers.dispatchEvent(new Event('poll'));
+	};
+	/**
+	 * Polls forever. A trigger during a poll causes another poll.
+	 * @param {() => Promise<number>} once resolves to the ms until the next poll
+	 */
+	async function repeat(once) {
+		for (;;) {
+			let wake = () => {};
+			const woken = new Promise(resolve => {
+				wake = () => resolve(null);
+			});
+			triggers.addEventListener('poll', wake);
+			const begun = Date.now();
+			const pause = await once();
+			const rest = sleep(Math.min(Date.now() - begun, pause, UNHEALTHY)); /* spares a busy node */
+			sleep(pause).then(() => {
+				if (!document.hidden) wake();
+			});
+			await woken;
+			triggers.removeEventListener('poll', wake);
+			await Promise.all([sleep(DEBOUNCE), rest]);
+		}
+	}
+	document.addEventListener('visibilitychange', pollNow);
+	return { repeat, pollNow };
+}
+
 /**
  * @typedef {object} PollState
  * @property {string | null} self the node that serves the page
@@ -37,34 +69,14 @@ export const sleep = ms =>
 export function startPolling(changed) {
 	/** @type {PollState} */
 	const state = { self: null, status: new Map(), stale: new Set(), load: new Map(), guests: null, lost: false };
-	const triggers = new EventTarget();
-	const pollNow = () => {
-		if (!document.hidden) triggers.dispatchEvent(new Event('poll'));
-	};
-
-	/**
-	 * Polls forever. A trigger during a poll causes another poll.
-	 * @param {() => Promise<boolean>} once true: healthy
-	 */
-	async function repeat(once) {
-		for (;;) {
-			let wake = () => {};
-			const woken = new Promise(resolve => {
-				wake = () => resolve(null);
-			});
-			triggers.addEventListener('poll', wake);
-			const begun = Date.now();
+	const { repeat, pollNow } = createPoller();
+	/** @param {() => Promise<boolean>} once true: healthy */
+	const follow = once =>
+		repeat(async () => {
 			const healthy = await once();
-			const rest = sleep(Math.min(Date.now() - begun, UNHEALTHY)); /* spares a busy node */
 			changed(state);
-			sleep(healthy ? HEALTHY : UNHEALTHY).then(() => {
-				if (!document.hidden) wake();
-			});
-			await woken;
-			triggers.removeEventListener('poll', wake);
-			await Promise.all([sleep(DEBOUNCE), rest]);
-		}
-	}
+			return healthy ? HEALTHY : UNHEALTHY;
+		});
 	/** @type {Map<string, number>} */
 	const expiry = new Map();
 	/** Keeps a node's status, and marks it when it has grown old. @param {string | null} node null: this one */
@@ -118,12 +130,12 @@ export function startPolling(changed) {
 		if (status && !state.self) {
 			state.self = status.node;
 			setLocalNode(status.node);
-			repeat(pollGuests);
+			follow(pollGuests);
 		}
 		for (const { name, self } of status?.nodes.filter(n => !watched.has(n.name)) ?? []) {
 			watched.add(name);
 			pollLoad(name);
-			if (!self) repeat(() => pollPeer(name));
+			if (!self) follow(() => pollPeer(name));
 		}
 		if (!status && state.self) state.stale.add(state.self);
 		return Boolean(status?.healthy);
@@ -147,8 +159,7 @@ export function startPolling(changed) {
 		state.lost = true;
 		changed(state);
 	});
-	repeat(pollSelf);
+	follow(pollSelf);
 	heartbeat();
-	document.addEventListener('visibilitychange', pollNow);
 	return { state, pollNow };
 }

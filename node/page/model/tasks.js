@@ -2,14 +2,13 @@
 // Starts, follows and cancels tasks. A task runs as a systemd service, so it goes on if the page is closed. Each node
 // keeps records of its tasks, which include those of other browsers, and commands that were typed in a shell.
 import { oldRecords, oldTaskCommand } from './legacy.js';
-import { sleep } from './poll.js';
+import { createPoller, sleep } from './poll.js';
 import { commandOn, isLocal, lineSplitter, messageLines, parseOutput, run, user } from './ringctl.js';
 import { sentenceFor } from './wording.js';
 
 const NAME = 'ringlet-task';
 const USAGE = 2; /* the exit status of a ringctl that has no command "tasks" */
 /* ms */
-const DEBOUNCE = 100;
 const BUSY = 2000; /* between two polls while a task runs */
 const QUIET = 30000;
 const SILENCE = 20000; /* until a poll counts as unanswered */
@@ -114,8 +113,8 @@ async function watchJournal(node, notify) {
  * @param {() => void} changed called when a task may have changed
  * @param {() => void} notify called when the cluster may have changed
  */
-export async function followTasks(node, changed, notify) {
-	let wake = () => {};
+export function followTasks(node, changed, notify) {
+	const { repeat, pollNow } = createPoller();
 	let asked = 0;
 	let shown = 0;
 	async function read() {
@@ -133,21 +132,14 @@ export async function followTasks(node, changed, notify) {
 		if (running.some(task => tasks.get(task.id)?.ended)) notify();
 	}
 	readers.set(node, read);
-	document.addEventListener('visibilitychange', () => wake());
 	watchJournal(node, () => {
-		wake();
+		pollNow();
 		notify();
 	});
-	for (;;) {
-		const woken = new Promise(resolve => {
-			wake = () => resolve(null);
-		});
-		const begun = Date.now();
-		if (!document.hidden || !asked) await read();
-		await sleep(Math.min(Date.now() - begun, BUSY)); /* spares a busy node */
-		await Promise.race([woken, sleep(unfinished(node).length ? BUSY : QUIET)]);
-		await sleep(DEBOUNCE);
-	}
+	repeat(async () => {
+		await read();
+		return unfinished(node).length ? BUSY : QUIET;
+	});
 }
 
 /** Reads a node's tasks, without waiting for that. @param {string | null} node */

@@ -106,6 +106,20 @@ async function silence() {
 	assert.equal(await page.ask(failed), false);
 }
 
+/** Nothing polls a hidden tab, so its return has to. */
+async function hiddenTab() {
+	const hide = hidden =>
+		`Object.defineProperty(document, 'hidden', { value: ${hidden}, configurable: true }),
+		document.dispatchEvent(new Event('visibilitychange'))`;
+	tell('web', 'begin ringctl restore web');
+	const page = await see('healthy#/guests');
+	await page.wait(says('1 running'));
+	await page.ask(hide(true));
+	tell('web', 'end 0');
+	await page.ask(hide(false));
+	await page.wait(row('done', 'Restore web'));
+}
+
 /** The shell really runs the task's script, with echo in place of ringctl. */
 async function oldNode() {
 	const entry = (unit, text, more) =>
@@ -130,4 +144,4 @@ async function oldNode() {
 	await page.wait(`${row('done', 'Start trial')} && ${says('ran guest start trial')}`);
 }
 
-export default { cancel, states, silence, oldNode };
+export default { cancel, states, silence, hiddenTab, oldNode };
