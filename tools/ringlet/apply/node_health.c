@@ -98,33 +98,25 @@ const char *node_health_summary(void)
 		    : "done; the cluster is healthy";
 }
 
-static void parse(struct node_health *state, int node, const char *text, bool accept)
+static void ask(struct node_health *state, const struct node_ssh *ssh, int node, bool accept)
 {
+	struct run r = {.seconds = TIMEOUT};
 	int packages = 0, busy = 0, read = 0;
 	struct json_object *status = NULL;
 	struct findings all;
-	if (sscanf(text, " %u %d %d %n", &state->free_mib, &packages, &busy, &read) == 3)
-		status = json_tokener_parse(text + read);
+	node_ssh_run(ssh, node, NODE_SCRIPT(probe, "health"), &r);
+	*state = (struct node_health){.answers = node_ssh_answered(&r)};
+	if (state->answers && sscanf(r.output, " %u %d %d %n", &state->free_mib, &packages, &busy, &read) == 3)
+		status = json_tokener_parse(r.output + read);
 	state->busy = busy > 0;
 	state->half_package = packages > 0 && !busy;
 	if (findings_of_status(&all, status, NULL))
 		take_findings(state, &seen[node - 1], &all, accept);
 	else
-		state->complaint = xstrdup("'ringctl status' does not say how it is");
+		state->complaint =
+			state->answers ? xstrdup("'ringctl status' does not say how it is") : node_ssh_error(&r);
 	findings_free(&all);
 	json_object_put(status);
-}
-
-static void ask(struct node_health *state, const struct node_ssh *ssh, int node, bool accept)
-{
-	struct run r = {.seconds = TIMEOUT};
-	*state = (struct node_health){0};
-	node_ssh_run(ssh, node, NODE_SCRIPT(probe, "health"), &r);
-	state->answers = node_ssh_answered(&r);
-	if (state->answers)
-		parse(state, node, r.output, accept);
-	else
-		state->complaint = node_ssh_error(&r);
 	run_free(&r);
 }
 
