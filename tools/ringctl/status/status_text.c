@@ -31,27 +31,25 @@ static void way_cell(struct table *table, const struct health_facts *facts, int 
 	free(text);
 }
 
-static void nodes(const struct health_facts *facts, FILE *to, bool colour)
+static void nodes(struct table *table, const struct health_facts *facts)
 {
-	struct table table = TABLE_NULL;
-	TABLE_TITLES(&table, "NODE", "ADDRESS", "LAN", "RING", "WAY", "COROSYNC", "PACEMAKER");
+	TABLE_TITLES(table, "NODE", "ADDRESS", "LAN", "RING", "WAY", "COROSYNC", "PACEMAKER");
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_node *node = &facts->cluster->node[i];
 		char address[IPV4_TEXT];
-		TABLE_ROW(&table, node->name, ipv4_format(node->address, address));
+		TABLE_ROW(table, node->name, ipv4_format(node->address, address));
 		if (node->number == facts->node) {
-			table_cell(&table, MOOD_GOOD, "this node");
-			table_cell(&table, MOOD_PLAIN, "%s", "");
-			table_cell(&table, MOOD_PLAIN, "%s", "");
+			table_cell(table, MOOD_GOOD, "this node");
+			table_cell(table, MOOD_PLAIN, "%s", "");
+			table_cell(table, MOOD_PLAIN, "%s", "");
 		} else {
-			fact_cell(&table, facts->reachable[i], "answers", "silent");
-			fact_cell(&table, facts->ring_reachable[i], "answers", "silent");
-			way_cell(&table, facts, node->number);
+			fact_cell(table, facts->reachable[i], "answers", "silent");
+			fact_cell(table, facts->ring_reachable[i], "answers", "silent");
+			way_cell(table, facts, node->number);
 		}
-		fact_cell(&table, facts->corosync ? facts->member[i] : FACT_UNKNOWN, "member", "not a member");
-		fact_cell(&table, facts->pacemaker ? facts->online[i] : FACT_UNKNOWN, "online", "offline");
+		fact_cell(table, facts->corosync ? facts->member[i] : FACT_UNKNOWN, "member", "not a member");
+		fact_cell(table, facts->pacemaker ? facts->online[i] : FACT_UNKNOWN, "online", "offline");
 	}
-	table_end(&table, to, colour);
 }
 
 static void link_cells(struct table *table, const struct link_facts *link)
@@ -84,17 +82,15 @@ static void cable_row(struct table *table, const struct health_facts *facts, int
 	fact_cell(table, facts->cable_answers[i], "answers", "silent");
 }
 
-static void links(const struct health_facts *facts, FILE *to, bool colour)
+static void links(struct table *table, const struct health_facts *facts)
 {
-	struct table table = TABLE_NULL;
 	char address[IPV4_TEXT];
-	TABLE_TITLES(&table, "LINK", "PORT", "STATE", "SPEED", "MTU", "ADDRESS", "NEIGHBOUR");
-	TABLE_ROW(&table, "LAN", "lan0");
-	link_cells(&table, &facts->lan);
-	table_cell(&table, MOOD_PLAIN, "%s", ipv4_format(facts->cluster->node[facts->node - 1].address, address));
+	TABLE_TITLES(table, "LINK", "PORT", "STATE", "SPEED", "MTU", "ADDRESS", "NEIGHBOUR");
+	TABLE_ROW(table, "LAN", "lan0");
+	link_cells(table, &facts->lan);
+	table_cell(table, MOOD_PLAIN, "%s", ipv4_format(facts->cluster->node[facts->node - 1].address, address));
 	for (int i = 0; i < facts->cluster->cables; i++)
-		cable_row(&table, facts, i);
-	table_end(&table, to, colour);
+		cable_row(table, facts, i);
 }
 
 static void array_state(struct table *table, const struct health_facts *facts, const struct array_facts *array)
@@ -151,24 +147,22 @@ void disks_text(const struct disk_set *set, bool opened, FILE *to, bool colour)
 	table_end(&table, to, colour);
 }
 
-static void arrays(const struct health_facts *facts, FILE *to, bool colour)
+static void arrays(struct table *table, const struct health_facts *facts)
 {
-	struct table table = TABLE_NULL;
-	TABLE_TITLES(&table, "ARRAY", "DEVICE", "LEVEL", "MEMBERS", "STATE");
+	TABLE_TITLES(table, "ARRAY", "DEVICE", "LEVEL", "MEMBERS", "STATE");
 	for (int i = 0; i < ARRAYS; i++) {
 		const struct array_facts *array = &facts->array[i];
-		TABLE_ROW(&table, array->name);
+		TABLE_ROW(table, array->name);
 		if (!array->there) {
-			table_cell(&table, MOOD_BAD, "missing");
+			table_cell(table, MOOD_BAD, "missing");
 			continue;
 		}
-		table_cell(&table, MOOD_PLAIN, "%s", array->device);
-		table_cell(&table, MOOD_PLAIN, "%s", array->level);
-		table_cell(&table, array->degraded ? MOOD_BAD : MOOD_PLAIN, "%u of %u",
+		table_cell(table, MOOD_PLAIN, "%s", array->device);
+		table_cell(table, MOOD_PLAIN, "%s", array->level);
+		table_cell(table, array->degraded ? MOOD_BAD : MOOD_PLAIN, "%u of %u",
 			   array->raid_disks - array->degraded, array->raid_disks);
-		array_state(&table, facts, array);
+		array_state(table, facts, array);
 	}
-	table_end(&table, to, colour);
 }
 
 static void half_cell(struct table *table, enum drbd_role role, enum drbd_disk disk)
@@ -205,13 +199,11 @@ static void volume_row(struct table *table, const struct health_facts *facts, in
 		table_cell(table, MOOD_DIM, "-");
 }
 
-static void volumes(const struct health_facts *facts, FILE *to, bool colour)
+static void volumes(struct table *table, const struct health_facts *facts)
 {
-	struct table table = TABLE_NULL;
-	TABLE_TITLES(&table, "VOLUME", "HERE", "PEER", "THERE", "CONNECTION", "WAY", "MOUNTED");
+	TABLE_TITLES(table, "VOLUME", "HERE", "PEER", "THERE", "CONNECTION", "WAY", "MOUNTED");
 	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++)
-		volume_row(&table, facts, minor);
-	table_end(&table, to, colour);
+		volume_row(table, facts, minor);
 }
 
 static void cause_lines(const struct health_facts *facts, const struct findings *all, const struct finding *f, FILE *to,
@@ -245,16 +237,21 @@ static void wrong(const struct health_facts *facts, const struct findings *all, 
 void status_text(const struct self *self, const struct health_facts *facts, const struct findings *all, FILE *to,
 		 bool colour)
 {
+	struct table table = TABLE_NULL;
 	fprintf(to, "%s%s: %s%s, node %d of %d, installed by Ringlet %s\n\n", mood_begin(MOOD_HEAD, colour),
 		self->profile.name, self_name(self), mood_end(MOOD_HEAD, colour), self->node, self->cluster.n,
 		self->version);
 	wrong(facts, all, to, colour);
-	nodes(facts, to, colour);
-	links(facts, to, colour);
+	nodes(&table, facts);
+	table_end(&table, to, colour);
+	links(&table, facts);
+	table_end(&table, to, colour);
 	if (facts->disks.count)
 		disks_text(&facts->disks, false, to, colour);
-	arrays(facts, to, colour);
-	volumes(facts, to, colour);
+	arrays(&table, facts);
+	table_end(&table, to, colour);
+	volumes(&table, facts);
+	table_end(&table, to, colour);
 	status_ha(facts, all, to, colour);
 	FOR_EACH_FINDING (f, all)
 		if (f->urgency == URGENCY_NOTE)
