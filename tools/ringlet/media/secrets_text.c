@@ -390,20 +390,17 @@ static bool public_valid(const char *key)
 	return key && starts_with(key, "ssh-ed25519 AAAA") && !strchr(key + strlen("ssh-ed25519 "), ' ');
 }
 
-static bool password_valid(const char *password)
-{
-	size_t length = 0;
-	while (password[length] > ' ' && password[length] <= '~')
-		length++;
-	return !password[length] && length > 0 && length <= IPMI_PASSWORD_MAX;
-}
-
 /* The name of a node whose password is not valid; NULL: there is none. */
 static const char *wrong_password(const struct secrets *secrets)
 {
-	for (int i = 0; i < secrets->node_count; i++)
-		if (secrets->node[i].ipmi_password && !password_valid(secrets->node[i].ipmi_password))
+	for (int i = 0; i < secrets->node_count; i++) {
+		const char *password = secrets->node[i].ipmi_password;
+		size_t length = 0;
+		while (password && password[length] > ' ' && password[length] <= '~')
+			length++;
+		if (password && (password[length] || length == 0 || length > IPMI_PASSWORD_MAX))
 			return secrets->node[i].name;
+	}
 	return NULL;
 }
 
