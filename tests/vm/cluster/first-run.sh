@@ -48,7 +48,7 @@ first_server() {
 	answer 'Address of the first' 192.168.2.141
 	answer Gateway 192.168.2.2
 	for question in 'Time zone' 'Date and time'; do answer "$question" ''; done
-	sees 'suits all 3 servers, with 4 to 6 disks'
+	sees 'suits all servers, with 4 to 6 disks'
 	answer 'Disks in each' '' disks
 	sees "Type 'install'"
 	unchanged
