@@ -92,7 +92,7 @@ rm "$RING/node1/proc/sysrq-trigger"
 rehearse 3 --crash --only node1
 has '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'
 
-touch "$RING/node1/var/lib/ringlet/alone"
+line "$RING/node1/var/lib/ringlet/alone" 1073741824
 rehearse 0
 has '.steps[0] | .outcome == "passed" and (.figures.guests | length) == 1'
 rm "$RING/node1/var/lib/ringlet/alone" "$RING/stale"

@@ -87,7 +87,7 @@ static void *observe(void *observer)
 }
 
 /* The kernel hands over only packets to ASKER, because a restore sends much else to this node. */
-int observer_start(struct observer *o, const struct cluster *cluster, const char *root, struct report *report)
+int observer_start(struct observer *o, const struct self *self, const char *root, struct report *report)
 {
 	struct sock_filter code[] = {
 		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct iphdr, daddr)),
@@ -96,13 +96,12 @@ int observer_start(struct observer *o, const struct cluster *cluster, const char
 		BPF_STMT(BPF_RET | BPF_K, 0),
 	};
 	const struct sock_fprog filter = {sizeof code / sizeof *code, code};
-	*o = (struct observer){self_is_alone(root) ? 1 : cluster->n, root,
-			       socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0), (int)if_nametoindex(LAN_BRIDGE),
-			       .lock = PTHREAD_MUTEX_INITIALIZER};
+	*o = (struct observer){self_ring_size(self, root), root, socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0),
+			       (int)if_nametoindex(LAN_BRIDGE), .lock = PTHREAD_MUTEX_INITIALIZER};
 	const struct sockaddr_ll at = {
 		.sll_family = AF_PACKET, .sll_protocol = htons(ETH_P_IP), .sll_ifindex = o->bridge};
-	for (int i = 0; i < cluster->n; i++)
-		observer_mac(o->mac[i], cluster, i + 1);
+	for (int i = 0; i < o->volumes; i++)
+		observer_mac(o->mac[i], &self->cluster, i + 1);
 	if (o->socket >= 0 && o->bridge &&
 	    setsockopt(o->socket, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter) == 0 &&
 	    bind(o->socket, (const struct sockaddr *)&at, sizeof at) == 0 &&

@@ -10,8 +10,8 @@
 #include <pthread.h>
 
 #include "base/json.h"
-#include "plan/cluster/cluster.h"
 #include "plan/rehearsal/replies.h"
+#include "ringctl/self.h"
 
 struct observer {
 	int volumes; /* that have a test guest */
@@ -28,7 +28,7 @@ struct observer {
 void observer_mac(uint8_t mac[6], const struct cluster *cluster, int volume);
 
 /* Starts polling on the LAN's bridge. 0: end it with observer_end(); -1 with a report: there is nothing to end. */
-int observer_start(struct observer *observer, const struct cluster *cluster, const char *root, struct report *report);
+int observer_start(struct observer *observer, const struct self *self, const char *root, struct report *report);
 struct replies observer_replies(struct observer *observer, int volume); /* the figures of its test guest so far */
 /* Waits until every volume's guest has acknowledged two more writes, for these seconds at most. 0; -1 with a report. */
 int observer_await(struct observer *observer, double seconds, struct report *report);

@@ -137,7 +137,7 @@ static const struct word {
 static int watched(struct step_context *step, const struct word *word)
 {
 	struct observer *observer = &step->observer;
-	if (observer_start(observer, &step->site.self.cluster, step->site.root, &step->report) < 0)
+	if (observer_start(observer, &step->site.self, step->site.root, &step->report) < 0)
 		return -1;
 	int result = observer_await(observer, word->call ? WRITE_SECONDS : START_SECONDS, &step->report);
 	if (result == 0 && word->call)
