@@ -25,7 +25,8 @@ arrives() { # PATTERN
 	until_true 2400 "mail and hook say: $1" has_arrived "$1"
 	echo "seen: $what: '$1' had arrived after $(elapsed) s"
 }
-is_well() { tail -n +2 "$desk/hook" | jq -e '.kind == "well"'; }
+# The alarm about the restart may come after that one.
+is_well() { sed -n '/node1 is down/,$p' "$desk/hook.all" | grep '"kind": *"well"'; }
 
 # It is the one that speaks for all, and just then nobody takes messages.
 speaker_killed() {

@@ -8,7 +8,8 @@ dir=build/bench-cluster
 . tests/vm/lib/scenario.sh
 debian=off
 
-names() { on node1 'ls -A /srv/r1 /var/tmp' | grep -v '^systemd-private-'; }
+# The folder "load" comes with the first quarter of an hour.
+names() { on node1 'ls -A /srv/r1 /var/tmp' | grep -v -e '^systemd-private-' -e '^load$'; }
 used() { on node1 df -m --output=used /srv/r1 | tail -n 1; } # MiB
 # Guests' thin disks grow a little meanwhile. A file of the benchmark has at least 6 MiB.
 has_its_room() { (($(used) < used_before + 6)); }
