@@ -45,6 +45,8 @@ snapshot b 2
 write guests/web 4 20
 has web:64:20 web/b:20:4 web/a:8:8
 "$ringctl" storage usage r1 --root root | grep -qE '^guest +web +64[.0]* MiB$' || fail "removing web would free more"
+"$ringctl" storage usage r1 --root root | grep -qE '^snapshot +web/b +20[.0]* MiB +4[.0]* MiB' ||
+	fail "size and gain of web/b: $("$ringctl" storage usage r1 --root root)"
 cp -r --reflink=always $r1/guests/web $r1/guests/web2
 write guests/web2 60 2
 has web:64:0 web/b:20:4 web/a:8:8 web2:2:2

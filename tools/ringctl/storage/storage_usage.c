@@ -118,7 +118,7 @@ static void print_table(struct json_object *all)
 		const bool is_guest = strcmp(json_string(item, "kind"), "guest") == 0;
 		char *name = import_printable(json_string(item, "name"));
 		TABLE_ROW(&table, json_string(item, "kind"), name, size_of(item, "size", text[0]),
-			  is_guest ? "" : size_of(item, "frees", text[0]), json_string(item, "description"));
+			  is_guest ? "" : size_of(item, "frees", text[1]), json_string(item, "description"));
 		free(name);
 	}
 	table_end(&table, stdout, isatty(STDOUT_FILENO));
