@@ -30,15 +30,13 @@ static void add_why_lan(struct text *text, const struct work *work)
 	if (work->cluster->profile->vlan)
 		text_add(text, "with the tag of VLAN %u, ", work->cluster->profile->vlan);
 	text_add(text, "no other node is heard through a switch, and ");
-	if (port != SIZE_MAX) {
-		text_add(text, "the gateway %s answers only on port ", ipv4_text(gateway).s);
-		port_name(text, &work->ports[port]);
-		text_add(text, ", and nothing proves that it is the real one");
-	} else if (gateway) {
+	if (port != SIZE_MAX)
+		text_add(text, "the gateway %s answers only on port %s, and nothing proves that it is the real one",
+			 ipv4_text(gateway).s, port_name(work, port).s);
+	else if (gateway)
 		text_add(text, "the gateway %s does not answer", ipv4_text(gateway).s);
-	} else {
+	else
 		text_add(text, "the profile names no gateway");
-	}
 }
 
 static const char *reason(enum evidence evidence)
@@ -64,13 +62,10 @@ static void find_lan_unknown(struct flaws *flaws)
 		return;
 	text_add(&text, "cannot tell which port is on the LAN: ");
 	add_why_lan(&text, work);
-	if (cabling_is_given(lan)) {
-		text_add(&text, "; port ");
-		port_name(&text, &work->ports[lan->port]);
-		text_add(&text, " is used for now%s, %s",
+	if (cabling_is_given(lan))
+		text_add(&text, "; port %s is used for now%s, %s", port_name(work, lan->port).s,
 			 work->ports[lan->port].nic.carrier == 0 ? " though it has no carrier" : "",
 			 reason(lan->evidence));
-	}
 	cabling_complain(flaws, FLAW_LAN, cabling_is_given(lan) ? lan->port : SIZE_MAX, false, &text);
 }
 
@@ -171,9 +166,8 @@ static size_t list_names(struct text *text, const struct work *work, const char 
 	for (size_t i = 0; i < work->count; i++) {
 		if (!chosen[work->order[i]])
 			continue;
-		text_add(text, "%s", !n ? before : n + 1 == count ? " and " : ", ");
-		port_name(text, &work->ports[work->order[i]]);
-		n++;
+		text_add(text, "%s%s", before, port_name(work, work->order[i]).s);
+		before = ++n + 1 == count ? " and " : ", ";
 	}
 	return count;
 }
@@ -301,17 +295,14 @@ static void find_missing_peer(struct flaws *flaws, const struct wanted *wanted)
 	for (size_t w = 1; w < work->wanted_count; w++)
 		if (work->wanted[w].peer == wanted->peer && is_heard(&work->wanted[w]))
 			port = work->wanted[w].port;
-	if (port != SIZE_MAX) {
-		text_add(&text, "check the second cable to %s: only the one on port ", name);
-		port_name(&text, &work->ports[port]);
-		text_add(&text, " works");
-	} else if (lan != SIZE_MAX) {
-		text_add(&text, "check the cable to %s: port ", name);
-		port_name(&text, &work->ports[lan]);
-		text_add(&text, " hears %s on the LAN, but no port hears it over a cable", name);
-	} else {
+	if (port != SIZE_MAX)
+		text_add(&text, "check the second cable to %s: only the one on port %s works", name,
+			 port_name(work, port).s);
+	else if (lan != SIZE_MAX)
+		text_add(&text, "check the cable to %s: port %s hears %s on the LAN, but no port hears it over a cable",
+			 name, port_name(work, lan).s, name);
+	else
 		text_add(&text, "no port hears %s: is it off, or is its cable missing?", name);
-	}
 	add_open_ports(&text, work);
 	cabling_complain(flaws, FLAW_MISSING, SIZE_MAX, true, &text);
 }

@@ -10,8 +10,7 @@
 static struct text begin(const struct flaws *flaws, size_t port)
 {
 	struct text text = TEXT_NULL;
-	text_add(&text, "port ");
-	port_name(&text, &flaws->work->ports[port]);
+	text_add(&text, "port %s", port_name(flaws->work, port).s);
 	return text;
 }
 
@@ -50,10 +49,8 @@ static void find_crossed(struct flaws *flaws, size_t port)
 	struct text text = begin(flaws, port);
 	size_t twin = twin_of(work, port);
 	text_add(&text, " is cabled to %s", cabling_node_name(work, view->node));
-	if (twin != SIZE_MAX) {
-		text_add(&text, ", like ");
-		port_name(&text, &work->ports[twin]);
-	}
+	if (twin != SIZE_MAX)
+		text_add(&text, ", like %s", port_name(work, twin).s);
 	bool wrong = cabling_add_what_to_do(flaws, &text, port, false);
 	if (!wrong)
 		text_add(&text, "; the ring does not need this cable");
@@ -85,11 +82,8 @@ static void find_loop(struct flaws *flaws, size_t port)
 		text = begin(flaws, port);
 		text_add(&text, " hears itself: its plug or cable is looped back");
 	} else {
-		text_add(&text, "ports ");
-		port_name(&text, &work->ports[port]);
-		text_add(&text, " and ");
-		port_name(&text, &work->ports[other]);
-		text_add(&text, " of this machine are cabled to each other");
+		text_add(&text, "ports %s and %s of this machine are cabled to each other", port_name(work, port).s,
+			 port_name(work, other).s);
 	}
 	bool two = other != port && other != SIZE_MAX;
 	bool wrong = cabling_add_what_to_do(flaws, &text, port, two);
@@ -210,13 +204,10 @@ static void find_slow(struct flaws *flaws, size_t port, const struct wanted *wan
 		return;
 	struct text text = begin(flaws, port);
 	text_add(&text, " to %s runs at %u Mbit/s", cabling_node_name(work, wanted->peer), speed);
-	if (speed < wish) {
+	if (speed < wish)
 		text_add(&text, ", but the profile asks for %u", wish);
-	} else {
-		text_add(&text, ", but port ");
-		port_name(&text, &work->ports[other]);
-		text_add(&text, " runs at %u", speed_of(work, other));
-	}
+	else
+		text_add(&text, ", but port %s runs at %u", port_name(work, other).s, speed_of(work, other));
 	cabling_complain(flaws, FLAW_SLOW, port, true, &text);
 }
 
@@ -239,13 +230,10 @@ static void find_mtu(struct flaws *flaws, size_t port, const struct wanted *want
 	} else if (mtu && (mtu < profile->cable_mtu || (!profile->cable_mtu && other != SIZE_MAX))) {
 		struct text text = begin(flaws, port);
 		text_add(&text, " to %s passes frames of at most %u bytes", cabling_node_name(work, wanted->peer), mtu);
-		if (profile->cable_mtu) {
+		if (profile->cable_mtu)
 			text_add(&text, ", but the profile asks for mtu = %u", profile->cable_mtu);
-		} else {
-			text_add(&text, ", but port ");
-			port_name(&text, &work->ports[other]);
-			text_add(&text, " passes %u", mtu_of(work, other));
-		}
+		else
+			text_add(&text, ", but port %s passes %u", port_name(work, other).s, mtu_of(work, other));
 		cabling_complain(flaws, FLAW_MTU, port, profile->cable_mtu > 0, &text);
 	}
 }
@@ -259,8 +247,7 @@ static void find_second_lan(struct flaws *flaws, size_t port)
 	if (!here || !cabling_lan_is_known(work) || work->wanted[0].port == port)
 		return;
 	struct text text = begin(flaws, port);
-	text_add(&text, " is on the LAN, like ");
-	port_name(&text, &work->ports[work->wanted[0].port]);
+	text_add(&text, " is on the LAN, like %s", port_name(work, work->wanted[0].port).s);
 	bool wrong = cabling_add_what_to_do(flaws, &text, port, false);
 	cabling_complain(flaws, FLAW_LAN, port, wrong, &text);
 }

@@ -61,11 +61,8 @@ static void find_silent(struct flaws *flaws, size_t port, uint64_t vlans, bool s
 	if (!vlans)
 		return;
 	struct text text = begin(work->cluster, vlans);
-	if (spare) {
-		text_add(&text, "the spare port ");
-		port_name(&text, &work->ports[port]);
-		text_add(&text, " of ");
-	}
+	if (spare)
+		text_add(&text, "the spare port %s of ", port_name(work, port).s);
 	text_add(&text, "%s from any other node; check the tagged VLANs of its port at the switch",
 		 cabling_node_name(work, work->node));
 	cabling_complain(flaws, FLAW_VLAN, port, false, &text);
@@ -90,10 +87,10 @@ static void find_lacp(struct flaws *flaws, size_t port)
 	struct text text = TEXT_NULL;
 	if (!flaws->work->ports[port].lacp)
 		return;
-	text_add(&text, "the switch expects LACP on port ");
-	port_name(&text, &flaws->work->ports[port]);
 	text_add(&text,
-		 ", and may block it; take the port out of its LAG there. A second port needs no LACP to take over");
+		 "the switch expects LACP on port %s, and may block it; take the port out of its LAG there. A second "
+		 "port needs no LACP to take over",
+		 port_name(flaws->work, port).s);
 	cabling_complain(flaws, FLAW_LACP, port, false, &text);
 }
 

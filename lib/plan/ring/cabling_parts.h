@@ -47,7 +47,10 @@ struct work {
 void port_look(struct port_view *view, const struct port_facts *port);
 
 /* How sentences name a port: "enp3s0", "eth1 (0000:00:04.0)", "eth1 (52:54:00:12:34:56)". */
-void port_name(struct text *text, const struct port_facts *port);
+struct port_name {
+	char s[sizeof(struct nic_facts)];
+};
+struct port_name port_name(const struct work *work, size_t port);
 
 /* ---- giving roles ---- */
 

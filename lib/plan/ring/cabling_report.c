@@ -6,15 +6,18 @@
 #include "plan/ring/cabling_parts.h"
 
 /* "enp3s0" tells where the port is. "eth1" and "to-node2" do not, so the place is added. */
-void port_name(struct text *text, const struct port_facts *port)
+struct port_name port_name(const struct work *work, size_t port)
 {
-	char room[sizeof port->nic.path];
-	const char *place = nic_place(room, sizeof room, &port->nic);
-	text_add(text, "%s", port->nic.ifname);
-	if (starts_with(port->nic.ifname, "en"))
-		return;
-	if (*place || *port->nic.mac)
-		text_add(text, " (%s)", *place ? place : port->nic.mac);
+	const struct nic_facts *nic = &work->ports[port].nic;
+	char room[sizeof nic->path];
+	const char *place = nic_place(room, sizeof room, nic);
+	struct port_name name;
+
+	if (starts_with(nic->ifname, "en") || (!*place && !*nic->mac))
+		snprintf(name.s, sizeof name.s, "%s", nic->ifname);
+	else
+		snprintf(name.s, sizeof name.s, "%s (%s)", nic->ifname, *place ? place : nic->mac);
+	return name;
 }
 
 /* The node at the other end of that cable. */
