@@ -205,6 +205,13 @@ int word_index_nocase(const char *const *words, const char *word)
 	return -1;
 }
 
+const char *list_joint(size_t i, size_t count, const char *last)
+{
+	if (i == 0)
+		return "";
+	return i + 1 == count ? last : ", ";
+}
+
 bool list_has(const char *list, char separator, const char *word)
 {
 	const size_t length = strlen(word);

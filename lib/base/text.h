@@ -69,6 +69,9 @@ void strings_free(char **strings, size_t count);
 int word_index(const char *const *words, const char *word);
 int word_index_nocase(const char *const *words, const char *word);
 
+/* What comes before item i of count in "a, b and c": nothing, a comma, or last, which is " and " there. */
+const char *list_joint(size_t i, size_t count, const char *last);
+
 /* True if word is an item of this list, such as "b" of "a,b,c" with the separator ','. */
 bool list_has(const char *list, char separator, const char *word);
 

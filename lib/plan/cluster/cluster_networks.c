@@ -190,7 +190,7 @@ char *cluster_network_names(const struct cluster *cluster)
 	struct text text = TEXT_NULL;
 	for (int i = 0; i < cluster->networks; i++) {
 		const struct cluster_network *network = &cluster->network[i];
-		text_add(&text, "%s%s", i == 0 ? "" : i < cluster->networks - 1 ? ", " : " or ", network->name);
+		text_add(&text, "%s%s", list_joint((size_t)i, (size_t)cluster->networks, " or "), network->name);
 		if (network->vlan && !vlan_of_word(network->name))
 			text_add(&text, " (%u)", network->vlan);
 	}

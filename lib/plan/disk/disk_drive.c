@@ -79,14 +79,8 @@ static unsigned take_out(bool there[DISKS_MAX], struct text *names, const struct
 		disks += !there[i];
 	}
 	for (unsigned i = 0; i < plan->targets; i++)
-		if (!there[i]) {
-			text_add(names, "%s%s",
-				 named == 0	      ? ""
-				 : named + 1 == disks ? " and "
-						      : ", ",
-				 plan->target[i].disk->name);
-			named++;
-		}
+		if (!there[i])
+			text_add(names, "%s%s", list_joint(named++, disks, " and "), plan->target[i].disk->name);
 	return disks;
 }
 

@@ -211,7 +211,7 @@ static void hint_keys(const struct candidates *all, struct report *report)
 		if (tells_apart(all, order[i]))
 			found[n++] = order[i];
 	for (size_t i = 0; i < n; i++)
-		text_add(&keys, "%s%s", i == 0 ? "" : i + 1 == n ? " or " : ", ", asks[found[i]].name);
+		text_add(&keys, "%s%s", list_joint(i, n, " or "), asks[found[i]].name);
 	if (n)
 		profile_say(profile, report, SEVERITY_NOTE, profile->disk_count_line,
 			    "[disks] to choose among these disks, set %s", keys.s);

@@ -192,13 +192,10 @@ void disk_set_make(struct disk_set *set, const struct cluster *cluster, int node
 char *arrays_named(unsigned bits)
 {
 	struct text text = TEXT_NULL;
+	size_t named = 0, count = (size_t)__builtin_popcount(bits);
 	for (int a = 0; a < ARRAYS; a++)
 		if (bits & 1U << a)
-			text_add(&text, "%s%s",
-				 text.length == 0  ? ""
-				 : bits >> (a + 1) ? ", "
-						   : " and ",
-				 array_name(a));
+			text_add(&text, "%s%s", list_joint(named++, count, " and "), array_name(a));
 	return text_take(&text);
 }
 

@@ -105,7 +105,7 @@ static void unknown_key(struct reader *reader, const char *name)
 		return;
 	}
 	const char *names[PROFILE_KEYS_MAX];
-	int n = 0;
+	size_t n = 0;
 	for (int i = 0; profile_keys[i].section; i++) {
 		if (strcasecmp(profile_keys[i].name, name) == 0) {
 			flaw(&reader->in, "'%s' belongs in [%s], not in [%s]", name, profile_keys[i].section,
@@ -122,8 +122,8 @@ static void unknown_key(struct reader *reader, const char *name)
 		return;
 	}
 	struct text all = TEXT_NULL;
-	for (int i = 0; i < n; i++)
-		text_add(&all, "%s%s", i == 0 ? "" : i == n - 1 ? " or " : ", ", names[i]);
+	for (size_t i = 0; i < n; i++)
+		text_add(&all, "%s%s", list_joint(i, n, " or "), names[i]);
 	flaw(&reader->in, "unknown key '%.60s' in [%s]; use %s", name, reader->in.section, all.s);
 	text_free(&all);
 }

@@ -64,14 +64,13 @@ int profile_word(const struct profile_input *in, const char *value)
 {
 	const char *const *words = in->key->words;
 	const int truth = truth_of(value);
+	size_t count = 0;
+	for (; words[count]; count++)
+		if (strcasecmp(value, words[count]) == 0 || (truth >= 0 && truth == truth_of(words[count])))
+			return (int)count;
 	struct text all = TEXT_NULL;
-	for (int i = 0; words[i]; i++) {
-		if (strcasecmp(value, words[i]) == 0 || (truth >= 0 && truth == truth_of(words[i]))) {
-			text_free(&all);
-			return i;
-		}
-		text_add(&all, "%s%s", i == 0 ? "" : words[i + 1] ? ", " : " or ", words[i]);
-	}
+	for (size_t i = 0; i < count; i++)
+		text_add(&all, "%s%s", list_joint(i, count, " or "), words[i]);
 	const char *near = suggest(value, words);
 	if (near && truth < 0 && truth_of(near) < 0) /* "n" and "non" are near to their opposite, "on" */
 		flaw(in, "%s '%.60s' is not valid; did you mean '%s'? (%s)", in->key->name, value, near, all.s);

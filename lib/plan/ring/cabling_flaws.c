@@ -163,12 +163,11 @@ static size_t list_names(struct text *text, const struct work *work, const char 
 	size_t count = 0, n = 0;
 	for (size_t i = 0; i < work->count; i++)
 		count += chosen[i];
-	for (size_t i = 0; i < work->count; i++) {
-		if (!chosen[work->order[i]])
-			continue;
-		text_add(text, "%s%s", before, port_name(work, work->order[i]).s);
-		before = ++n + 1 == count ? " and " : ", ";
-	}
+	if (count)
+		text_add(text, "%s", before);
+	for (size_t i = 0; i < work->count; i++)
+		if (chosen[work->order[i]])
+			text_add(text, "%s%s", list_joint(n++, count, " and "), port_name(work, work->order[i]).s);
 	return count;
 }
 
