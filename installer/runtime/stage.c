@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "stage.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -49,15 +48,9 @@ static void show_line(const char *line)
 	fflush(stdout);
 }
 
-#define FORMATTED(name, format)                                                                                        \
-	va_list args_;                                                                                                 \
-	va_start(args_, format);                                                                                       \
-	char *name = xvasprintf(format, args_);                                                                        \
-	va_end(args_)
-
 void say(const char *format, ...)
 {
-	FORMATTED(line, format);
+	char *line = FORMATTED(format);
 	show_line(line);
 	keep(line);
 	free(line);
@@ -79,7 +72,7 @@ void say_text(const char *text)
 
 void stage_note(const char *format, ...)
 {
-	FORMATTED(line, format);
+	char *line = FORMATTED(format);
 	keep(line);
 	free(line);
 }
@@ -91,7 +84,7 @@ static char *stage_line(const char *said)
 
 void stage_begin(const char *name, const char *format, ...)
 {
-	FORMATTED(said, format);
+	char *said = FORMATTED(format);
 	snprintf(stage.name, sizeof stage.name, "%s", name);
 	stage.percent = -1;
 	event_send(stage.name, EVENT_START, 0, "%s", said);
@@ -111,7 +104,7 @@ void stage_progress(int percent, const char *format, ...)
 {
 	if (percent <= stage.percent || percent > 100)
 		return;
-	FORMATTED(said, format);
+	char *said = FORMATTED(format);
 	event_send(stage.name, EVENT_PROGRESS, percent, "%s", said);
 	if (stage.percent < 0 || percent / BAR_STEP > stage.percent / BAR_STEP) {
 		char *drawn = bar(percent, said);
@@ -124,7 +117,7 @@ void stage_progress(int percent, const char *format, ...)
 
 void stage_moment(int percent, const char *format, ...)
 {
-	FORMATTED(said, format);
+	char *said = FORMATTED(format);
 	event_send(stage.name, EVENT_PROGRESS, percent, "%s", said);
 	show_transient(stage_line(said));
 	free(said);
@@ -142,7 +135,7 @@ static void end(const char *said)
 
 void stage_done(const char *format, ...)
 {
-	FORMATTED(said, format);
+	char *said = FORMATTED(format);
 	event_send(stage.name, EVENT_DONE, 100, "%s", said);
 	end(said);
 	free(said);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/argv.h"
 
-#include <stdarg.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -18,21 +17,13 @@ static void append(struct argv *argv, char *word)
 
 void argv_add(struct argv *argv, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *word = xvasprintf(format, args);
-	va_end(args);
-	append(argv, word);
+	append(argv, FORMATTED(format));
 }
 
 void argv_pair(struct argv *argv, const char *option, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *word = xvasprintf(format, args);
-	va_end(args);
 	append(argv, xstrdup(option));
-	append(argv, word);
+	append(argv, FORMATTED(format));
 }
 
 void argv_extend(struct argv *argv, const char *const *words)

@@ -70,10 +70,7 @@ int64_t json_int(struct json_object *object, const char *key)
 
 struct json_object *json_read_file(const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	char *text = read_file(path, NULL, 16 << 20);
 	const int error = text ? EBADMSG : errno;
 	struct json_object *object = text ? json_tokener_parse(text) : NULL;

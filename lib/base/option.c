@@ -24,10 +24,7 @@ int option_point_to_help(void)
 
 int option_wrong(const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *error = xvasprintf(format, args);
-	va_end(args);
+	char *error = FORMATTED(format);
 	fprintf(stderr, "%s: %s\n", running, url_strip_secrets(error));
 	free(error);
 	return option_point_to_help();

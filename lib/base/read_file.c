@@ -42,10 +42,7 @@ char *read_file(const char *path, size_t *length, size_t limit)
 
 unsigned long long read_number(const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	char *text = read_file(path, NULL, 4096);
 	const unsigned long long number = text ? strtoull(text, NULL, 10) : 0;
 	free(text);
@@ -55,10 +52,7 @@ unsigned long long read_number(const char *format, ...)
 
 char *read_file_at(size_t limit, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	char *text = read_file(path, NULL, limit);
 	free(path);
 	return text;
@@ -66,10 +60,7 @@ char *read_file_at(size_t limit, const char *format, ...)
 
 bool read_line_into(char *line, size_t room, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	char *text = read_file(path, NULL, 64 << 10);
 	const bool readable = text;
 	snprintf(line, room, "%.*s", text ? (int)strcspn(text, "\n") : 0, text ? text : "");
@@ -80,10 +71,7 @@ bool read_line_into(char *line, size_t room, const char *format, ...)
 
 bool path_exists(const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	const bool exists = access(path, F_OK) == 0;
 	free(path);
 	return exists;
@@ -92,10 +80,7 @@ bool path_exists(const char *format, ...)
 struct stat path_stat(const char *format, ...)
 {
 	struct stat st;
-	va_list args;
-	va_start(args, format);
-	char *path = xvasprintf(format, args);
-	va_end(args);
+	char *path = FORMATTED(format);
 	if (stat(path, &st) < 0)
 		st = (struct stat){0};
 	free(path);
@@ -114,10 +99,7 @@ struct path path_format(const char *format, ...)
 
 int path_glob(glob_t *found, int flags, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *pattern = xvasprintf(format, args);
-	va_end(args);
+	char *pattern = FORMATTED(format);
 	const int result = glob(pattern, flags, NULL, found);
 	free(pattern);
 	return result;

@@ -40,6 +40,16 @@ char *xstrndup(const char *s, size_t length);
 char *xasprintf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 char *xvasprintf(const char *format, va_list args);
 
+/* In a function whose parameters end with "format, ...": the string that they make, to be freed. */
+#define FORMATTED(format)                                                                                              \
+	({                                                                                                             \
+		va_list format_args;                                                                                   \
+		va_start(format_args, format);                                                                         \
+		char *format_result = xvasprintf(format, format_args);                                                 \
+		va_end(format_args);                                                                                   \
+		format_result;                                                                                         \
+	})
+
 /* Enlarges an array by one element, counts it, and gives its address. The element is not initialised. */
 #define ARRAY_APPEND(array, count) ((array) = xrealloc(array, ((count) + 1) * sizeof *(array)), &(array)[(count)++])
 

@@ -90,10 +90,7 @@ struct json_object *manifest_run(struct json_object *manifest, const char *forma
 {
 	struct json_object *act = manifest_act(manifest, "run"), *argv = json_put_array(act, "argv");
 	char *save = NULL;
-	va_list args;
-	va_start(args, format);
-	char *line = xvasprintf(format, args);
-	va_end(args);
+	char *line = FORMATTED(format);
 	for (char *word = strtok_r(line, " ", &save); word; word = strtok_r(NULL, " ", &save))
 		json_object_array_add(argv, json_object_new_string(word));
 	free(line);

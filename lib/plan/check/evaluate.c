@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/check/evaluation.h"
 
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,10 +11,7 @@
 
 struct finding *found(struct evaluation *e, enum check_id check, const char *subject, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *text = xvasprintf(format, args);
-	va_end(args);
+	char *text = FORMATTED(format);
 	struct finding *f = findings_add(e->all, finding_make(check, node_name(e, e->facts->node), subject, text));
 	free(text);
 	return f;
@@ -41,10 +37,7 @@ static void add_field(struct text *lines, const char *field, char end)
 void finding_line(struct text *lines, enum check_id check, const char *subject, const char *remedy, const char *format,
 		  ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *text = xvasprintf(format, args);
-	va_end(args);
+	char *text = FORMATTED(format);
 	add_field(lines, checks[check].code, '\t');
 	add_field(lines, subject, '\t');
 	add_field(lines, remedy, '\t');

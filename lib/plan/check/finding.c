@@ -2,7 +2,6 @@
 #include "plan/check/finding.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -64,27 +63,16 @@ void findings_free(struct findings *all)
 	*all = (struct findings)FINDINGS_NULL;
 }
 
-#define FORMATTED(result, format)                                                                                      \
-	do {                                                                                                           \
-		struct text formatted = TEXT_NULL;                                                                     \
-		va_list args;                                                                                          \
-		va_start(args, format);                                                                                \
-		text_vadd(&formatted, format, args);                                                                   \
-		va_end(args);                                                                                          \
-		(result) = text_take(&formatted);                                                                      \
-	} while (0)
-
 void finding_set(char **field, const char *format, ...)
 {
 	char *old = *field;
-	FORMATTED(*field, format);
+	*field = FORMATTED(format);
 	free(old);
 }
 
 void finding_remedy(struct finding *finding, const char *format, ...)
 {
-	char *line, *rest;
-	FORMATTED(line, format);
+	char *line = FORMATTED(format), *rest;
 	argv_free(&finding->remedy);
 	for (const char *word = strtok_r(line, " ", &rest); word; word = strtok_r(NULL, " ", &rest))
 		argv_add(&finding->remedy, "%s", word);
@@ -93,8 +81,7 @@ void finding_remedy(struct finding *finding, const char *format, ...)
 
 void finding_offer(struct finding *finding, const char *lead, const char *format, ...)
 {
-	char *line;
-	FORMATTED(line, format);
+	char *line = FORMATTED(format);
 	finding_remedy(finding, "%s", line);
 	finding_set(&finding->text, "%s; %s%srun: %s", finding->text, lead, *lead ? ", " : "", line);
 	free(line);

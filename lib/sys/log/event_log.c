@@ -137,10 +137,7 @@ void event_log_action_quiet(const char *root, const char *code, const char *subj
 
 void event_log_action(const char *root, const char *code, const char *subject, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	char *text = xvasprintf(format, args);
-	va_end(args);
+	char *text = FORMATTED(format);
 	puts(text);
 	event_log_action_quiet(root, code, subject, text);
 	free(text);
