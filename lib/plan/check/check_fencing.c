@@ -28,19 +28,14 @@ static void check_node(struct evaluation *e, int node)
 	const enum fencing fencing = cluster_fencing(e->facts->cluster, node);
 	const char *name = node_name(e, node);
 	if (ha->fencer_down[node - 1] && fencing & FENCING_IPMI)
-		involve(e,
-			found(e, CHECK_IPMI_DOWN, name,
-			      "%s's management controller does not answer or refuses the login (ipmi-%s): %s", name,
-			      name,
-			      fencing == FENCING_IPMI
-				      ? "if that node fails, nothing can fence it, and its volumes stay down"
-				      : "only the watchdog can fence that node"),
-			node);
+		found_with(e, node, CHECK_IPMI_DOWN, name,
+			   "%s's management controller does not answer or refuses the login (ipmi-%s): %s", name, name,
+			   fencing == FENCING_IPMI
+				   ? "if that node fails, nothing can fence it, and its volumes stay down"
+				   : "only the watchdog can fence that node");
 	if (ha->standby[node - 1])
-		finding_offer(involve(e,
-				      found(e, CHECK_NODE_STANDBY, name,
-					    "%s is in Pacemaker's standby mode, so nothing runs there", name),
-				      node),
+		finding_offer(found_with(e, node, CHECK_NODE_STANDBY, name,
+					 "%s is in Pacemaker's standby mode, so nothing runs there", name),
 			      "to end that", "crm_standby -D -N %s", name);
 	if (ha->unclean[node - 1])
 		found_unfenced(e, node);

@@ -78,9 +78,9 @@ static void check_node(struct evaluation *e, int node)
 	if (facts->corosync && facts->member[node - 1] == FACT_NO)
 		found_absent(e, node);
 	else if (*silent)
-		involve(e, found(e, CHECK_NODE_SILENT, name, "%s %s", name, silent), node);
+		found_with(e, node, CHECK_NODE_SILENT, name, "%s %s", name, silent);
 	else if (facts->pacemaker && facts->online[node - 1] == FACT_NO)
-		involve(e, found(e, CHECK_NODE_OFFLINE, name, "%s is not online in Pacemaker", name), node);
+		found_with(e, node, CHECK_NODE_OFFLINE, name, "%s is not online in Pacemaker", name);
 }
 
 /*

@@ -149,10 +149,8 @@ static void check_lan(struct evaluation *e)
 	const int node = __builtin_popcount(ends) == 1 ? __builtin_ctz(ends) + 1 : 0;
 	const char *name = node ? node_name(e, node) : "";
 	if (ends != ~0U)
-		involve(e,
-			found(e, CHECK_LAN_LOSSY, name, "the LAN %s%s%sloses frames", node ? "port of " : "", name,
-			      node ? " " : ""),
-			node);
+		found_with(e, node, CHECK_LAN_LOSSY, name, "the LAN %s%s%sloses frames", node ? "port of " : "", name,
+			   node ? " " : "");
 }
 
 /* --- the same on all nodes ---------------------------------------------------------------- */

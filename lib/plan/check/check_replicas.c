@@ -61,9 +61,8 @@ static void found_sync(struct evaluation *e, const struct replica *r)
 static void found_alone(struct evaluation *e, const struct replica *r, int lacking)
 {
 	const char *name = r->v.name;
-	involve(e,
-		found(e, CHECK_REPLICA_MISSING, name, "%s runs without its replica on %s", name, node_name(e, lacking)),
-		lacking);
+	found_with(e, lacking, CHECK_REPLICA_MISSING, name, "%s runs without its replica on %s", name,
+		   node_name(e, lacking));
 }
 
 /* It is not in use here, and not in order. */
@@ -85,7 +84,7 @@ static void found_unready(struct evaluation *e, const struct replica *r)
 	if (check == CHECK_REPLICA_MISSING && r->ha->promoted == r->peer && health_joined(e->facts, r->peer))
 		found_alone(e, r, e->facts->node); /* the peer goes on, so it is this replica that is missed */
 	else
-		involve(e, found(e, check, r->v.name, "%s", verdict.text), check == CHECK_REPLICA_DOWN ? 0 : r->peer);
+		found_with(e, check == CHECK_REPLICA_DOWN ? 0 : r->peer, check, r->v.name, "%s", verdict.text);
 }
 
 static void check_replica(struct evaluation *e, const struct replica *r)
@@ -95,19 +94,15 @@ static void check_replica(struct evaluation *e, const struct replica *r)
 	const bool connected = d->connection >= DRBD_CONNECTED, good = d->disk == DISK_UP_TO_DATE;
 	const bool serves = d->role == ROLE_PRIMARY && d->disk > DISK_NEGOTIATING; /* it is primary, with its disk */
 	if (d->suspended)
-		involve(e,
-			found(e, CHECK_VOLUME_FROZEN, name, "%s is frozen: DRBD has suspended its reads and writes",
-			      name),
-			connected ? 0 : r->peer);
+		found_with(e, connected ? 0 : r->peer, CHECK_VOLUME_FROZEN, name,
+			   "%s is frozen: DRBD has suspended its reads and writes", name);
 	if (drbd_syncs(d))
 		found_sync(e, r);
 	else if (connected && good && d->peer_disk == DISK_UP_TO_DATE)
 		check_use(e, r);
 	else if (connected && good)
-		involve(e,
-			found(e, CHECK_REPLICA_OUTDATED, name, "%s has no good replica on %s (%s)", name, r->v.peer,
-			      d->peer_disk <= DISK_FAILED ? "it has no disk" : "it is not up to date"),
-			r->peer);
+		found_with(e, r->peer, CHECK_REPLICA_OUTDATED, name, "%s has no good replica on %s (%s)", name,
+			   r->v.peer, d->peer_disk <= DISK_FAILED ? "it has no disk" : "it is not up to date");
 	else if (!serves)
 		found_unready(e, r);
 	else if (!d->suspended && good)

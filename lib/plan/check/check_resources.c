@@ -104,17 +104,13 @@ static void check_far_replicas(struct evaluation *e, const struct cluster_volume
 		if (v->good[side] || facts->online[node - 1] != FACT_YES || facts->ha.standby[node - 1])
 			continue;
 		if (v->scored[side])
-			involve(e,
-				found(e, CHECK_REPLICA_UNCONFIRMED, plan->name, "%s has no good replica on %s",
-				      plan->name, node_name(e, node)),
-				node);
+			found_with(e, node, CHECK_REPLICA_UNCONFIRMED, plan->name, "%s has no good replica on %s",
+				   plan->name, node_name(e, node));
 		else if (v->promoted != node)
-			involve(e,
-				found(e, CHECK_REPLICA_UNCONFIRMED, plan->name,
-				      "%s cannot move to %s now: Pacemaker does not know whether the replica there is "
-				      "good",
-				      plan->name, node_name(e, node)),
-				node);
+			found_with(e, node, CHECK_REPLICA_UNCONFIRMED, plan->name,
+				   "%s cannot move to %s now: Pacemaker does not know whether the replica there is "
+				   "good",
+				   plan->name, node_name(e, node));
 	}
 }
 
@@ -127,8 +123,8 @@ static void check_replica_use(struct evaluation *e, const struct cluster_volume 
 		      "only %s may use %s (ringlet-fence-%s), though both replicas are up to date; that ends by itself",
 		      only, name, name);
 	else if (only)
-		involve(e, found(e, CHECK_REPLICA_UNCONFIRMED, name, "only %s has a good replica of %s", only, name),
-			cluster_peer(plan, v->only));
+		found_with(e, cluster_peer(plan, v->only), CHECK_REPLICA_UNCONFIRMED, name,
+			   "only %s has a good replica of %s", only, name);
 	else if (!here)
 		check_far_replicas(e, plan);
 }
@@ -166,10 +162,8 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 	const bool recovers = needed && (*v->stalled || health_is_lost(e->facts, plan->home) ||
 					 health_is_lost(e->facts, plan->standby));
 	if (*v->stalled && v->promoted)
-		involve(e,
-			found(e, CHECK_VOLUME_HANGS, name, "%s hangs on %s, so its guests cannot write; %s", name,
-			      node_name(e, v->promoted), v->stalled),
-			v->promoted);
+		found_with(e, v->promoted, CHECK_VOLUME_HANGS, name, "%s hangs on %s, so its guests cannot write; %s",
+			   name, node_name(e, v->promoted), v->stalled);
 	if (v->twice) {
 		found(e, CHECK_VOLUME_DUAL_PRIMARY, name, "%s is primary on %s and %s at the same time", name,
 		      node_name(e, plan->home), node_name(e, plan->standby));

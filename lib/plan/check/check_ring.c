@@ -153,14 +153,11 @@ static void check_ways(struct evaluation *e)
 		if (to == facts->node || facts->ring_reachable[to - 1] == FACT_NO)
 			continue;
 		if (facts->way[to - 1].kind == WAY_NONE)
-			involve(e,
-				found(e, CHECK_ROUTE_MISSING, name, "no route leads to %s's address on the ring", name),
-				to);
+			found_with(e, to, CHECK_ROUTE_MISSING, name, "no route leads to %s's address on the ring",
+				   name);
 		else if (facts->way[to - 1].kind == WAY_LAN && !way_neighbours(facts->cluster, facts->node, to))
-			involve(e,
-				found(e, CHECK_ROUTE_DETOUR, name, "traffic to %s goes over the LAN, not over the ring",
-				      name),
-				to);
+			found_with(e, to, CHECK_ROUTE_DETOUR, name,
+				   "traffic to %s goes over the LAN, not over the ring", name);
 	}
 }
 

@@ -22,6 +22,9 @@ struct finding *found(struct evaluation *e, enum check_id check, const char *sub
 /* Records in the finding that a fault of that node (from 1; 0 is ignored) may be its cause. Returns the finding. */
 struct finding *involve(const struct evaluation *e, struct finding *finding, int node);
 
+/* Both in one. */
+#define found_with(e, node, check, subject, ...) involve(e, found(e, check, subject, __VA_ARGS__), node)
+
 static inline const char *node_name(const struct evaluation *e, int number)
 {
 	return e->facts->cluster->node[number - 1].name;
