@@ -172,34 +172,32 @@ static bool count_asked(const struct candidates *all)
 	return all->counted >= all->least && all->counted <= all->most;
 }
 
-static void refuse_count(const struct candidates *all, const char *where, struct report *report)
+static void refuse_count(const struct candidates *all, struct report *report)
 {
 	const struct profile *profile = all->cluster->profile;
 	char asked[DISK_COUNT_TEXT];
 	if (disk_count_exact(profile))
-		report_add(report, SEVERITY_ERROR, where,
-			   "the profile asks for exactly %u disk%s, but found %u; nothing was written", all->most,
-			   all->most == 1 ? "" : "s", all->counted);
+		profile_say(profile, report, SEVERITY_ERROR, profile->disk_count_line,
+			    "the profile asks for exactly %u disk%s, but found %u; nothing was written", all->most,
+			    all->most == 1 ? "" : "s", all->counted);
 	else if (all->least == all->most)
-		report_add(report, SEVERITY_ERROR, where,
-			   "this node was installed on %u disks, but now has %u; nothing was written", all->most,
-			   all->counted);
+		profile_say(profile, report, SEVERITY_ERROR, profile->disk_count_line,
+			    "this node was installed on %u disks, but now has %u; nothing was written", all->most,
+			    all->counted);
 	else
-		report_add(report, SEVERITY_ERROR, where,
-			   "the profile asks for %s disks, but found %u; nothing was written",
-			   disk_count_format(profile, asked), all->counted);
+		profile_say(profile, report, SEVERITY_ERROR, profile->disk_count_line,
+			    "the profile asks for %s disks, but found %u; nothing was written",
+			    disk_count_format(profile, asked), all->counted);
 }
 
 static int refuse(const struct candidates *all, struct report *report)
 {
 	const struct profile *profile = all->cluster->profile;
-	char *where = profile_where(profile, profile->disk_count_line);
 	if (!count_asked(all))
-		refuse_count(all, where, report);
+		refuse_count(all, report);
 	else
-		report_add(report, SEVERITY_ERROR, where, "%u of the %u disks cannot be used; nothing was written",
-			   all->objected, all->counted);
-	free(where);
+		profile_say(profile, report, SEVERITY_ERROR, profile->disk_count_line,
+			    "%u of the %u disks cannot be used; nothing was written", all->objected, all->counted);
 	disk_report_refusal(all, report);
 	return 1;
 }

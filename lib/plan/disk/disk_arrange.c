@@ -200,12 +200,10 @@ static int report_no_order(const struct profile *profile, const char *const grou
 {
 	const char *what = mirror_across_name(profile->mirror_across);
 	struct text text = TEXT_NULL;
-	char *where = profile_where(profile, profile->mirror_across_line);
 	groups_text(&text, group, count);
-	report_error(report, where,
-		     "mirror-across = %s: no %s may have more than %u of the %u disks, but %s; nothing was written",
-		     what, what, count / 2, count, text.s);
-	free(where);
+	profile_say(profile, report, SEVERITY_ERROR, profile->mirror_across_line,
+		    "mirror-across = %s: no %s may have more than %u of the %u disks, but %s; nothing was written",
+		    what, what, count / 2, count, text.s);
 	text_free(&text);
 	return 1;
 }

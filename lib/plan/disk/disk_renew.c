@@ -94,12 +94,11 @@ struct renewal {
 };
 
 /* Writes the first line of a refusal, and what was found on each disk. */
-static int refuse(const struct renewal *r, char *why)
+__attribute__((format(printf, 2, 3))) static int refuse(const struct renewal *r, const char *format, ...)
 {
-	char *where = profile_where(r->profile, r->profile->existing_line);
-	report_add(r->report, SEVERITY_ERROR, where,
-		   "existing = own cannot keep this node's data: %s; nothing was written", why);
-	free(where);
+	char *why = FORMATTED(format);
+	profile_say(r->profile, r->report, SEVERITY_ERROR, r->profile->existing_line,
+		    "existing = own cannot keep this node's data: %s; nothing was written", why);
 	free(why);
 	disk_report_refusal(r->all, r->report);
 	return -1;
@@ -138,13 +137,13 @@ static int check_count(const struct renewal *r)
 	unsigned count = r->all->set;
 	char asked[DISK_COUNT_TEXT];
 	if (!count)
-		return refuse(r,
-			      xasprintf("no disk tells how many disks it was installed on, and the profile asks for %s",
-					disk_count_format(profile, asked)));
+		return refuse(r, "no disk tells how many disks it was installed on, and the profile asks for %s",
+			      disk_count_format(profile, asked));
 	if (!disk_count_exact(profile) && (count < profile->disk_least || count > profile->disk_most))
-		return refuse(r, xasprintf("it was installed on %u disks and can only be reinstalled on as many, but "
-					   "the profile asks for %s",
-					   count, disk_count_format(profile, asked)));
+		return refuse(r,
+			      "it was installed on %u disks and can only be reinstalled on as many, but "
+			      "the profile asks for %s",
+			      count, disk_count_format(profile, asked));
 	return 0;
 }
 
@@ -155,10 +154,9 @@ static int check_set(const struct renewal *r)
 	while (!r->by_number[most])
 		most--;
 	if (most > count)
-		return refuse(r, xasprintf("it was installed on at least %u disks and cannot be reinstalled on %u",
-					   most, count));
+		return refuse(r, "it was installed on at least %u disks and cannot be reinstalled on %u", most, count);
 	if (out)
-		return refuse(r, xasprintf("%s is one of its disks, but is not counted", out->disk->name));
+		return refuse(r, "%s is one of its disks, but is not counted", out->disk->name);
 	return 0;
 }
 
@@ -178,12 +176,12 @@ static int check_survivors(const struct renewal *r)
 		return 0;
 	}
 	bool raid10 = profile->level == LEVEL_RAID10;
-	char *why =
-		xasprintf("disk%s %s of %u %s missing, and %s%s%s cannot work without %s", n == 1 ? "" : "s", missing.s,
-			  r->all->set, n == 1 ? "is" : "are", level_name(profile->level), raid10 ? " with layout " : "",
-			  raid10 ? layout_name(profile->layout) : "", n == 1 ? "it" : "them");
+	int result =
+		refuse(r, "disk%s %s of %u %s missing, and %s%s%s cannot work without %s", n == 1 ? "" : "s", missing.s,
+		       r->all->set, n == 1 ? "is" : "are", level_name(profile->level), raid10 ? " with layout " : "",
+		       raid10 ? layout_name(profile->layout) : "", n == 1 ? "it" : "them");
 	text_free(&missing);
-	return refuse(r, why);
+	return result;
 }
 
 static int check_layout(struct renewal *r)
@@ -192,8 +190,8 @@ static int check_layout(struct renewal *r)
 	if (disks_layout(&r->layout, r->all, &odd) == 0)
 		return 0;
 	if (odd)
-		return refuse(r, xasprintf("%s is not divided like the other disks", odd->disk->name));
-	return refuse(r, xstrdup("the place and size of own and copy are unknown, or make no sense"));
+		return refuse(r, "%s is not divided like the other disks", odd->disk->name);
+	return refuse(r, "the place and size of own and copy are unknown, or make no sense");
 }
 
 /* --- disks in the place of lost ones -------------------------------------------------------- */
@@ -203,10 +201,9 @@ static int check_room(const struct renewal *r, const struct disk_facts *disk)
 	uint64_t least = r->layout.start[PART_COPY] + r->layout.length[PART_COPY] + DISK_ALIGN;
 	if (disk->size >= least)
 		return 0;
-	return refuse(r,
-		      xasprintf("%s is too small to replace a lost disk: it has %s (%llu MiB), but needs %s (%llu MiB)",
-				disk->name, size_text(disk->size).s, (unsigned long long)(disk->size >> 20),
-				size_text(least).s, (unsigned long long)(least >> 20)));
+	return refuse(r, "%s is too small to replace a lost disk: it has %s (%llu MiB), but needs %s (%llu MiB)",
+		      disk->name, size_text(disk->size).s, (unsigned long long)(disk->size >> 20), size_text(least).s,
+		      (unsigned long long)(least >> 20));
 }
 
 static int place_added(struct renewal *r)
@@ -252,8 +249,8 @@ int disks_to_renew(struct disk_plan *plan, struct candidates *all, struct report
 	if (take_numbers(&r, &twice) == 0)
 		return 0;
 	if (twice)
-		return refuse(&r, xasprintf("%s is not the only disk %d; one of them may be a copy", twice->disk->name,
-					    twice->kinship.number));
+		return refuse(&r, "%s is not the only disk %d; one of them may be a copy", twice->disk->name,
+			      twice->kinship.number);
 	if (check_count(&r) || check_set(&r) || check_survivors(&r) || check_layout(&r) || place_added(&r))
 		return -1;
 	warn_layout(&r);
