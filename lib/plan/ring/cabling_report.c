@@ -29,32 +29,19 @@ static const char *peer_of(const struct cluster *cluster, int cable, int node)
 
 void cabling_evidence_text(struct text *text, const struct cabling_role *role, const struct cluster *cluster, int node)
 {
-	switch (role->evidence) {
-	case EVIDENCE_HEARD:
-		if (role->cable)
-			text_add(text, "%s is at the other end", peer_of(cluster, role->cable, node));
-		else
-			text_add(text, "it hears other nodes through a switch");
-		return;
-	case EVIDENCE_GATEWAY:
-		text_add(text, "the gateway answers");
-		return;
-	case EVIDENCE_HELD:
-		text_add(text, "has this role already");
-		return;
-	case EVIDENCE_MEMORY:
-		text_add(text, "guess: had this role before");
-		return;
-	case EVIDENCE_HINT:
-		text_add(text, "guess: the profile says so");
-		return;
-	case EVIDENCE_ORDER:
-		text_add(text, "guess: by its place on the bus");
-		return;
-	case EVIDENCE_NONE:
-		text_add(text, "not known");
-		return;
-	}
+	static const char *const words[] = {
+		[EVIDENCE_NONE] = "not known",
+		[EVIDENCE_ORDER] = "guess: by its place on the bus",
+		[EVIDENCE_HINT] = "guess: the profile says so",
+		[EVIDENCE_MEMORY] = "guess: had this role before",
+		[EVIDENCE_HELD] = "has this role already",
+		[EVIDENCE_GATEWAY] = "the gateway answers",
+		[EVIDENCE_HEARD] = "it hears other nodes through a switch",
+	};
+	if (role->evidence == EVIDENCE_HEARD && role->cable)
+		text_add(text, "%s is at the other end", peer_of(cluster, role->cable, node));
+	else
+		text_add(text, "%s", words[role->evidence]);
 }
 
 static const char *name_of(const struct cluster *cluster, int node)
