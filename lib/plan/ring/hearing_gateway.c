@@ -22,13 +22,10 @@
 #define ARP_LENGTH 42
 #define FRAME_MIN 60 /* the shortest Ethernet frame, without its checksum */
 #define FIRST_GAP 0.1
-#define FIRST_GAPS                                                                                                     \
-	{                                                                                                              \
-		0.4, 0.5, 1                                                                                            \
-	} /* at 0.1, 0.5, 1 and 2 s */
 #define ASK_PERIOD 10
 #define MISSED_GAP 2 /* a gateway that answered before is asked again soon */
 #define MISSED_MAX 3
+static const double first_gaps[] = {0.4, 0.5, 1}; /* at 0.1, 0.5, 1 and 2 s */
 
 static const uint8_t arp_head[10] = {0x08, 0x06, 0x00, 0x01, 0x08, 0x00, 0x06, 0x04, 0x00, 0x01};
 
@@ -47,9 +44,8 @@ static bool set_gateway(struct hearing *hearing, size_t port, bool is)
 
 static double ask_gap(const struct asking *asking, bool known)
 {
-	static const double first[] = FIRST_GAPS;
-	if (asking->asked < (int)(sizeof first / sizeof *first))
-		return first[asking->asked];
+	if (asking->asked < (int)(sizeof first_gaps / sizeof *first_gaps))
+		return first_gaps[asking->asked];
 	return known && asking->missed ? MISSED_GAP : ASK_PERIOD;
 }
 
@@ -100,7 +96,7 @@ bool hearing_arp(struct hearing *hearing, size_t port, const uint8_t *frame, siz
 		return false;
 	asking->waiting = false;
 	asking->missed = 0;
-	asking->asked = sizeof(double[]) FIRST_GAPS / sizeof(double);
+	asking->asked = sizeof first_gaps / sizeof *first_gaps;
 	asking->at = now + ASK_PERIOD;
 	return set_gateway(hearing, port, true);
 }

@@ -6,11 +6,7 @@
 #include "plan/ring/hearing_parts.h"
 #include "plan/ring/vlan_tag.h"
 
-#define ANSWER_GAP 0.2 /* at least this long after the last hello, even with news */
-#define FIRST_GAPS                                                                                                     \
-	{                                                                                                              \
-		0.2, 0.3                                                                                               \
-	}		 /* the second and third come sooner than a period after the one before */
+#define ANSWER_GAP 0.2	 /* at least this long after the last hello, even with news */
 #define TRY_PERIOD 60	 /* between tries of an MTU that is proven */
 #define MTU_UNKNOWN 1500 /* what every port can do */
 #define WAIT_MIN 0.001	 /* so that rounding never makes a caller spin */
@@ -100,7 +96,7 @@ static size_t hello_write(struct hearing *hearing, size_t port, uint8_t *frame, 
 
 static double hello_gap(int said)
 {
-	static const double first[] = FIRST_GAPS;
+	static const double first[] = {0.2, 0.3}; /* the second and third hello come sooner than a period */
 	return said < (int)(sizeof first / sizeof *first) ? first[said] : HEARING_PERIOD;
 }
 
