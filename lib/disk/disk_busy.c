@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "disk/disk_busy.h"
+#include "disk/probe_disk.h"
 
 #include <dirent.h>
 #include <stdio.h>
@@ -94,7 +94,7 @@ static void partitions_in_use(struct disk_facts *disk, const struct look *look)
 		free(entries);
 }
 
-void disk_busy_beside(struct disk_facts *disk, const char *root, const char *const *ours)
+void disk_busy(struct disk_facts *disk, const char *root, const char *const *ours)
 {
 	const struct look look = {root, ours};
 	char zoned[32] = "";
@@ -105,9 +105,4 @@ void disk_busy_beside(struct disk_facts *disk, const char *root, const char *con
 		partitions_in_use(disk, &look);
 	if (!*disk->busy && strcmp(zoned, "host-managed") == 0)
 		snprintf(disk->busy, sizeof disk->busy, "zoned, host-managed: cannot be written at random");
-}
-
-void disk_busy(struct disk_facts *disk, const char *root)
-{
-	disk_busy_beside(disk, root, NULL);
 }

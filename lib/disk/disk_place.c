@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "disk/disk_place.h"
+#include "disk/probe_disk.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,8 +10,6 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
-#include "disk/disk_busy.h"
-#include "disk/disk_place.h"
 #include "disk/sysfs.h"
 #include "base/fd.h"
 
@@ -76,7 +74,7 @@ void probe_disk(struct disk_facts *disk, const char *root, const char *name)
 	disk->read_only = sysfs_number(root, name, "ro");
 	identity(disk, root);
 	disk_place(disk, root);
-	disk_busy(disk, root);
+	disk_busy(disk, root, NULL);
 }
 
 bool probe_disk_still(const struct disk_facts *disk, const char *root)
@@ -200,7 +198,7 @@ size_t probe_disks_of_node(struct disk_facts **facts, const char *const *ours)
 		struct disk_facts *disk = &(*facts)[i];
 		probe_disk(disk, "", names[i]);
 		bool held = *disk->busy;
-		disk_busy_beside(disk, "", ours);
+		disk_busy(disk, "", ours);
 		look_into(disk, held);
 	}
 	strings_free(names, count);

@@ -13,7 +13,6 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "boot_look.h"
-#include "disk/disk_busy.h"
 #include "disk/probe_disk.h"
 #include "disk_look.h"
 #include "plan/apply/apply.h"
@@ -198,7 +197,7 @@ static void gather_disks(struct health_facts *facts, const char *root)
 	disk_look_ours(ours, facts->array);
 	for (size_t i = 0; i < count; i++) {
 		probe_disk(&disks[i], root, names[i]);
-		disk_busy_beside(&disks[i], root, ours);
+		disk_busy(&disks[i], root, ours);
 	}
 	if (count)
 		disk_set_make(&facts->disks, facts->cluster, facts->node, disks, count, facts->array, &record);
