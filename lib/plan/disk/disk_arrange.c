@@ -10,7 +10,6 @@
 #include "plan/cluster/disk_layout.h"
 #include "plan/cluster/disk_mirror.h"
 #include "plan/disk/disk_drive.h"
-#include "plan/disk/disk_pattern.h"
 
 /* --- size-tolerance ----------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "plan/disk/disk_pattern.h"
+#include "plan/disk/disk_judge.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/disk/disk_judge.h"
-#include "plan/disk/disk_pattern.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>
