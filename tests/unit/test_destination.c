@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "plan/node/files_backup.h"
+#include "plan/node/files.h"
 #include "sys/host/destination_access.h"
 
 static void shares_get_one_name(void **state)

@@ -7,7 +7,7 @@
 
 #include "plan/alarm/alarm.h"
 #include "plan/health/ups.h"
-#include "plan/node/files_proxy.h"
+#include "plan/node/files.h"
 
 #define ANEW "reads it anew"
 #define NEXT_START "counts from the next start: the volumes move away, and the node restarts"

@@ -51,6 +51,12 @@ struct file_list {
 /* For how many seconds the installer ran. It writes that to the node, whose first start takes it away. */
 #define INSTALLER_SECONDS "/var/lib/ringlet/installer-seconds"
 
+/* Variables for curl and restic, as destination_setenv() reads them. `ringctl` hands them to whatever it runs. */
+#define PROXY_ENVIRONMENT "/etc/ringlet/proxy.env"
+#define PROXY_APT "/etc/apt/apt.conf.d/90ringlet-proxy"
+#define CACERT_FILE "/usr/local/share/ca-certificates/ringlet.crt"
+#define CACERT_LINK "/etc/systemd/system/multi-user.target.wants/ringlet-cacert.service"
+
 #define FILE_LIST_NULL                                                                                                 \
 	{                                                                                                              \
 		0                                                                                                      \
@@ -67,6 +73,12 @@ void node_files(struct file_list *list, const struct cluster *cluster, const str
 const struct file *file_find(const struct file_list *list, const char *path);
 void file_free(struct file *file);
 void file_list_free(struct file_list *list);
+
+/*
+ * Returns the text of a node's BACKUP_ENVIRONMENT: restic's repository, password and logins, as lines of NAME='value'.
+ * Free it with secret_forget(). secrets: NULL gives a placeholder, and no logins. The profile must have [backup].
+ */
+char *files_backup_environment(const struct profile *profile, const struct secrets *secrets);
 
 /* The mode for a folder that has to be made for one of these files: 0700 for /root and below, else 0755. */
 mode_t file_folder_mode(const char *folder);

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Backups: what restic has to know, and when it starts. Without [backup] in the profile there is nothing. */
-#include "plan/node/files_backup.h"
-
 #include <string.h>
 
 #include "plan/backup/backup_names.h"

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The firm's HTTP proxy and its authority, for apt, curl and restic. Time, mail and sftp cannot use a proxy. */
-#include "plan/node/files_proxy.h"
-
 #include <ctype.h>
 #include <string.h>
 
@@ -14,7 +12,8 @@ static void add_encoded(struct text *text, const char *s, char end)
 	text_add(text, "%c", end);
 }
 
-char *files_proxy_url(const struct profile *profile, const struct secrets *secrets)
+/* "http://[USER:PASSWORD@]HOST:PORT", where no character needs quotes; NULL: none. Free it with secret_forget(). */
+static char *proxy_url(const struct profile *profile, const struct secrets *secrets)
 {
 	struct text text = TEXT_NULL;
 	if (!profile->proxy)
@@ -71,7 +70,7 @@ static void authority(const struct files_job *job)
 
 void files_proxy(const struct files_job *job)
 {
-	char *url = files_proxy_url(job->cluster->profile, job->secrets);
+	char *url = proxy_url(job->cluster->profile, job->secrets);
 	bool login = job->cluster->profile->proxy_user;
 	if (job->cluster->profile->cacert)
 		authority(job);

@@ -82,3 +82,14 @@ char *shadow_with_root_hash(const char *old, const char *hash)
 		return NULL;
 	return xasprintf("%.*s%s%s", (int)(field - old), old, hash ? hash : "*", rest);
 }
+
+/* Where the journal is sent as well. Without this file systemd-netlogd does not run. */
+void files_log(const struct files_job *job)
+{
+	const struct profile *profile = job->cluster->profile;
+	if (!profile->log_to)
+		return;
+	file_add_text(job, "/etc/systemd/netlogd.conf.d/ringlet.conf", 0644, SHOWN,
+		      "# systemd-netlogd(8)\n[Network]\nAddress=%s:%u\n", ipv4_text(profile->log_to).s,
+		      (unsigned)profile->log_port);
+}

@@ -6,7 +6,7 @@
 #include "base/program.h"
 #include "base/read_file.h"
 #include "base/url.h"
-#include "plan/node/files_proxy.h"
+#include "plan/node/files.h"
 #include "ringctl/audit.h"
 #include "rows.h"
 #include "sys/host/destination_access.h"

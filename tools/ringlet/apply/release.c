@@ -7,7 +7,7 @@
 
 #include "base/argv.h"
 #include "base/program.h"
-#include "plan/node/files_proxy.h"
+#include "plan/node/files.h"
 #include "ringlet/load.h"
 
 #define DEB "ringlet-node_%s_amd64.deb"

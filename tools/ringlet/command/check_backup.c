@@ -13,7 +13,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/backup/failure.h"
-#include "plan/node/files_backup.h"
+#include "plan/node/files.h"
 #include "sys/host/destination_access.h"
 #include "sys/os/await.h"
 #include "sys/os/run.h"
