@@ -14,6 +14,13 @@ void json_put_string(struct json_object *object, const char *key, const char *va
 	json_object_object_add(object, key, value ? json_object_new_string(value) : NULL);
 }
 
+void json_put_format(struct json_object *object, const char *key, const char *format, ...)
+{
+	char *value = FORMATTED(format);
+	json_put_string(object, key, value);
+	free(value);
+}
+
 void json_put_text(struct json_object *object, const char *key, const char *value)
 {
 	json_put_string(object, key, *value ? value : NULL);

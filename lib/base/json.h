@@ -10,6 +10,8 @@
 
 void json_put_string(struct json_object *object, const char *key, const char *value); /* NULL: null */
 void json_put_text(struct json_object *object, const char *key, const char *value);   /* "": null */
+void json_put_format(struct json_object *object, const char *key, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
 void json_put_number(struct json_object *object, const char *key, int64_t value);
 void json_put_nonzero(struct json_object *object, const char *key, int64_t value); /* 0: null */
 void json_put_bool(struct json_object *object, const char *key, bool value);

@@ -59,10 +59,9 @@ static void collect_keys(struct json_object *sections, const char *profile, cons
 			continue;
 		}
 		char *key = xasprintf("%s/%s", section, conf.key);
-		char *lines = xasprintf("%s%.*s\n", json_string(sections, section), (int)conf.raw_length, conf.raw);
 		if (matches(scope->keys, key) == inside)
-			json_put_string(sections, section, lines);
-		free(lines);
+			json_put_format(sections, section, "%s%.*s\n", json_string(sections, section),
+					(int)conf.raw_length, conf.raw);
 		free(key);
 	}
 	conf_free(&conf);

@@ -106,25 +106,21 @@ static bool gateway_is_new(const struct apply_job *job, const struct apply_node 
 /* -D: a question without a sender, which is not answered by the node itself; 1: somebody else answers. */
 static void ask_address(struct apply_job *job, const struct apply_node *node)
 {
-	char address[IPV4_TEXT];
-	char *why = xasprintf("another machine on the LAN has its new address %s",
-			      ipv4_format(node->node->address, address));
+	const struct ipv4_text address = ipv4_text(node->node->address);
 	struct json_object *manifest = apply_step(job, APPLY_STEP_CHECK, node->node->number, NULL)->manifest;
-	json_put_string(manifest_run(manifest, "arping -D -q -f -w 3 -I " LAN_BRIDGE " %s", address), "else", why);
-	free(why);
+	struct json_object *act = manifest_run(manifest, "arping -D -q -f -w 3 -I " LAN_BRIDGE " %s", address.s);
+	json_put_format(act, "else", "another machine on the LAN has its new address %s", address.s);
 }
 
 /* Some routers do not answer pings, but all answer ARP. They may ignore a sender from another network. */
 static void ask_gateway(struct apply_job *job, const struct apply_node *node, uint32_t gateway)
 {
-	char address[IPV4_TEXT], *why = xasprintf("the gateway %s does not answer it", ipv4_format(gateway, address));
 	bool known = ipv4_net_contains(node->profile.network, gateway);
 	struct json_object *act =
 		manifest_run(apply_step(job, APPLY_STEP_CHECK, node->node->number, NULL)->manifest,
-			     "arping %s-q -f -w 10 -I " LAN_BRIDGE " %s", known ? "" : "-D ", address);
+			     "arping %s-q -f -w 10 -I " LAN_BRIDGE " %s", known ? "" : "-D ", ipv4_text(gateway).s);
 	json_put_number(act, "status", !known);
-	json_put_string(act, "else", why);
-	free(why);
+	json_put_format(act, "else", "the gateway %s does not answer it", ipv4_text(gateway).s);
 }
 
 void apply_lan_check(struct apply_job *job)

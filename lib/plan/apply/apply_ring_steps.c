@@ -217,10 +217,8 @@ static void tell_pacemaker(const struct change *c)
 	char *next = cib_text_with(c->nodes->cluster, c->stage.newest ? ring->large->n : c->staying);
 	if (!c->stage.newest) {
 		struct json_object *act = manifest_act(c->leader, "cib");
-		char *ids = xasprintf(HA_FENCE "\n" HA_HOME "\n", ring->newest->name, ring->newest->name);
 		json_put_string(act, "merge", "");
-		json_put_string(act, "remove", ids);
-		free(ids);
+		json_put_format(act, "remove", HA_FENCE "\n" HA_HOME "\n", ring->newest->name, ring->newest->name);
 	}
 	tell(c, cib_text(ring->large), next);
 	tell(c, cib_text(ring->small), next);
@@ -279,23 +277,19 @@ static void expect_newborn(const struct change *c)
 	const char *volume = c->ring->newest->name;
 	struct json_object *manifest = apply_step(c->job, APPLY_STEP_CHECK, c->ring->last->number, NULL)->manifest;
 	struct json_object *act = manifest_run(manifest, "drbdadm get-gi %s", volume);
-	char *why = xasprintf("has an old %s from an earlier time in this cluster. Install it again, with 'existing = "
-			      "erase'",
-			      volume);
 	json_put_string(act, "if", path_format(FILES_RESOURCE, volume).s);
 	json_put_string(act, "has", "0000000000000004:");
-	json_put_string(act, "else", why);
-	free(why);
+	json_put_format(act, "else",
+			"has an old %s from an earlier time in this cluster. Install it again, with 'existing = erase'",
+			volume);
 }
 
 static void add_checks(struct change *c)
 {
 	c->leader = apply_step(c->job, APPLY_STEP_CHECK, 1, NULL)->manifest;
 	if (c->ring->grows) {
-		char *why = xasprintf("does not reach %s on the LAN", c->ring->last->name);
-		json_put_string(manifest_run(c->leader, "nc -z -w 20 %s 22", ipv4_text(c->ring->last->address).s),
-				"else", why);
-		free(why);
+		json_put_format(manifest_run(c->leader, "nc -z -w 20 %s 22", ipv4_text(c->ring->last->address).s),
+				"else", "does not reach %s on the LAN", c->ring->last->name);
 	} else {
 		expect_vacant(c);
 	}

@@ -4,11 +4,9 @@
  * disagree about who is fenced, how and when would risk the data.
  */
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/id.h"
-#include "base/text.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
 
@@ -98,14 +96,13 @@ const char *apply_needs_rolling(const struct apply_job *job, const struct apply_
 /* Without its vote, two nodes would be worse off than before: the loss of one would reset the other. */
 void apply_check_qdevice(struct apply_job *job)
 {
-	char address[IPV4_TEXT];
-	char *why = xasprintf("the quorum device %s does not answer it on port 5403; start corosync-qnetd there",
-			      ipv4_format(job->nodes->cluster->profile->quorum_device, address));
+	const struct ipv4_text address = ipv4_text(job->nodes->cluster->profile->quorum_device);
 	for (int node = 1; node <= job->nodes->cluster->n; node++) {
 		struct json_object *manifest = apply_step(job, APPLY_STEP_CHECK, node, NULL)->manifest;
-		json_put_string(manifest_run(manifest, "nc -z -w 20 %s 5403", address), "else", why);
+		json_put_format(manifest_run(manifest, "nc -z -w 20 %s 5403", address.s), "else",
+				"the quorum device %s does not answer it on port 5403; start corosync-qnetd there",
+				address.s);
 	}
-	free(why);
 }
 
 int apply_together_check(struct apply_job *job, struct report *report)

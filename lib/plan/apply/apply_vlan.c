@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* VLANs of guests that come and go. systemd-networkd makes their devices when it reloads, but deletes none. */
 #include <stdio.h>
-#include <stdlib.h>
 
-#include "base/text.h"
 #include "base/read_file.h"
 #include "plan/apply/apply_parts.h"
 
@@ -46,9 +44,8 @@ void apply_vlan_begin(struct json_object *manifest, const struct apply_node *nod
 
 static void await_uplink(struct json_object *manifest, unsigned vlan)
 {
-	char *bridge = xasprintf(" master br%u ", vlan);
-	json_put_string(manifest_run(manifest, "ip -o link show " LAN_BRIDGE ".%u", vlan), "has", bridge);
-	free(bridge);
+	json_put_format(manifest_run(manifest, "ip -o link show " LAN_BRIDGE ".%u", vlan), "has", " master br%u ",
+			vlan);
 }
 
 static void delete_device(struct json_object *manifest, const char *prefix, unsigned vlan)
