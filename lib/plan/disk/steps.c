@@ -16,15 +16,15 @@ static const char *const stages[] = {
 	[STEP_SEAL] = "seal",		[STEP_ENTRIES] = "seal",    [STEP_REBOOT] = "reboot",
 };
 
-/* Takes over the text. */
-static void add(struct step_list *list, enum step_kind kind, const struct disk_target *target,
-		const struct array_plan *array, char *text)
+__attribute__((format(printf, 5, 6))) static void add(struct step_list *list, enum step_kind kind,
+						      const struct disk_target *target, const struct array_plan *array,
+						      const char *format, ...)
 {
 	*ARRAY_APPEND(list->steps, list->count) = (struct step){
 		.kind = kind,
 		.target = target,
 		.array = array,
-		.text = text,
+		.text = FORMATTED(format),
 		.stage = stages[kind],
 	};
 }
@@ -48,28 +48,28 @@ static void add_partition(struct step_list *list, const struct disk_plan *plan, 
 	for (int p = PART_ESP; p <= PART_COUNT; p++)
 		text_add(&text, "%s %s %s", p > PART_ESP ? "," : "", partition_name((enum partition)p),
 			 size_text(target->length[p]).s);
-	add(list, STEP_PARTITION, target, NULL, text_take(&text));
+	add(list, STEP_PARTITION, target, NULL, "%s", text.s);
+	text_free(&text);
 	list->steps[list->count - 1].discard = may_discard(plan, target);
 }
 
 static void add_array(struct step_list *list, const struct array_plan *array)
 {
-	add(list, STEP_ARRAY, NULL, array,
-	    xasprintf("array %s: level %s%s%s over %u disk%s, metadata %s, bitmap %s, %s; %s", array->name,
-		      array->level, array->layout ? ", layout " : "", array->layout ? array->layout : "",
-		      array->members, array->members == 1 ? "" : "s", array->metadata, array->bitmap,
-		      array->assume_clean	       ? "no first resync"
-		      : strcmp(array->level, "0") == 0 ? "no redundancy"
-						       : "first resync in the background",
-		      size_text(array->usable).s));
+	add(list, STEP_ARRAY, NULL, array, "array %s: level %s%s%s over %u disk%s, metadata %s, bitmap %s, %s; %s",
+	    array->name, array->level, array->layout ? ", layout " : "", array->layout ? array->layout : "",
+	    array->members, array->members == 1 ? "" : "s", array->metadata, array->bitmap,
+	    array->assume_clean		     ? "no first resync"
+	    : strcmp(array->level, "0") == 0 ? "no redundancy"
+					     : "first resync in the background",
+	    size_text(array->usable).s);
 	if (*array->luks_uuid)
-		add(list, STEP_ENCRYPT, NULL, array, xasprintf("array %s: encrypt it with LUKS2", array->name));
+		add(list, STEP_ENCRYPT, NULL, array, "array %s: encrypt it with LUKS2", array->name);
 }
 
 static void add_tpm(struct step_list *list, const struct cluster *cluster)
 {
 	if (cluster->profile->encrypt)
-		add(list, STEP_TPM, NULL, NULL, xstrdup("TPM: store the disk key, and read it back"));
+		add(list, STEP_TPM, NULL, NULL, "TPM: store the disk key, and read it back");
 }
 
 static const struct array_plan *array_of(const struct disk_plan *plan, enum partition part)
@@ -80,12 +80,12 @@ static const struct array_plan *array_of(const struct disk_plan *plan, enum part
 static void add_system(struct step_list *list, const char *node, const struct disk_plan *plan)
 {
 	const struct array_plan *boot = array_of(plan, PART_BOOT), *root = array_of(plan, PART_ROOT);
-	add(list, STEP_RESTORE, NULL, root, xstrdup("root: write the node image, check its digest, read it back"));
-	add(list, STEP_GROW, NULL, root,
-	    xasprintf("root: grow the file system to the array's size, add a journal, set UUID %s", root->fs_uuid));
-	add(list, STEP_MKFS_BOOT, NULL, boot, xasprintf("boot: make an ext4 file system, UUID %s", boot->fs_uuid));
-	add(list, STEP_MOUNT, NULL, NULL, xstrdup("mount root at /target and boot at /target/boot"));
-	add(list, STEP_FILES, NULL, NULL, xasprintf("write the files of %s", node));
+	add(list, STEP_RESTORE, NULL, root, "root: write the node image, check its digest, read it back");
+	add(list, STEP_GROW, NULL, root, "root: grow the file system to the array's size, add a journal, set UUID %s",
+	    root->fs_uuid);
+	add(list, STEP_MKFS_BOOT, NULL, boot, "boot: make an ext4 file system, UUID %s", boot->fs_uuid);
+	add(list, STEP_MOUNT, NULL, NULL, "mount root at /target and boot at /target/boot");
+	add(list, STEP_FILES, NULL, NULL, "write the files of %s", node);
 }
 
 static void add_metadata(struct step_list *list, const struct cluster *cluster, int node,
@@ -93,9 +93,8 @@ static void add_metadata(struct step_list *list, const struct cluster *cluster, 
 {
 	const struct cluster_node *n = &cluster->node[node - 1];
 	const struct cluster_volume *volume = &cluster->volume[(array->part == PART_OWN ? n->own : n->copy) - 1];
-	add(list, STEP_METADATA, NULL, array,
-	    xasprintf("%s: write new DRBD metadata for %s (%s)", array->name, volume->name,
-		      array->part == PART_OWN ? "home" : "standby"));
+	add(list, STEP_METADATA, NULL, array, "%s: write new DRBD metadata for %s (%s)", array->name, volume->name,
+	    array->part == PART_OWN ? "home" : "standby");
 }
 
 /* All disks are complete before the first one can boot; disk.h says why. */
@@ -104,28 +103,26 @@ static void add_seals(struct step_list *list, const struct disk_plan *plan)
 	for (unsigned i = 0; i < plan->targets; i++) {
 		const struct disk_facts *disk = plan->target[i].disk;
 		if (!plan->finish || disk->mark < MARK_COMPLETE)
-			add(list, STEP_COMPLETE, &plan->target[i], NULL,
-			    xasprintf("disk %s: mark it as complete", disk->name));
+			add(list, STEP_COMPLETE, &plan->target[i], NULL, "disk %s: mark it as complete", disk->name);
 	}
 	for (unsigned i = 0; i < plan->targets; i++) {
 		const struct disk_facts *disk = plan->target[i].disk;
 		if (!plan->finish || disk->mark < MARK_SEALED)
 			add(list, STEP_SEAL, &plan->target[i], NULL,
-			    xasprintf("disk %s: open its ESP, write its boot code and mark it as sealed: it can boot "
-				      "from now on",
-				      disk->name));
+			    "disk %s: open its ESP, write its boot code and mark it as sealed: it can boot "
+			    "from now on",
+			    disk->name);
 	}
 	add(list, STEP_ENTRIES, NULL, NULL,
-	    xstrdup("if UEFI started this machine: make a boot entry for each disk, before all others"));
+	    "if UEFI started this machine: make a boot entry for each disk, before all others");
 }
 
 static void add_end(struct step_list *list, const struct disk_plan *plan)
 {
-	add(list, STEP_BOOTLOADER, NULL, NULL, xstrdup("boot: install extlinux; no disk can boot yet"));
-	add(list, STEP_ESP, NULL, NULL,
-	    xasprintf("esp: put shim and GRUB on %s; no disk can boot yet",
-		      plan->targets == 1 ? "the disk" : "each disk"));
-	add(list, STEP_VERIFY, NULL, NULL, xstrdup("look at everything again and compare it with this plan"));
+	add(list, STEP_BOOTLOADER, NULL, NULL, "boot: install extlinux; no disk can boot yet");
+	add(list, STEP_ESP, NULL, NULL, "esp: put shim and GRUB on %s; no disk can boot yet",
+	    plan->targets == 1 ? "the disk" : "each disk");
+	add(list, STEP_VERIFY, NULL, NULL, "look at everything again and compare it with this plan");
 }
 
 /* There is a countdown only if something will be lost, not for blank disks or an interrupted installation. */
@@ -138,8 +135,8 @@ static void add_countdown(struct step_list *list, unsigned seconds, const struct
 			text_add(&names, "%s%s", erased++ ? ", " : "", plan->target[i].disk->name);
 	if (erased && seconds)
 		add(list, STEP_COUNTDOWN, NULL, NULL,
-		    xasprintf("count down %u s, in which any key stops it, before erasing %u disk%s: %s", seconds,
-			      erased, erased == 1 ? "" : "s", names.s));
+		    "count down %u s, in which any key stops it, before erasing %u disk%s: %s", seconds, erased,
+		    erased == 1 ? "" : "s", names.s);
 	text_free(&names);
 }
 
@@ -153,8 +150,7 @@ static void add_unseal(struct step_list *list, const struct disk_plan *plan)
 		const struct disk_target *target = &plan->target[i];
 		if (target->disk->mark == MARK_SEALED || target->disk->mark == MARK_COMPLETE)
 			add(list, STEP_RENEW, target, NULL,
-			    xasprintf("disk %s: make it unable to boot, before any disk is erased",
-				      target->disk->name));
+			    "disk %s: make it unable to boot, before any disk is erased", target->disk->name);
 	}
 }
 
@@ -183,23 +179,21 @@ static void add_assemble(struct step_list *list, const struct disk_plan *plan, e
 	for (unsigned i = 0; i < plan->targets; i++)
 		present += !plan->target[i].added;
 	add(list, STEP_ASSEMBLE, NULL, array,
-	    xasprintf("array %s: assemble it as it is from %u of its %u members and keep its data", array->name,
-		      present, array->members));
+	    "array %s: assemble it as it is from %u of its %u members and keep its data", array->name, present,
+	    array->members);
 }
 
 static void add_renew(struct step_list *list, const struct disk_target *target)
 {
-	add(list, STEP_RENEW, target, NULL,
-	    xasprintf("disk %s: mark it as being reinstalled: %s", target->disk->name,
-		      target->added ? "from now on its parts of own and copy hold data"
-				    : "it can no longer boot, but keeps own and copy"));
+	add(list, STEP_RENEW, target, NULL, "disk %s: mark it as being reinstalled: %s", target->disk->name,
+	    target->added ? "from now on its parts of own and copy hold data"
+			  : "it can no longer boot, but keeps own and copy");
 }
 
 static void add_member(struct step_list *list, const struct disk_target *target, const struct array_plan *array)
 {
-	add(list, STEP_ADD, target, array,
-	    xasprintf("array %s: add %s, which fills up from the others in the background", array->name,
-		      target->disk->name));
+	add(list, STEP_ADD, target, array, "array %s: add %s, which fills up from the others in the background",
+	    array->name, target->disk->name);
 }
 
 /* An added disk stays newborn until it is a member of both arrays, because until then it holds nothing of value. */
@@ -244,8 +238,7 @@ void install_steps(struct step_list *list, const struct cluster *cluster, int no
 		add_installation(list, cluster, node, plan);
 	if (!plan->sealed)
 		add_seals(list, plan);
-	add(list, STEP_REBOOT, NULL, NULL,
-	    xstrdup(plan->sealed ? "already installed: start from disk" : "restart from disk"));
+	add(list, STEP_REBOOT, NULL, NULL, plan->sealed ? "already installed: start from disk" : "restart from disk");
 }
 
 void step_list_free(struct step_list *list)

@@ -2,37 +2,27 @@
 /* The reasons against a switch-over. */
 #include "plan/failover/switchover_parts.h"
 
-#include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/num.h"
 #include "base/text.h"
 #include "plan/cib/cib.h"
 
-static void say(struct switchover_job *job, enum severity severity, const char *where, const char *format, va_list args)
-{
-	struct text text = TEXT_NULL;
-	text_vadd(&text, format, args);
-	report_add(job->report, severity, where, "%s", text.s);
-	text_free(&text);
-}
-
 void switchover_refuse(struct switchover_job *job, const char *where, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	say(job, SEVERITY_ERROR, where, format, args);
-	va_end(args);
+	char *text = FORMATTED(format);
+	report_error(job->report, where, "%s", text);
+	free(text);
 	job->refused++;
 	job->hard++;
 }
 
 void switchover_doubt(struct switchover_job *job, const char *where, const char *format, ...)
 {
-	va_list args;
-	va_start(args, format);
-	say(job, job->wish->force ? SEVERITY_WARNING : SEVERITY_ERROR, where, format, args);
-	va_end(args);
+	char *text = FORMATTED(format);
+	report_add(job->report, job->wish->force ? SEVERITY_WARNING : SEVERITY_ERROR, where, "%s", text);
+	free(text);
 	job->refused += !job->wish->force;
 }
 
