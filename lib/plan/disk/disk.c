@@ -167,11 +167,6 @@ static int check_profile(const struct profile *profile, struct report *report)
 	return 1;
 }
 
-static bool count_asked(const struct candidates *all)
-{
-	return all->counted >= all->least && all->counted <= all->most;
-}
-
 static void refuse_count(const struct candidates *all, struct report *report)
 {
 	const struct profile *profile = all->cluster->profile;
@@ -193,7 +188,7 @@ static void refuse_count(const struct candidates *all, struct report *report)
 static int refuse(const struct candidates *all, struct report *report)
 {
 	const struct profile *profile = all->cluster->profile;
-	if (!count_asked(all))
+	if (!count_fits(all, all->counted))
 		refuse_count(all, report);
 	else
 		profile_say(profile, report, SEVERITY_ERROR, profile->disk_count_line,
@@ -214,7 +209,7 @@ static int settle(struct disk_plan *plan, struct candidates *all, struct report 
 {
 	if (plan->finish)
 		return 0;
-	if (all->objected || !count_asked(all))
+	if (all->objected || !count_fits(all, all->counted))
 		return refuse(all, report);
 	if (disks_to_renew(plan, all, report) < 0)
 		return 1;

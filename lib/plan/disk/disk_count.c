@@ -73,7 +73,7 @@ int disks_count(struct candidates *all, struct report *report)
 		return refuse(all, &told, report);
 	if (told.other)
 		all->set = 0;
-	if (all->set >= all->least && all->set <= all->most && any_kept(all))
+	if (count_fits(all, all->set) && any_kept(all))
 		all->least = all->most = all->set;
 	return 0;
 }

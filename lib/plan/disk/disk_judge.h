@@ -119,6 +119,12 @@ void profile_lines_text(struct text *text, const struct profile *profile, const 
  */
 int disks_count(struct candidates *all, struct report *report);
 
+/* Would that many counted disks do? Only after disks_count() has set least and most. */
+static inline bool count_fits(const struct candidates *all, unsigned count)
+{
+	return count >= all->least && count <= all->most;
+}
+
 /* Of a running node, from its arrays. If it has none, the least that the profile allows. */
 unsigned disks_of_node(const struct cluster *cluster, const struct array_facts array[ARRAYS]);
 

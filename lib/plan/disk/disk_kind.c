@@ -153,17 +153,12 @@ void disk_kind_names(struct text *text, const struct disk_kind *kind, const stru
 			text_add(text, "%s%s", n++ ? ", " : "", c->disk->name);
 }
 
-static bool fits(const struct candidates *all, unsigned count)
-{
-	return count >= all->least && count <= all->most;
-}
-
 /* No advice turns a refusal into erasing. Disks with this node's data keep their volume, whatever is advised. */
 static bool harmless(const struct disk_kind *kind, const struct candidates *all)
 {
 	for (const struct candidate *c = all->items; c < all->items + all->count; c++)
 		if (c->verdict == VERDICT_KEEP || c->verdict == VERDICT_OWN_DATA ||
-		    (c->verdict == VERDICT_ERASE && has(kind, c) && !fits(all, all->counted)))
+		    (c->verdict == VERDICT_ERASE && has(kind, c) && !count_fits(all, all->counted)))
 			return false;
 	return true;
 }
@@ -174,7 +169,7 @@ static void hint(const struct disk_kind *kind, const struct candidates *all, str
 	struct text text = TEXT_NULL;
 	for (unsigned i = 0; i < kind->lines; i++)
 		text_add(&text, "%s%s", i ? " and " : "", kind->line[i]);
-	if (!fits(all, kind->count))
+	if (!count_fits(all, kind->count))
 		text_add(&text, " and count = %u", kind->count);
 	if (kind->level != profile->level)
 		text_add(&text, " and level = %s (no redundancy)", level_name(kind->level));
@@ -193,7 +188,7 @@ void disk_kind_hints(const struct candidates *all, struct report *report)
 		/* One disk beside a boot card is most likely a RAID controller's volume. */
 		const bool gains = disk_kind_wastes(&whole) && much_larger(kind->volume, whole.volume) &&
 				   (kind->count > 1 || all->counted == 2);
-		if (kind->lines && (gains || (fits(all, kind->count) && !fits(all, all->counted))) &&
+		if (kind->lines && (gains || (count_fits(all, kind->count) && !count_fits(all, all->counted))) &&
 		    harmless(kind, all))
 			hint(kind, all, report);
 	}

@@ -237,7 +237,7 @@ static unsigned count_of(const struct candidates *all, enum verdict verdict)
 static void hint_count(const struct candidates *all, const struct profile *profile, struct report *report)
 {
 	unsigned n = all->counted;
-	if ((n >= all->least && n <= all->most) || n > DISKS_MAX)
+	if (count_fits(all, n) || n > DISKS_MAX)
 		return;
 	if (n < level_members_min(profile->level) || count_of(all, VERDICT_KEEP))
 		return;
