@@ -9,23 +9,11 @@
 #include "plan/cluster/disk_layout.h"
 #include "plan/disk/node_ids.h"
 
-static const char *level_of_md(enum level level)
-{
-	switch (level) {
-	case LEVEL_RAID10:
-		return "10";
-	case LEVEL_RAID0:
-		return "0";
-	case LEVEL_RAID5:
-		return "5";
-	case LEVEL_RAID6:
-		return "6";
-	case LEVEL_RAID1:
-	case LEVEL_SINGLE: /* a mirror of one disk, so that it is handled like the others and can grow later */
-		break;
-	}
-	return "1";
-}
+/* A single disk is a mirror of one, so that it is handled like the others and can grow later. */
+static const char *const md_levels[] = {
+	[LEVEL_SINGLE] = "1", [LEVEL_RAID0] = "0", [LEVEL_RAID1] = "1",
+	[LEVEL_RAID5] = "5",  [LEVEL_RAID6] = "6", [LEVEL_RAID10] = "10",
+};
 
 /*
  * A new mirror needs no first resync, because its copies agree on everything that is ever written. Parity does need
@@ -46,7 +34,7 @@ static void plan_array(struct array_plan *array, const struct cluster *cluster, 
 	*array = (struct array_plan){
 		.part = PART_BOOT + index,
 		.name = array_name(index),
-		.level = level_of_md(level),
+		.level = md_levels[level],
 		.layout = level == LEVEL_RAID10 ? layouts[profile->layout] : NULL,
 		.metadata = boot ? "1.0" : "1.2",
 		.bitmap = boot || level == LEVEL_RAID0 ? "none" : "internal",
