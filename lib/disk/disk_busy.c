@@ -12,11 +12,6 @@
 
 #define TABLE_LIMIT (1U << 20)
 
-struct look {
-	const char *root;
-	const char *const *ours; /* holders that do not count as use; NULL: none */
-};
-
 /* The prefix of the UUID says who made the device. */
 static void by_mapper(char *busy, size_t size, const char *root, const char *name, const char *holder)
 {
@@ -36,14 +31,13 @@ static void by_mapper(char *busy, size_t size, const char *root, const char *nam
 		snprintf(busy, size, "%s is used by %s %s (%s)", name, kind, mapped, holder);
 }
 
-static void held(char *busy, size_t size, const struct look *look, const char *name)
+static void held(char *busy, size_t size, const char *root, const char *const *ours, const char *name)
 {
-	const char *root = look->root;
 	char *real = sysfs_real(root, name, "holders");
 	char *holder = real ? sysfs_first(root, real, "") : NULL;
 	if (holder && starts_with(holder, "dm-"))
 		by_mapper(busy, size, root, name, holder);
-	else if (holder && word_index(look->ours, holder) < 0)
+	else if (holder && word_index(ours, holder) < 0)
 		snprintf(busy, size, "%s is used by %s", name, holder);
 	free(holder);
 	free(real);
@@ -64,10 +58,9 @@ static char *line_of(const char *root, const char *table, const char *name)
 	return found;
 }
 
-static void in_use(char *busy, size_t size, const struct look *look, const char *name)
+static void in_use(char *busy, size_t size, const char *root, const char *const *ours, const char *name)
 {
-	const char *root = look->root;
-	held(busy, size, look, name);
+	held(busy, size, root, ours, name);
 	char *mounted = *busy ? NULL : line_of(root, "/proc/self/mounts", name);
 	if (mounted)
 		snprintf(busy, size, "%s is mounted at %.*s", name, (int)strcspn(mounted, " "), mounted);
@@ -79,15 +72,14 @@ static void in_use(char *busy, size_t size, const struct look *look, const char 
 }
 
 /* Its partitions are the folders below it that contain a file "partition". */
-static void partitions_in_use(struct disk_facts *disk, const struct look *look)
+static void partitions_in_use(struct disk_facts *disk, const char *root, const char *const *ours)
 {
-	const char *root = look->root;
 	struct dirent **entries;
 	int count = scandir(path_format("%s/sys/class/block/%s", root, disk->name).s, &entries, NULL, versionsort);
 	for (int i = 0; i < count; i++) {
 		if (!*disk->busy && starts_with(entries[i]->d_name, disk->name) &&
 		    sysfs_has(root, disk->name, path_format("%s/partition", entries[i]->d_name).s))
-			in_use(disk->busy, sizeof disk->busy, look, entries[i]->d_name);
+			in_use(disk->busy, sizeof disk->busy, root, ours, entries[i]->d_name);
 		free(entries[i]);
 	}
 	if (count >= 0)
@@ -96,13 +88,12 @@ static void partitions_in_use(struct disk_facts *disk, const struct look *look)
 
 void disk_busy(struct disk_facts *disk, const char *root, const char *const *ours)
 {
-	const struct look look = {root, ours};
 	char zoned[32] = "";
 	disk->busy[0] = '\0';
 	sysfs_text(root, disk->name, "queue/zoned", zoned, sizeof zoned);
-	in_use(disk->busy, sizeof disk->busy, &look, disk->name);
+	in_use(disk->busy, sizeof disk->busy, root, ours, disk->name);
 	if (!*disk->busy)
-		partitions_in_use(disk, &look);
+		partitions_in_use(disk, root, ours);
 	if (!*disk->busy && strcmp(zoned, "host-managed") == 0)
 		snprintf(disk->busy, sizeof disk->busy, "zoned, host-managed: cannot be written at random");
 }

@@ -10,11 +10,6 @@
 
 #include "plan/ring/cabling_parts.h"
 
-static struct wanted *lan_of(struct work *work)
-{
-	return &work->wanted[0];
-}
-
 const struct lan_hint *cabling_lan_hint_of(const struct cluster *cluster, int node)
 {
 	const struct lan_hint *own = &cluster->profile->nodes[node - 1].lan;
@@ -50,7 +45,7 @@ static unsigned rank(const struct work *work, size_t port)
 static void give_best(struct work *work, bool (*fits)(const struct work *work, size_t port), enum evidence evidence)
 {
 	size_t best = SIZE_MAX;
-	if (cabling_is_given(lan_of(work)))
+	if (cabling_is_given(&work->wanted[0]))
 		return;
 	for (size_t i = 0; i < work->count; i++) {
 		size_t port = work->order[i];
@@ -58,7 +53,7 @@ static void give_best(struct work *work, bool (*fits)(const struct work *work, s
 			best = port;
 	}
 	if (best != SIZE_MAX)
-		cabling_give(work, lan_of(work), best, evidence);
+		cabling_give(work, &work->wanted[0], best, evidence);
 }
 
 /* ---- known ---- */
@@ -251,18 +246,12 @@ static bool is_lit(const struct work *work, size_t port)
 	return is_free(work, port) && work->ports[port].nic.carrier == 1;
 }
 
-/* All cables have their ports. One more port that hears a node is a spare, or on a cheap switch. */
-static bool is_left(const struct work *work, size_t port)
-{
-	return cabling_may_be_guessed(work, port);
-}
-
 /* Gives the LAN the first port on the bus that fits. */
 static void give_first(struct work *work, bool (*fits)(const struct work *work, size_t port), enum evidence evidence)
 {
-	for (size_t i = 0; i < work->count && !cabling_is_given(lan_of(work)); i++)
+	for (size_t i = 0; i < work->count && !cabling_is_given(&work->wanted[0]); i++)
 		if (fits(work, work->order[i]))
-			cabling_give(work, lan_of(work), work->order[i], evidence);
+			cabling_give(work, &work->wanted[0], work->order[i], evidence);
 }
 
 void cabling_lan_give_guessed(struct work *work)
@@ -273,5 +262,6 @@ void cabling_lan_give_guessed(struct work *work)
 	if (first == EVIDENCE_ORDER)
 		give_first(work, is_lit, first);
 	give_first(work, is_free, first);
-	give_first(work, is_left, first);
+	/* All cables have their ports. One more port that hears a node is a spare, or on a cheap switch. */
+	give_first(work, cabling_may_be_guessed, first);
 }
