@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <nettle/base16.h>
+#include <nettle/hmac.h>
+#include <nettle/memops.h>
 #include <nettle/sha2.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -79,4 +81,17 @@ int digest_of_file(char digest[DIGEST_TEXT], const char *path)
 	fd_close(fd);
 	finish(&context, digest);
 	return n < 0 ? -1 : 0;
+}
+
+void hmac_of(uint8_t hmac[HMAC_SIZE], const void *key, size_t key_length, const void *bytes, size_t length)
+{
+	struct hmac_sha256_ctx context;
+	hmac_sha256_set_key(&context, key_length, key);
+	hmac_sha256_update(&context, length, bytes);
+	hmac_sha256_digest(&context, HMAC_SIZE, hmac);
+}
+
+bool hmac_equal(const uint8_t a[HMAC_SIZE], const uint8_t b[HMAC_SIZE])
+{
+	return memeql_sec(a, b, HMAC_SIZE);
 }

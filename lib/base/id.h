@@ -9,6 +9,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #define ID_TEXT 37     /* "8-4-4-4-12" lower-case hex digits and NUL */
 #define DIGEST_TEXT 65 /* SHA-256 as lower-case hex digits and NUL */
@@ -29,5 +30,13 @@ void digest_of(char digest[DIGEST_TEXT], const void *bytes, size_t length);
 
 /* The SHA-256 of a file. 0; -1: it could not be read (errno). */
 int digest_of_file(char digest[DIGEST_TEXT], const char *path);
+
+#define HMAC_SIZE 32
+
+/* HMAC-SHA-256 (RFC 2104, FIPS 180-4), which proves that its sender has the key. nettle calculates it. */
+void hmac_of(uint8_t hmac[HMAC_SIZE], const void *key, size_t key_length, const void *bytes, size_t length);
+
+/* Always takes the same time, so that an attacker learns nothing from it. */
+bool hmac_equal(const uint8_t a[HMAC_SIZE], const uint8_t b[HMAC_SIZE]);
 
 #endif

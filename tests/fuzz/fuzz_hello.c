@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "base/hmac.h"
+#include "base/id.h"
 #include "fuzz.h"
 #include "fuzz_hello.h"
 #include "plan/ring/hearing.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/hmac.h"
+#include "base/id.h"
 #include "plan/ring/hello.h"
 
 #define CLUSTER "5f1c3a0e-1111-8222-9333-444455556666"

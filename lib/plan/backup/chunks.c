@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/hmac.h"
+#include "base/id.h"
 #include "base/text.h"
 
 #define ROUND (30LL * 24 * 3600)

@@ -36,7 +36,7 @@
 
 #include <string.h>
 
-#include "base/hmac.h"
+#include "base/id.h"
 
 #define AT_CLUSTER 22
 #define AT_SEEN 96
