@@ -9,6 +9,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "disk/direct.h"
 #include "sys/os/run.h"
@@ -93,18 +94,14 @@ void fat_free(struct fat *fat)
 
 int fat_add_folder(const struct fat *fat, const char *path, struct report *report)
 {
-	char *name = xasprintf("::%s", path);
-	int result = tool(fat, RUN_ARGV("mtools", "-c", "mmd", "-i", fat->path, name), NULL, report);
-	free(name);
-	return result;
+	const struct path name = path_format("::%s", path);
+	return tool(fat, RUN_ARGV("mtools", "-c", "mmd", "-i", fat->path, name.s), NULL, report);
 }
 
 int fat_add_file(const struct fat *fat, const struct fat_file *file, struct report *report)
 {
-	char *name = xasprintf("::%s", file->path);
-	int result = tool(fat, RUN_ARGV("mtools", "-c", "mcopy", "-i", fat->path, "-", name), file, report);
-	free(name);
-	return result;
+	const struct path name = path_format("::%s", file->path);
+	return tool(fat, RUN_ARGV("mtools", "-c", "mcopy", "-i", fat->path, "-", name.s), file, report);
 }
 
 unsigned char *fat_bytes(const struct fat *fat, size_t *length, struct report *report)
@@ -147,13 +144,12 @@ static int ask(struct run *r, int otherwise, struct report *report)
 
 static int compare(const char *image, const struct fat_file *file, struct report *report)
 {
-	char *name = xasprintf("::%s", file->path);
-	struct run r = {.argv = RUN_ARGV("mtools", "-c", "mtype", "-i", image, name)};
+	const struct path name = path_format("::%s", file->path);
+	struct run r = {.argv = RUN_ARGV("mtools", "-c", "mtype", "-i", image, name.s)};
 	int result = ask(&r, FAT_MISSING, report);
 	if (result == 0 && (r.output_length != file->length || memcmp(r.output, file->bytes, file->length) != 0))
 		result = FAT_DIFFERS;
 	run_free(&r);
-	free(name);
 	return result;
 }
 

@@ -209,10 +209,9 @@ const char *disk_set_state_word(enum set_state state)
 static char *with_arrays(const char *format, unsigned bits)
 {
 	char *names = arrays_named(bits);
-	struct text text = TEXT_NULL;
-	text_add(&text, "%s%s%s", format, *names ? " " : "", names);
+	char *text = xasprintf("%s%s%s", format, *names ? " " : "", names);
 	free(names);
-	return text_take(&text);
+	return text;
 }
 
 char *disk_set_state_of(const struct set_disk *d)
