@@ -5,7 +5,6 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 /* Keeps only letters, in lower case, and digits, because "To Be Filled By O.E.M." is written in many ways. */
 static void reduce(char reduced[SERIAL_TEXT], const char *text)

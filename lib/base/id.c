@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "base/id.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <nettle/base16.h>
 #include <nettle/hmac.h>
