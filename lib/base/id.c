@@ -6,7 +6,6 @@
 #include <nettle/hmac.h>
 #include <nettle/memops.h>
 #include <nettle/sha2.h>
-#include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,16 +16,12 @@
 
 void id_derive(char id[ID_TEXT], const char *cluster_id, const char *format, ...)
 {
-	struct text name = TEXT_NULL;
+	char *name = FORMATTED(format), *whole = xasprintf("%s/%s", cluster_id, name);
 	char d[DIGEST_TEXT];
-	va_list args;
 
-	text_add(&name, "%s/", cluster_id);
-	va_start(args, format);
-	text_vadd(&name, format, args);
-	va_end(args);
-	digest_of(d, name.s, name.length);
-	text_free(&name);
+	digest_of(d, whole, strlen(whole));
+	free(whole);
+	free(name);
 
 	/* The version takes the place of a digit, and the variant that of the upper half of another. */
 	const char variant = "89ab"[strtoul((char[]){d[16], '\0'}, NULL, 16) % 4];

@@ -185,13 +185,6 @@ static int refuse(const struct candidates *all, struct report *report)
 	return 1;
 }
 
-/* Each disk could be used, but not these together; the reason is in the report already. */
-static int refuse_set(const struct candidates *all, struct report *report)
-{
-	disk_report_refusal(all, report);
-	return 1;
-}
-
 /* Decides which disks make up the set, and their order. 0; 1: refused. */
 static int settle(struct disk_plan *plan, struct candidates *all, struct report *report)
 {
@@ -201,8 +194,11 @@ static int settle(struct disk_plan *plan, struct candidates *all, struct report 
 		return refuse(all, report);
 	if (disks_to_renew(plan, all, report) < 0)
 		return 1;
-	if (!plan->renew && (disks_fit_sizes(all, report) || disks_arrange(all, report)))
-		return refuse_set(all, report);
+	if (!plan->renew && (disks_fit_sizes(all, report) || disks_arrange(all, report))) {
+		/* Each disk could be used, but not these together; the reason is in the report already. */
+		disk_report_refusal(all, report);
+		return 1;
+	}
 	return 0;
 }
 

@@ -71,20 +71,14 @@ void volume_fs_id(char id[ID_TEXT], const struct cluster *cluster, const char *v
 	id_derive(id, cluster->id, "fs/%s", volume);
 }
 
-/* A null byte between two strings: "ab" and "c" are not "a" and "bc". */
-static void add_string(struct text *text, const char *s)
-{
-	text_add(text, "%s%c", s, '\0');
-}
-
 void medium_id(char id[MEDIUM_ID], const struct cluster *cluster, int node)
 {
+	const char *const parts[] = {cluster->id, name_of(cluster, node), cluster->profile->text, RINGLET_VERSION};
 	struct text text = TEXT_NULL;
 	char digest[DIGEST_TEXT];
-	add_string(&text, cluster->id);
-	add_string(&text, cluster->node[node - 1].name);
-	add_string(&text, cluster->profile->text);
-	add_string(&text, RINGLET_VERSION);
+	/* Each with its null byte: "ab" and "c" are not "a" and "bc". */
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+		text_add_bytes(&text, parts[i], strlen(parts[i]) + 1);
 	digest_of(digest, text.s, text.length);
 	memcpy(id, digest, MEDIUM_ID - 1);
 	id[MEDIUM_ID - 1] = '\0';
