@@ -13,7 +13,6 @@
 #include "plan/cluster/fencing.h"
 #include "plan/cib/cib.h"
 #include "plan/cib/cib_guest.h"
-#include "plan/cib/cib_move.h"
 #include "plan/failover/fence_peer.h"
 
 static void before(char **cib, const char *mark, const char *text)

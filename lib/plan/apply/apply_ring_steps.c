@@ -13,7 +13,6 @@
 #include "base/read_file.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cib/cib.h"
-#include "plan/cib/cib_move.h"
 #include "plan/cib/ha_names.h"
 #include "plan/disk/node_ids.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "plan/cib/cib_move.h"
+#include "plan/cib/cib.h"
 
 #include "plan/cib/ha_names.h"
 

@@ -15,7 +15,7 @@
 
 #include "base/read_file.h"
 #include "base/text.h"
-#include "plan/cib/cib_move.h"
+#include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"

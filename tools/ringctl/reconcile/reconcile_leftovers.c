@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/read_file.h"
-#include "plan/cib/cib_move.h"
+#include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "reconcile.h"
 #include "ringctl/node_run.h"

@@ -9,7 +9,7 @@
 #include "base/argv.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "plan/cib/cib_move.h"
+#include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "plan/failover/fence_peer.h"
 #include "plan/health/ups.h"
