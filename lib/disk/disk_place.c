@@ -179,7 +179,7 @@ static char *way(const char *root, const char *name)
 	return path;
 }
 
-void disk_place(struct disk_facts *disk, const char *root)
+void disk_locate(struct disk_facts *disk, const char *root)
 {
 	struct text text = TEXT_NULL;
 	char *real = way(root, disk->name);

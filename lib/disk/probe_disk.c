@@ -73,7 +73,7 @@ void probe_disk(struct disk_facts *disk, const char *root, const char *name)
 	disk->removable = sysfs_number(root, name, "removable");
 	disk->read_only = sysfs_number(root, name, "ro");
 	identity(disk, root);
-	disk_place(disk, root);
+	disk_locate(disk, root);
 	disk_busy(disk, root, NULL);
 }
 

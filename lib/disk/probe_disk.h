@@ -35,7 +35,7 @@ void probe_disk(struct disk_facts *disk, const char *root, const char *name);
  * They are udev's ID_PATH, so people find them in /dev/disk/by-path. They do not depend on the order in which drivers
  * are loaded.
  */
-void disk_place(struct disk_facts *disk, const char *root);
+void disk_locate(struct disk_facts *disk, const char *root);
 
 /*
  * Says what uses a disk or one of its partitions: fills busy, with "" if nothing does. On a finished node, its own
