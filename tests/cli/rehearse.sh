@@ -52,6 +52,7 @@ rehearse 0 --migrate --crash --only node2 --confirm node2
 says 'despite a warning: node2: <b> has disk-worn' 'crash with it: web' 'warning      node2: <b> has disk-worn'
 has '[.warnings[].id] == ["node2/disk-worn"] and (all_of("passed") | contains(["cut", "migrate", "crash", "end"]))'
 grep -qF 'node2: &#60;b&#62; has disk-worn' report.html || fail "the page has no warning"
+cmp report.txt node3/var/lib/ringlet/rehearsal.txt || fail "node3 lacks the text for its support report"
 rehearse 2 --c --only node2 --confirm node1 && says 'needs --crash --only node1'
 
 # Harmless failures, and the warning that one of them leaves.

@@ -80,7 +80,6 @@ has '[.steps[] | select(.step == "crash") | .figures.guests[.number - 1]] | all(
 has '[.steps[] | select(.step | test("array|cable|mirror")).figures.write] | all(. > 0)'
 grep -q '2 x 8.0 GiB A &#60;b&#62;' "$report.html" || fail "a disk's name is not text in the page"
 grep -q ' passed 26 steps as promised$' "$RING/node3/var/lib/ringlet/rehearsal/last" || fail "node3 does not know the outcome"
-cmp "$report.txt" "$RING/node3/var/lib/ringlet/rehearsal.txt" || fail "node3 lacks the text for its support report"
 
 report=$tmp/failed
 touch "$RING/stale"
