@@ -73,6 +73,8 @@ void look_verdict(const struct installation *it)
 	say_report(&idle);
 	report_free(&idle);
 	notes_servers(it, &servers);
+	for (size_t i = 0; i < servers.count; i++) /* by this form, a support report knows them in the verdict */
+		stage_note("seen: serial=\"%s\"", servers.all[i].machine.serial);
 	fitness_evaluate(&text, &servers, 1, it->area.sums ? &it->area.cluster : NULL);
 	say_text(text.s);
 	text_free(&text);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hardware_id.h"
 #include "base/text.h"
 
 #define UNMISTAKABLE 8 /* bytes; such a value is also replaced inside a word */
@@ -23,14 +24,14 @@ static const char *const kind_words[REDACT_KINDS] = {"secret",	"url",	"serial", 
 						     "cluster", "node", "guest",  "person", "host", "label",   "name"};
 
 static const char common[] =
-	"admin alarm alarms alert alerts all and api app auto azure backup backups bios boot cache check clone "
-	"cluster config console copy data database debian default dev dhcp disk dns error esp etc failed file files "
-	"firewall for gateway guest guests health heartbeat home hook hooks host http https ide image iso kernel lan "
-	"last latest linux local localhost log login mail main memory message mnt monitor network new nfs node none "
-	"not ntp off old password ping port power print private proxy public raid raw rest restic restore ring "
-	"ringctl ringlet root router sata scsi secure serial server service services sftp smb snapshot snapshots srv "
-	"ssh start status stop storage swap sync system test the time tmp token uefi update ups usb user virtio vlan "
-	"volume vpn watchdog web webhook windows yes";
+	"admin alarm alarms alert alerts all and api app auto azure backup backups bios boot cache cdrom check clone "
+	"cluster config console copy data database debian default dev dhcp disk dns e1000 e1000e efi error esp etc "
+	"failed file files firewall for gateway guest guests health heartbeat home hook hooks host http https ide "
+	"image iso kernel lan last latest linux local localhost log login mail main memory message mnt monitor "
+	"network new nfs node none not ntp off old password ping port power print private proxy public raid raw "
+	"recovery rest restic restore ring ringctl ringlet root router rtl8139 sata scsi secure serial server service "
+	"services sftp smb snapshot snapshots srv ssh start status stop storage swap sync system test the time tmp "
+	"token uefi update ups usb user uuid virtio vlan vmxnet3 volume vpn watchdog web webhook windows yes";
 #define PLAIN_NAME "@(|?|??|+([0-9.:/ -])?([kmgtdh]|?ib)|node[1-9]|[sv]d?|nvme+([0-9n]))"
 
 #define READABLE REDACT_KINDS /* later patterns do not see it */
@@ -50,24 +51,33 @@ static const struct pattern {
 	{REDACT_SECRET, 0, "[a-z0-9+/]{60,}|[a-z0-9+]{40,}"}, /* a line of a key */
 	{REDACT_URL, 1, "://([^ \t\n/][^ \t\n]*[^ \t\n.,:;'\")])"},
 	{REDACT_HOST, 2, "://([^ \n/]*@)?([a-z0-9.-]+)"},
+	{READABLE, 0, "\\<ttys[0-9][0-9,n]*|\\\\_[a-z0-9_.]+"}, /* a serial line, a path of ACPI */
+	{REDACT_SERIAL, 1, "verdict on server ([^\n,:]{30})"},	/* which the installer has cut */
 	{REDACT_SERIAL, 3, "(serial ?(number)?|s/n|wwn)[=:] *" VALUE},
 	{REDACT_SERIAL, 2, "serial (number )?([a-z]*[0-9_-][a-z0-9_-]*)"},
 	{REDACT_ID, 0, HEX "{8}(-" HEX "{4}){3}-" HEX "{12}|" HEX "{8}(:" HEX "{8}){3}|" HEX "{32}"},
-	{REDACT_ID, 2, "(uuid=|installed=|eui\\.|naa\\.)" VALUE},
+	{REDACT_ID, 2, "(uuid=|installed=|eui\\.|naa\\.|sha256:)" VALUE},
 	{REDACT_SERIAL, 0, "\\<(0x)?[25]" HEX "{15}\\>"}, /* WWN */
 	{REDACT_MAC, 0, HEX "{2}(:" HEX "{2}){5,}|" HEX "{2}(-" HEX "{2}){5}|enx" HEX "{12}"},
+	{REDACT_MAC, 2, "(lan = mac|ll header:) ([^\n]+)"}, /* in any spelling */
 	{REDACT_LABEL, 1, " label=" VALUE},
 	/* The installer's log still names the labels that it has erased. */
 	{REDACT_LABEL, 3, "(disk|[a-z][0-9]+) [a-z0-9_]+( \\([^)\n]*\\))? (\"[^\"\n]*\")"},
 	{REDACT_LABEL, 2, "will be erased: [^\n]*\\): (whole disk|[a-z0-9]*[0-9]) [^ \n]+ ([^\n]+)"},
-	{REDACT_NAME, 2, "( cluster=| chassis=| system=| description=|user=|invalid user )" VALUE},
+	{REDACT_NAME, 2, "( cluster=| chassis=| system=| description=|user=|rhost=|invalid user |illegal user )" VALUE},
+	{REDACT_NAME, 2, "[ '\"]/(home|users)/" VALUE},
+	{REDACT_NAME, 1, "ringlet [a-z]+ ([^ \n]+\\.conf)"},
+	{REDACT_NAME, 0, "[^][ \t\n/'\"=(*]+\\.(iso|ov[af]|vmdk|vmx|vhdx?|vdi|qcow2)\\>"},
+	{REDACT_GUEST, 1, "\\<qemu-[0-9]+-([a-z0-9-]+)"}, /* libvirt drops each '_' from the name of a machine */
 	{REDACT_NAME, 1, "with the key ([^\n]+)"},
-	{READABLE, 0, "((version|firmware|revision|\\<(ver|rev|bios))[ :=(\"]*|\\<v)[0-9][0-9.:]*"},
-	{READABLE, 0, "\\<(127|255)\\.[0-9]+\\.[0-9]+\\.[0-9]+|\\<0\\.0\\.0\\.0|\\.(service|socket|timer|slice)\\>"},
+	{READABLE, 0, "firmware-version: [^\n]*|\\.(service|socket|timer|slice|target|mount|scope|device)\\>"},
+	{READABLE, 0, "((version|firmware|revision|package|\\<(ver|rev|bios|fw|pkg))[ :=(\"]*|\\<v)[0-9][0-9.:]*"},
+	{READABLE, 0, "\\<(127|255)\\.[0-9]+\\.[0-9]+\\.[0-9]+|\\<0\\.0\\.0\\.0|[0-9.]+\\.fw\\>"},
 	{REDACT_MAIL, 0, "[a-z0-9._%+-]+@[a-z0-9.-]+\\.[a-z]{2,}"},
-	{READABLE, 0, "\\.(so|ko|sh|py|go|rs|js|md|gz|xz|db|fd)\\>"},
+	{READABLE, 0, "\\.(so|ko|sh|py|go|rs|js|md|gz|xz|db|fd|fw|pm)\\>"},
 	{REDACT_HOST, 0,
-	 "[a-z0-9][a-z0-9.-]*\\.(com|org|net|edu|gov|info|biz|lan|local|internal|corp|home|[a-z]{2})\\>"},
+	 "[a-z0-9][a-z0-9.-]*\\.(com|org|net|edu|gov|info|biz|cloud|gmbh|box|lan|lo[ck]al(domain)?|intern(al)?|"
+	 "intra(net)?|corp|home|arpa|[a-z]{2})\\>"},
 	{REDACT_ADDRESS, 0, "(" HEX "{1,4}:){7}" HEX "{1,4}|(" HEX "{1,4}:){1,7}((:" HEX "{1,4})+\\>|:\\B)"},
 	{REDACT_ADDRESS, 0, OCTET "(\\." OCTET "){3}"},
 };
@@ -88,7 +98,7 @@ static void add(struct redactor *r, enum redact_kind kind, const char *value, si
 		length--;
 	char *text = lowered(value, length);
 	bool ignored = (kind >= REDACT_CLUSTER ? fnmatch(PLAIN_NAME, text, FNM_EXTMATCH) == 0 : length < 4) ||
-		       list_has(common, ' ', text);
+		       list_has(common, ' ', text) || (kind == REDACT_SERIAL && serial_is_placeholder(text));
 	for (size_t i = 0; !ignored && i < r->count; i++)
 		ignored = strcmp(r->values[i].text, text) == 0;
 	r->numbered[kind] += !ignored || kind == REDACT_NODE; /* a node keeps its number in the ring */

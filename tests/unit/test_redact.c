@@ -58,6 +58,21 @@ static void hardware(void **state)
 	becomes("eui.0025388b91b2c3d4 md 3f2504e0:4f8911d3:9a0c0305:e82c3301", "eui.<id2> md <id1>");
 }
 
+static void other_spellings(void **state)
+{
+	(void)state;
+	becomes("lan = mac 5254.0012.3456\nll header: 00000000: 52 54 00 ab cd ef",
+		"lan = mac <mac1>\nll header: <mac2>");
+	becomes("ED25519 SHA256:uNiVztksCsDhcc0u9e8/ujQXVUpKZIDTMczCvj3tD2s", "ED25519 SHA256:<id1>");
+	becomes("dc.firm.intern nas.fritz.box rhost=desk7", "<host1> <host2> rhost=<name1>");
+	becomes("ringlet apply miller.conf: /home/jo/x: no iso/Miller_2024.iso",
+		"ringlet apply <name2>: /home/<name1>: no iso/<name3>");
+	becomes("seen: serial=\"\"\nseen: serial=\"B5R4VB1\"\nservers B5R4VB1 (memory)",
+		"seen: serial=\"\"\nseen: serial=\"<serial1>\"\nservers <serial1> (memory)");
+	becomes("Verdict on server VMware-56 4d 1a 2b 3c 4d 5e 6f, PC:", "Verdict on server <serial1>, PC:");
+	check(REDACT_GUEST, "my_erp", "machine-qemu\\x2d3\\x2dmyerp.scope", "machine-qemu-3-<guest2>.scope");
+}
+
 static void readable(void **state)
 {
 	static const char *const lines[] = {
@@ -70,6 +85,10 @@ static void readable(void **state)
 		"getty@tty1.service libc.so.6 /etc/drbd.d/r1.res drbd.ko.xz",
 		"Failed password for root; the serial console; token = 1000",
 		"RIP: 0010:drbd_send+0x5c/0x2a0 RAX: ffffffff81234567 [mem 0x00000000fed00000]",
+		"firmware-version: 218.0.153.0/pkg 218.0.169.0\nbnx2x fw 7.13.20.0 bnx2x-e2-7.13.21.0.fw",
+		"ACPI Error: \\_SB.PCI0.LPC0.EC drbd@r1.target",
+		"serial = ttyS0,115200",
+		"product=\"To be filled by O.E.M.\" serial=\"To be filled by O.E.M.\" serial=0000 0000:00:1f.2",
 		"Gr\xc3\xbc\xc3\x9f\tdich\n",
 		"",
 	};
@@ -89,6 +108,8 @@ static void names(void **state)
 	check(REDACT_GUEST, "web", "a fault of the web interface", NULL);
 	check(REDACT_GUEST, "a", "a fault of the web interface", NULL);
 	check(REDACT_GUEST, "2027", "2027-01-04", NULL);
+	check(REDACT_NAME, "e1000", "driver=e1000e", NULL);
+	check(REDACT_SERIAL, "uuid", "a UUID", NULL);
 	check(REDACT_NAME, "20G", "20G are free", NULL);
 
 	struct redactor r = {0};
@@ -188,6 +209,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(addresses),
 		cmocka_unit_test(hardware),
+		cmocka_unit_test(other_spellings),
 		cmocka_unit_test(readable),
 		cmocka_unit_test(names),
 		cmocka_unit_test(secrets),
