@@ -115,10 +115,12 @@ static int read_medium(struct installation *it, enum drivers drivers)
 	it->verify = medium_verify_begin(MEDIUM_FOLDER, it->area.medium); /* gate() waits for its end */
 	if (image_facts_read(&it->image, MEDIUM_FOLDER "/ringlet/node.ini", &it->report) < 0)
 		return stage_failed(&it->report);
-	size_t loaded = modules_for_hardware(MEDIUM_MODULES, drivers);
+	/* The kernel feeds a timer that the firmware has started. Without the option, hpwdt's runs on after a kexec. */
+	modules_load(MEDIUM_MODULES, (const char *[]){"watchdog stop_on_reboot=1", NULL}, NULL);
+	size_t loaded = modules_for_hardware(MEDIUM_MODULES, drivers | DRIVERS_WATCHDOG);
 	char size[SIZE_TEXT];
-	if (drivers & DRIVERS_WATCHDOG) /* their devices are on no bus that is searched */
-		modules_load(MEDIUM_MODULES, (const char *[]){"wdat_wdt", "iTCO_wdt", NULL}, NULL);
+	/* Their devices are on no bus that is searched. */
+	modules_load(MEDIUM_MODULES, (const char *[]){"wdat_wdt", "iTCO_wdt", NULL}, NULL);
 	stage_note("%zu more drivers", loaded);
 	stage_done("%s: node image of %s, kernel %s", it->medium.device, size_format(it->image.used, size),
 		   it->image.kernel);

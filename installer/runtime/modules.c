@@ -197,9 +197,11 @@ size_t modules_for_hardware(const char *root, enum drivers drivers)
 	return loaded;
 }
 
-static int load_one(struct kmod_ctx *kmod, const char *name, struct report *report)
+static int load_one(struct kmod_ctx *kmod, const char *words, struct report *report)
 {
 	struct kmod_list *list = NULL, *item;
+	char name[64];
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(words, " "), words);
 	long begin = clock_milliseconds();
 	int result = kmod_module_new_from_lookup(kmod, name, &list);
 	if (result == 0 && !list)
@@ -207,7 +209,7 @@ static int load_one(struct kmod_ctx *kmod, const char *name, struct report *repo
 	kmod_list_foreach(item, list)
 	{
 		struct kmod_module *module = kmod_module_get_module(item);
-		int inserted = kmod_module_probe_insert_module(module, 0, NULL, NULL, NULL, NULL);
+		int inserted = kmod_module_probe_insert_module(module, 0, strchr(words, ' '), NULL, NULL, NULL);
 		if (inserted < 0 && inserted != -EEXIST)
 			result = inserted;
 		kmod_module_unref(module);

@@ -17,7 +17,7 @@ enum drivers {
 	DRIVERS_STORAGE = 1,  /* what an installation needs: disks, USB, virtio */
 	DRIVERS_NETWORK = 2,  /* for events by UDP */
 	DRIVERS_PEOPLE = 4,   /* keyboards */
-	DRIVERS_WATCHDOG = 8, /* to see whether a node would have one; none is started */
+	DRIVERS_WATCHDOG = 8, /* for the verdict, and for a timer that is running; none is started */
 	DRIVERS_ALL = 15,     /* for people who look around */
 };
 
@@ -27,7 +27,7 @@ enum drivers {
  */
 size_t modules_for_hardware(const char *root, enum drivers drivers);
 
-/* Modules by name, up to a NULL. 0; -1: the report says which not, and why. */
+/* Modules as "NAME" or "NAME OPTIONS", up to a NULL. 0; -1: the report says which not, and why. */
 int modules_load(const char *root, const char *const *names, struct report *report);
 
 /* From now on drivers find their firmware in this folder, too, and there first. */
