@@ -25,6 +25,7 @@
 #define MODE "ringlet.mode=setup"
 #define TO_READ 20 /* seconds */
 #define TIME_TEXT 32
+#define ROWS 25
 
 static void screen(const char *title)
 {
@@ -83,10 +84,17 @@ static const char **lines_of(char *text)
 	return lines;
 }
 
+/* below: how many rows follow. They must not push an unread verdict off the screen. */
+static void verdict_screen(const struct installation *it, const char *title, size_t below)
+{
+	screen(title);
+	if (1 + look_verdict(it) + below > ROWS)
+		keys_line("Press Enter to go on: ");
+}
+
 static void first_screen(const struct installation *it)
 {
-	screen("set up a new cluster");
-	look_verdict(it);
+	verdict_screen(it, "set up a new cluster", 5);
 	puts("\nThis server becomes the first node. Nothing is written before you agree.\n"
 	     "Enter takes the answer in brackets, and " SETUP_BACK " goes back. The keyboard is American.\n");
 }
@@ -184,15 +192,13 @@ int dialog_node(const struct installation *it)
 	const struct cluster *cluster = &it->area.cluster;
 	char address[IPV4_TEXT];
 	int node;
-	screen("install another server");
-	printf("\nCluster %s has these nodes, in the order of its ring:\n\n", cluster->profile->name);
+	verdict_screen(it, "install another server", 4 + (size_t)cluster->n);
+	disk_health_show(it);
+	printf("\nCluster %s has these nodes, in the order of its ring:\n", cluster->profile->name);
 	for (int i = 0; i < cluster->n; i++)
 		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
 		       i ? "" : " (the first server)");
-	puts("");
-	look_verdict(it);
-	disk_health_show(it);
-	puts("\nBlank disks are installed at once. Used disks are erased only if you agree.");
+	puts("Blank disks are installed at once. Used disks are erased only if you agree.");
 	do {
 		node = setup_node_named(cluster, keys_line("Number of this server: "));
 		if (!node)

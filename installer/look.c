@@ -64,21 +64,25 @@ static void look_node(struct installation *it)
 	report_free(&cabling);
 }
 
-void look_verdict(const struct installation *it)
+size_t look_verdict(const struct installation *it)
 {
 	struct report idle = REPORT_NULL;
 	struct text text = TEXT_NULL;
 	struct servers servers;
 	probe_idle_cards("", &idle);
 	say_report(&idle);
+	size_t rows = 2 * idle.count;
 	report_free(&idle);
 	notes_servers(it, &servers);
 	for (size_t i = 0; i < servers.count; i++) /* by this form, a support report knows them in the verdict */
 		stage_note("seen: serial=\"%s\"", servers.all[i].machine.serial);
 	fitness_evaluate(&text, &servers, 1, it->area.sums ? &it->area.cluster : NULL);
 	say_text(text.s);
+	for (const char *c = text.s; *c; c++)
+		rows += *c == '\n';
 	text_free(&text);
 	notes_servers_free(&servers);
+	return rows;
 }
 
 void look(struct installation *it)

@@ -10,7 +10,7 @@
  */
 void look(struct installation *it);
 
-/* Only the verdict on this server and those that the stick knows. Writes nothing, not even to the stick. */
-void look_verdict(const struct installation *it);
+/* Only the verdict on this server and those that the stick knows. Writes nothing. Returns the rows that it took. */
+size_t look_verdict(const struct installation *it);
 
 #endif

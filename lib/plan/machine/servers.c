@@ -8,7 +8,10 @@ const char *server_name(const struct facts *facts)
 {
 	if (!serial_is_placeholder(facts->machine.serial))
 		return facts->machine.serial;
-	return facts->port_count ? facts->ports[0].nic.mac : "unnamed";
+	for (size_t i = 0; i < facts->port_count; i++)
+		if (port_counts(&facts->ports[i])) /* many management controllers share their link's address */
+			return facts->ports[i].nic.mac;
+	return "unnamed";
 }
 
 /* Many boards share a serial number and UUID, so a port must be the same too. Cards may have been added. */

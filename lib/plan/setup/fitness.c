@@ -14,6 +14,7 @@
 #define NOTE SEVERITY_WARNING
 #define CHANGE SEVERITY_ERROR
 #define GUESTS_LEAST (UINT64_C(2) << 30) /* bytes of memory, for one small guest of today */
+#define HEADING_ROOM 58			 /* columns for a server's name and product */
 
 /* Without any choice, it refuses all servers. */
 static struct disk_choice choose(const struct facts *all, size_t count, const struct cluster *cluster)
@@ -45,13 +46,13 @@ static void check_board(struct report *lines, const struct facts *facts, uint64_
 	if (machine->virtualization == VIRTUALIZATION_ON)
 		report_add(lines, GOOD, "virtualization", "%s is on", feature);
 	else
-		report_add(lines, CHANGE, "virtualization",
-			   "off or absent, so guests would be very slow: switch on %s in the firmware", feature);
+		report_add(lines, CHANGE, "virtualization", "off or absent: switch on %s in the firmware", feature);
 	report_add(lines, guests / 2 < GUESTS_LEAST ? NOTE : GOOD, "memory", "%s; for guests %s alone, %s in a ring%s",
 		   size_format(machine->memory, all), size_format(guests, alone), size_format(guests / 2, ring),
 		   guests / 2 < GUESTS_LEAST ? ", which is enough only for a trial: add memory" : "");
 	if (*machine->watchdog || machine->ipmi)
-		report_add(lines, GOOD, "watchdog", "%s", *machine->watchdog ? machine->watchdog : "ipmi_watchdog");
+		report_add(lines, GOOD, "watchdog", "%s, but only a crash proves it",
+			   *machine->watchdog ? machine->watchdog : "ipmi_watchdog");
 	else
 		report_add(lines, NOTE, "watchdog",
 			   "only softdog, which cannot reset a kernel that hangs: enable a watchdog in the firmware");
@@ -60,11 +61,12 @@ static void check_board(struct report *lines, const struct facts *facts, uint64_
 				 : "none: a ring of two needs a quorum device to fail over");
 }
 
-/* A controller gives a volume its own name. A MegaRAID also keeps its volumes on channel 2. */
+/* A controller gives a volume its own name. A MegaRAID also keeps its volumes on channels 2 and 3. */
 static bool is_raid_volume(const struct disk_facts *disk, const char *driver)
 {
 	return strstr(disk->model, "PERC") || strstr(disk->model, "RAID") || strcasestr(disk->model, "logical") ||
-	       (starts_with(driver, "megaraid") && strstr(disk->path, "-scsi-0:2:"));
+	       (starts_with(driver, "megaraid") &&
+		(strstr(disk->path, "-scsi-0:2:") || strstr(disk->path, "-scsi-0:3:")));
 }
 
 const char *setup_controller_advice(const struct facts *facts)
@@ -87,8 +89,7 @@ static void check_disks(struct report *lines, const struct facts *facts, const s
 		volume = !volume && is_raid_volume(disk, facts->machine.raid) ? disk->name : volume;
 	}
 	if (volume)
-		report_add(lines, NOTE, "controller", "%s is a RAID volume. That works, but better %s", volume,
-			   advice);
+		report_add(lines, NOTE, "controller", "%s is a RAID volume. That works, but better %s", volume, advice);
 	else if (!seen || (seen == 1 && *facts->machine.raid))
 		report_add(lines, seen ? NOTE : CHANGE, "controller", "%s: %s", seen ? "one disk" : "no disks", advice);
 	else
@@ -116,7 +117,7 @@ static void check_ports(struct report *lines, const struct facts *facts, const s
 		report_add(lines, GOOD, "ports", "%zu, and %u with a link; a node needs %zu", ports, linked, wanted);
 	else
 		report_add(lines, ports < least ? CHANGE : NOTE, "ports", "%zu, but a node needs %zu%s: add a card",
-			   ports, wanted, cluster ? "" : ", or 2 in a ring of two");
+			   ports, wanted, cluster ? "" : " (2 in a ring of two)");
 }
 
 /* --- all of them -------------------------------------------------------------------------- */
@@ -139,8 +140,7 @@ static void compare_boards(struct report *lines, const struct servers *servers, 
 	if (all[small].machine.memory >= most - most / 8)
 		report_add(lines, GOOD, "memory", "%s for the guests of each", guests);
 	else
-		report_add(lines, NOTE, "memory",
-			   "%s has only %s, and must carry a neighbour's guests too: plan %s for each, or add memory",
+		report_add(lines, NOTE, "memory", "%s has only %s: add memory, or plan %s for the guests of each",
 			   server_name(&all[small]), size_format(all[small].machine.memory, has), guests);
 	if (mixed)
 		report_add(lines, NOTE, "processors", "Intel beside AMD: guests fail over, but not live");
@@ -164,7 +164,8 @@ static void check_together(struct report *together, const struct report *each, c
 	}
 	report_add(together, unfit ? CHANGE : GOOD, "servers", "%s", names.s);
 	if (!choice.refused)
-		report_add(together, GOOD, "room", "%s each %s", size_format(choice.smallest, size), fit);
+		report_add(together, choice.most > 1 ? GOOD : NOTE, "room", "%s for the guests of each%s; this %s",
+			   size_format(choice.smallest, size), choice.most > 1 ? "" : ", without RAID", fit);
 	else if (choice.most)
 		report_add(together, CHANGE, "room", "the %s %s", cluster ? "profile" : "best choice", fit);
 	compare_boards(together, servers, &choice);
@@ -200,10 +201,10 @@ bool fitness_evaluate(struct text *text, const struct servers *servers, size_t s
 			   "only this one: before you erase it, start the others from the same stick, and choose Look");
 	const bool fit = !each->errors && !together.errors;
 	for (size_t i = 0; i < servers->count; i++) {
-		const char *product = servers->all[i].machine.product;
+		const char *name = server_name(&servers->all[i]), *product = servers->all[i].machine.product;
+		const char *comma = strlen(name) + strlen(product) > HEADING_ROOM ? ",\n  " : ", ";
 		if (i < shown)
-			text_add(text, "Verdict on server %.30s%s%.28s:\n", server_name(&servers->all[i]),
-				 *product ? ", " : "", product);
+			text_add(text, "Verdict on server %s%s%s:\n", name, *product ? comma : "", product);
 		add_lines(i < shown ? text : NULL, &each[i]);
 	}
 	text_add(text, "%s", together.count ? "All servers seen so far:\n" : "");
