@@ -140,7 +140,8 @@ int cmd_plan(struct call *call)
 	struct loaded loaded;
 	struct report report = REPORT_NULL;
 	if (!options.profile)
-		return options.facts && !options.json ? verdict_alone(options.facts) : option_wrong("PROFILE is missing");
+		return options.facts && !options.json ? verdict_alone(options.facts)
+						      : option_wrong("PROFILE is missing");
 	int status = load_or_say(&loaded, options.profile, CLUSTER_ID_NONE);
 	if (status == EXIT_FINE) {
 		status = plan(&loaded, &options, &report);
