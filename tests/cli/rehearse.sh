@@ -24,7 +24,7 @@ case $line in
 	set -- ${line#ringctl rehearsal }
 	echo "${RINGLET_HERE-pc} $NODE $1 ${2-}" >>"$FAKE/steps"
 	[ ! -e "$FAKE/state/at.$1" ] || . "$FAKE/state/at.$1"
-	exec jq -n --arg step "$1 ${2-}" '{undone: true, said: "fine", way: "round", write: 9, reset: 9,
+	exec jq -n --arg step "$1 ${2-}" '{undone: true, said: "fine", way: "round", write: 9, reset: 9, cpus: 1,
 		guests: [1, 2, 3 | {boots: (if $step == "crash \(.)" then 1 else 0 end)}]}' ;;
 esac
 END
@@ -52,6 +52,7 @@ rehearse 0 --migrate --crash --only node2 --confirm node2
 says 'despite a warning: node2: <b> has disk-worn' 'crash with it: web' 'warning      node2: <b> has disk-worn'
 has '[.warnings[].id] == ["node2/disk-worn"] and (all_of("passed") | contains(["cut", "migrate", "crash", "end"]))'
 grep -qF 'node2: &#60;b&#62; has disk-worn' report.html || fail "the page has no warning"
+grep -qw "1 thread" report.txt || fail "one thread is not named so: $(cat report.txt)"
 cmp report.txt node3/var/lib/ringlet/rehearsal.txt || fail "node3 lacks the text for its support report"
 rehearse 2 --c --only node2 --confirm node1 && says 'needs --crash --only node1'
 

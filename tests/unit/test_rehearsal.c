@@ -249,6 +249,15 @@ static void standing_warnings(void **state)
 	assert_true(blocks(facts.status[1], facts.status[0]));
 	warn(2, "alarms-fail", "mail");
 	assert_false(blocks(facts.status[1], facts.status[0]));
+	warn(2, "backup-boot-failed", "web");
+	assert_false(blocks(facts.status[1], facts.status[0]));
+	warn(2, "guest-restoring", "web");
+	assert_true(blocks(facts.status[1], facts.status[0]));
+
+	warn(2, "smart-unreadable", "sdb");
+	assert_true(blocks(facts.status[1], facts.status[0]));
+	warn(1, "smart-unreadable", "sda");
+	assert_false(blocks(facts.status[1], facts.status[0]));
 }
 
 static void dangerous_steps(void **state)

@@ -23,11 +23,27 @@ static const char *name_of(const struct cluster *cluster, int node)
 
 /* --- refusals ------------------------------------------------------------------------------ */
 
-/* Failed steps and crashes themselves bring warnings about alarms and backups, which say nothing against a node. */
+/* The kinds of steps that a warning makes risky, though it allows an update. */
+static const unsigned hindered_by[CHECKS] = {
+	[CHECK_LAN_LOSSY] = 1 << STEP_CABLE_DOWN | 1 << STEP_CRASH, /* the LAN has to stand in */
+	[CHECK_NODE_RESETS] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
+	[CHECK_GUEST_RESTORING] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
+	[CHECK_SECRETS_OLDER] = 1 << STEP_CRASH, /* the nodes may disagree on keys, or on how to fence */
+	[CHECK_PROFILE_OLDER] = 1 << STEP_CRASH,
+};
+
+/*
+ * Failed steps and crashes themselves bring warnings about alarms and backups, which say nothing against a node. Linux
+ * may give a disk another name at each boot.
+ */
 static bool is_new_fault(const struct finding *f, const struct findings *stood)
 {
-	return f->urgency > URGENCY_NOTE && f->check != CHECK_ALARMS_FAIL && checks[f->check].part != PART_BACKUP &&
-	       !findings_find(stood, f);
+	const struct check_spec *spec = &checks[f->check];
+	FOR_EACH_FINDING (old, stood)
+		if (old->check == f->check && strcmp(old->node, f->node) == 0 && strcmp(spec->subject, "disk") == 0)
+			return false;
+	const bool harmless = (f->check == CHECK_ALARMS_FAIL || spec->part == PART_BACKUP) && !hindered_by[f->check];
+	return f->urgency > URGENCY_NOTE && !harmless && !findings_find(stood, f);
 }
 
 char *rehearsal_blocker(struct json_object *status, struct json_object *before)
@@ -253,15 +269,6 @@ static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *f
 		free(needed);
 	}
 }
-
-/* The kinds of steps that a warning makes risky, though it allows an update. */
-static const unsigned hindered_by[CHECKS] = {
-	[CHECK_LAN_LOSSY] = 1 << STEP_CABLE_DOWN | 1 << STEP_CRASH, /* the LAN has to stand in */
-	[CHECK_NODE_RESETS] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
-	[CHECK_GUEST_RESTORING] = 1 << STEP_MIGRATE | 1 << STEP_CRASH,
-	[CHECK_SECRETS_OLDER] = 1 << STEP_CRASH, /* the nodes may disagree on keys, or on how to fence */
-	[CHECK_PROFILE_OLDER] = 1 << STEP_CRASH,
-};
 
 static void leave_out_hindered(const struct rehearsal *plan, struct rehearsal_step *step)
 {
