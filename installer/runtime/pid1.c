@@ -44,7 +44,9 @@ static void become_shell(const char *terminal)
 		close(fd);
 	setenv("PS1", "ringlet \\w # ", 1);
 	setenv("TERM", "linux", 0);
-	execl("/bin/sh", "-sh", (char *)NULL);
+	/* BusyBox greets with five lines, which would push ours off the screen. /etc/profile restores the output. */
+	dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDOUT_FILENO);
+	execl("/bin/sh", "-sh", "-i", (char *)NULL);
 	perror("/bin/sh");
 	sleep(5); /* so that it is not opened again at once, for ever */
 	_exit(1);
