@@ -80,6 +80,23 @@ address_late() {
 	await 10 0 by_lan
 }
 
+# A node that has guessed its ports swaps their names, and the addresses follow a moment later. BFD has to work afterwards.
+names_swapped() {
+	for port in to-node2 to-node3; do at 1 ip -4 -br address show $port; done | awk '{ print $3 }' | xargs >"$tmp/addresses"
+	read -r to_2 to_3 <"$tmp/addresses"
+	rename to-node2 spare
+	rename to-node3 to-node2
+	rename spare to-node3
+	wires link set c1-0 master cable3
+	wires link set c3-1 master cable1
+	at 1 birdc -s "$tmp/bird1" show status >/dev/null # it has heard of the names by then
+	at 1 ip address add "$to_2" dev to-node2
+	at 1 ip address add "$to_3" dev to-node3
+	await 30 2 watched_cables
+}
+rename() { at 1 ip link set "$1" name "$2" && at 1 ip -4 address flush "$2"; }
+watched_cables() { at 1 birdc -s "$tmp/bird1" show bfd sessions | grep -c ' Up '; }
+
 two_cables() {
 	net_make 2
 	await 20 0 by_lan
@@ -110,5 +127,6 @@ for size in 3 4 5 6 7; do
 	[ "$size" != 3 ] || no_way_in
 	[ "$size" != 3 ] || daemon_gone
 	[ "$size" != 3 ] || address_late
+	[ "$size" != 3 ] || names_swapped
 	net_end
 done
