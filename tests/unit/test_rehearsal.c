@@ -273,8 +273,8 @@ static void dangerous_steps(void **state)
 	make(3, "");
 	change(facts.status[2], "can_lose", "{'nodes': ['n1'], 'text': 'n1: nothing can fence the others'}");
 	plan_for(&all);
-	says(step(STEP_CRASH, 2), OUTCOME_NOT_TESTED, "nothing can fence");
-	assert_int_equal(step(STEP_CRASH, 1)->outcome, OUTCOME_NOT_REACHED);
+	assert_int_equal(step(STEP_CRASH, 2)->outcome, OUTCOME_NOT_REACHED); /* so the whole rehearsal is refused */
+	crash_refused(0, "nothing can fence");
 }
 
 static void a_lone_node(void **state)

@@ -122,25 +122,16 @@ static bool is_spare(struct json_object *can_lose, const char *node)
 }
 
 /* All nodes have to agree. Each knows only its own disks, and whether the quorum device would vote for it. */
-static char *why_needed(const struct rehearsal_facts *facts, int node)
+char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_options *options, int node)
 {
 	const char *name = name_of(facts->cluster, node);
+	struct json_object *item;
 	for (int i = 0; i < facts->nodes; i++) {
 		struct json_object *can_lose = json_member(facts->status[i], "can_lose", json_type_object);
 		if (!is_spare(can_lose, name))
 			return xasprintf("the cluster cannot lose %s now; %s says that it can lose %s", name,
 					 name_of(facts->cluster, i + 1), json_string(can_lose, "text"));
 	}
-	return NULL;
-}
-
-char *rehearsal_crash_refused(const struct rehearsal_facts *facts, const struct rehearsal_options *options, int node)
-{
-	const char *name = name_of(facts->cluster, node);
-	struct json_object *item;
-	char *needed = why_needed(facts, node);
-	if (needed)
-		return needed;
 	for (size_t i = 0; (item = json_item(facts->guests, "guests", i)); i++) {
 		if (runs_on(item, name) && !json_true(item, "autostart"))
 			return xasprintf("guest %s has no autostart, and would stay off after a crash; stop it first",
@@ -261,12 +252,10 @@ static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *f
 		struct rehearsal_step *step = add(plan, kind, node, cluster->volume[node - 1].standby,
 						  xasprintf("%s %s", name_of(cluster, node), what));
 		const char *hindrance = (crash ? crash_hindrance : migration_hindrance)(facts, node);
-		char *needed = crash ? why_needed(facts, node) : NULL;
 		if (options->only && options->only != node)
 			leave_out(step, "left out by --only");
-		else if (hindrance || needed)
-			leave_out(step, hindrance ? hindrance : needed);
-		free(needed);
+		else if (hindrance)
+			leave_out(step, hindrance);
 	}
 }
 

@@ -41,9 +41,11 @@ looked() {
 first_server() {
 	from_stick node1 "$stick"
 	answer 'Starting in' '\t no_timer_check norandmaps mitigations=off'
-	sees 'Name of the cluster'
+	until_true 900 "node1 shows its verdict" verdict_is_shown 'Name of the cluster'
 	on_screen 'demo-node3 \(virtualization\)'
-	answer 'Name of the cluster' '' first-screen
+	picture first-screen
+	after_verdict 'Name of the cluster'
+	answer 'Name of the cluster' ''
 	answer 'Number of servers' 3
 	answer 'Address of the first' 192.168.2.141
 	answer Gateway 192.168.2.2
@@ -61,8 +63,10 @@ first_server() {
 
 other_servers() {
 	from_stick node2 "$stick"
+	after_verdict 'Number of this server'
 	answer 'Number of this server' 2
 	from_stick node3 "$stick.copy"
+	after_verdict 'Number of this server'
 	answer 'Number of this server' 3 which-server
 	for node in node2 node3; do
 		read_to=0

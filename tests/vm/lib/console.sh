@@ -28,6 +28,12 @@ answer() { # QUESTION KEYS [PICTURE]
 	read_to=$(stat -c %s "$dir/$node.console")
 	"$hands" "$2\r"
 }
+# A long verdict waits for Enter.
+after_verdict() { # QUESTION
+	until_true 900 "$node shows its verdict" verdict_is_shown "$1"
+	shows "$1" || answer 'Press Enter to go on' ''
+}
+verdict_is_shown() { shows 'Press Enter to go on' || shows_or_ends "$1"; }
 switch_on() { # NODE HANDS OPTION...
 	node=$1 hands=$2 read_to=0
 	machine "$node" "${@:3}"
