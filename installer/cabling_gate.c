@@ -253,7 +253,6 @@ int cabling_room(const struct installation *it, struct report *report)
 	const struct array_plan *copy = &it->plan.array[PART_COPY - PART_BOOT];
 	const uint64_t room = alone_room(copy->usable, copy->members);
 	const char *first = it->area.cluster.node[0].name;
-	char has[SIZE_TEXT], wanted[SIZE_TEXT];
 	uint64_t needed = 0;
 	for (const struct port_facts *port = now->ports; port < now->ports + now->count; port++)
 		for (size_t i = 0; i < port->heard_count; i++)
@@ -267,7 +266,7 @@ int cabling_room(const struct installation *it, struct report *report)
 		"this server is too small to mirror %s: r1 has %s, and these disks have room for %s. Give it "
 		"larger disks. Or back up the guests, install %s from scratch, and start it alone with a "
 		"smaller size",
-		first, size_format(needed, wanted), size_format(room, has), first);
+		first, size_text(needed).s, size_text(room).s, first);
 }
 
 int cabling_gate(struct installation *it)

@@ -190,13 +190,12 @@ static bool replaces_first(void)
 int dialog_node(const struct installation *it)
 {
 	const struct cluster *cluster = &it->area.cluster;
-	char address[IPV4_TEXT];
 	int node;
 	verdict_screen(it, "install another server", 4 + (size_t)cluster->n);
 	disk_health_show(it);
 	printf("\nCluster %s has these nodes, in the order of its ring:\n", cluster->profile->name);
 	for (int i = 0; i < cluster->n; i++)
-		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_format(cluster->node[i].address, address),
+		printf("  %d  %s, %s%s\n", i + 1, cluster->node[i].name, ipv4_text(cluster->node[i].address).s,
 		       i ? "" : " (the first server)");
 	puts("Blank disks are installed at once. Used disks are erased only if you agree.");
 	do {
@@ -229,12 +228,11 @@ bool dialog_erase(const struct installation *it)
 /* Not by say(), because the log must not have the password. The lines above stay, as they may hold warnings. */
 static void show_login(const struct installation *it, const char *password)
 {
-	char address[IPV4_TEXT];
 	printf("\n\033[1m%s of cluster %s is installed.\033[0m\n\n"
 	       "  address   https://%s/\n"
 	       "  user      root\n"
 	       "  password  %s\n\n",
-	       installation_node(it)->name, it->area.profile.name, ipv4_format(installation_node(it)->address, address),
+	       installation_node(it)->name, it->area.profile.name, ipv4_text(installation_node(it)->address).s,
 	       password);
 }
 

@@ -80,11 +80,10 @@ static int image_fits(const struct installation *it, struct report *report)
 {
 	const struct array_plan *root = &it->plan.array[PART_ROOT - PART_BOOT];
 	uint64_t needed = it->image.minimum > it->image.size ? it->image.minimum : it->image.size;
-	char have[SIZE_TEXT], want[SIZE_TEXT];
 	if (it->plan.arrays == 0 || it->plan.finish || root->usable >= needed)
 		return 0;
 	report_error(report, NULL, "the root array would have %s, but the node image needs %s%s",
-		     size_format(root->usable, have), size_format(needed, want),
+		     size_text(root->usable).s, size_text(needed).s,
 		     it->plan.renew ? "; a reinstallation cannot divide the disks differently"
 				    : "; use larger disks, or a larger root-size in [disks]");
 	return 1;

@@ -62,7 +62,6 @@ static void take_back(struct link_socket *link)
 static void move_to(const struct nic_facts *nic)
 {
 	const struct profile *profile = lan.cluster->profile;
-	char own[IPV4_TEXT], to[IPV4_TEXT];
 	struct link_socket *link = link_open();
 	if (*lan.port)
 		take_back(link);
@@ -71,8 +70,8 @@ static void move_to(const struct nic_facts *nic)
 		stage_note("LAN: %s (%s) %s: %s; no events by UDP", nic->ifname, nic->mac, wrong, strerror(errno));
 	else
 		stage_note("LAN: %s (%s, %s) is %s/%u; events go to %s:%u", nic->ifname, nic->mac, nic->path,
-			   ipv4_format(lan.node->address, own), profile->network.prefix,
-			   ipv4_format(profile->report_to, to), (unsigned)profile->report_port);
+			   ipv4_text(lan.node->address).s, profile->network.prefix, ipv4_text(profile->report_to).s,
+			   (unsigned)profile->report_port);
 	link_close(link);
 	memcpy(lan.port, nic->ifname, sizeof lan.port);
 	lan.works = !wrong;

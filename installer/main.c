@@ -46,7 +46,6 @@
 static void greet(const struct installation *it)
 {
 	const struct cluster *cluster = &it->area.cluster;
-	char address[IPV4_TEXT];
 	if (!it->recognised) {
 		say("Ringlet " RINGLET_VERSION ": cluster %s; not yet known which node this machine is",
 		    cluster->profile->name);
@@ -54,7 +53,7 @@ static void greet(const struct installation *it)
 	}
 	const struct cluster_node *node = installation_node(it);
 	say("Ringlet " RINGLET_VERSION ": cluster %s, node %d of %d: %s, %s", cluster->profile->name, node->number,
-	    cluster->n, node->name, ipv4_format(node->address, address));
+	    cluster->n, node->name, ipv4_text(node->address).s);
 }
 
 /* Loads the drivers that are needed to reach the medium. */
@@ -118,12 +117,10 @@ static int read_medium(struct installation *it, enum drivers drivers)
 	/* The kernel feeds a timer that the firmware has started. Without the option, hpwdt's runs on after a kexec. */
 	modules_load(MEDIUM_MODULES, (const char *[]){"watchdog stop_on_reboot=1", NULL}, NULL);
 	size_t loaded = modules_for_hardware(MEDIUM_MODULES, drivers | DRIVERS_WATCHDOG);
-	char size[SIZE_TEXT];
 	/* Their devices are on no bus that is searched. */
 	modules_load(MEDIUM_MODULES, (const char *[]){"wdat_wdt", "iTCO_wdt", NULL}, NULL);
 	stage_note("%zu more drivers", loaded);
-	stage_done("%s: node image of %s, kernel %s", it->medium.device, size_format(it->image.used, size),
-		   it->image.kernel);
+	stage_done("%s: node image of %s, kernel %s", it->medium.device, size_text(it->image.used).s, it->image.kernel);
 	return 0;
 }
 

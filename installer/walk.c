@@ -266,7 +266,6 @@ static void done(const struct installation *it, const struct step *last, unsigne
 {
 	const char *stage = last->stage;
 	enum step_kind kind = last->kind;
-	char size[SIZE_TEXT];
 	if (strcmp(stage, "erase") == 0)
 		stage_done("nobody stopped it");
 	else if (kind == STEP_TPM)
@@ -281,7 +280,7 @@ static void done(const struct installation *it, const struct step *last, unsigne
 		stage_done("%u arrays over %u disks%s", it->plan.arrays, it->plan.targets,
 			   kind == STEP_ENCRYPT ? ", all but boot encrypted" : "");
 	else if (strcmp(stage, "restore") == 0)
-		stage_done("%s written, checked and read back; file system grown", size_format(it->image.used, size));
+		stage_done("%s written, checked and read back; file system grown", size_text(it->image.used).s);
 	else if (strcmp(stage, "files") == 0)
 		stage_done("this machine is now %s", installation_node(it)->name);
 	else if (strcmp(stage, "bootloader") == 0)

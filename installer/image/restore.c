@@ -259,13 +259,12 @@ static int open_target(const struct restore *job, struct report *report)
 	if (fd < 0)
 		return report_error(report, job->target, "cannot be opened: %s", strerror(errno));
 	uint64_t size = target_size(fd);
-	char have[SIZE_TEXT], want[SIZE_TEXT];
 	uint64_t needed = job->image->minimum > job->image->size ? job->image->minimum : job->image->size;
 	if (size >= needed)
 		return fd;
 	close(fd);
-	return report_error(report, job->target, "has %s, but the node image needs %s", size_format(size, have),
-			    size_format(needed, want));
+	return report_error(report, job->target, "has %s, but the node image needs %s", size_text(size).s,
+			    size_text(needed).s);
 }
 
 /* for the progress of restore_check(), which counts bytes */

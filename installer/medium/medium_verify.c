@@ -169,9 +169,8 @@ int medium_verify_end(struct medium_verify *verify, struct report *report)
 
 char *medium_verify_text(const struct medium_verify *verify)
 {
-	char size[SIZE_TEXT];
 	return xasprintf("medium verified: %zu files, %s in %ld.%ld s", verify->files,
-			 size_format(atomic_load(&verify->bytes), size), verify->milliseconds / 1000,
+			 size_text(atomic_load(&verify->bytes)).s, verify->milliseconds / 1000,
 			 verify->milliseconds / 100 % 10);
 }
 

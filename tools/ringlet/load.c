@@ -42,10 +42,10 @@ static void sort_by_line(struct report *report)
 
 char *load_file(const char *path, size_t *length, size_t limit, int *result, struct report *report)
 {
-	char size[SIZE_TEXT], *text = read_file(path, length, limit);
+	char *text = read_file(path, length, limit);
 	*result = text ? 0 : errno == EFBIG ? 1 : -1;
 	if (*result > 0)
-		report_error(report, path, "is too large; the limit is %s", size_format(limit, size));
+		report_error(report, path, "is too large; the limit is %s", size_text(limit).s);
 	else if (*result < 0)
 		report_error(report, path, "cannot be read: %s", strerror(errno));
 	return text;
@@ -135,14 +135,13 @@ const struct cluster_node *node_named(const struct cluster *cluster, const char 
 
 int check_disk_size(const struct profile *profile, uint64_t size, struct report *report)
 {
-	char wish[SIZE_TEXT], limit[SIZE_TEXT];
 	bool small = size < profile->disk_min_size, large = profile->disk_max_size && size > profile->disk_max_size;
 	if (size == 0 || (!small && !large))
 		return 0;
 	report_error(report, "--disk-size",
 		     "%s is %s than the profile's %s-size of %s; the installer would refuse such a disk",
-		     size_format(size, wish), small ? "less" : "more", small ? "min" : "max",
-		     size_format(small ? profile->disk_min_size : profile->disk_max_size, limit));
+		     size_text(size).s, small ? "less" : "more", small ? "min" : "max",
+		     size_text(small ? profile->disk_min_size : profile->disk_max_size).s);
 	return 1;
 }
 

@@ -109,9 +109,8 @@ static const char *await_server(struct capture *capture, const char *name, pid_t
 static void print_scan(const struct capture *capture, const char *name, const struct shared *shared)
 {
 	const char *guest = capture->source->facts.guest;
-	char size[SIZE_TEXT], all[SIZE_TEXT];
-	printf("%s: %s: looked for changes in %s of %s\n", guest, name, size_format(shared->figures.read, size),
-	       size_format(shared->figures.bytes, all));
+	printf("%s: %s: looked for changes in %s of %s\n", guest, name, size_text(shared->figures.read).s,
+	       size_text(shared->figures.bytes).s);
 	if (!shared->figures.missed || !capture_is_valid(capture) || backup_source_changed(capture->source))
 		return;
 	char *text = xasprintf(

@@ -283,7 +283,6 @@ void guest_import_drop_duplicates(struct guest_wish *wish, const struct guest_si
 static int take_disks(struct guest_wish *wish, const struct machine *machine, struct report *report)
 {
 	struct guest *guest = &wish->guest;
-	char wanted[SIZE_TEXT], has[SIZE_TEXT];
 	guest->disks = guest->disks > machine->disks ? guest->disks : machine->disks;
 	for (unsigned k = 0; k < guest->disks; k++) {
 		const struct image *image = &machine->image[k];
@@ -291,7 +290,7 @@ static int take_disks(struct guest_wish *wish, const struct machine *machine, st
 		struct guest_disk *disk = &guest->disk[k];
 		if (disk->size && disk->size < image->size)
 			return report_error(report, image->src->label, "holds %s, which does not fit on a disk of %s",
-					    size_format(image->size, has), size_format(disk->size, wanted));
+					    size_text(image->size).s, size_text(disk->size).s);
 		if (!disk->size)
 			disk->size = image->src || !old ? image->size : (old->size + SECTOR - 1) / SECTOR * SECTOR;
 		if (old)

@@ -8,8 +8,7 @@
 
 static void print_disk(const struct guest_disk *disk, const struct image *image, unsigned number)
 {
-	char size[SIZE_TEXT];
-	printf("disk %u     %s on %s", number, disk->size ? size_format(disk->size, size) : "of unknown size",
+	printf("disk %u     %s on %s", number, disk->size ? size_text(disk->size).s : "of unknown size",
 	       guest_bus_name(disk->bus));
 	if (image->src)
 		printf(", from %s (%s)\n", image->src->label, image->format ? image->format : "not unpacked yet");
@@ -20,13 +19,12 @@ static void print_disk(const struct guest_disk *disk, const struct image *image,
 void guest_import_print(const struct guest *guest, const struct machine *machine)
 {
 	static const char *const firmwares[GUEST_FIRMWARES] = {"BIOS", "UEFI", "UEFI with Secure Boot"};
-	char size[SIZE_TEXT];
 	printf("%s would be created on %s; nothing has been copied\n", guest->name, guest->volume);
 	if (machine->sealed) {
 		printf("its settings and disks are known only when the import has downloaded and unpacked it\n");
 		return;
 	}
-	printf("memory     %s\nCPUs       %u\nfirmware   %s%s\n", size_format(guest->memory, size), guest->cpus,
+	printf("memory     %s\nCPUs       %u\nfirmware   %s%s\n", size_text(guest->memory).s, guest->cpus,
 	       firmwares[guest->firmware], guest->tpm ? ", TPM" : "");
 	if (guest->windows)
 		printf("clock      local time, for Windows\n");

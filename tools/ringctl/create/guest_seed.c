@@ -113,7 +113,6 @@ int guest_seed_complete(struct seed_address *address, const struct profile *prof
 {
 	struct seed_address lan = {.ip = profile->network, .gateway = profile->gateway};
 	const uint32_t ip = address->ip.address;
-	char a[IPV4_TEXT];
 	if (!ip)
 		return address->gateway || address->dns[0]
 			       ? report_error(report, address->gateway ? "--gateway" : "--dns", "needs --ip")
@@ -124,10 +123,10 @@ int guest_seed_complete(struct seed_address *address, const struct profile *prof
 	address->dns[0] = address->dns[0] ?: address->gateway;
 	const char *owner = ip == address->gateway ? "the gateway" : owner_of(ip, profile);
 	if (owner)
-		return report_error(report, "--ip", "%s belongs to %s", ipv4_format(ip, a), owner);
+		return report_error(report, "--ip", "%s belongs to %s", ipv4_text(ip).s, owner);
 	if (address->gateway && !ipv4_net_contains(address->ip, address->gateway))
 		return report_error(report, "--gateway", "%s is not in the network of --ip",
-				    ipv4_format(address->gateway, a));
+				    ipv4_text(address->gateway).s);
 	return 0;
 }
 
@@ -144,7 +143,7 @@ static bool address_of(struct seed_address *address, const struct guest_site *si
 /* Looks only at the same volume. The other guest may be about to be replaced, so this is no error. */
 static void check_address(const struct seed_address *address, const struct guest_make *make, struct report *report)
 {
-	char **names, a[IPV4_TEXT];
+	char **names;
 	struct seed_address other;
 	int count = address->ip.address ? guest_site_names(make->site, make->volume, &names, report) : -1;
 	if (count < 0)
@@ -152,7 +151,7 @@ static void check_address(const struct seed_address *address, const struct guest
 	for (int i = 0; i < count; i++)
 		if (address_of(&other, make->site, make->volume, names[i]) && other.ip.address == address->ip.address)
 			report_warning(report, "--ip", "%s was given to %s too; do not run both in one network",
-				       ipv4_format(other.ip.address, a), names[i]);
+				       ipv4_text(other.ip.address).s, names[i]);
 	guest_names_free(names, count);
 	if (!address->gateway)
 		report_add(report, SEVERITY_NOTE, make->name, "has no gateway, so it reaches only its own network");
@@ -272,7 +271,6 @@ static struct guest defined(const struct guest_site *site, int volume, const cha
 int guest_seed_copy(const struct guest_make *make, const struct seed_address *address, struct report *report)
 {
 	struct seed seed;
-	char a[IPV4_TEXT];
 	const struct guest guest = defined(make->site, make->volume, folder_name(make), make->name);
 	if (address->ip.address && !guest.nics)
 		return report_error(report, "--ip", "needs a network card");
@@ -283,7 +281,7 @@ int guest_seed_copy(const struct guest_make *make, const struct seed_address *ad
 		report_warning(
 			report, make->name,
 			"uses DHCP, because %s belongs to its original; for a fixed address: ringctl guest clone --ip",
-			ipv4_format(old, a));
+			ipv4_text(old).s);
 	check_address(address, make, report);
 	seed_copy(&seed, &guest, address);
 	int result = store(&seed, make->site, make->volume, folder_name(make), report);

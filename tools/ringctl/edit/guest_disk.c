@@ -129,14 +129,13 @@ static int check_growth(struct disk_change *change, const struct defined *d, con
 			const struct guest_site *site, int volume, struct report *report)
 {
 	struct stat st;
-	char now[SIZE_TEXT];
 	if (!d->raw)
 		return report_error(report, change->file, "is not raw; shut the guest down, and use qemu-img resize");
 	if (stat(change->file, &st) < 0)
 		return report_error(report, change->file, "is missing");
 	if ((uint64_t)st.st_size > change->disk.size)
 		return report_error(report, "--disk", "disk %u has %s already, and a disk can only grow",
-				    change->number, size_format((uint64_t)st.st_size, now));
+				    change->number, size_text((uint64_t)st.st_size).s);
 	change->old_size = (uint64_t)st.st_size;
 	change->plugs = change->old_size == change->disk.size;
 	if (change->plugs)

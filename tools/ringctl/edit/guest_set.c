@@ -59,11 +59,10 @@ static int parse_values(struct guest *wanted, struct disk_change *change, const 
 
 static void describe(struct edit *edit, const struct guest_args *args, const struct guest *wanted, bool runs)
 {
-	char size[SIZE_TEXT];
 	struct text *to = &edit->summary;
 	const char *from = runs ? ", from its next start on" : "", *backup = call_option(args->call, "backup");
 	if (call_option(args->call, "memory"))
-		text_add(to, "%s has %s of memory%s\n", args->name, size_format(wanted->memory, size), from);
+		text_add(to, "%s has %s of memory%s\n", args->name, size_text(wanted->memory).s, from);
 	if (call_option(args->call, "cpus"))
 		text_add(to, "%s has %u CPU%s%s\n", args->name, wanted->cpus, wanted->cpus == 1 ? "" : "s", from);
 	if (backup)
@@ -73,7 +72,7 @@ static void describe(struct edit *edit, const struct guest_args *args, const str
 		text_add(to, "%s has %s note\n", args->name, *call_option(args->call, "note") ? "a new" : "no");
 	if (edit->disk.disk.size)
 		text_add(to, "disk %u of %s has %s\n", edit->disk.number, args->name,
-			 size_format(edit->disk.disk.size, size));
+			 size_text(edit->disk.disk.size).s);
 	else if (edit->disk.number)
 		text_add(to, "disk %u of %s is deleted\n", edit->disk.number, args->name);
 }

@@ -24,12 +24,11 @@
 static void show_disk(const struct guest_site *site, const char *source, bool written)
 {
 	struct stat st;
-	char size[SIZE_TEXT], used[SIZE_TEXT];
 	if (guest_disk_stat(path_format("%s%s", site->root, source).s, &st) < 0)
 		printf("%-10s %s: missing\n", written ? "disk" : "medium", source);
 	else
 		printf("%-10s %s, %s, %s used\n", written ? "disk" : "medium", source,
-		       size_format((uint64_t)st.st_size, size), size_format((uint64_t)st.st_blocks * 512, used));
+		       size_text((uint64_t)st.st_size).s, size_text((uint64_t)st.st_blocks * 512).s);
 }
 
 /* Shows whether both nodes can run it, and what to do if not. */
@@ -87,7 +86,6 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 {
 	struct guest_settings settings;
 	struct guest_facts facts;
-	char memory[SIZE_TEXT];
 	bool readable = guest_site_facts(&facts, site, volume, args->name) == 0;
 	if (!readable)
 		guest_no_domain(args->name, report);
@@ -113,7 +111,7 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 		if (mishaps & 1U << i)
 			printf("%-10s it %s\n", "last stop", guest_mishap_text(i));
 	if (readable) {
-		printf("%-10s %s, %u CPU%s\n", "memory", size_format(facts.memory, memory), facts.cpus,
+		printf("%-10s %s, %u CPU%s\n", "memory", size_text(facts.memory).s, facts.cpus,
 		       facts.cpus == 1 ? "" : "s");
 		show_firmware(site, args->name, &facts);
 		if (facts.windows)

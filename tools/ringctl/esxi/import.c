@@ -154,8 +154,8 @@ static void put_effort(struct json_object *object, uint64_t bytes, uint64_t room
 
 static void print_effort(const char *title, uint64_t bytes)
 {
-	char size[SIZE_TEXT], time[AGE_TEXT];
-	printf("%-10s %s, which takes about %s at 1 Gbit/s\n", title, size_format(bytes, size),
+	char time[AGE_TEXT];
+	printf("%-10s %s, which takes about %s at 1 Gbit/s\n", title, size_text(bytes).s,
 	       age_format((double)bytes / ESXI_SPEED, time));
 	fflush(stdout);
 }

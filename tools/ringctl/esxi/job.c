@@ -40,7 +40,6 @@ static int plan_disk(struct esxi_job *job, unsigned k)
 {
 	struct machine *machine = &job->machine;
 	struct esxi_disk *disk = &job->disk[k];
-	char size[SIZE_TEXT];
 	machine->disk[k] = &machine->origin.disk[k];
 	if (esxi_disk_find(disk, job->client, job->inventory, job->source, machine->disk[k]->file) < 0)
 		return -1;
@@ -60,7 +59,7 @@ static int plan_disk(struct esxi_job *job, unsigned k)
 			       k + 1);
 	if (done)
 		report_add(job->client->report, SEVERITY_NOTE, disk->path,
-			   "disk %u goes on after the %s that have arrived", k + 1, size_format(done, size));
+			   "disk %u goes on after the %s that have arrived", k + 1, size_text(done).s);
 	else if (has)
 		report_add(job->client->report, SEVERITY_NOTE, disk->path,
 			   "disk %u is copied from its start, because nothing of its present state has arrived", k + 1);

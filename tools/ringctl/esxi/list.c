@@ -31,15 +31,15 @@ static void print_json(const struct esxi_inventory *inventory)
 static void print_table(const struct esxi_inventory *inventory)
 {
 	struct table table = TABLE_NULL;
-	char size[SIZE_TEXT], time[AGE_TEXT];
+	char time[AGE_TEXT];
 	TABLE_TITLES(&table, "ID", "GUEST", "MEMORY", "DISKS", "USED", "AT 1 GBIT/S", "");
 	for (const struct esxi_guest *g = inventory->guest; g < inventory->guest + inventory->guests; g++) {
 		table_row(&table);
 		table_cell(&table, MOOD_DIM, "id:%s", g->id);
 		table_cell(&table, MOOD_PLAIN, "%s", g->name);
-		table_cell(&table, MOOD_PLAIN, "%s", size_format(g->memory, size));
-		table_cell(&table, MOOD_PLAIN, "%s", size_format(g->size, size));
-		table_cell(&table, MOOD_PLAIN, "%s", size_format(g->used, size));
+		table_cell(&table, MOOD_PLAIN, "%s", size_text(g->memory).s);
+		table_cell(&table, MOOD_PLAIN, "%s", size_text(g->size).s);
+		table_cell(&table, MOOD_PLAIN, "%s", size_text(g->used).s);
 		table_cell(&table, MOOD_PLAIN, "%s", age_format((double)g->size / ESXI_SPEED, time));
 		table_cell(&table, g->refusal ? MOOD_BUSY : MOOD_GOOD, "%s", g->refusal ? g->refusal : "is off");
 	}

@@ -49,7 +49,7 @@ struct job {
 /* The copy has holes where nothing was ever written. A twentieth stays free at --to, which may be the system disk. */
 static int check_room(struct job *job, const xmlNode *devices)
 {
-	char wanted[SIZE_TEXT], there[SIZE_TEXT], path[PATH_MAX];
+	char path[PATH_MAX];
 	const uint64_t spare = guest_make_spare(&job->make);
 	const uint64_t room = call_option(job->args->call, "to") ? blocks_available(job->to) / 20 * 19 : spare;
 	uint64_t needs = 0;
@@ -64,7 +64,7 @@ static int check_room(struct job *job, const xmlNode *devices)
 	}
 	return needs <= room ? 0
 			     : report_error(job->report, job->to, "not enough room: %s needed, %s free; " ELSEWHERE,
-					    size_format(needs, wanted), size_format(room, there));
+					    size_text(needs).s, size_text(room).s);
 }
 
 /* A full volume would pause its guests. Even with --to it fills, as the guest writes to blocks that the copy shares. */

@@ -163,7 +163,6 @@ static char *trouble_of_guest(const struct service *s, const struct filling *gue
 {
 	const struct fill_source *source = s->source[p->copy], *other = s->source[!p->copy];
 	const double idle = clock_now() - s->advanced;
-	char size[SIZE_TEXT];
 	if (!p->disks || p->disks != count_maps(s, guest->name))
 		return xstrdup("a disk or its map cannot be opened");
 	if (p->flush_failed)
@@ -175,7 +174,7 @@ static char *trouble_of_guest(const struct service *s, const struct filling *gue
 	if (source->down && idle > RETRY)
 		return xasprintf("its backup cannot be reached: %s", source->reason);
 	if (p->unreadable)
-		return xasprintf("%s of its backup cannot be read%s%s", size_format(p->unreadable * CHUNK, size),
+		return xasprintf("%s of its backup cannot be read%s%s", size_text(p->unreadable * CHUNK).s,
 				 other && other->down ? ", and the other destination cannot be reached" : "",
 				 access(agent_file(&s->agent, guest->name, FILLING_REPLACED).s, F_OK) == 0
 					 ? "; the former guest is still in " FILLING_REPLACED
@@ -217,7 +216,6 @@ static void announce(const struct service *s, struct filling *guest, const struc
 /* Returns what has happened, to be freed. The guest that was replaced may have the only whole disks, so it stays. */
 static char *give_up(const struct service *s, const char *guest)
 {
-	char size[SIZE_TEXT];
 	if (!filler_progress(guest).unreadable)
 		return xstrdup("nothing is given up: none of its pieces is unreadable now");
 	const struct path former = agent_file(&s->agent, guest, FILLING_REPLACED),
@@ -227,7 +225,7 @@ static char *give_up(const struct service *s, const char *guest)
 		return xasprintf("nothing is given up: the former guest cannot be kept: %s", strerror(errno));
 	char *text = xasprintf("has zeros in place of %s; check its file systems. journalctl -u ringlet-fill@%s on %s "
 			       "says where%s%s",
-			       size_format(filler_give_up(guest) * CHUNK, size), s->agent.volume, s->agent.node,
+			       size_text(filler_give_up(guest) * CHUNK).s, s->agent.volume, s->agent.node,
 			       keeps ? ". The former guest stays in " : "", keeps ? kept.s : "");
 	EVENT_LOG("", .kind = "restore", .code = "partial", .subject = guest, .state = "failed", .text = text);
 	return text;

@@ -45,10 +45,9 @@ static uint64_t of_volume(const struct guest_site *site, int volume, const char 
 
 static int check_size(uint64_t memory, const char *node, uint64_t total, const char *where, struct report *report)
 {
-	char wanted[SIZE_TEXT], has[SIZE_TEXT];
 	if (total && memory > total)
-		return report_error(report, where, "%s is more than the %s that %s has", size_format(memory, wanted),
-				    size_format(total, has), node);
+		return report_error(report, where, "%s is more than the %s that %s has", size_text(memory).s,
+				    size_text(total).s, node);
 	return 0;
 }
 
@@ -61,7 +60,6 @@ int guest_fit_memory(const struct guest_site *site, uint64_t memory, struct repo
 static bool warn_of_half(const struct guest_site *site, const struct guest_fit *fit, uint64_t volumes,
 			 struct report *report)
 {
-	char wanted[SIZE_TEXT], has[SIZE_TEXT];
 	uint64_t memory = of_node(site), sum = fit->needs.memory, room = 0;
 	for (int v = 1; v <= site->self.cluster.n; v++) {
 		sum += site->here[v] ? of_volume(site, v, fit->name, false, report) : 0;
@@ -72,12 +70,12 @@ static bool warn_of_half(const struct guest_site *site, const struct guest_fit *
 		report_warning(report, guest_site_node(site),
 			       "too little memory even now: the guests here have %s, but the node has %s for them; "
 			       "if all of them run, some may be killed",
-			       size_format(sum, wanted), size_format(capacity, has));
+			       size_text(sum).s, size_text(capacity).s);
 	else if (memory && sum > room)
 		report_warning(report, guest_site_node(site),
 			       "too little memory if a neighbour fails: the guests here have %s, and the node's %s "
 			       "must then hold the neighbour's guests too; some may be killed",
-			       size_format(sum, wanted), size_format(memory, has));
+			       size_text(sum).s, size_text(memory).s);
 	return memory && (sum > room || sum > capacity);
 }
 
@@ -107,9 +105,8 @@ static void put_afterwards(const struct guest_fit *fit, const struct guest_host 
 	struct json_object *to = json_put_object(fit->plan, "afterwards"), *nodes = json_put_array(to, "nodes");
 	const uint64_t room = host->free > fit->room ? host->free - fit->room : 0;
 	struct text text = TEXT_NULL;
-	char size[SIZE_TEXT];
 	int64_t spare = 0;
-	text_add(&text, "%s then has %s free\n", json_string(fit->plan, "volume"), size_format(room, size));
+	text_add(&text, "%s then has %s free\n", json_string(fit->plan, "volume"), size_text(room).s);
 	for (const struct guest_host *h = host; h < host + 2; h++) {
 		struct json_object *node = json_add_object(nodes);
 		spare = h->memory ? (int64_t)(guest_host_capacity(h) - h->other_guests - guests) : 0;
@@ -117,8 +114,7 @@ static void put_afterwards(const struct guest_fit *fit, const struct guest_host 
 		json_object_object_add(node, "spare_memory", h->memory ? json_object_new_int64(spare) : NULL);
 		if (h->memory && (h == host || !host->unmirrored))
 			text_add(&text, spare < 0 ? "%s%s lacks %s of memory\n" : "%s%s has %s of memory to spare\n",
-				 h == host ? "" : "after a failover, ", h->name,
-				 size_format((uint64_t)llabs(spare), size));
+				 h == host ? "" : "after a failover, ", h->name, size_text((uint64_t)llabs(spare)).s);
 	}
 	const bool fails = host->unmirrored || spare < 0 || !starts, known = fails || (answered && host[1].memory);
 	text_add(&text, "a failover to %s %s\n", host[1].name,

@@ -185,7 +185,6 @@ static void add_row(struct table *table, struct json_object *guest)
 {
 	struct json_object *autostart = json_member(guest, "autostart", json_type_boolean);
 	const char *state = string_of(guest, "state");
-	char memory[SIZE_TEXT];
 	int64_t bytes = json_int(guest, "memory"), cpus = json_int(guest, "cpus");
 	table_row(table);
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "name"));
@@ -197,7 +196,7 @@ static void add_row(struct table *table, struct json_object *guest)
 						  : MOOD_DIM,
 		   "%s", state);
 	table_cell(table, MOOD_PLAIN, "%s", !autostart ? "-" : json_object_get_boolean(autostart) ? "yes" : "no");
-	table_cell(table, MOOD_PLAIN, "%s", bytes ? size_format((uint64_t)bytes, memory) : "-");
+	table_cell(table, MOOD_PLAIN, "%s", bytes ? size_text((uint64_t)bytes).s : "-");
 	table_cell(table, MOOD_PLAIN, cpus ? "%lld" : "-", (long long)cpus);
 }
 

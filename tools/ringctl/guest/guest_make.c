@@ -143,11 +143,10 @@ struct path guest_make_file(const struct guest_make *make, const char *file)
 
 static int judge_room(const char *volume, uint64_t bytes, uint64_t room, struct report *report)
 {
-	char wanted[SIZE_TEXT], there[SIZE_TEXT];
 	if (bytes <= room)
 		return 0;
-	return report_error(report, volume, "not enough room: %s needed, %s free", size_format(bytes, wanted),
-			    size_format(room, there));
+	return report_error(report, volume, "not enough room: %s needed, %s free", size_text(bytes).s,
+			    size_text(room).s);
 }
 
 int guest_make_room(const struct guest_make *make, uint64_t bytes, struct report *report)
@@ -181,14 +180,13 @@ static int ask_for_room(const struct self *self, int volume, int node, uint64_t 
 int guest_make_room_there(const struct guest_site *site, int volume, int node, uint64_t bytes, struct report *report)
 {
 	const char *name = guest_site_volume_name(site, volume);
-	char size[SIZE_TEXT];
 	if (node != site->self.node)
 		return ask_for_room(&site->self, volume, node, bytes, report);
 	const int result = judge_room(name, bytes, volume_room(site->root, name), report);
 	const uint64_t reserved = result < 0 ? filling_reserved(site->root, name) : 0;
 	if (reserved)
 		report_add(report, SEVERITY_NOTE, name, "%s are set aside for guests that are being restored",
-			   size_format(reserved, size));
+			   size_text(reserved).s);
 	return result;
 }
 

@@ -392,7 +392,6 @@ static int find_layers(struct image *image, struct import *import, struct source
 static int check_size(const struct image *image, struct import *import)
 {
 	const struct source_file *src = image->src;
-	char size[SIZE_TEXT];
 	if (!image->size || image->size % SECTOR)
 		return refuse(import, src, "holds %llu bytes; a disk has whole sectors of 512 bytes",
 			      (unsigned long long)image->size);
@@ -400,7 +399,7 @@ static int check_size(const struct image *image, struct import *import)
 		return 0;
 	if (image->table.end > image->size)
 		return refuse(import, src, "is cut off: %s of its partitions are missing" AGAIN ", or add --format raw",
-			      size_format(image->table.end - image->size, size));
+			      size_text(image->table.end - image->size).s);
 	if (src->size % SECTOR)
 		return refuse(import, src, "is cut off within a sector" AGAIN ", or add --format raw");
 	return 0;

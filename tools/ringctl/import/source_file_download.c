@@ -112,7 +112,7 @@ static bool attempt(struct download *d, struct run *r, const char *url, uint64_t
 
 int source_file_download(struct import *import, struct source_file *src, const char *url)
 {
-	char size[SIZE_TEXT], *folder = folder_of(src->path);
+	char *folder = folder_of(src->path);
 	const uint64_t available = blocks_available(folder);
 	struct download d = {src, available > import->room ? available - import->room : 0,
 			     .progress = {.verb = "downloading ", .what = src->name}};
@@ -135,7 +135,7 @@ int source_file_download(struct import *import, struct source_file *src, const c
 	progress_end(&d.progress);
 	if (!done && d.full)
 		report_error(import->report, src->label, "is larger than the %s that the volume can spare",
-			     size_format(import->room, size));
+			     size_text(import->room).s);
 	else if (!done)
 		report_error(import->report, src->label, "cannot be downloaded: %.*s", (int)strcspn(why, "\n"), why);
 	run_free(&r);

@@ -169,8 +169,7 @@ static ssize_t pull(struct reader *r)
 
 static int too_large(struct reader *r, uint64_t room)
 {
-	char size[SIZE_TEXT];
-	return refuse(r, "unpacks to more than the %s that the volume can spare", size_format(room, size));
+	return refuse(r, "unpacks to more than the %s that the volume can spare", size_text(room).s);
 }
 
 /* A backup of Proxmox VE is refused at its first bytes, not after a terabyte. */

@@ -11,11 +11,10 @@
 
 static void bytes_cell(struct table *table, double bytes, const char *behind)
 {
-	char text[SIZE_TEXT];
 	if (bytes < 0)
 		table_cell(table, MOOD_DIM, "-");
 	else
-		table_cell(table, MOOD_PLAIN, "%s%s", size_format((uint64_t)bytes, text), behind);
+		table_cell(table, MOOD_PLAIN, "%s%s", size_text((uint64_t)bytes).s, behind);
 }
 
 static void rates_row(struct table *table, const char *name, struct load_rates rates, int figures)

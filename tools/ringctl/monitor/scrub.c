@@ -84,12 +84,11 @@ static bool read_on(struct replica *r, struct pass *pass, const char *path, bool
 
 static void conclude(const struct replica *r, bool whole)
 {
-	char size[SIZE_TEXT];
 	if (whole || r->left)
 		replica_report(r, r->array);
 	if (whole)
 		printf("%s: all %s were read; blocks rewritten: %u, lost: %u, still unreadable: %u\n", r->volume->name,
-		       size_format(r->size, size), r->rewritten, r->lost, r->left);
+		       size_text(r->size).s, r->rewritten, r->lost, r->left);
 	else
 		printf("%s was not read to its end: %s\n", r->volume->name,
 		       interrupted	    ? "interrupted"

@@ -78,12 +78,11 @@ static void add_status(struct text *text, const struct findings *all, const char
 static char *issue_text(const struct cluster *cluster, int node, const struct findings *all, time_t now)
 {
 	struct text text = TEXT_NULL;
-	char address[IPV4_TEXT];
 	const char *name = cluster->node[node - 1].name;
 	text_add(&text, "\\e{bold}%s of Ringlet cluster %s\\e{reset}\nWeb interface: https://%s/", name,
-		 cluster->profile->name, ipv4_format(cluster->node[node - 1].address, address));
+		 cluster->profile->name, ipv4_text(cluster->node[node - 1].address).s);
 	if (cluster->profile->address)
-		text_add(&text, " or https://%s/", ipv4_format(cluster->profile->address, address));
+		text_add(&text, " or https://%s/", ipv4_text(cluster->profile->address).s);
 	text_add(&text, "\n\n");
 	if (all)
 		add_status(&text, all, name, now);

@@ -33,7 +33,6 @@ static int grow(const char *root, const char *volume, int minor, struct report *
 {
 	const struct path folder = path_format("%s" VOLUME_FOLDER, root, volume),
 			  device = path_format("%s" VOLUME_DEVICE, root, minor);
-	char from[SIZE_TEXT], to[SIZE_TEXT];
 	uint64_t before = size_of(folder.s);
 	struct run tool = {
 		.argv = blocks_are_xfs(folder.s) ? RUN_ARGV("xfs_growfs", "-d", folder.s)
@@ -46,7 +45,7 @@ static int grow(const char *root, const char *volume, int minor, struct report *
 	else if (size_of(folder.s) > before)
 		event_log_action(root, "grow", volume,
 				 "%s has grown from %s to %s, because both replicas have the room", volume,
-				 size_format(before, from), size_format(size_of(folder.s), to));
+				 size_text(before).s, size_text(size_of(folder.s)).s);
 	run_free(&tool);
 	return result;
 }

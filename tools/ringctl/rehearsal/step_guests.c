@@ -27,7 +27,7 @@ int step_create_guest(struct step_context *step)
 	static char image[REHEARSAL_IMAGE_BYTES];
 	const struct guest_site *site = &step->site;
 	const char *volume = guest_site_volume_name(site, site->self.node);
-	char name[32], address[IPV4_TEXT], mac[18];
+	char name[32], mac[18];
 	uint8_t m[6];
 	if (fd_read_all(STDIN_FILENO, image, sizeof image, -1) != sizeof image)
 		return report_error(&step->report, NULL, "the image of the test guest has not arrived whole");
@@ -35,7 +35,7 @@ int step_create_guest(struct step_context *step)
 	snprintf(mac, sizeof mac, "%02x:%02x:%02x:%02x:%02x:%02x", m[0], m[1], m[2], m[3], m[4], m[5]);
 	snprintf(name, sizeof name, GUEST_REHEARSAL "%s", volume);
 	snprintf(image + SECTOR, SECTOR, "ringlet guest\nname=%s\naddress=%s\n", name,
-		 ipv4_format(REHEARSAL_NETWORK + (uint32_t)site->self.node, address));
+		 ipv4_text(REHEARSAL_NETWORK + (uint32_t)site->self.node).s);
 	const struct path path = path_format("%s" REHEARSAL_IMAGE, site->root);
 	int result = publish_with_folders(path.s, image, sizeof image, 0600, &step->report);
 	if (result == 0)
@@ -74,7 +74,6 @@ int step_restore(struct step_context *step)
 static void check_guests(struct step_context *step, const struct guest_host *host, char **names, int count)
 {
 	struct text said = TEXT_NULL;
-	char sum[SIZE_TEXT], room[SIZE_TEXT];
 	uint64_t beside = 0;
 	for (int i = 0; i < count; i++) {
 		struct guest_needs needs;
@@ -92,7 +91,7 @@ static void check_guests(struct step_context *step, const struct guest_host *hos
 		free(xml);
 	}
 	text_add(&said, "CPU and networks fit; guests would take %s of its %s of memory",
-		 size_format(host->other_guests + beside, sum), size_format(guest_host_capacity(host), room));
+		 size_text(host->other_guests + beside).s, size_text(guest_host_capacity(host)).s);
 	json_put_string(step->figures, "said", said.s);
 	text_free(&said);
 }

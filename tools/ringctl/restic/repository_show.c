@@ -105,14 +105,12 @@ void repository_show(const struct self *self, const char *root, bool json)
 static void list_table(const struct catalog *catalog, const char *guest)
 {
 	struct table table = TABLE_NULL;
-	char size[SIZE_TEXT];
 	TABLE_TITLES(&table, "GUEST", "TIME", "SIZE", "VOLUME", "SNAPSHOT");
 	for (size_t i = 0; i < catalog->count; i++) {
 		const struct backup *s = &catalog->list[i];
 		if (guest && strcmp(guest, s->guest) != 0)
 			continue;
-		TABLE_ROW(&table, s->guest, date_format(DATE_MINUTE, s->time).s, size_format(s->bytes, size),
-			  s->volume);
+		TABLE_ROW(&table, s->guest, date_format(DATE_MINUTE, s->time).s, size_text(s->bytes).s, s->volume);
 		table_cell(&table, MOOD_PLAIN, "%.8s%s", s->id, left_out_text("  without disk ", s->left_out).s);
 	}
 	if (table.count > 1)

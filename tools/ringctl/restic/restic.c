@@ -80,7 +80,6 @@ struct watch {
 /* Commands without progress in JSON, such as prune, print lines like "[1:30] 43.00%  12 / 28 packs". */
 static void take_line(struct watch *watch, const char *line)
 {
-	char size[SIZE_TEXT];
 	struct json_object *status = find_message(line, "status", true);
 	uint64_t bytes =
 		status && watch->options->total ? watch->options->total : (uint64_t)json_int(status, "total_bytes");
@@ -92,7 +91,7 @@ static void take_line(struct watch *watch, const char *line)
 	else
 		text_add(&watch->output, "%s\n", line);
 	if (watch->done && watch->done < bytes)
-		printf("%s: %d%% of %s\n", watch->what, (int)(100 * watch->done / bytes), size_format(bytes, size));
+		printf("%s: %d%% of %s\n", watch->what, (int)(100 * watch->done / bytes), size_text(bytes).s);
 	json_object_put(status);
 }
 

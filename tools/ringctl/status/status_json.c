@@ -23,8 +23,7 @@ static void put_known(struct json_object *o, const char *key, int value, int lea
 
 static void put_address(struct json_object *o, const char *key, uint32_t address)
 {
-	char text[IPV4_TEXT];
-	json_put_string(o, key, ipv4_format(address, text));
+	json_put_string(o, key, ipv4_text(address).s);
 }
 
 /* The way that traffic to a node takes, and, if it goes round the ring, the first node on that way. */

@@ -36,8 +36,7 @@ static void nodes(struct table *table, const struct health_facts *facts)
 	TABLE_TITLES(table, "NODE", "ADDRESS", "LAN", "RING", "WAY", "COROSYNC", "PACEMAKER");
 	for (int i = 0; i < facts->cluster->n; i++) {
 		const struct cluster_node *node = &facts->cluster->node[i];
-		char address[IPV4_TEXT];
-		TABLE_ROW(table, node->name, ipv4_format(node->address, address));
+		TABLE_ROW(table, node->name, ipv4_text(node->address).s);
 		if (node->number == facts->node) {
 			table_cell(table, MOOD_GOOD, "this node");
 			table_cell(table, MOOD_PLAIN, "%s", "");
@@ -66,7 +65,6 @@ static void cable_row(struct table *table, const struct health_facts *facts, int
 {
 	const struct cluster_cable *cable = &facts->cluster->cable[i];
 	int end = cable_end(cable, facts->node);
-	char address[IPV4_TEXT];
 	table_row(table);
 	if (end < 0) {
 		table_cell(table, MOOD_DIM, "cable %d", cable->number);
@@ -78,17 +76,16 @@ static void cable_row(struct table *table, const struct health_facts *facts, int
 	table_cell(table, MOOD_PLAIN, "cable %d", cable->number);
 	table_cell(table, MOOD_PLAIN, "%s", cable->ifname[end]);
 	link_cells(table, &facts->cable[i]);
-	table_cell(table, MOOD_PLAIN, "%s", ipv4_format(cable->address[end], address));
+	table_cell(table, MOOD_PLAIN, "%s", ipv4_text(cable->address[end]).s);
 	fact_cell(table, facts->cable_answers[i], "answers", "silent");
 }
 
 static void links(struct table *table, const struct health_facts *facts)
 {
-	char address[IPV4_TEXT];
 	TABLE_TITLES(table, "LINK", "PORT", "STATE", "SPEED", "MTU", "ADDRESS", "NEIGHBOUR");
 	TABLE_ROW(table, "LAN", "lan0");
 	link_cells(table, &facts->lan);
-	table_cell(table, MOOD_PLAIN, "%s", ipv4_format(facts->cluster->node[facts->node - 1].address, address));
+	table_cell(table, MOOD_PLAIN, "%s", ipv4_text(facts->cluster->node[facts->node - 1].address).s);
 	for (int i = 0; i < facts->cluster->cables; i++)
 		cable_row(table, facts, i);
 }

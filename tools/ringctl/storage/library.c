@@ -244,12 +244,12 @@ static void on_bytes(void *user, const char *bytes, size_t length)
 /* The copy takes its room first, and is verified from the disks. */
 static char *receive(struct job *job, struct copy *c, struct report *report)
 {
-	char needed[SIZE_TEXT], has[SIZE_TEXT], digest[SOURCE_DIGEST_TEXT], file[PATH_MAX + 256], *path = NULL;
+	char digest[SOURCE_DIGEST_TEXT], file[PATH_MAX + 256], *path = NULL;
 	struct run r = {RUN_ARGV("cat", c->from), .seconds = 300, .from_output = true, .stop = &c->error};
 	r.heard = on_bytes, r.unkept = true, r.user = c;
 	if (c->size > job->import.room)
-		return refuse(report, c->name, "needs %s, but %s can spare only %s", size_format(c->size, needed),
-			      job->volume, size_format(job->import.room, has));
+		return refuse(report, c->name, "needs %s, but %s can spare only %s", size_text(c->size).s, job->volume,
+			      size_text(job->import.room).s);
 	snprintf(file, sizeof file, "%s/%s", job->scratch, c->name);
 	c->progress = (struct progress){.verb = COPYING, .what = c->name};
 	c->fd = make_folders(job->scratch) < 0 ? -1 : open(file, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);

@@ -74,12 +74,12 @@ static struct json_object *files_there(struct call *call, const char *volume, in
 
 static void add_row(struct table *table, const char *volume, struct json_object *file)
 {
-	char size[SIZE_TEXT], *name = import_printable(json_string(file, "name"));
+	char *name = import_printable(json_string(file, "name"));
 	struct text users = TEXT_NULL;
 	struct json_object *user;
 	for (size_t i = 0; (user = json_item(file, "used_by", i)); i++)
 		text_add(&users, "%s%s", i ? ", " : "", json_object_get_string(user));
-	TABLE_ROW(table, volume, name, size_format((uint64_t)json_int(file, "size"), size), json_string(file, "state"),
+	TABLE_ROW(table, volume, name, size_text((uint64_t)json_int(file, "size")).s, json_string(file, "state"),
 		  users.s ? users.s : "-");
 	text_free(&users);
 	free(name);

@@ -89,11 +89,10 @@ static int end(struct transfer *t, int result)
 
 static int require_room(const struct transfer *t, uint64_t bytes)
 {
-	char needed[SIZE_TEXT], has[SIZE_TEXT];
 	const uint64_t room = library_spare(t->root, t->volume);
 	return bytes <= room ? 0
 			     : report_error(t->report, t->name, "needs %s, but the volume can spare only %s",
-					    size_format(bytes, needed), size_format(room, has));
+					    size_text(bytes).s, size_text(room).s);
 }
 
 /* Into the block. 0: the input has ended; -1: it has failed, or is silent. */

@@ -113,12 +113,11 @@ static uint64_t volume_size(const char *root)
 /* size: the one that was asked for, or 0. */
 static int choose_size(uint64_t *size, enum alone_step step, struct call *call)
 {
-	char text[SIZE_TEXT];
 	const uint64_t most = step == ALONE_CREATE ? alone_size(volume_size(call->root)) : volume_size(call->root);
 	if (step == ALONE_RESUME && *size && *size != most)
-		return report_error(&call->report, "--size", "r1 exists already, with %s", size_format(most, text));
+		return report_error(&call->report, "--size", "r1 exists already, with %s", size_text(most).s);
 	if (*size > most || !most)
-		return report_error(&call->report, "--size", "this server has room for %s", size_format(most, text));
+		return report_error(&call->report, "--size", "this server has room for %s", size_text(most).s);
 	*size = *size ? *size : most;
 	return 0;
 }
@@ -127,13 +126,13 @@ static int confirm(enum alone_step step, uint64_t size, struct call *call)
 {
 	const struct self *self = call_self(call);
 	const char *peer = self->cluster.node[ALONE_PEER - 1].name, *typed = call_option(call, "confirm");
-	char line[128] = "", text[SIZE_TEXT];
+	char line[128] = "";
 	if (!typed) {
 		printf("This node starts without %s, with %s volume r1 of %s.\n"
 		       "Nothing is mirrored until %s is installed, which needs as much room.\n"
 		       "If %s has ever run guests of this cluster, stop here and switch it on.\n"
 		       "To confirm, type the cluster's name (%s): ",
-		       peer, step == ALONE_CREATE ? "an empty" : "its", size_format(size, text), peer, peer,
+		       peer, step == ALONE_CREATE ? "an empty" : "its", size_text(size).s, peer, peer,
 		       self->profile.name);
 		fflush(stdout);
 		typed = fgets(line, sizeof line, stdin) ? line : "";
@@ -171,12 +170,11 @@ static int await_mount(struct call *call)
 {
 	const struct self *self = call_self(call);
 	const struct await wait = await_begin(TIMEOUT, 1);
-	char size[SIZE_TEXT];
 	do {
 		alone_reconcile(self, call->root);
 		if (probe_mounted(call->root, "r1", MINOR_OWN)) {
 			printf("r1 is ready for guests, with %s. Nothing is mirrored until %s is installed.\n",
-			       size_format(volume_size(call->root), size), self->cluster.node[ALONE_PEER - 1].name);
+			       size_text(volume_size(call->root)).s, self->cluster.node[ALONE_PEER - 1].name);
 			return EXIT_FINE;
 		}
 	} while (await_more(&wait));

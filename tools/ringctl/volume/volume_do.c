@@ -200,7 +200,6 @@ static bool unlock(struct volume_work *work, const char *array)
 
 void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 {
-	char address[IPV4_TEXT];
 	char *array = xasprintf(ARRAY_DEVICE, work->array);
 	/* Also on the standby, where a person may mount the volume by hand. */
 	if (make_folders(work->point) < 0)
@@ -211,7 +210,7 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 	else if (work->encrypted && !unlock(work, array))
 		wait_for(work, "the unlocking of", array);
 	else if (!probe_address("lo", work->address))
-		wait_for(work, "the node's address on the ring,", ipv4_format(work->address, address));
+		wait_for(work, "the node's address on the ring,", ipv4_text(work->address).s);
 	else if (nothing_is_up && work->failures % 2 == 0)
 		work->up = first_up(work) == 0;
 	else

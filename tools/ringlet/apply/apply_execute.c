@@ -48,12 +48,12 @@ static int confirm(const struct node_ssh *ssh, const struct apply_step *step, st
 static int reach(const struct node_ssh *ssh, const struct apply_step *step, struct report *report)
 {
 	uint32_t next = ssh->cluster->node[step->node - 1].address;
-	char address[IPV4_TEXT], *why;
+	char *why;
 	node_ssh_set_address(ssh, step->node, next);
 	int result = node_send(ssh, step, 2 * TRY_SECONDS, NULL, &why);
 	if (result != 0)
-		report_error(report, node_ssh_name(ssh, step->node), "at its new address %s %s. %s",
-			     ipv4_format(next, address), why, step->failure);
+		report_error(report, node_ssh_name(ssh, step->node), "at its new address %s %s. %s", ipv4_text(next).s,
+			     why, step->failure);
 	free(why);
 	return result;
 }

@@ -121,15 +121,14 @@ static int check_base(const char **base, struct report *report)
 
 static void say_one(const struct written *w)
 {
-	char size[SIZE_TEXT];
-	printf("%s  %s  %.2f s\n", w->path, size_format(w->size, size), w->seconds);
+	printf("%s  %s  %.2f s\n", w->path, size_text(w->size).s, w->seconds);
 	fflush(stdout);
 }
 
 /* first: the first node that got an ISO; NULL: one is for all. dnsmasq: its lines; NULL: the ISOs are for sticks. */
 static void say_next(const struct cluster *cluster, const struct cluster_node *first, const char *dnsmasq)
 {
-	char address[IPV4_TEXT], *advice = netboot_advice(cluster->profile);
+	char *advice = netboot_advice(cluster->profile);
 	if (dnsmasq)
 		printf("\nAdd these lines, which are in dnsmasq.conf beside the ISO, to the dnsmasq that hands out "
 		       "addresses:\n"
@@ -150,7 +149,7 @@ static void say_next(const struct cluster *cluster, const struct cluster_node *f
 		       "node.\n");
 	printf("The machines install themselves and find each other. They are finished when this says 'healthy':\n"
 	       "  ssh root@%s ringctl status\n",
-	       ipv4_format((first ? first : cluster->node)->address, address));
+	       ipv4_text((first ? first : cluster->node)->address).s);
 	free(advice);
 }
 

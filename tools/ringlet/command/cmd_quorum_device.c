@@ -98,8 +98,8 @@ static int check(const struct profile *profile, struct report *report)
 static int certify(const struct profile *profile, const char *wished, struct report *report)
 {
 	struct secrets issued = {0};
-	char address[IPV4_TEXT], *request = NULL;
-	char *login = wished ? xstrdup(wished) : xasprintf("root@%s", ipv4_format(profile->quorum_device, address));
+	char *request = NULL;
+	char *login = wished ? xstrdup(wished) : xasprintf("root@%s", ipv4_text(profile->quorum_device).s);
 	int result = check(profile, report);
 	if (result == 0)
 		result = make_request(&issued, &request, profile, report);

@@ -34,11 +34,10 @@ static void print_fencing(struct text *text, const struct cluster *cluster)
 
 static void print_quorum(struct text *text, const struct cluster *cluster)
 {
-	char address[IPV4_TEXT];
 	text_add(text, "  quorum    ");
 	if (cluster->profile->quorum_device)
 		text_add(text, "%d of %d votes, one of them from the quorum device %s%s\n", cluster->n / 2 + 1,
-			 cluster->n + 1, ipv4_format(cluster->profile->quorum_device, address),
+			 cluster->n + 1, ipv4_text(cluster->profile->quorum_device).s,
 			 cluster->profile->quorum_tls ? ", by TLS" : "");
 	else if (cluster_two_node(cluster))
 		text_add(text, "either node, once both have seen each other\n");
@@ -84,13 +83,11 @@ struct json_object *plan_json_ha(const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
 	struct json_object *ha = json_object_new_object();
-	char device[IPV4_TEXT];
 	json_put_bool(ha, "fails_over", cluster_fails_over(cluster));
 	json_put_number(ha, "token_ms", profile->token);
 	json_put_string(ha, "return", return_rule_name(profile->return_rule));
 	json_put_nonzero(ha, "watchdog_seconds", cluster_has_watchdog(cluster) ? profile->watchdog : 0);
-	json_put_string(ha, "quorum_device",
-			profile->quorum_device ? ipv4_format(profile->quorum_device, device) : NULL);
+	json_put_string(ha, "quorum_device", profile->quorum_device ? ipv4_text(profile->quorum_device).s : NULL);
 	struct json_object *fencing = json_put_array(ha, "fencing");
 	for (int i = 0; i < cluster->n; i++) {
 		struct json_object *o = json_add_object(fencing);

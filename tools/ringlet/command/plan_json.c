@@ -8,15 +8,14 @@
 
 static void put_address(struct json_object *to, const char *key, uint32_t address, unsigned prefix)
 {
-	char text[IPV4_TEXT], both[IPV4_TEXT + 4];
-	snprintf(both, sizeof both, prefix < 32 ? "%s/%u" : "%s", ipv4_format(address, text), prefix);
+	char both[IPV4_TEXT + 4];
+	snprintf(both, sizeof both, prefix < 32 ? "%s/%u" : "%s", ipv4_text(address).s, prefix);
 	json_put_string(to, key, both);
 }
 
 static void put_report_to(struct json_object *head, const struct profile *profile)
 {
-	char address[IPV4_TEXT];
-	char *text = xasprintf("%s:%u", ipv4_format(profile->report_to, address), (unsigned)profile->report_port);
+	char *text = xasprintf("%s:%u", ipv4_text(profile->report_to).s, (unsigned)profile->report_port);
 	json_put_string(head, "report_to", text);
 	free(text);
 }

@@ -22,9 +22,8 @@ static void print_patterns(struct text *text, const char *key, const struct prof
 /* Prints the keys that select disks, if the profile has any. */
 static void print_selection(struct text *text, const struct profile *profile)
 {
-	char size[SIZE_TEXT];
 	if (profile->disk_max_size)
-		text_add(text, "%-10smax-size %s\n", "", size_format(profile->disk_max_size, size));
+		text_add(text, "%-10smax-size %s\n", "", size_text(profile->disk_max_size).s);
 	print_patterns(text, "path", &profile->disk_path);
 	print_patterns(text, "serial", &profile->disk_serial);
 	print_patterns(text, "wwn", &profile->disk_wwn);
@@ -43,41 +42,39 @@ static void print_selection(struct text *text, const struct profile *profile)
 static void print_head(struct text *text, const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
-	char address[IPV4_TEXT], size[SIZE_TEXT], count[DISK_COUNT_TEXT];
+	char count[DISK_COUNT_TEXT];
 	bool none = strcmp(cluster->id, CLUSTER_ID_NONE) == 0;
 	text_add(text, "cluster   %s\n", profile->name);
 	text_add(text, "id        %s%s\n", cluster->id,
 		 none ? " (a placeholder; the first 'ringlet iso' makes the real one)" : "");
-	text_add(text, "network   %s/%u\n", ipv4_format(profile->network.address, address), profile->network.prefix);
+	text_add(text, "network   %s/%u\n", ipv4_text(profile->network.address).s, profile->network.prefix);
 	if (cluster_has_vlans(cluster)) {
 		char *names = cluster_network_names(cluster);
 		text_add(text, "VLANs     %s\n", names);
 		free(names);
 	}
-	text_add(text, "gateway   %s\n", profile->gateway ? ipv4_format(profile->gateway, address) : "none");
+	text_add(text, "gateway   %s\n", profile->gateway ? ipv4_text(profile->gateway).s : "none");
 	print_list(text, "dns", &profile->dns);
 	print_list(text, "ntp", &profile->ntp);
 	if (profile->report_to)
-		text_add(text, "events    by UDP to %s:%u\n", ipv4_format(profile->report_to, address),
+		text_add(text, "events    by UDP to %s:%u\n", ipv4_text(profile->report_to).s,
 			 (unsigned)profile->report_port);
 	if (profile->log_to)
-		text_add(text, "journals  by syslog to %s, UDP port %u\n", ipv4_format(profile->log_to, address),
+		text_add(text, "journals  by syslog to %s, UDP port %u\n", ipv4_text(profile->log_to).s,
 			 (unsigned)profile->log_port);
 	text_add(text, "disks     %s per node, each at least %s, %s%s%s, existing = %s\n",
-		 disk_count_format(profile, count), size_format(profile->disk_min_size, size),
-		 level_name(profile->level), profile->layout_line ? " " : "",
-		 profile->layout_line ? layout_name(profile->layout) : "", existing_name(profile->existing));
+		 disk_count_format(profile, count), size_text(profile->disk_min_size).s, level_name(profile->level),
+		 profile->layout_line ? " " : "", profile->layout_line ? layout_name(profile->layout) : "",
+		 existing_name(profile->existing));
 	print_selection(text, profile);
 }
 
 /* Prints the addresses that work as long as any cable does. */
 static void print_ring(struct text *text, const struct cluster *cluster)
 {
-	char address[IPV4_TEXT];
 	text_add(text, "\nring\n");
 	for (int i = 0; i < cluster->n; i++)
-		text_add(text, "  %-*s %s\n", NODE_NAME_MAX, cluster->node[i].name,
-			 ipv4_format(cluster->node[i].ring, address));
+		text_add(text, "  %-*s %s\n", NODE_NAME_MAX, cluster->node[i].name, ipv4_text(cluster->node[i].ring).s);
 }
 
 /* Prints the matches of the nodes, if there are any. */
@@ -103,10 +100,9 @@ static void print_cables(struct text *text, const struct cluster *cluster)
 		const struct cluster_cable *cable = &cluster->cable[i];
 		text_add(text, "  %d", cable->number);
 		for (int end = 0; end < 2; end++) {
-			char address[IPV4_TEXT];
 			text_add(text, "%s%-*s %-15s %s/31", end ? "  <->  " : "  ", NODE_NAME_MAX,
 				 cluster->node[cable->node[end] - 1].name, cable->ifname[end],
-				 ipv4_format(cable->address[end], address));
+				 ipv4_text(cable->address[end]).s);
 		}
 		text_add(text, "\n");
 	}
@@ -158,14 +154,13 @@ static void print_seen(struct text *text, const struct node_view *view, const st
 static void print_port(struct text *text, const struct node_view *view, const struct port_plan *port)
 {
 	const struct cluster *cluster = view->cluster;
-	char address[IPV4_TEXT], other[IPV4_TEXT];
 	if (!port->cable) {
-		text_add(text, "%s/%u\n", ipv4_format(view->node->address, address), cluster->profile->network.prefix);
+		text_add(text, "%s/%u\n", ipv4_text(view->node->address).s, cluster->profile->network.prefix);
 		return;
 	}
 	const struct cluster_cable *cable = &cluster->cable[port->cable - 1];
-	text_add(text, "%s/31, cable %d to %s (%s)\n", ipv4_format(cable->address[port->end], address), cable->number,
-		 cluster->node[cable->node[!port->end] - 1].name, ipv4_format(cable->address[!port->end], other));
+	text_add(text, "%s/31, cable %d to %s (%s)\n", ipv4_text(cable->address[port->end]).s, cable->number,
+		 cluster->node[cable->node[!port->end] - 1].name, ipv4_text(cable->address[!port->end]).s);
 }
 
 static void print_ports(struct text *text, const struct node_view *view)
@@ -195,7 +190,6 @@ static void print_layout(struct text *text, const struct node_view *view)
 {
 	const struct disk_plan *plan = view->disks;
 	const struct disk_target *first = &plan->target[0];
-	char size[SIZE_TEXT];
 	bool more = view->wished && !disk_count_exact(view->cluster->profile);
 	text_add(text, "\ndisk layout, the same on all %u disks%s%s\n", plan->targets,
 		 plan->renew	? "; it stays as it is"
@@ -204,17 +198,16 @@ static void print_layout(struct text *text, const struct node_view *view)
 		 more ? ", and for the smallest allowed number of disks" : "");
 	for (int p = PART_ESP; p <= PART_COUNT; p++)
 		text_add(text, "  %d  %-5s at MiB %-10llu %s\n", p, partition_name((enum partition)p),
-			 (unsigned long long)(first->start[p] >> 20), size_format(first->length[p], size));
+			 (unsigned long long)(first->start[p] >> 20), size_text(first->length[p]).s);
 }
 
 static void print_arrays(struct text *text, const struct disk_plan *plan)
 {
-	char size[SIZE_TEXT];
 	text_add(text, "\narrays\n");
 	for (unsigned i = 0; i < plan->arrays; i++) {
 		const struct array_plan *a = &plan->array[i];
 		bool kept = plan->renew && (a->part == PART_OWN || a->part == PART_COPY);
-		text_add(text, "  %-5s raid%-3s %-10s %s%s\n", a->name, a->level, size_format(a->usable, size), a->uuid,
+		text_add(text, "  %-5s raid%-3s %-10s %s%s\n", a->name, a->level, size_text(a->usable).s, a->uuid,
 			 kept ? "  kept as it is, with its data" : "");
 		if (*a->luks_uuid)
 			text_add(text, "  %-5s %-7s %-10s %s\n", "", "LUKS2", "", a->luks_uuid);
@@ -325,11 +318,11 @@ void plan_print_node(struct text *text, const struct node_view *view)
 {
 	const struct cluster *cluster = view->cluster;
 	const struct cluster_node *node = view->node;
-	char medium[MEDIUM_ID], address[IPV4_TEXT];
+	char medium[MEDIUM_ID];
 	print_head(text, cluster);
 	text_add(text, "node      %s (%d of %d), home of %s, replica of %s\n", node->name, node->number, cluster->n,
 		 cluster->volume[node->own - 1].name, cluster->volume[node->copy - 1].name);
-	text_add(text, "ring      %s\n", ipv4_format(node->ring, address));
+	text_add(text, "ring      %s\n", ipv4_text(node->ring).s);
 	if (cluster->profile->nodes[node->number - 1].match_count) {
 		char *match = match_text(&cluster->profile->nodes[node->number - 1]);
 		text_add(text, "machine   %s\n", match);

@@ -160,7 +160,6 @@ static double finished_after(const struct demo_state *state)
 
 static void say_guests(const struct demo *demo)
 {
-	char address[IPV4_TEXT];
 	double latest = -1;
 	for (int i = 0; i < demo->live.guests; i++)
 		latest = demo->live.guest[i].first > latest ? demo->live.guest[i].first : latest;
@@ -170,7 +169,7 @@ static void say_guests(const struct demo *demo)
 	if (latest >= 0)
 		printf("Each node runs a guest; the last one answered on the LAN after %.1f s:", latest);
 	for (int i = 0; i < demo->live.guests && latest >= 0; i++)
-		printf(" %s %s%s", demo->live.guest[i].name, ipv4_format(demo->live.guest[i].address, address),
+		printf(" %s %s%s", demo->live.guest[i].name, ipv4_text(demo->live.guest[i].address).s,
 		       i + 1 < demo->live.guests ? "," : "\n");
 	if (!demo->guest && !demo->options->no_guests)
 		printf("No guests run, because " DEMO_GUEST_IMAGE " is missing; 'make guest' makes it.\n");

@@ -71,13 +71,13 @@ static void add_node(struct text *out, const struct live_state *live, int i, dou
 {
 	const struct live_node *node = &live->node[i];
 	struct row row = {.out = out, .screen = screen};
-	char address[IPV4_TEXT], words[80], since[24] = "";
+	char words[80], since[24] = "";
 	live_state_condition(node, words, sizeof words);
 	if (!node->on || *node->stage)
 		snprintf(since, sizeof since, ", %.0f s", now - node->since);
 	strncat(words, since, sizeof words - strlen(words) - 1);
 	add_cell(&row, BOLD, NAME, node->name);
-	add_cell(&row, PLAIN, address_width(screen), ipv4_format(node->address, address));
+	add_cell(&row, PLAIN, address_width(screen), ipv4_text(node->address).s);
 	add_cell(&row, paint_of(node), CONDITION, words);
 	add_load(&row, live, i + 1, now);
 	demo_cell_end(out);

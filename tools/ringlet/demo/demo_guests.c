@@ -86,11 +86,11 @@ static int stamp_debian(const char *from, const char *to, const char *settings, 
 static int make_image(const struct demo *demo, int i, const char *to, struct report *report)
 {
 	const struct live_guest *guest = &demo->live.guest[i];
-	char settings[SECTOR] = "", address[IPV4_TEXT], *key = vm_login_key(report);
+	char settings[SECTOR] = "", *key = vm_login_key(report);
 	if (!key)
 		return -1;
 	snprintf(settings, sizeof settings, "ringlet guest\nname=%s\naddress=%s\nprefix=%u\nkey=%s\n", guest->name,
-		 ipv4_format(guest->address, address), (unsigned)demo->site.loaded.profile.network.prefix, key);
+		 ipv4_text(guest->address).s, (unsigned)demo->site.loaded.profile.network.prefix, key);
 	free(key);
 	return kind_of(demo, i) == &small ? stamp_small(demo->guest, to, settings, report)
 					  : stamp_debian(demo->debian, to, settings, report);
@@ -196,9 +196,7 @@ static void make(struct demo *demo, struct making *making, int i)
 
 static void welcome(struct demo *demo, struct making *making, int i)
 {
-	char address[IPV4_TEXT];
-	char *words = xasprintf("%s answers at %s", demo->live.guest[i].name,
-				ipv4_format(demo->live.guest[i].address, address));
+	char *words = xasprintf("%s answers at %s", demo->live.guest[i].name, ipv4_text(demo->live.guest[i].address).s);
 	tell_stage(demo, i, EVENT_DONE, words);
 	making->step = THERE;
 	free(words);

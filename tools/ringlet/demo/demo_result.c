@@ -22,9 +22,8 @@ static void put_guests(struct json_object *list, const struct live_state *live)
 	for (int i = 0; i < live->guests; i++) {
 		const struct live_guest *guest = &live->guest[i];
 		struct json_object *o = json_add_object(list);
-		char address[IPV4_TEXT];
 		json_put_string(o, "name", guest->name);
-		json_put_string(o, "address", ipv4_format(guest->address, address));
+		json_put_string(o, "address", ipv4_text(guest->address).s);
 		json_put_tenths(o, "seconds", guest->first);
 	}
 }

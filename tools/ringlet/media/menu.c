@@ -43,11 +43,10 @@ static void plan_one(struct menu *menu, const struct cluster *cluster, int node)
 {
 	const struct cluster_node *own = &cluster->node[node - 1];
 	const struct profile *profile = cluster->profile;
-	char address[IPV4_TEXT];
 	char *whom = xasprintf("%s a^gain", own->name);
 	menu->seconds = SECONDS;
 	menu->title = xasprintf("Ringlet %s: cluster %s, %s, %s", RINGLET_VERSION, profile->name, own->name,
-				ipv4_format(own->address, address));
+				ipv4_text(own->address).s);
 	menu_add(menu, "install", xasprintf("^Install %s of cluster %s on this machine", own->name, profile->name), "");
 	add_restore(menu, profile, own->name);
 	add_again(menu, profile, "again", whom, AGAIN);
@@ -57,11 +56,9 @@ static void plan_one(struct menu *menu, const struct cluster *cluster, int node)
 /* The prefix keeps the label unique, whatever the node's name is. */
 static void add_node(struct menu *menu, const struct cluster_node *node)
 {
-	char address[IPV4_TEXT];
 	char *label = xasprintf("node-%s", node->name), *words = xasprintf(" ringlet.node=%s", node->name);
 	menu_add(menu, label,
-		 xasprintf("^%d Install %s, %s, on this machine", node->number, node->name,
-			   ipv4_format(node->address, address)),
+		 xasprintf("^%d Install %s, %s, on this machine", node->number, node->name, ipv4_text(node->address).s),
 		 words);
 	free(words);
 	free(label);

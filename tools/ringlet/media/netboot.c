@@ -141,7 +141,6 @@ static char *dnsmasq_lines(const char *folder, const char *iso_name, const char 
 char *netboot_advice(const struct profile *profile)
 {
 	struct text text = TEXT_NULL;
-	char network[IPV4_TEXT];
 	text_add(&text,
 		 "If a router or Windows hands out the addresses, enter there this PC's address as boot server\n"
 		 "(next-server, option 66), and as boot file (option 67) " LOADER_UEFI " for UEFI or " LOADER_BIOS
@@ -150,7 +149,7 @@ char *netboot_advice(const struct profile *profile)
 		 "  sudo dnsmasq -k -8 - -p 0 -C dnsmasq.conf\n"
 		 "If the router has no such settings, add these words; they serve only machines that start by BIOS:\n"
 		 "  --dhcp-range=%s,proxy --pxe-service=x86PC,Ringlet," LOADER_BIOS "\n",
-		 ipv4_format(profile->network.address, network));
+		 ipv4_text(profile->network.address).s);
 	if (profile->vlan)
 		text_add(&text,
 			 "Firmware starts without a VLAN tag. Set VLAN %u for network boot in each machine's firmware, "

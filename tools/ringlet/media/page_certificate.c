@@ -200,8 +200,7 @@ static bool has_name(const char *names, const char *kind, const char *name, cons
 
 static bool covers(const char *names, const struct profile_node *node, const char *domain)
 {
-	char address[IPV4_TEXT];
-	return has_name(names, "IP Address", ipv4_format(node->address, address), NULL) ||
+	return has_name(names, "IP Address", ipv4_text(node->address).s, NULL) ||
 	       has_name(names, "DNS", node->name, NULL) || has_name(names, "DNS", node->name, domain) ||
 	       (domain && has_name(names, "DNS", "*", domain));
 }

@@ -24,14 +24,13 @@
  */
 static char *limits_of(const struct profile *profile)
 {
-	char network[IPV4_TEXT], mask[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	text_add(&text,
 		 "nameConstraints=critical,permitted;DNS:invalid,permitted;IP:127.0.0.0/255.0.0.0,"
 		 "permitted;IP:10.0.0.0/255.0.0.0,permitted;IP:172.16.0.0/255.240.0.0,"
 		 "permitted;IP:192.168.0.0/255.255.0.0,permitted;IP:%s/%s",
-		 ipv4_format(profile->network.address & ipv4_net_mask(profile->network.prefix), network),
-		 ipv4_format(ipv4_net_mask(profile->network.prefix), mask));
+		 ipv4_text(profile->network.address & ipv4_net_mask(profile->network.prefix)).s,
+		 ipv4_text(ipv4_net_mask(profile->network.prefix)).s);
 	for (int i = 0; profile->domain && i < profile->node_count; i++)
 		text_add(&text, ",permitted;DNS:%s.%s", profile->nodes[i].name, profile->domain);
 	return text_take(&text);
@@ -161,13 +160,12 @@ void page_ca_write(const struct secrets *secrets, const struct profile *profile,
 void page_print_login(const struct cluster *cluster)
 {
 	const struct profile *profile = cluster->profile;
-	char address[IPV4_TEXT];
 	if (profile->certificate && profile->domain)
 		printf("\nEach node serves the cluster's web interface: https://%s.%s/\n", cluster->node[0].name,
 		       profile->domain);
 	else
 		printf("\nEach node serves the cluster's web interface: https://%s/\n",
-		       ipv4_format(cluster->node[0].address, address));
+		       ipv4_text(cluster->node[0].address).s);
 	if (profile->root_password_hash)
 		printf("  log in      as root, with the password of the profile\n");
 	else

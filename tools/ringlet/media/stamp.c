@@ -80,7 +80,6 @@ static int make_menus(struct stamp *stamp, const struct cluster *cluster, int no
 
 static int plan_too_large(const struct cluster *cluster, int node, size_t length, struct report *report)
 {
-	char size[SIZE_TEXT];
 	if (node)
 		return too_large("node plan", length, PLAN_AREA_SIZE, cluster->node[node - 1].name, report);
 	too_large("plan of all nodes", length, PLAN_AREA_SIZE, cluster->profile->name, report);
@@ -89,7 +88,7 @@ static int plan_too_large(const struct cluster *cluster, int node, size_t length
 		return 1; /* something else takes the room, such as more keys */
 	report_add(report, SEVERITY_NOTE, cluster->profile->path,
 		   "has %s, and such a medium holds it %d times; shorten its comments, or make one ISO for each node",
-		   size_format(profile, size), cluster->n + 1);
+		   size_text(profile).s, cluster->n + 1);
 	return 1;
 }
 

@@ -113,9 +113,8 @@ static void add_current(struct text *out, const struct demo_screen *screen, cons
 static void add_panel_line(struct text *out, const struct demo_screen *screen, const struct demo_node *node, int line,
 			   int width, double now)
 {
-	char address[IPV4_TEXT];
 	if (line == 0)
-		add_pair(out, screen, BOLD, width, node->name, ipv4_format(node->address, address));
+		add_pair(out, screen, BOLD, width, node->name, ipv4_text(node->address).s);
 	else if (line == 1)
 		add_bar(out, screen, node, width);
 	else if (line == 2)

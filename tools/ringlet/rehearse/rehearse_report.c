@@ -87,20 +87,19 @@ static void hardware(struct text part[COLUMNS], struct json_object *node)
 	struct json_object *disk, *fencing = json_member(node, "fencing", json_type_object);
 	const char *by = json_string(fencing, "by");
 	const double cpus = rehearsal_figure(node, "cpus");
-	char size[SIZE_TEXT];
 	add_word(&part[MACHINE], "", json_string(node, "vendor"));
 	add_word(&part[MACHINE], " ", json_string(node, "model"));
 	add_word(&part[MACHINE], ", serial ", json_string(node, "serial"));
 	text_add(&part[MACHINE], "%sLinux %s", part[MACHINE].length ? ", " : "", json_string(node, "kernel"));
 	text_add(&part[PROCESSOR], "%s of memory, %.0f thread%s",
-		 size_format((uint64_t)rehearsal_figure(node, "memory"), size), cpus, cpus == 1 ? "" : "s");
+		 size_text((uint64_t)rehearsal_figure(node, "memory")).s, cpus, cpus == 1 ? "" : "s");
 	add_word(&part[PROCESSOR], " of ", json_string(node, "processor"));
 	text_add(&part[DISKS], "%s of", json_string(node, "level"));
 	for (size_t i = 0, first = 0; (disk = json_item(node, "disks", i)); i++) {
 		if (are_alike(disk, json_item(node, "disks", i + 1)))
 			continue;
 		text_add(&part[DISKS], "%s %zu x %s", first ? "," : "", i + 1 - first,
-			 size_format((uint64_t)rehearsal_figure(disk, "size"), size));
+			 size_text((uint64_t)rehearsal_figure(disk, "size")).s);
 		add_word(&part[DISKS], " ", json_string(disk, "model"));
 		first = i + 1;
 	}

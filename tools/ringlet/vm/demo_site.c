@@ -170,7 +170,6 @@ int demo_site_store(struct demo_site *site, bool recovers, struct report *report
 {
 	const struct profile *p = &site->loaded.profile;
 	struct vm_lan_plan plan;
-	char address[IPV4_TEXT];
 	struct text text = TEXT_NULL;
 	if (!p->backup_to && !recovers)
 		return 0;
@@ -183,7 +182,7 @@ int demo_site_store(struct demo_site *site, bool recovers, struct report *report
 	report_add(report, SEVERITY_NOTE, "[backup]", "this demo stores backups in %s/" VM_STORE, site->folder);
 	add_without(&text, p,
 		    (int[4]){p->backup_to_line, p->backup_cacert_line, p->backup_region_line, p->backup_copy_to_line});
-	text_add(&text, "\n[backup]\nto = rest:http://%s:%d/\n", ipv4_format(plan.store, address), VM_STORE_PORT);
+	text_add(&text, "\n[backup]\nto = rest:http://%s:%d/\n", ipv4_text(plan.store).s, VM_STORE_PORT);
 	if (recovers && !p->restore_line)
 		text_add(&text, "restore = latest\n");
 	int result = put_profile(site, text.s, report);

@@ -78,11 +78,10 @@ void hardware_qm_conf(struct text *out, const struct hardware *hardware, int i, 
 	const struct hardware_machine *machine = &hardware->machine[i];
 	const char *cluster = hardware->cluster->profile->name;
 	unsigned id = options->first_id + (unsigned)i;
-	char address[IPV4_TEXT];
 	bool scsi = strcmp(bus_of(machine), "scsi") == 0;
 
 	text_add(out, "#Ringlet%%3A cluster %s, %s, %s\n", cluster, machine->name,
-		 ipv4_format(hardware->cluster->node[i].address, address));
+		 ipv4_text(hardware->cluster->node[i].address).s);
 	if (is_uefi(machine))
 		text_add(out, "bios: ovmf\n");
 	add_boot(out, machine);

@@ -180,22 +180,19 @@ static uint64_t memory_available(void)
 static void check_memory(const struct hardware *hardware, struct report *report)
 {
 	uint64_t need = 0, have = memory_available();
-	char need_text[SIZE_TEXT], have_text[SIZE_TEXT];
 	for (int i = 0; i < hardware->machines; i++)
 		need += (uint64_t)hardware->machine[i].memory_mib << 20;
 	if (have && have < need)
 		report_error(report, "memory",
 			     "%d machines of %u MiB need %s, but only %s is available; give them less with --memory "
 			     "(1024 is enough for each)",
-			     hardware->machines, hardware->machine[0].memory_mib, size_format(need, need_text),
-			     size_format(have, have_text));
+			     hardware->machines, hardware->machine[0].memory_mib, size_text(need).s, size_text(have).s);
 }
 
 static int check_disk(const struct hardware *hardware, const char *base, struct report *report)
 {
 	struct statvfs fs;
 	struct stat st;
-	char need_text[SIZE_TEXT], have_text[SIZE_TEXT];
 	if (statvfs(".", &fs) < 0)
 		return report_error(report, "the run folder", "%s", strerror(errno));
 	if (stat(base, &st) < 0)
@@ -205,7 +202,7 @@ static int check_disk(const struct hardware *hardware, const char *base, struct 
 	if (have < need)
 		report_error(report, "disk",
 			     "%d machines need %s of disk space, but only %s is free; choose another place with --dir",
-			     hardware->machines, size_format(need, need_text), size_format(have, have_text));
+			     hardware->machines, size_text(need).s, size_text(have).s);
 	return 0;
 }
 

@@ -181,12 +181,12 @@ int vm_lan_ports(struct vm_lan_plan *plan, const struct cluster *cluster, struct
 void vm_lan_argv(struct argv *argv, const struct vm_lan_plan *plan, const struct cluster *cluster, bool open, int lan)
 {
 	struct ipv4_net net = cluster->profile->network;
-	char network[IPV4_TEXT], gateway[IPV4_TEXT], dns[IPV4_TEXT], dhcp[IPV4_TEXT], node[IPV4_TEXT];
+	char node[IPV4_TEXT];
 	struct text user = TEXT_NULL;
 
 	text_add(&user, "user,id=user,restrict=%s,ipv6=off,net=%s/%u,host=%s,dns=%s,dhcpstart=%s", open ? "off" : "on",
-		 ipv4_format(net.address & ipv4_net_mask(net.prefix), network), net.prefix,
-		 ipv4_format(plan->gateway, gateway), ipv4_format(plan->dns, dns), ipv4_format(plan->dhcp, dhcp));
+		 ipv4_text(net.address & ipv4_net_mask(net.prefix)).s, net.prefix, ipv4_text(plan->gateway).s,
+		 ipv4_text(plan->dns).s, ipv4_text(plan->dhcp).s);
 	for (int i = 0; i < cluster->n; i++)
 		text_add(&user, ",hostfwd=tcp:127.0.0.1:%u-%s:22,hostfwd=tcp:127.0.0.1:%u-%s:443",
 			 (unsigned)plan->port[i], ipv4_format(cluster->node[i].address, node), (unsigned)plan->page[i],
