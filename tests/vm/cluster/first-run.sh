@@ -86,7 +86,7 @@ rehearsed() {
 
 # The file tells what happened, and not whose cluster it is.
 reported() {
-	local file=$dir/ringlet-support.txt word
+	local file=$dir/support.txt word
 	for word in kvm-missing i6300 'crashes, and comes back' "$(<VERSION)"; do
 		grep -qF -- "$word" "$file" || fail "the support file lacks: $word"
 	done
