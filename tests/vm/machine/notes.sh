@@ -26,6 +26,7 @@ same_refusal() { # PATH: of facts
 machine node1 --no-lan --medium usb-rw
 event node1 plan refused 900
 until_true 60 "it says where its log is" grep -aq 'This log is on the medium' "$dir/node1.console"
+until_true 60 "it names the file to send" grep -aq 'ringlet/support.txt' "$dir/node1.console"
 for word in payroll ext4 ringlet-node1-3 existing; do # label, content, serial number, and the key that would allow it
 	grep -aq $word "$dir/node1.console" || fail "the refusal on the console does not say '$word'"
 done
@@ -36,6 +37,10 @@ extracted /ringlet/facts.txt "$dir/stick/facts.txt"
 grep -a 'REFUSED' "$dir/stick/report.txt" || fail "the log on the stick does not tell of the refusal"
 grep -aq payroll "$dir/stick/report.txt" || fail "the log on the stick does not tell why"
 same_refusal "$dir/stick"
+extracted /ringlet/support.txt "$dir/support.txt"
+grep -aq 'REFUSED' "$dir/support.txt" || fail "the support file does not tell of the refusal"
+grep -aq '^disk vdc .*serial=<serial' "$dir/support.txt" || fail "the support file lacks the disks"
+if grep -aE 'payroll|ringlet-node1|demo|192\.168\.|52:54:|\$6\$' "$dir/support.txt"; then fail "the support file has something private"; fi
 
 say "now looking only, from a CD, with a stick for notes"
 truncate -s 16M "$dir/notes.img"
