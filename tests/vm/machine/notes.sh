@@ -40,7 +40,7 @@ same_refusal "$dir/stick"
 extracted /ringlet/support.txt "$dir/support.txt"
 grep -aq 'REFUSED' "$dir/support.txt" || fail "the support file does not tell of the refusal"
 grep -aq '^disk vdc .*serial=<serial' "$dir/support.txt" || fail "the support file lacks the disks"
-if grep -aE 'payroll|ringlet-node1|demo|192\.168\.|52:54:|\$6\$' "$dir/support.txt"; then fail "the support file has something private"; fi
+if grep -aE 'payroll|ringlet-node1|demo|192\.168\.|52:54:|[$]6[$]' "$dir/support.txt"; then fail "the support file has something private"; fi
 
 say "now looking only, from a CD, with a stick for notes"
 truncate -s 16M "$dir/notes.img"
