@@ -154,7 +154,8 @@ const struct row rows_guest[] = {
 	.purpose = "give a guest that is off another name", .example = "web web-old",
 	.more = "It keeps its UUID, MAC addresses and snapshots. Its host name and its backups keep the old name."},
 {"guest", "remove", "GUEST", GROUP_GUESTS, ON_GUEST(guest_cmd_remove, OPERATION_REMOVE), .example = "test",
-	.purpose = "delete a guest with all its disks and snapshots", OPTIONS(YES, WHERE)},
+	.purpose = "delete a guest with all its disks and snapshots",
+	OPTIONS(YES, {"volume", "rK", .help = "from this volume, if two have the guest"}, {.name = "here"}, ROOT)},
 
 {"esxi", "key", "HOST", GROUP_GUESTS, cmd_esxi_key, .read_only = true, OPTIONS(JSON, ROOT), .example = "esx1",
 	.purpose = "show the fingerprint of an ESXi host"},
