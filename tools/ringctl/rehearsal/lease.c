@@ -262,9 +262,8 @@ void lease_reconcile(const char *root)
 	struct report report = REPORT_NULL;
 	if (!lease_is_taken(root) || lease_is_valid(root) || guest_site_load(&site, root) < 0)
 		return;
-	if (lease_undo(&site, &report) == 0)
-		event_log_action(root, "rehearsal", NULL,
-				 "the rehearsal is undone on this node, because it was interrupted");
+	if (lease_undo(&site, &report) == 0) /* also after one that has passed, if its own tidying came too early */
+		event_log_action(root, "rehearsal", NULL, "what was left of the rehearsal is undone on this node");
 	report_flush(&report);
 	guest_site_free(&site);
 }
