@@ -78,7 +78,7 @@ static int make_ssh_key_in(const char *folder, char **private_key, char **public
 	else if (!(*private_key = read_file(path.s, NULL, 16384)) ||
 		 !(*public_key = read_file_at(16384, "%s.pub", path.s)))
 		result = report_error(report, path.s, "the new ssh key cannot be read: %s", strerror(errno));
-	char *blob = result == 0 ? strchr(*public_key, ' ') : NULL;
+	char *blob = *public_key ? strchr(*public_key, ' ') : NULL;
 	if (blob) /* comment and newline go */
 		blob[1 + strcspn(blob + 1, " \n")] = '\0';
 	run_free(&keygen);
