@@ -75,7 +75,8 @@ static void add_frame(struct argv *argv, const struct hardware_machine *machine,
 		  machine->firmware == FIRMWARE_SECURE ? ",smm=on" : "");
 	argv_pair(argv, "-accel", "%s", options->kvm ? "kvm" : "tcg,thread=multi");
 	argv_pair(argv, "-cpu", "%s", cpu_model(options));
-	argv_pair(argv, "-smp", "%u", machine->cpus);
+	/* Unless a second processor is possible, TCG leaves out a lock's barrier, and virtio loses interrupts. */
+	argv_pair(argv, "-smp", "%u%s", machine->cpus, options->kvm || machine->cpus > 1 ? "" : ",maxcpus=2");
 	argv_pair(argv, "-m", "%u", machine->memory_mib);
 	argv_pair(argv, "-smbios", "type=1,serial=%s,uuid=%s", machine->serial, machine->uuid);
 	/* The firmware tries only devices with a bootindex, so it does not wait for the network. */
