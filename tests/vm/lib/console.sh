@@ -16,7 +16,9 @@ keyboard() {
 		sleep 0.2
 	done
 }
-shows() { grep -aqF -- "$1" <(tail -c "+$((read_to + 1))" "$dir/$node.console"); } # TEXT: since the last keys
+# QEMU logs a character once more each time that it has to wait for the reader of the serial line.
+squeezed() { tr -s ' -~'; }
+shows() { grep -aqF -- "$(squeezed <<<"$1")" <(tail -c "+$((read_to + 1))" "$dir/$node.console" | squeezed); } # TEXT: since the last keys
 shows_or_ends() { shows "$1" || shows 'A shell is open'; }
 sees() {
 	until_true 900 "$node shows: $1" shows_or_ends "$1"
