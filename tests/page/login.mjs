@@ -116,6 +116,11 @@ const story = {
 			sh(`zbarimg -q --nodbus --raw ${pictures}/qr.png`),
 			`otpauth://totp/Ringlet:anna@c?secret=${anna.key}&issuer=Ringlet\n`,
 		);
+		/* A busy browser tells late that the plan is closed. The form below it must not ask to discard its input. */
+		await page.ask(`addEventListener('close', event => {
+			event.stopImmediatePropagation();
+			setTimeout(() => event.target.onclose(), 300);
+		}, true)`);
 		await confirm(page, anna);
 		await apply();
 		await page.click('Log out');

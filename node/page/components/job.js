@@ -233,7 +233,11 @@ export function proposeJob(title, submitLabel, args, change, node) {
 			await pollJob();
 			wake();
 			self.close();
-			navigate(...TAB);
+		}
+		/* Only now, or a form below this dialog would be left while it is open, and ask to discard its input. */
+		function closed() {
+			end(begun);
+			if (begun) navigate(...TAB);
 		}
 		async function offerForce() {
 			if (args[0] === 'rehearse' || all.includes('--force') || !self.element.open) return;
@@ -270,7 +274,7 @@ export function proposeJob(title, submitLabel, args, change, node) {
 				}),
 			),
 		];
-		const self = dialog(title, view, { wide: true, closed: () => end(begun) });
+		const self = dialog(title, view, { wide: true, closed });
 		ask('--plan');
 	});
 }
