@@ -83,7 +83,7 @@ ci:
 drill: machines
 	@chosen=$$(tests/vm/table $(if $(ONLY),only $(ONLY),$(or $(SET),core) $(PART))) && \
 		trap 'tests/vm/table record build/drill.log' EXIT && trap 'exit 130' INT TERM && \
-		LIMIT=14400 tests/run build/drill.log $$chosen
+		ONCE=1 LIMIT=14400 tests/run build/drill.log $$chosen
 
 # The media are built only if there is no saved cluster.
 soak: test-deps

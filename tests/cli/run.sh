@@ -55,6 +55,9 @@ chmod +x "$work/once" "$work/vm/once"
 tests ./once
 expect '0 passed, 1 failed' 1 "a test without machines that fails once"
 rm "$work/tries"
+ONCE=1 tests ./vm/once
+expect '0 passed, 1 failed' 1 "the drill, when a test with machines fails once"
+rm "$work/tries"
 RINGLET_SEED=7 tests ./vm/once:a,b
 expect 'passed only at the second try: ./vm/once:a,b' 0 "a test with machines that fails once"
 grep -q '^=== ./vm/once:a,b: exit status 0 after [0-9]* s$' "$work/log" || { echo "the log: $(cat "$work/log")"; exit 1; }
