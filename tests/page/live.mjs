@@ -131,7 +131,8 @@ const actions = {
 		await logInWithCode(page, anna, `${folder}/code.png`);
 	},
 	async backups() {
-		await manage.setUpBackups(page, folder, { to: 'rest:http://192.168.2.251:8000/', 'keep-daily': '9' });
+		const at = new Date(Date.now() + 12 * 3600e3).toISOString().slice(11, 16); /* as late_night of desk.sh */
+		await manage.setUpBackups(page, folder, { to: 'rest:http://192.168.2.251:8000/', at, 'keep-daily': '9' });
 		await shell("says node2 'download them'");
 	},
 	/** The login ends with its node, so the page is closed, and another node shows the end. */
