@@ -54,7 +54,7 @@ declared_fenced() {
 	until_true 120 "node1 has reset itself" is_off node1
 	taken_over
 	node1_returns
-	on node1 "journalctl -q -b -1 -t pacemaker | grep 'given up with a volume in use'" || fail "the journal does not say why"
+	on node1 "journalctl -q -b -1 -k | grep 'given up with a volume in use'" || fail "the journal does not say why"
 }
 
 # Only the controller, on the node with r1's copy: Pacemaker starts it anew, and knows no promotion scores of that node. What it has
