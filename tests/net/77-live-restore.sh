@@ -135,7 +135,7 @@ damaged() {
 	[ ! -e "$disk" ] || fail "the disk counts as complete"
 	await "a repair can lock the repository" sh -c 'ringctl backup restic unlock && ringctl backup restic repair index'
 	refuses 'zeros in place of 4 MiB.* The former guest stays in' restore web --live --partial
-	await "web is complete" is_complete web
+	timeout=60 await "web is complete" is_complete web # the pause between mounts has grown to 80 s by now
 	rm $guests/.web.former-*/today || fail "the former guest is deleted"
 	rm -r $guests/.web.former-*
 	fallocate --punch-hole --length 4M --offset "$(sed -n 's/.* from byte \([0-9]*\) on are lost/\1/p' fill.log)" model

@@ -110,8 +110,10 @@ static bool finish(const struct service *s, struct filling *guest)
 {
 	const struct agent *agent = &s->agent;
 	for (int i = 0; i < 2 && s->source[i]; i++) /* damage has to be noted before backups go on */
-		if (s->source[i]->doubt && !s->source[i]->down)
+		if (s->source[i]->doubt && !s->source[i]->down) {
+			s->source[i]->urgent = true;
 			return false;
+		}
 	if (clock_now() < guest->next_finish ||
 	    (agent_qemu(agent, guest->name) && node_state_is_busy("", agent->volume, guest->name)))
 		return false;

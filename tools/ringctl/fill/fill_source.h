@@ -23,7 +23,7 @@ struct fill_source {
 	atomic_bool wanted;
 	atomic_bool locks;  /* the repository, against a prune */
 	atomic_bool failed; /* a chunk could not be read. A new mount finds data that was moved or mended */
-	atomic_bool urgent; /* a person waits for that mount */
+	atomic_bool urgent; /* a person, or a guest that is complete, waits for that mount */
 	atomic_int readers;
 	atomic_bool doubt;	   /* the filler opens one, the other process ends it */
 	struct chunk_path doubted; /* could not be read, which may be damage */
