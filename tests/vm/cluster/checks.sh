@@ -63,6 +63,7 @@ slow_and_lossy() {
 }
 
 # Its remedy resets the node, which stays off. Load and resyncs have raised nothing that was not done on purpose.
+# r1 may have been named: it does hang until DRBD gives its standby up, which takes a little longer than STALL_REPORT.
 root_hangs() {
 	off_at_a_reset node3
 	mark "node3's root file system hangs"
@@ -78,7 +79,7 @@ root_hangs() {
 	until_true 60 "node1 knows who did that" has_events node1 'any(.kind == "command" and .person == "root" and (.text | test("mute")))'
 	on node1 ringctl events | sed 's/^/seen: /'
 	has_events node1 '[.[] | select(.state == "bad" and (.code | test("hangs|slow|lossy"))).subject] -
-		["node3", "node3/copy", "node2/vdb", "3"] == []' || fail "something sound was named"
+		["node3", "node3/copy", "r1", "node2/vdb", "3"] == []' || fail "something sound was named"
 	judge guest3 360
 }
 
