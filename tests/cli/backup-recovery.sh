@@ -165,6 +165,17 @@ trial() {
 	[[ -z $(noted foreign) && -z $(noted foreign-copy) ]] || fail "the warning stays"
 }
 
+# The first destination has burnt too. restic alone would dial it for a quarter of an hour.
+first_gone() {
+	key 'copy-to = /run/far'
+	store r1/db -1
+	record 1 -1 has=r1/db
+	copy_all
+	to rest:http://127.0.0.1:8000/
+	timeout 120 "$ringctl" backup take-over >said 2>&1 </dev/null && fail "the first counts as taken over"
+	{ grep -q 'second destination now belongs' said && grep -q 'no progress for 10 s' said; } || fail "take-over: $(cat said)"
+}
+
 count() { "$ringctl" backup list "$1" 2>/dev/null | grep -c "^$1 "; }
 keep_one() { key 'keep-daily = 1' && key 'keep-weekly = 0' && key 'keep-monthly = 0'; }
 
@@ -270,7 +281,7 @@ other_node() {
 
 [ $# -gt 0 ] ||
 	set -- damaged_list empty one_server late_destination former_owner damaged_destination moved wrong_clock \
-		as_of_a_date ransomware other_node yearly trial swapped damage_beside_outage
+		as_of_a_date ransomware other_node yearly trial first_gone swapped damage_beside_outage
 for step; do
 	echo "$step"
 	anew

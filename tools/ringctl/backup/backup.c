@@ -175,7 +175,7 @@ static void now(const struct self *self, bool nightly, const struct backup_reque
 {
 	restic_catch_signals();
 	if ((nightly && !(is_first(self) && is_there(self, self->profile.backup_to, "backup this night"))) ||
-	    restic_begin(self, "", report) < 0 || restic_need_repository(self, report) < 0)
+	    restic_begin(self, "", report) < 0 || restic_need_repository(self, 0, report) < 0)
 		return;
 	if (!request->guest)
 		backup_attrs_set_time(self_name(self), ATTR_TRIED, "", time(NULL), report);
@@ -200,7 +200,7 @@ static void often(const struct self *self, struct report *report)
 	const struct profile_list *guests = &self->profile.backup_often;
 	restic_catch_signals();
 	if (!is_there(self, self->profile.backup_to, "backup") || restic_begin(self, "", report) < 0 ||
-	    restic_need_repository(self, report) < 0)
+	    restic_need_repository(self, 0, report) < 0)
 		return;
 	if (!restic_can_lock()) {
 		printf("no backup: the repository cannot be locked now\n");

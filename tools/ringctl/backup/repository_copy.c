@@ -95,7 +95,7 @@ static void copy(const struct repository *first, struct report *report)
 		report_error(report, NULL, HA_FOREIGN_BACKUPS);
 		return;
 	}
-	if (restic_begin_at(self, "", true, report) < 0 || restic_need_repository(self, report) < 0)
+	if (restic_begin_at(self, "", true, report) < 0 || restic_need_repository(self, 0, report) < 0)
 		return;
 	const int result = transfer(first, report);
 	if (result < 0)

@@ -208,7 +208,8 @@ void repository_take_over(const struct self *self, struct report *report)
 	restic_catch_signals();
 	const bool two = self->profile.backup_copy_to; /* then one of them may have burnt, and be empty now */
 	for (int copy = two; copy >= 0; copy--) {
-		if (restic_begin_at(self, "", copy, report) < 0 || (two && restic_need_repository(self, report) < 0))
+		if (restic_begin_at(self, "", copy, report) < 0 ||
+		    (two && restic_need_repository(self, RESTIC_ONE_OF_TWO, report) < 0))
 			continue;
 		restic_unlock();
 		if (claim(self, true, report) == 0 && copy)

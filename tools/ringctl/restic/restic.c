@@ -321,10 +321,11 @@ static bool init_like_other(const struct self *self, bool copy)
 }
 
 /* restic never passes a stale lock by itself, so one interrupted prune would stop all later backups. */
-int restic_need_repository(const struct self *self, struct report *report)
+int restic_need_repository(const struct self *self, unsigned timeout, struct report *report)
 {
 	struct run r;
-	int result = restic_run(&r, RUN_ARGV("unlock", "--json"), "repository", report);
+	int result = restic_run_with(&r, RUN_ARGV("unlock", "--json"), "repository",
+				     &(struct restic_options){.timeout = timeout}, report);
 	run_free(&r);
 	if (r.status != RESTIC_NO_REPOSITORY)
 		return result;

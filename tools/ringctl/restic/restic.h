@@ -56,6 +56,8 @@ enum { RESTIC_INCOMPLETE = 3, RESTIC_NO_REPOSITORY = 10, RESTIC_LOCKED = 11, RES
  */
 int restic_run(struct run *r, const char *const *words, const char *what, struct report *report);
 
+#define RESTIC_ONE_OF_TWO 60 /* the timeout for a destination that may be gone, where there is another */
+
 /* All of it is optional. */
 struct restic_options {
 	bool (*go_on)(void *user);				     /* asked twice a second; false interrupts restic */
@@ -91,8 +93,8 @@ struct json_object *restic_summary(const struct run *r);
 /* Removes the locks of processes that are gone. Call it before a command that needs the repository for itself. */
 void restic_unlock(void);
 
-/* Creates the repository if there is none, and removes stale locks. */
-int restic_need_repository(const struct self *self, struct report *report);
+/* Creates the repository if there is none, and removes stale locks. timeout: as in the options. */
+int restic_need_repository(const struct self *self, unsigned timeout, struct report *report);
 
 /*
  * Lists the backups of the cluster with this name. timeout: as in the options. 0; with a report, 1: no repository yet;

@@ -6,8 +6,6 @@
 #include "ringctl/restic/restic.h"
 #include "sys/pacemaker/backup_attrs.h"
 
-#define TIMEOUT 60 /* seconds for one destination, where there is another */
-
 static int open_one(struct repository *r, const struct guest_site *site, bool copy, unsigned timeout,
 		    struct report *report)
 {
@@ -52,8 +50,8 @@ static int open_both(struct repository *r, const struct guest_site *site, struct
 {
 	struct repository other;
 	struct report why[2] = {REPORT_NULL, REPORT_NULL};
-	const int first = open_one(r, site, false, TIMEOUT, &why[0]);
-	const int second = open_one(&other, site, true, TIMEOUT, &why[1]);
+	const int first = open_one(r, site, false, RESTIC_ONE_OF_TWO, &why[0]);
+	const int second = open_one(&other, site, true, RESTIC_ONE_OF_TWO, &why[1]);
 	const enum listing listing[2] = {r->listing[0], other.listing[1]};
 	const bool foreign = r->foreign || other.foreign;
 	int result = first < 0 || second < 0 ? -1 : first;
@@ -90,7 +88,7 @@ int restore_open(struct repository *repository, const struct guest_site *site, e
 
 int restore_open_other(struct repository *repository, const struct guest_site *site, bool copy, struct report *report)
 {
-	return open_one(repository, site, !copy, TIMEOUT, report);
+	return open_one(repository, site, !copy, RESTIC_ONE_OF_TWO, report);
 }
 
 const char *restore_source(const struct guest_site *site, bool copy)
