@@ -32,6 +32,23 @@ guest 0 reboot web
 says 'web runs on node1'
 [ "$(xargs <asked)" = 'stop start' ] || fail "$(cat asked)"
 
+# A guest does not count as running while its start may still fail.
+play crm_resource :
+play crm_mon 'echo look >>asked; [ "$(wc -l <asked)" -gt 5 ] && role=Started || role=Starting
+echo "<pacemaker-result><nodes/><resources><resource id=\"vm-web\" role=\"$role\" active=\"true\">
+	<node name=\"node1\"/></resource></resources><status code=\"0\"/></pacemaker-result>"'
+guest 0 start web
+(($(wc -l <asked) > 5)) || fail "it runs after $(wc -l <asked) looks, while Pacemaker is still starting it"
+
+# Pulling the plug fails only if the guest is still there afterwards.
+play virsh 'echo refused >&2; exit 1'
+guest 1 stop web --force
+says refused
+play virsh 'mv root/run/libvirt/qemu/web.pid off; echo Domain not found >&2; exit 1'
+guest 0 stop web --force
+says 'web is stopped'
+mv off root/run/libvirt/qemu/web.pid
+
 # Each of the two goes on only when the other has begun.
 mkfifo both
 play crm_resource 'case $* in *vm-web*) echo met >both ;; *) cat both >>asked ;; esac'

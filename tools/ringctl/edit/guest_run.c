@@ -28,8 +28,11 @@ int guest_cmd_stop(const struct guest_args *args, const struct guest_site *site,
 	if (guest_want(site, volume, args->name, false, report) < 0)
 		return -1;
 	if (args->force && guest_site_runs(site, args->name) &&
-	    node_ask(&site->self, site->self.node, VIRSH("destroy", args->name), 60, NULL, args->name, report) < 0)
-		return -1;
+	    node_ask(&site->self, site->self.node, VIRSH("destroy", args->name), 60, NULL, args->name, report) < 0) {
+		if (guest_site_runs(site, args->name))
+			return -1;
+		report_free(report); /* it has ended by itself meanwhile */
+	}
 	guest_say(report);
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, false);
 }

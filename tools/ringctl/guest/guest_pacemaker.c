@@ -210,6 +210,19 @@ static const char *failure_reason(const char *name, bool running)
 	return why;
 }
 
+/* QEMU's process is there before it has opened the disks, and may still fail. So that start has to be over too. */
+static bool has_started(const struct guest_site *site, const char *name)
+{
+	struct ha_state state;
+	bool starting = false;
+	ha_state_read(&state);
+	for (size_t i = 0; i < state.resources; i++)
+		starting |= strcmp(state.resource[i].id, ha_name(HA_GUEST, name).s) == 0 &&
+			    strcmp(state.resource[i].pending, "Starting") == 0;
+	ha_state_free(&state);
+	return !starting && guest_site_runs(site, name);
+}
+
 static int volume_of(const struct guest_site *site, const char *name)
 {
 	int volume = site->self.cluster.n;
@@ -261,7 +274,7 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 	const char *why = NULL;
 	for (double idle = since; !why;) { /* a guest that is still shutting down does not count as started */
 		const bool busy = volume && node_state_is_busy(site->root, guest_site_volume_name(site, volume), name);
-		if (!busy && guest_site_runs(site, name) == running)
+		if (!busy && guest_site_runs(site, name) == running && (!running || has_started(site, name)))
 			break;
 		idle = busy && running && clock_now() - since < WORK_PATIENCE ? clock_now() : idle;
 		if (clock_now() - idle > patience)
