@@ -8,7 +8,7 @@ trap 'rm -rf "$tmp"' EXIT
 PATH=$PATH:/usr/sbin:/sbin
 export DRBD_DRIVER_VERSION_OVERRIDE=8.4.11 # else drbdadm takes itself for version 9 where no module is loaded
 fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio drbdadm mdadm ssh-keygen bird findmnt grub-script-check; do
+for tool in xorriso cpio drbdadm mdadm ssh-keygen bird findmnt grub-script-check systemd-tmpfiles; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 # Only the first .link file that fits a port counts, and this one of Debian would rename USB cards.
@@ -31,6 +31,14 @@ done
 for unit in $units/console-setup.service.d/ringlet.conf node/units/ringlet-admins.service node/units/ringlet-cacert.service; do
 	grep -qx Restart=on-failure "$unit" || fail "$unit would stay failed after a full disk"
 done
+# A boot removes the guests' AppArmor profiles, which a power cut may have spoiled. While the node runs, they stay.
+profiles=$tmp/node/etc/apparmor.d/libvirt
+mkdir -p "$profiles" && (cd "$profiles" && touch TEMPLATE.qemu libvirt-1)
+left_after() { # OPTION...
+	grep '^r' node/tree/usr/lib/tmpfiles.d/ringlet.conf | systemd-tmpfiles --root "$tmp/node" --remove "$@" -
+	(cd "$profiles" && echo *)
+}
+[ "$(left_after); $(left_after --boot)" = 'TEMPLATE.qemu libvirt-1; TEMPLATE.qemu' ] || fail "the profiles are: $(ls "$profiles")"
 tests/cli/mini-iso "$tmp/base.iso"
 cd "$tmp"
 
