@@ -217,6 +217,27 @@ exported() {
 	rm -r $guests/back $iso bin/qemu-img
 }
 
+# After clone, for its bridge, and with no other guest running. The volume crashes just after a TPM is made.
+tpm_in_a_crash() {
+	local state=$guests/safe/tpm/tpm2-00.permall size
+	mountpoint -q /srv/r1 || mount /dev/drbd0 /srv/r1
+	rm bin/swtpm_setup
+	chmod 1777 /tmp && chown tss /var/lib/swtpm-localca
+	play crm_resource </dev/null
+	guest 0 '' create safe --memory 64M --disk 8M --firmware uefi --tpm --emulate --headless --no-wait
+	ringctl agent start r1 safe 2>said && [ ! -s said ] || fail "its start: $(cat said)"
+	size=$(wc -c <$state)
+	date | dd of=/srv/r1/flushed conv=fsync status=none
+	xfs_io -x -c shutdown /srv/r1
+	virsh -q destroy safe
+	umount /srv/r1 && mount /dev/drbd0 /srv/r1
+	((size > 0 && $(wc -c <$state) == size)) || fail "its state had $size bytes, and now has $(wc -c <$state)"
+	rm /var/lib/swtpm-localca/*.pem # as each boot does
+	rm -r $guests/safe/tpm
+	ringctl agent start r1 safe || fail "no new TPM is made without the authority"
+	virsh -q destroy safe
+}
+
 # QEMU itself is asked for the disk's size and the generation ID.
 changed() {
 	generation() { virsh -q qemu-monitor-command "$1" --hmp 'info vm-generation-id' | grep -o '[0-9a-f-]\{36\}'; }
@@ -401,7 +422,7 @@ figures() {
 	done
 }
 
-[ $# -gt 0 ] || set -- ext4 birth downgrade running clone exported changed killed full power_cut
+[ $# -gt 0 ] || set -- ext4 birth downgrade running clone exported changed killed full power_cut tpm_in_a_crash
 [ "$*" != "${*/birth/}" ] || { born 0 xfs && new_web; }
 for step; do
 	echo "$step"

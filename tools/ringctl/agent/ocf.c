@@ -174,6 +174,7 @@ static int power_on_while_filling(const struct job *job)
 static int start(const struct job *job)
 {
 	const struct agent *agent = &job->agent;
+	tpm_write_through(agent, job->guest);
 	const int moved = leaving(job) == MOVE_UNMARKED ? 0 : end_move(job);
 	if (moved > 0)
 		return OCF_SUCCESS;

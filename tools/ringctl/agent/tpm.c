@@ -2,10 +2,13 @@
 #include "tpm.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <linux/fs.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -14,6 +17,7 @@
 #include "base/text.h"
 #include "plan/cib/ha_names.h"
 #include "plan/guest/guest.h"
+#include "ringctl/guest/guest_read.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
 #include "sys/os/lock.h"
@@ -66,6 +70,25 @@ static int turn_link(const struct agent *agent, const char *guest, const char *t
 	const struct path link = staged(agent, guest, GUEST_TPM), new = staged(agent, guest, GUEST_TPM ".new");
 	unlink(new.s);
 	return symlink(to, new.s) < 0 || publish_rename(new.s, link.s, 0) < 0 ? fail(agent, link.s) : 0;
+}
+
+/* Files inherit the flag of their folder. libvirt makes a new TPM in an empty folder as it would without one. */
+void tpm_write_through(const struct agent *agent, const char *guest)
+{
+	const struct path folder = agent_file(agent, guest, GUEST_TPM);
+	struct guest_facts facts = {0};
+	char *xml = read_file(agent_file(agent, guest, GUEST_DOMAIN).s, NULL, 1U << 20);
+	if (xml && guest_read(&facts, xml) == 0 && facts.tpm && strcmp(facts.tpm, folder.s) == 0) {
+		const int fd =
+			mkdir(folder.s, 0700) == 0 || errno == EEXIST ? open(folder.s, O_RDONLY | O_CLOEXEC) : -1;
+		int flags;
+		if (fd < 0 || ioctl(fd, FS_IOC_GETFLAGS, &flags) < 0 ||
+		    ioctl(fd, FS_IOC_SETFLAGS, &(int){flags | FS_SYNC_FL}) < 0)
+			report_warning(agent->report, folder.s, "a crash may empty it: %s", strerror(errno));
+		fd_close(fd);
+	}
+	guest_facts_free(&facts);
+	free(xml);
 }
 
 /* --- before a migration ----------------------------------------------------------------------- */
@@ -241,5 +264,6 @@ int tpm_release(const struct agent *agent, const char *guest)
 	if (result == 0 && (unlink(spare.s) < 0 || sync_folder_of(spare.s) < 0))
 		result = fail(agent, spare.s);
 	free(state.bytes);
+	tpm_write_through(agent, guest); /* libvirt may have deleted the folder */
 	return result;
 }

@@ -30,6 +30,12 @@ int tpm_print(const struct agent *agent, const char *guest);
 /* Calls tpm_fetch() every two seconds for all of the volume's guests that are on another node, without end. */
 void tpm_mirror(const struct agent *agent) __attribute__((noreturn));
 
+/*
+ * Makes writes to the state on the volume synchronous; a failure is a warning. swtpm renames a new file over the old one
+ * without a flush, so after a crash XFS could have an empty state.
+ */
+void tpm_write_through(const struct agent *agent, const char *guest);
+
 /* With guest and volume on this node: moves the state to the volume, turns the link there, and calls tpm_release(). */
 int tpm_adopt(const struct agent *agent, const char *guest);
 
