@@ -24,7 +24,7 @@
 #include "sys/pacemaker/pacemaker.h"
 #include "sys/virt/node_state.h"
 
-#define START_PATIENCE 180 /* s */
+#define START_PATIENCE 270 /* s; more than the agent gives libvirt for a boot */
 #define STOP_PATIENCE 120  /* s, beside those that the guest has to shut down */
 #define WORK_PATIENCE 3600 /* s that the agent may take for a shutdown or a restore */
 #define ASK 15		   /* s between questions to Pacemaker */
