@@ -3,6 +3,7 @@
 /* global fetch, Buffer */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { applyPlan, codeOf, confirm, enrol, freshCode, givePassword, logInWithCode, scan } from './admin.mjs';
 import { browser, says } from './browser.mjs';
 import { closeAll } from './clicks.mjs';
@@ -73,6 +74,18 @@ const story = {
 			'first_entry',
 			'last_entry',
 		]);
+	},
+	async 'an upload to a node arrives whole, and its progress is never a piece ahead of the disk'() {
+		const size = (33 << 20) + 5;
+		const to = JSON.stringify({ folder: '/t/up', name: 'base.iso', mount: '/t', room: size });
+		const file = `new File([new Uint8Array(${size}).map((_, i) => i % 251)], 'base.iso')`;
+		inside('mkdir /t/up && echo former >/t/up/.base.iso.part');
+		const look = "cockpit.spawn(['stat', '-c%s', '/t/up/.base.iso.part'])";
+		const note = `bytes => bytes > (16 << 20) && (window.written ??= ${look})`;
+		await call(page, 'model/transfer', `sendToNode(null, ${to}, ${file}, ${note}, new AbortController().signal)`);
+		assert.ok(Number(await page.ask('written')) >= 16 << 20);
+		const sum = createHash('sha256').update(new Uint8Array(size).map((_, i) => i % 251));
+		assert.equal(inside('sha256sum </t/up/base.iso').slice(0, 64), sum.digest('hex'));
 	},
 	async 'a file of another node is downloaded whole, and one that breaks off is never finished'() {
 		const name = "Büro's (1) €.vmdk";

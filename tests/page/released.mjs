@@ -20,6 +20,8 @@ async function awaitSum(page, sum) {
 
 /** From the overview until the job has begun. @param {Page} page @param {string} iso */
 export async function beginUpgrade(page, iso) {
+	/* That page gives the node 300 s to write the whole ISO. The node's clock is far slower than the browser's. */
+	await page.ask('(set => (window.setTimeout = (run, ms) => set(run, ms === 300000 ? 10 * ms : ms), 0))(setTimeout)');
 	await upload(page, iso);
 	await awaitSum(page, createHash('sha256').update(readFileSync(iso)).digest('hex'));
 	await page.click('Install its release …');

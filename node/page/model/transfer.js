@@ -6,6 +6,7 @@ import { lineSplitter, run, commandOn } from './ringctl.js';
 const MESSAGE = 64 << 10; /* bytes; Cockpit drops messages above 128 KiB */
 const WINDOW = 1 << 20; /* bytes; two of these are on their way, and the page's other questions wait behind them */
 const TIMEOUT = 300000; /* ms without a receipt or any other word from the node */
+const PIECE = 16 << 20; /* bytes that are on the node's disk before more follow; Cockpit would keep all in its memory */
 const RESERVE = 64 << 20;
 
 /** @typedef {(bytes: number, comparing?: boolean) => void} Progress */
@@ -66,7 +67,7 @@ function start(spawn, signal, acks) {
 	return { channel, received, until, close };
 }
 
-/** @param {File} file @param {number} at @param {number} length */
+/** @param {Blob} file @param {number} at @param {number} length */
 const read = (file, at, length) =>
 	file
 		.slice(at, at + length)
@@ -76,7 +77,7 @@ const read = (file, at, length) =>
 /**
  * Sends the rest, and waits for the command's success.
  * @param {ReturnType<start>} command
- * @param {File} file
+ * @param {Blob} file
  * @param {number} from
  * @param {Progress} progress
  */
@@ -159,16 +160,22 @@ export async function sendToNode(node, to, file, progress, signal) {
 				`${formatSize(blocks * block) || 'nothing'} free`,
 		);
 	await must('mkdir', '-p', to.folder);
-	const command = start(
-		commandOn(node, ['dd', `of=${part}`, 'bs=1M', 'iflag=fullblock', 'conv=fsync', 'status=none']),
-		signal,
-		'bytes',
-	);
+	const append = [
+		'dd',
+		`of=${part}`,
+		'bs=1M',
+		'iflag=fullblock',
+		'oflag=append',
+		'conv=notrunc,fsync',
+		'status=none',
+	];
 	try {
-		await send(command, file, 0, progress);
+		for (let at = 0; at === 0 || at < file.size; at += PIECE) {
+			const command = start(commandOn(node, append), signal, 'bytes');
+			await send(command, file.slice(at, at + PIECE), 0, bytes => progress(at + bytes)).finally(command.close);
+		}
 		await must('mv', part, `${to.folder}/${to.name}`);
 	} catch (error) {
-		command.close();
 		await run(node, ['rm', '-f', part]);
 		throw error;
 	}
