@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // In place of Cockpit's own script: what the page uses of it, answered by tests/page/serve.mjs.
 (() => {
+	const sizes = {}; /* of the files that dd has been sent */
+	const partIn = argv => /\d+\.part/.exec(argv?.join(' '))?.[0];
 	function spawn(argv, options = {}) {
 		const stop = new AbortController();
 		let take = null;
@@ -8,6 +10,7 @@
 		let all = '';
 		const done = (async () => {
 			await Promise.resolve(); // the input comes first
+			if (argv.join(' ').includes('--format=%s')) return take(`${sizes[partIn(argv)]}\n`);
 			const answer = await fetch(`/spawn${location.search}`, {
 				method: 'POST',
 				body: JSON.stringify({ argv, options, input }),
@@ -58,15 +61,15 @@
 		if (options.pty) setTimeout(() => tell('message', 'Debian GNU/Linux 13 mail ttyS0\r\n\r\nmail login: '), 50);
 		const uploads = options.spawn?.includes('--resume');
 		const print = line => setTimeout(() => tell('message', new TextEncoder().encode(`${line}\n`)));
+		const part = partIn(options.spawn);
 		let got = 0;
 		if (uploads) print('from 0');
 		return {
 			binary: true,
 			send(data) {
-				if (uploads) {
-					got += data.length;
-					print(`got ${got}`);
-				}
+				got += data.length;
+				if (uploads) print(`got ${got}`);
+				if (part) sizes[part] = (sizes[part] ?? 0) + data.length;
 				if (options['send-acks']) setTimeout(() => control({ command: 'ack', bytes: data.length }));
 				if (options.pty) tell('message', data);
 			},

@@ -80,12 +80,22 @@ const story = {
 		const to = JSON.stringify({ folder: '/t/up', name: 'base.iso', mount: '/t', room: size });
 		const file = `new File([new Uint8Array(${size}).map((_, i) => i % 251)], 'base.iso')`;
 		inside('mkdir /t/up && echo former >/t/up/.base.iso.part');
-		const look = "cockpit.spawn(['stat', '-c%s', '/t/up/.base.iso.part'])";
+		const look = "cockpit.script('stat -c%s /t/up/.base.iso*.part')";
 		const note = `bytes => bytes > (16 << 20) && (window.written ??= ${look})`;
 		await call(page, 'model/transfer', `sendToNode(null, ${to}, ${file}, ${note}, new AbortController().signal)`);
 		assert.ok(Number(await page.ask('written')) >= 16 << 20);
 		const sum = createHash('sha256').update(new Uint8Array(size).map((_, i) => i % 251));
 		assert.equal(inside('sha256sum </t/up/base.iso').slice(0, 64), sum.digest('hex'));
+	},
+	async 'of two uploads at once, the later one arrives and the earlier one says so'() {
+		const to = JSON.stringify({ folder: '/t/up', name: 'base.iso', mount: '/t', room: 0 });
+		const upload = (bytes, progress) =>
+			`sendToNode(null, ${to}, new File([${bytes}], 'a'), ${progress}, new AbortController().signal)`;
+		const second = `bytes => bytes > (16 << 20) && (window.second ??= m.${upload("'later'", '() => {}')})`;
+		const first = `${upload('new Uint8Array(65 << 20)', second)}.catch(error => error.message)`;
+		assert.match(await call(page, 'model/transfer', first), /another upload/);
+		await page.ask('second');
+		assert.equal(inside('cd /t/up && ls -A && cat base.iso').trim(), 'base.iso\nlater');
 	},
 	async 'a file of another node is downloaded whole, and one that breaks off is never finished'() {
 		const name = "Büro's (1) €.vmdk";

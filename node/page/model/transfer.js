@@ -138,7 +138,8 @@ export async function sendToVolume(volume, name, file, progress, signal) {
  */
 
 /**
- * Replaces a file of the node itself, such as the base ISO. It always starts at the first byte.
+ * Replaces a file of the node itself, such as the base ISO. It always starts at the first byte, and removes what
+ * earlier uploads have left, also those that still run.
  * @param {string | null} node
  * @param {Target} to
  * @param {File} file
@@ -146,20 +147,20 @@ export async function sendToVolume(volume, name, file, progress, signal) {
  * @param {AbortSignal} signal
  */
 export async function sendToNode(node, to, file, progress, signal) {
-	const part = `${to.folder}/.${to.name}.part`;
+	const part = `${to.folder}/.${to.name}.${window.crypto.getRandomValues(new Uint32Array(1))[0]}.part`;
 	async function must(/** @type {string[]} */ ...args) {
 		const { status, out, err } = await run(node, args);
 		if (status !== 0) throw new Error(err || 'the node does not answer');
 		return out;
 	}
-	await must('rm', '-f', part);
+	await must('mkdir', '-p', to.folder);
+	await must('find', to.folder, '-maxdepth', '1', '-name', `.${to.name}*.part`, '-delete');
 	const [blocks, block] = (await must('stat', '--file-system', '--format=%a %S', to.mount)).split(' ').map(Number);
 	if (to.room + RESERVE > blocks * block)
 		throw new Error(
 			`not enough room on the node: ${formatSize(to.room + RESERVE)} needed, ` +
 				`${formatSize(blocks * block) || 'nothing'} free`,
 		);
-	await must('mkdir', '-p', to.folder);
 	const append = [
 		'dd',
 		`of=${part}`,
@@ -174,6 +175,8 @@ export async function sendToNode(node, to, file, progress, signal) {
 			const command = start(commandOn(node, append), signal, 'bytes');
 			await send(command, file.slice(at, at + PIECE), 0, bytes => progress(at + bytes)).finally(command.close);
 		}
+		if (Number(await must('stat', '--format=%s', part)) !== file.size)
+			throw new Error('another upload of this file has begun meanwhile');
 		await must('mv', part, `${to.folder}/${to.name}`);
 	} catch (error) {
 		await run(node, ['rm', '-f', part]);
