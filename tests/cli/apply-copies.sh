@@ -61,6 +61,9 @@ ends 1 apply anna
 grep -q 'node2: error: cannot lock.*Is a directory' said || fail "it goes on without the lock: $(cat said)"
 rmdir node2/run/ringlet/run.lock
 
+TMPDIR=$tmp/absent ends 3 apply anna
+says "absent: error: no folder can be made there"
+
 # On a share without locks, secrets and media are written with a warning.
 echo 'int flock(void) { errno = ENOLCK; return -1; }' | cc -shared -fPIC -include errno.h -xc -o nolock.so -
 ASAN_OPTIONS=${ASAN_OPTIONS-}:verify_asan_link_order=0 LD_PRELOAD=$tmp/nolock.so "$ringlet" iso anna/c.conf -o share --base base.iso >said 2>&1

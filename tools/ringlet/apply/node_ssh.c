@@ -26,12 +26,13 @@ static char *known_hosts(const struct secrets *secrets)
 	return text_take(&text);
 }
 
-static char *make_folder(void)
+static char *make_folder(struct report *report)
 {
-	const char *tmp = getenv("TMPDIR");
-	char *folder = xasprintf("%s/ringlet.XXXXXX", tmp && *tmp ? tmp : "/tmp");
+	const char *chosen = getenv("TMPDIR"), *tmp = chosen && *chosen ? chosen : "/tmp";
+	char *folder = xasprintf("%s/ringlet.XXXXXX", tmp);
 	if (mkdtemp(folder))
 		return folder;
+	report_error(report, tmp, "no folder can be made there: %s", strerror(errno));
 	free(folder);
 	return NULL;
 }
@@ -41,12 +42,12 @@ int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const str
 {
 	await_catch_signals();
 	program_outlive_reader();
-	*ssh = (struct node_ssh){.cluster = cluster, .config = config, .folder = make_folder()};
+	*ssh = (struct node_ssh){.cluster = cluster, .config = config, .folder = make_folder(report)};
 	ssh->address = xmalloc((NODES_MAX + 1) * sizeof *ssh->address);
 	for (int i = 0; i < cluster->n; i++)
 		ssh->address[i + 1] = cluster->node[i].address;
 	if (!ssh->folder)
-		return report_error(report, "/tmp", "no folder can be made there: %s", strerror(errno));
+		return -1;
 	char *hosts = known_hosts(secrets);
 	int result = publish(path_format("%s/" HOSTS, ssh->folder).s, hosts, strlen(hosts), 0600, report);
 	free(hosts);
