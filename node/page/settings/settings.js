@@ -63,7 +63,7 @@ const general = cluster => [
 	topic(
 		'Rehearsal',
 		'rehearsal.md',
-		'Tests disks, cables, alarms and a restore, and writes a report.',
+		'Tests disks, cables, alarms and a backup, and writes a report.',
 		button('Rehearse …', () => proposeJob('Rehearse', 'Begin', ['rehearse'])),
 		button('Rehearse with migration …', () =>
 			proposeJob('Rehearse with migration', 'Begin', ['rehearse', '--migrate']),
