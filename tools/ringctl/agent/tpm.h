@@ -31,8 +31,8 @@ int tpm_print(const struct agent *agent, const char *guest);
 void tpm_mirror(const struct agent *agent) __attribute__((noreturn));
 
 /*
- * Makes writes to the state on the volume synchronous; a failure is a warning. swtpm renames a new file over the old one
- * without a flush, so after a crash XFS could have an empty state.
+ * Makes writes to the state on the volume synchronous; a failure is a warning. swtpm renames a new file over the old
+ * one without a flush, so after a crash XFS could have an empty state.
  */
 void tpm_write_through(const struct agent *agent, const char *guest);
 
