@@ -137,7 +137,7 @@ disk lvmsum
 holds 'whole disk LVM2_member'
 disk drbd
 printf 'yes\nyes\n' >yes
-drbdmeta --force 0 v08 drbd internal create-md <yes >said 2>&1 || fail "drbdmeta: $(cat said)"
+drbdmeta --force - v08 drbd internal create-md <yes >said 2>&1 || fail "drbdmeta: $(cat said)"
 holds 'whole disk drbd'
 # BitLocker: the boot sector, and the metadata it points to.
 disk bitlocker

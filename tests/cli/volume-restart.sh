@@ -21,8 +21,8 @@ pacemaker() { # NODE3-IS-UNCLEAN
 	END
 }
 drbd() { printf 'version: 8.4.11\n%s\n' "${1:+ 0: $1-----}" >state && mv state root/proc/drbd; } # [STATE]
-play drbdmeta "[ ! -e dead ] && exec $meta \"\$@\""
-for tool in drbdadm systemctl; do play $tool "echo \"$tool \$*\" >>asked"; done
+play drbdmeta "[ ! -e dead ] && shift && exec $meta - \"\$@\"" # with a minor it takes a lock of the host
+for tool in drbdadm systemctl journalctl; do play $tool "echo \"$tool \$*\" >>asked"; done
 play attrd_updater 'echo "attrd_updater $*" >>asked'
 play corosync-quorumtool 'printf "Nodes: 3\nQuorate:          Yes\n"'
 play cibadmin 'echo "cibadmin $* $(cat)" >>asked'
@@ -84,7 +84,8 @@ anew 0 'cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown C s'
 soon asked 'ringlet-stalled-r1.*not fenced yet'
 ! "$ringctl" volumes restart r1 --root root 2>>said || fail "a person could restart it"
 ! banned || fail "it is restarted"
-play drbdadm 'echo "drbdadm $*" >>asked; sed -i "s,ds:Failed,ds:Diskless,; s,ds:UpToDate,ds:Failed," root/proc/drbd'
+# Only the detach writes the state. The later commands are repeated, and would undo the stop below.
+play drbdadm 'echo "drbdadm $*" >>asked; [ "$1" != detach ] || sed -i s,ds:UpToDate,ds:Failed, root/proc/drbd'
 pacemaker false
 soon asked 'drbdadm resume-io r1'
 [[ $(<asked) = *'detach --force r1'*resume-io* ]] || fail "$(<asked)"
