@@ -69,6 +69,17 @@ int publish(const char *path, const void *bytes, size_t length, mode_t mode, str
 	return failed ? -1 : 0;
 }
 
+char *make_private_folder(struct report *report)
+{
+	const char *chosen = getenv("TMPDIR"), *tmp = chosen && *chosen ? chosen : "/tmp";
+	char *folder = xasprintf("%s/ringlet.XXXXXX", tmp);
+	if (mkdtemp(folder))
+		return folder;
+	report_error(report, tmp, "no folder can be made there: %s", strerror(errno));
+	free(folder);
+	return NULL;
+}
+
 int make_folders(const char *path)
 {
 	char *copy = xstrdup(path);

@@ -21,6 +21,9 @@ int sync_folder_of(const char *path);
 /* mkdir -p with mode 0755. 0 or -1 with errno. */
 int make_folders(const char *path);
 
+/* A new folder in $TMPDIR or /tmp, with mode 0700. The caller frees the name. NULL: the report says why. */
+char *make_private_folder(struct report *report);
+
 /* Makes the file's folder first, if there is none. Otherwise like publish(). */
 int publish_with_folders(const char *path, const void *bytes, size_t length, mode_t mode, struct report *report);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "node_ssh.h"
 
-#include <errno.h>
 #include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,23 +25,12 @@ static char *known_hosts(const struct secrets *secrets)
 	return text_take(&text);
 }
 
-static char *make_folder(struct report *report)
-{
-	const char *chosen = getenv("TMPDIR"), *tmp = chosen && *chosen ? chosen : "/tmp";
-	char *folder = xasprintf("%s/ringlet.XXXXXX", tmp);
-	if (mkdtemp(folder))
-		return folder;
-	report_error(report, tmp, "no folder can be made there: %s", strerror(errno));
-	free(folder);
-	return NULL;
-}
-
 int node_ssh_open(struct node_ssh *ssh, const struct cluster *cluster, const struct secrets *secrets,
 		  const char *config, struct report *report)
 {
 	await_catch_signals();
 	program_outlive_reader();
-	*ssh = (struct node_ssh){.cluster = cluster, .config = config, .folder = make_folder(report)};
+	*ssh = (struct node_ssh){.cluster = cluster, .config = config, .folder = make_private_folder(report)};
 	ssh->address = xmalloc((NODES_MAX + 1) * sizeof *ssh->address);
 	for (int i = 0; i < cluster->n; i++)
 		ssh->address[i + 1] = cluster->node[i].address;

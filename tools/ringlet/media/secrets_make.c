@@ -89,8 +89,6 @@ static int make_ssh_key_in(const char *folder, char **private_key, char **public
 /* Ctrl-C waits until the private key has been removed. */
 static int make_ssh_key(char **private_key, char **public_key, struct report *report)
 {
-	const char *tmp = getenv("TMPDIR");
-	struct path folder = path_format("%s/ringlet.XXXXXX", tmp && *tmp ? tmp : "/tmp");
 	sigset_t ends, old;
 	sigemptyset(&ends);
 	sigaddset(&ends, SIGINT);
@@ -98,9 +96,9 @@ static int make_ssh_key(char **private_key, char **public_key, struct report *re
 	sigaddset(&ends, SIGHUP);
 	sigprocmask(SIG_BLOCK, &ends, &old);
 	*private_key = *public_key = NULL;
-	int result = mkdtemp(folder.s)
-			     ? make_ssh_key_in(folder.s, private_key, public_key, report)
-			     : report_error(report, folder.s, "a private folder cannot be made: %s", strerror(errno));
+	char *folder = make_private_folder(report);
+	int result = folder ? make_ssh_key_in(folder, private_key, public_key, report) : -1;
+	free(folder);
 	sigprocmask(SIG_SETMASK, &old, NULL);
 	return result;
 }
