@@ -175,8 +175,9 @@ export async function sendToNode(node, to, file, progress, signal) {
 			const command = start(commandOn(node, append), signal, 'bytes');
 			await send(command, file.slice(at, at + PIECE), 0, bytes => progress(at + bytes)).finally(command.close);
 		}
-		if (Number(await must('stat', '--format=%s', part)) !== file.size)
-			throw new Error('another upload of this file has begun meanwhile');
+		const arrived = Number(await must('stat', '--format=%s', part));
+		if (arrived !== file.size)
+			throw new Error(`the node has ${arrived} of ${file.size} bytes; has another upload of this file begun?`);
 		await must('mv', part, `${to.folder}/${to.name}`);
 	} catch (error) {
 		await run(node, ['rm', '-f', part]);

@@ -24,6 +24,14 @@ import { speedPage } from './speed.js';
 /** @import { Page, View } from '../ui/router.js' */
 
 const LOST = ['missing', 'faulty'];
+/** @type {Record<string, string>} */
+const STATES = {
+	'in-sync': 'in sync',
+	partly: 'not in all arrays',
+	stale: 'old disk of this node, in no array',
+	sibling: 'belongs to another node',
+	foreign: 'holds other data',
+};
 const WORN = 90; /* percent, as SMART_WORN */
 const YEAR = 8766; /* hours */
 
@@ -75,7 +83,7 @@ const hiddenDrive = drive => h('tr', {}, h('th', {}, drive.serial), wearCell(dri
  * @param {StatusDrive[]} drives
  */
 function disk(d, name, missing, drives) {
-	const state = d.state.replace('-', ' ') + (d.percent === null ? '' : ` ${Math.floor(d.percent)} %`);
+	const state = (STATES[d.state] ?? d.state) + (d.percent === null ? '' : ` ${Math.floor(d.percent)} %`);
 	const isNew = !d.number && d.name && missing.length > 0;
 	const canGo = d.number && (d.state === 'faulty' || (d.state === 'in-sync' && !missing.length));
 	return h(
