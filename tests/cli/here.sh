@@ -62,7 +62,10 @@ on_ssh '[ "$line $NODE" != "apt-get clean node2" ] || { echo $PPID >"$FAKE/held"
 here 0 update
 until [ -s held ]; do sleep 0.1; done
 here 1 update && here 1 dismiss
-kill -KILL $(($(ps -o ppid= "$(cat held)"))) "$(cat held)"
+driver=$(($(ps -o ppid= "$(cat held)")))
+kill -STOP $driver
+for child in $(pgrep -P $driver); do kill -KILL -- "$child" "-$child" 2>/dev/null || :; done # a heartbeat may be under way
+kill -KILL $driver
 rm held on-ssh && idle
 ! status_has 'the job' || fail "it complains too early"
 touch -d '5 minutes ago' node2/run/ringlet/job node?/run/ringlet/run.lock
