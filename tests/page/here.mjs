@@ -90,7 +90,7 @@ try {
 	assert.match(await ends(page), /node3: restarts/);
 
 	await upload(page, `${fake}/base.iso`);
-	await page.wait(says('Compare its SHA-256'));
+	await page.wait(`${says('Compare its SHA-256')} && ${says('Medium for a server')}`); // each card loads by itself
 	await shoot('media');
 
 	writeFileSync(`${fake}/state/mute.node3`, '');
