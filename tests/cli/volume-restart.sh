@@ -21,7 +21,8 @@ pacemaker() { # NODE3-IS-UNCLEAN
 	END
 }
 drbd() { printf 'version: 8.4.11\n%s\n' "${1:+ 0: $1-----}" >state && mv state root/proc/drbd; } # [STATE]
-play drbdmeta "[ ! -e dead ] && shift && exec $meta - \"\$@\"" # with a minor it takes a lock of the host
+# With a minor, the real one would take a lock of the host.
+play drbdmeta "[ ! -e dead ] && [ \"\$1\" = 0 ] && shift && exec $meta - \"\$@\""
 for tool in drbdadm systemctl journalctl; do play $tool "echo \"$tool \$*\" >>asked"; done
 play attrd_updater 'echo "attrd_updater $*" >>asked'
 play corosync-quorumtool 'printf "Nodes: 3\nQuorate:          Yes\n"'
