@@ -16,7 +16,7 @@ has_its_room() { (($(used) < used_before + 6)); }
 is_running() { on node1 '! flock -n /run/ringlet/bench.pid true'; }
 has_ended() { on node1 'flock -n /run/ringlet/bench.pid true && ! pgrep -x qemu-img'; }
 start_bench() {
-	on node1 'rm -f /run/bench.said; nohup setsid ringctl bench --seconds 600 >/run/bench.said 2>&1 </dev/null &'
+	on node1 'rm -f /run/bench.said; nohup setsid ringctl bench --seconds 60 >/run/bench.said 2>&1 </dev/null &'
 	until_true 600 "it has its files" on node1 'grep -q "^write 1 MiB" /run/bench.said'
 }
 nothing_is_left() {
@@ -30,7 +30,7 @@ nothing_is_left() {
 measured() {
 	names_before=$(names) used_before=$(used)
 	mark "node1 is measured"
-	on node1 ringctl bench --json 2>&1 >"$dir/bench.json" | sed 's/^/seen: /' || fail "ringctl bench has failed"
+	on node1 ringctl bench --seconds 15 --json 2>&1 >"$dir/bench.json" | sed 's/^/seen: /' || fail "ringctl bench has failed"
 	jq -en 'input | .volume == "r1" and [.cables[] | select(.mb_per_second > 0).number] == [1, 3] and
 		([.loads[] | .array, .mirror, .guest | select(.per_second > 0)] | length == 22)' "$dir/bench.json" ||
 		fail "figures are missing: $(cat "$dir/bench.json")"
