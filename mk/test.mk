@@ -91,7 +91,7 @@ soak: test-deps
 	@$(MAKE) --no-print-directory -j$$(nproc) tool guest emulator $(NODE_DEB) $(B)/observer $(B)/clock
 	@tests/vm/soak/run
 
-# The last section of docs/rehearsal.md, from the scenario that plays every step.
+# The last section of docs/rehearsal.md, from the scenario that plays every step. It names the release, not the run.
 .PHONY: rehearsal-report
 $(B)/rehearsal/whole.txt:
 	@$(MAKE) --no-print-directory drill ONLY=rehearsed
@@ -99,7 +99,7 @@ rehearsal-report: $(B)/rehearsal/whole.txt
 	tail -n 1 $< | grep '^passed'
 	sed '/^    Rehearsal of the cluster/,$$d' docs/rehearsal.md >$(B)/rehearsal.md
 	awk -F : '!/^ / { kind = $$1; gsub(/[0-9]/, "", kind); shown = !NF || (!/^not tested/ && !seen[kind]++) } shown' $< | \
-		sed 's/^./    &/' >>$(B)/rehearsal.md
+		sed -E 's/^.* UTC, (by Ringlet [0-9.]+).*/\1/; s/^./    &/' >>$(B)/rehearsal.md
 	mv $(B)/rehearsal.md docs/rehearsal.md
 
 # The tables of docs/reference/checks.md.
