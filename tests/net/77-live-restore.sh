@@ -23,6 +23,7 @@ ringctl backup store r1 web >/dev/null
 anew() { lose web && cp stored model && nas "$1" && ringctl restore web --live >said; } # SPEED
 refuses() { if ringctl "${@:2}" >said 2>&1 || ! grep -q "$1" said; then fail "ringctl ${*:2}: $(cat said)"; fi; } # PATTERN WORD...
 noted() { grep -q "$1" notes/ringlet-filling-web; }
+await_filler() { await "the filler has ended" flock -n /run/ringlet/fill-r1/lock true; }
 ends_like_model() {
 	await "web is complete" is_complete web
 	cmp model "$disk" || fail "the disk differs from its model"
@@ -100,7 +101,7 @@ guest_runs() {
 	process=$(cat /run/libvirt/qemu/web.pid)
 	nas off
 	await "web is complete" is_complete web
-	await "the filler has ended" flock -n /run/ringlet/fill-r1/lock true
+	await_filler
 	both_write 9 '0 4k'
 	ends_like_model
 	{ is_in_state web running && kill -0 "$process"; } || fail "it has not run on"
@@ -128,6 +129,7 @@ damaged() {
 	cp "$pack" bad && cp pack "$pack"
 	refuses 'nothing is given up' restore web --live --partial
 	ends_like_model
+	await_filler # its restic has the good piece in memory, and would serve the next restore too
 	cp bad "$pack"
 	touch $guests/web/today
 	ringctl restore web --replace --live >said
