@@ -192,8 +192,11 @@ first=$!
 keeps_running
 kill -KILL $first
 wait $first 2>/dev/null || true
-sleep 1
-running=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$tmp/run" 2>/dev/null) || true
+for _ in $(seq 100); do
+	running=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$tmp/run" 2>/dev/null) || true
+	[ -n "$running" ] || break
+	sleep 0.1
+done
 [ -z "$running" ] || fail "outlived it: $running"
 
 # --- commands while it runs ---------------------------------------------------------------------------

@@ -47,7 +47,7 @@ datagram "$(printf %02000d 0)"
 datagram '{"t":1,"cluster":"office","node":"node1","run":"0000aaaa","n":3,"stage":"plan","state":"done","text":"'$'\033''[2J"}'
 event office node1 0000aaaa 7 restore progress ',"percent":10'
 event office node1 0000aaaa 5 plan 'done'
-sleep 1
+for _ in $(seq 300); do ! grep -q '"n":5' out || break; sleep 0.1; done
 kill -INT $watcher
 ends 0
 cat >wanted <<'WANTED'

@@ -129,7 +129,7 @@ ip address add 192.168.2.241/32 dev lo
 ip address add 192.168.2.242/32 dev lo
 controller node1 192.168.2.241 6231 ring.let "$password1" operator
 controller node2 192.168.2.242 623 ADMIN "$password2" admin
-sleep 1
+for _ in $(seq 300); do [ -z "$(machine node1)" ] || [ -z "$(machine node2)" ] || break; sleep 0.1; done
 for k in 1 2; do [ -n "$(machine node$k)" ] || fail "no controller: $(cat node$k.log)"; done
 
 # A user who may not do more than switch off and on; a password of nothing but signs.

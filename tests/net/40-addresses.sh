@@ -19,8 +19,9 @@ networkd() { # MACHINE
 		mount -o remount,bind,ro /sys
 		mkdir -p /run/dbus /run/systemd/netif/links /run/systemd/netif/leases /run/systemd/netif/lldp
 		chown -R systemd-network:systemd-network /run/systemd/netif
+		rm -f /run/dbus/system_bus_socket
 		dbus-daemon --system --nofork --nopidfile &
-		sleep 0.5
+		until [ -S /run/dbus/system_bus_socket ]; do sleep 0.05; done
 		SYSTEMD_LOG_TARGET=console /lib/systemd/systemd-networkd &
 		PATH=$PATH:/usr/sbin exec "$2" nics run --root "$1" --only "!(br0|vnet*)"' sh "$tmp/$1" "$ringctl" >>"$tmp/$1.log" 2>&1 &
 	pids="$pids $!"

@@ -69,8 +69,9 @@ mount --bind etc/corosync /etc/corosync
 mount -t tmpfs tmpfs /dev/shm
 mount -t tmpfs tmpfs /var/lib/corosync
 mount -o remount,bind,ro /sys
+rm -f /run/dbus/system_bus_socket
 dbus-daemon --system --nofork --nopidfile &
-sleep 0.5
+until [ -S /run/dbus/system_bus_socket ]; do sleep 0.05; done
 SYSTEMD_LOG_TARGET=console /lib/systemd/systemd-networkd &
 until ip address show dev br0 2>/dev/null | grep -q 192.0.2.1; do sleep 0.1; done
 exec corosync -f

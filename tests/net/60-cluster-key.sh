@@ -30,7 +30,7 @@ for setting in 'passwordauthentication no' 'kbdinteractiveauthentication no' 'x1
 	grep -qx "$setting" "$tmp/said" || fail "sshd has not: $setting"
 done
 ip netns exec "$net-node2" "$sshd" -D -e -f "$tmp/sshd.conf" 2>"$tmp/sshd.log" &
-sleep 0.5
+await_port node2 22
 
 # from NAMESPACE FILE ADDRESS [OPTION]: "in", or the last words of ssh
 from() {

@@ -26,15 +26,19 @@ may() { reaches "$1" "$2" || fail "$3"; }
 may_not() { ! reaches "$1" "$2" || fail "$3"; }
 for who in guest desk; do on "$who" ip route add "$(ring 2)" via 192.0.2.12; done
 
-# says HEADER TEXT [WHO]: the guest sends a frame with this after its address, and whether the desk hears it.
 ip netns exec "$net-desk" socat -u INTERFACE:eth0 "OPEN:$tmp/heard,creat,append" &
-sleep 0.5
+vlan='\0201\0000\0000\0005\0210\0266' hello='\0210\0265' other='\0210\0266' # VLAN 5
+sends() { # HEADER TEXT WHO: a frame with this after its address
+	printf '\377\377\377\377\377\377\122\124\000\000\000\001%b%s%060d' "$1" "$2" 0 | on "$3" socat -u - INTERFACE:eth0
+}
+plain_frame() { sends "$other" "$1" "$2" && grep -qsa "$1" "$tmp/heard" && echo heard; } # TEXT WHO
+# says HEADER TEXT [WHO]: whether the guest's frame is heard. A plain one before and after it shows that somebody listens.
 says() {
-	printf '\377\377\377\377\377\377\122\124\000\000\000\001%b%s%060d' "$1" "$2" 0 | on "${3-guest}" socat -u - INTERFACE:eth0
-	sleep 0.5
+	await 60 heard plain_frame "ahead-$(echo "$2" | cksum)" "${3-guest}"
+	sends "$1" "$2" "${3-guest}"
+	await 60 heard plain_frame "behind-$(echo "$2" | cksum)" "${3-guest}"
 	grep -qa "$2" "$tmp/heard"
 }
-vlan='\0201\0000\0000\0005\0210\0266' hello='\0210\0265' other='\0210\0266' # VLAN 5
 
 filter() { for k in 1 2 3; do at "$k" nft -f "$tmp/node$k/etc/ringlet/filter.nft" || fail "node$k: nft refuses it"; done; }
 speed() { # from the guest to the LAN, MB/s
@@ -44,7 +48,7 @@ speed() { # from the guest to the LAN, MB/s
 }
 compare() { # the best of five each, in turns, for the machine has other work
 	on desk socat -u TCP-LISTEN:5001,fork,reuseaddr /dev/null &
-	sleep 0.5
+	await_port desk 5001
 	for _ in 1 2 3 4 5; do
 		at 1 nft flush ruleset
 		echo "without $(speed)"
@@ -67,7 +71,6 @@ may guest 192.0.2.98 "the guest does not reach the LAN any more"
 may guest 192.0.2.11 "the guest does not reach its own node"
 may guest 192.0.2.12 "the guest does not reach another node"
 may desk 192.0.2.99 "the LAN does not reach the guest"
-says "$other" other-after || fail "the filter drops any frame"
 ! says "$vlan" tagged-after || fail "the guest reaches another VLAN"
 ! says "$hello" hello-after || fail "the guest says hello like a node"
 may_not guest "$(ring 2)" "the guest reaches the ring"
@@ -80,7 +83,6 @@ station provider 96 "$net-node1" br1
 on router ip address add 192.0.2.12/32 dev eth0
 on router ping -qc 1 -W 1 -I 192.0.2.12 192.0.2.96 >/dev/null || fail "the router cannot forward a node's packet"
 ip netns exec "$net-router" socat -u INTERFACE:eth0 "OPEN:$tmp/heard,append" &
-sleep 0.5
 says "$vlan" tagged-provider provider || fail "the provider's VLAN does not reach the router"
 mac=$(ip -n "$net-node1" -o link show br1 | sed 's/.*ether \([^ ]*\).*/\1/')
 on router ip route add "$(ring 1)" dev eth0
@@ -109,12 +111,13 @@ may node1 "$(ring 2)" "node1 does not reach the ring address of node2 over the L
 # Somebody has broken out of a guest: as the user of QEMU he reaches no other guest's screen, no ssh and no ring address.
 at 1 socat -u TCP-LISTEN:5900,bind=127.0.0.1,fork /dev/null &
 for k in 1 2; do at $k socat -u TCP-LISTEN:22,fork /dev/null & done
-sleep 0.5
+await_port node1 5900
+for k in 1 2; do await_port node$k 22; done
 connects() { at 1 setpriv --reuid "$1" --clear-groups socat -u /dev/null "TCP:$2,connect-timeout=1" 2>/dev/null; }
 for to in 127.0.0.1:5900 192.0.2.11:22 192.0.2.12:22 "$(ring 2):22"; do
 	connects 0 "$to" || fail "root does not reach $to"
 	! connects 64055 "$to" || fail "QEMU's user reaches $to"
 done
 on desk socat -u TCP-LISTEN:5002,fork /dev/null &
-sleep 0.5
+await_port desk 5002
 connects 64055 192.0.2.98:5002 || fail "QEMU does not reach the LAN, where a guest's disk may be"

@@ -150,7 +150,7 @@ bird_start() { # NODE: as preferred to others as by its unit
 # speak_from_1_to_2: a connection between their ring addresses, blocks of 4 KiB, each answered before the next.
 speak_from_1_to_2() {
 	ip netns exec "$net-node2" "$stall" serve "$(ring 2)" 7789 &
-	sleep 0.3
+	await_port node2 7789
 	ip netns exec "$net-node1" "$stall" ask "$(ring 1)" "$(ring 2)" 7789 >"$tmp/told" 2>"$tmp/ask" &
 	asker=$!
 	until [ -s "$tmp/told" ]; do
@@ -209,6 +209,8 @@ await() {
 		sleep 0.05
 	done
 }
+
+await_port() { await 60 1 sh -c "ss -N $net-$1 -Hltn sport = :$2 | grep -cm 1 ."; } # MACHINE PORT: until it listens there
 
 by_lan() { # how many of the ways between two nodes lead over the LAN
 	count=0
