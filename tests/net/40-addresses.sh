@@ -19,7 +19,7 @@ networkd() { # MACHINE
 		mount -o remount,bind,ro /sys
 		mkdir -p /run/dbus /run/systemd/netif/links /run/systemd/netif/leases /run/systemd/netif/lldp
 		chown -R systemd-network:systemd-network /run/systemd/netif
-		rm -f /run/dbus/system_bus_socket
+		rm -f "$1/run/dbus/system_bus_socket"
 		dbus-daemon --system --nofork --nopidfile &
 		until [ -S /run/dbus/system_bus_socket ]; do sleep 0.05; done
 		SYSTEMD_LOG_TARGET=console /lib/systemd/systemd-networkd &

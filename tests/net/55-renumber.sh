@@ -69,7 +69,7 @@ mount --bind etc/corosync /etc/corosync
 mount -t tmpfs tmpfs /dev/shm
 mount -t tmpfs tmpfs /var/lib/corosync
 mount -o remount,bind,ro /sys
-rm -f /run/dbus/system_bus_socket
+rm -f "$FAKE/$1/run/dbus/system_bus_socket"
 dbus-daemon --system --nofork --nopidfile &
 until [ -S /run/dbus/system_bus_socket ]; do sleep 0.05; done
 SYSTEMD_LOG_TARGET=console /lib/systemd/systemd-networkd &
