@@ -36,7 +36,7 @@ PidFile none
 ForceCommand echo \${SSH_CLIENT%% *} >$tmp/client
 END
 ip netns exec "$net-node3" "$(command -v sshd)" -D -e -f "$tmp/sshd.conf" 2>"$tmp/sshd.log" &
-await 60 1 grep -c -m 1 listening "$tmp/sshd.log"
+await_port node3 22
 printf 'Host node1-ring node2-ring\nProxyCommand false\n' | cat - "$tmp/node1/etc/ssh/ssh_config.d/ringlet.conf" >"$tmp/ssh.conf"
 printf '#!/bin/sh\nexec %s -F %s -i %s "$@"\n' "$(command -v ssh)" "$tmp/ssh.conf" "$tmp/node1/root/.ssh/id_ed25519" >"$tmp/bin/ssh"
 chmod +x "$tmp/bin/ssh"
