@@ -100,5 +100,15 @@ boots $c ringlet.trial
 line proc/net/unix ' @quorum'
 printf '%s\n' 'Quorum information' 'Quorate:          Yes' 'Membership information' '         1          1 192.0.2.1' |
 	put captured/corosync-quorumtool
-kernel watch >/dev/null
+# It passes while ringlet apply asks. That look is held up by a pipe, and must not say that the kernel still waits.
+mv boot/previous/version version
+mkfifo boot/previous/version
+kernel --json >meanwhile &
+{
+	mv version boot/previous/version
+	kernel watch >/dev/null
+	echo $b >&3
+} 3>boot/previous/version
+wait $!
+grep -qE '"state": *"(trying|settled)"' meanwhile || fail "meanwhile it says: $(cat meanwhile)"
 is settled $c $c $b

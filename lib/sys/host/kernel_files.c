@@ -76,9 +76,10 @@ void kernel_probe(struct kernel_facts *f, const char *root)
 	*f = (struct kernel_facts){0};
 	if (boot < 0)
 		return;
+	/* The trial first: if it passes meanwhile, it must be seen in one of its two folders. */
+	f->trial = read_slot(boot, root, "trial");
 	f->good = read_slot(boot, root, "good");
 	f->previous = read_slot(boot, root, "previous");
-	f->trial = read_slot(boot, root, "trial");
 	f->newest = newest(boot, root);
 	close(boot);
 	read_line_into(f->running, sizeof f->running, "%s/proc/sys/kernel/osrelease", root);
