@@ -174,6 +174,7 @@ first_gone() {
 	to rest:http://127.0.0.1:8000/
 	timeout 120 "$ringctl" backup take-over >said 2>&1 </dev/null && fail "the first counts as taken over"
 	{ grep -q 'second destination now belongs' said && grep -q 'no progress for 10 s' said; } || fail "take-over: $(cat said)"
+	! grep message_type said || fail "it shows restic's JSON"
 }
 
 count() { "$ringctl" backup list "$1" 2>/dev/null | grep -c "^$1 "; }

@@ -216,9 +216,12 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 			  .status = watch.stop && r->reason ? -1 : r->status};
 	if (watch.stuck && r->reason) {
 		char *last = run_last_line(&(struct run){.errors = r->errors, .output = ""});
+		struct json_object *ending = find_message(last, "exit_error", true);
+		const char *why = ending ? json_string(ending, "message") : last;
 		free(r->reason);
-		r->reason = xasprintf("restic: no progress for %s%s%s", age_format(watch.timeout, time),
-				      *last ? ": " : "", last);
+		r->reason = xasprintf("restic: no progress for %s%s%.*s", age_format(watch.timeout, time),
+				      *why ? ": " : "", (int)strcspn(why, "\n"), why);
+		json_object_put(ending);
 		free(last);
 	}
 	return watch.done;
