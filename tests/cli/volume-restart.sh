@@ -94,8 +94,14 @@ stopped
 soon lifted
 if is_outdated || asked cibadmin; then fail "a replica that has missed nothing is barred"; fi
 
-# With a good peer, a failed read costs only an attach.
-anew 0 'cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate C r'
+# With a good peer, a failed read costs only an attach. But that peer may yet fail at the same block: so the attach waits a
+# minute, which is 60 pauses of 2 ms here, and the replica cannot pass for up to date.
+anew 0 'cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r'
+play drbdadm 'date +%s%3N >>attached; drbdmeta 0 v08 root/dev/md/own internal get-gi >>gi; echo "drbdadm $*" >>asked'
+detached=$(date +%s%3N)
+drbd 'cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate C r'
 echo '4,9,7,-;drbd r1/0 drbd0: local READ IO error sector 8+8 on md125' >>root/dev/kmsg
 soon asked 'drbdadm attach r1'
+(($(head -n 1 attached) - detached >= 118)) || fail "it is attached at once"
+[[ $(head -n 1 gi) = 00000000000000A?:*:0:0:1:1:0:0:0 ]] || fail "it is attached as $(<gi)"
 ! banned || fail "it is restarted"

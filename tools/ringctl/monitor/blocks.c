@@ -32,7 +32,7 @@
 #include "sys/os/run.h"
 
 #define INTERVAL 20	/* seconds between two looks at md's lists */
-#define SETTLE 60	/* before a new entry is read */
+#define SETTLE 60	/* before a new entry is read, or a replica attached */
 #define RESTING 10	/* times as long as a look took: a dying disk fills its list */
 #define FAILED_READS 64 /* that are remembered */
 #define RETRY 30	/* seconds after unreadable metadata, or a claim that failed */
@@ -187,7 +187,7 @@ static void attach(struct mender *m)
 	if (self_load_or_say(&self, m->root) < 0)
 		return;
 	const char *volume = self_volume(&self, m->minor)->name;
-	if (run_checked(RUN_ARGV("drbdadm", "attach", volume), 600, NULL, NULL) == 0)
+	if (replica_attach(&self, m->root, m->minor) == 0)
 		event_log_action(m->root, "replica-attach", volume,
 				 "%s is attached again after a failed read, so that the resync rewrites that block",
 				 volume);
@@ -198,6 +198,7 @@ static void attach(struct mender *m)
 static void watch_replica(const char *root, int minor)
 {
 	struct mender m = {.root = root, .minor = minor};
+	double settled = INFINITY; /* the other replica gets the failed read next, and may fail at it, too */
 	const struct path path = path_format("%s/dev/kmsg", root);
 	const int log = open(path.s, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
 	for (struct drbd_state drbd[2]; log >= 0 && read_log(&m, log); clock_pause(1)) {
@@ -209,14 +210,15 @@ static void watch_replica(const char *root, int minor)
 		const struct drbd_state *d = &drbd[minor];
 		if (d->disk == DISK_UP_TO_DATE && drbd_peer_is_good(d))
 			m.attach_due = m.attach_pause = m.count = 0;
+		const bool served = d->disk == DISK_DISKLESS && drbd_peer_is_good(d) && !d->suspended;
+		settled = served ? clock_sooner(settled, clock_now() + SETTLE) : INFINITY;
 		if (unmarked && d->disk >= DISK_INCONSISTENT)
 			restart_forget(root, RESTART_UNMARKED, minor);
 		else if (clock_now() < m.due)
 			continue;
 		else if (unmarked || down)
 			work(&m, unmarked, down);
-		else if (m.count && d->disk == DISK_DISKLESS && drbd_peer_is_good(d) && !d->suspended &&
-			 clock_now() >= m.attach_due)
+		else if (m.count && clock_now() >= settled && clock_now() >= m.attach_due)
 			attach(&m);
 	}
 	perror(path.s);

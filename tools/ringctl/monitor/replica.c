@@ -29,7 +29,8 @@
 
 static struct path device_of(const struct replica *r)
 {
-	return path_format(r->self->profile.encrypt ? "%s" CRYPT_DEVICE : "%s" ARRAY_DEVICE, r->root, r->array);
+	return path_format(r->self->profile.encrypt ? "%s" CRYPT_DEVICE : "%s" ARRAY_DEVICE, r->root,
+			   r->minor == MINOR_OWN ? "own" : "copy");
 }
 
 int replica_open(struct replica *r, const struct self *self, const char *root, int minor)
@@ -246,23 +247,29 @@ void replica_check(struct replica *r, struct byte_range range)
 		check_window(r, at, r->size - at < BAD_WINDOW ? r->size - at : BAD_WINDOW);
 }
 
+#define DRBDMETA(r, ...) RUN_ARGV("drbdmeta", (r)->minor ? "1" : "0", "v08", device_of(r).s, "internal", __VA_ARGS__)
+
 int replica_outdate(struct replica *r, bool was_detached)
 {
-	const struct path device = device_of(r);
-	char *minor = xasprintf("%d", r->minor);
-	char *text = run_output(RUN_ARGV("drbdmeta", minor, "v08", device.s, "internal", "get-gi"), 0, r->volume->name,
-				&report_stderr);
+	char *text = run_output(DRBDMETA(r, "get-gi"), 0, r->volume->name, &report_stderr);
 	const enum generation generation = text ? restart_generation(text) : GENERATION_UNKNOWN;
 	int result = generation == GENERATION_UNKNOWN ? -1 : 0;
 	if (text && result < 0)
 		report_error(&report_stderr, r->volume->name, "the output of drbdmeta get-gi is not understood");
 	if (was_detached && generation == GENERATION_UNPROVEN)
-		result = run_checked(RUN_ARGV("drbdmeta", minor, "v08", device.s, "internal", "outdate"), 0,
-				     r->volume->name, &report_stderr);
+		result = run_checked(DRBDMETA(r, "outdate"), 0, r->volume->name, &report_stderr);
 	r->generation = was_detached && generation == GENERATION_UNPROVEN ? GENERATION_BEHIND : generation;
 	free(text);
-	free(minor);
 	return result;
+}
+
+int replica_attach(const struct self *self, const char *root, int minor)
+{
+	const struct replica r = {.self = self, .root = root, .minor = minor};
+	const char *volume = self_volume(self, minor)->name;
+	if (run_checked(DRBDMETA(&r, "set-gi", "::::0:0", "--force"), 0, volume, &report_stderr) < 0)
+		return -1;
+	return run_checked(RUN_ARGV("drbdadm", "attach", volume), 600, NULL, NULL);
 }
 
 /* While the array is claimed here, nobody can attach it, so DRBD writes nothing beside the repair. */
