@@ -267,26 +267,23 @@ capture
 drbd "cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown"
 sed -i 's,DUnknown C r-----,DUnknown C s-----,' root/proc/drbd
 care "$claim${known}drbdadm resume-io r1,"
-# A half without a disk gets its array back once that is whole.
-capture
-drbd "cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate"
-care ''
-mkdir -p root/dev/md root/sys/block/md125/md
-ln -s ../md125 root/dev/md/own
-line root/sys/block/md125/md/level raid10
-line root/sys/block/md125/md/raid_disks 4
-line root/sys/block/md125/md/degraded 1
-care ''
-line root/sys/block/md125/md/degraded 0
-care drbdadm attach r1,
 # That takes its time, and the peer of the other volume, up to date before, is lost meanwhile: its claim stays.
 cp bin/drbdadm drbdadm
 # shellcheck disable=SC2016 # it is for the played drbdadm
 echo 'sed -i "/^ 1:/s/.*/ 1: cs:WFConnection ro:Primary\/Unknown ds:UpToDate\/DUnknown C r-----/" "$TREE/proc/drbd"' >>bin/drbdadm
 sed -i '/^ 1:/s,Secondary/Primary,Primary/Secondary,' root/proc/drbd
-line root/var/lib/pacemaker/cib/cib.xml '<cib><rsc_location id="ringlet-fence-r2"/></cib>'
-care drbdadm attach r1,
+echo '<rsc_location id="ringlet-fence-r2"/>' >>root/var/lib/pacemaker/cib/cib.xml
+care "${claim}cibadmin --query,${known}drbdadm resume-io r1,"
 mv drbdadm bin
+# It attaches nothing, for it cannot know whether the peer is just failing at the same block (volume-restart.sh).
+capture
+drbd "cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate"
+mkdir -p root/dev/md root/sys/block/md125/md
+ln -s ../md125 root/dev/md/own
+line root/sys/block/md125/md/level raid10
+line root/sys/block/md125/md/raid_disks 4
+line root/sys/block/md125/md/degraded 0
+care ''
 
 # Two nodes with equal votes: the other one has to be fenced.
 capture

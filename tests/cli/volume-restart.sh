@@ -94,14 +94,42 @@ stopped
 soon lifted
 if is_outdated || asked cibadmin; then fail "a replica that has missed nothing is barred"; fi
 
-# With a good peer, a failed read costs only an attach. But that peer may yet fail at the same block: so the attach waits a
-# minute, which is 60 pauses of 2 ms here, and the replica cannot pass for up to date.
-anew 0 'cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r'
-play drbdadm 'date +%s%3N >>attached; drbdmeta 0 v08 root/dev/md/own internal get-gi >>gi; echo "drbdadm $*" >>asked'
-detached=$(date +%s%3N)
-drbd 'cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate C r'
+# With a good peer, a replica is attached again. But that peer may yet fail at the same block: so the attach waits a minute,
+# which is 60 pauses of 2 ms here, and the replica cannot pass for up to date.
+play drbdadm 'date +%s%3N >attached; drbdmeta 0 v08 root/dev/md/own internal get-gi >gi
+	sed -i s,ds:Diskless,ds:UpToDate, root/proc/drbd; echo "drbdadm $*" >>asked'
+detach() { # BITMAP-UUID
+	anew "$1" 'cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r'
+	touch root/run/ringlet/detached-0 # goes when the daemon has seen that state
+	soon test ! -e root/run/ringlet/detached-0
+	detached=$(date +%s%3N)
+	drbd 'cs:Connected ro:Primary/Secondary ds:Diskless/UpToDate C r'
+}
+is_attached_with() { # FLAGS
+	soon asked 'drbdadm attach r1'
+	(($(<attached) - detached >= 118)) || fail "it is attached at once"
+	[[ $(<gi) = 00000000000000A?:*:$1:1:1:0:0:0 ]] || fail "it is attached as $(<gi)"
+	! banned || fail "it is restarted"
+}
+# Without a failed read, only once its array is complete.
+mkdir -p root/sys/block/md125/md
+mv root/dev/md/own root/dev/md125
+ln -s ../md125 root/dev/md/own
+line root/sys/block/md125/md/level raid10
+line root/sys/block/md125/md/raid_disks 4
+line root/sys/block/md125/md/degraded 1
+detach 0
+sleep 1
+! asked attach || fail "it would meet the same error again"
+line root/sys/block/md125/md/degraded 0
+is_attached_with 0:0
+detach 0
+is_attached_with 0:0
+# One that is newer than a peer which a person has forced into use is left for DRBD to refuse.
+detach B0
+is_attached_with 1:1
+# After a failed read, also with a disk missing.
+line root/sys/block/md125/md/degraded 1
+detach 0
 echo '4,9,7,-;drbd r1/0 drbd0: local READ IO error sector 8+8 on md125' >>root/dev/kmsg
-soon asked 'drbdadm attach r1'
-(($(head -n 1 attached) - detached >= 118)) || fail "it is attached at once"
-[[ $(head -n 1 gi) = 00000000000000A?:*:0:0:1:1:0:0:0 ]] || fail "it is attached as $(<gi)"
-! banned || fail "it is restarted"
+is_attached_with 0:0

@@ -3,8 +3,9 @@
  * Repairs the unreadable blocks that the kernel has met. md lists them for each member. But it lists nothing in an
  * array without redundancy, so DRBD's errors are taken from the kernel's log. Both only say where to look.
  *
- * A replica that DRBD has detached at a failed read is attached again if the other one is good, and the resync then
- * rewrites that block. Otherwise it is mended while the volume is down (restart.h).
+ * While the other replica is good, one that DRBD has detached is attached again, and only here: after a failed read,
+ * so that the resync rewrites that block, or when its array is complete. Otherwise it is mended while the volume is
+ * down (restart.h).
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -179,18 +180,21 @@ static void work(struct mender *m, bool unmarked, bool down)
 	self_free(&self);
 }
 
-static void attach(struct mender *m)
+static void attach(struct mender *m, const struct drbd_state *drbd)
 {
+	struct array_facts array;
 	struct self self;
+	probe_array(m->root, m->minor == MINOR_OWN ? "own" : "copy", &array);
+	if (!m->count && !volume_wants_disk(drbd, &array))
+		return;
 	m->attach_pause = clock_sooner(2 * m->attach_pause + 5, 3600);
 	m->attach_due = clock_now() + m->attach_pause;
 	if (self_load_or_say(&self, m->root) < 0)
 		return;
 	const char *volume = self_volume(&self, m->minor)->name;
 	if (replica_attach(&self, m->root, m->minor) == 0)
-		event_log_action(m->root, "replica-attach", volume,
-				 "%s is attached again after a failed read, so that the resync rewrites that block",
-				 volume);
+		event_log_action(m->root, "replica-attach", volume, "%s has its replica here again, %s", volume,
+				 m->count ? "so that the resync rewrites a block" : "because the array is complete");
 	self_free(&self);
 }
 
@@ -218,8 +222,8 @@ static void watch_replica(const char *root, int minor)
 			continue;
 		else if (unmarked || down)
 			work(&m, unmarked, down);
-		else if (m.count && clock_now() >= settled && clock_now() >= m.attach_due)
-			attach(&m);
+		else if (clock_now() >= settled && clock_now() >= m.attach_due)
+			attach(&m, d);
 	}
 	perror(path.s);
 }

@@ -263,13 +263,15 @@ int replica_outdate(struct replica *r, bool was_detached)
 	return result;
 }
 
+/* One that is ahead stays unmarked, so that DRBD sees the split brain instead of overwriting it. */
 int replica_attach(const struct self *self, const char *root, int minor)
 {
-	const struct replica r = {.self = self, .root = root, .minor = minor};
-	const char *volume = self_volume(self, minor)->name;
-	if (run_checked(DRBDMETA(&r, "set-gi", "::::0:0", "--force"), 0, volume, &report_stderr) < 0)
+	struct replica r = {.self = self, .root = root, .volume = self_volume(self, minor), .minor = minor};
+	if (replica_outdate(&r, false) < 0 ||
+	    (r.generation != GENERATION_AHEAD &&
+	     run_checked(DRBDMETA(&r, "set-gi", "::::0:0", "--force"), 0, r.volume->name, &report_stderr) < 0))
 		return -1;
-	return run_checked(RUN_ARGV("drbdadm", "attach", volume), 600, NULL, NULL);
+	return run_checked(RUN_ARGV("drbdadm", "attach", r.volume->name), 600, NULL, NULL);
 }
 
 /* While the array is claimed here, nobody can attach it, so DRBD writes nothing beside the repair. */

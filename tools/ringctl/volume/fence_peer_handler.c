@@ -340,15 +340,9 @@ void fence_peer_tidy(const struct self *self, const char *root)
 	for (int minor = 0; minor < 2; minor++) {
 		/* Each time: what was done for the first one may have taken long, and the other half be lost since. */
 		gather_volumes(&health, root);
-		gather_arrays(&health, root);
 		const struct cluster_volume *plan = health_volume_plan(&health, minor);
 		const char *volume = plan->name;
 		const struct drbd_state *d = &health.volume[minor];
-		const struct array_facts *array =
-			&health.array[(minor == MINOR_OWN ? PART_OWN : PART_COPY) - PART_BOOT];
-		if (volume_wants_disk(d, array) && drbdadm("attach", volume))
-			event_log_action(root, "attach", volume,
-					 "%s has its replica here again, because the array is complete", volume);
 		if (!cluster_fails_over(&self->cluster)) {
 			/* Nobody is asked there, and nobody claims. But a third node may have been removed. */
 			if (fence_peer_is_over(d, minor == MINOR_OWN))
