@@ -34,6 +34,7 @@ tests ./good --jobs 2 ./bad ./good
 expect 'FAIL  ./bad (exit status 3)' 1 "a failure"
 tests ./good --jobs 2 ./bad ./good --jobs 1 ./none
 expect '2 passed, 1 failed, 1 skipped' 1 "three groups"
+expect 'failed: ./bad; see log' 1 "the names of those that failed, at the end"
 LIMIT=1 tests ./long
 expect 'FAIL  ./long (not at its end after ' 1 "a test that takes too long"
 END=$(date +%s) tests ./good
