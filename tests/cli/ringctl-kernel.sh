@@ -104,6 +104,7 @@ printf '%s\n' 'Quorum information' 'Quorate:          Yes' 'Membership informati
 mv boot/previous/version version
 mkfifo boot/previous/version
 kernel --json >meanwhile &
+# shellcheck disable=SC2094 # the file takes the name of the pipe, which stays open
 {
 	mv version boot/previous/version
 	kernel watch >/dev/null
