@@ -58,9 +58,13 @@ refusals() {
 	virsh -q create --paused $guests/web/domain.xml
 }
 
-# The guest reads a block that is damaged.
+# The guest reads a block that is damaged. It is new, for an old pack also holds blobs that the last backup does not use.
 damaged() {
 	local pack
+	head -c 4M /dev/urandom >/tmp/new
+	virsh -q qemu-monitor-command web --hmp 'qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend "write -q -s /tmp/new 0 4M"'
+	cmp -n 4M /tmp/new $guests/web/disk2.raw
+	ringctl backup store r1 web >/dev/null
 	cp -a /srv/nas/data sound
 	find /srv/nas/data -size +3M | while read -r pack; do printf XXXX | dd of="$pack" bs=1 seek=2000000 conv=notrunc status=none; done
 	: >told
