@@ -62,7 +62,7 @@ refusals() {
 damaged() {
 	local pack
 	head -c 4M /dev/urandom >/tmp/new
-	virsh -q qemu-monitor-command web --hmp 'qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend "write -q -s /tmp/new 0 4M"'
+	write /tmp/new '0 4M'
 	cmp -n 4M /tmp/new $guests/web/disk2.raw
 	ringctl backup store r1 web >/dev/null
 	cp -a /srv/nas/data sound
