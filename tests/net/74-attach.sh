@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A backup's disks are attached to a running guest, with the libvirt, QEMU and restic of the nodes.
 # Arguments: its functions. one_file boots the Debian guest, and runs only when it is named.
+# The others go in order: refusals needs the backups of both_formats, and gives the guest the USB by which the rest read.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
 [ "$*" = "${*/one_file/}" ] || debian=yes
