@@ -15,7 +15,6 @@ start() { virsh -q create --paused $guests/web/domain.xml; }
 stop() { virsh -q destroy web; }
 anew() { stop && rm $disk && "$@" && start; } # COMMAND: makes its second disk
 random() { head -c "$1" /dev/urandom >$disk; }
-io() { virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"$1\"" >/dev/null; }
 back_up() { ringctl backup store r1 web >out 2>&1 || fail "it is not stored: $(cat out)"; }
 reads() { back_up && { grep -q "disk2.raw: looked for changes in $1" out || fail "it has not read $1: $(cat out)"; }; }
 comes_back() { # [FILE]: as this
@@ -160,8 +159,8 @@ mixed() {
 			length=$((RANDOM % 2 ? 1 + RANDOM % 2 : 1 + RANDOM % 20000))
 			at="$((at * 512)) $(((at + length > sectors ? sectors - at : length) * 512))"
 			case $((RANDOM % 5)) in
-			0) io "discard -q $at" ;;
-			1) io "write -q -z -u $at" ;;
+			0) qemu_io web "discard -q $at" ;;
+			1) qemu_io web "write -q -z -u $at" ;;
 			*) write $((1 + RANDOM % 255)) "$at" ;;
 			esac
 		done

@@ -9,6 +9,7 @@ set -eu
 . "$(dirname "$0")/backup-node"
 play systemd-run <<<'shift 3; exec "$@"'
 virsh -q suspend web
+usb_disk='ua-backup-2/ua-backup-2.0/legacy[0]'
 attach() { ringctl backup attach web "$@" | cat; ringctl backup attached web | grep -q 'the backup of' || fail "it is not attached"; }
 refuses() { if ringctl backup attach "${@:2}" 2>said || ! grep -q "$1" said; then fail "attach ${*:2}: $(cat said)"; fi; } # PATTERN WORD...
 sees() { # FILE: all of the backup's second disk, as the guest's QEMU reads it
@@ -63,14 +64,14 @@ refusals() {
 damaged() {
 	local pack
 	head -c 4M /dev/urandom >/tmp/new
-	write /tmp/new '0 4M'
+	qemu_io web 'write -q -s /tmp/new 0 4M'
 	cmp -n 4M /tmp/new $guests/web/disk2.raw
 	ringctl backup store r1 web >/dev/null
 	cp -a /srv/nas/data sound
 	find /srv/nas/data -size +3M | while read -r pack; do printf XXXX | dd of="$pack" bs=1 seek=2000000 conv=notrunc status=none; done
 	: >told
 	attach
-	virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/ua-backup-2/ua-backup-2.0/legacy[0] \"read -q 0 8M\"" >/dev/null
+	qemu_io web 'read -q 0 8M' "$usb_disk"
 	ringctl backup detach web
 	is_gone
 	grep -q 'ringlet-verified --update -[0-9]' told || fail "the damage is not noted: $(cat told)"
@@ -83,7 +84,7 @@ gives_way() {
 	attach
 	virsh domblklist web | grep -q sdxb || fail "it lacks the second disk"
 	pkill -STOP -x restic
-	virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/ua-backup-2/ua-backup-2.0/legacy[0] \"aio_read -q 5M 4k\"" | (! grep .)
+	qemu_io web 'aio_read -q 5M 4k' "$usb_disk"
 	touch $guests/web/keep
 	began=$SECONDS
 	ringctl agent stop r1 web

@@ -39,7 +39,7 @@ echo "an i440FX; its backup has one disk with a bitmap and one without"
 g=web
 store web 0 ''
 change --disk 3=4M --network 1=lan
-virsh -q qemu-monitor-command web --hmp 'qemu-io -d /machine/peripheral/virtio-disk2/virtio-backend "write -q -P 7 0 1M"'
+qemu_io web 'write -q -P 7 0 1M' virtio-disk2/virtio-backend
 begin web
 change --network 2=lan
 refused 'is busy: backup' --disk 4=1M

@@ -50,7 +50,6 @@ ends() { # STATUS PATTERN
 }
 tries() { ringctl backup try "${@:3}" >out 2>&1 & try=$! && ends "$1" "$2"; } # STATUS PATTERN WORD...
 holder() { pgrep -P "$try"; }
-qemu_io() { virsh -q qemu-monitor-command _sandbox --hmp "qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"$1\""; }
 panics() { virsh -q qemu-monitor-command _sandbox --hmp 'o /b 0x505 1' >/dev/null; } # what a kernel tells pvpanic
 
 make_guest web guest.raw --memory 32M --headless
@@ -77,7 +76,10 @@ left_out() {
 	back_up web
 	begin web --stay
 	virsh domblkinfo _sandbox vdb | grep -q "Capacity: *$((512 << 20))" || fail "the disk has another size"
-	qemu_io 'read -q -P 0 0 16M' && qemu_io 'write -q -P 7 0 1M' && qemu_io 'read -q -P 7 0 1M' && qemu_io 'read -q -P 9 0 512'
+	qemu_io _sandbox 'read -q -P 0 0 16M'
+	qemu_io _sandbox 'write -q -P 7 0 1M'
+	qemu_io _sandbox 'read -q -P 7 0 1M'
+	qemu_io _sandbox 'read -q -P 9 0 512'
 	[ "$(grep -ho 'verification failed.*' /var/log/libvirt/qemu/_sandbox.log)" = 'verification failed at offset 0, 512 bytes' ] ||
 		fail "only the last read should differ: $(tail /var/log/libvirt/qemu/_sandbox.log)"
 	virsh -q destroy _sandbox
@@ -109,7 +111,7 @@ crawls() {
 	begin web --limit 10
 	restic=$(pgrep -P "$(holder)" -x restic)
 	kill -STOP "$restic"
-	qemu_io 'aio_read -q 9M 4k' >/dev/null
+	qemu_io _sandbox 'aio_read -q 9M 4k'
 	sleep 12
 	panics & # the monitor may wait for that read
 	kill -CONT "$restic"
@@ -129,7 +131,7 @@ gives_way() {
 	local began
 	begin web
 	kill -STOP "$(pgrep -P "$(holder)" -x restic)"
-	qemu_io 'aio_read -q 9M 4k' >/dev/null
+	qemu_io _sandbox 'aio_read -q 9M 4k'
 	began=${EPOCHREALTIME/./}
 	drbd Secondary/Unknown
 	while pgrep -r DRS qemu-system >/dev/null; do sleep 0.02; done
@@ -145,7 +147,7 @@ gives_way() {
 	tries 3 'node1: has too little spare memory' web
 	memory 1700
 	begin web --stay
-	qemu_io 'write -q -P 1 0 300M' >/dev/null 2>&1 || :
+	qemu_io _sandbox 'write -q -P 1 0 300M' 2>/dev/null || :
 	ends 3 'written more than'
 	memory 7000
 }
@@ -182,7 +184,7 @@ outage_and_damage() {
 	: >told
 	begin web --stay
 	mv /srv/nas/data /srv/nas/config /srv/
-	qemu_io 'aio_read -q 9M 4k' >/dev/null
+	qemu_io _sandbox 'aio_read -q 9M 4k'
 	ends 3 'not tested: the destination did not deliver'
 	mv /srv/data /srv/config /srv/nas
 	! grep ringlet-verified told || fail "an outage counts as damage"
@@ -191,7 +193,7 @@ outage_and_damage() {
 	back_up web
 	find /srv/nas/data -type f -size +4M -newer mark -exec shred -n 0 -z -x {} +
 	begin web
-	qemu_io 'aio_read -q 65M 4k' >/dev/null 2>&1 || :
+	qemu_io _sandbox 'aio_read -q 65M 4k' 2>/dev/null || :
 	ends 1 'failed: its data is damaged'
 	grep -q 'ringlet-verified.* -[0-9]' told || fail "the damage is forgotten: $(cat told)"
 	find /srv/nas/data -type f -size +4M -exec shred -n 0 -z -x {} +
