@@ -1,14 +1,18 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Three nodes, with the image's chrony, follow a domain controller that runs on its own clock and so admits an error of 10 s.
-# Or one of two. They also say so to `ringctl monitor`. All of them are on the loopback of a network of its own.
+# Or one of two. A node follows its only server also against two nodes that keep the old time.
+# They say so in what `ringctl monitor` reads. All of them are on the loopback of a network of its own.
 set -eu
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
-	for servers in 9 "8 9"; do unshare -rmnpf --mount-proc --kill-child "$0" inside "$servers"; done
+	play() { unshare -rmnpf --mount-proc --kill-child "$0" inside "$@"; } # SERVERS, NODES that can set their time
+	play 9 "1 2 3"
+	play "8 9" "1 2 3"
+	play 9 1
 	exit
 fi
 tmp=$(mktemp -d)
@@ -33,16 +37,26 @@ for host in $2; do perl -MIO::Socket::INET -MTime::HiRes=time -e '
 	}' "$host" &
 done
 
+# With -x, each step fails, and chronyd goes on serving the old time. Without makestep it corrects the time that it serves
+# at once, as a step does on a node.
 for n in 1 2 3; do
 	xorriso -osirrox on -indev demo-node$n.iso -extract /ringlet/plan.img $n.img >/dev/null 2>&1
 	cpio -i --quiet --to-stdout '*/chrony.conf' <$n.img | sed '/^driftfile/d; /^ntsdumpdir/d; /^rtcsync/d' >$n.conf
+	case $3 in *$n*) sed -i /^makestep/d $n.conf ;; esac
 	printf '%s\n' "bindaddress 192.168.2.14$n" "bindacqaddress 192.168.2.14$n" "cmdport 32$n" 'bindcmdaddress /' "pidfile $tmp/$n.pid" >>$n.conf
 	of_node usr/sbin/chronyd -4 -U -u root -x -d -f "$tmp/$n.conf" >$n.log 2>&1 &
 done
-for n in 1 2 3; do
-	tries=90
-	until of_node usr/bin/chronyc -h 127.0.0.1 -p 32$n -c tracking 2>&1 | tee said | grep -q ',192.168.2.[89],2,'; do
-		[ $((tries -= 1)) -gt 0 ] || fail "node$n does not follow it: $(cat said $n.log)"
+chronyc() { of_node usr/bin/chronyc -h 127.0.0.1 -p "32$1" -c "$2" 2>&1 | tee -a said; }
+# Node $1 has four samples of each source, so its first burst is over. It follows a server, and has its time.
+follows() {
+	: >said
+	chronyc "$1" sourcestats | awk -F , '$2 < 4 { exit 1 }' &&
+		chronyc "$1" tracking | awk -F , '$2 ~ /^192.168.2.[89]$/ && $3 == 2 && $5 > 59 && $5 < 61 { ok = 1 } END { exit !ok }'
+}
+for n in $3; do
+	tries=200
+	until follows "$n"; do
+		[ $((tries -= 1)) -gt 0 ] || fail "node$n does not follow it: $(cat said "$n.log")"
 		sleep 1
 	done
 done
