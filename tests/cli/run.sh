@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # tests/run itself: what passes, fails, skips, takes too long, and what gets a second try.
 set -eu
-unset END GOAL LIMIT STRICT
+unset END GOAL LIMIT ONCE STRICT
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for t in good:'true' bad:'echo wrong; exit 3' none:'echo no machine; exit 77' long:'sleep 30' \
