@@ -2,7 +2,7 @@
 # shellcheck shell=sh
 # Sourced by tests that show ringctl a captured tree: the plan of a node of three, as it lies on that node.
 
-fail() { echo "FAIL: $*"; exit 1; }
+. tests/lib.sh
 # They make a file and its folder. A tree has hundreds of files, so no program is started without need.
 folder_for() { [ -d "${1%/*}" ] || case $1 in */*) mkdir -p "${1%/*}" ;; esac; }
 put() { folder_for "$1" && cat >"$1"; } # FILE; what it holds comes on standard input
