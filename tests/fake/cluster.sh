@@ -84,7 +84,7 @@ run() {
 meanwhile() { put state/at-each-look; }
 did() { diff - log || fail "what was done is not what is expected"; }
 uses() { # VOLUME NODE
-	[ "$(cat state/on/"$1")" = "$2" ] || fail "$1 is in use on $(cat state/on/"$1"), not on $2"
+	equals "$(cat state/on/"$1")" "$2" "where $1 is in use"
 }
 
 # --- For ringlet apply and update: base.iso, and nodes with the files that their media would install.
@@ -123,7 +123,7 @@ three_nodes() {
 		[ $# -eq 0 ] || printf '%s\n' "$@"
 		for k in 1 2 3; do printf '[node node%s]\naddress = 192.0.2.1%s\n' $k $k; done
 	} >c.conf
-	"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+	succeeds "$ringlet" iso c.conf -o out --base base.iso
 	for node in node1 node2 node3; do
 		plan_of out/c-$node.iso
 		pretend $node plan/root
