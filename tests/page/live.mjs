@@ -133,7 +133,7 @@ const actions = {
 	async backups() {
 		const at = new Date(Date.now() + 12 * 3600e3).toISOString().slice(11, 16); /* as late_night of desk.sh */
 		await manage.setUpBackups(page, folder, { to: 'rest:http://192.168.2.251:8000/', at, 'keep-daily': '9' });
-		await shell("says node2 'download them'");
+		await shell("status_matches node2 'download them'");
 	},
 	/** The login ends with its node, so the page is closed, and another node shows the end. */
 	async update() {

@@ -62,9 +62,9 @@ mains_long() {
 	for node in $nodes; do cut_power "$node"; done
 	for node in $nodes; do start_node "$node"; done
 	until_true 900 "all are in Pacemaker" joined node1 "$nodes"
-	until_true 900 "the cluster waits for the mains" says node1 'no guest starts before the mains'
+	until_true 900 "the cluster waits for the mains" status_matches node1 'no guest starts before the mains'
 	ups OL 20
-	until_true 300 "the cluster waits for the battery" says node2 'it has 20 % of 30'
+	until_true 300 "the cluster waits for the battery" status_matches node2 'it has 20 % of 30'
 	all_have 'ringctl care && ! grep /srv/r /proc/mounts' || fail "a volume is in use"
 	mark "the battery is charged"
 	ups OL 40

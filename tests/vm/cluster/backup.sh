@@ -16,7 +16,7 @@ back_up() { # TO [LINE...]
 }
 to_server() { back_up "rest:http://$store:8000/" "$@"; }
 count() { on node2 ringctl backup list | tail -n +2 | wc -l; }
-said() { grep "name=$1 " "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
+last_heard() { grep "name=$1 " "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
 
 # All three timers ring, and one node acts.
 nightly() {
@@ -42,7 +42,8 @@ in_the_middle() { # WHAT
 	{ wait -n $backing $! && kill -0 $backing; } || fail "no backup: $(cat "$dir/said")"
 	before=$(count)
 	on node1 'virsh domjobinfo debian | grep Backup && ringctl status' || fail "no job, or the cluster is not healthy"
-	lacks node3 "drbdadm cstate r1 | grep -x Connected && journalctl -k --since @$began" 'drbd.* conn\(' || fail "the mirror was cut"
+	output_lacks node3 "drbdadm cstate r1 | grep -x Connected && journalctl -k --since @$began" 'drbd.* conn\(' ||
+		fail "the mirror was cut"
 	mark "during a backup, $1"
 }
 ends_without() { # NODE: r1 is there. The backup is not, and nobody was told that it is
@@ -81,7 +82,7 @@ process_killed() {
 	in_the_middle "its processes are killed"
 	on node1 "pkill -KILL -f '^ringctl backup'"
 	ends_without node1
-	lacks node1 'virsh domjobinfo debian && ps -e -o comm=' 'Backup|restic' || fail "it goes on"
+	output_lacks node1 'virsh domjobinfo debian && ps -e -o comm=' 'Backup|restic' || fail "it goes on"
 	judge
 	mend
 }
@@ -116,7 +117,7 @@ single_file() {
 	on node2 ringctl backup attach web --of guest1 || fail "it is not attached"
 	on node1 "virsh qemu-monitor-command web --hmp info block | grep 'backup1.*read-only'" || fail "QEMU does not have it"
 	on node1 'ringctl guest stop web --force && ringctl guest remove web --yes'
-	lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
+	output_lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
 }
 
 looked=0 # MiB of the Debian guest's disk that its last backup has read
@@ -155,8 +156,8 @@ moved_and_failed_over() {
 	mark "with that disk mounted, node1 is drained"
 	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
 	ran_on guest1 debian
-	lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
-	lacks node3 'virsh dumpxml debian' ua-backup || fail "the disk has come along"
+	output_lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
+	output_lacks node3 'virsh dumpxml debian' ua-backup || fail "the disk has come along"
 	in_debian 'umount -l /mnt || true'
 
 	all_then_changes "after a migration"
@@ -220,7 +221,7 @@ fire() {
 	note_records guest1 guest2 guest3 debian
 	on node2 ringctl backup now || fail "ringctl backup now has failed"
 	on node2 ringctl backup list debian --json | jq -e '.backups[-1].state == "frozen"' || fail "the Debian guest was not frozen"
-	last=$(said debian acknowledged)
+	last=$(last_heard debian acknowledged)
 	if [ "${nas-}" ]; then
 		on node2 ringctl backup copy || fail "ringctl backup copy has failed"
 		kill "$nas"
@@ -236,7 +237,7 @@ fire() {
 	for k in 1 2 3; do rebuild node$k $k; done
 	for k in 1 2 3; do healthy_only_with_guests node$k & watching[k]=$! && pids+=($!); done
 	come_back
-	(($(said debian found) <= last)) || fail "the Debian guest is younger than its backup"
+	(($(last_heard debian found) <= last)) || fail "the Debian guest is younger than its backup"
 	all_have touch /run/guests-are-back || fail "a node does not answer"
 	for k in 1 2 3; do wait "${watching[k]}" || fail "node$k was healthy too early: $(cat "$dir/node$k.first")"; done
 	status_has node2 'any(.findings[]; .code == "backup-foreign" and .urgency == "warning")' || fail "no backups, and no warning"
@@ -260,14 +261,14 @@ healthy_only_with_guests() { # NODE: it asks itself until the guests are back; a
 }
 note_records() { # GUEST...
 	local guest
-	for guest; do had[$guest]=$(said "$guest" acknowledged); done
+	for guest; do had[$guest]=$(last_heard "$guest" acknowledged); done
 }
 come_back() { # the guests have what they had before the backup
 	local guest
 	for guest in "${!had[@]}"; do
 		until_true 3600 "$guest is back" starts_again "$guest"
-		echo "seen: $guest had ${had[$guest]} records before the backup, and found $(said "$guest" found)"
-		(($(said "$guest" found) >= ${had[$guest]} && $(said "$guest" missing) == 0)) || fail "$guest lacks records"
+		echo "seen: $guest had ${had[$guest]} records before the backup, and found $(last_heard "$guest" found)"
+		(($(last_heard "$guest" found) >= ${had[$guest]} && $(last_heard "$guest" missing) == 0)) || fail "$guest lacks records"
 	done
 	echo "seen: $what: the last guest answered after $(elapsed) s"
 }

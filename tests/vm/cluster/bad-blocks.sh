@@ -116,8 +116,8 @@ listed() {
 	services start
 	until_true 300 "the status asks for a scrub" status_has node1 'any(.findings[]; .code == "array-unreadable")'
 	on node1 "$(read_replica node1 2 1) | cmp -n 4k - /run/data 0 8k" || fail "the first was not rewritten"
-	refuses node1 "$(read_replica node1 1 1)" || fail "a block that nobody needs was given up"
-	refuses node1 ringctl scrub || fail "ringctl scrub has not found it"
+	fails_on node1 "$(read_replica node1 1 1)" || fail "a block that nobody needs was given up"
+	fails_on node1 ringctl scrub || fail "ringctl scrub has not found it"
 	expect_zeros 1
 	names_guest data-lost
 	both_are_right

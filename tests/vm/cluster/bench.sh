@@ -22,7 +22,7 @@ start_bench() {
 nothing_is_left() {
 	local node
 	until_true 300 "its processes have ended" has_ended
-	for node in $nodes; do refuses "$node" pgrep -x dd || fail "$node still sends"; done
+	for node in $nodes; do fails_on "$node" pgrep -x dd || fail "$node still sends"; done
 	[ "$(names)" = "$names_before" ] || fail "files are left: $(names)"
 	until_true 300 "r1 has its room back" has_its_room
 }
@@ -56,7 +56,7 @@ drained() {
 	is_running || fail "it has ended too soon: $(on node1 cat /run/bench.said)"
 	away r1 node1 node3
 	on node1 'grep "error: interrupted" /run/bench.said' || fail "it has not made way: $(on node1 cat /run/bench.said)"
-	refuses node1 ringctl bench || fail "it does not refuse a node without a volume"
+	fails_on node1 ringctl bench || fail "it does not refuse a node without a volume"
 	home r1 node1
 	nothing_is_left
 	until_true 600 "all are healthy" all_healthy

@@ -13,7 +13,7 @@ tested() { # FILTER: of the Debian guest's boot tests
 wait_while() { on "$1" "timeout $2 sh -c 'while $3; do sleep 3; done'"; } # NODE SECONDS CONDITION
 is_clean() { # NODE
 	on "$1" 'test ! -e /run/ringlet/sandbox' &&
-		lacks "$1" 'virsh list --all --name && ps -e -o args=' '^(_sandbox|qemu-nbd|restic)|ringctl backup try'
+		output_lacks "$1" 'virsh list --all --name && ps -e -o args=' '^(_sandbox|qemu-nbd|restic)|ringctl backup try'
 }
 away_seconds() { awk '$1 == "guest1" { print $3 }' "$dir/judged"; }
 
@@ -48,7 +48,7 @@ scheduled() {
 	tested '.verdict == "booted" and .evidence == "agent" and .node == "node1"' || fail "$(tested .)"
 	echo "seen: the backup's guest agent answered after $(tested .seconds) s"
 	on node1 'head -c 4 /var/lib/ringlet/screens/debian.png | grep -aq PNG' || fail "there is no picture"
-	lacks node1 'journalctl -k -b' 'apparmor="DENIED".*sandbox' || fail "AppArmor has refused something"
+	output_lacks node1 'journalctl -k -b' 'apparmor="DENIED".*sandbox' || fail "AppArmor has refused something"
 	is_clean node1 || fail "something is left on node1"
 	judge
 	until_true 900 "all are healthy" all_healthy

@@ -24,7 +24,7 @@ standby_hangs() {
 	named_in_time node3/array-hangs/copy node3 node1 node2
 	status_has node3 '[.findings[] | select(.urgency != "note" and (.cause | not))] | length == 1' ||
 		fail "node3 names another cause"
-	lacks node3 'ringctl status --brief; true' 'replica on node1' || fail "node3 blames node1"
+	output_lacks node3 'ringctl status --brief; true' 'replica on node1' || fail "node3 blames node1"
 	suspend_array node3 copy 'echo 0'
 	until_true 900 "all are healthy again" recovered
 	blocked=$disturbed_write judge

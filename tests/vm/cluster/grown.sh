@@ -60,7 +60,7 @@ waits() {
 	on node3 'corosync-quorumtool -s' | tee "$dir/quorum" || true
 	grep -q '^Quorate: *No' "$dir/quorum" || fail "node3 has quorum"
 	[ "$(boot_of_node3)" = "$(jq -r .boot "$dir/result.json")" ] || fail "node3 has restarted"
-	lacks node3 'test ! -e /var/lib/ringlet/births/r3 && journalctl -qk' 'drbd.*Handshake successful' ||
+	output_lacks node3 'test ! -e /var/lib/ringlet/births/r3 && journalctl -qk' 'drbd.*Handshake successful' ||
 		fail "a replica of node3 did not wait"
 	nodes=$old until_true 900 "node1 and node2 are healthy" all_healthy
 }

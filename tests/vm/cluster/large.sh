@@ -43,7 +43,7 @@ disk_options=(--disk-size "${DISK_SIZE:-14901G}")
 install_with_device 's/^token .*/token = 1000/; s/^watchdog .*/watchdog = 5/'
 on node1 'grep -x 5 /sys/class/watchdog/watchdog0/timeout && corosync-cmapctl -g totem.token | grep " 1000$"' ||
 	fail "the timings are not the default ones"
-lacks node1 'journalctl -k' 'Writing the whole bitmap' || fail "DRBD did not know its size"
+output_lacks node1 'journalctl -k' 'Writing the whole bitmap' || fail "DRBD did not know its size"
 echo "seen: r1 has $(on node1 df -H --output=size /srv/r1 | tail -n 1 | xargs); $(on node1 grep ^Mem[TA] /proc/meminfo | xargs)"
 disk_stalls "$(on node1 crmadmin -q -D)" # the coordinator has the most to do
 node1_dies

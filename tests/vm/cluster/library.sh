@@ -10,11 +10,11 @@ dir=build/library
 # shellcheck source=../lib/failures.sh
 . "$(dirname "$0")/../lib/failures.sh"
 
-says() { # NODE COMMAND FILTER
+json_holds() { # NODE COMMAND FILTER
 	on "$1" "ringctl $2 --json" >"$dir/said" || :
 	jq -en "input | $3" "$dir/said" >/dev/null
 }
-expect() { says "$@" || fail "$what: ringctl $2: not $3: $(cat "$dir/said")"; }
+expect() { json_holds "$@" || fail "$what: ringctl $2: not $3: $(cat "$dir/said")"; }
 reads_cd() { # NODE VOLUME: the guest's QEMU has a true copy open
 	on "$1" "ls -l /proc/\$(cat /run/libvirt/qemu/reader.pid)/fd | grep /srv/$2/iso/tools.iso && sha256sum /srv/$2/iso/tools.iso" |
 		grep "^$(sha256sum <"$dir/tools.iso" | cut -c -64) "
@@ -38,7 +38,7 @@ changed() {
 	expect node1 'guest show reader' '.at_reboot == {}'
 	revision=$(jq -r .revision "$dir/said")
 	on node1 "ringctl guest set reader --memory 96M --revision $revision" || fail "the first change is refused"
-	refuses node3 "ringctl guest set reader --memory 128M --revision $revision" || fail "the stale change is not refused"
+	fails_on node3 "ringctl guest set reader --memory 128M --revision $revision" || fail "the stale change is not refused"
 	expect node3 'guest show reader' '[.at_reboot.memory[] / 1048576] == [64, 96]'
 	on node1 ringctl guest move reader r3 || fail "it has not moved"
 	reads_cd node3 r3 || fail "it has no copy on r3"
@@ -53,9 +53,9 @@ cancelled() {
 		until grep -q ^copying /run/move; do kill -0 $! || { cat /run/move; exit 1; }; sleep 0.2; done' || fail "no copy begins"
 	expect node3 tasks "$move"' | .state == "running" and .cancellable and .person == "root"'
 	on node3 ringctl tasks cancel "$(jq -r "$move.id" "$dir/said")" || fail "it cannot be cancelled"
-	until_true 300 "the task has ended" says node1 tasks "$move"'.state != "running"'
+	until_true 300 "the task has ended" json_holds node1 tasks "$move"'.state != "running"'
 	expect node1 tasks "$move"'.state == "cancelled"'
-	until_true 120 "the copy is gone" lacks node3 'ls -A /srv/r3/guests' debian
+	until_true 120 "the copy is gone" output_lacks node3 'ls -A /srv/r3/guests' debian
 	on node1 ringctl tasks | sed 's/^/seen: /'
 	slack=30 ran_on debian
 }

@@ -11,7 +11,7 @@ dir=build/move
 . "$(dirname "$0")/../lib/failures.sh"
 
 has_nothing() { # NODE VOLUME GUEST: no process, no folder, no mark
-	lacks "$1" "ls -A /srv/$2/guests && test ! -e /run/libvirt/qemu/$3.pid" "\<$3\>"
+	output_lacks "$1" "ls -A /srv/$2/guests && test ! -e /run/libvirt/qemu/$3.pid" "\<$3\>"
 }
 is_left_with() { # GUEST NODE: Pacemaker has it there, and has seen no failure
 	on "$2" 'crm_mon -1 -f' >"$dir/pacemaker"
@@ -68,7 +68,7 @@ old_node_dies() {
 	begin_move node3 debian r2 true
 	cut_power node3
 	until_true 900 "debian answers from elsewhere" starts_again debian
-	until_true 300 "the copy is gone" lacks node2 'ls -A /srv/r2/guests' debian
+	until_true 300 "the copy is gone" output_lacks node2 'ls -A /srv/r2/guests' debian
 	until_true 300 "debian lets us in" in_debian true
 	until_true 300 "all guests answer" all_answer
 	slack=$failover judge

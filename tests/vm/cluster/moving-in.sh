@@ -31,7 +31,7 @@ first_server() {
 
 starts_alone() {
 	until_true 900 "the screen names the command" on node1 grep start-alone /run/ringlet/issue
-	refuses node1 ringctl start-alone || fail "it starts without a confirmation"
+	fails_on node1 ringctl start-alone || fail "it starts without a confirmation"
 	clicks start_alone
 	until_true 600 "its one complaint is that nothing is mirrored" only_unmirrored
 	on node1 findmnt -t xfs /srv/r1 || fail "r1 has no XFS"

@@ -31,7 +31,7 @@ newest_is_lost() {
 	on node3 drbdadm connect r1
 	until_true 300 "node1 is fenced" on node2 'crm_mon -1 | grep "OFFLINE:.*node1"'
 	pause 15
-	lacks node3 'drbdadm role r1' ^Primary || fail "the older replica went into use by itself"
+	output_lacks node3 'drbdadm role r1' ^Primary || fail "the older replica went into use by itself"
 }
 
 # "The newest replica is gone for good". It returns after all, which is a "Split brain", and the primary is given up.

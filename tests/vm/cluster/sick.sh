@@ -101,7 +101,7 @@ stranded() {
 	import_guest guest4 node1 192.168.2.154 '' '--bridge br7'
 	until_true 600 "status names the guest" names node2 'guest guest4 would not start on node3, which has no bridge br7'
 	status_has node2 '.can_lose.text | test("except node1: guest guest4 needs node1")' || fail "node1 is said to be dispensable"
-	refuses node1 ringctl drain --plan || fail "node1 could be drained"
+	fails_on node1 ringctl drain --plan || fail "node1 could be drained"
 	on node3 ip link add br7 up type bridge || fail "node3 has no br7"
 	until_true 300 "all are healthy" all_healthy
 }
@@ -120,7 +120,7 @@ definitions() {
 	on node2 cp /run/domain.xml /srv/r2/guests/guest2/
 	on node3 'ringctl guest create w11 --memory 128M --disk 1M --windows --firmware secure --tpm --emulate && virsh suspend w11 &&
 		sleep 1 && touch /srv/r3/guests/w11/domain.xml && ringctl care' || fail "there is no guest with UEFI and a TPM"
-	lacks node3 'crm_mon -1 -A' unfit-w11 || fail "its good definition is taken for a bad one"
+	output_lacks node3 'crm_mon -1 -A' unfit-w11 || fail "its good definition is taken for a bad one"
 	on node3 ringctl guest stop w11 --force
 	until_true 300 "all are healthy" all_healthy
 }

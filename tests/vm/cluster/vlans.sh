@@ -51,7 +51,7 @@ passes_wall() { # NODE
 			ip route add default via 192.168.21.1; ping -c 1 -w 20 192.168.2.151'
 	END
 }
-says() { on "$1" "ringctl status --json | grep -F '$2'"; } # NODE TEXT
+status_mentions() { on "$1" "ringctl status --json | grep -F '$2'"; } # NODE TEXT
 
 mkdir -p build
 sed 's/^gateway.*/&\nvlan = 30\nguest-vlan = 20 dmz\nguest-vlan = 21/' profiles/demo.conf >"$profile"
@@ -74,8 +74,8 @@ reaches node2 br21 152
 
 mark "the switch lacks VLAN 21 at the port of node3"
 touch "$dir/lan3.lacks21"
-until_true 300 "node3 says so" says node3 'VLAN 21 does not reach node3 from any other node'
-until_true 300 "node1 says so" says node1 'VLAN 21 does not reach node3 from node1'
+until_true 300 "node3 says so" status_mentions node3 'VLAN 21 does not reach node3 from any other node'
+until_true 300 "node1 says so" status_mentions node1 'VLAN 21 does not reach node3 from node1'
 echo "seen: $what: both have said so after $(elapsed) s"
 rm "$dir/lan3.lacks21"
 until_true 300 "all are healthy again" all_healthy

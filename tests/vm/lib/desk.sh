@@ -60,9 +60,9 @@ all_have() { # COMMAND: true on every node
 }
 all_lack() { # COMMAND PATTERN
 	local node
-	for node in $nodes; do lacks "$node" "$@" || return 1; done
+	for node in $nodes; do output_lacks "$node" "$@" || return 1; done
 }
-says() { on "$1" "ringctl status | grep -E '$2'"; } # NODE PATTERN
+status_matches() { on "$1" "ringctl status | grep -E '$2'"; } # NODE PATTERN
 
 # This LAN has no time server. Each node reports that once, 15 minutes after its start. Call this before [alarm] is
 # applied, so that the report does not come in the middle of a scenario.

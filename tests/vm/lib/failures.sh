@@ -73,7 +73,7 @@ has_attribute() { # NODE NAME [VALUE]: by the CIB, from which Pacemaker decides
 	on node1 "cibadmin --query --xpath \"//node_state[@uname='$1']//nvpair[@name='$2']${3:+[@value='$3']}\""
 }
 has_score() { has_attribute "$1" master-r1-drbd; } # NODE: its half of r1 may be promoted
-has_no_score() { lacks node1 "cibadmin --query --xpath \"//node_state[@uname='$1']\"" 'name="master-r1-drbd"'; }
+has_no_score() { output_lacks node1 "cibadmin --query --xpath \"//node_state[@uname='$1']\"" 'name="master-r1-drbd"'; }
 
 # As a paused virtual machine does: clocks and watchdog stand still, too. It comes back when all has been taken over, and believes
 # for a moment that it still has everything. What it says then is old; nothing may be acknowledged to it. It has Pacemaker forget
@@ -138,7 +138,7 @@ dies_at_a_start() {
 	slack=100000 blocked=140 judge # two nodes are lost one after the other, and node1 has no quorum for 45 s
 	mend
 }
-votes_early() { on node1 "corosync-quorumtool -l | grep -w $1" && lacks node1 'crm_mon -1' "Online:.* $1 "; } # NODE
+votes_early() { on node1 "corosync-quorumtool -l | grep -w $1" && output_lacks node1 'crm_mon -1' "Online:.* $1 "; } # NODE
 joined() { on "$1" "crm_mon -1 | grep 'Online:.* $2 '"; } # NODE NODE: it is in Pacemaker, as the first one sees it
 
 # --- switch-over by a person -----------------------------------------------------------------
@@ -220,7 +220,7 @@ debian_stays_off() {
 	on node1 ringctl guest set debian --on-shutdown stay-off || fail "ringctl guest set ended with $?"
 	in_debian 'systemctl --no-block poweroff' || true
 	until_true 300 "Pacemaker has stopped it" on node1 'crm_mon -1 -r | grep "vm-debian.*Stopped (disabled)"'
-	lacks node1 'crm_mon -1 -f' vm-debian_ || fail "that counts as a failure"
+	output_lacks node1 'crm_mon -1 -f' vm-debian_ || fail "that counts as a failure"
 }
 debian_gets_a_tpm() {
 	mark "debian is made anew, with a TPM"

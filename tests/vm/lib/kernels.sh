@@ -31,8 +31,8 @@ bad_kernel() {
 	grep -aq 'Kernel panic - not syncing: VFS' "$dir/node1.console" || fail "the new kernel never ran"
 	forget_logins node1
 	[ "$(on node1 uname -r)" = "$before" ] || fail "node1 does not run $before"
-	says node1 'the kernel 99-amd64 did not come up' || fail "the status does not say it"
-	refuses node1 ringctl status >/dev/null || fail "node1 calls itself healthy"
+	status_matches node1 'the kernel 99-amd64 did not come up' || fail "the status does not say it"
+	fails_on node1 ringctl status >/dev/null || fail "node1 calls itself healthy"
 	for node in node2 node3; do on $node test ! -e /boot/vmlinuz-99-amd64 || fail "$node got the kernel, too"; done
 	on node1 ringctl kernel skip || fail "ringctl kernel skip ended with $?"
 	until_true 300 "all are healthy" all_healthy

@@ -4,6 +4,8 @@
 # Times are limits that end a hang, never waits. Emulation on a busy machine is slow, so whatever includes a boot has 900 s
 # or more, and nothing has less than $shortest.
 set -euo pipefail
+# shellcheck source=tests/lib.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../../lib.sh"
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 export LC_ALL=C.UTF-8 # awk may write decimal commas otherwise
 ringlet=build/ringlet
@@ -17,6 +19,7 @@ with_clock=(env) # runs a program by that clock
 declare -A hardware_of # options of "ringlet vm" that a node has at each start
 declare -A tpm_of      # the name of the TPM in a node's machine, if it has one
 dir=${dir:?the test names its run folder first}
+said=$dir/said
 pids=()
 shortest=300
 declare -A process # of a machine that was started here
@@ -43,15 +46,15 @@ whole_seconds() { now | cut -d . -f 1; }
 # To see that nothing happens takes time: SECONDS by the machines' clock.
 pause() { if [ "$clock" ]; then build/clock "$clock" sleep "$1"; else sleep "$1"; fi; }
 
-fail() {
-	say "FAIL: $*"
+# For fail(). A test adds what it knows by explain().
+show_evidence() {
+	say "the evidence"
 	if declare -F explain >/dev/null; then explain; fi
 	for console in "$dir"/*.console; do
 		[ -s "$console" ] || continue
 		echo "--- end of $console"
 		tail -n 30 "$console" | tr -d '\r' | sed 's/\x1b\[[0-9;?]*[A-Za-z]//g'
 	done
-	exit 1
 }
 
 needs() { tests/needs "$@" || exit; } # PROGRAM...
@@ -220,6 +223,8 @@ power_off() { # NODE: at once, whoever started it
 }
 runs_not() { ! "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp query-status; }
 
+ask_qemu() { "$ringlet" vm "$profile" "$1" --dir "$dir" --qmp "$2" --arguments "$3" >/dev/null; } # NODE COMMAND JSON
+
 # Cables. Cable K joins the plugs K.0, on node K, and K.1, on the next one. A plug pulled is no carrier at its end.
 unplug() { "$ringlet" vm "$profile" "$1" --dir "$dir" --unplug "$2"; } # NODE PORT
 plug() { "$ringlet" vm "$profile" "$1" --dir "$dir" --plug "$2"; }
@@ -299,15 +304,19 @@ feed() { # NODE COMMAND: it reads our standard input
 on() { feed "$@" </dev/null; } # NODE COMMAND
 
 # Use these two where something must not be so. With "!", a node that does not answer would pass, and so would a mistyped command.
-refuses() { # NODE COMMAND: it ends with status 1
+fails_on() { # NODE COMMAND: it ends with status 1
 	local status=0
 	on "$@" || status=$?
 	[ $status = 1 ]
 }
-lacks() { # NODE COMMAND PATTERN: the command works, and no line of its output matches
-	local said
-	said=$(on "$1" "$2") && ! grep -E -- "$3" <<<"$said"
+output_lacks() { # NODE COMMAND PATTERN: the command works, and no line of its output matches
+	local output
+	output=$(on "$1" "$2") && ! grep -E -- "$3" <<<"$output"
 }
+
+# About node1, for tests of one machine. The verdict is the last line of its status.
+verdict_has() { on node1 ringctl status >"$dir/status"; tail -n 1 "$dir/status" | grep -qF -- "$1"; } # TEXT
+is_watched_by() { on node1 'ringctl status --json; true' | jq -e ".fencing | .watchdog == \"$1\" and .watchdog_active"; } # WATCHDOG
 
 # Waits until a node that starts lets people log in. A connection that began before the node had a network is tried again
 # only after many seconds, so this begins new ones; each has a second more, for a slow node.

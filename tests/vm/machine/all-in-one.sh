@@ -30,7 +30,7 @@ greeted() { # NODE NUMBER ADDRESS OPTION...
 	! has_event "$1" medium '\(failed\|refused\)' || fail "$1: $(cat "$dir/$1.events")"
 	switch_off
 }
-refused() { # NODE TEXT...
+turned_away() { # NODE TEXT...
 	until_true 900 "$1 is refused" has_event "$1" medium refused
 	for text in "${@:2}"; do
 		until_true 60 "it says: $text" console_has "$1" "$text"
@@ -41,10 +41,10 @@ greeted node3 3 192.168.2.143
 greeted node1 1 192.168.2.141 --firmware uefi
 
 machine node1 --iso "$dir/demo.iso" --no-lan --mac-seed 7
-refused node1 'this machine is not a node of cluster demo' "this machine has serial $serial-7, uuid " \
+turned_away node1 'this machine is not a node of cluster demo' "this machine has serial $serial-7, uuid " \
 	"node1 is recognised by serial:$serial" "node2 is recognised by uuid:$uuid" "match = serial:$serial-7"
 machine node2 --iso "$dir/demo-node1.iso" --no-lan
-refused node2 "this machine is not node1, which is recognised by serial:$serial" "this machine is node2, recognised by uuid:$uuid"
+turned_away node2 "this machine is not node1, which is recognised by serial:$serial" "this machine is node2, recognised by uuid:$uuid"
 
 for disk in "$dir"/*-disk*.raw; do
 	[ "$(du -k "$disk" | cut -f 1)" = 0 ] || fail "$disk was written to"

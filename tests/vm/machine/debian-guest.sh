@@ -19,7 +19,7 @@ inside() { # COMMAND: prints what it prints
 		jq -e .return.pid) || return
 	agent "{\"execute\": \"guest-exec-status\", \"arguments\": {\"pid\": $pid}}" | jq -er '.return."out-data" | @base64d'
 }
-says() { grep -x "$2" <<<"$(inside "$1" | xargs)"; } # COMMAND PATTERN
+prints_inside() { grep -x "$2" <<<"$(inside "$1" | xargs)"; } # COMMAND PATTERN
 starts() { # OPTION...
 	rm -f "$dir/debian.console"
 	"$emulator" -nodefaults -machine q35,smm=on -m 256 -display none -vga std -serial "file:$dir/debian.console" \
@@ -29,16 +29,16 @@ starts() { # OPTION...
 	pids+=($!)
 	until_true 300 "it offers a login" grep -aq 'web login:' "$dir/debian.console"
 	until_true 300 "its database is whole, and has commits" \
-		says "sqlite3 /var/lib/ledger.db 'PRAGMA integrity_check; SELECT count(*) FROM ledger'" 'ok [1-9][0-9]*'
+		prints_inside "sqlite3 /var/lib/ledger.db 'PRAGMA integrity_check; SELECT count(*) FROM ledger'" 'ok [1-9][0-9]*'
 }
 
 starts
-until_true 60 "it has its address" says 'ip -br -4 address' '.* 192.168.2.60/24'
+until_true 60 "it has its address" prints_inside 'ip -br -4 address' '.* 192.168.2.60/24'
 kill -KILL "$machine"
 wait "$machine" || true
 cp /usr/share/OVMF/OVMF_VARS_4M.ms.fd "$dir/vars"
 starts -drive if=pflash,format=raw,readonly=on,file=/usr/share/OVMF/OVMF_CODE_4M.ms.fd -drive "if=pflash,format=raw,file=$dir/vars" \
 	-global driver=cfi.pflash01,property=secure,value=on
-until_true 60 "its kernel is locked down" says 'cat /sys/kernel/security/lockdown' '.*\[integrity\].*'
+until_true 60 "its kernel is locked down" prints_inside 'cat /sys/kernel/security/lockdown' '.*\[integrity\].*'
 switch_off
 rm -rf "$dir"

@@ -12,7 +12,6 @@ options=(--disks "scsi*3:ssd" --serial "1=FIRST" --serial "2=SECOND")
 bays() { "$ringlet" vm "$profile" node1 --dir "$dir" "${options[@]}" "$@"; }
 disk() { on node1 ringctl disk list; }
 shows() { disk >"$dir/disks" && grep -qE -- "$1" "$dir/disks"; }
-says() { on node1 ringctl status >"$dir/status"; tail -n 1 "$dir/status" | grep -qF -- "$1"; }
 mark() { dd if="$1" bs=1 skip="$2" count=4 2>/dev/null; }
 esp() { dd if="$1" bs=512 skip=2048 count=1 status=none | grep -aq mkfs.fat; } # UEFI starts from it
 
@@ -25,7 +24,7 @@ shows '^2 .* in sync$' || fail "disk 2: $(cat "$dir/disks")"
 
 say "disk 2 is pulled"
 bays --pull 2 || fail "disk 2 cannot be pulled"
-until_true 60 "status says which disk is missing" says "disk 2 (serial SECOND) is missing; put a new disk in"
+until_true 60 "status says which disk is missing" verdict_has "disk 2 (serial SECOND) is missing; put a new disk in"
 # shellcheck disable=SC2016 # it is the node that counts
 until_true 60 "its members are gone" on node1 '[ "$(grep -c "\[2/1\]" /proc/mdstat)" -eq 4 ] && ! grep -q "(F)" /proc/mdstat'
 
@@ -67,6 +66,6 @@ esp "$dir/node1-disk2.raw" || fail "UEFI does not start from the new disk"
 say "from the new disk alone"
 machine node1 "${options[@]}" --medium none --without 1
 comes_up node1
-says "disk 1 (serial FIRST) is missing" || fail "status: $(tail -n 1 "$dir/status")"
+verdict_has "disk 1 (serial FIRST) is missing" || fail "status: $(tail -n 1 "$dir/status")"
 switch_off
 rm -rf "$dir" "$profile"

@@ -12,8 +12,7 @@ middle='bs=1M count=1 status=none' own=/dev/mapper/ringlet-own
 
 shows() { grep -aqs -- "$1" "$dir/node1.console"; }
 types() { { printf '%s\r' "$1" && sleep 3; } | socat - "UNIX-CONNECT:$dir/node1.serial" >/dev/null; }
-qmp() { "$ringlet" vm "$profile" node1 --dir "$dir" --qmp "$1" --arguments "$2" >/dev/null; }
-presses() { for name; do qmp send-key "{\"keys\": [{\"type\": \"qcode\", \"data\": \"$name\"}]}" && sleep 0.15; done; }
+presses() { for name; do ask_qemu node1 send-key "{\"keys\": [{\"type\": \"qcode\", \"data\": \"$name\"}]}" && sleep 0.15; done; }
 power_cut() {
 	kill -KILL "$machine"
 	switch_off
@@ -70,13 +69,13 @@ moved() {
 	machine node1 --medium none --mac-seed 2
 	qemu_options=()
 	until_true 900 "it asks for the recovery key" shows 'Recovery key'
-	qmp device_add '{"driver": "usb-kbd", "bus": "front.0"}'
+	ask_qemu node1 device_add '{"driver": "usb-kbd", "bus": "front.0"}'
 	types "${key%?}"
 	until_true 30 "it misses a digit" shows 'That was 47 digits'
 	types "$(tr 0-9 1-90 <<<"$key")"
 	until_true 30 "it refuses another key" shows 'does not unlock'
 	if shows "${key%?}"; then fail "the serial line shows the key"; fi
-	qmp screendump "{\"filename\": \"$PWD/$dir.png\", \"format\": \"png\"}"
+	ask_qemu node1 screendump "{\"filename\": \"$PWD/$dir.png\", \"format\": \"png\"}"
 	# shellcheck disable=SC2046 # a word for each key
 	presses $(grep -o '[0-9]' <<<"$key") ret
 	has_its_data
@@ -131,7 +130,7 @@ event node1 seal 'done' 900
 comes_up node1
 until_true 300 "DRBD has had both replicas" on node1 '[ "$(dmesg | grep -c "disk( Attaching -> Inconsistent")" -ge 2 ]'
 [ "$(on node1 'lsblk -rno NAME,LOG-SEC | sort -u | grep -c "^ringlet-.* 512$"')" = 3 ] || fail "$(on node1 lsblk -t)"
-lacks node1 'systemctl --failed --plain --no-legend; systemctl list-jobs' 'failed|\.device' || fail "systemd misses something"
+output_lacks node1 'systemctl --failed --plain --no-legend; systemctl list-jobs' 'failed|\.device' || fail "systemd misses something"
 on node1 "yes 'salaries of may' | dd of=$own seek=100 iflag=fullblock oflag=direct $middle && sync"
 for part; do "$part"; done
 switch_off

@@ -12,7 +12,6 @@ hardware_of[node1]='--firmware uefi --machine pc --disks scsi*3 --watchdog off'
 qemu_options=(-device 'ipmi-bmc-sim,id=bmc' -device 'isa-ipmi-kcs,bmc=bmc')
 read -ra options <<<"${hardware_of[node1]}"
 bays() { "$ringlet" vm "$profile" node1 --dir "$dir" "${options[@]}" "$@"; }
-is_watched_by() { on node1 'ringctl status --json; true' | jq -e ".fencing | .watchdog == \"$1\" and .watchdog_active"; }
 shows() { on node1 "ringctl disk | grep -E '$1'"; }
 
 lan

@@ -49,22 +49,22 @@ http)
 	;;
 esac
 qemu_options+=(-netdev 'tap,id=boot,ifname=boot,script=no,downscript=no')
-said() { grep -qs "\"stage\":\"$1\",\"state\":\"done\".*$2" "$dir/node2.events"; } # STAGE TEXT
+is_done_with() { grep -qs "\"stage\":\"$1\",\"state\":\"done\".*$2" "$dir/node2.events"; } # STAGE TEXT
 
 machine node2 --medium none --no-lan --firmware $firmware --memory 1536
 event node2 medium 'done' 900
 echo "seen: $SECONDS s until the installer has its medium"
-said medium "$([ "$how" = http ] && echo pmem0 || echo loop0)" || fail "another medium: $(cat "$dir/node2.events")"
+is_done_with medium "$([ "$how" = http ] && echo pmem0 || echo loop0)" || fail "another medium: $(cat "$dir/node2.events")"
 if [ "$how" = http ]; then
 	sed -i '/^gateway/a domain = example.com' "$profile"
 	publish
 fi
 event node2 seal 'done' 900
-said files 'this machine is now node2' || fail "another node: $(cat "$dir/node2.events")"
+is_done_with files 'this machine is now node2' || fail "another node: $(cat "$dir/node2.events")"
 
 if [ "$how" = http ]; then
-	until_true 900 "from the network again, it finds itself installed" said plan 'already installed, nothing to write'
-	until_true 300 "it starts its system" said reboot 'by kexec'
+	until_true 900 "from the network again, it finds itself installed" is_done_with plan 'already installed, nothing to write'
+	until_true 300 "it starts its system" is_done_with reboot 'by kexec'
 	[ "$(grep -c '"stage":"partition","state":"done"' "$dir/node2.events")" = 1 ] || fail "it was installed twice"
 fi
 switch_off

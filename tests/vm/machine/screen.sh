@@ -10,11 +10,10 @@ needs jq
 slow_clock 2
 qemu_options=(-machine i8042=off -device 'qemu-xhci,id=front,addr=0x1d' -device 'ipmi-bmc-sim,id=bmc' -device 'isa-ipmi-kcs,bmc=bmc')
 
-qmp() { "$ringlet" vm "$profile" node1 --dir "$dir" --qmp "$1" --arguments "$2" >/dev/null; }
-picture() { qmp screendump "{\"filename\": \"$PWD/$dir-$1.png\", \"format\": \"png\"}"; }
+picture() { ask_qemu node1 screendump "{\"filename\": \"$PWD/$dir-$1.png\", \"format\": \"png\"}"; }
 # In VGA's text memory, every second byte is a character.
 screen() {
-	qmp pmemsave "{\"val\": $((0xb8000)), \"size\": 32768, \"filename\": \"$PWD/$dir/vga\"}" &&
+	ask_qemu node1 pmemsave "{\"val\": $((0xb8000)), \"size\": 32768, \"filename\": \"$PWD/$dir/vga\"}" &&
 		perl -0777 -pe 's/(.)./$1/gs; tr/ -~/ /c; s/.{80}/$&\n/g; s/ +$//gm' "$dir/vga"
 }
 explain() { { picture failed && screen | cat -s; } || true; }
@@ -25,7 +24,7 @@ presses() { # TEXT
 	local -A names=([' ']=spc [-]=minus [/]=slash [$'\r']=ret)
 	for ((i = 0; i < ${#1}; i++)); do
 		key=${1:i:1}
-		qmp human-monitor-command "{\"command-line\": \"sendkey ${names[$key]:-$key} 10\"}"
+		ask_qemu node1 human-monitor-command "{\"command-line\": \"sendkey ${names[$key]:-$key} 10\"}"
 		sleep 0.2
 	done
 }
@@ -33,7 +32,7 @@ types() { presses "$1"$'\r'; }
 # Keys are lost until the kernel has found the keyboard.
 echoes() { types 'expr 5000 - 289' && shows '^4711$'; }
 plug_keyboard() {
-	qmp device_add '{"driver": "usb-kbd", "bus": "front.0"}'
+	ask_qemu node1 device_add '{"driver": "usb-kbd", "bus": "front.0"}'
 	until_true 300 "the shell takes keys" echoes
 }
 without_serial_port() { # OPTION...
@@ -43,7 +42,6 @@ without_serial_port() { # OPTION...
 	machine=$!
 	pids+=($!)
 }
-is_watched_by() { on node1 'ringctl status --json; true' | jq -e ".fencing | .watchdog == \"$1\" and .watchdog_active"; }
 
 prepare --disk-size 4G
 lan

@@ -10,7 +10,6 @@ disks=nvme:4k,virtio:4k count=2 sector=4096
 [ "${1-}" != mixed ] || { disks=sata,nvme,virtio count=3 sector=512; }
 with_disks "count = $count" 'min-size = 4G' 'level = raid1' "sector-size = $sector"
 options=(--firmware secure --disks "$disks")
-says() { on node1 ringctl status >"$dir/status"; tail -n 1 "$dir/status" | grep -qF -- "$1"; }
 boot_says() { on node1 ringctl boot >"$dir/boot" || true; grep -qE -- "$1" "$dir/boot"; }
 has_arrays() { [ "$(on node1 'grep -c "^md.* active .*raid1 " /proc/mdstat')" -eq 4 ]; }
 has_ended() { [ "$(on node1 systemctl show -P ExecMainExitTimestampMonotonic "$1")" -gt 0 ]; } # SERVICE
@@ -48,7 +47,7 @@ on node1 journalctl -b -u ringlet-disks >"$dir/journal"
 ! grep 'in the firmware' "$dir/journal" || fail "the installer left entries to the node"
 on node1 'dd if=/dev/zero of=/dev/vda1 bs=1M seek=2 count=1 conv=fsync status=none'
 boot_says 'vda.*starts by BIOS alone: EFI/.* differs' || fail "ringctl boot: $(cat "$dir/boot")"
-says 'does not start by UEFI: EFI/' || fail "status: $(tail -n 1 "$dir/status")"
+verdict_has 'does not start by UEFI: EFI/' || fail "status: $(tail -n 1 "$dir/status")"
 grub_package
 packages=("$dir"/grub-efi-amd64-signed_*.deb)
 feed node1 'cat >/root/grub.deb' <"${packages[-1]}"
