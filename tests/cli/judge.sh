@@ -118,8 +118,8 @@ ends 130 '' 'kill -TERM $$'
 
 # A node that does not answer proves nothing.
 frozen 0 0
-ends 0 '' 'on() { return 255; }; ! lacks node1 crm_mon failed && ! refuses node1 ringctl status'
-ends 0 '' 'on() { echo fine; }; lacks node1 crm_mon failed && ! lacks node1 crm_mon fine'
+ends 0 '' 'on() { return 255; }; ! output_lacks node1 crm_mon failed && ! fails_on node1 ringctl status'
+ends 0 '' 'on() { echo fine; }; output_lacks node1 crm_mon failed && ! output_lacks node1 crm_mon fine'
 
 # A slow installation may take its time; one that only repeats itself may not. Each look at it takes 100 s here.
 installs() { # STEP [SLOWER]: the per cent that it gains between two looks, and the factor of its clock
