@@ -1,26 +1,17 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# cluster/released.sh RELEASE [FUNCTION...]: what an earlier release installed lives on, while its guests write.
-#   0.1.0 upgraded updated    `ringlet apply` brings this release, and `ringlet update` the packages and the kernel that
-#                             Debian has exchanged since
-#   0.5.0 by_browser still_there brought_back
-#                             its named administrator uploads the base ISO. Afterwards the cluster has its events, ISOs,
-#                             snapshot and backups
+# cluster/released.sh [FUNCTION...]: a cluster of the last release gets this one, while its guests write.
+#   upgraded updated                      `ringlet apply` brings this release, and `ringlet update` Debian's newer packages and kernel
+#   by_browser still_there brought_back   its named administrator uploads the base ISO. Afterwards the cluster has its events,
+#                                         ISOs, snapshot and backups
 # The desk serves what `make iso` has downloaded as Debian's archive.
-# The old cluster is installed once, and saved as it runs, in build/released-RELEASE.disks or in $INSTALLED. With RELEASE alone,
-# as in `tests/vm/cluster/released.sh 0.5.0`, that is all.
-# To build an initramfs and try it takes long, so only the nodes in $trying do that.
-release=${1-}
-case $release in
-0.1.0) commit=c84b860 packages='' trying='node1 node2 node3' ;;
-0.5.0) commit=528a2cb4 packages=current trying=node3 ;; # its trial waits while the job changes hands
-*) echo "name a release: 0.1.0 or 0.5.0" >&2; exit 2 ;;
-esac
-dir=build/released-$release
+# The old cluster is installed once, and saved as it runs, in build/released.disks or in $INSTALLED. Without a FUNCTION that is all.
+release=0.6.0 commit=f9dba141
+trying=node3 # to build an initramfs and try it takes long, so only this node does. Its trial waits while a job changes hands
+dir=build/released
 if [ -z "${APART:-}" ]; then
-	[ -e .git ] || { echo "only a clone has the old release"; exit 77; }
-	[ "$release" = 0.1.0 ] || tests/needs node chromium oathtool openssl xorriso || exit
-	old=$(tests/vm/lib/released $commit "$packages") || exit
+	tests/needs node chromium oathtool openssl xorriso || exit
+	old=$(tests/vm/lib/released $commit) || exit
 	export old
 fi
 INSTALLED=${INSTALLED:-$dir.disks}
@@ -28,15 +19,15 @@ INSTALLED=${INSTALLED:-$dir.disks}
 . "$(dirname "$0")/../lib/desk.sh"
 archive=$dir.archive
 
-said() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
+observed() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
 
 # Notes between which two of the guest's records the command has kept it.
 keep() { # GUEST COMMAND...
 	local before
-	before=$(said "$1" acknowledged)
+	before=$(observed "$1" acknowledged)
 	on node3 ringctl "${@:2}" || fail "ringctl ${*:2} ended with $?"
 	all_write
-	echo "$before $(said "$1" acknowledged)" >"$dir/$1.kept"
+	echo "$before $(observed "$1" acknowledged)" >"$dir/$1.kept"
 }
 upload() { # VOLUME NAME FOLDER: an ISO of that folder
 	xorriso -as mkisofs -quiet -o "$dir/$2" "$3"
@@ -105,15 +96,14 @@ use_archive() { # nobody needs man's index, which takes long
 is_well() {
 	echo "seen: $what: it took $(elapsed) s"
 	until_true 60 "all guests answer" all_answer
-	# The guests of 0.1.0 cannot migrate.
-	if [ "$release" = 0.1.0 ]; then slack=$switchover judge; else ran_on guest1 guest2 guest3; fi
+	ran_on guest1 guest2 guest3
 	until_true 300 "all are healthy" all_healthy
 	no_split
 }
 
 skip_other_trials() {
 	for node in $nodes; do
-		[[ $trying = *$node* ]] || on "$node" 'echo update_initramfs=no >>/etc/initramfs-tools/update-initramfs.conf'
+		[ "$node" = $trying ] || on "$node" 'echo update_initramfs=no >>/etc/initramfs-tools/update-initramfs.conf'
 	done
 }
 
@@ -123,14 +113,12 @@ are_like_new() {
 		fail "the package's files are not those of a new node"
 	all_have "dpkg-query -W -f '\${db:Status-Status}\n' $(sed 's/#.*//' node/packages | xargs) | sort -u" | sort -u | xargs |
 		grep -x installed || fail "a node lacks packages of a new one"
-	for node in $trying; do
-		on "$node" 'lsinitramfs /boot/initrd.img | grep bin/ringlet-rescue' || fail "$node does not start with the new initramfs"
-	done
+	on $trying 'lsinitramfs /boot/initrd.img | grep bin/ringlet-rescue' || fail "$trying's initramfs lacks our programs"
 }
 
 upgraded() {
 	use_archive
-	sed -i '/^kernel-options/d; s/^name .*/&\nkernel-options = norandmaps no_timer_check/' "$desk/demo.conf" # as a new demo has
+	"$ringlet" pull "$desk/demo.conf" || fail "ringlet pull ended with $?" # anna was enrolled on a node
 	skip_other_trials
 	mark "release $release gets this one"
 	apply
@@ -191,9 +179,9 @@ is_as_kept() { # GUEST
 	read -r before after <"$installed/$1.kept"
 	until_true 900 "$1 has started again" starts_again "$1"
 	all_write
-	found=$(said "$1" found)
+	found=$(observed "$1" found)
 	echo "seen: $1 was kept between its records $before and $after, and found $found"
-	((0 < before && before <= found && found <= after && $(said "$1" missing) == 0)) || fail "$1 is not as it was kept"
+	((0 < before && before <= found && found <= after && $(observed "$1" missing) == 0)) || fail "$1 is not as it was kept"
 }
 brought_back() {
 	mark "the snapshot and a backup of $release come back"
@@ -225,25 +213,20 @@ install_old() (
 	slow_clock
 	cp "$profile" "$dir.conf"
 	# 'ringlet vm --lan' serves the backups.
-	[ "$release" = 0.1.0 ] || printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' "$(late_night)" >>"$dir.conf"
+	printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' "$(late_night)" >>"$dir.conf"
 	profile=$dir.conf ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
 	lan
 	for node in $nodes; do machine "$node"; done
-	for node in $nodes; do
-		[ "$release" = 0.1.0 ] || break # only its profile has no kernel-options, so no norandmaps
-		event "$node" network 'done' 3600
-		until_true 3600 "$node answers" on "$node" 'echo kernel.randomize_va_space=0 | tee /etc/sysctl.d/emulated.conf | sysctl -p -'
-	done
 	for node in $nodes; do event "$node" cluster 'done' 3600; done
 	until_true 3600 "release $release is healthy" all_healthy
-	if [ "$release" = 0.1.0 ]; then import_guests --emulate; else make_a_past; fi
+	make_a_past
 	jq -n '{guests: [{address: "192.168.2.15\(1, 2, 3)"}]}' >"$dir/result.json"
 	save_all
 )
 
 # A cluster with backups is installed anew before its night comes.
-is_fresh() { [ "$release" = 0.1.0 ] || [ "$(find "$installed/saved.json" -mmin -480)" ]; }
+is_fresh() { [ "$(find "$installed/saved.json" -mmin -480)" ]; }
 if ! can_go_on || ! is_fresh; then install_old; fi
-[ $# -gt 1 ] || exit 0
+[ $# -gt 0 ] || exit 0
 serve_archive
-scenario "${@:2}"
+scenario "$@"
