@@ -45,6 +45,10 @@ refuses() { if release "$2" || ! grep -q "$1" ../said; then fail "not refused wi
 
 refuses 'no clone' KEY=
 git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm one
+refuses 'has not passed' KEY=../maker
+printf 'commit %s\n9 passed, 1 failed, 0 skipped\n' "$(git rev-parse HEAD)" >build/test-release.log
+refuses 'has not passed' KEY=../maker
+sed -i 's/1 failed/0 failed/' build/test-release.log
 release KEY=../maker || fail "$(cat ../said)"
 grep -q 'names no contact' ../said || fail "the missing contact is not named: $(cat ../said)"
 grep -q '^New releases: *https://example.org/ringlet$' build/release/README.txt || fail "$(cat build/release/README.txt)"
