@@ -2,8 +2,9 @@
 # make test: the tests that need neither node image nor emulator.
 # make check: all tests without machines, under the sanitizers. It needs no root and installs nothing.
 # make test-vm: real boots. Three nodes install themselves, and one crashes.
-# make ci: all three, the linters, the tests of network and media, and a few more scenarios, as far as CI_TIME allows.
-# make drill [SET=all|release] [PART=N] [ONLY='NAME...']: the core of tests/vm/scenarios, which it keeps up to date.
+# make ci: make test and make test-vm, the lints, the browser, and backups with their restores. Every host runs all of these.
+# make test-release: the rest, without the scenarios. Each release has to pass it.
+# make drill [SET=all|changed|release] [PART=N] [ONLY='NAME...']: the core of tests/vm/scenarios, which it keeps up to date.
 # make soak [SEED=1] [ROUNDS=10] [ROUND=N] [PLAN='...']: random operations under random faults (tests/vm/soak/run).
 
 # First what takes longest, for at the end nobody works alone.
@@ -15,9 +16,9 @@ CHECKS := $(CLI) $(UNIT_NAMES:%=build/san/%) $(PLANS)
 # Not for make test: suites that need the node image, QEMU, a browser, restic, Go or root. Nor the special cases of ringlet apply and
 # of migration, which take long because their nodes are played by shell scripts.
 HEAVY := longest-names backup backup-cut backup-night backup-place backup-recovery backup-try \
-	demo demo-store esxi esxi-simulator here-page node-daemons page released report-udp tpm unsealed-boot vm-hardware \
+	demo demo-store esxi esxi-simulator here-page node-daemons page released-backup report-udp tpm unsealed-boot vm-hardware \
 	alone apply-lan apply-ring apply-secrets apply-together catch-up guest-visit-faults here-ring here-ring-page
-QUICK := $(filter-out $(HEAVY:%=tests/cli/%.sh),$(CLI)) tests/cli/released.sh:no_backup $(UNIT_NAMES:%=build/quick/%) $(PLANS)
+QUICK := $(filter-out $(HEAVY:%=tests/cli/%.sh),$(CLI)) $(UNIT_NAMES:%=build/quick/%) $(PLANS)
 # More at a time than there are processors, for some wait.
 TOGETHER = --jobs $$(($$(nproc) * 2))
 
@@ -26,27 +27,13 @@ BOOTS := tests/vm/cluster/cluster.sh tests/vm/cluster/failover.sh:killed
 LINTS := $(patsubst %,tests/lint/%.sh,tidy shell clang)
 LINTS += $(filter-out $(LINTS),$(wildcard tests/lint/*.sh))
 
-# What measures times does little but wait: four at a time, with nothing beside them that keeps a processor busy.
-WAITING := $(addprefix tests/,net/20-stalls.sh net/30-names.sh net/10-ways.sh iso/ipmi.sh iso/quorum-device.sh)
-# The rehearsal waits for nine minutes, but does not mind load. So it runs beside the lints and the tests that work.
-REHEARSAL := tests/net/75-rehearsal.sh
-WORKING := tests/iso/repro.sh tests/fuzz/run.sh $(addprefix tests/net/,77-live-restore.sh 73-pieces.sh 74-attach.sh 76-hotplug.sh) \
-	tests/fuzz/fence-model.sh tests/net/78-sandbox.sh tests/net/79-left-out.sh tests/net/80-disk-path.sh \
-	tests/net/81-migration.sh
-WAITING += $(filter-out $(REHEARSAL) $(WORKING) $(WAITING),$(sort $(wildcard tests/net/[0-9]*.sh)))
-WORKING += $(filter-out $(WORKING) $(WAITING),$(wildcard tests/iso/*.sh))
+CI := tests/cli/page.sh tests/net/77-live-restore.sh tests/cli/backup.sh tests/cli/released-backup.sh $(LINTS)
 
-# CI aims to end after CI_TIME seconds, the build included: a slow host skips the tests that it has no time for, and says so.
-# After TEST_TIME all that is left has failed. That ends a hang.
-CI_TIME ?= 3240
-TEST_TIME ?= 5200
-CI_BEGIN := $(shell date +%s)
-CI_WORKING := --if-left=660 $(REHEARSAL) --if-left=300 $(WORKING) $(CLI)
-CI_WAITING := --jobs 4 --if-left=300 $(WAITING)
-# Every other commit has them in the other order, so that a slow host does not always skip the same tests.
-CI_ODD = $(filter %1 %3 %5 %7 %9,$(shell git rev-list --count HEAD))
+# All else, first what takes longest. A new file in one of these folders needs no entry.
+RELEASE := tests/net/75-rehearsal.sh $(addprefix tests/fuzz/,run.sh fence-model.sh)
+RELEASE += $(filter-out $(RELEASE),$(wildcard tests/net/[0-9]*.sh tests/iso/*.sh)) $(CHECKS)
 
-.PHONY: test-deps test-vm ci drill soak try bench-cluster bench-rest bench-restore machines
+.PHONY: test-deps test-vm ci test-release drill soak try bench-cluster bench-rest bench-restore machines
 test-deps: deps
 	@iso/deps tests/deps.list
 	@# Not in the list, because Debian's package conflicts with a Node.js that brings its own.
@@ -69,15 +56,17 @@ machines: test-deps
 test-vm: machines
 	@tests/run build/test-vm.log $(BOOTS)
 
-ci: export STRICT = 1
-ci: export GOAL = $(shell echo $$(($(CI_BEGIN) + $(CI_TIME))))
-ci: export END = $(shell echo $$(($(CI_BEGIN) + $(TEST_TIME))))
+ci test-release: export STRICT = 1
 ci:
 	@$(MAKE) --no-print-directory test
 	@$(MAKE) --no-print-directory test-vm
+	@BIN=build/quick tests/run build/ci.log $(TOGETHER) $(CI)
+	@tail -qn 1 build/test.log build/test-vm.log build/ci.log | \
+		awk '{ p += $$1; f += $$3; s += $$5 } END { print "in all:\n" p " passed, " f " failed, " s " skipped" }'
+
+test-release: machines
 	@$(MAKE) --no-print-directory sanitized
-	@chosen=$$(tests/vm/table ci) && tests/run build/ci.log $(TOGETHER) $(LINTS) $(UNIT_NAMES:%=build/san/%) $(PLANS) \
-		$(if $(CI_ODD),$(CI_WAITING) $(TOGETHER) $(CI_WORKING),$(CI_WORKING) $(CI_WAITING)) $$chosen
+	@tests/run build/test-release.log $(TOGETHER) $(RELEASE)
 
 # What has passed is recorded once, at the end, also after a failure or Ctrl-C.
 drill: machines

@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # tests/vm/table: which scenarios are chosen, and what is written down. And the real table names only what exists.
 set -eu
-command -v git >/dev/null || { echo "git is not installed"; exit 77; }
-fail() { echo "FAIL: $*"; exit 1; }
+tests/needs git || exit
+. tests/lib.sh
 
 while read -r name _ _ test folders; do
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
-	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|always|ci|core|release)$ ]] || fail "$name: there is no $folder"; done
+	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|core|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != cluster/*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		[[ $part = [0-9].* || $part = release ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/lib/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
+		[[ $part = release ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/lib/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
 			fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
@@ -30,21 +30,19 @@ commit first
 c=$(git rev-parse --short=7 HEAD)
 cat >tests/vm/scenarios <<END
 # a comment
-installed 10 $c cluster/a.sh +core +always ha
+installed 10 $c cluster/a.sh +core ha
 killed 8 $c cluster/b.sh:killed +saved ring
 ring 8 $c cluster/c.sh +core +saved ha
 new ~12 - cluster/b.sh:new +saved ha
 long 50 $c cluster/d.sh ha
 oldest 9 $c cluster/f.sh +release ha
 usb 6 $c machine/e.sh ring
-part-of-usb 2 $c machine/e.sh:part +ci ha
 END
 echo changed >ha
 commit second
 
 chooses() { # WANTED ARGUMENT...
-	said=$("$table" "${@:2}" | sed 's|tests/vm/||g')
-	[ "$said" = "$1" ] || fail "table ${*:2}: $said"
+	equals "$("$table" "${@:2}" | sed 's|tests/vm/||g')" "$1" "table ${*:2}"
 }
 chooses '--jobs 1 cluster/a.sh cluster/b.sh:killed --jobs 2' only killed
 chooses '--jobs 1 cluster/a.sh cluster/b.sh:killed cluster/c.sh cluster/b.sh:new --jobs 2' all 1
@@ -54,33 +52,26 @@ chooses '--jobs 1 cluster/a.sh cluster/c.sh --jobs 2' core
 chooses '--jobs 1 cluster/f.sh --jobs 2' release
 chooses 91 minutes all
 chooses 18 minutes core
-for turn in {1..8}; do # of the rows for ha only this one may be chosen
-	chooses '--jobs 1 --if-left=1260 cluster/c.sh --jobs 2 --if-left=1020 machine/e.sh:part machine/e.sh' ci
-	echo "$turn" >ha && commit "$turn"
-done
+chooses '--jobs 1 cluster/a.sh cluster/c.sh cluster/b.sh:new cluster/d.sh --jobs 2' changed
 touch saved/saved.json
 chooses '--jobs 1 cluster/b.sh:killed cluster/f.sh --jobs 2' only killed oldest
-for wrong in 'all 3' 'minutes nothing' 'only killed nothing' nothing; do
-	# shellcheck disable=SC2086 # several words
-	"$table" $wrong >/dev/null 2>said && fail "table $wrong is accepted"
-	[ -s said ] || fail "table $wrong does not say why"
-done
+refused 'the parts 1 to 2' "$table" all 3
+refused "no set 'nothing'" "$table" minutes nothing
+refused "no scenario 'nothing'" "$table" only killed nothing
+refused 'table only NAME' "$table" nothing
 
-has() { grep -qE "^$1" tests/vm/scenarios || fail "no '$1' in: $(cat tests/vm/scenarios)"; }
 echo 'commit abcdef0' >log
 printf '=== tests/vm/%s: exit status %s after %s s\n' cluster/b.sh:new 0 1201 cluster/b.sh:killed 0 2400 cluster/d.sh 0 61 cluster/c.sh 1 9 >>log
 "$table" record log
-has 'new +21  abcdef0  cluster/b.sh:new +\+saved ha$'
-has 'killed +40  abcdef0 '
-has 'long +2  abcdef0 '
-has "ring 8 $c "
+file_matches tests/vm/scenarios '^new +21  abcdef0  cluster/b.sh:new +\+saved ha$' '^killed +40  abcdef0 ' '^long +2  abcdef0 ' \
+	"^ring 8 $c "
 
 printf '#!/bin/sh\n' >tests/vm/machine/e.sh
 chmod +x tests/vm/machine/e.sh
 echo again >ha
-drill() { env -u END "${table%/vm/*}/run" log tests/vm/machine/e.sh && "$table" record log; }
+drill() { "${table%/vm/*}/run" log tests/vm/machine/e.sh && "$table" record log; }
 [[ $(drill) = *'nothing is written'* ]] || fail "a changed tree is not mentioned"
-has "usb 6 $c "
+file_matches tests/vm/scenarios "^usb 6 $c "
 git checkout -q ha
 drill
-has "usb +[01]  $(git rev-parse --short=7 HEAD) "
+file_matches tests/vm/scenarios "^usb +[0-9]+  $(git rev-parse --short=7 HEAD) "

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The medium starts wherever it is: by a BIOS, by UEFI, and by UEFI with Secure Boot, where the kernel has to be locked down;
 # in a CD drive, in a USB CD drive as a remote console has one, and on a stick that is larger than the ISO. A disk that holds
-# something makes each start end in a refusal. Network cards get their firmware. With the argument "all", every firmware with every medium.
-dir=build/vm-firmware${1:+-$1}
+# something makes each start end in a refusal. Network cards get their firmware.
+dir=build/vm-firmware
 # shellcheck source=../lib/lib.sh
 . "$(dirname "$0")/../lib/lib.sh"
 needs socat
@@ -73,19 +73,17 @@ boots() { # FIRMWARE MEDIUM OPTION...
 boots uefi cd --usb-stick "$PWD/$dir/node2.iso" # another node's medium is not taken for ours
 boots secure usb --iso "$stick"
 boots bios cd-usb --nic i82551
-if [ "${1-}" = all ]; then
-	boots bios nvme
-	boots bios usb --iso "$stick"
-	boots bios cd-sata
-	boots uefi cd --machine pc
-	boots secure cd
-	for firmware in uefi secure; do
-		boots $firmware cd-usb
-		boots $firmware cd-scsi
-		boots $firmware nvme
-		boots $firmware usb-rw
-	done
-fi
+boots bios nvme
+boots bios usb --iso "$stick"
+boots bios cd-sata
+boots uefi cd --machine pc
+boots secure cd
+for firmware in uefi secure; do
+	boots $firmware cd-usb
+	boots $firmware cd-scsi
+	boots $firmware nvme
+	boots $firmware usb-rw
+done
 digests | cmp - "$dir/before" || fail "a disk was changed"
 
 say "GRUB's menu: looking only"

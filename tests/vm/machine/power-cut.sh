@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The power fails in the middle of an installation, many times: at the beginning of every stage and at random moments
 # within the long ones. No disk boots what is half there, the medium begins again by itself, and once everything was
-# verified it only finishes what is missing. It cuts at three of the ten middle moments, with the argument "all" at all;
+# verified it only finishes what is missing.
 # tests/unit/test_steps.c and test_renewal.c cut at every write. RINGLET_SEED=N chooses the moments.
-dir=build/vm-power-cut${1:+-$1}
+dir=build/vm-power-cut
 # shellcheck source=../lib/lib.sh
 . "$(dirname "$0")/../lib/lib.sh"
 RANDOM=${RINGLET_SEED:-1}
@@ -66,10 +66,6 @@ cut_power arrays
 dd if="$dir/node1-disk1.raw" of="$dir/newborn" bs=440 count=1 status=none
 stages=("partition:$((RANDOM % 400))" "arrays:$((RANDOM % 1500))" restore "restore:$((RANDOM % 8000))"
 	"restore:$((RANDOM % 8000))" files "files:$((RANDOM % 6000))" bootloader verify "verify:$((RANDOM % 2000))")
-while [ "${1-}" != all ] && [ ${#stages[@]} -gt 3 ]; do
-	unset "stages[$((RANDOM % ${#stages[@]}))]"
-	stages=("${stages[@]}")
-done
 for stage in "${stages[@]}"; do
 	# shellcheck disable=SC2046
 	cut_power $(echo "$stage" | tr : ' ')
