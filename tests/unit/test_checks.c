@@ -853,7 +853,16 @@ static void the_lan_blames_only_with_reason(void **state)
 	(void)state;
 	well();
 	NODE2->proof[0].sample[SAMPLE_LAN] = 1 << 2; /* one way has two ends */
-	headline_is(NODE2, "the LAN loses frames (since 12:00). Check the cable and the switch's port.");
+	headline_is(
+		NODE2,
+		"the LAN loses frames between node1 and node3 (since 12:00). Check the cable and the switch's port.");
+	NODE2->proof[0].sample[SAMPLE_LAN_LOSS] = 125;
+	headline_is(NODE2, "the LAN loses frames between node1 and node3 (12.5 % of round trips) (since 12:00). Check "
+			   "the cable and the switch's port.");
+	NODE2->proof[2].sample[SAMPLE_LAN] = 1 << 1;
+	NODE2->proof[2].sample[SAMPLE_LAN_LOSS] = 200;
+	headline_is(NODE2, "the LAN port of node3 loses frames (20.0 % of round trips) (since 12:00). Check the cable "
+			   "and the switch's port.");
 	NODE2->proof[1].sample[SAMPLE_LAN] = 1 << 0 | 1 << 2; /* all ways: the switch */
 	struct findings all = status_of(NODE2);
 	assert_true(all.count == 1 && findings_by_id(&all, "lan-lossy"));
@@ -994,6 +1003,20 @@ static void every_node_names_the_guests(void **state)
 	}
 }
 
+static void findings_have_names_and_figures(void **state)
+{
+	(void)state;
+	well();
+	memory_low();
+	NODE2->proof[2].sample[SAMPLE_MEMORY] = 51;
+	headline_is(NODE2, "node3 is short of memory (51 MiB are left) (since 12:00). It cannot take guests over, and "
+			   "may have to kill one of its own. Stop or move a guest, or end what else takes it.");
+	well();
+	replica_flaps();
+	headline_is(NODE2, "the mirror of r1 between node1 and node3 keeps reconnecting (since 12:00). Each time its "
+			   "guests pause, and cannot fail over for a while. See journalctl -k -g drbd on both nodes.");
+}
+
 static void a_freeze_has_its_reason(void **state)
 {
 	(void)state;
@@ -1006,7 +1029,7 @@ static void a_freeze_has_its_reason(void **state)
 	assert_string_equal(verdict.text,
 			    "r1 is frozen, because no replica is usable (Consistent here, DUnknown on node3)");
 	NODE1->ha.guest[1].volume = 1;
-	headline_is(NODE1, "r1 is frozen: DRBD has suspended its reads and writes (since 12:00). That stops guest1, "
+	headline_is(NODE1, "r1 is frozen, because no replica is usable (since 12:00). That stops the guests guest1, "
 			   "guest2. See ringctl volumes status.");
 }
 
@@ -1480,6 +1503,7 @@ int main(void)
 		cmocka_unit_test(a_tunnel_is_missed),
 		cmocka_unit_test(a_standby_needs_memory),
 		cmocka_unit_test(every_node_names_the_guests),
+		cmocka_unit_test(findings_have_names_and_figures),
 		cmocka_unit_test(a_freeze_has_its_reason),
 		cmocka_unit_test(a_failed_standby_stops_no_guest),
 		cmocka_unit_test(a_volume_stalls),

@@ -169,7 +169,7 @@ static void in_use_beside_pacemaker(void **state)
 	facts.ha.volume[0].promoted = 0;
 	says("not healthy: r1 is primary here, but Pacemaker does not know about it");
 	facts.volume[0].suspended = true;
-	says("not healthy: r1 is frozen: DRBD has suspended its reads and writes");
+	says("not healthy: r1 is frozen, although a replica is good");
 	snprintf(facts.ha.volume[0].pending, sizeof facts.ha.volume[0].pending, "Promoting");
 	facts.volume[0].suspended = false;
 	says("not healthy: r1 is not ready yet (Promoting)");

@@ -36,9 +36,14 @@ static void say_guests(struct evaluation *e, struct finding *f, int node)
 	for (const struct ha_guest *g = facts->ha.guest; g && g < facts->ha.guest + facts->ha.guests; g++) {
 		if (g->node != node && (!g->volume || facts->cluster->volume[g->volume - 1].home != node))
 			continue;
-		const bool runs = health_guest_runs(facts, g);
-		where = runs ? g->node : where;
-		*(runs ? &run : g->wanted ? &down : &off) += 1;
+		if (health_guest_runs(facts, g)) {
+			run++;
+			where = g->node;
+		} else if (g->wanted) {
+			down++;
+		} else {
+			off++;
+		}
 	}
 	struct text text = TEXT_NULL;
 	const size_t all = run + down + off;

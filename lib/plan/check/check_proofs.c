@@ -2,6 +2,7 @@
 /* What each node has proven of itself (plan/health/proof.h). All nodes get all proofs, so their findings agree. */
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/text.h"
 #include "plan/check/evaluation.h"
@@ -15,15 +16,16 @@ static struct finding *of_node(struct evaluation *e, struct finding *f, int node
 	return f;
 }
 
-static const char *how(const struct probe_result *probe)
+static bool has_failed(const struct probe_result *probe)
 {
-	return probe->last == PROBE_FAILED && probe->waiting < PROOF_HUNG ? "fails" : "hangs";
+	return probe->last == PROBE_FAILED && probe->waiting < PROOF_HUNG;
 }
 
 static void found_root(struct evaluation *e, int node, const struct probe_result *probe)
 {
 	const char *name = node_name(e, node);
-	struct finding *f = found(e, CHECK_ROOT_HANGS, "", "the root file system of %s %s", name, how(probe));
+	struct finding *f = found(e, CHECK_ROOT_HANGS, "", "the root file system of %s %s", name,
+				  has_failed(probe) ? "fails" : "hangs");
 	finding_set(&f->effect, "its guests may still run, but the next failure can stop all guests");
 	finding_set(&f->text, "%s; shut its guests down from within; then, to reset it, run: stonith_admin --reboot %s",
 		    f->text, name);
@@ -37,10 +39,8 @@ static void found_array(struct evaluation *e, int node, enum probe which, const 
 	const int volume = which == PROBE_OWN ? cluster->node[node - 1].own : cluster->node[node - 1].copy;
 	const char *array = which == PROBE_OWN ? "own" : "copy", *name = cluster->volume[volume - 1].name;
 	const int user = e->facts->ha.volume[volume - 1].promoted;
-	struct finding *f = found(e, CHECK_ARRAY_HANGS, array, "array %s of %s %s, which holds a replica of %s", array,
-				  node_name(e, node), how(probe), name);
-	finding_set(&f->summary, "the disks of %s %s below %s (array %s)", node_name(e, node),
-		    *how(probe) == 'f' ? "fail" : "hang", name, array);
+	struct finding *f = found(e, CHECK_ARRAY_HANGS, array, "the disks of %s %s below %s (array %s)",
+				  node_name(e, node), has_failed(probe) ? "fail" : "hang", name, array);
 	if (user && user != node)
 		finding_set(&f->effect, "the guests of %s go on without a mirror, on %s", name, node_name(e, user));
 	finding_offer(of_node(e, f, node, probe->waiting), "to see which disk it is", "journalctl -k -e");
@@ -67,11 +67,20 @@ static void check_probes(struct evaluation *e, int node)
 		else if (state == PROOF_BAD)
 			found_array(e, node, which, &probe[which]);
 	}
-	if (e->facts->proof[node - 1].sample[SAMPLE_LOW])
-		of_node(e, found(e, CHECK_MEMORY_LOW, "", "%s is short of memory", name), node, 0);
 	if (pending)
 		of_node(e, found(e, CHECK_PROOF_PENDING, "", "%s has not yet proven that it could take over", name),
 			node, 0);
+}
+
+static void check_memory(struct evaluation *e, int node)
+{
+	const unsigned *sample = e->facts->proof[node - 1].sample;
+	if (!sample[SAMPLE_LOW])
+		return;
+	struct finding *f = found(e, CHECK_MEMORY_LOW, "", "%s is short of memory (%u MiB are left)",
+				  node_name(e, node), sample[SAMPLE_MEMORY]);
+	finding_set(&f->effect, "it cannot take guests over, and may have to kill one of its own");
+	of_node(e, f, node, 0);
 }
 
 /* Each write waits for both replicas, so the node's two volumes suffer, wherever they are in use. */
@@ -134,24 +143,56 @@ static void check_mirror(struct evaluation *e, const struct cluster_volume *v)
 	if (!reports(e->facts, v->home, SAMPLE_FLAPPING, v->number) &&
 	    !reports(e->facts, v->standby, SAMPLE_FLAPPING, v->number))
 		return;
-	struct finding *f = found(e, CHECK_REPLICA_FLAPPING, v->name, "the mirror of %s keeps reconnecting", v->name);
+	struct finding *f =
+		found(e, CHECK_REPLICA_FLAPPING, v->name, "the mirror of %s between %s and %s keeps reconnecting",
+		      v->name, node_name(e, v->home), node_name(e, v->standby));
 	finding_set(&f->effect, "each time its guests pause, and cannot fail over for a while");
 	involve(e, involve(e, f, v->home), v->standby);
 }
 
-/* A node is to blame if it is the only one at which all lossy ways end. */
+static bool loses_pings(const struct health_facts *facts, int from, int to)
+{
+	return reports(facts, from, SAMPLE_LAN, to) && facts->member[to - 1] != FACT_NO;
+}
+
+/* Per mille of the round trips; 0: unknown, because nodes of 0.6.0 send no figure. */
+static unsigned worst_lan_loss(const struct health_facts *facts)
+{
+	unsigned worst = 0;
+	for (int from = 1; from <= facts->cluster->n; from++)
+		for (int to = 1; to <= facts->cluster->n; to++)
+			if (loses_pings(facts, from, to))
+				worst = MAX(worst, facts->proof[from - 1].sample[SAMPLE_LAN_LOSS]);
+	return worst;
+}
+
+/* A node is to blame if two or more ways are lossy, and all of them end at it. */
 static void check_lan(struct evaluation *e)
 {
-	unsigned ends = ~0U;
-	for (int a = 1; a <= e->facts->cluster->n; a++)
-		for (int b = 1; b <= e->facts->cluster->n; b++)
-			if (reports(e->facts, a, SAMPLE_LAN, b) && e->facts->member[b - 1] != FACT_NO)
-				ends &= 1U << (a - 1) | 1U << (b - 1);
-	const int node = __builtin_popcount(ends) == 1 ? __builtin_ctz(ends) + 1 : 0;
-	const char *name = node ? node_name(e, node) : "";
-	if (ends != ~0U)
-		found_with(e, node, CHECK_LAN_LOSSY, name, "the LAN %s%s%sloses frames", node ? "port of " : "", name,
-			   node ? " " : "");
+	const struct health_facts *facts = e->facts;
+	struct text between = TEXT_NULL;
+	unsigned ways = 0, ends[NODES_MAX] = {0};
+	int blamed = 0;
+	for (int a = 1; a <= facts->cluster->n; a++)
+		for (int b = a + 1; b <= facts->cluster->n; b++)
+			if (loses_pings(facts, a, b) || loses_pings(facts, b, a)) {
+				text_add(&between, "%s%s and %s", ways ? ", " : "", node_name(e, a), node_name(e, b));
+				ways++;
+				ends[a - 1]++;
+				ends[b - 1]++;
+			}
+	for (int node = 1; node <= facts->cluster->n; node++)
+		if (ways > 1 && ends[node - 1] == ways)
+			blamed = node;
+	if (!ways)
+		return;
+	struct finding *f = blamed ? found_with(e, blamed, CHECK_LAN_LOSSY, node_name(e, blamed),
+						"the LAN port of %s loses frames", node_name(e, blamed))
+				   : found(e, CHECK_LAN_LOSSY, "", "the LAN loses frames between %s", between.s);
+	const unsigned loss = worst_lan_loss(facts);
+	if (loss)
+		finding_set(&f->text, "%s (%u.%u %% of round trips)", f->text, loss / 10, loss % 10);
+	text_free(&between);
 }
 
 /* --- the same on all nodes ---------------------------------------------------------------- */
@@ -252,6 +293,7 @@ void check_proofs(struct evaluation *e)
 		const bool fresh = proof_is_fresh(&facts->proof[node - 1]);
 		if (fresh && (node == facts->node || facts->member[node - 1] == FACT_YES)) {
 			check_probes(e, node);
+			check_memory(e, node);
 			check_disk(e, node);
 			check_versions(e, node);
 		} else if (facts->pacemaker && health_joined(facts, node)) {

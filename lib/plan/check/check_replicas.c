@@ -94,8 +94,8 @@ static void check_replica(struct evaluation *e, const struct replica *r)
 	const bool connected = d->connection >= DRBD_CONNECTED, good = d->disk == DISK_UP_TO_DATE;
 	const bool serves = d->role == ROLE_PRIMARY && d->disk > DISK_NEGOTIATING; /* it is primary, with its disk */
 	if (d->suspended)
-		found_with(e, connected ? 0 : r->peer, CHECK_VOLUME_FROZEN, name,
-			   "%s is frozen: DRBD has suspended its reads and writes", name);
+		found_with(e, connected ? 0 : r->peer, CHECK_VOLUME_FROZEN, name, "%s is frozen, %s", name,
+			   drbd_why_frozen(d));
 	if (drbd_syncs(d))
 		found_sync(e, r);
 	else if (connected && good && d->peer_disk == DISK_UP_TO_DATE)

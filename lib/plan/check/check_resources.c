@@ -195,7 +195,9 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 	} else if (v->promoted && !*v->stalled && !health_volume_works(e->facts, plan->number)) {
 		if (!findings_by_check(e->all, CHECK_VOLUME_FROZEN, name) &&
 		    !findings_by_check(e->all, CHECK_VOLUME_NO_DATA, name))
-			involve_both(e, found(e, CHECK_VOLUME_NO_DATA, name, "%s has no good replica", name), plan);
+			involve_both(
+				e, found(e, CHECK_VOLUME_NO_DATA, name, "%s has no good replica on either node", name),
+				plan);
 	} else if (v->promoted && !known) {
 		check_replica_use(e, plan, v);
 		if (v->promoted == plan->standby)
@@ -265,16 +267,19 @@ static void check_fit(struct evaluation *e, const struct ha_guest *guest)
 void name_guests(const struct health_facts *facts, struct finding *f)
 {
 	const char *kind = checks[f->check].subject;
+	struct text stopped = TEXT_NULL;
 	if (strcmp(kind, "guest") == 0 && *f->subject)
 		argv_add(&f->guests, "%s", f->subject);
 	for (const struct ha_guest *g = facts->ha.guest; g && g < facts->ha.guest + facts->ha.guests; g++)
 		if (strcmp(kind, "volume") == 0 && g->volume && (g->wanted || g->node) &&
 		    strcmp(f->subject, facts->cluster->volume[g->volume - 1].name) == 0 &&
 		    !health_volume_works(facts, g->volume)) {
-			finding_set(&f->effect, "%s%s %s", f->guests.count ? f->effect : "that stops",
-				    f->guests.count ? "," : "", g->name);
+			text_add(&stopped, "%s%s", stopped.length ? ", " : "", g->name);
 			argv_add(&f->guests, "%s", g->name);
 		}
+	if (stopped.length)
+		finding_set(&f->effect, "that stops the guest%s %s", f->guests.count > 1 ? "s" : "", stopped.s);
+	text_free(&stopped);
 }
 
 /* --- sectors ------------------------------------------------------------------------------ */

@@ -38,11 +38,15 @@ struct cable_quality {
 	bool avoided; /* this end keeps the ring's traffic off it */
 };
 
-/*
- * Memory is in MiB: what is available (0: unknown), and what the guests that run there may use, by the minor of their
- * volume. The last two are sets of bits, 1 << (number - 1): of volumes, and of the nodes to which pings get lost.
- */
-enum sample { SAMPLE_MEMORY, SAMPLE_LOW, SAMPLE_GUESTS, SAMPLE_FLAPPING = SAMPLE_GUESTS + 2, SAMPLE_LAN, SAMPLES };
+enum sample {
+	SAMPLE_MEMORY, /* MiB that are available; 0: unknown */
+	SAMPLE_LOW,    /* 1: that has been too little for some rounds */
+	SAMPLE_GUESTS, /* two, by the minor of their volume: MiB that the guests which run there may use */
+	SAMPLE_FLAPPING = SAMPLE_GUESTS + 2, /* the volumes that keep reconnecting, as bits: 1 << (number - 1) */
+	SAMPLE_LAN,			     /* likewise the nodes to which pings get lost */
+	SAMPLE_LAN_LOSS,		     /* per mille of the pings, to the worst of those */
+	SAMPLES,
+};
 
 #define PROOF_FINDINGS 2900 /* bytes; with them a datagram stays below the 4096 that each release reads */
 

@@ -172,10 +172,7 @@ void volume_judge(struct volume_verdict *v, const struct volume_facts *f)
 	if (d->connection == DRBD_UNCONFIGURED || (f->starting && d->connection == DRBD_STANDALONE))
 		say(v, VOLUME_WAIT, "%s is not up yet", f->name);
 	else if (d->suspended)
-		say(v, VOLUME_WAIT, "%s is frozen, %s (%s here, %s on %s)", f->name,
-		    d->disk != DISK_UP_TO_DATE && !drbd_peer_is_good(d) ? "because no replica is usable"
-		    : d->connection < DRBD_CONNECTED			? "until its lost peer is barred from use"
-									: "although a replica is good",
+		say(v, VOLUME_WAIT, "%s is frozen, %s (%s here, %s on %s)", f->name, drbd_why_frozen(d),
 		    drbd_disk_name(d->disk), drbd_disk_name(d->peer_disk), f->peer);
 	else if ((d->disk == DISK_DISKLESS || d->disk == DISK_FAILED) && !drbd_peer_is_good(d)) {
 		say(v, VOLUME_REFUSE,
@@ -215,6 +212,13 @@ bool volume_is_settled(const struct volume_facts *f)
 	bool data = d->disk > DISK_INCONSISTENT && d->disk != DISK_UNKNOWN;
 	bool syncs = d->disk == DISK_INCONSISTENT && d->connection > DRBD_CONNECTED;
 	return d->connection > DRBD_STANDALONE && (data || syncs);
+}
+
+const char *drbd_why_frozen(const struct drbd_state *d)
+{
+	if (d->disk != DISK_UP_TO_DATE && !drbd_peer_is_good(d))
+		return "because no replica is usable";
+	return d->connection < DRBD_CONNECTED ? "until its lost peer is barred from use" : "although a replica is good";
 }
 
 /*

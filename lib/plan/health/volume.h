@@ -82,6 +82,9 @@ bool drbd_syncs(const struct drbd_state *state);
 /* The other replica is connected and up to date. */
 bool drbd_peer_is_good(const struct drbd_state *state);
 
+/* For a volume that is suspended: a clause to follow "r1 is frozen, ". */
+const char *drbd_why_frozen(const struct drbd_state *state);
+
 /* It is in use here without a disk: the other replica, which is good, serves all reads and writes. */
 bool drbd_is_diskless_primary(const struct drbd_state *state);
 

@@ -211,7 +211,10 @@ static void take_samples(struct daemon *d, double now)
 		d->lan[i].loss.relapses = 0; /* no traffic is moved, so there is no need to wait longer each time */
 		if (i + 1 != d->node)
 			cable_monitor_round(&d->lan[i], false);
-		sample[SAMPLE_LAN] |= (d->lan[i].loss.quality.state == CABLE_LOSSY) << i;
+		if (d->lan[i].loss.quality.state == CABLE_LOSSY) {
+			sample[SAMPLE_LAN] |= 1U << i;
+			sample[SAMPLE_LAN_LOSS] = MAX(sample[SAMPLE_LAN_LOSS], d->lan[i].loss.quality.permille);
+		}
 	}
 }
 
