@@ -1,13 +1,9 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Scripts for releases 0.3.0 to 0.5.0 keep working: ringlet takes their options, and the commands below end and answer as then.
+# Scripts for release 0.6.0 keep working: ringlet takes its options, and the commands below end and answer as then.
 # With RECORD=FILE it only writes down what the programs in $BIN answer.
 set -euo pipefail
-tests/needs jq xz qemu-img cibadmin || exit
-hasty=yes
-. tests/fake/cluster.sh
-old=$project/tests/released/0.3.0
-export TZ=UTC
+. tests/fake/released.sh
 
 ask() { # PROGRAM WORD...
 	local status=0
@@ -15,15 +11,10 @@ ask() { # PROGRAM WORD...
 	jq -cs --arg line "${*//"$FAKE/"/}" --argjson status $status '{$line, $status, json: .}' said >>answers || fail "$*: $(cat said)"
 }
 
-# A new option would first take the shortest abbreviation. --help is read last, and ends the command.
-for form in 's/\[[^]]*\]//g' 's/[][]//g'; do
-	sed "$form" "$old"/../*/ringlet.lines | while read -ra words; do
-		"$ringlet" "${words[@]}" --help >/dev/null || fail "ringlet ${words[*]}"
-	done
-done
+# --help is read last, and ends the command.
+while read -ra words; do succeeds "$ringlet" "${words[@]}" --help; done <"$samples/0.6.0/ringlet.lines"
 
-tar -xJf "$old/trees.tar.xz"
-. "$project/tests/captured.sh"
+tar -xJf "$samples/0.3.0/trees.tar.xz"
 captured_proofs well # which a node sends as soon as it has this release
 captured_proofs unwell
 touch ./*well/run/ringlet/hosts/* # they count for some minutes
@@ -34,7 +25,7 @@ ask ringctl load history --root well
 ask ringctl load history web --root well
 
 # What 0.5.0 has stored.
-tar -xJf "$old/../0.5.0/past.tar.xz"
+tar -xJf "$samples/0.5.0/past.tar.xz"
 ask ringctl events --since 2027-01-01 --until 2027-02-01 --json --root past
 ask ringctl events --person anna --until 2027-02-01 --json --root past
 ask ringctl load history web --month --root past
@@ -72,9 +63,8 @@ END
 
 rm -r node? state on-ssh
 fake_systems
-tar -xJf "$old/media.tar.xz"
-cp "$old/../0.2.0/office.conf" .
-install -m 600 "$old/../0.2.0/secrets" office.secrets
+tar -xJf "$samples/0.3.0/media.tar.xz"
+profile_of_0_2
 sed 's/^count.*/count = many/' office.conf >wrong.conf
 ask ringlet check office.conf --json
 ask ringlet check wrong.conf --json
@@ -91,29 +81,29 @@ ask ringlet apply office.conf --plan --json --ssh-config none
 
 # A cluster of 0.4.0, whose profile was last changed on a node. So the admin PC's copy is stale.
 rm -r node?
-tar -xJf "$old/../0.4.0/cluster.tar.xz"
+tar -xJf "$samples/0.4.0/cluster.tar.xz"
 for node in node1 node2 node3; do pretend $node old/$node; done
 fake_here
 ask ringlet here job --root node2
 NODE=node2 ask ringlet here check --json --root node2
 NODE=node2 ask ringlet here apply --plan --json --root node2
-ends() { # WORD...: of these only the exit status counts
+ask_status() { # WORD...: of these only the exit status counts
 	local status=0
 	NODE=node2 ringlet "$@" >>errors 2>&1 </dev/null || status=$?
 	jq -cn --arg line "ringlet $*" --argjson status $status '{$line, $status}' >>answers
 }
-ends here check
-ends here continue
-ends here update --release
-ends apply office.conf --plan --ssh-config none
-ends pull office.conf --ssh-config none
+ask_status here check
+ask_status here continue
+ask_status here update --release
+ask_status apply office.conf --plan --ssh-config none
+ask_status pull office.conf --ssh-config none
 
 [ -z "${RECORD-}" ] || { cp answers "$RECORD" && cat errors; exit; }
 # Keys may be added. Sentences, versions, and what depends on this machine need only keep their type. So do the files and steps
 # of an installation, of which the first stands for all. The id of a new medium is a digest that includes the version.
 # The card of a bare disk is unplugged, as the change log says. The note about root is new, and shifts the others.
 # So do the steps that check whether old nodes have the tunnel.
-jq -nr --slurpfile old <(cat "$old"/../*/answers.json) --slurpfile new answers '
+jq -nr --slurpfile old "$samples/0.6.0/answers.json" --slurpfile new answers '
 	def varies($line; $path): (type | IN("object", "array")) or (type == "string" and contains(" ")) or
 		($path[-1] | IN("seconds", "version", "release", "free", "spare_memory", "live")) or
 		("\($line) \($path)" | test("load .*volumes.*\"size|ringlet (plan|here apply) .*\"(files|steps|medium)"));

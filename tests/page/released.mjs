@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The way up from release 0.5.0: the manual's steps in its web interface, and what today's shows afterwards.
+// The way up from release 0.6.0: the manual's steps in its web interface, and what today's shows afterwards.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -20,12 +20,10 @@ async function awaitSum(page, sum) {
 
 /** From the overview until the job has begun. @param {Page} page @param {string} iso */
 export async function beginUpgrade(page, iso) {
-	/* That page gives the node 300 s to write the whole ISO. The node's clock is far slower than the browser's. */
-	await page.ask('(set => (window.setTimeout = (run, ms) => set(run, ms === 300000 ? 10 * ms : ms), 0))(setTimeout)');
 	await upload(page, iso);
 	await awaitSum(page, createHash('sha256').update(readFileSync(iso)).digest('hex'));
 	await page.click('Install its release …');
-	console.log(await answer(page, /instead of 0\.5\.0/));
+	console.log(await answer(page, /instead of 0\.6\.0/));
 	await agree(page, 'Install');
 }
 

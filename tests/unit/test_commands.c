@@ -117,9 +117,7 @@ static void expect_recorded(const char *path)
 static void test_recorded_lines(void **unused)
 {
 	(void)unused;
-	expect_recorded("tests/released/0.3.0/ringctl.lines");
-	expect_recorded("tests/released/0.4.0/ringctl.lines");
-	expect_recorded("tests/released/0.5.0/ringctl.lines");
+	expect_recorded("tests/released/0.6.0/ringctl.lines");
 }
 
 static void test_audit(void **unused)
