@@ -34,15 +34,11 @@ int cpg_dispatch(long handle, int how)
 	return 1;
 }
 END
-ends() { # STATUS [CHANGES]
-	local status=0
-	env LD_LIBRARY_PATH="$tmp" ${2:+"CHANGES=$2"} "$ringctl" barrier --root "$tmp/root" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "after '${2-}' the exit status is $status: $(<said)"
-}
-ends 0 '1 13 123 12'
-ends 3 '1 12 1 13' # never together
-ends 3 '122'
-ends 3 '124 1234' # not the profile's nodes
-ends 3            # no Corosync
+barrier() { env LD_LIBRARY_PATH="$tmp" ${1:+"CHANGES=$1"} "$ringctl" barrier --root "$tmp/root"; } # [CHANGES]
+ends 0 barrier '1 13 123 12'
+ends 3 barrier '1 12 1 13' # never together
+ends 3 barrier '122'
+ends 3 barrier '124 1234' # not the profile's nodes
+ends 3 barrier            # no Corosync
 line root/proc/net/unix '0000000000000000: 00000002 00000000 00010000 0001 01 1 @stonith-ng@@@'
-ends 1 '123'
+ends 1 barrier '123'

@@ -53,19 +53,12 @@ capture() {
 	END
 }
 
-# expect STATUS ARGUMENT...
-expect() {
-	wanted=$1 status=0
-	shift
-	"$ringctl" cables --root root "$@" >shown 2>said || status=$?
-	[ $status -eq "$wanted" ] || fail "exit status $status, not $wanted: $(cat shown said)"
-}
-# last LINE; shows LINE
-last() { [ "$(tail -n 1 shown)" = "$1" ] || fail "the last line is '$(tail -n 1 shown)', not '$1'"; }
-shows() { grep -qxF -e "$1" shown || fail "there is no line '$1': $(cat shown)"; }
+into_shown() { "$ringctl" cables "$@" >shown; }
+cables() { wanted=$1 && shift && ends "$wanted" into_shown --root root "$@"; } # STATUS ARGUMENT...
+show_evidence() { cat shown; }
 
 capture
-expect 0
+cables 0
 # The drawing is tests/unit/test_cabling.c's business.
 sed -n '/^PORT/,$p' shown >tables
 diff - tables <<'END' || fail "a rightly cabled node is shown otherwise"
@@ -86,7 +79,7 @@ cabled as the ring wants it
 END
 
 # The same as JSON, as somebody else's tool reads it.
-expect 0 --json
+cables 0 --json
 jq -c '[.cluster, .node, .listening, .right, .complaints],
 	(.ports[] | [.port, .role, .driver, .carrier, .carrier_seconds, .mbit, .duplex, .mtu, .mtu_max, .gateway, .counts.rx_crc]),
 	(.ports[].neighbours[] | [.kind, .number, .node, .cluster, .port, .mac, .direct, .two_way, .mbit, .mtu, .seconds]),
@@ -111,23 +104,23 @@ count to-node2 statistics/rx_errors 17
 count to-node2 statistics/rx_crc_errors 12
 rm root/sys/class/net/to-node2/statistics/tx_dropped
 count lan0 duplex half
-expect 0
-shows "to-node2  17         12   0           0          -           2"
-shows "lan0      lan0      carrier  2 d 3 h     1000 Mbit/s half duplex  1500  node2, node3, the gateway  2 d 3 h"
+cables 0
+file_matches shown "^to-node2  17         12   0           0          -           2$"
+file_matches shown "^lan0      lan0      carrier  2 d 3 h     1000 Mbit/s half duplex  1500  node2, node3, the gateway  2 d 3 h$"
 
 # Both cables lead to node3.
 capture
 sed -i 's/^heard to-node2 member node=2 .*/heard to-node2 member node=3 mac=52:54:00:00:03:04 port=to-node2 direct group two-way speed=10000 since=180813.5 last=184512.0/' root/run/ringlet/ports
-expect 1
-shows "wrong: port to-node2 (0000:00:04.0) is cabled to node3, like to-node3 (0000:00:05.0); connect this port to node2 instead"
-last "not cabled as the ring wants it"
-expect 1 --json
+cables 1
+file_matches shown '^wrong: port to-node2 \(0000:00:04\.0\) is cabled to node3, like to-node3 \(0000:00:05\.0\); connect this port to node2 instead$'
+equals "$(tail -n 1 shown)" "not cabled as the ring wants it"
+cables 1 --json
 [ "$(jq -c '[.right, .complaints[0].wrong, .complaints[0].port]' shown)" = '[false,true,"to-node2"]' ] || fail "JSON: $(cat shown)"
 
 # Another cluster's node; nothing of it is proven.
 sed -i 's/^heard to-node2 .*/heard to-node2 foreign node=4 cluster=shop mac=52:54:00:00:09:04 port=to-node1 direct group since=184500.0 last=184512.0/' root/run/ringlet/ports
-expect 1
-shows "wrong: port to-node2 (0000:00:04.0) is cabled to node 4 of another cluster, shop; connect this port to node2 instead"
+cables 1
+file_matches shown '^wrong: port to-node2 \(0000:00:04\.0\) is cabled to node 4 of another cluster, shop; connect this port to node2 instead$'
 grep -q '^to-node2 .* node 4 of cluster shop (to-node1)  12 s$' shown || fail "a foreign node: $(cat shown)"
 
 # A card without a driver is named where a port is missing, and only there. One of these is no card for Ethernet, one is
@@ -139,10 +132,10 @@ pci 0000:07:00.0 0x010802
 pci 0000:00:0d.2 0x0c0340
 pci 0000:08:00.0 0x020000 && mkdir root/sys/bus/pci/devices/0000:08:00.0/physfn
 pci 0000:09:00.0 0x020000 && mkdir root/sys/bus/pci/devices/0000:09:00.0/driver
-expect 0
+cables 0
 [ ! -s said ] || fail "a spare card: $(cat said)"
 sed -i '/ to-node3 /d' root/run/ringlet/ports
-expect 1
+cables 1
 diff - said <<'END' || fail "a card without a driver"
 note: 0000:00:0d.2 is Thunderbolt or USB4, whose cables do not count; add Ethernet ports, such as USB adapters
 warning: network card 0000:06:00.0 (PCI id 8086:57b0) has no driver: this kernel does not know it, or its firmware is missing
@@ -152,61 +145,60 @@ END
 capture
 sed -i '/^heard to-node3 /d; /^port to-node3 /s/ speed=10000 carrier / no-carrier /' root/run/ringlet/ports
 count to-node3 carrier 0
-expect 1
-shows "to-node3  to-node3  no carrier  5 min 10 s  -          9000  nobody                     -"
-last "not cabled as the ring wants it"
+cables 1
+file_matches shown "^to-node3  to-node3  no carrier  5 min 10 s  -          9000  nobody                     -$"
+equals "$(tail -n 1 shown)" "not cabled as the ring wants it"
 
 # Nobody listens: what the kernel alone knows.
 rm root/run/ringlet/ports
-expect 1
-shows "to-node3  to-node3  no carrier  -      10 Gbit/s  9000  unknown    -"
-last "not known: ringlet-nics.service is not running; start it to see what the cables lead to"
-expect 1 --json
+cables 1
+file_matches shown "^to-node3  to-node3  no carrier  -      10 Gbit/s  9000  unknown    -$"
+equals "$(tail -n 1 shown)" "not known: ringlet-nics.service is not running; start it to see what the cables lead to"
+cables 1 --json
 [ "$(jq -c '[.listening, .right, .ports[0].carrier_seconds, .ports[0].neighbours]' shown)" = '[false,false,null,[]]' ] ||
 	fail "JSON: $(cat shown)"
 
 # Its file is not understood: that is said, with the line.
 line root/run/ringlet/ports "port lan0 colour=red"
-expect 1
+cables 1
 grep -q "^root/run/ringlet/ports:1: error: unknown word 'colour'$" said || fail "a broken file: $(cat said)"
 
 # Blinking: by role and by name; which there are; for how long.
 capture
 sed -i 's/^port to-node2 /port enp4s0 /; s/^heard to-node2 /heard enp4s0 /' root/run/ringlet/ports
-expect 0 --blink to-node2
+cables 0 --blink to-node2
 diff - shown <<'END' || fail "a port by its role"
 enp4s0 (52:54:00:00:00:02) blinks for 30 s; press Ctrl-C to stop
 END
-expect 0 --blink enp4s0 --seconds 3600
-last "enp4s0 (52:54:00:00:00:02) blinks for 3600 s; press Ctrl-C to stop"
-expect 2 --blink to-node4
+cables 0 --blink enp4s0 --seconds 3600
+equals "$(tail -n 1 shown)" "enp4s0 (52:54:00:00:00:02) blinks for 3600 s; press Ctrl-C to stop"
+cables 2 --blink to-node4
 diff - said <<'END' || fail "a port that is not there"
 ringctl cables: no port is called 'to-node4'; choose from lan0, to-node2, to-node3
 END
 for bad in 0 3601 -1 ten ""; do
-	expect 2 --blink lan0 --seconds "$bad"
+	cables 2 --blink lan0 --seconds "$bad"
 	grep -qF "ringctl cables: --seconds takes a number from 1 to 3600, not '$bad'" said || fail "--seconds '$bad': $(cat said)"
 done
 for bad in --loud "--blink lan0 --json" "--seconds 3" lan0; do
 	# shellcheck disable=SC2086 # several words
-	expect 2 $bad
+	cables 2 $bad
 	grep -qx "For help, run 'ringctl cables --help'." said || fail "'$bad': $(cat said)"
 done
 
 # It does not know itself.
-status=0
-"$ringctl" cables --root nowhere >shown 2>said || status=$?
-{ [ $status -eq 3 ] && grep -q "does not know which node it is" said; } || fail "an unknown machine: $status $(cat said)"
+ends 3 into_shown --root nowhere
+says "does not know which node it is"
 
 # Virtual functions of a card never crowd out its ports, and what is left out is said.
 capture
 rm root/run/ringlet/ports
 virtual 253
-expect 1
+cables 1
 [ ! -s said ] || fail "a warning: $(cat said)"
 for port in lan0 to-node2 to-node3; do grep -q "^$port  *$port  *carrier" shown || fail "$port is not looked at: $(head shown)"; done
 ln -s a1 root/sys/class/net/a254
-expect 1
+cables 1
 for port in lan0 to-node2 to-node3; do grep -q "^$port  *$port  *carrier" shown || fail "$port is crowded out: $(head shown)"; done
 [ "$(cat said)" = "warning: this machine has 257 network ports; only 256 of them are looked at, virtual functions last" ] ||
 	fail "what is left out: $(cat said)"

@@ -66,22 +66,20 @@ new_disk() { # WORD...: sde, and what lies on it
 	echo "disk sde size=10737418240 serial=NEW transport=sata path=pci-0000:00:1f.2-ata-5" >>root/captured/disks
 	[ $# -eq 0 ] || echo "  $*" >>root/captured/disks
 }
-# expect STATUS ARGUMENT...: what is shown has to be standard input.
-expect() {
-	wanted=$1 status=0
+answers() { # STATUS ARGUMENT...: what is said has to be standard input
+	wanted=$1
 	shift
-	"$ringctl" "$@" --root root >shown 2>&1 || status=$?
-	diff - shown || fail "ringctl $*: shown is not what is expected"
-	[ $status -eq "$wanted" ] || fail "ringctl $*: exit status $status, not $wanted"
+	ends "$wanted" "$ringctl" "$@" --root root
+	diff - said || fail "ringctl $*: said is not what is expected"
 }
 status_says() { # WORDS
 	"$ringctl" status --root root | tail -n 1 >shown || true
-	grep -qF -- "$1" shown || fail "status does not say '$1': $(cat shown)"
+	file_has shown "$1"
 }
 
 # All four are there.
 capture sda=0 sdb=1 sdc=2 sdd=3
-expect 0 disk list <<'END'
+answers 0 disk list <<'END'
 DISK  NAME  MODEL  SERIAL  SIZE      PLACE                   STATE
 1     sda          S-1     10.0 GiB  pci-0000:00:1f.2-ata-1  in sync
 2     sdb          S-2     10.0 GiB  pci-0000:00:1f.2-ata-2  in sync
@@ -90,14 +88,14 @@ DISK  NAME  MODEL  SERIAL  SIZE      PLACE                   STATE
 
 END
 new_disk
-expect 1 disk replace sde <<'END'
+answers 1 disk replace sde <<'END'
 error: nothing is missing: all 4 disks are there; to replace one, add: --number K
 refused; nothing was written
 END
-expect 0 disk fail 2 <<'END'
+answers 0 disk fail 2 <<'END'
 disk 2 (sdb, serial S-2) can be removed
 END
-expect 1 disk fail 9 <<'END'
+answers 1 disk fail 9 <<'END'
 9: error: this node has no disk with this number; to see its disks, run: ringctl disk list
 END
 
@@ -155,7 +153,7 @@ capture sda=0 sdc=2 sdd=3
 status_says "disk 2 (serial S-2) is missing; put a new disk in, then run: ringctl disk replace sdX; array boot is degraded"
 new_disk
 status_says "disk 2 (serial S-2) is missing; to use sde in its place, run: ringctl disk replace sde; array boot is degraded"
-expect 0 disk <<'END'
+answers 0 disk <<'END'
 DISK  NAME  MODEL  SERIAL   SIZE      PLACE                   STATE
 1     sda          S-1      10.0 GiB  pci-0000:00:1f.2-ata-1  in sync
 2     -            was S-2  10.0 GiB  pci-0000:00:1f.2-ata-2  missing
@@ -164,13 +162,13 @@ DISK  NAME  MODEL  SERIAL   SIZE      PLACE                   STATE
 -     sde          NEW      10.0 GiB  pci-0000:00:1f.2-ata-5  blank
 
 END
-expect 0 disk replace sde <<'END'
+answers 0 disk replace sde <<'END'
 disk 2: sde (serial NEW, sata, 10.0 GiB)
 END
-expect 1 disk fail sda <<'END'
+answers 1 disk fail sda <<'END'
 disk 1 (sda, serial S-1): error: cannot be removed: without it root, own and copy would be lost
 END
-expect 0 disk fail sdc <<'END'
+answers 0 disk fail sdc <<'END'
 disk 3 (sdc, serial S-3) can be removed
 END
 "$ringctl" disk list --json --root root >shown
@@ -179,12 +177,12 @@ grep -q '"state": *"missing"' shown || fail "JSON: $(cat shown)"
 # The new one is not blank.
 capture sda=0 sdc=2 sdd=3
 new_disk sde1 ext4 start=1048576 size=1G label=backup
-expect 1 disk replace /dev/sde <<'END'
+answers 1 disk replace /dev/sde <<'END'
 sde (serial NEW, sata, 10.0 GiB): error: not blank: sde1 ext4 "backup", 1.0 GiB
 note: --erase would erase it and use it; everything on it would be lost
 refused; nothing was written
 END
-expect 0 disk replace sde --erase <<'END'
+answers 0 disk replace sde --erase <<'END'
 sde (serial NEW, sata, 10.0 GiB): warning: not blank: sde1 ext4 "backup", 1.0 GiB
 disk 2: sde (serial NEW, sata, 10.0 GiB)
 END
@@ -219,7 +217,7 @@ echo 5 | tee root/sys/block/md12?/md/raid_disks >shown
 "$ringctl" disk --root root >shown || true
 grep -q '^5 .* missing$' shown || fail "of five: $(cat shown)"
 new_disk
-expect 1 disk replace sde --number 6 <<'END'
+answers 1 disk replace sde --number 6 <<'END'
 error: there is no disk 6: this node has 5
 refused; nothing was written
 END
@@ -227,8 +225,7 @@ asked=
 
 # Words that are not understood.
 for words in "replace" "replace sde sdf" "replace sde --number 0" "replace sde --number x" "fail" "finish now" "eject"; do
-	status=0
 	# shellcheck disable=SC2086 # several words
-	"$ringctl" disk $words --root root >shown 2>&1 || status=$?
-	{ [ $status -eq 2 ] && grep -qx "For help, run 'ringctl disk[a-z ]* --help'." shown; } || fail "ringctl disk $words: $status $(cat shown)"
+	ends 2 "$ringctl" disk $words --root root
+	matches "^For help, run 'ringctl disk[a-z ]* --help'\.$"
 done

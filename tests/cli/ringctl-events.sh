@@ -3,7 +3,7 @@
 # ringctl events on three trees: what is recorded, how it reaches all nodes, and what crashes, deaths and floods leave of it.
 # shellcheck disable=SC2016 # played programs and jq expand their own words
 set -eu
-command -v jq >/dev/null || { echo "jq is not installed"; exit 77; }
+tests/needs jq || exit
 hasty=yes
 . tests/fake/cluster.sh
 export TZ=UTC RINGLET_USER=anna
@@ -25,11 +25,8 @@ add() { # NODE SECONDS-AGO KIND [MORE-JSON]
 	serial=$((serial + 1))
 	echo "{\"time\":$((now - $2)),\"kind\":\"$3\"${4:+,$4}}" >"node$1/$spool/0.$serial"
 }
-is() { # NODE QUERY EXPECTED [OPTION...]
-	got=$(on "$1" events --json "${@:4}" | jq -c "$2")
-	[ "$got" = "$3" ] || fail "line ${BASH_LINENO[0]}: $2 is $got, not $3"
-}
-equal() { for k in 2 3; do diff -r -x writer node1/$store node$k/$store || fail "line ${BASH_LINENO[0]}: the copies differ"; done; }
+lists() { equals "$(on "$1" events --json "${@:4}" | jq -c "$2")" "$3" "$2"; } # NODE QUERY EXPECTED [OPTION...]
+copies_agree() { for k in 2 3; do diff -r -x writer node1/$store node$k/$store || fail "the copies differ"; done; }
 texts='[.events[].text]'
 
 # A command has its person and outcome, once. Its steps, looks and the services' commands leave nothing.
@@ -40,12 +37,12 @@ if [ "$(cat /proc/self/loginuid)" = 4294967295 ]; then
 	RINGLET_COMMAND=1-0 on 2 disk fail 8 2>/dev/null || :
 	(unset RINGLET_USER && on 2 disk fail 7 2>/dev/null) || :
 	on 2 status >/dev/null || :
-	is 1 '[.events[] | [.kind, .code, .person, .state]]' \
+	lists 1 '[.events[] | [.kind, .code, .person, .state]]' \
 		'[["command","alarm-note","anna","ok"],["alarm",null,null,null],["command","disk-fail","anna","failed"]]'
-	is 1 '.events[1].text' '"see https://x.example/a  [2J   ?\""'
-	is 1 '.events[2].text | startswith("ringctl disk fail 9 --root node1 (from 192.0.2.9): ")' true
+	lists 1 '.events[1].text' '"see https://x.example/a  [2J   ?\""'
+	lists 1 '.events[2].text | startswith("ringctl disk fail 9 --root node1 (from 192.0.2.9): ")' true
 	! grep -r secret node1/$spool || fail "a secret is recorded"
-	is 2 .events '[]'
+	lists 2 .events '[]'
 
 	# A shell is noted, also if its terminal goes away, and so is each command in it.
 	fresh
@@ -53,7 +50,7 @@ if [ "$(cat /proc/self/loginuid)" = 4294967295 ]; then
 	HOME=$PWD on 1 shell node1 <<<'kill -HUP $PPID; exec sleep 600'
 	HOME=$PWD on 1 shell node2 <<<'echo "on $NODE"' | grep -qx 'on node2' || fail "no shell on node2"
 	on 1 shell node9 2>/dev/null && fail "there is no such node"
-	is 1 '[.events[] | "\(.person) \(.code) \(.subject) \(.state)"] | sort' \
+	lists 1 '[.events[] | "\(.person) \(.code) \(.subject) \(.state)"] | sort' \
 		'["anna disk-fail 9 failed","anna shell node1 ok","anna shell node2 ok","anna shell node9 failed","anna shell null ok"]'
 fi
 
@@ -65,15 +62,15 @@ export RINGLET_COMMAND=1-0
 on 1 monitor boot
 on 1 monitor boot
 on 1 event-log shutdown
-[ "$(xargs <asked)" = "node2 node3" ] || fail "asked: $(xargs <asked)"
-equal
-is 3 '[.events[] | .code, .subject]' '["boot","node1","reset","node1","shutdown","node1"]'
-is 3 '.events | length' 1 --kind alarm
+equals "$(xargs <asked)" "node2 node3" asked
+copies_agree
+lists 3 '[.events[] | .code, .subject]' '["boot","node1","reset","node1","shutdown","node1"]'
+lists 3 '.events | length' 1 --kind alarm
 [ -z "$(ls node1/$spool)" ] || fail "the spool is not empty"
 sed -i '/alarm/,/hook/d' node2/etc/ringlet/profile.conf
 on 2 monitor boot
 on 2 monitor boot
-is 2 '[.events[].code]' '["boot","reset"]' node2
+lists 2 '[.events[].code]' '["boot","reset"]' node2
 
 # A node that resets itself says why: by its disks, or else by the firmware and the other nodes. It waits for none of them.
 fresh
@@ -88,10 +85,11 @@ real=${ringctl%-hasty}
 on 1 monitor boot
 play journalctl 'echo $$ >"$FAKE/hung"; exec sleep 600'
 gives_up
+await "the journal is asked" test -s hung
 kill "$(<hung)" || fail "it has waited for the journal"
 [ "$(cat node1/proc/sysrq-trigger node1/sys/module/printk/parameters/always_kmsg_dump)" = bY ] || fail "no reset with a dump"
-for _ in $(seq 100); do [ -e node3/$store/writer ] || sleep 0.1; done # a busy machine may need more than the reset gave it
-is 2 "$resets" "[\"resets itself, $why\"]" node1
+await "the others are told" grep -rqs 'resets itself' node3/$store # that may take longer than the reset has waited
+lists 2 "$resets" "[\"resets itself, $why\"]" node1
 rm node1/$spool/*
 play journalctl ''
 on 1 monitor boot
@@ -99,7 +97,7 @@ play journalctl 'sed "s/^<2>/<10>[ 812.5] /" "$FAKE/node1/dev/kmsg"'
 on 1 monitor boot
 play journalctl ''
 on 1 monitor boot
-is 1 "$resets"' | map(.[30:] | sub(";.*"; ""))' "[\"it reset itself, $why\",\"it reset itself, $why\",\"it hung, was fenced or lost power\"]"
+lists 1 "$resets"' | map(.[30:] | sub(";.*"; ""))' "[\"it reset itself, $why\",\"it reset itself, $why\",\"it hung, was fenced or lost power\"]"
 
 # An action that is repeated is recorded three times an hour, and then counted.
 rm node1/$spool/* node1/$spool-state/action-*
@@ -108,7 +106,7 @@ for _ in 1 2 3 4 5; do gives_up; done
 sed -i "s/^[0-9]*/$((now - 3600))/" node1/$spool-state/action-*
 gives_up
 rm state/older.node1
-is 1 "$texts"' | map(split("; ")[1])' \
+lists 1 "$texts"' | map(split("; ")[1])' \
 	'[null,null,"further ones within the hour are only counted","2 more since the last such event"]' --kind action
 
 # Logins: not those of nodes; a monitor's are counted.
@@ -121,9 +119,9 @@ export SSH_AUTH_INFO_0=$'publickey ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr
 for k in 1 2 3; do login sshd root 192.0.2.9; done
 sed -i "s/^[0-9]*/$((now - 3600))/" node1/$spool-state/login-*
 login sshd root 192.0.2.9
-is 1 "$texts" '["web login as anna from 192.0.2.8","ssh login as root from 192.0.2.9 with the key admin",'\
+lists 1 "$texts" '["web login as anna from 192.0.2.8","ssh login as root from 192.0.2.9 with the key admin",'\
 '"ssh login as root from 192.0.2.9 with the key admin; 2 more since the last such event"]'
-is 1 '.events | length' 2 --person admin
+lists 1 '.events | length' 2 --person admin
 
 # The table. A change that all nodes report is shown once, and again when it returns. The clock jumps back during a job.
 fresh
@@ -151,13 +149,13 @@ TIME                 NODE   KIND    PERSON  STATE   WHAT
 2023-11-14 23:12:40  node2  backup  -       failed  web-old: no room
 note: 1 backup succeeded; to list backups, add --kind backup
 END
-is 3 "$texts" '[]'
-is 3 "$texts" '["ringlet apply: no"]' --person bob
-is 3 "$texts" '["stored"]' --subject web
-is 3 '[.events[].state]' '["started","failed"]' --kind job,command
-is 3 "$texts" '["node3 is back"]' --since '2023-11-14 22:06' --until '2023-11-14 22:07'
-is 3 '[.events[].state, .omitted]' '["ok","failed",5]' --since 9999d --limit 2
-is 3 '[(.events | length), .omitted]' '[7,null]' --since 9999d --limit 7
+lists 3 "$texts" '[]'
+lists 3 "$texts" '["ringlet apply: no"]' --person bob
+lists 3 "$texts" '["stored"]' --subject web
+lists 3 '[.events[].state]' '["started","failed"]' --kind job,command
+lists 3 "$texts" '["node3 is back"]' --since '2023-11-14 22:06' --until '2023-11-14 22:07'
+lists 3 '[.events[].state, .omitted]' '["ok","failed",5]' --since 9999d --limit 2
+lists 3 '[(.events | length), .omitted]' '[7,null]' --since 9999d --limit 7
 TZ=CET-1 on 3 events --until 2023-11-14 --limit 1 >said
 diff - said <<'END'
 TIME                 NODE   KIND    PERSON  STATE   WHAT
@@ -166,10 +164,8 @@ note: these are only the newest 1 of 5 events
 note: 1 backup succeeded; to list backups, add --kind backup
 END
 for wrong in '--limit 0' '--limit x' '--since 12' '--since 2026-02-30' '--until 25:00' '--since 1h --until 2h' '--kind chek' '--kind or' '--person=' 'a --subject b'; do
-	status=0
 	# shellcheck disable=SC2086 # words
-	on 1 events $wrong >said 2>&1 || status=$?
-	[ $status = 2 ] || fail "$wrong: exit status $status: $(cat said)"
+	ends 2 on 1 events $wrong
 done
 now=$(date +%s)
 
@@ -183,28 +179,28 @@ truncate -s -7 node2/$store/health-*
 cp kept/* node1/$spool
 add 1 8 node '"text":"b"'
 sync_ 1
-equal
-is 2 "$texts" '["a","b"]'
+copies_agree
+lists 2 "$texts" '["a","b"]'
 printf 'ringlet-events 1 1\ndata health-1-1-0-00000001.jsonl 0 99\ncut' | on 2 event-log exchange 2>/dev/null && fail "took half a message"
 printf 'ringlet-events 1 1\ndata ../health-1-1-0-00000001.jsonl 0 1\nxend\n' | on 2 event-log exchange >/dev/null
 [ "$(ls node2/var/lib/ringlet)" = events ] || fail "a file is outside the store"
-equal
+copies_agree
 
 # node3 is away, and node1 dies after it has told only node2. Then node1 is reinstalled.
 echo 'No route to host' >state/mute.node3
 add 1 7 node '"text":"c"'
 sync_ 1
-is 1 .notes '["the last exchange with node3 failed, so its newest events may be missing"]'
+lists 1 .notes '["the last exchange with node3 failed, so its newest events may be missing"]'
 mv state/mute.node3 state/mute.node1
 sync_ 3
-is 3 "$texts" '["a","b","c"]'
+lists 3 "$texts" '["a","b","c"]'
 install_node 1
 rm state/mute.node1
 add 1 6 node '"text":"d"'
 sync_ 1
-equal
-is 1 "$texts" '["a","b","c","d"]'
-is 3 .notes '[]'
+copies_agree
+lists 1 "$texts" '["a","b","c","d"]'
+lists 3 .notes '[]'
 
 # The service tries again until a node answers, and then ends. It does not wait for an older release.
 : >asked
@@ -212,9 +208,9 @@ touch state/older.node2
 on_ssh 'echo "$NODE" >>"$FAKE/asked"; [ "$NODE" = node2 ] || [ "$(grep -c node3 "$FAKE/asked")" -gt 2 ] || exit 255'
 add 1 5 node '"text":"e"'
 on 1 event-log sync
-[ "$(xargs <asked)" = "node2 node3 node3 node3" ] || fail "asked: $(xargs <asked)"
-is 3 '.events[-1].text' '"e"'
-is 1 .notes '["node2 has an older release, which records no events"]'
+equals "$(xargs <asked)" "node2 node3 node3 node3" asked
+lists 3 '.events[-1].text' '"e"'
+lists 1 .notes '["node2 has an older release, which records no events"]'
 rm state/older.node2 on-ssh
 
 # A node that cannot write has the others keep its events. If nobody can, the spool is bounded, and the loss is told.
@@ -223,21 +219,21 @@ touch node1/$store
 add 1 5 node '"text":"f"'
 sync_ 1
 sync_ 2
-is 3 '[.events[] | .node, .text]' '["node1","f"]'
+lists 3 '[.events[] | .node, .text]' '["node1","f"]'
 fresh
 for k in $(seq 2000); do add 1 5 backup; done
 on 1 alarm note lost
 sync_ 1
 sync_ 1
-is 2 '[.events[].code]' '["events-lost"]' --kind node,alarm
+lists 2 '[.events[].code]' '["events-lost"]' --kind node,alarm
 
 # A store that cannot be locked is not written.
 fresh
 echo 'int flock(int fd, int how) { errno = ENOLCK; return -1; }' | cc -include errno.h -shared -fPIC -o nolock.so -xc -
 echo "{\"time\":$now,\"kind\":\"node\"}" >event
 ! LD_PRELOAD=$PWD/nolock.so on 1 event-log take <event 2>said || fail "it goes on without the lock"
-grep -q 'No locks available' said || fail "it does not say why: $(cat said)"
-is 1 .events '[]'
+says 'No locks available'
+lists 1 .events '[]'
 
 # 90 days of hourly backups of 40 guests fit. A finding that flaps fills only its own stream, and the listing says so.
 fresh
@@ -252,12 +248,12 @@ flood() { # COUNT SECONDS-BETWEEN KIND SUBJECTS TEXT
 flood 86400 90 backup 40 stored
 flood 16000 60 check 1 "$(printf '%900s' flaps)"
 sync_ 1
-equal
+copies_agree
 [ "$(cat node3/$store/repeats-* | wc -c)" -le $((12 << 20)) ] || fail "the repeats are over their quota"
-is 3 '[(.events | length), .dropped]' '[2160,{}]' --kind backup --subject guest-number-7
-is 3 '[(.events | length), (.dropped | keys)]' '[1,["repeats"]]' --kind check disk-slow
-is 3 "$texts" '["ringctl guest remove web"]' --person anna
-is 3 .dropped '{}' --since 1h
+lists 3 '[(.events | length), .dropped]' '[2160,{}]' --kind backup --subject guest-number-7
+lists 3 '[(.events | length), (.dropped | keys)]' '[1,["repeats"]]' --kind check disk-slow
+lists 3 "$texts" '["ringctl guest remove web"]' --person anna
+lists 3 .dropped '{}' --since 1h
 
 # Listing all of that takes little memory. Sanitizers reserve far more.
 if ! grep -q __asan_init "$ringctl"; then

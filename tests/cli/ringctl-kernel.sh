@@ -15,13 +15,11 @@ boots() { # VERSION [WORD]
 	echo "root=x ${2-}" >proc/cmdline
 	rm -rf run
 }
-# is STATE KERNEL INITRAMFS PREVIOUS: the last three are what the boot loaders would read
-is() {
-	now=$({ kernel --json || :; } | sed -n 's/.*"state": *"\([a-z]*\)".*/\1/p' |
-		cat - boot/vmlinuz boot/initrd.img boot/initrd.img.old | xargs)
-	[ "$now" = "$*" ] || fail "$now, not $*"
+stands() { # STATE KERNEL INITRAMFS PREVIOUS: the last three are what the boot loaders would read
+	equals "$({ kernel --json || :; } | sed -n 's/.*"state": *"\([a-z]*\)".*/\1/p' |
+		cat - boot/vmlinuz boot/initrd.img boot/initrd.img.old | xargs)" "$*"
 }
-says() { kernel | grep -F "$1" >/dev/null || fail "it says: $(kernel)"; }
+explains() { kernel >said || :; says "$1"; } # TEXT
 # There is no extlinux.conf, so nothing is loaded into the kernel that runs this test.
 restarts() { ! GOAL=reboot kernel load 2>/dev/null || fail "a kernel was loaded"; }
 a=6.12.9+deb13-amd64 b=6.12.74+deb13-amd64 c=6.12.74+deb13+1-amd64
@@ -34,55 +32,55 @@ for name in vmlinuz initrd.img; do
 	ln -s $name-$b boot/$name
 	ln -s $name-$a boot/$name.old
 done
-is unknown $b $b $a
+stands unknown $b $b $a
 kernel sync
-is waiting $a $a $a
+stands waiting $a $a $a
 grep -qx 'do_symlinks = no' etc/kernel-img.conf || fail "Debian's packages would change the links"
 ! kernel skip 2>/dev/null || fail "it skips a kernel that has not failed"
 
 GOAL=poweroff kernel load
-is waiting $a $a $a
+stands waiting $a $a $a
 restarts
-is failed $a $a $a
-says "the kernel $b did not come up (extlinux.conf has no APPEND line)"
+stands failed $a $a $a
+explains "the kernel $b did not come up (extlinux.conf has no APPEND line)"
 ! kernel >/dev/null || fail "a failure has the exit status 0"
 kernel retry >/dev/null
-is waiting $a $a $a
+stands waiting $a $a $a
 restarts
 rm boot/trial/why
 boots $b ringlet.trial
-is trying $a $a $a
+stands trying $a $a $a
 boots $a
-says 'it crashed or hung'
+explains 'it crashed or hung'
 GOAL=reboot kernel load # not again
 kernel skip >/dev/null
-is skipped $a $a $a
+stands skipped $a $a $a
 
 # The next one gets its own trial, but not before its initramfs is there.
 echo $c >boot/vmlinuz-$c
-is skipped $a $a $a
+stands skipped $a $a $a
 comes $c
-is waiting $a $a $a
+stands waiting $a $a $a
 kernel accept >/dev/null
-is settled $c $c $a
-says "still runs the kernel $a"
+stands settled $c $c $a
+explains "still runs the kernel $a"
 boots $c
 
 # update-initramfs renames another file into place.
 echo rebuilt >new && mv new boot/initrd.img-$c
 kernel sync
-is waiting $c $c $a
-says 'the new initramfs waits for a restart'
+stands waiting $c $c $a
+explains 'the new initramfs waits for a restart'
 
 # Without its package a kernel has no modules.
 rm boot/*-$c boot/*-$b
 kernel sync
-is settled $a $a $a
+stands settled $a $a $a
 comes $b
 kernel accept >/dev/null
 rm boot/*-$a
 kernel sync
-is settled $b $b $b
+stands settled $b $b $b
 
 # A trial is passed only in the cluster.
 captured_plan . 1 00000000-0000-4000-8000-000000000001
@@ -94,8 +92,8 @@ restarts
 boots $c ringlet.trial
 ! kernel watch 2>/dev/null || fail "it passes outside the cluster"
 boots $b
-is failed $b $b $b
-says 'the node did not join its cluster'
+stands failed $b $b $b
+explains 'the node did not join its cluster'
 boots $c ringlet.trial
 line proc/net/unix ' @quorum'
 printf '%s\n' 'Quorum information' 'Quorate:          Yes' 'Membership information' '         1          1 192.0.2.1' |
@@ -111,5 +109,5 @@ kernel --json >meanwhile &
 	echo $b >&3
 } 3>boot/previous/version
 wait $!
-grep -qE '"state": *"(trying|settled)"' meanwhile || fail "meanwhile it says: $(cat meanwhile)"
-is settled $c $c $b
+file_matches meanwhile '"state": *"(trying|settled)"'
+stands settled $c $c $b

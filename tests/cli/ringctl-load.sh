@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl load on a captured tree whose counters and clock move on: rates, history, addresses, and Prometheus's file.
 set -eu
-command -v jq >/dev/null || { echo "jq is not installed"; exit 77; }
+tests/needs jq || exit
 export LD_LIBRARY_PATH=$PWD/${BIN:-build/san}/libvirt
 . tests/fake/cluster.sh
 fake_node
 prom=root/var/lib/prometheus/node-exporter
 mkdir -p $prom
 load() { "$ringctl" load "$@" --root root; }
-is() { [ "$(jq -c "$1" said)" = "$2" ] || fail "$1 is $(jq -c "$1" said), not $2"; }
 
 # So long after the node's start, a quarter of its two processors was busy, and web has used half of one of its two.
 at() { # SECONDS [WEB'S-START]
@@ -48,21 +47,20 @@ END
 # Before the first record there are no rates, and a look asks nobody.
 at 1000
 load --json >said
-is '[.node.cpu, .node.memory, .volumes[0].spare_memory, [.guests[] | .name, .cpu, .addresses]]' '[null,2147483648,null,["web",null,["192.0.2.9"]]]'
+json_is '[.node.cpu, .node.memory, .volumes[0].spare_memory, [.guests[] | .name, .cpu, .addresses]]' '[null,2147483648,null,["web",null,["192.0.2.9"]]]'
 [ ! -e asked ] || fail "$(cat asked)"
 
 # A timer that is late leaves no gap. The agent is asked once, with a time limit.
 line root/run/ringlet/hosts/node3.look 'MemTotal: 2097152 kB'
 for second in 1000 1060 1185; do at $second && load collect; done
-[ "$(cat asked)" = 'qemu-agent-command web {"execute":"guest-network-get-interfaces"} --timeout' ] || fail "$(cat asked)"
+equals "$(cat asked)" 'qemu-agent-command web {"execute":"guest-network-get-interfaces"} --timeout'
 load --json >said
-is '[.node.cpu == 25, (.volumes[0] | .guest_memory, .other, .spare_memory)]' '[true,2147483648,"node3",1610612736]'
-is '.guests[0] | [.cpu == 25, .memory, .read, .written, .received, .sent, .addresses]' '[true,1048576,1024,2048,40,30,["192.0.2.7","2001:db8::7"]]'
+json_is '[.node.cpu == 25, (.volumes[0] | .guest_memory, .other, .spare_memory)]' '[true,2147483648,"node3",1610612736]'
+json_is '.guests[0] | [.cpu == 25, .memory, .read, .written, .received, .sent, .addresses]' '[true,1048576,1024,2048,40,30,["192.0.2.7","2001:db8::7"]]'
 load >said
-grep -q '^r1 .* 2.0 GiB  *node3: no$' said || fail "$(cat said)"
-grep -q '^web  *25 % .* 192.0.2.7$' said || fail "$(cat said)"
+matches '^r1 .* 2\.0 GiB +node3: no$' '^web +25 % .* 192\.0\.2\.7$'
 load history web >said
-is '[.hour.from, .hour.sent[-4:], .day.from, .day.read[-2:]]' '[1799997540,[null,30,30,30],1799915400,[null,1024]]'
+json_is '[.hour.from, .hour.sent[-4:], .day.from, .day.read[-2:]]' '[1799997540,[null,30,30,30],1799915400,[null,1024]]'
 grep -qx 'ringlet_guest_cpu_seconds_total{guest="web"} 592.5' $prom/ringlet-load.prom || fail "$(cat $prom/*)"
 ! grep -vE '^(# (HELP [a-z_]+ .+|TYPE [a-z_]+ (gauge|counter))|[a-z_]+(\{([a-z]+="[^"\\]+",?)+\})? [0-9.e+]+)$' $prom/ringlet-load.prom ||
 	fail "not Prometheus's format"
@@ -72,23 +70,23 @@ touch root/run/ringlet/load/libvirt-silent
 at 1245 1200
 load collect
 load --json >said
-is '.guests[0] | [.cpu, .read, .addresses]' '[null,null,["192.0.2.9"]]'
+json_is '.guests[0] | [.cpu, .read, .addresses]' '[null,null,["192.0.2.9"]]'
 [ "$(wc -l <asked)" = 1 ] || fail "$(cat asked)"
 
 # An hour later, the old minutes are not taken for new ones. A damaged history begins anew.
 at 4800 1200
 load history web >said
-is '[(.hour.read | unique), (.day.read | unique)]' '[[null],[null,1024]]'
+json_is '[(.hour.read | unique), (.day.read | unique)]' '[[null],[null,1024]]'
 truncate -s 100 root/run/ringlet/load/guest-web.*
 load history web >said
-is '.day.read | unique' '[null]'
+json_is '.day.read | unique' '[null]'
 
 # An answer that would fill the node's memory is not read.
 rm root/run/ringlet/load/libvirt-silent
 jq -c '.ballast = [range(100000) | {}]' answer >long && mv long answer
 load collect
 load --json >said
-is '.guests[0].addresses' '["192.0.2.9"]'
+json_is '.guests[0].addresses' '["192.0.2.9"]'
 [ "$(wc -l <asked)" = 2 ] || fail "$(cat asked)"
 ! load history ../x 2>/dev/null || fail "any name will do"
 
@@ -98,16 +96,16 @@ for second in 5280 5340 5400; do at $second 1200 && load collect; done
 rm -r root/run/ringlet/load
 for second in 1799940 1800000; do at $second 1200 && load collect; done
 load history --month >said
-is '[.month.cpu[] | select(. == 25)] | length' 2
+json_is '[.month.cpu[] | select(. == 25)] | length' 2
 rm -r root/run/ringlet/load root/var/lib/ringlet/load.1
 load history web --month >said
-is '.month | [.read, .latency, .cpu_wait] | map(map(values + 0))' '[[1024,1024],[2.5,2.5],[3.5,3.5]]'
-is '.month | .from + .step * (.read | index(1024))' 1800000000
-is '.day.read | map(values)' '[1024]'
+json_is '.month | [.read, .latency, .cpu_wait] | map(map(values + 0))' '[[1024,1024],[2.5,2.5],[3.5,3.5]]'
+json_is '.month | .from + .step * (.read | index(1024))' 1800000000
+json_is '.day.read | map(values)' '[1024]'
 
 # Release 0.4 had six figures in a point. Its file here has only the point for the last quarter of an hour.
 mkdir -p root/run/ringlet/load
 perl -e 'my $n = 1801800000 / 900 - 1; print pack "a8000", "\0" x (128 + 40 * (96 + $n % 96)) . pack "q f6 C6", $n, (14) x 6, (2) x 6' \
 	>root/run/ringlet/load/guest-old.1
 load history old >said
-is '.day | [.sent[-1], .latency[-1]]' '[7,null]'
+json_is '.day | [.sent[-1], .latency[-1]]' '[7,null]'

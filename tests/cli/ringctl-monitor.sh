@@ -9,9 +9,8 @@ added=$PWD/node/tree/usr/lib/ringlet/disk-added tmpfiles=$PWD/node/tree/usr/lib/
 captured_plan root 1 00000000-0000-4000-8000-000000000001
 mkdir -p root/{run/ringlet,var/lib/ringlet,dev/md}
 ctl() { "$ringctl" "$@" --root "$tmp/root"; }
-says() { # PATTERN LINE...: all that the status has with that pattern, up to its advice
-	ctl status --json | jq -r '.complaints[], .remarks[]' | grep -E "$1" | sed 's/;.*//' >said || :
-	[ "$(<said)" = "$(printf '%s\n' "${@:2}")" ] || fail "the status says: $(<said)"
+reports() { # PATTERN LINE...: all that the status has with that pattern, up to its advice
+	equals "$(ctl status --json | jq -r '.complaints[], .remarks[]' | grep -E "$1" | sed 's/;.*//')" "$(printf '%s\n' "${@:2}")"
 }
 
 # smartctl answers for a device, or for a disk behind a controller, with the file of that name in smart/.
@@ -37,7 +36,7 @@ Intrusion        | AAh | ok  | 23.1 |
 END
 line root/sys/devices/system/edac/mc/mc0/ce_count 3
 STRATUM=3 ctl monitor hardware
-says '^hardware|clock'
+reports '^hardware|clock'
 line root/sys/class/dmi/id/product_name 'PowerEdge R640  '
 { ctl status --json || :; } >said
 jq -e '.machine | .model == "PowerEdge R640" and .vendor == null and .smart == [
@@ -53,7 +52,7 @@ line root/sys/devices/system/edac/mc/mc0/ce_count 90000
 line root/sys/devices/system/edac/mc/mc1/ue_count 2
 sed -i 's/89/93/; s/true/false/' smart/nvme0 smart/megaraid,3
 STRATUM=10 ctl monitor hardware
-says '^hardware|clock' \
+reports '^hardware|clock' \
 	'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
 	'hardware: the disk with serial M expects to fail soon (SMART, megaraid,3)' \
 	'hardware: the memory at mc0 has many corrected errors (90000 since the boot)' \
@@ -65,8 +64,7 @@ says '^hardware|clock' \
 probe() { STRATUM=3 ctl monitor hardware; }
 finds() { # ID...: the hardware's findings after another probe. None holds up work, for 0.4.0 either
 	probe
-	ctl status --json | jq -r '.findings[] | select(.text | startswith("hardware: ")) | .id[6:]' | sort | xargs >said || :
-	[ "$(<said)" = "$*" ] || fail "found '$(<said)', not '$*'"
+	equals "$(ctl status --json | jq -r '.findings[] | select(.text | startswith("hardware: ")) | .id[6:]' | sort | xargs)" "$*"
 }
 rm -r root/sys/devices/system/edac root/var/lib/ringlet/hardware
 lists
@@ -105,10 +103,10 @@ rm root/etc/ringlet/ignored-sensors
 sed -i 's/^Fan1    /Fan1 RPM/; s/31h/35h/' sensors
 for _ in 1 2 3; do finds; done
 sed -i /Fan1/d sensors
-finds && finds sensor-missing/30h
+finds; finds sensor-missing/30h
 for wrong in 35h 99h ''; do ! ctl sensor forget "$wrong" 2>/dev/null || fail "forgot '$wrong'"; done
 ctl sensor forget 30H >/dev/null
-says ^hardware
+reports ^hardware
 finds
 echo 'Fan1 | 30h | cr | 7.1 | 0 RPM' >>sensors
 finds sensor-fault/30h
@@ -119,8 +117,8 @@ mv all sensors && finds sensor-fault/30h
 rm root/dev/ipmi0 && finds sensor-fault/30h
 finds sensors-unreadable
 line root/var/lib/ringlet/hardware '{"disks": 3, "sensors": [' && finds
-STRATUM=0 ctl monitor hardware && says clock
-STRATUM=0 ctl monitor hardware && says clock 'the clock follows no time server, so it drifts'
+STRATUM=0 ctl monitor hardware; reports clock
+STRATUM=0 ctl monitor hardware; reports clock 'the clock follows no time server, so it drifts'
 
 # A disk of the node has old errors, then new ones, and then no answer.
 member() { # NAME NUMBER DRIVER
@@ -152,13 +150,13 @@ member sdc 3 hpsa
 member sdd 4 megaraid_sas
 lists 'sdb sat' 'sdd scsi'
 smart sdb S-2 '"smart_status": {"passed": true}'
-probe && says ^hardware 'hardware: disks without SMART data can fail without warning (sdb, sdc, sdd)'
+probe; reports ^hardware 'hardware: disks without SMART data can fail without warning (sdb, sdc, sdd)'
 lists 'bus/0 megaraid,3'
 smart megaraid,3 M '"scsi_grown_defect_list": 0'
 smart cciss,2 C '"scsi_grown_defect_list": 100'
-probe && says ^hardware 'hardware: the disk with serial C shows signs of failure (cciss,2: 100 grown defects)' \
+probe; reports ^hardware 'hardware: the disk with serial C shows signs of failure (cciss,2: 100 grown defects)' \
 	'hardware: disks without SMART data can fail without warning (sdb)'
-: >smart/scan && probe && finds smart-unreadable/disks
+: >smart/scan && probe; finds smart-unreadable/disks
 rm -r root/sys/class/block root/var/lib/ringlet/disks
 lists
 
@@ -168,11 +166,11 @@ restart() {
 	grep /faults/ "$tmpfiles" | systemd-tmpfiles --root "$tmp/root" --create --boot -
 }
 lists 'nvme0 nvme'
-probe && restart
-says ^hardware 'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)'
+probe; restart
+reports ^hardware 'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)'
 lists
-probe && restart
-says ^hardware
+probe; restart
+reports ^hardware
 
 # Memory of 64 bits, of QEMU's unknown width, and of 72 bits without a driver and with one.
 module() { printf '\21\50\0\0\0\0\0\0%b\0\100' "$1" | put root/sys/firmware/dmi/entries/17-0/raw; }
@@ -183,7 +181,7 @@ line root/sys/devices/system/edac/mc/mc0/ce_count 0 && finds
 
 # A probe that has hung, or was not started, for an hour.
 line root/proc/uptime 3601.5
-says ^hardware 'hardware: disks, memory and sensors have not been checked for over an hour'
+reports ^hardware 'hardware: disks, memory and sensors have not been checked for over an hour'
 finds
 rm root/proc/uptime
 
@@ -202,15 +200,15 @@ for _ in 1 2 3; do ctl monitor boot; done
 line root/proc/uptime 2000
 ctl care
 for _ in 1 2 3; do ctl monitor boot; done
-says 'was reset'
+reports 'was reset'
 ctl monitor boot
 line root/proc/uptime 1700
 ctl care
-says 'was reset' 'this node was reset three times in a row, each time within half an hour'
+reports 'was reset' 'this node was reset three times in a row, each time within half an hour'
 ctl status | grep -qF 'unless the power failed' || fail "flickering mains would blame every node"
 line root/proc/uptime 2000
 ctl care
-says 'was reset'
+reports 'was reset'
 
 # The first monthly read comes after a month, and one that was cut off goes on.
 drbd() { { echo 'version: 8.4.11' && printf " %s: cs:$1 ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" 0 1; } >root/proc/drbd; }
@@ -221,7 +219,8 @@ for _ in 1 2; do ctl scrub --due; done >said
 echo "$(date -d '31 days ago' +%s) 0" >root/var/lib/ringlet/scrub-own
 drbd WFConnection
 if ctl scrub --due >said; then fail "that counts as done"; fi
-grep -q '^r1 was not read to its end' said || fail "$(<said)"
+matches '^r1 was not read to its end'
 drbd Connected
 ctl scrub --due >said
-[[ $(<said) = *'r1: all 99 MiB were read'* && $(<said) != *r2* ]] || fail "$(<said)"
+says 'r1: all 99 MiB were read'
+lacks r2

@@ -15,12 +15,11 @@ play ringctl '[ ! -e "$FAKE/state/older.$NODE" ] || exit 2; exec "$RINGCTL" "$@"
 trap 'touch go; wait; rm -rf "$tmp"' EXIT
 task() { "$ringctl" tasks run --root node1 "$@" >>journal; }
 newest() { { NODE=node2 ringctl tasks --json 2>/dev/null || :; } | jq -cr ".tasks | map(select(.command | join(\" \") | contains(\"$name\")))[-1] | $1"; }
-is() { [ "$(newest "$1")" = "$2" ] || fail "line ${BASH_LINENO[0]}: $(newest .)"; }
-becomes() { # QUERY EXPECTED
-	for _ in $(seq 600); do [ "$(newest "$1")" != "$2" ] && sleep 0.1 || return 0; done
-	fail "line ${BASH_LINENO[0]}: $(newest .)"
-}
-cancel() { NODE=node2 RINGLET_USER=ben ringctl tasks cancel "$(newest .id)" >said 2>&1; }
+show_evidence() { newest .; }
+task_is() { equals "$(newest "$1")" "$2" "$1"; } # QUERY EXPECTED
+has_become() { [ "$(newest "$1")" = "$2" ]; }
+becomes() { await "$1 is $2" has_become "$@"; } # QUERY EXPECTED
+cancel() { NODE=node2 RINGLET_USER=ben ringctl tasks cancel "$(newest .id)"; }
 
 # Progress replaces progress, events become steps, and no secret is kept.
 name=speak
@@ -30,34 +29,34 @@ echo '{"event":"step","text":"one","state":"begun"}'; echo '{"event":"step","tex
 echo '{"event":"note","text":"noted"}'; printf 'no \033[2J\377end'; exit 3
 END
 task --what 'Say it' -- speak 'https://u:secret@example.org/a?secret' --password-hash secret 'two words'
-is '[.what, .person, .node, .from, .state, .status, .percent, .cancellable]' '["Say it","anna","node1","web","failed",3,null,false]'
-is .command '["speak","https://example.org/a","--password-hash","...","two words"]'
-is '[.lines, (.steps | map(.state))]' '[["a: 2 %, 5 s left","see https://example.org/a","noted","no  [2J?end"],["done"]]'
+task_is '[.what, .person, .node, .from, .state, .status, .percent, .cancellable]' '["Say it","anna","node1","web","failed",3,null,false]'
+task_is .command '["speak","https://example.org/a","--password-hash","...","two words"]'
+task_is '[.lines, (.steps | map(.state))]' '[["a: 2 %, 5 s left","see https://example.org/a","noted","no  [2J?end"],["done"]]'
 ! grep -r secret node1/run/ringlet/tasks || fail "a secret is recorded"
 ! grep '^begin.*secret' journal || fail "a secret is logged"
 ringctl tasks | grep -q ' anna on node1  failed  Say it: no ' || fail "$(ringctl tasks)"
 name=missing && task -- missing 'two words'
 ringctl tasks | grep -q "  missing 'two words': " || fail "the quotes are lost: $(ringctl tasks)"
-is '[.state, .status]' '["failed",127]'
+task_is '[.state, .status]' '["failed",127]'
 name=seq && task -- seq 100
-is '[.state, .omitted, .lines[0], .lines[-1]]' '["done",60,"61","100"]'
+task_is '[.state, .omitted, .lines[0], .lines[-1]]' '["done",60,"61","100"]'
 
 # A record that finds no room for its outcome does not pass for cut off.
 name=%0500g && (trap '' XFSZ && ulimit -f 1 && "$ringctl" tasks run --root node1 -- seq -f %0500g 9 >/dev/null)
-is .state null
+task_is .state null
 
 # What is not safe goes on. A task without its process is cut off, whatever it has left behind.
 name=hold
 play hold 'echo $PPID >keeper; (until [ -e go ]; do sleep 0.1; done) & echo "b: 42 %"; wait'
 task -- hold 2>/dev/null &
 becomes '[.state, .percent, .ended]' '["running",42,null]'
-{ ! cancel && grep -q 'not safe to interrupt' said; } || fail "$(<said)"
+refused 'not safe to interrupt' cancel
 kill -KILL "$(<keeper)"
 becomes '[.state, .status]' '["cut-off",null]'
-{ ! cancel && grep -q 'has already ended' said; } || fail "$(<said)"
-{ ! ringctl tasks cancel ../x 2>said && grep -q 'no such task' said; } || fail "$(<said)"
+refused 'has already ended' cancel
+refused 'no such task' ringctl tasks cancel ../x
 name=daemon && play daemon '(until [ -e go ]; do sleep 0.1; done) &' && task -- daemon
-is .state 'done'
+task_is .state 'done'
 
 # node1 has the record, node3 downloads, and node2 is asked to cancel.
 play curl <<'END'
@@ -69,7 +68,7 @@ END
 name=a.iso
 task -- ringctl storage download r1 https://example.org/a.iso &
 becomes '[.percent, .cancellable]' '[27,true]'
-cancel || fail "$(<said)"
+succeeds cancel
 becomes '[.state, .status, .cancelled_by]' '["cancelled",1,"ben"]'
 [ -z "$(ls -A node3/srv/r1/iso)" ] || fail "left: $(ls -A node3/srv/r1/iso)"
 
@@ -85,8 +84,8 @@ $PWD/ringctl.kept "\$@" || { [ \$? != 130 ] && exit 1 || exit 255; }
 END
 task -- ringctl storage download r1 https://example.org/early.iso &
 becomes .cancellable true
-until [ -e sent ]; do sleep 0.1; done
-cancel || fail "$(<said)"
+await "the download is sent to node3" test -e sent
+succeeds cancel
 becomes '[.state, .lines[-1]]' '["cancelled","interrupted on node3"]'
 mv ringctl.kept bin/ringctl
 
@@ -95,7 +94,7 @@ name=b.iso
 NODE=node3 SSH_CONNECTION='192.0.2.9 1 192.0.2.3 22' ringctl storage download r1 https://example.org/b.iso >/dev/null 2>&1 &
 becomes '[.node, .from, .state, .cancellable]' '["node3","192.0.2.9","running",true]'
 becomes .percent 27
-cancel || fail "$(<said)"
+succeeds cancel
 becomes '[.state, (.lines[-1] | contains("interrupted"))]' '["cancelled",true]'
 
 # The running task outlasts a hundred newer ones. Its cancel does not arrive, so it finishes, and says so.
@@ -106,7 +105,8 @@ mkdir node1/run/ringlet/tasks/f-{1..120}
 task -- true
 [ "$(find node1/run/ringlet/tasks -mindepth 1 -maxdepth 1 | wc -l)" -le 102 ] || fail "records pile up"
 touch state/older.node3
-{ cancel && grep -q '^node3: warning: could not be told' said; } || fail "$(<said)"
+succeeds cancel
+matches '^node3: warning: could not be told'
 touch go
 becomes '[.state, .cancelled_by]' '["done","ben"]'
 [ -e node3/srv/r1/iso/c.iso ] || fail "it has not finished"
@@ -114,7 +114,8 @@ becomes '[.state, .cancelled_by]' '["done","ben"]'
 # No answer is no verdict.
 echo 'No route to host' >state/mute.node2
 ! ringctl tasks --json >all 2>said || fail "the list passes for complete"
-{ [ "$(jq -c '.unknown | sort' all)" = '["node2","node3"]' ] && grep -q '^node3: .* older release' said; } || fail "$(cat all said)"
+json_is '.unknown | sort' '["node2","node3"]' all
+matches '^node3: .* older release'
 
 # No record has any part of a login, and neither have the arguments of the ssh that leads to node3.
 rm -f state/older.* state/mute.*
@@ -124,7 +125,7 @@ on_ssh 'echo "$line" >>"$FAKE/lines"'
 for login in 'u:hush hush' 'u:1/hush?hush' 'hush/u:hush' 'u:hush@hush/hush#hush' "u:hush' \"hush"; do
 	url=https://$login@example.org/b.iso
 	task -- ringctl storage download r1 "$url"
-	[ "$(<url)" = "url = \"${url/\"/\\\"}\"" ] || fail "curl got $(<url)"
+	equals "$(<url)" "url = \"${url/\"/\\\"}\"" "curl got"
 	task -- ringctl storage download r1 b.iso "$url"
 	ringctl storage download r1 "$url" >>journal 2>&1 || :
 done
