@@ -137,6 +137,7 @@ static void take_pair(struct conf *conf, char *s)
 	conf->key = trim(s);
 }
 
+/* The profile and secrets that a node keeps may begin with a byte order mark. */
 struct conf conf_begin(const char *text)
 {
 	return (struct conf){.rest = text + mark_length(text)};
@@ -194,13 +195,9 @@ int conf_read_section(const char *text, const char *section,
 	return wrong;
 }
 
-/* In UTF-16 every Latin letter has a null byte next to it, and most files begin with a mark. */
-const char *conf_encoding_error(const char *bytes, size_t length)
+const char *conf_line_end_error(const char *text)
 {
-	if (length >= 2 &&
-	    (memcmp(bytes, "\xff\xfe", 2) == 0 || memcmp(bytes, "\xfe\xff", 2) == 0 || !bytes[0] != !bytes[1]))
-		return "this file is in UTF-16 (Windows calls it Unicode); save it as plain text in UTF-8";
-	if (!memchr(bytes, '\n', length) && memchr(bytes, '\r', length))
+	if (!strchr(text, '\n') && strchr(text, '\r'))
 		return "the lines of this file end as on old Macs; save it with line ends of Linux or Windows";
 	return NULL;
 }

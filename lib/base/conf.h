@@ -43,7 +43,7 @@ void conf_free(struct conf *conf);
 int conf_read_section(const char *text, const char *section,
 		      bool (*take)(void *user, const char *key, const char *value), void *user);
 
-/* Returns a static message with advice if a file's bytes are UTF-16, or have the line ends of old Macs; else NULL. */
-const char *conf_encoding_error(const char *bytes, size_t length);
+/* Returns a static message with advice if the text has the line ends of old Macs; else NULL. */
+const char *conf_line_end_error(const char *text);
 
 #endif

@@ -31,7 +31,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t length)
 	must(problem || kind > KIND_FOREIGN);
 	kind_partitions(sample->head);
 	progress_parse((const char *)bytes, length);
-	char *text = kind_text(bytes, length), digest[129];
+	char *text = kind_text(bytes, length, "fuzz", NULL), digest[129];
 	if (text) {
 		struct vmdk_extent extent;
 		if (kind_is_description(kind))

@@ -82,11 +82,11 @@ gets old 'instance one' PermanentMACAddress=52:54:00:00:00:0{1,3} ClientIdentifi
 echo damaged >$guests/old/seed.iso
 guest 0 'stays as it is' set old --mac 52:54:00:00:00:04
 
-# User data and keys, as people save them. --user FILE was short for --user-data.
+# User data and keys, as people save them.
 printf 'ssh_authorized_keys:\n  - %s own\n' "$key" >bare
 printf '\357\273\277#cloud-config\n' | cat - bare | sed 's/$/\r/' >marked
 iconv -t UTF-16 bare >wide
-for way in user-data=bare user=marked use=wide; do
+for way in user-data=bare user-data=marked user-data=wide; do
 	create 0 '' "${way#*=}" "--$way"
 	gets "${way#*=}" 'keys: own' 'user debian sudo -'
 done

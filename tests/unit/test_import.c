@@ -25,7 +25,7 @@ static void assert_reads(const char *bytes, size_t length, const char *expected)
 	memcpy(sample.head, bytes, length);
 	enum kind kind = kind_of(&sample, &problem);
 	assert_true(kind_is_description(kind));
-	char *text = kind_text(bytes, length);
+	char *text = kind_text(bytes, length, "x", &report);
 	if (origin_read(&o, kind, text, "x", &report) == 0) {
 		text_add(&said, "%uM %u %s%s%s %.18s", (unsigned)(o.memory >> 20), o.cpus,
 			 guest_firmware_name(o.firmware), o.tpm ? " tpm" : "", o.windows ? " windows" : "", o.uuid);
@@ -217,14 +217,12 @@ static void code_pages(void **state)
 		{"Shift_JIS", "D:\\\x8c\x6f\x97\x9d", "D:\\経理"},
 		{"windows-949-2000", "\xc7\xd1", "한"},
 		{"ISO-8859-2", "\xb6", "ś"},
-		{"windows-1250", "Księgowość", "Księgowość"}, /* saved again by an editor */
-		{"windows-1250", "a\x81", "a"},		      /* no character, and the quote must stay */
-		{"windows-7", "Caf\xe9", "Café"},
+		{"UTF-8", "Księgowość", "Księgowość"},
 	};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		char *bytes = xasprintf("#!/usr/bin/vmware\r\n.encoding = \"%s\"\r\nannotation = \"%s\"\n", cases[i][0],
 					cases[i][1]);
-		char *text = kind_text(bytes, strlen(bytes)), *wanted = xasprintf("\"%s\"\n", cases[i][2]);
+		char *text = kind_text(bytes, strlen(bytes), "x", NULL), *wanted = xasprintf("\"%s\"\n", cases[i][2]);
 		assert_string_equal(strstr(text, "annotation = ") + strlen("annotation = "), wanted);
 		free(wanted);
 		free(text);
@@ -232,10 +230,36 @@ static void code_pages(void **state)
 	}
 }
 
+static void declarations(void **state)
+{
+	(void)state;
+	static const char *const cases[][2] = {
+		{"<?xml version='1.0' encoding='ISO-8859-1'?><domain>\xe9", "<domain>é"},
+		{"<?xml version='1.0' encoding='utf-16'?><domain>é", "<domain>é"},
+		{"<?xml version='1.0'?><domain encoding='ISO-8859-1'>\xe9", "line 1: byte 0xe9 is not text in UTF-8"},
+		{"\xef\xbb\xbf.encoding = \"windows-1250\"\nmemSize = ść", "memSize = ść"},
+		{"memSize = 1\nannotation = Caf\xe9\n", "line 2: byte 0xe9 is not text in UTF-8"},
+		{".encoding = \"windows-1250\"\nmemSize = \x81", "line 2: byte 0x81 is not text in CP1250"},
+		{".encoding = \"windows-7\"\nmemSize = 1", "the encoding CP7 is not known here"},
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct report report = REPORT_NULL;
+		const char *problem;
+		struct file_sample sample = {.size = strlen(cases[i][0])};
+		memcpy(sample.head, cases[i][0], sample.size);
+		assert_true(kind_is_description(kind_of(&sample, &problem)));
+		char *text = kind_text(sample.head, sample.size, "x", &report);
+		assert_non_null(strstr(text ? text : report.messages[0].text, cases[i][1]));
+		free(text);
+		report_free(&report);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions),	 cmocka_unit_test(edited_by_hand),
 					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(ages_of_windows),
-					   cmocka_unit_test(code_pages),	 cmocka_unit_test(progress)};
+					   cmocka_unit_test(code_pages),	 cmocka_unit_test(progress),
+					   cmocka_unit_test(declarations)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 #include <sys/auxv.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "base/suggest.h"
 #include "base/text.h"
@@ -48,6 +49,18 @@ char *load_file(const char *path, size_t *length, size_t limit, int *result, str
 		report_error(report, path, "is too large; the limit is %s", size_text(limit).s);
 	else if (*result < 0)
 		report_error(report, path, "cannot be read: %s", strerror(errno));
+	return text;
+}
+
+char *load_stored_text(const char *path, size_t limit, int *result, struct report *report)
+{
+	struct text_flaw flaw;
+	char *text = text_read(path, limit, AS_STORED, &flaw);
+	*result = 0;
+	if (!text) {
+		*result = errno == EFBIG || errno == EILSEQ ? 1 : -1;
+		text_flaw_report(&flaw, path, report);
+	}
 	return text;
 }
 

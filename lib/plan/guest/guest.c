@@ -333,7 +333,7 @@ const char *guest_settings_set(struct guest_settings *s, const char *key, const 
 int guest_settings_read(struct guest_settings *settings, const char *where, const char *text, struct report *report)
 {
 	*settings = (struct guest_settings)GUEST_SETTINGS_NULL;
-	const char *wrong = conf_encoding_error(text, strlen(text));
+	const char *wrong = conf_line_end_error(text);
 	if (wrong)
 		return report_error(report, where, "%s", wrong);
 	struct conf conf = conf_begin(text);

@@ -236,7 +236,7 @@ static char *tidy_user_data(const char *raw, const char *where, struct report *r
 	static const char formats[] = "^[[:space:]]*(#(!|cloud-config|cloud-boothook|include|part-handler|# template: "
 				      "*jinja))|(^|\n)mime-version:";
 	char *text = xstrdup(raw), *to = text;
-	for (const char *c = raw + mark_length(raw); *c; c++)
+	for (const char *c = raw; *c; c++)
 		if (*c != '\r' || c[1] != '\n')
 			*to++ = (char)(*c == '\r' ? '\n' : *c);
 	*to = '\0';

@@ -8,8 +8,8 @@
 #include <strings.h>
 
 #include "base/conf.h"
+#include "base/decode.h"
 #include "base/excerpt.h"
-#include "base/read_file.h"
 #include "base/suggest.h"
 #include "base/text.h"
 #include "plan/profile/profile_values.h"
@@ -232,7 +232,7 @@ static void read_lines(struct reader *reader, const char *text)
 /* True, with a report, if the bytes are not plain text. */
 static bool not_text(struct reader *reader, const char *bytes, size_t length)
 {
-	const char *wrong = conf_encoding_error(bytes, length);
+	const char *wrong = conf_line_end_error(bytes);
 	long at = plain_text_flaw(bytes, length);
 	reader->in.line = 1;
 	for (long i = 0; i < at; i++)
@@ -288,15 +288,16 @@ int profile_read_text(struct profile *profile, const char *path, const char *tex
 
 int profile_read(struct profile *profile, const char *path, struct report *report)
 {
-	size_t length;
-	char *bytes = read_file(path, &length, PROFILE_SIZE_MAX);
-	if (bytes)
-		return read_bytes(profile, path, bytes, length, report);
+	struct text_flaw flaw;
+	char *text = text_read(path, PROFILE_SIZE_MAX, "UTF-8", &flaw);
+	if (text)
+		return read_bytes(profile, path, text, strlen(text), report);
 	int error = errno;
 	*profile = (struct profile){.path = xstrdup(path), .text = xstrdup("")};
 	take_presets(profile, report);
 	if (error == EFBIG)
 		return report_error(report, path, "the file is too large for a profile; the limit is %d KiB",
 				    PROFILE_SIZE_MAX / 1024);
-	return report_error(report, path, "cannot be read: %s", strerror(error));
+	profile_say(profile, report, SEVERITY_ERROR, flaw.line, "%s", flaw.why);
+	return -1;
 }

@@ -2,6 +2,7 @@
 #include "plan/profile/profile_values.h"
 
 #include <fnmatch.h>
+#include <nettle/base64.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -174,29 +175,20 @@ const char *ssh_key_start(const char *s)
 	return key_type_at(s) ? s : NULL;
 }
 
-/* Decodes base64 up to a blank or the end. Returns the number of bytes; 0: it is not base64, or longer than room. */
-static size_t base64_decode(const char *s, uint8_t *bytes, size_t room)
+/*
+ * Decodes base64 up to a blank or the end. Returns the number of bytes; 0: it is not base64, or too long for a key.
+ * nettle does not get the padding, or it would refuse spare bits before it that a stored profile may have.
+ */
+static size_t key_blob(const char *s, uint8_t bytes[KEY_SIZE_MAX])
 {
-	static const char digits[] = UPPER LOWER DIGITS "+/";
-	size_t length = strcspn(s, " \t"), n = 0;
-	if (length == 0 || length % 4)
+	const size_t word = strcspn(s, " \t"), digits = strspn(s, UPPER LOWER DIGITS "+/");
+	const size_t padding = strspn(s + digits, "=");
+	if (word % 4 || padding > 2 || digits + padding != word || BASE64_DECODE_LENGTH(digits) > KEY_SIZE_MAX)
 		return 0;
-	unsigned pad = (s[length - 1] == '=') + (s[length - 1] == '=' && s[length - 2] == '=');
-	for (size_t i = 0; i < length; i += 4) {
-		uint32_t v = 0;
-		unsigned here = i + 4 == length ? 3 - pad : 3;
-		for (size_t j = i; j < i + 4; j++) {
-			const char *d = strchr(digits, s[j]);
-			if (!d && j < length - pad)
-				return 0;
-			v = v << 6 | (d ? (uint32_t)(d - digits) : 0);
-		}
-		if (n + here > room)
-			return 0;
-		for (unsigned b = 0; b < here; b++)
-			bytes[n++] = (uint8_t)(v >> (16 - 8 * b));
-	}
-	return n;
+	size_t length;
+	struct base64_decode_ctx base64;
+	base64_decode_init(&base64);
+	return base64_decode_update(&base64, &length, bytes, digits, s) ? length : 0;
 }
 
 static const char *key_blob_flaw(const struct key_type *type, const uint8_t *bytes, size_t length)
@@ -247,7 +239,7 @@ const char *ssh_key_flaw(const char *s)
 		return no_key_flaw(s);
 	const struct key_type *type = key_type_at(key);
 	key += strlen(type->name);
-	size_t length = base64_decode(key + strspn(key, " \t"), bytes, sizeof bytes);
+	size_t length = key_blob(key + strspn(key, " \t"), bytes);
 	if (length == 0)
 		return "is cut off or damaged; copy the whole line from the .pub file";
 	return key_blob_flaw(type, bytes, length);

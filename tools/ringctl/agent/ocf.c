@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "base/num.h"
 #include "base/option.h"
 #include "base/read_file.h"
@@ -59,7 +60,8 @@ struct job {
 static struct guest_settings settings_of(const struct job *job)
 {
 	struct guest_settings settings = GUEST_SETTINGS_NULL;
-	char *text = read_file(agent_file(&job->agent, job->guest, GUEST_SETTINGS).s, NULL, 64U << 10);
+	struct text_flaw flaw;
+	char *text = text_read(agent_file(&job->agent, job->guest, GUEST_SETTINGS).s, 64U << 10, AS_STORED, &flaw);
 	if (text && guest_settings_read(&settings, GUEST_SETTINGS, text, NULL) < 0)
 		settings = (struct guest_settings)GUEST_SETTINGS_NULL;
 	free(text);

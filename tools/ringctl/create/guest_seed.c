@@ -9,12 +9,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "guest_password.h"
 #include "plan/profile/profile_values.h"
+#include "plan/profile/ssh_keys.h"
 #include "ringctl/guest/guest_read.h"
-#include "ringctl/import/kind.h"
 #include "sys/os/publish.h"
 
 #define TEXT_LIMIT (1 << 20)
@@ -175,28 +176,14 @@ int guest_seed_address(struct seed_address *address, const char *word, const str
 
 /* ---- a new seed ---- */
 
-/* PowerShell writes UTF-16. Free it. NULL: see the report. */
-static char *read_text(const char *path, struct report *report)
+/* Free it. NULL: see the report. */
+static char *read_user_data(const char *path, struct report *report)
 {
-	size_t length;
-	char *bytes = read_file(path, &length, TEXT_LIMIT);
-	if (!bytes)
-		return report_error(report, path, "cannot be read: %s", strerror(errno)), NULL;
-	char *text = strlen(bytes) == length ? xstrdup(bytes) : kind_text(bytes, length);
+	struct text_flaw flaw;
+	char *text = text_read(path, TEXT_LIMIT, "UTF-8", &flaw);
 	if (!text)
-		report_error(report, path, "is not plain text in UTF-8");
-	free(bytes);
+		text_flaw_report(&flaw, path, report);
 	return text;
-}
-
-/* Old programs write comments in ISO 8859-1, and cloud-init would read nothing at all. The key does without it. */
-static void drop_comment(char *key)
-{
-	long flaw = plain_text_flaw(key, strlen(key));
-	while (flaw > 0 && key[flaw] != ' ')
-		flaw--;
-	if (flaw > 0)
-		key[flaw] = '\0';
 }
 
 bool guest_seed_is_key(const char *value)
@@ -204,23 +191,11 @@ bool guest_seed_is_key(const char *value)
 	return strchr(value, ' ') && (strstr(value, "AAAA") || strstr(value, "KEY--")) && access(value, F_OK) < 0;
 }
 
-static int add_keys(struct seed_login *login, const char *value, struct report *report)
+static int add_keys(struct argv *keys, const char *value, struct report *report)
 {
-	const bool is_key = guest_seed_is_key(value);
-	char *text = is_key ? xstrdup(value) : read_text(value, report), *rest = text ? text + mark_length(text) : NULL;
-	int result = text ? 0 : -1;
-	for (char *line; result == 0 && (line = strsep(&rest, "\r\n"));) {
-		line += strspn(line, " \t");
-		if (!*line || *line == '#')
-			continue;
-		drop_comment(line);
-		if (ssh_key_flaw(line))
-			result = report_error(report, is_key ? "--ssh-key" : value, "%s", ssh_key_flaw(line));
-		login->key = xrealloc(login->key, (login->keys + 1) * sizeof *login->key);
-		login->key[login->keys++] = xstrdup(line);
-	}
-	free(text);
-	return result;
+	const int result = guest_seed_is_key(value) ? ssh_keys_parse(keys, value, "--ssh-key", report)
+						    : ssh_keys_read(keys, value, report);
+	return result == 0 ? 0 : -1;
 }
 
 static const char *folder_name(const struct guest_make *make)
@@ -235,7 +210,7 @@ int guest_seed_make(struct guest_wish *wish, const struct guest_make *make, stru
 			   wish->address.ip.address;
 	if (!wish->guest.seed)
 		return 0;
-	char *text = wish->user_data ? read_text(wish->user_data, report) : NULL;
+	char *text = wish->user_data ? read_user_data(wish->user_data, report) : NULL;
 	struct seed_options wanted = {
 		.given = {.password_hash = wish->password_hash},
 		.profile_key = profile->ssh_keys.items,
@@ -249,8 +224,11 @@ int guest_seed_make(struct guest_wish *wish, const struct guest_make *make, stru
 	if (text && plain_text_flaw(text, strlen(text)) >= 0)
 		result = report_error(report, wish->user_data,
 				      "is not plain text in UTF-8, so cloud-init cannot read it");
+	struct argv keys = ARGV_NULL;
 	for (unsigned i = 0; i < wish->ssh_keys && result == 0; i++)
-		result = add_keys(&wanted.given, wish->ssh_key[i], report);
+		result = add_keys(&keys, wish->ssh_key[i], report);
+	wanted.given.key = keys.word;
+	wanted.given.keys = keys.count;
 	char *own_hash = NULL;
 	if (result == 0 && !wish->plan && seed_lacks_login(&wanted)) {
 		wanted.given.password_hash = own_hash = guest_password_make(make->site, report);
@@ -262,7 +240,7 @@ int guest_seed_make(struct guest_wish *wish, const struct guest_make *make, stru
 		result = wish->plan ? 0 : store(&seed, make->site, make->volume, folder_name(make), report);
 		seed_free(&seed);
 	}
-	guest_names_free(wanted.given.key, (int)wanted.given.keys);
+	argv_free(&keys);
 	free(own_hash);
 	free(text);
 	return result;

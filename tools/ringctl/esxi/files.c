@@ -60,11 +60,12 @@ char *esxi_file_text(struct esxi_client *client, const char *path)
 {
 	struct esxi_request request = {0};
 	const int result = esxi_file_get(client, path, &request);
-	char *text = result == 0 && request.body.length < IMPORT_MAX_TEXT
-			     ? kind_text(request.body.s, request.body.length)
-			     : NULL;
-	if (result == 0 && !text)
-		report_error(client->report, path, "is empty or not text; export the guest, and import its files");
+	char *text = NULL;
+	if (result == 0 && request.body.length >= IMPORT_MAX_TEXT)
+		report_error(client->report, path,
+			     "is too long for a description; export the guest, and import its files");
+	else if (result == 0)
+		text = kind_text(request.body.s, request.body.length, path, client->report);
 	esxi_request_free(&request);
 	return text;
 }

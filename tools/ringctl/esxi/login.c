@@ -8,6 +8,8 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "base/decode.h"
+#include "base/fd.h"
 #include "base/json.h"
 #include "base/read_file.h"
 #include "plan/cluster/secrets.h"
@@ -158,17 +160,37 @@ int cmd_esxi_key(struct call *call)
 
 /* ---- the password ---- */
 
+/* Returns what was typed, or all of standard input, for secret_forget(). NULL with a report. */
+static char *read_password(struct report *report)
+{
+	char bytes[4096];
+	struct text_flaw flaw;
+	if (isatty(STDIN_FILENO)) {
+		char *typed = getpass("Password: "), *copy = xstrdup(typed ? typed : "");
+		if (typed)
+			explicit_bzero(typed, strlen(typed));
+		return copy;
+	}
+	const ssize_t length = fd_read_all(STDIN_FILENO, bytes, sizeof bytes, -1);
+	char *text = text_decode(bytes, length > 0 ? (size_t)length : 0, "UTF-8", &flaw);
+	explicit_bzero(bytes, sizeof bytes);
+	if (!text)
+		text_flaw_report(&flaw, "standard input", report);
+	return text;
+}
+
 static int ask_login(struct esxi_client *client, const char *user)
 {
-	char line[1024];
 	if (!*user || strpbrk(user, "\r\n"))
 		return report_error(client->report, "--user", "give a name, such as root");
-	char *typed = isatty(STDIN_FILENO) ? getpass("Password: ") : fgets(line, sizeof line, stdin);
-	if (!typed || !strcspn(typed, "\r\n"))
-		return report_error(client->report, client->host, "the password is missing; give it on standard input");
+	char *typed = read_password(client->report);
+	if (!typed)
+		return -1;
 	client->user = xstrdup(user);
 	client->password = xstrndup(typed, strcspn(typed, "\r\n"));
-	explicit_bzero(typed, strlen(typed));
+	secret_forget(typed);
+	if (!*client->password)
+		return report_error(client->report, client->host, "the password is missing; give it on standard input");
 	return 0;
 }
 

@@ -10,6 +10,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "guest_marks.h"
 #include "guest_read.h"
@@ -187,13 +188,14 @@ int guest_site_settings(struct guest_settings *settings, const struct guest_site
 			struct report *report)
 {
 	const struct path path = guest_site_file(site, volume, name, GUEST_SETTINGS);
-	char *text = read_file(path.s, NULL, 64 << 10);
+	struct text_flaw flaw;
+	char *text = text_read(path.s, 64 << 10, AS_STORED, &flaw);
 	int result = 0;
 	*settings = (struct guest_settings)GUEST_SETTINGS_NULL;
 	if (text)
 		result = guest_settings_read(settings, path.s, text, report);
 	else if (errno != ENOENT)
-		result = report_error(report, path.s, "cannot be read: %s", strerror(errno));
+		result = text_flaw_report(&flaw, path.s, report);
 	free(text);
 	return result;
 }

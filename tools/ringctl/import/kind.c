@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "kind.h"
 
-#include <iconv.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "base/decode.h"
 #include "base/text.h"
 #include "base/num.h"
 
@@ -23,63 +23,54 @@ const char kind_web_page[] = "is a web page, not an image; the download probably
 
 /* ---- texts ---- */
 
-static char *recode(const char *from, const void *bytes, size_t length)
-{
-	size_t room = 3 * length;
-	char *text = xcalloc(room + 1, 1), *in = (char *)bytes, *out = text;
-	iconv_t coder = iconv_open("UTF-8", from);
-	if ((intptr_t)coder == -1)
-		return free(text), NULL;
-	const size_t unit = strcmp(from, "UTF-16") == 0 ? 2 : 1;
-	while (iconv(coder, &in, &length, &out, &room) == (size_t)-1 && length > unit)
-		in += unit, length -= unit; /* no character */
-	iconv_close(coder);
-	return text;
-}
+#define ENCODING_SIZE 24
 
-static bool is_utf8(const char *s, size_t length)
+/*
+ * Finds iconv's name for the encoding that XML declares at its start, or a .vmx or descriptor in a line. VMware means the
+ * code pages of Windows: plain Shift_JIS would make a yen sign of each backslash.
+ */
+static void declared_encoding(char name[ENCODING_SIZE], const char *bytes, size_t length)
 {
-	size_t i = 0, here = 1;
-	while (i < length && (here = utf8_length(s + i, length - i)))
-		i += here;
-	return here || (length - i < 4 && s[length - 1] & 0x80); /* a sample may end within a character */
-}
-
-/* A .vmx or descriptor names the code page of its Windows. Plain Shift_JIS would make a yen sign of each backslash. */
-static char *from_code_page(const char *bytes, size_t length)
-{
-	char *raw = xstrndup(bytes, length), name[24] = "";
-	for (const char *line = raw; line && !*name; line = strchr(line + 1, '\n'))
-		sscanf(line + strspn(line, "\n."), "encoding = \"%23[A-Za-z0-9_-]", name);
-	const unsigned long page = strncasecmp(name, "windows-", 8) == 0 ? strtoul(name + 8, NULL, 10)
-				   : strcasecmp(name, "Shift_JIS") == 0	 ? 932
-				   : strcasecmp(name, "GBK") == 0	 ? 936
-				   : strcasecmp(name, "Big5") == 0	 ? 950
-									 : 1252;
-	if (strncasecmp(name, "ISO-8859-", 9) != 0)
-		snprintf(name, sizeof name, "CP%lu", page);
+	char *raw = xstrndup(bytes, length);
+	*name = '\0';
+	if (starts_with(raw, "<?xml")) {
+		raw[strcspn(raw, ">")] = '\0';
+		const char *attribute = strstr(raw, "encoding");
+		if (attribute)
+			sscanf(attribute, "encoding = %*[\"']%23[A-Za-z0-9_-]", name);
+	} else {
+		for (const char *line = raw; *line && !*name; line = strchrnul(line + 1, '\n'))
+			sscanf(line + strspn(line, "\n."), "encoding = \"%23[A-Za-z0-9_-]", name);
+	}
 	free(raw);
-	return recode(name, bytes, length) ?: recode("CP1252", bytes, length);
+	const unsigned long page = strncasecmp(name, "windows-", 8) == 0 ? strtoul(name + 8, NULL, 10) : 0;
+	if (!*name || strncasecmp(name, "UTF", 3) == 0) /* a declaration that is legible as ASCII is not in UTF-16 */
+		strcpy(name, "UTF-8");
+	else if (strcasecmp(name, "Shift_JIS") == 0 || strcasecmp(name, "windows-31j") == 0)
+		strcpy(name, "CP932");
+	else if (page)
+		snprintf(name, ENCODING_SIZE, "CP%lu", page);
 }
 
-char *kind_text(const void *bytes, size_t length)
+/* The length without the NULs that fill up a last sector. */
+static size_t unpadded_length(const char *bytes, size_t length)
 {
-	const char *s = bytes;
-	bool wide = length >= 2 && (HAS(s, 0, "\xff\xfe") || HAS(s, 0, "\xfe\xff"));
 	/* When QEMU shortens a descriptor, the end of the old one stays behind the NUL. */
-	if (length > 32 && HAS(s, 0, "# Disk DescriptorFile"))
-		length = strnlen(s, length);
-	while (!wide && length && !s[length - 1])
-		length--;
-	if (!length || (!wide && memchr(s, '\0', length)))
-		return NULL;
-	char *text = wide		  ? recode("UTF-16", s, length)
-		     : is_utf8(s, length) ? xstrndup(s, length)
-					  : from_code_page(s, length);
+	if (length > 32 && HAS(bytes, 0, "# Disk DescriptorFile"))
+		return strnlen(bytes, length);
+	if (!text_marked_encoding(bytes, length))
+		while (length && !bytes[length - 1])
+			length--;
+	return length;
+}
+
+/* Leaves no controls but \n and \t. Returns text, which may be NULL. */
+static char *tidy(char *text)
+{
 	if (!text)
 		return NULL;
 	char *to = text;
-	for (const char *c = text + mark_length(text); *c; c++)
+	for (const char *c = text; *c; c++)
 		if (HAS(c, 0, "\xc2") && c[1] == '\xa0') /* a blank from a web page */
 			*to++ = ' ', c++;
 		else if (*c == '\r')
@@ -88,6 +79,32 @@ char *kind_text(const void *bytes, size_t length)
 			*to++ = *c;
 	*to = '\0';
 	return text;
+}
+
+char *kind_text(const void *bytes, size_t length, const char *where, struct report *report)
+{
+	char encoding[ENCODING_SIZE];
+	struct text_flaw flaw;
+	length = unpadded_length(bytes, length);
+	if (!length)
+		return report_error(report, where, "is empty"), NULL;
+	declared_encoding(encoding, bytes, length);
+	char *text = text_decode(bytes, length, encoding, &flaw);
+	if (!text)
+		text_flaw_report(&flaw, where, report);
+	return tidy(text);
+}
+
+/*
+ * A file's head as text, to free; NULL: it is none. The keys that tell its kind are ASCII, so its encoding is not judged
+ * here: the head may end within a character, and kind_text() names what is wrong.
+ */
+static char *head_text(const struct file_sample *sample)
+{
+	const char *head = (const char *)sample->head;
+	const size_t start = mark_length(head), end = sample->size < KIND_HEAD ? sample->size : KIND_HEAD;
+	const size_t length = end > start ? unpadded_length(head + start, end - start) : 0;
+	return length ? tidy(text_decode(head + start, length, AS_STORED, &(struct text_flaw){0})) : NULL;
 }
 
 /* A line begins with one of these keys, and the sign follows. */
@@ -284,7 +301,7 @@ enum kind kind_of(const struct file_sample *sample, const char **problem)
 		return kind_of_vhd(sample, problem);
 	if (HAS(head, 510, "\x55\xaa"))
 		return KIND_RAW;
-	char *text = kind_text(head, sample->size < KIND_HEAD ? sample->size : KIND_HEAD);
+	char *text = head_text(sample);
 	bool padded = sample->size > KIND_HEAD && !head[KIND_HEAD - 1] && !head[KIND_HEAD - 2];
 	enum kind kind = text && !padded ? kind_of_text(text, problem) : KIND_UNKNOWN;
 	free(text);

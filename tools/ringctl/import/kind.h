@@ -8,6 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/report.h"
+
 #define KIND_HEAD 65536 /* how many bytes of a file's beginning tell what it is */
 #define SECTOR 512
 #define LARGE_SECTOR 4096
@@ -89,8 +91,11 @@ struct cd_image kind_cd(const struct file_sample *sample);
 /* True if an El Torito boot catalog has an entry for UEFI, and none for a BIOS. */
 bool kind_is_uefi_only(const uint8_t catalog[CD_SECTOR]);
 
-/* Converts UTF-8, UTF-16 or Windows-1252 to UTF-8 with no controls but \n and \t, to free. NULL: empty, or no text. */
-char *kind_text(const void *bytes, size_t length);
+/*
+ * Decodes a description by its byte order mark or its own declaration, else as UTF-8. The text, to free, has no controls
+ * but \n and \t. NULL: it is empty or no such text; see the report.
+ */
+char *kind_text(const void *bytes, size_t length, const char *where, struct report *report);
 
 /* True if a VMDK descriptor has so many lines or blanks that QEMU, which rescans it for each line, takes minutes. */
 bool kind_is_bloated(const char *text);

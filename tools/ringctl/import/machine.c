@@ -17,9 +17,8 @@ void machine_free(struct machine *machine)
 /* Free it. NULL: see the report. */
 static char *text_of(struct machine *machine, const struct source_file *src)
 {
-	char *bytes = source_file_bytes(&machine->import, src), *text = bytes ? kind_text(bytes, src->size) : NULL;
-	if (bytes && !text)
-		refuse(machine, src, "is not text");
+	char *bytes = source_file_bytes(&machine->import, src);
+	char *text = bytes ? kind_text(bytes, src->size, src->label, machine->import.report) : NULL;
 	free(bytes);
 	return text;
 }

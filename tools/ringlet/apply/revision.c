@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "plan/apply/apply.h"
 #include "plan/backup/backup_names.h"
@@ -18,7 +19,7 @@
 static void read_local(struct revision *r, const struct profile *profile)
 {
 	char *real = realpath(profile->path, NULL);
-	r->secrets = read_file(secrets_store_path(profile).s, NULL, 1 << 20);
+	r->secrets = text_read(secrets_store_path(profile).s, 1 << 20, AS_STORED, &(struct text_flaw){0});
 	r->base = read_file(beside_profile(profile, ".base").s, NULL, 8192);
 	r->by = xasprintf("%s:%s", node_ssh_person(), real ? real : profile->path);
 	if (r->base) {

@@ -11,6 +11,7 @@
 
 #include "base/read_file.h"
 #include "plan/profile/profile_values.h"
+#include "plan/profile/ssh_keys.h"
 #include "plan/setup/setup.h"
 #include "plan_facts.h"
 #include "ringlet/load.h"
@@ -28,34 +29,17 @@ struct options {
 
 /* --- this PC ------------------------------------------------------------------------------ */
 
-/* Also in the UTF-16 of PowerShell. For secret_forget(), as it may be a private key; NULL with errno. */
-static char *read_key(const char *path)
-{
-	size_t length, kept = 0;
-	char *text = read_file(path, &length, 64U << 10);
-	if (!text)
-		return NULL;
-	for (size_t i = mark_length(text); i < length; i++)
-		if (text[i] && (unsigned char)text[i] < 0xfe && (kept || !strchr(" \t\r\n", text[i])))
-			text[kept++] = text[i];
-	while (kept && strchr(" \t\r\n", text[kept - 1]))
-		kept--;
-	memset(text + kept, 0, length - kept);
-	return text;
-}
-
 /* Only those that ssh tries by itself: 'ringlet apply' has to log in with it, and others may be a colleague's. */
 static char *own_key(void)
 {
 	glob_t found = {0};
-	char *key = NULL;
+	struct argv keys = ARGV_NULL;
 	glob("~/.ssh/id_{ed25519,ecdsa,rsa,ed25519_sk,ecdsa_sk}.pub", GLOB_TILDE | GLOB_BRACE | GLOB_NOSORT, NULL,
 	     &found);
-	for (size_t i = 0; i < found.gl_pathc && !key; i++)
-		if ((key = read_key(found.gl_pathv[i])) && ssh_key_flaw(key)) {
-			secret_forget(key);
-			key = NULL;
-		}
+	for (size_t i = 0; i < found.gl_pathc && !keys.count; i++)
+		ssh_keys_read(&keys, found.gl_pathv[i], NULL);
+	char *key = keys.count ? xstrdup(keys.word[0]) : NULL;
+	argv_free(&keys);
 	globfree(&found);
 	return key;
 }
@@ -94,13 +78,20 @@ static char *answer_by_file(struct setup *setup, const char *name)
 {
 	const char *home = starts_with(name, "~/") ? getenv("HOME") : NULL;
 	char *path = xasprintf("%s%s", home ? home : "", name + !!home), *beside = xasprintf("%s.pub", path);
-	char *key = read_key(access(beside, F_OK) == 0 ? beside : path);
-	char *wrong = !key ? xasprintf("this is neither a public key nor a file to read: %s", strerror(errno))
-		      : ssh_key_flaw(key) ? xasprintf("this file %s", ssh_key_flaw(key))
-		      : strchr(key, '\n')
-			      ? xstrdup("this file has several lines; give one key, and add others to the profile")
-			      : setup_answer(setup, key);
-	secret_forget(key);
+	struct argv keys = ARGV_NULL;
+	struct report report = REPORT_NULL;
+	const int result = ssh_keys_read(&keys, access(beside, F_OK) == 0 ? beside : path, &report);
+	char *wrong;
+	if (result < 0)
+		wrong = xasprintf("this is no public key, and as a file it %s", report.messages[0].text);
+	else if (result > 0)
+		wrong = xasprintf("%s: %s", name, report.messages[0].text);
+	else if (keys.count != 1)
+		wrong = xasprintf("this file has %zu keys; give one, and add others to the profile", keys.count);
+	else
+		wrong = setup_answer(setup, keys.word[0]);
+	report_free(&report);
+	argv_free(&keys);
 	free(beside);
 	free(path);
 	return wrong;

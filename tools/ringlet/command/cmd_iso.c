@@ -12,7 +12,7 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "plan/machine/match.h"
-#include "plan/profile/profile_values.h"
+#include "plan/profile/ssh_keys.h"
 #include "ringlet/load.h"
 #include "ringlet/media/iso_area.h"
 #include "ringlet/media/medium_profile.h"
@@ -24,8 +24,6 @@
 #include "rows.h"
 #include "sys/os/clock.h"
 #include "sys/os/publish.h"
-
-#define KEYS_LIMIT (16U << 20) /* bytes; stamping checks whether they fit into the area */
 
 struct options {
 	const char *profile, *output, *base, *key_file, *netboot, *url;
@@ -72,29 +70,14 @@ static const char *complete_options(struct options *options)
 /* Reads public keys in the format of authorized_keys, without comments. 0; 1: refused; -1: cannot be read. */
 static int read_keys(char **keys, const char *path, struct report *report)
 {
-	int result;
-	char *text = load_file(path, NULL, KEYS_LIMIT, &result, report);
+	struct argv lines = ARGV_NULL;
 	struct text found = TEXT_NULL;
-	if (!text)
-		return result;
-	char *rest = text + mark_length(text);
-	for (char *line; result == 0 && (line = strsep(&rest, "\n"));) {
-		const char *flaw = NULL;
-		line[trimmed_length(line, strlen(line))] = '\0';
-		if (*line == '\0' || *line == '#')
-			continue;
-		if (starts_with(line, "-----BEGIN"))
-			flaw = "is a private key; use the public one, whose file ends in .pub";
-		else
-			flaw = ssh_key_flaw(line);
-		if (flaw)
-			result = (report_error(report, path, "the ssh key %s", flaw), 1);
-		else
-			text_add(&found, "%s%s", found.length ? "\n" : "", line);
-	}
-	if (result == 0 && !found.length)
+	int result = ssh_keys_read(&lines, path, report);
+	if (result == 0 && !lines.count)
 		result = (report_error(report, path, "contains no public key"), 1);
-	free(text);
+	for (size_t i = 0; i < lines.count; i++)
+		text_add(&found, "%s%s", i ? "\n" : "", lines.word[i]);
+	argv_free(&lines);
 	*keys = text_take(&found);
 	return result;
 }

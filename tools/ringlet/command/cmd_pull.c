@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "ringlet/apply/connection.h"
 #include "ringlet/apply/revision.h"
@@ -81,12 +82,13 @@ static int pull_files(const struct revision *revision, const struct connection *
 	int result = 0;
 	json_object_object_foreachC (files, it) {
 		const char *text = json_string(files, it.key);
-		char *path = own_path(&conn->loaded.profile, it.key), *own = read_file(path, NULL, 1 << 20);
+		char *path = own_path(&conn->loaded.profile, it.key);
+		char *own = text_read(path, 1 << 20, "UTF-8", &(struct text_flaw){0});
 		char *setting = xasprintf(HISTORY_FILE "%s =", it.key);
 		struct history_missing lacks = revision_lacks(revision, &conn->secrets, setting);
 		if (access(path, F_OK) < 0)
 			result |= publish(path, text, strlen(text), 0600, report);
-		else if (own && lacks.lines.length && strcmp(own, text) != 0)
+		else if (lacks.lines.length && (!own || strcmp(own, text) != 0))
 			result |= replace(path, "certificate", text, report);
 		text_free(&lacks.lines);
 		free(setting);
@@ -116,7 +118,7 @@ static int pull(const struct revision *revision, const struct connection *conn, 
 			     : 0;
 	revision_show_keys(&keys, profile->text, revision->profile);
 	fputs(keys.s ? keys.s : "", stdout);
-	if (strcmp(profile->text, revision->profile) == 0)
+	if (strcmp(profile->text, revision->profile + mark_length(revision->profile)) == 0)
 		printf("%s is the cluster's profile already\n", profile->path);
 	else if (result == 0)
 		result = replace(profile->path, "profile", revision->profile, report);

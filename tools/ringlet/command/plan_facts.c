@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/decode.h"
 #include "plan/machine/match.h"
 #include "plan/node/medium_areas.h"
 #include "ringlet/load.h"
@@ -82,26 +83,39 @@ static bool put_first(struct servers *servers, const struct cluster *cluster, co
 	return false;
 }
 
-/* A serial line gives null bytes when it gets its power, or while its speed is wrong. */
-static void drop_nulls(char *text, size_t length)
+/* A serial line gives null bytes when it gets its power, or while its speed is wrong. Returns the new length. */
+static size_t drop_nulls(char *text, size_t length)
 {
 	char *to = text;
 	for (size_t i = 0; i < length; i++)
 		if (text[i])
 			*to++ = text[i];
-	*to = '\0';
+	return (size_t)(to - text);
+}
+
+/* The log of a serial line has no encoding, so only a file with a byte order mark is decoded. NULL with a report. */
+static char *text_of(char *bytes, size_t length, const char *path, struct report *report)
+{
+	struct text_flaw flaw;
+	if (!text_marked_encoding(bytes, length))
+		length = drop_nulls(bytes, length);
+	char *text = text_decode(bytes, length, AS_STORED, &flaw);
+	if (!text)
+		text_flaw_report(&flaw, path, report);
+	return text;
 }
 
 static int read_facts(struct servers *servers, const char *path, struct report *report)
 {
 	size_t length;
 	int result;
-	char *text = load_file(path, &length, LIMIT, &result, report);
-	if (text)
-		drop_nulls(text, length);
-	if (text && servers_parse(servers, path, text, report) < 0)
-		result = 1;
+	char *bytes = load_file(path, &length, LIMIT, &result, report);
+	if (!bytes)
+		return result;
+	char *text = text_of(bytes, length, path, report);
+	result = text && servers_parse(servers, path, text, report) >= 0 ? 0 : 1;
 	free(text);
+	free(bytes);
 	return result;
 }
 

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/health/health.h"
@@ -16,6 +17,7 @@
 
 #define FILE_LIMIT (64U << 10) /* it has to fit on the medium */
 #define CHAIN_MAX 16
+#define DER_SEQUENCE 0x30 /* the first byte of every binary certificate or key */
 
 struct certificate {
 	char *pem, *said; /* said: what openssl prints about it */
@@ -39,19 +41,22 @@ struct reading {
 
 /* --- PEM as people save it --------------------------------------------------------------- */
 
-/* Without null bytes, which makes ASCII of the UTF-16 that PowerShell writes. NULL with a report. */
-static char *read_text(struct reading *r, const char *path)
+char *page_certificate_file(const struct profile *profile, int line, const char *path, struct report *report)
 {
-	size_t length, kept = 0;
-	char *text = read_file(path, &length, FILE_LIMIT);
-	if (!text) {
-		say(r, SEVERITY_ERROR, "%s cannot be read: %s", path, strerror(errno));
+	size_t length;
+	struct text_flaw flaw;
+	char *bytes = read_file(path, &length, FILE_LIMIT);
+	if (!bytes) {
+		profile_say(profile, report, SEVERITY_ERROR, line, "%s cannot be read: %s", path, strerror(errno));
 		return NULL;
 	}
-	for (size_t i = 0; i < length; i++)
-		if (text[i])
-			text[kept++] = text[i];
-	memset(text + kept, 0, length - kept);
+	char *text = text_decode(bytes, length, "UTF-8", &flaw);
+	if (!text && *bytes == DER_SEQUENCE)
+		text = xstrdup("");
+	else if (!text)
+		profile_say(profile, report, SEVERITY_ERROR, line, "%s, line %d: %s", path, flaw.line, flaw.why);
+	explicit_bzero(bytes, length);
+	free(bytes);
 	return text;
 }
 
@@ -89,7 +94,7 @@ static char *openssl(const char *const *argv, const char *input)
 
 static int read_key(struct reading *r)
 {
-	char *text = read_text(r, r->key_path);
+	char *text = page_certificate_file(r->profile, r->line, r->key_path, r->report);
 	const char *rest = text;
 	if (!text)
 		return 1;
@@ -148,7 +153,7 @@ static int read_certificates(struct reading *r)
 {
 	if (!run_finds("openssl"))
 		return refuse(r, "openssl is not installed: apt install openssl");
-	char *text = read_text(r, r->path), *pem;
+	char *text = page_certificate_file(r->profile, r->line, r->path, r->report), *pem;
 	const char *rest = text;
 	int result = !text, begun = 0;
 	while (result == 0 && r->count < CHAIN_MAX && (pem = next_block(&rest, "CERTIFICATE"))) {

@@ -33,6 +33,12 @@ void page_print_login(const struct cluster *cluster);
  * only some browsers or nodes cannot use, gets a warning.
  */
 
+/*
+ * Returns the text of a file with certificates or a key, which this line of the profile names, for secret_forget().
+ * A binary one (DER) gives "", so that the caller finds no PEM and says how to convert it. NULL with a report.
+ */
+char *page_certificate_file(const struct profile *profile, int line, const char *path, struct report *report);
+
 /* Reads and validates the profile's certificate and key, if any, into secrets->own_*. 0; 1: refused, with a report. */
 int page_certificate_read(struct secrets *secrets, const struct profile *profile, struct report *report);
 

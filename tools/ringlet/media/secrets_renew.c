@@ -68,7 +68,7 @@ static int keep_typed(struct secrets *next, const struct secrets *old, const cha
 		      struct report *report)
 {
 	int result;
-	char *lines = load_file(path, NULL, SIZE_LIMIT, &result, report);
+	char *lines = load_stored_text(path, SIZE_LIMIT, &result, report);
 	if (lines)
 		secrets_text_add_typed(text, lines);
 	secret_forget(lines);

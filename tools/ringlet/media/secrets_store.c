@@ -21,8 +21,7 @@
 #include "sys/os/publish.h"
 
 #define SIZE_LIMIT (1U << 20)
-#define CACERT_LIMIT (64U << 10) /* it has to fit on the medium */
-#define NEW_SECONDS 86400	 /* time to make the media one by one, and again after a mistake */
+#define NEW_SECONDS 86400 /* time to make the media one by one, and again after a mistake */
 
 /* On these, all files have the same mode, and chmod has no effect and reports no error. */
 #define WITHOUT_MODES "a FAT or exFAT stick, a Windows share"
@@ -78,7 +77,7 @@ static int read_store(char **text, const char *path, const struct profile *profi
 	if (refused)
 		return refused;
 	int result;
-	*text = load_file(path, NULL, SIZE_LIMIT, &result, report);
+	*text = load_stored_text(path, SIZE_LIMIT, &result, report);
 	return result;
 }
 
@@ -205,12 +204,9 @@ static int read_cacert(char **pem, const struct profile *profile, struct report 
 	if (!name)
 		return 0;
 	char *path = secrets_store_named_path(profile, name);
-	char *text = read_file(path, NULL, CACERT_LIMIT);
+	char *text = page_certificate_file(profile, profile->backup_cacert_line, path, report);
 	*pem = text ? certificates_in(text) : NULL;
-	if (!text)
-		profile_say(profile, report, SEVERITY_ERROR, profile->backup_cacert_line, "%s cannot be read: %s", path,
-			    strerror(errno));
-	else if (!*pem)
+	if (text && !*pem)
 		profile_say(profile, report, SEVERITY_ERROR, profile->backup_cacert_line,
 			    "%s has no certificate as PEM text; to convert a binary one, run: openssl x509 -inform der "
 			    "-in %s -out nas.pem",

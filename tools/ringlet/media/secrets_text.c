@@ -474,7 +474,7 @@ static const char *flaw_of(struct reading *r)
 static int judge(struct reading *r, const char *text, const struct profile *profile)
 {
 	struct report *report = r->report;
-	const char *where = r->where, *flaw = conf_encoding_error(text, strlen(text));
+	const char *where = r->where, *flaw = conf_line_end_error(text);
 	uint64_t format = 0;
 	if (r->format && num_parse(r->format, 1, SECRETS_FORMAT, &format))
 		r->secrets->format = (int)format;
