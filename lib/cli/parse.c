@@ -6,6 +6,7 @@
 
 #include "base/num.h"
 #include "base/program.h"
+#include "base/suggest.h"
 #include "cli/row.h"
 
 #define WANTS_HELP (-1) /* beside 0 and PROGRAM_USAGE */
@@ -22,18 +23,26 @@ static bool is_among(const char *word, const char *choices)
 	}
 }
 
-static bool abbreviates(const char *word, const struct row_option *option)
+/* Finds the option that "--NAME" or "--NAME=VALUE" names; NULL: the row has none. */
+static const struct row_option *find_option(const struct row *row, const char *word)
 {
-	return starts_with(word, "--") && word[2] && strncmp(word + 2, option->name, strcspn(word + 2, "=")) == 0;
+	if (!starts_with(word, "--"))
+		return NULL;
+	const size_t length = strcspn(word + 2, "=");
+	FOR_EACH_OPTION (option, row)
+		if (strlen(option->name) == length && strncmp(word + 2, option->name, length) == 0)
+			return option;
+	return NULL;
 }
 
 bool row_value_follows(const struct cli *program, const char *command, const char *word)
 {
 	word = strcmp(word, "-o") == 0 ? "--output" : word;
-	FOR_EACH_ROW (row, program)
-		FOR_EACH_OPTION (option, row)
-			if (strcmp(row->command, command) == 0 && abbreviates(word, option))
-				return option->value && !strchr(word, '=');
+	FOR_EACH_ROW (row, program) {
+		const struct row_option *option = strcmp(row->command, command) == 0 ? find_option(row, word) : NULL;
+		if (option)
+			return option->value && !strchr(word, '=');
+	}
 	return false;
 }
 
@@ -55,41 +64,37 @@ const struct row *row_find(const struct cli *program, char *const *typed, int *a
 
 /* --- options ------------------------------------------------------------------------------- */
 
-/*
- * Returns how many options the word may mean, and one of them. Only the oldest count, so that a script's --f stays
- * --firmware when a release adds --freeze. getopt_long() cannot do that.
- */
-static int find_option(const struct row_option **found, const struct row *row, const char *word)
+/* The first option for people that begins with this name, or else the one that is spelt most like it; NULL: none. */
+static const char *meant_option(const struct row *row, const char *name)
 {
-	int count = 0;
-	FOR_EACH_OPTION (option, row) {
-		if (!abbreviates(word, option))
-			continue;
-		if (strcspn(word + 2, "=") == strlen(option->name)) {
-			*found = option;
-			return 1;
-		}
-		if (!count || option->since < (*found)->since) {
-			*found = option;
-			count = 0;
-		}
-		count += option->since == (*found)->since;
-	}
-	return count;
+	const char **names = NULL, *meant = NULL;
+	size_t count = 0;
+	FOR_EACH_OPTION (option, row)
+		if (option->help)
+			*ARRAY_APPEND(names, count) = option->name;
+	*ARRAY_APPEND(names, count) = "help";
+	for (size_t i = 0; i < count && !meant; i++)
+		if (*name && starts_with(names[i], name))
+			meant = names[i];
+	*ARRAY_APPEND(names, count) = NULL;
+	if (!meant)
+		meant = suggest(name, names);
+	free(names);
+	return meant;
 }
 
-static bool abbreviates_help(const char *word)
+static int help_or_refuse(const struct row *row, const char *word)
 {
-	return starts_with(word, "--h") && starts_with("--help", word);
-}
-
-/* --help is tried last, so that --he can stand for a command's own --here. */
-static int help_or_refuse(const char *word, bool ambiguous)
-{
-	if (word[1] == 'h' || abbreviates_help(word))
+	if (word[1] == 'h' || strcmp(word, "--help") == 0)
 		return WANTS_HELP;
-	return option_wrong("%s option '%.*s'", ambiguous ? "ambiguous" : "unknown",
-			    word[1] == '-' ? (int)strcspn(word, "=") : 2, word);
+	if (word[1] != '-')
+		return option_wrong("unknown option '%.2s'", word);
+	char *name = xstrndup(word + 2, strcspn(word + 2, "="));
+	const char *meant = meant_option(row, name);
+	const int status = meant ? option_wrong("unknown option '--%s'; did you mean '--%s'?", name, meant)
+				 : option_wrong("unknown option '--%s'", name);
+	free(name);
+	return status;
 }
 
 int row_check_choice(const struct row_value *value)
@@ -123,10 +128,9 @@ static int add_option(struct call *call, const struct row_value *value)
 static int read_option(struct call *call, const char *word, char ***rest)
 {
 	const bool is_short = word[1] == 'o';
-	const struct row_option *option = NULL;
-	const int count = find_option(&option, call->row, is_short ? "--output" : word);
-	if (count != 1)
-		return help_or_refuse(word, count > 1);
+	const struct row_option *option = find_option(call->row, is_short ? "--output" : word);
+	if (!option)
+		return help_or_refuse(call->row, word);
 	const char *equals = strchr(word, '=');
 	const char *value = is_short && word[2] ? word + 2 : equals ? equals + 1 : NULL;
 	if (value && !option->value)
@@ -181,7 +185,7 @@ static int refuse(const char *program, char *const *typed, int at, bool command_
 		return PROGRAM_USAGE;
 	}
 	for (char *const *word = typed; *word; word++)
-		if (strcmp(*word, "-h") == 0 || abbreviates_help(*word))
+		if (strcmp(*word, "-h") == 0 || strcmp(*word, "--help") == 0)
 			return WANTS_HELP;
 	return at ? option_wrong(OPTION_NO_SUBCOMMAND, typed[at]) : option_wrong("the subcommand is missing");
 }

@@ -28,7 +28,9 @@ opens() { # GUEST PASSWORD
 printed() { sed -n 's/.*shown only this once: //p' said; }
 : >journal
 
+echo 'private notes' >ben
 create typed --user ben
+file_lacks "$guests/typed/seed.iso" 'private notes'
 opens typed "$(printed)"
 create script --json
 opens script "$(jq -r .password said)"
@@ -65,4 +67,4 @@ create keyed --ssh-key "$key" --json
 grep -qaF "$key" $guests/keyed/seed.iso || fail "the key is missing"
 [ "$(jq .password said)$(hash_of keyed)" = null ] || fail "$(cat said)"
 ! "$ringctl" guest create cut --ssh-key "${key::40}" "${new[@]}" 2>errors || fail "half a key is taken"
-grep -q -- '--ssh-key: error: is cut off' errors || fail "$(cat errors)"
+grep -q -- '--ssh-key: error: line 1 is cut off' errors || fail "$(cat errors)"

@@ -475,17 +475,12 @@ lines.iso" >said 2>&1 || fail "$(cat said)"
 lines.iso" ] || fail "the medium of two lines: $(cat $folder/odd/domain.xml)"
 	succeeds guest remove odd --yes
 	{ grep -o '^ssh-ed25519 [^ ]*' key.pub | sed "s/\$/ my J${umlaut}rgen/"; cat key.pub; } >odd.pub
-	succeeds guest create odd --memory 64M --cloud cloud.qcow2 --disk 32M --ssh-key odd.pub
-	xorriso -indev $folder/odd/seed.iso -osirrox on -extract / seed >/dev/null 2>&1
-	chmod -R u+w seed
-	iconv -f UTF-8 -t UTF-8 seed/user-data >/dev/null || fail "cloud-init cannot read: $(cat seed/user-data)"
-	[ "$(grep -c 'ssh-ed25519 AAAA' seed/user-data)" = 2 ] || fail "a key is missing: $(cat seed/user-data)"
-	succeeds guest remove odd --yes
+	refused 'line 1: byte 0xfc is not text in UTF-8' guest create odd --memory 64M --cloud cloud.qcow2 --disk 32M --ssh-key odd.pub
 	echo "#cloud-config of J${umlaut}rgen" >odd.yaml
 	for words in "--kernel cpu --append root=B${umlaut}ro" "--cloud cloud.qcow2 --user-data odd.yaml"; do
 		# shellcheck disable=SC2086 # several words
 		guest create odd --memory 64M --disk 32M $words >said 2>&1 && fail "$words: taken"
-		grep -q "is not plain text in UTF-8" said || fail "$words: $(cat said)"
+		matches 'is not (plain )?text in UTF-8'
 		[ ! -e $folder/odd ] || fail "$words: something was made"
 	done
 	nothing_left

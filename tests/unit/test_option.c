@@ -14,12 +14,12 @@
 #include "cli/row.h"
 
 #define POINTER "For help, run 'ringctl try --help'.\n"
-#define HELP "0 usage: ringctl try NAME [MORE]\n\nThe help.\n"
+#define HELP "0 usage: ringctl try NAME [MORE] [OPTION...]\n\nThe help.\n\n  --limit N             at most\n"
 
 /* clang-format off */
 static const struct row rows[] = {
 {"try", NULL, "NAME [MORE]", .purpose = "the help", OPTIONS({.name = "here"}, {"output", .value = "FILE"},
-	{"limit", "N", .min = 10, .max = 99}, {.name = "list"}, {"overwrite", .since = 4},
+	{"limit", "N", .help = "at most", .min = 10, .max = 99}, {.name = "list"},
 	{"bus", "usb|scsi|sata", .check = row_check_choice})},
 {0},
 };
@@ -57,22 +57,19 @@ static void accepted(void **state)
 	(void)state;
 	check("a", "a, here=0 output= limit=0 list=0");
 	check("a --limit 10 b --output=x", "a,b here=0 output=x limit=10 list=0");
-	check("--lim=99 -ox a", "a, here=0 output=x limit=99 list=0");
+	check("--limit=99 -ox a", "a, here=0 output=x limit=99 list=0");
 	check("-o --help a", "a, here=0 output=--help limit=0 list=0");
-	check("a --o x --overwrite", "a, here=0 output=x limit=0 list=0");
 	check("- -o x --bus sata -o=y", "-, here=0 output==y limit=0 list=0");
 	assert_true(row_value_follows(&(struct cli){"ringctl", .tables = {rows}}, "try", "-o"));
 	check("--list a", "a, here=0 output= limit=0 list=1");
 	check("--here -- --json -h", "--json,-h here=1 output= limit=0 list=0");
 }
 
-static void help_gives_way_to_an_own_option(void **state)
+static void help(void **state)
 {
 	(void)state;
 	check("--help", HELP);
 	check("a -h", HELP);
-	check("a --hel", HELP);
-	check("a --he", "a, here=1 output= limit=0 list=0");
 }
 
 static void refused(void **state)
@@ -85,8 +82,10 @@ static void refused(void **state)
 	check("a --yes", "2 ringctl try: unknown option '--yes'\n" POINTER);
 	check("a --pasword=secret", "2 ringctl try: unknown option '--pasword'\n" POINTER);
 	check("a -xy", "2 ringctl try: unknown option '-x'\n" POINTER);
-	check("a --li", "2 ringctl try: ambiguous option '--li'\n" POINTER);
-	check("a --lim", "2 ringctl try: --limit needs a value\n" POINTER);
+	check("a --li=10", "2 ringctl try: unknown option '--li'; did you mean '--limit'?\n" POINTER);
+	check("a --limti 10", "2 ringctl try: unknown option '--limti'; did you mean '--limit'?\n" POINTER);
+	check("a --he", "2 ringctl try: unknown option '--he'; did you mean '--help'?\n" POINTER);
+	check("a --limit", "2 ringctl try: --limit needs a value\n" POINTER);
 	check("a -o", "2 ringctl try: -o needs a value\n" POINTER);
 	check("a --here=1", "2 ringctl try: --here takes no value\n" POINTER);
 	check("a --limit 9", "2 ringctl try: --limit takes a number from 10 to 99, not '9'\n" POINTER);
@@ -96,7 +95,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(accepted),
-		cmocka_unit_test(help_gives_way_to_an_own_option),
+		cmocka_unit_test(help),
 		cmocka_unit_test(refused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Turns a person's file into text, by the rule of lib/base/decode.h. Browsers do not know UTF-32.
 
-/** A byte order mark names the encoding; else it is UTF-8. Throws if the bytes are no such text. @param {Uint8Array} bytes */
+/**
+ * A byte order mark names the encoding; else it is UTF-8. Throws if the bytes are no such text.
+ * @param {Uint8Array} bytes
+ */
 export function decodeText(bytes) {
 	let encoding = 'UTF-8';
 	if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = 'UTF-16LE';

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
 
 #include "base/num.h"
 #include "base/option.h"
@@ -154,18 +153,11 @@ static const char *take_key(struct guest_wish *wish, const char *value)
 	return guest_seed_is_key(value) ? NULL : take_file(wish, key, value);
 }
 
-/*
- * Up to 0.3.0, --user was short for --user-data. Another node sends a file with its whole path, so a name from there
- * stays a name, whatever lies in the folder here.
- */
 static const char *take_user(struct guest_wish *wish, const char *value)
 {
-	struct stat st;
-	const bool name = seed_user_valid(value);
-	if (!(name && wish->here) && stat(value, &st) == 0 && !S_ISDIR(st.st_mode))
-		return take_file(wish, &wish->user_data, value);
 	wish->user = value;
-	return name ? NULL : wrong("--user", value, "a name such as anna, or --user-data with an existing file");
+	return seed_user_valid(value) ? NULL
+				      : wrong("--user", value, "a name such as anna, or --user-data with a file");
 }
 
 static const char *take_ip(struct guest_wish *wish, const char *value)
