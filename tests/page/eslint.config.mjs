@@ -52,7 +52,7 @@ const MATCHED_SENTENCES = [
 	`${SEARCH} > Literal[value=${PHRASE}]`,
 	`${SEARCH} > TemplateLiteral > TemplateElement[value.raw=${PHRASE}]`,
 	`Literal[regex.pattern=${PHRASE}]`,
-].map(selector => ({ selector, message: 'Decide by JSON or exit status. Old sentences belong in model/legacy.js.' }));
+].map(selector => ({ selector, message: 'Decide by JSON or exit status.' }));
 const rules = {
 	'array-callback-return': 'error',
 	complexity: ['error', 24],
@@ -94,7 +94,6 @@ export default [
 	{ files: ['tests/page/**/*.mjs'], languageOptions: { globals: globals(node) }, rules },
 	{
 		files: ['node/page/**/*.js'],
-		ignores: ['node/page/model/legacy.js'],
 		rules: { 'no-restricted-syntax': ['error', ...DISGUISED_STATEMENTS, ...MATCHED_SENTENCES] },
 	},
 ];

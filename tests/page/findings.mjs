@@ -10,12 +10,10 @@ import { record } from './record.mjs';
 /** @returns {Promise<Status[]>} node1 first */
 async function statuses(fixture) {
 	const recording = await record(fixture);
-	return Object.values(recording)
-		.map(said => JSON.parse(said['status --json'].out))
-		.map(status => (status.findings ? status : JSON.parse(recording.node1['status --adapt'].out)));
+	return Object.values(recording).map(said => JSON.parse(said['status --json'].out));
 }
 
-const names = ['stored', 'syncing', 'full', 'dead', 'hung', 'old', 'muted', 'split', 'importing', 'first'];
+const names = ['stored', 'syncing', 'full', 'dead', 'hung', 'remote', 'muted', 'split', 'importing', 'first'];
 const fixture = Object.fromEntries(await Promise.all(names.map(async name => [name, await statuses(name)])));
 
 const see = (all, self = 'node1', stale = []) =>
@@ -55,9 +53,7 @@ function fixtures() {
 	const off = remedyAction({ from: 'node1', remedy: ['stonith_admin', '--confirm', 'node2'] }, hung.nodes);
 	assert.deepEqual([off.node, off.confirmation.word, ...off.args], ['node1', 'node2', '--confirm', 'node2']);
 
-	const old = see(fixture.old);
-	assert.deepEqual(headlines(old), ['node3/disk-missing/2']);
-	assert.equal(muteAction(problems(old)[0].cause), null);
+	assert.deepEqual(headlines(see(fixture.remote)), ['node3/disk-missing/2']);
 
 	assert.deepEqual(problems(see(fixture.muted)).map(isMuted), [false, false, true]);
 	assert.equal(see(fixture.muted).health, 'bad');

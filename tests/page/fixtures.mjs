@@ -45,7 +45,7 @@ export const fixtures = {
 		guests: few,
 	},
 	hung: { nodes: 3, hung: [2], guests: few },
-	old: { nodes: 3, older: [3], missing: [3], guests: few },
+	remote: { nodes: 3, missing: [3], guests: few },
 	muted: {
 		nodes: 3,
 		dead: [3],
@@ -68,7 +68,6 @@ export const fixtures = {
 	split: { nodes: 3, split: true, guests: few },
 	importing: { nodes: 3, guests: [...few, { name: 'shop', volume: 1, memory: 2048, cpus: 2, starting: true }] },
 	first: { nodes: 3, dead: [3], first: true },
-	three: { nodes: 3, older: [3], guests: few.slice(0, 3) },
 	hundred: { nodes: 3, guests: hundred },
 	disk: { nodes: 3, missing: [1], guests: few },
 	cable: { nodes: 3, unplugged: [3], guests: few },

@@ -9,6 +9,11 @@ import { agree, answer, beginUpdate, download, ends, open, setUpBackups, testBac
 
 const [program, folder] = process.argv.slice(2);
 const read = file => readFileSync(`${fake}/${file}`, 'utf8');
+const warn = finding =>
+	writeFileSync(
+		`${fake}/state/status.node2`,
+		JSON.stringify({ healthy: false, findings: [{ ...finding, urgency: 'warning' }] }),
+	);
 
 const chromium = browser(program);
 try {
@@ -69,7 +74,7 @@ try {
 	assert.doesNotMatch(await answer(page, /\[ups\] card = 192.0.2.6/), /node = /);
 
 	const healthy = read('state/status.node2');
-	writeFileSync(`${fake}/state/status.node2`, '{"healthy": false, "complaints": ["cable 2 is dead"]}');
+	warn({ code: 'cable-down', text: 'cable 2 is dead' });
 	await open(page, 'Install updates …');
 	await answer(page, /cable 2 is dead/, true);
 	await page.click('Plan it anyway');
@@ -127,7 +132,7 @@ try {
 	await page.wait("saved === 2 && !document.querySelector('dialog [role=alert]')");
 	await answer(page, /WILL BE ERASED/);
 
-	writeFileSync(`${fake}/state/status.node2`, '{"healthy": false, "complaints": ["node3 is not in the cluster"]}');
+	warn({ code: 'node-down', subject: 'node3', text: 'node3 is not in the cluster' });
 	await open(page, 'Administrators');
 	await page.click('Remove: ben');
 	await answer(page, /node3 is down/);

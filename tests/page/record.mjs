@@ -51,14 +51,6 @@ export async function record(name) {
 		const list = await ask(['guest', 'list', '--here', '--json'], root);
 		const here = JSON.parse(list.out).guests;
 		guests = join2(guests, list);
-		if (fixtures[name].older?.includes(Number(node.slice(4)))) {
-			const status = recording[node]['status --json'];
-			status.out = JSON.stringify(JSON.parse(status.out), (key, value) =>
-				['findings', 'nodes_text', 'machine'].includes(key) ? undefined : value,
-			);
-			recording.node1['status --adapt'] = await ask(['status', '--adapt'], join(folder, 'node1'), status.out);
-			continue;
-		}
 		counters(root, here, 0);
 		await ask(['load', 'collect'], root);
 		counters(root, here, 60);

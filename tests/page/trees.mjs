@@ -20,7 +20,6 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {number[]} [faulty] nodes whose disk 2 has failed, and is still there
  * @property {string[]} [vlans] of guests, as in the profile
  * @property {number} [free] GiB on each volume
- * @property {number[]} [older] nodes of a release without figures and findings
  * @property {number[]} [hung] nodes whose root file system hangs, and so does their status
  * @property {Record<number, string[][]>} [faults] by node: code, subject, remedy and text of what its services have
  *     found

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fetches and shows ringctl's plan for an action: its steps and outcome, or the reasons for a refusal.
 import { sentence } from '../model/format.js';
-import { findForceHint, lacksPlan } from '../model/legacy.js';
 import { messageLines, run } from '../model/ringctl.js';
 import { startTask } from '../model/tasks.js';
 import { dialog } from '../ui/dialog.js';
@@ -22,7 +21,6 @@ import { button, h } from '../ui/dom.js';
 
 const DELAY = 300; /* ms without typing until ringctl is asked */
 const AGAIN = 15000; /* ms until a refused plan is asked for again */
-const OLDER = 'Its node has an older release, which cannot check this beforehand.';
 
 const MESSAGE = /^(?:ringctl: )?(?:(.*?): )?(error|warning|note): (.*)$/; /* "r1: error: cannot move to node3" */
 
@@ -39,7 +37,6 @@ function parseMessage(line) {
  * @returns {Plan}
  */
 function guestPlan(status, output) {
-	if (lacksPlan(output)) return { steps: [], messages: [{ kind: 'note', text: OLDER }], refused: false };
 	const [json = ''] = /^\{$[^]*?^\}$/m.exec(output) ?? [];
 	const { text, afterwards } = JSON.parse(json || '{}');
 	const messages = messageLines(output.replace(json, '')).map(line => {
@@ -66,7 +63,7 @@ export async function fetchPlan(node, args) {
 	const messages = lines.filter(line => !line.startsWith('{')).map(parseMessage);
 	const notes = events.filter(e => e.event !== 'plan').map(e => ({ kind: 'note', text: e.text }));
 	/* The dialog asks for a reason instead of showing this hint. */
-	const hint = events.find(e => e.event === 'forcible') ?? findForceHint(messages);
+	const hint = events.find(e => e.event === 'forcible');
 	return {
 		steps: events.filter(e => e.event === 'plan').map(e => e.text),
 		messages: [...messages, ...notes].filter(({ text }) => text !== hint?.text),

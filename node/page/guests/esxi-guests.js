@@ -15,7 +15,7 @@ import { networkOptions } from './networks.js';
 
 /**
  * @typedef {{id: string, name: string, new_name: string, system: string, size: number, used: number, seconds: number,
- *     refusal: string | null, plannable?: boolean}} Source
+ *     refusal: string | null, plannable: boolean}} Source
  *
  * @typedef {object} Planned
  * @property {string} name
@@ -34,9 +34,6 @@ import { networkOptions } from './networks.js';
  * @typedef {{guests: Planned[], bytes: number, seconds: number, room: number, fits: boolean, warnings?: string[],
  *     port_groups?: PortGroup[], afterwards?: {text: string, failover: boolean | null}}} Plan
  */
-
-/** An older node plans only what it can copy. @param {Source} source */
-const canPlan = source => source.plannable ?? !source.refusal;
 
 /** @param {number} seconds */
 function duration(seconds) {
@@ -62,7 +59,12 @@ function sourceView(source, chosen, cluster, changed) {
 		chosen.set(id, value.trim());
 		changed();
 	});
-	const box = h('input', { type: 'checkbox', checked: chosen.has(id), disabled: !canPlan(source), onchange: toggle });
+	const box = h('input', {
+		type: 'checkbox',
+		checked: chosen.has(id),
+		disabled: !source.plannable,
+		onchange: toggle,
+	});
 	return h(
 		'li',
 		{ 'data-key': id },
@@ -87,7 +89,7 @@ function sourceView(source, chosen, cluster, changed) {
 					h('input', { type: 'text', value: newName, maxlength: 32, spellcheck: 'false', oninput: rename }),
 				),
 			refusal
-				? `It ${refusal}.${canPlan(source) ? ' You can read its plan now.' : ''}`
+				? `It ${refusal}.${source.plannable ? ' You can read its plan now.' : ''}`
 				: cluster.guests.some(guest => guest.name === newName) && `The cluster already has a guest ${newName}.`,
 		),
 	);
@@ -219,7 +221,7 @@ export function esxiGuestsPage(host, signal) {
 		changed();
 		set({ sources: JSON.parse(await call(['list', '--json', '--', host]))?.guests ?? null });
 		for (const id of chosen.keys())
-			if (!state.sources?.some(source => source.id === id && canPlan(source))) {
+			if (!state.sources?.some(source => source.id === id && source.plannable)) {
 				chosen.delete(id);
 				places.clear();
 			}

@@ -19,7 +19,7 @@ import { guestBackups } from './backups.js';
 import { lastBooted } from './boot-tests.js';
 import { graphicalConsole, serialConsole } from './console.js';
 import { editAgainButton } from './create.js';
-import { hardwareView, hasFullEditing, rebootBadge, revisionArgs } from './hardware.js';
+import { hardwareView, rebootBadge, revisionArgs } from './hardware.js';
 import { moveGuest } from './move.js';
 import { passwordOffer } from './password.js';
 import { powerButton, restoreProgress, guestStateText } from './power.js';
@@ -144,9 +144,7 @@ function moreActions(g, cluster, details) {
 		details.snapshots &&
 			(details.snapshots.live || !runs) &&
 			act('Clone …', cloneAction(name, null, cluster, details.shown)),
-		state === 'stopped' &&
-			hasFullEditing(details.shown) &&
-			act('Rename …', actions.renameGuest(name, cluster.guests)),
+		state === 'stopped' && details.shown && act('Rename …', actions.renameGuest(name, cluster.guests)),
 		others.some(v => v.on) && button('Move …', () => moveGuest(name, others)),
 		(details.snapshots?.live || !runs) && act('Export …', actions.exportGuest(name)),
 		act('Remove …', actions.removeGuest(name, volume), { class: 'danger' }),
@@ -172,7 +170,7 @@ function header(g, cluster, details) {
 }
 
 /**
- * Fetches a guest's settings and snapshots. A node of an older release gives only text.
+ * Fetches a guest's settings and snapshots. Without JSON, the text says what is wrong.
  * @param {string} name
  * @returns {Promise<Details>}
  */

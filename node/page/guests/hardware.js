@@ -37,19 +37,13 @@ const mebibytes = (/** @type {string} */ gib) => `${Math.round(Number(gib) * 102
 /** Rounded up, so that a disk that is saved as it is shown does not shrink. @param {number | null} bytes */
 const gibibytes = bytes => String(Math.ceil(((bytes ?? 0) / GIB) * 10000) / 10000);
 
-/**
- * Whether the guest's node has a release that can rename it, remove disks, add a TPM and set a start order.
- * @param {ShownGuest | null} g
- */
-export const hasFullEditing = g => g?.freeze !== undefined;
-
 /** The mark of a running guest with changes that wait for its next start. @param {Guest} g */
 export function rebootBadge(g) {
 	const changes = rebootChanges(g.atReboot);
 	return changes && h('span', { class: 'badge warn', title: `After a reboot: ${changes}` }, 'reboot due');
 }
 
-/** Makes `guest set` refuse if the guest is no longer as it is shown. Older releases cannot. @param {ShownGuest} g */
+/** Makes `guest set` refuse if the guest is no longer as it is shown. @param {ShownGuest} g */
 export const revisionArgs = g => (g.revision ? [`--revision=${g.revision}`] : []);
 
 /**
@@ -177,18 +171,15 @@ function machine(g, form, fixed) {
 				args: set('--firmware'),
 			}),
 			g.tpm && h('span', { class: 'quiet' }, 'with a TPM'),
-			!g.tpm &&
-				!fixed &&
-				hasFullEditing(g) &&
-				button('Add a TPM …', () => change(g, actions.addTpm(g.name)), { class: 'small' }),
+			!g.tpm && !fixed && button('Add a TPM …', () => change(g, actions.addTpm(g.name)), { class: 'small' }),
 		),
 	];
 }
 
 /** @param {ShownGuest} g @param {Form} form @param {boolean} fixed */
 function disks(g, form, fixed) {
-	const grows = !fixed || (g.state === 'running' && hasFullEditing(g));
-	const removes = !fixed && hasFullEditing(g) && g.disks.length > 1;
+	const grows = !fixed || g.state === 'running';
+	const removes = !fixed && g.disks.length > 1;
 	const one = (/** @type {ShownDisk} */ d) => {
 		const label = `Disk ${d.number}`;
 		const file = /\/disk(\d)\.raw$/.exec(d.file ?? '')?.[1];
@@ -443,7 +434,7 @@ function behaviour(g, form, cluster) {
 			fixed: !g.protected,
 			args: to => ['autostart', to],
 		}),
-		hasFullEditing(g) && startOrder(g, form, cluster),
+		startOrder(g, form, cluster),
 		own({ label: 'If it shuts itself down', value: g.on_shutdown, options: ends, args: set('--on-shutdown') }),
 		own({
 			label: 'Shutdown timeout',
@@ -452,13 +443,12 @@ function behaviour(g, form, cluster) {
 			range: { min: 10, max: 3000 },
 			args: set('--shutdown-timeout'),
 		}),
-		hasFullEditing(g) &&
-			own({
-				label: 'Backups, snapshots',
-				value: g.freeze ? 'on' : 'off',
-				options: freezes,
-				args: set('--freeze'),
-			}),
+		own({
+			label: 'Backups, snapshots',
+			value: g.freeze ? 'on' : 'off',
+			options: freezes,
+			args: set('--freeze'),
+		}),
 	];
 }
 

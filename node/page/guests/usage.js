@@ -141,7 +141,7 @@ const rowView = ({ key, title, about, description, size, action }, whole) =>
 export function usageList(volume) {
 	const usage = usageOf(volume);
 	if (usage === undefined) return empty('Measuring …');
-	if (!usage) return empty('Its node does not say what fills it. It may have an older release.');
+	if (!usage) return empty('Its node does not say what fills it.');
 	const all = rowsOf(volume, usage);
 	const folded = unfolded.has(volume) || all.length <= FIRST + 1 ? [] : all.splice(FIRST);
 	const unfold = () => {

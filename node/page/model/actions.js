@@ -522,12 +522,12 @@ export function remedyAction(finding, nodes) {
 }
 
 /**
- * Mutes or unmutes a finding; null if the page itself or an older release reported it.
+ * Mutes or unmutes a finding; null if the page itself reported it.
  * @param {Finding} finding
  * @returns {Action | null}
  */
-export function muteAction({ id, from: node, adapted, muted_until: muted, summary }) {
-	if (!node || adapted) return null;
+export function muteAction({ id, from: node, muted_until: muted, summary }) {
+	if (!node) return null;
 	if (muted) return { title: 'Unmute', submitLabel: 'Unmute', node, args: ['mute', id, '--off'], immediate: true };
 	return {
 		title: 'Mute',

@@ -79,7 +79,6 @@ function merge(reports) {
 			WEIGHT[f.urgency],
 			!f.in_progress,
 			of(f).length,
-			!f.adapted,
 			Boolean(f.remedy),
 			f.from !== f.node,
 		]);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Polls the status, guests and load of all nodes while the browser's tab is visible. A poll starts several programs, so
 // it runs when a journal reports a change, and seldom otherwise.
-import { ringctlJson, fetchStatus, setLocalNode } from './ringctl.js';
+import { ringctlJson, setLocalNode } from './ringctl.js';
 
 /* ms between a result and the next poll */
 const DEBOUNCE = 200; /* the minimum, since changes come in bursts */
@@ -56,7 +56,7 @@ export function createPoller() {
  * @property {string | null} self the node that serves the page
  * @property {Map<string, Status>} status by node; without those that do not answer
  * @property {Set<string>} stale nodes whose status is too old
- * @property {Map<string, Load>} load likewise; and without those of an older release
+ * @property {Map<string, Load>} load likewise
  * @property {ListedGuest[] | null} guests
  * @property {boolean} lost this node does not answer any more
  */
@@ -82,7 +82,8 @@ export function startPolling(changed) {
 	/** Keeps a node's status, and marks it when it has grown old. @param {string | null} node null: this one */
 	async function refresh(node) {
 		const asked = Date.now();
-		const status = await fetchStatus(node);
+		/** @type {Status | null} */
+		const status = await ringctlJson(node, ['status']);
 		const left = asked + STALE - Date.now();
 		if (!status) return null;
 		const expire = () => {

@@ -94,18 +94,6 @@ export function parseOutput({ out }) {
 export const ringctlJson = async (node, args) => parseOutput(await run(node, ['ringctl', ...args, '--json']));
 
 /**
- * Fetches a node's status. An older release prints no findings, so this node's ringctl adds them.
- * @param {string | null} node
- * @returns {Promise<Status | null>}
- */
-export async function fetchStatus(node) {
-	const status = await ringctlJson(node, ['status']);
-	return !status || status.findings
-		? status
-		: parseOutput(await run(null, ['ringctl', 'status', '--adapt'], false, JSON.stringify(status)));
-}
-
-/**
  * Makes a function that takes a stream's chunks, and calls `take` for each complete line.
  * @param {(line: string) => void} take
  * @returns {(data: string) => void}

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Starts, follows and cancels tasks. A task runs as a systemd service, so it goes on if the page is closed. Each node
 // keeps records of its tasks, which include those of other browsers, and commands that were typed in a shell.
-import { oldRecords, oldTaskCommand } from './legacy.js';
 import { createPoller, sleep } from './poll.js';
-import { commandOn, isLocal, lineSplitter, messageLines, parseOutput, quote, run, user } from './ringctl.js';
+import { commandOn, isLocal, lineSplitter, messageLines, quote, ringctlJson, run, user } from './ringctl.js';
 import { sentenceFor } from './wording.js';
 
 const NAME = 'ringlet-task';
-const USAGE = 2; /* the exit status of a ringctl that has no command "tasks" */
 /* ms */
 const BUSY = 2000; /* between two polls while a task runs */
 const QUIET = 30000;
@@ -41,8 +39,6 @@ const CHANGE_SOURCES = ['pacemaker-controld', 'pacemaker-attrd', 'corosync', 'ke
 export const tasks = new Map();
 /** By node: its time when the page was opened. The browser's clock may differ. @type {Map<string, number>} */
 const opened = new Map();
-/** The nodes that are known to keep records. @type {Set<string>} */
-const recording = new Set();
 /** By node: reads its tasks. @type {Map<string, () => Promise<void>>} */
 const readers = new Map();
 
@@ -74,12 +70,7 @@ function taskOf(node, record) {
 const unfinished = node => [...tasks.values()].filter(task => task.node === node && task.status === null);
 
 /** @param {string} node @returns {Promise<{time: number, tasks: TaskRecord[]} | null>} null: no answer */
-async function fetchRecords(node) {
-	const answer = await run(node, ['ringctl', 'tasks', '--here', '--json']);
-	if (answer.status === 0) recording.add(node);
-	else recording.delete(node);
-	return answer.status === USAGE ? oldRecords(node, NAME) : parseOutput(answer);
-}
+const fetchRecords = node => ringctlJson(node, ['tasks', '--here']);
 
 /** @param {string} node @param {{time: number, tasks: TaskRecord[]} | null} answer */
 function update(node, answer) {
@@ -174,12 +165,9 @@ async function hideSecrets(node, unit, words) {
 export async function startTask(node, args, program = 'ringctl', input = undefined) {
 	const command = [program, ...args];
 	const what = sentenceFor(program === 'ringctl' ? args : command);
-	const isOld =
-		![...recording].some(name => (node ? name === node : isLocal(name))) &&
-		(await run(node, ['ringctl', 'tasks', '--here'])).status === USAGE;
 	const unit = `${NAME}-${Date.now().toString(36)}${Math.random().toString(36).slice(2, 6)}`;
 	const recorded = ['ringctl', 'tasks', 'run', ...(what ? [`--what=${what}`] : []), '--', ...command];
-	const words = isOld ? [] : await hideSecrets(node, unit, recorded);
+	const words = await hideSecrets(node, unit, recorded);
 	if (!Array.isArray(words)) return words.err || 'The node does not answer.';
 	const { status, err } = await run(node, [
 		'systemd-run',
@@ -192,7 +180,8 @@ export async function startTask(node, args, program = 'ringctl', input = undefin
 		`--property=SyslogIdentifier=${NAME}`,
 		/* systemd-run 257 refuses StandardInputText. */
 		...(input ? [`--property=StandardInputData=${btoa(`${input}\n`)}`] : []),
-		...(isOld ? oldTaskCommand(command) : ['--', ...words]),
+		'--',
+		...words,
 	]);
 	refreshNode(node);
 	if (status === 0) return null;

@@ -172,7 +172,6 @@ interface StatusFinding {
 	summary: string;
 	effect: string | null;
 	advice: string | null;
-	adapted?: boolean;
 }
 interface StatusDrive {
 	serial: string;
@@ -189,7 +188,7 @@ interface StatusMachine {
 	smart: StatusDrive[] | null;
 }
 interface Status {
-	machine?: StatusMachine /* older releases lack it */;
+	machine: StatusMachine;
 	cluster: string;
 	node: string;
 	version: string;
@@ -302,7 +301,7 @@ interface ShownGuest extends ListedGuest {
 	windows?: boolean;
 	slow_devices?: Record<string, string>;
 	old_devices?: Record<string, string>;
-	busy?: string | null /* older releases lack these */;
+	busy?: string | null;
 }
 interface Snapshot {
 	name: string;

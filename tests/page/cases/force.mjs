@@ -112,6 +112,5 @@ async function shutDown() {
 export default {
 	shutDown,
 	event: drain(out => out.replaceAll('to do it anyway', 'in other words')),
-	legacy: drain(out => out.replace(/^{"event":"forcible".*\n/m, '')),
 	job,
 };

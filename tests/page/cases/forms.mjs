@@ -90,19 +90,14 @@ const create = withNode(async (_, tasks) => {
 	assert.deepEqual([await valueOf(page, 'disk'), await valueOf(page, 'firmware')], ['30', 'uefi']);
 });
 
-/** In this cluster, r1 cannot fail over. An older release has no plan, and still gets its guest. */
+/** In this cluster, r1 cannot fail over. */
 async function proposal() {
-	first.answer = (argv, _, say) => {
-		if (!argv.join(' ').includes('--plan')) return null;
-		say("ringctl guest create: unknown option '--plan'\nFor help: ringctl guest create --help\n");
-		return { exit: 2 };
-	};
 	const page = await see('hundred#/guests');
 	await page.click('New guest');
 	await page.wait(says('node1, no failover (r1)'));
 	await page.wait("document.querySelector('[name=volume]').value !== 'r1'");
 	await page.type('dialog input', 'shop');
-	await page.wait(`${says('an older release')} && ${READY}`);
+	await page.wait(READY);
 }
 
 /** While a dialog is open, a colleague changes the guest. */

@@ -153,7 +153,6 @@ async function sights() {
 		['split#/guests', 'Without quorum', {}],
 		['empty', '1.9 GiB free', { width: 390 }],
 		['seven', '6 of 7 run', {}],
-		['three', 'No figures.', {}],
 		['hundred', 'node3 lacks', { dark: true }],
 	]) {
 		const page = await see(fixture, how);

@@ -44,7 +44,7 @@ const cases = {
 		await page.click('Reset');
 		await page.wait(ran('stonith_admin --reboot node2'));
 	},
-	async old(page) {
+	async remote(page) {
 		await page.wait(headlines('node3/disk-missing/2'));
 		await page.wait(says('Use sde on node3'));
 		await page.go('#/nodes/node1/disks');

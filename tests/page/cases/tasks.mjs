@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The drawer with the records of the real ringctl, with a node that goes silent, and with one of release 0.5.0.
+// The drawer with the records of the real ringctl, and with a node that goes silent.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { says } from '../browser.mjs';
@@ -120,28 +120,4 @@ async function hiddenTab() {
 	await page.wait(row('done', 'Restore web'));
 }
 
-/** The shell really runs the task's script, with echo in place of ringctl. */
-async function oldNode() {
-	const entry = (unit, text, more) =>
-		JSON.stringify({ _SYSTEMD_UNIT: unit, MESSAGE: text, __REALTIME_TIMESTAMP: `${Date.now()}000`, ...more });
-	const journal = [entry('long', 'copying: 9 %', { _CMDLINE: 'ringctl guest move web r2' })];
-	first.answer = (argv, _, say) => {
-		if (argv[1] === 'tasks') return { exit: 2, message: "ringctl: there is no command 'tasks'" };
-		if (argv[2]?.includes('list-units')) {
-			say([Math.floor(Date.now() / 1000), '[{"unit":"long"}]', ...journal].join('\n'));
-			return { exit: 0 };
-		}
-		if (argv[0] !== 'systemd-run') return null;
-		const env = Object.fromEntries(argv.map(word => /^--setenv=(\w+)=(.*)/.exec(word)?.slice(1)).filter(Boolean));
-		env.RINGLET_WORDS = env.RINGLET_WORDS.replace('ringctl', 'echo ran');
-		const [program, ...words] = argv.slice(argv.indexOf('--') + 1);
-		for (const line of String(execFileSync(program, words, { env })).split('\n')) journal.push(entry('new', line));
-		return { exit: 0 };
-	};
-	const page = await see('healthy#/guests');
-	await page.wait(row('lasts', 'Move web to r2'));
-	assert.equal(await start(page, 'guest', 'start', 'trial'), null);
-	await page.wait(`${row('done', 'Start trial')} && ${says('ran guest start trial')}`);
-}
-
-export default { cancel, states, silence, hiddenTab, oldNode };
+export default { cancel, states, silence, hiddenTab };

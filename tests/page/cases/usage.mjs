@@ -35,8 +35,10 @@ async function many() {
 	const guests = Array.from({ length: 20 }, (_, i) => ({ kind: 'guest', name: `g${i}`, size: (20 - i) * 2 ** 30 }));
 	const files = ['a.iso', 'b.iso', 'c.ova'].map(name => ({ kind: 'file', name, size: 11 * 2 ** 30 }));
 	fill(() => [...guests, ...files, { kind: 'snapshot', name: 'g1/old', size: null, frees: null }]);
-	const page = await see('old#/storage', WINDOW);
-	await page.wait(`${says('With 1 snapshot')} && ${says('not measured yet')} && ${says('an older release')}`);
+	const page = await see('remote#/storage', WINDOW);
+	await page.wait(
+		`${says('With 1 snapshot')} && ${says('not measured yet')} && ${says('does not say what fills it')}`,
+	);
 	assert.deepEqual((await page.ask(ROWS)).slice(0, 2), ['ISO images', 'guest g0']);
 	await shoot(page, 'usage-many');
 	await page.click('Show all on r1');
@@ -57,8 +59,8 @@ async function described() {
 }
 
 async function hardware() {
-	await rewrite('old', 'status --json', /"uptime": \w+/, '"uptime": 1080000');
-	const page = await see('old#/nodes/node1', WINDOW);
+	await rewrite('remote', 'status --json', /"uptime": \w+/, '"uptime": 1080000');
+	const page = await see('remote#/nodes/node1', WINDOW);
 	const details = 'document.querySelector(".tab dl")?.innerText.replace(/\\s+/g, " ")';
 	await page.wait(`${details}?.includes('Model Dell Inc. PowerEdge R640 Uptime 12 days Kernel 6.12.57+deb13-amd64')`);
 	await shoot(page, 'node');
