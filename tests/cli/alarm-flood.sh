@@ -8,7 +8,6 @@ events=root/var/lib/ringlet/alarm-events now=$(date +%s)
 for k in $(seq 129); do printf '%s %-500s\n' "$now" "$k"; done | put $events
 for k in 130 131; do "$ringctl" alarm note "$(printf %-600s $k)" --root root; done
 [ "$(cut -d ' ' -f 2 $events)" = "$(seq 32 131)" ] || fail "it keeps: $(cut -d ' ' -f 2 $events | xargs)"
-[ "$(wc -c <$events)" -le 65536 ] || fail "an earlier release could not read the file"
 
 # Alarms of the same moment do not overwrite each other.
 rm $events

@@ -574,7 +574,7 @@ test_gateway() {
 # ^C ends the wait for a node that does not become healthy.
 test_interrupt() {
 	sed -i '/^gateway/a ntp = 192.0.2.7' c.conf
-	echo '{"healthy": false, "complaints": ["r1 is being copied"], "nodes": []}' >state/becomes.node1
+	echo '{"healthy": false, "findings": [{"code": "replica-syncing", "urgency": "warning", "text": "r1 is being copied"}], "nodes": []}' >state/becomes.node1
 	interrupted --force
 	grep -v '^note' said | tail -n 2 | diff - /dev/fd/3 3<<-'END' || fail "^C: $(cat said)"
 		node1: waiting: r1 is being copied
@@ -586,13 +586,13 @@ test_interrupt() {
 
 # --force accepts the complaints of the start, and no others. At the end all nodes are asked.
 test_force() {
-	echo '{"healthy": false, "complaints": ["r1 is being copied"], "nodes": []}' >state/status.node1
+	echo '{"healthy": false, "findings": [{"code": "replica-syncing", "urgency": "warning", "text": "r1 is being copied"}], "nodes": []}' >state/status.node1
 	cp c.conf good.conf
 	sed -i '/^gateway/a ntp = 192.0.2.5' c.conf
 	succeeds apply --force
 	matches '^done; the cluster is still not healthy'
 	printf 'installed 0.1.0' >state/release.node3
-	echo '{"healthy": false, "complaints": ["r1 is being copied", "sdb is dead"], "nodes": []}' >state/becomes.node1
+	echo '{"healthy": false, "findings": [{"code": "replica-syncing", "urgency": "warning", "text": "r1 is being copied"}, {"code": "disk-missing", "urgency": "warning", "text": "sdb is dead"}], "nodes": []}' >state/becomes.node1
 	interrupted --force
 	matches '^node1: waiting: sdb is dead$'
 	cp state/status.node2 state/status.node1
@@ -627,7 +627,7 @@ test_unreachable_node() {
 
 test_unhealthy_node() {
 	sed -i 's/^timezone.*//; /^gateway/a timezone = Europe/Berlin' c.conf
-	echo '{"healthy": false, "complaints": ["cable 2 is dead"], "nodes": []}' >state/status.node3
+	echo '{"healthy": false, "findings": [{"code": "cable-down", "urgency": "warning", "text": "cable 2 is dead"}], "nodes": []}' >state/status.node3
 	echo 'half a package' >state/audit
 	run 1 <<-'END'
 		changes on the nodes of c, one after the other

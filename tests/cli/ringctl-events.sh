@@ -15,7 +15,7 @@ install_node() {
 	mkdir -p "node$1"/{var/lib/ringlet,$spool,$spool-state}
 }
 fresh() { for k in 1 2 3; do install_node $k; done; }
-play ringctl '[ ! -e "$FAKE/state/older.$NODE" ] || exit 2; exec "$RINGCTL" "$@" --root "$FAKE/$NODE"'
+play ringctl '[ ! -e "$FAKE/state/broken.$NODE" ] || exit 2; exec "$RINGCTL" "$@" --root "$FAKE/$NODE"'
 play journalctl ''
 on_ssh 'echo "$NODE" >>"$FAKE/asked"'
 mkdir state
@@ -101,11 +101,11 @@ lists 1 "$resets"' | map(.[30:] | sub(";.*"; ""))' "[\"it reset itself, $why\",\
 
 # An action that is repeated is recorded three times an hour, and then counted.
 rm node1/$spool/* node1/$spool-state/action-*
-touch state/older.node1
+touch state/broken.node1
 for _ in 1 2 3 4 5; do gives_up; done
 sed -i "s/^[0-9]*/$((now - 3600))/" node1/$spool-state/action-*
 gives_up
-rm state/older.node1
+rm state/broken.node1
 lists 1 "$texts"' | map(split("; ")[1])' \
 	'[null,null,"further ones within the hour are only counted","2 more since the last such event"]' --kind action
 
@@ -202,16 +202,15 @@ copies_agree
 lists 1 "$texts" '["a","b","c","d"]'
 lists 3 .notes '[]'
 
-# The service tries again until a node answers, and then ends. It does not wait for an older release.
+# The service tries again until a node answers, and then ends.
 : >asked
-touch state/older.node2
 on_ssh 'echo "$NODE" >>"$FAKE/asked"; [ "$NODE" = node2 ] || [ "$(grep -c node3 "$FAKE/asked")" -gt 2 ] || exit 255'
 add 1 5 node '"text":"e"'
 on 1 event-log sync
 equals "$(xargs <asked)" "node2 node3 node3 node3" asked
 lists 3 '.events[-1].text' '"e"'
-lists 1 .notes '["node2 has an older release, which records no events"]'
-rm state/older.node2 on-ssh
+lists 1 .notes '[]'
+rm on-ssh
 
 # A node that cannot write has the others keep its events. If nobody can, the spool is bounded, and the loss is told.
 fresh

@@ -102,10 +102,3 @@ load history web --month >said
 json_is '.month | [.read, .latency, .cpu_wait] | map(map(values + 0))' '[[1024,1024],[2.5,2.5],[3.5,3.5]]'
 json_is '.month | .from + .step * (.read | index(1024))' 1800000000
 json_is '.day.read | map(values)' '[1024]'
-
-# Release 0.4 had six figures in a point. Its file here has only the point for the last quarter of an hour.
-mkdir -p root/run/ringlet/load
-perl -e 'my $n = 1801800000 / 900 - 1; print pack "a8000", "\0" x (128 + 40 * (96 + $n % 96)) . pack "q f6 C6", $n, (14) x 6, (2) x 6' \
-	>root/run/ringlet/load/guest-old.1
-load history old >said
-json_is '.day | [.sent[-1], .latency[-1]]' '[7,null]'

@@ -9,8 +9,9 @@ added=$PWD/node/tree/usr/lib/ringlet/disk-added tmpfiles=$PWD/node/tree/usr/lib/
 captured_plan root 1 00000000-0000-4000-8000-000000000001
 mkdir -p root/{run/ringlet,var/lib/ringlet,dev/md}
 ctl() { "$ringctl" "$@" --root "$tmp/root"; }
-reports() { # PATTERN LINE...: all that the status has with that pattern, up to its advice
-	equals "$(ctl status --json | jq -r '.complaints[], .remarks[]' | grep -E "$1" | sed 's/;.*//')" "$(printf '%s\n' "${@:2}")"
+hardware='^(disk-(errors|old-errors|worn)|smart-|memory-errors|sensor|hardware-)' # the codes of its findings
+reports() { # PATTERN LINE...: all that the status has with such a code, up to its advice
+	equals "$(ctl status --json | jq -r --arg code "$1" '.findings[] | select(.code | test($code)).text' | sed 's/;.*//')" "$(printf '%s\n' "${@:2}")"
 }
 
 # smartctl answers for a device, or for a disk behind a controller, with the file of that name in smart/.
@@ -36,7 +37,7 @@ Intrusion        | AAh | ok  | 23.1 |
 END
 line root/sys/devices/system/edac/mc/mc0/ce_count 3
 STRATUM=3 ctl monitor hardware
-reports '^hardware|clock'
+reports "$hardware|clock"
 line root/sys/class/dmi/id/product_name 'PowerEdge R640  '
 { ctl status --json || :; } >said
 jq -e '.machine | .model == "PowerEdge R640" and .vendor == null and .smart == [
@@ -52,19 +53,19 @@ line root/sys/devices/system/edac/mc/mc0/ce_count 90000
 line root/sys/devices/system/edac/mc/mc1/ue_count 2
 sed -i 's/89/93/; s/true/false/' smart/nvme0 smart/megaraid,3
 STRATUM=10 ctl monitor hardware
-reports '^hardware|clock' \
-	'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
-	'hardware: the disk with serial M expects to fail soon (SMART, megaraid,3)' \
-	'hardware: the memory at mc0 has many corrected errors (90000 since the boot)' \
-	'hardware: the memory at mc1 has uncorrectable errors (2 since the boot)' \
-	'hardware: sensor 42h, FAN2, reports a fault (300 RPM)' \
-	'hardware: sensor C9h, PS2 Status, reports a fault (Presence detected, Power Supply AC lost)' \
+reports "$hardware|clock" \
+	'the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)' \
+	'the disk with serial M expects to fail soon (SMART, megaraid,3)' \
+	'the memory at mc0 has many corrected errors (90000 since the boot)' \
+	'the memory at mc1 has uncorrectable errors (2 since the boot)' \
+	'sensor 42h, FAN2, reports a fault (300 RPM)' \
+	'sensor C9h, PS2 Status, reports a fault (Presence detected, Power Supply AC lost)' \
 	'the clock follows no time server, so it drifts'
 
 probe() { STRATUM=3 ctl monitor hardware; }
-finds() { # ID...: the hardware's findings after another probe. None holds up work, for 0.4.0 either
+finds() { # ID...: the hardware's findings after another probe
 	probe
-	equals "$(ctl status --json | jq -r '.findings[] | select(.text | startswith("hardware: ")) | .id[6:]' | sort | xargs)" "$*"
+	equals "$(ctl status --json | jq -r --arg code "$hardware" '.findings[] | select(.code | test($code)) | .id[6:]' | sort | xargs)" "$*"
 }
 rm -r root/sys/devices/system/edac root/var/lib/ringlet/hardware
 lists
@@ -106,7 +107,7 @@ sed -i /Fan1/d sensors
 finds; finds sensor-missing/30h
 for wrong in 35h 99h ''; do ! ctl sensor forget "$wrong" 2>/dev/null || fail "forgot '$wrong'"; done
 ctl sensor forget 30H >/dev/null
-reports ^hardware
+reports "$hardware"
 finds
 echo 'Fan1 | 30h | cr | 7.1 | 0 RPM' >>sensors
 finds sensor-fault/30h
@@ -136,7 +137,7 @@ smart sda S-1 '"scsi_grown_defect_list": 7'
 finds disk-old-errors/S-1
 smart sda S-1 '"scsi_grown_defect_list": 9'
 finds disk-errors/S-1
-{ ctl status --json || :; } | grep -qF 'hardware: the disk with serial S-1 shows signs of failure (disk 1, sda, bay Slot 03: 9 grown defects, 2 of them new); put a new disk in, then run: ringctl disk replace sdX --number 1' ||
+{ ctl status --json || :; } | grep -qF 'the disk with serial S-1 shows signs of failure (disk 1, sda, bay Slot 03: 9 grown defects, 2 of them new); put a new disk in, then run: ringctl disk replace sdX --number 1' ||
 	fail "the disk is not named"
 : >smart/sda && finds disk-errors/S-1
 finds smart-unreadable/sda
@@ -150,12 +151,12 @@ member sdc 3 hpsa
 member sdd 4 megaraid_sas
 lists 'sdb sat' 'sdd scsi'
 smart sdb S-2 '"smart_status": {"passed": true}'
-probe; reports ^hardware 'hardware: disks without SMART data can fail without warning (sdb, sdc, sdd)'
+probe; reports "$hardware" 'disks without SMART data can fail without warning (sdb, sdc, sdd)'
 lists 'bus/0 megaraid,3'
 smart megaraid,3 M '"scsi_grown_defect_list": 0'
 smart cciss,2 C '"scsi_grown_defect_list": 100'
-probe; reports ^hardware 'hardware: the disk with serial C shows signs of failure (cciss,2: 100 grown defects)' \
-	'hardware: disks without SMART data can fail without warning (sdb)'
+probe; reports "$hardware" 'the disk with serial C shows signs of failure (cciss,2: 100 grown defects)' \
+	'disks without SMART data can fail without warning (sdb)'
 : >smart/scan && probe; finds smart-unreadable/disks
 rm -r root/sys/class/block root/var/lib/ringlet/disks
 lists
@@ -167,10 +168,10 @@ restart() {
 }
 lists 'nvme0 nvme'
 probe; restart
-reports ^hardware 'hardware: the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)'
+reports "$hardware" 'the SSD with serial N is nearly worn out (/dev/nvme0, 93 % used)'
 lists
 probe; restart
-reports ^hardware
+reports "$hardware"
 
 # Memory of 64 bits, of QEMU's unknown width, and of 72 bits without a driver and with one.
 module() { printf '\21\50\0\0\0\0\0\0%b\0\100' "$1" | put root/sys/firmware/dmi/entries/17-0/raw; }
@@ -181,7 +182,7 @@ line root/sys/devices/system/edac/mc/mc0/ce_count 0 && finds
 
 # A probe that has hung, or was not started, for an hour.
 line root/proc/uptime 3601.5
-reports ^hardware 'hardware: disks, memory and sensors have not been checked for over an hour'
+reports "$hardware" 'disks, memory and sensors have not been checked for over an hour'
 finds
 rm root/proc/uptime
 
@@ -200,15 +201,15 @@ for _ in 1 2 3; do ctl monitor boot; done
 line root/proc/uptime 2000
 ctl care
 for _ in 1 2 3; do ctl monitor boot; done
-reports 'was reset'
+reports node-resets
 ctl monitor boot
 line root/proc/uptime 1700
 ctl care
-reports 'was reset' 'this node was reset three times in a row, each time within half an hour'
+reports node-resets 'this node was reset three times in a row, each time within half an hour'
 ctl status | grep -qF 'unless the power failed' || fail "flickering mains would blame every node"
 line root/proc/uptime 2000
 ctl care
-reports 'was reset'
+reports node-resets
 
 # The first monthly read comes after a month, and one that was cut off goes on.
 drbd() { { echo 'version: 8.4.11' && printf " %s: cs:$1 ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n" 0 1; } >root/proc/drbd; }

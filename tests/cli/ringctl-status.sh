@@ -209,12 +209,6 @@ test_healthy() {
 	status_is 0 "demo node1: healthy" --brief
 }
 
-test_motd() {
-	capture
-	"$ringctl" status --motd --root root || fail "--motd, an option of release 0.2.0, ended with $?"
-	[ "$(cat root/run/ringlet/motd)" = "demo node1: healthy" ] || fail "--motd writes: $(cat root/run/ringlet/motd)"
-}
-
 # After a start, the same is reported once all of it is well; also the UPS.
 test_report() {
 	capture
@@ -473,23 +467,25 @@ test_boot_files() {
 	capture
 	: | put root/run/ringlet/boot
 	status_is 0 healthy
-	printf 'disk 2 (sdb) does not start by UEFI: EFI/BOOT/grubx64.efi differs (run: ringctl boot sync)\ndisk 4 (sdd) does not start by UEFI: the mark in its first sector is missing\n' |
+	printf 'disk-unbootable\t%s\t\t%s\n' 2 'disk 2 (sdb) does not start by UEFI: EFI/BOOT/grubx64.efi differs (run: ringctl boot sync)' \
+		4 'disk 4 (sdd) does not start by UEFI: the mark in its first sector is missing' |
 		put root/run/ringlet/boot
 	status_is 1 "not healthy: disk 2 (sdb) does not start by UEFI: EFI/BOOT/grubx64.efi differs (run: ringctl boot sync); disk 4 (sdd) does not start by UEFI: the mark in its first sector is missing"
 }
 
-# What `ringctl care` has noted is no illness.
-test_note_of_care() {
+# Releases up to 0.4.0 stored a rollback as a plain sentence.
+test_stored_rollback() {
 	capture
 	line root/var/lib/ringlet/older "r1 went back to the older replica of node3"
-	status_is 0 healthy
-	grep -qx "note: r1 went back to the older replica of node3" shown || fail "the note is not shown: $(cat shown)"
+	status_is 1 "not healthy: r1 went back to the older replica of node3"
+	status_is 1 "}" --json
+	json_is '.findings[0] | [.id, .urgency]' '["node1/volume-rolled-back/r1","critical"]' shown
 }
 
-# Nor are updates.
+# Updates are no illness.
 test_note_of_updates() {
 	capture
-	line root/run/ringlet/updates "2 security updates are due"
+	printf 'updates-due\tsecurity\t\t2 security updates are due\n' | put root/run/ringlet/updates
 	status_is 0 healthy
 	grep -qx "note: 2 security updates are due" shown || fail "the note is not shown: $(cat shown)"
 }
@@ -605,14 +601,6 @@ test_mute() {
 	if grep ringlet-mute root/var/lib/pacemaker/cib/cib.xml; then fail "the mute outlives its finding"; fi
 }
 
-# The page gets findings of an older node, too.
-test_adapt_older_node() {
-	node3_is_lost
-	status_is 1 "}" --json
-	jq 'del(.findings)' shown | "$ringctl" status --adapt --root root | jq -c '[.findings[0:2][] | .id, .cause]' >said
-	[ "$(cat said)" = '["node-down/node3",null,"replica-missing/r1","node-down/node3"]' ] || fail "adapted: $(cat said)"
-}
-
 # A guest that starts is progress, and no event until it stalls.
 test_guest_starting() {
 	capture
@@ -669,7 +657,6 @@ test_asks_seldom() {
 	sed -i 's/maintenance-mode="true"/maintenance-mode="false"/' root/captured/crm_mon
 	records true 'pacemaker-maintenance  good'
 	sed -i '3s/"age": 0/"age": 99/' root/run/ringlet/proofs
-	sed -i 's/<node name="node2">/&<attribute name="ringlet-proves" value="1"\/>/' root/captured/crm_mon
 	records true 'proof-missing node2 unknown'
 }
 

@@ -373,7 +373,7 @@ test_no_ssh() {
 	cluster
 	: >state/mute.node3
 	run 1 drain <<-'END'
-		r1: error: its guests cannot migrate live, because node3 does not answer or has an older release; to reboot them instead, add --shut-down; to pause them, add --keep-running
+		r1: error: its guests cannot migrate live, because node3 does not answer; to reboot them instead, add --shut-down; to pause them, add --keep-running
 		refused; nothing was changed
 	END
 	[ "$("$RINGCTL" drain --json --root node1 2>/dev/null | jq -r .offer)" = --shut-down ] || fail "no event offers --shut-down"

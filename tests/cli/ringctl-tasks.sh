@@ -11,7 +11,7 @@ for k in 1 2 3; do captured_plan node$k $k $cluster_id && mkdir -p node$k/run/ri
 mkdir -p state node3/srv/r1
 line node3/proc/self/mounts '/dev/drbd1 /srv/r1 ext4 rw 0 0'
 printf 'version: 8.4.11\n 0: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----\n' | put node1/proc/drbd
-play ringctl '[ ! -e "$FAKE/state/older.$NODE" ] || exit 2; exec "$RINGCTL" "$@" --root "$FAKE/$NODE"'
+play ringctl '[ ! -e "$FAKE/state/broken.$NODE" ] || exit 2; exec "$RINGCTL" "$@" --root "$FAKE/$NODE"'
 trap 'touch go; wait; rm -rf "$tmp"' EXIT
 task() { "$ringctl" tasks run --root node1 "$@" >>journal; }
 newest() { { NODE=node2 ringctl tasks --json 2>/dev/null || :; } | jq -cr ".tasks | map(select(.command | join(\" \") | contains(\"$name\")))[-1] | $1"; }
@@ -104,7 +104,7 @@ becomes .percent 27
 mkdir node1/run/ringlet/tasks/f-{1..120}
 task -- true
 [ "$(find node1/run/ringlet/tasks -mindepth 1 -maxdepth 1 | wc -l)" -le 102 ] || fail "records pile up"
-touch state/older.node3
+touch state/broken.node3
 succeeds cancel
 matches '^node3: warning: could not be told'
 touch go
@@ -115,10 +115,10 @@ becomes '[.state, .cancelled_by]' '["done","ben"]'
 echo 'No route to host' >state/mute.node2
 ! ringctl tasks --json >all 2>said || fail "the list passes for complete"
 json_is '.unknown | sort' '["node2","node3"]' all
-matches '^node3: .* older release'
+matches '^node3: .* its tasks are unknown'
 
 # No record has any part of a login, and neither have the arguments of the ssh that leads to node3.
-rm -f state/older.* state/mute.*
+rm -f state/broken.* state/mute.*
 mkdir -p node1/run/ringlet/events
 play curl 'cat >"$FAKE/url"; echo "curl: (6) Could not resolve host: hush" >&2; exit 6'
 on_ssh 'echo "$line" >>"$FAKE/lines"'

@@ -9,13 +9,8 @@ set -eu
 [ "$*" = "${*/slow_agent/}" ] || debian=yes
 . "$(dirname "$0")/backup-node"
 
-# While a node has an older release, a disk is one file. It shares its blocks with a backup as 0.2.0 made it.
 moment() {
-	echo 1 >reads
 	cp $guests/web/disk2.raw was
-	by_hand backup --host plain was
-	local size
-	size=$(du -sk /srv/nas | cut -f 1)
 	ringctl backup store --plan r1 | grep -x "  disk2.raw is read by libvirt's backup job" || fail "another plan"
 	touch $guests/web/{keep,web.state}
 	begin
@@ -24,13 +19,11 @@ moment() {
 	ends 0 '^web: stored$'
 	rm $guests/web/{keep,web.state}
 	! cmp -s was $guests/web/disk2.raw || fail "the guest has not written"
-	by_hand dump --host demo latest $view/web/disk2.raw | cmp - was || fail "the backup is of another moment"
-	(($(du -sk /srv/nas | cut -f 1) - size < 1024)) || fail "the blocks are not shared"
-	by_hand ls -l --host demo latest | awk '/^-/ && /web/ { sub(".*/", "", $NF); print $NF, /disk/ ? $1 : $NF }' >listed
-	diff - listed <<<$'disk1.raw -rw-------\ndisk2.raw -rw-------\ndomain.xml domain.xml' || fail "other files"
-	by_hand snapshots --json --host demo | grep -q '"tags":\["r1"\]' || fail "0.2.0 would not see it"
+	stored web disk2.raw | cmp - was || fail "the backup is of another moment"
+	[ "$(by_hand ls --host demo latest $view/web | sed -n "s|^$view/web/||p" | xargs)" = 'disk1.raw.pieces disk2.raw.pieces domain.xml' ] ||
+		fail "other files"
+	by_hand snapshots --json --host demo | grep -q '"tags":\["r1"\]' || fail "its tag is not its volume"
 	grep -q ringlet-stored-web told || fail "the cluster was not told"
-	echo 2 >reads
 }
 
 # Its name is that of a file which backups leave out. Its image leans on a file elsewhere.

@@ -11,7 +11,7 @@ profile=$'[backup]\nto = /srv/nas\nrestore = latest'
 [ "$*" = "${*/figures/}" ] || size=1200G
 bring() {
 	cc -shared -fPIC -o "$1/lib/cut.so" tests/net/power-cut.c
-	cp node/tree/usr/lib/ocf/resource.d/ringlet/filesystem node/tree/usr/lib/ringlet/keep-xfs "$1"
+	cp node/tree/usr/lib/ocf/resource.d/ringlet/filesystem "$1"
 }
 . "$(dirname "$0")/libvirt-node"
 
@@ -22,15 +22,13 @@ play cibadmin <<<'case $* in *--query*) echo "<configuration><resources/><constr
 play crm_resource <<<'case $* in *--delete-parameter*) virsh -q create "/srv/r1/guests/${2#vm-}/domain.xml" ;; esac'
 play ssh <<'END'
 for line; do :; done
-! rm /t/booting 2>/dev/null || exit 255
-case $line in *keep-xfs) exit "$(cat /t/neighbour)" ;; virsh*) eval "exec $line" ;; esac
+case $line in virsh*) eval "exec $line" ;; esac
 exit 255
 END
-mkdir -p /dev/drbd/by-res/r1 /dev/md /dev/pts /var/lib/ringlet/births /t/proc
+mkdir -p /dev/drbd/by-res/r1 /dev/pts /var/lib/ringlet/births /t/proc
 mount -t devpts -o newinstance,ptmxmode=666 devpts /dev/pts
 ln -s pts/ptmx /dev/ptmx
 ln -s /dev/drbd0 /dev/drbd/by-res/r1/0
-ln -s /dev/drbd0 /dev/md/copy
 libvirtd --daemon
 
 # The ringctl that the agent calls has a /proc with DRBD in it.
@@ -43,12 +41,11 @@ printf '%s\n' 'version: 8.4.11' ' 0: cs:Connected ro:Primary/Secondary ds:UpToDa
 exec /t/bin/ringctl "$@"
 END
 chmod +x primary/ringctl
-born() { # WHAT-THE-NEIGHBOUR-ANSWERS TYPE
-	echo "$1" >neighbour
+born() {
 	touch /var/lib/ringlet/births/r1
 	agent start || fail "it is not born"
-	[ "$(findmnt -no FSTYPE /srv/r1) $(blkid -p -o value -s LABEL /dev/drbd0)" = "$2 r1" ] ||
-		fail "not $2: $(blkid -p /dev/drbd0)"
+	[ "$(findmnt -no FSTYPE /srv/r1) $(blkid -p -o value -s LABEL /dev/drbd0)" = "xfs r1" ] ||
+		fail "not XFS: $(blkid -p /dev/drbd0)"
 	[ "$(stat -c %a /srv/r1)" = 755 ] || fail "QEMU cannot get to its files"
 	rm /srv/r1/.restore || fail "its guests would not be restored"
 }
@@ -74,12 +71,15 @@ is_old() { cmp -s was "$1/disk2.raw"; }
 is_full() { (($(stat -c %b "$1") * 512 >= $(stat -c %s "$1"))); }
 snapshots=/srv/r1/snapshots
 
-# Beside an older release.
+# As the first releases made a volume.
 ext4() {
-	born 1 ext4
+	born
+	agent stop
+	mkfs.ext4 -q -F -m 1 -L r1 -U "$(blkid -p -o value -s UUID /dev/drbd0)" /dev/drbd0
+	agent start && [ "$(findmnt -no FSTYPE /srv/r1)" = ext4 ] || fail "ext4 is not mounted"
 	new_web
 	start web
-	guest 1 'has ext4 because node. had an older release when it was made. There a snapshot is a plain copy; stop the guest first' snapshot web one
+	guest 1 'has ext4 because an older release made it. There a snapshot is a plain copy; stop the guest first' snapshot web one
 	virsh -q destroy web
 	guest 0 '^web has the snapshot one$' snapshot web one
 	guest 0 '"live": false.*"state": "stopped"' snapshots web --json
@@ -97,13 +97,11 @@ ext4() {
 
 # The first try is cut off behind mkfs. A volume that is finished is never made again.
 birth() {
-	echo 0 >neighbour
 	touch /var/lib/ringlet/births/r1
 	play xfs_db <<<'exit 1'
 	! agent start 2>/dev/null || fail "an unfinished file system is mounted"
 	rm bin/xfs_db
-	touch booting # the neighbour answers only the second time
-	born 0 xfs
+	born
 	new_web
 	agent stop
 	touch /var/lib/ringlet/births/r1
@@ -111,17 +109,6 @@ birth() {
 	xfs_io -x -c shutdown /srv/r1
 	! agent monitor 2>/dev/null || fail "a file system that has stopped counts as running"
 	agent stop && agent start || fail "it is not mounted again"
-}
-
-downgrade() {
-	package() { # DEPENDS
-		printf '%s\n' 'Package: ringlet-node' 'Version: 1' 'Architecture: all' 'Maintainer: x' 'Description: x' "Depends: $1" |
-			put deb/DEBIAN/control
-		dpkg-deb --build deb ringlet-node.deb >/dev/null
-		echo /t/ringlet-node.deb
-	}
-	! package mdadm | ./keep-xfs 2>/dev/null || fail "a release without XFS is let in"
-	package 'mdadm, xfsprogs' | ./keep-xfs && echo /t/less.deb | ./keep-xfs || fail "too much is refused"
 }
 
 running() {
@@ -422,8 +409,8 @@ figures() {
 	done
 }
 
-[ $# -gt 0 ] || set -- ext4 birth downgrade running clone exported changed killed full power_cut tpm_in_a_crash
-[ "$*" != "${*/birth/}" ] || { born 0 xfs && new_web; }
+[ $# -gt 0 ] || set -- ext4 birth running clone exported changed killed full power_cut tpm_in_a_crash
+[ "$*" != "${*/birth/}" ] || { born && new_web; }
 for step; do
 	echo "$step"
 	"$step"

@@ -30,11 +30,10 @@ is_gone() {
 both_formats() {
 	local format
 	for format in 1 2; do
-		echo $format >reads
 		write $format '39M 2M'
 		cp $guests/web/disk2.raw was
 		sleep 1
-		ringctl backup store r1 web >/dev/null
+		if [ $format = 1 ]; then store_as_files; else ringctl backup store r1 web >/dev/null; fi
 		write 9 '0 1M'
 		attach
 		[ "$(ls /srv/nas/locks)" ] || fail "a prune could break it"

@@ -50,7 +50,7 @@ crashed() { # NODE'S-NUMBER. With the file "stale", its guest comes back without
 	[ ! -e stale ] || dd if=/dev/zero of="r$1/guests/$name/disk1.raw" bs=512 seek=256 count=1024 conv=notrunc status=none
 	sleep 3
 	echo "$EPOCHSECONDS" >"boot.$1"
-	[ "$1" != 3 ] || echo '{"healthy": false, "complaints": ["r3 is being copied"]}' >status.3
+	[ "$1" != 3 ] || echo '{"healthy": false, "findings": [{"code": "replica-syncing", "urgency": "warning", "text": "r3 is being copied"}]}' >status.3
 	started "r$1" "$name" "$(cat "mac.r$1")"
 }
 END

@@ -222,8 +222,7 @@ recovery() {
 	sed -i '/^\[backup]/a live-restore = off' /etc/ringlet/profile.conf
 	recovers "$disk" || fail "it is live: $(cat said)"
 	rm /run/ringlet/parting-r1
-	echo 1 >reads
-	ringctl backup store r1 web >/dev/null
+	store_as_files
 	anew off
 	cmp stored "$disk"
 }

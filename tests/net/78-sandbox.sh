@@ -70,7 +70,6 @@ boots() {
 }
 
 left_out() {
-	echo 3 >reads && sed -i 's/reads 2/reads 3/; s/installation 1/& reads 3/' bin/cibadmin
 	cp -a $guests/web/guest.conf was
 	ringctl guest set web --backup 2=off >/dev/null
 	back_up web

@@ -36,7 +36,6 @@ anew() {
 	lose web
 	rm -rf $guests/.web.* /srv/r1/snapshots
 	cp -a first $guests/web
-	echo 3 >reads
 	says 0 'disk 2 of web is left out' guest set web --backup 2=off
 }
 
@@ -58,16 +57,6 @@ settings() {
 	leaves_out web 2
 }
 
-# Release 0.5.0 restores format 2 at most.
-older_node() {
-	echo 2 >reads
-	says 1 'a node has an older release' guest set web --backup 1=off
-	backup 'web: stored$'
-	lose web
-	says 0 'is back' restore web
-	cmp first/disk2.raw "$disk"
-}
-
 comes_back_empty() {
 	local how
 	start web
@@ -76,8 +65,7 @@ comes_back_empty() {
 	! grep disk2.raw said || fail "it is read"
 	says 0 'without disk 2$' backup list web
 	says 0 '"left_out": \[ *2 *]' backup list --json
-	by_hand snapshots --json --latest 1 | grep -q /ringlet/format=3 || fail "an older release would restore it"
-	[ ! -e old ] || LD_LIBRARY_PATH=/t/lib LD_PRELOAD=drbd.so ./old restore web --replace 2>&1 | grep 'made by a newer release'
+	by_hand snapshots --json --latest 1 | grep -q /ringlet/format=3 || fail "its format does not say that a disk is left out"
 	says 0 'has an empty disk 2' backup attach web --bus scsi
 	says 0 '' backup detach web
 	says 0 'are whole' backup verify
@@ -157,7 +145,7 @@ cut_off_live() {
 	rm $guests/.web.former-*/today || fail "the former guest is gone"
 }
 
-[ $# -gt 0 ] || set -- settings older_node comes_back_empty comes_in_again stays cut_off cut_off_live
+[ $# -gt 0 ] || set -- settings comes_back_empty comes_in_again stays cut_off cut_off_live
 for step; do
 	echo "$step"
 	anew

@@ -39,11 +39,3 @@ await "node2 answers" node2 virsh list
 timeout 100 ringctl visit leave r1 node2 web || fail "it has not arrived: $(tail -n 5 node2.log)"
 node2 virsh -q resume web
 await "it writes on node2" writes node2
-
-echo "without its I/O thread, as guest_iothread_remove() leaves it for release 0.5.0"
-node2 virsh -q destroy web
-start web
-await "it writes" writes
-virsh dumpxml --migratable web | sed "s/<driver iothread='1'/<driver ioeventfd='on'/; s/ iothread='1'//" >plain
-virsh -q migrate --live --p2p --unsafe --migrateuri tcp://node2-ring --xml plain web qemu+ssh://node2-ring/system
-await "it writes on node2" writes node2

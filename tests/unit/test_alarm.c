@@ -12,7 +12,6 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/alarm/alarm.h"
-#include "plan/check/legacy.h"
 
 #define NOON 1766491200 /* 2025-12-23 12:00 UTC */
 #define MIN 60
@@ -29,8 +28,8 @@ static struct cluster cluster = {
 };
 
 /*
- * wrong: clauses with '|' between them, each after its node's number (0: the cluster) and letters for its marks: a
- * absent, s stopped, p passing, e an event. "2!" : node2 says nothing. "d2": node2 is drained.
+ * wrong: clauses with '|' between them, each after its node's number (0: the cluster) and a letter of `kinds`, or s
+ * for stopped, p for passing, h for hearsay. "2!" : node2 says nothing. "d2": node2 is drained.
  */
 struct moment {
 	int64_t at; /* seconds after noon */
@@ -38,15 +37,29 @@ struct moment {
 	const char *subjects; /* with '|' behind each */
 };
 
-/* By a sentence and its marks, which is shorter to write than a finding. test_checks.c begins with facts. */
-static void complain(struct alarm_facts *facts, int node, const char *text, unsigned marks)
+static const enum check_id kinds[128] = {['a'] = CHECK_NODE_DOWN,
+					 ['e'] = CHECK_NOTICE,
+					 ['m'] = CHECK_DISK_MISSING,
+					 ['g'] = CHECK_ARRAY_DEGRADED,
+					 ['r'] = CHECK_REPLICA_MISSING};
+
+/* By a sentence and a letter, which is shorter to write than a finding. test_checks.c begins with facts. */
+static void complain(struct alarm_facts *facts, int node, char kind, const char *text)
 {
-	alarm_add(facts, legacy_alarm(text, cluster.node[node - 1].name, marks, &cluster));
+	const enum check_id check = kinds[(int)kind] ? kinds[(int)kind] : CHECK_OTHER;
+	struct finding f = finding_of_text(check, node ? cluster.node[node - 1].name : "", text);
+	if (kind == 'a')
+		finding_set(&f.subject, "%.*s", (int)strcspn(text, " "), text);
+	f.urgency = kind == 's' ? URGENCY_CRITICAL : URGENCY_WARNING;
+	f.flags |= kind == 'p' ? CHECK_HEALS : kind == 'h' ? CHECK_IS_INDIRECT : 0;
+	for (int i = 0; i < cluster.n; i++)
+		if (i + 1 != node && strstr(text, cluster.node[i].name))
+			argv_add(&f.involves, "%s", cluster.node[i].name);
+	alarm_add(facts, f);
 }
 
 static void add(struct alarm_facts *facts, char *word)
 {
-	unsigned marks = 0;
 	if (*word == 'd') {
 		facts->drained[word[1] - '1'] = FACT_YES;
 		return;
@@ -57,13 +70,7 @@ static void add(struct alarm_facts *facts, char *word)
 		facts->drained[node - 1] = FACT_UNKNOWN;
 		return;
 	}
-	for (; *word != ' '; word++)
-		marks |= *word == 'a'	? LEGACY_ABSENT
-			 : *word == 's' ? LEGACY_STOPPED
-			 : *word == 'p' ? LEGACY_HEALS
-			 : *word == 'h' ? LEGACY_INDIRECT
-					: LEGACY_EVENT;
-	complain(facts, node ? node : 1, word + 1, marks | (node ? 0 : LEGACY_SHARED));
+	complain(facts, node, *word, strchr(word, ' ') + 1);
 }
 
 static void decide(struct alarm_state *state, const struct moment *m)
@@ -150,10 +157,10 @@ static void one_poll_is_not_two(void **unused)
 static void a_disk(void **unused)
 {
 	(void)unused;
-	PLAY({0, "2 disk 3 (serial C) is missing; put a new disk in", ""},
-	     {MIN, "2 disk 3 (serial C) is missing; put a new disk in|2 array root is degraded: member sdc3 missing",
+	PLAY({0, "2m disk 3 (serial C) is missing; put a new disk in", ""},
+	     {MIN, "2m disk 3 (serial C) is missing; put a new disk in|2g array root is degraded: member sdc3 missing",
 	      "demo: node2: disk 3 is missing|"},
-	     {2 * MIN, "2 disk 3 (serial C) is missing|2 array root is degraded: member sdc3 missing", ""},
+	     {2 * MIN, "2m disk 3 (serial C) is missing|2g array root is degraded: member sdc3 missing", ""},
 	     /* the new disk is filled for hours */
 	     {HOUR, "2p array root is degraded: member sdc3 is being rebuilt (3 %)", ""},
 	     {2 * HOUR, "2p array root is degraded: member sdc3 is being rebuilt (70 %)", ""},
@@ -164,9 +171,9 @@ static void a_disk(void **unused)
 static void a_node(void **unused)
 {
 	(void)unused;
-	PLAY({0, "3!|0 r3 runs without its replica on node3 (WFConnection)|0a node3 is not in the cluster", ""},
+	PLAY({0, "3!|0r r3 runs without its replica on node3 (WFConnection)|0a node3 is not in the cluster", ""},
 	     {MIN,
-	      "3!|0 r3 runs without its replica on node3 (StandAlone)|0a node3 is not in the cluster and does not "
+	      "3!|0r r3 runs without its replica on node3 (StandAlone)|0a node3 is not in the cluster and does not "
 	      "answer "
 	      "on the LAN|0a node3 is not in the cluster|2 cable to-node3 has no carrier",
 	      "demo: node3 is not in the cluster and does not answer on the LAN (and 1 more)|"},
@@ -196,7 +203,7 @@ static void the_mains(void **unused)
 	(void)unused;
 	struct alarm_state state = {.begun = NOON, .first = NOON, .alive = NOON};
 	struct alarm_facts facts = {.cluster = &cluster, .now = NOON};
-	complain(&facts, 1, "the mains have failed and the UPS is on battery (80 %)", LEGACY_SHARED | LEGACY_MAINS);
+	alarm_add(&facts, finding_make(CHECK_UPS_ON_BATTERY, "", "", "the mains have failed"));
 	alarm_decide(&state, &facts);
 	facts.now += MIN;
 	alarm_decide(&state, &facts);
@@ -264,7 +271,7 @@ static void an_event_each_night(void **unused)
 	for (int64_t hour = 0; hour < 72; hour++) {
 		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + hour * HOUR, .reports = {true}};
 		facts.can_lose = xstrdup("any one node");
-		complain(&facts, 1, "no backup", LEGACY_EVENT);
+		complain(&facts, 1, 'e', "no backup");
 		facts.wrong.list->since = NOON + hour / 24 * DAY;
 		alarm_decide(&state, &facts);
 		assert_int_equal(state.messages, hour / 24 + 1);
@@ -400,10 +407,16 @@ static void memory_of_0_2_0(void **unused)
 	struct json_object *json = json_tokener_parse(
 		"{'version':7,'first':1,'begun':2,'alive':2,'again':99,'tries':3,'drained':[],'troubles':[{'node':2,"
 		"'text':'/boot is "
-		"full','marks':0,'since':3,'gone':0,'told':4,'well':0,'times':0}],'messages':[{'date':4,"
+		"full','marks':0,'since':3,'gone':0,'told':4,'well':0,'times':0},"
+		"{'node':1,'text':'the backup has failed (r1); see "
+		"why','marks':256,'date':3,'told':4}],'messages':[{'date':4,"
 		"'kind':'wrong','subject':'S','text':'T','mail':false,'hook':true}]}");
 	alarm_state_read(&state, json, &cluster);
 	assert_int_equal(state.incident[0].notified, 4);
+	assert_string_equal(state.incident[0].finding.node, "node2");
+	assert_string_equal(state.incident[0].finding.text, "/boot is full");
+	assert_int_equal(state.incident[1].finding.check, CHECK_NOTICE);
+	assert_string_equal(state.incident[1].finding.subject, "8e0910ab"); /* as nodes of 0.6.0 call this notice */
 	assert_null(alarm_due(&state, ALARM_MAIL, 5));
 	assert_string_equal(alarm_due(&state, 1, 5)->subject, "S");
 	alarm_state_free(&state);
@@ -421,7 +434,7 @@ static void alone(void **unused)
 	deliver(&common, &subjects);
 	for (int minute = 2; minute < 60; minute++) {
 		struct alarm_facts facts = {.cluster = &cluster, .now = NOON + minute * MIN, .reports = {false, true}};
-		complain(&facts, 2, "Pacemaker is not running", LEGACY_STOPPED);
+		complain(&facts, 2, 's', "Pacemaker is not running");
 		alarm_decide_alone(&own, &common, &facts, 2);
 		reread(&own);
 		assert_int_equal(own.messages, minute >= 7);
@@ -452,7 +465,6 @@ static void who_speaks(void **unused)
 				     .online = {1, 1, 1}};
 	assert_int_equal(alarm_elect_sender(&facts, (int64_t[NODES_MAX]){NOON, NOON}, NOON + 10 * MIN), 1);
 	assert_int_equal(alarm_elect_sender(&facts, (int64_t[NODES_MAX]){NOON, NOON}, NOON + 21 * MIN), 2);
-	assert_int_equal(alarm_elect_sender(&facts, (int64_t[NODES_MAX]){-1, NOON}, NOON), 1); /* 0.2.0 */
 	assert_int_equal(alarm_elect_sender(&facts, (int64_t[NODES_MAX]){0, NOON}, NOON),
 			 2); /* node1 has just booted */
 	assert_int_equal(alarm_elect_sender(&facts, (int64_t[NODES_MAX]){0}, NOON), 1);

@@ -18,7 +18,6 @@
 #include "plan/profile/profile_values.h"
 #include "plan/check/causes.h"
 #include "plan/check/evaluate.h"
-#include "plan/check/legacy.h"
 #include "plan/check/relay.h"
 #include "plan/health/proof_json.h"
 #include "plan/health/tolerance.h"
@@ -102,7 +101,6 @@ static void well(void)
 			f->cable_answers[i] = FACT_YES;
 			f->cable[i] = up;
 			f->way[i] = (struct way){WAY_DIRECT, i + 1};
-			f->ha.proves[i] = true;
 			f->ha.volume[i] = (struct ha_volume){
 				.promoted = i + 1, .mounted = i + 1, .good = {true, true}, .scored = {true, true}};
 			f->ha.guest[i] =
@@ -486,7 +484,7 @@ static struct findings status_of(const struct health_facts *facts)
 			scramble(f);
 	json_put_bool(status, "healthy", !findings_problems(&all));
 	json_object_object_add(status, "findings", findings_json(&all));
-	assert_true(findings_of_status(&read, status, &cluster));
+	assert_true(findings_of_status(&read, status));
 	json_object_put(status);
 	findings_free(&all);
 	return read;
@@ -505,8 +503,8 @@ static const char *spare_nodes(const struct health_facts *facts)
 	return digits;
 }
 
-/* One minute's look. old: bits of the nodes that run 0.4.0, which passes on only texts and marks. */
-static void look(struct alarm_state *memory, int64_t now, unsigned old)
+/* One minute's look. */
+static void look(struct alarm_state *memory, int64_t now)
 {
 	struct alarm_facts facts = {.cluster = &cluster, .now = now, .sender = 1};
 	EACH_NODE (node) {
@@ -519,8 +517,6 @@ static void look(struct alarm_state *memory, int64_t now, unsigned old)
 			if (nonsense)
 				scramble(f);
 			struct json_object *json = alarm_finding_json(f);
-			if (old & 1U << (node - seen))
-				json_object_object_del(json, "finding");
 			if (f->urgency > URGENCY_NOTE && !(f->flags & CHECK_IS_INDIRECT))
 				alarm_add(&facts, alarm_finding_read(json, &cluster, node->node));
 			json_object_put(json);
@@ -529,20 +525,18 @@ static void look(struct alarm_state *memory, int64_t now, unsigned old)
 	}
 	alarm_decide(memory, &facts);
 	alarm_facts_free(&facts);
-	struct json_object *json = alarm_state_json(memory), *trouble;
-	for (size_t i = 0; old & 1 && (trouble = json_item(json, "troubles", i)); i++)
-		json_object_object_del(trouble, "finding");
+	struct json_object *json = alarm_state_json(memory);
 	alarm_state_free(memory);
 	alarm_state_read(memory, json, &cluster);
 	json_object_put(json);
 }
 
 /* After the trouble has lasted for two minutes. */
-static struct alarm_state alarms(unsigned old)
+static struct alarm_state alarms(void)
 {
 	struct alarm_state memory = {.begun = NOON, .first = NOON, .alive = NOON};
 	for (int minute = 0; minute <= 2; minute++)
-		look(&memory, NOON + minute * 60, old);
+		look(&memory, NOON + minute * 60);
 	return memory;
 }
 
@@ -560,10 +554,10 @@ static char *decisions(void)
 		free(metrics);
 		findings_free(&all);
 	}
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	well();
 	for (int minute = 3; minute < 12; minute += 4)
-		look(&memory, NOON + minute * 60, 0);
+		look(&memory, NOON + minute * 60);
 	for (size_t i = 0; i < memory.messages; i++)
 		text_add(&text, "%s %d|", memory.message[i].kind, !strstr(memory.message[i].text, "Look at it now"));
 	alarm_state_free(&memory);
@@ -602,7 +596,7 @@ static void a_sound_cluster(void **state)
 		assert_string_equal(spare_nodes(node), "123");
 		findings_free(&all);
 	}
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	assert_int_equal(memory.messages, 0);
 	alarm_state_free(&memory);
 }
@@ -619,7 +613,7 @@ static void each_cell(void **state)
 		well();
 		c->fault();
 		struct findings all = status_of(&seen[c->viewer - 1]);
-		struct alarm_state memory = alarms(0);
+		struct alarm_state memory = alarms();
 		char *id = all.count ? finding_id(all.list) : xstrdup("nothing"), *line = findings_line(&all);
 		size_t causes = 0;
 		FOR_EACH_FINDING (f, &all)
@@ -646,7 +640,7 @@ static void pairs_hide_nothing(void **state)
 			well();
 			one->fault();
 			two->fault();
-			struct alarm_state memory = alarms(0);
+			struct alarm_state memory = alarms();
 			const char *mail = memory.messages ? memory.message[0].text : "";
 			for (const struct health_facts *node = seen; node < seen + NODES; node++) {
 				struct findings all;
@@ -686,30 +680,6 @@ static void texts_decide_nothing(void **state)
 		}
 }
 
-/* The nodes are upgraded one by one, in either order, while a trouble lasts. Then it ends. */
-static void an_upgrade_is_silent(void **state)
-{
-	static const unsigned orders[][3] = {{6, 4, 0}, {3, 1, 0}};
-	(void)state;
-	EACH_FAULT (c)
-		for (size_t order = 0; order < COUNT(orders); order++) {
-			well();
-			c->fault();
-			struct alarm_state memory = alarms(7);
-			const size_t sent = memory.messages;
-			int64_t now = NOON + 120;
-			for (int minute = 0; minute < 30; minute++)
-				look(&memory, now += 60, orders[order][minute / 10]);
-			if (memory.messages != sent)
-				fail_msg("%s: %s\n%s", c->id, memory.message[sent].subject, memory.message[sent].text);
-			well();
-			for (int minute = 0; minute < 10; minute++)
-				look(&memory, now += 60, 0);
-			assert_int_equal(memory.messages, 2 * sent);
-			alarm_state_free(&memory);
-		}
-}
-
 static void headline_is(const struct health_facts *node, const char *expected)
 {
 	struct findings all;
@@ -726,7 +696,7 @@ static void a_dead_node(void **state)
 	well();
 	node_dead();
 	headline_is(NODE1, "node3 is down (since 11:58). Its guest runs on node2. Switch it on, or replace it.");
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	assert_string_equal(memory.message[0].subject, "t: node3 is down");
 	assert_non_null(strstr(memory.message[0].text, "\n    - r1 runs without its replica on node3\n"));
 	alarm_state_free(&memory);
@@ -765,19 +735,6 @@ static void a_hung_node_does_not_speak(void **state)
 		assert_int_equal(alarm_elect_sender(node, (int64_t[NODES_MAX]){NOON, NOON, NOON}, NOON), 2);
 }
 
-/* Its `ringlet apply` waits until the upgraded node has no complaint. */
-static void a_node_of_0_4_0_stops_no_upgrade(void **state)
-{
-	(void)state;
-	well();
-	NODE1->proof[2].received = NODE1->ha.proves[2] = false;
-	struct findings all = status_of(NODE1);
-	assert_int_equal(findings_problems(&all), 0);
-	assert_non_null(findings_by_id(&all, "node3/release-older"));
-	assert_string_equal(spare_nodes(NODE1), "3");
-	findings_free(&all);
-}
-
 /* Sticks of two profiles: no history says which is newer. */
 static void the_odd_profile_is_named(void **state)
 {
@@ -801,19 +758,19 @@ static void a_mute_restores_no_promise(void **state)
 		f->ha.mutes = 1;
 	}
 	struct findings all = status_of(NODE1);
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	assert_true(all.list->muted_until == NOON + 3600 && finding_blocks_work(all.list));
 	assert_string_equal(spare_nodes(NODE1), "");
 	assert_int_equal(memory.messages, 0);
 	NODE1->ha.guest[2].failed = true; /* what is critical gets through */
 	for (int minute = 3; minute < 5; minute++)
-		look(&memory, NOON + minute * 60, 0);
+		look(&memory, NOON + minute * 60);
 	assert_string_equal(memory.message[0].subject, "t: guest guest3 has failed on node2");
 	assert_non_null(
 		strstr(memory.message[0].text, "Still wrong:\n\n  node3 is down (since 11:58) (muted until 13:00)"));
 	EACH_NODE (f)
 		f->date += 3600;
-	look(&memory, NOON + 3600, 0);
+	look(&memory, NOON + 3600);
 	assert_string_equal(memory.message[1].subject, "t: node3 is down");
 	alarm_state_free(&memory);
 	findings_free(&all);
@@ -825,10 +782,10 @@ static void a_worse_fault_is_told(void **state)
 	(void)state;
 	well();
 	disk_slow();
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	replica_dead();
 	for (int minute = 3; minute < 5; minute++)
-		look(&memory, NOON + minute * 60, 0);
+		look(&memory, NOON + minute * 60);
 	assert_int_equal(memory.messages, 2);
 	assert_string_equal(memory.message[1].subject, "t: r1 runs without its replica on node3");
 	alarm_state_free(&memory);
@@ -839,10 +796,10 @@ static void a_missing_proof_is_no_all_clear(void **state)
 	(void)state;
 	well();
 	libvirt_hung();
-	struct alarm_state memory = alarms(0);
+	struct alarm_state memory = alarms();
 	node_hung();
 	for (int minute = 3; minute < 30; minute++)
-		look(&memory, NOON + minute * 60, 0);
+		look(&memory, NOON + minute * 60);
 	assert_int_equal(memory.messages, 2);
 	assert_string_equal(memory.message[1].kind, "wrong");
 	alarm_state_free(&memory);
@@ -1096,8 +1053,8 @@ static void a_guest_starts(void **state)
 {
 	(void)state;
 	guest_imported();
-	struct alarm_state memory = alarms(0), older = alarms(7);
-	assert_int_equal(memory.messages + older.messages, 0);
+	struct alarm_state memory = alarms();
+	assert_int_equal(memory.messages, 0);
 	at(1000, "in progress: guest-starting/guest1");
 	assert_int_equal(findings_problems(&record), 1);
 	NODE1->ha.guest[1].node = 1; /* it is another guest's turn */
@@ -1108,7 +1065,6 @@ static void a_guest_starts(void **state)
 	well();
 	at(1600, "");
 	alarm_state_free(&memory);
-	alarm_state_free(&older);
 }
 
 static void a_guest_stalls(void **state)
@@ -1432,41 +1388,6 @@ static void a_recovered_cluster_makes_no_backups(void **state)
 	findings_free(&record);
 }
 
-/* Sentences as 0.4.0 has printed them. */
-static void older_sentences(void **state)
-{
-	static const struct {
-		const char *sentence, *id;
-		enum urgency urgency;
-		bool blocks;
-	} rows[] = {
-		{"r1 is frozen: DRBD has suspended its reads and writes", "volume-frozen/r1", URGENCY_CRITICAL, true},
-		{"guest db has lost data in disk1.raw that no disk could read; restore it", "node2/data-lost/db",
-		 URGENCY_CRITICAL, true},
-		{"r1 is primary on node1 and node3 at the same time", "volume-dual-primary/r1", URGENCY_CRITICAL, true},
-		{"r1 waits for its replica on node1", "replica-missing/r1", URGENCY_WARNING, true},
-		{"r1 runs without its replica on node3 (WFConnection)", "replica-missing/r1", URGENCY_WARNING, true},
-		{"r3-fs has failed on node3", "volume-failed/r3", URGENCY_CRITICAL, true},
-		{"the last backup of guest my-db is more than 30 hours old; run", "backup-overdue/my-db",
-		 URGENCY_WARNING, false},
-		{"hardware: sensor C9h, PS2 Status, reports a fault (AC lost); see", "node2/sensor-fault/C9h",
-		 URGENCY_WARNING, false},
-		{"the job 'apply' on node1 has stopped before its end; continue", "job-stopped", URGENCY_WARNING,
-		 false},
-		{"alarms do not arrive by mail (7 no); to try it", "alarms-fail/mail", URGENCY_WARNING, false},
-	};
-	(void)state;
-	for (size_t i = 0; i < COUNT(rows); i++) {
-		struct finding f = legacy_finding(rows[i].sentence, "node2", false, &cluster);
-		char *id = finding_id(&f);
-		assert_string_equal(id, rows[i].id);
-		assert_int_equal(f.urgency, rows[i].urgency);
-		assert_int_equal(finding_blocks_work(&f), rows[i].blocks);
-		free(id);
-		finding_free(&f);
-	}
-}
-
 static void a_later_release_is_believed(void **state)
 {
 	struct findings all;
@@ -1475,7 +1396,7 @@ static void a_later_release_is_believed(void **state)
 				   "'blocks_maintenance': false},"
 				   "{'id': 'newer', 'code': 'newer', 'urgency': 'dire', 'blocks_maintenance': true}]}");
 	(void)state;
-	assert_true(findings_of_status(&all, status, NULL));
+	assert_true(findings_of_status(&all, status));
 	assert_false(finding_blocks_work(&all.list[0]) || finding_same(&all.list[0], &all.list[1]));
 	assert_int_equal(all.list[1].urgency, URGENCY_CRITICAL);
 	findings_free(&all);
@@ -1490,11 +1411,9 @@ int main(void)
 		cmocka_unit_test(each_cell),
 		cmocka_unit_test(pairs_hide_nothing),
 		cmocka_unit_test(texts_decide_nothing),
-		cmocka_unit_test(an_upgrade_is_silent),
 		cmocka_unit_test(a_dead_node),
 		cmocka_unit_test(a_standby_hangs),
 		cmocka_unit_test(a_hung_node_does_not_speak),
-		cmocka_unit_test(a_node_of_0_4_0_stops_no_upgrade),
 		cmocka_unit_test(the_odd_profile_is_named),
 		cmocka_unit_test(a_mute_restores_no_promise),
 		cmocka_unit_test(a_worse_fault_is_told),
@@ -1524,7 +1443,6 @@ int main(void)
 		cmocka_unit_test(alarms_have_to_reach_somebody),
 		cmocka_unit_test(a_forgotten_note_becomes_a_warning),
 		cmocka_unit_test(a_recovered_cluster_makes_no_backups),
-		cmocka_unit_test(older_sentences),
 		cmocka_unit_test(a_later_release_is_believed),
 	};
 	setenv("TZ", "UTC", 1);

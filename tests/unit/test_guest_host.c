@@ -105,8 +105,6 @@ static void the_rest(void **state)
 	judged(host, all, LACK_PLATFORM, "would not start on node3, which has no KVM;");
 	host.ports = "br0 br70 lan0";
 	judged(host, all, LACK_BRIDGE, "would not start on node3, which has no bridge br7;");
-	host.no_xfs = true;
-	judged(host, all, LACK_PLATFORM, "would not start on node3, whose release cannot mount XFS;");
 }
 
 int main(void)

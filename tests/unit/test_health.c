@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "plan/check/evaluate.h"
-#include "plan/check/legacy.h"
 #include "plan/health/tolerance.h"
 #include "proven.h"
 #include "sys/pacemaker/probe_cluster.h"
@@ -134,10 +133,10 @@ static void marked(void **state)
 	facts.member[1] = FACT_NO;
 	evaluate(&all, &facts, NULL);
 	assert_int_equal(findings_problems(&all), 4);
-	assert_int_equal(legacy_marks(&all.list[0]), LEGACY_SHARED | LEGACY_ABSENT);
+	assert_int_equal(all.list[0].check, CHECK_NODE_DOWN);
 	assert_int_equal(all.list[1].check, CHECK_VOLUME_UNUSED);
-	assert_int_equal(legacy_marks(&all.list[2]), 0);
-	assert_int_equal(legacy_marks(&all.list[3]), LEGACY_SHARED | LEGACY_HEALS);
+	assert_int_equal(all.list[2].flags & (CHECK_IS_SHARED | CHECK_HEALS), 0);
+	assert_int_equal(all.list[3].flags & (CHECK_IS_SHARED | CHECK_HEALS), CHECK_IS_SHARED | CHECK_HEALS);
 	findings_free(&all);
 	facts.boot_full = false;
 }

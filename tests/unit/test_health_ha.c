@@ -705,33 +705,20 @@ static void the_quorum_device(void **state)
 
 /* --- backups ---------------------------------------------------------------------------------- */
 
-static void reads(const char *node, const char *volume)
-{
-	char *old = xasprintf("<node name=\"%s\"><attribute", node),
-	     *with = xasprintf("<node name=\"%s\"><attribute name=\"ringlet-backup\" value=\"%s\"/><attribute", node,
-			       volume);
-	put(&xml, old, with);
-	free(old);
-	free(with);
-}
-
-/* A node that has 0.2.0 detaches its replica for a backup. */
-static void a_half_is_read(void **state)
+static void a_replica_is_detached(void **state)
 {
 	(void)state;
 	facts.volume[0].connection = DRBD_WF_CONNECTION;
 	facts.volume[0].peer_role = ROLE_UNKNOWN;
 	facts.volume[0].peer_disk = DISK_OUTDATED;
-	reads("node3", "r1");
 	says("not healthy: r1 runs without its replica on node3", "");
 }
 
-static void a_half_is_read_far_away(void **state)
+static void a_far_replica_is_unconfirmed(void **state)
 {
 	(void)state;
 	put(&xml, "<attribute name=\"master-r3-drbd\" value=\"10000\"/></node><node name=\"node3\">",
 	    "</node><node name=\"node3\">");
-	reads("node2", "r3");
 	says("not healthy: r3 cannot move to node2 now: Pacemaker does not know whether the replica there is good", "");
 }
 
@@ -926,16 +913,6 @@ static void one_for_all(void **state)
 	assert_int_equal(health_first_node(&facts), 0);
 }
 
-static void guests_come_back(void **state)
-{
-	(void)state;
-	put(&xml, "<node name=\"node2\"><attribute",
-	    "<node name=\"node2\"><attribute name=\"ringlet-restore\" value=\"r2 gets its guests\"/><attribute");
-	says("healthy", "r2 gets its guests");
-	put(&xml, "r2 gets", "!r2 cannot get");
-	says("not healthy: r2 cannot get its guests", "");
-}
-
 #define TEST(name) cmocka_unit_test_setup_teardown(name, well, end)
 
 int main(void)
@@ -960,11 +937,10 @@ int main(void)
 		TEST(sectors),
 		TEST(fenced_by_ipmi),
 		TEST(the_quorum_device),
-		TEST(a_half_is_read),
+		TEST(a_replica_is_detached),
 		TEST(old_backups),
 		TEST(boot_tests),
-		TEST(a_half_is_read_far_away),
-		TEST(guests_come_back),
+		TEST(a_far_replica_is_unconfirmed),
 		TEST(live_restore),
 		TEST(never_stored),
 		TEST(suspect_backups),

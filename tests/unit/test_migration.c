@@ -215,8 +215,6 @@ static void only_an_iothread_submits_natively(void **state)
 	const char *unfit =
 		DISK("virtio", " ioeventfd=\"off\"") "<disk type=\"vhostuser\"><target bus=\"virtio\"/></disk>";
 	assert_becomes(guest_iothread_add, unfit, "", unfit);
-	assert_becomes(guest_iothread_remove, DISK("virtio", THREAD) SCSI("><driver" THREAD "/></controller>"),
-		       "<iothreads>1</iothreads>", DISK("virtio", "") SCSI("><driver ioeventfd=\"on\"/></controller>"));
 }
 
 /* --- the end ---------------------------------------------------------------------------------- */

@@ -135,8 +135,6 @@ static struct end {
 	double dark;	       /* seconds for which its driver drops the carrier when the size changes */
 	double dark_until;
 	unsigned tries;
-	bool old, raised, lowered; /* it runs release 0.4.0, and remembers this */
-	double missed_since;
 } ends[2];
 
 static int ends_open(void **unused)
@@ -168,23 +166,6 @@ static int ends_close(void **unused)
 	return 0;
 }
 
-/* What release 0.4.0 decides. */
-static unsigned old_decide(struct end *end, const struct port_facts *port)
-{
-	const struct port_heard *heard = port->heard;
-	bool there = port->heard_count && heard->two_way;
-	if (there && !end->lowered && port->mtu < 9000 && (!end->raised || heard->port_mtu > port->mtu)) {
-		end->raised = true;
-		return 9000;
-	}
-	if (!there || port->mtu == 1500 || heard->mtu >= port->mtu)
-		end->missed_since = world.now;
-	if (world.now - end->missed_since < 10)
-		return 0;
-	end->lowered = heard->port_mtu >= port->mtu;
-	return 1500;
-}
-
 static void turn(int i)
 {
 	struct end *end = &ends[i];
@@ -193,7 +174,7 @@ static void turn(int i)
 		world_plug(&world, i + 1, CABLE);
 	listener_turn(end->listener, 0);
 	const struct port_facts *port = listener_ports(end->listener, &count);
-	unsigned mtu = end->old ? old_decide(end, port) : mtu_decide(&end->memo, port, !end->unnamed, 0, world.now);
+	unsigned mtu = mtu_decide(&end->memo, port, !end->unnamed, 0, world.now);
 	if (!mtu)
 		return;
 	end->tries += mtu > port->mtu;
@@ -257,22 +238,6 @@ static void test_lost_for_a_while(void **unused)
 	world.largest[CABLE] = 0;
 	EXPECT(45, 9000, 2, 2);
 	EXPECT(600, 9000, 2, 2);
-}
-
-static void test_old_neighbour_follows(void **unused)
-{
-	ends[1].old = true;
-	test_lost_for_a_while(unused);
-}
-
-static void test_old_neighbour_has_given_up(void **unused)
-{
-	(void)unused;
-	ends[1].old = true;
-	world.largest[CABLE] = 1500;
-	EXPECT(30, 1500, 1, 1);
-	ends[1].lowered = true;
-	EXPECT(HOURS_3, 1500, 2, 1);
 }
 
 static void test_bad_cable(void **unused)
@@ -390,8 +355,6 @@ int main(void)
 		ON_A_CABLE(test_stalls_cost_nothing),
 		ON_A_CABLE(test_late_neighbour),
 		ON_A_CABLE(test_lost_for_a_while),
-		ON_A_CABLE(test_old_neighbour_follows),
-		ON_A_CABLE(test_old_neighbour_has_given_up),
 		ON_A_CABLE(test_bad_cable),
 		ON_A_CABLE(test_bad_cable_and_slow_drivers),
 		ON_A_CABLE(test_neighbour_with_a_small_card),

@@ -172,7 +172,8 @@ static void refusals(void **state)
 	(void)state;
 	make(3, "[cables]\nnetwork = 198.51.100.0/24");
 	refused("198.51.100.0/24");
-	set(&facts.status[2], "{'healthy': false, 'complaints': ['disk 2 is missing']}");
+	set(&facts.status[2], "{'healthy': false, 'findings': "
+			      "[{'code': 'disk-missing', 'urgency': 'warning', 'text': 'disk 2 is missing'}]}");
 	refused("is not healthy: disk 2 is missing");
 	change(facts.status[0], "nodes", "[{'drained': true}]");
 	refused("ringctl undrain n1");
@@ -205,9 +206,13 @@ static void reasons_to_wait(void **state)
 	char *none = rehearsal_blocker(NULL, NULL);
 	assert_non_null(none);
 	free(none);
-	set(&facts.status[0], "{'healthy': false, 'complaints': ['the last backup of web has failed']}");
+	set(&facts.status[0],
+	    "{'healthy': false, 'findings': "
+	    "[{'code': 'backup-overdue', 'urgency': 'warning', 'text': 'the last backup of web has failed'}]}");
 	assert_null(rehearsal_blocker(facts.status[0], NULL));
-	change(facts.status[0], "complaints", "['the last backup of web has failed', 'only n3 may use r1']");
+	change(facts.status[0], "findings",
+	       "[{'code': 'backup-overdue', 'urgency': 'warning', 'text': 'the last backup of web has failed'}, "
+	       "{'code': 'replica-fenced', 'urgency': 'warning', 'text': 'only n3 may use r1'}]");
 	char *complaint = rehearsal_blocker(facts.status[0], NULL);
 	assert_string_equal(complaint, "only n3 may use r1");
 	free(complaint);

@@ -42,7 +42,7 @@ static void well(int n)
 	ring(n);
 	facts = (struct switchover_facts){.cluster = &cluster, .failover = n > 2, .known = true, .quorum = true};
 	for (int i = 0; i < n; i++) {
-		facts.node[i] = (struct switchover_node){.online = true, .migrates = 1};
+		facts.node[i] = (struct switchover_node){.online = true, .answers = true};
 		facts.volume[i] = (struct switchover_volume){.on = i + 1,
 							     .seen = true,
 							     .connection = DRBD_CONNECTED,
@@ -437,20 +437,17 @@ static void the_best_way_that_there_is(void **unused)
 		    "add --shut-down to reboot all guests\n");
 	assert_int_equal(drain(1, WISH(.live = true)), 1);
 
-	facts.node[2].migrates = false;
+	facts.node[2].answers = false;
 	assert_int_equal(drain(1, WISH()), 1);
-	assert_said(CANNOT_MIGRATE("node3 does not answer or has an older release"));
+	assert_said(CANNOT_MIGRATE("node3 does not answer"));
 	assert_true(plan.reboots && !plan.forcible);
 	assert_int_equal(drain(1, WISH(.live = true)), 1);
-	facts.node[2].migrates = 2; /* beside a node of release 0.2.0 */
-	assert_int_equal(drain(1, WISH()), 1);
-	assert_said(CANNOT_MIGRATE("node1 does not answer or has an older release"));
 	facts.volume[0].looked = false;
 	assert_int_equal(drain(1, WISH()), 1);
 	assert_said("r1: its guests cannot migrate live, because node1 does not answer; to reboot them instead, add "
 		    "--shut-down\n");
 	facts.volume[0].looked = true;
-	facts.node[2].migrates = true;
+	facts.node[2].answers = true;
 	assert_int_equal(drain(1, WISH(.shut_down = true)), 0);
 	assert_steps(SHUT_DOWN);
 	assert_said(LEFT_ALONE);
@@ -515,9 +512,9 @@ static void without_a_disk_it_moves_live_or_stays(void **unused)
 	strcpy(guests[0].stays, "floppy");
 	assert_int_equal(evacuate(), 1);
 	*guests[0].stays = '\0';
-	facts.node[2].migrates = 2;
+	facts.node[2].answers = false;
 	assert_int_equal(evacuate(), 1);
-	facts.node[2] = (struct switchover_node){.online = true, .migrates = 1, .drained = true};
+	facts.node[2] = (struct switchover_node){.online = true, .answers = true, .drained = true};
 	assert_int_equal(evacuate(), 1);
 	well(2);
 	facts.volume[0].disk[0] = DISK_DISKLESS;

@@ -14,9 +14,7 @@ static bool is_better(const struct finding *finding, const struct finding *known
 		return finding->since > known->since;
 	if (finding->in_progress != known->in_progress)
 		return known->in_progress;
-	if (finding->once != known->once)
-		return known->once;
-	return known->adapted && !finding->adapted;
+	return known->once && !finding->once;
 }
 
 void alarm_add(struct alarm_facts *facts, struct finding finding)
@@ -89,17 +87,6 @@ static struct alarm_incident *trouble_of(struct alarm_state *state, const struct
 	return new;
 }
 
-/* An older release may have had two sentences for one incident. The first one takes over what people know. */
-static bool merge_twin(struct alarm_state *state, size_t count, const struct alarm_incident *t)
-{
-	for (struct alarm_incident *first = state->incident; first < state->incident + count; first++)
-		if (finding_same(&first->finding, &t->finding)) {
-			first->notified = first->notified > t->notified ? first->notified : t->notified;
-			return true;
-		}
-	return false;
-}
-
 static void compare(struct alarm_state *state, const struct alarm_facts *facts)
 {
 	size_t kept = 0;
@@ -108,7 +95,7 @@ static void compare(struct alarm_state *state, const struct alarm_facts *facts)
 	FOR_EACH_FINDING (f, &facts->wrong)
 		trouble_of(state, f, cluster_number(facts->cluster, f->node), facts->now);
 	for (size_t i = 0; i < state->count; i++)
-		if (is_done(&state->incident[i], facts->now) || merge_twin(state, kept, &state->incident[i]))
+		if (is_done(&state->incident[i], facts->now))
 			finding_free(&state->incident[i].finding);
 		else
 			state->incident[kept++] = state->incident[i];

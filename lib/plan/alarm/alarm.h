@@ -127,7 +127,7 @@ void alarm_merge(struct alarm_state *common, const struct alarm_state *own, int 
 /*
  * Returns the node that sends alarms for all: the first member that polls, and whose root file system works; without
  * one, this node. Before this node's first poll, the first member. 0: this node is outside the cluster. polled: when
- * each node last announced a poll; 0: never; -1: without a time, as 0.2.0.
+ * each node last announced a poll; 0: never.
  */
 int alarm_elect_sender(const struct health_facts *facts, const int64_t polled[NODES_MAX], int64_t now);
 bool alarm_is_stale(int64_t polled, int64_t now); /* that time is known, and older than ALARM_STALE */
@@ -160,7 +160,7 @@ bool alarm_works(const struct alarm_state *state, const struct profile *profile)
 
 /* ---- alarm_state.c: conversions to new JSON objects (*_json) and back (*_read) ---- */
 
-/* Encodes a finding for the other nodes. 0.4.0 reads its "text" and "marks", and writes nothing else. */
+/* Encodes a finding for the other nodes. */
 struct json_object *alarm_finding_json(const struct finding *finding);
 /* Decodes a finding of any release, to be freed. node: whom it is about, unless the object says so; 0: the cluster. */
 struct finding alarm_finding_read(struct json_object *o, const struct cluster *cluster, int node);

@@ -6,7 +6,8 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/alarm/alarm_parts.h"
-#include "plan/check/legacy.h"
+
+#define MARK_NOTICE 256
 
 void alarm_message_free(struct alarm_message *message)
 {
@@ -38,11 +39,11 @@ void alarm_enqueue(struct alarm_state *state, const char *kind, int64_t date, ch
 
 /* --- writing ------------------------------------------------------------------------------ */
 
+/* Nodes of 0.6.0 read "text" and "finding" here, and the "node" of a trouble. */
 struct json_object *alarm_finding_json(const struct finding *f)
 {
 	struct json_object *o = finding_json_compact(f), *wrapped = json_object_new_object();
 	json_put_string(wrapped, "text", f->text);
-	json_put_number(wrapped, "marks", legacy_marks(f));
 	if (f->check == CHECK_NOTICE)
 		json_put_number(wrapped, "date", f->since);
 	json_object_object_del(o, "text");
@@ -53,7 +54,7 @@ struct json_object *alarm_finding_json(const struct finding *f)
 static struct json_object *trouble_json(const struct alarm_incident *t)
 {
 	struct json_object *o = alarm_finding_json(&t->finding);
-	json_put_number(o, "node", legacy_marks(&t->finding) & LEGACY_SHARED ? 0 : t->node);
+	json_put_number(o, "node", t->node);
 	json_put_number(o, "since", t->since);
 	json_put_number(o, "gone", t->gone);
 	json_put_number(o, "told", t->notified);
@@ -62,7 +63,6 @@ static struct json_object *trouble_json(const struct alarm_incident *t)
 	return o;
 }
 
-/* "mail" and "hook" are all that 0.2.0 knows. */
 struct json_object *alarm_message_json(const struct alarm_message *m)
 {
 	struct json_object *o = json_object_new_object();
@@ -128,12 +128,13 @@ static char *string(struct json_object *o, const char *key)
 	return xstrdup(json_string(o, key));
 }
 
+/* A state that was last stored by 0.4.0 or before has only a text and "marks" for each trouble. */
 struct finding alarm_finding_read(struct json_object *o, const struct cluster *cluster, int node)
 {
 	struct json_object *fields = json_member(o, "finding", json_type_object);
 	const char *text = json_string(o, "text"), *name = node ? cluster->node[node - 1].name : "";
-	struct finding f =
-		fields ? finding_read(fields) : legacy_alarm(text, name, (unsigned)number(o, "marks"), cluster);
+	const enum check_id plain = number(o, "marks") & MARK_NOTICE ? CHECK_NOTICE : CHECK_OTHER;
+	struct finding f = fields ? finding_read(fields) : finding_of_text(plain, name, text);
 	finding_set(&f.text, "%s", text);
 	f.once = json_true(o, "once");
 	if (f.check == CHECK_NOTICE)

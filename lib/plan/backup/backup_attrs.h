@@ -42,11 +42,11 @@ struct fill_attr {
 #define ATTR_RECOVERY "ringlet-newborn-"  /* it waits for its guests: struct ha_volume has the values */
 #define ATTR_RESTORED "ringlet-restored-" /* a time, a blank, and what has come back */
 
-#define ATTR_VERIFIED "ringlet-verified"	 /* time of the last check; negative if errors were found */
-#define ATTR_READS "ringlet-reads"		 /* the highest BACKUP_FORMAT that this node can restore */
-#define ATTR_FULL "ringlet-full"		 /* time at which the repository had no room; until the next prune */
-#define ATTR_TRIED "ringlet-tried"		 /* time at which the last backup began */
-#define ATTR_FOREIGN "ringlet-foreign"		 /* time at which the repository had another owner */
+#define ATTR_VERIFIED "ringlet-verified" /* time of the last check; negative if errors were found */
+#define ATTR_READS "ringlet-reads"	 /* the highest BACKUP_FORMAT that it can restore; nodes of 0.6.0 ask for it */
+#define ATTR_FULL "ringlet-full"	 /* time at which the repository had no room; until the next prune */
+#define ATTR_TRIED "ringlet-tried"	 /* time at which the last backup began */
+#define ATTR_FOREIGN "ringlet-foreign"	 /* time at which the repository had another owner */
 #define ATTR_INSTALLATION "ringlet-installation" /* random; tells this cluster from others of the same media */
 
 #define ATTR_MISDATED "ringlet-misdated" /* the latest time of the backups that are dated in the future */

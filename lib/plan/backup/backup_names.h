@@ -21,8 +21,8 @@
 #define BACKUP_UNCONFIRMED "%s.unconfirmed" /* the cluster's name */
 
 /*
- * What else is known of a backup stands in its snapshot's "excludes", as patterns that match no file: 0.2.0 ignores a
- * snapshot with a second tag, and the list of snapshots has no other free field.
+ * What else is known of a backup stands in its snapshot's "excludes", as patterns that match no file. Its tag is the
+ * volume, and the list of snapshots has no other free field.
  */
 #define BACKUP_LABEL_ALLOCATED "/ringlet/allocated="	   /* bytes that its files took on the volume */
 #define BACKUP_LABEL_INSTALLATION "/ringlet/installation=" /* which installation of the cluster made it */
@@ -34,7 +34,7 @@
 #define BACKUP_LABEL_NEW "/ringlet/new="		   /* new files that an earlier run of restic has read */
 #define BACKUP_LABEL_LEFT_OUT "/ringlet/left-out="	   /* disks that are stored as empty ones: "2, 3" */
 #define BACKUP_FORMAT_CHUNKS 2				   /* each disk is a folder of chunks, see chunks.h */
-#define BACKUP_FORMAT 3 /* only with disks left out: an older release would put empty ones in place of the guest's */
+#define BACKUP_FORMAT 3					   /* the same, with disks that are left out */
 
 /* The path of the snapshot in which a cluster tells of itself (struct record). */
 #define BACKUP_RECORD "/ringlet-record"

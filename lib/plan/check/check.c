@@ -354,7 +354,6 @@ const struct check_spec checks[CHECKS] = {
 	.follows = CAUSE_STORAGE},
 [CHECK_NOTICE] = {"notice", PART_SYSTEM, "digest", WARNING, 0, "in alarms only: something has happened", ""},
 [CHECK_OTHER] = {"other", PART_SYSTEM, "digest", WARNING, 0, "a complaint of another release", ""},
-[CHECK_OTHER_NOTE] = {"other-note", PART_SYSTEM, "digest", NOTE, 0, "a note of another release", ""},
 };
 /* clang-format on */
 

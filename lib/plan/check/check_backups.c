@@ -164,8 +164,8 @@ static void check_suspects(struct evaluation *e)
 /* The first character of a note may be a mark. plain: its check without one. */
 static void check_restore_note(struct evaluation *e, const char *volume, const char *note, enum check_id plain)
 {
-	if (*note == HA_RESTORE_STUCK || *note == HA_RESTORE_NOTHING)
-		found(e, *note == HA_RESTORE_STUCK ? CHECK_RESTORE_STUCK : CHECK_RESTORE_WAITS, volume, "%s", note + 1);
+	if (*note == HA_RESTORE_STUCK)
+		found(e, CHECK_RESTORE_STUCK, volume, "%s", note + 1);
 	else if (*note)
 		found(e, plain, volume, "%s", note);
 }
@@ -269,7 +269,6 @@ void check_backups(struct evaluation *e)
 		else
 			check_restore_note(e, volume, facts->ha.volume[i].newborn, CHECK_RESTORE_RUNNING);
 		check_restore_note(e, volume, facts->ha.volume[i].restored, CHECK_RESTORE_DONE);
-		check_restore_note(e, volume, facts->ha.restore[i], CHECK_RESTORE_WAITS);
 	}
 	for (size_t i = 0; i < facts->ha.guests; i++)
 		if (facts->ha.guest[i].filling.time)

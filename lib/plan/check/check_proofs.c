@@ -257,28 +257,13 @@ static void check_versions(struct evaluation *e, int node)
 			    node);
 }
 
-/*
- * A release without proofs gets only a note, because its `ringlet apply` would wait in vain for the node that it has
- * upgraded first. No node can be lost then, all the same.
- */
 static void found_silent(struct evaluation *e, int node)
 {
 	const struct node_proof *proof = &e->facts->proof[node - 1];
-	const char *name = node_name(e, node);
-	if (node == e->facts->node || e->facts->ha.proves[node - 1])
-		finding_offer(
-			of_node(e, found(e, CHECK_PROOF_MISSING, "", "%s does not prove that it could take over", name),
-				node, proof->received ? proof->age : 0),
-			"to see why", "systemctl status " PROOF_SERVICE);
-	else
-		offer_apply(
-			e,
-			found(e, CHECK_RELEASE_OLDER, "",
-			      "%s runs an older release, which does not prove that it could take over; to upgrade it, "
-			      "run: "
-			      "ringlet apply",
-			      name),
-			node);
+	struct finding *f =
+		found(e, CHECK_PROOF_MISSING, "", "%s does not prove that it could take over", node_name(e, node));
+	finding_offer(of_node(e, f, node, proof->received ? proof->age : 0), "to see why",
+		      "systemctl status " PROOF_SERVICE);
 }
 
 /* This node's own service is the one that hears the others. Nodes outside the cluster have their finding. */

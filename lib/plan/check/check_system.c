@@ -78,7 +78,7 @@ static void check_alarms(struct evaluation *e)
 	const struct health_facts *facts = e->facts;
 	const struct profile *profile = facts->cluster->profile;
 	if (profile_has_alarm(profile))
-		findings_from_lines(e->all, facts->alarms_said, false, facts->cluster, facts->node);
+		findings_from_lines(e->all, facts->alarms_said, CHECK_OTHER, facts->cluster, facts->node);
 	if (profile->alarm_mail.count || profile_hooks(profile))
 		return;
 	struct finding *f =
@@ -136,15 +136,16 @@ void check_system(struct evaluation *e)
 	check_heat(e, "memory", facts->memory_hot);
 	if (facts->hardware_age > HARDWARE_STALE)
 		finding_offer(found(e, CHECK_HARDWARE_STALE, "",
-				    HARDWARE "disks, memory and sensors have not been checked for over an hour"),
+				    "disks, memory and sensors have not been checked for over an hour"),
 			      "to see why", "systemctl status ringlet-hardware.service ringlet-hardware.timer");
 	check_kernel(e);
 	check_room(e);
 	check_certificate(e);
-	findings_from_lines(e->all, facts->faults, false, facts->cluster, facts->node);
-	findings_from_lines(e->all, facts->boot_said, false, facts->cluster, facts->node);
-	findings_from_lines(e->all, facts->older_said, true, facts->cluster, facts->node);
-	findings_from_lines(e->all, facts->updates_said, true, facts->cluster, facts->node);
+	findings_from_lines(e->all, facts->faults, CHECK_OTHER, facts->cluster, facts->node);
+	findings_from_lines(e->all, facts->boot_said, CHECK_OTHER, facts->cluster, facts->node);
+	/* Up to 0.4.0, a rollback was stored as a plain sentence. */
+	findings_from_lines(e->all, facts->older_said, CHECK_VOLUME_ROLLED_BACK, facts->cluster, facts->node);
+	findings_from_lines(e->all, facts->updates_said, CHECK_OTHER, facts->cluster, facts->node);
 	struct finding *security = findings_by_check(e->all, CHECK_UPDATES_DUE, "security");
 	if (security)
 		escalate_after(e, ONE_WEEK, security);

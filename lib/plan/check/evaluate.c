@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "plan/check/causes.h"
-#include "plan/check/legacy.h"
 #include "plan/ring/cabling.h"
 #include "base/text.h"
 
@@ -64,10 +63,14 @@ void finding_line(struct text *lines, enum check_id check, const char *subject, 
 	free(text);
 }
 
-static struct finding from_line(char *line, bool note, const struct cluster *cluster, const char *node)
+static struct finding from_line(char *line, enum check_id plain, const char *node)
 {
-	if (!strchr(line, '\t'))
-		return legacy_finding(line, node, note, cluster);
+	if (!strchr(line, '\t')) {
+		struct finding f = finding_of_text(plain, node, line);
+		if (plain != CHECK_OTHER)
+			finding_set(&f.subject, "%.*s", (int)strcspn(line, " "), line);
+		return f;
+	}
 	const char *code = strsep(&line, "\t"), *subject = strsep(&line, "\t"), *remedy = strsep(&line, "\t");
 	struct finding f = finding_make(check_by_code(code), node, subject, line ? line : code);
 	finding_remedy(&f, "%s", remedy ? remedy : "");
@@ -82,11 +85,12 @@ static bool has_text(const struct findings *all, const char *text)
 	return false;
 }
 
-void findings_from_lines(struct findings *all, const char *lines, bool remarks, const struct cluster *cluster, int node)
+void findings_from_lines(struct findings *all, const char *lines, enum check_id plain, const struct cluster *cluster,
+			 int node)
 {
 	char *copy = xstrdup(lines ? lines : ""), *rest;
 	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-		struct finding f = from_line(line, remarks, cluster, cluster->node[node - 1].name);
+		struct finding f = from_line(line, plain, cluster->node[node - 1].name);
 		if (has_text(all, f.text))
 			finding_free(&f);
 		else

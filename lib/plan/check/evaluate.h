@@ -26,20 +26,17 @@ int64_t muted_until(const struct health_facts *facts, const char *finding_id);
 /* Derives from a finding's id the key under which Pacemaker stores its mute (struct ha_mute). */
 void mute_key(char key[ID_TEXT], const char *finding_id);
 
-/* Begins the text of hardware findings. By this, `ringlet apply` of 0.4.0 knows that it may go on. */
-#define HARDWARE "hardware: "
-
 /*
  * Appends a finding in the form that monitors leave in files for the status: a line with code, subject, remedy (a
- * command, or "") and text, with tabs between them. A line without a tab is a sentence of an older release.
+ * command, or "") and text, with tabs between them.
  */
 void finding_line(struct text *lines, enum check_id check, const char *subject, const char *remedy, const char *format,
 		  ...) __attribute__((format(printf, 5, 6)));
 /*
  * Appends the finding_line()s (or NULL) of this node, from 1, to `all`. Skips those whose text is there already.
- * remarks: sentences of older releases count as notes.
+ * plain: the check for a line that has only a text. Its first word is the subject, except with CHECK_OTHER.
  */
-void findings_from_lines(struct findings *all, const char *lines, bool remarks, const struct cluster *cluster,
+void findings_from_lines(struct findings *all, const char *lines, enum check_id plain, const struct cluster *cluster,
 			 int node);
 
 #endif

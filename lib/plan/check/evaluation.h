@@ -13,11 +13,7 @@ struct evaluation {
 	bool volume_found[2];	       /* by minor: DRBD's state has given a complaint, so Pacemaker's adds nothing */
 };
 
-/*
- * Adds a finding about this node, or the cluster if the check is shared; the result is valid until the next one. While
- * a cluster is upgraded, nodes of 0.4.0 know a trouble by its text. Reworded, it counts there as a new trouble. So
- * plainer words go into the summary. Text in parentheses or after a ';' may change.
- */
+/* Adds a finding about this node, or the cluster if the check is shared; the result is valid until the next one. */
 struct finding *found(struct evaluation *e, enum check_id check, const char *subject, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 /* Records in the finding that a fault of that node (from 1; 0 is ignored) may be its cause. Returns the finding. */

@@ -7,7 +7,6 @@
 #include <time.h>
 
 #include "base/text.h"
-#include "plan/check/legacy.h"
 
 struct finding finding_make(enum check_id check, const char *node, const char *subject, const char *text)
 {
@@ -28,6 +27,27 @@ struct finding finding_make(enum check_id check, const char *node, const char *s
 		.summary = xstrdup(""),
 		.effect = xstrdup(""),
 	};
+}
+
+/* FNV-1a of the words that stay the same: without blanks, what is in parentheses, and the advice after a ';'. */
+static uint32_t digest(const char *text)
+{
+	uint32_t hash = 2166136261U;
+	bool in_parentheses = false;
+	for (const char *s = text; *s && (in_parentheses || *s != ';'); s++) {
+		if (in_parentheses || *s == '(')
+			in_parentheses = *s != ')';
+		else if (*s != ' ')
+			hash = (hash ^ (unsigned char)*s) * 16777619U;
+	}
+	return hash;
+}
+
+struct finding finding_of_text(enum check_id check, const char *node, const char *text)
+{
+	struct finding f = finding_make(check, node, "", text);
+	finding_set(&f.subject, "%08x", digest(text));
+	return f;
 }
 
 struct finding finding_copy(const struct finding *finding)
@@ -110,9 +130,7 @@ struct finding *findings_by_id(const struct findings *all, const char *id)
 
 bool finding_same(const struct finding *a, const struct finding *b)
 {
-	if (strcmp(a->code, b->code) == 0 && strcmp(a->node, b->node) == 0 && strcmp(a->subject, b->subject) == 0)
-		return true;
-	return (a->adapted || b->adapted) && legacy_same(a, b);
+	return strcmp(a->code, b->code) == 0 && strcmp(a->node, b->node) == 0 && strcmp(a->subject, b->subject) == 0;
 }
 
 struct finding *findings_find(const struct findings *all, const struct finding *finding)

@@ -34,7 +34,6 @@ struct finding {
 	char *cause;	      /* id of the finding that explains it; "": none */
 	char *relayed_from;   /* the node whose proof has brought it (relay.h); "": this node has found it */
 	int64_t muted_until;  /* 0: it is not muted */
-	bool adapted;	      /* it was made from a sentence (legacy.h) */
 	bool once;	      /* only for alarms: its node has seen it in just one poll so far */
 
 	/* A start that takes its ordinary course (check_progress.c). It is then a warning that heals, and no event. */
@@ -42,7 +41,7 @@ struct finding {
 	unsigned step;	  /* the highest that the start has reached; 0: nothing measures it */
 	int64_t advanced; /* the node's uptime at that step, in seconds */
 
-	/* One clause. What to do follows its first "; ". Alarms of 0.4.0 know a trouble by these words. */
+	/* One clause. What to do follows its first "; ". */
 	char *text;
 	char *summary; /* "": the beginning of text is plain enough */
 	char *effect;  /* what became of the guests; "" */
@@ -63,6 +62,8 @@ struct findings {
 
 /* Returns a new finding with the check's defaults and copies of the strings. CHECK_IS_SHARED ignores node. */
 struct finding finding_make(enum check_id check, const char *node, const char *subject, const char *text);
+/* The same for free text, whose digest becomes the subject. Nodes of all releases must come to the same one. */
+struct finding finding_of_text(enum check_id check, const char *node, const char *text);
 struct finding finding_copy(const struct finding *finding); /* deep; run_on is copied only with a remedy */
 void finding_free(struct finding *finding);
 
@@ -84,7 +85,7 @@ void finding_offer(struct finding *finding, const char *lead, const char *format
 char *finding_id(const struct finding *finding);
 /* Returns the entry with this finding_id(), or NULL. */
 struct finding *findings_by_id(const struct findings *all, const char *id);
-/* True if both are about the same problem: by code, node and subject, or by the sentence of an older release. */
+/* True if both are about the same problem: by code, node and subject. */
 bool finding_same(const struct finding *a, const struct finding *b);
 /* Returns the first entry that is finding_same() as this finding, or NULL. */
 struct finding *findings_find(const struct findings *all, const struct finding *finding);
@@ -123,10 +124,7 @@ struct json_object *findings_json(const struct findings *all);
 struct json_object *finding_json_compact(const struct finding *finding);
 /* Returns a new finding from either form; never fails. An unknown code is CHECK_OTHER, an unknown urgency critical. */
 struct finding finding_read(struct json_object *o);
-/*
- * Overwrites `all` from `ringctl status --json` of any release, without the relayed findings. cluster may be NULL.
- * False: no status; all is empty.
- */
-bool findings_of_status(struct findings *all, struct json_object *status, const struct cluster *cluster);
+/* Overwrites `all` from `ringctl status --json`, without the relayed findings. False: no status; all is empty. */
+bool findings_of_status(struct findings *all, struct json_object *status);
 
 #endif

@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "plan/check/causes.h"
 #include "plan/check/finding.h"
-#include "plan/check/legacy.h"
 
 /* An empty string or a 0 is null, or is left out of the compact form. */
 static void put_text(struct json_object *o, const char *key, const char *value, bool compact)
@@ -46,8 +45,6 @@ static void put_fields(struct json_object *o, const struct finding *f, bool comp
 	put_text(o, "effect", f->effect, compact);
 	if (f->in_progress || !compact)
 		json_put_bool(o, "in_progress", f->in_progress);
-	if (f->adapted)
-		json_put_bool(o, "adapted", true);
 }
 
 struct json_object *finding_json_compact(const struct finding *f)
@@ -144,7 +141,6 @@ struct finding finding_read(struct json_object *o)
 	f.since = number(o, "since", 0);
 	f.muted_until = number(o, "muted_until", 0);
 	f.percent = (int)number(o, "percent", -1);
-	f.adapted = json_true(o, "adapted");
 	f.in_progress = json_true(o, "in_progress");
 	f.step = (unsigned)number(o, "step", 0);
 	f.advanced = number(o, "advanced", 0);
@@ -154,15 +150,13 @@ struct finding finding_read(struct json_object *o)
 	return f;
 }
 
-bool findings_of_status(struct findings *all, struct json_object *status, const struct cluster *cluster)
+bool findings_of_status(struct findings *all, struct json_object *status)
 {
 	struct json_object *one;
 	bool relayed = false;
 	*all = (struct findings)FINDINGS_NULL;
 	if (!json_member(status, "healthy", json_type_boolean))
 		return false;
-	if (!json_member(status, "findings", json_type_array))
-		legacy_status(all, status, cluster);
 	for (size_t i = 0; (one = json_item(status, "findings", i)); i++)
 		if (*json_string(one, "relayed_from"))
 			relayed = true;

@@ -4,7 +4,7 @@
 #include "plan/cib/cib_parts.h"
 #include "plan/cib/ha_names.h"
 
-/* Agents of release 0.3.0 and before save and restore memory within the action. Newer ones need only moments. */
+/* An agent needs only moments, unless it cannot detach its work, and saves or restores memory within the action. */
 #define MEMORY_SECONDS 3600
 /* A dead guest is noticed after half of this, on average. Each look costs an emulated node a quarter of a second. */
 #define LOOK_SECONDS 30

@@ -61,12 +61,11 @@ struct ha_name {
 #define HA_ATTR_RUN "ringlet-run-%s"
 /* Transient, and only in the attribute managers' memory: what the node complains about (tools/ringctl/alarm). */
 #define HA_ATTR_ALARM "ringlet-alarm"
-/* Transient. "1": the node's release sends proofs (proof.h), so its silence is a fault. */
+/* Transient. "1": the node sends proofs (proof.h). Only nodes of 0.6.0 ask for it. */
 #define HA_ATTR_PROVES "ringlet-proves"
 /* The permanent ones about backups are in plan/backup/backup_attrs.h. */
-/* Transient, set by 0.2.0: how far this node is with bringing guests back from the backup, a clause for people. */
-#define HA_ATTR_RESTORE "ringlet-restore"
-#define HA_RESTORE_STUCK '!'   /* before such a clause: it cannot go on */
+/* Marks before a clause about how far a volume is with getting its guests back from the backup. */
+#define HA_RESTORE_STUCK '!'   /* it cannot go on */
 #define HA_RESTORE_NOTHING '?' /* there is no repository, as at a cluster's first installation */
 #define HA_FOREIGN_BACKUPS                                                                                             \
 	"the repository belongs to another installation of this cluster; if that one is gone for good, run: ringctl "  \
@@ -98,11 +97,8 @@ struct ha_name {
 /* Guests whose names begin so belong to a rehearsal. They get no backups, and its end deletes them. */
 #define GUEST_REHEARSAL "ringlet-rehearsal-"
 
-/* A node that has this file can mount volumes with XFS, and refuses a release that cannot. */
-#define XFS_GUARD "/usr/lib/ringlet/keep-xfs"
-
 /* --- files on a volume ---------------------------------------------------------------------- */
-#define WHY_EXT4 ".why-ext4" /* why a volume that this release made has no XFS; a clause */
+#define WHY_EXT4 ".why-ext4" /* why the volume has no XFS, a clause; the oldest ones lack it */
 /* rK, guest: its load of a month. It is outside the guest's folder, which snapshots and backups copy. */
 #define GUEST_LOAD_FILE "/srv/%s/load/%s.1"
 #define GUESTS_FOLDER "/srv/%s/guests" /* rK; in it a folder per guest, of the guest's name, with: */
@@ -112,7 +108,7 @@ struct ha_name {
 #define GUEST_AWAY "away"	       /* file: the name of the node where it runs, while that is not its volume's */
 #define GUEST_KEEP "keep"	       /* file: a stop saves the guest's memory instead of shutting it down */
 
-/* By volume: the files that a live migration exports, "GUEST disk|cdrom|flash TARGET FILE". Older releases know it. */
+/* By volume: the files that a live migration exports, "GUEST disk|cdrom|flash TARGET FILE". */
 #define EXPORT_LIST "/run/ringlet/disks-%s.list"
 /* By volume. The socket's name begins like a live migration's, so the same code gives a guest its files in the end. */
 #define FILL_SOCKET "/run/ringlet/disks-%s.fill"

@@ -41,7 +41,7 @@ struct switchover_node {
 	bool soon;	    /* somebody is about to drain it, or was interrupted while doing so */
 	bool no_carrier;    /* lan0 is known to have none */
 	bool device_silent; /* it is known to get no vote from the quorum device */
-	unsigned migrates;  /* guests migrate live between nodes with the same number; 0: not, or it does not answer */
+	bool answers;	    /* it has told its state, so guests can migrate to it and from it */
 	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
 	char vendor[16];    /* of its processor; "": unknown */
 };

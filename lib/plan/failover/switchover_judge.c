@@ -134,8 +134,7 @@ static bool names_no_way(const struct switchover_wish *w)
 
 static bool can_migrate(const struct switchover_job *job, const struct switchover_volume *v, int to)
 {
-	const unsigned from = job->facts->node[v->on - 1].migrates;
-	return from && from == job->facts->node[to - 1].migrates;
+	return job->facts->node[v->on - 1].answers && job->facts->node[to - 1].answers;
 }
 
 /* KVM shows a guest the vendor of its node, and a running system does not expect that to change. */
@@ -159,8 +158,7 @@ static char *hindrance(const struct switchover_job *job, const struct switchover
 		return xstrdup("the nodes cannot fence each other");
 	if (can_migrate(job, v, to))
 		return NULL;
-	return xasprintf("%s does not answer or has an older release",
-			 switchover_node_name(job, node[to - 1].migrates > node[v->on - 1].migrates ? v->on : to));
+	return xasprintf("%s does not answer", switchover_node_name(job, node[to - 1].answers ? v->on : to));
 }
 
 /* Half of the time is for the rest: the move, and whatever takes longer than it should. */

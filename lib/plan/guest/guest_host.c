@@ -216,11 +216,6 @@ enum guest_lack guest_host_check(const struct guest_host *host, const char *gues
 				 uint64_t beside, char **clause)
 {
 	struct text what = TEXT_NULL;
-	if (host->no_xfs) {
-		*clause = xasprintf("would not start on %s, whose release cannot mount XFS; run: ringlet apply",
-				    host->name);
-		return LACK_PLATFORM;
-	}
 	if ((*clause = check_bridges(host, needs)))
 		return LACK_BRIDGE;
 	enum guest_lack lack = check_platform(host, needs, &what);

@@ -27,7 +27,6 @@ struct guest_host {
 	bool unmirrored;       /* it is in use there, and its other replica is away or behind */
 	char *ports;	       /* its network interfaces, bridges among them */
 	bool no_kvm;	       /* it is known to have none */
-	bool no_xfs;	       /* the volume in question has XFS, which its release cannot mount */
 	bool uefi;	       /* a UEFI firmware for guests is installed */
 	char machine[32];      /* its newest type, "pc-q35-10.0"; "": unknown */
 	char vendor[16];       /* of its processor: "Intel", "AMD" */

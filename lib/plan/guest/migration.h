@@ -20,7 +20,7 @@ enum migration_mark {
 	MIGRATION_MARKS,
 };
 
-/* The guest's QEMU on a node. Up to QEMU_PAUSED these are exit statuses of `visit there`, as in release 0.2.0. */
+/* The guest's QEMU on a node. Up to QEMU_PAUSED these are exit statuses of `visit there`. */
 enum qemu_state {
 	QEMU_RUNS,
 	QEMU_ABSENT,

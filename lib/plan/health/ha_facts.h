@@ -75,8 +75,7 @@ struct ha_facts {
 	bool unclean[NODES_MAX];     /* it may still be using what it had, and must be fenced */
 	bool fencer_down[NODES_MAX]; /* no node runs the resource that reaches its management controller */
 	bool proves[NODES_MAX];	     /* HA_ATTR_PROVES */
-	char restore[NODES_MAX][240]; /* how far each node of 0.2.0 is with bringing guests back (HA_ATTR_RESTORE) */
-	unsigned sector[NODES_MAX];   /* of the arrays below its volumes, in bytes; 0: unknown */
+	unsigned sector[NODES_MAX];  /* of the arrays below its volumes, in bytes; 0: unknown */
 	struct ha_volume volume[NODES_MAX];
 	int64_t verified; /* when the backups were last checked, in seconds since 1970; 0: unknown */
 	bool spoiled;	  /* with errors */

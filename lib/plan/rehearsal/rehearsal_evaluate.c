@@ -139,9 +139,9 @@ static char *passed_text(const struct rehearsal *plan, const struct rehearsal_st
 		return mirror_text(plan, step);
 	case STEP_CABLE_DOWN:
 		return xasprintf("traffic went %s; longest pause %.1f s", json_string(f, "way"), longest(f, NULL, 0));
-	case STEP_RESTORE: /* a node of 0.5.0 says nothing */
+	case STEP_RESTORE:
 		return xasprintf("after %.0f s without a network, %s", rehearsal_figure(f, "booted"),
-				 *json_string(f, "said") ? json_string(f, "said") : "a copy wrote to its disk");
+				 json_string(f, "said"));
 	case STEP_MIGRATE:
 		return xasprintf("longest pause %.1f s, slowest write %.1f s; no restart", longest(f, "away", 0),
 				 longest(f, "waited", 0));

@@ -49,8 +49,8 @@ static bool is_new_fault(const struct finding *f, const struct findings *stood)
 char *rehearsal_blocker(struct json_object *status, struct json_object *before)
 {
 	struct findings all, stood;
-	const bool begun = findings_of_status(&stood, before, NULL);
-	char *text = findings_of_status(&all, status, NULL) ? NULL : xstrdup("'ringctl status' does not answer");
+	const bool begun = findings_of_status(&stood, before);
+	char *text = findings_of_status(&all, status) ? NULL : xstrdup("'ringctl status' does not answer");
 	FOR_EACH_FINDING (f, &all)
 		if (!text && (finding_blocks_work(f) || (begun && is_new_fault(f, &stood))))
 			text = xstrdup(f->text);
@@ -282,7 +282,7 @@ void rehearsal_add_warnings(struct rehearsal *plan, const struct rehearsal_facts
 {
 	for (int i = 0; i < facts->nodes; i++) {
 		struct findings all;
-		findings_of_status(&all, facts->status[i], NULL);
+		findings_of_status(&all, facts->status[i]);
 		FOR_EACH_FINDING (f, &all)
 			if (f->urgency > URGENCY_NOTE && !findings_find(&plan->warnings, f))
 				findings_add(&plan->warnings, finding_copy(f));

@@ -103,11 +103,8 @@ void backup_attrs_to_facts(struct health_facts *facts, const struct ha_state *st
 		backup_attrs_time(&attrs, ATTR_COPYING, ""), backup_attrs_time(&attrs, ATTR_COPIED, ""),
 		backup_attrs_time(&attrs, ATTR_VERIFIED, ATTR_OF_COPY), verified && *verified->value == '-',
 		backup_attrs_find(&attrs, ATTR_FOREIGN, ATTR_OF_COPY)};
-	for (int i = 0; i < facts->cluster->n; i++) {
-		const char *restore = ha_attribute(state, facts->cluster->node[i].name, HA_ATTR_RESTORE);
-		text_fit(ha->restore[i], sizeof ha->restore[i], "%s", restore ? restore : "");
+	for (int i = 0; i < facts->cluster->n; i++)
 		take_volume(&ha->volume[i], &attrs, facts->cluster->volume[i].name);
-	}
 	for (size_t i = 0; i < ha->guests; i++) {
 		const struct backup_attr *unusual = backup_attrs_find(&attrs, ATTR_UNUSUAL, ha->guest[i].name);
 		const char *clause = unusual ? strchr(unusual->value, ' ') : NULL;

@@ -238,7 +238,7 @@ char *node_state_text(const char *root, const char *const volume[2])
 		if (probe_mounted(root, volume[minor], minor))
 			tell_volume(&text, root, minor, volume[minor]);
 	tell_machine(&text, root);
-	text_add(&text, "visits 2\nend\n");
+	text_add(&text, "visits 2\nend\n"); /* nodes of 0.6.0 migrate guests only to one that says "visits 2" */
 	free(drbd);
 	return text_take(&text);
 }
@@ -306,8 +306,6 @@ static void parse_line(struct node_state *state, char *line)
 {
 	char *save = NULL;
 	bool guest = starts_with(line, "guest ");
-	if (starts_with(line, "visits"))
-		state->migrates = line[strlen("visits")] ? (unsigned)strtoul(line + strlen("visits"), NULL, 10) : 1;
 	if (starts_with(line, "machine "))
 		parse_machine(state, line);
 	if (!guest && !starts_with(line, "mounted "))

@@ -44,8 +44,6 @@ struct node_state {
 	int64_t free[2]; /* bytes, by volume_room(); -1: unknown */
 	struct node_state_guest *guest;
 	size_t guests;
-	/* Guests migrate live between nodes with the same number here. 1: release 0.2.0; 2: later ones; 0: none do. */
-	unsigned migrates;
 	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
 	char vendor[16];    /* of its processor; "": unknown */
 };

@@ -309,7 +309,6 @@ export const CHECKS = {
 	'alarms-silent': [ALARMS, look('systemctl status ringlet-alarm.service')],
 	notice: ['alarms.md#what-you-get'],
 	other: ['operate.md#check-the-clusters-health'],
-	'other-note': ['operate.md#check-the-clusters-health'],
 
 	'status-missing': [FAILURES, look('ringctl status')] /* the page's own */,
 };

@@ -135,7 +135,6 @@ all_then_changes() { # WHEN
 	store_debian "after that"
 	((2 * looked < all)) || fail "QEMU's bitmap was not used"
 }
-all_read_pieces() { [ "$(on node2 cibadmin --query --scope nodes | grep -c 'name="ringlet-reads"')" = 3 ]; }
 
 # The first destination is on the desk, the second is the LAN's. node1 stays off, so only fire can follow.
 moved_and_failed_over() {
@@ -144,7 +143,6 @@ moved_and_failed_over() {
 	nas=$!
 	pids+=("$nas")
 	back_up "rest:http://$desk_address:8000/" "copy-to = rest:http://$store:8000/" 'restore = latest'
-	until_true 120 "all nodes can restore pieces" all_read_pieces
 	all_then_changes "at first"
 
 	mark "a deleted file is fetched from the backup"

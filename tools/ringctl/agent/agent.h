@@ -21,7 +21,7 @@
 #include "sys/os/run.h"
 #include "sys/virt/guest_process.h"
 
-/* Their files below /run/ringlet. Units, agents and nodes of release 0.2.0 know these names, too. */
+/* Their files below /run/ringlet. Units, agents and other nodes know these names, too. */
 #define EXPORT_SOCKET "/run/ringlet/disks-%s"		    /* rK: migrated guests reach their disks here */
 #define EXPORT_ADDRESS "/run/ringlet/disks-%s.from"	    /* rK: "HOST:PORT" of their export */
 #define EXPORT_QMP "/run/ringlet/lend-%s"		    /* rK: the monitor of that export */

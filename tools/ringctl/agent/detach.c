@@ -57,17 +57,6 @@ static int announce(const struct agent *agent, const char *path, const char *act
 	return -1;
 }
 
-/* During an upgrade from 0.3.0 or before, Pacemaker still gives the unmount only two minutes. */
-static bool unmount_can_wait(const struct agent *agent)
-{
-	char *cib = ha_config_read(agent->root), *id = xasprintf("id=\"" HA_FS "-stop\"", agent->volume);
-	const char *op = cib ? strstr(cib, id) : NULL;
-	const bool can = !op || !memmem(op, strcspn(op, ">"), "\"120s\"", strlen("\"120s\""));
-	free(id);
-	free(cib);
-	return can;
-}
-
 static struct path turn_of(const struct agent *agent, const char *guest)
 {
 	return agent_path(agent, GUEST_WORK "/.%s", agent->volume, guest);
@@ -86,7 +75,7 @@ int detach(const struct agent *agent, const char *guest, const char *action, det
 {
 	const struct path path = agent_path(agent, GUEST_WORK "/%s", agent->volume, guest);
 	const struct await wait = await_begin(WAIT, 0.02);
-	const int fd = unmount_can_wait(agent) ? announce(agent, path.s, action) : -1;
+	const int fd = announce(agent, path.s, action);
 	const pid_t child = fd < 0 ? -1 : child_start(CHILD_OUTLIVES);
 	int status;
 	if (child == 0) {

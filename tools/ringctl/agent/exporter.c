@@ -174,7 +174,7 @@ int exporter_announce(const struct agent *agent, const char *target)
 	return unit(agent, target, "start", "visit", "socket");
 }
 
-/* The export itself is asked for the names of its block nodes, because release 0.2.0 may have started it. */
+/* The export itself is asked for the names of its block nodes. */
 static int switch_nodes(const struct agent *agent, int fd, const char *guest, bool writes)
 {
 	const struct path socket = agent_path(agent, EXPORT_QMP, agent->volume);

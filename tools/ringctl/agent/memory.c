@@ -139,7 +139,7 @@ static int save_paused(const struct agent *agent, const char *guest, unsigned se
 	return -1;
 }
 
-/* The file "keep" has no size in it if there is too little room for more than one pass, or a release is older. */
+/* The file "keep" has no size in it if there is too little room for more than one pass. */
 int memory_save(const struct agent *agent, const char *guest, unsigned seconds)
 {
 	char *keep = read_file(agent_file(agent, guest, GUEST_KEEP).s, NULL, 64), *xml = NULL;

@@ -15,7 +15,6 @@
 #include "plan/guest/guest_end.h"
 #include "power.h"
 #include "recover.h"
-#include "ringctl/guest/guest_iothread.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
 #include "sys/os/lock.h"
@@ -26,7 +25,7 @@
 #include "tpm.h"
 
 #define NEWS_SECONDS 60	     /* between two lines of progress */
-#define MIGRATE_SECONDS 7200 /* without one, which nodes of release 0.3.0 and before never print */
+#define MIGRATE_SECONDS 7200 /* without such a line */
 
 /* --- one migration ---------------------------------------------------------------------------- */
 
@@ -139,16 +138,6 @@ static int stage_files(const struct agent *agent, const char *guest, const char 
 	return result;
 }
 
-/* Releases up to 0.5.0 would leave a disk with an I/O thread on its export. They fail here, or say nothing. */
-char *migrate_definition_for(const char *node, const char *volume, const char *xml)
-{
-	struct run ask = {.argv = RUN_ARGV(MIGRATION_TOOL, "iothreads", volume)};
-	const bool fits =
-		!strstr(xml, "<iothreads>") || (agent_run(node, &ask) == 0 && strcmp(ask.output, "yes\n") == 0);
-	run_free(&ask);
-	return fits ? xstrdup(xml) : guest_iothread_remove(xml);
-}
-
 static void set_out(const struct agent *agent, const char *guest, const char *to, const char *xml, bool strict)
 {
 	struct domain_storage storage;
@@ -164,10 +153,8 @@ static void set_out(const struct agent *agent, const char *guest, const char *to
 		return;
 	}
 	unlink(agent_file(agent, guest, GUEST_LAST_STOP).s);
-	char *suited = migrate_definition_for(to, agent->volume, xml);
-	if (migrate(agent, guest, to, suited, DOMAIN_REMOTE, strict) < 0)
+	if (migrate(agent, guest, to, xml, DOMAIN_REMOTE, strict) < 0)
 		abort_migration(agent, guest);
-	free(suited);
 	recover_after(agent, guest, MIGRATION_GOING);
 }
 

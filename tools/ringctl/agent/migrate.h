@@ -21,7 +21,4 @@ int migrate_back(const struct agent *agent, const char *from, char *const *guest
 /* For migrate_back(), by ssh: migrates one guest from here back to `to`, which has its volume. It arrives paused. */
 int migrate_send_back(const struct agent *agent, const char *to, const char *guest);
 
-/* Returns the definition with which a guest may run on that node, to free: on an old release, without I/O threads. */
-char *migrate_definition_for(const char *node, const char *volume, const char *xml);
-
 #endif

@@ -60,8 +60,8 @@ int cmd_visit(struct call *call)
 		if (strchr(*word, '/') || strchr(".-", **word))
 			return option_wrong("'%s' is not a name", *word);
 	if (agent_init(&agent, call->root, call->word[0], &call->report) < 0)
-		return EXIT_USAGE; /* EXIT_UNWELL would say that a guest is not here */
-	if (call_is(call, "iothreads"))
+		return EXIT_USAGE;	/* EXIT_UNWELL would say that a guest is not here */
+	if (call_is(call, "iothreads")) /* nodes of 0.6.0 ask for it */
 		return puts("yes") < 0 ? -1 : EXIT_FINE;
 	if (call_is(call, "lend"))
 		return lend(&agent);

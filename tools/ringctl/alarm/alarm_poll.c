@@ -18,7 +18,6 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/check/evaluate.h"
-#include "plan/check/legacy.h"
 #include "plan/health/tolerance.h"
 #include "ringctl/commands.h"
 #include "ringctl/probe/gather.h"
@@ -56,11 +55,10 @@ static bool read_attrs(struct poll *poll)
 	int64_t seen = 0;
 	alarm_share_read(poll->attr, poll->all.cluster, poll->job.root);
 	for (int i = 0; i < NODES_MAX; i++) {
-		struct json_object *said = poll->attr[i], *state = json_member(said, "memory", json_type_object),
-				   *polled = json_member(said, "looked", json_type_int);
+		struct json_object *said = poll->attr[i], *state = json_member(said, "memory", json_type_object);
 		int64_t version = json_int(state, "version");
 		seen = version > seen ? version : seen;
-		poll->polled[i] = polled ? json_object_get_int64(polled) : said ? -1 : 0;
+		poll->polled[i] = json_int(said, "looked");
 		alarm_store_adopt(&poll->common, state);
 	}
 	return poll->common.state.version > (uint64_t)seen;
@@ -77,7 +75,7 @@ struct notices {
 static void add_notice(void *user, int64_t date, const char *text)
 {
 	const struct notices *notices = user;
-	struct finding f = legacy_alarm(text, notices->node, LEGACY_EVENT, NULL);
+	struct finding f = finding_of_text(CHECK_NOTICE, notices->node, text);
 	f.since = date;
 	json_object_array_add(notices->list, alarm_finding_json(&f));
 	finding_free(&f);
@@ -113,7 +111,7 @@ static void take_channels(struct poll *poll, const struct alarm_state *state)
 {
 	struct findings failing = FINDINGS_NULL;
 	char *lines = alarm_channel_findings(state);
-	findings_from_lines(&failing, lines, false, poll->all.cluster, poll->all.sender);
+	findings_from_lines(&failing, lines, CHECK_OTHER, poll->all.cluster, poll->all.sender);
 	findings_mute(&failing, poll->job.facts);
 	FOR_EACH_FINDING (f, &failing) {
 		f->flags &= ~(unsigned)CHECK_IS_INDIRECT;

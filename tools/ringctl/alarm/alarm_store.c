@@ -14,7 +14,7 @@
 
 #define EVENTS "/var/lib/ringlet/alarm-events" /* a line each: seconds since 1970, a blank, and the text */
 #define EVENTS_LOCK "/run/ringlet/alarm-events.lock"
-#define EVENTS_LIMIT (1 << 20) /* bytes; releases up to 0.5.0 read 64 KiB, and may write more */
+#define EVENTS_LIMIT (1 << 20) /* bytes; a file of 0.5.0 or before may have grown large */
 #define EVENTS_MOST 100	       /* which fill less than that */
 
 /* --- events ------------------------------------------------------------------------------- */

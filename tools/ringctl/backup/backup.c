@@ -40,7 +40,7 @@ struct backup_request {
 	bool scheduled; /* by night or by day; a guest that is being stored already is then no failure */
 };
 
-/* Returns its exit status, or -1. EXIT_USAGE is the answer of a node that has 0.2.0; errors are printed otherwise. */
+/* Returns its exit status, or -1. Its errors are printed. */
 static int ask(const struct self *self, int node, const char *const *words)
 {
 	struct run r = {.argv = words,
@@ -51,27 +51,20 @@ static int ask(const struct self *self, int node, const char *const *words)
 			.grace = 60};
 	fflush(stdout);
 	node_run_patiently(self, node, &r);
-	if (r.status != EXIT_USAGE)
-		fputs(r.errors, stderr);
+	fputs(r.errors, stderr);
 	run_free(&r);
 	return r.status;
 }
 
-/* Two nodes that both have 0.2.0 still do it their way: the one that does not use the volume reads its replica. */
 static void ask_for_volume(const struct self *self, const struct cluster_volume *volume, int used,
 			   const struct backup_request *request, struct report *report)
 {
-	int other = cluster_peer(volume, used);
 	const char *name = self->cluster.node[used - 1].name;
 	printf("%s: on %s\n", volume->name, name);
 	int status = ask(self, used,
 			 request->plan ? RUN_ARGV("ringctl", "backup", "store", "--plan", volume->name, request->guest)
 				       : RUN_ARGV("ringctl", "backup", "store", volume->name, request->guest));
-	if (status == EXIT_USAGE && other != self->node && !request->plan && !request->guest)
-		status = ask(self, other, RUN_ARGV("ringctl", "backup", "half", volume->name));
-	if (status == EXIT_USAGE)
-		report_error(report, volume->name, "%s has an older release; upgrade it with ringlet apply", name);
-	else if (status == STORE_BUSY && request->scheduled)
+	if (status == STORE_BUSY && request->scheduled)
 		report_warning(report, volume->name, "a guest is left to its backup or restore that is under way");
 	else if (status != EXIT_FINE)
 		report_error(report, volume->name, "not everything %s stored", request->plan ? "would be" : "was");
@@ -249,24 +242,6 @@ static void often(const struct self *self, struct report *report)
 	}
 }
 
-/* --- for nodes that have 0.2.0 --------------------------------------------------------------- */
-
-/* This node is asked to detach its replica and read it. It asks the volume's other node instead. */
-static int for_older_asker(const struct self *self, const struct cluster_volume *volume)
-{
-	int status = ask(self, cluster_peer(volume, self->node), RUN_ARGV("ringctl", "backup", "store", volume->name));
-	return status == EXIT_FINE || status == EXIT_USAGE ? status : EXIT_UNWELL;
-}
-
-/* The neighbour is about to detach its replica, and does not if this fails. It would not wait for a whole backup. */
-static void for_older_reader(const char *volume, struct report *report)
-{
-	const char *const *argv =
-		RUN_ARGV("systemd-run", "--collect", "--nice=10", "ringctl", "backup", "store", volume);
-	if (run_checked(argv, 0, volume, report) == 0)
-		report_error(report, volume, "is stored by its own node, in the background; see ringctl backup status");
-}
-
 /* --- the command ---------------------------------------------------------------------------- */
 
 static void verify(const struct self *self, bool copy, struct report *report)
@@ -294,12 +269,8 @@ int cmd_backup_volume(struct call *call)
 		be_expendable();
 	if (call_is(call, "store"))
 		status = store_volume(volume->number, call->word[1], call_option(call, "plan"), &call->report);
-	else if (call_is(call, "end"))
-		backup_job_end_volume(call->root, volume->name, &call->report);
-	else if (call_is(call, "half"))
-		status = for_older_asker(self, volume);
 	else
-		for_older_reader(volume->name, &call->report);
+		backup_job_end_volume(call->root, volume->name, &call->report);
 	return call->report.errors || await_cancelled ? EXIT_UNWELL : status;
 }
 

@@ -44,7 +44,6 @@ struct store {
 	const char *guest;
 	char installation[INSTALLATION_TEXT];
 	struct view view;
-	int format;	    /* the highest that all nodes can restore */
 	unsigned left_out;  /* disks */
 	char parent[65];    /* of its last backup; "": unknown */
 	bool had_agent;	    /* at that backup */
@@ -58,7 +57,6 @@ struct store {
 
 /* --- restic's part -------------------------------------------------------------------------- */
 
-/* A disk that is served as one file has no times of its own by which restic could tell that it is unchanged. */
 static struct argv backup_words(const struct store *store, const struct capture *capture)
 {
 	const struct backup_facts *facts = &capture->source->facts;
@@ -68,8 +66,7 @@ static struct argv backup_words(const struct store *store, const struct capture 
 	argv_add(&words, "--host=" BACKUP_UNCONFIRMED, store->site->self.profile.name);
 	argv_add(&words, "--tag=%s", capture->source->volume);
 	argv_add(&words, "--time=%s", date_format(DATE_SECOND, capture->time).s);
-	argv_add(&words, !store->view.chunks && backup_count(facts, BACKUP_FILE) < facts->files ? "--force"
-												: "--group-by=paths");
+	argv_add(&words, "--group-by=paths");
 	argv_add(&words, "--no-scan");
 	if (*store->snapshot || *store->parent)
 		argv_add(&words, "--parent=%s", *store->snapshot ? store->snapshot : store->parent);
@@ -77,12 +74,9 @@ static struct argv backup_words(const struct store *store, const struct capture 
 		argv_add(&words, "--exclude=" BACKUP_LABEL_NEW "%llu", (unsigned long long)store->new_files);
 	if (store->left_out)
 		argv_add(&words, "--exclude=%s", left_out_text(BACKUP_LABEL_LEFT_OUT, store->left_out).s);
-	if (store->view.chunks) {
-		argv_add(&words, "--exclude=" BACKUP_LABEL_FORMAT "%d",
-			 store->left_out ? BACKUP_FORMAT : BACKUP_FORMAT_CHUNKS);
-		argv_add(&words, "--exclude=" BACKUP_LABEL_KEY "%s", fingerprint_key_id(restic_password(), key));
-		argv_add(&words, "--exclude=" BACKUP_LABEL_HOLES "%llu", (unsigned long long)store->view.holes);
-	}
+	argv_add(&words, "--exclude=" BACKUP_LABEL_FORMAT "%d", store->left_out ? BACKUP_FORMAT : BACKUP_FORMAT_CHUNKS);
+	argv_add(&words, "--exclude=" BACKUP_LABEL_KEY "%s", fingerprint_key_id(restic_password(), key));
+	argv_add(&words, "--exclude=" BACKUP_LABEL_HOLES "%llu", (unsigned long long)store->view.holes);
 	argv_add(&words, "--exclude=" BACKUP_LABEL_ALLOCATED "%llu",
 		 (unsigned long long)backup_source_allocated(facts->folder, store->left_out));
 	argv_add(&words, "--exclude=" BACKUP_LABEL_INSTALLATION "%s", store->installation);
@@ -162,7 +156,7 @@ static bool is_confirmed(const struct store *store, struct report *report)
 }
 
 /*
- * Without --forget the copy gets a tag that hides it from 0.2.0. With it, restic needs the repository for itself, and
+ * Without --forget the unconfirmed snapshot stays behind. With it, restic needs the repository for itself, and
  * fails on an append-only server after it has made the copy. So only the list tells whether the copy is there.
  */
 static int confirm(const struct store *store, struct report *report)
@@ -267,7 +261,7 @@ static int store_guest(struct store *store, struct report *report)
 	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
 		return -1;
 	int result = backup_source_probe(&source, store->site, store->volume, store->guest, report);
-	store->left_out = store->format == BACKUP_FORMAT ? backup_source_leave_out(&source) : 0;
+	store->left_out = backup_source_leave_out(&source);
 	if (result == 0)
 		result = backup_validate(&source.facts, report);
 	if (result == 0)
@@ -300,9 +294,8 @@ static void __attribute__((noreturn)) become_storer(const struct guest_site *sit
 	struct store store = {
 		.site = site, .volume = volume, .guest = guest, .view.path = xasprintf(BACKUP_GUESTS "%s", guest)};
 	struct report report = REPORT_NULL;
-	store.format = repository_labels(&site->self, store.installation, &report);
-	store.view.chunks = store.format >= BACKUP_FORMAT_CHUNKS;
-	if (store.format > 0 && store_guest(&store, &report) == 0) {
+	if (repository_installation(&site->self, store.installation, &report) == 0 &&
+	    store_guest(&store, &report) == 0) {
 		const char *text =
 			xasprintf("stored%s%s", left_out_text(LEFT_OUT_WITHOUT, store.left_out).s,
 				  store.doubtful ? ", but it may share damaged data; " REPOSITORY_REPAIR : "");
@@ -406,7 +399,7 @@ int store_volume(int volume, const char *guest, bool plan, struct report *report
 	if (guest_site_load(&site, "") < 0)
 		return EXIT_TROUBLE;
 	restic_catch_signals();
-	/* A person, or a node that has 0.2.0, has not looked whose the repository is. */
+	/* A person who runs this has not looked whose the repository is. */
 	bool may = plan || (restic_begin(&site.self, "", report) == 0 && repository_may_write(&site.self, report));
 	if (!may)
 		record_failure(guest ? guest : guest_site_volume_name(&site, volume), report);

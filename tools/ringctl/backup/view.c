@@ -106,20 +106,12 @@ static int lay_disk(struct view *view, size_t i, struct report *report)
 {
 	const struct backup_source *source = view->capture->source;
 	const struct backup_file *file = &source->facts.file[i];
-	const bool as_it_is = !view->chunks && backup_method(file) == BACKUP_FILE;
-	const struct path at = path_format("%s/%s%s", view->path, file->name, view->chunks ? CHUNKS_SUFFIX : "");
-	int result = as_it_is	    ? lay_over(file->path, at.s, &source->was[i])
-		     : view->chunks ? mkdir(at.s, 0700)
-				    : make_like(at.s, &source->was[i]);
-	if (result < 0)
-		report_error(report, at.s, "%s", strerror(errno));
-	else if (as_it_is)
-		view->data += (uint64_t)source->was[i].st_size;
-	else if (file->left_out)
-		result = lay_empty(view, at.s, source->was[i].st_size, report);
-	else
-		result = view_disk(view, i, at.s, report);
-	return result;
+	const struct path at = path_format("%s/%s" CHUNKS_SUFFIX, view->path, file->name);
+	if (mkdir(at.s, 0700) < 0)
+		return report_error(report, at.s, "%s", strerror(errno));
+	if (file->left_out)
+		return lay_empty(view, at.s, source->was[i].st_size, report);
+	return view_disk(view, i, at.s, report);
 }
 
 /* In a slave namespace, the volume goes when the node unmounts it. */

@@ -13,7 +13,6 @@
 struct view {
 	const char *path;
 	struct capture *capture;
-	bool chunks; /* false: each disk is one file, for nodes that know no other format */
 	/* results, for all disks together */
 	uint64_t data;	/* bytes that are shown */
 	uint64_t holes; /* bytes that are left out */
@@ -21,8 +20,8 @@ struct view {
 };
 
 /*
- * Mounts the view in a new mount namespace, in which this process stays; set path, capture and chunks first. With
- * chunks it scans the disks, maybe for hours, and calls capture_keep_room() meanwhile. 0, or -1 with a report.
+ * Mounts the view in a new mount namespace, in which this process stays; set path and capture first. It
+ * scans the disks, maybe for hours, and calls capture_keep_room() meanwhile. 0, or -1 with a report.
  */
 int view_make(struct view *view, struct report *report);
 

@@ -39,8 +39,8 @@ static int read_disk(void *user, void *to, size_t length, uint64_t at)
 	struct scan *scan = user;
 	if (report.errors)
 		return -1;
-	int result = scan->table ? scan_chunk(scan, at / CHUNK, to, &report)
-				 : export_read(scan->disk, to, length, at, &report);
+	(void)length; /* always a whole chunk */
+	const int result = scan_chunk(scan, at / CHUNK, to, &report);
 	report_print(&report, stderr, false);
 	return result == 0 ? 0 : -1;
 }
@@ -71,9 +71,7 @@ become_server(const struct view *view, size_t i, const char *at, struct shared *
 		report_error(&report, NULL, BACKUP_DAEMON " cannot be locked: %s", strerror(errno));
 	else
 		scan.disk = open_disk(capture, i, &report);
-	if (scan.disk && !view->chunks)
-		shared->figures.bytes = shared->figures.data = export_bytes(scan.disk);
-	if (scan.disk && (!view->chunks || scan_disk(&scan, &report) == 0))
+	if (scan.disk && scan_disk(&scan, &report) == 0)
 		serve_disk(&(struct served_disk){export_bytes(scan.disk), scan.table, read_disk, &scan, &shared->ready},
 			   at, &report);
 	text_fit(shared->why, sizeof shared->why, "%s", report.count ? report.messages[0].text : "");
@@ -139,7 +137,7 @@ int view_disk(struct view *view, size_t file, const char *at, struct report *rep
 	const char *why = server < 0 ? strerror(errno) : await_server(view->capture, name, server, shared);
 	if (why)
 		report_error(report, source->facts.guest, "%s cannot be read: %s", name, why);
-	else if (view->chunks)
+	else
 		print_scan(view->capture, name, shared);
 	view->data += shared->figures.data;
 	view->holes += shared->figures.bytes - shared->figures.data;

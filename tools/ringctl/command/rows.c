@@ -67,7 +67,7 @@ static const struct row rows[] = {
 	"up-to-date replica of each volume, and have just proven that they could run its guests. It says the same of "
 	"cables and disks.",
 	OPTIONS({"ring", .help = "also draw the ring"}, JSON, {"brief", .help = "print one line, as at each login"},
-	{"motd", .help = "write that line to /run/ringlet/motd"}, {"adapt", .since = 5}, ROOT)},
+	ROOT)},
 {"events", NULL, "[SUBJECT]", GROUP_STATE, cmd_events, .read_only = true, .example = "--person anna --since 30d",
 	.purpose = "show what has happened in the cluster, and who did what",
 	.more = "It shows one day; with a kind, person or subject, all that is kept. A TIME is an age (90m, 12h, 30d), "
@@ -258,7 +258,6 @@ static const struct row rows[] = {
 {"backup", "store", "VOLUME [GUEST]", .run = cmd_backup_volume, OPTIONS({"plan", .read_only = true}),
 	.purpose = "back up the guests of a volume that is in use here"},
 {"backup", "end", "VOLUME", .run = cmd_backup_volume, OPTIONS(ROOT), .purpose = "end its backups before an unmount"},
-{"backup", "half|freeze", "VOLUME", .run = cmd_backup_volume, .purpose = "answer a node that has 0.2.0"},
 {"barrier", NULL, "", .run = cmd_barrier, OPTIONS(ROOT), .purpose = "wait for all nodes, before Pacemaker starts"},
 {"care", NULL, "", .run = cmd_care, OPTIONS(ROOT), .purpose = "repair what failures have left, each half minute",
 	.more = "It also matches Pacemaker to the guests' folders, enlarges a volume whose replicas have both grown, "

@@ -163,7 +163,7 @@ static int bring_parts(const struct machine *machine, const char *file, const st
 
 /*
  * Each file gets a folder of its own, because two files may have the same name. rsync makes these folders. A CD of the
- * library is copied within that, unless the node has an older release.
+ * library is copied within that.
  */
 static int bring_files(const struct guest_wish *wish, const struct machine *machine, const struct guest_site *site,
 		       int volume, int node, const char *folder, char *there[GUEST_FILES_MAX], struct report *report)
@@ -171,11 +171,11 @@ static int bring_files(const struct guest_wish *wish, const struct machine *mach
 	int result = 0;
 	for (unsigned i = 0; i < wish->file_count && result == 0; i++) {
 		const char *file = *wish->files[i], *slash = strrchr(file, '/');
-		bool send = !is_library_cd(wish, i, site);
-		if (!send && !(there[i] = library_copy(site, file, volume, &send, report)) && !send)
-			return -1;
-		if (!send)
+		if (is_library_cd(wish, i, site)) {
+			there[i] = library_copy(site, file, volume, report);
+			result = there[i] ? 0 : -1;
 			continue;
+		}
 		const struct path to = path_format("%s/%u/", folder, i);
 		there[i] = xasprintf("%s%s", to.s, slash ? slash + 1 : file);
 		result = node_copy(&site->self, file, node, to.s, NULL, report);

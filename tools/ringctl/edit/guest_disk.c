@@ -18,7 +18,6 @@
 #include "ringctl/guest/guest_make.h"
 #include "ringctl/guest/guest_rewrite.h"
 #include "ringctl/guest/guest_snapshots.h"
-#include "ringctl/restic/repository.h"
 #include "sys/os/publish.h"
 #include "sys/os/xml.h"
 #include "sys/virt/hypervisor.h"
@@ -241,7 +240,6 @@ int guest_disk_apply(struct disk_change *change, const char *guest, const struct
 	return guest_site_leave_out(site, volume, guest, 1U << change->number, false, report);
 }
 
-/* An older release would forget the setting, or apply it to a new disk of that number. */
 int guest_disk_parse_backup(const char *xml, const struct guest_args *args, const struct guest_site *site, int volume,
 			    struct report *report)
 {
@@ -251,14 +249,10 @@ int guest_disk_parse_backup(const char *xml, const struct guest_args *args, cons
 	const int number = *word - '0';
 	const struct path folder = guest_place(guest_site_volume_name(site, volume), args->name);
 	const struct defined d = find_disk(xml, folder.s, (unsigned)number);
-	char id[INSTALLATION_TEXT];
 	if (!d.found || !d.raw || !left_out_bit(strrchr(d.path, '/') + 1))
 		return report_error(report, "--backup", "%s has no raw disk " GUEST_DISK " in its folder", args->name,
 				    number);
-	const int format = ends_with(word, "on") ? BACKUP_FORMAT : repository_labels(&site->self, id, report);
-	if (format > 0 && format < BACKUP_FORMAT)
-		return report_error(report, "--backup", "a node has an older release; upgrade it with ringlet apply");
-	return format < 0 ? -1 : number;
+	return number;
 }
 
 int guest_disk_finish(const struct disk_change *change, struct report *report)

@@ -226,7 +226,7 @@ static bool is_equal(const struct event_store *store, const struct segments *the
 	return equal;
 }
 
-enum outcome { EQUAL, UNEQUAL, TOO_OLD, FAILED };
+enum outcome { EQUAL, UNEQUAL, FAILED };
 
 static enum outcome round_trip(struct sync *sync, int node)
 {
@@ -241,16 +241,15 @@ static enum outcome round_trip(struct sync *sync, int node)
 			.tick = flush_meanwhile,
 			.user = sync};
 	enum outcome outcome = FAILED;
-	if (node_run(store->self, node, &r) < 0) {
-		outcome = r.status == EXIT_USAGE ? TOO_OLD : FAILED;
-	} else if (receive(store, r.output, r.output_length, &got) == 0) {
+	const bool answered = node_run(store->self, node, &r) == 0;
+	if (answered && receive(store, r.output, r.output_length, &got) == 0) {
 		segments_free(&peer->have);
 		peer->have = got.have;
 		got.have = (struct segments){0};
 		outcome = is_equal(store, &peer->have) ? EQUAL : UNEQUAL;
 		if (got.had_data)
 			changed(sync);
-	} else if (errno != EPROTO) {
+	} else if (answered && errno != EPROTO) {
 		note_failure(store);
 	}
 	segments_free(&got.have);
@@ -279,13 +278,11 @@ static void exchange(struct sync *sync, int node)
 	enum outcome outcome = UNEQUAL;
 	for (int round = 0; round < ROUNDS_MAX && outcome == UNEQUAL; round++)
 		outcome = round_trip(sync, node);
-	char *note =
-		xasprintf(outcome == TOO_OLD ? "%s has an older release, which records no events"
-					     : "the last exchange with %s failed, so its newest events may be missing",
-			  sync->store->self->cluster.node[node - 1].name);
+	char *note = xasprintf("the last exchange with %s failed, so its newest events may be missing",
+			       sync->store->self->cluster.node[node - 1].name);
 	event_gap_set(sync->store, node, outcome == EQUAL ? NULL : note);
 	sync->peer[node].noted = has_note(sync->store, node);
-	set_outcome(&sync->peer[node], outcome == EQUAL || outcome == TOO_OLD); /* it asks when it gets the release */
+	set_outcome(&sync->peer[node], outcome == EQUAL);
 	free(note);
 }
 

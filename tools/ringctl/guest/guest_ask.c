@@ -12,7 +12,6 @@
 #include "plan/cib/ha_names.h"
 #include "plan/disk/node_ids.h"
 #include "ringctl/node_run.h"
-#include "sys/os/blocks.h"
 #include "sys/os/publish.h"
 #include "sys/os/xml.h"
 #include "sys/virt/node_state.h"
@@ -21,7 +20,6 @@
 #define TIMEOUT 90
 #define CACHE "/run/ringlet/hosts/%s.%s" /* a node's name, and the question */
 #define CACHE_SECONDS 900
-#define NO_XFS "mounts-only-ext4"
 #define NO_KVM "accel 'kvm' is not supported" /* libvirt has no code of its own for this error */
 
 /* ---- libvirt's XML ---- */
@@ -142,7 +140,7 @@ int guest_ask_platform(struct guest_host *host, const struct guest_site *site, i
 /* Its first line is new after each start of the node. $1 is the root of a captured tree. */
 static const char probe[] =
 	"cat \"$1\"/proc/sys/kernel/random/boot_id \"$1\"/proc/meminfo; echo \"$1\"/sys/class/net/*; "
-	"grep -sH . \"$1\"/sys/block/drbd?/size; [ -e " XFS_GUARD " ] || echo " NO_XFS "; ringctl drain --look; true";
+	"grep -sH . \"$1\"/sys/block/drbd?/size; ringctl drain --look; true";
 
 static char *ports(const char *answer)
 {
@@ -208,12 +206,6 @@ static void ask_cpu(struct guest_host *host, const struct guest_site *site, int 
 	free(cached);
 }
 
-static bool has_xfs(const struct guest_site *site, int volume)
-{
-	return !*site->root && site->here[volume] &&
-	       blocks_are_xfs(path_format(VOLUME_FOLDER, guest_site_volume_name(site, volume)).s);
-}
-
 bool guest_ask_host(struct guest_host *host, const struct guest_site *site, int node, int volume, bool kvm,
 		    enum guest_ask_policy policy)
 {
@@ -232,7 +224,6 @@ bool guest_ask_host(struct guest_host *host, const struct guest_site *site, int 
 		answer = read_file(path, NULL, 1 << 20);
 	if (answer) {
 		take_probe(host, answer, there->own == volume ? MINOR_OWN : MINOR_COPY);
-		host->no_xfs = strstr(answer, NO_XFS) && has_xfs(site, volume);
 		char *start = xasprintf("%.*s\n", (int)strcspn(answer, "\n"), answer);
 		if (kvm)
 			ask_cpu(host, site, node, start, policy);

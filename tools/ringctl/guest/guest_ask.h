@@ -3,7 +3,7 @@
 #define RINGCTL_GUEST_ASK_H
 
 /*
- * Asks a node what it offers to guests (plan/guest/guest_host.h), by commands that nodes of older releases have, too.
+ * Asks a node what it offers to guests (plan/guest/guest_host.h).
  * Nodes and volumes count from 1. Call guest_host_free() in any case.
  */
 

@@ -71,18 +71,6 @@ void guest_iothread_suit(xmlNode *disk, const xmlNode *domain)
 		xml_says(disk, "type", "network") ? NULL : guest_iothread_aio(disk, domain));
 }
 
-static char *rewrite(const char *xml, void (*change)(xmlNode *domain))
-{
-	xmlDoc *doc = xml_parse(xml);
-	xmlNode *domain = xmlDocGetRootElement(doc);
-	if (!doc)
-		return xstrdup(xml);
-	change(domain);
-	char *text = xml_text(doc, domain);
-	xmlFreeDoc(doc);
-	return text ? text : xstrdup(xml);
-}
-
 /* A guest on SATA gets the thread too, for a disk that is plugged in later. */
 static void add_thread(xmlNode *domain)
 {
@@ -97,25 +85,12 @@ static void add_thread(xmlNode *domain)
 
 char *guest_iothread_add(const char *xml)
 {
-	return rewrite(xml, add_thread);
-}
-
-/*
- * The threads themselves stay, since other elements may refer to them. libvirt refuses a migration in which a
- * controller loses its <driver>, so that keeps an attribute, with its default.
- */
-static void remove_threads(xmlNode *domain)
-{
-	const xmlNode *devices = xml_child(domain, "devices");
-	for (const xmlNode *device = devices ? devices->children : NULL; device; device = device->next) {
-		if (xml_is(device, "controller") && has_thread(device))
-			xml_set(xml_child(device, "driver"), "ioeventfd", "on");
-		xml_set(xml_child(device, "driver"), "iothread", NULL);
-		xml_drop(xml_child(xml_child(device, "driver"), "iothreads"));
-	}
-}
-
-char *guest_iothread_remove(const char *xml)
-{
-	return rewrite(xml, remove_threads);
+	xmlDoc *doc = xml_parse(xml);
+	xmlNode *domain = xmlDocGetRootElement(doc);
+	if (!doc)
+		return xstrdup(xml);
+	add_thread(domain);
+	char *text = xml_text(doc, domain);
+	xmlFreeDoc(doc);
+	return text ? text : xstrdup(xml);
 }

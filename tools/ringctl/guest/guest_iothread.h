@@ -6,17 +6,13 @@
  * Keeps QEMU's main loop from waiting for a disk. Native AIO and io_uring sleep in the submitting thread while DRBD is
  * suspended. So disks on virtio get an I/O thread, and all others QEMU's pool of threads.
  *
- * The guest sees none of this. It is added at each boot and never stored, because a node of release 0.5.0 cannot finish
- * a migration with an I/O thread. Pure.
+ * The guest sees none of this. It is added at each boot and never stored. Pure.
  */
 
 #include "sys/os/xml.h"
 
 /* Returns the definition with one I/O thread for all disks on virtio, to free. What is no XML comes back as it is. */
 char *guest_iothread_add(const char *xml);
-
-/* Returns the definition in which no disk uses an I/O thread, likewise. */
-char *guest_iothread_remove(const char *xml);
 
 /* Suits a <disk> to the domain that it is in, or is plugged into. It gets the I/O thread if the domain has it. */
 void guest_iothread_suit(xmlNode *disk, const xmlNode *domain);

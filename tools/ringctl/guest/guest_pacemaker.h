@@ -45,7 +45,7 @@ int guest_wait(const struct guest_site *site, const char *name, bool running);
  * -1: see the report.
  */
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report);
-/* Refuses while somebody does that. The repair of a move, and a command of 0.3.0, have no other lock. */
+/* Refuses while somebody does that. The repair of a move has no other lock. */
 int guest_is_settled(const struct guest_site *site, int volume, const char *name, struct report *report);
 /* Refuses only in the last moments of a live move, when Pacemaker may still have the guest on the wrong volume. */
 int guest_is_whole_here(const struct guest_site *site, int volume, const char *name, struct report *report);

@@ -18,18 +18,6 @@
 #define NODE_ARCHIVE "/var/lib/ringlet/load.1"
 #define DAY 86400L
 
-/* Up to release 0.4. */
-struct history_1 {
-	uint8_t last_and_rates[128];
-	struct point_1 {
-		int64_t number;
-		float sum[LOAD_GUEST_FIGURES];
-		uint8_t minutes[LOAD_GUEST_FIGURES];
-	} point[2][96];
-	struct load_addresses addresses;
-	double asked;
-};
-
 /* A file that is missing or has another size gives zeros, and false. */
 static bool read_struct(void *to, size_t size, struct path path)
 {
@@ -50,43 +38,21 @@ static void write_struct(const void *from, size_t size, struct path path, struct
 		publish_with_folders(path.s, from, size, 0644, report);
 }
 
-static struct path history_path(const char *root, const char *guest, int format)
+static struct path history_path(const char *root, const char *guest)
 {
-	return path_format("%s" LOAD_FOLDER "/%s%s.%d", root, guest ? "guest-" : "node", guest ? guest : "", format);
-}
-
-static void convert(struct load_history *history, const struct history_1 *old)
-{
-	const size_t last = offsetof(struct load_reading, count[LOAD_GUEST_FIGURES]);
-	memcpy(&history->last, old->last_and_rates, last);
-	memcpy(&history->rates, old->last_and_rates + last, sizeof old->last_and_rates - last);
-	for (int f = LOAD_GUEST_FIGURES; f < LOAD_FIGURES; f++)
-		history->last.count[f] = history->rates.value[f] = LOAD_UNKNOWN;
-	for (int span = 0; span < LOAD_MONTH; span++)
-		for (int i = 0; i < load_scale[span].points; i++) {
-			const struct point_1 *from = &old->point[span][i];
-			struct load_point *to = &history->point[load_scale[span].first + i];
-			to->number = from->number;
-			memcpy(to->sum, from->sum, sizeof from->sum);
-			memcpy(to->minutes, from->minutes, sizeof from->minutes);
-		}
-	history->addresses = old->addresses;
-	history->asked = old->asked;
+	return path_format("%s" LOAD_FOLDER "/%s%s.2", root, guest ? "guest-" : "node", guest ? guest : "");
 }
 
 void load_history_read(struct load_history *history, const char *root, const char *guest)
 {
-	struct history_1 old;
-	if (!read_struct(history, sizeof *history, history_path(root, guest, 2)) &&
-	    read_struct(&old, sizeof old, history_path(root, guest, 1)))
-		convert(history, &old);
+	read_struct(history, sizeof *history, history_path(root, guest));
 	for (int i = 0; i < LOAD_ADDRESSES; i++)
 		history->addresses.text[i][LOAD_ADDRESS_TEXT - 1] = '\0';
 }
 
 void load_history_write(const struct load_history *history, const char *root, const char *guest, struct report *report)
 {
-	write_struct(history, sizeof *history, history_path(root, guest, 2), report);
+	write_struct(history, sizeof *history, history_path(root, guest), report);
 }
 
 static struct path archive_path(const char *root, const char *volume, const char *guest)

@@ -56,14 +56,13 @@ static void probe_memory(struct text *found, const char *root)
 					 wrong = read_number("%s/ue_count", folder);
 		if (wrong || corrected >= CORRECTED_MOST)
 			finding_line(found, CHECK_MEMORY_ERRORS, strrchr(folder, '/') + 1, "",
-				     HARDWARE "the memory at %s has %s errors (%llu since the boot); to see which "
-					      "module to replace, run: journalctl -k -g EDAC",
+				     "the memory at %s has %s errors (%llu since the boot); to see which "
+				     "module to replace, run: journalctl -k -g EDAC",
 				     strrchr(folder, '/') + 1, wrong ? "uncorrectable" : "many corrected",
 				     wrong ? wrong : corrected);
 	}
 	if (!all.gl_pathc && has_ecc(root))
 		finding_line(found, CHECK_HARDWARE_UNWATCHED, "memory", "",
-			     HARDWARE
 			     "Linux cannot count the errors of this machine's ECC memory (no EDAC driver); set up "
 			     "the management controller's own alerts");
 	globfree(&all);

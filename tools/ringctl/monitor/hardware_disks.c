@@ -36,14 +36,14 @@ static void report_counters(struct hardware_scan *hardware, const struct smart_d
 	char *advice = number ? xasprintf("put a new disk in, then run: ringctl disk replace sdX --number %d", number)
 			      : xstrdup("replace it");
 	if (state == SMART_DYING)
-		finding_line(&hardware->found, CHECK_DISK_ERRORS, d->serial, "", HARDWARE SMART_TEXT_DYING "; %s",
-			     d->serial, location, errors, advice);
+		finding_line(&hardware->found, CHECK_DISK_ERRORS, d->serial, "", SMART_TEXT_DYING "; %s", d->serial,
+			     location, errors, advice);
 	else if (state == SMART_OLD_ERRORS)
 		finding_line(&hardware->found, CHECK_DISK_OLD_ERRORS, d->serial, "",
-			     HARDWARE SMART_TEXT_OLD "; a warning follows if they grow", d->serial, location, errors);
+			     SMART_TEXT_OLD "; a warning follows if they grow", d->serial, location, errors);
 	if (d->facts.wear >= SMART_WORN)
-		finding_line(&hardware->found, CHECK_DISK_WORN, d->serial, "", HARDWARE SMART_TEXT_WORN "; %s",
-			     d->serial, location, d->facts.wear, advice);
+		finding_line(&hardware->found, CHECK_DISK_WORN, d->serial, "", SMART_TEXT_WORN "; %s", d->serial,
+			     location, d->facts.wear, advice);
 	free(advice);
 	free(location);
 	free(errors);
@@ -66,15 +66,14 @@ static void report_disk(struct hardware_scan *hardware, const struct smart_disk 
 {
 	/* smartd reports the verdicts of the others. A worn SSD gets the same finding below. */
 	if (d->hidden && d->facts.failed && d->facts.wear < SMART_WORN)
-		finding_line(&hardware->found, CHECK_DISK_WORN, d->serial, "",
-			     HARDWARE SMART_TEXT_FAILED "; replace it", d->serial, d->location);
+		finding_line(&hardware->found, CHECK_DISK_WORN, d->serial, "", SMART_TEXT_FAILED "; replace it",
+			     d->serial, d->location);
 	const bool unreadable = d->error || (number && json_item(hardware->disks, d->serial, 0));
 	if (d->facts.readable)
 		report_counters(hardware, d, number);
 	else if (unreadable && hardware_failed_again(hardware, d->name))
-		finding_line(&hardware->found, CHECK_SMART_UNREADABLE, d->name, "",
-			     HARDWARE SMART_TEXT_UNKNOWN "; see dmesg", d->name,
-			     d->error ?: "it no longer shows SMART data");
+		finding_line(&hardware->found, CHECK_SMART_UNREADABLE, d->name, "", SMART_TEXT_UNKNOWN "; see dmesg",
+			     d->name, d->error ?: "it no longer shows SMART data");
 	else if (!unreadable && number)
 		text_add(unwatched, "%s%s", unwatched->length ? ", " : "", d->name);
 }
@@ -93,7 +92,6 @@ static void report_disks(struct hardware_scan *hardware, const struct smart_disk
 	}
 	if (unwatched.length)
 		finding_line(&hardware->found, CHECK_HARDWARE_UNWATCHED, "disks", "",
-			     HARDWARE
 			     "disks without SMART data can fail without warning (%s); if they are RAID volumes, "
 			     "set up the controller's own alerts",
 			     unwatched.s);

@@ -82,7 +82,6 @@ static void parse_sensor(struct hardware_scan *hardware, const char *line)
 	char *key = xasprintf("%s|%s", name, entity);
 	if (fault && !hardware_ignores(hardware, number))
 		finding_line(&hardware->found, CHECK_SENSOR_FAULT, number, "",
-			     HARDWARE
 			     "sensor %s, %s, reports a fault (%s); see ipmitool sel elist, or to ignore it, add "
 			     "%s to " HARDWARE_IGNORED,
 			     number, name, reading, number);
@@ -110,8 +109,8 @@ static void report_missing(struct hardware_scan *hardware, bool complete)
 		json_put_number(part, "misses", misses);
 		if (misses >= MISSES && !hardware_ignores(hardware, number))
 			finding_line(&hardware->found, CHECK_SENSOR_MISSING, number, "",
-				     HARDWARE "the fan or power supply of sensor %s, %.*s, is gone; put it back, or if "
-					      "that is intended, run on that node: ringctl sensor forget %s",
+				     "the fan or power supply of sensor %s, %.*s, is gone; put it back, or if "
+				     "that is intended, run on that node: ringctl sensor forget %s",
 				     number, (int)strcspn(key, "|"), key, number);
 	}
 }
@@ -124,7 +123,7 @@ void hardware_probe_sensors(struct hardware_scan *hardware)
 				    : json_object_object_length(hardware->sensors) > 0;
 	if (failed && hardware_failed_again(hardware, "sensors"))
 		finding_line(&hardware->found, CHECK_SENSORS_UNREADABLE, "", "",
-			     HARDWARE "the management controller does not show its sensors; %s",
+			     "the management controller does not show its sensors; %s",
 			     present ? r.reason : "/dev/ipmi0 is gone; if that is intended, remove " GATHER_HISTORY);
 	for (char *rest = r.output, *line; (line = strsep(&rest, "\n"));)
 		parse_sensor(hardware, line);

@@ -57,7 +57,7 @@ void restart_sample(struct restart *r, const struct drbd_state *drbd)
 	f->aborted = r->aborted > 0 ? clock_now() - r->aborted : 0;
 }
 
-/* A node that is away, or has an older release, keeps its replica as it is. */
+/* A node that is away keeps its replica as it is. */
 static int request(const struct self *self, const char *root, int minor, const char *reason, bool both)
 {
 	const struct cluster_volume *volume = self_volume(self, minor);

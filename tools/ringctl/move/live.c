@@ -64,21 +64,6 @@ static int arrive(const struct move *move, const char *step, struct report *repo
 
 /* ---- can it stay on? ---- */
 
-/* The old volume's other node has to know the mark, too, or it would boot a guest that has gone. */
-static char *release_obstacle(const struct move *move)
-{
-	const int nodes[] = {move->node, guest_site_other(move->site, move->from)};
-	char *why = NULL;
-	for (int i = 0; i < 2 && !why; i++) {
-		struct run r = {.argv = ARRIVE(move, "look")};
-		node_run(&move->site->self, nodes[i], &r);
-		if (r.status == EXIT_USAGE)
-			why = xasprintf("%s has an older release", move->site->self.cluster.node[nodes[i] - 1].name);
-		run_free(&r);
-	}
-	return why;
-}
-
 static char *device_obstacle(const struct move *move)
 {
 	const struct guest_site *site = move->site;
@@ -141,7 +126,7 @@ char *move_obstacle(struct move *move)
 	if (move->node == move->site->self.node)
 		return xasprintf("%s and %s are both in use on %s, and a live move needs two nodes", old_volume(move),
 				 new_volume(move), new_node(move));
-	if ((why = device_obstacle(move)) || (why = definition_obstacle(move)) || (why = release_obstacle(move)))
+	if ((why = device_obstacle(move)) || (why = definition_obstacle(move)))
 		return why;
 	return processor_obstacle(move);
 }

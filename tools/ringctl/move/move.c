@@ -158,12 +158,11 @@ static int copy_cds(struct move *move, struct report *report)
 {
 	argv_free(&move->copies);
 	for (char **cd = move->cds.word; cd && *cd; cd++) {
-		bool older = false;
-		char *path = library_copy(move->site, *cd, move->to, &older, report);
+		char *path = library_copy(move->site, *cd, move->to, report);
 		if (!path)
 			return report_error(report, move->name,
-					    "cannot take %s along%s; to move without it: ringctl guest eject %s", *cd,
-					    older ? " to a node with an older release" : "", move->name);
+					    "cannot take %s along; to move without it: ringctl guest eject %s", *cd,
+					    move->name);
 		argv_add(&move->copies, "%s", path);
 		free(path);
 	}

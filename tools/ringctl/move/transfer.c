@@ -187,8 +187,7 @@ int move_transfer(const struct move *move, struct report *report)
 			     .node = move->site->self.cluster.node[move->node - 1].name,
 			     .memory = facts.memory,
 			     .progress = {.what = what, .every = STEP}};
-	t.xml = move_change_cds(
-		move, migrate_definition_for(t.node, guest_site_volume_name(move->site, move->to), move->xml));
+	t.xml = move_change_cds(move, xstrdup(move->xml));
 	unlink(disks.s);
 	unlink(libvirt.s);
 	int result = move_sockets_make(report) < 0 || tunnel_open(&t, disks.s, libvirt.s, report) < 0

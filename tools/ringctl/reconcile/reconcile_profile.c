@@ -20,7 +20,7 @@
 #define EAGER_TURNS 10		      /* after these, only every tenth turn asks */
 #define PING_TIMEOUT 1000	      /* ms */
 
-/* Of the nodes with the same revision, the first one acts. Release 0.4.0 sends no proofs. */
+/* Of the nodes with the same revision, the first one acts. */
 static unsigned nodes_in_doubt(const struct self *self, const char *root)
 {
 	unsigned doubted = 0;

@@ -51,17 +51,13 @@ static void installation(const struct backup_attrs *attrs, char id[INSTALLATION_
 	text_fit(id, INSTALLATION_TEXT, "%s", note ? note->value : "");
 }
 
-int repository_labels(const struct self *self, char id[INSTALLATION_TEXT], struct report *report)
+int repository_installation(const struct self *self, char id[INSTALLATION_TEXT], struct report *report)
 {
 	struct backup_attrs attrs;
-	int format = backup_attrs_query(&attrs, &self->profile, report) < 0 ? -1 : BACKUP_FORMAT;
+	const int result = backup_attrs_query(&attrs, &self->profile, report);
 	installation(&attrs, id);
-	for (int i = 0; i < self_ring_size(self, ""); i++)
-		while (format > 1 && i + 1 != self->node &&
-		       !backup_attrs_node_reads(&attrs, self->cluster.node[i].name, format))
-			format--;
 	backup_attrs_free(&attrs);
-	return format;
+	return result < 0 ? -1 : 0;
 }
 
 static int need_installation(struct repository *r, char id[INSTALLATION_TEXT], struct report *report)

@@ -28,11 +28,8 @@ bool repository_may_write(const struct self *self, struct report *report);
 void repository_take_over(const struct self *self, struct report *report);
 
 #define INSTALLATION_TEXT 33
-/*
- * Asks Pacemaker how to label a new backup. id: gets that of this installation; "" before its first claim. Returns
- * the highest BACKUP_FORMAT that all nodes can restore, from 1; or -1 with a report.
- */
-int repository_labels(const struct self *self, char id[INSTALLATION_TEXT], struct report *report);
+/* Asks Pacemaker for the id of this installation; "" before its first claim. 0, or -1 with a report. */
+int repository_installation(const struct self *self, char id[INSTALLATION_TEXT], struct report *report);
 
 /*
  * Gives each destination the password on standard input, one word. With empty input, only checks that it could. It

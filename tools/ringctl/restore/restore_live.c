@@ -193,7 +193,7 @@ void restore_live_begin(const struct guest_site *site, int volume, const char *g
 	report_free(&why);
 }
 
-/* Whoever deletes the mark decides. The filler of release 0.5.0 writes no outcome. */
+/* Whoever deletes the mark decides. */
 static void ask_filler(const struct guest_site *site, int volume, const char *guest, struct report *report)
 {
 	const struct path mark = guest_site_file(site, volume, guest, FILLING_PARTIAL);

@@ -92,10 +92,7 @@ void nics_names_keep_bridge(struct link_socket *link, struct listener *listener)
 
 #define MTU_PLAIN 1500
 #define MTU_JUMBO 9000
-/*
- * Seconds for which hellos may arrive while frames of the full size do not. Release 0.4.0 waits 10 s, and follows a
- * later try only if its neighbour went down first. So this must be shorter.
- */
+/* Seconds for which hellos may arrive while frames of the full size do not. */
 #define MTU_TIMEOUT 7.0
 
 /* What was tried on a port. */

@@ -36,7 +36,7 @@ static bool try_on(const struct self *self, int node, const struct sandbox_order
 		*result = sandbox_parse(said + strlen(SANDBOX_RESULT));
 	else if (ran || !*result->hindrance)
 		text_fit(result->hindrance, sizeof result->hindrance, "%s: %s", name,
-			 r.reason && r.status != EXIT_USAGE ? r.reason : "has an older release");
+			 r.reason ? r.reason : "has given no result");
 	run_free(&r);
 	text_free(&line);
 	argv_free(&words);

@@ -189,8 +189,8 @@ static void relay_progress(void *user, const char *bytes, size_t length)
 	free(lines);
 }
 
-/* Runs a command on c->node, shows its progress, and returns its last line. older: as for library_copy(). */
-static char *ask(struct copy *c, const char *const *words, bool *older, struct report *report)
+/* Runs a command on c->node, shows its progress, and returns its last line. */
+static char *ask(struct copy *c, const char *const *words, struct report *report)
 {
 	struct progress progress = {.verb = COPYING, .what = c->name};
 	struct run r = {words, .seconds = 3600, .from_output = true, .stop = &await_cancelled};
@@ -200,8 +200,6 @@ static char *ask(struct copy *c, const char *const *words, bool *older, struct r
 		const char *last = r.output_length ? memrchr(r.output, '\n', r.output_length - 1) : NULL;
 		last = last ? last + 1 : r.output;
 		line = xstrndup(last, strcspn(last, "\n"));
-	} else if (older && r.status == EXIT_USAGE) {
-		*older = true;
 	} else {
 		report_error(report, c->site->self.cluster.node[c->node - 1].name, "%s", r.reason);
 	}
@@ -210,18 +208,14 @@ static char *ask(struct copy *c, const char *const *words, bool *older, struct r
 	return line;
 }
 
-/* Finds the size and digest of the original. Releases up to 0.5.0 have no `storage checksum`. */
+/* Finds the size and digest of the original. */
 static bool probe_original(struct copy *c, const char *volume, struct report *report)
 {
-	bool older = false;
-	char *size = ask(c, RUN_ARGV("stat", "--dereference", "--format=%s", c->from), NULL, report), *line = NULL;
+	char *size = ask(c, RUN_ARGV("stat", "--dereference", "--format=%s", c->from), report), *line = NULL;
 	if (size && c->node == c->site->self.node)
 		line = library_digest(c->digest, c->from, report) ? xstrdup(c->digest) : NULL;
 	else if (size)
-		line = ask(c, RUN_ARGV("ringctl", "storage", "checksum", "--here", "--", volume, c->name), &older,
-			   report);
-	if (older)
-		line = ask(c, RUN_ARGV("sha256sum", c->from), NULL, report);
+		line = ask(c, RUN_ARGV("ringctl", "storage", "checksum", "--here", "--", volume, c->name), report);
 	const bool known = line;
 	c->size = known ? strtoull(size, NULL, 10) : 0;
 	text_fit(c->digest, 65, "%.*s", known ? (int)strcspn(line, " \n") : 0, known ? line : "");
@@ -271,7 +265,7 @@ static char *receive(struct job *job, struct copy *c, struct report *report)
 	return path;
 }
 
-char *library_copy(const struct guest_site *site, const char *path, int volume, bool *older, struct report *report)
+char *library_copy(const struct guest_site *site, const char *path, int volume, struct report *report)
 {
 	struct copy c = {.site = site};
 	struct job job;
@@ -284,7 +278,7 @@ char *library_copy(const struct guest_site *site, const char *path, int volume, 
 	text_fit(c.from, sizeof c.from, "%s" STORAGE_FOLDER "/%s", c.node == site->self.node ? site->root : "", from,
 		 c.name);
 	if (!site->here[volume])
-		return ask(&c, RUN_ARGV("ringctl", "storage", "copy", "--here", to, c.from), older, report);
+		return ask(&c, RUN_ARGV("ringctl", "storage", "copy", "--here", to, c.from), report);
 	if (!probe_original(&c, from, report))
 		return NULL;
 	if (!begin(&job, site->root, to, report))
@@ -311,7 +305,7 @@ char *library_medium(const struct guest_site *site, const char *path, int volume
 	const mode_t mode = path_stat("%s", path).st_mode;
 	if (!copies && !S_ISREG(mode) && !S_ISBLK(mode))
 		return S_ISDIR(mode) ? refuse(report, path, "is a folder; name the ISO in it") : xstrdup(path);
-	struct source_file *src = copies ? open_stored(&import, site, library_copy(site, path, volume, NULL, report))
+	struct source_file *src = copies ? open_stored(&import, site, library_copy(site, path, volume, report))
 					 : source_file_open(&import, path, NULL);
 	const bool packed = src && source_file_holds_cd(src);
 	if (packed && !plan)

@@ -27,11 +27,8 @@ bool library_digest(char digest[SOURCE_DIGEST_TEXT], const char *path, struct re
 /* Unpacks a file for which source_file_holds_cd() is true into a volume's library. Returns the path, without root. */
 char *library_unpack(const char *root, const char *volume, struct source_file *src, struct report *report);
 
-/*
- * Copies a file that library_find() knows to a volume, from and to any node. Returns its path there, without the root.
- * older: NULL; or it is set, in place of a report, if the release on that volume's node cannot do this.
- */
-char *library_copy(const struct guest_site *site, const char *path, int volume, bool *older, struct report *report);
+/* Copies a file that library_find() knows to a volume, from and to any node. Returns its path there, without root. */
+char *library_copy(const struct guest_site *site, const char *path, int volume, struct report *report);
 
 /*
  * Gets a file ready for the CD drive of a guest on a local volume: copies it from another volume, unpacks it, and

@@ -54,7 +54,7 @@ static int copy_file(struct call *call, const struct guest_site *site, int volum
 		return option_wrong("'%s' is not in the library; give a path such as /srv/r1/iso/debian.iso",
 				    call->word[1]);
 	await_catch_signals();
-	char *path = library_copy(site, call->word[1], volume, NULL, &call->report);
+	char *path = library_copy(site, call->word[1], volume, &call->report);
 	const int result = path && puts(path) >= 0 ? 0 : -1;
 	free(path);
 	return result;

@@ -198,7 +198,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 	fill_nodes(facts, &world->ha);
 	for (int i = 0; i < cluster->n; i++) {
 		facts->node[i].device_silent = world->device_silent[i];
-		facts->node[i].migrates = world->state[i].migrates;
+		facts->node[i].answers = world->state[i].there;
 		facts->node[i].available = world->state[i].available;
 		memcpy(facts->node[i].vendor, world->state[i].vendor, sizeof facts->node[i].vendor);
 	}

@@ -37,8 +37,7 @@ static struct json_object *gather(struct call *call)
 			json_object_array_add(tasks, json_object_get(task));
 		if (!answer) {
 			json_object_array_add(unknown, json_object_new_string(name));
-			report_warning(&call->report, name, "%s, so its tasks are unknown",
-				       ask.status == EXIT_USAGE ? "has an older release" : "does not answer");
+			report_warning(&call->report, name, "does not answer, so its tasks are unknown");
 		}
 		json_object_put(answer);
 		run_free(&ask);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "base/text.h"
@@ -295,27 +296,29 @@ static int make_xfs(struct volume_work *work)
 	return result;
 }
 
-/*
- * The kernel initialises the rest of an ext4 while the volume is in use. No discards: DRBD would send them round the
- * ring, for a disk that is blank anyway.
- */
-int volume_make_file_system(struct volume_work *work, const char *why_ext4)
-{
-	if (put_content(CONTENT "/" RESTORE_MARK, work->restores ? "" : NULL) < 0 ||
-	    put_content(CONTENT "/" WHY_EXT4, why_ext4) < 0)
-		return -1;
-	if (!why_ext4)
-		return make_xfs(work);
-	return command(work, RUN_ARGV("mkfs.ext4", "-q", "-m", "1", "-L", work->name, "-U", work->fs_uuid, "-E",
-				      "lazy_itable_init=1,lazy_journal_init=1,nodiscard", "-d", CONTENT, work->device));
-}
-
-bool volume_fits_xfs(const struct volume_work *work)
+static bool fits_xfs(const struct volume_work *work)
 {
 	int fd = open(work->device, O_RDONLY | O_CLOEXEC);
 	off_t size = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
 	fd_close(fd);
 	return size >= 400 << 20; /* mkfs.xfs refuses less than 300 MiB */
+}
+
+/*
+ * The kernel initialises the rest of an ext4 while the volume is in use. No discards: DRBD would send them round the
+ * ring, for a disk that is blank anyway.
+ */
+int volume_make_file_system(struct volume_work *work)
+{
+	const char *why_ext4 = fits_xfs(work) ? NULL : "it is too small for XFS";
+	if (put_content(CONTENT "/" RESTORE_MARK, work->restores ? "" : NULL) < 0 ||
+	    put_content(CONTENT "/" WHY_EXT4, why_ext4) < 0)
+		return -1;
+	if (!why_ext4)
+		return make_xfs(work);
+	syslog(LOG_WARNING, "%s has ext4, because %s", work->name, why_ext4);
+	return command(work, RUN_ARGV("mkfs.ext4", "-q", "-m", "1", "-L", work->name, "-U", work->fs_uuid, "-E",
+				      "lazy_itable_init=1,lazy_journal_init=1,nodiscard", "-d", CONTENT, work->device));
 }
 
 void volume_forget_birth(const struct volume_work *work)

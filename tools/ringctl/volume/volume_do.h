@@ -49,12 +49,10 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up);
 bool volume_do(struct volume_work *work, enum volume_step step);
 
 /*
- * Makes the file system, with a UUID derived from the cluster's id: XFS, unless a reason for ext4 is given, which the
- * volume then keeps. 0; -1: failed, and printed why.
+ * Makes the file system, with a UUID derived from the cluster's id: XFS, or ext4 if the volume is too small for
+ * that. 0; -1: failed, and printed why.
  */
-int volume_make_file_system(struct volume_work *work, const char *why_ext4);
-/* It is large enough for XFS. */
-bool volume_fits_xfs(const struct volume_work *work);
+int volume_make_file_system(struct volume_work *work);
 /* Allows this node to make its file system. 0; -1 with a report. */
 int volume_mark_birth(const char *root, const char *name, struct report *report);
 /* True: its birth was begun on this node, and its file system is not made yet. */

@@ -7,7 +7,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <syslog.h>
 #include <unistd.h>
 
 #include "base/text.h"
@@ -30,7 +29,6 @@
 #include "volume_do.h"
 
 #define PACEMAKER_SOCKET "crmd" /* its controller listens on this socket */
-#define PEER_PATIENCE 60	/* seconds: half of what Pacemaker allows for a mount */
 #define ELECTION_ROUNDS 200	/* a minute, by patience() */
 
 /* Seconds until the next look: few while things are about to happen, more later. */
@@ -171,44 +169,6 @@ static int status(const struct self *self)
 
 /* --- before it is mounted ------------------------------------------------------------------- */
 
-/*
- * Why the volume cannot get XFS, to be freed; NULL: it can. An older release cannot mount it, and neither, perhaps, can
- * a node that does not answer. At a first boot its sshd may still be starting.
- */
-static char *against_xfs(const struct self *self, const struct volume_work *work, const char *peer)
-{
-	struct await wait = await_begin(PEER_PATIENCE, 1);
-	const int node = cluster_find(&self->cluster, peer)->number;
-	struct node_proof proof[NODES_MAX];
-	int status;
-	if (!volume_fits_xfs(work))
-		return xstrdup("it is too small for XFS");
-	proofs_read(proof, "");
-	if (self_is_alone("") || proof_is_fresh(&proof[node - 1])) /* XFS is older than proofs */
-		return NULL;
-	do {
-		const double left = wait.end - clock_now();
-		struct run r = {.argv = RUN_ARGV("test", "-e", XFS_GUARD), .seconds = left > 5 ? (unsigned)left : 5};
-		node_run(self, node, &r);
-		status = r.status;
-		run_free(&r);
-	} while (status != 0 && status != 1 && await_more(&wait));
-	if (status == 0)
-		return NULL;
-	return xasprintf("%s %s when it was made", peer,
-			 status == 1 ? "had an older release" : "did not answer by ssh");
-}
-
-static int make_file_system(const struct self *self, struct volume_work *work, const char *peer)
-{
-	char *why = against_xfs(self, work, peer);
-	if (why)
-		syslog(LOG_WARNING, "%s has ext4, because %s", work->name, why);
-	const int result = volume_make_file_system(work, why);
-	free(why);
-	return result;
-}
-
 /* Looks at the volume and decides; does so a second time after making the file system. */
 static int prepare(const struct self *self, const char *name)
 {
@@ -226,7 +186,7 @@ static int prepare(const struct self *self, const char *name)
 		health_volume(&v, &facts, minor);
 		volume_know_content(&work, &v);
 		volume_judge_content(&verdict, &v);
-		if (verdict.step == VOLUME_MKFS && (tries > 0 || make_file_system(self, &work, v.peer) < 0))
+		if (verdict.step == VOLUME_MKFS && (tries > 0 || volume_make_file_system(&work) < 0))
 			return EXIT_TROUBLE;
 	}
 	if (verdict.step != VOLUME_REST) {

@@ -114,7 +114,7 @@ static void ask(struct node_health *state, const struct node_ssh *ssh, int node,
 		status = json_tokener_parse(r.output + read);
 	state->busy = busy > 0;
 	state->half_package = packages > 0 && !busy;
-	if (findings_of_status(&all, status, NULL))
+	if (findings_of_status(&all, status))
 		take_findings(state, &seen[node - 1], &all, accept);
 	else
 		state->complaint =

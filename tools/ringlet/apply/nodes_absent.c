@@ -15,7 +15,7 @@ static unsigned down_as_seen_by(const struct node_ssh *ssh, int observer)
 	unsigned down = 0;
 	node_ssh_run(ssh, observer, RUN_ARGV("ringctl", "status", "--json"), &r);
 	struct json_object *status = json_tokener_parse(r.output);
-	findings_of_status(&all, status, NULL);
+	findings_of_status(&all, status);
 	FOR_EACH_FINDING (f, &all)
 		for (int node = 1; node <= ssh->cluster->n; node++)
 			if (f->check == CHECK_NODE_DOWN && strcmp(f->subject, node_ssh_name(ssh, node)) == 0)

@@ -68,7 +68,7 @@ static void take_status(struct apply_ring *ring, struct apply_ring_node *node, s
 {
 	struct json_object *o;
 	struct findings all;
-	if (!findings_of_status(&all, status, NULL))
+	if (!findings_of_status(&all, status))
 		node->complaint = xstrdup("'ringctl status' does not say how it is");
 	FOR_EACH_FINDING (f, &all)
 		if (!node->complaint && finding_blocks_work(f) && !(f->flags & CHECK_OF_RING))
