@@ -11,7 +11,6 @@ KEPT  := V,CACHE,SOURCE_DATE_EPOCH,RINGLET_MIRROR,RINGLET_SECURITY,http_proxy,ht
 SUDO  := $(if $(filter-out 0,$(shell id -u)),sudo --preserve-env=$(KEPT))
 
 ISO := iso/out/ringlet-base.iso
-UPGRADE_ISO := iso/out/ringlet-upgrade.iso
 
 # The build root with the compiler of the node's release, kept by its package list; the node's packages as a tar;
 # and what initramfs and ISO take from them, unpacked.
@@ -35,7 +34,7 @@ endif
 deps:
 	@iso/deps iso/deps.list
 
-iso: $(ISO) $(UPGRADE_ISO)
+iso: $(ISO)
 
 # All working copies share it: one makes it, the others wait and find it. Its name has the sum of its list, so it is never made anew.
 $(SDK)/ready: | deps
@@ -90,9 +89,6 @@ $(ISO): $(ROOT)/$(PXELINUX) $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard iso
 		$(IMAGE)/setup.tar.zst iso/modules iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
 	$(call step,writing $@) iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@
-
-$(UPGRADE_ISO): $(NODE_DEB) iso/upgrade | deps
-	$(call step,writing $@) iso/upgrade $< $@
 
 # The cheap parts once more, elsewhere: they have to come out the same, byte for byte.
 repro: $(ISO)

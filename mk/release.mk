@@ -12,7 +12,7 @@ release: deps
 		BASE=$(abspath $(RELEASE_BASE)) $(addprefix -o ,$(abspath $(wildcard $(RELEASE_BASE))))
 
 # Not by make deb, whose inner make would not know of -o.
-release-parts: $(HOST_DEB) $(MEDIA_DEB) $(UPGRADE_ISO) $(B)/debian-packages.txt
+release-parts: $(HOST_DEB) $(MEDIA_DEB) $(B)/debian-packages.txt
 
 $(B)/debian-packages.txt: mk/release/packages $(BASE) $(SDK)/ready $(SCREENS)/ready $(CACHE)/pxelinux/$(PXELINUX)
 	$< $(BASE) $(SDK) $(CACHE)/pxelinux/usr/share/doc/pxelinux $(SCREENS)/doc/* >$@

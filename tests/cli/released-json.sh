@@ -71,6 +71,7 @@ ask ringlet check wrong.conf --json
 ask ringlet plan office.conf --json
 ask ringlet plan office.conf node1 --facts server.facts --json
 ask ringlet inspect office-node1.iso --json
+tar -xJf "$samples/0.6.0/media.tar.xz"
 ask ringlet iso office.conf -o new --base office-node1.iso --json
 for node in node1 node2 node3; do
 	plan_of new/office-$node.iso

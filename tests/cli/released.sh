@@ -127,8 +127,8 @@ test_media() {
 		succeeds "$ringlet" inspect "$medium"
 		matches '^medium: .*, intact$'
 		says "office ($(sed -n 's/^id = //p' office.secrets))"
-		succeeds "$ringlet" iso office.conf node1 -o again --base "$medium"
 	done
+	succeeds "$ringlet" iso office.conf node1 -o again --base 0.6.0/office-node2.iso
 }
 
 test_guest_of_0_2() {

@@ -13,7 +13,6 @@
 #include "base/text.h"
 
 #define RELEASE "/etc/ringlet/node.ini" /* differs only in the release that installed the node */
-#define INSTALLING 120			/* seconds */
 
 static bool same(const struct file *a, const struct file *b)
 {
@@ -74,24 +73,14 @@ static bool is_recorded(const char *sums, const char *path)
 	return found;
 }
 
-/* The installer writes all files within seconds. A clock that was wrong then may have gone either way since. */
-static bool is_newer(const struct apply_facts *facts, const struct file *now)
-{
-	const struct file *first = file_find(facts->now, RELEASE);
-	return !first || now->time > first->time + INSTALLING || now->time < first->time - INSTALLING;
-}
-
-/*
- * The record counts. A node without one was installed by release 0.1.0, whose files are not always what this one makes
- * of the old profile, so the time counts as well. What the old profile did not give is from a package, or nobody's.
- */
+/* The record counts, if the node has one. What the old profile did not give is from a package, or nobody's. */
 static bool is_edited(const struct apply_facts *facts, const struct file *now, const struct file *old)
 {
 	char line[DIGEST_TEXT + 2];
 	if (!old || strcmp(old->path, FILES_SUMS) == 0)
 		return false;
 	if (!facts->sums)
-		return now && !alike(now, old) && is_newer(facts, now);
+		return now && !alike(now, old);
 	if (old->target || (now && now->target))
 		return !alike(now, old);
 	if (!now)

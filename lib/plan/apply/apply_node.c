@@ -5,11 +5,6 @@
 
 #include "plan/apply/apply_parts.h"
 
-bool apply_release_is_0_2(const char *version)
-{
-	return strcmp(version, "0.1.0") == 0 || starts_with(version, "0.1.0+");
-}
-
 const struct apply_change *apply_node_change(const struct apply_node *node, const char *path)
 {
 	for (size_t i = 0; i < node->changes.count; i++)
@@ -30,20 +25,9 @@ bool apply_files_are_late(const struct apply_node *node)
 	return node->release.renews || apply_max_effect(&node->changes) == APPLY_RESTART;
 }
 
-/* So does the release, if Pacemaker or QEMU may be renewed with it. Release 0.1.0 cannot migrate guests anyway. */
-bool apply_release_is_late(const struct apply_node *node)
-{
-	return node->release.renews || (!*node->release.has && apply_files_are_late(node));
-}
-
 bool apply_node_restarts(const struct apply_node *node)
 {
 	return node->release.begun || node->release.initramfs || apply_files_are_late(node);
-}
-
-bool apply_node_cannot_migrate(const struct apply_node *node)
-{
-	return node->release.comes && apply_release_is_late(node) && apply_release_is_0_2(node->release.has);
 }
 
 const char *apply_node_program(const struct apply_node *node)

@@ -26,9 +26,8 @@ struct apply_step *apply_step(struct apply_job *job, enum apply_kind kind, int n
 /* True if both lists have the same items in the same order. */
 bool apply_same_list(const struct profile_list *a, const struct profile_list *b);
 
-/* True if the node must be drained before it gets its new files, or its new release of Ringlet. */
+/* True if the node must be drained before it gets its new files. */
 bool apply_files_are_late(const struct apply_node *node);
-bool apply_release_is_late(const struct apply_node *node);
 
 /* Adds an act that fails unless the node's installed ringctl can read the new profile. */
 void apply_files_check_profile(struct json_object *manifest, const struct apply_node *node);

@@ -108,7 +108,7 @@ static void turn_in_use(struct apply_job *job, const struct apply_node *node)
 	size_t before = job->steps->count;
 	if (!apply_files_are_late(node))
 		apply_lan_try_gateway(job, node);
-	if (node->release.comes && !apply_release_is_late(node))
+	if (node->release.comes && !node->release.renews)
 		add_release(job, node, node->release.initramfs);
 	if (!apply_files_are_late(node))
 		add_files(job, node);
@@ -124,7 +124,7 @@ static void turn_drained(struct apply_job *job, const struct apply_node *node)
 	if (apply_files_are_late(node))
 		apply_lan_try_gateway(job, node);
 	apply_step(job, APPLY_STEP_DRAIN, number, job->nodes->alone ? NULL : "its volumes move away");
-	if (node->release.comes && apply_release_is_late(node))
+	if (node->release.comes && node->release.renews)
 		add_release(job, node, false);
 	if (apply_files_are_late(node))
 		add_files(job, node);
@@ -147,7 +147,7 @@ static char *outlook_at(const struct apply_nodes *nodes, int at, const bool *tou
 	return advice;
 }
 
-/* Unless it is late, all have the release before a drain: guests migrate live only between nodes of the same one. */
+/* All have the release before the first drain, unless packages such as Pacemaker or QEMU are renewed with it. */
 static void add_turns(struct apply_job *job)
 {
 	bool touched[NODES_MAX] = {false};

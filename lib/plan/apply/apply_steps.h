@@ -23,7 +23,7 @@
 #define NODE_CHANGING "/var/lib/ringlet/updating"
 
 struct apply_release {
-	char *has;	/* the version of its package; "": none, as in release 0.1.0 */
+	char *has;	/* the version of its package */
 	bool comes;	/* it gets this release */
 	bool carried;	/* it has APPLY_CARRIED, because its own ringctl is another one */
 	bool rebuilt;	/* its package has this version, but other contents */
@@ -34,9 +34,6 @@ struct apply_release {
 	char *also;	/* packages to install beside ours, each behind a blank */
 	char *with;	/* packages that come along, likewise */
 };
-
-/* True if this version of the package is that of release 0.2.0, which still calls itself 0.1.0. */
-bool apply_release_is_0_2(const char *version);
 
 struct apply_node {
 	const struct cluster_node *node; /* of the new profile */
@@ -75,9 +72,6 @@ const char *apply_node_file(const struct apply_node *node, const char *path);
 bool apply_node_changes(const struct apply_node *node);
 /* True if the node has to reboot for its changes. */
 bool apply_node_restarts(const struct apply_node *node);
-
-/* True if the node is drained while it has release 0.2.0. Guests do not migrate live between that and this one. */
-bool apply_node_cannot_migrate(const struct apply_node *node);
 
 /* Returns the change that writes or removes this file on the node; NULL: the file stays. */
 const struct apply_change *apply_node_change(const struct apply_node *node, const char *path);

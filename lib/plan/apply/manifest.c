@@ -13,8 +13,6 @@
 void manifest_file_write(struct json_object *object, const struct file *file)
 {
 	json_put_string(object, "path", file->path);
-	if (file->time)
-		json_put_number(object, "time", file->time);
 	if (file->target) {
 		json_put_string(object, "target", file->target);
 		return;
@@ -39,7 +37,6 @@ int manifest_file_read(struct file_list *list, struct json_object *object)
 	struct file *file = ARRAY_APPEND(list->files, list->count);
 	*file = (struct file){.path = xstrdup(json_string(object, "path")),
 			      .mode = (mode_t)json_object_get_int(mode) & 07777,
-			      .time = json_int(object, "time"),
 			      .target = *target ? xstrdup(target) : NULL};
 	if (!is_path(file->path))
 		return -1;

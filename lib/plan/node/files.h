@@ -20,7 +20,6 @@ struct file {
 	size_t length;
 	char *target; /* symbolic link: where to; else NULL */
 	bool secret;  /* not to be shown by plan or inspect */
-	time_t time;  /* of the last change, if the file comes from a node; else 0 */
 };
 
 struct file_list {

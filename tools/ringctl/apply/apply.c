@@ -31,7 +31,7 @@ static int read_one(struct json_object *files, const char *path, struct report *
 	struct stat st;
 	if (lstat(path + 1, &st) < 0)
 		return errno == ENOENT || errno == ENOTDIR ? 0 : report_error(report, path, "%s", strerror(errno));
-	struct file file = {.path = (char *)path, .mode = st.st_mode & 07777, .time = st.st_mtime};
+	struct file file = {.path = (char *)path, .mode = st.st_mode & 07777};
 	if (S_ISLNK(st.st_mode))
 		file.target = readlink(path + 1, target, sizeof target - 1) > 0 ? target : NULL;
 	else if (S_ISREG(st.st_mode))
@@ -89,7 +89,7 @@ static int act_remove(struct json_object *act, struct report *report)
 
 /* --- the profile ------------------------------------------------------------------------------------- */
 
-/* This program may be of another release than the node's. All since 0.2.0 have this command and its exit statuses. */
+/* This program may be of another release than the node's. All have this command and its exit statuses. */
 static int ask_installed(const char *root, struct report *report)
 {
 	struct run r = {.argv = RUN_ARGV("ringctl", "status", "--brief", "--root", root), .seconds = 300};

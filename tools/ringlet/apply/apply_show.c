@@ -71,13 +71,8 @@ static char *release_words(const struct apply_release *node, const char *version
 	struct text text = TEXT_NULL;
 	if (!node->comes)
 		return xstrdup(node->begun ? "an unfinished change goes on" : "");
-	text_add(&text, "%s instead of %s", version, node->partial ? "a partly installed " : "");
-	if (node->rebuilt)
-		text_add(&text, "another build of that version");
-	else if (apply_release_is_0_2(node->has))
-		text_add(&text, "0.2.0 (package %s)", node->has);
-	else
-		text_add(&text, "%s", *node->has ? node->has : "0.1.0");
+	text_add(&text, "%s instead of %s%s", version, node->partial ? "a partly installed " : "",
+		 node->rebuilt ? "another build of that version" : node->has);
 	text_add(&text, "%s%s%s", *node->with ? ", with" : "", node->with,
 		 node->initramfs ? "; its initramfs changes" : "");
 	return text_take(&text);

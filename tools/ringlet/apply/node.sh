@@ -1,7 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# node.sh COMMAND ARGUMENT...: runs a program or one of these functions in the root folder of a node. It stands in for a
-# manifest where the node may have any release: 0.1.0 and 0.2.0 have no `ringctl apply`.
+# node.sh COMMAND ARGUMENT...: runs a program or one of these functions in the root folder of a node.
 
 # PATH: these print nothing if the file is missing.
 exists() { [ ! -e "$1" ] || echo yes; }
@@ -21,7 +20,6 @@ put_job() {
 	case $5 in running) ;; stopped) touch -d @0 "$3" ;; *) rm "$3" ;; esac
 }
 
-can_drive() { command -v ringlet || { echo 'has an older release; run ringlet apply on a PC' >&2 && false; }; }
 has_controller() { ipmitool lan print | tr -d ' ' | grep -xF "IPAddress:$1"; } # ADDRESS
 power_status() { IPMI_PASSWORD=$(cat) ipmitool -E "$@" chassis power status; } # OPTION... <PASSWORD
 

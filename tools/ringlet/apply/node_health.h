@@ -34,7 +34,6 @@ int nodes_await(const struct node_ssh *ssh, int node, struct report *report);
 /* node_kernel.c follows the trial boot with which any restart of a node tests a new kernel or initramfs. */
 
 struct node_kernel {
-	bool older;		 /* its release has no trials, and starts whatever is newest */
 	enum kernel_state state; /* KERNEL_UNKNOWN also if it does not answer; KERNEL_WAITING: it needs a restart */
 	bool by_trial;		 /* this boot was a trial */
 	char message[400];

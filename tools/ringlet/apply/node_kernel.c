@@ -6,7 +6,6 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "ringlet/commands.h"
 #include "sys/os/await.h"
 
 #define TRIAL_SECONDS 3600 /* a trial that fails, the shutdown, and the firmware's start */
@@ -16,10 +15,7 @@ struct node_kernel node_kernel_probe(const struct node_ssh *ssh, int node)
 	struct run r = {.seconds = 150};
 	node_ssh_run(ssh, node, RUN_ARGV("ringctl", "kernel", "--json"), &r);
 	struct json_object *said = json_tokener_parse(r.output ? r.output : "");
-	struct node_kernel kernel = {
-		.older = r.status == EXIT_USAGE,
-		.by_trial = json_true(said, "by_trial"),
-	};
+	struct node_kernel kernel = {.by_trial = json_true(said, "by_trial")};
 	for (enum kernel_state state = KERNEL_UNKNOWN; state <= KERNEL_SKIPPED; state++)
 		if (strcmp(json_string(said, "state"), kernel_state_name(state)) == 0)
 			kernel.state = state;
@@ -31,7 +27,7 @@ struct node_kernel node_kernel_probe(const struct node_ssh *ssh, int node)
 
 static bool is_open(const struct node_kernel *kernel)
 {
-	return !kernel->older && (kernel->state == KERNEL_UNKNOWN || kernel->state == KERNEL_TRYING);
+	return kernel->state == KERNEL_UNKNOWN || kernel->state == KERNEL_TRYING;
 }
 
 int node_kernel_await(struct node_kernel *kernel, const struct node_ssh *ssh, int node, struct report *report)

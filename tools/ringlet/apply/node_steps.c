@@ -6,8 +6,7 @@
 #include <string.h>
 
 #include "base/argv.h"
-#include "legacy.h"
-#include "ringlet/commands.h"
+#include "base/json.h"
 #include "sys/os/await.h"
 
 #define RESTART_SECONDS 3600 /* a server's firmware takes its time */
@@ -63,7 +62,6 @@ static void print_events(const struct rollout *rollout, int node, char *lines)
 {
 	for (char *line; (line = strsep(&lines, "\n"));) {
 		struct json_object *event = json_tokener_parse(line);
-		legacy_complete_event(event);
 		if (json_true(event, "disrupted"))
 			node_print(rollout, node, json_string(event, "text"));
 		else if (strcmp(json_string(event, "state"), "failed") == 0)
@@ -84,11 +82,6 @@ static int move(const struct rollout *rollout, int node, const char *const *comm
 	if (rollout->keep_running || rollout->shut_down)
 		argv_add(&argv, rollout->keep_running ? "--keep-running" : "--shut-down");
 	int result = node_ssh_run(rollout->ssh, node, (const char *const *)argv.word, &r);
-	if (r.status == EXIT_USAGE && rollout->shut_down) { /* release 0.1.0 lacks the option, and does that anyway */
-		run_free(&r);
-		r = (struct run){.seconds = NODE_SSH_LONGEST};
-		result = node_ssh_run(rollout->ssh, node, command, &r);
-	}
 	/* A move that has begun says in its last event how or where it ended. Else the last of its errors does. */
 	const char *newline = *r.output ? memrchr(r.output, '\n', strlen(r.output) - 1) : NULL;
 	struct json_object *last = json_tokener_parse(newline ? newline : r.output);

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What ringlet asks a node of any release. It decides nothing, and writes only to its cache and to apt's lists.
 #   probe.sh health                    room, dpkg and apt, then `ringctl status --json`
-#   probe.sh release VERSION <PACKAGE  the node's package beside this one, which may be empty: lines of key and value
+#   probe.sh installed                 the node's package: lines of key and value
+#   probe.sh release VERSION <PACKAGE  the same, and how it compares with this one, which may be empty
 #   probe.sh along WORD... <APT.CONF   what `apt-get WORD...` would install
 #   probe.sh updates WORD...           the same with new lists: +NAME comes, -NAME goes, =NAME is held; * if an update was cut off
 set -u
@@ -23,15 +24,19 @@ unpack() {
 	echo "carried yes"
 }
 
+installed() {
+	read -r state has sum <<-END
+		$(dpkg-query -W -f='${db:Status-Status} ${Version} ${Ringlet-Checksum}' ringlet-node 2>/dev/null)
+	END
+	printf '%s\n' "state $state" "version $has"
+}
+
 release() {
 	cd / && mkdir -p $cache && work=$(mktemp -d $cache/work.XXXXXX) || exit
 	trap 'rm -r "$work"' EXIT
 	cat >"$work/deb" || exit
 	[ ! -e /var/lib/ringlet/updating ] || echo "begun yes"
-	read -r state has sum <<-END
-		$(dpkg-query -W -f='${db:Status-Status} ${Version} ${Ringlet-Checksum}' ringlet-node 2>/dev/null)
-	END
-	printf '%s\n' "state $state" "version $has"
+	installed
 	[ -s "$work/deb" ] || return 0
 	! dpkg --compare-versions "$has" gt "$1" || echo "newer yes"
 	[ "$state $has $sum" = "installed $1 $(dpkg-deb -f "$work/deb" Ringlet-Checksum)" ] || unpack
@@ -48,12 +53,10 @@ along() {
 	echo "also $also"
 	echo "$said" | sed -n '/^Inst ringlet-node /d; s/^Inst \([^ ]*\) \[.*/with \1\nrenews yes/p; t; s/^Inst \([^ ]*\) .*/with \1/p'
 }
-# A node's apt ignores recommendations. It gets those that are new, so a package that was removed stays away. A node
-# without our package also gets the processors' microcode, unless its sources have nothing that is not free.
+# A node's apt ignores recommendations. It gets those that are new, so a package that was removed stays away.
 extras() {
 	had=$(dpkg-query -W -f='${Recommends}' ringlet-node 2>/dev/null | tr -s ', ' '\n')
 	dpkg-deb -f $deb Recommends | tr -s ', ' '\n' | grep -vxF "$had"
-	dpkg-query -W ringlet-node >/dev/null 2>&1 || { apt-cache pkgnames amd64-microcode; apt-cache pkgnames intel-microcode; }
 }
 simulate() {
 	also=$(extras | xargs)

@@ -7,6 +7,7 @@
 
 #include "base/argv.h"
 #include "base/program.h"
+#include "plan/apply/oldest_release.h"
 #include "plan/node/files.h"
 #include "ringlet/load.h"
 
@@ -73,12 +74,10 @@ static bool says(const char *answer, const char *key, const char *value)
 
 static void take_release(struct apply_release *node, const struct release *release, const char *answer)
 {
-	bool none = !says(answer, "state", NULL) || says(answer, "state", "not-installed") ||
-		    says(answer, "state", "config-files");
 	char *version = values_of(answer, "version");
-	*node = (struct apply_release){.has = xstrdup(none || !*version ? "" : version + 1),
+	*node = (struct apply_release){.has = xstrdup(*version ? version + 1 : ""),
 				       .carried = says(answer, "carried", NULL),
-				       .partial = !none && !says(answer, "state", "installed"),
+				       .partial = !says(answer, "state", "installed"),
 				       .begun = says(answer, "begun", NULL),
 				       .also = xstrdup(""),
 				       .with = xstrdup("")};
@@ -93,6 +92,8 @@ static int validate(const struct apply_release *node, const struct release *rele
 		    struct report *report)
 {
 	const char *remedy = release->missing ? release->missing : "leave out --keep-release";
+	if (release_refuse_old(node->has, name, report))
+		return 1;
 	if (node->comes && newer && !release->downgrade)
 		report_error(report, name,
 			     "has the newer release %s. Use the ringlet of that release, or add --downgrade to go back "
@@ -101,13 +102,7 @@ static int validate(const struct apply_release *node, const struct release *rele
 	else if (!node->comes && node->partial)
 		report_error(report, name, "has only a part of ringlet-node %s, so it needs this release: %s",
 			     node->has, remedy);
-	else if (!node->comes && !*node->has)
-		report_error(
-			report, name,
-			"lacks the package ringlet-node, as nodes of release 0.1.0 do, and the new files need it: %s",
-			remedy);
-	else if (release->missing && strcmp(node->has, release->version) != 0 &&
-		 (!release->keep || apply_release_is_0_2(node->has)))
+	else if (release->missing && strcmp(node->has, release->version) != 0 && !release->keep)
 		report_error(report, name, "has ringlet-node %s, so this ringlet needs its own package, but %s",
 			     node->has, release->missing);
 	else
@@ -125,6 +120,22 @@ int release_probe(struct apply_node *node, const struct release *release, const 
 	if (result == 0)
 		result = validate(&node->release, release, says(answer, "newer", NULL), node->node->name, report);
 	free(answer);
+	return result;
+}
+
+int release_check_nodes(const struct node_ssh *ssh, struct report *report)
+{
+	int result = 0;
+	for (int node = 1; node <= ssh->cluster->n; node++) {
+		char *answer = NULL;
+		if (!node_ssh_is_absent(ssh, node) &&
+		    node_ssh_output(ssh, node, NODE_SCRIPT(probe, "installed"), NULL, &answer, NULL) == 0) {
+			char *version = values_of(answer, "version");
+			result |= release_refuse_old(*version ? version + 1 : "", node_ssh_name(ssh, node), report);
+			free(version);
+		}
+		free(answer);
+	}
 	return result;
 }
 

@@ -18,6 +18,9 @@ struct release {
 int release_find(struct release *release, struct report *report);
 void release_free(struct release *release);
 
+/* Returns 0, or 1 with a report of each node whose release is too old. It passes over those that do not answer. */
+int release_check_nodes(const struct node_ssh *ssh, struct report *report);
+
 /*
  * Fills node->release with what the node has installed. If that differs, it leaves the package and its ringctl in the
  * node's cache. Returns 0; with a report, 1: this ringlet cannot change the node, or must not; -1: failed.

@@ -23,7 +23,7 @@
 static int validate(const char *packages, const struct node_kernel *kernel, const char *node, struct report *report)
 {
 	static const char *const needed[] = {"-ringlet-node\n", "-pacemaker\n"};
-	if (!kernel->older && kernel->state == KERNEL_UNKNOWN) {
+	if (kernel->state == KERNEL_UNKNOWN) {
 		report_error(report, node,
 			     "does not say which kernel it starts; run there: mount /boot; ringctl kernel sync");
 		return 1;
@@ -111,9 +111,6 @@ void update_show(struct text *text, const struct update_nodes *nodes, const stru
 			text_add(text, "; removed:%s", go.s);
 		if (held.length)
 			text_add(text, "; held back:%s", held.s);
-		if (nodes->kernel[i].older && strstr(nodes->packages[i], "+linux-image-"))
-			text_add(text, "; its release of Ringlet cannot go back if the kernel fails, so better run "
-				       "ringlet apply --keep-running first");
 		text_add(text, "\n");
 		text_free(&held);
 		text_free(&come);

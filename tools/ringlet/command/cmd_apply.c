@@ -67,20 +67,6 @@ static int ask(struct apply_nodes *nodes, struct apply_probe probe, const struct
 	return result;
 }
 
-/* No guest is shut down unless a person has chosen that. 0; 1 with a report. */
-static int check_guests(const struct apply_nodes *nodes, const struct options *options, struct report *report)
-{
-	for (int i = 0; i < nodes->cluster->n && !options->shut_down && !options->keep_running; i++)
-		if (apply_node_cannot_migrate(&nodes->node[i])) {
-			report_error(report, nodes->node[i].node->name,
-				     "has to be drained for newer packages of Debian, and guests cannot migrate live "
-				     "between release 0.2.0 and this one. Run 'ringlet update' first, or add "
-				     "--keep-running or --shut-down");
-			return 1;
-		}
-	return 0;
-}
-
 /* A node cannot prove that the LAN still leads to it, and a wrong MTU would cut it off from the others. */
 static int check_network(const struct apply_nodes *nodes, const struct apply_steps *steps, struct report *report)
 {
@@ -163,7 +149,7 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		show(&nodes, &steps, options);
 	}
 	if (result == 0)
-		result = check_guests(&nodes, options, report) || check_network(&nodes, &steps, report);
+		result = check_network(&nodes, &steps, report);
 	if (result == 0 && steps.count && (!ssh->absent || ssh->alone) && !nodes.ring.small) /* checked above */
 		result = nodes_ready(ssh, NEED_MIB, options->force || nodes.unmanaged, report);
 	if (result == 0)
@@ -240,6 +226,8 @@ static int renew(struct connection *conn, const struct options *options)
 static int accept_both(struct connection *conn, const struct options *options)
 {
 	struct revision revision;
+	if (release_check_nodes(&conn->ssh, &conn->report) != 0)
+		return 1;
 	const int stale = check_copy(&revision, &conn->ssh, &conn->secrets, options, &conn->report);
 	revision_free(&revision);
 	if (stale)

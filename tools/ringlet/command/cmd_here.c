@@ -92,7 +92,7 @@ static int check_base(const struct request *req, struct report *report)
 		return 1;
 	struct iso_areas areas = {0};
 	int result = iso_areas_find(&areas, "." STORED_BASE_ISO, report);
-	if (result == 0 && same_release)
+	if (result == 0)
 		result = iso_refuse_upgrade(&areas, NULL, report);
 	if (result == 0 && same_release && strcmp(areas.version, RINGLET_VERSION) != 0)
 		result =
@@ -113,7 +113,7 @@ static int take_package(struct workspace *work, const struct request *req)
 		return 1;
 	char *package = iso_file_read("." STORED_BASE_ISO, "/ringlet/ringlet-node.deb", &length);
 	if (!package)
-		return report_error(report, NULL, "this base ISO is too old: it has no package for running nodes"), 1;
+		return report_error(report, NULL, "this base ISO has no package for running nodes"), 1;
 	const int result = publish("." STORED_PACKAGE, package, length, 0600, report);
 	free(package);
 	return result ? result : clear("." STORED_FOLDER "/release", &work->conn.report);

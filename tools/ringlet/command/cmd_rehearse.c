@@ -12,6 +12,7 @@
 #include "ringlet/apply/connection.h"
 #include "base/date.h"
 #include "ringlet/apply/nodes_absent.h"
+#include "ringlet/apply/release.h"
 #include "ringlet/rehearse/rehearse.h"
 #include "rows.h"
 #include "sys/os/await.h"
@@ -188,8 +189,10 @@ int cmd_rehearse(struct call *call)
 		nodes_alone_find(&conn.ssh);
 	if (status == EXIT_FINE && !options.plan)
 		run_event_begin(&conn.ssh, "rehearse", call->typed + 1);
-	if (status == EXIT_FINE)
-		status = connection_finish(&conn, rehearse(&conn.ssh, &options, out, &conn.report));
+	if (status == EXIT_FINE) {
+		const bool old = release_check_nodes(&conn.ssh, &conn.report);
+		status = connection_finish(&conn, old ? 1 : rehearse(&conn.ssh, &options, out, &conn.report));
+	}
 	connection_close(&conn);
 	close(out);
 	return status;

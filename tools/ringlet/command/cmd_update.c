@@ -4,6 +4,7 @@
 
 #include "ringlet/apply/connection.h"
 #include "ringlet/apply/nodes_absent.h"
+#include "ringlet/apply/release.h"
 #include "ringlet/apply/update.h"
 #include "rows.h"
 
@@ -15,7 +16,7 @@ static int update(const struct rollout *rollout, bool plan, bool force, struct r
 	struct text text = TEXT_NULL;
 	if (rollout->ssh->alone && rollout->keep_running)
 		return nodes_alone_refuse(rollout->ssh, ALONE_NO_PAUSE, report);
-	int result = nodes_ready(rollout->ssh, NEED_MIB, force, report);
+	int result = release_check_nodes(rollout->ssh, report) || nodes_ready(rollout->ssh, NEED_MIB, force, report);
 	if (result == 0)
 		result = update_probe(&nodes, rollout, report);
 	if (result == 0) {

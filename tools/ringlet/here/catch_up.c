@@ -9,6 +9,7 @@
 #include "base/read_file.h"
 #include "job.h"
 #include "plan/apply/apply_catch_up.h"
+#include "plan/apply/oldest_release.h"
 #include "ringlet/apply/apply_nodes.h"
 #include "ringlet/commands.h"
 #include "sys/log/event_log.h"
@@ -153,16 +154,17 @@ static int bring_all(struct catch_up *all)
 	return result;
 }
 
-/* A plain apply refuses a node of another release, because no node has the package. */
+/* A plain apply refuses a node of another release, because no node has the package. No apply helps one that is too old. */
 static const char *remedy_for(const struct node_ssh *ssh, int node)
 {
 	const struct release release = {.version = program_build(), .keep = true};
 	struct apply_nodes nodes = {.cluster = ssh->cluster, .node[0].node = &ssh->cluster->node[node - 1]};
-	/* the apply will say it */
-	const bool other = release_probe(nodes.node, &release, ssh, NULL) >= 0 &&
-			   strcmp(nodes.node[0].release.has, release.version) != 0;
+	const bool answers = release_probe(nodes.node, &release, ssh, NULL) >= 0; /* else the apply will say it */
+	const char *has = nodes.node[0].release.has, *remedy = "ringlet here apply";
+	if (answers && strcmp(has, release.version) != 0)
+		remedy = release_is_too_old(has) ? "" : "ringlet here apply --release";
 	apply_nodes_free(&nodes);
-	return other ? "ringlet here apply --release" : "ringlet here apply";
+	return remedy;
 }
 
 static void add_finding(struct text *lines, const struct target *target, const struct node_ssh *ssh, int node,

@@ -9,6 +9,7 @@
 
 #include "base/read_file.h"
 #include "ringlet/apply/nodes_absent.h"
+#include "ringlet/apply/release.h"
 #include "ringlet/commands.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
@@ -133,9 +134,6 @@ static int hand_out(const struct job *job)
 	char *package = json_true(job->order, "release")
 				? load_file("." STORED_PACKAGE, &length, 64 << 20, &result, &conn->report)
 				: NULL;
-	for (int node = 1; node <= conn->ssh.cluster->n && result == 0; node++)
-		if (!node_ssh_is_absent(&conn->ssh, node))
-			result = node_ssh_checked(&conn->ssh, node, NODE_SCRIPT(node, "can_drive"), &conn->report);
 	for (int node = 1; node <= conn->ssh.cluster->n && result == 0; node++) {
 		if (node_ssh_is_absent(&conn->ssh, node))
 			continue;
@@ -182,6 +180,8 @@ static int begin(struct job *job)
 {
 	struct connection *conn = &job->work->conn;
 	int result = write_order(job) != 0 ? -1 : skip_absent(job);
+	if (result == 0)
+		result = release_check_nodes(&conn->ssh, &conn->report);
 	if (result == 0)
 		result = run_lock_take(&conn->ssh, command_of(job), &conn->report) || job_refuse_second(job->work);
 	json_put_string(job->state, "command", command_of(job));

@@ -15,6 +15,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/apply/oldest_release.h"
 #include "plan/node/medium_areas.h"
 #include "plan/node/medium_sums.h"
 #include "ringlet/load.h"
@@ -242,9 +243,13 @@ void iso_areas_free(struct iso_areas *areas)
 
 int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report)
 {
-	if (!ends_with(areas->version, "-upgrade"))
-		return 0;
-	return refuse(report, path, "this ISO only upgrades running nodes; media need ringlet-base.iso");
+	if (release_is_too_old(areas->version))
+		return refuse(report, path,
+			      "the ISO's release %s is too old; take a base ISO of " OLDEST_RELEASE " or later",
+			      areas->version);
+	if (ends_with(areas->version, "-upgrade")) /* 0.6.0 has this one beside its base ISO */
+		return refuse(report, path, "ringlet-upgrade.iso cannot boot; take ringlet-base.iso");
+	return 0;
 }
 
 #define FILE_LIMIT (256U << 20)

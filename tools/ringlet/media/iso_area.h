@@ -48,7 +48,7 @@ const char *iso_base(const char *given, struct report *report);
 int iso_areas_find(struct iso_areas *areas, const char *path, struct report *report);
 void iso_areas_free(struct iso_areas *areas);
 
-/* 0; 1 with a report: it is the ISO of iso/upgrade, of which no medium can be made. */
+/* 0; 1 with a report: neither media nor a release may be taken from this ISO. */
 int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report);
 
 /* A file of the ISO with a null byte behind it, to be freed; NULL: it is not there, or cannot be read. */

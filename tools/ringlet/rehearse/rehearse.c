@@ -27,7 +27,7 @@ static char *why_failed(const struct run *run)
 	if (!node_ssh_answered(run))
 		return node_ssh_error(run);
 	if (run->status == EXIT_USAGE)
-		return xstrdup("its release of Ringlet is too old; first run: ringlet apply");
+		return xstrdup("its release of Ringlet cannot do this; first run: ringlet apply");
 	for (char *rest = run->errors, *line; (line = strsep(&rest, "\n"));)
 		if (*line)
 			text_add(&text, "%s%s", text.length ? "; " : "", line);
