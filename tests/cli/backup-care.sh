@@ -35,16 +35,14 @@ echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resour
 $(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)</resources><status code="0"/></pacemaker-result>'
 END
 for tool in virsh drbdsetup; do play $tool <<<'exit 255'; done
-noted() { xmllint --xpath "string(//nvpair[@name='ringlet-$1']/@value)" cib.xml; }
-await() { for _ in {1..250}; do "$@" && return; sleep 0.1; done; fail "never: $*: $(cat said cib.xml)"; }
+show_evidence() { cat said cib.xml; }
 care() { # UNIT...: it starts these
 	put /var/lib/pacemaker/cib/cib.xml <cib.xml
 	: >started
-	./ringctl care >said 2>&1 || fail "care: $(cat said)"
+	succeeds ./ringctl care
 	[ "$(sed -n 's/^start --no-block ringlet-\(.*\).service/\1/p' started | xargs)" = "$*" ] || fail "started: $(cat started said)"
 }
-: >said
-await grep -q @crmd /proc/net/unix
+await 'Pacemaker listens' grep -q @crmd /proc/net/unix
 
 # db has its backup, web is new, and another guest is no more.
 for name in web db; do
@@ -120,18 +118,18 @@ care
 play restic <<'END'
 case $* in *' snapshots '*) echo >>/run/asked; cat /run/snapshots || exit 10 ;; *) sleep 600 ;; esac
 END
-says() { [[ $(noted "newborn-$1") = $2* ]]; }
+newborn_is() { [[ $(noted "newborn-$1") = $2* ]]; }
 asked() { [ "$(wc -l <asked)" -ge "$1" ]; }
 touch /srv/r1/.restore asked
 ./ringctl restore --newborn >said 2>&1 &
-await says r1 '[?]r1 waits for a backup'
+await 'r1 waits' newborn_is r1 '[?]r1 waits for a backup'
 r2_comes
-await says r2 '[?]r2 waits for a backup'
+await 'r2 waits' newborn_is r2 '[?]r2 waits for a backup'
 umount --lazy /srv/r2
-await asked 4
+await 'a fourth look' asked 4
 
 # However late the repository comes: from then on the cluster is not healthy until the guests are back.
 echo '[{"id": "ab", "time": "2026-12-23T01:00:00Z", "tags": ["r1"], "paths": ["/run/ringlet/backup/guests/mail"]}]' >next
 mv next snapshots
 r2_comes
-await says r1 'r1 gets its guests back from the backup; still missing: mail'
+await 'the restore begins' newborn_is r1 'r1 gets its guests back from the backup; still missing: mail'

@@ -50,13 +50,13 @@ for ((round = 0; round < ${ROUNDS-4}; round++)); do
 	burn
 	if ! recover "${cut[@]}"; then
 		[ -e root/srv/r1/.restore ] || fail "nothing tries again: $(cat said)"
-		shows newborn-r1 '^r1 cannot get all its guests back from the backup: '
+		note_matches newborn-r1 '^r1 cannot get all its guests back from the backup: '
 		recover never 0 0 || fail "the next attempt fails: $(cat said)"
 		echo "$1: that took another attempt"
 	fi
-	has 'db:-1 web:-1'
+	r1_has 'db:-1 web:-1'
 	for guest in db web; do cmp {$view,"$guests"}/$guest/data || fail "$guest has other data"; done
-	shows restored-r1 "as of $(day -1) 01:00$"
+	note_matches restored-r1 "as of $(day -1) 01:00$"
 	[[ ! -e root/srv/r1/.restore && -z $(noted newborn-r1) ]] || fail "the recovery does not end"
 	[ -z "$(noted verified)" ] || fail "a lost connection counts as damage"
 done

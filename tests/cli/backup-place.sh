@@ -2,17 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # 'ringlet check --test-backup' with the real restic. The share is a folder, which a pretended mount.cifs really mounts.
 set -eu
+. tests/lib.sh
 RINGLET=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 export RINGLET
-command -v restic >/dev/null || { echo "restic is not installed"; exit 77; }
+command -v restic >/dev/null || skip "restic is not installed"
 if [ -z "${1-}" ]; then
-	unshare -rmn true 2>/dev/null || { echo "there are no user namespaces"; exit 77; }
+	unshare -rmn true 2>/dev/null || skip "there are no user namespaces"
 	exec unshare -rmn "$0" inside
 fi
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-try() { "$RINGLET" check t.conf --test-backup "$@" >said 2>&1; }
+try() { "$RINGLET" check t.conf --test-backup "$@"; }
 mount -t tmpfs none /run
 sed 's/^format = 1/format = 2/' tests/released/0.2.0/secrets >"$tmp/t.secrets"
 sed 's/^name .*/name = office/' profiles/demo.conf >"$tmp/t.conf"
@@ -39,20 +39,19 @@ PATH=$tmp/bin:$PATH
 
 # After a fire, a mistyped folder must not become an empty repository.
 echo 'restore = latest' >>t.conf
-if try; then fail "no repository to restore from is fine: $(cat said)"; fi
-grep -q 'there is no repository to restore from' said || fail "$(cat said)"
+refused 'there is no repository to restore from' try
 sed -i '$d' t.conf
 
-RESTIC_PASSWORD_FILE=/nowhere try || fail "$(cat said)"
+(export RESTIC_PASSWORD_FILE=/nowhere && succeeds try)
 grep -qx 'smb://nas/My Share/ring: works: there was no repository, so an empty one was made' said || fail "$(cat said)"
 [ -f nas/ring/config ] || fail "the repository is not on the share"
 grep -qx '//nas/My Share' words || fail "$(cat words)"
 grep -q ',soft,.*,domain=OFFICE,username=anna$' words || fail "$(cat words)"
 if grep 'a,b' words; then fail "the password is on the command line"; fi
-try --json || fail "$(cat said)"
-grep -q '"said": "the repository can be read and written' said || fail "$(cat said)"
+succeeds try --json
+says '"said": "the repository can be read and written'
 
 echo 'SMB_PASSWORD = wrong' >>t.secrets
-if try; then fail "it works without a mount: $(cat said)"; fi
-grep -q 'does not work: cannot be mounted: .*check SMB_USER and SMB_PASSWORD' said || fail "$(cat said)"
+refused 'does not work' try
+matches 'does not work: cannot be mounted: .*check SMB_USER and SMB_PASSWORD'
 [ -z "$(ls -A /run/ringlet-share)" ] || fail "others see the share, or something was written beside it"

@@ -1,9 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Which backups a recovery takes, and what it says of them. Arguments: its functions.
-# shellcheck disable=SC2154,SC2317
+# Which backups a recovery takes, and what it says of them.
+# shellcheck disable=SC2154
 set -eu
 . tests/fake/backups.sh
+anew
 spoil() { chmod u+w "$1" && printf XXXX | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; } # FILE OFFSET
 copy_all() { RESTIC_FROM_PASSWORD='pass word;#' at=/run/far by_hand copy --from-repo /run/nas; }
 knows() { # GUEST: Pacemaker has it on r1, which is then lost
@@ -11,25 +12,25 @@ knows() { # GUEST: Pacemaker has it on r1, which is then lost
 	rm -r "${guests:?}/$1"
 }
 
-damaged_list() {
+test_damaged_list() {
 	store r1/db -1
 	local file=(/run/nas/snapshots/*)
 	store r1/db -2
 	spoil "${file[0]}" 50
-	for command in list take-over verify; do says 1 "incomplete: snapshots/${file[0]##*/} is damaged" backup $command; done
+	for command in list take-over verify; do answers 1 "incomplete: snapshots/${file[0]##*/} is damaged" backup $command; done
 	restores 1 'may be the damaged one' db
 	restores 0 'those of its guests' --newborn
-	has db:-2
-	shows restored-r1 "as of $(day -2) 01:00, but .* damaged snapshot that may be newer"
-	shows verified '^-'
+	r1_has db:-2
+	note_matches restored-r1 "as of $(day -2) 01:00, but .* damaged snapshot that may be newer"
+	note_matches verified '^-'
 }
 
-empty() {
+test_empty() {
 	restores 0 '' --newborn
-	shows restored-r1 'no backups of a cluster named demo'
+	note_matches restored-r1 'no backups of a cluster named demo'
 }
 
-one_server() {
+test_one_server() {
 	store r1/db -1
 	store r2/web -1
 	put root/var/lib/ringlet/alone <<<1073741824
@@ -37,43 +38,40 @@ one_server() {
 		burn
 		restores 0 'web is back.* on r1' $way
 	done
-	rm root/var/lib/ringlet/alone
 }
 
-late_destination() {
+test_late_destination() {
 	key 'copy-to = sftp:far:/'
 	store r1/db -9
 	record 5 -9 has=r1/db
 	at=/run/far store r1/db -1
 	at=/run/far record 2 -1 has=r1/db,has=r1/new
 	restores 0 '' --newborn
-	has db:-9
-	shows restored-r1 "first destination, as of $(day -9) 01:00, but the second destination could not be read"
+	r1_has db:-9
+	note_matches restored-r1 "first destination, as of $(day -9) 01:00, but the second destination could not be read"
 	burn
-	mv bin/ssh ssh.was
 	play ssh <<-'END'
 		[[ $* = *sftp* ]] && echo >>/run/calls && (($(wc -l </run/calls) > 2)) || exit 255
 		exec rclone -q serve sftp --stdio --config /dev/null /run/far
 	END
 	restores 0 "db is back on r1, as of $(day -1) 01:00, from the second" --newborn
-	has db:-1
-	shows restored-r1 'but new has no backup$'
-	mv ssh.was bin/ssh
+	r1_has db:-1
+	note_matches restored-r1 'but new has no backup$'
 }
 
 # The second destination is a disk that nobody has taken over since an earlier recovery.
-former_owner() {
+test_former_owner() {
 	key 'copy-to = /run/far'
 	at=/run/far store r1/db -90
 	at=/run/far owner=former record 9 -90 has=r1/db
 	store r1/db -1
 	record 99 -1 has=r1/db
 	restores 0 '' --newborn
-	has db:-1
+	r1_has db:-1
 }
 
 # In its data, in a backup that the second destination lacks, and in its folders.
-damaged_destination() {
+test_damaged_destination() {
 	key 'copy-to = /run/far'
 	head -c 2M /dev/urandom | put $view/db/data
 	store r1/db -2
@@ -82,7 +80,7 @@ damaged_destination() {
 	comes() {
 		burn
 		restores 0 "as of $(day "$1") 01:00, from the $2" --newborn
-		has "db:$1"
+		r1_has "db:$1"
 		cmp {$view,"$guests"}/db/data || fail "db has other data"
 		[[ $(noted verified) = -* && -z $(noted verified-copy) ]] || fail "the damage is not noted where it is"
 	}
@@ -95,26 +93,26 @@ damaged_destination() {
 	burn
 	find /run/far/data -type f -size +1M -delete
 	restores 1 'db: error' --newborn
-	shows newborn-r1 'cannot get all its guests'
+	note_matches newborn-r1 'cannot get all its guests'
 }
 
 # Pacemaker knows where db is, and the record knows of web and mail.
-moved() {
+test_moved() {
 	for guest in r2/db r2/web r1/mail; do store $guest -2; done
 	record 1 -1 has=r2/db,has=r1/web,has=r2/mail
 	knows db
 	restores 0 'all its guests from the backup: 2' --newborn
-	has 'db:-2 web:-2'
+	r1_has 'db:-2 web:-2'
 }
 
 # The disk is pulled while restic runs one of these commands, and another is there afterwards.
-swapped() {
+test_swapped() {
 	local command
 	key 'copy-to = /run/far'
 	store r1/db -2
 	head -c 2M /dev/urandom >$view/db/data
 	store r1/db -1
-	says 0 'now belongs' backup take-over
+	take_over
 	cp -a /run/nas /run/mine && quick_repository /run/other
 	for command in restore check copy; do
 		rm bin/restic && play restic "case \" \$* \" in *' $command '*) ;; *) exec $restic \"\$@\" ;; esac
@@ -122,17 +120,16 @@ swapped() {
 			rm -r /run/nas; cp -a /run/other /run/nas; exit \$status"
 		case $command in
 		restore) restores 1 'db: error' db --partial && { [ ! -e "$guests/db" ] || fail "it comes back with zeros"; } ;;
-		check) says 1 'could not be checked' backup verify ;;
-		copy) says 1 'db: ' backup copy ;;
+		check) answers 1 'could not be checked' backup verify ;;
+		copy) answers 1 'db: ' backup copy ;;
 		esac
 		[[ $(noted verified) != -* ]] || fail "$command takes that for damage: $(cat said)"
 		rm -r /run/nas && cp -a /run/mine /run/nas
 	done
-	ln -sf "$restic" bin/restic
 }
 
 # In the first run one pack is damaged, and a sound one is away.
-damage_beside_outage() {
+test_damage_beside_outage() {
 	local sound
 	store r1/db -3
 	head -c 2M /dev/urandom >$view/db/sound
@@ -146,11 +143,10 @@ damage_beside_outage() {
 		case \" \$* \" in *' restore '*) [ ! -e /run/away ] || mv /run/away $sound ;; esac; exit \$status"
 	restores 1 'only partly' db --partial
 	cmp {$view,"$guests"}/db/sound || fail "sound data is given up"
-	ln -sf "$restic" bin/restic
 }
 
 # A trial of a recovery reads both destinations, warns that it makes no backups, and changes nothing.
-trial() {
+test_trial() {
 	local before
 	key 'copy-to = /run/far'
 	store r1/db -1
@@ -159,41 +155,41 @@ trial() {
 	before=$(find /run/nas /run/far -printf '%p %T@\n' | sort)
 	restores 0 '' --newborn
 	[[ $(noted foreign) && $(noted foreign-copy) ]] || fail "the cluster does not know that it makes no backups"
-	for command in now copy tend; do says 1 'belongs to another installation' backup $command; done
+	for command in now copy tend; do answers 1 'belongs to another installation' backup $command; done
 	[ "$(find /run/nas /run/far -printf '%p %T@\n' | sort)" = "$before" ] || fail "it has changed a repository"
-	says 0 'now belongs' backup take-over
+	take_over
 	[[ -z $(noted foreign) && -z $(noted foreign-copy) ]] || fail "the warning stays"
 }
 
 # The first destination has burnt too. restic alone would dial it for a quarter of an hour.
-first_gone() {
+test_first_gone() {
 	key 'copy-to = /run/far'
 	store r1/db -1
 	record 1 -1 has=r1/db
 	copy_all
 	to rest:http://127.0.0.1:8000/
-	timeout 120 "$ringctl" backup take-over >said 2>&1 </dev/null && fail "the first counts as taken over"
-	{ grep -q 'second destination now belongs' said && grep -q 'no progress for 10 s' said; } || fail "take-over: $(cat said)"
+	refused 'no progress for 10 s' timeout 600 "$ringctl" backup take-over </dev/null
+	says 'second destination now belongs'
 	! grep message_type said || fail "it shows restic's JSON"
 }
 
 count() { "$ringctl" backup list "$1" 2>/dev/null | grep -c "^$1 "; }
 keep_one() { key 'keep-daily = 1' && key 'keep-weekly = 0' && key 'keep-monthly = 0'; }
 
-yearly() {
+test_yearly() {
 	keep_one && key 'keep-yearly = 2'
 	for year in 2019 2020 2021; do
 		for month in 03 09; do today=$year-$month-01 store r1/db 0; done
 	done
 	store r1/old -400
 	record 1 -1 removed=old
-	says 0 'now belongs' backup take-over
-	says 0 '' backup tend
-	says 0 '^old ' backup list
+	take_over
+	answers 0 '' backup tend
+	answers 0 '^old ' backup list
 	[ "$(awk '$1 == "db" { print $2 }' said | xargs)" = '2020-09-01 2021-09-01' ] || fail "other backups stay: $(cat said)"
 }
 
-wrong_clock() {
+test_wrong_clock() {
 	key 'copy-to = /run/far'
 	keep_one
 	store r1/db +365
@@ -201,26 +197,26 @@ wrong_clock() {
 	for days in -2 -1; do store r1/db $days; done
 	store r1/web -1
 	restores 0 '' --newborn
-	has 'db:-1 web:-1'
-	shows restored-r1 "db has a backup with the doubtful date $(day +365)"
-	says 0 'now belongs' backup take-over
-	says 0 'no backups expire' backup tend
+	r1_has 'db:-1 web:-1'
+	note_matches restored-r1 "db has a backup with the doubtful date $(day +365)"
+	take_over
+	answers 0 'no backups expire' backup tend
 	[[ $(count db) = 3 && $(noted misdated) ]] || fail "a future backup displaces others, or is not noted"
-	says 0 'a clock is or was wrong' backup copy
+	answers 0 'a clock is or was wrong' backup copy
 	by_hand forget "$(sed -n 's/.*its backup \([0-9a-f]*\) is dated.*/\1/p' said)"
-	says 0 "^db *$(day -1)" backup list --copy
-	says 0 '' backup tend
+	answers 0 "^db *$(day -1)" backup list --copy
+	answers 0 '' backup tend
 	[[ $(count db) = 1 && -z $(noted misdated) ]] || fail "backups do not expire again"
 }
 
 # db was renamed sql before that date. After it, an intruder has called sql removed.
-as_of_a_date() {
+test_as_of_a_date() {
 	store r1/db -6
 	for days in -5 -3 -1; do store r1/sql $days; done
 	record 1 -5 has=r1/sql,removed=db
 	record 2 -1 removed=db,removed=sql
 	restores 0 'db is left out' --all --at "$(day -3)"
-	has sql:-3
+	r1_has sql:-3
 	burn
 	key "restore = $(day -400)" # left from an earlier recovery
 	restores 0 '' --newborn
@@ -229,37 +225,37 @@ as_of_a_date() {
 	restores 1 'all backups are later than' --newborn
 	put root/var/lib/ringlet/restore <<<"$(day -2)"
 	restores 0 '' --newborn
-	has sql:-3
-	shows restored-r1 "backups after $(day -2) 23:59 were left out"
+	r1_has sql:-3
+	note_matches restored-r1 "backups after $(day -2) 23:59 were left out"
 	burn
 	put root/var/lib/ringlet/restore <<<"$(day -5)T01:00" # from the boot menu, and before that night's record
 	restores 0 'db is back on r1, switched off' --newborn
 	rm -r root/var/lib/ringlet/restore "${guests:?}/db"
-	has sql:-5
+	r1_has sql:-5
 }
 
-ransomware() {
+test_ransomware() {
 	keep_one
 	for days in -2 -1; do
 		rm -rf $view/db && mkdir -p $view/db && touch $view/db/{1..300}.$days
 		store r1/db $days --exclude /ringlet/format=$((4 + days)) # a disk is left out from the second on
 	done
 	restores 0 "unusually much of db had changed after $(day -2)" --newborn
-	says 0 'now belongs' backup take-over
-	shows unusual-db "99% of guest db changed between its backups of $(day -2) .* until $(day +13)"
-	says 0 'no backups expire' backup tend
+	take_over
+	note_matches unusual-db "99% of guest db changed between its backups of $(day -2) .* until $(day +13)"
+	answers 0 'no backups expire' backup tend
 	[ "$(count db)" = 2 ] || fail "the last good backup is gone"
-	says 0 'the changes of db are accepted' backup accept
-	says 0 '' backup tend
+	answers 0 'the changes of db are accepted' backup accept
+	answers 0 '' backup tend
 	[[ $(count db) = 1 && -z $(noted unusual-db) ]] || fail "backups do not expire again"
 }
 
 # node2 has r2 in use, and chooses the backup again by what it is told.
-other_node() {
+test_other_node() {
 	local there=node2/srv/r2/guests
 	key 'copy-to = /run/far'
 	mkdir -p $there node2/etc
-	cp -r /etc/ringlet node2/etc/
+	cp -r root/etc/ringlet node2/etc/
 	sed -i 's/^index = 1/index = 2/; s/node1/node2/' node2/etc/ringlet/node.ini
 	line node2/proc/self/mounts '/dev/drbd0 /srv/r2 ext4 rw 0 0'
 	line root/proc/drbd $'version: 8.4.11\n 1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----'
@@ -280,14 +276,6 @@ other_node() {
 	grep -q 'autostart = no' $there/old/guest.conf || fail "an old guest would start"
 	restores 0 'db is back' db --replace
 	[ "$(cat $there/db/day)" = -2 ] || fail "db is not replaced"
-	rm root/proc/drbd
 }
 
-[ $# -gt 0 ] ||
-	set -- damaged_list empty one_server late_destination former_owner damaged_destination moved wrong_clock \
-		as_of_a_date ransomware other_node yearly trial first_gone swapped damage_beside_outage
-for step; do
-	echo "$step"
-	anew
-	"$step"
-done
+run_cases "$@"

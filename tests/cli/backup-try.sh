@@ -6,9 +6,8 @@
 set -eu
 tests/needs perl jq || exit
 . tests/fake/backups.sh
-perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep" &
-server=$!
-until grep -q @crmd /proc/net/unix; do sleep 0.1; done
+serve perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep"
+await 'Pacemaker listens' grep -q @crmd /proc/net/unix
 play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
 play crm_mon <<END
 echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
@@ -22,10 +21,10 @@ for guest in web db; do
 		</instance_attributes></primitive>"
 	crm_attribute --lifetime forever --node node1 --name ringlet-stored-$guest --update 1
 done
-play ringctl '[ "$2" != try ] || { echo "${NODE-node1} ${*:3}" >>/run/asked; . "/run/${NODE-node1}"; }'
+play ringctl '[ "$2" != try ] || { echo "${NODE-node1} ${*:3}" >>/run/asked; . "/run/${NODE-node1}.does"; }'
 mkdir node3
 on_ssh :
-nodes() { echo "$1" >/run/node1 && echo "$2" >/run/node3 && : >/run/asked; } # what home and standby do
+nodes() { echo "$1" >/run/node1.does && echo "$2" >/run/node3.does && : >/run/asked; } # what home and standby do
 sees() { echo "echo 'waiting: it runs'; echo \"result: 0 0 86400 0 $1 7 0 \${NODE-node1} ${2-}\""; } # EVIDENCE [HINDRANCE]
 full='echo "result: 0 0 0 0 none 0 0 node1 node1: has too little spare memory"'
 asked() { [ "$(cut -d ' ' -f 1,2 /run/asked | xargs)" = "$1" ] || fail "asked were: $(cat /run/asked said)"; }
@@ -34,51 +33,51 @@ forget() { for node in 1 3; do for guest in web db; do crm_attribute -q --lifeti
 # The standby stands in for a home without memory, or with an older release.
 for home in "$full" 'exit 2'; do
 	nodes "$home" "$(sees agent)"
-	says 0 '^web: booted: its guest agent answered.*backup of 1970-01-02' backup try web
+	answers 0 '^web: booted: its guest agent answered.*backup of 1970-01-02' backup try web
 	grep -q 'screens/web.png on node3' said || fail "it does not name the picture: $(cat said)"
-	shows tested-web ' agent 7 0 node3'
+	note_matches tested-web ' agent 7 0 node3'
 done
 nodes "$full" 'exit 2'
-says 3 'not tested: node1: has too little' backup try web
+answers 3 'not tested: node1: has too little' backup try web
 nodes 'exit 2' 'exit 2'
-says 3 'not tested: node1: has an older release' backup try web
+answers 3 'not tested: node1: has an older release' backup try web
 
 # A node that dies in a test leaves the other one to its failover.
 nodes 'echo "waiting: it runs"; exit 255' "$(sees agent)"
-says 3 'not tested' backup try web
+answers 3 'not tested' backup try web
 asked 'node1 web'
 
 # Only the newest backup counts for the guest.
 forget
 nodes "$(sees panic)" ''
-says 1 failed backup try web --at '2026-12-23 01:00'
+answers 1 failed backup try web --at '2026-12-23 01:00'
 grep -q -e '--at 2026-12-23 01:00' /run/asked || fail "the time is lost"
-says 1 failed backup try web --copy
-says 1 failed backup try removed
+answers 1 failed backup try web --copy
+answers 1 failed backup try removed
 [ -z "$(noted tested-web)$(noted tested-removed)" ] || fail "another backup counts"
 crm_attribute --lifetime forever --node node1 --name ringlet-gone-web --update 2
-says 1 failed backup try web
+answers 1 failed backup try web
 [ -z "$(noted tested-web)" ] || fail "the backup of a removed guest counts for its namesake"
 crm_attribute -q --lifetime forever --node node1 --name ringlet-gone-web --delete
 nodes "$(sees silence)" ''
-says 4 '' backup try web --json
-jq -e '.verdict == "unclear" and .backup == 86400 and .booted == null' said >/dev/null || fail "$(cat said)"
-says 2 'is not a time' backup try web --at yesterday
-says 2 "a guest's name" backup try ../web
+answers 4 '' backup try web --json
+json_is '[.verdict, .backup, .booted]' '["unclear",86400,null]'
+answers 2 'is not a time' backup try web --at yesterday
+answers 2 "a guest's name" backup try ../web
 
 # A night tests what is due, and stops when a test had to give way. None of that fails the backup.
-says 0 'now belongs' backup take-over
+take_over
 forget
 nodes "$(sees none 'it gave way')" ''
-says 0 'web: not tested: it gave way' backup nightly
+answers 0 'web: not tested: it gave way' backup nightly
 asked 'node1 web'
-shows tested-db '^[0-9]* [1-9].* its turn has not come'
+note_matches tested-db '^[0-9]* [1-9].* its turn has not come'
 nodes "$(sees agent)" ''
-says 0 'db: booted' backup nightly
+answers 0 'db: booted' backup nightly
 asked 'node1 db node1 web'
 nodes '' ''
-says 0 '' backup nightly
+answers 0 '' backup nightly
 forget
 key 'boot-test = off'
-says 0 '' backup nightly
+answers 0 '' backup nightly
 asked ''

@@ -51,6 +51,7 @@ real_cibadmin() { # SCHEMA [RESOURCE RESOURCE]: Pacemaker's own tools work on ci
 		<constraints/></configuration><status/></cib>
 	END
 }
+noted() { xmllint --xpath "string(//nvpair[@name='ringlet-$1']/@value)" cib.xml; } # NAME: its value in that file
 
 # --- For switch-overs: three nodes whose Pacemaker at once does what follows from a change (render). Pauses are skipped, so
 # whatever happens while ringctl waits has to hang on what it does: the lines that meanwhile() takes run whenever it asks Pacemaker.
