@@ -13,6 +13,7 @@
 #include "installer/runtime/stage.h"
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
+#include "sys/host/corosync_key.h"
 #include "sys/net/link.h"
 #include "sys/net/listen.h"
 #include "sys/net/probe_net.h"
@@ -21,8 +22,6 @@
 #include "sys/os/publish.h"
 #include "sys/os/tunable.h"
 
-#define KEY PLAN_ROOT "/etc/corosync/authkey"
-#define KEY_LIMIT 4096
 #define STATE_LIMIT (1U << 20)
 /* seconds */
 #define TURN 0.5
@@ -58,9 +57,9 @@ void ports_silence(void)
 static int read_key(uint8_t key[HELLO_KEY_SIZE], struct report *report)
 {
 	size_t length = 0;
-	char *bytes = read_file(KEY, &length, KEY_LIMIT);
+	char *bytes = corosync_key_read(PLAN_ROOT, &length, report);
 	if (!bytes)
-		return report_error(report, KEY, "cannot be read: %s", strerror(errno));
+		return -1;
 	hello_key(key, (const uint8_t *)bytes, length);
 	explicit_bzero(bytes, length);
 	free(bytes);

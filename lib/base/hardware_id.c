@@ -18,7 +18,10 @@ static void reduce(char reduced[SERIAL_TEXT], const char *text)
 
 static bool all_the_same(const char *s)
 {
-	return s[strspn(s, (char[]){*s, '\0'})] == '\0';
+	for (const char *c = s; *c; c++)
+		if (*c != *s)
+			return false;
+	return true;
 }
 
 /* "0123456789", "1234567890", "123456789abc" */

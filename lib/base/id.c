@@ -17,15 +17,20 @@
 void id_derive(char id[ID_TEXT], const char *cluster_id, const char *format, ...)
 {
 	char *name = FORMATTED(format), *whole = xasprintf("%s/%s", cluster_id, name);
-	char d[DIGEST_TEXT];
+	uint8_t bytes[16];
+	char hex[BASE16_ENCODE_LENGTH(sizeof bytes)];
+	struct sha256_ctx context;
 
-	digest_of(d, whole, strlen(whole));
+	sha256_init(&context);
+	sha256_update(&context, strlen(whole), (const uint8_t *)whole);
+	sha256_digest(&context, sizeof bytes, bytes);
 	free(whole);
 	free(name);
 
-	/* The version takes the place of a digit, and the variant that of the upper half of another. */
-	const char variant = "89ab"[strtoul((char[]){d[16], '\0'}, NULL, 16) % 4];
-	snprintf(id, ID_TEXT, "%.8s-%.4s-8%.3s-%c%.3s-%.12s", d, d + 8, d + 13, variant, d + 17, d + 20);
+	bytes[6] = (bytes[6] & 0x0f) | 0x80; /* version 8: made by a rule of our own */
+	bytes[8] = (bytes[8] & 0x3f) | 0x80; /* the variant of RFC 9562 */
+	base16_encode_update(hex, sizeof bytes, bytes);
+	snprintf(id, ID_TEXT, "%.8s-%.4s-%.4s-%.4s-%.12s", hex, hex + 8, hex + 12, hex + 16, hex + 20);
 }
 
 bool id_valid(const char *s)

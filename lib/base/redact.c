@@ -201,9 +201,11 @@ char *redact(struct redactor *r, const char *text)
 {
 	char *plain = xstrdup(text);
 	size_t length = 0;
-	for (size_t step; *text; text += step) { /* systemd writes \x2d for each '-' in a guest's name */
-		step = *text == '\\' && starts_with(text, "\\x2d") ? 4 : 1;
-		plain[length++] = *(step > 1 ? "-" : text);
+	while (*text) {
+		const bool is_dash =
+			*text == '\\' && starts_with(text, "\\x2d"); /* as systemd writes it in a guest's name */
+		plain[length++] = (char)(is_dash ? '-' : *text);
+		text += is_dash ? strlen("\\x2d") : 1;
 	}
 	plain[length] = '\0';
 	char *lower = lowered(plain, length), *scratch = xstrdup(lower);

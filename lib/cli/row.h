@@ -6,7 +6,7 @@
  * A program's command table. Each command or subcommand is one row, from which its parsing, --help, shell completion
  * and entry in the manual page follow.
  *
- * Long options may be abbreviated and may follow the arguments; "--" ends them. -h is --help, and -o is --output.
+ * Long options may follow the arguments; "--" ends them. -h is --help, and -o is --output.
  */
 
 #include "base/option.h"
@@ -28,7 +28,6 @@ struct row_option {
 	const char *help;  /* NULL: it is hidden, as only programs use it */
 	unsigned min, max; /* of a number; max 0: the value need not be one */
 	row_check *check;  /* may be NULL */
-	int since;	   /* 4: added in 0.4.0. An abbreviation that also fits an older option means that */
 	bool read_only;	   /* with it the command changes nothing */
 	const void *extra; /* for the program's own use */
 };
@@ -86,7 +85,7 @@ struct cli {
 int row_parse(struct call *call, const struct cli *program, char **typed);
 /* Finds the row that a line of one word or more names, or NULL. *at: the subcommand's index in typed; 0: none. */
 const struct row *row_find(const struct cli *program, char *const *typed, int *at);
-/* True if the word is an option of that command, maybe abbreviated or -o, which takes the next word as its value. */
+/* True if the word is an option of that command, or -o, which takes the next word as its value. */
 bool row_value_follows(const struct cli *program, const char *command, const char *word);
 /* Refuses a value that is none of the choices in its option's form, such as "on|off". Set it as the option's check. */
 row_check row_check_choice;

@@ -85,9 +85,14 @@ static char *subject(const struct alarm_state *state, const struct alarm_facts *
 static void add_meaning(struct text *text, const struct alarm_state *state, const struct alarm_facts *facts)
 {
 	bool critical = false, mains = false;
-	for (const struct alarm_incident *t = state->incident; t && t < state->incident + state->count; t++)
-		if (!t->gone && t->finding.urgency == URGENCY_CRITICAL)
-			*(t->finding.check == CHECK_UPS_ON_BATTERY ? &mains : &critical) = true;
+	for (const struct alarm_incident *t = state->incident; t && t < state->incident + state->count; t++) {
+		if (t->gone || t->finding.urgency != URGENCY_CRITICAL)
+			continue;
+		if (t->finding.check == CHECK_UPS_ON_BATTERY)
+			mains = true;
+		else
+			critical = true;
+	}
 	text_add(text, "\nWhat it means: ");
 	if (state->alone)
 		text_add(text, "this node is outside the cluster and cannot see whether guests run. Look at it now.\n");

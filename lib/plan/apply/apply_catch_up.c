@@ -11,9 +11,9 @@
 #include "plan/alarm/alarm.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/apply/history.h"
+#include "plan/cluster/ring_files.h"
 #include "plan/node/files.h"
 
-#define COROSYNC_KEY "/etc/corosync/authkey"
 #define SUM_WIDTH (DIGEST_TEXT + 1) /* of a line of FILES_SUMS, before its path */
 
 static const struct scope {

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "plan/apply/apply_parts.h"
+#include "plan/cluster/ring_files.h"
 
 /* --- the list ---------------------------------------------------------------------------------------- */
 
@@ -189,7 +190,7 @@ static void add_profile_checks(struct apply_job *job)
 /* A node that gets the ring's filter but keeps a release without the tunnel would lose its route of last resort. */
 static void add_tunnel_checks(struct apply_job *job)
 {
-	static const char filter[] = "/etc/ringlet/filter.ring.nft";
+	static const char filter[] = RING_FILTER;
 	for (int i = 0; i < job->nodes->cluster->n; i++) {
 		const struct apply_node *node = &job->nodes->node[i];
 		if (!node->release.comes && apply_node_change(node, filter) && !apply_node_file(node, filter))

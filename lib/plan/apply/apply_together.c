@@ -9,6 +9,7 @@
 #include "base/id.h"
 #include "plan/apply/apply_parts.h"
 #include "plan/cluster/fencing.h"
+#include "plan/cluster/ring_files.h"
 
 const char *apply_together_mark(enum apply_together together)
 {
@@ -172,7 +173,6 @@ void apply_together_steps(struct apply_job *job)
 
 /* --- secrets ----------------------------------------------------------------------------------------- */
 
-#define AUTHKEY "/etc/corosync/authkey"
 /* The content of APPLY_UNFINISHED. With the second, maintenance mode is set, and the nodes may have different keys. */
 #define KEY_BEGUN "together: key\n"
 #define KEY_MIXED "together: mixed keys\n"
@@ -189,13 +189,13 @@ static bool file_contains(const struct apply_node *node, const char *path, const
  */
 static bool key_is_in_use(const struct apply_nodes *nodes)
 {
-	const struct file *key = file_find(&nodes->node[0].next, AUTHKEY);
+	const struct file *key = file_find(&nodes->node[0].next, COROSYNC_KEY);
 	char digest[DIGEST_TEXT];
 	bool recorded = false;
 	digest_of(digest, key->content, key->length);
 	for (int i = 0; i < nodes->cluster->n; i++) {
 		const struct apply_node *node = &nodes->node[i];
-		const struct file *now = file_find(&node->now, AUTHKEY);
+		const struct file *now = file_find(&node->now, COROSYNC_KEY);
 		if (!now || now->length != key->length || memcmp(now->content, key->content, key->length) != 0)
 			return false;
 		recorded = recorded || file_contains(node, FILES_SUMS, digest) ||
@@ -229,7 +229,7 @@ static void change_key(struct json_object *leader, const struct apply_nodes *nod
 	apply_stop(leader, nodes, 1, n);
 	struct apply_each each = apply_on(leader, nodes, 1, n, true);
 	for (int i = 0; i < each.n; i++)
-		manifest_put(each.manifest[i], file_find(&nodes->node[i].next, AUTHKEY));
+		manifest_put(each.manifest[i], file_find(&nodes->node[i].next, COROSYNC_KEY));
 	apply_join(leader, nodes, 1, n);
 	manifest_put_text(leader, APPLY_UNFINISHED, 0600, KEY_BEGUN);
 	apply_end_maintenance(leader, &nodes->node[0].cluster); /* the profile may have another watchdog by now */

@@ -44,8 +44,10 @@ static void add_volumes(struct text *text, const struct load *load)
 	};
 	for (size_t k = 0; k < sizeof about / sizeof *about; k++) {
 		struct family family = head(text, about[k][0], about[k][1]);
-		for (const struct load_volume *v = load->volume; v < load->volume + load->volumes; v++)
-			add(family, "volume", v->name, (const double[]){v->size, v->free, v->needs, v->spare}[k]);
+		for (const struct load_volume *v = load->volume; v < load->volume + load->volumes; v++) {
+			const double figures[] = {v->size, v->free, v->needs, v->spare}; /* in the order of about[] */
+			add(family, "volume", v->name, figures[k]);
+		}
 	}
 }
 

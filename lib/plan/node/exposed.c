@@ -6,10 +6,11 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "plan/cluster/ring_files.h"
 #include "plan/node/files.h"
 
 #define KEYS                                                                                                           \
-	"*  @(/etc/corosync/authkey|/etc/drbd.d/*.res|/etc/ringlet/page/ca.key|/etc/ssh/ssh_host_ed25519_key|"         \
+	"*  @(" COROSYNC_KEY "|/etc/drbd.d/*.res|/etc/ringlet/page/ca.key|/etc/ssh/ssh_host_ed25519_key|"              \
 	"/root/.ssh/id_ed25519|" FILES_PASSWORD ")"
 
 char *exposed_text(const char *sums)

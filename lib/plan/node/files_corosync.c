@@ -2,6 +2,7 @@
 /*
  * Corosync: all nodes and the key are known when the medium is made, so nobody has to create or join a cluster by hand.
  */
+#include "plan/cluster/ring_files.h"
 #include "plan/node/files_parts.h"
 
 #include "plan/cluster/fencing.h"
@@ -136,5 +137,5 @@ void files_corosync(const struct files_job *job)
 		text_add_bytes(&key, job->secrets->corosync_key, COROSYNC_KEY_SIZE);
 	else
 		text_add(&key, SECRET_PLACEHOLDER "\n");
-	file_add(job, "/etc/corosync/authkey", 0400, SECRET, &key);
+	file_add(job, COROSYNC_KEY, 0400, SECRET, &key);
 }

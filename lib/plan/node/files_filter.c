@@ -10,6 +10,7 @@
  * Whoever breaks out of a guest is the user of all QEMUs. That one reaches neither the screens of other guests nor the
  * ring: QEMU answers to the node's own addresses, but connects to none of the nodes.
  */
+#include "plan/cluster/ring_files.h"
 #include "plan/node/files_parts.h"
 
 #define QEMU_USER "64055" /* libvirt-qemu: Debian reserves this number for it */
@@ -167,5 +168,5 @@ void files_filter(const struct files_job *job)
 	/* People edit the first file to allow tags, and it then gets no new rules. */
 	text_add(&text, "# Keeps the ring on the cables and in the tunnel. It is loaded after filter.nft.\n");
 	add_inet_table(&text, job->cluster);
-	file_add(job, "/etc/ringlet/filter.ring.nft", 0644, SHOWN, &text);
+	file_add(job, RING_FILTER, 0644, SHOWN, &text);
 }

@@ -199,13 +199,15 @@ void take_place(struct profile_input *in, const char *value)
 	const char *wrong = destination_parse(&dest, value);
 	struct profile *p = in->profile;
 	const bool first = strcmp(in->key->name, "to") == 0;
-	*(first ? &p->backup_to_line : &p->backup_copy_to_line) = in->line;
+	char **place = first ? &p->backup_to : &p->backup_copy_to;
+	int *line = first ? &p->backup_to_line : &p->backup_copy_to_line;
+	*line = in->line;
 	if (wrong && dest.has_password)
 		flaw(in, "this place %s", wrong);
 	else if (wrong)
 		flaw(in, "%s '%s' %s", in->key->name, excerpt(value).s, wrong);
 	else
-		*(first ? &p->backup_to : &p->backup_copy_to) = xstrdup(dest.name);
+		*place = xstrdup(dest.name);
 	destination_free(&dest);
 }
 

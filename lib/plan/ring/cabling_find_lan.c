@@ -11,6 +11,8 @@
 #include "base/text.h"
 #include "plan/ring/cabling_parts.h"
 
+#define LAN_OF(work) (&(work)->wanted[0]) /* the LAN is the first of the wanted roles */
+
 const struct lan_hint *cabling_lan_hint_of(const struct cluster *cluster, int node)
 {
 	const struct lan_hint *own = &cluster->profile->nodes[node - 1].lan;
@@ -36,7 +38,7 @@ static unsigned rank(const struct work *work, size_t port)
 {
 	const struct port_facts *facts = &work->ports[port];
 	const struct port_view *view = &work->view[port];
-	bool held = cabling_is_held(work, port, &work->wanted[0]) && facts->nic.carrier == 1;
+	bool held = cabling_is_held(work, port, LAN_OF(work)) && facts->nic.carrier == 1;
 	return (unsigned)(view->members > 1) << 17 | (unsigned)held << 16 | (unsigned)facts->gateway << 15 |
 	       (unsigned)!view->node << 14 | view->members << 8 |
 	       (unsigned)cabling_is_remembered(work, port, "lan0") << 2 |
@@ -46,7 +48,7 @@ static unsigned rank(const struct work *work, size_t port)
 static void give_best(struct work *work, bool (*fits)(const struct work *work, size_t port), enum evidence evidence)
 {
 	size_t best = SIZE_MAX;
-	if (cabling_is_given(&work->wanted[0]))
+	if (cabling_is_given(LAN_OF(work)))
 		return;
 	for (size_t i = 0; i < work->count; i++) {
 		size_t port = work->order[i];
@@ -54,7 +56,7 @@ static void give_best(struct work *work, bool (*fits)(const struct work *work, s
 			best = port;
 	}
 	if (best != SIZE_MAX)
-		cabling_give(work, &work->wanted[0], best, evidence);
+		cabling_give(work, LAN_OF(work), best, evidence);
 }
 
 /* ---- known ---- */
@@ -66,7 +68,7 @@ static bool is_moved_here(const struct work *work, size_t port)
 	if (!behind || behind->cable || *work->ports[port].role)
 		return false;
 	for (size_t i = 0; i < work->count; i++)
-		if (cabling_is_held(work, i, &work->wanted[0]) && work->ports[i].nic.carrier == 0)
+		if (cabling_is_held(work, i, LAN_OF(work)) && work->ports[i].nic.carrier == 0)
 			return true;
 	return false;
 }
@@ -80,7 +82,7 @@ static bool hears_members(const struct work *work, size_t port)
 	const struct port_view *view = &work->view[port];
 	bool more = view->members > 1 || work->ports[port].gateway || work->guess || is_moved_here(work, port);
 	return view->lan &&
-	       (more || cabling_is_held(work, port, &work->wanted[0]) || cabling_is_remembered(work, port, "lan0"));
+	       (more || cabling_is_held(work, port, LAN_OF(work)) || cabling_is_remembered(work, port, "lan0"));
 }
 
 /* True if the neighbour takes this port for a cable. Both ends must agree, and the lower node decides. */
@@ -114,7 +116,7 @@ static bool hears_gateway(const struct work *work, size_t port)
 {
 	const struct port_facts *facts = &work->ports[port];
 	bool cable = *facts->role || was_cable(work, port) || is_told_a_cable(work, port);
-	return facts->gateway && (may_be_lan(work, port) || !cable || cabling_is_held(work, port, &work->wanted[0]));
+	return facts->gateway && (may_be_lan(work, port) || !cable || cabling_is_held(work, port, LAN_OF(work)));
 }
 
 /* The LAN stays where members or the gateway have answered, as long as the carrier does, even if ARP answers elsewhere.
@@ -122,7 +124,7 @@ static bool hears_gateway(const struct work *work, size_t port)
 static bool is_moored(const struct work *work)
 {
 	for (size_t i = 0; i < work->count; i++)
-		if (cabling_is_held(work, i, &work->wanted[0]) && work->ports[i].nic.carrier == 1 &&
+		if (cabling_is_held(work, i, LAN_OF(work)) && work->ports[i].nic.carrier == 1 &&
 		    work->ports[i].answered && !work->ports[i].gateway && may_be_lan(work, i))
 			return true;
 	return false;
@@ -161,7 +163,7 @@ static const char *role_here(const struct work *work, size_t port)
 static bool speaks_for_lan(const struct work *work, size_t port)
 {
 	const struct port_view *view = &work->view[port];
-	bool stays = cabling_is_held(work, port, &work->wanted[0]) && work->ports[port].nic.carrier == 1 && !view->node;
+	bool stays = cabling_is_held(work, port, LAN_OF(work)) && work->ports[port].nic.carrier == 1 && !view->node;
 	return work->ports[port].gateway || view->lan || stays;
 }
 
@@ -184,7 +186,7 @@ static bool is_agreed(const struct work *work, size_t port)
 
 static bool is_held_here(const struct work *work, size_t port)
 {
-	return cabling_is_held(work, port, &work->wanted[0]) && may_be_lan(work, port);
+	return cabling_is_held(work, port, LAN_OF(work)) && may_be_lan(work, port);
 }
 
 static bool is_remembered_here(const struct work *work, size_t port)
@@ -250,9 +252,9 @@ static bool is_lit(const struct work *work, size_t port)
 /* Gives the LAN the first port on the bus that fits. */
 static void give_first(struct work *work, bool (*fits)(const struct work *work, size_t port), enum evidence evidence)
 {
-	for (size_t i = 0; i < work->count && !cabling_is_given(&work->wanted[0]); i++)
+	for (size_t i = 0; i < work->count && !cabling_is_given(LAN_OF(work)); i++)
 		if (fits(work, work->order[i]))
-			cabling_give(work, &work->wanted[0], work->order[i], evidence);
+			cabling_give(work, LAN_OF(work), work->order[i], evidence);
 }
 
 void cabling_lan_give_guessed(struct work *work)

@@ -54,7 +54,7 @@ void destination_set_rest_url(const char *url)
 	for (int i = 0; i < 2; i++) {
 		for (const unsigned char *s = (const unsigned char *)login[i]; s && *s; s++)
 			text_add(&text, isalnum(*s) ? "%c" : "%%%02X", *s);
-		text_add(&text, "%c", ":@"[i]);
+		text_add(&text, i == 0 ? ":" : "@");
 	}
 	text_add(&text, "%s", server);
 	setenv("RESTIC_REPOSITORY", text.s, 1);

@@ -58,10 +58,17 @@ static void add_time_left(struct text *line, const struct progress *p, int permi
 			 seconds < 100 ? seconds : (seconds + 30) / 60);
 }
 
+static int permille_between_lines(const struct progress *p)
+{
+	if (getenv(PROGRESS_TASK))
+		return 10;
+	return p->every ? p->every : 250;
+}
+
 void progress_show(struct progress *p, int permille)
 {
 	bool terminal = isatty(STDOUT_FILENO);
-	int step = permille / (terminal ? 1 : getenv(PROGRESS_TASK) ? 10 : p->every ? p->every : 250);
+	int step = permille / (terminal ? 1 : permille_between_lines(p));
 	if (permille >= 0 && (p->since == 0 || step < p->printed)) {
 		p->since = clock_now();
 		p->first = permille;

@@ -91,5 +91,9 @@ int cmd_alarm(struct call *call)
 		return alarm_send_for_other(self, call->root, call->word[0]);
 	if (call_is(call, "note"))
 		return alarm_event_add(call->root, call->word[0], &call->report) == 0 ? EXIT_FINE : EXIT_TROUBLE;
-	return (call_is(call, "test") ? test : call_is(call, "look") ? alarm_poll : show)(self, call->root);
+	if (call_is(call, "test"))
+		return test(self, call->root);
+	if (call_is(call, "look"))
+		return alarm_poll(self, call->root);
+	return show(self, call->root);
 }

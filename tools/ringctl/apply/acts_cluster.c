@@ -98,7 +98,7 @@ int act_remember(struct json_object *act, struct report *report)
 	static const char key[] = " name=\"";
 	const char *node = json_string(act, "name");
 	char *xpath = xasprintf("//node_state[@uname='%s']//nvpair[@value='1']", node), *found;
-	char *before = read_file(&APPLY_STARTED[1], NULL, 1 << 20);
+	char *before = read_file("." APPLY_STARTED, NULL, 1 << 20);
 	struct text text = TEXT_NULL;
 	text_add(&text, "%s", before ? before : "");
 	int result = query(xpath, &found, report);
@@ -106,7 +106,7 @@ int act_remember(struct json_object *act, struct report *report)
 		if (starts_with(at += strlen(key), "ringlet-run-"))
 			text_add(&text, "%s %.*s\n", node, (int)strcspn(at, "\""), at);
 	if (result == 0)
-		result = publish(&APPLY_STARTED[1], text.s, text.length, 0644, report);
+		result = publish("." APPLY_STARTED, text.s, text.length, 0644, report);
 	text_free(&text);
 	free(before);
 	free(found);
@@ -116,7 +116,7 @@ int act_remember(struct json_object *act, struct report *report)
 
 int act_recall(struct json_object *act, struct report *report)
 {
-	char *text = read_file(&APPLY_STARTED[1], NULL, 1 << 20), *rest = text;
+	char *text = read_file("." APPLY_STARTED, NULL, 1 << 20), *rest = text;
 	int result = text ? 0 : report_error(report, APPLY_STARTED, "cannot be read: %s", strerror(errno));
 	(void)act;
 	for (char *name; result == 0 && (name = strsep(&rest, "\n"));) {

@@ -211,8 +211,10 @@ static int run_once(const char *const *argv, struct json_object *act, struct rep
 	char *line = run_last_line(&r);
 	if (!good && r.status == 0)
 		report_error(report, NULL, "%s", *why ? why : "a command has succeeded that should not");
+	else if (!good && r.status > 0 && (*why || *line))
+		report_error(report, NULL, "%s", *why ? why : line);
 	else if (!good)
-		report_error(report, NULL, "%s", r.status < 0 ? r.reason : *why ? why : *line ? line : r.reason);
+		report_error(report, NULL, "%s", r.reason);
 	free(line);
 	run_free(&r);
 	return good ? 0 : -1;

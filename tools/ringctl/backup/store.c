@@ -359,6 +359,11 @@ static int show_plan(const struct guest_site *site, int volume, const char *gues
 
 /* --- all of them ---------------------------------------------------------------------------- */
 
+static bool is_wanted(const struct profile *profile, const char *guest, const char *only)
+{
+	return only ? strcmp(only, guest) == 0 : health_needs_backups(profile, guest);
+}
+
 static int each_guest(const struct guest_site *site, int volume, const char *only, bool plan, struct report *report)
 {
 	char **names = NULL;
@@ -366,10 +371,11 @@ static int each_guest(const struct guest_site *site, int volume, const char *onl
 	if (only && !guest_site_has(site, volume, only))
 		report_error(report, only, "is not on %s", guest_site_volume_name(site, volume));
 	for (int i = 0; i < count && !restic_is_cancelled(); i++) {
-		if (only ? strcmp(only, names[i]) != 0 : !health_needs_backups(&site->self.profile, names[i]))
+		if (!is_wanted(&site->self.profile, names[i], only))
 			continue;
 		const int one = (plan ? show_plan : store_apart)(site, volume, names[i], report);
-		result = result < 0 || !one ? result : one;
+		if (one != 0 && result >= 0)
+			result = one;
 	}
 	guest_names_free(names, count);
 	return result;

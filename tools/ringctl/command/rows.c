@@ -44,12 +44,12 @@ static int cmd_complete(struct call *call)
 }
 
 /* clang-format off */
-#define COPY {"copy", .since = 4, .help = "use the second destination"}
+#define COPY {"copy", .help = "use the second destination"}
 #define STEPS \
 	{"plan", .read_only = true, .help = "only show the steps"}, \
 	{"json", .help = "print events, one JSON object a line"}, ROOT
 #define MOVING \
-	{"live", .since = 2, .help = "undo everything rather than pause a guest that changes its memory faster " \
+	{"live", .help = "undo everything rather than pause a guest that changes its memory faster " \
 	 "than it can be sent"}, \
 	{"keep-running", .help = "save the guests' memory on the volume, and restore it on the other node. A guest " \
 	 "that is not saved within 55 minutes is shut down"}, \
@@ -93,7 +93,7 @@ static const struct row rows[] = {
 	.purpose = "show the load of this node, its volumes and its guests"},
 {"load", "history", "[GUEST]", GROUP_STATE, cmd_load, .read_only = true, .example = "web",
 	.purpose = "print the last hour and day of that, as JSON",
-	OPTIONS({"month", .since = 5, .help = "also the last 31 days"}, {.name = "json"}, ROOT)},
+	OPTIONS({"month", .help = "also the last 31 days"}, {.name = "json"}, ROOT)},
 {"cables", NULL, "", GROUP_STATE, cmd_cables, .read_only = true, .example = "--blink to-node2",
 	.purpose = "show how this node is cabled, and what is wrong",
 	.more = "Exit status 1: it is wrongly cabled, or that is not known.",
@@ -164,12 +164,12 @@ static const struct row rows[] = {
 	.more = "It comes back whole or not at all. Without --replace, a guest that exists is never touched.",
 	OPTIONS({"at", "TIME", .help = "take the last backup up to then: 2026-12-23 or '2026-12-23 01:00'"},
 	{"as", "NAME", .help = "under this name: unplugged, with new MAC addresses and without autostart"},
-	{"plugged", .since = 7, .help = "with --as: its cards are plugged in like the original's"},
-	{.name = "unplugged", .since = 6},
+	{"plugged", .help = "with --as: its cards are plugged in like the original's"},
+	{.name = "unplugged"},
 	{"volume", "rK", .help = "on this volume instead of its old one"},
-	{"replace", .since = 3, .help = "in place of the guest that exists. That runs until all is read; then it is "
+	{"replace", .help = "in place of the guest that exists. That runs until all is read; then it is "
 	 "shut down, replaced, and started if it ran. The volume needs room for both"},
-	{"live", .since = 5, .help = "let it boot at once, and fetch its disks in the background. Later, with "
+	{"live", .help = "let it boot at once, and fetch its disks in the background. Later, with "
 	 "--partial: let it go on with zeros where its backup has turned out damaged"},
 	{"all", .help = "every guest that has a backup, does not exist, and was not removed by a person"},
 	{"partial", .help = "keep what can be read of a damaged backup, switched off; the exit status is then 1"},
@@ -193,7 +193,7 @@ static const struct row rows[] = {
 	{"force", "REASON", .help = "go on where that is safe for the data; a volume that cannot move stays down, and "
 	 "guests reboot. With two nodes without fencing, this takes over from a dead node: FIRST MAKE SURE THAT IT IS "
 	 "OFF. With --all, the reason UPS has the UPS cut the power, and nothing is refused"},
-	{"look", .read_only = true}, {"leave", .since = 7}, MOVING)},
+	{"look", .read_only = true}, {.name = "leave"}, MOVING)},
 {"undrain", NULL, "[NODE]", GROUP_NODES, cmd_drain, OPTIONS({"limit", "SECONDS", .min = 10, .max = 86400}, STEPS),
 	.purpose = "let a drained node take volumes again", .example = "node2",
 	.more = "It moves nothing, but a volume that was down may start. To bring one back, use 'ringctl home'."},

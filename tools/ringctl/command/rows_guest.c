@@ -10,8 +10,8 @@
 #define YES {"yes", .help = "do not ask for its name as confirmation"}
 #define EMULATE {"emulate", .help = "do not use KVM"}
 #define PLAN_ONLY \
-	{"plan", .since = 6, .read_only = true, .help = "only check it; show room, memory and failover afterwards"}
-#define PLAN PLAN_ONLY, {"json", .since = 6, .help = "with --plan: print JSON"}
+	{"plan", .read_only = true, .help = "only check it; show room, memory and failover afterwards"}
+#define PLAN PLAN_ONLY, {"json", .help = "with --plan: print JSON"}
 #define NEW_GUEST \
 	{"volume", "rK", .help = "on this volume, or that of this node; default: this node's own"}, \
 	{"memory", A_SIZE, .help = "such as 512M or 2G, in powers of 1024"}, \
@@ -21,8 +21,8 @@
 	{"bus", "virtio|scsi|sata", .help = "the first two need drivers in the guest"}, \
 	{"cache", "MODE", .help = "none, writeback, directsync, or unsafe, which needs --unprotected; default: none"}, \
 	{"iso", "FILE", .help = "a CD image, also packed or on another volume; it is copied if need be"}, \
-	{"drivers", "FILE", .since = 2, .help = "a second one, such as the virtio drivers for Windows"}, \
-	{"network", "[K=]NAME", .since = 3, .help = "add a card in lan or a VLAN of the profile; repeatable; " \
+	{"drivers", "FILE", .help = "a second one, such as the virtio drivers for Windows"}, \
+	{"network", "[K=]NAME", .help = "add a card in lan or a VLAN of the profile; repeatable; " \
 	 "default: one in lan, or for an import unplugged; none: no card"}, \
 	{"bridge", "NAME", .help = "likewise, on a bridge of your own"}, \
 	{"mac", "ADDRESS", .help = "of a card; repeatable"}, \
@@ -32,10 +32,10 @@
 	{"windows", .help = "as 'guest windows'; implied by a CD of Windows"}, \
 	{"kernel", "FILE", .help = "boot this kernel directly"}, \
 	{"initrd", "FILE", .help = "with this initramfs"}, {"append", "TEXT", .help = "and this command line"}, \
-	{"sha256", "DIGEST", .since = 3, .help = "refuse an image with another digest; once for each"}, \
-	{"sha512", "DIGEST", .since = 6, .help = "likewise"}, \
-	{"format", "raw", .since = 3, .help = "take a file of unknown content for a raw disk"}, \
-	{"base", "NAME", .since = 7, .help = "a qcow2 may take data from this file beside it; repeatable"}, \
+	{"sha256", "DIGEST", .help = "refuse an image with another digest; once for each"}, \
+	{"sha512", "DIGEST", .help = "likewise"}, \
+	{"format", "raw", .help = "take a file of unknown content for a raw disk"}, \
+	{"base", "NAME", .help = "a qcow2 may take data from this file beside it; repeatable"}, \
 	{"headless", .help = "no screen and no USB, only a serial console"}, EMULATE, \
 	{"no-autostart", .help = "start it only by hand"}, \
 	{"unprotected", .help = "never restart it after a failure"}, \
@@ -53,21 +53,21 @@ const struct row rows_guest[] = {
 	{"ssh-key", "FILE|KEY", .help = "keys that may log in; default: those of the profile"},
 	{"password-hash", "HASH", .help = "the password of root and --user, from mkpasswd; default without keys: "
 	 "a random one, which is shown once"},
-	{"user", "NAME", .since = 4, .help = "a user with sudo, in place of the image's own"},
-	{"ip", "ADDRESS/BITS", .since = 4, .help = "a fixed address for card 1; default: DHCP"},
-	{"gateway", "ADDRESS", .since = 4, .help = "default: the profile's, if --ip is in its network"},
-	{"dns", "ADDRESS", .since = 4, .help = "up to three times; default: likewise, or the gateway"},
+	{"user", "NAME", .help = "a user with sudo, in place of the image's own"},
+	{"ip", "ADDRESS/BITS", .help = "a fixed address for card 1; default: DHCP"},
+	{"gateway", "ADDRESS", .help = "default: the profile's, if --ip is in its network"},
+	{"dns", "ADDRESS", .help = "up to three times; default: likewise, or the gateway"},
 	{"user-data", "FILE", .help = "your own cloud-config or script"}, PLAN_ONLY,
-	{"json", .since = 6, .help = "print the plan, or the new guest and its password, as JSON"})},
+	{"json", .help = "print the plan, or the new guest and its password, as JSON"})},
 {"guest", "import", "NAME FILE|URL...", GROUP_GUESTS, cmd_guest_create, .example = "erp erp.ova --plan",
 	.purpose = "create a guest from another hypervisor's files", .cancellable = true,
 	.more = "It takes an OVA, OVF, .vmx or configuration of Proxmox VE, or disk images: qcow2, raw, VMDK, VHDX, "
 	"VHD, VDI. Each may be packed by xz, gzip, zstd, bzip2, zip or tar.\n"
 	"A card stays unplugged, unless --network K=NAME chooses its network, or that has the tag or name of a VLAN "
 	"of the profile.",
-	OPTIONS({"plan", .since = 3, .read_only = true, .help = "show the guest and what would change; copy nothing"},
+	OPTIONS({"plan", .read_only = true, .help = "show the guest and what would change; copy nothing"},
 	{"json", .help = "with --plan: print JSON"},
-	{"delete-export", .since = 5, .help = "once the guest exists, delete the files that it came from, if they "
+	{"delete-export", .help = "once the guest exists, delete the files that it came from, if they "
 	 "are in its volume's folder iso"},
 	{"definition", "FILE", .help = "take only the settings from such a file, or from libvirt's. Its UEFI settings "
 	 "may lie beside it or in /var/lib/libvirt/qemu/nvram"},
@@ -101,23 +101,23 @@ const struct row rows_guest[] = {
 	{"disk", "K=SIZE", LOCKS_FOR(OPERATION_DISK), .help = "add or enlarge disk K, also while it runs. "
 	 "While it is off, K=none deletes it"}, YES,
 	{"iso", "FILE", .help = "insert a CD from any volume; if no drive is empty, in place of the first"},
-	{"note", "TEXT", .since = 5, .help = "what it is for; an empty text removes the note"},
+	{"note", "TEXT", .help = "what it is for; an empty text removes the note"},
 	{"boot", "ORDER", .help = "such as cd1,disk1,card1"},
 	{"firmware", "bios|uefi|secure", .help = "while it is off, as for the next four, unless disk or card K is new"},
 	{"tpm", .help = "add a TPM 2.0"},
 	{"bus", "[K=]BUS", .help = "of all disks, or of disk K: virtio, scsi or sata"},
 	{"nic", "[K=]MODEL", .help = "of all cards, or of card K"},
-	{"mac", "K=ADDRESS", .since = 3, .help = "the address of card K"},
+	{"mac", "K=ADDRESS", .help = "the address of card K"},
 	{"network", "K=NAME", .help = "plug in or add card K, also while it runs. While it is off, none removes it"},
 	{"bridge", "K=NAME", .help = "likewise, on a bridge of your own"},
-	{"link", "K=STATE", .since = 5, .help = "up, or down, which pulls the cable of card K"},
+	{"link", "K=STATE", .help = "up, or down, which pulls the cable of card K"},
 	{"after", "GUEST", .help = "boot only when that guest runs, as after a power cut; none: at once"},
-	{"start-delay", "SECONDS", .since = 4, .help = "and has run this long: 0 to 600; default: 30"},
-	{"freeze", "on|off", .since = 4, .help = "whether its guest agent freezes it for backups and snapshots"},
-	{"backup", "K=on|off", .since = 6, .help = "off leaves disk K out of backups; a restore gives an empty one"},
+	{"start-delay", "SECONDS", .help = "and has run this long: 0 to 600; default: 30"},
+	{"freeze", "on|off", .help = "whether its guest agent freezes it for backups and snapshots"},
+	{"backup", "K=on|off", .help = "off leaves disk K out of backups; a restore gives an empty one"},
 	{"on-shutdown", "stay-off|restart", .help = "what happens when it shuts itself down"},
 	{"shutdown-timeout", "SECONDS", .help = "how long it may be idle in a shutdown: 10 to 3000; default: 180"},
-	{"revision", "TEXT", .since = 6, .help = "refuse if the guest has changed since 'guest show --json' gave this"},
+	{"revision", "TEXT", .help = "refuse if the guest has changed since 'guest show --json' gave this"},
 	PLAN, WHERE)},
 {"guest", "autostart", "GUEST on|off", GROUP_GUESTS, ON_GUEST(guest_cmd_autostart, OPERATION_EDIT),
 	.purpose = "set whether a guest starts by itself", OPTIONS(WHERE), .example = "test off",
@@ -145,7 +145,7 @@ const struct row rows_guest[] = {
 	.purpose = "keep a guest as it is now, without its memory", .example = "web before-update",
 	.more = "SNAPSHOT has up to 40 letters, digits, '-', '_' and '.'; default: date and time.",
 	OPTIONS({"delete", LOCKS_FOR(OPERATION_ON_SNAPSHOT), .help = "delete that snapshot"},
-	{"description", "TEXT", .since = 6, .help = "one line that says what it is for"}, JSON, WHERE)},
+	{"description", "TEXT", .help = "one line that says what it is for"}, JSON, WHERE)},
 {"guest", "snapshots", "GUEST", GROUP_GUESTS, ON_GUEST(guest_cmd_snapshots, OPERATION_NONE), .read_only = true,
 	.purpose = "list a guest's snapshots", OPTIONS(JSON, WHERE), .example = "web"},
 {"guest", "rollback", "GUEST SNAPSHOT", GROUP_GUESTS, ON_GUEST(guest_cmd_rollback, OPERATION_ROLLBACK),
@@ -155,8 +155,8 @@ const struct row rows_guest[] = {
 {"guest", "clone", "GUEST NEW", GROUP_GUESTS, ON_GUEST(guest_cmd_clone, OPERATION_CLONE), .cancellable = true,
 	.purpose = "copy a guest on its volume, off and unplugged", .example = "web web-test",
 	OPTIONS({"snapshot", "SNAPSHOT", LOCKS_FOR(OPERATION_ON_SNAPSHOT), .help = "copy this snapshot"},
-	{"plugged", .since = 7, .help = "its cards are plugged in like the original's"},
-	{"ip", "ADDRESS/BITS", .since = 4, .help = "for a cloud guest: a fixed address; default: DHCP"}, JSON, WHERE)},
+	{"plugged", .help = "its cards are plugged in like the original's"},
+	{"ip", "ADDRESS/BITS", .help = "for a cloud guest: a fixed address; default: DHCP"}, JSON, WHERE)},
 {"guest", "move", "GUEST VOLUME|NODE", GROUP_GUESTS, ON_GUEST(guest_cmd_move, OPERATION_MOVE), .cancellable = true,
 	.purpose = "move a guest and its disks to another volume", OPTIONS(PLAN, WHERE), .example = "web r2",
 	.more = "It runs meanwhile, or a note says why it is shut down. The move is refused if room, memory or a "
@@ -187,7 +187,7 @@ const struct row rows_guest[] = {
 	{"volume", "rK", .help = "on this volume; default: this node's own"},
 	{"thin", .help = "disks take room only for their data"},
 	{"bus", "virtio|scsi|sata", .help = "for all disks; default: sata"}, {"nic", "MODEL", .help = "for all cards"},
-	{"port-group", "GROUP=NAME", .since = 6,
+	{"port-group", "GROUP=NAME",
 	 .help = "put its cards in lan or a VLAN, or none: unplugged; repeatable"},
 	{"network", "K=NAME", .help = "put card K of each guest in lan or a VLAN; repeatable"},
 	{"memory", A_SIZE, .help = "in place of what each has"},
@@ -214,7 +214,7 @@ const struct row rows_guest[] = {
 	.purpose = "download a file to /srv/VOLUME/iso", .cancellable = true,
 	OPTIONS({"name", "NAME", .help = "default: the end of the URL"},
 	{"sha256", "DIGEST", .help = "refuse a file with another digest"},
-	{"sha512", "DIGEST", .since = 6, .help = "likewise"}, {.name = "here"}, ROOT)},
+	{"sha512", "DIGEST", .help = "likewise"}, {.name = "here"}, ROOT)},
 {"storage", "copy", "VOLUME FILE", GROUP_GUESTS, cmd_storage, .example = "r2 /srv/r1/iso/debian.iso",
 	.purpose = "copy a file from another volume, and print its path", .cancellable = true,
 	OPTIONS({.name = "here"}, ROOT)},

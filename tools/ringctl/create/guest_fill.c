@@ -226,7 +226,8 @@ static int make_own_media(struct guest *guest, const struct guest_make *make, co
 		if (!cds[k].src)
 			continue;
 		const char *name = k ? GUEST_DRIVERS : GUEST_CDROM;
-		*(k ? &guest->drivers : &guest->cdrom) = xasprintf("%s/%s", folder, name);
+		char **drive = k ? &guest->drivers : &guest->cdrom;
+		*drive = xasprintf("%s/%s", folder, name);
 		result = image_write(&cds[k], guest_make_file(make, name).s, false, 0, report);
 	}
 	return result;

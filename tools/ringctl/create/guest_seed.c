@@ -286,7 +286,9 @@ static struct guest defined(const struct guest_site *site, int volume, const cha
 static int renew_password(struct seed *seed, const struct guest_site *site, struct report *report)
 {
 	const char *nodes = site->self.profile.root_password_hash;
-	char *old = seed_find_hash(seed, MADE_HASH) ?: nodes ? seed_find_hash(seed, nodes) : NULL;
+	char *old = seed_find_hash(seed, MADE_HASH);
+	if (!old && nodes)
+		old = seed_find_hash(seed, nodes);
 	char *new = old ? guest_password_make(site, report) : NULL;
 	const int result = old && !new ? -1 : 0;
 	if (new)

@@ -240,8 +240,12 @@ static int plan_all(struct batch *b)
 	put_effort(all, bytes, room);
 	if (result == 0) {
 		show_groups(b, all);
-		result = choose_networks(b, true) ?: check_memory(b, room, all) ?: check_room(b, room, all);
+		result = choose_networks(b, true);
 	}
+	if (result == 0)
+		result = check_memory(b, room, all);
+	if (result == 0)
+		result = check_room(b, room, all);
 	if (result == 0 && !json && (b->jobs > 1 || !call_option(b->call, "plan")))
 		print_effort("in all", bytes);
 	if (result == 0 && call_option(b->call, "plan"))

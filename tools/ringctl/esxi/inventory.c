@@ -48,17 +48,23 @@ static bool type_has(const xmlNode *element, const char *word)
 
 /* ---- names ---- */
 
-/* The API writes %, / and \ in names as %25, %2f and %5c. */
+/* The API writes %, / and \ in names as %25, %2f and %5c. Returns the sign that s begins with; 0: none of them. */
+static char escaped_sign(const char *s)
+{
+	if (starts_with(s, "%25"))
+		return '%';
+	if (strncasecmp(s, "%2f", 3) == 0)
+		return '/';
+	return strncasecmp(s, "%5c", 3) == 0 ? '\\' : '\0';
+}
+
 static char *decoded(const char *name)
 {
 	char *plain = import_printable(name), *to = plain;
-	for (const char *c = plain; *c; c++) {
-		const char *meant = starts_with(c, "%25")	    ? "%"
-				    : strncasecmp(c, "%2f", 3) == 0 ? "/"
-				    : strncasecmp(c, "%5c", 3) == 0 ? "\\"
-								    : NULL;
-		*to++ = *(meant ? meant : c);
-		c += meant ? 2 : 0;
+	for (const char *c = plain; *c;) {
+		const char sign = escaped_sign(c);
+		*to++ = (char)(sign ? sign : *c);
+		c += sign ? strlen("%25") : 1;
 	}
 	*to = '\0';
 	return plain;

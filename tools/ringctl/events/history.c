@@ -72,7 +72,8 @@ bool history_read(struct history *history, size_t i, struct history_event *event
 	FILE *file = history->file[entry.file];
 	char *line = NULL;
 	const bool read = fseek(file, entry.offset, SEEK_SET) == 0 && getline(&line, &(size_t){0}, file) > 0;
-	history->error = read ? history->error : errno ?: EIO;
+	if (!read)
+		history->error = errno ? errno : EIO;
 	struct json_object *json = read ? json_tokener_parse(line) : NULL;
 	const int64_t time = json_int(json, "time");
 	const bool valid = time > 0 && time < TIME_MAX && *json_string(json, "kind");

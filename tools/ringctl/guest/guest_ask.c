@@ -164,9 +164,10 @@ static void take_probe(struct guest_host *host, const char *answer, int minor)
 		host->volumes += 512 * strtoull(at + strlen("/size:"), NULL, 10);
 	node_state_parse(&state, strstr(answer, "version: ") ?: answer); /* /proc/drbd has to come first */
 	for (size_t i = 0; i < state.guests; i++)
-		if (state.guest[i].running)
-			*(state.guest[i].minor == minor ? &host->running : &host->other_guests) +=
-				guest_host_cost(state.guest[i].memory);
+		if (state.guest[i].running && state.guest[i].minor == minor)
+			host->running += guest_host_cost(state.guest[i].memory);
+		else if (state.guest[i].running)
+			host->other_guests += guest_host_cost(state.guest[i].memory);
 		else if (state.guest[i].minor == minor)
 			host->stopped += guest_host_cost(state.guest[i].memory);
 	host->free = state.free[minor] > 0 ? (uint64_t)state.free[minor] : 0;

@@ -68,7 +68,10 @@ int guest_lock(const char *root, const char *guest, enum guest_operation operati
 		result = report_error(report, guest, "is busy: %s; try again afterwards", holder);
 	else if (result < 0 || lock_range(fd, LOCK_SHARED, (off_t)operation << 40, time(NULL) + 1) < 0)
 		result = report_error(report, path, "cannot be locked: %s", strerror(errno));
-	(result < 0 ? lock_release : lock_fd_end)(fd);
+	if (result < 0)
+		lock_release(fd);
+	else
+		lock_fd_end(fd);
 	free(holder);
 	free(path);
 	return result < 0 ? -1 : fd;

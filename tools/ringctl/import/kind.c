@@ -379,7 +379,10 @@ static struct partitions read_gpt(const uint8_t *head, unsigned sector, bool cod
 		efi |= type == GPT_EFI;
 		bios |= type == GPT_GRUB || type == GPT_FREEBSD_BOOT || (type && entry[48] & 4); /* "legacy bootable" */
 		x86 |= processor && !*processor;
-		table.processor = x86 ? NULL : processor ?: table.processor;
+		if (x86)
+			table.processor = NULL;
+		else if (processor)
+			table.processor = processor;
 		table.windows |= type == GPT_MICROSOFT_RESERVED;
 		table.end = type && end > table.end ? end : table.end;
 	}

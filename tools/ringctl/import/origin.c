@@ -175,7 +175,8 @@ struct pairs pairs_read(const char *text, char sign)
 		number++;
 		if (!*line || *line == '#')
 			continue;
-		pairs.stray_line = pairs.stray_line ?: value ? 0 : number;
+		if (!value && !pairs.stray_line)
+			pairs.stray_line = number;
 		pairs.too_many = pairs.count == PAIRS_MAX;
 		if (!value || pairs.too_many)
 			continue;

@@ -209,8 +209,11 @@ void origin_from_proxmox(struct origin *origin, const char *text)
 	char value[VALUE];
 	property(value, pairs_get(&conf, "memory"), "current", true);
 	origin->memory = origin_number(origin, "memory", *value ? value : "512", 1 << 20);
-	origin->cpus = count_of(origin, &conf, "vcpus")
-			       ?: (count_of(origin, &conf, "cores") ?: 1) * (count_of(origin, &conf, "sockets") ?: 1);
+	origin->cpus = count_of(origin, &conf, "vcpus");
+	if (!origin->cpus) {
+		const unsigned cores = count_of(origin, &conf, "cores"), sockets = count_of(origin, &conf, "sockets");
+		origin->cpus = (cores ? cores : 1) * (sockets ? sockets : 1);
+	}
 	property(value, pairs_get(&conf, "efidisk0"), "pre-enrolled-keys", false);
 	origin_set_firmware(origin, pairs_get(&conf, "bios"), *value == '1');
 	origin->tpm = *pairs_get(&conf, "tpmstate0");

@@ -99,6 +99,12 @@ static void take_card(struct load_guest *guest, const xmlNode *card, const char 
 	}
 }
 
+static bool is_connected_agent(const xmlNode *channel)
+{
+	const xmlNode *target = xml_child(channel, "target");
+	return xml_says(target, "name", "org.qemu.guest_agent.0") && xml_says(target, "state", "connected");
+}
+
 static uint64_t number_in(const xmlNode *element)
 {
 	xmlChar *text = element ? xmlNodeGetContent(element) : NULL;
@@ -119,8 +125,8 @@ static bool probe_guest(struct load_guest *guest, const char *root, const char *
 	for (const xmlNode *c = devices ? devices->children : NULL; c; c = c->next)
 		if (xml_is(c, "interface"))
 			take_card(guest, c, ports);
-		else if (xml_is(c, "channel") && xml_says(xml_child(c, "target"), "name", "org.qemu.guest_agent.0"))
-			guest->agent |= xml_says(xml_child(c, "target"), "state", "connected");
+		else if (xml_is(c, "channel"))
+			guest->agent |= is_connected_agent(c);
 	xmlFreeDoc(doc);
 	guest->pid = strtoul(pid, NULL, 10);
 	return guest->pid && probe_process(&guest->now, root, guest->pid);

@@ -208,7 +208,10 @@ static void repair(struct replica *r, uint64_t offset, unsigned count)
 		r->left++;
 		return;
 	}
-	*(lost ? &r->lost : &r->rewritten) += 1;
+	if (lost)
+		r->lost++;
+	else
+		r->rewritten++;
 	event_log_action(r->root, lost ? "block-lost" : "block-rewritten", r->volume->name,
 			 "%s: the block at byte %" PRIu64 " was unreadable; %s", r->volume->name, offset,
 			 read ? "another try has read it, and it is rewritten" : outcomes[step]);

@@ -37,7 +37,9 @@ static void report_reset(const struct self *self, const char *root, const char *
 		.seconds = 10};
 	run(&log); /* a part of its output may do */
 	const char *panic = strstr(log.output, "Kernel panic"), *mark = strstr(log.output, FAULT_RESET_MARK);
-	const char *reason = stored ?: mark ? mark + strlen(FAULT_RESET_MARK) : NULL;
+	const char *reason = stored;
+	if (!reason && mark)
+		reason = mark + strlen(FAULT_RESET_MARK);
 	char *text =
 		reason	? xasprintf("restarted without a shutdown: it reset itself, because %.*s",
 				    (int)strcspn(reason, "\n"), reason)

@@ -201,8 +201,11 @@ static int copy(struct move *move, const char *place, struct report *report)
 	const struct path to = path_format("%s/", place);
 	int result = there(move, RUN_ARGV("mkdir", "-p", place), 120, report);
 	if (result == 0)
-		result = node_copy(&move->site->self, from.s, move->node, to.s, NULL, report)
-				 ?: copy_cds(move, report) ?: move_store_cds(move, report);
+		result = node_copy(&move->site->self, from.s, move->node, to.s, NULL, report);
+	if (result == 0)
+		result = copy_cds(move, report);
+	if (result == 0)
+		result = move_store_cds(move, report);
 	return result;
 }
 

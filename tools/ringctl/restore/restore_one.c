@@ -322,12 +322,18 @@ static int check_identity(const struct job *job, struct report *report)
 	return result;
 }
 
+static int use_destination(struct job *job, bool copy, struct report *report)
+{
+	const struct guest_site *site = job->make.site;
+	job->copy = copy;
+	return site->self.profile.backup_copy_to ? restic_begin_at(&site->self, site->root, copy, report) : 0;
+}
+
 /* From one destination. 0; 1: something is damaged or missing; -1: failed. See the report. */
 static int obtain(struct job *job, const struct restore_order *order, struct report *report)
 {
 	const struct guest_site *site = job->make.site;
-	job->copy = order->backup->copy;
-	if (site->self.profile.backup_copy_to && restic_begin_at(&site->self, site->root, job->copy, report) < 0)
+	if (use_destination(job, order->backup->copy, report) < 0)
 		return -1;
 	guest_facts_free(&job->facts);
 	live_disks_free(&job->live);

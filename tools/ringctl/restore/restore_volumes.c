@@ -239,12 +239,12 @@ static void complain(struct recovery *n, int volume, bool no_repository)
 {
 	const char *name = guest_site_volume_name(&n->site, volume);
 	char *why = report_first_error(&n->report) ?: xstrdup("interrupted");
+	const char stuck[] = {HA_RESTORE_STUCK, '\0'};
 	char *clause = no_repository ? xasprintf("%c%s waits for a backup to get its guests from, but there is no "
 						 "repository yet; the first backup ends that",
 						 HA_RESTORE_NOTHING, name)
 				     : xasprintf("%s%s cannot get all its guests back from the backup: %s",
-						 n->failures + 1 < FAILURES ? "" : (char[]){HA_RESTORE_STUCK, '\0'},
-						 name, why);
+						 n->failures + 1 < FAILURES ? "" : stuck, name, why);
 	announce(n, ATTR_RECOVERY, volume, clause);
 	if (!n->said[volume] || strcmp(n->said[volume], why) != 0)
 		report_print(&n->report, stderr, false);

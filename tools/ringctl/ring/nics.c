@@ -20,6 +20,7 @@
 #include "plan/ring/hello.h"
 #include "ringctl/commands.h"
 #include "ringctl/self.h"
+#include "sys/host/corosync_key.h"
 #include "sys/net/probe_net.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
@@ -58,13 +59,11 @@ struct nics {
 static void read_key(uint8_t key[HELLO_KEY_SIZE], const char *root)
 {
 	size_t length;
-	const struct path path = path_format("%s/etc/corosync/authkey", root);
-	char *secret = read_file(path.s, &length, 4096);
-	if (secret && length > 0) {
+	char *secret = corosync_key_read(root, &length, &report_stderr);
+	if (secret) {
 		hello_key(key, (const uint8_t *)secret, length);
 	} else {
-		fprintf(stderr, "cannot read %s (%s), so no neighbour can be recognised\n", path.s,
-			secret ? "it is empty" : strerror(errno));
+		fputs("without that key no neighbour can be recognised\n", stderr);
 		while (getrandom(key, HELLO_KEY_SIZE, 0) != HELLO_KEY_SIZE) {
 		}
 	}

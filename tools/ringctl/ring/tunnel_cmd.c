@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "base/num.h"
-#include "base/read_file.h"
 #include "plan/ring/tunnel.h"
 #include "ringctl/commands.h"
+#include "sys/host/corosync_key.h"
 #include "sys/net/link.h"
 #include "sys/net/wireguard.h"
 
@@ -35,15 +35,11 @@ int cmd_tunnel(struct call *call)
 	if (call->word[0] && !ipv4_parse(call->word[0], &newcomer))
 		return option_wrong("'%s' is no IPv4 address", call->word[0]);
 	const struct self *self = call_self(call);
-	const struct path path = path_format("%s/etc/corosync/authkey", call->root);
 	struct tunnel tunnel;
 	size_t length;
-	char *key = read_file(path.s, &length, 4096);
-	if (!key || length == 0) {
-		report_error(&report_stderr, path.s, "%s", key ? "is empty" : strerror(errno));
-		free(key);
+	char *key = corosync_key_read(call->root, &length, &report_stderr);
+	if (!key)
 		return EXIT_TROUBLE;
-	}
 	tunnel_plan(&tunnel, &self->cluster, self->node, newcomer, (const uint8_t *)key, length);
 	free(key);
 

@@ -162,10 +162,16 @@ static void arrays(struct table *table, const struct health_facts *facts)
 	}
 }
 
+static enum mood disk_mood(enum drbd_disk disk)
+{
+	if (disk == DISK_UP_TO_DATE)
+		return MOOD_GOOD;
+	return disk == DISK_INCONSISTENT ? MOOD_BUSY : MOOD_BAD;
+}
+
 static void half_cell(struct table *table, enum drbd_role role, enum drbd_disk disk)
 {
-	const enum mood mood = disk == DISK_UP_TO_DATE ? MOOD_GOOD : disk == DISK_INCONSISTENT ? MOOD_BUSY : MOOD_BAD;
-	table_cell(table, mood, "%s, %s", drbd_role_name(role), drbd_disk_name(disk));
+	table_cell(table, disk_mood(disk), "%s, %s", drbd_role_name(role), drbd_disk_name(disk));
 }
 
 static void volume_row(struct table *table, const struct health_facts *facts, int minor)

@@ -40,9 +40,10 @@ static int add_file(struct call *call, const char *volume)
 	const bool uploads = call_is(call, "upload");
 	const char *given = uploads ? call->word[1] : call_option(call, "name");
 	char *name = uploads || given ? xstrdup(given) : name_in(call->word[1]);
-	const int result =
-		given || *name ? check_name(name) ?: (uploads ? transfer_upload : transfer_download)(call, volume, name)
-			       : option_wrong("the URL does not end with a file's name; add --name");
+	int result =
+		given || *name ? check_name(name) : option_wrong("the URL does not end with a file's name; add --name");
+	if (result == 0)
+		result = uploads ? transfer_upload(call, volume, name) : transfer_download(call, volume, name);
 	free(name);
 	return result;
 }
@@ -64,7 +65,10 @@ static int print_checksum(struct call *call, const char *volume)
 {
 	char digest[SOURCE_DIGEST_TEXT];
 	const struct path path = path_format("%s" STORAGE_FOLDER "/%s", call->root, volume, call->word[1]);
-	return check_name(call->word[1]) ?: library_digest(digest, path.s, &call->report) && puts(digest) >= 0 ? 0 : -1;
+	const int refused = check_name(call->word[1]);
+	if (refused)
+		return refused;
+	return library_digest(digest, path.s, &call->report) && puts(digest) >= 0 ? 0 : -1;
 }
 
 static int delete_files(struct call *call, const char *volume)

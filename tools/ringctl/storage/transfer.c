@@ -183,7 +183,10 @@ static int upload(struct transfer *t, uint64_t size, bool resume)
 	if (resume)
 		printf("from %" PRIu64 "\n", same);
 	fflush(stdout);
-	return t->locked ? receive(t, same, size, resume) ?: inspect_upload(t, resume) : 0;
+	if (!t->locked)
+		return 0;
+	result = receive(t, same, size, resume);
+	return result == 0 ? inspect_upload(t, resume) : result;
 }
 
 int transfer_upload(struct call *call, const char *volume, const char *name)

@@ -210,5 +210,9 @@ int cmd_volumes(struct call *call)
 		return unfence_peer_handler();
 	if (call_is(call, "prepare"))
 		return prepare(call_self(call), call->word[0]);
-	return (call_is(call, "start") ? start : call_is(call, "stop") ? stop : status)(call_self(call));
+	if (call_is(call, "start"))
+		return start(call_self(call));
+	if (call_is(call, "stop"))
+		return stop(call_self(call));
+	return status(call_self(call));
 }

@@ -77,7 +77,8 @@ static struct ipv4_net own_gateway(void)
 static char *answer_by_file(struct setup *setup, const char *name)
 {
 	const char *home = starts_with(name, "~/") ? getenv("HOME") : NULL;
-	char *path = xasprintf("%s%s", home ? home : "", name + !!home), *beside = xasprintf("%s.pub", path);
+	char *path = xasprintf("%s%s", home ? home : "", home ? name + strlen("~") : name),
+	     *beside = xasprintf("%s.pub", path);
 	struct argv keys = ARGV_NULL;
 	struct report report = REPORT_NULL;
 	const int result = ssh_keys_read(&keys, access(beside, F_OK) == 0 ? beside : path, &report);

@@ -21,20 +21,20 @@
 	{"migrate", .help = "also drain each node, and bring its volume home; real guests migrate, too"}, \
 	{"crash", .help = "also crash each node; if real guests run there, you have to type its name"}, \
 	{"only", "NODE", .help = "drain or crash only this node"}, \
-	{"confirm", "NODE", .since = 6, .help = "with --crash and --only: the name, so that you need not type it"}
+	{"confirm", "NODE", .help = "with --crash and --only: the name, so that you need not type it"}
 #define CHECK \
 	{"test-backup", .help = "open the repository of [backup] and write to it, or make it if there is none; needs " \
 	 "restic, and root for a share"}, JSON
 #define ROOT {"root", "DIR", .help = "the node's files are there"}
-#define UNVERIFIED {"unverified", .since = 7, .help = "take a base ISO that lacks the publisher's signature"}
+#define UNVERIFIED {"unverified", .help = "take a base ISO that lacks the publisher's signature"}
 #define CHANGE \
 	{"change", .help = "first edit profile and secrets by the JSON object on standard input; each part is " \
 	 "optional: {\"profile\": TEXT, \"was\": OLD-TEXT, \"secrets\": {SECTION: {KEY: VALUE}}, " \
 	 "\"files\": {NAME: TEXT}}"}, ROOT
 #define MEDIUM \
-	{"erase", .since = 7, .help = "erase used disks without a question, after a countdown. The profile's " \
+	{"erase", .help = "erase used disks without a question, after a countdown. The profile's " \
 	 "'existing = erase' counts only on a new cluster's first day"}, \
-	{"restore", "WHEN", .since = 7, .help = "new volumes get their guests from the backups: latest, or as of a " \
+	{"restore", "WHEN", .help = "new volumes get their guests from the backups: latest, or as of a " \
 	 "date such as 2026-12-23"}
 #define STOPPED "Exit status 1: refused, and nothing has changed; 3: stopped on the way, or a node did not answer."
 #define JOB "The job goes on while nodes restart. Exit status 0: it has begun; 1: refused, and nothing has changed."
@@ -51,7 +51,7 @@ static const struct row rows[] = {
 	{"ssh-key", "FILE", .help = "root's public key; default: yours, from ~/.ssh"},
 	{"disks", "N", .help = "disks in each server; default: 4. With facts: the letter of a choice"},
 	{"encrypt", .help = "encrypt the disks; each server needs a TPM 2.0. The default if the facts show one in all"},
-	{"no-encrypt", .since = 7, .help = "leave the disks unencrypted all the same"},
+	{"no-encrypt", .help = "leave the disks unencrypted all the same"},
 	{"facts", "PATH", .help = "propose disks from a server's facts, as for 'ringlet plan'"},
 	{"yes", .help = "ask nothing, and take the defaults"}),
 	.after = "Exit status 1: refused, or not answered; 3: a file cannot be read or written."},
@@ -146,7 +146,7 @@ static const struct row rows[] = {
 	"It needs the secrets that made the media (demo.conf -> demo.secrets), and a key with which you can log in "
 	"without a question. If it is interrupted, run it again.",
 	OPTIONS(APPLY,
-	{"overwrite", .since = 4, .help = "go on although this copy undoes changes that were made from another one, "
+	{"overwrite", .help = "go on although this copy undoes changes that were made from another one, "
 	 "except the backups' password"},
 	{"take-back", .help = "replace also files that somebody has edited on a node; otherwise they stay"},
 	{"keep-release", .help = "leave the nodes' release as it is"},

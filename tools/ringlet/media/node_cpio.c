@@ -7,7 +7,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/argv.h"
 #include "base/read_file.h"
 #include "plan/node/exposed.h"
 #include "plan/node/node_ini.h"
@@ -27,9 +26,10 @@ struct writer {
 	const char *extra_key;
 	struct archive *archive;
 	struct text sums;
-	struct argv folders; /* that the archive already has */
-	int64_t inode;	     /* a new one for each file: the kernel takes equal numbers for hard links */
-	char *root;	     /* "plan/root/": the folder that becomes / of the current node */
+	char **folders; /* that the archive already has */
+	size_t folder_count;
+	int64_t inode; /* a new one for each file: the kernel takes equal numbers for hard links */
+	char *root;    /* "plan/root/": the folder that becomes / of the current node */
 	bool failed;
 };
 
@@ -57,16 +57,24 @@ static void put(struct writer *w, const char *path, mode_t mode, const char *con
 	archive_entry_free(entry);
 }
 
+static bool has_folder(const struct writer *w, const char *folder)
+{
+	for (size_t i = 0; i < w->folder_count; i++)
+		if (strcmp(w->folders[i], folder) == 0)
+			return true;
+	return false;
+}
+
 /* Adds all folders of a path before the path itself, because the kernel does not create them. */
 static void put_folders(struct writer *w, const char *path)
 {
 	for (const char *slash = strchr(path, '/'); slash; slash = strchr(slash + 1, '/')) {
 		const struct path folder = path_format("%.*s", (int)(slash - path), path);
-		if (argv_has(&w->folders, folder.s))
+		if (has_folder(w, folder.s))
 			continue;
 		const char *on_node = w->root && starts_with(folder.s, w->root) ? folder.s + strlen(w->root) - 1 : "/";
 		put(w, folder.s, S_IFDIR | file_folder_mode(on_node), NULL, 0, NULL);
-		argv_add(&w->folders, "%s", folder.s);
+		*ARRAY_APPEND(w->folders, w->folder_count) = xstrdup(folder.s);
 	}
 }
 
@@ -81,18 +89,24 @@ static void put_file(struct writer *w, const char *path, mode_t mode, const char
 	text_add(&w->sums, "%s  %s\n", digest, path);
 }
 
+static void put_link(struct writer *w, const char *path, const char *target)
+{
+	const struct path full = path_format(PLAN "/%s", path);
+	put_folders(w, full.s);
+	put(w, full.s, S_IFLNK | 0777, NULL, 0, target);
+}
+
 /* above: "" or "nodes/NAME/" */
 static void put_root(struct writer *w, const char *above, const struct file_list *files)
 {
 	w->root = xasprintf(PLAN "/%sroot/", above);
 	for (size_t i = 0; i < files->count; i++) {
 		const struct file *file = &files->files[i];
-		const struct path path = path_format("%s%s", w->root, file->path + 1);
-		put_folders(w, path.s);
+		const struct path path = path_format("%sroot%s", above, file->path);
 		if (file->target)
-			put(w, path.s, S_IFLNK | 0777, NULL, 0, file->target);
+			put_link(w, path.s, file->target);
 		else
-			put_file(w, path.s + strlen(PLAN "/"), file->mode, file->content, file->length);
+			put_file(w, path.s, file->mode, file->content, file->length);
 	}
 	free(w->root);
 	w->root = NULL;
@@ -187,7 +201,7 @@ int node_cpio_write(struct text *bytes, const struct cluster *cluster, const str
 				      "the plan cannot be packed: %s", archive_error_string(w.archive));
 	archive_write_free(w.archive);
 	text_free(&w.sums);
-	argv_free(&w.folders);
+	strings_free(w.folders, w.folder_count);
 	return result;
 }
 
@@ -236,7 +250,13 @@ int node_cpio_read(struct file_list *list, const void *bytes, size_t length, con
 	return report_error(report, where, "the node plan on it cannot be read");
 }
 
-/* line: of SHA256SUMS, with a digest, two blanks and a path. 0, or -1 with a report. */
+/* A line of SHA256SUMS has a digest, two blanks and a path. */
+static bool is_sum_line(const char *line, const char *end)
+{
+	return end - line >= DIGEST_TEXT + 2 && line[DIGEST_TEXT - 1] == ' ' && line[DIGEST_TEXT] == ' ';
+}
+
+/* Compares the file that such a line names with its digest. 0, or -1 with a report. */
 static int verify_line(const struct file_list *list, const char *line, const char *where, struct report *report)
 {
 	char found[DIGEST_TEXT];
@@ -256,7 +276,7 @@ int node_cpio_verify(const struct file_list *list, const char *where, struct rep
 	if (!sums || !sums->content)
 		return report_error(report, where, "the node plan has no " SUMS), 1;
 	for (const char *line = sums->content, *end; (end = strchr(line, '\n')); line = end + 1) {
-		if (end - line < DIGEST_TEXT + 2 || line[DIGEST_TEXT - 1] != ' ' || line[DIGEST_TEXT] != ' ')
+		if (!is_sum_line(line, end))
 			return report_error(report, where, SUMS " of the node plan is damaged"), 1;
 		if (verify_line(list, line, where, report) == 0)
 			good++;

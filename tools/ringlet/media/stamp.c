@@ -246,6 +246,13 @@ static int stamp_file(const char *path, int base, const struct stamp *stamp, str
 	return result;
 }
 
+static int stamp_stdout(int base, const struct stamp *stamp, struct report *report)
+{
+	if (stream(STDOUT_FILENO, base, stamp, 0) < 0)
+		return report_error(report, "standard output", "cannot be written: %s", strerror(errno));
+	return 0;
+}
+
 int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int node, const char *extra_key,
 	      const char *base_iso, const char *out_path, struct report *report)
 {
@@ -260,9 +267,7 @@ int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int 
 	if (result == 0 && base < 0)
 		result = report_error(report, base_iso, "cannot be read: %s", strerror(errno));
 	else if (result == 0 && strcmp(out_path, "-") == 0)
-		result = stream(STDOUT_FILENO, base, &stamp, 0) < 0
-				 ? report_error(report, "standard output", "cannot be written: %s", strerror(errno))
-				 : 0;
+		result = stamp_stdout(base, &stamp, report);
 	else if (result == 0)
 		result = stamp_file(out_path, base, &stamp, report);
 	fd_close(base);
