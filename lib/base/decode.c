@@ -40,23 +40,23 @@ static size_t text_length(const char *s, size_t length)
 	return at;
 }
 
-/* The flaw is the byte that follows the first `good` bytes of text. */
-static char *refuse(struct text_flaw *flaw, const char *text, size_t good, char byte, const char *encoding)
+/* The error is the byte that follows the first `good` bytes of text. */
+static char *refuse(struct text_error *error, const char *text, size_t good, char byte, const char *encoding)
 {
-	flaw->line = 1;
+	error->line = 1;
 	for (size_t i = 0; i < good; i++)
-		flaw->line += text[i] == '\n';
-	text_fit(flaw->why, sizeof flaw->why, "byte 0x%02x is not text in %s; " ACCEPTED, (unsigned char)byte,
+		error->line += text[i] == '\n';
+	text_fit(error->why, sizeof error->why, "byte 0x%02x is not text in %s; " ACCEPTED, (unsigned char)byte,
 		 encoding);
 	errno = EILSEQ;
 	return NULL;
 }
 
-static char *convert(const char *bytes, size_t length, const char *encoding, struct text_flaw *flaw)
+static char *convert(const char *bytes, size_t length, const char *encoding, struct text_error *error)
 {
 	iconv_t coder = iconv_open("UTF-8", encoding);
 	if ((intptr_t)coder == -1) {
-		text_fit(flaw->why, sizeof flaw->why, "the encoding %s is not known here; save the file in UTF-8",
+		text_fit(error->why, sizeof error->why, "the encoding %s is not known here; save the file in UTF-8",
 			 encoding);
 		errno = EILSEQ;
 		return NULL;
@@ -68,9 +68,9 @@ static char *convert(const char *bytes, size_t length, const char *encoding, str
 	iconv_close(coder);
 	const size_t written = (size_t)(out - buffer), good = text_length(buffer, written);
 	if (good < written)
-		refuse(flaw, buffer, good, buffer[good], encoding);
+		refuse(error, buffer, good, buffer[good], encoding);
 	else if (length)
-		refuse(flaw, buffer, good, *in, encoding);
+		refuse(error, buffer, good, *in, encoding);
 	else
 		text = xstrdup(buffer + mark_length(buffer));
 	explicit_bzero(buffer, written); /* it may be a secret */
@@ -78,39 +78,39 @@ static char *convert(const char *bytes, size_t length, const char *encoding, str
 	return text;
 }
 
-char *text_decode(const void *bytes, size_t length, const char *encoding, struct text_flaw *flaw)
+char *text_decode(const void *bytes, size_t length, const char *encoding, struct text_error *error)
 {
 	const char *marked = text_marked_encoding(bytes, length);
-	*flaw = (struct text_flaw){0};
+	*error = (struct text_error){0};
 	if (marked || encoding)
-		return convert(bytes, length, marked ? marked : encoding, flaw);
+		return convert(bytes, length, marked ? marked : encoding, error);
 	const size_t good = strnlen(bytes, length);
-	return good < length ? refuse(flaw, bytes, good, '\0', "UTF-8") : xstrndup(bytes, length);
+	return good < length ? refuse(error, bytes, good, '\0', "UTF-8") : xstrndup(bytes, length);
 }
 
-char *text_read(const char *path, size_t limit, const char *encoding, struct text_flaw *flaw)
+char *text_read(const char *path, size_t limit, const char *encoding, struct text_error *error)
 {
 	size_t length;
 	char *bytes = read_file(path, &length, limit);
 	if (!bytes) {
-		const int error = errno;
-		flaw->line = 0;
-		if (error == EFBIG)
-			text_fit(flaw->why, sizeof flaw->why, "is too large; the limit is %s", size_text(limit).s);
+		const int number = errno;
+		error->line = 0;
+		if (number == EFBIG)
+			text_fit(error->why, sizeof error->why, "is too large; the limit is %s", size_text(limit).s);
 		else
-			text_fit(flaw->why, sizeof flaw->why, "cannot be read: %s", strerror(error));
-		errno = error;
+			text_fit(error->why, sizeof error->why, "cannot be read: %s", strerror(number));
+		errno = number;
 		return NULL;
 	}
-	char *text = text_decode(bytes, length, encoding, flaw);
+	char *text = text_decode(bytes, length, encoding, error);
 	explicit_bzero(bytes, length);
 	free(bytes);
 	return text;
 }
 
-int text_flaw_report(const struct text_flaw *flaw, const char *where, struct report *report)
+int text_error_report(const struct text_error *error, const char *where, struct report *report)
 {
-	if (flaw->line)
-		return report_error(report, where, "line %d: %s", flaw->line, flaw->why);
-	return report_error(report, where, "%s", flaw->why);
+	if (error->line)
+		return report_error(report, where, "line %d: %s", error->line, error->why);
+	return report_error(report, where, "%s", error->why);
 }

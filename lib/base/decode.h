@@ -17,22 +17,22 @@
  */
 #define AS_STORED NULL
 
-struct text_flaw {
+struct text_error {
 	int line;      /* from 1; 0: it is about the whole file */
 	char why[160]; /* the cause, and what is accepted */
 };
 
 /*
  * Returns UTF-8 without the mark and without a NUL inside, to be freed. encoding: "UTF-8", or iconv's name for the one
- * that the file declares, or AS_STORED. NULL: see *flaw; errno is EILSEQ.
+ * that the file declares, or AS_STORED. NULL: see *error; errno is EILSEQ.
  */
-char *text_decode(const void *bytes, size_t length, const char *encoding, struct text_flaw *flaw);
+char *text_decode(const void *bytes, size_t length, const char *encoding, struct text_error *error);
 
-/* Reads and decodes a file. NULL: see *flaw; errno is EILSEQ, EFBIG above limit bytes, or why it cannot be read. */
-char *text_read(const char *path, size_t limit, const char *encoding, struct text_flaw *flaw);
+/* Reads and decodes a file. NULL: see *error; errno is EILSEQ, EFBIG above limit bytes, or why it cannot be read. */
+char *text_read(const char *path, size_t limit, const char *encoding, struct text_error *error);
 
-/* Adds the flaw as an error about the file at where. Returns -1. */
-int text_flaw_report(const struct text_flaw *flaw, const char *where, struct report *report);
+/* Adds the error to a report, as one about the file at where. Returns -1. */
+int text_error_report(const struct text_error *error, const char *where, struct report *report);
 
 /* The encoding that a byte order mark at the start of these bytes names; NULL: they have none. */
 const char *text_marked_encoding(const void *bytes, size_t length);

@@ -54,12 +54,12 @@ char *load_file(const char *path, size_t *length, size_t limit, int *result, str
 
 char *load_stored_text(const char *path, size_t limit, int *result, struct report *report)
 {
-	struct text_flaw flaw;
-	char *text = text_read(path, limit, AS_STORED, &flaw);
+	struct text_error wrong;
+	char *text = text_read(path, limit, AS_STORED, &wrong);
 	*result = 0;
 	if (!text) {
 		*result = errno == EFBIG || errno == EILSEQ ? 1 : -1;
-		text_flaw_report(&flaw, path, report);
+		text_error_report(&wrong, path, report);
 	}
 	return text;
 }

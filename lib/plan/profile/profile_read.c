@@ -288,8 +288,8 @@ int profile_read_text(struct profile *profile, const char *path, const char *tex
 
 int profile_read(struct profile *profile, const char *path, struct report *report)
 {
-	struct text_flaw flaw;
-	char *text = text_read(path, PROFILE_SIZE_MAX, "UTF-8", &flaw);
+	struct text_error wrong;
+	char *text = text_read(path, PROFILE_SIZE_MAX, "UTF-8", &wrong);
 	if (text)
 		return read_bytes(profile, path, text, strlen(text), report);
 	int error = errno;
@@ -298,6 +298,6 @@ int profile_read(struct profile *profile, const char *path, struct report *repor
 	if (error == EFBIG)
 		return report_error(report, path, "the file is too large for a profile; the limit is %d KiB",
 				    PROFILE_SIZE_MAX / 1024);
-	profile_say(profile, report, SEVERITY_ERROR, flaw.line, "%s", flaw.why);
+	profile_say(profile, report, SEVERITY_ERROR, wrong.line, "%s", wrong.why);
 	return -1;
 }

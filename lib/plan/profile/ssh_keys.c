@@ -43,11 +43,11 @@ int ssh_keys_parse(struct argv *keys, const char *text, const char *where, struc
 
 int ssh_keys_read(struct argv *keys, const char *path, struct report *report)
 {
-	struct text_flaw flaw;
-	char *text = text_read(path, FILE_LIMIT, "UTF-8", &flaw);
+	struct text_error wrong;
+	char *text = text_read(path, FILE_LIMIT, "UTF-8", &wrong);
 	if (!text) {
 		const bool refused = errno == EILSEQ || errno == EFBIG;
-		text_flaw_report(&flaw, path, report);
+		text_error_report(&wrong, path, report);
 		return refused ? 1 : -1;
 	}
 	const int result = ssh_keys_parse(keys, text, path, report);

@@ -181,7 +181,7 @@ static void tell_stop(struct text *text, const char *folder)
 {
 	struct guest_settings settings;
 	char *conf =
-		text_read(path_format("%s/" GUEST_SETTINGS, folder).s, 64U << 10, AS_STORED, &(struct text_flaw){0});
+		text_read(path_format("%s/" GUEST_SETTINGS, folder).s, 64U << 10, AS_STORED, &(struct text_error){0});
 	char *last = read_file_at(64U << 10, "%s/" GUEST_LAST_STOP, folder);
 	if (conf && guest_settings_read(&settings, GUEST_SETTINGS, conf, NULL) == 0 && settings.shutdown_seconds)
 		text_add(text, " shutdown=%u", settings.shutdown_seconds);

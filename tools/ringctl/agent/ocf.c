@@ -60,8 +60,8 @@ struct job {
 static struct guest_settings settings_of(const struct job *job)
 {
 	struct guest_settings settings = GUEST_SETTINGS_NULL;
-	struct text_flaw flaw;
-	char *text = text_read(agent_file(&job->agent, job->guest, GUEST_SETTINGS).s, 64U << 10, AS_STORED, &flaw);
+	struct text_error wrong;
+	char *text = text_read(agent_file(&job->agent, job->guest, GUEST_SETTINGS).s, 64U << 10, AS_STORED, &wrong);
 	if (text && guest_settings_read(&settings, GUEST_SETTINGS, text, NULL) < 0)
 		settings = (struct guest_settings)GUEST_SETTINGS_NULL;
 	free(text);

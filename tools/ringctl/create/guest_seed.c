@@ -179,10 +179,10 @@ int guest_seed_address(struct seed_address *address, const char *word, const str
 /* Free it. NULL: see the report. */
 static char *read_user_data(const char *path, struct report *report)
 {
-	struct text_flaw flaw;
-	char *text = text_read(path, TEXT_LIMIT, "UTF-8", &flaw);
+	struct text_error wrong;
+	char *text = text_read(path, TEXT_LIMIT, "UTF-8", &wrong);
 	if (!text)
-		text_flaw_report(&flaw, path, report);
+		text_error_report(&wrong, path, report);
 	return text;
 }
 

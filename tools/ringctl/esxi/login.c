@@ -164,7 +164,7 @@ int cmd_esxi_key(struct call *call)
 static char *read_password(struct report *report)
 {
 	char bytes[4096];
-	struct text_flaw flaw;
+	struct text_error wrong;
 	if (isatty(STDIN_FILENO)) {
 		char *typed = getpass("Password: "), *copy = xstrdup(typed ? typed : "");
 		if (typed)
@@ -172,10 +172,10 @@ static char *read_password(struct report *report)
 		return copy;
 	}
 	const ssize_t length = fd_read_all(STDIN_FILENO, bytes, sizeof bytes, -1);
-	char *text = text_decode(bytes, length > 0 ? (size_t)length : 0, "UTF-8", &flaw);
+	char *text = text_decode(bytes, length > 0 ? (size_t)length : 0, "UTF-8", &wrong);
 	explicit_bzero(bytes, sizeof bytes);
 	if (!text)
-		text_flaw_report(&flaw, "standard input", report);
+		text_error_report(&wrong, "standard input", report);
 	return text;
 }
 

@@ -188,14 +188,14 @@ int guest_site_settings(struct guest_settings *settings, const struct guest_site
 			struct report *report)
 {
 	const struct path path = guest_site_file(site, volume, name, GUEST_SETTINGS);
-	struct text_flaw flaw;
-	char *text = text_read(path.s, 64 << 10, AS_STORED, &flaw);
+	struct text_error wrong;
+	char *text = text_read(path.s, 64 << 10, AS_STORED, &wrong);
 	int result = 0;
 	*settings = (struct guest_settings)GUEST_SETTINGS_NULL;
 	if (text)
 		result = guest_settings_read(settings, path.s, text, report);
 	else if (errno != ENOENT)
-		result = text_flaw_report(&flaw, path.s, report);
+		result = text_error_report(&wrong, path.s, report);
 	free(text);
 	return result;
 }

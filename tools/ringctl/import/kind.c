@@ -84,14 +84,14 @@ static char *tidy(char *text)
 char *kind_text(const void *bytes, size_t length, const char *where, struct report *report)
 {
 	char encoding[ENCODING_SIZE];
-	struct text_flaw flaw;
+	struct text_error wrong;
 	length = unpadded_length(bytes, length);
 	if (!length)
 		return report_error(report, where, "is empty"), NULL;
 	declared_encoding(encoding, bytes, length);
-	char *text = text_decode(bytes, length, encoding, &flaw);
+	char *text = text_decode(bytes, length, encoding, &wrong);
 	if (!text)
-		text_flaw_report(&flaw, where, report);
+		text_error_report(&wrong, where, report);
 	return tidy(text);
 }
 
@@ -104,7 +104,7 @@ static char *head_text(const struct file_sample *sample)
 	const char *head = (const char *)sample->head;
 	const size_t start = mark_length(head), end = sample->size < KIND_HEAD ? sample->size : KIND_HEAD;
 	const size_t length = end > start ? unpadded_length(head + start, end - start) : 0;
-	return length ? tidy(text_decode(head + start, length, AS_STORED, &(struct text_flaw){0})) : NULL;
+	return length ? tidy(text_decode(head + start, length, AS_STORED, &(struct text_error){0})) : NULL;
 }
 
 /* A line begins with one of these keys, and the sign follows. */

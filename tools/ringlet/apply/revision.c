@@ -19,7 +19,7 @@
 static void read_local(struct revision *r, const struct profile *profile)
 {
 	char *real = realpath(profile->path, NULL);
-	r->secrets = text_read(secrets_store_path(profile).s, 1 << 20, AS_STORED, &(struct text_flaw){0});
+	r->secrets = text_read(secrets_store_path(profile).s, 1 << 20, AS_STORED, &(struct text_error){0});
 	r->base = read_file(beside_profile(profile, ".base").s, NULL, 8192);
 	r->by = xasprintf("%s:%s", node_ssh_person(), real ? real : profile->path);
 	if (r->base) {

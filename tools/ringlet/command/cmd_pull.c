@@ -83,7 +83,7 @@ static int pull_files(const struct revision *revision, const struct connection *
 	json_object_object_foreachC (files, it) {
 		const char *text = json_string(files, it.key);
 		char *path = own_path(&conn->loaded.profile, it.key);
-		char *own = text_read(path, 1 << 20, "UTF-8", &(struct text_flaw){0});
+		char *own = text_read(path, 1 << 20, "UTF-8", &(struct text_error){0});
 		char *setting = xasprintf(HISTORY_FILE "%s =", it.key);
 		struct history_missing lacks = revision_lacks(revision, &conn->secrets, setting);
 		if (access(path, F_OK) < 0)

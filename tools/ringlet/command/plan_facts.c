@@ -96,12 +96,12 @@ static size_t drop_nulls(char *text, size_t length)
 /* The log of a serial line has no encoding, so only a file with a byte order mark is decoded. NULL with a report. */
 static char *text_of(char *bytes, size_t length, const char *path, struct report *report)
 {
-	struct text_flaw flaw;
+	struct text_error wrong;
 	if (!text_marked_encoding(bytes, length))
 		length = drop_nulls(bytes, length);
-	char *text = text_decode(bytes, length, AS_STORED, &flaw);
+	char *text = text_decode(bytes, length, AS_STORED, &wrong);
 	if (!text)
-		text_flaw_report(&flaw, path, report);
+		text_error_report(&wrong, path, report);
 	return text;
 }
 

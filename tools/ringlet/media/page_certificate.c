@@ -44,17 +44,17 @@ struct reading {
 char *page_certificate_file(const struct profile *profile, int line, const char *path, struct report *report)
 {
 	size_t length;
-	struct text_flaw flaw;
+	struct text_error wrong;
 	char *bytes = read_file(path, &length, FILE_LIMIT);
 	if (!bytes) {
 		profile_say(profile, report, SEVERITY_ERROR, line, "%s cannot be read: %s", path, strerror(errno));
 		return NULL;
 	}
-	char *text = text_decode(bytes, length, "UTF-8", &flaw);
+	char *text = text_decode(bytes, length, "UTF-8", &wrong);
 	if (!text && *bytes == DER_SEQUENCE)
 		text = xstrdup("");
 	else if (!text)
-		profile_say(profile, report, SEVERITY_ERROR, line, "%s, line %d: %s", path, flaw.line, flaw.why);
+		profile_say(profile, report, SEVERITY_ERROR, line, "%s, line %d: %s", path, wrong.line, wrong.why);
 	explicit_bzero(bytes, length);
 	free(bytes);
 	return text;
