@@ -30,7 +30,7 @@ full='echo "result: 0 0 0 0 none 0 0 node1 node1: has too little spare memory"'
 asked() { [ "$(cut -d ' ' -f 1,2 /run/asked | xargs)" = "$1" ] || fail "asked were: $(cat /run/asked said)"; }
 forget() { for node in 1 3; do for guest in web db; do crm_attribute -q --lifetime forever --node node$node --name ringlet-tested-$guest --delete; done; done >/dev/null; }
 
-# The standby stands in for a home without memory, or with an older release.
+# The standby stands in for a home without memory, or one whose command fails.
 for home in "$full" 'exit 2'; do
 	nodes "$home" "$(sees agent)"
 	answers 0 '^web: booted: its guest agent answered.*backup of 1970-01-02' backup try web
@@ -40,7 +40,7 @@ done
 nodes "$full" 'exit 2'
 answers 3 'not tested: node1: has too little' backup try web
 nodes 'exit 2' 'exit 2'
-answers 3 'not tested: node1: has an older release' backup try web
+answers 3 'not tested: node1: .*exit' backup try web
 
 # A node that dies in a test leaves the other one to its failover.
 nodes 'echo "waiting: it runs"; exit 255' "$(sees agent)"

@@ -365,11 +365,10 @@ test_slow_shutdown() {
 	slow agent finish r1 60 --root "$tmp" && [ ! -e run/ringlet/faults/guest-web ] || fail "the complaint stays"
 }
 
-# During an upgrade the unmount has no time for that, so the action waits.
-test_unmount_of_release_0_3_0() {
+# If the work cannot be announced, the action itself waits for it.
+test_stop_within_the_action() {
 	HASTY=1 && : >unwanted
-	mkdir -p var/lib/pacemaker/cib
-	echo '<op id="r1-fs-stop" name="stop" interval="0s" timeout="120s"/>' >var/lib/pacemaker/cib/cib.xml
+	mkdir -p run/ringlet/work-r1/web
 	new && runs && echo 999 >presses && agent 0 stop ... && last_stop unplugged
 	runs && echo destroy >refused && agent 1 stop ... # then a process that does not end is a failure
 }

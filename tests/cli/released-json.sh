@@ -15,6 +15,7 @@ ask() { # PROGRAM WORD...
 while read -ra words; do succeeds "$ringlet" "${words[@]}" --help; done <"$samples/0.6.0/ringlet.lines"
 
 tar -xJf "$samples/0.3.0/trees.tar.xz"
+tar -xJf "$samples/0.6.0/load.tar.xz"
 captured_proofs well # which a node sends as soon as it has this release
 captured_proofs unwell
 touch ./*well/run/ringlet/hosts/* # they count for some minutes
