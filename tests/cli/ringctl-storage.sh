@@ -72,7 +72,7 @@ succeeds snapshot one --description 'für "Anna"'
 answers 0 'für "Anna"' usage r1
 "$ringctl" guest snapshots db --root root | grep -q 'für "Anna"$' || fail "the list lacks the description"
 refused --description snapshot one --delete --description x
-succeeds snapshot one --de
+succeeds snapshot one --delete
 rm -r $guests/db
 
 # A download that fails leaves nothing.
