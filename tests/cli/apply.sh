@@ -194,18 +194,14 @@ test_kernel_options() {
 	END
 }
 
-# A node as release 0.1.0 installed it: without a record, without a file, and with other contents. What somebody has edited
-# is newer than the installation.
-test_files_of_release_0_1_0() {
+# Without its record, a file counts as edited if it differs from the old profile's in more than comments.
+test_lost_record() {
 	rm node1/etc/ringlet/files.sha256 node1/etc/ssh/ssh_config.d/ringlet.conf
-	sed -i -e 's/^# Routes round.*/# Ways round the ring./' -e '/scan time 5;/d' node1/etc/bird/bird.conf
 	sed -i '1i # another comment' node1/etc/fstab node1/etc/drbd.d/r1.res
 	sed -i 's/^from="[^"]*" //' node1/root/.ssh/authorized_keys
-	find node1/etc node1/root -exec touch -h -d '2026-12-19 12:00' {} +
 	echo '192.0.2.7 printer' >>node1/etc/hosts
 	run 0 <<-'END'
 		changes on the nodes of c, one after the other
-		  /etc/bird/bird.conf                 node1: the routing daemon reads it anew
 		  /etc/drbd.d/r1.res                  node1: only its comments
 		  /etc/fstab                          node1: only its comments
 		  /etc/ringlet/files.sha256           node1: is the record of these files
@@ -218,9 +214,6 @@ test_files_of_release_0_1_0() {
 		  /etc/hosts                          node1
 		node1: gets its files
 		done; the cluster is healthy
-	END
-	did <<-'END'
-		node1: systemctl reload bird.service
 	END
 }
 
@@ -319,10 +312,9 @@ test_controllers() {
 
 # --- a new release ----------------------------------------------------------------------------------------------------
 
-# node1 has release 0.1.0, which had no package. node2 has 0.2.0, whose package has the version 0.1.0. The profile stays.
-test_from_release_0_1_0_and_0_2_0() {
-	: >state/release.node1
-	printf 'installed 0.1.0+20261226.052322.c62b38179e' >state/release.node2
+# Two nodes have an older release. The profile stays.
+test_older_release() {
+	printf 'installed 0.6.0' | tee state/release.node1 >state/release.node2
 	cat >state/with <<-'END'
 		Reading package lists...
 		Inst man-db (2.13.1-1 Debian:13.2/stable [amd64])
@@ -331,16 +323,12 @@ test_from_release_0_1_0_and_0_2_0() {
 	END
 	sed "s/RELEASE/$release/" >want <<-'END'
 		changes on the nodes of c, one after the other
-		  ringlet-node  node1: RELEASE instead of 0.1.0, with man-db
-		  ringlet-node  node2: RELEASE instead of 0.2.0 (package 0.1.0+20261226.052322.c62b38179e), with man-db
+		  ringlet-node  node1 node2: RELEASE instead of 0.6.0, with man-db
 
 		volumes and guests stay where they are
 	END
 	run 0 --plan <want
 	did </dev/null
-	run 1 --keep-release <<-'END'
-		node1: error: lacks the package ringlet-node, as nodes of release 0.1.0 do, and the new files need it: leave out --keep-release
-	END
 	cat >>want <<-'END'
 		node1: downloads packages
 		node2: downloads packages
@@ -350,9 +338,9 @@ test_from_release_0_1_0_and_0_2_0() {
 	END
 	run 0 <want
 	did <<-'END'
-		node1: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb less nano amd64-microcode intel-microcode
+		node1: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb
 		node2: apt-get -q -y --download-only --allow-downgrades --no-remove install ringlet-node.deb
-		node1: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb less nano amd64-microcode intel-microcode
+		node1: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb
 		node1: apt-get clean
 		node2: apt-get -q -y --allow-downgrades --no-remove install ringlet-node.deb
 		node2: apt-get clean
@@ -394,27 +382,14 @@ test_partly_installed() {
 	END
 }
 
-test_no_migration_from_release_0_2_0() {
-	printf 'installed 0.1.0' >state/release.node3
-	echo 'Inst pacemaker [3.0.0-1] (3.0.1-1 Debian:13.2/stable [amd64])' >state/with
-	run 1 <<-END
-		changes on the nodes of c, one after the other
-		  ringlet-node  node3: $release instead of 0.2.0 (package 0.1.0), with pacemaker
-
-		each node restarts; its guests are moved to a neighbour before, and back after it
-		node3: error: has to be drained for newer packages of Debian, and guests cannot migrate live between release 0.2.0 and this one. Run 'ringlet update' first, or add --keep-running or --shut-down
-	END
-	did </dev/null
-}
-
 # If Pacemaker is renewed with it, the node is emptied first. It was cut off before it restarted, so it still has to.
 test_with_pacemaker() {
-	printf 'installed 0.1.0' >state/release.node3
+	printf 'installed 0.6.0' >state/release.node3
 	echo 'Inst pacemaker [3.0.0-1] (3.0.1-1 Debian:13.2/stable [amd64])' >state/with
 	echo 'ringctl drain --reboot' >state/refuse
 	run 3 --shut-down <<-END
 		changes on the nodes of c, one after the other
-		  ringlet-node  node3: $release instead of 0.2.0 (package 0.1.0), with pacemaker
+		  ringlet-node  node3: $release instead of 0.6.0, with pacemaker
 
 		each node restarts; its guests are moved to a neighbour before, and back after it
 		node3: downloads packages
@@ -446,7 +421,7 @@ test_with_pacemaker() {
 
 # A node without a way to Debian's servers may lack a package.
 test_unmet_dependency() {
-	printf 'installed 0.1.0' >state/release.node3
+	printf 'installed 0.6.0' >state/release.node3
 	echo 'ringlet-node : Depends: man-db but it is not installable' >state/unmet
 	run 3 <<-'END'
 		node3: error: ringlet-node : Depends: man-db but it is not installable
@@ -468,9 +443,9 @@ test_downgrade() {
 	END
 }
 
-# A node that keeps release 0.2.0 is changed by the ringctl of the package. No node gets a profile that one cannot read.
-test_keep_release_0_2_0() {
-	printf 'installed 0.1.0' >state/release.node3
+# A node that keeps its release is changed by the ringctl of the package. No node gets a profile that one cannot read.
+test_keep_release() {
+	printf 'installed 0.6.0' >state/release.node3
 	echo ntp >state/unknown.node3
 	sed -i '/^gateway/a ntp = 192.0.2.6' c.conf
 	: >log
@@ -480,13 +455,13 @@ test_keep_release_0_2_0() {
 	did </dev/null
 	rm state/unknown.node3
 	succeeds apply --keep-release
-	grep -q 192.0.2.6 node3/etc/chrony/chrony.conf || fail "release 0.2.0 gets no files"
-	[ "$(cat state/release.node3)" = 'installed 0.1.0' ] || fail "the release was not kept"
+	grep -q 192.0.2.6 node3/etc/chrony/chrony.conf || fail "node3 gets no files"
+	[ "$(cat state/release.node3)" = 'installed 0.6.0' ] || fail "the release was not kept"
 }
 
 # A node that keeps a release without the tunnel does not get the files that need it.
 test_keep_release_without_tunnel() {
-	printf 'installed 0.1.0' >state/release.node3
+	printf 'installed 0.6.0' >state/release.node3
 	rm node3/etc/ringlet/filter.ring.nft
 	sed -i /filter.ring.nft/d node3/etc/ringlet/files.sha256
 	echo 'systemctl cat ringlet-tunnel.service' >state/refuse
@@ -498,7 +473,7 @@ test_keep_release_without_tunnel() {
 
 # Another initramfs is tried by a restart, when all nodes have the release. The download passes the new profile's proxy.
 test_initramfs() {
-	printf 'installed 0.1.0' | tee state/release.node2 >state/release.node3
+	printf 'installed 0.6.0' | tee state/release.node2 >state/release.node3
 	echo another >state/initramfs
 	cp c.conf good.conf
 	sed -i '/^gateway/a proxy = http://192.0.2.4:3128' c.conf
@@ -507,7 +482,7 @@ test_initramfs() {
 	cp good.conf c.conf
 	run 0 <<-END
 		changes on the nodes of c, one after the other
-		  ringlet-node  node2 node3: $release instead of 0.2.0 (package 0.1.0); its initramfs changes
+		  ringlet-node  node2 node3: $release instead of 0.6.0; its initramfs changes
 
 		each node restarts twice, first to try its initramfs; meanwhile its guests are on a neighbour
 		node2: gets its release
@@ -591,7 +566,7 @@ test_force() {
 	sed -i '/^gateway/a ntp = 192.0.2.5' c.conf
 	succeeds apply --force
 	matches '^done; the cluster is still not healthy'
-	printf 'installed 0.1.0' >state/release.node3
+	printf 'installed 0.6.0' >state/release.node3
 	echo '{"healthy": false, "findings": [{"code": "replica-syncing", "urgency": "warning", "text": "r1 is being copied"}, {"code": "disk-missing", "urgency": "warning", "text": "sdb is dead"}], "nodes": []}' >state/becomes.node1
 	interrupted --force
 	matches '^node1: waiting: sdb is dead$'
@@ -782,19 +757,6 @@ test_update_cut_off() {
 		node2: is up to date
 		node3: is up to date
 	END
-}
-
-# Only up to release 0.5.0, whose notes lack "disrupted", does the text count.
-test_update_notes_of_release_0_5_0() {
-	updates_wait
-	echo 'ringctl drain' >state/refuse
-	cat >state/progress <<-'END'
-		{"event":"note","text":"r2: the last move interrupted it for 2.0 s"}
-		{"event":"note","text":"db did not shut down in time, and was powered off"}
-	END
-	ends 3 apply
-	matches '^node2: db did not shut down in time, and was powered off$'
-	lacks 'the last move'
 }
 
 # What is in the way is said before any node is emptied.

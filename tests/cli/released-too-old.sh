@@ -71,6 +71,15 @@ test_old_stick() {
 	[ ! -e node2/run/ringlet/faults/catch-up ] || fail "the finding stays"
 }
 
+# Without a change to catch up on, the node's proof tells its release.
+test_old_proof() {
+	captured_proofs node2
+	sed -i 's/"release": "[^"]*"/"release": "0.6.0"/; 3s/0\.6\.0/0.5.0/' node2/run/ringlet/proofs
+	"$ringctl" status --json --root node2 >shown || :
+	json_is '.findings[] | select(.code == "release-older") | [.node, .remedy, (.text | contains("reinstall"))]' \
+		'["node2",null,true]' shown
+}
+
 test_old_base() {
 	tar -xJf "$samples/0.3.0/media.tar.xz"
 	refused "the ISO's release 0.3.0 is too old" "$ringlet" iso c.conf -o none --base office-node1.iso

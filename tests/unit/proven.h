@@ -8,7 +8,7 @@
 static inline void prove_all(struct health_facts *facts)
 {
 	for (int i = 0; i < facts->cluster->n; i++) {
-		facts->proof[i] = (struct node_proof){.received = true, .release = "0.5.0", .profile_id = "a"};
+		facts->proof[i] = (struct node_proof){.received = true, .release = "0.7.0", .profile_id = "a"};
 		for (int probe = 0; probe < PROBES; probe++)
 			facts->proof[i].probe[probe].last = PROBE_PASSED;
 	}

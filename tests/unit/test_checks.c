@@ -350,7 +350,7 @@ static void node_slow(void)
 static void node_stale(void)
 {
 	EACH_NODE (f)
-		strcpy(f->proof[2].release, "0.4.9");
+		strcpy(f->proof[2].release, "0.6.0");
 }
 
 static void profile_stale(void)

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/text.h"
+#include "plan/apply/oldest_release.h"
 #include "plan/check/evaluation.h"
 
 /* seconds: for how long it has been so. */
@@ -241,7 +242,14 @@ static void check_versions(struct evaluation *e, int node)
 		release = strverscmp(all[i].release, all[release - 1].release) > 0 ? i + 1 : release;
 		applying |= all[i].applying;
 	}
-	if (release != node)
+	if (release != node && release_is_too_old(own->release))
+		of_node(e,
+			found(e, CHECK_RELEASE_OLDER, "",
+			      "%s runs release %s, which is too old for this cluster; reinstall its system from a new "
+			      "medium",
+			      name, own->release),
+			node, 0);
+	else if (release != node)
 		offer_apply(e,
 			    found(e, CHECK_RELEASE_OLDER, "",
 				  "%s runs an older release (%s) than %s (%s); to upgrade it, run: ringlet apply", name,

@@ -17,10 +17,8 @@
 #include "plan/cluster/cluster.h"
 #include "plan/health/volume.h"
 
-/* Releases up to 0.5.0 look for these words in what newer nodes print, so they must not change. */
 #define SWITCHOVER_FORCE_HINT "to do it anyway, add: --force REASON"
-#define SWITCHOVER_CANNOT "cannot run on meanwhile" /* of guests that pause though no way was named */
-#define SWITCHOVER_FAILED ": FAILED: "		    /* between a step and the reason */
+#define SWITCHOVER_FAILED ": FAILED: " /* between a step and the reason */
 
 /* A guest that runs on the node where its volume is in use. */
 struct switchover_guest {

@@ -231,7 +231,7 @@ static void judge_who_stays(struct switchover_job *job, const struct cluster_vol
 					  g->stays, lack);
 		else if (*g->stays)
 			report_add(job->report, SEVERITY_NOTE, g->name,
-				   SWITCHOVER_CANNOT " (%s): it pauses, as with --keep-running", g->stays);
+				   "cannot run on meanwhile (%s): it pauses, as with --keep-running", g->stays);
 	}
 	job->reboots |= lack != NULL;
 }

@@ -93,7 +93,7 @@ static int check_base(const struct request *req, struct report *report)
 	struct iso_areas areas = {0};
 	int result = iso_areas_find(&areas, "." STORED_BASE_ISO, report);
 	if (result == 0)
-		result = iso_refuse_upgrade(&areas, NULL, report);
+		result = iso_refuse_base(&areas, NULL, report);
 	if (result == 0 && same_release && strcmp(areas.version, RINGLET_VERSION) != 0)
 		result =
 			(report_error(report, NULL, "the base ISO is of release %s, but this node has " RINGLET_VERSION,

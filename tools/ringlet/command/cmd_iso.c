@@ -101,7 +101,7 @@ static int check_base(const char **base, bool verified, struct report *report)
 	*base = iso_base(*base, report);
 	int result = *base ? iso_areas_find(&areas, *base, report) : 1;
 	if (result == 0)
-		result = iso_refuse_upgrade(&areas, *base, report);
+		result = iso_refuse_base(&areas, *base, report);
 	if (result == 0 && !verified)
 		result = iso_files_check(&areas, *base, &(size_t){0}, &(uint64_t){0}, report);
 	if (result == 0)

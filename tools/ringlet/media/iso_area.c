@@ -241,7 +241,7 @@ void iso_areas_free(struct iso_areas *areas)
 	areas->sums = NULL;
 }
 
-int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report)
+int iso_refuse_base(const struct iso_areas *areas, const char *path, struct report *report)
 {
 	if (release_is_too_old(areas->version))
 		return refuse(report, path,

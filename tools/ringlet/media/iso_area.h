@@ -49,7 +49,7 @@ int iso_areas_find(struct iso_areas *areas, const char *path, struct report *rep
 void iso_areas_free(struct iso_areas *areas);
 
 /* 0; 1 with a report: neither media nor a release may be taken from this ISO. */
-int iso_refuse_upgrade(const struct iso_areas *areas, const char *path, struct report *report);
+int iso_refuse_base(const struct iso_areas *areas, const char *path, struct report *report);
 
 /* A file of the ISO with a null byte behind it, to be freed; NULL: it is not there, or cannot be read. */
 char *iso_file_read(const char *path, const char *name, size_t *length);

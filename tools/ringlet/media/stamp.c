@@ -259,7 +259,7 @@ int stamp_iso(const struct cluster *cluster, const struct secrets *secrets, int 
 	struct stamp stamp = {0};
 	int result = iso_areas_find(&stamp.areas, base_iso, report);
 	if (result == 0)
-		result = iso_refuse_upgrade(&stamp.areas, base_iso, report);
+		result = iso_refuse_base(&stamp.areas, base_iso, report);
 	if (result == 0)
 		result = make_stamp(&stamp, cluster, secrets, node, extra_key, report);
 	make_blank(&stamp);
