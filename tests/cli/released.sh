@@ -129,6 +129,11 @@ test_media() {
 		says "office ($(sed -n 's/^id = //p' office.secrets))"
 	done
 	succeeds "$ringlet" iso office.conf node1 -o again --base 0.6.0/office-node2.iso
+	for medium in ./*/office-node1.iso; do
+		grep -qa NotAKey "$medium" || fail "$medium has no secrets to wipe"
+		succeeds "$ringlet" reset "$medium"
+		! grep -qa NotAKey "$medium" || fail "$medium keeps its secrets"
+	done
 }
 
 test_guest_of_0_2() {
