@@ -14,7 +14,7 @@ cp -a /etc/{passwd,group,ld.so.cache,alternatives} root/etc/
 mount --bind root/etc /etc && mount -t tmpfs tmpfs /run && mount -t tmpfs tmpfs /var/lib
 perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep" &
 server=$!
-until grep -q @crmd /proc/net/unix; do sleep 0.1; done
+await 'Pacemaker listens' grep -q @crmd /proc/net/unix
 play corosync-quorumtool 'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
 play curl 'echo 200'
 play crm_mon 'cat "$FAKE/crm_mon"'
@@ -34,22 +34,20 @@ esac
 END
 forget() { rm -f /var/lib/ringlet/alarm; }
 known() { jq '[.troubles[] | select(.since == 7)] | length' /var/lib/ringlet/alarm; }
-look() { "$ringctl" alarm look >said 2>&1; }
 
 # Only a memory that came through Pacemaker has these dates.
-look || fail "$(cat said)"
+succeeds "$ringctl" alarm look
 jq '.troubles[].since = 7 | .version += 1' /var/lib/ringlet/alarm >older && cp older /var/lib/ringlet/alarm
-look || fail "$(cat said)"
+succeeds "$ringctl" alarm look
 [ -e attrd/ringlet-alarm-3 ] || fail "this many guests need no parts: $(wc -c attrd/*)"
 jq -e '.looked > 0' attrd/ringlet-alarm >/dev/null || fail "an older node would take this one for silent"
 forget
-look || fail "$(cat said)"
+succeeds "$ringctl" alarm look
 [ "$(known)" -ge 600 ] || fail "only $(known) findings came back"
 
 # A part of another report is never mixed in, and a part that is refused is a failure.
 forget
 sed -i 's/^./x/' attrd/ringlet-alarm-2
 touch refuse-ringlet-alarm-2
-! look || fail "the failure is not told"
-grep -q 'cannot be told' said || fail "$(cat said)"
+refused 'cannot be told' "$ringctl" alarm look
 [ "$(known)" = 0 ] || fail "it has read a mixture"

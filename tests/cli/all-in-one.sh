@@ -2,19 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One medium for all nodes: checks its plans with cpio and sha256sum, its menu, inspect and reset.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-says() { grep -q -- "$1" said || fail "no '$1' in: $(cat said)"; }
-# refused STATUS PATTERN COMMAND...: ends with STATUS and says PATTERN.
-refused() {
-	want=$1 pattern=$2 status=0
-	shift 2
-	"$@" >said 2>&1 || status=$?
-	[ "$status" -eq "$want" ] || fail "$* ended with $status, not $want: $(cat said)"
-	says "$pattern"
-}
 extract() { xorriso -osirrox on -indev "$1" -extract "$2" "$3" >/dev/null 2>&1 && chmod u+rw "$3"; } # ISO PATH FILE
 unpack() { (mkdir "$2" && cd "$2" && cpio -id --quiet <"../$1" 2>/dev/null); } # ARCHIVE FOLDER
 for tool in xorriso cpio xxhsum grub-script-check; do
@@ -27,8 +18,8 @@ cp base.iso base.kept
 
 # Without matches the menu has an entry for each node and waits for a person.
 "$ringlet" iso --all-in-one demo.conf -o out --base base.iso >said 2>&1 || fail "stamping: $(cat said)"
-says '^out/demo.iso  '
-says '^demo.conf:[0-9]*: warning: node1 has no match, so the machines cannot find out which node they are: the boot menu will wait'
+matches '^out/demo.iso  '
+matches '^demo.conf:[0-9]*: warning: node1 has no match, so the machines cannot find out which node they are: the boot menu will wait'
 [ "$(ls out)" = demo.iso ] || fail "other files in out/: $(ls out)"
 [ "$(stat -c %a out/demo.iso)" = 600 ] || fail "readable by others"
 extract out/demo.iso /isolinux/stamp.cfg menu
@@ -81,16 +72,17 @@ done
 
 # inspect as text and JSON, damage in any plan, stamping again, and reset.
 "$ringlet" inspect out/demo.iso >said || fail "inspect: $(cat said)"
-says '^out/demo.iso: ISO for all nodes$'
-says '^node:     node2 (number 2), 192.168.2.142, uuid:4c4c4544-0035-5210-8034-c2c04f564231$'
-says '^medium: .*, intact$'
-says '^  0400 .* nodes/node3/root/etc/corosync/authkey  (secret)$'
+matches '^out/demo.iso: ISO for all nodes$'
+matches '^node:     node2 \(number 2\), 192.168.2.142, uuid:4c4c4544-0035-5210-8034-c2c04f564231$'
+matches '^medium: .*, intact$'
+matches '^  0400 .* nodes/node3/root/etc/corosync/authkey  \(secret\)$'
 "$ringlet" inspect --json out/demo.iso >said
 says '"match": "mac:52:54:00:ab:00:01"'
 cp out/demo.iso hurt.iso
 at=$(grep -abo -- 'index = 3' hurt.iso | head -n 1 | cut -d: -f1)
 printf 'y' | dd of=hurt.iso bs=1 seek=$((at + 4)) conv=notrunc status=none
-refused 1 'nodes/node3/node.ini is not what was stamped' "$ringlet" inspect hurt.iso
+ends 1 "$ringlet" inspect hurt.iso
+says 'nodes/node3/node.ini is not what was stamped'
 "$ringlet" iso match.conf node2 -o again --base out/demo.iso >said
 cmp again/demo-node2.iso own/demo-node2.iso || fail "stamped over one for all it is another one"
 "$ringlet" iso --all-in-one match.conf -o - --base base.iso 2>said | cmp - out/demo.iso || fail "the stream differs"
@@ -107,17 +99,18 @@ done
 comment=$(awk 'BEGIN { for (i = 0; i < 400; i++) printf "A" }')
 ssh-keygen -q -t ed25519 -N '' -C "$comment" -f key
 for _ in $(seq 400); do cat key.pub; done >many.pub
-refused 1 "the plan of all nodes has [0-9]* bytes, but the base ISO has room for 1048576: [0-9]* too many" \
-	"$ringlet" iso --all-in-one seven.conf -o out --base base.iso --add-ssh-key many.pub
+ends 1 "$ringlet" iso --all-in-one seven.conf -o out --base base.iso --add-ssh-key many.pub
+matches "the plan of all nodes has [0-9]* bytes, but the base ISO has room for 1048576: [0-9]* too many"
 
 # So is a profile that is on it eight times, with the reason, and before there are secrets.
 { cat seven.conf; for i in $(seq 1250); do echo "# remark $i about the machine in its rack, who looks after it, and since when it is there"; done; } >long.conf
 sed -i 's/^name *= *seven/name = long/' long.conf
-refused 1 "long.conf: note: has 1[0-9]* KiB, and such a medium holds it 8 times; shorten its comments, or make one ISO for each node" \
-	"$ringlet" iso --all-in-one long.conf -o out --base base.iso
+ends 1 "$ringlet" iso --all-in-one long.conf -o out --base base.iso
+matches "long.conf: note: has 1[0-9]* KiB, and such a medium holds it 8 times; shorten its comments, or make one ISO for each node"
 [ ! -e long.secrets ] || fail "secrets were made for a medium that is refused"
 "$ringlet" iso long.conf monday -o long --base base.iso >said 2>&1 || fail "one node: $(cat said)"
-refused 2 'for all nodes' "$ringlet" iso --all-in-one demo.conf node1 -o out --base base.iso
+ends 2 "$ringlet" iso --all-in-one demo.conf node1 -o out --base base.iso
+says 'for all nodes'
 [ "$(ls out)" = demo.iso ] || fail "left behind: $(ls out)"
 
 put() { # ISO PATH FILE: in place
@@ -132,7 +125,8 @@ for area in ringlet/plan.img isolinux/stamp.cfg boot/grub/stamp.cfg; do put stic
 "$ringlet" inspect stick.iso >said 2>&1 || fail "the stick: $(cat said)"
 says node3
 [ "$(grep -hor 'ringlet\.mode=[a-z]*' areas/isolinux areas/boot | uniq)" = ringlet.mode=setup ] || fail "it does not ask"
-refused 2 'needs -o DIR' "$ringlet" iso demo.conf --areas -o - --base base.iso
+ends 2 "$ringlet" iso demo.conf --areas -o - --base base.iso
+says 'needs -o DIR'
 
 # A menu of release 0.3.0, which hides no setup, is whole too.
 sed '1,2d; /^# stamp.cfg/,$d' areas/isolinux/stamp.cfg >old

@@ -10,20 +10,19 @@ fake_systems drbdsetup networkctl ip
 fake_here
 printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' "ssh-key = $ssh_key admin" \
 	'[node node1]' 'address = 192.0.2.11' '[node node2]' 'address = 192.0.2.12' >c.conf
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+succeeds "$ringlet" iso c.conf -o out --base base.iso
 for node in node1 node2; do plan_of out/c-$node.iso && pretend $node plan/root; done
 touch state/mute.node2
 export NODE=node1
 mark=node1/var/lib/ringlet/alone
 
-ends() { # STATUS TEXT COMMAND...
-	local status=0
+answers() { # STATUS TEXT COMMAND...
 	: >log
-	"${@:3}" >said 2>&1 || status=$?
-	[ $status = "$1" ] && grep -qF -e "$2" said || fail "line ${BASH_LINENO[-2]}: exit status $status: $(cat said)"
+	ends "$1" "${@:3}"
+	says "$2"
 }
-start() { ends "$1" "$2" "$ringctl" start-alone --root node1 "${@:3}"; }
-apply() { ends "$1" "$2" "$ringlet" apply c.conf --ssh-config none; }
+start() { answers "$1" "$2" "$ringctl" start-alone --root node1 "${@:3}"; }
+apply() { answers "$1" "$2" "$ringlet" apply c.conf --ssh-config none; }
 replicas() { # CONNECTION DISK-OF-R1 UUID-OF-R1 UUID-OF-R2
 	printf 'version: 8.4.11 (api:1/proto:86-101)\n' >node1/proc/drbd
 	printf " %s: cs:$1 ro:Secondary/Unknown ds:%s/DUnknown C r-----\n" 0 "$2" 1 Inconsistent >>node1/proc/drbd
@@ -37,7 +36,7 @@ line node1/proc/self/mounts '/dev/drbd0 /srv/r1 xfs rw 0 0'
 replicas WFConnection Inconsistent 4 70
 start 1 'node2: error: has been in this cluster' --confirm c
 replicas WFConnection Inconsistent 4 4
-ends 1 'only the first node' "$ringctl" start-alone --root node2 --confirm c
+answers 1 'only the first node' "$ringctl" start-alone --root node2 --confirm c
 start 2 '512M or more' --size 500
 start 1 'has room for 98.9 GiB' --size 1T --confirm c
 start 1 'not confirmed' <<<yes
@@ -60,7 +59,7 @@ start 0 'r1 is ready' --confirm c
 "$ringctl" status --json --root node1 | jq '.findings |= map(select(.code | test("^(not-mirrored|replica-.*|cable-down)$")))' >state/status.node1
 jq -e '[.findings[].id] == ["not-mirrored/node2"]' state/status.node1 || fail "the status has other findings"
 mkdir -p node1/srv/r1
-ends 0 VOLUME "$ringctl" storage list --root node1
+answers 0 VOLUME "$ringctl" storage list --root node1
 
 printf '%s\n' '[backup]' 'to = rest:https://192.0.2.9/' >>c.conf
 apply 0 'nothing is mirrored yet'
@@ -71,13 +70,13 @@ sed 's/192.0.2.12/192.0.2.13/' node1/etc/ringlet/profile.conf >c.conf
 apply 1 'cannot change'
 
 echo 'Inst libc6 [1] (2 Debian)' >state/packages.node1
-ends 0 'its guests shut down' ringlet here update --plan
-ends 0 'node1 has begun' ringlet here update
-while [ -e state/job.node1 ]; do sleep 0.1; done
+answers 0 'its guests shut down' ringlet here update --plan
+answers 0 'node1 has begun' ringlet here update
+await 'the job ends' test ! -e state/job.node1
 [ "$(tail -n 1 log)" = 'node1: systemctl reboot' ] && grep -q full-upgrade log && ! grep drain log || fail "the update: $(cat log journal)"
-ends 0 '"state": "done"' ringlet here job
+answers 0 '"state": "done"' ringlet here job
 install -D base.iso node1/var/cache/ringlet/base.iso
-ends 0 c-node2.iso ringlet here iso node2
+answers 0 c-node2.iso ringlet here iso node2
 
 # Had node1 been a replacement, DRBD would refuse the survivor's r1. Nothing may force it.
 replicas StandAlone UpToDate 70 4

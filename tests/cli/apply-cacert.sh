@@ -19,10 +19,10 @@ for name in public firm proxy; do issue $name && issue by-$name $name; done
 echo public.crt >public.list
 three_nodes old
 trusts() { # AUTHORITY...: after an apply
-	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || fail "$(cat said)"
+	succeeds "$ringlet" apply c.conf --ssh-config none
 	is=$(openssl verify -no-CAstore -CApath certs.node2 -CAfile certs.node2/ca-certificates.crt by-*.crt 2>&1 |
 		sed -n 's/^by-\(.*\).crt: OK/\1/p' | xargs)
-	[ "$is" = "$*" ] || fail "it trusts '$is', not '$*'"
+	equals "$is" "$*" "whom it trusts"
 }
 
 # Two in a file as PowerShell writes it, with a key that no node may get.

@@ -8,17 +8,14 @@ hasty=yes
 fake_systems
 three_nodes old "ssh-key = ${ssh_key%q}w fired"
 copy() { mkdir "$2" && cp -p "$1"/c.{conf,secrets} "$2"; }
-ends() { # STATUS COMMAND FOLDER OPTION...
-	local status=0
-	"$ringlet" "$2" "$3/c.conf" --ssh-config none "${@:4}" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "$*: exit status $status: $(cat said)"
-}
-says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
+on_copy() { "$ringlet" "$1" "$2/c.conf" --ssh-config none "${@:3}"; } # COMMAND FOLDER OPTION...
+apply() { on_copy apply "$@"; }
+pull() { on_copy pull "$@"; }
 copy . anna && copy . ben
 
 sed -i '/ fired$/d; /^gateway/a dns = 192.0.2.9' anna/c.conf
 printf '[alarm]\nhook = https://example.org/token4711\n' >>anna/c.conf
-ends 0 apply anna
+succeeds apply anna
 says '- [cluster] ssh-key = ssh-ed25519 ...czXkVx9w fired' '+ [cluster] dns = 192.0.2.9' '+ [alarm] hook = (secret)'
 ! grep -F -e token4711 -e "$(sed -n 's/^ssh-key = //p' c.secrets | sed -n 3p)" said node1/root/.ringlet/history.json || fail "a secret shows"
 
@@ -29,30 +26,30 @@ ends 1 apply ben --new-secrets
 ends 1 apply ben
 says 'removed [cluster] ssh-key' 'set [cluster] dns' 'ringlet pull ben/c.conf'
 ! grep fired node?/root/.ssh/authorized_keys && [ ! -e ben/c.secrets.new ] || fail "something has changed"
-ends 0 pull ben
+succeeds pull ben
 cmp anna/c.conf ben/c.conf && grep -q keyboard ben/c.conf.1 || fail "a profile is lost"
 
 # Whoever has seen a change may undo it. A fresh checkout may give a key a new value.
 sed -i '/^\[alarm/,$d' ben/c.conf
-ends 0 apply ben
+succeeds apply ben
 ends 1 apply anna --plan
 copy ben script
 sed -i 's/^dns.*/DNS = "192.0.2.10" # new/; s/$/\r/' script/c.conf
-ends 0 apply script --plan
-ends 0 apply anna --overwrite
+succeeds apply script --plan
+succeeds apply anna --overwrite
 
 printf '[alarm]\npassword = new\n' >>anna/c.secrets
-ends 0 apply anna
+succeeds apply anna
 ends 1 apply ben
 says 'set secrets [alarm] password = (secret)'
-ends 0 pull ben
+succeeds pull ben
 diff <(grep '^password' anna/c.secrets | sort) <(grep '^password' ben/c.secrets | sort) || fail "a password is lost"
 
 # What is fetched after a run that was cut off has that run's change.
 sed -i 's/^dns.*/dns = 192.0.2.8/' anna/c.conf
 on_ssh 'case $line in *systemd-run*) exit 255 ;; esac'
 ends 3 apply anna
-ends 0 pull ben
+succeeds pull ben
 cmp anna/c.conf ben/c.conf
 
 # A lease that cannot be written is no lease.
@@ -73,46 +70,46 @@ grep -q 'anna: warning: cannot be locked' said && grep -q 'partial: warning: can
 on_ssh 'case ${HOLD-}$line in 1*" ringlet release "*) touch held; while [ -e held ]; do sleep 0.1; done; exit 255 ;; esac'
 HOLD=1 TMPDIR=$tmp "$ringlet" apply anna/c.conf --ssh-config none &
 server=$!
-until [ -e held ]; do sleep 0.1; done
+await 'the first run holds the lock' test -e held
 rm node1/run/ringlet/run.lock # it has restarted
-ends 1 update anna
+ends 1 on_copy update anna
 says "has been running 'ringlet apply' since"
 [ ! -s node1/run/ringlet/run.lock ] || fail "the refused run has displaced the holder on node1"
 kill -KILL $server && rm held
 wait $server || server=
-ends 0 apply anna
+succeeds apply anna
 echo 'elsewhere 1: ben' >node3/run/ringlet/run.lock
 ends 1 apply anna
 touch -d '4 minutes ago' node3/run/ringlet/run.lock
-ends 0 apply anna
+succeeds apply anna
 
 # Two copies set up backups, and each makes a password. The cluster's stays, also after --overwrite and pull.
 copy anna carl
 printf '[backup]\nto = rest:https://192.0.2.9/\n' | tee -a {anna,carl}/c.conf >/dev/null
-ends 0 apply anna
+succeeds apply anna
 cp node1/etc/ringlet/backup.env first
 ends 1 apply carl
 ends 1 apply carl --overwrite
 says 'set secrets [backup] password' 'That cannot be skipped'
-ends 0 pull carl
-ends 0 apply carl
+succeeds pull carl
+succeeds apply carl
 cmp first node1/etc/ringlet/backup.env
 
 # Profile and base come by git, but the secrets are old.
 cp anna/c.{conf,base} ben/
 ends 1 apply ben
 says 'set secrets [backup] password' 'That cannot be skipped'
-ends 0 pull ben
+succeeds pull ben
 
 # A certificate is renewed from another copy.
 renew() { openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null -out "$1" -subj /CN=nas 2>/dev/null; }
 mkdir ben/tls && renew ben/tls/nas.crt
 echo 'cacert = tls/nas.crt' >>ben/c.conf
-ends 0 apply ben
-ends 0 pull anna
+succeeds apply ben
+succeeds pull anna
 renew anna/tls_nas.crt
-ends 0 apply anna
+succeeds apply anna
 ends 1 apply ben
 says 'set file tls_nas.crt'
-ends 0 pull ben
+succeeds pull ben
 cmp anna/tls_nas.crt ben/tls/nas.crt

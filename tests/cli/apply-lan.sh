@@ -54,13 +54,12 @@ three_nodes me
 cp c.conf old.conf
 
 run() { # STATUS OPTION...: applies c.conf; what it says, without the files, has to be standard input
-	want=$1 status=0
+	want=$1
 	shift
 	: >log
-	"$ringlet" apply c.conf "$@" >said 2>&1 || status=$?
+	ends "$want" "$ringlet" apply c.conf "$@"
 	sed -i '/^changes of the/,/^$/d; /^  \//d; /^steps$/d; /^ *[0-9]*\. /d; /^$/d; /^changes on/d; /^These lines/,$d; /^For help/d' said
 	diff - said || fail "apply $*: said is not what is expected"
-	[ $status -eq "$want" ] || fail "apply $*: exit status $status, not $want"
 }
 have() { # NODE ADDRESS...: exactly these
 	NODE=$1

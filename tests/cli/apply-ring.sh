@@ -21,16 +21,16 @@ done
 sed -i 's/"nodes": \[/&{}, {}, {"ring_reachable": true}, /' state/status.node1
 
 run() { # STATUS WORDS OPTION...: it says them
-	status=0 wanted=$1 words=$2
+	wanted=$1 words=$2
 	shift 2
 	: >log
-	"$ringlet" apply c.conf --ssh-config none "$@" >said 2>&1 || status=$?
-	{ [ $status -eq "$wanted" ] && grep -qF "$words" said; } || fail "exit status $status: $(cat said)"
+	ends "$wanted" "$ringlet" apply c.conf --ssh-config none "$@"
+	says "$words"
 }
 elements() { sed 1d "$1" | grep -o '<[^/].*' | sort; }
 as_new() {
 	rm -r out
-	"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+	succeeds "$ringlet" iso c.conf -o out --base base.iso
 	for node; do
 		plan_of "out/c-$node.iso"
 		find "$node/etc" -type d -empty -delete

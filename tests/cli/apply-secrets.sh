@@ -106,13 +106,12 @@ address = 192.0.2.12
 [node node3]
 address = 192.0.2.13
 END
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 && fail "iso without a password"
-grep -q "error: the password of node1's management controller is missing" said || fail "iso: $(cat said)"
+refused "error: the password of node1's management controller is missing" "$ringlet" iso c.conf -o out --base base.iso
 sed -i '/^\[node node1/a ipmi-password = controller' c.secrets
 printf '[alarm]\npassword = of the mail server\n[backup]\nAWS_ACCESS_KEY_ID = of the store\nAWS_SECRET_ACCESS_KEY = "its key\n' >>c.secrets
 printf '[cluster]\ndisk-key = %s\n' "$(seq -s - 100001 100008)" >>c.secrets
 sed -i 's/^format = 2/format = 1/' c.secrets # format 2 would warn of that quote
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+succeeds "$ringlet" iso c.conf -o out --base base.iso
 for node in node1 node2 node3; do
 	plan_of out/c-$node.iso
 	mv plan/root $node
@@ -126,9 +125,7 @@ run() {
 	echo "$1" >state/kill
 	shift
 	status=0
-	"$ringlet" apply c.conf --ssh-config none --keep-release "$@" >said 2>&1 &
-	echo $! >state/desk
-	wait $! || status=$?
+	sh -c 'echo $$ >state/desk && exec "$@"' sh "$ringlet" apply c.conf --ssh-config none --keep-release "$@" >said 2>&1 || status=$?
 	flock state/running true # what was under way on the nodes ends by itself
 	[ ! -s trouble ] || fail "$(sort trouble | uniq -c)"
 }
@@ -182,7 +179,7 @@ rm state/restarted
 run 999 --new-secrets --only drbd,backup
 rm state/no-store
 [ $status -eq 0 ] || fail "--only: $(cat said)"
-grep -q 'the backups keep their password (the server is off)' said || fail "no warning: $(cat said)"
+says 'the backups keep their password (the server is off)'
 changed=$(sort -u c.secrets | comm -13 before - | cut -d ' ' -f 1 | xargs)
 [ "$changed" = 'shared-secret shared-secret shared-secret' ] || fail "--only has changed: $changed"
 [ ! -e state/restarted ] || fail "Corosync has restarted for the key that it had"
@@ -209,7 +206,7 @@ fails_at() { # NODE COMMAND...
 cp c.secrets before
 cp node3/etc/corosync/authkey old-key
 fails_at node2 systemctl stop --job-mode=ignore-dependencies pacemaker.service
-grep -q 'none fails over until this change has ended' said || fail "no warning: $(cat said)"
+says 'none fails over until this change has ended'
 rm state/maintenance-mode # by hand
 fails_at node3 systemctl daemon-reload
 cp -f old-key node3/etc/corosync/authkey # as if it had lost its power before it got the new one
@@ -236,6 +233,6 @@ old before
 printf '[backup]\nRESTIC_PASSWORD = mine\n' >>c.secrets
 run 999 --new-secrets --only backup
 [ $status -eq 0 ] || fail "RESTIC_PASSWORD: $(cat said)"
-grep -q 'keep their password, as it is RESTIC_PASSWORD' said || fail "no warning: $(cat said)"
+says 'keep their password, as it is RESTIC_PASSWORD'
 grep -qx "password = $(cat state/repository)" c.secrets || fail "the secrets have a new password"
 [ "$(grep ^RESTIC_PASSWORD node1/etc/ringlet/backup.env | tail -n 1)" = "RESTIC_PASSWORD='mine'" ] || fail "node1 lacks it"

@@ -10,20 +10,19 @@ fake_systems crm_mon crmadmin crm_attribute nc
 
 printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" \
 	'[node node1]' 'address = 192.0.2.11' '[node node2]' 'address = 192.0.2.12' | tee first.conf >c.conf
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+succeeds "$ringlet" iso c.conf -o out --base base.iso
 for node in node1 node2; do plan_of out/c-$node.iso && pretend $node plan/root; done
 
 run() { # STATUS WORDS: it says them
-	status=0
 	: >log
-	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
-	{ [ $status -eq "$1" ] && grep -qF "$2" said; } || fail "exit status $status: $(cat said)"
+	ends "$1" "$ringlet" apply c.conf --ssh-config none
+	says "$2"
 }
 elements() { sed 1d "$1" | grep -o '<[^/].*' | sort; }
 as_new() {
 	run 0 'done; the cluster is healthy'
 	rm -r out
-	"$ringlet" iso c.conf node1 -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+	succeeds "$ringlet" iso c.conf node1 -o out --base base.iso
 	plan_of out/c-node1.iso
 	find node1/etc -type d -empty -delete
 	diff -r --no-dereference plan/root/etc node1/etc || fail "other files than those of a new node"

@@ -13,11 +13,9 @@ three_nodes old
 cp node2/etc/ringlet/files.sha256 plain
 
 run() { # STATUS SED-SCRIPT
-	status=0
 	: >log
 	sed -i "$2" c.conf
-	"$ringlet" apply c.conf --ssh-config none >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "$2: exit status $status: $(cat said)"
+	ends "$1" "$ringlet" apply c.conf --ssh-config none
 }
 did() {
 	sed -n 's/^node2: //p' log >node2.log
@@ -39,7 +37,7 @@ echo '<source bridge="br0"/><source bridge="br20"/>' >node3/srv/r1/guests/wall/d
 run 0 '/^guest-vlan = 2$/d'
 for device in br2 br0.2; do grep -qx "node2: ip link delete $device" log || fail "$device stays: $(cat log)"; done
 run 1 '/^guest-vlan/d'
-grep -q '^node3: error: VLAN 20 cannot be removed, because it is used by wall, web\.' said || fail "$(cat said)"
+matches '^node3: error: VLAN 20 cannot be removed, because it is used by wall, web\.'
 [ ! -s log ] || fail "something was done: $(cat log)"
 
 rm -r node3/srv
@@ -49,4 +47,4 @@ cmp plain node2/etc/ringlet/files.sha256 || fail "the files are not those of a c
 ! find node2 -type f -path '*vlan*' -o -name keep.conf | grep . || fail "files are left"
 
 run 1 '/^gateway/a vlan = 30'
-grep -q "the LAN's vlan cannot change" said || fail "$(cat said)"
+says "the LAN's vlan cannot change"

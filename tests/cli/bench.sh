@@ -9,16 +9,15 @@ fake_node
 mkdir -p root/var/tmp
 drbd() { line root/proc/drbd "version: 8.4.11"$'\n'" 0: cs:$1 C r-----"$'\n'" 1: cs:${2-Connected} ro:Secondary/Primary ds:UpToDate/UpToDate C r-----"; }
 good='Connected ro:Primary/Secondary ds:UpToDate/UpToDate'
-refused() { ! "$ringctl" bench --root root >said 2>&1 && grep -q "$1" said || fail "not '$1': $(cat said)"; }
 record=root/var/lib/ringlet/bench.json
 
 drbd 'WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown'
-refused 'r1 is syncing or not mirrored'
+refused 'r1 is syncing or not mirrored' "$ringctl" bench --root root
 drbd "$good" SyncSource
-refused 'r2 is syncing'
+refused 'r2 is syncing' "$ringctl" bench --root root
 drbd "$good"
 mv root/proc/self/mounts mounts
-refused 'no volume is in use'
+refused 'no volume is in use' "$ringctl" bench --root root
 mv mounts root/proc/self/mounts
 
 # --- the governor: intel_pstate offers only two, and acpi-cpufreq's powersave would be the lowest speed
@@ -48,7 +47,7 @@ jq -e '.volume == "r1" and .cables == [] and any(.limits[]; .code == "governor")
 server=$!
 has_files() { readlink /proc/$server/fd/* | grep -q ' (deleted)$'; }
 until has_files; do kill -0 $server || fail "$(cat said)"; done
-! "$ringctl" bench --root root 2>second && grep -q 'already runs' second || fail "$(cat second)"
+said=second refused 'already runs' "$ringctl" bench --root root
 play umount "readlink /proc/$server/fd/* | grep deleted >>'$tmp/open'; : >'$tmp/root/proc/self/mounts'"
 OCF_RESKEY_volume=r1 RINGLET_RUN=root/run RINGLET_PROC=root/proc "$project/node/tree/usr/lib/ocf/resource.d/ringlet/filesystem" unmount
 ! wait $server && grep -q 'interrupted' said || fail "$(cat said)"

@@ -2,12 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Two working copies that build at once share the build root: one makes it, the other waits and takes it.
 set -eu
+. tests/lib.sh
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
+# The build root is not ready before both have asked for its lock.
+mkdir "$tmp/bin"
+printf '#!/bin/sh\n: >asks\nexec %s "$@"\n' "$(command -v flock)" >"$tmp/bin/flock"
+chmod +x "$tmp/bin/flock"
+PATH=$tmp/bin:$PATH
 for copy in one two; do
 	mkdir "$tmp/$copy"
 	tar -c --exclude=iso/out Makefile VERSION PUBLISHER mk iso node | tar -x -C "$tmp/$copy"
@@ -17,7 +22,7 @@ for copy in one two; do
 		echo $copy >>$tmp/made
 		ls /proc/self/fd >$tmp/descriptors
 		flock -n $root.lock touch $tmp/unlocked
-		sleep 1
+		timeout 300 sh -c 'until [ -e $tmp/one/asks ] && [ -e $tmp/two/asks ]; do sleep 0.1; done'
 		tar -C $tmp -cf "\$2" made
 	END
 done

@@ -3,10 +3,10 @@
 # An ordinary user builds: what crosses sudo, what comes back, and what a new VERSION or commit builds anew. Neither sudo nor
 # a build root takes part; what stands for them is in bin/.
 set -eu
+. tests/lib.sh
 tests/needs git || exit
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)

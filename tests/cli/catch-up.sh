@@ -11,12 +11,6 @@ fake_here
 three_nodes admin "ssh-key = ${ssh_key%q}w fired"
 mkdir first && cp -a node? c.conf c.secrets first/
 keys=root/.ssh/authorized_keys history=root/.ringlet/history.json findings=run/ringlet/faults/catch-up
-ends() { # STATUS COMMAND...
-	local status=0
-	"${@:2}" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "line ${BASH_LINENO[-2]}: ${*:2}: exit status $status: $(cat said)"
-}
-says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
 apply() { ends "$1" "$ringlet" apply "${copy-.}/c.conf" --ssh-config none "${@:2}"; } # STATUS OPTION...
 here() { NODE=$2 ends "$1" ringlet here "${@:3}"; }                                    # STATUS NODE WORD...
 rests() { here 0 "$1" catch-up && [ ! -s said ] || fail "$1 has acted: $(cat said)"; }
@@ -97,18 +91,19 @@ grep -q carl node3/$keys || fail "node3 lacks the key"
 # With a node down, the browser changes logins, and nothing else.
 change() { jq -n --rawfile was c.conf --rawfile profile <(sed "$1" c.conf) '{$was, $profile}'; }
 down node3
-change '/= ben/d; s/example.org/example.com/' | here 3 node1 apply --change && says 'only changes of'
-change '/= ben/d; / carl$/d' | here 0 node1 apply --change
-while compgen -G 'state/job.*' >/dev/null; do sleep 0.1; done
+here 3 node1 apply --change < <(change '/= ben/d; s/example.org/example.com/') && says 'only changes of'
+here 0 node1 apply --change < <(change '/= ben/d; / carl$/d')
+no_job_runs() { ! compgen -G 'state/job.*' >/dev/null; }
+await 'the job ends' no_job_runs
 here 0 node1 job && says '"state": "done"'
 up node3 && rests node3 && here 0 node2 catch-up
 ! grep -e ^ben -e carl node?/{etc/ringlet/login/admins,$keys} || fail "a revoked login stays"
-ends 0 "$ringlet" pull c.conf --ssh-config none
+succeeds "$ringlet" pull c.conf --ssh-config none
 
 # A medium for a server with other disks keeps those lines.
 mkdir other && cp c.secrets other/
 sed "/^gateway/a ssh-key = ${ssh_key%q}w fired" c.conf | sed '$a [disks]\ncount = 4-6' >other/c.conf
-ends 0 "$ringlet" iso other/c.conf node3 -o other --base base.iso
+succeeds "$ringlet" iso other/c.conf node3 -o other --base base.iso
 mv node3 other/ && plan_of other/c-node3.iso && pretend node3 plan/root
 here 0 node1 catch-up
 ! grep fired node3/$keys && grep -q 4-6 node3/etc/ringlet/profile.conf || fail "node3 has the key, or other disks"
@@ -145,7 +140,7 @@ here 3 node2 catch-up && says 'changes of its own'
 rm node?/$history
 here 0 node1 profile && cmp said c.conf
 copy=first apply 1 --overwrite && says "lack the password of the cluster's backups"
-ends 0 "$ringlet" pull first/c.conf --ssh-config none
+succeeds "$ringlet" pull first/c.conf --ssh-config none
 copy=first apply 0 --plan
 touch state/mute.node{2,3}
 here 0 node1 export && says 'may have newer ones'

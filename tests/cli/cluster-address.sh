@@ -3,31 +3,31 @@
 # The address of the cluster, in Pacemaker's own judgement: it moves away from a node that is lost, drained or without LAN, and
 # stays where it is when that node is back.
 set -eu
+. tests/lib.sh
 cib=$(realpath "${CIB:-${BIN:-build/san}/cib}")
 PATH=$PATH:/usr/sbin:/sbin
 for tool in crm_verify crm_simulate cibadmin; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
+	command -v $tool >/dev/null || skip "$tool is not installed"
 done
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 sed -n '/^> t.conf/,/^$/p' tests/plans/check-address.test | sed 1d >"$tmp/t.conf"
 cd "$tmp"
 "$cib" t.conf >now.xml
-crm_verify -V --xml-file now.xml >said 2>&1 || fail "crm_verify: $(cat said)"
+succeeds crm_verify -V --xml-file now.xml
 sed -i '1s/ validate-with="[^"]*"/ validate-with="none"/' now.xml
 
 # on NODE ARGUMENT...: where the address is after what crm_simulate is told.
 on() {
 	want=$1
 	shift
-	crm_simulate --xml-file now.xml "$@" --simulate --save-output next.xml >said 2>&1 || fail "$*: $(cat said)"
+	succeeds crm_simulate --xml-file now.xml "$@" --simulate --save-output next.xml
 	mv next.xml now.xml
 	found=$(sed -n '/^Revised/,$s/.*cluster-address.*Started *//p' said)
 	[ "$found" = "$want" ] || fail "after $*: on ${found:-no node}, not on $want"
 }
 attribute() { # NODE NAME VALUE
-	CIB_file=now.xml crm_attribute --node "$1" --name "$2" --update "$3" >said 2>&1 || fail "$*: $(cat said)"
+	succeeds env CIB_file=now.xml crm_attribute --node "$1" --name "$2" --update "$3"
 }
 on a --quorum=true --node-up=a --node-up=b --node-up=c
 on b --node-fail=a

@@ -3,6 +3,7 @@
 # The demo remembers the result of its test of KVM, but only if a kernel was started. /dev/kvm is a plain file in a /dev of
 # this test, QEMU behaves as $kvm says, and each demo ends early because it asks for too much memory.
 set -eu
+. tests/lib.sh
 if [ "${1-}" != inside ]; then
 	unshare -r -m true 2>/dev/null || { echo "no name spaces here"; exit 77; }
 	command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
@@ -11,7 +12,7 @@ fi
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'umount -l /dev; umount -l "$tmp/dev"; rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; cat "$tmp/said"; exit 1; }
+show_evidence() { cat "$tmp/said"; }
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp"
 cd "$tmp"
@@ -36,16 +37,15 @@ esac
 QEMU
 chmod +x bin/qemu-system-x86_64
 export PATH="$tmp/bin:$PATH"
-says() { grep -q -- "$1" said || fail "it does not say: $1"; }
 demo() {
 	local status=0
 	kvm=$1 "$ringlet" demo demo.conf --base base.iso --dir run --memory 900000 "${@:2}" >said 2>&1 </dev/null || status=$?
 	[ $status = 1 ] || fail "exit status $status, not 1"
-	says '^memory: error: '
+	matches '^memory: error: '
 }
 
 demo busy
-says '^/dev/kvm: note: cannot be used now, .*: exit status 1: .*Device or resource busy$'
+matches '^/dev/kvm: note: cannot be used now, .*: exit status 1: .*Device or resource busy$'
 [ ! -e run/accel ] || fail "remembered without a kernel: $(cat run/accel)"
 demo works
 ! grep -q '^/dev/kvm' said || fail "KVM works, but"
@@ -53,9 +53,9 @@ grep -q ' kvm$' run/accel || fail "not remembered"
 
 rm run/accel
 demo hangs
-says '^/dev/kvm: note: a test kernel did not start up with KVM, so the machines are emulated, which is slow: .*: no answer in 8 s$'
+matches '^/dev/kvm: note: a test kernel did not start up with KVM, so the machines are emulated, which is slow: .*: no answer in 8 s$'
 demo works
-says "^/dev/kvm: note: a test kernel hung with KVM since this machine was started, so the machines are emulated, which is slow; to test again, remove $tmp/run/accel$"
+matches "^/dev/kvm: note: a test kernel hung with KVM since this machine was started, so the machines are emulated, which is slow; to test again, remove $tmp/run/accel$"
 rm run/accel
 demo works
 ! grep -q '^/dev/kvm' said || fail "it was not tried again"
@@ -65,7 +65,7 @@ demo works --clock auto
 ! grep -q 'slower' said || fail "KVM's clocks are to be slower"
 ! grep -E 'norandmaps|mitigations' run/demo.conf || fail "machines with KVM get the kernel options of emulated ones"
 demo works --clock auto --accel tcg
-says '^--clock: note: .* their clocks run slower than yours while they work or this PC is busy'
+matches '^--clock: note: .* their clocks run slower than yours while they work or this PC is busy'
 ! grep -q 'token = 10000' said || fail "a slower clock, and a longer token, too"
 demo works --accel tcg
 says 'token = 10000'

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The demo's server for backups, by restic itself: what it stores comes back, and no request leads out of its folder.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
+command -v socat >/dev/null || skip "socat is not installed"
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
-[ -x "$restic" ] || restic=$(command -v restic) || { echo "restic is not installed"; exit 77; }
-case $("$restic" version) in 'restic 0.1'[0-7].*) echo "this restic is older than that of the nodes"; exit 77 ;; esac
-fail() { echo "FAIL: $*"; exit 1; }
+[ -x "$restic" ] || restic=$(command -v restic) || skip "restic is not installed"
+case $("$restic" version) in 'restic 0.1'[0-7].*) skip "this restic is older than that of the nodes" ;; esac
 tmp=$(mktemp -d)
 cd "$tmp"
 # The system chooses a free port. restic would try the usual one of http without it.
@@ -15,14 +15,12 @@ cd "$tmp"
 socat -dd TCP-LISTEN:0,bind=127.0.0.1,fork EXEC:"$ringlet vm --store" 2>log &
 server=$!
 trap 'kill $server; rm -rf "$tmp"' EXIT
-for _ in {1..100}; do port=$(sed -n 's/.*listening on .*:\([0-9]*\)$/\1/p' log); [ -z "$port" ] || break; sleep 0.1; done
-[ -n "$port" ] || fail "no server: $(cat log)"
-restic() { timeout 60 "$restic" -r "rest:http://127.0.0.1:$port/" --cache-dir cache -q "$@"; }
+await 'the server listens' grep -q 'listening on' log
+port=$(sed -n 's/.*listening on .*:\([0-9]*\)$/\1/p' log)
+restic() { timeout 600 "$restic" -r "rest:http://127.0.0.1:$port/" --cache-dir cache -q "$@"; }
 export RESTIC_PASSWORD=x
 
-status=0
-restic cat config >said 2>&1 || status=$?
-[ $status = 10 ] || fail "a repository that is not there: exit status $status, $(cat said)"
+ends 10 restic cat config # the repository is not there
 restic init
 head -c 20M /dev/urandom >disk
 restic backup disk

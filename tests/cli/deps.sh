@@ -3,9 +3,9 @@
 # make check on a machine without the packages to compile with: it says which, and the command, before anything else. It never
 # installs, and a tool that only some tests need does not stop it.
 set -eu
+. tests/lib.sh
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 mkdir "$tmp/bin"
 for program in sudo apt-get gcc cc; do printf '#!/bin/sh\necho "%s $*" >>"%s/called"\nexit 1\n' $program "$tmp" >"$tmp/bin/$program"; done
 printf '#!/bin/sh\ncat "%s/installed"\n' "$tmp" >"$tmp/bin/dpkg-query"

@@ -3,15 +3,15 @@
 # The monitor of DRBD's agent, whose text is drbd-utils' own, over a Pacemaker that does not answer: the node's crm_master
 # gives up in time, the monitor says what DRBD says, and the next one sets the score.
 set -eu
+. tests/lib.sh
 stock=/usr/lib/ocf/resource.d/linbit
-[ -e $stock/drbd ] || { echo "drbd-utils is not installed"; exit 77; }
+[ -e $stock/drbd ] || skip "drbd-utils is not installed"
 linbit=$stock/drbd
 [ ! -e $linbit.distrib ] || linbit=$linbit.distrib # the package ringlet-node is installed, and has diverted it
 wrapper=$(realpath node/tree/usr/sbin/crm_master) own=$(realpath node/tree$stock/drbd)
 export RINGLET_LIB="$PWD/node/tree/usr/lib/ringlet"
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 cd "$tmp"
 
 # This machine has no DRBD: ordinary files stand for /proc/drbd and the volume's device.
@@ -43,8 +43,9 @@ echo "_volume=0 _role=Primary _peer=Secondary _cstate=Connected _disk=UpToDate _
 END
 cat >bin/crm_master.distrib <<'END'
 #!/bin/sh
-[ ! -e busy ] || sleep 60 # a process of its own, like crm_attribute
+[ ! -e busy ] || sleep 600 # a process of its own, like crm_attribute
 echo "$*" >score
+tr '\0' ' ' </proc/$PPID/cmdline >caller
 END
 chmod +x bin/*
 touch drbd.conf
@@ -52,18 +53,16 @@ touch drbd.conf
 export PATH="$tmp/bin:$PATH" HA_SBIN_DIR="$tmp/bin" OCF_FUNCTIONS_DIR="$tmp" OCF_RESKEY_drbd_resource=r1 \
 	OCF_RESKEY_drbdconf="$tmp/drbd.conf" OCF_RESKEY_CRM_meta_clone_max=2 OCF_RESKEY_CRM_meta_interval=10000 \
 	OCF_RESKEY_CRM_meta_timeout=4000
-monitor() {
-	status=0
-	timeout 20 bash ./drbd monitor >said 2>&1 || status=$?
-	[ $status -eq 8 ] || fail "the monitor ended with $status, not 8 (promoted): $(cat said)"
-}
+monitor() { ends 8 timeout 300 bash ./drbd monitor; } # 8: promoted
 touch busy
 monitor
 [ ! -e score ] || fail "a Pacemaker that does not answer has set a score"
 grep -q "Exit code 124" said || fail "nothing about the score that could not be set: $(cat said)"
 rm busy
+OCF_RESKEY_CRM_meta_timeout=600000
 monitor
 [ "$(cat score)" = "-Q -l reboot -v 10000" ] || fail "the next monitor did not set the score: $(cat score)"
+file_matches caller '^timeout .* 300 ' # half of its own time
 
 # --- The node's own agent in front of it answers only for a volume that is whole.
 mkdir -p front dev/drbd/by-res/r1 proc run/ringlet
@@ -133,7 +132,11 @@ asked demote 0 'drbdadm secondary r1 drbd.distrib demote'
 rm fails.*
 is WFConnection Secondary/Unknown Consistent/DUnknown
 asked start 0 'drbd.distrib start'
-(sleep 0.3 && is Connected Secondary/Secondary UpToDate/UpToDate) &
+cat >bin/sleep <<'END'
+#!/bin/sh
+sed -i 's,WFConnection.*DUnknown,Connected ro:Secondary/Secondary ds:UpToDate/UpToDate,' proc/drbd
+END
+chmod +x bin/sleep
 export OCF_RESKEY_CRM_meta_notify_operation=start OCF_RESKEY_CRM_meta_notify_start_uname='node1 node3 '
 asked notify 0 "$scored"
 
@@ -145,7 +148,7 @@ asked notify 0 'drbd.distrib notify'
 
 # What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret; wherever that agent looks for programs first.
 # shellcheck disable=SC2016
-printf '#!/bin/sh\nPATH=/elsewhere:$PATH timeout 9 drbdadm -c file adjust r1\n' >front/drbd.distrib
+printf '#!/bin/sh\nPATH=/elsewhere:$PATH timeout 300 drbdadm -c file adjust r1\n' >front/drbd.distrib
 # shellcheck disable=SC2016
 printf '#!/bin/sh\n[ "$1" != sh-minor ] || exec echo 7\necho out; echo "drbdsetup connect --shared-secret=0a1b2c --x failed" >&2; exit 10\n' >bin/drbdadm
 status=0

@@ -53,9 +53,9 @@ does 'apply-al attach connect' 0 adjust r1
 
 # An attach that comes during a promotion sees its outcome.
 is Connected Secondary/Secondary
-echo 'touch begun; sleep 1; sed -i s,ro:Secondary,ro:Primary, drbd' >meanwhile
+echo 'touch begun; until [ -e waits ] || [ ! -e begun ]; do sleep 0.1; done; sed -i s,ro:Secondary,ro:Primary, drbd' >meanwhile
 guarded primary r1 &
-until [ -e begun ] || ! kill -0 $!; do sleep 0.1; done
-guarded attach r1 2>said && fail "it was attached"
+await 'the promotion begins' test -e begun
+play flock "touch waits; exec $(command -v flock) \"\$@\""
+refused 'r1 is primary here' guarded attach r1
 wait $!
-grep -q 'r1 is primary here' said || fail "$(<said)"

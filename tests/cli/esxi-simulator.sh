@@ -14,14 +14,12 @@ head -c 3M /dev/urandom >disk && truncate -s 64M disk
 esxi_start host 127.0.0.1 "$name" disk
 server=$esxi_pid
 
-esxi login --fingerprint "$esxi_fingerprint" <<<wrong 2>said && fail "a wrong password"
-grep -q 'refuses the password of root' said || fail "$(cat said)"
+refused 'refuses the password of root' esxi login --fingerprint "$esxi_fingerprint" <<<wrong
 esxi login <<<"$esxi_password"
 esxi list
 esxi list --json >list.json
 jq -e --arg name "$name" '.guests | map(.state) == ["off", "running"] and .[0].name == $name and .[0].size == 67108864' list.json
-esxi import "id:$(jq -r '.guests[1].id' list.json)" 2>said && fail "a running guest"
-grep -q 'is running' said || fail "$(cat said)"
+refused 'is running' esxi import "id:$(jq -r '.guests[1].id' list.json)"
 
 # The recorded host has its management port beside "VM Network". That counts only if its address is in the cluster's LAN.
 bridge() { esxi import "$name" --plan --json | jq -r '.port_groups[] | "\(.name) \(.bridge)"'; }

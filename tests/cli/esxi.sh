@@ -11,13 +11,10 @@ sed -i 's/^\[cluster\].*/&\nguest-vlan = 21/' root/etc/ringlet/profile.conf
 play curl "echo \"\$* \$(export -p)\" >>'$tmp/lines'; exec $(command -v curl) \"\$@\""
 
 esxi() { # STATUS WORDS SUBCOMMAND ARGUMENT...
-	local status=0
 	: >log
-	"$ringctl" esxi "$3" "$host" "${@:4}" --root "$tmp/root" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "${*:3}: exit status $status: $(cat said)"
-	said "$2"
+	ends "$1" "$ringctl" esxi "$3" "$host" "${@:4}" --root "$tmp/root"
+	says "$2"
 }
-said() { grep -qF -- "$1" said || fail "'$1' was not said: $(cat said)"; }
 asked() { [ "$(xargs <log)" = "$1" ] || fail "the host was asked: $(xargs <log)"; }
 faults() { printf '%s\n' "$@" >faults; }
 arrived() { # GUEST CONTENT
@@ -55,12 +52,12 @@ echo '<backing xsi:type="VirtualDiskRawDiskMappingVer1BackingInfo"/>' >stores/on
 esxi 0 '2 h 46 min' list
 [ "$(grep -c ^id: said)" = 6 ] || fail "$(cat said)"
 esxi 1 'runs: error: is running' import web runs sleeps secret device objects && asked 'Login Logout'
-said 'is suspended' && said 'encrypted disk' && said '(RDM)' && said 'is on vSAN'
+says 'is suspended' 'encrypted disk' '(RDM)' 'is on vSAN'
 
 # A guest that runs or sleeps has a plan, with the sizes of its descriptors. A refusal that lasts ends the plan, too.
 printf '%s\n' 'guestOS = "windows9srv-64"' 'vtpm.present = "TRUE"' >>stores/one/no/runs.vmx
 esxi 0 'runs: warning: cannot be copied yet, because it is running' import runs sleeps --plan
-said storahci && said BitLocker && said 'in all     8 MiB'
+says storahci BitLocker 'in all     8 MiB'
 esxi 1 '(RDM)' import device --plan
 
 # A name that is too long is not shortened unasked.
@@ -87,7 +84,7 @@ esxi_guest 'stores/SSD+HDD/x' wall disk 'ethernet0.networkName = "WAN"' ethernet
 esxi_guest 'stores/SSD+HDD/x' dvs disk 'ethernet0.dvs.portgroupId = "dvportgroup-1285"' 'ethernet1.present = "TRUE"' \
 	'ethernet1.networkName = "WAN"'
 cards 'unplugged br0 br21 unplugged unplugged unplugged'
-said "port group 'Clones' (VLAN 21): unplugged, because it has no uplink"
+says "port group 'Clones' (VLAN 21): unplugged, because it has no uplink"
 esxi_guest 'stores/SSD+HDD/x' router disk 'ethernet0.networkName = "Trunk"'
 esxi 0 "port group 'Trunk': unplugged, because it carries all VLANs" import router --plan
 cards 'br21 unplugged br21 unplugged br0 br21' --port-group WAN=21 --port-group 'VM Network=none' --port-group dvportgroup-1285=lan
@@ -183,7 +180,7 @@ cp 'stores/two (R&D)/x'/* "stores/one/$odd"
 sed -i '1i # Disk DescriptorFile\nversion=1\ncreateType="vmfsSparse"' "$top"{,-1}.vmdk
 play qemu-img "case \"\$*\" in *' -n '*) to=\${*: -1}; to=\${to##*filename=}; echo mark | dd of=\${to%,*} bs=1M seek=1 conv=notrunc ;; esac
 exec $(command -v qemu-img) \"\$@\""
-"$ringctl" guest import files "$top.vmdk" --thin --emulate --root "$tmp/root" >said 2>&1 || fail "$(cat said)"
+succeeds "$ringctl" guest import files "$top.vmdk" --thin --emulate --root "$tmp/root"
 rm bin/qemu-img
 echo mark | dd of=merged bs=1M seek=1 conv=notrunc status=none
 cmp disk "stores/one/$odd/web-flat.vmdk"

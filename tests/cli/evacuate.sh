@@ -24,21 +24,22 @@ bin/render
 "$ringctl" monitor blocks --root node1 >said 2>&1 &
 daemon=$!
 trap 'kill $daemon; until rm -rf "$tmp" 2>/dev/null; do sleep 0.1; done' EXIT # its children may still write
-soon() { for _ in {1..1200}; do "$@" && return; sleep 0.1; done; fail "never: $*: $(cat log said)"; }
+show_evidence() { cat log said; }
 fault=node1/run/ringlet/faults/diskless-own
 go='systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/visit go r1 node3 db web'
 
-soon grep -qs '^volume-diskless.r1.*ringctl drain node1.*ringctl undrain node3' $fault
+await 'the finding' grep -qs '^volume-diskless.r1.*ringctl drain node1.*ringctl undrain node3' $fault
 [ ! -s log ] || fail "something was done beside a drained node: $(<log)"
 
 # A migration that fails moves nothing, and is tried again.
 line state/refuse "$go"
 rm state/attribute/node3.ringlet-drain
-soon grep -qs 'the move has failed' $fault
+await 'the move fails' grep -qs 'the move has failed' $fault
 ! grep -E 'sent to|drbdadm' log || fail "it went on after that"
 
 rm state/refuse
-soon grep -q drbdadm log
+await 'r1 is attached' grep -q drbdadm log
 tail -n 4 log | diff - <(printf '%s\n' "$go" 'r1 sent to node3' 'r1 sent nowhere' 'drbdadm attach r1 while r1 is on node3') || fail "$(<said)"
-[ ! -e $fault ] || fail "the finding has stayed"
-jq -se 'any(.code == "evacuate" and (.text | contains("r1 has moved live to node3")))' node1/run/ringlet/events/* >/dev/null
+await 'the finding ends' test ! -e $fault
+has_event() { jq -se 'any(.code == "evacuate" and (.text | contains("r1 has moved live to node3")))' node1/run/ringlet/events/* >/dev/null; }
+await 'the event' has_event

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The agent ocf:ringlet:filesystem over a stock agent and a ringctl that only say how they were called.
 set -eu
+. tests/lib.sh
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/filesystem)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 cd "$tmp"
 
 mkdir -p bin ocf/resource.d/heartbeat proc/self srv/r1

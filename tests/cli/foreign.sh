@@ -3,6 +3,7 @@
 # Disks full of other people's data: each kind is seen, refused by name, size and label, and not one byte changes.
 # What a tool is there for is made by the tool; the rest is written byte by byte, as its own code would.
 set -eu
+. tests/lib.sh
 probe=$(realpath "${PROBE_FILES:-${BIN:-build/san}/probe_files}")
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
@@ -13,7 +14,6 @@ SIZE=8589934592
 for tool in sfdisk mke2fs wipefs drbdmeta mdadm mkfs.xfs mkfs.btrfs mkfs.vfat mkntfs cryptsetup; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
-fail() { echo "FAIL: $*"; exit 1; }
 
 names='' wanted=''
 disk() { # an empty disk, called $1 from now on
@@ -24,9 +24,6 @@ holds() { # PATTERN: what the refusal has to say of the current disk
 	names="$names $current"
 	wanted="$wanted$current (8.0 GiB): error: not blank: $1
 "
-}
-made_by() { # COMMAND...
-	"$@" >said 2>&1 || fail "$*: $(cat said)"
 }
 
 # --- bytes ---
@@ -78,11 +75,11 @@ mke2fs -q -F -t ext4 -L payroll -E offset=1048576 mbr 1G
 holds 'whole disk dos; mbr1 ext4 "payroll", 1.0 GiB'
 
 # --- file systems ---
-disk ext && made_by mke2fs -q -F -t ext4 -L payroll ext && holds 'whole disk ext4 "payroll"'
-disk xfs && made_by mkfs.xfs -q -L payroll xfs && holds 'whole disk xfs "payroll"'
-disk ntfs && made_by mkntfs -qFf -L payroll ntfs && holds 'whole disk ntfs "payroll"'
-disk btrfs && made_by mkfs.btrfs -q -L payroll btrfs && holds 'whole disk btrfs "payroll"'
-disk fat && made_by mkfs.vfat -I -n PAYROLL fat && holds 'whole disk vfat "PAYROLL"'
+disk ext && succeeds mke2fs -q -F -t ext4 -L payroll ext && holds 'whole disk ext4 "payroll"'
+disk xfs && succeeds mkfs.xfs -q -L payroll xfs && holds 'whole disk xfs "payroll"'
+disk ntfs && succeeds mkntfs -qFf -L payroll ntfs && holds 'whole disk ntfs "payroll"'
+disk btrfs && succeeds mkfs.btrfs -q -L payroll btrfs && holds 'whole disk btrfs "payroll"'
+disk fat && succeeds mkfs.vfat -I -n PAYROLL fat && holds 'whole disk vfat "PAYROLL"'
 # ZFS: uberblocks in the ring that begins at 128 KiB of the first label, and of the last one at the end.
 disk zfs
 for label in 0 $((SIZE - 262144)); do
@@ -98,7 +95,7 @@ holds 'whole disk VMFS_volume_member'
 
 # --- what other things are made of ---
 disk luks && printf secret >key &&
-	made_by cryptsetup luksFormat -q --type luks2 --pbkdf pbkdf2 --pbkdf-force-iterations 1000 --label payroll luks key &&
+	succeeds cryptsetup luksFormat -q --type luks2 --pbkdf pbkdf2 --pbkdf-force-iterations 1000 --label payroll luks key &&
 	holds 'whole disk crypto_LUKS "payroll"'
 # LVM: "LABELONE" in the second sector, with its checksum.
 disk lvm

@@ -13,10 +13,10 @@ hardware() { guest show "$1" --json | jq -c '[.memory, .cpus, .firmware, .tpm, .
 identity() { grep -o '<serial>[^<]*\|<blockio.*\|<uuid>.*\| bus=.*\|<model type.*' "$1"/domain.xml | tr \' \" | sort; }
 poke() { echo "$1 $2" | dd of="$1" bs=1 seek="$2" conv=notrunc status=none; }
 files() { find root/srv usb -mindepth 1 ! -name iso | sort; }
-refused() { # TEXT WORD...
+leaves_nothing() { # TEXT WORD...: of an export that fails
 	files >before
-	! guest export "${@:2}" >said 2>&1 || fail "$*: it was done"
-	grep -qF -e "$1" said && files | cmp -s - before || fail "$*: $(cat said; files)"
+	refused "$1" guest export "${@:2}"
+	files | diff before - || fail "$*: files have changed"
 }
 mkdir usb
 
@@ -47,15 +47,15 @@ guest clone pc live --plugged && ! grep '<link' $guests/live/domain.xml || fail 
 rm -r $guests/twin $guests/live
 
 # Failures leave nothing.
-refused 'qcow2, vmdk or vhdx' pc --format ova
-refused 'full path' pc --to usb
-refused 'cannot be written on node1' pc --to "$tmp/unplugged"
+leaves_nothing 'qcow2, vmdk or vhdx' pc --format ova
+leaves_nothing 'full path' pc --to usb
+leaves_nothing 'cannot be written on node1' pc --to "$tmp/unplugged"
 real=$(command -v qemu-img)
 play qemu-img "$real \"\$@\" || exit; case \$* in convert*disk3*) qemu-io -c 'write 0 1' \"\${*: -1}\" ;; esac"
-refused '.qcow2: error: differs from the disk' pc
-play qemu-img "case \$* in *disk3*) kill \$PPID; exec sleep 60 ;; esac; exec $real \"\$@\""
-refused interrupted pc
-refused interrupted pc --to "$tmp/usb"
+leaves_nothing '.qcow2: error: differs from the disk' pc
+play qemu-img "case \$* in *disk3*) kill \$PPID; exec sleep 600 ;; esac; exec $real \"\$@\""
+leaves_nothing interrupted pc
+leaves_nothing interrupted pc --to "$tmp/usb"
 play qemu-img "case \$* in *disk3*) kill -KILL \$PPID; exit ;; esac; exec $real \"\$@\""
 ! guest export pc --to "$tmp/usb" 2>said && [ -z "$(ls usb)" ] || fail "killed: $(ls usb)"
 rm bin/qemu-img
@@ -63,14 +63,14 @@ guest export pc --to "$tmp/usb" >said 2>&1 && [ -z "$(find usb $guests -name '.p
 # The guest is not locked meanwhile, and the export has the moment of its start.
 play qemu-img "'$ringctl' guest set pc --cpus 3 --root '$tmp/root' >&2 && echo later 1<>$guests/pc/disk4.raw && exec $real \"\$@\""
 cp -r $guests/pc pc
-guest export pc >said 2>&1 || fail "$(cat said)"
+succeeds guest export pc
 rm bin/qemu-img
 rm -r $guests/pc
 
 for from in "$iso"/*.xml vhdx/*.xml vmdk/*.xml; do
 	rm -rf $guests/back
 	guest import back "$from" --emulate 2>said || fail "$(cat said)"
-	grep -q 'these settings stay behind: cpu/model$' said || fail "$(cat said)"
+	matches 'these settings stay behind: cpu/model$'
 	for k in 1:1 3:2 4:3; do cmp pc/disk${k%:*}.raw $guests/back/disk${k#*:}.raw; done
 	[ "$(hardware back)" = "$was" ] || fail "$from: $(hardware back) is not $was"
 	diff <(identity pc) <(identity $guests/back)
@@ -85,14 +85,14 @@ grep -q "physical_block_size='4096'" $guests/plain/domain.xml || fail "a VHDX al
 
 # Only libvirt's definition can tell of large logical sectors.
 sed -i "s/logical_block_size='512'/logical_block_size='4096'/" $guests/plain/domain.xml
-for format in vmdk vhdx; do refused 'disk 1 has large logical sectors' plain --format $format; done
+for format in vmdk vhdx; do leaves_nothing 'disk 1 has large logical sectors' plain --format $format; done
 
 # A large disk takes only the room and the time of its data.
 guest create big --memory 64M --disk 2T --thin
 poke $guests/big/disk1.raw $(((2 << 40) - 100))
 anchor big
 endless_restore $guests/other/.filling/1.map
-refused 'not enough room' big
+leaves_nothing 'not enough room' big
 rm -r $guests/other
 guest export big
 guest import big2 $iso/big-*.xml --thin --emulate --delete-export

@@ -6,8 +6,8 @@ tests/needs qemu-img || exit
 . tests/fake/cluster.sh
 fake_node
 on_ssh 'case $* in *domcapabilities*) exec virsh ;; *meminfo*) exec printf "1\nMemTotal: 8388608 kB\n" ;; esac; exit 255'
-create() { "$ringctl" guest create "$1" --memory 640M --disk 1M --emulate --root "$PWD/root" >said 2>&1 || fail "$(cat said)"; }
+create() { succeeds "$ringctl" guest create "$1" --memory 640M --disk 1M --emulate --root "$PWD/root"; }
 for k in $(seq 8); do create "web$k"; done
 ! grep 'may not fit' said || fail "eight fit"
 create web9
-grep -qF 'may not fit into the memory of node3 (guests would have 6.2 GiB of 6.0 GiB)' said || fail "$(cat said)"
+says 'may not fit into the memory of node3 (guests would have 6.2 GiB of 6.0 GiB)'

@@ -35,7 +35,7 @@ standby() { # START BRIDGE MISSING-FEATURE GIB-OF-ITS-GUEST
 }
 tells() { # BEGINNING: of all that Pacemaker has after a look
 	: >calls
-	"$ringctl" care --root "$tmp/root" >said 2>&1 || fail "$(cat said)"
+	succeeds "$ringctl" care --root "$tmp/root"
 	told=$(cat told/* 2>/dev/null || :)
 	[[ $told = "$1"* && ($1 || ! $told) ]] || fail "Pacemaker has '$told', not '$1': $(cat said)"
 }

@@ -6,24 +6,24 @@ tests/needs jq qemu-img || exit
 . tests/fake/cluster.sh
 fake_node
 guest() { "$ringctl" guest "$@" --root root; }
-is() { [ "$(guest show web --json | jq -c "$1")" = "$2" ] || fail "$1 is not $2: $(guest show web --json)"; }
+web_has() { equals "$(guest show web --json | jq -c "$1")" "$2" "$1"; } # FILTER VALUE
 guest create web --memory 64M --disk 1M --no-autostart
 
 # The question of remove holds the lock, until its process is killed.
 mkfifo keys
 "$ringctl" guest remove web --root root <>keys >question &
 server=$!
-until [ -s question ]; do sleep 0.05; done
+await 'the question' test -s question
 for words in 'move web r2' 'set web --cpus 2' 'start web' 'snapshot web'; do
 	# shellcheck disable=SC2086 # words
 	! guest $words 2>said || fail "$words was done"
 	grep -q "^web: error: is busy: removal since ..:.., pid $server;" said || fail "$words: $(cat said)"
 done
-is '.busy | startswith("removal since")' true
+web_has '.busy | startswith("removal since")' true
 guest stop web
 kill -KILL $server
 wait $server || server=
-is .busy null
+web_has .busy null
 
 # The kernel has no lock to give.
 cc -shared -fPIC -o no-locks.so -x c - <<'END'
@@ -32,9 +32,9 @@ int flock(int fd, int operation) { errno = ENOLCK; return -1; }
 END
 unlocked() { ! LD_PRELOAD=$PWD/no-locks.so guest "$@" 2>said; }
 unlocked set web --cpus 2
-grep -q 'guest-web.lock: error: cannot be locked' said || fail "$(cat said)"
+says 'guest-web.lock: error: cannot be locked'
 unlocked create db --memory 64M --disk 1M
-grep -q 'db.new: error: cannot be created: No locks' said || fail "$(cat said)"
+says 'db.new: error: cannot be created: No locks'
 
 # No edit is lost.
 for k in 2 3 4; do
@@ -44,17 +44,17 @@ for k in 2 3 4; do
 		pids+=($!)
 	done
 	for pid in "${pids[@]}"; do wait "$pid"; done
-	is '[.cpus, .memory / 1048576, (.disks | length), .cards[0].mac[-1:], .shutdown_timeout]' "[$k,${k}00,$k,\"$k\",${k}0]"
+	web_has '[.cpus, .memory / 1048576, (.disks | length), .cards[0].mac[-1:], .shutdown_timeout]' "[$k,${k}00,$k,\"$k\",${k}0]"
 done
 
 # Another guest has the number that libvirt has left behind.
 line root/proc/drbd 'version: 8.4.11'
 qemu_runs root web2 $$
 line root/run/libvirt/qemu/web.pid $$
-is .state '"stopped"'
+web_has .state '"stopped"'
 "$ringctl" drain --look --root root | grep '^guest 0 web ' | grep -v running || fail "a drain takes it for running"
 qemu_runs root web
-is .state '"running"'
+web_has .state '"running"'
 
 ln -s "$ringctl" bin/ringctl
 play cibadmin "echo '<resources><primitive id=\"vm-web\" provider=\"ringlet\" type=\"guest\"><instance_attributes>

@@ -34,7 +34,7 @@ for part in monitor name parameters with meta_attributes; do
 done
 guest stop ups
 does stop:ups
-"$ringctl" guest remove ups --yes --root root >said 2>&1 || fail "$(cat said)"
+succeeds "$ringctl" guest remove ups --yes --root root
 [ "$(count '//configuration//*[starts-with(@id, "part-") or @id="vm-ups"]')" = 0 ] || fail "something is left: $(cat cib.xml)"
 
 # The other way round, with the rule of a guest without autostart.
@@ -48,9 +48,9 @@ guest stop db
 [ "$(crm_resource --resource vm-db --meta --get-parameter target-role)" = Stopped ] || fail "it would start"
 
 # An older node adds a part again once its usual id is free. Guests that Pacemaker lacks can be renamed, and are added.
-"$ringctl" guest remove db-run-rule --yes --root root >said 2>&1 || fail "$(cat said)"
+succeeds "$ringctl" guest remove db-run-rule --yes --root root
 create web-start && create web && create old
-"$ringctl" guest remove web-start --yes --root root >said 2>&1 || fail "$(cat said)"
+succeeds "$ringctl" guest remove web-start --yes --root root
 cibadmin --modify --allow-create --scope resources --xml-text \
 	'<primitive id="vm-web"><operations><op id="vm-web-start" name="start" interval="0s"/></operations></primitive>'
 for id in vm-old-with vm-old-after vm-old; do cibadmin --delete --xpath "//configuration//*[@id='$id']"; done
@@ -64,4 +64,4 @@ for name in web web-stop web-after; do is_whole $name; done
 create web.export
 sed -i "s|/srv/|$tmp/root&|" $guests/web/domain.xml # a copy looks for disks without --root
 guest export web
-! "$ringctl" guest create driver --memory 64M --disk 1M --root root 2>said && grep -q 'libvirt keeps this name' said || fail "$(cat said)"
+refused 'libvirt keeps this name' "$ringctl" guest create driver --memory 64M --disk 1M --root root

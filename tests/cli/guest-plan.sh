@@ -28,17 +28,16 @@ plans() { # FILTER VALUE WORD...
 	[ "$(jq -cr "$1" plan)" = "$2" ] || fail "$*: $(cat plan said)"
 	files | diff before - || fail "$*: the plan has changed files"
 }
-refused() { # TEXT WORD...: by the plan and by the real run
-	for plan in --plan ''; do
-		! guest "${@:2}" $plan >said 2>&1 && grep -qF -e "$1" said || fail "$* $plan: $(cat said)"
-	done
+both_refuse() { # TEXT WORD...: the plan and the real run
+	refused "$1" guest "${@:2}" --plan
+	refused "$1" guest "${@:2}"
 }
 # A node keeps 2 GiB, and a guest takes 64 MiB and 1/256 more than it has.
 outlook='.afterwards | [(.nodes[] | .name, .spare_memory / 1048576), .failover]'
 plans "$outlook" '["node1",13244,"node3",5052,true]' create web --memory 1G --disk 1M
-guest create web --memory 1G --disk 1M >said 2>&1 || fail "$(cat said)"
+succeeds guest create web --memory 1G --disk 1M
 plans "$outlook" '["node1",8040,"node3",-152,false]' create db --memory 5G --disk 1M
-grep -q 'db: warning: may not fit into the memory of node3' said || fail "$(cat said)"
+says 'db: warning: may not fit into the memory of node3'
 plans "$outlook" '["node1",9132,"node3",940,true]' set web --memory 5G
 plans .text $'disk 2 of web has 1 MiB\ndisk 2 of web is on sata\nweb has 60 s to shut down' \
 	set web --disk 2=1M --bus 2=sata --shutdown-timeout 60
@@ -52,26 +51,26 @@ for image in cloud.qcow2 cloud.qcow2.xz; do
 	plans "$outlook" '["node1",8040,"node3",-152,false]' create db --memory 5G --disk 2M --cloud $image --user anna
 done
 
-refused 'is more than the 16.0 GiB that node1 has' create db --memory 512G --disk 1M
-refused 'not enough room' create db --memory 1G --disk 60T
-refused 'already exists' create web --memory 1G --disk 1M
-refused 'already has this address' create db --memory 1G --disk 1M --mac "$(fact web '.cards[0].mac')"
-refused lost.iso create db --memory 1G --iso lost.iso
-refused 'is more than the 16.0 GiB' set web --memory 512G
-refused 'not enough room' set web --disk 1=60T
-refused 'not enough room' set web --disk 2=60T
-refused 'there is no disk 4' set web --disk 4=1M
+both_refuse 'is more than the 16.0 GiB that node1 has' create db --memory 512G --disk 1M
+both_refuse 'not enough room' create db --memory 1G --disk 60T
+both_refuse 'already exists' create web --memory 1G --disk 1M
+both_refuse 'already has this address' create db --memory 1G --disk 1M --mac "$(fact web '.cards[0].mac')"
+both_refuse lost.iso create db --memory 1G --iso lost.iso
+both_refuse 'is more than the 16.0 GiB' set web --memory 512G
+both_refuse 'not enough room' set web --disk 1=60T
+both_refuse 'not enough room' set web --disk 2=60T
+both_refuse 'there is no disk 4' set web --disk 4=1M
 
 # Two people add a disk. The second one must not enlarge that of the first.
 shown=$(fact web .revision)
 guest set web --disk 2=1M --revision "$shown" >/dev/null
-refused 'has been changed meanwhile' set web --disk 2=2M --revision "$shown"
+both_refuse 'has been changed meanwhile' set web --disk 2=2M --revision "$shown"
 [ "$(fact web '.disks[1].size')" = 1048576 ] || fail "the other's disk has grown"
 plans .text 'disk 2 of web is deleted' set web --disk 2=none
 for change in --disk=2=2M --note=mine --freeze=off --network=2=lan; do
 	shown=$(fact web .revision)
 	guest set web "$change" >/dev/null 2>&1
-	refused 'has been changed meanwhile' set web --note other --revision "$shown"
+	both_refuse 'has been changed meanwhile' set web --note other --revision "$shown"
 done
 
 # What Ringlet does by itself is no change: a backup forgets the names from before a rename, and a live restore ends.
@@ -87,14 +86,14 @@ play crm_mon "echo '<pacemaker-result><nodes/><resources><clone id=\"r2-clone\">
 	<node name=\"node2\"/></resource></clone></resources><status code=\"0\"/></pacemaker-result>'"
 drbd() { printf '%s\n' 'version: 8.4.11 (api:1/proto:86-101)' " $1 C r-----"; }
 line root/proc/drbd "$(drbd '1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate')"
-refused 'No route to host' move web r2
+both_refuse 'No route to host' move web r2
 printf '1\nMemTotal: 8388608 kB\nmounted 0 free=1073741824\nguest 0 off memory=1073741824\nend\n' >look-node2
 plans "[.volume, .afterwards.free / 1048576, ($outlook)]" '["r2",1013,["node2",3960,"node1",12152,true]]' move web r2
 endless_restore $guests/web/.filling/1.map
-refused restore move web r2
+both_refuse restore move web r2
 rm -r $guests/web/.filling
 mkdir -p root/srv/r1/snapshots/web/old && echo '{}' >root/srv/r1/snapshots/web/old/snapshot.json
-refused 'its snapshots cannot move' move web r2
+both_refuse 'its snapshots cannot move' move web r2
 
 # A silent node promises nothing. One whose replica is away is not even asked.
 rm look-node3

@@ -7,12 +7,9 @@ tests/needs qemu-img || exit
 . tests/fake/cluster.sh
 fake_node
 guest() { # STATUS WORD...
-	local status=0
 	: >asked
-	"$ringctl" guest "${@:2}" --root root >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "$*: exit status $status: $(cat said)"
+	ends "$1" "$ringctl" guest "${@:2}" --root root
 }
-says() { grep -qF -e "$1" said || fail "it does not say '$1': $(cat said)"; }
 for name in web db; do guest 0 create $name --memory 64M --disk 1M --no-wait; done
 qemu_runs root web
 play virsh 'shift 3; echo "$*" >>asked'

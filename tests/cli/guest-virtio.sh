@@ -9,12 +9,11 @@ hasty=yes
 export LD_LIBRARY_PATH=${ringctl%/*}/libvirt
 fake_node
 guest() { # STATUS TEXT WORD...
-	local status=0
 	: >asked
-	"$ringctl" guest "${@:3}" --root root >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF -e "$2" said; } || fail "$*: exit status $status: $(cat said)"
+	ends "$1" "$ringctl" guest "${@:3}" --root root
+	says "$2"
 }
-has() { # SLOW-DEVICES OLD-DEVICES BUSES
+devices_are() { # SLOW-DEVICES OLD-DEVICES BUSES
 	guest 0 '' show dc --json
 	[ "$(jq -c '.slow_devices, .old_devices, [.disks[].bus]' said)" = "$(printf '%s\n' "$@")" ] || fail "not $*: $(cat said)"
 	virt-xml-validate $guests/dc/domain.xml domain 2>said || fail "$(cat said)"
@@ -25,7 +24,7 @@ guest 0 'ringctl guest virtio dc' import dc disk.raw --memory 64M --windows --bu
 guest 0 'ringctl guest virtio dc' show dc
 guest 1 'does not run' virtio dc --yes
 guest 0 'has no old devices' virtio dc --undo
-has "$slow" '{}' '["sata"]'
+devices_are "$slow" '{}' '["sata"]'
 
 qemu_runs root dc
 sed "s|<devices>|&<controller type='pci' index='1' model='pcie-root-port'/>|" $guests/dc/domain.xml >running
@@ -39,19 +38,19 @@ echo '{"return": [{"name": "PhysicalDrive0", "address": {"serial": "QM00001"}}]}
 guest 1 'agent does not see the temporary disk' virtio dc --yes
 sed -i s/QM00001/ringlet-probe/ disks
 guest 1 'not confirmed' virtio dc <<<no
-has "$slow" '{}' '["sata","scsi"]'
+devices_are "$slow" '{}' '["sata","scsi"]'
 [ "$(grep -o '<serial>[^<]*' $guests/dc/domain.xml)" = '<serial>ringlet-probe' ] || fail "$(cat $guests/dc/domain.xml)"
 
 guest 0 'ringctl guest virtio dc --undo' virtio dc <<<dc
 [ "$(xargs <asked)" = 'stop start' ] || fail "$(cat asked)"
 [ ! -e $guests/dc/disk2.raw ] || fail "the temporary disk is left over"
-has '{}' "$slow" '["scsi"]'
+devices_are '{}' "$slow" '["scsi"]'
 guest 0 'has no slow devices' virtio dc
 guest 0 'dc runs on node1' virtio dc --undo --force
-has "$slow" '{}' '["sata"]'
+devices_are "$slow" '{}' '["sata"]'
 
 # A temporary disk that was enlarged may hold data.
 guest 1 'not confirmed' virtio dc <<<no
 truncate -s 2M $guests/dc/disk2.raw
 guest 0 '' virtio dc --yes --no-check
-has '{}' "$slow" '["scsi","scsi"]'
+devices_are '{}' "$slow" '["scsi","scsi"]'

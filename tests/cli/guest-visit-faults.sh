@@ -6,11 +6,12 @@
 # shellcheck disable=SC2016,SC2015 # the tools expand it; whichever part is false, the test fails
 # shellcheck disable=SC3013 # dash has -ef
 set -eu
-command -v socat >/dev/null || { echo "socat is not installed"; exit 77; }
+. tests/lib.sh
+command -v socat >/dev/null || skip "socat is not installed"
 export RINGCTL="$PWD/${BIN:-build/san}/ringctl-hasty" LD_LIBRARY_PATH="$PWD/${BIN:-build/san}/libvirt"
 tmp=$(mktemp -d)
 trap 'kill $lender; rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*" && cat state said && exit 1; }
+show_evidence() { cat state said; }
 cd "$tmp"
 export PATH="$tmp/bin:$PATH" folder=srv/r1/guests/web
 mkdir -p bin $folder
@@ -46,15 +47,15 @@ abort() { # a whole copy stays
 	job= old=yes node1=${node1:+running}
 	[ "$node3" = paused ] || { node3= && rm -f "$there"/*; }
 }
-die() { keep && read -r mover <mover && kill -KILL "$mover" 0; }
+kill_mover() { keep && read -r mover <mover && kill -KILL "$mover" 0; }
 step() {
 	left=$((left - 1))
 	[ $left -ne 0 ] || case $fault in
-	killed) die ;;
+	killed) kill_mover ;;
 	aborted) abort ;;
 	cut*) abort && reach=nothing ;;
 	new-dead) abort && node3= reach=nothing ;;
-	old-dead) node1= lent=false && abort && die ;;
+	old-dead) node1= lent=false && abort && kill_mover ;;
 	esac
 	case $job in # libvirt goes on, whoever looks. It may delete the TPM of a guest that has left
 	1) job=2 node3=incoming ;;
@@ -140,7 +141,7 @@ chmod +x bin/*
 for tool in ssh crm_mon; do ln -s virsh bin/$tool; done
 socat UNIX-LISTEN:lender,fork EXEC:bin/lender,setsid 2>/dev/null &
 lender=$!
-until [ -S lender ]; do sleep 0.1; done
+await 'the lender listens' test -S lender
 
 on() { # NODE WORD...
 	node=$1 && shift
@@ -200,10 +201,8 @@ mv plain $folder/domain.xml
 # A guest that cannot go ends the migration of all.
 for verb in go try; do
 	begin aborted 11
-	status=0
-	NODE=node1 "$RINGCTL" visit $verb r1 node3 web --root "$tmp/node1" >said 2>&1 || status=$?
-	{ [ $status = 1 ] && grep -q 'web could not go to node3: no such processor' said; } ||
-		fail "$verb: exit status $status: $(cat said)"
+	ends 1 env NODE=node1 "$RINGCTL" visit $verb r1 node3 web --root "$tmp/node1"
+	says 'web could not go to node3: no such processor'
 done
 
 # Names that QEMU would refuse, and a CD in two drives.
