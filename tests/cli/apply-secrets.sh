@@ -24,7 +24,7 @@ awk '
 		if (!index(knows[a, b], shows[b])) print a " does not know " b
 	} }' state/shows.* node?/root/.ssh/id_ed25519.pub node?/root/.ssh/authorized_keys node?/etc/ssh/ssh_known_hosts >>trouble
 # Only for its own node: the others may be changing.
-[ ! -e "state/corosync.$NODE" ] || [ -e state/by-0.4.0 ] || cmp -s "state/corosync.$NODE" "$NODE/etc/corosync/authkey" ||
+[ ! -e "state/corosync.$NODE" ] || [ -e state/key-by-hand ] || cmp -s "state/corosync.$NODE" "$NODE/etc/corosync/authkey" ||
 	echo "$NODE got a key while Corosync ran" >>trouble
 exec 8>>state/counting
 flock 8
@@ -219,14 +219,14 @@ run 999
 [ ! -e state/restarted ] || fail "Corosync has restarted again in a later step"
 old before
 
-# Release 0.4.0 was cut off when all nodes had the file, and no Corosync had read it.
+# All nodes have the file, but no Corosync has read it.
 cp c.secrets before
 fails_at node1 drbdadm adjust all
-touch state/by-0.4.0
+touch state/key-by-hand
 sed -n 's/^corosync-key = //p' c.secrets | tr a-f A-F | basenc -d --base16 >new-key
 for node in node1 node2 node3; do install -m 400 new-key $node/etc/corosync/authkey; done
 run 999
-rm state/by-0.4.0
+rm state/key-by-hand
 old before
 
 # A password that a person gave stays, and that is said.

@@ -18,7 +18,8 @@ replace() { rm -r "$1" && cp -a "first/$1" .; }
 cp state/status.node1 healthy
 down() {
 	touch "state/mute.$1"
-	echo "{\"healthy\": false, \"complaints\": [\"$1 is not in the cluster\"]}" | tee state/status.node? >/dev/null
+	jq -n --arg node "$1" '{healthy: false, findings: [{code: "node-down", subject: $node, urgency: "warning", text: "\($node) is not in the cluster"}]}' |
+		tee state/status.node? >/dev/null
 }
 up() { rm "state/mute.$1" && tee state/status.node? <healthy >/dev/null; }
 care_starts_it() { # NODE TIME TIME TIME: of the revisions in the proofs
@@ -55,7 +56,7 @@ rm state/refuse log
 here 0 node2 catch-up
 grep -q 'node1: systemctl restart ringlet-backup.timer' log && [ ! -e node2/$findings ] || fail "it is not done again"
 replace node2 && replace node3
-printf 'installed 0.3.9 other' >state/release.node3
+printf 'installed 0.6.0 other' >state/release.node3
 here 0 node1 catch-up
 cp state/release.{new,node3}
 for folder in node?/{etc,root}; do diff -r --no-dereference "second/$folder" "$folder"; done
@@ -63,7 +64,7 @@ rests node1
 
 # An older release has other settings for DRBD. The rest comes all the same, and the remedy brings the release.
 replace node1
-printf 'installed 0.3.9 other' >state/release.node1
+printf 'installed 0.6.0 other' >state/release.node1
 common=/etc/drbd.d/global_common.conf
 sums=$(grep -rl "  $common\$" node1)
 sed -i /before-resync-source/d node1$common

@@ -5,9 +5,8 @@
  * Each node looks at its LAN at its own time. When the switch restarts, the first node to notice would have its volumes
  * moved to a node that has not looked yet, and back.
  *
- * The agent tells only the value. So each attribute manager is told
- * the delay once, as soon as it has the attribute. It keeps the delay as long as it lives. It also tells the others,
- * but one that starts alone cannot learn it from them.
+ * The agent tells only the value. So each attribute manager is told the delay once, as soon as it has the attribute. It
+ * keeps the delay as long as it lives. It also tells the others, but one that starts alone cannot learn it from them.
  */
 #include <stdio.h>
 
