@@ -52,7 +52,7 @@ rm node3/srv/r3/iso/w.iso
 
 # A plug that was moved is no reason to wait, and a constraint on the volume that ends goes with it.
 cp state/status.node2 healthy
-echo '{"healthy": false, "complaints": ["no carrier"], "ring_complaints": ["no carrier"]}' >state/status.node2
+echo '{"healthy": false, "findings": [{"code": "cable-down", "urgency": "warning", "text": "no carrier"}]}' >state/status.node2
 run 0 '"unplug the port of node3 whose cable leads to node2, and put that plug into node1"' --plan --json
 cp healthy state/status.node2
 CIB_file=cib.xml /usr/sbin/cibadmin --create --scope constraints \

@@ -42,9 +42,9 @@ run 1 'the quorum device 192.0.2.5 does not answer'
 
 # Another change that was cut off is no reason to begin on a cluster that is not healthy.
 echo /etc/hosts >node1/var/lib/ringlet/unfinished
-echo '{"healthy": false, "complaints": ["cable 2 is dead"], "nodes": []}' >state/status.node1
+echo '{"healthy": false, "findings": [{"code": "cable-down", "urgency": "warning", "text": "cable 2 is dead"}], "nodes": []}' >state/status.node1
 run 1 'is not healthy: cable 2 is dead'
-sed -i 's/"cable/"the backups have errors", &/' state/status.node1
+sed -i 's/{"code"/{"code": "backup-damaged", "urgency": "warning", "text": "the backups have errors"}, &/' state/status.node1
 run 1 'is not healthy: cable 2 is dead'
 cp state/status.node2 state/status.node1
 
@@ -84,15 +84,15 @@ grep -q '^node2: ringctl home r2' log || fail "a volume may be left where it mus
 
 # Bad backups hold up nothing: the change may be what mends them.
 for k in 1 2; do
-	sed -i 's/"healthy": *true/"healthy": false/; s/"complaints": *\[/&"the last backup of guest a is old"/' state/status.node$k
+	sed -i 's/"healthy": *true/"healthy": false/; s/"complaints": *\[/"findings": [{"code": "backup-overdue", "urgency": "warning"}/' state/status.node$k
 done
 sed -i '/^network/a timezone = Europe/Berlin' c.conf
 run 0 'done; the cluster is in order but for its backups'
-sed -i 's/the last backup of guest a is old/alarms do not arrive by mail/' state/status.node?
+sed -i 's/backup-overdue/alarms-fail/' state/status.node?
 sed -i 's|Europe/Berlin|Europe/Paris|' c.conf
 run 0 'done; the cluster is in order but for its alarms'
 
 # Nor does a certificate near its end.
-sed -i "s/alarms do not arrive by mail/the web interface's certificate is valid only until 2027-01-29/" state/status.node[12]
+sed -i s/alarms-fail/certificate-expires/ state/status.node[12]
 sed -i 's|Europe/Paris|Europe/Rome|' c.conf
 run 0 'done; the cluster is in order but for its certificate'

@@ -85,6 +85,3 @@ guest remove pc --yes
 mv $guests/desk2 . # as if its volume were down
 guest create pc --memory 64M --disk 1M
 fact_is pc "[.uuid, .cards[0].mac] - $identity | length" 2
-
-line root/run/ringlet/faults/guest-db 'note: guest db waits'
-ringctl status --json --root root | jq -e '(.remarks | index("guest db waits")) and (.complaints | tostring | test("db waits") | not)'

@@ -53,6 +53,7 @@ qemu_runs root web2 $$
 line root/run/libvirt/qemu/web.pid $$
 web_has .state '"stopped"'
 "$ringctl" drain --look --root root | grep '^guest 0 web ' | grep -v running || fail "a drain takes it for running"
+"$ringctl" drain --look --root root | grep -x 'visits 2' || fail "a node of 0.6.0 would migrate no guest to it"
 qemu_runs root web
 web_has .state '"running"'
 

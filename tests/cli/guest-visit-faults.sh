@@ -78,7 +78,6 @@ ssh:*)
 	[ "$reach" = all ] || exit 255
 	export NODE=node3
 	case $2 in
-	*"visit ${UNKNOWN-none} "*) exit 2 ;;
 	/usr/lib/ringlet/visit*) "$RINGCTL" visit ${2#* } --root "$PWD/node3" ;;
 	virsh*) $2 ;;
 	*) echo "$2" >>told ;;
@@ -189,14 +188,14 @@ becomes disk=nbd
 on node3 agent monitor r1 web && [ ! -e $folder/away ] && is 'disk=raw' || fail "it does not get its files"
 [ node3/$luggage/tpm -ef $folder/tpm ] && tpm_has three || fail "its TPM is not on the volume"
 
-# Its I/O thread goes only to a node that knows it.
+# Its I/O thread goes along. Nodes of 0.6.0 ask first whether it may.
 cp $folder/domain.xml plain
 sed -i "s|<devices>|<iothreads>1</iothreads>&|; s|<source file|<driver iothread='1'/>&|" $folder/domain.xml
 arrives one
 grep -q iothread= sent || fail "it has lost its I/O thread"
-(export UNKNOWN=iothreads && arrives one)
-! grep -q iothread= sent || fail "an old release gets an I/O thread"
 mv plain $folder/domain.xml
+: >said && on node3 visit iothreads r1 || fail "it does not answer"
+matches '^yes$'
 
 # A guest that cannot go ends the migration of all.
 for verb in go try; do

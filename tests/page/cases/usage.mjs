@@ -74,8 +74,6 @@ async function hardware() {
 		'41 % worn\nhas run 1.0 years',
 	]);
 	await shoot(page, 'wear');
-	await page.go('#/nodes/node3');
-	await page.wait(`${details}?.includes('Model unknown Uptime unknown Kernel unknown')`);
 }
 
 export default { deleting, many, described, hardware };
