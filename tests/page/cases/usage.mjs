@@ -8,9 +8,10 @@ import { first, rewrite } from '../serve.mjs';
 const WINDOW = { width: Number(process.env.WIDTH ?? 1440) };
 const ROWS = '[...document.querySelectorAll(\'[aria-label="What fills r1"] li\')].map(li => li.dataset.key)';
 
-/** Lets r1 have these items. */
+/** Lets r1 have these items. The node of r3 does not answer. */
 function fill(items) {
 	first.answer = (argv, _, say) => {
+		if (argv.join(' ').includes('storage usage r3')) return { exit: 255 };
 		if (!argv.join(' ').includes('storage usage r1')) return null;
 		say(JSON.stringify({ size: 2 ** 40, free: 2 ** 39, rest: 2 ** 30, items: items() }));
 		return { exit: 0 };
