@@ -3,10 +3,11 @@
 # The menu's entry "Boot from the first disk" under a BIOS: the first one with boot code, and never the medium itself, which
 # is the BIOS's first disk where it is a stick. Judged by SeaBIOS, in a machine that gets no further than boot loaders.
 set -eu
+. tests/lib.sh
 iso=iso/out/ringlet-base.iso
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-command -v qemu-system-x86_64 >/dev/null || { echo "qemu-system-x86_64 is not installed"; exit 77; }
+command -v qemu-system-x86_64 >/dev/null || skip "qemu-system-x86_64 is not installed"
 
 # Two disks with the mark of a boot sector: one as blank as a new GPT leaves it, and one that prints N on the debug port and
 # ends the machine.   mov al,'N'; out e9h,al; out f4h,al; hlt
@@ -32,8 +33,8 @@ boots() { # OPTION...: the medium's drive
 		-drive "if=none,id=disk,format=raw,file=$tmp/disk.img" -device virtio-blk-pci,drive=disk,bootindex=3 \
 		-chardev "file,id=said,path=$tmp/said" -device isa-debugcon,iobase=0xe9,chardev=said \
 		-device isa-debug-exit,iobase=0xf4 >"$tmp/qemu" 2>&1 || true
-	grep -aq 'first disk' "$tmp/serial" || { echo "no menu within its time"; exit 1; }
-	[ "$(cat "$tmp/said")" = N ] || { echo "FAIL: started from another disk, or from none: $*"; exit 1; }
+	grep -aq 'first disk' "$tmp/serial" || fail "no menu within its time"
+	[ "$(cat "$tmp/said")" = N ] || fail "started from another disk, or from none: $*"
 }
 boots -device virtio-blk-pci,drive=medium,bootindex=1
 boots -device ide-cd,drive=medium,bootindex=1

@@ -4,6 +4,7 @@
 # controllers that are simulated (ipmi_sim): switched off and on are processes, so it is seen whether they are. In a network
 # of its own, where the controllers have the addresses of the profile. What is refused, and what must not take too long.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 base=$PWD/build/node-base.tar root=$PWD/build/root
 PATH=$PATH:/usr/sbin:/sbin
@@ -24,7 +25,6 @@ clean_up() {
 	if grep -q " $tmp/" /proc/self/mounts; then echo "left behind, because something is mounted there: $tmp"; else rm -rf "$tmp"; fi
 }
 trap clean_up EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 
 # --- a node, with its files --------------------------------------------------------------------
 
@@ -100,7 +100,7 @@ agent() { # NODE ACTION: its exit status; 124: Pacemaker would have given it up
 	return $status
 }
 does() { agent "$@" || fail "$1 $2: $(cat "$1.said")"; }
-refuses() { # NODE ACTION: in time, and nothing happens to the machine
+gives_up() { # NODE ACTION: in time, and nothing happens to the machine
 	local before status=0
 	before=$(machine "$1")
 	agent "$@" || status=$?
@@ -129,8 +129,10 @@ ip address add 192.168.2.241/32 dev lo
 ip address add 192.168.2.242/32 dev lo
 controller node1 192.168.2.241 6231 ring.let "$password1" operator
 controller node2 192.168.2.242 623 ADMIN "$password2" admin
-for _ in $(seq 300); do [ -z "$(machine node1)" ] || [ -z "$(machine node2)" ] || break; sleep 0.1; done
-for k in 1 2; do [ -n "$(machine node$k)" ] || fail "no controller: $(cat node$k.log)"; done
+is_there() { [ -n "$(machine "$1")" ] && [ -n "$(ss -Hlun sport = ":$2")" ]; } # NODE PORT
+show_evidence() { cat node?.log; }
+await "node1 and its controller are there" is_there node1 6231
+await "node2 and its controller are there" is_there node2 623
 
 # A user who may not do more than switch off and on; a password of nothing but signs.
 goes_off_and_on node1 >said1 &
@@ -145,10 +147,10 @@ does node1 reboot >said1 &
 first=$!
 # A password that is wrong, and a controller that lost its power with its machine.
 echo wrong >node/etc/ringlet/ipmi/node2
-refuses node2 monitor
-refuses node2 reboot
+gives_up node2 monitor
+gives_up node2 reboot
 kill -STOP "$controller"
-refuses node2 reboot
+gives_up node2 reboot
 wait $first || fail "$(cat said1)"
 [ -z "$(machine node1)" ] || fail "node1 was broken, and is on"
 sed 's/^/seen: a machine that does not come on: /' said1

@@ -3,11 +3,11 @@
 # What a BIOS and UEFI look for on the base ISO, as xorriso, sfdisk, mtools and fsck.fat see it: on a CD by the boot
 # catalog, on a stick by a table of partitions. Whose signatures the boot chain has.
 set -eu
+. tests/lib.sh
 tests/needs sbverify grub-script-check || exit
 iso=iso/out/ringlet-base.iso
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 
 xorriso -indev $iso -report_el_torito plain 2>/dev/null >"$tmp/catalog"
 grep -q '^El Torito img path :   1  /isolinux/isolinux.bin$' "$tmp/catalog" || fail "no isolinux: $(cat "$tmp/catalog")"

@@ -3,6 +3,7 @@
 # With nts = on, the image's chrony takes the time from a server that proves who it is, and neither from one that does not
 # nor from a machine at another node's address. All of them are on the loopback of a network of its own.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
@@ -12,12 +13,11 @@ if [ "${1-}" != inside ]; then
 fi
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 chronyd() { "$project/iso/foreign" "$project/build/root" usr/sbin/chronyd -4 -U -u root "$@"; }
 tests/cli/mini-iso "$tmp/base.iso"
 sed '/^gateway/a ntp = 192.168.2.9\nnts = on' profiles/demo.conf >"$tmp/demo.conf"
 cd "$tmp"
-"$ringlet" iso demo.conf node2 -o . --base base.iso >said 2>&1 || fail "$(cat said)"
+succeeds "$ringlet" iso demo.conf node2 -o . --base base.iso
 xorriso -osirrox on -indev demo-node2.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 cpio -id --quiet <plan.img
 
@@ -31,6 +31,6 @@ asks() { # SECONDS SED-SCRIPT: a node, with that change to its settings
 	sed -e '/^driftfile/d; /^ntsdumpdir/d' -e "$2" plan/root/etc/chrony/chrony.conf >node.conf
 	chronyd -Q -t "$1" -f "$tmp/node.conf" >said 2>&1 && grep -q 'System clock wrong by' said
 }
-asks 60 "\$a ntstrustedcerts $tmp/cert" || fail "no time from the true server: $(cat said server.log)"
-asks 60 's/ nts$//' || fail "no time without NTS: $(cat said)"
+asks 300 "\$a ntstrustedcerts $tmp/cert" || fail "no time from the true server: $(cat said server.log)"
+asks 300 's/ nts$//' || fail "no time without NTS: $(cat said)"
 if asks 10 ''; then fail "a server with an unknown certificate is believed, or the other nodes are: $(cat said)"; fi

@@ -4,13 +4,13 @@
 # a source tree, `ringlet` finds what it needs: it makes media from any folder, and a demo lacks nothing but QEMU. A node that
 # is older than ringlet-node takes it, and keeps what was changed on it.
 set -eu
+. tests/lib.sh
 for tool in lintian mmdebstrap dpkg-shlibdeps; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
 [ -e iso/out/ringlet-base.iso ] || { echo "no base ISO was built: make iso"; exit 77; }
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 
 env -u MAKEFLAGS -u MFLAGS make -s deb >"$tmp/said" 2>&1 || fail "make deb: $(cat "$tmp/said")"
 lintian --allow-root --fail-on error,warning build/deb/*.deb >"$tmp/said" 2>&1 || fail "$(cat "$tmp/said")"
@@ -23,29 +23,22 @@ iso/foreign --libs build/root "$PWD/build/ringlet-portable" >"$tmp/said"
 
 cat >"$tmp/try" <<'END'
 set -eu
-fail() { echo "FAIL: $*"; exit 1; }
-says() { # STATUS WORDS COMMAND...
-	status=$1 words=$2 got=0
-	shift 2
-	"$@" >said 2>&1 || got=$?
-	[ $got = "$status" ] || fail "$*: exit status $got: $(cat said)"
-	grep -qF -e "$words" said || fail "$*: $(cat said)"
-}
+. /root/lib.sh
 mkdir /tmp/desk
 cd /tmp/desk
-says 0 '3 nodes' ringlet check /usr/share/doc/ringlet/examples/demo.conf
+succeeds ringlet check /usr/share/doc/ringlet/examples/demo.conf && says '3 nodes'
 ssh-keygen -q -t ed25519 -N '' -f key
-says 0 office.conf ringlet init --name office --address 192.0.2.11/24 --gateway 192.0.2.1 --ssh-key key.pub --yes
-says 0 '3 nodes' ringlet check office.conf
-says 0 office ringlet iso office.conf node1 -o media
-says 0 node1 ringlet inspect media/*.iso
+succeeds ringlet init --name office --address 192.0.2.11/24 --gateway 192.0.2.1 --ssh-key key.pub --yes && says office.conf
+succeeds ringlet check office.conf && says '3 nodes'
+succeeds ringlet iso office.conf node1 -o media && says office
+succeeds ringlet inspect media/*.iso && says node1
 version=$(ringlet --version)
 [ -e "/usr/share/ringlet/ringlet-node_${version#* }_amd64.deb" ] || fail "no release for nodes: $(ls /usr/share/ringlet)"
-says 0 'usage: ringlet demo' ringlet demo --help
-says 2 '--accel must be kvm or tcg' ringlet demo --accel fast
-says 1 'missing.conf' ringlet demo missing.conf
+succeeds ringlet demo --help && says 'usage: ringlet demo'
+ends 2 ringlet demo --accel fast && says '--accel must be kvm or tcg'
+ends 1 ringlet demo missing.conf && says 'missing.conf'
 # Nothing starts, because there is no QEMU. That is all it lacks, but for memory on a busy machine.
-says 1 'apt install qemu-system-x86' ringlet demo
+ends 1 ringlet demo && says 'apt install qemu-system-x86'
 ! grep error said | grep -v -e 'apt install' -e ^memory || fail "a demo lacks more than QEMU"
 bash -c '. /usr/share/bash-completion/completions/ringlet
 	COMP_WORDS=(ringlet iso --all) COMP_CWORD=2 && _ringlet ringlet --all && [ "${COMPREPLY[*]}" = --all-in-one ]
@@ -82,6 +75,6 @@ END
 # shellcheck disable=SC1091
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
 # shellcheck disable=SC2016 # the hook's shell expands it
-mmdebstrap --quiet --variant=apt --format=null --customize-hook="copy-in $(echo build/deb/*.deb) '$tmp/try' /root" \
+mmdebstrap --quiet --variant=apt --format=null --customize-hook="copy-in $(echo build/deb/*.deb) tests/lib.sh '$tmp/try' /root" \
 	--customize-hook='chroot "$1" sh -c "apt-get install -qq --no-install-recommends /root/ringlet_*.deb /root/ringlet-media_*.deb >/dev/null && sh /root/try"' \
 	"$release" /dev/null >"$tmp/said" 2>&1 || fail "$(tail -n 40 "$tmp/said")"

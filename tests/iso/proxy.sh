@@ -50,9 +50,8 @@ there tinyproxy -d -c proxy.conf &
 there "$project/iso/foreign" "$project/build/root" usr/bin/busybox httpd -f -h www &
 there rclone serve restic --config= --addr :8000 repository 2>/dev/null &
 there rclone serve http --config= --addr :443 --cert cert --key key www 2>/dev/null &
-for port in 3128 80 8000 443; do
-	timeout 60 bash -c "until : </dev/tcp/$near/$port; do sleep 0.1; done" 2>/dev/null || fail "nothing listens at $port"
-done
+listens() { (: </dev/tcp/$near/"$1") 2>/dev/null; }
+for port in 3128 80 8000 443; do await "something listens at $port" listens $port; done
 mount --bind $etc /etc
 if curl -s http://$far/disk >/dev/null; then fail "there is a way around the proxy"; fi
 

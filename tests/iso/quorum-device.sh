@@ -6,6 +6,7 @@
 # All of that with TLS, by which the nodes also refuse the vote of another machine at the device's address. At the end
 # they go without it, as by default.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 root=$PWD/build/root project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
@@ -19,20 +20,12 @@ if [ "${1-}" != inside ]; then
 fi
 tmp=$(mktemp -d)
 trap 'cd /; rm -rf "$tmp"' EXIT # its processes and mounts end with their name spaces
-fail() {
-	tail -n 20 "$tmp"/*.log || true
-	echo "FAIL: $*"
-	exit 1
-}
+show_evidence() { tail -n 20 "$tmp"/*.log && status 1 && status 2; }
 say() { echo "[$SECONDS s] $*"; }
 
 # --- two nodes and a LAN -------------------------------------------------------------------------
 
-says() { # STATUS WORDS ARGUMENT...: of ringlet
-	local status=0
-	PATH=$tmp/bin:$PATH "$ringlet" "${@:3}" >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF "$2" said; } || fail "ringlet ${*:3} ended with $status: $(cat said)"
-}
+desk() { ends "$1" env PATH="$tmp/bin:$PATH" "$ringlet" "${@:3}" && says "$2"; } # STATUS TEXT ARGUMENT...: of ringlet
 # This machine is the device, with a folder of its own, and ssh leads here. A second certificate takes the place of the first.
 make_media() {
 	tests/cli/mini-iso "$tmp/base.iso"
@@ -47,21 +40,22 @@ make_media() {
 		exec sh -c "$2"
 	END
 	chmod +x bin/ssh
-	says 1 'Run: ringlet quorum-device demo.conf' iso demo.conf -o . --base base.iso
-	says 3 'Permission denied' quorum-device demo.conf --login nobody@192.168.2.2
+	desk 1 'Run: ringlet quorum-device demo.conf' iso demo.conf -o . --base base.iso
+	desk 3 'Permission denied' quorum-device demo.conf --login nobody@192.168.2.2
 	cp demo.secrets first
-	says 3 'Permission denied' quorum-device demo.conf --login nobody@192.168.2.2
+	desk 3 'Permission denied' quorum-device demo.conf --login nobody@192.168.2.2
 	cmp first demo.secrets || fail "a refused login has changed the secrets"
-	for _ in 1 2; do says 0 'has the certificate' quorum-device demo.conf; done
+	for _ in 1 2; do desk 0 'has the certificate' quorum-device demo.conf; done
 	cmp -n "$(wc -c <first)" first demo.secrets || fail "other secrets have changed"
 	[ "$(grep -cx 'quorum-tls = on' demo.conf)" = 1 ] || fail "TLS is not switched on, once"
-	says 0 demo-node2.iso iso demo.conf -o . --base base.iso
+	desk 0 demo-node2.iso iso demo.conf -o . --base base.iso
 }
 make_node() { # K: its root, a tree of links to the image's
 	local node=node$1
 	cp -al "$root" "$node" 2>/dev/null || cp -a "$root" "$node"
 	for folder in bin sbin lib lib64; do ln -sfn "usr/$folder" "$node/$folder"; done
-	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet} "medium$1"
+	mkdir -p "$node"/{dev,proc,run,var/lib/corosync,etc/corosync,etc/ringlet,sleepless} "medium$1"
+	ln -s /usr/bin/false "$node/sleepless/sleep"
 	ln -sfn ../run "$node/var/run"
 	cp "$project"/node/tree/usr/lib/ringlet/{quorum-certificate,await-join} "$node/"
 	take_medium "$1"
@@ -77,7 +71,7 @@ take_medium() { # K
 	printf 'system {\n\tsched_rr: no\n}\n' >>"$node/etc/corosync/corosync.conf" # a right that name spaces do not give
 }
 plug() { # K: into the LAN; its two addresses are the node's
-	unshare -nmu --propagation private sleep 1000 &
+	unshare -nmu --propagation private sleep infinity &
 	space[$1]=$!
 	until [ "$(readlink "/proc/${space[$1]}/ns/net")" != "$(readlink /proc/self/ns/net)" ]; do sleep 0.1; done
 	ip link add "plug$1" type veth peer name eth0 netns "${space[$1]}"
@@ -117,15 +111,9 @@ has_votes() { [ "$(votes "$1")" = "$2" ] && quorate "$1"; } # K VOTES
 both_have() { has_votes 1 "$1" && has_votes 2 "$1"; }       # VOTES
 not_quorate() { ! quorate "$1"; }
 only_first_goes_on() { has_votes 1 2 && ! quorate 2; }
-until_true() { # SECONDS WHAT COMMAND...
-	local end=$((SECONDS + $1)) what=$2
-	shift 2
-	until "$@"; do
-		[ $SECONDS -lt $end ] || fail "not within its time: $what; $(status 1; status 2)"
-		sleep 0.2
-	done
-	say "$what"
-}
+comes_about() { await "$@" && say "$1"; } # WHAT COMMAND...
+# Whether await-join lets the device register without a pause: its sleep fails.
+joins_at_once() { in_node "$1" /usr/bin/env PATH="/sleepless:$PATH" /await-join; } # K
 declare -a space corosync
 make_media
 ip link set lo up
@@ -135,33 +123,35 @@ ip address add 192.168.2.2/24 dev lan
 for k in 1 2; do make_node $k && plug $k; done
 start_device req
 for k in 1 2; do start_node $k; done
-until_true 60 "both nodes and the device vote" both_have 3
+began=$SECONDS
+comes_about "both nodes and the device vote" both_have 3
 # As a machine that lost its power: nothing comes from it any more, no end of a connection either. Corosync says it when
 # it loses quorum, be it for a moment.
 before=$(wc -l <node2.log)
 ip link set plug1 nomaster
-until_true 60 "node1 is gone, node2 has its vote and the device's" has_votes 2 2
+comes_about "node1 is gone, node2 has its vote and the device's" has_votes 2 2
 tail -n "+$((before + 1))" node2.log >since
 grep -q 'A new membership' since || fail "node2 has not missed node1"
 grep -q 'non-primary' since && fail "node2 had no quorum for a while"
-until_true 30 "node1, alone, has no quorum" not_quorate 1
+comes_about "node1, alone, has no quorum" not_quorate 1
 ip link set plug1 master lan
-until_true 60 "node1 is back" both_have 3
+comes_about "node1 is back" both_have 3
 
 # Ports of a bridge that are isolated reach the bridge, where the device is, and not each other.
 for k in 1 2; do bridge link set dev plug$k isolated on; done
-until_true 60 "they lose each other, and the device votes with node1" only_first_goes_on
-in_node 2 timeout 4 /await-join || fail "a node that has run for long is kept from the device"
+comes_about "they lose each other, and the device votes with node1" only_first_goes_on
+until ((SECONDS - began > 14)); do sleep 1; done # a token and 10 s
+joins_at_once 2 || fail "a node that has run for long is kept from the device"
 for k in 1 2; do bridge link set dev plug$k isolated off; done
-until_true 60 "they have found each other" both_have 3
+comes_about "they have found each other" both_have 3
 
 kill "$device"
-until_true 60 "without the device they have two votes" both_have 2
+comes_about "without the device they have two votes" both_have 2
 wait "$device" || true
 
 forged() { # WHAT TLS WORDS: both nodes say them, and have no third vote
 	start_device "$2"
-	for k in 1 2; do until_true 60 "node$k refuses $1" grep -q "$3" "device-of-node$k.log"; done
+	for k in 1 2; do comes_about "node$k refuses $1" grep -q "$3" "device-of-node$k.log"; done
 	both_have 2 || fail "$1 votes"
 	kill "$device"
 	wait "$device" || true
@@ -171,10 +161,10 @@ corosync-qnetd-certutil -i >/dev/null 2>&1
 forged "a machine without TLS" off 'Incompatible tls'
 forged "one with another authority" on 'certificate verification failure'
 start_device on nss_db_dir=true.nssdb
-until_true 60 "the device is back" both_have 3
+comes_about "the device is back" both_have 3
 
 sed -i 's/^quorum-tls = on/quorum-tls = off/' demo.conf
-says 0 demo-node2.iso iso demo.conf -o . --base base.iso
+desk 0 demo-node2.iso iso demo.conf -o . --base base.iso
 kill "$device"
 wait "$device" || true
 for k in 1 2; do
@@ -185,9 +175,9 @@ done
 start_device off
 began=$SECONDS
 start_corosync 1
-until_true 60 "node1 starts alone, and gets the device's vote" has_votes 1 2
+comes_about "node1 starts alone, and gets the device's vote" has_votes 1 2
 [ $((SECONDS - began)) -ge 10 ] || fail "node1 registered the device at a time when it might have been joining node2"
 start_corosync 2
-until_true 60 "node2 has joined" quorate 2
-in_node 2 timeout 4 /await-join || fail "a node that has joined is kept from the device"
-until_true 60 "without TLS on either side, both nodes and the device vote" both_have 3
+comes_about "node2 has joined" quorate 2
+joins_at_once 2 || fail "a node that has joined is kept from the device"
+comes_about "without TLS on either side, both nodes and the device vote" both_have 3

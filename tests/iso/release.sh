@@ -3,11 +3,12 @@
 # make release, in a clone whose build is played: what it refuses, that two runs agree, and that the commands of its README
 # verify it. The list of packages is the real one. repro.sh and packages.sh try what the real build makes.
 set -eu
+. tests/lib.sh
 tests/needs git ssh-keygen xz || exit
 [ -e iso/out/ringlet-base.iso ] || { echo "no base ISO was built: make iso"; exit 77; }
 tmp=$(mktemp -d)
+said=$tmp/said
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 unset MAKEFLAGS MFLAGS
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 
@@ -40,32 +41,31 @@ $(BASE): VERSION
 	date +%N >$@ && touch -d @1 $@
 END
 mkdir -p ../cache/pxelinux && touch ../cache/ready
-release() { make release CACHE=../cache "$@" >../said 2>&1; }
-refuses() { if release "$2" || ! grep -q "$1" ../said; then fail "not refused with '$1': $(cat ../said)"; fi; }
+release() { make release CACHE=../cache "$@"; }
 
-refuses 'no clone' KEY=
+refused 'no clone' release KEY=
 git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm one
-refuses 'has not passed' KEY=../maker
+refused 'has not passed' release KEY=../maker
 printf 'commit %s\n9 passed, 1 failed, 0 skipped\n' "$(git rev-parse HEAD)" >build/test-release.log
-refuses 'has not passed' KEY=../maker
+refused 'has not passed' release KEY=../maker
 sed -i 's/1 failed/0 failed/' build/test-release.log
-release KEY=../maker || fail "$(cat ../said)"
-grep -q 'names no contact' ../said || fail "the missing contact is not named: $(cat ../said)"
+succeeds release KEY=../maker
+says 'names no contact'
 grep -q '^New releases: *https://example.org/ringlet$' build/release/README.txt || fail "$(cat build/release/README.txt)"
 cp -r build/release ../first
 touch stray.c
-(umask 077 && export TZ=Pacific/Auckland && release KEY=../maker CFLAGS=-O0) || fail "$(cat ../said)"
+(umask 077 && export TZ=Pacific/Auckland && succeeds release KEY=../maker CFLAGS=-O0)
 diff -r ../first build/release || fail "a second run differs"
-release KEY= || fail "$(cat ../said)"
+succeeds release KEY=
 diff -r -x SHA256SUMS.sig ../first build/release || fail "only the holder of the key can reproduce it"
 cp ../first/SHA256SUMS.sig build/release
 
-refuses 'cannot sign' KEY=VERSION
-refuses 'would not know' KEY=../stranger
+refused 'cannot sign' release KEY=VERSION
+refused 'would not know' release KEY=../stranger
 touch ../cache/broken
-refuses 'build has failed' KEY=
+refused 'build has failed' release KEY=
 echo more >>CHANGELOG.md
-refuses 'has changes' KEY=
+refused 'has changes' release KEY=
 diff -r ../first build/release || fail "a refusal has touched the last release"
 
 cd ../first

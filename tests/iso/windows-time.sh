@@ -4,6 +4,7 @@
 # Or one of two. A node follows its only server also against two nodes that keep the old time.
 # They say so in what `ringctl monitor` reads. All of them are on the loopback of a network of its own.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
 PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
@@ -17,13 +18,12 @@ if [ "${1-}" != inside ]; then
 fi
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 of_node() { "$project/iso/foreign" "$project/build/root" "$@"; }
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/"
 for host in $2; do sed -i "/^gateway/a ntp = 192.168.2.$host" "$tmp/demo.conf"; done
 cd "$tmp"
-"$ringlet" iso demo.conf -o . --base base.iso >said 2>&1 || fail "$(cat said)"
+succeeds "$ringlet" iso demo.conf -o . --base base.iso
 ip link set lo up
 for host in $2; do ip address add "192.168.2.$host/32" dev lo; done
 
@@ -51,14 +51,9 @@ done
 chronyc() { of_node usr/bin/chronyc -h 127.0.0.1 -p "32$1" -c "$2" 2>&1 | tee -a said; }
 # Node $1 has four samples of each source, so its first burst is over. It follows a server, and has its time.
 follows() {
-	: >said
+	sleep 1 && : >said
 	chronyc "$1" sourcestats | awk -F , '$2 < 4 { exit 1 }' &&
 		chronyc "$1" tracking | awk -F , '$2 ~ /^192.168.2.[89]$/ && $3 == 2 && $5 > 59 && $5 < 61 { ok = 1 } END { exit !ok }'
 }
-for n in $3; do
-	tries=200
-	until follows "$n"; do
-		[ $((tries -= 1)) -gt 0 ] || fail "node$n does not follow it: $(cat said "$n.log")"
-		sleep 1
-	done
-done
+show_evidence() { cat said "$n.log"; }
+for n in $3; do await "node$n follows it" follows "$n"; done
