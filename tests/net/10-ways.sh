@@ -7,7 +7,7 @@
 all_answer() {
 	for a in $(seq "$n"); do
 		for b in $(seq "$n"); do
-			[ "$a" = "$b" ] || at "$a" ping -q -c 1 -W 2 "$(ring "$b")" >"$tmp/said" ||
+			[ "$a" = "$b" ] || at "$a" ping -q -c 1 -w 60 "$(ring "$b")" >"$tmp/said" ||
 				fail "$n nodes, $1: node$b does not answer node$a: $(cat "$tmp/said")"
 		done
 	done
@@ -27,26 +27,26 @@ long_way() { echo 1 $(seq "$n" -1 2); }
 
 ring_of() {
 	net_make "$1"
-	await 20 0 by_lan
+	await_output 0 by_lan
 	own_source
 	all_answer "all cables"
 	for k in $(seq "$n"); do
 		next=$((k % n + 1))
-		await 10 "$k $next" way "$k" $next # another way round may be known first
-		await 10 "$next $k" way $next "$k"
+		await_output "$k $next" way "$k" $next # another way round may be known first
+		await_output "$next $k" way $next "$k"
 	done
 	pull 1 "0 1"
-	await 5 "$(long_way)" way 1 2
-	await 5 "$(long_way | rev)" way 2 1
+	await_output "$(long_way)" way 1 2
+	await_output "$(long_way | rev)" way 2 1
 	all_answer "cable 1 pulled"
 	pull "$n" "0 1"
-	await 5 LAN way 1 2
-	await 5 $((2 * (n - 1))) by_lan
+	await_output LAN way 1 2
+	await_output $((2 * (n - 1))) by_lan
 	all_answer "node1 without a cable"
 	push_in 1 "0 1"
 	push_in "$n" "0 1"
-	await 10 "1 2" way 1 2
-	await 10 0 by_lan
+	await_output "1 2" way 1 2
+	await_output 0 by_lan
 	echo "seen: $n nodes: direct, round the ring by $(long_way), over the LAN, and back"
 }
 
@@ -61,11 +61,11 @@ no_way_in() {
 # Without its routing daemon a node is reached over the LAN, and by the ring again when it is back.
 daemon_gone() {
 	bird_stop 1
-	await 5 LAN way 1 2
-	await 5 LAN way 2 1
+	await_output LAN way 1 2
+	await_output LAN way 2 1
 	all_answer "node1 without its routing daemon"
 	bird_start 1
-	await 10 0 by_lan
+	await_output 0 by_lan
 }
 
 # Before the node has its own address, the kernel refuses the routes.
@@ -74,12 +74,14 @@ address_late() {
 	at 1 ip address del "$(ring 1)/32" dev lo
 	at 1 ip address del "$(ring 1)/28" dev wg-ring
 	bird_start 1
-	sleep 3 # the neighbours have told their routes by then
+	await "its neighbour has told its route" knows_route
+	file_has "$tmp/node1/etc/bird/bird.conf" 'scan time 5;' # after which they are tried again
 	at 1 ip address add "$(ring 1)/32" dev lo
 	at 1 ip address add "$(ring 1)/28" dev wg-ring
-	await 10 "1 2" way 1 2
-	await 10 0 by_lan
+	await_output "1 2" way 1 2
+	await_output 0 by_lan
 }
+knows_route() { at 1 birdc -s "$tmp/bird1" show route "$(ring 2)/32" | grep -q 'on to-node2'; }
 
 # A node that has guessed its ports swaps their names, and the addresses follow a moment later. BFD has to work afterwards.
 names_swapped() {
@@ -93,27 +95,27 @@ names_swapped() {
 	at 1 birdc -s "$tmp/bird1" show status >/dev/null # it has heard of the names by then
 	at 1 ip address add "$to_2" dev to-node2
 	at 1 ip address add "$to_3" dev to-node3
-	await 30 2 watched_cables
+	await_output 2 watched_cables
 }
 rename() { at 1 ip link set "$1" name "$2" && at 1 ip -4 address flush "$2"; }
 watched_cables() { at 1 birdc -s "$tmp/bird1" show bfd sessions | grep -c ' Up '; }
 
 two_cables() {
 	net_make 2
-	await 20 0 by_lan
-	await 10 2 nexthops
+	await_output 0 by_lan
+	await_output 2 nexthops
 	all_answer "two cables"
 	pull 1 "0 1"
-	await 5 "to2-node2" port_to_2
+	await_output "to2-node2" port_to_2
 	all_answer "one of two cables pulled"
 	pull 2 "0 1"
-	await 5 LAN way 1 2
+	await_output LAN way 1 2
 	all_answer "both pulled"
 	net_end
 	net_make 2 'count = 1'
-	await 20 0 by_lan
+	await_output 0 by_lan
 	pull 1 "0 1"
-	await 5 LAN way 1 2
+	await_output LAN way 1 2
 	all_answer "the only cable pulled"
 	net_end
 	echo "seen: 2 nodes: both cables, one of them, over the LAN"

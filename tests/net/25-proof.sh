@@ -28,22 +28,37 @@ for k in 1 2 3; do
 	echo "# of node $k" >>"$root/etc/ringlet/profile.conf"
 	printf '[node]\nindex = %s\nname = node%s\ncluster-id = 00000000-0000-4000-8000-000000000001\n' $k $k >"$root/etc/ringlet/node.ini"
 done
-await 20 0 by_lan
+await_output 0 by_lan
 for k in 1 2 3; do start $k; done
-for k in 1 2 3; do await 5 3 ask $k "$good"; done
-await 0 1 ask 1 "$ids"
+for k in 1 2 3; do await_output 3 ask $k "$good"; done
+equals "$(ask 1 "$ids")" 1 "how many profiles there are"
 
-# A node's findings are known everywhere at once, and so is their end.
+# News do not wait for the next round. Those are 10 s apart, so that these 16 changes would take 150 s.
+at_once() { # FUNCTION: makes two changes, and awaits each
+	began=$(date +%s)
+	for _ in $(seq 8); do "$1"; done
+	took=$(($(date +%s) - began))
+	echo "seen: $1: 16 changes are known after $took s"
+	[ $took -lt 100 ] || fail "$1: news wait for the next round"
+}
+
 relay() { echo "$1" >"$tmp/next" && mv "$tmp/next" "$tmp/node2/run/ringlet/relay/findings"; } # JSON
-relay '[{"code":"disk-missing","node":"node2","subject":"3"}]'
-for k in 1 3; do await 3 disk-missing ask $k '.[1].findings[0].code'; done
-relay '[]'
-await 3 null ask 1 '.[1].findings'
+findings() {
+	relay '[{"code":"disk-missing","node":"node2","subject":"3"}]'
+	for k in 1 3; do await_output disk-missing ask $k '.[1].findings[0].code'; done
+	relay '[]'
+	await_output null ask 1 '.[1].findings'
+}
+at_once findings
 
-# A changed profile is known everywhere at once.
-sed 's/^name = c$/&\ndomain = example.org/' "$tmp/c.conf" >"$tmp/next"
-mv "$tmp/next" "$tmp/node3/etc/ringlet/profile.conf"
-await 3 2 ask 1 "$ids"
+edit() { sed "$1" "$tmp/c.conf" >"$tmp/next" && mv "$tmp/next" "$tmp/node3/etc/ringlet/profile.conf"; } # SED-SCRIPT
+profiles() {
+	edit ''
+	await_output 1 ask 1 "$ids"
+	edit 's/^name = c$/&\ndomain = example.org/'
+	await_output 2 ask 1 "$ids"
+}
+at_once profiles
 
 # Meanwhile node3's root hangs, for nobody reads this pipe, and its copy fails.
 rm "$tmp/node3/var/lib/ringlet/probe" "$tmp/node3/dev/md/copy"
@@ -62,24 +77,24 @@ done
 # With O_DIRECT, a pipe gives one line to each read, as the kernel's log does.
 perl -MFcntl -e 'fcntl STDOUT, F_SETFL, O_DIRECT; syswrite STDOUT, "6,1,2,-;drbd r1: $_\n" for (@ARGV) x 3' \
 	'peer( Primary -> Unknown ) conn( Connected -> Timeout )' 'conn( WFConnection -> WFReportParams )' >"$tmp/node3/dev/kmsg"
-await 120 '1 3 2' way 1 2
-await 40 '4 4 3' ask 2 'map(.lan_lossy) | join(" ")'
-await 0 '51 1 2977 1024 1' ask 1 '.[2] | [.memory, .memory_low, .own, .copy, .flapping] | join(" ")'
-await 5 '2 3 1' way 2 1
-await 15 'lossy loss true' ask 3 '.[0].cables[0] | "\(.state) \(.symptom) \(.avoided)"'
-await 15 'true failed true' ask 1 '.[2] | "\(.waiting.root > 20) \(.probes.copy) \(.age < 15)"'
+await_output '1 3 2' way 1 2
+await_output '4 4 3' ask 2 'map(.lan_lossy) | join(" ")'
+await_output '51 1 2977 1024 1' ask 1 '.[2] | [.memory, .memory_low, .own, .copy, .flapping] | join(" ")'
+await_output '2 3 1' way 2 1
+await_output 'lossy loss true' ask 3 '.[0].cables[0] | "\(.state) \(.symptom) \(.avoided)"'
+await_output 'true failed true' ask 1 '.[2] | "\(.waiting.root > 20) \(.probes.copy) \(.age < 15)"'
 
 # A daemon that stops gives the cable back, and so does one whose detour fails.
-await 30 true ask 2 '.[1].cables[0].avoided'
+await_output true ask 2 '.[1].cables[0].avoided'
 stop 2
 birdc -s "$tmp/bird2" show protocols | grep -q 'to-node1 .* start' || fail "node2 still avoids the cable"
 pull 2 "0 1"
-await 8 '1 2' way 1 2
+await_output '1 2' way 1 2
 
 # After a restart the proofs of the others still count. A new ring ends the daemon, for systemd to start it again.
 start 2
-await 5 3 ask 2 length
+await_output 3 ask 2 length
 printf '[node node4]\naddress = 192.0.2.14\n' | cat "$tmp/c.conf" - >"$tmp/next"
 mv "$tmp/next" "$tmp/node1/etc/ringlet/profile.conf"
-await 3 '' find "$tmp/node1/run/ringlet" -name proofs
+await_output '' find "$tmp/node1/run/ringlet" -name proofs
 echo "seen: node1 logged: $(paste -sd ';' "$tmp/proof1.log")"

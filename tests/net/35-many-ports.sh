@@ -12,6 +12,6 @@ for i in $(seq 126); do
 	ip -n "$prefix-n1" link set "ens5v$i" alias "/devices/pci0000:00/0000:01:$(printf %02x $((i / 8))).$((i % 8))"
 done
 for n in 1 2 3; do begin n$n; done
-within 30 "every port has its name" ring
+timed "every port has its name" ring
 [ "$(grep -c ^port "$tmp/n1/run/ringlet/ports")" = 129 ] || fail "not all ports are known"
 for n in 1 2 3; do end n$n; done

@@ -73,32 +73,32 @@ guest_starts() {
 }
 
 lan=br0 to2=10.254.254.0/31 to3=10.254.254.5/31
-within 10 "a node starts, and its ports have their addresses" has n1 1 $lan 2 $to2 3 $to3
+timed "a node starts, and its ports have their addresses" has n1 1 $lan 2 $to2 3 $to3
 guest_starts
-within 2 "a guest on its bridge reaches another node" guest_reaches
+timed "a guest on its bridge reaches another node" guest_reaches
 unplug n1.2; plug n1.4 a
-within 10 "a cable in another socket, and its address" has n1 1 $lan 4 $to2 3 $to3
+timed "a cable in another socket, and its address" has n1 1 $lan 4 $to2 3 $to3
 unplug n1.4; plug n1.2 a
-within 10 "... and back" has n1 1 $lan 2 $to2 3 $to3
+timed "... and back" has n1 1 $lan 2 $to2 3 $to3
 unplug n1.2; unplug n1.3; plug n1.3 a; plug n1.2 c
-within 10 "two cables swapped, and their addresses" has n1 1 $lan 2 $to3 3 $to2
+timed "two cables swapped, and their addresses" has n1 1 $lan 2 $to3 3 $to2
 unplug n1.2; unplug n1.3; plug n1.2 a; plug n1.3 c
-within 10 "... and back" has n1 1 $lan 2 $to2 3 $to3
-within 2 "the guest still reaches it" guest_reaches
+timed "... and back" has n1 1 $lan 2 $to2 3 $to3
+timed "the guest still reaches it" guest_reaches
 unplug n1.1; unplug n1.3; plug n1.1 c; plug n1.3 lan
-within 10 "the LAN and a cable swapped, and their addresses" has n1 1 $to3 2 $to2 3 $lan
-within 2 "... and the guest reaches the other node" guest_reaches
+timed "the LAN and a cable swapped, and their addresses" has n1 1 $to3 2 $to2 3 $lan
+timed "... and the guest reaches the other node" guest_reaches
 unplug n1.1; unplug n1.3; plug n1.3 c; plug n1.1 lan
-within 10 "... and back" has n1 1 $lan 2 $to2 3 $to3
-within 2 "... and the guest reaches the other node" guest_reaches
+timed "... and back" has n1 1 $lan 2 $to2 3 $to3
+timed "... and the guest reaches the other node" guest_reaches
 unplug n1.1; plug n1.4 lan
-within 20 "the LAN in a spare socket" has n1 4 $lan 2 $to2 3 $to3
-within 2 "... and the guest reaches the other node" guest_reaches
+timed "the LAN in a spare socket" has n1 4 $lan 2 $to2 3 $to3
+timed "... and the guest reaches the other node" guest_reaches
 plug n1.1 lan
 stays 5 "... and with the first one in its switch, too, there is one port in the bridge" has n1 4 $lan 2 $to2 3 $to3
 stays 1 "... and the guest reaches the other node" guest_reaches
 unplug n1.1; unplug n1.4; plug n1.1 lan
-within 20 "... and back" has n1 1 $lan 2 $to2 3 $to3
+timed "... and back" has n1 1 $lan 2 $to2 3 $to3
 stays 3 "... and it stays so" has n1 1 $lan 2 $to2 3 $to3
 before=$(ip -n "$prefix-n1" -o link show br0 | sed 's/.*ether \([^ ]*\).*/\1/')
 grep -qi "MACAddress=$before" "$tmp/n1/etc/systemd/network/10-br0.netdev" || fail "the bridge has another address than its own: $before"

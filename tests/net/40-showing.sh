@@ -13,11 +13,11 @@ node1() {
 	on n1 sh -c 'mount --bind "$1/etc" /etc && mount --bind "$1/run" /run && shift && exec "$@"' - "$tmp/n1" "$ringctl" "$@"
 }
 shows() { # COMMAND LINE: a line of it is that, blanks aside
-	node1 "$1" >"$tmp/shown" 2>&1 || :
-	tr -s ' ' <"$tmp/shown" | grep -qE -e "^$2\$"
+	node1 "$1" >"$tmp/shown.log" 2>&1 || :
+	tr -s ' ' <"$tmp/shown.log" | grep -qE -e "^$2\$"
 }
-cabled() { node1 cables >"$tmp/shown" 2>&1; }
-must() { shows "$@" || { cat "$tmp/shown"; fail "ringctl $1 has no line '$2'"; }; }
+cabled() { node1 cables >"$tmp/shown.log" 2>&1; }
+must() { await "ringctl $1 has the line '$2'" shows "$@"; }
 
 address() { ip -n "$prefix-$1" addr replace "$3" dev "$2"; } # MACHINE PORT ADDRESS
 way() { # MACHINE TO BY METRIC
@@ -26,7 +26,7 @@ way() { # MACHINE TO BY METRIC
 
 three_nodes eth1 eth2 eth3
 for n in 1 2 3; do mkdir -p "$tmp/n$n/run"; begin n$n; done
-within 10 "three nodes, and every port has its name" ring
+timed "three nodes, and every port has its name" ring
 
 for n in 1 2 3; do
 	ip -n "$prefix-n$n" link add br0 type bridge
@@ -47,14 +47,14 @@ way n2 19 10.254.254.3 32; way n3 18 10.254.254.2 32
 way n3 17 10.254.254.5 32; way n1 19 10.254.254.4 32
 
 # --- as the ring wants it
-within 10 "cabled as the ring wants it" cabled
+timed "cabled as the ring wants it" cabled
 must cables 'to-node2 to-node2 carrier .* node2 \(to-node1\) .* s'
 must status 'node2 192.0.2.142 answers answers direct unknown unknown'
 must status 'cable 1 to-node2 carrier .* 10.254.254.0 answers'
 
 # --- the driver of a namespace's ports has no LED
-if node1 cables --blink to-node2 >"$tmp/shown" 2>&1; then fail "a pair of veth blinks"; fi
-grep -qxF "ringctl cables: to-node2 cannot blink: its driver does not support it" "$tmp/shown" || fail "$(cat "$tmp/shown")"
+if node1 cables --blink to-node2 >"$tmp/shown.log" 2>&1; then fail "a pair of veth blinks"; fi
+grep -qxF "ringctl cables: to-node2 cannot blink: its driver does not support it" "$tmp/shown.log" || fail "$(cat "$tmp/shown.log")"
 
 # --- silent: the other end does not answer over this cable, though it does round the ring
 way n1 19 10.254.254.1 32; way n3 17 10.254.254.2 32
@@ -63,19 +63,19 @@ must status 'cable 3 to-node3 carrier .* 10.254.254.5 silent'
 must status 'node3 192.0.2.143 answers answers through node2 unknown unknown'
 must status 'not healthy: .*; cable to-node3 has a carrier, but node3 does not answer over it; .*'
 at_wall link set c up
-within 10 "... and the silence is over" cabled
+timed "... and the silence is over" cabled
 
 # --- cut, so only the LAN is left
 unplug n1.3
 ip -n "$prefix-n1" route del 10.254.254.19 metric 32
-within 3 "a cut cable is seen" shows cables 'to-node3 to-node3 no carrier [0-9] s .* nobody -'
+timed "a cut cable is seen" shows cables 'to-node3 to-node3 no carrier [0-9]+ s .* nobody -'
 must status 'node3 192.0.2.143 answers answers over the LAN unknown unknown'
 must status 'not healthy: .*; cable to-node3 has no carrier; .*'
 
 # --- crossed: both cables lead to node3
 plug n1.3 c
 unplug n1.2; unplug n2.2; plug n1.2 b
-within 8 "a crossed cable is told of" shows cables 'wrong: port .* is cabled to node3, like .*; connect this port to node2 instead'
+timed "a crossed cable is told of" shows cables 'wrong: port .* is cabled to node3, like .*; connect this port to node2 instead'
 
 # --- the daemon is gone, and what it wrote is old
 end n1

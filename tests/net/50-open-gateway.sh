@@ -3,6 +3,7 @@
 # The gateway of the virtual machines' LAN: who asks it by UDP gets an answer of this machine's 127.0.0.1 if it is open,
 # and none if it is shut. In a network of its own, so that an open one leads nowhere else.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 for tool in qemu-system-x86_64 socat ip unshare; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
@@ -14,23 +15,23 @@ if [ "${1-}" != inside ]; then
 fi
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT # its processes end with their name space
-fail() { echo "FAIL: $*"; cat "$tmp/gateway.log"; exit 1; }
+show_evidence() { cat "$tmp/gateway.log"; }
 ip link set lo up
 socat "UDP4-LISTEN:7,bind=127.0.0.1,fork" EXEC:'/bin/echo here' 2>/dev/null &
 
-answers() { # OPTION...: how many within three seconds, asked ten times a second
-	"$ringlet" vm profiles/demo.conf --lan "$@" --dir "$tmp" &
+asks_while() { # OPTION COMMAND...: of the LAN; the gateway is asked ten times a second
+	rm -f "$tmp/ssh_config"
+	"$ringlet" vm profiles/demo.conf --lan ${1:+"$1"} --dir "$tmp" &
 	local lan=$!
-	for _ in $(seq 300); do [ ! -s "$tmp/ssh_config" ] || break; sleep 0.1; done
-	[ -s "$tmp/ssh_config" ] || fail "no LAN"
-	local status=0
-	timeout 3 build/observer "$tmp" 3 192.168.2.248 192.168.2.2 >"$tmp/heard" || status=$?
-	[ $status = 124 ] || fail "the observer did not ask until its time was over: exit status $status"
+	await "the LAN is there" test -s "$tmp/ssh_config"
+	: >"$tmp/heard"
+	build/observer "$tmp" 3 192.168.2.248 192.168.2.2 >>"$tmp/heard" &
+	"${@:2}"
+	kill $! || fail "the observer did not ask until the end"
 	kill $lan
-	wait $lan || true
-	heard=$(grep -c ' 192.168.2.2 here$' "$tmp/heard" || true)
+	wait $! $lan || true
 }
-answers --open
-[ "$heard" -gt 0 ] || fail "an open gateway does not lead to this machine"
-answers
-[ "$heard" = 0 ] || fail "a shut gateway leads to this machine: $(cat "$tmp/heard")"
+answers() { grep -q ' 192.168.2.2 here$' "$tmp/heard"; }
+asks_while --open await "an open gateway leads to this machine" answers
+asks_while '' sleep 3
+! answers || fail "a shut gateway leads to this machine: $(cat "$tmp/heard")"

@@ -20,11 +20,7 @@ tidy() {
 }
 trap tidy EXIT
 trap 'exit 1' INT TERM
-fail() {
-	echo "FAIL: $*"
-	tail -n 5 "$FAKE"/*.log
-	exit 1
-}
+show_evidence() { links && tail -n 5 "$FAKE"/*.log; }
 fake_systems
 export TIMERS=yes
 rm bin/corosync-cfgtool bin/corosync-quorumtool
@@ -89,30 +85,22 @@ links() { # how many ways Corosync has from each node to the others, and by whic
 		nsenter -m -n -t "$(cat $node.pid)" corosync-cfgtool -n 2>/dev/null
 	done | sed -n 's/.*udp (\([0-9.]*\)\.[0-9]*->.*) enabled connected.*/\1/p' | sort | uniq -c | xargs
 }
-await() { # WANTED COMMAND
-	for _ in $(seq 600); do
-		is=$($2)
-		[ "$is" != "$1" ] || return 0
-		sleep 0.1
-	done
-	fail "$2: $is, not $1"
-}
-await '6 10.254.254 6 192.0.2' links
-members() { nsenter -m -n -t "$(cat node1.pid)" corosync-quorumtool -s | sed -n 's/^Nodes: *//p'; }
-await 3 members
+are_linked() { [ "$(links)" = "6 10.254.254 6 $1" ]; } # LAN
+await "all are linked" are_linked 192.0.2
+are_three() { nsenter -m -n -t "$(cat node1.pid)" corosync-quorumtool -s | grep -qx 'Nodes: *3'; }
+await "all are members" are_three
 # Says how many nodes there are whenever Corosync looks for them anew.
 for node in node1 node2 node3; do
 	nsenter -m -n -t "$(cat $node.pid)" stdbuf -oL corosync-quorumtool -m >$node.seen 2>&1 &
+	await "$node is watched" grep -qs ^Nodes: $node.seen
 done
 addresses() { for node in node1 node2 node3; do ip -n "$net-$node" -4 -o address show dev br0; done | sed 's/.*inet \([^ ]*\) .*/\1/' | xargs; }
 
 # --- new addresses ----------------------------------------------------------------------------------------------------
 
-run() { # STATUS OPTION...
-	want=$1 status=0
-	shift
-	"$ringlet" apply c.conf "$@" >said 2>&1 || status=$?
-	[ $status = "$want" ] || fail "apply $*: exit status $status: $(cat said)"
+apply() { # STATUS OPTION...
+	status=$1 && shift
+	ends "$status" "$ringlet" apply c.conf "$@"
 	least=$(sed -n 's/^Nodes: *//p' node?.seen | sort -n | head -n 1)
 	[ "$least" = 3 ] || fail "apply $*: only $least nodes were left for a moment; $(cat said)"
 }
@@ -120,16 +108,16 @@ sed -i 's/192\.0\.2/198.51.100/' c.conf
 
 # One of the new addresses is taken; then this machine has no way to them.
 ip -n "$net-desk" address add 198.51.100.12/24 dev eth0
-run 1 --at 192.0.2.11
+apply 1 --at 192.0.2.11
 grep -q '^node2: error: another machine .* 198.51.100.12$' said || fail "the address is free: $(cat said)"
 for address in 12 9; do ip -n "$net-desk" address del 198.51.100.$address/24 dev eth0; done
-run 3 --at 192.0.2.11
+apply 3 --at 192.0.2.11
 grep -q '^node1: error: at its new address' said || fail "the desk has a way to the new addresses: $(cat said)"
 [ "$(addresses)" = '192.0.2.11/24 192.0.2.12/24 192.0.2.13/24' ] || fail "the nodes have not only the old addresses: $(addresses)"
 
 ip -n "$net-desk" address add 198.51.100.9/24 dev eth0
-run 0 --at 192.0.2.11
+apply 0 --at 192.0.2.11
 [ "$(addresses)" = '198.51.100.11/24 198.51.100.12/24 198.51.100.13/24' ] || fail "the nodes have other addresses: $(addresses)"
-await '6 10.254.254 6 198.51.100' links
-run 0
+await "all are linked by the new addresses" are_linked 198.51.100
+apply 0
 grep -qx 'the nodes of c are as the profile says' said || fail "there is still something to do: $(cat said)"

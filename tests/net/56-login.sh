@@ -34,22 +34,22 @@ done
 export SSH_AUTH_SOCK="$FAKE/agent"
 ssh-agent -a "$SSH_AUTH_SOCK" >/dev/null
 
-run() { # STATUS WORDS LINE...: with these lines in ssh's configuration, it says them
-	want=$1 words=$2 status=0
+apply() { # STATUS WORDS LINE...: with these lines in ssh's configuration, it says them
+	status=$1 words=$2
 	shift 2
 	printf '%s\n' 'Host node1' 'Port 2201' 'Host node2' 'Port 2202' 'Host node3' 'Port 2203' 'Host node?' "$@" 'Host *' \
 		'HostName 127.0.0.1' 'IdentityFile none' "UserKnownHostsFile $FAKE/known" 'StrictHostKeyChecking yes' >config
-	"$ringlet" apply c.conf --ssh-config config >said 2>&1 || status=$?
-	{ [ $status = "$want" ] && grep -qF "$words" said; } || fail "not '$words', but $status: $(cat said)"
+	ends "$status" "$ringlet" apply c.conf --ssh-config config
+	says "$words"
 	echo "seen: $(grep -m 1 -F "$words" said)"
 }
-run 3 'has to be in ssh-agent (ssh-add)' "IdentityFile $FAKE/locked"
+apply 3 'has to be in ssh-agent (ssh-add)' "IdentityFile $FAKE/locked"
 ssh-add -q key2 key3 key4 key5 key6
-run 3 'jump host or ProxyCommand does not lead there' 'ProxyJump jump:2201'
+apply 3 'jump host or ProxyCommand does not lead there' 'ProxyJump jump:2201'
 ssh-add -q key1
-run 0 'are as the profile says' 'RequestTTY force' 'RemoteCommand tmux'
+apply 0 'are as the profile says' 'RequestTTY force' 'RemoteCommand tmux'
 
 # After six keys sshd does not say "Permission denied".
 sed -i "\\|$(cut -d ' ' -f 2 key1.pub)|d" c.conf
-run 3 'you could no longer log in, so the old keys are back'
+apply 3 'you could no longer log in, so the old keys are back'
 for k in 1 2 3; do grep -qF "$(cut -d ' ' -f 2 key1.pub)" node$k/root/.ssh/authorized_keys || fail "node$k has lost the key"; done

@@ -31,17 +31,10 @@ serve() { # [CERTIFICATE]
 	rm -f ready
 	"$servers" . 198.51.100.9 "$@" 2>servers.log &
 	pid=$!
-	for _ in $(seq 100); do [ -e ready ] && return; sleep 0.1; done
-	fail "no servers: $(cat servers.log)"
+	await "the servers are there" test -e ready
 }
-alarm() { # STATUS ARGUMENTS...
-	local wanted=$1 status=0
-	shift
-	"$ringctl" alarm "$@" >said 2>&1 || status=$?
-	[ "$status" = "$wanted" ] || fail "alarm $* ended with $status, not $wanted: $(cat said)"
-}
-says() { grep -qF -- "$1" said || fail "not said: '$1', but: $(cat said)"; }
-has() { grep -qF -- "$2" "$1" || fail "$1 has not: '$2', but: $(cat "$1")"; } # FILE TEXT
+show_evidence() { cat servers.log; }
+alarm() { ends "$1" "$ringctl" alarm "${@:2}"; } # STATUS ARGUMENT...
 
 # Node $1 of three, as it sees the others: of the numbers in $2, which are there.
 tree() {
@@ -77,12 +70,12 @@ serve
 alarm 0 test --root node1
 says "198.51.100.9:2525: arrived: 2.0.0 queued as 4711"
 says "web hook: arrived: ok"
-has mail "RCPT TO:<second@example.com>"
-has mail "Subject: demo: test of alarms"
-has mail "From: Ringlet demo <admin@example.com>"
-has mail "node1 can reach you this way."
-has hook "/alarm?key=1 application/json"
-has hook '"kind":"test"'
+file_has mail "RCPT TO:<second@example.com>"
+file_has mail "Subject: demo: test of alarms"
+file_has mail "From: Ringlet demo <admin@example.com>"
+file_has mail "node1 can reach you this way."
+file_has hook "/alarm?key=1 application/json"
+file_has hook '"kind":"test"'
 says "heartbeat: arrived"
 
 # --- the servers' own words
@@ -97,7 +90,7 @@ alarm 1 test --root node1
 says "refused second@example.com (550-5.1.1 nobody has this address. Read more at)"
 says "web hook: arrived: ok"
 says "web hook 2: did not arrive: status 301, a redirect"
-has hook "/moved text/plain"
+file_has hook "/moved text/plain"
 sed -i '/^ntfy/d' node1/etc/ringlet/profile.conf
 rm refuse-second
 
@@ -119,23 +112,17 @@ alarm 1 test --root node1
 says "did not arrive: 535 5.7.8 wrong password"
 
 # --- the same from the machine where the media are made, with the password of the secrets
-check() { # STATUS
-	local status=0
-	"$ringlet" check demo.conf --test-alarm >said 2>&1 || status=$?
-	[ "$status" = "$1" ] || fail "check ended with $status, not $1: $(cat said)"
-}
 cp node1/etc/ringlet/profile.conf demo.conf
-! "$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "made media without the password"
-says "the password of the mail server's user ringlet@example.com is missing"
+refused "the password of the mail server's user ringlet@example.com is missing" "$ringlet" iso demo.conf -o out --base base.iso
 printf '[alarm]\npassword = open "sesame"\n' >>demo.secrets
 rm mail hook
-check 0
+ends 0 "$ringlet" check demo.conf --test-alarm
 says "198.51.100.9:2525: arrived: 2.0.0 queued as 4711"
 says "web hook: arrived: ok"
-has mail "The computer on which the media of this cluster are made can reach you this way."
-has hook '"kind":"test"'
+file_has mail "The computer on which the media of this cluster are made can reach you this way."
+file_has hook '"kind":"test"'
 sed -i 's/^password = open.*/password = wrong/' demo.secrets
-check 1
+ends 1 "$ringlet" check demo.conf --test-alarm
 says "198.51.100.9:2525: did not arrive: 535 5.7.8 wrong password"
 
 # --- the look. In this tree much is wrong, and it has been so for a while.
@@ -158,11 +145,11 @@ alarm 0 look --root node1
 [ ! -e mail ] || fail "tried again at once"
 later node1 100
 alarm 0 look --root node1
-has mail "Subject: demo: "
-has mail "  node1: array own is missing"
-has mail "What it means: "
-has mail "  ssh root@192.0.2.1 ringctl status"
-has hook '"kind":"wrong"'
+file_has mail "Subject: demo: "
+file_has mail "  node1: array own is missing"
+file_has mail "What it means: "
+file_has mail "  ssh root@192.0.2.1 ringctl status"
+file_has hook '"kind":"wrong"'
 [ ! -e node1/var/lib/prometheus ] || fail "numbers without a Prometheus"
 mkdir -p node1/var/lib/prometheus/node-exporter
 rm mail hook
@@ -190,10 +177,10 @@ alarm 0 look --root node2
 rm node2/captured/attrd_updater
 later node2 100
 alarm 0 look --root node2
-has mail "Subject: demo: node1 is down"
-has mail "Switch it on, or replace it."
+file_has mail "Subject: demo: node1 is down"
+file_has mail "Switch it on, or replace it."
 sed -n '/^This is wrong/,/^Still wrong/p' mail >new
-has new "node1 is down"
+file_has new "node1 is down"
 ! grep -q "node1: array own" new || fail "told again: $(cat mail)"
 tree 3 "2 3"
 rm mail
@@ -203,7 +190,7 @@ alarm 0 look --root node3
 # --- an event
 alarm 0 note "the backup of web has failed" --root node2
 alarm 0 look --root node2
-has mail "Subject: demo: node2: the backup of web has failed"
+file_has mail "Subject: demo: node2: the backup of web has failed"
 
 # --- a message that is refused for what it says holds up no other
 for note in lottery next; do
@@ -211,24 +198,24 @@ for note in lottery next; do
 	alarm 0 look --root node2
 	later node2 100
 done
-has mail.all "Subject: demo: something is wrong"
-has hook.all '"subject":"demo: something is wrong"'
-has mail "Subject: demo: node2: next"
-has hook "demo: node2: next"
+file_has mail.all "Subject: demo: something is wrong"
+file_has hook.all '"subject":"demo: something is wrong"'
+file_has mail "Subject: demo: node2: next"
+file_has hook "demo: node2: next"
 
 # --- a recipient is refused, and the others hear of that
 echo "550 5.1.1 no such user" >refuse-second
 alarm 0 note "one" --root node2
 alarm 0 look --root node2
 alarm 0 look --root node2
-has mail "node2: the mail server has refused second@example.com (550 5.1.1 no such user)"
+file_has mail "node2: the mail server has refused second@example.com (550 5.1.1 no such user)"
 
 # --- the mail fails. The hook goes on, and hears of it. The heartbeat ends with the last channel.
 cp refuse-second refuse-admin
 for note in two three; do
 	alarm 0 note $note --root node2
 	alarm 0 look --root node2
-	has hook.all "demo: node2: $note"
+	file_has hook.all "demo: node2: $note"
 	later node2 400
 done
 "$ringctl" status --root node2 >said || true
@@ -237,8 +224,8 @@ alarm 0 look --root node2
 later node2 100
 rm beat
 alarm 0 look --root node2
-has hook.all '"subject":"demo: alarms do not arrive by mail"'
-has beat /ping
+file_has hook.all '"subject":"demo: alarms do not arrive by mail"'
+file_has beat /ping
 mv refuse-admin refuse
 alarm 0 note four --root node2
 alarm 0 look --root node2
@@ -260,8 +247,8 @@ touch node2/etc/ringlet/profile.conf
 later node2 1
 PATH=$tmp/cut:$PATH alarm 0 look --root node2
 says "sent by mail through node3: demo: node2: two"
-has hook.all "demo: node2: four"
-has beat /ping
+file_has hook.all "demo: node2: four"
+file_has beat /ping
 "$ringctl" status --root node2 >said || true
 ! grep "alarms do not" said || fail "still complained of"
 
@@ -275,7 +262,7 @@ alarm 0 look --root node3
 [ ! -e hook ] || fail "told at once: $(cat hook)"
 later node3 400 run
 alarm 0 look --root node3
-has hook '"subject":"demo: node3: Corosync is not running'
+file_has hook '"subject":"demo: node3: Corosync is not running'
 [ ! -e beat ] || fail "a heartbeat from outside the cluster"
 
 # --- without [alarm]

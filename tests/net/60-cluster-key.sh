@@ -8,7 +8,7 @@ sshd=$(command -v sshd) || skip "sshd is not installed"
 net_make 3 '[ha]
 token = 10000
 watchdog = 20' # a busy machine must not cost a cable
-await 120 0 by_lan
+await_output 0 by_lan
 
 ssh-keygen -q -t ed25519 -N '' -C '' -f "$tmp/key"
 ssh-keygen -q -t ed25519 -N '' -C '' -f "$tmp/host"
@@ -36,7 +36,7 @@ await_port node2 22
 from() {
 	where=$1 file=$2 to=$3
 	shift 3
-	ip netns exec "$net-$where" ssh -F "$file" -i "$tmp/key" -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=3 \
+	ip netns exec "$net-$where" ssh -F "$file" -i "$tmp/key" -o IdentitiesOnly=yes -o BatchMode=yes \
 		-o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR "$@" "root@$to" echo in 2>&1 |
 		tail -n 1
 }
@@ -57,11 +57,11 @@ wires link add thief type veth peer name eth0 netns "$net-thief"
 wires link set thief master lan up
 ip -n "$net-thief" link set eth0 up
 ip -n "$net-thief" address add 192.0.2.99/24 dev eth0
-said=$(from thief /dev/null 192.0.2.12)
-case $said in *"Permission denied"*) ;; *) fail "from the LAN: $said" ;; esac
+words=$(from thief /dev/null 192.0.2.12)
+case $words in *"Permission denied"*) ;; *) fail "from the LAN: $words" ;; esac
 ip -n "$net-thief" address add "$(ring 3)/32" dev eth0
 for address in 192.0.2.12 "$(ring 2)"; do
 	ip -n "$net-thief" route replace "$(ring 2)" via 192.0.2.12
-	said=$(from thief /dev/null "$address" -b "$(ring 3)")
-	case $said in *"timed out"*) ;; *) fail "with node3's ring address, at $address: $said" ;; esac
+	words=$(from thief /dev/null "$address" -b "$(ring 3)" -o ConnectTimeout=3)
+	case $words in *"timed out"*) ;; *) fail "with node3's ring address, at $address: $words" ;; esac
 done

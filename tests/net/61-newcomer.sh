@@ -12,7 +12,7 @@ bridge lan
 
 install_node() { # NODE NODES: with only the LAN, from a profile that has grown to so many
 	printf '[node node%s]\naddress = 192.0.2.1%s\n' "$2" "$2" >>"$tmp/c.conf"
-	"$ringlet" iso "$tmp/c.conf" "node$1" -o "$tmp" --base "$tmp/base.iso" >"$tmp/said" 2>&1 || fail "$(cat "$tmp/said")"
+	succeeds "$ringlet" iso "$tmp/c.conf" "node$1" -o "$tmp" --base "$tmp/base.iso"
 	xorriso -osirrox on -indev "$tmp/c-node$1.iso" -extract /ringlet/plan.img "$tmp/plan$1" >/dev/null 2>&1
 	cpio -idu --quiet -D "$tmp" <"$tmp/plan$1"
 	mv "$tmp/plan/root" "$tmp/node$1"

@@ -48,14 +48,11 @@ drive() {
 	/lib/nut/dummy-ups -a ups -u root -F >>driver.log 2>&1 &
 	driver=$!
 }
-hear() { # STATUS CHARGE: until upsc says so
-	for _ in $(seq 150); do
-		upsc ups@127.0.0.1 >heard 2>/dev/null || true
-		! grep -qx "ups.status: $1" heard || ! grep -qx "battery.charge: $2" heard || return 0
-		sleep 0.2
-	done
-	fail "the UPS never said $1: $(cat heard driver.log server.log)"
-}
+show_evidence() { tail heard driver.log server.log; }
+ask_ups() { upsc ups@127.0.0.1 >heard 2>/dev/null; }
+is_silent() { ! ask_ups; }
+reports() { ask_ups && grep -qx "ups.status: $1" heard && grep -qx "battery.charge: $2" heard; }
+hear() { await "the UPS says $1" reports "$@"; } # STATUS CHARGE
 # The dummy reads its file again only if the time of that differs, in whole seconds.
 ups() { # STATUS CHARGE [SECONDS]
 	printf 'battery.runtime: %s\nups.status: %s\nbattery.charge: %s\n' "${3-900}" "$1" "$2" >new
@@ -182,9 +179,8 @@ look </dev/null
 later 1000
 look </dev/null
 did </dev/null
-status=0
-"$ringctl" ups start --root root >said 2>&1 || status=$?
-{ [ "$status" = 1 ] && grep -q "the UPS is on battery; wait until the mains are back" said; } || fail "start: $status $(cat said)"
+ends 1 "$ringctl" ups start --root root
+says "the UPS is on battery; wait until the mains are back"
 runs
 
 # The driver dies while the UPS is on battery. What cannot begin is tried again.
@@ -193,7 +189,7 @@ look </dev/null
 kill $driver
 wait $driver || true
 driver=
-for _ in $(seq 100); do upsc ups@127.0.0.1 >heard 2>/dev/null || break; sleep 0.2; done
+await "the server misses its driver" is_silent
 look </dev/null
 did </dev/null
 later 300
@@ -253,7 +249,12 @@ END
 # The end of a node's shutdown: only one because of the UPS waits, and only the node with the cable has the power cut.
 sed "s|/run/ringlet|$tmp/run|; s|/etc/nut|$tmp/nut|g" "$node/tree/usr/lib/systemd/system-shutdown/ringlet-ups" >end
 printf '#!/bin/sh\necho "upsdrvctl $*" >>log\n' >bin/upsdrvctl
-printf '#!/bin/sh\n/bin/sleep 0.5; echo "sleep $*" >>log\n' >bin/sleep
+# upsdrvctl runs beside the sleep, which lasts until that has ended.
+cat >bin/sleep <<-'END'
+	#!/bin/sh
+	while pgrep -r DRS --parent $PPID | grep -qvx $$; do /bin/sleep 0.1; done
+	echo "sleep $*" >>log
+END
 chmod +x bin/*
 sh end poweroff
 mkdir run && : >run/ups-off
@@ -282,9 +283,8 @@ END
 # Without [ups] nothing of it works.
 sed -i '/^.ups/,/^node = node3/d' root/etc/ringlet/profile.conf
 for word in "" look start; do
-	status=0
 	# shellcheck disable=SC2086 # no word or one
-	"$ringctl" ups $word --root root >said 2>&1 || status=$?
-	{ [ "$status" = 1 ] && grep -q "the profile has no \[ups\]" said; } || fail "ups $word: $status $(cat said)"
+	ends 1 "$ringctl" ups $word --root root
+	says "the profile has no [ups]"
 done
 did </dev/null

@@ -62,11 +62,10 @@ export NUT_CONFPATH="$FAKE/plan/root/etc/nut" NUT_STATEPATH="$FAKE/ups-state" NU
 driver=$!
 /lib/nut/upsd -u root -F >server.log 2>&1 &
 server=$!
-for _ in $(seq 500); do # the server first says WAIT
-	! upsc ups@127.0.0.1 2>/dev/null | put node1/captured/upsc || ! grep -q "ups.status: O" node1/captured/upsc || break
-	sleep 0.2
-done
-"$RINGCTL" ups --root node1 >said || fail "$(cat said driver.log server.log snmpd.log)"
+show_evidence() { tail driver.log server.log snmpd.log; }
+is_read() { upsc ups@127.0.0.1 2>/dev/null | put node1/captured/upsc && grep -q "ups.status: O" node1/captured/upsc; }
+await "the card is read" is_read # the server first says WAIT
+"$RINGCTL" ups --root node1 >said || fail "$(cat said)"
 [ "$(cat said)" = "Smart-UPS 1500: on battery, 87 %, lasts 25 min" ] || fail "shown: $(cat said node1/captured/upsc)"
 
 # Each maker's card gets its own order, and nothing else.
@@ -95,6 +94,5 @@ END
 
 # A card that knows no such order, or a community that may only read.
 rm -r card/.1*
-status=0
-"$RINGCTL" drain --all --poweroff --force UPS --root node1 >said 2>&1 || status=$?
-{ [ $status = 3 ] && grep -q "the UPS does not take the order to cut the power" said; } || fail "drain: $status $(cat said)"
+ends 3 "$RINGCTL" drain --all --poweroff --force UPS --root node1
+says "the UPS does not take the order to cut the power"

@@ -13,11 +13,7 @@ packed=$CACHE/cloud-init-$(cat "$judge/packages" node/bootstrap | sha256sum | cu
 fake_node
 mkdir debian && tar -C debian -xf "$packed"
 
-guest() { # STATUS WORDS ARGUMENT...
-	local status=0
-	"$ringctl" guest "${@:3}" --root "$tmp/root" >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF -- "$2" said; } || fail "${*:3}: exit status $status: $(cat said)"
-}
+guest() { ends "$1" "$ringctl" guest "${@:3}" --root "$tmp/root" && says "$2"; } # STATUS TEXT ARGUMENT...
 create() { guest "$1" "$2" create "${@:3}" --memory 64M --cloud disk --emulate; }
 clone() { # the node is only a folder
 	sed -i "s|\(['\"]\)/srv/r1|\1$tmp/root/srv/r1|" "$guests/$3/domain.xml"
@@ -29,7 +25,6 @@ gets() { # GUEST LINE...
 	unshare --net chroot debian python3 - <"$judge/judge.py" >judged 2>&1 || fail "$1: $(cat judged)"
 	for line in "${@:2}"; do grep -qxF -- "$line" judged || fail "$1 lacks '$line': $(cat judged)"; done
 }
-lacks() { ! grep -F -- "$1" judged || fail "'$1' is left"; }
 
 profile=root/etc/ringlet/profile.conf
 key='ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAm5Yx1F0GqSLl3iYkn8dYlYQzF0qZ5Zbq0VQ3nq8rY1'
@@ -50,11 +45,11 @@ guest 0 '' set web --network lan --mac 52:54:00:11:22:44
 gets web "$instance" PermanentMACAddress=52:54:00:11:22:44 Address=192.0.2.50/24 'network at boot-new-instance boot'
 clone 0 'uses DHCP, because 192.0.2.50 belongs to its original' web no
 gets no "host 'no'" DHCP=ipv4 ClientIdentifier=mac 'keys: admin'
-lacks "$instance" && lacks 192.0.2.50 && lacks 11:22:44
+file_lacks judged "$instance" 192.0.2.50 11:22:44
 create 0 '' far --ip 198.51.100.5/25 --gateway 198.51.100.1 --dns 198.51.100.2 --dns 198.51.100.3
 clone 0 '' far far2 --ip 198.51.100.6/25
 gets far2 Address=198.51.100.6/25 Gateway=198.51.100.1 DNS=198.51.100.2 DNS=198.51.100.3
-lacks "$nodes"
+file_lacks judged "$nodes"
 clone 0 'was given to web too' far far3 --ip 192.0.2.50/24
 create 0 'has no gateway' alone --ip 203.0.113.5/24
 for ip in 192.0.2.50 192.0.2.0/24 192.0.2.255/24 192.0.2.5/33 ''; do create 2 'such as 192.168.2.50/24' bad --ip "$ip"; done

@@ -11,11 +11,7 @@ device=$(losetup --find --show blank)
 trap 'losetup -d "$device"; umount "$tmp/root/srv/r1"; rm -rf "$tmp"' EXIT
 mount -t tmpfs -o size=100M volume root/srv/r1
 
-import() { # STATUS WORDS ARGUMENT...
-	local status=0
-	"$ringctl" guest import "${@:3}" --emulate --root "$tmp/root" >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF "$2" said; } || fail "import ${*:3}: exit status $status: $(cat said)"
-}
+import() { ends "$1" "$ringctl" guest import "${@:3}" --emulate --root "$tmp/root" && says "$2"; } # STATUS TEXT ARGUMENT...
 
 import 0 "is taken as a blank or encrypted raw disk" one "$device"
 cmp blank $guests/one/disk1.raw
@@ -28,7 +24,7 @@ import 1 "is a block device of this node" two "$device" --volume r2
 # Another guest takes the room during a slow copy.
 yes | head -c 20M >data
 qemu-img convert -c -f raw -O qcow2 data data.qcow2
-play qemu-img "[ \$1 != convert ] || exec sleep 120; exec $(command -v qemu-img) \"\$@\""
-timeout 120 sh -c "until [ -e $guests/.two.new/disk1.raw ]; do sleep 0.1; done; fallocate -l 92M root/srv/r1/other" &
+play qemu-img "[ \$1 != convert ] || exec sleep 600; exec $(command -v qemu-img) \"\$@\""
+await "the copy begins" test -e $guests/.two.new/disk1.raw && fallocate -l 92M root/srv/r1/other &
 import 1 "the volume was about to fill up" two data.qcow2 --thin
 [ "$(ls -A $guests)" = one ] || fail "it has left $(ls -A $guests)"

@@ -8,7 +8,7 @@ for tool in nft socat arping tcpdump; do command -v $tool >/dev/null || skip "$t
 cluster_line='address = 192.0.2.10' net_make 3 '[ha]
 token = 10000
 watchdog = 20' # a busy machine must not cost a cable
-await 120 0 by_lan
+await_output 0 by_lan
 
 station() { # NAME ADDRESS NAMESPACE BRIDGE: a machine in that bridge
 	nodes="$nodes $1"
@@ -32,11 +32,11 @@ sends() { # HEADER TEXT WHO: a frame with this after its address
 	printf '\377\377\377\377\377\377\122\124\000\000\000\001%b%s%060d' "$1" "$2" 0 | on "$3" socat -u - INTERFACE:eth0
 }
 plain_frame() { sends "$other" "$1" "$2" && grep -qsa "$1" "$tmp/heard" && echo heard; } # TEXT WHO
-# says HEADER TEXT [WHO]: whether the guest's frame is heard. A plain one before and after it shows that somebody listens.
-says() {
-	await 60 heard plain_frame "ahead-$(echo "$2" | cksum)" "${3-guest}"
+# is_heard HEADER TEXT [WHO]: whether the guest's frame is heard. A plain one before and after it shows that somebody listens.
+is_heard() {
+	await_output heard plain_frame "ahead-$(echo "$2" | cksum)" "${3-guest}"
 	sends "$1" "$2" "${3-guest}"
-	await 60 heard plain_frame "behind-$(echo "$2" | cksum)" "${3-guest}"
+	await_output heard plain_frame "behind-$(echo "$2" | cksum)" "${3-guest}"
 	grep -qa "$2" "$tmp/heard"
 }
 
@@ -59,8 +59,8 @@ compare() { # the best of five each, in turns, for the machine has other work
 }
 
 may guest 192.0.2.98 "the guest does not reach the LAN"
-says "$vlan" tagged-before || fail "there is no VLAN to reach"
-says "$hello" hello-before || fail "nobody hears hellos"
+is_heard "$vlan" tagged-before || fail "there is no VLAN to reach"
+is_heard "$hello" hello-before || fail "nobody hears hellos"
 may guest "$(ring 2)" "there is no ring to reach"
 may desk "$(ring 2)" "there is no ring to reach from the LAN"
 filter
@@ -73,8 +73,8 @@ may guest 192.0.2.98 "the guest does not reach the LAN any more"
 may guest 192.0.2.11 "the guest does not reach its own node"
 may guest 192.0.2.12 "the guest does not reach another node"
 may desk 192.0.2.99 "the LAN does not reach the guest"
-! says "$vlan" tagged-after || fail "the guest reaches another VLAN"
-! says "$hello" hello-after || fail "the guest says hello like a node"
+! is_heard "$vlan" tagged-after || fail "the guest reaches another VLAN"
+! is_heard "$hello" hello-after || fail "the guest says hello like a node"
 may_not guest "$(ring 2)" "the guest reaches the ring"
 may_not desk "$(ring 2)" "the LAN reaches the ring"
 
@@ -85,7 +85,7 @@ station provider 96 "$net-node1" br1
 on router ip address add 192.0.2.12/32 dev eth0
 on router ping -qc 1 -W 1 -I 192.0.2.12 192.0.2.96 >/dev/null || fail "the router cannot forward a node's packet"
 ip netns exec "$net-router" socat -u INTERFACE:eth0 "OPEN:$tmp/heard,append" &
-says "$vlan" tagged-provider provider || fail "the provider's VLAN does not reach the router"
+is_heard "$vlan" tagged-provider provider || fail "the provider's VLAN does not reach the router"
 mac=$(ip -n "$net-node1" -o link show br1 | sed 's/.*ether \([^ ]*\).*/\1/')
 on router ip route add "$(ring 1)" dev eth0
 on router ip neigh add "$(ring 1)" lladdr "$mac" dev eth0
@@ -141,16 +141,16 @@ on guest ip address add 192.0.2.10/32 dev eth0
 
 # When no cable is left, nodes reach each other's ring addresses through the tunnel. Without it, they send nothing.
 for c in 1 2 3; do pull $c "0 1"; done
-await 120 6 by_lan
+await_output 6 by_lan
 ip netns exec "$net-wires" tcpdump -U --immediate-mode -Z root -ni lan-1 -w "$tmp/capture" 2>"$tmp/tcpdump" &
-await 60 1 grep -c listening "$tmp/tcpdump"
+await_output 1 grep -c listening "$tmp/tcpdump"
 secret() { at 1 ping -qc 1 -w "$1" -p "$(printf 'a guest wrote it' | od -An -tx1 | tr -d ' ')" "$(ring 2)" >/dev/null 2>&1; } # SECONDS
 secret 30 || fail "node1 does not reach the ring address of node2 over the LAN"
 at 1 ip route add "$(ring 2)" via 192.0.2.12 src "$(ring 1)"
 ! secret 1 || fail "the ring passes beside the tunnel"
 at 1 ip route del "$(ring 2)" via 192.0.2.12
 echo 'the end' | at 1 socat -u - UDP:192.0.2.12:9
-await 60 1 grep -acm 1 'the end' "$tmp/capture"
+await_output 1 grep -acm 1 'the end' "$tmp/capture"
 ! grep -a 'a guest wrote it' "$tmp/capture" || fail "the ring's packets cross the LAN in clear"
 
 # Somebody has broken out of a guest: as the user of QEMU he reaches no other guest's screen, no ssh and no ring address.
@@ -159,11 +159,11 @@ at 1 socat -u TCP6-LISTEN:22,fork /dev/null &
 at 2 socat -u TCP-LISTEN:22,fork /dev/null &
 await_port node1 5900
 for k in 1 2; do await_port node$k 22; done
-connects() { at 1 setpriv --reuid "$1" --clear-groups socat -u /dev/null "TCP:$2,connect-timeout=1" 2>/dev/null; }
+connects() { at 1 setpriv --reuid "$1" --clear-groups socat -u /dev/null "TCP:$2,connect-timeout=${3-1}" 2>/dev/null; } # USER TO [SECONDS]
 for to in 127.0.0.1:5900 '[::1]:22' 192.0.2.10:22 192.0.2.11:22 192.0.2.12:22 "$(ring 2):22"; do
-	connects 0 "$to" || fail "root does not reach $to"
+	connects 0 "$to" 60 || fail "root does not reach $to"
 	! connects 64055 "$to" || fail "QEMU's user reaches $to"
 done
 on desk socat -u TCP-LISTEN:5002,fork /dev/null &
 await_port desk 5002
-connects 64055 192.0.2.98:5002 || fail "QEMU does not reach the LAN, where a guest's disk may be"
+connects 64055 192.0.2.98:5002 60 || fail "QEMU does not reach the LAN, where a guest's disk may be"

@@ -19,7 +19,7 @@ snapshot() { # NAME TIME
 	cp -r --reflink=always $r1/guests/web "$r1/snapshots/web/$1"
 	echo "{\"time\": $2}" >"$r1/snapshots/web/$1/snapshot.json"
 }
-has() { # NAME:SIZE:FREES...: in MiB
+lists() { # NAME:SIZE:FREES...: in MiB
 	"$ringctl" storage usage r1 --json --root root >usage.json
 	jq -e '([.items[].size] | add) + .rest + .free == .size' usage.json >/dev/null || fail "the sum: $(cat usage.json)"
 	[ "$(jq -r 'def mib: . / 1048576 | round; .items[] | "\(.name):\(.size | mib):\(.frees | mib)"' usage.json | xargs)" = "$*" ] ||
@@ -39,34 +39,34 @@ rm -r $r1/snapshots/web/a
 # The names of the snapshots are not in the order of their times.
 write guests/web 0 64
 snapshot a 1
-has web:64:0 web/a:0:0
+lists web:64:0 web/a:0:0
 write guests/web 0 8
 snapshot b 2
 write guests/web 4 20
-has web:64:20 web/b:20:4 web/a:8:8
+lists web:64:20 web/b:20:4 web/a:8:8
 "$ringctl" storage usage r1 --root root | grep -qE '^guest +web +64[.0]* MiB$' || fail "removing web would free more"
 "$ringctl" storage usage r1 --root root | grep -qE '^snapshot +web/b +20[.0]* MiB +4[.0]* MiB' ||
 	fail "size and gain of web/b: $("$ringctl" storage usage r1 --root root)"
 cp -r --reflink=always $r1/guests/web $r1/guests/web2
 write guests/web2 60 2
-has web:64:0 web/b:20:4 web/a:8:8 web2:2:2
+lists web:64:0 web/b:20:4 web/a:8:8 web2:2:2
 
 # So much is preallocated that the samples lie apart.
 mkdir $r1/guests/big
 fallocate -l 6G $r1/guests/big/disk1.raw
-has big:6144:6144 web:64:0 web/b:20:4 web/a:8:8 web2:2:2
+lists big:6144:6144 web:64:0 web/b:20:4 web/a:8:8 web2:2:2
 
 free=$(jq .free usage.json)
 truncate -s 0 $r1/snapshots/web/b/disk1.raw
 rm -r $r1/snapshots/web/b
-has big:6144:6144 web:64:0 web/a:24:24 web2:2:2
+lists big:6144:6144 web:64:0 web/a:24:24 web2:2:2
 [ "$(jq "(.free - $free) / 1048576 | round" usage.json)" = 4 ] || fail "$free were free: $(cat usage.json)"
 
 # A warning comes once the guests' shared blocks exceed the free room.
 leave() { fallocate -l $(($(stat -f -c '%a * %S' $r1) - ($1 << 20))) "$r1/fill$1"; } # MiB
 line $guests/db/domain.xml '<domain><name>db</name><devices/></domain>'
 warns() { # NAME
-	"$ringctl" guest snapshot db "$1" --root "$PWD/root" >said 2>&1 || fail "$(cat said)"
+	succeeds "$ringctl" guest snapshot db "$1" --root "$PWD/root"
 	grep -q 'less than a tenth' said
 }
 leave 400

@@ -6,13 +6,14 @@ set -eu
 PATH=$PATH:/usr/sbin:/sbin
 . "$(dirname "$0")/../captured.sh"
 if [ $# = 0 ]; then
-	[[ $(id -u) = 0 && -e /dev/loop-control ]] || { echo "needs root and loop devices"; exit 77; }
-	command -v mkfs.xfs >/dev/null || { echo "mkfs.xfs is not installed"; exit 77; }
-	grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "this host has no XFS"; exit 77; }
+	[[ $(id -u) = 0 && -e /dev/loop-control ]] || skip "needs root and loop devices"
+	command -v mkfs.xfs >/dev/null || skip "mkfs.xfs is not installed"
+	grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || skip "this host has no XFS"
 	tmp=$(mktemp -d)
 	trap 'rm -rf "$tmp"' EXIT # nothing is mounted below it here
 	unshare --mount --net --propagation private bash "$0" "$tmp/xfs" xfs
-	(($(sed -n 's/^CapEff:\s*/0x/p' /proc/self/status) >> 24 & 1)) || { echo "this host has no CAP_SYS_RESOURCE, so only XFS was grown, not ext4"; exit 77; }
+	(($(sed -n 's/^CapEff:\s*/0x/p' /proc/self/status) >> 24 & 1)) ||
+		skip "this host has no CAP_SYS_RESOURCE, so only XFS was grown, not ext4"
 	unshare --mount --net --propagation private bash "$0" "$tmp/ext4" ext4
 	exit
 fi
@@ -33,7 +34,7 @@ head -c 5M /dev/urandom | tee data >srv/r1/data
 size() { df -m --output=size srv/r1 | tail -n 1; }
 care() { # CONNECTION DISK-OF-THE-PEER
 	printf '%s\n' 'version: 8.4.11' " 0: cs:$1 ro:Primary/Secondary ds:UpToDate/$2 C r-----" | put proc/drbd
-	"$ringctl" care --root "$root" >said 2>&1 || fail "care: $(cat said)"
+	succeeds "$ringctl" care --root "$root"
 }
 
 before=$(size)

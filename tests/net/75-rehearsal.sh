@@ -14,7 +14,7 @@ to = /nowhere
 mail = admin@example.com
 server = 192.0.2.25'
 tests/cli/mini-iso "$tmp/base.iso"
-"$ringlet" iso "$tmp/c.conf" -o "$tmp/media" --base "$tmp/base.iso" >"$tmp/said" 2>&1 || fail "no secrets: $(cat "$tmp/said")"
+succeeds "$ringlet" iso "$tmp/c.conf" -o "$tmp/media" --base "$tmp/base.iso"
 . tests/fake/cluster.sh
 fake_rehearsal
 cd "$project" # ringlet looks for the test guest in build
@@ -54,7 +54,7 @@ crashed() { # NODE'S-NUMBER. With the file "stale", its guest comes back without
 	started "r$1" "$name" "$(cat "mac.r$1")"
 }
 END
-await 120 0 by_lan
+await_output 0 by_lan
 
 report=${REPORT:-$tmp/report}
 rehearse() { # STATUS OPTION...
@@ -64,7 +64,7 @@ rehearse() { # STATUS OPTION...
 	[ $status = "$wanted" ] || fail "rehearse $* ended with $status: $(tail -n 20 "$tmp/said") $(cat "$report.txt" 2>&1)"
 	[ "$(cd "$RING" && echo r?/guests/* && cat at.r?)" = "$(printf 'r2/guests/web\n1\n2\n3')" ] || fail "it is not undone"
 }
-has() { jq -e "$1" "$report.json" >/dev/null || fail "not so: $1, in $(cat "$report.txt")"; }
+reports() { jq -e "$1" "$report.json" >/dev/null || fail "not so: $1, in $(cat "$report.txt")"; }
 
 rehearse 1 --crash </dev/null
 grep -q 'guest web runs on node2' "$tmp/said" || fail "a crash is not refused: $(cat "$tmp/said")"
@@ -73,27 +73,27 @@ grep -q 'guest web runs on node2' "$tmp/said" || fail "a crash is not refused: $
 echo node2 | rehearse 0 --migrate --crash --json
 grep -qx 'waiting: node3: it is not healthy again: r3 is being copied' "$tmp/said" || fail "it waits silently: $(cat "$tmp/said")"
 cmp "$tmp/out" "$report.json" || fail "standard output is not the report"
-has '.steps | length == 26 and all(.outcome == "passed")'
-has '.steps[] | select(.step == "restore") | .figures.booted == 7 and (.text | test("agent answered"))'
-has '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'
-has '[.steps[] | select(.step == "crash") | .figures.guests[.number - 1]] | all(.away >= 3 and .boots == 1 and .acknowledged > 0)'
-has '[.steps[] | select(.step | test("array|cable|mirror")).figures.write] | all(. > 0)'
+reports '.steps | length == 26 and all(.outcome == "passed")'
+reports '.steps[] | select(.step == "restore") | .figures.booted == 7 and (.text | test("agent answered"))'
+reports '[.steps[] | select(.step == "cut").figures.way] == ["through node3", "through node1", "through node2"]'
+reports '[.steps[] | select(.step == "crash") | .figures.guests[.number - 1]] | all(.away >= 3 and .boots == 1 and .acknowledged > 0)'
+reports '[.steps[] | select(.step | test("array|cable|mirror")).figures.write] | all(. > 0)'
 grep -q '2 x 8.0 GiB A &#60;b&#62;' "$report.html" || fail "a disk's name is not text in the page"
 grep -q ' passed 26 steps as promised$' "$RING/node3/var/lib/ringlet/rehearsal/last" || fail "node3 does not know the outcome"
 
 report=$tmp/failed
 touch "$RING/stale"
 rehearse 3 --crash --only node1
-has '.outcome == "failed" and (.steps[] | select(.outcome == "failed").text | test("r1 has lost [0-9]+ acknowledged writes"))'
-has '.steps[-1].outcome == "passed"'
+reports '.outcome == "failed" and (.steps[] | select(.outcome == "failed").text | test("r1 has lost [0-9]+ acknowledged writes"))'
+reports '.steps[-1].outcome == "passed"'
 
 rm "$RING/node1/proc/sysrq-trigger"
 rehearse 3 --crash --only node1
-has '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'
+reports '.steps[] | select(.outcome == "failed").text | test("sysrq-trigger: No such file.*; node1 did not crash")'
 
 line "$RING/node1/var/lib/ringlet/alone" 1073741824
 rehearse 0
-has '.steps[0] | .outcome == "passed" and (.figures.guests | length) == 1'
+reports '.steps[0] | .outcome == "passed" and (.figures.guests | length) == 1'
 rm "$RING/node1/var/lib/ringlet/alone" "$RING/stale"
 
 # From a node, as the web interface does it.

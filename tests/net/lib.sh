@@ -4,16 +4,17 @@
 # network namespace. Each cable is a bridge of two ports in another namespace, "wires". So a cable can be pulled at
 # either end, or fall silent while both ends keep their carrier. Needs root, and leaves nothing behind.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 stall=$(realpath "${STALL:-${BIN:-build/san}/stall}")
 image=$PWD/build/root
 tmp=$(mktemp -d)
+said=$tmp/said
 net=ringlet$$
 nodes=
 PATH=$PATH:/usr/sbin:/sbin
 
-fail() { echo "FAIL: $*"; exit 1; }
-skip() { echo "$*"; exit 77; }
+show_evidence() { echo "the last answer: ${came-none}" && tail -n 3 "$tmp"/*.log; }
 [ "$(id -u)" -eq 0 ] || skip "network namespaces want root"
 for tool in ip ping bird wg wireguard-go; do
 	command -v $tool >/dev/null || skip "$tool is not installed"
@@ -169,21 +170,27 @@ speak_from_1_to_2() {
 	await_port node2 7789
 	ip netns exec "$net-node1" "$stall" ask "$(ring 1)" "$(ring 2)" 7789 >"$tmp/told" 2>"$tmp/ask" &
 	asker=$!
-	until [ -s "$tmp/told" ]; do
-		kill -0 "$asker" 2>/dev/null || fail "no connection: $(cat "$tmp/ask")"
-		sleep 0.05
-	done
+	await "they are connected" has_told
+}
+has_told() { # [LINES]: more than so many
+	kill -0 "$asker" 2>/dev/null || fail "no connection: $(cat "$tmp/ask")"
+	[ -s "$tmp/told" ] && [ "$(wc -l <"$tmp/told")" -gt "${1-0}" ]
 }
 
-# listen SECONDS: $longest wait for an answer in this time, in ms, and how many $answers.
+# Goes on until answers come, and sets $longest: the longest wait for one since the last time, in ms.
 listen() {
-	sleep "$1"
+	longest=0
+	ask_asker
+	until sleep 1 && ask_asker && [ "$answers" -gt 20 ]; do [ "$longest" -lt 60000 ] || fail "no answers come"; done
+}
+ask_asker() {
+	lines=$(wc -l <"$tmp/told")
 	kill -USR1 "$asker" || fail "the connection broke: $(cat "$tmp/ask")"
-	sleep 0.2
-	# shellcheck disable=SC2034 # for the caller
-	read -r longest answers <<-END
+	await "the asker tells" has_told "$lines"
+	read -r waited answers <<-END
 		$(tail -n 1 "$tmp/told")
 	END
+	longest=$((waited > longest ? waited : longest))
 }
 
 bird_stop() { kill "$(cat "$tmp/bird$1.pid")"; }
@@ -198,35 +205,28 @@ speak() { wires link set "c$1-0" master "cable$1"; }
 
 # way FROM TO: the nodes that a packet passes, "1 2" or "1 3 2"; or "LAN". Each node is asked what it would do.
 way() {
-	here=$1 said=$1 from='' asked=''
+	here=$1 passed=$1 from='' asked=''
 	while [ "$here" != "$2" ]; do
 		# shellcheck disable=SC2086 # none, or iif and a port
 		port=$(at "$here" ip route get "$(ring "$2")" from "$(ring "$1")" $from 2>&1 | sed -n 's/.* dev \([^ ]*\).*/\1/p')
 		case $port in
 		wg-ring) echo LAN; return ;;
 		to*-node*) ;;
-		*) echo "$said lost"; return ;;
+		*) echo "$passed lost"; return ;;
 		esac
-		from="iif $(peer_port "$here" "$port")" here=${port##*node} said="$said ${port##*node}" asked=$asked.
-		[ ${#asked} -lt 8 ] || { echo "$said loop"; return; }
+		from="iif $(peer_port "$here" "$port")" here=${port##*node} passed="$passed ${port##*node}" asked=$asked.
+		[ ${#asked} -lt 8 ] || { echo "$passed loop"; return; }
 	done
-	echo "$said"
+	echo "$passed"
 }
 peer_port() { # NODE PORT: the port at the other end
 	awk -v node="node$1" -v port="$2" '$2 == node && $3 == port { print $7 } $6 == node && $7 == port { print $3 }' "$tmp/cables"
 }
 
-# await SECONDS WANTED COMMAND...: until it says what is wanted.
-await() {
-	until=$(($(date +%s) + $1)) wanted=$2
-	shift 2
-	until came=$("$@") && [ "$came" = "$wanted" ]; do
-		[ "$(date +%s)" -le "$until" ] || fail "$*: '$came', not '$wanted'; $(tail -n 3 "$tmp"/bird*.log)"
-		sleep 0.05
-	done
-}
+prints() { wanted=$1 && shift && came=$("$@") && [ "$came" = "$wanted" ]; } # WANTED COMMAND...
+await_output() { await "the output of: $*" prints "$@"; }                    # WANTED COMMAND...
 
-await_port() { await 60 1 sh -c "ss -N $net-$1 -Hltn sport = :$2 | grep -cm 1 ."; } # MACHINE PORT: until it listens there
+await_port() { await_output 1 sh -c "ss -N $net-$1 -Hltn sport = :$2 | grep -cm 1 ."; } # MACHINE PORT: until it listens there
 
 by_lan() { # how many of the ways between two nodes lead over the LAN
 	count=0

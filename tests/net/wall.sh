@@ -3,12 +3,14 @@
 # For tests to include: machines as network namespaces, and a wall with a socket for each of their ports. A cable is a
 # bridge between two sockets that passes everything; the LAN is a normal bridge. The names of all namespaces begin with
 # PREFIX, and all are gone at the end.
+. tests/lib.sh
 ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 PATH=$PATH:/usr/sbin:/sbin
 prefix=rl$$
 wall=$prefix-wall
 
 tmp=$(mktemp -d)
+said=$tmp/said
 pids=
 tidy() {
 	for ns in $(ip netns list 2>/dev/null | awk -v p="$prefix-" 'index($1, p) == 1 {print $1}'); do
@@ -19,17 +21,13 @@ tidy() {
 }
 trap tidy EXIT
 trap 'exit 1' INT TERM
-fail() {
-	echo "FAIL: $*"
-	for log in "$tmp"/*.log; do echo "--- ${log##*/}"; tail -n 25 "$log"; done
-	exit 1
-}
+show_evidence() { tail -n 25 "$tmp"/*.log; }
 on() { m=$1; shift; ip netns exec "$prefix-$m" "$@"; }
 at_wall() { ip -n "$wall" "$@"; }
 
 needs_root() {
 	# shellcheck disable=SC2015 # either may fail
-	[ "$(id -u)" = 0 ] && ip netns add "$wall" 2>/dev/null || { echo "wants root, to make network namespaces"; exit 77; }
+	[ "$(id -u)" = 0 ] && ip netns add "$wall" 2>/dev/null || skip "wants root, to make network namespaces"
 }
 
 # The time in milliseconds; only differences matter.
@@ -124,16 +122,12 @@ three_nodes() {
 # All their ports have the names of that cabling.
 ring() { names n1 lan0 to-node2 to-node3 && names n2 lan0 to-node3 to-node1 && names n3 lan0 to-node1 to-node2; }
 
-# within SECONDS WHAT COMMAND...: waits until the command is true, and prints how long that took.
-within() {
-	limit=$1 what=$2 begun=$(ms)
-	shift 2
-	until "$@"; do
-		[ $(($(ms) - begun)) -lt $((limit * 1000)) ] || fail "$what: not in $limit s"
-		sleep 0.05
-	done
+# timed WHAT COMMAND...: waits until the command is true, and prints how long that took.
+timed() {
+	begun=$(ms)
+	await "$@"
 	took=$(($(ms) - begun))
-	printf '%-66s %2d.%02d s\n' "$what" $((took / 1000)) $((took % 1000 / 10))
+	printf 'seen: %-66s %2d.%02d s\n' "$1" $((took / 1000)) $((took % 1000 / 10))
 }
 # stays SECONDS WHAT COMMAND...: and it is true all the time.
 stays() {
