@@ -16,7 +16,7 @@ moment() {
 	begin
 	write 7 '0 16M'
 	go_on
-	ends 0 '^web: stored$'
+	backup_ends 0 '^web: stored$'
 	rm $guests/web/{keep,web.state}
 	! cmp -s was $guests/web/disk2.raw || fail "the guest has not written"
 	stored web disk2.raw | cmp - was || fail "the backup is of another moment"
@@ -131,6 +131,8 @@ agent_gone() {
 	[ ! -e /srv/r1/.backup/web/frozen ] || fail "a guest that has booted counts as frozen"
 }
 
+is_locked() { compgen -G "/srv/nas/locks/$(printf '?%.0s' {1..64})" >/dev/null; }
+
 # Another restic holds a lock that is not stale.
 locked() {
 	mkfifo input
@@ -138,7 +140,7 @@ locked() {
 	local other=$!
 	exec 7>input
 	echo data >&7
-	until [ "$(by_hand list locks --no-lock)" ]; do sleep 0.1; done
+	await "it has its lock" is_locked
 	store web 0 '^web: stored$'
 	exec 7>&-
 	wait $other
@@ -147,14 +149,17 @@ locked() {
 # Its backup is interrupted while restic has the lock; and a check is killed, which leaves an exclusive one.
 no_lock_stays() {
 	local locks=/srv/nas/locks
+	cp bin/restic restic.was
+	sed -i '1a case " $* " in *" backup "*) exec /usr/bin/restic backup --stdin-from-command sleep 600 ;; esac' bin/restic
 	ringctl backup store r1 web >out 2>&1 &
 	backup=$!
-	until compgen -G "$locks/$(printf '?%.0s' {1..64})" >/dev/null; do sleep 0.01; done
+	await "it has its lock" is_locked
 	kill $backup
 	wait $backup || :
+	mv restic.was bin/restic
 	[ -z "$(ls $locks)" ] || fail "an interrupted restic leaves its lock"
-	by_hand check --read-data --limit-download 1000 &
-	until compgen -G "$locks/$(printf '?%.0s' {1..64})" >/dev/null; do sleep 0.01; done
+	by_hand check --read-data --limit-download 100 &
+	await "it has its lock" is_locked
 	pkill -KILL -x restic
 	wait $! || :
 	ringctl backup now >out 2>&1 || : # it gets as far as Pacemaker
@@ -163,7 +168,7 @@ no_lock_stays() {
 
 # Nothing can be forgotten there.
 append_only() {
-	[ -e bin/rclone ] || { echo "rclone is not installed"; exit 77; }
+	[ -e bin/rclone ] || skip "rclone is not installed"
 	ip link set lo up
 	rclone -q serve restic --append-only --addr 127.0.0.1:8000 /srv/nas 2>/dev/null &
 	local server=$! good
@@ -189,30 +194,29 @@ password() {
 # The Debian guest, whose freeze takes as long as /delay says.
 slow_agent() {
 	local run
-	agent() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2}}"; }
-	inside() { agent exec "{\"path\": \"/bin/sh\", \"input-data\": \"$(base64 -w 0)\"}" >/dev/null; }
-	thawed() { agent fsfreeze-status | grep -q thawed || fail "db is frozen"; }
+	thawed() { ask_db fsfreeze-status | grep -q thawed || fail "db is frozen"; }
 	memory=512 define db disk1.qcow2
 	mv debian.qcow2 $guests/db/disk1.qcow2
 	start db
-	for _ in {1..60}; do ! agent ping >/dev/null 2>&1 || break; sleep 2; done
-	inside <<-'END'
+	await_db
+	cat >setup <<-'END'
 		printf '#!/bin/sh\n[ $1 = thaw ] || sleep $(cat /delay)\n' >/hook; chmod +x /hook; echo 40 >/delay
 		mkdir -p /etc/qemu; printf '[general]\nfsfreeze-hook=/hook\n' >/etc/qemu/qemu-ga.conf
-		systemctl --no-block restart qemu-guest-agent
+		sync
 	END
-	sleep 10
+	in_db "$(<setup)"
+	virsh -q destroy db # its agent reads that at its start
+	start db
+	await_db
 	run=$SECONDS
 	store db 0 '^db: stored$'
 	((SECONDS - run >= 40)) || fail "the freeze was not slow"
 	by_hand snapshots --json --host demo --path $view/db | grep -q state=frozen || fail "it was not frozen: $(cat out)"
 	thawed
-	inside <<<'echo 95 >/delay'
-	sleep 2
+	in_db 'echo 95 >/delay'
 	store db 0 'could not be frozen, so its backup is crash-consistent'
 	thawed
-	inside <<<'echo 8 >/delay'
-	sleep 2
+	in_db 'echo 8 >/delay'
 	ringctl backup store r1 db >out 2>&1 &
 	backup=$!
 	until [ -e /srv/r1/.backup/db/frozen ]; do sleep 0.1; done

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A volume is born with XFS, and its guests get snapshots, rollbacks and clones, with the xfsprogs, libvirt and QEMU of
 # the nodes. Pacemaker, DRBD's state and the neighbour are played.
-# Arguments: its functions. database and figures take minutes, and run only when they are named.
+# Arguments: its cases. database and figures take minutes, and run only when they are named.
 # shellcheck disable=SC2015,SC2016,SC1091,SC2034,SC2154,SC2317 # what is in quotes is for the players
 set -eu
 grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || { echo "this host has no XFS"; exit 77; }
@@ -29,6 +29,10 @@ mkdir -p /dev/drbd/by-res/r1 /dev/pts /var/lib/ringlet/births /t/proc
 mount -t devpts -o newinstance,ptmxmode=666 devpts /dev/pts
 ln -s pts/ptmx /dev/ptmx
 ln -s /dev/drbd0 /dev/drbd/by-res/r1/0
+ip link add br0 type bridge
+mkdir -p /dev/net /var/lib/swtpm-localca /var/log/swtpm/libvirt/qemu
+mknod /dev/net/tun c 10 200
+play swtpm_setup <<<'case $* in *--print*) exec /usr/bin/swtpm_setup "$@" ;; esac' # its keys take long
 libvirtd --daemon
 
 # The ringctl that the agent calls has a /proc with DRBD in it.
@@ -41,6 +45,13 @@ printf '%s\n' 'version: 8.4.11' ' 0: cs:Connected ro:Primary/Secondary ds:UpToDa
 exec /t/bin/ringctl "$@"
 END
 chmod +x primary/ringctl
+# Guests and the volume outlast a case, so each begins with this, as a rule by with_web().
+blank() {
+	local name
+	for name in $(virsh -q list --name); do virsh -q destroy "$name"; done
+	! mountpoint -q /srv/r1 || umount /srv/r1
+	wipefs -aq /dev/drbd0
+}
 born() {
 	touch /var/lib/ringlet/births/r1
 	agent start || fail "it is not born"
@@ -49,12 +60,7 @@ born() {
 	[ "$(stat -c %a /srv/r1)" = 755 ] || fail "QEMU cannot get to its files"
 	rm /srv/r1/.restore || fail "its guests would not be restored"
 }
-guest() { # STATUS PATTERN WORD...
-	local status=0
-	ringctl guest "${@:3}" >out 2>&1 </dev/null || status=$?
-	[ $status = "$1" ] || fail "${*:3}: exit status $status, not $1: $(cat out)"
-	tr -d '\n' <out | grep -qE -- "$2" || fail "${*:3}: did not say '$2' but: $(cat out)"
-}
+guest() { ctl "$1" "$2" guest "${@:3}"; } # STATUS PATTERN WORD...
 runs_on() {
 	[ "$(virsh domstate "${1-web}")" = running ] || fail "it is $(virsh domstate "${1-web}" --reason)"
 	[ -z "$(find /srv/r1/.backup $guests/.[a-z0-9]* -mindepth 1 2>/dev/null)" ] || fail "left over: $(find /srv/r1)"
@@ -67,12 +73,19 @@ new_web() {
 	cp was $guests/web/disk2.raw
 	fallocate -l 64M $guests/web/disk2.raw
 }
+with_web() {
+	blank
+	born
+	new_web
+	start web
+}
 is_old() { cmp -s was "$1/disk2.raw"; }
 is_full() { (($(stat -c %b "$1") * 512 >= $(stat -c %s "$1"))); }
 snapshots=/srv/r1/snapshots
 
 # As the first releases made a volume.
-ext4() {
+test_ext4() {
+	blank
 	born
 	agent stop
 	mkfs.ext4 -q -F -m 1 -L r1 -U "$(blkid -p -o value -s UUID /dev/drbd0)" /dev/drbd0
@@ -92,11 +105,11 @@ ext4() {
 	guest 0 'deleted' remove web --yes
 	[ ! -e $snapshots/web ] || fail "a new guest would inherit its snapshots"
 	agent stop
-	wipefs -aq /dev/drbd0
 }
 
 # The first try is cut off behind mkfs. A volume that is finished is never made again.
-birth() {
+test_birth() {
+	blank
 	touch /var/lib/ringlet/births/r1
 	play xfs_db <<<'exit 1'
 	! agent start 2>/dev/null || fail "an unfinished file system is mounted"
@@ -111,8 +124,8 @@ birth() {
 	agent stop && agent start || fail "it is not mounted again"
 }
 
-running() {
-	start web
+test_running() {
+	with_web
 	touch $guests/web/web.state
 	guest 0 '^web has the snapshot one \(crash-consistent; paused for' snapshot web one
 	rm $guests/web/web.state
@@ -142,11 +155,8 @@ running() {
 }
 
 # With UEFI, a TPM and a seed.
-clone() {
-	ip link add br0 type bridge
-	mkdir -p /dev/net /var/lib/swtpm-localca /var/log/swtpm/libvirt/qemu
-	mknod /dev/net/tun c 10 200
-	play swtpm_setup <<<'case $* in *--print*) exec /usr/bin/swtpm_setup "$@" ;; esac' # its keys take long
+test_clone() {
+	with_web
 	guest 0 '' create old --memory 64M --disk 8M --firmware uefi --tpm --emulate --headless --no-wait \
 		--password-hash "$(openssl passwd -6 word)"
 	[ -e /run/libvirt/qemu/old.pid ] || start old
@@ -170,12 +180,12 @@ clone() {
 	diff -r -x snapshot.json -x guest.conf $snapshots/old/one $guests/old || fail "firmware or TPM are not back"
 	guest 0 'third: warning: is unplugged.*third is a clone of old' clone old third --snapshot one
 	guest 1 'already exists' clone old web
-	rm -r $guests/{old,new,third} $snapshots/old
 }
 
-# After clone, for its bridge. A guest is exported while it runs, and its import starts with the same TPM.
-exported() {
+# A guest is exported while it runs, and its import starts with the same TPM.
+test_exported() {
 	local iso=/srv/r1/iso
+	with_web
 	write 5 '4M 1M'
 	cp $guests/web/disk2.raw early
 	play qemu-img <<<'[ ! -e /t/hook ] || . /t/hook; exec /usr/bin/qemu-img "$@"'
@@ -184,7 +194,7 @@ exported() {
 	runs_on
 	/usr/bin/qemu-img compare -q early $iso/web-*-disk2.vhdx && ! cmp -s early $guests/web/disk2.raw || fail "another moment"
 	rm $iso/*
-	echo 'fallocate -l $(($(stat -f -c "%a * %S" /srv/r1) - (40 << 20))) /srv/r1/fill; exec sleep 60' >hook
+	echo 'fallocate -l $(($(stat -f -c "%a * %S" /srv/r1) - (40 << 20))) /srv/r1/fill; exec sleep 600' >hook
 	guest 1 'its volume fills up' export web
 	rm hook /srv/r1/fill
 	runs_on
@@ -200,14 +210,13 @@ exported() {
 	[ -e /run/libvirt/qemu/back.pid ] || start back
 	runs_on back
 	virsh qemu-monitor-command back --hmp 'info qtree' | grep -q 'serial = "disk1-' || fail "no serial number"
-	virsh -q destroy back
-	rm -r $guests/back $iso bin/qemu-img
 }
 
-# After clone, for its bridge, and with no other guest running. The volume crashes just after a TPM is made.
-tpm_in_a_crash() {
+# The volume crashes just after a TPM is made.
+test_tpm_in_a_crash() {
 	local state=$guests/safe/tpm/tpm2-00.permall size
-	mountpoint -q /srv/r1 || mount /dev/drbd0 /srv/r1
+	blank
+	born
 	rm bin/swtpm_setup
 	chmod 1777 /tmp && chown tss /var/lib/swtpm-localca
 	play crm_resource </dev/null
@@ -222,12 +231,13 @@ tpm_in_a_crash() {
 	rm /var/lib/swtpm-localca/*.pem # as each boot does
 	rm -r $guests/safe/tpm
 	ringctl agent start r1 safe || fail "no new TPM is made without the authority"
-	virsh -q destroy safe
 }
 
 # QEMU itself is asked for the disk's size and the generation ID.
-changed() {
+test_changed() {
 	generation() { virsh -q qemu-monitor-command "$1" --hmp 'info vm-generation-id' | grep -o '[0-9a-f-]\{36\}'; }
+	blank
+	born
 	guest 0 '' create dc --memory 64M --disk 4M --disk 4M --disk 4M --windows --headless --network none --emulate --no-wait
 	start dc
 	local first
@@ -248,12 +258,10 @@ changed() {
 	guest 0 '' clone ad dc
 	start dc
 	[ "$({ echo "$first"; generation ad; generation dc; } | sort -u | wc -l)" = 3 ] || fail "Windows would not notice"
-	virsh -q destroy ad && virsh -q destroy dc
-	rm -r $guests/{ad,dc} $snapshots/ad
 }
 
 # The process that has paused the guest, and then all of them.
-killed() {
+test_killed() {
 	paused_snapshot() {
 		ln -s domain.xml $guests/web/link
 		HALT=1 ringctl guest snapshot web cut >out 2>&1 &
@@ -269,6 +277,7 @@ killed() {
 		[ ! -e $snapshots/web/cut ] || fail "a part counts"
 		rm -rf $guests/web/link $guests/.web.new
 	}
+	with_web
 	paused_snapshot
 	kill -KILL "$worker"
 	nothing_happened
@@ -280,8 +289,10 @@ killed() {
 	runs_on
 }
 
-full() {
+test_full() {
 	leave() { sync -f /srv/r1 && fallocate -l $(($(stat -f -c '%a * %S' /srv/r1) - ($1 << 20))) "/srv/r1/fill$1"; } # MiB
+	with_web
+	guest 0 '' snapshot web one
 	write 8 '0 64M'
 	virsh -q destroy web
 	# A snapshot shares only what was written. A write to a block that is just preallocated would need no room.
@@ -302,11 +313,8 @@ full() {
 	fill
 	virsh -q resume web # it writes by itself
 	# XFS gives back what it had set aside, bit by bit. A write that meets such room takes 128 KiB: enough for a minute.
-	local end=$((SECONDS + 300))
-	while [[ $(virsh domstate web) = running && $SECONDS -lt $end ]]; do
-		fill
-		sleep 0.1
-	done
+	has_stopped() { fill && [ "$(virsh domstate web)" != running ]; }
+	await "it meets the full volume" has_stopped
 	[ "$(virsh domstate web --reason)" = 'paused (I/O error)' ] || fail "it is $(virsh domstate web --reason)"
 	guest 0 '^the snapshot two of web is deleted$' snapshot web two --delete
 	rm /srv/r1/fill*
@@ -316,8 +324,9 @@ full() {
 }
 
 # At each step of each command.
-power_cut() {
-	virsh -q destroy web 2>/dev/null || :
+test_power_cut() {
+	with_web
+	virsh -q destroy web
 	play crm_resource </dev/null
 	sums() { (cd "$1" 2>/dev/null && cat disk*.raw | cksum && [ -s domain.xml ]) || echo none; }
 	cuts() { # FOLDER BEFORE AFTER WORD...: the function again undoes it
@@ -341,7 +350,6 @@ power_cut() {
 		echo "seen: ${*:4}: old or new after a cut at each of $((at - 2)) steps"
 	}
 	local old new
-	rm -rf $snapshots/web
 	truncate -s 2M $guests/web/disk2.raw
 	old=$(sums $guests/web)
 	again() { rm -rf $snapshots/web; }
@@ -357,30 +365,23 @@ power_cut() {
 	ringctl guest autostart web on >/dev/null # sweeps, as ringctl care does
 	[ "$(ls -A $guests)" = $'copy\nweb' ] || fail "left over: $(ls -A $guests)"
 	umount /srv/r1
-	xfs_repair -n /dev/drbd0 >out 2>&1 || fail "$(cat out)"
+	succeeds xfs_repair -n /dev/drbd0
 }
 
 # The Debian guest gets a snapshot while it commits, is broken, and is rolled back.
 database() {
 	local rows
-	agent_says() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2}}"; }
-	inside() { # COMMAND
-		local pid said
-		pid=$(agent_says exec "{\"path\": \"/bin/sh\", \"capture-output\": true, \"input-data\": \"$(base64 -w 0 <<<"$1")\"}" | tr -dc 0-9)
-		until said=$(agent_says exec-status "{\"pid\": $pid}") && [[ $said = *'"exited":true'* ]]; do sleep 1; done
-		sed -n 's/.*"out-data":"\([^"]*\)".*/\1/p' <<<"$said" | base64 -d | xargs
-	}
 	ledger() {
-		until agent_says ping >/dev/null 2>&1; do sleep 2; done
-		inside "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check; SELECT count(*) FROM ledger'"
+		await_db
+		in_db "sqlite3 -cmd '.timeout 60000' /var/lib/ledger.db 'PRAGMA integrity_check; SELECT count(*) FROM ledger'" | xargs
 	}
 	memory=512 define db disk1.raw
 	qemu-img convert debian.qcow2 $guests/db/disk1.raw
 	start db
 	until rows=$(ledger) && [[ $rows = 'ok '[1-9]* ]]; do sleep 1; done
 	guest 0 'frozen by its guest agent' snapshot db one
-	echo "seen: $(cat out)"
-	inside 'dd if=/dev/urandom of=/var/lib/ledger.db bs=4k count=4 conv=notrunc,fsync; rm /usr/bin/sqlite3; sync'
+	echo "seen: $(cat said)"
+	in_db 'dd if=/dev/urandom of=/var/lib/ledger.db bs=4k count=4 conv=notrunc,fsync; rm /usr/bin/sqlite3; sync'
 	guest 0 'rolled back' rollback db one --yes
 	read -r verdict count <<<"$(ledger)"
 	[[ $verdict = ok && $count -ge ${rows#ok } ]] || fail "it had $rows, and has $verdict $count"
@@ -403,15 +404,17 @@ figures() {
 		writer=$!
 		SECONDS=0
 		guest 0 paused snapshot web "after-$writes"
-		echo "seen: $(xfs_io -r -c stat $disk | sed -n 's/^fsxattr.nextents = //p') extents: $SECONDS s in all; $(cat out)"
+		echo "seen: $(xfs_io -r -c stat $disk | sed -n 's/^fsxattr.nextents = //p') extents: $SECONDS s in all; $(cat said)"
 		kill $writer
 		virsh -q destroy web
 	done
 }
 
-[ $# -gt 0 ] || set -- ext4 birth running clone exported changed killed full power_cut tpm_in_a_crash
-[ "$*" != "${*/birth/}" ] || { born && new_web; }
-for step; do
-	echo "$step"
-	"$step"
-done
+case $* in
+database | figures)
+	born
+	new_web
+	"$1"
+	;;
+*) run_cases "$@" ;;
+esac

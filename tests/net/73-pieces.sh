@@ -18,7 +18,7 @@ random() { head -c "$1" /dev/urandom >$disk; }
 back_up() { ringctl backup store r1 web >out 2>&1 || fail "it is not stored: $(cat out)"; }
 reads() { back_up && { grep -q "disk2.raw: looked for changes in $1" out || fail "it has not read $1: $(cat out)"; }; }
 comes_back() { # [FILE]: as this
-	ringctl restore web --as copy >said 2>&1 || fail "no restore: $(cat said)"
+	succeeds ringctl restore web --as copy
 	cmp "${1-$disk}" $guests/copy/disk2.raw || fail "the backup differs from the disk"
 	rm -r $guests/copy
 }
@@ -130,8 +130,7 @@ wrong_fingerprint() {
 	echo other | dd of="$(echo $view/web/disk2.raw.pieces/*/00000002.*)" conv=notrunc status=none
 	by_hand backup --force --host demo --tag r1 --exclude /ringlet/format=2 $view/web
 	rm -r "${view:?}/web"
-	! ringctl restore web --as copy 2>said || fail "it comes back with wrong data"
-	grep -q 'disk2.raw: error: has a wrong fingerprint in 1 of its pieces, first at byte 8388608' said || fail "$(cat said)"
+	refused 'disk2.raw: error: has a wrong fingerprint in 1 of its pieces, first at byte 8388608' ringctl restore web --as copy
 	by_hand forget --host demo --path $view/web latest
 	comes_back
 }
@@ -141,8 +140,7 @@ piece_missing() {
 	anew random 16M
 	back_up_later
 	by_hand rewrite --forget --host demo --exclude '00000002.*' latest
-	! ringctl restore web --as copy 2>said || fail "it comes back with a hole"
-	grep -q 'disk2.raw: error: has 3 of its 4 pieces' said || fail "$(cat said)"
+	refused 'disk2.raw: error: has 3 of its 4 pieces' ringctl restore web --as copy
 	back_up_later
 	comes_back
 }
@@ -169,7 +167,7 @@ mixed() {
 	quiet() { :; }
 	restart() { stop && start; }
 	while_off() { stop && back_up && comes_back && start; }
-	roll_back() { ringctl guest rollback web first --yes --volume r1 --force >said 2>&1 || fail "no rollback: $(cat said)"; }
+	roll_back() { succeeds ringctl guest rollback web first --yes --volume r1 --force; }
 	enlarge() { virsh -q blockresize web vdb $(($(stat -c %s $disk) + 4096 * (1 + RANDOM % 1500)))B >/dev/null; }
 	killed_late() { begin && change && kill_backup && go_on; }
 	killed_any_time() {

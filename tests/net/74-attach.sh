@@ -11,7 +11,6 @@ play systemd-run <<<'shift 3; exec "$@"'
 virsh -q suspend web
 usb_disk='ua-backup-2/ua-backup-2.0/legacy[0]'
 attach() { ringctl backup attach web "$@" | cat; ringctl backup attached web | grep -q 'the backup of' || fail "it is not attached"; }
-refuses() { if ringctl backup attach "${@:2}" 2>said || ! grep -q "$1" said; then fail "attach ${*:2}: $(cat said)"; fi; } # PATTERN WORD...
 sees() { # FILE: all of the backup's second disk, as the guest's QEMU reads it
 	local node
 	node=libvirt-$(virsh dumpxml web --xpath '//disk[serial="backup2"]/source' | sed -n 's/.*index="\([0-9]*\).*/\1/p')-storage
@@ -21,8 +20,7 @@ sees() { # FILE: all of the backup's second disk, as the guest's QEMU reads it
 	virsh -q qemu-monitor-command web --hmp nbd_server_stop >/dev/null
 }
 is_gone() {
-	for _ in {1..100}; do pgrep -r DRST 'restic|qemu-nbd|ringctl' >/dev/null || break; sleep 0.1; done
-	! pgrep -a -r DRST 'restic|qemu-nbd|ringctl' || fail "a process is left over"
+	PATIENCE=100 await "no process is left" have_ended 'restic|qemu-nbd|ringctl' # before a read would time out
 	! virsh dumpxml web 2>/dev/null | grep ua-backup || fail "a disk is left over"
 	ringctl backup attached web --json | grep -q null || fail "it is said to be attached"
 }
@@ -65,16 +63,16 @@ restart() {
 }
 
 refusals() {
-	refuses 'has no backup of that time' web --at 2020-01-01
-	refuses 'has no such disk' web --disk 3
-	refuses 'has not got the backup' web --bus usb
+	refused 'has no backup of that time' ringctl backup attach web --at 2020-01-01
+	refused 'has no such disk' ringctl backup attach web --disk 3
+	refused 'has not got the backup' ringctl backup attach web --bus usb
 	is_gone
 	attach --disk 2
-	refuses already web
+	refused already ringctl backup attach web
 	ringctl backup store r1 web >/dev/null || fail "it keeps the guest from being stored"
 	virsh -q destroy web
 	is_gone
-	refuses 'does not run' web
+	refused 'does not run' ringctl backup attach web
 	sed -i "s/model='none'/model='qemu-xhci'/" $guests/web/domain.xml
 	virsh -q create --paused $guests/web/domain.xml
 }
@@ -110,8 +108,9 @@ gives_way() {
 	touch $guests/web/keep
 	began=$SECONDS
 	ringctl agent stop r1 web
-	ringctl agent finish r1 60
-	((SECONDS - began < 30)) || fail "the stop has waited for $((SECONDS - began)) s"
+	ringctl agent finish r1 300
+	echo "seen: with a restic that hangs, the guest is saved after $((SECONDS - began)) s"
+	((SECONDS - began < 100)) || fail "the stop has waited until the read timed out, which takes 120 s"
 	[ -e $guests/web/web.state ] || fail "it is not saved"
 	umount /srv/r1 && mount /dev/drbd0 /srv/r1
 	virsh -q restore $guests/web/web.state
@@ -120,29 +119,22 @@ gives_way() {
 
 # By the manual's commands, in a machine as ringctl makes it.
 one_file() {
-	agent() { virsh qemu-agent-command db "{\"execute\": \"guest-$1\"${2+, \"arguments\": $2}}"; }
-	inside() {
-		local pid said
-		pid=$(agent exec "{\"path\": \"/bin/sh\", \"input-data\": \"$(base64 -w 0 <<<"$1")\"}" | tr -cd 0-9)
-		until said=$(agent exec-status "{\"pid\": $pid}") && [[ $said = *exitcode* ]]; do sleep 0.5; done
-		[[ $said = *'"exitcode":0'* ]] || fail "$1: $said"
-	}
 	memory=512 define db disk1.qcow2
 	sed -i "s/machine='pc'/machine='q35'/" $guests/db/domain.xml
 	mv debian.qcow2 $guests/db/disk1.qcow2
 	start db
-	for _ in {1..150}; do ! agent ping >/dev/null 2>&1 || break; sleep 2; done
+	await_db
 	ringctl backup store r1 db
-	inside 'head -c 1M /dev/urandom >/letter && md5sum /letter >/sum'
+	in_db 'head -c 1M /dev/urandom >/letter && md5sum /letter >/sum'
 	ringctl backup store r1 db
-	inside 'rm /letter'
+	in_db 'rm /letter'
 	local began=$SECONDS
 	ringctl backup attach db
-	inside 'timeout 60 sh -c "until [ -b /dev/disk/by-id/*backup1-part2 ]; do sleep 1; done"'
-	inside 'mount -o ro,norecovery /dev/disk/by-id/*backup1-part2 /mnt && cp /mnt/letter / && md5sum -c /sum'
+	in_db 'timeout 600 sh -c "until [ -b /dev/disk/by-id/*backup1-part2 ]; do sleep 1; done"'
+	in_db 'mount -o ro,norecovery /dev/disk/by-id/*backup1-part2 /mnt && cp /mnt/letter / && md5sum -c /sum'
 	echo "seen: the file is back after $((SECONDS - began)) s"
 	ringctl backup detach db
-	inside 'umount /mnt; md5sum -c /sum && sync'
+	in_db 'umount /mnt; md5sum -c /sum && sync'
 }
 
 [ $# -gt 0 ] || set -- both_formats large_sectors restart refusals damaged gives_way

@@ -12,11 +12,8 @@ ln -s pts/ptmx /dev/ptmx
 for bridge in br0 br1; do ip link add $bridge up type bridge; done
 play ssh <<<'exit 255'
 
-change() { ringctl guest set "$g" "$@" >out 2>&1 || fail "$g $*: $(cat out)"; }
-refused() { # TEXT OPTION...
-	! ringctl guest set "$g" "${@:2}" >out 2>&1 || fail "$g $*: it was done"
-	grep -qF -e "$1" out || fail "$g $*: $(cat out)"
-}
+change() { succeeds ringctl guest set "$g" "$@"; }
+cannot() { refused "$1" ringctl guest set "$g" "${@:2}"; } # TEXT OPTION...
 machine() { # each device with its address, but for the root ports
 	virsh dumpxml "$g" | tr -d '\n' | sed -E 's/<(disk|interface|controller|memballoon|rng|video)[ >]/\n&/g' | sed '1d; /root-port/d' |
 		while read -r device || [ "$device" ]; do
@@ -32,7 +29,7 @@ boots_the_same() {
 }
 create() { # NAME OPTION...
 	g=$1 xml=$guests/$1/domain.xml
-	ringctl guest import "$g" guest.raw --memory 64M --emulate --no-autostart --network 1=lan "${@:2}" >out 2>&1 || fail "$(cat out)"
+	succeeds ringctl guest import "$g" guest.raw --memory 64M --emulate --no-autostart --network 1=lan "${@:2}"
 }
 
 echo "an i440FX; its backup has one disk with a bitmap and one without"
@@ -42,9 +39,9 @@ change --disk 3=4M --network 1=lan
 qemu_io web 'write -q -P 7 0 1M' virtio-disk2/virtio-backend
 begin web
 change --network 2=lan
-refused 'is busy: backup' --disk 4=1M
+cannot 'is busy: backup' --disk 4=1M
 go_on
-ends 0 ''
+backup_ends 0 ''
 stored web disk3.raw | cmp - $guests/web/disk3.raw
 machine >ran
 virsh -q destroy web
@@ -61,12 +58,12 @@ change --link 1=down --bridge 2=br1
 [ "$(ip -o link show master br1 | wc -l)" = 1 ] || fail "card 2 is not on br1"
 [ "$(machine | grep -c -e state=down -e 00:02.bridge=br1 -e new/disk2 -e web/disk2)" = 4 ] || fail "$(machine)"
 cp "$xml" before
-refused missing --bridge 3=missing
-refused missing --bridge 1=missing
-refused 'has to be off' --nic 1=e1000
-refused 'has to be off' --network 2=none
-refused 'has to be off to get a disk on sata' --disk 3=1M --bus 3=sata
-(flock 9 && refused 'are moving to another node' --disk 3=1M) 9>/run/ringlet/visit-r1.lock
+cannot missing --bridge 3=missing
+cannot missing --bridge 1=missing
+cannot 'has to be off' --nic 1=e1000
+cannot 'has to be off' --network 2=none
+cannot 'has to be off to get a disk on sata' --disk 3=1M --bus 3=sata
+(flock 9 && cannot 'are moving to another node' --disk 3=1M) 9>/run/ringlet/visit-r1.lock
 cmp before "$xml"
 [ ! -e $guests/new/disk3.raw ] || fail "a refused disk is left over"
 virsh -q save new /tmp/memory
@@ -90,9 +87,9 @@ create old --bus sata --nic e1000
 sed -i "/pcie-root-port/d; /device='cdrom'/,/<\/disk>/d" "$xml"
 boot
 change --iso $guests/web/disk3.raw
-refused 'or add --bus 2=virtio' --disk 2=1M
+cannot 'or add --bus 2=virtio' --disk 2=1M
 change --disk 2=1M --bus 2=virtio
-refused 'gets more at its next start' --network 2=lan
+cannot 'gets more at its next start' --network 2=lan
 boots_the_same
 change --network 2=lan
 boots_the_same
@@ -114,8 +111,7 @@ ringctl guest autostart win on
 change --network 2=lan --nic 2=e1000e
 boot
 machine >old
-! ringctl guest virtio win --yes 2>out || fail "it went on without a guest agent"
-grep -q 'has the temporary disk 3' out || fail "$(cat out)"
+refused 'has the temporary disk 3' ringctl guest virtio win --yes # it has no guest agent
 boots_the_same
 ringctl guest virtio win --yes --no-check
 [ "$(virsh dumpxml win | grep -c -e "bus='scsi'" -e "<model type='virtio'")" = 4 ] || fail "$(virsh dumpxml win)"

@@ -21,9 +21,10 @@ ringctl backup take-over >/dev/null
 ringctl backup store r1 web >/dev/null
 
 anew() { lose web && cp stored model && nas "$1" && ringctl restore web --live >said; } # SPEED
-refuses() { if ringctl "${@:2}" >said 2>&1 || ! grep -q "$1" said; then fail "ringctl ${*:2}: $(cat said)"; fi; } # PATTERN WORD...
-noted() { grep -q "$1" notes/ringlet-filling-web; }
+noted() { grep -qs "$1" notes/ringlet-filling-web; }
 await_filler() { await "the filler has ended" flock -n /run/ringlet/fill-r1/lock true; }
+is_reading() { find "/proc/$(cat fill.pid)/fd" -lname '*pieces/*' 2>/dev/null | grep -q .; }
+is_not_reading() { ! is_reading; }
 ends_like_model() {
 	await "web is complete" is_complete web
 	cmp model "$disk" || fail "the disk differs from its model"
@@ -76,22 +77,24 @@ guest_runs() {
 	boot web
 	await "it pauses" is_in_state web paused
 	await "that is told" noted 'its backup cannot be reached: restic'
-	refuses 'nothing is given up' restore web --live --partial
+	refused 'nothing is given up' ringctl restore web --live --partial
 	nas 2M
 	await "it goes on" is_in_state web running
 	both_write 7 '111M 2M'
+	nas off --bwlimit-file 20k # the rest crawls, however long the next steps take, but the repository answers
 	(($(missing) > 0)) || fail "its write has waited for the whole disk"
 	for command in 'guest snapshot web' 'guest clone web two' 'guest set web --disk 2=1G' 'guest move web r2' \
 		'guest rename web two' 'backup attach web' 'backup store r1 web'; do
 		# shellcheck disable=SC2086
-		refuses 'still being restored' $command
+		refused 'still being restored' ringctl $command
 	done
 	ringctl backup tend | grep -q 'web is being restored' || fail "its backup may be pruned"
 	systemctl kill ringlet-fill@r1.service && systemctl start ringlet-fill@r1.service
 	both_write 8 '108M 4k'
 	echo 100000000 >$guests/web/keep
-	ringctl agent stop r1 web && ringctl agent finish r1 120
+	ringctl agent stop r1 web && ringctl agent finish r1 300
 	[ -e $guests/web/web.state ] || fail "it is not saved"
+	await "pieces are being read" is_reading
 	pkill -STOP -x restic
 	systemctl kill ringlet-fill@r1.service || fail "a restic that hangs holds the filler"
 	umount /srv/r1 && mount /dev/drbd0 /srv/r1
@@ -111,7 +114,7 @@ guest_runs() {
 
 # One pack has a wrong byte. The rest arrives. The second destination has that piece; without it, only a person gives it up.
 damaged() {
-	local pack
+	local pack began gave_up
 	play crm_resource <<<'exit 0'
 	play crm_mon <<<"echo '<pacemaker-result><nodes/><status code=\"0\"/></pacemaker-result>'"
 	pack=$(find /srv/nas/data -size +8M | head -n 1)
@@ -123,11 +126,11 @@ damaged() {
 	anew off
 	await "the damage is told" noted ' 1 4 MiB of its backup cannot be read'
 	nas stop
-	refuses 'nothing is given up' restore web --live --partial
+	refused 'nothing is given up' ringctl restore web --live --partial
 	nas off
 	await "the damage is told again" noted ' 1 4 MiB of its backup cannot be read'
 	cp "$pack" bad && cp pack "$pack"
-	refuses 'nothing is given up' restore web --live --partial
+	refused 'nothing is given up' ringctl restore web --live --partial
 	ends_like_model
 	await_filler # its restic has the good piece in memory, and would serve the next restore too
 	cp bad "$pack"
@@ -136,8 +139,13 @@ damaged() {
 	await "the former guest is named" noted ' 1 4 MiB of its backup cannot be read; the former guest is still'
 	[ ! -e "$disk" ] || fail "the disk counts as complete"
 	await "a repair can lock the repository" sh -c 'ringctl backup restic unlock && ringctl backup restic repair index'
-	refuses 'zeros in place of 4 MiB.* The former guest stays in' restore web --live --partial
-	timeout=60 await "web is complete" is_complete web # the pause between mounts has grown to 80 s by now
+	began=$SECONDS
+	refused 'zeros in place of 4 MiB' ringctl restore web --live --partial
+	says 'The former guest stays in'
+	# The pause between mounts has grown to 80 s by now. The end needs one mount without that pause; giving up took two.
+	gave_up=$((SECONDS - began))
+	PATIENCE=$((40 + 2 * gave_up)) await "web is complete" is_complete web
+	echo "seen: a piece is given up after $gave_up s, and the guest is complete after $((SECONDS - began)) s"
 	rm $guests/.web.former-*/today || fail "the former guest is deleted"
 	rm -r $guests/.web.former-*
 	fallocate --punch-hole --length 4M --offset "$(sed -n 's/.* from byte \([0-9]*\) on are lost/\1/p' fill.log)" model
@@ -158,9 +166,9 @@ outages() {
 	rm -f notes/ringlet-verified
 	anew 100k
 	for _ in 1 2 3; do
-		await "pieces are being read" sh -c "ls -l /proc/$(cat fill.pid)/fd | grep -q pieces/"
+		await "pieces are being read" is_reading
 		pkill -KILL -x restic
-		await "that has ended" sh -c "! ls -l /proc/$(cat fill.pid)/fd | grep -q pieces/"
+		await "that has ended" is_not_reading
 	done
 	touch $guests/web/.filling/partial
 	await "the filler has seen that" test ! -e $guests/web/.filling/partial
@@ -205,7 +213,7 @@ room() {
 	touch /run/ringlet/parting-r1
 	anew off
 	fallocate -l $(($(df -k --output=avail /srv/r1 | tail -n 1) - 120000))K /srv/r1/ballast
-	refuses 'set aside for guests that are being restored' restore web --as two --live
+	refused 'set aside for guests that are being restored' ringctl restore web --as two --live
 	rm /srv/r1/ballast /run/ringlet/parting-r1
 	ringctl restore web --as two --live >said
 	ends_like_model

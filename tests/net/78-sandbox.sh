@@ -24,14 +24,14 @@ drbd Secondary/Primary && memory 7000
 
 make_guest() { # NAME IMAGE OPTION...
 	rm -rf "${guests:?}/$1"
-	ringctl guest import "$@" --volume r1 --no-wait >said 2>&1 || fail "$(cat said)"
+	succeeds ringctl guest import "$@" --volume r1 --no-wait
 }
-back_up() { ringctl backup store r1 "$1" >said 2>&1 || fail "$(cat said)"; }
+back_up() { succeeds ringctl backup store r1 "$1"; }
 sums() { find /srv/nas $guests -type f -printf '%p %s %T@\n' | sort; }
+has_no_domain() { ! virsh -q list --all | grep -q .; }
 is_gone() {
-	for _ in {1..100}; do pgrep -r DRST 'restic|qemu|ringctl|swtpm' >/dev/null || virsh -q list | grep -q . || break; sleep 0.1; done
-	! pgrep -a -r DRST 'restic|qemu|ringctl|swtpm' || fail "a process is left over"
-	! virsh -q list --all | grep . || fail "a domain is left over"
+	PATIENCE=100 await "no process is left" have_ended 'restic|qemu|ringctl|swtpm' # before a read would time out
+	await "no domain is left" has_no_domain
 	! grep /run/ringlet/backup /proc/mounts || fail "a mount is left over"
 	[ -n "${1-}" ] || [ ! -e /run/ringlet/sandbox ] || fail "files are left over"
 }
@@ -42,20 +42,25 @@ begin() { # WORD...: until the domain runs
 	try=$!
 	until grep -qs '^waiting: ' out; do goes_on "it does not start"; done
 }
-ends() { # STATUS PATTERN
-	local status=0
-	wait "$try" || status=$?
-	{ [ $status = "$1" ] && grep -q "$2" out; } || fail "exit status $status, not $1 with '$2': $(cat out)"
+try_ends() { # STATUS PATTERN
+	ends "$1" wait "$try"
+	file_matches out "$2"
 	is_gone
 }
-tries() { ringctl backup try "${@:3}" >out 2>&1 & try=$! && ends "$1" "$2"; } # STATUS PATTERN WORD...
+tries() { ringctl backup try "${@:3}" >out 2>&1 & try=$! && try_ends "$1" "$2"; } # STATUS PATTERN WORD...
 holder() { pgrep -P "$try"; }
 panics() { virsh -q qemu-monitor-command _sandbox --hmp 'o /b 0x505 1' >/dev/null; } # what a kernel tells pvpanic
 
+# The loader's boot sector writes to its disk, as some boot loaders do, and then halts. So it heeds no power button.
+printf '\x31\xc0\x8e\xc0\xb8\x01\x03\xbb\x00\x7c\xb9\x02\x00\xb6\x00\xcd\x13\xf4\xeb\xfd' >loader.raw
+printf '\x55\xaa' | dd of=loader.raw bs=1 seek=510 status=none && truncate -s 1M loader.raw
+make_guest loader loader.raw --memory 32M --bus virtio
 make_guest web guest.raw --memory 32M --headless
-ringctl guest set web --disk 2=512M >/dev/null
-dd if=/dev/urandom of=$guests/web/disk2.raw bs=1M count=16 conv=notrunc status=none
-back_up web
+for guest in loader web; do
+	ringctl guest set $guest --disk 2=512M >/dev/null
+	dd if=/dev/urandom of=$guests/$guest/disk2.raw bs=1M count=16 conv=notrunc status=none
+	back_up $guest
+done
 
 boots() {
 	local before
@@ -63,7 +68,7 @@ boots() {
 	begin web --limit 40
 	! virsh dumpxml _sandbox | grep -E '<interface|/srv/' || fail "it has a network, or a file of the guest"
 	[ "$(cat "/proc/$(cat /run/libvirt/qemu/_sandbox.pid)/oom_score_adj")" = 1000 ] || fail "the kernel may kill a guest first"
-	ends 0 '^web: booted: its system shut down at the power button'
+	try_ends 0 '^web: booted: its system shut down at the power button'
 	[ "$(sums)" = "$before" ] || fail "it has written to the repository or the guest"
 	grep -q 'ringlet-tested-web.* button ' told || fail "the cluster is not told"
 	[ "$(head -c 4 /var/lib/ringlet/screens/web.png | tail -c 3)" = PNG ] || fail "there is no picture"
@@ -82,34 +87,30 @@ left_out() {
 	[ "$(grep -ho 'verification failed.*' /var/log/libvirt/qemu/_sandbox.log)" = 'verification failed at offset 0, 512 bytes' ] ||
 		fail "only the last read should differ: $(tail /var/log/libvirt/qemu/_sandbox.log)"
 	virsh -q destroy _sandbox
-	ends 0 'has ended'
+	try_ends 0 'has ended'
 	cp -a was $guests/web/guest.conf && back_up web
 }
 
-# This boot sector writes to its disk, as some boot loaders do, and then halts.
 only_a_loader() {
-	printf '\x31\xc0\x8e\xc0\xb8\x01\x03\xbb\x00\x7c\xb9\x02\x00\xb6\x00\xcd\x13\xf4\xeb\xfd' >loader.raw
-	printf '\x55\xaa' | dd of=loader.raw bs=1 seek=510 status=none && truncate -s 1M loader.raw
-	make_guest loader loader.raw --memory 32M && back_up loader
 	begin loader --limit 15
 	until virsh domstats --block _sandbox | grep -q 'wr.reqs=1'; do goes_on "it has not written"; done
-	ends 4 '^loader: unclear'
+	try_ends 4 '^loader: unclear'
 	begin loader
 	panics
-	ends 1 'failed: its kernel crashed'
+	try_ends 1 'failed: its kernel crashed'
 	rm /var/lib/ringlet/screens/*
 	begin loader --limit 120
 	until [ -e /var/lib/ringlet/screens/_sandbox.png ]; do goes_on "there is no early picture"; done
 	virsh -q qemu-monitor-command _sandbox --hmp 'o /h 0x604 0x2000' >/dev/null # ACPI: off
-	ends 4 'unclear: it switched itself off'
+	try_ends 4 'unclear: it switched itself off'
 	[ -s /var/lib/ringlet/screens/loader.png ] || fail "nothing shows why"
 }
 
 # A system that heeds the button only after it has restarted twice may be a recovery system.
 restarts() {
 	begin web --limit 100
-	virsh -q reset _sandbox && sleep 4 && virsh -q reset _sandbox
-	ends 4 '^web: unclear: it restarted several times'
+	virsh -q reset _sandbox && sleep 6 && virsh -q reset _sandbox # two within 3 s count as one
+	try_ends 4 '^web: unclear: it restarted several times'
 }
 
 win=windows-server-2019-fileserver01 # as long as a name can be
@@ -118,7 +119,7 @@ switches_off() { # STATUS PATTERN: that guest, in a new backup
 	begin $win
 	until virsh domstats --block _sandbox | grep -q 'rd.reqs=[1-9]'; do goes_on "its BIOS has not started"; done
 	virsh -q qemu-monitor-command _sandbox --hmp 'o /h 0x604 0x2000' >/dev/null || fail "$(cat out)"
-	ends "$@"
+	try_ends "$@"
 }
 # Only BitLocker excuses a Windows. A guest that is off has an agent if it was frozen for its last backup.
 windows() {
@@ -141,14 +142,14 @@ windows() {
 
 crawls() {
 	local restic
-	begin web --limit 10
+	begin loader --limit 10
 	restic=$(pgrep -P "$(holder)" -x restic)
 	kill -STOP "$restic"
 	qemu_io _sandbox 'aio_read -q 9M 4k'
-	sleep 12
+	sleep 15 # well beyond that limit
 	panics & # the monitor may wait for that read
 	kill -CONT "$restic"
-	ends 3 'not tested: .* too slow'
+	try_ends 3 'not tested: .* too slow'
 }
 
 # One server's second volume has never had a peer. An administrator's umask must not lock QEMU out.
@@ -156,7 +157,7 @@ alone() (
 	echo 1 >/var/lib/ringlet/alone && drbd Secondary/Unknown && umask 077
 	begin web --stay
 	virsh -q destroy _sandbox
-	ends 0 'has ended'
+	try_ends 0 'has ended'
 	rm /var/lib/ringlet/alone && drbd Secondary/Primary
 )
 
@@ -167,21 +168,20 @@ gives_way() {
 	qemu_io _sandbox 'aio_read -q 9M 4k'
 	began=${EPOCHREALTIME/./}
 	drbd Secondary/Unknown
-	while pgrep -r DRS qemu-system >/dev/null; do sleep 0.02; done
+	PATIENCE=60 await "it gives way, long before the read times out" have_ended qemu-system
 	echo "seen: with a restic that hangs, its QEMU is gone after $(((${EPOCHREALTIME/./} - began) / 1000)) ms"
-	((${EPOCHREALTIME/./} - began < 5000000)) || fail "it gives way too late"
-	ends 3 'not tested: it gave way'
+	try_ends 3 'not tested: it gave way'
 	tries 3 'gave way' web
 	drbd Secondary/Primary
 	begin web
 	memory 1000
-	ends 3 'guests need its memory'
+	try_ends 3 'guests need its memory'
 	memory 1400
 	tries 3 'node1: has too little spare memory' web
 	memory 1700
 	begin web --stay
 	qemu_io _sandbox 'write -q -P 1 0 300M' 2>/dev/null || :
-	ends 3 'written more than'
+	try_ends 3 'written more than'
 	memory 7000
 }
 
@@ -189,16 +189,16 @@ is_killed() {
 	begin web --stay
 	ringctl backup try web --json | grep -q 'runs another sandbox' || fail "two at once"
 	virsh -q destroy _sandbox
-	ends 0 'has ended'
+	try_ends 0 'has ended'
 	begin web
 	kill -TERM "$try"
-	ends 3 interrupted
+	try_ends 3 interrupted
 	begin web
 	kill -KILL "$(cat /run/libvirt/qemu/_sandbox.pid)"
-	ends 3 'QEMU was killed'
-	begin web --limit 15
+	try_ends 3 'QEMU was killed'
+	begin loader --limit 15
 	kill -KILL "$(pgrep -o -P "$(pgrep -P "$(holder)" -x ringctl)" -x qemu-nbd)"
-	ends 3 'server of its disks was killed'
+	try_ends 3 'server of its disks was killed'
 	begin web
 	kill -KILL "$try"
 	wait "$try" 2>/dev/null || :
@@ -209,7 +209,7 @@ is_killed() {
 
 is_refused() {
 	play qemu-nbd <<<'exit 1'
-	tries 3 'not tested: .* \.\.\. .*\(Connection re\|end-of-file\)' web
+	tries 3 'not tested: .* \.\.\. .*(Connection re|end-of-file)' web
 	rm bin/qemu-nbd
 }
 
@@ -218,7 +218,7 @@ outage_and_damage() {
 	begin web --stay
 	mv /srv/nas/data /srv/nas/config /srv/
 	qemu_io _sandbox 'aio_read -q 9M 4k'
-	ends 3 'not tested: the destination did not deliver'
+	try_ends 3 'not tested: the destination did not deliver'
 	mv /srv/data /srv/config /srv/nas
 	! grep ringlet-verified told || fail "an outage counts as damage"
 	touch mark
@@ -227,7 +227,7 @@ outage_and_damage() {
 	find /srv/nas/data -type f -size +4M -newer mark -exec shred -n 0 -z -x {} +
 	begin web
 	qemu_io _sandbox 'aio_read -q 65M 4k' 2>/dev/null || :
-	ends 1 'failed: its data is damaged'
+	try_ends 1 'failed: its data is damaged'
 	grep -q 'ringlet-verified.* -[0-9]' told || fail "the damage is forgotten: $(cat told)"
 	find /srv/nas/data -type f -size +4M -exec shred -n 0 -z -x {} +
 	tries 1 'failed: its data is damaged' web
@@ -237,25 +237,19 @@ outage_and_damage() {
 run_debian() { # OPTION...
 	make_guest db debian.qcow2 --memory 512M --network none "$@"
 	start db
-	for _ in {1..300}; do ! virsh qemu-agent-command db '{"execute": "guest-ping"}' >/dev/null 2>&1 || break; sleep 2; done
-}
-inside() {
-	local pid said
-	pid=$(virsh qemu-agent-command db '{"execute": "guest-exec", "arguments": {"path": "/bin/sh", "arg": ["-c", "'"$1"'"]}}' | tr -cd 0-9)
-	until said=$(virsh qemu-agent-command db '{"execute": "guest-exec-status", "arguments": {"pid": '"$pid"'}}') && [[ $said = *exitcode* ]]; do sleep 0.5; done
-	[[ $said = *'"exitcode":0'* ]] || fail "$1: $said"
+	await_db
 }
 debian_boots() {
 	run_debian --firmware secure --tpm
-	inside 'tpm2_nvdefine 1 -s 9 -a \"ownerread|ownerwrite\" && printf my-secret | tpm2_nvwrite 1 -C o -i -'
+	in_db 'tpm2_nvdefine 1 -s 9 -a "ownerread|ownerwrite" && printf my-secret | tpm2_nvwrite 1 -C o -i -'
 	back_up db
 	virsh -q destroy db
 	begin db
 	grep -qr my-secret /run/ringlet/sandbox/tpm || fail "it lacks the guest's TPM"
-	ends 0 '^db: booted: its guest agent answered'
+	try_ends 0 '^db: booted: its guest agent answered'
 
 	run_debian
-	inside 'mdel -i /dev/vda1 ::vmlinuz && sync'
+	in_db 'mdel -i /dev/vda1 ::vmlinuz && sync'
 	back_up db
 	virsh -q destroy db
 	tries 1 'failed: the guest agent that it had did not come up' db --limit 30

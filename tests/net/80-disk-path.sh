@@ -12,15 +12,11 @@ play ssh <<<'exit 255'
 hostname node1
 virsh -q destroy web
 
-guest() { ringctl guest "$@" >out 2>&1 || fail "guest $*: $(cat out)"; }
+guest() { succeeds ringctl guest "$@"; }
 monitor() { timeout 60 virsh -q qemu-monitor-command "$g" "$@"; }
 create() { # NAME BUS OPTION...
 	g=$1 disk=$guests/$1/disk1.raw
 	guest import "$g" guest.raw --memory 64M --emulate --no-autostart --headless --network none --bus "${@:2}"
-}
-await() { # WHAT COMMAND...
-	local end=$((SECONDS + 120))
-	until "${@:2}"; do ((SECONDS < end)) && sleep 0.1 || fail "$g: not in time: $1"; done
 }
 has_done() { virsh domblkstat "$g" | grep -q "$1_req [1-9]"; } # rd|wr
 sleeps() { grep -qs '^State:.D' /proc/"$(cat "/run/libvirt/qemu/$g.pid")"/task/*/status; }

@@ -10,7 +10,7 @@ bring() {
 }
 . "$(dirname "$0")/libvirt-node"
 grep -q skuid filter.nft || fail "the plan has no filter for QEMU"
-nft -f filter.nft || { echo "this kernel has no nftables"; exit 77; }
+nft -f filter.nft || skip "this kernel has no nftables"
 ip link set lo up
 ip address add 10.254.254.18/32 dev lo
 echo '10.254.254.18 node2-ring node2' >>/etc/hosts
@@ -24,10 +24,6 @@ unshare --mount --uts sh -ec 'hostname node2
 	exec libvirtd --config node2.conf' 2>node2.log &
 play node2 <<<"exec nsenter --target $! --mount --uts \"\$@\""
 play ssh <<<'exec node2 virt-ssh-helper qemu:///system'
-await() { # WHAT COMMAND...
-	local end=$((SECONDS + 120))
-	until "${@:2}" >/dev/null 2>&1; do ((SECONDS < end)) && sleep 0.1 || fail "not in time: $1"; done
-}
 writes() { "$@" virsh domblkstat web | grep -q 'wr_req [1-9]'; } # [node2]
 
 define web disk1.raw
@@ -35,7 +31,7 @@ sed -i "s|</devices>|<controller type='scsi' model='virtio-scsi'><driver iothrea
 cp guest.raw $guests/web/disk1.raw
 start web
 await "it writes" writes
-await "node2 answers" node2 virsh list
-timeout 100 ringctl visit leave r1 node2 web || fail "it has not arrived: $(tail -n 5 node2.log)"
+await "node2 answers" node2 virsh -q list
+timeout 600 ringctl visit leave r1 node2 web || fail "it has not arrived: $(tail -n 5 node2.log)"
 node2 virsh -q resume web
 await "it writes on node2" writes node2

@@ -4,7 +4,7 @@
 # MIB: data on the guest's second disk; LINE: the slow line's bytes a second. It needs twice that data in $TMPDIR.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317
 set -eu
-mib=${MIB-8192} line=${LINE-12M} debian=yes size=$((${MIB-8192} + 4096))M timeout=3600
+mib=${MIB-8192} line=${LINE-12M} debian=yes size=$((${MIB-8192} + 4096))M PATIENCE=3600
 . "$(dirname "$0")/fill-node"
 umount /srv/nas
 quick_repository /srv/nas
@@ -29,7 +29,7 @@ timed() { # COMMAND...: sets $took
 ratio() { awk "BEGIN { printf \"%.2f\", $1 / $2 }"; }
 peak() { awk '/^VmHWM/ { printf "%d MiB", $2 / 1024 }' "/proc/$1/status"; } # PID
 anew() { lose "$1" && rm -rf /run/cache && nas "$2"; }                       # GUEST SPEED
-answers() { virsh qemu-agent-command "$1" '{"execute": "guest-ping"}' || ! sleep 0.4; }
+answers() { virsh qemu-agent-command "$1" '{"execute": "guest-ping"}' 2>/dev/null || ! sleep 0.4; }
 comes_back() { ringctl restore "$@" && boot "$1" && await "$1 answers" answers "$1"; }
 
 first_answer() {
