@@ -18,7 +18,7 @@ debian: $(DEBIAN_GUEST)
 emulator: $(EMULATOR)
 
 # ringlet looks for it in its own folder. QEMU loads it, so it never gets the sanitizers' flags.
-$(B)/ringlet: | $(B)/slow-clock.so
+$(B)/ringlet $(B)/unit/test_slow_clock $(B)/unit/test_vm_clock: | $(B)/slow-clock.so
 $(B)/slow-clock.so: tools/lab/slow_clock.c tools/lab/shared_clock.h
 	@mkdir -p $(@D)
 	$(CC) -D_GNU_SOURCE -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -Wl,-z,now -o $@ $<

@@ -7,17 +7,28 @@
 #include <cmocka.h>
 #include <net/if.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <sched.h>
-#include <signal.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "sys/net/probe_net.h"
-#include "sys/os/child.h"
-#include "sys/os/clock.h"
 #include "sys/os/tunable.h"
 
 #define DEAF "/proc/sys/net/ipv4/icmp_echo_ignore_all"
+
+static bool wakes;
+
+/* In the place of the C library's: the wait for the lost request is over at once, and then the host hears. */
+/* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): the C library's names are reserved */
+int poll(struct pollfd *fds, nfds_t count, int milliseconds)
+{
+	if (!wakes)
+		return ppoll(fds, count, &(struct timespec){milliseconds / 1000, milliseconds % 1000 * 1000000L}, NULL);
+	wakes = false;
+	assert_int_equal(tunable_write("", DEAF, "0"), 0);
+	return -1;
+}
 
 static void a_lost_request_is_repeated(void **state)
 {
@@ -30,13 +41,9 @@ static void a_lost_request_is_repeated(void **state)
 	close(fd);
 	probe_echo(&echo, 1, 100);
 	assert_int_equal(echo.answer, FACT_NO);
-	const pid_t child = child_start(SIGKILL);
-	if (child == 0) {
-		clock_pause(0.3);
-		_exit(tunable_write("", DEAF, "0"));
-	}
-	probe_echo(&echo, 1, 5000);
-	assert_int_equal(child_wait(child), 0);
+	wakes = true;
+	probe_echo(&echo, 1, 100000);
+	assert_false(wakes);
 	assert_int_equal(echo.answer, FACT_YES);
 }
 

@@ -8,15 +8,16 @@
 
 #include <arpa/inet.h>
 #include <stdio.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/text.h"
 #include "plan/profile/profile_values.h"
-#include "sys/os/clock.h"
 #include "sys/log/event_report.h"
 
 /* --- the line ----------------------------------------------------------------------------- */
@@ -185,15 +186,20 @@ static void test_queue_keeps_its_order_when_nothing_leaves(void **unused)
 
 /* --- the sender --------------------------------------------------------------------------- */
 
-static bool after_a_while(void *begun)
+enum link { LINK_DOWN, LINK_UP, LINK_GONE };
+
+/* Asked by the sender, which is another process. */
+static bool link_is_up(void *link)
 {
-	return clock_now() > *(double *)begun + 0.4;
+	if (*(atomic_int *)link == LINK_GONE)
+		_exit(0);
+	return *(atomic_int *)link == LINK_UP;
 }
 
 static int listen_here(uint16_t *port)
 {
 	struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-	struct timeval patience = {.tv_sec = 10};
+	struct timeval patience = {.tv_sec = 100};
 	socklen_t length = sizeof address;
 	int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	assert_int_equal(bind(fd, (struct sockaddr *)&address, length), 0);
@@ -203,43 +209,45 @@ static int listen_here(uint16_t *port)
 	return fd;
 }
 
+/* Repetitions may come before it. */
 static void expect(int fd, const char *wanted)
 {
-	char line[2000];
-	ssize_t got = recv(fd, line, sizeof line - 1, 0);
-	assert_true(got > 0);
-	line[got] = '\0';
-	if (!strstr(line, wanted))
-		fail_msg("wanted %s, got %s", wanted, line);
+	for (char line[2000] = ""; !strstr(line, wanted);) {
+		ssize_t got = recv(fd, line, sizeof line - 1, 0);
+		if (got <= 0)
+			fail_msg("wanted %s, got last %s", wanted, line);
+		line[got] = '\0';
+	}
 }
 
 static void test_events_travel(void **unused)
 {
 	uint16_t port;
 	int fd = listen_here(&port);
-	double begun = clock_now();
+	atomic_int *link = mmap(NULL, sizeof *link, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	struct event_report report = {.address = INADDR_LOOPBACK,
 				      .port = port,
 				      .cluster = "office",
 				      .node = "node1",
-				      .ready = after_a_while,
-				      .context = &begun,
-				      .linger = 3};
+				      .ready = link_is_up,
+				      .context = link,
+				      .linger = 100};
 	(void)unused;
 	event_send("start", EVENT_START, 0, "before %s", "it was known to whom");
 	assert_true(event_report_to(&report));
 	event_send("start", EVENT_DONE, 0, "4 drivers");
 	event_send_report("plan", EVENT_REFUSED, "vda holds ext4", "vda: holds ext4\nvdb: holds ntfs");
-	assert_true(clock_now() < begun + 0.3); /* nothing waits for the link */
-	event_report_end(5000);
-	assert_true(clock_now() < begun + 3);
+	*link = LINK_UP; /* nothing has waited for it */
+	event_report_end(100000);
+	assert_int_equal(waitpid(-1, NULL, WNOHANG), 0); /* nor for the repetitions */
 	expect(fd, "\"cluster\":\"office\",\"node\":\"node1\"");
 	expect(fd, "\"n\":2,\"stage\":\"start\",\"state\":\"done\",\"text\":\"4 drivers\"}");
 	expect(fd, "\"n\":3,\"stage\":\"plan\",\"state\":\"refused\",\"text\":\"vda holds ext4\",\"report\":\"vda: "
 		   "holds ext4\\nvdb");
 	expect(fd, "\"n\":3,");
 	/* With the second repetition all comes again, and the refusal a third time. */
-	expect(fd, "\"n\":");
+	expect(fd, "\"n\":1,");
+	*link = LINK_GONE;
 	close(fd);
 	wait(NULL);
 }
@@ -249,13 +257,13 @@ static void test_a_crash_is_told(void **unused)
 {
 	uint16_t port;
 	int fd = listen_here(&port);
-	double begun = 0;
+	atomic_int link = LINK_UP;
 	struct event_report report = {.address = INADDR_LOOPBACK,
 				      .port = port,
 				      .cluster = "office",
 				      .node = "node2",
-				      .ready = after_a_while,
-				      .context = &begun,
+				      .ready = link_is_up,
+				      .context = &link,
 				      .linger = 1,
 				      .crash = "it crashed"};
 	(void)unused;

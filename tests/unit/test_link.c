@@ -236,12 +236,11 @@ static void test_in_a_namespace(void **unused)
 	assert_int_equal(link_default_route(link, wall, 0xc0a80201), 0);
 	expect_said("ip -4 route show default", "default via 192.168.2.1 dev wall0");
 	/* In a bridge, and out of it. */
-	if (system("ip link add br0 type bridge 2>/dev/null && ip link set lan0 master br0") == 0) {
-		expect_said("ip -o link show master br0", "lan0");
-		assert_int_equal(link_alone(link, index), 0);
-		expect_said("ip -o link show master br0 | wc -l", "0");
-		assert_int_equal(link_alone(link, index), 0);
-	}
+	assert_int_equal(system("ip link add br0 type bridge && ip link set lan0 master br0"), 0);
+	expect_said("ip -o link show master br0", "lan0");
+	assert_int_equal(link_alone(link, index), 0);
+	expect_said("ip -o link show master br0 | wc -l", "0");
+	assert_int_equal(link_alone(link, index), 0);
 	assert_int_equal(link_up(link, index + wall + 100, true), -1);
 	assert_int_equal(errno, ENODEV);
 	link_close(link);

@@ -16,8 +16,11 @@
 
 #include "plan/ring/hello.h"
 #include "plan/ring/lldp.h"
+#include "sys/os/await.h"
 #include "sys/os/clock.h"
 #include "sys/net/wire.h"
+
+#define HUNG 100 /* seconds */
 
 static const uint8_t someone[6] = {0x02, 0, 0, 0, 0, 1};
 
@@ -36,20 +39,33 @@ static size_t make(uint8_t *frame, const uint8_t *to, unsigned type, size_t leng
 	return length;
 }
 
-/* The type of the next frame that comes in within a moment; 0: none. */
+/* Returns the length of the next frame; 0: none has come in so many seconds. */
+static size_t receive(int fd, unsigned *ifindex, uint8_t frame[2000], double seconds)
+{
+	size_t n;
+	for (struct await wait = await_begin(seconds, 0.01); !(n = packet_receive(fd, ifindex, frame, 2000));)
+		if (!await_more(&wait))
+			break;
+	return n;
+}
+
 static unsigned next_type(int fd, unsigned *ifindex)
 {
 	uint8_t frame[2000];
-	for (int i = 0; i < 20; i++) {
-		size_t n = packet_receive(fd, ifindex, frame, sizeof frame);
-		if (n)
-			return (unsigned)frame[12] << 8 | frame[13];
-		clock_pause(0.01);
-	}
-	return 0;
+	assert_true(receive(fd, ifindex, frame, HUNG) > 0);
+	return (unsigned)frame[12] << 8 | frame[13];
 }
 
-#define PAIR "ip link add pa type veth peer name pb 2>/dev/null && ip link set pa up && ip link set pb up"
+static void nothing_comes(int fd)
+{
+	assert_int_equal(receive(fd, &(unsigned){0}, (uint8_t[2000]){0}, 0.2), 0);
+}
+
+/* The kernel lets a port send only a moment after it has its carrier. */
+#define AWAIT_UP(port) " && until ip link show " port " | grep -q 'state UP'; do sleep 0.05; done"
+#define PAIR                                                                                                           \
+	"ip link add pa type veth peer name pb 2>/dev/null && ip link set pa up && ip link set pb up" AWAIT_UP("pa")   \
+		AWAIT_UP("pb")
 
 static void test_filter(void **unused)
 {
@@ -63,18 +79,17 @@ static void test_filter(void **unused)
 	unsigned a = if_nametoindex("pa"), b = if_nametoindex("pb");
 	int fd = packet_open(false);
 	assert_true(fd >= 0);
-	clock_pause(0.3);
 	assert_int_equal(packet_join(fd, b, false), 0);
 	assert_int_equal(packet_join(fd, b, false), 0);
 	assert_int_equal(packet_send(fd, a, frame, make(frame, hello_address[HELLO_DIRECT], HELLO_ETHERTYPE, 200)), 0);
 	assert_int_equal(next_type(fd, &ifindex), HELLO_ETHERTYPE);
 	assert_int_equal(ifindex, b);
-	assert_int_equal(next_type(fd, &ifindex), 0); /* not once more as it left a */
+	nothing_comes(fd); /* not once more as it left a */
 	packet_send(fd, a, frame, make(frame, hello_address[HELLO_GROUP], 0x0800, 200));
 	size_t n = make(frame, someone, 0x0806, 60);
 	frame[21] = 1;
 	packet_send(fd, a, frame, n);
-	assert_int_equal(next_type(fd, &ifindex), 0); /* neither other types nor questions of ARP */
+	nothing_comes(fd); /* neither other types nor questions of ARP */
 	frame[21] = 2;
 	packet_send(fd, a, frame, n);
 	assert_int_equal(next_type(fd, &ifindex), 0x0806);
@@ -103,10 +118,9 @@ static void test_tagged(void **unused)
 	frame[15] = 5; /* VLAN 5 */
 	frame[16] = HELLO_ETHERTYPE >> 8;
 	frame[17] = HELLO_ETHERTYPE & 0xff;
-	clock_pause(0.3);
 	packet_join(fd, if_nametoindex("pb"), false);
 	packet_send(fd, if_nametoindex("pa"), frame, n);
-	assert_int_equal(next_type(fd, &ifindex), 0);
+	nothing_comes(fd);
 	frame[15] = 0; /* a priority alone */
 	packet_send(fd, if_nametoindex("pa"), frame, n);
 	assert_int_equal(next_type(fd, &ifindex), HELLO_ETHERTYPE);
@@ -117,8 +131,7 @@ static void test_tagged(void **unused)
 	assert_int_equal(packet_join(fd, if_nametoindex("pb"), true), 0);
 	frame[14] = 0x0f, frame[15] = 0xfe; /* VLAN 4094 */
 	packet_send(fd, if_nametoindex("pa"), frame, n);
-	clock_pause(0.1);
-	assert_int_equal(packet_receive(fd, &ifindex, heard, sizeof heard), n);
+	assert_int_equal(receive(fd, &ifindex, heard, HUNG), n);
 	assert_memory_equal(heard, frame, n);
 	close(fd);
 }
@@ -129,18 +142,15 @@ static void test_port_of_a_bridge(void **unused)
 	uint8_t frame[2000];
 	unsigned ifindex = 0;
 	(void)unused;
-	if (!prepare(PAIR
-		     " && ip link add bridge0 type bridge && ip link set pb master bridge0 && ip link set bridge0 up"))
+	if (!prepare(PAIR " && ip link add bridge0 type bridge && ip link set pb master bridge0 && ip link set bridge0 "
+			  "up" AWAIT_UP("bridge0")))
 		skip();
 	int fd = packet_open(false);
-	clock_pause(0.5);
 	for (int way = 0; way < 2; way++) {
-		bool seen = false;
 		packet_join(fd, if_nametoindex("pb"), false);
 		packet_send(fd, if_nametoindex("pa"), frame, make(frame, hello_address[way], HELLO_ETHERTYPE, 200));
-		while (next_type(fd, &ifindex))
-			seen |= ifindex == if_nametoindex("pb");
-		assert_true(seen);
+		for (ifindex = 0; ifindex != if_nametoindex("pb");)
+			next_type(fd, &ifindex);
 	}
 	close(fd);
 }

@@ -13,7 +13,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-#include "base/text.h"
+#include "slow_library.h"
 #include "sys/os/clock.h"
 
 #define SLOWER 20
@@ -92,10 +92,7 @@ int main(void)
 		cmocka_unit_test(deadlines_are_those_of_the_slow_clock),
 		cmocka_unit_test(a_long_wait_does_not_overflow),
 	};
-	char *path = xasprintf("%s/slow-clock.so", getenv("BIN") ? getenv("BIN") : "build/san");
 	setenv("RINGLET_SLOWER", "20", 1);
-	library = dlopen(path, RTLD_NOW);
-	free(path);
-	assert_non_null(library);
+	library = slow_library_open();
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

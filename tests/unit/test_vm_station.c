@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -134,6 +135,14 @@ static void test_a_datagram(void **unused)
 static struct vm_switch vswitch;
 static struct vm_station observer = VM_STATION_NULL;
 
+static double now = 1000;
+
+static double played_now(const void *context)
+{
+	(void)context;
+	return now;
+}
+
 static int plug(int port)
 {
 	struct sockaddr_un address = {.sun_family = AF_UNIX};
@@ -183,6 +192,7 @@ static void test_one_who_moved_is_found_again(void **unused)
 {
 	struct report report = REPORT_NULL;
 	(void)unused;
+	clock_follow(played_now, NULL);
 	int one = plug(1), two = plug(2);
 	assert_int_equal(vm_switch_open(&vswitch, vm_switch_observer(NODES, 1), 1, &report), 0);
 	assert_int_equal(vm_station_open(&observer, vm_switch_observer(NODES, 0), me.address, &report), 0);
@@ -201,7 +211,7 @@ static void test_one_who_moved_is_found_again(void **unused)
 	vm_station_ping(&observer, GUEST, 3);
 	serve();
 	assert_int_equal(be_guest(two, 2), 0); /* the switch takes it to where it was */
-	usleep(1100000);
+	now += 1.1;
 	vm_station_ping(&observer, GUEST, 4);
 	serve();
 	assert_int_equal(be_guest(two, 2), 1);
@@ -229,12 +239,14 @@ static void test_an_observer_who_sleeps(void **unused)
 	assert_int_equal(vm_switch_open(&vswitch, vm_switch_observer(NODES, 1), 1, &report), 0);
 	assert_int_equal(vm_station_open(&observer, vm_switch_observer(NODES, 0), me.address, &report), 0);
 	size_t length = vm_frame_arp_request(frame, &guest, me.address);
-	double begin = clock_now();
+	struct rusage before, after;
+	getrusage(RUSAGE_SELF, &before);
 	for (int i = 0; i < 2000; i++) {
 		assert_int_equal(sendto(one, frame, length, 0, (struct sockaddr *)&to, sizeof to), length);
 		vm_switch_serve(&vswitch, 1);
 	}
-	assert_true(clock_now() - begin < 5);
+	getrusage(RUSAGE_SELF, &after);
+	assert_in_range(after.ru_nvcsw - before.ru_nvcsw, 0, 500); /* how often it has waited */
 	assert_int_equal(hear(), VM_HEARD_ARP_REQUEST);
 	close(one);
 	unlink("lan1.plug");
