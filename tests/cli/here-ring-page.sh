@@ -14,4 +14,4 @@ case $line in systemd-run*'ringctl apply') while [ -e "$FAKE/state/hold" ]; do s
 END
 export -f installed plan_of pretend
 cd "$project"
-ringlet=$ringlet PATH=$path PATIENCE=${PATIENCE-300} node tests/page/here-ring.mjs chromium "${PICTURES-}"
+ringlet=$ringlet PATH=$path node tests/page/here-ring.mjs chromium "${PICTURES-}"

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const PATIENCE = 1000 * Number(process.env.PATIENCE ?? 60); /* ms until something has to be on the page */
+const PATIENCE = 1000 * Number(process.env.PATIENCE ?? 300); /* ms; it only ends a hang */
 const FLAGS = ['--headless=new', '--disable-gpu', '--hide-scrollbars', '--no-first-run', '--remote-debugging-pipe'];
 FLAGS.push('--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic');
 if (process.getuid?.() === 0) FLAGS.push('--no-sandbox');

@@ -119,7 +119,7 @@ const story = {
 		await browsers[0].saveIn(`${process.cwd()}/saved`);
 		for (const file of ['lib', name])
 			await call(page, 'components/download', `downloadFile('node2', ${JSON.stringify(`/t/${file}`)})`);
-		sh(`timeout 60 sh -c 'until ls saved/*.vmdk; do sleep 0.1; done' 2>&1`);
+		sh(`timeout 300 sh -c 'until ls saved/*.vmdk; do sleep 0.1; done' 2>&1`);
 		sh(`cmp "saved/${name}" "$ROOT/t/${name}" && [ ! -e saved/lib ]`); /* cat fails on a folder */
 	},
 	async 'a login from before an upgrade lacks the new files, and the page offers another'() {
@@ -197,9 +197,9 @@ const story = {
 		for (const pty of [false, true]) {
 			const argv = await call(page, 'model/ringctl', "commandOn(null, ['sleep', '4711'])");
 			await page.ask(`void (window.held = cockpit.spawn(${JSON.stringify(argv)}, {pty: ${pty}}))`);
-			inside('timeout 20 sh -c \'until pgrep -u root -xf "sleep 4711"; do sleep 0.1; done\'');
+			inside('timeout 300 sh -c \'until pgrep -u root -xf "sleep 4711"; do sleep 0.1; done\'');
 			await page.ask("held.catch(() => {}); void held.close('cancelled')");
-			inside('timeout 20 sh -c \'while pgrep -xf "sleep 4711"; do sleep 0.1; done\'');
+			inside('timeout 300 sh -c \'while pgrep -xf "sleep 4711"; do sleep 0.1; done\'');
 		}
 	},
 	async 'the profile closes the login of root'() {

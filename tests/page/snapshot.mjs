@@ -7,7 +7,7 @@
 //     snapshot.mjs CHROMIUM ADDRESS clone GUEST NEW [SNAPSHOT]
 //     snapshot.mjs CHROMIUM ADDRESS start GUEST
 //
-// PATIENCE: seconds for each step, by default 60. SHOTS: a folder for a picture of the page at the end.
+// PATIENCE: seconds for each step, by default 300. SHOTS: a folder for a picture of the page at the end.
 import { browser } from './browser.mjs';
 import { logIn, snapshotActions } from './clicks.mjs';
 
