@@ -73,18 +73,18 @@ keeps 1 'not confirmed' disk replace sdb --erase <<<sdb
 
 # The replacement is cut off, and the service ends it.
 echo sdb3 >broken
-says 1 'sdb has been added to boot' disk replace sdb --erase <<<S-sdb
+answers 1 'sdb has been added to boot' disk replace sdb --erase <<<S-sdb
 ! boots sdb || fail "a disk without a system would boot"
 ! blkid -p /dev/sdb /dev/sdb4 | grep ext4 || fail "an old file system is left"
 rm broken
-says 0 'sdb has its boot code' disk finish
+answers 0 'sdb has its boot code' disk finish
 members sd{a,b}{2..5}
 boots sdb && [ "$(layout sdb)" = "$(layout sda)" ] || fail "sdb is not like sda: $(layout sdb)"
 [ "$(cksum /dev/sda*)" = "$survivor" ] || fail "the surviving disk was written"
 
 # A disk in service is copied before it leaves.
 plug_in sdc
-says 0 'disk 1 is in sync in all arrays' disk replace sdc --number 1
+answers 0 'disk 1 is in sync in all arrays' disk replace sdc --number 1
 members sd{b,c}{2..5}
 boots sdc && [ "$(grep -c -e '--replace /dev/sda' asked)" = 4 ] && ! grep -e '--fail /dev' asked || fail "$(cat asked)"
 

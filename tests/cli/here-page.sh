@@ -10,7 +10,7 @@ fake_here
 three_nodes admin '[Backup]' 'to = usb:old' 'except = scratch # stays'
 printf '[web]\nadmin = ben\n' >>c.conf
 printf '[user ben]\npassword-hash = %s\ntotp = ABCDEFGHABCDEFGHABCDEFGHABCDEFGH\n' "$(openssl passwd -6 secret)" >>c.secrets
-"$ringlet" apply c.conf --ssh-config none >said 2>&1 || fail "apply: $(cat said)"
+succeeds "$ringlet" apply c.conf --ssh-config none
 for k in 1 2 3; do echo 'Inst less [1] (2 Debian:13.3/stable [amd64])' >state/packages.node$k; done
 play restic ''
 cd "$project"

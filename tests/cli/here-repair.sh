@@ -17,7 +17,7 @@ install -D base.iso node2/var/cache/ringlet/base.iso
 edit_kept() { jq "$1" node2/$kept >edited && for node in node?; do cp edited "$node/$kept"; done; }
 
 # A node from an old medium cannot know what the silent ones have.
-here 0 iso node1 && ! grep 'may have newer' said || fail "a warning although all answer"
+here 0 iso node1 && lacks 'may have newer'
 touch state/mute.node{1,3}
 edit_kept '.secrets += "\n[alarm]\npassword = x"' # without a last newline
 here 0 iso node3 && says 'may have newer'
@@ -26,7 +26,7 @@ rm state/mute.node1
 # A medium has a profile of its own, and says whether it erases.
 for existing in own:false erase:true; do
 	change "\$a [disks]\ncount = 6\nexisting = ${existing%:*}"
-	[ "$(NODE=node2 ringlet here iso node3 --json --change <change 2>said | jq .erases)" = "${existing#*:}" ] || fail "$(cat said)"
+	equals "$(NODE=node2 ringlet here iso node3 --json --change <change 2>said | jq .erases)" "${existing#*:}" erases
 	says 'does not fit the running cluster: the number of disks'
 done
 says 'WILL BE ERASED'

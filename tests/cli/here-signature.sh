@@ -23,17 +23,17 @@ sign() { # KEY: as mk/release/build does
 	(cd $cache && rm -f SHA256SUMS* && sha256sum -- "$tmp/PUBLISHER" base.iso >SHA256SUMS &&
 		ssh-keygen -q -Y sign -n "${2-ringlet-release}" -f "$tmp/$1" SHA256SUMS)
 }
-refused() { # REASON
+is_not_taken() { # REASON
 	here 1 apply --release --plan && says "$1" --unverified
 	[ ! -e ran ] && [ ! -e node2/root/.ringlet/release.deb ] || fail "something of it was taken"
 }
 
-refused 'has no signature'
+is_not_taken 'has no signature'
 here 1 iso node3 && says 'has no signature'
-sign stranger && refused 'not signed by the publisher'
-sign old other-purpose && refused 'not signed by the publisher'
-sign old && echo more >>$cache/base.iso && refused 'not in the signed SHA256SUMS'
-(cd $cache && sha256sum base.iso >>SHA256SUMS) && refused 'not signed by the publisher'
+sign stranger && is_not_taken 'not signed by the publisher'
+sign old other-purpose && is_not_taken 'not signed by the publisher'
+sign old && echo more >>$cache/base.iso && is_not_taken 'not in the signed SHA256SUMS'
+(cd $cache && sha256sum base.iso >>SHA256SUMS) && is_not_taken 'not signed by the publisher'
 
 sign new
 here 0 apply --release --plan && rm ran || fail "the signed release has not run"

@@ -51,7 +51,7 @@ here 0 export
 tar -xOf said c.conf | cmp - node1/etc/ringlet/profile.conf
 tar -xOf said c-ca.crt | cmp - c-ca.crt
 ! status_has 'download them' || fail "the reminder stays"
-! "$ringlet" apply c.conf --ssh-config none >said 2>&1 && says 'anna@' || fail "the old copy was taken"
+refused 'anna@' "$ringlet" apply c.conf --ssh-config none
 "$ringlet" pull c.conf --ssh-config none >said
 "$ringlet" apply c.conf --ssh-config none >said
 ! grep 'gets its files' said || fail "what was pulled differs"
@@ -60,7 +60,7 @@ tar -xOf said c-ca.crt | cmp - c-ca.crt
 for k in 1 2 3; do echo 'Inst less [1] (2 Debian:13.3/stable [amd64])' >state/packages.node$k; done
 on_ssh '[ "$line $NODE" != "apt-get clean node2" ] || { echo $PPID >"$FAKE/held"; while [ -e "$FAKE/held" ]; do sleep 0.1; done; exit 255; }'
 here 0 update
-until [ -s held ]; do sleep 0.1; done
+await 'the update of node2' test -s held
 here 1 update && here 1 dismiss
 driver=$(($(ps -o ppid= "$(cat held)")))
 kill -STOP $driver
@@ -93,13 +93,11 @@ here 1 apply --release --plan && says 'too old'
 upload_release "$ringlet"
 here 0 apply --release --plan && says 'node3: gets its release'
 # So is that of the small ISO, which yields no media, and is not made if 0.4.0 could not upload it.
-upgrade_iso() { SOURCE_DATE_EPOCH=1 "$project/iso/upgrade" "$1" $base >said 2>&1; }
+upgrade_iso() { SOURCE_DATE_EPOCH=1 "$project/iso/upgrade" "$1" $base; }
 truncate -s 3M large.deb
-! upgrade_iso large.deb || fail "the ISO is too large for 0.4.0"
-says 'can upload only'
-upgrade_iso new.deb
+refused 'can upload only' upgrade_iso large.deb
+succeeds upgrade_iso new.deb
 here 1 iso node3 && says 'media need ringlet-base.iso'
-! "$ringlet" iso c.conf -o none --base $base >said 2>&1 || fail "a medium that cannot boot"
-says 'media need ringlet-base.iso'
+refused 'media need ringlet-base.iso' "$ringlet" iso c.conf -o none --base $base
 here 0 apply --release
 job_is 'done' 'node3: gets its release'

@@ -26,7 +26,7 @@ installs pacemaker || fail "refused without guests: $(cat said)"
 : >root/run/libvirt/qemu/web.xml
 for package in pacemaker corosync sbd; do
 	! installs $package || fail "$package is installed under guests"
-	grep -q "upgrade of $package would stop the guests" said || fail "$(cat said)"
+	says "upgrade of $package would stop the guests"
 done
 installs less || fail "a harmless package is refused: $(cat said)"
 echo 0::/system.slice/ringlet-update.service >root/proc/self/cgroup

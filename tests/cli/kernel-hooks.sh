@@ -3,10 +3,10 @@
 # A kernel's hooks on a node: as long as its initramfs is not there, /boot/vmlinuz leads to the kernel before. The hooks run
 # in a folder, with depmod and linux-update-symlinks that only say that they were called.
 set -eu
+. tests/lib.sh
 hooks=$(realpath "$(dirname "$0")/../../node/before/etc/kernel/postinst.d")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 cd "$tmp"
 mkdir -p bin boot var/lib usr/share/ringlet lib/modules/2
 : >usr/share/ringlet/modules

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The agent ocf:ringlet:lan: what it tells Pacemaker of the LAN's carrier, and that a plug that slips for a moment is no loss.
 set -eu
+. tests/lib.sh
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/lan)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 cd "$tmp"
 mkdir -p bin sys/class/net/lan0
 export RINGLET_SYS="$tmp/sys" RINGLET_RUN="$tmp/run" PATH="$tmp/bin:$PATH"
@@ -18,10 +18,8 @@ export RINGLET_SYS="$tmp/sys" RINGLET_RUN="$tmp/run" PATH="$tmp/bin:$PATH"
 chmod +x bin/*
 does() { # ACTION STATUS TOLD
 	: >told
-	status=0
-	"$agent" "$1" >said 2>&1 || status=$?
-	[ "$status" = "$2" ] || fail "$1 ended with $status, not $2: $(cat said)"
-	[ "$(cat told)" = "$3" ] || fail "$1 told '$(cat told)', not '$3'"
+	ends "$2" "$agent" "$1"
+	equals "$(cat told)" "$3" "what $1 tells"
 }
 up='--name ethmonitor-lan0 --update 1' down='--name ethmonitor-lan0 --update 0'
 

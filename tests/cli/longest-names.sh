@@ -40,18 +40,15 @@ anew && rm root/srv/r1/.restore
 mkdir -p root/var/lib/ringlet root/run/ringlet/events{,-state}
 play ringctl 'exec "$RINGCTL" "$@" --root "$FAKE/root"'
 tell() { # STATUS COMMAND...
-	local status=0
 	echo "\$ ${2##*/} ${*:3}"
-	"${@:2}" >said 2>&1 || status=$?
+	ends "$@"
 	cat said
-	[ $status = "$1" ] || fail "exit status $status"
 }
 ctl() { tell 0 ringctl "$@"; }
 both() { ctl "$@" && ctl "$@" --json; }
-has() { for text; do grep -qF -e "$text" said || fail "it lacks: $text"; done; }
 
 tell 0 "$ringlet" plan blank.conf
-has "to-$n2"
+says "to-$n2"
 tell 0 "$ringlet" plan blank.conf --json
 tell 0 "$ringlet" plan blank.conf "$n3"
 
@@ -75,16 +72,16 @@ ctl guest export "$g2"
 for guest in "$g1" "$g2"; do both guest show "$guest"; done
 both guest list
 both storage list r1
-has "$iso"
+says "$iso"
 both storage usage r1
 
 for guest in "$g1" "$g2"; do store "r1/$guest" -1 --host "$cluster"; done
 both backup list
-has "$g1" "$g2"
+says "$g1" "$g2"
 ctl restore "$g2" --as "$g3"
 both events --subject "$g1"
-has "$s2"
-[ "$(cat /proc/self/loginuid)" != 4294967295 ] || has "$admin" # or the person is the one who has logged in
+says "$s2"
+[ "$(cat /proc/self/loginuid)" != 4294967295 ] || says "$admin" # or the person is the one who has logged in
 
 # Each thing that a node can say about a guest becomes a finding.
 now=$(date +%s)
@@ -104,7 +101,7 @@ put root/captured/crm_mon <<END
 END
 tell 1 ringctl status
 tell 1 ringctl status --json
-has ransomware 'repository is silent' 'by a person' 'lacks a bridge'
+says ransomware 'repository is silent' 'by a person' 'lacks a bridge'
 play curl 'echo 200'
 ctl alarm look
 jq -r '.troubles[].text' root/var/lib/ringlet/alarm
@@ -112,11 +109,11 @@ jq -r '.troubles[].text' root/var/lib/ringlet/alarm
 # The age of backups counts only without --root. The rest of that status is about this machine.
 perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep" &
 server=$!
-until grep -q @crmd /proc/net/unix; do sleep 0.1; done
+await 'the played sockets' grep -q @crmd /proc/net/unix
 mount -t tmpfs tmpfs /var/lib
 for tool in crm_mon corosync-quorumtool; do play $tool "cat '$tmp/root/captured/$tool'"; done
 "$ringctl" status --json | jq -r '.complaints[] | select(contains("guest"))' | tee said
-has 'kernel crashed' "backup of guest $g1"
+says 'kernel crashed' "backup of guest $g1"
 
 xmllint --format --xpath //configuration cib.xml
 find root/srv | sort
@@ -124,11 +121,10 @@ cat "$guests"/*/{guest.conf,domain.xml}
 
 # These are the longest names: one letter more is refused.
 [ "$1" = long ] || exit 0
-refused() { ! "$@" >said 2>&1 || fail "the limit has grown: $*"; }
 for word in "$cluster" "$n1" "$admin" "$vlan"; do
 	sed "s/$word/&x/" blank.conf >over.conf
-	refused "$ringlet" plan over.conf
+	refused error "$ringlet" plan over.conf
 done
-refused ringctl guest create "${g1}x" --memory 64M --disk 1M --emulate
-refused ringctl guest snapshot "$g1" "${s1}x"
-refused ringctl storage upload r1 "x$iso" --size "$(wc -c <cd.iso)" <cd.iso
+refused error ringctl guest create "${g1}x" --memory 64M --disk 1M --emulate
+refused error ringctl guest snapshot "$g1" "${s1}x"
+refused error ringctl storage upload r1 "x$iso" --size "$(wc -c <cd.iso)" <cd.iso

@@ -7,14 +7,13 @@ tests/needs xorriso cpio jq openssl || exit
 (cd "$project" && tests/cli/mini-iso "$tmp/base.iso")
 cp "$project/profiles/demo.conf" .
 iso() { # STATUS WORDS OPTION...
-	local status=0
 	rm -rf out
-	"$ringlet" iso demo.conf node1 -o out --base base.iso "${@:3}" >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF -- "$2" said; } || fail "not $1 and '$2', but $status: $(cat said)"
+	ends "$1" "$ringlet" iso demo.conf node1 -o out --base base.iso "${@:3}"
+	says "$2"
 	if [ "$1" = 0 ]; then plan_of out/demo-node1.iso; else [ ! -e out ] || fail "it has begun its work"; fi
 }
 settings() { sed -nE 's/^(existing|restore) *= *([^;]*).*/\2/p' | xargs; }
-medium_has() { [ "$(settings <plan/profile.conf)" = "$1" ] || fail "the medium has: $(settings <plan/profile.conf)"; }
+medium_has() { equals "$(settings <plan/profile.conf)" "$1" "the medium"; }
 
 cp base.iso hurt.iso
 printf X | dd of=hurt.iso bs=1 seek="$(grep -abo 'INCLUDE stamp.cfg' hurt.iso | sed 's/:.*//; q')" conv=notrunc status=none
@@ -31,9 +30,9 @@ for _ in made again; do iso 0 'WILL BE ERASED' && medium_has 'erase 2026-12-23';
 later() {
 	iso 1 "add --restore '2026-12-23'"
 	iso 0 'was for the cluster' --restore latest && medium_has latest
-	if grep 'WILL BE ERASED' said; then fail "it warns of what the medium does not do"; fi
+	lacks 'WILL BE ERASED'
 	iso 0 'WILL BE ERASED' --erase --restore '2026-11-01 01:00' && medium_has 'erase 2026-11-01 01:00'
-	"$ringlet" inspect out/demo-node1.iso >said || fail "$(cat said)"
+	succeeds "$ringlet" inspect out/demo-node1.iso
 }
 touch demo.base
 later

@@ -41,16 +41,12 @@ admin = anna
 root-login = off
 END
 for k in 1 2; do printf '[node node%s]\naddress = 192.0.2.1%s\nmatch = serial:S%s\nipmi = 192.0.2.2%s\nipmi-user = u\n' $k $k $k $k; done >>c.conf
-netboot() { # STATUS WORDS
-	local status=0
-	"$ringlet" iso c.conf --netboot net --base base.iso >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF -- "$2" said; } || fail "not $1 and '$2', but $status: $(cat said)"
-}
-refused() { cp c.conf whole && sed -i "$1" c.conf && netboot 1 "$2" && mv whole c.conf; } # SED-SCRIPT WORDS
-refused '$a [disks]\nencrypt = tpm' 'would offer the disk key'
-refused '/^ssh-key/d' 'add an ssh-key'
-refused '/^to = /a restore = 2026-12-23' "ringctl restore --all --at '2026-12-23'"
-refused 's|^to = .*|to = sftp:b@192.0.2.9:/b|' 'ssh key opens this server'
+netboot() { ends "$1" "$ringlet" iso c.conf --netboot net --base base.iso && says "$2"; } # STATUS WORDS
+not_with() { cp c.conf whole && sed -i "$1" c.conf && netboot 1 "$2" && mv whole c.conf; } # SED-SCRIPT WORDS
+not_with '$a [disks]\nencrypt = tpm' 'would offer the disk key'
+not_with '/^ssh-key/d' 'add an ssh-key'
+not_with '/^to = /a restore = 2026-12-23' "ringctl restore --all --at '2026-12-23'"
+not_with 's|^to = .*|to = sftp:b@192.0.2.9:/b|' 'ssh key opens this server'
 netboot 1 'ipmi-password'
 {
 	printf '[%s]\npassword = CHOSEN\n' alarm proxy
@@ -63,14 +59,14 @@ netboot 0 'ringlet apply c.conf --new-secrets'
 sed -n 's/^  ringlet apply //p' said >commands
 { echo CHOSEN && sed -n 2p web.key && sed -nE 's/^(disk-key|password) = //p' c.secrets; } >private
 if grep -rlFf private net; then fail "these offer a secret"; fi
-"$ringlet" inspect net/c.iso >said || fail "$(cat said)"
+succeeds "$ringlet" inspect net/c.iso
 
 plan_of net/c.iso
 for node in node1 node2; do pretend $node plan/nodes/$node/root; done
 grep -qxF "$ssh_key me ; \"and\" you" node1/root/.ssh/authorized_keys || fail "the ssh key has changed"
 exposed() { grep -cFf node1/var/lib/ringlet/exposed node1/etc/ringlet/files.sha256; }
 [ "$(exposed)" = 7 ] || fail "the node does not know what is exposed: $(cat node1/var/lib/ringlet/exposed)"
-apply() { "$ringlet" apply "$@" --ssh-config none >said 2>&1 || fail "apply $*: $(cat said)"; }
+apply() { succeeds "$ringlet" apply "$@" --ssh-config none; }
 apply "$(sed -n 1p commands)"
 for file in ipmi/node2 backup.env login/admins profile.conf proxy.env; do
 	grep -q CHOSEN node1/etc/ringlet/$file || fail "$file was not brought"

@@ -2,43 +2,41 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringlet iso --netboot, from a small ISO; cpio and dnsmasq judge the folder. tests/vm/machine/netboot.sh starts machines from one.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 PATH=$PATH:/usr/sbin
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in xorriso cpio dnsmasq jq; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs xorriso cpio dnsmasq jq || exit
 tests/cli/mini-iso "$tmp/old.iso"
 LOADERS=yes tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/"
 cd "$tmp"
-refused() { # STATUS WORDS OPTION...
-	want=$1 words=$2 status=0
+makes_nothing() { # STATUS WORDS OPTION...
+	status=$1 words=$2
 	shift 2
-	"$ringlet" iso demo.conf --base base.iso "$@" >said 2>&1 || status=$?
-	if [ $status != "$want" ] || ! grep -qF -- "$words" said; then fail "$* ended with $status: $(cat said)"; fi
+	ends "$status" "$ringlet" iso demo.conf --base base.iso "$@"
+	says "$words"
 	if [ -e net ] || [ -e demo.secrets ]; then fail "$* has left something"; fi
 }
-refused 1 'node1 has no match' --netboot net
+makes_nothing 1 'node1 has no match' --netboot net
 sed -i 's/^address.*\(14.\).*/&\nmatch = serial:S\1/' demo.conf
 sed -i '/^gateway/a ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q' demo.conf
-refused 1 'has no boot loaders for the network' --netboot net --base old.iso
-refused 1 'is not the URL of a folder' --netboot net --url 192.168.2.10/net
-refused 1 'dnsmasq cannot take a path' --netboot net/a,b
-refused 2 'leave out -o' --netboot net -o net
-refused 2 'of no use without --netboot' -o net --url http://192.168.2.10/
+makes_nothing 1 'has no boot loaders for the network' --netboot net --base old.iso
+makes_nothing 1 'is not the URL of a folder' --netboot net --url 192.168.2.10/net
+makes_nothing 1 'dnsmasq cannot take a path' --netboot net/a,b
+makes_nothing 2 'leave out -o' --netboot net -o net
+makes_nothing 2 'of no use without --netboot' -o net --url http://192.168.2.10/
 
 (umask 077 && "$ringlet" iso demo.conf --base base.iso --netboot net --url http://192.168.2.10/net --json >said 2>warned) ||
 	fail "$(cat warned)"
 jq -j .dnsmasq said | cmp - net/dnsmasq.conf
-dnsmasq --test --conf-file=net/dnsmasq.conf 2>said || fail "$(cat said)"
+succeeds dnsmasq --test --conf-file=net/dnsmasq.conf
 grep -qx "tftp-root=$(realpath net)" net/dnsmasq.conf || fail "another root: $(cat net/dnsmasq.conf)"
 grep -q ',http://192.168.2.10/net/demo.iso$' net/dnsmasq.conf || fail "another URL: $(cat net/dnsmasq.conf)"
 [ -z "$(find net -mindepth 1 ! -perm -o=r)" ] || fail "servers cannot read $(find net ! -perm -o=r)"
-grep -q "$(realpath net): warning: is closed to other users" warned || fail "no warning: $(cat warned)"
-"$ringlet" inspect net/demo.iso >said || fail "$(cat said)"
+file_has warned "$(realpath net): warning: is closed to other users"
+succeeds "$ringlet" inspect net/demo.iso
 
 # Each entry of both menus loads files that are there, and the last two are an archive with the ISO.
 initrds=/boot/initrd.img,/ringlet/plan.img,/ringlet/head.cpio,/demo.iso
@@ -50,8 +48,6 @@ cmp medium.iso net/demo.iso
 
 # Beside another DHCP server, on a tagged LAN: dnsmasq takes the command as it is printed.
 sed -i '/^gateway/a vlan = 30' demo.conf
-"$ringlet" iso demo.conf --base base.iso --netboot net >said 2>&1 || fail "$(cat said)"
-for words in '(option 67) shimx64.efi for UEFI' '=192.168.2.0,proxy --pxe-service=x86PC' 'Set VLAN 30 for network boot'; do
-	grep -qF "$words" said || fail "no '$words': $(cat said)"
-done
+succeeds "$ringlet" iso demo.conf --base base.iso --netboot net
+says '(option 67) shimx64.efi for UEFI' '=192.168.2.0,proxy --pxe-service=x86PC' 'Set VLAN 30 for network boot'
 sed -n 's/^  sudo dnsmasq//p; /^  --dhcp/p' said | (cd net && xargs dnsmasq --test)

@@ -3,17 +3,14 @@
 # corosync.conf, chrony.conf, bird.conf and Pacemaker's configuration, read by the very programs of the node image (as make iso unpacks it), on a
 # "node2" of its own: no network but a loopback with the node's addresses.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 root=$PWD/build/root
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-skip() { echo "$*"; exit 77; }
 [ -x "$root/usr/sbin/corosync" ] || skip "the node image is not unpacked (make iso)"
 PATH=$PATH:/usr/sbin:/sbin
-for tool in xorriso cpio ip unshare; do
-	command -v $tool >/dev/null || skip "$tool is not installed"
-done
+tests/needs xorriso cpio ip unshare || exit
 unshare -rmnu true 2>/dev/null || skip "no name spaces for users here"
 # The program of the image with the libraries of the image, whatever this machine's are.
 of_node() { echo "$root/usr/lib64/ld-linux-x86-64.so.2 --library-path $root/usr/lib/x86_64-linux-gnu $root$1"; }

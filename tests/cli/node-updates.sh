@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The notes on updates (node/tree/usr/lib/ringlet/updates), with an apt, a firmware and routes that are pretended.
 set -eu
+. tests/lib.sh
 updates=$PWD/node/tree/usr/lib/ringlet/updates
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
@@ -22,46 +23,46 @@ chmod +x bin/*
 echo 0 >fails
 echo 'default via 192.0.2.1 dev br0' >route
 touch firmware alarms
-says() { # TEXT [ARGUMENT]: the notes
+notes() { # TEXT [ARGUMENT]
 	text=$1
 	shift
 	PATH=$tmp/bin:$PATH RINGLET_RUN=run RINGLET_LIB=lib "$updates" "$@"
-	[ "$(grep ^updates-due run/ringlet/updates | cut -f 4)" = "$text" ] || { echo "FAIL: $(cat run/ringlet/updates)"; exit 1; }
+	equals "$(grep ^updates-due run/ringlet/updates | cut -f 4)" "$text"
 }
 days() { touch -d "$1 days ago" lib/ringlet/updates-waiting; }
-alarms() { [ "$(wc -l <alarms)" = "$1" ] || { echo "FAIL: not $1 alarms: $(cat alarms)"; exit 1; }; }
+alarms() { equals "$(wc -l <alarms)" "$1" "alarms ($(cat alarms))"; }
 how='install them in the web interface, or run: ringlet here update'
 
 echo 'Reading package lists...' >due
-says ''
+notes ''
 echo 'Inst rsync [3.4.1-5] (3.4.1-5+deb13u2 Debian:13.2/stable [amd64])' >>due
-says "1 update is due; $how"
+notes "1 update is due; $how"
 days 29
 echo 'Inst libc6 [2.41-12] (2.41-12+deb13u1 Debian:13.2/stable [amd64])' >>due
-says "2 updates are due; $how"
+notes "2 updates are due; $how"
 alarms 0
 days 30
-says "2 updates are due; $how"
-says "2 updates are due; $how"
+notes "2 updates are due; $how"
+notes "2 updates are due; $how"
 alarms 1
 
 # They are installed, and the next ones have not waited.
 days 30
-says '' installed
+notes '' installed
 echo 'Inst libc6 [2.41-12+deb13u1] (2.41-13 Debian:13.3/stable [amd64])' >due
-says "1 update is due; $how"
+notes "1 update is due; $how"
 alarms 1
 
 rm due
-says 'nobody knows whether updates are due, because this fails: apt-get -s full-upgrade'
+notes 'nobody knows whether updates are due, because this fails: apt-get -s full-upgrade'
 echo 100 >fails
 days 30
-says 'nobody knows whether updates are due, because this fails: apt update'
+notes 'nobody knows whether updates are due, because this fails: apt update'
 alarms 2
 # A cluster without a gateway gets the note, but no alarm.
 : >route
 days 30
-says 'nobody knows whether updates are due, because this fails: apt update'
+notes 'nobody knows whether updates are due, because this fails: apt update'
 alarms 2
 
 # A security update is announced once, by the first node that finds it.
@@ -76,16 +77,16 @@ chmod +x bin/attrd_updater
 touch run/ringlet/proofs
 fix openssh-server 2
 touch mute # an alarm that fails is tried again the next day
-says "$(due openssh-server '1 update is')"
+notes "$(due openssh-server '1 update is')"
 rm mute
-says "$(due openssh-server '1 update is')"
-says "$(due openssh-server '1 update is')"
+notes "$(due openssh-server '1 update is')"
+notes "$(due openssh-server '1 update is')"
 alarms 3
 rm lib/ringlet/updates-announced # as on another node
-says "$(due openssh-server '1 update is')"
+notes "$(due openssh-server '1 update is')"
 alarms 3
 fix libssl3t64 2
-says "$(due 'openssh-server, libssl3t64' '2 updates are')"
+notes "$(due 'openssh-server, libssl3t64' '2 updates are')"
 alarms 4
 tail -n 1 alarms | grep -q '^alarm note security updates are due: openssh-server, libssl3t64; install'
 for k in $(seq 100); do fix "package-$k" 2; done
@@ -93,7 +94,7 @@ PATH=$tmp/bin:$PATH RINGLET_RUN=run RINGLET_LIB=lib "$updates"
 tail -n 1 alarms | grep -qx ".\{300,400\} and [0-9]* more; $how"
 
 printf '%s\n' 'SecureBoot enabled' 'Subject: CN=Microsoft Corporation UEFI CA 2011' >firmware
-says "the firmware lacks the certificate 'Microsoft UEFI CA 2023', which later versions of shim need; update the firmware, \
+notes "the firmware lacks the certificate 'Microsoft UEFI CA 2023', which later versions of shim need; update the firmware, \
 or until then run: apt-mark hold shim-signed" installed
 echo 'Subject: C=US, O=Microsoft Corporation, CN=Microsoft UEFI CA 2023' >>firmware
-says '' installed
+notes '' installed

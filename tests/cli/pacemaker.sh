@@ -6,6 +6,7 @@
 # A line: what happened, who is fenced, then of each volume the number of the node that it is on, and after a '+' that of
 # its copy's ('-': nowhere). The file system and the guest are with it, unless it says where else.
 set -u
+. tests/lib.sh
 cib=$PWD/${BIN:-build/san}/cib expected=$PWD/tests/cli/pacemaker.expected
 PATH=$PATH:/usr/sbin:/sbin
 for tool in crm_verify crm_simulate cibadmin; do
@@ -15,17 +16,15 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 cd "$tmp" || exit 1
 export CIB_file=$tmp/now.xml
-fail() { echo "FAIL: $*"; exit 1; }
 
-quietly() { "$@" >said 2>&1 || fail "$*: $(cat said)"; }
 # Only what is Ringlet's own is held against Pacemaker's schema: that takes half of its tools' time.
 schema() { sed -i "1s/ validate-with=\"[^\"]*\"/ validate-with=\"$1\"/" now.xml; }
 ours() { # ARGUMENT OF CIB...: what it prints goes into the configuration
 	schema "$schema"
-	quietly cibadmin --modify --allow-create --scope configuration --xml-text "$("$cib" "$@")"
+	succeeds cibadmin --modify --allow-create --scope configuration --xml-text "$("$cib" "$@")"
 	schema none
 }
-put() { quietly cibadmin --modify --allow-create --scope "$1" --xml-text "$2"; }
+put() { succeeds cibadmin --modify --allow-create --scope "$1" --xml-text "$2"; }
 lasting() { # NODE NAME VALUE: an attribute that outlives a restart
 	put nodes "<node id=\"${1#node}\" uname=\"$1\"><instance_attributes id=\"n-$1\"><nvpair id=\"n-$1-$2\" name=\"$2\" value=\"$3\"/></instance_attributes></node>"
 }

@@ -8,7 +8,7 @@ fake_systems
 cert=etc/cockpit/ws-certs.d/ringlet.cert
 profile() { { sed '/^gateway/q' "$project/profiles/demo.conf"; printf '%s\n' "$@"; sed '1,/^gateway/d' "$project/profiles/demo.conf"; } >demo.conf; }
 serves() { # node1 is installed, and its page starts
-	"$ringlet" iso demo.conf node1 -o . --base base.iso >said 2>&1 || fail "$(cat said)"
+	succeeds "$ringlet" iso demo.conf node1 -o . --base base.iso
 	rm -rf plan plan.img etc
 	xorriso -osirrox on -indev demo-node1.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 	cpio -id --quiet <plan.img
@@ -19,11 +19,7 @@ serves() { # node1 is installed, and its page starts
 	[ "$(openssl x509 -noout -pubkey -in $cert)" = "$(openssl pkey -pubout -in ${cert%cert}key)" ] || fail "the key is of another one"
 }
 trusted() { openssl verify -CAfile "$1" -untrusted $cert -purpose sslserver "${@:2}" $cert >/dev/null 2>&1; }
-says() { # STATUS WORDS
-	local status=0
-	"$ringlet" check demo.conf >said 2>&1 || status=$?
-	if [ $status != "$1" ] || ! grep -qF -- "$2" said; then fail "not $1 and '$2', but $status: $(cat said)"; fi
-}
+checked() { ends "$1" "$ringlet" check demo.conf && says "$2"; } # STATUS WORDS
 
 # The cluster's authority vouches for the nodes' names, and for no other in the domain.
 profile 'domain = example.com'
@@ -41,12 +37,12 @@ if trusted demo-ca.crt; then fail "it vouches for the firm's mail server"; fi
 
 printf '[node node4]\naddress = 192.168.2.144\n' >>demo.conf
 serves
-grep -q 'is older than this node' said || fail "no warning about a node that came later: $(cat said)"
+says 'is older than this node'
 
 # One that is older than the domain goes on with addresses.
 profile 'domain = example.org'
 serves
-grep -q 'is older than this domain' said || fail "no warning: $(cat said)"
+says 'is older than this domain'
 trusted demo-ca.crt -verify_ip 192.168.2.141 || fail "the name has spoiled the certificate"
 
 issue() { # NAME ISSUER OPTION...
@@ -63,7 +59,7 @@ cp root.crt demo-ca.crt
 profile 'cacert = ./demo-ca.crt'
 serves
 cmp root.crt demo-ca.crt || fail "the firm's authority was overwritten by the cluster's"
-grep -q 'is your own file' said || fail "no warning: $(cat said)"
+says 'is your own file'
 
 # One file, upside down, in UTF-16 with Windows' line ends, indented, with text between, and with the key in its old form.
 { cat root.crt; openssl ec -in web.key 2>/dev/null; echo 'Bag Attributes'; tr -d '\n' <middle.crt; sed 's/^/  /' web.crt; } |
@@ -76,41 +72,41 @@ trusted root.crt -verify_hostname node1.example.com || fail "the browser warns a
 [ "$(cat etc/ringlet/page/own.until)" = "$(date -d "$(openssl x509 -noout -enddate -in root.crt | cut -d = -f 2)" +%s)" ] ||
 	fail "it does not end with the first of its chain"
 "$ringlet" plan demo.conf node1 >said 2>&1
-if grep 'PRIVATE KEY' said; then fail "the key is shown"; fi
+lacks 'PRIVATE KEY'
 
 # The node does not put one of its own in its place when the end is near.
 profile 'domain = example.com' 'certificate = web.pem' 'certificate-key = web.key'
 web -addext 'subjectAltName=DNS:node1.example.com,IP:192.168.2.142' -days 10
-says 0 'web.pem expires on'
-says 0 'browsers will warn at node3.example.com'
+checked 0 'web.pem expires on'
+checked 0 'browsers will warn at node3.example.com'
 serves
 sh certify
 cmp web.pem $cert || fail "the node has renewed it"
 
 cp web.crt web.pem
-says 0 'lacks the certificate of its issuer'
+checked 0 'lacks the certificate of its issuer'
 cat web.crt middle.crt | head -n -2 >web.pem
-says 1 'is cut off'
+checked 1 'is cut off'
 openssl x509 -in web.crt -outform der -out web.pem
-says 1 'has no certificate as PEM text'
+checked 1 'has no certificate as PEM text'
 openssl req -new -key web.key -subj /CN=web -addext 'subjectAltName=DNS:*.example.com' |
 	openssl x509 -req -copy_extensions copy -CA middle.crt -CAkey middle.key -days 0 -out web.pem 2>/dev/null
-says 0 'web.pem expired on'
+checked 0 'web.pem expired on'
 openssl x509 -in root.crt -key root.key -days 0 2>/dev/null | cat web.crt middle.crt - >web.pem
 serves
 cat web.crt middle.crt | cmp - $cert || fail "an issuer that has expired is sent along"
 openssl pkcs12 -export -in web.crt -inkey web.key -passout pass:secret -out web.pem
-says 1 "convert a .pfx by 'openssl pkcs12 -nodes'"
+checked 1 "convert a .pfx by 'openssl pkcs12 -nodes'"
 openssl req -new -key web.key -subj /CN=web -out web.pem
-says 1 'is only the request'
+checked 1 'is only the request'
 
 # What openssl takes, and browsers do not.
 kind() { # WORDS KEY OPTION...
 	openssl req -x509 -nodes -keyout web.key -subj /CN=web -days 90 -CA middle.crt -CAkey middle.key \
 		-addext "basicConstraints=CA:${ca-FALSE}" -addext extendedKeyUsage=serverAuth \
 		-addext 'subjectAltName=DNS:*.example.com' -newkey "${@:2}" 2>/dev/null | cat - middle.crt >web.pem
-	says 0 "$1"
-	[ "$1" != fine ] || ! grep web.pem said || fail "a warning of ${*:2}"
+	checked 0 "$1"
+	[ "$1" != fine ] || lacks web.pem
 }
 curve=(ec -pkeyopt ec_paramgen_curve:P-384)
 kind fine rsa:2048
@@ -132,16 +128,16 @@ on_ssh ": >$tmp/asked; exit 255"
 [ -e asked ] || fail "$(cat said)"
 
 web -addext 'subjectAltName=DNS:*.example.org,DNS:node1.example.com.example.org'
-says 1 'browsers will warn at node1.example.com, node2'
+checked 1 'browsers will warn at node1.example.com, node2'
 web
-says 1 'has no subjectAltName'
+checked 1 'has no subjectAltName'
 web -addext 'subjectAltName=DNS:*.example.com' -addext extendedKeyUsage=clientAuth
-says 1 'lacks serverAuth'
+checked 1 'lacks serverAuth'
 cp root.key web.key
-says 1 'belongs to no certificate'
+checked 1 'belongs to no certificate'
 openssl pkey -in root.key -aes128 -passout pass:secret -out web.key
-says 1 'has a passphrase'
+checked 1 'has a passphrase'
 openssl pkey -in root.key -outform der -out web.key
-says 1 'openssl pkey -inform der'
+checked 1 'openssl pkey -inform der'
 profile 'domain = example.com' 'certificate = web.pem'
-says 1 "name its file with 'certificate-key"
+checked 1 "name its file with 'certificate-key"

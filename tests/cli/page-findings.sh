@@ -4,6 +4,6 @@
 set -eu
 RINGCTL=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 export RINGCTL
-command -v node >/dev/null || { echo "nodejs is not installed"; exit 77; }
+tests/needs node || exit
 node tests/page/cures.mjs
 exec node tests/page/findings.mjs

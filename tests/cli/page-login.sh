@@ -3,20 +3,18 @@
 # Who gets onto the page: root with a password, which the secrets have if the profile gives none. Browsers know the nodes by an
 # authority that can vouch for nothing but their network. openssl judges both.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 certificate=$PWD/node/tree/usr/lib/ringlet/page-certificate
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
-for tool in openssl xorriso cpio; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs openssl xorriso cpio || exit
 tests/cli/mini-iso "$tmp/base.iso"
 sed 's/^root-password-hash.*/ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN\/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q me/' profiles/demo.conf >"$tmp/demo.conf"
 grep ^root-password-hash profiles/demo.conf >"$tmp/hash"
 cd "$tmp"
 stamp() {
-	"$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "$(cat said)"
+	succeeds "$ringlet" iso demo.conf -o out --base base.iso
 	xorriso -osirrox on -indev out/demo-node1.iso -extract /ringlet/plan.img plan.img >/dev/null 2>&1
 	rm -rf plan && mkdir plan && (cd plan && cpio -id --quiet <../plan.img 2>/dev/null)
 	rm plan.img
@@ -29,9 +27,9 @@ given=$(cat plan/plan/root/etc/ringlet/root-password)
 salt=${given#*6\$}
 [ "$(openssl passwd -6 -salt "${salt%%\$*}" "$password")" = "$given" ] || fail "the password $password does not fit $given"
 [ "$(stat -c %a plan/plan/root/etc/ringlet/root-password)" = 600 ] || fail "others may read the password's hash"
-grep -q 'with the password below \[page\] in demo.secrets' said || fail "it is not said where the password is: $(cat said)"
+says 'with the password below [page] in demo.secrets'
 "$ringlet" plan demo.conf node1 >>said
-if grep -F -e "$password" -e "$given" said; then fail "the password is shown"; fi
+lacks "$password" "$given"
 
 # A profile with a password needs no other one.
 cp -p demo.secrets both.secrets
@@ -60,8 +58,7 @@ for name in IP:203.0.113.9 DNS:bank.example; do
 	echo "$name" >etc/ringlet/page/names
 	rm $cert
 	sh ./certify 2>/dev/null
-	if openssl verify -CAfile demo-ca.crt $cert >said 2>&1; then fail "it vouches for $name"; fi
-	grep -q 'permitted subtree violation' said || fail "$name: $(cat said)"
+	refused 'permitted subtree violation' openssl verify -CAfile demo-ca.crt $cert
 done
 
 # Administrators: a node has their files only if the profile names some, and none of them lacks a factor.
@@ -72,22 +69,21 @@ given() { # LINES-OF-THE-PROFILE LINES-OF-THE-SECRETS
 	printf '[web]\n%b\n' "$1" | cat plain.conf - >demo.conf
 	printf '[User Anna]\r\n%b\r\n' "$2" | cat plain.secrets - >demo.secrets
 }
-refused() { # WORDS, and the same
+not_stamped() { # WORDS, and the same
 	given "$2" "${3-}"
-	! "$ringlet" iso demo.conf -o out --base base.iso >said 2>&1 || fail "taken: $2 ${3-}"
-	grep -qF "$1" said || fail "not '$1': $(cat said)"
-	! grep SECRET said || fail "a key is shown"
+	refused "$1" "$ringlet" iso demo.conf -o out --base base.iso
+	lacks SECRET
 }
 key=SECRET234567SECRET234567SECRET23
-refused 'is not a user name' 'admin = Anna Berg'
-refused 'is an account of the system' 'admin = root'
-refused 'was already given' 'admin = anna\nadmin = anna'
-refused 'at most 32' "$(seq -f 'admin = a%g' 33)"
-for no in off No false; do refused 'nobody could log in to the web interface' "root-login = $no"; done
-refused "'n' is not valid; use off or on" 'root-login = n'
-refused 'anna is not enrolled' 'admin = anna' "password-hash = $given"
-refused '[user NAME] takes one' 'admin = anna' "password-hash = $given\ntotp = SECRET"
-refused '[user NAME] takes one' 'admin = anna' "password-hash = SECRET\ntotp = $key"
+not_stamped 'is not a user name' 'admin = Anna Berg'
+not_stamped 'is an account of the system' 'admin = root'
+not_stamped 'was already given' 'admin = anna\nadmin = anna'
+not_stamped 'at most 32' "$(seq -f 'admin = a%g' 33)"
+for no in off No false; do not_stamped 'nobody could log in to the web interface' "root-login = $no"; done
+not_stamped "'n' is not valid; use off or on" 'root-login = n'
+not_stamped 'anna is not enrolled' 'admin = anna' "password-hash = $given"
+not_stamped '[user NAME] takes one' 'admin = anna' "password-hash = $given\ntotp = SECRET"
+not_stamped '[user NAME] takes one' 'admin = anna' "password-hash = SECRET\ntotp = $key"
 given 'admin = anna\nroot-login = yes' "password-hash = $given\r\nTOTP = \"$key\" ; her phone"
 stamp
 [ "$(cat plan/plan/root/etc/ringlet/login/admins)" = "anna:$given:$key" ] || fail "the medium lacks anna"

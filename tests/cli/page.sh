@@ -4,6 +4,6 @@
 set -eu
 RINGCTL=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 export RINGCTL
-command -v node >/dev/null || { echo "nodejs is not installed"; exit 77; }
+tests/needs node || exit
 chromium=$(command -v chromium || command -v google-chrome) || { echo "chromium is not installed"; exit 77; }
 exec node tests/page/try.mjs "$chromium" "$@"

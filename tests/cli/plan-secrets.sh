@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Once a cluster has secrets, 'ringlet plan' uses its id, and shows no secret in any form for any node.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
 
 tests/cli/mini-iso "$tmp/base.iso"

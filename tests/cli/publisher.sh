@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The addresses in PUBLISHER reach a package and the compiler. Unset ones are not invented, and odd ones stop the build.
 set -eu
+. tests/lib.sh
 tests/needs dpkg-deb ssh-keygen || exit
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 unset MAKEFLAGS MFLAGS
 cp -r Makefile VERSION mk deb "$tmp"
 cd "$tmp"
@@ -16,8 +16,7 @@ echo 'const char contact[] = "<" RINGLET_CONTACT ">";' >contact.c
 gives() { # MAIL HOMEPAGE CONTACT
 	SOURCE_DATE_EPOCH=1 deb/build none ringlet-media_1_all.deb
 	# shellcheck disable=SC2016 # dpkg's fields
-	said=$(dpkg-deb -W --showformat '${Maintainer}|${Homepage}' ringlet-media_1_all.deb)
-	[ "$said" = "Ringlet maintainers <$1>|$2" ] || fail "the package says $said"
+	equals "$(dpkg-deb -W --showformat '${Maintainer}|${Homepage}' ringlet-media_1_all.deb)" "Ringlet maintainers <$1>|$2"
 	rm -rf build && make build/contact.o
 	grep -qF "<$3>" build/contact.o || fail "the compiler did not get '$3'"
 }
@@ -30,8 +29,8 @@ gives nobody@ringlet.invalid '' https://example.org/reports
 
 while IFS= read -r line; do
 	printf 'contact = a@example.org\n%s\n' "$line" >PUBLISHER
-	! make build/contact.o >said 2>&1 || fail "accepted: $line"
-	grep -q '^PUBLISHER:2: ' said || fail "$line: $(cat said)"
+	refused 'PUBLISHER:2: ' make build/contact.o
+	matches '^PUBLISHER:2: '
 done <<'END'
 downloads = example.org
 downloads = https://example.org/a b

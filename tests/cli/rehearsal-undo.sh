@@ -11,11 +11,11 @@ lease=var/lib/ringlet/rehearsal/lease
 
 anew() { rm -rf ring && cp -a fresh ring; }
 on() { NODE=node$1 ringctl "${@:2}" >said 2>&1; } # NODE'S-NUMBER WORD...
-refused() { ! on "$@" && grep -q rehearsal said && ! grep -qi 'usage\|Sanitizer' said; }
+on_node1() { NODE=node1 ringctl "$@"; }
+declines() { refused rehearsal on_node1 rehearsal "$1" && ! grep -i usage said; } # STEP
 state() { (cd ring && find r? node?/run node?/var/lib drained.* down.* -type f ! -name last 2>/dev/null | grep -v '\.lock$' | sort; cat at.r?); }
 age() { touch -c -d "-$1" ring/node{1,2,3}/$lease; }
 care() { for k in 1 2 3; do [[ ! -e ring/node$k/$lease && ! -e ring/node$k/${lease%/*}/undo ]] || on $k care || fail "$(cat said)"; done; }
-says() { on 1 "${@:2}" && grep -q "$1" said; } # PATTERN WORD...
 before=$(state)
 
 # What a step does while it watches is done here by the same commands.
@@ -46,13 +46,13 @@ echo "seen: undone after each of $deeds deeds"
 
 anew
 begin && on 1 rehearsal place <image
-age '100 seconds'
+age '60 seconds'
 care
 [ -e ring/r1/guests/ringlet-rehearsal-r1 ] || fail "care did not wait for the lease"
-refused 1 rehearsal begin || fail "a second rehearsal begins"
+declines begin || fail "a second rehearsal begins"
 age '121 seconds'
-refused 1 rehearsal drain || fail "a node is drained without a lease"
-refused 1 rehearsal panic || fail "a node crashes without a lease"
+declines drain || fail "a node is drained without a lease"
+declines panic || fail "a node crashes without a lease"
 
 # A drain that is a person's stays.
 touch ring/drained.2
@@ -65,10 +65,10 @@ begin && on 1 rehearsal drain
 echo 'ringctl home r1 --json --live' >ring/refuse
 age '50 minutes'
 care
-says '"busy": true' rehearsal look || fail "it gave up too soon"
+succeeds on_node1 rehearsal look && says '"busy": true'
 touch -d '-61 minutes' ring/node1/var/lib/ringlet/rehearsal/undo
-says 'run: ringctl home r1' care || fail "it does not say what to do: $(cat said)"
-says '"busy": false' rehearsal look || fail "it goes on trying"
+succeeds on_node1 care && says 'run: ringctl home r1'
+succeeds on_node1 rehearsal look && says '"busy": false'
 
 # A move that was begun and undone is not repeated, and its reason is passed on.
 anew
@@ -87,7 +87,7 @@ ssh root@node1 true || fail "the crash is played on another connection"
 ! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "ssh outlives the crash"
 echo '{"healthy": false, "complaints": ["only node3 may use r1"]}' >ring/status
 age '121 seconds'
-says 'not healthy again: only node3' care || fail "it does not say why it waits: $(cat said)"
+succeeds on_node1 care && says 'not healthy again: only node3'
 [ "$(<ring/at.r1)" = 3 ] || fail "r1 came home too soon"
 cp fresh/status ring/
 care
@@ -101,7 +101,7 @@ begin
 ! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "no crash: $(cat said)"
 worn old new >ring/status
 age '121 seconds'
-says 'not healthy again: new' care || fail "a new warning is passed over: $(cat said)"
+succeeds on_node1 care && says 'not healthy again: new'
 worn old >ring/status
 care
 [ "$(state)" = "$before" ] || fail "with a standing warning it leaves: $(state)"

@@ -37,20 +37,18 @@ stands() { # NODE CODE...
 for node in node{1,2,3}; do stands "$node"; done
 echo '{"guests": [{"name": "web", "node": "node2", "state": "running", "autostart": true}]}' >state/guests
 rehearse() { # STATUS OPTION...
-	local status=0
 	: >steps
-	"$ringlet" rehearse c.conf --ssh-config none -o report "${@:2}" >said 2>&1 </dev/null || status=$?
-	[ $status = "$1" ] || fail "line ${BASH_LINENO[-2]}: exit status $status: $(cat said)"
+	ends "$1" "$ringlet" rehearse c.conf --ssh-config none -o report "${@:2}" </dev/null
 	rm -f state/at.*
 }
-has() { jq -e "def all_of(o): [.steps[] | select(.outcome == o).step] | unique; $1" report.json >/dev/null || fail "not so: $1: $(cat said)"; }
+reported() { jq -e "def all_of(o): [.steps[] | select(.outcome == o).step] | unique; $1" report.json >/dev/null || fail "not so: $1: $(cat said)"; }
 
 stands node2 cable-down
 rehearse 1 && says 'node2: error: is not healthy'
 stands node2 disk-worn
 rehearse 0 --migrate --crash --only node2 --confirm node2
 says 'despite a warning: node2: <b> has disk-worn' 'crash with it: web' 'warning      node2: <b> has disk-worn'
-has '[.warnings[].id] == ["node2/disk-worn"] and (all_of("passed") | contains(["cut", "migrate", "crash", "end"]))'
+reported '[.warnings[].id] == ["node2/disk-worn"] and (all_of("passed") | contains(["cut", "migrate", "crash", "end"]))'
 grep -qF 'node2: &#60;b&#62; has disk-worn' report.html || fail "the page has no warning"
 grep -qw "1 thread" report.txt || fail "one thread is not named so: $(cat report.txt)"
 cmp report.txt node3/var/lib/ringlet/rehearsal.txt || fail "node3 lacks the text for its support report"
@@ -61,24 +59,24 @@ stands node1 alarms-fail && mv state/status.node1 alarmed && stands node1
 echo 'cp "$FAKE/alarmed" "$FAKE/state/status.node1"; echo refused >&2; exit 1' >state/at.alarm
 echo '[ $2 != 1 ] || { echo "lacks memory" >&2; exit 1; }' >state/at.neighbour
 rehearse 3 --migrate
-has '.outcome == "failed" and all_of("failed") == ["alarm", "neighbour"] and (.warnings | length) == 2'
-has '[.steps[] | select(.step == "migrate").outcome] == ["not tested", "passed", "passed"]'
+reported '.outcome == "failed" and all_of("failed") == ["alarm", "neighbour"] and (.warnings | length) == 2'
+reported '[.steps[] | select(.step == "migrate").outcome] == ["not tested", "passed", "passed"]'
 says 'failed: at "an alarm arrives"; 19 steps as promised, 2 failed, 3 not tested'
 
 stands node1 backup-overdue && jq '.guests = [{stored: 1}]' state/status.node1 >stored && mv stored state/status.node1
 rehearse 3 && says 'the NAS is off'
-has 'all_of("failed") == ["restore"] and all_of("not reached") == []'
+reported 'all_of("failed") == ["restore"] and all_of("not reached") == []'
 
 echo 'exit 1' >state/at.cut
 stands node1
 rehearse 3 --migrate
-has 'all_of("failed") == ["cut"] and (all_of("not reached") | contains(["cut", "alarm", "migrate"]))'
+reported 'all_of("failed") == ["cut"] and (all_of("not reached") | contains(["cut", "alarm", "migrate"]))'
 
 # No cable goes down after a fault has appeared.
 stands node1 memory-errors && mv state/status.node1 faulty && stands node1
 echo 'cp "$FAKE/faulty" "$FAKE/state/status.node1"' >state/at.mirror
 rehearse 3
-has 'all_of("failed") == ["cut", "end"]' && says 'not begun: node1 has a new fault'
+reported 'all_of("failed") == ["cut", "end"]' && says 'not begun: node1 has a new fault'
 ! grep cut steps || fail "a cable went down"
 stands node1
 
@@ -106,16 +104,16 @@ here 1 rehearse --crash --only node2 --confirm node2 --plan && says 'would stay 
 # Two nodes without fencing, and then the first of them alone.
 rm -r node? out c.secrets c-ca.crt state/at.*
 sed -i '/node node3/,$d' c.conf
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+succeeds "$ringlet" iso c.conf -o out --base base.iso
 for node in node1 node2; do plan_of "out/c-$node.iso" && pretend $node plan/root && stands $node; done
 rehearse 3 --migrate --crash && says 'incomplete: '
-has '.outcome == "incomplete" and all_of("not tested") == ["crash", "migrate", "restore"]'
+reported '.outcome == "incomplete" and all_of("not tested") == ["crash", "migrate", "restore"]'
 touch state/mute.node2 node1/var/lib/ringlet/alone
 stands node1 not-mirrored
 echo '{"guests": []}' >state/guests
 rehearse 0
 rehearse 3 --migrate --crash
-has '.outcome == "incomplete" and all_of("passed") == ["alarm", "array", "end", "guests"] and (.nodes | length) == 1'
+reported '.outcome == "incomplete" and all_of("passed") == ["alarm", "array", "end", "guests"] and (.nodes | length) == 1'
 says 'node1 crashes, and comes back: node2 is not installed yet'
 NODE=node1 ringlet here rehearse --crash --only node1 >said && idle
 NODE=node1 ringlet here job >said && says '"state": "failed"' '<html' 'incomplete: '

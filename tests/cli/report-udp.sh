@@ -3,6 +3,7 @@
 # A node's events over a real wire: ringctl report in network and mount namespaces of its own, ringlet watch at the
 # other end of a veth cable. The cable is plugged in late, pulled, and plugged in again.
 set -eu
+. tests/lib.sh
 if [ -z "${INSIDE-}" ]; then
 	[ "$(id -u)" = 0 ] || { echo "network namespaces want root"; exit 77; }
 	command -v ip >/dev/null || { echo "ip (iproute2) is not installed"; exit 77; }
@@ -20,7 +21,7 @@ finish() {
 	rm -rf "$tmp"
 }
 trap finish EXIT
-fail() { echo "FAIL: $*"; head -n 50 "$tmp"/heard "$tmp"/said "$tmp"/err; exit 1; }
+show_evidence() { head -n 50 "$tmp"/heard "$tmp"/said "$tmp"/err; }
 
 # The node: its files, and the sysfs of its own network.
 mkdir "$tmp/etc"
@@ -37,7 +38,7 @@ mount -t sysfs sysfs /sys 2>/dev/null || { echo "sysfs cannot be mounted here"; 
 
 # The desk, at the other end of the cable.
 ip link add lan0 type veth peer name desk0 2>/dev/null || { echo "this kernel has no veth"; exit 77; }
-unshare -n sleep 120 &
+unshare -n sleep infinity &
 desk=$!
 pids+=("$desk")
 until [ "$(readlink /proc/$desk/ns/net)" != "$(readlink /proc/$$/ns/net)" ]; do sleep 0.1; done
@@ -49,18 +50,13 @@ ip address add 192.168.2.141/24 dev br0
 ip link set br0 up
 at_desk ip address add 192.168.2.2/24 dev desk0
 
-at_desk "$ringlet" watch "$tmp/t.conf" --json --seconds 60 >"$tmp/heard" 2>"$tmp/err" &
+nsenter -t $desk -n "$ringlet" watch "$tmp/t.conf" --json >"$tmp/heard" 2>"$tmp/err" &
 pids+=($!)
 "$ringctl" report >"$tmp/said" 2>&1 &
 pids+=($!)
-hears() {
-	for _ in $(seq 150); do
-		! grep -q "$1" "$tmp/heard" || return 0
-		sleep 0.1
-	done
-	fail "not heard: $1"
-}
-sleep 1
+hears() { await "the desk hears $1" grep -q "$1" "$tmp/heard"; }
+await 'the desk listens' grep -q ":$(printf %04X 8787) " /proc/$desk/net/udp
+await 'the node misses its LAN' grep -q 'lan0 has no carrier' "$tmp/said"
 [ ! -s "$tmp/heard" ] || fail "something came through a cable that is not plugged in"
 at_desk ip link set desk0 up
 hears '"cluster":"demo","node":"node1","run":"[0-9a-f]*","n":1,"stage":"system","state":"done"}$'
@@ -69,14 +65,10 @@ hears '"stage":"volumes","state":"start"}$'
 
 # Pulled: what is said meanwhile comes when it is plugged in again.
 at_desk ip link set desk0 down
-sleep 1
-before=$(wc -l <"$tmp/heard")
 ip link add to-node2 type veth peer name far2
 ip link set to-node2 up
-for _ in $(seq 100); do ! grep -q 'to-node2 has no address' "$tmp/said" || break; sleep 0.1; done
-grep -q 'to-node2 has no address' "$tmp/said" || fail "the node does not see its cable"
-sleep 1
-[ "$(wc -l <"$tmp/heard")" = "$before" ] || fail "something came through a pulled cable"
+await 'the node sees its cable' grep -q 'to-node2 has no address' "$tmp/said"
+! grep 'to-node2 has no address' "$tmp/heard" || fail "something came through a pulled cable"
 at_desk ip link set desk0 up
 hears 'to-node2 has no address'
 numbers=$(sed 's/.*"n":\([0-9]*\),.*/\1/' "$tmp/heard" | sort -n)

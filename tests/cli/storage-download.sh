@@ -14,21 +14,20 @@ python3 "$fake/web.py" >port 2>/dev/null &
 server=$!
 until [ -s port ]; do kill -0 $server && sleep 0.05; done
 url=http://127.0.0.1:$(cat port)
-download() { "$ringctl" storage download r1 "$url/$1" "${@:2}" --root root >said 2>&1; }
+download() { "$ringctl" storage download r1 "$url/$1" "${@:2}" --root root; }
 stores() { # NAME CONTENT PATH [OPTION...]: on an empty volume
 	rm -rf $iso asked
-	download "${@:3}" || fail "$3: $(cat said)"
+	succeeds download "${@:3}"
 	[ "$(ls -A $iso)" = "$1" ] || fail "$3: $(ls -A $iso)"
 	cmp "$iso/$1" "www/$2" || fail "$3: it is another file"
 	grep -qxF "$1 is stored on r1" said || fail "$3: $(cat said)"
 }
-refuses() { # TEXT PATH [OPTION...]
+stores_nothing() { # TEXT PATH [OPTION...]
 	rm -rf "${iso:?}"/*
-	! download "${@:2}" || fail "$2 is taken"
-	grep -qF "$1" said || fail "$2: $(cat said)"
+	refused "$1" download "${@:2}"
 	[ -z "$(ls -A $iso)" ] || fail "$2 leaves $(ls -A $iso)"
 }
-asked() { [ "$(xargs <asked)" = "$1" ] || fail "the server was asked from $(xargs <asked), not from $1"; }
+asked() { equals "$(xargs <asked)" "$1" 'the offsets that the server was asked for'; }
 
 # A drop. The rest is taken only if it is known to be of the same version.
 stores a.iso a.iso 'a.iso?drop&tag' && asked '0 100000'
@@ -39,27 +38,26 @@ stores a.iso b.iso 'a.iso?drop&tag&deaf&then=b.iso' && asked '0 100000 0'
 stores a.iso a.iso 'a.iso?drop&tag&whole' && asked '0 100000 0'
 head -c 100000 /dev/zero >www/short # curl takes this for the whole of what it has
 stores a.iso short 'a.iso?drop&tag&then=short'
-refuses 'cannot be downloaded' 'a.iso?drop&tag&then=gone'
+stores_nothing 'cannot be downloaded' 'a.iso?drop&tag&then=gone'
 
 # Both digests, in each form, also for a cloud image.
 qemu-img create -q -f qcow2 www/d.qcow2 1M
 long=$(sha512sum <www/d.qcow2 | cut -c -128) short=$(sha256sum <www/d.qcow2 | cut -c -64)
 for given in "--sha512=$long" "--sha256=SHA512:${long^^}" "--sha=sha256:$short"; do stores d.qcow2 d.qcow2 d.qcow2 "$given"; done
-refuses 'another SHA-512' a.iso --sha512 "$long"
-refuses 'give one digest' d.qcow2 --sha512 "sha512:$short"
-cloud() { "$ringctl" guest create db --memory 64M --emulate --cloud "$url/d.qcow2" --sha512 "$1" --root root >said 2>&1; }
-! cloud "$short$short" || fail "a wrong digest is taken"
-grep -q 'does not have the digest' said || fail "$(cat said)"
-cloud "$long" || fail "$(cat said)"
+stores_nothing 'another SHA-512' a.iso --sha512 "$long"
+stores_nothing 'give one digest' d.qcow2 --sha512 "sha512:$short"
+cloud() { "$ringctl" guest create db --memory 64M --emulate --cloud "$url/d.qcow2" --sha512 "$1" --root root; }
+refused 'does not have the digest' cloud "$short$short"
+succeeds cloud "$long"
 
 # Scripts rely on the name and the bytes. An ISO is known by its content, and is unpacked for a drive.
 is_listed() { # CONTENT
 	[ "$("$ringctl" storage list r1 --json --root root | jq -r '.volumes[0].files[].content')" = "$1" ] || fail "$(ls $iso) is not $1"
 }
-insert() { "$ringctl" guest set db --iso "/srv/r1/iso/$1" --root root >said 2>&1; }
+insert() { "$ringctl" guest set db --iso "/srv/r1/iso/$1" --root root; }
 gives_cd() { # FILE ISO
 	is_listed iso
-	insert "$1" || fail "$1: $(cat said)"
+	succeeds insert "$1"
 	grep -qF "/srv/r1/iso/$2\"" $guests/db/domain.xml || fail "$1 does not give $2: $(ls $iso)"
 	cmp "$iso/$2" www/a.iso
 }
@@ -85,13 +83,12 @@ done
 line www/page.iso '<!DOCTYPE html><html><body>Please sign in</body></html>'
 head -c 200K www/a.iso | tee www/part.iso | gzip >www/part.iso.gz
 head -c 200K www/a.iso.gz >www/torn.iso.gz
-refuses 'is a web page' page.iso
-refuses 'is cut off' part.iso
+stores_nothing 'is a web page' page.iso
+stores_nothing 'is cut off' part.iso
 for case in 'part.iso.gz:is cut off' 'torn.iso.gz:cannot be unpacked'; do
 	file=${case%:*}
 	stores "$file" "$file" "$file"
-	! insert "$file" || fail "$file is taken"
-	grep -q "${case#*:}" said || fail "$file: $(cat said)"
+	refused "${case#*:}" insert "$file"
 	[ "$(ls -A $iso)" = "$file" ] || fail "$file leaves $(ls -A $iso)"
 done
 
@@ -108,5 +105,5 @@ export CURL_CA_BUNDLE=$tmp/cert
 mv www/a.iso www/archived.iso
 kill "${server% *}" && server=${server#* }
 stores stable.iso archived.iso "stable.iso?to=$plain/archived.iso%3Fdrop%26tag" && asked '0 100000'
-refuses 'redirects to http' "stable.iso?to=${plain/127.0.0.1/localhost}/archived.iso"
-"$ringctl" guest import moved "$url/d.qcow2?to=$plain/d.qcow2" --memory 64M --emulate --root root >said 2>&1 || fail "$(cat said)"
+stores_nothing 'redirects to http' "stable.iso?to=${plain/127.0.0.1/localhost}/archived.iso"
+succeeds "$ringctl" guest import moved "$url/d.qcow2?to=$plain/d.qcow2" --memory 64M --emulate --root root

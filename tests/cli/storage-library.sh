@@ -28,9 +28,7 @@ cd "$FAKE" && words=("${@:3}") && exec "$RINGCTL" "$1" "$2" "--root=$(realpath "
 END
 play rsync '[ ! -e "$FAKE/on-rsync" ] || . "$FAKE/on-rsync"
 to=${*: -1}; to=${to/#root@node2-ring:/node2}; from=${*: -2:1}; mkdir -p "$to" && cp -a "${from/%\//\/.}" "$to"'
-ok() { ringctl "$@" >said 2>&1 || fail "$*: $(cat said)"; }
-said() { grep -qF -- "$1" said || fail "not said: $1: $(cat said)"; }
-refused() { ! ringctl "${@:2}" >said 2>&1 || fail "${*:2}: it was done"; said "$1"; } # TEXT WORD...
+ok() { succeeds ringctl "$@"; }
 new=(--memory 64M --disk 1M --emulate --no-autostart --network none)
 has_cd() { # GUEST'S-FOLDER PATH ORIGINAL
 	grep -q "source file=.$2. */>" "$1/domain.xml" || fail "$1 lacks $2: $(grep 'source file' "$1/domain.xml")"
@@ -46,13 +44,13 @@ qemu-img create -q -f qcow2 $r1/disk.iso 1M
 xz -k $r1/disk.iso
 ok guest create web "${new[@]}"
 for case in 'page.iso:is a web page' 'part.iso:is cut off' 'disk.iso:is a disk image' 'disk.iso.xz:is packed' ':is a folder'; do
-	refused "${case#*:}" guest set web --iso "/srv/r1/iso/${case%:*}"
-	refused "${case#*:}" guest create no "${new[@]}" --iso cd.iso --drivers "$r1/${case%:*}"
+	refused "${case#*:}" ringctl guest set web --iso "/srv/r1/iso/${case%:*}"
+	refused "${case#*:}" ringctl guest create no "${new[@]}" --iso cd.iso --drivers "$r1/${case%:*}"
 done
-refused 'is a web page' storage upload r1 up.iso --size "$(wc -c <$r1/page.iso)" <$r1/page.iso
-refused 'is cut off' storage upload r1 up --size 204800 <$r1/part.iso
+refused 'is a web page' ringctl storage upload r1 up.iso --size "$(wc -c <$r1/page.iso)" <$r1/page.iso
+refused 'is cut off' ringctl storage upload r1 up --size 204800 <$r1/part.iso
 ok storage list r1 --json
-[ "$(jq -c '[.volumes[0].files[].content]' said)" = '["disk",null,"broken","broken"]' ] || fail "$(cat said)"
+json_is '[.volumes[0].files[].content]' '["disk",null,"broken","broken"]'
 rm $r1/*
 
 # UDF alone, an image without its last padding, and what a guest may read as it is.
@@ -61,9 +59,9 @@ head -c -4096 cd.iso >$r1/read.iso
 tar -cf $r1/files.tar bin
 for file in udf read.iso; do
 	ok guest set web --iso /srv/r1/iso/$file
-	! grep warning said || fail $file
+	lacks warning
 done
-ok guest set web --iso /srv/r1/iso/files.tar && said 'warning: is no CD image'
+ok guest set web --iso /srv/r1/iso/files.tar && says 'warning: is no CD image'
 ok guest eject web
 rm $r1/*
 
@@ -74,7 +72,7 @@ ok guest set web --iso /srv/r1/iso/cd.iso.xz
 ok guest create packed "${new[@]}" --iso $r1/cd.iso.xz
 has_cd $guests/web /srv/r1/iso/cd.iso cd.iso
 has_cd $guests/packed /srv/r1/iso/cd.iso cd.iso
-ok storage upload r1 cd.xz --resume --size "$(wc -c <$r1/cd.iso.xz)" <$r1/cd.iso.xz && said 'path /srv/r1/iso/cd.iso'
+ok storage upload r1 cd.xz --resume --size "$(wc -c <$r1/cd.iso.xz)" <$r1/cd.iso.xz && says 'path /srv/r1/iso/cd.iso'
 rm $r1/cd.iso.xz
 holds $r1 cd.iso
 
@@ -82,9 +80,9 @@ holds $r1 cd.iso
 uefi=(-e data -no-emul-boot) bios=(-b data -no-emul-boot)
 cd_image uefi.iso "${uefi[@]}"
 cd_image both.iso "${bios[@]}" -eltorito-alt-boot "${uefi[@]}"
-ok guest create uefi "${new[@]}" --iso uefi.iso --plan --json && said '"firmware": "uefi"'
-ok guest create uefi "${new[@]}" --iso uefi.iso && said 'so the guest gets UEFI'
-ok guest create told "${new[@]}" --iso uefi.iso --firmware bios && said 'warning: cannot start by BIOS'
+ok guest create uefi "${new[@]}" --iso uefi.iso --plan --json && says '"firmware": "uefi"'
+ok guest create uefi "${new[@]}" --iso uefi.iso && says 'so the guest gets UEFI'
+ok guest create told "${new[@]}" --iso uefi.iso --firmware bios && says 'warning: cannot start by BIOS'
 ok guest create both "${new[@]}" --iso both.iso --drivers uefi.iso
 [ "$(grep -l '<nvram' $guests/*/domain.xml)" = $guests/uefi/domain.xml ] || fail "$(grep '<nvram' $guests/*/domain.xml)"
 
@@ -92,16 +90,16 @@ ok guest create both "${new[@]}" --iso both.iso --drivers uefi.iso
 cd_image $r2/cd.iso
 other=cd-$(sha256sum <$r2/cd.iso | cut -c -8).iso
 line on-cat 'head -c 100K node2/srv/r2/iso/cd.iso; exit 255'
-refused 'cannot be copied to r1' guest set web --iso /srv/r2/iso/cd.iso
+refused 'cannot be copied to r1' ringctl guest set web --iso /srv/r2/iso/cd.iso
 line on-cat 'exec cat cd.iso'
-refused 'does not match' guest set web --iso /srv/r2/iso/cd.iso
+refused 'does not match' ringctl guest set web --iso /srv/r2/iso/cd.iso
 rm on-cat
 endless_restore $guests/back/.filling/1.map
-refused 'r1 can spare only 0' storage copy r1 /srv/r2/iso/cd.iso
+refused 'r1 can spare only 0' ringctl storage copy r1 /srv/r2/iso/cd.iso
 rm -r $guests/back
 ok guest set web --iso /srv/r2/iso/cd.iso --plan
 ok guest create far "${new[@]}" --iso /srv/r2/iso/cd.iso --plan
-refused 'No such file' guest set web --iso /srv/r2/iso/none.iso
+refused 'No such file' ringctl guest set web --iso /srv/r2/iso/none.iso
 holds $r1 cd.iso
 
 # Two at once: the second waits, and finds the first one's copy. That has another name, because this one is taken.
@@ -119,7 +117,7 @@ holds $r1 "$other cd.iso"
 
 # A file that is overwritten is another one. Its node may have an older release.
 cd_image $r2/cd.iso
-NODE=node2 ok storage checksum r2 cd.iso && said "$(sha256sum <$r2/cd.iso | cut -c -64)"
+NODE=node2 ok storage checksum r2 cd.iso && says "$(sha256sum <$r2/cd.iso | cut -c -64)"
 touch older
 ok storage copy r1 /srv/r2/iso/cd.iso
 cmp $r2/cd.iso "root$(tail -n 1 said)"
@@ -128,7 +126,7 @@ cmp $r2/cd.iso "root$(tail -n 1 said)"
 cd_image $r1/tools.iso
 ok guest create old "${new[@]}" --volume r2 --iso "$PWD/$r1/tools.iso"
 has_cd node2/srv/r2/guests/old /srv/r2/guests/old/install.iso $r1/tools.iso
-refused 'to a node with an older release' guest move web r2
+refused 'to a node with an older release' ringctl guest move web r2
 rm older
 ok guest create there "${new[@]}" --volume r2 --iso /srv/r1/iso/tools.iso
 has_cd node2/srv/r2/guests/there /srv/r2/iso/tools.iso $r1/tools.iso

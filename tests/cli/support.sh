@@ -74,7 +74,7 @@ ipmi-password = planted=elm
 [node birch]
 ipmi-password = plnt7
 END
-"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+succeeds "$ringlet" iso c.conf -o out --base base.iso
 for node in $nodes; do
 	plan_of "out/acme-$node.iso"
 	pretend "$node" plan/root
@@ -163,24 +163,21 @@ for tool in lsblk lscpu lspci free crm_mon corosync-quorumtool systemctl; do pla
 support() { # STATUS OPTION...
 	status=0
 	"$ringctl" support --root oak "${@:2}" >said 2>errors || status=$?
-	[ $status = "$1" ] || fail "line ${BASH_LINENO[0]}: exit status $status: $(cat said errors)"
+	[ $status = "$1" ] || fail "exit status $status: $(cat said errors)"
 }
 report='ringlet-support.txt'
-has() { grep -qF -- "$1" $report || fail "line ${BASH_LINENO[0]}: the report lacks: $1"; }
-is_clean() { ! grep -iF -e planted -f secrets -f names $report || fail "line ${BASH_LINENO[0]}: that is private"; }
+is_clean() { ! grep -iF -e planted -f secrets -f names $report || fail "that is private"; }
 
 # --- All nodes answer.
 support 0
 [ -z "${KEEP-}" ] || cp $report "$KEEP"
 is_clean
-grep -q "^wrote $report; nothing was sent" said || fail "$(cat said)"
+matches "^wrote $report; nothing was sent"
 [ "$(stat -c %a $report)" = 600 ] || fail "others can read it"
-for text in 'name = <cluster1>' '[node <node3>]' 'encrypt = tpm' 'heartbeat = <secret>' 'copy-to = usb:<name' \
+file_has $report 'name = <cluster1>' '[node <node3>]' 'encrypt = tpm' 'heartbeat = <secret>' 'copy-to = usb:<name' \
 	'pacemaker version 3.0.0.1-2' 'model=Spinner serial=<serial' 'boot -b-1 of <node3>' '<guest1> r1 <node1> running' \
 	'cable 1 of <cluster1>' '"per_second": 4711' 'ringctl guest set a --note' '--memory 2G: there is no such guest' \
-	'(web task): <name' 'Corosync is not running' 'ipmi = <address' 'firmware-version: 1.5.1.0 of lan0'; do
-	has "$text"
-done
+	'(web task): <name' 'Corosync is not running' 'ipmi = <address' 'firmware-version: 1.5.1.0 of lan0'
 # One placeholder in the profile, in the events, and in the three logs of each node.
 address=$(grep -A1 -F '[node <node2>]' $report | sed -n 's/^address = //p')
 [ "$(grep -cF "0000:00:1f.2: <node2> has $address; a fault of the web interface" $report)" = 10 ] || fail "$(grep 1f.2 $report)"
@@ -190,16 +187,16 @@ address=$(grep -A1 -F '[node <node2>]' $report | sed -n 's/^address = //p')
 sed -i 's/^card = .*/node = oak/; s/^community = .*/option = pin = planted-ups/' oak/etc/ringlet/profile.conf
 support 0
 is_clean
-has 'option = <secret>'
+file_has $report 'option = <secret>'
 
 # --- A node is down, and a status hangs.
 echo 'ssh: connect to host birch-ring port 22: No route to host' >state/mute.birch
 touch state/hangs.elm.status elm/var/log/libvirt/qemu/oldshop.log
 support 1 --limit 10 --json
 is_clean
-has '<node2>: could not collect status (ssh: no answer in 10 s)'
-has '<node3>: could not collect anything (ssh: exit status 255: ssh: connect to host <node3>-ring'
-has 'boot -b0 of <node2>'
+file_has $report '<node2>: could not collect status (ssh: no answer in 10 s)'
+file_has $report '<node3>: could not collect anything (ssh: exit status 255: ssh: connect to host <node3>-ring'
+file_has $report 'boot -b0 of <node2>'
 jq -e --arg file $report '.file == $file and (.missing | map(.node) | contains(["elm", "birch"]))' said >/dev/null || fail "$(cat said)"
 rm state/{mute,hangs}.*
 
@@ -208,7 +205,7 @@ play journalctl 'seq -f "warning number %g" 9999; echo the last words'
 support 0 --output - --json
 jq -r .text said >$report
 [ "$(stat -c %s $report)" -lt 600000 ] || fail "it has $(stat -c %s $report) bytes"
-has 'the last words'
+file_has $report 'the last words'
 [ "$(awk -F '[] ]' '/^warning number/ { n++ } /^.lines left out/ { n += $4 } END { print n }' $report)" = $((6 * 9999)) ] ||
 	fail "lines are lost without a word"
 

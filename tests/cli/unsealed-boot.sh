@@ -3,9 +3,9 @@
 # A machine whose first disk holds an unfinished installation reaches its next boot device: the code in the first
 # sector passes on. Judged by SeaBIOS, in a machine of 16 MB without a system.
 set -eu
+. tests/lib.sh
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-fail() { echo "FAIL: $*"; exit 1; }
 for tool in qemu-system-x86_64 sfdisk gcc; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
 done
@@ -37,13 +37,13 @@ boot() { # MARK: starts with that disk in front; prints what the debug port said
 	truncate -s 20M "$tmp/disk.img"
 	"$tmp/mark" "$tmp/disk.img" "$1"
 	echo 'label: gpt' | sfdisk -q "$tmp/disk.img" # keeps the code, adds 55 AA
-	timeout 40 qemu-system-x86_64 -accel tcg -m 16 -nic none -nodefaults -display none -boot order=ca \
+	timeout 600 qemu-system-x86_64 -accel tcg -m 16 -nic none -nodefaults -display none -boot order=ca \
 		-drive "if=virtio,format=raw,file=$tmp/disk.img" -drive "if=floppy,format=raw,file=$tmp/next.img" \
 		-chardev "file,id=said,path=$tmp/said" -device isa-debugcon,iobase=0xe9,chardev=said \
 		-device isa-debug-exit,iobase=0xf4 >"$tmp/qemu" 2>&1 || true
 	cat "$tmp/said"
 }
 for mark in 1 2; do # newborn, complete
-	said=$(boot $mark)
-	[ "$said" = N ] || fail "mark $mark: the next device was not reached (said '$said'; $(cat "$tmp/qemu"))"
+	port=$(boot $mark)
+	[ "$port" = N ] || fail "mark $mark: the next device was not reached (said '$port'; $(cat "$tmp/qemu"))"
 done

@@ -7,19 +7,18 @@ hasty=yes
 fake_systems
 three_nodes admin
 
-run() { # STATUS OPTION...: what it says has to be standard input
-	want=$1 status=0
+update() { # STATUS OPTION...: what it says has to be standard input
+	want=$1
 	shift
 	: >log
-	"$ringlet" update c.conf --ssh-config none "$@" >said 2>&1 || status=$?
+	ends "$want" "$ringlet" update c.conf --ssh-config none "$@"
 	diff - said || fail "update $*: said is not what is expected"
-	[ $status -eq "$want" ] || fail "update $*: exit status $status, not $want"
 }
 
 for node in node1 node2; do echo 'Inst linux-image-amd64 [1] (2 Debian:13.3/stable [amd64])' >state/packages.$node; done
 printf '%s\n' 'The following packages have been kept back:' '  shim-signed qemu-utils' '0 upgraded' >state/packages.node3
 echo '{"state": "unknown"}' >state/kernel.node3
-run 1 <<'END'
+update 1 <<'END'
 node3: error: does not say which kernel it starts; run there: mount /boot; ringctl kernel sync
 END
 rm state/kernel.node3
@@ -31,7 +30,7 @@ touch state/older.node1
 rm state/older.node1
 
 echo '{"state": "failed", "message": "the kernel 2 did not come up"}' >state/kernel.node1
-run 3 <<'END'
+update 3 <<'END'
 node1: 1 package: linux-image-amd64
 node2: 1 package: linux-image-amd64
 node3: has nothing to install; held back: shim-signed qemu-utils
@@ -48,7 +47,7 @@ END
 # After a trial the firmware starts the node once more.
 : >state/packages.node2
 echo '{"state": "settled", "by_trial": true}' >state/kernel.node1
-run 0 <<'END'
+update 0 <<'END'
 node1: its update was cut off, and goes on
 node2: is up to date
 node3: has nothing to install; held back: shim-signed qemu-utils
@@ -68,7 +67,7 @@ case $* in *force-confold*) ;; *) exit 0 ;; esac
 printf '%s\n' 'No valid UEFI Secure Boot signatures found' 'dpkg: error processing archive shim-signed.deb (--unpack):'
 exit 100
 END
-run 3 <<'END'
+update 3 <<'END'
 node1: is up to date
 node2: a new kernel or initramfs waits for a restart
 node3: is up to date

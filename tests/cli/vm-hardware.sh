@@ -3,6 +3,7 @@
 # A real QEMU accepts the command lines of 'ringlet vm' with every kind of disk, and disks can be pulled and put in.
 # No guest runs: the machines are stopped before their first instruction.
 set -eu
+. tests/lib.sh
 ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 command -v qemu-system-x86_64 >/dev/null || { echo "qemu-system-x86_64 is not installed"; exit 77; }
 [ -e /usr/share/OVMF/OVMF_CODE_4M.ms.fd ] || { echo "ovmf is not installed"; exit 77; }
@@ -13,7 +14,7 @@ finish() {
 	rm -rf "$tmp"
 }
 trap finish EXIT
-fail() { echo "FAIL: $*"; [ ! -s "$tmp/said" ] || cat "$tmp/said"; exit 1; }
+show_evidence() { cat "$tmp/said" "$tmp/why"; }
 
 sed '/^\[disks\]/,/^$/d' profiles/demo.conf >"$tmp/demo.conf"
 count() { { grep -v '^count\|^\[disks\]' "$tmp/demo.conf"; printf '[disks]\ncount = %u\n' "$1"; } >"$tmp/p.conf"; }
@@ -22,19 +23,18 @@ truncate -s 64M "$tmp/node1.iso" "$tmp/stick" "$tmp/new.raw"
 
 vm() { "$ringlet" vm "$tmp/p.conf" node1 --dir "$tmp" "$@"; }
 
+answers() { # OPTION...
+	kill -0 "$qemu" 2>/dev/null || fail "QEMU does not take $*"
+	vm --qmp query-status 2>"$tmp/why"
+}
+
 start() { # OPTION...
 	mapfile -t argv < <(vm "$@" --no-lan --memory 256)
 	[ ${#argv[@]} -gt 1 ] || fail "no command line for $*"
 	rm -f "$tmp/node1.qmp"
 	"${argv[@]}" -S >"$tmp/said" 2>&1 &
 	qemu=$!
-	for _ in $(seq 100); do
-		vm --qmp query-status 2>"$tmp/why" && return
-		kill -0 "$qemu" 2>/dev/null || fail "QEMU does not take $*"
-		sleep 0.1
-	done
-	cat "$tmp/why"
-	fail "QEMU does not answer with $*"
+	await "QEMU answers with $*" answers "$@"
 }
 
 stop() {

@@ -11,7 +11,7 @@ mark=/var/lib/ringlet/births/r1
 role() { printf '%s\n' 'version: 8.4.11' " 0: cs:Connected ro:$1/Secondary ds:UpToDate/UpToDate C r-----" | put root/proc/drbd; }
 blank() { rm -f /dev/drbd0 && truncate -s "$1" /dev/drbd0 && line $mark ''; } # SIZE
 gets() { # TYPE: a power cut may leave the mark
-	says 0 "$1" volumes prepare r1
+	answers 0 "$1" volumes prepare r1
 	[ "$(blkid -p -o value -s LABEL -s TYPE /dev/drbd0 | xargs)" = "r1 $1" ] && [ ! -e $mark ] || fail "$(blkid -p /dev/drbd0)"
 	touch $mark
 	keeps 0 "$1" volumes prepare r1
@@ -35,7 +35,7 @@ debugfs -R ls /dev/drbd0 2>&1 | grep -qF .restore || fail "its guests would not 
 blank 400M
 on_ssh 'exit 0'
 play xfs_db 'exit 1'
-says 3 xfs_db volumes prepare r1
+answers 3 xfs_db volumes prepare r1
 rm bin/xfs_db
 gets xfs
 xfs_db -r -c 'ls /' /dev/drbd0 | grep -qF .restore || fail "its guests would not be restored"

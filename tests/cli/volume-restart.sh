@@ -23,7 +23,10 @@ pacemaker() { # NODE3-IS-UNCLEAN
 drbd() { printf 'version: 8.4.11\n%s\n' "${1:+ 0: $1-----}" >state && mv state root/proc/drbd; } # [STATE]
 # With a minor, the real one would take a lock of the host.
 play drbdmeta "[ ! -e dead ] && [ \"\$1\" = 0 ] && shift && exec $meta - \"\$@\""
-for tool in drbdadm systemctl journalctl; do play $tool "echo \"$tool \$*\" >>asked"; done
+# The daemon's minutes fly. So it is held until the volume is stopped, or it would go on to reset the node.
+held='while [ "$1" = resume-io ] && [ -e root/sys/block/drbd0 ]; do sleep 0.05; done'
+play drbdadm 'echo "drbdadm $*" >>asked; '"$held"
+for tool in systemctl journalctl; do play $tool "echo \"$tool \$*\" >>asked"; done
 play attrd_updater 'echo "attrd_updater $*" >>asked'
 play corosync-quorumtool 'printf "Nodes: 3\nQuorate:          Yes\n"'
 play cibadmin 'echo "cibadmin $* $(cat)" >>asked'
@@ -34,7 +37,8 @@ metadata create-md >/dev/null
 daemons=()
 trap 'kill "${daemons[@]}"; until rm -rf "$tmp" 2>/dev/null; do sleep 0.1; done' EXIT # their children may still write
 start() { "$ringctl" monitor "$1" --root "$tmp/root" >>said 2>&1 & daemons+=($!); }
-soon() { for _ in {1..600}; do "$@" && return; sleep 0.1; done; fail "never: $*: $(cat asked said)"; }
+show_evidence() { cat asked said; }
+soon() { await "$*" "$@"; }
 asked() { grep -qE -e "$1" asked; }
 banned() { asked 'attrd_updater .*ringlet-restart-r1.*--update'; }
 lifted() { asked 'attrd_updater .*ringlet-restart-r1.*--delete'; }
@@ -86,7 +90,7 @@ soon asked 'ringlet-stalled-r1.*not fenced yet'
 ! "$ringctl" volumes restart r1 --root root 2>>said || fail "a person could restart it"
 ! banned || fail "it is restarted"
 # Only the detach writes the state. The later commands are repeated, and would undo the stop below.
-play drbdadm 'echo "drbdadm $*" >>asked; [ "$1" != detach ] || sed -i s,ds:UpToDate,ds:Failed, root/proc/drbd'
+play drbdadm 'echo "drbdadm $*" >>asked; [ "$1" != detach ] || sed -i s,ds:UpToDate,ds:Failed, root/proc/drbd; '"$held"
 pacemaker false
 soon asked 'drbdadm resume-io r1'
 [[ $(<asked) = *'detach --force r1'*resume-io* ]] || fail "$(<asked)"

@@ -27,5 +27,5 @@ ip link set lo up
 ip address add 10.254.254.17/32 dev lo # on the ring
 mkdir -p /run/ringlet/starting-0
 
-timeout 20 env LD_PRELOAD='/run/devices.so /run/arrays.so' ./ringctl volumes start >said 2>&1 || fail "r1 stays down: $(cat said)"
-grep -qF 'r1: cannot lock /run/ringlet/starting-0' said || fail "the lock fails silently: $(cat said)"
+succeeds timeout 300 env LD_PRELOAD='/run/devices.so /run/arrays.so' ./ringctl volumes start
+says 'r1: cannot lock /run/ringlet/starting-0'

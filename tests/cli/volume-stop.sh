@@ -5,10 +5,9 @@ set -eu
 . tests/fake/devices.sh
 
 stops() { # STATUS VOLUME...: those that drbdadm takes down
-	local status=0
 	: >downed
-	LD_PRELOAD=/run/devices.so ./ringctl volumes stop >said 2>&1 || status=$?
-	[ "$(echo $status | cat - downed | xargs)" = "$*" ] || fail "exit status $status, down: $(cat downed said)"
+	ends "$1" on_devices volumes stop
+	equals "$(xargs <downed)" "${*:2}" down
 }
 
 play drbdadm <<'END'
@@ -29,6 +28,6 @@ mountpoint -q /srv/r1 || fail "r1 was unmounted under Pacemaker"
 rm root/proc/net/unix
 
 stops 1 r2 3>/srv/r1/open-disk
-grep -qF 'cannot unmount /srv/r1' said || fail "$(cat said)"
+says 'cannot unmount /srv/r1'
 
 stops 0 r1 r2

@@ -23,14 +23,11 @@ mount --rbind dev /dev
 for folder in /sys /var/lib; do mount -t tmpfs tmpfs $folder; done
 for tool in systemctl udevadm; do play $tool ''; done
 
-says() { # STATUS TEXT WORD...
-	local status=0
-	LD_PRELOAD=/run/devices.so ./ringctl "${@:3}" >said 2>&1 || status=$?
-	{ [ $status = "$1" ] && grep -qF -e "$2" said; } || fail "ringctl ${*:3}: exit status $status: $(cat said)"
-}
+on_devices() { LD_PRELOAD=/run/devices.so ./ringctl "$@"; }
+answers() { ends "$1" on_devices "${@:3}" && says "$2"; } # STATUS TEXT WORD...
 sums() { find /dev -type f -size +0 -exec cksum {} +; }
 keeps() { # likewise, and no device changes
 	sums >before
-	says "$@"
+	answers "$@"
 	sums | diff before - || fail "ringctl ${*:3} has written: $(cat said)"
 }

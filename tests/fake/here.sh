@@ -2,12 +2,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # tests use the variable; cluster.sh sets the others
 # Runs `ringlet here` on node2 of the fake cluster.
 kept=root/.ringlet/kept.json
-here() { # STATUS WORD...
-	local status=0
-	NODE=node2 ringlet here "${@:2}" >said 2>&1 || status=$?
-	[ $status = "$1" ] || fail "here $*: exit status $status: $(cat said)"
-}
-says() { for text; do grep -qF -e "$text" said || fail "'$text' is not in: $(cat said)"; done; }
+here() { ends "$1" env NODE=node2 ringlet here "${@:2}"; } # STATUS WORD...
 idle() { while compgen -G 'state/job.*' >/dev/null; do sleep 0.5; done; }
 job_is() { idle && here 0 job && says "\"state\": \"$1\"" "${@:2}"; }
 change() { # SED-SCRIPT [JSON]

@@ -33,7 +33,7 @@ two_nodes() { # [LINE...]
 	END
 	printf '%s\n' '[cluster]' 'name = c' 'network = 192.0.2.0/24' 'gateway = 192.0.2.1' "ssh-key = $ssh_key me" "$@" \
 		'[node node1]' 'address = 192.0.2.11' '[node node2]' 'address = 192.0.2.12' >c.conf
-	"$ringlet" iso c.conf -o out --base base.iso >said 2>&1 || fail "iso: $(cat said)"
+	succeeds "$ringlet" iso c.conf -o out --base base.iso
 	for node in node1 node2; do
 		installed $node out/c-$node.iso
 		install -D base.iso $node/var/cache/ringlet/base.iso
