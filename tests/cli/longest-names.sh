@@ -107,8 +107,7 @@ ctl alarm look
 jq -r '.troubles[].text' root/var/lib/ringlet/alarm
 
 # The age of backups counts only without --root. The rest of that status is about this machine.
-perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep" &
-server=$!
+serve perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep"
 await 'the played sockets' grep -q @crmd /proc/net/unix
 mount -t tmpfs tmpfs /var/lib
 for tool in crm_mon corosync-quorumtool; do play $tool "cat '$tmp/root/captured/$tool'"; done
@@ -125,6 +124,6 @@ for word in "$cluster" "$n1" "$admin" "$vlan"; do
 	sed "s/$word/&x/" blank.conf >over.conf
 	refused error "$ringlet" plan over.conf
 done
-refused error ringctl guest create "${g1}x" --memory 64M --disk 1M --emulate
-refused error ringctl guest snapshot "$g1" "${s1}x"
-refused error ringctl storage upload r1 "x$iso" --size "$(wc -c <cd.iso)" <cd.iso
+refused '1 to 32' ringctl guest create "${g1}x" --memory 64M --disk 1M --emulate
+refused 'up to 40' ringctl guest snapshot "$g1" "${s1}x"
+refused "a file's name has" ringctl storage upload r1 "x$iso" --size "$(wc -c <cd.iso)" <cd.iso
