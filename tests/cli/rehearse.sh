@@ -52,7 +52,7 @@ reported '[.warnings[].id] == ["node2/disk-worn"] and (all_of("passed") | contai
 grep -qF 'node2: &#60;b&#62; has disk-worn' report.html || fail "the page has no warning"
 grep -qw "1 thread" report.txt || fail "one thread is not named so: $(cat report.txt)"
 cmp report.txt node3/var/lib/ringlet/rehearsal.txt || fail "node3 lacks the text for its support report"
-rehearse 2 --c --only node2 --confirm node1 && says 'needs --crash --only node1'
+rehearse 2 --crash --only node2 --confirm node1 && says 'needs --crash --only node1'
 
 # Harmless failures, and the warning that one of them leaves.
 stands node1 alarms-fail && mv state/status.node1 alarmed && stands node1

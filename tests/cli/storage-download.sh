@@ -43,7 +43,7 @@ stores_nothing 'cannot be downloaded' 'a.iso?drop&tag&then=gone'
 # Both digests, in each form, also for a cloud image.
 qemu-img create -q -f qcow2 www/d.qcow2 1M
 long=$(sha512sum <www/d.qcow2 | cut -c -128) short=$(sha256sum <www/d.qcow2 | cut -c -64)
-for given in "--sha512=$long" "--sha256=SHA512:${long^^}" "--sha=sha256:$short"; do stores d.qcow2 d.qcow2 d.qcow2 "$given"; done
+for given in "--sha512=$long" "--sha256=SHA512:${long^^}" "--sha256=sha256:$short"; do stores d.qcow2 d.qcow2 d.qcow2 "$given"; done
 stores_nothing 'another SHA-512' a.iso --sha512 "$long"
 stores_nothing 'give one digest' d.qcow2 --sha512 "sha512:$short"
 cloud() { "$ringctl" guest create db --memory 64M --emulate --cloud "$url/d.qcow2" --sha512 "$1" --root root; }
