@@ -85,7 +85,7 @@ anew
 begin && on 1 rehearsal panic
 ssh root@node1 true || fail "the crash is played on another connection"
 ! NODE=node3 ssh root@node1 'ringctl rehearsal panic' >said || fail "ssh outlives the crash"
-echo '{"healthy": false, "complaints": ["only node3 may use r1"]}' >ring/status
+echo '{"healthy": false, "findings": [{"code": "replica-fenced", "subject": "r1", "urgency": "warning", "text": "only node3 may use r1"}]}' >ring/status
 age '121 seconds'
 succeeds on_node1 care && says 'not healthy again: only node3'
 [ "$(<ring/at.r1)" = 3 ] || fail "r1 came home too soon"

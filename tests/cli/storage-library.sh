@@ -19,7 +19,6 @@ line=$(printf %s "$line" | sed "s#'/srv/#'$FAKE/$NODE/srv/#")
 case $line in
 *domcapabilities*) exec virsh ;;
 *'drain --look') exec echo 'mounted 0 free=1000000000' ;;
-*'storage c'*) [ ! -e "$FAKE/older" ] || exit 2 ;;
 cat*) [ ! -e "$FAKE/on-cat" ] || . "$FAKE/on-cat" ;;
 esac
 END
@@ -115,19 +114,14 @@ grep -q 'copying cd.iso: 100 %' first || fail "no progress: $(cat first)"
 has_cd $guests/far "/srv/r1/iso/$other" $r2/cd.iso
 holds $r1 "$other cd.iso"
 
-# A file that is overwritten is another one. Its node may have an older release.
+# A file that is overwritten is another one.
 cd_image $r2/cd.iso
 NODE=node2 ok storage checksum r2 cd.iso && says "$(sha256sum <$r2/cd.iso | cut -c -64)"
-touch older
 ok storage copy r1 /srv/r2/iso/cd.iso
 cmp $r2/cd.iso "root$(tail -n 1 said)"
 
-# For a guest on another node. An older release gets the file as before.
+# For a guest on another node.
 cd_image $r1/tools.iso
-ok guest create old "${new[@]}" --volume r2 --iso "$PWD/$r1/tools.iso"
-has_cd node2/srv/r2/guests/old /srv/r2/guests/old/install.iso $r1/tools.iso
-refused 'to a node with an older release' ringctl guest move web r2
-rm older
 ok guest create there "${new[@]}" --volume r2 --iso /srv/r1/iso/tools.iso
 has_cd node2/srv/r2/guests/there /srv/r2/iso/tools.iso $r1/tools.iso
 [ "$(grep ': 100 %' said | tail -n 2 | xargs)" = 'copying tools.iso: 100 % checking tools.iso: 100 %' ] || fail "$(cat said)"

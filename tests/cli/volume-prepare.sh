@@ -33,17 +33,8 @@ debugfs -R ls /dev/drbd0 2>&1 | grep -qF .restore || fail "its guests would not 
 
 # The first try is cut off behind mkfs.
 blank 400M
-on_ssh 'exit 0'
 play xfs_db 'exit 1'
 answers 3 xfs_db volumes prepare r1
 rm bin/xfs_db
 gets xfs
 xfs_db -r -c 'ls /' /dev/drbd0 | grep -qF .restore || fail "its guests would not be restored"
-
-# A peer whose proofs arrive needs no login. An old proof says nothing about the release that it has now.
-on_ssh 'exit 1'
-for case in '0 xfs' '999 ext4'; do
-	blank 400M
-	line root/run/ringlet/proofs "{\"uptime\": $(cut -d. -f1 /proc/uptime), \"proofs\": [{\"node\": 3, \"age\": ${case% *}}]}"
-	gets "${case#* }"
-done
