@@ -47,11 +47,6 @@ here 1 check --change <change && says "names no file 'nas (1).crt'; rename it to
 change 's,^name.*,&\ncacert = firm/nas.crt,' 'files: {"nas.crt": ""}' && here 1 check --change <change && says 'more than one'
 change '' "files: {\"nas.crt\": $(pem BBBB | jq -Rs .)}" && here 0 apply --change <change && job_is 'done'
 grep -rqx BBBB node1/etc || fail "the old certificate stays"
-
-# Release 0.4.0 drives the upgrade to this one, and can neither continue nor dismiss it if the secrets get another key.
-jq -r .secrets node2/$kept | awk '/^\[/ { section = $1 } /^[a-zA-Z]/ { print section "/" $1 }' | tr -d '[]' >keys
-! grep -vxE -e 'cluster/(format|name|id|corosync-key|ssh-key|ssh-public)|volume/shared-secret|node/ssh-host-(key|public)' \
-	-e '(backup|alarm)/password|page/(ca-key|ca-certificate|password-hash)' keys || fail "0.4.0 does not know these keys"
 jq -j .profile node2/$kept | cmp - c.conf
 
 # A later release has stored its keys, and stopped. Its ringlet is played; it fails while the file "offline" is there.

@@ -89,15 +89,8 @@ plan_of node2/root/.ringlet/media/c-node4.iso
 grep -qFf plan/root/etc/ssh/ssh_host_ed25519_key.pub c.secrets && ! grep node4 c.conf || fail "the keys of node4 are not kept"
 
 # A release is installed by its own ringlet.
-here 1 apply --release --plan && says 'too old'
+here 1 apply --release --plan && says 'has no package'
 upload_release "$ringlet"
 here 0 apply --release --plan && says 'node3: gets its release'
-# So is that of the small ISO, which yields no media, and is not made if 0.4.0 could not upload it.
-upgrade_iso() { SOURCE_DATE_EPOCH=1 "$project/iso/upgrade" "$1" $base; }
-truncate -s 3M large.deb
-refused 'can upload only' upgrade_iso large.deb
-succeeds upgrade_iso new.deb
-here 1 iso node3 && says 'media need ringlet-base.iso'
-refused 'media need ringlet-base.iso' "$ringlet" iso c.conf -o none --base $base
 here 0 apply --release
 job_is 'done' 'node3: gets its release'

@@ -23,12 +23,6 @@ node3: error: does not say which kernel it starts; run there: mount /boot; ringc
 END
 rm state/kernel.node3
 
-# Without that option, apply may send the user back here.
-touch state/older.node1
-"$ringlet" update c.conf --ssh-config none --plan | grep -q '^node1: .* better run ringlet apply --keep-running first$' ||
-	fail "no advice for a node of an older release"
-rm state/older.node1
-
 echo '{"state": "failed", "message": "the kernel 2 did not come up"}' >state/kernel.node1
 update 3 <<'END'
 node1: 1 package: linux-image-amd64
