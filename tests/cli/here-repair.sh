@@ -66,7 +66,7 @@ jq -j .profile edited >node2/etc/ringlet/profile.conf
 rm node1/root/.ringlet/history.json && cp node1/etc/ringlet/profile.conf before
 here 3 catch-up && cmp before node1/etc/ringlet/profile.conf || fail "a profile that it cannot read is passed on"
 touch state/mute.node3
-echo '{"healthy": false, "complaints": ["node3 is not in the cluster"]}' >state/status.node2
+echo '{"healthy": false, "findings": [{"code": "node-down", "subject": "node3", "urgency": "warning", "text": "node3 is not in the cluster"}]}' >state/status.node2
 here 0 dismiss && says 'node3: warning' && here 0 job && says null
 rm offline state/mute.node3
 here 0 apply --release && job_is 'done' 'future = 2' 'future-key = 1'

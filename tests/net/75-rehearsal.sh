@@ -17,6 +17,7 @@ tests/cli/mini-iso "$tmp/base.iso"
 succeeds "$ringlet" iso "$tmp/c.conf" -o "$tmp/media" --base "$tmp/base.iso"
 . tests/fake/cluster.sh
 fake_rehearsal
+play dpkg-query 'echo installed 0.6.0'
 cd "$project" # ringlet looks for the test guest in build
 export ENTER="ip netns exec $net-" net
 for k in 1 2 3; do
