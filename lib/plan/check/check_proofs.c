@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "base/text.h"
-#include "plan/apply/oldest_release.h"
+#include "plan/cluster/oldest_release.h"
 #include "plan/check/evaluation.h"
 
 /* seconds: for how long it has been so. */

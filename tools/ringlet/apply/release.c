@@ -7,7 +7,7 @@
 
 #include "base/argv.h"
 #include "base/program.h"
-#include "plan/apply/oldest_release.h"
+#include "plan/cluster/oldest_release.h"
 #include "plan/node/files.h"
 #include "ringlet/load.h"
 

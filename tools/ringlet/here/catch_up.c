@@ -9,7 +9,7 @@
 #include "base/read_file.h"
 #include "job.h"
 #include "plan/apply/apply_catch_up.h"
-#include "plan/apply/oldest_release.h"
+#include "plan/cluster/oldest_release.h"
 #include "ringlet/apply/apply_nodes.h"
 #include "ringlet/commands.h"
 #include "sys/log/event_log.h"

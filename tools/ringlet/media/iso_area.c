@@ -15,7 +15,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
-#include "plan/apply/oldest_release.h"
+#include "plan/cluster/oldest_release.h"
 #include "plan/node/medium_areas.h"
 #include "plan/node/medium_sums.h"
 #include "ringlet/load.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "plan/apply/oldest_release.h"
+#include "plan/cluster/oldest_release.h"
 
 #include <string.h>
 
