@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2034 # tests use the variables
 # The words of all shell tests, for sh and bash. A test sources this at the top of the project (docs/development.md, "Add a test").
 # Each assertion ends the test, or its case, with what was expected and what was there. Their variables begin with "lib_".
 said=${said:-said} # the file with the output of the last command
-lib_script=$(realpath "$0")
+lib_script=$(realpath "$0") project=$PWD PATH=$PATH:/usr/sbin:/sbin
+# Set hasty=yes before, for programs that skip their pauses (tests/cli/hasty_clock.c).
+ringlet=$(realpath -m "${RINGLET:-${BIN:-build/san}/ringlet${hasty:+-hasty}}")
+ringctl=$(realpath -m "${RINGCTL:-${BIN:-build/san}/ringctl${hasty:+-hasty}}")
+
+make_tmp() { tmp=$(mktemp -d) && trap 'rm -rf "$tmp"' EXIT; } # the folder $tmp, until the test ends
 
 # A test that defines show_evidence has it called, to print its logs.
 fail() { # TEXT...
@@ -71,7 +76,6 @@ await() { # WHAT COMMAND...
 
 # The last line of a script with functions test_NAME: runs the cases named, or all, and goes on after a failure. Each has a
 # subshell, and finds the folder $tmp as the script's top has left it.
-# shellcheck disable=SC2154 # the script has made $tmp
 run_cases() { # [NAME...]
 	lib_cases=$(sed -n 's/^test_\([a-z0-9_]*\)() .*/\1/p' "$lib_script" | xargs) lib_failed='' lib_skipped=''
 	[ "$lib_cases" ] || fail "$0 has no function test_NAME"

@@ -3,14 +3,10 @@
 # One medium for all nodes: checks its plans with cpio and sha256sum, its menu, inspect and reset.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 extract() { xorriso -osirrox on -indev "$1" -extract "$2" "$3" >/dev/null 2>&1 && chmod u+rw "$3"; } # ISO PATH FILE
 unpack() { (mkdir "$2" && cd "$2" && cpio -id --quiet <"../$1" 2>/dev/null); } # ARCHIVE FOLDER
-for tool in xorriso cpio xxhsum grub-script-check; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs xorriso cpio xxhsum grub-script-check || exit
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf profiles/seven.conf "$tmp"
 cd "$tmp"

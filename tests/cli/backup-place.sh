@@ -5,13 +5,12 @@ set -eu
 . tests/lib.sh
 RINGLET=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 export RINGLET
-command -v restic >/dev/null || skip "restic is not installed"
+tests/needs restic || exit
 if [ -z "${1-}" ]; then
 	unshare -rmn true 2>/dev/null || skip "there are no user namespaces"
 	exec unshare -rmn "$0" inside
 fi
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 try() { "$RINGLET" check t.conf --test-backup "$@"; }
 mount -t tmpfs none /run
 sed 's/^format = 1/format = 2/' tests/released/0.2.0/secrets >"$tmp/t.secrets"

@@ -3,9 +3,8 @@
 # Two working copies that build at once share the build root: one makes it, the other waits and takes it.
 set -eu
 . tests/lib.sh
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
+make_tmp
+tests/needs flock || exit
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 # The build root is not ready before both have asked for its lock.

@@ -4,8 +4,8 @@
 set -eu
 . tests/lib.sh
 unset V
-step=$PWD/mk/step tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+step=$PWD/mk/step
+make_tmp
 cd "$tmp"
 
 export STEP_SECONDS=3600 # however slow the host, these steps are short

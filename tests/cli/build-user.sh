@@ -5,9 +5,8 @@
 set -eu
 . tests/lib.sh
 tests/needs git || exit
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-command -v flock >/dev/null || { echo "flock is not installed"; exit 77; }
+make_tmp
+tests/needs flock || exit
 
 root=$tmp/cache/sdk-$(sha256sum iso/packages | cut -c 1-12)
 mkdir -p "$tmp/copy" "$tmp/bin" "$root/src"

@@ -5,12 +5,8 @@
 set -eu
 . tests/lib.sh
 cib=$(realpath "${CIB:-${BIN:-build/san}/cib}")
-PATH=$PATH:/usr/sbin:/sbin
-for tool in crm_verify crm_simulate cibadmin; do
-	command -v $tool >/dev/null || skip "$tool is not installed"
-done
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+tests/needs crm_verify crm_simulate cibadmin || exit
+make_tmp
 sed -n '/^> t.conf/,/^$/p' tests/plans/check-address.test | sed 1d >"$tmp/t.conf"
 cd "$tmp"
 "$cib" t.conf >now.xml

@@ -6,10 +6,9 @@ set -eu
 . tests/lib.sh
 if [ "${1-}" != inside ]; then
 	unshare -r -m true 2>/dev/null || { echo "no name spaces here"; exit 77; }
-	command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
+	tests/needs xorriso || exit
 	exec unshare -r -m "$0" inside
 fi
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 tmp=$(mktemp -d)
 trap 'umount -l /dev; umount -l "$tmp/dev"; rm -rf "$tmp"' EXIT
 show_evidence() { cat "$tmp/said"; }

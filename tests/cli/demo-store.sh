@@ -3,8 +3,7 @@
 # The demo's server for backups, by restic itself: what it stores comes back, and no request leads out of its folder.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-command -v socat >/dev/null || skip "socat is not installed"
+tests/needs socat || exit
 restic=$PWD/build/root/usr/bin/restic # that of the nodes, as make iso unpacks it
 [ -x "$restic" ] || restic=$(command -v restic) || skip "restic is not installed"
 case $("$restic" version) in 'restic 0.1'[0-7].*) skip "this restic is older than that of the nodes" ;; esac

@@ -4,11 +4,9 @@
 # "ssh" that answers for it. Checks what the demo shows, which files it leaves and removes, and its commands.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
+make_tmp
 show_evidence() { [ ! -e "$tmp/said" ] || cat "$tmp/said"; }
-trap 'rm -rf "$tmp"' EXIT
-for tool in xorriso ssh-keygen; do command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }; done
+tests/needs xorriso ssh-keygen || exit
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp"
 cd "$tmp"

@@ -4,8 +4,7 @@
 # installs, and a tool that only some tests need does not stop it.
 set -eu
 . tests/lib.sh
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 mkdir "$tmp/bin"
 for program in sudo apt-get gcc cc; do printf '#!/bin/sh\necho "%s $*" >>"%s/called"\nexit 1\n' $program "$tmp" >"$tmp/bin/$program"; done
 printf '#!/bin/sh\ncat "%s/installed"\n' "$tmp" >"$tmp/bin/dpkg-query"

@@ -10,8 +10,7 @@ linbit=$stock/drbd
 [ ! -e $linbit.distrib ] || linbit=$linbit.distrib # the package ringlet-node is installed, and has diverted it
 wrapper=$(realpath node/tree/usr/sbin/crm_master) own=$(realpath node/tree$stock/drbd)
 export RINGLET_LIB="$PWD/node/tree/usr/lib/ringlet"
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
 
 # This machine has no DRBD: ordinary files stand for /proc/drbd and the volume's device.

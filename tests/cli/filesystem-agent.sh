@@ -4,8 +4,7 @@
 set -eu
 . tests/lib.sh
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/filesystem)
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
 
 mkdir -p bin ocf/resource.d/heartbeat proc/self srv/r1

@@ -5,11 +5,8 @@
 set -eu
 . tests/lib.sh
 probe=$(realpath "${PROBE_FILES:-${BIN:-build/san}/probe_files}")
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
-PATH=$PATH:/sbin:/usr/sbin
 SIZE=8589934592
 for tool in sfdisk mke2fs wipefs drbdmeta mdadm mkfs.xfs mkfs.btrfs mkfs.vfat mkntfs cryptsetup; do
 	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }

@@ -7,7 +7,7 @@
 # shellcheck disable=SC3013 # dash has -ef
 set -eu
 . tests/lib.sh
-command -v socat >/dev/null || skip "socat is not installed"
+tests/needs socat || exit
 export RINGCTL="$PWD/${BIN:-build/san}/ringctl-hasty" LD_LIBRARY_PATH="$PWD/${BIN:-build/san}/libvirt"
 tmp=$(mktemp -d)
 trap 'kill $lender; rm -rf "$tmp"' EXIT

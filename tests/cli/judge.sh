@@ -4,9 +4,8 @@
 set -eu
 . tests/lib.sh
 export LC_ALL=C
-project=$PWD tmp=$(mktemp -d)
+make_tmp
 lines=$tmp/observed
-trap 'rm -rf "$tmp"' EXIT
 
 # SECONDS BOOT UP FOUND MISSING ACKNOWLEDGED [WAITS [LONGEST]]
 heard() { echo "$1 192.168.2.151 name=web boot=$2 up=$3 found=$4 missing=$5 acknowledged=$6 waits=${7:-0.00} longest=${8:-0.10}" >>"$lines"; }

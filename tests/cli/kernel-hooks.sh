@@ -5,8 +5,7 @@
 set -eu
 . tests/lib.sh
 hooks=$(realpath "$(dirname "$0")/../../node/before/etc/kernel/postinst.d")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
 mkdir -p bin boot var/lib usr/share/ringlet lib/modules/2
 : >usr/share/ringlet/modules

@@ -4,8 +4,7 @@
 set -eu
 . tests/lib.sh
 agent=$(realpath node/tree/usr/lib/ocf/resource.d/ringlet/lan)
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
 mkdir -p bin sys/class/net/lan0
 export RINGLET_SYS="$tmp/sys" RINGLET_RUN="$tmp/run" PATH="$tmp/bin:$PATH"

@@ -3,10 +3,7 @@
 # ringlet iso --netboot, from a small ISO; cpio and dnsmasq judge the folder. tests/vm/machine/netboot.sh starts machines from one.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-PATH=$PATH:/usr/sbin
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 tests/needs xorriso cpio dnsmasq jq || exit
 tests/cli/mini-iso "$tmp/old.iso"
 LOADERS=yes tests/cli/mini-iso "$tmp/base.iso"

@@ -4,12 +4,9 @@
 # "node2" of its own: no network but a loopback with the node's addresses.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 root=$PWD/build/root
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 [ -x "$root/usr/sbin/corosync" ] || skip "the node image is not unpacked (make iso)"
-PATH=$PATH:/usr/sbin:/sbin
 tests/needs xorriso cpio ip unshare || exit
 unshare -rmnu true 2>/dev/null || skip "no name spaces for users here"
 # The program of the image with the libraries of the image, whatever this machine's are.

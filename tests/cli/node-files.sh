@@ -3,10 +3,7 @@
 # The texts of node_files(), as stamped, judged by the programs that will read them: for 2 to 7 nodes, both ways round.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-project=$PWD tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-PATH=$PATH:/usr/sbin:/sbin
+make_tmp
 export DRBD_DRIVER_VERSION_OVERRIDE=8.4.11 # else drbdadm takes itself for version 9 where no module is loaded
 tests/needs xorriso cpio drbdadm mdadm ssh-keygen bird findmnt grub-script-check systemd-tmpfiles || exit
 tests/cli/mini-iso "$tmp/base.iso"

@@ -4,8 +4,7 @@
 set -eu
 . tests/lib.sh
 updates=$PWD/node/tree/usr/lib/ringlet/updates
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cd "$tmp"
 mkdir -p bin run/ringlet lib/ringlet
 cat >bin/apt-get <<'END'

@@ -8,12 +8,8 @@
 set -u
 . tests/lib.sh
 cib=$PWD/${BIN:-build/san}/cib expected=$PWD/tests/cli/pacemaker.expected
-PATH=$PATH:/usr/sbin:/sbin
-for tool in crm_verify crm_simulate cibadmin; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+tests/needs crm_verify crm_simulate cibadmin || exit
+make_tmp
 cd "$tmp" || exit 1
 export CIB_file=$tmp/now.xml
 

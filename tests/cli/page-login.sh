@@ -4,10 +4,8 @@
 # authority that can vouch for nothing but their network. openssl judges both.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 certificate=$PWD/node/tree/usr/lib/ringlet/page-certificate
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 tests/needs openssl xorriso cpio || exit
 tests/cli/mini-iso "$tmp/base.iso"
 sed 's/^root-password-hash.*/ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN\/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q me/' profiles/demo.conf >"$tmp/demo.conf"

@@ -3,10 +3,8 @@
 # Once a cluster has secrets, 'ringlet plan' uses its id, and shows no secret in any form for any node.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
+make_tmp
+tests/needs xorriso || exit
 
 tests/cli/mini-iso "$tmp/base.iso"
 cp tests/plans/disk.conf "$tmp/demo.conf"

@@ -4,8 +4,7 @@
 set -eu
 . tests/lib.sh
 tests/needs dpkg-deb ssh-keygen || exit
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 unset MAKEFLAGS MFLAGS
 cp -r Makefile VERSION mk deb "$tmp"
 cd "$tmp"

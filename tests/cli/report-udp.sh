@@ -6,12 +6,10 @@ set -eu
 . tests/lib.sh
 if [ -z "${INSIDE-}" ]; then
 	[ "$(id -u)" = 0 ] || { echo "network namespaces want root"; exit 77; }
-	command -v ip >/dev/null || { echo "ip (iproute2) is not installed"; exit 77; }
+	tests/needs ip || exit
 	unshare -nm true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -nm "$0"
 fi
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-ringctl=$(dirname "$ringlet")/ringctl
 tmp=$(mktemp -d)
 pids=()
 finish() {

@@ -4,8 +4,8 @@
 set -eu
 . tests/lib.sh
 unset LIMIT ONCE STRICT
-runner=$PWD/tests/run tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+runner=$PWD/tests/run
+make_tmp
 cd "$tmp"
 mkdir vm
 # The last two fail once, and write down their arguments.

@@ -3,9 +3,7 @@
 # Secrets are made once, are readable by their owner only, get additions, and are never silently made again.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 stamp() { "$ringlet" iso "$1" -o out --base base.iso >said 2>&1; }
 not_stamped() { # PATTERN
 	cp -p demo.secrets before
@@ -13,7 +11,7 @@ not_stamped() { # PATTERN
 	matches "$1"
 	cmp demo.secrets before || fail "refused secrets were changed"
 }
-command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
+tests/needs xorriso || exit
 
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/demo.conf"

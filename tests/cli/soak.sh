@@ -5,8 +5,7 @@ set -euo pipefail
 . tests/lib.sh
 export LC_ALL=C
 tests/needs jq || exit
-project=$PWD tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 unset SEED ROUNDS ROUND PLAN
 
 # --- plans -----------------------------------------------------------------------------------

@@ -3,9 +3,7 @@
 # Stamps, inspects and resets a small ISO; xorriso, cpio, cmp and sha256sum judge the result.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-project=$PWD tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 tests/needs xorriso cpio xxhsum flock /sbin/sfdisk grub-script-check || exit
 
 tests/cli/mini-iso "$tmp/base.iso"

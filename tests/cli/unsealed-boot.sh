@@ -4,11 +4,8 @@
 # sector passes on. Judged by SeaBIOS, in a machine of 16 MB without a system.
 set -eu
 . tests/lib.sh
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-for tool in qemu-system-x86_64 sfdisk gcc; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+make_tmp
+tests/needs qemu-system-x86_64 sfdisk gcc || exit
 
 cat >"$tmp/mark.c" <<'C'
 #include <stdio.h>

@@ -4,8 +4,7 @@
 # No guest runs: the machines are stopped before their first instruction.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-command -v qemu-system-x86_64 >/dev/null || { echo "qemu-system-x86_64 is not installed"; exit 77; }
+tests/needs qemu-system-x86_64 || exit
 [ -e /usr/share/OVMF/OVMF_CODE_4M.ms.fd ] || { echo "ovmf is not installed"; exit 77; }
 tmp=$(mktemp -d)
 qemu=

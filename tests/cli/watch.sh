@@ -5,9 +5,7 @@
 set -eu
 . tests/lib.sh
 tests/needs script || exit
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 cp profiles/demo.conf "$tmp/t.conf"
 cd "$tmp"
 show_evidence() { head -n 50 out err 2>/dev/null; }

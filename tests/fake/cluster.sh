@@ -2,13 +2,11 @@
 # shellcheck shell=sh disable=SC2034,SC2016,SC2120 # tests use the variables; played programs expand their own words
 # The fake cluster. A test sources this at the top of the project, and then stands in its own folder ($tmp, for programs $FAKE),
 # whose bin comes first in PATH. Nodes are trees of files in it. One of the functions fake_* plays what surrounds the real code.
-# Set before: hasty=yes for programs that skip their pauses (tests/cli/hasty_clock.c); tmp, if the test has a folder already.
+# Set tmp before, if the test has a folder already.
 . tests/captured.sh
-project=$PWD fake=$PWD/tests/fake server=
-ringlet=$(realpath -m "${RINGLET:-${BIN:-build/san}/ringlet${hasty:+-hasty}}")
-ringctl=$(realpath -m "${RINGCTL:-${BIN:-build/san}/ringctl${hasty:+-hasty}}")
+fake=$PWD/tests/fake server=
 [ "${tmp-}" ] || { tmp=$(mktemp -d) && trap '[ -z "$server" ] || kill $server; rm -rf "$tmp"' EXIT; }
-export FAKE="$tmp" RINGCTL="$ringctl" PATH="$tmp/bin:$PATH:/usr/sbin:/sbin" LC_ALL=C
+export FAKE="$tmp" RINGCTL="$ringctl" PATH="$tmp/bin:$PATH" LC_ALL=C
 cluster_id=00000000-0000-4000-8000-000000000001
 cd "$tmp" || exit
 mkdir bin

@@ -5,9 +5,7 @@
 # initramfs has every one that a disk could hang on: what is installed has to find its disks again.
 set -eu
 root=build/root iso=iso/out/ringlet-base.iso
-for tool in xorriso modinfo; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs xorriso modinfo || exit
 for built in $root/ready $iso; do
 	[ -e "$built" ] || { echo "no base ISO was built: make iso"; exit 77; }
 done

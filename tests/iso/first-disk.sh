@@ -5,9 +5,8 @@
 set -eu
 . tests/lib.sh
 iso=iso/out/ringlet-base.iso
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-command -v qemu-system-x86_64 >/dev/null || skip "qemu-system-x86_64 is not installed"
+make_tmp
+tests/needs qemu-system-x86_64 || exit
 
 # Two disks with the mark of a boot sector: one as blank as a new GPT leaves it, and one that prints N on the debug port and
 # ends the machine.   mov al,'N'; out e9h,al; out f4h,al; hlt

@@ -5,12 +5,8 @@
 # of its own, where the controllers have the addresses of the profile. What is refused, and what must not take too long.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 base=$PWD/build/node-base.tar root=$PWD/build/root
-PATH=$PATH:/usr/sbin:/sbin
-for tool in ipmi_sim xmllint xorriso cpio ip unshare; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs ipmi_sim xmllint xorriso cpio ip unshare || exit
 for built in "$root/ready" "$base"; do
 	[ -e "$built" ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 done

@@ -6,8 +6,7 @@ set -eu
 . tests/lib.sh
 tests/needs sbverify grub-script-check || exit
 iso=iso/out/ringlet-base.iso
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 
 xorriso -indev $iso -report_el_torito plain 2>/dev/null >"$tmp/catalog"
 grep -q '^El Torito img path :   1  /isolinux/isolinux.bin$' "$tmp/catalog" || fail "no isolinux: $(cat "$tmp/catalog")"

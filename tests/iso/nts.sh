@@ -4,15 +4,12 @@
 # nor from a machine at another node's address. All of them are on the loopback of a network of its own.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
-PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
 	exec unshare -rmnpf --mount-proc --kill-child "$0" inside
 fi
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 chronyd() { "$project/iso/foreign" "$project/build/root" usr/sbin/chronyd -4 -U -u root "$@"; }
 tests/cli/mini-iso "$tmp/base.iso"
 sed '/^gateway/a ntp = 192.168.2.9\nnts = on' profiles/demo.conf >"$tmp/demo.conf"

@@ -5,12 +5,9 @@
 # is older than ringlet-node takes it, and keeps what was changed on it.
 set -eu
 . tests/lib.sh
-for tool in lintian mmdebstrap dpkg-shlibdeps; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs lintian mmdebstrap dpkg-shlibdeps || exit
 [ -e iso/out/ringlet-base.iso ] || { echo "no base ISO was built: make iso"; exit 77; }
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 
 env -u MAKEFLAGS -u MFLAGS make -s deb >"$tmp/said" 2>&1 || fail "make deb: $(cat "$tmp/said")"
 lintian --allow-root --fail-on error,warning build/deb/*.deb >"$tmp/said" 2>&1 || fail "$(cat "$tmp/said")"

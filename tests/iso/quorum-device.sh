@@ -7,12 +7,8 @@
 # they go without it, as by default.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-root=$PWD/build/root project=$PWD
-PATH=$PATH:/usr/sbin:/sbin
-for tool in corosync-qnetd xorriso cpio ip bridge unshare nsenter; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+root=$PWD/build/root
+tests/needs corosync-qnetd xorriso cpio ip bridge unshare nsenter || exit
 [ -e "$root/ready" ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }

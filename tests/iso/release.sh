@@ -6,9 +6,8 @@ set -eu
 . tests/lib.sh
 tests/needs git ssh-keygen xz || exit
 [ -e iso/out/ringlet-base.iso ] || { echo "no base ISO was built: make iso"; exit 77; }
-tmp=$(mktemp -d)
+make_tmp
 said=$tmp/said
-trap 'rm -rf "$tmp"' EXIT
 unset MAKEFLAGS MFLAGS
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 

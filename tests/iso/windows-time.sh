@@ -5,8 +5,6 @@
 # They say so in what `ringctl monitor` reads. All of them are on the loopback of a network of its own.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") project=$PWD
-PATH=$PATH:/usr/sbin:/sbin
 [ -e build/root/ready ] || { echo "the node image is not unpacked (make iso)"; exit 77; }
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
@@ -16,8 +14,7 @@ if [ "${1-}" != inside ]; then
 	play 9 1
 	exit
 fi
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
+make_tmp
 of_node() { "$project/iso/foreign" "$project/build/root" "$@"; }
 tests/cli/mini-iso "$tmp/base.iso"
 cp profiles/demo.conf "$tmp/"

@@ -5,7 +5,7 @@
 # A lossy LAN, low memory and a mirror that keeps reconnecting reach the other nodes too.
 . "$(dirname "$0")/lib.sh"
 bin=$(realpath "${BIN:-build/san}")
-for tool in nft jq birdc perl; do command -v $tool >/dev/null || skip "$tool is not installed"; done
+tests/needs nft jq birdc perl || exit
 
 start() { # NODE
 	LD_LIBRARY_PATH=$bin/libvirt ip netns exec "$net-node$1" "$bin/ringctl" monitor proof --root "$tmp/node$1" >>"$tmp/proof$1.log" 2>&1 &

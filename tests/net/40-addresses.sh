@@ -3,12 +3,9 @@
 # Checks that addresses follow when cables move, and that no port keeps an address that now belongs to another. The
 # daemon and a real systemd-networkd share a network namespace; ip address judges.
 set -eu
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 . tests/net/wall.sh
 needs_root
-for tool in dbus-daemon networkctl /lib/systemd/systemd-networkd unshare; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs dbus-daemon networkctl /lib/systemd/systemd-networkd unshare || exit
 
 # A /run and an /etc/systemd/network of its own for networkd and its bus; it takes a /sys that is read-only for a
 # container's, and so waits for no udev.

@@ -3,7 +3,6 @@
 # Checks what 'ringctl cables' and 'ringctl status' show on node1 when the cables are right, cut, silent or crossed, and
 # when the daemon is gone. Three nodes live in network namespaces, with real daemons and routes.
 set -eu
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
 . tests/net/wall.sh
 needs_root
 

@@ -4,17 +4,13 @@
 # and none if it is shut. In a network of its own, so that an open one leads nowhere else.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
-for tool in qemu-system-x86_64 socat ip unshare; do
-	command -v $tool >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
+tests/needs qemu-system-x86_64 socat ip unshare || exit
 if [ "${1-}" != inside ]; then
 	unshare -rmnpf --mount-proc true 2>/dev/null || { echo "no name spaces for users here"; exit 77; }
 	make -s build/observer
 	exec unshare -rmnpf --mount-proc --kill-child "$0" inside
 fi
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT # its processes end with their name space
+make_tmp # its processes end with their name space
 show_evidence() { cat "$tmp/gateway.log"; }
 ip link set lo up
 socat "UDP4-LISTEN:7,bind=127.0.0.1,fork" EXEC:'/bin/echo here' 2>/dev/null &

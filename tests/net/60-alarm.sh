@@ -6,12 +6,12 @@
 set -eu
 if [ -z "${INSIDE-}" ]; then
 	[ "$(id -u)" = 0 ] || { echo "network namespaces want root"; exit 77; }
-	command -v curl >/dev/null || { echo "curl is not installed"; exit 77; }
+	tests/needs curl || exit
 	unshare -n true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -n "$0"
 fi
-command -v xorriso >/dev/null || { echo "xorriso is not installed"; exit 77; }
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}") servers=$PWD/tests/net/alarm-servers
+tests/needs xorriso || exit
+servers=$PWD/tests/net/alarm-servers
 tmp=$(mktemp -d)
 pid=
 finish() {

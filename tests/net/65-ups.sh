@@ -9,7 +9,7 @@ if [ -z "${INSIDE-}" ]; then
 	unshare -n true 2>/dev/null || { echo "network namespaces are not allowed here"; exit 77; }
 	INSIDE=yes exec unshare -n "$0"
 fi
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") node=$PWD/node
+node=$PWD/node
 tmp=$(mktemp -d)
 driver='' server=''
 finish() {

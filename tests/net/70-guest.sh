@@ -4,7 +4,7 @@
 # reaches for the ring and for another VLAN. Without the filter it gets there, so that the test would notice.
 set -eu
 . tests/net/lib.sh
-for tool in nft socat arping tcpdump; do command -v $tool >/dev/null || skip "$tool is not installed"; done
+tests/needs nft socat arping tcpdump || exit
 cluster_line='address = 192.0.2.10' net_make 3 '[ha]
 token = 10000
 watchdog = 20' # a busy machine must not cost a cable

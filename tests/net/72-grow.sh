@@ -1,24 +1,20 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ringctl care enlarges a mounted XFS or ext4 whose device has grown, once both replicas are complete. A loop device stands
-# for DRBD's, in a captured tree.
+# for DRBD's, in a captured tree. With the argument ext4 it needs CAP_SYS_RESOURCE, which containers lack, so
+# tests/vm/machine/disk-replace.sh runs that on a node.
 set -eu
-PATH=$PATH:/usr/sbin:/sbin
-. "$(dirname "$0")/../captured.sh"
-if [ $# = 0 ]; then
+. tests/captured.sh
+if [ $# -lt 2 ]; then
 	[[ $(id -u) = 0 && -e /dev/loop-control ]] || skip "needs root and loop devices"
-	command -v mkfs.xfs >/dev/null || skip "mkfs.xfs is not installed"
-	grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || skip "this host has no XFS"
-	tmp=$(mktemp -d)
-	trap 'rm -rf "$tmp"' EXIT # nothing is mounted below it here
-	unshare --mount --net --propagation private bash "$0" "$tmp/xfs" xfs
-	(($(sed -n 's/^CapEff:\s*/0x/p' /proc/self/status) >> 24 & 1)) ||
-		skip "this host has no CAP_SYS_RESOURCE, so only XFS was grown, not ext4"
-	unshare --mount --net --propagation private bash "$0" "$tmp/ext4" ext4
+	[ $# = 1 ] || grep -qw xfs /proc/filesystems || modprobe xfs 2>/dev/null || skip "this host has no XFS"
+	tests/needs "mkfs.${1-xfs}" || exit
+	make_tmp # nothing is mounted below it here
+	unshare --mount --net --propagation private bash "$0" "$tmp/root" "${1-xfs}"
 	exit
 fi
 
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}") root=$1 type=$2
+root=$1 type=$2
 captured_plan "$root" 1 11111111-2222-4333-8444-555555555555
 cd "$root"
 mkdir -p srv/r1 dev sys/block

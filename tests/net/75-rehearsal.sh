@@ -4,7 +4,7 @@
 # Ringlet's programs. Pacemaker, DRBD, libvirt and ssh are played (tests/fake/rehearsal).
 set -eu
 . tests/net/lib.sh
-for tool in qemu-system-x86_64 nft jq xorriso; do command -v $tool >/dev/null || skip "$tool is not installed"; done
+tests/needs qemu-system-x86_64 nft jq xorriso || exit
 [ -e build/guest.raw ] || skip "make guest was not run"
 net_make 3 '[ha]
 token = 2000

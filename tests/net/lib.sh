@@ -5,20 +5,16 @@
 # either end, or fall silent while both ends keep their carrier. Needs root, and leaves nothing behind.
 set -eu
 . tests/lib.sh
-ringlet=$(realpath "${RINGLET:-${BIN:-build/san}/ringlet}")
 stall=$(realpath "${STALL:-${BIN:-build/san}/stall}")
 image=$PWD/build/root
 tmp=$(mktemp -d)
 said=$tmp/said
 net=ringlet$$
 nodes=
-PATH=$PATH:/usr/sbin:/sbin
 
 show_evidence() { echo "the last answer: ${came-none}" && tail -n 3 "$tmp"/*.log; }
 [ "$(id -u)" -eq 0 ] || skip "network namespaces want root"
-for tool in ip ping bird wg wireguard-go; do
-	command -v $tool >/dev/null || skip "$tool is not installed"
-done
+tests/needs ip ping bird wg wireguard-go || exit
 ip netns add "$net-probe" 2>/dev/null || skip "no network namespaces here"
 ip netns del "$net-probe"
 

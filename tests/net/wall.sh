@@ -4,8 +4,6 @@
 # bridge between two sockets that passes everything; the LAN is a normal bridge. The names of all namespaces begin with
 # PREFIX, and all are gone at the end.
 . tests/lib.sh
-ringctl=$(realpath "${RINGCTL:-${BIN:-build/san}/ringctl}")
-PATH=$PATH:/usr/sbin:/sbin
 prefix=rl$$
 wall=$prefix-wall
 

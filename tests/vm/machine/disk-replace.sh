@@ -67,5 +67,9 @@ say "from the new disk alone"
 machine node1 "${options[@]}" --medium none --without 1
 comes_up node1
 verdict_has "disk 1 (serial FIRST) is missing" || fail "status: $(tail -n 1 "$dir/status")"
+
+say "a mounted ext4 grows"
+tar -c tests/{lib.sh,captured.sh,needs,net/72-grow.sh} |
+	feed node1 'cd /var/tmp && tar -x && TMPDIR=/var/tmp RINGCTL=/usr/sbin/ringctl tests/net/72-grow.sh ext4' || fail "it does not"
 switch_off
 rm -rf "$dir" "$profile"
