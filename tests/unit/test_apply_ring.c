@@ -5,17 +5,13 @@
  * from what is left must lead on, and back. With THOROUGH=1 each way is tried after each file of each node, which
  * takes minutes.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/apply/apply_steps.h"
+#include "planned.h"
 
 #define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHJg0hlEc5bDLfE0aLGlXeJAcl8RyqsnOReg7ea+vr8X a@b"
 #define ID "11111111-2222-4333-8444-555555555555"
@@ -37,7 +33,6 @@ static bool thorough;
 
 static void ring_make(struct ring *ring, int n, const char *more)
 {
-	struct report report = REPORT_NULL;
 	struct text text = TEXT_NULL;
 	text_add(&text, "[cluster]\nname = c\nnetwork = 192.0.2.0/24\nssh-key = " KEY "\n%s", more);
 	struct secrets secrets = {.cluster_ssh_public = "ssh-ed25519 AAAAcluster", .node_count = n};
@@ -48,11 +43,9 @@ static void ring_make(struct ring *ring, int n, const char *more)
 		text_add(&text, "[node %s]\naddress = 192.0.2.%d\n", names[i], i + 1);
 	}
 	*ring = (struct ring){0};
-	assert_int_equal(profile_read_text(&ring->profile, "c.conf", text.s, &report), 0);
-	assert_int_equal(cluster_plan(&ring->cluster, &ring->profile, ID, &report), 0);
+	plan_text(&ring->cluster, &ring->profile, ID, text.s);
 	for (int k = 1; k <= n; k++)
 		node_files(&ring->files[k - 1], &ring->cluster, &secrets, k, NULL);
-	report_free(&report);
 	text_free(&text);
 }
 

@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A wait ends at its time limit, or at once when the program is cancelled. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
 

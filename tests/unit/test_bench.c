@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the figures of ringctl bench say about a node. Each case spoils a sound one: SSDs, and a cable of 10 Gbit/s. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/load/bench.h"
 

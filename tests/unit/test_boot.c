@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What a disk needs to start its node, and which entries of the firmware are kept. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/text.h"
 #include "plan/disk/boot.h"
 #include "plan/disk/sbat.h"
+#include "planned.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -133,19 +131,13 @@ static void what_leads_elsewhere_goes(void **state)
 
 static int set_up(void **state)
 {
-	struct report report = REPORT_NULL;
 	(void)state;
-	int result = profile_read_text(
-		&profile, "test.conf",
-		"[cluster]\nname = test\nnetwork = 192.168.2.0/24\n"
-		"ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIKrJmXpXK1SmS0sl0ZhSjYkHrDQmWVnrSQZvGGBzUeVU a@b\n"
-		"[disks]\ncount = 2\nmin-size = 6G\n"
-		"[node a]\naddress = 192.168.2.1\n[node b]\naddress = 192.168.2.2\n",
-		&report);
-	result |= cluster_plan(&cluster, &profile, "6f9619ff-8b86-4d01-b42d-00cf4fc964ff", &report);
-	report_print(&report, stderr, false);
-	report_free(&report);
-	return result;
+	plan_text(&cluster, &profile, "6f9619ff-8b86-4d01-b42d-00cf4fc964ff",
+		  "[cluster]\nname = test\nnetwork = 192.168.2.0/24\n"
+		  "ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIKrJmXpXK1SmS0sl0ZhSjYkHrDQmWVnrSQZvGGBzUeVU a@b\n"
+		  "[disks]\ncount = 2\nmin-size = 6G\n"
+		  "[node a]\naddress = 192.168.2.1\n[node b]\naddress = 192.168.2.2\n");
+	return 0;
 }
 
 static int tear_down(void **state)

@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Roles with a memory, and without guesses. What `ringlet plan` can show is tested in tests/plans/cabling-*.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
+#include "planned.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -23,11 +20,8 @@ static struct cluster cluster;
 
 static void plan(const char *text)
 {
-	struct report report = REPORT_NULL;
 	profile_free(&profile);
-	assert_int_equal(profile_read_text(&profile, "t", text, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, text);
 }
 
 static size_t read_ports(struct port_facts *ports, const char *text)

@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The installer's stage "cabling", with what a listener would have heard. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <stdio.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "../../installer/cabling_gate.h"
 #include "../../installer/ports.h"
 #include "base/read_file.h"
 #include "sys/os/clock.h"
+#include "sys/os/publish.h"
+#include "planned.h"
 
 static const char profile_text[] =
 	"[cluster]\nname = demo\nnetwork = 192.168.2.0/24\ngateway = 192.168.2.1\n"
@@ -106,16 +105,10 @@ static char line[65536];
 
 static void begin(const char *rule)
 {
-	struct report report = REPORT_NULL;
 	char text[2048];
 	it = (struct installation){0};
 	snprintf(text, sizeof text, profile_text, rule);
-	if (profile_read_text(&it.area.profile, "office.conf", text, &report) < 0 ||
-	    cluster_plan(&it.area.cluster, &it.area.profile, CLUSTER_ID_NONE, &report) < 0) {
-		report_print(&report, stderr, false);
-		fail();
-	}
-	report_free(&report);
+	plan_text(&it.area.cluster, &it.area.profile, CLUSTER_ID_NONE, text);
 	it.area.node = 1;
 	fflush(stdout);
 	said = tmpfile();
@@ -254,11 +247,7 @@ static void test_only_what_is_known_for_sure_is_remembered(void **state)
 	assert_string_equal(text, "port - mac=52:54:00:00:00:01 path=/devices/pci0000:00/0000:00:01.0 role=lan0\n"
 				  "port - mac=52:54:00:00:00:02 path=/devices/pci0000:00/0000:00:02.0 role=to-node2\n");
 	free(text);
-	char *rm[] = {path, NULL};
-	for (char *slash; strlen(rm[0]) >= strlen(root); *slash = '\0') {
-		remove(path);
-		slash = strrchr(path, '/');
-	}
+	remove_tree(root);
 }
 
 int main(void)

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How long an installation waits for its ring, and what it does afterwards. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "../../installer/cabling_gate.h"
 
 static struct cabling_complaint rooms[4][4];

@@ -4,18 +4,15 @@
  * Whatever the wiring: no role is given twice, both ends agree which cable it is, the roles come to rest, and senders
  * without proof change nothing.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
 #include "seed.h"
+#include "planned.h"
 
 #define PORTS 4
 #define ROUNDS 12
@@ -51,7 +48,6 @@ static unsigned chance(unsigned n)
 static void plan(int nodes, const char *more)
 {
 	struct text text = TEXT_NULL;
-	struct report report = REPORT_NULL;
 	text_add(&text,
 		 "[cluster]\nname=t\nnetwork=10.0.0.0/24\ngateway=10.0.0.1\n"
 		 "root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n%s",
@@ -59,9 +55,7 @@ static void plan(int nodes, const char *more)
 	for (int i = 1; i <= nodes; i++)
 		text_add(&text, "[node n%d]\naddress=10.0.0.%d\n", i, 10 + i);
 	profile_free(&profile);
-	assert_int_equal(profile_read_text(&profile, "t", text.s, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, text.s);
 	text_free(&text);
 }
 

@@ -4,15 +4,11 @@
  * facts of three nodes go through to status, JSON and mail, also in pairs of faults, and also with nonsense for all
  * texts.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/alarm/alarm.h"
 #include "plan/alarm/metrics.h"
 #include "plan/profile/profile_values.h"
@@ -22,6 +18,7 @@
 #include "plan/health/proof_json.h"
 #include "plan/health/tolerance.h"
 #include "proven.h"
+#include "planned.h"
 
 #define NOON 1766491200 /* 2025-12-23 12:00 UTC */
 #define NODES 3
@@ -44,21 +41,16 @@ static bool dead[NODES];
 
 static int plan(void **state)
 {
-	struct report report = REPORT_NULL;
 	(void)state;
-	profile_read_text(
-		&profile, "t",
+	plan_text(
+		&cluster, &profile, "00000000-0000-4000-8000-000000000001",
 		"[cluster]\nname=t\nnetwork=192.0.2.0/24\ngateway=192.0.2.254\n"
 		"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
 		"[alarm]\nhook=http://192.0.2.9/x\n[backup]\nto=sftp:b@192.0.2.9:/b\nappend-only=on\n"
 		"[web]\nadmin=anna\nroot-login=off\n"
-		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n[node node3]\naddress=192.0.2.3\n",
-		&report);
-	const int result = cluster_plan(&cluster, &profile, "00000000-0000-4000-8000-000000000001", &report);
+		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n[node node3]\naddress=192.0.2.3\n");
 	profile.cable_speed = 1000;
-	report_print(&report, stderr, false);
-	report_free(&report);
-	return result;
+	return 0;
 }
 
 static void well_machine(struct health_facts *f)

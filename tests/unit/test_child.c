@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Only a child that exits with 0 is a success. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <signal.h>
 #include <stdio_ext.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "sys/os/child.h"
 
 static void status_comes_once(void **state)

@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The ring closes, and every cable and volume has its place, for each number of nodes and both directions. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/cluster/cluster.h"
 #include "plan/cluster/fencing.h"
 #include "plan/cluster/ring_drawing.h"
+#include "planned.h"
 
 struct story {
 	struct profile profile;
@@ -172,21 +169,18 @@ static void drawn_within_width(void **state)
 	(void)state;
 	struct profile profile;
 	struct cluster cluster;
-	struct report report = REPORT_NULL;
 	struct text in = TEXT_NULL, out = TEXT_NULL;
 	text_add(&in, "[cluster]\nname=t\nnetwork=192.168.200.0/24\n"
 		      "root-password-hash = $5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
 		      "[cables]\nnetwork=192.168.201.224/27\n[node abcdefghijk]\naddress=192.168.200.111\n"
 		      "[node lmnopqrstuv]\naddress=192.168.200.112\n");
-	assert_int_equal(profile_read_text(&profile, "t", in.s, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, in.s);
 	ring_drawing(&out, &cluster);
 	assert_non_null(strstr(out.s, " 192.168.201.227  to2-lmnopqrstuv "));
 	for (const char *line = out.s; *line; line += strcspn(line, "\n") + 1)
 		assert_true(strcspn(line, "\n") <= RING_DRAWING_WIDTH);
 	text_free(&in);
 	text_free(&out);
-	report_free(&report);
 	profile_free(&profile);
 }
 

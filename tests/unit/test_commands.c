@@ -1,16 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rows of ringctl: what they accept, what they say, and what goes to the journal. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <wordexp.h>
 
+#include "unit.h"
 #include "base/read_file.h"
 #include "ringctl/audit.h"
 #include "ringctl/command/rows.h"

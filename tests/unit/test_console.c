@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The installer's output, on a pseudo-terminal. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <fcntl.h>
 #include <termios.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "installer/runtime/console.h"
 
 static void a_stopped_console_holds_nothing_up_and_comes_back(void **state)

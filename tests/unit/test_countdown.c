@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The key that stops an erasing, on pseudo-terminals. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <fcntl.h>
 #include <termios.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "../../installer/countdown.h"
 
 static int masters[2];

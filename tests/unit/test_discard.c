@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* An SSD of 16 TB that is quick, crawls or fails. The kernel and the clock are played. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <errno.h>
 #include <linux/fs.h>
 #include <sys/ioctl.h>
 
+#include "unit.h"
 #include "disk/discard.h"
 #include "sys/os/clock.h"
 

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What is true for every disk plan. tests/plans/disk-*.test check the words of plans and refusals. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/cluster/disk_layout.h"
 #include "plan/disk/disk_text.h"
 

@@ -3,17 +3,15 @@
  * The disks of a running node, as facts alone: which one is missing, what may replace it, and with which steps,
  * wherever they are interrupted. Also, which disk may be removed.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/text.h"
 #include "plan/disk/disk_fail.h"
 #include "plan/disk/disk_kin.h"
 #include "plan/disk/disk_replace.h"
+#include "planned.h"
 
 #define DISKS 5 /* four of the node and a place for one more */
 #define MiB (UINT64_C(1) << 20)
@@ -729,10 +727,7 @@ static int setup(void **state)
 		"[cluster]\nname = demo\nnetwork = 192.0.2.0/24\n"
 		"ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q a\n"
 		"[node a]\naddress = 192.0.2.1\n[node b]\naddress = 192.0.2.2\n[node c]\naddress = 192.0.2.3\n";
-	struct report report = REPORT_NULL;
-	assert_int_equal(profile_read_text(&profile, "t.conf", text, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, "00000000-0000-4000-8000-000000000001", &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, "00000000-0000-4000-8000-000000000001", text);
 	return 0;
 }
 

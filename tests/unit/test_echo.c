@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* ICMP echoes to the loopback interface of the test's own network namespace. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -12,6 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "sys/net/probe_net.h"
 #include "sys/os/tunable.h"
 

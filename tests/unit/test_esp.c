@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* ESPs on files that stand for disks: closed until they are opened, checked by mtools and fsck.fat, and updated. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "disk/esp.h"
@@ -30,11 +27,7 @@ static struct esp esp;
 
 static void put(const char *name, const char *bytes, size_t length)
 {
-	char *path = xasprintf("%s%s", folder, name), *parent = folder_of(path);
-	assert_int_equal(make_folders(parent), 0);
-	assert_int_equal(publish(path, bytes, length, 0644, &report), 0);
-	free(parent);
-	free(path);
+	assert_int_equal(publish_with_folders(path_format("%s%s", folder, name).s, bytes, length, 0644, NULL), 0);
 }
 
 static int said(const char *const *argv)
@@ -128,6 +121,12 @@ static void closed_until_it_is_opened(void **state)
 	assert_int_equal(partition_verify(disk, &target, &report), 0);
 }
 
+static void write_and_open(void)
+{
+	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
+	assert_int_equal(esp_open(disk, &target, &report), 0);
+}
+
 /* "debian" and "grub.cfg" as firmware and Linux show them, and each with its content. */
 static void others_find_all_of_it(void **state)
 {
@@ -137,8 +136,7 @@ static void others_find_all_of_it(void **state)
 					    "::EFI/debian/grubx64.efi", "::EFI/debian/mmx64.efi",
 					    "::EFI/debian/grub.cfg"};
 	static const char *const wanted[] = {"shim", "GRUB", "keys", "shim", "GRUB", "keys", "set timeout=1\n"};
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	cut_out();
 	for (int i = 0; i < ESP_FILES; i++) {
 		struct run r = {.argv = RUN_ARGV("mtype", "-i", part, paths[i])};
@@ -167,15 +165,13 @@ static void each_disk_has_its_id(void **state)
 static void a_new_grub_puts_it_out_of_step(void **state)
 {
 	(void)state;
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	esp_free(&esp);
 	put(ESP_GRUB, "GRUB, newer", 11);
 	assert_int_equal(esp_read(&esp, folder, &report), 0);
 	assert_int_equal(look("EFI/BOOT/grubx64.efi differs"), ESP_OTHER);
 	assert_int_equal(esp_verify(disk, &target, &esp, &report), -1);
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	assert_int_equal(look(NULL), ESP_IN_STEP);
 }
 
@@ -199,16 +195,14 @@ static char *bytes_of(const char *path)
 static void the_same_again(void **state)
 {
 	(void)state;
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	char *first = bytes_of(disk);
 	assert_int_equal(truncate(disk, 0), 0);
 	assert_int_equal(truncate(disk, SIZE), 0);
 	setenv("MTOOLS_NO_VFAT", "1", 1); /* somebody's settings */
 	setenv("DEFAULT_CODEPAGE", "437", 1);
 	setenv("TZ", "Asia/Tokyo", 1);
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	char *second = bytes_of(disk), *start = second + DISK_ALIGN;
 	unsetenv("MTOOLS_NO_VFAT");
 	unsetenv("DEFAULT_CODEPAGE");
@@ -223,8 +217,7 @@ static void the_same_again(void **state)
 static void what_others_add_is_let_be(void **state)
 {
 	(void)state;
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	cut_out();
 	assert_int_equal(said(RUN_ARGV("mmd", "-i", part, "::EFI/Firmware of 2019")), 0);
 	assert_int_equal(said(RUN_ARGV("mcopy", "-i", part, disk, "::EFI/Firmware of 2019/a long name.log")),
@@ -263,8 +256,7 @@ static void what_cannot_be_made_leaves_the_disk_alone(void **state)
 {
 	(void)state;
 	char *path = xstrdup(getenv("PATH"));
-	assert_int_equal(esp_write(disk, &target, &esp, &report), 0);
-	assert_int_equal(esp_open(disk, &target, &report), 0);
+	write_and_open();
 	esp_free(&esp);
 	assert_int_equal(esp_read(&esp, folder, &report), 0); /* none is made yet */
 	setenv("PATH", "/nowhere", 1);

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* FAT file systems in files, checked by fsck.fat and blkid, also after other programs have changed them. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "disk/fat.h"
 #include "seed.h"

@@ -8,15 +8,11 @@
  *
  * Left out: the tenths of a second until a configuration is on the disks, and how long a resync takes.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/failover/fence_peer.h"
 #include "plan/health/health.h"
 

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* When a half may go on without the other: stories word for word, and what must never be, over all there can be. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/failover/fence_peer.h"
 #include "plan/health/health.h"
 

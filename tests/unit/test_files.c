@@ -1,66 +1,66 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The list of a node's files: its shape, who gets which volume, and nothing secret that is not marked. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/node/console.h"
 #include "plan/node/files.h"
+#include "planned.h"
 
 #define ID "11111111-2222-4333-8444-555555555555"
 #define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHJg0hlEc5bDLfE0aLGlXeJAcl8RyqsnOReg7ea+vr8X"
 
-struct world {
-	struct profile profile;
-	struct cluster cluster;
-	struct secrets secrets;
-};
+static struct profile profile;
+static struct cluster cluster;
+static struct secrets secrets;
+static struct file_list list;
 
-/* A cluster of n nodes; more: lines for [cluster]. Its secrets are words that are easily found. */
-static void world_make(struct world *w, int n, const char *more)
+static int world_free(void **state)
 {
-	struct report report = REPORT_NULL;
+	(void)state;
+	file_list_free(&list);
+	secrets_free(&secrets);
+	profile_free(&profile);
+	return 0;
+}
+
+/* Replaces the cluster by one of n nodes; more: lines for [cluster]. Its secrets are words that are easily found. */
+static void world_make(int n, const char *more)
+{
 	struct text text = TEXT_NULL;
 	text_add(&text, "[cluster]\nname = c\nnetwork = 192.0.2.0/24\ngateway = 192.0.2.1\nssh-key = %s a@b\n%s\n", KEY,
 		 more);
 	for (int k = 1; k <= n; k++)
 		text_add(&text, "[node n%d]\naddress = 192.0.2.%d\n", k, 10 + k);
-	int result = profile_read_text(&w->profile, "c.conf", text.s, &report);
-	result |= cluster_plan(&w->cluster, &w->profile, ID, &report);
-	if (result)
-		report_print(&report, stderr, false);
-	assert_int_equal(result, 0);
-	report_free(&report);
+	world_free(NULL);
+	plan_text(&cluster, &profile, ID, text.s);
 	text_free(&text);
 
-	w->secrets = (struct secrets){.cluster_id = ID, .node_count = n};
-	memset(w->secrets.corosync_key, 0xa5, COROSYNC_KEY_SIZE);
-	w->secrets.cluster_ssh_private = xstrdup("HIDDEN cluster key\n");
-	w->secrets.cluster_ssh_public = xstrdup("ssh-ed25519 AAAAcluster");
+	secrets = (struct secrets){.cluster_id = ID, .node_count = n};
+	memset(secrets.corosync_key, 0xa5, COROSYNC_KEY_SIZE);
+	secrets.cluster_ssh_private = xstrdup("HIDDEN cluster key\n");
+	secrets.cluster_ssh_public = xstrdup("ssh-ed25519 AAAAcluster");
 	for (int i = 0; i < n; i++) {
-		w->secrets.drbd_secret[i] = xasprintf("HIDDEN%d", i + 1);
-		w->secrets.node[i].name = xasprintf("n%d", i + 1);
-		w->secrets.node[i].ssh_host_private = xasprintf("HIDDEN host key %d\n", i + 1);
-		w->secrets.node[i].ssh_host_public = xasprintf("ssh-ed25519 AAAAhost%d", i + 1);
+		secrets.drbd_secret[i] = xasprintf("HIDDEN%d", i + 1);
+		secrets.node[i].name = xasprintf("n%d", i + 1);
+		secrets.node[i].ssh_host_private = xasprintf("HIDDEN host key %d\n", i + 1);
+		secrets.node[i].ssh_host_public = xasprintf("ssh-ed25519 AAAAhost%d", i + 1);
 	}
 }
 
-static void world_free(struct world *w)
+/* Puts the files of this node into the list that the assertions look at. */
+static void files_of(int node)
 {
-	secrets_free(&w->secrets);
-	profile_free(&w->profile);
+	file_list_free(&list);
+	node_files(&list, &cluster, &secrets, node, NULL);
 }
 
-static void assert_content(const struct file_list *list, const char *path, mode_t mode, const char *content)
+static void assert_content(const char *path, mode_t mode, const char *content)
 {
-	const struct file *file = file_find(list, path);
+	const struct file *file = file_find(&list, path);
 	if (!file)
 		fail_msg("there is no %s", path);
 	assert_string_equal(file->content, content);
@@ -68,9 +68,9 @@ static void assert_content(const struct file_list *list, const char *path, mode_
 	assert_int_equal(file->mode, mode);
 }
 
-static void assert_holds(const struct file_list *list, const char *path, const char *part)
+static void assert_holds(const char *path, const char *part)
 {
-	const struct file *file = file_find(list, path);
+	const struct file *file = file_find(&list, path);
 	if (!file || !strstr(file->content, part))
 		fail_msg("%s does not hold '%s' but:\n%s", path, part, file ? file->content : "(no such file)");
 }
@@ -81,13 +81,13 @@ static bool holds(const struct file *file, const char *part)
 }
 
 /* What must be so for every list. */
-static void check_shape(const struct file_list *list)
+static void check_shape(void)
 {
-	for (size_t i = 0; i < list->count; i++) {
-		const struct file *file = &list->files[i];
+	for (size_t i = 0; i < list.count; i++) {
+		const struct file *file = &list.files[i];
 		assert_int_equal(file->path[0], '/');
 		assert_true((file->content == NULL) != (file->target == NULL));
-		assert_true(i == 0 || strcmp(list->files[i - 1].path, file->path) < 0);
+		assert_true(i == 0 || strcmp(list.files[i - 1].path, file->path) < 0);
 		if (file->content && !ends_with(file->path, "authkey") && file->content[file->length - 1] != '\n')
 			fail_msg("%s does not end with a newline", file->path);
 		if (holds(file, "HIDDEN") || holds(file, "\xa5"))
@@ -103,26 +103,21 @@ static void shape_of_all(void **state)
 	static const char *const settings[] = {"", "standby = next", "serial = none", "timezone = Europe/Berlin"};
 	for (int n = NODES_MIN; n <= NODES_MAX; n++)
 		for (size_t s = 0; s < sizeof settings / sizeof *settings; s++) {
-			struct world w;
-			world_make(&w, n, settings[s]);
+			world_make(n, settings[s]);
 			for (int node = 1; node <= n; node++) {
-				struct file_list list;
-				node_files(&list, &w.cluster, &w.secrets, node, NULL);
-				check_shape(&list);
-				file_list_free(&list);
+				files_of(node);
+				check_shape();
 			}
-			world_free(&w);
 		}
 }
 
 static void same_in_same_out(void **state)
 {
 	(void)state;
-	struct world w;
 	struct file_list a, b;
-	world_make(&w, 3, "");
-	node_files(&a, &w.cluster, &w.secrets, 2, KEY);
-	node_files(&b, &w.cluster, &w.secrets, 2, KEY);
+	world_make(3, "");
+	node_files(&a, &cluster, &secrets, 2, KEY);
+	node_files(&b, &cluster, &secrets, 2, KEY);
 	assert_int_equal(a.count, b.count);
 	for (size_t i = 0; i < a.count; i++) {
 		assert_string_equal(a.files[i].path, b.files[i].path);
@@ -132,22 +127,17 @@ static void same_in_same_out(void **state)
 	}
 	file_list_free(&a);
 	file_list_free(&b);
-	world_free(&w);
 }
 
 /* Which volumes node 1 of three has, for either way round the ring. */
 static void volumes_of_node_1(const char *setting, const char *has, const char *has_not, const char *text)
 {
-	struct world w;
-	struct file_list list;
-	world_make(&w, 3, setting);
-	node_files(&list, &w.cluster, &w.secrets, 1, NULL);
+	world_make(3, setting);
+	files_of(1);
 	assert_non_null(file_find(&list, "/etc/drbd.d/r1.res"));
 	assert_non_null(file_find(&list, has));
 	assert_null(file_find(&list, has_not));
-	assert_content(&list, has, 0600, text);
-	file_list_free(&list);
-	world_free(&w);
+	assert_content(has, 0600, text);
 }
 
 static void standby_previous(void **state)
@@ -203,30 +193,26 @@ static void standby_next(void **state)
 static void network(void **state)
 {
 	(void)state;
-	struct world w;
-	struct file_list list;
-	world_make(&w, 3, "dns = 192.0.2.3\ndns = 192.0.2.4");
-	node_files(&list, &w.cluster, &w.secrets, 3, NULL);
-	assert_content(&list, "/etc/hostname", 0644, "n3\n");
-	assert_content(&list, "/etc/resolv.conf", 0644, "nameserver 192.0.2.3\nnameserver 192.0.2.4\n");
-	assert_content(&list, "/etc/systemd/network/10-br0.netdev", 0644,
+	world_make(3, "dns = 192.0.2.3\ndns = 192.0.2.4");
+	files_of(3);
+	assert_content("/etc/hostname", 0644, "n3\n");
+	assert_content("/etc/resolv.conf", 0644, "nameserver 192.0.2.3\nnameserver 192.0.2.4\n");
+	assert_content("/etc/systemd/network/10-br0.netdev", 0644,
 		       "[NetDev]\nName=br0\nKind=bridge\nMACAddress=02:2f:a0:9c:78:20\n\n"
 		       "[Bridge]\nSTP=no\nForwardDelaySec=0\nMulticastSnooping=no\n");
 	assert_content(
-		&list, "/etc/systemd/network/10-lan0.network", 0644,
+		"/etc/systemd/network/10-lan0.network", 0644,
 		"[Match]\nName=lan0\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nBridge=br0\nLinkLocalAddressing=no\n"
 		"IPv6AcceptRA=no\nLLDP=no\nEmitLLDP=no\nConfigureWithoutCarrier=yes\n");
-	assert_holds(&list, "/etc/systemd/network/10-br0.network", "Address=192.0.2.13/24\nGateway=192.0.2.1\n");
-	assert_holds(&list, "/etc/systemd/network/10-to-n1.network", "# cable 3, to n1\n");
-	assert_holds(&list, "/etc/systemd/network/10-to-n1.network", "Address=10.254.254.4/31\n");
-	assert_holds(&list, "/etc/systemd/network/10-to-n2.network", "Address=10.254.254.3/31\n");
-	assert_holds(&list, "/etc/hosts", "192.0.2.11\tn1\n192.0.2.12\tn2\n192.0.2.13\tn3\n");
-	assert_holds(&list, "/etc/hosts", "10.254.254.0\tn1-c1\n10.254.254.1\tn2-c1\n");
-	assert_holds(&list, "/etc/hosts", "10.254.254.17\tn1-ring\n10.254.254.18\tn2-ring\n");
+	assert_holds("/etc/systemd/network/10-br0.network", "Address=192.0.2.13/24\nGateway=192.0.2.1\n");
+	assert_holds("/etc/systemd/network/10-to-n1.network", "# cable 3, to n1\n");
+	assert_holds("/etc/systemd/network/10-to-n1.network", "Address=10.254.254.4/31\n");
+	assert_holds("/etc/systemd/network/10-to-n2.network", "Address=10.254.254.3/31\n");
+	assert_holds("/etc/hosts", "192.0.2.11\tn1\n192.0.2.12\tn2\n192.0.2.13\tn3\n");
+	assert_holds("/etc/hosts", "10.254.254.0\tn1-c1\n10.254.254.1\tn2-c1\n");
+	assert_holds("/etc/hosts", "10.254.254.17\tn1-ring\n10.254.254.18\tn2-ring\n");
 	assert_null(strstr(file_find(&list, "/etc/hosts")->content, "127.0.1.1"));
 	assert_string_equal(file_find(&list, "/var/lib/vz")->target, "/srv/r3");
-	file_list_free(&list);
-	world_free(&w);
 }
 
 /* The address on the ring, none of which is on the LAN, and packets for others: only from cable to cable. */
@@ -234,27 +220,21 @@ static void ring(void **state)
 {
 	(void)state;
 	static const char lan[] = "/etc/systemd/network/10-br0.network", c1[] = "/etc/systemd/network/10-to-n2.network";
-	struct world w;
-	struct file_list list;
-	world_make(&w, 3, "[cables]\nnetwork = 10.9.0.0/27");
-	node_files(&list, &w.cluster, &w.secrets, 1, NULL);
-	assert_content(&list, "/etc/systemd/network/05-lo.network", 0644,
+	world_make(3, "[cables]\nnetwork = 10.9.0.0/27");
+	files_of(1);
+	assert_content("/etc/systemd/network/05-lo.network", 0644,
 		       "[Match]\nName=lo\n\n[Link]\nRequiredForOnline=no\n\n[Network]\nAddress=10.9.0.17/32\n");
-	assert_holds(&list, lan, "IPv4Forwarding=no\n");
+	assert_holds(lan, "IPv4Forwarding=no\n");
 	assert_null(strstr(file_find(&list, lan)->content, "10.9.0."));
-	assert_holds(&list, "/etc/ssh/ssh_config.d/ringlet.conf", "Host n2 192.0.2.12\n\tHostName 10.9.0.18\n");
-	assert_holds(&list, c1, "IPv4Forwarding=yes\n");
+	assert_holds("/etc/ssh/ssh_config.d/ringlet.conf", "Host n2 192.0.2.12\n\tHostName 10.9.0.18\n");
+	assert_holds(c1, "IPv4Forwarding=yes\n");
 	assert_null(strstr(file_find(&list, c1)->content, "MTUBytes"));
 	assert_null(strstr(file_find(&list, c1)->content, "Bridge"));
-	file_list_free(&list);
-	world_free(&w);
 
-	world_make(&w, 3, "[cables]\nmtu = 9000");
-	node_files(&list, &w.cluster, &w.secrets, 1, NULL);
-	assert_holds(&list, c1, "[Link]\nRequiredForOnline=no\nMTUBytes=9000\n\n");
+	world_make(3, "[cables]\nmtu = 9000");
+	files_of(1);
+	assert_holds(c1, "[Link]\nRequiredForOnline=no\nMTUBytes=9000\n\n");
 	assert_null(strstr(file_find(&list, lan)->content, "MTUBytes"));
-	file_list_free(&list);
-	world_free(&w);
 }
 
 static unsigned count(const char *text, const char *part)
@@ -270,30 +250,23 @@ static void routing(void **state)
 {
 	(void)state;
 	static const char conf[] = "/etc/bird/bird.conf";
-	struct world w;
-	struct file_list list;
-	world_make(&w, 4, "");
-	node_files(&list, &w.cluster, &w.secrets, 1, NULL);
-	assert_holds(&list, conf, "router id 10.254.254.17;\n");
-	assert_holds(&list, conf, "krt_prefsrc = 10.254.254.17;\n");
-	assert_holds(&list, conf, "[ 10.254.254.17/32, 10.254.254.18/32, 10.254.254.19/32, 10.254.254.20/32 ]");
-	assert_holds(&list, conf,
+	world_make(4, "");
+	files_of(1);
+	assert_holds(conf, "router id 10.254.254.17;\n");
+	assert_holds(conf, "krt_prefsrc = 10.254.254.17;\n");
+	assert_holds(conf, "[ 10.254.254.17/32, 10.254.254.18/32, 10.254.254.19/32, 10.254.254.20/32 ]");
+	assert_holds(conf,
 		     "'to-n4' from cable {\n	local 10.254.254.7 as 64513;\n	neighbor 10.254.254.6 as 64516;\n}\n");
 	assert_int_equal(count(file_find(&list, conf)->content, "neighbor "), 2);
-	file_list_free(&list);
-	node_files(&list, &w.cluster, &w.secrets, 4, NULL);
-	assert_holds(&list, conf,
+	files_of(4);
+	assert_holds(conf,
 		     "'to-n1' from cable {\n	local 10.254.254.6 as 64516;\n	neighbor 10.254.254.7 as 64513;\n}\n");
-	file_list_free(&list);
-	world_free(&w);
 
 	for (unsigned cables = 1; cables <= 2; cables++) {
-		world_make(&w, 2, cables == 1 ? "[cables]\ncount = 1" : "");
-		node_files(&list, &w.cluster, &w.secrets, 2, NULL);
+		world_make(2, cables == 1 ? "[cables]\ncount = 1" : "");
+		files_of(2);
 		assert_int_equal(count(file_find(&list, conf)->content, "neighbor "), cables);
 		assert_int_equal(count(file_find(&list, conf)->content, "'to2-n1'"), cables - 1);
-		file_list_free(&list);
-		world_free(&w);
 	}
 }
 
@@ -301,10 +274,8 @@ static void quorum(void **state)
 {
 	(void)state;
 	for (int n = NODES_MIN; n <= NODES_MAX; n++) {
-		struct world w;
-		struct file_list list;
-		world_make(&w, n, "");
-		node_files(&list, &w.cluster, &w.secrets, 1, NULL);
+		world_make(n, "");
+		files_of(1);
 		const char *conf = file_find(&list, "/etc/corosync/corosync.conf")->content;
 		assert_int_equal(strstr(conf, "two_node: 1\n") != NULL, n == 2);
 		assert_int_equal(strstr(conf, "auto_tie_breaker: 1\n") != NULL, n == 4 || n == 6);
@@ -313,8 +284,6 @@ static void quorum(void **state)
 		assert_non_null(strstr(conf, "linknumber: 0\n\t\tknet_link_priority: 10\n"));
 		assert_non_null(strstr(conf, "linknumber: 1\n\t\tknet_link_priority: 1\n"));
 		assert_null(strstr(conf, "{ ")); /* corosync reads no section there */
-		file_list_free(&list);
-		world_free(&w);
 	}
 }
 
@@ -330,10 +299,8 @@ static void watchdogs(void **state)
 		     {2, "[ha]\nquorum-device = 192.0.2.9\nwatchdog = 10\n", true},
 		     {3, "[ha]\ntoken = 2000\nwatchdog = 10\n", true}};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct world w;
-		struct file_list list;
-		world_make(&w, cases[i].n, cases[i].more);
-		node_files(&list, &w.cluster, &w.secrets, 1, NULL);
+		world_make(cases[i].n, cases[i].more);
+		files_of(1);
 		const struct file *link =
 			file_find(&list, "/etc/systemd/system/pacemaker.service.requires/sbd.service");
 		assert_int_equal(link != NULL, cases[i].sbd);
@@ -344,22 +311,18 @@ static void watchdogs(void **state)
 			cases[i].n == 2 && cases[i].sbd);
 		if (cases[i].sbd) {
 			assert_string_equal(link->target, "/usr/lib/systemd/system/sbd.service");
-			assert_holds(&list, "/etc/default/sbd", "\nSBD_WATCHDOG_TIMEOUT=10\n");
+			assert_holds("/etc/default/sbd", "\nSBD_WATCHDOG_TIMEOUT=10\n");
 			/* Who is cut off from the device, too, has quorum for 8 s more, for a token, and is not reset
 			 * before 12 s later. */
-			assert_holds(&list, "/etc/ringlet/cib.xml",
+			assert_holds("/etc/ringlet/cib.xml",
 				     cases[i].n == 2 ? "name=\"stonith-watchdog-timeout\" value=\"21s\""
 						     : "name=\"stonith-watchdog-timeout\" value=\"20s\"");
 			const char *wait = "/etc/systemd/system/pacemaker.service.d/ringlet-wait.conf";
-			assert_holds(&list, wait, cases[i].n == 2 ? "up < 26 ? 26 - up : 0" : "up < 27 ? 27 - up : 0");
-			assert_holds(&list, wait,
-				     cases[i].n == 2 ? "\nTimeoutStartSec=86s\n" : "\nTimeoutStartSec=87s\n");
+			assert_holds(wait, cases[i].n == 2 ? "up < 26 ? 26 - up : 0" : "up < 27 ? 27 - up : 0");
+			assert_holds(wait, cases[i].n == 2 ? "\nTimeoutStartSec=86s\n" : "\nTimeoutStartSec=87s\n");
 		}
 		if (cases[i].n == 2 && cases[i].sbd)
-			assert_holds(&list, "/etc/corosync/corosync.conf",
-				     "\t\ttimeout: 6000\n\t\tsync_timeout: 8000\n");
-		file_list_free(&list);
-		world_free(&w);
+			assert_holds("/etc/corosync/corosync.conf", "\t\ttimeout: 6000\n\t\tsync_timeout: 8000\n");
 	}
 }
 
@@ -375,13 +338,9 @@ static void resync_rate(void **state)
 		{"", "\t\tc-min-rate 40M;\n\t\tc-max-rate 700M;\n\t}\n"},
 		{"[ha]\nresync-rate = 5M\n", "\t\tc-min-rate 5M;\n\t\tc-max-rate 5M;\n\t}\n"}};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct world w;
-		struct file_list list;
-		world_make(&w, 3, cases[i][0]);
-		node_files(&list, &w.cluster, &w.secrets, 1, NULL);
-		assert_holds(&list, "/etc/drbd.d/global_common.conf", cases[i][1]);
-		file_list_free(&list);
-		world_free(&w);
+		world_make(3, cases[i][0]);
+		files_of(1);
+		assert_holds("/etc/drbd.d/global_common.conf", cases[i][1]);
 	}
 }
 
@@ -400,29 +359,25 @@ static void patience(void **state)
 		      "interval=\"101s\" timeout=\"200s\"", "interval=\"30s\" timeout=\"200s\"", "300s",
 		      "interval 500 ms;"}};
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct world w;
-		struct file_list list;
 		const struct {
 			const char *id, *times;
 		} looks[] = {{"r1-fs-monitor\"", cases[i].fs},
 			     {"r1-drbd-monitor-Unpromoted\"", cases[i].drbd},
 			     {"lan-watch-monitor\"", cases[i].lan}};
-		world_make(&w, 3, cases[i].more);
-		node_files(&list, &w.cluster, &w.secrets, 1, NULL);
+		world_make(3, cases[i].more);
+		files_of(1);
 		for (size_t k = 0; k < sizeof looks / sizeof *looks; k++) {
 			char *line = xasprintf("%s name=\"monitor\" %s", looks[k].id, looks[k].times);
-			assert_holds(&list, "/etc/ringlet/cib.xml", line);
+			assert_holds("/etc/ringlet/cib.xml", line);
 			free(line);
 		}
 		char *promote = xasprintf("name=\"promote\" interval=\"0s\" timeout=\"%s\"", cases[i].promote);
-		assert_holds(&list, "/etc/ringlet/cib.xml", promote);
+		assert_holds("/etc/ringlet/cib.xml", promote);
 		free(promote);
-		assert_holds(&list, "/etc/bird/bird.conf", cases[i].cable);
-		assert_holds(&list, "/etc/systemd/system/pacemaker.service.d/ringlet-first.conf",
+		assert_holds("/etc/bird/bird.conf", cases[i].cable);
+		assert_holds("/etc/systemd/system/pacemaker.service.d/ringlet-first.conf",
 			     "\n[Service]\nCPUWeight=500\n");
-		assert_holds(&list, "/etc/systemd/system/system.slice.d/ringlet.conf", "\n[Slice]\nCPUWeight=300\n");
-		file_list_free(&list);
-		world_free(&w);
+		assert_holds("/etc/systemd/system/system.slice.d/ringlet.conf", "\n[Slice]\nCPUWeight=300\n");
 	}
 }
 
@@ -430,111 +385,91 @@ static void patience(void **state)
 static void ipmi(void **state)
 {
 	(void)state;
-	struct world w;
-	world_make(&w, 2, "");
-	w.profile.nodes[0].ipmi = 0xc00002c9;
-	w.profile.nodes[1].ipmi = 0xc00002ca;
-	w.profile.nodes[1].ipmi_port = 6231;
-	w.profile.nodes[1].ipmi_cipher = 3;
+	world_make(2, "");
+	profile.nodes[0].ipmi = 0xc00002c9;
+	profile.nodes[1].ipmi = 0xc00002ca;
+	profile.nodes[1].ipmi_port = 6231;
+	profile.nodes[1].ipmi_cipher = 3;
 	for (int k = 0; k < 2; k++) {
-		w.profile.nodes[k].ipmi_user = xstrdup("ADMIN");
-		w.secrets.node[k].ipmi_password = xasprintf("HIDDEN%d", k + 1);
+		profile.nodes[k].ipmi_user = xstrdup("ADMIN");
+		secrets.node[k].ipmi_password = xasprintf("HIDDEN%d", k + 1);
 	}
 	for (int k = 1; k <= 2; k++) {
-		struct file_list list;
-		node_files(&list, &w.cluster, &w.secrets, k, NULL);
-		assert_content(&list, k == 1 ? "/etc/ringlet/ipmi/n2" : "/etc/ringlet/ipmi/n1", 0600,
+		files_of(k);
+		assert_content(k == 1 ? "/etc/ringlet/ipmi/n2" : "/etc/ringlet/ipmi/n1", 0600,
 			       k == 1 ? "HIDDEN2\n" : "HIDDEN1\n");
 		assert_null(file_find(&list, k == 1 ? "/etc/ringlet/ipmi/n1" : "/etc/ringlet/ipmi/n2"));
 		assert_null(file_find(&list, "/etc/default/sbd"));
 		for (size_t i = 0; i < list.count; i++)
 			if (!list.files[i].secret)
 				assert_false(holds(&list.files[i], "HIDDEN"));
-		assert_holds(&list, "/etc/ringlet/cib.xml", "name=\"stonith-enabled\" value=\"true\"");
-		assert_holds(&list, "/etc/ringlet/cib.xml",
-			     "name=\"password_script\" value=\"cat /etc/ringlet/ipmi/n2\"");
-		assert_holds(&list, "/etc/ringlet/cib.xml", "id=\"ipmi-n2-ipport\" name=\"ipport\" value=\"6231\"");
-		assert_holds(&list, "/etc/ringlet/cib.xml", "id=\"ipmi-n2-cipher\" name=\"cipher\" value=\"3\"");
-		assert_holds(&list, "/etc/ringlet/cib.xml",
+		assert_holds("/etc/ringlet/cib.xml", "name=\"stonith-enabled\" value=\"true\"");
+		assert_holds("/etc/ringlet/cib.xml", "name=\"password_script\" value=\"cat /etc/ringlet/ipmi/n2\"");
+		assert_holds("/etc/ringlet/cib.xml", "id=\"ipmi-n2-ipport\" name=\"ipport\" value=\"6231\"");
+		assert_holds("/etc/ringlet/cib.xml", "id=\"ipmi-n2-cipher\" name=\"cipher\" value=\"3\"");
+		assert_holds("/etc/ringlet/cib.xml",
 			     "id=\"ipmi-n1-pcmk_delay_base\" name=\"pcmk_delay_base\" value=\"n1:5s\"");
 		assert_false(holds(file_find(&list, "/etc/ringlet/cib.xml"), "ipmi-n2-pcmk_delay_base"));
-		assert_holds(&list, "/etc/ringlet/cib.xml", "name=\"priority-fencing-delay\" value=\"10s\"");
+		assert_holds("/etc/ringlet/cib.xml", "name=\"priority-fencing-delay\" value=\"10s\"");
 		assert_false(holds(file_find(&list, "/etc/ringlet/cib.xml"), "ipmi-n1-ipport"));
 		assert_false(holds(file_find(&list, "/etc/ringlet/cib.xml"), "ipmi-n1-cipher"));
-		file_list_free(&list);
 	}
-	world_free(&w);
 }
 
 static void boot(void **state)
 {
 	(void)state;
-	struct world w;
-	struct file_list list;
 	char root[ID_TEXT], array[ID_TEXT], md[ID_TEXT];
-	world_make(&w, 2, "serial = ttyS1,57600");
-	node_files(&list, &w.cluster, &w.secrets, 2, NULL);
+	world_make(2, "serial = ttyS1,57600");
+	files_of(2);
 	id_derive(root, ID, "n2/fs/root");
 	id_derive(array, ID, "n2/array/copy");
 	id_as_md(md, array);
 	char *append = xasprintf("APPEND root=UUID=%s rw quiet console=tty0 console=ttyS1,57600\n", root);
 	char *line = xasprintf("ARRAY /dev/md/copy metadata=1.2 UUID=%s\n", md);
-	assert_holds(&list, "/boot/extlinux/extlinux.conf", append);
+	assert_holds("/boot/extlinux/extlinux.conf", append);
 	assert_true(starts_with(file_find(&list, "/boot/extlinux/extlinux.conf")->content, "SERIAL 1 57600\n"));
-	assert_holds(&list, "/etc/mdadm/mdadm.conf", line);
-	assert_holds(&list, "/etc/fstab", root);
+	assert_holds("/etc/mdadm/mdadm.conf", line);
+	assert_holds("/etc/fstab", root);
 	free(append);
 	free(line);
-	file_list_free(&list);
-	world_free(&w);
 }
 
 static void keys(void **state)
 {
 	(void)state;
-	struct world w;
-	struct file_list list;
-	world_make(&w, 2, "[cables]\ncount = 1");
-	node_files(&list, &w.cluster, &w.secrets, 1, "ssh-ed25519 AAAAextra x@y");
-	assert_content(&list, "/root/.ssh/authorized_keys", 0600,
+	world_make(2, "[cables]\ncount = 1");
+	node_files(&list, &cluster, &secrets, 1, "ssh-ed25519 AAAAextra x@y");
+	assert_content("/root/.ssh/authorized_keys", 0600,
 		       KEY " a@b\nssh-ed25519 AAAAextra x@y\n"
 			   "from=\"10.254.254.17,10.254.254.18\" ssh-ed25519 AAAAcluster c\n");
-	assert_holds(&list, "/etc/ssh/ssh_config.d/ringlet.conf",
+	assert_holds("/etc/ssh/ssh_config.d/ringlet.conf",
 		     "Host n2 192.0.2.12 n2-ring 10.254.254.18 n2-c1 10.254.254.1\n\tBindAddress 10.254.254.17\n");
-	assert_content(&list, "/etc/ssh/ssh_known_hosts", 0644,
+	assert_content("/etc/ssh/ssh_known_hosts", 0644,
 		       "n1,192.0.2.11,n1-ring,10.254.254.17,n1-c1,10.254.254.0 ssh-ed25519 AAAAhost1\n"
 		       "n2,192.0.2.12,n2-ring,10.254.254.18,n2-c1,10.254.254.1 ssh-ed25519 AAAAhost2\n");
-	file_list_free(&list);
-	world_free(&w);
 }
 
 /* Nodes agree on the time with each other. Nobody else gets it from them. */
 static void clocks(void **state)
 {
 	(void)state;
-	struct world w;
-	struct file_list list;
-	world_make(&w, 2, "");
-	node_files(&list, &w.cluster, &w.secrets, 1, NULL);
-	assert_holds(&list, "/etc/chrony/chrony.conf", "server 10.254.254.18 iburst\nallow 10.254.254.18\nlocal");
-	file_list_free(&list);
-	world_free(&w);
+	world_make(2, "");
+	files_of(1);
+	assert_holds("/etc/chrony/chrony.conf", "server 10.254.254.18 iburst\nallow 10.254.254.18\nlocal");
 }
 
 static void without_secrets(void **state)
 {
 	(void)state;
-	struct world w;
-	struct file_list list, full;
-	world_make(&w, 3, "");
-	node_files(&list, &w.cluster, NULL, 1, NULL);
-	node_files(&full, &w.cluster, &w.secrets, 1, NULL);
+	struct file_list full;
+	world_make(3, "");
+	node_files(&list, &cluster, NULL, 1, NULL);
+	node_files(&full, &cluster, &secrets, 1, NULL);
 	assert_int_equal(list.count, full.count);
-	assert_holds(&list, "/etc/drbd.d/r1.res", "shared-secret \"(secret)\";\n");
-	assert_content(&list, "/root/.ssh/id_ed25519", 0600, "(secret)\n");
-	file_list_free(&list);
+	assert_holds("/etc/drbd.d/r1.res", "shared-secret \"(secret)\";\n");
+	assert_content("/root/.ssh/id_ed25519", 0600, "(secret)\n");
 	file_list_free(&full);
-	world_free(&w);
 }
 
 static void shadow(const char *old, const char *hash, const char *want)
@@ -609,5 +544,5 @@ int main(void)
 		cmocka_unit_test(consoles),
 		cmocka_unit_test(folder_modes),
 	};
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, NULL, world_free);
 }

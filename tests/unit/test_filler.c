@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The filler of a live restore, with its threads and real files. Its two destinations and the clock are played. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <endian.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -14,6 +9,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/fd.h"
 #include "base/text.h"
 #include "ringctl/fill/filler.h"

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Guests, as far as they are thought: names, addresses, what is refused, the domain word for word. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/guest/guest.h"
 #include "plan/guest/start_order.h"
 #include "plan/profile/profile.h"

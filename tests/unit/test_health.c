@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What is said of a node, for each thing that can be wrong with it. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/check/evaluate.h"
 #include "plan/health/tolerance.h"
+#include "planned.h"
 #include "proven.h"
 #include "sys/pacemaker/probe_cluster.h"
 
@@ -311,14 +308,10 @@ static void ways_of_two(void **state)
 	(void)state;
 	static struct profile two_profile;
 	static struct cluster two;
-	struct report report = REPORT_NULL;
-	profile_read_text(
-		&two_profile, "t",
-		"[cluster]\nname=t\nnetwork=192.0.2.0/24\n"
-		"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n[cables]\ncount=1\n"
-		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n",
-		&report);
-	assert_int_equal(cluster_plan(&two, &two_profile, CLUSTER_ID_NONE, &report), 0);
+	plan_text(&two, &two_profile, CLUSTER_ID_NONE,
+		  "[cluster]\nname=t\nnetwork=192.0.2.0/24\n"
+		  "root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n[cables]\ncount=1\n"
+		  "[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n");
 	facts.cluster = &two;
 	says("healthy");
 	facts.quorate = facts.member[1] = FACT_NO; /* started while the other was off */
@@ -329,7 +322,6 @@ static void ways_of_two(void **state)
 	facts.way[1] = (struct way){WAY_LAN, 0};
 	says("not healthy: r1's and r2's mirror traffic goes over the LAN: cable to-node2 has no carrier");
 	profile_free(&two_profile);
-	report_free(&report);
 }
 
 static void nobody_watches(void **state)
@@ -400,16 +392,12 @@ static void corosync_says(void **state)
 static int make_cluster(void **state)
 {
 	(void)state;
-	struct report report = REPORT_NULL;
-	profile_read_text(
-		&profile, "t",
+	plan_text(
+		&cluster, &profile, CLUSTER_ID_NONE,
 		"[cluster]\nname=t\nnetwork=192.0.2.0/24\n"
 		"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
-		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n[node node3]\naddress=192.0.2.3\n",
-		&report);
-	int result = cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report);
-	report_free(&report);
-	return result;
+		"[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n[node node3]\naddress=192.0.2.3\n");
+	return 0;
 }
 
 static int end(void **state)

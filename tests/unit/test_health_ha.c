@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What is said of volumes and guests as Pacemaker has them: its own words and configuration in, sentences out. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "pacemaker_parse.h"
 #include "plan/cib/ha_names.h"
@@ -18,6 +14,7 @@
 #include "plan/failover/reset.h"
 #include "sys/pacemaker/probe_cluster.h"
 #include "sys/pacemaker/probe_ha.h"
+#include "planned.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -25,15 +22,12 @@ static struct health_facts facts;
 
 static void plan(const char *lines)
 {
-	struct report report = REPORT_NULL;
 	char *text = xasprintf("[cluster]\nname=t\nnetwork=192.0.2.0/24\n"
 			       "root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
 			       "[node node1]\naddress=192.0.2.1\n[node node2]\naddress=192.0.2.2\n%s",
 			       lines);
 	profile_free(&profile);
-	profile_read_text(&profile, "t", text, &report);
-	assert_int_equal(cluster_plan(&cluster, &profile, "00000000-0000-4000-8000-000000000001", &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, "00000000-0000-4000-8000-000000000001", text);
 	free(text);
 }
 

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Who is heard on which port. Several nodes, their cables and the clock live in memory. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/ring/hearing.h"
+#include "planned.h"
 
 #define TICK 0.01
 #define STATIONS 8
@@ -68,15 +65,6 @@ static struct {
 	"root-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n"
 #define NODES "[node a]\naddress=10.0.0.11\n[node b]\naddress=10.0.0.12\n[node c]\naddress=10.0.0.13\n"
 
-static void plan(struct cluster *to, struct profile *from, const char *text, const char *id)
-{
-	struct report report = REPORT_NULL;
-	profile_free(from);
-	assert_int_equal(profile_read_text(from, "t", text, &report), 0);
-	assert_int_equal(cluster_plan(to, from, id, &report), 0);
-	report_free(&report);
-}
-
 static int world_begins(void **state)
 {
 	(void)state;
@@ -85,8 +73,9 @@ static int world_begins(void **state)
 	tape.count = 0;
 	tape.on = false;
 	now = 1000;
-	plan(&cluster, &profile, HEAD "name=demo\n" NODES, ID);
-	plan(&foreign_cluster, &foreign_profile, HEAD "name=office\n" NODES, "5f1c3a0e-1111-8222-9333-444455556667");
+	plan_text(&cluster, &profile, ID, HEAD "name=demo\n" NODES);
+	plan_text(&foreign_cluster, &foreign_profile, "5f1c3a0e-1111-8222-9333-444455556667",
+		  HEAD "name=office\n" NODES);
 	return 0;
 }
 
@@ -136,6 +125,15 @@ static void node_begins(int i, int node, size_t ports)
 static void plug(int segment, int station, size_t port)
 {
 	segments[segment].end[segments[segment].ends++] = (struct end){station, port};
+}
+
+/* Nodes 1 and 2 with one port each, on the first segment. */
+static void two_on_a_cable(void)
+{
+	node_begins(0, 1, 1);
+	node_begins(1, 2, 1);
+	plug(0, 0, 0);
+	plug(0, 1, 0);
 }
 
 static struct segment *segment_of(int station, size_t port, int *end)
@@ -318,10 +316,7 @@ static void one_starts_later(void **state)
 static void one_way(void **state)
 {
 	(void)state;
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	segments[0].one_way = true;
 	pass(10);
 	assert_heard(1, 0, "member 1 eth0 direct group");
@@ -451,7 +446,7 @@ static void of_a_larger_cluster(void **state)
 	(void)state;
 	static struct profile larger_profile;
 	static struct cluster larger;
-	plan(&larger, &larger_profile, HEAD "name=demo\n" NODES "[node d]\naddress=10.0.0.14\n", ID);
+	plan_text(&larger, &larger_profile, ID, HEAD "name=demo\n" NODES "[node d]\naddress=10.0.0.14\n");
 	node_begins(0, 1, 1);
 	node_of(1, &larger, 4, 7, key, 1);
 	plug(0, 0, 0);
@@ -490,10 +485,7 @@ static void members_have_places(void **state)
 {
 	(void)state;
 	static uint8_t frame[HELLO_FRAME_MAX];
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	segments[0].cut = true;
 	struct hello hello = {.node = 1, .session = 1, .cluster = CLUSTER_ID_NONE, .cluster_name = "x", .port = "p"};
 	for (int i = 0; i < 1000; i++) {
@@ -513,10 +505,8 @@ static void members_have_places(void **state)
 
 /* --- recordings ---------------------------------------------------------------------------- */
 
-/* Node 2 starts anew while node 1 lives on: what it said before cannot take its place. */
-static void recorded_before_restart(void **state)
+static void record_node_2(void)
 {
-	(void)state;
 	node_begins(1, 2, 1);
 	node_begins(0, 1, 1);
 	plug(0, 1, 0);
@@ -524,6 +514,13 @@ static void recorded_before_restart(void **state)
 	tape.on = true;
 	pass(10);
 	tape.on = false;
+}
+
+/* Node 2 starts anew while node 1 lives on: what it said before cannot take its place. */
+static void recorded_before_restart(void **state)
+{
+	(void)state;
+	record_node_2();
 	assert_true(tape.count > 20);
 	/* Within the session, too. */
 	unsigned long replayed = hearing_counts(stations[0].hearing).replayed;
@@ -551,13 +548,7 @@ static void recorded_before_restart(void **state)
 static void recorded_of_another_card(void **state)
 {
 	(void)state;
-	node_begins(1, 2, 1);
-	node_begins(0, 1, 1);
-	plug(0, 1, 0);
-	plug(0, 0, 0);
-	tape.on = true;
-	pass(10);
-	tape.on = false;
+	record_node_2();
 	pass(20);
 	node_of(1, &cluster, 2, 4711, key, 1);
 	strcpy(stations[1].ports[0].nic.mac, "02:00:00:00:99:99");
@@ -573,10 +564,7 @@ static void recorded_of_another_card(void **state)
 static void unproven_restart(void **state)
 {
 	(void)state;
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	segments[0].one_way = true;
 	pass(5);
 	node_of(0, &cluster, 1, 4711, key, 1);
@@ -592,13 +580,7 @@ static void unproven_restart(void **state)
 static void recorded_and_alone(void **state)
 {
 	(void)state;
-	node_begins(1, 2, 1);
-	node_begins(0, 1, 1);
-	plug(0, 1, 0);
-	plug(0, 0, 0);
-	tape.on = true;
-	pass(10);
-	tape.on = false;
+	record_node_2();
 	segments[0].cut = true;
 	pass(20);
 	assert_heard(0, 0, "");
@@ -661,10 +643,7 @@ static void flood(void **state)
 	(void)state;
 	static uint8_t frame[HELLO_FRAME_MAX];
 	static const uint8_t other[HELLO_KEY_SIZE] = "guessed";
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	pass(2);
 	struct hello hello = {.node = 2, .session = 1, .cluster = ID, .cluster_name = "demo", .port = "p"};
 	hello.mac[0] = 2;
@@ -711,10 +690,7 @@ static void talkative_member(void **state)
 static void carrier_goes(void **state)
 {
 	(void)state;
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	pass(5);
 	stations[0].ports[0].nic.carrier = 0;
 	tell_ports(0);
@@ -739,10 +715,7 @@ static void forgetting_is_due(void **state)
 {
 	(void)state;
 	static uint8_t frame[HELLO_FRAME_MAX];
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	pass(5);
 	segments[0].cut = true;
 	double last = facts_of(0, 0)->heard[0].last;
@@ -824,10 +797,7 @@ static unsigned mtu_heard(int station, size_t port)
 
 static void cabled(unsigned mtu, size_t longest)
 {
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	segments[0].longest = longest;
 	set_mtu(0, 0, mtu);
 	set_mtu(1, 0, mtu);
@@ -954,10 +924,7 @@ static void gateway(void **state)
 static void gateway_beside_a_member(void **state)
 {
 	(void)state;
-	node_begins(0, 1, 1);
-	node_begins(1, 2, 1);
-	plug(0, 0, 0);
-	plug(0, 1, 0);
+	two_on_a_cable();
 	pass(30);
 	assert_true(facts_of(0, 0)->heard[0].direct);
 	assert_false(facts_of(0, 0)->gateway);

@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Ids are derived from the cluster's id, and digests are the same as those of sha256sum. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/id.h"
 
 #define CLUSTER "6f1d7a3e-5c52-4c0a-9d3b-0e8f8d1c2b4a"

@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What other hypervisors say of a machine, what a disk's first sectors tell, and how far a copy is. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/read_file.h"
 #include "ringctl/import/origin.h"
 #include "sys/os/progress.h"

@@ -1,11 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Requests to the kernel by their bytes, and by what they do in a network namespace of their own. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <libmnl/libmnl.h>
 #include <net/if.h>
@@ -15,6 +9,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "sys/os/clock.h"
 #include "sys/net/link.h"

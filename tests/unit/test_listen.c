@@ -1,18 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Listeners on machines in memory know who is at each port's other end, while cables move and ports come and go. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <math.h>
 #include <string.h>
 
+#include "unit.h"
 #include "memory_wire.h"
 #include "plan/ring/cabling.h"
 #include "plan/ring/port_text.h"
 #include "sys/net/listen.h"
+#include "planned.h"
 
 #define NODES 3
 #define TICK 0.05
@@ -51,11 +47,8 @@ static int begin(void **state)
 {
 	static const char id[] = "5f1c3a0e-1111-8222-9333-444455556666";
 	static const int cable[NODES] = {AB, BC, CA};
-	struct report report = REPORT_NULL;
 	(void)state;
-	assert_int_equal(profile_read_text(&profile, "t", PROFILE, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, id, &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, id, PROFILE);
 	world = (struct world){.now = 1000, .bridge = {[LAN] = true}};
 	for (int i = 0; i < NODES; i++) {
 		lan[i] = world_add(&world, i, "eth0", LAN);
@@ -319,13 +312,10 @@ static struct cluster own_cluster[NODES];
 /* It starts again, with more lines in its profile. */
 static void give_lines(int machine, const char *lines)
 {
-	struct report report = REPORT_NULL;
 	char *text = xasprintf(PROFILE "[cluster]\n%s", lines);
 	listener_close(node[machine]);
 	profile_free(&own_profile[machine]);
-	assert_int_equal(profile_read_text(&own_profile[machine], "t", text, &report), 0);
-	assert_int_equal(cluster_plan(&own_cluster[machine], &own_profile[machine], cluster.id, &report), 0);
-	report_free(&report);
+	plan_text(&own_cluster[machine], &own_profile[machine], cluster.id, text);
 	free(text);
 	node[machine] = start_in(&own_cluster[machine], machine);
 	listener_turn(node[machine], 0);

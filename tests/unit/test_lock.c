@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Locks, as flock(1) and other processes see them. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "sys/os/child.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"

@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A machine's ids, read from a captured tree, and which of them are placeholders. tests/plans/match.test has the rest.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/machine/match.h"
@@ -21,13 +18,8 @@ static struct machine_facts machine;
 
 static void put(const char *name, const char *text)
 {
-	struct report report = REPORT_NULL;
-	char *path = xasprintf("%s/sys/%s", folder, name);
-	char *above = xstrndup(path, (size_t)(strrchr(path, '/') - path));
-	assert_int_equal(make_folders(above), 0);
-	assert_int_equal(publish(path, text, strlen(text), 0600, &report), 0);
-	free(above);
-	free(path);
+	assert_int_equal(publish_with_folders(path_format("%s/sys/%s", folder, name).s, text, strlen(text), 0600, NULL),
+			 0);
 }
 
 static void put_port(const char *name, const char *mac, const char *kind)
@@ -51,10 +43,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	(void)state;
-	char *command = xasprintf("rm -r %s", folder);
-	int status = system(command);
-	free(command);
-	return status;
+	return remove_tree(folder);
 }
 
 static void as_firmware_tells(void **state)

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Notes in an area of the medium: they fit and go to the right place, and nothing else changes. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "installer/medium/medium.h"
 #include "base/read_file.h"
 #include "base/text.h"

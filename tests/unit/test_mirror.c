@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Pairs and orders of mirrored disks, compared with md's own rule and with every possible order. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/cluster/disk_layout.h"
 #include "plan/cluster/disk_mirror.h"
 

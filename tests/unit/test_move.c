@@ -2,12 +2,7 @@
 /*
  * A live move to another volume, in a small world: each fault after each step, and a second one while that is settled.
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/guest/move.h"
 
 enum qemu { OFF, PAUSED, RUNS };

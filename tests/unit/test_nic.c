@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Ports are ordered by the bus, whatever the kernel calls them. The roles that follow: test_cabling.c. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/ring/nic.h"
 
 static void by_bus_order(void **state)

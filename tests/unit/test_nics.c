@@ -1,16 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The parts of the daemon `ringctl nics`: frame sizes, following by systemd-networkd, and what it says when. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/read_file.h"
 #include "memory_wire.h"
 #include "ringctl/ring/nics.h"

@@ -4,14 +4,9 @@
  * for another id than its disks have does not boot. Each is what sha256sum says of "CLUSTER/" and the name beside it,
  * with the digits for version and variant set (docs/reference/formats.md).
  */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/disk/node_ids.h"
 
 static struct cluster cluster = {

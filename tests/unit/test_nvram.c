@@ -1,16 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Whose UEFI settings are flushed. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utime.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/read_file.h"
 #include "ringctl/monitor/proof_parts.h"
 #include "sys/os/publish.h"

@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What crm_mon 3.0.0 was heard to say, taken apart; and the tools that change things, with tools that only pretend. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/failover/fence_peer.h"
@@ -171,10 +167,7 @@ static int enter(void **state)
 static int leave(void **state)
 {
 	(void)state;
-	char *command = xasprintf("rm -r %s", folder);
-	int result = system(command);
-	free(command);
-	return result;
+	return remove_tree(folder);
 }
 
 static void quorum_is(const char *word)

@@ -1,11 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Frames through real ports, in a network namespace: what is let in, what is not, and that a bridge hides nothing. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <net/if.h>
 #include <sched.h>
@@ -14,6 +8,7 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "plan/ring/hello.h"
 #include "plan/ring/lldp.h"
 #include "sys/os/await.h"

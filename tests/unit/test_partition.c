@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* First sector, partition table and probing on plain files. sfdisk checks the table. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <blkid/blkid.h>
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "disk/partition.h"
 #include "disk/probe_disk.h"
 #include "disk/sector.h"

@@ -1,13 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How long a volume that moves is said to have been interrupted. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 
+#include "unit.h"
 #include "ringctl/switchover/switchover_passage.h"
 #include "sys/os/clock.h"
 

@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The plan that the kernel unpacked from the medium: it is intact, or a clear message says why not. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
-#include <ftw.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "installer/medium/plan_area.h"
 #include "base/read_file.h"
 #include "base/text.h"
@@ -37,9 +33,7 @@ static struct plan_area area;
 
 static void put(const char *name, const char *text)
 {
-	char *path = xasprintf("%s/%s", folder, name);
-	assert_int_equal(publish(path, text, strlen(text), 0600, &report), 0);
-	free(path);
+	assert_int_equal(publish_with_folders(path_format("%s/%s", folder, name).s, text, strlen(text), 0600, NULL), 0);
 }
 
 static void put_sums(void)
@@ -77,16 +71,10 @@ static int set_up(void **state)
 	return 0;
 }
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
-{
-	(void)st, (void)type, (void)ftw;
-	return remove(path);
-}
-
 static int tear_down(void **state)
 {
 	(void)state;
-	nftw(folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
+	remove_tree(folder);
 	profile_free(&area.profile);
 	free(area.sums);
 	report_free(&report);
@@ -192,16 +180,6 @@ static void unknown_node(void **state)
 
 /* ---- the plans of all nodes ---- */
 
-static void put_below(const char *name, const char *text)
-{
-	char *path = xasprintf("%s/%s", folder, name);
-	char *above = xstrndup(path, (size_t)(strrchr(path, '/') - path));
-	assert_int_equal(make_folders(above), 0);
-	put(name, text);
-	free(above);
-	free(path);
-}
-
 /* A plan for all: each node has a secret of its own. other: a node.ini that says it is another's. */
 static void put_all(int other)
 {
@@ -214,8 +192,8 @@ static void put_all(int other)
 				      i == other ? 1 : i, i);
 		char *name = xasprintf("nodes/node%d/node.ini", i),
 		     *secret = xasprintf("nodes/node%d/root/etc/secret", i);
-		put_below(name, ini);
-		put_below(secret, name);
+		put(name, ini);
+		put(secret, name);
 		free(secret);
 		free(name);
 		free(ini);

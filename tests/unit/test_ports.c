@@ -3,12 +3,8 @@
  * Three installers hear each other in a ring. Each has a network namespace and a root folder, whose /sys describes its
  * ports; these are pairs of veth. The LAN is a bridge.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <sched.h>
 #include <signal.h>
@@ -19,12 +15,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "../../installer/cabling_gate.h"
 #include "../../installer/ports.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/ring/port_text.h"
 #include "sys/os/publish.h"
+#include "planned.h"
 
 #define NODES 3
 #define PORTS 3
@@ -130,13 +128,10 @@ static void run(const char *format, ...)
 
 static void plan(const char *rule)
 {
-	struct report report = REPORT_NULL;
 	char text[2048];
 	it = (struct installation){0};
 	snprintf(text, sizeof text, profile_text, rule);
-	assert_int_equal(profile_read_text(&it.area.profile, "office.conf", text, &report), 0);
-	assert_int_equal(cluster_plan(&it.area.cluster, &it.area.profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(&it.area.cluster, &it.area.profile, CLUSTER_ID_NONE, text);
 }
 
 static void start_nodes(void)

@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Disks of all kinds, as small trees of sysfs from machines that have such disks. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "disk/probe_disk.h"
 #include "sys/os/publish.h"
@@ -31,10 +28,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	(void)state;
-	struct run rm = {.argv = RUN_ARGV("rm", "-rf", root)};
-	assert_int_equal(run(&rm), 0);
-	run_free(&rm);
-	return 0;
+	return remove_tree(root);
 }
 
 static void put_bytes(const char *path, const char *bytes, size_t length)

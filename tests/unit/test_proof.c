@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A node's proof: its format, and simulated disks and cables that must or must not be named. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "plan/apply/history.h"
 #include "plan/health/cable_loss.h"
 #include "plan/health/disk_latency.h"
@@ -16,6 +12,7 @@
 #include "sys/log/proof_file.h"
 #include "sys/os/publish.h"
 #include "sys/os/run.h"
+#include "base/read_file.h"
 
 #define NEVER 0
 #define DAY 86400
@@ -52,10 +49,7 @@ static void unknown_words_are_not_good(void **state)
 
 static void put(const char *root, const char *name, const char *text)
 {
-	struct report report = REPORT_NULL;
-	char *path = xasprintf("%s%s", root, name);
-	assert_int_equal(publish_with_folders(path, text, strlen(text), 0644, &report), 0);
-	free(path);
+	assert_int_equal(publish_with_folders(path_format("%s%s", root, name).s, text, strlen(text), 0644, NULL), 0);
 }
 
 static void the_file_ages_with_its_proofs(void **state)

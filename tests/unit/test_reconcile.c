@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Words of Pacemaker 3.0.0: of a fencer that had its configuration and one that had not, of a node whose controller was
  * killed. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/cib/cib.h"
 #include "ringctl/reconcile/reconcile.h"
 

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A rehearsal of rings of 2 to 7 nodes: its steps, what refuses it, and its verdicts. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/rehearsal/replies.h"
 #include "plan/rehearsal/rehearsal.h"
+#include "planned.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -34,7 +31,6 @@ static void change(struct json_object *object, const char *key, const char *valu
 static void make(int n, const char *more)
 {
 	struct text text = TEXT_NULL;
-	struct report report = REPORT_NULL;
 	text_add(&text,
 		 "[cluster]\nname = t\nnetwork = 192.168.2.0/24\ngateway = 192.168.2.1\n"
 		 "root-password-hash = $5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n%s\n",
@@ -50,13 +46,11 @@ static void make(int n, const char *more)
 		free(status);
 	}
 	profile_free(&profile);
-	assert_int_equal(profile_read_text(&profile, "t", text.s, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, text.s);
 	facts.cluster = &cluster;
 	facts.nodes = n;
 	set(&facts.guests, "{}");
 	set(&facts.backups, "{}");
-	report_free(&report);
 	text_free(&text);
 }
 

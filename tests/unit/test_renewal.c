@@ -5,17 +5,15 @@
  * the data, and which a complete system. Whatever the media do, readable data stay readable unless they are erased on
  * purpose, and a disk that boots has a complete system.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/text.h"
 #include "plan/disk/disk_kin.h"
 #include "plan/cluster/disk_layout.h"
 #include "plan/disk/steps.h"
+#include "planned.h"
 
 #define N 4
 
@@ -747,8 +745,6 @@ static void survivors(void **state)
 static int set_up(void **state)
 {
 	static const char *const existing[MEDIA] = {"refuse", "own", "erase"};
-	struct report report = REPORT_NULL;
-	int result = 0;
 	for (int i = 0; i < MEDIA; i++) {
 		char *text = xasprintf("[cluster]\nname = test\nnetwork = 192.168.2.0/24\n"
 				       "ssh-key = ssh-ed25519 "
@@ -756,12 +752,10 @@ static int set_up(void **state)
 				       "[disks]\ncount = %s\nmin-size = 4G\nexisting = %s\nsector-size = %u\n"
 				       "[node a]\naddress = 192.168.2.1\n[node b]\naddress = 192.168.2.2\n",
 				       (const char *)*state, existing[i], sector);
-		result |= profile_read_text(&profile[i], "test.conf", text, &report);
-		result |= cluster_plan(&cluster[i], &profile[i], "6f9619ff-8b86-4d01-b42d-00cf4fc964ff", &report);
+		plan_text(&cluster[i], &profile[i], "6f9619ff-8b86-4d01-b42d-00cf4fc964ff", text);
 		free(text);
 	}
-	report_free(&report);
-	return result;
+	return 0;
 }
 
 static int four(void **state)

@@ -1,17 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The repair of a detached replica, on a file whose reads fail. Our blocks are full of 'o', the neighbour's of 'n'. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "ringctl/monitor/monitor.h"
@@ -61,10 +56,7 @@ int node_run(const struct self *from, int node, struct run *r)
 
 static void put(const char *name, const char *bytes, size_t length)
 {
-	struct report report = REPORT_NULL;
-	char *path = xasprintf("%s%s", root, name);
-	assert_int_equal(publish_with_folders(path, bytes, length, 0644, &report), 0);
-	free(path);
+	assert_int_equal(publish_with_folders(path_format("%s%s", root, name).s, bytes, length, 0644, NULL), 0);
 }
 
 static void drbd_is(const char *state)
@@ -112,12 +104,9 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-	struct run rm = {.argv = RUN_ARGV("rm", "-r", root)};
-	const int result = run(&rm);
 	(void)state;
-	run_free(&rm);
 	replica_close(&replica);
-	return result;
+	return remove_tree(root);
 }
 
 static void a_neighbour_that_catches_up_is_asked(void **state)

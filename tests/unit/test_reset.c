@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Resets of a node, restarts of a volume, and unreadable blocks: every state against what must never happen. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/failover/restart.h"
 #include "plan/health/bad_block.h"
 

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the image to a plain file: what arrives, and what the report says if something is wrong. */
 #define XXH_INLINE_ALL
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <archive.h>
 #include <archive_entry.h>
@@ -18,6 +14,7 @@
 #include <unistd.h>
 #include <xxhash.h>
 
+#include "unit.h"
 #include "installer/image/restore.h"
 #include "installer/image/restore_parts.h"
 #include "base/read_file.h"
@@ -110,9 +107,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	(void)state;
-	unlink(f.archive);
-	unlink(f.target);
-	rmdir(f.folder);
+	remove_tree(f.folder);
 	free(f.archive);
 	free(f.target);
 	free(f.image);

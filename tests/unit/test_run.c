@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What run() must never mistake for success. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "sys/os/child.h"
 #include "sys/os/run.h"

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What a stick has room for, and what fits on a console. tests/plans/verdict.test has the words. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "plan/node/medium_areas.h"
 #include "plan/setup/fitness.h"
 

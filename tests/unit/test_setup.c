@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The questions for a first profile, as any console asks them. tests/plans/init.test has their words. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/disk/node_ids.h"
 #include "plan/setup/setup.h"
 #include "plan/setup/line_editor.h"
+#include "planned.h"
 
 static struct setup setup;
 
@@ -222,12 +219,9 @@ static void no_disks_no_consent(void **state)
 
 static void plan(struct cluster *cluster, struct profile *profile)
 {
-	struct report report = REPORT_NULL;
 	type(TO_CLOCK "|||install");
 	char *text = setup_profile(&setup);
-	assert_int_equal(profile_read_text(profile, "", text, &report), 0);
-	assert_int_equal(cluster_plan(cluster, profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(cluster, profile, CLUSTER_ID_NONE, text);
 	free(text);
 }
 

@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* tools/lab/slow_clock.c: no wait ends before its time by the slow clock. A busy host only makes waits longer. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <poll.h>
@@ -13,6 +8,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "slow_library.h"
 #include "sys/os/clock.h"
 

@@ -3,16 +3,14 @@
  * Power cuts at every point of an installation. The steps change disks that are only facts, and what is left is planned
  * again.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/text.h"
 #include "plan/disk/disk_kin.h"
 #include "plan/disk/steps.h"
+#include "planned.h"
 
 #define N 4
 
@@ -245,20 +243,14 @@ static void nothing_boots_before_everything_is_complete(void **state)
 
 static int set_up(void **state)
 {
-	struct report report = REPORT_NULL;
 	(void)state;
-	int result = profile_read_text(
-		&profile, "test.conf",
-		"[cluster]\nname = test\nnetwork = 192.168.2.0/24\n"
-		"ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIKrJmXpXK1SmS0sl0ZhSjYkHrDQmWVnrSQZvGGBzUeVU a@b\n"
-		"[disks]\ncount = 4\nmin-size = 4G\nexisting = refuse\n"
-		"[node a]\naddress = 192.168.2.1\n[node b]\naddress = 192.168.2.2\n"
-		"[node c]\naddress = 192.168.2.3\n",
-		&report);
-	result |= cluster_plan(&cluster, &profile, "6f9619ff-8b86-4d01-b42d-00cf4fc964ff", &report);
-	report_print(&report, stderr, false);
-	report_free(&report);
-	return result;
+	plan_text(&cluster, &profile, "6f9619ff-8b86-4d01-b42d-00cf4fc964ff",
+		  "[cluster]\nname = test\nnetwork = 192.168.2.0/24\n"
+		  "ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIKrJmXpXK1SmS0sl0ZhSjYkHrDQmWVnrSQZvGGBzUeVU a@b\n"
+		  "[disks]\ncount = 4\nmin-size = 4G\nexisting = refuse\n"
+		  "[node a]\naddress = 192.168.2.1\n[node b]\naddress = 192.168.2.2\n"
+		  "[node c]\naddress = 192.168.2.3\n");
+	return 0;
 }
 
 static int tear_down(void **state)

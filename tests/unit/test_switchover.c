@@ -3,13 +3,10 @@
  * Switch-over as it is thought: all states of a cluster, possible or not, against what must never be done; every plan
  * broken off after every step, against a cluster that is as it was; and what is said, word for word.
  */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "base/text.h"
 #include "plan/failover/leave.h"
 #include "plan/failover/return.h"

@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the installer writes and erases, on files that stand for its arrays and their members. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "../../installer/array.h"
 #include "installer/image/copy_tree.h"
 #include "../../installer/target.h"
@@ -131,10 +127,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	(void)state;
-	struct run r = {.argv = RUN_ARGV("rm", "-r", folder)};
-	int result = run(&r);
-	run_free(&r);
-	return result;
+	return remove_tree(folder);
 }
 
 int main(void)

@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which nodes can be lost: every cluster of 2 to 7 nodes against a slow judge of its own, and the words for some. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/health/tolerance.h"
 
 static const char *const node_names[NODES_MAX] = {"node1", "node2", "node3", "node4", "node5", "node6", "node7"};

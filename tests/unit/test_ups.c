@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A UPS: what it says, when the cluster goes off, and when it may start again. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/apply/apply.h"
 #include "plan/check/evaluate.h"
 #include "plan/node/files.h"
+#include "planned.h"
 
 #define HEAD                                                                                                           \
 	"[cluster]\nname = t\nnetwork = 192.168.2.0/24\ngateway = 192.168.2.1\nroot-password-hash = "                  \
@@ -25,13 +22,10 @@ static struct ups_outage memory;
 
 static void use(const char *ups)
 {
-	struct report report = REPORT_NULL;
 	char text[2048];
 	profile_free(&profile);
 	snprintf(text, sizeof text, "%s%s", HEAD, ups);
-	assert_int_equal(profile_read_text(&profile, "t.conf", text, &report), 0);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, text);
 	memory = (struct ups_outage){0};
 }
 

@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The clock that emulated machines share. This process plays a machine. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -15,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "lab/shared_clock.h"
 #include "ringlet/vm/vm_clock.h"
@@ -184,8 +180,6 @@ int main(void)
 	};
 	assert_non_null(mkdtemp(folder));
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
-	struct run remove = {.argv = RUN_ARGV("rm", "-r", folder)};
-	run(&remove);
-	run_free(&remove);
+	remove_tree(folder);
 	return failed;
 }

@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The addresses that the LAN takes for itself and for guests, and what its gateway lets out. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
+#include "unit.h"
 #include "ringlet/vm/vm_lan.h"
 
 static struct profile profile;

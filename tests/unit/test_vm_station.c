@@ -1,11 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Requests byte for byte, the frames that count as answers, and a station that finds a machine on another port. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +8,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "ringlet/vm/vm_station.h"
 #include "ringlet/vm/vm_wires.h"
 #include "sys/os/clock.h"

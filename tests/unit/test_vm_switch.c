@@ -1,11 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Where the switch sends a frame, and which events come out. Port 0 is the gateway, 1 to 3 are nodes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -13,6 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/ring/vlan_tag.h"
 #include "ringlet/vm/vm_wires.h"

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rule by which a volume is born once: every row of it, word for word. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "unit.h"
 #include "plan/check/evaluation.h"
 #include "plan/failover/alone.h"
 #include "plan/health/volume.h"

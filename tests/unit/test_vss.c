@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which guests may be frozen, over a guest agent that is played in place of libvirt. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "unit.h"
 #include "ringctl/capture/vss.h"
 #include "sys/virt/hypervisor.h"
 

@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which way traffic takes, according to the routes of the kernel; and the tunnel that is its last one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "unit.h"
 #include "base/text.h"
 #include "plan/cluster/way.h"
 #include "plan/ring/tunnel.h"
 #include "sys/net/route.h"
+#include "planned.h"
 
 static struct profile profile;
 static struct cluster cluster;
@@ -20,7 +17,6 @@ static struct cluster cluster;
 static void plan(int n)
 {
 	struct text text = TEXT_NULL;
-	struct report report = REPORT_NULL;
 	profile_free(&profile);
 	text_add(&text, "[cluster]\nname=t\nnetwork=192.0.2.0/"
 			"24\nroot-password-hash=$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9\n");
@@ -28,9 +24,7 @@ static void plan(int n)
 		text_add(&text, "[node node%d]\naddress=192.0.2.%d\n", k, k);
 	if (n == 2)
 		text_add(&text, "[cables]\ncount=2\n");
-	profile_read_text(&profile, "t", text.s, &report);
-	assert_int_equal(cluster_plan(&cluster, &profile, CLUSTER_ID_NONE, &report), 0);
-	report_free(&report);
+	plan_text(&cluster, &profile, CLUSTER_ID_NONE, text.s);
 	text_free(&text);
 }
 
