@@ -25,6 +25,7 @@ run() { # STATUS OPTION...: applies c.conf, or what $command says; what it says 
 	sed -i '/^changes of the profile$/,/^$/d' said # see apply-copies.sh
 	diff - said || fail "apply $*: said is not what is expected"
 }
+unchanged() { echo 'the nodes of c are as the profile says' | run 0 "$@"; } # OPTION...
 same_cib() { # apart from the first line, Pacemaker has what a new cluster would have; no file tells crm_verify of watchdogs
 	sed '/"stonith-enabled"/s/true/false/' cib.xml >verified.xml
 	crm_verify --xml-file verified.xml || fail "Pacemaker does not accept its configuration"
@@ -39,9 +40,7 @@ interrupted() { # OPTION...: ^C comes as soon as it says that it waits
 # --- what changes -----------------------------------------------------------------------------------------------------
 
 test_no_change() {
-	run 0 <<-'END'
-		the nodes of c are as the profile says
-	END
+	unchanged
 	did </dev/null
 }
 
@@ -84,9 +83,7 @@ test_settings() {
 	END
 	[ "$(grep -v ^from node2/root/.ssh/authorized_keys | cut -d ' ' -f 3 | xargs)" = "new added" ] || fail "keys: $(cat node2/root/.ssh/authorized_keys)"
 	same_cib
-	run 0 <<-'END'
-		the nodes of c are as the profile says
-	END
+	unchanged
 }
 
 # Cut off: what was begun is begun again, with all that follows, though the files are there already.
@@ -219,7 +216,7 @@ test_lost_record() {
 
 test_root_password() {
 	sed -i '/^gateway/a root-password-hash = $6$salt$hZvY6E9RieWCcC7p0kUYJdBMVX2dbJ9YJp0SaD.R9tAh0xlo8Ouznpp76VG0H5b2E.BnhfJi5cwuTeA.VUvlM1' c.conf
-	run 0 <<-'END'
+	cat - all-done <<-'END' | run 0
 		changes on the nodes of c, one after the other
 		  /etc/ringlet/files.sha256   node1 node2 node3: is the record of these files
 		  /etc/ringlet/profile.conf   node1 node2 node3: counts at once
@@ -227,10 +224,6 @@ test_root_password() {
 		  /etc/shadow                 node1 node2 node3: is root's password
 
 		volumes and guests stay where they are
-		node1: gets its files
-		node2: gets its files
-		node3: gets its files
-		done; the cluster is healthy
 	END
 	grep -q '^root:.6.salt.hZvY' node3/password || fail "password: $(cat node3/password)"
 }
@@ -275,7 +268,7 @@ test_controllers() {
 		c.secrets: error: the password of node3's management controller is missing: add the line 'ipmi-password = ...' below [node node3]
 	END
 	sed -i '/^\[node /a ipmi-password = secret' c.secrets
-	run 0 <<-'END'
+	cat - all-done <<-'END' | run 0
 		changes on the nodes of c, one after the other
 		  /etc/ringlet/cib.xml       node1 node2 node3: Pacemaker's configuration changes
 		  /etc/ringlet/files.sha256  node1 node2 node3: is the record of these files
@@ -285,14 +278,10 @@ test_controllers() {
 		  /etc/ringlet/ipmi/node1    node2 node3: counts at once
 
 		volumes and guests stay where they are
-		node1: gets its files
-		node2: gets its files
-		node3: gets its files
-		done; the cluster is healthy
 	END
 	same_cib
 	cp without.conf c.conf
-	run 0 <<-'END'
+	cat - all-done <<-'END' | run 0
 		changes on the nodes of c, one after the other
 		  /etc/ringlet/cib.xml       node1 node2 node3: Pacemaker's configuration changes
 		  /etc/ringlet/files.sha256  node1 node2 node3: is the record of these files
@@ -302,10 +291,6 @@ test_controllers() {
 		  /etc/ringlet/ipmi/node1    node2 node3: is removed
 
 		volumes and guests stay where they are
-		node1: gets its files
-		node2: gets its files
-		node3: gets its files
-		done; the cluster is healthy
 	END
 	same_cib
 }
@@ -350,9 +335,7 @@ test_older_release() {
 # Two builds of an edited source have the same version. The checksum tells them apart, and apt has to be told so.
 test_another_build() {
 	printf 'installed %s another' "$release" >state/release.node2
-	run 0 --keep-release <<-'END'
-		the nodes of c are as the profile says
-	END
+	unchanged --keep-release
 	run 0 <<-END
 		changes on the nodes of c, one after the other
 		  ringlet-node  node2: $release instead of another build of that version

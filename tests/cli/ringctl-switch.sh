@@ -8,6 +8,19 @@ hasty=yes
 . tests/fake/cluster.sh
 fake_pacemaker
 drained() { cluster; succeeds "$RINGCTL" drain --root node1; }
+drains_live() { # OPTION...
+	run 0 drain "$@" <<-'END'
+		r1: note: can run only on node3 while node1 is drained
+		r2: note: can run only on node2 while node1 is drained
+		r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
+		S  guests of r1 migrate live to node3
+		S  node1 takes no more volumes
+		          waiting for Pacemaker to confirm
+		S  r1 moves from node1 to node3
+		S  nothing runs on node1
+		node1 is empty; r1 runs on node3, interruption S
+	END
+}
 
 # A node is emptied; its copies stay in step. The list is the same, shown or walked.
 test_drain() {
@@ -21,17 +34,7 @@ test_drain() {
 		 4. nothing runs on node1
 	END
 	[ ! -s log ] || fail "--plan did something: $(cat log)"
-	run 0 drain <<-'END'
-		r1: note: can run only on node3 while node1 is drained
-		r2: note: can run only on node2 while node1 is drained
-		r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
-		S  guests of r1 migrate live to node3
-		S  node1 takes no more volumes
-		          waiting for Pacemaker to confirm
-		S  r1 moves from node1 to node3
-		S  nothing runs on node1
-		node1 is empty; r1 runs on node3, interruption S
-	END
+	drains_live
 	did <<-'END'
 		systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/visit try r1 node3 db web
 		node1 ringlet-drain=soon
@@ -133,17 +136,7 @@ test_no_room_for_memory() {
 # Guests go first and run on.
 test_live() {
 	cluster
-	run 0 drain --live <<-'END'
-		r1: note: can run only on node3 while node1 is drained
-		r2: note: can run only on node2 while node1 is drained
-		r1: no estimate yet of the interruption; its guests will migrate live, and their disk I/O will block meanwhile
-		S  guests of r1 migrate live to node3
-		S  node1 takes no more volumes
-		          waiting for Pacemaker to confirm
-		S  r1 moves from node1 to node3
-		S  nothing runs on node1
-		node1 is empty; r1 runs on node3, interruption S
-	END
+	drains_live --live
 	did <<-'END'
 		systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/visit go r1 node3 db web
 		node1 ringlet-drain=soon
@@ -629,6 +622,13 @@ test_care_after_halt() {
 }
 
 with_ups() { cluster "$(printf '%s\n' '[ups]' "$@")"; } # LINE...
+goes_off() { # REASON
+	run 0 drain --all --poweroff --force "$1" <<-'END'
+		S  all guests and volumes stop
+		S  all nodes are powered off
+		the cluster goes off
+	END
+}
 
 # With a UPS, not before that could bear another failure.
 test_care_waits_for_ups() {
@@ -648,29 +648,17 @@ test_care_waits_for_ups() {
 # Nodes that go off because of the UPS are marked, so that they start again.
 test_ups_marks_nodes() {
 	with_ups "node = node1"
-	run 0 drain --all --poweroff --force UPS <<-'END'
-		S  all guests and volumes stop
-		S  all nodes are powered off
-		the cluster goes off
-	END
+	goes_off UPS
 	[ "$(grep -c 'install -D /dev/null /run/ringlet/ups-off; systemctl --no-block poweroff' log)" = 3 ] || fail "not marked: $(cat log)"
 	with_ups "node = node1"
-	run 0 drain --all --poweroff --force "we move" <<-'END'
-		S  all guests and volumes stop
-		S  all nodes are powered off
-		the cluster goes off
-	END
+	goes_off "we move"
 	! grep ups-off log || fail "marked without need"
 }
 
 # A UPS with a network card gets its order when nothing runs any more, and before the nodes go off.
 test_ups_card() {
 	with_ups "card = 192.0.2.9" "community = sesame"
-	run 0 drain --all --poweroff --force UPS <<-'END'
-		S  all guests and volumes stop
-		S  all nodes are powered off
-		the cluster goes off
-	END
+	goes_off UPS
 	sed -i 's/--on-active=.*/.../' log
 	did <<-'END'
 		node2: install -D /dev/null /run/ringlet/halt
