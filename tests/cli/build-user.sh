@@ -51,16 +51,16 @@ git init -q && git add VERSION .gitattributes mk/commit && commit one && commit 
 hash=$(git rev-parse --short=10 HEAD)
 build build/lib/base/program.o
 grep -qE "47\.11\+[0-9]{8}\.[0-9]{6}\.$hash" build/lib/base/program.o || fail "the commit $hash is not named"
-said=$(cat build/version)
+version=$(cat build/version)
 git clone -q --depth 1 "file://$PWD" "$tmp/shallow"
 cp -r Makefile PUBLISHER mk iso node lib tools installer "$tmp/shallow"
 env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/shallow" CACHE="$tmp/cache" build/lib/base/program.o
-[ "$(cat "$tmp/shallow/build/version")" = "$said" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $said"
+[ "$(cat "$tmp/shallow/build/version")" = "$version" ] || fail "without history: $(cat "$tmp/shallow/build/version"), not $version"
 mkdir "$tmp/archive"
 cp -r Makefile PUBLISHER mk iso node lib tools installer "$tmp/archive"
 TZ=Pacific/Auckland git archive HEAD | tar -x -C "$tmp/archive"
 TZ=America/Lima env -u MAKEFLAGS -u MFLAGS make -s -C "$tmp/archive" CACHE="$tmp/cache" build/lib/base/program.o
-[ "$(cat "$tmp/archive/build/version")" = "$said" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $said"
+[ "$(cat "$tmp/archive/build/version")" = "$version" ] || fail "from an archive: $(cat "$tmp/archive/build/version"), not $version"
 echo 47.12 >VERSION
 build build/lib/base/program.o
 grep -q "$hash\.changed" build/lib/base/program.o || fail "a change is not told: $(cat build/version)"

@@ -88,8 +88,8 @@ test_encrypted_by_0_4() {
 	succeeds "$ringlet" pull office.conf --ssh-config none
 	echo hook >state/initramfs
 	upgrade 3
-	kept | diff kept.before - || fail "the disks' key, the login, the history or the secrets have changed"
 	like_new node1 node2 node3
+	kept | diff kept.before - || fail "the disks' key, the login, the history or the secrets have changed"
 }
 
 test_secrets_of_0_1() {

@@ -224,15 +224,17 @@ held_back_by() { # ELEMENT
 	capture
 	sed 's,<constraints>,&<nvpair name="ringlet-newborn-r2" value="?no repository"/>,' $cib >lifted
 	sed -i "s,<constraints>,&<$1/>," $cib
+	: >shown
 	timeout 9 "$ringctl" report --root root >shown &
+	until grep -q '^volumes' shown || ! kill -0 $!; do sleep 0.1; done # Pacemaker's file is read next
 	sleep 1
-	early=$(grep '^healthy' shown)
+	! grep '^healthy' shown || fail "it did not wait for $1"
 	mv lifted $cib
-	wait $! && [ -z "$early" ]
+	wait $!
 }
 test_report_held_back() {
 	for element in 'rsc_location id="ringlet-fence-r1"' 'nvpair name="ringlet-newborn-r1" value="r1 waits"'; do
-		await "it waits for $element, and no longer" held_back_by "$element"
+		await "it sees the end of $element at once" held_back_by "$element"
 		equals "$(tail -n 1 shown)" "healthy: healthy" "after $element"
 	done
 }
