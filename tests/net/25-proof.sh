@@ -88,8 +88,11 @@ await_output 'true failed true' ask 1 '.[2] | "\(.waiting.root > 20) \(.probes.c
 await_output true ask 2 '.[1].cables[0].avoided'
 stop 2
 birdc -s "$tmp/bird2" show protocols | grep -q 'to-node1 .* start' || fail "node2 still avoids the cable"
+# Only its routes tell node1 of that: node3's daemon stands still, and proofs are good for a minute.
+kill -STOP "$(cat "$tmp/proof3.pid")"
 pull 2 "0 1"
-await_output '1 2' way 1 2
+PATIENCE=45 await_output '1 2' way 1 2
+kill -CONT "$(cat "$tmp/proof3.pid")"
 
 # After a restart the proofs of the others still count. A new ring ends the daemon, for systemd to start it again.
 start 2
