@@ -9,14 +9,7 @@ tests/needs perl python3 || exit
 anew
 ip link set lo up
 echo '127.0.0.1 localhost' >/etc/hosts
-serve perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep"
-await 'Pacemaker listens' grep -q @crmd /proc/net/unix
-play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
-play crm_mon <<END
-echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
-$(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)
-<resource id="vm-web" role="Stopped"/><resource id="vm-db" role="Stopped"/></resources><status code="0"/></pacemaker-result>'
-END
+pacemaker_runs '<resource id="vm-web" role="Stopped"/><resource id="vm-db" role="Stopped"/>'
 before_restic() { rm bin/restic && play restic "$1; exec $restic \"\$@\""; } # SCRIPT
 
 # db is being stored by day, and that backup has a lock, and a snapshot that it has yet to confirm.

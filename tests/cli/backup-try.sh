@@ -6,13 +6,7 @@
 set -eu
 tests/needs perl jq || exit
 . tests/fake/backups.sh
-serve perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep"
-await 'Pacemaker listens' grep -q @crmd /proc/net/unix
-play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
-play crm_mon <<END
-echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
-$(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)</resources><status code="0"/></pacemaker-result>'
-END
+pacemaker_runs ''
 anew
 cibadmin --create --scope nodes --xml-text '<node id="3" uname="node3"/>'
 for guest in web db; do

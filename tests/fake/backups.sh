@@ -61,6 +61,16 @@ serve() { # COMMAND...: until the end of the case, or of the test
 	server+=" $!"
 	trap 'kill $server' EXIT
 }
+pacemaker_runs() { # XML-OF-MORE-RESOURCES: with quorum, and all volumes on node1
+	serve perl -MIO::Socket::UNIX -e "@s = map IO::Socket::UNIX->new(Local => qq(\0\$_), Listen => 9), qw(quorum crmd); sleep"
+	await 'Pacemaker listens' grep -q @crmd /proc/net/unix
+	play corosync-quorumtool <<<'printf "Quorum information\nNodes: 3\nQuorate:          Yes\nMembership information\n 1 1 node1\n"'
+	play crm_mon <<-END
+		echo '<pacemaker-result><nodes><node name="node1" online="true"/></nodes><resources>
+		$(printf '<resource id="r%s-fs" role="Started"><node name="node1"/></resource>' 1 2 3)
+		$1</resources><status code="0"/></pacemaker-result>'
+	END
+}
 listens() { kill -0 $! || fail "the server has ended"; (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null; } # PORT
 answers() { # STATUS PATTERN WORD...: of ringctl
 	ends "$1" "$ringctl" "${@:3}" </dev/null

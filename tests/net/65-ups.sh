@@ -70,6 +70,8 @@ did() { # what has to be in the log, on standard input
 	diff - log || fail "something else was done"
 	rm log
 }
+goes_off() { echo "$1: the whole cluster goes off, and starts again when they are back" | look; } # WHY
+drained_all() { echo 'ringctl drain --all --poweroff --force UPS --limit 86400' | did; }
 later() { # SECONDS
 	read -r since low <root/run/ringlet/ups
 	echo "$((since - $1)) $low" >root/run/ringlet/ups
@@ -116,9 +118,7 @@ did </dev/null
 # A long one. The drain runs, and is not begun twice. People are told at once.
 printf '[alarm]\nhook = http://192.0.2.9/\n' >>root/etc/ringlet/profile.conf
 later 100
-look <<'END'
-the mains have failed for 5 min: the whole cluster goes off, and starts again when they are back
-END
+goes_off "the mains have failed for 5 min"
 did <<'END'
 ringctl drain --all --poweroff --force UPS --limit 86400
 ringctl alarm look
@@ -145,27 +145,19 @@ runs
 ups OB 60 200
 look </dev/null
 later 10
-look <<'END'
-the mains have failed and the UPS's battery is low: the whole cluster goes off, and starts again when they are back
-END
-did <<'END'
-ringctl drain --all --poweroff --force UPS --limit 86400
-END
+goes_off "the mains have failed and the UPS's battery is low"
+drained_all
 rm active root/run/ringlet/ups
 
 # The battery is low at once. With the mains back it is still empty, so the nodes go off, and wait after their start.
 ups "OB LB" 8
 look </dev/null
 later 10
-look <<'END'
-the mains have failed and the UPS's battery is low: the whole cluster goes off, and starts again when they are back
-END
+goes_off "the mains have failed and the UPS's battery is low"
 halted
 ups "OL CHRG" 9
 look </dev/null
-did <<'END'
-ringctl drain --all --poweroff --force UPS --limit 86400
-END
+drained_all
 rm active root/run/ringlet/ups
 look </dev/null
 "$ringctl" status --root root >said || true
@@ -199,12 +191,8 @@ ringlet-ups-off.service: error: cannot be started; trying again
 status 3
 END
 rm broken
-look <<'END'
-the mains have failed for 5 min: the whole cluster goes off, and starts again when they are back
-END
-did <<'END'
-ringctl drain --all --poweroff --force UPS --limit 86400
-END
+goes_off "the mains have failed for 5 min"
+drained_all
 rm active root/run/ringlet/ups
 
 # A UPS that never answered stops nothing.
@@ -239,12 +227,8 @@ ups OB 50
 echo 'ups.status: OB' >root/captured/upsc-node3
 look </dev/null
 later 300
-look <<'END'
-the mains have failed for 5 min: the whole cluster goes off, and starts again when they are back
-END
-did <<'END'
-ringctl drain --all --poweroff --force UPS --limit 86400
-END
+goes_off "the mains have failed for 5 min"
+drained_all
 
 # The end of a node's shutdown: only one because of the UPS waits, and only the node with the cable has the power cut.
 sed "s|/run/ringlet|$tmp/run|; s|/etc/nut|$tmp/nut|g" "$node/tree/usr/lib/systemd/system-shutdown/ringlet-ups" >end

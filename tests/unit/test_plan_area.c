@@ -91,6 +91,12 @@ static bool said(const char *where, const char *part)
 	return false;
 }
 
+static void refused(const char *where, const char *part)
+{
+	assert_int_equal(plan_area_read(&area, folder, &report), -1);
+	assert_true(said(where, part));
+}
+
 static void whole(void **state)
 {
 	(void)state;
@@ -107,16 +113,14 @@ static void no_list_of_the_medium(void **state)
 	(void)state;
 	put("medium.sha256", LIST "  ringlet/SHA256SUMS\n");
 	put_sums();
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("medium.sha256", "does not contain the sum of ringlet/XXH64SUMS"));
+	refused("medium.sha256", "does not contain the sum of ringlet/XXH64SUMS");
 }
 
 static void other_bytes(void **state)
 {
 	(void)state;
 	put("root/etc/hostname", "node3\n");
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("root/etc/hostname", "this file has changed since it was stamped"));
+	refused("root/etc/hostname", "this file has changed since it was stamped");
 }
 
 static void file_missing(void **state)
@@ -125,16 +129,14 @@ static void file_missing(void **state)
 	char *path = xasprintf("%s/root/etc/hostname", folder);
 	unlink(path);
 	free(path);
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("root/etc/hostname", "this file is missing"));
+	refused("root/etc/hostname", "this file is missing");
 }
 
 static void file_too_many(void **state)
 {
 	(void)state;
 	put("root/etc/passwd", "root::0:0::/:/bin/sh\n");
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("root/etc/passwd", "this file does not belong to it"));
+	refused("root/etc/passwd", "this file does not belong to it");
 }
 
 static void never_stamped(void **state)
@@ -143,21 +145,18 @@ static void never_stamped(void **state)
 	char *path = xasprintf("%s/SHA256SUMS", folder);
 	unlink(path);
 	free(path);
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said(NULL, "a base ISO that was never stamped"));
+	refused(NULL, "a base ISO that was never stamped");
 }
 
 static void torn_list(void **state)
 {
 	(void)state;
 	put("SHA256SUMS", "0123  profile.conf\n");
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("SHA256SUMS", "one of its lines is not in sha256sum's format"));
+	refused("SHA256SUMS", "one of its lines is not in sha256sum's format");
 	profile_free(&area.profile);
 	free(area.sums);
 	put("SHA256SUMS", "");
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("SHA256SUMS", "the list of its files is empty"));
+	refused("SHA256SUMS", "the list of its files is empty");
 }
 
 static void later_format(void **state)
@@ -165,8 +164,7 @@ static void later_format(void **state)
 	(void)state;
 	put("node.ini", "[node]\nname = node2\ncluster-id = " ID "\nversion = 9.0\nformat = 9\n");
 	put_sums();
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("node.ini", "the plan has format 9 (stamped by ringlet 9.0)"));
+	refused("node.ini", "the plan has format 9 (stamped by ringlet 9.0)");
 }
 
 static void unknown_node(void **state)
@@ -174,8 +172,7 @@ static void unknown_node(void **state)
 	(void)state;
 	put("node.ini", "[node]\nname = node9\ncluster-id = " ID "\nformat = 1\n");
 	put_sums();
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("node.ini", "the profile has no node 'node9'"));
+	refused("node.ini", "the profile has no node 'node9'");
 }
 
 /* ---- the plans of all nodes ---- */
@@ -239,8 +236,7 @@ static void one_of_all_is_anothers(void **state)
 {
 	(void)state;
 	put_all(3);
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("node.ini", "the plan for node3 belongs to another node"));
+	refused("node.ini", "the plan for node3 belongs to another node");
 }
 
 static void one_of_all_is_missing(void **state)
@@ -250,8 +246,7 @@ static void one_of_all_is_missing(void **state)
 	char *path = xasprintf("%s/nodes/node2/root/etc/secret", folder);
 	assert_int_equal(unlink(path), 0);
 	free(path);
-	assert_int_equal(plan_area_read(&area, folder, &report), -1);
-	assert_true(said("nodes/node2/root/etc/secret", "this file is missing"));
+	refused("nodes/node2/root/etc/secret", "this file is missing");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
