@@ -23,7 +23,7 @@ captured_proofs() { # TREE: all three nodes have just proven themselves. Node K 
 	folder_for "$1/run/ringlet/proofs"
 	{
 		echo '{"proofs": ['
-		printf '{"node": %s, "age": 0, "release": "0.4.0", "profile_id": "same", "profile_time": 0, "probes": {"root": "passed", "own": "passed", "copy": "passed", "libvirt": "passed"}, "waiting": {}, "cables": [{"cable": %s, "state": "good"}, {"cable": %s, "state": "good"}]}%s\n' \
+		printf '{"node": %s, "age": 0, "release": "0.6.0", "profile_id": "same", "profile_time": 0, "probes": {"root": "passed", "own": "passed", "copy": "passed", "libvirt": "passed"}, "waiting": {}, "cables": [{"cable": %s, "state": "good"}, {"cable": %s, "state": "good"}]}%s\n' \
 			1 1 3 , 2 2 1 , 3 3 2 ''
 		echo ']}'
 	} >"$1/run/ringlet/proofs"

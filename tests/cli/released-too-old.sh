@@ -74,10 +74,15 @@ test_old_stick() {
 # Without a change to catch up on, the node's proof tells its release.
 test_old_proof() {
 	captured_proofs node2
-	sed -i 's/"release": "[^"]*"/"release": "0.6.0"/; 3s/0\.6\.0/0.5.0/' node2/run/ringlet/proofs
+	sed -i '2,3s/0\.6\.0/0.5.0/' node2/run/ringlet/proofs
 	"$ringctl" status --json --root node2 >shown || :
-	json_is '.findings[] | select(.code == "release-older") | [.node, .remedy, (.text | contains("reinstall"))]' \
-		'["node2",null,true]' shown
+	json_is '.findings[] | select(.code == "release-older") | [.node, .urgency, .remedy, (.text | contains("reinstall"))]' \
+		'["node2","warning",null,true]' shown
+
+	echo node2 | put node2/proc/sys/kernel/hostname
+	for verb in go try; do
+		refused "its release 0.5.0 is too old. $way" "$ringctl" visit $verb r1 node1 web --root node2
+	done
 }
 
 test_old_base() {
@@ -105,6 +110,19 @@ test_preinst() {
 	for version in $new_enough; do succeeds sh preinst upgrade "$version"; done
 	rm root/usr/sbin/ringctl
 	succeeds sh preinst install
+}
+
+# dpkg calls it after a refusal. Release 0.1.0 has such a link of its own.
+test_postrm() {
+	mkdir -p root/etc
+	ln -s /run/ringlet/motd root/etc/motd
+	echo greeting | put root/usr/share/base-files/motd
+	sed "s,\([ =\"]\)\(/usr/\|/etc/\|/var/\),\1$tmp/root\2,g" "$project/deb/ringlet-node/postrm" >postrm
+	play dpkg-divert :
+	succeeds sh postrm abort-install
+	equals "$(readlink root/etc/motd)" /run/ringlet/motd "the node's greeting"
+	succeeds sh postrm remove
+	file_has root/etc/motd greeting
 }
 
 apt_offers() { # VERSION

@@ -5,7 +5,6 @@
 #include <sys/param.h>
 
 #include "base/text.h"
-#include "plan/cluster/oldest_release.h"
 #include "plan/check/evaluation.h"
 
 /* seconds: for how long it has been so. */
@@ -229,6 +228,17 @@ static void offer_apply(struct evaluation *e, struct finding *f, int node)
 		finding_remedy(f, "ringlet here apply%s", f->check == CHECK_RELEASE_OLDER ? " --release" : "");
 }
 
+/* No apply mends it, and guests cannot migrate to it, so it is a warning at once. */
+static void found_too_old(struct evaluation *e, int node)
+{
+	struct finding *f =
+		found(e, CHECK_RELEASE_OLDER, "",
+		      "%s runs release %s, which is too old for this cluster; reinstall its system from a new medium",
+		      node_name(e, node), e->facts->proof[node - 1].release);
+	of_node(e, f, node, 0)->urgency = URGENCY_WARNING;
+	f->flags |= CHECK_ALLOWS_WORK;
+}
+
 static void check_versions(struct evaluation *e, int node)
 {
 	const struct node_proof *all = e->facts->proof, *own = &all[node - 1];
@@ -242,13 +252,8 @@ static void check_versions(struct evaluation *e, int node)
 		release = strverscmp(all[i].release, all[release - 1].release) > 0 ? i + 1 : release;
 		applying |= all[i].applying;
 	}
-	if (release != node && release_is_too_old(own->release))
-		of_node(e,
-			found(e, CHECK_RELEASE_OLDER, "",
-			      "%s runs release %s, which is too old for this cluster; reinstall its system from a new "
-			      "medium",
-			      name, own->release),
-			node, 0);
+	if (release != node && proof_names_old_release(own))
+		found_too_old(e, node);
 	else if (release != node)
 		offer_apply(e,
 			    found(e, CHECK_RELEASE_OLDER, "",

@@ -7,7 +7,7 @@
  *
  * A node is in a process group of Corosync only while it waits for the first start of Pacemaker since its boot. If all
  * nodes are in that group at once, none is fencing another, and none has a volume in use. So both reasons for the wait
- * are gone. A node that is away, runs Pacemaker, or has an older release is not in the group, and the wait goes on.
+ * are gone. A node that is away or runs Pacemaker is not in the group, and the wait goes on.
  *
  * Corosync tells all members of each change, in the same order. So they all see the complete group, even if the
  * fastest one has left it by then.

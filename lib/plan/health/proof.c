@@ -4,6 +4,13 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "plan/cluster/oldest_release.h"
+
+bool proof_names_old_release(const struct node_proof *proof)
+{
+	return proof_is_fresh(proof) && *proof->release && release_is_too_old(proof->release);
+}
+
 /* "peer( Secondary -> Unknown ) conn( Connected -> Timeout )". A command leads to Disconnecting or TearDown. */
 void flapping_update(struct flapping *f, const char *line, double now)
 {

@@ -69,6 +69,9 @@ static inline bool proof_is_fresh(const struct node_proof *proof)
 	return proof->received && proof->age < PROOF_STALE;
 }
 
+/* True if the node runs a release with which this one cannot work (oldest_release.h). */
+bool proof_names_old_release(const struct node_proof *proof);
+
 #define FLAP_DROPS 3  /* that make a mirror flap, until it has been calm */
 #define FLAP_CALM 300 /* seconds */
 #define FLAP_BRIEF 60 /* seconds; a longer outage is sent as an alarm, so it does not count */

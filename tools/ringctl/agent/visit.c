@@ -10,10 +10,12 @@
 #include "drives.h"
 #include "exporter.h"
 #include "migrate.h"
+#include "plan/cluster/oldest_release.h"
 #include "plan/guest/guest_end.h"
 #include "power.h"
 #include "recover.h"
 #include "ringctl/commands.h"
+#include "sys/log/proof_file.h"
 #include "sys/os/child.h"
 #include "tpm.h"
 
@@ -36,10 +38,21 @@ static int halt(const struct agent *agent, char **words)
 	return power_off(agent, words[0]);
 }
 
+/* A node that is too old would take a guest, but not give it its disks when the volume arrives. */
+static int send_guests(const struct call *call, const struct agent *agent, const char *to, char **guests)
+{
+	struct node_proof proof[NODES_MAX];
+	proofs_read(proof, agent->root);
+	for (int i = 0; i < NODES_MAX; i++)
+		if (proof_names_old_release(&proof[i]) && cluster_number(&call_self(call)->cluster, to) == i + 1)
+			return -release_refuse_old(proof[i].release, to, agent->report);
+	return migrate_out(agent, to, guests, call_is(call, "go"));
+}
+
 static int for_guests(const struct call *call, const struct agent *agent, char **words)
 {
 	if (call_is(call, "go") || call_is(call, "try"))
-		return migrate_out(agent, words[0], words + 1, call_is(call, "go"));
+		return send_guests(call, agent, words[0], words + 1);
 	if (call_is(call, "back"))
 		return migrate_back(agent, words[0], words + 1);
 	if (call_is(call, "leave"))

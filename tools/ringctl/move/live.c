@@ -18,6 +18,7 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/node_run.h"
 #include "sys/log/event_log.h"
+#include "sys/log/proof_file.h"
 #include "sys/os/await.h"
 #include "sys/os/lock.h"
 #include "sys/pacemaker/pacemaker.h"
@@ -122,7 +123,11 @@ static char *processor_obstacle(const struct move *move)
 
 char *move_obstacle(struct move *move)
 {
+	struct node_proof proof[NODES_MAX];
 	char *why;
+	proofs_read(proof, move->site->root);
+	if (proof_names_old_release(&proof[move->node - 1]))
+		return xasprintf("the release of %s is too old", new_node(move));
 	if (move->node == move->site->self.node)
 		return xasprintf("%s and %s are both in use on %s, and a live move needs two nodes", old_volume(move),
 				 new_volume(move), new_node(move));
