@@ -37,6 +37,10 @@ esxi 1 'not the given one' login --fingerprint "${esxi_fingerprint%??}" <passwor
 esxi 1 'refuses the password of root' login --fingerprint "$esxi_fingerprint" <<<wrong && asked Login
 echo VirtualCenter >api && esxi 1 'is a vCenter' login <password && rm api
 host=https://$host/ui/ esxi 0 'logged in' login <password && asked 'Login Logout'
+# The line is enough, though the input stays open.
+mkfifo typed && exec 7<>typed && echo "$esxi_password" >&7
+esxi 0 'logged in' login <&7 && exec 7>&-
+esxi 0 'logged in' login < <(printf '%s\r\n' "$esxi_password" | iconv -f UTF-8 -t UTF-16)
 esxi_mock_key
 esxi 1 'has another key' list && asked ''
 esxi 1 'not the one that was confirmed' login <password

@@ -160,7 +160,20 @@ int cmd_esxi_key(struct call *call)
 
 /* ---- the password ---- */
 
-/* Returns what was typed, or all of standard input, for secret_forget(). NULL with a report. */
+/*
+ * Returns the length of the first line: through ssh without a terminal, a person types it and ends no input. After a byte
+ * order mark all is read, because a line's end may then have several bytes.
+ */
+static size_t read_line(char *bytes, size_t room)
+{
+	size_t length = 0;
+	while (length < room && fd_read_all(STDIN_FILENO, bytes + length, 1, -1) == 1)
+		if (bytes[length++] == '\n' && !text_marked_encoding(bytes, length))
+			break;
+	return length;
+}
+
+/* Returns a text that begins with the password's line, for secret_forget(). NULL with a report. */
 static char *read_password(struct report *report)
 {
 	char bytes[4096];
@@ -171,8 +184,7 @@ static char *read_password(struct report *report)
 			explicit_bzero(typed, strlen(typed));
 		return copy;
 	}
-	const ssize_t length = fd_read_all(STDIN_FILENO, bytes, sizeof bytes, -1);
-	char *text = text_decode(bytes, length > 0 ? (size_t)length : 0, "UTF-8", &wrong);
+	char *text = text_decode(bytes, read_line(bytes, sizeof bytes), "UTF-8", &wrong);
 	explicit_bzero(bytes, sizeof bytes);
 	if (!text)
 		text_error_report(&wrong, "standard input", report);
