@@ -56,7 +56,8 @@ static char *convert(const char *bytes, size_t length, const char *encoding, str
 {
 	iconv_t coder = iconv_open("UTF-8", encoding);
 	if ((intptr_t)coder == -1) {
-		text_fit(error->why, sizeof error->why, "the encoding %s is not known here; save the file in UTF-8",
+		text_fit(error->why, sizeof error->why,
+			 "the encoding %s is not known here; save the file in UTF-8, and declare no other in it",
 			 encoding);
 		errno = EILSEQ;
 		return NULL;

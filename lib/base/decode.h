@@ -13,7 +13,7 @@
 
 /*
  * In place of an encoding, for files that Ringlet writes and a person may save again: without a mark, the bytes stay as
- * they are. A stored password must keep its bytes, whatever they are.
+ * they are. A stored password must keep its bytes, whatever they are. Also for PEM, of which only ASCII counts.
  */
 #define AS_STORED NULL
 

@@ -24,6 +24,7 @@ unpack() { # FOLDER
 	mkdir "$1" && cpio -id --quiet -D "$1" <"$1.img"
 }
 create() { "$ringctl" guest create web --memory 64M --cloud cloud.qcow2 --root "$PWD/root" "$@"; }
+plan_import() { "$ringctl" guest import web "$1" --plan --root "$PWD/root"; }
 
 test_medium() {
 	unpack plain
@@ -70,8 +71,29 @@ test_other_encodings_are_named() {
 	refused "$cause" "$ringlet" iso demo.conf node1 -o . --base base.iso --add-ssh-key ansi.pub
 	refused "$cause" create --ssh-key ansi.pub
 	refused "$cause" create --user-data ansi.pub
-	cat ansi.pub .start/firm.crt >firm.crt
-	refused "firm.crt, $cause" medium
+	iconv -t UTF-16LE .start/firm.crt >firm.crt
+	refused 'firm.crt, line 1: byte 0x00 is not text in UTF-8' medium
+}
+
+# openssl writes the name in ISO 8859-1.
+test_certificate_from_a_pfx() {
+	openssl pkcs12 -export -in firm.crt -inkey firm.key -name Büro -passout pass: -out firm.pfx
+	openssl pkcs12 -in firm.pfx -nokeys -passin pass: -out firm.crt
+	succeeds medium
+}
+
+# VMware Workstation writes the names in a VMDK in the code page of its Windows.
+test_vmdk_in_a_code_page() {
+	qemu-img create -q -f vmdk -o subformat=twoGbMaxExtentSparse Büro.vmdk 1M
+	qemu-img create -q -f vmdk -o subformat=twoGbMaxExtentSparse -b Büro.vmdk -F vmdk Büro-000001.vmdk
+	sed -i '1a encoding="windows-1252"' Büro.vmdk Büro-000001.vmdk
+	cp Büro.vmdk utf8
+	for file in Büro.vmdk Büro-000001.vmdk; do iconv -f UTF-8 -t CP1252 $file >ansi && mv ansi $file; done
+	refused 'needs B?ro-000001-s001.vmdk, which it does not name in UTF-8' plan_import Büro-000001.vmdk
+	mv utf8 Büro.vmdk
+	refused 'is outdated: the snapshot Büro-000001.vmdk has newer data' plan_import Büro.vmdk
+	iconv -f CP1252 -t UTF-8 Büro-000001.vmdk >utf8 && mv utf8 Büro-000001.vmdk
+	succeeds plan_import Büro-000001.vmdk
 }
 
 test_page() { succeeds node "$project/tests/page/decode.mjs"; }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Forms that change the profile, and an editor for its text. Unsaved input survives a change of page.
 import { runHereForData, jobKey, resultView } from '../components/job.js';
-import { decodeText } from '../model/decode.js';
+import { decodePem } from '../model/decode.js';
 import { button, field, h, onValue } from '../ui/dom.js';
 import { card, empty, select } from '../ui/layout.js';
 import { helpLink } from '../ui/manual.js';
@@ -213,7 +213,7 @@ export function editorPage() {
 		async function add(/** @type {File} */ file) {
 			try {
 				if (file.size > FILE_KIB << 10) throw new Error(`it is too large; the limit is ${FILE_KIB} KiB`);
-				files[file.name] = decodeText(new Uint8Array(await file.arrayBuffer()));
+				files[file.name] = decodePem(new Uint8Array(await file.arrayBuffer()));
 			} catch (error) {
 				const err = `${file.name}: ${/** @type {Error} */ (error).message}`;
 				answer = { status: 1, out: '', err, messages: [] };

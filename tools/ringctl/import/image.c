@@ -201,20 +201,33 @@ static const char *last_part(const char *path)
 	return last;
 }
 
-/* The file is a VMDK that names this base. */
-static bool lies_on(const char *folder, const char *file, const char *base)
+static bool names_base(char *descriptor, size_t length, const char *base)
 {
 	static const char key[] = "parentFileNameHint=\"";
-	char head[8192] = "";
-	int fd = open(path_format("%s/%s", folder, file).s, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW);
-	char *hint =
-		fd >= 0 && read(fd, head, sizeof head - 1) > 0 ? memmem(head, sizeof head, key, strlen(key)) : NULL;
-	fd_close(fd);
+	char *hint = memmem(descriptor, length, key, strlen(key));
 	if (!hint)
 		return false;
 	hint += strlen(key);
 	hint[strcspn(hint, "\"")] = '\0';
 	return strcmp(last_part(hint), base) == 0;
+}
+
+/* The file is a VMDK that names this base: as QEMU reads it, or in the encoding that it declares. */
+static bool lies_on(const char *folder, const char *file, const char *base)
+{
+	static const char title[] = "# Disk DescriptorFile";
+	char head[8192] = "";
+	int fd = open(path_format("%s/%s", folder, file).s, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW);
+	const bool is_read = fd >= 0 && read(fd, head, sizeof head - 1) > 0;
+	fd_close(fd);
+	if (!is_read)
+		return false;
+	const char *descriptor = memmem(head, sizeof head, title, strlen(title));
+	char *decoded = descriptor ? kind_text(descriptor, strlen(descriptor), file, NULL) : NULL;
+	const bool lies =
+		names_base(head, sizeof head, base) || (decoded && names_base(decoded, strlen(decoded), base));
+	free(decoded);
+	return lies;
 }
 
 /* Hyper-V calls a checkpoint of NAME.vhdx NAME_GUID.avhdx. */

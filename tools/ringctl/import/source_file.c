@@ -16,6 +16,7 @@
 #include "base/fd.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "plan/profile/profile_values.h"
 #include "sys/os/await.h"
 #include "sys/os/progress.h"
 
@@ -347,6 +348,22 @@ bool source_file_has_beside(const struct import *import, const struct source_fil
 	return is_plain(name) && S_ISREG(mode_beside(import, src, name));
 }
 
+static const char *why_not_beside(struct import *import, const struct source_file *src, const char *name)
+{
+	/* QEMU opens the names in a VMDK as they are, whatever encoding that declares. */
+	if (plain_text_flaw(name, strlen(name)) >= 0)
+		return "it does not name in UTF-8; if it is a text file, save it in UTF-8, or else export the machine "
+		       "as OVF";
+	if (!is_plain(name))
+		return "is outside its folder, and is not read for that reason";
+	if (mode_beside(import, src, name))
+		return "is a link or device, and is not read for that reason";
+	if (src->archive)
+		return "is not in the archive";
+	return src->own ? "did not come with it; copy all files into one folder on a node"
+			: "is missing; copy it into the same folder";
+}
+
 struct source_file *source_file_beside(struct import *import, const struct source_file *src, const char *name)
 {
 	name += starts_with(name, "./") ? 2 : 0;
@@ -355,12 +372,7 @@ struct source_file *source_file_beside(struct import *import, const struct sourc
 				    : source_file_probe(import, source_file_add(import, src, renamed(src->label, name),
 										name, renamed(src->path, name)));
 	char *printable = import_printable(name);
-	report_error(import->report, src->label, "needs %s, which %s", printable,
-		     !is_plain(name)		      ? "is outside its folder, and is not read for that reason"
-		     : mode_beside(import, src, name) ? "is a link or device, and is not read for that reason"
-		     : src->archive		      ? "is not in the archive"
-		     : src->own			      ? "did not come with it; copy all files into one folder on a node"
-						      : "is missing; copy it into the same folder");
+	report_error(import->report, src->label, "needs %s, which %s", printable, why_not_beside(import, src, name));
 	free(printable);
 	return NULL;
 }

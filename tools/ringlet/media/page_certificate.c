@@ -50,7 +50,8 @@ char *page_certificate_file(const struct profile *profile, int line, const char 
 		profile_say(profile, report, SEVERITY_ERROR, line, "%s cannot be read: %s", path, strerror(errno));
 		return NULL;
 	}
-	char *text = text_decode(bytes, length, "UTF-8", &wrong);
+	/* Only PEM's blocks count. Before them, openssl itself writes the name of a .pfx in ISO 8859-1. */
+	char *text = text_decode(bytes, length, AS_STORED, &wrong);
 	if (!text && *bytes == DER_SEQUENCE)
 		text = xstrdup("");
 	else if (!text)
