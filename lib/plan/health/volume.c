@@ -214,11 +214,12 @@ bool volume_is_settled(const struct volume_facts *f)
 	return d->connection > DRBD_STANDALONE && (data || syncs);
 }
 
-const char *drbd_why_frozen(const struct drbd_state *d)
+const char *drbd_why_frozen(const struct drbd_state *state)
 {
-	if (d->disk != DISK_UP_TO_DATE && !drbd_peer_is_good(d))
+	if (state->disk != DISK_UP_TO_DATE && !drbd_peer_is_good(state))
 		return "because no replica is usable";
-	return d->connection < DRBD_CONNECTED ? "until its lost peer is barred from use" : "although a replica is good";
+	return state->connection < DRBD_CONNECTED ? "until its lost peer is barred from use"
+						  : "although a replica is good";
 }
 
 /*
