@@ -18,7 +18,9 @@
 #include "sys/os/progress.h"
 #include "task.h"
 
-/* The length of --password-hash, also if it was cut short by mistake, at the start of the word; 0: it is another word. */
+/*
+ * The length of --password-hash, also if it was cut short by mistake, at the start of the word; 0: it is another word.
+ */
 static size_t password_option(const char *word)
 {
 	const size_t length = strcspn(word, "=");

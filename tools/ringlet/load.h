@@ -27,7 +27,9 @@ int load_or_say(struct loaded *loaded, const char *path, const char *cluster_id)
  * limit bytes, and -1 if it cannot be read.
  */
 char *load_file(const char *path, size_t *length, size_t limit, int *result, struct report *report);
-/* Likewise for text that Ringlet wrote, and that a person may have saved again (base/decode.h). 1 also: it is no text. */
+/*
+ * Likewise for text that Ringlet wrote, and that a person may have saved again (base/decode.h). 1 also: it is no text.
+ */
 char *load_stored_text(const char *path, size_t limit, int *result, struct report *report);
 
 /* The path of a file that belongs to the profile: its own, with this suffix instead of .conf. */

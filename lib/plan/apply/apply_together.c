@@ -184,8 +184,8 @@ static bool file_contains(const struct apply_node *node, const char *path, const
 }
 
 /*
- * The file alone is no proof, because the change may have been cut off before Corosync had it. The sums are: they change
- * only in the next step of the rotation.
+ * The file alone is no proof, because the change may have been cut off before Corosync had it. The sums are: they
+ * change only in the next step of the rotation.
  */
 static bool key_is_in_use(const struct apply_nodes *nodes)
 {

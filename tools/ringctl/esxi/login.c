@@ -161,8 +161,8 @@ int cmd_esxi_key(struct call *call)
 /* ---- the password ---- */
 
 /*
- * Returns the length of the first line: through ssh without a terminal, a person types it and ends no input. After a byte
- * order mark all is read, because a line's end may then have several bytes.
+ * Returns the length of the first line: through ssh without a terminal, a person types it and ends no input. After a
+ * byte order mark all is read, because a line's end may then have several bytes.
  */
 static size_t read_line(char *bytes, size_t room)
 {

@@ -26,8 +26,8 @@ const char kind_web_page[] = "is a web page, not an image; the download probably
 #define ENCODING_SIZE 24
 
 /*
- * Finds iconv's name for the encoding that XML declares at its start, or a .vmx or descriptor in a line. VMware means the
- * code pages of Windows: plain Shift_JIS would make a yen sign of each backslash.
+ * Finds iconv's name for the encoding that XML declares at its start, or a .vmx or descriptor in a line. VMware means
+ * the code pages of Windows: plain Shift_JIS would make a yen sign of each backslash.
  */
 static void declared_encoding(char name[ENCODING_SIZE], const char *bytes, size_t length)
 {
@@ -96,8 +96,8 @@ char *kind_text(const void *bytes, size_t length, const char *where, struct repo
 }
 
 /*
- * A file's head as text, to free; NULL: it is none. The keys that tell its kind are ASCII, so its encoding is not judged
- * here: the head may end within a character, and kind_text() names what is wrong.
+ * A file's head as text, to free; NULL: it is none. The keys that tell its kind are ASCII, so its encoding is not
+ * judged here: the head may end within a character, and kind_text() names what is wrong.
  */
 static char *head_text(const struct file_sample *sample)
 {

@@ -92,8 +92,8 @@ struct cd_image kind_cd(const struct file_sample *sample);
 bool kind_is_uefi_only(const uint8_t catalog[CD_SECTOR]);
 
 /*
- * Decodes a description by its byte order mark or its own declaration, else as UTF-8. The text, to free, has no controls
- * but \n and \t. NULL: it is empty or no such text; see the report.
+ * Decodes a description by its byte order mark or its own declaration, else as UTF-8. The text, to free, has no
+ * controls but \n and \t. NULL: it is empty or no such text; see the report.
  */
 char *kind_text(const void *bytes, size_t length, const char *where, struct report *report);
 

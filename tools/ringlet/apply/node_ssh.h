@@ -57,7 +57,9 @@ void node_ssh_close(struct node_ssh *ssh);
 #define NODE_SSH_LONGEST 14400 /* seconds: guests with much memory may take hours to migrate */
 #define NODE_SSH_FAILED 255    /* exit status: the node was not reached, or is another machine */
 
-/* The shell scripts of this folder, which are built into ringlet, because they have to work on nodes of other releases. */
+/*
+ * The shell scripts of this folder, which are built into ringlet, because they have to work on nodes of other releases.
+ */
 extern const char node_script_probe[], node_script_apt[], node_script_lock[], node_script_node[], node_script_enter[];
 
 /* The argv that runs NAME.sh with these arguments. The script's text is a part of it. */

@@ -154,7 +154,9 @@ static int bring_all(struct catch_up *all)
 	return result;
 }
 
-/* A plain apply refuses a node of another release, because no node has the package. No apply helps one that is too old. */
+/*
+ * A plain apply refuses a node of another release, because no node has the package. No apply helps one that is too old.
+ */
 static const char *remedy_for(const struct node_ssh *ssh, int node)
 {
 	const struct release release = {.version = program_build(), .keep = true};
