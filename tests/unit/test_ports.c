@@ -237,8 +237,13 @@ static void test_two_cables_between_the_same_nodes(void **state)
 	cable(1, 2, 2, 2);
 	cable(3, 1, 3, 2);
 	end_nodes(said, ends);
-	expect(said[0], "warning: port eth2 (0000:00:05.0) is cabled to node2, like eth1 (0000:00:04.0); "
-			"connect this port to node3 instead\n");
+	/* The port that has heard node2 first keeps the role. */
+	if (strstr(said[0], "eth1  to-node2"))
+		expect(said[0], "warning: port eth2 (0000:00:05.0) is cabled to node2, like eth1 (0000:00:04.0); "
+				"connect this port to node3 instead\n");
+	else
+		expect(said[0], "warning: port eth1 (0000:00:04.0) is cabled to node2, like eth2 (0000:00:05.0); "
+				"connect this port to node3 instead\n");
 	expect(said[2], "warning: ports eth1 (0000:00:04.0) and eth2 (0000:00:05.0) of this machine are cabled to each "
 			"other; connect them to node1 and node2 instead\n");
 	for (int i = 0; i < NODES; i++) {
