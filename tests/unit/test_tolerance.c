@@ -210,12 +210,36 @@ static void of_others(void **unused)
 	says(&f, "node2: quorum needs node1; r4 is up to date only on node3");
 }
 
+static void of_many_volumes_alike(void **unused)
+{
+	struct tolerance_facts f;
+	(void)unused;
+	make(&f, 5);
+	for (int v = 0; v < 5; v++) {
+		f.volume[v].good[1] = false;
+		f.volume[v].syncing = true;
+		f.volume[v].left = 60 * v;
+	}
+	says(&f, "no node: all volumes are syncing, 4 min left");
+	f.volume[2].left = -1;
+	says(&f, "no node: all volumes are syncing");
+	f.volume[0].syncing = f.volume[2].syncing = f.volume[4].syncing = false;
+	says(&f,
+	     "no node: r1, r3 and r5 are up to date on only one node each; r2 is syncing, 60 s left; r4 is syncing, "
+	     "3 min left");
+	make(&f, 7);
+	for (int v = 0; v < 7; v++)
+		f.volume[v].good[0] = f.volume[v].good[1] = false;
+	says(&f, "no node: all volumes lack an up-to-date replica");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_cluster),
 		cmocka_unit_test(of_three),
 		cmocka_unit_test(of_others),
+		cmocka_unit_test(of_many_volumes_alike),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

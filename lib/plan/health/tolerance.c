@@ -95,32 +95,74 @@ static void add_left(struct text *text, int seconds)
 		text_add(text, ", %d h left", (seconds + 1800) / 3600);
 }
 
-/* Both replicas are good, but a node may be closed. The reason for that is shown elsewhere. */
-static void add_closed(struct text *text, const struct tolerance_facts *f, const struct tolerance_volume *v)
+/* What is wrong with a volume. The reason why a node is closed is shown elsewhere. */
+enum lack { LACK_NONE, LACK_ONE_PLACE, LACK_NO_PLACE, LACK_SYNCING, LACK_ONE_REPLICA, LACK_NO_REPLICA };
+
+static enum lack lack_of(const struct tolerance_facts *f, const struct tolerance_volume *v)
 {
-	bool home = !f->closed[v->home - 1], standby = !f->closed[v->standby - 1];
-	if (home && standby)
-		return;
-	text_add(text, "%s%s may ", text->length ? "; " : "", v->name);
-	text_add(text, home || standby ? "run only on %s" : "not run anywhere",
-		 f->name[(home ? v->home : v->standby) - 1]);
+	const int replicas = has_good_replica(f, 0, v) + has_good_replica(f, 1, v);
+	const int places = is_place(f, 0, v, 0) + is_place(f, 1, v, 0);
+	if (replicas < 2)
+		return !replicas ? LACK_NO_REPLICA : v->syncing ? LACK_SYNCING : LACK_ONE_REPLICA;
+	return places == 2 ? LACK_NONE : places ? LACK_ONE_PLACE : LACK_NO_PLACE;
 }
+
+static const char *const lack_words[][2] = {
+	/* of one volume, and of several */
+	[LACK_ONE_PLACE] = {"may run only on", "may run on only one node each"},
+	[LACK_NO_PLACE] = {"may not run anywhere", "may not run anywhere"},
+	[LACK_SYNCING] = {"is syncing", "are syncing"},
+	[LACK_ONE_REPLICA] = {"is up to date only on", "are up to date on only one node each"},
+	[LACK_NO_REPLICA] = {"has no up-to-date replica", "lack an up-to-date replica"},
+};
 
 static void add_volume(struct text *text, const struct tolerance_facts *f, const struct tolerance_volume *v)
 {
-	bool home = has_good_replica(f, 0, v), standby = has_good_replica(f, 1, v);
-	if (home && standby) {
-		add_closed(text, f, v);
-		return;
-	}
-	text_add(text, "%s%s ", text->length ? "; " : "", v->name);
-	if (!home && !standby)
-		text_add(text, "has no up-to-date replica");
-	else if (!v->syncing)
-		text_add(text, "is up to date only on %s", f->name[(home ? v->home : v->standby) - 1]);
-	else {
-		text_add(text, "is syncing");
+	const enum lack lack = lack_of(f, v);
+	const bool home = lack == LACK_ONE_PLACE ? is_place(f, 0, v, 0) : has_good_replica(f, 0, v);
+	text_add(text, "%s %s", v->name, lack_words[lack][0]);
+	if (lack == LACK_SYNCING)
 		add_left(text, v->left);
+	else if (lack == LACK_ONE_PLACE || lack == LACK_ONE_REPLICA)
+		text_add(text, " %s", f->name[(home ? v->home : v->standby) - 1]);
+}
+
+/* set: volumes with this lack, as bits. */
+static void add_alike(struct text *text, const struct tolerance_facts *f, unsigned set, enum lack lack)
+{
+	const size_t count = (size_t)__builtin_popcount(set);
+	const bool all = count == (size_t)f->n;
+	size_t named = 0;
+	int left = 0;
+	for (int v = 0; v < f->n; v++) {
+		if (!(set & 1U << v))
+			continue;
+		if (!all)
+			text_add(text, "%s%s", list_joint(named++, count, " and "), f->volume[v].name);
+		if (left >= 0 && (f->volume[v].left < 0 || f->volume[v].left > left))
+			left = f->volume[v].left;
+	}
+	text_add(text, "%s %s", all ? "all volumes" : "", lack_words[lack][1]);
+	if (lack == LACK_SYNCING)
+		add_left(text, left);
+}
+
+/* More than two volumes with the same lack share one clause. */
+static void add_volumes(struct text *text, const struct tolerance_facts *f)
+{
+	for (int v = 0; v < f->n; v++) {
+		const enum lack lack = lack_of(f, &f->volume[v]);
+		unsigned alike = 0;
+		for (int k = 0; k < f->n; k++)
+			alike |= (unsigned)(lack_of(f, &f->volume[k]) == lack) << k;
+		const bool many = __builtin_popcount(alike) > 2;
+		if (lack == LACK_NONE || (many && v != __builtin_ctz(alike)))
+			continue;
+		text_add(text, "%s", text->length ? "; " : "");
+		if (many)
+			add_alike(text, f, alike, lack);
+		else
+			add_volume(text, f, &f->volume[v]);
 	}
 }
 
@@ -152,8 +194,7 @@ static char *reasons(const struct tolerance_facts *f, unsigned lost)
 		text_add(&text, "every node that is left");
 	else if (f->quorate)
 		add_names(&text, f, needed);
-	for (int v = 0; v < f->n; v++)
-		add_volume(&text, f, &f->volume[v]);
+	add_volumes(&text, f);
 	add_unfenced(&text, f, lost);
 	if (unproven(f)) {
 		text_add(&text, "%sthere is no proof that ", text.length ? "; " : "");
