@@ -299,10 +299,10 @@ test_commands() {
 	tell 0 'kill node3'
 	board_shows '^node3 .* off, '
 	board_shows '^\(on no node\) .* r3  *guest3 \(silent for [0-9]* s\)$'
-	seen node1 '"nodes":[{"name":"node3","member":false,"online":false}],"can_lose":{"text":"no node: r3 is up to date only on node2"}'
+	seen node1 '"nodes":[{"name":"node3","member":false,"online":false}],"can_lose":{"nodes":[],"nodes_text":"no node: r3 is up to date only on node2"}'
 	seen node2 '"volumes":[{"name":"r3","role":"Primary","peer":"node3"}]'
 	board_shows '^node2 .* r2 r3  *guest2, guest3 \(silent'
-	board_shows '^The cluster can lose no node: r3 is up to date only on node2$'
+	board_shows '^node1 said [0-9]* s ago: the cluster can lose no node: r3 is up to date only on node2$'
 	board_shows '^ *[0-9.]* s  node3 left the cluster$'
 	matches '^ *[0-9.]* s  guest3 stops answering$'
 	grep -q '"command": "kill node3"' run/commands.json || fail "commands.json"
@@ -329,6 +329,7 @@ test_commands() {
 	board_shows '^ *[0-9.]* s  node3 says that it is healthy$'
 	tell 0 'kill 1'; tell 0 'kill 2'; tell 0 'kill 3'
 	for node in node1 node2 node3; do board_shows "^$node .* off, "; done
+	! grep -q 'can lose' said || fail "all are off: $(cat said)"
 	kill -0 $first || fail "it ended when the last machine was killed: $(cat first)"
 	tell 0 'start node1'
 	tell 0 quit

@@ -51,6 +51,8 @@ static char *volumes_of(struct json_object *top)
 static char *quorum_of(struct json_object *top)
 {
 	struct json_object *quorum = json_member(top, "quorum", json_type_object);
+	if (number(quorum, "votes") < 0 || number(quorum, "expected") < 0)
+		return xstrdup("not known");
 	return xasprintf("%s, %d of %d", known(quorum, "quorate") == DEMO_YES ? "yes" : "no", number(quorum, "votes"),
 			 number(quorum, "expected"));
 }
@@ -111,16 +113,13 @@ void demo_answer_table(struct text *out, const struct demo_state *state, const s
 
 /* --- the whole cluster -------------------------------------------------------------------- */
 
-/* A node joins Corosync first and Pacemaker next; it is in the cluster when both know it. */
 static void take_node(struct demo_seen *seen, const struct cluster *cluster, struct json_object *node)
 {
 	int i = cluster_number(cluster, json_string(node, "name")) - 1;
-	enum demo_known corosync = known(node, "member"), pacemaker = known(node, "online");
 	if (i < 0)
 		return;
-	seen->member[i] = corosync == DEMO_NO || pacemaker == DEMO_NO	  ? DEMO_NO
-			  : corosync == DEMO_YES || pacemaker == DEMO_YES ? DEMO_YES
-									  : DEMO_UNKNOWN;
+	seen->member[i] = known(node, "member");
+	seen->online[i] = known(node, "online");
 	seen->unclean[i] = known(node, "unclean");
 }
 
@@ -160,7 +159,8 @@ static void take_all(struct demo_seen *seen, const struct cluster *cluster, stru
 		take_guest(seen, cluster, item);
 	seen->healthy = known(top, "healthy");
 	seen->quorate = known(json_member(top, "quorum", json_type_object), "quorate");
-	demo_text_copy(seen->afford, sizeof seen->afford, json_string(can_lose, "text"));
+	if (json_member(can_lose, "nodes", json_type_array))
+		demo_text_copy(seen->afford, sizeof seen->afford, json_string(can_lose, "nodes_text"));
 	if (json_object_is_type(item = json_item(top, "complaints", 0), json_type_string))
 		demo_text_copy(seen->complaint, sizeof seen->complaint, json_object_get_string(item));
 }

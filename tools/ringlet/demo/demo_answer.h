@@ -34,10 +34,11 @@ enum demo_known { DEMO_UNKNOWN, DEMO_NO, DEMO_YES };
 struct demo_seen {
 	int from;			    /* number of the node that answered */
 	enum demo_known healthy, quorate;   /* about that node */
-	enum demo_known member[NODES_MAX];  /* node [i] is in the cluster */
+	enum demo_known member[NODES_MAX];  /* Corosync has node [i] */
+	enum demo_known online[NODES_MAX];  /* Pacemaker has it too */
 	enum demo_known unclean[NODES_MAX]; /* node [i] has left, and may not have been fenced yet */
 	int place[NODES_MAX]; /* number of the node where volume [i] is in use; 0: on no node; -1: not known */
-	char afford[160];     /* what the cluster can still lose; "": not known */
+	char afford[160];     /* which nodes the cluster can lose; "": not known */
 	char complaint[256];  /* the most serious one; "": none */
 };
 

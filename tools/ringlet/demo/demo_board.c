@@ -19,12 +19,15 @@ struct row {
 	int used;
 };
 
+/* A text that is too long ends in dots, or half a number would be read as a whole one. */
 static void add_cell(struct row *row, const char *paint, int width, const char *s)
 {
 	int left = row->screen->columns - row->used;
 	width = width < left ? width : left;
+	const int dots = demo_columns(s) > width && width > 3 ? 3 : 0;
 	if (width > 0)
-		demo_cell(row->out, row->screen, paint, width, s);
+		demo_cell(row->out, row->screen, paint, width - dots, s);
+	text_add(row->out, "%.*s", dots, "...");
 	row->used += width;
 }
 
@@ -43,25 +46,37 @@ static int address_width(const struct demo_screen *screen)
 	return screen->columns < 100 ? 0 : ADDRESS;
 }
 
-/* Adds the volumes and guests of a node; 0: those that are on no node. */
-static void add_load(struct row *row, const struct live_state *live, int node, double now)
+enum { NOWHERE = 0, NOT_KNOWN = -1 };
+
+static int place_of(const struct live_state *live, int volume)
 {
-	struct text volumes = TEXT_NULL, guests = TEXT_NULL;
+	return live->unplaced[volume] ? NOT_KNOWN : live->place[volume];
+}
+
+/* "r2 r3", to be freed. place: the number of a node, NOWHERE or NOT_KNOWN. */
+static char *volumes_at(const struct live_state *live, int place)
+{
+	struct text volumes = TEXT_NULL;
 	for (int i = 0; i < live->cluster->n; i++)
-		if (live->place[i] == node)
+		if (place_of(live, i) == place)
 			text_add(&volumes, "%s%s", volumes.length ? " " : "", live->cluster->volume[i].name);
+	return text_take(&volumes);
+}
+
+static void add_guests(struct row *row, const struct live_state *live, int place, double now)
+{
+	struct text guests = TEXT_NULL;
 	for (int i = 0; i < live->guests; i++)
-		if (live->place[live->guest[i].volume - 1] == node)
+		if (place_of(live, live->guest[i].volume - 1) == place)
 			add_guest(&guests, &live->guest[i], now);
-	add_cell(row, PLAIN, VOLUMES, volumes.s ? volumes.s : "");
 	add_cell(row, PLAIN, INT_MAX, guests.s ? guests.s : "");
-	text_free(&volumes);
 	text_free(&guests);
+	demo_cell_end(row->out);
 }
 
 static const char *paint_of(const struct live_node *node)
 {
-	if (!node->on || node->frozen || node->unclean == DEMO_YES)
+	if (!node->on || node->frozen || node->failed || node->standing == LIVE_UNCLEAN || node->standing == LIVE_ALONE)
 		return RED;
 	return node->healthy == DEMO_YES ? GREEN : CYAN;
 }
@@ -75,56 +90,31 @@ static void add_node(struct text *out, const struct live_state *live, int i, dou
 	live_state_condition(node, words, sizeof words);
 	if (!node->on || *node->stage)
 		snprintf(since, sizeof since, ", %.0f s", now - node->since);
-	strncat(words, since, sizeof words - strlen(words) - 1);
+	if (strlen(words) + strlen(since) <= CONDITION)
+		strncat(words, since, sizeof words - strlen(words) - 1);
+	char *volumes = volumes_at(live, i + 1);
 	add_cell(&row, BOLD, NAME, node->name);
 	add_cell(&row, PLAIN, address_width(screen), ipv4_text(node->address).s);
 	add_cell(&row, paint_of(node), CONDITION, words);
-	add_load(&row, live, i + 1, now);
-	demo_cell_end(out);
+	add_cell(&row, PLAIN, VOLUMES, volumes);
+	add_guests(&row, live, i + 1, now);
+	free(volumes);
 }
 
-static bool any_nowhere(const struct live_state *live)
+/* These may be all volumes, which then begin further to the left. */
+static void add_homeless(struct text *out, const struct live_state *live, int place, double now,
+			 const struct demo_screen *screen)
 {
-	for (int i = 0; i < live->cluster->n; i++)
-		if (!live->place[i])
-			return true;
-	return false;
-}
-
-void demo_board_nodes(struct text *out, const struct live_state *live, double now, const struct demo_screen *screen)
-{
-	for (int i = 0; i < live->cluster->n; i++)
-		add_node(out, live, i, now, screen);
-	if (any_nowhere(live)) {
-		struct row row = {.out = out, .screen = screen};
-		add_cell(&row, PLAIN, NAME + address_width(screen) + CONDITION, "(on no node)");
-		add_load(&row, live, 0, now);
-		demo_cell_end(out);
+	struct row row = {.out = out, .screen = screen};
+	char *volumes = volumes_at(live, place);
+	const int width = demo_columns(volumes) < VOLUMES ? VOLUMES : demo_columns(volumes) + 2;
+	if (*volumes) {
+		add_cell(&row, PLAIN, NAME + address_width(screen) + CONDITION + VOLUMES - width,
+			 place == NOWHERE ? "(on no node)" : "(not known where)");
+		add_cell(&row, PLAIN, width, volumes);
+		add_guests(&row, live, place, now);
 	}
-	if (*live->afford)
-		text_add(out, "The cluster can lose %s\n", live->afford);
-	if (live->complains)
-		text_add(out, "%s says: %s\n", live->node[live->complains - 1].name, live->complaint);
-}
-
-void demo_board_deed(struct text *out, const struct live_deed *deed, double now, size_t notes)
-{
-	size_t first = deed->notes > notes ? deed->notes - notes : 0;
-	if (*deed->line)
-		text_add(out, "%s, %.0f s ago%s\n", deed->line, now - deed->at,
-			 deed->status < 0   ? " (still running)"
-			 : deed->status > 0 ? " (failed)"
-					    : "");
-	for (size_t i = first; i < deed->notes; i++)
-		text_add(out, "%8.1f s  %s\n", deed->note[i].at - deed->at, deed->note[i].text);
-}
-
-static int lines_of(const char *s)
-{
-	int lines = 0;
-	for (; s && *s; s++)
-		lines += *s == '\n';
-	return lines;
+	free(volumes);
 }
 
 /* Breaks long lines at blanks, so that an answer can be read to its end. The caller frees the text. */
@@ -145,6 +135,50 @@ static char *wrap(const char *said, int columns)
 		}
 	}
 	return text;
+}
+
+/* Says whose word it is, and how old. It is not cut, because its end may take back its beginning. */
+static void add_claim(struct text *out, const struct live_state *live, const struct live_claim *claim, const char *lead,
+		      double now, const struct demo_screen *screen)
+{
+	if (!claim->from)
+		return;
+	char *line = xasprintf("%s said %.0f s ago: %s%s\n", live->node[claim->from - 1].name, now - claim->at, lead,
+			       claim->text);
+	char *wrapped = wrap(line, screen->columns);
+	text_add(out, "%s", wrapped);
+	free(wrapped);
+	free(line);
+}
+
+void demo_board_nodes(struct text *out, const struct live_state *live, double now, const struct demo_screen *screen)
+{
+	for (int i = 0; i < live->cluster->n; i++)
+		add_node(out, live, i, now, screen);
+	add_homeless(out, live, NOWHERE, now, screen);
+	add_homeless(out, live, NOT_KNOWN, now, screen);
+	add_claim(out, live, &live->afford, "the cluster can lose ", now, screen);
+	add_claim(out, live, &live->complaint, "", now, screen);
+}
+
+void demo_board_deed(struct text *out, const struct live_deed *deed, double now, size_t notes)
+{
+	size_t first = deed->notes > notes ? deed->notes - notes : 0;
+	if (*deed->line)
+		text_add(out, "%s, %.0f s ago%s\n", deed->line, now - deed->at,
+			 deed->status < 0   ? " (still running)"
+			 : deed->status > 0 ? " (failed)"
+					    : "");
+	for (size_t i = first; i < deed->notes; i++)
+		text_add(out, "%8.1f s  %s\n", deed->note[i].at - deed->at, deed->note[i].text);
+}
+
+static int lines_of(const char *s)
+{
+	int lines = 0;
+	for (; s && *s; s++)
+		lines += *s == '\n';
+	return lines;
 }
 
 /* The last lines of a text whose lines all end in a newline. */
@@ -197,7 +231,7 @@ static void add_cut(struct text *out, const char *s, const struct demo_screen *s
 		if (strchr(line, '\033'))
 			text_add(out, "%s", line);
 		else
-			demo_cell(out, screen, PLAIN, screen->columns, line);
+			add_cell(&(struct row){.out = out, .screen = screen}, PLAIN, INT_MAX, line);
 		demo_cell_end(out);
 		free(line);
 	}

@@ -289,6 +289,8 @@ static void do_command(struct demo *demo, const char *line, const struct demo_co
 		deed.name = demo->state.node[deed.i].name;
 	}
 	int result = act(&deed);
+	if (result != 1 && command->verb != DEMO_ON && command->verb != DEMO_SAVE)
+		live_state_doubt(&demo->live, demo_since(demo));
 	if (result != GOES_ON) {
 		int status = result == 0 ? EXIT_FINE : result > 0 ? EXIT_REFUSED : EXIT_TROUBLE;
 		char *said = report_words(&report);

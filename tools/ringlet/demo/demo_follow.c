@@ -61,7 +61,7 @@ static void take_answer(struct demo *demo, double now)
 	struct demo_seen seen;
 	char *text = read_file(demo->asker.log, NULL, ANSWER_LIMIT);
 	if (text && demo_seen_parse(&seen, demo->live.cluster, text) && seen.from == demo->asked_node)
-		live_state_see(&demo->live, &seen, now);
+		live_state_see(&demo->live, &seen, demo->asker_end - ANSWER_SECONDS, now);
 	free(text);
 	vm_process_free(&demo->asker);
 	double took = now - (demo->asker_end - ANSWER_SECONDS);
@@ -98,7 +98,6 @@ static void ask_guests(struct demo *demo)
 	demo->sequence++;
 	for (int i = 0; i < demo->live.guests; i++)
 		vm_station_ping(&demo->station, demo->live.guest[i].address, demo->sequence);
-	live_state_tick(&demo->live, demo_since(demo));
 }
 
 /* --- what is seen of the machines themselves ------------------------------------------------ */
@@ -153,6 +152,7 @@ static void look(struct demo *demo)
 	demo_jobs_take(demo);
 	ask_nodes(demo, now);
 	ask_guests(demo);
+	live_state_tick(&demo->live, demo_since(demo));
 	demo_tell_news(demo);
 	draw(demo, now);
 }

@@ -145,6 +145,7 @@ int demo_saved_open(struct demo *demo, struct report *report)
 
 int demo_resume(struct demo *demo, struct report *report)
 {
+	live_state_know_nothing(&demo->live, 0);
 	int result = demo->has_guests ? demo_guests_expect(demo, report) : 0;
 	for (int i = 0; i < demo->state.nodes && result == 0; i++) {
 		result = demo_await_monitor(demo, i, report);
