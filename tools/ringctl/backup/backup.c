@@ -35,15 +35,20 @@ static void pass_on(void *unused, const char *bytes, size_t length)
 
 /* What `ringctl backup now` is to do. */
 struct backup_request {
-	const char *guest; /* NULL: all */
+	struct argv guests; /* none: all */
 	bool plan;
 	bool scheduled; /* by night or by day; a guest that is being stored already is then no failure */
 };
 
-/* Returns its exit status, or -1. Its errors are printed. */
-static int ask(const struct self *self, int node, const char *const *words)
+/* Returns its exit status, or -1. Its errors are printed, unless it has refused to take several guests. */
+static int ask(const struct self *self, int node, const char *volume, const struct argv *guests, bool plan)
 {
-	struct run r = {.argv = words,
+	struct argv words = ARGV_NULL;
+	argv_extend(&words, RUN_ARGV("ringctl", "backup", "store", plan ? "--plan" : NULL));
+	argv_add(&words, "%s", volume);
+	for (size_t i = 0; i < guests->count; i++)
+		argv_add(&words, "%s", guests->word[i]);
+	struct run r = {.argv = (const char *const *)words.word,
 			.seconds = RUN_ENDLESS,
 			.heard = pass_on,
 			.unkept = true,
@@ -51,23 +56,33 @@ static int ask(const struct self *self, int node, const char *const *words)
 			.grace = 60};
 	fflush(stdout);
 	node_run_patiently(self, node, &r);
-	fputs(r.errors, stderr);
+	if (r.status != EXIT_USAGE || guests->count < 2)
+		fputs(r.errors, stderr);
 	run_free(&r);
+	argv_free(&words);
 	return r.status;
 }
 
-static void ask_for_volume(const struct self *self, const struct cluster_volume *volume, int used,
+static void judge(int status, const char *volume, const struct backup_request *request, struct report *report)
+{
+	if (status == STORE_BUSY && request->scheduled)
+		report_warning(report, volume, "a guest is left to its backup or restore that is under way");
+	else if (status != EXIT_FINE)
+		report_error(report, volume, "not everything %s stored", request->plan ? "would be" : "was");
+}
+
+/* A node of 0.6.0 takes one guest at a time. */
+static void ask_for_volume(const struct self *self, const char *volume, int used, const struct argv *guests,
 			   const struct backup_request *request, struct report *report)
 {
-	const char *name = self->cluster.node[used - 1].name;
-	printf("%s: on %s\n", volume->name, name);
-	int status = ask(self, used,
-			 request->plan ? RUN_ARGV("ringctl", "backup", "store", "--plan", volume->name, request->guest)
-				       : RUN_ARGV("ringctl", "backup", "store", volume->name, request->guest));
-	if (status == STORE_BUSY && request->scheduled)
-		report_warning(report, volume->name, "a guest is left to its backup or restore that is under way");
-	else if (status != EXIT_FINE)
-		report_error(report, volume->name, "not everything %s stored", request->plan ? "would be" : "was");
+	printf("%s: on %s\n", volume, self->cluster.node[used - 1].name);
+	const int status = ask(self, used, volume, guests, request->plan);
+	const bool singly = status == EXIT_USAGE && guests->count > 1;
+	if (!singly)
+		judge(status, volume, request, report);
+	for (size_t i = 0; singly && i < guests->count && !await_cancelled; i++)
+		judge(ask(self, used, volume, &(struct argv){&guests->word[i], 1}, request->plan), volume, request,
+		      report);
 }
 
 /* 0: there is no such guest. */
@@ -79,54 +94,76 @@ static int volume_of(const struct ha_facts *ha, const char *guest)
 	return 0;
 }
 
+/* Returns the guests of this volume. Those of later volumes stay in `left`, and any other is an error. */
+static struct argv take_guests(struct argv *left, const struct ha_facts *ha, int volume, struct report *report)
+{
+	struct argv here = ARGV_NULL, later = ARGV_NULL;
+	for (size_t i = 0; i < left->count; i++) {
+		const int its = volume_of(ha, left->word[i]);
+		if (its >= volume)
+			argv_add(its == volume ? &here : &later, "%s", left->word[i]);
+		else
+			report_error(report, left->word[i], "%s",
+				     its ? "is not stored: it has moved to another volume meanwhile"
+					 : "there is no such guest; ringctl guest list shows them");
+	}
+	argv_free(left);
+	*left = later;
+	return here;
+}
+
 /* Hours pass between one volume and the next, so each is looked for when its turn has come. -1: no more. */
-static int store_one(const struct self *self, const struct cluster_volume *volume, const struct backup_request *request,
-		     struct report *report)
+static int store_one(const struct self *self, const struct cluster_volume *volume, struct argv *left,
+		     const struct backup_request *request, struct report *report)
 {
 	struct health_facts facts = self_facts(self);
 	gather_cluster(&facts, "");
-	int used = facts.ha.volume[volume->number - 1].mounted, result = 0;
-	int wanted = request->guest ? volume_of(&facts.ha, request->guest) : volume->number;
+	const bool all = !request->guests.count;
+	const int used = facts.ha.volume[volume->number - 1].mounted;
+	struct argv here = ARGV_NULL;
+	if (facts.pacemaker)
+		here = take_guests(left, &facts.ha, volume->number, report);
 	if (!facts.pacemaker)
-		result = report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
-	else if (!wanted)
-		result = report_error(report, request->guest, "there is no such guest; ringctl guest list shows them");
-	else if (wanted == volume->number && !used)
+		report_error(report, NULL, "Pacemaker does not answer here; try the command on another node");
+	else if ((all || here.count) && !used)
 		report_error(report, volume->name, "is not in use, so its guests are not stored");
-	else if (wanted == volume->number)
-		ask_for_volume(self, volume, used, request, report);
+	else if (all || here.count)
+		ask_for_volume(self, volume->name, used, &here, request, report);
 	if (facts.ha.spoiled && !report->count && !request->plan)
 		report_warning(report, "repository", "has errors, so new backups may not be whole");
+	argv_free(&here);
 	ha_facts_free(&facts.ha);
-	return request->guest && wanted == volume->number ? -1 : result;
+	return facts.pacemaker && (all || left->count) ? 0 : -1;
 }
 
 static void store_all(const struct self *self, const struct backup_request *request, struct report *report)
 {
 	const int volumes = self_ring_size(self, "");
+	struct argv left = ARGV_NULL;
+	for (size_t i = 0; i < request->guests.count; i++)
+		argv_add(&left, "%s", request->guests.word[i]);
 	for (int v = 0; v < volumes && !await_cancelled; v++)
-		if (store_one(self, &self->cluster.volume[v], request, report) < 0)
+		if (store_one(self, &self->cluster.volume[v], &left, request, report) < 0)
 			break;
+	argv_free(&left);
 }
 
 /* A first backup can take days, so guests that have had one come before all others, whatever their volume. */
 static void store_in_turn(const struct self *self, const struct backup_request *request, struct report *report)
 {
 	struct backup_attrs attrs;
-	size_t count[2] = {0};
+	struct backup_request early = {.scheduled = request->scheduled}, late = early;
 	backup_attrs_query(&attrs, &self->profile, NULL);
 	for (size_t i = 0; i < attrs.guests; i++)
-		count[backup_attrs_takes_long(&attrs, attrs.guest[i].name)] += !attrs.guest[i].excepted;
-	const bool mixed = !request->guest && count[0] && count[1];
-	if (!mixed)
-		store_all(self, request, report);
-	for (int late = 0; mixed && late < 2; late++)
-		for (size_t i = 0; i < attrs.guests; i++)
-			if (!attrs.guest[i].excepted && backup_attrs_takes_long(&attrs, attrs.guest[i].name) == late)
-				store_all(self,
-					  &(struct backup_request){.guest = attrs.guest[i].name,
-								   .scheduled = request->scheduled},
-					  report);
+		if (!attrs.guest[i].excepted)
+			argv_add(backup_attrs_takes_long(&attrs, attrs.guest[i].name) ? &late.guests : &early.guests,
+				 "%s", attrs.guest[i].name);
+	const bool mixed = !request->guests.count && early.guests.count && late.guests.count;
+	store_all(self, mixed ? &early : request, report);
+	if (mixed)
+		store_all(self, &late, report);
+	argv_free(&early.guests);
+	argv_free(&late.guests);
 	backup_attrs_free(&attrs);
 }
 
@@ -157,10 +194,10 @@ static void store_with_retry(const struct self *self, const struct backup_reques
 	}
 	for (struct await wait = await_begin(SETTLE, 5); missed.count && await_more(&wait);)
 		;
-	for (size_t i = 0; i < missed.count && !await_cancelled; i++) {
+	for (size_t i = 0; i < missed.count && !await_cancelled; i++)
 		printf("%s: trying again\n", missed.word[i]);
-		store_all(self, &(struct backup_request){.guest = missed.word[i], .scheduled = true}, report);
-	}
+	if (missed.count)
+		store_all(self, &(struct backup_request){.guests = missed, .scheduled = true}, report);
 	argv_free(&missed);
 	report_free(&first);
 }
@@ -207,14 +244,14 @@ static void now(const struct self *self, bool nightly, const struct backup_reque
 	if ((nightly && !(is_first(self) && is_there(self, self->profile.backup_to, "backup this night"))) ||
 	    restic_begin(self, "", report) < 0 || restic_need_repository(self, 0, report) < 0)
 		return;
-	if (!request->guest)
+	if (!request->guests.count)
 		backup_attrs_set_time(self_name(self), ATTR_TRIED, "", time(NULL), report);
 	if (repository_claim(self, report) < 0)
 		return;
 	(nightly ? store_with_retry : store_in_turn)(self, request, report);
 	if (!await_cancelled)
 		repository_claim(self, report); /* a renamed guest's old name has ended with that */
-	if (!report->count && !await_cancelled && !request->guest)
+	if (!report->count && !await_cancelled && !request->guests.count)
 		printf("the backup is complete\n");
 	if (nightly && !await_cancelled)
 		repository_maintain(self, report);
@@ -235,8 +272,10 @@ static void often(const struct self *self, struct report *report)
 	if (!restic_can_lock()) {
 		printf("no backup: the repository cannot be locked now\n");
 	} else if (repository_claim(self, report) == 0) {
-		for (size_t i = 0; i < guests->count; i++)
-			store_all(self, &(struct backup_request){.guest = guests->items[i], .scheduled = true}, report);
+		if (guests->count)
+			store_all(self,
+				  &(struct backup_request){.guests = {guests->items, guests->count}, .scheduled = true},
+				  report);
 		if (!await_cancelled)
 			repository_claim(self, report); /* notices unusual changes */
 	}
@@ -261,14 +300,17 @@ int cmd_backup_volume(struct call *call)
 {
 	const struct self *self = call_self(call);
 	const struct cluster_volume *volume = self->cluster.volume, *end = volume + self->cluster.n;
+	struct argv guests = {call->word + 1, 0};
 	int status = EXIT_FINE;
+	while (guests.word[guests.count])
+		guests.count++;
 	while (strcmp(volume->name, call->word[0]) != 0)
 		if (++volume == end)
 			return report_error(&call->report, call->word[0], "the cluster has no such volume");
 	if (!call_is(call, "end")) /* an unmount waits for that */
 		be_expendable();
 	if (call_is(call, "store"))
-		status = store_volume(volume->number, call->word[1], call_option(call, "plan"), &call->report);
+		status = store_volume(volume->number, &guests, call_option(call, "plan"), &call->report);
 	else
 		backup_job_end_volume(call->root, volume->name, &call->report);
 	return call->report.errors || await_cancelled ? EXIT_UNWELL : status;
@@ -277,7 +319,8 @@ int cmd_backup_volume(struct call *call)
 int cmd_backup(struct call *call)
 {
 	const struct self *self = call_self(call);
-	const struct backup_request request = {call->word[0], call_option(call, "plan"), call_is(call, "nightly")};
+	const struct backup_request request = {
+		{call->word, call->word[0] != NULL}, call_option(call, "plan"), call_is(call, "nightly")};
 	struct report *report = &call->report;
 	be_expendable();
 	if (request.plan)
@@ -301,7 +344,7 @@ int cmd_backup(struct call *call)
 	else if (call_is(call, "password"))
 		repository_password(self, report);
 	else if (call_is(call, "list") && restic_begin_at(self, call->root, call_option(call, "copy"), report) == 0)
-		repository_list(self, request.guest, call_option(call, "json"), report);
+		repository_list(self, call->word[0], call_option(call, "json"), report);
 	else if (call_is(call, "tend") && restic_begin(self, "", report) == 0 && repository_claim(self, report) == 0)
 		repository_maintain(self, report);
 	return report->errors || await_cancelled ? EXIT_UNWELL : EXIT_FINE;

@@ -4,17 +4,18 @@
 
 /* The parts of `ringctl backup`. Unless they say otherwise, call restic_begin() first, to select a repository. */
 
+#include "base/argv.h"
 #include "ringctl/restic/repository.h"
 
 #define STORE_BUSY 75 /* exit status: nothing failed, but a guest was left to another backup, or to its live restore */
 
 /*
- * Runs `ringctl backup store rK [GUEST]` for a volume that is in use here, one guest after the other. It has its own
- * restic_begin(). volume: K. guest NULL: all but those that the profile excepts. plan: only says what would be done.
+ * Runs `ringctl backup store rK [GUEST...]` for a volume that is in use here, one guest after the other. It has its own
+ * restic_begin(). volume: K. No guests: all but those that the profile excepts. plan: only says what would be done.
  * Waits up to five minutes for each lock on a guest. Each guest's errors are printed at once. Returns the exit status,
  * which may be 0 despite other errors in the report.
  */
-int store_volume(int volume, const char *guest, bool plan, struct report *report);
+int store_volume(int volume, const struct argv *guests, bool plan, struct report *report);
 
 /*
  * Expires old backups, after each night's. Once a week also verifies, and prunes the data that no backup needs unless

@@ -42,6 +42,7 @@ struct store {
 	const struct guest_site *site;
 	int volume;
 	const char *guest;
+	const struct repository *listed; /* before the volume's first guest */
 	char installation[INSTALLATION_TEXT];
 	struct view view;
 	unsigned left_out;  /* disks */
@@ -132,20 +133,37 @@ static void read_until_stable(struct store *store, struct capture *capture, stru
 	}
 }
 
-/* restic counts changes from its parent. By itself it would also take the snapshot of a backup that has failed. */
-static void find_parent(struct store *store)
+/*
+ * restic counts changes from its parent. By itself it would also take the snapshot of a backup that has failed. The
+ * volume's list may be days old, so it is read anew if another backup has stored this guest since.
+ */
+static int find_parent(struct store *store, struct report *report)
 {
-	struct repository r;
-	repository_read(&r, &store->site->self, 0, NULL);
-	const struct backup *last = catalog_pick(&r.catalog, store->guest, time(NULL));
+	const struct profile *profile = &store->site->self.profile;
+	struct repository now = {0};
+	const int result = backup_attrs_query(&now.attrs, profile, report);
+	const bool outdated =
+		result == 0 && backup_attrs_time(&now.attrs, ATTR_STORED, store->guest) !=
+				       backup_attrs_time(&store->listed->attrs, ATTR_STORED, store->guest);
+	if (outdated)
+		restic_catalog(&now.catalog, profile->name, 0, NULL);
+	const struct backup *last =
+		catalog_pick(outdated ? &now.catalog : &store->listed->catalog, store->guest, time(NULL));
 	text_fit(store->parent, sizeof store->parent, "%s", last ? last->id : "");
 	store->had_agent = last && last->agent;
-	store->doubtful = repository_spoiled(&r);
-	repository_free(&r);
+	store->doubtful = repository_spoiled(&now);
+	repository_installation(&now.attrs, store->installation);
+	repository_free(&now);
+	return result;
 }
 
-static bool is_confirmed(const struct store *store, struct report *report)
+/* restic names the copy only in a sentence. That is taken as a hint, which saves the list of all snapshots. */
+static bool is_confirmed(const struct store *store, const char *said, struct report *report)
 {
+	const char *hint = strstr(said, "new snapshot ");
+	char id[65];
+	if (hint && sscanf(hint, "new snapshot %64[0-9a-f]", id) == 1 && restic_is_copy(id, store->snapshot))
+		return true;
 	struct catalog all;
 	bool found = false;
 	restic_catalog(&all, store->site->self.profile.name, 0, report);
@@ -157,7 +175,7 @@ static bool is_confirmed(const struct store *store, struct report *report)
 
 /*
  * Without --forget the unconfirmed snapshot stays behind. With it, restic needs the repository for itself, and
- * fails on an append-only server after it has made the copy. So only the list tells whether the copy is there.
+ * fails on an append-only server after it has made the copy. So its exit status does not tell.
  */
 static int confirm(const struct store *store, struct report *report)
 {
@@ -169,14 +187,15 @@ static int confirm(const struct store *store, struct report *report)
 		   store->guest, &why);
 	if (r.status == RESTIC_LOCKED) {
 		report_free(&why);
-		restic_run(NULL, RUN_ARGV("rewrite", "--json", "--new-host", cluster, store->snapshot), store->guest,
+		run_free(&r);
+		restic_run(&r, RUN_ARGV("rewrite", "--json", "--new-host", cluster, store->snapshot), store->guest,
 			   &why);
 	}
-	run_free(&r);
-	int result = is_confirmed(store, &why)
+	int result = is_confirmed(store, r.output, &why)
 			     ? 0
 			     : report_error(report, store->guest, "is not stored: %s",
 					    why.count ? why.messages[0].text : "its snapshot is gone");
+	run_free(&r);
 	report_free(&why);
 	return result;
 }
@@ -255,7 +274,8 @@ static int store_guest(struct store *store, struct report *report)
 {
 	const char *volume = guest_site_volume_name(store->site, store->volume), *node = guest_site_node(store->site);
 	struct backup_source source;
-	find_parent(store);
+	if (find_parent(store, report) < 0)
+		return -1;
 	const int claim = claim_guest(store, report);
 	int lock = claim < 0 ? -1 : await_lock(volume, store->guest, report);
 	if (lock < 0 || backup_job_undo("", volume, store->guest, report) < 0)
@@ -289,13 +309,12 @@ static void record_failure(const char *guest, const struct report *report)
 	free(why);
 }
 
-static void __attribute__((noreturn)) become_storer(const struct guest_site *site, int volume, const char *guest)
+static void __attribute__((noreturn)) become_storer(struct store store)
 {
-	struct store store = {
-		.site = site, .volume = volume, .guest = guest, .view.path = xasprintf(BACKUP_GUESTS "%s", guest)};
+	const char *guest = store.guest;
 	struct report report = REPORT_NULL;
-	if (repository_installation(&site->self, store.installation, &report) == 0 &&
-	    store_guest(&store, &report) == 0) {
+	store.view.path = xasprintf(BACKUP_GUESTS "%s", guest);
+	if (store_guest(&store, &report) == 0) {
 		const char *text =
 			xasprintf("stored%s%s", left_out_text(LEFT_OUT_WITHOUT, store.left_out).s,
 				  store.doubtful ? ", but it may share damaged data; " REPOSITORY_REPAIR : "");
@@ -312,14 +331,15 @@ static void __attribute__((noreturn)) become_storer(const struct guest_site *sit
 }
 
 /* 0; 1: another backup has the guest; -1: failed. */
-static int store_apart(const struct guest_site *site, int volume, const char *guest, struct report *report)
+static int store_apart(const struct guest_site *site, int volume, const char *guest, const struct repository *listed,
+		       struct report *report)
 {
 	int status;
 	bool told = false;
 	fflush(stdout);
 	pid_t child = child_start(SIGTERM);
 	if (child == 0)
-		become_storer(site, volume, guest);
+		become_storer((struct store){.site = site, .volume = volume, .guest = guest, .listed = listed});
 	if (child < 0)
 		return report_error(report, guest, "is not stored: %s", strerror(errno));
 	for (double note = clock_now() + LONG; (status = child_poll(child)) == CHILD_RUNNING; clock_pause(0.1)) {
@@ -359,21 +379,25 @@ static int show_plan(const struct guest_site *site, int volume, const char *gues
 
 /* --- all of them ---------------------------------------------------------------------------- */
 
-static bool is_wanted(const struct profile *profile, const char *guest, const char *only)
+static bool is_wanted(const struct profile *profile, const char *guest, const struct argv *only)
 {
-	return only ? strcmp(only, guest) == 0 : health_needs_backups(profile, guest);
+	return only->count ? argv_has(only, guest) : health_needs_backups(profile, guest);
 }
 
-static int each_guest(const struct guest_site *site, int volume, const char *only, bool plan, struct report *report)
+/* listed NULL: only shows the plan. */
+static int each_guest(const struct guest_site *site, int volume, const struct argv *only,
+		      const struct repository *listed, struct report *report)
 {
 	char **names = NULL;
 	int count = guest_site_names(site, volume, &names, report), result = 0;
-	if (only && !guest_site_has(site, volume, only))
-		report_error(report, only, "is not on %s", guest_site_volume_name(site, volume));
+	for (size_t i = 0; i < only->count; i++)
+		if (!guest_site_has(site, volume, only->word[i]))
+			report_error(report, only->word[i], "is not on %s", guest_site_volume_name(site, volume));
 	for (int i = 0; i < count && !restic_is_cancelled(); i++) {
 		if (!is_wanted(&site->self.profile, names[i], only))
 			continue;
-		const int one = (plan ? show_plan : store_apart)(site, volume, names[i], report);
+		const int one = listed ? store_apart(site, volume, names[i], listed, report)
+				       : show_plan(site, volume, names[i], report);
 		if (one != 0 && result >= 0)
 			result = one;
 	}
@@ -382,34 +406,38 @@ static int each_guest(const struct guest_site *site, int volume, const char *onl
 }
 
 /* The volume is looked for under its lock, which whoever unmounts it takes first. */
-static int store_local(struct guest_site *site, int volume, const char *only, bool plan, struct report *report)
+static int store_local(struct guest_site *site, int volume, const struct argv *only, const struct repository *listed,
+		       struct report *report)
 {
 	const char *name = guest_site_volume_name(site, volume);
 	int lock = -1, result = -1;
-	if (!plan && (lock = backup_job_lock(name, NULL)) < 0)
+	if (listed && (lock = backup_job_lock(name, NULL)) < 0)
 		return report_error(report, name, "%s", errno == EAGAIN ? "is about to be unmounted" : strerror(errno));
 	guest_site_look(site);
 	if (!site->here[volume])
 		report_error(report, name, "is not in use on %s", guest_site_node(site));
 	else
-		result = each_guest(site, volume, only, plan, report);
+		result = each_guest(site, volume, only, listed, report);
 	if (await_cancelled)
 		report_error(report, name, "its backup was interrupted, or gave way to a move");
 	lock_release(lock);
 	return result;
 }
 
-int store_volume(int volume, const char *guest, bool plan, struct report *report)
+int store_volume(int volume, const struct argv *guests, bool plan, struct report *report)
 {
+	struct repository listed = {0};
 	struct guest_site site;
 	if (guest_site_load(&site, "") < 0)
 		return EXIT_TROUBLE;
 	restic_catch_signals();
 	/* A person who runs this has not looked whose the repository is. */
-	bool may = plan || (restic_begin(&site.self, "", report) == 0 && repository_may_write(&site.self, report));
+	const bool may = plan || (restic_begin(&site.self, "", report) == 0 &&
+				  repository_may_write(&listed, &site.self, report));
 	if (!may)
-		record_failure(guest ? guest : guest_site_volume_name(&site, volume), report);
-	int result = may ? store_local(&site, volume, guest, plan, report) : -1;
+		record_failure(guests->count == 1 ? *guests->word : guest_site_volume_name(&site, volume), report);
+	int result = may ? store_local(&site, volume, guests, plan ? NULL : &listed, report) : -1;
+	repository_free(&listed);
 	guest_site_free(&site);
 	return result < 0 ? EXIT_UNWELL : result ? STORE_BUSY : EXIT_FINE;
 }

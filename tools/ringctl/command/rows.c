@@ -255,7 +255,7 @@ static const struct row rows[] = {
 {"apply", NULL, "[FILE]", .run = cmd_apply, OPTIONS(ROOT), .purpose = "carry out what 'ringlet apply' sends"},
 {"backup", "nightly|often|tend|password", "", .run = cmd_backup,
 	.purpose = "do a night's or an interval's work; only expire and check; change the password"},
-{"backup", "store", "VOLUME [GUEST]", .run = cmd_backup_volume, OPTIONS({"plan", .read_only = true}),
+{"backup", "store", "VOLUME [GUEST...]", .run = cmd_backup_volume, OPTIONS({"plan", .read_only = true}),
 	.purpose = "back up the guests of a volume that is in use here"},
 {"backup", "end", "VOLUME", .run = cmd_backup_volume, OPTIONS(ROOT), .purpose = "end its backups before an unmount"},
 {"barrier", NULL, "", .run = cmd_barrier, OPTIONS(ROOT), .purpose = "wait for all nodes, before Pacemaker starts"},

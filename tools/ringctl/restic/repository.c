@@ -45,25 +45,16 @@ int repository_set_stored(const char *node, const char *guest, int64_t when, uns
 /* --- its owner ------------------------------------------------------------------------------ */
 
 /* Pacemaker's configuration keeps it. ringctl care gives it to each node, so it lasts until all are installed anew. */
-static void installation(const struct backup_attrs *attrs, char id[INSTALLATION_TEXT])
+void repository_installation(const struct backup_attrs *attrs, char id[INSTALLATION_TEXT])
 {
 	const struct backup_attr *note = backup_attrs_find(attrs, ATTR_INSTALLATION, "");
 	text_fit(id, INSTALLATION_TEXT, "%s", note ? note->value : "");
 }
 
-int repository_installation(const struct self *self, char id[INSTALLATION_TEXT], struct report *report)
-{
-	struct backup_attrs attrs;
-	const int result = backup_attrs_query(&attrs, &self->profile, report);
-	installation(&attrs, id);
-	backup_attrs_free(&attrs);
-	return result < 0 ? -1 : 0;
-}
-
 static int need_installation(struct repository *r, char id[INSTALLATION_TEXT], struct report *report)
 {
 	unsigned long long bits;
-	installation(&r->attrs, id);
+	repository_installation(&r->attrs, id);
 	if (*id)
 		return 0;
 	if (getrandom(&bits, sizeof bits, 0) != sizeof bits)
@@ -77,19 +68,17 @@ static int need_installation(struct repository *r, char id[INSTALLATION_TEXT], s
 bool repository_is_ours(const struct repository *r)
 {
 	char id[INSTALLATION_TEXT];
-	installation(&r->attrs, id);
+	repository_installation(&r->attrs, id);
 	if (r->catalog.record.number)
 		return *id && strcmp(id, r->catalog.record.owner) == 0;
 	return !r->catalog.count || backup_attrs_have_stored(&r->attrs);
 }
 
-bool repository_may_write(const struct self *self, struct report *report)
+bool repository_may_write(struct repository *r, const struct self *self, struct report *report)
 {
-	struct repository r;
-	bool known = repository_read(&r, self, 0, report) == 0, ours = known && repository_is_ours(&r);
+	bool known = repository_read(r, self, 0, report) == 0, ours = known && repository_is_ours(r);
 	if (known && !ours)
 		report_error(report, NULL, HA_FOREIGN_BACKUPS);
-	repository_free(&r);
 	return ours;
 }
 
@@ -232,14 +221,16 @@ static int opens(const char *password, struct report *report)
 /* next NULL: only looks whether it could be done. */
 static void change_password(const struct self *self, const char *next, struct report *report)
 {
+	struct repository r = {0};
 	char *old = xstrdup(restic_password());
 	bool has_it = next && (strcmp(old, next) == 0 || opens(next, NULL) == 0);
-	if (!has_it && opens(old, report) == 0 && repository_may_write(self, report) && next &&
+	if (!has_it && opens(old, report) == 0 && repository_may_write(&r, self, report) && next &&
 	    publish(NEW_PASSWORD, next, strlen(next), 0600, report) == 0) {
 		restic_unlock();
 		restic_run(NULL, RUN_ARGV("key", "passwd", "--new-password-file", NEW_PASSWORD), "repository", report);
 	}
 	unlink(NEW_PASSWORD);
+	repository_free(&r);
 	free(old);
 }
 

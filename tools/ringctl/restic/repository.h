@@ -21,15 +21,8 @@
  */
 int repository_claim(const struct self *self, struct report *report);
 
-/* True if the repository can be read and is not another installation's; else the report says why. Changes nothing. */
-bool repository_may_write(const struct self *self, struct report *report);
-
 /* Runs `ringctl backup take-over`: makes this installation the owner of each destination, whoever owned it. */
 void repository_take_over(const struct self *self, struct report *report);
-
-#define INSTALLATION_TEXT 33
-/* Asks Pacemaker for the id of this installation; "" before its first claim. 0, or -1 with a report. */
-int repository_installation(const struct self *self, char id[INSTALLATION_TEXT], struct report *report);
 
 /*
  * Gives each destination the password on standard input, one word. With empty input, only checks that it could. It
@@ -51,7 +44,7 @@ void repository_list(const struct self *self, const char *guest, bool json, stru
 /* Runs `ringctl backup accept`: declares the unusual changes so far harmless, so that backups may expire again. */
 void repository_accept(const struct self *self, struct report *report);
 
-/* --- for repository*.c and restore*.c --- */
+/* --- for store.c, repository*.c and restore*.c --- */
 
 /* What the repository and the cluster know, at one moment. */
 struct repository {
@@ -74,6 +67,13 @@ void repository_free(struct repository *repository);
 
 /* True if this installation owns the repository; or nobody does, and it is empty or this cluster has made backups. */
 bool repository_is_ours(const struct repository *repository);
+
+/* Reads it like repository_read(). True if that works and it is not another installation's; else see the report. */
+bool repository_may_write(struct repository *repository, const struct self *self, struct report *report);
+
+#define INSTALLATION_TEXT 33
+/* Writes the id of this installation; "" before its first claim. */
+void repository_installation(const struct backup_attrs *attrs, char id[INSTALLATION_TEXT]);
 
 /* Returns when the cluster last saw errors there; 0: a check has found none since. */
 int64_t repository_spoiled(const struct repository *repository);

@@ -338,12 +338,11 @@ int restic_need_repository(const struct self *self, unsigned timeout, struct rep
 	return made ? 0 : restic_run(NULL, RUN_ARGV("init", "--json"), "repository", report);
 }
 
-static int list_once(struct run *r, struct catalog *catalog, const char *cluster, unsigned timeout,
-		     struct report *report)
+static int list_once(struct run *r, struct catalog *catalog, const char *which, unsigned timeout, struct report *report)
 {
 	struct catalog_reader reader = {0};
 	const int result = restic_run_with(
-		r, RUN_ARGV("snapshots", "--json", "--no-lock", "--host", cluster), "repository",
+		r, RUN_ARGV("snapshots", "--json", "--no-lock", which), "repository",
 		&(struct restic_options){.bytes = catalog_feed, .user = &reader, .timeout = timeout}, report);
 	if (catalog_finish(catalog, &reader) < 0 && result == 0)
 		return report_error(report, "repository", "restic's list of snapshots is not understood");
@@ -353,15 +352,26 @@ static int list_once(struct run *r, struct catalog *catalog, const char *cluster
 	return 1;
 }
 
+bool restic_is_copy(const char *id, const char *original)
+{
+	struct run r;
+	struct catalog one;
+	const bool is = list_once(&r, &one, id, 0, NULL) == 0 && one.count == 1 &&
+			strcmp(one.list->id, original) != 0 && starts_with(original, one.list->origin);
+	catalog_free(&one);
+	run_free(&r);
+	return is;
+}
+
 /* A snapshot also goes missing when another node forgets it meanwhile, so one try proves no damage. */
 int restic_catalog(struct catalog *catalog, const char *cluster, unsigned timeout, struct report *report)
 {
 	struct run r;
-	char file[65];
+	char file[65], *host = xasprintf("--host=%s", cluster);
 	const char *gap;
 	int result;
 	for (int tries = 1;; tries++) {
-		result = list_once(&r, catalog, cluster, timeout, report);
+		result = list_once(&r, catalog, host, timeout, report);
 		gap = result == 0 ? failure_of_listing(r.errors, file) : NULL;
 		if (!gap || tries == LISTINGS)
 			break;
@@ -378,6 +388,7 @@ int restic_catalog(struct catalog *catalog, const char *cluster, unsigned timeou
 	else if (gap)
 		result = report_error(report, "repository", "the list of backups is incomplete: %.*s",
 				      (int)strcspn(gap, "\n"), gap);
+	free(host);
 	run_free(&r);
 	return result;
 }

@@ -102,6 +102,9 @@ int restic_need_repository(const struct self *self, unsigned timeout, struct rep
  */
 int restic_catalog(struct catalog *catalog, const char *cluster, unsigned timeout, struct report *report);
 
+/* True if the repository has a backup whose id begins so, and which was made from the snapshot `original`. */
+bool restic_is_copy(const char *id, const char *original);
+
 /* Makes a signal to end, or an output that nobody reads any more, set await_cancelled and end restic. */
 void restic_catch_signals(void);
 /* True if a signal to end has come, or standard output has lost its reader. */
