@@ -1,10 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A backup reads only what has changed, and misses nothing, with the libvirt, QEMU and restic of the nodes.
-# Arguments: its functions. figures and terabyte take minutes, and run only when they are named.
+# Arguments: its functions. first, figures and terabyte take minutes, and run only when they are named.
 # shellcheck disable=SC2016,SC1091,SC2034,SC2154,SC2317,SC2086,SC2119 # what is in quotes is for the players; no name has a blank
 set -eu
-case $* in *figures* | *terabyte*) size=12G ;; esac
+case $* in *first* | *figures* | *terabyte*) size=$((3 * ${MIB-4096} + 2048))M ;; esac
 . "$(dirname "$0")/backup-node"
 disk=$guests/web/disk2.raw
 sed -i "s/cache='none'/& discard='unmap'/" $guests/web/domain.xml
@@ -90,11 +90,35 @@ behind_its_back() {
 	comes_back
 }
 
-# Two pieces change between the scan and restic, as if the other disk of a mirror had answered. One has only zeros then.
+# Bytes that the volume has delivered, in MiB.
+delivered() { awk '{ print int($3 / 2048) }' "/sys/dev/block/$(mountpoint -d /srv/r1)/stat"; }
+
+# Also in a second folder, and with zeros that are no hole: they are known only after restic has begun.
+read_once() {
+	local was
+	anew random 32M
+	stop
+	head -c 32M /dev/urandom | dd of=$disk bs=1M seek=1010 iflag=fullblock conv=notrunc status=none
+	dd if=/dev/zero of=$disk bs=4M seek=2 count=1 conv=notrunc,fsync status=none
+	start
+	was=$(delivered)
+	back_up_later
+	(($(delivered) - was < 80)) || fail "$(($(delivered) - was)) MiB were read for 64"
+	! grep differently out || fail "zeros are taken for a fault"
+	ringctl backup list --json | grep -q '"size": 1093[0-9]\{6\}' || fail "the list has another size"
+	comes_back
+	sleep 1
+	reads '4 MiB'
+}
+
+# Two pieces change between their scan and a later run of restic, as if the other disk of a mirror had answered. One has
+# only zeros then. The first backup with them is forgotten, so restic asks for pieces that are not in memory.
 reads_differ() {
 	anew random 24M
 	back_up_later
 	write 1 '5M 8M'
+	back_up_later
+	by_hand forget --host demo --path $view/web latest
 	sleep 1
 	begin
 	echo other | dd of=$disk bs=1M seek=6 conv=notrunc,fsync status=none
@@ -104,7 +128,7 @@ reads_differ() {
 	grep -q '2 of its pieces read differently' out || fail "nobody is told: $(cat out)"
 	comes_back
 	sleep 1
-	reads '4 MiB'
+	reads '24 MiB'
 	comes_back
 }
 
@@ -205,41 +229,64 @@ mixed() {
 	(($(virsh qemu-monitor-command web query-block | grep -o '"ringlet-' | wc -l) <= 4)) || fail "bitmaps pile up"
 }
 
-# Beside OLD, in processor time of all processes here, and in bytes that the volume has delivered. Each night 2 % of the
-# pieces get one write of 64 KiB. restic's key is a cheap one, as that cost does not grow with the disk.
-figures() {
-	local night k device mib=${MIB-4096}
-	[ -e old ] || fail "name the ringctl of 2b58269 in OLD"
-	device=$(mountpoint -d /srv/r1)
+# Processor time is that of all processes here. restic's key is a cheap one, as that cost does not grow with the disk.
+used() { cat /proc/[0-9]*/stat 2>/dev/null | sed 's/.*) //' | awk '{ s += $12 + $13 + $14 + $15 } END { print s / 100 }'; }
+took() { # WHAT COMMAND...: also sets seconds
+	local was now
+	was="$(used) $(delivered) $EPOCHREALTIME"
+	"${@:2}" >/dev/null
+	now="$(used) $(delivered) $EPOCHREALTIME"
+	seconds=$(echo "$was $now" | awk '{ print $4 - $1 }')
+	echo "$was $now" | awk -v w="$1" '{ printf "seen: %s: %.1f s of processor, %d MiB read, %.1f s\n", w, $4 - $1, $5 - $2, $6 - $3 }'
+}
+ordinary() { # SIZE: the node's own files. Each repetition has other bytes, or restic would store it only once
+	local k
+	for ((k = 1; k < 256; k++)); do
+		tar -cf - /usr 2>/dev/null | tr '\0-\377' "$(printf '\\%o-\\377\\0-\\%o' $k $((k - 1)))" || break
+	done | head -c "$1" >$disk
+}
+forget_all() { rm -rf /srv/nas/* /run/cache /run/ringlet/backup/r1/.tables && quick_repository /srv/nas && stop && start; }
+
+# The first backup of MIB mebibytes by OLD, and then by this release, ROUNDS times.
+first() {
+	local data round before mib=${MIB-4096}
+	[ -e old ] || fail "name the ringctl of 0.6.0 (f9dba141) in OLD"
 	sed 's|/t/ringctl|/t/old|' bin/ringctl | play old
-	used() { cat /proc/[0-9]*/stat 2>/dev/null | sed 's/.*) //' | awk '{ s += $12 + $13 + $14 + $15 } END { print s / 100 }'; }
-	state() { echo "$(used) $(awk '{ print $3 / 2048 }' "/sys/dev/block/$device/stat") $EPOCHREALTIME"; }
-	took() { # WHAT COMMAND...
-		local was
-		was=$(state)
-		"${@:2}" >/dev/null
-		echo "$was $(state)" | awk -v w="$1" '{ printf "seen: %s: %.1f s of processor, %d MiB read, %.1f s\n", w, $4 - $1, $5 - $2, $6 - $3 }'
-	}
-	use() { sed -i "s|/srv/nas[a-z/]*|/srv/nas/$1|" /etc/ringlet/backup.env; }
-	both() { for k in old ringctl; do use $k && took "$1, $k" $k backup store r1 web; done; }
+	for data in random ordinary; do
+		anew $data "${mib}M"
+		sync
+		for ((round = 0; round < ${ROUNDS-3}; round++)); do
+			forget_all && took "$mib MiB, $data, OLD" old backup store r1 web
+			before=$seconds
+			forget_all && took "$mib MiB, $data, new" back_up
+			echo "$before $seconds $(du -sm /srv/nas)" | awk '{ printf "seen: ratio %.2f, %d MiB stored\n", $2 / $1, $3 }'
+		done
+		succeeds old restore web --as copy
+		cmp $disk $guests/copy/disk2.raw || fail "OLD restores another disk"
+		rm -r $guests/copy
+	done
+}
+
+# Each night 2 % of the pieces get one write of 64 KiB.
+figures() {
+	local night k mib=${MIB-4096}
 	alone() { by_hand restore latest --sparse --target /srv/r1/alone && sync -f /srv/r1; }
-	for k in old ringctl; do quick_repository /srv/nas/$k; done
 	anew truncate -s "${mib}M" $disk
-	both "$mib MiB of holes"
+	took "$mib MiB of holes" back_up
 	anew random "${mib}M"
 	sync
-	both "$mib MiB, new"
+	took "$mib MiB, new" back_up
 	for night in 1 2 3; do
 		for ((k = night; k < mib / 4; k += 50)); do write $night "$((4 * k))M 64k"; done
 		days_pass 1
-		both "night $night"
+		took "night $night" back_up
 	done
 	stop && start
 	took "after a restart, ringctl" back_up
 	for _ in 1 2 3; do
-		use old && took "restore, restic alone" alone
+		took "restore, restic alone" alone
 		rm -r /srv/r1/alone && sync
-		use ringctl && took "restore, ringctl" ringctl restore web --as copy
+		took "restore, ringctl" ringctl restore web --as copy
 		cmp $disk $guests/copy/disk2.raw || fail "the backup differs from the disk"
 		rm -r $guests/copy && sync
 	done
@@ -262,7 +309,7 @@ terabyte() {
 	peak "a restore" comes_back
 }
 
-[ $# -gt 0 ] || set -- only_changes holes odd_folder behind_its_back reads_differ after_a_failure wrong_fingerprint piece_missing mixed
+[ $# -gt 0 ] || set -- only_changes read_once holes odd_folder behind_its_back reads_differ after_a_failure wrong_fingerprint piece_missing mixed
 for step; do
 	echo "$step"
 	"$step"

@@ -2,6 +2,7 @@
 /* A disk of one piece on a mirror whose two disks differ, and answer in turn. */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "unit.h"
@@ -43,8 +44,8 @@ int export_mark(struct nbd_export *e, bool *mark, size_t first, size_t end, stru
 	return 0;
 }
 
-/* True: it has raised the alarm of a change without a write. */
-static bool back_up(const struct tracker *tracker)
+/* True: it has raised the alarm of a change without a write. lost: the kernel has taken its memory back. */
+static bool back_up(const struct tracker *tracker, bool lost)
 {
 	struct scan_progress figures = {0};
 	struct scan_corrections corrections = {0};
@@ -52,11 +53,15 @@ static bool back_up(const struct tracker *tracker)
 	struct report report = REPORT_NULL;
 	char bytes[BYTES];
 	assert_int_equal(scan_disk(&scan, &report), 0);
+	assert_int_equal(scan_folder(&scan, 0, &report), 0);
+	if (lost)
+		assert_int_equal(madvise(scan.held, CHUNK, MADV_DONTNEED), 0);
+	const bool again = lost || !scan.held;
 	for (int run = 0; run < 3; run++) {
-		assert_int_equal(scan_chunk(&scan, 0, bytes, &report), run == 0);
+		assert_int_equal(scan_chunk(&scan, 0, bytes, &report), again && run == 0);
 		assert_true(fingerprint_equal(fingerprint_of(&scan.key, bytes, BYTES), scan.table->print[0]));
 	}
-	assert_int_equal(corrections.chunks, 1);
+	assert_int_equal(corrections.chunks, again);
 	close(scan.corrected_fd);
 	free(scan.table);
 	free(scan.state);
@@ -69,15 +74,28 @@ static void either_disk_will_do(void **state)
 	(void)state;
 	setenv("RESTIC_PASSWORD", "secret", 1);
 	close(mkstemp(tracker.table));
-	assert_false(back_up(&tracker));
-	assert_false(back_up(&tracker));
+	assert_false(back_up(&tracker, true));
+	assert_false(back_up(&tracker, false));
 	mirror = "cd";
-	assert_true(back_up(&tracker));
+	assert_true(back_up(&tracker, false));
+	unlink(tracker.table);
+}
+
+static void new_data_are_read_once(void **state)
+{
+	struct tracker tracker = {.table = "/tmp/ringlet-table-XXXXXX"};
+	(void)state;
+	setenv("RESTIC_PASSWORD", "secret", 1);
+	close(mkstemp(tracker.table));
+	reads = 0;
+	back_up(&tracker, false);
+	assert_int_equal(reads, 1);
 	unlink(tracker.table);
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(either_disk_will_do)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(either_disk_will_do),
+					   cmocka_unit_test(new_data_are_read_once)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -45,6 +45,8 @@ struct store {
 	const struct repository *listed; /* before the volume's first guest */
 	char installation[INSTALLATION_TEXT];
 	struct view view;
+	uint64_t scanned; /* bytes, at the last look */
+	bool scanning;
 	unsigned left_out;  /* disks */
 	char parent[65];    /* of its last backup; "": unknown */
 	bool had_agent;	    /* at that backup */
@@ -91,14 +93,27 @@ static struct argv backup_words(const struct store *store, const struct capture 
 	return words;
 }
 
+/* Where nothing has changed, restic only waits for the scan. That is progress, too. */
+static bool watch_view(void *user)
+{
+	struct store *store = user;
+	const uint64_t scanned = view_bytes_read(&store->view);
+	store->scanning = scanned != store->scanned;
+	store->scanned = scanned;
+	return capture_keep_room(store->view.capture);
+}
+
 static void read_view(struct store *store, struct capture *capture, struct backup_outcome *outcome,
 		      struct report *report)
 {
 	struct run r;
 	struct argv words = backup_words(store, capture);
 	setenv("RESTIC_FEATURES", "device-id-for-hardlinks", 0); /* or each mount's number makes all listings new */
-	const struct restic_options options = {
-		.go_on = capture_keep_room, .user = capture, .persists = true, .total = store->view.data};
+	const struct restic_options options = {.go_on = watch_view,
+					       .user = store,
+					       .resting = &store->scanning,
+					       .persists = true,
+					       .total = store->view.data};
 	int result = restic_run_with(&r, (const char *const *)words.word, store->guest, &options, report);
 	store->cut_off = result < 0 && !await_cancelled; /* a move does not wait for Pacemaker */
 	store->no_room = result < 0 && failure_of(r.errors) == FAILURE_FULL;
@@ -116,18 +131,23 @@ static void read_view(struct store *store, struct capture *capture, struct backu
 	argv_free(&words);
 }
 
-/* A further run reads only the corrected chunks, and each is corrected only once. */
+/*
+ * A further run reads only the corrected chunks, and each is corrected only once. Chunks that have turned out to be
+ * zeros need one too, for the count and the label of the holes.
+ */
 static void read_until_stable(struct store *store, struct capture *capture, struct backup_outcome *outcome,
 			      struct report *report)
 {
 	read_view(store, capture, outcome, report);
-	for (uint64_t chunks; (chunks = view_take_corrections(&store->view));) {
+	for (uint64_t chunks; view_take_corrections(&store->view, &chunks);) {
 		outcome->saved = false;
 		if (!*store->snapshot || outcome->job_lost || outcome->changed || await_cancelled)
 			return;
-		printf("%s: %llu of its pieces read differently the second time, as from two disks of a mirror; "
-		       "storing them again\n",
-		       store->guest, (unsigned long long)chunks);
+		if (chunks)
+			printf("%s: %llu of its pieces read differently the second time, as from two disks of a "
+			       "mirror; "
+			       "storing them again\n",
+			       store->guest, (unsigned long long)chunks);
 		report_free(report);
 		read_view(store, capture, outcome, report);
 	}
@@ -213,6 +233,8 @@ static int take_snapshot(struct store *store, const struct backup_source *source
 		setpriority(PRIO_PROCESS, 0, 10); /* guests go first */
 		if (view_make(&store->view, report) == 0)
 			read_until_stable(store, &capture, &outcome, &echo);
+		if (outcome.saved)
+			view_print_read(&store->view);
 	}
 	store->view.capture = NULL;
 	outcome.disk_bytes = store->view.data;

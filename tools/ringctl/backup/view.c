@@ -131,10 +131,11 @@ int view_make(struct view *view, struct report *report)
 	return result;
 }
 
-uint64_t view_take_corrections(struct view *view)
+bool view_take_corrections(struct view *view, uint64_t *chunks)
 {
 	const uint64_t emptied = atomic_exchange(&view->corrections->emptied, 0);
 	view->data -= emptied;
 	view->holes += emptied;
-	return atomic_exchange(&view->corrections->chunks, 0);
+	*chunks = atomic_exchange(&view->corrections->chunks, 0);
+	return emptied || *chunks;
 }

@@ -17,16 +17,24 @@ struct view {
 	uint64_t data;	/* bytes that are shown */
 	uint64_t holes; /* bytes that are left out */
 	struct scan_corrections *corrections;
+	struct shared *disks; /* with their processes */
 };
 
 /*
  * Mounts the view in a new mount namespace, in which this process stays; set path and capture first. It
- * scans the disks, maybe for hours, and calls capture_keep_room() meanwhile. 0, or -1 with a report.
+ * spot-checks the disks, maybe for hours, and calls capture_keep_room() meanwhile. 0, or -1 with a report.
  */
 int view_make(struct view *view, struct report *report);
 
-/* Returns how many fingerprints were corrected since the last call; if any, rerun restic. Updates data and holes. */
-uint64_t view_take_corrections(struct view *view);
+/*
+ * True if restic has to run again, because sizes or names have changed since the last call. Updates data and holes.
+ * *chunks: how many fingerprints were corrected.
+ */
+bool view_take_corrections(struct view *view, uint64_t *chunks);
+
+/* The disks are scanned while restic lists them. These tell how much was read for that so far: in all, and of each. */
+uint64_t view_bytes_read(const struct view *view);
+void view_print_read(const struct view *view);
 
 /* For view_make(): a child mounts the disk facts.file[file] on the existing `at`. 0 once it has; -1 with a report. */
 int view_disk(struct view *view, size_t file, const char *at, struct report *report);

@@ -25,6 +25,8 @@
 
 /* In memory that both processes have. */
 struct shared {
+	const char *name;
+	struct shared *next;
 	volatile struct scan_progress figures;
 	volatile bool ready;
 	char why[200];
@@ -32,16 +34,25 @@ struct shared {
 
 /* --- in that process ------------------------------------------------------------------------ */
 
-/* restic can only say "input/output error", so the first reason is printed here. */
-static int read_disk(void *user, void *to, size_t length, uint64_t at)
+/* restic can only say "input/output error", so the first reason is printed here. Nothing is read after that. */
+static struct report trouble;
+
+static int complete_folder(void *scan, size_t first)
 {
-	static struct report report;
-	struct scan *scan = user;
-	if (report.errors)
+	if (trouble.errors)
+		return -1;
+	const int result = scan_folder(scan, first, &trouble);
+	report_print(&trouble, stderr, false);
+	return result;
+}
+
+static int read_disk(void *scan, void *to, size_t length, uint64_t at)
+{
+	if (trouble.errors)
 		return -1;
 	(void)length; /* always a whole chunk */
-	const int result = scan_chunk(scan, at / CHUNK, to, &report);
-	report_print(&report, stderr, false);
+	const int result = scan_chunk(scan, at / CHUNK, to, &trouble);
+	report_print(&trouble, stderr, false);
 	return result == 0 ? 0 : -1;
 }
 
@@ -72,7 +83,8 @@ become_server(const struct view *view, size_t i, const char *at, struct shared *
 	else
 		scan.disk = open_disk(capture, i, &report);
 	if (scan.disk && scan_disk(&scan, &report) == 0)
-		serve_disk(&(struct served_disk){export_bytes(scan.disk), scan.table, read_disk, &scan, &shared->ready},
+		serve_disk(&(struct served_disk){export_bytes(scan.disk), scan.table, read_disk, &scan, &shared->ready,
+						 complete_folder},
 			   at, &report);
 	text_fit(shared->why, sizeof shared->why, "%s", report.count ? report.messages[0].text : "");
 	_exit(1);
@@ -105,16 +117,14 @@ static const char *await_server(struct capture *capture, const char *name, pid_t
 }
 
 /* A job that has ended shows newer data, too, and so does the file of a guest that was started. */
-static void print_scan(const struct capture *capture, const char *name, const struct shared *shared)
+static void warn_of_missed(const struct capture *capture, const char *name, const struct shared *shared)
 {
 	const char *guest = capture->source->facts.guest;
-	printf("%s: %s: looked for changes in %s of %s\n", guest, name, size_text(shared->figures.read).s,
-	       size_text(shared->figures.bytes).s);
 	if (!shared->figures.missed || !capture_is_valid(capture) || backup_source_changed(capture->source))
 		return;
 	char *text = xasprintf(
 		"%s of %s has changed without the guest writing to it, so its last backups may differ from it; "
-		"this one has read the whole disk. The disks of a mirror may differ harmlessly where a guest swaps. "
+		"this one reads the whole disk. The disks of a mirror may differ harmlessly where a guest swaps. "
 		"Otherwise check the node's disks, and what else writes to that file",
 		name, guest);
 	printf("%s\n", text);
@@ -138,9 +148,28 @@ int view_disk(struct view *view, size_t file, const char *at, struct report *rep
 	if (why)
 		report_error(report, source->facts.guest, "%s cannot be read: %s", name, why);
 	else
-		print_scan(view->capture, name, shared);
+		warn_of_missed(view->capture, name, shared);
 	view->data += shared->figures.data;
 	view->holes += shared->figures.bytes - shared->figures.data;
-	munmap(shared, sizeof *shared);
+	struct shared **last = &view->disks;
+	while (*last)
+		last = &(*last)->next;
+	shared->name = name;
+	*last = shared;
 	return why ? -1 : 0;
+}
+
+uint64_t view_bytes_read(const struct view *view)
+{
+	uint64_t bytes = 0;
+	for (const struct shared *disk = view->disks; disk; disk = disk->next)
+		bytes += disk->figures.read;
+	return bytes;
+}
+
+void view_print_read(const struct view *view)
+{
+	for (const struct shared *disk = view->disks; disk; disk = disk->next)
+		printf("%s: %s: looked for changes in %s of %s\n", view->capture->source->facts.guest, disk->name,
+		       size_text(disk->figures.read).s, size_text(disk->figures.bytes).s);
 }

@@ -5,6 +5,8 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
@@ -16,7 +18,7 @@
 #define REREADS 8	     /* that may reach the other disk of a mirror */
 #define ROOM_MIN (256 << 20) /* bytes that corrected chunks leave free */
 
-enum { CHUNK_ASSUMED, CHUNK_SCANNED, CHUNK_CORRECTED };
+enum { CHUNK_ASSUMED, CHUNK_UNREAD, CHUNK_SCANNED, CHUNK_HELD, CHUNK_CORRECTED };
 
 /*
  * A guest's discard can overtake the question for holes, which QEMU answers from the scratch file first and from the
@@ -35,16 +37,23 @@ static int take_print(struct scan *s, size_t i, void *bytes, struct fingerprint 
 	if (export_read(s->disk, bytes, length, i * CHUNK, report) < 0)
 		return -1;
 	*print = fingerprint_of(&s->key, bytes, length);
-	s->figures->read += length;
 	return 0;
 }
 
-/* wanted NULL: all of them. */
-static int take_prints(struct scan *s, const bool *wanted, struct report *report)
+static int look_at(struct scan *s, size_t i, void *bytes, struct report *report)
+{
+	if (take_print(s, i, bytes, &s->table->print[i], report) < 0)
+		return -1;
+	s->figures->read += chunk_length(s->table->bytes, i);
+	s->state[i] = CHUNK_SCANNED;
+	return 0;
+}
+
+/* Finds the holes among the wanted chunks, and marks the others as unread. wanted NULL: all of them. */
+static int find_unread(struct scan *s, const bool *wanted, struct report *report)
 {
 	const size_t count = chunks_in(s->table->bytes);
 	bool *data = xcalloc(count + 1, sizeof *data);
-	void *bytes = xmalloc(CHUNK);
 	int result = 0;
 	for (size_t i = 0, known = 0; i < count && result == 0; s->figures->at = ++i) {
 		if (wanted && !wanted[i])
@@ -54,12 +63,9 @@ static int take_prints(struct scan *s, const bool *wanted, struct report *report
 				known++;
 			result = find_data(s, data, i, known, report);
 		}
-		s->state[i] = CHUNK_SCANNED;
-		s->table->print[i] = (struct fingerprint){{0}};
-		if (result == 0 && data[i])
-			result = take_print(s, i, bytes, &s->table->print[i], report);
+		s->state[i] = data[i] ? CHUNK_UNREAD : CHUNK_SCANNED;
+		s->table->print[i] = (struct fingerprint){{data[i]}};
 	}
-	free(bytes);
 	free(data);
 	return result;
 }
@@ -76,17 +82,17 @@ static bool find_dirty(const struct scan *s, bool *dirty)
 }
 
 /* Checks a chunk that the tracker calls unchanged. 0: it is, on one mirror disk at least; 1: not; -1: failed. */
-static int compare(struct scan *s, size_t i, struct fingerprint old, struct report *report)
+static int compare(struct scan *s, size_t i, struct fingerprint old, void *bytes, struct report *report)
 {
-	int result = !fingerprint_equal(old, s->table->print[i]);
-	void *bytes = result ? xmalloc(CHUNK) : NULL;
-	for (int reads = 0; result > 0 && reads < REREADS; reads++)
-		result = take_print(s, i, bytes, &s->table->print[i], report) < 0
-				 ? -1
-				 : !fingerprint_equal(old, s->table->print[i]);
-	free(bytes);
-	s->figures->missed = result > 0;
-	return result;
+	s->figures->at = i + 1;
+	for (int reads = 0; s->state[i] == CHUNK_UNREAD || !fingerprint_equal(old, s->table->print[i]); reads++) {
+		s->figures->missed = reads > REREADS;
+		if (s->figures->missed)
+			return 1;
+		if (look_at(s, i, bytes, report) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 /* 0; 1: the old table is of no use; -1: failed. */
@@ -94,6 +100,7 @@ static int update(struct scan *s, const struct chunk_table *old, int64_t age, st
 {
 	const size_t count = chunks_in(old->bytes), checks = chunks_to_check(count, age);
 	bool *dirty = xcalloc(2 * count + 1, sizeof *dirty), *wanted = dirty + count;
+	void *bytes = xmalloc(CHUNK);
 	int result = find_dirty(s, dirty) ? 0 : 1;
 	memcpy(s->table->print, old->print, count * sizeof *old->print);
 	memcpy(wanted, dirty, count * sizeof *dirty);
@@ -101,15 +108,23 @@ static int update(struct scan *s, const struct chunk_table *old, int64_t age, st
 		wanted[(old->turn + i) % count] = true;
 	s->table->turn = old->turn + checks;
 	if (result == 0)
-		result = take_prints(s, wanted, report);
+		result = find_unread(s, wanted, report);
 	for (size_t i = 0; i < count && result == 0; i++)
 		if (!dirty[i])
-			result = compare(s, i, old->print[i], report);
+			result = compare(s, i, old->print[i], bytes, report);
+	free(bytes);
 	free(dirty);
 	return result;
 }
 
 /* The table holds even if the backup fails later: whatever has changed since the capture, the next tracker has seen. */
+static int save_if_complete(const struct scan *s, struct report *report)
+{
+	if (s->unread || s->distrusted)
+		return 0;
+	return publish_with_folders(s->tracker->table, s->table, chunk_table_size(s->table->bytes), 0600, report);
+}
+
 int scan_disk(struct scan *s, struct report *report)
 {
 	const char *path = s->tracker->table, *password = getenv("RESTIC_PASSWORD");
@@ -133,11 +148,48 @@ int scan_disk(struct scan *s, struct report *report)
 	free(old);
 	if (result > 0) {
 		unlink(path);
-		result = take_prints(s, NULL, report);
+		result = find_unread(s, NULL, report);
 	}
-	for (size_t i = 0; i < chunks_in(bytes); i++)
+	for (size_t i = 0; i < chunks_in(bytes); i++) {
 		s->figures->data += fingerprint_is_hole(s->table->print[i]) ? 0 : chunk_length(bytes, i);
-	return result < 0 ? -1 : publish_with_folders(path, s->table, chunk_table_size(bytes), 0600, report);
+		s->unread += s->state[i] == CHUNK_UNREAD;
+	}
+	return result < 0 ? -1 : save_if_complete(s, report);
+}
+
+static char *place_of(const struct scan *s, size_t index)
+{
+	return s->held + index % CHUNKS_IN_FOLDER * CHUNK;
+}
+
+/* A folder has a gibibyte, which the guests may need. So the kernel can take any page back, and leaves zeros then. */
+static int hold(struct scan *s, size_t index, struct report *report)
+{
+	if (!s->held) {
+		const size_t room = MIN(CHUNKS_IN_FOLDER, chunks_in(s->table->bytes)) * CHUNK;
+		void *memory =
+			mmap(NULL, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+		if (memory == MAP_FAILED)
+			return report_error(report, s->folder, "%s", strerror(errno));
+		madvise(memory, room, MADV_HUGEPAGE);
+		s->held = memory;
+	}
+	if (look_at(s, index, place_of(s, index), report) < 0)
+		return -1;
+	madvise(place_of(s, index), CHUNK, MADV_FREE);
+	s->state[index] = CHUNK_HELD;
+	if (fingerprint_is_hole(s->table->print[index]))
+		s->corrections->emptied += chunk_length(s->table->bytes, index);
+	s->unread--;
+	return save_if_complete(s, report);
+}
+
+int scan_folder(struct scan *s, size_t first, struct report *report)
+{
+	for (size_t i = first; i < MIN(first + CHUNKS_IN_FOLDER, chunks_in(s->table->bytes)); i++)
+		if (s->state[i] == CHUNK_UNREAD && hold(s, i, report) < 0)
+			return -1;
+	return 0;
 }
 
 /* A guest's swap can have hundreds of such chunks, which is too much for the node's memory. */
@@ -161,12 +213,15 @@ static int keep(struct scan *s, size_t index, const void *bytes, struct report *
 /* If this backup had only assumed the fingerprint, others may be wrong too, and the next one reads the whole disk. */
 static void correct(struct scan *s, size_t index, struct fingerprint print)
 {
-	const int saved = s->state[index] == CHUNK_SCANNED ? open(s->tracker->table, O_WRONLY | O_CLOEXEC) : -1;
+	s->table->print[index] = print;
+	s->distrusted |= s->state[index] == CHUNK_ASSUMED;
+	if (s->unread && !s->distrusted)
+		return;
+	const int saved = s->distrusted ? -1 : open(s->tracker->table, O_WRONLY | O_CLOEXEC);
 	if (saved < 0 || pwrite(saved, &print, sizeof print,
 				(off_t)(offsetof(struct chunk_table, print) + index * sizeof print)) != sizeof print)
 		unlink(s->tracker->table);
 	fd_close(saved);
-	s->table->print[index] = print;
 }
 
 int scan_chunk(struct scan *s, size_t index, void *bytes, struct report *report)
@@ -177,6 +232,10 @@ int scan_chunk(struct scan *s, size_t index, void *bytes, struct report *report)
 		return fd_read_all(s->corrected_fd, bytes, length, (off_t)(index * CHUNK)) == (ssize_t)length
 			       ? 0
 			       : report_error(report, s->folder, "%s", strerror(errno));
+	if (s->state[index] == CHUNK_HELD &&
+	    fingerprint_equal(fingerprint_of(&s->key, memcpy(bytes, place_of(s, index), length), length),
+			      s->table->print[index]))
+		return 0;
 	if (take_print(s, index, bytes, &print, report) < 0)
 		return -1;
 	if (fingerprint_equal(print, s->table->print[index]))

@@ -2,7 +2,10 @@
 #ifndef RINGCTL_SCAN_H
 #define RINGCTL_SCAN_H
 
-/* Computes the fingerprints of a disk's chunks. It reads those that may have changed, and a few as a spot check. */
+/*
+ * Computes the fingerprints of a disk's chunks. It reads those that may have changed, and a few as a spot check. restic
+ * needs the names of a whole folder before it opens a chunk, so a folder's chunks wait in memory, and are read once.
+ */
 
 #include "capture.h"
 #include "export.h"
@@ -11,15 +14,15 @@
 struct scan_progress {
 	uint64_t at;	/* chunks that it has passed; it may begin a second time */
 	uint64_t bytes; /* of the disk */
-	uint64_t read;	/* bytes, so far */
-	uint64_t data;	/* in the end: bytes of the chunks that are not zeros */
-	bool missed;	/* a chunk had changed unseen by the tracker, so all were read */
+	uint64_t read;	/* bytes that it has looked for changes in, so far */
+	uint64_t data;	/* after scan_disk(): bytes of the chunks that are not known to be zeros */
+	bool missed;	/* a chunk had changed unseen by the tracker, so all are read */
 };
 
 /* Of all disks of a guest, in memory that their processes share. */
 struct scan_corrections {
 	_Atomic uint64_t chunks;
-	_Atomic uint64_t emptied; /* bytes of those that have become holes */
+	_Atomic uint64_t emptied; /* bytes that were counted as data, and have turned out to be zeros */
 };
 
 struct scan {
@@ -34,18 +37,27 @@ struct scan {
 	struct chunk_table *table; /* to be freed */
 	uint8_t *state;		   /* of each chunk; likewise */
 	int corrected_fd;	   /* the file with the corrected chunks; -1: none */
+	size_t unread;		   /* chunks that are left to scan_folder() */
+	bool distrusted;	   /* the table is not to be saved */
+	char *held;		   /* the chunks of the last folder, unless the kernel has needed that memory */
 };
 
 /*
- * Fills scan->table with the disk's fingerprints, and saves it for the next backup. Needs the fields before the
- * results, and RESTIC_PASSWORD in the environment. 0, or -1 with a report.
+ * Makes the spot check, and fills scan->table. Chunks that may have new data have no true fingerprint there until
+ * scan_folder(). Needs the fields before the results, and RESTIC_PASSWORD in the environment. 0, or -1 with a report.
  */
 int scan_disk(struct scan *scan, struct report *report);
 
 /*
- * Reads a chunk into `bytes`, which has room for CHUNK, after the scan. The disks of a mirror differ where a guest has
- * changed a page while it was being written, and either may answer. 0: it matches its fingerprint; 1: it was different,
- * so the table has a new fingerprint, and later calls give these very bytes; -1: see the report.
+ * Completes the fingerprints of the folder that begins with the chunk `first`. The table is saved for the next backup
+ * as soon as it has all. 0, or -1 with a report.
+ */
+int scan_folder(struct scan *scan, size_t first, struct report *report);
+
+/*
+ * Gets a chunk into `bytes`, which has room for CHUNK, after scan_folder(). If it is not in memory, it is read, and the
+ * disks of a mirror differ where a guest has changed a page while it was being written. 0: it matches its fingerprint;
+ * 1: it was different, so the table has a new fingerprint, and later calls give these very bytes; -1: see the report.
  */
 int scan_chunk(struct scan *scan, size_t index, void *bytes, struct report *report);
 

@@ -60,6 +60,8 @@ static int list(const char *path, void *to, fuse_fill_dir_t add, off_t at, struc
 	(void)at, (void)file, (void)flags;
 	if (top) /* a read may have corrected the table since restic's last run */
 		name_facts();
+	else if (shown->complete(shown->user, first) < 0)
+		return -EIO;
 	bool full = top && (add(to, facts[0], &st, 0, 0) || add(to, facts[1], &st, 0, 0));
 	for (size_t i = first; i < (top ? count : MIN(count, first + CHUNKS_IN_FOLDER)) && !full; i++) {
 		if (fingerprint_is_hole(shown->table->print[i]))

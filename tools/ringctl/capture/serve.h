@@ -12,7 +12,8 @@ struct served_disk {
 	const struct chunk_table *table;			       /* NULL: it is one file */
 	int (*read)(void *user, void *to, size_t length, uint64_t at); /* 0 or -1; with a table, always a whole chunk */
 	void *user;
-	volatile bool *ready; /* NULL, or set once it is mounted */
+	volatile bool *ready;			   /* NULL, or set once it is mounted */
+	int (*complete)(void *user, size_t first); /* the table, before the folder with that chunk is listed; 0 or -1 */
 };
 
 /* Mounts the disk on the existing `at` (with a table a folder, else a file). Serves until an unmount or an error. */
