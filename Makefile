@@ -23,7 +23,9 @@ $(error correct the file PUBLISHER)
 endif
 
 CC      ?= gcc
-CFLAGS  ?= -O2 -g
+# The programs mostly wait for others, and -O2 takes almost twice as long to compile. HOT, below, is where it pays.
+OPTIMIZE := -O1
+CFLAGS  ?= $(OPTIMIZE) -pipe
 override CPPFLAGS += -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DRINGLET_VERSION='"$(VERSION)"' -I. -Ilib -Itools -I/usr/include/libxml2
 override CPPFLAGS += -DRINGLET_CONTACT='"$(CONTACT)"'
 override CFLAGS   += -std=gnu11 -Wall -Wextra -Werror -Wshadow -Wstrict-prototypes -Wvla
@@ -37,6 +39,10 @@ PROGRAM := lib/base/program.c
 LIB := $(filter-out $(PROGRAM),$(wildcard lib/base/*.c lib/cli/*.c lib/plan/*/*.c lib/sys/*/*.c))
 # What the two that run on a node's own hardware share: disks are read and written here.
 LIB_DISK := $(wildcard lib/disk/*.c)
+
+# Every byte of an image or a disk passes through these.
+HOT := $(LIB_DISK) lib/sys/host/medium_check.c $(wildcard installer/image/*.c)
+$(HOT:%.c=$(B)/%.o): OPTIMIZE := -O2
 
 LIBS_BASE      := -ljson-c -lmnl -lhogweed -lnettle -lm
 LIBS_ringlet   := $(LIBS_BASE) -larchive -liso9660 -lcdio -lpthread

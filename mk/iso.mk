@@ -36,18 +36,19 @@ deps:
 
 iso: $(ISO)
 
+# Only one processor can pack the node image, so ringlet is compiled then, and not while the image waits for its programs.
+ifneq ($(filter iso all,$(or $(MAKECMDGOALS),all)),)
+tool: | $(NODE_DEB)
+endif
+
 # All working copies share it: one makes it, the others wait and find it. Its name has the sum of its list, so it is never made anew.
 $(SDK)/ready: | deps
 	@mkdir -p $(CACHE)
 	$(call step,installing the build root) $(SUDO) flock --close $(SDK).lock sh -ec '[ ! -e $@ ] || exit 0; \
-		node/bootstrap iso/packages $(SDK).tar; \
-		rm -rf $(SDK); \
-		mkdir $(SDK); \
-		tar -C $(SDK) -xf $(SDK).tar; \
-		rm $(SDK).tar; \
+		iso/build-root iso/packages $(SDK); \
 		touch $@'
 
-$(BASE): node/packages node/firmware node/bootstrap node/clean $(shell find node/before -type f) $(wildcard $(B)/firmware) | deps
+$(BASE): node/packages node/firmware node/left-out node/bootstrap node/shortcuts node/clean $(shell find node/before -type f) $(wildcard $(B)/firmware) | deps
 	@mkdir -p $(CACHE) $(B)
 	$(call step,installing Debian for the nodes) \
 		$(SUDO) node/bootstrap node/packages $@ node/before $(if $(filter no,$(FIRMWARE)),,node/firmware)
@@ -58,14 +59,6 @@ $(ROOT)/ready: $(BASE)
 	tar -C $(ROOT) -xf $(BASE) --no-same-owner --exclude='./usr/lib/python3*' \
 		./boot ./etc/mke2fs.conf ./usr/bin ./usr/sbin ./usr/lib ./usr/lib64 ./usr/share/pacemaker
 	touch $@
-
-# The boot loader for PXE with a BIOS, which no node needs. Its modules are those of the node's extlinux.
-PXELINUX := usr/lib/PXELINUX/pxelinux.0
-$(CACHE)/pxelinux/$(PXELINUX): | deps
-	@mkdir -p $(CACHE)
-	$(call step,fetching PXELINUX) $(SUDO) flock --close $(CACHE)/pxelinux.lock sh -ec '[ -e $@ ] || iso/fetch $(CACHE)/pxelinux pxelinux'
-$(ROOT)/$(PXELINUX): $(CACHE)/pxelinux/$(PXELINUX) $(ROOT)/ready
-	install -D -m 644 $< $@
 
 # All programs come out of one run; each file changes only when its bytes do.
 $(B)/target/stamp: Makefile VERSION PUBLISHER docs/man/ringctl.8 docs/man/ringlet.1 $(LIB) $(LIB_DISK) $(SRC_installer) $(SRC_ringctl) $(SRC_ringlet) \
@@ -85,8 +78,13 @@ $(IMAGE)/setup.tar.zst: $(ROOT)/ready $(B)/target/ringlet iso/tools
 $(B)/initrd.img: $(ROOT)/ready $(B)/target/ringlet-installer $(wildcard initramfs/*)
 	$(call step,packing the initramfs) initramfs/pack $(ROOT) $(SDK) $(B)/target/ringlet-installer $@
 
-$(ISO): $(ROOT)/$(PXELINUX) $(B)/initrd.img $(IMAGE)/node.tar.zst $(wildcard isolinux/* iso/grub/*) initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk \
-		$(IMAGE)/setup.tar.zst iso/modules iso/efi iso/master iso/sums VERSION
+$(IMAGE)/drivers/ready: $(ROOT)/ready iso/drivers iso/modules initramfs/modules-tree initramfs/firmware-tree initramfs/closure.awk
+	$(call step,packing the drivers of the medium) iso/drivers $(ROOT) $(@D)
+	touch $@
+
+# What takes longest comes first.
+$(ISO): $(IMAGE)/node.tar.zst $(B)/initrd.img $(IMAGE)/drivers/ready $(IMAGE)/setup.tar.zst \
+		$(wildcard isolinux/* iso/grub/*) iso/efi iso/master iso/sums VERSION
 	@mkdir -p $(@D)
 	$(call step,writing $@) iso/master $(ROOT) $(SDK) $(B)/initrd.img $(IMAGE) $@
 

@@ -14,8 +14,8 @@ release: deps
 # Not by make deb, whose inner make would not know of -o.
 release-parts: $(HOST_DEB) $(MEDIA_DEB) $(B)/debian-packages.txt
 
-$(B)/debian-packages.txt: mk/release/packages $(BASE) $(SDK)/ready $(SCREENS)/ready $(CACHE)/pxelinux/$(PXELINUX)
-	$< $(BASE) $(SDK) $(CACHE)/pxelinux/usr/share/doc/pxelinux $(SCREENS)/doc/* >$@
+$(B)/debian-packages.txt: mk/release/packages $(BASE) $(SDK)/ready $(SCREENS)/ready
+	$< $(BASE) $(SDK) $(SCREENS)/doc/* >$@
 
 release-sources:
 	@mk/release/sources $(B)/release/debian-packages.txt $(B)/release-sources

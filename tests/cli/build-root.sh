@@ -16,13 +16,13 @@ for copy in one two; do
 	mkdir "$tmp/$copy"
 	tar -c --exclude=iso/out Makefile VERSION PUBLISHER mk iso node | tar -x -C "$tmp/$copy"
 	: >"$tmp/$copy/iso/deps"
-	cat >"$tmp/$copy/node/bootstrap" <<-END
+	cat >"$tmp/$copy/iso/build-root" <<-END
 		#!/bin/sh
 		echo $copy >>$tmp/made
 		ls /proc/self/fd >$tmp/descriptors
 		flock -n $root.lock touch $tmp/unlocked
 		timeout 300 sh -c 'until [ -e $tmp/one/asks ] && [ -e $tmp/two/asks ]; do sleep 0.1; done'
-		tar -C $tmp -cf "\$2" made
+		install -D -t "\$2" $tmp/made
 	END
 done
 # The root is the user's own here, not root's.

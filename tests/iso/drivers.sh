@@ -16,7 +16,7 @@ complain() { echo "$*"; status=1; }
 
 cat >"$work/left-out" <<'END'
 drivers/net/arcnet drivers/net/fddi drivers/net/hippi	no Ethernet, long before it
-drivers/net/can drivers/net/hamradio drivers/net/ieee802154 drivers/net/wan drivers/net/wireless drivers/net/wwan	no Ethernet: other wires, and radio
+drivers/net/can drivers/net/hamradio drivers/net/ieee802154 drivers/net/wan drivers/net/wwan	no Ethernet: other wires, and radio
 drivers/net/mhi_net drivers/net/thunderbolt drivers/net/fjes	networks between parts of one machine, or by a Thunderbolt cable
 drivers/net/plip drivers/net/ppp drivers/net/slip drivers/net/eql	serial and parallel lines
 drivers/net/bonding drivers/net/dummy drivers/net/geneve drivers/net/gtp drivers/net/ifb drivers/net/ipvlan	made of software, no card
@@ -84,9 +84,14 @@ while read -r driver other; do
 	fi
 done <"$work/soft"
 
-# Firmware: what the carried drivers name and the node image has, compressed; nothing else.
+# node/left-out takes nothing from the image that a carried driver needs. depmod would not tell.
 find "$tree/kernel" -name '*.ko*' |
-	awk -F/ 'NR == FNR {carried[$0]; next} {name = $NF; sub(/\.ko.*/, "", name)} name in carried' "$work/carried" - | xargs modinfo -F firmware | sort -u >"$work/named"
+	awk -F/ 'NR == FNR {carried[$0]; next} {name = $NF; sub(/\.ko.*/, "", name)} name in carried' "$work/carried" - >"$work/files"
+! xargs modinfo -F depends <"$work/files" | tr ,- '\n_' | sort -u | grep . | grep -vxFf "$work/modules" ||
+	complain "drivers of the medium need these modules, which the node image lacks"
+
+# Firmware: what the carried drivers name and the node image has, compressed; nothing else.
+xargs modinfo -F firmware <"$work/files" | sort -u >"$work/named"
 while read -r name; do
 	[ ! -f "$root/usr/lib/firmware/$name" ] || echo "$name"
 done <"$work/named" | sort >"$work/wanted"

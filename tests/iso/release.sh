@@ -39,7 +39,7 @@ played: $(BASE)
 $(BASE): VERSION
 	date +%N >$@ && touch -d @1 $@
 END
-mkdir -p ../cache/pxelinux && touch ../cache/ready
+mkdir -p ../cache && touch ../cache/ready
 release() { make release CACHE=../cache "$@"; }
 
 refused 'no clone' release KEY=
