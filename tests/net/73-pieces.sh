@@ -111,6 +111,19 @@ read_once() {
 	reads '4 MiB'
 }
 
+# A disk of random data is not compressed, but one with a tenth of text is.
+compression() {
+	sed -i '1a case " $* " in *" backup "*) echo "${RESTIC_COMPRESSION-auto}" >/t/compression ;; esac' bin/restic
+	anew random 128M
+	back_up_later
+	file_matches compression off
+	stop
+	head -c 9M /dev/urandom | base64 | dd of=$disk bs=1M seek=60 iflag=fullblock conv=notrunc status=none
+	back_up_later
+	file_matches compression auto
+	start
+}
+
 # Two pieces change between their scan and a later run of restic, as if the other disk of a mirror had answered. One has
 # only zeros then. The first backup with them is forgotten, so restic asks for pieces that are not in memory.
 reads_differ() {
@@ -309,7 +322,7 @@ terabyte() {
 	peak "a restore" comes_back
 }
 
-[ $# -gt 0 ] || set -- only_changes read_once holes odd_folder behind_its_back reads_differ after_a_failure wrong_fingerprint piece_missing mixed
+[ $# -gt 0 ] || set -- only_changes read_once compression holes odd_folder behind_its_back reads_differ after_a_failure wrong_fingerprint piece_missing mixed
 for step; do
 	echo "$step"
 	"$step"

@@ -59,6 +59,16 @@ bool fingerprint_is_hole(struct fingerprint print)
 	return !print.byte[0];
 }
 
+/* By chance, one pair of bytes in 256 is equal. With an eighth more, a code for single bytes could save 2 %. */
+bool sample_looks_random(const uint8_t bytes[SAMPLE])
+{
+	unsigned seen[256] = {0}, equal = 0;
+	for (size_t i = 0; i < SAMPLE; i++)
+		equal += seen[bytes[i]]++;
+	const unsigned by_chance = SAMPLE * (SAMPLE - 1) / 2 / 256;
+	return equal < by_chance + by_chance / 8;
+}
+
 const char *chunk_name(size_t index, struct fingerprint print, char name[CHUNK_NAME_TEXT])
 {
 	char digits[2 * sizeof print.byte + 1] = "";

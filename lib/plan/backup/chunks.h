@@ -44,6 +44,10 @@ bool fingerprint_equal(struct fingerprint a, struct fingerprint b);
 /* True if this is the fingerprint of a chunk of zeros. */
 bool fingerprint_is_hole(struct fingerprint print);
 
+#define SAMPLE 4096
+/* True if all values are about equally frequent in these bytes, as in encrypted or compressed data. */
+bool sample_looks_random(const uint8_t bytes[SAMPLE]);
+
 #define CHUNK_NAME_TEXT 56
 /* Writes and returns the file name of a chunk: "00000770.FINGERPRINT". */
 const char *chunk_name(size_t index, struct fingerprint print, char name[CHUNK_NAME_TEXT]);

@@ -35,8 +35,9 @@
 #include "sys/virt/guest_filling.h"
 #include "view.h"
 
-#define BUSY 300 /* seconds that a guest may take to stop or to move */
-#define LONG 300 /* seconds of an upload that are worth keeping */
+#define BUSY 300  /* seconds that a guest may take to stop or to move */
+#define RANDOM 97 /* percent of a guest; from there on, compression costs more than it saves */
+#define LONG 300  /* seconds of an upload that are worth keeping */
 
 struct store {
 	const struct guest_site *site;
@@ -109,6 +110,8 @@ static void read_view(struct store *store, struct capture *capture, struct backu
 	struct run r;
 	struct argv words = backup_words(store, capture);
 	setenv("RESTIC_FEATURES", "device-id-for-hardlinks", 0); /* or each mount's number makes all listings new */
+	if (store->view.random > (store->view.data + store->view.files) / 100 * RANDOM)
+		setenv("RESTIC_COMPRESSION", "off", 0);
 	const struct restic_options options = {.go_on = watch_view,
 					       .user = store,
 					       .resting = &store->scanning,

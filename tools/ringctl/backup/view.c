@@ -49,7 +49,7 @@ static int lay_over(const char *from, const char *at, const struct stat *st)
 }
 
 /* 0; 1: it is a folder whose entries have to follow; -1: errno. */
-static int lay_entry(const struct view *view, const FTSENT *entry, const char *name, const char *at)
+static int lay_entry(struct view *view, const FTSENT *entry, const char *name, const char *at)
 {
 	const struct backup_facts *facts = &view->capture->source->facts;
 	const size_t i = special(facts, name);
@@ -69,10 +69,11 @@ static int lay_entry(const struct view *view, const FTSENT *entry, const char *n
 		return copy_symlink(entry->fts_path, at);
 	if (holds_special(facts, name))
 		return make_like(at, entry->fts_statp) < 0 ? -1 : 1;
+	view->files += (uint64_t)entry->fts_statp->st_size;
 	return lay_over(entry->fts_path, at, entry->fts_statp);
 }
 
-static int lay_files(const struct view *view, struct report *report)
+static int lay_files(struct view *view, struct report *report)
 {
 	char *folder = view->capture->source->facts.folder;
 	FTS *walk = fts_open((char *[]){folder, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);

@@ -14,8 +14,10 @@ struct view {
 	const char *path;
 	struct capture *capture;
 	/* results, for all disks together */
-	uint64_t data;	/* bytes that are shown */
-	uint64_t holes; /* bytes that are left out */
+	uint64_t data;	 /* bytes that are shown */
+	uint64_t holes;	 /* bytes that are left out */
+	uint64_t random; /* of data, about so many cannot be compressed */
+	uint64_t files;	 /* bytes of the other files in the guest's folder */
 	struct scan_corrections *corrections;
 	struct shared *disks; /* with their processes */
 };

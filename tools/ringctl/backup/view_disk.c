@@ -150,6 +150,7 @@ int view_disk(struct view *view, size_t file, const char *at, struct report *rep
 	else
 		warn_of_missed(view->capture, name, shared);
 	view->data += shared->figures.data;
+	view->random += shared->figures.random;
 	view->holes += shared->figures.bytes - shared->figures.data;
 	struct shared **last = &view->disks;
 	while (*last)

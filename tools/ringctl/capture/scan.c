@@ -16,6 +16,8 @@
 #include "sys/os/publish.h"
 
 #define REREADS 8	     /* that may reach the other disk of a mirror */
+#define SAMPLES 256	     /* of a disk that is read whole */
+#define SAMPLED_MIN 32	     /* chunks */
 #define ROOM_MIN (256 << 20) /* bytes that corrected chunks leave free */
 
 enum { CHUNK_ASSUMED, CHUNK_UNREAD, CHUNK_SCANNED, CHUNK_HELD, CHUNK_CORRECTED };
@@ -117,6 +119,22 @@ static int update(struct scan *s, const struct chunk_table *old, int64_t age, st
 	return result;
 }
 
+/* The samples are spread evenly over the unread chunks, at changing places within them. */
+static int estimate_random(struct scan *s, struct report *report)
+{
+	uint8_t bytes[SAMPLE];
+	uint64_t taken = 0, random = 0, passed = 0;
+	for (size_t i = 0; i < s->table->bytes / CHUNK; i++)
+		for (passed += s->state[i] == CHUNK_UNREAD; taken * s->unread < passed * SAMPLES; taken++) {
+			const uint64_t at = i * CHUNK + taken * 633 % (CHUNK / SAMPLE) * SAMPLE;
+			if (export_read(s->disk, bytes, SAMPLE, at, report) < 0)
+				return -1;
+			random += sample_looks_random(bytes);
+		}
+	s->figures->random = s->figures->data / taken * random;
+	return 0;
+}
+
 /* The table holds even if the backup fails later: whatever has changed since the capture, the next tracker has seen. */
 static int save_if_complete(const struct scan *s, struct report *report)
 {
@@ -146,7 +164,8 @@ int scan_disk(struct scan *s, struct report *report)
 			     ? update(s, old, time(NULL) - st.st_mtime, report)
 			     : 1;
 	free(old);
-	if (result > 0) {
+	const bool whole = result > 0;
+	if (whole) {
 		unlink(path);
 		result = find_unread(s, NULL, report);
 	}
@@ -154,6 +173,8 @@ int scan_disk(struct scan *s, struct report *report)
 		s->figures->data += fingerprint_is_hole(s->table->print[i]) ? 0 : chunk_length(bytes, i);
 		s->unread += s->state[i] == CHUNK_UNREAD;
 	}
+	if (result == 0 && whole && s->unread >= SAMPLED_MIN)
+		result = estimate_random(s, report);
 	return result < 0 ? -1 : save_if_complete(s, report);
 }
 

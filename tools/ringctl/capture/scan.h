@@ -12,11 +12,12 @@
 
 /* For the process that watches. */
 struct scan_progress {
-	uint64_t at;	/* chunks that it has passed; it may begin a second time */
-	uint64_t bytes; /* of the disk */
-	uint64_t read;	/* bytes that it has looked for changes in, so far */
-	uint64_t data;	/* after scan_disk(): bytes of the chunks that are not known to be zeros */
-	bool missed;	/* a chunk had changed unseen by the tracker, so all are read */
+	uint64_t at;	 /* chunks that it has passed; it may begin a second time */
+	uint64_t bytes;	 /* of the disk */
+	uint64_t read;	 /* bytes that it has looked for changes in, so far */
+	uint64_t data;	 /* after scan_disk(): bytes of the chunks that are not known to be zeros */
+	uint64_t random; /* of those, about so many cannot be compressed; 0 unless the disk is read whole */
+	bool missed;	 /* a chunk had changed unseen by the tracker, so all are read */
 };
 
 /* Of all disks of a guest, in memory that their processes share. */
