@@ -265,12 +265,15 @@ first() {
 	local data round before mib=${MIB-4096}
 	[ -e old ] || fail "name the ringctl of 0.6.0 (f9dba141) in OLD"
 	sed 's|/t/ringctl|/t/old|' bin/ringctl | play old
+	# 0.6.0 stores pieces only if the other nodes say that they can read them.
+	sed -i 's/installation 1)/installation 1; node node2 reads 3; node node3 reads 3)/' bin/cibadmin
 	for data in random ordinary; do
 		anew $data "${mib}M"
 		sync
 		for ((round = 0; round < ${ROUNDS-3}; round++)); do
 			forget_all && took "$mib MiB, $data, OLD" old backup store r1 web
 			before=$seconds
+			(($(last total_files_processed) > mib / 4)) || fail "OLD has stored no pieces"
 			forget_all && took "$mib MiB, $data, new" back_up
 			echo "$before $seconds $(du -sm /srv/nas)" | awk '{ printf "seen: ratio %.2f, %d MiB stored\n", $2 / $1, $3 }'
 		done
