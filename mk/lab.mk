@@ -24,11 +24,13 @@ $(B)/slow-clock.so: tools/lab/slow_clock.c tools/lab/shared_clock.h
 	$(CC) -D_GNU_SOURCE -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -Wl,-z,now -o $@ $<
 
 # dpkg's list of the image comes with it: the saved cluster of the tests depends on that.
-$(EMULATOR): tools/lab/qemu tools/lab/cr8.c $(ROOT)/ready
+$(EMULATOR): tools/lab/qemu tools/lab/cr8.c tools/lab/jump_cache.c $(ROOT)/ready
 	rm -rf $(@D)
 	mkdir -p $(@D)
 	tar -C $(@D) -xf $(BASE) --no-same-owner ./usr/share/qemu ./usr/share/seabios ./var/lib/dpkg/status
-	$(CC) -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -o $(@D)/cr8.so tools/lab/cr8.c
+	dpkg-query --admindir=$(@D)/var/lib/dpkg --show qemu-system-x86 | grep -q ':10\.0\.' || \
+		{ echo "tools/lab/jump_cache.c knows only QEMU 10.0" >&2; exit 1; }
+	$(CC) -D_GNU_SOURCE -std=gnu11 -O2 -Wall -Wextra -Werror -shared -fPIC -o $(@D)/preload.so $(filter %.c,$^)
 	cp $< $@
 
 $(DEBIAN_GUEST): $(shell find tools/lab/debian -type f) | $(ROOT)/ready
