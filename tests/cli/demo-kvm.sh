@@ -69,11 +69,11 @@ matches '^--clock: note: .* their clocks run slower than yours while they work o
 demo works --accel tcg
 says 'token = 10000'
 
-# Only the run folder's copy of the profile is tuned for emulation, and only if its own options leave room.
+# Only the run folder's copy of the profile is tuned for emulation, as far as its own options leave room.
 grep -q '^kernel-options = norandmaps .*mitigations=off' run/demo.conf || fail "emulated machines are not tuned"
 "$ringlet" iso demo.conf node1 -o real --base base.iso >said 2>&1 || fail "no medium"
 grep -aq ringlet.mode=install real/demo-node1.iso || fail "the medium's kernel options cannot be read"
 ! grep -aqE 'norandmaps|mitigations' real/demo-node1.iso || fail "a real node is tuned for emulation"
 printf '[cluster]\nkernel-options = long=%0150d\n' 0 >>demo.conf
 demo works --accel tcg
-grep -q '^kernel-options = norandmaps no_timer_check long=0' run/demo.conf || fail "the profile's own options are lost"
+grep -q '^kernel-options = norandmaps no_timer_check mitigations=off long=0' run/demo.conf || fail "the profile's own options are lost"

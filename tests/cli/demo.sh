@@ -54,7 +54,13 @@ case $4 in
 'ringctl drain') echo "r2 is not UpToDate on node1"; exit 1 ;;
 *'ringctl backup now '*) exec test ! -e nas.full ;;
 'cat /proc/uptime; ringctl status --json') ;;
-*'ringctl guest import '*) echo "$4" >"$3.imported"; exit 0 ;;
+*'ringctl guest import '*)
+	[ "$guest" != full ] || { echo "cat: write error: No space left on device"; exit 1; }
+	while [ -e "$3.slow" ]; do sleep 0.1; done
+	image=${4#cat >/var/tmp/}
+	cat >"$3-${image%% *}"
+	echo "${4#*exit; }" >"$3.imported"
+	exit 0 ;;
 *) echo "$3: $4"; exit 7 ;;
 esac
 [ ! -s "$3.json" ] || exec cat "$3.json"
@@ -62,13 +68,6 @@ echo 61.2 100.0
 echo '{"arrays":[{"name":"root","degraded":0}],"volumes":[{"name":"r1","role":"Primary","disk":"UpToDate"}],'
 echo '"quorum":{"quorate":true,"votes":3,"expected":3},"healthy":true,"complaints":[]}'
 SSH
-cat >bin/scp <<'SCP'
-#!/bin/bash
-[ "$1 $2 $3" = "-q -F ssh_config" ] || { echo "scp: wrongly called: $*"; exit 255; }
-[ "$guest" != full ] || { echo "scp: No space left on device"; exit 1; }
-while [ -e "${5%:*}.slow" ]; do sleep 0.1; done
-cp "$4" "${5/:\/var\/tmp\//-}"
-SCP
 chmod +x bin/*
 PATH=$tmp/bin:$PATH
 export guest=healthy
@@ -157,7 +156,7 @@ test_bad_images() {
 	matches '^guest1: error: is too small for the image of a guest: [0-9]* bytes$'
 	truncate -s 1M guest.raw
 	guest=full demo 3 --exit --guest guest.raw
-	matches '^guest2: error: its image could not be copied: exit status 1: scp: No space left on device$'
+	matches '^guest2: error: it could not be imported: exit status 1: cat: write error: No space left on device$'
 	demo 0 --exit --no-guests --guest guest.raw
 	demo 1 --guest guest.raw --debian missing.qcow2
 	matches "^missing.qcow2: error: No such file or directory; 'make debian' makes the image$"

@@ -160,6 +160,7 @@ static void look(struct demo *demo)
 void demo_follow_begin(struct demo *demo)
 {
 	demo->runs = true;
+	demo->ask_again = demo->live.well ? demo_since(demo) + LATER : 0; /* a new cluster has just answered */
 	demo->terminal.drawn = 0;
 	if (isatty(STDIN_FILENO) && !demo->options->exit)
 		demo_input_open(&demo->input, demo->terminal.live);

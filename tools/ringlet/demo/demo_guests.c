@@ -97,13 +97,14 @@ static int make_image(const struct demo *demo, int i, const char *to, struct rep
 					  : stamp_debian(demo->debian, to, settings, report);
 }
 
-/* The command that makes a guest of the copy in /var/tmp of a node. */
+/* The command that makes a guest of the image on its standard input. One login does it all, as each costs seconds. */
 static char *import_command(const struct demo *demo, int i, bool again)
 {
 	const struct kind *kind = kind_of(demo, i);
 	const char *name = demo->live.guest[i].name;
 	const char *volume = demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].name;
 	struct text command = TEXT_NULL;
+	text_add(&command, "cat >/var/tmp/%s.%s || exit; ", name, kind->suffix);
 	if (again)
 		text_add(&command, "until mountpoint -q /srv/%s; do sleep 1; done; test -d /srv/%s/guests/%s || ",
 			 volume, volume, name);
@@ -114,11 +115,11 @@ static char *import_command(const struct demo *demo, int i, bool again)
 
 /* --- steps --------------------------------------------------------------------------------- */
 
-enum step { WAIT, COPY, MAKE, ANSWER, THERE, FAILED };
+enum step { WAIT, MAKE, ANSWER, THERE, FAILED };
 
 struct making {
 	enum step step;
-	int node;   /* the number of the node that had its volume when the copy began */
+	int node;   /* the number of the node that had its volume when the import began */
 	bool again; /* the volume has moved, so it may not be mounted yet, or have the guest already */
 	int failures;
 	struct vm_process process;
@@ -156,43 +157,33 @@ static void fail(struct demo *demo, struct making *making, int i, const char *wh
 		xasprintf("%s: %s", what, making->process.end ? making->process.end : "it could not be started"));
 }
 
-static void start(struct demo *demo, struct making *making, int i, char *const *argv)
+static void start(struct demo *demo, struct making *making, int i, char *const *argv, const char *input)
 {
 	char *log = xasprintf("%s.%s.log", node_of(demo, i)->name, kind_of(demo, i)->stage);
 	vm_process_free(&making->process);
-	if (vm_process_start(&making->process, demo->live.guest[i].name, argv, log, NULL) < 0)
+	if (vm_process_feed(&making->process, demo->live.guest[i].name, argv, input, log, NULL) < 0)
 		fail(demo, making, i, argv[0]);
 	free(log);
 }
 
 /* Each guest has its own image, which contains its name and address. */
-static void copy(struct demo *demo, struct making *making, int i)
+static void make(struct demo *demo, struct making *making, int i)
 {
 	struct report report = REPORT_NULL;
 	making->node = primary_of(demo, i);
 	making->again |= making->node != demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].home;
-	char *image = image_of(demo, i),
-	     *to = xasprintf("%s:/var/tmp/%s", demo->state.node[making->node - 1].name, image);
-	char *const argv[] = {"scp", "-q", "-F", VM_LOGIN_CONFIG, image, to, NULL};
-	making->step = COPY;
-	tell_stage(demo, i, EVENT_START, "copying its image to the node");
+	char *image = image_of(demo, i), *command = import_command(demo, i, making->again);
+	char *const argv[] = {"ssh",   "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[making->node - 1].name,
+			      command, NULL};
+	making->step = MAKE;
+	tell_stage(demo, i, EVENT_START, "ringctl imports its image");
 	if (make_image(demo, i, image, &report) < 0)
 		give_up(demo, making, i, xstrdup(report.messages[0].text));
 	else
-		start(demo, making, i, argv);
+		start(demo, making, i, argv, image);
 	report_free(&report);
-	free(image);
-	free(to);
-}
-
-static void make(struct demo *demo, struct making *making, int i)
-{
-	char *command = import_command(demo, i, making->again);
-	char *const argv[] = {"ssh",   "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[making->node - 1].name,
-			      command, NULL};
-	tell_stage(demo, i, EVENT_PROGRESS, "ringctl imports it");
-	start(demo, making, i, argv);
 	free(command);
+	free(image);
 }
 
 static void welcome(struct demo *demo, struct making *making, int i)
@@ -208,24 +199,20 @@ static void go_on(struct demo *demo, struct making *making, int i)
 {
 	if (making->step == ANSWER && demo->live.guest[i].answers)
 		welcome(demo, making, i);
-	if ((making->step == COPY || making->step == MAKE) && making->node != primary_of(demo, i)) {
+	if (making->step == MAKE && making->node != primary_of(demo, i)) {
 		vm_process_kill(&making->process);
 		making->step = WAIT;
 		making->again = true;
 		tell_stage(demo, i, EVENT_PROGRESS, "waiting for its volume");
 	}
-	if (making->step == WAIT || making->step > MAKE || !vm_process_ended(&making->process))
+	if (making->step != MAKE || !vm_process_ended(&making->process))
 		return;
 	/* A command may have taken its node away, which the board has not seen yet. */
 	if (making->process.status != 0 && demo->live.deeds > 1 && ++making->failures < TRIES) {
 		making->step = WAIT;
 		making->again = true;
 	} else if (making->process.status != 0) {
-		fail(demo, making, i,
-		     making->step == COPY ? "its image could not be copied" : "ringctl could not import it");
-	} else if (making->step == COPY) {
-		making->step = MAKE;
-		make(demo, making, i);
+		fail(demo, making, i, "it could not be imported");
 	} else {
 		tell_stage(demo, i, EVENT_PROGRESS, "it starts");
 		making->step = ANSWER;
@@ -253,7 +240,7 @@ static int make_all(struct demo *demo, struct making *making, struct report *rep
 		for (int i = 0; i < demo->live.guests; i++) {
 			enum step before = making[i].step;
 			if (may_begin(demo, making, i))
-				copy(demo, &making[i], i);
+				make(demo, &making[i], i);
 			go_on(demo, &making[i], i);
 			if (making[i].step != before)
 				last_step = clock_now();

@@ -8,12 +8,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/read_file.h"
 #include "demo.h"
 #include "demo_answer.h"
 #include "ringlet/vm/vm_lan.h"
+#include "ringlet/vm/vm_qmp.h"
 #include "sys/os/clock.h"
 
 #define TICK_MS 200
@@ -169,13 +171,31 @@ static void listen_on(struct demo *demo)
 		demo_wait(demo, TICK_MS);
 }
 
+/*
+ * Presses Enter as soon as the boot loader has written to the serial line, unless the installer has begun. Its menu
+ * would keep a processor busy for the whole countdown. True: there is nothing left to do.
+ */
+static bool skip_menu(const struct demo_node *node)
+{
+	struct stat console;
+	if (demo_node_stage(node))
+		return true;
+	if (stat(path_format("%s.console", node->name).s, &console) < 0 || console.st_size == 0)
+		return false;
+	vm_qmp(node->name, "send-key", "{\"keys\":[{\"type\":\"qcode\",\"data\":\"ret\"}]}", NULL);
+	return true;
+}
+
 void demo_watch(struct demo *demo)
 {
+	bool skipped[NODES_MAX] = {false};
 	while (!demo->interrupted && demo_state_outcome(&demo->state) == DEMO_RUNNING) {
 		demo_terminal_draw(&demo->terminal, &demo->state, demo_since(demo));
 		demo_wait(demo, TICK_MS);
-		for (int i = 0; i < demo->state.nodes; i++)
+		for (int i = 0; i < demo->state.nodes; i++) {
 			demo_take_events(demo, i);
+			skipped[i] = skipped[i] || skip_menu(&demo->state.node[i]);
+		}
 		check_processes(demo);
 	}
 	if (demo_state_outcome(&demo->state) == DEMO_FAILED)

@@ -151,16 +151,25 @@ int demo_site_patient(struct demo_site *site, struct report *report)
 
 int demo_site_emulated(struct demo_site *site, struct report *report)
 {
-	static const char needed[] = "norandmaps no_timer_check";
-	static const char faster[] =
-		" mitigations=off init_on_alloc=0 audit=0 psi=0 nowatchdog "
-		"randomize_kstack_offset=off hardened_usercopy=off lsm=landlock,lockdown,capability,apparmor";
+	/* Not audit=0: then each login has the kernel look for a module, several times. */
+	static const char *const faster[] = {"mitigations=off",
+					     "init_on_alloc=0",
+					     "cgroup_disable=memory",
+					     "transparent_hugepage=never",
+					     "randomize_kstack_offset=off",
+					     "lsm=lockdown,apparmor",
+					     "psi=0",
+					     "nowatchdog",
+					     "preempt=none"};
 	const char *own = site->loaded.profile.kernel_options;
-	bool fits = !own || strlen(needed) + strlen(faster) + 1 + strlen(own) <= KERNEL_OPTIONS_MAX;
-	struct text text = TEXT_NULL;
+	struct text options = TEXT_NULL, text = TEXT_NULL;
+	text_add(&options, "norandmaps no_timer_check");
+	for (size_t i = 0; i < sizeof faster / sizeof *faster; i++)
+		if (options.length + 1 + strlen(faster[i]) + (own ? 1 + strlen(own) : 0) <= KERNEL_OPTIONS_MAX)
+			text_add(&options, " %s", faster[i]);
 	add_without(&text, &site->loaded.profile, (int[4]){site->loaded.profile.kernel_options_line});
-	text_add(&text, "\n[cluster]\nkernel-options = %s%s%s%s\n", needed, fits ? faster : "", own ? " " : "",
-		 own ? own : "");
+	text_add(&text, "\n[cluster]\nkernel-options = %s%s%s\n", options.s, own ? " " : "", own ? own : "");
+	text_free(&options);
 	int result = put_profile(site, text.s, report);
 	text_free(&text);
 	return result;

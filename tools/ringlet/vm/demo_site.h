@@ -55,8 +55,8 @@ int demo_site_patient(struct demo_site *site, struct report *report);
 /*
  * Kernel options for emulated machines. QEMU 7.2 translates a program anew for each address at which it is loaded, so
  * with random addresses a shell script takes four times as long. And a kernel must not check its timer by the
- * processor's cycles, which neither a busy host nor a slower clock slows down. If the profile's own options leave
- * room, hardening and accounting are switched off too, which saves a tenth. Only the run folder's copy is changed.
+ * processor's cycles, which neither a busy host nor a slower clock slows down. As far as the profile's own
+ * options leave room, hardening and accounting are switched off too. Only the run folder's copy is changed.
  */
 int demo_site_emulated(struct demo_site *site, struct report *report);
 

@@ -43,18 +43,20 @@ static const char *writable(const struct qemu_options *options)
 	return options->snapshot ? ",cache=unsafe,snapshot=on" : ",cache=unsafe";
 }
 
+#define EMULATED "max,-erms,-fsrm,-la57,-smap,-pku,-pks,-mpx,-umip"
+
 /*
  * Emulation handles string instructions element by element. If it promises a fast "rep movsb", the kernel and the C
  * library copy byte by byte, with 190 MB/s instead of 1000. Emulated five-level page tables sometimes fault without a
- * reason (QEMU's issue 1023). The PC's own QEMU may be 7.2, where kernels panic after cmpxchg16b and with AMD-V.
+ * reason (QEMU's issue 1023). The other features cost time at each system call or change of process. The PC's own QEMU
+ * may be 7.2, where kernels panic after cmpxchg16b and with AMD-V.
  * So ringctl avoids KVM on a processor with QEMU's usual name, and one that is sound gets another name.
  */
 static const char *cpu_model(const struct qemu_options *options)
 {
 	if (options->kvm)
 		return "max";
-	return options->emulator ? "max,-erms,-fsrm,-la57,model-id=Emulated processor with AMD-V"
-				 : "max,-erms,-fsrm,-la57,-cx16";
+	return options->emulator ? EMULATED ",model-id=Emulated processor with AMD-V" : EMULATED ",-cx16";
 }
 
 static void add_frame(struct argv *argv, const struct hardware_machine *machine, const struct qemu_options *options)

@@ -32,12 +32,12 @@ static void __attribute__((noreturn)) become(char *const *argv, int input, int l
 	_exit(127);
 }
 
-int vm_process_start(struct vm_process *process, const char *name, char *const *argv, const char *log,
-		     struct report *report)
+int vm_process_feed(struct vm_process *process, const char *name, char *const *argv, const char *input, const char *log,
+		    struct report *report)
 {
 	*process = (struct vm_process){.log = xstrdup(log)};
 	int out = open(log, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-	int in = out < 0 ? -1 : open("/dev/null", O_RDONLY | O_CLOEXEC);
+	int in = out < 0 ? -1 : open(input, O_RDONLY | O_CLOEXEC);
 	pid_t pid = in < 0 ? -1 : child_start(SIGTERM);
 
 	if (pid == 0)
@@ -49,6 +49,12 @@ int vm_process_start(struct vm_process *process, const char *name, char *const *
 		return report_error(report, name, "%s cannot be started: %s", argv[0], strerror(error));
 	process->pid = pid;
 	return 0;
+}
+
+int vm_process_start(struct vm_process *process, const char *name, char *const *argv, const char *log,
+		     struct report *report)
+{
+	return vm_process_feed(process, name, argv, "/dev/null", log, report);
 }
 
 static char *last_line(const char *path)

@@ -31,6 +31,10 @@ struct vm_process {
 int vm_process_start(struct vm_process *process, const char *name, char *const *argv, const char *log,
 		     struct report *report);
 
+/* The same, with the file `input` as its standard input. */
+int vm_process_feed(struct vm_process *process, const char *name, char *const *argv, const char *input, const char *log,
+		    struct report *report);
+
 /* True if the process has ended; process->end says how. Never waits. */
 bool vm_process_ended(struct vm_process *process);
 
