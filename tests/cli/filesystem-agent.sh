@@ -47,6 +47,16 @@ ringctl volumes prepare r1
 mount -t xfs -o relatime,X-mount.mkdir /dev/drbd/by-res/r1/0 $tmp/srv/r1
 END
 rm called.type
+# The backups' tables outlast an orderly unmount, but no crash, and no mount by a release that does not know them.
+mounts() { "$agent" start >said 2>&1 || fail "it is not mounted: $(cat said)"; }
+mkdir srv/r1/.tables
+"$agent" stop && mounts
+[ -d srv/r1/.tables ] || fail "the next backups would read everything"
+mounts
+[ ! -e srv/r1/.tables ] || fail "tables are trusted after a crash"
+mkdir srv/r1/.tables
+"$agent" stop && : >>srv/r1/.ringlet && mounts
+[ ! -e srv/r1/.tables ] || fail "tables are trusted after 0.6.0 has had the volume"
 # The cluster knows that a newborn volume lacks its guests before it knows that the volume is mounted.
 cp bin/mount bin/crm_attribute
 cp bin/mount bin/systemctl

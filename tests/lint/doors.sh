@@ -15,7 +15,7 @@ my $readers = join "|", map { "/$_.c" } qw(
 	restore_fetch restore_one source_file_unpack);
 # What to use instead, the files that are exempt, the pattern, and examples that the pattern must find.
 my @doors = (
-	["sys/os/child.h", "sys/os/child.c", qr/(?<![\w.>])(v?fork|wait(pid|id|3|4)?|daemon|WIF[A-Z]+|WEXITSTATUS)\(/, "fork()"],
+	["sys/os/child.h", "sys/os/(child|intercept).c", qr/(?<![\w.>])(v?fork|wait(pid|id|3|4)?|daemon|WIF[A-Z]+|WEXITSTATUS)\(/, "fork()"],
 	["sys/os/run.h", "^\$", qr/\b(system|popen|posix_spawnp?)\(/, 'popen("ls", "r")'],
 	["run_checked() or run_output()", "sys/os/run.c",
 		qr/\brun\(&(\w+)\)(;\s*if \(\w+ < 0\)| < 0\)| < 0 \?)\s*(\w+ = )?report_error\([^;]*"%s", \1\.reason\)( : 0)?;\s*run_free/,

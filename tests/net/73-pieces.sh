@@ -22,7 +22,7 @@ comes_back() { # [FILE]: as this
 	cmp "${1-$disk}" $guests/copy/disk2.raw || fail "the backup differs from the disk"
 	rm -r $guests/copy
 }
-days_pass() { touch -d "$1 days ago" /run/ringlet/backup/r1/.tables/*; }
+days_pass() { touch -d "$1 days ago" /srv/r1/.tables/*; }
 last() { by_hand cat snapshot "$(by_hand snapshots --json --host demo | grep -o 'short_id":"[^"]*' | tail -n 1 | cut -c 12-)" | sed -n "s/.*\"$1\": \([0-9]*\).*/\1/p"; }
 back_up_later() { sleep 1 && back_up; }
 
@@ -258,7 +258,7 @@ ordinary() { # SIZE: the node's own files. Each repetition has other bytes, or r
 		tar -cf - /usr 2>/dev/null | tr '\0-\377' "$(printf '\\%o-\\377\\0-\\%o' $k $((k - 1)))" || break
 	done | head -c "$1" >$disk
 }
-forget_all() { rm -rf /srv/nas/* /run/cache /run/ringlet/backup/r1/.tables && quick_repository /srv/nas && stop && start; }
+forget_all() { rm -rf /srv/nas/* /run/cache /srv/r1/.tables && quick_repository /srv/nas && stop && start; }
 
 # The first backup of MIB mebibytes by OLD, and then by this release, ROUNDS times.
 first() {

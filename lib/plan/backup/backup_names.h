@@ -53,7 +53,9 @@
 #define BACKUP_WORK BACKUP_FOLDER "/%s" /* rK */
 #define BACKUP_DAEMON "daemon.pid"	/* among the copies: locked by the processes that show its disks */
 #define BACKUP_SOCKET "/var/lib/libvirt/qemu/domain-%s-%.20s/backup" /* libvirt's number, the guest */
-#define BACKUP_TABLES BACKUP_WORK "/.tables" /* the fingerprints of each disk, for as long as the volume is mounted */
+
+/* On a volume: the fingerprints of each disk, and its changes. ocf:ringlet:filesystem deletes it after a crash. */
+#define BACKUP_TABLES "/srv/%s/.tables" /* rK */
 
 /* While a backup's disks are attached to a guest: a file with its time, and the prefix of the devices' aliases. */
 #define BACKUP_ATTACHED BACKUP_WORK "/%s@attached" /* rK, the guest */

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/read_file.h"
@@ -29,6 +30,7 @@
 #define LOCK "@lock"	       /* behind a guest's name; with a dot it could be the folder of another guest */
 #define ATTACHED "%s@attached" /* a lock beside the guest's own */
 #define GRACE 3		       /* seconds for a backup to end by itself; other guests may be waiting for the volume */
+#define TABLE_SECONDS (31L * 24 * 3600)
 
 /* --- locks ---------------------------------------------------------------------------------- */
 
@@ -325,13 +327,23 @@ static int each(const char *root, const char *volume, __typeof__(backup_job_end)
 	return result;
 }
 
+/* Their disks are gone, or the spot check would read all of them anyway. */
+static void remove_old_tables(const char *root, const char *volume)
+{
+	glob_t files = {0};
+	path_glob(&files, GLOB_NOSORT, "%s" BACKUP_TABLES "/*", root, volume);
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (time(NULL) - path_stat("%s", files.gl_pathv[i]).st_mtime > TABLE_SECONDS)
+			unlink(files.gl_pathv[i]);
+	globfree(&files);
+}
+
 int backup_job_end_volume(const char *root, const char *volume, struct report *report)
 {
 	int lock = open_lock(root, volume, NULL, report);
 	if (lock >= 0 && !evict(lock, SIGTERM))
 		report_warning(report, volume, "its backup does not end");
-	/* A crash elsewhere may leave a disk with new data and its old ctime. */
-	remove_folder(path_format("%s" BACKUP_TABLES, root, volume).s, "*");
+	remove_old_tables(root, volume);
 	return each(root, volume, backup_job_end, report) < 0 || lock < 0 ? -1 : 0;
 }
 

@@ -23,7 +23,7 @@ int backup_job_end(const char *root, const char *volume, const char *guest, stru
 /* Unplugs a backup's disks (`ringctl guest attach`) without asking the guest. Bars new ones until this process ends. */
 int backup_job_detach(const char *root, const char *volume, const char *guest, struct report *report);
 
-/* Before an unmount: backup_job_end() for all guests. Deletes BACKUP_TABLES, so the next backups read whole disks. */
+/* Before an unmount: backup_job_end() for all guests. Also deletes what is outdated in BACKUP_TABLES. */
 int backup_job_end_volume(const char *root, const char *volume, struct report *report);
 
 /*

@@ -120,20 +120,48 @@ single_file() {
 	output_lacks node1 'ps -e -o comm=' restic || fail "restic is left over"
 }
 
-looked=0 # MiB of the Debian guest's disk that its last backup has read
-store_debian() { # WHEN
-	on node2 ringctl backup now debian >"$dir/said" 2>&1 || fail "no backup $1: $(cat "$dir/said")"
-	! grep 'without the guest writing' "$dir/said" || fail "a change was missed $1"
+looked=0 # MiB of the guest's disk that its last backup has read
+store_guest() { # GUEST WHEN
+	on node2 ringctl backup now "$1" >"$dir/said" 2>&1 || fail "no backup $2: $(cat "$dir/said")"
+	! grep 'without the guest writing' "$dir/said" || fail "a change was missed $2"
 	looked=$(sed -n 's/.*looked for changes in \([0-9]*\)[.0-9]* MiB.*/\1/p' "$dir/said")
 	[ "$looked" ] || fail "it is not stored in pieces: $(cat "$dir/said")"
-	echo "seen: a backup $1 has read $looked MiB"
+	echo "seen: a backup $2 has read $looked MiB"
 }
-all_then_changes() { # WHEN
-	store_debian "$1"
-	local all=$looked
+only_changes() { # WHEN ALL: the MiB of a full read
 	in_debian 'head -c 1M /dev/urandom >/letter && md5sum /letter >/sum && sync'
-	store_debian "after that"
-	((2 * looked < all)) || fail "QEMU's bitmap was not used"
+	store_guest debian "$1"
+	((2 * looked < $2)) || fail "QEMU's bitmap was not used"
+}
+
+# The guest has no system, so QEMU writes in its place: one per cent on each node. Each piece is one byte repeated, which
+# restic stores quickly.
+drained_and_home() {
+	local disk=/srv/r1/guests/files/disk1.raw fill=() k
+	change() { # NODE OFFSET
+		on "$1" "virsh qemu-monitor-command files --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -q -P 255 $2 2M\"' &&
+			qemu-io -f raw -rU -t none -c 'read -q -P 255 $2 2M' $disk" || fail "$1 has not written"
+	}
+	to_server
+	on node1 'ringctl guest create files --volume r1 --memory 64M --disk 200M --bus virtio --emulate --bridge none' || fail "no guest"
+	for k in {1..50}; do fill+=(-c "'write -q -P $k $((4 * k - 4))M 4M'"); done
+	on node1 "ringctl guest stop files --force && qemu-io -f raw -t none ${fill[*]} $disk && ringctl guest start files" || fail "its disk is not filled"
+	store_guest files "of a new guest"
+	((looked == 200)) || fail "the disk does not have 200 MiB of data"
+	change node1 20M
+	mark "node1 is drained between two backups"
+	on node1 ringctl drain --live || fail "ringctl drain ended with $?"
+	ran_on guest1 debian
+	change node3 120M
+	mark "r1 comes home between two backups"
+	home r1 node1
+	ran_on guest1 debian
+	store_guest files "after a drain and home, with 2 % of 200 MiB changed,"
+	((10 * looked < 200)) || fail "it has read $looked MiB, which is not under a tenth"
+	on node1 "ringctl restore files --as copy --volume r1 && cmp $disk /srv/r1/guests/copy/disk1.raw" || fail "the backup differs from the disk"
+	echo "seen: a restore of that backup equals the disk byte for byte"
+	on node1 'ringctl guest remove copy --yes && ringctl guest stop files --force && ringctl guest remove files --yes'
+	mend
 }
 
 # The first destination is on the desk, the second is the LAN's. node1 stays off, so only fire can follow.
@@ -143,7 +171,9 @@ moved_and_failed_over() {
 	nas=$!
 	pids+=("$nas")
 	back_up "rest:http://$desk_address:8000/" "copy-to = rest:http://$store:8000/" 'restore = latest'
-	all_then_changes "at first"
+	store_guest debian "at first"
+	local all=$looked
+	only_changes "after that" "$all"
 
 	mark "a deleted file is fetched from the backup"
 	in_debian 'rm /letter'
@@ -158,9 +188,9 @@ moved_and_failed_over() {
 	output_lacks node3 'virsh dumpxml debian' ua-backup || fail "the disk has come along"
 	in_debian 'umount -l /mnt || true'
 
-	all_then_changes "after a migration"
-	on node3 "touch -d '30 days ago' /run/ringlet/backup/r1/.tables/*"
-	store_debian "that compares every piece with what the bitmap says"
+	only_changes "after a migration" "$all"
+	on node3 "touch -d '30 days ago' /srv/r1/.tables/*"
+	store_guest debian "that compares every piece with what the bitmap says"
 	home r1 node1
 	on node2 ringctl backup attach debian --bus scsi || fail "it is not attached after a migration"
 	until_true 300 "all are healthy" all_healthy
@@ -168,7 +198,7 @@ moved_and_failed_over() {
 	cut_power node1
 	taken_over
 	check_database
-	store_debian "after a failover"
+	store_guest debian "after a failover"
 }
 
 # A piece of the Debian guest's disk that it does not use gets a pack of its own. While that is hidden, a restore cannot end.

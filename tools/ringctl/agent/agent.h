@@ -28,7 +28,7 @@
 #define AGENT_UNMOUNTING "/run/ringlet/parting-%s"	    /* rK: the volume is about to be unmounted */
 #define MIGRATION_PROGRESS "/run/ringlet/visit-%s.progress" /* rK: written while a migration gets on */
 #define AGENT_TPM_LOCK "/run/ringlet/tpm-%s.lock"	    /* rK: held while a TPM's state is written to the volume */
-#define AGENT_SAVING "/run/ringlet/saving-%s"		    /* guest: locked and not empty while its memory is saved */
+#define AGENT_SAVING "/run/ringlet/saving-%s"		    /* guest: locked and not empty while the agent pauses it */
 #define MIGRATION_STAGING_DIR "/run/ringlet/visitors"	    /* prefix of a migrated guest's kernel, initrd and TPM */
 
 #define MIGRATION_TOOL "/usr/lib/ringlet/visit" /* `ringctl visit`, by the name that every release has */

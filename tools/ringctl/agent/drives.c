@@ -10,20 +10,22 @@
 
 #include "base/json.h"
 #include "domain.h"
+#include "ringctl/capture/changes.h"
 #include "sys/virt/hypervisor.h"
 
-#define SECONDS 90 /* for all drives; requests that are on their way have to end first */
+#define SECONDS 90	  /* for all drives; requests that are on their way have to end first */
+#define CARRIER "carrier" /* a bitmap on the file's node, which sees all writes from then on */
 #define PROFILE "libvirt-%s"
 
 /* --- in the process that talks to libvirt ------------------------------------------------------ */
 
-/* The driver of a block node; "": there is no such node. */
-static const char *driver_of(struct json_object *nodes, const char *name)
+/* NULL: there is no such block node. */
+static struct json_object *find_node(struct json_object *nodes, const char *name)
 {
 	for (size_t i = 0; i < json_object_array_length(nodes); i++)
 		if (strcmp(json_string(json_object_array_get_idx(nodes, i), "node-name"), name) == 0)
-			return json_string(json_object_array_get_idx(nodes, i), "drv");
-	return "";
+			return json_object_array_get_idx(nodes, i);
+	return NULL;
 }
 
 static struct json_object *named(const char *name)
@@ -83,19 +85,48 @@ static bool attach(struct hypervisor *h, const struct domain_drive *drive, const
 	return false;
 }
 
+/* Makes a bitmap unless it exists, and adds the bits of another (NULL: none). QEMU does both or neither. */
+static bool fill_bitmap(struct hypervisor *h, const char *node, const char *name, bool exists, struct json_object *from)
+{
+	struct json_object *all = json_object_new_object(), *actions = json_put_array(all, "actions"), *action, *data;
+	if (!exists) {
+		json_put_string(action = json_add_object(actions), "type", "block-dirty-bitmap-add");
+		json_object_object_add(action, "data", data = changes_bitmap_on(node, name));
+		json_put_number(data, "granularity", CHUNK);
+	}
+	if (from) {
+		json_put_string(action = json_add_object(actions), "type", "block-dirty-bitmap-merge");
+		json_put_string(data = json_put_object(action, "data"), "node", node);
+		json_put_string(data, "target", name);
+		json_object_array_add(json_put_array(data, "bitmaps"), from);
+	}
+	const bool done = hypervisor_monitor(h, "transaction", all);
+	text_free(&h->answer);
+	return done;
+}
+
 /*
  * libvirt goes on using its name for the drive's node, so a node of that name has to be there again in the end. This
- * goes on wherever an earlier try has ended.
+ * goes on wherever an earlier try has ended, but only the first one carries the dirty bitmap of backups over.
  */
 static bool use_file(struct hypervisor *h, struct json_object *nodes, const struct domain_drive *drive)
 {
-	const char *file = xasprintf("ringlet-%s", drive->target), *driver = driver_of(nodes, drive->node);
-	if (!*driver_of(nodes, file) && !add_node(h, drive, file, NULL))
+	struct json_object *old = find_node(nodes, drive->node), *seen = json_item(old, "dirty-bitmaps", 0);
+	const char *file = xasprintf("ringlet-%s", drive->target), *driver = json_string(old, "drv");
+	const char *bitmap = json_string(seen, "name");
+	const bool first = !find_node(nodes, file), exported = strcmp(driver, "nbd") == 0;
+	if (first && !add_node(h, drive, file, NULL))
 		return false;
-	if (strcmp(driver, "nbd") == 0 &&
-	    !(attach(h, drive, file) && hypervisor_monitor(h, "blockdev-del", named(drive->node))))
+	bool carries = first && exported && json_true(seen, "recording") && fill_bitmap(h, file, CARRIER, false, NULL);
+	if (exported && !attach(h, drive, file))
 		return false;
-	return (strcmp(driver, "raw") == 0 || add_node(h, drive, drive->node, file)) && attach(h, drive, drive->node);
+	carries = carries && fill_bitmap(h, file, CARRIER, true, changes_bitmap_on(drive->node, bitmap));
+	if ((exported && !hypervisor_monitor(h, "blockdev-del", named(drive->node))) ||
+	    (strcmp(driver, "raw") != 0 && !add_node(h, drive, drive->node, file)) || !attach(h, drive, drive->node))
+		return false;
+	if (carries)
+		fill_bitmap(h, drive->node, bitmap, false, changes_bitmap_on(file, CARRIER));
+	return true;
 }
 
 static struct json_object *all_nodes(struct hypervisor *h)

@@ -166,6 +166,26 @@ void memory_recover(const struct agent *agent, const char *guest)
 	lock_release(lock);
 }
 
+int memory_hold(const struct agent *agent, const char *guest)
+{
+	const int lock = lock_take(agent_path(agent, AGENT_SAVING, guest).s, LOCK_EXCLUSIVE, 5, NULL);
+	if (lock < 0 || set_saving(lock, true) == 0)
+		return lock;
+	lock_release(lock);
+	return -1;
+}
+
+/* After a timeout, libvirt may still start the guest. */
+int memory_release(const struct agent *agent, const char *guest, int lock)
+{
+	const bool started = agent_qemu(agent, guest);
+	const int result = started ? power_resume(agent, guest) : 0;
+	if (started && result == 0)
+		set_saving(lock, false);
+	lock_release(lock);
+	return result;
+}
+
 /* libvirt may have finished the file and then failed to end the guest, or somebody has booted that by virsh. */
 void memory_discard(const struct agent *agent, const char *guest)
 {
@@ -179,6 +199,7 @@ void memory_discard(const struct agent *agent, const char *guest)
 struct restoring {
 	const struct agent *agent;
 	const char *guest, *file;
+	bool paused;
 };
 
 /* A guest that was saved after a live migration would look for its disks on the other node. */
@@ -191,7 +212,7 @@ static int restore(struct hypervisor *h)
 	const char *xml = strstr(saved, "/run/ringlet/") ? domain_convert(saved, DOMAIN_ON_VOLUME, NULL) : NULL;
 	return VIR(virDomainRestoreFlags)(h->connection, r->file,
 					  xml ? power_definition(r->agent, r->guest, xml) : NULL,
-					  VIR_DOMAIN_SAVE_RUNNING);
+					  r->paused ? VIR_DOMAIN_SAVE_PAUSED : VIR_DOMAIN_SAVE_RUNNING);
 }
 
 static int set_aside(const struct agent *agent, const char *guest, const char *file)
@@ -205,7 +226,7 @@ bool memory_is_saved(const struct agent *agent, const char *guest)
 }
 
 /* The file first moves to another folder, durably. If it is still there at the next start, the guest may have run. */
-int memory_restore(const struct agent *agent, const char *guest)
+int memory_restore(const struct agent *agent, const char *guest, bool paused)
 {
 	const struct path saved = state_file(agent, guest, "", ".state"), folder = agent_file(agent, guest, RESTORING);
 	const struct path reading = state_file(agent, guest, RESTORING "/", ".state");
@@ -216,8 +237,8 @@ int memory_restore(const struct agent *agent, const char *guest)
 		if (make_folders(folder.s) < 0 || move(agent, saved.s, reading.s) < 0)
 			return set_aside(agent, guest, saved.s);
 		if (agent_qemu(agent, guest) ||
-		    hypervisor_do(NULL, RESTORE_SECONDS, restore, &(struct restoring){agent, guest, reading.s}, NULL,
-				  agent->report) == 0)
+		    hypervisor_do(NULL, RESTORE_SECONDS, restore, &(struct restoring){agent, guest, reading.s, paused},
+				  NULL, agent->report) == 0)
 			result = 0;
 		else if ((result = set_aside(agent, guest, reading.s)) < 0)
 			return -1;

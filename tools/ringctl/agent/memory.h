@@ -18,6 +18,11 @@ int memory_save(const struct agent *agent, const char *guest, unsigned seconds);
 /* Resumes a guest whose saving was interrupted, and deletes the partial file. Otherwise does nothing. */
 void memory_recover(const struct agent *agent, const char *guest);
 
+/* Has memory_recover() resume a guest that starts paused, if this process dies. Returns a lock; negative: failed. */
+int memory_hold(const struct agent *agent, const char *guest);
+/* Resumes that guest, if it has a QEMU, and releases the lock. 0; -1: see the report; memory_recover() tries again. */
+int memory_release(const struct agent *agent, const char *guest, int lock);
+
 /* Deletes the saved memory of a guest if it runs, because that memory is older than its disks. */
 void memory_discard(const struct agent *agent, const char *guest);
 
@@ -29,7 +34,7 @@ enum {
  * Starts a guest from its saved memory, within 55 minutes. If the guest runs already, that memory is only deleted.
  * Returns 0: it runs; -1: see the report, and do not boot it; MEMORY_*, maybe with errors: boot it unless it runs.
  */
-int memory_restore(const struct agent *agent, const char *guest);
+int memory_restore(const struct agent *agent, const char *guest, bool paused);
 
 /* True if the guest has saved memory, which its next start will restore. */
 bool memory_is_saved(const struct agent *agent, const char *guest);

@@ -10,6 +10,7 @@
 #include "converge.h"
 #include "detach.h"
 #include "exporter.h"
+#include "handover.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/ring_ssh.h"
 #include "plan/guest/guest_end.h"
@@ -141,6 +142,7 @@ static int stage_files(const struct agent *agent, const char *guest, const char 
 static void set_out(const struct agent *agent, const char *guest, const char *to, const char *xml, bool strict)
 {
 	struct domain_storage storage;
+	struct handover_out out;
 	int result = 0;
 	domain_storage_read(&storage, xml);
 	if (!exporter_has(agent, guest, &storage))
@@ -153,8 +155,10 @@ static void set_out(const struct agent *agent, const char *guest, const char *to
 		return;
 	}
 	unlink(agent_file(agent, guest, GUEST_LAST_STOP).s);
+	handover_out_begin(&out, agent, guest);
 	if (migrate(agent, guest, to, xml, DOMAIN_REMOTE, strict) < 0)
 		abort_migration(agent, guest);
+	handover_out_end(&out);
 	recover_after(agent, guest, MIGRATION_GOING);
 }
 

@@ -14,6 +14,7 @@
 #include "base/read_file.h"
 #include "detach.h"
 #include "exporter.h"
+#include "handover.h"
 #include "memory.h"
 #include "order.h"
 #include "plan/cib/ha_names.h"
@@ -25,6 +26,7 @@
 #include "ringctl/guest/guest_platform.h"
 #include "ringctl/guest/guest_read.h"
 #include "sys/log/event_log.h"
+#include "sys/os/blocks.h"
 #include "sys/os/clock.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"
@@ -166,18 +168,40 @@ static int may_start(const struct job *job)
 	return 0;
 }
 
+/* 0: it was restored, or runs already; 1: it boots; -1: failed. */
+static int launch(const struct job *job, bool paused)
+{
+	const struct agent *agent = &job->agent;
+	int restored = tpm_release(agent, job->guest) < 0 ? -1 : memory_restore(agent, job->guest, paused);
+	if (restored == MEMORY_SET_ASIDE)
+		power_record(&job->agent, job->guest, GUEST_UNRESTORED);
+	if (restored <= 0 || agent_qemu(agent, job->guest))
+		return restored < 0 ? -1 : 0;
+	guest_mend(agent_file(agent, job->guest, NULL).s, agent->report);
+	backup_job_before_boot(agent->root, agent->volume, job->guest);
+	if (!paused)
+		blocks_unshare(agent_file(agent, job->guest, NULL).s, false);
+	return power_boot(agent, job->guest, paused) < 0 ? -1 : 1;
+}
+
+/* The guest must not write before it has its bitmaps. blocks_unshare() would count as a write, so it comes later. */
 static int power_on(const struct job *job)
 {
 	const struct agent *agent = &job->agent;
-	int restored = tpm_release(agent, job->guest) < 0 ? -1 : memory_restore(agent, job->guest);
-	if (restored == MEMORY_SET_ASIDE)
-		power_record(&job->agent, job->guest, GUEST_UNRESTORED);
-	if (restored > 0 && !agent_qemu(agent, job->guest)) {
-		guest_mend(agent_file(agent, job->guest, NULL).s, agent->report);
-		backup_job_before_boot(agent->root, agent->volume, job->guest);
-		restored = power_boot(agent, job->guest);
+	struct handover_in in = {0};
+	const bool tracked = !agent_qemu(agent, job->guest) && handover_in_begin(&in, agent, job->guest);
+	const int lock = tracked ? memory_hold(agent, job->guest) : -1;
+	int result = launch(job, lock >= 0);
+	if (lock >= 0) {
+		if (result >= 0 && handover_in_holds(&in, agent, job->guest))
+			handover_add_bitmap(job->guest, in.bitmap.s);
+		if (result > 0)
+			blocks_unshare(agent_file(agent, job->guest, NULL).s, false);
+		if (memory_release(agent, job->guest, lock) < 0)
+			result = -1;
 	}
-	return restored < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
+	free(in.times);
+	return result < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS;
 }
 
 /* The filler answers at once, whatever its repository does. */
@@ -302,7 +326,7 @@ static bool hand_back(const struct job *job)
 	return true;
 }
 
-static int stop_here(const struct job *job)
+static int save_or_shut_down(const struct job *job)
 {
 	const struct agent *agent = &job->agent;
 	const bool keep = agent_has(agent, job->guest, GUEST_KEEP);
@@ -318,6 +342,15 @@ static int stop_here(const struct job *job)
 		return 0;
 	power_record(&job->agent, job->guest, GUEST_UNPLUGGED); /* first, for whoever waits for the process to end */
 	return power_off(agent, job->guest);
+}
+
+static int stop_here(const struct job *job)
+{
+	struct handover_out out;
+	handover_out_begin(&out, &job->agent, job->guest);
+	const int result = save_or_shut_down(job);
+	handover_out_end(&out);
+	return result;
 }
 
 static int stop(const struct job *job)

@@ -17,7 +17,6 @@
 #include "ringctl/guest/guest_problem.h"
 #include "sys/log/event_log.h"
 #include "sys/os/await.h"
-#include "sys/os/blocks.h"
 #include "sys/os/clock.h"
 #include "sys/os/publish.h"
 #include "sys/virt/guest_filling.h"
@@ -28,14 +27,19 @@
 #define SIGNAL_SECONDS 10
 #define LOG_TAIL 4096
 
+struct creation {
+	const char *guest, *xml;
+	bool paused;
+};
+
 /* A definition that somebody has left in libvirt would be in the way. Only the one on the volume counts. */
 static int create(struct hypervisor *h)
 {
-	const char *const *argument = h->argument, *guest = argument[0], *xml = argument[1];
-	virDomainPtr left = VIR(virDomainLookupByName)(h->connection, guest);
+	const struct creation *c = h->argument;
+	virDomainPtr left = VIR(virDomainLookupByName)(h->connection, c->guest);
 	if (left)
 		VIR(virDomainUndefineFlags)(left, VIR_DOMAIN_UNDEFINE_KEEP_NVRAM | VIR_DOMAIN_UNDEFINE_KEEP_TPM);
-	return VIR(virDomainCreateXML)(h->connection, xml, 0) ? 0 : -1;
+	return VIR(virDomainCreateXML)(h->connection, c->xml, c->paused ? VIR_DOMAIN_START_PAUSED : 0) ? 0 : -1;
 }
 
 static bool is_incomplete(const char *file)
@@ -51,7 +55,7 @@ char *power_definition(const struct agent *agent, const char *guest, const char 
 	return served ? served : xstrdup(xml);
 }
 
-int power_boot(const struct agent *agent, const char *guest)
+int power_boot(const struct agent *agent, const char *guest, bool paused)
 {
 	const struct path path = agent_file(agent, guest, GUEST_DOMAIN);
 	char *xml = read_file(path.s, NULL, 1U << 20);
@@ -59,8 +63,8 @@ int power_boot(const struct agent *agent, const char *guest)
 		return report_error(agent->report, path.s, "%s", strerror(errno));
 	char *served = power_definition(agent, guest, xml), *usable = guest_without_lost_media(agent->root, served);
 	char *tuned = guest_iothread_add(usable);
-	blocks_unshare(agent_file(agent, guest, NULL).s, false);
-	int result = hypervisor_do(NULL, BOOT_SECONDS, create, (const char *[]){guest, tuned}, NULL, agent->report);
+	int result = hypervisor_do(NULL, BOOT_SECONDS, create, &(struct creation){guest, tuned, paused}, NULL,
+				   agent->report);
 	free(tuned);
 	free(usable);
 	free(served);
@@ -91,7 +95,7 @@ static bool ends_within(const struct agent *agent, const char *guest, double sec
 }
 
 /* After the process has ended libvirt still gives back its files, and writes to its log. Its own file goes last. */
-static void await_libvirt(const struct agent *agent, const char *guest)
+void power_await_libvirt(const struct agent *agent, const char *guest)
 {
 	const struct await wait = await_begin(SIGNAL_SECONDS, 0.1);
 	while (access(agent_path(agent, "/run/libvirt/qemu/%s.xml", guest).s, F_OK) == 0 && await_more(&wait))
@@ -141,7 +145,7 @@ bool power_shut_down(const struct agent *agent, const char *guest, double second
 	for (const double end = clock_now() + seconds; clock_now() < end;) {
 		hypervisor_do(guest, HYPERVISOR_SECONDS, press_button, &may_resume, NULL, NULL);
 		if (ends_within(agent, guest, clock_sooner(BUTTON_SECONDS, end - clock_now()))) {
-			await_libvirt(agent, guest);
+			power_await_libvirt(agent, guest);
 			return true;
 		}
 	}
@@ -175,7 +179,7 @@ void power_record(const struct agent *agent, const char *guest, enum guest_misha
 bool power_was_shut_down(const struct agent *agent, const char *guest)
 {
 	char tail[LOG_TAIL + 1] = "";
-	await_libvirt(agent, guest);
+	power_await_libvirt(agent, guest);
 	int fd = open(agent_path(agent, "/var/log/libvirt/qemu/%s.log", guest).s, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return false;

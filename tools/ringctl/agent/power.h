@@ -11,7 +11,7 @@
 char *power_definition(const struct agent *agent, const char *guest, const char *xml);
 
 /* Boots from the folder's definition, without saved memory or missing CDs. After a timeout it may still start. */
-int power_boot(const struct agent *agent, const char *guest);
+int power_boot(const struct agent *agent, const char *guest, bool paused);
 
 /* Resumes a guest if it is paused, for whatever reason. Fails if libvirt does not know the guest. */
 int power_resume(const struct agent *agent, const char *guest);
@@ -21,6 +21,9 @@ int power_resume(const struct agent *agent, const char *guest);
  * it is not away. True: it has no QEMU now; false: it still runs after that time. With 0 seconds always false.
  */
 bool power_shut_down(const struct agent *agent, const char *guest, double seconds);
+
+/* Waits a little, until libvirt has given back the files of a guest whose QEMU has ended. */
+void power_await_libvirt(const struct agent *agent, const char *guest);
 
 /* Returns the bytes that the guest's QEMU has written to this node's disks; 0 if it has none. */
 uint64_t power_written(const struct agent *agent, const char *guest);

@@ -8,6 +8,7 @@
 
 #include "drives.h"
 #include "exporter.h"
+#include "handover.h"
 #include "plan/cib/ha_names.h"
 #include "power.h"
 #include "sys/os/lock.h"
@@ -121,7 +122,7 @@ static int do_step(const struct agent *agent, const char *guest, const char *nod
 	case MIGRATION_RESUME_LOCAL:
 		return power_resume(agent, guest);
 	case MIGRATION_RESUME_REMOTE:
-		return agent_run_checked(agent, node, &(struct run){.argv = RUN_ARGV("virsh", "resume", guest)});
+		return handover_resume(agent, guest, node);
 	case MIGRATION_END_LOCAL:
 		return power_off(agent, guest);
 	case MIGRATION_END_REMOTE:

@@ -9,6 +9,7 @@
 #include "base/program.h"
 #include "drives.h"
 #include "exporter.h"
+#include "handover.h"
 #include "migrate.h"
 #include "plan/cluster/oldest_release.h"
 #include "plan/guest/guest_end.h"
@@ -38,6 +39,12 @@ static int halt(const struct agent *agent, char **words)
 	return power_off(agent, words[0]);
 }
 
+static int resume(const struct agent *agent, char **words)
+{
+	handover_add_bitmap(words[0], words[1]);
+	return power_resume(agent, words[0]);
+}
+
 /* A node that is too old would take a guest, but not give it its disks when the volume arrives. */
 static int send_guests(const struct call *call, const struct agent *agent, const char *to, char **guests)
 {
@@ -59,6 +66,8 @@ static int for_guests(const struct call *call, const struct agent *agent, char *
 		return migrate_send_back(agent, words[0], words[1]);
 	if (call_is(call, "halt"))
 		return halt(agent, words);
+	if (call_is(call, "resume"))
+		return resume(agent, words);
 	if (call_is(call, "there"))
 		return (int)recover_qemu_state(agent, words[0]);
 	if (call_is(call, "permit"))

@@ -217,5 +217,7 @@ void capture_free(struct capture *capture)
 	free(capture->scratch);
 	free(capture->copies);
 	free(capture->socket);
+	for (size_t i = 0; capture->tracker && i < capture->source->facts.files; i++)
+		free(capture->tracker[i].changes);
 	free(capture->tracker);
 }

@@ -36,12 +36,17 @@ static int failed(struct report *report)
 	return report_error(report, NULL, "%s", why ? why : "QEMU's answer is not understood");
 }
 
+int export_load(struct report *report)
+{
+	if (!library && !(library = dlopen("libnbd.so.0", RTLD_LAZY)))
+		return report_error(report, NULL, "%s", dlerror());
+	return 0;
+}
+
 struct nbd_export *export_open(const char *socket, const char *name, const char *bitmap, struct report *report)
 {
-	if (!library && !(library = dlopen("libnbd.so.0", RTLD_LAZY))) {
-		report_error(report, NULL, "%s", dlerror());
+	if (export_load(report) < 0)
 		return NULL;
-	}
 	char *context = bitmap ? xasprintf("qemu:dirty-bitmap:%s", bitmap) : xstrdup(LIBNBD_CONTEXT_BASE_ALLOCATION);
 	struct nbd_export *e = xmalloc(sizeof *e);
 	struct nbd_handle *nbd = NBD(nbd_create)();

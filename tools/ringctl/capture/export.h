@@ -16,6 +16,9 @@
 
 struct nbd_export;
 
+/* Loads libnbd now, for a caller that will be in a hurry. */
+int export_load(struct report *report);
+
 /* Connects to the export `name` at a Unix socket. bitmap: NULL, or the dirty bitmap for export_mark(). */
 struct nbd_export *export_open(const char *socket, const char *name, const char *bitmap, struct report *report);
 void export_close(struct nbd_export *e); /* e may be NULL */

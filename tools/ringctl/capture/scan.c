@@ -74,9 +74,14 @@ static int find_unread(struct scan *s, const bool *wanted, struct report *report
 
 static bool find_dirty(const struct scan *s, bool *dirty)
 {
+	const struct changes *earlier = s->tracker->changes;
+	if (earlier && earlier->bytes != s->table->bytes)
+		return false;
+	for (size_t i = 0; earlier && i < chunks_in(earlier->bytes); i++)
+		dirty[i] = changes_have(earlier, i);
 	if (!*s->tracker->node)
 		return true;
-	struct nbd_export *bitmap = export_open(s->socket, s->tracker->previous, s->tracker->previous, NULL);
+	struct nbd_export *bitmap = earlier ? export_open(s->socket, s->tracker->next, earlier->present.s, NULL) : NULL;
 	bool known = bitmap && export_bytes(bitmap) == s->table->bytes &&
 		     export_mark(bitmap, dirty, 0, chunks_in(s->table->bytes), NULL) == 0;
 	export_close(bitmap);

@@ -5,20 +5,13 @@
  */
 #include "capture.h"
 
-#include <fcntl.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 #include <time.h>
-#include <unistd.h>
 
-#include "base/fd.h"
 #include "base/text.h"
-#include "plan/backup/backup_names.h"
 #include "sys/virt/hypervisor.h"
 
-#define OURS "ringlet-"
 #define SETTLED 2 /* seconds after which another write is sure to give a file another ctime */
 
 struct question {
@@ -39,70 +32,62 @@ static struct json_object *top_node(struct hypervisor *h, const char *alias)
 	return NULL;
 }
 
-static struct json_object *bitmap_named(const char *node, const char *name)
-{
-	struct json_object *bitmap = json_object_new_object();
-	json_put_string(bitmap, "node", node);
-	json_put_string(bitmap, "name", name);
-	return bitmap;
-}
-
 /* Answers the node's name, if the last bitmap is still recording there. */
 static int add_bitmap(struct hypervisor *h)
 {
 	const struct question *q = h->argument;
+	const struct changes *changes = q->tracker->changes;
 	struct json_object *top = top_node(h, q->alias), *bitmap;
 	const char *node = json_string(top, "node-name");
 	bool found = false;
 	for (size_t i = 0; (bitmap = json_item(top, "dirty-bitmaps", i)); i++) {
 		const char *name = json_string(bitmap, "name");
-		if (!starts_with(name, OURS))
+		if (!starts_with(name, BITMAP_PREFIX))
 			continue;
-		if (strcmp(name, q->tracker->previous) == 0 && json_true(bitmap, "recording"))
+		if (changes && strcmp(name, changes->present.s) == 0 && json_true(bitmap, "recording"))
 			found = true;
-		else if (!hypervisor_monitor(h, "block-dirty-bitmap-remove", bitmap_named(node, name)))
+		else if (!hypervisor_monitor(h, "block-dirty-bitmap-remove", changes_bitmap_on(node, name)))
 			return -1;
 	}
-	bitmap = bitmap_named(node, q->tracker->next);
+	bitmap = changes_bitmap_on(node, q->tracker->next);
 	json_put_number(bitmap, "granularity", CHUNK);
 	text_add(&h->answer, "%s", found ? node : "");
 	return hypervisor_monitor(h, "block-dirty-bitmap-add", bitmap) ? 0 : -1;
 }
 
-static void begin_bitmap(struct tracker *tracker, const char *guest, const char *alias)
+/* True: the present tracker is a bitmap that still records. */
+static bool begin_bitmap(struct tracker *tracker, const char *guest, const char *alias)
 {
-	unsigned long long bits = 0;
 	char *node = NULL;
-	int table = open(tracker->table, O_RDONLY | O_CLOEXEC);
-	if (pread(table, tracker->previous, sizeof tracker->previous - 1, offsetof(struct chunk_table, tracker)) < 0)
-		*tracker->previous = '\0';
-	fd_close(table);
-	bool unique = getrandom(&bits, sizeof bits, 0) == sizeof bits;
-	snprintf(tracker->next, sizeof tracker->next, OURS "%016llx", bits);
-	if (!unique || !*alias ||
+	memcpy(tracker->next, changes_new_bitmap().s, sizeof tracker->next);
+	if (!*tracker->next || !*alias ||
 	    hypervisor_do(guest, HYPERVISOR_SECONDS, add_bitmap, &(struct question){tracker, alias}, &node, NULL) != 0)
 		*tracker->next = '\0';
 	text_fit(tracker->node, sizeof tracker->node, "%s", node ? node : "");
-	if (!*tracker->node)
-		*tracker->previous = '\0';
 	free(node);
+	return *tracker->node;
 }
 
-/* An image's ctime says nothing about its backing file. */
+/* True: the present tracker is the file's stamp. */
+static bool begin_stamp(struct tracker *tracker, const struct stat *st)
+{
+	const struct tracker_name stamp = changes_stamp(st);
+	const bool holds = tracker->changes && strcmp(tracker->changes->present.s, stamp.s) == 0;
+	if (holds || time(NULL) - st->st_ctime >= SETTLED)
+		memcpy(tracker->next, stamp.s, sizeof tracker->next);
+	return holds;
+}
+
+/* An image's stamp says nothing about its backing file. */
 void tracker_begin(struct tracker *tracker, const struct backup_source *source, size_t file)
 {
 	const struct backup_file *disk = &source->facts.file[file];
 	const struct stat *st = &source->was[file];
-	*tracker = (struct tracker){0};
-	snprintf(tracker->table, sizeof tracker->table, BACKUP_TABLES "/%llu", source->volume,
-		 (unsigned long long)st->st_ino);
-	if (backup_method(disk) == BACKUP_JOB) {
-		begin_bitmap(tracker, source->facts.guest, disk->alias);
-	} else if (backup_method(disk) == BACKUP_FILE && time(NULL) - st->st_ctime >= SETTLED) {
-		snprintf(tracker->previous, sizeof tracker->previous, "%lld.%09ld", (long long)st->st_ctime,
-			 st->st_ctim.tv_nsec);
-		memcpy(tracker->next, tracker->previous, sizeof tracker->next);
-	}
+	*tracker = (struct tracker){.changes = changes_read("", source->volume, st)};
+	text_fit(tracker->table, sizeof tracker->table, "%s", changes_table("", source->volume, st).s);
+	if (backup_method(disk) == BACKUP_JOB ? begin_bitmap(tracker, source->facts.guest, disk->alias)
+					      : backup_method(disk) == BACKUP_FILE && begin_stamp(tracker, st))
+		memcpy(tracker->previous, tracker->changes->first.s, sizeof tracker->previous);
 }
 
 /* A bitmap that still records is taken only if it is named with its node. The export ends with libvirt's server. */
@@ -112,9 +97,10 @@ static int add_export(struct hypervisor *h)
 	struct json_object *request = json_object_new_object();
 	json_put_string(request, "type", "nbd");
 	json_put_string(request, "id", tracker->next);
-	json_put_string(request, "name", tracker->previous);
+	json_put_string(request, "name", tracker->next);
 	json_put_string(request, "node-name", tracker->node);
-	json_object_array_add(json_put_array(request, "bitmaps"), bitmap_named(tracker->node, tracker->previous));
+	json_object_array_add(json_put_array(request, "bitmaps"),
+			      changes_bitmap_on(tracker->node, tracker->changes->present.s));
 	return hypervisor_monitor(h, "block-export-add", request) ? 0 : -1;
 }
 

@@ -294,6 +294,8 @@ static const struct row rows[] = {
 	.purpose = "migrate guests ahead of their volume; only those that can; or back"},
 {"visit", "leave", "VOLUME NODE GUEST", .run = cmd_visit, OPTIONS(ROOT), .purpose = "send such a guest back"},
 {"visit", "halt", "VOLUME GUEST [SECONDS]", .run = cmd_visit, OPTIONS(ROOT), .purpose = "shut such a guest down"},
+{"visit", "resume", "VOLUME GUEST BITMAP", .run = cmd_visit, OPTIONS(ROOT),
+	.purpose = "let such a guest go on, with a dirty bitmap for its next backup"},
 {"visit", "lend|serve|turn", "VOLUME", .run = cmd_visit, OPTIONS(ROOT),
 	.purpose = "export their disks; relay their requests; switch these to the volume"},
 {"visit", "there|tpm-out", "VOLUME GUEST", .run = cmd_visit, .read_only = true, OPTIONS(ROOT),
