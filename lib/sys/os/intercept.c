@@ -61,6 +61,9 @@ pid_t intercept_start(pid_t target, unsigned seconds, int (*work)(const void *us
 		return -1;
 	const pid_t child = child_start(SIGTERM);
 	if (child == 0) {
+		sigset_t none;
+		sigemptyset(&none);
+		sigprocmask(SIG_SETMASK, &none, NULL);
 		signal(SIGTERM, SIG_DFL);
 		_exit(!(ptrace(PTRACE_SEIZE, target, 0L, 0L) == 0 && fd_write_all(ready[1], "", 1, -1) == 0 &&
 			await_sigterm(target) && work_then_end(target, seconds, work, user)));
