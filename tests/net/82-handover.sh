@@ -6,7 +6,7 @@
 set -eu
 . "$(dirname "$0")/backup-node"
 disk=$guests/web/disk2.raw
-mib=${MIB-100}
+mib=${MIB-60}
 ip link set lo up
 printf '127.0.0.%s node%s-ring node%s\n' 11 1 1 12 2 2 >>/etc/hosts
 hostname node1
