@@ -100,3 +100,6 @@ run_cases() { # [NAME...]
 	[ -z "$lib_failed" ] || { echo "failed cases:$lib_failed"; exit 1; }
 	[ -z "$lib_skipped" ] || skip "skipped cases:$lib_skipped"
 }
+
+# Pacemaker 2.1, which this machine may have, does not know the nodes' schema. tests/cli/node-daemons.sh judges by that one.
+for_this_pacemaker() { sed -i '1s/ validate-with="pacemaker-4.0"/ validate-with="pacemaker-3.9"/' "$1"; } # CIB

@@ -10,6 +10,7 @@ make_tmp
 sed -n '/^> t.conf/,/^$/p' tests/plans/check-address.test | sed 1d >"$tmp/t.conf"
 cd "$tmp"
 "$cib" t.conf >now.xml
+for_this_pacemaker now.xml
 succeeds crm_verify -V --xml-file now.xml
 sed -i '1s/ validate-with="[^"]*"/ validate-with="none"/' now.xml
 

@@ -4,7 +4,7 @@
 # "node2" of its own: no network but a loopback with the node's addresses.
 set -eu
 . tests/lib.sh
-root=$PWD/build/root
+root=$PWD/build/root make_cib=$PWD/${BIN:-build/san}/cib
 make_tmp
 [ -x "$root/usr/sbin/corosync" ] || skip "the node image is not unpacked (make iso)"
 tests/needs xorriso cpio ip unshare || exit
@@ -51,6 +51,16 @@ crm_verify cib.xml || fail "crm_verify: $(cat said)"
 [ ! -s said ] || fail "crm_verify: $(cat said)"
 sed 's/with-rsc="r2-clone"/with-rsc="r9-clone"/' cib.xml >wrong.xml
 if crm_verify wrong.xml; then fail "crm_verify accepts anything"; fi
+newest=$(find "$root/usr/share/pacemaker" -name 'pacemaker-[0-9]*.rng' -printf '%f\n' | sort -V | tail -n 1)
+grep -q "validate-with=\"${newest%.rng}\"" cib.xml || fail "Pacemaker would convert its configuration to $newest at each look"
+# What ringctl adds later is valid by that schema, too.
+"$make_cib" demo.conf >later.xml
+for more in '--guest web r1' '--fence r1 node1' '--fence-sparing r2 node2' '--home r1 node1' '--allow r1 node2'; do
+	# shellcheck disable=SC2046,SC2086
+	CIB_file=later.xml PCMK_schema_directory=$root/usr/share/pacemaker timeout 60 $(of_node /usr/sbin/cibadmin) --modify \
+		--allow-create --scope configuration --xml-text "$("$make_cib" $more)" >said 2>&1 || fail "$more: $(cat said)"
+done
+crm_verify later.xml || fail "crm_verify: $(cat said)"
 
 # Bird comes with the image; one unpacked before it did has none.
 [ -x "$root/usr/sbin/bird" ] || skip "the node image is unpacked without bird (make iso)"

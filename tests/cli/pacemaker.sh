@@ -84,6 +84,7 @@ cluster() {
 		done
 	} >c.conf
 	"$cib" c.conf >now.xml || fail "$1: no configuration"
+	for_this_pacemaker now.xml
 	crm_verify -V --xml-file now.xml >said 2>&1 || fail "$1: crm_verify: $(cat said)"
 	[ ! -s said ] || fail "$1: crm_verify: $(cat said)"
 	schema=$(sed -n '1s/.* validate-with="\([^"]*\)".*/\1/p' now.xml)

@@ -157,6 +157,7 @@ score() { # VOLUME NODE
 }
 captured_plan root 1 $cluster_id
 "$make_cib" root/etc/ringlet/profile.conf >now.xml
+for_this_pacemaker now.xml
 simulate online --quorum=true --node-up=node1 --node-up=node2 --node-up=node3
 for k in 1 2 3; do score $k $k; score $((k % 3 + 1)) $k; done
 simulate promoted

@@ -111,6 +111,7 @@ pretend() {
 	echo checksum >"build/deb/ringlet-node_${release}_amd64.deb"
 	printf 'installed %s checksum' "$release" | tee state/release.new >"state/release.$1"
 	sed 's/<cib /<cib have-quorum="1" /' "$1/etc/ringlet/cib.xml" >cib.xml
+	for_this_pacemaker cib.xml
 }
 ssh_key='ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q'
 # three_nodes WHOSE [LINE...]: makes c.conf, with that name behind the ssh key and these lines before the nodes, and pretends the

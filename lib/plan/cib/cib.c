@@ -131,10 +131,14 @@ char *cib_text(const struct cluster *cluster)
 	return cib_text_with(cluster, cluster->n);
 }
 
+/*
+ * The schema is the newest of the nodes' Pacemaker. A configuration with an older one is validated and converted anew by
+ * each crm_mon, each decision, and each look of SBD.
+ */
 char *cib_text_with(const struct cluster *cluster, int volumes)
 {
 	struct text xml = TEXT_NULL;
-	text_add(&xml, "<cib crm_feature_set=\"3.16.0\" validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"1\""
+	text_add(&xml, "<cib crm_feature_set=\"3.16.0\" validate-with=\"pacemaker-4.0\" admin_epoch=\"0\" epoch=\"1\""
 		       " num_updates=\"0\">\n  <configuration>\n");
 	properties(&xml, cluster);
 	nodes(&xml, cluster);
