@@ -145,6 +145,29 @@ asked notify 0 ''
 is StandAlone Primary/Unknown UpToDate/Outdated
 asked notify 0 'drbd.distrib notify'
 
+# A monitor repeats a score only if Pacemaker may have lost it (lan-agent.sh has those cases), or may have got another.
+export RINGLET_SYS=sys RINGLET_VAR=var
+mkdir -p sys/fs/cgroup/system.slice/pacemaker.service var/lib/corosync proc/8
+echo 8 >sys/fs/cgroup/system.slice/pacemaker.service/cgroup.procs
+echo pacemaker-attrd >proc/8/comm
+echo '100.25 7.00' >proc/uptime
+touch -d '1 minute ago' var/lib/corosync/ringid_1
+once() {
+	is Connected Primary/Secondary UpToDate/UpToDate
+	asked monitor 8 "$scored"
+	asked monitor 8 ''
+}
+once
+OCF_RESKEY_CRM_meta_interval=0 asked monitor 8 "$scored"
+asked stop 0 'drbd.distrib stop'
+once
+is WFConnection Primary/Unknown UpToDate/DUnknown
+asked monitor 0 'drbd.distrib monitor'
+once
+is SyncTarget Secondary/Secondary Inconsistent/UpToDate
+OCF_RESKEY_CRM_meta_notify_operation=promote asked notify 0 "${scored%9}2"
+once
+
 # What LINBIT's agent hears of a failed drbdadm, and so logs, has no secret; wherever that agent looks for programs first.
 # shellcheck disable=SC2016
 printf '#!/bin/sh\nPATH=/elsewhere:$PATH timeout 300 drbdadm -c file adjust r1\n' >front/drbd.distrib
