@@ -83,6 +83,14 @@ test_units() {
 	for unit in $units/console-setup.service.d/ringlet.conf node/units/ringlet-admins.service node/units/ringlet-cacert.service; do
 		grep -qx Restart=on-failure "$unit" || fail "$unit would stay failed after a full disk"
 	done
+	# A layout is compiled unless the kernel has it already.
+	condition=$(sed -n "s|/etc/|$tmp/etc/|g; s/^ExecCondition=//p" $units/console-setup.service.d/ringlet.conf)
+	mkdir -p "$tmp/etc/default" "$tmp/etc/console-setup"
+	compiles() { echo "XKBLAYOUT=\"$1\"" >"$tmp/etc/default/keyboard" && sh -c "$condition"; }
+	for layout in de us,ru; do compiles $layout || fail "the layout $layout is not loaded"; done
+	! compiles us || fail "the kernel's own layout is compiled"
+	touch "$tmp/etc/console-setup/cached_setup_keyboard.sh"
+	compiles us || fail "another layout would stay"
 	# A boot removes the guests' AppArmor profiles, which a power cut may have spoiled. While the node runs, they stay.
 	profiles=$tmp/node/etc/apparmor.d/libvirt
 	mkdir -p "$profiles" && (cd "$profiles" && touch TEMPLATE.qemu libvirt-1)
