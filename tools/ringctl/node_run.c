@@ -12,6 +12,8 @@
 #include "plan/cluster/ring_ssh.h"
 #include "sys/os/await.h"
 #include "sys/os/child.h"
+#include "sys/os/clock.h"
+#include "sys/pacemaker/probe_cluster.h"
 
 #define SHORTEST 5 /* seconds */
 #define PATIENT 30
@@ -39,30 +41,61 @@ static void add_target(struct argv *ssh, const char *node, const char *const *wo
 	free(line);
 }
 
-int node_run_by(const char *node, unsigned silence, const char *shared, struct run *r)
+/* connect: seconds for the login, if not 0. Of two values for an option, ssh takes the first. */
+static int run_by_ssh(const char *node, unsigned connect, unsigned silence, const char *shared, struct run *r)
 {
-	if (!node)
-		return run(r);
 	const char *const *words = r->argv;
-	struct argv ssh = ARGV_NULL;
-	ring_ssh(&ssh, silence, shared);
+	struct argv usual = ARGV_NULL, ssh = ARGV_NULL;
+	ring_ssh(&usual, silence, shared);
+	argv_add(&ssh, "%s", usual.word[0]);
+	if (connect)
+		argv_pair(&ssh, "-o", "ConnectTimeout=%u", connect);
+	argv_extend(&ssh, (const char *const *)usual.word + 1);
 	add_target(&ssh, node, words);
 	r->argv = (const char *const *)ssh.word;
 	const int result = run(r);
 	r->argv = words;
 	argv_free(&ssh);
+	argv_free(&usual);
 	return result;
+}
+
+int node_run_by(const char *node, unsigned silence, const char *shared, struct run *r)
+{
+	return node ? run_by_ssh(node, 0, silence, shared, r) : run(r);
+}
+
+/* False also if Corosync does not run here. One answer serves a round of questions to all nodes. */
+static bool has_left(const struct self *self, int node)
+{
+	static bool left[NODES_MAX];
+	static double until;
+	if (clock_now() >= until) {
+		struct health_facts facts = self_facts(self);
+		probe_corosync(self->root, &facts);
+		for (int i = 0; i < self->cluster.n; i++)
+			left[i] = facts.member[i] == FACT_NO;
+		until = clock_now() + SHORTEST;
+	}
+	return left[node - 1];
+}
+
+static int run_on(const struct self *self, int node, unsigned silence, const char *shared, struct run *r)
+{
+	if (node == self->node)
+		return run(r);
+	const unsigned connect = has_left(self, node) ? node_run_patience(self) / SHORTEST : 0;
+	return run_by_ssh(self->cluster.node[node - 1].name, connect, silence, shared, r);
 }
 
 int node_run(const struct self *self, int node, struct run *r)
 {
-	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, node_run_patience(self),
-			   node_run_shared(), r);
+	return run_on(self, node, node_run_patience(self), node_run_shared(), r);
 }
 
 int node_run_patiently(const struct self *self, int node, struct run *r)
 {
-	return node_run_by(node == self->node ? NULL : self->cluster.node[node - 1].name, PATIENT, "none", r);
+	return run_on(self, node, PATIENT, "none", r);
 }
 
 int node_ask(const struct self *self, int node, const char *const *words, unsigned seconds, char **output,

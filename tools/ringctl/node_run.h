@@ -16,12 +16,15 @@
  */
 const char *node_run_shared(void);
 
-/* Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. */
+/*
+ * Like run(): 0, or -1 with a reason. The words reach the other node unchanged, whatever characters are in them. A node
+ * that Corosync misses is most likely dead, but may only be booting. So it is asked, but has just a second to log in.
+ */
 int node_run(const struct self *self, int node, struct run *run);
 /* The same for work that a busy node must not end: on a connection of its own, which bears half a minute of silence. */
 int node_run_patiently(const struct self *self, int node, struct run *run);
 
-/* The same by the node's name (NULL: this one), with the connection's settings of ring_ssh(). */
+/* The same by the node's name (NULL: this one), with the settings of ring_ssh(), whatever Corosync says. */
 int node_run_by(const char *node, unsigned silence, const char *shared, struct run *run);
 /* The same for a plain command. output, to free, and report may be NULL. where: what a failure is about. */
 int node_ask(const struct self *self, int node, const char *const *words, unsigned seconds, char **output,

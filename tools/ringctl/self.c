@@ -31,7 +31,7 @@ int self_load(struct self *self, const char *root, struct report *report)
 	const struct path ini_path = path_format("%s/etc/ringlet/node.ini", root);
 	const struct path profile_path = path_format("%s/etc/ringlet/profile.conf", root);
 
-	*self = (struct self){0};
+	*self = (struct self){.root = root};
 	int result = read_ini(&ini, ini_path.s, report);
 	if (result == 0 && (profile_read(&self->profile, profile_path.s, report) < 0 ||
 			    cluster_plan(&self->cluster, &self->profile, ini.id, report) < 0))

@@ -19,6 +19,7 @@ struct self {
 	struct cluster cluster;
 	int node;	  /* number */
 	char version[32]; /* of the Ringlet that installed this node */
+	const char *root; /* as given to self_load() */
 };
 
 /*

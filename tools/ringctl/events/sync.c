@@ -154,7 +154,8 @@ static bool hand_over(const struct self *self, const struct text *lines)
 				.input = lines->s,
 				.input_length = lines->length,
 				.seconds = TIMEOUT};
-		taken |= node != self->node && node_run(self, node, &r) == 0;
+		const char *name = self->cluster.node[node - 1].name; /* this node's Corosync may hang with its disks */
+		taken |= node != self->node && node_run_by(name, node_run_patience(self), node_run_shared(), &r) == 0;
 		run_free(&r);
 	}
 	return taken;

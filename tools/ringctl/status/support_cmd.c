@@ -175,7 +175,10 @@ static bool collect(struct collector *c, const struct source *source)
 	struct run r = {(const char *const *)argv.word, .seconds = call_number_or(c->call, "limit", SILENCE),
 			.from_output = true, .abandon = true};
 	progress_line("%s: %s", node, what);
-	const bool failed = node_run(c->self, c->node, &r) < 0 && (r.status < 0 || r.status > source->worst);
+	/* A sick node that has left the cluster is worth the wait. */
+	const char *there = c->node == c->self->node ? NULL : node;
+	const bool failed = node_run_by(there, node_run_patience(c->self), node_run_shared(), &r) < 0 &&
+			    (r.status < 0 || r.status > source->worst);
 	const bool lost = failed && (r.status == SSH_FAILED || source == &esxi_logins);
 	if (failed)
 		report_warning(&c->call->report, node, "could not collect %s (%s)",
