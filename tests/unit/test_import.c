@@ -73,6 +73,18 @@ static void descriptions(void **state)
 	}
 }
 
+static void too_many_attributes(void **state)
+{
+	(void)state;
+	struct text ovf = TEXT_NULL;
+	text_add(&ovf, "<Envelope");
+	for (int i = 0; i <= 1000; i++)
+		text_add(&ovf, " a%d = '>'", i);
+	text_add(&ovf, "/>");
+	assert_reads(ovf.s, ovf.length, "; has an element with more than 1000 attributes; no hypervisor writes one");
+	text_free(&ovf);
+}
+
 static void edited_by_hand(void **state)
 {
 	(void)state;
@@ -252,9 +264,9 @@ static void declarations(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions),	 cmocka_unit_test(edited_by_hand),
-					   cmocka_unit_test(firmware_of_a_disk), cmocka_unit_test(ages_of_windows),
-					   cmocka_unit_test(code_pages),	 cmocka_unit_test(progress),
-					   cmocka_unit_test(declarations)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions),    cmocka_unit_test(too_many_attributes),
+					   cmocka_unit_test(edited_by_hand),  cmocka_unit_test(firmware_of_a_disk),
+					   cmocka_unit_test(ages_of_windows), cmocka_unit_test(code_pages),
+					   cmocka_unit_test(progress),	      cmocka_unit_test(declarations)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -229,11 +229,29 @@ const char *origin_without_declaration(const char *text)
 	return starts_with(text, "<?xml") && strstr(text, "?>") ? strstr(text, "?>") + 2 : text;
 }
 
+#define ATTRIBUTES_MAX 1000
+
+/* libxml2 compares each attribute of an element with all others, and cannot be interrupted. A value has no '<'. */
+static bool has_wide_element(const char *text)
+{
+	unsigned attributes = 0;
+	for (; attributes <= ATTRIBUTES_MAX && (text = strpbrk(text, "<=")); text++) {
+		const char next = text[1 + strspn(text + 1, " \t\r\n")];
+		attributes = *text == '<' ? 0 : attributes + (next == '"' || next == '\'');
+	}
+	return attributes > ATTRIBUTES_MAX;
+}
+
 /* Entities can only be declared in a DOCTYPE. */
 static void read_xml(struct origin *origin, enum kind kind, const char *text)
 {
 	if (strstr(text, "<!DOCTYPE")) {
 		origin_refuse(origin, "has a DOCTYPE, which could read other files; no hypervisor writes one");
+		return;
+	}
+	if (has_wide_element(text)) {
+		origin_refuse(origin, "has an element with more than %d attributes; no hypervisor writes one",
+			      ATTRIBUTES_MAX);
 		return;
 	}
 	xmlDoc *doc = xml_parse(origin_without_declaration(text));
