@@ -126,20 +126,19 @@ static int64_t first_time(FILE *file)
 
 static void read_events(struct listing *listing, const struct event_store *store)
 {
-	const int64_t since = listing->filter.since - HISTORY_SAME_CHANGE;
 	const struct text *new = &listing->spooled.lines;
 	spool_read(&listing->spooled, store); /* first, or an event that is just being stored could be missed */
 	FILE *file = new->s ? fmemopen(new->s, new->length, "r") : NULL;
 	if (file)
-		history_index(&listing->history, file, since);
+		history_index(&listing->history, file, &listing->filter);
 	struct segments all = event_store_list(store);
 	for (size_t i = 0; i < all.count; i++) {
 		const enum stream stream = all.list[i].stream;
 		char name[SEGMENT_NAME];
-		if (!may_have(stream, &listing->filter))
+		if (!may_have(stream, &listing->filter) || segments_end_before(&all, i, listing->filter.since))
 			continue;
 		file = event_store_open(store, &all.list[i]);
-		if (file ? history_index(&listing->history, file, since) < 0 : errno != ENOENT)
+		if (file ? history_index(&listing->history, file, &listing->filter) < 0 : errno != ENOENT)
 			argv_add(&listing->notes, "%s cannot be read (%s); ask another node",
 				 segment_name(&all.list[i], name), strerror(errno));
 		const int64_t first = file && segments_gap_before(&all, i) ? first_time(file) : 0;

@@ -13,6 +13,7 @@
 
 #define TIME_MAX 253402000000 /* the year 9999 */
 #define BATCH_MAX 4096	      /* events of one second that are compared with each other */
+#define SAME_CHANGE 300	      /* seconds within which the nodes report one change */
 #define CHANGES_MAX 1024      /* recent changes that wait for the reports of other nodes */
 
 const char *const field_keys[FIELDS] = {"node", "kind", "code", "subject", "person", "state", "urgency", "text", "id"};
@@ -47,8 +48,28 @@ static void add_id(struct history *history, const char *line)
 	json_object_put(json);
 }
 
+static bool is_name_part(char c)
+{
+	return isalnum((unsigned char)c) || c == '-' || c == '_';
+}
+
+/* Spares the parser most lines. JSON may spell other characters than those of names differently. */
+static bool may_have_word(const char *line, const char *word)
+{
+	for (const char *c = word; c && *c; c++)
+		if (!is_name_part(*c) && *c != '.')
+			return true;
+	return !word || strcasestr(line, word);
+}
+
+/* A start and its end, which have an id, need each other, even if only one of them has the word. */
+static bool may_pass(const char *line, const struct history_filter *filter)
+{
+	return strstr(line, "\"id\":") || (may_have_word(line, filter->subject) && may_have_word(line, filter->person));
+}
+
 /* A crash can leave any bytes in a line, NULs too. */
-int history_index(struct history *history, FILE *file, int64_t since)
+int history_index(struct history *history, FILE *file, const struct history_filter *filter)
 {
 	struct history_entry entry = {.file = (uint16_t)history->files};
 	char *line = NULL;
@@ -56,7 +77,7 @@ int history_index(struct history *history, FILE *file, int64_t since)
 	history->file = with_room(history->file, history->files, sizeof(FILE *));
 	history->file[history->files++] = file;
 	for (ssize_t n; (n = getline(&line, &size, file)) > 0 && line[n - 1] == '\n'; entry.offset += (uint32_t)n) {
-		if ((entry.time = event_line_time(line)) < since)
+		if ((entry.time = event_line_time(line)) < filter->since - SAME_CHANGE || !may_pass(line, filter))
 			continue;
 		add_id(history, line);
 		history->entry = with_room(history->entry, history->count, sizeof entry);
@@ -193,7 +214,7 @@ static bool is_other_report(struct changes *changes, const struct history_event 
 	free(key);
 	for (size_t i = changes->first; i < changes->end; i++) {
 		struct change *known = &changes->list[i % CHANGES_MAX];
-		if (new.time - known->time > HISTORY_SAME_CHANGE) {
+		if (new.time - known->time > SAME_CHANGE) {
 			changes->first = i + 1;
 		} else if (strcmp(known->digest, new.digest) == 0 && !has_word(known->nodes.s, field[FIELD_NODE])) {
 			text_add(&known->nodes, " %s", field[FIELD_NODE]);
@@ -208,11 +229,6 @@ static bool is_other_report(struct changes *changes, const struct history_event 
 }
 
 /* --- the filter ----------------------------------------------------------------------------- */
-
-static bool is_name_part(char c)
-{
-	return isalnum((unsigned char)c) || c == '-' || c == '_';
-}
 
 bool has_word(const char *text, const char *word)
 {

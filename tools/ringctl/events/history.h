@@ -56,10 +56,8 @@ struct history_filter {
 	bool counts_backups;		      /* those that succeeded are not listed */
 };
 
-#define HISTORY_SAME_CHANGE 300 /* seconds within which the nodes report one change */
-
-/* Indexes the lines of a file from that time on. The history then owns the file. 0, or -1 with errno. */
-int history_index(struct history *history, FILE *file, int64_t since);
+/* Indexes the lines of a file that the filter may need. The history then owns the file. 0, or -1 with errno. */
+int history_index(struct history *history, FILE *file, const struct history_filter *filter);
 /*
  * Filters the entries and sorts them by time. Joins a start with its end, and all nodes' reports of one change.
  * Drops copies, and an alarm that repeats the event before it. `subject` also matches code, state, node, or a word of

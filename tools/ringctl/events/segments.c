@@ -138,3 +138,11 @@ bool segments_gap_before(const struct segments *all, size_t i)
 	const struct segment *s = &all->list[i];
 	return s->index > 0 && (i == 0 || !same_series(s - 1, s) || s[-1].index + 1 < s->index);
 }
+
+/* A start that is only one above the last shows a clock that was set back. The day is for smaller steps. */
+bool segments_end_before(const struct segments *all, size_t i, int64_t time)
+{
+	const struct segment *s = &all->list[i];
+	return i + 1 < all->count && same_series(s, s + 1) && s[1].start > s->start + 1 &&
+	       (int64_t)s[1].start + 24 * 3600 < time;
+}

@@ -5,7 +5,7 @@
 /*
  * The event log is a set of files, its segments. Only one installation of one node ever writes a segment, and only at
  * its end, so a copy is up to date when it has the same size. This file decides about segments and touches none. No
- * decision depends on an event's age: a wrong clock must not delete the history.
+ * deletion depends on an event's age: a wrong clock must not delete the history.
  */
 
 #include <stdbool.h>
@@ -55,5 +55,7 @@ struct segment segments_current(const struct segments *all, enum stream stream, 
 bool segments_drop(struct segments *all, struct segment *dropped);
 /* True if the list lacks the predecessor of segment i, so events are missing before it. */
 bool segments_gap_before(const struct segments *all, size_t i);
+/* True if the successor of segment i was begun well before this time, so that a reader of later events can skip it. */
+bool segments_end_before(const struct segments *all, size_t i, int64_t time);
 
 #endif
