@@ -278,4 +278,23 @@ test_other_node() {
 	[ "$(cat $there/db/day)" = -2 ] || fail "db is not replaced"
 }
 
+# A cluster with the highest number of guests makes no copy, but gets back what it has lost. One look shows what that is.
+test_full() {
+	anew
+	store r1/web -1
+	sed -i "s|<resources>|&$(for i in {1..200}; do
+		printf '<primitive id="vm-g%s" class="ocf" provider="ringlet" type="guest"><instance_attributes id="a%s">' $i $i
+		printf '<nvpair id="%s" name="%s" value="%s"/>' n$i name g$i v$i volume r2
+		printf '</instance_attributes></primitive>'
+	done)|" cib.xml
+	restores 1 'a cluster can have 200 guests' web --as twin
+	restores 0 'web is back' web
+	r1_has web:-1
+	store r2/g1 -1
+	store r2/g2 -1
+	play cibadmin "echo \"\$*\" >>/run/asked; exec $(command -v cibadmin) \"\$@\""
+	restores 0 '' --all
+	equals "$(grep -c resources asked)" 1 'lists of guests'
+}
+
 run_cases "$@"

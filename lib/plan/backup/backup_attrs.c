@@ -15,12 +15,26 @@
 #define RESTORED_DAYS 7
 #define UNFINISHED_DAYS 7
 
+/* Each guest has several attributes, and a status asks for all of them. */
+static unsigned chain_of(const char *kind, const char *of)
+{
+	unsigned hash = 0;
+	for (; *kind; kind++)
+		hash = 31 * hash + (unsigned char)*kind;
+	for (; *of; of++)
+		hash = 31 * hash + (unsigned char)*of;
+	return hash % ATTR_CHAINS;
+}
+
 void backup_attrs_add(struct backup_attrs *attrs, const char *node, const char *name, const char *value)
 {
 	struct backup_attr *attr = ARRAY_APPEND(attrs->list, attrs->count);
 	text_fit(attr->node, sizeof attr->node, "%s", node);
 	text_fit(attr->name, sizeof attr->name, "%s", name);
 	text_fit(attr->value, sizeof attr->value, "%s", value);
+	unsigned *last = &attrs->last[chain_of(attr->name, "")];
+	attr->earlier = *last;
+	*last = (unsigned)attrs->count;
 }
 
 void backup_attrs_free(struct backup_attrs *attrs)
@@ -44,10 +58,10 @@ static const char *subject(const struct backup_attr *attr, const char *kind)
 const struct backup_attr *backup_attrs_find(const struct backup_attrs *attrs, const char *kind, const char *of)
 {
 	const struct backup_attr *found = NULL;
-	for (size_t i = 0; i < attrs->count; i++) {
-		const struct backup_attr *attr = &attrs->list[i];
+	for (unsigned i = attrs->last[chain_of(kind, of)]; i; i = attrs->list[i - 1].earlier) {
+		const struct backup_attr *attr = &attrs->list[i - 1];
 		const char *about = subject(attr, kind);
-		if (about && strcmp(about, of) == 0 && (!found || time_of(attr) > time_of(found)))
+		if (about && strcmp(about, of) == 0 && (!found || time_of(attr) >= time_of(found)))
 			found = attr;
 	}
 	return found;

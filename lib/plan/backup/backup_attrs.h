@@ -59,11 +59,15 @@ struct fill_attr {
 
 struct backup_attr {
 	char node[16], name[64], value[240];
+	unsigned earlier; /* the entry before it in its chain */
 };
+
+#define ATTR_CHAINS 512
 
 struct backup_attrs {
 	struct backup_attr *list;
 	size_t count;
+	unsigned last[ATTR_CHAINS]; /* of the entries whose names have this hash; counted from 1, and 0 is none */
 	struct backup_attrs_guest {
 		char name[64];
 		bool excepted; /* it gets no backups */

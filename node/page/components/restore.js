@@ -41,10 +41,10 @@ const source = (name, args) => ({ name, args, list: null, why: '', asking: null,
 export const first = source('first destination', []);
 export const second = source('second destination', ['--copy']);
 let hasSecond = false;
-/** @type {Backup[] | null} */
+/** @type {Map<string, Backup[]> | null} */
 let merged = null;
 
-/** The backups of all destinations that have answered, the newest first; null if none has. */
+/** By guest: its backups at all destinations that have answered, the newest first; null if none has. */
 export const allBackups = () => merged;
 
 /** The destinations of this cluster. */
@@ -59,7 +59,9 @@ function merge() {
 			const key = `${b.guest} ${b.at}`;
 			all.set(key, { ...b, sources: [...new Set([...(all.get(key)?.sources ?? []), from])] });
 		}
-	merged = sources().some(from => from.list) ? [...all.values()].sort((a, b) => b.time - a.time) : null;
+	merged = sources().some(from => from.list) ? new Map() : null;
+	for (const b of [...all.values()].sort((x, y) => y.time - x.time))
+		if (!merged?.get(b.guest)?.push(b)) merged?.set(b.guest, [b]);
 }
 
 /** @param {Source} from */
@@ -215,7 +217,7 @@ export const isAfterLoss = (b, findings) => lossesOf(b.guest, findings).some(f =
  * @param {Cluster} cluster
  */
 export async function restoreDamaged(name, { findings }) {
-	const best = () => merged?.find(b => b.guest === name && !isAfterLoss(b, findings));
+	const best = () => merged?.get(name)?.find(b => !isAfterLoss(b, findings));
 	let asking = true;
 	function propose(/** @type {Backup} */ b) {
 		const action = replaceGuest(b);

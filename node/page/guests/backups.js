@@ -117,7 +117,7 @@ function row(b, cluster) {
 }
 
 /** @param {string} name */
-const backupsOf = name => allBackups()?.filter(b => b.guest === name);
+const backupsOf = name => allBackups()?.get(name) ?? (allBackups() ? [] : undefined);
 
 /** Whether a guest without a listed backup really has none. */
 const isComplete = () => sources().every(from => from.list);
@@ -239,9 +239,7 @@ function coverage({ name, stored, leftOut }, cluster, status) {
 
 /** Guests that have backups, but are not in the cluster. @param {Cluster} cluster */
 function removed(cluster) {
-	const names = [...new Set(allBackups()?.map(b => b.guest))]
-		.filter(name => !cluster.guests.some(g => g.name === name))
-		.sort();
+	const names = [...(allBackups()?.keys() ?? [])].filter(name => !cluster.guests.some(g => g.name === name)).sort();
 	const props = { class: 'small', disabled: cluster.quorate === false };
 	return (
 		names.length > 0 &&

@@ -247,7 +247,7 @@ static int adopt(const struct guest_site *site, const char *name, struct report 
 {
 	struct guest_facts facts = {0};
 	char *xml = NULL;
-	int volume = 0, result = guest_resource_free(name, report);
+	int volume = 0, result = guest_resource_admit(name, 1, report);
 	if (result == 0)
 		result = here(site, VIRSH("dumpxml", "--inactive", "--security-info", name), &xml, name, report);
 	if (result == 0 && guest_read(&facts, xml) < 0)

@@ -85,7 +85,7 @@ static int make_guest(struct guest_wish *wish, const struct guest_site *site, in
 	struct guest_make make = GUEST_MAKE_NULL;
 	struct machine machine = {0};
 	const char *name = wish->guest.name;
-	int result = guest_resource_free(name, report);
+	int result = guest_resource_admit(name, 1, report);
 	if (result == 0)
 		result = guest_make_begin(&make, site, volume, name, report);
 	if (result == 0)
@@ -230,7 +230,9 @@ static int create_there(const struct guest_wish *wish, const struct machine *mac
 	uint64_t room = guest_fill_room(wish, machine->image) + guest_fill_media(wish);
 	for (const struct source_file *p = machine->import.files; p; p = p->next)
 		room += is_local_file(p) ? p->used : 0;
-	int result = guest_make_room_there(site, volume, node, room, report);
+	int result = guest_resource_admit(wish->guest.name, 1, report);
+	if (result == 0)
+		result = guest_make_room_there(site, volume, node, room, report);
 	if (result == 0)
 		result = node_ask(&site->self, node, make, 20, NULL, site->self.cluster.node[node - 1].name, report);
 	if (result == 0)
@@ -256,7 +258,7 @@ static int check(struct guest_wish *wish, const struct machine *machine, const s
 	char pinned[32];
 	if (site->here[fit.volume] && guest_site_has(site, fit.volume, fit.name))
 		return report_error(report, fit.name, "a guest of this name already exists on %s", wish->guest.volume);
-	if (guest_resource_free(fit.name, report) < 0)
+	if (guest_resource_admit(fit.name, 1, report) < 0)
 		return -1;
 	for (unsigned i = 0; i < wish->file_count; i++)
 		if (access(*wish->files[i], R_OK) < 0 &&

@@ -14,6 +14,7 @@
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/guest/guest_fit.h"
 #include "ringctl/guest/guest_make.h"
+#include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/node_run.h"
 #include "sys/os/await.h"
 
@@ -224,7 +225,7 @@ static int plan_all(struct batch *b)
 	struct json_object *all = json_object_new_object(), *guests = json_put_array(all, "guests");
 	const bool json = call_option(b->call, "json");
 	uint64_t bytes = 0, room = 0;
-	int result = 0;
+	int result = guest_resource_admit("the import", b->jobs, &b->call->report);
 	for (struct esxi_job *job = b->job; job < b->job + b->jobs; job++) {
 		const bool is_read = esxi_job_read(job) == 0;
 		if (is_read)

@@ -26,12 +26,18 @@ static int volume_here(const struct guest_site *site, const char *name)
 
 /*
  * A move that was cut off leaves two folders of one name. The one that Pacemaker knows counts, so Pacemaker is asked
- * first.
+ * first, and once for all guests of the command.
  */
 static int volume_of(const struct call *call, const struct guest_site *site)
 {
-	char name[4];
-	int volume = guest_resource_volume(call->word[0], name, NULL) == 0 ? guest_site_volume(site, name) : 0;
+	static struct guest_resource *known;
+	static int count = -1;
+	int volume = 0;
+	if (count < 0)
+		count = guest_resources(&known, NULL);
+	for (int i = 0; i < count; i++)
+		if (strcmp(known[i].name, call->word[0]) == 0)
+			volume = guest_site_volume(site, known[i].volume);
 	if (volume && (site->here[volume] ? guest_site_has(site, volume, call->word[0]) : !call_option(call, "here")))
 		return volume;
 	return volume_here(site, call->word[0]);

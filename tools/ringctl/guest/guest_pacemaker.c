@@ -55,10 +55,25 @@ int guest_resource_volume(const char *name, char volume[4], struct report *repor
 
 int guest_resource_free(const char *name, struct report *report)
 {
-	char volume[4];
-	if (guest_resource_volume(name, volume, report) < 0)
-		return -1;
-	return *volume ? report_error(report, name, "a guest of this name already exists on %s", volume) : 0;
+	return guest_resource_admit(name, 0, report);
+}
+
+/* A full cluster can still be rehearsed. */
+int guest_resource_admit(const char *name, size_t more, struct report *report)
+{
+	struct guest_resource *list;
+	const int count = guest_resources(&list, report);
+	int result = count < 0 ? -1 : 0;
+	for (int i = 0; i < count; i++)
+		if (strcmp(list[i].name, name) == 0)
+			result =
+				report_error(report, name, "a guest of this name already exists on %s", list[i].volume);
+	free(list);
+	if (result == 0 && more && (size_t)count + more > GUESTS_MAX && !starts_with(name, GUEST_REHEARSAL))
+		return report_error(report, name,
+				    "a cluster can have %d guests, and this one has %d; remove at least %zu first",
+				    GUESTS_MAX, count, (size_t)count + more - GUESTS_MAX);
+	return result;
 }
 
 /* ---- what should run ---- */

@@ -7,12 +7,23 @@
 #include "guest_read.h"
 #include "guest_site.h"
 
+/*
+ * Pacemaker's tools get the whole CIB as one message of at most 128 KiB after compression, and each guest has a history
+ * on each node there. docs/reference/measurements.md has the sizes.
+ */
+#define GUESTS_MAX 200
+
 /* All guests that Pacemaker knows; free *list. Returns their number; -1: see the report. */
 int guest_resources(struct guest_resource **list, struct report *report);
 /* The volume on which Pacemaker has this guest; "": it knows no such guest. 0 or -1. */
 int guest_resource_volume(const char *name, char volume[4], struct report *report);
 /* A name is used once in the whole cluster. 0: it is free; -1: it is taken, or Pacemaker does not answer. */
 int guest_resource_free(const char *name, struct report *report);
+/*
+ * The same before `more` guests are made, which must not bring the cluster above GUESTS_MAX. Whatever only brings a
+ * guest back does not ask.
+ */
+int guest_resource_admit(const char *name, size_t more, struct report *report);
 
 /*
  * Creates a guest's resource and the constraints that bind it to its volume, in one step, or brings them up to date. A

@@ -19,6 +19,7 @@
 #include "plan/guest/guest.h"
 #include "sys/host/probe_drbd.h"
 #include "sys/os/await.h"
+#include "sys/os/clock.h"
 #include "sys/os/publish.h"
 #include "sys/os/xml.h"
 #include "sys/pacemaker/pacemaker.h"
@@ -29,6 +30,7 @@
 #include "base/text.h"
 
 #define DRBD_MAJOR 147
+#define ROUND_SECONDS 5
 
 void guest_site_look(struct guest_site *site)
 {
@@ -100,15 +102,22 @@ static int holder_by_drbd(const struct guest_site *site, int volume)
 		       : 0;
 }
 
+/* One answer serves a round over all volumes, or over many guests. */
 static int holder_by_pacemaker(const struct guest_site *site, int volume)
 {
+	static int holder[NODES_MAX + 1];
+	static double until;
+	if (holder[volume] && clock_now() < until)
+		return holder[volume];
 	struct ha_state state;
 	ha_state_read(&state);
-	const char *name = ha_promoted(&state, guest_site_volume_name(site, volume));
-	const struct cluster_node *node = name ? cluster_find(&site->self.cluster, name) : NULL;
-	int number = node ? node->number : 0;
+	for (int v = 1; v <= site->self.cluster.n; v++) {
+		const char *name = ha_promoted(&state, guest_site_volume_name(site, v));
+		holder[v] = name ? cluster_number(&site->self.cluster, name) : 0;
+	}
+	until = clock_now() + ROUND_SECONDS;
 	ha_state_free(&state);
-	return number;
+	return holder[volume];
 }
 
 int guest_site_holder(const struct guest_site *site, int volume)

@@ -106,7 +106,7 @@ static int check_name(const char *name, const struct restore_options *opts, stru
 	if (guest_resource_volume(name, volume, report) < 0)
 		return -1;
 	if (!*volume)
-		return 0;
+		return opts->as ? guest_resource_admit(name, 1, report) : 0;
 	return report_error(report, name,
 			    "exists on %s and is left as it is; to have the backup beside it, run: ringctl restore %s "
 			    "--as %s-old",
@@ -168,7 +168,15 @@ void restore_print_fate(const struct guest_site *site, const struct recovery_gue
 	fflush(stdout);
 }
 
-/* Each guest that Pacemaker does not know. */
+static bool is_among(const struct guest_resource *guests, int count, const char *name)
+{
+	for (int i = 0; i < count; i++)
+		if (strcmp(guests[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+/* Each guest that Pacemaker does not know. Hours may pass, so it is asked again when such a guest has its turn. */
 static int bring_all(const struct guest_site *site, const struct restore_options *opts, const struct repository *from,
 		     int64_t at, struct report *report)
 {
@@ -176,9 +184,13 @@ static int bring_all(const struct guest_site *site, const struct restore_options
 	struct recovery_guest *list;
 	const int volumes = self_ring_size(&site->self, site->root);
 	size_t count = recovery_plan(&from->catalog, at, volumes, first->items, first->count, &list);
+	struct guest_resource *present;
+	const int presents = guest_resources(&present, NULL);
 	int result = 0;
 	size_t i = 0;
 	for (; i < count && !await_cancelled; i++) {
+		if (is_among(present, presents, list[i].guest))
+			continue;
 		struct restore_options one = {.at = opts->at,
 					      .volume = guest_site_volume_name(site, list[i].volume),
 					      .here = opts->here,
@@ -193,6 +205,7 @@ static int bring_all(const struct guest_site *site, const struct restore_options
 		else if (!*known && bring(site, &one, from, list[i].backup, report) < 0)
 			result = report_error(report, list[i].guest, "is still missing");
 	}
+	free(present);
 	free(list);
 	return i < count ? report_error(report, NULL, "interrupted") : result;
 }

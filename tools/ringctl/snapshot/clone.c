@@ -63,7 +63,7 @@ int guest_cmd_clone(const struct guest_args *args, const struct guest_site *site
 		return report_error(report, name, "%s", wrong);
 	if (ip && guest_seed_address(&address, ip, site, volume, args->name, report) < 0)
 		return -1;
-	const bool made = guest_resource_free(name, report) == 0 &&
+	const bool made = guest_resource_admit(name, 1, report) == 0 &&
 			  guest_make_begin(&make, site, volume, name, report) == 0 &&
 			  fill(args, &make, taken, report) == 0 &&
 			  give_identity(args->name, &make, !call_option(args->call, "plugged"), report) == 0 &&
