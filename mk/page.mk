@@ -6,7 +6,7 @@
 picture: $(B)/ringctl
 	RINGCTL=$< node tests/page/picture.mjs $$(command -v chromium || command -v google-chrome) docs/pictures
 
-# make bench-page: the page's speed with 100 guests, and the commands that it runs while it stays open.
-.PHONY: bench-page
-bench-page: $(B)/ringctl
-	RINGCTL=$< node tests/page/bench.mjs $$(command -v chromium || command -v google-chrome)
+# make bench-scale [ONLY=PATTERN]: the commands and the page with 40 and 400 guests, and with a dead node.
+.PHONY: bench-scale
+bench-scale: $(B)/ringctl $(B)/ringlet $(B)/cib
+	BIN=$(B) tests/scale/run '$(ONLY)'

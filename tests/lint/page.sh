@@ -11,10 +11,11 @@ PATH=$cache/node_modules/.bin:$PATH
 	{ echo "npm cannot install $tools"; exit 77; }
 
 node tests/page/imports.mjs node/page
-prettier --config tests/page/prettier.json --log-level warn "${1:---check}" '{node,tests}/page/**/*.{js,mjs,ts}'
+prettier --config tests/page/prettier.json --log-level warn "${1:---check}" '{node,tests}/page/**/*.{js,mjs,ts}' \
+	'tests/scale/*.mjs'
 # eslint checks the width of the scripts.
 awk '{ gsub(/\t/, "    ") } length > 120 { print FILENAME ":" FNR ": more than 120 characters"; bad = 1 } END { exit bad }' \
 	node/page/*.html node/page/*.css node/page/*/*.css node/page/*/*.ts
-eslint --config tests/page/eslint.config.mjs node/page tests/page
+eslint --config tests/page/eslint.config.mjs node/page tests/page tests/scale
 tsc --noEmit --allowJs --checkJs --strict --target es2022 --lib es2024,dom,dom.iterable --module es2022 \
 	--moduleResolution bundler node/page/*.js node/page/*/*.[jt]s

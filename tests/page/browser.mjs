@@ -25,6 +25,7 @@ export const says = text => `document.body.innerText.includes(${JSON.stringify(t
  * @property {(file: string, part?: DOMRect) => Promise<void>} shoot
  * @property {(file: string) => Promise<void>} choose it for an upload
  * @property {(width: number, height: number) => Promise<void>} resize
+ * @property {() => Promise<number>} seconds of processor time that its main thread has used
  * @property {() => Promise<void>} close
  * @property {string[]} faults errors that the page logged
  */
@@ -75,6 +76,9 @@ export function browser(program, more = []) {
 				faults.push(`${params.entry.text} ${params.entry.url ?? ''}`);
 		});
 		await Promise.all([tell('Runtime.enable'), tell('Log.enable'), tell('Page.enable')]);
+		await tell('Performance.enable', { timeDomain: 'threadTicks' });
+		const seconds = async () =>
+			(await tell('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
 		const resize = (x, y) =>
 			tell('Emulation.setDeviceMetricsOverride', { width: x, height: y, deviceScaleFactor: 1, mobile: x < 600 });
 		await resize(width, height);
@@ -172,6 +176,7 @@ export function browser(program, more = []) {
 			choose,
 			shoot,
 			resize,
+			seconds,
 			faults,
 			close: () => send('Target.closeTarget', { targetId }),
 		};

@@ -91,7 +91,7 @@ const rules = {
 
 export default [
 	{ files: ['node/page/**/*.js', 'tests/page/*.js'], languageOptions: { globals: globals(browser) }, rules },
-	{ files: ['tests/page/**/*.mjs'], languageOptions: { globals: globals(node) }, rules },
+	{ files: ['tests/{page,scale}/**/*.mjs'], languageOptions: { globals: globals(node) }, rules },
 	{
 		files: ['node/page/**/*.js'],
 		rules: { 'no-restricted-syntax': ['error', ...DISGUISED_STATEMENTS, ...MATCHED_SENTENCES] },
