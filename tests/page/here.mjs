@@ -25,6 +25,7 @@ try {
 		'copy-to': 'rest:http://192.0.2.10:8000/',
 		COPY_RESTIC_REST_USERNAME: 'far',
 		COPY_RESTIC_REST_PASSWORD: 'b4711',
+		'copy-limit': '10 Mbit/s Mon-Fri 8-18; 30 Mbit/s',
 	};
 	await setUpBackups(page, folder, {
 		to: 'rest:http://192.0.2.9:8000/',
@@ -33,6 +34,7 @@ try {
 		...copy,
 	});
 	assert.match(read('node3/etc/ringlet/profile.conf'), /\[Backup\]\nto = rest:.*\nexcept = scratch # stays\n/);
+	assert.match(read('node3/etc/ringlet/profile.conf'), /copy-limit = 10 Mbit.s Mon-Fri 8-18\ncopy-limit = 30 Mbit.s\n/);
 	await testBackups(page);
 	await download(page);
 

@@ -454,6 +454,17 @@ static void check_often(struct check *c)
 				     p->backup_often.items[i]);
 }
 
+static void check_limits(struct check *c)
+{
+	const struct profile *p = c->profile;
+	const struct profile_list *first = &p->backup_limit, *second = &p->backup_copy_limit;
+	if (second->count && !p->backup_copy_to_line)
+		warn(c, second->lines[0], "copy-limit has no effect without 'copy-to'; the key for 'to' is 'limit'");
+	else if (first->count && p->backup_copy_to && !second->count && !second->refused)
+		warn(c, first->lines[0],
+		     "limit is only for 'to'; for 'copy-to', add 'copy-limit' with a rate, or with 'unlimited'");
+}
+
 static void check_backup(struct check *c)
 {
 	const struct profile *p = c->profile;
@@ -472,6 +483,7 @@ static void check_backup(struct check *c)
 		flaw(c, p->backup_region_line, "only an s3: server has a region; remove this line");
 	check_place(c, &dest, p->backup_to_line);
 	check_often(c);
+	check_limits(c);
 	destination_free(&copy);
 	destination_free(&dest);
 }

@@ -237,6 +237,8 @@ struct profile {
 	int backup_copy_to_line;
 	enum toggle backup_copy_append_only;
 	int backup_copy_append_only_line;
+	struct profile_list backup_limit, backup_copy_limit; /* lines for rate_limit.h, of each destination */
+
 	struct profile_list backup_often;   /* names of guests that are also stored by day */
 	unsigned backup_every, keep_hourly; /* hours between those backups, and for which they stay */
 	int backup_every_line, keep_hourly_line;

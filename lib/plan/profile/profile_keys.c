@@ -6,6 +6,7 @@
 #include "plan/profile/profile_keys.h"
 
 #include "plan/profile/profile_values.h"
+#include "plan/profile/rate_limit.h"
 
 #define MIB (UINT64_C(1) << 20)
 #define GIB (UINT64_C(1) << 30)
@@ -46,6 +47,7 @@ static const char *const ciphers[] = {"auto", "3", "17", NULL};
 /* Each line with this key adds one item. */
 #define LIST(owner, member) .take = take_item, PLACE(owner, member, struct profile_list), .repeatable = true
 #define UPS_SETTING .take = take_setting, PLACE(profile, ups_option, struct profile_list), .check = ups_setting_flaw
+#define RATE_LIMIT(member) LIST(profile, member), .check = rate_limit_error, .example = RATE_LIMIT_EXAMPLE
 /* Such an address often contains the right to use it. */
 #define HOOK(kind)                                                                                                     \
 	LIST(profile, alarm_hook[kind]), .check = hook_flaw, .secret = true, .example = "https://example.com/alarm"
@@ -146,6 +148,8 @@ const struct profile_key profile_keys[] = {
 	{"backup", "at", TEXT(profile, backup_at, time_flaw), .preset = "01:00"},
 	{"backup", "copy-to", take_place, FIELD(profile, backup_copy_to, char *), .example = "usb:backup"},
 	{"backup", "copy-append-only", WORD(profile, backup_copy_append_only, toggles)},
+	{"backup", "limit", RATE_LIMIT(backup_limit)},
+	{"backup", "copy-limit", RATE_LIMIT(backup_copy_limit)},
 	{"backup", "often", LIST(profile, backup_often), .check = guest_flaw, .example = "db"},
 	{"backup", "every", NUMBER(profile, backup_every, 1, 12), .preset = "4"},
 	{"backup", "keep-hourly", NUMBER(profile, keep_hourly, 1, 999), .preset = "48"},

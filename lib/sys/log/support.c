@@ -23,7 +23,8 @@ static const struct {
 } open_keys[] = {
 	{SHOWN, "cluster/timezone cluster/keyboard cluster/serial cluster/kernel-options cluster/lan cluster/report-to "
 		"disks/count disks/path disks/model disks/mirror-group backup/at backup/region backup/restore ups/port "
-		"ups/vendorid ups/productid ups/subdriver ups/protocol ups/offdelay ups/ondelay node/lan node/ipmi"},
+		"ups/vendorid ups/productid ups/subdriver ups/protocol ups/offdelay ups/ondelay node/lan node/ipmi "
+		"backup/limit backup/copy-limit"},
 	{REDACT_CLUSTER, "cluster/name"},
 	{REDACT_HOST, "cluster/domain cluster/dns cluster/ntp cluster/no-proxy cluster/log-to alarm/server"},
 	{REDACT_SERIAL, "disks/serial disks/wwn disks/erase-serial node/match"},

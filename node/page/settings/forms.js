@@ -21,6 +21,7 @@ import { proposeChange, readProfile, valuesOf, withValues } from './profile.js';
  * @property {string} label
  * @property {string} [hint]
  * @property {boolean} [list] each word becomes a line
+ * @property {boolean} [phrases] each part between semicolons becomes a line
  * @property {boolean} [secret] it goes to the secrets
  * @property {string} [shows] in place of the key's value
  * @property {boolean} [wide]
@@ -68,6 +69,10 @@ function control({ key, label, hint, secret, wide, options }, value, take) {
 	return h('div', { 'data-key': key, class: wide && 'wide' }, field(label, input));
 }
 
+/** The values for the profile. @param {Row} row @param {string} text as typed */
+const linesOf = ({ list, phrases }, text) =>
+	(list ? text.split(/[,;]?\s+/) : phrases ? text.split(';') : [text]).map(line => line.trim()).filter(Boolean);
+
 /** Makes the page for a form. It changes only the keys that the user has edited. @param {Form} form */
 export function formPage({ title, section, about, manual, rows, tests, finish }) {
 	/** @type {Record<string, string>} */
@@ -85,13 +90,8 @@ export function formPage({ title, section, about, manual, rows, tests, finish })
 			event.preventDefault();
 			const secrets = edited.filter(row => row.secret && edits[row.key]).map(row => [row.key, edits[row.key]]);
 			let profile = was;
-			for (const { key, list } of edited.filter(row => !row.secret))
-				profile = withValues(
-					profile,
-					section,
-					key,
-					(list ? edits[key].split(/[,;]?\s+/) : [edits[key].trim()]).filter(Boolean),
-				);
+			for (const row of edited.filter(row => !row.secret))
+				profile = withValues(profile, section, row.key, linesOf(row, edits[row.key]));
 			profile = finish?.(profile, value) ?? profile;
 			if (
 				await proposeChange(title, {
@@ -102,8 +102,10 @@ export function formPage({ title, section, about, manual, rows, tests, finish })
 			)
 				discard();
 		}
+		const textOf = (/** @type {Row} */ { key, phrases, shows }) =>
+			shows ?? (phrases ? (edits[key] ?? valuesOf(was, section, key).join('; ')) : value(key));
 		const fields = shown.map(row =>
-			control(row, row.shows ?? value(row.key), text => {
+			control(row, textOf(row), text => {
 				edits[row.key] = text;
 				redraw();
 			}),

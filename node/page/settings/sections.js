@@ -29,6 +29,15 @@ const login = (to, prefix) =>
 		secret: true,
 	}));
 
+/** @param {string} key @param {string} label @returns {Row} */
+const limit = (key, label) => ({
+	key,
+	label,
+	hint: 'none, or such as 10 Mbit/s Mon-Fri 8-18; 30 Mbit/s',
+	phrases: true,
+	wide: true,
+});
+
 /** The form for [backup]. */
 export const backupForm = formPage({
 	title: 'Backups',
@@ -38,6 +47,7 @@ export const backupForm = formPage({
 	rows: value => [
 		{ key: 'to', label: 'Destination', hint: '\\\\nas\\dir, sftp:me@nas:/dir, usb:backup', wide: true },
 		...login(value('to'), ''),
+		limit('limit', 'Rate limit'),
 		{ key: 'at', label: 'Time of day', hint: '01:00' },
 		{ key: 'keep-daily', label: 'Daily backups to keep', hint: '7' },
 		{ key: 'keep-weekly', label: 'Weekly backups to keep', hint: '5' },
@@ -60,6 +70,7 @@ export const backupForm = formPage({
 			wide: true,
 		},
 		...login(value('copy-to'), 'COPY_'),
+		...(value('copy-to') || value('copy-limit', true) ? [limit('copy-limit', 'Rate limit off site')] : []),
 	],
 	tests: (value, props) => [
 		['to', 'copy-to'].some(key => value(key).startsWith('sftp:')) &&

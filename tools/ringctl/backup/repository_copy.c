@@ -22,8 +22,8 @@
 static enum failure send_one(const struct repository *first, const struct backup *s, struct report *report)
 {
 	struct run r;
-	restic_run_with(&r, RUN_ARGV("copy", s->id), s->guest, &(struct restic_options){.persists = true, .both = true},
-			report);
+	restic_run_with(&r, RUN_ARGV("copy", s->id), s->guest,
+			&(struct restic_options){.persists = true, .sends = true, .both = true}, report);
 	const enum failure failure = r.reason ? restic_failure(&r, NULL) : FAILURE_OTHER;
 	run_free(&r);
 	if (failure == FAILURE_MISSING && (restic_begin(first->self, "", report) < 0 || !restic_finds(s->id) ||

@@ -116,6 +116,7 @@ static void read_view(struct store *store, struct capture *capture, struct backu
 					       .user = store,
 					       .resting = &store->scanning,
 					       .persists = true,
+					       .sends = true,
 					       .total = store->view.data};
 	int result = restic_run_with(&r, (const char *const *)words.word, store->guest, &options, report);
 	store->cut_off = result < 0 && !await_cancelled; /* a move does not wait for Pacemaker */

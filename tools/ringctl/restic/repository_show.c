@@ -8,6 +8,7 @@
 #include "base/left_out.h"
 #include "base/num.h"
 #include "plan/cib/ha_names.h"
+#include "plan/profile/rate_limit.h"
 #include "repository.h"
 #include "restic.h"
 #include "ringctl/probe/gather.h"
@@ -85,6 +86,12 @@ static void show_json(const struct health_facts *facts)
 	json_print(o);
 }
 
+static void show_limit(const char *to, const struct profile_list *lines)
+{
+	if (to && lines->count)
+		printf("rate to %s: %s\n", to, rate_limit_at(lines, localtime(&(time_t){time(NULL)})).text);
+}
+
 void repository_show(const struct self *self, const char *root, bool json)
 {
 	struct health_facts facts = self_facts(self);
@@ -95,6 +102,10 @@ void repository_show(const struct self *self, const char *root, bool json)
 		printf("every night at %s to %s\n", self->profile.backup_at, self->profile.backup_to);
 	for (size_t i = 0; !json && i < self->profile.backup_often.count; i++)
 		printf("%s also every %u h\n", self->profile.backup_often.items[i], self->profile.backup_every);
+	if (!json) {
+		show_limit(self->profile.backup_to, &self->profile.backup_limit);
+		show_limit(self->profile.backup_copy_to, &self->profile.backup_copy_limit);
+	}
 	if (!json && facts.pacemaker)
 		show(&facts);
 	ha_facts_free(&facts.ha);

@@ -15,6 +15,7 @@
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
 #include "base/fd.h"
+#include "throttle.h"
 
 /* Seconds. */
 #define TIMEOUT 1800	 /* without progress; restic itself repeats a request for 15 minutes */
@@ -67,6 +68,7 @@ struct watch {
 	const char *what;
 	const struct restic_options *options;
 	const struct run *run;
+	struct throttle *throttle;
 	struct text line;   /* as far as it has come */
 	struct text output; /* without the progress */
 	uint64_t done;	    /* bytes, by its own count */
@@ -87,11 +89,12 @@ static void take_line(struct watch *watch, const char *line)
 		watch->done = (uint64_t)json_int(status, "bytes_done") + (uint64_t)json_int(status, "bytes_restored") +
 			      (uint64_t)json_int(status, "bytes_skipped");
 	else if (line[0] == '[' && line[1] >= '0' && line[1] <= '9')
-		printf("%s: %s\n", watch->what, line);
+		printf("%s: %s%s\n", watch->what, line, throttle_remark(watch->throttle));
 	else
 		text_add(&watch->output, "%s\n", line);
 	if (watch->done && watch->done < bytes)
-		printf("%s: %d%% of %s\n", watch->what, (int)(100 * watch->done / bytes), size_text(bytes).s);
+		printf("%s: %d%% of %s%s\n", watch->what, (int)(100 * watch->done / bytes), size_text(bytes).s,
+		       throttle_remark(watch->throttle));
 	json_object_put(status);
 }
 
@@ -160,6 +163,7 @@ static void tick(void *user)
 		watch->stall.moved = clock_now();
 	watch->stuck = is_stuck(watch);
 	watch->stop = watch->stuck || !is_wanted(watch->options);
+	throttle_tick(watch->throttle, watch->run->pid, watch->stop);
 	if (clock_now() - watch->trimmed > TRIM) {
 		restic_trim_cache();
 		watch->trimmed = clock_now();
@@ -186,10 +190,15 @@ static void explain(const struct run *r, const char *what, struct report *report
 }
 
 /* Returns how many bytes restic has counted as done. */
-static uint64_t attempt(struct run *r, const struct argv *argv, const char *what, const struct restic_options *options)
+static uint64_t attempt(struct run *r, const struct argv *argv, const char *what, const struct restic_options *options,
+			struct throttle *throttle)
 {
 	char time[AGE_TEXT];
-	struct watch watch = {what, options, r, .stall = {.sampled = clock_now(), .moved = clock_now()},
+	struct watch watch = {what,
+			      options,
+			      r,
+			      throttle,
+			      .stall = {.sampled = clock_now(), .moved = clock_now()},
 			      .timeout = options->timeout ? options->timeout : TIMEOUT};
 	struct argv settings = ARGV_NULL;
 	const int logins = options->both ? restic_login_both(&settings) : -1;
@@ -227,6 +236,24 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 	return watch.done;
 }
 
+/* Like attempt(), and goes on with each new limit. */
+static uint64_t attempt_limited(struct run *r, const struct argv *argv, const char *what,
+				const struct restic_options *options)
+{
+	struct throttle *throttle = options->sends ? throttle_new(what) : NULL;
+	for (;; run_free(r)) {
+		struct argv words = ARGV_NULL;
+		argv_extend(&words, (const char *const *)argv->word);
+		throttle_begin(throttle, &words);
+		const uint64_t done = attempt(r, &words, what, options, throttle);
+		argv_free(&words);
+		if (!r->reason || !throttle_wants_restart(throttle) || !is_wanted(options)) {
+			throttle_free(throttle);
+			return done;
+		}
+	}
+}
+
 static bool waits(double seconds, const struct restic_options *options)
 {
 	for (struct await wait = await_begin(seconds, 0.5); is_wanted(options);)
@@ -241,7 +268,7 @@ static void persist(struct run *r, const struct argv *argv, const char *what, co
 	uint64_t furthest = 0;
 	for (double lost = 0;; run_free(r)) {
 		const double began = clock_now();
-		uint64_t done = attempt(r, argv, what, options);
+		uint64_t done = attempt_limited(r, argv, what, options);
 		if (!r->reason || !options->persists || failure_of(r->errors) != FAILURE_NETWORK)
 			return;
 		if (!lost || done > furthest ||
