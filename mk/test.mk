@@ -33,7 +33,7 @@ CI := tests/cli/page.sh tests/net/77-live-restore.sh tests/cli/backup.sh tests/c
 RELEASE := tests/net/75-rehearsal.sh $(addprefix tests/fuzz/,run.sh fence-model.sh)
 RELEASE += $(filter-out $(RELEASE),$(wildcard tests/net/[0-9]*.sh tests/iso/*.sh)) $(CHECKS)
 
-.PHONY: test-deps test-vm ci test-release drill soak try bench-cluster bench-rest bench-restore machines
+.PHONY: test-deps test-vm ci test-release drill soak try bench-cluster bench-demo bench-restore machines
 test-deps: deps
 	@iso/deps tests/deps.list
 	@# Not in the list, because Debian's package conflicts with a Node.js that brings its own.
@@ -109,6 +109,6 @@ bench-cluster: machines
 bench-restore: machines $(B)/ringctl
 	@RINGCTL=$(B)/ringctl tests/net/bench-restore.sh
 
-# OLD: the ringlet-node package to compare with.
-bench-rest: machines
-	@tests/vm/bench/rest.sh $(OLD)
+# OLD: the commit to compare with.
+bench-demo: deps
+	@tests/vm/bench/demo.sh $(OLD)
