@@ -157,7 +157,7 @@ int demo_site_emulated(struct demo_site *site, struct report *report)
 					     "cgroup_disable=memory",
 					     "transparent_hugepage=never",
 					     "randomize_kstack_offset=off",
-					     "lsm=lockdown,apparmor",
+					     "lsm=landlock,lockdown,apparmor",
 					     "psi=0",
 					     "nowatchdog",
 					     "preempt=none"};
