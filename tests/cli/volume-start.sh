@@ -29,3 +29,4 @@ mkdir -p /run/ringlet/starting-0
 
 succeeds timeout 300 env LD_PRELOAD='/run/devices.so /run/arrays.so' ./ringctl volumes start
 says 'r1: cannot lock /run/ringlet/starting-0'
+grep -q '^ 0: cs:Connected' /run/root/proc/drbd || fail "r1 stays down while its other node does not answer"

@@ -22,6 +22,7 @@
 #include "ringctl/probe/gather.h"
 #include "sys/host/probe_drbd.h"
 #include "sys/net/probe_net.h"
+#include "sys/os/clock.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"
 #include "sys/os/run.h"
@@ -33,6 +34,8 @@
 #define BIRTHS "/var/lib/ringlet/births"
 /* mkfs.xfs writes its super block first. So it gets this label, and the volume's name only when all is written. */
 #define UNFINISHED "unfinished"
+
+#define PEER_SECONDS 5
 
 /*
  * A failed step is tried again after the next look, each time a little later. The journal gets the first failure and
@@ -68,12 +71,14 @@ void volume_work_init(struct volume_work *work, const struct health_facts *facts
 {
 	const struct cluster *cluster = facts->cluster;
 	const struct cluster_volume *plan = health_volume_plan(facts, minor);
+	const int peer = cluster_peer(plan, facts->node);
 
 	*work = (struct volume_work){
 		.minor = minor,
 		.name = plan->name,
 		.array = minor == MINOR_OWN ? "own" : "copy",
 		.address = cluster->node[facts->node - 1].ring,
+		.peer = peer && peer != facts->node ? cluster->node[peer - 1].ring : 0,
 		.node = cluster->node[facts->node - 1].name,
 		.encrypted = cluster->profile->encrypt,
 		.claims = cluster_fails_over(cluster),
@@ -178,6 +183,20 @@ static void wait_for(struct volume_work *work, const char *what, const char *nam
 	memcpy(work->said, text, sizeof work->said);
 }
 
+/*
+ * Halves that call each other before the ring has its routes get through in the same moment. Their calls cross, and
+ * DRBD waits for connect-int, often several times. A node that is away delays the start only once.
+ */
+static void await_peer(struct volume_work *work)
+{
+	struct echo echo = {.address = work->peer, .answer = FACT_NO};
+	for (double end = clock_now() + PEER_SECONDS; work->peer && echo.answer == FACT_NO && clock_now() < end;) {
+		clock_pause(0.1);
+		probe_echo(&echo, 1, 300);
+	}
+	work->peer = 0;
+}
+
 /* The lock only tells the status that the states on the way are no faults, so the volume comes up without it, too. */
 static int first_up(struct volume_work *work)
 {
@@ -185,6 +204,7 @@ static int first_up(struct volume_work *work)
 	const int lock = lock_take(path.s, LOCK_EXCLUSIVE, INFINITY, NULL);
 	if (lock < 0)
 		fprintf(stderr, "%s: cannot lock %s: %s\n", work->name, path.s, strerror(errno));
+	await_peer(work);
 	int result = command(work, RUN_ARGV("drbdadm", "up", work->name));
 	lock_release(lock);
 	return result;

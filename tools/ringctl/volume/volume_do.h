@@ -16,6 +16,7 @@ struct volume_work {
 	char fs_uuid[ID_TEXT];
 	const char *node; /* name of this node */
 	uint32_t address; /* address of this node on the ring */
+	uint32_t peer;	  /* that of the other half; 0: there is none, or it has been waited for */
 	bool encrypted;
 	bool claims;	   /* Pacemaker may promote either half by itself */
 	bool restores;	   /* a newborn volume gets its guests back from the backup */
