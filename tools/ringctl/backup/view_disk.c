@@ -46,6 +46,11 @@ static int complete_folder(void *scan, size_t first)
 	return result;
 }
 
+static void leave_folder(void *scan)
+{
+	scan_let_go(scan);
+}
+
 static int read_disk(void *scan, void *to, size_t length, uint64_t at)
 {
 	if (trouble.errors)
@@ -84,7 +89,7 @@ become_server(const struct view *view, size_t i, const char *at, struct shared *
 		scan.disk = open_disk(capture, i, &report);
 	if (scan.disk && scan_disk(&scan, &report) == 0)
 		serve_disk(&(struct served_disk){export_bytes(scan.disk), scan.table, read_disk, &scan, &shared->ready,
-						 complete_folder},
+						 complete_folder, leave_folder},
 			   at, &report);
 	text_fit(shared->why, sizeof shared->why, "%s", report.count ? report.messages[0].text : "");
 	_exit(1);

@@ -18,6 +18,7 @@
 #define REREADS 8	     /* that may reach the other disk of a mirror */
 #define SAMPLES 256	     /* of a disk that is read whole */
 #define SAMPLED_MIN 32	     /* chunks */
+#define MEMORY_MIN (1 << 20) /* KiB that held chunks leave available */
 #define ROOM_MIN (256 << 20) /* bytes that corrected chunks leave free */
 
 enum { CHUNK_ASSUMED, CHUNK_UNREAD, CHUNK_SCANNED, CHUNK_HELD, CHUNK_CORRECTED };
@@ -188,11 +189,32 @@ static char *place_of(const struct scan *s, size_t index)
 	return s->held + index % CHUNKS_IN_FOLDER * CHUNK;
 }
 
-/* A folder has a gibibyte, which the guests may need. So the kernel can take any page back, and leaves zeros then. */
+static size_t held_bytes(const struct scan *s)
+{
+	return MIN(CHUNKS_IN_FOLDER, chunks_in(s->table->bytes)) * CHUNK;
+}
+
+/* The kernel can then take any page back, and leaves zeros. It would do so even for its cache, so not before. */
+void scan_let_go(const struct scan *s)
+{
+	if (s->held)
+		madvise(s->held, held_bytes(s), MADV_FREE);
+}
+
+/* A folder has a gibibyte, which the guests may need, as after a failover. */
+static void spare_memory(const struct scan *s)
+{
+	char *text = read_file_at(8192, "/proc/meminfo");
+	const char *field = text ? strstr(text, "MemAvailable:") : NULL;
+	if (!field || strtoull(strchr(field, ':') + 1, NULL, 10) < MEMORY_MIN)
+		scan_let_go(s);
+	free(text);
+}
+
 static int hold(struct scan *s, size_t index, struct report *report)
 {
 	if (!s->held) {
-		const size_t room = MIN(CHUNKS_IN_FOLDER, chunks_in(s->table->bytes)) * CHUNK;
+		const size_t room = held_bytes(s);
 		void *memory =
 			mmap(NULL, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 		if (memory == MAP_FAILED)
@@ -202,7 +224,7 @@ static int hold(struct scan *s, size_t index, struct report *report)
 	}
 	if (look_at(s, index, place_of(s, index), report) < 0)
 		return -1;
-	madvise(place_of(s, index), CHUNK, MADV_FREE);
+	spare_memory(s);
 	s->state[index] = CHUNK_HELD;
 	if (fingerprint_is_hole(s->table->print[index]))
 		s->corrections->emptied += chunk_length(s->table->bytes, index);
@@ -258,6 +280,7 @@ int scan_chunk(struct scan *s, size_t index, void *bytes, struct report *report)
 		return fd_read_all(s->corrected_fd, bytes, length, (off_t)(index * CHUNK)) == (ssize_t)length
 			       ? 0
 			       : report_error(report, s->folder, "%s", strerror(errno));
+	spare_memory(s);
 	if (s->state[index] == CHUNK_HELD &&
 	    fingerprint_equal(fingerprint_of(&s->key, memcpy(bytes, place_of(s, index), length), length),
 			      s->table->print[index]))

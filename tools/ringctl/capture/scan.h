@@ -54,6 +54,8 @@ int scan_disk(struct scan *scan, struct report *report);
  * as soon as it has all. 0, or -1 with a report.
  */
 int scan_folder(struct scan *scan, size_t first, struct report *report);
+/* Offers the memory of that folder's chunks to the kernel. That happens by itself if memory gets scarce. */
+void scan_let_go(const struct scan *scan);
 
 /*
  * Gets a chunk into `bytes`, which has room for CHUNK, after scan_folder(). If it is not in memory, it is read, and the

@@ -77,6 +77,13 @@ static int list(const char *path, void *to, fuse_fill_dir_t add, off_t at, struc
 	return full ? -ENOMEM : 0;
 }
 
+static int close_folder(const char *path, struct fuse_file_info *file)
+{
+	(void)path, (void)file;
+	shown->leave(shown->user);
+	return 0;
+}
+
 static char *content(const struct fuse_file_info *file)
 {
 	return (char *)(uintptr_t)file->fh; /* NOLINT(performance-no-int-to-ptr): libfuse keeps a number */
@@ -130,6 +137,7 @@ void serve_disk(const struct served_disk *disk, const char *at, struct report *r
 	static const struct fuse_operations operations = {.init = begin,
 							  .getattr = get_attributes,
 							  .readdir = list,
+							  .releasedir = close_folder,
 							  .open = open_file,
 							  .read = read_bytes,
 							  .release = release};

@@ -14,6 +14,7 @@ struct served_disk {
 	void *user;
 	volatile bool *ready;			   /* NULL, or set once it is mounted */
 	int (*complete)(void *user, size_t first); /* the table, before the folder with that chunk is listed; 0 or -1 */
+	void (*leave)(void *user);		   /* a folder was closed */
 };
 
 /* Mounts the disk on the existing `at` (with a table a folder, else a file). Serves until an unmount or an error. */
