@@ -71,6 +71,7 @@ says 'token = 10000'
 
 # Only the run folder's copy of the profile is tuned for emulation, as far as its own options leave room.
 grep -q '^kernel-options = norandmaps .*mitigations=off' run/demo.conf || fail "emulated machines are not tuned"
+grep -q '^kernel-options = .* lsm=landlock,' run/demo.conf || fail "emulated nodes have no Landlock, which an import needs"
 "$ringlet" iso demo.conf node1 -o real --base base.iso >said 2>&1 || fail "no medium"
 grep -aq ringlet.mode=install real/demo-node1.iso || fail "the medium's kernel options cannot be read"
 ! grep -aqE 'norandmaps|mitigations' real/demo-node1.iso || fail "a real node is tuned for emulation"
