@@ -60,7 +60,7 @@ bool fingerprint_is_hole(struct fingerprint print)
 }
 
 /* By chance, one pair of bytes in 256 is equal. With an eighth more, a code for single bytes could save 2 %. */
-bool sample_looks_random(const uint8_t bytes[SAMPLE])
+bool sample_is_random(const uint8_t bytes[SAMPLE])
 {
 	unsigned seen[256] = {0}, equal = 0;
 	for (size_t i = 0; i < SAMPLE; i++)

@@ -46,7 +46,7 @@ bool fingerprint_is_hole(struct fingerprint print);
 
 #define SAMPLE 4096
 /* True if all values are about equally frequent in these bytes, as in encrypted or compressed data. */
-bool sample_looks_random(const uint8_t bytes[SAMPLE]);
+bool sample_is_random(const uint8_t bytes[SAMPLE]);
 
 #define CHUNK_NAME_TEXT 56
 /* Writes and returns the file name of a chunk: "00000770.FINGERPRINT". */

@@ -181,13 +181,14 @@ static int find_parent(struct store *store, struct report *report)
 	return result;
 }
 
-/* restic names the copy only in a sentence. That is taken as a hint, which saves the list of all snapshots. */
+/* restic has no field for the copy's id. So each id that it has printed is tried, before all are listed. */
 static bool is_confirmed(const struct store *store, const char *said, struct report *report)
 {
-	const char *hint = strstr(said, "new snapshot ");
 	char id[65];
-	if (hint && sscanf(hint, "new snapshot %64[0-9a-f]", id) == 1 && restic_is_copy(id, store->snapshot))
-		return true;
+	for (int length; sscanf(said, "%64s%n", id, &length) == 1; said += length)
+		if (strlen(id) >= 8 && !id[strspn(id, "0123456789abcdef")] && !starts_with(store->snapshot, id) &&
+		    restic_is_copy(id, store->snapshot))
+			return true;
 	struct catalog all;
 	bool found = false;
 	restic_catalog(&all, store->site->self.profile.name, 0, report);

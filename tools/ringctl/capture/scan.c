@@ -135,7 +135,7 @@ static int estimate_random(struct scan *s, struct report *report)
 			const uint64_t at = i * CHUNK + taken * 633 % (CHUNK / SAMPLE) * SAMPLE;
 			if (export_read(s->disk, bytes, SAMPLE, at, report) < 0)
 				return -1;
-			random += sample_looks_random(bytes);
+			random += sample_is_random(bytes);
 		}
 	s->figures->random = s->figures->data / taken * random;
 	return 0;
