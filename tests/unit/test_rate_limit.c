@@ -34,7 +34,8 @@ static void test_office_hours_as_people_write_them(void **unused)
 		     LINES("10 Mbit/s Mon-Fri 08:00-18:00", "10Mbit Mo-Fr 8-18", "10 mbps, weekdays, 8am - 6pm",
 			   "Monday to Friday from 8:00 to 18:00: 10 MBit/s", "10 Mb/s on working days 8.00–18.00 h",
 			   "1,25 MB/s mon,tue,wed,thurs,fri 8h-18h", "10000 kbit/s (Mo.-Fr. 8 a.m. until 6 p.m.)",
-			   "8-18 mon..fri 0.01 Gbps", "10 Mbit/s Mon-Fri 8-12, 12-18");
+			   "8-18 mon..fri 0.01 Gbps", "10 Mbit/s Mon-Fri 8-12, 12-18",
+			   "10 Mbit/s 08:00-17:59 Mon-Thu,Fri", "10 Mbit/s weekdays 8-6pm");
 	     *line; line++) {
 		is(LINES(*line), MON, 7, 59, "unlimited until Mon 08:00");
 		is(LINES(*line), MON, 8, 0, "10 Mbit/s until Mon 18:00");
@@ -67,6 +68,8 @@ static void test_a_night_belongs_to_the_day_before(void **unused)
 	is(LINES("5 Mbit/s Fri-Mon"), SUN, 12, 0, "5 Mbit/s until Tue 00:00");
 	is(LINES("5 Mbit/s 18:00-24:00"), SUN, 18, 0, "5 Mbit/s until Mon 00:00");
 	is(LINES("5 Mbit/s 0-24"), SUN, 18, 0, "5 Mbit/s");
+	is(LINES("5 Mbit/s 00:00-23:59"), SUN, 18, 0, "5 Mbit/s");
+	is(LINES("5 Mbit/s 10pm-6"), SUN, 23, 0, "5 Mbit/s until Mon 06:00");
 }
 
 static void test_the_narrower_line_counts(void **unused)
@@ -96,12 +99,16 @@ static void test_what_is_unclear_is_refused(void **unused)
 		{"10 Mbit/s 8-18, 20 Mbit/s", "has more than one rate"},
 		{"10 Mbit/s 9-5", "has hours that would end the next morning"},
 		{"10 Mbit/s 08:00-6:00", "has hours that would end the next morning"},
+		{"10 Mbit/s 6-10pm", "has am or pm at only one end"},
+		{"10 Mbit/s 1pm-5", "has am or pm at only one end"},
+		{"10 Mbit/s 10-6am", "has am or pm at only one end"},
 		{"10 Mbit/s 8-25", "has hours that are not valid"},
 		{"10 Mbit/s 8-17:5", "has hours that are not valid"},
 		{"10 Mbit/s 8-", "has hours that are not valid"},
 		{"10 Mbit/s 8-8", "has hours that end when they begin"},
 		{"10 Mbit/s 1-2 3-4 5-6 7-8 9-10", "has more than four spans"},
 		{"10 Mbit/s Mon-Fri 8-18, Sat 8-12", "has more days after its hours"},
+		{"10 Mbit/s 8-18 Mon-Fri, 8-12 Sat", "has more days after its hours"},
 		{"10 Mbit/s Mo-Do", "is not understood"},
 		{"10 Mbit/s office hours", "is not understood"},
 		{"-10 Mbit/s", "is not understood"},

@@ -13,6 +13,7 @@
 #include "base/suggest.h"
 #include "base/text.h"
 #include "plan/profile/profile_values.h"
+#include "plan/profile/rate_limit.h"
 
 #define PROFILE_SIZE_MAX (256 * 1024) /* bytes; the medium has 1 MiB for the profile and more */
 #define LINE_MAX_BYTES 8190	      /* twice the longest RSA key with options */
@@ -137,8 +138,9 @@ static void doubt_comment(struct reader *reader, const struct profile_key *key, 
 	if (!key->repeatable || !key->check || !comment || *comment != ';')
 		return;
 	comment += 1 + strspn(comment + 1, " \t");
-	char *word = xstrndup(comment, strcspn(comment, " \t;,"));
-	if ((strchr(word, '.') || key->check == guest_vlan_flaw) && !ends_with(word, ".") && !key->check(word))
+	const bool rate = key->check == rate_limit_error; /* the page puts ';' between those */
+	char *word = xstrndup(comment, strcspn(comment, rate ? ";#" : " \t;,"));
+	if ((rate || strchr(word, '.') || key->check == guest_vlan_flaw) && !ends_with(word, ".") && !key->check(word))
 		profile_say(reader->in.profile, reader->in.report, SEVERITY_WARNING, reader->in.line,
 			    "what follows ';' is a comment and is left out; if it is a second value, give it a line "
 			    "of its own: %s = ...",

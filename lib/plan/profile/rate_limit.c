@@ -25,6 +25,7 @@ struct rule {
 		int from, length; /* minutes; it may reach into the next day */
 	} span[SPANS];
 	int spans;
+	bool closed; /* hours have followed its days */
 };
 
 /* --- words: each take_*() moves *s on, and only if it finds what it looks for ---------------- */
@@ -150,6 +151,7 @@ static unsigned take_days(const char **s)
 struct moment {
 	int minute;  /* of the day, up to 24:00; -1: this is no time */
 	bool twelve; /* it may be meant by a clock of twelve hours, without saying so */
+	bool marked; /* by am or pm */
 };
 
 /* "8", "08:30", "8.30", "6 pm", "18h" */
@@ -170,7 +172,19 @@ static struct moment take_moment(const char **s)
 	if (hour < 0 || minute < 0 || minute >= HOUR || hour * HOUR + minute > DAY)
 		return (struct moment){.minute = -1};
 	*s = at;
-	return (struct moment){hour * HOUR + minute, !am && !pm && !padded && hour <= 12};
+	return (struct moment){hour * HOUR + minute, !am && !pm && !padded && hour <= 12, am || pm};
+}
+
+static int minutes_between(int from, int to)
+{
+	return to - from + (to < from ? DAY : 0);
+}
+
+/* "6-10pm" is rather four hours than sixteen. */
+static bool lacks_pm(struct moment from, struct moment to)
+{
+	const int length = minutes_between(from.minute, to.minute);
+	return ((from.twelve && to.marked) || (from.marked && to.twelve)) && length > DAY / 2;
 }
 
 static const char *take_span(struct rule *rule, const char **s)
@@ -186,10 +200,13 @@ static const char *take_span(struct rule *rule, const char **s)
 		return "has hours that end when they begin; for whole days, leave them out";
 	if (to.twelve && to.minute < from.minute && from.minute < 13 * HOUR)
 		return "has hours that would end the next morning; write 09:00-17:00, or 09:00-05:00 if you mean that";
+	if (lacks_pm(from, to))
+		return "has am or pm at only one end of its hours; write both, or 18:00-22:00";
 	if (rule->spans == SPANS)
 		return "has more than four spans of hours; give the others a line of their own";
-	rule->span[rule->spans++] =
-		(struct span){from.minute, to.minute - from.minute + (to.minute < from.minute ? DAY : 0)};
+	const bool inclusive = to.minute % HOUR == HOUR - 1; /* or "00:00-23:59" would restart an upload twice a day */
+	rule->span[rule->spans++] = (struct span){from.minute, minutes_between(from.minute, to.minute) + inclusive};
+	rule->closed = rule->days;
 	return NULL;
 }
 
@@ -208,7 +225,7 @@ static const char *take_part(struct rule *rule, const char **s)
 	if (isdigit((unsigned char)**s))
 		return take_span(rule, s);
 	const unsigned days = take_days(s);
-	if (days && rule->days && rule->spans)
+	if (days && rule->closed)
 		return "has more days after its hours; give them a line of their own";
 	rule->days |= days;
 	if (days || TAKE(s, ",", "&", "+", "/", "@", ":", "(", ")", "and", "on", "from", "at"))
