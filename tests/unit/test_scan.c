@@ -93,9 +93,17 @@ static void new_data_are_read_once(void **state)
 	unlink(tracker.table);
 }
 
+static void the_table_need_not_be_saved(void **state)
+{
+	(void)state;
+	setenv("RESTIC_PASSWORD", "secret", 1);
+	assert_false(back_up(&(struct tracker){.table = "/dev/null/table", .next = "next"}, false));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(either_disk_will_do),
-					   cmocka_unit_test(new_data_are_read_once)};
+					   cmocka_unit_test(new_data_are_read_once),
+					   cmocka_unit_test(the_table_need_not_be_saved)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

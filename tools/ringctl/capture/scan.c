@@ -141,12 +141,14 @@ static int estimate_random(struct scan *s, struct report *report)
 	return 0;
 }
 
-/* The table holds even if the backup fails later: whatever has changed since the capture, the next tracker has seen. */
-static int save_if_complete(const struct scan *s, struct report *report)
+/*
+ * The table holds even if the backup fails later: whatever has changed since the capture, the next tracker has seen.
+ * If the volume is full, the last table stays with its tracker, and the next backup only reads more.
+ */
+static void save_if_complete(const struct scan *s)
 {
-	if (s->unread || s->distrusted)
-		return 0;
-	return publish_with_folders(s->tracker->table, s->table, chunk_table_size(s->table->bytes), 0600, report);
+	if (!s->unread && !s->distrusted)
+		publish_with_folders(s->tracker->table, s->table, chunk_table_size(s->table->bytes), 0600, NULL);
 }
 
 int scan_disk(struct scan *s, struct report *report)
@@ -181,7 +183,10 @@ int scan_disk(struct scan *s, struct report *report)
 	}
 	if (result == 0 && whole && s->unread >= SAMPLED_MIN)
 		result = estimate_random(s, report);
-	return result < 0 ? -1 : save_if_complete(s, report);
+	if (result < 0)
+		return -1;
+	save_if_complete(s);
+	return 0;
 }
 
 static char *place_of(const struct scan *s, size_t index)
@@ -229,7 +234,8 @@ static int hold(struct scan *s, size_t index, struct report *report)
 	if (fingerprint_is_hole(s->table->print[index]))
 		s->corrections->emptied += chunk_length(s->table->bytes, index);
 	s->unread--;
-	return save_if_complete(s, report);
+	save_if_complete(s);
+	return 0;
 }
 
 int scan_folder(struct scan *s, size_t first, struct report *report)
