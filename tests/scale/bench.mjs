@@ -54,6 +54,7 @@ async function visit(address) {
 		await page.wait(`location.search && (${NO_LONG_TIMERS})`);
 		await page.wait("document.title.includes(':')");
 	}
+	if (address === 'refresh') await pause(4200); /* a poll rests for up to four seconds */
 	if (address === 'refresh') await page.ask(`${hidden(false)} document.dispatchEvent(new Event('visibilitychange'))`);
 	else await page.go(address);
 	await page.ask(hidden(true));

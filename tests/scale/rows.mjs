@@ -31,7 +31,7 @@ export const ROWS = [
 	['#/guests/FAR/events', 'command by'],
 	['#/nodes', 'node7'],
 	['#/nodes/node4', 'FAR'],
-	['#/nodes/node4/disks', 'ST4000'],
+	['#/nodes/node4/disks', 'ZC14'],
 	['#/nodes/node4/network', 'to-node5'],
 	['#/nodes/node4/events', 'command by'],
 	['#/storage', 'Volume r7[^]*Disk image'],

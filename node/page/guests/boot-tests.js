@@ -25,9 +25,9 @@ function status() {
 /** @param {string} name */
 const testOf = name => status()?.guests.find(g => g.name === name)?.test;
 
+const DATE = new Intl.DateTimeFormat([], { dateStyle: 'medium', timeStyle: 'short' });
 /** @param {number | null | undefined} time seconds since 1970 */
-const date = time =>
-	time ? new Date(time * 1000).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }) : '';
+const date = time => (time ? DATE.format(time * 1000) : '');
 /** @param {BootTest} test */
 const badge = test => h('span', { class: `badge ${STYLES[test.verdict] ?? ''}` }, test.verdict);
 

@@ -49,15 +49,21 @@ export const timeAgo = time =>
 /** A number with its noun, such as "2 guests". @param {number} n @param {string} noun */
 export const plural = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
+/* toLocaleString() would make one for each row of a list, which is slow. */
+const TIME = new Intl.DateTimeFormat([], { hour: '2-digit', minute: '2-digit' });
+const DAY_AND_TIME = new Intl.DateTimeFormat([], {
+	hour: '2-digit',
+	minute: '2-digit',
+	month: 'short',
+	day: 'numeric',
+});
+
 /** A time, such as "03:12", with the date unless that is today. @param {number} time seconds since 1970 */
 export function formatTime(time) {
 	const date = new Date(time * 1000);
+	if (Number.isNaN(date.getTime())) return '';
 	const today = date.toDateString() === new Date().toDateString();
-	return date.toLocaleString([], {
-		hour: '2-digit',
-		minute: '2-digit',
-		...(today ? {} : { month: 'short', day: 'numeric' }),
-	});
+	return (today ? TIME : DAY_AND_TIME).format(date);
 }
 
 /**
