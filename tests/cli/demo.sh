@@ -57,8 +57,9 @@ case $4 in
 *'ringctl guest import '*)
 	[ "$guest" != full ] || { echo "cat: write error: No space left on device"; exit 1; }
 	while [ -e "$3.slow" ]; do sleep 0.1; done
-	image=${4#cat >/var/tmp/}
-	cat >"$3-${image%% *}"
+	receive=${4%%exit; *}exit
+	[ "$guest" != short ] || { cd .. && exec < <(head -c 4096); }
+	sh -c "${receive//\/var\/tmp\//$3-}" || exit
 	echo "${4#*exit; }" >"$3.imported"
 	exit 0 ;;
 *) echo "$3: $4"; exit 7 ;;
@@ -157,6 +158,9 @@ test_bad_images() {
 	truncate -s 1M guest.raw
 	guest=full demo 3 --exit --guest guest.raw
 	matches '^guest2: error: it could not be imported: exit status 1: cat: write error: No space left on device$'
+	guest=short demo 3 --exit --guest guest.raw
+	[ -s node2-guest2.raw ] || fail "nothing has arrived"
+	[ ! -e node2.imported ] || fail "an image that was cut off is imported"
 	demo 0 --exit --no-guests --guest guest.raw
 	demo 1 --guest guest.raw --debian missing.qcow2
 	matches "^missing.qcow2: error: No such file or directory; 'make debian' makes the image$"

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/read_file.h"
@@ -97,19 +98,25 @@ static int make_image(const struct demo *demo, int i, const char *to, struct rep
 					  : stamp_debian(demo->debian, to, settings, report);
 }
 
-/* The command that makes a guest of the image on its standard input. One login does it all, as each costs seconds. */
-static char *import_command(const struct demo *demo, int i, bool again)
+/*
+ * The command that makes a guest of the image on its standard input. One login does it all, as each costs seconds.
+ * If ssh is ended halfway, the command goes on, and only the size shows that the image is cut off.
+ */
+static char *import_command(const struct demo *demo, int i, const char *image, bool again)
 {
 	const struct kind *kind = kind_of(demo, i);
 	const char *name = demo->live.guest[i].name;
 	const char *volume = demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].name;
 	struct text command = TEXT_NULL;
-	text_add(&command, "cat >/var/tmp/%s.%s || exit; ", name, kind->suffix);
+	struct stat whole = {0};
+	stat(image, &whole); /* without the image, ssh is not started */
+	text_add(&command, "cat >/var/tmp/%s && test $(stat -c %%s /var/tmp/%s) = %lld || exit; ", image, image,
+		 (long long)whole.st_size);
 	if (again)
 		text_add(&command, "until mountpoint -q /srv/%s; do sleep 1; done; test -d /srv/%s/guests/%s || ",
 			 volume, volume, name);
-	text_add(&command, "ringctl guest import %s /var/tmp/%s.%s --volume %s --network lan %s --no-wait%s", name,
-		 name, kind->suffix, volume, kind->options, demo->kvm || demo->emulator ? "" : " --emulate");
+	text_add(&command, "ringctl guest import %s /var/tmp/%s --volume %s --network lan %s --no-wait%s", name, image,
+		 volume, kind->options, demo->kvm || demo->emulator ? "" : " --emulate");
 	return text_take(&command);
 }
 
@@ -172,17 +179,17 @@ static void make(struct demo *demo, struct making *making, int i)
 	struct report report = REPORT_NULL;
 	making->node = primary_of(demo, i);
 	making->again |= making->node != demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].home;
-	char *image = image_of(demo, i), *command = import_command(demo, i, making->again);
-	char *const argv[] = {"ssh",   "-F", VM_LOGIN_CONFIG, (char *)demo->state.node[making->node - 1].name,
-			      command, NULL};
+	char *image = image_of(demo, i), *node = (char *)demo->state.node[making->node - 1].name;
 	making->step = MAKE;
 	tell_stage(demo, i, EVENT_START, "ringctl imports its image");
-	if (make_image(demo, i, image, &report) < 0)
+	if (make_image(demo, i, image, &report) < 0) {
 		give_up(demo, making, i, xstrdup(report.messages[0].text));
-	else
-		start(demo, making, i, argv, image);
+	} else {
+		char *command = import_command(demo, i, image, making->again);
+		start(demo, making, i, (char *[]){"ssh", "-F", VM_LOGIN_CONFIG, node, command, NULL}, image);
+		free(command);
+	}
 	report_free(&report);
-	free(command);
 	free(image);
 }
 
