@@ -85,6 +85,24 @@ static void too_many_attributes(void **state)
 	text_free(&ovf);
 }
 
+/* A licence may be in HTML, with any number of attributes in its text. */
+static void attributes_in_text(void **state)
+{
+	(void)state;
+	char *shop = read_file("tests/fuzz/import/shop.ovf", NULL, 1 << 16), *end = strstr(shop, "</Envelope>");
+	struct text ovf = TEXT_NULL;
+	struct report report = REPORT_NULL;
+	struct origin o;
+	text_add(&ovf, "%.*s<EulaSection><License>", (int)(end - shop), shop);
+	for (int i = 0; i <= 1000; i++)
+		text_add(&ovf, "&lt;p class=\"clause\"&gt;");
+	text_add(&ovf, "</License></EulaSection>%s", end);
+	assert_int_equal(origin_read(&o, KIND_OVF, ovf.s, "x", &report), 0);
+	report_free(&report);
+	text_free(&ovf);
+	free(shop);
+}
+
 static void edited_by_hand(void **state)
 {
 	(void)state;
@@ -264,9 +282,10 @@ static void declarations(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions),    cmocka_unit_test(too_many_attributes),
-					   cmocka_unit_test(edited_by_hand),  cmocka_unit_test(firmware_of_a_disk),
-					   cmocka_unit_test(ages_of_windows), cmocka_unit_test(code_pages),
-					   cmocka_unit_test(progress),	      cmocka_unit_test(declarations)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(descriptions),	cmocka_unit_test(too_many_attributes),
+					   cmocka_unit_test(edited_by_hand),	cmocka_unit_test(firmware_of_a_disk),
+					   cmocka_unit_test(ages_of_windows),	cmocka_unit_test(code_pages),
+					   cmocka_unit_test(progress),		cmocka_unit_test(declarations),
+					   cmocka_unit_test(attributes_in_text)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -235,9 +235,14 @@ const char *origin_without_declaration(const char *text)
 static bool has_wide_element(const char *text)
 {
 	unsigned attributes = 0;
-	for (; attributes <= ATTRIBUTES_MAX && (text = strpbrk(text, "<=")); text++) {
-		const char next = text[1 + strspn(text + 1, " \t\r\n")];
-		attributes = *text == '<' ? 0 : attributes + (next == '"' || next == '\'');
+	while (attributes <= ATTRIBUTES_MAX && (text = strchr(text, '<'))) {
+		if (*++text == '!') /* a comment, or text */
+			continue;
+		for (attributes = 0; *(text += strcspn(text, "<>'\"")) == '"' || *text == '\''; attributes++) {
+			const char quote = *text++;
+			text += strcspn(text, quote == '"' ? "<\"" : "<'");
+			text += *text == quote;
+		}
 	}
 	return attributes > ATTRIBUTES_MAX;
 }
