@@ -286,6 +286,13 @@ static void mended(void **state)
 		free(xml);
 	}
 	assert_null(guest_rewrite_mend(""));
+
+	char *new = guest_rewrite_mend(
+		"<domain><devices><emulator>/usr/bin/qemu-system-i386</emulator></devices></domain>");
+	assert_string_equal(new,
+			    "<domain><devices><emulator>/usr/bin/qemu-system-x86_64</emulator></devices></domain>\n");
+	assert_null(guest_rewrite_mend(new));
+	free(new);
 }
 
 static void topology_survives(void **state)

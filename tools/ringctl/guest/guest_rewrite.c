@@ -171,6 +171,17 @@ static bool loosen_cpu(xmlNode *cpu)
 	return true;
 }
 
+/* libvirt gives a 32-bit guest an emulator that newer nodes lack (node/left-out). True: something was changed. */
+static bool replace_emulator(xmlNode *emulator)
+{
+	xmlChar *path = xmlNodeGetContent(emulator);
+	const bool left_out = xmlStrEqual(path, (const xmlChar *)"/usr/bin/qemu-system-i386");
+	if (left_out)
+		xmlNodeSetContent(emulator, (const xmlChar *)"/usr/bin/qemu-system-x86_64");
+	xmlFree(path);
+	return left_out;
+}
+
 char *guest_rewrite_mend(const char *xml)
 {
 	xmlDoc *doc = xml_parse(xml);
@@ -178,7 +189,8 @@ char *guest_rewrite_mend(const char *xml)
 	bool understood = xml_child(domain, "devices");
 	bool loosened = understood && loosen_cpu(xml_child(domain, "cpu"));
 	bool arranged = understood && arrange_cpus(domain);
-	return text_if(loosened || arranged, doc);
+	bool replaced = replace_emulator(xml_child(xml_child(domain, "devices"), "emulator"));
+	return text_if(loosened || arranged || replaced, doc);
 }
 
 char *guest_rewrite_source(const char *xml, const char *from, const char *to)

@@ -11,7 +11,7 @@
  */
 char *guest_rewrite_platform(const char *xml, const struct guest_platform *platform);
 
-/* Corrects what older releases wrote about its CPUs; NULL also if there is nothing to correct. */
+/* Corrects what older releases wrote about its CPUs and its emulator; NULL also if there is nothing to correct. */
 char *guest_rewrite_mend(const char *xml);
 
 /* Sets its memory in bytes, and its CPUs; 0: as they are. */
