@@ -132,8 +132,8 @@ char *cib_text(const struct cluster *cluster)
 }
 
 /*
- * The schema is the newest of the nodes' Pacemaker. A configuration with an older one is validated and converted anew by
- * each crm_mon, each decision, and each look of SBD.
+ * The schema is the newest of the nodes' Pacemaker. A configuration with an older one is validated and converted anew
+ * by each crm_mon, each decision, and each look of SBD.
  */
 char *cib_text_with(const struct cluster *cluster, int volumes)
 {
