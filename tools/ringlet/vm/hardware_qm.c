@@ -134,6 +134,8 @@ void hardware_qm_interfaces(struct text *out, const struct hardware *hardware, c
 		text_add(out, "\n# cable %d: %s - %s\n", cable->number, cluster->node[cable->node[0] - 1].name,
 			 cluster->node[cable->node[1] - 1].name);
 		add_bridge(out, name);
+		if (cluster->profile->cable_mtu) /* a card passes no larger frames than its bridge, by default 1500 */
+			text_add(out, "\tmtu %u\n", cluster->profile->cable_mtu);
 		text_add(out, "\tpost-up echo 0x4000 >/sys/class/net/%s/bridge/group_fwd_mask\n", name);
 		free(name);
 	}
