@@ -3,6 +3,7 @@
  * The clock that emulated machines share (tools/ringlet/vm/vm_clock.h), for scripts:
  *   clock FILE run auto|FACTOR   runs it until this process or its parent is ended; prints its process id once it runs
  *   clock FILE run brisk         like auto, but up to twice as fast as the host's, so the machines seem slower
+ *   clock FILE run nested        like auto, for a machine whose one processor runs a whole cluster with KVM
  *   clock FILE now               prints its seconds since 1970
  *   clock FILE sleep SECONDS     waits for so many of its seconds
  */
@@ -23,11 +24,14 @@
 static int run_clock(const char *path, const char *factor)
 {
 	struct report report = REPORT_NULL;
-	bool brisk = strcmp(factor, "brisk") == 0, steered = brisk || strcmp(factor, "auto") == 0;
+	bool brisk = strcmp(factor, "brisk") == 0, nested = strcmp(factor, "nested") == 0;
+	bool steered = brisk || nested || strcmp(factor, "auto") == 0;
 	if (!steered && atoi(factor) < 1)
 		return fprintf(stderr, "clock: '%s' is neither auto nor a factor such as 4\n", factor), 2;
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	const struct vm_pace pace = brisk ? (struct vm_pace){.work = 2, .fastest = 2} : VM_PACE_REAL;
+	struct vm_pace pace = brisk ? (struct vm_pace){.work = 2, .fastest = 2} : VM_PACE_REAL;
+	if (nested) /* three nodes share the processor, and each needs twice its usual time */
+		pace = (struct vm_pace){.work = pace.work * 3 * 2, .fastest = 0.25};
 	if (!vm_clock_start(path, steered ? VM_CLOCK_STEERED : (unsigned)atoi(factor), pace, &report))
 		return report_print(&report, stderr, false), 1;
 	printf("%d\n", (int)getpid());
@@ -64,7 +68,7 @@ int main(int argc, char **argv)
 	if (argc == 4 && strcmp(argv[2], "run") == 0)
 		return run_clock(argv[1], argv[3]);
 	if (!tells && !sleeps)
-		return fputs("usage: clock FILE run auto|brisk|FACTOR, now, or sleep SECONDS\n", stderr), 2;
+		return fputs("usage: clock FILE run auto|brisk|nested|FACTOR, now, or sleep SECONDS\n", stderr), 2;
 	int fd = open(argv[1], O_RDONLY | O_CLOEXEC);
 	const struct shared_clock *clock =
 		fd < 0 ? MAP_FAILED : mmap(NULL, sizeof *clock, PROT_READ, MAP_SHARED, fd, 0);
