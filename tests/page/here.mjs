@@ -34,7 +34,10 @@ try {
 		...copy,
 	});
 	assert.match(read('node3/etc/ringlet/profile.conf'), /\[Backup\]\nto = rest:.*\nexcept = scratch # stays\n/);
-	assert.match(read('node3/etc/ringlet/profile.conf'), /copy-limit = 10 Mbit.s Mon-Fri 8-18\ncopy-limit = 30 Mbit.s\n/);
+	assert.match(
+		read('node3/etc/ringlet/profile.conf'),
+		/copy-limit = 10 Mbit.s Mon-Fri 8-18\ncopy-limit = 30 Mbit.s\n/,
+	);
 	await testBackups(page);
 	await download(page);
 

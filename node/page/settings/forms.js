@@ -90,7 +90,7 @@ export function formPage({ title, section, about, manual, rows, tests, finish })
 			event.preventDefault();
 			const secrets = edited.filter(row => row.secret && edits[row.key]).map(row => [row.key, edits[row.key]]);
 			let profile = was;
-			for (const row of edited.filter(row => !row.secret))
+			for (const row of edited.filter(({ secret }) => !secret))
 				profile = withValues(profile, section, row.key, linesOf(row, edits[row.key]));
 			profile = finish?.(profile, value) ?? profile;
 			if (
