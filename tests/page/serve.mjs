@@ -215,6 +215,8 @@ async function task(name, node, unit, words) {
 	tell(unit, `end ${status}`);
 }
 
+const screen = () => readFile(process.env.SCREEN ?? `${top}/docs/pictures/restore.png`, 'base64');
+
 const wordsIn = line => line.match(/'[^']*'|\S+/g).map(word => word.replaceAll("'", ''));
 
 /** @returns {Promise<{exit: number, message?: string}>} */
@@ -263,7 +265,7 @@ async function answer(name, argv, say, gone) {
 	}
 	if (all === 'cat /run/ringlet/sandbox/about.json') say(JSON.stringify(sandboxes.get(node) ?? null));
 	if (all.endsWith('destroy _sandbox')) sandboxes.delete(node);
-	if (words[0] === 'base64') say(await readFile(process.env.SCREEN ?? `${top}/docs/pictures/restore.png`, 'base64'));
+	if (all.includes('/ringlet/screens/')) for (let i = 4; i < words.length; i++) say(`${await screen()}\n`);
 	return canned(name, words, say);
 }
 

@@ -5,9 +5,9 @@ import { testBackup } from '../model/actions.js';
 import { plural, sentence, timeAgo, without } from '../model/format.js';
 import { ringctlJson, run } from '../model/ringctl.js';
 import { tasks } from '../model/tasks.js';
-import { button, h } from '../ui/dom.js';
+import { button, embed, h } from '../ui/dom.js';
 import { card, empty, pageHeader, properties, table } from '../ui/layout.js';
-import { query } from '../ui/router.js';
+import { query, redraw } from '../ui/router.js';
 
 /** @import { Page } from '../ui/router.js' */
 
@@ -38,18 +38,33 @@ export function lastBooted(name) {
 	return [test.booted ? timeAgo(test.booted) : 'never', test.judged !== test.booted && [' ', badge(test)]].flat();
 }
 
-/** By guest. @type {Map<string, (key: string) => string | undefined>} */
-const pictures = new Map();
+/** By guest: the screen at its last verdict. @type {Map<string, {judged?: number | null, image?: Element}>} */
+const screens = new Map();
+const LINE_FOR_EACH = 'for name; do base64 -w0 "/var/lib/ringlet/screens/$name.png"; echo; done';
 
-/** The screen at the last verdict, from the node that ran the test. @param {string} name @param {BootTest} test */
-function picture(name, test) {
-	const fetch = async () =>
-		(await run(testOf(name)?.node ?? null, ['base64', '-w0', `/var/lib/ringlet/screens/${name}.png`])).out;
-	if (!pictures.has(name)) pictures.set(name, query(fetch));
-	const png = test.judged && pictures.get(name)?.(String(test.judged));
-	return png
-		? h('img', { class: 'boot-screen', src: `data:image/png;base64,${png}`, alt: `Screen of ${name}` })
-		: null;
+/**
+ * Fetches the screens of new verdicts. Each answer draws the whole page, so a node gets one command for all its tests.
+ * @param {{name: string, test?: BootTest | null}[]} guests
+ */
+function askScreens(guests) {
+	const wanted = guests.filter(({ name, test }) => test?.judged && test.judged !== screens.get(name)?.judged);
+	for (const { name, test } of wanted) screens.set(name, { judged: test?.judged });
+	new Set(wanted.map(g => g.test?.node ?? null)).forEach(async node => {
+		const names = wanted.filter(g => (g.test?.node ?? null) === node).map(g => g.name);
+		const places = names.map(name => screens.get(name));
+		const lines = (await run(node, ['sh', '-c', LINE_FOR_EACH, 'sh', ...names])).out.split('\n').slice(0, -1);
+		for (const [i, place] of places.entries()) {
+			const props = { class: 'boot-screen', alt: `Screen of ${names[i]}` };
+			if (place && lines[i]) place.image = h('img', { ...props, src: `data:image/png;base64,${lines[i]}` });
+		}
+		redraw();
+	});
+}
+
+/** The image is made once: a new one for each drawing would be decoded anew. @param {string} name */
+function picture(name) {
+	const image = screens.get(name)?.image;
+	return image && embed(image);
 }
 
 /** @param {BootTest} test */
@@ -67,6 +82,7 @@ const seen = test =>
 export function testCard(name) {
 	const test = testOf(name);
 	if (!test) return null;
+	askScreens([{ name, test }]);
 	const facts = properties({
 		Verdict: badge(test),
 		Seen: seen(test),
@@ -77,7 +93,7 @@ export function testCard(name) {
 	});
 	return card(
 		['Boot test', button('Test now …', () => perform(testBackup(name)))],
-		h('div', { class: 'columns boot-test' }, facts, picture(name, test)),
+		h('div', { class: 'columns boot-test' }, facts, test.judged ? picture(name) : null),
 	);
 }
 
@@ -100,7 +116,7 @@ const reportRow = ({ name, excepted, stored, left_out: leftOut, test }) =>
 			test?.judged ? ` Tested ${date(test.judged)}, with the backup of ${date(test.backup)}.` : '',
 		),
 		h('td', {}, date(test?.booted) || 'never'),
-		h('td', {}, test && picture(name, test)),
+		h('td', {}, test?.judged ? picture(name) : null),
 	);
 
 /** The report for an auditor or an insurer. @type {Page} */
@@ -112,6 +128,7 @@ export const reportPage = () => cluster => {
 		button('Print', () => window.print(), { class: 'main' }),
 	);
 	if (!all) return [header, empty(all === undefined ? 'Loading …' : 'This cluster makes no backups.')];
+	askScreens(all.guests);
 	const proven = all.guests.filter(
 		({ test }) => test?.verdict === 'booted' && Date.now() / 1000 - (test.booted ?? 0) < MONTH,
 	).length;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Backups and restores.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { says } from '../browser.mjs';
-import { rewrite } from '../serve.mjs';
+import { first, rewrite } from '../serve.mjs';
 import { ran, see } from '../harness.mjs';
 
 async function stored() {
@@ -19,7 +22,7 @@ async function stored() {
 
 	await page.click('Backups of web');
 	await page.wait(`${says('2 older backups')} && ${says('consistent, without disk 2')}`);
-	for (const [first, second, command] of [
+	for (const [opener, second, command] of [
 		['Back up now …', 'Back up', 'backup now web'],
 		['Get files: web of 2026-12-22 01:00', 'Attach', 'backup attach web --at 2026-12-22 01:00'],
 		['Detach …', 'Detach', 'backup detach web'],
@@ -30,7 +33,7 @@ async function stored() {
 		],
 		['Restore: web of 2026-12-21 01:00', 'Replace web', 'restore web --at 2026-12-21 01:00 --replace'],
 	]) {
-		await page.click(first);
+		await page.click(opener);
 		await page.ask("document.querySelector('dialog [type=checkbox]')?.click()");
 		await page.click(second);
 		await page.wait(ran(command));
@@ -67,4 +70,32 @@ async function takeOver() {
 	await page.wait(ran('backup take-over'));
 }
 
-export default { stored, remedies, takeOver };
+/** A node gets one command for all its screens, and a missing one moves no other to the wrong guest. */
+async function report() {
+	const folder = mkdtempSync(`${tmpdir()}/ringlet-screens-`);
+	const names = ['a', 'b', 'c', 'd', 'e', 'f'];
+	const guests = names.map((name, i) => ({
+		name,
+		test: { verdict: 'booted', judged: 1, node: `node${1 + (i % 2)}` },
+	}));
+	for (const name of names) if (name !== 'c') writeFileSync(`${folder}/${name}.png`, name);
+	await rewrite('stored', 'backup status --json', /.*/s, text => JSON.stringify({ ...JSON.parse(text), guests }));
+	let commands = 0;
+	first.answer = (argv, _, say) => {
+		if (!argv.join(' ').includes('/screens/')) return null;
+		const words = argv[0] === 'ssh' ? ['-c', argv.at(-1)] : argv.slice(1);
+		const here = words.map(word => word.replace('/var/lib/ringlet/screens', folder));
+		commands++;
+		say(spawnSync('sh', here, { encoding: 'utf8' }).stdout);
+		return { exit: 0 };
+	};
+	const page = await see('stored#/backup-report');
+	await page.wait("document.querySelectorAll('.boot-screen').length === 5");
+	const shown =
+		"[...document.querySelectorAll('tbody tr')].map(r => atob(r.querySelector('img')?.src.slice(22) ?? ''))";
+	assert.deepEqual(await page.ask(shown), ['a', 'b', '', 'd', 'e', 'f']);
+	assert.equal(commands, 2);
+	rmSync(folder, { recursive: true });
+}
+
+export default { stored, remedies, takeOver, report };
