@@ -3,6 +3,8 @@
 # Nodes with KVM, in an emulated PC that has AMD-V.
 #   demo     a user of the group kvm runs "make demo". It chooses KVM and the Debian guest, which runs with KVM in node1
 #   proxmox  the setup.sh of "ringlet qm" starts its machines (lib/proxmox), and their installers accept disks and cables
+# Neither has passed yet. In 11 minutes of the host's processor, the BIOS of no node had read half of its kernel from the IDE CD.
+# It polls the drive, and so may keep the PC's one processor from the thread that reads.
 dir=build/vm-kvm-$1
 # shellcheck source=../lib/lib.sh
 . "$(dirname "$0")/../lib/lib.sh"
