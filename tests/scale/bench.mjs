@@ -13,6 +13,8 @@ const CLUSTERS = [
 	{ scale: 1, dead: [3] },
 ];
 const CALLS = '/run/calls'; /* of the present row; see program */
+const SCREENS = '/var/lib/ringlet/screens';
+const PIECE = 65536; /* characters of output that the page gets at once */
 const QUIET = 500; /* ms without a command, after which the page is complete */
 /* On a slow host, the nodes' statuses would grow too old meanwhile. */
 const NO_LONG_TIMERS = 'setTimeout = (real => (f, ms, ...rest) => ms > 15000 || real(f, ms, ...rest))(setTimeout)';
@@ -38,12 +40,15 @@ function run(line, words = []) {
 async function answer(argv, say) {
 	if (cluster.dead.some(k => argv.includes(`root@node${k}-ring`))) return { exit: 255 };
 	begun++;
-	const { out, ...end } = await run('"$@"', argv);
-	say(out);
+	const { out, ...end } = await run(
+		'"$@"',
+		argv.map(word => word.replace(SCREENS, `${TOP}/screens`)),
+	);
+	for (let at = 0; at < out.length; at += PIECE) say(out.slice(at, at + PIECE));
 	ended++;
 	return end;
 }
-first.answer = (argv, input, say) => (/ringctl \w/.test(argv.join(' ')) ? answer(argv, say) : null);
+first.answer = (argv, input, say) => (/ringctl \w|\/screens\//.test(argv.join(' ')) ? answer(argv, say) : null);
 
 /** Goes to an address, or polls all nodes once. Otherwise the page takes itself for hidden, and so does not poll. */
 async function visit(address) {

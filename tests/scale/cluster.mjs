@@ -10,6 +10,7 @@ import {
 	readFileSync,
 	rmSync,
 	symlinkSync,
+	writeFileSync,
 	writeSync,
 } from 'node:fs';
 import { profileOf, put } from '../page/files.mjs';
@@ -21,7 +22,8 @@ import { writeBackups, writeEvents } from './year.mjs';
 
 export const TOP = '/run/scale';
 const PROGRAMS = `ssh ringctl ringlet restic cibadmin crm_attribute crm_mon crm_resource crm_simulate attrd_updater
-	corosync-quorumtool virsh journalctl systemctl ssh-keygen openssl sh cat grep mkdir rm stat`;
+	corosync-quorumtool virsh journalctl systemctl ssh-keygen openssl sh cat grep mkdir rm stat base64`;
+const PICTURE = new URL('../../docs/pictures/restore.png', import.meta.url);
 const FEWER = 190; /* guests; a cluster with 200 makes no more */
 const ROLES = ['web', 'db', 'mail', 'windows-server-2019', 'erp', 'terminal-server', 'dc', 'build.agent', 'files'];
 
@@ -61,6 +63,9 @@ export function playCluster(scale, dead) {
 	put(`${TOP}/cib.xml`, cibOf(w, `${TOP}/demo.conf`));
 	writeDisk(`${TOP}/disk.raw`, 1.6e12 * scale);
 	put(`${TOP}/wide.ovf`, `<Envelope ${times(9000 * scale, i => `a${i}=""`).join(' ')}/>`);
+	mkdirSync(`${TOP}/screens`);
+	const screen = readFileSync(PICTURE, 'latin1'); /* no two are equal, or a browser keeps one */
+	for (const { name } of guests) writeFileSync(`${TOP}/screens/${name}.png`, screen + name, 'latin1');
 	mkdirSync(`${TOP}/bin`);
 	for (const name of PROGRAMS.split(/\s+/))
 		symlinkSync(new URL('program', import.meta.url).pathname, `${TOP}/bin/${name}`);
