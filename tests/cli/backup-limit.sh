@@ -27,7 +27,7 @@ copies() {
 	trap 'kill $copy ${server-} 2>/dev/null || :' EXIT
 }
 is_complete() {
-	wait $copy || fail "the copy has failed: $(cat said)"
+	wait "$copy" || fail "the copy has failed: $(cat said)"
 	at=/run/far by_hand dump latest --path $view/db $view/db/data | cmp - $view/db/data || fail "the copy has other data"
 	[ -z "$(find /run/far/locks -type f)" ] || fail "restic has left a lock"
 }
@@ -82,13 +82,14 @@ test_turns_with_another_node() {
 	await 'restic runs' grep -qs ' copy ' /run/calls
 	local pid
 	pid=$(awk '/ copy / { print $1 }' /run/calls)
+	# shellcheck disable=SC2317 # await calls it
 	state_is() { grep -q "^State:.[$1]" "/proc/$pid/status"; }
 	await 'it waits for its turn' state_is T
 	await 'its turn comes' state_is RSD
 	await 'it waits again' state_is T
 	matches '^db: sending, limited to 8 Mbit/s, shared with 1 other upload$'
 	kill $copy
-	! wait $copy || fail "the copy is complete"
+	! wait "$copy" || fail "the copy is complete"
 	[ "$(limits)" = 976 ] || fail "restic ran with: $(limits)"
 	[ -z "$(find /run/far/locks -type f)" ] || fail "the paused restic could not remove its lock"
 	[ "$(grep -o 'ringlet-sending-copy --update [0-9]* ' /run/told | cut -d ' ' -f 3 | uniq | xargs)" = '1 0' ] ||

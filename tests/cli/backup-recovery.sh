@@ -283,8 +283,8 @@ test_full() {
 	anew
 	store r1/web -1
 	sed -i "s|<resources>|&$(for i in {1..200}; do
-		printf '<primitive id="vm-g%s" class="ocf" provider="ringlet" type="guest"><instance_attributes id="a%s">' $i $i
-		printf '<nvpair id="%s" name="%s" value="%s"/>' n$i name g$i v$i volume r2
+		printf '<primitive id="vm-g%s" class="ocf" provider="ringlet" type="guest"><instance_attributes id="a%s">' "$i" "$i"
+		printf '<nvpair id="%s" name="%s" value="%s"/>' "n$i" name "g$i" "v$i" volume r2
 		printf '</instance_attributes></primitive>'
 	done)|" cib.xml
 	restores 1 'a cluster can have 200 guests' web --as twin

@@ -25,10 +25,10 @@ measure() { # NAME COMMIT: its figures into $dir/NAME.figures
 	env -u MAKEFLAGS -u MAKELEVEL -u CACHE XDG_CACHE_HOME="$clone.cache" make -C "$clone" demo DEBIAN=no ARGS='--accel tcg' \
 		>"$log" 2>&1 </dev/null &
 	make=$!
-	until demo=$(pgrep -P $make -x ringlet); do sleep 1 && kill -0 $make || fail "the build has failed; see $log"; done
+	until demo=$(pgrep -P $make -x ringlet); do sleep 1; kill -0 $make || fail "the build has failed; see $log"; done
 	built=$SECONDS
 	trap 'kill "$demo"' EXIT
-	until grep -q '^Each node runs a guest' "$log"; do sleep 1 && kill -0 $make || fail "the demo has failed; see $log"; done
+	until grep -q '^Each node runs a guest' "$log"; do sleep 1; kill -0 $make || fail "the demo has failed; see $log"; done
 	{
 		echo "the build: seconds|$((built - begin))"
 		echo "from power-on to guests: seconds|$((SECONDS - built))"

@@ -137,7 +137,7 @@ static int estimate_random(struct scan *s, struct report *report)
 				return -1;
 			random += sample_is_random(bytes);
 		}
-	s->figures->random = s->figures->data / taken * random;
+	s->figures->random = taken ? s->figures->data / taken * random : 0;
 	return 0;
 }
 
