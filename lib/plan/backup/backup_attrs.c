@@ -60,8 +60,8 @@ const struct backup_attr *backup_attrs_find(const struct backup_attrs *attrs, co
 	const struct backup_attr *found = NULL;
 	for (unsigned i = attrs->last[chain_of(kind, of)]; i; i = attrs->list[i - 1].earlier) {
 		const struct backup_attr *attr = &attrs->list[i - 1];
-		const char *about = subject(attr, kind);
-		if (about && strcmp(about, of) == 0 && (!found || time_of(attr) >= time_of(found)))
+		const bool matches = starts_with(attr->name, kind) && strcmp(attr->name + strlen(kind), of) == 0;
+		if (matches && (!found || time_of(attr) >= time_of(found)))
 			found = attr;
 	}
 	return found;
