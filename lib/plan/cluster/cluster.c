@@ -71,11 +71,27 @@ static void derive_volumes(struct cluster *cluster)
 		const struct cluster_node *node = &cluster->node[k - 1];
 		volume->number = k;
 		snprintf(volume->name, sizeof volume->name, "r%u", (unsigned)k % 10);
-		volume->home = k;
+		volume->home = volume->prefers = k;
 		volume->standby = previous ? node->previous : node->next;
 		volume->cable = cable_between(cluster, k, volume->standby);
 		volume->port = 7788 + (unsigned)k;
 	}
+}
+
+/*
+ * The volumes face the spare from both sides, so that a failure anywhere is few moves away from it. Opposite the spare,
+ * two volumes share a node. With three nodes:
+ *
+ *     node1: r1        node2: r3, and the light r2        node3: spare, with replicas of r1 and r3
+ */
+static void derive_spare(struct cluster *cluster)
+{
+	int k = cluster->spare = cluster_number(cluster, cluster->profile->spare);
+	for (int turned = 0; turned < (cluster->n - 1) / 2; turned++) {
+		struct cluster_volume *volume = &cluster->volume[k - 1];
+		k = volume->prefers = volume->standby;
+	}
+	cluster->light = k;
 }
 
 int cluster_plan(struct cluster *cluster, const struct profile *profile, const char *id, struct report *report)
@@ -88,6 +104,8 @@ int cluster_plan(struct cluster *cluster, const struct profile *profile, const c
 	derive_nodes(cluster);
 	derive_cables(cluster);
 	derive_volumes(cluster);
+	if (profile->spare)
+		derive_spare(cluster);
 	cluster_derive_networks(cluster);
 	return 0;
 }

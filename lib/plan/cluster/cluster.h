@@ -49,9 +49,10 @@ struct cluster_cable {
 struct cluster_volume {
 	int number;
 	char name[4]; /* "r1" */
-	int home, standby;
-	int cable;     /* the cable that mirrors it */
-	unsigned port; /* TCP: 7788 + number */
+	int home, standby; /* hold its replicas: as MINOR_OWN, and as MINOR_COPY */
+	int prefers;	   /* of these two, the node on which it should run: its home, unless there is a spare */
+	int cable;	   /* the cable that mirrors it */
+	unsigned port;	   /* TCP: 7788 + number */
 };
 
 /* A network that a guest's card can be in. */
@@ -69,6 +70,8 @@ struct cluster {
 	int cables;
 	struct cluster_cable cable[NODES_MAX];
 	struct cluster_volume volume[NODES_MAX]; /* n of them */
+	int spare;				 /* the node that no volume prefers; 0: none */
+	int light;				 /* with a spare: the volume that should have few guests */
 	int networks;
 	struct cluster_network network[1 + GUEST_VLANS_MAX]; /* the LAN, then the VLANs of guests by their tags */
 };

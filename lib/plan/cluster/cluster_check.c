@@ -396,9 +396,28 @@ static void check_two(struct check *c)
 		     "cable; add IPMI for both, a quorum-device or a third node");
 }
 
+static void check_spare(struct check *c)
+{
+	const struct profile *p = c->profile;
+	struct text names = TEXT_NULL;
+	bool known = false;
+	for (int i = 0; i < p->node_count; i++) {
+		known |= strcmp(p->nodes[i].name, p->spare) == 0;
+		text_add(&names, "%s%s", list_joint((size_t)i, (size_t)p->node_count, " or "), p->nodes[i].name);
+	}
+	if (p->node_count < SPARE_NODES_MIN)
+		flaw(c, p->spare_line, "a spare needs a ring of at least %d nodes; remove this line", SPARE_NODES_MIN);
+	else if (!known)
+		flaw(c, p->spare_line, "spare '%s' is not a node of this profile; name %s, or remove this line",
+		     excerpt(p->spare).s, names.s);
+	text_free(&names);
+}
+
 static void check_ha(struct check *c)
 {
 	const struct profile *p = c->profile;
+	if (p->spare)
+		check_spare(c);
 	if (p->quorum_device)
 		check_quorum_device(c);
 	else if (p->quorum_tls && !p->quorum_device_line)

@@ -17,6 +17,7 @@
 
 #define NODES_MIN 2
 #define NODES_MAX 7
+#define SPARE_NODES_MIN 3
 #define DISKS_MAX 26
 #define ADMINS_MAX 32
 #define AL_EXTENTS_MAX 6433 /* all that the 32 KiB for the activity log in a volume's metadata can hold */
@@ -194,7 +195,11 @@ struct profile {
 	struct profile_list erase_serial; /* only disks with these serial numbers may be erased; empty: all */
 
 	/* [ha] */
-	enum return_rule return_rule; /* what a volume does when its home node is back */
+	char *spare; /* name of the node that runs no guests until another one fails; NULL: none */
+	int spare_line;
+	enum toggle overcommit; /* a failover boots guests even if the node lacks the memory */
+	int overcommit_line;
+	enum return_rule return_rule; /* what a volume does when its preferred node is back; with a spare: auto */
 	int return_rule_line;
 	unsigned token; /* ms; Corosync misses a node after 2.2 times as long */
 	int token_line;

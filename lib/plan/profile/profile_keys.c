@@ -114,6 +114,8 @@ const struct profile_key profile_keys[] = {
 	{"disks", "erase-countdown", NUMBER(profile, erase_countdown, 0, 3600), .preset = "10"},
 	{"disks", "erase-serial", LIST(profile, erase_serial), .check = label_flaw, .example = "S4X*"},
 
+	{"ha", "spare", TEXT(profile, spare, spare_flaw), .example = "node3"},
+	{"ha", "overcommit", WORD(profile, overcommit, toggles)},
 	{"ha", "return", WORD(profile, return_rule, returns)},
 	/* With a shorter token a busy node would count as dead; nobody would wait for a fail-over with a longer one. */
 	{"ha", "token", NUMBER(profile, token, 500, 10000), .preset = "1000"},

@@ -279,6 +279,9 @@ static int read_bytes(struct profile *profile, const char *path, char *bytes, si
 		bytes[0] = '\0';
 	read_lines(&reader, bytes);
 	fill_servers(profile);
+	/* A volume that stays on the spare takes the room that the next failover needs. */
+	if (profile->spare && !profile->return_rule_line)
+		profile->return_rule = RETURN_AUTO;
 	profile_node_free(&reader.surplus);
 	return report->errors > errors ? -1 : 0;
 }

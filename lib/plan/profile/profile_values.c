@@ -96,6 +96,11 @@ const char *node_name_flaw(const char *s)
 	return NULL;
 }
 
+const char *spare_flaw(const char *s)
+{
+	return strpbrk(s, ", \t") ? "is more than one name; a ring has one spare" : NULL;
+}
+
 static bool label_valid(const char *s, size_t length)
 {
 	return length >= 1 && length <= 63 && strspn(s, LOWER UPPER DIGITS "-") >= length && s[0] != '-' &&

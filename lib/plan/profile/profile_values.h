@@ -17,6 +17,7 @@ long plain_text_flaw(const char *bytes, size_t length);
 
 const char *cluster_name_flaw(const char *s);
 const char *node_name_flaw(const char *s);
+const char *spare_flaw(const char *s);
 const char *dns_flaw(const char *s);
 /* An IPv4 address, or a host name (RFC 1123). */
 const char *ntp_flaw(const char *s);
