@@ -50,7 +50,9 @@ static int open_tail(struct demo_tail *tail, const char *name, struct report *re
 static int start_process(struct demo *demo, int i, bool resume, struct report *report)
 {
 	const struct hardware_machine *machine = &demo->site.hardware.machine[i];
+	/* With KVM, the BIOS leaves the machine many times for each 2 KiB of an IDE CD. */
 	struct qemu_options options = {.kvm = demo->kvm,
+				       .cd_bus = demo->kvm ? CD_SCSI : CD_IDE,
 				       .emulator = demo->emulator,
 				       .without = demo->done[i].without,
 				       .clock = demo->clock,
