@@ -27,8 +27,8 @@ static void ring(int n)
 	for (int i = 0; i < n; i++) {
 		cluster.node[i] =
 			(struct cluster_node){.number = i + 1, .name = names[i], .own = i + 1, .copy = (i + 1) % n + 1};
-		cluster.volume[i] =
-			(struct cluster_volume){.number = i + 1, .home = i + 1, .standby = (i + n - 1) % n + 1};
+		cluster.volume[i] = (struct cluster_volume){
+			.number = i + 1, .home = i + 1, .prefers = i + 1, .standby = (i + n - 1) % n + 1};
 		memcpy(cluster.volume[i].name, (char[]){'r', (char)('1' + i), '\0'}, 3);
 	}
 }

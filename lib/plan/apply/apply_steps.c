@@ -40,6 +40,13 @@ const char *apply_kind_name(enum apply_kind kind)
 	return names[kind];
 }
 
+const char *apply_return_words(const struct cluster *cluster, int node)
+{
+	static const char *const words[] = {"is the spare again", "its volume comes home", "its volumes come home"};
+	const struct cluster_volume *volume[2];
+	return words[cluster_preferring(cluster, node, volume)];
+}
+
 /* --- turns ------------------------------------------------------------------------------------------- */
 
 /* The last node to get a file of which the whole cluster is told; 0: there is none. */
@@ -132,7 +139,8 @@ static void turn_drained(struct apply_job *job, const struct apply_node *node)
 	apply_step(job, APPLY_STEP_RESTART, number, "restarts");
 	if (!job->renumbers)
 		manifest_remove(apply_step(job, APPLY_STEP_SEND, number, NULL)->manifest, APPLY_UNFINISHED);
-	apply_step(job, APPLY_STEP_RETURN, number, job->nodes->alone ? NULL : "its volume comes home");
+	apply_step(job, APPLY_STEP_RETURN, number,
+		   job->nodes->alone ? NULL : apply_return_words(job->nodes->cluster, number));
 }
 
 /* touched: the nodes that have had a turn. For the caller to free. */

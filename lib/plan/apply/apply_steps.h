@@ -97,7 +97,7 @@ enum apply_kind {
 	APPLY_STEP_UNDRAIN, /* ends the drain of a node that was cut off */
 	APPLY_STEP_DRAIN,
 	APPLY_STEP_RESTART,
-	APPLY_STEP_RETURN, /* ends the drain, and brings the node's volume home */
+	APPLY_STEP_RETURN, /* ends the drain, and brings home the volumes that prefer the node */
 	APPLY_STEP_AWAIT,  /* until the node is healthy */
 	APPLY_STEP_MIRROR, /* until both replicas of the node's volume are up to date */
 };
@@ -131,6 +131,9 @@ int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, stru
 void apply_steps_secrets(struct apply_steps *steps, const struct apply_nodes *nodes);
 
 void apply_steps_free(struct apply_steps *steps);
+
+/* Returns the words for APPLY_STEP_RETURN: "its volume comes home". */
+const char *apply_return_words(const struct cluster *cluster, int node);
 
 /* Returns the name of a kind of step in JSON: "check", "drain". APPLY_STEP_UNDRAIN is "take-up". */
 const char *apply_kind_name(enum apply_kind kind);

@@ -17,8 +17,8 @@
  */
 
 /*
- * A volume slightly prefers its home, and strongly prefers to stay where it is. So a volume that moved stays there
- * until it is sent home.
+ * A volume slightly prefers one of its nodes, and strongly prefers to stay where it is. So a volume that moved stays
+ * there until it is sent home, and a new preference moves nothing.
  */
 #define STANDBY_SCORE "-50"
 #define STAY_SCORE "200"
@@ -28,6 +28,7 @@
 struct names {
 	struct ha_name drbd, clone, fs;
 	const char *volume, *home, *standby;
+	const char *second; /* of these two, the one that it does not prefer */
 };
 
 static struct names names_of(const struct cluster *cluster, const struct cluster_volume *volume)
@@ -39,6 +40,7 @@ static struct names names_of(const struct cluster *cluster, const struct cluster
 		.volume = volume->name,
 		.home = cluster->node[volume->home - 1].name,
 		.standby = cluster->node[volume->standby - 1].name,
+		.second = cluster->node[cluster_peer(volume, volume->prefers) - 1].name,
 	};
 }
 
@@ -143,7 +145,7 @@ static void expression(struct text *xml, const struct names *n, const char *what
 static void add_rules(struct text *xml, const struct names *n)
 {
 	rule_begin(xml, n, "prefers-home", STANDBY_SCORE, "and");
-	expression(xml, n, "prefers-home-else", "#uname", "eq", n->standby);
+	expression(xml, n, "prefers-home-else", "#uname", "eq", n->second);
 	rule_end(xml);
 	rule_begin(xml, n, "not-drained", "-INFINITY", "and");
 	expression(xml, n, "not-drained-node", HA_ATTR_DRAIN, "eq", "1");

@@ -131,6 +131,17 @@ int cluster_peer(const struct cluster_volume *volume, int node)
 	return volume->home == node ? volume->standby : volume->home;
 }
 
+int cluster_preferring(const struct cluster *cluster, int node, const struct cluster_volume *volume[2])
+{
+	int count = 0;
+	for (int i = 0; i < cluster->n; i++) {
+		const struct cluster_volume *v = &cluster->volume[(node - 1 + i) % cluster->n];
+		if (v->prefers == node)
+			volume[count++] = v;
+	}
+	return count;
+}
+
 int cable_end(const struct cluster_cable *cable, int node)
 {
 	return cable->node[0] == node ? 0 : cable->node[1] == node ? 1 : -1;

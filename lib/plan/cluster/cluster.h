@@ -117,6 +117,9 @@ static inline unsigned profile_lan_vlan(const struct profile *profile)
 /* Of the two nodes that mirror the volume, the one that is not this one. */
 int cluster_peer(const struct cluster_volume *volume, int node);
 
+/* Finds the volumes that prefer this node, its own first, and returns their count: 1, or with a spare also 0 or 2. */
+int cluster_preferring(const struct cluster *cluster, int node, const struct cluster_volume *volume[2]);
+
 /* The end of the cable (0 or 1) that is plugged into the node; -1: neither. */
 int cable_end(const struct cluster_cable *cable, int node);
 

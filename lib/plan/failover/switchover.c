@@ -286,6 +286,23 @@ void switchover_last_resort(struct switchover_plan *plan, int node, struct repor
 
 /* --- back --------------------------------------------------------------------------------- */
 
+static void note_away(const struct switchover_job *job, const struct cluster_volume *plan)
+{
+	const struct switchover_facts *facts = job->facts;
+	const struct switchover_volume *v = &facts->volume[plan->number - 1];
+	if (!v->on || v->on == plan->prefers)
+		return;
+	if (facts->returns && (facts->failover || !v->guests))
+		report_add(job->report, SEVERITY_NOTE, plan->name,
+			   "comes home from %s by itself when the cluster is quiet, unless guests would reboot (return "
+			   "= auto)",
+			   switchover_node_name(job, v->on));
+	else
+		report_add(job->report, SEVERITY_NOTE, plan->name,
+			   "stays on %s; to bring it home, run: ringctl home %s", switchover_node_name(job, v->on),
+			   plan->name);
+}
+
 int switchover_undrain(struct switchover_plan *plan, const struct switchover_facts *facts, int node,
 		       struct report *report)
 {
@@ -299,16 +316,9 @@ int switchover_undrain(struct switchover_plan *plan, const struct switchover_fac
 	if (facts->node[node - 1].drained || facts->node[node - 1].soon || !facts->node[node - 1].online)
 		add(&job, SWITCHOVER_UNDRAIN, 0, node, 0);
 	plan->settled = plan->count;
-	const char *own = facts->cluster->volume[node - 1].name;
-	int on = facts->volume[node - 1].on;
-	if (on && on != node && facts->returns && (facts->failover || !facts->volume[node - 1].guests))
-		report_add(report, SEVERITY_NOTE, own,
-			   "comes home from %s by itself when the cluster is quiet, unless guests would reboot (return "
-			   "= auto)",
-			   switchover_node_name(&job, on));
-	else if (on && on != node)
-		report_add(report, SEVERITY_NOTE, own, "stays on %s; to bring it home, run: ringctl home %s",
-			   switchover_node_name(&job, on), own);
+	for (int i = 0; i < facts->cluster->n; i++)
+		if (facts->cluster->volume[i].prefers == node)
+			note_away(&job, &facts->cluster->volume[i]);
 	return 0;
 }
 
@@ -345,11 +355,11 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
 		switchover_refuse(&job, v->name, "is not in use on any node; to see why, run: ringctl status");
 	if (job.refused)
 		return ended(&job);
-	if (from == v->home) {
-		add_permission(&job, v, v->home);
+	if (from == v->prefers) {
+		add_permission(&job, v, v->prefers);
 		return 0;
 	}
-	return plan_move(&job, v, v->home, "come home");
+	return plan_move(&job, v, v->prefers, "come home");
 }
 
 int switchover_evacuate(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,

@@ -17,7 +17,7 @@ int home_bring(const struct self *self, const struct switchover_options *o, int 
 	switchover_begin(&world, &facts, self, o->root);
 	*refused = switchover_home(&plan, &facts, number, &o->wish, &report) != 0;
 	char *what = xasprintf("home %s", v->name);
-	char *done = xasprintf("%s is at home on %s", v->name, self->cluster.node[v->home - 1].name);
+	char *done = xasprintf("%s is at home on %s", v->name, self->cluster.node[v->prefers - 1].name);
 	int result = switchover_carry_out(&world, &facts, o, *refused, &plan, &report, what, done);
 	free(done);
 	free(what);

@@ -168,10 +168,12 @@ int node_return(const struct rollout *rollout, int node, struct report *report)
 {
 	if (rollout->ssh->alone)
 		return restart_last(rollout, node, report);
-	const char *volume = rollout->ssh->cluster->volume[rollout->ssh->cluster->node[node - 1].own - 1].name;
-	const char *const *home = RUN_ARGV("ringctl", "home", volume, "--json");
-	node_print(rollout, node, "its volume comes home");
-	int result = node_undrain(rollout, node, report) < 0 ? -1 : move(rollout, node, home, report);
+	const struct cluster_volume *volume[2];
+	const int volumes = cluster_preferring(rollout->ssh->cluster, node, volume);
+	node_print(rollout, node, apply_return_words(rollout->ssh->cluster, node));
+	int result = node_undrain(rollout, node, report);
+	for (int i = 0; result == 0 && i < volumes; i++)
+		result = move(rollout, node, RUN_ARGV("ringctl", "home", volume[i]->name, "--json"), report);
 	if (result == 0)
 		result = nodes_await(rollout->ssh, NODES_ALL, report);
 	return result == 0 ? node_ssh_checked(rollout->ssh, node, END_CHANGE, report) : result;

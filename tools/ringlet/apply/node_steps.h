@@ -26,7 +26,7 @@ void node_print(const struct rollout *rollout, int node, const char *what);
  */
 int node_apt(const struct rollout *rollout, int node, const char *const *words, struct report *report);
 
-/* Runs `ringctl undrain` on a node, silently. Its own volume comes home only with `return = auto`, and later. */
+/* Runs `ringctl undrain` on a node, silently. Its volumes come home only with `return = auto`, and later. */
 int node_undrain(const struct rollout *rollout, int node, struct report *report);
 
 /* Waits until all nodes are healthy, and moves this node's volumes to its neighbours. May return NODE_OWN_TURN. */
@@ -35,7 +35,7 @@ int node_drain(const struct rollout *rollout, int node, struct report *report);
 /* Restarts the drained node, twice for a new kernel, and waits until it is healthy. A failed kernel is an error. */
 int node_restart(const struct rollout *rollout, int node, struct report *report);
 
-/* Ends the drain, brings the node's own volume home, and waits until all nodes are healthy. */
+/* Ends the drain, brings home the volumes that prefer the node, and waits until all nodes are healthy. */
 int node_return(const struct rollout *rollout, int node, struct report *report);
 
 /* node_drain() returns this, and has changed nothing, if the node is the one on which this program runs. */
