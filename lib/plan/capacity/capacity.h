@@ -60,7 +60,10 @@ void capacity_init(struct capacity_facts *facts, const struct cluster *cluster);
 void capacity_add(struct capacity_facts *facts, struct capacity_guest guest);
 void capacity_free(struct capacity_facts *facts);
 
-/* ---- capacity_admit.c: who boots, with the volumes where they are ---- */
+/* Returns a node's memory less what is reserved; UINT64_MAX if it is unknown. */
+uint64_t capacity_limit(const struct capacity_facts *facts, int node);
+/* Returns the cost of the guests on this volume and this node; 0 stands for any. */
+uint64_t capacity_used(const struct capacity_facts *facts, int volume, int node);
 
 struct capacity_turn {
 	enum {
@@ -83,10 +86,13 @@ void capacity_admit(struct capacity_turn *turn, const struct capacity_facts *fac
 
 #define CAPACITY_MOVES_MAX (4 * NODES_MAX) /* a volume may have to step aside and come back */
 
+/* Returns the Mbit/s that a move is taken to reach on a cable of this speed; 0: that is unknown. */
+unsigned capacity_speed(unsigned mbit);
+
 struct capacity_move {
 	int volume, from, to;
 	uint64_t memory;  /* the cost of its guests */
-	unsigned seconds; /* to send that over its cable, at 1 Gbit/s if the speed is unknown */
+	unsigned seconds; /* to send that over its cable */
 };
 
 struct capacity_plan {
@@ -94,14 +100,15 @@ struct capacity_plan {
 	int moves;
 	unsigned seconds;  /* of all moves */
 	int on[NODES_MAX]; /* by volume: its node afterwards; 0: none */
-	uint64_t lacks;	   /* afterwards, on all nodes together, for all guests to run */
+	uint64_t lacks;	   /* afterwards, on all nodes that have a volume which prefers another */
 	uint64_t lacks_above_low; /* likewise if the low guests stay off */
 };
 
 /*
- * Plans the fewest moves that take each volume K to the node to[K - 1], where that is not 0, and leave as little
- * lacking as can be. to = NULL asks only for the latter: the shift. Every move goes to an open node that has room for
- * all guests of the volume beside all of its own; with overcommit, those that `to` asks for need no room.
+ * Plans the fewest moves that take each volume K to the node to[K - 1], where that is not 0. With to = NULL, they leave
+ * as little lacking as can be: the shift. Every move goes to an open node that has room for all guests of the volume
+ * beside all of its own. A move that `to` asks for needs no room where capacity_admit() would boot all guests anyway.
+ * With overcommit there is no shift.
  * False: not all volumes get there; the plan takes as many as it can.
  */
 bool capacity_moves(struct capacity_plan *plan, const struct capacity_facts *facts, const int *to);
@@ -131,13 +138,15 @@ struct capacity_failure {
 void capacity_fail(struct capacity_failure *failure, enum capacity_fate *fate, const struct capacity_facts *facts,
 		   int node);
 
-/* ---- capacity_room.c: new guests. These judge the cluster as it is when sound, each volume where it prefers. ---- */
+/* The rest is about new guests. It judges the cluster as it is when sound, with each volume where it prefers. */
 
 /*
- * Returns the greatest cost of a further normal guest on this volume with which all guests fit, and all above low
- * after any one failure. In whole MiB; 0 also if the memory of its nodes is unknown.
+ * Returns the greatest cost of a further normal guest on this volume that fits now, and takes no memory that guests
+ * above low need after any one failure. In whole MiB; 0 also if the memory of its nodes is unknown.
  */
 uint64_t capacity_room(const struct capacity_facts *facts, int volume);
+/* Returns the cost of all small guests that fit in that way. The rooms do not add up to it, because they overlap. */
+uint64_t capacity_left(const struct capacity_facts *facts);
 
 /*
  * Returns the best volume for a new guest of this cost, among a set of them (bits: 1 << (number - 1); 0: all).
