@@ -14,6 +14,9 @@
 #define GUEST_HURRY "/run/ringlet/hurry" /* written when a battery runs out: no shutdown gets more than its timeout */
 #define GUEST_HURRY_SECONDS 3600	 /* after these, a node that still runs has its power back */
 
+/* rK: the bytes that its guests cost, on both nodes while it moves. Guests of other volumes must leave them free. */
+#define VOLUME_RESERVED "/run/ringlet/reserved-%s"
+
 /* What went wrong at its last stop and the start after it. GUEST_LAST_STOP has a line with the word of each. */
 enum guest_mishap {
 	GUEST_UNSAVED,
