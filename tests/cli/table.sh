@@ -8,9 +8,9 @@ tests/needs git || exit
 while read -r name _ _ test folders; do
 	file=tests/vm/${test%%:*}
 	[ -x "$file" ] || fail "$name: there is no $file"
-	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved|core|release)$ ]] || fail "$name: there is no $folder"; done
+	for folder in $folders; do [[ -e $folder || $folder =~ ^\+(saved4?|core|release)$ ]] || fail "$name: there is no $folder"; done
 	[[ $test != cluster/*:* ]] || for part in $(tr , ' ' <<<"${test#*:}"); do
-		[[ $part = release ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/lib/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
+		[[ $part =~ ^(release|[2-7])$ ]] || grep -qP "^$part\(\) \{|^\t(async )?$part(\(|:)" "$file" tests/vm/lib/{failures,hot-added,kernels}.sh tests/page/live.mjs ||
 			fail "$name: there is no function $part"
 	done
 done < <(grep '^[a-z]' tests/vm/scenarios)
@@ -35,6 +35,8 @@ killed 8 $c cluster/b.sh:killed +saved ring
 ring 8 $c cluster/c.sh +core +saved ha
 new ~12 - cluster/b.sh:new +saved ha
 long 50 $c cluster/d.sh ha
+installed4 9 $c cluster/a.sh:4 +release ha
+shifted 9 $c cluster/g.sh +release +saved4 ha
 oldest 9 $c cluster/f.sh +release ha
 usb 6 $c machine/e.sh ring
 END
@@ -49,7 +51,8 @@ chooses '--jobs 1 cluster/a.sh cluster/b.sh:killed cluster/c.sh cluster/b.sh:new
 chooses '--jobs 1 cluster/d.sh --jobs 2 machine/e.sh' all 2
 chooses '--jobs 1 cluster/a.sh cluster/b.sh:killed cluster/c.sh cluster/b.sh:new cluster/d.sh --jobs 2 machine/e.sh' all
 chooses '--jobs 1 cluster/a.sh cluster/c.sh --jobs 2' core
-chooses '--jobs 1 cluster/f.sh --jobs 2' release
+chooses '--jobs 1 cluster/a.sh:4 cluster/g.sh cluster/f.sh --jobs 2' release
+chooses '--jobs 1 cluster/a.sh cluster/a.sh:4 cluster/g.sh cluster/b.sh:killed --jobs 2' only shifted killed
 chooses 91 minutes all
 chooses 18 minutes core
 chooses '--jobs 1 cluster/a.sh cluster/c.sh cluster/b.sh:new cluster/d.sh --jobs 2' changed

@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The demo's three nodes, from empty disks to healthy, with the small guests and the Debian guest. Then the cluster is saved as
-# it runs, in the cache (tests/vm/lib/saved): the other scenarios go on from there.
-dir=build/vm
+# cluster.sh [NODES]: the demo's three nodes, or more with a spare, from empty disks to healthy, with the small guests and the
+# Debian guest. Then the cluster is saved as it runs, in the cache (tests/vm/lib/saved): the other scenarios go on from there.
+dir=build/vm node_count=${1:-3}
 # shellcheck source=../lib/lib.sh
 . "$(dirname "$0")/../lib/lib.sh"
 rm -rf "$dir"
@@ -15,16 +15,20 @@ ready() { grep -qs '"finished": *true' "$dir/result.json" || ! kill -0 "$demo"; 
 until ready; do sleep 1; done # the demo has its own limits, by the machines' clock
 cat "$dir.demo"
 grep -q '"finished": *true' "$dir/result.json" || fail "the demo did not finish"
-jq -e '.guests | length == 4 and all(.seconds)' "$dir/result.json" || fail "not all guests answer"
+jq -e ".guests | length == $node_count + 1 and all(.seconds)" "$dir/result.json" || fail "not all guests answer"
 jq -r '"seen: healthy after \(.seconds) s; guests after \([.guests[].seconds] | join(", ")) s"' "$dir/result.json"
 say "the demo is finished"
 
 # They were; but where guests boot on a busy machine, a cable may be missed for a moment, or a node its watchdog.
-until_true 900 "all three are healthy" all_healthy
+until_true 900 "all are healthy" all_healthy
+if [ "$spare" ]; then # or a volume might be saved on its way there
+	all_home
+	until_true 900 "all are healthy" all_healthy
+fi
 on node1 ssh -o BatchMode=yes node2 ssh -o BatchMode=yes node3 hostname | grep -qx node3 ||
 	fail "node1 does not reach node3 by way of node2 with no question"
-for node in node1 node2 node3; do
-	on $node corosync-quorumtool -s | grep -q 'Quorate: *Yes' || fail "$node has no quorum"
+for node in $nodes; do
+	on "$node" corosync-quorumtool -s | grep -q 'Quorate: *Yes' || fail "$node has no quorum"
 done
 on node1 "ss -Htulpn" >"$dir/ports"
 awk -f tests/vm/lib/ports.awk docs/security.md "$dir/ports" || fail "node1 has ports open that docs/security.md does not know"
@@ -40,4 +44,4 @@ if tail -c 100k "$dir/node1.memory" | grep -a '"cpu/svn_npt"' >/dev/null; then f
 wait "$demo" || fail "the demo ended with status $?"
 demo_is_ours=
 cp build/deb/ringlet-node_*.deb "$dir/ringlet-node.deb"
-tests/vm/lib/saved --keep "$dir"
+tests/vm/lib/saved "$node_count" --keep "$dir"

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What the machine tests share. A test sets $dir (its run folder) and $profile, then plugs machines in.
+# What the machine tests share. A test sets $dir (its run folder) and $profile, then plugs machines in. For another ring
+# than the demo's it first sets $node_count. The last of more than three nodes is a spare, unless the test has set $spare.
 # Times are limits that end a hang, never waits. Emulation on a busy machine is slow, so whatever includes a boot has 900 s
 # or more, and nothing has less than $shortest.
 set -euo pipefail
@@ -10,7 +11,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 export LC_ALL=C.UTF-8 # awk may write decimal commas otherwise
 ringlet=build/ringlet
 profile=profiles/demo.conf
-nodes="node1 node2 node3"
+node_count=${node_count:-3}
+nodes=$(seq -s ' ' -f node%g "$node_count")
+if ((node_count > 3)); then spare=${spare-node$node_count}; else spare=${spare-}; fi
 lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
@@ -23,8 +26,13 @@ said=$dir/said
 pids=()
 shortest=300
 declare -A process # of a machine that was started here
-installed=${INSTALLED:-$(tests/vm/lib/saved)} # the folder of cluster/cluster.sh
+installed=${INSTALLED:-$(tests/vm/lib/saved "$node_count")} # the folder of cluster/cluster.sh
 demo_is_ours= # a demo in $dir ends with the test
+if [[ $node_count != 3 || $spare ]]; then
+	profile=$dir.conf
+	mkdir -p build
+	tests/vm/lib/profile "$node_count" "$spare" >"$profile"
+fi
 
 say() { echo "[$SECONDS s] $*"; }
 
@@ -187,9 +195,29 @@ layers() {
 	done
 }
 
+next_of() { echo "node$((${1#node} % node_count + 1))"; } # NODE
+standby_of() { echo "node$(((${1#node} + node_count - 2) % node_count + 1))"; } # NODE: of its volume
+# K: the node that rK prefers. The volumes from the spare backwards, half of the others in number, prefer their standby.
+place_of() {
+	if [ "$spare" ] && (((${spare#node} - $1 + node_count) % node_count < (node_count - 1) / 2)); then
+		standby_of "node$1"
+	else
+		echo "node$1"
+	fi
+}
+are_in_place() { # [COMMAND]: which that node runs for each volume that is not, with the volume's name
+	local k status=0
+	for k in ${nodes//node/}; do
+		is_at "r$k" "$(place_of "$k")" || { status=1 && on "$(place_of "$k")" "${1:-true} r$k"; }
+	done
+	return $status
+}
+
 # After a power cut a volume may have come up on its standby, when its home was the last to be there.
+# Beside a spare, volumes also return by themselves, and the command is refused meanwhile.
 all_home() {
 	local k
+	[ -z "$spare" ] || { until_true 1800 "all volumes are where they prefer to be" are_in_place 'ringctl home' && return; }
 	for k in ${nodes//node/}; do is_at "r$k" "node$k" || home "r$k" "node$k"; done
 }
 

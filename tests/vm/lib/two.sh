@@ -15,7 +15,7 @@ ip link set lo up
 . "$(dirname "$0")/../lib/scenario.sh"
 # shellcheck source=tests/vm/lib/failures.sh
 . "$(dirname "$0")/../lib/failures.sh"
-nodes="node1 node2"
+nodes="node1 node2" node_count=2
 lan_options=(--open)
 disk_options=()
 

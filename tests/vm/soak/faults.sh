@@ -6,8 +6,6 @@
 #                that failed, and on a node that has restarted since
 # They run in subshells where "set -e" does not hold, and must not start a machine: the round does that when no fault holds it off.
 
-standby_of() { echo "node$(((${1#node} + 1) % 3 + 1))"; } # NODE: of its volume
-
 # --- the node goes off ------------------------------------------------------------------------
 
 hold_off() { : >"$dir/$1.held.$fault"; } # NODE
@@ -98,8 +96,8 @@ end_lan_lossy() { pass_frames "$1" lan0; }
 
 # The other cable of a node is that of the next node.
 fault all-cables hides 5 120
-begin_all_cables() { begin_cable_out "$1" && begin_cable_out "node$((${1#node} % 3 + 1))" && begin_lan_cut "$1"; }
-end_all_cables() { end_cable_out "$1" && end_cable_out "node$((${1#node} % 3 + 1))" && end_lan_cut "$1"; }
+begin_all_cables() { begin_cable_out "$1" && begin_cable_out "$(next_of "$1")" && begin_lan_cut "$1"; }
+end_all_cables() { end_cable_out "$1" && end_cable_out "$(next_of "$1")" && end_lan_cut "$1"; }
 
 # --- disks ------------------------------------------------------------------------------------
 
