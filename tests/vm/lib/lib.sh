@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What the machine tests share. A test sets $dir (its run folder) and $profile, then plugs machines in. For another ring
-# than the demo's it first sets $node_count. The last of more than three nodes is a spare, unless the test has set $spare.
+# than the demo's it first sets $node_count. The last of four nodes is a spare, unless the test has set $spare.
 # Times are limits that end a hang, never waits. Emulation on a busy machine is slow, so whatever includes a boot has 900 s
 # or more, and nothing has less than $shortest.
 set -euo pipefail
@@ -13,7 +13,7 @@ ringlet=build/ringlet
 profile=profiles/demo.conf
 node_count=${node_count:-3}
 nodes=$(seq -s ' ' -f node%g "$node_count")
-if ((node_count > 3)); then spare=${spare-node$node_count}; else spare=${spare-}; fi
+if ((node_count == 4)); then spare=${spare-node4}; else spare=${spare-}; fi
 lan_options=() # of "ringlet vm --lan"
 qemu_options=() # for each machine, beside those of "ringlet vm"
 emulator=$PWD/build/qemu/qemu-system-x86_64
@@ -33,6 +33,7 @@ if [[ $node_count != 3 || $spare ]]; then
 	mkdir -p build
 	tests/vm/lib/profile "$node_count" "$spare" >"$profile"
 fi
+if ((node_count > 4)); then for node in $nodes; do hardware_of[$node]='--memory 1024'; done; fi
 
 say() { echo "[$SECONDS s] $*"; }
 
@@ -205,7 +206,8 @@ place_of() {
 		echo "node$1"
 	fi
 }
-are_in_place() { # [COMMAND]: which that node runs for each volume that is not, with the volume's name
+other_place_of() { if [ "$(place_of "$1")" = "node$1" ]; then standby_of "node$1"; else echo "node$1"; fi; } # K
+are_in_place() { # [COMMAND]: it is run for each volume that is not, on the node that this prefers
 	local k status=0
 	for k in ${nodes//node/}; do
 		is_at "r$k" "$(place_of "$k")" || { status=1 && on "$(place_of "$k")" "${1:-true} r$k"; }
