@@ -10,7 +10,7 @@
 #include "sys/os/clock.h"
 #include "sys/os/publish.h"
 
-#define STOP_TRIES 20
+#define STOP_TRIES 15 /* for each node: all of them have to be outside of their guests at once */
 
 /* --- saving --------------------------------------------------------------------------------- */
 
@@ -48,7 +48,7 @@ static int tell_all(struct demo *demo, const char *command, struct report *repor
 /* Stops them at a moment from which they can go on. */
 static int stop_all(struct demo *demo, struct report *report)
 {
-	for (int tries = 0; tries < STOP_TRIES; tries++) {
+	for (int tries = 0; tries < STOP_TRIES * demo->state.nodes; tries++) {
 		int result = tell_all(demo, "stop", report);
 		for (int i = 0; i < demo->state.nodes && result == 0 && !demo->kvm; i++)
 			result = vm_saved_in_a_guest(&demo->site.hardware.machine[i], report);
