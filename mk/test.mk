@@ -5,7 +5,7 @@
 # make ci: make test and make test-vm, the lints, the browser, and backups with their restores. Every host runs all of these.
 # make test-release: the rest, without the scenarios. Each release has to pass it.
 # make drill [SET=all|changed|release] [PART=N] [ONLY='NAME...']: the core of tests/vm/scenarios, which it keeps up to date.
-# make soak [SEED=1] [ROUNDS=10] [ROUND=N] [PLAN='...']: random operations under random faults (tests/vm/soak/run).
+# make soak [SEED=1] [ROUNDS=10] [ROUND=N] [PLAN='...'] [NODES=4]: random operations under random faults (tests/vm/soak/run).
 
 # First what takes longest, for at the end nobody works alone.
 CLI := $(patsubst %,tests/cli/%.sh,demo page backup apply apply-secrets pacemaker ringctl-guest guest-visit-faults apply-ring)
@@ -76,7 +76,8 @@ drill: machines
 
 # The media are built only if there is no saved cluster.
 soak: test-deps
-	@[ -e "$${INSTALLED:-$$(tests/vm/lib/saved)}/saved.json" ] || $(MAKE) --no-print-directory drill ONLY=installed
+	@[ -e "$${INSTALLED:-$$(tests/vm/lib/saved $(NODES))}/saved.json" ] || \
+		$(MAKE) --no-print-directory drill ONLY=installed$(filter-out 3,$(NODES))
 	@$(MAKE) --no-print-directory -j$$(nproc) tool guest emulator $(NODE_DEB) $(B)/observer $(B)/clock
 	@tests/vm/soak/run
 

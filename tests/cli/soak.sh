@@ -6,7 +6,7 @@ set -euo pipefail
 export LC_ALL=C
 tests/needs jq || exit
 make_tmp
-unset SEED ROUNDS ROUND PLAN
+unset SEED ROUNDS ROUND PLAN NODES
 
 # --- plans -----------------------------------------------------------------------------------
 
@@ -42,7 +42,16 @@ test_plans() {
 		fail "it is read as: ${planned_operation[*]}; ${planned_faults[*]}"
 }
 
+test_four_nodes() {
+	equals "$(plans SEED=37 ROUNDS=100 | cksum)" '3959305756 5307' "the plans on three nodes, which have been played"
+	plans NODES=4 ROUNDS=100 >"$tmp/plans"
+	file_matches "$tmp/plans" '^[0-9.]+ [a-z-]+:node4@' ':node4@[0-9]+\+'
+	file_lacks "$tmp/plans" node5
+	while read -ra words; do node_count=4 read_plan "${words[@]:1}"; done <"$tmp/plans"
+}
+
 test_bad_plans() {
+	ends 2 plans NODES=5 && says 'must be 3 or 4'
 	ends 2 plans SEED=x && says 'must be a number'
 	ends 2 plans ROUND=0 && says 'must be a number'
 	ends 2 plans PLAN=dance:node1@0 && says 'is neither none nor an operation'
@@ -76,7 +85,8 @@ good_round() {
 	local node
 	rm -rf "$round"
 	mkdir -p "$round/statuses"
-	printf '%s\n' '1000.0 guests guest1 guest2' '1001.0 operation-begins drain node1' '1010.0 fault-begins power-cut node1' \
+	printf '%s\n' '1000.0 nodes node1 node2 node3' '1000.0 guests guest1 guest2' '1001.0 operation-begins drain node1' \
+		'1010.0 fault-begins power-cut node1' \
 		'1020.0 operation-ends 255' '1100.0 fault-ends power-cut node1' '1100.5 faults-over' '1310.0 operation-settled' \
 		'1400.0 recovered' '1410.0 guests-reset' '1530.0 quiet-ends' >"$round/timeline"
 	observe
@@ -133,6 +143,14 @@ test_rule_2() {
 	verdict 'rule 2: the fault power-cut node1 could not begin' 'rule 2: the fault power-cut node1 could not be ended'
 	edit '/fault-begins/a 1012.0 fault-begins root-full node1\n1015.0 fault-missed root-full node1'
 	verdict
+}
+
+test_fourth_node() {
+	edit 's/nodes node1 node2 node3/& node4/'
+	verdict 'rule 2: node4 is not healthy (no answer)' 'rule 3: these inventories are incomplete: node4.base node4.first node4.last' \
+		'rule 4: node4 was not asked while guest1 did not write'
+	edit '/recovered/,/guests-reset/d; s/quiet-ends/volumes-away\n1531.0 given-up/'
+	verdict 'rule 2: no recovery within ten minutes' 'rule 2: not all volumes could be brought to the nodes that they prefer'
 }
 
 test_rule_3() {

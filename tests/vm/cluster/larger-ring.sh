@@ -57,7 +57,6 @@ come_back() { # NODE...
 lose_power() { # NODE...
 	local node
 	mark "killed: $*"
-	for node; do freeze "$node"; done # so that none outlives another
 	for node; do cut_power "$node"; done
 	carry_on_without "$@"
 	come_back "$@"

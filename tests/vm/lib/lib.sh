@@ -180,7 +180,7 @@ can_go_on() { jq -e '(.clock // 0) == 0' "$installed/saved.json" >/dev/null 2>&1
 # The run folder, anew: keys and media of the installed cluster, and layers over its disks.
 layers() {
 	local disk file
-	can_go_on || fail "$installed has no cluster that was saved with the shared clock; make drill ONLY=installed makes it"
+	can_go_on || fail "$installed has no cluster that was saved with the shared clock; make drill ONLY=installed${node_count#3} makes it"
 	slow_clock
 	rm -rf "$dir"
 	mkdir -p "$dir"

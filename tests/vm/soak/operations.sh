@@ -22,24 +22,25 @@ after_drain() { carry_out "$1" ringctl undrain; }
 
 operation home 18
 before_home() {
-	away "r${1#node}" "$1" "$(standby_of "$1")"
-	on "$1" ringctl undrain
+	away "r${1#node}" "$(place_of "${1#node}")" "$(other_place_of "${1#node}")"
+	on "$(place_of "${1#node}")" ringctl undrain
 }
-do_home() { carry_out "$1" ringctl home "r${1#node}"; }
+do_home() { carry_out "$(place_of "${1#node}")" ringctl home "r${1#node}"; }
 
 # To the next node's volume. The guest may stay on either.
 operation move 30
-do_move() { carry_out "$1" ringctl guest move "guest${1#node}" "r$((${1#node} % 3 + 1))"; }
+do_move() { carry_out "$1" ringctl guest move "guest${1#node}" "r$((${1#node} % node_count + 1))"; }
 after_move() { true; }
 
 operation backup 20
 do_backup() { carry_out "$1" ringctl backup now "guest${1#node}"; }
 
-# guest4 exists only as a backup (see prepare). So nothing is rolled back, and all its writes from now on count.
+# This guest exists only as a backup (see prepare). So nothing is rolled back, and all its writes from now on count.
+restored=guest$((node_count + 1))
 operation restore 40
-before_restore() { guests+=(guest4); }
-do_restore() { carry_out "$1" ringctl restore guest4 --live --volume "r${1#node}"; }
-after_restore() { on "$1" ringctl guest show guest4 || do_restore "$1"; }
+before_restore() { guests+=("$restored"); }
+do_restore() { carry_out "$1" ringctl restore "$restored" --live --volume "r${1#node}"; }
+after_restore() { on "$1" ringctl guest show "$restored" || do_restore "$1"; }
 
 # The short limit brings the power button sooner.
 operation boot-test 25

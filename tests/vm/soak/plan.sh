@@ -3,8 +3,8 @@
 # A round's plan is one line: an operation or "none", and then up to two faults. Seconds are those of the nodes' clocks.
 #   drain:node1@0 power-cut:node3@12+60 array-hangs/copy:node2@30+45
 #   OPERATION:NODE@START FAULT[/VARIANT]:NODE@START+DURATION...
-# A plan follows from seed and round number alone, as long as the tables in operations.sh and faults.sh stay the same.
-operations=() faults=()
+# A plan follows from seed, round number and NODES alone, as long as the tables in operations.sh and faults.sh stay the same.
+node_count=${NODES:-3} operations=() faults=()
 declare -A span_of kind_of shortest_of longest_of variants_of
 
 # A row of operations.sh. SPAN: a fault that is meant to hit it begins within so many seconds.
@@ -36,8 +36,8 @@ choose() { # VARIABLE WORD...
 add_fault() { # START [FIRST-FAULT ITS-NODE]
 	local variant=
 	choose name "${faults[@]}"
-	draw k 1 3
-	while [ "$k" = "${3-}" ] && ! share_a_node "$2" "$name"; do draw k 1 3; done
+	draw k 1 "$node_count"
+	while [ "$k" = "${3-}" ] && ! share_a_node "$2" "$name"; do draw k 1 "$node_count"; done
 	[ -z "${variants_of[$name]}" ] || choose variant ${variants_of[$name]}
 	draw duration "${shortest_of[$name]}" "${longest_of[$name]}"
 	steps+=" $name${variant:+/$variant}:node$k@$1+$duration"
@@ -52,7 +52,7 @@ make_plan() { # SEED ROUND
 	counter=$((counter + $2))
 	draw counter 0 0xffffffff
 	choose operation none "${operations[@]}"
-	draw target 1 3
+	draw target 1 "$node_count"
 	draw order 1 9
 	draw pair 0 1
 	if [ "$operation" = none ] || ((order > 1)); then
@@ -72,16 +72,16 @@ wrong_plan() { echo "soak: $*" >&2 && false; }
 # Sets the array $planned_operation (NAME NODE START, or empty), and $planned_faults with "NAME NODE START DURATION [VARIANT]" each.
 # shellcheck disable=SC2034 # for the caller
 read_plan() { # WORD...
-	local word name variant seconds='(0|[1-9][0-9]{0,3})'
+	local word name variant node="(node[1-$node_count])" seconds='(0|[1-9][0-9]{0,3})'
 	planned_operation=() planned_faults=()
-	if [[ ${1-} =~ ^([a-z-]+):(node[123])@$seconds$ && ${span_of[${BASH_REMATCH[1]}]-} ]]; then
+	if [[ ${1-} =~ ^([a-z-]+):$node@$seconds$ && ${span_of[${BASH_REMATCH[1]}]-} ]]; then
 		planned_operation=("${BASH_REMATCH[@]:1}")
 	elif [ "${1-}" != none ]; then
-		wrong_plan "'${1-}' is neither none nor an operation such as drain:node1@0; there are: ${operations[*]}" || return
+		wrong_plan "'${1-}' is neither none nor an operation such as drain:node1@0 on $node_count nodes; there are: ${operations[*]}" || return
 	fi
 	for word in "${@:2}"; do
-		[[ $word =~ ^([a-z-]+)(/([a-z-]+))?:(node[123])@$seconds\+$seconds$ && ${kind_of[${BASH_REMATCH[1]}]-} ]] ||
-			wrong_plan "'$word' is no fault such as power-cut:node3@12+60; there are: ${faults[*]}" || return
+		[[ $word =~ ^([a-z-]+)(/([a-z-]+))?:$node@$seconds\+$seconds$ && ${kind_of[${BASH_REMATCH[1]}]-} ]] ||
+			wrong_plan "'$word' is no fault such as power-cut:node3@12+60 on $node_count nodes; there are: ${faults[*]}" || return
 		name=${BASH_REMATCH[1]} variant=${BASH_REMATCH[3]}
 		planned_faults+=("$name ${BASH_REMATCH[*]:4} $variant")
 		[[ " ${variants_of[$name]} " = *" $variant "* ]] ||

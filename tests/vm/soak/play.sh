@@ -139,8 +139,8 @@ has_recovered() {
 	local since settled=1 node i
 	since=$(now) turn=$((turn + 1))
 	[ -z "${planned_operation-}" ] || has_noted operation-settled || settled=
-	for i in 0 1 2; do
-		node=node$(((turn + i) % 3 + 1))
+	for ((i = 0; i < node_count; i++)); do
+		node=node$(((turn + i) % node_count + 1))
 		ask $node
 		if ! jq -e .status.healthy "$sample" >/dev/null; then
 			apply_remedy "$sample"
@@ -149,6 +149,11 @@ has_recovered() {
 		fi
 		[ "$settled" ] || return 1
 	done
+	# Beside a spare, volumes return by themselves after two minutes. That would be in the quiet ones, so a person is faster.
+	if [ "$spare" ] && ! within 300 are_in_place 'ringctl home'; then
+		note volumes-away
+		return 1
+	fi
 	pause 1 # a guest has to answer twice
 	all_wrote "$since"
 }
@@ -203,6 +208,7 @@ tell_story() {
 
 play_plan() {
 	local node story
+	note nodes "$nodes"
 	note guests "${guests[@]}"
 	follow_guests &
 	background+=($!)

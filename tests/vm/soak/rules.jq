@@ -5,8 +5,8 @@ def rows: split("\n") | map(select(. != "") | split(" "));
 # Of judge.awk, by guest.
 def sums: rows | map({key: .[0], value: ([range(1; length; 2) as $i | {(.[$i]): (.[$i + 1] | tonumber)}] | add)}) | from_entries;
 
-["node1", "node2", "node3"] as $nodes
-| ($timeline | rows | map({time: (.[0] | tonumber), what: .[1], details: .[2:]})) as $events
+($timeline | rows | map({time: (.[0] | tonumber), what: .[1], details: .[2:]})) as $events
+| ([$events[] | select(.what == "nodes").details][0] // error("the timeline does not name the nodes")) as $nodes
 | ([inputs] | sort_by(.asked)) as $samples
 | [$inventories | split("\n")[] | capture("^(?<node>node.)\\.(?<when>[a-z]+):(?<kind>[^ ]+) ?(?<text>.*)")] as $things
 
@@ -53,7 +53,8 @@ def recovery:
 		else empty end),
 	if $over | not then "the faults did not end"
 	elif $recovered | not then "no recovery within ten minutes", unhealthy($over; infinite), ($silences | rows[] | select(.[3] == "-")
-		| "\(.[0]) wrote last \(.[1] | tonumber | at)")
+		| "\(.[0]) wrote last \(.[1] | tonumber | at)"),
+		(select(time_of("volumes-away") > $samples[-1].asked) | "not all volumes could be brought to the nodes that they prefer")
 	else
 		(select($recovered - $over > 600) | "the recovery took \($recovered - $over | floor) s"),
 		unhealthy($over; $recovered),
