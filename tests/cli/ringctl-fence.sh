@@ -407,6 +407,25 @@ test_quorum_device() {
 	fence 4 "${claim}crm_mon,cibadmin --query,"
 }
 
+# Four nodes. node2 and node4 have gone on alone, and claimed r1. After a power cut, node2 votes with node1 and node3, and dies
+# before its Pacemaker has told them. The tie breaker leaves them their quorum.
+test_tie_breaker() {
+	capture
+	printf '[node node4]\naddress = 192.0.2.44\n' >>root/etc/ringlet/profile.conf
+	quorum Yes 1 3
+	nodes false true false
+	drbd "$apart ds:Consistent/DUnknown"
+	fence_later
+	! grep -q cibadmin asked || fail "claimed by half of the nodes: $(cat asked)"
+	kill $handler || fail "it did not wait for a third node: $(cat said)"
+	wait $handler 2>/dev/null || true
+	trap - EXIT
+	# A half that has just lost the other one fails over.
+	drbd "$apart ds:UpToDate/DUnknown"
+	rm asked
+	fence 4 "$claim$known"
+}
+
 # What is no answer must not be one of DRBD's: 3 would call the peer's half worthless.
 test_no_answer() {
 	capture

@@ -69,9 +69,9 @@ static void add_device(struct text *text, const struct cluster *cluster)
  * Two nodes: with two_node the survivor of a running cluster goes on. It implies wait_for_all, so a node that is
  * switched on alone waits for the other.
  *
- * An even number of nodes, cut into halves: the half with the lowest node goes on. Any two sets of nodes that have
- * quorum by this rule share a node. So no node has to wait for all others when it starts, and a cluster comes up after
- * a power cut even if a machine does not.
+ * An even number of nodes, cut into halves: the half with the lowest node of the last majority goes on. Nodes that
+ * start know of no such majority, so they wait for more than half, but not for all: a cluster comes up after a power
+ * cut even if a machine does not.
  */
 static void add_quorum(struct text *text, const struct cluster *cluster)
 {

@@ -98,8 +98,9 @@ static void look(struct fence_work *work)
 /*
  * Quorum says that one of the members has the newest configuration. This node has it, too, once all members have joined
  * Pacemaker, which starts later than Corosync. Most of all nodes are always enough, so one whose Pacemaker does not
- * start does not hold up the others. A quorum device votes but keeps no configuration: there a half that was off, and
- * with it this node's configuration, needs most of all nodes.
+ * start does not hold up the others. Half of the nodes may have quorum too, by a quorum device or by Corosync's tie
+ * breaker, but neither keeps a configuration: the other half may have gone on before. So there a replica that was off,
+ * and with it this node's configuration, needs most of all nodes.
  */
 static bool enough_have_joined(const struct fence_work *work)
 {
@@ -110,7 +111,7 @@ static bool enough_have_joined(const struct fence_work *work)
 		joined += work->joined[i];
 		all = all && (work->joined[i] || work->health.member[i] != FACT_YES);
 	}
-	return 2 * joined > cluster->n || (all && !(cluster->profile->quorum_device && was_off));
+	return 2 * joined > cluster->n || (all && (work->facts.two_node || !was_off));
 }
 
 static void ask_pacemaker(struct fence_work *work)
