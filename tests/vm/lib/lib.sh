@@ -81,7 +81,7 @@ end_process() { # PID
 # Everything that makes a machine this node, whatever it is built of.
 identity() { # NODE
 	on "$1" 'hostname; cat /etc/machine-id; findmnt -n -o SOURCE /; ip -br -4 address show br0
-		 cat /sys/class/net/to-node2/operstate /sys/class/net/to-node3/operstate'
+		 cat /sys/class/net/to-node?/operstate'
 }
 
 # Ends what this test started, and nothing else.
