@@ -96,6 +96,14 @@ test_turns_with_another_node() {
 		fail "the others were told: $(cat /run/told)"
 }
 
+test_a_prune_ends_before_the_next_night() {
+	has_data 1M
+	key 'limit = 8 Mbit/s'
+	crm_attribute --lifetime forever --node node1 --name ringlet-full --update "$(date +%s)"
+	succeeds "$ringctl" backup tend
+	file_matches /run/calls " prune .*--max-repack-size=$((976 * 6 * 3600))K --limit-upload=976$"
+}
+
 test_a_restore_is_not_limited() {
 	has_data 1M
 	key 'limit = 256 kbit/s'

@@ -121,6 +121,54 @@ static void test_what_is_unclear_is_refused(void **unused)
 	}
 }
 
+/*
+ * Plays a first backup of so many GB, which reads 100 MB/s and sends at most 20, minute by minute from a Monday's
+ * midnight. Returns its hours, or -1 after a year.
+ */
+static int hours_of(const char *const *lines, double gigabytes)
+{
+	struct rate_restarts restarts = {0};
+	struct rate_limit wanted = {0};
+	uint64_t bits = 0;
+	double sent = 0, done = 0;
+	for (int minute = 0, began = 0; minute < 365 * 24 * 60; minute++) {
+		if (!minute || (wanted.seconds && !(wanted.seconds -= 60)))
+			wanted = at(lines, (MON + minute / (24 * 60)) % 7, minute / 60 % 24, minute % 60);
+		if (rate_limit_for_run(wanted, bits, &restarts).bits != bits) {
+			rate_restarts_add(&restarts, (uint64_t)done, 60 * (minute - began));
+			bits = rate_limit_for_run(wanted, bits, &restarts).bits;
+			began = minute;
+			done = 0;
+		}
+		if (wanted.bits)
+			assert_in_range(bits, 1, wanted.bits);
+		done += 60 * (done < sent ? 100e6 : bits ? (double)bits / 8 : 20e6);
+		sent = done > sent ? done : sent;
+		if (sent >= gigabytes * 1e9)
+			return minute / 60;
+	}
+	return -1;
+}
+
+/* A night of 14 hours reads 5 TB, and a weekend 22. */
+static void test_a_backup_that_outlasts_each_limit_ends(void **unused)
+{
+	(void)unused;
+	assert_in_range(hours_of(LINES("20 Mbit/s 8-18"), 1000), 14, 32);
+	assert_in_range(hours_of(LINES("20 Mbit/s 8-18"), 8000), 111, 40 * 24);
+	assert_in_range(hours_of(LINES("20 Mbit/s Mon-Fri 8-18"), 8000), 111, 14 * 24);
+	assert_in_range(hours_of(LINES("20 Mbit/s 8-18", "40 Mbit/s"), 16000), 888, 100 * 24);
+}
+
+static void test_a_higher_limit_for_good_always_counts(void **unused)
+{
+	const struct rate_restarts restarts = {.wasted = 1e6};
+	(void)unused;
+	assert_int_equal(rate_limit_for_run(at(LINES(NULL), MON, 0, 0), 20000000, &restarts).bits, 0);
+	assert_string_equal(rate_limit_for_run(at(LINES("20 Mbit/s 8-18"), MON, 0, 0), 20000000, &restarts).text,
+			    "20 Mbit/s");
+}
+
 /* Each start of a turn is worth a second more, which restic has saved up. */
 static void test_turns_add_up_to_the_limit(void **unused)
 {
@@ -172,6 +220,8 @@ int main(void)
 		cmocka_unit_test(test_a_night_belongs_to_the_day_before),
 		cmocka_unit_test(test_the_narrower_line_counts),
 		cmocka_unit_test(test_what_is_unclear_is_refused),
+		cmocka_unit_test(test_a_backup_that_outlasts_each_limit_ends),
+		cmocka_unit_test(test_a_higher_limit_for_good_always_counts),
 		cmocka_unit_test(test_turns_add_up_to_the_limit),
 		cmocka_unit_test(test_each_run_has_its_own_rank),
 		cmocka_unit_test(test_killed_runs_stop_counting),

@@ -320,7 +320,26 @@ struct rate_limit rate_limit_at(const struct profile_list *lines, const struct t
 	int until = now + 1;
 	while (until < now + WEEK && bits_at(rules, count, until) == limit.bits)
 		until++;
-	describe(&limit, until < now + WEEK ? until % WEEK : -1);
+	limit.seconds = until < now + WEEK ? 60 * (until - now) : 0;
+	describe(&limit, limit.seconds ? until % WEEK : -1);
 	free(rules);
 	return limit;
+}
+
+void rate_restarts_add(struct rate_restarts *restarts, uint64_t done, double seconds)
+{
+	if (done > restarts->furthest + restarts->furthest / 100)
+		restarts->furthest = done;
+	else if (done && seconds > restarts->wasted)
+		restarts->wasted = seconds;
+}
+
+struct rate_limit rate_limit_for_run(struct rate_limit wanted, uint64_t bits, const struct rate_restarts *restarts)
+{
+	const bool higher = bits && (!wanted.bits || wanted.bits > bits);
+	if (!higher || !wanted.seconds || wanted.seconds > 1.1 * restarts->wasted)
+		return wanted;
+	struct rate_limit kept = {.bits = bits};
+	describe(&kept, -1);
+	return kept;
 }

@@ -196,7 +196,7 @@ static int forget(const char *const *words, struct report *report)
 {
 	struct run r;
 	struct report why = REPORT_NULL;
-	const struct restic_options options = {.sends = strcmp(words[0], "prune") == 0}; /* it writes packs anew */
+	const struct restic_options options = {.prunes = strcmp(words[0], "prune") == 0};
 	int result = restic_run_with(&r, words, "repository", &options, &why);
 	if (r.status == RESTIC_LOCKED)
 		result = 1;

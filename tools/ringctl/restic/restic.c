@@ -240,14 +240,14 @@ static uint64_t attempt(struct run *r, const struct argv *argv, const char *what
 static uint64_t attempt_limited(struct run *r, const struct argv *argv, const char *what,
 				const struct restic_options *options)
 {
-	struct throttle *throttle = options->sends ? throttle_new(what) : NULL;
+	struct throttle *throttle = options->sends || options->prunes ? throttle_new(what, options->prunes) : NULL;
 	for (;; run_free(r)) {
 		struct argv words = ARGV_NULL;
 		argv_extend(&words, (const char *const *)argv->word);
 		throttle_begin(throttle, &words);
 		const uint64_t done = attempt(r, &words, what, options, throttle);
 		argv_free(&words);
-		if (!r->reason || !throttle_wants_restart(throttle) || !is_wanted(options)) {
+		if (!r->reason || !throttle_end(throttle, done) || !is_wanted(options)) {
 			throttle_free(throttle);
 			return done;
 		}

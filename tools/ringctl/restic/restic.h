@@ -69,6 +69,7 @@ struct restic_options {
 	const bool *resting; /* while true, nothing is asked of it, so it need make no progress */
 	bool persists;	     /* it is run again after a lost connection, for up to ten minutes of outage */
 	bool sends;	     /* it uploads data, and so keeps the profile's limit (throttle.h) */
+	bool prunes;	     /* likewise, for it writes packs anew */
 	bool both;	     /* it opens both destinations, after restic_begin_both() */
 };
 /* Runs restic like restic_run(), with these options, which must not be NULL. */

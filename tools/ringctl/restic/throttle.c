@@ -21,15 +21,20 @@
 #define TIMEOUT 2 /* seconds for Pacemaker; meanwhile nobody makes room for what the guest overwrites */
 #define SEATS 64  /* each limited run on this node locks one byte of a file */
 
+/* A prune locks all backups out, so it writes no more than its limit allows in these seconds. The next one goes on. */
+#define PRUNE_SECONDS (6 * 3600)
+
 struct throttle {
 	const char *what;
+	bool prunes;
 	struct rate_limit limit;
+	struct rate_restarts restarts;
 	uint64_t bits; /* that restic was started with */
-	long looked;
+	long began, looked;
 	int seats, seat; /* the file, or -1; and this run's byte */
 	struct turn turn;
 	bool paused, interrupted;
-	char remark[160];
+	char remark[200];
 };
 
 /* --- the other runs ------------------------------------------------------------------------- */
@@ -102,8 +107,9 @@ static void follow(struct throttle *throttle, const struct self *self)
 	struct tm local = {0};
 	tzset();
 	localtime_r(&now, &local);
-	throttle->limit =
+	const struct rate_limit wanted =
 		rate_limit_at(*restic_attr_suffix() ? &profile->backup_copy_limit : &profile->backup_limit, &local);
+	throttle->limit = rate_limit_for_run(wanted, throttle->bits, &throttle->restarts);
 	*throttle->remark = '\0';
 	if (!throttle->limit.bits) {
 		leave(throttle);
@@ -113,7 +119,8 @@ static void follow(struct throttle *throttle, const struct self *self)
 		sit_down(throttle);
 	find_turn(throttle, self);
 	const int others = throttle->turn.runs - 1;
-	text_fit(throttle->remark, sizeof throttle->remark, ", limited to %s%s", throttle->limit.text,
+	text_fit(throttle->remark, sizeof throttle->remark, ", limited to %s%s%s", throttle->limit.text,
+		 throttle->limit.bits == wanted.bits ? "" : " because the higher limit ends too soon for this upload",
 		 others ? path_format(", shared with %d other upload%s", others, others == 1 ? "" : "s").s : "");
 }
 
@@ -129,10 +136,10 @@ static void look(struct throttle *throttle)
 	throttle->looked = clock_milliseconds();
 }
 
-struct throttle *throttle_new(const char *what)
+struct throttle *throttle_new(const char *what, bool prunes)
 {
 	struct throttle *throttle = xmalloc(sizeof *throttle);
-	*throttle = (struct throttle){.what = what, .seats = -1};
+	*throttle = (struct throttle){.what = what, .prunes = prunes, .seats = -1};
 	return throttle;
 }
 
@@ -154,8 +161,12 @@ void throttle_begin(struct throttle *throttle, struct argv *words)
 	fflush(stdout);
 	throttle->bits = throttle->limit.bits;
 	throttle->paused = throttle->interrupted = false;
-	if (throttle->bits)
-		argv_add(words, "--limit-upload=%llu", (unsigned long long)(throttle->bits / 8 / 1024));
+	throttle->began = clock_milliseconds();
+	const unsigned long long kib = throttle->bits / 8 / 1024;
+	if (kib && throttle->prunes)
+		argv_add(words, "--max-repack-size=%lluK", kib * PRUNE_SECONDS);
+	if (kib)
+		argv_add(words, "--limit-upload=%llu", kib);
 }
 
 /*
@@ -177,9 +188,12 @@ void throttle_tick(struct throttle *throttle, pid_t restic, bool ending)
 		throttle->paused = pause;
 }
 
-bool throttle_wants_restart(const struct throttle *throttle)
+bool throttle_end(struct throttle *throttle, uint64_t done)
 {
-	return throttle && throttle->interrupted;
+	if (!throttle || !throttle->interrupted)
+		return false;
+	rate_restarts_add(&throttle->restarts, done, (double)(clock_milliseconds() - throttle->began) / 1000);
+	return true;
 }
 
 const char *throttle_remark(const struct throttle *throttle)
