@@ -49,7 +49,7 @@ after() {
 	crm_simulate --xml-file now.xml "$@" --simulate --save-output next.xml >said 2>&1 || fail "$words: $(cat said)"
 	mv next.xml now.xml
 	awk -v words="$words" '
-		/^  \* Fence/ { fenced = fenced " " $4 }
+		/^  \* Fence/ { is_fenced[$4] = 1 }
 		/^Revised/ { revised = 1 }
 		!revised { next }
 		/Clone Set: r/ { v = $4; sub("-clone", "", v); names[++count] = v }
@@ -59,6 +59,7 @@ after() {
 		$2 ~ /^r[1-7]-fs/ { sub("-fs.*", "", $2); fs[$2] = $4 == "Started" || $3 == "Started" ? $NF : "-" }
 		$2 ~ /^vm-g[1-7]/ { sub("vm-g", "r", $2); sub("\t.*", "", $2); guest[$2] = /Started/ ? $NF : "-" }
 		END {
+			for (i = 1; i <= 7; i++) if (("node" i) in is_fenced) fenced = fenced " node" i
 			for (i = 1; i <= count; i++) {
 				v = names[i]; p = on[v] ? on[v] : "-"
 				places = places "  " v " " p "+" (copy[v] ? copy[v] : "-")
@@ -100,6 +101,13 @@ cluster() {
 again() { cp start.xml now.xml; }
 
 losses() { for k in $(seq "$n"); do again; after "node$k lost" --node-fail="node$k"; done; }
+together() { # NUMBERS...: each word names nodes that are lost at once, as in 2,4
+	local set options
+	for set; do
+		IFS=, read -ra options <<<"$set"
+		again; after "nodes $set lost" "${options[@]/#/--node-fail=node}"
+	done
+}
 singles() { # every node lost, drained, without LAN
 	losses
 	for k in $(seq "$n"); do again; lasting "node$k" ringlet-drain 1; after "node$k drained"; done
@@ -186,11 +194,11 @@ stories() {
 	losses
 	cluster "3 nodes, IPMI" 3 '[ha]\nwatchdog = 3\n'
 	losses
-	cluster "4 nodes" 4 ''; singles
+	cluster "4 nodes" 4 ''; singles; together 2,4 3,4
 	cluster "4 nodes, a quorum device" 4 '[ha]\nquorum-device = 192.0.2.9\n'; losses
 	cluster "5 nodes" 5 ''; losses
 	cluster "6 nodes" 6 ''; losses
-	cluster "7 nodes" 7 ''; losses
+	cluster "7 nodes" 7 ''; losses; together 2,4 3,4 2,4,6 5,6,7
 }
 
 stories >came || { cat came; exit 1; }
