@@ -97,6 +97,12 @@ uint32_t machine_chance(void)
 	return value;
 }
 
+/* The clock's registers have what lies above 16 MiB, in units of 64 KiB. */
+uint32_t machine_memory(void)
+{
+	return (16U << 20) + ((uint32_t)(clock_register(0x35) << 8 | clock_register(0x34)) << 16);
+}
+
 void say(const char *text)
 {
 	for (; *text; text++) {

@@ -59,6 +59,8 @@ bool machine_power_button(void);
 _Noreturn void machine_off(void);
 /* A number that differs at each start, from the processor's counter and the clock. */
 uint32_t machine_chance(void);
+/* Bytes of memory below 4 GiB, of a machine with at least 16 MiB. */
+uint32_t machine_memory(void);
 
 void say(const char *text);
 /* Ends the program's work and prints the reason every second. */

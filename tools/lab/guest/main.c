@@ -8,8 +8,10 @@
  *     name=web
  *     address=192.168.2.151
  *     busy=16
+ *     fill=yes
  *
  * busy: it writes to so many MiB of its memory in each second, as a guest at work does; without it, to next to none.
+ * fill: it writes to each page of its memory before its first answer, so that its node has to provide all of them.
  */
 #include "layout.h"
 #include "net.h"
@@ -125,6 +127,13 @@ static void work(void)
 			++*(volatile uint32_t *)(HIGH_MEMORY + at);
 }
 
+/* No two pages are the same. The last MiB has the firmware's tables. */
+static void fill(void)
+{
+	for (uint32_t at = HIGH_MEMORY, end = machine_memory() - (1 << 20); at < end; at += PAGE)
+		*(volatile uint32_t *)at = at ^ records.boot;
+}
+
 static void every_second(bool on_lan)
 {
 	static uint32_t next, seconds;
@@ -146,6 +155,8 @@ _Noreturn void guest(void)
 	net.answer = line;
 	records_open(&records, settings);
 	read_settings(settings);
+	if (value_of(settings, "fill=yes"))
+		fill();
 	bool on_lan = net_open(&net);
 	if (!on_lan)
 		say("no address or no network card: the guest writes, but answers nobody\n");
