@@ -97,7 +97,7 @@ size_t recovery_plan(const struct catalog *catalog, int64_t at, int volumes, cha
 		*ARRAY_APPEND(*list, count) = one;
 	}
 	for (const char *word = catalog->record.has ? catalog->record.has : ""; *word; word = record_next_word(word)) {
-		struct recovery_guest one = {"", FATE_LOST, new_place(word, volumes), NULL};
+		struct recovery_guest one = {"", FATE_NONE, new_place(word, volumes), NULL};
 		if (sscanf(word, "%*[^/ ]/%32[^ ]", one.guest) == 1 && !catalog_pick(catalog, one.guest, at))
 			*ARRAY_APPEND(*list, count) = one;
 	}
@@ -107,7 +107,7 @@ size_t recovery_plan(const struct catalog *catalog, int64_t at, int volumes, cha
 
 size_t recovery_assign(struct recovery_guest **list, size_t count, const char *guest, int volume)
 {
-	struct recovery_guest lost = {"", FATE_LOST, volume, NULL};
+	struct recovery_guest lost = {"", FATE_NONE, volume, NULL};
 	text_fit(lost.guest, sizeof lost.guest, "%s", guest);
 	for (size_t i = 0; i < count; i++) {
 		struct recovery_guest *r = &(*list)[i];

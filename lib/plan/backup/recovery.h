@@ -12,13 +12,13 @@ enum fate {
 	FATE_STOPPED, /* it comes back switched off, as it was at its last backup */
 	FATE_OLD,     /* it comes back switched off: its last backup is much older than those of the others */
 	FATE_REMOVED, /* it stays away, as a person has removed it */
-	FATE_LOST,    /* the cluster had it, but there is no backup */
+	FATE_NONE,    /* the cluster had it, but there is no backup */
 };
 struct recovery_guest {
 	char guest[33];
 	enum fate fate;
 	int volume;		     /* its number, from 1. Those that the new cluster lacks are shared out */
-	const struct backup *backup; /* points into the catalog; NULL: FATE_LOST */
+	const struct backup *backup; /* points into the catalog; NULL: FATE_NONE */
 };
 
 /*
@@ -31,7 +31,7 @@ size_t recovery_plan(const struct catalog *catalog, int64_t at, int volumes, cha
 
 /*
  * Assigns a guest to the volume on which the cluster has or had it, whatever the repository says. A guest that the list
- * lacks is appended as FATE_LOST, so *list may move. A removed one becomes FATE_OLD. Returns the new count.
+ * lacks is appended as FATE_NONE, so *list may move. A removed one becomes FATE_OLD. Returns the new count.
  */
 size_t recovery_assign(struct recovery_guest **list, size_t count, const char *guest, int volume);
 

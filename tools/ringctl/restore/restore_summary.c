@@ -119,7 +119,7 @@ char *restore_summary(const struct guest_site *site, int volume, const struct re
 			add_suspicions(&s, &from->catalog, r->backup, at);
 		if (guest_site_has(site, volume, r->guest))
 			add_arrival(&s, r);
-		else if (r->fate == FATE_LOST)
+		else if (r->fate == FATE_NONE)
 			text_add(&s.missing, ", %s has no backup", r->guest);
 		else if (r->fate == FATE_REMOVED && r->backup->time > (at ? at : from->catalog.now) - HOLD_SECONDS)
 			text_add(&s.doubts, ", %s had been removed", r->guest); /* perhaps by an intruder */

@@ -178,7 +178,7 @@ static int bring_all(struct recovery *n, int volume, int64_t at, const struct re
 			tell_missing(n, volume, list, count);
 			back++;
 		}
-		lost += list[i].fate == FATE_LOST && !guest_site_has(&n->site, volume, list[i].guest);
+		lost += list[i].fate == FATE_NONE && !guest_site_has(&n->site, volume, list[i].guest);
 		if (bring(n, &list[i]) < 0)
 			result = -1;
 	}
