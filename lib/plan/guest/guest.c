@@ -267,6 +267,8 @@ char *guest_settings_text(const struct guest_settings *settings)
 		 settings->protect ? "yes" : "no");
 	if (*settings->pinned)
 		text_add(&text, "pinned = %s\n", settings->pinned);
+	if (settings->priority != PRIORITY_NORMAL)
+		text_add(&text, "priority = %s\n", priority_name(settings->priority));
 	if (settings->stays_off)
 		text_add(&text, "on-shutdown = stay-off\n");
 	if (settings->shutdown_seconds)
@@ -312,6 +314,8 @@ const char *guest_settings_set(struct guest_settings *s, const char *key, const 
 	if (strcasecmp(key, "freeze") == 0 && !take_either(&s->never_frozen, value, "off", "on") &&
 	    !take_either(&s->never_frozen, value, "no", "yes"))
 		return "is neither on nor off";
+	if (strcasecmp(key, "priority") == 0 && !priority_parse(&s->priority, value))
+		return "is not high, normal or low";
 	if (strcasecmp(key, "left-out") == 0 && !(s->left_out = left_out_parse(value)))
 		return "is not a list of disks, such as 2, 3";
 	if (strcasecmp(key, "shutdown-timeout") == 0 &&

@@ -14,6 +14,7 @@
 #include "base/id.h"
 #include "base/report.h"
 #include "base/text.h"
+#include "plan/capacity/capacity.h"
 
 #define GUEST_NAME_TEXT 33 /* with its NUL */
 #define GUEST_DISKS_MAX 8
@@ -95,6 +96,7 @@ struct guest {
 	bool windows;	     /* it gets what Windows knows of Hyper-V */
 	enum guest_clock clock;
 	bool autostart, unprotected; /* see struct guest_settings */
+	enum priority priority;	     /* likewise */
 	struct guest_platform platform;
 	char uuid[ID_TEXT];
 	char smbios[GUEST_SMBIOS_FIELDS][GUEST_SMBIOS_TEXT]; /* "": QEMU's own */
@@ -212,6 +214,7 @@ struct guest_settings {
 	char old_names[256];	     /* "web web2": its backups have only these so far */
 	bool never_frozen;	     /* by its guest agent, for a backup, snapshot or clone */
 	unsigned left_out;	     /* of backups: base/left_out.h */
+	enum priority priority;	     /* where memory is short */
 };
 
 #define GUEST_START_DELAY 30

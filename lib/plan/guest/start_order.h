@@ -9,6 +9,8 @@
 
 #include <stdbool.h>
 
+#include "plan/capacity/capacity.h"
+
 #define START_ORDER_ABSENT 300 /* seconds that the other guest may take to get a process */
 #define START_ORDER_MAX 1800   /* seconds in all, for long chains, and for circles that were made by hand */
 
@@ -32,5 +34,13 @@ struct start_order {
  * unwanted. uptime: seconds that the other has run, if it does, by a clock that may be wrong. waited: seconds so far.
  */
 bool start_order_is_due(struct start_order *order, enum predecessor other, double uptime, double waited);
+
+struct start_link {
+	const char *name, *after; /* after: "" if it waits for no other */
+	enum priority priority;
+};
+
+/* Raises each guest's priority to that of the guests which start after it, also by way of others. */
+void start_order_inherit(struct start_link *guest, size_t count);
 
 #endif
