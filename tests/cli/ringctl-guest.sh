@@ -169,6 +169,12 @@ guest.conf" ] || fail "$(ls $folder/web)"
 	END
 }
 
+test_priority() {
+	succeeds guest create test --memory 64M --disk 1M --priority low
+	file_has $folder/test/guest.conf 'priority = low'
+	refused 'high, normal or low' guest create web --memory 64M --disk 1M --priority 1
+}
+
 # Other memory, CPUs and disks, for a guest that is there.
 test_set() {
 	succeeds guest create grown --memory 512M --disk 20M --disk 8M --headless
@@ -552,15 +558,15 @@ test_list() {
 	END
 	answers 0 list <<-'END'
 		node3: warning: did not list its guests: ssh: exit status 255
-		GUEST  VOLUME  NODE   STATE    AUTOSTART  MEMORY   CPUS
-		db     r1      node1  stopped  no         1.0 GiB  2
-		lone   r1      node1  saved    yes        64 MiB   1
-		mail   r2      node2  running  yes        1.0 GiB  2
-		web    r1      node1  running  yes        512 MiB  1
+		GUEST  VOLUME  NODE   STATE    AUTOSTART  MEMORY   CPUS  PRIORITY
+		db     r1      node1  stopped  no         1.0 GiB  2     normal
+		lone   r1      node1  saved    yes        64 MiB   1     normal
+		mail   r2      node2  running  yes        1.0 GiB  2     -
+		web    r1      node1  running  yes        512 MiB  1     normal
 	END
 	succeeds guest list --json --here
 	[ "$(jq '.guests[] | select(.name == "web") | .started' said)" = "$(stat -c %Y root/run/libvirt/qemu/web.pid)" ] || fail "$(cat said)"
-	[ "$(jq -c '.guests[0] | del(.uuid, .revision)' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","restoring":false,"autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null,"after":null,"note":null,"at_reboot":{}}' ] || fail "$(cat said)"
+	[ "$(jq -c '.guests[0] | del(.uuid, .revision)' said)" = '{"name":"db","volume":"r1","node":"node1","state":"stopped","lacks_memory":null,"priority":"normal","restoring":false,"autostart":false,"protected":true,"memory":1073741824,"cpus":2,"screen":true,"started":null,"after":null,"note":null,"at_reboot":{}}' ] || fail "$(cat said)"
 }
 
 # One that has gone ahead of its volume runs, so nobody copies or resizes its disks.

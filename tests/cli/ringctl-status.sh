@@ -531,7 +531,7 @@ test_json() {
 	capture
 	status_is 0 "}" --json
 	[ "$(jq -c '[.can_lose.nodes, .can_lose.any_cable, .can_lose.any_disk, (.remarks | length), .guests[1], .volumes[1].on]' shown)" = \
-		'[["node1","node2","node3"],true,true,3,{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"stored":null,"left_out":[]},"node2"]' ] ||
+		'[["node1","node2","node3"],true,true,3,{"name":"web","volume":"r1","on":"node1","wanted":true,"failed":false,"pending":null,"paused":false,"lacks_memory":null,"stored":null,"left_out":[]},"node2"]' ] ||
 		fail "JSON: $(cat shown)"
 	[ "$(jq -c '.fencing' shown)" = '{"by":"watchdog","on":true,"watchdog":"i6300ESB timer","watchdog_active":true,"watchdog_seconds":5}' ] ||
 		fail "JSON: $(cat shown)"

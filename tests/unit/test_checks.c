@@ -569,6 +569,7 @@ static void rows_are_complete(void **state)
 		assert_true(*c->advice || c->flags & CHECK_HEALS || c->urgency == URGENCY_NOTE || id >= CHECK_NOTICE);
 		assert_false(
 			c->urgency == URGENCY_CRITICAL && c->flags & (CHECK_HEALS | CHECK_ALLOWS_WORK) &&
+			id != CHECK_GUEST_NO_MEMORY &&	 /* overcommit = yes has to be applied just then */
 			id != CHECK_VOLUME_ROLLED_BACK); /* its harm is done, and 0.6.0 may have left it as a note */
 		assert_true(id == 0 || c->part >= c[-1].part);
 		for (enum check_id other = 0; other < id; other++)

@@ -409,13 +409,33 @@ static void start_order(void **unused)
 	assert_int_equal(boots_at(9999, 9999, 0), 1800);
 }
 
+static void priorities(void **unused)
+{
+	(void)unused;
+	struct guest_settings s;
+	assert_int_equal(guest_settings_read(&s, "guest.conf", "priority = low\n", NULL), 0);
+	char *text = guest_settings_text(&s);
+	assert_string_equal(text, "autostart = yes\nprotected = yes\npriority = low\n");
+	free(text);
+	assert_string_equal(guest_settings_set(&s, "priority", "urgent"), "is not high, normal or low");
+
+	struct start_link guest[] = {{"dc", "", PRIORITY_LOW},	   {"db", "dc", PRIORITY_LOW},
+				     {"erp", "db", PRIORITY_HIGH}, {"test", "erp", PRIORITY_LOW},
+				     {"a", "b", PRIORITY_LOW},	   {"b", "a", PRIORITY_NORMAL}};
+	start_order_inherit(guest, 6);
+	assert_int_equal(guest[0].priority, PRIORITY_HIGH);
+	assert_int_equal(guest[1].priority, PRIORITY_HIGH);
+	assert_int_equal(guest[3].priority, PRIORITY_LOW);
+	assert_int_equal(guest[4].priority, PRIORITY_NORMAL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(start_order), cmocka_unit_test(names),	    cmocka_unit_test(addresses),
 		cmocka_unit_test(refused),     cmocka_unit_test(domain),    cmocka_unit_test(domain_of_what_was_wished),
 		cmocka_unit_test(firmware),    cmocka_unit_test(moved),	    cmocka_unit_test(older_machines),
-		cmocka_unit_test(settings),    cmocka_unit_test(key_alone),
+		cmocka_unit_test(settings),    cmocka_unit_test(key_alone), cmocka_unit_test(priorities),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

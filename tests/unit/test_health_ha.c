@@ -497,6 +497,18 @@ static void paused_and_unfit(void **state)
 	says("not healthy: guest b is paused by QEMU; guest a lacks", "");
 }
 
+/* Pacemaker has it as started. */
+static void waits_for_memory(void **state)
+{
+	(void)state;
+	put(&xml, "<attribute name=\"ringlet-run-b\"",
+	    "<attribute name=\"ringlet-lacks-a\" value=\"0\"/><attribute name=\"ringlet-run-b\"");
+	says("not healthy: guest a waits for memory on node1, until guests of low priority have shut down", "");
+	put(&xml, "lacks-a\" value=\"0", "lacks-a\" value=\"12884901888");
+	says("not healthy: guest a waits for memory on node1, which lacks 12.0 GiB for it; stop a guest there", "");
+	assert_false(health_guest_runs(&facts, &facts.ha.guest[0]));
+}
+
 static void the_cluster(void **state)
 {
 	(void)state;
@@ -925,6 +937,7 @@ int main(void)
 		TEST(syncing),
 		TEST(guests),
 		TEST(paused_and_unfit),
+		TEST(waits_for_memory),
 		TEST(the_cluster),
 		TEST(two),
 		TEST(compared),

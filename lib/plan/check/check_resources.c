@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "base/num.h"
 #include "plan/check/evaluation.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
@@ -225,6 +226,31 @@ static unsigned start_step(const struct health_facts *facts, const struct ha_gue
 	return *guest->pending ? STEP_STARTING : running + 1;
 }
 
+/* A low guest is meant to be off while memory is short. */
+static struct finding *found_no_memory(struct evaluation *e, const struct ha_guest *guest)
+{
+	const struct cluster *cluster = e->facts->cluster;
+	const struct cluster_volume *foreign = NULL;
+	struct finding *f = found(e, CHECK_GUEST_NO_MEMORY, guest->name, "guest %s waits for memory on %s", guest->name,
+				  node_name(e, guest->node));
+	if (!guest->lacks || guest->priority == PRIORITY_LOW)
+		f->urgency = URGENCY_WARNING;
+	if (!guest->lacks) {
+		finding_set(&f->text, "%s, until guests of low priority have shut down", f->text);
+		return f;
+	}
+	finding_set(&f->text, "%s, which lacks %s for it; stop a guest there", f->text, size_text(guest->lacks).s);
+	for (int i = 0; i < cluster->n; i++)
+		if (e->facts->ha.volume[i].mounted == guest->node && cluster->volume[i].prefers != guest->node)
+			foreign = &cluster->volume[i];
+	if (foreign && health_joined(e->facts, foreign->prefers) && !e->facts->ha.drained[foreign->prefers - 1])
+		finding_offer(f, "to make room otherwise", "ringctl home %s", foreign->name);
+	else if (foreign)
+		finding_set(&f->text, "%s, or bring %s home when %s is back", f->text, foreign->name,
+			    node_name(e, foreign->prefers));
+	return f;
+}
+
 static void check_guest(struct evaluation *e, const struct ha_guest *guest)
 {
 	const struct health_facts *facts = e->facts;
@@ -239,6 +265,8 @@ static void check_guest(struct evaluation *e, const struct ha_guest *guest)
 	else if (at && guest->wanted && !guest->node && !facts->ha.halted)
 		f = found(e, CHECK_GUEST_STOPPED, name, "guest %s should run on %s but does not", name,
 			  node_name(e, at));
+	else if (guest->waits && !*guest->pending && health_joined(facts, guest->node))
+		f = found_no_memory(e, guest);
 	else if (*guest->paused && !*guest->pending && !*guest->filling.trouble) /* that finding says it */
 		f = found(e, CHECK_GUEST_PAUSED, name, "guest %s is paused %s", name, guest->paused);
 	else if (guest->unmanaged && !facts->ha.maintenance && facts->quorate == FACT_YES)

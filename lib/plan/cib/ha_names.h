@@ -75,6 +75,8 @@ struct ha_name {
 #define HA_ATTR_UNFIT "ringlet-unfit-%s"   /* why it would not start on the other node of its volume */
 #define HA_UNFIT_SURELY "!"		   /* before that clause: it would not survive the loss of this node */
 #define HA_UNFIT_PERHAPS "?"		   /* it might not */
+/* Transient, by the agent: the guest waits for memory on this node. The value is that of node_state_lacks(). */
+#define HA_ATTR_LACKS "ringlet-lacks-%s"
 /* Transient: rK hangs or is frozen on this node. The value says what will follow. */
 #define HA_ATTR_STALLED "ringlet-stalled-%s"
 /* Transient. "1": this node's replica of rK is stopped, to be mended (plan/failover/restart.h). */

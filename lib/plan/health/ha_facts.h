@@ -12,6 +12,7 @@
 
 #include "base/id.h"
 #include "plan/backup/sandbox.h"
+#include "plan/capacity/capacity.h"
 #include "plan/profile/profile.h"
 
 /* A volume as Pacemaker sees it, on any node. */
@@ -41,10 +42,14 @@ struct ha_guest {
 	bool wanted; /* it should run where its volume is */
 	bool failed, blocked, unmanaged;
 	bool failed_before; /* Pacemaker remembers a failure of it, perhaps one that is over */
+	bool waits;	    /* for memory, on that node; Pacemaker takes it for running */
+	uint64_t lacks;	    /* bytes that have to become free for that; 0: low guests are making room */
 	char pending[24];
 	int64_t stored;	   /* when its last backup was made, in seconds since 1970; 0: unknown */
 	unsigned left_out; /* of that backup: base/left_out.h */
 	int64_t since;	   /* when it appeared or that backup was complete, likewise; 0: unknown */
+
+	enum priority priority; /* its own, or that of a guest which starts after it */
 
 	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
 	char unusual[240];	      /* a clause about unusual changes in its backups; "" */

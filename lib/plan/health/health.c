@@ -218,7 +218,7 @@ bool health_guest_runs(const struct health_facts *facts, const struct ha_guest *
 {
 	const bool stalled = guest->volume && !health_volume_works(facts, guest->volume);
 	return guest->node && health_joined(facts, guest->node) && !guest->failed && !guest->blocked &&
-	       !*guest->pending && !*guest->paused && !stalled;
+	       !*guest->pending && !*guest->paused && !guest->waits && !stalled;
 }
 
 bool health_needs_backups(const struct profile *profile, const char *guest)

@@ -41,7 +41,7 @@
 _Static_assert(FITS(HA_GUEST) && FITS(HA_ATTR_RUN) && FITS(HA_ATTR_PAUSED) && FITS(HA_ATTR_UNFIT) &&
 		       FITS(ATTR_STORED) && FITS(ATTR_DONE) && FITS(ATTR_UPLOAD) && FITS(ATTR_SINCE) &&
 		       FITS(ATTR_GONE) && FITS(ATTR_AWAITED) && FITS(ATTR_TESTED) && FITS(ATTR_UNUSUAL) &&
-		       FITS(ATTR_FILLING),
+		       FITS(ATTR_FILLING) && FITS(HA_ATTR_LACKS),
 	       "the longest name of a guest fits behind each prefix");
 _Static_assert(sizeof((struct backup_attr *)NULL)->name == HA_NAME_TEXT,
 	       "both readers of attributes see the same names");

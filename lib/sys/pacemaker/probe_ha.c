@@ -191,6 +191,8 @@ static void take_clauses(struct health_facts *facts, const struct ha_state *stat
 		const char *node = facts->cluster->node[guest->node - 1].name;
 		take_clause(guest->paused, state, node, HA_ATTR_PAUSED, guest->name);
 		take_clause(guest->unfit, state, node, HA_ATTR_UNFIT, guest->name);
+		const char *lacks = ha_attribute(state, node, ha_name(HA_ATTR_LACKS, guest->name).s);
+		guest->waits = lacks && num_parse(lacks, 0, INT64_MAX, &guest->lacks);
 	}
 }
 

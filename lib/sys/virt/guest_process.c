@@ -7,6 +7,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/cib/ha_names.h"
+#include "sys/os/tunable.h"
 
 /* A number that libvirt has left behind may be another process's by now, so the command line has to name the guest. */
 pid_t guest_process(const char *root, const char *guest, const char *volume)
@@ -24,4 +25,25 @@ pid_t guest_process(const char *root, const char *guest, const char *volume)
 	free(line);
 	free(name);
 	return found;
+}
+
+/* libvirt writes "-m size=65536k". */
+uint64_t guest_process_memory(const char *root, pid_t pid)
+{
+	static const char option[] = "\0-m\0size=";
+	size_t length = 0;
+	char *line = read_file(path_format("%s/proc/%d/cmdline", root, pid).s, &length, 1U << 20);
+	const char *at = line ? memmem(line, length, option, sizeof option - 1) : NULL;
+	const uint64_t memory = at ? strtoull(at + sizeof option - 1, NULL, 10) << 10 : 0;
+	free(line);
+	return memory;
+}
+
+/* It then counts as larger by half of the node's memory. Backups and boot tests, with 1000, still go first. */
+void guest_process_rank(const char *root, const char *guest, enum priority priority)
+{
+	const pid_t pid = guest_process(root, guest, NULL);
+	if (pid)
+		tunable_write(root, path_format("/proc/%d/oom_score_adj", pid).s,
+			      priority == PRIORITY_LOW ? "500" : "0");
 }

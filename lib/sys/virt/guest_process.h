@@ -4,6 +4,8 @@
 
 #include <sys/types.h>
 
+#include "plan/capacity/capacity.h"
+
 #define GUEST_PID_FILE "/run/libvirt/qemu/%s.pid"
 
 /*
@@ -12,5 +14,11 @@
  * that volume. This tells a guest that moves between volumes from its copy.
  */
 pid_t guest_process(const char *root, const char *guest, const char *volume);
+
+/* Returns the bytes of memory that this QEMU was started with; 0: unknown. */
+uint64_t guest_process_memory(const char *root, pid_t pid);
+
+/* Tells the kernel to kill the guest's QEMU before those of others if its priority is low, should memory run out. */
+void guest_process_rank(const char *root, const char *guest, enum priority priority);
 
 #endif

@@ -143,8 +143,15 @@ bool node_state_is_busy(const char *root, const char *volume, const char *guest)
 
 bool node_state_waits(const char *root, const char *volume, const char *guest)
 {
-	return path_exists("%s" FAULTS "/" FAULT_GUEST, root, guest) && node_state_is_busy(root, volume, guest) &&
-	       !guest_process(root, guest, NULL);
+	return (path_exists("%s" FAULTS "/" FAULT_GUEST, root, guest) || path_exists("%s" GUEST_LACKS, root, guest)) &&
+	       node_state_is_busy(root, volume, guest) && !guest_process(root, guest, NULL);
+}
+
+int64_t node_state_lacks(const char *root, const char *volume, const char *guest)
+{
+	return path_exists("%s" GUEST_LACKS, root, guest) && node_state_waits(root, volume, guest)
+		       ? (int64_t)read_number("%s" GUEST_LACKS, root, guest)
+		       : -1;
 }
 
 /* What follows the key in a file of /proc, to free; "" if it is not there. */
@@ -208,6 +215,9 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 								  : "");
 		tell_bytes(text, "used", root, path_format("%d/status", guest_process(root, name, NULL)).s, "RssAnon");
 		tell_stop(text, folder);
+		const int64_t lacks = node_state_lacks(root, volume, name);
+		if (lacks > 0)
+			text_add(text, " lacks=%lld", (long long)lacks);
 		text_add(text, "\n");
 	}
 	free(folder);
@@ -285,6 +295,8 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 			g->used = 0;
 		if ((value = value_of(word, "stays")))
 			text_fit(g->stays, sizeof g->stays, "%s", value);
+		if ((value = value_of(word, "lacks")) && !num_parse(value, 0, INT64_MAX, &g->lacks))
+			g->lacks = 0;
 		uint64_t seconds;
 		if ((value = value_of(word, "shutdown")) && num_parse(value, 0, GUEST_SHUTDOWN_SECONDS_MAX, &seconds))
 			g->shutdown = (unsigned)seconds;

@@ -34,6 +34,7 @@ struct node_state_guest {
 	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
 	unsigned shutdown; /* seconds that it may take to shut down; 0: the usual ones */
+	uint64_t lacks;	   /* bytes, if it waits for memory that no low guest will free */
 	unsigned mishaps;  /* of its last stop (plan/guest/guest_end.h) */
 };
 
@@ -59,7 +60,9 @@ void node_state_free(struct node_state *state);
 
 /* Whatever Pacemaker says, the guest is still shutting down, or its memory is being saved or restored. */
 bool node_state_is_busy(const char *root, const char *volume, const char *guest);
-/* That work is a start which waits for another guest (plan/guest/start_order.h). */
+/* That work is a start which waits for another guest (plan/guest/start_order.h), or for memory. */
 bool node_state_waits(const char *root, const char *volume, const char *guest);
+/* The bytes that have to become free before it boots. 0: low guests make room; -1: it does not wait for memory. */
+int64_t node_state_lacks(const char *root, const char *volume, const char *guest);
 
 #endif

@@ -230,6 +230,7 @@ export const CHECKS = {
 	'guest-stopped': ['guests.md#start-stop-change-remove', start],
 	'guest-paused': ['reference/checks.md#guests', page('Show the volumes', 'storage'), logs],
 	'guest-stuck': [FAILURES, logs],
+	'guest-no-memory': ['guests.md#priorities'],
 	'guest-starting': [STARTS],
 	'guest-stranded': [OTHER_NODE, hardware],
 	'guest-at-risk': [OTHER_NODE, hardware],

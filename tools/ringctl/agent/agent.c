@@ -7,9 +7,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/argv.h"
+#include "base/decode.h"
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/cib/ha_names.h"
@@ -60,6 +62,24 @@ int agent_init(struct agent *agent, const char *root, const char *volume, struct
 pid_t agent_qemu(const struct agent *agent, const char *guest)
 {
 	return guest_process(agent->root, guest, NULL);
+}
+
+struct guest_settings agent_settings(const struct agent *agent, const char *guest)
+{
+	struct guest_settings settings = GUEST_SETTINGS_NULL;
+	struct text_error wrong;
+	char *text = text_read(agent_file(agent, guest, GUEST_SETTINGS).s, 64U << 10, AS_STORED, &wrong);
+	if (text && guest_settings_read(&settings, GUEST_SETTINGS, text, NULL) < 0)
+		settings = (struct guest_settings)GUEST_SETTINGS_NULL;
+	free(text);
+	return settings;
+}
+
+/* The clock may have been set back. */
+bool agent_is_younger(const char *path, time_t seconds)
+{
+	struct stat st;
+	return stat(path, &st) == 0 && llabs((long long)(time(NULL) - st.st_mtime)) <= seconds;
 }
 
 /* --- the mark ----------------------------------------------------------------------------- */

@@ -4,7 +4,7 @@
 
 /*
  * The context of Pacemaker's resource agent for guests (`ringctl agent`) and of live migrations (`ringctl visit`): one
- * volume on this node. Neither reads the profile, because a typing error in it must not make a stop fail and the node
+ * volume on this node. Neither needs the profile, because a typing error in it must not make a stop fail and the node
  * be fenced.
  */
 
@@ -16,6 +16,7 @@
 #include "base/read_file.h"
 #include "base/report.h"
 #include "plan/cib/ha_names.h"
+#include "plan/guest/guest.h"
 #include "plan/guest/migration.h"
 #include "ringctl/guest/guest_marks.h"
 #include "sys/os/run.h"
@@ -53,6 +54,12 @@ bool agent_has(const struct agent *agent, const char *guest, const char *file);
 
 /* Returns the process id of the guest's QEMU on this node, whatever its volume; 0: there is none. */
 pid_t agent_qemu(const struct agent *agent, const char *guest);
+
+/* Returns the guest's settings, or the defaults if they cannot be read: `ringctl care` complains about that. */
+struct guest_settings agent_settings(const struct agent *agent, const char *guest);
+
+/* True if the file exists, and has changed within so many seconds. */
+bool agent_is_younger(const char *path, time_t seconds);
 
 /* A guest's file "away": the target and stage of its migration. It lies on the volume, so it follows a failover. */
 struct away {

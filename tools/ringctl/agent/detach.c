@@ -71,13 +71,11 @@ static bool await_turn(const struct agent *agent, const char *guest, const char 
 	return lock >= 0 || strcmp(action, "stop") == 0;
 }
 
-int detach(const struct agent *agent, const char *guest, const char *action, detach_work *work, const void *with)
+/* fd: from announce(). Returns the process; -1: there is none. */
+static pid_t begin_work(const struct agent *agent, const char *guest, const char *action, int fd, detach_work *work,
+			const void *with)
 {
-	const struct path path = agent_path(agent, GUEST_WORK "/%s", agent->volume, guest);
-	const struct await wait = await_begin(WAIT, 0.02);
-	const int fd = announce(agent, path.s, action);
 	const pid_t child = fd < 0 ? -1 : child_start(CHILD_OUTLIVES);
-	int status;
 	if (child == 0) {
 		setsid();
 		signal(SIGPIPE, SIG_IGN); /* Pacemaker stops reading when the action ends */
@@ -88,6 +86,25 @@ int detach(const struct agent *agent, const char *guest, const char *action, det
 		_exit(detach_is_wanted(agent, guest, action) ? work(with, true) : 0);
 	}
 	lock_release(fd);
+	return child;
+}
+
+/* The exclusive lock proves that no stop has been asked for and is still to be done, which "start" would revoke. */
+bool detach_if_idle(const struct agent *agent, const char *guest, detach_work *work, const void *with)
+{
+	const int fd = lock_take(agent_path(agent, GUEST_WORK "/%s", agent->volume, guest).s, LOCK_EXCLUSIVE, 0, NULL);
+	if (fd >= 0 && write(fd, "start", sizeof "start") > 0 && lock_fd(fd, LOCK_SHARED, INFINITY) == 0)
+		return begin_work(agent, guest, "start", fd, work, with) > 0;
+	lock_release(fd);
+	return false;
+}
+
+int detach(const struct agent *agent, const char *guest, const char *action, detach_work *work, const void *with)
+{
+	const struct path path = agent_path(agent, GUEST_WORK "/%s", agent->volume, guest);
+	const struct await wait = await_begin(WAIT, 0.02);
+	const pid_t child = begin_work(agent, guest, action, announce(agent, path.s, action), work, with);
+	int status;
 	if (child < 0)
 		return work(with, false);
 	while ((status = child_poll(child)) == CHILD_RUNNING && await_more(&wait))

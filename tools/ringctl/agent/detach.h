@@ -27,6 +27,9 @@ typedef int detach_work(const void *with, bool detached);
  */
 int detach(const struct agent *agent, const char *guest, const char *action, detach_work *work, const void *with);
 
+/* Begins such work as a "start" that Pacemaker has not asked for, and does not wait. False: the guest is busy. */
+bool detach_if_idle(const struct agent *agent, const char *guest, detach_work *work, const void *with);
+
 /* Waits without limit for the end of a QEMU that has survived SIGKILL. Meanwhile `ringctl status` shows a fault. */
 void detach_await_stuck(const struct agent *agent, const char *guest);
 

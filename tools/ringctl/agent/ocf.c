@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `ringctl agent`: what Pacemaker's agent ocf:ringlet:guest does with a guest. */
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <syslog.h>
-#include <time.h>
 #include <unistd.h>
 
-#include "base/decode.h"
+#include "admission.h"
 #include "base/num.h"
 #include "base/option.h"
 #include "base/read_file.h"
@@ -37,6 +36,7 @@
 #include "tpm.h"
 
 enum { OCF_SUCCESS = 0, OCF_ERR_GENERIC = 1, OCF_NOT_RUNNING = 7 };
+enum { START_WAITS = -1 }; /* in place of those: the guest does not fit into the memory now */
 
 /*
  * Seconds for saving and shutting down together. If a stop takes an hour, its node is fenced. When Pacemaker itself
@@ -58,28 +58,15 @@ struct job {
 	bool detached; /* Pacemaker's action has ended, so Pacemaker can be asked for another */
 };
 
-/* The defaults, if they cannot be read: `ringctl care` complains about that. */
 static struct guest_settings settings_of(const struct job *job)
 {
-	struct guest_settings settings = GUEST_SETTINGS_NULL;
-	struct text_error wrong;
-	char *text = text_read(agent_file(&job->agent, job->guest, GUEST_SETTINGS).s, 64U << 10, AS_STORED, &wrong);
-	if (text && guest_settings_read(&settings, GUEST_SETTINGS, text, NULL) < 0)
-		settings = (struct guest_settings)GUEST_SETTINGS_NULL;
-	free(text);
-	return settings;
+	return agent_settings(&job->agent, job->guest);
 }
 
 static unsigned shutdown_seconds(const struct job *job)
 {
 	const struct guest_settings settings = settings_of(job);
 	return guest_shutdown_seconds(&settings);
-}
-
-static bool is_younger(const char *path, time_t seconds)
-{
-	struct stat st;
-	return stat(path, &st) == 0 && time(NULL) - st.st_mtime <= seconds;
 }
 
 /* Tells Pacemaker whether the guest is to run, as `ringctl guest start` and `stop` do. */
@@ -218,7 +205,21 @@ static int power_on_while_filling(const struct job *job)
 	return status;
 }
 
-static int start(const struct job *job)
+static int boot(const struct job *job)
+{
+	const struct agent *agent = &job->agent;
+	const int seat = admission_take(agent, job->guest);
+	if (seat == ADMISSION_REFUSED)
+		return START_WAITS;
+	unlink(agent_path(agent, GUEST_WANTED, job->guest).s);
+	unlink(agent_file(agent, job->guest, GUEST_KEEP).s); /* now, for the next move may set it during a restore */
+	const int status =
+		(guest_is_filling(agent->root, agent->volume, job->guest) ? power_on_while_filling : power_on)(job);
+	lock_release(seat);
+	return status;
+}
+
+static int start_or_find(const struct job *job)
 {
 	const struct agent *agent = &job->agent;
 	tpm_write_through(agent, job->guest);
@@ -233,9 +234,14 @@ static int start(const struct job *job)
 		if (result != RECOVER_LOST)
 			return result == RECOVER_RUNS ? OCF_SUCCESS : OCF_ERR_GENERIC;
 	}
-	unlink(agent_path(agent, GUEST_WANTED, job->guest).s);
-	unlink(agent_file(agent, job->guest, GUEST_KEEP).s); /* now, for the next move may set it during a restore */
-	return (guest_is_filling(agent->root, agent->volume, job->guest) ? power_on_while_filling : power_on)(job);
+	return boot(job);
+}
+
+static int start(const struct job *job)
+{
+	const int status = start_or_find(job);
+	guest_process_rank(job->agent.root, job->guest, settings_of(job).priority);
+	return status;
 }
 
 /* --- stop --------------------------------------------------------------------------------------- */
@@ -279,7 +285,7 @@ static bool is_spared(const struct job *job)
 /* A person has asked for this stop, and no battery runs out. After a failure, Pacemaker stops guests by itself. */
 static bool can_wait(const struct job *job)
 {
-	return job->detached && !is_younger(agent_path(&job->agent, GUEST_HURRY).s, GUEST_HURRY_SECONDS) &&
+	return job->detached && !agent_is_younger(agent_path(&job->agent, GUEST_HURRY).s, GUEST_HURRY_SECONDS) &&
 	       (is_spared(job) || node_is_leaving() || order_is_switchover(&job->agent));
 }
 
@@ -383,7 +389,8 @@ static bool stays_off(const struct job *job)
 	const struct agent *agent = &job->agent;
 	const struct guest_settings settings = settings_of(job);
 	if (job->probe || !settings.stays_off || !power_was_shut_down(agent, job->guest) ||
-	    access(agent_path(agent, GUEST_WANTED, job->guest).s, F_OK) == 0)
+	    access(agent_path(agent, GUEST_WANTED, job->guest).s, F_OK) == 0 ||
+	    access(agent_path(agent, GUEST_LACKS, job->guest).s, F_OK) == 0)
 		return false;
 	unlink(agent_file(agent, job->guest, GUEST_LAST_STOP).s);
 	if (!*agent->root)
@@ -396,8 +403,9 @@ static bool stays_off(const struct job *job)
 static void fetch_if_late(const struct job *job)
 {
 	struct away away;
-	if (is_elsewhere(job, &away) && !is_younger(agent_file(&job->agent, job->guest, GUEST_AWAY).s, AWAY_SECONDS) &&
-	    !is_younger(agent_path(&job->agent, MIGRATION_PROGRESS, job->agent.volume).s, AWAY_SECONDS)) {
+	if (is_elsewhere(job, &away) &&
+	    !agent_is_younger(agent_file(&job->agent, job->guest, GUEST_AWAY).s, AWAY_SECONDS) &&
+	    !agent_is_younger(agent_path(&job->agent, MIGRATION_PROGRESS, job->agent.volume).s, AWAY_SECONDS)) {
 		char *unit = xasprintf("--unit=ringlet-back-%s", job->guest); /* one at a time */
 		run_checked(RUN_ARGV("systemd-run", "--quiet", "--collect", unit, MIGRATION_TOOL, "back",
 				     job->agent.volume, away.node, job->guest),
@@ -489,7 +497,13 @@ static int start_detached(const void *with, bool detached)
 	const struct guest_settings settings = settings_of(job);
 	if (detached && boots_in_order(job) && !order_await(&job->agent, job->guest, &settings))
 		return OCF_SUCCESS;
-	const int status = conclude(job, start(job));
+	int status;
+	while ((status = start(job)) == START_WAITS && detached)
+		if (!admission_await(&job->agent, job->guest))
+			return conclude(job, OCF_SUCCESS);
+	if (status == START_WAITS)
+		report_error(job->agent.report, NULL, "%s does not fit into the memory of this node", job->guest);
+	status = conclude(job, status == START_WAITS ? OCF_ERR_GENERIC : status);
 	if (status != OCF_SUCCESS)
 		publish(agent_path(&job->agent, GUEST_WANTED, job->guest).s, "", 0, 0644, job->agent.report);
 	return status;
@@ -507,11 +521,35 @@ static int stop_detached(const void *with, bool detached)
 	return OCF_SUCCESS;
 }
 
+/* Shutdown, wait and boot are one piece of work, so the monitor never finds the guest off, and counts no failure. */
+static int yield_detached(const void *with, bool detached)
+{
+	const struct job *job = with;
+	if (!agent_qemu(&job->agent, job->guest))
+		return OCF_SUCCESS; /* Pacemaker has just stopped it */
+	event_log_action_quiet(job->agent.root, "yield", job->guest,
+			       "shuts down to leave its memory to a guest of higher priority");
+	admission_queue(&job->agent, job->guest);
+	stop_detached(job, detached);
+	return admission_await(&job->agent, job->guest) ? start_detached(job, detached) : OCF_SUCCESS;
+}
+
+/* The caller reads this program's output to its end. So writing fails from now on, and conclude() takes the journal. */
+static int begin_yield(const struct job *job)
+{
+	const int nowhere = open("/dev/null", O_RDONLY | O_CLOEXEC);
+	if (nowhere < 0 || dup2(nowhere, STDOUT_FILENO) < 0 || dup2(nowhere, STDERR_FILENO) < 0 ||
+	    !agent_has(&job->agent, job->guest, GUEST_DOMAIN))
+		return OCF_ERR_GENERIC;
+	return detach_if_idle(&job->agent, job->guest, yield_detached, job) ? OCF_SUCCESS : OCF_ERR_GENERIC;
+}
+
 static int begin_start(const struct job *job)
 {
 	const bool slow = detach_is_busy(&job->agent, job->guest) || memory_is_saved(&job->agent, job->guest) ||
 			  boots_in_order(job) || guest_is_filling(job->agent.root, job->agent.volume, job->guest);
-	return slow ? detach(&job->agent, job->guest, "start", start_detached, job) : start(job);
+	const int status = slow ? START_WAITS : start(job);
+	return status == START_WAITS ? detach(&job->agent, job->guest, "start", start_detached, job) : status;
 }
 
 /*
@@ -536,7 +574,8 @@ int cmd_agent(struct call *call)
 		return conclude(&job, OCF_ERR_GENERIC);
 	if (finishes)
 		return conclude(&job, detach_finish(&job.agent, (unsigned)seconds) < 0 ? OCF_ERR_GENERIC : OCF_SUCCESS);
-	return conclude(&job, (call_is(call, "start")  ? begin_start
-			       : call_is(call, "stop") ? begin_stop
-						       : monitor)(&job));
+	return conclude(&job, (call_is(call, "start")	? begin_start
+			       : call_is(call, "stop")	? begin_stop
+			       : call_is(call, "yield") ? begin_yield
+							: monitor)(&job));
 }

@@ -249,6 +249,7 @@ static const struct row rows[] = {
 
 {"agent", "start|stop|monitor", "VOLUME GUEST", .run = cmd_agent, OPTIONS({.name = "probe"}, ROOT),
 	.purpose = "act as the resource agent ocf:ringlet:guest, with its exit statuses"},
+{"agent", "yield", "VOLUME GUEST", .run = cmd_agent, OPTIONS(ROOT), .purpose = "shut it down until there is memory"},
 {"agent", "finish", "VOLUME SECONDS", .run = cmd_agent, OPTIONS(ROOT), .purpose = "wait for shutdowns and saves"},
 {"alarm", "look", "", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "send what is due, each minute"},
 {"alarm", "send", "CHANNEL", .run = cmd_alarm, OPTIONS(ROOT), .purpose = "deliver a message for another node"},

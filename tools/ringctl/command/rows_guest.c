@@ -9,6 +9,7 @@
 #define NO_WAIT {"no-wait", .help = "do not wait until Pacemaker has done it"}
 #define YES {"yes", .help = "do not ask for its name as confirmation"}
 #define EMULATE {"emulate", .help = "do not use KVM"}
+#define PRIORITY {"priority", "high|normal|low", .help = "where memory is short, high boots first and low shuts down"}
 #define PLAN_ONLY \
 	{"plan", .read_only = true, .help = "only check it; show room, memory and failover afterwards"}
 #define PLAN PLAN_ONLY, {"json", .help = "with --plan: print JSON"}
@@ -37,7 +38,7 @@
 	{"format", "raw", .help = "take a file of unknown content for a raw disk"}, \
 	{"base", "NAME", .help = "a qcow2 may take data from this file beside it; repeatable"}, \
 	{"headless", .help = "no screen and no USB, only a serial console"}, EMULATE, \
-	{"no-autostart", .help = "start it only by hand"}, \
+	{"no-autostart", .help = "start it only by hand"}, PRIORITY, \
 	{"unprotected", .help = "never restart it after a failure"}, \
 	{"no-wait", .help = "do not wait until it runs"}, {.name = "here"}, ROOT
 
@@ -83,7 +84,9 @@ const struct row rows_guest[] = {
 	.more = "It may be running. Its disks must be on one volume, and move into its folder. Network disks and "
 	"devices of the host are refused. It can no longer suspend itself."},
 {"guest", "start", "GUEST...", GROUP_GUESTS, ON_GUEST(guest_cmd_start, OPERATION_START), .example = "web",
-	.purpose = "start guests", OPTIONS(NO_WAIT, WHERE)},
+	.purpose = "start guests",
+	.more = "One that does not fit into its node's memory waits for room, and the exit status is 1.",
+	OPTIONS(NO_WAIT, {"force", .help = "boot it even then; the kernel may kill a guest"}, WHERE)},
 {"guest", "stop", "GUEST...", GROUP_GUESTS, ON_GUEST(guest_cmd_stop, OPERATION_STOP), .example = "web",
 	.purpose = "shut guests down",
 	.more = "Each gets its time while it writes, and stays off until started. One that does not shut down runs on, "
@@ -111,6 +114,7 @@ const struct row rows_guest[] = {
 	{"network", "K=NAME", .help = "plug in or add card K, also while it runs. While it is off, none removes it"},
 	{"bridge", "K=NAME", .help = "likewise, on a bridge of your own"},
 	{"link", "K=STATE", .help = "up, or down, which pulls the cable of card K"},
+	PRIORITY,
 	{"after", "GUEST", .help = "boot only when that guest runs, as after a power cut; none: at once"},
 	{"start-delay", "SECONDS", .help = "and has run this long: 0 to 600; default: 30"},
 	{"freeze", "on|off", .help = "whether its guest agent freezes it for backups and snapshots"},

@@ -248,8 +248,10 @@ static void judge_windows(const struct guest *guest, struct report *report)
 static int make_texts(struct guest_wish *wish, const struct guest_make *make, const char *pinned, const char *folder,
 		      struct report *report)
 {
-	struct guest_settings settings = {
-		.autostart = wish->guest.autostart, .protect = !wish->guest.unprotected, .stays_off = true};
+	struct guest_settings settings = {.autostart = wish->guest.autostart,
+					  .protect = !wish->guest.unprotected,
+					  .stays_off = true,
+					  .priority = wish->guest.priority};
 	struct text xml = TEXT_NULL;
 	text_fit(settings.pinned, sizeof settings.pinned, "%s", pinned);
 	guest_domain(&xml, &wish->guest, folder);

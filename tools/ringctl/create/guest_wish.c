@@ -185,6 +185,11 @@ static const char *take_dns(struct guest_wish *wish, const char *value)
 	return too_many("--dns", SEED_DNS_MAX);
 }
 
+static const char *take_priority(struct guest_wish *wish, const char *value)
+{
+	return priority_parse(&wish->guest.priority, value) ? NULL : wrong("--priority", value, "high, normal or low");
+}
+
 /* Options that name a file, or whose order counts. */
 static const char *take_option(struct guest_wish *wish, const struct call_option *option)
 {
@@ -204,6 +209,7 @@ static const char *take_option(struct guest_wish *wish, const struct call_option
 		{"mac", .take = take_mac},
 		{"nic", .take = take_model},
 		{"bus", .take = take_bus},
+		{"priority", .take = take_priority},
 		{"base", .take = take_base},
 		{"sha256", .take = take_digest},
 		{"sha512", .take = take_digest},

@@ -3,9 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/read_file.h"
 #include "plan/cib/ha_names.h"
+#include "plan/guest/guest_end.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/guest/guest_args.h"
@@ -13,12 +15,18 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_snapshots.h"
 #include "ringctl/node_run.h"
+#include "sys/os/publish.h"
 #include "sys/pacemaker/backup_attrs.h"
 
 int guest_cmd_start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
-	if (guest_site_reconcile(site, report) < 0 || guest_want(site, volume, args->name, true, report) < 0)
+	const struct path forced = path_format("%s" GUEST_FORCED, site->root, args->name);
+	if (args->force && publish_with_folders(forced.s, "", 0, 0644, report) < 0)
 		return -1;
+	if (guest_site_reconcile(site, report) < 0 || guest_want(site, volume, args->name, true, report) < 0) {
+		unlink(forced.s);
+		return -1;
+	}
 	guest_say(report);
 	return args->no_wait ? EXIT_FINE : guest_wait(site, args->name, true);
 }

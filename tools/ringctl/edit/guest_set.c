@@ -16,6 +16,7 @@
 #include "ringctl/guest/guest_fit.h"
 #include "ringctl/guest/guest_rewrite.h"
 #include "ringctl/storage/library.h"
+#include "sys/virt/guest_process.h"
 
 /* A change that has passed its checks. */
 struct edit {
@@ -228,6 +229,8 @@ static int check_repeats(const struct call *call, struct report *report)
 static void describe_settings(struct text *to, const struct guest_settings *s, const struct guest_args *args)
 {
 	const struct call *call = args->call;
+	if (call_option(call, "priority"))
+		text_add(to, "%s has %s priority\n", args->name, priority_name(s->priority));
 	if (call_option(call, "on-shutdown"))
 		text_add(to, "%s %s when it shuts itself down\n", args->name,
 			 s->stays_off ? "stays off" : "is started again");
@@ -247,7 +250,7 @@ static int edit_guest(struct edit *edit, const struct guest_args *args, const st
 	const struct call *call = args->call;
 	const bool settings = call_option(call, "after") || call_option(call, "start-delay") ||
 			      call_option(call, "on-shutdown") || call_option(call, "shutdown-timeout") ||
-			      call_option(call, "freeze");
+			      call_option(call, "freeze") || call_option(call, "priority");
 	struct guest_settings s;
 	if (check_repeats(call, report) < 0 || (settings && parse_settings(&s, args, site, volume, report) < 0) ||
 	    ((!settings || changes_definition(args)) && plan_definition(edit, args, site, volume, report) < 0))
@@ -263,6 +266,8 @@ static int edit_guest(struct edit *edit, const struct guest_args *args, const st
 	    (settings && (parse_settings(&s, args, site, volume, report) < 0 ||
 			  guest_site_settings_store(&s, site, volume, args->name, report) < 0)))
 		return -1;
+	if (call_option(call, "priority"))
+		guest_process_rank(site->root, args->name, s.priority);
 	fputs(edit->summary.s, stdout);
 	return 0;
 }

@@ -19,6 +19,7 @@
 #include "ringctl/guest/guest_rewrite.h"
 #include "base/text.h"
 #include "sys/virt/guest_filling.h"
+#include "sys/virt/node_state.h"
 
 /* ---- show ---- */
 
@@ -93,13 +94,16 @@ static int show_text(const struct guest_args *args, const struct guest_site *sit
 	guest_site_settings(&settings, site, volume, args->name, report);
 	printf("%-10s %s\n", "guest", args->name);
 	printf("%-10s %s, in use on %s\n", "volume", guest_site_volume_name(site, volume), guest_site_node(site));
-	printf("%-10s %s\n", "state", guest_state(site, volume, args->name));
+	const bool lacks = node_state_lacks(site->root, guest_site_volume_name(site, volume), args->name) >= 0;
+	printf("%-10s %s\n", "state", lacks ? GUEST_LACKS_STATE : guest_state(site, volume, args->name));
 	char *holder = guest_lock_holder(site->root, args->name);
 	if (holder)
 		printf("%-10s %s\n", "busy", holder);
 	free(holder);
 	printf("%-10s %s%s\n", "autostart", settings.autostart ? "yes" : "no",
 	       settings.protect ? "" : ", not protected: not started again after a failure");
+	if (settings.priority != PRIORITY_NORMAL)
+		printf("%-10s %s\n", "priority", priority_name(settings.priority));
 	if (*settings.after)
 		printf("%-10s %u s after %s\n", "starts", settings.start_delay, settings.after);
 	if (settings.never_frozen)

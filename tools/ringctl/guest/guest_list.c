@@ -90,6 +90,9 @@ struct json_object *guest_json(const struct guest_site *site, int volume, const 
 	json_put_string(guest, "volume", guest_site_volume_name(site, volume));
 	json_put_string(guest, "node", guest_site_node(site));
 	json_put_string(guest, "state", guest_state(site, volume, name));
+	const int64_t lacks = node_state_lacks(site->root, guest_site_volume_name(site, volume), name);
+	json_object_object_add(guest, "lacks_memory", lacks < 0 ? NULL : json_object_new_int64(lacks));
+	json_put_string(guest, "priority", priority_name(set ? settings.priority : PRIORITY_NORMAL));
 	json_put_bool(guest, "restoring", guest_is_filling(site->root, guest_site_volume_name(site, volume), name));
 	json_put_bool(guest, "autostart", set && settings.autostart);
 	json_put_bool(guest, "protected", set && settings.protect);
@@ -168,8 +171,9 @@ static void add_nowhere(struct json_object *list, struct report *report)
 		json_put_string(guest, "volume", known[i].volume);
 		json_put_string(guest, "node", NULL);
 		json_put_string(guest, "state", "unknown");
-		for (const char *const *key = RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started",
-						       "after", "uuid", "note", "restoring", "revision", "at_reboot");
+		for (const char *const *key =
+			     RUN_ARGV("autostart", "protected", "memory", "cpus", "screen", "started", "after", "uuid",
+				      "note", "restoring", "revision", "at_reboot", "priority", "lacks_memory");
 		     *key; key++)
 			json_put_string(guest, *key, NULL);
 	}
@@ -185,26 +189,28 @@ static int by_name(const void *a, const void *b)
 static void add_row(struct table *table, struct json_object *guest)
 {
 	struct json_object *autostart = json_member(guest, "autostart", json_type_boolean);
-	const char *state = string_of(guest, "state");
+	const bool lacks = json_member(guest, "lacks_memory", json_type_int);
+	const char *state = lacks ? GUEST_LACKS_STATE : string_of(guest, "state");
 	int64_t bytes = json_int(guest, "memory"), cpus = json_int(guest, "cpus");
 	table_row(table);
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "name"));
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "volume"));
 	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "node"));
 	table_cell(table,
-		   strcmp(state, "running") == 0  ? MOOD_GOOD
-		   : strcmp(state, "paused") == 0 ? MOOD_BAD
-						  : MOOD_DIM,
+		   strcmp(state, "running") == 0	   ? MOOD_GOOD
+		   : lacks || strcmp(state, "paused") == 0 ? MOOD_BAD
+							   : MOOD_DIM,
 		   "%s", state);
 	table_cell(table, MOOD_PLAIN, "%s", !autostart ? "-" : json_object_get_boolean(autostart) ? "yes" : "no");
 	table_cell(table, MOOD_PLAIN, "%s", bytes ? size_text((uint64_t)bytes).s : "-");
 	table_cell(table, MOOD_PLAIN, cpus ? "%lld" : "-", (long long)cpus);
+	table_cell(table, MOOD_PLAIN, "%s", string_of(guest, "priority"));
 }
 
 static void print_table(struct json_object *list, struct report *report)
 {
 	struct table table = TABLE_NULL;
-	TABLE_TITLES(&table, "GUEST", "VOLUME", "NODE", "STATE", "AUTOSTART", "MEMORY", "CPUS");
+	TABLE_TITLES(&table, "GUEST", "VOLUME", "NODE", "STATE", "AUTOSTART", "MEMORY", "CPUS", "PRIORITY");
 	for (size_t i = 0; i < json_object_array_length(list); i++) {
 		add_row(&table, json_object_array_get_idx(list, i));
 		guest_note_reboot(json_object_array_get_idx(list, i), report);

@@ -7,6 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/num.h"
 #include "base/read_file.h"
 #include "guest.h"
 #include "guest_lock.h"
@@ -27,6 +28,7 @@
 #define STOP_PATIENCE 120  /* s, beside those that the guest has to shut down */
 #define WORK_PATIENCE 3600 /* s that the agent may take for a shutdown or a restore */
 #define ASK 15		   /* s between questions to Pacemaker */
+#define LACK_PATIENCE 5	   /* s; a guest that was stopped a moment ago still counts */
 
 /* ---- what Pacemaker has ---- */
 
@@ -118,8 +120,10 @@ static int note_wanted(const struct guest_site *site, const char *name, bool wan
 {
 	const struct path path = path_format("%s" GUEST_WANTED, site->root, name);
 	int result = wanted ? publish_with_folders(path.s, "", 0, 0644, report) : 0;
-	if (!wanted)
+	if (!wanted) {
 		unlink(path.s);
+		unlink(path_format("%s" GUEST_FORCED, site->root, name).s);
+	}
 	return result;
 }
 
@@ -270,12 +274,21 @@ int guest_say_still_on(const char *name)
 	return EXIT_UNWELL;
 }
 
+static int say_lack(const struct guest_site *site, const char *name, int64_t lacks)
+{
+	fprintf(stderr,
+		"%s waits for memory: %s lacks %s for it. It boots when there is room; stop a guest there, or risk "
+		"that the kernel kills one: ringctl guest start %s --force\n",
+		name, guest_site_node(site), size_text((uint64_t)lacks).s, name);
+	return EXIT_UNWELL;
+}
+
 int guest_wait(const struct guest_site *site, const char *name, bool running)
 {
 	const int volume = volume_of(site, name);
 	const unsigned patience = running ? START_PATIENCE : stop_patience(site, volume, name);
 	const bool stops = !running && volume && guest_site_runs(site, name);
-	double since = clock_now(), asked = since;
+	double since = clock_now(), asked = since, fitted = since;
 	const char *why = NULL;
 	for (double idle = since; !why;) { /* a guest that is still shutting down does not count as started */
 		const bool busy = volume && node_state_is_busy(site->root, guest_site_volume_name(site, volume), name);
@@ -284,6 +297,11 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 		if (stops && guest_site_runs(site, name) &&
 		    guest_site_mishaps(site, volume, name) & 1U << GUEST_STILL_ON)
 			return progress_line(NULL), guest_say_still_on(name);
+		const int64_t lacks =
+			busy && running ? node_state_lacks(site->root, guest_site_volume_name(site, volume), name) : -1;
+		fitted = lacks > 0 ? fitted : clock_now();
+		if (clock_now() - fitted > LACK_PATIENCE)
+			return progress_line(NULL), say_lack(site, name, lacks);
 		idle = busy && clock_now() - since < WORK_PATIENCE ? clock_now() : idle;
 		if (clock_now() - idle > patience)
 			why = "it takes longer than expected";
@@ -291,7 +309,11 @@ int guest_wait(const struct guest_site *site, const char *name, bool running)
 			why = failure_reason(name, running);
 			asked = clock_now();
 		}
-		progress_line("%s is %s, %.0f s", name, running ? "starting" : "shutting down", clock_now() - since);
+		progress_line("%s is %s, %.0f s", name,
+			      lacks >= 0 ? "waiting for memory"
+			      : running	 ? "starting"
+					 : "shutting down",
+			      clock_now() - since);
 		clock_pause(0.5);
 	}
 	progress_line(NULL);

@@ -273,6 +273,9 @@ static bool take_resource(struct guest_resource *guest, const xmlNode *primitive
 			xml_attribute(guest->name, sizeof guest->name, c, "value");
 		else if (xml_says(c, "name", "volume"))
 			xml_attribute(guest->volume, sizeof guest->volume, c, "value");
+	for (const xmlNode *meta = xml_child(primitive, "meta_attributes"); meta; meta = xml_next(meta))
+		for (const xmlNode *c = xml_child(meta, "nvpair"); c; c = xml_next(c))
+			guest->stopped |= xml_says(c, "name", "target-role") && xml_says(c, "value", "Stopped");
 	return *guest->name && *guest->volume;
 }
 
@@ -282,6 +285,8 @@ int guest_read_resources(struct guest_resource **list, const char *xml)
 	*list = NULL;
 	xmlDoc *doc = xml_parse(xml);
 	const xmlNode *top = doc ? xmlDocGetRootElement(doc) : NULL;
+	if (top && xml_is(top, "cib"))
+		top = xml_child(top, "configuration");
 	if (top && xml_is(top, "configuration"))
 		top = xml_child(top, "resources");
 	if (!top || !xml_is(top, "resources")) {

@@ -48,10 +48,11 @@ bool guest_read_machine(char machine[32], const char *xml);
 /* From the same: a UEFI firmware for guests is installed. */
 bool guest_read_uefi(const char *xml);
 
-/* A guest in the answer of `cibadmin --query --scope resources`, or configuration. */
+/* A guest in the answer of `cibadmin --query --scope resources`, or configuration, or in the whole CIB. */
 struct guest_resource {
 	char name[GUEST_NAME_TEXT];
 	char volume[4];
+	bool stopped; /* by its target-role */
 };
 /* Returns the number of guests; free *list. -1: not understood. */
 int guest_read_resources(struct guest_resource **list, const char *xml);

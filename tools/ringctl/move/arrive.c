@@ -17,6 +17,7 @@
 #include "base/read_file.h"
 #include "move.h"
 #include "plan/guest/guest.h"
+#include "ringctl/agent/admission.h"
 #include "ringctl/agent/power.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_fit.h"
@@ -100,6 +101,8 @@ static int prepare(const struct arrival *a)
 			    syncfs(lock) < 0 || publish_rename(a->copy.s, a->folder.s, 0) < 0))
 		result = fail(a, a->folder.s);
 	lock_release(lock);
+	if (result == 0) /* the mark keeps its memory from now on */
+		result = admission_receive(&a->agent, a->name);
 	return result < 0 || *a->site.root ? result : move_sockets_make(report);
 }
 

@@ -146,7 +146,7 @@ static int has_room(const struct move *move, bool plan, struct report *report)
 
 static int stop(struct move *move, struct report *report)
 {
-	move->ran = guest_site_runs(move->site, move->name);
+	move->ran = guest_site_is_on(move->site, move->from, move->name);
 	if (guest_want_shutdown(move->site, move->from, move->name, report) < 0)
 		return -1;
 	return guest_wait(move->site, move->name, false) == EXIT_FINE ? 0 : -1;
@@ -290,7 +290,7 @@ static int is_settled(const struct move *move, bool plan, struct report *report)
 {
 	const char *root = move->site->root, *from = guest_site_volume_name(move->site, move->from);
 	char to[4];
-	if (node_state_is_busy(root, from, move->name))
+	if (node_state_is_busy(root, from, move->name) && node_state_lacks(root, from, move->name) < 0)
 		return report_error(report, move->name, "is still shutting down or starting; try again afterwards");
 	if (!plan && move_recover(move->site, move->from, move->name, report) < 0)
 		return -1;

@@ -7,6 +7,7 @@
 #include "base/left_out.h"
 #include "base/text.h"
 #include "plan/cluster/fencing.h"
+#include "plan/guest/guest_end.h"
 #include "ringctl/table.h"
 #include "status.h"
 #include "base/json.h"
@@ -16,6 +17,7 @@ static const char *guest_state(const struct ha_guest *guest)
 	return guest->failed || guest->blocked ? "failed"
 	       : *guest->pending	       ? guest->pending
 	       : *guest->paused		       ? "paused"
+	       : guest->waits		       ? GUEST_LACKS_STATE
 	       : guest->node		       ? "runs"
 	       : guest->wanted		       ? "does not run"
 					       : "off";
@@ -45,12 +47,12 @@ static void guests(const struct health_facts *facts, const struct findings *all,
 		TABLE_ROW(&table, guest->name, guest->volume ? facts->cluster->volume[guest->volume - 1].name : "-",
 			  guest->node ? facts->cluster->node[guest->node - 1].name : "-");
 		table_cell(&table,
-			   guest->failed || guest->blocked ? MOOD_BAD
-			   : *guest->pending || starting   ? MOOD_BUSY
-			   : *guest->paused		   ? MOOD_BAD
-			   : guest->node		   ? MOOD_GOOD
-			   : guest->wanted		   ? MOOD_BAD
-							   : MOOD_DIM,
+			   guest->failed || guest->blocked  ? MOOD_BAD
+			   : *guest->pending || starting    ? MOOD_BUSY
+			   : *guest->paused || guest->waits ? MOOD_BAD
+			   : guest->node		    ? MOOD_GOOD
+			   : guest->wanted		    ? MOOD_BAD
+							    : MOOD_DIM,
 			   "%s", state);
 		if (backups)
 			stored(&table, facts, guest);

@@ -203,6 +203,7 @@ static void add_guests(struct json_object *list, const struct health_facts *fact
 		json_put_bool(o, "failed", guest->failed || guest->blocked);
 		json_put_text(o, "pending", guest->pending);
 		json_put_bool(o, "paused", *guest->paused);
+		json_object_object_add(o, "lacks_memory", guest->waits ? json_object_new_uint64(guest->lacks) : NULL);
 		json_put_nonzero(o, "stored", guest->stored);
 		left_out_json(o, guest->left_out);
 	}

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "tenants.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "plan/guest/guest_end.h"
+#include "plan/guest/guest_host.h"
+#include "ringctl/guest/guest_read.h"
+
+static uint64_t capacity_of(const char *root)
+{
+	char *info = read_file_at(1 << 16, "%s/proc/meminfo", root);
+	const char *total = info ? strstr(info, "MemTotal:") : NULL;
+	struct guest_host host = {.memory = total ? strtoull(total + strlen("MemTotal:"), NULL, 10) << 10 : 0};
+	for (int minor = 0; minor < 2; minor++)
+		host.volumes += 512 * read_number("%s/sys/block/drbd%d/size", root, minor);
+	free(info);
+	return guest_host_capacity(&host);
+}
+
+static uint64_t defined_memory(const char *path)
+{
+	struct guest_facts facts = {0};
+	char *xml = read_file(path, NULL, 1U << 20);
+	const uint64_t memory = xml && guest_read(&facts, xml) == 0 ? facts.memory : 0;
+	guest_facts_free(&facts);
+	free(xml);
+	return memory;
+}
+
+struct tenant *tenants_find(const struct tenants *all, const char *name)
+{
+	for (size_t i = 0; i < all->count; i++)
+		if (strcmp(all->list[i].name, name) == 0)
+			return &all->list[i];
+	return NULL;
+}
+
+struct agent tenant_agent(const struct tenant *tenant, const struct agent *agent, char name[3])
+{
+	struct agent its = *agent;
+	memcpy(name, (char[]){'r', (char)('0' + tenant->volume), '\0'}, 3);
+	its.volume = name;
+	return its;
+}
+
+/* A guest runs with the memory that it was started with, whatever its definition says by now. */
+static struct tenant *add(struct tenants *all, const struct agent *agent, const char *name, const char *definition)
+{
+	struct tenant *t = ARRAY_APPEND(all->list, all->count);
+	const pid_t pid = agent_qemu(agent, name);
+	uint64_t memory = pid ? guest_process_memory(agent->root, pid) : 0;
+	if (!memory && definition)
+		memory = defined_memory(definition);
+	*t = (struct tenant){.volume = agent->volume[1] - '0', .cost = guest_host_cost(memory), .process = pid};
+	text_fit(t->name, sizeof t->name, "%s", name);
+	return t;
+}
+
+static void add_folders(struct tenants *all, const struct agent *agent)
+{
+	glob_t found = {0};
+	path_glob(&found, 0, "%s" GUESTS_FOLDER "/*/" GUEST_DOMAIN, agent->root, agent->volume);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		char *folder = folder_of(found.gl_pathv[i]);
+		const char *name = strrchr(folder, '/') + 1;
+		const enum move_mark leaving = guest_leaving(agent->root, agent->volume, name, NULL);
+		if (leaving != MOVE_GONE && !tenants_find(all, name)) {
+			struct tenant *t = add(all, agent, name, found.gl_pathv[i]);
+			t->folder = true;
+			t->moves = leaving == MOVE_GOING || agent_has(agent, name, GUEST_AWAY);
+		}
+		free(folder);
+	}
+	globfree(&found);
+}
+
+/* The mark of such a guest is its definition. */
+static void add_arrivals(struct tenants *all, const struct agent *agent)
+{
+	glob_t found = {0};
+	path_glob(&found, 0, "%s" GUEST_ARRIVING, agent->root, agent->volume, "*", "r?");
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		char *name = xstrdup(strrchr(found.gl_pathv[i], '/') + strlen("/."));
+		*strrchr(name, '.') = '\0';
+		(tenants_find(all, name) ?: add(all, agent, name, found.gl_pathv[i]))->moves = true;
+		free(name);
+	}
+	globfree(&found);
+}
+
+/* Guests that are ahead of their volume, and domains that somebody has started by hand. */
+static void add_processes(struct tenants *all, const struct agent *agent)
+{
+	glob_t found = {0};
+	path_glob(&found, 0, "%s" GUEST_PID_FILE, agent->root, "[!_]*");
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		char *name = strrchr(found.gl_pathv[i], '/') + 1;
+		*strrchr(name, '.') = '\0';
+		if (tenants_find(all, name) || !agent_qemu(agent, name))
+			continue;
+		struct tenant *t = add(all, agent, name, NULL);
+		for (char v[] = "r1"; v[1] <= '0' + NODES_MAX; v[1]++)
+			if (guest_process(agent->root, name, v))
+				t->volume = v[1] - '0';
+	}
+	globfree(&found);
+}
+
+/* The agent's own volume comes first, since a move may have left a folder of the same name on the other one. */
+void tenants_probe(struct tenants *all, const struct agent *agent)
+{
+	*all = (struct tenants){.capacity = capacity_of(agent->root)};
+	for (int i = 0; i < NODES_MAX; i++) {
+		char name[3];
+		const struct tenant on = {.volume = (agent->volume[1] - '1' + i) % NODES_MAX + 1};
+		const struct agent its = tenant_agent(&on, agent, name);
+		all->reserved[on.volume - 1] = read_number("%s" VOLUME_RESERVED, agent->root, name);
+		add_folders(all, &its);
+		add_arrivals(all, &its);
+	}
+	add_processes(all, agent);
+}
