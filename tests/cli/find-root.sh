@@ -7,7 +7,7 @@ d=$(mktemp -d)
 trap 'rm -rf "$d"' EXIT
 mkdir -p "$d/bin" "$d/sys/devices/pci0" "$d/sys/class/block" "$d/conf"
 echo pci:disks >"$d/sys/devices/pci0/modalias"
-sed -e "s,/scripts/functions,$d/functions,; s,/proc/,$d/,g; s,/sys/,$d/sys/,g; s,/conf/,$d/conf/,g" \
+sed -e "s,/scripts/functions,$d/functions,; s,/proc/,$d/,g; s,/sys/,$d/sys/,g; s,/conf/,$d/conf/,g; s,/dev/md/,$d/md/,g" \
 	node/before/etc/initramfs-tools/scripts/local-top/ringlet >"$d/script"
 
 cat >"$d/functions" <<'END'
@@ -41,6 +41,7 @@ touch "$d/sys/class/block/sda"
 END
 cat >"$d/bin/mdadm" <<'END'
 #!/bin/sh
+[ "$1" != --detail ] || exec echo MD_NAME=any:root
 case "$*" in *--run*) [ ! -e "$d/sys/class/block/sda" ] || [ -e "$d/unplugged" ] || touch "$d/array" ;; esac
 END
 cat >"$d/bin/ringlet-rescue" <<'END'
@@ -70,6 +71,12 @@ boot 650 late        # behind a controller that another driver finds
 boot 5 restless      # a disk that comes and goes
 [ ! -e "$d/asked" ] || { echo "a person was asked without need" && exit 1; }
 
+# mdadm has left the link to an array that md refused, and another array has got its number.
+mkdir "$d/md"
+touch "$d/md/root" "$d/md/own"
+boot 5
+[ "$(ls "$d/md")" = root ] || { echo "the links are: $(ls "$d/md")" && exit 1; }
+
 # Without a whole mirror a person is asked, and plugs it in. In a kernel's trial nobody is.
 if (export panic=10 && boot 5 unplugged >/dev/null); then echo "a trial waits for a person" && exit 1; fi
 boot 5 unplugged
@@ -85,3 +92,17 @@ panics() { # EXPECTED VARIABLE=VALUE
 panics 'other No init' panic=
 panics 'fsck /dev/md1' FSCKCODE=12
 panics Debian panic=10
+
+# A person may force a root with parity. The guests' arrays, and other people's, stay as they are.
+sed "s,/sys/,$d/sys/,g" node/before/etc/initramfs-tools/ringlet-rescue >"$d/rescue"
+(cd "$d/sys/class/block" && touch sda3 sda4 sdb3 nvme0n1p3)
+cat >"$d/bin/mdadm" <<'END'
+#!/bin/sh
+case $1:${3-} in
+--examine:/dev/sdb3) echo MD_NAME=other:uproot ;;
+--examine:*) echo MD_NAME=any:root ;;
+--assemble:*) echo "$*" >"$d/asked" ;;
+esac
+END
+PATH="$d/bin:$PATH" sh "$d/rescue" force >/dev/null
+[ "$(cat "$d/asked")" = '--assemble /dev/md/root --run --force /dev/nvme0n1p3 /dev/sda3' ] || { cat "$d/asked" && exit 1; }

@@ -710,6 +710,9 @@ static void levels(void **state)
 	assert_false(survives("raid5", 3, "b", LAYOUT_NEAR, "sda"));
 	assert_true(survives("raid6", 4, "b", LAYOUT_NEAR, "sda"));
 	assert_false(survives("raid6", 4, "bc", LAYOUT_NEAR, "sda"));
+	struct array_facts three = of("raid10", 4, "c"); /* root beside a RAID6 */
+	three.copies = 3;
+	assert_true(array_survives(&three, LAYOUT_NEAR, "sdd"));
 	assert_true(survives("raid10", 4, "c", LAYOUT_NEAR, "sdb"));
 	assert_false(survives("raid10", 4, "c", LAYOUT_NEAR, "sdd"));
 	/* far, offset, and odd counts: a disk shares blocks with both its neighbours */

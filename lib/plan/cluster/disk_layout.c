@@ -80,6 +80,17 @@ unsigned level_missing_max(enum level level, unsigned members)
 	}
 }
 
+bool level_has_parity(enum level level)
+{
+	return level == LEVEL_RAID5 || level == LEVEL_RAID6;
+}
+
+unsigned root_copies(enum level level, unsigned members, uint64_t member_size)
+{
+	const unsigned copies = level_missing_max(level, members) + 1;
+	return level_has_parity(level) && member_size * members / copies >= ROOT_MIN ? copies : 0;
+}
+
 bool level_survives(enum level level, enum layout layout, const bool there[], unsigned members)
 {
 	struct mirror_pair pairs[DISKS_MAX];

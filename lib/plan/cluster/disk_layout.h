@@ -35,8 +35,19 @@ uint64_t level_usable(enum level level, unsigned members, uint64_t member_size);
 /* How many members the level needs, and how many it can lose at most. */
 unsigned level_members_min(enum level level);
 unsigned level_missing_max(enum level level, unsigned members);
+bool level_has_parity(enum level level); /* RAID5 and RAID6 */
 /* Whether the members that are left have all data. there[]: by their place in the array; layout: of raid10. */
 bool level_survives(enum level level, enum layout layout, const bool there[], unsigned members);
+
+/*
+ * md does not start a parity array that is dirty and degraded, and the node has to boot all the same. So with those
+ * levels root is a RAID10 that survives as many dead disks. Returns its copies of each block; 0: root has the level
+ * itself, for that has no parity, or the mirror would have less than ROOT_MIN.
+ *
+ * Root's partitions stay as large as the level needs them, so the mirror is smaller than root-size. Larger ones would
+ * leave a replacement server less for own and copy than its neighbours have, and DRBD would refuse it.
+ */
+unsigned root_copies(enum level level, unsigned members, uint64_t member_size);
 
 bool esp_size_ours(uint64_t bytes); /* does Ringlet make ESPs of this size? */
 

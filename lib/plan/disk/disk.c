@@ -30,18 +30,21 @@ static void plan_array(struct array_plan *array, const struct cluster *cluster, 
 	static const char *const layouts[] = {[LAYOUT_NEAR] = "n2", [LAYOUT_FAR] = "f2", [LAYOUT_OFFSET] = "o2"};
 	const struct profile *profile = cluster->profile;
 	bool boot = index == 0;
-	enum level level = boot ? LEVEL_RAID1 : profile->level;
+	const unsigned copies = PART_BOOT + index == PART_ROOT ? root_copies(profile->level, members, member) : 0;
+	enum level level = boot ? LEVEL_RAID1 : copies ? LEVEL_RAID10 : profile->level;
 	*array = (struct array_plan){
 		.part = PART_BOOT + index,
 		.name = array_name(index),
 		.level = md_levels[level],
-		.layout = level == LEVEL_RAID10 ? layouts[profile->layout] : NULL,
+		.layout = copies == 3		  ? "n3"
+			  : level == LEVEL_RAID10 ? layouts[profile->layout]
+						  : NULL,
 		.metadata = boot ? "1.0" : "1.2",
 		.bitmap = boot || level == LEVEL_RAID0 ? "none" : "internal",
 		.assume_clean = level_mirrors(level),
 		.members = members,
 		.member_size = member,
-		.usable = level_usable(level, members, member),
+		.usable = copies ? member * members / copies : level_usable(level, members, member),
 	};
 	array_id(array->uuid, cluster, node, index);
 	if (boot || array->part == PART_ROOT)

@@ -96,9 +96,28 @@ static void warn_sectors(const struct disk_plan *plan, const struct profile *pro
 	text_free(&startable);
 }
 
+/* See root_copies(). */
+static void warn_root(const struct disk_plan *plan, const struct profile *profile, struct report *report)
+{
+	const struct array_plan *root = &plan->array[PART_ROOT - PART_BOOT];
+	if (!level_has_parity(profile->level))
+		return;
+	if (!root_copies(profile->level, root->members, root->member_size))
+		profile_say(profile, report, SEVERITY_WARNING,
+			    profile->root_size ? profile->root_size_line : profile->level_line,
+			    "root has parity, because its partitions are too small for a mirror, so a dead disk and a "
+			    "reset may keep the node from booting; a new cluster avoids that with disks of 8G or more, "
+			    "and no root-size below that");
+	else if (profile->root_size)
+		profile_say(profile, report, SEVERITY_WARNING, profile->root_size_line,
+			    "with %s, root is a mirror, and gets only %s of root-size %s", level_name(profile->level),
+			    size_text(root->usable).s, size_text(profile->root_size).s);
+}
+
 void disks_warn(const struct disk_plan *plan, const struct cluster *cluster, int node, struct report *report)
 {
 	warn_unused(plan, report);
+	warn_root(plan, cluster->profile, report);
 	warn_sectors(plan, cluster->profile, cluster->node[node - 1].name, report);
 	drives_warn(plan, cluster->profile, cluster->node[node - 1].name, report);
 }

@@ -45,6 +45,8 @@ bool array_survives(const struct array_facts *array, enum layout layout, const c
 		return false;
 	if (strcmp(array->level, "raid1") == 0)
 		return n >= 1;
+	if (strcmp(array->level, "raid10") == 0 && array->copies == 3) /* root beside a RAID6 */
+		return n + 2 >= count;
 	if (strcmp(array->level, "raid10") == 0)
 		return raid10_survives(good, count, layout);
 	if (strcmp(array->level, "raid5") == 0)

@@ -97,10 +97,11 @@ bool tolerates_cable_loss(const struct health_facts *facts)
 
 static bool spares_a_disk(const struct array_facts *a)
 {
-	unsigned most = strcmp(a->level, "raid1") == 0					    ? a->raid_disks - 1
-			: strcmp(a->level, "raid6") == 0				    ? 2
-			: strcmp(a->level, "raid10") == 0 || strcmp(a->level, "raid5") == 0 ? 1
-											    : 0;
+	const bool raid10 = strcmp(a->level, "raid10") == 0;
+	unsigned most = strcmp(a->level, "raid1") == 0				       ? a->raid_disks - 1
+			: strcmp(a->level, "raid6") == 0 || (raid10 && a->copies == 3) ? 2
+			: raid10 || strcmp(a->level, "raid5") == 0		       ? 1
+										       : 0;
 	return a->there && a->degraded + array_has_bad_blocks(a) < most;
 }
 
