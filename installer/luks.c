@@ -32,22 +32,14 @@ int luks_prepare(struct installation *it)
 	return loaded < 0 || tpm_store_key(TPM_DEVICE, index, key_file, &it->report) < 0 ? -1 : 0;
 }
 
-/*
- * The key is random, so a slow derivation would add nothing. Left alone, cryptsetup takes sectors of 4096 bytes on 512e
- * disks, and a guest's first smaller write would fail. What was never written reads as noise, which may look like
- * anything to blkid.
- */
+/* What was never written reads as noise, which may look like anything to blkid. */
 int luks_create(struct installation *it, const struct array_plan *array)
 {
 	const char *device = array->device, *content = array->content;
-	char sector[32], offset[32];
-	snprintf(sector, sizeof sector, "--sector-size=%u", profile_sector(&it->area.profile));
-	snprintf(offset, sizeof offset, "--offset=%u", (unsigned)(CRYPT_HEADER / 512));
-	int result =
-		command(&it->report, device,
-			RUN_ARGV("cryptsetup", "luksFormat", "--batch-mode", "--type=luks2", "--cipher=aes-xts-plain64",
-				 "--key-size=512", "--pbkdf=pbkdf2", "--pbkdf-force-iterations=1000", sector, offset,
-				 "--uuid", array->luks_uuid, "--key-file", key_file, device));
+	struct argv format = ARGV_NULL;
+	luks_format_command(&format, &it->area.profile, array->luks_uuid, key_file, device);
+	int result = command(&it->report, device, (const char *const *)format.word);
+	argv_free(&format);
 	if (result == 0)
 		result = command(&it->report, device,
 				 RUN_ARGV("cryptsetup", "open", "--key-file", key_file, device, basename(content)));

@@ -130,7 +130,9 @@ asked demote 0 'drbdadm secondary r1 drbd.distrib demote'
 # Both halves start, and meet a moment later: the home must not keep the lower score.
 rm fails.*
 is WFConnection Secondary/Unknown Consistent/DUnknown
-asked start 0 'drbd.distrib start'
+mkdir refill && touch refill/r1.begun # its array is being created anew
+RINGLET_STATE=. asked start 1 '' 2>/dev/null
+RINGLET_STATE=front asked start 0 'drbd.distrib start'
 cat >bin/sleep <<'END'
 #!/bin/sh
 sed -i 's,WFConnection.*DUnknown,Connected ro:Secondary/Secondary ds:UpToDate/UpToDate,' proc/drbd

@@ -97,6 +97,9 @@ const struct check_spec checks[CHECKS] = {
 	"a disk hands over to its successor", "", .is = CAUSE_DISK},
 [CHECK_DISK_UNBOOTABLE] = {"disk-unbootable", PART_DISK, "disk", WARNING, 0,
 	"a disk cannot boot the node", "run ringctl boot sync"},
+[CHECK_ARRAY_DIRTY] = {"array-dirty", PART_DISK, "array", WARNING, 0,
+	"a RAID5 or RAID6 lacks a disk after a reset, and does not start", "do what the finding says",
+	.is = CAUSE_STORAGE},
 [CHECK_ARRAY_MISSING] = {"array-missing", PART_DISK, "array", WARNING, 0,
 	"an array is not running", "see ringctl disk and dmesg",
 	.is = CAUSE_STORAGE, .follows = CAUSE_STORAGE},
@@ -106,6 +109,8 @@ const struct check_spec checks[CHECKS] = {
 	"an array is being rebuilt", "", .follows = CAUSE_DISK},
 [CHECK_ARRAY_UNREADABLE] = {"array-unreadable", PART_DISK, "array", WARNING, 0,
 	"unreadable blocks could not be rewritten", "see dmesg, then run ringctl scrub"},
+[CHECK_ROOT_PARITY] = {"root-parity", PART_DISK, "", NOTE, 0,
+	"a dead disk and a reset may keep the node from booting", "reinstall its system"},
 [CHECK_SECTORS_DIFFER] = {"sectors-differ", PART_DISK, "node", WARNING, SHARED | ALLOWS_WORK,
 	"a node has larger sectors than its neighbour, which can end the mirroring", "replace its disks"},
 

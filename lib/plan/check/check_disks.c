@@ -71,6 +71,16 @@ static void check_array(struct evaluation *e, const struct array_facts *array)
 			->percent = percent;
 }
 
+/* As release 0.6.0 has installed it; see root_copies(). */
+static void check_root(struct evaluation *e, const struct array_facts *root)
+{
+	if (root->there && (strcmp(root->level, "raid5") == 0 || strcmp(root->level, "raid6") == 0))
+		found(e, CHECK_ROOT_PARITY, "",
+		      "root is a %s, so a dead disk and a reset may keep this node from booting; reinstalling its "
+		      "system makes root a mirror, and keeps the volumes",
+		      root->level);
+}
+
 /* --- disks -------------------------------------------------------------------------------- */
 
 /*
@@ -180,4 +190,5 @@ void check_disks(struct evaluation *e)
 		check_disk(e, &facts->disks.disk[i]);
 	for (int i = 0; i < ARRAYS; i++)
 		check_array(e, &facts->array[i]);
+	check_root(e, &facts->array[PART_ROOT - PART_BOOT]);
 }

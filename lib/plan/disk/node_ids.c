@@ -84,3 +84,18 @@ void medium_id(char id[MEDIUM_ID], const struct cluster *cluster, int node)
 	id[MEDIUM_ID - 1] = '\0';
 	text_free(&text);
 }
+
+/*
+ * The key is random, so a slow derivation would add nothing. Left alone, cryptsetup takes sectors of 4096 bytes on 512e
+ * disks, and a guest's first smaller write would fail.
+ */
+void luks_format_command(struct argv *argv, const struct profile *profile, const char *id, const char *key_file,
+			 const char *device)
+{
+	argv_extend(argv, (const char *const[]){"cryptsetup", "luksFormat", "--batch-mode", "--type=luks2",
+						"--cipher=aes-xts-plain64", "--key-size=512", "--pbkdf=pbkdf2",
+						"--pbkdf-force-iterations=1000", NULL});
+	argv_add(argv, "--sector-size=%u", profile_sector(profile));
+	argv_add(argv, "--offset=%u", (unsigned)(CRYPT_HEADER / 512));
+	argv_extend(argv, (const char *const[]){"--uuid", id, "--key-file", key_file, device, NULL});
+}

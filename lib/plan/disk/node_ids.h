@@ -8,6 +8,7 @@
  * find them by these. So what is here never changes, and no other file spells it.
  */
 
+#include "base/argv.h"
 #include "plan/disk/disk.h"
 
 /* Formats: of the name of an array ("own"), of a volume ("r1"), and of DRBD's minor number. */
@@ -22,6 +23,10 @@
 
 /* The device that has the file system or replica of an array ("own"). To be freed. */
 char *content_device(bool encrypted, const char *array);
+
+/* Adds the command line that writes a LUKS2 header with this luks_id() to an array. */
+void luks_format_command(struct argv *argv, const struct profile *profile, const char *id, const char *key_file,
+			 const char *device);
 
 const char *array_name(int array); /* 0..ARRAYS-1: "boot", "root", "own", "copy" */
 

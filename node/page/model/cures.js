@@ -181,10 +181,12 @@ export const CHECKS = {
 	'disk-failing': [DISK, disks],
 	'disk-replacing': [DISK],
 	'disk-unbootable': [DISK],
+	'array-dirty': ['repair.md#a-parity-array-does-not-start', disks, logs],
 	'array-missing': [ARRAY, disks, logs],
 	'array-degraded': [DISK, disks],
 	'array-rebuilding': [DISK],
 	'array-unreadable': [BLOCK, logs],
+	'root-parity': ['repair.md#root-has-parity'],
 	'sectors-differ': ['repair.md#enlarge-the-volumes', disks],
 
 	'lan-down': [CABLE, network],

@@ -230,6 +230,12 @@ static const struct row rows[] = {
 	.more = "Guests keep running, but their disks are slower meanwhile, and they lower the figures. Percentages "
 	"are of the array's speed. Exit status 1: it was refused or interrupted, or a cable was not measured.",
 	OPTIONS({"seconds", "N", .min = 1, .max = 600, .help = "take about this long; default: 120"}, JSON, ROOT)},
+{"volumes", "refill", "VOLUME", GROUP_NODES, cmd_volumes_refill, .example = "r1",
+	.purpose = "erase this node's replica on a parity array that does not start",
+	.more = "A RAID5 or RAID6 that lacks a disk does not start after a reset. This creates it anew, and the other "
+		"node fills it. It refuses unless the volume is in use there. Ringlet does this by itself if that "
+		"replica is proven to be the newest.",
+	OPTIONS({"yes", .help = "ask nothing"})},
 {"volumes", "restart", "VOLUME", GROUP_NODES, cmd_volumes_restart, .example = "r1 --here",
 	.purpose = "stop a volume on both of its nodes, and start it again",
 	.more = "Its guests restart; if the volume is stuck, they are powered off. Ringlet does this by itself to a "

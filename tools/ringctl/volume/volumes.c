@@ -13,6 +13,7 @@
 #include "fence_peer_handler.h"
 #include "plan/cib/ha_names.h"
 #include "plan/failover/alone.h"
+#include "refill.h"
 #include "ringctl/commands.h"
 #include "ringctl/drbdadm.h"
 #include "ringctl/node_run.h"
@@ -92,9 +93,12 @@ static bool advance(struct volume_work *work, struct health_facts *facts, unsign
 static void bring_up(const struct self *self, int minor)
 {
 	struct volume_work work;
+	struct refill_watch refill = {0};
 	struct health_facts facts = self_facts(self);
 	volume_work_init(&work, &facts, minor);
 	for (unsigned round = 0;; round++) {
+		while (!work.up && refill_holds(&refill, self, minor))
+			clock_pause(1);
 		const bool was_up = work.up, done = advance(&work, &facts, round);
 		if (minor == MINOR_COPY && work.up && !was_up)
 			alone_note_unmet(self);
@@ -155,6 +159,7 @@ static int status(const struct self *self)
 		health_volume(&v, &facts, minor);
 		volume_judge(&verdict, &v);
 		printf("%s\n", verdict.text);
+		refill_explain(self, minor);
 		char *advice = health_volume_plan(&facts, minor)->number == 1 ? alone_advice(&facts) : NULL;
 		if (*verdict.hint && (!advice || v.drbd.disk == DISK_OUTDATED)) /* that hint discards nothing */
 			printf("  %s\n", verdict.hint);
