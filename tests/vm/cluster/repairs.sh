@@ -73,7 +73,8 @@ array_failed() {
 	on node1 "mdadm --examine /dev/vd?4 | grep -E '^/dev|Update Time|Device Role'"
 	on node1 'grep inactive /proc/mdstat' || fail "the array has started by itself"
 	until_true 300 "the status names the array" on node1 'ringctl status | grep "array own"'
-	on node1 'mdadm --stop /dev/md/own && mdadm --assemble --force /dev/md/own /dev/vd[bcd]4' || fail "the array is not forced together"
+	stop_inactive_arrays node1
+	on node1 'mdadm --assemble --force /dev/md/own /dev/vd[bcd]4' || fail "the array is not forced together"
 	restart_node1
 	hurry_resyncs
 	until_true 300 "node1 has its replica again" on node1 'drbdadm dstate r1 | grep -x UpToDate/UpToDate'

@@ -346,6 +346,7 @@ output_lacks() { # NODE COMMAND PATTERN: the command works, and no line of its o
 
 # About node1, for tests of one machine. The verdict is the last line of its status.
 verdict_has() { on node1 ringctl status >"$dir/status"; tail -n 1 "$dir/status" | grep -qF -- "$1"; } # TEXT
+types() { { printf '%s\r' "$1" && sleep 3; } | socat - "UNIX-CONNECT:$dir/node1.serial" >/dev/null; } # LINE: on the serial line
 is_watched_by() { on node1 'ringctl status --json; true' | jq -e ".fencing | .watchdog == \"$1\" and .watchdog_active"; } # WATCHDOG
 
 # Waits until a node that starts lets people log in. A connection that began before the node had a network is tried again
@@ -403,7 +404,7 @@ member() { # IMAGE PART
 
 # The images of a machine that is switched off, as sfdisk and mdadm see them: the same table on each, and the arrays
 # of so many members with none missing: boot a mirror of all, the others of the level.
-arrays_hold() { # NODE MEMBERS LEVEL
+arrays_hold() { # NODE MEMBERS LEVEL [ROOT'S-LEVEL]
 	local image part wanted
 	for image in "$dir/$1"-disk*.raw; do
 		/sbin/sfdisk -d "$image" | sed -n 's/.*raw\([1-5]\) : \(.*\), uuid=[^,]*\(.*\)/\1 \2\3/p'
@@ -413,6 +414,7 @@ arrays_hold() { # NODE MEMBERS LEVEL
 	for part in 2 3 4 5; do
 		wanted=$3
 		[ $part != 2 ] || wanted=raid1
+		[ $part != 3 ] || wanted=${4-$3}
 		for image in "$dir/$1"-disk*.raw; do member "$image" $part; done >"$dir/members"
 		grep -E '^ *(Array UUID|Raid Level|Raid Devices|Array State) :' "$dir/members" | sort | uniq -c |
 			tr -s ' ' >"$dir/array"
@@ -422,5 +424,5 @@ arrays_hold() { # NODE MEMBERS LEVEL
 		grep -qE "^ $2 Array State : A{$2} " "$dir/array" || fail "partition $part: $(cat "$dir/array")"
 	done
 	rm "$dir/member" "$dir/members" "$dir/array" "$dir/tables"
-	say "$1: $2 disks, the same table on each, boot of raid1 and the others of $3, no member missing"
+	say "$1: $2 disks, the same table on each, boot of raid1, root of ${4-$3} and the others of $3, no member missing"
 }

@@ -11,7 +11,6 @@ hardware_of=([node1]='--disks virtio*2:512e')
 middle='bs=1M count=1 status=none' own=/dev/mapper/ringlet-own
 
 shows() { grep -aqs -- "$1" "$dir/node1.console"; }
-types() { { printf '%s\r' "$1" && sleep 3; } | socat - "UNIX-CONNECT:$dir/node1.serial" >/dev/null; }
 presses() { for name; do ask_qemu node1 send-key "{\"keys\": [{\"type\": \"qcode\", \"data\": \"$name\"}]}" && sleep 0.15; done; }
 power_cut() {
 	kill -KILL "$machine"

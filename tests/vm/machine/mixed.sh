@@ -66,7 +66,7 @@ until_true 60 "watch hears network" hears network start
 until_true 900 "a login prompt on the serial console" grep -aq 'node1 login:' "$dir/node1.console"
 switch_off
 [ "$(grep -c '"stage":"restore","state":"done"' "$dir/node1.events")" -eq 1 ] || fail "it installed more than once"
-arrays_hold node1 5 raid5
+arrays_hold node1 5 raid5 raid10
 kill "$watcher"
 wait "$watcher" || fail "watch ended with status $?"
 grep lost "$heard.err" && fail "events were lost"
