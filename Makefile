@@ -45,9 +45,9 @@ HOT := $(LIB_DISK) lib/sys/host/medium_check.c $(wildcard installer/image/*.c)
 $(HOT:%.c=$(B)/%.o): OPTIMIZE := -O2
 
 LIBS_BASE      := -ljson-c -lmnl -lhogweed -lnettle -lm
-LIBS_ringlet   := $(LIBS_BASE) -larchive -liso9660 -lcdio -lpthread
 LIBS_DISK      := -lfdisk -lblkid
 LIBS_XML       := -lxml2
+LIBS_ringlet   := $(LIBS_BASE) $(LIBS_XML) -larchive -liso9660 -lcdio -lpthread
 LIBS_installer := $(LIBS_BASE) $(LIBS_DISK) -larchive -lkmod -lpthread
 LIBS_ringctl   := $(LIBS_BASE) $(LIBS_DISK) $(LIBS_XML) -larchive -lz -lpthread
 

@@ -10,6 +10,7 @@ $(B)/fuzz_guest: $(patsubst %,$(B)/tools/ringctl/guest/guest_%.o,read rewrite)
 $(B)/fuzz_import $(B)/fuzz_archive: $(patsubst %.c,$(B)/%.o,$(wildcard tools/ringctl/import/*.c))
 $(B)/fuzz_medium: $(B)/tools/ringlet/media/node_cpio.o
 $(B)/fuzz_secrets: $(B)/tools/ringlet/media/secrets_text.o $(B)/tools/ringlet/media/secrets_typed.o
+$(B)/fuzz_sheet: $(patsubst %.c,$(B)/%.o,$(wildcard tools/ringlet/sizing/*.c))
 $(B)/fuzz_watch: $(patsubst %,$(B)/tools/ringlet/progress/%.o,watch_state demo_state demo_view)
 
 $(B)/seeds_%: tests/fuzz/seeds_%.c $(B)/libringlet.a

@@ -7,7 +7,7 @@
 #
 #   tests/fuzz/run.sh [SECONDS [NAME...]]
 #
-# NAME: hello, watch, lldp, profile, facts, ports, secrets, pacemaker, volumes, guest, medium, import, archive.
+# NAME: hello, watch, lldp, profile, facts, ports, secrets, pacemaker, volumes, guest, medium, import, archive, sheet.
 # fuzz_NAME.c says what each of them reads.
 cd "$(dirname "$0")/../.." || exit 1
 fuzz=build/fuzz
@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const unsigned char *bytes, unsigned long length) { r
 EOF
 seconds=$1
 [ $# = 0 ] || shift
-[ $# = 0 ] && set -- hello watch lldp profile facts ports secrets pacemaker volumes guest medium import archive
+[ $# = 0 ] && set -- hello watch lldp profile facts ports secrets pacemaker volumes guest medium import archive sheet
 
 programs=
 for name; do programs="$programs $fuzz/fuzz_$name"; done

@@ -7,6 +7,7 @@
 #include "plan/setup/fitness.h"
 #include "plan_facts.h"
 #include "plan_print.h"
+#include "plan_sizing.h"
 #include "ringlet/load.h"
 #include "ringlet/media/secrets_store.h"
 #include "rows.h"
@@ -140,10 +141,12 @@ int cmd_plan(struct call *call)
 	struct loaded loaded;
 	struct report report = REPORT_NULL;
 	if (!options.profile)
-		return options.facts && !options.json ? verdict_alone(options.facts)
-						      : option_wrong("PROFILE is missing");
+		return options.facts && !options.json && !plan_sizing_asked(call) ? verdict_alone(options.facts)
+										  : option_wrong("PROFILE is missing");
 	int status = load_or_say(&loaded, options.profile, CLUSTER_ID_NONE);
-	if (status == EXIT_FINE) {
+	if (status == EXIT_FINE && plan_sizing_asked(call)) {
+		status = plan_sizing(call, &loaded.cluster);
+	} else if (status == EXIT_FINE) {
 		status = plan(&loaded, &options, &report);
 		say_and_end(&report, 0);
 	}

@@ -62,11 +62,13 @@ static const struct row rows[] = {
 	 "they answered; needs curl"}, CHECK),
 	.after = "Exit status 0: no errors, but perhaps warnings; 1: errors, or a test has failed."},
 {"plan", NULL, "[PROFILE] [NODE]", GROUP_MEDIA, cmd_plan, .example = "office.conf node1",
-	.usage = "PROFILE [NODE] [OPTION...]\n--facts PATH",
+	.usage = "PROFILE [NODE] [OPTION...]\nPROFILE --memory SIZE [--disk-size SIZE] [--guests FILE]\n--facts PATH",
 	.purpose = "show the planned cluster, or all that one node will get",
 	.more = "For the cluster it shows the ring, cables, addresses, volumes and fencing. With NODE (a name or a "
 	"number) it shows the roles of that node's network ports, its disk layout, every step of its installation and "
 	"every file.\n"
+	"With --memory or --guests it sizes the cluster instead: which guest goes on which volume, what happens if "
+	"each node fails, and how much room is left.\n"
 	"The same profile always gives the same text, so diff shows the effect of a change. It writes nothing and "
 	"shows no secrets.",
 	OPTIONS({"facts", "PATH", .help = "plan for a real machine, with the disks and ports that were recorded on it; "
@@ -75,9 +77,15 @@ static const struct row rows[] = {
 	 "'ringctl facts'. Without NODE, the match in the profile tells which node the machine is. Without PROFILE, "
 	 "show only the verdict on all servers in PATH"},
 	{"again", .help = "with NODE or --facts: plan what the entry \"Install ... again\" of the boot menu does"},
+	{"guests", "FILE", .help = "the guests to place: a table as .xlsx or CSV with the columns Name and Memory, and "
+	 "perhaps Disk, Priority, State and Volume; or an export of RVTools. It needs --memory or --facts"},
+	{"memory", "SIZE", .help = "the memory that is built into each server, or a size for each: 256G,256G,128G"},
+	{"disk-size", "SIZE", .help = "likewise the size of their disks, as on the label: 4T is 4000 GB, unlike 4TiB. "
+	 "The profile has their number and the RAID level"},
+	{"thin", .help = "with --guests: count only what the guests' disks have in use"},
 	JSON),
-	.after = "Exit status 1: the profile, the disks or the cables were refused, or a verdict alone says CHANGE; "
-	"3: PATH could not be read."},
+	.after = "Exit status 1: the profile, the disks, the cables or FILE were refused, the guests do not fit, or a "
+	"verdict alone says CHANGE; 3: PATH or FILE could not be read."},
 {"iso", NULL, "PROFILE [NODE...]", GROUP_MEDIA, cmd_iso, .example = "office.conf -o media",
 	.usage = "PROFILE [NODE...] -o DIR [OPTION...]\nPROFILE --all-in-one -o DIR [OPTION...]\n"
 	"PROFILE --netboot DIR [--url URL] [OPTION...]",
