@@ -102,7 +102,7 @@ test_every_order() {
 		only db erp wiki && waits web test
 		equals "$(grep -v create called)" 'shutdown test'
 		end_waits
-		rm -r ./*.kib $run/* root/run/libvirt/qemu/* && : >called
+		rm -r ./*.kib ${run:?}/* root/run/libvirt/qemu/* && : >called
 	done
 }
 

@@ -24,7 +24,9 @@ is_full() { # GUEST NODE MIB
 # The kernel's counter tells of this boot, and the journal of earlier ones.
 none_killed() { # [NODE...]; default: all
 	local node
-	for node in ${*:-$nodes}; do
+	# shellcheck disable=SC2086 # words
+	[ $# -gt 0 ] || set -- $nodes
+	for node; do
 		if ! on "$node" "grep -qx 'oom_kill 0' /proc/vmstat" ||
 			! output_lacks "$node" 'journalctl -q -o cat _TRANSPORT=kernel' 'invoked oom-killer|Out of memory'; then
 			fail "$node has killed a process for lack of memory, or does not answer"
