@@ -210,6 +210,15 @@ test_start_order() {
 	only db sql && waits mail
 }
 
+test_needed_by_a_guest_of_another_node() {
+	begin && runs r1 dc 6 'priority = low' && has r2 web 6
+	sed -i "s|</resources>|<primitive provider='ringlet' type='guest'><instance_attributes><nvpair name='name' value='erp'/>\\
+		<nvpair name='volume' value='r3'/></instance_attributes><meta_attributes>\\
+		<nvpair name='ringlet-needs' value='2048 high dc'/></meta_attributes></primitive>&|" root/var/lib/pacemaker/cib/cib.xml
+	agent start web && waits web
+	running db dc || fail "called: $(cat called)"
+}
+
 # Definition and process differ until a reboot. Visitors and foreign domains count, but no boot test.
 test_processes_count() {
 	begin && has r1 db 1 && qemu visitor $((2 << 20)) r3 && qemu own $((2 << 20)) && qemu _sandbox $((1 << 20)) && rm _sandbox.kib
@@ -251,6 +260,8 @@ test_commands() {
 		'[["running","normal",null],["waiting","high",1270874112]]'
 	succeeds guest show erp && matches '^state  *waits for memory$' && matches '^priority  *high$'
 	refused 'erp waits for memory: node1 lacks 1.1 GiB' guest start erp
+	guest move erp r3 --plan >said 2>&1 || true
+	lacks 'still shutting down or starting' && says r3
 	succeeds guest start erp --force --no-wait
 	only db erp && idle erp && rm overfilled
 	# That counts once.

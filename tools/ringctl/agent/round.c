@@ -50,6 +50,25 @@ static void cast(struct round *r, struct role *p, bool should)
 		    (wanted && competes && (p->asked || agent_is_younger(agent_path(&its, ROUND_LOCK).s, EXPECTED)));
 }
 
+/* Also from guests of other nodes, which only Pacemaker's file names. */
+static void inherit(struct round *r, const struct guest_resource *known, int count)
+{
+	struct start_link *link = NULL;
+	size_t links = 0;
+	FOR_EACH_ROLE (p, r)
+		*ARRAY_APPEND(link, links) =
+			(struct start_link){p->tenant->name, p->counts ? p->settings.after : "", p->settings.priority};
+	for (int i = 0; i < count; i++)
+		if (*known[i].after && !known[i].stopped && !tenants_find(&r->all, known[i].name))
+			*ARRAY_APPEND(link, links) =
+				(struct start_link){known[i].name, known[i].after, known[i].priority};
+	start_order_inherit(link, links);
+	FOR_EACH_ROLE (p, r)
+		p->priority = p->stays && link[p - r->role].priority == PRIORITY_LOW ? PRIORITY_NORMAL
+										     : link[p - r->role].priority;
+	free(link);
+}
+
 static void cast_all(struct round *r)
 {
 	struct guest_resource *known = NULL;
@@ -57,21 +76,9 @@ static void cast_all(struct round *r)
 	const int count = cib ? guest_read_resources(&known, cib) : -1;
 	FOR_EACH_ROLE (p, r)
 		cast(r, p, should_run(p->tenant, known, count));
+	inherit(r, known, count);
 	free(known);
 	free(cib);
-}
-
-static void inherit(struct round *r)
-{
-	struct start_link *link = xcalloc(r->all.count, sizeof *link);
-	FOR_EACH_ROLE (p, r)
-		link[p - r->role] =
-			(struct start_link){p->tenant->name, p->counts ? p->settings.after : "", p->settings.priority};
-	start_order_inherit(link, r->all.count);
-	FOR_EACH_ROLE (p, r)
-		p->priority = p->stays && link[p - r->role].priority == PRIORITY_LOW ? PRIORITY_NORMAL
-										     : link[p - r->role].priority;
-	free(link);
 }
 
 /* This node is number 1. A profile that cannot be read allows no overfilling. */
@@ -112,7 +119,6 @@ bool round_begin(struct round *r, const struct agent *agent, const char *guest)
 	FOR_EACH_ROLE (p, r)
 		p->tenant = r->all.list + (p - r->role);
 	cast_all(r);
-	inherit(r);
 	take_node(r);
 	return true;
 }

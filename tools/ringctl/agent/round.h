@@ -2,7 +2,7 @@
 #ifndef RINGCTL_ROUND_H
 #define RINGCTL_ROUND_H
 
-/* One look at all guests of the node on behalf of one that asks for memory, and the verdict on each. It writes nothing. */
+/* One look at all guests of the node for one that asks for memory, and the verdict on each. It writes nothing. */
 
 #include "tenants.h"
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "guest_read.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/num.h"
+#include "plan/cib/ha_names.h"
 #include "sys/os/xml.h"
 #include "base/text.h"
 
@@ -262,6 +264,15 @@ bool guest_read_uefi(const char *xml)
 
 /* --- Pacemaker ---------------------------------------------------------------------------- */
 
+static void take_meta(struct guest_resource *guest, const xmlNode *nvpair)
+{
+	char value[96], priority[8];
+	xml_attribute(value, sizeof value, nvpair, "value");
+	guest->stopped |= xml_says(nvpair, "name", "target-role") && strcmp(value, "Stopped") == 0;
+	if (xml_says(nvpair, "name", HA_META_NEEDS) && sscanf(value, "%*s %7s %32s", priority, guest->after) >= 1)
+		priority_parse(&guest->priority, priority);
+}
+
 static bool take_resource(struct guest_resource *guest, const xmlNode *primitive)
 {
 	if (!xml_says(primitive, "type", "guest") || !xml_says(primitive, "provider", "ringlet"))
@@ -275,7 +286,7 @@ static bool take_resource(struct guest_resource *guest, const xmlNode *primitive
 			xml_attribute(guest->volume, sizeof guest->volume, c, "value");
 	for (const xmlNode *meta = xml_child(primitive, "meta_attributes"); meta; meta = xml_next(meta))
 		for (const xmlNode *c = xml_child(meta, "nvpair"); c; c = xml_next(c))
-			guest->stopped |= xml_says(c, "name", "target-role") && xml_says(c, "value", "Stopped");
+			take_meta(guest, c);
 	return *guest->name && *guest->volume;
 }
 

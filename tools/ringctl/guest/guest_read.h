@@ -52,7 +52,9 @@ bool guest_read_uefi(const char *xml);
 struct guest_resource {
 	char name[GUEST_NAME_TEXT];
 	char volume[4];
-	bool stopped; /* by its target-role */
+	bool stopped;		     /* by its target-role */
+	enum priority priority;	     /* by HA_META_NEEDS */
+	char after[GUEST_NAME_TEXT]; /* likewise */
 };
 /* Returns the number of guests; free *list. -1: not understood. */
 int guest_read_resources(struct guest_resource **list, const char *xml);
