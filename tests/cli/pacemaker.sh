@@ -93,6 +93,7 @@ cluster() {
 	ups=$(seq -f --node-up=node%g "$n")
 	# shellcheck disable=SC2086 # words
 	after "all start" --quorum=true $ups >/dev/null
+	cp now.xml cold.xml
 	# shellcheck disable=SC2046 # words
 	whole $(seq "$n")
 	after "all run"
@@ -147,6 +148,24 @@ only_a_person() { # of two nodes that nothing fences, the one that has r1 is los
 	after "node1 lost: r1 may run there" --node-fail=node1
 }
 
+three_with_a_spare() { # node3, so r3 prefers node2
+	singles
+	back_home node1
+	after "then node2 lost: both on the spare" --node-fail=node2
+	again; after "node2 lost" --node-fail=node2; after "it is back" --node-up=node2; whole 2; after "all whole: they stay"
+	send r2 node2; send r3 node2; after "both sent home"
+	cp cold.xml now.xml
+	for k in 1 2 3; do attribute node$k "master-r$k-drbd" 2000 "master-r$((k % 3 + 1))-drbd" 2000; done
+	after "after a power cut"
+	cp cold.xml now.xml; ours --fence r3 node3; send r3 node2; whole 1 2 3; after "r3 is born"
+	succeeds cibadmin --delete --xml-text '<rsc_location id="ringlet-fence-r3"/>'; after "its claim ends"
+	again; second r3 node2; after "the spare is dropped: r3 stays"
+	send r3 node3; after "until it is sent home"
+	succeeds cibadmin --delete --xml-text '<rsc_location id="ringlet-home-r3"/>'
+	second r3 node3; after "the spare is adopted: r3 stays"
+}
+second() { succeeds cibadmin --modify --xml-text "<expression id=\"$1-prefers-home-else\" value=\"$2\"/>"; } # VOLUME NODE
+
 stories() {
 	cluster "3 nodes" 3 ''
 	singles
@@ -199,6 +218,11 @@ stories() {
 	cluster "5 nodes" 5 ''; losses
 	cluster "6 nodes" 6 ''; losses
 	cluster "7 nodes" 7 ''; losses; together 2,4 3,4 2,4,6 5,6,7
+	cluster "3 nodes, node3 is the spare" 3 '[ha]\nspare = node3\n'; three_with_a_spare
+	for last in 4 5 6 7; do
+		cluster "$last nodes, node$last is the spare" $last "[ha]\nspare = node$last\n"; losses
+	done
+	cluster "5 nodes, node1 is the spare" 5 '[ha]\nspare = node1\n'; losses
 }
 
 stories >came || { cat came; exit 1; }

@@ -556,6 +556,44 @@ test_care_returns() {
 	"$ringctl" events --kind action r1 --root node1 | grep -q "return = auto" || fail "the history lacks the return"
 }
 
+# node2 is the spare, so r2 prefers node1, which has its copy. It waits for a person after that has changed, and as long as
+# Pacemaker prefers its other node.
+test_care_returns_beside_a_spare() {
+	cib=node1/var/lib/pacemaker/cib/cib.xml stay='<nvpair name="ringlet-stay-r2" value="node1"/>'
+	cluster "$(printf '[ha]\nspare = node2')"
+	for hold in "$stay" '<expression id="r2-prefers-home-else" attribute="#uname" operation="eq" value="node1"/>'; do
+		line $cib "$hold"
+		printf '1\n0\n' | put node1/run/ringlet/return-copy
+		care </dev/null
+		uses r2 node2
+	done
+	: >$cib
+	printf '1\n0\n' >node1/run/ringlet/return-copy
+	succeeds "$RINGCTL" care --root node1
+	says 'r2 is at home on node1'
+	uses r2 node1
+	line $cib "$stay"
+	play cibadmin 'echo "$* $(cat)" >>"$FAKE/log"'
+	care </dev/null
+	grep -q 'delete.*"cib-bootstrap-options-ringlet-stay-r2"' log || fail "its mark stays: $(cat log)"
+}
+
+# A new volume is on its way from the spare. That constraint stays until it has arrived, or has a guest.
+test_care_lets_a_new_volume_arrive() {
+	cib=node1/var/lib/pacemaker/cib/cib.xml
+	sent='<rsc_location id="ringlet-home-r2"><expression id="ringlet-home-r2-node" attribute="#uname" operation="ne" value="node1"/>'
+	cluster "$(printf '[ha]\nspare = node2\nreturn = manual')"
+	play crmadmin 'echo S_IDLE'
+	line $cib "$sent"
+	care </dev/null
+	line $cib "$sent"'<rsc_colocation with-rsc="r2-fs"/>'
+	echo 'r2: removed the constraint that an interrupted switchover left behind' | care
+	line $cib "$sent"
+	echo node1 >state/on/r2
+	bin/render
+	echo 'r2: removed the constraint that brought it to its preferred node' | care
+}
+
 # Not while its home is drained; and three times within a day are enough.
 test_care_does_not_return() {
 	returning
@@ -574,7 +612,7 @@ test_care_does_not_return() {
 	date +%s | sed 'p;p' >node1/var/lib/ringlet/returns
 	printf '1\n0\n' >node1/run/ringlet/return
 	care <<-'END'
-		return: r1 came home 3 times within a day and is on its standby again; find out why, then run: ringctl home r1
+		return: r1 came home 3 times within a day and is away again; find out why, then run: ringctl home r1
 	END
 	care </dev/null # not each half minute
 	[ ! -s log ] || fail "care did something: $(cat log)"

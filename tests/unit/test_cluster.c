@@ -60,6 +60,33 @@ static void three(void **state)
 	end(&s);
 }
 
+/* With the spare anywhere, in either direction: it has no volume, one node has two, and all others have one. */
+static void volumes_face_the_spare(void **state)
+{
+	(void)state;
+	for (int n = SPARE_NODES_MIN; n <= NODES_MAX; n++)
+		for (int i = 0; i < 2 * n; i++) {
+			struct story s;
+			const int spare = i / 2 + 1;
+			char *lines = xasprintf("[ha]\nspare = n%d", spare);
+			plan(&s, n, i % 2 ? "standby = next" : "", lines);
+			assert_int_equal(s.cluster.spare, spare);
+			assert_int_equal(s.profile.return_rule, RETURN_AUTO);
+			const int light = s.cluster.light, steps = abs(light - spare);
+			assert_int_equal(steps < n - steps ? steps : n - steps, (n - 1) / 2);
+			for (int k = 1; k <= n; k++) {
+				const struct cluster_volume *volume[2], *own = &s.cluster.volume[k - 1];
+				assert_int_equal(own->home, k);
+				assert_true(own->prefers == own->home || own->prefers == own->standby);
+				assert_int_equal(cluster_preferring(&s.cluster, k, volume),
+						 k == spare ? 0 : 1 + (k == light));
+				assert_true(k != light || volume[0] == own);
+			}
+			free(lines);
+			end(&s);
+		}
+}
+
 static void holds_together(const struct cluster *c)
 {
 	for (int k = 1; k <= c->n; k++) {
@@ -220,8 +247,13 @@ static void fencing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(three),   cmocka_unit_test(every_ring), cmocka_unit_test(two),
-		cmocka_unit_test(found),   cmocka_unit_test(drawn),	 cmocka_unit_test(drawn_within_width),
+		cmocka_unit_test(three),
+		cmocka_unit_test(volumes_face_the_spare),
+		cmocka_unit_test(every_ring),
+		cmocka_unit_test(two),
+		cmocka_unit_test(found),
+		cmocka_unit_test(drawn),
+		cmocka_unit_test(drawn_within_width),
 		cmocka_unit_test(fencing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

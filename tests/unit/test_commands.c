@@ -143,7 +143,7 @@ static void test_silent_neighbour(void **unused)
 	char folder[] = "/tmp/ringlet.XXXXXX";
 	(void)unused;
 	step.site.self.cluster = (struct cluster){.profile = &step.site.self.profile, .node[1].name = "node2"};
-	step.site.self.cluster.volume[0] = (struct cluster_volume){.name = "r1", .home = 1, .standby = 2};
+	step.site.self.cluster.volume[0] = (struct cluster_volume){.name = "r1", .home = 1, .standby = 2, .prefers = 1};
 	step.figures = json_object_new_object();
 	assert_true(mkdtemp(folder) && chdir(folder) == 0 && setenv("PATH", "srv/r1", 1) == 0);
 	publish_with_folders("srv/r1/ssh", ssh, strlen(ssh), 0700, NULL);

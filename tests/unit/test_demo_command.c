@@ -29,7 +29,7 @@ static void plan_cluster(struct cluster *cluster, int n)
 			snprintf(cable->ifname[end], IFNAME_TEXT, "to%s-%s", n == 2 && i ? "2" : "",
 				 names[cable->node[!end] - 1]);
 		cluster->volume[i] =
-			(struct cluster_volume){.name = {'r', (char)('1' + i)}, .number = i + 1, .home = i + 1};
+			(struct cluster_volume){.name = {'r', (char)('1' + i)}, .number = i + 1, .prefers = i + 1};
 	}
 }
 

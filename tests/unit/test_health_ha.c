@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "unit.h"
+#include "plan/cib/cib.h"
 #include "base/text.h"
 #include "pacemaker_parse.h"
 #include "plan/cib/ha_names.h"
@@ -315,6 +316,31 @@ static void on_the_standby(void **state)
 	    "value=\"10000\"/><attribute name=\"master-r2");
 	says("healthy", "node1 is drained; to end that, run: ringctl undrain node1; r3 is on node2, its standby; to "
 			"bring it home, run: ringctl home r3");
+}
+
+static void add_to_cib(const char *element)
+{
+	char *text = xasprintf("%s</constraints>", element);
+	put(&cib, "</constraints>", text);
+	free(text);
+}
+
+/* node3 is the spare, and still has r3. */
+static void on_the_spare(void **state)
+{
+	(void)state;
+	cluster.volume[2].prefers = 2;
+	profile.return_rule = RETURN_AUTO;
+	says("healthy",
+	     "r3 is on node3, but prefers node2, and goes home by itself unless guests would reboot (return = "
+	     "auto); if it stays, run: ringctl home r3");
+	add_to_cib("<nvpair name=\"ringlet-stay-r3\" value=\"node2\"/>");
+	says("healthy", "r3 is on node3, but prefers node2; to bring it home, run: ringctl home r3");
+	struct text sent = TEXT_NULL;
+	cib_home(&sent, "r3", "node2");
+	add_to_cib(sent.s);
+	text_free(&sent);
+	says("not healthy: r3 is not ready yet (on its way to node2)", "");
 }
 
 static void not_started_yet(void **state)
@@ -926,6 +952,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(in_order),
 		TEST(on_the_standby),
+		TEST(on_the_spare),
 		TEST(not_started_yet),
 		TEST(failed),
 		TEST(twice),

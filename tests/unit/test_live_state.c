@@ -19,7 +19,7 @@ static void make(int n)
 		cluster.node[i] =
 			(struct cluster_node){.number = i + 1, .name = names[i], .address = 0xc0a8028d + (uint32_t)i};
 		cluster.volume[i] =
-			(struct cluster_volume){.name = {'r', (char)('1' + i)}, .number = i + 1, .home = i + 1};
+			(struct cluster_volume){.name = {'r', (char)('1' + i)}, .number = i + 1, .prefers = i + 1};
 	}
 	live_state_init(&live, &cluster, 200);
 	for (int i = 0; i < n; i++) {

@@ -194,7 +194,7 @@ const struct check_spec checks[CHECKS] = {
 [CHECK_REPLICAS_DIFFER] = {"replicas-differ", PART_VOLUME, "volume", WARNING, SHARED | LOCAL | ALLOWS_WORK,
 	"drbdadm verify has found differences", "reconnect them, if the primary is right"},
 [CHECK_VOLUME_AWAY] = {"volume-away", PART_VOLUME, "volume", NOTE, SHARED,
-	"a volume is on its standby", "bring it home", .follows = CAUSE_NODE},
+	"a volume is not on its preferred node", "bring it home", .follows = CAUSE_NODE},
 [CHECK_VOLUME_ROLLED_BACK] = {"volume-rolled-back", PART_VOLUME, "volume", CRITICAL, ALLOWS_WORK,
 	"the newest replica was lost with its disks, so guests lack writes", "check its guests, then forget it"},
 

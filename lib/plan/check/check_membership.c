@@ -27,18 +27,19 @@ static void add_count(struct text *text, size_t count, size_t all, const char *v
 	text_add(text, " %s%s", verb, rest);
 }
 
-/* A node's guests are those of its own volume, and those that Pacemaker still believes to be there. */
+/* A node's guests are those of the volumes that prefer it, and those that Pacemaker still believes to be there. */
 static void say_guests(struct evaluation *e, struct finding *f, int node)
 {
 	const struct health_facts *facts = e->facts;
 	size_t run = 0, down = 0, off = 0;
-	int where = 0;
+	int where = 0, also = 0;
 	for (const struct ha_guest *g = facts->ha.guest; g && g < facts->ha.guest + facts->ha.guests; g++) {
-		if (g->node != node && (!g->volume || facts->cluster->volume[g->volume - 1].home != node))
+		if (g->node != node && (!g->volume || facts->cluster->volume[g->volume - 1].prefers != node))
 			continue;
 		if (health_guest_runs(facts, g)) {
 			run++;
-			where = g->node;
+			also = where && where != g->node ? g->node : also;
+			where = where ? where : g->node;
 		} else if (g->wanted) {
 			down++;
 		} else {
@@ -49,6 +50,8 @@ static void say_guests(struct evaluation *e, struct finding *f, int node)
 	const size_t all = run + down + off;
 	if (run)
 		add_count(&text, run, all, run == 1 ? "runs on " : "run on ", node_name(e, where));
+	if (also)
+		text_add(&text, " and %s", node_name(e, also));
 	if (down)
 		add_count(&text, down, all, down == 1 ? "does " : "do ", "not run");
 	if (off)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Volumes and guests as Pacemaker sees them, on any node. A volume is healthy when it is promoted and mounted on one of
- * its two nodes. If that is its standby, this is worth a note.
+ * its two nodes. If that is not the one that it prefers, this is worth a note.
  */
 #include <string.h>
 
@@ -134,27 +134,39 @@ static void check_replica_use(struct evaluation *e, const struct cluster_volume 
 static bool may_return(const struct health_facts *facts, const struct cluster_volume *plan)
 {
 	bool guests = false;
+	if (facts->ha.volume[plan->number - 1].held_back)
+		return false;
 	for (size_t i = 0; i < facts->ha.guests; i++)
 		guests |= facts->ha.guest[i].volume == plan->number && facts->ha.guest[i].node;
 	return facts->cluster->profile->return_rule == RETURN_AUTO && (!guests || cluster_fails_over(facts->cluster));
 }
 
-/* Nothing comes home while its home is gone, so then there is no remedy. */
+/* Nothing comes home while its preferred node is gone, so then there is no remedy. */
 static void found_away(struct evaluation *e, const struct cluster_volume *plan)
 {
-	struct finding *f = found(e, CHECK_VOLUME_AWAY, plan->name, "%s is on %s, its standby", plan->name,
-				  node_name(e, plan->standby));
-	const bool drained = e->facts->ha.drained[plan->home - 1], returns = !drained && may_return(e->facts, plan);
+	const char *on = node_name(e, cluster_peer(plan, plan->prefers)), *preferred = node_name(e, plan->prefers);
+	const bool drained = e->facts->ha.drained[plan->prefers - 1], joined = health_joined(e->facts, plan->prefers);
+	const bool returns = !drained && may_return(e->facts, plan);
+	if (e->facts->ha.volume[plan->number - 1].handed_over && joined && !drained) {
+		involve_both(e,
+			     found(e, CHECK_VOLUME_STARTING, plan->name, "%s is not ready yet (on its way to %s)",
+				   plan->name, preferred),
+			     plan);
+		return;
+	}
+	struct finding *f = found(e, CHECK_VOLUME_AWAY, plan->name, "%s is on %s, its standby", plan->name, on);
+	if (plan->prefers != plan->home)
+		finding_set(&f->text, "%s is on %s, but prefers %s", plan->name, on, preferred);
 	if (returns)
 		finding_set(&f->text, "%s, and goes home by itself unless guests would reboot (return = auto)",
 			    f->text);
 	if (drained)
-		finding_set(&f->text, "%s, because %s is drained", f->text, node_name(e, plan->home));
-	else if (health_joined(e->facts, plan->home))
+		finding_set(&f->text, "%s, because %s is drained", f->text, preferred);
+	else if (joined)
 		finding_offer(f, returns ? "if it stays" : "to bring it home", "ringctl home %s", plan->name);
 	else if (!returns)
-		finding_set(&f->text, "%s; bring it home when %s is back", f->text, node_name(e, plan->home));
-	involve(e, f, plan->home);
+		finding_set(&f->text, "%s; bring it home when %s is back", f->text, preferred);
+	involve(e, f, plan->prefers);
 }
 
 static bool is_local_primary(const struct health_facts *facts, const struct cluster_volume *plan)
@@ -201,7 +213,7 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 				plan);
 	} else if (v->promoted && !known) {
 		check_replica_use(e, plan, v);
-		if (v->promoted == plan->standby)
+		if (v->promoted == cluster_peer(plan, plan->prefers))
 			found_away(e, plan);
 	} else if (!v->promoted && (needed || !is_local_primary(e->facts, plan))) {
 		/* DRBD's words alone would make it a warning. */

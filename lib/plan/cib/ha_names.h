@@ -38,6 +38,11 @@ struct ha_name {
 #define HA_HALT_MARK "/run/ringlet/halt" /* gone at the next start: then ringctl care lets everything run again */
 /* A set of properties for each muted finding, with its key appended. Its one property has the time of the end. */
 #define HA_MUTE "ringlet-mute-"
+/*
+ * rK prefers another node than before, which is the value. Only a person sends it there for the first time; then
+ * ringctl care on that node removes this property.
+ */
+#define HA_STAY "ringlet-stay-%s"
 
 /* --- the cluster's options ------------------------------------------------------------------- */
 #define HA_OPTIONS "cib-bootstrap-options" /* the set that Pacemaker's own tools change */

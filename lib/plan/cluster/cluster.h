@@ -48,7 +48,7 @@ struct cluster_cable {
 /* The volume rK: one DRBD resource. */
 struct cluster_volume {
 	int number;
-	char name[4]; /* "r1" */
+	char name[4];	   /* "r1" */
 	int home, standby; /* hold its replicas: as MINOR_OWN, and as MINOR_COPY */
 	int prefers;	   /* of these two, the node on which it should run: its home, unless there is a spare */
 	int cable;	   /* the cable that mirrors it */

@@ -7,7 +7,7 @@ static bool in_step(const struct drbd_state *d)
 	       !d->suspended;
 }
 
-/* The volume is in use on its standby, and nothing here is being repaired. */
+/* The volume is in use on its other node, and nothing here is being repaired. */
 static bool is_quiet(const struct return_facts *f)
 {
 	return in_step(&f->drbd[0]) && in_step(&f->drbd[1]) && f->drbd[0].role == ROLE_SECONDARY &&

@@ -3,9 +3,9 @@
 #define RINGLET_RETURN_H
 
 /*
- * return = auto: decides when a volume that is in use on its standby comes home by itself. Its home decides, from what
- * costs nothing to look at. Only when all of that has been quiet for a while, Pacemaker is asked whether the volume may
- * move (plan/failover/switchover.h). Pure.
+ * return = auto: decides when a volume that is in use on its other node comes home by itself. The node that it prefers
+ * decides, from what costs nothing to look at. Only when all of that has been quiet for a while, Pacemaker is asked
+ * whether the volume may move (plan/failover/switchover.h). Pure.
  */
 
 #include <stdbool.h>
@@ -14,15 +14,15 @@
 #include "plan/health/volume.h"
 
 #define RETURN_QUIET 120  /* seconds for which nothing may speak against it */
-#define RETURN_BEHIND 600 /* the same while its home has an older profile, which it gets meanwhile */
+#define RETURN_BEHIND 600 /* the same while that node has an older profile, which it gets meanwhile */
 #define RETURN_AGAIN 300  /* seconds until Pacemaker is asked again, if something was wrong */
 #define RETURN_A_DAY 3	  /* times a day at most: more would mean a fault that moves guests to and fro */
 #define RETURN_TELL 3600  /* seconds between two reports that it came home too often */
 #define RETURN_DAY 86400
 
 struct return_facts {
-	bool automatic;		   /* the profile says so */
-	struct drbd_state drbd[2]; /* by minor; this node is the home of the first */
+	bool automatic;		   /* the profile says so, and the volume is not held back */
+	struct drbd_state drbd[2]; /* of the volume, and of this node's other one */
 	bool rebuilding;	   /* an array of this node is being rebuilt */
 	bool resetting;		   /* this node was reset again and again */
 	bool behind;		   /* another node runs a newer profile, and no guest waits for this node */

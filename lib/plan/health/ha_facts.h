@@ -28,6 +28,8 @@ struct ha_volume {
 	int failed_on;	  /* where */
 	bool blocked;	  /* and Pacemaker does not try again */
 	char pending[24]; /* what is being done: "Promoting", "Starting"; "" */
+	bool held_back;	  /* return = auto does not bring it to its preferred node */
+	bool handed_over; /* it is new, and was sent from its home to that node */
 
 	/* Clauses for people, or "". */
 	char stalled[240];  /* HA_ATTR_STALLED */

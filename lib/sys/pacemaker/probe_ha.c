@@ -10,6 +10,7 @@
 #include "base/read_file.h"
 #include "base/text.h"
 #include "plan/backup/backup_attrs.h"
+#include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 #include "sys/os/xml.h"
@@ -372,6 +373,10 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	if (cib)
 		take_config(facts, state, cib);
 	ha->halted = ha_config_halted(cib);
+	for (int i = 0; i < facts->cluster->n; i++) {
+		ha->volume[i].held_back = ha_config_holds_back(cib, facts->cluster, &facts->cluster->volume[i]);
+		ha->volume[i].handed_over = ha_config_hands_over(cib, facts->cluster, &facts->cluster->volume[i]);
+	}
 	take_only(facts);
 	backup_attrs_to_facts(facts, state, cib);
 	if (ha->guests)
@@ -403,6 +408,35 @@ bool ha_is_halted(const char *root)
 	const bool halted = ha_config_halted(cib);
 	free(cib);
 	return halted;
+}
+
+/* Looks for the words, which are about the volume, before the value that names its preferred node. */
+static bool names_preferred(const char *cib, const char *words, const struct cluster *cluster,
+			    const struct cluster_volume *volume)
+{
+	char *text = xasprintf("%s value=\"%s\"", words, cluster->node[volume->prefers - 1].name);
+	const bool found = cib && strstr(cib, text);
+	free(text);
+	return found;
+}
+
+bool ha_config_stays(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume)
+{
+	return names_preferred(cib, ha_name("name=\"" HA_STAY "\"", volume->name).s, cluster, volume);
+}
+
+bool ha_config_holds_back(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume)
+{
+	const struct ha_name second =
+		ha_name("\"%s-prefers-home-else\" attribute=\"#uname\" operation=\"eq\"", volume->name);
+	return ha_config_stays(cib, cluster, volume) || names_preferred(cib, second.s, cluster, volume);
+}
+
+bool ha_config_hands_over(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume)
+{
+	const struct ha_name sent = ha_name("\"" HA_HOME "-node\" attribute=\"#uname\" operation=\"ne\"", volume->name);
+	return volume->prefers != volume->home && names_preferred(cib, sent.s, cluster, volume) &&
+	       !strstr(cib, ha_name("with-rsc=\"" HA_FS "\"", volume->name).s);
 }
 
 bool ha_config_is_new(const char *cib)

@@ -24,6 +24,15 @@ bool ha_config_is_new(const char *cib);
 bool ha_config_claimed(const char *cib);
 /* Does a volume wait for guests from a repository that may exist (ATTR_RECOVERY)? The same for NULL. */
 bool ha_config_restoring(const char *cib);
+/*
+ * Must the volume wait for a person to send it to the node that it prefers (HA_STAY)? It must also if the configuration
+ * prefers its other node, because this node has missed a change of the profile. No for NULL, as in the next two.
+ */
+bool ha_config_holds_back(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume);
+/* Only the first of those reasons. */
+bool ha_config_stays(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume);
+/* Is it a new volume without guests, which its home has initialised and sent to the standby that it prefers? */
+bool ha_config_hands_over(const char *cib, const struct cluster *cluster, const struct cluster_volume *volume);
 /* Has the cluster ever elected a controller? The first one adds its version. The same for NULL. */
 bool ha_config_elected(const char *cib);
 

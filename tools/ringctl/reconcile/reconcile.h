@@ -18,8 +18,8 @@ void reconcile_agents(const char *root);
 /* Has the profile brought to nodes that have missed changes. */
 void reconcile_profile(const struct self *self, const char *root);
 
-/* Brings this node's volume home when the rule of return says so. */
-void reconcile_return(const struct self *self, const char *root, const struct node_state *state);
+/* Brings home the volumes that prefer this node, when the rule of return says so. */
+void reconcile_return(const struct self *self, const char *root, const char *cib, const struct node_state *state);
 
 /* Removes what an interrupted switchover left on this node's volumes: marks on guests, and their constraints. */
 void reconcile_leftovers(const struct self *self, const char *root, const char *cib, const struct node_state *state);

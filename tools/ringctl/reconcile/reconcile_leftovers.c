@@ -17,9 +17,14 @@
 #include "sys/pacemaker/pacemaker.h"
 #include "sys/pacemaker/probe_ha.h"
 
-static bool is_sent(const char *cib, const char *volume)
+/* No command waits for a new volume that is on its way to its preferred node. */
+static bool is_sent(const struct self *self, const char *cib, const struct node_state *state, int minor)
 {
-	return cib && strstr(cib, ha_name("\"" HA_HOME "\"", volume).s);
+	const struct cluster_volume *volume = self_volume(self, minor);
+	const struct drbd_state *drbd = &state->drbd[minor];
+	const bool arrived = (volume->prefers == self->node ? drbd->role : drbd->peer_role) == ROLE_PRIMARY;
+	return cib && strstr(cib, ha_name("\"" HA_HOME "\"", volume->name).s) &&
+	       (arrived || !ha_config_hands_over(cib, &self->cluster, volume));
 }
 
 /* Pacemaker finishes a move without the command. A switchover that begins meanwhile changes the configuration. */
@@ -52,7 +57,7 @@ void reconcile_leftovers(const struct self *self, const char *root, const char *
 {
 	const char *volume[2];
 	switchover_names(volume, &self->cluster, self->node);
-	bool any = is_sent(cib, volume[MINOR_OWN]) || is_sent(cib, volume[MINOR_COPY]);
+	bool any = is_sent(self, cib, state, MINOR_OWN) || is_sent(self, cib, state, MINOR_COPY);
 	for (size_t i = 0; i < state->guests; i++)
 		any |= state->guest[i].keep;
 	if (!any || !is_over(self, root, cib))
@@ -61,8 +66,10 @@ void reconcile_leftovers(const struct self *self, const char *root, const char *
 		if (state->guest[i].keep)
 			unmark(root, volume[state->guest[i].minor], state->guest[i].name);
 	for (int minor = 0; minor < 2; minor++)
-		if (is_sent(cib, volume[minor]) && switchover_release(volume[minor], &report_stderr) == 0)
-			event_log_action(root, "release", volume[minor],
-					 "%s: removed the constraint that an interrupted switchover left behind",
-					 volume[minor]);
+		if (is_sent(self, cib, state, minor) && switchover_release(volume[minor], &report_stderr) == 0)
+			event_log_action(root, "release", volume[minor], "%s: removed the constraint that %s",
+					 volume[minor],
+					 ha_config_hands_over(cib, &self->cluster, self_volume(self, minor))
+						 ? "brought it to its preferred node"
+						 : "an interrupted switchover left behind");
 }

@@ -8,6 +8,7 @@
 #include "base/num.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/cib/ha_names.h"
 #include "plan/failover/return.h"
 #include "reconcile.h"
 #include "ringctl/commands.h"
@@ -19,10 +20,12 @@
 #include "sys/os/clock.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"
+#include "sys/pacemaker/pacemaker.h"
 #include "sys/pacemaker/probe_ha.h"
 
-#define QUIET "/run/ringlet/return"	   /* "SINCE ASKED", whole seconds of this boot */
-#define RETURNS "/var/lib/ringlet/returns" /* dates, one a line, the last one first */
+/* By minor. The first files have "SINCE ASKED", in whole seconds of this boot; the others dates, the last one first. */
+static const char *const quiet_files[] = {"/run/ringlet/return", "/run/ringlet/return-copy"};
+static const char *const returns_files[] = {"/var/lib/ringlet/returns", "/var/lib/ringlet/returns-copy"};
 
 /* --- memory ------------------------------------------------------------------------------- */
 
@@ -45,25 +48,25 @@ static void write_numbers(const char *root, const char *name, const uint64_t *nu
 	text_free(&text);
 }
 
-static struct return_memory remember(const char *root)
+static struct return_memory remember(const char *root, int minor)
 {
 	uint64_t moments[2] = {0};
 	struct return_memory memory = {0};
-	read_numbers(root, QUIET, moments, 2);
-	read_numbers(root, RETURNS, memory.returned, RETURN_A_DAY);
+	read_numbers(root, quiet_files[minor], moments, 2);
+	read_numbers(root, returns_files[minor], memory.returned, RETURN_A_DAY);
 	memory.quiet = (double)moments[0];
 	memory.asked = (double)moments[1];
 	return memory;
 }
 
 /* Writes only what has changed, as this runs every half minute for years. */
-static void keep(const char *root, const struct return_memory *old, const struct return_memory *new)
+static void keep(const char *root, int minor, const struct return_memory *old, const struct return_memory *new)
 {
 	const uint64_t moments[2] = {(uint64_t) new->quiet, (uint64_t) new->asked};
 	if (old->quiet != new->quiet || old->asked != new->asked)
-		write_numbers(root, QUIET, moments, 2);
+		write_numbers(root, quiet_files[minor], moments, 2);
 	if (memcmp(old->returned, new->returned, sizeof old->returned) != 0)
-		write_numbers(root, RETURNS, new->returned, RETURN_A_DAY);
+		write_numbers(root, returns_files[minor], new->returned, RETURN_A_DAY);
 }
 
 /* --- doing -------------------------------------------------------------------------------- */
@@ -82,9 +85,9 @@ static bool nothing_failed(void)
 	return well;
 }
 
-static void bring(const struct self *self, const char *root, struct return_memory *memory, uint64_t date)
+static void bring(const struct self *self, const char *root, int minor, struct return_memory *memory, uint64_t date)
 {
-	const char *own = self->cluster.volume[self->node - 1].name;
+	const struct cluster_volume *volume = self_volume(self, minor);
 	const struct switchover_options options = {.root = root};
 	int lock = switchover_lock(root, &report_stderr);
 	if (lock >= 0 && nothing_failed()) {
@@ -92,17 +95,17 @@ static void bring(const struct self *self, const char *root, struct return_memor
 		struct return_memory old = *memory;
 		bool refused;
 		return_note(memory, date);
-		keep(root, &old, memory);
-		const int status = home_bring(self, &options, self->node, &refused);
+		keep(root, minor, &old, memory);
+		const int status = home_bring(self, &options, volume->number, &refused);
 		if (status == EXIT_UNWELL)
 			printf("return: next attempt in %d min\n", RETURN_AGAIN / 60);
 		if (refused)
-			keep(root, memory, &old);
+			keep(root, minor, memory, &old);
 		else
-			event_log_action(root, "return", own,
+			event_log_action(root, "return", volume->name,
 					 "%s was sent home, because its replicas are whole and the profile has "
 					 "return = auto%s",
-					 own, status ? "; that has failed" : "");
+					 volume->name, status ? "; that has failed" : "");
 	}
 	lock_release(lock);
 }
@@ -126,25 +129,38 @@ static void probe_node(struct return_facts *node, const struct self *self, const
 	ha_facts_free(&facts.ha);
 }
 
-void reconcile_return(const struct self *self, const char *root, const struct node_state *state)
+static void return_volume(const struct self *self, const char *root, const char *cib, const struct node_state *state,
+			  int minor)
 {
+	const struct cluster_volume *volume = self_volume(self, minor);
 	struct return_facts facts = {
-		.automatic = self->profile.return_rule == RETURN_AUTO,
-		.drbd = {state->drbd[MINOR_OWN], state->drbd[MINOR_COPY]},
+		.automatic = !ha_config_holds_back(cib, &self->cluster, volume),
+		.drbd = {state->drbd[minor], state->drbd[!minor]},
 		.now = (double)(uint64_t)clock_now(),
 		.date = (uint64_t)time(NULL),
 	};
-	if (!facts.automatic)
-		return;
 	probe_node(&facts, self, root);
-	struct return_memory old = remember(root), memory = old;
+	struct return_memory old = remember(root, minor), memory = old;
 	enum return_step step = return_judge(&memory, &facts);
-	keep(root, &old, &memory);
-	const char *own = self->cluster.volume[self->node - 1].name;
+	keep(root, minor, &old, &memory);
 	if (step == RETURN_ASK)
-		bring(self, root, &memory, facts.date);
+		bring(self, root, minor, &memory, facts.date);
 	else if (step == RETURN_ENOUGH)
-		printf("return: %s came home %d times within a day and is on its standby again; find out why, then "
-		       "run: ringctl home %s\n",
-		       own, RETURN_A_DAY, own);
+		printf("return: %s came home %d times within a day and is away again; find out why, then run: ringctl "
+		       "home %s\n",
+		       volume->name, RETURN_A_DAY, volume->name);
+}
+
+void reconcile_return(const struct self *self, const char *root, const char *cib, const struct node_state *state)
+{
+	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++) {
+		const struct cluster_volume *volume = self_volume(self, minor);
+		if (volume->prefers != self->node)
+			continue;
+		if (state->drbd[minor].role == ROLE_PRIMARY && ha_config_stays(cib, &self->cluster, volume))
+			ha_cib_remove("crm_config", "nvpair", ha_name(HA_OPTIONS "-" HA_STAY, volume->name).s,
+				      &report_stderr);
+		if (self->profile.return_rule == RETURN_AUTO)
+			return_volume(self, root, cib, state, minor);
+	}
 }

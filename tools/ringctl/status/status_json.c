@@ -164,6 +164,7 @@ static void add_volumes(struct json_object *list, const struct health_facts *fac
 		struct json_object *o = json_add_object(list);
 		json_put_string(o, "name", v.name);
 		json_put_bool(o, "home", v.home);
+		json_put_string(o, "prefers", facts->cluster->node[health_volume_plan(facts, minor)->prefers - 1].name);
 		json_put_number(o, "minor", minor);
 		json_put_string(o, "peer", v.peer);
 		json_put_string(o, "connection", drbd_connection_name(d->connection));
@@ -286,6 +287,7 @@ struct json_object *status_json(const struct self *self, const struct health_fac
 	json_put_string(o, "version", self->version);
 	put_machine(json_put_object(o, "machine"), facts);
 	add_nodes(json_put_array(o, "nodes"), facts);
+	json_put_string(o, "spare", self->profile.spare);
 	put_lan(json_put_object(o, "lan"), facts);
 	add_networks(json_put_array(o, "networks"), facts->cluster);
 	add_cables(json_put_array(o, "cables"), facts);

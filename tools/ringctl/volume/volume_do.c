@@ -13,6 +13,7 @@
 
 #include "base/text.h"
 #include "plan/backup/backup_names.h"
+#include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
@@ -80,6 +81,7 @@ void volume_work_init(struct volume_work *work, const struct health_facts *facts
 		.address = cluster->node[facts->node - 1].ring,
 		.peer = peer && peer != facts->node ? cluster->node[peer - 1].ring : 0,
 		.node = cluster->node[facts->node - 1].name,
+		.heir = plan->prefers == facts->node ? NULL : cluster->node[plan->prefers - 1].name,
 		.encrypted = cluster->profile->encrypt,
 		.claims = cluster_fails_over(cluster),
 		.restores = cluster->profile->backup_to &&
@@ -261,6 +263,8 @@ static int mark_birth(struct volume_work *work)
 /*
  * Only the home has the mark and may make the file system. So Pacemaker must not promote the other half before that.
  * The claim of a half that goes on alone prevents this, too. It is removed the same way, once the birth is over.
+ *
+ * A volume that prefers its standby is sent there beforehand. So it moves as the claim ends, before it has any guests.
  */
 static int claim_birth(struct volume_work *work)
 {
@@ -269,10 +273,16 @@ static int claim_birth(struct volume_work *work)
 	if (!ha_has_joined(work->node))
 		return failed(work, "this node has not joined Pacemaker's cluster yet");
 	char *xml = fence_peer_constraint(work->name, work->node);
+	struct text sent = TEXT_NULL;
 	int result = ha_cib_put("constraints", xml, &report);
+	if (result == 0 && work->heir) {
+		cib_home(&sent, work->name, work->heir);
+		result = ha_cib_put("constraints", sent.s, &report);
+	}
 	if (result < 0)
 		failed(work, report.messages[0].text);
 	report_free(&report);
+	text_free(&sent);
 	free(xml);
 	return result;
 }

@@ -15,6 +15,7 @@ struct volume_work {
 	char point[16];	   /* "/srv/r1" */
 	char fs_uuid[ID_TEXT];
 	const char *node; /* name of this node */
+	const char *heir; /* name of the other node, if the volume prefers that; else NULL */
 	uint32_t address; /* address of this node on the ring */
 	uint32_t peer;	  /* that of the other half; 0: there is none, or it has been waited for */
 	bool encrypted;

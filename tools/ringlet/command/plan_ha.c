@@ -49,15 +49,16 @@ static void print_quorum(struct text *text, const struct cluster *cluster)
 
 static void print_volume(struct text *text, const struct cluster *cluster, const struct cluster_volume *volume)
 {
-	const char *home = cluster->node[volume->home - 1].name, *standby = cluster->node[volume->standby - 1].name;
+	const char *first = cluster->node[volume->prefers - 1].name;
+	const char *second = cluster->node[cluster_peer(volume, volume->prefers) - 1].name;
 	const char *name = volume->name;
 	text_add(text, "\n  %s  is used on %s, with its file system and guests; its second replica is on %s\n", name,
-		 home, standby);
+		 first, second);
 	if (cluster_fails_over(cluster))
-		text_add(text, "      if %s fails, it is fenced and %s takes over %s\n", home, standby, name);
+		text_add(text, "      if %s fails, it is fenced and %s takes over %s\n", first, second, name);
 	else
-		text_add(text, "      if %s fails, %s stays down until you allow it on %s\n", home, name, standby);
-	text_add(text, "      if %s fails, %s stays in use, without a second replica\n", standby, name);
+		text_add(text, "      if %s fails, %s stays down until you allow it on %s\n", first, name, second);
+	text_add(text, "      if %s fails, %s stays in use, without a second replica\n", second, name);
 }
 
 void plan_print_ha(struct text *text, const struct cluster *cluster)
@@ -69,10 +70,13 @@ void plan_print_ha(struct text *text, const struct cluster *cluster)
 		 missed % 1000 / 100, profile->token);
 	print_fencing(text, cluster);
 	print_quorum(text, cluster);
-	text_add(text, "  return    %s: when its home node is back, a volume %s\n",
-		 return_rule_name(profile->return_rule),
+	text_add(text, "  return    %s: when its %s node is back, a volume %s\n",
+		 return_rule_name(profile->return_rule), cluster->spare ? "preferred" : "home",
 		 profile->return_rule == RETURN_AUTO ? "returns there once it is whole, unless guests would reboot"
 						     : "stays where it is until 'ringctl home'");
+	if (cluster->spare)
+		text_add(text, "  spare     %s runs no guests until another node fails; give %s few guests\n",
+			 profile->spare, cluster->volume[cluster->light - 1].name);
 	for (int i = 0; i < cluster->n; i++)
 		print_volume(text, cluster, &cluster->volume[i]);
 }
@@ -86,6 +90,10 @@ struct json_object *plan_json_ha(const struct cluster *cluster)
 	json_put_bool(ha, "fails_over", cluster_fails_over(cluster));
 	json_put_number(ha, "token_ms", profile->token);
 	json_put_string(ha, "return", return_rule_name(profile->return_rule));
+	if (cluster->spare) {
+		json_put_string(ha, "spare", profile->spare);
+		json_put_string(ha, "light", cluster->volume[cluster->light - 1].name);
+	}
 	json_put_nonzero(ha, "watchdog_seconds", cluster_has_watchdog(cluster) ? profile->watchdog : 0);
 	json_put_string(ha, "quorum_device", profile->quorum_device ? ipv4_text(profile->quorum_device).s : NULL);
 	struct json_object *fencing = json_put_array(ha, "fencing");

@@ -113,6 +113,8 @@ static void put_volume(struct json_object *o, const struct cluster *cluster, con
 	json_put_string(o, "name", volume->name);
 	json_put_string(o, "home", cluster->node[volume->home - 1].name);
 	json_put_string(o, "standby", cluster->node[volume->standby - 1].name);
+	if (cluster->spare)
+		json_put_string(o, "prefers", cluster->node[volume->prefers - 1].name);
 	json_put_number(o, "cable", volume->cable);
 	json_put_number(o, "port", volume->port);
 }

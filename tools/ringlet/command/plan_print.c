@@ -113,9 +113,9 @@ static void print_volumes(struct text *text, const struct cluster *cluster)
 	text_add(text, "\nvolumes\n");
 	for (int i = 0; i < cluster->n; i++) {
 		const struct cluster_volume *v = &cluster->volume[i];
-		text_add(text, "  %s  home %-*s  standby %-*s  over cable %d  port %u\n", v->name, NODE_NAME_MAX,
+		text_add(text, "  %s  home %-*s  standby %-*s  over cable %d  port %u%s\n", v->name, NODE_NAME_MAX,
 			 cluster->node[v->home - 1].name, NODE_NAME_MAX, cluster->node[v->standby - 1].name, v->cable,
-			 v->port);
+			 v->port, v->prefers == v->home ? "" : "  runs on its standby");
 	}
 }
 

@@ -138,7 +138,7 @@ static int take_volume(struct demo_command *command, const char *word, const str
 		if (strcmp(cluster->volume[i].name, word) != 0)
 			continue;
 		command->volume = cluster->volume[i].name;
-		command->node = cluster->volume[i].home;
+		command->node = cluster->volume[i].prefers;
 		return 0;
 	}
 	text_add(wrong, *word ? "'%s' is not a volume; choose r1 to r%d" : "%swhich volume? r1 to r%d", word,

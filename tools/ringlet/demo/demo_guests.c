@@ -178,7 +178,7 @@ static void make(struct demo *demo, struct making *making, int i)
 {
 	struct report report = REPORT_NULL;
 	making->node = primary_of(demo, i);
-	making->again |= making->node != demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].home;
+	making->again |= making->node != demo->site.loaded.cluster.volume[demo->live.guest[i].volume - 1].prefers;
 	char *image = image_of(demo, i), *node = (char *)demo->state.node[making->node - 1].name;
 	making->step = MAKE;
 	tell_stage(demo, i, EVENT_START, "ringctl imports its image");

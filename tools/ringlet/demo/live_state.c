@@ -22,7 +22,7 @@ void live_state_init(struct live_state *live, const struct cluster *cluster, dou
 						   .standing = LIVE_MEMBER,
 						   .member = DEMO_YES,
 						   .healthy = DEMO_YES};
-		live->place[i] = cluster->volume[i].home;
+		live->place[i] = cluster->volume[i].prefers;
 	}
 	live_state_command(live, "", now);
 	live_state_end(live, 0, 0, NULL);
