@@ -8,7 +8,7 @@ set -eu
 tests/needs cibadmin crm_verify || exit
 hasty=yes
 . tests/fake/cluster.sh
-fake_systems
+fake_systems crm_attribute
 three_nodes old '[ha]' 'token = 1000'
 : >state/with
 printf '%s\n' 'node1: gets its files' 'node2: gets its files' 'node3: gets its files' 'done; the cluster is healthy' >all-done
@@ -84,6 +84,56 @@ test_settings() {
 	[ "$(grep -v ^from node2/root/.ssh/authorized_keys | cut -d ' ' -f 3 | xargs)" = "new added" ] || fail "keys: $(cat node2/root/.ssh/authorized_keys)"
 	same_cib
 	unchanged
+}
+
+# A spare comes and goes. Pacemaker gets the new preference, and a mark that keeps r3 from moving by itself.
+test_spare() {
+	sed -i '/^\[ha\]/a spare = node3' c.conf
+	printf 'installed %s another' "$release" >state/release.node2
+	: >log
+	refused "spare cannot change while node2 still needs this release. Apply the profile without 'spare' first" apply
+	did </dev/null
+	printf 'installed %s checksum' "$release" >state/release.node2
+	cat >planned <<-'END'
+		changes on the nodes of c, one after the other
+		  /etc/ringlet/cib.xml       node1 node2 node3: Pacemaker's configuration changes
+		  /etc/ringlet/files.sha256  node1 node2 node3: is the record of these files
+		  /etc/ringlet/profile.conf  node1 node2 node3: counts at once
+
+		volumes and guests stay where they are
+
+		node3 becomes the spare. No volume moves for that until you bring it home on a node
+		  r3 will prefer node2: ringctl home r3
+		  r2 shares node2 with another volume, so give it few guests; see: ringctl capacity
+		  after a failover, volumes will come home by themselves (return = auto)
+	END
+	run 0 --plan <planned
+	[ "$(apply --plan --json | jq -c .prefers)" = '{"r3":"node2"}' ] || fail "the JSON has other preferences"
+	cat planned all-done | run 0
+	did <<-'END'
+		node1: crm_attribute --set-name cib-bootstrap-options --name ringlet-stay-r3 --update node2
+		node3: cibadmin --modify --allow-create --scope configuration --xml-pipe
+	END
+	# ringctl looks for these very words.
+	grep -q 'id="cib-bootstrap-options-ringlet-stay-r3" name="ringlet-stay-r3" value="node2"' cib.xml || fail "r3 is not held back"
+	grep -q '"r3-prefers-home-else" attribute="#uname" operation="eq" value="node3"' cib.xml || fail "r3 does not prefer node2"
+	unchanged
+
+	for node in node1 node2 node3; do echo 'Inst libc6 [1] (2 Debian:13.3/stable [amd64])' >state/packages.$node; done
+	: >log
+	succeeds "$ringlet" update c.conf --ssh-config none
+	says 'node3: is the spare again'
+	[ "$(grep -o 'node.: ringctl home r.' log | xargs)" = 'node1: ringctl home r1 node2: ringctl home r2 node2: ringctl home r3' ] ||
+		fail "other volumes come home: $(cat log)"
+
+	sed -i 's/^spare = .*/spare = node1/' c.conf
+	succeeds apply --plan
+	says 'r1 will prefer node3'; says 'r3 will prefer node3'
+	sed -i '/^spare/d' c.conf
+	succeeds apply
+	says 'node3 is no longer the spare'; says "volumes will wait for 'ringctl home'"
+	sed -i '/name="ringlet-stay-r3" value="node3"/d' cib.xml
+	same_cib
 }
 
 # Cut off: what was begun is begun again, with all that follows, though the files are there already.

@@ -509,6 +509,44 @@ static void what_would_risk_data_is_refused(void **state)
 	rings_free();
 }
 
+/* With five nodes, r3 faces the spare as well. The volume that gets a new replica has to run beside its old one. */
+static void a_spare_turns_volumes(void **state)
+{
+	struct apply_nodes nodes;
+	struct apply_steps steps;
+	struct report report = REPORT_NULL;
+	struct text text = TEXT_NULL;
+	(void)state;
+	rings_make(4, "[ha]\nspare = n4\n", "[ha]\nspare = n4\n");
+	world_make(small);
+	look(&nodes, large, &report);
+	apply_spare_show(&text, &nodes);
+	assert_string_equal(text.s,
+			    "\nn4 stays the spare. No volume moves for that until you bring it home on a node\n"
+			    "  r3 will prefer n2: ringctl home r3\n"
+			    "  r2 shares n2 with another volume, so give it few guests; see: ringctl capacity\n");
+	assert_int_equal(apply_steps(&steps, &nodes, &report), 0);
+	const struct apply_step *first = steps.step;
+	while (first->kind == APPLY_STEP_CHECK)
+		first++;
+	assert_non_null(strstr(json_object_to_json_string(first->manifest), "ringlet-stay-r3"));
+	text_free(&text);
+	apply_steps_free(&steps);
+	apply_nodes_free(&nodes);
+	apply(large);
+	apply(small);
+	world_free();
+	rings_free();
+
+	rings_make(3, "[ha]\nspare = n1\n", "[ha]\nspare = n1\n");
+	world_make(small);
+	look(&nodes, large, &report);
+	nodes.ring.node[0].own.peer_role = ROLE_PRIMARY;
+	is_refused(&nodes, &report, "has to be on n1 for this change. Apply the old profile without 'spare' first");
+	world_free();
+	rings_free();
+}
+
 /* Where drbdmeta begins the bitmap on an array of this size. */
 static void metadata_take_their_room(void **state)
 {
@@ -561,6 +599,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_removed_node_comes_back_and_a_dead_one_goes),
 		cmocka_unit_test(what_would_risk_data_is_refused),
+		cmocka_unit_test(a_spare_turns_volumes),
 		cmocka_unit_test(metadata_take_their_room),
 		cmocka_unit_test(the_plan_names_the_plug_and_the_time),
 		cmocka_unit_test(every_cut_of_every_ring),

@@ -59,6 +59,11 @@ void apply_vlan_begin(struct json_object *manifest, const struct apply_node *nod
 /* Adds the acts after that reload: they await new VLAN devices, delete old ones, and end the protection. */
 void apply_vlan_end(struct json_object *manifest, const struct apply_node *node);
 
+/* Checks that the volumes' preferred nodes can change in this run, if they do. 0, or 1 with a report. */
+int apply_spare_check(const struct apply_nodes *nodes, struct report *report);
+/* Adds a step that keeps those volumes from returning by themselves. */
+void apply_spare_hold(struct apply_job *job);
+
 /* Checks that MTU or fencing can change at once, and may add checks of the quorum device. 0, or 1 with a report. */
 int apply_together_check(struct apply_job *job, struct report *report);
 /* Adds the steps that change MTU or fencing on all nodes at once. */

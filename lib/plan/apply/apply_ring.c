@@ -194,11 +194,19 @@ static void judge_places(const struct apply_nodes *nodes, struct report *report)
 	const struct drbd_state *moved = &ring->node[ring->moved->home - 1].own;
 	size_t before = report->errors;
 	for (int i = 0; i < ring->small->n; i++) {
-		const struct cluster_volume *volume = &ring->small->volume[i];
-		if (ring->node[i].own.peer_role == ROLE_PRIMARY &&
-		    (volume->number == ring->moved->number || !cluster_fails_over(ring->small)))
+		const struct cluster_volume *volume = &nodes->node[i].cluster.volume[i];
+		if (ring->node[i].own.peer_role != ROLE_PRIMARY ||
+		    (volume->number != ring->moved->number && cluster_fails_over(ring->small)))
+			continue;
+		if (volume->prefers == volume->home)
 			report_error(report, volume->name, "has to be at home; run on a node: ringctl home %s",
 				     volume->name);
+		else
+			report_error(
+				report, volume->name,
+				"has to be on %s for this change. Apply the old profile without 'spare' first, and "
+				"run on a node: ringctl home %s",
+				nodes->node[i].node->name, volume->name);
 	}
 	if (report->errors == before &&
 	    (moved->disk != DISK_UP_TO_DATE || (moved->role != ROLE_PRIMARY && moved->peer_role != ROLE_SECONDARY)))

@@ -217,6 +217,9 @@ int apply_steps(struct apply_steps *steps, const struct apply_nodes *nodes, stru
 	add_profile_checks(&job);
 	add_tunnel_checks(&job);
 	apply_vlan_check(&job);
+	if (apply_spare_check(nodes, report) != 0)
+		return 1;
+	apply_spare_hold(&job);
 	if (nodes->together == TOGETHER_RING) {
 		if (apply_ring_check(&job, report) != 0)
 			return 1;

@@ -82,6 +82,11 @@ const char *apply_node_program(const struct apply_node *node);
 /* True if nodes get other addresses on the LAN, or such a change was interrupted. */
 bool apply_renumbers(const struct apply_nodes *nodes);
 
+/* True if this change makes the volume with this number prefer another node; 0: if it changes the spare. */
+bool apply_spare_turns(const struct apply_nodes *nodes, int volume);
+/* Adds a paragraph on those volumes for a person, if there are any. */
+void apply_spare_show(struct text *text, const struct apply_nodes *nodes);
+
 /* --- the steps ------------------------------------------------------------------------------------- */
 
 enum apply_kind {

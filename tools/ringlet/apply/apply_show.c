@@ -174,6 +174,7 @@ void apply_show(struct text *text, const struct apply_nodes *nodes)
 		text_add(text,
 			 "Corosync and Pacemaker restart on all nodes; for about a minute nothing would fail over\n");
 	list_addresses(text, nodes);
+	apply_spare_show(text, nodes);
 	for (int node = 1; node <= nodes->cluster->n; node++)
 		if (nodes->absent & 1U << node)
 			text_add(text,
@@ -238,6 +239,17 @@ static void put_ring(struct json_object *o, const struct apply_nodes *nodes)
 	text_free(&text);
 }
 
+static void put_preferred(struct json_object *root, const struct apply_nodes *nodes)
+{
+	const struct cluster *cluster = nodes->cluster;
+	struct json_object *prefers = NULL;
+	for (const struct cluster_volume *v = cluster->volume; v < cluster->volume + cluster->n; v++)
+		if (apply_spare_turns(nodes, v->number)) {
+			prefers = prefers ? prefers : json_put_object(root, "prefers");
+			json_put_string(prefers, v->name, cluster->node[v->prefers - 1].name);
+		}
+}
+
 struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps)
 {
 	struct json_object *root = json_object_new_object();
@@ -266,6 +278,7 @@ struct json_object *apply_json(const struct apply_nodes *nodes, const struct app
 	}
 	if (nodes->ring.small)
 		put_ring(json_put_object(root, "ring"), nodes);
+	put_preferred(root, nodes);
 	put_steps(json_put_array(root, "steps"), steps, nodes->cluster);
 	return root;
 }
