@@ -97,6 +97,34 @@ static void every_ring(void **state)
 	}
 }
 
+/* n1 has r1, n2 has r2 and r3, and n3 has none. */
+static void with_a_spare(void **state)
+{
+	struct report report = REPORT_NULL;
+	(void)state;
+	make(3, "[ha]\nspare = n3");
+	assert_int_equal(rehearsal_refuse(&facts, &report), 1);
+	assert_string_equal(report.messages[0].text, "r3 is not at home; first run: ringctl home r3");
+	report_free(&report);
+	change(facts.status[2], "volumes", "[{'on': 'n2'}]");
+	assert_int_equal(rehearsal_refuse(&facts, &report), 0);
+	plan_for(&all);
+	assert_int_equal(step(STEP_MIRROR, 3)->node, 2);
+	assert_string_equal(step(STEP_NEIGHBOUR, 3)->title, "n3 could run the guests of r3");
+	assert_true(step(STEP_CRASH, 1)->node == 3 && step(STEP_CRASH, 2)->node == 1 && step(STEP_CRASH, 3)->node == 2);
+
+	rehearsal_evaluate(
+		&plan, step(STEP_CRASH, 2),
+		json_tokener_parse("{'guests': [{'away': 1}, {'boots': 1, 'away': 20}, {'boots': 1, 'away': 22}]}"));
+	says(step(STEP_CRASH, 2), OUTCOME_PASSED,
+	     "guests were back after 22.0 s, and lost no write; the others paused for up to 1.0 s");
+	rehearsal_evaluate(&plan, step(STEP_CRASH, 3), json_tokener_parse("{'guests': [{}, {}, {'waited': 9}]}"));
+	says(step(STEP_CRASH, 3), OUTCOME_PASSED, "it is the spare; the test guests paused for up to 9.0 s");
+	rehearsal_evaluate(&plan, step(STEP_CRASH, 1),
+			   json_tokener_parse("{'guests': [{'boots': 1}, {}, {'boots': 1}]}"));
+	says(step(STEP_CRASH, 1), OUTCOME_FAILED, "on r3 was restarted without need");
+}
+
 static void what_cannot_be_shown(void **state)
 {
 	(void)state;
@@ -419,12 +447,19 @@ static void answers(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(every_ring),	     cmocka_unit_test(what_cannot_be_shown),
-		cmocka_unit_test(the_newest_backup), cmocka_unit_test(refusals),
-		cmocka_unit_test(reasons_to_wait),   cmocka_unit_test(limits_of_a_mirror),
-		cmocka_unit_test(verdicts),	     cmocka_unit_test(real_guests),
-		cmocka_unit_test(answers),	     cmocka_unit_test(standing_warnings),
-		cmocka_unit_test(dangerous_steps),   cmocka_unit_test(a_lone_node),
+		cmocka_unit_test(every_ring),
+		cmocka_unit_test(with_a_spare),
+		cmocka_unit_test(what_cannot_be_shown),
+		cmocka_unit_test(the_newest_backup),
+		cmocka_unit_test(refusals),
+		cmocka_unit_test(reasons_to_wait),
+		cmocka_unit_test(limits_of_a_mirror),
+		cmocka_unit_test(verdicts),
+		cmocka_unit_test(real_guests),
+		cmocka_unit_test(answers),
+		cmocka_unit_test(standing_warnings),
+		cmocka_unit_test(dangerous_steps),
+		cmocka_unit_test(a_lone_node),
 		cmocka_unit_test(after_a_failure),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -103,6 +103,9 @@ void rehearsal_plan(struct rehearsal *plan, const struct rehearsal_facts *facts,
 void rehearsal_add_warnings(struct rehearsal *plan, const struct rehearsal_facts *facts); /* those that it lacks */
 void rehearsal_free(struct rehearsal *plan);
 
+/* Returns the node that watches this one being drained or crashed: the one that takes its first volume, if any. */
+int rehearsal_watcher(const struct cluster *cluster, int node);
+
 /* Returns the real guests that run on the node, as "db, web"; "": none. To be freed. */
 char *rehearsal_guests_on(const struct rehearsal_facts *facts, int node);
 /* Returns why the node must not be crashed now, to be freed; NULL: it may. */

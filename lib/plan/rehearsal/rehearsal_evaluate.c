@@ -57,7 +57,8 @@ static bool evaluate_guest(const struct cluster *cluster, struct rehearsal_step 
 {
 	struct json_object *guest = json_item(step->figures, "guests", (size_t)volume - 1);
 	double limit = rehearsal_limit(cluster, step->kind), lost = rehearsal_figure(guest, "lost");
-	int boots = (int)rehearsal_figure(guest, "boots"), wanted = step->kind == STEP_CRASH && step->number == volume;
+	const int boots = (int)rehearsal_figure(guest, "boots");
+	const bool wanted = step->kind == STEP_CRASH && step->number == cluster->volume[volume - 1].prefers;
 	char *flaw = NULL;
 	if (!guest)
 		flaw = xstrdup("was not watched");
@@ -75,12 +76,13 @@ static bool evaluate_guest(const struct cluster *cluster, struct rehearsal_step 
 	return step->outcome != OUTCOME_FAILED;
 }
 
-static double longest(struct json_object *figures, const char *key, int except)
+/* except: 1 << number, for volumes. */
+static double longest(struct json_object *figures, const char *key, unsigned except)
 {
 	struct json_object *guest;
 	double most = 0;
 	for (int i = 0; (guest = json_item(figures, "guests", (size_t)i)); i++)
-		if (i + 1 != except)
+		if (i >= NODES_MAX || !(except & 1U << (i + 1)))
 			most = fmax(most, key ? rehearsal_figure(guest, key) : pause_of(guest));
 	return most;
 }
@@ -123,6 +125,28 @@ static char *mirror_text(const struct rehearsal *plan, const struct rehearsal_st
 		write, rehearsal_figure(step->figures, "flush_ms"), slowest, most, verdict);
 }
 
+static char *crash_text(const struct rehearsal *plan, const struct rehearsal_step *step)
+{
+	struct json_object *f = step->figures;
+	const struct cluster_volume *volume[2];
+	const int volumes = cluster_preferring(plan->cluster, step->number, volume);
+	struct text text = TEXT_NULL;
+	unsigned crashed = 0;
+	double away = 0;
+	for (int i = 0; i < volumes; i++) {
+		crashed |= 1U << volume[i]->number;
+		away = fmax(away, rehearsal_figure(json_item(f, "guests", (size_t)volume[i]->number - 1), "away"));
+	}
+	if (volumes)
+		text_add(&text, "its test %s back after %.1f s, and lost no write; the others",
+			 volumes == 1 ? "guest was" : "guests were", away);
+	else
+		text_add(&text, "it is the spare; the test guests");
+	text_add(&text, " paused for up to %.1f s; the node was reset, and its kernel started after %.0f s",
+		 longest(f, NULL, crashed), rehearsal_figure(f, "reset"));
+	return text_take(&text);
+}
+
 static char *passed_text(const struct rehearsal *plan, const struct rehearsal_step *step)
 {
 	struct json_object *f = step->figures;
@@ -146,10 +170,7 @@ static char *passed_text(const struct rehearsal *plan, const struct rehearsal_st
 		return xasprintf("longest pause %.1f s, slowest write %.1f s; no restart", longest(f, "away", 0),
 				 longest(f, "waited", 0));
 	case STEP_CRASH:
-		return xasprintf("its test guest was back after %.1f s, and lost no write; the others paused for up to "
-				 "%.1f s; the node was reset, and its kernel started after %.0f s",
-				 rehearsal_figure(json_item(f, "guests", (size_t)step->number - 1), "away"),
-				 longest(f, NULL, step->number), rehearsal_figure(f, "reset"));
+		return crash_text(plan, step);
 	default:
 		return xstrdup(json_string(f, "said"));
 	}
@@ -239,7 +260,7 @@ bool rehearsal_goes_on(struct rehearsal *plan, const struct rehearsal_step *step
 	if (step->outcome != OUTCOME_FAILED)
 		return true;
 	for (struct rehearsal_step *s = plan->step; step->kind == STEP_NEIGHBOUR && s < plan->step + plan->count; s++)
-		if (s->kind >= STEP_MIGRATE && s->number == step->number && s->outcome == OUTCOME_NOT_REACHED)
+		if (s->kind >= STEP_MIGRATE && s->number == step->node && s->outcome == OUTCOME_NOT_REACHED)
 			rehearsal_conclude(s, OUTCOME_NOT_TESTED, "its standby may be unable to run its guests");
 	const double harm = longest(f, "lost", 0) + longest(f, "twice", 0) + longest(f, "boots", 0);
 	return harmless & 1U << step->kind && harm == 0;

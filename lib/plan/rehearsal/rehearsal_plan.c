@@ -64,15 +64,16 @@ static void refuse_node(const struct rehearsal_facts *facts, int node, struct re
 {
 	struct json_object *status = facts->status[node - 1];
 	char *blocker = rehearsal_blocker(status, NULL);
-	const char *name = name_of(facts->cluster, node), *own = facts->cluster->volume[node - 1].name;
+	const struct cluster_volume *own = &facts->cluster->volume[node - 1];
+	const char *name = name_of(facts->cluster, node), *preferred = name_of(facts->cluster, own->prefers);
 	if (json_true(facts->machine[node - 1], "busy"))
 		report_error(report, name, "another rehearsal is running, or is being undone; try again in 5 minutes");
 	else if (blocker)
 		report_error(report, name, "is not healthy: %s", blocker);
 	else if (json_true(json_item(status, "nodes", (size_t)node - 1), "drained"))
 		report_error(report, name, "is drained; first run: ringctl undrain %s", name);
-	else if (strcmp(json_string(json_item(status, "volumes", MINOR_OWN), "on"), name) != 0)
-		report_error(report, name, "%s is not at home; first run: ringctl home %s", own, own);
+	else if (strcmp(json_string(json_item(status, "volumes", MINOR_OWN), "on"), preferred) != 0)
+		report_error(report, name, "%s is not at home; first run: ringctl home %s", own->name, own->name);
 	free(blocker);
 }
 
@@ -185,7 +186,7 @@ static void add_restore(struct rehearsal *plan, const struct rehearsal_facts *fa
 		if (strcmp(json_string(backup, "volume"), plan->cluster->volume[i].name) == 0)
 			volume = i + 1;
 	struct rehearsal_step *step = add(
-		plan, STEP_RESTORE, volume, volume,
+		plan, STEP_RESTORE, volume, plan->cluster->volume[volume - 1].prefers,
 		xasprintf("the backup of %s boots in a sandbox", backup ? json_string(backup, "guest") : "a guest"));
 	step->guest = json_string(backup, "guest");
 	step->bytes = (uint64_t)rehearsal_figure(backup, "size");
@@ -206,15 +207,15 @@ static void add_harmless(struct rehearsal *plan, const struct rehearsal_facts *f
 		add(plan, STEP_ARRAY, node, node, xasprintf("speed of the array of %s", name_of(cluster, node)));
 	add_cables(plan, STEP_CABLE, "speed of ", "");
 	for (const struct cluster_volume *v = first; v < end; v++)
-		add(plan, STEP_MIRROR, v->number, v->home, xasprintf("speed of the mirror %s", v->name));
+		add(plan, STEP_MIRROR, v->number, v->prefers, xasprintf("speed of the mirror %s", v->name));
 	add_cables(plan, STEP_CABLE_DOWN, "", " goes down");
 	struct rehearsal_step *alarm = add(plan, STEP_ALARM, 0, 1, xstrdup("an alarm arrives"));
 	if (!profile_has_alarm(cluster->profile))
 		waive(alarm, "the profile has no [alarm]");
 	add_restore(plan, facts);
 	for (const struct cluster_volume *v = first; v < end; v++)
-		add(plan, STEP_NEIGHBOUR, v->number, v->home,
-		    xasprintf("%s could run the guests of %s", name_of(cluster, v->standby), v->name));
+		add(plan, STEP_NEIGHBOUR, v->number, v->prefers,
+		    xasprintf("%s could run the guests of %s", name_of(cluster, cluster_peer(v, v->prefers)), v->name));
 	add(plan, STEP_UNNOTICED, 0, 1, xstrdup("real guests ran on meanwhile"));
 }
 
@@ -233,16 +234,25 @@ static const char *crash_hindrance(const struct rehearsal_facts *facts, int node
 
 static const char *migration_hindrance(const struct rehearsal_facts *facts, int node)
 {
-	struct json_object *other = facts->machine[facts->cluster->volume[node - 1].standby - 1];
+	const struct cluster_volume *volume[2];
+	const char *vendor = json_string(facts->machine[node - 1], "processor_vendor");
 	if (!cluster_fails_over(facts->cluster))
 		return "two nodes without IPMI or a quorum device cannot migrate guests live";
-	if (strcmp(json_string(facts->machine[node - 1], "processor_vendor"), json_string(other, "processor_vendor")) !=
-	    0)
-		return "its neighbour has a processor of another vendor, so guests cannot migrate live";
+	for (int i = cluster_preferring(facts->cluster, node, volume); i-- > 0;)
+		if (strcmp(vendor,
+			   json_string(facts->machine[cluster_peer(volume[i], node) - 1], "processor_vendor")) != 0)
+			return "its neighbour has a processor of another vendor, so guests cannot migrate live";
 	return NULL;
 }
 
-/* A node's standby watches it. Steps that were not asked for are named, so that the report shows its gaps. */
+int rehearsal_watcher(const struct cluster *cluster, int node)
+{
+	const struct cluster_volume *volume[2] = {&cluster->volume[node - 1]};
+	cluster_preferring(cluster, node, volume);
+	return cluster_peer(volume[0], node);
+}
+
+/* Steps that were not asked for are named, so that the report shows its gaps. */
 static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *facts,
 			 const struct rehearsal_options *options, enum rehearsal_kind kind)
 {
@@ -255,7 +265,7 @@ static void add_failures(struct rehearsal *plan, const struct rehearsal_facts *f
 		return;
 	}
 	for (int node = 1; node <= cluster->n; node++) {
-		struct rehearsal_step *step = add(plan, kind, node, cluster->volume[node - 1].standby,
+		struct rehearsal_step *step = add(plan, kind, node, rehearsal_watcher(cluster, node),
 						  xasprintf("%s %s", name_of(cluster, node), what));
 		const char *hindrance = (crash ? crash_hindrance : migration_hindrance)(facts, node);
 		if (options->only && options->only != node)

@@ -192,19 +192,25 @@ static int bring_home(const char *volume, bool live, struct report *report)
 int lease_return(const struct guest_site *site, struct report *report)
 {
 	const struct self *self = &site->self;
-	const char *own = guest_site_volume_name(site, self->node);
+	const struct cluster_volume *volume[2];
+	const int volumes = cluster_preferring(&self->cluster, self->node, volume);
 	const struct stat away = path_stat("%s" AWAY, site->root);
-	int result = 1;
+	int result = 0;
 	if (!away.st_mode)
 		return 0;
 	bool drained = away.st_size > 0;
 	if (drained && rehearsal_run(self, self->node, RUN_ARGV("ringctl", "undrain", "--json"), report) < 0)
 		return 1;
-	if (age_of(site->root, UNDO) > RETURN_SECONDS)
-		result = report_error(report, NULL, "%s may still be away; to bring it back, run: ringctl home %s", own,
-				      own);
-	else if (drained || has_recovered(site->root, report))
-		result = bring_home(own, drained, report);
+	const bool late = age_of(site->root, UNDO) > RETURN_SECONDS;
+	if (!late && !drained && !has_recovered(site->root, report))
+		return 1;
+	for (int i = 0; i < volumes; i++)
+		if (late)
+			result = report_error(report, NULL,
+					      "%s may still be away; to bring it back, run: ringctl home %s",
+					      volume[i]->name, volume[i]->name);
+		else if (result == 0)
+			result = bring_home(volume[i]->name, drained, report);
 	if (result <= 0)
 		unlink(path_format("%s" AWAY, site->root).s);
 	return result;

@@ -25,7 +25,7 @@ int lease_hold(const char *root, struct report *report);
 /* Records that the node is about to be drained, or else crashed, for lease_return(). 0, or -1 with a report. */
 int lease_mark_away(const char *root, bool drained, struct report *report);
 /*
- * Undrains, and brings the volume home, if lease_mark_away() ran; after a crash only once no new fault stands. 0;
+ * Undrains, and brings its volumes home, if lease_mark_away() ran; after a crash only once no new fault stands. 0;
  * with a report 1: call again; -1: given up for good, after a failed move or an hour after the lease's end.
  */
 int lease_return(const struct guest_site *site, struct report *report);

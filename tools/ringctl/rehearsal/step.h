@@ -23,7 +23,7 @@ struct step_context {
 /* All return 0, or -1 with a report. 0 is no verdict: step_restore() may only have set the figure "untested". */
 
 /* step_guests.c */
-int step_create_guest(struct step_context *step); /* imports the test guest from stdin to this node's own volume */
+int step_create_guest(struct step_context *step); /* imports the test guest from stdin to each volume of this node */
 int step_restore(struct step_context *step);	  /* has a guest's backup booted by `ringctl backup try` */
 int step_neighbour(struct step_context *step);	  /* checks that the volume's other node answers, and fits its guests */
 

@@ -151,14 +151,23 @@ static int have_it(struct step_context *step, const char *word)
 	return rehearsal_run(&step->site.self, step->number, RUN_ARGV("ringctl", "rehearsal", word), &step->report);
 }
 
+/* The first volume that prefers the step's node, which comes to this one; 0: that node is the spare. */
+static int volume_of(const struct step_context *step)
+{
+	const struct cluster_volume *volume[2];
+	return cluster_preferring(&step->site.self.cluster, step->number, volume) ? volume[0]->number : 0;
+}
+
 static int await_volume(struct step_context *step)
 {
+	const int volume = volume_of(step);
 	if (observer_await(&step->observer, 60, &step->report) < 0)
 		return -1;
 	guest_site_look(&step->site);
-	return step->site.here[step->number] ? 0
-					     : report_error(&step->report, NULL, "r%d has not come to %s", step->number,
-							    guest_site_node(&step->site));
+	if (volume && !step->site.here[volume])
+		return report_error(&step->report, NULL, "r%d has not come to %s", volume,
+				    guest_site_node(&step->site));
+	return 0;
 }
 
 int step_migrate(struct step_context *step)
@@ -175,22 +184,36 @@ static double start_of(struct step_context *step)
 	return start;
 }
 
-/* ssh fails in the same way whether the node has crashed or was not reached. Its test guest shows the difference. */
+/*
+ * ssh fails in the same way whether the node has crashed or was not reached. Its test guest shows the difference. The
+ * spare has none, so it is asked.
+ */
+static bool has_survived(struct step_context *step, double since)
+{
+	if (!volume_of(step)) {
+		const double start = start_of(step);
+		return start != 0 && start < since;
+	}
+	const struct replies guest = observer_replies(&step->observer, volume_of(step));
+	return !guest.boots && clock_now() - guest.last < 2;
+}
+
 int step_crash(struct step_context *step)
 {
 	const struct self *self = &step->site.self;
+	const int volume = volume_of(step);
 	double since = clock_now(), start;
 	have_it(step, "panic");
-	struct replies guest = observer_replies(&step->observer, step->number);
-	if (!guest.boots && clock_now() - guest.last < 2)
+	if (has_survived(step, since))
 		return report_error(&step->report, NULL, "%s did not crash", self->cluster.node[step->number - 1].name);
 	report_free(&step->report);
 	struct await wait = await_begin(2 * rehearsal_limit(&self->cluster, STEP_CRASH), 0.5);
-	while (!observer_replies(&step->observer, step->number).boots)
+	while (volume && !observer_replies(&step->observer, volume).boots)
 		if (!await_more(&wait))
 			return report_error(&step->report, NULL, "the test guest on r%d is not back after %.0f s",
-					    step->number, clock_now() - since);
-	say_waiting(step, step->number, "its test guest is back; the node has an hour to restart");
+					    volume, clock_now() - since);
+	say_waiting(step, step->number,
+		    volume ? "its test guest is back; the node has an hour to restart" : "has an hour to restart");
 	for (wait = await_begin(RETURN_SECONDS, 5); (start = start_of(step)) < since;)
 		if (!await_more(&wait))
 			return report_error(&step->report, NULL, "its guests are back, but the node has not restarted");

@@ -22,27 +22,37 @@
 	rehearsal_run(&(step)->site.self, (step)->site.self.node, RUN_ARGV("ringctl", "guest", __VA_ARGS__),           \
 		      &(step)->report)
 
-int step_create_guest(struct step_context *step)
+static int create_guest(struct step_context *step, int number, char image[REHEARSAL_IMAGE_BYTES])
 {
-	static char image[REHEARSAL_IMAGE_BYTES];
 	const struct guest_site *site = &step->site;
-	const char *volume = guest_site_volume_name(site, site->self.node);
+	const char *volume = guest_site_volume_name(site, number);
 	char name[32], mac[18];
 	uint8_t m[6];
-	if (fd_read_all(STDIN_FILENO, image, sizeof image, -1) != sizeof image)
-		return report_error(&step->report, NULL, "the image of the test guest has not arrived whole");
-	observer_mac(m, &site->self.cluster, site->self.node);
+	observer_mac(m, &site->self.cluster, number);
 	snprintf(mac, sizeof mac, "%02x:%02x:%02x:%02x:%02x:%02x", m[0], m[1], m[2], m[3], m[4], m[5]);
 	text_fit(name, sizeof name, GUEST_REHEARSAL "%s", volume);
 	text_fit(image + SECTOR, SECTOR, "ringlet guest\nname=%s\naddress=%s\n", name,
-		 ipv4_text(REHEARSAL_NETWORK + (uint32_t)site->self.node).s);
+		 ipv4_text(REHEARSAL_NETWORK + (uint32_t)number).s);
 	const struct path path = path_format("%s" REHEARSAL_IMAGE, site->root);
-	int result = publish_with_folders(path.s, image, sizeof image, 0600, &step->report);
+	int result = publish_with_folders(path.s, image, REHEARSAL_IMAGE_BYTES, 0600, &step->report);
 	if (result == 0)
 		result = GUEST(step, "import", name, path.s, "--volume", volume, "--memory", "32M", "--headless",
 			       "--mac", mac, "--no-wait");
 	unlink(path.s);
 	return result;
+}
+
+int step_create_guest(struct step_context *step)
+{
+	static char image[REHEARSAL_IMAGE_BYTES];
+	const struct cluster_volume *volume[2];
+	const int volumes = cluster_preferring(&step->site.self.cluster, step->site.self.node, volume);
+	if (fd_read_all(STDIN_FILENO, image, sizeof image, -1) != sizeof image)
+		return report_error(&step->report, NULL, "the image of the test guest has not arrived whole");
+	for (int i = 0; i < volumes; i++)
+		if (create_guest(step, volume[i]->number, image) < 0)
+			return -1;
+	return 0;
 }
 
 /* --- a backup ------------------------------------------------------------------------------ */

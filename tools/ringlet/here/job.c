@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/read_file.h"
+#include "plan/rehearsal/rehearsal.h"
 #include "ringlet/apply/nodes_absent.h"
 #include "ringlet/apply/release.h"
 #include "ringlet/commands.h"
@@ -170,7 +171,7 @@ static int first_driver(const struct job *job)
 {
 	const struct node_ssh *ssh = &job->work->conn.ssh;
 	const struct cluster_node *crashes = cluster_find(ssh->cluster, json_string(job->state, "crashes"));
-	int node = crashes ? ssh->cluster->volume[crashes->own - 1].standby : ssh->cluster->n;
+	int node = crashes ? rehearsal_watcher(ssh->cluster, crashes->number) : ssh->cluster->n;
 	while (node_ssh_is_absent(ssh, node))
 		node--;
 	return node;
