@@ -17,6 +17,7 @@ static int begin(void **state)
 	(void)state;
 	setup_free(&setup);
 	setup.known.zones = zones;
+	setup.known.no_spare = true;
 	setup.known.password_hash = "$5$abcdefgh$yCRyZsKWBzTVQmVpZoVyNYb1sU8OUNJgIMjhkVbOdT9";
 	ipv4_net_parse("10.0.3.254/22", &setup.known.gateway);
 	return 0;
@@ -107,6 +108,24 @@ static bool has(char *text, const char *words)
 static bool asks(const char *words)
 {
 	return has(setup_prompt(&setup, false), words);
+}
+
+static void a_spare_is_offered_from_three_servers(void **state)
+{
+	(void)state;
+	setup.known.no_spare = false;
+	type("|2");
+	assert_int_equal(setup.step, SETUP_ADDRESS);
+	type("<|3");
+	assert_true(asks("up to 2/3 of it") && asks("spare? [no]") && !asks("migrate"));
+	type("<|5");
+	assert_true(asks("up to 4/5 of it") && asks("wait while others migrate"));
+	type("!node5|Y|192.0.2.11|||");
+	assert_true(asks("  spare     node5; give r3 few guests"));
+	type("no||2||||");
+	assert_false(asks("spare"));
+	type("no||3||||||");
+	gives("[ha]\nspare = node3 ");
 }
 
 static void only_the_word_consents(void **state)
@@ -310,6 +329,7 @@ int main(void)
 		cmocka_unit_test_setup(the_network_of_this_machine_is_the_default, begin),
 		cmocka_unit_test_setup(wrong_answers_are_asked_again, begin),
 		cmocka_unit_test_setup(going_back_keeps_the_answers_that_still_fit, begin),
+		cmocka_unit_test_setup(a_spare_is_offered_from_three_servers, begin),
 		cmocka_unit_test_setup(only_the_word_consents, at_console),
 		cmocka_unit_test_setup(a_wrong_clock_is_no_default, at_console),
 		cmocka_unit_test_setup(the_summary_tells_of_stick_and_neighbours, at_console),

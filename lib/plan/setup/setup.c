@@ -27,6 +27,16 @@ struct ipv4_net setup_address(const struct setup *setup)
 	return first;
 }
 
+static bool offers_spare(const struct setup *setup)
+{
+	return !setup->known.no_spare && setup_nodes(setup) >= SPARE_NODES_MIN;
+}
+
+bool setup_has_spare(const struct setup *setup)
+{
+	return offers_spare(setup) && *setup->answer[SETUP_SPARE] == 'y';
+}
+
 /* --- checks. Each returns what is wrong, or NULL; then it has put *value into its one spelling --- */
 
 static char *respell(char **value, char *spelling)
@@ -57,6 +67,14 @@ static char *check_nodes(const struct setup *setup, char **value)
 	if (strcmp(*value, "1") == 0)
 		return xstrdup("give 2: the first server can run alone until the second comes");
 	return check_number(value, NODES_MIN, NODES_MAX);
+}
+
+static char *check_spare(const struct setup *setup, char **value)
+{
+	(void)setup;
+	if (!starts_with("yes", *value) && !starts_with("no", *value))
+		return xstrdup("answer yes or no");
+	return respell(value, xstrdup(**value == 'y' ? "yes" : "no"));
 }
 
 /* Neither the network's own address nor that for broadcasts. */
@@ -223,6 +241,7 @@ static const struct question {
 } questions[SETUP_DONE] = {
 	[SETUP_NAME] = {"Name of the cluster", check_name, "office", false},
 	[SETUP_NODES] = {"Number of servers, 2 to 7", check_nodes, "3", false},
+	[SETUP_SPARE] = {"Keep the last server as a spare?", check_spare, "no", false},
 	/* No default: only the network's owner knows which addresses are free. */
 	[SETUP_ADDRESS] = {"Address of the first server", check_address, NULL, false},
 	[SETUP_GATEWAY] = {"Gateway, or " SETUP_NO_GATEWAY, check_gateway, NULL, false},
@@ -308,10 +327,24 @@ static void lead_up_to_disks(struct text *text, const struct setup *setup)
 			 setup->known.others ? server_name(server_without_tpm(&setup->known)) : "this server");
 }
 
+static void lead_up_to_spare(struct text *text, unsigned nodes)
+{
+	text_add(text,
+		 "Guests can use half of the memory; the rest is kept for a failover. With a\n"
+		 "spare server, they can use up to %u/%u of it, but only the processors of %u\n"
+		 "servers, and one volume is best left to guests with little memory.\n",
+		 nodes - 1, nodes, nodes - 1);
+	if (nodes > SPARE_NODES_MIN)
+		text_add(text, "After a failure, some guests may then have to wait while others migrate.\n");
+	text_add(text, "You can change this later, while the guests run.\n");
+}
+
 static void lead_up(struct text *text, const struct setup *setup)
 {
 	if (setup->step == SETUP_NODES && setup->known.console) {
 		text_add(text, "If only this server is free yet, answer 2. More can be added later.\n");
+	} else if (setup->step == SETUP_SPARE) {
+		lead_up_to_spare(text, setup_nodes(setup));
 	} else if (setup->step == SETUP_ADDRESS) {
 		text_add(text,
 			 "The servers need %u free addresses in a row, which DHCP does not hand out.\n"
@@ -355,7 +388,8 @@ static void move(struct setup *setup, int by)
 	if (by > 0 || setup->step > SETUP_NAME)
 		setup->step += by;
 	while ((setup->step == SETUP_SSH_KEY && setup->known.password_hash) ||
-	       (setup->step == SETUP_CLOCK && !setup->known.now))
+	       (setup->step == SETUP_CLOCK && !setup->known.now) ||
+	       (setup->step == SETUP_SPARE && !offers_spare(setup)))
 		setup->step += by;
 }
 

@@ -14,6 +14,7 @@
 enum setup_step {
 	SETUP_NAME,
 	SETUP_NODES,
+	SETUP_SPARE,
 	SETUP_ADDRESS,
 	SETUP_GATEWAY,
 	SETUP_TIMEZONE,
@@ -37,6 +38,7 @@ struct setup_known {
 	const struct facts *facts;	       /* of one of the servers */
 	size_t others;			       /* how many more servers follow it in that array */
 	bool encrypt, plain;		       /* encryption was asked for beforehand, or declined */
+	bool no_spare;			       /* no spare is offered */
 
 	/* Only at the console of that server, which is installed after the consent: */
 	bool console;

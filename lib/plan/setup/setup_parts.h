@@ -15,6 +15,9 @@
 unsigned setup_nodes(const struct setup *setup);
 struct ipv4_net setup_address(const struct setup *setup); /* of the first node */
 
+/* True if the last node is to be the spare. */
+bool setup_has_spare(const struct setup *setup);
+
 /*
  * Appends the sets of disks that the server could use to text, as choices a, b, ..., the best first. Returns how many
  * there are. text may be NULL. Only from SETUP_DISKS on.

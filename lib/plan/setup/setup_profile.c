@@ -77,8 +77,10 @@ static void add_cables(struct text *text, const struct setup *setup)
 
 static void add_ha(struct text *text, const struct setup *setup, bool hard_disks)
 {
-	if (hard_disks || setup_nodes(setup) == 2)
+	if (hard_disks || setup_nodes(setup) == 2 || setup_has_spare(setup))
 		text_add(text, "\n[ha]\n");
+	if (setup_has_spare(setup))
+		text_add(text, "spare = node%u       ; runs no guests until another node fails\n", setup_nodes(setup));
 	if (hard_disks)
 		text_add(text, "al-extents = %d   ; for hard disks: less to copy after a crash\n",
 			 AL_EXTENTS_ROTATIONAL);
@@ -314,6 +316,9 @@ char *setup_summary(const struct setup *setup)
 		 now ? now : "");
 	text_add(&text, "  servers   %d, at %s to %s\n", p->node_count, ipv4_format(p->nodes[0].address, a),
 		 ipv4_format(p->nodes[p->node_count - 1].address, b));
+	if (draft.cluster.spare)
+		text_add(&text, "  spare     %s; give %s few guests, because it shares a server\n", p->spare,
+			 draft.cluster.volume[draft.cluster.light - 1].name);
 	text_add(&text, "  network   %s/%u, gateway %s\n", ipv4_format(p->network.address, a), p->network.prefix,
 		 setup->answer[SETUP_GATEWAY]);
 	if (disk_kind_of_all(&draft.disks).volume) {

@@ -47,6 +47,7 @@ first_server() {
 	after_verdict 'Name of the cluster'
 	answer 'Name of the cluster' ''
 	answer 'Number of servers' 3
+	answer 'as a spare' ''
 	answer 'Address of the first' 192.168.2.141
 	answer Gateway 192.168.2.2
 	for question in 'Time zone' 'Date and time'; do answer "$question" ''; done

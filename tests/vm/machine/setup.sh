@@ -22,7 +22,7 @@ first() {
 	answer 'Name of the cluster [office]' '' 02-first-question
 	answer 'Number of servers' 9
 	answer 'give a number from 2 to 7' 3
-	answer 'Address of the first' '<'
+	answer 'as a spare' '<'
 	answer 'Number of servers' 2
 	answer 'Address of the first' '192.168.2.149\b1'
 	answer 'Gateway, or none [192.168.2.1]' 192.168.2.2

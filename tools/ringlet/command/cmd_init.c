@@ -18,8 +18,8 @@
 #include "rows.h"
 #include "sys/os/publish.h"
 
-static const char *const option_of[SETUP_DONE] = {"--name", "--nodes",	 "--address", "--gateway", "--timezone",
-						  NULL,	    "--ssh-key", "--disks",   "--yes"};
+static const char *const option_of[SETUP_DONE] = {"--name",	"--nodes", "--spare",	"--address", "--gateway",
+						  "--timezone", NULL,	   "--ssh-key", "--disks",   "--yes"};
 
 struct options {
 	const char *path, *facts;
@@ -161,6 +161,8 @@ static int converse(struct setup *setup, struct options *options, struct report 
 		else if (wrong)
 			printf("  %s: %s\n", given ? option_of[step] : "error", wrong);
 		options->answer[step] = NULL;
+		if (setup->step > SETUP_SPARE && options->answer[SETUP_SPARE])
+			report_error(report, "--spare", "needs at least %d servers", SPARE_NODES_MIN);
 		again = wrong && !given;
 		free(wrong);
 		free(typed);
@@ -221,7 +223,9 @@ static int init(struct options *options, const struct servers *servers, struct r
 	const char *file = options->path ? basename(options->path) : facts ? facts->cluster : "";
 	char *name = xstrndup(file, strcspn(file, ".")), *zone = own_zone(), *key = own_key(), *zi;
 	const char **zones = load_zones(&zi);
+	/* A script that pipes its answers in may be older than the question about a spare. */
 	struct setup setup = {.known = {.name = name,
+					.no_spare = !options->answer[SETUP_SPARE] && !isatty(STDIN_FILENO),
 					.timezone = zone,
 					.ssh_key = key,
 					.gateway = own_gateway(),
@@ -253,6 +257,8 @@ int cmd_init(struct call *call)
 	for (int step = 0; step < SETUP_CONSENT; step++)
 		if (option_of[step])
 			options.answer[step] = call_option(call, option_of[step] + strlen("--"));
+	if (options.answer[SETUP_SPARE])
+		options.answer[SETUP_SPARE] = "yes";
 	int result = check_path(options.path, &report);
 	if (result == 0 && options.facts)
 		result = plan_facts_read(&servers, options.facts, &report);

@@ -45,6 +45,7 @@ static const struct row rows[] = {
 	.more = "It asks only what the options leave open, and replaces no file. The default PROFILE is NAME.conf.",
 	OPTIONS({"name", "NAME", .help = "the cluster's name"},
 	{"nodes", "N", .help = "number of servers; default: 3"},
+	{"spare", .help = "keep the last server free for a failover, so that the others can use all their memory"},
 	{"address", "ADDRESS", .help = "the first server's, such as 192.168.2.141/24; the others follow it"},
 	{"gateway", "ADDRESS", .help = "the router, or none"},
 	{"timezone", "ZONE", .help = "default: this PC's"},
