@@ -4,6 +4,7 @@
 #   upgraded updated                      `ringlet apply` brings this release, and `ringlet update` Debian's newer packages and kernel
 #   by_browser still_there brought_back   its named administrator uploads the base ISO. Afterwards the cluster has its events,
 #                                         ISOs, snapshot and backups
+#   those of lib/spare.sh                 it adopts a spare after the upgrade, and is filled
 # The desk serves what `make iso` has downloaded as Debian's archive.
 # The old cluster is installed once, and saved as it runs, in build/released.disks or in $INSTALLED. Without a FUNCTION that is all.
 release=0.6.0 commit=f9dba141
@@ -17,6 +18,8 @@ fi
 INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=../lib/desk.sh
 . "$(dirname "$0")/../lib/desk.sh"
+# shellcheck source=../lib/spare.sh
+. tests/vm/lib/spare.sh
 archive=$dir.archive
 
 observed() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
