@@ -50,6 +50,21 @@ test_four_nodes() {
 	while read -ra words; do node_count=4 read_plan "${words[@]:1}"; done <"$tmp/plans"
 }
 
+# The tests reckon by themselves which node a volume prefers. Pacemaker's rule names the other one.
+test_places() {
+	local count spare
+	for count in 3 4 5 6 7; do
+		for spare in '' node2 "node$count"; do
+			env -C "$project" tests/vm/lib/profile $count "$spare" >"$tmp/ring.conf"
+			succeeds "${ringlet%/*}/cib" "$tmp/ring.conf"
+			# shellcheck disable=SC2016 # that shell expands them
+			equals "$(env -C "$project" dir="$tmp/run" INSTALLED="$tmp" node_count=$count spare="$spare" \
+				bash -c '. tests/vm/lib/lib.sh; for k in ${nodes//node/}; do other_place_of $k; done')" \
+				"$(sed -n 's/.*-prefers-home-else".* value="\(.*\)".*/\1/p' "$said")" "$count nodes, spare '$spare'"
+		done
+	done
+}
+
 test_bad_plans() {
 	ends 2 plans NODES=5 && says 'must be 3 or 4'
 	ends 2 plans SEED=x && says 'must be a number'
