@@ -15,7 +15,7 @@
 
 enum priority { PRIORITY_LOW = -1, PRIORITY_NORMAL, PRIORITY_HIGH };
 
-const char *priority_name(enum priority priority);	      /* "low", "normal", "high" */
+const char *priority_name(enum priority priority);		/* "low", "normal", "high" */
 bool priority_parse(enum priority *priority, const char *word); /* false: it is none of these */
 
 struct capacity_node {
@@ -98,10 +98,10 @@ struct capacity_move {
 struct capacity_plan {
 	struct capacity_move move[CAPACITY_MOVES_MAX]; /* one after the other */
 	int moves;
-	unsigned seconds;  /* of all moves */
-	int on[NODES_MAX]; /* by volume: its node afterwards; 0: none */
-	uint64_t lacks;	   /* afterwards, on all nodes that have a volume which prefers another */
-	uint64_t lacks_above_low; /* likewise if the low guests stay off */
+	unsigned seconds;	  /* of all moves */
+	int on[NODES_MAX];	  /* by volume: its node afterwards; 0: none */
+	uint64_t lacks;		  /* afterwards, on all nodes that have a volume which prefers another */
+	uint64_t lacks_above_low; /* likewise if the low guests stay off; with overcommit they do not */
 };
 
 /*

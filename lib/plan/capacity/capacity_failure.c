@@ -95,7 +95,8 @@ static void make_sound(struct sound *s, const struct capacity_facts *facts)
 	for (int i = 0; i < facts->n; i++) {
 		struct capacity_volume *v = &s->facts.volume[i];
 		s->facts.node[i] = (struct capacity_node){.memory = facts->node[i].memory};
-		*v = (struct capacity_volume){v->name, {v->node[0], v->node[1]}, {true, true}, v->prefers, .on = v->prefers};
+		*v = (struct capacity_volume){
+			v->name, {v->node[0], v->node[1]}, {true, true}, v->prefers, .on = v->prefers};
 		for (int kind = 0; kind < KINDS; kind++)
 			s->guest[i * KINDS + kind] =
 				(struct capacity_guest){.volume = i + 1,

@@ -138,7 +138,7 @@ bool capacity_moves(struct capacity_plan *plan, const struct capacity_facts *fac
 	for (size_t i = 0; i < facts->guests; i++) {
 		const struct capacity_guest *g = &facts->guest[i];
 		s.load[g->volume - 1] += g->cost;
-		s.above_low[g->volume - 1] += g->priority == PRIORITY_LOW ? 0 : g->cost;
+		s.above_low[g->volume - 1] += g->priority == PRIORITY_LOW && !facts->overcommit ? 0 : g->cost;
 	}
 	const unsigned best = explore(&s);
 	*plan = (struct capacity_plan){.moves = s.way[best].moves,

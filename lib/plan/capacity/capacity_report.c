@@ -52,7 +52,7 @@ static const char *verdict(const struct outlook *o)
 	for (int v = 0; v < o->facts->n; v++)
 		if (is_hit(o, v) && !o->failure.first[v])
 			return "lost";
-	if (!o->failure.fits || (o->facts->overcommit && o->failure.plan.lacks))
+	if (!o->failure.fits)
 		return "short";
 	return o->failure.plan.lacks ? "low-off" : "fits";
 }
@@ -106,7 +106,10 @@ static void add_volumes(struct text *text, const struct outlook *o)
 			text_add(text, text->length ? ", %s on %s" : "%s starts on %s", f->volume[v].name,
 				 node_name(f, o->failure.first[v]));
 	for (int i = 0; i < plan->moves; i++)
-		text_add(text, i ? ", %s to %s" : text->length ? "; then %s moves to %s" : "%s moves to %s",
+		text_add(text,
+			 i		? ", %s to %s"
+			 : text->length ? "; then %s moves to %s"
+					: "%s moves to %s",
 			 f->volume[plan->move[i].volume - 1].name, node_name(f, plan->move[i].to));
 	for (int v = 0; v < f->n; v++)
 		if (is_hit(o, v) && !o->failure.first[v]) {
@@ -188,19 +191,25 @@ static void add_room(struct text *text, const struct capacity_facts *facts)
 		if (room)
 			text_add(text, "%s %s on %s", named++ ? "," : "", size_text(room).s, facts->volume[v - 1].name);
 	}
-	text_add(text, "%s\n", named ? "" : facts->partial ? " unknown" : " none that would outlast a failure");
+	text_add(text, "%s\n", named ? "" : facts->partial ? " unknown" : " none");
+}
+
+char *capacity_summary(const struct capacity_facts *facts)
+{
+	if (facts->partial)
+		return xstrdup("the memory of some nodes or guests is not known yet, and is left out");
+	return xasprintf("guests take %s of %s; %s more would fit, also after a failure",
+			 size_text(capacity_used(facts, 0, 0)).s, size_text(all_memory(facts)).s,
+			 size_text(capacity_left(facts)).s);
 }
 
 char *capacity_text(const struct capacity_facts *facts)
 {
 	struct text text = TEXT_NULL;
-	const uint64_t used = capacity_used(facts, 0, 0);
+	char *summary = capacity_summary(facts);
 	bool moves = false;
-	if (facts->partial)
-		text_add(&text, "the memory of some nodes or guests is not known yet, and is left out\n");
-	else
-		text_add(&text, "guests take %s of the nodes' %s; %s more would outlast a failure\n", size_text(used).s,
-			 size_text(all_memory(facts)).s, size_text(capacity_left(facts)).s);
+	text_add(&text, "%s\n", summary);
+	free(summary);
 	for (int node = 1; node <= facts->n; node++)
 		if (capacity_used(facts, 0, node) > capacity_limit(facts, node))
 			text_add(&text, "%s lacks %s even now\n", node_name(facts, node),

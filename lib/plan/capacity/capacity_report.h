@@ -15,6 +15,9 @@ struct json_object *capacity_json(const struct capacity_facts *facts, uint64_t c
 /* Returns the lines of `ringctl capacity`, to be freed. */
 char *capacity_text(const struct capacity_facts *facts);
 
+/* Returns the first of them, without its newline, to be freed. */
+char *capacity_summary(const struct capacity_facts *facts);
+
 /* Describes the failure of a node, to be freed: "r3 starts on node3; test (low) stays off". */
 char *capacity_failure_text(const struct capacity_facts *facts, int node);
 
