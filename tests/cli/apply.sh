@@ -383,6 +383,24 @@ test_older_release() {
 }
 
 # Two builds of an edited source have the same version. The checksum tells them apart, and apt has to be told so.
+# With 0.6.0 all guests boot after a failover, whether they fit or not.
+test_guests_that_would_wait() {
+	printf 'installed 0.6.0' >state/release.node1
+	on_ssh <<-'END'
+		case $line in *meminfo*) exec echo '/proc/meminfo:MemTotal: 18874368 kB' ;; esac
+	END
+	jq -n '{guests: [["db", "r3", 10, "running"], ["web", "r1", 4, "running"], ["erp", "r1", 8, "running"], ["old", "r2", 9, "stopped"],
+		["mail", "r2", 3, "running"]] | map({name: .[0], volume: .[1], memory: (.[2] * 1073741824), state: .[3], autostart: true})}' >state/guest-list
+	succeeds apply --plan
+	lacks 'if it fails' # r3 can make way
+	sed -i 's/3221225472/7516192768/' state/guest-list
+	succeeds apply --plan
+	says 'node1: warning: if it fails after this change, 6.2 GiB of memory are missing, and these guests wait: erp' 'overcommit = yes'
+	printf '[ha]\novercommit = yes\n' >>c.conf
+	succeeds apply --plan
+	lacks 'if it fails'
+}
+
 test_another_build() {
 	printf 'installed %s another' "$release" >state/release.node2
 	unchanged --keep-release

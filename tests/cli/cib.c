@@ -28,7 +28,7 @@ static void add_guests(char **cib, const struct cluster *cluster)
 	struct text resources = TEXT_NULL, constraints = TEXT_NULL;
 	for (int v = 0; v < cluster->n; v++) {
 		char *name = xasprintf("g%d", v + 1);
-		cib_guest_resource(&resources, name, cluster->volume[v].name);
+		cib_guest_resource(&resources, name, cluster->volume[v].name, "2048 normal");
 		cib_guest_constraints(&constraints, name, cluster->volume[v].name, true);
 		free(name);
 	}
@@ -88,7 +88,7 @@ int main(int argc, char **argv)
 		cib_allow(&xml, argv[2], &node[second], &node[!second]);
 	} else {
 		text_add(&xml, "<configuration><resources>");
-		cib_guest_resource(&xml, argv[2], argv[3]);
+		cib_guest_resource(&xml, argv[2], argv[3], "2048 normal");
 		text_add(&xml, "</resources><constraints>");
 		cib_guest_constraints(&xml, argv[2], argv[3], false);
 		text_add(&xml, "</constraints></configuration>\n");

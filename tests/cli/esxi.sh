@@ -71,10 +71,9 @@ esxi 0 'files would be created' import windows-server-2019-standard-fileserver=f
 
 # Memory is summed over the batch and the guests that exist.
 echo 'MemTotal: 16777216 kB' >root/proc/meminfo
-esxi 0 'if a neighbour fails: the guests here have 12.0 GiB' import web --memory 12G --plan
-esxi 0 'too little memory even now: the guests here have 36.0 GiB' import web runs sleeps --memory 12G --plan
+esxi 0 'too little memory even now: the guests on node1 take 36.' import web runs sleeps --memory 12G --plan
 esxi 0 'old is created' import web=old --memory 12G --emulate --no-autostart
-esxi 0 'too little memory even now: the guests here have 16.0 GiB' import runs sleeps --memory 2G --plan
+esxi 0 'too little memory even now: the guests on node1 take 16.' import runs sleeps --memory 2G --plan
 rm -r stores/one/no stores/vsan root/proc/meminfo $guests/old
 
 # Only the host's facts or an option plug a card in. WAN is on the LAN's switch, but has its own cable.

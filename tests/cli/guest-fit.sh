@@ -8,6 +8,6 @@ fake_node
 on_ssh 'case $* in *domcapabilities*) exec virsh ;; *meminfo*) exec printf "1\nMemTotal: 8388608 kB\n" ;; esac; exit 255'
 create() { succeeds "$ringctl" guest create "$1" --memory 640M --disk 1M --emulate --root "$PWD/root"; }
 for k in $(seq 8); do create "web$k"; done
-! grep 'may not fit' said || fail "eight fit"
+lacks 'too little memory'
 create web9
-says 'may not fit into the memory of node3 (guests would have 6.2 GiB of 6.0 GiB)'
+says 'too little memory if node1 fails: r1 starts on node3; web9 stays off, for lack of 214 MiB'

@@ -28,8 +28,8 @@ echo '<pacemaker-result><summary><current_dc present="true" with_quorum="true"/>
 for name in $(ls told); do echo "<attribute name='$name' value='$(cat "told/$name")'/>"; done
 echo '</node></node_attributes><status code="0"/></pacemaker-result>'
 END
-standby() { # START BRIDGE MISSING-FEATURE GIB-OF-ITS-GUEST
-	printf '%s\nMemTotal: 8388608 kB\n/sys/class/net/%s\nguest 0 db running memory=%s\nend\n' "$1" "$2" $(($4 << 30)) >look
+standby() { # START BRIDGE MISSING-FEATURE
+	printf '%s\nMemTotal: 8388608 kB\n/sys/class/net/%s\nend\n' "$1" "$2" >look
 	echo "<domainCapabilities><machine>pc-q35-10.0</machine><cpu><mode name='custom'><model usable='no'>M</model>
 		<blockers model='M'>${3:+<feature name=\"$3\"/>}</blockers></mode></cpu></domainCapabilities>" >cpu
 }
@@ -41,7 +41,7 @@ tells() { # BEGINNING: of all that Pacemaker has after a look
 }
 restarts() { drbd WFConnection && tells "$1" && drbd Connected; }
 
-standby 1 br7 '' 1
+standby 1 br7 ''
 state running booted
 tells ''
 tells ''
@@ -70,18 +70,14 @@ tells 'by QEMU'
 state running unpaused
 
 restarts ''
-standby 2 br0 '' 1
+standby 2 br0 ''
 tells '!would not start on node3, which has no bridge br7'
 restarts '!would not start'
 ! grep ssh calls || fail "a node that is away is asked"
-standby 3 br7 avx2 1
+standby 3 br7 avx2
 tells '!would not start on node3, which lacks features of its CPU (avx2)'
-standby 4 br7 '' 6
-tells '?may not fit into the memory of node3 (guests would have 8.1 GiB of 6.0 GiB)'
-restarts '?may not'
-standby 5 br7 '' 3
-printf '/sys/block/drbd%s/size:31250000000\n' 0 1 >>look
-tells '?may not fit into the memory of node3 (guests would have 5.1 GiB of 5.0 GiB)'
+standby 4 br7 ''
+tells ''
 
 cp $web/domain.xml good
 flawed() { sed "$1" good >$web/domain.xml && tells "$2"; } # SED-SCRIPT BEGINNING
@@ -89,11 +85,13 @@ disk() { echo "<disk device='$1'><source file='/srv/r1/gone'/></disk>"; }
 flawed 's|</devices>|</device>|' '!would not start again, because its domain.xml is not valid XML'
 flawed 's|>web<|>wbe<|' '!would not start again, because its domain.xml has another name'
 flawed "s|</devices>|$(disk disk)&|" '!would not start again, because its disk /srv/r1/gone is missing'
-flawed "s|</devices>|$(disk cdrom)&|" '?may not fit'
+flawed "s|</devices>|$(disk cdrom)&|" ''
 state running booted "<domain><devices>$(disk disk)</devices></domain>"
 flawed '' '!writes to a disk that its domain.xml lacks'
 state running booted
 echo 'autostart = no' >$web/guest.conf
-tells 'may not fit'
+standby 5 br0 ''
+restarts ''
+tells 'would not start'
 rm root/run/libvirt/qemu/web.pid
 tells ''

@@ -37,7 +37,7 @@ outlook='.afterwards | [(.nodes[] | .name, .spare_memory / 1048576), .failover]'
 plans "$outlook" '["node1",13244,"node3",5052,true]' create web --memory 1G --disk 1M
 succeeds guest create web --memory 1G --disk 1M
 plans "$outlook" '["node1",8040,"node3",-152,false]' create db --memory 5G --disk 1M
-says 'db: warning: may not fit into the memory of node3'
+says 'db: warning: too little memory if node1 fails: r1 starts on node3; web stays off, for lack of 152 MiB'
 plans "$outlook" '["node1",9132,"node3",940,true]' set web --memory 5G
 plans .text $'disk 2 of web has 1 MiB\ndisk 2 of web is on sata\nweb has 60 s to shut down' \
 	set web --disk 2=1M --bus 2=sata --shutdown-timeout 60
@@ -87,8 +87,8 @@ play crm_mon "echo '<pacemaker-result><nodes/><resources><clone id=\"r2-clone\">
 drbd() { printf '%s\n' 'version: 8.4.11 (api:1/proto:86-101)' " $1 C r-----"; }
 line root/proc/drbd "$(drbd '1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate')"
 both_refuse 'No route to host' move web r2
-printf '1\nMemTotal: 8388608 kB\nmounted 0 free=1073741824\nguest 0 off memory=1073741824\nend\n' >look-node2
-plans "[.volume, .afterwards.free / 1048576, ($outlook)]" '["r2",1013,["node2",3960,"node1",12152,true]]' move web r2
+printf '1\nMemTotal: 8388608 kB\nmounted 0 free=1073741824\nend\n' >look-node2
+plans "[.volume, .afterwards.free / 1048576, ($outlook)]" '["r2",1013,["node2",5052,"node1",13244,true]]' move web r2
 endless_restore $guests/web/.filling/1.map
 both_refuse restore move web r2
 rm -r $guests/web/.filling

@@ -278,17 +278,16 @@ test_standby_away() {
 	grep -qx "pinned = node1 node3" $folder/lone/guest.conf || fail "pin: $(cat $folder/lone/guest.conf)"
 }
 
-# They have more memory than half of this node's, which may have to carry two volumes.
 test_too_little_memory() {
 	with_guests
 	with_kvm
-	put root/proc/meminfo <<<'MemTotal:        3145728 kB'
+	put root/proc/meminfo <<<'MemTotal:        2097152 kB'
 	answers 0 create much --memory 64M --disk 1M <<-'END'
-		node1: warning: too little memory if a neighbour fails: the guests here have 1.6 GiB, and the node's 3.0 GiB must then hold the neighbour's guests too; some may be killed
+		much: warning: too little memory even now: the guests on node1 take 1.8 GiB of its 1.5 GiB, so some may be killed if all run
 		much is created on r1
 	END
 	answers 1 set much --memory 64G <<-'END'
-		--memory: error: 64.0 GiB is more than the 3.0 GiB that node1 has
+		--memory: error: 64.0 GiB is more than the 2.0 GiB that node1 has
 	END
 }
 

@@ -276,7 +276,7 @@ b rest
 	echo 1 >root/sys/block/md126/md/degraded
 	status_is 1 "not healthy: array root is degraded: member vdb3 missing; r1 is syncing to node3 (43 %, 4 min 12 s left)"
 	grep -q '^root   md126   raid10  3 of 4   vdb3 missing$' shown || fail "the degraded array: $(grep md126 shown)"
-	grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node; not every disk of this node' shown ||
+	grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node;' shown && grep -qx '  *not every disk of this node' shown ||
 		fail "what can be lost: $(grep '^CAN LOSE' shown)"
 	grep -q '^r1  .* SyncSource 43.7 %  direct  /srv/r1$' shown || fail "the syncing volume: $(grep ^r1 shown)"
 }
@@ -554,7 +554,7 @@ test_simulated_loss() {
 	status_is 1 "not healthy: node3 is not in the cluster; r1 runs without its replica on node3"
 	grep -qx 'note: r3 is on node2, its standby; bring it home when node3 is back' shown || fail "r3: $(cat shown)"
 	grep -qx 'g3     r3      node2  runs' shown || fail "the guests: $(cat shown)"
-	grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1; r3 is up to date only on node2; ' shown ||
+	grep -q '^CAN LOSE   no node: quorum needs every node that is left; r1 is up to date only on node1;$' shown ||
 		fail "what can be lost: $(cat shown)"
 
 	# That is one headline.

@@ -853,14 +853,19 @@ static void a_standby_needs_memory(void **state)
 {
 	(void)state;
 	well();
-	NODE2->proof[0].sample[SAMPLE_GUESTS + MINOR_OWN] = 4096;
+	for (int i = 0; i < NODES; i++)
+		NODE2->ha.guest[i].cost = 4096;
 	assert_string_equal(spare_nodes(NODE2), "123"); /* node3's release does not tell */
-	NODE2->proof[2].sample[SAMPLE_MEMORY] = 4096;
+	NODE2->ha.memory[2] = 8192;
 	assert_string_equal(spare_nodes(NODE2), "123");
-	NODE2->proof[2].sample[SAMPLE_MEMORY] = 4000;
+	NODE2->ha.memory[2] = 8000;
+	assert_string_equal(spare_nodes(NODE2), "123"); /* r3 makes way */
+	NODE2->ha.memory[1] = 8000;
 	char *text = tolerance_of_nodes(NODE2);
-	assert_string_equal(text, "any one node except node1: node3 lacks the memory for the guests of node1");
+	assert_string_equal(text, "any one node except node1: guests would lack memory without node1");
 	free(text);
+	NODE2->ha.guest[2].priority = PRIORITY_LOW;
+	assert_string_equal(spare_nodes(NODE2), "123");
 }
 
 /* --- guests that cannot write --------------------------------------------------------------- */

@@ -55,7 +55,7 @@ static void cpus(void **state)
 static void judged(struct guest_host host, struct guest_needs needs, enum guest_lack lack, const char *beginning)
 {
 	char *clause;
-	assert_int_equal(guest_host_check(&host, "web", &needs, 0, &clause), lack);
+	assert_int_equal(guest_host_check(&host, "web", &needs, &clause), lack);
 	char *begun = xstrndup(clause ? clause : "", clause && !*beginning ? 1 : strlen(beginning));
 	assert_string_equal(begun, beginning);
 	free(begun);
@@ -90,11 +90,6 @@ static void the_rest(void **state)
 	struct guest_needs all =
 		KVM(.model = "X", .machine = "pc-q35-10.0", .bridges = "br0 br7", .memory = 8ULL << 30);
 	judged(host, all, LACK_NOTHING, ""); /* nothing is known */
-	host.memory = 16ULL << 30, host.other_guests = 5ULL << 30;
-	judged(host, all, LACK_NOTHING, "");
-	host.other_guests = 8ULL << 30;
-	judged(host, all, LACK_MEMORY,
-	       "may not fit into the memory of node3 (guests would have 16.0 GiB of 14.0 GiB);");
 	strcpy(host.machine, "pc-q35-9.2");
 	judged(host, all, LACK_PLATFORM, "would not start on node3, which does not know the machine type pc-q35-10.0;");
 	host.no_kvm = true;

@@ -175,6 +175,7 @@ void evaluate(struct findings *all, const struct health_facts *facts, const stru
 		check_replicas(&e);
 		check_fencing(&e);
 		check_resources(&e);
+		check_capacity(&e);
 		check_backups(&e);
 		check_ring(&e);
 		check_membership(&e);

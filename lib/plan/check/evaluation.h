@@ -45,6 +45,7 @@ void check_ring(struct evaluation *e);	     /* LAN, ring cables and routes */
 void check_membership(struct evaluation *e); /* which nodes are in the cluster, and quorum */
 void check_fencing(struct evaluation *e);    /* what a failover needs: fencing, and a Pacemaker that may act */
 void check_resources(struct evaluation *e);  /* volumes and guests as Pacemaker sees them */
+void check_capacity(struct evaluation *e);   /* after those: guests that a failover would leave without memory */
 void check_backups(struct evaluation *e);    /* age and state of the guests' backups, and restores */
 void check_proofs(struct evaluation *e);     /* the self-tests that all nodes send (plan/health/proof.h) */
 void check_alone(struct evaluation *e); /* last: after `ringctl start-alone`, one finding replaces the expected ones */

@@ -11,7 +11,7 @@
 /* A guest that runs must not be restarted because its node was too busy to answer. */
 #define ANSWER_SECONDS 120
 
-void cib_guest_resource(struct text *xml, const char *name, const char *volume)
+void cib_guest_resource(struct text *xml, const char *name, const char *volume, const char *needs)
 {
 	const struct ha_name id = ha_name(HA_GUEST, name);
 	text_add(xml,
@@ -20,7 +20,13 @@ void cib_guest_resource(struct text *xml, const char *name, const char *volume)
 		 id.s, id.s);
 	cib_nvpair(xml, 10, id.s, "name", "%s", name);
 	cib_nvpair(xml, 10, id.s, "volume", "%s", volume);
-	text_add(xml, "        </instance_attributes>\n        <operations>\n");
+	text_add(xml, "        </instance_attributes>\n");
+	if (*needs) {
+		text_add(xml, "        <meta_attributes id=\"%s-notes\">\n", id.s);
+		cib_nvpair(xml, 10, id.s, HA_META_NEEDS, "%s", needs);
+		text_add(xml, "        </meta_attributes>\n");
+	}
+	text_add(xml, "        <operations>\n");
 	cib_op(xml, 10, id.s, &(struct cib_op){.name = "start", .timeout = MEMORY_SECONDS});
 	cib_op(xml, 10, id.s, &(struct cib_op){.name = "stop", .timeout = MEMORY_SECONDS});
 	cib_op(xml, 10, id.s, &(struct cib_op){.name = "monitor", .interval = LOOK_SECONDS, .timeout = ANSWER_SECONDS});

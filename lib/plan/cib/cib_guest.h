@@ -25,8 +25,8 @@
  */
 #define CIB_ASIDE "part-%s"
 
-/* The <primitive>, for <resources>. */
-void cib_guest_resource(struct text *xml, const char *name, const char *volume);
+/* The <primitive>, for <resources>. needs: the value of HA_META_NEEDS; "": it is unknown, and stays as it is. */
+void cib_guest_resource(struct text *xml, const char *name, const char *volume, const char *needs);
 /* The constraints, for <constraints>. A guest without autostart runs only on a node where a person started it. */
 void cib_guest_constraints(struct text *xml, const char *name, const char *volume, bool autostart);
 

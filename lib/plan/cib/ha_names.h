@@ -62,6 +62,8 @@ struct ha_name {
  * does not tell one half of a volume about the other.
  */
 #define HA_ATTR_SECTOR "ringlet-sector"
+/* Permanent: the MiB that its guests can have, and the Mbit/s (or 0) of its own volume's cable: "129024 1000". */
+#define HA_ATTR_MEMORY "ringlet-memory"
 /* A change that makes Pacemaker write its configuration to the disks. It is set and removed at once. */
 #define HA_ATTR_STORE "ringlet-store"
 /* Transient (gone when the node leaves the cluster). "1": a guest without autostart was started on this node. */
@@ -81,7 +83,7 @@ struct ha_name {
 #define HA_ATTR_PAUSED "ringlet-paused-%s" /* why it stands still */
 #define HA_ATTR_UNFIT "ringlet-unfit-%s"   /* why it would not start on the other node of its volume */
 #define HA_UNFIT_SURELY "!"		   /* before that clause: it would not survive the loss of this node */
-#define HA_UNFIT_PERHAPS "?"		   /* it might not */
+#define HA_UNFIT_PERHAPS "?"		   /* it might not, says a node of 0.6.0 */
 /* Transient, by the agent: the guest waits for memory on this node. The value is that of node_state_lacks(). */
 #define HA_ATTR_LACKS "ringlet-lacks-%s"
 /* Transient: rK hangs or is frozen on this node. The value says what will follow. */

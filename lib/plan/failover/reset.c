@@ -58,6 +58,7 @@ const char *reset_obstacle(const struct health_facts *facts, int minor)
 	tolerance_of(&tolerance, facts);
 	/* One guest that cannot follow does not keep the others. Nor does a missing proof, since they all hang now. */
 	memset(tolerance.stranded, 0, sizeof tolerance.stranded);
+	memset(tolerance.no_memory, 0, sizeof tolerance.no_memory);
 	memset(tolerance.unproven, 0, sizeof tolerance.unproven);
 	return tolerance_nodes(&tolerance) & 1U << (facts->node - 1) ? NULL : "the cluster cannot lose that node now";
 }

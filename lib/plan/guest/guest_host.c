@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/num.h"
 #include "plan/guest/guest.h"
 
 /* The levels of x86-64 as QEMU names their features, with AES. Systems refuse to boot below their level. */
@@ -181,6 +180,15 @@ static enum guest_lack check_platform(const struct guest_host *host, const struc
 	return LACK_PLATFORM;
 }
 
+void guest_host_read_sizes(struct guest_host *host, const char *text)
+{
+	const char *total = strstr(text, "MemTotal:");
+	host->memory = total ? strtoull(total + strlen("MemTotal:"), NULL, 10) << 10 : 0;
+	host->volumes = 0;
+	for (const char *at = text; (at = strstr(at, "/size:")); at++)
+		host->volumes += 512 * strtoull(at + strlen("/size:"), NULL, 10);
+}
+
 /* A node has no swap. It needs 1 GiB itself, another for restic, and a bit for each 4 KiB of its volumes. */
 uint64_t guest_host_capacity(const struct guest_host *host)
 {
@@ -194,15 +202,6 @@ uint64_t guest_host_cost(uint64_t memory)
 	return memory + memory / 256 + (64 << 20);
 }
 
-static char *check_memory(const struct guest_host *host, uint64_t wanted)
-{
-	if (!host->memory || wanted <= guest_host_capacity(host))
-		return NULL;
-	return xasprintf("may not fit into the memory of %s (guests would have %s of %s); give guests less memory, or "
-			 "move one",
-			 host->name, size_text(wanted).s, size_text(guest_host_capacity(host)).s);
-}
-
 static char *check_bridges(const struct guest_host *host, const struct guest_needs *needs)
 {
 	for (struct word word = {.rest = needs->bridges}; host->ports && next(&word);)
@@ -213,16 +212,13 @@ static char *check_bridges(const struct guest_host *host, const struct guest_nee
 }
 
 enum guest_lack guest_host_check(const struct guest_host *host, const char *guest, const struct guest_needs *needs,
-				 uint64_t beside, char **clause)
+				 char **clause)
 {
 	struct text what = TEXT_NULL;
 	if ((*clause = check_bridges(host, needs)))
 		return LACK_BRIDGE;
-	enum guest_lack lack = check_platform(host, needs, &what);
-	if (lack != LACK_PLATFORM &&
-	    (*clause = check_memory(host, host->other_guests + beside + guest_host_cost(needs->memory))))
-		lack = LACK_MEMORY;
-	else if (lack != LACK_NOTHING)
+	const enum guest_lack lack = check_platform(host, needs, &what);
+	if (lack != LACK_NOTHING)
 		*clause = xasprintf("%s %s, which %s; %s, run: ringctl guest pin %s",
 				    lack == LACK_PLATFORM ? "would not start on" : "may not migrate live to",
 				    host->name, what.s,

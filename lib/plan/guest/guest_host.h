@@ -22,7 +22,6 @@ struct guest_host {
 	uint64_t volumes;      /* bytes of its two volumes */
 	uint64_t other_guests; /* the cost of the guests that run there on its other volume */
 	uint64_t running;      /* and on the volume in question, if that is in use there */
-	uint64_t stopped;      /* likewise of its guests that do not run */
 	uint64_t free;	       /* bytes of that volume, if it is in use there */
 	bool unmirrored;       /* it is in use there, and its other replica is away or behind */
 	char *ports;	       /* its network interfaces, bridges among them */
@@ -36,6 +35,8 @@ struct guest_host {
 
 void guest_host_free(struct guest_host *host);
 
+/* Sets memory and volumes from a text with /proc/meminfo, and the lines of `grep -H . /sys/block/drbd?/size`. */
+void guest_host_read_sizes(struct guest_host *host, const char *text);
 /* Returns the bytes that all guests of a node can have together: its memory less its own needs; 0 if unknown. */
 uint64_t guest_host_capacity(const struct guest_host *host);
 /* Returns the bytes of that capacity which a guest with this much memory takes, with QEMU's overhead. */
@@ -61,17 +62,16 @@ char *guest_host_cpu(const struct guest_host *a, const struct guest_host *b);
 enum guest_lack {
 	LACK_BRIDGE,   /* it would not start */
 	LACK_PLATFORM, /* likewise, for XFS, KVM, machine type or CPU */
-	LACK_MEMORY,   /* the kernel may kill guests */
 	LACK_FEATURES, /* it would boot with a lesser CPU, but not migrate there */
 	LACK_NOTHING,
 };
 
 /*
- * Checks whether the named guest would run on a node, and returns the worst lack. beside: the guest_host_cost() of the
- * guests that would come with it. *clause, to free, is NULL if nothing lacks; else it says what does, and what to do:
+ * Checks whether the named guest would run on a node, and returns the worst lack. Memory is judged in
+ * plan/capacity. *clause, to free, is NULL if nothing lacks; else it says what does, and what to do:
  * "would not start on node3, which has no bridge br7; ...".
  */
 enum guest_lack guest_host_check(const struct guest_host *host, const char *guest, const struct guest_needs *needs,
-				 uint64_t beside, char **clause);
+				 char **clause);
 
 #endif

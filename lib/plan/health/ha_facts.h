@@ -51,7 +51,9 @@ struct ha_guest {
 	unsigned left_out; /* of that backup: base/left_out.h */
 	int64_t since;	   /* when it appeared or that backup was complete, likewise; 0: unknown */
 
+	uint64_t cost;		/* guest_host_cost(); 0: unknown */
 	enum priority priority; /* its own, or that of a guest which starts after it */
+	bool manual;		/* it has no autostart */
 
 	char paused[240], unfit[240]; /* what its node says of it (HA_ATTR_PAUSED, HA_ATTR_UNFIT); "" */
 	char unusual[240];	      /* a clause about unusual changes in its backups; "" */
@@ -83,6 +85,8 @@ struct ha_facts {
 	bool fencer_down[NODES_MAX]; /* no node runs the resource that reaches its management controller */
 	bool proves[NODES_MAX];	     /* HA_ATTR_PROVES */
 	unsigned sector[NODES_MAX];  /* of the arrays below its volumes, in bytes; 0: unknown */
+	uint64_t memory[NODES_MAX];  /* bytes that its guests can have; 0: unknown */
+	unsigned mbit[NODES_MAX];    /* by volume: the speed of its cable; 0: unknown */
 	struct ha_volume volume[NODES_MAX];
 	int64_t verified; /* when the backups were last checked, in seconds since 1970; 0: unknown */
 	bool spoiled;	  /* with errors */

@@ -39,12 +39,11 @@ struct cable_quality {
 };
 
 enum sample {
-	SAMPLE_MEMORY, /* MiB that are available; 0: unknown */
-	SAMPLE_LOW,    /* 1: that has been too little for some rounds */
-	SAMPLE_GUESTS, /* two, by the minor of their volume: MiB that the guests which run there may use */
-	SAMPLE_FLAPPING = SAMPLE_GUESTS + 2, /* the volumes that keep reconnecting, as bits: 1 << (number - 1) */
-	SAMPLE_LAN,			     /* likewise the nodes to which pings get lost */
-	SAMPLE_LAN_LOSS,		     /* per mille of the pings, to the worst of those */
+	SAMPLE_MEMORY,	 /* MiB that are available; 0: unknown */
+	SAMPLE_LOW,	 /* 1: that has been too little for some rounds */
+	SAMPLE_FLAPPING, /* the volumes that keep reconnecting, as bits: 1 << (number - 1) */
+	SAMPLE_LAN,	 /* likewise the nodes to which pings get lost */
+	SAMPLE_LAN_LOSS, /* per mille of the pings, to the worst of those */
 	SAMPLES,
 };
 

@@ -57,7 +57,7 @@ unsigned tolerance_nodes(const struct tolerance_facts *f)
 	unsigned set = 0;
 	for (int node = 1; node <= f->n; node++) {
 		bool can = f->quorate && f->member[node - 1] && !f->unfenced[node - 1] && !f->stranded[node - 1] &&
-			   quorum_without(f, node) && !(unproven(f) & ~(1U << (node - 1)));
+			   !f->no_memory[node - 1] && quorum_without(f, node) && !(unproven(f) & ~(1U << (node - 1)));
 		for (int v = 0; v < f->n; v++)
 			can = can && place_without(f, &f->volume[v], node);
 		if (can)
@@ -178,6 +178,21 @@ static void add_unfenced(struct text *text, const struct tolerance_facts *f, uns
 	add_names(text, f, set);
 }
 
+static void add_no_memory(struct text *text, const struct tolerance_facts *f, unsigned lost)
+{
+	unsigned set = 0;
+	for (int i = 0; i < f->n; i++)
+		if (lost & 1U << i && f->no_memory[i])
+			set |= 1U << i;
+	if (!set)
+		return;
+	text_add(text, "%sguests would lack memory without ", text->length ? "; " : "");
+	if (set == members(f))
+		text_add(text, "any one node");
+	else
+		add_names(text, f, set);
+}
+
 /* Why not all members can be lost. */
 static char *reasons(const struct tolerance_facts *f, unsigned lost)
 {
@@ -196,16 +211,14 @@ static char *reasons(const struct tolerance_facts *f, unsigned lost)
 		add_names(&text, f, needed);
 	add_volumes(&text, f);
 	add_unfenced(&text, f, lost);
+	add_no_memory(&text, f, lost);
 	if (unproven(f)) {
 		text_add(&text, "%sthere is no proof that ", text.length ? "; " : "");
 		add_names(&text, f, unproven(f));
 		text_add(&text, " could take over");
 	}
 	for (int i = 0; i < f->n; i++)
-		if (lost & 1U << i && f->no_memory[i])
-			text_add(&text, "%s%s lacks the memory for the guests of %s", text.length ? "; " : "",
-				 f->name[f->no_memory[i] - 1], f->name[i]);
-		else if (lost & 1U << i && f->stranded[i])
+		if (lost & 1U << i && f->stranded[i])
 			text_add(&text, "%sguest %s needs %s", text.length ? "; " : "", f->stranded[i], f->name[i]);
 	return text_take(&text);
 }

@@ -34,7 +34,7 @@ struct tolerance_facts {
 	bool unfenced[NODES_MAX];	 /* nothing could fence it now, so its volumes would stay down */
 	bool unproven[NODES_MAX];	 /* it has no good proof, and may fail as soon as it is needed */
 	const char *stranded[NODES_MAX]; /* a guest there that its other node may not be able to run; NULL: none */
-	int no_memory[NODES_MAX];	 /* number of that other node, if it is short of memory for it now; else 0 */
+	bool no_memory[NODES_MAX];	 /* without it, a guest that is not of low priority would lack memory */
 	struct tolerance_volume volume[NODES_MAX];
 };
 

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "plan/cib/ha_names.h"
 #include "plan/cluster/fencing.h"
+#include "plan/health/capacity_facts.h"
 #include "plan/health/tolerance.h"
 
 /* For one of this node's volumes: DRBD knows the other replica while the two are connected. */
@@ -42,18 +43,25 @@ static bool can_be_fenced(const struct health_facts *facts, int node)
 				     (fencing & FENCING_WATCHDOG && !facts->ha.no_watchdog_timeout));
 }
 
-/* With two nodes, the guests of both volumes would go to the same one. */
-static void take_memory(struct tolerance_facts *tolerance, const struct health_facts *facts, const struct ha_guest *g)
+/* It takes the replicas' states from the tolerance, which knows this node's volumes better than Pacemaker does. */
+static void take_capacity(struct tolerance_facts *tolerance, const struct health_facts *facts)
 {
-	const struct cluster_volume *plan = &facts->cluster->volume[g->volume - 1];
-	const int other = cluster_peer(plan, g->node), minor = plan->home == g->node ? MINOR_OWN : MINOR_COPY;
-	const unsigned *guests = facts->proof[g->node - 1].sample + SAMPLE_GUESTS, *to = facts->proof[other - 1].sample;
-	const unsigned needed = guests[minor] + (facts->cluster->n == 2 ? guests[!minor] : 0);
-	if (proof_is_fresh(&facts->proof[other - 1]) &&
-	    (to[SAMPLE_LOW] || (to[SAMPLE_MEMORY] && to[SAMPLE_MEMORY] < needed))) {
-		tolerance->stranded[g->node - 1] = g->name;
-		tolerance->no_memory[g->node - 1] = other;
+	struct capacity_facts capacity;
+	capacity_of(&capacity, facts);
+	for (int v = 0; v < capacity.n; v++)
+		memcpy(capacity.volume[v].good, tolerance->volume[v].good, sizeof capacity.volume[v].good);
+	for (int node = 1; node <= capacity.n; node++) {
+		struct capacity_failure failure;
+		capacity_fail(&failure, NULL, &capacity, node);
+		tolerance->no_memory[node - 1] = !failure.fits;
+		for (size_t i = 0; i < capacity.guests; i++) { /* something else may have taken the memory */
+			const int v = capacity.guest[i].volume - 1, to = failure.first[v];
+			tolerance->no_memory[node - 1] |= capacity.volume[v].on == node && to &&
+							  proof_is_fresh(&facts->proof[to - 1]) &&
+							  facts->proof[to - 1].sample[SAMPLE_LOW];
+		}
 	}
+	capacity_free(&capacity);
 }
 
 void tolerance_of(struct tolerance_facts *tolerance, const struct health_facts *facts)
@@ -80,9 +88,8 @@ void tolerance_of(struct tolerance_facts *tolerance, const struct health_facts *
 		const struct ha_guest *guest = &facts->ha.guest[i];
 		if (strspn(guest->unfit, HA_UNFIT_SURELY HA_UNFIT_PERHAPS) && !tolerance->stranded[guest->node - 1])
 			tolerance->stranded[guest->node - 1] = guest->name;
-		if (guest->node && guest->volume && guest->wanted)
-			take_memory(tolerance, facts, guest);
 	}
+	take_capacity(tolerance, facts);
 }
 
 bool tolerates_cable_loss(const struct health_facts *facts)

@@ -15,6 +15,7 @@
 #include "plan/cluster/fencing.h"
 #include "sys/os/xml.h"
 #include "sys/pacemaker/backup_attrs.h"
+#include "sys/pacemaker/probe_memory.h"
 
 #define CONFIG_LIMIT (64U << 20) /* a thousand guests take 2 MB */
 
@@ -241,6 +242,7 @@ static void read_run_rule(struct health_facts *facts, const struct ha_state *sta
 	xml_attribute(attribute, sizeof attribute, expression, "attribute");
 	const struct ha_name wanted = ha_name(HA_ATTR_RUN, guest->name);
 	int at = guest->volume ? facts->ha.volume[guest->volume - 1].mounted : 0;
+	guest->manual |= strcmp(attribute, wanted.s) == 0;
 	if (strcmp(attribute, wanted.s) == 0)
 		guest->wanted &= at && says_one(ha_attribute(state, facts->cluster->node[at - 1].name, wanted.s));
 }
@@ -305,6 +307,7 @@ static void take_config(struct health_facts *facts, const struct ha_state *state
 	each(constraints, "rsc_location", facts, read_fence);
 	for (const xmlNode *c = xml_child(constraints, "rsc_location"); c; c = xml_next(c))
 		read_run_rule(facts, state, c);
+	probe_memory(facts, config);
 	xmlFreeDoc(doc);
 }
 

@@ -8,18 +8,8 @@
 #include "base/text.h"
 #include "plan/guest/guest_end.h"
 #include "plan/guest/guest_host.h"
+#include "ringctl/capacity_probe.h"
 #include "ringctl/guest/guest_read.h"
-
-static uint64_t capacity_of(const char *root)
-{
-	char *info = read_file_at(1 << 16, "%s/proc/meminfo", root);
-	const char *total = info ? strstr(info, "MemTotal:") : NULL;
-	struct guest_host host = {.memory = total ? strtoull(total + strlen("MemTotal:"), NULL, 10) << 10 : 0};
-	for (int minor = 0; minor < 2; minor++)
-		host.volumes += 512 * read_number("%s/sys/block/drbd%d/size", root, minor);
-	free(info);
-	return guest_host_capacity(&host);
-}
 
 static uint64_t defined_memory(const char *path)
 {
@@ -113,7 +103,7 @@ static void add_processes(struct tenants *all, const struct agent *agent)
 /* The agent's own volume comes first, since a move may have left a folder of the same name on the other one. */
 void tenants_probe(struct tenants *all, const struct agent *agent)
 {
-	*all = (struct tenants){.capacity = capacity_of(agent->root)};
+	*all = (struct tenants){.capacity = capacity_of_this_node(agent->root)};
 	for (int i = 0; i < NODES_MAX; i++) {
 		char name[3];
 		const struct tenant on = {.volume = (agent->volume[1] - '1' + i) % NODES_MAX + 1};

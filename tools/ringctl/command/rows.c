@@ -68,6 +68,11 @@ static const struct row rows[] = {
 	"cables and disks.",
 	OPTIONS({"ring", .help = "also draw the ring"}, JSON, {"brief", .help = "print one line, as at each login"},
 	ROOT)},
+{"capacity", NULL, "", GROUP_STATE, cmd_capacity, .read_only = true, .example = "--memory 16G",
+	.purpose = "show which guests would run if a node fails, and the room that is left",
+	.more = "Exit status 1: after some failure a guest above low priority would not run, or that is not known.",
+	OPTIONS({"memory", "SIZE", .check = rows_check_size, .help = "propose a volume for a new guest of this size"},
+	JSON, ROOT)},
 {"events", NULL, "[SUBJECT]", GROUP_STATE, cmd_events, .read_only = true, .example = "--person anna --since 30d",
 	.purpose = "show what has happened in the cluster, and who did what",
 	.more = "It shows one day; with a kind, person or subject, all that is kept. A TIME is an age (90m, 12h, 30d), "

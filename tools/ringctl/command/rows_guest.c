@@ -14,7 +14,8 @@
 	{"plan", .read_only = true, .help = "only check it; show room, memory and failover afterwards"}
 #define PLAN PLAN_ONLY, {"json", .help = "with --plan: print JSON"}
 #define NEW_GUEST \
-	{"volume", "rK", .help = "on this volume, or that of this node; default: this node's own"}, \
+	{"volume", "rK", .help = "on this volume, or that of this node; default: this node's own, " \
+	 "or with a spare node the one that ringctl capacity proposes"}, \
 	{"memory", A_SIZE, .help = "such as 512M or 2G, in powers of 1024"}, \
 	{"cpus", "N", .min = 1, .max = 1000, .help = "default: 1"}, \
 	{"disk", A_SIZE, .help = "add an empty disk, or enlarge an image; repeatable"}, \
@@ -188,7 +189,7 @@ const struct row rows_guest[] = {
 	"import goes on where the first has stopped.",
 	OPTIONS({"plan", .read_only = true, .help = "show guests, networks, room, memory and hours; copy nothing"},
 	{"json", .help = "with --plan: print JSON"},
-	{"volume", "rK", .help = "on this volume; default: this node's own"},
+	{"volume", "rK", .help = "on this volume; default: this node's own, or with a spare node the emptiest"},
 	{"thin", .help = "disks take room only for their data"},
 	{"bus", "virtio|scsi|sata", .help = "for all disks; default: sata"}, {"nic", "MODEL", .help = "for all cards"},
 	{"port-group", "GROUP=NAME",

@@ -239,7 +239,7 @@ static int take_over(const struct guest_site *site, const char *name, int volume
 		move_disks(&make, facts, NULL, report);
 	guest_make_end(&make, report);
 	if (result == 0)
-		result = guest_resource_put(name, guest_site_volume_name(site, volume), true, report);
+		result = guest_resource_put(site, volume, name, true, report);
 	return result;
 }
 

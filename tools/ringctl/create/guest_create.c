@@ -98,7 +98,7 @@ static int make_guest(struct guest_wish *wish, const struct guest_site *site, in
 	guest_make_end(&make, report);
 	if (result)
 		return result;
-	if (guest_resource_put(name, wish->guest.volume, wish->guest.autostart, report) < 0) {
+	if (guest_resource_put(site, volume, name, wish->guest.autostart, report) < 0) {
 		report_add(report, SEVERITY_NOTE, name,
 			   "is created, and will be added to Pacemaker as soon as that is possible");
 		if (guest_password_waits(site, volume, name))
@@ -271,6 +271,8 @@ static int check(struct guest_wish *wish, const struct machine *machine, const s
 	for (unsigned k = 0; k < wish->guest.nics; k++)
 		text_add(&bridges, "%s ", wish->guest.nic[k].bridge);
 	fit.needs = (struct guest_needs){.memory = wish->guest.memory, .bridges = bridges.s};
+	fit.priority = wish->guest.priority;
+	fit.manual = !wish->guest.autostart;
 	const bool sized = !machine->sealed || (wish->cloud && wish->guest.disk[0].size);
 	const int result = sized ? guest_fit_check(site, &fit, report) : 0;
 	text_free(&bridges);
@@ -308,7 +310,8 @@ static int plan_or_send(struct guest_wish *wish, const struct guest_site *site, 
 static int create_on(struct guest_wish *wish, const struct guest_site *site)
 {
 	struct report report = REPORT_NULL;
-	int volume = wish->volume ? guest_volume(site, wish->volume) : site->self.node;
+	int volume = wish->volume ? guest_volume(site, wish->volume)
+				  : guest_fit_default_volume(site, wish->guest.memory, wish->here);
 	if (!volume)
 		return option_point_to_help();
 	int node = guest_holder(site, volume, wish->here);

@@ -143,9 +143,9 @@ static int rename_resource(const struct rename *r)
 {
 	const char *volume = guest_site_volume_name(r->site, r->volume);
 	char old[4];
-	if (guest_resource_put(r->to, volume, false, r->report) < 0 ||
+	if (guest_resource_put(r->site, r->volume, r->to, false, r->report) < 0 ||
 	    guest_want(r->site, r->volume, r->to, false, r->report) < 0 ||
-	    guest_resource_put(r->to, volume, r->settings.autostart, r->report) < 0 ||
+	    guest_resource_put(r->site, r->volume, r->to, r->settings.autostart, r->report) < 0 ||
 	    guest_resource_volume(r->from, old, r->report) < 0)
 		return -1;
 	return strcmp(old, volume) == 0 && !guest_site_has(r->site, r->volume, r->from)

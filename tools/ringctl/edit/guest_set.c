@@ -244,6 +244,14 @@ static void describe_settings(struct text *to, const struct guest_settings *s, c
 			 s->start_delay, s->after);
 }
 
+/* Other nodes judge by this which guests fit. If it fails, ringctl care tries again. */
+static void tell_pacemaker(const struct guest_site *site)
+{
+	struct report ignored = REPORT_NULL;
+	guest_site_reconcile(site, &ignored);
+	report_free(&ignored);
+}
+
 static int edit_guest(struct edit *edit, const struct guest_args *args, const struct guest_site *site, int volume,
 		      struct report *report)
 {
@@ -268,6 +276,8 @@ static int edit_guest(struct edit *edit, const struct guest_args *args, const st
 		return -1;
 	if (call_option(call, "priority"))
 		guest_process_rank(site->root, args->name, s.priority);
+	if (call_option(call, "memory") || call_option(call, "priority") || call_option(call, "after"))
+		tell_pacemaker(site);
 	fputs(edit->summary.s, stdout);
 	return 0;
 }

@@ -317,7 +317,8 @@ int cmd_esxi_import(struct call *call)
 {
 	struct batch b = {call, .site = guest_site_of(call)};
 	const char *volume = call_option(call, "volume");
-	b.volume = volume ? guest_volume(b.site, volume) : b.site->self.node;
+	b.volume =
+		volume ? guest_volume(b.site, volume) : guest_fit_default_volume(b.site, 0, call_option(call, "here"));
 	if (!b.volume)
 		return option_point_to_help();
 	const int node = guest_holder(b.site, b.volume, call_option(call, "here"));

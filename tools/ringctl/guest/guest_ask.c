@@ -157,19 +157,14 @@ static char *ports(const char *answer)
 static void take_probe(struct guest_host *host, const char *answer, int minor)
 {
 	struct node_state state;
-	const char *total = strstr(answer, "MemTotal:");
-	host->memory = total ? strtoull(total + strlen("MemTotal:"), NULL, 10) << 10 : 0;
+	guest_host_read_sizes(host, answer);
 	host->ports = ports(answer);
-	for (const char *at = answer; (at = strstr(at, "/size:")); at++)
-		host->volumes += 512 * strtoull(at + strlen("/size:"), NULL, 10);
 	node_state_parse(&state, strstr(answer, "version: ") ?: answer); /* /proc/drbd has to come first */
 	for (size_t i = 0; i < state.guests; i++)
 		if (state.guest[i].running && state.guest[i].minor == minor)
 			host->running += guest_host_cost(state.guest[i].memory);
 		else if (state.guest[i].running)
 			host->other_guests += guest_host_cost(state.guest[i].memory);
-		else if (state.guest[i].minor == minor)
-			host->stopped += guest_host_cost(state.guest[i].memory);
 	host->free = state.free[minor] > 0 ? (uint64_t)state.free[minor] : 0;
 	host->unmirrored = state.drbd[minor].role == ROLE_PRIMARY && !drbd_peer_is_good(&state.drbd[minor]);
 	node_state_free(&state);

@@ -12,12 +12,7 @@
 
 /* Guests in one change. Pacemaker's tools refuse a message that is larger than 128 KiB after compression. */
 #define AT_ONCE 50
-#define IDS 13 /* of a guest and its parts */
-
-struct guest_wanted {
-	const char *name, *volume;
-	bool autostart;
-};
+#define IDS 15 /* of a guest and its parts */
 
 struct guest_cib {
 	struct guest_resource *known;
@@ -170,7 +165,7 @@ static xmlDoc *change_for(const struct guest_cib *cib, const struct guest_wanted
 	struct text xml = TEXT_NULL;
 	text_add(&xml, "<configuration>\n<resources>\n");
 	for (size_t i = 0; i < count; i++)
-		cib_guest_resource(&xml, list[i].name, list[i].volume);
+		cib_guest_resource(&xml, list[i].name, list[i].volume, list[i].needs);
 	text_add(&xml, "</resources>\n<constraints>\n");
 	for (size_t i = 0; i < count; i++)
 		cib_guest_constraints(&xml, list[i].name, list[i].volume, list[i].autostart);
@@ -220,13 +215,25 @@ static bool has_run_rule(const struct guest_cib *cib, const char *name)
 	return find(cib, part_id(cib, ha_name(CIB_GUEST_RUN, name).s).s) != NULL;
 }
 
-void guest_cib_want(struct guest_cib *cib, const char *name, const char *volume, bool autostart)
+struct guest_wanted guest_cib_wanted(const struct guest_site *site, int volume, const char *name, bool autostart)
 {
-	const struct guest_wanted wanted = {name, volume, autostart};
+	struct guest_wanted wanted = {.volume = guest_site_volume_name(site, volume), .autostart = autostart};
+	struct guest_settings settings;
+	const uint64_t memory = guest_site_memory(site, volume, name);
+	text_fit(wanted.name, sizeof wanted.name, "%s", name);
+	if (memory && guest_site_settings(&settings, site, volume, name, NULL) == 0)
+		text_fit(wanted.needs, sizeof wanted.needs, "%llu %s%s%s", (unsigned long long)((memory - 1) >> 20) + 1,
+			 priority_name(settings.priority), *settings.after ? " " : "", settings.after);
+	return wanted;
+}
+
+void guest_cib_want(struct guest_cib *cib, const struct guest_wanted *wanted)
+{
 	xmlNode *obstacle;
-	xmlDoc *change = change_for(cib, &wanted, 1, &obstacle);
-	if (obstacle || !has_all(cib, xmlDocGetRootElement(change)) || (autostart && has_run_rule(cib, name)))
-		*ARRAY_APPEND(cib->lacking, cib->lacks) = wanted;
+	xmlDoc *change = change_for(cib, wanted, 1, &obstacle);
+	if (obstacle || !has_all(cib, xmlDocGetRootElement(change)) ||
+	    (wanted->autostart && has_run_rule(cib, wanted->name)))
+		*ARRAY_APPEND(cib->lacking, cib->lacks) = *wanted;
 	xmlFreeDoc(change);
 }
 
@@ -240,6 +247,8 @@ static bool tell_together(const struct guest_cib *cib, const struct guest_wanted
 	return told;
 }
 
+static int put_alone(const struct guest_wanted *wanted, struct report *report);
+
 int guest_cib_tell(struct guest_cib *cib, struct report *report)
 {
 	int result = 0;
@@ -249,7 +258,7 @@ int guest_cib_tell(struct guest_cib *cib, struct report *report)
 		const bool together = tell_together(cib, list, count);
 		for (const struct guest_wanted *w = list; w < list + count; w++) {
 			if (!together)
-				result |= guest_resource_put(w->name, w->volume, w->autostart, report);
+				result |= put_alone(w, report);
 			else if (w->autostart && has_run_rule(cib, w->name))
 				result |= remove_constraint(cib, "rsc_location", CIB_GUEST_RUN, w->name, report);
 		}
@@ -272,15 +281,22 @@ static int put(struct guest_cib *cib, const struct guest_wanted *wanted, struct 
 	return wanted->autostart ? remove_constraint(cib, "rsc_location", CIB_GUEST_RUN, wanted->name, report) : 0;
 }
 
-int guest_resource_put(const char *name, const char *volume, bool autostart, struct report *report)
+static int put_alone(const struct guest_wanted *wanted, struct report *report)
 {
 	int result = 1;
 	for (int round = 0; result > 0 && round <= IDS; round++) {
 		struct guest_cib *cib = guest_cib_open(report);
-		result = cib ? put(cib, &(struct guest_wanted){name, volume, autostart}, report) : -1;
+		result = cib ? put(cib, wanted, report) : -1;
 		guest_cib_free(cib);
 	}
-	return result > 0 ? report_error(report, name, "its ids in Pacemaker do not come free") : result;
+	return result > 0 ? report_error(report, wanted->name, "its ids in Pacemaker do not come free") : result;
+}
+
+int guest_resource_put(const struct guest_site *site, int volume, const char *name, bool autostart,
+		       struct report *report)
+{
+	const struct guest_wanted wanted = guest_cib_wanted(site, volume, name, autostart);
+	return put_alone(&wanted, report);
 }
 
 /*

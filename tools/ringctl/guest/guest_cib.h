@@ -8,6 +8,7 @@
  */
 
 #include "guest_read.h"
+#include "guest_site.h"
 
 struct guest_cib; /* opaque */
 
@@ -18,11 +19,18 @@ void guest_cib_free(struct guest_cib *cib);
 /* The guests that Pacemaker knows; they belong to cib. Returns their number. */
 int guest_cib_known(const struct guest_cib *cib, const struct guest_resource **list);
 
-/*
- * Notes that Pacemaker should have this guest, as guest_resource_put() makes it. name and volume have to stay until
- * guest_cib_tell().
- */
-void guest_cib_want(struct guest_cib *cib, const char *name, const char *volume, bool autostart);
+/* A guest as Pacemaker should have it. */
+struct guest_wanted {
+	char name[GUEST_NAME_TEXT];
+	const char *volume;
+	bool autostart;
+	char needs[64]; /* HA_META_NEEDS */
+};
+
+/* Makes that from the guest's folder on a volume that is in use here. */
+struct guest_wanted guest_cib_wanted(const struct guest_site *site, int volume, const char *name, bool autostart);
+/* Notes that Pacemaker should have this guest. */
+void guest_cib_want(struct guest_cib *cib, const struct guest_wanted *wanted);
 /* Tells Pacemaker what it lacks of that. 0 or -1. */
 int guest_cib_tell(struct guest_cib *cib, struct report *report);
 

@@ -12,6 +12,8 @@
 #include "guest_ask.h"
 #include "guest_platform.h"
 #include "guest_read.h"
+#include "plan/capacity/capacity_report.h"
+#include "ringctl/capacity_probe.h"
 #include "sys/virt/guest_filling.h"
 
 /* ---- memory ---- */
@@ -27,23 +29,6 @@ static uint64_t of_node(const struct guest_site *site)
 	return (uint64_t)kib << 10;
 }
 
-/* Of the other guests of a volume that is in use here. cost: by guest_host_cost(). */
-static uint64_t of_volume(const struct guest_site *site, int volume, const char *except, bool cost,
-			  struct report *report)
-{
-	char **names;
-	uint64_t sum = 0;
-	int count = guest_site_names(site, volume, &names, report);
-	for (int i = 0; i < count; i++) {
-		struct guest_facts facts;
-		if (guest_site_facts(&facts, site, volume, names[i]) == 0 && strcmp(names[i], except) != 0)
-			sum += cost ? guest_host_cost(facts.memory) : facts.memory;
-		guest_facts_free(&facts);
-	}
-	guest_names_free(names, count);
-	return sum;
-}
-
 static int check_size(uint64_t memory, const char *node, uint64_t total, const char *where, struct report *report)
 {
 	if (total && memory > total)
@@ -57,39 +42,158 @@ int guest_fit_memory(const struct guest_site *site, uint64_t memory, struct repo
 	return check_size(memory, guest_site_node(site), of_node(site), "--memory", report);
 }
 
-/* Each of a node's two volumes has half of its memory. True: there is a warning. */
-static bool warn_of_half(const struct guest_site *site, const struct guest_fit *fit, uint64_t volumes,
-			 struct report *report)
+/* The cluster as it is after the change. */
+struct outlook {
+	struct capacity_probe probe;
+	struct capacity_facts *facts;
+	char **names; /* of the volume's guests, if it is in use here */
+	int count;
+	struct capacity_guest guest; /* the one in question, which is the last in the facts */
+};
+
+static struct capacity_guest stored_guest(const struct guest_site *site, int volume, const char *name)
 {
-	uint64_t memory = of_node(site), sum = fit->needs.memory, room = 0;
-	for (int v = 1; v <= site->self.cluster.n; v++) {
-		sum += site->here[v] ? of_volume(site, v, fit->name, false, report) : 0;
-		room += site->here[v] ? memory / 2 : 0;
+	struct guest_settings settings = {.autostart = true};
+	guest_site_settings(&settings, site, volume, name, NULL);
+	return (struct capacity_guest){name,
+				       volume,
+				       guest_host_cost(guest_site_memory(site, volume, name)),
+				       settings.priority,
+				       .runs = true,
+				       .manual = !settings.autostart};
+}
+
+/* All guests of the volume count, running or not. Its folders are newer than what Pacemaker has. */
+static void add_neighbours(struct outlook *o, const struct guest_site *site, const struct guest_fit *fit)
+{
+	const struct ha_facts *ha = &o->probe.health->ha;
+	size_t kept = 0;
+	for (size_t i = 0; i < o->facts->guests; i++)
+		if (o->facts->guest[i].volume != fit->volume && strcmp(o->facts->guest[i].name, fit->name) != 0)
+			o->facts->guest[kept++] = o->facts->guest[i];
+	o->facts->guests = kept;
+	o->count = site->here[fit->volume] ? guest_site_names(site, fit->volume, &o->names, NULL) : -1;
+	for (int i = 0; i < o->count; i++)
+		if (strcmp(o->names[i], fit->name) != 0)
+			capacity_add(o->facts, stored_guest(site, fit->volume, o->names[i]));
+	for (const struct ha_guest *g = ha->guest; o->count < 0 && g && g < ha->guest + ha->guests; g++)
+		if (g->volume == fit->volume && strcmp(g->name, fit->name) != 0)
+			capacity_add(o->facts, (struct capacity_guest){g->name, g->volume, g->cost, g->priority,
+								       .runs = true, .manual = g->manual});
+}
+
+/* A node that is away will come back, so it counts as there. host: the volume's two nodes, asked just now. */
+static void outlook_begin(struct outlook *o, const struct guest_site *site, const struct guest_fit *fit,
+			  const struct guest_host host[2])
+{
+	const int stored = fit->from ?: fit->volume;
+	*o = (struct outlook){.facts = &o->probe.facts};
+	capacity_probe(&o->probe, &site->self, NULL);
+	for (int i = 0; i < o->facts->n; i++) {
+		struct capacity_volume *v = &o->facts->volume[i];
+		v->on = i + 1 == fit->volume ? fit->node : site->here[i + 1] ? site->self.node : v->on ?: v->prefers;
+		v->good[0] = v->good[1] = true;
+		o->facts->node[i].closed = false;
 	}
-	const uint64_t capacity = guest_host_capacity(&(struct guest_host){.memory = memory, .volumes = volumes});
-	if (memory && sum > capacity)
-		report_warning(report, guest_site_node(site),
-			       "too little memory even now: the guests here have %s, but the node has %s for them; "
-			       "if all of them run, some may be killed",
-			       size_text(sum).s, size_text(capacity).s);
-	else if (memory && sum > room)
-		report_warning(report, guest_site_node(site),
-			       "too little memory if a neighbour fails: the guests here have %s, and the node's %s "
-			       "must then hold the neighbour's guests too; some may be killed",
-			       size_text(sum).s, size_text(memory).s);
-	return memory && (sum > room || sum > capacity);
+	o->facts->node[site->self.node - 1].memory = capacity_of_this_node(site->root);
+	for (const struct guest_host *h = host; h < host + 2; h++)
+		if (h->memory)
+			o->facts->node[cluster_number(&site->self.cluster, h->name) - 1].memory =
+				guest_host_capacity(h);
+	add_neighbours(o, site, fit);
+	o->guest = site->here[stored] && guest_site_has(site, stored, fit->name)
+			   ? stored_guest(site, stored, fit->name)
+			   : (struct capacity_guest){fit->name, .priority = fit->priority, .runs = true,
+						     .manual = fit->manual};
+	o->guest.volume = fit->volume;
+	o->guest.cost = guest_host_cost(fit->needs.memory) + fit->more * guest_host_cost(0);
+	capacity_add(o->facts, o->guest);
+}
+
+static void outlook_end(struct outlook *o)
+{
+	if (o->count >= 0)
+		guest_names_free(o->names, o->count);
+	capacity_probe_free(&o->probe);
+}
+
+static uint64_t lack_after(const struct capacity_facts *facts, int node)
+{
+	struct capacity_failure failure;
+	capacity_fail(&failure, NULL, facts, node);
+	return failure.plan.lacks_above_low;
+}
+
+/* Describes the first lack of memory that the guest adds to, to be freed; NULL: there is none. */
+static char *shortage(const struct capacity_facts *facts, const struct capacity_facts *without, int holder)
+{
+	const uint64_t used = capacity_used(facts, 0, holder), limit = capacity_limit(facts, holder);
+	if (used > limit)
+		return xasprintf(
+			"too little memory even now: the guests on %s take %s of its %s, so some may be killed "
+			"if all run",
+			facts->node[holder - 1].name, size_text(used).s, size_text(limit).s);
+	for (int i = 0; i < facts->n; i++) {
+		const int node = (holder - 1 + i) % facts->n + 1;
+		if (lack_after(facts, node) <= lack_after(without, node))
+			continue;
+		char *outcome = capacity_failure_text(facts, node);
+		char *text = xasprintf("too little memory if %s fails: %s", facts->node[node - 1].name, outcome);
+		free(outcome);
+		return text;
+	}
+	return NULL;
+}
+
+static void warn_of_memory(const struct outlook *o, const struct guest_fit *fit, struct report *report)
+{
+	struct capacity_facts without = *o->facts;
+	bool fits;
+	without.guests--;
+	char *text = shortage(o->facts, &without, fit->node);
+	if (!text)
+		return;
+	const int better = capacity_propose(&without, o->guest.cost, 0, &fits);
+	if (fits && better != fit->volume)
+		report_warning(report, fit->name, "%s; %s has room for it", text, without.volume[better - 1].name);
+	else
+		report_warning(report, fit->name, "%s", text);
+	free(text);
+}
+
+void guest_fit_warn_of_memory(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	const struct guest_fit fit = {name, volume, site->self.node,
+				      .needs.memory = guest_site_memory(site, volume, name)};
+	struct outlook outlook;
+	outlook_begin(&outlook, site, &fit, (const struct guest_host[2]){{0}});
+	warn_of_memory(&outlook, &fit, report);
+	outlook_end(&outlook);
+}
+
+int guest_fit_default_volume(const struct guest_site *site, uint64_t memory, bool local)
+{
+	struct capacity_probe probe;
+	unsigned among = 0;
+	if (!site->self.cluster.spare)
+		return site->self.node;
+	capacity_probe(&probe, &site->self, NULL);
+	for (int v = 1; v <= probe.facts.n; v++)
+		among |= site->here[v] || (!local && probe.facts.volume[v - 1].on) ? 1U << (v - 1) : 0;
+	const int volume = capacity_propose(&probe.facts, guest_host_cost(memory), among, NULL);
+	capacity_probe_free(&probe);
+	return volume;
 }
 
 /* ---- all that a guest needs ---- */
 
 /* Machine type and CPU are no obstacle to a move, because guest_fit_adapt() mends them. */
 static enum guest_lack check_node(const struct guest_host *host, bool holder, const struct guest_fit *fit,
-				  uint64_t beside, struct report *report)
+				  struct report *report)
 {
 	char *clause;
-	const struct guest_needs rest = {.memory = fit->needs.memory, .bridges = fit->needs.bridges};
-	const enum guest_lack lack =
-		guest_host_check(host, fit->name, fit->from ? &rest : &fit->needs, beside, &clause);
+	const struct guest_needs rest = {.bridges = fit->needs.bridges};
+	const enum guest_lack lack = guest_host_check(host, fit->name, fit->from ? &rest : &fit->needs, &clause);
 	const bool refused = fit->from && holder && lack == LACK_BRIDGE;
 	if (clause)
 		report_add(report, refused ? SEVERITY_ERROR : SEVERITY_WARNING, fit->name, "%s", clause);
@@ -99,29 +203,50 @@ static enum guest_lack check_node(const struct guest_host *host, bool holder, co
 	return lack;
 }
 
-/* host: the node that uses the volume, and the other one. guests: the cost of all on the volume. */
-static void put_afterwards(const struct guest_fit *fit, const struct guest_host host[2], uint64_t guests, bool starts,
-			   bool answered)
+/* Bytes that are left on a node with the volumes in these places; below 0: missing. */
+static int64_t spare_on(const struct capacity_facts *facts, const int *on, int node, int failed)
+{
+	int64_t spare = (int64_t)facts->node[node - 1].memory;
+	for (const struct capacity_guest *g = facts->guest; g < facts->guest + facts->guests; g++) {
+		const int now = facts->volume[g->volume - 1].on;
+		if ((on ? on[g->volume - 1] : now) == node && !(g->manual && now == failed))
+			spare -= (int64_t)g->cost;
+	}
+	return spare;
+}
+
+/* host: the node that uses the volume, and the other one. */
+static void put_afterwards(const struct guest_fit *fit, const struct guest_host host[2],
+			   const struct capacity_facts *facts, bool starts, bool answered)
 {
 	struct json_object *to = json_put_object(fit->plan, "afterwards"), *nodes = json_put_array(to, "nodes");
 	const uint64_t room = host->free > fit->room ? host->free - fit->room : 0;
+	struct capacity_failure failure;
 	struct text text = TEXT_NULL;
-	int64_t spare = 0;
+	capacity_fail(&failure, NULL, facts, fit->node);
 	text_add(&text, "%s then has %s free\n", json_string(fit->plan, "volume"), size_text(room).s);
-	for (const struct guest_host *h = host; h < host + 2; h++) {
+	for (int i = 0; i < 2; i++) {
 		struct json_object *node = json_add_object(nodes);
-		spare = h->memory ? (int64_t)(guest_host_capacity(h) - h->other_guests - guests) : 0;
-		json_put_string(node, "name", h->name);
-		json_object_object_add(node, "spare_memory", h->memory ? json_object_new_int64(spare) : NULL);
-		if (h->memory && (h == host || !host->unmirrored))
+		const int number = i ? failure.first[fit->volume - 1] : fit->node;
+		const bool known = facts->node[number - 1].memory;
+		const int64_t spare = spare_on(facts, i ? failure.plan.on : NULL, number, i ? fit->node : 0);
+		json_put_string(node, "name", host[i].name);
+		json_object_object_add(node, "spare_memory", known ? json_object_new_int64(spare) : NULL);
+		if (known && (!i || !host->unmirrored))
 			text_add(&text, spare < 0 ? "%s%s lacks %s of memory\n" : "%s%s has %s of memory to spare\n",
-				 h == host ? "" : "after a failover, ", h->name, size_text((uint64_t)llabs(spare)).s);
+				 !i		      ? ""
+				 : failure.plan.moves ? "after a failover and a shift, "
+						      : "after a failover, ",
+				 host[i].name, size_text((uint64_t)llabs(spare)).s);
 	}
-	const bool fails = host->unmirrored || spare < 0 || !starts, known = fails || (answered && host[1].memory);
+	const bool fails = host->unmirrored || lack_after(facts, fit->node) || !starts;
+	for (size_t i = 0; i < facts->guests; i++)
+		answered &= facts->guest[i].cost != 0; /* a node of 0.6.0 does not tell */
+	const bool known = fails || (answered && host[1].memory);
 	text_add(&text, "a failover to %s %s\n", host[1].name,
 		 host->unmirrored ? "is not possible now, because its replica is away or behind"
 		 : fails	  ? "does not fit"
-		 : known	  ? "fits"
+		 : known	  ? (failure.plan.lacks ? "fits, if guests of low priority stay off" : "fits")
 				  : "may not fit, because a node does not answer");
 	json_put_number(to, "free", (int64_t)room);
 	json_object_object_add(to, "failover", known ? json_object_new_boolean(!fails) : NULL);
@@ -133,17 +258,10 @@ static void put_afterwards(const struct guest_fit *fit, const struct guest_host 
 static bool ask_both(struct guest_host host[2], const struct guest_site *site, const struct guest_fit *fit)
 {
 	const int nodes[] = {fit->node, cluster_peer(&site->self.cluster.volume[fit->volume - 1], fit->node)};
-	const uint64_t cost = guest_host_cost(fit->needs.memory);
 	bool answered = true;
-	for (int i = 0; i < 2; i++) {
+	for (int i = 0; i < 2; i++)
 		answered &= guest_ask_host(&host[i], site, nodes[i], fit->volume, fit->needs.kvm && (i || fit->from),
 					   i && host->unmirrored ? ASK_NEVER : ASK_NOW);
-		if (fit->from && nodes[i] == site->self.node && guest_site_runs(site, fit->name) &&
-		    host[i].other_guests >= cost)
-			host[i].other_guests -= cost; /* it is among those */
-	}
-	if (site->self.cluster.n == 2) /* a node that has both volumes loses both */
-		host[1].other_guests += host[0].other_guests;
 	if (site->here[fit->volume])
 		host->free = volume_room(site->root, guest_site_volume_name(site, fit->volume));
 	return answered;
@@ -153,21 +271,20 @@ int guest_fit_check(const struct guest_site *site, const struct guest_fit *fit, 
 {
 	struct guest_host host[2];
 	const size_t errors = report->errors;
-	const bool answered = ask_both(host, site, fit), here = site->here[fit->volume];
-	const uint64_t beside =
-		fit->more * guest_host_cost(0) +
-		(here ? of_volume(site, fit->volume, fit->name, true, report) : host->running + host->stopped);
-	if (fit->from || !here) /* else guest_fit_memory() has done it */
+	const bool answered = ask_both(host, site, fit);
+	if (fit->from || !site->here[fit->volume]) /* else guest_fit_memory() has done it */
 		check_size(fit->needs.memory, host->name, host->memory, fit->name, report);
-	const bool said = here && !fit->from && warn_of_half(site, fit, host->volumes, report);
 	enum guest_lack lack = LACK_NOTHING;
-	for (int i = 0; i < 2 && report->errors == errors; i++) {
-		struct guest_host judged = host[i];
-		judged.memory = said ? 0 : judged.memory;
-		lack = check_node(&judged, i == 0, fit, beside, report);
+	for (int i = 0; i < 2 && report->errors == errors; i++)
+		lack = check_node(&host[i], i == 0, fit, report);
+	if (report->errors == errors) {
+		struct outlook outlook;
+		outlook_begin(&outlook, site, fit, host);
+		warn_of_memory(&outlook, fit, report);
+		if (fit->plan)
+			put_afterwards(fit, host, outlook.facts, lack > LACK_PLATFORM, answered);
+		outlook_end(&outlook);
 	}
-	if (fit->plan && report->errors == errors)
-		put_afterwards(fit, host, beside + guest_host_cost(fit->needs.memory), lack > LACK_PLATFORM, answered);
 	guest_host_free(&host[0]);
 	guest_host_free(&host[1]);
 	return report->errors == errors ? 0 : -1;
@@ -220,7 +337,7 @@ static bool suits_both(const struct guest_site *site, int volume, const struct g
 		struct guest_host host;
 		char *clause = NULL, *reason;
 		if (guest_ask_platform(&host, site, nodes[i], needs->kvm, &reason) == 0) {
-			suits = guest_host_check(&host, "", needs, 0, &clause) == LACK_NOTHING;
+			suits = guest_host_check(&host, "", needs, &clause) == LACK_NOTHING;
 			text_add(pinned, "%s%s", pinned->length ? " " : "", host.name);
 		}
 		free(reason);

@@ -18,8 +18,16 @@ struct guest_fit {
 	uint64_t room;		  /* bytes that the change takes on the volume */
 	struct json_object *plan; /* NULL, or gets the member "afterwards" of docs/reference/formats.md */
 	struct guest_needs needs;
-	size_t more; /* further new guests, whose memory is in the needs too */
+	size_t more;		/* further new guests, whose memory is in the needs too */
+	enum priority priority; /* of a guest that does not exist yet */
+	bool manual;		/* likewise: it gets no autostart */
 };
+
+/*
+ * Returns the volume for a new guest with these bytes of memory, if the user names none. With a spare node that is the
+ * one which capacity_propose() names, else this node's own. local: it has to be in use on this node.
+ */
+int guest_fit_default_volume(const struct guest_site *site, uint64_t memory, bool local);
 
 /* Checks a guest's bytes of memory against this node's total. 0, also if that is unknown; -1 with a report. */
 int guest_fit_memory(const struct guest_site *site, uint64_t memory, struct report *report);
@@ -30,7 +38,9 @@ int guest_fit_check(const struct guest_site *site, const struct guest_fit *fit, 
 int guest_fit_definition(const struct guest_site *site, struct guest_fit fit, const char *xml, struct report *report);
 /* The same for a guest on this node that has just been made or changed. */
 void guest_fit_warn(const struct guest_site *site, int volume, const char *name, struct report *report);
-/* The same as the last check of a command with --plan. If it passes, prints `changes` and the outlook. */
+/* The same for its memory alone, which asks no other node. */
+void guest_fit_warn_of_memory(const struct guest_site *site, int volume, const char *name, struct report *report);
+/* guest_fit_definition() as the last check of a command with --plan. If it passes, prints `changes` and the outlook. */
 int guest_fit_plan(const struct guest_args *args, const struct guest_site *site, struct guest_fit fit, const char *xml,
 		   const char *changes, struct report *report);
 /* Prints a plan as JSON, or else the text of its member "afterwards", and frees it. */

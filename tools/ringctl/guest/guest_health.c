@@ -28,7 +28,6 @@
 struct attrs {
 	struct ha_attribute *list;
 	size_t count;
-	uint64_t memory; /* bytes of the guests that were checked so far */
 };
 
 /* The value is a clause, behind a mark of HA_UNFIT_* if there is one. */
@@ -169,22 +168,15 @@ static bool is_connected(const struct guest_site *site, int volume)
 static bool check_all(struct attrs *attrs, const struct guest_host *host, const struct runner *runner, int count)
 {
 	bool bad = false;
-	uint64_t beside = 0;
 	for (int i = 0; i < count; i++) {
 		char *clause;
-		enum guest_lack lack = guest_host_check(host, runner[i].name, &runner[i].needs, beside, &clause);
-		beside += runner[i].follows ? guest_host_cost(runner[i].needs.memory) : 0;
-		bad |= lack <= LACK_PLATFORM && runner[i].follows;
-		const char *mark = !runner[i].follows	   ? ""
-				   : lack <= LACK_PLATFORM ? HA_UNFIT_SURELY
-				   : lack == LACK_MEMORY   ? HA_UNFIT_PERHAPS
-							   : "";
+		enum guest_lack lack = guest_host_check(host, runner[i].name, &runner[i].needs, &clause);
+		const bool stranded = lack <= LACK_PLATFORM && runner[i].follows;
+		bad |= stranded;
 		if (clause && attrs)
-			add_attr(attrs, HA_ATTR_UNFIT, runner[i].name, mark, clause);
+			add_attr(attrs, HA_ATTR_UNFIT, runner[i].name, stranded ? HA_UNFIT_SURELY : "", clause);
 		free(clause);
 	}
-	if (attrs)
-		attrs->memory += beside;
 	return bad;
 }
 
@@ -202,8 +194,6 @@ static void check_other(struct attrs *attrs, const struct guest_site *site, int 
 		guest_host_free(&host);
 		guest_ask_host(&host, site, other, volume, kvm, ASK_NOW);
 	}
-	if (site->self.cluster.n == 2 && site->here[1] && site->here[2]) /* both volumes would go there */
-		host.other_guests = attrs->memory;
 	check_all(attrs, &host, runner, count);
 	guest_host_free(&host);
 }

@@ -27,9 +27,11 @@ int guest_resource_admit(const char *name, size_t more, struct report *report);
 
 /*
  * Creates a guest's resource and the constraints that bind it to its volume, in one step, or brings them up to date. A
- * guest that was stopped by hand stays stopped. 0 or -1. This and the next are in guest_cib.c.
+ * guest that was stopped by hand stays stopped. Its memory and priority come from its folder, which has to be here.
+ * 0 or -1. This and the next are in guest_cib.c.
  */
-int guest_resource_put(const char *name, const char *volume, bool autostart, struct report *report);
+int guest_resource_put(const struct guest_site *site, int volume, const char *name, bool autostart,
+		       struct report *report);
 /* Deletes all of that. Fine if there is nothing. */
 int guest_resource_remove(const char *name, struct report *report);
 

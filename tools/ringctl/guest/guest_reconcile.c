@@ -36,7 +36,7 @@
 struct found {
 	int volume;
 	char name[GUEST_NAME_TEXT];
-	bool autostart;
+	struct guest_wanted wanted;
 	bool unclear; /* its settings cannot be read */
 	bool copied;  /* its definition names another guest */
 };
@@ -64,7 +64,7 @@ static void add(struct finds *finds, const struct guest_site *site, int volume, 
 	text_fit(f->name, sizeof f->name, "%s", name);
 	/* A new guest with unreadable settings does not start by itself. A person can mend that. */
 	f->unclear = guest_site_settings(&settings, site, volume, name, report) < 0;
-	f->autostart = !f->unclear && settings.autostart;
+	f->wanted = guest_cib_wanted(site, volume, name, !f->unclear && settings.autostart);
 }
 
 /* An upload that nobody resumes, or a copy that was killed, would keep its room for ever. */
@@ -105,11 +105,11 @@ static char *as_text(const struct finds *finds, const bool *readable, int volume
 		if (readable[v])
 			text_add(&text, "volume r%d\n", v);
 	for (int i = 0; i < finds->count; i++)
-		text_add(&text, "guest r%d %s autostart=%s%s\n", finds->list[i].volume, finds->list[i].name,
-			 finds->list[i].unclear	    ? "unclear"
-			 : finds->list[i].autostart ? "yes"
-						    : "no",
-			 finds->list[i].copied ? " copied" : "");
+		text_add(&text, "guest r%d %s autostart=%s needs=%s%s\n", finds->list[i].volume, finds->list[i].name,
+			 finds->list[i].unclear		   ? "unclear"
+			 : finds->list[i].wanted.autostart ? "yes"
+							   : "no",
+			 finds->list[i].wanted.needs, finds->list[i].copied ? " copied" : "");
 	return text_take(&text);
 }
 
@@ -164,7 +164,7 @@ static int put_all(const struct finds *finds, const struct guest_site *site, str
 		else if (r && f->unclear)
 			continue; /* a typing error in its settings must not stop a running guest */
 		else
-			guest_cib_want(cib, f->name, volume, f->autostart);
+			guest_cib_want(cib, &f->wanted);
 	}
 	return guest_cib_tell(cib, report);
 }

@@ -193,6 +193,20 @@ int guest_site_facts(struct guest_facts *facts, const struct guest_site *site, i
 	return result;
 }
 
+uint64_t guest_site_memory(const struct guest_site *site, int volume, const char *name)
+{
+	struct guest_facts next, now = {0};
+	char *running = guest_site_running(site, name);
+	guest_site_facts(&next, site, volume, name);
+	if (running)
+		guest_read(&now, running);
+	const uint64_t memory = now.memory > next.memory ? now.memory : next.memory;
+	guest_facts_free(&now);
+	guest_facts_free(&next);
+	free(running);
+	return memory;
+}
+
 int guest_site_settings(struct guest_settings *settings, const struct guest_site *site, int volume, const char *name,
 			struct report *report)
 {

@@ -78,6 +78,8 @@ int guest_site_domain_store(const struct guest_site *site, int volume, const cha
  */
 struct guest_facts;
 int guest_site_facts(struct guest_facts *facts, const struct guest_site *site, int volume, const char *name);
+/* Its bytes of memory: the greater of what it has now and what it gets at its next boot. 0: unknown. */
+uint64_t guest_site_memory(const struct guest_site *site, int volume, const char *name);
 
 /* Its settings; the defaults where it has no such file. 0 or -1. */
 int guest_site_settings(struct guest_settings *settings, const struct guest_site *site, int volume, const char *name,

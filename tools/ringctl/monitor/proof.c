@@ -176,22 +176,11 @@ static unsigned mib_after(const char *text, const char *word)
 	return kib ? (unsigned)(strtoull(kib + strlen(word), NULL, 10) >> 10) : 0;
 }
 
-/* libvirt has a file in memory for each guest that runs. The paths in it show the guest's volume. */
 static void sample_memory(struct daemon *d, unsigned *sample)
 {
-	const char *copy = d->cluster->volume[d->cluster->node[d->node - 1].copy - 1].name;
 	char *info = read_file_at(1 << 16, "%s/proc/meminfo", d->root);
-	glob_t running = {0};
 	sample[SAMPLE_MEMORY] = info ? MAX(mib_after(info, "MemAvailable:"), 1) : 0;
 	sample[SAMPLE_LOW] = memory_is_low(&d->low_rounds, mib_after(info, "MemTotal:"), sample[SAMPLE_MEMORY]);
-	path_glob(&running, 0, "%s/run/libvirt/qemu/[!_]*.xml", d->root); /* a sandbox does not fail over */
-	for (size_t i = 0; i < running.gl_pathc; i++) {
-		char *xml = read_file(running.gl_pathv[i], NULL, 4 << 20);
-		sample[SAMPLE_GUESTS + (xml && strstr(xml, path_format(GUESTS_FOLDER, copy).s))] +=
-			mib_after(xml, "<memory unit='KiB'>");
-		free(xml);
-	}
-	globfree(&running);
 	free(info);
 }
 

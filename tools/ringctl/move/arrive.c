@@ -147,7 +147,7 @@ static int tell(const struct arrival *a)
 	report_free(&ignored);
 	if (guest_site_settings(&settings, &a->site, a->volume, a->name, report) < 0 ||
 	    (!settings.autostart && process(a) && guest_mark(&a->site, a->name, true, report) < 0) ||
-	    guest_resource_put(a->name, a->agent.volume, settings.autostart, report) < 0)
+	    guest_resource_put(&a->site, a->volume, a->name, settings.autostart, report) < 0)
 		return -1;
 	return (unlink(a->mark.s) < 0 && errno != ENOENT) || sync_folder_of(a->mark.s) < 0 ? fail(a, a->mark.s) : 0;
 }

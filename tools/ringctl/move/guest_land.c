@@ -37,7 +37,7 @@ static int land(const struct guest_args *args, const struct guest_site *site, in
 	if (result == 0)
 		result = guest_site_settings(&settings, site, volume, name, report);
 	if (result == 0)
-		result = guest_resource_put(name, to_volume, settings.autostart, report);
+		result = guest_resource_put(site, volume, name, settings.autostart, report);
 	lock_release(lock);
 	return result;
 }

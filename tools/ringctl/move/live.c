@@ -110,7 +110,7 @@ static char *processor_obstacle(const struct move *move)
 	char *clause = NULL, *reason = NULL, *why = NULL;
 	guest_ask_read_needs(&needs, move->xml);
 	if (guest_ask_platform(&host, move->site, move->node, needs.kvm, &reason) == 0 &&
-	    guest_host_check(&host, move->name, &needs, 0, &clause) != LACK_NOTHING)
+	    guest_host_check(&host, move->name, &needs, &clause) != LACK_NOTHING)
 		why = xasprintf("%s cannot give it the same machine and CPU", new_node(move));
 	else if (strstr(move->xml, "policy=\"require\" name=\"invtsc\""))
 		why = xstrdup("it cannot migrate (invtsc)");

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
+#include "ringctl/capacity_probe.h"
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/monitor/monitor.h"
@@ -27,6 +28,7 @@
 #include "sys/host/probe_md.h"
 #include "sys/host/probe_ups.h"
 #include "sys/log/event_log.h"
+#include "sys/net/probe_net.h"
 #include "sys/os/clock.h"
 #include "sys/os/publish.h"
 #include "sys/pacemaker/pacemaker.h"
@@ -85,20 +87,36 @@ static void end_birth(const struct self *self, const char *cib, struct report *r
 	ha_state_free(&state);
 }
 
-/* Writes HA_ATTR_SECTOR, if it is not there or no longer true. */
+/* Writes a permanent attribute of this node, if it is not there or no longer true. */
+static void tell(const struct self *self, const char *cib, const char *name, const char *value, struct report *report)
+{
+	char *told = xasprintf("\"nodes-%d-%s\" name=\"%s\" value=\"%s\"", self->node, name, name, value);
+	if (cib && !strstr(cib, told) && ha_quorate())
+		ha_node_attribute(self_name(self), name, value, report);
+	free(told);
+}
+
 static void tell_sectors(const struct self *self, const char *cib, struct report *report)
 {
 	struct array_facts own, copy;
+	char value[16];
 	probe_array("", "own", &own);
 	probe_array("", "copy", &copy);
-	unsigned sector = own.sector > copy.sector ? own.sector : copy.sector;
-	char *value = xasprintf("%u", sector);
-	char *told = xasprintf("\"nodes-%d-" HA_ATTR_SECTOR "\" name=\"" HA_ATTR_SECTOR "\" value=\"%s\"", self->node,
-			       value);
-	if (sector && cib && !strstr(cib, told) && ha_quorate())
-		ha_node_attribute(self_name(self), HA_ATTR_SECTOR, value, report);
-	free(told);
-	free(value);
+	text_fit(value, sizeof value, "%u", own.sector > copy.sector ? own.sector : copy.sector);
+	if (own.sector || copy.sector)
+		tell(self, cib, HA_ATTR_SECTOR, value, report);
+}
+
+static void tell_memory(const struct self *self, const char *cib, struct report *report)
+{
+	const struct cluster_cable *cable = &self->cluster.cable[self_volume(self, MINOR_OWN)->cable - 1];
+	const unsigned long long mib = capacity_of_this_node("") >> 20;
+	struct link_facts link;
+	char value[48];
+	probe_link("", cable->ifname[cable_end(cable, self->node)], &link);
+	text_fit(value, sizeof value, "%llu %d", mib, link.speed > 0 ? link.speed : 0);
+	if (mib)
+		tell(self, cib, HA_ATTR_MEMORY, value, report);
 }
 
 /* Also on nodes where no volume is in use: guests may come, and a node may have to be fenced. */
@@ -111,6 +129,7 @@ static void look_after_pacemaker(const struct self *self, const char *cib)
 	reconcile_lan(self, &report);
 	end_birth(self, cib, &report);
 	tell_sectors(self, cib, &report);
+	tell_memory(self, cib, &report);
 	move_recover_all(self, &report);
 	guests_reconcile(self, &report);
 	report_flush(&report);

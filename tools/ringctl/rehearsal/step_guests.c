@@ -10,6 +10,8 @@
 #include "plan/backup/sandbox.h"
 #include "plan/cib/ha_names.h"
 #include "plan/rehearsal/rehearsal.h"
+#include "plan/capacity/capacity_report.h"
+#include "ringctl/capacity_probe.h"
 #include "ringctl/guest/guest_ask.h"
 #include "step.h"
 #include "sys/os/await.h"
@@ -81,27 +83,47 @@ int step_restore(struct step_context *step)
 
 /* --- the neighbour ------------------------------------------------------------------------- */
 
+/* Returns what guests would take on the neighbour after a failure of this node, and after the shift. */
+static uint64_t check_memory(struct step_context *step, const struct guest_host *host)
+{
+	const struct self *self = &step->site.self;
+	const int other = guest_site_other(&step->site, step->number);
+	struct capacity_probe probe;
+	struct capacity_failure failure;
+	capacity_probe(&probe, self, &step->report);
+	probe.facts.node[other - 1].memory = guest_host_capacity(host);
+	capacity_fail(&failure, NULL, &probe.facts, self->node);
+	char *outcome = capacity_failure_text(&probe.facts, self->node);
+	if (!failure.fits)
+		report_error(&step->report, NULL, "too little memory if %s fails: %s", self_name(self), outcome);
+	for (int v = 0; v < probe.facts.n; v++)
+		probe.facts.volume[v].on = failure.plan.on[v];
+	const uint64_t used = capacity_used(&probe.facts, 0, other);
+	free(outcome);
+	capacity_probe_free(&probe);
+	return used;
+}
+
 static void check_guests(struct step_context *step, const struct guest_host *host, char **names, int count)
 {
 	struct text said = TEXT_NULL;
-	uint64_t beside = 0;
 	for (int i = 0; i < count; i++) {
 		struct guest_needs needs;
 		if (!guest_site_runs(&step->site, names[i]))
 			continue;
 		char *xml = guest_site_domain(&step->site, step->number, names[i]), *clause;
 		guest_ask_read_needs(&needs, xml ? xml : "");
-		if (guest_host_check(host, names[i], &needs, beside, &clause) <= LACK_MEMORY)
+		if (guest_host_check(host, names[i], &needs, &clause) <= LACK_PLATFORM)
 			report_error(&step->report, NULL, "guest %s %s", names[i], clause);
 		else if (clause)
 			text_add(&said, "guest %s %s; ", names[i], clause);
-		beside += guest_host_cost(needs.memory);
 		guest_needs_free(&needs);
 		free(clause);
 		free(xml);
 	}
 	text_add(&said, "CPU and networks fit; guests would take %s of its %s of memory",
-		 size_text(host->other_guests + beside).s, size_text(guest_host_capacity(host)).s);
+		 size_text(count ? check_memory(step, host) : host->other_guests).s,
+		 size_text(guest_host_capacity(host)).s);
 	json_put_string(step->figures, "said", said.s);
 	text_free(&said);
 }

@@ -18,6 +18,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/create/guest_password.h"
 #include "ringctl/create/guest_seed.h"
+#include "ringctl/guest/guest_fit.h"
 #include "ringctl/guest/guest.h"
 #include "ringctl/guest/guest_lock.h"
 #include "ringctl/guest/guest_make.h"
@@ -475,7 +476,7 @@ static int enlist(const struct guest_site *site, const struct restore_order *ord
 			  report); /* if that fails, it is there all the same */
 	if (guest_site_settings(&settings, site, order->volume, order->name, report) < 0)
 		return -1;
-	return guest_resource_put(order->name, guest_site_volume_name(site, order->volume), settings.autostart, report);
+	return guest_resource_put(site, order->volume, order->name, settings.autostart, report);
 }
 
 /* A live restore has not read its backup yet, so the old guest stays until it has. */
@@ -576,6 +577,8 @@ static int restore_guest(const struct guest_site *site, const struct restore_ord
 		restore_live_begin(site, order->volume, order->name, report);
 	if (result == 0)
 		result = enlist(site, order, report);
+	if (result == 0 && !order->replace && strcmp(s->guest, order->name) != 0) /* the others had their room before */
+		guest_fit_warn_of_memory(site, order->volume, order->name, report);
 	if (ran && guest_want(site, order->volume, order->name, true, report) < 0)
 		result = -1;
 	if (order->replace && result == 0 && !job.retained) /* a disk that it keeps may have the lost block */

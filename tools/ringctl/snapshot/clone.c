@@ -10,6 +10,7 @@
 #include "ringctl/create/guest_password.h"
 #include "ringctl/create/guest_seed.h"
 #include "ringctl/guest/guest.h"
+#include "ringctl/guest/guest_fit.h"
 #include "ringctl/guest/guest_networks.h"
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/restore/restore.h"
@@ -73,8 +74,9 @@ int guest_cmd_clone(const struct guest_args *args, const struct guest_site *site
 	if (!made)
 		return -1;
 	snapshot_finish(site, volume, name, report);
-	if (guest_resource_put(name, on, false, report) < 0)
+	if (guest_resource_put(site, volume, name, false, report) < 0)
 		return -1;
+	guest_fit_warn_of_memory(site, volume, name, report);
 	guest_say(report);
 	if (args->json) {
 		struct json_object *json = snapshot_json(name, on, snapshot, taken);

@@ -6,11 +6,15 @@
 #include "base/date.h"
 #include "base/left_out.h"
 #include "base/text.h"
+#include "plan/capacity/capacity_report.h"
 #include "plan/cluster/fencing.h"
 #include "plan/guest/guest_end.h"
+#include "plan/health/capacity_facts.h"
 #include "ringctl/table.h"
 #include "status.h"
 #include "base/json.h"
+
+#define LOSE_WIDTH 88 /* beside the titles, within 100 columns */
 
 static const char *guest_state(const struct ha_guest *guest)
 {
@@ -117,10 +121,39 @@ static enum mood lose_mood(const struct health_facts *facts)
 									   : MOOD_BUSY;
 }
 
+/* Clauses that would make the line too long go on in further rows. */
+static void lose_rows(struct table *table, const struct health_facts *facts)
+{
+	const enum mood mood = lose_mood(facts);
+	char *all = tolerance_line(facts);
+	for (const char *at = all, *end; *at; at = end + strspn(end, " ")) {
+		end = at + strlen(at);
+		for (const char *cut = at; strlen(at) > LOSE_WIDTH && (cut = strstr(cut, "; ")); cut++)
+			if (!*end || cut - at < LOSE_WIDTH)
+				end = cut + 1;
+		TABLE_TITLES(table, at == all ? "CAN LOSE" : "");
+		table_cell(table, mood, "%.*s", (int)(end - at), at);
+	}
+	free(all);
+}
+
+static void memory_row(struct table *table, const struct health_facts *facts)
+{
+	struct capacity_facts capacity;
+	capacity_of(&capacity, facts);
+	if (!capacity.partial) {
+		char *summary = capacity_summary(&capacity);
+		TABLE_TITLES(table, "MEMORY");
+		table_cell(table, MOOD_PLAIN, "%s", summary);
+		free(summary);
+	}
+	capacity_free(&capacity);
+}
+
 void status_ha(const struct health_facts *facts, const struct findings *all, FILE *to, bool colour)
 {
 	struct table table = TABLE_NULL;
-	char *fencing = fencing_text(facts), *lose = tolerance_line(facts);
+	char *fencing = fencing_text(facts);
 	bool fenced = cluster_fencing(facts->cluster, facts->node) != FENCING_NONE;
 	if (facts->ha.guests)
 		guests(facts, all, to, colour);
@@ -145,9 +178,8 @@ void status_ha(const struct health_facts *facts, const struct findings *all, FIL
 		free(ups);
 	}
 	rehearsal_row(&table, facts);
-	TABLE_TITLES(&table, "CAN LOSE");
-	table_cell(&table, lose_mood(facts), "%s", lose);
+	memory_row(&table, facts);
+	lose_rows(&table, facts);
 	table_end(&table, to, colour);
 	free(fencing);
-	free(lose);
 }

@@ -5,6 +5,8 @@
 #include "base/left_out.h"
 #include "base/num.h"
 #include "base/read_file.h"
+#include "plan/capacity/capacity_report.h"
+#include "plan/health/capacity_facts.h"
 #include "plan/cluster/fencing.h"
 #include "plan/disk/node_ids.h"
 #include "status.h"
@@ -257,6 +259,14 @@ static void put_can_lose(struct json_object *o, const struct health_facts *facts
 	free(text);
 }
 
+static void put_capacity(struct json_object *o, const struct health_facts *facts)
+{
+	struct capacity_facts capacity;
+	capacity_of(&capacity, facts);
+	json_object_object_add(o, "capacity", capacity_json(&capacity, CAPACITY_USUAL_COST));
+	capacity_free(&capacity);
+}
+
 static void put_machine(struct json_object *o, const struct health_facts *facts)
 {
 	struct json_object *history = json_tokener_parse(facts->history ?: "");
@@ -299,6 +309,8 @@ struct json_object *status_json(const struct self *self, const struct health_fac
 	add_guests(json_put_array(o, "guests"), facts);
 	put_fencing(json_put_object(o, "fencing"), facts);
 	put_can_lose(json_put_object(o, "can_lose"), facts);
+	if (facts->pacemaker)
+		put_capacity(o, facts);
 	json_object_object_add(o, "ups", ups_json(facts));
 	json_object_object_add(o, "rehearsal", rehearsal_json(facts));
 	json_put_bool(o, "healthy", findings_problems(all) == 0);

@@ -37,6 +37,11 @@ void apply_show_steps(struct text *text, const struct apply_steps *steps, const 
 /* Returns changes and steps as a new object, for --json. */
 struct json_object *apply_json(const struct apply_nodes *nodes, const struct apply_steps *steps);
 
+/* --- apply_capacity.c --- */
+
+/* Warns of guests that a failover would leave off, if a new release, spare or overcommit may change that. */
+void apply_capacity_warn(const struct apply_nodes *nodes, const struct node_ssh *ssh, struct report *report);
+
 /* --- apply_execute.c, which decides nothing --- */
 
 /* Runs only the checks, which change nothing. 0; 1 with a report of each that fails; -1: a node does not answer. */

@@ -67,6 +67,14 @@ static int ask(struct apply_nodes *nodes, struct apply_probe probe, const struct
 	return result;
 }
 
+/* At once, because the steps may take hours. */
+static void warn_of_memory(const struct apply_nodes *nodes, const struct node_ssh *ssh)
+{
+	struct report report = REPORT_NULL;
+	apply_capacity_warn(nodes, ssh, &report);
+	report_flush(&report);
+}
+
 /* A node cannot prove that the LAN still leads to it, and a wrong MTU would cut it off from the others. */
 static int check_network(const struct apply_nodes *nodes, const struct apply_steps *steps, struct report *report)
 {
@@ -148,6 +156,8 @@ static int apply(const struct node_ssh *ssh, const struct secrets *secrets, cons
 		result = apply_steps(&steps, &nodes, report);
 		show(&nodes, &steps, options);
 	}
+	if (result == 0)
+		warn_of_memory(&nodes, ssh);
 	if (result == 0)
 		result = check_network(&nodes, &steps, report);
 	if (result == 0 && steps.count && (!ssh->absent || ssh->alone) && !nodes.ring.small) /* checked above */
