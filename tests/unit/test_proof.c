@@ -64,7 +64,7 @@ static void the_file_ages_with_its_proofs(void **state)
 								    {{PROBE_PASSED, 50}, {PROBE_FAILED, 0}},
 								    {"sdb", "S2", 330, 4},
 								    {[1] = {CABLE_LOSSY, CABLE_FLAPS, 50, true}},
-								    {51, 1, 256, 32, 2, 5}}};
+								    {51, 1, 2, 5}}};
 	struct node_proof p[NODES_MAX];
 	struct report report = REPORT_NULL;
 	char root[] = "/tmp/ringlet-proof-XXXXXX";
