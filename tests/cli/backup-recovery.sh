@@ -30,6 +30,15 @@ test_empty() {
 	note_matches restored-r1 'no backups of a cluster named demo'
 }
 
+# This node is the spare, and has sent the new r1 on. If that does not leave, it gets its guests here.
+test_handed_over() {
+	store r1/db -1
+	printf '[ha]\nspare = node1\n' >>/etc/ringlet/profile.conf
+	put root/var/lib/pacemaker/cib/cib.xml <<<'<expression id="ringlet-home-r1-node" attribute="#uname" operation="ne" value="node3"/>'
+	restores 0 'r1 gets its guests when it has moved' --newborn
+	r1_has db:-1
+}
+
 test_one_server() {
 	store r1/db -1
 	store r2/web -1

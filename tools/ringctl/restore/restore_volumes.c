@@ -25,10 +25,12 @@
 #include "sys/os/await.h"
 #include "sys/os/publish.h"
 #include "sys/pacemaker/backup_attrs.h"
+#include "sys/pacemaker/probe_ha.h"
 
 #define FAILURES 3    /* after so many attempts people are told: a network may come late */
 #define LATE 300      /* seconds for which one destination waits for the other, which may have newer backups */
 #define LATE_PAUSE 30 /* seconds between two looks meanwhile */
+#define HANDOVER 180  /* seconds in which a new volume should have gone to the node that it prefers */
 
 struct recovery {
 	struct guest_site site;
@@ -61,6 +63,30 @@ static bool awaits_recovery(const struct recovery *n, int volume)
 {
 	return n->site.here[volume] &&
 	       path_exists("%s" RESTORE_MARKED, n->site.root, guest_site_volume_name(&n->site, volume));
+}
+
+static bool is_leaving(const struct recovery *n, int volume)
+{
+	const struct cluster *cluster = &n->site.self.cluster;
+	char *cib = ha_config_read(n->site.root);
+	const bool leaving = cluster->volume[volume - 1].prefers != n->site.self.node &&
+			     ha_config_hands_over(cib, cluster, &cluster->volume[volume - 1]);
+	free(cib);
+	return leaving;
+}
+
+/* Beside a spare, a new volume may be here only for a moment. Its move would cut the restore off. */
+static void await_handover(struct recovery *n, int volume)
+{
+	struct await wait = await_begin(HANDOVER, 1);
+	if (!awaits_recovery(n, volume) || !is_leaving(n, volume))
+		return;
+	printf("%s gets its guests when it has moved to its preferred node\n",
+	       guest_site_volume_name(&n->site, volume));
+	fflush(stdout);
+	while (awaits_recovery(n, volume) && is_leaving(n, volume) && await_more(&wait))
+		guest_site_look(&n->site);
+	guest_site_look(&n->site);
 }
 
 /* --- one volume ----------------------------------------------------------------------------- */
@@ -315,6 +341,8 @@ static bool once(struct recovery *n, const char *root, int *status)
 	if (*status == EXIT_TROUBLE)
 		return false;
 	for (int v = 1; v <= n->site.self.cluster.n && !await_cancelled; v++) {
+		if (!n->failures)
+			await_handover(n, v);
 		if (!awaits_recovery(n, v))
 			continue;
 		any = true;
