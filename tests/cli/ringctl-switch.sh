@@ -573,6 +573,7 @@ test_care_returns_beside_a_spare() {
 	says 'r2 is at home on node1'
 	uses r2 node1
 	line $cib "$stay"
+	# shellcheck disable=SC2016 # the played program expands it
 	play cibadmin 'echo "$* $(cat)" >>"$FAKE/log"'
 	care </dev/null
 	grep -q 'delete.*"cib-bootstrap-options-ringlet-stay-r2"' log || fail "its mark stays: $(cat log)"

@@ -117,9 +117,9 @@ static void a_spare_is_offered_from_three_servers(void **state)
 	type("|2");
 	assert_int_equal(setup.step, SETUP_ADDRESS);
 	type("<|3");
-	assert_true(asks("up to 2/3 of it") && asks("spare? [no]") && !asks("migrate"));
+	assert_true(asks("up to 2/3 of the memory") && asks("spare? [no]"));
 	type("<|5");
-	assert_true(asks("up to 4/5 of it") && asks("wait while others migrate"));
+	assert_true(asks("up to 4/5 of the memory") && asks("processors of 4 servers"));
 	type("!node5|Y|192.0.2.11|||");
 	assert_true(asks("  spare     node5; give r3 few guests"));
 	type("no||2||||");

@@ -329,14 +329,16 @@ static void lead_up_to_disks(struct text *text, const struct setup *setup)
 
 static void lead_up_to_spare(struct text *text, unsigned nodes)
 {
+	text_add(text, "A spare server runs no guests until another one fails. With it, guests can use\n");
+	if (nodes == SPARE_NODES_MIN)
+		text_add(text, "up to 2/3 of the memory instead of half, and a failover is just as fast.\n");
+	else
+		text_add(text, "up to %u/%u of the memory, and fewer wait for room after a failure.\n", nodes - 1,
+			 nodes);
 	text_add(text,
-		 "Guests can use half of the memory; the rest is kept for a failover. With a\n"
-		 "spare server, they can use up to %u/%u of it, but only the processors of %u\n"
-		 "servers, and one volume is best left to guests with little memory.\n",
-		 nodes - 1, nodes, nodes - 1);
-	if (nodes > SPARE_NODES_MIN)
-		text_add(text, "After a failure, some guests may then have to wait while others migrate.\n");
-	text_add(text, "You can change this later, while the guests run.\n");
+		 "But they have only the processors of %u servers, and one volume suits only\n"
+		 "guests with little memory. You can change this later, while the guests run.\n",
+		 nodes - 1);
 }
 
 static void lead_up(struct text *text, const struct setup *setup)
