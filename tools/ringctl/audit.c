@@ -192,7 +192,7 @@ void audit_event(const struct call *call, bool wanted)
 	const bool login = wanted && find_user(&user);
 	const char *person = wanted ? find_person(login, user) : NULL, *name = call->typed[0];
 	const bool is_step = parent && !ends_with(parent, own); /* else it has run ringctl anew, and owes its end */
-	if (person && call->row->cancellable && (!is_step || call_option(call, "here")))
+	if ((person || task) && call->row->cancellable && (!is_step || call_option(call, "here")))
 		task_allow_cancel(call->root, getenv(PARENT));
 	if (!person || is_step)
 		return;

@@ -19,6 +19,7 @@ static int ended(struct switchover_job *job)
 {
 	if (!job->refused)
 		return 0;
+	job->hard += job->side; /* --force is not meant for it */
 	if (!job->hard && job->migrates)
 		report_add(job->report, SEVERITY_NOTE, NULL, "if it is done anyway, guests shut down and boot");
 	if (!job->hard)
@@ -54,10 +55,23 @@ static void add_permission(struct switchover_job *job, const struct cluster_volu
 		add(job, SWITCHOVER_ALLOW, plan->number, to, cluster_peer(plan, to));
 }
 
+/*
+ * If the move fails, the guests come back. So their memory is theirs on both nodes until the volume has arrived, even
+ * while it is mounted on neither. A node of 0.6.0 does not tell its memory, and boots any guest.
+ */
+static bool reserves(const struct switchover_facts *f, const struct cluster_volume *plan)
+{
+	return f->volume[plan->number - 1].guests && f->node[plan->home - 1].answers &&
+	       f->node[plan->standby - 1].answers && !f->capacity.overcommit &&
+	       (f->capacity.node[plan->home - 1].memory || f->capacity.node[plan->standby - 1].memory);
+}
+
 static void before_move(struct switchover_job *job, const struct cluster_volume *plan, int to)
 {
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	const struct switchover_way way = switchover_way(job, plan, to);
+	if (reserves(job->facts, plan))
+		add(job, SWITCHOVER_RESERVE, plan->number, to, v->on);
 	if (way.keep) {
 		add(job, SWITCHOVER_KEEP, plan->number, v->on, 0);
 		job->plan->step[job->plan->count - 1].some = way.go;
@@ -75,6 +89,8 @@ static void after_move(struct switchover_job *job, const struct cluster_volume *
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	if (any_by_hand(v))
 		add(job, SWITCHOVER_FORGET, plan->number, v->on, 0);
+	if (reserves(job->facts, plan))
+		add(job, SWITCHOVER_UNRESERVE, plan->number, cluster_peer(plan, v->on), v->on);
 	/* The guest's agent removes the mark that keeps the memory, together with the memory. */
 }
 
@@ -83,6 +99,7 @@ static void after_move(struct switchover_job *job, const struct cluster_volume *
 /* Finds the volumes in use on the node that can move. The others would stay down, which only --force allows. */
 static void judge_moves(struct switchover_job *job, int node, bool moves[NODES_MAX])
 {
+	unsigned going = 0;
 	for (int i = 0; i < job->facts->cluster->n; i++) {
 		const struct cluster_volume *plan = &job->facts->cluster->volume[i];
 		if (job->facts->volume[i].on != node)
@@ -97,7 +114,12 @@ static void judge_moves(struct switchover_job *job, int node, bool moves[NODES_M
 		switchover_judge_resources(job, plan, to);
 		if (moves[i])
 			switchover_judge_guests(job, plan, to);
+		going |= (unsigned)moves[i] << i;
 	}
+	const struct cluster_node *emptied = &job->facts->cluster->node[node - 1];
+	const unsigned mirrored = 1U << (emptied->own - 1) | 1U << (emptied->copy - 1);
+	switchover_judge_shifts(job);
+	switchover_judge_room(job, going, job->wish->no_shift ? 0 : ~mirrored);
 }
 
 static void add_power(struct switchover_job *job, int node)
@@ -209,7 +231,7 @@ static int plan_only_node(struct switchover_job *job, int node)
 int switchover_drain(struct switchover_plan *plan, const struct switchover_facts *facts, int node,
 		     const struct switchover_wish *wish, struct report *report)
 {
-	struct switchover_job job = {facts, wish, plan, report, 0, 0, false, false};
+	struct switchover_job job = {.facts = facts, .wish = wish, .plan = plan, .report = report};
 	bool moves[NODES_MAX] = {false};
 	*plan = (struct switchover_plan){0};
 	if (wish->then == SWITCHOVER_THEN_REST && !wish->keep && !wish->live && waits_for(facts, node))
@@ -248,7 +270,7 @@ int switchover_drain(struct switchover_plan *plan, const struct switchover_facts
 int switchover_off(struct switchover_plan *plan, const struct switchover_facts *facts,
 		   const struct switchover_wish *wish, struct report *report)
 {
-	struct switchover_job job = {facts, wish, plan, report, 0, 0, false, false};
+	struct switchover_job job = {.facts = facts, .wish = wish, .plan = plan, .report = report};
 	*plan = (struct switchover_plan){0};
 	switchover_judge_cluster(&job);
 	if (job.refused)
@@ -307,7 +329,7 @@ int switchover_undrain(struct switchover_plan *plan, const struct switchover_fac
 		       struct report *report)
 {
 	static const struct switchover_wish none = {0};
-	struct switchover_job job = {facts, &none, plan, report, 0, 0, false, false};
+	struct switchover_job job = {.facts = facts, .wish = &none, .plan = plan, .report = report};
 	*plan = (struct switchover_plan){0};
 	switchover_judge_cluster(&job);
 	if (job.refused)
@@ -322,15 +344,14 @@ int switchover_undrain(struct switchover_plan *plan, const struct switchover_fac
 	return 0;
 }
 
-/* Moves one volume that is in use, and leaves its node as it is. verb: "come home". */
-static int plan_move(struct switchover_job *job, const struct cluster_volume *v, int to, const char *verb)
+/* Moves one volume that is in use, and leaves its node as it is. aside: the volumes that may make room for it. */
+static int plan_move(struct switchover_job *job, const struct cluster_volume *v, int to, const char *verb,
+		     unsigned aside)
 {
-	char *why = switchover_obstacle(job, v, to);
-	if (why)
-		switchover_refuse(job, v->name, "cannot %s to %s: %s", verb, switchover_node_name(job, to), why);
-	free(why);
-	switchover_judge_resources(job, v, to);
-	switchover_judge_guests(job, v, to);
+	switchover_judge_move(job, v, to, verb);
+	switchover_judge_shifts(job);
+	if (!job->hard)
+		switchover_judge_room(job, 1U << (v->number - 1), aside);
 	if (job->refused)
 		return ended(job);
 	before_move(job, v, to);
@@ -346,7 +367,7 @@ static int plan_move(struct switchover_job *job, const struct cluster_volume *v,
 int switchover_home(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,
 		    const struct switchover_wish *wish, struct report *report)
 {
-	struct switchover_job job = {facts, wish, plan, report, 0, 0, false, false};
+	struct switchover_job job = {.facts = facts, .wish = wish, .plan = plan, .report = report};
 	const struct cluster_volume *v = &facts->cluster->volume[volume - 1];
 	int from = facts->volume[volume - 1].on;
 	*plan = (struct switchover_plan){0};
@@ -359,7 +380,42 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
 		add_permission(&job, v, v->prefers);
 		return 0;
 	}
-	return plan_move(&job, v, v->prefers, "come home");
+	unsigned away = 0; /* no volume leaves its home for another one's sake */
+	for (int i = 0; i < facts->cluster->n && !wish->no_shift; i++)
+		away |= (unsigned)(facts->volume[i].on != facts->cluster->volume[i].prefers) << i;
+	if (plan_move(&job, v, v->prefers, "come home", away) != 0)
+		return 1;
+	switchover_add_followers(&job, volume, away);
+	return 0;
+}
+
+static const struct switchover_wish unasked = {.no_shift = true};
+
+int switchover_shift(struct switchover_plan *plan, const struct switchover_facts *facts, int number,
+		     const struct switchover_wish *wish, struct report *report)
+{
+	struct switchover_job job = {.facts = facts, .wish = &unasked, .plan = plan, .report = report};
+	(void)number;
+	(void)wish;
+	*plan = (struct switchover_plan){0};
+	switchover_judge_cluster(&job);
+	switchover_judge_shifts(&job);
+	if (!job.refused)
+		switchover_make_room(&job);
+	return job.refused > 0;
+}
+
+int switchover_move(struct switchover_plan *plan, const struct switchover_facts *facts, int volume, int to,
+		    struct report *report)
+{
+	struct switchover_job job = {.facts = facts, .wish = &unasked, .plan = plan, .report = report, .side = true};
+	const struct cluster_volume *v = &facts->cluster->volume[volume - 1];
+	const int from = facts->volume[volume - 1].on;
+	*plan = (struct switchover_plan){0};
+	switchover_judge_cluster(&job);
+	if (!job.refused && !from)
+		switchover_refuse(&job, v->name, "is not in use on any node; to see why, run: ringctl status");
+	return job.refused ? 1 : from == to ? 0 : plan_move(&job, v, to, "move", 0);
 }
 
 int switchover_evacuate(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,
@@ -380,7 +436,7 @@ int switchover_evacuate(struct switchover_plan *plan, const struct switchover_fa
 		if (*v->guest[i].stays)
 			switchover_refuse(&job, ends->name, "guest %s cannot migrate live (%s)", v->guest[i].name,
 					  v->guest[i].stays);
-	return plan_move(&job, ends, cluster_peer(ends, v->on), "move");
+	return plan_move(&job, ends, cluster_peer(ends, v->on), "move", 0);
 }
 
 #define LIMIT_SECONDS 600
@@ -421,4 +477,5 @@ void switchover_facts_free(struct switchover_facts *facts)
 		facts->volume[i].guest = NULL;
 		facts->volume[i].guests = 0;
 	}
+	capacity_free(&facts->capacity);
 }

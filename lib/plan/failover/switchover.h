@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "plan/capacity/capacity.h"
 #include "plan/cluster/cluster.h"
 #include "plan/health/volume.h"
 
@@ -26,8 +27,7 @@ struct switchover_guest {
 	bool by_hand;	 /* it has no autostart: a person started it there */
 	bool outside;	 /* Pacemaker does not know that it runs */
 	uint64_t memory; /* bytes; 0: unknown */
-	uint64_t used;	 /* bytes that its process has now; 0: unknown */
-	bool ahead;	 /* it runs on the other node already */
+	bool busy;	 /* it is starting or shutting down */
 	bool unfit;	 /* it would not start on the other node (HA_ATTR_UNFIT) */
 	char stays[16];	 /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
 	unsigned slower; /* seconds that its shutdown may take longer than usual */
@@ -40,7 +40,7 @@ struct switchover_node {
 	bool no_carrier;    /* lan0 is known to have none */
 	bool device_silent; /* it is known to get no vote from the quorum device */
 	bool answers;	    /* it has told its state, so guests can migrate to it and from it */
-	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
+	bool shifts;	    /* another command there moves volumes one after the other */
 	char vendor[16];    /* of its processor; "": unknown */
 };
 
@@ -50,11 +50,12 @@ struct switchover_volume {
 	enum drbd_connection connection;
 	enum drbd_disk disk[2]; /* at home, at the standby */
 	bool suspended;
-	bool allowed[2]; /* home and standby may use it; matters only without automatic failover */
-	char failed[64]; /* a resource of it that has failed; "" */
-	char stuck[64];	 /* a resource of it that Pacemaker will not touch: blocked, or not managed; "" */
-	bool looked;	 /* the next three are known; they come from the node where it is in use */
-	int64_t free;	 /* bytes free on its file system; -1: unknown */
+	bool allowed[2];  /* home and standby may use it; matters only without automatic failover */
+	bool reserved[2]; /* there, memory is reserved for its guests: it is in mid-move */
+	char failed[64];  /* a resource of it that has failed; "" */
+	char stuck[64];	  /* a resource of it that Pacemaker will not touch: blocked, or not managed; "" */
+	bool looked;	  /* the next three are known; they come from the node where it is in use */
+	int64_t free;	  /* bytes free on its file system; -1: unknown */
 	struct switchover_guest *guest;
 	size_t guests;
 };
@@ -69,6 +70,7 @@ struct switchover_facts {
 	bool quorum, maintenance;
 	struct switchover_node node[NODES_MAX];	    /* index: number - 1 */
 	struct switchover_volume volume[NODES_MAX]; /* likewise */
+	struct capacity_facts capacity;		    /* only memory, guests and speeds count; all 0: unknown */
 };
 
 void switchover_facts_free(struct switchover_facts *facts);
@@ -85,11 +87,13 @@ struct switchover_wish {
 	bool live;	/* as without a way, but a guest that is too busy to migrate is not paused */
 	bool shut_down; /* guests shut down, and boot */
 	bool force;	/* a person has given a reason; guests shut down unless a way is named */
+	bool no_shift;	/* no other volume may move for it, before or afterwards */
 	double limit;	/* seconds in which a person wants it done; 0: as many as it needs */
 };
 
 enum switchover_what {
 	SWITCHOVER_ALONE,      /* node goes on without the node "from", for which it has waited since its start */
+	SWITCHOVER_RESERVE,    /* no other guests get the memory of those of volume, on node and on the node "from" */
 	SWITCHOVER_KEEP,       /* a stop will save the memory of the guests of volume on node */
 	SWITCHOVER_GO,	       /* guests of volume go to node, while their disks stay on the node "from" */
 	SWITCHOVER_COME_BACK,  /* they come back to node from the node "from" */
@@ -103,6 +107,8 @@ enum switchover_what {
 	SWITCHOVER_RELEASE,    /* volume no longer has to be anywhere */
 	SWITCHOVER_FORGET,     /* guests of volume that were started by hand may no longer run on node */
 	SWITCHOVER_UNKEEP,     /* a stop will shut down the guests of volume on node again */
+	SWITCHOVER_UNRESERVE,  /* ends SWITCHOVER_RESERVE */
+	SWITCHOVER_SHIFT,      /* only shown: volume moves live from the node "from" to node, by a plan of its own */
 	SWITCHOVER_SETTLE,     /* wait until nothing runs on node, and Pacemaker has nothing left to do */
 	SWITCHOVER_HALT,       /* everything stops on all nodes, until each node has restarted */
 	SWITCHOVER_RESUME,     /* everything may run again; wait until it does */
@@ -126,6 +132,8 @@ struct switchover_plan {
 	size_t settled; /* if a step before this one fails, everything is undone; from here on everything has moved */
 	bool forcible;	/* it was refused, but --force would allow it */
 	bool reboots;	/* it was refused, because guests would have to shut down */
+	/* Moves of other volumes: those that make room, and those that can come home afterwards. */
+	struct capacity_plan before, after;
 };
 
 /*
@@ -143,6 +151,13 @@ int switchover_undrain(struct switchover_plan *plan, const struct switchover_fac
 		       struct report *report);
 int switchover_home(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,
 		    const struct switchover_wish *wish, struct report *report);
+/* Has no steps, only the moves `before` that make room for guests which wait for memory. Ignores number and wish. */
+int switchover_shift(struct switchover_plan *plan, const struct switchover_facts *facts, int number,
+		     const struct switchover_wish *wish, struct report *report);
+typedef typeof(switchover_shift) switchover_decision; /* or switchover_drain(), or switchover_home() */
+/* Plans one of the moves `before` or `after`. No guest reboots for it. */
+int switchover_move(struct switchover_plan *plan, const struct switchover_facts *facts, int volume, int to,
+		    struct report *report);
 /* Moves a volume that is in use without a disk to its other node. Nobody has asked, so no guest may pause or reboot. */
 int switchover_evacuate(struct switchover_plan *plan, const struct switchover_facts *facts, int volume,
 			struct report *report);

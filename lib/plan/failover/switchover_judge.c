@@ -225,42 +225,13 @@ static void judge_who_stays(struct switchover_job *job, const struct cluster_vol
 								     : "--limit leaves no time to save its memory";
 	for (const struct switchover_guest *g = v->guest; g < v->guest + v->guests; g++) {
 		if (*g->stays && lack)
-			switchover_refuse(job, g->name,
-					  "cannot migrate live (%s), and %s; shut it down first, or add --shut-down to "
-					  "reboot all guests",
-					  g->stays, lack);
+			switchover_refuse(job, g->name, "cannot migrate live (%s), and %s; shut it down first%s",
+					  g->stays, lack, job->side ? "" : ", or add --shut-down to reboot all guests");
 		else if (*g->stays)
 			report_add(job->report, SEVERITY_NOTE, g->name,
 				   "cannot run on meanwhile (%s): it pauses, as with --keep-running", g->stays);
 	}
 	job->reboots |= lack != NULL;
-}
-
-/* Nodes have no swap, so the kernel would kill guests. What guests have not touched yet may never be needed. */
-static void judge_target(struct switchover_job *job, const struct cluster_volume *plan, int to)
-{
-	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
-	const uint64_t available = job->facts->node[to - 1].available;
-	const char *name = switchover_node_name(job, to);
-	uint64_t used = 0, memory = 0;
-	char there[SIZE_TEXT];
-	for (size_t i = 0; i < v->guests; i++) {
-		used += v->guest[i].ahead ? 0 : v->guest[i].used;
-		memory += v->guest[i].ahead ? 0 : v->guest[i].memory;
-		if (v->guest[i].unfit)
-			switchover_doubt(job, plan->name,
-					 "guest %s would not start on %s; to see why, run: ringctl status",
-					 v->guest[i].name, name);
-	}
-	size_format(available, there);
-	if (available && used > available)
-		switchover_doubt(job, plan->name,
-				 "its guests use %s of memory, and %s has only %s free; stop a guest first",
-				 size_text(used).s, name, there);
-	else if (available && memory > available)
-		report_warning(job->report, plan->name,
-			       "its guests may use up to %s of memory, and %s has only %s free", size_text(memory).s,
-			       name, there);
 }
 
 static void judge_keep(struct switchover_job *job, const struct cluster_volume *plan)
@@ -278,7 +249,9 @@ static void judge_live(struct switchover_job *job, const struct cluster_volume *
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	const bool unlike = is_unlike(job, v, to);
 	char *why = hindrance(job, v, to);
-	if (why) {
+	if (why && job->side) {
+		switchover_refuse(job, plan->name, "its guests cannot migrate live, because %s", why);
+	} else if (why) {
 		switchover_refuse(
 			job, plan->name,
 			"its guests cannot migrate live, because %s; to reboot them instead, add --shut-down%s", why,
@@ -295,8 +268,11 @@ void switchover_judge_guests(struct switchover_job *job, const struct cluster_vo
 {
 	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
 	const struct switchover_wish *wish = job->wish;
-	if (to)
-		judge_target(job, plan, to);
+	for (size_t i = 0; to && i < v->guests; i++)
+		if (v->guest[i].unfit)
+			switchover_doubt(job, plan->name,
+					 "guest %s would not start on %s; to see why, run: ringctl status",
+					 v->guest[i].name, switchover_node_name(job, to));
 	if (v->guests && is_unlike(job, v, to) && (wish->keep || (wish->live && wish->force)))
 		switchover_doubt(
 			job, plan->name,
@@ -308,6 +284,33 @@ void switchover_judge_guests(struct switchover_job *job, const struct cluster_vo
 		judge_live(job, plan, to);
 	if (!job->refused)
 		note_time(job, plan, switchover_way(job, plan, to));
+}
+
+void switchover_judge_move(struct switchover_job *job, const struct cluster_volume *plan, int to, const char *verb)
+{
+	char *why = switchover_obstacle(job, plan, to);
+	if (why)
+		switchover_refuse(job, plan->name, "cannot %s to %s: %s", verb, switchover_node_name(job, to), why);
+	free(why);
+	switchover_judge_resources(job, plan, to);
+	switchover_judge_guests(job, plan, to);
+	const struct switchover_volume *v = &job->facts->volume[plan->number - 1];
+	const enum drbd_disk left = v->disk[!switchover_end(plan, to)];
+	if (job->side && !job->refused && left != DISK_UP_TO_DATE) /* if the move failed, there would be no way back */
+		switchover_refuse(job, plan->name, "cannot move while its replica on %s is %s",
+				  switchover_node_name(job, v->on), drbd_disk_name(left));
+	for (size_t i = 0; job->side && i < v->guests; i++)
+		if (v->guest[i].busy)
+			switchover_refuse(job, plan->name, "guest %s is still starting or shutting down",
+					  v->guest[i].name);
+}
+
+void switchover_judge_shifts(struct switchover_job *job)
+{
+	for (int node = 1; node <= job->facts->cluster->n; node++)
+		if (job->facts->node[node - 1].shifts)
+			switchover_doubt(job, switchover_node_name(job, node),
+					 "is shifting volumes; try again when that is done");
 }
 
 /* --- going off ---------------------------------------------------------------------------- */

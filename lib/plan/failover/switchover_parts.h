@@ -15,6 +15,7 @@ struct switchover_job {
 	unsigned hard;	  /* ... and of those that --force cannot overrule */
 	bool reboots;	  /* one reason is that guests would have to shut down */
 	bool migrates;	  /* guests would run on, which --force would end */
+	bool side;	  /* the person has not named this volume */
 };
 
 /* A reason that nothing can overrule. */
@@ -46,7 +47,20 @@ struct switchover_way {
 struct switchover_way switchover_way(const struct switchover_job *job, const struct cluster_volume *plan, int to);
 /* Can its guests move as it is wished? Says which of them will not run on. */
 void switchover_judge_guests(struct switchover_job *job, const struct cluster_volume *plan, int to);
+/* All of these for one volume that is in use, but for its memory. verb: "come home". */
+void switchover_judge_move(struct switchover_job *job, const struct cluster_volume *plan, int to, const char *verb);
+/* Is another node shifting volumes? It counts on the room that it has seen. */
+void switchover_judge_shifts(struct switchover_job *job);
 /* May the node go off? Its halves may be the only good ones, or the others may have no quorum without it. */
 void switchover_judge_off(struct switchover_job *job, int node);
+
+/* --- switchover_room.c: memory, and the moves of other volumes. A set of volumes has the bit 1 << (number - 1) --- */
+
+/* Do the guests of the volumes `going` fit on their other nodes? Sets plan->before if some of `aside` must go first. */
+void switchover_judge_room(struct switchover_job *job, unsigned going, unsigned aside);
+/* Sets plan->after to those of the volumes `away` that can come home only once this one has. */
+void switchover_add_followers(struct switchover_job *job, int volume, unsigned away);
+/* Sets plan->before to the moves after which the least memory is lacking. Refuses if none helps. */
+void switchover_make_room(struct switchover_job *job);
 
 #endif

@@ -17,6 +17,8 @@ const char *switchover_step_name(enum switchover_what what)
 		[SWITCHOVER_SETTLE] = "settle",		[SWITCHOVER_POWEROFF] = "poweroff",
 		[SWITCHOVER_REBOOT] = "reboot",		[SWITCHOVER_GO] = "go",
 		[SWITCHOVER_COME_BACK] = "come-back",	[SWITCHOVER_LAST] = "last-resort",
+		[SWITCHOVER_RESERVE] = "reserve",	[SWITCHOVER_UNRESERVE] = "unreserve",
+		[SWITCHOVER_SHIFT] = "shift",
 	};
 	return names[what];
 }
@@ -29,6 +31,12 @@ char *switchover_step_text(const struct switchover_step *step, const struct clus
 	switch (step->what) {
 	case SWITCHOVER_ALONE:
 		return xasprintf("%s goes on without %s", node, from);
+	case SWITCHOVER_RESERVE:
+		return xasprintf("memory for the guests of %s is reserved on %s and %s", volume, from, node);
+	case SWITCHOVER_UNRESERVE:
+		return xasprintf("memory for the guests of %s is no longer reserved", volume);
+	case SWITCHOVER_SHIFT:
+		return xasprintf("%s and its guests move live from %s to %s", volume, from, node);
 	case SWITCHOVER_KEEP:
 		return xasprintf("%sguests of %s on %s will save their memory when they stop",
 				 step->some ? "some " : "", volume, node);
@@ -141,6 +149,8 @@ static void unmark(struct switchover_plan *undo, const struct switchover_plan *p
 			add(undo, SWITCHOVER_FORGET, s, s->node, 0);
 		else if (s->what == SWITCHOVER_KEEP)
 			add(undo, SWITCHOVER_UNKEEP, s, s->node, 0);
+		else if (s->what == SWITCHOVER_RESERVE)
+			add(undo, SWITCHOVER_UNRESERVE, s, s->node, s->from);
 	}
 }
 

@@ -165,20 +165,13 @@ static char *proc_value(const char *root, const char *file, const char *key)
 	return value;
 }
 
-static void tell_bytes(struct text *text, const char *word, const char *root, const char *file, const char *key)
-{
-	char *kib = proc_value(root, file, key);
-	if (*kib)
-		text_add(text, " %s=%llu", word, strtoull(kib, NULL, 10) << 10);
-	free(kib);
-}
-
 static void tell_machine(struct text *text, const char *root)
 {
-	char *vendor = proc_value(root, "cpuinfo", "vendor_id");
-	text_add(text, "machine");
-	tell_bytes(text, "available", root, "meminfo", "MemAvailable");
-	text_add(text, " vendor=%s\n", vendor);
+	char *vendor = proc_value(root, "cpuinfo", "vendor_id"), *kib = proc_value(root, "meminfo", "MemAvailable");
+	const bool shifts = lock_is_held(path_format("%s" NODE_STATE_SHIFT_LOCK, root).s, LOCK_SHARED);
+	text_add(text, "machine available=%llu vendor=%s%s\n", strtoull(kib, NULL, 10) << 10, vendor,
+		 shifts ? " shifts" : "");
+	free(kib);
 	free(vendor);
 }
 
@@ -213,7 +206,6 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 			 node_state_waits(root, volume, name)	  ? " waits"
 			 : node_state_is_busy(root, volume, name) ? " busy"
 								  : "");
-		tell_bytes(text, "used", root, path_format("%d/status", guest_process(root, name, NULL)).s, "RssAnon");
 		tell_stop(text, folder);
 		const int64_t lacks = node_state_lacks(root, volume, name);
 		if (lacks > 0)
@@ -249,6 +241,9 @@ char *node_state_text(const char *root, const char *const volume[2])
 	for (int minor = 0; minor < 2; minor++)
 		if (probe_mounted(root, volume[minor], minor))
 			tell_volume(&text, root, minor, volume[minor]);
+	for (int minor = 0; minor < 2; minor++)
+		if (path_exists("%s" VOLUME_RESERVED, root, volume[minor]))
+			text_add(&text, "reserved %d\n", minor);
 	tell_machine(&text, root);
 	text_add(&text, "visits 2\nend\n"); /* nodes of 0.6.0 migrate guests only to one that says "visits 2" */
 	free(drbd);
@@ -291,8 +286,6 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 		g->keep = g->keep || strcmp(word, "keep") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &g->memory))
 			g->memory = 0;
-		if ((value = value_of(word, "used")) && !num_parse(value, 0, INT64_MAX, &g->used))
-			g->used = 0;
 		if ((value = value_of(word, "stays")))
 			text_fit(g->stays, sizeof g->stays, "%s", value);
 		if ((value = value_of(word, "lacks")) && !num_parse(value, 0, INT64_MAX, &g->lacks))
@@ -309,6 +302,7 @@ static void parse_machine(struct node_state *state, char *line)
 	char *save = NULL;
 	for (char *word = strtok_r(line, " ", &save); word; word = strtok_r(NULL, " ", &save)) {
 		const char *value = value_of(word, "available");
+		state->shifts |= strcmp(word, "shifts") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &state->available))
 			state->available = 0;
 		if ((value = value_of(word, "vendor")))
@@ -319,10 +313,10 @@ static void parse_machine(struct node_state *state, char *line)
 static void parse_line(struct node_state *state, char *line)
 {
 	char *save = NULL;
-	bool guest = starts_with(line, "guest ");
+	bool guest = starts_with(line, "guest "), reserved = starts_with(line, "reserved ");
 	if (starts_with(line, "machine "))
 		parse_machine(state, line);
-	if (!guest && !starts_with(line, "mounted "))
+	if (!guest && !reserved && !starts_with(line, "mounted "))
 		return;
 	strtok_r(line, " ", &save);
 	const char *minor = strtok_r(NULL, " ", &save);
@@ -330,6 +324,8 @@ static void parse_line(struct node_state *state, char *line)
 		return;
 	if (guest)
 		parse_guest(state, *minor - '0', &save);
+	else if (reserved)
+		state->reserved[*minor - '0'] = true;
 	else
 		parse_mounted(state, *minor - '0', &save);
 }

@@ -8,9 +8,10 @@
  *
  *   (all of /proc/drbd)
  *   mounted 0 free=6871947673
- *   guest 0 web running keep memory=536870912 used=268435456 stays=floppy shutdown=600
+ *   guest 0 web running keep memory=536870912 stays=floppy shutdown=600
  *   guest 0 db running away memory=536870912 unplugged
- *   machine available=8589934592 vendor=GenuineIntel
+ *   reserved 1
+ *   machine available=8589934592 vendor=GenuineIntel shifts
  *   visits 2
  *   end
  */
@@ -22,6 +23,7 @@
 #include "plan/health/volume.h"
 
 #define NODE_STATE_FILLING "restore" /* as stays: its disks are still being restored */
+#define NODE_STATE_SHIFT_LOCK "/run/ringlet/shift.lock"
 
 struct node_state_guest {
 	char name[64];
@@ -31,7 +33,6 @@ struct node_state_guest {
 	bool keep;	   /* stopping it saves its memory */
 	bool busy, waits;  /* see the functions below; only one is set */
 	uint64_t memory;   /* bytes; 0: unknown */
-	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
 	unsigned shutdown; /* seconds that it may take to shut down; 0: the usual ones */
 	uint64_t lacks;	   /* bytes, if it waits for memory that no low guest will free */
@@ -46,6 +47,8 @@ struct node_state {
 	struct node_state_guest *guest;
 	size_t guests;
 	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
+	bool reserved[2];   /* it has VOLUME_RESERVED */
+	bool shifts;	    /* a command holds NODE_STATE_SHIFT_LOCK */
 	char vendor[16];    /* of its processor; "": unknown */
 };
 

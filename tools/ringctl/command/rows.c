@@ -191,6 +191,7 @@ static const struct row rows[] = {
 	.more = "The node keeps its replicas up to date, and takes no volume until 'ringctl undrain'. Guests migrate "
 	"live, and their disk I/O blocks while the volume follows. --plan names those that pause. If a migration "
 	"fails or is impossible, the guests run on where they are; only --shut-down and --force reboot them.\n"
+	"If the guests do not fit into the neighbour's memory, other volumes are shifted first, and stay so.\n"
 	"^C or a failure undoes the drain; a second ^C leaves things as they are. Closing the terminal does not stop "
 	"it. Exit status 3: it could be neither finished nor undone.",
 	OPTIONS({"poweroff", .help = "then power the node off"}, {"reboot", .help = "or restart it"},
@@ -204,9 +205,15 @@ static const struct row rows[] = {
 	.more = "It moves nothing, but a volume that was down may start. To bring one back, use 'ringctl home'."},
 {"home", NULL, "VOLUME", GROUP_NODES, cmd_home, .example = "r2", .cancellable = true,
 	.purpose = "move a volume and its guests back to its preferred node",
-	.more = "That is its home, unless the profile has a spare. It works, and refuses, like a drain.",
+	.more = "That is its home, unless the profile has a spare. It works, and refuses, like a drain. Volumes that "
+	"are in its way go home first, and those that were shifted for it follow.",
 	OPTIONS({"force", "REASON", .help = "even if a resource has failed, or its home has no LAN; guests reboot"},
 	MOVING)},
+{"shift", NULL, "", GROUP_NODES, cmd_shift, .example = "--plan", .cancellable = true, OPTIONS(STEPS),
+	.purpose = "move volumes live, to make room for guests that wait for memory",
+	.more = "The cluster does this by itself; the command does it now, or says why no move helps. Volumes move one "
+	"at a time, and only if both replicas are up to date. ^C or a failure undoes the move that is under way. Exit "
+	"status 1: guests still lack memory."},
 {"start-alone", NULL, "", GROUP_NODES, cmd_start_alone, .example = "--size 800G",
 	.purpose = "run guests on the first of two nodes before the second exists",
 	.more = "It makes an empty r1, so never use it on a replacement server.",
@@ -299,7 +306,7 @@ static const struct row rows[] = {
 {"restored", NULL, "GUEST TIME", .run = cmd_restored, OPTIONS(ROOT),
 	.purpose = "forget the blocks that a guest has lost since the backup that replaces it"},
 {"tasks", "run", "WORD...", .run = cmd_tasks_run, .read_only = true, OPTIONS({"what", .value = "TEXT"}, ROOT),
-	.purpose = "run a command of the web interface, and keep its record"},
+	.purpose = "run a command of the web interface or of care, and keep its record"},
 {"tunnel", NULL, "[ADDRESS]", .run = cmd_tunnel, OPTIONS(ROOT),
 	.purpose = "set up the ring's tunnel over the LAN; with ADDRESS, extend it to a server that is to join"},
 {"ups", "look", "", .run = cmd_ups, OPTIONS(ROOT), .purpose = "begin or cancel the shutdown, every ten seconds"},

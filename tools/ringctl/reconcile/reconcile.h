@@ -21,8 +21,11 @@ void reconcile_profile(const struct self *self, const char *root);
 /* Brings home the volumes that prefer this node, when the rule of return says so. */
 void reconcile_return(const struct self *self, const char *root, const char *cib, const struct node_state *state);
 
-/* Removes what an interrupted switchover left on this node's volumes: marks on guests, and their constraints. */
+/* Removes what an interrupted switchover left on this node's volumes: marks, constraints and reserved memory. */
 void reconcile_leftovers(const struct self *self, const char *root, const char *cib, const struct node_state *state);
+
+/* Has volumes shifted while a guest of this node waits for memory. */
+void reconcile_shift(const struct self *self, const char *root, const struct node_state *state);
 
 /* Enlarges a volume's file system if its replicas have both become larger. */
 void reconcile_size(const char *root, const char *volume, int minor, const struct node_state *state);

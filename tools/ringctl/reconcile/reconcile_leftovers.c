@@ -2,6 +2,7 @@
 /*
  * What an interrupted switchover leaves behind would act much later. Its constraint would move the volume when a dead
  * node returns, and restart the guests. Its mark would have a guest's memory saved at a stop that should shut it down.
+ * The memory that it has reserved would keep other guests waiting.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "base/read_file.h"
 #include "plan/cib/cib.h"
 #include "plan/cib/ha_names.h"
+#include "plan/guest/guest_end.h"
 #include "reconcile.h"
 #include "ringctl/switchover/switchover_cmd.h"
 #include "ringctl/switchover/switchover_do.h"
@@ -53,6 +55,26 @@ static void unmark(const char *root, const char *volume, const char *guest)
 				 guest);
 }
 
+/* A migration goes on without the command. Guests that have gone ahead need their memory on both nodes. */
+static void unreserve(const struct self *self, const char *root, int minor)
+{
+	const struct cluster_volume *volume = self_volume(self, minor);
+	const int nodes[] = {volume->home, volume->standby};
+	struct switchover_world world;
+	bool ahead = false;
+	switchover_world_init(&world, self, root);
+	for (int end = 0; end < 2; end++) {
+		const struct node_state *state = &world.state[nodes[end] - 1];
+		switchover_look(&world, nodes[end]);
+		for (size_t i = 0; i < state->guests; i++)
+			ahead |= state->guest[i].away && state->guest[i].minor == (end ? MINOR_COPY : MINOR_OWN);
+	}
+	switchover_world_free(&world);
+	if (!ahead && unlink(path_format("%s" VOLUME_RESERVED, root, volume->name).s) == 0)
+		event_log_action(root, "unreserve", volume->name,
+				 "%s: freed the memory that an interrupted switchover had reserved", volume->name);
+}
+
 void reconcile_leftovers(const struct self *self, const char *root, const char *cib, const struct node_state *state)
 {
 	const char *volume[2];
@@ -60,8 +82,12 @@ void reconcile_leftovers(const struct self *self, const char *root, const char *
 	bool any = is_sent(self, cib, state, MINOR_OWN) || is_sent(self, cib, state, MINOR_COPY);
 	for (size_t i = 0; i < state->guests; i++)
 		any |= state->guest[i].keep;
+	any |= state->reserved[MINOR_OWN] || state->reserved[MINOR_COPY];
 	if (!any || !is_over(self, root, cib))
 		return;
+	for (int minor = 0; minor < 2; minor++)
+		if (state->reserved[minor])
+			unreserve(self, root, minor);
 	for (size_t i = 0; i < state->guests; i++)
 		if (state->guest[i].keep)
 			unmark(root, volume[state->guest[i].minor], state->guest[i].name);

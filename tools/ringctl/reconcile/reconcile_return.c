@@ -88,7 +88,7 @@ static bool nothing_failed(void)
 static void bring(const struct self *self, const char *root, int minor, struct return_memory *memory, uint64_t date)
 {
 	const struct cluster_volume *volume = self_volume(self, minor);
-	const struct switchover_options options = {.root = root};
+	const struct switchover_options options = {.root = root, .wish.no_shift = true}; /* each has its own turn */
 	int lock = switchover_lock(root, &report_stderr);
 	if (lock >= 0 && nothing_failed()) {
 		/* Noted before it is tried, so that an interrupted attempt counts. A refusal does not count. */

@@ -39,7 +39,7 @@ static int create_guest(struct step_context *step, int number, char image[REHEAR
 	int result = publish_with_folders(path.s, image, REHEARSAL_IMAGE_BYTES, 0600, &step->report);
 	if (result == 0)
 		result = GUEST(step, "import", name, path.s, "--volume", volume, "--memory", "32M", "--headless",
-			       "--mac", mac, "--no-wait");
+			       "--priority", "high", "--mac", mac, "--no-wait"); /* it is not to wait for a shift */
 	unlink(path.s);
 	return result;
 }

@@ -78,7 +78,7 @@ static uint64_t room_for_guests(const struct holder *h, const struct node_state 
 static const char *node_hindrance(const struct holder *h, const struct node_state *now)
 {
 	for (int i = 0; i < (self_is_alone(h->site->root) ? 1 : 2); i++) /* r2 is never used then */
-		if (now->drbd[i].role != h->before.drbd[i].role ||
+		if (now->reserved[i] || now->drbd[i].role != h->before.drbd[i].role ||
 		    (now->drbd[i].role == ROLE_SECONDARY && now->drbd[i].peer_role != ROLE_PRIMARY))
 			return "it gave way to a volume that is moving or down";
 	return now->available < h->reserve || room_for_guests(h, now) < h->s.taken ? "guests need its memory" : NULL;

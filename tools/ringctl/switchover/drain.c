@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "plan/guest/guest_end.h"
 #include "ringctl/commands.h"
-#include "switchover_cmd.h"
+#include "shift.h"
 #include "sys/os/publish.h"
 
 /* What this node sees of its volumes. Other nodes ask for it over ssh. */
@@ -66,10 +66,10 @@ static int drain(const struct self *self, const struct switchover_options *o, in
 	world.outage = profile_has_ups_each(&self->profile) && for_ups(o);
 	if (for_ups(o) && o->wish.then == SWITCHOVER_THEN_POWEROFF && node == self->node)
 		hurry(&world, o);
-	int refused = switchover_drain(&plan, &facts, node, &o->wish, report);
+	bool refused = switchover_drain(&plan, &facts, node, &o->wish, report) != 0;
 	if (refused && world.hurry) {
 		switchover_last_resort(&plan, node, report);
-		refused = 0;
+		refused = false;
 	}
 	char *what = xasprintf("drain %s%s", name,
 			       o->wish.then == SWITCHOVER_THEN_POWEROFF ? " --poweroff"
@@ -78,7 +78,8 @@ static int drain(const struct self *self, const struct switchover_options *o, in
 	bool alone = plan.count && plan.step->what == SWITCHOVER_ALONE;
 	char *done = alone ? switchover_step_text(plan.step, &self->cluster)
 			   : xasprintf("%s is %s", name, facts.node[node - 1].online ? "empty" : "drained");
-	int result = switchover_carry_out(&world, &facts, o, refused, &plan, report, what, done);
+	const struct shift_order order = {o, switchover_drain, node, what, done};
+	int result = shift_carry_out(&order, &world, &facts, &refused, &plan, report);
 	free(done);
 	free(what);
 	switchover_finish(&world, &facts);
@@ -116,6 +117,7 @@ int cmd_drain(struct call *call)
 	if (call_option(call, "leave"))
 		return leave_cluster(self, o.root);
 	const int node = switchover_node(self, o.name);
+	o.wish.no_shift = for_ups(&o); /* it may take longer than a battery lasts */
 	/* A battery does not wait for another switch-over, whose guests may migrate for hours. */
 	if (!node || (!o.plan && switchover_lock(o.root, &call->report) < 0 && !(o.all && for_ups(&o))))
 		return EXIT_UNWELL;

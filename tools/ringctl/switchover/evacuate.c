@@ -31,16 +31,6 @@ static void tell_why(const struct self *self, const char *root, int minor, const
 	free(text);
 }
 
-/* To undo ours would fetch back the guests of another switchover. */
-static bool others_may_switch(const struct switchover_world *world, const struct switchover_facts *facts)
-{
-	for (int node = 1; node <= facts->cluster->n; node++)
-		if (node != world->self->node && facts->node[node - 1].online &&
-		    switchover_may_run(world->self, world->root, node))
-			return true;
-	return false;
-}
-
 static enum evacuation move(struct switchover_world *world, const struct switchover_facts *facts,
 			    const struct switchover_plan *plan, const struct report *report, int minor)
 {
@@ -72,7 +62,7 @@ static enum evacuation try_locked(const struct self *self, const char *root, int
 		char *why = report_first_error(&report);
 		tell_why(self, root, minor, why);
 		free(why);
-	} else if (others_may_switch(&world, &facts)) {
+	} else if (switchover_rival(&world, &facts)) {
 		tell_why(self, root, minor, "another node runs a switchover, or does not answer");
 	} else if (plan.count) {
 		evacuate_forget(root, minor);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "switchover_cmd.h"
+#include "shift.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -9,20 +9,12 @@
 
 int home_bring(const struct self *self, const struct switchover_options *o, int number, bool *refused)
 {
-	struct switchover_world world;
-	struct switchover_facts facts;
-	struct switchover_plan plan;
-	struct report report = REPORT_NULL;
 	const struct cluster_volume *v = &self->cluster.volume[number - 1];
-	switchover_begin(&world, &facts, self, o->root);
-	*refused = switchover_home(&plan, &facts, number, &o->wish, &report) != 0;
 	char *what = xasprintf("home %s", v->name);
 	char *done = xasprintf("%s is at home on %s", v->name, self->cluster.node[v->prefers - 1].name);
-	int result = switchover_carry_out(&world, &facts, o, *refused, &plan, &report, what, done);
+	const int result = shift_obey(&(struct shift_order){o, switchover_home, number, what, done}, self, refused);
 	free(done);
 	free(what);
-	switchover_finish(&world, &facts);
-	report_free(&report);
 	return result;
 }
 

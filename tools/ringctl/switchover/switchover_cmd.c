@@ -10,11 +10,13 @@
 #include "base/option.h"
 #include "base/read_file.h"
 #include "base/text.h"
+#include "plan/health/capacity_facts.h"
 #include "ringctl/commands.h"
 #include "ringctl/node_run.h"
 #include "sys/os/await.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"
+#include "sys/pacemaker/probe_ha.h"
 
 static const char *options_flaw(const struct switchover_options *o, bool poweroff, bool reboot)
 {
@@ -77,6 +79,15 @@ bool switchover_may_run(const struct self *self, const char *root, int node)
 			ANSWER_SECONDS, NULL, NULL, NULL) < 0;
 }
 
+int switchover_rival(const struct switchover_world *world, const struct switchover_facts *facts)
+{
+	for (int node = 1; node <= facts->cluster->n; node++)
+		if (node != world->self->node && facts->node[node - 1].online &&
+		    switchover_may_run(world->self, world->root, node))
+			return node;
+	return 0;
+}
+
 /*
  * Seconds to wait for Pacemaker. A controller that hears no other one looks for others for 20 s (dc-deadtime) before it
  * begins to work.
@@ -101,6 +112,18 @@ static void ask_when_formed(struct switchover_world *world)
 		switchover_ask(world);
 }
 
+static void fill_capacity(struct capacity_facts *capacity, const struct switchover_world *world)
+{
+	struct health_facts health = self_facts(world->self);
+	char *cib = ha_config_read(world->root);
+	ha_facts_make(&health, &world->ha, cib);
+	capacity_of(capacity, &health);
+	for (size_t i = 0; i < capacity->guests; i++)
+		capacity->guest[i].name = ""; /* it ends with those facts */
+	ha_facts_free(&health.ha);
+	free(cib);
+}
+
 void switchover_begin(struct switchover_world *world, struct switchover_facts *facts, const struct self *self,
 		      const char *root)
 {
@@ -113,6 +136,7 @@ void switchover_begin(struct switchover_world *world, struct switchover_facts *f
 			switchover_look(world, node);
 	}
 	switchover_facts_fill(facts, world);
+	fill_capacity(&facts->capacity, world);
 }
 
 void switchover_finish(struct switchover_world *world, struct switchover_facts *facts)
@@ -222,19 +246,22 @@ static int walk_it(struct switchover_walk *walk, const struct switchover_options
 	log_it(what, o->reason, "begins");
 	enum switchover_end_of end = switchover_walk(walk, plan);
 	char *moved = end == SWITCHOVER_UNDONE ? NULL : what_moved(walk, o->root), *line = NULL;
-	const bool offers = end == SWITCHOVER_UNDONE && walk->migration_failed;
+	const bool offers = end == SWITCHOVER_UNDONE && walk->migration_failed && !o->side;
+	const char *shifted = o->shifted ?: "";
 	if (end == SWITCHOVER_DONE)
-		line = xasprintf("%s%s", done, moved);
+		line = xasprintf("%s%s%s", done, o->more ? "" : shifted, moved);
 	else if (offers)
-		line = xasprintf("%s: undone, and the guests run on where they were; " OFFER, what);
+		line = xasprintf("%s: undone, and the guests run on where they were%s; " OFFER, what, shifted);
+	else if (end == SWITCHOVER_UNDONE && *shifted)
+		line = xasprintf("%s: the last move is undone, but not those before it%s", what, shifted);
 	else if (end == SWITCHOVER_UNDONE)
 		line = xasprintf("%s: undone, everything is back where it was", what);
 	else
-		line = xasprintf("%s: not completed; see above and ringctl status%s", what, moved);
+		line = xasprintf("%s: not completed; see above and ringctl status%s%s", what, shifted, moved);
 	if (offers)
 		switchover_show_offer(walk->show, line);
 	else
-		switchover_show_say(walk->show, "end", "%s", line);
+		switchover_show_say(walk->show, end == SWITCHOVER_DONE && o->more ? "note" : "end", "%s", line);
 	log_it(what, NULL, line);
 	free(line);
 	free(moved);
@@ -252,13 +279,16 @@ int switchover_carry_out(struct switchover_world *world, const struct switchover
 	if (refused) {
 		if (plan->forcible && o->plan && o->json)
 			switchover_show_say(&show, "forcible", SWITCHOVER_FORCE_HINT);
-		if (plan->reboots && !o->plan && o->json)
+		if (plan->reboots && !o->plan && !o->side && o->json)
 			switchover_show_offer(&show, "the guests cannot migrate live, and run on; " OFFER);
-		fputs("refused; nothing was changed\n", stderr);
+		if (o->shifted)
+			switchover_show_say(&show, "end", "%s: refused after the first moves%s", what, o->shifted);
+		else
+			fputs("refused; nothing was changed\n", stderr);
 		return EXIT_UNWELL;
 	}
-	if (plan->count == 0) {
-		switchover_show_say(&show, "end", "%s: nothing to do", done);
+	if (plan->count == 0 && plan->before.moves == 0) {
+		switchover_show_say(&show, o->more ? "note" : "end", "%s%s", done, o->shifted ?: ": nothing to do");
 	} else if (o->plan) {
 		switchover_show_plan(&show, plan);
 	} else {

@@ -2,7 +2,7 @@
 #ifndef RINGCTL_SWITCH_CMD_H
 #define RINGCTL_SWITCH_CMD_H
 
-/* What drain, undrain and home share: the command line, the lock, looking at the cluster, and carrying out the plan. */
+/* What the commands of this folder share: options, the lock, looking at the cluster, and carrying out a plan. */
 
 #include <stdio.h>
 
@@ -17,6 +17,11 @@ struct switchover_options {
 	const char *root;   /* where this machine's files are; "": / */
 	bool plan, json, all;
 	const char *name; /* the node or the volume on the command line; NULL: none */
+
+	/* For a plan that is one of several (shift.h). */
+	const char *shifted; /* what the plans before it have done, "; r1 runs on node4"; NULL: nothing */
+	bool more;	     /* its success is not the end */
+	bool side;	     /* the person has not named its volume, so no option would help it */
 };
 
 /* -1: go on; else the exit status. */
@@ -34,6 +39,8 @@ void switchover_finish(struct switchover_world *world, struct switchover_facts *
 int switchover_lock(const char *root, struct report *report);
 /* True: that node holds its lock, or does not answer. */
 bool switchover_may_run(const struct self *self, const char *root, int node);
+/* The first other node that is online and may run one; 0: none. To undo ours would fetch back its guests, too. */
+int switchover_rival(const struct switchover_world *world, const struct switchover_facts *facts);
 
 /*
  * Carries out the decision: prints the report, shows the plan or walks it, and logs it. Returns the exit status.

@@ -12,6 +12,7 @@
 #include "plan/cib/ha_names.h"
 #include "plan/failover/fence_peer.h"
 #include "plan/guest/guest_end.h"
+#include "plan/guest/guest_host.h"
 #include "plan/health/ups.h"
 #include "ringctl/node_run.h"
 #include "ringctl/volume/fence_peer_handler.h"
@@ -68,6 +69,29 @@ static int mark(const struct switchover_world *world, int node, const char *path
 {
 	const struct path file = path_format("%s%s", node == world->self->node ? world->root : "", path);
 	return tell(world, node, RUN_ARGV("install", "-D", "/dev/null", file.s), report);
+}
+
+/* A node that is not reached at the end removes its file by itself (reconcile_leftovers.c). */
+static int reserve(const struct switchover_world *world, const struct switchover_volume *v,
+		   const struct switchover_step *step, struct report *report)
+{
+	const int nodes[] = {step->from, step->node};
+	uint64_t cost = 0;
+	char bytes[24];
+	for (size_t i = 0; i < v->guests; i++)
+		cost += guest_host_cost(v->guest[i].memory);
+	text_fit(bytes, sizeof bytes, "%llu", (unsigned long long)cost);
+	for (int i = 0; i < 2; i++) {
+		const struct path file =
+			path_format("%s" VOLUME_RESERVED, nodes[i] == world->self->node ? world->root : "",
+				    world->self->cluster.volume[step->volume - 1].name);
+		if (step->what == SWITCHOVER_UNRESERVE)
+			tell(world, nodes[i], RUN_ARGV("rm", "-f", file.s), NULL);
+		else if (tell(world, nodes[i], RUN_ARGV("sh", "-c", "echo $1 >\"$2\"", "reserve", bytes, file.s),
+			      report) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 #define MIGRATE_SECONDS 7200 /* without a line of progress */
@@ -352,6 +376,10 @@ int switchover_do(struct switchover_world *world, const struct switchover_facts 
 	switch (step->what) {
 	case SWITCHOVER_ALONE:
 		return alone(world, step, report);
+	case SWITCHOVER_RESERVE:
+	case SWITCHOVER_UNRESERVE:
+		assert(v);
+		return reserve(world, v, step, report);
 	case SWITCHOVER_KEEP:
 	case SWITCHOVER_UNKEEP:
 		assert(v);
@@ -390,6 +418,7 @@ int switchover_do(struct switchover_world *world, const struct switchover_facts 
 		return last_resort(world, facts, step->node, report);
 	case SWITCHOVER_AWAIT:
 	case SWITCHOVER_AWAIT_STOP:
+	case SWITCHOVER_SHIFT:
 	case SWITCHOVER_SETTLE:
 		break;
 	}

@@ -107,8 +107,9 @@ static void fill_halves(struct switchover_volume *v, const struct switchover_wor
 	int ends[2] = {plan->home, plan->standby};
 	for (int end = 0; end < 2; end++) {
 		const struct node_state *state = &world->state[ends[end] - 1];
-		const struct drbd_state *d =
-			&state->drbd[switchover_minor(&world->self->cluster, ends[end], plan->number)];
+		const int minor = switchover_minor(&world->self->cluster, ends[end], plan->number);
+		const struct drbd_state *d = &state->drbd[minor];
+		v->reserved[end] = state->reserved[minor];
 		if (!state->there || (v->seen && v->connection >= d->connection))
 			continue;
 		v->seen = true;
@@ -132,6 +133,11 @@ static void note_resource(struct switchover_volume *v, const struct ha_state *ha
 	}
 }
 
+static bool is_by_hand(const struct switchover_world *world, int node, const char *guest)
+{
+	return attribute_is(&world->ha, world->self->cluster.node[node - 1].name, ha_name(HA_ATTR_RUN, guest).s, "1");
+}
+
 static void add_guest(struct switchover_volume *v, const struct switchover_world *world,
 		      const struct node_state_guest *guest)
 {
@@ -142,11 +148,10 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 	v->guest = xrealloc(v->guest, (v->guests + 1) * sizeof *v->guest);
 	struct switchover_guest *g = &v->guest[v->guests++];
 	*g = (struct switchover_guest){
-		.by_hand = attribute_is(&world->ha, node, ha_name(HA_ATTR_RUN, guest->name).s, "1"),
+		.by_hand = is_by_hand(world, v->on, guest->name),
 		.outside = !r || !r->active,
 		.memory = guest->memory,
-		.used = guest->used,
-		.ahead = guest->away,
+		.busy = guest->busy,
 		.unfit = unfit && starts_with(unfit, HA_UNFIT_SURELY),
 		.slower = guest->shutdown > GUEST_SHUTDOWN_SECONDS ? guest->shutdown - GUEST_SHUTDOWN_SECONDS : 0,
 	};
@@ -161,9 +166,10 @@ static void fill_guests(struct switchover_volume *v, const struct switchover_wor
 	int minor = switchover_minor(&world->self->cluster, v->on, volume);
 	v->looked = state->there && minor >= 0;
 	v->free = v->looked ? state->free[minor] : -1;
-	for (size_t i = 0; v->looked && i < state->guests; i++)
-		if (state->guest[i].minor == minor && state->guest[i].running)
-			add_guest(v, world, &state->guest[i]);
+	/* A guest that was started by hand and still waits would stay off, unless it is allowed to follow. */
+	for (const struct node_state_guest *g = state->guest; v->looked && g && g < state->guest + state->guests; g++)
+		if (g->minor == minor && (g->running || (g->waits && is_by_hand(world, v->on, g->name))))
+			add_guest(v, world, g);
 }
 
 static void fill_volume(struct switchover_facts *facts, const struct switchover_world *world,
@@ -199,7 +205,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 	for (int i = 0; i < cluster->n; i++) {
 		facts->node[i].device_silent = world->device_silent[i];
 		facts->node[i].answers = world->state[i].there;
-		facts->node[i].available = world->state[i].available;
+		facts->node[i].shifts = world->state[i].shifts && i + 1 != world->self->node;
 		memcpy(facts->node[i].vendor, world->state[i].vendor, sizeof facts->node[i].vendor);
 	}
 	for (int i = 0; i < cluster->n; i++)

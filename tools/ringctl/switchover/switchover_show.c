@@ -43,21 +43,40 @@ static struct json_object *step_event(const struct switchover_show *show, const 
 	return object;
 }
 
+static void show_planned(const struct switchover_show *show, const struct switchover_step *step, size_t number)
+{
+	char *text = switchover_step_text(step, show->cluster);
+	if (show->form == SHOW_JSON) {
+		struct json_object *object = json_object_new_object();
+		json_put_string(object, "event", "plan");
+		json_put_string(object, "step", switchover_step_name(step->what));
+		json_put_string(object, "text", text);
+		if (step->what == SWITCHOVER_SHIFT) {
+			json_put_string(object, "volume", show->cluster->volume[step->volume - 1].name);
+			json_put_string(object, "from", show->cluster->node[step->from - 1].name);
+			json_put_string(object, "to", show->cluster->node[step->node - 1].name);
+		}
+		event(object);
+	} else {
+		printf("%2zu. %s\n", number, text);
+	}
+	free(text);
+}
+
+static void show_moves(const struct switchover_show *show, const struct capacity_plan *moves, size_t *shown)
+{
+	for (const struct capacity_move *m = moves->move; m < moves->move + moves->moves; m++)
+		show_planned(show, &(struct switchover_step){SWITCHOVER_SHIFT, m->volume, m->to, m->from, false},
+			     ++*shown);
+}
+
 void switchover_show_plan(struct switchover_show *show, const struct switchover_plan *plan)
 {
-	for (size_t i = 0; i < plan->count; i++) {
-		char *text = switchover_step_text(&plan->step[i], show->cluster);
-		if (show->form == SHOW_JSON) {
-			struct json_object *object = json_object_new_object();
-			json_put_string(object, "event", "plan");
-			json_put_string(object, "step", switchover_step_name(plan->step[i].what));
-			json_put_string(object, "text", text);
-			event(object);
-		} else {
-			printf("%2zu. %s\n", i + 1, text);
-		}
-		free(text);
-	}
+	size_t shown = 0;
+	show_moves(show, &plan->before, &shown);
+	for (size_t i = 0; i < plan->count; i++)
+		show_planned(show, &plan->step[i], ++shown);
+	show_moves(show, &plan->after, &shown);
 	fflush(stdout);
 }
 

@@ -417,7 +417,10 @@ static void note_failures(struct switchover_walk *walk)
 		memcpy(walk->before, ha->failure, walk->failed * sizeof *walk->before);
 }
 
-/* Tries each step, even if the one before it failed: the more is as before, the better. */
+/*
+ * Tries each step, even if the one before it failed: the more is as before, the better. But memory stays reserved while
+ * guests may be on either node.
+ */
 static enum switchover_end_of take_back(struct switchover_walk *walk, const struct switchover_plan *plan, size_t begun)
 {
 	struct switchover_plan undo;
@@ -430,7 +433,8 @@ static enum switchover_end_of take_back(struct switchover_walk *walk, const stru
 	switchover_show_say(walk->show, "undo", "undoing everything%s",
 			    await_cancelled ? "; press ^C twice to leave things as they are" : "");
 	for (size_t i = 0; i < undo.count; i++)
-		if (walk_step(walk, &undo.step[i]) < 0)
+		if ((result == SWITCHOVER_UNDONE || undo.step[i].what != SWITCHOVER_UNRESERVE) &&
+		    walk_step(walk, &undo.step[i]) < 0)
 			result = SWITCHOVER_LEFT;
 	return result;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `ringctl tasks run`: runs a command of the web interface, and keeps its record. The journal gets all output. */
+/* `ringctl tasks run`: runs a command for the page or for care, and keeps its record. The journal gets all output. */
 
 #include <fcntl.h>
 #include <poll.h>
@@ -61,9 +61,10 @@ int cmd_tasks_run(struct call *call)
 		fprintf(stderr, "%s cannot be started: %m\n", call->word[0]);
 		_exit(127);
 	}
-	task_begin(call->root, id, shown.word, call_option(call, "what"), getenv("RINGLET_USER"), "web");
+	const char *person = getenv("RINGLET_USER");
+	task_begin(call->root, id, shown.word, call_option(call, "what"), person, person ? "web" : "cluster");
 	char *command = url_strip_secrets(argv_line((const char *const *)shown.word));
-	printf("begin %s\nbegun by %s\n", command, getenv("RINGLET_USER") ?: "somebody");
+	printf("begin %s\nbegun by %s\n", command, person ?: "the cluster");
 	const int status = follow(child, output[0]);
 	task_end(status);
 	printf("end %d\n", status);

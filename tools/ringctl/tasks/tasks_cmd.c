@@ -61,7 +61,9 @@ static void add_row(struct table *table, struct json_object *task)
 	table_row(table);
 	table_cell(table, MOOD_DIM, "%s", json_string(task, "id"));
 	table_cell(table, MOOD_PLAIN, "%s", date_format(DATE_MINUTE, json_int(task, "begun")).s);
-	table_cell(table, MOOD_PLAIN, "%s on %s", json_string(task, "person"), json_string(task, "node"));
+	table_cell(table, MOOD_PLAIN, "%s on %s",
+		   *json_string(task, "person") ? json_string(task, "person") : "the cluster",
+		   json_string(task, "node"));
 	table_cell(table, runs ? MOOD_BUSY : strcmp(state, "done") ? MOOD_BAD : MOOD_GOOD, "%s", state);
 	table_cell(table, MOOD_PLAIN, "%s%s%s", what, last ? ": " : "", last ? json_object_get_string(last) : "");
 	argv_free(&command);
