@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * make bench-capacity: the share of all nodes' memory that guests can use, if any one node may fail. Guests of mixed
- * sizes arrive one by one, go to the volume that capacity_propose() names, and stay there. A run ends at the first guest
- * that fits nowhere. It fails if a median is below its goal.
+ * sizes arrive one by one, go to the volume that capacity_propose() names, and stay there. A run ends at the first
+ * guest that fits nowhere. It fails if a median is below its goal.
  */
 #include <stdio.h>
 #include <stdlib.h>

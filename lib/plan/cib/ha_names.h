@@ -23,7 +23,7 @@ struct ha_name {
 #define HA_LAN "lan"		     /* a clone on all nodes that watches the carrier of lan0: ocf:ringlet:lan */
 #define HA_ADDRESS "cluster-address" /* ocf:heartbeat:IPaddr2, if the profile has one */
 #define HA_IPMI "ipmi-%s"	     /* NODE: stonith:fence_ipmilan that fences that node */
-/* A meta attribute of each guest: its MiB of memory, its priority, and the guest that it starts after: "2048 low db". */
+/* A meta attribute of each guest: its MiB of memory, its priority, and whom it starts after: "2048 low db". */
 #define HA_META_NEEDS "ringlet-needs"
 
 /* --- constraints that are put in and taken out while the cluster runs ---------------------- */
