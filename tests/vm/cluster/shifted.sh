@@ -43,7 +43,7 @@ room_is_made() {
 	until_true 900 "big2 answers from elsewhere" starts_again big2
 	until_true 900 "guest2 answers from elsewhere" starts_again guest2
 	is_at r2 node1 || fail "$what: r2 is not on node1"
-	if ! is_full big2 node1 $big || ! is_full big1 node4 $big; then fail "$what: the guests have not all their memory"; fi
+	if ! is_full big2 node1 "$big" || ! is_full big1 node4 "$big"; then fail "$what: the guests have not all their memory"; fi
 	until_true 300 "nothing is left of the move" is_tidy node1 node4
 	for guest in big1 guest1 big4 guest3 guest4; do
 		until_true 60 "$guest answers" answers $guest
@@ -83,7 +83,7 @@ drained_when_full() {
 	ran_on big1 big2 big4
 	mark "r2 comes home, and r1 follows"
 	on node2 'ringctl undrain && ringctl home r2' | sed 's/^/seen: /' || fail "ringctl home has failed"
-	are_in_place || fail "not all volumes are back"
+	are_in_place true || fail "not all volumes are back"
 	# shellcheck disable=SC2086 # a word for each node
 	is_tidy $nodes || fail "something is left of the moves"
 	ran_on big1 big2 big4
