@@ -50,8 +50,8 @@ test_all_fits() {
 	END
 	succeeds ringctl capacity --json
 	json_is '[.known, .proposed, [.nodes[].failure.verdict], [.volumes[].mbit]]' '[true,"r1",["fits","fits","fits"],[10000,10000,10000]]'
-	ringctl status --json >status || :
-	equals "$(jq -c .capacity status)" "$(jq -c . said)" "the status"
+	ringctl status --json >all.json || :
+	equals "$(jq -c .capacity all.json)" "$(jq -c . said)" "the status"
 }
 
 test_too_little() {
@@ -61,14 +61,25 @@ test_too_little() {
 	says 'erp: warning: too little memory if node2 fails'
 	ends 1 ringctl capacity --json
 	json_is '.nodes[1].failure | [.verdict, .off]' '["short",["g2"]]'
-	ringctl status --json >status || :
+	ringctl status --json >all.json || :
 	json_is '.findings[] | select(.code == "guest-at-risk") | .summary' \
-		'"guest g2 would stay off if node2 fails, because node1 lacks 2.3 GiB of memory"' status
+		'"guest g2 would stay off if node2 fails, because node1 lacks 2.3 GiB of memory"' all.json
 	succeeds ringctl guest set erp --priority low
 	succeeds ringctl capacity
 	says 'erp (low)'
 	succeeds ringctl guest set g1 --after erp
 	ends 1 ringctl capacity
+}
+
+# No guest would wait or yield, so a low one is a risk like any other.
+test_overcommit() {
+	sed -i 's/^spare.*/&\novercommit = yes/' root/etc/ringlet/profile.conf
+	needs g2 '13312 low'
+	ends 1 ringctl capacity
+	matches 'if node2 fails: .* of memory are missing, so guests may be killed'
+	ends 1 ringctl status
+	says 'guest g2 would endanger other guests if node2 fails'
+	matches '^MEMORY  *guests take 19.3 GiB of 48.0 GiB'
 }
 
 test_a_change_restarts_nothing() {
