@@ -42,6 +42,7 @@ export const profileOf = w => [
 	'ssh-key = ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK0wmN/Cr3JXqmLW7u+g9pTh+wyqDHpSQEIQczXkVx9q admin',
 	'[disks]',
 	'count = 4',
+	...(w.spare ? ['[ha]', `spare = node${w.spare}`] : []),
 	...(w.stored ? ['[backup]', 'to = sftp:backup@192.0.2.9:/demo'] : []),
 	...(w.notes?.includes('copied') ? ['copy-to = sftp:backup@192.0.2.8:/demo'] : []),
 	...(w.stored ? ['[alarm]', 'mail = anna@example.com', 'server = 192.0.2.9'] : []),

@@ -5,7 +5,7 @@
 const few = [
 	{ name: 'files', volume: 1, memory: 8192, cpus: 4 },
 	{ name: 'mail', volume: 2, memory: 4096, cpus: 2 },
-	{ name: 'accounting', volume: 3, memory: 16384, cpus: 8 },
+	{ name: 'accounting', volume: 3, memory: 16384, cpus: 8, priority: 'high' },
 	{ name: 'web', volume: 1, memory: 2048, cpus: 2 },
 	{ name: 'print-server', volume: 2, memory: 1024, cpus: 1, headless: true },
 	{ name: 'trial', volume: 3, memory: 2048, cpus: 2, off: true },
@@ -18,6 +18,13 @@ const hundred = Array.from({ length: 100 }, (_, i) => ({
 	cpus: 1 << i % 3,
 	off: i % 9 === 4,
 }));
+
+const sized = (name, volume, gib, more = {}) => ({ name, volume, memory: gib * 1024, cpus: 4, ...more });
+const filled = [
+	sized('erp', 1, 46),
+	sized('lab', 2, 16, { priority: 'low' }),
+	sized('sql', 3, 40, { priority: 'high' }),
+];
 
 const syncing = { r1: { percent: 43.7, left: '0:04:12' } };
 const full = ['volume-full', 'r1', '', 'r1 is full; delete a snapshot or an ISO'];
@@ -68,7 +75,17 @@ export const fixtures = {
 	split: { nodes: 3, split: true, guests: few },
 	importing: { nodes: 3, guests: [...few, { name: 'shop', volume: 1, memory: 2048, cpus: 2, starting: true }] },
 	first: { nodes: 3, dead: [3], first: true },
-	hundred: { nodes: 3, guests: hundred },
+	hundred: { nodes: 3, memory: [256, 256, 256], guests: hundred },
+	tight: { nodes: 3, memory: [61, 20, 24], guests: few },
+	spare: { nodes: 3, spare: 3, away: { r3: 2 }, guests: filled },
+	spareUsed: { nodes: 3, spare: 3, guests: filled },
+	shifting: {
+		nodes: 4,
+		spare: 4,
+		away: { r4: 3 },
+		guests: [sized('a', 1, 50), sized('b', 2, 50), sized('c', 4, 50)],
+	},
+	crowded: { nodes: 3, dead: [3], guests: [sized('mail', 2, 48), sized('erp', 3, 16, { lacks: 4 * 2 ** 30 })] },
 	disk: { nodes: 3, missing: [1], guests: few },
 	cable: { nodes: 3, unplugged: [3], guests: few },
 	drained: { nodes: 3, drained: [1], away: { r1: 3 }, guests: few },

@@ -14,7 +14,7 @@ async function shoot(page, name, part) {
 }
 
 await main(async () => {
-	let page = await see('stored', { height: 860 });
+	let page = await see('stored', { height: 905 });
 	await page.wait(
 		`document.title === 'demo: healthy' && ${says('Resolved')} && ` +
 			`document.querySelectorAll('.takeover').length === 3`,
@@ -22,13 +22,14 @@ await main(async () => {
 	await shoot(page, 'overview');
 	await page.close();
 
-	page = await see('healthy#/guests/accounting');
+	page = await see('healthy#/guests/accounting', { height: 940 });
 	await page.wait(`document.querySelector('figure') && ${says('used)')}`);
 	await shoot(page, 'guest');
 
 	await page.go('#/guests');
 	await page.click('New guest');
 	await page.type('dialog input', 'w11');
+	await page.pick('dialog [name=volume]', 'r1');
 	await page.pick(
 		'dialog select:has([value*=Win11])',
 		await page.wait("document.querySelector('option[value*=Win11]').value"),

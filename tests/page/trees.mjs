@@ -31,8 +31,10 @@ const CLUSTER = '00000000-0000-4000-8000-000000000001';
  * @property {boolean} [unsaved] only the nodes have the last change of profile and secrets
  * @property {boolean} [first] the cluster is new, and starts for the first time
  * @property {boolean} [split] this node hears nobody
+ * @property {number} [spare] that node
+ * @property {number[]} [memory] GiB that the guests of each node can have; default: 61
  * @property {{name: string, volume: number, off?: boolean, failed?: boolean, starting?: boolean, memory: number,
- *     cpus: number}[]} [guests]
+ *     cpus: number, priority?: string, lacks?: number}[]} [guests] lacks: it waits for these bytes of memory
  */
 
 /** @param {number} node @param {string} name */
@@ -69,6 +71,12 @@ function user(w, k) {
 	const on = w.away?.[`r${k}`] ?? k;
 	return alive(w, on) && !w.split ? on : alive(w, before(w, k)) && !w.split ? before(w, k) : 0;
 }
+
+/** The attributes of the guests that wait for memory on a node. @param {Fixture} w @param {number} k */
+const waiting = (w, k) =>
+	(w.guests ?? [])
+		.filter(g => g.lacks && user(w, g.volume) === k)
+		.map(g => `<attribute name="ringlet-lacks-${g.name}" value="${g.lacks}"/>`);
 
 /** @param {Fixture} w @param {string} root @param {number} k */
 function network(w, root, k) {
@@ -228,10 +236,14 @@ function volumes(w, root, k) {
 		if (user(w, guest.volume) !== k) continue;
 		const at = join(root, `srv/r${guest.volume}/guests`, guest.name);
 		define(root, guest);
-		put(join(at, 'guest.conf'), [`autostart = ${guest.off ? 'no' : 'yes'}`, 'protected = yes']);
+		put(join(at, 'guest.conf'), [
+			`autostart = ${guest.off ? 'no' : 'yes'}`,
+			'protected = yes',
+			`priority = ${guest.priority ?? 'normal'}`,
+		]);
 		const pid = join(root, 'run/libvirt/qemu', `${guest.name}.pid`);
 		const since = Date.now() / 1000 - 86400 * (9 + guest.volume);
-		if (guest.off || guest.failed || guest.starting) continue;
+		if (guest.off || guest.failed || guest.starting || guest.lacks) continue;
 		const number = 1000 + w.guests.indexOf(guest);
 		put(pid, `${number}`);
 		put(join(root, `proc/${number}/cmdline`), `guest=${guest.name},/srv/r${guest.volume}/guests/${guest.name}/`);
@@ -281,7 +293,7 @@ function crmMon(w, k) {
 		lines.push(`<node name="node${o}">`);
 		for (const note of backupNotes(w))
 			lines.push(`<attribute name="ringlet-${note}" value="${lastNight(w, note)}"/>`);
-		lines.push(...bootTests(w));
+		lines.push(...bootTests(w), ...waiting(w, o));
 		if ((w.drained ?? []).includes(o)) lines.push('<attribute name="ringlet-drain" value="1"/>');
 		for (const v of [o, after(w, o)])
 			if (!w.syncing?.[`r${v}`] || user(w, v) === o)
@@ -325,14 +337,22 @@ function cluster(w, root, k) {
 				`<cluster_property_set id="ringlet-mute-${derive(`mute/${id}`)}">` +
 				`<nvpair value="${Math.floor(Date.now() / 1000) + 7 * 86400}"/></cluster_property_set>`,
 		),
-		'</crm_config><resources>',
-		...guests
-			.filter(g => g.off)
-			.map(
-				g =>
-					`<primitive id="vm-${g.name}"><meta_attributes><nvpair name="target-role" value="Stopped"/>` +
-					'</meta_attributes></primitive>',
-			),
+		'</crm_config><nodes>',
+		...Array.from(
+			{ length: w.nodes },
+			(_, i) =>
+				`<node uname="node${i + 1}"><instance_attributes><nvpair name="ringlet-memory" ` +
+				`value="${(w.memory?.[i] ?? 61) * 1024} 10000"/></instance_attributes></node>`,
+		),
+		'</nodes><resources>',
+		...guests.map(
+			g =>
+				`<primitive id="vm-${g.name}"><instance_attributes><nvpair name="name" value="${g.name}"/>` +
+				`</instance_attributes><meta_attributes>` +
+				(g.off ? '<nvpair name="target-role" value="Stopped"/>' : '') +
+				`<nvpair name="ringlet-needs" value="${g.memory} ${g.priority ?? 'normal'}"/>` +
+				'</meta_attributes></primitive>',
+		),
 		'</resources><constraints>',
 		...guests.map(g => `<rsc_colocation id="c-${g.name}" rsc="vm-${g.name}" with-rsc="r${g.volume}-fs"/>`),
 		'</constraints></configuration></cib>',

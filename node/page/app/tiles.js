@@ -31,6 +31,7 @@ function guestsTile({ guests, health, findings }) {
 	const off = number('stopped', 'saved');
 	const failed = number('failed', 'paused');
 	const other = guests.length - running - off - failed;
+	const starved = guests.filter(g => g.state === 'waiting' && g.lacksMemory).length;
 	const to = ['guests'];
 	if (!guests.length) return { style: '', value: 'None yet', more: 'Create or import one', to };
 	const worst = worstOf(findings, f => guests.some(g => aboutGuest(g.name)(f)));
@@ -38,7 +39,8 @@ function guestsTile({ guests, health, findings }) {
 	const more = [
 		failed && `${failed} failed or paused`,
 		ailing && `${ailing} with a problem`,
-		other && `${other} pending`,
+		starved && `${starved} waiting for memory`,
+		other > starved && `${other - starved} pending`,
 		off && `${off} off`,
 	]
 		.filter(Boolean)

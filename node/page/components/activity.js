@@ -83,7 +83,10 @@ function resultOf({ state, status, node, steps, output, cancelledBy }) {
 /** "begun by anna on node1", and who has cancelled it. @param {Task} task */
 function originOf({ from, by, node, cancelledBy }) {
 	const address = from === 'local' ? '' : ` from ${from}`;
-	const begun = from === 'web' ? `begun by ${by ?? 'somebody'} on ${node}` : `typed on ${node} by ${by}${address}`;
+	const who = from === 'cluster' ? 'the cluster' : (by ?? 'somebody');
+	const begun = ['web', 'cluster'].includes(from)
+		? `begun by ${who} on ${node}`
+		: `typed on ${node} by ${by}${address}`;
 	return cancelledBy ? `${begun}; ${cancelledBy} asked to cancel it` : begun;
 }
 

@@ -18,7 +18,7 @@ import { restoreDamaged } from './restore.js';
 /** @import { Action } from '../model/actions.js' */
 /** @import { Cluster } from '../model/cluster.js' */
 /** @import { Cure } from '../model/cures.js' */
-/** @import { Finding, Group, Health, Tolerance } from '../model/findings.js' */
+/** @import { Finding, Group, Health } from '../model/findings.js' */
 
 const SHOWN = 4; /* headlines at once, and notes */
 const IN_TILES = ['backup-none', 'alarms-none'];
@@ -180,10 +180,9 @@ export function troubleLine({ findings }, concerns) {
 /**
  * The top of the overview: health, fault tolerance and findings.
  * @param {Cluster} cluster
- * @param {Tolerance[]} canLose
  */
-export function healthSummary(cluster, canLose) {
-	const { health } = cluster;
+export function healthSummary(cluster) {
+	const { health, canLose } = cluster;
 	return [
 		h(
 			'section',

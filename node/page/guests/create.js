@@ -4,16 +4,16 @@ import { cloudFields, cloudArgs } from '../components/cloud.js';
 import { planner, plannedForm, planView } from '../components/plan.js';
 import { isUploading } from '../components/uploads.js';
 import { guestNameError } from '../model/actions.js';
-import { FIRMWARES } from '../model/format.js';
-import { takeoverState } from '../nodes/nodes.js';
+import { freeOf, proposeVolume, volumeChoice } from '../model/capacity.js';
+import { FIRMWARES, PRIORITIES } from '../model/format.js';
 import { button, field, h, onValue } from '../ui/dom.js';
 import { navigate, currentCluster, redraw } from '../ui/router.js';
 import { expectInstaller } from './console.js';
-import { fileChooser, kindOf, nodeOf } from './files.js';
+import { fileChooser, kindOf, nodeOf, volumeOf } from './files.js';
 import { networkOptions } from './networks.js';
 
 /** @import { Cloud } from '../components/cloud.js' */
-/** @import { Cluster, Volume } from '../model/cluster.js' */
+/** @import { Cluster } from '../model/cluster.js' */
 
 /**
  * @typedef {object} Entered only a person changes it
@@ -23,6 +23,7 @@ import { networkOptions } from './networks.js';
  * @property {string} network its bridge; '': the LAN
  * @property {Cloud} cloud
  * @property {string} firmware '': ringctl chooses
+ * @property {string} priority
  * @property {boolean} thin
  * @property {boolean} off
  * @property {string} [volume]
@@ -43,48 +44,33 @@ const isCloud = (/** @type {string} */ image) => image !== '' && kindOf(image) !
 /** What was sent for each name, in case that its task fails. @type {Map<string, Entered>} */
 const sent = new Map();
 
-/** @param {string} volume */
-const loadOf = volume =>
-	currentCluster()
-		?.nodes.flatMap(n => n.load?.volumes ?? [])
-		.find(v => v.name === volume);
-
 /**
- * What speaks against a volume for this guest, by the figures that the page has. ringctl's plan has the last word.
- * @param {Volume} v
- * @param {{memory: string, disk: string, thin: boolean}} sizes
- * @returns {{weight: number, text?: string}}
+ * A low guest needs no memory after a failover, and a thin disk no room yet.
+ * @param {{memory: string, disk: string, thin: boolean, priority: string}} sizes
  */
-function drawback(v, { memory, disk, thin }) {
-	const cluster = currentCluster();
-	const load = loadOf(v.name);
-	if (!cluster || !load) return { weight: 1 };
-	const [state] = takeoverState(v, { ...load, guest_memory: load.guest_memory + Number(memory) * 2 ** 30 }, cluster);
-	const weight = ['yes', 'unknown', 'no'].indexOf(state);
-	if (!thin && Number(disk) * 2 ** 30 > (load.free ?? Infinity))
-		return { weight: weight + 3, text: 'too little room' };
-	return { weight, text: state === 'no' ? 'no failover' : undefined };
-}
+const needsOf = ({ memory, disk, thin, priority }) => ({
+	memory: priority === 'low' ? 0 : Number(memory) * 2 ** 30,
+	disk: thin ? 0 : Number(disk) * 2 ** 30,
+});
 
 /**
- * Fills in the defaults. The volume is the first one that has room and can fail over. Windows gets what its setup
- * requires; other systems get at most half of the volume's free space.
+ * Fills in the defaults. Windows gets what its setup requires; other systems get at most half of the volume's free
+ * space.
  * @param {Entered} entered
  * @returns {Options}
  */
 function withDefaults(entered) {
 	const windows = entered.windows ?? WINDOWS_CD.test(entered.image);
 	const wanted = { windows, memory: windows ? '4' : '2', cpus: '2', disk: String(windows ? 64 : DISK), ...entered };
-	const weight = (/** @type {Volume} */ v) => drawback(v, wanted).weight;
-	const volumes = currentCluster()?.volumes.filter(v => v.on) ?? [];
-	const volume = entered.volume ?? volumes.sort((a, b) => weight(a) - weight(b))[0]?.name ?? '';
-	const half = Math.floor((loadOf(volume)?.free ?? Infinity) / 2 ** 31);
+	const volume = entered.volume ?? proposeVolume(currentCluster(), needsOf(wanted));
+	const half = Math.floor(freeOf(currentCluster(), volume) / 2 ** 31);
 	const disk = windows ? wanted.disk : (entered.disk ?? String(Math.max(1, Math.min(DISK, half))));
 	return { ...wanted, volume, disk };
 }
 
 /** @param {Options} options */
-function argsOf({ name, volume, image, memory, cpus, disk, cloud, network, windows, drivers, firmware, thin, off }) {
+function argsOf(options) {
+	const { name, volume, image, memory, cpus, disk, cloud, network, windows, drivers, firmware, thin, off } = options;
 	return [
 		['guest', 'create', name, '--volume', volume],
 		[
@@ -99,6 +85,7 @@ function argsOf({ name, volume, image, memory, cpus, disk, cloud, network, windo
 		network ? ['--network', network] : [],
 		windows ? [...WINDOWS, ...(drivers ? ['--drivers', drivers] : WITHOUT_DRIVERS)] : [],
 		firmware && !windows ? ['--firmware', firmware] : [],
+		options.priority === 'normal' ? [] : ['--priority', options.priority],
 		thin ? ['--thin'] : [],
 		off ? ['--no-autostart'] : [],
 	].flat();
@@ -107,20 +94,23 @@ function argsOf({ name, volume, image, memory, cpus, disk, cloud, network, windo
 /** @typedef {(change: Partial<Entered>) => void} Enter */
 
 /**
- * The choice of a volume, described by its two nodes.
+ * The choice of a volume.
  * @param {Cluster | null} cluster
  * @param {Options} options
  * @param {Enter} enter
  */
 function volumeField(cluster, options, enter) {
-	const choice = (/** @type {Volume} */ v) => {
-		const other = v.on === v.home ? v.standby : v.home;
-		const flaw = cluster?.nodes.some(n => n.awaited) ? 'not mirrored yet' : drawback(v, options).text;
-		const text = `${v.on}, ${flaw ?? `or ${other} if that fails`} (${v.name})`;
-		return h('option', { value: v.name, selected: v.name === options.volume }, text);
-	};
+	const choices = cluster?.volumes
+		.filter(v => v.on)
+		.map(v =>
+			h(
+				'option',
+				{ value: v.name, selected: v.name === options.volume },
+				volumeChoice(cluster, v, needsOf(options)),
+			),
+		);
 	const onchange = onValue(volume => enter({ volume, image: isCloud(options.image) ? '' : options.image }));
-	return field('Runs on', h('select', { name: 'volume', onchange }, cluster?.volumes.filter(v => v.on).map(choice)));
+	return field('Volume', h('select', { name: 'volume', onchange }, choices));
 }
 
 /**
@@ -190,18 +180,25 @@ function networkField(options, enter) {
 	);
 }
 
-/** @param {Options} options @param {Enter} enter */
-const firmwareField = (options, enter) =>
+/**
+ * @param {'firmware' | 'priority'} name
+ * @param {string} label
+ * @param {Record<string, string>} texts by value
+ * @returns {(options: Options, enter: Enter) => HTMLElement}
+ */
+const choiceField = (name, label, texts) => (options, enter) =>
 	field(
-		'Firmware',
+		label,
 		h(
 			'select',
-			{ name: 'firmware', onchange: onValue(firmware => enter({ firmware })) },
-			Object.entries({ '': 'Automatic', ...FIRMWARES }).map(([value, text]) =>
-				h('option', { value, selected: value === options.firmware }, text),
+			{ name, onchange: onValue(value => enter({ [name]: value })) },
+			Object.entries(texts).map(([value, text]) =>
+				h('option', { value, selected: value === options[name] }, text),
 			),
 		),
 	);
+const firmwareField = choiceField('firmware', 'Firmware', { '': 'Automatic', ...FIRMWARES });
+const priorityField = choiceField('priority', 'Priority for memory', PRIORITIES);
 
 /** @param {Options} options @param {Enter} enter */
 function switches(options, enter) {
@@ -239,7 +236,8 @@ function open(entered) {
 			volume,
 			value: options[key],
 			choose: (/** @type {string} */ path) => {
-				if (volume === (entered.volume ?? volume)) enter({ [key]: path, ...(isCloud(path) && { volume }) });
+				if (volume === (entered.volume ?? volume))
+					enter({ [key]: path, ...(isCloud(path) && { volume: volumeOf(path) }) });
 			},
 		});
 		function begun() {
@@ -263,6 +261,7 @@ function open(entered) {
 				fileChooser({ ...file('drivers'), kind: 'iso', label: 'virtio drivers', none: 'None: SATA, e1000e' }),
 			sizes(options, enter),
 			!options.windows && firmwareField(options, enter),
+			priorityField(options, enter),
 			networkField(options, enter),
 			isCloud(image) && cloudFields(entered.cloud, redraw),
 			switches(options, enter),
@@ -274,7 +273,17 @@ function open(entered) {
 
 /** Opens the dialog "New guest". */
 export const createGuest = () =>
-	open({ name: '', image: '', drivers: '', network: '', cloud: {}, firmware: '', thin: false, off: false });
+	open({
+		name: '',
+		image: '',
+		drivers: '',
+		network: '',
+		cloud: {},
+		firmware: '',
+		priority: 'normal',
+		thin: false,
+		off: false,
+	});
 
 /** The button that opens the form as it was sent for this name; undefined if it was not. @param {string} name */
 export function editAgainButton(name) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // #/esxi/HOST: that host's guests, the plan for the chosen ones, and their import as one task.
 import { planView as outlookView } from '../components/plan.js';
+import { proposeVolume, volumeChoice } from '../model/capacity.js';
 import { plural, formatSize, sentence } from '../model/format.js';
 import { run } from '../model/ringctl.js';
 import { startTask } from '../model/tasks.js';
@@ -15,7 +16,7 @@ import { networkOptions } from './networks.js';
 
 /**
  * @typedef {{id: string, name: string, new_name: string, system: string, size: number, used: number, seconds: number,
- *     refusal: string | null, plannable: boolean}} Source
+ *     memory: number, refusal: string | null, plannable: boolean}} Source
  *
  * @typedef {object} Planned
  * @property {string} name
@@ -196,6 +197,7 @@ export function esxiGuestsPage(host, signal) {
 	 *     busy: boolean, error: string}}
 	 */
 	const state = { sources: null, plan: null, volume: '', thin: false, off: false, busy: false, error: '' };
+	let isPicked = false; /* until then, the volume is proposed for the chosen guests */
 	const set = (/** @type {Partial<typeof state>} */ change) => {
 		Object.assign(state, change);
 		redraw();
@@ -273,15 +275,22 @@ export function esxiGuestsPage(host, signal) {
 		const volumes = cluster.volumes.filter(v => v.on);
 		const option = (/** @type {string} */ value, /** @type {string} */ text, /** @type {boolean} */ selected) =>
 			h('option', { value, selected }, text);
-		if (!volumes.some(v => v.name === state.volume))
-			Object.assign(state, { volume: volumes[0]?.name ?? '', plan: null });
-		const homes = volumes.map(v => option(v.name, `${v.name} on ${v.on}`, v.name === state.volume));
+		const sum = (/** @type {'memory' | 'size' | 'used'} */ key) =>
+			(state.sources ?? []).reduce((all, source) => all + (chosen.has(source.id) ? source[key] : 0), 0);
+		const needs = { memory: sum('memory'), disk: sum(state.thin ? 'used' : 'size') };
+		const stays = volumes.some(v => v.name === state.volume) && (isPicked || state.plan || state.busy);
+		if (!stays) Object.assign(state, { volume: proposeVolume(cluster, needs), plan: null });
+		const homes = volumes.map(v => option(v.name, volumeChoice(cluster, v, needs), v.name === state.volume));
+		const pick = onValue(volume => {
+			isPicked = true;
+			changed({ volume });
+		});
 		const kinds = [option('', 'Full size', !state.thin), option('thin', 'Thin: grow with their data', state.thin)];
 		const starts = [option('', 'Start each guest', !state.off), option('off', 'Do not start', state.off)];
 		return h(
 			'div',
 			{ class: 'esxi-groups' },
-			field('Volume', h('select', { onchange: onValue(volume => changed({ volume })) }, homes)),
+			field('Volume', h('select', { onchange: pick }, homes)),
 			field('Disks', h('select', { onchange: onValue(kind => changed({ thin: Boolean(kind) })) }, kinds)),
 			field('After the copy', h('select', { onchange: onValue(off => changed({ off: Boolean(off) })) }, starts)),
 		);

@@ -27,6 +27,9 @@ export const nodeOf = volume => currentCluster()?.volumes.find(v => v.name === v
 /** What ringctl has found in the listed files, by their paths. @type {Map<string, StoredFile['content']>} */
 const contents = new Map();
 
+/** The volume that has a file. @param {string} path */
+export const volumeOf = path => path.split('/')[2];
+
 /** The last part of a path. @param {string} path */
 export const baseName = path => path.slice(path.lastIndexOf('/') + 1);
 
@@ -159,7 +162,7 @@ export function uploadButton(text, take, props = {}) {
 const awaited = new Map();
 
 /**
- * A list of all ISOs, and perhaps the volume's disk images, with a button to upload one. That file is chosen when it
+ * A list of all ISOs, and perhaps all disk images, with a button to upload one. That file is chosen when it
  * has arrived, unless the person has chosen another, or the chooser is gone.
  * @param {{volume: string, kind: 'iso' | 'image', label: string, value: string, choose: (path: string) => void, none?:
  *     string, name?: string, node?: string | null}} how image: an ISO or a disk image
@@ -176,8 +179,9 @@ export function fileChooser({ volume, kind, label, value, choose, none = 'None',
 		labels.set(path, text);
 		copied ||= path === value && !own;
 	}
-	for (const path of completePaths(volume, files))
-		if (kind === 'image' && kindOf(path) === 'disk') labels.set(path, baseName(path));
+	for (const { name: on } of kind === 'image' ? (currentCluster()?.volumes ?? []) : [])
+		for (const path of completePaths(on, filesOn(on)))
+			if (kindOf(path) === 'disk') labels.set(path, baseName(path) + (on === volume ? '' : `, only for ${on}`));
 	if (!labels.has(value)) labels.set(value, baseName(value));
 	const options = [...labels].map(([path, text]) => h('option', { value: path, selected: path === value }, text));
 	const onchange = onValue(path => {

@@ -7,7 +7,7 @@ import { graphs } from '../components/graphs.js';
 import { subjectCard } from '../components/health.js';
 import * as actions from '../model/actions.js';
 import { aboutGuest, styleOf, worstOf } from '../model/findings.js';
-import { timeAgo, plural, formatSize, rebootChanges, timeSince, without } from '../model/format.js';
+import { PRIORITIES, timeAgo, plural, formatSize, rebootChanges, timeSince, without } from '../model/format.js';
 import { sleep } from '../model/poll.js';
 import { ringctlJson, run } from '../model/ringctl.js';
 import { dialog } from '../ui/dialog.js';
@@ -101,6 +101,7 @@ function summary(g, shown, cluster) {
 	const facts = properties({
 		'IP addresses': addresses(g),
 		Size: g.cpus && `${plural(g.cpus, 'CPU')}, ${formatSize(g.memory)} of memory`,
+		Priority: g.priority && link(PRIORITIES[g.priority], ['guests', g.name, 'hardware']),
 		'After a reboot': rebootChanges(g.atReboot) || null,
 		Disks: shown?.disks.map(disk).join(', '),
 		Volume: replicas ? `${g.volume}, on ${replicas.join(' and ')}` : g.volume,
@@ -158,7 +159,7 @@ function header(g, cluster, details) {
 	const about = [
 		trouble
 			? h('span', { class: `badge ${styleOf(trouble)}` }, `${guestStateText(g)}, needs attention`)
-			: h('span', { class: `badge ${BADGES[g.state] ?? ''}` }, guestStateText(g)),
+			: h('span', { class: `badge ${g.lacksMemory ? 'warn' : (BADGES[g.state] ?? '')}` }, guestStateText(g)),
 		g.state === 'running' &&
 			g.on &&
 			h('span', {}, 'on ', link(g.on, ['nodes', g.on]), g.started && ` for ${timeSince(g.started)}`),

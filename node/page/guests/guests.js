@@ -39,6 +39,7 @@ function nameCell(g, cluster) {
 			{},
 			lamp,
 			link(g.name, ['guests', g.name], { class: 'name' }),
+			g.priority && g.priority !== 'normal' && h('span', { class: 'badge' }, `${g.priority} priority`),
 			rebootBadge(g),
 			note && h('span', { class: 'quiet', title: note }, note),
 		),

@@ -4,7 +4,7 @@ import { lastTask } from '../components/activity.js';
 import { perform } from '../components/confirm.js';
 import { planner, plannedForm, planView } from '../components/plan.js';
 import * as actions from '../model/actions.js';
-import { FIRMWARES, formatSize, rebootChanges } from '../model/format.js';
+import { FIRMWARES, PRIORITIES, formatSize, rebootChanges } from '../model/format.js';
 import { button, field, h, onValue } from '../ui/dom.js';
 import { card } from '../ui/layout.js';
 import { redraw } from '../ui/router.js';
@@ -434,6 +434,13 @@ function behaviour(g, form, cluster) {
 			fixed: !g.protected,
 			args: to => ['autostart', to],
 		}),
+		g.priority &&
+			own({
+				label: 'Priority for memory',
+				value: g.priority,
+				options: Object.entries(PRIORITIES),
+				args: set('--priority'),
+			}),
 		startOrder(g, form, cluster),
 		own({ label: 'If it shuts itself down', value: g.on_shutdown, options: ends, args: set('--on-shutdown') }),
 		own({

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialog "Import a guest", from files or a URL. It shows ringctl's plan while the user types.
 import { upload, uploadRow, uploads } from '../components/uploads.js';
+import { proposeVolume, volumeChoice } from '../model/capacity.js';
 import { FIRMWARES, plural, formatSize } from '../model/format.js';
 import { messageLines, run } from '../model/ringctl.js';
 import { startTask } from '../model/tasks.js';
@@ -235,15 +236,15 @@ function sources(form) {
 	);
 }
 
-/** @param {Form} form @param {Cluster | null} cluster */
-function fields(form, cluster) {
+/** @param {Form} form @param {Cluster | null} cluster @param {number} [memory] by the plan */
+function fields(form, cluster, memory) {
 	const automatic = { placeholder: 'Automatic' };
 	const two = (/** @type {Element[]} */ ...both) => h('div', { class: 'two' }, both);
 	const volumes = cluster?.volumes.map(v =>
 		h(
 			'option',
 			{ value: v.name, selected: v.name === form.volume, disabled: !v.on },
-			`${v.name}, on ${v.on ?? 'no node'}`,
+			volumeChoice(cluster, v, { memory }),
 		),
 	);
 	const move = onValue(volume => {
@@ -303,7 +304,7 @@ function fields(form, cluster) {
  * @param {{volume: string, path: string}} [from] a file to begin with
  */
 export function importGuest(now, from) {
-	const volume = from?.volume ?? now()?.volumes.find(v => v.on)?.name ?? '';
+	const volume = from?.volume ?? proposeVolume(now());
 	/** @type {Form} */
 	const form =
 		draft && (!from || draft.files.includes(from.path))
@@ -360,7 +361,7 @@ export function importGuest(now, from) {
 		return h(
 			'form',
 			{ onsubmit },
-			...fields(form, now()),
+			...fields(form, now(), plan?.machine?.memory),
 			plan ? planView(plan) : h('p', { class: 'quiet', role: 'status' }, obstacleOf(form) || 'Checking …'),
 			error && h('p', { class: 'error', role: 'alert' }, error),
 			h(

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Starting and stopping guests, one or several at once, and their states in words.
 import { perform } from '../components/confirm.js';
+import { startAnyway } from '../model/actions.js';
 import { button, h } from '../ui/dom.js';
 
 /** @import { Cluster, Guest } from '../model/cluster.js' */
 /** @import { Props } from '../ui/dom.js' */
 
-/** @type {Record<string, string>} */
-const STATES = { waiting: 'waits for another guest' };
-
 /** A guest's state, or its pending operation, for display. @param {Guest} g */
-export const guestStateText = g => (g.pending ? g.pending.toLowerCase() : (STATES[g.state] ?? g.state));
+export function guestStateText({ pending, state, lacksMemory }) {
+	if (pending) return pending.toLowerCase();
+	return state === 'waiting' ? `waits for ${lacksMemory ? 'memory' : 'another guest'}` : state;
+}
 
 /** The progress of a guest's live restore, if one runs. @param {Guest} g @param {Cluster} cluster */
 export function restoreProgress(g, { findings }) {
@@ -74,7 +75,13 @@ export function powerButton(label, guests, cluster, props = {}) {
 		text,
 		dangerous,
 	} = POWER[label];
-	const names = guests.filter(g => states.includes(g.state)).map(g => g.name);
+	const able = guests.filter(g => states.includes(g.state));
+	const names = able.map(g => g.name);
+	if (label === 'Start' && names.length > 0 && able.every(g => g.lacksMemory)) {
+		const action = startAnyway(names);
+		const kind = props.class === 'main' ? '' : props.class;
+		return button('Start anyway …', () => perform(action), { 'aria-label': action.title, class: kind });
+	}
 	const title = `${label} ${names.length === 1 ? names[0] : `${names.length} guests`}`;
 	const ask = () =>
 		perform({

@@ -107,13 +107,13 @@ export const undrain = node => ({
 		'It moves nothing, except that a volume that was not in use on any node starts.',
 });
 
-/** Moves a volume and its guests back to the volume's home node. @param {string} volume @returns {Action} */
+/** Moves a volume and its guests back to the node that it prefers. @param {string} volume @returns {Action} */
 export const bringHome = volume => ({
 	title: `Bring ${volume} home`,
 	submitLabel: 'Bring home',
 	args: ['home', volume],
 	hasPlan: true,
-	text: 'Moves the volume and its guests from its standby back to its home.',
+	text: 'Moves the volume and its guests back to the node where they run while all is well.',
 	choices: [MOVE_MODES],
 });
 
@@ -134,6 +134,18 @@ export const startGuest = name => ({
 	submitLabel: 'Start',
 	args: ['guest', 'start', name],
 	text: `Boots ${name} on the node that has its volume in use. If that fails, the task says why.`,
+});
+
+/** Boots guests that wait for memory. @param {string[]} names @returns {Action} */
+export const startAnyway = names => ({
+	title: `Start ${names.join(', ')} anyway`,
+	submitLabel: 'Start anyway',
+	args: ['guest', 'start', ...names, '--force'],
+	text:
+		'The node has too little memory for that. If its guests use all that they were given, one of them is ' +
+		'killed, and that may be any. It is safer to shut another guest down.',
+	dangerous: true,
+	minor: true,
 });
 
 /** Writes a guest's disks and definition among its volume's files. @param {string} name @returns {Action} */

@@ -18,6 +18,7 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {number} guests how many run on it
  * @property {boolean} hasProblem a finding about it needs attention
  * @property {boolean} awaited it is not installed yet
+ * @property {boolean} spare no volume prefers it
  *
  * @typedef {{on: string, good: boolean | null, used: boolean}} Replica one node's copy; good: it is up to date
  * @typedef {{from: string, to: string, percent: number | null, seconds: number | null}} Sync a running resync
@@ -26,6 +27,7 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {string} name
  * @property {string} home
  * @property {string} standby
+ * @property {string} prefers where it runs while all is well, which the page calls its home
  * @property {string | null} on the node that uses it
  * @property {[Replica, Replica]} replicas
  * @property {Sync | null} sync
@@ -40,6 +42,8 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {string | null} on
  * @property {'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'failed' | 'changing' | 'unknown'} state
  * @property {string | null} pending
+ * @property {boolean} lacksMemory that is what it waits for
+ * @property {Priority | null} [priority]
  * @property {number | null} memory as it runs
  * @property {number | null} cpus likewise
  * @property {AtReboot | null} [atReboot]
@@ -63,6 +67,7 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {boolean | null} quorate
  * @property {Finding[]} findings
  * @property {Tolerance[]} canLose
+ * @property {Capacity | null} capacity
  * @property {StatusUps | null} ups
  * @property {StatusNetwork[]} networks
  * @property {StatusRehearsal | null} rehearsal
@@ -89,6 +94,7 @@ function volume(v, node) {
 		name: v.name,
 		home,
 		standby,
+		prefers: v.prefers ?? home,
 		on: v.on,
 		replicas: v.home ? [own, peer] : [peer, own],
 		sync: syncing
@@ -145,10 +151,13 @@ function cables(own, all, vols) {
 	});
 }
 
+const lacksMemory = (/** @type {StatusGuest | ListedGuest | undefined} */ g) => typeof g?.lacks_memory === 'number';
+
 /** @param {StatusGuest | undefined} seen @param {ListedGuest | undefined} listed @returns {Guest['state']} */
 function guestState(seen, listed) {
 	if (seen?.pending) return 'changing';
 	if (seen?.failed || (seen && seen.wanted && !seen.on)) return 'failed';
+	if (lacksMemory(seen)) return 'waiting';
 	if (seen && !listed) return seen.on ? 'running' : 'stopped';
 	return listed?.state ?? 'unknown';
 }
@@ -199,6 +208,8 @@ function guests(own, list) {
 			on: seen?.on ?? listed?.node ?? null,
 			state: guestState(seen, listed),
 			pending: seen?.pending ?? null,
+			lacksMemory: [seen, listed].some(lacksMemory),
+			priority: listed?.priority,
 			...sizes(listed),
 			revision: listed?.revision,
 			stored: seen?.stored ?? null,
@@ -246,6 +257,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 			state: nodeState(n),
 			unclean: n.unclean === true,
 			awaited: alone && !n.self,
+			spare: n.name === own.spare,
 			status: statusOf(n.name),
 			load: (seen.has(n.name) && loads.get(n.name)) || null,
 			guests: running.filter(g => g.on === n.name && g.state === 'running').length,
@@ -259,6 +271,7 @@ export function clusterOf(self, seen, list, loads, stale) {
 		quorate: own.quorum.quorate,
 		findings,
 		canLose: toleranceOf(fresh, silent),
+		capacity: fresh.find(s => s.capacity)?.capacity ?? null,
 		networks: own.networks,
 		ups: all.find(s => s.ups)?.ups ?? null,
 		rehearsal: all.flatMap(s => s.rehearsal ?? []).sort((a, b) => b.time - a.time)[0] ?? null,

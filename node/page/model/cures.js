@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a person can do about each finding, and where the manual has it. It reads only fields, and does no I/O.
-import { failDisk, forgetRecords, forgetSensor, remedyAction, replaceDisk, startGuest } from './actions.js';
+import {
+	failDisk,
+	forgetRecords,
+	forgetSensor,
+	remedyAction,
+	replaceDisk,
+	startAnyway,
+	startGuest,
+} from './actions.js';
 
 /** @import { Action } from './actions.js' */
 /** @import { Cluster } from './cluster.js' */
@@ -60,6 +68,9 @@ const secrets = () => ({ label: 'Download profile and secrets', opens: 'secrets'
 
 /** @type {Offer} */
 const start = f => doing(startGuest(f.subject ?? ''));
+
+/** @type {Offer} */
+const force = f => doing(startAnyway([f.subject ?? '']));
 
 /** A block that belongs to no guest has its volume as the subject. @type {Offer} */
 const restore = ({ subject }, { guests, findings }) =>
@@ -232,10 +243,10 @@ export const CHECKS = {
 	'guest-stopped': ['guests.md#start-stop-change-remove', start],
 	'guest-paused': ['reference/checks.md#guests', page('Show the volumes', 'storage'), logs],
 	'guest-stuck': [FAILURES, logs],
-	'guest-no-memory': ['guests.md#priorities'],
+	'guest-no-memory': ['guests.md#priorities', page('Choose a guest to shut down', 'guests'), force],
 	'guest-starting': [STARTS],
 	'guest-stranded': [OTHER_NODE, hardware],
-	'guest-at-risk': [OTHER_NODE, hardware],
+	'guest-at-risk': ['capacity.md#if-memory-is-short', hardware],
 	'guest-waits': ['guests.md#start-order'],
 	'guest-unmanaged': ['reference/checks.md#guests', pacemaker],
 	'guest-no-agent': ['guests.md#create-a-windows-guest'],
@@ -317,7 +328,16 @@ export const CHECKS = {
 };
 
 /** Remedies that only read. */
-const READERS = ['dmesg', 'journalctl', 'crm_mon', 'upsc', 'timedatectl', 'systemctl status', 'ringctl backup list'];
+const READERS = [
+	'dmesg',
+	'journalctl',
+	'crm_mon',
+	'upsc',
+	'timedatectl',
+	'systemctl status',
+	'ringctl backup list',
+	'ringctl capacity',
+];
 
 /** The button for a finding's own remedy; null if the page does not know that command. @type {Offer} */
 export function remedyOf(f, cluster) {

@@ -76,6 +76,13 @@ export const sentence = clause =>
 /** "without disk 2", for the disks that a backup leaves out; '' if there are none. @param {number[]} [disks] */
 export const without = disks => (disks?.length ? `without disk${disks.length > 1 ? 's' : ''} ${disks.join(', ')}` : '');
 
+/** A guest's priorities, by what they mean when memory is short. @type {Record<Priority, string>} */
+export const PRIORITIES = {
+	high: 'high: it boots first',
+	normal: 'normal',
+	low: 'low: it shuts down for others',
+};
+
 /** The names of a guest's firmwares. @type {Record<string, string>} */
 export const FIRMWARES = { bios: 'BIOS', uefi: 'UEFI', secure: 'UEFI with Secure Boot' };
 

@@ -43,7 +43,7 @@ interface TaskRecord {
 	id: string;
 	command: string[];
 	person: string | null;
-	/** "web", "local", or the address of whoever has typed it */
+	/** "web", "cluster", "local", or the address of whoever has typed it */
 	from: string;
 	/** running, done, failed, cancelled or cut-off */
 	state: string;
@@ -113,6 +113,7 @@ interface StatusArray {
 interface StatusVolume {
 	name: string;
 	home: boolean;
+	prefers?: string;
 	peer: string;
 	connection: string | null;
 	role: string | null;
@@ -133,6 +134,7 @@ interface StatusGuest {
 	wanted: boolean | null;
 	failed: boolean;
 	pending: string | null;
+	lacks_memory?: number | null;
 	stored: number | null;
 	left_out?: number[];
 }
@@ -187,6 +189,22 @@ interface StatusMachine {
 	uptime: number | null;
 	smart: StatusDrive[] | null;
 }
+interface CapacityFailure {
+	verdict: 'fits' | 'low-off' | 'short' | 'lost';
+	text: string;
+	seconds: number;
+	restarts: number;
+	delayed: string[];
+}
+interface Capacity {
+	known: boolean;
+	usable: number;
+	used: number;
+	nodes: { name: string; failure: CapacityFailure | null }[];
+	volumes: { name: string; room: number }[];
+	proposed: string;
+	estimate: string;
+}
 interface Status {
 	machine: StatusMachine;
 	cluster: string;
@@ -203,6 +221,8 @@ interface Status {
 	networks: StatusNetwork[];
 	guests: StatusGuest[];
 	can_lose: { nodes_text?: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };
+	spare?: string | null;
+	capacity?: Capacity | null;
 	ups: StatusUps | null;
 	rehearsal?: StatusRehearsal | null;
 	healthy: boolean;
@@ -249,6 +269,7 @@ interface AtReboot {
 	cpus?: { now: number; next: number };
 	boot?: { now: string[]; next: string[] };
 }
+type Priority = 'high' | 'normal' | 'low';
 interface ListedGuest {
 	name: string;
 	volume: string | null;
@@ -256,6 +277,8 @@ interface ListedGuest {
 	state: 'running' | 'paused' | 'stopped' | 'saved' | 'waiting' | 'unknown';
 	autostart: boolean | null;
 	protected: boolean | null;
+	priority?: Priority | null;
+	lacks_memory?: number | null;
 	memory: number | null;
 	cpus: number | null;
 	started?: number | null;
@@ -327,9 +350,6 @@ interface LoadVolume {
 	name: string;
 	size: number | null;
 	free: number | null;
-	guest_memory: number;
-	other: string;
-	spare_memory: number | null;
 }
 interface Load {
 	node: { cpus: number; cpu: number | null; memory: number | null; memory_size: number | null };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page of one node: its findings, disks, links and actions.
 import { isAlone } from '../components/alone.js';
+import { outlookOf } from '../components/capacity.js';
 import { perform } from '../components/confirm.js';
 import { eventsPage } from '../components/events.js';
 import { graphs } from '../components/graphs.js';
@@ -172,6 +173,8 @@ function summary(n, cluster) {
 		Uptime: uptime ? timeSince(Date.now() / 1000 - uptime) : 'unknown',
 		Kernel: kernel ?? 'unknown',
 		Release: releaseOf(n),
+		Role: n.spare && 'spare: it runs guests only while another node is away',
+		'If it fails': n.state !== 'offline' && outlookOf(n, cluster).text,
 		'Volumes in use':
 			cluster.volumes
 				.filter(v => v.on === n.name)
@@ -183,13 +186,13 @@ function summary(n, cluster) {
 	});
 	return [
 		findingsCard(cluster, f => aboutNode(n.name)(f) || (!f.node && f.involves.includes(n.name))),
-		h('div', { class: 'columns' }, card('Details', facts), card('Usage', usage(n, cluster))),
+		h('div', { class: 'columns' }, card('Details', facts), card('Usage', usage(n))),
 	];
 }
 
 /** @param {Node} n @param {Cluster} cluster */
 function actionButtons({ name, state }, cluster) {
-	const away = cluster.volumes.filter(v => v.home === name && v.on && v.on !== name);
+	const away = cluster.volumes.filter(v => v.prefers === name && v.on && v.on !== name);
 	const act = (/** @type {actions.Action} */ action, label = action.submitLabel, kind = '') =>
 		button(`${label} …`, () => perform(action), { class: kind });
 	if (state === 'offline' || state === 'unknown') return [helpLink('repair.md', 'How to repair it')];

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Nodes page: each node's load and volumes, and whether its neighbour could take them over.
+// The Nodes page: each node's load and volumes, and what happens if it fails.
+import { capacityCard } from '../components/capacity.js';
 import { troubleLine } from '../components/health.js';
 import { aboutNode } from '../model/findings.js';
 import { formatPercent, formatSize } from '../model/format.js';
@@ -9,58 +10,20 @@ import { card, link, pageHeader, table } from '../ui/layout.js';
 import { releaseOf } from './release.js';
 import { nodeStateText } from './ring.js';
 
-/** @import { Cluster, Node, Volume } from '../model/cluster.js' */
+/** @import { Cluster, Node } from '../model/cluster.js' */
 /** @import { Page } from '../ui/router.js' */
 
-/** Checks whose findings mean that a node has not proven that it could take over. */
-const UNPROVEN = ['root-hangs', 'array-hangs', 'libvirt-hangs', 'proof-missing', 'proof-pending', 'status-missing'];
+/** @param {LoadVolume} load */
+const volume = ({ name, size, free }) =>
+	size && free !== null ? meter(`Volume ${name}`, 1 - free / size, `${formatSize(free) || 'nothing'} free`) : null;
 
-/**
- * Whether a volume's other node could take over its guests.
- * @param {Volume} v
- * @param {LoadVolume} load
- * @param {Cluster} cluster
- * @returns {[string, string]} CSS class and text
- */
-export function takeoverState(v, { other, guest_memory: needs, spare_memory: spare }, cluster) {
-	const unfit = cluster.guests.find(
-		g => g.volume === v.name && cluster.findings.some(f => f.code === 'guest-stranded' && f.subject === g.name),
-	);
-	const state = cluster.nodes.find(n => n.name === other)?.state;
-	if (state !== 'online')
-		return ['no', `${other} cannot take over: it is ${state === 'drained' ? 'in maintenance' : 'down'}`];
-	if (!v.replicas.find(replica => replica.on === other)?.good)
-		return ['no', `${other} cannot take over: its replica is behind`];
-	if (unfit) return ['no', `${other} could not start ${unfit.name}`];
-	if (cluster.findings.some(f => f.node === other && UNPROVEN.includes(f.code)))
-		return ['unknown', `not known whether ${other} can take over`];
-	if (cluster.canLose[0].nodes?.includes(v.on ?? '') === false)
-		return ['no', `${other} is ready, but the cluster cannot lose ${v.on} now`];
-	if (needs === 0) return ['yes', `${other} can take over`];
-	if (spare === null) return ['unknown', `not known yet whether ${other} can take over`];
-	return needs > spare
-		? ['no', `${other} lacks ${formatSize(needs - spare)} of memory to take over`]
-		: ['yes', `${other} can take over, ${formatSize(spare - needs) || 'nothing'} to spare`];
-}
-
-/** @param {LoadVolume} load @param {Cluster} cluster */
-function volume(load, cluster) {
-	const v = cluster.volumes.find(one => one.name === load.name);
-	if (!v || !load.size || load.free === null) return [];
-	const [style, text] = takeoverState(v, load, cluster);
-	return [
-		meter(`Volume ${v.name}`, 1 - load.free / load.size, `${formatSize(load.free) || 'nothing'} free`),
-		h('p', { class: `takeover ${style}` }, text),
-	];
-}
-
-/** @param {Load} load @param {Cluster} cluster */
-function figures({ node, volumes }, cluster) {
+/** @param {Load} load */
+function figures({ node, volumes }) {
 	const { cpu, cpus, memory, memory_size: all } = node;
 	return [
 		meter('CPU', (cpu ?? 0) / 100, `${formatPercent(cpu)} of ${cpus}`),
 		meter('Memory', memory && all && memory / all, `${formatSize(memory)} of ${formatSize(all)}`),
-		...volumes.flatMap(v => volume(v, cluster)),
+		...volumes.map(volume),
 	];
 }
 
@@ -73,13 +36,13 @@ export const nodeBadge = n =>
 		nodeStateText(n),
 	);
 
-/** Meters for a node's CPU, memory and volumes. @param {Node} n @param {Cluster} cluster */
-export const usage = (n, cluster) =>
+/** Meters for a node's CPU, memory and volumes. @param {Node} n */
+export const usage = n =>
 	h(
 		'div',
 		{ class: 'usage' },
 		n.load
-			? figures(n.load, cluster)
+			? figures(n.load)
 			: h(
 					'p',
 					{ class: 'quiet' },
@@ -96,7 +59,7 @@ export const nodeCards = cluster =>
 			card(
 				[link(n.name, ['nodes', n.name]), nodeBadge(n)],
 				troubleLine(cluster, f => aboutNode(n.name)(f) && !f.cause),
-				usage(n, cluster),
+				usage(n),
 			),
 		),
 	);
@@ -136,6 +99,7 @@ export const nodesPage = () => cluster => [
 		link('Add a node', ['add-node'], { class: 'button' }),
 	),
 	nodeCards(cluster),
+	capacityCard(cluster),
 	card(
 		null,
 		table(['Node', 'Address', 'Disks', 'Links', 'Volumes', 'Release'], cluster.nodes.map(row), [

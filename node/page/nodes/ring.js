@@ -158,7 +158,8 @@ export function nodeStateText(n) {
 	if (n.unclean) return 'has to be fenced';
 	if (n.state === 'offline') return n.awaited ? 'not installed yet' : 'down';
 	if (n.state === 'unknown' || !n.status) return 'unknown';
-	return n.state === 'drained' ? 'maintenance' : plural(n.guests, 'guest');
+	if (n.state === 'drained') return 'maintenance';
+	return n.spare && !n.guests ? 'spare' : plural(n.guests, 'guest');
 }
 
 /** @param {Node} n @param {Point} p @param {{w: number, h: number}} box @param {(node: string) => void} open */

@@ -213,21 +213,20 @@ async function failedDisk() {
 	await isHealthy(page);
 }
 
-/** What may fail agrees with each node's card, and no guest seems to use more memory than it has. */
+/** What may fail agrees with each node's line, and no guest seems to use more memory than it has. */
 async function agreement() {
-	const page = await see('hundred', WIDE);
-	await page.wait(`${text('.spare .some')}.startsWith('node2 or node3: for node1, node3 lacks')`);
+	const page = await see('tight', WIDE);
+	await page.wait(`${text('.spare .some')}.startsWith('any one node except node1')`);
+	await page.wait(`${text('[data-key=node1] .takeover.no')}.includes('stays off, for lack of')`);
 	await look(page, 'spare');
 
-	await rewrite('healthy', 'load --json', /"spare_memory": *\d+/, '"spare_memory":null');
 	await rewrite('healthy', 'guest list --json', /"memory":2147483648/g, '"memory":33554432');
 	const fresh = await see('healthy');
-	await fresh.wait(`${text('.spare .some')}.includes('for node1, not known yet whether node3 can take over')`);
 	await fresh.click('Guests');
 	await fresh.wait(`${text('[data-key=web] .memory small')} === '32 MiB + QEMU'`);
 
 	const dead = await see('dead');
-	await dead.wait(`${has('.spare .no')} && ${says('node1 is ready, but the cluster cannot lose node2 now')}`);
+	await dead.wait(`${has('.spare .no')} && ${says('the cluster cannot lose it now')}`);
 	assert.equal(await dead.ask(has('.takeover.yes')), false);
 }
 

@@ -79,9 +79,11 @@ const create = withNode(async (_, tasks) => {
 	await page.wait(says('r1: not enough room'));
 	await page.type('[name=disk]', '30');
 	await page.pick('[name=firmware]', 'uefi');
-	for (const name of ['thin', 'off']) await page.ask(`document.querySelector('[name=${name}]').click()`);
+	await page.ask("document.querySelector('[name=thin]').click()");
 	await page.wait(says('A failover to node3 does not fit.'));
 	await shootBoth(page, 'create');
+	await page.ask("document.querySelector('[name=off]').click()");
+	await page.wait(says('A failover to node3 fits.'));
 	await submit(page, 'Create');
 	const words = 'create shop --volume r1 --memory 8192M --cpus 2 --disk 30G --firmware uefi --thin --no-autostart';
 	assert.deepEqual(tasks, [words.split(' ')]);
@@ -92,9 +94,9 @@ const create = withNode(async (_, tasks) => {
 
 /** In this cluster, r1 cannot fail over. */
 async function proposal() {
-	const page = await see('hundred#/guests');
+	const page = await see('tight#/guests');
 	await page.click('New guest');
-	await page.wait(says('node1, no failover (r1)'));
+	await page.wait(says('r1 on node1: too little memory for a failover'));
 	await page.wait("document.querySelector('[name=volume]').value !== 'r1'");
 	await page.type('dialog input', 'shop');
 	await page.wait(READY);

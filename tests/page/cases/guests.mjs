@@ -121,6 +121,7 @@ async function cloud() {
 	await page.click('New guest');
 	await page.type('dialog input', 'wiki');
 	await page.pick(IMAGE, '/srv/r1/iso/debian-13-genericcloud-amd64.qcow2');
+	await page.wait("document.querySelector('[name=volume]').value === 'r1'"); // r2 was proposed
 	await page.type('[name=ip]', '192.0.2.50');
 	assert.equal(await page.ask("document.querySelector('dialog form').checkValidity()"), false);
 	await shoot(page, 'cloud');

@@ -13,7 +13,7 @@ const cases = {
 	async dead(page) {
 		await page.wait(headlines('node-down/node3'));
 		await page.wait(says('node3 is down · since'));
-		await page.wait(says('node3 cannot take over: it is down'));
+		await page.wait(says('the cluster cannot lose it now'));
 		assert.equal(await page.ask(says('to-node3 has no carrier')), false);
 		await page.ask("document.querySelector('.group summary').click()");
 		await page.wait(says('r3 is on node2, its standby'));
@@ -38,7 +38,7 @@ const cases = {
 	},
 	async hung(page) {
 		await page.wait(headlines('node2/root-hangs'));
-		await page.wait(says('not known whether node2 can take over'));
+		await page.wait("document.querySelectorAll('.takeover:not(.yes)').length === 3");
 		await page.click('Reset node2 …');
 		await page.type('dialog input', 'node2');
 		await page.click('Reset');

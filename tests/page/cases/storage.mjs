@@ -146,6 +146,7 @@ async function library() {
 	await page.go('#/guests');
 	await page.click('New guest');
 	await page.type('dialog input', 'new');
+	await page.pick('dialog [name=volume]', 'r1');
 	assert.deepEqual(
 		await page.ask("[...document.querySelector('dialog [name=image]').options].slice(1).map(o => o.value)"),
 		['/srv/r1/iso/debian.iso', '/srv/r3/iso/download', '/srv/r1/iso/tools.iso', '/srv/r3/iso/tools.iso'],
