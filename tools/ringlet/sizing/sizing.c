@@ -260,7 +260,7 @@ static uint64_t helpful_memory(const struct sizing *sizing, const struct server_
 	for (uint64_t size = 16 * GIB; size <= MEMORY_MOST; size += size % 3 ? size / 2 : size / 3) {
 		for (int k = 0; k < n; k++)
 			larger[k].memory = sizing_memory(size);
-		if (larger->memory > MAX(least, all / (uint64_t)(n - 1)) &&
+		if (larger->memory > MAX(least, all / (uint64_t)MAX(n - 1, 1)) &&
 		    would_fit(sizing, sizing->cluster, larger, &(unsigned){0}))
 			return size;
 	}
