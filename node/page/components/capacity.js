@@ -61,9 +61,9 @@ function roomText({ known, used, usable, volumes }, isWhole) {
 		each.length && usable > used
 			? [
 					h('b', {}, `${formatSize(usable - used)} more`),
-					` would outlast a failure; one new guest can have ${each.join(', ')}.`,
+					` would fit, also after a failure; one new guest can have ${each.join(', ')}.`,
 				]
-			: h('b', {}, 'No further guest would outlast a failure.'),
+			: h('b', {}, 'No further guest would fit after a failure.'),
 	].flat();
 }
 

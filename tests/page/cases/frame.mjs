@@ -153,7 +153,7 @@ async function sights() {
 		['split#/guests', 'Without quorum', {}],
 		['empty', '1.9 GiB free', { width: 390 }],
 		['seven', '6 of 7 run', {}],
-		['hundred', 'would outlast a failure', { dark: true }],
+		['hundred', 'also after a failure', { dark: true }],
 	]) {
 		const page = await see(fixture, how);
 		await page.wait(says(text));
