@@ -42,12 +42,14 @@ END
 cat >"$d/bin/mdadm" <<'END'
 #!/bin/sh
 [ "$1" != --detail ] || exec echo MD_NAME=any:root
+[ ! -e "$d/md/stopped" ] || touch "$d/misled"
 case "$*" in *--run*) [ ! -e "$d/sys/class/block/sda" ] || [ -e "$d/unplugged" ] || touch "$d/array" ;; esac
 END
 cat >"$d/bin/ringlet-rescue" <<'END'
 #!/bin/sh
 echo "$*" >"$d/asked"
 rm -f "$d/unplugged"
+[ "$1" != array ] || touch "$d/md/stopped"
 END
 chmod +x "$d"/bin/*
 export d ROOT=UUID=1
@@ -80,6 +82,7 @@ boot 5
 # Without a whole mirror a person is asked, and plugs it in. In a kernel's trial nobody is.
 if (export panic=10 && boot 5 unplugged >/dev/null); then echo "a trial waits for a person" && exit 1; fi
 boot 5 unplugged
+[ ! -e "$d/misled" ] || { echo "mdadm has met the link to an array that the rescue had stopped" && exit 1; }
 
 # The same holds for Debian's own failures.
 sed "s,/conf/,$d/conf/," node/before/etc/initramfs-tools/scripts/init-top/ringlet >"$d/top"
