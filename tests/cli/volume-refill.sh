@@ -40,8 +40,9 @@ play runs <<'END' # NAME DEVICE
 mkdir -p /dev/md /sys/block/$2/md && truncate -s 20M /dev/$2 && ln -sfn ../$2 /dev/md/$1
 echo raid5 >/sys/block/$2/md/level && echo clean >/sys/block/$2/md/array_state
 END
-peer_is() { # ROLE DISK [mounted]
+peer_is() { # ROLE DISK [MOUNTED-VOLUME]
 	printf 'version: 8.4.11\n 1: cs:WFConnection ro:%s/Unknown ds:%s/DUnknown C r-----\n%bend\n' "$1" "$2" "${3:+mounted 1\n}" >peer
+	echo "${3:+/dev/drbd1 /srv/$3 xfs rw 0 0}" >mounts
 }
 # Disk 2 has dropped out, but is still there. udev has gathered the others.
 after_a_reset() {
@@ -51,10 +52,12 @@ after_a_reset() {
 	member sdc4 2 100 0 65534 2 3
 	member sdd4 3 100 0 65534 2 3
 	put root/proc/drbd <<<$'version: 8.4.11\n 1: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----'
-	peer_is Primary UpToDate mounted
+	peer_is Primary UpToDate r1
 	: >did
 }
-on_ssh '[ "$NODE" = node3 ] && echo >>/run/looks && exec cat /run/peer; exit 255'
+on_ssh '[ "$NODE" = node3 ] || exit 255
+case $line in grep*) exec sh -c "${line%/proc/mounts}/run/mounts" ;; esac
+echo >>/run/looks && exec cat /run/peer'
 for tool in modprobe corosync-quorumtool; do play $tool ''; done
 play crm_resource 'echo "crm_resource $*" >>/run/did'
 play mdadm <<'END'
@@ -114,12 +117,20 @@ peer_is Secondary Consistent
 waits 'it is left as it is while r1 is not in use on node3'
 keeps 1 'is not in use on node3' volumes refill r1 --yes
 keeps 1 'A parity array does not start' volumes status
+peer_is Primary UpToDate r4 # the ring has changed meanwhile
+keeps 1 'is not in use on node3' volumes refill r1 --yes
 
-# --- This node had gone on alone. A person deletes its claim, and puts the older replica into use.
+# --- This node had gone on alone, and one more disk is late. A person deletes its claim, and puts the older replica into use.
 line root/var/lib/pacemaker/cib/cib.xml '<expression id="ringlet-fence-r1-node" value="node1"/>'
-waits 'it is left as it is'
+mv /dev/sdd4 late
+"${service[@]}" >said 2>&1 &
+server=$!
+await "the claim is remembered" test -e $marks/r1.ahead
+kill $server
+wait $server || true
+mv late /dev/sdd4
 rm root/var/lib/pacemaker/cib/cib.xml
-peer_is Primary UpToDate mounted
+peer_is Primary UpToDate r1
 waits 'this replica was the newer one; to erase it and copy that one, run here: ringctl volumes refill r1'
 keeps 1 'not confirmed' volumes refill r1 <<<r2
 keeps 1 'r3' volumes refill r3 --yes
@@ -131,7 +142,7 @@ rm fails
 : >did
 peer_is Secondary UpToDate
 waits 'its refill was cut off'
-peer_is Primary UpToDate mounted
+peer_is Primary UpToDate r1
 succeeds timeout 300 "${service[@]}"
 file_has did 'mdadm --create'
 equals "$(ls $marks)" '' "the marks"

@@ -49,6 +49,13 @@ struct refill {
 
 /* --- looking ------------------------------------------------------------------------------ */
 
+/* After a change of the ring that this node has missed, that minor has another volume. */
+static bool peer_has_mounted(const struct refill *r, int minor)
+{
+	const struct path line = path_format("^" VOLUME_DEVICE " " VOLUME_FOLDER " ", minor, r->facts.volume);
+	return node_ask(r->self, r->peer, RUN_ARGV("grep", "-q", line.s, "/proc/mounts"), 30, NULL, NULL, NULL) == 0;
+}
+
 /* Every release answers this. */
 static void ask_peer(struct refill *r)
 {
@@ -57,7 +64,7 @@ static void ask_peer(struct refill *r)
 	const int minor = r->minor == MINOR_OWN ? MINOR_COPY : MINOR_OWN;
 	if (node_run(r->self, r->peer, &look) == 0 && node_state_parse(&state, look.output) == 0) {
 		r->facts.other = state.drbd[minor];
-		r->facts.other_mounted = state.mounted[minor];
+		r->facts.other_mounted = state.mounted[minor] && peer_has_mounted(r, minor);
 	}
 	node_state_free(&state);
 	run_free(&look);
@@ -238,7 +245,8 @@ static int take_step(const struct refill *r, struct report *report)
 	const struct path ahead = path_format(MARK_AHEAD, r->facts.volume);
 	if (r->runs)
 		return unmark(&ahead, report);
-	if (r->plan.step >= REFILL_WAIT && r->facts.ahead && mark(&ahead, report) < 0)
+	/* Whatever the step: Pacemaker may replace the claim before a late disk shows that the array is dirty. */
+	if (r->facts.ahead && mark(&ahead, report) < 0)
 		return -1;
 	if (r->plan.step == REFILL_ASSEMBLE)
 		return stop_array(r, report) < 0 ? -1 : start_array(r, report);
