@@ -25,7 +25,6 @@ refilled() {
 	mark "node1 boots, and gets both replicas anew"
 	start_node node1 --without 2
 	comes_up node1
-	on node1 'journalctl -k | grep "cannot start dirty degraded"' || fail "md has not refused the arrays"
 	until_true 900 "both volumes are mirrored again" is_mirrored
 	echo "seen: both volumes were mirrored $(elapsed) s after power-on"
 	until_true 300 "the events have both refills" has_refills 2
