@@ -49,6 +49,8 @@ static void flushes(void **state)
 	finds("hard-disks: a flushed write takes 5.0 ms on the array; databases need SSDs");
 	rates(BENCH_COMMIT, 10000, 200, 200);
 	finds("mirror-latency: the mirror needs 5.0 ms for a flush; measure its other node");
+	facts.parity = true;
+	finds("mirror-latency: the mirror needs 5.0 ms for a flush; that includes the parity");
 }
 
 static void large_writes(void **state)
@@ -56,6 +58,8 @@ static void large_writes(void **state)
 	(void)state;
 	rates(BENCH_WRITE, 900, 108, 108);
 	finds("mirror-throughput: the other node or the processors limit large writes, not the cable");
+	facts.parity = true;
+	finds("mirror-throughput: the parity, the other node or the processors limit large writes, not the cable");
 	facts.cable = 117;
 	finds("cable: large writes fill the mirror's cable, which carries 117 MB/s");
 	facts.cable = 0; /* without that figure, either may be true */

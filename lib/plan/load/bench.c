@@ -33,11 +33,13 @@ void bench_evaluate(const struct bench_facts *facts, struct report *limits)
 		      array_ms,
 		      facts->rotational ? "databases need SSDs" : "these SSDs are busy, or lack power-loss protection");
 	if (mirror_ms > 2 * array_ms + FLUSH_MS) /* the other node may flush after this one */
-		LIMIT("mirror-latency", "the mirror needs %.1f ms for a flush; measure its other node", mirror_ms);
+		LIMIT("mirror-latency", "the mirror needs %.1f ms for a flush; %s", mirror_ms,
+		      facts->parity ? "that includes the parity" : "measure its other node");
 	if (large_is_slow && mirror_mb >= CLOSE * facts->cable)
 		LIMIT("cable", "large writes fill the mirror's cable, which carries %.0f MB/s", facts->cable);
 	else if (large_is_slow)
-		LIMIT("mirror-throughput", "the other node or the processors limit large writes, not the cable");
+		LIMIT("mirror-throughput", "%sthe other node or the processors limit large writes, not the cable",
+		      facts->parity ? "the parity, " : "");
 	if (wide_share < CLOSE && wide->al_updates >= 1)
 		LIMIT("activity-log", "the activity log slows writes that are far apart to %.0f %%", 100 * wide_share);
 	for (int i = 0; i < BENCH_WIDE; i++)

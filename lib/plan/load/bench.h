@@ -26,6 +26,7 @@ struct bench_facts {
 	} figure[BENCH_LOADS][BENCH_TARGETS];
 	double cable;	   /* MB/s of the mirror's cable; 0: not measured */
 	bool rotational;   /* the node's disks */
+	bool parity;	   /* the volume's array has it, but not root's, which BENCH_ARRAY measures */
 	char governor[24]; /* "": there is no frequency scaling */
 };
 

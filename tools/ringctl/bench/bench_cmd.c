@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* ringctl bench: runs each load on the array, the mirror and through QEMU in turn, and keeps the result on the node. */
+#include <string.h>
 #include <time.h>
 
 #include "base/fd.h"
@@ -105,8 +106,9 @@ static void conclude(struct bench *b, const char *volume)
 {
 	const char *root = b->call->root;
 	struct report limits = REPORT_NULL;
-	const char *array = b->node.array[PART_ROOT - PART_BOOT].device;
-	b->facts.rotational = read_number("%s/sys/block/%s/queue/rotational", root, array);
+	const struct array_facts *array = &b->node.array[PART_ROOT - PART_BOOT];
+	b->facts.rotational = read_number("%s/sys/block/%s/queue/rotational", root, array->device);
+	b->facts.parity = level_has_parity(b->node.cluster->profile->level) && strcmp(array->level, "raid10") == 0;
 	read_line_into(b->facts.governor, sizeof b->facts.governor,
 		       "%s/sys/devices/system/cpu/cpu0/cpufreq/scaling_governor", root);
 	bench_evaluate(&b->facts, &limits);

@@ -10,7 +10,7 @@
 #include "plan/load/bench.h"
 #include "ringctl/self.h"
 
-#define MEASURE_ARRAY "/var/tmp" /* DRBD has the volumes' arrays; that of root has the same disks and level */
+#define MEASURE_ARRAY "/var/tmp"		     /* DRBD has the volumes' arrays; that of root has the same disks */
 #define MEASURE_RECORD "/var/lib/ringlet/bench.json" /* the last result, as `ringctl bench --json` has printed it */
 
 struct measure_file {
