@@ -104,6 +104,44 @@ test_a_prune_ends_before_the_next_night() {
 	file_matches /run/calls " prune .*--max-repack-size=$((976 * 6 * 3600))K --limit-upload=976$"
 }
 
+room() { df -k --output=avail /run/nas | sed 1d; } # KiB
+
+# There is no room to rewrite the packs that two backups share. Those of a third are of no use at all.
+is_full() { # SIZE of the third
+	cp -a /run/nas /run/was
+	mount -t tmpfs -o size=24M tmpfs /run/nas
+	trap 'umount /run/nas' EXIT
+	cp -a /run/was/. /run/nas
+	mkdir -p $view/db
+	for file in {1..12}; do
+		head -c 400K /dev/urandom >"$view/db/$file-kept"
+		head -c 400K /dev/urandom >"$view/db/$file-gone"
+	done
+	store r1/db -3 --tag gone
+	rm $view/db/*-gone
+	head -c "$1" /dev/urandom >$view/db/data
+	store r1/db -2 --tag gone
+	has_data 1K
+	by_hand forget --tag gone --unsafe-allow-remove-all
+	head -c $(($(room) - 512))K /dev/zero >/run/nas/other
+	key 'limit = 800 Mbit/s'
+	crm_attribute --lifetime forever --node node1 --name ringlet-full --update "$(date +%s)"
+}
+
+test_a_full_repository_is_pruned() {
+	is_full 8M
+	succeeds "$ringctl" backup tend
+	[ "$(room)" -gt 12000 ] || fail "only $(room) KiB are free: $(cat said)"
+}
+
+test_a_prune_without_room_frees_what_it_can() {
+	is_full 3M
+	ends 1 "$ringctl" backup tend
+	says 'no space left'
+	[ "$(room)" -gt 3000 ] || fail "only $(room) KiB are free: $(cat said)"
+	by_hand check
+}
+
 test_a_restore_is_not_limited() {
 	has_data 1M
 	key 'limit = 256 kbit/s'

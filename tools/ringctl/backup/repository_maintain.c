@@ -191,12 +191,15 @@ static void verify_at_night(const struct self *self, struct report *report)
 
 /* --- letting go ----------------------------------------------------------------------------- */
 
+#define NO_REPACK "--max-repack-size=0"
+
 /* restic 0.18 ends with 0 although the server has refused. 1: a backup or a restore is using the repository. */
 static int forget(const char *const *words, struct report *report)
 {
 	struct run r;
 	struct report why = REPORT_NULL;
-	const struct restic_options options = {.prunes = strcmp(words[0], "prune") == 0};
+	const struct restic_options options = {.prunes = strcmp(words[0], "prune") == 0 &&
+							 word_index(words, NO_REPACK) < 0};
 	int result = restic_run_with(&r, words, "repository", &options, &why);
 	if (r.status == RESTIC_LOCKED)
 		result = 1;
@@ -267,6 +270,21 @@ static int forget_others(const struct repository *r, struct report *report)
 	return result;
 }
 
+/*
+ * restic writes all new packs before it deletes any old one. So a full repository first loses the packs that are of no
+ * use at all. If there still is too little room, the same frees what the failed attempt has written.
+ */
+static int make_room(bool full, struct report *report)
+{
+	const char *const *only_delete = RUN_ARGV("prune", "--quiet", NO_REPACK);
+	if (full && forget(only_delete, report) != 0)
+		return -1;
+	const int result = forget(RUN_ARGV("prune", "--quiet"), report);
+	if (result < 0 && full && !await_cancelled)
+		forget(only_delete, report);
+	return result;
+}
+
 /* No snapshot names the data of an unfinished upload yet, so a prune would delete it. */
 static void prune(const struct repository *r, bool due, struct report *report)
 {
@@ -274,7 +292,7 @@ static void prune(const struct repository *r, bool due, struct report *report)
 	const char *unfinished = *restic_attr_suffix() ? NULL : backup_attrs_unfinished(&r->attrs, time(NULL));
 	if (due && unfinished && !full)
 		printf("the repository is not pruned, so that the upload of %s can go on\n", unfinished);
-	else if ((due || full) && forget(RUN_ARGV("prune", "--quiet"), report) == 0)
+	else if ((due || full) && make_room(full, report) == 0)
 		backup_attrs_delete(&r->attrs, ATTR_FULL, restic_attr_suffix(), report);
 }
 
