@@ -11,6 +11,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/*
+ * Pacemaker's tools get the whole CIB as one message of at most 128 KiB after compression, and each guest has a history
+ * on each node there. docs/reference/measurements.md has the sizes.
+ */
+#define GUESTS_MAX 200
+
 struct guest_host_model {
 	char name[48];
 	char *lacks; /* its features that this node cannot give; "": it is usable */

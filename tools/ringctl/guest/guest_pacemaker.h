@@ -6,12 +6,7 @@
 
 #include "guest_read.h"
 #include "guest_site.h"
-
-/*
- * Pacemaker's tools get the whole CIB as one message of at most 128 KiB after compression, and each guest has a history
- * on each node there. docs/reference/measurements.md has the sizes.
- */
-#define GUESTS_MAX 200
+#include "plan/guest/guest_host.h"
 
 /* All guests that Pacemaker knows; free *list. Returns their number; -1: see the report. */
 int guest_resources(struct guest_resource **list, struct report *report);

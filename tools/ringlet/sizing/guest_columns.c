@@ -21,20 +21,22 @@ static const char *const *const known[COLUMN_ROLES] = {
 	[COLUMN_NAME] = WORDS("vm", "vmname", "guest", "guestname", "name", "virtualmachine", "hostname", "server",
 			      "servername", "machine"),
 	[COLUMN_MEMORY] = WORDS("memory", "ram", "memorysize", "ramsize", "mem", "vram", "memorystartup"),
-	[COLUMN_DISK] = WORDS("totaldiskcapacity", "disksize", "diskspace", "diskcapacity", "provisioned",
-			      "provisionedspace", "storage", "disk", "hdd", "disks"),
+	[COLUMN_DISK] = WORDS("totaldiskcapacity", "totaldisk", "disktotal", "totalstorage", "disksize", "diskspace",
+			      "diskcapacity", "provisioned", "provisionedspace", "storage", "disk", "disks"),
 	[COLUMN_USED] = WORDS("inuse", "used", "usedspace", "diskused"),
 	[COLUMN_POWER] = WORDS("powerstate", "state", "power", "status"),
 	[COLUMN_TEMPLATE] = WORDS("template"),
 	[COLUMN_PLACEHOLDER] = WORDS("srmplaceholder"),
 	[COLUMN_PRIORITY] = WORDS("priority"),
 	[COLUMN_VOLUME] = WORDS("volume"),
+	[COLUMN_QUANTITY] = WORDS("quantity", "qty", "count", "instances"),
 };
 
 struct heading {
 	char word[64];
 	double unit;
 	bool numbered;
+	bool single; /* it names one of a guest's disks */
 };
 
 /* Cuts a unit off the end: "raminmb" has the word "ram". */
@@ -51,6 +53,18 @@ static void take_unit(struct heading *heading, size_t length)
 		heading->word[length - 2] = '\0';
 }
 
+/* "Data disk" and "Drive D". An "SSD" without a unit may well hold yes or no. */
+static bool is_single_disk(const struct heading *heading)
+{
+	const char *word = heading->word;
+	const size_t stem = starts_with(word, "disk")	 ? strlen("disk")
+			    : starts_with(word, "drive") ? strlen("drive")
+							 : 0;
+	return (stem && strlen(word) == stem + 1 && word[stem] != 's') ||
+	       word_index(WORDS("hdd", "osdisk", "systemdisk", "bootdisk", "datadisk"), word) >= 0 ||
+	       (heading->unit && word_index(WORDS("ssd", "nvme"), word) >= 0);
+}
+
 static struct heading heading_of(const char *text)
 {
 	struct heading heading = {0};
@@ -62,6 +76,9 @@ static struct heading heading_of(const char *text)
 			heading.word[length++] = (char)tolower((unsigned char)*text);
 	}
 	take_unit(&heading, length);
+	heading.single = is_single_disk(&heading);
+	if (heading.single)
+		strcpy(heading.word, "disk");
 	return heading;
 }
 
@@ -83,10 +100,10 @@ static void find_role(struct guest_columns *columns, const struct sheet_row *row
 		const int rank = word_index(known[role], heading.word);
 		if (rank < 0 || (rvtools && !heading.unit && strcmp(heading.word, "disks") == 0))
 			continue;
+		const bool adds = role == COLUMN_DISK && (heading.numbered || heading.single);
 		if (best < 0 || rank < best)
 			columns->count = first;
-		else if (rank > best || role != COLUMN_DISK || !heading.numbered ||
-			 columns->count + COLUMN_ROLES >= COLUMNS_USED_MAX)
+		else if (rank > best || !adds || columns->count + COLUMN_ROLES >= COLUMNS_USED_MAX)
 			continue;
 		best = rank;
 		columns->all[columns->count++] =
@@ -121,4 +138,13 @@ bool guest_columns_find(struct guest_columns *columns, const struct sheet *sheet
 		return true;
 	}
 	return false;
+}
+
+/* RVTools has dozens of them. */
+bool guest_columns_pass_over(const struct guest_columns *columns, int index)
+{
+	for (size_t i = 0; i < columns->count; i++)
+		if (columns->all[i].index == index)
+			return false;
+	return heading_of(sheet_text(columns->headings, index)).unit && !is_rvtools(columns->headings);
 }
