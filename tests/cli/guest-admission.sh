@@ -194,6 +194,30 @@ test_crashed_guest_keeps_its_memory() {
 	only erp
 }
 
+crash() { rm "$1.kib" "root/run/libvirt/qemu/$1.pid"; }
+
+# Pacemaker's file does not tell a crash of such a guest from its stop.
+test_guest_without_autostart_keeps_its_memory() {
+	begin && runs r1 tool 5 'autostart = no' && has r2 erp 6
+	agent start erp && waits erp
+	crash tool && waits erp && agent stop tool && idle tool && waits erp && agent start tool
+	running db tool || fail "called: $(cat called)"
+	play cibadmin 'exec sed "s|</*cib>||; s|</*configuration>||" root/var/lib/pacemaker/cib/cib.xml'
+	succeeds guest stop tool --no-wait && agent stop tool && idle tool
+	[ -e $run/dismissed-tool ] || fail "its seat is kept"
+	only db erp
+}
+
+# Its own guests have overfilled the node, which was allowed until the failover.
+test_overfilled_node_keeps_its_guests() {
+	begin && runs r1 big 12 && rm overfilled && has r2 erp 4
+	agent start erp && waits erp
+	crash db && agent stop db && idle db && agent start db
+	running big db && rm overfilled || fail "db has lost its memory"
+	# But it gets no more than it had.
+	crash db && has r1 db 6 && agent start db && waits db
+}
+
 test_guest_that_never_comes() {
 	begin && has r2 broken 6 'priority = high' && has r2 web 6
 	agent start web && waits web

@@ -11,8 +11,9 @@
 #define GUEST_WORK "/run/ringlet/work-%s"     /* rK: a folder; see tools/ringctl/agent/detach.c */
 #define GUEST_WANTED "/run/ringlet/wanted-%s" /* somebody has asked to start it since it last ran on this node */
 #define GUEST_FORCED "/run/ringlet/forced-%s" /* and it is to boot even if it does not fit into the memory */
-#define GUEST_LACKS "/run/ringlet/lacks/%s"   /* it waits for memory; has the bytes of node_state_lacks() */
-#define GUEST_LACKS_STATE "waits for memory"  /* for people */
+#define GUEST_DISMISSED "/run/ringlet/dismissed-%s" /* the last thing that somebody has asked for is its stop */
+#define GUEST_LACKS "/run/ringlet/lacks/%s"	    /* it waits for memory; has the bytes of node_state_lacks() */
+#define GUEST_LACKS_STATE "waits for memory"	    /* for people */
 #define GUEST_SPARED "/run/ringlet/spared-%s" /* a person has asked for its shutdown, so its plug must not be pulled */
 #define GUEST_HURRY "/run/ringlet/hurry" /* written when a battery runs out: no shutdown gets more than its timeout */
 #define GUEST_HURRY_SECONDS 3600	 /* after these, a node that still runs has its power back */

@@ -35,7 +35,19 @@ static void touch(const char *path)
 
 /* --- what a round leads to ---------------------------------------------------------------- */
 
-/* Only the asker's volume, since the other one has other reservations to mind. All values have one length. */
+/* In place, since a seat may be locked. All values have one length. */
+static void write_bytes(const char *path, uint64_t bytes)
+{
+	tunable_write("", path, path_format("%20llu\n", (unsigned long long)bytes).s);
+}
+
+static void keep_seat(const char *seat, const struct tenant *tenant)
+{
+	touch(seat);
+	write_bytes(seat, tenant->cost);
+}
+
+/* What is lacking only for the asker's volume, since the other one has other reservations to mind. */
 static void leave_marks(const struct round *r)
 {
 	FOR_EACH_ROLE (p, r) {
@@ -43,10 +55,9 @@ static void leave_marks(const struct round *r)
 		if (p->turn.what == TURN_YIELDS || (p == r->asker && !round_may_boot(r, p)))
 			unlink(seat.s);
 		else if (p->tenant->process || p->tenant->moves || p == r->asker)
-			touch(seat.s);
+			keep_seat(seat.s, p->tenant);
 		if (p->asked && p->tenant->volume == r->asker->tenant->volume && !round_may_boot(r, p))
-			tunable_write("", agent_path(r->agent, GUEST_LACKS, p->tenant->name).s,
-				      path_format("%20llu\n", (unsigned long long)p->turn.lacks).s);
+			write_bytes(agent_path(r->agent, GUEST_LACKS, p->tenant->name).s, p->turn.lacks);
 	}
 }
 
@@ -77,7 +88,8 @@ static bool play(const struct agent *agent, const char *guest, bool evicts)
 	struct round r;
 	bool admitted = !round_begin(&r, agent, guest);
 	if (!admitted) {
-		if (r.held > capacity_limit(&r.facts, 1)) /* it may have got more memory since it had that seat */
+		const bool grown = r.asker->tenant->cost > read_number("%s" ROUND_SEAT, agent->root, guest);
+		if (grown && r.held > capacity_limit(&r.facts, 1))
 			round_unseat_asker(&r);
 		round_decide(&r);
 		leave_marks(&r);

@@ -224,6 +224,7 @@ static int start_or_find(const struct job *job)
 	const struct agent *agent = &job->agent;
 	tpm_write_through(agent, job->guest);
 	unlink(agent_path(agent, GUEST_SPARED, job->guest).s);
+	unlink(agent_path(agent, GUEST_DISMISSED, job->guest).s);
 	const int moved = leaving(job) == MOVE_UNMARKED ? 0 : end_move(job);
 	if (moved > 0)
 		return OCF_SUCCESS;

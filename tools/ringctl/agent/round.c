@@ -28,6 +28,16 @@ static bool should_run(const struct tenant *t, const struct guest_resource *know
 	return count < 0;
 }
 
+/*
+ * Pacemaker's file does not say whether a guest without autostart should run, and still has the stop of a reboot when
+ * its start has been asked for.
+ */
+static bool comes_back(const struct agent *agent, const char *guest, bool should)
+{
+	return path_exists("%s" GUEST_WANTED, agent->root, guest) ||
+	       (should && !path_exists("%s" GUEST_DISMISSED, agent->root, guest));
+}
+
 static void cast(struct round *r, struct role *p, bool should)
 {
 	char volume[3];
@@ -40,7 +50,8 @@ static void cast(struct round *r, struct role *p, bool should)
 	p->asked = p == r->asker ||
 		   (!t->process && detach_is_busy(&its, t->name) && detach_is_wanted(&its, t->name, "start"));
 	const bool wanted = p->asked || (should && p->settings.autostart);
-	p->holds = t->process || t->moves || boots || (wanted && agent_is_younger(seat.s, KEPT));
+	p->holds = t->process || t->moves || boots ||
+		   (agent_is_younger(seat.s, KEPT) && (wanted || comes_back(&its, t->name, should)));
 	p->stays = p->holds && (!t->folder || t->moves || boots || reserved[t->volume - 1]);
 	/* Memory that is reserved for a volume goes to no guest of the other one. */
 	const int own = r->asker->tenant->volume;

@@ -8,7 +8,7 @@
 
 #define ROUND_LOCK                                                                                                     \
 	"/run/ringlet/admission"	   /* held during a round; its time is that of the last start that needed one */
-#define ROUND_SEAT "/run/ringlet/seats/%s" /* guest: locked while it boots; its time is when it last had its memory */
+#define ROUND_SEAT "/run/ringlet/seats/%s" /* guest: locked while it boots; has the cost that it held at that time */
 
 struct role {
 	const struct tenant *tenant;

@@ -127,6 +127,16 @@ static int note_wanted(const struct guest_site *site, const char *name, bool wan
 	return result;
 }
 
+/* Its memory then goes to others at once. Without the mark, that takes a minute. */
+static void note_dismissed(const struct guest_site *site, const char *name, bool dismissed)
+{
+	const struct path path = path_format("%s" GUEST_DISMISSED, site->root, name);
+	if (dismissed)
+		publish_with_folders(path.s, "", 0, 0644, NULL);
+	else
+		unlink(path.s);
+}
+
 static int want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
 {
 	struct guest_settings settings;
@@ -139,6 +149,7 @@ static int want(const struct guest_site *site, int volume, const char *name, boo
 			   node_state_is_busy(site->root, guest_site_volume_name(site, volume), name);
 	if (note_wanted(site, name, running && boots, report) < 0)
 		return -1;
+	note_dismissed(site, name, !running && !settings.autostart);
 	if (!running && settings.autostart)
 		return ha_meta(id.s, "target-role", "Stopped", report);
 	if (!running)
