@@ -188,13 +188,36 @@ static void a_volume_that_was_away_before_stays(void **unused)
 	assert_int_equal(facts.volume[0].on, 7);
 }
 
+/* Each of these lets r1 go to node1, whose memory is too small for all that its guests have. */
+static void what_is_touched_has_to_fit(void **unused)
+{
+	(void)unused;
+	for (int excuse = 0; excuse < 3; excuse++) {
+		full(4);
+		facts.volume[0].on = 4;
+		facts.node[0].available = NODE / 2;
+		facts.capacity.node[0].memory = excuse == 1 ? 0 : NODE / 2;
+		facts.capacity.partial = excuse == 1;
+		facts.capacity.overcommit = excuse == 2;
+		switchover_decision *decide = excuse ? switchover_drain : switchover_home;
+		guest.used = NODE / 2 + 1;
+		assert_int_equal(decide(&plan, &facts, excuse ? 4 : 1, &plain, NULL), 1);
+		assert_true(plan.forcible);
+		guest.used = NODE / 2;
+		assert_int_equal(decide(&plan, &facts, excuse ? 4 : 1, &plain, NULL), 0);
+	}
+	full(4); /* a backup that has the memory for now gives way */
+	facts.node[3].available = 1;
+	assert_int_equal(obey(switchover_drain, 1, plain), 0);
+	guest.used = 0;
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_node_is_updated),
-		cmocka_unit_test(each_node_fails_and_returns),
-		cmocka_unit_test(only_sound_volumes_are_shifted),
-		cmocka_unit_test(a_volume_that_was_away_before_stays),
+		cmocka_unit_test(each_node_is_updated),		  cmocka_unit_test(each_node_fails_and_returns),
+		cmocka_unit_test(only_sound_volumes_are_shifted), cmocka_unit_test(a_volume_that_was_away_before_stays),
+		cmocka_unit_test(what_is_touched_has_to_fit),
 	};
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);
 	capacity_free(&facts.capacity);

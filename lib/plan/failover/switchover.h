@@ -27,6 +27,7 @@ struct switchover_guest {
 	bool by_hand;	 /* it has no autostart: a person started it there */
 	bool outside;	 /* Pacemaker does not know that it runs */
 	uint64_t memory; /* bytes; 0: unknown */
+	uint64_t used;	 /* bytes that it has touched, and still has to take along; 0: unknown */
 	bool busy;	 /* it is starting or shutting down */
 	bool unfit;	 /* it would not start on the other node (HA_ATTR_UNFIT) */
 	char stays[16];	 /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
@@ -40,6 +41,7 @@ struct switchover_node {
 	bool no_carrier;    /* lan0 is known to have none */
 	bool device_silent; /* it is known to get no vote from the quorum device */
 	bool answers;	    /* it has told its state, so guests can migrate to it and from it */
+	uint64_t available; /* bytes of memory that further guests could have; 0: unknown */
 	bool shifts;	    /* another command there moves volumes one after the other */
 	char vendor[16];    /* of its processor; "": unknown */
 };

@@ -129,6 +129,32 @@ static void say_lack(struct switchover_job *job, const struct capacity_plan *bes
 			 taken ? f->cluster->volume[other - 1].name : "", could_go ? ", which cannot make room" : "");
 }
 
+/*
+ * The capacity lets guests overfill a node that their volumes prefer, one of unknown memory, and any with overcommit.
+ * That goes well only while the memory that they have touched fits.
+ */
+static void judge_touched(struct switchover_job *job, const struct capacity_plan *plan, unsigned going, int node)
+{
+	const struct switchover_facts *f = job->facts;
+	const uint64_t available = f->node[node - 1].available;
+	uint64_t cost = 0, used = 0;
+	const char *volume = NULL;
+	for (int v = 0; v < f->cluster->n; v++) {
+		if (plan->on[v] != node)
+			continue;
+		cost += capacity_used(&f->capacity, v + 1, 0);
+		for (size_t i = 0; has(going, v + 1) && i < f->volume[v].guests; i++) {
+			used += f->volume[v].guest[i].used;
+			volume = f->cluster->volume[v].name;
+		}
+	}
+	const bool proven = !f->capacity.partial && cost <= capacity_limit(&f->capacity, node);
+	if (!proven && available && used > available)
+		switchover_doubt(job, volume,
+				 "its guests use %s of memory, and %s has only %s free; stop a guest first",
+				 size_text(used).s, switchover_node_name(job, node), size_text(available).s);
+}
+
 void switchover_judge_room(struct switchover_job *job, unsigned going, unsigned aside)
 {
 	const struct switchover_facts *f = job->facts;
@@ -142,6 +168,8 @@ void switchover_judge_room(struct switchover_job *job, unsigned going, unsigned 
 	if (plan_moves(&plan, f, going, movable(f, aside))) {
 		keep_others(&plan, going, true);
 		job->plan->before = plan;
+		for (int node = 1; node <= f->cluster->n && !plan.moves; node++) /* else it is judged after those */
+			judge_touched(job, &plan, going, node);
 		return;
 	}
 	for (int volume = 1; volume <= f->cluster->n; volume++)

@@ -165,13 +165,21 @@ static char *proc_value(const char *root, const char *file, const char *key)
 	return value;
 }
 
+static void tell_bytes(struct text *text, const char *word, const char *root, const char *file, const char *key)
+{
+	char *kib = proc_value(root, file, key);
+	if (*kib)
+		text_add(text, " %s=%llu", word, strtoull(kib, NULL, 10) << 10);
+	free(kib);
+}
+
 static void tell_machine(struct text *text, const char *root)
 {
-	char *vendor = proc_value(root, "cpuinfo", "vendor_id"), *kib = proc_value(root, "meminfo", "MemAvailable");
+	char *vendor = proc_value(root, "cpuinfo", "vendor_id");
 	const bool shifts = lock_is_held(path_format("%s" NODE_STATE_SHIFT_LOCK, root).s, LOCK_SHARED);
-	text_add(text, "machine available=%llu vendor=%s%s\n", strtoull(kib, NULL, 10) << 10, vendor,
-		 shifts ? " shifts" : "");
-	free(kib);
+	text_add(text, "machine");
+	tell_bytes(text, "available", root, "meminfo", "MemAvailable");
+	text_add(text, " vendor=%s%s\n", vendor, shifts ? " shifts" : "");
 	free(vendor);
 }
 
@@ -206,6 +214,7 @@ static void tell_guest(struct text *text, const char *root, int minor, const cha
 			 node_state_waits(root, volume, name)	  ? " waits"
 			 : node_state_is_busy(root, volume, name) ? " busy"
 								  : "");
+		tell_bytes(text, "used", root, path_format("%d/status", guest_process(root, name, NULL)).s, "RssAnon");
 		tell_stop(text, folder);
 		const int64_t lacks = node_state_lacks(root, volume, name);
 		if (lacks > 0)
@@ -286,6 +295,8 @@ static void parse_guest(struct node_state *state, int minor, char **save)
 		g->keep = g->keep || strcmp(word, "keep") == 0;
 		if (value && !num_parse(value, 0, INT64_MAX, &g->memory))
 			g->memory = 0;
+		if ((value = value_of(word, "used")) && !num_parse(value, 0, INT64_MAX, &g->used))
+			g->used = 0;
 		if ((value = value_of(word, "stays")))
 			text_fit(g->stays, sizeof g->stays, "%s", value);
 		if ((value = value_of(word, "lacks")) && !num_parse(value, 0, INT64_MAX, &g->lacks))

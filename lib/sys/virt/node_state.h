@@ -8,7 +8,7 @@
  *
  *   (all of /proc/drbd)
  *   mounted 0 free=6871947673
- *   guest 0 web running keep memory=536870912 stays=floppy shutdown=600
+ *   guest 0 web running keep memory=536870912 used=268435456 stays=floppy shutdown=600
  *   guest 0 db running away memory=536870912 unplugged
  *   reserved 1
  *   machine available=8589934592 vendor=GenuineIntel shifts
@@ -33,6 +33,7 @@ struct node_state_guest {
 	bool keep;	   /* stopping it saves its memory */
 	bool busy, waits;  /* see the functions below; only one is set */
 	uint64_t memory;   /* bytes; 0: unknown */
+	uint64_t used;	   /* bytes of them that it has touched; 0: unknown */
 	char stays[16];	   /* what keeps it from going ahead of its volume: "floppy"; "": nothing */
 	unsigned shutdown; /* seconds that it may take to shut down; 0: the usual ones */
 	uint64_t lacks;	   /* bytes, if it waits for memory that no low guest will free */

@@ -151,6 +151,7 @@ static void add_guest(struct switchover_volume *v, const struct switchover_world
 		.by_hand = is_by_hand(world, v->on, guest->name),
 		.outside = !r || !r->active,
 		.memory = guest->memory,
+		.used = guest->away ? 0 : guest->used,
 		.busy = guest->busy,
 		.unfit = unfit && starts_with(unfit, HA_UNFIT_SURELY),
 		.slower = guest->shutdown > GUEST_SHUTDOWN_SECONDS ? guest->shutdown - GUEST_SHUTDOWN_SECONDS : 0,
@@ -205,6 +206,7 @@ void switchover_facts_fill(struct switchover_facts *facts, const struct switchov
 	for (int i = 0; i < cluster->n; i++) {
 		facts->node[i].device_silent = world->device_silent[i];
 		facts->node[i].answers = world->state[i].there;
+		facts->node[i].available = world->state[i].available;
 		facts->node[i].shifts = world->state[i].shifts && i + 1 != world->self->node;
 		memcpy(facts->node[i].vendor, world->state[i].vendor, sizeof facts->node[i].vendor);
 	}
