@@ -556,6 +556,27 @@ test_care_returns() {
 	"$ringctl" events --kind action r1 --root node1 | grep -q "return = auto" || fail "the history lacks the return"
 }
 
+# As between two commands of an update. The return is held up at its last step.
+test_commands_wait_for_the_return() {
+	returning
+	echo node3 >state/on/r1
+	bin/render
+	printf '1\n0\n' | put node1/run/ringlet/return
+	mkdir real && mv bin/cibadmin real/
+	# shellcheck disable=SC2016 # the played program expands it
+	play cibadmin 'case $* in *--delete*) : >held; until [ -e go ]; do sleep 0.1; done ;; esac; exec real/cibadmin "$@"'
+	trap ': >go' EXIT
+	"$RINGCTL" care --root node1 >cared 2>&1 &
+	await 'the return is under way' test -e held
+	refused 'another switchover is under way' "$RINGCTL" drain --force UPS --root node1
+	"$RINGCTL" home r1 --root node1 >waited 2>&1 &
+	await 'home waits' grep -qs 'waiting for a volume' waited
+	: >go
+	wait $! || fail "home: $(cat waited)"
+	wait
+	file_has waited 'r1 is at home on node1: nothing to do'
+}
+
 # node2 is the spare, so r2 prefers node1, which has its copy. It waits for a person after that has changed, and as long as
 # Pacemaker prefers its other node.
 test_care_returns_beside_a_spare() {

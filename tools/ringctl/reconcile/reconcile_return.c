@@ -89,7 +89,8 @@ static void bring(const struct self *self, const char *root, int minor, struct r
 {
 	const struct cluster_volume *volume = self_volume(self, minor);
 	const struct switchover_options options = {.root = root, .wish.no_shift = true}; /* each has its own turn */
-	int lock = switchover_lock(root, &report_stderr);
+	const int turn = lock_take(path_format("%s" SWITCHOVER_RETURN_LOCK, root).s, LOCK_EXCLUSIVE, 1, &report_stderr);
+	const int lock = turn < 0 ? -1 : switchover_lock(root, &report_stderr);
 	if (lock >= 0 && nothing_failed()) {
 		/* Noted before it is tried, so that an interrupted attempt counts. A refusal does not count. */
 		struct return_memory old = *memory;
@@ -108,6 +109,7 @@ static void bring(const struct self *self, const char *root, int minor, struct r
 					 volume->name, status ? "; that has failed" : "");
 	}
 	lock_release(lock);
+	lock_release(turn);
 }
 
 /* A guest that does not run may lack the room on the standby, so it ends the wait for a newer profile. */

@@ -119,7 +119,7 @@ int cmd_drain(struct call *call)
 	const int node = switchover_node(self, o.name);
 	o.wish.no_shift = for_ups(&o); /* it may take longer than a battery lasts */
 	/* A battery does not wait for another switch-over, whose guests may migrate for hours. */
-	if (!node || (!o.plan && switchover_lock(o.root, &call->report) < 0 && !(o.all && for_ups(&o))))
+	if (!node || (!o.plan && switchover_lock_for(&o, &call->report) < 0 && !(o.all && for_ups(&o))))
 		return EXIT_UNWELL;
 	report_free(&call->report);
 	status = (call_is(call, "drain") ? drain : undrain)(self, &o, node, &call->report);

@@ -35,7 +35,7 @@ int cmd_home(struct call *call)
 	if (status >= 0)
 		return status;
 	const int number = volume_named(call_self(call), o.name);
-	if (!number || (!o.plan && switchover_lock(o.root, &call->report) < 0))
+	if (!number || (!o.plan && switchover_lock_for(&o, &call->report) < 0))
 		return EXIT_UNWELL;
 	return home_bring(call_self(call), &o, number, &refused);
 }

@@ -194,7 +194,7 @@ int cmd_shift(struct call *call)
 	const struct shift_order order = {&o, switchover_shift, 0, "shift", "no guest has to wait for memory"};
 	const struct self *self = call_self(call);
 	bool refused;
-	if (!o.plan && switchover_lock(o.root, &call->report) < 0)
+	if (!o.plan && switchover_lock_for(&o, &call->report) < 0)
 		return EXIT_UNWELL;
 	return shift_obey(&order, self, &refused);
 }

@@ -69,6 +69,18 @@ int switchover_lock(const char *root, struct report *report)
 	return fd;
 }
 
+int switchover_lock_for(const struct switchover_options *o, struct report *report)
+{
+	const struct path path = path_format("%s" SWITCHOVER_RETURN_LOCK, o->root);
+	if (o->wish.force || o->wish.limit > 0)
+		return switchover_lock(o->root, report);
+	if (lock_is_held(path.s, LOCK_SHARED))
+		fputs("waiting for a volume that is coming home by itself (return = auto)\n", stderr);
+	const int turn = lock_take(path.s, LOCK_SHARED, INFINITY, NULL), fd = switchover_lock(o->root, report);
+	lock_release(turn);
+	return fd;
+}
+
 #define ANSWER_SECONDS 20
 
 bool switchover_may_run(const struct self *self, const char *root, int node)

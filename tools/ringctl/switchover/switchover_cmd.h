@@ -10,6 +10,7 @@
 #include "switchover_walk.h"
 
 #define SWITCHOVER_LOCK "/run/ringlet/switch.lock"
+#define SWITCHOVER_RETURN_LOCK "/run/ringlet/return.lock" /* return = auto holds it around that one */
 
 struct switchover_options {
 	struct switchover_wish wish;
@@ -37,6 +38,11 @@ void switchover_finish(struct switchover_world *world, struct switchover_facts *
 
 /* Locks out other switchovers on this machine. Returns like lock_take(), but the report also explains LOCK_BUSY. */
 int switchover_lock(const char *root, struct report *report);
+/*
+ * The same for a command. An automatic return may begin between any two commands of an update, so this waits for it,
+ * except with --force or --limit.
+ */
+int switchover_lock_for(const struct switchover_options *options, struct report *report);
 /* True: that node holds its lock, or does not answer. */
 bool switchover_may_run(const struct self *self, const char *root, int node);
 /* The first other node that is online and may run one; 0: none. To undo ours would fetch back its guests, too. */
