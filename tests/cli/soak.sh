@@ -170,8 +170,11 @@ test_fourth_node() {
 
 test_rule_3() {
 	leaves node1 'kernel <6>[9.0] br0: port 2 entered forwarding state' 'kernel <4>[9.1] hrtimer: interrupt took 9 ns' \
-		'process 3 ringlet-care.service ringctl' 'process 99 session-4.scope sshd-session' 'file /srv/r1/guests/guest2/disk2.raw'
+		'process 3 ringlet-care.service ringctl' 'process 99 session-4.scope sshd-session' 'file /srv/r1/guests/guest2/disk2.raw' \
+		'attribute ringlet-memory' 'attribute ringlet-needs'
 	verdict
+	leaves node1 'attribute ringlet-lacks-guest1' 'file /run/ringlet/reserved-r1'
+	verdict 'rule 3: node1 has a left-over attribute: ringlet-lacks-guest1' 'rule 3: node1 has a left-over file: /run/ringlet/reserved-r1'
 	leaves node1 'kernel <6>[9.0] drbd r1: conn( Connected -> Timeout )' 'kernel <3>[9.5] Logic BUG' 'failed ringlet-care.service'
 	sed -i 's/^boot 1/boot 2/' "$round/node2.last"
 	reports node3 1526 "$(finding warning replica-missing r1)"

@@ -75,7 +75,7 @@ def kernel_news($node):
 def shape: gsub("\\b(?<word>guest|node|r)[0-9]\\b"; .word);
 def expected:
 	test("^/srv/r/(load(/.*)?|snapshots(/guest)?|\\.backup|guests/guest/(disk2\\.raw(\\.added)?|last-stop))$") or
-	test("^ringlet-(proves|upload|verified|tried|gone|since|stored|tested|done)\\b");
+	test("^ringlet-(proves|upload|verified|tried|gone|since|stored|tested|done|memory|needs)\\b");
 def left_over($kind):
 	[things("base"; $kind).text | shape] as $base
 	| [things("last"; $kind) | select(.text | shape | (IN($base[]) or expected) | not)]
