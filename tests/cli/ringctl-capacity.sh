@@ -92,7 +92,9 @@ test_a_change_restarts_nothing() {
 test_a_dead_node() {
 	simulate --node-fail=node1
 	ends 1 ringctl capacity --json
-	json_is '[.known, .nodes[0].up, .nodes[0].memory, .volumes[0].node, .nodes[2].failure.lost]' '[true,false,17179869184,"node3",["g0","g1"]]'
+	json_is '[.known, .nodes[0].up, .nodes[0].memory, .volumes[0].node, .nodes[1:][].failure.verdict]' '[true,false,17179869184,"node3","lost","lost"]'
+	ends 1 ringctl capacity
+	says 'if node2 fails: the cluster loses its quorum; g0, g1, g2 and g3 are down'
 }
 
 test_a_node_of_the_last_release() {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "capacity_probe.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/read_file.h"
@@ -32,15 +31,19 @@ void capacity_probe_free(struct capacity_probe *probe)
 	probe->health = NULL;
 }
 
+uint64_t memory_of_this_node(const char *root)
+{
+	struct guest_host host;
+	char line[64];
+	read_line_into(line, sizeof line, "%s/proc/meminfo", root);
+	guest_host_read_sizes(&host, line);
+	return host.memory;
+}
+
 uint64_t capacity_of_this_node(const char *root)
 {
-	struct guest_host host = {0};
-	char *text = read_file_at(1 << 16, "%s/proc/meminfo", root);
-	unsigned long long kib = 0;
-	if (text && sscanf(text, "MemTotal: %llu kB", &kib) == 1)
-		host.memory = (uint64_t)kib << 10;
+	struct guest_host host = {.memory = memory_of_this_node(root)};
 	for (int minor = MINOR_OWN; minor <= MINOR_COPY; minor++)
 		host.volumes += 512 * read_number("%s/sys/block/drbd%d/size", root, minor);
-	free(text);
 	return guest_host_capacity(&host);
 }

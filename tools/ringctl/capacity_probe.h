@@ -18,5 +18,6 @@ void capacity_probe_free(struct capacity_probe *probe);
 
 /* Returns guest_host_capacity() of this machine, or of a captured tree; 0: unknown. */
 uint64_t capacity_of_this_node(const char *root);
+uint64_t memory_of_this_node(const char *root); /* all of it; 0: unknown */
 
 #endif

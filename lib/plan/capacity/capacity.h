@@ -23,6 +23,7 @@ struct capacity_node {
 	uint64_t memory;   /* for all its guests: guest_host_capacity(). 0: unknown, and everything fits */
 	uint64_t reserved; /* of that, for guests that are not counted here: those of a volume in mid-move */
 	bool closed;	   /* no volume may go there: it is dead or drained */
+	bool needed;	   /* without it the others have no quorum, and stop everything */
 };
 
 struct capacity_volume {
@@ -125,7 +126,7 @@ enum capacity_fate {
 	FATE_DELAYED,  /* it is off until the moves have made room; that may be a low guest that has yielded */
 	FATE_OFF,      /* for lack of memory, until the node is back */
 	FATE_MANUAL,   /* off, because it has no autostart */
-	FATE_LOST,     /* its volume has no other node to run on */
+	FATE_LOST,     /* its volume has no other node to run on, or there is no quorum */
 };
 
 struct capacity_failure {

@@ -14,7 +14,9 @@ static void fail_over(struct capacity_facts *after, const struct capacity_facts 
 	after->node[node - 1].closed = true;
 	for (struct capacity_volume *v = after->volume; v < after->volume + facts->n; v++) {
 		const int other = v->node[0] == node;
-		if (v->on == node)
+		if (facts->node[node - 1].needed)
+			v->on = 0;
+		else if (v->on == node)
 			v->on = v->good[other] && !facts->node[v->node[other] - 1].closed ? v->node[other] : 0;
 	}
 	after->guest = xcalloc(facts->guests + 1, sizeof *after->guest);

@@ -50,17 +50,17 @@ static size_t count(const struct outlook *o, enum capacity_fate fate)
 static const char *verdict(const struct outlook *o)
 {
 	for (int v = 0; v < o->facts->n; v++)
-		if (is_hit(o, v) && !o->failure.first[v])
+		if (o->facts->volume[v].on && !o->failure.first[v])
 			return "lost";
 	if (!o->failure.fits)
 		return "short";
 	return o->failure.plan.lacks ? "low-off" : "fits";
 }
 
-/* A node that is closed and has no volume is dead or drained, so its failure would change nothing. */
+/* A node that is closed and has no volume is dead or drained, so its failure takes at most its vote. */
 static bool is_up(const struct capacity_facts *facts, int node)
 {
-	bool up = !facts->node[node - 1].closed;
+	bool up = !facts->node[node - 1].closed || facts->node[node - 1].needed;
 	for (int v = 0; v < facts->n; v++)
 		up |= facts->volume[v].on == node;
 	return up;
@@ -124,7 +124,10 @@ static char *outlook_text(const struct outlook *o)
 {
 	const struct capacity_plan *plan = &o->failure.plan;
 	struct text text = TEXT_NULL;
-	add_volumes(&text, o);
+	if (o->facts->node[o->node - 1].needed)
+		text_add(&text, "the cluster loses its quorum");
+	else
+		add_volumes(&text, o);
 	const size_t plain = text.length;
 	if (add_guests(&text, o, FATE_DELAYED, "waits", "wait"))
 		text_add(&text, " about %u min for that", plan->seconds < 60 ? 1 : (plan->seconds + 30) / 60);

@@ -14,7 +14,7 @@ static int first_member(const struct tolerance_facts *f)
 }
 
 /* Each node has one vote. The vote of a quorum device stays with the nodes that are left. */
-static bool quorum_without(const struct tolerance_facts *f, int node)
+bool tolerance_keeps_quorum(const struct tolerance_facts *f, int node)
 {
 	unsigned rest = f->votes ? f->votes - 1 : 0;
 	if (f->two_node)
@@ -57,7 +57,8 @@ unsigned tolerance_nodes(const struct tolerance_facts *f)
 	unsigned set = 0;
 	for (int node = 1; node <= f->n; node++) {
 		bool can = f->quorate && f->member[node - 1] && !f->unfenced[node - 1] && !f->stranded[node - 1] &&
-			   !f->no_memory[node - 1] && quorum_without(f, node) && !(unproven(f) & ~(1U << (node - 1)));
+			   !f->no_memory[node - 1] && tolerance_keeps_quorum(f, node) &&
+			   !(unproven(f) & ~(1U << (node - 1)));
 		for (int v = 0; v < f->n; v++)
 			can = can && place_without(f, &f->volume[v], node);
 		if (can)
@@ -166,28 +167,18 @@ static void add_volumes(struct text *text, const struct tolerance_facts *f)
 	}
 }
 
-static void add_unfenced(struct text *text, const struct tolerance_facts *f, unsigned lost)
+/* Names those of the lost nodes that have a flaw, behind its words. */
+static void add_flawed(struct text *text, const struct tolerance_facts *f, unsigned lost, const bool *flawed,
+		       const char *words)
 {
 	unsigned set = 0;
 	for (int i = 0; i < f->n; i++)
-		if (lost & 1U << i && f->unfenced[i])
+		if (lost & 1U << i && flawed[i])
 			set |= 1U << i;
 	if (!set)
 		return;
-	text_add(text, "%snothing could fence ", text->length ? "; " : "");
-	add_names(text, f, set);
-}
-
-static void add_no_memory(struct text *text, const struct tolerance_facts *f, unsigned lost)
-{
-	unsigned set = 0;
-	for (int i = 0; i < f->n; i++)
-		if (lost & 1U << i && f->no_memory[i])
-			set |= 1U << i;
-	if (!set)
-		return;
-	text_add(text, "%sguests would lack memory without ", text->length ? "; " : "");
-	if (set == members(f))
+	text_add(text, "%s%s ", text->length ? "; " : "", words);
+	if (flawed == f->no_memory && set == members(f))
 		text_add(text, "any one node");
 	else
 		add_names(text, f, set);
@@ -199,7 +190,7 @@ static char *reasons(const struct tolerance_facts *f, unsigned lost)
 	struct text text = TEXT_NULL;
 	unsigned needed = 0;
 	for (int i = 0; i < f->n; i++)
-		if (lost & 1U << i && !quorum_without(f, i + 1))
+		if (lost & 1U << i && !tolerance_keeps_quorum(f, i + 1))
 			needed |= 1U << i;
 	if (!f->quorate)
 		text_add(&text, "there is no quorum");
@@ -210,8 +201,8 @@ static char *reasons(const struct tolerance_facts *f, unsigned lost)
 	else if (f->quorate)
 		add_names(&text, f, needed);
 	add_volumes(&text, f);
-	add_unfenced(&text, f, lost);
-	add_no_memory(&text, f, lost);
+	add_flawed(&text, f, lost, f->unfenced, "nothing could fence");
+	add_flawed(&text, f, lost, f->no_memory, "guests would lack memory without");
 	if (unproven(f)) {
 		text_add(&text, "%sthere is no proof that ", text.length ? "; " : "");
 		add_names(&text, f, unproven(f));

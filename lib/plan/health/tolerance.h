@@ -38,6 +38,9 @@ struct tolerance_facts {
 	struct tolerance_volume volume[NODES_MAX];
 };
 
+/* True if the other members have quorum without this one. It needs only the members and the facts about votes. */
+bool tolerance_keeps_quorum(const struct tolerance_facts *facts, int node);
+
 /* Returns the members that can be lost, as bits: 1 << (number - 1). */
 unsigned tolerance_nodes(const struct tolerance_facts *facts);
 

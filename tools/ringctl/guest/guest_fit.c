@@ -18,17 +18,6 @@
 
 /* ---- memory ---- */
 
-/* This node's, in bytes; 0: unknown. */
-static uint64_t of_node(const struct guest_site *site)
-{
-	char *text = read_file_at(1 << 16, "%s/proc/meminfo", site->root);
-	unsigned long long kib = 0;
-	if (text)
-		sscanf(text, "MemTotal: %llu kB", &kib);
-	free(text);
-	return (uint64_t)kib << 10;
-}
-
 static int check_size(uint64_t memory, const char *node, uint64_t total, const char *where, struct report *report)
 {
 	if (total && memory > total)
@@ -39,7 +28,7 @@ static int check_size(uint64_t memory, const char *node, uint64_t total, const c
 
 int guest_fit_memory(const struct guest_site *site, uint64_t memory, struct report *report)
 {
-	return check_size(memory, guest_site_node(site), of_node(site), "--memory", report);
+	return check_size(memory, guest_site_node(site), memory_of_this_node(site->root), "--memory", report);
 }
 
 /* The cluster as it is after the change. */
@@ -93,7 +82,7 @@ static void outlook_begin(struct outlook *o, const struct guest_site *site, cons
 		struct capacity_volume *v = &o->facts->volume[i];
 		v->on = i + 1 == fit->volume ? fit->node : site->here[i + 1] ? site->self.node : v->on ?: v->prefers;
 		v->good[0] = v->good[1] = true;
-		o->facts->node[i].closed = false;
+		o->facts->node[i].closed = o->facts->node[i].needed = false;
 	}
 	o->facts->node[site->self.node - 1].memory = capacity_of_this_node(site->root);
 	for (const struct guest_host *h = host; h < host + 2; h++)
