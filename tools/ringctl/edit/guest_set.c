@@ -274,7 +274,7 @@ static int edit_guest(struct edit *edit, const struct guest_args *args, const st
 	    (settings && (parse_settings(&s, args, site, volume, report) < 0 ||
 			  guest_site_settings_store(&s, site, volume, args->name, report) < 0)))
 		return -1;
-	if (call_option(call, "priority"))
+	if (settings && call_option(call, "priority"))
 		guest_process_rank(site->root, args->name, s.priority);
 	if (call_option(call, "memory") || call_option(call, "priority") || call_option(call, "after"))
 		tell_pacemaker(site);
