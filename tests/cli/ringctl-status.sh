@@ -276,7 +276,9 @@ b rest
 	echo 1 >root/sys/block/md126/md/degraded
 	status_is 1 "not healthy: array root is degraded: member vdb3 missing; r1 is syncing to node3 (43 %, 4 min 12 s left)"
 	grep -q '^root   md126   raid10  3 of 4   vdb3 missing$' shown || fail "the degraded array: $(grep md126 shown)"
-	grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node;' shown && grep -qx '  *not every disk of this node' shown ||
+	grep -qx 'CAN LOSE   any one node except node1: r1 is syncing, 4 min left; any one cable of this node;' shown ||
+		fail "what can be lost: $(grep '^CAN LOSE' shown)"
+	grep -qx '  *not every disk of this node' shown ||
 		fail "what can be lost: $(grep '^CAN LOSE' shown)"
 	grep -q '^r1  .* SyncSource 43.7 %  direct  /srv/r1$' shown || fail "the syncing volume: $(grep ^r1 shown)"
 }
