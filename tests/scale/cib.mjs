@@ -72,5 +72,6 @@ export function cibOf(w, profile) {
 				'</instance_attributes></node>',
 		)
 		.replace('<cib ', '<cib dc-uuid="1" ')
+		.replace('pacemaker-4.0', 'pacemaker-3.9') // the host may have Pacemaker 2
 		.replace('<status/>', `<status>${times(w.nodes, i => state(i + 1)).join('')}</status>`);
 }
