@@ -15,5 +15,5 @@ $(B)/bench-capacity: tests/scale/capacity.c $(B)/libringlet.a
 
 # make bench-scale [ONLY=PATTERN]: the commands and the page with 40 and 400 guests, and with a dead node.
 .PHONY: bench-scale
-bench-scale: $(B)/ringctl $(B)/ringlet $(B)/cib
+bench-scale: $(B)/ringctl $(B)/ringlet $(B)/cib $(ROOT)/ready
 	BIN=$(B) tests/scale/run '$(ONLY)'

@@ -44,7 +44,7 @@ export function playCluster(scale, dead) {
 		cpus: 1 << below(3),
 		off: i > 7 && below(9) === 0,
 	}));
-	const w = { nodes: 7, dead, guests, stored: true };
+	const w = { nodes: 7, dead, guests, stored: true, memory: times(7, () => 61 * scale) };
 	for (const folder of [TOP, '/run/ringlet']) rmSync(folder, { recursive: true, force: true });
 	const backups = writeBackups(w, TOP);
 	for (const node of writeTrees(w, TOP)) {
@@ -81,7 +81,10 @@ export function playCluster(scale, dead) {
 		ALL: guests.length,
 	};
 	const prepareMaking = () => {
-		if (guests.splice(FEWER).length) put(`${TOP}/cib.xml`, cibOf(w, `${TOP}/demo.conf`));
+		const gone = guests.splice(FEWER); /* their folders too, or the next command would adopt them */
+		const folders = gone.map(g => `${TOP}/node${g.volume}/srv/r${g.volume}/guests/${g.name}`);
+		for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+		if (gone.length) put(`${TOP}/cib.xml`, cibOf(w, `${TOP}/demo.conf`));
 		const big = `${TOP}/node1/srv/r1/guests/big/domain.xml`; /* a copy looks for its disks without --root */
 		if (existsSync(big)) put(big, readFileSync(big, 'utf8').replace(/(["'])\/srv\//g, `$1${TOP}/node1/srv/`));
 	};
