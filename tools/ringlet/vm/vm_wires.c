@@ -161,8 +161,12 @@ static void pass_report(const struct vm_report *report, const uint8_t *frame, si
 #define HEADER 14
 #define GATEWAY 0
 
-/* How long a frame waits for a busy receiver. Meanwhile all others wait too. */
-#define SWITCH_PATIENCE_US 10000
+/*
+ * How long a frame waits for a busy receiver. Meanwhile all others wait too. A plug may hold only ten frames
+ * (net.unix.max_dgram_qlen), fewer than the pings of one round of proofs. So this has to outlast a QEMU's wait for a
+ * processor, or many machines on few processors would report a lossy LAN.
+ */
+#define SWITCH_PATIENCE_US 100000
 
 /* So many frames are taken from one port before the others get their turn. */
 #define TURN 16
