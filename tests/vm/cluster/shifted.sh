@@ -55,6 +55,7 @@ room_is_made() {
 node2_returns() {
 	start_node node2
 	mend
+	until_true 300 "all are healthy" all_healthy # a volume that has come home by itself is mounted before its guests are ready
 	none_killed
 }
 
@@ -126,7 +127,7 @@ shift_killed() {
 	until_true 1800 "big1 is on its way" big1_is_leaving
 	on node1 systemctl kill --signal=KILL ringlet-shift || fail "no shift runs on node1"
 	is_at r1 node1 || fail "that moment is over"
-	big2_waits || fail "big2 does not wait, though big1 may still come back"
+	until_true 60 "big2 waits, because big1 may still come back" big2_waits # the status learns that after some seconds
 	room_is_made
 	node2_returns
 }

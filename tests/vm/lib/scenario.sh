@@ -226,10 +226,21 @@ explain() {
 	done
 }
 
-# Healthy again, and nothing split. If another failure follows, the volumes go home for it.
+# As if each node had run for half an hour. Its third reset within less would be a finding for that long.
+forget_resets() {
+	local node
+	for node in $nodes; do
+		on "$node" ': >/var/lib/ringlet/up && sync /var/lib/ringlet/up' || fail "$node does not forget its resets"
+	done
+}
+
+# Healthy again, and nothing split. If another failure follows, it finds the volumes at home, and no earlier reset counts.
 mend() {
 	until_true 900 "all are healthy again" recovered
-	[ "$last_part" ] || all_home
+	if [ -z "$last_part" ]; then
+		all_home
+		forget_resets
+	fi
 	all_write
 	if has_debian; then check_database; fi
 	no_split
