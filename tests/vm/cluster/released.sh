@@ -4,6 +4,7 @@
 #   upgraded updated                      `ringlet apply` brings this release, and `ringlet update` Debian's newer packages and kernel
 #   by_browser still_there brought_back   its named administrator uploads the base ISO. Afterwards the cluster has its events,
 #                                         ISOs, snapshot and backups
+#   timed upgraded timed as_fast          failovers before and after the upgrade, on the same machines
 #   those of lib/spare.sh                 it adopts a spare after the upgrade, and is filled
 #   those of lib/wrong-data.sh            its copies are compared after the upgrade
 # The desk serves what `make iso` has downloaded as Debian's archive.
@@ -24,6 +25,8 @@ INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=../lib/wrong-data.sh
 . tests/vm/lib/wrong-data.sh
 archive=$dir.archive
+# The quarter that a small node keeps for itself has to hold its system when guests really fill the rest.
+for node in $nodes; do hardware_of[$node]='--memory 2048'; done
 
 observed() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
 
@@ -211,13 +214,40 @@ updated() {
 	echo "seen: kernel $before became $(kernels)"
 }
 
+# Each time the node that leads Pacemaker is killed, so that all of these failovers have an election.
+medians=()
+timed() {
+	local round node guest seconds=()
+	for round in $(seq "${KILLS:-3}"); do
+		node=$(on node1 crm_mon --output-as=xml | sed -n 's/.*<current_dc [^>]* name="\([^"]*\)".*/\1/p')
+		[ "$node" ] || fail "no node leads Pacemaker"
+		guest=guest${node#node}
+		mark "failover $round of series $((${#medians[@]} + 1)): $node is killed"
+		cut_power "$node"
+		until_true 900 "$guest answers from elsewhere" starts_again "$guest"
+		judge "$guest" "$failover"
+		seconds+=("$(awk -v guest="$guest" '$1 == guest { print $3 }' "$dir/judged")")
+		start_node "$node"
+		mend
+		until_true 300 "all are healthy" all_healthy
+	done
+	medians+=("$(printf '%s\n' "${seconds[@]}" | sort -n | awk '{ s[NR] = $1 } END { print (s[int((NR + 1) / 2)] + s[int(NR / 2) + 1]) / 2 }')")
+	echo "seen: series ${#medians[@]}: the guest of a killed node was away for ${seconds[*]} s"
+}
+# A second is allowed for chance: when Corosync misses a node depends on where its token was.
+as_fast() {
+	echo "seen: the median failover took ${medians[0]} s with $release, and ${medians[1]} s with this release"
+	at_most "${medians[1]}" "${medians[0]} + 1" || fail "a failover is slower than with $release"
+}
+
 # The old ringlet makes the media, and the old ringctl the guests. The machines are today's.
 install_old() (
 	trap finish EXIT
 	trap 'exit 130' INT TERM HUP
 	dir=$installed clock='' # finish ends the clock, so it has to be another one
 	slow_clock
-	cp "$profile" "$dir.conf"
+	# As on today's emulated nodes. For huge pages, the kernel would keep memory free that full guests need.
+	sed '/^\[cluster\]/a kernel-options = transparent_hugepage=never' "$profile" >"$dir.conf"
 	# 'ringlet vm --lan' serves the backups.
 	printf '%s\n' '[backup]' 'to = rest:http://192.168.2.251:8000/' "$(late_night)" >>"$dir.conf"
 	profile=$dir.conf ringlet=${old:?}/ringlet prepare --base "$old/ringlet-base.iso"
