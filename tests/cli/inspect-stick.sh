@@ -34,4 +34,12 @@ test_files_copied() {
 	refused 'Rufus in DD mode' "$ringlet" inspect efi16.img
 }
 
+test_not_the_whole_stick() {
+	tail -c +32769 stick16 >partition
+	for part in partition .; do
+		refused 'Name the whole stick' "$ringlet" inspect $part
+		lacks damaged
+	done
+}
+
 run_cases "$@"

@@ -198,18 +198,30 @@ static int read_version(iso9660_t *iso, const char *path, struct iso_areas *area
  */
 #define PADDING (300U << 10)
 
-/* Rufus recommends a mode that copies the ISO's files onto a FAT. */
+#define NAME_STICK "Name the whole stick, such as /dev/sdb"
+
+/* Rufus recommends a mode that copies the ISO's files onto a FAT. People also name the folder of a mounted stick. */
 static int refuse_format(const char *path, struct report *report)
 {
 	unsigned char end[2] = {0};
 	const int fd = open(path, O_RDONLY | O_CLOEXEC);
-	const bool stick = pread(fd, end, sizeof end, SECTOR - 2) == sizeof end && end[0] == 0x55 && end[1] == 0xaa;
+	const bool folder = pread(fd, end, sizeof end, SECTOR - 2) < 0 && errno == EISDIR;
 	fd_close(fd);
 	report_error(report, path, "is not an ISO 9660 image");
-	if (stick)
+	if (folder || (end[0] == 0x55 && end[1] == 0xaa))
 		report_add(report, SEVERITY_NOTE, NULL,
-			   MEDIUM_WHOLE ". Name the whole stick, not a partition; on Ventoy's, name the ISO's file");
+			   MEDIUM_WHOLE ". " NAME_STICK "; on Ventoy's, name the ISO's file");
 	return 1;
+}
+
+/* A stick's first partition holds the files too, but no boot image. It begins where the ISO describes itself. */
+static bool is_partition(const char *path)
+{
+	char id[sizeof ISO_STANDARD_ID] = "";
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	fd_read_all(fd, id, sizeof id - 1, 1);
+	fd_close(fd);
+	return strcmp(id, ISO_STANDARD_ID) == 0;
 }
 
 /*
@@ -242,6 +254,8 @@ int iso_areas_find(struct iso_areas *areas, const char *path, struct report *rep
 	*areas = (struct iso_areas){0};
 	if (size_of(path, &areas->size, &efi_end, report) < 0)
 		return -1;
+	if (is_partition(path))
+		return refuse(report, path, "is only a partition. " NAME_STICK);
 	cdio_loglevel_default = CDIO_LOG_ASSERT; /* we report errors ourselves */
 	iso9660_t *iso = iso9660_open_ext(path, ISO_EXTENSION_ROCK_RIDGE);
 	if (!iso)
