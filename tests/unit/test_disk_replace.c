@@ -623,6 +623,21 @@ static void a_disk_in_the_drive_of_another_one(void **state)
 	report_free(&report);
 }
 
+static void a_hard_disk_among_ssds(void **state)
+{
+	struct report report = REPORT_NULL;
+	struct replace_grant grant;
+	(void)state;
+	pull("sdb");
+	add_disk("sde", "E")->rotational = true;
+	look();
+	assert_int_equal(disk_replace(&grant, &facts, &(struct replace_wish){"sde", 0, false}, &report), 0);
+	assert_int_equal(report.count, 1);
+	assert_string_equal(report.messages[0].text,
+			    "is a hard disk among SSDs, so it will set the pace for all guests");
+	report_free(&report);
+}
+
 /* Both disks of the new drive have its serial number, and only one of them was allowed. */
 static void one_of_two_disks_in_a_drive(void **state)
 {
@@ -802,6 +817,7 @@ int main(void)
 		TEST(never_without_a_grant_for_what_is_on_it),
 		TEST(stuck),
 		TEST(a_disk_in_the_drive_of_another_one),
+		TEST(a_hard_disk_among_ssds),
 		TEST(one_of_two_disks_in_a_drive),
 		TEST(dead_members_are_taken_out_first),
 		TEST(one_can_be_spared),

@@ -269,15 +269,22 @@ static int refuse_all_but_content(struct replace_grant *grant, const struct repl
 static void warn(const struct replace_grant *grant, const struct disk_set *set, const char *where,
 		 struct report *report)
 {
+	bool ssd = false, hard = false; /* among the other disks */
 	for (unsigned i = 0; i < set->count; i++) {
 		const struct set_disk *d = &set->disk[i];
-		if (d->here && d->members && d->number != grant->number && disk_one_drive(&d->disk, grant->disk))
+		if (!d->here || !d->members || d->number == grant->number)
+			continue;
+		ssd |= !d->disk.rotational;
+		hard |= d->disk.rotational;
+		if (disk_one_drive(&d->disk, grant->disk))
 			report_warning(
 				report, where,
 				"has the same serial number as disk %d (%s): if both are parts of one drive, they "
 				"fail together",
 				d->number, d->disk.name);
 	}
+	if (grant->disk->rotational && ssd && !hard)
+		report_warning(report, where, "is a hard disk among SSDs, so it will set the pace for all guests");
 	if (grant->disk->sector != SECTOR)
 		report_warning(report, where,
 			       "has sectors of %u bytes: a BIOS cannot start from it, only from the other disks",
