@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/read_file.h"
 #include "base/text.h"
@@ -151,26 +152,44 @@ size_t probe_disk_names(char ***names, const char *root)
 	return count;
 }
 
-/* Adds the NVMe disks that a BIOS in RAID mode hides behind its SATA controller. Only their number is known. */
+/* Of the NVMe disks that a BIOS in RAID mode hides behind its SATA controller, only the number is known. */
+static unsigned hidden_behind(const char *device, struct disk_facts *disk)
+{
+	enum { RAID = 0x0104, SATA = 0x0106, SAS = 0x0107, NVME = 0x0108 }; /* PCI classes */
+	const unsigned long long remapped = read_number("%s/remapped_nvme", device);
+	char line[16];
+	if (remapped) {
+		strcpy(disk->transport, "nvme");
+		strcpy(disk->busy, "hidden by the BIOS; switch it from RAID to AHCI mode");
+		return (unsigned)MIN(remapped, DISKS_MAX);
+	}
+	read_line_into(line, sizeof line, "%s/class", device);
+	const unsigned long class = strtoul(line, NULL, 16) >> 8;
+	if (path_exists("%s/driver", device) || path_exists("%s/physfn", device))
+		return 0;
+	if (class == NVME) /* its driver lets go of a drive that does not get ready */
+		text_fit(disk->busy, sizeof disk->busy, "the NVMe disk at %s does not start; replace it",
+			 disk->controller);
+	else if (class == RAID || class == SATA || class == SAS)
+		text_fit(disk->busy, sizeof disk->busy, "controller %s has no driver; try AHCI or HBA mode",
+			 disk->controller);
+	return *disk->busy != '\0';
+}
+
 size_t probe_hidden_disks(struct disk_facts **facts, size_t count, const char *root)
 {
-	const struct path folder = path_format("%s/sys/bus/pci/devices", root);
-	struct dirent **entries;
-	int controllers = scandir(folder.s, &entries, NULL, versionsort);
+	glob_t devices = {0};
 	unsigned hidden = 0;
-	for (int i = 0; i < controllers; i++) {
-		const unsigned long long n = read_number("%s/%s/remapped_nvme", folder.s, entries[i]->d_name);
-		for (unsigned long k = 0; k < n && k < DISKS_MAX; k++) {
-			struct disk_facts *disk = ARRAY_APPEND(*facts, count);
-			*disk = (struct disk_facts){.sector = SECTOR, .transport = "nvme"};
-			snprintf(disk->name, sizeof disk->name, "hidden%u", ++hidden);
-			text_fit(disk->controller, sizeof disk->controller, "%s", entries[i]->d_name);
-			snprintf(disk->busy, sizeof disk->busy, "hidden by the BIOS; switch it from RAID to AHCI mode");
+	path_glob(&devices, 0, "%s/sys/bus/pci/devices/*", root);
+	for (size_t i = 0; i < devices.gl_pathc; i++) {
+		struct disk_facts disk = {.sector = SECTOR};
+		text_fit(disk.controller, sizeof disk.controller, "%s", basename(devices.gl_pathv[i]));
+		for (unsigned n = hidden_behind(devices.gl_pathv[i], &disk); n > 0; n--) {
+			snprintf(disk.name, sizeof disk.name, "hidden%u", ++hidden);
+			*ARRAY_APPEND(*facts, count) = disk;
 		}
-		free(entries[i]);
 	}
-	if (controllers >= 0)
-		free(entries);
+	globfree(&devices);
 	return count;
 }
 

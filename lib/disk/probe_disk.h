@@ -50,7 +50,10 @@ void disk_locate(struct disk_facts *disk, const char *root);
  */
 void disk_busy(struct disk_facts *disk, const char *root, const char *const *ours);
 
-/* Adds the disks that the BIOS hides from Linux. They have no size, and busy says why. Returns the new count. */
+/*
+ * Adds the disks that the BIOS hides from Linux, and one for each controller without a driver. They have no size, and
+ * busy says why. Returns the new count.
+ */
 size_t probe_hidden_disks(struct disk_facts **facts, size_t count, const char *root);
 
 /* Is this still the disk that was seen? The kernel gives a pulled disk's name to the next new one. */

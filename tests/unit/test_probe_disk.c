@@ -262,6 +262,14 @@ static void hidden_by_the_bios(void **state)
 	assert_string_equal(facts[1].name, "hidden2");
 	assert_string_equal(facts[1].controller, "0000:00:17.0");
 	assert_string_equal(facts[1].busy, "hidden by the BIOS; switch it from RAID to AHCI mode");
+	put("/sys/bus/pci/devices/0000:01:00.0/class", "0x010400\n");
+	put("/sys/bus/pci/devices/0000:02:00.0/class", "0x010802\n");
+	put("/sys/bus/pci/devices/0000:03:00.0/class", "0x010802\n");
+	put("/sys/bus/pci/devices/0000:03:00.0/driver/bind", "");
+	put("/sys/bus/pci/devices/0000:04:00.0/class", "0x020000\n");
+	assert_int_equal(probe_hidden_disks(&facts, 2, root), 6);
+	assert_string_equal(facts[4].busy, "controller 0000:01:00.0 has no driver; try AHCI or HBA mode");
+	assert_string_equal(facts[5].busy, "the NVMe disk at 0000:02:00.0 does not start; replace it");
 	free(facts);
 }
 
