@@ -8,7 +8,6 @@
 #include "plan/disk/disk_text.h"
 #include "plan/ring/port_text.h"
 
-#define HEAD "ringlet-facts"
 #define MACHINE "machine"
 
 static const struct fact_key head_words[] = {
@@ -43,7 +42,7 @@ static void format_machine(struct text *text, const struct machine_facts *machin
 
 void facts_format(struct text *text, const struct facts *facts)
 {
-	text_add(text, HEAD " %d", FACTS_FORMAT);
+	text_add(text, FACTS_HEAD " %d", FACTS_FORMAT);
 	fact_add_fields(text, head_words, facts);
 	format_machine(text, &facts->machine);
 	port_facts_format(text, facts->ports, facts->port_count);
@@ -127,9 +126,9 @@ static bool begins(const char *line, const char *word)
 static int parse_other(struct facts *facts, char *begin, char *end, struct fact_line *line)
 {
 	char *copy = xstrndup(begin, (size_t)(end - begin));
-	bool head = begins(copy, HEAD), machine = begins(copy, MACHINE), about_disks = strchr(" \t", *copy);
+	bool head = begins(copy, FACTS_HEAD), machine = begins(copy, MACHINE), about_disks = strchr(" \t", *copy);
 	int result = 0;
-	line->at = copy + (head ? strlen(HEAD) : machine ? strlen(MACHINE) : 0);
+	line->at = copy + (head ? strlen(FACTS_HEAD) : machine ? strlen(MACHINE) : 0);
 	if (head)
 		result = parse_head(facts, line);
 	else if (machine)
@@ -145,7 +144,7 @@ static int parse_other(struct facts *facts, char *begin, char *end, struct fact_
 /* True for the log of another machine or any other text: no line of it begins like a fact, nor is it a comment. */
 static bool is_other_text(const char *text)
 {
-	static const char *const words[] = {HEAD, MACHINE, "port", "heard", "lldp", "disk"};
+	static const char *const words[] = {FACTS_HEAD, MACHINE, "port", "heard", "lldp", "disk"};
 	bool any = false;
 	for (; *text; text += *text == '\n') {
 		for (size_t i = 0; i < sizeof words / sizeof *words; i++)

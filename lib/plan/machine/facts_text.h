@@ -19,6 +19,7 @@
 #include "plan/machine/match.h"
 #include "plan/ring/port.h"
 
+#define FACTS_HEAD "ringlet-facts" /* the first word, before the format */
 #define FACTS_FORMAT 1
 #define FACTS_BEGIN "# ---- facts of this machine begin here ----"
 #define FACTS_END "# ---- facts of this machine end here ----"

@@ -57,28 +57,43 @@ void servers_add(struct servers *servers, const struct facts *facts)
 	servers->all[0] = *facts;
 }
 
-static int add(struct servers *servers, const char *path, const char *text, struct report *report)
+/* Reads a part of the text. The lines before it stay as empty ones, so that an error names the right line. */
+static int add(struct servers *servers, const char *path, const char *text, const char *from, const char *to,
+	       struct report *report)
 {
+	struct text part = TEXT_NULL;
 	struct facts facts;
-	const int result = facts_parse(&facts, path, text, report);
+	for (; text < from; text++)
+		text_add(&part, "%s", *text == '\n' ? "\n" : "");
+	text_add(&part, "%.*s", (int)(to - from), from);
+	const int result = facts_parse(&facts, path, part.s ? part.s : "", report);
 	if (result == 0)
 		servers_add(servers, &facts);
 	else
 		facts_free(&facts);
+	text_free(&part);
 	return result;
 }
 
+/* Files without the markers of a log can be joined too: each begins with its format. */
 int servers_parse(struct servers *servers, const char *path, const char *text, struct report *report)
 {
-	for (const char *at = strstr(text, FACTS_BEGIN), *next; at && (next = strstr(at + 1, FACTS_BEGIN)); at = next) {
-		struct report unread = REPORT_NULL;
-		char *one = xstrndup(at, (size_t)(next - at));
-		if (strstr(one, FACTS_END))
-			add(servers, path, one, &unread);
-		free(one);
-		report_free(&unread);
+	const bool marked = strstr(text, FACTS_BEGIN);
+	const char *begin = marked ? FACTS_BEGIN : "\n" FACTS_HEAD " ", *from = text;
+	const char *at = !marked && starts_with(text, FACTS_HEAD) ? text : strstr(text, begin);
+	for (const char *next; at && (next = strstr(at + 1, begin)); from = at = next) {
+		struct report damage = REPORT_NULL;
+		if (marked && !memmem(at, (size_t)(next - at), FACTS_END, strlen(FACTS_END)))
+			report_error(&damage, path, "facts are cut off");
+		else
+			add(servers, path, text, from, next, &damage);
+		char *error = report_first_error(&damage);
+		if (error)
+			report_warning(report, NULL, "an earlier look at a server is left out: %s", error);
+		free(error);
+		report_free(&damage);
 	}
-	return add(servers, path, text, report);
+	return add(servers, path, text, from, from + strlen(from), report);
 }
 
 char *servers_format(const struct servers *servers, size_t room, size_t *stored)

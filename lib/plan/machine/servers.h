@@ -17,7 +17,7 @@ struct servers {
 /* Takes the facts over. They replace earlier ones of the same machine. */
 void servers_add(struct servers *servers, const struct facts *facts);
 
-/* Adds the servers of a text, and returns like facts_parse() for the last. Earlier ones may be damaged, as in a log. */
+/* Adds the servers of a text, and returns like facts_parse() for the last. Damage to an earlier one is a warning. */
 int servers_parse(struct servers *servers, const char *path, const char *text, struct report *report);
 
 /* Returns the text, to be freed. The oldest are left out until it fits into room bytes; *stored: how many are in it. */
