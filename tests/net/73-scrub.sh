@@ -127,16 +127,72 @@ test_the_only_good_copy() {
 	done
 }
 
-test_small_resync_and_lost_history() {
+# DRBD has nothing to send yet when it calls its handler, and the profile has an error just then.
+test_small_resync() {
 	small
-	resync node3 8
-	spoil node3 9 1
+	cp node3/etc/ringlet/profile.conf profile && echo '[' >>node3/etc/ringlet/profile.conf
+	drbd_is WFBitMapS 0 && DRBD_RESOURCE=r1 ends 3 on node3 monitor rescue && drbd_is Connected
+	cp profile node3/etc/ringlet/profile.conf
+	for place in $(places node3 '\(9\|[1-6][0-9]\|7[0-4]\)' | grep 'sd[ac]4'); do overwrite "$place"; done
 	compares 1
-	says 'has returned wrong data'
-	rm node3/var/lib/ringlet/scrub/*
+	matches 'at byte 36864; the one on disk [13] of node3 is probably wrong'
+	on node3 status --json >said || true
+	matches 'no vote can tell which is right; the wrong data are probably on disk [13] of node3'
+	finds node3 blocks-undecided:warning
+	array node3 near 4
+	succeeds on node1 scrub r1 --listed
+	finds node3 disk-wrong-data:warning
+}
+
+test_lost_history() {
+	small
+	rm node1/var/lib/ringlet/scrub/*
 	spoil node3 10 1
 	compares 1
 	says 'at byte 40960; no vote can tell'
+}
+
+# The wrong copy is outvoted. Then a resync spreads it, before the record knows.
+test_repair_after_a_resync() {
+	small
+	spoil node1 9 1
+	compares 1
+	spoil node3 9 1 && spoil node3 9 2
+	resync node1 4
+	refused 'the vote on a block no longer holds' on node1 replica own-blocks r1
+	file_lacks $disk wrong
+	lists '9 false true node1 2'
+}
+
+test_any_file_may_be_a_disk() {
+	with_guest ext4 24M
+	mv $disk $r1/guests/web/disk1.qcow2
+	take_image && array node1 near 4 && array node3 near 4 && compares 0
+	spoil node1 9 1
+	compares 1
+	lists '9 true true node1 1'
+}
+
+test_array_hangs() {
+	small
+	spoil node3 9 1 && spoil node3 9 2
+	line node1/sys/block/drbd0/inflight '       0        3'
+	compares 1
+	says 'r1 was not compared to its end: its writes hang'
+	lists
+}
+
+# Two minutes' suspects fill the list. The other blocks are only counted.
+test_disk_is_wrong_throughout() {
+	with_guest ext4 128M
+	head -c 80M /dev/zero | tr '\0' x >$r1/guests/web/disk2.raw
+	take_image && array node1 raid1 2 && array node3 raid1 2
+	truncate -r node3/dev/sda4 blank && mv blank node3/dev/sda4
+	on_ssh 'case $line in *"copies state"*) echo >>states ;; esac'
+	compares 1
+	equals "$(grep -c 'the copies of a block' said) $(wc -l <states)" '1000 3' "the blocks that are named, and the rounds of votes"
+	on node1 scrub r1 --json >said
+	json_is '.volumes[0].differing' $((86 * 256))
 }
 
 test_write_on_its_way() {

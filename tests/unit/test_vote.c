@@ -58,8 +58,8 @@ static struct copies copies_from(const char *letters)
 /* A guest's disk, in use at home since the last pass, and never resynchronised. */
 static const struct vote_facts usual = {
 	.owner = OWNER_GUEST,
-	.baseline = {NOON, 100 * GIB, {{1, 7, NOON}, {2, 7, NOON - 1}}},
-	.history = {{1, 7, NOON + 9}, {2, 7, NOON - 1}},
+	.baseline = {NOON, 100 * GIB, {{1, 7, 5}, {2, 7, 3}}},
+	.history = {{1, 7, 6}, {2, 7, 3}},
 };
 
 static struct vote vote_on(struct vote_facts facts, const char *letters)
@@ -88,19 +88,26 @@ static void a_source_keeps_its_vote(void **state)
 {
 	struct vote_facts f = usual;
 	(void)state;
-	f.history[0].resynced += GIB;
-	assert_int_equal(vote_on(f, "ab|aa").result, VOTE_OUTVOTED);
-	f.history[0].resynced++;
+	f.history[0].resynced += 4096;
 	assert_int_equal(vote_on(f, "ab|aa").result, VOTE_UNDECIDED);
+	assert_true(vote_on(f, "ab|aa").likely && !vote_on(f, "aa|bb").likely);
+	f.was_undecided = true; /* after a large one, before the baseline */
+	assert_false(vote_on(f, "ab|aa").likely);
+	f.was_undecided = false;
+	f.history[0].resynced += GIB;
+	assert_false(vote_on(f, "ab|aa").likely);
 	assert_int_equal(vote_on(f, "aa|ab").result, VOTE_OUTVOTED);
-	f.history[1].id = 3;
-	assert_int_equal(vote_on(f, "aa|ab").result, VOTE_UNDECIDED);
+	for (int replica = 0; replica < 2; replica++) {
+		f = usual;
+		f.history[replica].id = 3;
+		assert_int_equal(vote_on(f, "aa|ab").result, VOTE_UNDECIDED);
+	}
 	f = usual;
 	f.baseline.time = 0;
 	assert_int_equal(vote_on(f, "aa|ab").result, VOTE_UNDECIDED);
 }
 
-/* One disk goes wrong. Then come five of: a resync from any disk, a rebuild of any disk, and a whole pass. */
+/* One disk goes wrong. Then come five of: a small resync from any disk, a rebuild of any disk, and a whole pass. */
 static void the_only_good_copy_never_loses(void **state)
 {
 	static const int place[] = {0, 1, 3, 4};
@@ -114,7 +121,7 @@ static void the_only_good_copy_never_loses(void **state)
 			const unsigned step = rest % 9, disk = step % 4;
 			if (step < 4) {
 				disks[place[disk ^ 2]] = disks[place[disk ^ 3]] = disks[place[disk]];
-				f.history[disk / 2].resynced += 100 * GIB;
+				f.history[disk / 2].resynced += 4096;
 			} else if (step < 8) {
 				disks[place[disk]] = disks[place[disk ^ 1]];
 			} else {
@@ -140,7 +147,7 @@ static void a_guest_is_an_excuse(void **state)
 	f.was_excused = true;
 	assert_true(vote_on(f, "aa|ab").excused);
 	f = usual;
-	f.history[1].time = NOON + 1; /* the standby has had the volume in use since */
+	f.history[1].uses++; /* the standby has had the volume in use since */
 	assert_true(vote_on(f, "aa|ab").excused);
 	f.encrypted = true;
 	assert_false(vote_on(f, "ab|aa").excused);
@@ -192,9 +199,30 @@ static void the_record_is_kept_whole(void **state)
 	again.current = (struct scrub_pass){.begun = NOON + STRIKE_EXPIRY, .unsure = true};
 	scrub_record_finish(&again, NOON + STRIKE_EXPIRY);
 	assert_true(again.baseline.time == NOON && again.strikes == 0);
+	again.current = (struct scrub_pass){.begun = NOON + STRIKE_EXPIRY, .done.unread = 4096};
+	scrub_record_finish(&again, NOON + STRIKE_EXPIRY);
+	assert_int_equal(again.baseline.time, NOON);
 	json_object_put(one);
 	json_object_put(two);
 	scrub_record_free(&again);
+	scrub_record_free(&r);
+}
+
+static void swap_space_hides_no_damage(void **state)
+{
+	struct scrub_record r = {.current.begun = NOON};
+	struct difference d = {.excused = true, .path = ""};
+	(void)state;
+	while (scrub_record_list(&r, &d))
+		d.offset++;
+	d.excused = false;
+	assert_true(scrub_record_list(&r, &d) && scrub_record_find(&r, d.offset));
+	assert_true(r.differences == DIFFERENCES_MAX && r.current.unlisted == 1);
+	scrub_record_finish(&r, NOON);
+	assert_false(scrub_is_due(&r, NOON));
+	while (r.differences)
+		scrub_record_forget(&r, r.difference->offset);
+	assert_true(scrub_is_due(&r, NOON));
 	scrub_record_free(&r);
 }
 
@@ -208,6 +236,7 @@ int main(void)
 		cmocka_unit_test(a_guest_is_an_excuse),
 		cmocka_unit_test(a_person_chooses),
 		cmocka_unit_test(the_record_is_kept_whole),
+		cmocka_unit_test(swap_space_hides_no_damage),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -40,7 +40,8 @@ static void check_differences(struct evaluation *e, const struct scrub_record *r
 	for (const struct difference *d = r->difference; d < r->difference + r->differences; d++)
 		if (d->decided == decided) {
 			add_once(&files, difference_where(d, volume));
-			add_once(&disks, scrub_disk_name(&d->disk));
+			if (decided || (d->likely && !d->excused))
+				add_once(&disks, scrub_disk_name(&d->disk));
 			excused = excused && d->excused;
 		}
 	text_add(&text, "the copies of %zu block%s of %s differ, in ", count, count == 1 ? "" : "s", volume);
@@ -49,13 +50,14 @@ static void check_differences(struct evaluation *e, const struct scrub_record *r
 		text_add(&text, ", and the others outvote ");
 		add_names(&text, &disks);
 	} else {
-		text_add(&text, ", and no vote can tell which is right");
+		text_add(&text, ", and no vote can tell which is right%s",
+			 disks.count ? "; the wrong data are probably on " : "");
+		add_names(&text, &disks);
 	}
 	struct finding *f = found(e, decided ? CHECK_BLOCKS_OUTVOTED : CHECK_BLOCKS_UNDECIDED, volume, "%s%s", text.s,
 				  excused ? " (a guest that swaps can cause that, without harm)" : "");
 	finding_offer(f, "to choose", "ringctl repair %s", volume);
 	f->urgency = excused ? URGENCY_NOTE : URGENCY_WARNING;
-	argv_free(&disks);
 	text_free(&text);
 }
 
@@ -69,23 +71,34 @@ static void check_age(struct evaluation *e, const struct scrub_record *r, const 
 			      "to do it now, or to see what prevents it", "ringctl scrub %s", volume);
 }
 
-/* Once can be chance. A new disk in its place has another serial number. */
+/* A new disk in its place has another serial number. */
+static bool is_disk(struct evaluation *e, const struct scrub_disk *named, const struct set_disk *d)
+{
+	return strcmp(named->node, node_name(e, e->facts->node)) == 0 && named->number == d->number &&
+	       strcmp(named->serial, d->disk.serial) == 0;
+}
+
+/* Once can be chance. A disk has to stay as long as it may have the only good copy of a block. */
 static void check_strikes(struct evaluation *e, const struct set_disk *d)
 {
 	uint64_t blocks = 0, passes = 0;
-	for (int minor = 0; minor < 2; minor++)
-		for (size_t i = 0; e->facts->scrub[minor] && i < e->facts->scrub[minor]->strikes; i++) {
-			const struct strike *s = &e->facts->scrub[minor]->strike[i];
-			const bool its = strcmp(s->disk.node, node_name(e, e->facts->node)) == 0 &&
-					 s->disk.number == d->number && strcmp(s->disk.serial, d->disk.serial) == 0;
-			passes += its;
-			blocks += its ? s->blocks : 0;
-		}
+	for (int minor = 0; minor < 2; minor++) {
+		const struct scrub_record *r = e->facts->scrub[minor];
+		for (size_t i = 0; r && i < r->differences; i++)
+			if (!r->difference[i].decided && !r->difference[i].excused &&
+			    is_disk(e, &r->difference[i].disk, d))
+				return;
+		for (size_t i = 0; r && i < r->strikes; i++)
+			if (is_disk(e, &r->strike[i].disk, d)) {
+				passes++;
+				blocks += r->strike[i].blocks;
+			}
+	}
 	if (d->state != SET_IN_SYNC || (passes < 2 && blocks <= BAD_MOST))
 		return;
 	char *subject = xasprintf("%d", d->number), *name = disk_set_name_of(d);
 	finding_offer(found(e, CHECK_DISK_WRONG_DATA, subject,
-			    "%s has returned wrong data for %" PRIu64 " blocks within a year", name, blocks),
+			    "%s has differed from all other copies in %" PRIu64 " blocks within a year", name, blocks),
 		      "when you have a new disk", "ringctl disk fail %s", d->disk.name);
 	free(name);
 	free(subject);

@@ -150,7 +150,8 @@ void way_blocks(struct repair_plan *plan, const struct repair_facts *f, int side
 		SET(way->title, "keep the version of the undecided blocks that %s has", f->replica[side].node);
 		loses(way, f, !side);
 	}
-	SET(way->effect, "only these blocks are written; their other versions are saved for a year");
+	SET(way->effect, "%sonly these blocks are written; their other versions are saved for a year",
+	    side < 0 ? "" : "where that node's own disks differ, the odd copy wins; ");
 	if (*f->blocks.running)
 		SET(way->obstacle, "guest %s runs; shut it down first", f->blocks.running);
 	add(way, REPAIR_BLOCKS, side < 0 ? f->replica[1].mounted : side);

@@ -20,14 +20,14 @@ static void put_count(struct json_object *o, const char *key, uint64_t count)
 
 struct replica_history replica_history_read(struct json_object *o)
 {
-	return (struct replica_history){count_of(o, "id"), count_of(o, "resynced"), json_int(o, "in_use")};
+	return (struct replica_history){count_of(o, "id"), count_of(o, "resynced"), count_of(o, "uses")};
 }
 
 void replica_history_put(struct json_object *o, const struct replica_history *history)
 {
 	put_count(o, "id", history->id);
 	put_count(o, "resynced", history->resynced);
-	json_put_number(o, "in_use", history->time);
+	put_count(o, "uses", history->uses);
 }
 
 static void read_histories(struct replica_history history[2], struct json_object *o)
@@ -103,6 +103,7 @@ void scrub_record_read(struct scrub_record *r, struct json_object *o)
 		*ARRAY_APPEND(r->difference, r->differences) = (struct difference){
 			.offset = count_of(item, "offset"),
 			.decided = json_true(item, "decided"),
+			.likely = json_true(item, "likely"),
 			.excused = json_true(item, "excused"),
 			.disk = read_disk(item),
 			.path = xstrdup(json_string(item, "path")),
@@ -117,6 +118,7 @@ void difference_put(struct json_object *o, const struct difference *d)
 {
 	put_count(o, "offset", d->offset);
 	json_put_bool(o, "decided", d->decided);
+	json_put_bool(o, "likely", d->likely);
 	json_put_bool(o, "excused", d->excused);
 	put_disk(o, &d->disk);
 	json_put_text(o, "path", d->path);
@@ -157,10 +159,10 @@ void scrub_record_free(struct scrub_record *r)
 
 /* --- changes ------------------------------------------------------------------------------ */
 
-/* A pass that began in the future is from a wrong clock. */
+/* A pass that began in the future is from a wrong clock. Only a new pass can list what the last one had no room for. */
 bool scrub_is_due(const struct scrub_record *r, int64_t now)
 {
-	return r->current.begun || llabs(now - r->last.begun) >= SCRUB_PERIOD;
+	return r->current.begun || llabs(now - r->last.begun) >= SCRUB_PERIOD || (r->last.unlisted && !r->differences);
 }
 
 void scrub_record_finish(struct scrub_record *r, int64_t now)
@@ -169,7 +171,7 @@ void scrub_record_finish(struct scrub_record *r, int64_t now)
 	r->last = r->current;
 	r->last.ended = now;
 	r->current = (struct scrub_pass){0};
-	if (!r->last.unsure)
+	if (!r->last.unsure && !r->last.done.unread)
 		r->baseline = (struct baseline){
 			r->last.begun, r->last.done.compared, {r->last.history[0], r->last.history[1]}};
 	for (size_t i = 0; i < r->strikes; i++)
@@ -189,6 +191,12 @@ struct difference *scrub_record_find(const struct scrub_record *r, uint64_t offs
 bool scrub_record_list(struct scrub_record *r, const struct difference *difference)
 {
 	struct difference *entry = scrub_record_find(r, difference->offset);
+	for (size_t i = 0; !entry && r->differences >= DIFFERENCES_MAX && i < r->differences; i++)
+		if (r->difference[i].excused && !difference->excused) {
+			entry = &r->difference[i];
+			r->current.unlisted++;
+			r->current.unsure = true;
+		}
 	if (!entry && r->differences >= DIFFERENCES_MAX)
 		return false;
 	if (entry)

@@ -42,13 +42,13 @@ struct scrub_disk {
 /* A block whose copies differ. */
 struct difference {
 	uint64_t offset;
-	bool decided, excused;	/* see struct vote */
-	struct scrub_disk disk; /* with the odd copy */
-	char *path;		/* one of the files that have it, below the volume: "/guests/web/disk1.raw"; "": none */
+	bool decided, likely, excused; /* see struct vote */
+	struct scrub_disk disk;	       /* with the odd copy */
+	char *path; /* one of the files that have it, below the volume: "/guests/web/disk1.raw"; "": none */
 	uint64_t in_file;
 };
 
-/* In one pass, a disk has lost so many votes without an excuse. */
+/* In one pass, a disk has had so many copies that are wrong, or probably so, without an excuse. */
 struct strike {
 	struct scrub_disk disk;
 	int64_t time; /* when that pass began */
@@ -78,11 +78,14 @@ void difference_put(struct json_object *o, const struct difference *difference);
 /* ---- changes ---- */
 
 bool scrub_is_due(const struct scrub_record *record, int64_t now); /* a pass is to begin, or to go on */
-/* The current pass becomes the last one, and the baseline. Old strikes expire. */
+/* The current pass becomes the last one, and the baseline if it has seen all copies. Old strikes expire. */
 void scrub_record_finish(struct scrub_record *record, int64_t now);
 
 struct difference *scrub_record_find(const struct scrub_record *record, uint64_t offset); /* NULL: it is not listed */
-/* Lists a copy of the difference, in place of an earlier one at its offset. False: the list is full. */
+/*
+ * Lists a copy of the difference, in place of an earlier one at its offset. In a full list, one without an excuse
+ * displaces one that has it, which then counts as unlisted. False: there is no room.
+ */
 bool scrub_record_list(struct scrub_record *record, const struct difference *difference);
 void scrub_record_forget(struct scrub_record *record, uint64_t offset);
 void scrub_record_strike(struct scrub_record *record, const struct scrub_disk *disk);

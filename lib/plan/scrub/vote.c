@@ -3,11 +3,7 @@
 
 #define MAJORITY 3
 
-/*
- * DRBD does not tell which blocks a resync has copied, only how many. Each restart of a node brings a small one, so a
- * source keeps its vote while it has sent no more than this part of the written data.
- */
-#define RESYNC_SHARE 100
+#define SMALL_SHARE 100 /* resyncs of up to this part of the written data have hardly met a given block */
 
 static bool differ(const struct copy *a, const struct copy *b)
 {
@@ -84,16 +80,17 @@ static bool is_known(const struct vote_facts *f, int replica)
 	return f->baseline.time && f->history[replica].id && f->history[replica].id == f->baseline.history[replica].id;
 }
 
-static bool may_have_been_copied(const struct vote_facts *f, int replica)
+/* Bytes since the baseline. A node that has lost its history may have fetched anything from the other one. */
+static uint64_t sent_by(const struct vote_facts *f, int replica)
 {
-	const uint64_t sent = f->history[replica].resynced - f->baseline.history[replica].resynced;
-	return !is_known(f, replica) || sent > f->baseline.written / RESYNC_SHARE;
+	return is_known(f, 0) && is_known(f, 1) ? f->history[replica].resynced - f->baseline.history[replica].resynced
+						: UINT64_MAX;
 }
 
 static bool guest_can_split(const struct vote_facts *f, int replica)
 {
-	return !f->encrypted &&
-	       (replica == f->primary || !is_known(f, replica) || f->history[replica].time >= f->baseline.time);
+	return !f->encrypted && (replica == f->primary || !is_known(f, replica) ||
+				 f->history[replica].uses != f->baseline.history[replica].uses);
 }
 
 struct vote vote_decide(const struct vote_facts *f)
@@ -108,8 +105,9 @@ struct vote vote_decide(const struct vote_facts *f)
 			vote.split = true;
 			vote.excused = vote.excused && (f->was_excused || guest_can_split(f, replica));
 		}
-	const bool loses =
-		vote.odd >= 0 && !f->was_undecided && !may_have_been_copied(f, f->copies->copy[vote.odd].replica);
-	vote.result = loses ? VOTE_OUTVOTED : VOTE_UNDECIDED;
+	const uint64_t sent = vote.odd >= 0 ? sent_by(f, f->copies->copy[vote.odd].replica) : UINT64_MAX;
+	vote.result = sent || f->was_undecided ? VOTE_UNDECIDED : VOTE_OUTVOTED;
+	vote.likely = vote.result == VOTE_UNDECIDED && sent <= f->baseline.written / SMALL_SHARE &&
+		      (!f->was_undecided || f->was_likely);
 	return vote;
 }

@@ -78,19 +78,17 @@ static int monitor_screen(const struct self *self, const char *root)
 	return login_screen_write(&self->cluster, self->node, NULL, root, &report_stderr) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }
 
-/* The scrub's vote needs to know of each resync, and where each volume has been in use (plan/scrub/vote.h). */
-static void note_history(const struct call *call)
+/*
+ * The scrub's vote must know of each resync (plan/scrub/vote.h), also while the profile has an error. So the volume's
+ * minor is not known here, and the bytes of both count.
+ */
+static void note_resync(const char *root)
 {
-	const char *source = call_is(call, "rescue") ? getenv("DRBD_RESOURCE") : NULL;
+	const char *volume = getenv("DRBD_RESOURCE");
 	struct drbd_state drbd[2];
-	probe_drbd(call->root, drbd, 2);
-	for (int minor = 0; minor < 2; minor++) {
-		const char *volume = self_volume(call_self(call), minor)->name;
-		if (source && strcmp(source, volume) == 0)
-			scrub_history_add_resync(call->root, volume, drbd[minor].differ);
-		else if (call_is(call, "hardware") && drbd[minor].role == ROLE_PRIMARY)
-			scrub_history_add_use(call->root, volume);
-	}
+	probe_drbd(root, drbd, 2);
+	if (volume)
+		scrub_history_add_resync(root, volume, drbd[0].differ + drbd[1].differ);
 }
 
 int cmd_monitor(struct call *call)
@@ -98,8 +96,8 @@ int cmd_monitor(struct call *call)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (call_is(call, "pacemaker")) /* a typing error in the profile must not keep it from that */
 		return monitor_pacemaker(call->root);
-	if (call_is(call, "rescue") || call_is(call, "hardware"))
-		note_history(call);
+	if (call_is(call, "rescue"))
+		note_resync(call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "health")   ? monitor_health
 		: call_is(call, "screen")   ? monitor_screen

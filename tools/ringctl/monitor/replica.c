@@ -14,6 +14,7 @@
 #include "plan/disk/node_ids.h"
 #include "plan/node/files.h"
 #include "ringctl/node_run.h"
+#include "ringctl/probe/scrub_files.h"
 #include "sys/host/probe_drbd.h"
 #include "sys/log/event_log.h"
 #include "sys/os/await.h"
@@ -104,8 +105,10 @@ static bool read_again(const struct replica *r, uint64_t offset, unsigned char *
 	return false;
 }
 
+/* The content may be of one disk of the other node, so the scrub must not take this replica for a witness. */
 static bool rewrite(const struct replica *r, uint64_t offset, const unsigned char *content)
 {
+	scrub_history_drop(r->root, r->volume->name);
 	memcpy(r->buffer, content, BAD_BLOCK);
 	return pwrite(r->fd, r->buffer, BAD_BLOCK, (off_t)offset) == BAD_BLOCK && !is_unreadable(r, offset, BAD_BLOCK);
 }

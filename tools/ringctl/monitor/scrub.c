@@ -147,7 +147,7 @@ static int compare(const struct self *self, int minor, enum comparison_mode mode
 	const struct cluster_volume *volume = self_volume(self, minor);
 	struct drbd_state drbd[2];
 	probe_drbd(self->root, drbd, 2);
-	if (due)
+	if (due && !self_is_alone(self->root))
 		begin_record(self, volume->name);
 	if (probe_mounted(self->root, volume->name, minor))
 		return comparison_run(self, minor, mode, &interrupted);

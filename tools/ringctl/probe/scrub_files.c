@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
@@ -33,8 +34,16 @@ int scrub_record_store(const struct scrub_record *record, const char *root, cons
 	return publish_json(path_format(RECORD, root, volume).s, scrub_record_json(record), 0644, report);
 }
 
-/* A history that may lack a resync must not be believed. Deleting it works on a full disk too. */
-static struct replica_history update(const char *root, const char *volume, uint64_t resynced, int64_t time)
+/* This works on a full disk too. */
+void scrub_history_drop(const char *root, const char *volume)
+{
+	const struct path path = path_format(HISTORY, root, volume);
+	if (unlink(path.s) == 0)
+		sync_folder_of(path.s);
+}
+
+/* A history that may lack a resync must not be believed. */
+static struct replica_history update(const char *root, const char *volume, uint64_t resynced, unsigned uses)
 {
 	const struct path path = path_format(HISTORY, root, volume);
 	const int lock = lock_take(path_format(HISTORY_LOCK, root).s, LOCK_EXCLUSIVE, LOCK_SECONDS, &report_stderr);
@@ -42,18 +51,18 @@ static struct replica_history update(const char *root, const char *volume, uint6
 	struct replica_history history = replica_history_read(old);
 	bool stored = lock >= 0;
 	json_object_put(old);
-	if (stored && (!history.id || resynced || time)) {
+	if (stored && (!history.id || resynced || uses)) {
 		uint32_t random = 0;
 		struct json_object *o = json_object_new_object();
 		if (!history.id && getrandom(&random, sizeof random, 0) == sizeof random)
 			history.id = random;
 		history.resynced += resynced;
-		history.time = time ?: history.time;
+		history.uses += uses;
 		replica_history_put(o, &history);
 		stored = publish_json(path.s, o, 0644, &report_stderr) == 0;
 	}
 	if (!stored)
-		unlink(path.s);
+		scrub_history_drop(root, volume);
 	lock_release(lock);
 	return stored ? history : (struct replica_history){0};
 }
@@ -65,12 +74,12 @@ struct replica_history scrub_history(const char *root, const char *volume)
 
 void scrub_history_add_resync(const char *root, const char *volume, uint64_t bytes)
 {
-	update(root, volume, bytes, 0);
+	update(root, volume, MAX(bytes, BAD_BLOCK), 0);
 }
 
 void scrub_history_add_use(const char *root, const char *volume)
 {
-	update(root, volume, 0, time(NULL));
+	update(root, volume, 0, 1);
 }
 
 int scrub_save_block(const char *root, const char *volume, uint64_t offset, const char *node, unsigned slot,

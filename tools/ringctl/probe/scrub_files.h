@@ -15,10 +15,15 @@ int scrub_record_store(const struct scrub_record *record, const char *root, cons
 
 /* Begins a history if there is none. Its id is 0 if that fails. */
 struct replica_history scrub_history(const char *root, const char *volume);
-/* This node is about to send so many bytes in a resync. If that cannot be stored, the history is dropped. */
+/*
+ * This node is about to send so many bytes in a resync. It counts even with none, since guests write until it begins.
+ * If this or the next cannot be stored, the history is dropped.
+ */
 void scrub_history_add_resync(const char *root, const char *volume, uint64_t bytes);
-/* The volume is in use here now. */
+/* Guests may write to the volume here from now on. */
 void scrub_history_add_use(const char *root, const char *volume);
+/* This replica is about to get data from the other one in a way that the other node does not count. */
+void scrub_history_drop(const char *root, const char *volume);
 
 /*
  * Saves a block that is about to be overwritten on that node's member, as a guest would have read it. The file is kept

@@ -47,8 +47,11 @@ static int write_block(const struct node_pair *p, const struct block_file *file,
 	return result < 0 ? report_error(report, path.s, "cannot be written: %s", strerror(errno)) : 0;
 }
 
-static int choose_block(struct node_pair *p, const struct difference *d, int replica, const struct block_files *files,
-			size_t block)
+#define STALE 1 /* as a result: the record calls a block decided, but a resync may have turned its vote */
+
+/* facts: all but the copies. */
+static int choose_block(struct node_pair *p, const struct difference *d, int replica, struct vote_facts facts,
+			const struct block_files *files, size_t block)
 {
 	static unsigned char content[COPIES_MAX][BAD_BLOCK];
 	struct copies copies;
@@ -56,6 +59,9 @@ static int choose_block(struct node_pair *p, const struct difference *d, int rep
 		return -1;
 	if (copies_agree(&copies))
 		return 0;
+	facts.copies = &copies;
+	if (d->decided && vote_decide(&facts).result != VOTE_OUTVOTED)
+		return STALE;
 	const int chosen = copies_choose(&copies, d->decided, replica);
 	if (chosen < 0)
 		return report_error(&p->report, pair_node(p, replica), "cannot read the block at byte %" PRIu64,
@@ -77,8 +83,10 @@ static int by_offset(const void *one, const void *other)
 	return (a->offset > b->offset) - (a->offset < b->offset);
 }
 
-static int choose_all(struct node_pair *p, struct scrub_record *r, int replica)
+static int choose_all(struct node_pair *p, const struct pair_state *state, struct scrub_record *r, int replica)
 {
+	const struct vote_facts facts = {
+		.owner = OWNER_GUEST, .baseline = r->baseline, .history = {state->history[0], state->history[1]}};
 	struct block_files files;
 	uint64_t *offset = xcalloc(r->differences, sizeof *offset);
 	qsort(r->difference, r->differences, sizeof *r->difference, by_offset);
@@ -90,7 +98,7 @@ static int choose_all(struct node_pair *p, struct scrub_record *r, int replica)
 			result = report_error(&p->report, files.file[i].path + 1, "its guest runs; shut it down first");
 	for (size_t i = 0; result == 0 && i < r->differences; i++)
 		if (block_files_first(&files, i))
-			result = choose_block(p, &r->difference[i], replica, &files, i);
+			result = choose_block(p, &r->difference[i], replica, facts, &files, i);
 	block_files_free(&files);
 	free(offset);
 	return result;
@@ -103,11 +111,14 @@ int comparison_choose(const struct self *self, int minor, int replica, struct re
 	struct scrub_record record = {0};
 	int result = pair_open(&pair, self, minor) < 0 ? -1 : pair_state(&pair, &state, &record);
 	if (result == 0 && record.differences)
-		result = choose_all(&pair, &record, replica);
+		result = choose_all(&pair, &state, &record, replica);
 	report_append(report, &pair.report);
 	scrub_record_free(&record);
 	pair_close(&pair);
-	if (result == 0)
+	if (result >= 0)
 		comparison_run(self, minor, COMPARE_LISTED, &await_cancelled);
+	if (result == STALE)
+		return report_error(report, NULL,
+				    "the vote on a block no longer holds, as after a resync; choose again");
 	return result;
 }

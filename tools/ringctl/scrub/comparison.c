@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "members.h"
 #include "ringctl/commands.h"
+#include "ringctl/probe/scrub_files.h"
 #include "sys/log/event_log.h"
 #include "sys/os/await.h"
 #include "sys/os/clock.h"
@@ -134,6 +135,7 @@ static int begin_pass(struct comparison *c, const struct pair_state *state)
 						.size = 512 * sectors / BAD_BLOCK * BAD_BLOCK,
 						.copies = state->copies,
 						.history = {state->history[0], state->history[1]}};
+	scrub_history_add_use(c->pair.self->root, c->pair.volume->name);
 	return 0;
 }
 

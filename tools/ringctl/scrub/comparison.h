@@ -49,7 +49,8 @@ bool block_file_is_in_use(const struct self *self, const char *volume, const cha
 
 /*
  * Gives each listed block of a file the content that copies_choose() takes from this replica, and saves the others. For
- * a volume that is in use here. 0; -1: see the report. It writes nothing if one of their guests runs.
+ * a volume that is in use here. 0; -1: see the report. It writes nothing if one of their guests runs, and stops at a
+ * block that is no longer decided.
  */
 int comparison_choose(const struct self *self, int minor, int replica, struct report *report);
 
@@ -66,7 +67,7 @@ int scrub_status(const struct self *self, int only, bool json);
  */
 int suspects_add(struct comparison *c, const struct byte_range *block, size_t count, bool mapped);
 
-/* Lets the suspects vote that are ripe. With all, it waits until all are. */
+/* Lets the suspects vote that are ripe, about once a minute. With all, it waits until all are. */
 int suspects_settle(struct comparison *c, bool all);
 
 #endif

@@ -3,13 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/read_file.h"
 #include "base/text.h"
 #include "comparison.h"
 #include "sys/log/event_log.h"
+#include "sys/os/await.h"
 #include "sys/os/clock.h"
 
 #define RIPE_SECONDS 60 /* DRBD gives up a node whose write takes 42 s */
-#define EVENTS_MAX 64	/* in one run; the journal has all */
+#define HANG_SECONDS 30 /* without the end of any write */
+#define EVENTS_MAX 64	/* in one run; the journal has all that are listed */
 
 static struct fingerprint digest_of_copies(const struct comparison *c, const struct copies *copies)
 {
@@ -28,10 +31,12 @@ static bool is_suspect(const struct comparison *c, uint64_t offset)
 	return false;
 }
 
+/* A disk may be wrong throughout. Once the list is full, nothing is gained by a minute's wait for each 32 MiB. */
 int suspects_add(struct comparison *c, const struct byte_range *block, size_t count, bool mapped)
 {
 	struct pair_reading reading = {0};
-	int result = c->suspects + count > RANGES_MAX ? suspects_settle(c, true) : 0;
+	const bool waits = c->suspects + count > RANGES_MAX && c->record.differences < DIFFERENCES_MAX;
+	int result = waits ? suspects_settle(c, true) : 0;
 	if (result == 0 && count)
 		result = pair_read(&c->pair, &reading, block, count);
 	for (size_t i = 0; i < count && result == 0; i++) {
@@ -42,6 +47,9 @@ int suspects_add(struct comparison *c, const struct byte_range *block, size_t co
 				scrub_record_forget(&c->record, block[i].begin);
 		} else if (mapped && !volume_map_has_file(&c->map, block[i].begin) && !copies_have_metadata(&copies)) {
 			c->record.current.done.unused++;
+		} else if (c->suspects == RANGES_MAX) {
+			c->record.current.unlisted += !scrub_record_find(&c->record, block[i].begin);
+			c->record.current.unsure = true;
 		} else if (!is_suspect(c, block[i].begin)) {
 			c->suspect[c->suspects++] = (struct suspect){block[i].begin, digest_of_copies(c, &copies),
 								     clock_now() + RIPE_SECONDS, c->step};
@@ -58,7 +66,9 @@ static void tell(struct comparison *c, const struct difference *d)
 	struct text text = TEXT_NULL;
 	text_add(&text, "%s: the copies of a block in %s differ, at byte %" PRIu64 "; ", volume, where,
 		 *d->path ? d->in_file : d->offset);
-	if (!d->decided)
+	if (d->likely && !d->excused)
+		text_add(&text, "the one on %s is probably wrong, but a resync has made the vote unsure", disk);
+	else if (!d->decided)
 		text_add(&text, "no vote can tell which is right");
 	else if (d->excused)
 		text_add(&text, "the one on %s is outvoted, which the guest itself may have caused", disk);
@@ -73,9 +83,12 @@ static void tell(struct comparison *c, const struct difference *d)
 	free(where);
 }
 
+/* The disk of an adopted guest can have any name and folder. */
 static enum block_owner owner_of(const struct block_file *file)
 {
-	return !file ? OWNER_NONE : ends_with(file->path, ".raw") ? OWNER_GUEST : OWNER_HOST;
+	if (!file)
+		return OWNER_NONE;
+	return starts_with(file->path, "/iso/") || ends_with(file->path, ".xml") ? OWNER_HOST : OWNER_GUEST;
 }
 
 static void hold_vote(struct comparison *c, const struct pair_state *state, uint64_t offset,
@@ -90,6 +103,7 @@ static void hold_vote(struct comparison *c, const struct pair_state *state, uint
 		.baseline = c->record.baseline,
 		.history = {state->history[0], state->history[1]},
 		.was_undecided = old && !old->decided,
+		.was_likely = old && old->likely,
 		.was_excused = old && old->excused,
 	});
 	if (vote.result != VOTE_OUTVOTED && vote.result != VOTE_UNDECIDED) {
@@ -98,18 +112,19 @@ static void hold_vote(struct comparison *c, const struct pair_state *state, uint
 	}
 	struct difference d = {.offset = offset,
 			       .decided = vote.result == VOTE_OUTVOTED,
+			       .likely = vote.likely,
 			       .excused = vote.excused,
 			       .path = file ? file->path : "",
 			       .in_file = file ? file->in_file : 0};
 	if (vote.odd >= 0)
 		d.disk = state->disk[copies->copy[vote.odd].replica][copies->copy[vote.odd].slot];
-	if (!old)
-		tell(c, &d);
-	if (!old && d.decided && !d.excused)
+	if (!old && (d.decided || d.likely) && !d.excused)
 		scrub_record_strike(&c->record, &d.disk);
 	if (!scrub_record_list(&c->record, &d)) {
 		c->record.current.unlisted++;
 		c->record.current.unsure |= vote.split;
+	} else if (!old) {
+		tell(c, &d);
 	}
 }
 
@@ -160,6 +175,28 @@ static int by_offset(const void *one, const void *other)
 	return (a->offset > b->offset) - (a->offset < b->offset);
 }
 
+/* That column of one of the kernel's files about the volume's requests. */
+static uint64_t requests(const struct comparison *c, const char *file, const char *format)
+{
+	uint64_t count = 0;
+	char *text = read_file_at(4096, "%s/sys/block/drbd%d/%s", c->pair.self->root, c->pair.minor, file);
+	const bool read = text && sscanf(text, format, &count) == 1;
+	free(text);
+	return read ? count : 0;
+}
+
+/* DRBD waits for this node's own array without a limit, while the other node has the write already. */
+static int check_writes_end(struct comparison *c)
+{
+	static const char ended[] = "%*s %*s %*s %*s %" SCNu64;
+	const uint64_t before = requests(c, "stat", ended);
+	const struct await wait = await_begin(HANG_SECONDS, 0.2);
+	while (requests(c, "inflight", "%*s %" SCNu64) && requests(c, "stat", ended) == before)
+		if (!await_more(&wait))
+			return report_error(&c->pair.report, NULL, "its writes hang");
+	return 0;
+}
+
 /* Most suspects were being written. They leave before the search for files, which may take long. */
 static int settle(struct comparison *c, size_t count)
 {
@@ -185,11 +222,12 @@ int suspects_settle(struct comparison *c, bool all)
 	size_t ripe = 0;
 	while (all && c->suspects && clock_now() < c->suspect[c->suspects - 1].ripe && !*c->pair.stop)
 		clock_pause(1);
-	while (ripe < c->suspects && c->suspect[ripe].ripe <= clock_now())
+	const bool due = all || (c->suspects && c->suspect[0].ripe + RIPE_SECONDS <= clock_now());
+	while (due && ripe < c->suspects && c->suspect[ripe].ripe <= clock_now())
 		ripe++;
 	if (*c->pair.stop)
 		return report_error(&c->pair.report, NULL, "interrupted");
-	if (ripe && settle(c, ripe) < 0)
+	if (ripe && (check_writes_end(c) < 0 || settle(c, ripe) < 0))
 		return -1;
 	c->suspects -= ripe;
 	memmove(c->suspect, c->suspect + ripe, c->suspects * sizeof *c->suspect);

@@ -55,7 +55,8 @@ int volume_map_load(struct volume_map *map, const struct self *self, int minor, 
 	if (check_mounted(self, minor, report) < 0)
 		return -1;
 	if (extents_unallocated(folder.s, map->range.begin, map->range.end, mark, map) < 0 ||
-	    extents_of_files(folder.s, mark, map) < 0)
+	    (volume_map_next(map, map->range.begin).begin < map->range.end &&
+	     extents_of_files(folder.s, mark, map) < 0))
 		return search_failed(folder.s, report);
 	return check_mounted(self, minor, report);
 }

@@ -19,6 +19,7 @@
 #include "ringctl/drbdadm.h"
 #include "ringctl/node_run.h"
 #include "ringctl/probe/gather.h"
+#include "ringctl/probe/scrub_files.h"
 #include "ringctl/self.h"
 #include "start_alone.h"
 #include "sys/log/event_log.h"
@@ -204,6 +205,7 @@ static int prepare(const struct self *self, const char *name)
 		volume_forget_birth(&work);
 		unfence_peer_handler(); /* the other half may be promoted now, too */
 	}
+	scrub_history_add_use(self->root, name);
 	printf("%s\n", work.xfs ? "xfs" : "ext4");
 	return EXIT_FINE;
 }
