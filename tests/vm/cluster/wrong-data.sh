@@ -17,9 +17,9 @@ fi
 . tests/vm/lib/wrong-data.sh
 
 # shellcheck disable=SC2317 # install_two calls it
-three_and_four() { # KIND-OF-DISK LINES-OF-THE-PROFILE
+three_and_four() { # KIND-OF-DISK LINES-OF-THE-PROFILE [OPTION]
 	beside() { truncate -r "$dir/node2-disk3.raw" "$dir/node2-disk4.raw"; }
-	hardware_of=([node1]="--disks $1,$1,$1" [node2]="--disks $1,$1,$1,$1") disk_options=(--disk-size 4G)
+	hardware_of=([node1]="--disks $1,$1,$1 ${3-}" [node2]="--disks $1,$1,$1,$1 ${3-}") disk_options=(--disk-size 4G)
 	install_two "s/^count .*/count = 3-4\nroot-size = 3G\n$2/"
 }
 far() {
@@ -27,7 +27,7 @@ far() {
 	tpm_of=([node1]=1 [node2]=2) luks_header=4096
 	three_and_four virtio 'layout = far\nencrypt = tpm'
 }
-offset() { three_and_four virtio:4k 'layout = offset\nsector-size = 4096'; }
+offset() { three_and_four virtio:4k 'layout = offset\nsector-size = 4096' '--firmware secure'; } # a BIOS cannot boot from these
 
 # From 3 GiB on, which includes both replicas. The ends stay blank, or the installer would refuse the disks.
 # shellcheck disable=SC2317 # likewise

@@ -14,17 +14,22 @@ search_members() { # NODE
 	local array
 	array=$(array_on "$1")
 	feed "$1" 'cat >/run/search' <<-'END'
-		my ($array, $start, $member, @blocks) = @ARGV;
+		my ($array, $start, @blocks) = @ARGV;
 		my %wanted = map { substr(`dd if=$array iflag=direct bs=4k skip=@{[$start + $_]} count=1 status=none`, 0, 32) => $_ } @blocks;
-		open my $in, "-|", "dd if=/dev/$member iflag=direct bs=4M status=none" or die;
-		for (my $at = 0; read $in, my $bytes, 4096; $at++) {
-			my $block = $wanted{substr $bytes, 0, 32};
-			print "$block $member $at\n" if $block;
+		my ($missing, %in) = 2 * @blocks;
+		open $in{$_}, "-|", "dd if=/dev/$_ iflag=direct bs=1M status=none" or die for map { substr $_, 4 } glob "dev-*";
+		for (my $row = 0; $missing > 0 && %in; $row += 256) {
+			for my $member (keys %in) {
+				read $in{$member}, my $bytes, 1 << 20 or delete $in{$member};
+				for my $k (0 .. length($bytes) / 4096 - 1) {
+					my $block = $wanted{substr $bytes, 4096 * $k, 32} or next;
+					print "$block $member @{[$row + $k]}\n";
+					$missing--;
+				}
+			}
 		}
 	END
-	with_array "$1" "$array" "for member in dev-*; do
-			perl /run/search /dev/md/$array $((luks_header + marked_start)) \${member#dev-} $marked_blocks
-		done" >"$dir/$1.places"
+	with_array "$1" "$array" "perl /run/search /dev/md/$array $((luks_header + marked_start)) $marked_blocks" | sort >"$dir/$1.places"
 	equals "$(wc -l <"$dir/$1.places")" $((2 * $(wc -w <<<"$marked_blocks"))) "the copies on $1"
 }
 
@@ -105,19 +110,18 @@ history_unknown() {
 	rewrite_block 900
 }
 
-# The resync reads one of node1's two copies, which md chooses. So each is wrong in some blocks.
-peer_replaced() {
-	local block copy=0 alone='' good=()
+# A resync reads one of node1's two copies, which md chooses. So each is wrong in some blocks.
+spoil_in_turn() {
+	local block copy=0
 	for block in $marked_blocks; do
 		spoil_copy node1 "$block" $((copy + 1))
 		good[block]="$((2 - copy)) $(sum_of_copy node1 "$block" $((2 - copy)))" copy=$((1 - copy))
 	done
-	mark "$replica_node is replaced"
-	cut_power "$replica_node"
-	rebuild "$replica_node" 9
-	until_true 1500 "$replica_node answers" on "$replica_node" true
-	until_true 1800 "all are healthy" recovered
-	all_home
+}
+# After that resync. Sets $alone to the blocks that have only one good copy.
+none_loses() {
+	local block
+	alone=
 	for block in $marked_blocks; do
 		if on "$replica_node" "dd if=/dev/md/copy iflag=direct bs=4k skip=$((marked_start + block)) count=1 | grep -qx wrong"; then
 			alone+=" $block"
@@ -131,6 +135,34 @@ peer_replaced() {
 	for block in $alone; do
 		equals "$(sum_of_copy node1 "$block" "${good[block]%% *}")" "${good[block]#* }" "the only good copy of block $block"
 	done
+}
+
+# Only DRBD's handler knows of this one.
+small_resync() {
+	local block alone good=()
+	mark "$replica_node misses a few writes"
+	on "$replica_node" drbdadm disconnect r1
+	for block in $marked_blocks; do rewrite_block "$block"; done
+	spoil_in_turn
+	on "$replica_node" drbdadm connect r1
+	until_true 900 "the resync is over" on node1 "grep ' 0: cs:Connected .*UpToDate/UpToDate' /proc/drbd"
+	none_loses
+	forget_differences
+	until_true 900 "all are healthy" all_healthy
+}
+
+peer_replaced() {
+	local block alone good=()
+	spoil_in_turn
+	mark "$replica_node is replaced"
+	cut_power "$replica_node"
+	rebuild "$replica_node" 9
+	until_true 1500 "$replica_node answers" on "$replica_node" true
+	until_true 1800 "all are healthy" recovered
+	renew_package # its medium is as old as the saved cluster
+	until_true 900 "all are healthy" all_healthy
+	all_home
+	none_loses
 	on node1 ringctl guest stop guest1 --force || fail "guest1 does not stop"
 	on node2 ringctl repair r1 --way blocks-node1 --confirm "$replica_node" || fail "ringctl repair ended with $?"
 	on node1 ringctl guest start guest1 || fail "guest1 does not start"
@@ -174,4 +206,5 @@ never_written() {
 	all_write
 	compared
 	file_matches "$dir/scrub" ', and agree$'
+	on node1 ringctl scrub r1 --json | jq -e '.volumes[0].unused > 0' || fail "the disks had no old content, so this has shown nothing"
 }

@@ -172,7 +172,10 @@ end_block_spoiled() {
 	user=$(user_of "$1")
 	on "$user" "mountpoint -q /srv/$volume" || return
 	if lacks_a_disk "$1" || lacks_a_disk "$(standby_of "$1")"; then # no scrub can run until the faults are over
-		on "$user" "$(write_unspoiled "$1") && rm /srv/$volume/spoiled"
+		on "$user" "$(write_unspoiled "$1") && rm /srv/$volume/spoiled" || return
+		if on "$user" "ringctl scrub $volume --status | grep /srv/$volume/spoiled"; then # its finding would last for a day
+			in_a_moment "$user" "until ringctl scrub $volume --listed; do sleep 10; done"
+		fi
 		return
 	fi
 	if [ -e "$dir/$1.spoiled" ] && ! with_spoiled "$1" "$3" "$is_unspoiled" &&
