@@ -25,8 +25,7 @@ INSTALLED=${INSTALLED:-$dir.disks}
 # shellcheck source=../lib/wrong-data.sh
 . tests/vm/lib/wrong-data.sh
 archive=$dir.archive
-# The quarter that a small node keeps for itself has to hold its system when guests really fill the rest.
-for node in $nodes; do hardware_of[$node]='--memory 2048'; done
+choose_large_nodes
 
 observed() { grep "name=$1 .* longest=" "$dir/observed" | tail -n 1 | grep -o " $2=[0-9]*" | cut -d = -f 2; } # GUEST KEY
 

@@ -8,6 +8,11 @@ percent=${PERCENT:-62} # of the memory that all nodes have for guests
 refill=900             # seconds that a full guest may be away: it writes all its memory before it answers
 guests='guest1 guest2 guest3'
 
+# The system takes about 480 MiB of an idle node. On the demo's 1536 MiB, full guests would leave it short of memory.
+choose_large_nodes() { # from their next start
+	local node
+	for node in $nodes; do hardware_of["$node"]='--memory 2048'; done
+}
 name_spare() { sed -i '/^\[ha\]/a spare = node3' "$desk/demo.conf"; }
 capacity() { on node1 ringctl capacity --json | jq -en "input | $1"; } # FILTER
 # shellcheck disable=SC2086 # words
@@ -119,6 +124,15 @@ blackout() {
 	slack=100000 judge
 	mend
 	none_killed
+}
+
+# For the saved cluster, between `adopted` and `filled`.
+enlarged() {
+	local before
+	before=$(capacity '[.nodes[].memory] | max')
+	choose_large_nodes
+	blackout
+	until_true 300 "all nodes have told their new memory" capacity "all(.nodes[]; .memory > $before)"
 }
 
 # Before `filled`, because the test guests need room. Each node is drained; those with two volumes and with none also crash.
