@@ -187,6 +187,13 @@ int probe_drbd(const char *root, struct drbd_state *states, size_t count)
 	return result;
 }
 
+struct drbd_state probe_drbd_minor(const char *root, int minor)
+{
+	struct drbd_state states[2];
+	probe_drbd(root, states, 2);
+	return states[minor];
+}
+
 /* "0000000000000004:0000000000000000:...:0:0:..."; the lowest bit only means "is primary". */
 int drbd_parse_newborn(const char *text)
 {

@@ -21,6 +21,8 @@ int drbd_parse(const char *text, struct drbd_state *states, size_t count);
 
 /* The same from ROOT/proc/drbd. Also 1 if there is no such file, because the module is not loaded. */
 int probe_drbd(const char *root, struct drbd_state *states, size_t count);
+/* The state of minor 0 or 1; unconfigured if there is none. */
+struct drbd_state probe_drbd_minor(const char *root, int minor);
 
 /*
  * Is the volume ("r1") of that minor mounted at its place, /srv/r1 below root? Another file system there is not the

@@ -106,6 +106,13 @@ int make_folders(const char *path)
 	return result;
 }
 
+int publish_remove(const char *path, struct report *report)
+{
+	if (unlink(path) == 0 ? sync_folder_of(path) < 0 : errno != ENOENT)
+		return report_error(report, path, "cannot be removed: %s", strerror(errno));
+	return 0;
+}
+
 int publish_with_folders(const char *path, const void *bytes, size_t length, mode_t mode, struct report *report)
 {
 	char *folder = folder_of(path);

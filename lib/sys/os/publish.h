@@ -37,6 +37,9 @@ int publish_json(const char *path, struct json_object *object, mode_t mode, stru
  */
 int publish_rename(const char *from, const char *to, unsigned flags);
 
+/* Removes a file, if it is there, so that no power cut brings it back. 0; -1 with a report. */
+int publish_remove(const char *path, struct report *report);
+
 /*
  * Removes a file, or a folder with all that is in it. Follows no link and enters no other file system. 0, also if it
  * was not there; -1 with the first errno, after removing all that it could.

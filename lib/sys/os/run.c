@@ -12,6 +12,7 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -311,4 +312,11 @@ void run_free(struct run *run)
 	free(run->errors);
 	free(run->reason);
 	run->output = run->errors = run->reason = NULL;
+}
+
+void run_print(void *unused, const char *bytes, size_t length)
+{
+	(void)unused;
+	fwrite(bytes, 1, length, stdout);
+	fflush(stdout);
 }

@@ -61,6 +61,9 @@ char *run_output(const char *const *argv, unsigned seconds, const char *where, s
 int run_checked_with(struct run *command, const char *where, struct report *report);
 char *run_output_with(struct run *command, const char *where, struct report *report);
 
+/* Prints a command's output as it comes; for heard and heard_errors. */
+void run_print(void *unused, const char *bytes, size_t length);
+
 /* The last line that is not blank of its standard error, or else of its output. The caller frees it. */
 char *run_last_line(const struct run *run);
 

@@ -26,13 +26,6 @@
 
 /* --- now ------------------------------------------------------------------------------------ */
 
-void backup_pass_on(void *unused, const char *bytes, size_t length)
-{
-	(void)unused;
-	fwrite(bytes, 1, length, stdout);
-	fflush(stdout);
-}
-
 /* What `ringctl backup now` is to do. */
 struct backup_request {
 	struct argv guests; /* none: all */
@@ -50,7 +43,7 @@ static int ask(const struct self *self, int node, const char *volume, const stru
 		argv_add(&words, "%s", guests->word[i]);
 	struct run r = {.argv = (const char *const *)words.word,
 			.seconds = RUN_ENDLESS,
-			.heard = backup_pass_on,
+			.heard = run_print,
 			.unkept = true,
 			.stop = &await_cancelled,
 			.grace = 60};

@@ -32,9 +32,6 @@ void repository_maintain(const struct self *self, struct report *report);
  */
 int repository_verify(const struct self *self, struct report *report);
 
-/* Prints a command's output as it comes; `heard` for run(). */
-void backup_pass_on(void *unused, const char *bytes, size_t length);
-
 /* Notes a check's result in Pacemaker and in the repository's record. before: as it was read before. 0 or -1. */
 int repository_remember(const struct repository *before, struct record *result, struct report *report);
 

@@ -332,7 +332,7 @@ static void store_guest(struct backup_repair *p, const char *guest)
 	for (int tries = 1; !stored && tries <= STORE_TRIES && !await_cancelled; tries++) {
 		struct run r = {.argv = RUN_ARGV("ringctl", "backup", "now", guest),
 				.seconds = RUN_ENDLESS,
-				.heard = backup_pass_on,
+				.heard = run_print,
 				.unkept = true,
 				.stop = &await_cancelled,
 				.grace = 60};

@@ -63,9 +63,7 @@ void replica_close(struct replica *r)
 
 struct drbd_state replica_state(const struct replica *r)
 {
-	struct drbd_state drbd[2];
-	probe_drbd(r->root, drbd, 2);
-	return drbd[r->minor];
+	return probe_drbd_minor(r->root, r->minor);
 }
 
 bool replica_is_mirrored(const struct replica *r)

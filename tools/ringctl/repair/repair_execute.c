@@ -24,17 +24,10 @@ struct job {
 	struct report *report;
 };
 
-static void pass_on(void *user, const char *bytes, size_t length)
-{
-	(void)user;
-	fwrite(bytes, 1, length, stdout);
-	fflush(stdout);
-}
-
 static int on_node(const struct job *job, int side, const char *verb, unsigned seconds)
 {
 	struct run r = {
-		.argv = RUN_ARGV("ringctl", "replica", verb, job->volume), .seconds = seconds, .heard = pass_on};
+		.argv = RUN_ARGV("ringctl", "replica", verb, job->volume), .seconds = seconds, .heard = run_print};
 	const int result = node_run_patiently(job->repair->self, job->repair->node[side], &r);
 	if (result < 0)
 		report_error(job->report, job->repair->facts.replica[side].node, "%s", r.reason);

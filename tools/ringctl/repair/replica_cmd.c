@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `ringctl replica`: the steps of a repair that the node of a replica carries out. None of them decides anything. */
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -27,13 +26,6 @@
 #define FORCED "%s/var/lib/ringlet/forced/%s" /* root, volume: its parity array was forced, and DRBD does not know */
 #define TIMEOUT 900			      /* seconds; DRBD reads or writes the bitmap of 16 TB */
 
-static struct drbd_state state_of(const struct local *l)
-{
-	struct drbd_state drbd[2];
-	probe_drbd(l->self->root, drbd, 2);
-	return drbd[l->minor];
-}
-
 static int command(const struct local *l, const char *const *argv, struct report *report)
 {
 	struct run r = {.argv = argv, .seconds = TIMEOUT};
@@ -54,17 +46,10 @@ static int set_flags(const struct local *l, const char *flags, struct report *re
 		report);
 }
 
-static int remove_mark(const char *path, struct report *report)
-{
-	if (unlink(path) == 0 ? sync_folder_of(path) < 0 : errno != ENOENT)
-		return report_error(report, path, "cannot be removed: %s", strerror(errno));
-	return 0;
-}
-
 /* Pacemaker does not stop a replica that it has never started. */
 static int do_stop(const struct local *l, struct report *report)
 {
-	const struct drbd_state d = state_of(l);
+	const struct drbd_state d = probe_drbd_minor(l->self->root, l->minor);
 	if (d.role == ROLE_PRIMARY)
 		return report_error(report, l->volume, "is still in use");
 	return d.connection == DRBD_UNCONFIGURED && d.disk == DISK_DISKLESS
@@ -76,7 +61,7 @@ static int do_trust(const struct local *l, struct report *report)
 {
 	if (set_flags(l, ":::::1", report) < 0)
 		return -1;
-	return remove_mark(path_format("%s" OLDER_MARK, l->self->root, l->volume).s, report);
+	return publish_remove(path_format("%s" OLDER_MARK, l->self->root, l->volume).s, report);
 }
 
 static int do_discard(const struct local *l, struct report *report)
@@ -142,7 +127,7 @@ static int do_ready(const struct local *l, struct report *report)
 	const struct path mark = path_format(FORCED, l->self->root, l->volume);
 	if (!path_exists("%s", mark.s) || !path_exists("%s", l->device))
 		return 0;
-	return set_flags(l, "::::::::1", report) < 0 ? -1 : remove_mark(mark.s, report);
+	return set_flags(l, "::::::::1", report) < 0 ? -1 : publish_remove(mark.s, report);
 }
 
 static int do_refill(const struct local *l, struct report *report)
@@ -150,18 +135,11 @@ static int do_refill(const struct local *l, struct report *report)
 	return refill_now(l->self, l->minor, report);
 }
 
-static void pass_on(void *user, const char *bytes, size_t length)
-{
-	(void)user;
-	fwrite(bytes, 1, length, stdout);
-	fflush(stdout);
-}
-
 /* Returns the exit status. */
 static int mend(const char *const *argv)
 {
 	struct run r = {
-		.argv = argv, .seconds = RUN_ENDLESS, .heard = pass_on, .heard_errors = pass_on, .unkept = true};
+		.argv = argv, .seconds = RUN_ENDLESS, .heard = run_print, .heard_errors = run_print, .unkept = true};
 	run_checked_with(&r, NULL, NULL);
 	return r.status;
 }
@@ -180,7 +158,7 @@ static int mend_xfs(const struct local *l, const char *device)
 
 static int do_fsck(const struct local *l, struct report *report)
 {
-	const struct drbd_state d = state_of(l);
+	const struct drbd_state d = probe_drbd_minor(l->self->root, l->minor);
 	const struct path device = path_format("%s" VOLUME_DEVICE, l->self->root, l->minor);
 	if (d.role != ROLE_PRIMARY || d.connection >= DRBD_CONNECTED ||
 	    probe_mounted(l->self->root, l->volume, l->minor))
@@ -194,8 +172,9 @@ static int do_fsck(const struct local *l, struct report *report)
 
 static int do_connect(const struct local *l, struct report *report)
 {
-	return state_of(l).connection == DRBD_STANDALONE ? command(l, RUN_ARGV("drbdadm", "connect", l->volume), report)
-							 : 0;
+	return probe_drbd_minor(l->self->root, l->minor).connection == DRBD_STANDALONE
+		       ? command(l, RUN_ARGV("drbdadm", "connect", l->volume), report)
+		       : 0;
 }
 
 static int do_initialise(const struct local *l, struct report *report)

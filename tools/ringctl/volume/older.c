@@ -33,13 +33,6 @@ bool replica_metadata(const struct self *self, int minor, struct drbd_metadata *
 	return size > 0;
 }
 
-static struct drbd_state state_of(const struct self *self, int minor)
-{
-	struct drbd_state drbd[2];
-	probe_drbd(self->root, drbd, 2);
-	return drbd[minor];
-}
-
 static struct path mark_of(const struct self *self, int minor)
 {
 	return path_format("%s" OLDER_MARK, self->root, self_volume(self, minor)->name);
@@ -55,7 +48,7 @@ bool older_is_marked(const struct self *self, int minor)
 /* It reads the array only in rare states, because one that hangs would hold up the caller. */
 void older_note(const struct self *self, int minor)
 {
-	const struct drbd_state d = state_of(self, minor);
+	const struct drbd_state d = probe_drbd_minor(self->root, minor);
 	const struct path mark = mark_of(self, minor);
 	struct drbd_metadata metadata;
 	if (d.role == ROLE_PRIMARY || drbd_peer_is_good(&d)) {
@@ -106,13 +99,13 @@ static int refuse(const struct self *self, int minor)
 int older_admit_source(const struct self *self, int minor)
 {
 	const struct cluster_volume *v = self_volume(self, minor);
-	struct older_facts f = {.drbd = state_of(self, minor),
+	struct older_facts f = {.drbd = probe_drbd_minor(self->root, minor),
 				.size = 512 * read_number("%s/sys/block/drbd%d/size", self->root, minor),
 				.marked = older_is_marked(self, minor)};
 	const struct await wait = await_begin(SOURCE_TIMEOUT, 3);
 	while (older_evaluate_source(&f) == OLDER_WAIT) {
 		ask_pacemaker(&f, self, minor);
-		f.drbd = state_of(self, minor);
+		f.drbd = probe_drbd_minor(self->root, minor);
 		if (!f.informed && !await_more(&wait)) {
 			const char *peer = self->cluster.node[cluster_peer(v, self->node) - 1].name;
 			f.theirs = fence_peer_is_claimed(self->root, v->name, peer);
@@ -124,10 +117,10 @@ int older_admit_source(const struct self *self, int minor)
 
 int older_admit_promotion(const struct self *self, int minor)
 {
-	struct older_facts f = {.drbd = state_of(self, minor), .marked = older_is_marked(self, minor)};
+	struct older_facts f = {.drbd = probe_drbd_minor(self->root, minor), .marked = older_is_marked(self, minor)};
 	const struct await wait = await_begin(PROMOTION_TIMEOUT, 0.5);
 	while (older_evaluate_promotion(&f) == OLDER_WAIT && await_more(&wait))
-		f.drbd = state_of(self, minor);
+		f.drbd = probe_drbd_minor(self->root, minor);
 	const enum older_verdict verdict = older_evaluate_promotion(&f);
 	return verdict == OLDER_GO ? EXIT_FINE : verdict == OLDER_WAIT ? EXIT_UNWELL : refuse(self, minor);
 }

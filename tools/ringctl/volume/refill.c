@@ -167,13 +167,6 @@ static int mark(const struct path *path, struct report *report)
 	return path_exists("%s", path->s) ? 0 : publish_with_folders(path->s, "", 0, 0644, report);
 }
 
-static int unmark(const struct path *path, struct report *report)
-{
-	if (unlink(path->s) == 0 ? sync_folder_of(path->s) < 0 : errno != ENOENT)
-		return report_error(report, path->s, "cannot be removed: %s", strerror(errno));
-	return 0;
-}
-
 static int run_words(struct argv *argv, const char *where, struct report *report)
 {
 	const int result = run_checked((const char *const *)argv->word, TIMEOUT, where, report);
@@ -301,7 +294,7 @@ static int create(const struct refill *r, struct report *report)
 	event_log_action("", "refill", r->facts.volume, "%s", r->plan.text);
 	if (erase(r, &begun, report) < 0 || start_array(r, report) < 0 || make_replica(r, report) < 0)
 		return -1;
-	return unmark(&begun, report);
+	return publish_remove(begun.s, report);
 }
 
 /* --- by itself ---------------------------------------------------------------------------- */
@@ -327,7 +320,7 @@ static int take_step(const struct refill *r, struct report *report)
 {
 	const struct path ahead = path_format(MARK_AHEAD, r->facts.volume);
 	if (r->runs)
-		return unmark(&ahead, report);
+		return publish_remove(ahead.s, report);
 	/* Whatever the step: Pacemaker may replace the claim before a late disk shows that the array is dirty. */
 	if (r->facts.ahead && mark(&ahead, report) < 0)
 		return -1;
