@@ -324,6 +324,10 @@ test_care_notes_older_half() {
 	care ''
 	[ ! -e root/var/lib/ringlet/older ] || fail "noted, though the good copy is that of node3: $(cat root/var/lib/ringlet/older)"
 	sed -i s/node3/node1/ root/var/lib/pacemaker/cib/cib.xml
+	drbd "cs:WFSyncUUID ro:Secondary/Secondary ds:Inconsistent/UpToDate"
+	care ''
+	[ ! -e root/var/lib/ringlet/older ] || fail "noted, though the older half may still refuse"
+	drbd "cs:SyncTarget ro:Secondary/Secondary ds:Inconsistent/UpToDate"
 	care ''
 	care ''
 	grep -q "^volume-rolled-back.r1..r1 went back to the older replica of node3 on 20..-..-..: " root/var/lib/ringlet/older || fail "not noted: $(cat said)"

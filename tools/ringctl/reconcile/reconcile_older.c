@@ -20,9 +20,10 @@
 #include "sys/log/event_log.h"
 #include "sys/os/publish.h"
 
+/* In the states before these, the other node may still refuse. */
 static bool is_filled(const struct drbd_state *d)
 {
-	return d->connection > DRBD_CONNECTED && d->disk == DISK_INCONSISTENT && d->peer_disk == DISK_UP_TO_DATE;
+	return d->connection == DRBD_SYNC_TARGET || d->connection == DRBD_PAUSED_SYNC_T;
 }
 
 /* Writes one note for each volume, until a person removes the file. */
