@@ -50,6 +50,8 @@ does 'apply-al attach' 0 attach r1
 # At a start it may.
 is StandAlone Secondary/Unknown
 does 'apply-al attach connect' 0 adjust r1
+echo "<rsc_location id=\"ringlet-aside-r1-$(uname -n)\"/>" >cib.xml
+RINGLET_CIB=cib.xml does '' 0 adjust all
 
 # An attach that comes during a promotion sees its outcome.
 is Connected Secondary/Secondary
