@@ -85,6 +85,16 @@ test_a_block_is_lost_for_good() {
 	is_sound
 }
 
+test_words_delete_nothing() {
+	flip "$kept" 1000
+	met
+	rm bin/restic
+	play restic "$restic \"\$@\" || exit; case \"\$*\" in *'repair snapshots'*)
+		printf 'snapshot %.8s of []\nwould save new snapshot\n' ${older##*/} ;; esac"
+	answers 1 'cannot be mended' backup repair --delete
+	older_is_whole
+}
+
 test_packs_are_missing_cut_off_or_empty() {
 	local harm
 	cp -a nas sound

@@ -43,7 +43,11 @@ const char *mending_words(enum mending_step step); /* for a person */
 /* Returns the parts that are still to be read; at least one. spoiled: as for record_next_part(). */
 unsigned mending_unread(const struct record *record, int64_t spoiled);
 
-/* What lacks blocks, by the output of `restic repair snapshots --dry-run`. Begin with all zeros. */
+/*
+ * What lacks blocks, by the output of `restic repair snapshots --dry-run`. That has no fields, but nothing else covers
+ * all snapshots in one pass. So it only names suspects: a deletion needs restic_lacks(), and "repaired" needs a check.
+ * Begin with all zeros.
+ */
 struct lacking {
 	struct argv snapshots; /* the first digits of their ids */
 	struct argv records;   /* likewise, for those of BACKUP_RECORD */

@@ -357,20 +357,23 @@ static int store(struct backup_repair *p)
 
 /* --- what stays damaged --------------------------------------------------------------------------------- */
 
-/* Only what two looks have found damaged. A guest that loses its newest backup gets another. */
+/*
+ * Only what a second look proves to be damaged, since the first rests on restic's words. A guest that loses its newest
+ * backup gets another.
+ */
 static int delete_damaged(struct backup_repair *p)
 {
 	const struct catalog *all = &p->repository.catalog;
 	const char *filling = backup_attrs_any_filling(&p->repository.attrs);
-	struct lacking again = {0};
 	struct argv ids = ARGV_NULL, guests = ARGV_NULL;
 	if (!p->lacking.snapshots.count)
 		return 0;
-	int result = filling ? report_error(p->report, filling, "is being restored, so no backup is deleted")
-			     : restic_find_lacking(&again, NULL, p->report);
+	int result = filling ? report_error(p->report, filling, "is being restored, so no backup is deleted") : 0;
 	for (size_t i = 0; i < all->count && result == 0; i++) {
 		const struct backup *s = &all->list[i];
-		if (!backup_repair_is_damaged(p, s) || !lacking_has(&again, s->id))
+		const int lacks = backup_repair_is_damaged(p, s) ? restic_lacks(s->id, p->report) : 0;
+		result = lacks < 0 ? -1 : 0;
+		if (lacks <= 0)
 			continue;
 		argv_add(&ids, "%s", s->id);
 		*ARRAY_APPEND(p->deleted.list, p->deleted.count) = *s;
@@ -383,7 +386,6 @@ static int delete_damaged(struct backup_repair *p)
 		p->deleted.count = 0;
 	for (size_t i = 0; i < guests.count && result == 0; i++)
 		store_guest(p, guests.word[i]);
-	lacking_free(&again);
 	argv_free(&ids);
 	argv_free(&guests);
 	return result < 0 ? -1 : probe_again(p);

@@ -345,6 +345,17 @@ int restic_find_lacking(struct lacking *lacking, const char *snapshot, struct re
 	return result;
 }
 
+/* To sum the sizes up, it has to find each folder and block in the index. */
+int restic_lacks(const char *snapshot, struct report *report)
+{
+	struct run r __attribute__((cleanup(run_free)));
+	if (restic_run(&r, RUN_ARGV("stats", "--json", "--no-lock", "--mode=raw-data", snapshot), NULL, NULL) == 0)
+		return 0;
+	if (r.status != 1 || failure_is_outage(r.errors) || !restic_finds(snapshot))
+		return report_error(report, "repository", "was out of reach meanwhile");
+	return 1;
+}
+
 bool restic_can_lock(void)
 {
 	return works(RUN_ARGV("cat", "config", "--retry-lock=0"), 60);

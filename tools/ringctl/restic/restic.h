@@ -86,6 +86,8 @@ int restic_diagnose(const char *snapshot, const char *path, struct report *repor
 
 /* Finds what needs blocks that the index lacks, in this snapshot or (NULL) in all. It reads no data. */
 int restic_find_lacking(struct lacking *lacking, const char *snapshot, struct report *report);
+/* Proves that of one snapshot by an exit status. 0: it is whole; 1: it lacks blocks; -1 with a report. */
+int restic_lacks(const char *snapshot, struct report *report);
 
 /* True if the repository can be locked now: it is writable, and no prune or check has it for itself. */
 bool restic_can_lock(void);
