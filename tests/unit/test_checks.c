@@ -1369,6 +1369,13 @@ static void a_dirty_array_is_the_headline(void **state)
 	FOR_EACH_FINDING (f, &all)
 		assert_string_equal(f->cause, f->check == CHECK_ARRAY_DIRTY ? "" : "node3/array-dirty/copy");
 	findings_free(&all);
+	all = relayed_status(NODE3);
+	findings_free(&all);
+	all = relayed_status(NODE2);
+	assert_non_null(findings_by_check(&all, CHECK_ARRAY_HANGS, "copy"));
+	FOR_EACH_FINDING (f, &all)
+		assert_string_equal(f->cause, f->check == CHECK_ARRAY_DIRTY ? "" : "node3/array-dirty/copy");
+	findings_free(&all);
 }
 
 static void a_full_proof_counts_the_rest(void **state)

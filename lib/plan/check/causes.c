@@ -51,6 +51,21 @@ void findings_fold(struct findings *all, const char *observer)
 	findings_sort(all);
 }
 
+void findings_fold_relayed(struct findings *all, const char *observer)
+{
+	FOR_EACH_FINDING (f, all) {
+		const struct finding *cause = *f->cause || *f->relayed_from ? NULL : cause_of(all, f, observer);
+		if (!cause || !*cause->relayed_from)
+			continue;
+		char *was = finding_id(f), *id = finding_id(cause);
+		FOR_EACH_FINDING (symptom, all)
+			if (symptom == f || strcmp(symptom->cause, was) == 0)
+				finding_set(&symptom->cause, "%s", id);
+		free(id);
+		free(was);
+	}
+}
+
 enum urgency findings_urgency(const struct findings *all, const struct finding *cause)
 {
 	enum urgency most = cause->urgency;

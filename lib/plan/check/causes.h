@@ -12,6 +12,9 @@
  */
 void findings_fold(struct findings *all, const char *observer);
 
+/* Lets relayed findings explain others. The symptoms of such a one get the new cause too. It does not sort. */
+void findings_fold_relayed(struct findings *all, const char *observer);
+
 /* Sorts as findings_fold() does, but sets no causes. Call it again after muting, as muted causes come last. */
 void findings_sort(struct findings *all);
 

@@ -164,7 +164,7 @@ const struct check_spec checks[CHECKS] = {
 [CHECK_VOLUME_NO_DATA] = {"volume-no-data", PART_VOLUME, "volume", CRITICAL, SHARED,
 	"neither replica is usable", "keep all disks; run ringctl repair",
 	.follows = CAUSE_STORAGE},
-[CHECK_REPLICAS_CONFLICT] = {"replicas-conflict", PART_VOLUME, "volume", CRITICAL, SHARED,
+[CHECK_REPLICAS_CONFLICT] = {"replicas-conflict", PART_VOLUME, "volume", CRITICAL, SHARED | LOCAL,
 	"split brain, or the newest replica is gone", "run ringctl repair"},
 [CHECK_VOLUME_FULL] = {"volume-full", PART_VOLUME, "volume", CRITICAL, 0,
 	"less than 32 MiB are free", "delete a snapshot, or move a guest", .is = CAUSE_FULL},

@@ -94,5 +94,6 @@ void relay_add(struct findings *all, const struct health_facts *facts)
 	for (int i = 0; i < facts->cluster->n; i++)
 		if (i + 1 != facts->node && facts->member[i] == FACT_YES && proof_is_fresh(&facts->proof[i]))
 			add_from(all, facts->proof[i].findings, facts->cluster->node[i].name);
+	findings_fold_relayed(all, facts->cluster->node[facts->node - 1].name);
 	findings_mute(all, facts);
 }

@@ -21,7 +21,7 @@ char *relay_choose(const struct findings *all, const struct health_facts *facts)
 /* Returns such an array for a node whose last evaluation is RELAY_STALE old, to be freed. */
 char *relay_stale(const char *node);
 
-/* Adds the findings in the other members' proofs that `all` lacks. Then mutes and sorts. */
+/* Adds the findings in the other members' proofs that `all` lacks. Then folds, mutes and sorts. */
 void relay_add(struct findings *all, const struct health_facts *facts);
 
 #endif
