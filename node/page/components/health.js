@@ -60,7 +60,7 @@ function cureButton({ label, action, to, look, opens, minor }, f, cluster, isFir
 	}
 	function open() {
 		if (action) perform(action);
-		else if (opens === 'repair') repairVolume(volumeToRepair(f));
+		else if (opens === 'repair') repairVolume(volumeToRepair(f), f.remedy?.includes('--damaged'));
 		else if (opens === 'restore') restoreDamaged(f.subject ?? '', cluster);
 		else if (opens === 'start-alone') startAlone(cluster);
 		else if (opens === 'secrets') downloadSecrets(cluster);

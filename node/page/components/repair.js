@@ -59,8 +59,12 @@ function guestTable({ replicas, guests }, copyButton) {
 	);
 }
 
-/** Opens the dialog. It acts only on the facts that it shows. @param {string} volume */
-export function repairVolume(volume) {
+/**
+ * Opens the dialog. It acts only on the facts that it shows.
+ * @param {string} volume
+ * @param {boolean} [damaged] its file system, although that is mounted
+ */
+export function repairVolume(volume, damaged = false) {
 	/** @type {Findings | null} */
 	let found = null;
 	/** @type {string | null} */
@@ -70,11 +74,17 @@ export function repairVolume(volume) {
 	let busy = false;
 	const copies = new Set();
 
+	const command = () => ['repair', volume, ...(damaged ? ['--damaged'] : [])];
 	async function look() {
-		const { out, err } = await run(null, ['ringctl', 'repair', volume, '--plan', '--json']);
+		const { out, err } = await run(null, ['ringctl', ...command(), '--plan', '--json']);
 		found = out.startsWith('{') ? JSON.parse(out) : null;
 		error = found ? null : err || 'The node does not answer.';
 		self.draw();
+	}
+	function suspect() {
+		[damaged, found, chosen, typed] = [true, null, 0, ''];
+		self.draw();
+		look();
 	}
 	const way = () => found?.ways[chosen];
 	const ready = () => !busy && way()?.obstacle === null && typed === (way()?.confirm ?? '');
@@ -135,7 +145,7 @@ export function repairVolume(volume) {
 		self.draw();
 		const confirmation = typed ? ['--confirm', typed] : [];
 		const args = ['--way', `${way()?.name}`, ...confirmation, '--revision', `${found?.revision}`];
-		error = await startTask(null, ['repair', volume, ...args]);
+		error = await startTask(null, [...command(), ...args]);
 		busy = false;
 		if (error) self.draw();
 		else self.close();
@@ -151,6 +161,9 @@ export function repairVolume(volume) {
 			known.advice && h('p', {}, sentence(known.advice)),
 			shown && h('fieldset', {}, known.ways.map(choice)),
 			shown && details(shown),
+			!damaged &&
+				['none', 'blocks', 'trial'].includes(known.trouble) &&
+				button('The file system is damaged', suspect, { class: 'small', type: 'button' }),
 		];
 	}
 	const self = dialog(

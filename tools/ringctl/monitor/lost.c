@@ -103,11 +103,12 @@ static void find_owners(struct owners *o, const char *folder)
 {
 	extents_of_files(folder, check_extent, o);
 	extents_unallocated(folder, o->offset, o->offset + BAD_BLOCK, check_extent, o);
-	if (!o->accounted)
-		finding_line(&o->findings, o->loss->check, o->volume, "",
-			     "the file system of %s %s a block of its own; to mend it, run: ringctl repair %s "
-			     "--damaged" FORGET,
-			     o->volume, o->loss->verb, o->volume);
+	if (o->accounted)
+		return;
+	const struct path remedy = path_format("ringctl repair %s --damaged", o->volume);
+	finding_line(&o->findings, o->loss->check, o->volume, remedy.s,
+		     "the file system of %s %s a block of its own; to mend it, run: %s" FORGET, o->volume,
+		     o->loss->verb, remedy.s);
 }
 
 static int find_owner(const struct replica *r, const char *record)
