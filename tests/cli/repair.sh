@@ -142,6 +142,9 @@ test_copy() {
 	succeeds repair --copy web --from node1
 	file_has log 'node1: ringctl guest import web-node1 --no-autostart --volume r2 node1/run/ringlet/view-r1/guests/web/disk1.raw'
 	equals "$(cat imported)$(ls node1/dev/mapper)" newest "the copy, and what is left of the view"
+	touch node1/files/guests/web/disk2.qcow2
+	succeeds repair --copy web --from node1
+	equals "$(grep -c -- '--format raw' log)" 1 "the imports that take all disks for raw"
 	refused 'has no disks in this replica' repair --copy mail --from node1
 	refused 'has to be node1 or node3' repair --copy web --from node2
 	qemu_runs node3 web
@@ -192,10 +195,38 @@ array_failed() {
 		line "node1/sys/class/block/${member%:*}/partition" 4
 	done
 }
-test_array_failed() {
-	survives array_failed has_newest assemble-node1 node1
-	file_has log 'node1: mdadm --assemble --force --run own sdb4 sdc4 sdd4'
+needs_full_resync() { "$DRBDMETA" --force - v08 node1/dev/md127 internal get-gi | cut -d : -f 9; }
+# The older replica is the way back if the array has garbage.
+is_forced() {
+	offers trial keep-node1 keep-node3
+	equals "$(cat node{1,3}/files/guests/web/disk1.raw | xargs) $(needs_full_resync)" 'newest older 1' "data and flag"
 }
+test_array_failed() {
+	survives array_failed is_forced assemble-node1 node1
+	file_has log 'node1: mdadm --assemble --force --run own sdb4 sdc4 sdd4'
+	cp -a node? state before
+	succeeds repair --way keep-node3 --confirm node1
+	has_older
+	rm -rf node? state && cp -a before/* .
+	succeeds repair --way keep-node1 --confirm node3
+	has_newest
+}
+
+# sdb4 may lack any number of writes that DRBD takes for done.
+other_is_in_use() { array_failed && replica node3 30:10:::1:1 newest && claim node3; }
+test_forced_array_is_filled() {
+	other_is_in_use
+	succeeds repair --way assemble-node1 --confirm node1
+	file_has log 'node1: drbdmeta set-gi ::::::::1'
+	has_newest
+}
+
+# tests/cli/volume-refill.sh has the step itself.
+refillable() { other_is_in_use && touch state/refillable; }
+test_refill() { survives refillable has_newest refill-node1 node1; }
+
+parted() { replica node1 10:C0:::1:1 newest && replica node3 C0:0:::1:0 older && claim node1; }
+test_resume() { survives parted has_newest resume ''; }
 
 damaged() {
 	replica node1 C0:0:::1:1 data && replica node3 C0:0:::1:1 data && connected
@@ -247,6 +278,7 @@ test_older_replica_waits() {
 	replica node3 D0:0:::1:1 newer
 	succeeds ringctl volumes promotable r1
 }
+
 # tests/net/73-scrub.sh has the step itself.
 test_blocks() {
 	replica node1 10:0:::1:1 same && replica node3 10:0:::1:1 same && connected

@@ -154,13 +154,44 @@ static void a_failed_array_comes_before_older_data(void **state)
 	decides(f, "array: keep-node3(node1) assemble-node1(node1)");
 }
 
+static void a_forced_array_names_all_that_it_may_cost(void **state)
+{
+	struct repair_facts f = pair(FAILED, DOWN, OUTDATED, CALLING);
+	struct repair_plan plan;
+	(void)state;
+	decides(pair(FAILED, DOWN, OFF, DOWN), "array: assemble-node1(node1,node3)");
+	f.replica[0].dropped = 1700049600;
+	repair_decide(&plan, &f);
+	assert_non_null(strstr(plan.way->effect, "go back to 2023-11-1"));
+	f = pair(ALONE, DOWN, OUTDATED, DOWN);
+	f.replica[0].held = f.replica[1].aside = true;
+	decides(f, "unfinished: resume() keep-node3(node1)");
+}
+
+static void a_wait_goes_on_while_drbd_gets_on(void **state)
+{
+	struct repair_facts f = pair(COMMON, CALLING, BLANK, CALLING);
+	struct repair_watch watch = {0};
+	(void)state;
+	assert_true(repair_advances(&watch, &f));
+	assert_false(repair_advances(&watch, &f));
+	f.replica[0].drbd.connection = DRBD_WF_BITMAP_S;
+	assert_true(repair_advances(&watch, &f) && repair_advances(&watch, &f));
+	f.replica[0].drbd.connection = DRBD_WF_CONNECTION; /* it goes round in circles */
+	assert_false(repair_advances(&watch, &f));
+	f.replica[0].drbd.connection = DRBD_WF_BITMAP_S;
+	assert_false(repair_advances(&watch, &f));
+}
+
 static void a_repaired_file_system_is_accepted_or_undone(void **state)
 {
 	struct repair_facts f = pair(ALONE, IN_USE, COMMON, DOWN);
 	(void)state;
 	f.replica[1].aside = true;
 	decides(f, "trial: keep-node1(node3) keep-node3(node1)");
-	f.replica[0].mounted = false;
+	f.suspected = true;
+	decides(f, "file-system: fsck() keep-node3(node1)");
+	f.replica[0].mounted = f.suspected = false;
 	f.stopped = true;
 	decides(f, "file-system: fsck() keep-node3(node1) empty(node1,node3)");
 }
@@ -186,7 +217,8 @@ static void check_steps(const struct repair_facts *f, const struct repair_way *w
 			assert_int_equal(repair_kind(&r[!s->side]), REPLICA_COMPLETE);
 		if (verb == REPAIR_TRUST)
 			assert_true(repair_kind(&r[s->side]) == REPLICA_COMPLETE && *way->confirm);
-		if (verb == REPAIR_FSCK)
+		if (verb == REPAIR_FSCK ||
+		    (verb == REPAIR_ASSEMBLE && repair_kind(&r[!s->side]) == REPLICA_COMPLETE && !r[!s->side].mounted))
 			assert_true(held[!s->side]);
 		if (strcmp(way->name, "empty") == 0)
 			assert_false(r[0].mounted || r[1].mounted);
@@ -194,9 +226,14 @@ static void check_steps(const struct repair_facts *f, const struct repair_way *w
 }
 
 /* Connecting must never fill a replica from an older one, nor overwrite one that was set aside. */
-static void check_resume(const struct repair_facts *f)
+static void check_resume(const struct repair_facts *f, const struct repair_way *way)
 {
 	const struct repair_replica *r = f->replica;
+	bool takes_back = false;
+	for (size_t i = 0; i < way->steps; i++)
+		takes_back |= way->step[i].verb == REPAIR_TAKE_BACK;
+	if ((r[0].aside || r[1].aside) && !takes_back && repair_kind(&r[0]) == repair_kind(&r[1]))
+		return;
 	for (int side = 0; side < 2; side++) {
 		const enum repair_kind other = repair_kind(&r[!side]);
 		if (repair_kind(&r[side]) != REPLICA_COMPLETE)
@@ -222,11 +259,12 @@ static void check_pair(struct repair_facts f, unsigned *seen)
 		assert_true(*plan.story && !strstr(plan.story, TEXT_CUT) && !strstr(plan.advice, TEXT_CUT));
 		assert_in_range(plan.ways, 0, sizeof plan.way / sizeof *plan.way);
 		for (const struct repair_way *way = plan.way; way < plan.way + plan.ways; way++) {
+			assert_null(strstr(way->effect, TEXT_CUT));
 			assert_in_range(way->steps, 1, sizeof way->step / sizeof *way->step);
 			if (!*way->obstacle)
 				check_steps(&f, way);
 			if (strcmp(way->name, "resume") == 0)
-				check_resume(&f);
+				check_resume(&f, way);
 		}
 	}
 }
@@ -333,6 +371,8 @@ int main(void)
 		cmocka_unit_test(an_older_replica_needs_the_name_of_the_newer),
 		cmocka_unit_test(only_both_nodes_can_agree_to_erase),
 		cmocka_unit_test(a_failed_array_comes_before_older_data),
+		cmocka_unit_test(a_forced_array_names_all_that_it_may_cost),
+		cmocka_unit_test(a_wait_goes_on_while_drbd_gets_on),
 		cmocka_unit_test(a_repaired_file_system_is_accepted_or_undone),
 		cmocka_unit_test(no_pair_loses_data_unasked),
 		cmocka_unit_test(a_disk_that_dropped_out_earlier_stays_out),

@@ -234,11 +234,9 @@ static void check_repair(struct evaluation *e, const struct cluster_volume *plan
 		finding_offer(found(e, CHECK_VOLUME_REPAIR, plan->name, "the repair of %s is not finished", plan->name),
 			      "if it was cut off", "ringctl repair %s", plan->name);
 	else if (v->aside[0] || v->aside[1])
-		finding_offer(
-			found(e, CHECK_VOLUME_REPAIR, plan->name,
-			      "%s has a repaired file system, and is not mirrored until you have checked its guests",
-			      plan->name),
-			"to accept or undo the repair", "ringctl repair %s", plan->name);
+		finding_offer(found(e, CHECK_VOLUME_REPAIR, plan->name,
+				    "%s is repaired, but not mirrored until you have checked its guests", plan->name),
+			      "to accept or undo the repair", "ringctl repair %s", plan->name);
 }
 
 /* --- guests ------------------------------------------------------------------------------- */

@@ -184,20 +184,25 @@ static void judge_trial(struct repair_plan *plan, const struct repair_facts *f, 
 	const struct repair_replica *r = &f->replica[!aside];
 	const char *other = f->replica[aside].node;
 	struct repair_way *way;
-	if (f->stopped || r->files == FILES_DAMAGED) {
-		SAY(plan, TROUBLE_FILES, "the repair of the file system of %s has not succeeded yet", f->volume);
+	if (f->stopped || r->files == FILES_DAMAGED || f->suspected) {
+		SAY(plan, TROUBLE_FILES, "the file system of %s on %s is %s", f->volume, r->node,
+		    f->suspected ? "said to be damaged" : "not repaired yet");
 		way_fsck(plan, f, !aside);
+	} else if (r->held) {
+		SAY(plan, TROUBLE_UNFINISHED, "a repair of %s was cut off", f->volume);
+		way_try(plan, f, !aside);
 	} else {
-		SAY(plan, TROUBLE_TRIAL,
-		    "the file system of %s is repaired on %s, and %s still has the state from before", f->volume,
+		SAY(plan, TROUBLE_TRIAL, "%s is repaired on %s, and %s still has the state from before", f->volume,
 		    r->node, other);
-		ADVISE(plan, "check the guests, and look into /srv/%s/lost+found; %s is not mirrored until you decide",
+		ADVISE(plan,
+		       "check the guests; files that have lost their names are in /srv/%s/lost+found. %s is not "
+		       "mirrored until you decide",
 		       f->volume, f->volume);
 		way = way_keep(plan, f, !aside);
 		text_fit(way->title, sizeof way->title, "accept the repair, and copy it to %s", other);
 	}
 	way = way_keep(plan, f, aside);
-	text_fit(way->title, sizeof way->title, "undo the repair, and go back to the damaged state on %s", other);
+	text_fit(way->title, sizeof way->title, "undo the repair, and go back to the replica on %s", other);
 	if (plan->trouble == TROUBLE_FILES)
 		way_empty(plan, f);
 }
@@ -402,4 +407,20 @@ bool repair_is_unchanged(const struct repair_facts *shown, const struct repair_f
 			return false;
 	}
 	return true;
+}
+
+bool repair_advances(struct repair_watch *watch, const struct repair_facts *now)
+{
+	bool advances = false;
+	for (int side = 0; side < 2; side++) {
+		const struct drbd_state *d = &now->replica[side].drbd;
+		const uint64_t one = 1, state = one << d->connection | one << (DRBD_CONNECTIONS + d->disk) |
+						one << (DRBD_CONNECTIONS + DRBD_DISKS + d->role);
+		const bool busy = d->disk == DISK_ATTACHING || d->connection == DRBD_WF_REPORT_PARAMS ||
+				  (d->connection >= DRBD_WF_BITMAP_S && d->connection <= DRBD_WF_SYNC_UUID);
+		advances |= state & ~watch->seen[side] || (busy && state == watch->last[side]);
+		watch->seen[side] |= state;
+		watch->last[side] = state;
+	}
+	return advances;
 }

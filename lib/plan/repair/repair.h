@@ -45,6 +45,7 @@ struct repair_replica {
 	int64_t used;		 /* its last write */
 	/* If it is not readable: */
 	char members[200]; /* "sdb4 sdc4 sdd4": those with which the array can be forced to start; "": too few */
+	int64_t dropped;   /* the last write to the oldest of them */
 	bool refillable;   /* plan/health/refill.h */
 };
 
@@ -92,7 +93,7 @@ enum repair_trouble {
 	TROUBLE_INCOMPLETE,
 	TROUBLE_ARRAY,
 	TROUBLE_FILES,
-	TROUBLE_TRIAL, /* the file system is repaired, and the other replica still has the state from before */
+	TROUBLE_TRIAL, /* a file system or array is repaired, and the other replica still has the state from before */
 	TROUBLE_BLOCKS,
 };
 
@@ -101,7 +102,7 @@ const char *repair_trouble_name(enum repair_trouble trouble); /* "split-brain" *
 /* Each may be repeated. From REPAIR_TRUST on, the replica's own node carries it out. */
 enum repair_verb {
 	REPAIR_HOLD,
-	REPAIR_SET_ASIDE, /* likewise, until a person has judged the repair of the file system */
+	REPAIR_SET_ASIDE, /* likewise, until a person has judged the repair of the other replica */
 	REPAIR_VERIFY,	  /* the replicas are still those that were shown */
 	REPAIR_CLAIM,
 	REPAIR_UNMOUNT,
@@ -155,6 +156,13 @@ char *repair_step_text(struct repair_step step, const struct repair_facts *facts
 
 /* REPAIR_VERIFY: no replica has become another one since. */
 bool repair_is_unchanged(const struct repair_facts *shown, const struct repair_facts *now);
+
+/* What a wait has seen so far. Begins as zeros. */
+struct repair_watch {
+	uint64_t seen[2], last[2];
+};
+/* True if a replica is in a state that the wait has not seen before, or DRBD is still busy with its bitmap. */
+bool repair_advances(struct repair_watch *watch, const struct repair_facts *now);
 
 /* The guest with this name, which is added if need be. The pointer lasts until the next call. */
 struct repair_guest *repair_guest(struct repair_facts *facts, const char *name);

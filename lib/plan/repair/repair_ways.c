@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plan/repair/repair_ways.h"
 
+#include "base/date.h"
 #include "base/num.h"
 #include "base/text.h"
 
@@ -76,30 +77,58 @@ struct repair_way *way_keep(struct repair_plan *plan, const struct repair_facts 
 	add(way, REPAIR_RELEASE, 0);
 	if (is_there)
 		add(way, REPAIR_AWAIT_MIRROR, 0);
-	if (!r->aside) /* that one has the damaged file system */
+	if (!r->aside) /* that one may have a damaged file system */
 		add(way, REPAIR_AWAIT_USE, 0);
 	return way;
 }
 
+static void tell_of_force(struct repair_way *way, const struct repair_facts *f, int side)
+{
+	const struct repair_replica *r = &f->replica[side], *other = &f->replica[!side];
+	struct text text = TEXT_NULL;
+	if (r->dropped)
+		text_add(&text, "parts of it go back to %s, the last write to the oldest of these disks",
+			 date_format(DATE_MINUTE, r->dropped).s);
+	else
+		text_add(&text, "its last writes may be lost");
+	text_add(&text, "%s; check the guests' file systems and databases afterwards",
+		 f->parity ? ", and any block may be wrong" : "");
+	if (repair_kind(other) == REPLICA_COMPLETE)
+		text_add(&text, ". Until then %s keeps its replica, so this can be undone", other->node);
+	else if (!other->answers)
+		text_add(&text, ". When %s returns, this may overwrite its replica, so start it first if you can",
+			 other->node);
+	SET(way->effect, "%s", other->mounted ? "the guests keep running, and a full resync fills the array" : text.s);
+	text_free(&text);
+}
+
+/* The forced replica may be garbage, so a complete one that it would overwrite is set aside. */
 void way_assemble(struct repair_plan *plan, const struct repair_facts *f, int side)
 {
 	const struct repair_replica *r = &f->replica[side], *other = &f->replica[!side];
+	const bool spares = repair_kind(other) == REPLICA_COMPLETE && !other->mounted;
 	struct repair_way *way = begin(plan, "assemble", r);
 	SET(way->title, "force the array of %s together, from %s", r->node, r->members);
-	SET(way->effect, "%s",
-	    other->mounted ? "the guests keep running, and the replica catches up"
-			   : "its last writes may be lost, and with RAID5 or RAID6 any block may be wrong; check the "
-			     "guests' file systems and databases afterwards");
+	tell_of_force(way, f, side);
 	loses(way, f, side);
+	if (!other->answers)
+		loses(way, f, !side);
+	if (spares)
+		needs_use(way, f, side);
 	if (r->mounted)
 		SET(way->obstacle, "%s is still in use on %s; put that node into maintenance first", f->volume,
 		    r->node);
 	add(way, REPAIR_HOLD, side);
+	if (spares)
+		add(way, REPAIR_SET_ASIDE, !side);
 	add(way, REPAIR_VERIFY, 0);
 	add(way, REPAIR_ASSEMBLE, side);
-	connect_if_apart(way, f, !side);
+	if (spares)
+		add(way, REPAIR_CLAIM, side);
+	else
+		connect_if_apart(way, f, !side);
 	add(way, REPAIR_RELEASE, 0);
-	if (repair_kind(other) >= REPLICA_BLANK)
+	if (!spares && repair_kind(other) >= REPLICA_BLANK)
 		add(way, REPAIR_AWAIT_MIRROR, 0);
 	add(way, REPAIR_AWAIT_USE, 0);
 }
@@ -207,6 +236,17 @@ void way_resume(struct repair_plan *plan, const struct repair_facts *f)
 		add(way, REPAIR_AWAIT_MIRROR, 0);
 	if (blank || kind[0] == REPLICA_COMPLETE || kind[1] == REPLICA_COMPLETE)
 		add(way, REPAIR_AWAIT_USE, 0);
+}
+
+void way_try(struct repair_plan *plan, const struct repair_facts *f, int side)
+{
+	struct repair_way *way = begin(plan, "resume", NULL);
+	SET(way->title, "start the repaired replica on %s, so that you can check its guests", f->replica[side].node);
+	SET(way->effect, "nothing is discarded");
+	needs_use(way, f, side);
+	add(way, REPAIR_CLAIM, side);
+	add(way, REPAIR_RELEASE, 0);
+	add(way, REPAIR_AWAIT_USE, 0);
 }
 
 /* --- in words ----------------------------------------------------------------------------- */

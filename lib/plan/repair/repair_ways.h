@@ -13,5 +13,7 @@ void way_fsck(struct repair_plan *plan, const struct repair_facts *facts, int si
 void way_blocks(struct repair_plan *plan, const struct repair_facts *facts, int side); /* -1: all are decided */
 void way_empty(struct repair_plan *plan, const struct repair_facts *facts); /* but never of a volume in use */
 void way_resume(struct repair_plan *plan, const struct repair_facts *facts);
+void way_try(struct repair_plan *plan, const struct repair_facts *facts,
+	     int side); /* "resume"; the other stays aside */
 
 #endif

@@ -71,6 +71,9 @@ newest_is_kept() {
 	done
 	until_true 900 "both guests answer" all_answer
 	slack=100000 judge
+	for volume in r1 r2; do
+		on node1 ringctl repair $volume --way keep-node1 --confirm node2 || fail "the repair of $volume is not accepted"
+	done
 }
 
 disk_replaced() {

@@ -41,10 +41,16 @@ replaced_too_early() {
 }
 
 array_failed() {
+	local before
 	array_fails
 	until_true 900 "r1 has moved by itself" has_events node1 'any(.code == "evacuate" and (.text | contains("r1 has moved")))'
 	ran_on guest1
+	before=$(on node1 cat /proc/sys/kernel/random/boot_id)
+	in_a_moment node1 reboot
+	forget_logins node1
+	until_true 900 "node1 has restarted" on node1 "grep -vx $before /proc/sys/kernel/random/boot_id"
 	array_is_forced assemble-node1
+	forced_array_is_mirrored
 	all_write
 	no_split
 	judge_all_time

@@ -31,13 +31,19 @@ split_brain() {
 	is_mended newest older
 }
 
-# node1 is the only one that may use r1, and has the newest data.
+# node1 is the only one that may use r1, and has the newest data. Its frozen volume would hold up a reboot.
 array_failed() {
 	on node2 drbdadm disconnect r1
 	marks node1 newest
 	array_fails
+	cut_power node1
+	start_node node1
+	comes_up node1
 	array_is_forced assemble-node1 keep-node2
 	on node1 'test -e /srv/r1/newest' || fail "r1 lacks its newest data"
+	finds_trouble node2 trial keep-node1 keep-node2
+	repair node2 --way keep-node1 --confirm node2
+	forced_array_is_mirrored
 }
 
 tpm_of=([node1]=1 [node2]=2)

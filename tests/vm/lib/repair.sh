@@ -10,7 +10,7 @@ plan_has() { # NODE FILTER
 }
 finds_trouble() { # NODE TROUBLE WAY...
 	until_true 900 "the repair finds $2, with the ways ${*:3}" plan_has "$1" "[.trouble, .ways[].name] | join(\" \") == \"${*:2}\""
-	on "$1" ringctl repair r1 --plan
+	on "$1" ringctl repair r1 --plan || true # for the log
 }
 offers_repair() { until_true 600 "the status of $1 offers the repair" status_has "$1" 'any(.findings[]; .remedy[1] == "repair")'; } # NODE
 repair() { on "$1" ringctl repair r1 "${@:2}" </dev/null || fail "ringctl repair r1 ${*:2} ended with $?"; } # NODE OPTION...
@@ -67,18 +67,16 @@ array_fails() {
 		true # md says "busy" of the last one, but drops it
 }
 array_is_forced() { # WAY...
-	local before
-	before=$(on node1 cat /proc/sys/kernel/random/boot_id)
-	in_a_moment node1 reboot
-	forget_logins node1
-	until_true 900 "node1 has restarted" on node1 "grep -vx $before /proc/sys/kernel/random/boot_id"
 	finds_trouble node1 array "$@"
 	repair node1 --way assemble-node1 --confirm node1
-	hurry_resyncs
-	until_true 300 "node1 has its replica again" on node1 'drbdadm dstate r1 | grep -x UpToDate/UpToDate'
+}
+forced_array_is_mirrored() {
+	until_true 1200 "r1 is mirrored again" is_mirrored
+	on node1 "journalctl -k -g 'Assuming that all blocks are out of sync'" || fail "there was no full resync"
 	on node1 'mdadm --detail /dev/md/own' | tee "$dir/own"
 	if grep 'active sync.*vda4' "$dir/own"; then fail "the disk with old data is in use"; fi
 }
+is_mirrored() { hurry_resyncs && on node1 'drbdadm dstate r1 | grep -x UpToDate/UpToDate'; }
 
 xfs_is_damaged() {
 	mark "the file system of r1 is damaged"

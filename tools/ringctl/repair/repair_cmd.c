@@ -106,19 +106,31 @@ static int check_revision(const struct repair *repair, const char *revision, str
 			    "has changed since it was shown; nothing was done. Look again");
 }
 
+static bool has_step(const struct repair_way *way, enum repair_verb verb)
+{
+	for (size_t i = 0; i < way->steps; i++)
+		if (way->step[i].verb == verb)
+			return true;
+	return false;
+}
+
 static void say_end(struct repair *repair, const struct repair_way *way)
 {
 	const char *volume = repair->volume->name;
 	event_log_action_quiet(repair->self->root, "repair", volume, way->title);
-	const bool ran = repair->facts.replica[0].mounted || repair->facts.replica[1].mounted;
-	const bool undone = repair->plan.trouble == TROUBLE_TRIAL && way != repair->plan.way;
-	if (strcmp(way->name, "fsck") == 0)
+	const struct repair_replica *r = repair->facts.replica;
+	const bool ran = r[0].mounted || r[1].mounted, aside = r[0].aside || r[1].aside;
+	const bool undone = aside && way->loses[r[0].aside] && has_step(way, REPAIR_TAKE_BACK);
+	if (has_step(way, REPAIR_SET_ASIDE) ||
+	    (aside && has_step(way, REPAIR_AWAIT_USE) && !has_step(way, REPAIR_TAKE_BACK)))
 		say_result(stdout, xasprintf("%s is in use again, but not mirrored; check its guests", volume),
 			   "then, to accept or undo the repair, run", "ringctl repair %s", volume);
 	else if (strcmp(way->name, "empty") == 0 && !repair->facts.restores)
 		say_result(stdout, xasprintf("%s is empty", volume), "to bring its guests back, run",
 			   "ringctl restore --all");
-	else if (undone || (!ran && way->step[way->steps - 1].verb != REPAIR_AWAIT_USE))
+	else if (strcmp(way->name, "empty") == 0)
+		printf("%s is empty; its guests now come back from their backups\n", volume);
+	else if (undone || (!ran && !has_step(way, REPAIR_AWAIT_USE)))
 		say_result(stdout, xstrdup(undone ? "the repair is undone" : "that is done"),
 			   "to see what is next, run", "ringctl repair %s", volume);
 	else

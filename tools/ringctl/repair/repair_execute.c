@@ -12,9 +12,8 @@
 #include "sys/pacemaker/pacemaker.h"
 #include "sys/pacemaker/probe_cluster.h"
 
-/* Seconds. Pacemaker gives the guests of a volume an hour to shut down, and then acts by itself. */
-#define STOP_TIMEOUT 4000
-#define START_TIMEOUT 600
+/* Seconds. */
+#define PATIENCE 600 /* without any progress */
 #define PAUSE 3
 
 struct job {
@@ -24,10 +23,14 @@ struct job {
 	struct report *report;
 };
 
+/* seconds: without any output. */
 static int on_node(const struct job *job, int side, const char *verb, unsigned seconds)
 {
-	struct run r = {
-		.argv = RUN_ARGV("ringctl", "replica", verb, job->volume), .seconds = seconds, .heard = run_print};
+	struct run r = {.argv = RUN_ARGV("ringctl", "replica", verb, job->volume),
+			.seconds = seconds,
+			.from_output = true,
+			.heard = run_print,
+			.unkept = true};
 	const int result = node_run_patiently(job->repair->self, job->repair->node[side], &r);
 	if (result < 0)
 		report_error(job->report, job->repair->facts.replica[side].node, "%s", r.reason);
@@ -35,20 +38,25 @@ static int on_node(const struct job *job, int side, const char *verb, unsigned s
 	return result;
 }
 
-/* node NULL: anywhere. */
+/* node NULL: anywhere. Guests may take long to shut down, and Pacemaker limits each of its actions itself. */
 static int await_stop(const struct job *job, const char *resource, const char *node)
 {
-	const struct await wait = await_begin(STOP_TIMEOUT, PAUSE);
+	struct await wait = await_begin(PATIENCE, PAUSE);
 	bool runs, blocked = false;
 	do {
 		struct ha_state state;
 		ha_state_read(&state);
 		runs = !state.known;
-		for (const struct ha_resource *r = state.resource; r && r < state.resource + state.resources; r++)
-			if (strcmp(r->id, resource) == 0 && (!node || strcmp(r->node, node) == 0)) {
+		for (const struct ha_resource *r = state.resource; r && r < state.resource + state.resources; r++) {
+			if (node && strcmp(r->node, node) != 0)
+				continue;
+			if (*r->pending)
+				wait = await_begin(PATIENCE, PAUSE);
+			if (strcmp(r->id, resource) == 0) {
 				runs |= r->active || *r->pending;
 				blocked |= r->blocked;
 			}
+		}
 		ha_state_free(&state);
 	} while (runs && !blocked && await_more(&wait));
 	return runs ? report_error(job->report, job->volume, "Pacemaker has not stopped %s", resource) : 0;
@@ -75,17 +83,20 @@ static int lift(const struct job *job, const char *format, int side)
 	return result;
 }
 
-/* Looks until the test holds. seconds: 0 for a single look. */
+/* Looks until the test holds. seconds: without progress; 0 for a single look. */
 static bool await_facts(const struct job *job, bool (*test)(const struct job *, const struct repair_facts *),
 			unsigned seconds)
 {
 	struct repair now = *job->repair;
-	const struct await wait = await_begin(seconds, PAUSE);
+	struct await wait = await_begin(seconds, PAUSE);
+	struct repair_watch watch = {0};
 	bool holds;
 	now.facts.guest = NULL;
 	do {
 		repair_probe(&now, false);
 		holds = test(job, &now.facts);
+		if (seconds && repair_advances(&watch, &now.facts))
+			wait = await_begin(seconds, PAUSE);
 	} while (!holds && await_more(&wait));
 	free(now.facts.guest);
 	return holds;
@@ -119,10 +130,9 @@ static bool is_used(const struct job *job, const struct repair_facts *now)
 
 static int await_start(const struct job *job, bool (*test)(const struct job *, const struct repair_facts *))
 {
-	return await_facts(job, test, START_TIMEOUT)
+	return await_facts(job, test, PATIENCE)
 		       ? 0
-		       : report_error(job->report, job->volume, "that has not happened in %d minutes",
-				      START_TIMEOUT / 60);
+		       : report_error(job->report, job->volume, "has made no progress for %d minutes", PATIENCE / 60);
 }
 
 /* Without fencing, the node that may not use it learns so first, or both might. */
@@ -195,7 +205,7 @@ static int take(const struct job *job, enum repair_verb verb)
 			       RUN_ENDLESS);
 	default:
 		return on_node(job, job->side, repair_verb_name(verb),
-			       verb == REPAIR_INITIALISE ? START_TIMEOUT : RUN_ENDLESS);
+			       verb == REPAIR_INITIALISE ? PATIENCE : RUN_ENDLESS);
 	}
 }
 

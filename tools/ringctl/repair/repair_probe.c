@@ -87,6 +87,7 @@ static void take_answer(struct repair_facts *f, int side, struct json_object *o)
 	r->files = json_true(o, "damaged") ? FILES_DAMAGED : json_true(o, "sound") ? FILES_SOUND : FILES_UNCHECKED;
 	r->listed = guests;
 	r->used = json_int(o, "used");
+	r->dropped = json_int(o, "dropped");
 	r->refillable = json_true(o, "refillable");
 	text_fit(r->members, sizeof r->members, "%s", json_string(o, "members"));
 	if (r->mounted)

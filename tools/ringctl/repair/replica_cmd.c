@@ -14,17 +14,20 @@
 #include "ringctl/scrub/comparison.h"
 #include "ringctl/commands.h"
 #include "ringctl/drbdadm.h"
+#include "ringctl/volume/forced.h"
 #include "ringctl/volume/older.h"
 #include "ringctl/volume/refill.h"
 #include "ringctl/volume/volume_do.h"
 #include "sys/host/probe_drbd.h"
+#include "sys/os/await.h"
 #include "sys/os/lock.h"
 #include "sys/os/publish.h"
 #include "sys/os/run.h"
 #include "sys/virt/guest_process.h"
 
-#define FORCED "%s/var/lib/ringlet/forced/%s" /* root, volume: its parity array was forced, and DRBD does not know */
-#define TIMEOUT 900			      /* seconds; DRBD reads or writes the bitmap of 16 TB */
+/* Seconds. */
+#define TIMEOUT 900 /* DRBD reads or writes the bitmap of 16 TB */
+#define UNLOCK_TIMEOUT 30
 
 static int command(const struct local *l, const char *const *argv, struct report *report)
 {
@@ -36,14 +39,6 @@ static int command(const struct local *l, const char *const *argv, struct report
 	}
 	run_free(&r);
 	return result;
-}
-
-/* flags: after DRBD's four UUIDs come consistent, up to date, primary, connected, and full resync. */
-static int set_flags(const struct local *l, const char *flags, struct report *report)
-{
-	return command(
-		l, RUN_ARGV("drbdmeta", "--force", l->minor ? "1" : "0", "v08", l->device, "internal", "set-gi", flags),
-		report);
 }
 
 /* Pacemaker does not stop a replica that it has never started. */
@@ -59,14 +54,14 @@ static int do_stop(const struct local *l, struct report *report)
 
 static int do_trust(const struct local *l, struct report *report)
 {
-	if (set_flags(l, ":::::1", report) < 0)
+	if (replica_set_flags(l->self, l->minor, FLAGS_UP_TO_DATE, report) < 0)
 		return -1;
 	return publish_remove(path_format("%s" OLDER_MARK, l->self->root, l->volume).s, report);
 }
 
 static int do_discard(const struct local *l, struct report *report)
 {
-	return set_flags(l, "::::0:0", report);
+	return replica_set_flags(l->self, l->minor, FLAGS_INCOMPLETE, report);
 }
 
 /* It is incomplete first, so that a half erased one never passes for data. No old file system may come back. */
@@ -94,6 +89,19 @@ static int force_array(const struct local *l, const struct superblock_facts *mem
 	return result;
 }
 
+/* ringlet-volumes.service has been waiting for the array, and may be faster. */
+static int unlock(const struct local *l, const char *array, struct report *report)
+{
+	const char *const *argv =
+		RUN_ARGV("cryptsetup", "open", "--key-file", FILES_DISK_KEY, array, basename(l->device));
+	if (!l->self->profile.encrypt || command(l, argv, NULL) == 0)
+		return 0;
+	const struct await wait = await_begin(UNLOCK_TIMEOUT, 1);
+	while (!path_exists("%s", l->device) && await_more(&wait))
+		;
+	return path_exists("%s", l->device) ? 0 : command(l, argv, report);
+}
+
 static int do_assemble(const struct local *l, struct report *report)
 {
 	struct superblock_facts member[SUPERBLOCKS_MAX] = {0};
@@ -104,30 +112,21 @@ static int do_assemble(const struct local *l, struct report *report)
 	const unsigned count = local_members(l, chosen, member);
 	if (!count)
 		return report_error(report, l->array, "too few of its disks are left");
-	if ((chosen[0]->level == 5 || chosen[0]->level == 6) &&
-	    publish_with_folders(path_format(FORCED, l->self->root, l->volume).s, "", 0, 0644, report) < 0)
+	if (forced_mark(l->self, l->minor, report) < 0)
 		return -1;
 	while (members < SUPERBLOCKS_MAX && *member[members].name)
 		members++;
 	argv_extend(&argv, RUN_ARGV("mdadm", "--assemble", "--force", "--run", array.s));
 	for (unsigned i = 0; i < count; i++)
 		argv_add(&argv, "%s/dev/%s", l->self->root, chosen[i]->name);
-	int result = force_array(l, member, members, &argv, report);
-	if (result == 0 && l->self->profile.encrypt && !path_exists("%s", l->device))
-		result = command(
-			l, RUN_ARGV("cryptsetup", "open", "--key-file", FILES_DISK_KEY, array.s, basename(l->device)),
-			report);
+	const int result = force_array(l, member, members, &argv, report) < 0 ? -1 : unlock(l, array.s, report);
 	argv_free(&argv);
 	return result;
 }
 
-/* Any block of a forced parity array may be wrong, so only a full resync makes the replicas equal. */
 static int do_ready(const struct local *l, struct report *report)
 {
-	const struct path mark = path_format(FORCED, l->self->root, l->volume);
-	if (!path_exists("%s", mark.s) || !path_exists("%s", l->device))
-		return 0;
-	return set_flags(l, "::::::::1", report) < 0 ? -1 : publish_remove(mark.s, report);
+	return forced_settle(l->self, l->minor, report);
 }
 
 static int do_refill(const struct local *l, struct report *report)
@@ -204,7 +203,10 @@ static int import(const char *folder, const char *name, const char *volume, stru
 	argv_pair(&argv, "--network", "none"); /* it has the addresses of its original */
 	if (path_exists("%s/nvram.fd", folder))
 		argv_pair(&argv, "--nvram", "%s/nvram.fd", folder);
-	if (ends_with(disks.gl_pathv[0], ".raw"))
+	bool raw = true; /* an adopted guest may have both kinds, and --format counts for all disks */
+	for (size_t i = 0; i < disks.gl_pathc; i++)
+		raw &= ends_with(disks.gl_pathv[i], ".raw");
+	if (raw)
 		argv_pair(&argv, "--format", "raw");
 	const int status = mend((const char *const *)argv.word);
 	globfree(&disks);

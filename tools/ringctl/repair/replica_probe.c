@@ -31,14 +31,16 @@ static void put_array(struct json_object *o, const struct local *l)
 	struct superblock_facts member[SUPERBLOCKS_MAX];
 	const struct superblock_facts *chosen[DISKS_MAX];
 	struct text names = TEXT_NULL;
-	uint64_t used = 0;
+	uint64_t used = 0, dropped = 0;
 	const unsigned count = refill_has_begun(l->self, l->minor) ? 0 : local_members(l, chosen, member);
 	for (unsigned i = 0; i < count; i++) {
 		text_add(&names, "%s%s", i ? " " : "", chosen[i]->name);
 		used = chosen[i]->updated > used ? chosen[i]->updated : used;
+		dropped = !i || chosen[i]->updated < dropped ? chosen[i]->updated : dropped;
 	}
 	json_put_string(o, "members", names.s);
 	json_put_number(o, "used", (int64_t)used);
+	json_put_number(o, "dropped", (int64_t)dropped);
 	json_put_bool(o, "refillable", refill_is_possible(l->self, l->minor));
 	text_free(&names);
 }

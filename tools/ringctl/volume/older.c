@@ -17,20 +17,35 @@
 #include "sys/log/event_log.h"
 #include "sys/os/await.h"
 #include "sys/os/publish.h"
+#include "sys/os/run.h"
 #include "sys/pacemaker/pacemaker.h"
 
 /* Seconds. DRBD gives a handler 600, and Pacemaker a promotion at least 100. */
 #define SOURCE_TIMEOUT 240
 #define PROMOTION_TIMEOUT 60
+#define WRITE_TIMEOUT 300 /* of one block, on disks that may be sick */
+
+static struct path device_of(const struct self *self, int minor)
+{
+	char *device = content_device(self->profile.encrypt, minor == MINOR_OWN ? "own" : "copy");
+	const struct path path = path_format("%s%s", self->root, device);
+	free(device);
+	return path;
+}
 
 bool replica_metadata(const struct self *self, int minor, struct drbd_metadata *metadata, uint64_t *room)
 {
-	char *device = content_device(self->profile.encrypt, minor == MINOR_OWN ? "own" : "copy");
-	const int64_t size = probe_drbd_metadata(path_format("%s%s", self->root, device).s, metadata);
+	const int64_t size = probe_drbd_metadata(device_of(self, minor).s, metadata);
 	if (room)
 		*room = size > 0 ? drbd_data_size((uint64_t)size) : 0;
-	free(device);
 	return size > 0;
+}
+
+int replica_set_flags(const struct self *self, int minor, const char *flags, struct report *report)
+{
+	return run_checked(RUN_ARGV("drbdmeta", "--force", minor ? "1" : "0", "v08", device_of(self, minor).s,
+				    "internal", "set-gi", flags),
+			   WRITE_TIMEOUT, self_volume(self, minor)->name, report);
 }
 
 static struct path mark_of(const struct self *self, int minor)

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "forced.h"
 #include "older.h"
 #include "plan/backup/backup_names.h"
 #include "plan/cib/cib.h"
@@ -246,6 +247,8 @@ void volume_bring_up(struct volume_work *work, bool nothing_is_up)
 		wait_for(work, "the unlocking of", array);
 	else if (is_held(work))
 		wait_for(work, "the end of its repair:", "ringctl repair");
+	else if (work->self && forced_settle(work->self, work->minor, NULL) < 0)
+		wait_for(work, "a write to the forced array", array);
 	else if (!probe_address("lo", work->address))
 		wait_for(work, "the node's address on the ring,", ipv4_text(work->address).s);
 	else if (nothing_is_up && work->failures % 2 == 0)
