@@ -27,6 +27,7 @@ guest set pc --disk 4=1M --boot disk1,cd1
 serials() { grep -o '<serial>[^<]\{1,20\}<' $guests/"$1"/domain.xml | sort -u | wc -l; }
 [ "$(serials pc)" = 3 ] || fail "$(cat $guests/pc/domain.xml)"
 poke $guests/pc/disk1.raw 70000
+head -c 64K /dev/urandom | dd of=$guests/pc/disk1.raw bs=64K seek=47 conv=notrunc status=none # as if it were encrypted
 poke $guests/pc/disk3.raw 2098100
 head -c 540672 /dev/urandom >$guests/pc/nvram.fd
 line $guests/pc/tpm/tpm2-00.permall keys
@@ -45,11 +46,11 @@ for definition in qcow2/*.xml vmdk/*.xml vhdx/*.xml; do virt-xml-validate "$defi
 mkdir ova unpacked
 guest export pc --format ova --to "$tmp/ova" --json >ova.json 2>said
 equals "$(jq -r '.files[]' ova.json)" "$(ls -A ova)"
-equals "$(tar -xvf ova/*.ova -C unpacked | sed 's/^pc-[0-9-]*[0-9]//' | xargs)" '.ovf .mf -disk1.vmdk -disk2.vmdk -disk3.vmdk'
-(cd unpacked && sha256sum --quiet --check ./*.mf)
+equals "$(tar -xvf ova/*.ova -C unpacked | sed 's/^pc-[0-9-]*[0-9]//' | xargs)" '.ovf -disk1.vmdk -disk2.vmdk -disk3.vmdk'
 [ -z "${OVF_SCHEMA-}" ] || xmllint --noout --schema "$OVF_SCHEMA" unpacked/*.ovf vmdk/*.ovf
 awk -F '[<>]' '/<Item/ { last = "" } $2 ~ /^rasd:/ { if ($2 <= last) exit 1; last = $2 }' unpacked/*.ovf || fail "the schema wants another order"
 for file in unpacked/*.vmdk; do
+	tail -c 512 "$file" | cmp -n 512 - /dev/zero || fail "$file has no mark for the end of its stream"
 	grep -q "href=\"${file#*/}\" .* ovf:size=\"$(stat -c %s "$file")\"" unpacked/*.ovf || fail "$file has another size"
 	file_has unpacked/*.ovf "capacity=\"$(qemu-img info --output=json "$file" | jq '."virtual-size"')\""
 done

@@ -169,20 +169,24 @@ static int qemu_img(struct job *job, const char *verb, const char *name, const c
 	return result;
 }
 
-/* The header of a VMDK has the number of its sectors at byte 12. */
-static int note_vmdk(struct job *job, const char *path, bool boots)
+/*
+ * ESXi refuses a VMDK that does not end with a sector of zeros. qemu-img leaves none if the disk is blank, or if its
+ * last data cannot be compressed. The header has the number of the disk's sectors at byte 12.
+ */
+static int finish_vmdk(struct job *job, const char *path, bool boots)
 {
 	uint8_t sectors[8];
-	const int fd = open(path, O_RDONLY | O_CLOEXEC);
-	const bool read = fd >= 0 && fd_read_all(fd, sectors, sizeof sectors, 12) == sizeof sectors;
+	const off_t size = path_stat("%s", path).st_size + 512;
+	const int fd = open(path, O_RDWR | O_CLOEXEC);
+	const bool done =
+		fd >= 0 && fd_read_all(fd, sectors, sizeof sectors, 12) == sizeof sectors && ftruncate(fd, size) == 0;
 	fd_close(fd);
-	if (!read)
-		return report_error(job->report, path, "cannot be read back");
+	if (!done)
+		return report_error(job->report, path, "cannot be finished");
 	const size_t last = job->disks++, at = boots ? 0 : last;
 	job->disk = xrealloc(job->disk, job->disks * sizeof *job->disk);
 	memmove(job->disk + at + 1, job->disk + at, (last - at) * sizeof *job->disk);
-	job->disk[at] = (struct ovf_disk){job->made.word[last], (uint64_t)path_stat("%s", path).st_size,
-					  num_little_endian(sectors, 8) * 512};
+	job->disk[at] = (struct ovf_disk){job->made.word[last], (uint64_t)size, num_little_endian(sectors, 8) * 512};
 	return 0;
 }
 
@@ -204,11 +208,11 @@ static int export_disk(struct job *job, xmlNode *disk)
 		RUN_ARGV("qemu-img", "convert", "-p", "-f", was, "-O", job->format, "-o", options, from, to.s));
 	if (result == 0 && strcmp(job->format, "vhdx") == 0 && has_large_physical_sectors(disk))
 		result = keep_physical_sectors(job, to.s);
+	if (result == 0 && strcmp(job->format, "vmdk") == 0)
+		result = finish_vmdk(job, to.s, boots_first(disk));
 	if (result == 0)
 		result = qemu_img(job, "verifying ", name,
 				  RUN_ARGV("qemu-img", "compare", "-p", "-f", was, "-F", job->format, from, to.s));
-	if (result == 0 && strcmp(job->format, "vmdk") == 0)
-		result = note_vmdk(job, to.s, boots_first(disk));
 	xml_set(xml_child(disk, "source"), "file", path_format(IMAGES "%s%s", job->stem, ending).s);
 	xml_set(xml_child(disk, "driver"), "type", strcmp(job->format, "vhdx") == 0 ? NULL : job->format);
 	xml_drop(xml_child(disk, "backingStore"));

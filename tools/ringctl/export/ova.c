@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* An OVA is a tar with the description first, then the manifest, then the disks. */
+/*
+ * An OVA is a tar with the description first, and then the disks. It has no manifest: ovftool and VMware Workstation
+ * compute other digests for the VMDKs of qemu-img, and refuse the whole. Each grain has a checksum of its own.
+ */
 #include <archive.h>
 #include <archive_entry.h>
 #include <errno.h>
@@ -13,7 +16,6 @@
 #include "ovf.h"
 #include "ringctl/import/source_file.h"
 #include "sys/os/progress.h"
-#include "sys/os/publish.h"
 
 #define USTAR_MOST ((8LL << 30) - 1) /* bytes of a file. For more, VMware's own tools write GNU's format */
 #define BLOCK (4 << 20)
@@ -31,23 +33,6 @@ static int take(struct member *m, const char *folder, const char *name, struct r
 	m->file.name = m->file.label = strrchr(m->path.s, '/') + 1;
 	return source_file_hash(m->digest, 64, &m->file, true) < 0 ? report_error(report, name, "cannot be read: %m")
 								   : 0;
-}
-
-static int take_all(struct member *members, const struct ova *ova, struct report *report)
-{
-	const struct path name = path_format("%s.mf", ova->stem);
-	struct text manifest = TEXT_NULL;
-	int result = 0;
-	for (size_t i = 0; i <= ova->disks->count && result == 0; i++) {
-		struct member *m = &members[i ? i + 1 : 0];
-		result = take(m, ova->folder, i ? ova->disks->word[i - 1] : path_format("%s.ovf", ova->stem).s, report);
-		text_add(&manifest, "SHA256(%s)= %s\n", m->file.name, m->digest);
-	}
-	if (result == 0)
-		result =
-			publish(path_format("%s/%s", ova->folder, name.s).s, manifest.s, manifest.length, 0600, report);
-	text_free(&manifest);
-	return result == 0 ? take(&members[1], ova->folder, name.s, report) : -1;
 }
 
 static int unwritten(struct archive *tar, const char *name, struct report *report)
@@ -115,10 +100,14 @@ static int write_all(const char *path, struct member *members, size_t count, con
 
 int ova_pack(const struct ova *ova, struct report *report)
 {
-	const size_t count = ova->disks->count + 2;
+	const size_t count = ova->disks->count + 1;
 	struct member *members = xcalloc(count, sizeof *members);
 	struct path path = path_format("%s/%s.ova", ova->folder, ova->stem);
-	int result = take_all(members, ova, report) < 0 ? -1 : write_all(path.s, members, count, ova, report);
+	int result = take(members, ova->folder, path_format("%s.ovf", ova->stem).s, report);
+	for (size_t i = 1; i < count && result == 0; i++)
+		result = take(&members[i], ova->folder, ova->disks->word[i - 1], report);
+	if (result == 0)
+		result = write_all(path.s, members, count, ova, report);
 	for (struct member *m = members; m < members + count && result == 0; m++) {
 		m->file.path = path.s;
 		const int differs = source_file_verify(&m->file, m->digest, true);

@@ -68,7 +68,8 @@ static void add_networks(struct text *xml, struct json_object *devices, const st
 		return;
 	text_add(xml, "  <NetworkSection>\n    <Info>Networks</Info>\n");
 	for (size_t i = 0; i < names.count; i++)
-		add_escaped(xml, "    <Network ovf:name=\"", names.word[i], "\"/>\n");
+		add_escaped(xml, "    <Network ovf:name=\"", names.word[i],
+			    "\">\n      <Description>A network of Ringlet</Description>\n    </Network>\n");
 	text_add(xml, "  </NetworkSection>\n");
 	argv_free(&names);
 }

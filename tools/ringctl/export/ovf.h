@@ -24,7 +24,7 @@ struct ova {
 	void *user;
 };
 
-/* Packs these files with a manifest, deletes each once it is in, and reads it back. 0; -1: see the report. */
+/* Packs these files, deletes each once it is in, and reads it back. 0; -1: see the report. */
 int ova_pack(const struct ova *ova, struct report *report);
 
 #endif
