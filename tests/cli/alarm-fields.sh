@@ -29,5 +29,9 @@ succeeds "$ringctl" alarm look
 body beat
 json_is '[.kind, (.findings | map(.state) | unique)]' '["heartbeat",["open"]]'
 mv said office.json
-succeeds bash -ec "$(sed -n 's/^    \(jq -r .*\)/\1/p' "$project/docs/alarms.md")"
+jq '.cluster = "burnt" | .time -= 3600 | .urgency = null | .findings = []' office.json >burnt.json
+jq '.cluster = "tested" | .urgency = null | .findings = null | .backups = null' office.json >tested.json
+succeeds bash -ec "$(sed -n '/^    jq -r /,/^$/p' "$project/docs/alarms.md")"
+matches '^burnt	[^	]*	silent	240$'
+matches '^tested	[^	]*	silent	-$'
 matches "^[a-z]*	$(<"$project/VERSION")	critical	240	.*backup-overdue"

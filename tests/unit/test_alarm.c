@@ -194,6 +194,22 @@ static void a_reset(void **unused)
 	PLAY({0, "3e restarted without a shutdown: it hung", "demo: node3: restarted without a shutdown: it hung|"});
 }
 
+/* A ticket system learns of the reset only by the all-clear of the node. */
+static void a_reset_as_fields(void **unused)
+{
+	(void)unused;
+	struct alarm_state state = {.begun = NOON, .first = NOON, .alive = NOON};
+	for (int64_t at = 0; at <= 11 * MIN; at += MIN)
+		decide(&state,
+		       &(struct moment){at, at < 5 * MIN ? "3!|0a node3 is not in the cluster" : "3e it hung", ""});
+	assert_int_equal(state.messages, 2);
+	struct json_object *fields = state.message[1].fields;
+	assert_string_equal(json_string(json_item(fields, "findings", 0), "state"), "over");
+	assert_string_equal(json_string(json_item(fields, "findings", 1), "state"), "new");
+	assert_string_equal(json_string(fields, "urgency"), "");
+	alarm_state_free(&state);
+}
+
 static void the_mains(void **unused)
 {
 	(void)unused;
@@ -501,6 +517,7 @@ int main(void)
 		cmocka_unit_test(deliveries),
 		cmocka_unit_test(damaged_memory),
 		cmocka_unit_test(a_reset),
+		cmocka_unit_test(a_reset_as_fields),
 		cmocka_unit_test(the_mains),
 		cmocka_unit_test(an_event_each_night),
 		cmocka_unit_test(heartbeat),

@@ -49,8 +49,8 @@ static void put_backups(struct json_object *o, const struct alarm_facts *facts)
 /* NULL: it is not listed. A notice is over at once, so only the message that brings it has it. */
 static const char *state_of(const struct alarm_incident *t, const char *kind)
 {
-	if (t->chosen && strcmp(kind, "well") == 0)
-		return "over";
+	if (t->chosen && strcmp(kind, "well") == 0) /* a node's reset comes with the news of its return */
+		return alarm_is_notice(t) ? "new" : "over";
 	if (t->chosen && strcmp(kind, "wrong") == 0)
 		return "new";
 	return t->gone || alarm_is_notice(t) ? NULL : "open";
@@ -65,7 +65,8 @@ struct json_object *alarm_fields(const struct alarm_state *state, const struct a
 		const char *is = state_of(t, kind);
 		if (is)
 			put_finding(json_add_object(findings), t, is);
-		if (is && strcmp(is, "over") != 0 && (!worst || t->finding.urgency > worst->urgency))
+		const bool is_past = t->chosen && strcmp(kind, "well") == 0;
+		if (is && !is_past && (!worst || t->finding.urgency > worst->urgency))
 			worst = &t->finding;
 	}
 	json_put_string(o, "urgency", worst ? urgency_name(worst->urgency) : NULL);
