@@ -133,6 +133,7 @@ void json_print(struct json_object *object)
 {
 	char *text = json_text(object);
 	fputs(text, stdout);
+	fflush(stdout); /* or a later warning would land within a long one, if both streams go to one place */
 	free(text);
 }
 

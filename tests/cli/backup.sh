@@ -137,7 +137,7 @@ test_restore_beside() {
 	END
 	expect 0 restore web --at 2026-12-22 --as web-old <<-'END'
 		web-old is back as of 2026-12-22 01:00 UTC, on r1; to start it, run: ringctl guest start web-old
-		web-old: warning: uses DHCP, because 192.0.2.50 belongs to its original; for a fixed address: ringctl guest clone --ip
+		web-old: warning: uses DHCP, because 192.0.2.50 belongs to its original; a clone can be given its own address
 		web-old: warning: is unplugged, because it may have the original's IP addresses; to plug card 1 in: ringctl guest set web-old --link 1=up
 	END
 	grep -q '<link state="down"/></interface>' "$guests/web-old/domain.xml" || fail "the copy is plugged in unasked"

@@ -376,7 +376,7 @@ test_windows() {
 	! grep -E "hyperv|localtime" $folder/win/domain.xml || fail "Windows is left"
 	succeeds guest remove win --yes
 	answers 0 create win --memory 64M --disk 1M --iso CCCOMA_X64FRE_EN-US_DV9.iso --drivers virtio-win-0.1.271.iso --tpm <<-'END'
-		win: warning: is too small for the setup of Windows 11, which needs --memory 4G --cpus 2 --disk 64G; to enlarge it: ringctl guest set
+		win: warning: is too small for the setup of Windows 11, which needs 4 GiB of memory, 2 CPUs and a disk of 64 GiB
 		win is created on r1
 	END
 	cmp virtio-win-0.1.271.iso $folder/win/drivers.iso || fail "the drivers are not there"

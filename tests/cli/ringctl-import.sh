@@ -162,8 +162,8 @@ test_ova() {
 		shop.ova: shop.ovf: note: disk 2 was on emulated SCSI, and is put on sata
 		shop.ova: shop.ovf: note: Linux may give a card a new name, and then leaves it without an address; first tie its settings to the MAC address, or correct the name on its console (docs/import.md)
 		shop: note: gets slow, emulated devices; once it runs, switch them: ringctl guest virtio shop
-		shop: warning: card 1 is left unplugged, because 'Office' is not known to be a network of this cluster; to plug it into lan, give --network 1=lan, now or later with ringctl guest set shop
-		shop: warning: card 2 is left unplugged, because 'Outside' is not known to be a network of this cluster; to plug it into lan, give --network 2=lan, now or later with ringctl guest set shop
+		shop: warning: card 1 is left unplugged, because 'Office' is not known to be a network of this cluster; to plug it into lan, add --network 1=lan
+		shop: warning: card 2 is left unplugged, because 'Outside' is not known to be a network of this cluster; to plug it into lan, add --network 2=lan
 		warning: node1 has no KVM, so the guest is emulated and slow
 	END
 	equals "$(ls -A $guests)" '' "made by the plan"

@@ -53,7 +53,7 @@ S  node1 may take volumes again: FAILED: pacemaker: crm_attribute: exit status 7
           unmounted on node3 but still promoted there
 S  r1 moves from node3 to node1: FAILED: not done within 10 s: r1-fs is nowhere, vm-db is nowhere, vm-web is nowhere; scores of its replicas: node1 10000, node3 10000
 S  r1 is no longer tied to one node
-drain node1: not completed; see above and ringctl status
+drain node1: not completed; see above and the status
 END
 
 # A claim that has done its work does not hold a volume up. One that was made on the way, as the other node died, stays: it is

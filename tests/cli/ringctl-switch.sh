@@ -360,7 +360,7 @@ test_reboot_fails() {
 		S  r3 moves from node3 to node2
 		S  nothing runs on node3
 		S  node3 is rebooted: FAILED: node3: ssh: exit status 76: Call failed: told so
-		drain node3 --reboot: not completed; see above and ringctl status; r3 runs on node2, interruption S
+		drain node3 --reboot: not completed; see above and the status; r3 runs on node2, interruption S
 	END
 	uses r3 node2
 }
@@ -746,7 +746,7 @@ test_ups_card_refuses() {
 	run 3 drain --all --poweroff --force UPS <<-'END'
 		S  all guests and volumes stop
 		S  all nodes are powered off: FAILED: the UPS does not take the order to cut the power, so the nodes start again
-		drain --all --poweroff: not completed; see above and ringctl status
+		drain --all --poweroff: not completed; see above and the status
 	END
 	[ "$(grep -c 'systemd-run .* systemctl --no-block poweroff' log)" = 3 ] || fail "nodes stay on: $(cat log)"
 }

@@ -1461,6 +1461,13 @@ static void advice_without_its_command(void **unused)
 	assert_lead("it is away", "to end that", "to end that");
 	assert_lead("it is away", "", "");
 	assert_lead("it is away; plug it in", "", "plug it in");
+	struct finding f =
+		finding_make(CHECK_QUORUM_LOST, "", "", "it waits; if so, run: ringctl drain b --force REASON");
+	finding_remedy(&f, "ringctl drain b --force");
+	struct json_object *json = finding_json(&f);
+	assert_string_equal(json_string(json, "remedy_lead"), "if so");
+	json_object_put(json);
+	finding_free(&f);
 }
 
 int main(void)

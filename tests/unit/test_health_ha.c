@@ -909,7 +909,7 @@ static void live_restore(void **state)
 	     pending);
 	notes("filling-a", "1000900 99 1 2 8 MiB of its backup cannot be read");
 	says("not healthy: guest a lacks data, and its restore is stuck (99 %): 8 MiB of its backup cannot be read; "
-	     "mend the repository, or accept zeros there with: ringctl restore a --live --partial",
+	     "mend the repository; or, to accept zeros there, run: ringctl restore a --live --partial",
 	     pending);
 	struct findings all;
 	evaluate(&all, &facts, NULL);

@@ -207,9 +207,10 @@ static void found_stuck(struct evaluation *e, const struct ha_guest *guest, bool
 	if (silent)
 		finding_set(&f->text, "%s; see journalctl -u 'ringlet-fill@*' on its node", f->text);
 	else if (fill->unreadable)
-		finding_set(&f->text,
-			    "%s; mend the repository, or accept zeros there with: ringctl restore %s --live --partial",
-			    f->text, guest->name);
+		finding_set(
+			&f->text,
+			"%s; mend the repository; or, to accept zeros there, run: ringctl restore %s --live --partial",
+			f->text, guest->name);
 	else
 		finding_set(&f->text, "%s; it goes on by itself once that is mended", f->text);
 	if (!silent && fill->unreadable)

@@ -67,6 +67,8 @@ static char *lead_of(const struct finding *f, const char *advice)
 	struct text end = TEXT_NULL;
 	for (size_t i = 0; i < f->remedy.count; i++)
 		text_add(&end, "%s %s", i ? "" : ":", f->remedy.word[i]);
+	if (end.s && ends_with(advice, " REASON"))
+		text_add(&end, " REASON");
 	char *lead = end.s && ends_with(advice, end.s) ? remedy_lead(advice, strlen(advice) - end.length) : NULL;
 	text_free(&end);
 	return lead;

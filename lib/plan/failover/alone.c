@@ -50,7 +50,7 @@ int alone_check_node(const struct health_facts *facts, struct report *report)
 		return report_error(report, NULL, "only the first node, %s, can start alone", cluster->node[0].name);
 	if (peer_is_there(facts))
 		return report_error(report, cluster->node[ALONE_PEER - 1].name,
-				    "is running or being installed, so this node is not alone; see ringctl status");
+				    "is running or being installed, so this node is not alone");
 	return 0;
 }
 

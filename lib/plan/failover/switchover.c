@@ -15,6 +15,12 @@ int switchover_end(const struct cluster_volume *volume, int node)
 	return volume->home == node ? 0 : volume->standby == node ? 1 : -1;
 }
 
+static void refuse_unused(struct switchover_job *job, const char *volume)
+{
+	switchover_refuse(job, volume, "is not in use on any node");
+	report_remedy(job->report, "to see why, run", "ringctl status");
+}
+
 static int ended(struct switchover_job *job)
 {
 	if (!job->refused)
@@ -375,7 +381,7 @@ int switchover_home(struct switchover_plan *plan, const struct switchover_facts 
 	*plan = (struct switchover_plan){0};
 	switchover_judge_cluster(&job);
 	if (!job.refused && from == 0)
-		switchover_refuse(&job, v->name, "is not in use on any node; to see why, run: ringctl status");
+		refuse_unused(&job, v->name);
 	if (job.refused)
 		return ended(&job);
 	if (from == v->prefers) {
@@ -416,7 +422,7 @@ int switchover_move(struct switchover_plan *plan, const struct switchover_facts 
 	*plan = (struct switchover_plan){0};
 	switchover_judge_cluster(&job);
 	if (!job.refused && !from)
-		switchover_refuse(&job, v->name, "is not in use on any node; to see why, run: ringctl status");
+		refuse_unused(&job, v->name);
 	return job.refused ? 1 : from == to ? 0 : plan_move(&job, v, to, "move", 0);
 }
 

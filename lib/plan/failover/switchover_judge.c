@@ -76,8 +76,7 @@ void switchover_judge_resources(struct switchover_job *job, const struct cluster
 				  v->stuck);
 	} else if (*v->failed) {
 		switchover_doubt(job, plan->name, "%s has failed", v->failed);
-		report_remedy(job->report, "once that is fixed, run", "crm_resource --cleanup --resource %s",
-			      v->failed);
+		report_remedy(job->report, "once that is fixed, run", "crm_resource --cleanup -r %s", v->failed);
 	}
 	for (size_t i = 0; i < v->guests; i++)
 		if (v->guest[i].outside)
@@ -280,11 +279,12 @@ void switchover_judge_guests(struct switchover_job *job, const struct cluster_vo
 					 switchover_node_name(job, to));
 			report_remedy(job->report, "to see why, run", "ringctl status");
 		}
-	if (v->guests && is_unlike(job, v, to) && (wish->keep || (wish->live && wish->force)))
-		switchover_doubt(
-			job, plan->name,
-			"%s has a processor of another vendor, on which running guests may crash; use --shut-down",
-			switchover_node_name(job, to));
+	if (v->guests && is_unlike(job, v, to) && (wish->keep || (wish->live && wish->force))) {
+		switchover_doubt(job, plan->name,
+				 "%s has a processor of another vendor, on which running guests may crash",
+				 switchover_node_name(job, to));
+		report_remedy(job->report, "to reboot them instead", "--shut-down");
+	}
 	if (wish->keep)
 		judge_keep(job, plan);
 	else if (to && (wish->live || names_no_way(wish)))

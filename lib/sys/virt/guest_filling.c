@@ -41,9 +41,8 @@ int guest_refuse_filling(const char *root, const char *volume, const char *guest
 {
 	if (!guest_is_filling(root, volume, guest))
 		return 0;
-	return report_error(report, guest,
-			    "its disks are still being restored, so a %s has to wait; ringctl status shows how long",
-			    what);
+	report_error(report, guest, "its disks are still being restored, so a %s has to wait", what);
+	return report_remedy(report, "to see how long", "ringctl status");
 }
 
 int guest_disk_stat(const char *path, struct stat *st)

@@ -153,11 +153,12 @@ static int act_unused(struct json_object *act, struct report *report)
 			text_add(&users, "%s%.*s", users.length ? ", " : "", (int)strcspn(name, "/"), name);
 	}
 	globfree(&found);
-	int result = users.length ? report_error(report, NULL,
-						 "VLAN %d cannot be removed, because it is used by %s. Move each card "
-						 "with 'ringctl guest set NAME --network K=lan', or keep the line",
-						 vlan, users.s)
-				  : 0;
+	int result = users.length
+			     ? report_error(report, NULL,
+					    "VLAN %d cannot be removed, because it is used by %s. Move these cards "
+					    "to another network first",
+					    vlan, users.s)
+			     : 0;
 	text_free(&users);
 	return result;
 }

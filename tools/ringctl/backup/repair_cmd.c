@@ -9,6 +9,7 @@
 #include "ringctl/commands.h"
 #include "ringctl/guest/guest_args.h"
 #include "ringctl/restic/restic.h"
+#include "ringctl/say.h"
 #include "sys/log/event_log.h"
 #include "sys/os/await.h"
 
@@ -148,8 +149,8 @@ int cmd_backup_repair(struct call *call)
 	if (steps)
 		show_plan(&p, steps);
 	else if (known)
-		printf("no damage is known, so nothing is repaired; to read data back, run: ringctl backup verify%s\n",
-		       option_for(p.facts.copy));
+		say_result(stdout, xstrdup("no damage is known, so nothing is repaired"), "to read data back, run",
+			   "ringctl backup verify%s", option_for(p.facts.copy));
 	const bool whole = steps && refuse_append_only(call, p.facts.copy) == 0 && !plan && carry_out(&p, steps) == 0;
 	fflush(stdout);
 	if (json && dup2(output, STDOUT_FILENO) >= 0 && known)

@@ -30,8 +30,8 @@ static enum failure send_one(const struct repository *first, const struct backup
 					   restic_begin_both(first->self, true, report) < 0))
 		return FAILURE_NETWORK;
 	if (failure >= FAILURE_MISSING) {
-		report_error(report, NULL, "%s cannot be read from the first destination; run: ringctl backup verify",
-			     s->guest);
+		report_error(report, NULL, "%s cannot be read from the first destination", s->guest);
+		report_remedy(report, "run", "ringctl backup verify");
 		backup_attrs_delete(&first->attrs, ATTR_VERIFIED, "", report);
 		backup_attrs_set_time(first->node, ATTR_VERIFIED, "", -time(NULL), report);
 	}

@@ -33,9 +33,11 @@ static int check_volumes(struct bench *b)
 		return report_error(&b->call->report, NULL, "%s is no longer in use on this node", b->volume);
 	for (int m = 0; m < 2; m++)
 		if (drbd_syncs(&b->node.volume[m]) ||
-		    (b->volume && m == b->minor && !drbd_peer_is_good(&b->node.volume[m])))
-			return report_error(&b->call->report, NULL, "%s is syncing or not mirrored; see ringctl status",
-					    health_volume_plan(&b->node, m)->name);
+		    (b->volume && m == b->minor && !drbd_peer_is_good(&b->node.volume[m]))) {
+			report_error(&b->call->report, NULL, "%s is syncing or not mirrored",
+				     health_volume_plan(&b->node, m)->name);
+			return report_remedy(&b->call->report, "for details", "ringctl status");
+		}
 	return 0;
 }
 

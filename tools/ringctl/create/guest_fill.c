@@ -239,8 +239,8 @@ static void judge_windows(const struct guest *guest, struct report *report)
 	if (guest->windows && guest->tpm && guest->cdrom &&
 	    (guest->memory < 4ULL << 30 || guest->cpus < 2 || !guest->disks || guest->disk[0].size < 64ULL << 30))
 		report_warning(report, guest->name,
-			       "is too small for the setup of Windows 11, which needs --memory 4G --cpus 2 --disk 64G; "
-			       "to enlarge it: ringctl guest set");
+			       "is too small for the setup of Windows 11, which needs 4 GiB of memory, 2 CPUs and a "
+			       "disk of 64 GiB");
 }
 
 /* ---- all of it ---- */

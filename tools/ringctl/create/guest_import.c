@@ -150,10 +150,10 @@ static void say_unplugged(const struct guest_wish *wish, const struct cluster *c
 	char *why = !*card->network   ? xstrdup("nothing says which network it was on")
 		    : card->unplugged ? xasprintf("it had no link to '%s'", card->network)
 				      : xasprintf("'%s' is not known to be a network of this cluster", card->network);
-	report_warning(report, wish->guest.name,
-		       "card %u is left unplugged, because %s; to plug it into %s, give --network %u=%s, now or later "
-		       "with ringctl guest set %s",
-		       k + 1, why, names, k + 1, cluster->networks > 1 ? "NAME" : names, wish->guest.name);
+	report_warning(report, wish->guest.name, "card %u is left unplugged, because %s", k + 1, why);
+	report_remedy(report, path_format("to plug it into %s", names).s, "%s--network %u=%s",
+		      wish->plan ? "" : path_format("ringctl guest set %s ", wish->guest.name).s, k + 1,
+		      cluster->networks > 1 ? "NAME" : names);
 	free(why);
 	free(names);
 }

@@ -308,10 +308,9 @@ int guest_seed_copy(const struct guest_make *make, const struct seed_address *ad
 		return address->ip.address ? report_error(report, "--ip", "is only for cloud guests") : 0;
 	const uint32_t old = seed_address_of(&seed).ip.address;
 	if (old && !address->ip.address)
-		report_warning(
-			report, make->name,
-			"uses DHCP, because %s belongs to its original; for a fixed address: ringctl guest clone --ip",
-			ipv4_text(old).s);
+		report_warning(report, make->name,
+			       "uses DHCP, because %s belongs to its original; a clone can be given its own address",
+			       ipv4_text(old).s);
 	check_address(address, make, report);
 	seed_copy(&seed, &guest, address);
 	int result = renew_password(&seed, make->site, report);

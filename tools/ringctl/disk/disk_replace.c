@@ -102,7 +102,8 @@ static int follow(struct disk_look *look, int number, bool wait)
 		clock_pause(PATIENCE);
 	}
 	progress_end(&progress);
-	fprintf(stderr, "disk %d is not in sync, and no array is being rebuilt; see ringctl status\n", number);
+	say_result(stderr, xasprintf("disk %d is not in sync, and no array is being rebuilt", number), "for details",
+		   "ringctl status");
 	return EXIT_UNWELL;
 }
 

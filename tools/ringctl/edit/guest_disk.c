@@ -119,7 +119,8 @@ static int enlarge_running(const struct disk_change *change, const char *guest, 
 				 &(struct resize){change->target, (uint64_t)wanted}, NULL, report) != 0) {
 		result = -1;
 	} else if (lseek(fd, 0, SEEK_END) != wanted || fsync(fd) < 0) {
-		result = report_error(report, change->file, "has not grown; see ringctl status");
+		report_error(report, change->file, "has not grown");
+		result = report_remedy(report, "for details", "ringctl status");
 	}
 	close(fd);
 	return result;

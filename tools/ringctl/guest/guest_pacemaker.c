@@ -291,10 +291,10 @@ int guest_want_reboot(const struct guest_site *site, int volume, const char *nam
 	const bool told = result == 0;
 	while (result == 0 && guest_site_runs(site, name) &&
 	       !node_state_is_busy(site->root, guest_site_volume_name(site, volume), name))
-		if (!await_more(&wait))
-			result = report_error(
-				report, name,
-				"Pacemaker has not begun to shut it down; for details: journalctl -u pacemaker");
+		if (!await_more(&wait)) {
+			report_error(report, name, "Pacemaker has not begun to shut it down");
+			result = report_remedy(report, "for details", "journalctl -u pacemaker");
+		}
 	if (told && guest_want(site, volume, name, true, report) < 0) {
 		report_error(report, name, "may stay off");
 		result = report_remedy(report, "to start it", "ringctl guest start %s", name);

@@ -173,9 +173,7 @@ const char *source_file_cd_problem(const struct source_file *src, bool for_drive
 		return src->problem == kind_web_page ? kind_web_page : NULL;
 	if (kind_is_packed(src->kind) || src->kind == KIND_ZIP)
 		return "is packed, and no single CD image can be read from it; unpack it first";
-	return !src->size	      ? "is empty"
-	       : src->kind > KIND_RAW ? "is a disk image, not a CD; use ringctl guest import"
-				      : NULL;
+	return !src->size ? "is empty" : src->kind > KIND_RAW ? "is a disk image, not a CD; import it instead" : NULL;
 }
 
 bool source_file_is_uefi_only(const struct source_file *src)

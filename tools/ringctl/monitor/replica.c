@@ -319,8 +319,8 @@ void replica_repair(struct replica *r, const struct byte_range *request)
 void replica_report(const struct replica *r, const char *fault)
 {
 	char *text =
-		xasprintf("array %s has unreadable blocks that could not be rewritten; see ringctl disk and dmesg. To "
-			  "give up those that the other node has lost too, run where %s is in use: ringctl scrub",
+		xasprintf("array %s has unreadable blocks that could not be rewritten; see ringctl disk and dmesg; to "
+			  "give up those that the other node has lost too, where %s is in use, run: ringctl scrub",
 			  r->array, r->volume->name);
 	fault_set_one(r->root, fault, CHECK_ARRAY_UNREADABLE, r->array, "ringctl scrub", r->left ? text : NULL);
 	free(text);

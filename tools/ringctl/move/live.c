@@ -350,9 +350,10 @@ static int begin(struct move *move, struct report *report)
 	ha_state_read(&state);
 	const bool ready = state.known && state.quorum && !state.maintenance;
 	ha_state_free(&state);
-	if (!ready)
-		return report_error(report, "pacemaker",
-				    "is in maintenance mode, or has no quorum; see ringctl status");
+	if (!ready) {
+		report_error(report, "pacemaker", "is in maintenance mode, or has no quorum");
+		return report_remedy(report, "for details", "ringctl status");
+	}
 	if (backup_job_end(move->site->root, old_volume(move), move->name, report) < 0)
 		return -1;
 	move->job_lock = backup_job_lock(old_volume(move), move->name);

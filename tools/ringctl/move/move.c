@@ -357,8 +357,10 @@ static int say_running(const struct move *move, struct report *report)
 	const char *const *words =
 		RUN_ARGV("ringctl", "visit", "there", guest_site_volume_name(move->site, move->to), move->name);
 	const char *node = move->site->self.cluster.node[move->node - 1].name;
-	if (node_ask(&move->site->self, move->node, words, 120, NULL, NULL, NULL) < 0)
-		return report_error(report, move->name, "does not run on %s; see ringctl guest list", node);
+	if (node_ask(&move->site->self, move->node, words, 120, NULL, NULL, NULL) < 0) {
+		report_error(report, move->name, "does not run on %s", node);
+		return report_remedy(report, "for details", "ringctl status");
+	}
 	printf("%s runs on %s\n", move->name, node);
 	return EXIT_FINE;
 }

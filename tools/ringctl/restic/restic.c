@@ -432,12 +432,11 @@ int restic_catalog(struct catalog *catalog, const char *cluster, unsigned timeou
 	}
 	catalog_mark_misdated(catalog, time(NULL));
 	catalog->damaged = gap && *file;
-	if (catalog->damaged)
-		result = report_error(report, "repository",
-				      "the list of backups is incomplete: snapshots/%s is damaged; to mend that, run: "
-				      "ringctl backup repair%s",
-				      file, *restic_attr_suffix() ? " --copy" : "");
-	else if (gap)
+	if (catalog->damaged) {
+		report_error(report, "repository", "the list of backups is incomplete: snapshots/%s is damaged", file);
+		result = report_remedy(report, "to mend that, run", "ringctl backup repair%s",
+				       *restic_attr_suffix() ? " --copy" : "");
+	} else if (gap)
 		result = report_error(report, "repository", "the list of backups is incomplete: %.*s",
 				      (int)strcspn(gap, "\n"), gap);
 	free(host);

@@ -212,7 +212,7 @@ static void ask_filler(const struct guest_site *site, int volume, const char *gu
 	else if (lock_fd(fd, LOCK_EXCLUSIVE, GIVE_UP_SECONDS) == 0 && read(fd, outcome, sizeof outcome - 1) > 0)
 		report_error(report, guest, "%s", outcome);
 	else
-		report_error(report, guest, "may go on with zeros; ringctl events says what was given up");
+		report_error(report, guest, "may go on with zeros; the events say what was given up");
 	fd_close(fd);
 }
 

@@ -24,9 +24,9 @@ void evacuate_forget(const char *root, int minor)
 static void tell_why(const struct self *self, const char *root, int minor, const char *why)
 {
 	const char *volume = self_volume(self, minor)->name, *node = self_name(self);
-	char *text = xasprintf("%s runs on %s without a disk, and gets it back only after a move; run ringctl drain %s "
-			       "and then ringctl undrain %s, or end what keeps it from moving by itself: %s",
-			       volume, node, node, node, why);
+	char *text = xasprintf("%s runs on %s without a disk, and gets it back only after a move; let %s enter and "
+			       "exit maintenance, or end what keeps it from moving by itself: %s",
+			       volume, node, node, why);
 	fault_set_one(root, fault_name(minor), CHECK_VOLUME_DISKLESS, volume, "", text);
 	free(text);
 }

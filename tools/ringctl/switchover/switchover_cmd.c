@@ -267,7 +267,7 @@ static int walk_it(struct switchover_walk *walk, const struct switchover_options
 	else if (end == SWITCHOVER_UNDONE)
 		line = xasprintf("%s: undone, everything is back where it was", what);
 	else
-		line = xasprintf("%s: not completed; see above and ringctl status%s%s", what, shifted, moved);
+		line = xasprintf("%s: not completed; see above and the status%s%s", what, shifted, moved);
 	if (offers)
 		switchover_show_offer(walk->show, line);
 	else

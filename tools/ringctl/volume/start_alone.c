@@ -179,7 +179,8 @@ static int await_mount(struct call *call)
 			return EXIT_FINE;
 		}
 	} while (await_more(&wait));
-	return report_error(&call->report, "r1", "is not in use yet; to see why, run: ringctl status");
+	report_error(&call->report, "r1", "is not in use yet");
+	return report_remedy(&call->report, "to see why, run", "ringctl status");
 }
 
 int cmd_start_alone(struct call *call)
