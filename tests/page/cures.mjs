@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { clusterOf } from '../../node/page/model/cluster.js';
-import { adviceOf, CHECKS, curesOf, remedyOf } from '../../node/page/model/cures.js';
+import { adviceOf, CHECKS, cureFor, curesOf, remedyOf } from '../../node/page/model/cures.js';
 import { aboutGuest, aboutNode, aboutVolume } from '../../node/page/model/findings.js';
 import { record } from './record.mjs';
 
@@ -21,10 +21,11 @@ const finding = more => ({ node: null, involves: [], remedy: null, run_on: null,
 
 const PROGRAMS = 'ringctl|ringlet|systemctl|journalctl|crm_\\w+|stonith_admin|dmesg|modprobe|apt|upsc|timedatectl';
 const OFFERS = 'finding_(offer|remedy|line)|fault_set_one';
+const RESULTS = 'report_remedy|say_result';
 
 /** The commands that a C file offers as remedies, with examples for what varies. */
-const remediesIn = source =>
-	(source.match(new RegExp(`(${OFFERS})\\([^]*?\\);\\n`, 'g')) ?? [])
+const remediesIn = (source, calls) =>
+	(source.match(new RegExp(`(${calls})\\([^]*?\\);\\n`, 'g')) ?? [])
 		.flatMap(call => call.match(new RegExp(`(?<=")(${PROGRAMS})( [^",;]*)?(?=")`, 'g')) ?? [])
 		.map(text =>
 			text
@@ -33,11 +34,13 @@ const remediesIn = source =>
 				.replace(/(?<=\w)%s/, '')
 				.replace(/%[sdu]/g, 'node2'),
 		);
-const sources = output('grep', '-rlE', OFFERS, 'lib', 'tools', '--include=*.c')
-	.trim()
-	.split('\n')
-	.map(file => readFileSync(file, 'utf8'));
-const remedies = sources.flatMap(remediesIn);
+const sourcesWith = calls =>
+	output('grep', '-rlE', calls, 'lib', 'tools', '--include=*.c')
+		.trim()
+		.split('\n')
+		.map(file => readFileSync(file, 'utf8'));
+const sources = sourcesWith(OFFERS);
+const remedies = sources.flatMap(source => remediesIn(source, OFFERS));
 
 /** Whether a file that raises this check also offers that command. */
 const isOffered = (code, command) =>
@@ -65,6 +68,16 @@ for (const command of remedies) {
 	const cure = remedyOf(finding({ remedy: command.split(' ') }), cluster);
 	assert.ok(cure && isExplained(cure), `"${command}" has no button with a plan`);
 }
+
+/* What a task or a plan proposes has a button too, unless only a shell can do it. No button drops --force. */
+const ONLY_TYPED = /^ringctl guest (rename|remove) /;
+for (const command of sourcesWith(RESULTS).flatMap(source => remediesIn(source, RESULTS))) {
+	const cure = cureFor(command.split(' '), 'node1', cluster);
+	assert.ok(cure || ONLY_TYPED.test(command), `"${command}" has no button`);
+	assert.ok(!cure?.action || cure.action.args.includes('--force') === command.includes('--force'), command);
+}
+const worn = finding({ code: 'disk-worn', advice: 'put a new disk in, then run: ringctl disk replace sdX --number 1' });
+assert.doesNotMatch(adviceOf(worn, cluster), /ringctl/);
 
 for (const [, code, kind, advice] of rows) {
 	const f = finding({ code, subject: SUBJECTS[kind] ?? null });

@@ -81,6 +81,9 @@ export async function reset() {
 	records.clear();
 	silent.clear();
 	successors.clear();
+	sandboxes.clear();
+	backups = storedBackups();
+	snapshots = takenSnapshots();
 	attached = null;
 	first.answer = () => null;
 }
@@ -146,7 +149,7 @@ function importPlan(words, say) {
 		],
 		{
 			cwd: top,
-			env: { ...process.env, RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
+			env: { ...process.env, RINGLET_FIELDS: '1', RINGCTL: process.env.RINGCTL ?? 'build/ringctl' },
 		},
 	);
 	child.stdout.on('data', data => say(String(data)));
@@ -187,12 +190,14 @@ const backup = (guest, day) => ({
 	state: day === 21 ? 'running' : 'frozen',
 	left_out: guest === 'shop' || day === 22 ? [2] : [],
 });
-const backups = [backup('shop', 12), ...[17, 18, 19, 20, 21, 22].map(day => backup('web', day))];
+const storedBackups = () => [backup('shop', 12), ...[17, 18, 19, 20, 21, 22].map(day => backup('web', day))];
+let backups = storedBackups();
 
 let attached = null;
 /** By node, what it says of its sandbox. */
 export const sandboxes = new Map();
-const snapshots = [{ name: 'installed', time: 1797000000, state: 'stopped' }];
+const takenSnapshots = () => [{ name: 'installed', time: 1797000000, state: 'stopped' }];
+let snapshots = takenSnapshots();
 
 async function task(name, node, unit, words) {
 	tell(unit, `begin ${words.join(' ')}`, { node, command: words });

@@ -24,8 +24,11 @@ const ifProven = (cluster, tile) =>
 		? { ...tile, style: '', value: 'Unknown', more: 'A node has not answered' }
 		: tile;
 
+/** @param {string[]} to @returns {Tile} */
+const withoutPacemaker = to => ({ style: '', value: 'Unknown', more: 'Pacemaker does not answer', to });
+
 /** @param {Cluster} cluster @returns {Tile} */
-function guestsTile({ guests, health, findings }) {
+function guestsTile({ guests, health, findings, pacemaker }) {
 	const number = (/** @type {string[]} */ ...states) => guests.filter(g => states.includes(g.state)).length;
 	const running = number('running');
 	const off = number('stopped', 'saved');
@@ -33,6 +36,7 @@ function guestsTile({ guests, health, findings }) {
 	const other = guests.length - running - off - failed;
 	const starved = guests.filter(g => g.state === 'waiting' && g.lacksMemory).length;
 	const to = ['guests'];
+	if (!pacemaker) return withoutPacemaker(to);
 	if (!guests.length) return { style: '', value: 'None yet', more: 'Create or import one', to };
 	const worst = worstOf(findings, f => guests.some(g => aboutGuest(g.name)(f)));
 	const ailing = guests.filter(g => g.state === 'running' && worstOf(findings, aboutGuest(g.name))).length;
@@ -80,6 +84,7 @@ function backupsTile(cluster) {
 	const problems = cluster.findings.filter(f => aboutBackups(f) && isProblem(f) && !f.self_healing);
 	const all = cluster.guests.length;
 	const to = ['backups'];
+	if (!cluster.pacemaker) return withoutPacemaker(to);
 	const more = times.length ? `Oldest: ${timeAgo(Math.min(...times))}` : 'No guest has a backup';
 	if (problems.length) return { style: 'bad', value: plural(problems.length, 'problem'), more, to };
 	if (!times.length) return { style: '', value: 'None yet', more, to };

@@ -217,7 +217,7 @@ export function taskLine(task) {
 	if (status !== null && Date.now() - (ended ?? 0) > RESULT_SHOWN) return null;
 	const what = inPlainWords(args);
 	const last = resultOf(task) ?? '';
-	const notes = output.slice(-OUTPUT_LINES, -1).filter(line => /: (error|warning|note): /.test(line));
+	const notes = output.slice(-OUTPUT_LINES, -1).filter(line => /(^|: )(error|warning|note): /.test(line));
 	let text = [...notes, last].join('\n');
 	if (status === null) text = `${what} … ${last}`;
 	else if (state === 'cancelled' || !last || (from !== 'web' && state === 'done'))

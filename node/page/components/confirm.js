@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialog that confirms an action. It shows ringctl's plan, and disables the button if ringctl would refuse.
 import { run } from '../model/ringctl.js';
-import { MOVES, moveObstacle, startTask } from '../model/tasks.js';
+import { MOVES, moveObstacle, startTask, tasks } from '../model/tasks.js';
 import { dialog } from '../ui/dialog.js';
 import { button, field, h, onValue } from '../ui/dom.js';
 import { query } from '../ui/router.js';
@@ -58,6 +58,8 @@ const checkbox = ({ ticked }, checked, onchange) =>
 const confirms = (typed, word, partly = false) =>
 	typed.trim().toLowerCase() === word.toLowerCase().slice(0, partly ? typed.trim().length : undefined);
 
+const endedTasks = () => [...tasks.values()].filter(task => task.ended).length;
+
 /** @param {Action} action */
 function confirm(action) {
 	const chosen = (action.choices ?? []).map(() => 0);
@@ -72,6 +74,7 @@ function confirm(action) {
 	let busy = false;
 	let ticked = true;
 	let asked = 0;
+	let ended = endedTasks();
 	/** @type {Plan | null} */
 	let known = null;
 	/** @type {string | null} */
@@ -110,6 +113,12 @@ function confirm(action) {
 		known = answer;
 		self.draw();
 	}
+	/** After another task, the command may do or destroy more than the plan on the screen says. */
+	function followTasks() {
+		if (!action.hasPlan || busy || ended === endedTasks()) return;
+		ended = endedTasks();
+		queueMicrotask(updatePlan);
+	}
 	async function submit(/** @type {Event} */ event) {
 		event.preventDefault();
 		if (!ready()) return;
@@ -146,7 +155,7 @@ function confirm(action) {
 			}),
 			action.hasPlan && planView(known, action.choices?.flat()),
 			action.preview && previewView(preview()),
-			forced() && field(asking, h('input', { type: 'text', maxlength: 200, oninput: reasoning })),
+			forced() && field(asking, h('input', { type: 'text', maxlength: 200, value: reason, oninput: reasoning })),
 			action.confirmation &&
 				field(
 					action.confirmation.label,
@@ -185,6 +194,7 @@ function confirm(action) {
 		);
 	const self = dialog(action.title, frame => {
 		signal = frame.signal;
+		followTasks();
 		return [form(frame)];
 	});
 	if (action.hasPlan) updatePlan();

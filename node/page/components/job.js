@@ -72,7 +72,7 @@ export const resultView = answer =>
 		? h(
 				'pre',
 				{ class: answer.status === 0 ? 'words' : 'words error', role: 'status' },
-				answer.out || answer.err || 'done',
+				answer.out || answer.err || (answer.status === 0 ? 'done' : 'It has failed without a message.'),
 			)
 		: h('p', { class: 'quiet', role: 'status' }, 'Asking the nodes …');
 

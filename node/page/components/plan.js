@@ -24,6 +24,7 @@ import { currentCluster } from '../ui/router.js';
  * @property {boolean} [hasEvents] with --json, the command itself prints its steps as events
  * @property {{text: string}[]} [losses] all that the command destroys
  * @property {string} [needs] an option without which it would refuse that
+ * @property {any} [whole] the command's JSON, also after a refusal
  * @property {string} [text] what changes about a guest, in lines
  * @property {{text: string, failover: boolean | null}} [afterwards] room, memory and failover after that change
  */
@@ -43,7 +44,8 @@ export async function fetchPlan(node, args, signal) {
 	const command = ['env', 'RINGLET_FIELDS=1', 'ringctl', ...args, '--plan', '--json'];
 	const { status, out, err } = await run(node, command, true, undefined, signal);
 	const [json = ''] = /^\{$[^]*?^\}$/m.exec(out) ?? [];
-	const { text, afterwards, losses, needs } = JSON.parse(json || '{}');
+	const whole = parseOutput({ out: json });
+	const { text, afterwards, losses, needs } = whole ?? {};
 	const severity = status === 0 ? 'note' : 'error';
 	const events = messageLines(`${out.replace(json, '')}\n${status === null ? err : ''}`).map(
 		line => parseOutput({ out: line }) ?? { severity, text: line.replace(/^ringctl[\w ]*: /, '') },
@@ -52,11 +54,13 @@ export async function fetchPlan(node, args, signal) {
 	const hint = events.find(e => e.event === 'forcible');
 	const messages = events.filter(e => e.event !== 'plan' && e.text !== hint?.text);
 	if (status !== 0 && !messages.length) messages.push({ severity, text: 'The node does not answer.' });
+	if (json && !whole) messages.push({ severity: 'error', text: 'The plan cannot be read.' });
 	return {
 		...(status === 0 && { text, afterwards, losses, needs }),
 		steps: events.filter(e => e.event === 'plan').map(e => e.text),
 		messages,
-		refused: status !== 0,
+		whole,
+		refused: status !== 0 || Boolean(json && !whole),
 		forcible: Boolean(hint),
 		hasEvents: MOVES.includes(args[0]),
 	};

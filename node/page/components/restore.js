@@ -2,6 +2,7 @@
 // The backups of both destinations, and the ways back from them. Each destination is asked by itself, because one may
 // hang or be gone.
 import { perform } from './confirm.js';
+import { unanswered } from './known.js';
 import { guestNameError } from '../model/actions.js';
 import { formatTime, timeZone, without } from '../model/format.js';
 import { parseOutput, ringctlJson, run, whyFailed } from '../model/ringctl.js';
@@ -24,13 +25,14 @@ import { redraw } from '../ui/router.js';
  * @property {number} size
  * @property {string | null} state
  * @property {number[]} [left_out] disks
- * @property {Source[]} sources the destinations that have it
+ * @property {Source[]} sources the destinations that have it, those that answer first
  *
  * @typedef {object} Source a destination
  * @property {string} name
  * @property {string[]} args choose it
  * @property {Backup[] | null} list
- * @property {string} why it has no list
+ * @property {number} [time] of that list
+ * @property {string} why the last try has failed
  * @property {Promise<void> | null} asking
  * @property {boolean} again
  */
@@ -55,7 +57,7 @@ export const sources = () => (hasSecond ? [first, second] : [first]);
 function merge() {
 	/** @type {Map<string, Backup>} */
 	const all = new Map();
-	for (const from of sources())
+	for (const from of sources().toSorted((x, y) => Number(!y.why) - Number(!x.why)))
 		for (const b of from.list ?? []) {
 			const key = `${b.guest} ${b.at}`;
 			all.set(key, { ...b, sources: [...new Set([...(all.get(key)?.sources ?? []), from])] });
@@ -70,8 +72,8 @@ async function fetchList(from) {
 	do {
 		from.again = false;
 		const answer = await run(null, ['ringctl', 'backup', 'list', ...from.args, '--json']);
-		from.list = parseOutput(answer)?.backups ?? null;
-		from.why = from.list ? '' : whyFailed(answer);
+		const list = parseOutput(answer)?.backups;
+		Object.assign(from, list ? { list, time: Date.now() / 1000, why: '' } : { why: whyFailed(answer) });
 		merge();
 		redraw();
 	} while (from.again);
@@ -93,11 +95,11 @@ export async function askBackups() {
 	await Promise.all([one, hasSecond && ask(second)]);
 }
 
-/** A line for each destination whose backups are not listed. */
+/** A line for each destination whose backups are not listed, or only as they were. */
 export const unlisted = () =>
-	sources().map(({ name, list, why }) => {
+	sources().map(({ name, list, time, why }) => {
 		const which = hasSecond ? name : 'destination';
-		if (list) return null;
+		if (list) return unanswered(`The ${which}`, { time, why: why || undefined });
 		return why
 			? h('p', { class: 'error', role: 'status' }, `The ${which} cannot be read: ${why}`)
 			: h('p', { class: 'quiet', role: 'status' }, `Asking the ${which} …`);
@@ -157,7 +159,7 @@ export const restoreAll = names => ({
 				],
 			]
 		: [],
-	ticked: LIVE,
+	ticked: { ...LIVE, text: `${LIVE.text} One that was off stays off.` },
 	nameField: {
 		label: `As of a date or time (${timeZone}); without one, the newest backups`,
 		option: '--at',
@@ -176,7 +178,10 @@ export const replaceGuest = b => ({
 	hasPlan: true,
 	text: `${b.guest} is replaced by its backup of ${formatTime(b.time)}. It keeps the disks that backups leave out.`,
 	choices: sourceChoice(b),
-	ticked: { ...LIVE, text: `${LIVE.text} Without this, nothing changes until the whole backup has been read.` },
+	ticked: {
+		...LIVE,
+		text: `${LIVE.text} One that is off stays off. Without this, nothing changes until the whole backup is read.`,
+	},
 });
 
 /** Whether the cards of a copy have a link. @param {string[]} args for none @returns {Choice[]} */
@@ -223,7 +228,7 @@ export const isAfterLoss = (b, findings) => lossesOf(b.guest, findings).some(f =
  * @param {Cluster} cluster
  */
 export async function restoreDamaged(name, { findings }) {
-	const best = () => merged?.get(name)?.find(b => !isAfterLoss(b, findings));
+	const best = () => merged?.get(name)?.find(b => !b.sources[0].why && !isAfterLoss(b, findings));
 	let asking = true;
 	function propose(/** @type {Backup} */ b) {
 		const action = replaceGuest(b);

@@ -22,7 +22,7 @@ import {
 } from '../components/restore.js';
 import { backUp, simpleAction } from '../model/actions.js';
 import { aboutBackups, aboutGuest } from '../model/findings.js';
-import { timeAgo, plural, formatSize, formatTime, timeZone, without } from '../model/format.js';
+import { backupAge, timeAgo, plural, formatSize, formatTime, timeZone, without } from '../model/format.js';
 import { tasks } from '../model/tasks.js';
 import { button, h } from '../ui/dom.js';
 import { card, empty, link, pageHeader, properties, table } from '../ui/layout.js';
@@ -110,7 +110,7 @@ function row(b, cluster, isAttached) {
 const backupsOf = name => allBackups()?.get(name) ?? (allBackups() ? [] : undefined);
 
 /** Whether a guest without a listed backup really has none. */
-const isComplete = () => sources().every(from => from.list);
+const isComplete = () => sources().every(from => from.list && !from.why);
 
 /** @param {string} name @param {Cluster} cluster */
 function rows(name, cluster, isAttached = false) {
@@ -140,12 +140,14 @@ export const guestBackups = name => () => {
 	return cluster => {
 		if (hasNoBackups(cluster)) return [setUp()];
 		const key = lastTask(name, true)?.id;
+		const known = askAttached(['backup', 'attached', name], key);
 		/** @type {string | undefined} */
-		const attached = askAttached(['backup', 'attached', name], key).value?.attached;
+		const attached = known.value?.attached;
 		refresh(key);
 		return [
 			card(
 				['Backups', button('Back up now …', () => perform(backUp(name)))],
+				unanswered('Whether a backup is attached', known),
 				attached &&
 					h(
 						'p',
@@ -203,7 +205,7 @@ const destinations = ({ copy, ...main }) =>
 /** @param {Guest} guest @param {Cluster} cluster @param {BackupStatus | undefined} status */
 function coverage({ name, stored, leftOut }, cluster, status) {
 	const own = backupsOf(name);
-	const time = own?.length === 0 && isComplete() ? null : (stored ?? own?.[0]?.time);
+	const time = own?.length === 0 && isComplete() ? null : (stored ?? own?.[0]?.time ?? stored);
 	const excepted = status?.guests.some(g => g.name === name && g.excepted);
 	const overdue = cluster.findings.some(f => f.code === 'backup-overdue' && f.subject === name);
 	const concerns = (/** @type {Finding} */ f) =>
@@ -215,8 +217,8 @@ function coverage({ name, stored, leftOut }, cluster, status) {
 		h('th', {}, link(name, to), troubleLine(cluster, concerns)),
 		h(
 			'td',
-			{ class: (overdue || !(time || excepted)) && 'bad' },
-			time ? timeAgo(time) : 'none',
+			{ class: (overdue || (time === null && !excepted)) && 'bad' },
+			backupAge(time),
 			excepted && ', excluded',
 			h('div', { class: 'quiet' }, without(leftOut)),
 		),
@@ -268,7 +270,7 @@ export function backupsPage() {
 			subjectCard(cluster, aboutBackups),
 			unanswered('The state of the backups', backupStatus()),
 			status && destinations(status),
-			!(status && sources().every(from => from.list || from.why)) && unlisted(),
+			!(status && sources().every(from => (from.why ? !from.list : from.list))) && unlisted(),
 			cluster.guests.length > 0 &&
 				card(
 					'Guests',

@@ -8,7 +8,7 @@ import { subjectCard } from '../components/health.js';
 import { unanswered } from '../components/known.js';
 import * as actions from '../model/actions.js';
 import { aboutGuest, styleOf, worstOf } from '../model/findings.js';
-import { PRIORITIES, timeAgo, plural, formatSize, rebootChanges, timeSince, without } from '../model/format.js';
+import { PRIORITIES, backupAge, plural, formatSize, rebootChanges, timeSince, without } from '../model/format.js';
 import { sleep } from '../model/poll.js';
 import { askAgain, ringctlJson, run } from '../model/ringctl.js';
 import { dialog } from '../ui/dialog.js';
@@ -99,6 +99,7 @@ function summary(g, shown, cluster) {
 		d.size === null ? 'missing' : `${formatSize(d.size)} (${formatSize(d.used) || 'nothing'} used)`;
 	const replicas = cluster.volumes.find(v => v.name === g.volume)?.replicas.map(replica => replica.on);
 	const nodes = cluster.nodes.filter(n => n.load && replicas?.includes(n.name)).map(n => n.name);
+	const lastBackup = [backupAge(g.stored), without(g.leftOut)].filter(Boolean).join(', ');
 	const facts = properties({
 		'IP addresses': addresses(g),
 		Size: g.cpus && `${plural(g.cpus, 'CPU')}, ${formatSize(g.memory)} of memory`,
@@ -106,11 +107,7 @@ function summary(g, shown, cluster) {
 		'After a reboot': rebootChanges(g.atReboot) || null,
 		Disks: shown?.disks.map(disk).join(', '),
 		Volume: replicas ? `${g.volume}, on ${replicas.join(' and ')}` : g.volume,
-		'Last backup': link([g.stored ? timeAgo(g.stored) : 'none', without(g.leftOut)].filter(Boolean).join(', '), [
-			'guests',
-			g.name,
-			'backups',
-		]),
+		'Last backup': link(lastBackup, ['guests', g.name, 'backups']),
 		'Backup booted': g.stored ? lastBooted(g.name) : null,
 	});
 	const edit =

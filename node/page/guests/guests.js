@@ -3,7 +3,7 @@
 import { troubleLine } from '../components/health.js';
 import { unanswered } from '../components/known.js';
 import { aboutGuest } from '../model/findings.js';
-import { timeAgo, plural, formatPercent, formatRate, formatSize, timeSince, without } from '../model/format.js';
+import { backupAge, plural, formatPercent, formatRate, formatSize, timeSince, without } from '../model/format.js';
 import { lineChart } from '../ui/charts.js';
 import { button, h, onValue } from '../ui/dom.js';
 import { empty, link, pageHeader } from '../ui/layout.js';
@@ -88,7 +88,7 @@ const COLUMNS = {
 	'Last backup': {
 		kind: 'stored',
 		weight: g => 2 ** 40 - (g.stored ?? 0),
-		cell: g => [g.stored ? timeAgo(g.stored) : h('span', { class: 'quiet' }, 'none'), below(without(g.leftOut))],
+		cell: g => [h('span', { class: !g.stored && 'quiet' }, backupAge(g.stored)), below(without(g.leftOut))],
 	},
 };
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialog "Import a guest", from files or a URL. It shows ringctl's plan while the user types.
+import { fetchPlan } from '../components/plan.js';
 import { upload, uploadRow, uploads } from '../components/uploads.js';
 import { proposeVolume, volumeChoice } from '../model/capacity.js';
 import { FIRMWARES, plural, formatSize } from '../model/format.js';
-import { messageLines, run } from '../model/ringctl.js';
 import { startTask } from '../model/tasks.js';
 import { dialog } from '../ui/dialog.js';
 import { button, field, h, onValue } from '../ui/dom.js';
@@ -12,6 +12,7 @@ import { redraw } from '../ui/router.js';
 import { baseName, completePaths, filesOn, kindOf, refreshFiles, uploadButton } from './files.js';
 import { networkName, networkOptions } from './networks.js';
 
+/** @import { Plan } from '../components/plan.js' */
 /** @import { Upload } from '../components/uploads.js' */
 /** @import { Cluster } from '../model/cluster.js' */
 /** @import { Dialog } from '../ui/dialog.js' */
@@ -31,12 +32,10 @@ import { networkName, networkOptions } from './networks.js';
  * @typedef {{memory: number, cpus: number, firmware: string, tpm: boolean, disks: {size: number | null, bus: string,
  *     from: string | null}[], files?: string[],
  *     cards: {model: string, bridge: string | null, mac: string | null, was_on?: string | null}[]}} Machine
- * @typedef {{ok: boolean, machine: Machine | null, messages: string[]}} Plan
  */
 const DELAY = 400; /* ms without typing until ringctl is asked */
 /** Logs and saved memory in a machine's folder. They are not uploaded. */
 const UNUSED = /\.(log|vswp|vm(em|sd|sn|xf|cx|rs|gs))$/i;
-const MESSAGE = /^(?:ringctl guest(?: import)?: |(.*?): (error|warning|note): )(.*)/;
 
 /** A form that was closed during its uploads opens again as it was. @type {Form | null} */
 let draft = null;
@@ -78,25 +77,15 @@ function obstacleOf(form) {
 	return gap && `Enter the MAC address of card ${gap}, too.`;
 }
 
-/** @param {string | null} node @param {string[]} args @param {AbortSignal} signal @returns {Promise<Plan>} */
-async function askPlan(node, args, signal) {
-	const { status, out, err } = await run(node, ['ringctl', ...args, '--plan', '--json'], true, undefined, signal);
-	const [json = ''] = /^\{$[^]*^\}$/m.exec(out) ?? [];
-	const messages = messageLines(`${out.replace(json, '')}\n${status === null ? err : ''}`);
-	try {
-		const machine = JSON.parse(json);
-		return { ok: status === 0, machine: machine.known ? machine : null, messages };
-	} catch {
-		return { ok: status === 0, machine: null, messages };
-	}
-}
+/** @param {Plan | null} plan @returns {Machine | null} */
+const machineOf = plan => (plan?.whole?.known ? plan.whole : null);
 
-/** @param {Plan} plan */
-function planView({ ok, machine: m, messages }) {
-	const items = messages.map(line => {
-		const [, subject, kind = 'error', text = line] = MESSAGE.exec(line) ?? [];
-		return h('li', { class: kind }, subject && `${subject.replace(/.*(\/|: )/, '')}: `, text);
-	});
+/** The form has the fields for what a message proposes. @param {Plan} plan */
+function planView(plan) {
+	const m = machineOf(plan);
+	const items = plan.messages.map(({ severity, subject, text }) =>
+		h('li', { class: severity }, subject && `${subject.replace(/.*(\/|: )/, '')}: `, text),
+	);
 	const hardware = m && [
 		[
 			'Hardware',
@@ -117,7 +106,7 @@ function planView({ ok, machine: m, messages }) {
 		{ class: 'card import-plan', role: 'status' },
 		hardware
 			? properties(Object.fromEntries(hardware))
-			: ok && h('p', {}, 'Its hardware is known only once it is downloaded and unpacked.'),
+			: !plan.refused && h('p', {}, 'Its hardware is known only once it is downloaded and unpacked.'),
 		items.length > 0 && h('ul', { class: 'messages' }, items),
 	);
 }
@@ -336,11 +325,11 @@ export function importGuest(now, from) {
 		clearTimeout(timer);
 		if (!key) return;
 		timer = window.setTimeout(async () => {
-			const answer = await askPlan(node(), argsOf(form), self.signal);
+			const answer = await fetchPlan(node(), argsOf(form), self.signal);
 			if (key !== asked) return;
 			plan = answer;
-			form.adapters = plan.machine?.cards.length || form.adapters;
-			form.cards = (plan.machine?.cards ?? []).map((card, i) => ({
+			form.adapters = machineOf(plan)?.cards.length || form.adapters;
+			form.cards = (machineOf(plan)?.cards ?? []).map((card, i) => ({
 				wasOn: card.was_on,
 				found: form.text[`card${i + 1}`] ? form.cards[i]?.found : card.bridge,
 			}));
@@ -349,7 +338,7 @@ export function importGuest(now, from) {
 	}
 	async function onsubmit(/** @type {Event} */ event) {
 		event.preventDefault();
-		if (!plan?.ok || busy) return;
+		if (!plan || plan.refused || busy) return;
 		busy = true;
 		error = await startTask(node(), argsOf(form));
 		busy = false;
@@ -361,14 +350,14 @@ export function importGuest(now, from) {
 		return h(
 			'form',
 			{ onsubmit },
-			...fields(form, now(), plan?.machine?.memory),
+			...fields(form, now(), machineOf(plan)?.memory),
 			plan ? planView(plan) : h('p', { class: 'quiet', role: 'status' }, obstacleOf(form) || 'Checking …'),
 			error && h('p', { class: 'error', role: 'alert' }, error),
 			h(
 				'footer',
 				{},
 				button(pending(form).length ? 'Finish later' : 'Cancel', close),
-				h('button', { class: 'main', disabled: !plan?.ok }, 'Import'),
+				h('button', { class: 'main', disabled: !plan || plan.refused }, 'Import'),
 			),
 		);
 	}

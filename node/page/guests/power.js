@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Starting and stopping guests, one or several at once, and their states in words.
 import { perform } from '../components/confirm.js';
-import { startAnyway } from '../model/actions.js';
+import { powerOffGuest, startAnyway } from '../model/actions.js';
 import { button, h } from '../ui/dom.js';
 
 /** @import { Cluster, Guest } from '../model/cluster.js' */
@@ -55,7 +55,7 @@ const POWER = {
 		states: ['running', 'paused', 'changing', 'failed'],
 		args: ['stop', '--force'],
 		dangerous: true,
-		text: 'This is like pulling the plug. Unsaved data is lost.',
+		text: powerOffGuest('').text,
 	},
 };
 /** The labels that powerButton() accepts. */

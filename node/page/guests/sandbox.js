@@ -2,6 +2,7 @@
 // The screen of a backup that runs in a sandbox. Any node may have it, so all are asked.
 import { taskLine } from '../components/activity.js';
 import { perform } from '../components/confirm.js';
+import { showOutput } from '../components/job.js';
 import { timeZone } from '../model/format.js';
 import { sleep } from '../model/poll.js';
 import { parseOutput, run } from '../model/ringctl.js';
@@ -54,8 +55,9 @@ export function sandboxPage(guest, signal) {
 		}
 	})();
 	async function end() {
-		await run(screen.node, ['virsh', '--connect', 'qemu:///system', 'destroy', DOMAIN]);
-		navigate('guests', guest, 'backups');
+		const asked = run(screen.node, ['virsh', '--connect', 'qemu:///system', 'destroy', DOMAIN], true);
+		if ((await asked).status === 0) navigate('guests', guest, 'backups');
+		else showOutput('The sandbox may still run', asked);
 	}
 	return () => {
 		const live = { disabled: !screen.connected };

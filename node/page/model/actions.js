@@ -147,6 +147,15 @@ export const startAnyway = names => ({
 	minor: true,
 });
 
+/** Ends a guest that does not shut down. @param {string} name @returns {Action} */
+export const powerOffGuest = name => ({
+	title: `Power off ${name}`,
+	submitLabel: 'Power off',
+	args: ['guest', 'stop', name, '--force'],
+	text: 'This is like pulling the plug. Unsaved data is lost.',
+	dangerous: true,
+});
+
 /** Writes a guest's disks and definition among its volume's files. @param {string} name @returns {Action} */
 export const exportGuest = name => ({
 	title: `Export ${name}`,
@@ -505,6 +514,13 @@ export function simpleAction(command, node) {
 	return { title: node ? `${title} on ${node}` : title, submitLabel, text, program, args, node, minor };
 }
 
+/** @param {string} verb after "guest" @param {string} name @param {boolean} forced @returns {Action | null} */
+function guestAction(verb, name, forced) {
+	if (verb === 'start') return forced ? startAnyway([name]) : startGuest(name);
+	if (verb === 'stop' && forced) return powerOffGuest(name);
+	return verb === 'eject' ? eject(name) : null;
+}
+
 /** @param {string} verb after "backup" @param {string} word after that @returns {Action | null} */
 function backupAction(verb, word) {
 	if (verb === 'now') return backUp(word);
@@ -524,7 +540,7 @@ function ringctlAction([one, two, three, ...rest], node, { summary, subject }, n
 	if (one === 'undrain') return undrain(two);
 	if (one === 'drain' && three === '--force') return forceDrain(two, summary);
 	if (one === 'drain' && three === '--reboot') return restartNode(two);
-	if (one === 'guest' && two === 'start') return startGuest(three);
+	if (one === 'guest') return guestAction(two, three, rest.includes('--force'));
 	if (one === 'backup') return backupAction(two, three);
 	if (one === 'restore' && rest[0] === '--partial') return acceptZeros(two);
 	if (one === 'scrub') return scrub(node);

@@ -49,7 +49,7 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {number | null} cpus likewise
  * @property {AtReboot | null} [atReboot]
  * @property {string | null} [revision]
- * @property {number | null} stored when it was last backed up, seconds since 1970
+ * @property {number | null} [stored] when it was last backed up, seconds since 1970; null: never
  * @property {number[]} [leftOut] the disks that this backup lacks
  * @property {number | null} started
  * @property {boolean | null} screen
@@ -66,6 +66,7 @@ import { aboutNode, findingsOf, healthOf, needsAttention, toleranceOf } from './
  * @property {Guest[]} guests
  * @property {Health} health
  * @property {boolean | null} quorate
+ * @property {boolean} pacemaker it answers on this node; else guests and their backups may be missing
  * @property {Finding[]} findings
  * @property {Tolerance[]} canLose
  * @property {Capacity | null} capacity
@@ -213,7 +214,7 @@ function guests(own, list) {
 			priority: listed?.priority,
 			...sizes(listed),
 			revision: listed?.revision,
-			stored: seen?.stored ?? null,
+			stored: own.quorum.pacemaker ? (seen?.stored ?? null) : undefined,
 			leftOut: seen?.left_out,
 			started: listed?.started ?? null,
 			screen: listed?.screen ?? null,
@@ -272,6 +273,7 @@ export function clusterOf(self, seen, list, loads, stale, last = new Map()) {
 		guests: running,
 		health: healthOf(findings),
 		quorate: own.quorum.quorate,
+		pacemaker: own.quorum.pacemaker,
 		findings,
 		canLose: toleranceOf(fresh, silent),
 		capacity: fresh.find(s => s.capacity)?.capacity ?? null,

@@ -117,7 +117,12 @@ const pacemaker = f => ({ label: 'Show details', look: { node: f.from, args: ['c
 const cables = look('ringctl cables');
 const backups = guestTab('Show the backups', 'backups');
 const hardware = guestTab('Show the hardware', 'hardware');
-const release = page('Install the release', 'settings', 'media-and-releases');
+/** @type {Offer} */
+const release = () => ({
+	label: 'Install the release',
+	to: ['settings', 'media-and-releases'],
+	commands: ['ringlet apply'],
+});
 const medium = page('Make a medium', 'settings', 'media-and-releases');
 const destination = page('Test or change the destination', 'settings', 'backups');
 const alarms = page('Open the alarm settings', 'settings', 'alarms');
@@ -206,7 +211,7 @@ export const CHECKS = {
 	'array-missing': [ARRAY, disks, logs],
 	'array-degraded': [DISK, disks],
 	'array-rebuilding': [DISK],
-	'array-unreadable': [BLOCK, logs],
+	'array-unreadable': [BLOCK, disks, logs],
 	'root-parity': ['repair.md#root-has-parity'],
 	'sectors-differ': ['repair.md#enlarge-the-volumes', disks],
 
@@ -373,8 +378,8 @@ export function remedyOf(f, cluster) {
 
 /** By a subcommand of `ringctl guest`: the guest's tab that has its button. @type {Record<string, string>} */
 const TABS = {
+	autostart: 'hardware',
 	console: 'console',
-	eject: 'hardware',
 	password: 'summary',
 	reboot: 'summary',
 	set: 'hardware',
@@ -385,9 +390,10 @@ const TABS = {
 
 /** The page for a command of ringctl. @param {string[]} args @param {string} node @returns {Cure | null} */
 function placeOf([one, two, three], node) {
-	if (one === 'status') return { label: 'Show the overview', to: [] };
+	if (one === 'status' || one === 'repair') return { label: 'Show the overview', to: [] };
 	if (one === 'disk') return { label: `Show the disks of ${node}`, to: ['nodes', node, 'disks'] };
 	if (one === 'esxi') return { label: 'Import from ESXi', to: ['esxi'] };
+	if (one === 'guest' && two === 'list') return { label: 'Show the guests', to: ['guests'] };
 	if (one === 'guest' && TABS[two]) return { label: `Open ${three}`, to: ['guests', three, TABS[two]] };
 	if (one === 'backup' && two === 'detach') return { label: `Open ${three}`, to: ['guests', three, 'backups'] };
 	return one === 'backup' || one === 'restore' ? { label: 'Show the backups', to: ['backups'] } : null;
@@ -403,6 +409,7 @@ function placeOf([one, two, three], node) {
 export function cureFor(remedy, node, { nodes }) {
 	const action = remedyAction({ remedy, run_on: null, from: node, summary: '', subject: null }, nodes);
 	if (action) return doing(action);
+	if (remedy[0] === 'journalctl') return { label: 'Show the logs of a node', to: ['nodes'] };
 	return remedy[0] === 'ringctl' ? placeOf(remedy.slice(1), node) : null;
 }
 
@@ -434,6 +441,14 @@ function withLabels(advice, cures) {
 	});
 }
 
+const NEW_DISK = 'put a new disk in, and choose it under Disks';
+/** By check: the advice in place of one whose command is no remedy as it stands. @type {Record<string, string>} */
+const BY_CLICKS = {
+	'disk-errors': NEW_DISK,
+	'disk-worn': NEW_DISK,
+	'profile-not-saved': 'download them, and keep them off site',
+};
+
 /**
  * A finding's advice. It has no command for which there is a button, but leads to that button.
  * @param {Finding} f
@@ -447,7 +462,10 @@ export function adviceOf(f, cluster) {
 	const isGone = ['disk-missing', 'disk-failed'].includes(f.code) && stateOf(f, cluster) !== 'partly';
 	if (isGone && (!f.remedy || f.remedy.includes('--erase')))
 		return `${takeOut(f, cluster) ? 'take it out, ' : ''}put a new disk in, and choose it here or under Disks`;
+	if (BY_CLICKS[f.code] && /\bring(ctl|let) /.test(f.advice ?? '')) return BY_CLICKS[f.code];
 	const cure = typeof f.remedy_lead === 'string' && remedyOf(f, cluster);
-	if (!cure) return f.advice && withLabels(f.advice, curesOf(f, cluster).cures);
-	return f.remedy_lead && (cure.minor ? `${f.remedy_lead}, click "${cure.label}"` : `${f.remedy_lead}:`);
+	const advice = cure
+		? f.remedy_lead && (cure.minor ? `${f.remedy_lead}, click "${cure.label}"` : `${f.remedy_lead}:`)
+		: f.advice;
+	return advice && withLabels(advice, curesOf(f, cluster).cures);
 }

@@ -46,6 +46,9 @@ export function timeSince(time) {
 export const timeAgo = time =>
 	time - Date.now() / 1000 < 3600 ? `${timeSince(time)} ago` : 'in the future: check the clocks';
 
+/** The age of a guest's last backup. @param {number | null | undefined} time null: it has none */
+export const backupAge = time => (time ? timeAgo(time) : time === null ? 'none' : 'unknown');
+
 /** A number with its noun, such as "2 guests". @param {number} n @param {string} noun */
 export const plural = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`;
 

@@ -227,7 +227,7 @@ interface Status {
 	disks: StatusDisk[];
 	arrays: StatusArray[];
 	volumes: StatusVolume[];
-	quorum: { quorate: boolean | null; votes: number | null; expected: number | null };
+	quorum: { quorate: boolean | null; votes: number | null; expected: number | null; pacemaker: boolean };
 	networks: StatusNetwork[];
 	guests: StatusGuest[];
 	can_lose: { nodes_text?: string; nodes: string[] | null; any_cable: boolean | null; any_disk: boolean | null };

@@ -26,12 +26,16 @@ export const logsPage = node => () => {
 	let round = 0;
 	const options = () => [`--boot=${boot}`, `--priority=${level}`, `--lines=${lines}`];
 	const boots = query(() => run(node, ['journalctl', '--list-boots', '--output=json']).then(parseOutput));
-	const log = query(() => run(node, ['journalctl', '--quiet', '--no-hostname', ...options()]));
+	const log = query(async () => {
+		const filter = options();
+		return { filter, result: await run(node, ['journalctl', '--quiet', '--no-hostname', ...filter]) };
+	});
 	return () => {
 		/** @type {Boot[]} */
 		const all = boots(String(round)) ?? [];
 		const earlier = all.filter(one => one.index < 0).reverse();
-		const answer = log(`${options()} ${round}`);
+		const last = log(`${options()} ${round}`);
+		const answer = last && last.filter.join() === options().join() ? last.result : undefined;
 		return [
 			h(
 				'div',

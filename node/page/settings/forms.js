@@ -57,6 +57,9 @@ export const profilePage = view => () => {
 	};
 };
 
+/** A profile may write a switch in several ways. @param {string} value */
+const optionOf = value => value.replace(/^(on|yes|true)$/i, 'on').replace(/^(off|no|false)$/i, 'off');
+
 /** @param {Row} row @param {string} value @param {(text: string) => void} take */
 function control({ key, label, hint, secret, wide, options }, value, take) {
 	const type = /password|secret|account_key/i.test(key) ? 'password' : 'text';
@@ -64,7 +67,7 @@ function control({ key, label, hint, secret, wide, options }, value, take) {
 		? { placeholder: 'unchanged', autocomplete: 'new-password' }
 		: { placeholder: hint, autocomplete: 'off' };
 	const input = options
-		? select(label, options, value, take)
+		? select(label, options, optionOf(value), take)
 		: h('input', { type, name: key, value, spellcheck: 'false', oninput: onValue(take), ...how });
 	return h('div', { 'data-key': key, class: wide && 'wide' }, field(label, input));
 }

@@ -94,4 +94,19 @@ async function closedPlan() {
 	}
 }
 
-export default { duringDrain, duringRebuild, spareDisk, namedCopy, sizes, closedPlan };
+/** Somebody else adds a disk while the dialog is open. */
+async function planFollows() {
+	const page = await see('healthy#/guests/web/snapshots');
+	await page.click('Roll back: installed');
+	await page.wait(says('all that it has written'));
+	first.answer = (argv, _, say) => {
+		if (!argv.includes('--plan')) return null;
+		say(`${JSON.stringify({ losses: [{ text: 'its disk disk2.raw is deleted' }] }, null, 1)}\n`);
+		return { exit: 0 };
+	};
+	tell('other', 'begin ringctl guest set web --disk 2=1G');
+	tell('other', 'end 0');
+	await page.wait(`${says('disk2.raw is deleted')} && !document.querySelector('dialog .main').disabled`);
+}
+
+export default { planFollows, duringDrain, duringRebuild, spareDisk, namedCopy, sizes, closedPlan };

@@ -112,6 +112,28 @@ async function keptWithAge() {
 	assert.equal(await page.ask(count('.tab button:enabled')), 0);
 }
 
+async function backupsKept() {
+	const page = await see('stored#/guests/web/backups');
+	await page.wait(says('2 older backups'));
+	refuse(/backup list/);
+	finished('start', 'guest start web', 0);
+	assert.match(await page.wait(NOTE), AGE);
+	assert.ok(await page.ask(says('2 older backups')));
+}
+
+/** Only Pacemaker knows all guests, and their last backups. */
+async function withoutPacemaker() {
+	await edit('stored', 'status --json', status => {
+		status.quorum.pacemaker = false;
+		status.guests = [];
+	});
+	const page = await see('stored');
+	await page.wait(says('Pacemaker does not answer'));
+	assert.doesNotMatch(await page.ask("document.querySelector('.tiles').innerText"), /None yet|No guest/);
+	await page.go('#/guests');
+	assert.equal(await page.wait("document.querySelector('td.stored').innerText.trim()"), 'unknown');
+}
+
 /** The rows of one filter are no answer for another. */
 async function filter() {
 	const page = await see('healthy#/events');
@@ -119,6 +141,11 @@ async function filter() {
 	first.answer = (argv, _, __, gone) => (argv[1] === 'events' ? gone : null);
 	await page.pick('[aria-label=Kind]', 'login');
 	await page.wait(`${says('Loading …')} && !${says('before-upgrade')}`);
+	first.answer = (argv, _, __, gone) => (argv.includes('--priority=err') ? gone : null);
+	await page.go('#/nodes/node1/logs');
+	await page.wait(says('SATA link down'));
+	await page.pick('[aria-label=Level]', 'err');
+	await page.wait(`${says('Loading …')} && !${says('SATA link down')}`);
 }
 
 /** The login ends in another tab. Late answers do not hide that, and no node is blamed. */
@@ -179,8 +206,8 @@ async function together() {
 		return { exit: 0 };
 	};
 	const onNode = command =>
-		command.startsWith('date')
-			? execSync(`TZ=UTC ${command}`, { encoding: 'utf8' })
+		command.startsWith('printf')
+			? execSync(`export TZ=UTC; ${command}`, { encoding: 'utf8' })
 			: JSON.stringify({ tasks: [...records.values()] });
 	const one = await see('healthy', { zone: 'Asia/Tokyo' });
 	const other = browser(process.argv[2]);
@@ -201,6 +228,8 @@ export default {
 	alreadyRunning,
 	report,
 	keptWithAge,
+	backupsKept,
+	withoutPacemaker,
 	filter,
 	loginEnds,
 	startWhileSilent,

@@ -20,7 +20,7 @@ async function oneClock() {
 	tell('task', 'begin ringctl scrub');
 	tell('task', 'end 1', { begun: night, ended: night + 1800 });
 	const page = await see('stored#/guests/web/backups', { zone: 'Asia/Tokyo' });
-	await page.wait(`${says('older backups')} && ${says('Backup of')} && ${says('Failed, 2026-12-22 02:30 CET')}`);
+	await page.wait(`${says('2 older backups')} && ${says('Backup of')} && ${says('Failed, 2026-12-22 02:30 CET')}`);
 	await page.click('Restore: web of 2026-12-22 01:00');
 	await page.wait(says('backup of 2026-12-22 02:00 CET'));
 	assert.equal((await page.ask(TEXT)).match(/2026-12-22 02:00 CET/g).length, 3); /* list, boot test and dialog */

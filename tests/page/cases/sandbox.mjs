@@ -36,7 +36,6 @@ async function screen() {
 	await page.click('End the sandbox');
 	await page.wait(says('Boot test'));
 	assert.deepEqual([...sandboxes.keys()], ['node1']);
-	sandboxes.clear();
 }
 
 export default { verdicts, screen };

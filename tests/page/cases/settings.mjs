@@ -147,4 +147,17 @@ async function support() {
 	assert.equal(await page.ask('saved[0].text()'), 'the report on <node1>');
 }
 
-export default { media, job, secrets, crash, support };
+/** A profile may write "yes" for "on", and "no" for "off". */
+async function switches() {
+	first.answer = (argv, _, say) => {
+		if (argv.join(' ') !== 'ringlet here profile') return null;
+		say('[backup]\nboot-test = No\n[alarm]\nheartbeat-findings = yes\n');
+		return { exit: 0 };
+	};
+	const page = await see('healthy#/settings/backups');
+	await page.wait("document.querySelector('[data-key=boot-test] select').value === 'off'");
+	await page.go('#/settings/alarms');
+	await page.wait("document.querySelector('[data-key=heartbeat-findings] select').value === 'on'");
+}
+
+export default { switches, media, job, secrets, crash, support };
