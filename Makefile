@@ -47,7 +47,7 @@ $(HOT:%.c=$(B)/%.o): OPTIMIZE := -O2
 LIBS_BASE      := -ljson-c -lmnl -lhogweed -lnettle -lm
 LIBS_DISK      := -lfdisk -lblkid
 LIBS_XML       := -lxml2
-LIBS_ringlet   := $(LIBS_BASE) $(LIBS_XML) -larchive -liso9660 -lcdio -lpthread
+LIBS_ringlet   := $(LIBS_BASE) $(LIBS_XML) -larchive -liso9660 -lcdio -lcrypt -lpthread
 LIBS_installer := $(LIBS_BASE) $(LIBS_DISK) -larchive -lkmod -lpthread
 LIBS_ringctl   := $(LIBS_BASE) $(LIBS_DISK) $(LIBS_XML) -larchive -lz -lpthread
 

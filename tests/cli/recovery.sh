@@ -9,7 +9,7 @@ if [ -z "${OWN_RUN-}" ]; then
 	unshare --map-root-user --mount --net true 2>/dev/null || skip "no name spaces for users here"
 	OWN_RUN=yes exec unshare --map-root-user --mount --net "$0" "$@"
 fi
-tests/needs rclone ip nsenter jq python3 || exit
+tests/needs rclone ip nsenter jq perl python3 || exit
 restic=$PWD/build/root/usr/bin/restic # as make iso unpacks it
 [ -x "$restic" ] || skip "the nodes' restic is not built"
 mount -t tmpfs tmpfs /run
@@ -95,7 +95,18 @@ test_sealed() {
 	LC_ALL=C sed 's/"cluster": "c"/"cluster": "d"/' $medium >changed.iso
 	refused 'does not open' "$ringlet" unlock changed.iso <passphrase
 	refused checksum "$ringlet" inspect changed.iso
+	LC_ALL=C sed 's/"salt": "./"salt": "$/' $medium >changed.iso
+	refused 'is damaged' "$ringlet" unlock changed.iso <passphrase
 	succeeds "$ringlet" reset $medium && cmp $medium base.iso
+}
+
+# As docs/reference/formats.md has it. ChaCha20's counter is 1 for the first block of text.
+test_other_tools_open_it() {
+	xorriso -osirrox on -indev $medium -extract /ringlet/plan.img plan.img 2>/dev/null
+	cpio -i --quiet --to-stdout recovery.json <plan.img >envelope
+	key=$(perl -e 'print crypt $ARGV[0], $ARGV[1]' "$passphrase" "\$y\$jDT\$$(jq -r .salt envelope)" | sha256sum | cut -c -64)
+	jq -r .content envelope | base64 -d | head -c -16 | openssl enc -d -chacha20 -K "$key" -iv "01$(printf %030d 0)" >content
+	jq -j .secrets content | cmp - c.secrets
 }
 
 test_making() {

@@ -30,8 +30,8 @@ int cmd_recovery_medium(struct call *call)
 static int unlock(struct json_object *envelope, const char *folder, struct report *report)
 {
 	const char *name = json_string(envelope, "cluster");
-	struct json_object *content = seal_open(envelope, console_ask_hidden("Passphrase: "));
-	int result = content ? 0 : -report_error(report, NULL, "this passphrase does not open the medium");
+	struct json_object *content = seal_open(envelope, console_ask_hidden("Passphrase: "), report);
+	int result = content ? 0 : 1;
 	if (result == 0 && folder && mkdir(folder, 0700) < 0)
 		result = -report_error(report, folder, "cannot be created: %s", strerror(errno));
 	if (result == 0 && folder)

@@ -66,12 +66,13 @@ static void begin_setup(struct recovery *r, const char *boot_words)
 
 static struct json_object *unlock(struct json_object *envelope)
 {
+	struct report report = REPORT_NULL;
 	struct json_object *content;
 	printf("\nThis medium brings cluster %s back from its backups. It was made on %s.\n"
 	       "Nothing is written before you agree. The keyboard is American.\n\n",
 	       json_string(envelope, "cluster"), date_format("%Y-%m-%d", json_int(envelope, "made")).s);
-	while (!(content = seal_open(envelope, console_ask_hidden("Passphrase: "))))
-		puts("  error: this passphrase does not open the medium");
+	while (!(content = seal_open(envelope, console_ask_hidden("Passphrase: "), &report)))
+		console_report(&report);
 	return content;
 }
 

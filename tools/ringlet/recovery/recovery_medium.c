@@ -131,11 +131,12 @@ static int write_iso(struct making *m, const char *folder, struct report *report
 	json_put_number(envelope, "made", m->made);
 	json_put_string(envelope, "version", RINGLET_VERSION);
 	json_put_string(envelope, "medium", m->areas.sums_digest);
-	seal_close(envelope, content, m->passphrase);
+	int result = seal_close(envelope, content, m->passphrase, report);
 	json_object_put(content);
 	char *text = json_text(envelope);
 	m->path = xasprintf("%s/%s-recovery.iso", folder, cluster->profile->name);
-	const int result = stamp_recovery(cluster, text, m->base, m->path, report);
+	if (result == 0)
+		result = stamp_recovery(cluster, text, m->base, m->path, report);
 	free(text);
 	return result;
 }
