@@ -79,6 +79,9 @@ test_units() {
 	! grep -rs '^OOMScoreAdjust=-' $units/libvirtd.* $units/ssh.* node/units/ringlet-backup.* node/units/ringlet-care.* \
 		node/units/ringlet-fill@.* node/units/ringlet-restore.* | grep . || fail "these hand their protection on"
 	grep -qx Before=pacemaker.service $units/corosync-qdevice.service.d/ringlet.conf || fail "the device's vote would end before the guests"
+	# Without a name server, looking up the profile's names takes seconds.
+	! grep 'monitor hosts\|^After=.*hosts' node/units/ringlet-alarm.* node/units/ringlet-health.* || fail "checks or alarms wait for names"
+	grep -qx Wants=ringlet-hosts.service node/units/ringlet-health.service || fail "nothing keeps the addresses"
 	# These write to the root file system, and no timer starts them a second time.
 	for unit in $units/console-setup.service.d/ringlet.conf node/units/ringlet-admins.service node/units/ringlet-cacert.service; do
 		grep -qx Restart=on-failure "$unit" || fail "$unit would stay failed after a full disk"
