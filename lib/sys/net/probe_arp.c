@@ -66,6 +66,7 @@ static size_t take_answer(int fd, const struct arp_frame *request, struct neighb
 	vlan_tag_strip(frame, &length);
 	memcpy(&answer, frame, sizeof answer);
 	if (length < offsetof(struct arp_frame, padding) || answer.ethernet.ether_type != htons(ETHERTYPE_ARP) ||
+	    answer.arp.arp_op != htons(ARPOP_REPLY) || /* requests still arrive if the port only fails to send */
 	    memcmp(answer.arp.arp_tha, request->arp.arp_sha, ETH_ALEN) != 0 || !if_indextoname(index, port) ||
 	    !probe_bridged("", LAN_BRIDGE, port))
 		return 0;
