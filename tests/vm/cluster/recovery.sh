@@ -60,7 +60,8 @@ begin_server() { # NUMBER
 	switch_on "node$1" serial --medium usb --iso "$stick" --disks 'nvme*2' --nic e1000e --mac-seed "2$1"
 	after_verdict Passphrase:
 	answer Passphrase: 'not the passphrase'
-	answer 'Passphrase:' "$passphrase"
+	sees 'does not open the medium'
+	answer Passphrase: "$passphrase"
 	answer 'Number of this server' "$1"
 }
 end_server() {
@@ -69,8 +70,7 @@ end_server() {
 	[ "$node" = node2 ] || unchanged
 	answer "Type 'erase'" erase
 	answer 'Take the backups over' ''
-	file_has "$dir/$node.console" 'does not open the medium'
-	file_lacks "$dir/$node.console" "$passphrase"
+	if read_to=0 shows "$passphrase"; then fail "the console shows the passphrase"; fi
 	comes_up "$node"
 }
 
