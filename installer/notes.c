@@ -212,9 +212,10 @@ static void save_support(const struct installation *it, const char *log)
 void notes_save_report(const struct installation *it)
 {
 	char *log = read_file(STAGE_LOG, NULL, LOG_LIMIT);
+	const bool to_be_a_node = !it->envelope; /* a recovery is rehearsed on any PC */
 	if (note(it, REPORT_AREA, log ? log : "there is no log\n") == 0)
 		say("This log is on the medium (%s): " REPORT_AREA "%s", it->medium.device,
-		    notes_add_server(it) == 0 ? ", and the facts of this machine: " FACTS_AREA : "");
+		    to_be_a_node && notes_add_server(it) == 0 ? ", and the facts of this machine: " FACTS_AREA : "");
 	save_support(it, log ? log : "");
 	free(log);
 }

@@ -89,7 +89,8 @@ test_sealed() {
 	refused 'does not open' "$ringlet" unlock $medium -o opened <<<'five words that nobody guessed'
 	[ ! -e opened ] || fail "a wrong passphrase has written something"
 	succeeds "$ringlet" unlock $medium -o opened <passphrase
-	cmp c.conf opened/c.conf && cmp c.secrets opened/c.secrets
+	cmp c.conf opened/c.conf
+	cmp c.secrets opened/c.secrets
 	refused 'File exists' "$ringlet" unlock $medium -o opened <passphrase
 	refused 'is no recovery medium' "$ringlet" unlock out/c-node1.iso <passphrase
 	LC_ALL=C sed 's/"cluster": "c"/"cluster": "d"/' $medium >changed.iso
@@ -167,6 +168,7 @@ test_two_servers_elsewhere() {
 	settings
 	file_has settings 'network = 198.51.100.0/24' 'gateway = 198.51.100.1' 'address = 198.51.100.22' 'count = 2' 'first = web' "$ssh_key"
 	file_lacks settings 192.0.2. node3 OLD
+	equals "$(grep -A 2 -Fx '[node node1]' settings | tail -n 1)" "lan = mac $(ip -j link show eth1 | jq -r '.[0].address')"
 	equals "$(cat made/node plan/nodes/node2/root/var/lib/ringlet/{restore,addresses} | xargs)" '1 2026-12-23 23:59 192.0.2.9 nas.office.test'
 	cmp {plan/nodes/node2/root,node2}/etc/ringlet/backup.env
 	cmp {plan/nodes/node2/root,node2}/etc/ssh/ssh_host_ed25519_key
@@ -195,15 +197,19 @@ test_more_servers_take_the_answers() {
 	first_server_runs
 	recover 0 "$passphrase" 5 198.51.100.21 '<' 4 '' recover
 	says 'has only 4 servers' 'becomes node4, at 198.51.100.24' 'backups: 2026-12-22 23:59'
-	diff -r -x authorized_keys -x files.sha256 {first,plan}/nodes/node4 && diff {first,plan}/profile.conf
+	diff -r --no-dereference -x authorized_keys -x files.sha256 {first,plan}/nodes/node4
+	diff {first,plan}/profile.conf
 	equals "$(cat made/node)" 4
 	file_has plan/profile.conf 'spare = node4'
+	sed -i "s/$password/rotated/" first/nodes/node1/root/root/.ringlet/kept.json
+	recover 1 "$passphrase" 2 198.51.100.21 '<'
+	says 'has to show its login' && lacks 'becomes node2'
 	recover 1 "${two_elsewhere[@]}"
 	says 'another machine has the address 198.51.100.21'
 }
 
 test_same_network() {
-	recover 0 "$passphrase" 1 '' '' '' '' '' '' '' recover
+	recover 0 "$passphrase" 1 '' '' '' '' '<' '' '' '' '' recover # back from the name server to the gateway
 	settings
 	file_has settings 'certificate = own.crt' 'dns = 192.0.2.53' 'address = 192.0.2.10' 'address = 192.0.2.13'
 	lacks 'left out'
@@ -221,27 +227,42 @@ test_small_servers() {
 	matches '^  db .* r1  NO MEMORY$'
 }
 
+# A rehearsal has left the facts of a small PC on the stick.
+test_seen_before() {
+	look() { printf '# ---- facts of this machine %s here ----\n' begin end | sed '1r facts'; }
+	server 8G 100G && sed -i 's/NEW1/PC/; s/52:54/52:56/' facts && look >seen
+	server 64G 1T && look >>seen && mv seen facts
+	recover 1 "$passphrase" 1 '' "${two_elsewhere[@]:2}" '' stop
+	says 'has looked at PC, with 8.0 GiB' 'do not fit'
+	recover 1 "$passphrase" 1 what No "${two_elsewhere[@]:2}" '' stop
+	says 'answer yes or no' 'All guests with a backup fit: 3'
+}
+
 test_unreachable_backups() {
+	sed -i 's|^to = .*|to = s3:https://nas.office.test/b\nregion = eu\ncacert = own.crt|' c.conf
+	printf '[backup]\nAWS_ACCESS_KEY_ID = a\nAWS_SECRET_ACCESS_KEY = b\n' >>c.secrets
+	succeeds make_medium --passphrase-file passphrase
 	play findfs '[ "$1" = LABEL=home ] && echo /run/usb'
 	play mount 'exec /bin/mount --bind "${@: -2}"'
 	mkdir -p /run/usb && cp -r /run/nas /run/usb/c
 	rm bin/restic
-	play restic "case \$RESTIC_REPOSITORY in rest:*) echo 'connection refused' >&2 && exit 1 ;; esac; exec '$restic' \"\$@\""
+	play restic "case \$RESTIC_REPOSITORY in s3:*) echo 'connection refused' >&2 && exit 1 ;; esac; exec '$restic' \"\$@\""
 	recover 1 "${two_elsewhere[@]}" '' usb:other 'no such thing' stop
-	says 'nas.office.test:8000/: connection refused' 'no disk has the label other' 'nothing is erased' && lacks "Type 'recover'"
+	says 'nas.office.test/b: connection refused' 'no disk has the label other' 'nothing is erased' && lacks "Type 'recover'"
 	recover 0 "${two_elsewhere[@]}" usb:home '' recover
-	settings && file_has settings 'to = usb:home' && file_lacks settings rest:
+	settings && file_has settings 'to = usb:home' && file_lacks settings s3:
 	server 64G 1T '  nvme1n1p1 ext4 start=1048576 size=1073741824 label=home'
 	recover 1 "${two_elsewhere[@]}" usb:home '' recover stop
 	says 'nvme1n1: has the backups'
 }
 
+# Of a node that the new ring lacks.
 test_surviving_disks() {
-	"$ringlet" plan c.conf node2 --json >said 2>warnings
+	"$ringlet" plan c.conf node3 --json >said 2>warnings
 	server 64G 1T "disk nvme2n1 size=1T serial=S transport=nvme mark=sealed installed=0123456789abcdef" \
 		"  \"whole disk\" gpt uuid=$(jq -r '[.. | .guid? // empty][0]' said)"
 	recover 1 "${two_elsewhere[@]}" '' recover stop
-	says 'nvme2n1: belongs to a node of this cluster'
+	says 'nvme2n1: belongs to a Ringlet node'
 }
 
 run_cases "$@"

@@ -14,7 +14,7 @@
 
 #define ACCESS_KEYS "backup/copy-to|cluster/root-password-hash|web/root-login"
 #define ACCESS_FILES                                                                                                   \
-	"*  @(" BACKUP_ENVIRONMENT "|" BACKUP_CACERT "|" PROXY_ENVIRONMENT "|" FILES_PASSWORD                          \
+	"*  @(" BACKUP_ENVIRONMENT "|" BACKUP_CACERT "|" CACERT_FILE "|" PROXY_ENVIRONMENT "|" FILES_PASSWORD          \
 	"|/root/.ssh/id_ed25519|/etc/ringlet/login/admins)"
 
 /* Adds the lines of a text that fit a pattern. Frees the text. */

@@ -132,12 +132,13 @@ static void insert(struct file_list *list, const char *path, char *text)
 }
 
 /* It is none of the planned files, because `ringlet apply` renews it on all nodes before any of those. */
-static void insert_kept(struct file_list *list, const struct writer *w)
+char *node_cpio_stored(const struct cluster *cluster, const struct secrets *secrets)
 {
-	struct profile later = *w->cluster->profile;
+	struct profile later = *cluster->profile;
 	later.text = profile_after_installation(&later);
-	insert(list, STORED_FILE, json_text(stored_config(&later, w->secrets->text, w->secrets)));
+	char *text = json_text(stored_config(&later, secrets->text, secrets));
 	free(later.text);
+	return text;
 }
 
 static void put_files(struct writer *w, const char *above, int node)
@@ -145,7 +146,7 @@ static void put_files(struct writer *w, const char *above, int node)
 	struct file_list files;
 	node_files(&files, w->cluster, w->secrets, node, w->extra_key);
 	if (w->secrets && w->secrets->text)
-		insert_kept(&files, w);
+		insert(&files, STORED_FILE, node_cpio_stored(w->cluster, w->secrets));
 	if (w->secrets && w->secrets->exposed)
 		insert(&files, EXPOSED_FILE, exposed_text(file_find(&files, FILES_SUMS)->content));
 	if (w->secrets && w->secrets->restore)

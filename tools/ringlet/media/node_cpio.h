@@ -26,6 +26,9 @@ int node_cpio_write(struct text *bytes, const struct cluster *cluster, const str
  */
 int node_cpio_read(struct file_list *list, const void *bytes, size_t length, const char *where, struct report *report);
 
+/* Returns the text of STORED_FILE as the plans have it, for secret_forget(). */
+char *node_cpio_stored(const struct cluster *cluster, const struct secrets *secrets);
+
 /* Appends an archive that has only one text, at its top. 0; -1 with a report. */
 int node_cpio_write_single(struct text *bytes, const char *name, const char *text, struct report *report);
 /* Returns as much of that text as can be read, to be freed; NULL: it is no such archive. */

@@ -22,17 +22,23 @@
 #define FIND_ROUNDS 60 /* of a second each; spanning tree may block a switch's port for 50 */
 #define TAKEN_ROUNDS 3
 
+static bool read_mac(int fd, unsigned index, uint8_t mac[ETH_ALEN])
+{
+	struct ifreq own = {0};
+	const bool known = if_indextoname(index, own.ifr_name) && ioctl(fd, SIOCGIFHWADDR, &own) == 0;
+	memcpy(mac, own.ifr_hwaddr.sa_data, ETH_ALEN);
+	return known;
+}
+
 /* An ARP probe (RFC 5227) needs no address of its own, and is answered by hosts that drop pings. */
 static void probe(int fd, unsigned index, uint32_t address)
 {
-	struct ifreq own = {0};
 	struct ether_arp arp = {
 		.ea_hdr = {htons(ARPHRD_ETHER), htons(ETHERTYPE_IP), ETH_ALEN, 4, htons(ARPOP_REQUEST)}};
 	struct sockaddr_ll all = {AF_PACKET, htons(ETH_P_ARP), (int)index, .sll_halen = ETH_ALEN};
-	if (!if_indextoname(index, own.ifr_name) || ioctl(fd, SIOCGIFHWADDR, &own) < 0)
+	if (!read_mac(fd, index, arp.arp_sha))
 		return;
 	memset(all.sll_addr, 0xff, ETH_ALEN);
-	memcpy(arp.arp_sha, own.ifr_hwaddr.sa_data, ETH_ALEN);
 	memcpy(arp.arp_tpa, &(uint32_t){htonl(address)}, 4);
 	sendto(fd, &arp, sizeof arp, MSG_DONTWAIT, (struct sockaddr *)&all, sizeof all);
 }
@@ -109,6 +115,7 @@ static int find(struct lan *lan, struct link_socket *link, int fd, struct report
 {
 	uint32_t ports[PORTS_MAX + 1], taken = 0;
 	unsigned port = 0;
+	uint8_t m[ETH_ALEN];
 	raise_ports(link, lan->vlan, ports);
 	for (int i = 0; i < FIND_ROUNDS && *lan->known && !port; i++)
 		ask(fd, ports, lan->known, lan->mac, &port);
@@ -121,6 +128,9 @@ static int find(struct lan *lan, struct link_socket *link, int fd, struct report
 	if (!port)
 		return report_silence(lan, report);
 	lan->index = port;
+	if (read_mac(fd, port, m))
+		text_fit(lan->port, sizeof lan->port, "%02x:%02x:%02x:%02x:%02x:%02x", m[0], m[1], m[2], m[3], m[4],
+			 m[5]);
 	if (link_address(link, port, lan->own.address, lan->own.prefix) < 0 ||
 	    (lan->gateway && link_default_route(link, port, lan->gateway) < 0))
 		return report_error(report, NULL, "the LAN's port does not take its address: %s", strerror(errno));

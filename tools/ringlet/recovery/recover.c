@@ -7,15 +7,16 @@
 
 #include "base/date.h"
 #include "console.h"
-#include "plan/disk/disk_kin.h"
 #include "recover_parts.h"
 #include "recovery_medium.h"
 #include "ringlet/media/secrets_store.h"
 #include "ringlet/media/stamp.h"
 #include "seal.h"
 #include "sys/os/publish.h"
+#include "sys/os/run.h"
 
 #define FACTS_LIMIT (16 << 20)
+#define DAY 86400
 
 /* --- questions ---------------------------------------------------------------------------- */
 
@@ -35,13 +36,20 @@ void recover_ask_setup(struct recovery *r, enum setup_step before)
 	free(prompt);
 }
 
-void recover_ask_setting(struct recovery *r, enum recovery_setting setting, const char *words, const char *former)
+bool recover_ask_setting(struct recovery *r, enum recovery_setting setting, const char *words, const char *former)
 {
 	const char *typed = console_ask("%s [%s]: ", words, r->setting[setting] ?: former);
-	if (!*typed)
-		return;
+	if (!*typed || strcmp(typed, SETUP_BACK) == 0)
+		return !*typed;
 	free(r->setting[setting]);
 	r->setting[setting] = xstrdup(strcasecmp(typed, RECOVERY_NONE) == 0 ? RECOVERY_NONE : typed);
+	return true;
+}
+
+bool recover_ask_vlan(struct recovery *r)
+{
+	return !r->former.vlan ||
+	       recover_ask_setting(r, SETTING_VLAN, "VLAN of the LAN, or none", path_format("%u", r->former.vlan).s);
 }
 
 /* The former answers are the defaults. The setup wants a password's hash, which the new profile ignores. */
@@ -54,7 +62,6 @@ static void begin_setup(struct recovery *r, const char *boot_words)
 		(struct setup_known){.gateway = {former->gateway ?: former->nodes[0].address, former->network.prefix},
 				     .password_hash = hash,
 				     .facts = r->servers.all,
-				     .others = r->servers.count - 1,
 				     .plain = !former->encrypt,
 				     .console = true,
 				     .boot_words = boot_words};
@@ -74,6 +81,20 @@ static struct json_object *unlock(struct json_object *envelope)
 	while (!(content = seal_open(envelope, console_ask_hidden("Passphrase: "), &report)))
 		console_report(&report);
 	return content;
+}
+
+/* Certificates and the backups' dates are judged by it. A new server's clock is seldom wrong by less. */
+static void ask_clock(const struct recovery *r)
+{
+	int64_t now = time(NULL);
+	if (now > r->made - DAY)
+		return;
+	printf("This server's clock is wrong: it says %s.\n", date_format(SETUP_TIME, now).s);
+	while ((now = date_parse(console_ask("Date and time in %s: ", r->former.timezone))) < r->made - DAY)
+		printf("  error: give today's, in this form: %s\n", date_format(SETUP_TIME, r->made).s);
+	if (clock_settime(CLOCK_REALTIME, &(struct timespec){.tv_sec = now}) < 0 ||
+	    run_checked(RUN_ARGV("hwclock", "-w", "-u"), 0, NULL, NULL) < 0)
+		puts("  warning: this server's clock cannot be set; set it in the firmware");
 }
 
 static int ask_number(void)
@@ -119,23 +140,26 @@ static bool holds_backups(const struct profile *profile, const struct disk_facts
 	return false;
 }
 
-/* The installer would ask before it erases. But these disks may be all that is left. */
+/*
+ * The installer would ask before it erases. But these disks may be all that is left. A node's disks can be told only by
+ * its name, and the medium does not know those of later nodes; so all installed ones count.
+ */
 static int refuse_disks(const struct recovery *r, struct report *report)
 {
 	const struct cluster *cluster = &r->loaded.cluster;
 	const struct facts *own = r->servers.all;
 	struct disk_plan plan;
 	for (const struct disk_facts *disk = own->disks; disk < own->disks + own->disk_count; disk++)
-		if (disk->mark == MARK_SEALED && disk_kinship(disk, cluster, r->node).kin != KIN_FOREIGN)
-			return report_error(
-				report, disk->name,
-				"belongs to a node of this cluster, so it may be newer than any backup. Start the "
-				"server "
-				"from its disks. To lose them instead, stop, and run wipefs -a on each of them");
+		if (disk->mark == MARK_SEALED)
+			return report_error(report, disk->name,
+					    "belongs to a Ringlet node, so it may be newer than any backup. Start the "
+					    "server from its disks. To lose them instead, stop, and run wipefs -a on "
+					    "each of them");
 	if (setup_plan_erasing(&plan, cluster, r->node, own->disks, own->disk_count, report) != 0)
 		return -1;
 	for (unsigned i = 0; i < plan.targets; i++)
-		if (holds_backups(cluster->profile, plan.target[i].disk))
+		if (holds_backups(cluster->profile, plan.target[i].disk) ||
+		    holds_backups(&r->former, plan.target[i].disk))
 			return report_error(report, plan.target[i].disk->name, "has the backups; choose other disks");
 	return 0;
 }
@@ -205,6 +229,7 @@ static int converse(struct recovery *r, const char *boot_words, struct report *r
 	enum turn turn;
 	setenv("TZ", r->former.timezone, 1);
 	tzset();
+	ask_clock(r);
 	begin_setup(r, boot_words);
 	do {
 		r->node = ask_number();

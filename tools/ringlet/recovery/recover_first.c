@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <time.h>
 
 #include "base/date.h"
 #include "console.h"
@@ -14,24 +13,28 @@
 #include "plan/setup/disk_choice.h"
 #include "recovery_backups.h"
 #include "recovery_fit.h"
-#include "sys/os/run.h"
-
-#define DAY 86400
 
 /* --- what has changed --------------------------------------------------------------------- */
 
-/* Certificates and the backups' dates are judged by it. A new server's clock is seldom wrong by less. */
-static void ask_clock(const struct recovery *r)
+/* The medium may have looked at them for a rehearsal, or years ago. They would then decide on disks and on what fits. */
+static void ask_servers(struct recovery *r)
 {
-	int64_t now = time(NULL);
-	if (now > r->made - DAY)
-		return;
-	printf("This server's clock is wrong: it says %s.\n", date_format(SETUP_TIME, now).s);
-	while ((now = date_parse(console_ask("Date and time in %s: ", r->former.timezone))) < r->made - DAY)
-		printf("  error: give today's, in this form: %s\n", date_format(SETUP_TIME, r->made).s);
-	if (clock_settime(CLOCK_REALTIME, &(struct timespec){.tv_sec = now}) < 0 ||
-	    run_checked(RUN_ARGV("hwclock", "-w", "-u"), 0, NULL, NULL) < 0)
-		puts("  warning: this server's clock cannot be set; set it in the firmware");
+	struct servers *servers = &r->servers;
+	for (size_t i = servers->count - 1; i > 0;) {
+		struct facts *seen = &servers->all[i];
+		const char *typed = console_ask("This medium has looked at %s, with %s of memory.\n"
+						"Is that one of the new servers? [yes]: ",
+						server_name(seen), size_text(seen->machine.memory).s);
+		if (strncasecmp(typed, "yes", strlen(typed)) == 0) {
+			i--;
+		} else if (strncasecmp(typed, "no", strlen(typed)) == 0) {
+			facts_free(seen);
+			memmove(seen, seen + 1, (--servers->count - i--) * sizeof *seen);
+		} else {
+			puts("  error: answer yes or no");
+		}
+	}
+	r->setup.known.others = servers->count - 1;
 }
 
 /* One server is a cluster of two that starts alone. False: the person goes back. */
@@ -51,7 +54,7 @@ static bool ask_count(struct recovery *r)
 }
 
 /* Name servers of the former LAN cannot be reached from another. */
-static void ask_name_server(struct recovery *r)
+static bool ask_name_server(struct recovery *r)
 {
 	const struct profile_list *dns = &r->former.dns;
 	const struct ipv4_net lan = setup_address(&r->setup);
@@ -65,18 +68,19 @@ static void ask_name_server(struct recovery *r)
 	}
 	free(r->setting[SETTING_DNS]);
 	r->setting[SETTING_DNS] = reachable ? NULL : xstrdup(RECOVERY_NONE);
-	recover_ask_setting(r, SETTING_DNS, "Name server, or none for the gateway", former.s);
+	const bool answered = recover_ask_setting(r, SETTING_DNS, "Name server, or none for the gateway", former.s);
 	text_free(&former);
+	return answered;
 }
 
-static void ask_settings(struct recovery *r)
+/* False: the person goes back. */
+static bool ask_settings(struct recovery *r)
 {
-	ask_name_server(r);
-	if (r->former.vlan)
-		recover_ask_setting(r, SETTING_VLAN, "VLAN of the LAN, or none", path_format("%u", r->former.vlan).s);
-	if (r->former.proxy)
-		recover_ask_setting(r, SETTING_PROXY, "Proxy, or none", r->former.proxy);
+	const bool answered =
+		ask_name_server(r) && recover_ask_vlan(r) &&
+		(!r->former.proxy || recover_ask_setting(r, SETTING_PROXY, "Proxy, or none", r->former.proxy));
 	puts("");
+	return answered;
 }
 
 /* False: the person goes back beyond the first question. */
@@ -85,9 +89,9 @@ static bool ask_changes(struct recovery *r)
 	struct setup *setup = &r->setup;
 	setup->step = SETUP_NAME;
 	for (enum setup_step before = SETUP_NAME, step; (step = setup->step) != SETUP_CONSENT; before = step) {
-		if (step == SETUP_DISKS && before < step)
-			ask_settings(r);
-		if (step != SETUP_NODES)
+		if (step == SETUP_DISKS && before < step && !ask_settings(r))
+			free(setup_answer(setup, SETUP_BACK));
+		else if (step != SETUP_NODES)
 			recover_ask_setup(r, before);
 		else if (!ask_count(r))
 			return false;
@@ -101,7 +105,7 @@ static bool load_profile_of_answers(struct recovery *r)
 	struct report unread = REPORT_NULL; /* the setup has checked it */
 	char *text = setup_profile(&r->setup);
 	profile_read_text(&fresh, "profile", text, &unread);
-	char *profile = recovery_profile(&r->former, &fresh, r->setting);
+	char *profile = recovery_profile(&r->former, &fresh, r->setting, r->lan.port);
 	const bool loaded = recover_load(r, r->content, profile);
 	free(profile);
 	profile_free(&fresh);
@@ -213,7 +217,8 @@ static enum turn reach_backups(struct recovery *r, struct catalog *catalog)
 			return turn;
 		const int joined = join_lan(r, &report);
 		console_report(&report);
-		if (joined == LAN_TAKEN) /* a silent LAN is no reason to stop, as a disk needs none */
+		/* A silent LAN is no reason to stop, as a disk needs none. The profile gets the port that was found. */
+		if (joined == LAN_TAKEN || !load_profile_of_answers(r))
 			return TURN_BACK;
 		catalog_free(catalog);
 		const int result = recovery_backups_list(catalog, &r->loaded.cluster, &r->secrets, &report);
@@ -324,7 +329,7 @@ enum turn recover_first(struct recovery *r)
 {
 	enum turn turn = TURN_BACK;
 	r->count = r->count ?: r->former.node_count;
-	ask_clock(r);
+	ask_servers(r);
 	while (turn == TURN_BACK && ask_changes(r))
 		turn = load(r) ? choose_backups(r) : TURN_BACK;
 	if (turn == TURN_NEXT)

@@ -7,20 +7,30 @@
 #include <time.h>
 
 #include "base/date.h"
+#include "base/id.h"
 #include "console.h"
 #include "plan/backup/backup_names.h"
 #include "plan/node/files_parts.h"
 #include "plan/node/stored.h"
+#include "ringlet/media/node_cpio.h"
 #include "sys/os/publish.h"
 #include "sys/os/run.h"
 
 #define KEY_DAYS 30
 
-/* Nodes refuse the cluster's own key on the LAN. So the medium has another, which can do only this. */
+/*
+ * Nodes refuse the cluster's own key on the LAN. So the medium has another, which can do only this. `ringlet apply` keeps
+ * such lines, so the digest keeps a stolen medium from fetching the secrets that replace its own.
+ */
 char *recover_other_key(const struct recovery *r)
 {
-	return xasprintf("restrict,expiry-time=\"%s\",command=\"cat " RESTORE_REQUEST " " STORED_FILE "\" %s recovery",
-			 date_format("%Y%m%d", time(NULL) + KEY_DAYS * 86400L).s, json_string(r->content, "public"));
+	char digest[DIGEST_TEXT], *stored = node_cpio_stored(&r->loaded.cluster, &r->secrets);
+	digest_of(digest, stored, strlen(stored));
+	secret_forget(stored);
+	return xasprintf("restrict,expiry-time=\"%s\",command=\"sha256sum " STORED_FILE " | grep -q %s && "
+			 "cat " RESTORE_REQUEST " " STORED_FILE "\" %s recovery",
+			 date_format("%Y%m%d", time(NULL) + KEY_DAYS * 86400L).s, digest,
+			 json_string(r->content, "public"));
 }
 
 static int write_keys(const struct recovery *r, const char *key, const char *hosts, struct report *report)
@@ -114,9 +124,7 @@ static bool ask_address(struct recovery *r)
 	free(setup_answer(setup, number));
 	for (setup->step = SETUP_ADDRESS; setup->step == SETUP_ADDRESS;)
 		recover_ask_setup(r, SETUP_ADDRESS);
-	if (setup->step > SETUP_ADDRESS && r->former.vlan)
-		recover_ask_setting(r, SETTING_VLAN, "VLAN of the LAN, or none", path_format("%u", r->former.vlan).s);
-	return setup->step > SETUP_ADDRESS;
+	return setup->step > SETUP_ADDRESS && recover_ask_vlan(r);
 }
 
 enum turn recover_other(struct recovery *r)

@@ -39,8 +39,10 @@ struct recovery {
 
 /* Asks the setup's present question once, or answers it if the former cluster decides it. */
 void recover_ask_setup(struct recovery *r, enum setup_step before);
-/* Asks for a setting, with the former value as its default. */
-void recover_ask_setting(struct recovery *r, enum recovery_setting setting, const char *words, const char *former);
+/* Asks for a setting, with the former value as its default. False: the person goes back. */
+bool recover_ask_setting(struct recovery *r, enum recovery_setting setting, const char *words, const char *former);
+/* The same for the LAN's tag, if it had one. */
+bool recover_ask_vlan(struct recovery *r);
 
 /* Makes r->loaded and r->secrets from a profile's text, and config's secrets and files. False: errors were shown. */
 bool recover_load(struct recovery *r, struct json_object *config, const char *profile);

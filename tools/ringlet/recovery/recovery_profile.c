@@ -9,6 +9,7 @@
 #include "base/conf.h"
 #include "base/text.h"
 #include "plan/node/recovery_record.h"
+#include "plan/profile/destination.h"
 #include "plan/profile/profile_edit.h"
 
 /* Patterns for "section/key", where a heading is "section/". */
@@ -68,8 +69,11 @@ static bool has_node(const struct profile *profile, const char *name)
 	return false;
 }
 
-/* Nodes keep their names, and so their keys. */
-static void add_nodes(struct text *text, const struct profile *former, const struct profile *fresh)
+/*
+ * Nodes keep their names, and so their keys. The first starts alone, and the gateway may be among the guests that it is
+ * to restore. So nothing else tells it which port leads to the LAN, where the other servers look for it.
+ */
+static void add_nodes(struct text *text, const struct profile *former, const struct profile *fresh, const char *lan_mac)
 {
 	char name[NODE_NAME_MAX + 1] = "";
 	for (int node = 1, number = former->node_count; node <= fresh->node_count; node++) {
@@ -80,6 +84,8 @@ static void add_nodes(struct text *text, const struct profile *former, const str
 			continue;
 		text_add(text, "[node %s]\naddress = %s\n", name,
 			 ipv4_text(recovery_address(former, fresh->nodes[0].address, node)).s);
+		if (node == 1 && *lan_mac)
+			text_add(text, "lan = mac %s\n", lan_mac);
 	}
 	if (fresh->spare)
 		text_add(text, "[ha]\nspare = %s\n", name);
@@ -93,6 +99,20 @@ static bool keeps_floating_address(const struct profile *former, const struct pr
 	return ipv4_net_contains(fresh->network, former->address) && former->address != fresh->gateway;
 }
 
+/* A profile is refused if it has a key that suits neither destination. */
+static void add_unsuited_keys(struct text *pattern, const char *to, const char *copy_to)
+{
+	struct destination first, copy;
+	destination_parse(&first, to);
+	destination_parse(&copy, copy_to ?: "");
+	if (!first.tls && !copy.tls)
+		text_add(pattern, "|backup/cacert");
+	if (first.kind != DEST_S3 && copy.kind != DEST_S3)
+		text_add(pattern, "|backup/region");
+	destination_free(&first);
+	destination_free(&copy);
+}
+
 static char *outdated_keys(const struct profile *former, const struct profile *fresh, char *const setting[SETTINGS])
 {
 	struct text pattern = TEXT_NULL;
@@ -101,6 +121,8 @@ static char *outdated_keys(const struct profile *former, const struct profile *f
 		text_add(&pattern, "|cluster/address");
 	if (fresh->cable_network_line || ipv4_net_overlaps(former->cable_network, fresh->network))
 		text_add(&pattern, "|cables/network");
+	add_unsuited_keys(&pattern, setting[SETTING_TO] ?: former->backup_to,
+			  setting[SETTING_COPY_TO] ?: former->backup_copy_to);
 	for (int i = 0; i < SETTINGS; i++)
 		if (setting[i] && strcmp(setting[i], RECOVERY_NONE) == 0)
 			text_add(&pattern, "|%s", settings[i].lines);
@@ -126,7 +148,8 @@ static char *with_boot_words(char *text, const struct profile *former, const str
 	return result;
 }
 
-char *recovery_profile(const struct profile *former, const struct profile *fresh, char *const setting[SETTINGS])
+char *recovery_profile(const struct profile *former, const struct profile *fresh, char *const setting[SETTINGS],
+		       const char *lan_mac)
 {
 	struct text text = TEXT_NULL;
 	char *outdated = outdated_keys(former, fresh, setting);
@@ -137,7 +160,7 @@ char *recovery_profile(const struct profile *former, const struct profile *fresh
 	for (int i = 0; i < SETTINGS; i++)
 		if (setting[i] && strcmp(setting[i], RECOVERY_NONE) != 0)
 			text_add(&text, "[%s]\n%s = %s\n", settings[i].section, settings[i].key, setting[i]);
-	add_nodes(&text, former, fresh);
+	add_nodes(&text, former, fresh, lan_mac);
 	return with_boot_words(text_take(&text), former, fresh);
 }
 

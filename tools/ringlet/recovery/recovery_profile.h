@@ -22,9 +22,11 @@ enum recovery_setting {
 /*
  * Returns the text of the new profile, to be freed; it may have errors. Servers, disks, cables and network are those of
  * `fresh`, the setup's profile for a new cluster. The lines that they replace stay as comments. setting: the new
- * values; NULL keeps the former one, and RECOVERY_NONE removes it.
+ * values; NULL keeps the former one, and RECOVERY_NONE removes it. lan_mac: of the first server's port on the
+ * LAN; "": unknown.
  */
-char *recovery_profile(const struct profile *former, const struct profile *fresh, char *const setting[SETTINGS]);
+char *recovery_profile(const struct profile *former, const struct profile *fresh, char *const setting[SETTINGS],
+		       const char *lan_mac);
 
 /* Returns the address of a node, from 1. If the first keeps its address, all do; otherwise they are in a row. */
 uint32_t recovery_address(const struct profile *former, uint32_t first, int node);

@@ -22,7 +22,8 @@ const char *seal_passphrase_error(const char *passphrase);
  * Adds the encrypted content to an envelope. Its cluster, made, version and medium cannot be changed afterwards. 0; -1
  * with a report.
  */
-int seal_close(struct json_object *envelope, struct json_object *content, const char *passphrase, struct report *report);
+int seal_close(struct json_object *envelope, struct json_object *content, const char *passphrase,
+	       struct report *report);
 
 /* Returns the content, for json_object_put(). NULL with a report. A changed envelope looks like a wrong passphrase. */
 struct json_object *seal_open(struct json_object *envelope, const char *passphrase, struct report *report);
