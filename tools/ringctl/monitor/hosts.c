@@ -24,7 +24,7 @@
 #define HOSTS_LIMIT (16U << 20)
 #define LOCK_SECONDS 30
 
-/* All at once, with a short timeout, because a restore waits for this. Not in /etc/hosts, which may have a kept address. */
+/* All at once, with a short timeout, as a restore waits for this. Not in /etc/hosts, which may have a kept address. */
 static void resolve(struct outside *outside)
 {
 	static const struct addrinfo ipv4 = {.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};

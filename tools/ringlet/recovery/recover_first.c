@@ -16,7 +16,7 @@
 
 /* --- what has changed --------------------------------------------------------------------- */
 
-/* The medium may have looked at them for a rehearsal, or years ago. They would then decide on disks and on what fits. */
+/* The medium may have seen a server in a rehearsal, or years ago. That one must not decide on disks and what fits. */
 static void ask_servers(struct recovery *r)
 {
 	struct servers *servers = &r->servers;

@@ -19,8 +19,8 @@
 #define KEY_DAYS 30
 
 /*
- * Nodes refuse the cluster's own key on the LAN. So the medium has another, which can do only this. `ringlet apply` keeps
- * such lines, so the digest keeps a stolen medium from fetching the secrets that replace its own.
+ * Nodes refuse the cluster's own key on the LAN. So the medium has another, which can do only this. `ringlet apply`
+ * keeps such lines, so the digest keeps a stolen medium from fetching the secrets that replace its own.
  */
 char *recover_other_key(const struct recovery *r)
 {
