@@ -82,7 +82,10 @@ export function repairVolume(volume, damaged = false) {
 		self.draw();
 	}
 	function suspect() {
-		[damaged, found, chosen, typed] = [true, null, 0, ''];
+		damaged = true;
+		found = null;
+		chosen = 0;
+		typed = '';
 		self.draw();
 		look();
 	}
