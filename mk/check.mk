@@ -88,7 +88,8 @@ $(B)/unit/test_commands $(B)/unit/test_join $(B)/unit/test_sandbox: $(filter-out
 $(foreach unit,commands join sandbox,$(eval LIBS_test_$(unit) := $(LIBS_ringctl)))
 $(B)/unit/test_passage: $(patsubst %,$(B)/tools/ringctl/%.o,switchover/switchover_passage switchover/switchover_look node_run say self)
 LIBS_test_passage := $(LIBS_XML)
-$(B)/unit/test_replica: $(patsubst %,$(B)/tools/ringctl/monitor/%.o,replica lost) $(B)/tools/ringctl/self.o $(B)/tests/cli/hasty_clock.o
+$(B)/unit/test_replica: $(patsubst %,$(B)/tools/ringctl/monitor/%.o,replica lost) $(B)/tools/ringctl/self.o \
+	$(B)/tools/ringctl/probe/scrub_files.o $(B)/tests/cli/hasty_clock.o
 LIBS_test_replica := $(LIBS_XML)
 $(B)/unit/test_nics: $(patsubst %,$(B)/tools/ringctl/ring/nics_%.o,memory mtu names networkd words)
 
