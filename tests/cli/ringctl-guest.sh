@@ -658,6 +658,34 @@ test_move_fails() {
 	answers 1 move lone r2 <<<"lone: error: its saved memory cannot be used on another volume; start it first"
 }
 
+# The guest is off for the move, which is killed. Care starts it, but not beside the command, nor while its copy may land.
+test_move_killed() {
+	with_guests
+	with_r2
+	is_stopped() { cib_has '//primitive[@id="vm-web"]//nvpair[@name="target-role"]'; }
+	play care "install -D cib.xml root/var/lib/pacemaker/cib/cib.xml && ringctl care >>cared 2>&1"
+	play crm_resource '/usr/sbin/crm_resource "$@" && rm -f root/run/libvirt/qemu/web.pid'
+	play rsync 'care; kill -KILL $PPID'
+	kill_a_move() {
+		qemu_runs root web
+		ends 137 guest move web r2
+		is_stopped || fail "it was started during the move: $(cat cared)"
+	}
+	kill_a_move
+	flock root/srv/r2/guests/.web.moving care
+	is_stopped || fail "it was started while its copy was landing"
+	care
+	! is_stopped || fail "it stays off: $(cat cared)"
+	file_has cared 'web starts again'
+	file_lacks cib.xml ringlet-resume
+	nothing_left
+
+	kill_a_move
+	succeeds guest stop web
+	care
+	is_stopped || fail "a person's stop has not had the last word"
+}
+
 # To another volume: the disks with all their room, the definition with the new place.
 test_move() {
 	with_guests

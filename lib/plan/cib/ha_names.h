@@ -25,6 +25,8 @@ struct ha_name {
 #define HA_IPMI "ipmi-%s"	     /* NODE: stonith:fence_ipmilan that fences that node */
 /* A meta attribute of each guest: its MiB of memory, its priority, and whom it starts after: "2048 low db". */
 #define HA_META_NEEDS "ringlet-needs"
+/* Of a guest that a command has stopped only for a while: the volume on which it is to run again. */
+#define HA_META_RESUME "ringlet-resume"
 
 /* --- constraints that are put in and taken out while the cluster runs ---------------------- */
 #define HA_FENCE "ringlet-fence-%s" /* rK: only the node with the good copy may promote it */

@@ -44,16 +44,24 @@ int guest_resources(struct guest_resource **list, struct report *report)
 	return count;
 }
 
-int guest_resource_volume(const char *name, char volume[4], struct report *report)
+int guest_resource_find(struct guest_resource *guest, const char *name, struct report *report)
 {
 	struct guest_resource *list;
 	int count = guest_resources(&list, report);
-	*volume = '\0';
+	*guest = (struct guest_resource){0};
 	for (int i = 0; i < count; i++)
 		if (strcmp(list[i].name, name) == 0)
-			memcpy(volume, list[i].volume, sizeof list[i].volume);
+			*guest = list[i];
 	free(list);
 	return count < 0 ? -1 : 0;
+}
+
+int guest_resource_volume(const char *name, char volume[4], struct report *report)
+{
+	struct guest_resource guest;
+	const int result = guest_resource_find(&guest, name, report);
+	memcpy(volume, guest.volume, sizeof guest.volume);
+	return result;
 }
 
 int guest_dependants(struct argv *names, const char *name, struct report *report)
@@ -122,12 +130,9 @@ int guest_mark(const struct guest_site *site, const char *name, bool marked, str
 }
 
 /* Pacemaker knows one guest of this name. Refuses if the folder meant is another copy. */
-static int is_pacemakers(const struct guest_site *site, int volume, const char *name, struct report *report)
+static int is_pacemakers(const struct guest_resource *known, const char *meant, struct report *report)
 {
-	const char *meant = guest_site_volume_name(site, volume);
-	char has[4];
-	if (guest_resource_volume(name, has, report) < 0)
-		return -1;
+	const char *name = known->name, *has = known->volume;
 	if (!*has || strcmp(has, meant) == 0)
 		return 0;
 	return report_error(
@@ -161,11 +166,18 @@ static void note_dismissed(const struct guest_site *site, const char *name, bool
 		unlink(path.s);
 }
 
+static int forget_resume(const struct guest_resource *known, struct report *report)
+{
+	return *known->resume ? ha_meta(ha_name(HA_GUEST, known->name).s, HA_META_RESUME, NULL, report) : 0;
+}
+
 static int want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
 {
 	struct guest_settings settings;
+	struct guest_resource known;
 	const struct ha_name id = ha_name(HA_GUEST, name);
-	if (is_pacemakers(site, volume, name, report) < 0)
+	if (guest_resource_find(&known, name, report) < 0 ||
+	    is_pacemakers(&known, guest_site_volume_name(site, volume), report) < 0)
 		return -1;
 	if (guest_site_settings(&settings, site, volume, name, report) < 0)
 		return -1;
@@ -174,6 +186,8 @@ static int want(const struct guest_site *site, int volume, const char *name, boo
 	if (note_wanted(site, name, running && boots, report) < 0)
 		return -1;
 	note_dismissed(site, name, !running && !settings.autostart);
+	if (!running && forget_resume(&known, report) < 0)
+		return -1;
 	if (!running && settings.autostart)
 		return ha_meta(id.s, "target-role", "Stopped", report);
 	if (!running)
@@ -182,7 +196,7 @@ static int want(const struct guest_site *site, int volume, const char *name, boo
 		return -1;
 	if (!settings.autostart && guest_mark(site, name, true, report) < 0)
 		return -1;
-	return ha_meta(id.s, "target-role", NULL, report);
+	return ha_meta(id.s, "target-role", NULL, report) < 0 ? -1 : forget_resume(&known, report);
 }
 
 /* Tells the agent whether it may pull the plug. An earlier shutdown that was given up must not count for this one. */
@@ -213,6 +227,16 @@ int guest_want_shutdown(const struct guest_site *site, int volume, const char *n
 	if (result < 0)
 		note_spared(site, volume, name, false, report);
 	return result;
+}
+
+int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, struct report *report)
+{
+	struct guest_settings settings;
+	if (guest_site_settings(&settings, site, volume, name, report) < 0)
+		return -1;
+	return settings.autostart
+		       ? ha_meta(ha_name(HA_GUEST, name).s, HA_META_RESUME, guest_site_volume_name(site, on), report)
+		       : 0;
 }
 
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report)
@@ -289,6 +313,8 @@ int guest_want_reboot(const struct guest_site *site, int volume, const char *nam
 		old[i] = signal(signals[i], SIG_IGN);
 	int result = guest_want_shutdown(site, volume, name, report);
 	const bool told = result == 0;
+	if (told)
+		result = guest_want_later(site, volume, name, volume, report);
 	while (result == 0 && guest_site_runs(site, name) &&
 	       !node_state_is_busy(site->root, guest_site_volume_name(site, volume), name))
 		if (!await_more(&wait)) {

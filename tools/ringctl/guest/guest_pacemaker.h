@@ -16,6 +16,8 @@ int guest_dependants(struct argv *names, const char *name, struct report *report
 /* Lets those guests boot after `to` instead, which may be "none". One that cannot be changed now gets a warning. */
 void guest_dependants_redirect(const struct guest_site *site, const struct argv *names, const char *to,
 			       struct report *report);
+/* What Pacemaker has of this guest; all zeros if it knows none. 0 or -1. */
+int guest_resource_find(struct guest_resource *guest, const char *name, struct report *report);
 /* The volume on which Pacemaker has this guest; "": it knows no such guest. 0 or -1. */
 int guest_resource_volume(const char *name, char volume[4], struct report *report);
 /* A name is used once in the whole cluster. 0: it is free; -1: it is taken, or Pacemaker does not answer. */
@@ -44,6 +46,11 @@ int guest_resource_remove(const char *name, struct report *report);
 int guest_want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report);
 /* Like guest_want() with false, but the guest gets its time while it writes, and runs on if it does not shut down. */
 int guest_want_shutdown(const struct guest_site *site, int volume, const char *name, struct report *report);
+/*
+ * For a command that has just stopped a guest, and means to start it on the volume `on`. If it ends without another
+ * guest_want(), `ringctl care` starts the guest, provided that has autostart. The command holds the guest's lock.
+ */
+int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, struct report *report);
 /* Has a running guest shut down in that way, and started. Returns when the shutdown has begun. 0 or -1. */
 int guest_want_reboot(const struct guest_site *site, int volume, const char *name, struct report *report);
 /* Marks this node for a guest with autostart = no, or takes the mark away. 0 or -1. */

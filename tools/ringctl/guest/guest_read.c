@@ -269,6 +269,8 @@ static void take_meta(struct guest_resource *guest, const xmlNode *nvpair)
 	char value[96], priority[8];
 	xml_attribute(value, sizeof value, nvpair, "value");
 	guest->stopped |= xml_says(nvpair, "name", "target-role") && strcmp(value, "Stopped") == 0;
+	if (xml_says(nvpair, "name", HA_META_RESUME))
+		text_fit(guest->resume, sizeof guest->resume, "%s", value);
 	if (xml_says(nvpair, "name", HA_META_NEEDS) && sscanf(value, "%*s %7s %32s", priority, guest->after) >= 1)
 		priority_parse(&guest->priority, priority);
 }

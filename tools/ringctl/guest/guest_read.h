@@ -53,6 +53,7 @@ struct guest_resource {
 	char name[GUEST_NAME_TEXT];
 	char volume[4];
 	bool stopped;		     /* by its target-role */
+	char resume[4];		     /* HA_META_RESUME */
 	enum priority priority;	     /* by HA_META_NEEDS */
 	char after[GUEST_NAME_TEXT]; /* likewise */
 };

@@ -50,9 +50,13 @@ static struct path place_of(const struct move *move)
 	return path_format("%s" MOVE_COPY, root_of(move), guest_site_volume_name(move->site, move->to), move->name);
 }
 
+/* Fails while "land" has the copy locked, which would make a guest of whatever is left. flock needs the folder. */
 static int clear(const struct move *move, struct report *report)
 {
-	return there(move, RUN_ARGV("rm", "-rf", place_of(move).s), 120, report);
+	const struct path place = place_of(move);
+	if (there(move, RUN_ARGV("mkdir", "-p", place.s), 120, report) < 0)
+		return -1;
+	return there(move, RUN_ARGV("flock", "--nonblock", place.s, "rm", "-rf", place.s), 120, report);
 }
 
 /* True if no guest of this name is on the other volume: neither an older copy nor this one after its move. */
@@ -147,7 +151,8 @@ static int has_room(const struct move *move, bool plan, struct report *report)
 static int stop(struct move *move, struct report *report)
 {
 	move->ran = guest_site_is_on(move->site, move->from, move->name);
-	if (guest_want_shutdown(move->site, move->from, move->name, report) < 0)
+	if (guest_want_shutdown(move->site, move->from, move->name, report) < 0 ||
+	    (move->ran && guest_want_later(move->site, move->from, move->name, move->to, report) < 0))
 		return -1;
 	return guest_wait(move->site, move->name, false) == EXIT_FINE ? 0 : -1;
 }
@@ -254,6 +259,17 @@ static int bring_over(struct move *move, struct report *report)
 		result = copied ? after_failure(move, cleared, report) : -1;
 	}
 	return result;
+}
+
+int move_call_off(const struct guest_site *site, int from, int to, const char *name, struct report *report)
+{
+	const struct move move = {site, name, from, to, .node = to ? guest_site_holder(site, to) : 0};
+	if (!to) /* it has left the ring */
+		return 0;
+	if (!move.node || clear(&move, report) < 0 || !is_free(&move))
+		return report_error(report, name, "may still arrive on %s, so it is not started here",
+				    guest_site_volume_name(site, to));
+	return 0;
 }
 
 /* ---- after ---- */

@@ -38,6 +38,9 @@ char *move_change_cds(const struct move *move, char *xml);
 /* Does that to the definition in the copy of the guest's folder. */
 int move_store_cds(const struct move *move, struct report *report);
 
+/* After a move of a guest that was off: deletes its copy. 0: it can no longer arrive there, so it may start here. */
+int move_call_off(const struct guest_site *site, int from, int to, const char *name, struct report *report);
+
 /* ---- live.c. The caller holds guest_moving_hold() ---- */
 
 /* Returns why a running guest cannot move live, to free; NULL: it can. Needs node. Always free xml and storage. */

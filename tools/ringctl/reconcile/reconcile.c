@@ -162,6 +162,7 @@ int cmd_care(struct call *call)
 	reconcile_agents(root);
 	reconcile_halt(self, root, cib);
 	reconcile_leftovers(self, root, cib, &state);
+	reconcile_resume(self, root, cib);
 	reconcile_shift(self, root, &state);
 	guests_watch(self, root, &report_stderr);
 	reconcile_seeds(self, root);

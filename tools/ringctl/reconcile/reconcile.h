@@ -27,6 +27,9 @@ void reconcile_handover(const struct self *self, const char *root, const struct 
 /* Removes what an interrupted switchover left on this node's volumes: marks, constraints and reserved memory. */
 void reconcile_leftovers(const struct self *self, const char *root, const char *cib, const struct node_state *state);
 
+/* Starts the guests of this node's volumes that a command has stopped for a while, if that command is gone. */
+void reconcile_resume(const struct self *self, const char *root, const char *cib);
+
 /* Has volumes shifted while a guest of this node waits for memory. */
 void reconcile_shift(const struct self *self, const char *root, const struct node_state *state);
 

@@ -547,6 +547,8 @@ int restore_replace(struct guest_make *make, bool at_once, bool *ran, struct rep
 		return -1;
 	*ran = guest_site_is_on(site, make->volume, make->name);
 	int result = guest_want(site, make->volume, make->name, false, report);
+	if (result == 0 && *ran)
+		result = guest_want_later(site, make->volume, make->name, make->volume, report);
 	if (result == 0 && *ran && at_once)
 		result = guest_power_off(site, make->name, report);
 	if (result == 0 && guest_wait(site, make->name, false) != EXIT_FINE)
