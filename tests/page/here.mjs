@@ -138,8 +138,12 @@ try {
 	await answer(page, /WILL BE ERASED/);
 
 	await page.click('Make the recovery medium');
+	await page.click('Close');
+	await page.wait("!document.querySelector('dialog')");
+	await page.click('Make the recovery medium');
 	const passphrase = await page.wait("document.querySelector('dialog pre')?.textContent");
 	await shoot('recovery-passphrase');
+	assert.ok(!existsSync(`${fake}/node1/var/lib/ringlet/recovery-medium`));
 	await page.click('I have written it down');
 	await page.wait(`saved === 3 && ${says('downloads c-recovery.iso')}`);
 	assert.match(passphrase, /^[a-z.]{23}$/);

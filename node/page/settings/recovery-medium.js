@@ -38,22 +38,31 @@ const teach = text =>
 		dialog('The passphrase of the recovery medium', view, { closed: () => end(false) });
 	});
 
+/** As lib/sys/os/password.c does: 80 bits, in letters that most keyboards have in the same place. */
+const makeUp = () =>
+	[...window.crypto.getRandomValues(new Uint8Array(23))]
+		.map((byte, i) => (i % 6 === 5 ? '.' : 'bcdefghiknprstux'[byte % 16]))
+		.join('');
+
 /** @returns {Promise<CommandResult>} */
 async function make() {
-	const own = passphrase ? ['--passphrase-file', '-'] : [];
-	const result = await runHereForData(['recovery-medium', '--json', ...own], undefined, passphrase);
+	const result = await runHereForData(['recovery-medium', '--json', '--passphrase-file', '-'], undefined, passphrase);
 	if (result.status !== 0) return result;
 	const made = JSON.parse(await result.data.text());
 	passphrase = '';
-	if (made.passphrase && !(await teach(made.passphrase)))
-		return { status: 1, out: '', err: 'The medium was not downloaded. Make it again, and note its passphrase.' };
 	const file = `${made.cluster}-recovery.iso`;
 	await downloadFile(null, `/root/.ringlet/media/${file}`);
 	const out = `The browser downloads ${file}. Write it to a USB stick, and keep that off site.`;
 	return { ...result, out: `${result.out}\n\n${out}`.trim() };
 }
 
+/** The nodes record the medium as soon as it is made, so its passphrase has to be known before. */
 async function start() {
+	if (!passphrase) {
+		const madeUp = makeUp();
+		if (!(await teach(madeUp))) return;
+		passphrase = madeUp;
+	}
 	making = true;
 	redraw();
 	answer = await make().catch(error => ({ status: 1, out: '', err: error.message }));
